@@ -10,7 +10,8 @@ VERSION  ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo unk
 
 # The same compiler flags everywhere, so that building the programs of the sandbox, the
 # product and its tests share one cache.
-export GOFLAGS += -trimpath
+# The programs are linked without debug information, so the compiler need not write it.
+export GOFLAGS += -trimpath -gcflags=all=-dwarf=false
 # kustomize imports the standard library's plugin package, which with cgo makes every
 # link slow and every program big, and could load code. Only the race detector needs C.
 export CGO_ENABLED = 0

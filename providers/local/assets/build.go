@@ -79,7 +79,8 @@ func (g *goCommand) build(ctx context.Context, r recipe, dir, output string) err
 	if err := g.applyEdits(ctx, r, dir); err != nil {
 		return err
 	}
-	cmd := exec.CommandContext(ctx, g.path, "build", "-mod=readonly", "-trimpath", "-v",
+	// The compiler flags are those of the Makefile, so that both share the cache.
+	cmd := exec.CommandContext(ctx, g.path, "build", "-mod=readonly", "-trimpath", "-gcflags=all=-dwarf=false", "-v",
 		"-ldflags", r.ldflags(), "-o", output, r.target)
 	cmd.Dir, cmd.Env = dir, g.environment()
 	cmd.WaitDelay = stopDelay
