@@ -220,3 +220,8 @@ func CleansUpLate(run *v1alpha1.RecoveryRun) bool {
 func Proposed(run *v1alpha1.RecoveryRun) bool {
 	return run.Spec.Proposal != nil && run.Spec.Proposal.NeedsApproval
 }
+
+// Deletes reports whether a phase deletes what the run did not create.
+func Deletes(phase v1alpha1.Phase) bool {
+	return phase == v1alpha1.PhaseTeardown || phase == v1alpha1.PhaseFence
+}

@@ -17,7 +17,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/cluster"
 	"github.com/refloat-dev/refloat/manifests/verify/adopt"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
-	"github.com/refloat-dev/refloat/recovery/controller"
+	"github.com/refloat-dev/refloat/recovery/controller/preflight"
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
 
@@ -128,7 +128,7 @@ func (o *adoptOptions) sayResources(t terminal, names []string) {
 }
 
 // chosen returns the items to write. It tells the user what to do about the others.
-func (o *adoptOptions) chosen(t terminal, p *controller.PlanLoss) []loss.Item {
+func (o *adoptOptions) chosen(t terminal, p *preflight.PlanLoss) []loss.Item {
 	var out []loss.Item
 	for _, i := range p.Lost {
 		named := slices.ContainsFunc(o.patterns, func(pattern manifests.Pattern) bool { return pattern.Matches(i.ID) })
@@ -148,7 +148,7 @@ func (o *adoptOptions) chosen(t terminal, p *controller.PlanLoss) []loss.Item {
 }
 
 // liveFiles reads the objects from the cluster.
-func liveFiles(ctx context.Context, p *controller.PlanLoss, items []loss.Item) ([]adopt.File, error) {
+func liveFiles(ctx context.Context, p *preflight.PlanLoss, items []loss.Item) ([]adopt.File, error) {
 	c, err := cluster.New(p.Config)
 	if err != nil {
 		return nil, err
@@ -185,7 +185,7 @@ func liveFiles(ctx context.Context, p *controller.PlanLoss, items []loss.Item) (
 	return out, nil
 }
 
-func (o *adoptOptions) commit(t terminal, p *controller.PlanLoss, files []adopt.File) error {
+func (o *adoptOptions) commit(t terminal, p *preflight.PlanLoss, files []adopt.File) error {
 	where := o.path
 	if where == "" {
 		where = p.Plan.Spec.State[0].Path

@@ -17,7 +17,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests/render/sops"
-	"github.com/refloat-dev/refloat/recovery/controller"
+	"github.com/refloat-dev/refloat/recovery/controller/cakeys"
 	"github.com/refloat-dev/refloat/recovery/identity"
 )
 
@@ -106,7 +106,7 @@ func (o *caExport) read() ([]agecrypt.Recipient, error) {
 }
 
 func (o *caExport) export(ctx context.Context, t terminal, c client.Client, plan *v1alpha1.RecoveryPlan, recipients []agecrypt.Recipient) error {
-	id, from, err := controller.PlanIdentity(ctx, c, plan)
+	id, from, err := cakeys.Export(ctx, c, plan)
 	if err != nil {
 		return explain(err, "read the CA keys")
 	}
@@ -215,7 +215,7 @@ func importCA(ctx context.Context, t terminal, c client.Client, plan *v1alpha1.R
 	case header.Expired(time.Now()):
 		return usageError("%s holds a CA that expired at %s, so no cluster can use it", file.name, header.Expires)
 	}
-	name, err := controller.ImportIdentity(ctx, c, plan, id)
+	name, err := cakeys.Import(ctx, c, plan, id)
 	if err != nil {
 		return explain(err, "restore the CA keys")
 	}

@@ -12,7 +12,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/controller"
+	"github.com/refloat-dev/refloat/recovery/controller/serving"
 	outages "github.com/refloat-dev/refloat/recovery/detection"
 	"github.com/refloat-dev/refloat/recovery/failover"
 )
@@ -181,7 +181,7 @@ func seenAlive(ctx context.Context, c client.Reader, plan *v1alpha1.RecoveryPlan
 // become active. Users who cannot read the record get this from the status of the plan. The run
 // checks the record itself.
 func whoServes(ctx context.Context, c client.Reader, plan *v1alpha1.RecoveryPlan, to string) (from string, undoes bool, err error) {
-	record, err := controller.ServingOf(ctx, c, plan.Namespace, plan.Name)
+	record, err := serving.Of(ctx, c, plan.Namespace, plan.Name)
 	switch {
 	case apierrors.IsForbidden(err):
 		if s := plan.Status.Serving; s != nil {

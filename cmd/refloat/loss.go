@@ -15,7 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/release"
 	"github.com/refloat-dev/refloat/internal/username"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
-	"github.com/refloat-dev/refloat/recovery/controller"
+	"github.com/refloat-dev/refloat/recovery/controller/preflight"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
@@ -87,7 +87,7 @@ func (o *lossOptions) run(ctx context.Context, t terminal, a *access, plan strin
 
 func (o *lossOptions) show(ctx context.Context, t terminal, c client.Client, namespace, plan string) error {
 	p, err := previewPlan(ctx, c, namespace, plan, o.drivers)
-	if errors.Is(err, controller.ErrNothingToLose) && !o.accept {
+	if errors.Is(err, preflight.ErrNothingToLose) && !o.accept {
 		if o.output.structured() {
 			return o.output.write(t.Out, lossOutput{Plan: plan, Clean: true})
 		}
@@ -126,18 +126,18 @@ type lossOutput struct {
 	*loss.Preview
 }
 
-func previewPlan(ctx context.Context, c client.Client, namespace, plan string, drivers []string) (*controller.PlanLoss, error) {
+func previewPlan(ctx context.Context, c client.Client, namespace, plan string, drivers []string) (*preflight.PlanLoss, error) {
 	cache, err := userCache()
 	if err != nil {
 		return nil, err
 	}
-	return controller.PreviewPlan(ctx, c, controller.LossOptions{
+	return preflight.PreviewPlan(ctx, c, preflight.LossOptions{
 		Engine:    engine.New(engine.Options{CacheDir: cache, Version: release.Version()}),
 		Namespace: namespace, Plan: plan, ExternalDrivers: drivers,
 	})
 }
 
-func printLoss(t terminal, p *controller.PlanLoss) error {
+func printLoss(t terminal, p *preflight.PlanLoss) error {
 	var b bytes.Buffer
 	cluster := p.Plan.Spec.Cluster.Name
 	if p.Clean() {
@@ -151,7 +151,7 @@ func printLoss(t terminal, p *controller.PlanLoss) error {
 }
 
 // keep stores the list as accepted losses.
-func (o *lossOptions) keep(ctx context.Context, t terminal, c client.Client, p *controller.PlanLoss) error {
+func (o *lossOptions) keep(ctx context.Context, t terminal, c client.Client, p *preflight.PlanLoss) error {
 	if p.LeftOut > 0 {
 		return &exitError{code: exitFailed, err: fmt.Errorf("the list is too long to be accepted: %d losses are missing from it. Export some first: refloat adopt", p.LeftOut)}
 	}
@@ -160,7 +160,7 @@ func (o *lossOptions) keep(ctx context.Context, t terminal, c client.Client, p *
 		return explain(err, "ask the management cluster for your user name")
 	}
 	until := time.Now().Add(o.valid)
-	name, err := controller.AcceptLoss(ctx, c, p.Plan, loss.Accept(p.Preview, who, o.reason, until))
+	name, err := preflight.AcceptLoss(ctx, c, p.Plan, loss.Accept(p.Preview, who, o.reason, until))
 	if err != nil {
 		return &exitError{code: exitFailed, err: err}
 	}

@@ -15,7 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/e2e/chaos/auditlog"
 	"github.com/refloat-dev/refloat/providers/capi"
-	"github.com/refloat-dev/refloat/recovery/controller"
+	"github.com/refloat-dev/refloat/recovery/controller/serving"
 	"github.com/refloat-dev/refloat/recovery/failover"
 )
 
@@ -144,7 +144,7 @@ func (t *trial) again(ctx context.Context, failed *v1alpha1.RecoveryRun) ([]audi
 	if f := done.Status.Failure; f != nil {
 		return breach("it failed in %s with %s: %s", f.Phase, f.Reason, f.Message), nil
 	}
-	s, err := controller.ServingOf(ctx, t.client, t.namespace, planName)
+	s, err := serving.Of(ctx, t.client, t.namespace, planName)
 	if err != nil {
 		return nil, err
 	}

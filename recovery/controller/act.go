@@ -11,20 +11,16 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/preflight"
+	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/decide"
 	"github.com/refloat-dev/refloat/recovery/failover"
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
 
-func (r *Reconciler) takeOver(ctx context.Context, o recovery.Observation) error {
-	_, err := r.claim(ctx, o)
-	return err
-}
-
 func (r *Reconciler) suspend(ctx context.Context, o recovery.Observation) error {
-	r.work.drop(o.Run.UID)
+	r.work.Drop(o.Run.UID)
 	return r.update(ctx, o, decide.RecordSuspend)
 }
 
@@ -44,30 +40,8 @@ func (r *Reconciler) advance(ctx context.Context, o recovery.Observation, d reco
 }
 
 func (r *Reconciler) cleanUp(ctx context.Context, o recovery.Observation) error {
-	r.work.drop(o.Run.UID)
+	r.work.Drop(o.Run.UID)
 	return r.update(ctx, o, recovery.RecordCleanup)
-}
-
-func (r *Reconciler) recordFence(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
-	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { failover.RecordFenced(run, d.Message, now) })
-}
-
-// askUnfenced asks a user to approve that the failover continues without a fence.
-func (r *Reconciler) askUnfenced(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
-	err := r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { failover.RecordAskUnfenced(run, d.Message, now) })
-	if err != nil {
-		return err
-	}
-	r.event(o.Run, "CouldNotFence", "%s", d.Message)
-	if call := failover.PendingCall(o.Run); call != nil {
-		r.work.used(callKey(o.Run.UID, call)) // it is tried again while the user decides
-	}
-	return nil
-}
-
-func (r *Reconciler) takeUnfenced(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
-	r.work.drop(o.Run.UID)
-	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { failover.RecordUnfenced(run, d.Approval, now) })
 }
 
 func (r *Reconciler) addFinalizer(ctx context.Context, o recovery.Observation) error {
@@ -104,29 +78,9 @@ func (r *Reconciler) start(ctx context.Context, o recovery.Observation) error {
 		run.Status.Pinned.ChangedBy = doomed.Annotations[v1alpha1.AnnotationChangedBy]
 	})
 	if err == nil {
-		r.claims.set(o.Run.UID, o.Run.Status.Epoch+1)
+		r.claims.Set(o.Run.UID, o.Run.Status.Epoch+1)
 	}
 	return err
-}
-
-// claim raises the epoch, so that an older process stops at its next write at the latest. This
-// process owns the run only once the clusters whose deletion may be under way have the new epoch,
-// too.
-func (r *Reconciler) claim(ctx context.Context, o recovery.Observation) (*v1alpha1.RecoveryRun, error) {
-	epoch := decide.NextEpoch(o)
-	claimed, err := r.updated(ctx, o, func(run *v1alpha1.RecoveryRun, _ time.Time) { run.Status.Epoch = epoch })
-	if err != nil {
-		return nil, err
-	}
-	if err := r.fenceOff(ctx, o.Run, epoch); err != nil {
-		return nil, err
-	}
-	r.claims.set(o.Run.UID, epoch)
-	return claimed, nil
-}
-
-func stampOf(o recovery.Observation) capi.Stamp {
-	return capi.Stamp{Run: o.Run.UID, Epoch: o.Claimed}
 }
 
 // fail records why the run cannot succeed. It tries to store what is known of each object first,
@@ -148,18 +102,18 @@ func (r *Reconciler) fail(ctx context.Context, o recovery.Observation, d recover
 		if stored {
 			run.Status.ReportRef = &v1alpha1.LocalConfigMapReference{Name: recovery.ReportName(run)}
 		}
-		if f, none := outcome[*findings](r.work, phaseKey(run.UID, v1alpha1.PhasePreflight)); none == nil && f != nil {
-			gates.RecordLoss(run, f.loss)
+		if f, none := work.Result[*preflight.Findings](r.work, work.PhaseKey(run.UID, v1alpha1.PhasePreflight)); none == nil && f != nil {
+			gates.RecordLoss(run, f.Loss)
 		}
-		if f, none := outcome[*findings](r.work, previewKey(run.UID)); none == nil && f != nil && f.loss != (gates.LossFound{}) {
-			gates.RecordLossAgain(run, f.loss, f.lookedAt)
+		if f, none := work.Result[*preflight.Findings](r.work, work.PreviewKey(run.UID)); none == nil && f != nil && f.Loss != (gates.LossFound{}) {
+			gates.RecordLossAgain(run, f.Loss, f.LookedAt)
 		}
 		recovery.RecordFailure(run, *failure, now)
 	})
 	if err != nil {
 		return err
 	}
-	r.work.drop(o.Run.UID)
+	r.work.Drop(o.Run.UID)
 	r.event(o.Run, "Failed", "%s: %s", failure.Phase, failure.Message)
 	return nil
 }
@@ -198,4 +152,11 @@ func (r *Reconciler) finish(ctx context.Context, o recovery.Observation) error {
 		r.event(o.Run, "Succeeded", "%s of plan %s", o.Run.Spec.Operation, o.Run.Spec.PlanRef.Name)
 	}
 	return err
+}
+
+func (r *Reconciler) awaitSlot(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
+	if again, err := r.recall(ctx, &o); again || err != nil {
+		return err
+	}
+	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { gates.RecordAwaitSlot(run, d.Until, now) })
 }

@@ -6,17 +6,16 @@ import (
 	"fmt"
 	"time"
 
-	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
-	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/controller/rendering"
+	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/steps"
@@ -49,22 +48,22 @@ func (r *Reconciler) startUnrecorded(ctx context.Context, run *v1alpha1.Recovery
 
 // assemble creates the cluster. Nothing may be in its place.
 func (r *Reconciler) assemble(ctx context.Context, o recovery.Observation) error {
-	m, err := outcome[*materials](r.work, materialsKey(o.Run.UID))
+	m, err := work.Result[*rendering.Result](r.work, work.RenderKey(o.Run.UID))
 	if err != nil {
 		return err
 	}
-	manifests, err := r.withIdentity(ctx, o, m.cluster)
+	manifests, err := r.caKeys.AddTo(ctx, o, m.Cluster)
 	if err != nil {
 		return err
 	}
-	if manifests, err = r.withOrders(ctx, o.Run, manifests); err != nil {
+	if manifests, err = r.history.WithOrders(ctx, o.Run, manifests); err != nil {
 		return err
 	}
 	clusters, err := r.ClustersOf(ctx, o.Run, o.Run.Status.Target.Name)
 	if err != nil {
 		return err
 	}
-	inc, err := clusters.CreateWhile(ctx, manifests, stampOf(o), func(ctx context.Context) error { return r.inCharge(ctx, o) })
+	inc, err := clusters.CreateWhile(ctx, manifests, access.StampOf(o), func(ctx context.Context) error { return r.OwnsRun(ctx, o) })
 	if err != nil {
 		return err
 	}
@@ -77,7 +76,7 @@ func (r *Reconciler) clear(ctx context.Context, o recovery.Observation) error {
 	if !recovery.FailsOver(o.Run) || o.Cluster.Exists {
 		return nil
 	}
-	if err := r.inCharge(ctx, o); err != nil {
+	if err := r.OwnsRun(ctx, o); err != nil {
 		return err
 	}
 	clusters, err := r.ClustersOf(ctx, o.Run, o.Run.Status.Target.Name)
@@ -85,20 +84,6 @@ func (r *Reconciler) clear(ctx context.Context, o recovery.Observation) error {
 		return err
 	}
 	return clusters.Clear(ctx, capi.Incarnation{Namespace: o.Run.Namespace, Name: o.Run.Status.Target.Name}, o.Run.UID)
-}
-
-// inCharge checks with a fresh read that this process still owns the run, and that the run has not
-// failed since.
-func (r *Reconciler) inCharge(ctx context.Context, o recovery.Observation) error {
-	run := &v1alpha1.RecoveryRun{}
-	if err := r.Reader.Get(ctx, client.ObjectKeyFromObject(o.Run), run); err != nil {
-		return fmt.Errorf("read run %s before a cluster is changed: %w", o.Run.Name, err)
-	}
-	if run.UID != o.Run.UID || run.Status.Epoch != o.Claimed || run.Status.FinishedAt != nil ||
-		(run.Status.Failure == nil) != (o.Run.Status.Failure == nil) {
-		return &capi.DeposedError{Object: "run " + run.Name, Mine: o.Claimed, Found: run.Status.Epoch}
-	}
-	return nil
 }
 
 func (r *Reconciler) pinTarget(ctx context.Context, o recovery.Observation, inc capi.Incarnation) error {
@@ -194,11 +179,11 @@ func (r *Reconciler) identity(ctx context.Context, run *v1alpha1.RecoveryRun, na
 		return "", err
 	}
 	health, err := clusters.Probe(ctx, config, 0)
-	key := workKey{run.UID, "live"}
-	if err != nil && r.Clock.Since(r.work.since(key)) < recovery.SilentPatience {
+	key := work.Key{Run: run.UID, What: "live"}
+	if err != nil && r.Clock.Since(r.work.Since(key)) < recovery.SilentPatience {
 		return "", err // it may have answered a moment ago, and be the cluster in question
 	}
-	r.work.used(key)
+	r.work.Forget(key)
 	if err != nil {
 		return "", nil //nolint:nilerr // one that is dead cannot be the one that answered
 	}
@@ -224,9 +209,9 @@ func (r *Reconciler) delete(ctx context.Context, o recovery.Observation, d recov
 		return err
 	}
 	if d.Action == recovery.Discard {
-		return clusters.Discard(ctx, inc, stampOf(o))
+		return clusters.Discard(ctx, inc, access.StampOf(o))
 	}
-	return clusters.Delete(ctx, inc, stampOf(o))
+	return clusters.Delete(ctx, inc, access.StampOf(o))
 }
 
 // markApplied sets a condition that users can add to the availability gates of a Cluster, so that
@@ -242,65 +227,6 @@ func (r *Reconciler) markApplied(ctx context.Context, o recovery.Observation) er
 	})
 }
 
-// target returns access to the cluster that the run created, after a check that it is the pinned
-// one. Every write repeats the check.
-func (r *Reconciler) target(ctx context.Context, run *v1alpha1.RecoveryRun) (engine.Target, error) {
-	return r.reach(ctx, run, *run.Status.Target, capi.RoleApplier)
-}
-
-// verifiable returns the same target, with a read-only role for reads.
-func (r *Reconciler) verifiable(ctx context.Context, run *v1alpha1.RecoveryRun) (engine.Target, error) {
-	return r.reach(ctx, run, *run.Status.Target, capi.RoleApplier, capi.RoleVerifier)
-}
-
-// reach returns access to a pinned cluster with a role, and optionally another role for reads. The
-// credentials of Cluster API are used only to identify the cluster and to request these roles.
-func (r *Reconciler) reach(ctx context.Context, run *v1alpha1.RecoveryRun, pinned v1alpha1.Incarnation, role capi.Role, reads ...capi.Role) (engine.Target, error) {
-	inc := access.Incarnation(run, &pinned)
-	clusters, err := r.ClustersOf(ctx, run, inc.Name)
-	if err != nil {
-		return engine.Target{}, err
-	}
-	config, err := clusters.Connect(ctx, inc)
-	if err != nil {
-		return engine.Target{}, err
-	}
-	guard := func(ctx context.Context) error {
-		health, err := clusters.Probe(ctx, config, 0)
-		if err != nil {
-			return err
-		}
-		if pinned.KubeSystemUID == "" || health.KubeSystemUID != pinned.KubeSystemUID {
-			return recovery.Faultf("IdentityChanged", "the kubeconfig of Cluster %s connects to a different cluster than before (kube-system UID %s, not %s); nothing was written",
-				inc, health.KubeSystemUID, pinned.KubeSystemUID)
-		}
-		return nil
-	}
-	if err := guard(ctx); err != nil {
-		return engine.Target{}, err
-	}
-	target := engine.Target{Config: config, Guard: guard, Simulated: pinned.Simulated}
-	if r.Lend == nil {
-		return target, nil
-	}
-	for _, role := range reads {
-		if target.Reads, err = r.Lend(ctx, config, role); err != nil {
-			return engine.Target{}, err
-		}
-	}
-	var more []rbacv1.PolicyRule
-	if role == capi.RoleDestroyer {
-		if more, err = r.Drainer.Rights(ctx, config); err != nil {
-			return engine.Target{}, err
-		}
-	}
-	if config, err = r.Lend(ctx, config, role, more...); err != nil { // the guard uses it, too
-		return engine.Target{}, err
-	}
-	target.Config = config
-	return target, nil
-}
-
 // pinFoundTarget pins a Cluster that this run created just before a crash. Pin also starts it,
 // because Cluster API does not delete paused Clusters.
 func (r *Reconciler) pinFoundTarget(ctx context.Context, o recovery.Observation) error {
@@ -312,4 +238,27 @@ func (r *Reconciler) pinFoundTarget(ctx context.Context, o recovery.Observation)
 		return err
 	}
 	return r.pinTarget(ctx, o, o.Cluster.Incarnation)
+}
+
+func (r *Reconciler) keepCA(ctx context.Context, o recovery.Observation) error {
+	kept, err := r.caKeys.Keep(ctx, o.Run, o.Now)
+	if err != nil {
+		return err
+	}
+	if err := r.update(ctx, o, func(run *v1alpha1.RecoveryRun, _ time.Time) { steps.RecordIdentity(run, kept) }); err != nil {
+		return err
+	}
+	r.caKeys.RemoveHandedOver(ctx, o.Run)
+	return nil
+}
+
+// handOverCA leaves the CA keys of a deleted run to its plan. If they are lost, the run ends anyway.
+func (r *Reconciler) handOverCA(ctx context.Context, o recovery.Observation) error {
+	err := r.caKeys.HandOver(ctx, o.Run, o.Plan)
+	if recovery.AsFault(err) != nil {
+		r.event(o.Run, "Warning", "%v", err)
+	} else if err != nil {
+		return err
+	}
+	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, _ time.Time) { run.Status.CA = nil })
 }

@@ -16,7 +16,7 @@ func TestEveryActionIsCarriedOut(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	found := 0
+	actions, found := newWorld(t).r.actions, 0
 	ast.Inspect(file, func(n ast.Node) bool {
 		spec, ok := n.(*ast.ValueSpec)
 		if !ok || spec.Type == nil {

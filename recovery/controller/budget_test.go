@@ -277,7 +277,7 @@ func TestReplacedClusterIsDown(t *testing.T) {
 		plan := w.planned()
 		plan.Status.Serving = &v1alpha1.ServingStatus{Plan: active, Cluster: active, Epoch: 1}
 		w.must(w.store.Store.Status().Update(t.Context(), plan))
-		facts, err := w.r.budgetFacts(t.Context(), w.budgeted())
+		facts, err := w.r.budgets.Facts(t.Context(), w.budgeted())
 		if down := facts.Clusters["dev"]; err != nil || down != (active == "spare") {
 			t.Errorf("while %s is active: down=%t, %v", active, down, err)
 		}
@@ -293,7 +293,7 @@ func TestRefreshBudget(t *testing.T) {
 	w.budget(mostDown("50%"))
 	refresh := func() *v1alpha1.TeardownBudget {
 		t.Helper()
-		_, err := w.r.refreshBudget(t.Context(), requestFor("nightly"))
+		_, err := w.r.budgets.Reconcile(t.Context(), requestFor("nightly"))
 		w.must(err)
 		return w.budgeted()
 	}
@@ -309,7 +309,7 @@ func TestRefreshBudget(t *testing.T) {
 	if c := meta.FindStatusCondition(refresh().Status.Conditions, v1alpha1.ConditionReady); c == nil || c.Reason != "Invalid" || !strings.Contains(c.Message, "spec.planSelector") {
 		t.Errorf("%+v", c)
 	}
-	if _, err := w.r.refreshBudget(t.Context(), requestFor("gone")); err != nil {
+	if _, err := w.r.budgets.Reconcile(t.Context(), requestFor("gone")); err != nil {
 		t.Error(err)
 	}
 }

@@ -26,7 +26,7 @@ func (w *world) verdict() *report.Verdict {
 	for i := range list.Items {
 		runs[list.Items[i].UID] = true
 		cm := &corev1.ConfigMap{}
-		key := client.ObjectKey{Namespace: namespace, Name: ReportName(&list.Items[i])}
+		key := client.ObjectKey{Namespace: namespace, Name: recovery.ReportName(&list.Items[i])}
 		if err := w.store.Store.Get(w.t.Context(), key, cm); err != nil {
 			continue
 		}
@@ -79,7 +79,7 @@ func TestReportsAreChained(t *testing.T) {
 	}
 
 	cm := &corev1.ConfigMap{}
-	w.must(w.store.Store.Get(t.Context(), client.ObjectKey{Namespace: namespace, Name: ReportName(w.run("two"))}, cm))
+	w.must(w.store.Store.Get(t.Context(), client.ObjectKey{Namespace: namespace, Name: recovery.ReportName(w.run("two"))}, cm))
 	two.Reason = "another one"
 	raw, err := two.Compress()
 	w.must(err)
@@ -146,7 +146,7 @@ func TestRunsThatFinishAtOnce(t *testing.T) {
 func atStep(step, verb string, o client.Object) bool {
 	switch o := o.(type) {
 	case *corev1.ConfigMap:
-		return step == "create report" && o.Name == "one-report" && o.Annotations[annotationFinishedAt] != ""
+		return step == "create report" && o.Name == "one-report" && o.Annotations["refloat.dev/finished-at"] != ""
 	case *v1alpha1.RecoveryPlan:
 		return step == "link" && verb == "update status" && o.Status.Reports != nil && o.Status.Reports.Recent[0].Run == "one" && o.Status.LastRun == nil
 	case *v1alpha1.RecoveryRun:
@@ -210,12 +210,12 @@ func TestFinalReportIsNotOverwritten(t *testing.T) {
 	w.plan(nil)
 	w.order("one", v1alpha1.OperationDrill)
 	run := w.finish("one")
-	if err := w.r.store(t.Context(), run, func(*report.Report) {}); err == nil {
+	if err := w.r.history.StoreInterim(t.Context(), run, func(*report.Report) {}); err == nil {
 		t.Error("an interim report took the place of the final one")
 	}
-	o, err := w.r.observe(t.Context(), client.ObjectKeyFromObject(run))
+	o, err := w.r.observer.Read(t.Context(), client.ObjectKeyFromObject(run))
 	w.must(err)
-	w.must(w.r.storeFinal(t.Context(), o))
+	w.must(w.r.history.StoreFinal(t.Context(), o))
 	w.intact(1)
 }
 
@@ -234,7 +234,7 @@ func TestStaleLinkIsNotMade(t *testing.T) {
 	}
 	for range 50 {
 		w.step("one")
-		o, err := w.r.observe(t.Context(), client.ObjectKey{Namespace: namespace, Name: "one"})
+		o, err := w.r.observer.Read(t.Context(), client.ObjectKey{Namespace: namespace, Name: "one"})
 		w.must(err)
 		if o.Report.Link == recovery.LinkFits {
 			late = o
@@ -247,7 +247,7 @@ func TestStaleLinkIsNotMade(t *testing.T) {
 	w.fail = nil
 	w.refused("two")
 	w.finish("two")
-	w.must(w.r.linkReport(t.Context(), late))
+	w.must(w.r.history.LinkReport(t.Context(), late))
 	if report.LinkOf(w.planNow(), late.Run.UID) != nil {
 		t.Error("a report with a place that was taken was linked")
 	}

@@ -13,6 +13,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
@@ -54,7 +55,7 @@ func TestChartsArePinned(t *testing.T) {
 		t.Errorf("%d mirrors", len(m))
 	}
 	held := &corev1.ConfigMap{}
-	w.must(w.store.Store.Get(t.Context(), client.ObjectKey{Namespace: namespace, Name: ReportName(run)}, held))
+	w.must(w.store.Store.Get(t.Context(), client.ObjectKey{Namespace: namespace, Name: recovery.ReportName(run)}, held))
 	written, err := report.FromConfigMap(held)
 	w.must(err)
 	if !slices.Equal(written.Charts, []report.Chart{report.Chart(aChart("1.0.0"))}) {

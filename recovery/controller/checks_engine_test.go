@@ -70,7 +70,8 @@ func TestEvaluationWithTheRealEngine(t *testing.T) {
 	server := gittest.NewServer(t, map[string]*gittest.Repo{"fleet.git": repo})
 	identity, err := age.GenerateX25519Identity()
 	w.must(err)
-	w.r.Engine = engine.New(engine.Options{CacheDir: t.TempDir(), Clock: w.clock})
+	w.configure = func(o *Options) { o.Engine = engine.New(engine.Options{CacheDir: t.TempDir(), Clock: w.clock}) }
+	w.replace()
 	w.ready(func(p *v1alpha1.RecoveryPlan) {
 		p.Spec.Source = v1alpha1.GitSource{
 			URL: server.URL("fleet.git"), SecretRef: &v1alpha1.LocalSecretReference{Name: "git"}, Mirrors: []v1alpha1.GitMirror{{URL: "http://127.0.0.1:1/fleet.git"}},

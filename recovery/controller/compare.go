@@ -2,7 +2,6 @@ package controller
 
 import (
 	"errors"
-	"fmt"
 	"maps"
 	"strings"
 	"time"
@@ -44,7 +43,7 @@ func compared(before *comparison, found *engine.Verified, note string, pinned in
 			return c, nil
 		}
 	}
-	return c, errors.New(mismatch(v, pinned))
+	return c, errors.New(report.Mismatch(v, pinned))
 }
 
 func progressing(v *report.Verification) bool {
@@ -69,28 +68,4 @@ func found(v *report.Verification) map[[2]string]int {
 		}
 	}
 	return count
-}
-
-// mismatch describes a mismatch, with the first finding of each kind.
-func mismatch(v *report.Verification, pinned int) string {
-	s := fmt.Sprintf("the cluster does not match Git: %d of %d objects match", v.Matched, pinned)
-	for _, part := range []struct {
-		what     string
-		count    int
-		findings []report.Finding
-	}{
-		{"missing", v.Missing, v.Details.Missing},
-		{"changed", v.Changed, v.Details.Changed},
-		{"unhealthy", v.Unhealthy, v.Details.Unhealthy},
-	} {
-		if part.count == 0 {
-			continue
-		}
-		s += fmt.Sprintf(", %d %s", part.count, part.what)
-		if len(part.findings) > 0 {
-			f := part.findings[0]
-			s += fmt.Sprintf(" (first: %s %s)", f.ID, f.Detail)
-		}
-	}
-	return s
 }

@@ -18,7 +18,8 @@ import (
 // TestDemandForEveryPlan checks that a run waits for approval although its plan does not require it.
 func TestDemandForEveryPlan(t *testing.T) {
 	w := newWorld(t)
-	w.r.Demand = &recovery.Demand{}
+	w.configure = func(o *Options) { o.Demand = &recovery.Demand{} }
+	w.replace()
 	w.plan(nil)
 	inc := w.existing(capi.Stamp{Run: "earlier", Epoch: 1})
 	w.orderBy("ada", "run", v1alpha1.OperationTeardown)

@@ -14,6 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/engine"
 )
 
@@ -36,7 +37,7 @@ func TestDrillIsFrozenHarmless(t *testing.T) {
 		}
 		request := engine.RequestFor(plan, "fleet", name, "", engine.Access{})
 		var err error
-		if request.Drill, err = drillOptions(run); err != nil {
+		if request.Drill, err = rendering.DrillOptions(run); err != nil {
 			return nil, err
 		}
 		return e.Render(t.Context(), request)

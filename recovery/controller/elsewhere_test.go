@@ -65,7 +65,7 @@ func TestExists(t *testing.T) {
 	w.plan(madeElsewhere)
 	plan := &v1alpha1.RecoveryPlan{}
 	w.must(w.store.Store.Get(t.Context(), types.NamespacedName{Namespace: namespace, Name: "plan"}, plan))
-	exists := w.r.existing(w.store.Store)
+	exists := existing(w.r.Access, w.store.Store)
 	if there, err := exists(t.Context(), plan); there || err != nil {
 		t.Errorf("before it was made: %t, %v", there, err)
 	}
@@ -300,7 +300,7 @@ func TestBudgetElsewhere(t *testing.T) {
 	w.budget(mostDown("0"))
 	for _, lost := range []bool{false, true} {
 		w.lost = lost
-		facts, err := w.r.budgetFacts(t.Context(), w.budgeted())
+		facts, err := w.r.budgets.Facts(t.Context(), w.budgeted())
 		if down, known := facts.Clusters["dev"]; err != nil || !known || down != lost {
 			t.Errorf("lost=%t: %v, %v", lost, facts.Clusters, err)
 		}

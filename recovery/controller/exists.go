@@ -12,23 +12,24 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
 )
 
 // NewExists returns a function that reports whether a plan's cluster exists. An unreachable
 // management cluster is an error.
 func NewExists(mgr ctrl.Manager, o Options) (func(context.Context, *v1alpha1.RecoveryPlan) (bool, error), error) {
-	r, err := looking(mgr, o)
+	a, err := accessOf(mgr, o)
 	if err != nil {
 		return nil, err
 	}
-	return r.existing(mgr.GetCache()), nil
+	return existing(a, mgr.GetCache()), nil
 }
 
 // remotePatience is how long to wait for another management cluster, because other plans wait, too.
 // If it does not answer, it is not asked again for a minute.
 const remotePatience = 5 * time.Second
 
-func (r *Reconciler) existing(cached client.Reader) func(context.Context, *v1alpha1.RecoveryPlan) (bool, error) {
+func existing(a *access.Access, cached client.Reader) func(context.Context, *v1alpha1.RecoveryPlan) (bool, error) {
 	var mu sync.Mutex
 	type place struct {
 		namespace string
@@ -48,12 +49,12 @@ func (r *Reconciler) existing(cached client.Reader) func(context.Context, *v1alp
 		mu.Lock()
 		last := failed[at]
 		mu.Unlock()
-		if last.err != nil && r.Clock.Since(last.at) < time.Minute {
+		if last.err != nil && a.Clock.Since(last.at) < time.Minute {
 			return false, fmt.Errorf("the last attempt failed: %w", last.err)
 		}
 		ctx, cancel := context.WithTimeout(ctx, remotePatience)
 		defer cancel()
-		clusters, err := r.ManagementOf(ctx, plan)
+		clusters, err := a.ManagementOf(ctx, plan)
 		var obs capi.Observation
 		if err == nil {
 			obs, err = clusters.Observe(ctx, plan.Namespace, plan.Spec.Cluster.Name)
@@ -61,7 +62,7 @@ func (r *Reconciler) existing(cached client.Reader) func(context.Context, *v1alp
 		mu.Lock()
 		defer mu.Unlock()
 		if delete(failed, at); err != nil {
-			failed[at] = failure{r.Clock.Now(), err}
+			failed[at] = failure{a.Clock.Now(), err}
 		}
 		return obs.Exists, err
 	}

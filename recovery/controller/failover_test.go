@@ -13,11 +13,11 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/controller/hooks"
+	"github.com/refloat-dev/refloat/recovery/controller/serving"
 )
 
 // other creates the plan that takes over from "plan". Its cluster is "spare".
@@ -75,7 +75,7 @@ func (w *world) calls() []string {
 
 func (w *world) serving() *recovery.Serving {
 	w.t.Helper()
-	s, err := ServingOf(w.t.Context(), w.store.Store, namespace, "plan")
+	s, err := serving.Of(w.t.Context(), w.store.Store, namespace, "plan")
 	w.must(err)
 	return s
 }
@@ -139,7 +139,7 @@ func TestFailoverAndBack(t *testing.T) {
 	if got := w.calls(); !slices.Equal(got, []string{"switch-dns", "switch-pager"}) || len(w.posts) != 2 {
 		t.Errorf("hooks %v in %d messages", got, len(w.posts))
 	}
-	body := w.posts[0].Body.(hookBody)
+	body := w.posts[0].Body.(hooks.Body)
 	if body.Kind != "Switch" || body.Epoch != 1 || body.From.Cluster != "dev" || body.To.Cluster != "spare" || body.To.Endpoint == "" {
 		t.Errorf("the hook got %+v", body)
 	}
@@ -384,33 +384,6 @@ func TestKillFailover(t *testing.T) {
 				}
 			}}.everywhere(t)
 		})
-	}
-}
-
-// TestLossOfTheOldState compares the old cluster with the manifests of its own plan. They are
-// rendered only once if both plans have the same.
-func TestLossOfTheOldState(t *testing.T) {
-	plan := v1alpha1.RecoveryPlanSpec{Source: v1alpha1.GitSource{URL: "https://git.example.com/a.git"}, State: []v1alpha1.StatePath{{Path: "state"}}}
-	for name, test := range map[string]struct {
-		change   func(*v1alpha1.RecoveryPlanSpec)
-		rendered engine.Rendered
-		same     bool
-	}{
-		"another cluster": {func(p *v1alpha1.RecoveryPlanSpec) {
-			p.Cluster.Name = "spare"
-			p.Teardown.Policy = v1alpha1.TeardownForbidden
-		}, engine.Rendered{}, true},
-		"another directory":       {func(p *v1alpha1.RecoveryPlanSpec) { p.State = []v1alpha1.StatePath{{Path: "other"}} }, engine.Rendered{}, false},
-		"another repository":      {func(p *v1alpha1.RecoveryPlanSpec) { p.Source.URL = "https://git.example.com/b.git" }, engine.Rendered{}, false},
-		"another branch":          {func(p *v1alpha1.RecoveryPlanSpec) { p.Source.Ref.Branch = "b" }, engine.Rendered{}, false},
-		"other bootstrap Secrets": {func(p *v1alpha1.RecoveryPlanSpec) { p.BootstrapSecrets = []v1alpha1.BootstrapSecret{{Namespace: "b"}} }, engine.Rendered{}, false},
-		"charts":                  {func(*v1alpha1.RecoveryPlanSpec) {}, engine.Rendered{Charts: []gitops.ChartPin{{}}}, false},
-	} {
-		other := *plan.DeepCopy()
-		test.change(&other)
-		if got := sameState(plan, other, &test.rendered); got != test.same {
-			t.Errorf("%s: the same state: %t, want %t", name, got, test.same)
-		}
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery/controller/serving"
 	"github.com/refloat-dev/refloat/recovery/failover"
 )
 
@@ -158,7 +159,7 @@ func TestElsewhere(t *testing.T) {
 	w := newWorld(t)
 	ask := func(want ...string) {
 		t.Helper()
-		says, err := NewElsewhere(w.store.Store, w.store.Store)(t.Context(), &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "plan"}})
+		says, err := serving.NewReplaced(w.store.Store, w.store.Store)(t.Context(), &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "plan"}})
 		w.must(err)
 		for _, part := range want {
 			if !strings.Contains(says, part) {

@@ -63,7 +63,7 @@ func TestLostChartOutputIsNotGeneratedAgain(t *testing.T) {
 	for name, spoil := range map[string]func(w *world, s *corev1.Secret){
 		"deleted": func(w *world, s *corev1.Secret) { w.must(w.store.Store.Delete(t.Context(), s)) },
 		"changed": func(w *world, s *corev1.Secret) {
-			s.Data = map[string][]byte{frozenKey: []byte("canary")}
+			s.Data = map[string][]byte{"releases.json.gz": []byte("canary")}
 			w.must(w.store.Store.Update(t.Context(), s))
 		},
 		"another's": func(w *world, s *corev1.Secret) {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/capi/fake"
+	"github.com/refloat-dev/refloat/recovery/controller/cakeys"
 )
 
 // identities lists the Secrets that store CA keys.
@@ -20,7 +21,7 @@ func (w *world) identities() string {
 	w.must(w.store.Store.List(w.t.Context(), list))
 	var names []string
 	for _, s := range list.Items {
-		if s.Type == TypeIdentity {
+		if s.Type == cakeys.SecretType {
 			names = append(names, s.Name)
 		}
 	}
@@ -92,7 +93,7 @@ func TestIdentityElsewhere(t *testing.T) {
 	w.identityAt(w.far, w.existingElsewhere(), "ca", "sa")
 	exported := func(want string) {
 		t.Helper()
-		id, from, err := w.r.planIdentity(t.Context(), w.planNow())
+		id, from, err := w.r.caKeys.OfPlan(t.Context(), w.planNow())
 		if err != nil || !strings.Contains(from, want) || string(id["ca"]["tls.key"]) != "key of ca" {
 			t.Errorf("an export has %d parts of %q, %v; want %q", len(id), from, err, want)
 		}

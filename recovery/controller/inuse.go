@@ -16,33 +16,34 @@ type InUse func(ctx context.Context, plan *v1alpha1.RecoveryPlan, policy v1alpha
 
 // NewInUse returns an InUse that reads clusters with the same access as runs before a teardown.
 func NewInUse(mgr ctrl.Manager, o Options) (InUse, error) {
-	r, err := looking(mgr, o)
+	a, err := accessOf(mgr, o)
 	if err != nil {
 		return nil, err
 	}
-	return r.inUse, nil
+	return func(ctx context.Context, plan *v1alpha1.RecoveryPlan, policy v1alpha1.InUsePolicy) (string, error) {
+		return inUse(ctx, a, plan, policy)
+	}, nil
 }
 
-// looking returns a reconciler that only reads clusters and works on no run.
-func looking(mgr ctrl.Manager, o Options) (*Reconciler, error) {
-	o = o.withDefaults()
-	clusters, err := clustersOf(mgr, o)
+// accessOf returns the access of runs, for other controllers that read clusters.
+func accessOf(mgr ctrl.Manager, o Options) (*access.Access, error) {
+	clusters, err := NewClusters(mgr, o)
 	if err != nil {
 		return nil, err
 	}
-	r := &Reconciler{Access: access.New(mgr.GetAPIReader(), clusters), Client: mgr.GetClient(), Clock: o.Clock}
-	r.Lend = clusters.LendWith
-	return r, nil
+	a := access.New(mgr.GetClient(), mgr.GetAPIReader(), clusters)
+	a.Lend = clusters.LendWith
+	return a, nil
 }
 
-func (r *Reconciler) inUse(ctx context.Context, plan *v1alpha1.RecoveryPlan, policy v1alpha1.InUsePolicy) (string, error) {
-	config, _, err := r.Live(ctx, plan)
+func inUse(ctx context.Context, a *access.Access, plan *v1alpha1.RecoveryPlan, policy v1alpha1.InUsePolicy) (string, error) {
+	config, _, err := a.Live(ctx, plan)
 	if err != nil || config == nil {
 		return "", err
 	}
-	cluster, err := inuse.Open(r.ReadOnly(ctx, config))
+	cluster, err := inuse.Open(a.ReadOnly(ctx, config))
 	if err != nil {
 		return "", err
 	}
-	return inuse.Find(ctx, cluster, policy, r.Clock.Now())
+	return inuse.Find(ctx, cluster, policy, a.Clock.Now())
 }

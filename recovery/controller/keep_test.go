@@ -18,6 +18,7 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/providers/capi/fake"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/cakeys"
 )
 
 func keep(p *v1alpha1.RecoveryPlan) { p.Spec.Cluster.CA = v1alpha1.CAKeep }
@@ -62,7 +63,7 @@ func (w *world) assertKept(run *v1alpha1.RecoveryRun, purposes ...string) {
 		}
 	}
 	kept := w.secret("run-identity")
-	if kept.Type != TypeIdentity || len(kept.Labels) > 0 || !metav1.IsControlledBy(kept, run) {
+	if kept.Type != cakeys.SecretType || len(kept.Labels) > 0 || !metav1.IsControlledBy(kept, run) {
 		w.t.Errorf("Secret %s: type %s, labels %v, owners %v", kept.Name, kept.Type, kept.Labels, kept.OwnerReferences)
 	}
 	if diff := cmp.Diff(purposes, run.Status.CA.Parts); diff != "" {
@@ -260,7 +261,7 @@ func TestIdentityOutlivesTheCluster(t *testing.T) {
 		for _, purpose := range []string{"ca", "sa"} {
 			id[purpose] = map[string][]byte{"tls.crt": []byte("certificate of " + purpose), "tls.key": []byte("key of " + purpose)}
 		}
-		_, err := ImportIdentity(t.Context(), w.store.Store, plan, id)
+		_, err := cakeys.Import(t.Context(), w.store.Store, plan, id)
 		w.must(err)
 	}
 	torn := func(w *world) {

@@ -61,7 +61,7 @@ func TestLateCleanupContinues(t *testing.T) {
 				return meta.IsStatusConditionFalse(run.Status.Conditions, v1alpha1.ConditionCleanedUp) &&
 					run.Status.Waiting != nil && strings.HasSuffix(run.Status.Waiting.For, " (overdue)")
 			})
-			lock, err := w.r.lock(t.Context(), run, "dev")
+			lock, err := w.r.locks.Read(t.Context(), recovery.Observation{Run: run})
 			if err != nil || lock.State != recovery.LockFree || len(run.Finalizers) == 0 || run.Status.FinishedAt != nil {
 				t.Errorf("the run let go, or keeps its lock: lock %+v (%v), status %+v", lock, err, run.Status)
 			}

@@ -15,6 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/preflight"
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
 
@@ -140,7 +141,7 @@ func TestAcceptedLoss(t *testing.T) {
 		"another policy":   {policy: v1alpha1.LossRefuse},
 		"of another plan":  {policy: v1alpha1.LossRefuseIfNew, spoil: func(_ *world, c *corev1.ConfigMap) { c.OwnerReferences[0].UID = "other" }, note: "does not belong to this plan"},
 		"without owner":    {policy: v1alpha1.LossRefuseIfNew, spoil: func(_ *world, c *corev1.ConfigMap) { c.OwnerReferences = nil }, note: "does not belong to this plan"},
-		"cannot be read":   {policy: v1alpha1.LossRefuseIfNew, spoil: func(_ *world, c *corev1.ConfigMap) { c.BinaryData[acceptedKey] = []byte("x") }, note: "cannot be read"},
+		"cannot be read":   {policy: v1alpha1.LossRefuseIfNew, spoil: func(_ *world, c *corev1.ConfigMap) { c.BinaryData["accepted.json.gz"] = []byte("x") }, note: "cannot be read"},
 		"was never stored": {policy: v1alpha1.LossRefuseIfNew, spoil: func(w *world, c *corev1.ConfigMap) { w.must(w.store.Store.Delete(w.t.Context(), c)) }, note: "no losses were accepted yet"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -154,7 +155,7 @@ func TestAcceptedLoss(t *testing.T) {
 				plan.UID = "plan-uid"
 				w.must(w.store.Store.Update(t.Context(), plan))
 			}
-			name, err := AcceptLoss(t.Context(), w.store.Store, plan, loss.Accept(losing(), "ada", "known", until))
+			name, err := preflight.AcceptLoss(t.Context(), w.store.Store, plan, loss.Accept(losing(), "ada", "known", until))
 			w.must(err)
 			if test.spoil != nil {
 				held := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}

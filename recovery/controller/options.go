@@ -10,7 +10,6 @@ import (
 	"github.com/go-logr/logr"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/types"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/events"
@@ -23,6 +22,17 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/controller/budget"
+	"github.com/refloat-dev/refloat/recovery/controller/cakeys"
+	"github.com/refloat-dev/refloat/recovery/controller/evaluate"
+	"github.com/refloat-dev/refloat/recovery/controller/history"
+	"github.com/refloat-dev/refloat/recovery/controller/hooks"
+	"github.com/refloat-dev/refloat/recovery/controller/lock"
+	"github.com/refloat-dev/refloat/recovery/controller/observe"
+	"github.com/refloat-dev/refloat/recovery/controller/preflight"
+	"github.com/refloat-dev/refloat/recovery/controller/rendering"
+	"github.com/refloat-dev/refloat/recovery/controller/serving"
+	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
@@ -40,7 +50,7 @@ type Options struct {
 	// Drainer releases the external resources of a cluster; nil means package drain.
 	Drainer Drainer
 	// Post calls the hooks of failovers; nil means httpclient.Post.
-	Post Poster
+	Post hooks.Poster
 	// AllowRemoteBases lets kustomizations refer to files by URL.
 	AllowRemoteBases bool
 	// ApplyConcurrency limits the parallel requests of a run while it applies manifests; 0 means 32.
@@ -95,41 +105,58 @@ func AddToScheme(s *runtime.Scheme) error {
 	return nil
 }
 
-// ReportName returns the name of the ConfigMap with the report of a run.
-func ReportName(run *v1alpha1.RecoveryRun) string { return recovery.ReportName(run) }
-
-// Reconciler works on runs.
+// Reconciler carries out the actions of runs, and is the only writer of their status.
 type Reconciler struct {
 	*access.Access
-	// Client writes.
-	Client  client.Client
 	Engine  engine.Engine
 	Drainer Drainer
-	Post    Poster
-	Clock   clock.PassiveClock
 	Events  events.EventRecorder
-	// System, Demand, ApplyConcurrency and ExternalDrivers are the same as in Options.
-	System           string
-	Demand           *recovery.Demand
+	// ApplyConcurrency is the same as in Options.
 	ApplyConcurrency int
-	ExternalDrivers  []string
 
-	lives *lives
+	actions map[recovery.Action]action
+	work    *work.Pool
+	claims  *work.Claims
 
-	work   *workers
-	claims *claims
-	turns  *turns
+	observer  *observe.Observer
+	checker   *preflight.Checker
+	evaluator *evaluate.Evaluator
+	renderer  *rendering.Renderer
+	locks     *lock.Locks
+	budgets   *budget.Budgets
+	caKeys    *cakeys.Store
+	serving   *serving.Records
+	hooks     *hooks.Caller
+	history   *history.Store
 }
 
-// newReconciler returns a Reconciler with its in-memory state. spawn starts long work.
+// newReconciler connects the parts of a Reconciler. spawn starts long work, and notify wakes a run.
 func newReconciler(c client.Client, reader client.Reader, clusters *capi.Clusters, o Options, recorder events.EventRecorder, spawn func(func()), notify func(run client.ObjectKey)) *Reconciler {
-	return &Reconciler{
-		Access: access.New(reader, clusters),
-		Client: c, Engine: o.Engine, Drainer: o.Drainer, Post: o.Post, Clock: o.Clock, Events: recorder,
-		System: o.System, Demand: o.Demand, ApplyConcurrency: o.ApplyConcurrency, ExternalDrivers: o.ExternalDrivers,
-		lives: &lives{known: map[types.UID]life{}},
-		work:  newWorkers(o.Clock, spawn, notify), claims: newClaims(), turns: newTurns(o.Limits),
+	a, pool := access.New(c, reader, clusters), work.NewPool(o.Clock, spawn, notify)
+	a.DrainRights = o.Drainer.Rights
+	r := &Reconciler{
+		Access: a, Engine: o.Engine, Drainer: o.Drainer, Events: recorder, ApplyConcurrency: o.ApplyConcurrency,
+		work:     pool,
+		claims:   work.NewClaims(),
+		renderer: &rendering.Renderer{Access: a, Engine: o.Engine},
+		locks:    &lock.Locks{Access: a, Notify: notify},
+		budgets:  &budget.Budgets{Access: a},
+		caKeys:   &cakeys.Store{Access: a},
+		serving:  &serving.Records{Access: a},
+		hooks:    &hooks.Caller{Access: a, Post: o.Post, Work: pool},
+		history:  &history.Store{Access: a},
 	}
+	r.observer = &observe.Observer{
+		Access: a, Work: pool, Claims: r.claims, Locks: r.locks, Budgets: r.budgets, Serving: r.serving, History: r.history,
+		System: o.System, Demand: o.Demand, Limits: o.Limits,
+	}
+	r.checker = &preflight.Checker{
+		Access: a, Engine: o.Engine, Renderer: r.renderer, CAKeys: r.caKeys, Serving: r.serving, Hooks: r.hooks, Work: pool,
+		Demand: o.Demand, ExternalDrivers: o.ExternalDrivers,
+	}
+	r.evaluator = &evaluate.Evaluator{Access: a, Checker: r.checker, History: r.history, Survey: o.Drainer.Survey}
+	r.actions = r.actionTable()
+	return r
 }
 
 func (r *Reconciler) event(run *v1alpha1.RecoveryRun, reason, format string, args ...any) {

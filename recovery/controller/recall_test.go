@@ -56,8 +56,8 @@ func (w *world) hold(name string) {
 // holdAll stops the automatic runs of all namespaces.
 func (w *world) holdAll() {
 	w.t.Helper()
-	w.r.System = "refloat-system"
-	hold := &v1alpha1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: w.r.System, Name: "stop"}}
+	w.r.observer.System = "refloat-system"
+	hold := &v1alpha1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: w.r.observer.System, Name: "stop"}}
 	hold.Spec = v1alpha1.HoldSpec{Runs: v1alpha1.HoldAutomatic, Reason: "the data center moves"}
 	w.must(w.store.Store.Create(w.t.Context(), hold))
 }

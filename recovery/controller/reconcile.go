@@ -13,6 +13,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/decide"
 	"github.com/refloat-dev/refloat/recovery/failover"
 )
@@ -23,15 +24,15 @@ const maxSteps = 32
 // Reconcile continues a run until it has to wait.
 func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
 	for range maxSteps {
-		o, err := r.observe(ctx, request.NamespacedName)
+		o, err := r.observer.Read(ctx, request.NamespacedName)
 		if apierrors.IsNotFound(err) && o.Run.Name == "" { // the run itself, not an object that it needs
-			r.work.dropNamed(request.NamespacedName)
+			r.work.DropNamed(request.NamespacedName)
 			return ctrl.Result{}, nil
 		}
 		if err != nil {
 			return ctrl.Result{}, r.unseen(ctx, o, err)
 		}
-		r.claims.saw(o.Run.UID, true, o.Now)
+		r.claims.Saw(o.Run.UID, true, o.Now)
 		decision := decide.Next(o)
 		switch decision.Action {
 		case recovery.Rest:
@@ -69,7 +70,7 @@ func (r *Reconciler) setback(ctx context.Context, o recovery.Observation, action
 		return nil // the next observation shows that it is gone
 	}
 	if errors.As(err, &deposed) {
-		r.work.drop(o.Run.UID)
+		r.work.Drop(o.Run.UID)
 		return fmt.Errorf("%s: %w", action, err)
 	}
 	if (action == recovery.StoreReport || action == recovery.LinkReport) && decide.ReportGivenUp(o) {
@@ -97,7 +98,7 @@ func (r *Reconciler) unseen(ctx context.Context, o recovery.Observation, err err
 	if ctx.Err() != nil || s.StartedAt == nil || s.FinishedAt != nil || recovery.Current(o.Run) == nil {
 		return err
 	}
-	o.Unseen = r.claims.saw(o.Run.UID, false, o.Now)
+	o.Unseen = r.claims.Saw(o.Run.UID, false, o.Now)
 	if o.Cluster.Name == "" {
 		o.Cluster.Silent = err.Error()
 	}
@@ -135,7 +136,7 @@ func (r *Reconciler) wait(ctx context.Context, o recovery.Observation, d recover
 	}
 	news := recovery.RecordWaiting(run, d, o.Now)
 	if current := recovery.Current(run); current != nil {
-		progress := r.work.progress(phaseKey(run.UID, current.Name))
+		progress := r.work.Progress(work.PhaseKey(run.UID, current.Name))
 		if progress != nil && (run.Status.Progress == nil || *progress != *run.Status.Progress) {
 			run.Status.Progress, news = progress, true
 		}
@@ -143,7 +144,7 @@ func (r *Reconciler) wait(ctx context.Context, o recovery.Observation, d recover
 	if !news {
 		return ctrl.Result{RequeueAfter: again}, nil
 	}
-	if hold := r.claims.mayWrite(run.UID, o.Now); hold > 0 {
+	if hold := r.claims.MayWrite(run.UID, o.Now); hold > 0 {
 		return ctrl.Result{RequeueAfter: sooner(again, hold)}, nil
 	}
 	if err := r.Client.Status().Update(ctx, run); err != nil {
@@ -164,10 +165,10 @@ func sooner(a, b time.Duration) time.Duration {
 
 // forget removes the in-memory state of a run that this process no longer works on.
 func (r *Reconciler) forget(run *v1alpha1.RecoveryRun) {
-	r.work.drop(run.UID)
-	r.lives.seen(run.UID, false, time.Time{})
+	r.work.Drop(run.UID)
+	r.observer.Forget(run.UID)
 	if run.Status.FinishedAt != nil || run.DeletionTimestamp != nil {
-		r.claims.forget(run.UID)
+		r.claims.Forget(run.UID)
 	}
 }
 

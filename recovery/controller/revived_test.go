@@ -4,9 +4,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
-
-	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
@@ -105,19 +102,4 @@ func TestRegionReturns(t *testing.T) {
 	w.hook = nil
 	w.failsWith("over", recovery.ReasonLivesAgain)
 	w.at("", "dev")
-}
-
-// TestLives checks that two answers with a long gap between them do not count as uninterrupted.
-func TestLives(t *testing.T) {
-	l, now := &lives{known: map[types.UID]life{}}, time.Date(2026, 7, 1, 0, 0, 0, 0, time.UTC)
-	since := l.seen("run", true, now)
-	if got := l.seen("run", true, now.Add(10*time.Second)); got != since {
-		t.Errorf("alive since %s, want %s", got, since)
-	}
-	if late := now.Add(time.Hour); l.seen("run", true, late) != late {
-		t.Error("an hour without a look counts as alive")
-	}
-	if !l.seen("run", false, now).IsZero() || len(l.known) != 0 {
-		t.Errorf("what is dead is remembered: %v", l.known)
-	}
 }

@@ -9,6 +9,7 @@ import (
 
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -403,8 +404,9 @@ func TestRunDeletedMidway(t *testing.T) {
 			if names := w.clusters(); len(names) != want {
 				t.Errorf("clusters %v, want %d", names, want)
 			}
-			lease, err := w.r.lease(t.Context(), run, "dev")
-			if err != nil || lease != nil {
+			lease := &coordinationv1.Lease{}
+			err := w.store.Store.Get(t.Context(), client.ObjectKey{Namespace: namespace, Name: recovery.LockName("dev")}, lease)
+			if !apierrors.IsNotFound(err) {
 				t.Errorf("lease %v, %v", lease, err)
 			}
 		})

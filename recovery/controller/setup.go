@@ -7,12 +7,10 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
-	"k8s.io/client-go/util/workqueue"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	crcontroller "sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
@@ -21,6 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/ctrlopts"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/detection/probe"
@@ -61,39 +60,32 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 	stop := manager.RunnableFunc(func(ctx context.Context) error {
 		<-ctx.Done()
 		close(done)
-		r.work.stop()
+		r.work.Stop()
 		return nil
 	})
 	if err := mgr.Add(stop); err != nil {
 		return fmt.Errorf("set up the shutdown of background work: %w", err)
 	}
 	cached := mgr.GetCache()
-	// The library's priority queue can deadlock if it is shut down under load. That would delay the
-	// end of the process by half a minute.
-	plainQueue := false
 	err = ctrl.NewControllerManagedBy(mgr).
 		Named("recoveryrun").
-		For(&v1alpha1.RecoveryRun{}, builder.WithPredicates(predicate.NewPredicateFuncs(unfinished))).
+		For(&v1alpha1.RecoveryRun{}, builder.WithPredicates(predicate.NewPredicateFuncs(queue.HasWork))).
 		Watches(&v1alpha1.RecoveryRun{}, handler.EnqueueRequestsFromMapFunc(waitingBehind(cached, o.Limits)), builder.WithPredicates(gaveWay)).
-		Watches(&v1alpha1.RecoveryRun{}, handler.EnqueueRequestsFromMapFunc(drillsInTheWay(cached)), builder.WithPredicates(predicate.NewPredicateFuncs(unfinished))).
+		Watches(&v1alpha1.RecoveryRun{}, handler.EnqueueRequestsFromMapFunc(drillsInTheWay(cached)), builder.WithPredicates(predicate.NewPredicateFuncs(queue.HasWork))).
 		Watches(&v1alpha1.RunApproval{}, handler.EnqueueRequestsFromMapFunc(approvedRun)).
 		Watches(&v1alpha1.TeardownBudget{}, handler.EnqueueRequestsFromMapFunc(waitingForTurn(cached)), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		Watches(&v1alpha1.RecoverySchedule{}, handler.EnqueueRequestsFromMapFunc(orderedBy(cached)), builder.WithPredicates(editedOrGone)).
 		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(workingOn(cached))).
 		WatchesRawSource(source.Channel(reported, &handler.EnqueueRequestForObject{})).
-		WithOptions(crcontroller.Options{
-			MaxConcurrentReconciles: o.MaxConcurrent,
-			UsePriorityQueue:        &plainQueue,
-			RateLimiter:             workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](firstBackoff, lastBackoff),
-		}).
+		WithOptions(ctrlopts.New(o.MaxConcurrent, firstBackoff, lastBackoff)).
 		Complete(r)
 	if err != nil {
 		return fmt.Errorf("set up the controller for runs: %w", err)
 	}
-	if err := setupBudgets(mgr, r); err != nil {
+	if err := r.budgets.SetupWithManager(mgr); err != nil {
 		return err
 	}
-	return setupEvaluations(mgr, r)
+	return r.evaluator.SetupWithManager(mgr)
 }
 
 // NewClusters returns the access to clusters that runs use, for other controllers that watch them.
@@ -133,12 +125,6 @@ func direct(mgr ctrl.Manager, config *rest.Config) (client.Client, error) {
 	return c, nil
 }
 
-// unfinished selects runs that still have something to do.
-func unfinished(o client.Object) bool {
-	run, ok := o.(*v1alpha1.RecoveryRun)
-	return ok && (run.Status.FinishedAt == nil || len(run.Finalizers) > 0)
-}
-
 // finished selects runs that have their result. They may still have to clean up.
 func finished(o client.Object) bool {
 	run, ok := o.(*v1alpha1.RecoveryRun)
@@ -159,9 +145,9 @@ func approvedRun(_ context.Context, o client.Object) []reconcile.Request {
 var gaveWay = predicate.Funcs{
 	CreateFunc: func(event.CreateEvent) bool { return false },
 	UpdateFunc: func(e event.UpdateEvent) bool {
-		return unfinished(e.ObjectOld) && (!unfinished(e.ObjectNew) || finished(e.ObjectOld) != finished(e.ObjectNew) || e.ObjectNew.GetDeletionTimestamp() != nil)
+		return queue.HasWork(e.ObjectOld) && (!queue.HasWork(e.ObjectNew) || finished(e.ObjectOld) != finished(e.ObjectNew) || e.ObjectNew.GetDeletionTimestamp() != nil)
 	},
-	DeleteFunc: func(e event.DeleteEvent) bool { return unfinished(e.Object) },
+	DeleteFunc: func(e event.DeleteEvent) bool { return queue.HasWork(e.Object) },
 }
 
 // waitingBehind maps a run that ended to those that may wait for its lock or its place.
@@ -233,4 +219,18 @@ func runsWhere(ctx context.Context, cached client.Reader, namespace string, matc
 		}
 	}
 	return requests
+}
+
+// editedOrGone selects schedules that were changed or deleted. New ones do not matter: at its
+// start, a controller checks every unfinished run anyway.
+var editedOrGone = predicate.And(predicate.GenerationChangedPredicate{}, predicate.Funcs{CreateFunc: func(event.CreateEvent) bool { return false }})
+
+// orderedBy maps a changed or deleted schedule to its runs that have not started.
+func orderedBy(cached client.Reader) handler.MapFunc {
+	return func(ctx context.Context, o client.Object) []reconcile.Request {
+		return runsWhere(ctx, cached, o.GetNamespace(), func(run *v1alpha1.RecoveryRun) bool {
+			by := run.Spec.Schedule
+			return by != nil && by.Name == o.GetName() && run.Status.StartedAt == nil && run.Status.FinishedAt == nil
+		})
+	}
 }

@@ -17,6 +17,8 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/rendering"
+	"github.com/refloat-dev/refloat/recovery/controller/work"
 )
 
 // blind makes lists of Secrets fail, as with a broken conversion webhook or a missing right.
@@ -77,21 +79,23 @@ func TestMissingKindIsNotAMissingRun(t *testing.T) {
 func TestWorkOfARunThatIsGone(t *testing.T) {
 	w := newWorld(t)
 	ended := make(chan struct{})
-	other := workKey{run: "other", what: "waves"}
-	work := newWorkers(w.clock, func(do func()) { go do() }, func(client.ObjectKey) {})
-	until := func(ctx context.Context, _ func(advance)) (any, error) {
+	other := work.Key{Run: "other", What: "waves"}
+	pool := work.NewPool(w.clock, func(do func()) { go do() }, func(client.ObjectKey) {})
+	until := func(ctx context.Context, _ func(work.Progress)) (any, error) {
 		<-ctx.Done()
 		close(ended)
 		return nil, ctx.Err()
 	}
-	work.begin(workKey{run: "uid", what: "waves"}, client.ObjectKey{Namespace: namespace, Name: "gone"}, until)
-	work.put(materialsKey("uid"), &materials{})
-	work.put(other, &materials{})
-	w.r.work = work
+	pool.Begin(work.Key{Run: "uid", What: "waves"}, client.ObjectKey{Namespace: namespace, Name: "gone"}, until)
+	pool.Put(work.RenderKey("uid"), &rendering.Result{})
+	pool.Put(other, &rendering.Result{})
+	w.r.work = pool
 	w.must(w.reconcile("gone"))
 	<-ended
-	if len(work.jobs) != 1 || work.jobs[other] == nil {
-		t.Errorf("%d jobs are left", len(work.jobs))
+	for key, want := range map[work.Key]recovery.WorkState{{Run: "uid", What: "waves"}: recovery.WorkNone, work.RenderKey("uid"): recovery.WorkNone, other: recovery.WorkReady} {
+		if got := pool.State(key).State; got != want {
+			t.Errorf("%v is in state %v, want %v", key, got, want)
+		}
 	}
 }
 

@@ -6,15 +6,13 @@ import (
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests/verify/attestation"
-	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
-	"github.com/refloat-dev/refloat/recovery/detection/probe"
+	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
@@ -41,20 +39,21 @@ type VerifyOptions struct {
 // VerifyPlan compares the live cluster of a plan with the pinned commit of the run that created it.
 // It changes nothing. An error means that it is unknown whether the cluster matches.
 func VerifyPlan(ctx context.Context, c client.Client, o VerifyOptions) (*engine.Verified, error) {
-	r := byHand(c, o.Engine, o.Endpoint)
-	run, err := r.maker(ctx, o)
+	a := access.ForUser(c, o.Endpoint)
+	run, err := lastApplied(ctx, a, o)
 	if err != nil {
 		return nil, err
 	}
-	target, err := r.target(ctx, run)
+	target, err := a.Target(ctx, run)
 	if err != nil {
 		return nil, err
 	}
-	m, err := r.render(ctx, run, run.Status.Pinned.Commit)
+	renderer := &rendering.Renderer{Access: a, Engine: o.Engine}
+	m, err := renderer.Render(ctx, run, run.Status.Pinned.Commit)
 	if err != nil {
 		return nil, err
 	}
-	if m.rendered.Digest != run.Status.Pinned.RenderDigest {
+	if m.Rendered.Digest != run.Status.Pinned.RenderDigest {
 		return nil, recovery.Faultf("RenderChanged", "commit %s renders differently than when run %s applied it; rebuild with this version of Refloat first", run.Status.Pinned.Commit, run.Name)
 	}
 	settings := engine.VerifySettings{
@@ -65,25 +64,19 @@ func VerifyPlan(ctx context.Context, c client.Client, o VerifyOptions) (*engine.
 	if tell == nil {
 		tell = func(engine.ApplyProgress) {}
 	}
-	return o.Engine.Verify(ctx, m.rendered, target, settings, tell)
+	return o.Engine.Verify(ctx, m.Rendered, target, settings, tell)
 }
 
-// byHand returns a Reconciler for the command line, with the rights of its user.
-func byHand(c client.Client, from engine.Engine, endpoint string) *Reconciler {
-	clusters := &capi.Clusters{Client: c, Reader: c, Clock: clock.RealClock{}, Endpoint: endpoint, Records: probe.Records(c)}
-	return &Reconciler{Access: access.New(c, clusters), Client: c, Engine: from, Clock: clock.RealClock{}}
-}
-
-// maker returns the run that created the plan's present cluster.
-func (r *Reconciler) maker(ctx context.Context, o VerifyOptions) (*v1alpha1.RecoveryRun, error) {
+// lastApplied returns the run that created the plan's present cluster.
+func lastApplied(ctx context.Context, a *access.Access, o VerifyOptions) (*v1alpha1.RecoveryRun, error) {
 	plan := &v1alpha1.RecoveryPlan{}
-	if err := r.Reader.Get(ctx, client.ObjectKey{Namespace: o.Namespace, Name: o.Plan}, plan); err != nil {
+	if err := a.Reader.Get(ctx, client.ObjectKey{Namespace: o.Namespace, Name: o.Plan}, plan); err != nil {
 		if apierrors.IsNotFound(err) {
 			return nil, fmt.Errorf("plan %q not found in namespace %q. List plans: refloat get plans", o.Plan, o.Namespace)
 		}
 		return nil, fmt.Errorf("read the plan: %w", err)
 	}
-	clusters, err := r.ManagementOf(ctx, plan)
+	clusters, err := a.ManagementOf(ctx, plan)
 	if err != nil {
 		return nil, err
 	}
@@ -95,7 +88,7 @@ func (r *Reconciler) maker(ctx context.Context, o VerifyOptions) (*v1alpha1.Reco
 		return nil, fmt.Errorf("cluster %s is not running", plan.Spec.Cluster.Name)
 	}
 	runs := &v1alpha1.RecoveryRunList{}
-	if err := r.Reader.List(ctx, runs, client.InNamespace(o.Namespace)); err != nil {
+	if err := a.Reader.List(ctx, runs, client.InNamespace(o.Namespace)); err != nil {
 		return nil, fmt.Errorf("list runs: %w", err)
 	}
 	run := gates.Maker(runs.Items, o.Plan, obs.UID)

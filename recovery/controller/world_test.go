@@ -65,6 +65,8 @@ type world struct {
 	engine *scripted
 	drains *scriptedDrain
 	r      *Reconciler
+	// configure changes the options of the next controllers; may be nil.
+	configure func(*Options)
 
 	mu      sync.Mutex
 	writes  int
@@ -133,6 +135,9 @@ func (w *world) replace() {
 	w.mu.Unlock()
 	c := interceptor.NewClient(w.store.Store, w.faults())
 	o := Options{Clock: w.clock, Engine: w.engine, Drainer: w.drains, Post: w.post, ApplyConcurrency: 7, ExternalDrivers: []string{"rbd.csi.ceph.com"}}.withDefaults()
+	if w.configure != nil {
+		w.configure(&o)
+	}
 	w.r = newReconciler(c, c, w.store.Clusters(c), o, &events.FakeRecorder{}, func(work func()) { work() }, func(run client.ObjectKey) { w.woken = append(w.woken, run.Name) })
 	w.r.Clusters.Records = probe.Records(c)
 	w.r.Managements.Dial = w.dial

@@ -84,3 +84,9 @@ func Index(ctx context.Context, indexer client.FieldIndexer) error {
 	}
 	return nil
 }
+
+// HasWork selects runs that still have something to do.
+func HasWork(o client.Object) bool {
+	run, ok := o.(*v1alpha1.RecoveryRun)
+	return ok && (run.Status.FinishedAt == nil || len(run.Finalizers) > 0)
+}

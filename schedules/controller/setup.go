@@ -7,12 +7,10 @@ import (
 
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/events"
-	"k8s.io/client-go/util/workqueue"
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	crcontroller "sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
@@ -21,6 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/ctrlopts"
 	"github.com/refloat-dev/refloat/schedules"
 )
 
@@ -101,9 +100,6 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 		}
 	}
 	cached := mgr.GetCache()
-	// The library's priority queue can deadlock when it is shut down under load, which would delay
-	// the end of the process by half a minute.
-	plainQueue := false
 	err = ctrl.NewControllerManagedBy(mgr).
 		Named("recoveryschedule").
 		For(&v1alpha1.RecoverySchedule{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
@@ -111,11 +107,7 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 		Watches(&v1alpha1.RecoveryRun{}, handler.EnqueueRequestsFromMapFunc(ofRun(cached)), builder.WithPredicates(runMoved)).
 		Watches(&v1alpha1.Hold{}, handler.EnqueueRequestsFromMapFunc(ofHold(cached, o.System))).
 		WatchesRawSource(source.Channel(called, &handler.EnqueueRequestForObject{})).
-		WithOptions(crcontroller.Options{
-			MaxConcurrentReconciles: o.MaxConcurrent,
-			UsePriorityQueue:        &plainQueue,
-			RateLimiter:             workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](firstBackoff, lastBackoff),
-		}).
+		WithOptions(ctrlopts.New(o.MaxConcurrent, firstBackoff, lastBackoff)).
 		Complete(r)
 	if err != nil {
 		return fmt.Errorf("set up the schedule controller: %w", err)

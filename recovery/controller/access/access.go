@@ -1,6 +1,5 @@
 // Package access reaches everything that a run needs: the objects in its namespace, the Secrets that
-// its plan names, and clusters on any management cluster. It reads without a cache.
-// Only Stamp writes.
+// its plan names, and clusters on any management cluster.
 package access
 
 import (
@@ -8,9 +7,11 @@ import (
 
 	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/client-go/rest"
+	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery/detection/probe"
 	"github.com/refloat-dev/refloat/recovery/management"
 )
 
@@ -18,6 +19,9 @@ import (
 type Access struct {
 	// Reader reads from the API server.
 	Reader client.Reader
+	// Client writes, and reads from the cache.
+	Client client.Client
+	Clock  clock.PassiveClock
 	// Clusters accesses the management cluster that the controller works on. Managements finds that
 	// of each plan's cluster. To reach a cluster of a run, use ClustersOf.
 	Clusters    *capi.Clusters
@@ -25,9 +29,18 @@ type Access struct {
 	// Lend exchanges the credentials of Cluster API for those of a role, valid for an hour; nil
 	// uses them unchanged. more are additional rules.
 	Lend func(ctx context.Context, admin *rest.Config, role capi.Role, more ...rbacv1.PolicyRule) (*rest.Config, error)
+	// DrainRights returns the additional rules of the destroyer role in a cluster. Reach needs it if
+	// Lend is set.
+	DrainRights func(ctx context.Context, admin *rest.Config) ([]rbacv1.PolicyRule, error)
 }
 
-// New returns an Access that uses the credentials of Cluster API unchanged.
-func New(reader client.Reader, clusters *capi.Clusters) *Access {
-	return &Access{Reader: reader, Clusters: clusters, Managements: &management.Finder{Here: clusters, Reader: reader}}
+// New returns an Access that uses the credentials of Cluster API unchanged, and the clock of clusters.
+func New(c client.Client, reader client.Reader, clusters *capi.Clusters) *Access {
+	return &Access{Reader: reader, Client: c, Clock: clusters.Clock, Clusters: clusters, Managements: &management.Finder{Here: clusters, Reader: reader}}
+}
+
+// ForUser returns an Access for the command line, with the rights of its user. It cannot delete
+// clusters. endpoint is the address of the management cluster.
+func ForUser(c client.Client, endpoint string) *Access {
+	return New(c, c, &capi.Clusters{Client: c, Reader: c, Clock: clock.RealClock{}, Endpoint: endpoint, Records: probe.Records(c)})
 }

@@ -7,13 +7,11 @@ import (
 	"time"
 
 	"k8s.io/client-go/rest"
-	"k8s.io/client-go/util/workqueue"
 	"k8s.io/utils/clock"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	crcontroller "sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
@@ -22,6 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/ctrlopts"
 	"github.com/refloat-dev/refloat/recovery/detection/probe"
 )
 
@@ -103,7 +102,6 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 
 func (r *Reconciler) setup(mgr ctrl.Manager, called chan event.GenericEvent) error {
 	cached := mgr.GetCache()
-	plainQueue := false // see the setup in package recovery/controller
 	err := ctrl.NewControllerManagedBy(mgr).
 		Named("failoverpolicy").
 		For(&v1alpha1.FailoverPolicy{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
@@ -114,11 +112,7 @@ func (r *Reconciler) setup(mgr ctrl.Manager, called chan event.GenericEvent) err
 		Watches(&v1alpha1.FailoverPolicy{}, handler.EnqueueRequestsFromMapFunc(sibling(cached)), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(madeBy(cached))).
 		WatchesRawSource(source.Channel(called, &handler.EnqueueRequestForObject{})).
-		WithOptions(crcontroller.Options{
-			MaxConcurrentReconciles: concurrent,
-			UsePriorityQueue:        &plainQueue,
-			RateLimiter:             workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](firstBackoff, lastBackoff),
-		}).
+		WithOptions(ctrlopts.New(concurrent, firstBackoff, lastBackoff)).
 		Complete(r)
 	if err != nil {
 		return fmt.Errorf("set up the controller for failover policies: %w", err)

@@ -1,0 +1,43 @@
+package access
+
+import (
+	"context"
+	"fmt"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
+)
+
+// StampOf returns the mark that this process sets on the clusters of the run.
+func StampOf(o recovery.Observation) capi.Stamp {
+	return capi.Stamp{Run: o.Run.UID, Epoch: o.Claimed}
+}
+
+// OwnsRun checks with a fresh read that this process still owns the run, and that the run has not
+// failed since.
+func (a *Access) OwnsRun(ctx context.Context, o recovery.Observation) error {
+	run := &v1alpha1.RecoveryRun{}
+	if err := a.Reader.Get(ctx, client.ObjectKeyFromObject(o.Run), run); err != nil {
+		return fmt.Errorf("read run %s before a cluster is changed: %w", o.Run.Name, err)
+	}
+	if run.UID != o.Run.UID || run.Status.Epoch != o.Claimed || run.Status.FinishedAt != nil ||
+		(run.Status.Failure == nil) != (o.Run.Status.Failure == nil) {
+		return &capi.DeposedError{Object: "run " + run.Name, Mine: o.Claimed, Found: run.Status.Epoch}
+	}
+	return nil
+}
+
+// OwnedByPlan makes an object be deleted with the plan. It does not block the deletion of the plan,
+// which would need another right.
+func OwnedByPlan(plan *v1alpha1.RecoveryPlan) metav1.OwnerReference {
+	return metav1.OwnerReference{APIVersion: v1alpha1.GroupVersion.String(), Kind: "RecoveryPlan", Name: plan.Name, UID: plan.UID, Controller: new(true)}
+}
+
+// OwnedByRun makes an object be deleted with the run.
+func OwnedByRun(run *v1alpha1.RecoveryRun) metav1.OwnerReference {
+	return *metav1.NewControllerRef(run, v1alpha1.GroupVersion.WithKind("RecoveryRun"))
+}

@@ -1,0 +1,95 @@
+package access
+
+import (
+	"context"
+	"errors"
+
+	rbacv1 "k8s.io/api/rbac/v1"
+	"k8s.io/client-go/rest"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/engine"
+)
+
+// Target returns access to the cluster that the run created, after a check that it is the pinned
+// one. Every write repeats the check.
+func (a *Access) Target(ctx context.Context, run *v1alpha1.RecoveryRun) (engine.Target, error) {
+	return a.Reach(ctx, run, *run.Status.Target, capi.RoleApplier)
+}
+
+// VerifyTarget is like Target, with a read-only role for reads.
+func (a *Access) VerifyTarget(ctx context.Context, run *v1alpha1.RecoveryRun) (engine.Target, error) {
+	return a.Reach(ctx, run, *run.Status.Target, capi.RoleApplier, capi.RoleVerifier)
+}
+
+// Reach returns access to a pinned cluster with a role, and optionally another role for reads. The
+// credentials of Cluster API are used only to identify the cluster and to request these roles.
+func (a *Access) Reach(ctx context.Context, run *v1alpha1.RecoveryRun, pinned v1alpha1.Incarnation, role capi.Role, reads ...capi.Role) (engine.Target, error) {
+	inc := Incarnation(run, &pinned)
+	clusters, err := a.ClustersOf(ctx, run, inc.Name)
+	if err != nil {
+		return engine.Target{}, err
+	}
+	config, err := clusters.Connect(ctx, inc)
+	if err != nil {
+		return engine.Target{}, err
+	}
+	guard := func(ctx context.Context) error {
+		health, err := clusters.Probe(ctx, config, 0)
+		if err != nil {
+			return err
+		}
+		if pinned.KubeSystemUID == "" || health.KubeSystemUID != pinned.KubeSystemUID {
+			return recovery.Faultf("IdentityChanged", "the kubeconfig of Cluster %s connects to a different cluster than before (kube-system UID %s, not %s); nothing was written",
+				inc, health.KubeSystemUID, pinned.KubeSystemUID)
+		}
+		return nil
+	}
+	if err := guard(ctx); err != nil {
+		return engine.Target{}, err
+	}
+	target := engine.Target{Config: config, Guard: guard, Simulated: pinned.Simulated}
+	if a.Lend == nil {
+		return target, nil
+	}
+	for _, role := range reads {
+		if target.Reads, err = a.Lend(ctx, config, role); err != nil {
+			return engine.Target{}, err
+		}
+	}
+	var more []rbacv1.PolicyRule
+	if role == capi.RoleDestroyer {
+		if more, err = a.DrainRights(ctx, config); err != nil {
+			return engine.Target{}, err
+		}
+	}
+	if config, err = a.Lend(ctx, config, role, more...); err != nil { // the guard uses it, too
+		return engine.Target{}, err
+	}
+	target.Config = config
+	return target, nil
+}
+
+// ConnectAnyway connects to a cluster that has to be deleted. Without a kubeconfig, the connection
+// has no credentials, which is enough to see whether the API server answers.
+func ConnectAnyway(ctx context.Context, clusters *capi.Clusters, obs capi.Observation) (*rest.Config, error) {
+	config, err := clusters.Connect(ctx, obs.Incarnation)
+	if LacksKubeconfig(err) && obs.Initialized && obs.Endpoint != "" {
+		return &rest.Config{Host: "https://" + obs.Endpoint, TLSClientConfig: rest.TLSClientConfig{Insecure: true}}, nil
+	}
+	return config, err
+}
+
+// LacksKubeconfig reports whether err means that a Cluster has no kubeconfig Secret.
+func LacksKubeconfig(err error) bool {
+	notReady, ok := errors.AsType[*capi.NotReadyError](err)
+	return ok && notReady.Reason == "NoKubeconfig"
+}
+
+// Denied reports whether a cluster answered but refused the credentials.
+func Denied(err error) bool {
+	var notReady *capi.NotReadyError
+	return errors.As(err, &notReady) && notReady.Reason == capi.ReasonDenied
+}

@@ -1,0 +1,184 @@
+package controller
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/manifests/verify/attestation"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/rendering"
+	"github.com/refloat-dev/refloat/recovery/controller/work"
+	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/report"
+)
+
+// verifySettings returns the settings for a verification. With an unusable signing key there is no
+// attestation, and a note says so, but the run does not fail.
+func (r *Reconciler) verifySettings(ctx context.Context, run *v1alpha1.RecoveryRun) (settings engine.VerifySettings, note string, err error) {
+	plan := run.Status.Pinned.Plan
+	settings = engine.VerifySettings{Thorough: plan.Verify.Thorough, StableFor: recovery.StableFor(plan), Facts: factsOf(run)}
+	settings.Key, err = r.SigningKey(ctx, run)
+	if fault := recovery.AsFault(err); fault != nil {
+		return settings, "no attestation was created: " + fault.Message, nil
+	}
+	return settings, "", err
+}
+
+func factsOf(run *v1alpha1.RecoveryRun) attestation.Facts {
+	target, pinned := run.Status.Target, run.Status.Pinned
+	return attestation.Facts{
+		Cluster: attestation.Cluster{
+			Name: target.Name, Namespace: run.Namespace, UID: string(target.UID), KubeSystemUID: string(target.KubeSystemUID),
+		},
+		Repository: attestation.Repository{URL: pinned.Plan.Source.URL},
+		Plan:       run.Spec.PlanRef.Name, Run: run.Name,
+	}
+}
+
+// keyOf returns the key ID of an envelope, with which users find the public key; empty without an
+// envelope.
+func keyOf(envelope []byte) string {
+	if len(envelope) == 0 {
+		return ""
+	}
+	ids, err := attestation.KeyIDs(envelope)
+	if err != nil || len(ids) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%.64s", ids[0])
+}
+
+func (r *Reconciler) writeBootstrapSecrets(ctx context.Context, o recovery.Observation) error {
+	secrets, err := r.BootstrapSecrets(ctx, o.Run)
+	if err != nil {
+		return err
+	}
+	target, err := r.Target(ctx, o.Run)
+	if err != nil {
+		return err
+	}
+	if err := r.Engine.WriteBootstrapSecrets(ctx, target, secrets); err != nil {
+		return err
+	}
+	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) {
+		recovery.RecordAdvance(run, fmt.Sprintf("%d Secrets written", len(secrets)), now)
+	})
+}
+
+// beginApply starts the waves. After a restart it starts them again, without writing anything
+// twice. On the cluster of a failed run, it also updates what that run applied.
+func (r *Reconciler) beginApply(run *v1alpha1.RecoveryRun) error {
+	m, err := work.Result[*rendering.Result](r.work, work.RenderKey(run.UID))
+	if err != nil {
+		return err
+	}
+	plan := run.Status.Pinned.Plan
+	limits := engine.ApplyLimits{Timeout: recovery.WaveTimeout(plan), Concurrency: r.ApplyConcurrency, Inherited: run.Status.Retried != nil || run.Status.Pinned.ReplacedDigest != ""}
+	if point := plan.Objective.RecoveryPoint; point != nil {
+		limits.RecoveryPoint = point.Duration
+	}
+	if most := plan.Waves.MaxFailures; most != nil {
+		limits.MaxFailures = int(*most)
+	}
+	r.work.Begin(work.PhaseKey(run.UID, v1alpha1.PhaseWaves), client.ObjectKeyFromObject(run), func(ctx context.Context, tell func(work.Progress)) (any, error) {
+		target, err := r.Target(ctx, run)
+		if err != nil {
+			return nil, err
+		}
+		return r.Engine.Apply(ctx, m.Rendered, target, limits, func(p engine.ApplyProgress) {
+			tell(work.Progress{Progress: p.Progress, Waiting: p.Waiting, Since: p.Since, Until: p.Until})
+		})
+	})
+	return nil
+}
+
+func (r *Reconciler) recordWaves(ctx context.Context, o recovery.Observation) error {
+	objects, err := work.Result[[]report.Object](r.work, work.PhaseKey(o.Run.UID, v1alpha1.PhaseWaves))
+	if err != nil {
+		return err
+	}
+	stored, err := r.storeDetails(ctx, o)
+	if err != nil {
+		return err
+	}
+	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) {
+		if stored {
+			run.Status.ReportRef = &v1alpha1.LocalConfigMapReference{Name: recovery.ReportName(run)}
+		}
+		recovery.RecordAdvance(run, fmt.Sprintf("%d objects applied and settled", len(objects)), now)
+	})
+}
+
+// beginVerify compares the cluster with the manifests, and repeats that while differences may still
+// disappear.
+func (r *Reconciler) beginVerify(run *v1alpha1.RecoveryRun) error {
+	m, err := work.Result[*rendering.Result](r.work, work.RenderKey(run.UID))
+	if err != nil {
+		return err
+	}
+	key := work.PhaseKey(run.UID, v1alpha1.PhaseVerify)
+	before, err := work.Result[*comparison](r.work, key)
+	if err != nil {
+		before = nil // this is the first comparison
+	}
+	r.work.Begin(key, client.ObjectKeyFromObject(run), func(ctx context.Context, tell func(work.Progress)) (any, error) {
+		target, err := r.VerifyTarget(ctx, run)
+		if err != nil {
+			return nil, err
+		}
+		settings, note, err := r.verifySettings(ctx, run)
+		if err != nil {
+			return nil, err
+		}
+		v, err := r.Engine.Verify(ctx, m.Rendered, target, settings, func(p engine.ApplyProgress) {
+			tell(work.Progress{Progress: p.Progress, Waiting: p.Waiting, Since: p.Since, Until: p.Until})
+		})
+		if err != nil {
+			return nil, err
+		}
+		return compared(before, v, note, int(run.Status.Pinned.Objects), r.Clock.Now())
+	})
+	return nil
+}
+
+func (r *Reconciler) recordVerification(ctx context.Context, o recovery.Observation) error {
+	c, err := work.Result[*comparison](r.work, work.PhaseKey(o.Run.UID, v1alpha1.PhaseVerify))
+	if err != nil {
+		return err
+	}
+	v := c.verification
+	stored, err := r.storeDetails(ctx, o)
+	if err != nil {
+		return err
+	}
+	var failure *v1alpha1.Failure
+	err = r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) {
+		if stored {
+			run.Status.ReportRef = &v1alpha1.LocalConfigMapReference{Name: recovery.ReportName(run)}
+		}
+		run.Status.Verification = &v1alpha1.VerificationSummary{
+			Rendered: int32(v.Rendered), Matched: int32(v.Matched), Missing: int32(v.Missing), Changed: int32(v.Changed),
+			Extra: int32(v.Extra), Healthy: int32(v.Healthy), NotProvable: int32(v.NotProvable), NotReported: int32(v.NotReported),
+			Skipped: int32(v.Skipped), Exempt: int32(v.Exempt), Weak: int32(v.Weak),
+			AttestationKeyID: keyOf(c.attestation),
+		}
+		if v.StableSeconds > 0 {
+			run.Status.Verification.StableFor = &metav1.Duration{Duration: recovery.StableFor(run.Status.Pinned.Plan)}
+		}
+		if complete := v.Rendered == int(run.Status.Pinned.Objects); complete && v.Matches() {
+			recovery.RecordVerified(run, now)
+			return
+		}
+		failure = &v1alpha1.Failure{Phase: v1alpha1.PhaseVerify, Reason: "NotMatching", Message: report.Mismatch(v, int(run.Status.Pinned.Objects))}
+		recovery.RecordFailure(run, *failure, now)
+	})
+	if err == nil && failure != nil {
+		r.event(o.Run, "Failed", "%s: %s", failure.Phase, failure.Message)
+	}
+	return err
+}

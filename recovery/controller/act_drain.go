@@ -1,0 +1,243 @@
+package controller
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	rbacv1 "k8s.io/api/rbac/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/discovery"
+	"k8s.io/client-go/dynamic"
+	"k8s.io/client-go/kubernetes"
+	"k8s.io/client-go/rest"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/controller/work"
+	"github.com/refloat-dev/refloat/recovery/drain"
+	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/steps"
+)
+
+// Drainer releases the external resources of a cluster. Package drain describes each method.
+type Drainer interface {
+	// Rights returns the rights that the destroyer role needs in this cluster besides its own.
+	Rights(ctx context.Context, admin *rest.Config) ([]rbacv1.PolicyRule, error)
+	Survey(ctx context.Context, target engine.Target, m drain.Mandate) (drain.Survey, error)
+	Drain(ctx context.Context, target engine.Target, o drain.Options) (drain.Outcome, error)
+	Resume(ctx context.Context, target engine.Target) error
+}
+
+type drainer struct{}
+
+func drainClient(target engine.Target) (drain.Client, error) {
+	config := rest.CopyConfig(target.Config)
+	config.Timeout = 0 // watches stay open; each request has its own limit
+	access, err := kubernetes.NewForConfig(config)
+	if err != nil {
+		return drain.Client{}, fmt.Errorf("create a client for the drain: %w", err)
+	}
+	objects, err := dynamic.NewForConfig(config)
+	if err != nil {
+		return drain.Client{}, fmt.Errorf("create a client for the drain: %w", err)
+	}
+	return drain.Client{Kubernetes: access, Dynamic: objects, Served: func(ctx context.Context) ([]*metav1.APIResourceList, error) { return kindsServed(ctx, target.Config) }}, nil
+}
+
+// discoveryTimeout limits discovery, which takes no context.
+const discoveryTimeout = 15 * time.Second
+
+// kindsServed returns the kinds that a cluster serves. It skips API services that do not answer,
+// because the kinds that stand for external resources are served by the cluster itself.
+func kindsServed(ctx context.Context, config *rest.Config) ([]*metav1.APIResourceList, error) {
+	if err := ctx.Err(); err != nil {
+		return nil, err
+	}
+	config = rest.CopyConfig(config)
+	config.Timeout = discoveryTimeout
+	asks, err := discovery.NewDiscoveryClientForConfig(config)
+	if err != nil {
+		return nil, fmt.Errorf("create a client for discovery: %w", err)
+	}
+	lists, err := asks.ServerPreferredResources()
+	if err != nil && !discovery.IsGroupDiscoveryFailedError(err) {
+		return nil, fmt.Errorf("list the kinds of the cluster: %w", err)
+	}
+	return lists, nil
+}
+
+func (drainer) Rights(ctx context.Context, admin *rest.Config) ([]rbacv1.PolicyRule, error) {
+	lists, err := kindsServed(ctx, admin)
+	return drain.Rights(lists), err
+}
+
+func (drainer) Survey(ctx context.Context, target engine.Target, m drain.Mandate) (drain.Survey, error) {
+	c, err := drainClient(target)
+	if err != nil {
+		return drain.Survey{}, err
+	}
+	return c.Survey(ctx, m)
+}
+
+func (drainer) Drain(ctx context.Context, target engine.Target, o drain.Options) (drain.Outcome, error) {
+	c, err := drainClient(target)
+	if err != nil {
+		return drain.Outcome{}, err
+	}
+	return c.Drain(ctx, o)
+}
+
+func (drainer) Resume(ctx context.Context, target engine.Target) error {
+	c, err := drainClient(target)
+	if err != nil {
+		return err
+	}
+	return c.Resume(ctx)
+}
+
+func (r *Reconciler) drain(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
+	key, ok := work.DrainKey(o.Run)
+	if !ok {
+		return fmt.Errorf("phase %s has no drain", recovery.Current(o.Run).Name)
+	}
+	switch d.Action {
+	case recovery.SurveyDrain:
+		r.work.Begin(key, client.ObjectKeyFromObject(o.Run), func(ctx context.Context, _ func(work.Progress)) (any, error) { return r.survey(ctx, o) })
+		return nil
+	case recovery.DrainCluster:
+		r.work.Begin(key, client.ObjectKeyFromObject(o.Run), func(ctx context.Context, tell func(work.Progress)) (any, error) { return r.giveBack(ctx, o, tell) })
+		return nil
+	case recovery.RecordSurveyed:
+		found, err := work.Result[steps.Surveyed](r.work, key)
+		if err != nil {
+			return err
+		}
+		return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { steps.RecordSurvey(run, found, now) })
+	default:
+		out, err := work.Result[drain.Outcome](r.work, key)
+		if err != nil {
+			return err
+		}
+		if err := r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { steps.RecordDrain(run, out, now) }); err != nil {
+			return err
+		}
+		if !out.Complete {
+			r.event(o.Run, "Warning", "the drain of Cluster %s timed out while waiting for %s", recovery.Doomed(o.Run).Name, out.Waiting)
+		}
+		return nil
+	}
+}
+
+func (r *Reconciler) recordHeld(ctx context.Context, o recovery.Observation) error {
+	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { steps.RecordLedger(run, o.Cluster.Ledger, now) })
+}
+
+// survey lists the external resources of the cluster. A dead cluster is deleted without a drain. So
+// is a drill's after any fault, because nothing else would delete it.
+func (r *Reconciler) survey(ctx context.Context, o recovery.Observation) (steps.Surveyed, error) {
+	began := r.Clock.Now()
+	target, err := r.doomed(ctx, o)
+	var found drain.Survey
+	if err == nil {
+		bounded, cancel := context.WithTimeout(ctx, recovery.SilentPatience)
+		defer cancel()
+		found, err = r.Drainer.Survey(bounded, target, steps.DrainMandate(o.Run, r.Clock.Now()))
+	}
+	silent := r.work.Silence(o.Run.UID, err != nil, began)
+	if err == nil {
+		return steps.Surveyed{Survey: found}, nil
+	}
+	fault := recovery.AsFault(err)
+	switch {
+	case fault != nil && recovery.Current(o.Run).Name == v1alpha1.PhaseCleanup:
+		return steps.Surveyed{Outcome: v1alpha1.DrainSkipped, Message: "not drained: " + fault.Message}, nil
+	case fault != nil || ctx.Err() != nil || silent < recovery.SilentPatience:
+		return steps.Surveyed{}, err
+	}
+	return steps.Surveyed{Outcome: v1alpha1.DrainUnreachable, Message: "not drained: " + err.Error()}, nil
+}
+
+// giveBack drains until the plan's time limit, which counts from the first attempt.
+func (r *Reconciler) giveBack(ctx context.Context, o recovery.Observation, tell func(work.Progress)) (drain.Outcome, error) {
+	record := recovery.Doomed(o.Run).Drain
+	limit := recovery.DrainTimeout(recovery.DoomedPlan(o.Run))
+	until := record.StartedAt.Add(limit)
+	left := until.Sub(r.Clock.Now())
+	if left <= 0 {
+		return drain.Outcome{Unseen: true, Waiting: "a running controller"}, nil
+	}
+	target, err := r.doomed(ctx, o)
+	if err != nil {
+		return drain.Outcome{}, err
+	}
+	// The new epoch is set before the drain, so a process that lost the run notices at its next
+	// step.
+	if err := r.Stamp(ctx, o.Run, recovery.Doomed(o.Run), access.StampOf(o)); err != nil {
+		return drain.Outcome{}, err
+	}
+	bounded, cancel := context.WithTimeout(ctx, left)
+	defer cancel()
+	since := r.Clock.Now()
+	return r.Drainer.Drain(bounded, target, drain.Options{
+		Newest: newest(record), Limit: limit, Mandate: steps.DrainMandate(o.Run, r.Clock.Now()), Kept: steps.KeptOutside(record),
+		Guard: func(ctx context.Context) error {
+			if err := r.OwnsRun(ctx, o); err != nil {
+				return err
+			}
+			return target.Guard(ctx)
+		},
+		Tell: func(waiting string) { tell(work.Progress{Waiting: waiting, Since: since, Until: until}) },
+	})
+}
+
+func newest(record *v1alpha1.DrainRecord) time.Time {
+	if record.Newest == nil {
+		return time.Time{}
+	}
+	return record.Newest.Time
+}
+
+// doomed returns access to the cluster that the phase deletes, after a check that it is the pinned
+// one.
+func (r *Reconciler) doomed(ctx context.Context, o recovery.Observation) (engine.Target, error) {
+	return r.Reach(ctx, o.Run, *recovery.Doomed(o.Run), capi.RoleDestroyer)
+}
+
+const (
+	// resumeTimeout limits one attempt to restart what a drain stopped.
+	resumeTimeout = 30 * time.Second
+	// resumePatience is how long a failed run tries. A short outage must not leave a cluster
+	// without its controllers, but the run has to end.
+	resumePatience = 5 * time.Minute
+)
+
+// resumeDrained restarts what a drain stopped. It retries after errors that may pass.
+func (r *Reconciler) resumeDrained(ctx context.Context, o recovery.Observation) error {
+	if current := recovery.Current(o.Run); current != nil { // it is drained again later
+		r.work.Abandon(work.SurveyKey(o.Run.UID, current.Name), work.DrainingKey(o.Run.UID, current.Name))
+	}
+	bounded, cancel := context.WithTimeout(ctx, resumeTimeout)
+	defer cancel()
+	target, err := r.Reach(bounded, o.Run, *o.Run.Status.Previous, capi.RoleDestroyer)
+	if err == nil {
+		err = r.Drainer.Resume(bounded, target)
+	}
+	patience := work.Key{Run: o.Run.UID, What: "resume"}
+	if o.Run.Spec.Suspend && recovery.Current(o.Run) != nil {
+		r.work.Forget(patience) // a suspended run does not have to end, so it keeps trying
+	}
+	var gone *capi.NotFoundError
+	lasts := errors.As(err, &gone) || recovery.AsFault(err) != nil
+	if err != nil && !lasts && r.Clock.Since(r.work.Since(patience)) < resumePatience {
+		return fmt.Errorf("restart the stopped workloads of Cluster %s: %w", o.Run.Status.Previous.Name, err)
+	}
+	if err != nil {
+		r.event(o.Run, "Warning", "cannot restart the stopped workloads of Cluster %s: %v", o.Run.Status.Previous.Name, err)
+	}
+	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { steps.RecordResumed(run, err, now) })
+}

@@ -1,0 +1,102 @@
+package controller
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/work"
+	"github.com/refloat-dev/refloat/recovery/failover"
+)
+
+func (r *Reconciler) recordFence(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
+	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { failover.RecordFenced(run, d.Message, now) })
+}
+
+// askUnfenced asks a user to approve that the failover continues without a fence.
+func (r *Reconciler) askUnfenced(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
+	err := r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { failover.RecordAskUnfenced(run, d.Message, now) })
+	if err != nil {
+		return err
+	}
+	r.event(o.Run, "CouldNotFence", "%s", d.Message)
+	if call := failover.PendingCall(o.Run); call != nil {
+		r.work.Forget(work.CallKey(o.Run.UID, call)) // it is tried again while the user decides
+	}
+	return nil
+}
+
+func (r *Reconciler) takeUnfenced(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
+	r.work.Drop(o.Run.UID)
+	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { failover.RecordUnfenced(run, d.Approval, now) })
+}
+
+// createAhead creates the new cluster while the old one is being deleted. It is recorded first, for
+// a run that undoes the failover. Only Provision deletes what an earlier failover left.
+func (r *Reconciler) createAhead(ctx context.Context, o recovery.Observation) error {
+	run, err := r.updated(ctx, o, failover.RecordAhead)
+	if err != nil {
+		return err
+	}
+	o.Run = run
+	err = r.assemble(ctx, o)
+	var deposed *capi.DeposedError
+	// A conflict means that the run changed in the meantime. The cluster exists and is pinned
+	// later.
+	if err == nil || errors.As(err, &deposed) || apierrors.IsConflict(err) || ctx.Err() != nil {
+		return err
+	}
+	r.event(run, "Warning", "Cluster %s is created after the old one is deleted, because it cannot be created now: %v", run.Status.Target.Name, err)
+	return nil
+}
+
+func (r *Reconciler) actOnHooks(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
+	call := failover.PendingCall(o.Run)
+	if call == nil {
+		return errors.New("no hook to call; retrying")
+	}
+	switch d.Action {
+	case recovery.GiveUpCall:
+		return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, _ time.Time) { failover.RecordGivenUp(run, call.Name, d.Message) })
+	case recovery.RecordCall:
+		return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { failover.RecordCalled(run, call.Name, now) })
+	case recovery.CallHook:
+		r.work.Begin(work.CallKey(o.Run.UID, call), client.ObjectKeyFromObject(o.Run), func(ctx context.Context, _ func(work.Progress)) (any, error) {
+			return r.hooks.Call(ctx, o, call)
+		})
+		return nil
+	}
+	answer, err := work.Result[string](r.work, work.CallKey(o.Run.UID, call))
+	if err != nil {
+		return err
+	}
+	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { failover.RecordAnswered(run, call.Name, answer, now) })
+}
+
+func (r *Reconciler) raiseEpoch(ctx context.Context, o recovery.Observation) error {
+	epoch, err := r.serving.Begin(ctx, o)
+	if err != nil {
+		return err
+	}
+	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, _ time.Time) { failover.RecordEpoch(run, epoch) })
+}
+
+func (r *Reconciler) commit(ctx context.Context, o recovery.Observation) error {
+	if err := r.serving.Commit(ctx, o); err != nil {
+		return err
+	}
+	return r.update(ctx, o, failover.RecordCommitted)
+}
+
+func (r *Reconciler) rollBack(ctx context.Context, o recovery.Observation) error {
+	if err := r.serving.RollBack(ctx, o); err != nil {
+		return err
+	}
+	return r.update(ctx, o, failover.RecordGivenBack)
+}

@@ -1,0 +1,228 @@
+package controller
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/manifests/render/helm"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/controller/preflight"
+	"github.com/refloat-dev/refloat/recovery/controller/rendering"
+	"github.com/refloat-dev/refloat/recovery/controller/work"
+	"github.com/refloat-dev/refloat/recovery/gates"
+)
+
+func (r *Reconciler) beginPreflight(run *v1alpha1.RecoveryRun) {
+	r.work.Begin(work.PhaseKey(run.UID, v1alpha1.PhasePreflight), client.ObjectKeyFromObject(run), func(ctx context.Context, _ func(work.Progress)) (any, error) {
+		return r.checker.Check(ctx, run)
+	})
+}
+
+func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation) error {
+	f, err := work.Result[*preflight.Findings](r.work, work.PhaseKey(o.Run.UID, v1alpha1.PhasePreflight))
+	if err != nil {
+		return err
+	}
+	rendered := f.Manifests.Rendered
+	if f.Target != nil {
+		// The epoch is set before the cluster is touched. No other run works on it, because this
+		// one has the lock.
+		if err := r.Stamp(ctx, f.Located, f.Target, access.StampOf(o)); err != nil {
+			return err
+		}
+	}
+	if err := r.pinFound(ctx, f); err != nil {
+		return err
+	}
+	frozen, err := r.renderer.Freeze(ctx, o, rendered.Frozen)
+	if err != nil {
+		return err
+	}
+	r.work.Put(work.RenderKey(o.Run.UID), f.Manifests)
+	stored, err := r.storeInterim(ctx, o)
+	if err != nil {
+		return err
+	}
+	err = r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) {
+		p := run.Status.Pinned
+		p.Commit, p.RenderDigest, p.ClusterDigest = rendered.Commit, rendered.Digest, rendered.ClusterDigest
+		p.RebuildDigest = rendered.RebuildDigest
+		p.Infrastructure, p.FrozenSecret = f.Manifests.Cluster.Infrastructure(), frozen
+		p.Origin = rendered.Origin
+		f.Manifests.PinSources(p)
+		p.Objects, p.Waves = int32(len(rendered.State)), int32(rendered.Waves)
+		if !rendered.CommitTime.IsZero() {
+			at := metav1.NewTime(rendered.CommitTime)
+			p.CommitTime = &at
+		}
+		p.ManagementUID = f.Located.Status.Pinned.ManagementUID
+		run.Status.Previous, run.Status.CA = f.Previous, f.CA
+		run.Status.Blockers = f.Blockers
+		gates.RecordLoss(run, f.Loss)
+		if stored {
+			run.Status.ReportRef = &v1alpha1.LocalConfigMapReference{Name: recovery.ReportName(run)}
+		}
+		run.Status.Target, run.Status.Retried = f.Target, f.Retried
+		if run.Status.Failover != nil {
+			run.Status.Failover.Standby, run.Status.Failover.Apart = f.Standby, f.Apart
+			run.Status.Failover.FromManagementUID, run.Status.Failover.Answered = f.Located.Status.Failover.FromManagementUID, f.Located.Status.Failover.Answered
+		}
+		if f.Target == nil && run.Spec.Operation != v1alpha1.OperationTeardown {
+			run.Status.Target = &v1alpha1.Incarnation{Name: f.Manifests.Cluster.Name}
+		}
+		gates.RecordDemand(run, o.Demand)
+		recovery.RecordAdvance(run, fmt.Sprintf("%s at commit %s%s", recovery.Extent(p), short(p.Commit), provenance(p.Origin)), now)
+	})
+	if err != nil {
+		return err
+	}
+	r.work.Silence(o.Run.UID, false, o.Now) // an approval may take a day, and a dead cluster may come back in that time
+	for _, note := range append(f.Manifests.Notes(), f.Notes...) {
+		r.event(o.Run, "Warning", "%s", note)
+	}
+	return nil
+}
+
+// pinFound stores the identity of the cluster that the run deletes, so that later runs know it.
+func (r *Reconciler) pinFound(ctx context.Context, f *preflight.Findings) error {
+	if f.Previous == nil || f.Previous.KubeSystemUID == "" {
+		return nil
+	}
+	clusters, err := r.ClustersOf(ctx, f.Located, f.Previous.Name)
+	if err != nil {
+		return err
+	}
+	err = clusters.Pin(ctx, access.Incarnation(f.Located, f.Previous), f.Previous.KubeSystemUID)
+	if _, gone := errors.AsType[*capi.NotFoundError](err); gone {
+		return nil // the next phase finds that out
+	}
+	return err
+}
+
+// previewAgain repeats the last checks of the preflight with the pinned rendering, and stores the
+// result.
+func (r *Reconciler) previewAgain(_ context.Context, o recovery.Observation) error {
+	key := work.PreviewKey(o.Run.UID)
+	m, err := work.Result[*rendering.Result](r.work, work.RenderKey(o.Run.UID))
+	if err != nil {
+		return err
+	}
+	r.work.Begin(key, client.ObjectKeyFromObject(o.Run), func(ctx context.Context, _ func(work.Progress)) (any, error) {
+		return r.checker.CheckAgain(ctx, o.Run, m)
+	})
+	return nil
+}
+
+// recordPreview stores what the repeated checks found.
+func (r *Reconciler) recordPreview(ctx context.Context, o recovery.Observation) error {
+	key := work.PreviewKey(o.Run.UID)
+	f, err := work.Result[*preflight.Findings](r.work, key)
+	if err != nil {
+		return err
+	}
+	stored, err := r.storeInterim(ctx, o)
+	if err != nil {
+		return err
+	}
+	err = r.update(ctx, o, func(run *v1alpha1.RecoveryRun, _ time.Time) {
+		if stored {
+			run.Status.ReportRef = &v1alpha1.LocalConfigMapReference{Name: recovery.ReportName(run)}
+		}
+		if p := run.Status.Previous; p != nil && p.KubeSystemUID == "" {
+			p.KubeSystemUID = f.Previous.KubeSystemUID
+		}
+		run.Status.Blockers = f.Blockers
+		gates.RecordLossAgain(run, f.Loss, f.LookedAt)
+	})
+	if err != nil {
+		return err
+	}
+	r.work.Forget(key)
+	for _, note := range f.Notes {
+		r.event(o.Run, "Warning", "%s", note)
+	}
+	return nil
+}
+
+func short(hash string) string {
+	const enough = 12
+	return hash[:min(len(hash), enough)]
+}
+
+// deletedOne reports whether the run has requested the deletion of a cluster.
+func deletedOne(run *v1alpha1.RecoveryRun) bool {
+	return run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil
+}
+
+// beginPrepare renders the pinned commit again, after a restart. The next observation shows whether
+// the result differs.
+func (r *Reconciler) beginPrepare(run *v1alpha1.RecoveryRun) {
+	r.work.Begin(work.RenderKey(run.UID), client.ObjectKeyFromObject(run), func(ctx context.Context, _ func(work.Progress)) (any, error) {
+		m, err := r.renderer.Render(ctx, run, run.Status.Pinned.Commit)
+		if errors.Is(err, helm.ErrLimit) || err != nil && deletedOne(run) {
+			// The same commit was rendered before, so the error may pass, and the cluster must come
+			// back: try again until the phase times out.
+			return nil, fmt.Errorf("render commit %s again: %s", short(run.Status.Pinned.Commit), err.Error())
+		}
+		if err != nil {
+			return nil, err
+		}
+		return m, nil
+	})
+}
+
+// recordRender pins manifests that differ from those of the preflight.
+func (r *Reconciler) recordRender(ctx context.Context, o recovery.Observation) error {
+	m, err := work.Result[*rendering.Result](r.work, work.RenderKey(o.Run.UID))
+	if err != nil {
+		return err
+	}
+	rendered := m.Rendered
+	frozen, err := r.renderer.Freeze(ctx, o, rendered.Frozen)
+	if err != nil {
+		return err
+	}
+	err = r.update(ctx, o, func(run *v1alpha1.RecoveryRun, _ time.Time) {
+		p := run.Status.Pinned
+		if p.ReplacedDigest == "" {
+			p.ReplacedDigest = p.RenderDigest
+		}
+		if !rendering.ClusterCreated(run) {
+			p.ClusterDigest = rendered.ClusterDigest
+		}
+		p.RenderDigest, p.RebuildDigest, p.FrozenSecret = rendered.Digest, rendered.RebuildDigest, frozen
+		m.PinSources(p)
+		p.Objects, p.Waves = int32(len(rendered.State)), int32(rendered.Waves)
+	})
+	if err != nil {
+		return err
+	}
+	r.event(o.Run, "Warning", "commit %s renders differently since Refloat restarted; the run continues with the new manifests", short(rendered.Commit))
+	return nil
+}
+
+// provenance returns the end of the preflight's message: what users should know about the commit.
+func provenance(o *v1alpha1.CommitOrigin) string {
+	if o == nil {
+		return ""
+	}
+	var text string
+	if o.Stale {
+		text = "; remote unreachable, taken from the last fetch"
+		if o.FetchedAt != nil {
+			text += " at " + o.FetchedAt.UTC().Format(time.RFC3339)
+		}
+	}
+	for _, signature := range o.SignedBy {
+		text += "; " + signature
+	}
+	return text
+}

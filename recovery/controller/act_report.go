@@ -1,0 +1,62 @@
+package controller
+
+import (
+	"context"
+
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/preflight"
+	"github.com/refloat-dev/refloat/recovery/controller/rendering"
+	"github.com/refloat-dev/refloat/recovery/controller/work"
+	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/report"
+)
+
+// storeInterim stores the results of background work before the status changes, because they would
+// be lost with the process. It reports whether there were any.
+func (r *Reconciler) storeInterim(ctx context.Context, o recovery.Observation) (bool, error) {
+	current := recovery.Current(o.Run)
+	if current == nil {
+		return false, nil
+	}
+	key := work.PhaseKey(o.Run.UID, current.Name)
+	objects, noObjects := work.Result[[]report.Object](r.work, key)
+	compared, noVerdict := work.Result[*comparison](r.work, key)
+	found, noFindings := work.Result[*preflight.Findings](r.work, key)
+	previewed := noFindings == nil && found != nil && found.Loss != (gates.LossFound{})
+	if noObjects != nil && noVerdict != nil && !previewed && len(found.Drilled()) == 0 {
+		return false, nil
+	}
+	return true, r.history.StoreInterim(ctx, o.Run, func(earlier *report.Report) {
+		if noObjects == nil {
+			earlier.Waves = report.WavesOf(objects)
+		}
+		if noVerdict == nil {
+			earlier.Verification, earlier.Attestation = compared.verification, compared.attestation
+		}
+		if m, err := work.Result[*rendering.Result](r.work, work.RenderKey(o.Run.UID)); err == nil {
+			earlier.Notes, earlier.Drilled = m.Notes(), m.Rendered.Drilled
+		}
+		if previewed {
+			earlier.Loss = found.Loss.Preview
+		}
+		if noVerdict == nil && compared.note != "" {
+			earlier.Notes = append(earlier.Notes, compared.note)
+		}
+	})
+}
+
+// storeDetails stores the results for an existing cluster. If that keeps failing, the run continues
+// without them: the cluster matters more than its report.
+func (r *Reconciler) storeDetails(ctx context.Context, o recovery.Observation) (bool, error) {
+	stored, err := r.storeInterim(ctx, o)
+	key := work.Key{Run: o.Run.UID, What: "details"}
+	if err != nil && r.Clock.Since(r.work.Since(key)) < recovery.ReportPatience {
+		return false, err
+	}
+	r.work.Forget(key)
+	if err != nil {
+		r.event(o.Run, "Warning", "the run continues, but its report has no details of each object: %v", err)
+		return false, nil
+	}
+	return stored, nil
+}

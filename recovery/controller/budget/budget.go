@@ -1,0 +1,189 @@
+// Package budget counts TeardownBudgets, gives their slots to runs, and keeps their status current.
+// Package gates has the rules.
+package budget
+
+import (
+	"context"
+	"fmt"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/gates"
+)
+
+// Budgets reads and updates TeardownBudgets.
+type Budgets struct{ *access.Access }
+
+// Read returns the budgets that apply to a run while it is about to delete its cluster. The
+// current labels of all plans for the cluster count.
+func (r *Budgets) Read(ctx context.Context, o recovery.Observation, phase v1alpha1.Phase) ([]recovery.Budget, error) {
+	if !recovery.Deletes(phase) || !gates.NeedsSlot(o.Run) || !recovery.DeletesPrevious(o.Run) {
+		return nil, nil
+	}
+	all, err := r.allBudgets(ctx, o.Run.Namespace)
+	if err != nil || len(all) == 0 {
+		return nil, err
+	}
+	side := recovery.DoomedSide(o.Run)
+	plan, err := r.PlanNamed(ctx, o.Run.Namespace, side.Plan)
+	if err != nil {
+		return nil, err
+	}
+	if plan == nil || plan.UID != side.UID {
+		return []recovery.Budget{{Budget: &all[0], Fault: recovery.Faultf("BudgetUnknown",
+			"plan %s no longer exists, so it is unknown whether TeardownBudget %s selects it; the cluster was not deleted", side.Plan, all[0].Name)}}, nil
+	}
+	twins, err := r.Twins(ctx, o.Run.Namespace, side.Plan, side.Cluster)
+	if err != nil {
+		return nil, err
+	}
+	labels := []map[string]string{plan.Labels}
+	for i := range twins {
+		labels = append(labels, twins[i].Labels)
+	}
+	var found []recovery.Budget
+	for i := range all {
+		b := &all[i]
+		selects, fault := gates.BudgetSelects(b, labels...)
+		switch {
+		case fault != nil:
+			found = append(found, recovery.Budget{Budget: b, Fault: fault})
+		case selects:
+			facts, err := r.Facts(ctx, b)
+			if err != nil {
+				return nil, err
+			}
+			found = append(found, gates.WeighBudget(b, o.Run, facts, o.Now))
+		}
+	}
+	return found, nil
+}
+
+func (r *Budgets) allBudgets(ctx context.Context, namespace string) ([]v1alpha1.TeardownBudget, error) {
+	var all []v1alpha1.TeardownBudget
+	page := &v1alpha1.TeardownBudgetList{}
+	err := r.Pages(ctx, namespace, page, func() {
+		all = append(all, page.Items...)
+	})
+	return all, err
+}
+
+// Facts reads the facts in the order that BudgetFacts requires.
+func (r *Budgets) Facts(ctx context.Context, b *v1alpha1.TeardownBudget) (gates.BudgetFacts, error) {
+	facts := gates.BudgetFacts{Runs: map[types.UID]*v1alpha1.RecoveryRun{}, Clusters: map[string]bool{}}
+	for _, slot := range b.Status.Slots {
+		if slot.Finished {
+			continue
+		}
+		run := &v1alpha1.RecoveryRun{}
+		err := r.Reader.Get(ctx, client.ObjectKey{Namespace: b.Namespace, Name: slot.Run}, run)
+		if err != nil && !apierrors.IsNotFound(err) {
+			return facts, fmt.Errorf("read run %s, which has a slot of TeardownBudget %s: %w", slot.Run, b.Name, err)
+		}
+		if err == nil && run.UID == slot.UID {
+			facts.Runs[run.UID] = run
+		}
+	}
+	return facts, r.clustersDown(ctx, b, facts.Clusters)
+}
+
+// clustersDown records for the cluster of each plan that a budget selects whether it is down. A
+// cluster that was replaced in a failover counts as down, even if it still exists.
+func (r *Budgets) clustersDown(ctx context.Context, b *v1alpha1.TeardownBudget, down map[string]bool) error {
+	replaced := map[string]bool{} // clusters on this management cluster
+	var far []*v1alpha1.RecoveryPlan
+	plans := &v1alpha1.RecoveryPlanList{}
+	err := r.Pages(ctx, b.Namespace, plans, func() {
+		for i := range plans.Items {
+			p := &plans.Items[i]
+			selects, fault := gates.BudgetSelects(b, p.Labels)
+			switch {
+			case !selects || fault != nil:
+			case p.Spec.Cluster.ManagementCluster != nil:
+				far = append(far, p.DeepCopy())
+			default:
+				replaced[p.Spec.Cluster.Name] = replaced[p.Spec.Cluster.Name] || isReplaced(p)
+			}
+		}
+	})
+	if err != nil {
+		return err
+	}
+	working := map[string]bool{}
+	list := &clusterv1.ClusterList{}
+	err = r.Pages(ctx, b.Namespace, list, func() {
+		for i := range list.Items {
+			working[list.Items[i].Name] = works(&list.Items[i])
+		}
+	})
+	for cluster, gone := range replaced {
+		down[cluster] = gone || !working[cluster]
+	}
+	if err != nil {
+		return err
+	}
+	return r.downElsewhere(ctx, far, down)
+}
+
+// isReplaced reports whether the cluster of another plan is active in place of the plan's own.
+func isReplaced(p *v1alpha1.RecoveryPlan) bool {
+	return p.Status.Serving != nil && p.Status.Serving.Plan != p.Name
+}
+
+// downElsewhere adds the clusters on other management clusters. What cannot be read counts as down.
+// A management cluster that did not answer is not asked again.
+func (r *Budgets) downElsewhere(ctx context.Context, plans []*v1alpha1.RecoveryPlan, down map[string]bool) error {
+	lost := map[v1alpha1.ManagementCluster]bool{}
+	for _, plan := range plans {
+		cluster := plan.Spec.Cluster.Name
+		down[cluster] = true
+		at := *plan.Spec.Cluster.ManagementCluster
+		if lost[at] {
+			continue
+		}
+		clusters, err := r.ManagementOf(ctx, plan)
+		var obs capi.Observation
+		if err == nil {
+			obs, err = clusters.Observe(ctx, plan.Namespace, cluster)
+		}
+		if ctx.Err() != nil {
+			return ctx.Err()
+		}
+		lost[at] = err != nil
+		down[cluster] = err != nil || isReplaced(plan) || !up(obs.DeletingSince.IsZero(), obs.Stamp.Run != "", obs.Conditions)
+	}
+	return nil
+}
+
+// works reports whether a Cluster counts as up: Cluster API calls it available and, if Refloat
+// created it, it was verified.
+func works(c *clusterv1.Cluster) bool {
+	_, made := c.Labels[capi.LabelCluster]
+	return up(c.DeletionTimestamp == nil, made, c.Status.Conditions)
+}
+
+func up(stays, made bool, conditions []metav1.Condition) bool {
+	return stays && meta.IsStatusConditionTrue(conditions, clusterv1.ClusterAvailableCondition) &&
+		(!made || meta.IsStatusConditionTrue(conditions, v1alpha1.ConditionGitStateApplied))
+}
+
+// TakeSlot adds the run to a budget as counted. If another run was faster, the API server refuses
+// the update, and the budget is counted again.
+func (r *Budgets) TakeSlot(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
+	b := d.Budget.DeepCopy()
+	gates.RecordSlot(b, o.Run, o.Now)
+	err := r.Client.Status().Update(ctx, b)
+	if err != nil && !apierrors.IsConflict(err) && !apierrors.IsNotFound(err) {
+		return fmt.Errorf("take a slot of TeardownBudget %s: %w", b.Name, err)
+	}
+	return nil
+}

@@ -1,0 +1,57 @@
+package budget
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	apiequality "k8s.io/apimachinery/pkg/api/equality"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/builder"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery/gates"
+)
+
+// budgetEvery is how often the status of a budget is updated for users. Runs count for themselves.
+const budgetEvery = time.Minute
+
+// SetupWithManager adds the controller for the status of budgets to a manager.
+func (r *Budgets) SetupWithManager(mgr ctrl.Manager) error {
+	err := ctrl.NewControllerManagedBy(mgr).
+		Named("teardownbudget").
+		For(&v1alpha1.TeardownBudget{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
+		Complete(r)
+	if err != nil {
+		return fmt.Errorf("set up the controller for budgets: %w", err)
+	}
+	return nil
+}
+
+// Reconcile updates the status of one budget.
+func (r *Budgets) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
+	b := &v1alpha1.TeardownBudget{}
+	if err := r.Reader.Get(ctx, request.NamespacedName, b); err != nil {
+		return ctrl.Result{}, client.IgnoreNotFound(err)
+	}
+	before, now := b.Status.DeepCopy(), r.Clock.Now()
+	if fault := gates.BudgetFault(b); fault != nil {
+		gates.RecordBudgetFault(b, fault, now)
+	} else {
+		facts, err := r.Facts(ctx, b)
+		if err != nil {
+			return ctrl.Result{}, err
+		}
+		b.Status = gates.CountBudget(b, facts, now)
+	}
+	if apiequality.Semantic.DeepEqual(before, &b.Status) {
+		return ctrl.Result{RequeueAfter: budgetEvery}, nil
+	}
+	if err := r.Client.Status().Update(ctx, b); err != nil && !apierrors.IsConflict(err) && !apierrors.IsNotFound(err) {
+		return ctrl.Result{}, fmt.Errorf("update the status of TeardownBudget %s: %w", request.NamespacedName, err)
+	}
+	return ctrl.Result{RequeueAfter: budgetEvery}, nil
+}

@@ -1,0 +1,76 @@
+package history
+
+import (
+	"context"
+	"fmt"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/queue"
+)
+
+// expireAtOnce limits how many old runs are deleted when a run ends, because a user may set a limit
+// on a long history.
+const expireAtOnce = 50
+
+// expired returns the old runs to delete. The plan's chain of reports first records how far they
+// reach, to tell them from reports that a user removed. Runs with an unreadable report are kept.
+func (s *Store) expired(ctx context.Context, plan *v1alpha1.RecoveryPlan) []*v1alpha1.RecoveryRun {
+	all, err := s.RunsThat(ctx, plan.Namespace, func(run *v1alpha1.RecoveryRun) bool { return run.Status.FinishedAt != nil }, queue.OfPlan(plan.Name))
+	if err != nil {
+		ctrl.LoggerFrom(ctx).Error(err, "cannot list old runs; none is deleted")
+		return nil
+	}
+	var going []*v1alpha1.RecoveryRun
+	for _, run := range queue.Expired(plan, all, s.Clock.Now()) {
+		if len(going) == expireAtOnce {
+			break
+		}
+		held, err := s.Report(ctx, run)
+		if err != nil {
+			ctrl.LoggerFrom(ctx).Error(err, "cannot delete an old run", "old", run.Name)
+			continue
+		}
+		if place, chain := earlierIn(held).Chain, plan.Status.Reports; place != nil && chain != nil && place.PlanUID == plan.UID {
+			chain.Expired = max(chain.Expired, place.Sequence)
+		}
+		gates.Remember(plan, run) // its name can be used again from now on
+		going = append(going, run)
+	}
+	return going
+}
+
+// LabelPast labels the runs that no controller needs any more, so that the caches omit them.
+func (s *Store) LabelPast(ctx context.Context, plan *v1alpha1.RecoveryPlan) error {
+	seen := &v1alpha1.RecoveryRunList{}
+	if err := s.Client.List(ctx, seen, client.InNamespace(plan.Namespace), queue.OfPlan(plan.Name), queue.Present(), client.UnsafeDisableDeepCopy); err != nil {
+		return fmt.Errorf("list the finished runs of plan %s: %w", plan.Name, err)
+	}
+	for _, run := range queue.Past(plan.Name, seen.Items) {
+		past := run.DeepCopy()
+		metav1.SetMetaDataLabel(&past.ObjectMeta, queue.LabelPast, string(run.Spec.Operation))
+		if err := s.Client.Patch(ctx, past, client.MergeFrom(run)); client.IgnoreNotFound(err) != nil {
+			return fmt.Errorf("label run %s as past: %w", run.Name, err)
+		}
+	}
+	return nil
+}
+
+// removeOld deletes runs with their reports. The end of a run does not depend on that: what fails
+// is tried again when the next one ends.
+func (s *Store) removeOld(ctx context.Context, old []*v1alpha1.RecoveryRun) {
+	for _, run := range old {
+		err := s.Client.Delete(ctx, run, client.PropagationPolicy(metav1.DeletePropagationBackground),
+			client.Preconditions{UID: &run.UID, ResourceVersion: &run.ResourceVersion})
+		if err != nil && !apierrors.IsNotFound(err) {
+			ctrl.LoggerFrom(ctx).Error(err, "cannot delete an old run", "old", run.Name)
+			continue
+		}
+		ctrl.LoggerFrom(ctx).Info("deleted an old run beyond the history limit", "old", run.Name, "finished", run.Status.FinishedAt)
+	}
+}

@@ -1,0 +1,8 @@
+// Package history stores what remains of runs: their reports, the chain of reports, and the orders and
+// results in the status of their plan. It deletes runs beyond the plan's limit.
+package history
+
+import "github.com/refloat-dev/refloat/recovery/controller/access"
+
+// Store reads and writes the history of plans.
+type Store struct{ *access.Access }

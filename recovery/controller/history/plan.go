@@ -1,0 +1,72 @@
+package history
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/gates"
+)
+
+// Informed reports whether the plan's status has the result of this run, or of a later one.
+func Informed(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPlan) bool {
+	if run.Status.FinishedAt == nil || plan == nil || run.Status.Pinned == nil || plan.UID != run.Status.Pinned.PlanUID {
+		return true
+	}
+	last := plan.Status.LastRun
+	return last != nil && (last.UID == run.UID || last.FinishedAt.After(run.Status.FinishedAt.Time))
+}
+
+// informStandby removes the failed commit from the plan that took over, if a failover brought that
+// commit up.
+func (s *Store) informStandby(ctx context.Context, run *v1alpha1.RecoveryRun) error {
+	if !recovery.FailsOver(run) || run.Status.RecoveredAt == nil {
+		return nil
+	}
+	plan, err := s.PlanNamed(ctx, run.Namespace, recovery.MadeSide(run).Plan)
+	if err != nil || plan == nil || plan.Status.FailedCommit == nil || !plan.Status.FailedCommit.Has(run.Status.Pinned.Commit, run.Status.Pinned.RebuildDigest) {
+		return err
+	}
+	plan = plan.DeepCopy()
+	plan.Status.FailedCommit = nil
+	if err := s.Client.Status().Update(ctx, plan); client.IgnoreNotFound(err) != nil {
+		return fmt.Errorf("clear the failed commit in the status of plan %s: %w", plan.Name, err)
+	}
+	return nil
+}
+
+// InformPlan writes the result into the plan's status.
+func (s *Store) InformPlan(ctx context.Context, o recovery.Observation) error {
+	plan, status := o.Plan.DeepCopy(), o.Run.Status
+	plan.Status.LastRun = &v1alpha1.LastRun{
+		Name: o.Run.Name, UID: o.Run.UID, Operation: o.Run.Spec.Operation, Result: recovery.ResultOf(o.Run), Outcome: status.Outcome, FinishedAt: metav1.NewTime(status.FinishedAt.Time),
+	}
+	if took := recovery.RecoveryTime(o.Run); took > 0 {
+		plan.Status.LastRun.RecoveryTime = took.Round(100 * time.Millisecond).String()
+	}
+	if status.Pinned.Infrastructure != "" && !recovery.FailsOver(o.Run) {
+		plan.Status.Infrastructure = status.Pinned.Infrastructure
+	}
+	if proof := recovery.LastDrill(plan); proof != nil {
+		plan.Status.LastDrill = proof.DeepCopy()
+	}
+	gates.RecordFailedCommit(plan, o.Run)
+	recovery.RecordPlanReady(plan, o.Run, o.Now)
+	gates.RecordRebuilt(plan, o.Run)
+	if err := s.informStandby(ctx, o.Run); err != nil {
+		return err
+	}
+	old := s.expired(ctx, plan)
+	err := s.Client.Status().Update(ctx, plan)
+	if err != nil && !apierrors.IsNotFound(err) {
+		return fmt.Errorf("record the result in plan %s: %w", plan.Name, err)
+	}
+	s.removeOld(ctx, old)
+	return nil
+}

@@ -1,0 +1,129 @@
+package observe
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	ctrl "sigs.k8s.io/controller-runtime"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/steps"
+)
+
+// Fenced is like ClustersOf, but first sets the epoch on the cluster if that failed when this process
+// claimed the run. An earlier process may still have a deletion on its way.
+func (r *Observer) Fenced(ctx context.Context, run *v1alpha1.RecoveryRun, inc *v1alpha1.Incarnation) (*capi.Clusters, error) {
+	clusters, err := r.ClustersOf(ctx, run, inc.Name)
+	epoch := r.Claims.Of(run.UID)
+	if err != nil || epoch == 0 || !r.Claims.Unfenced(run.UID, inc.Name) {
+		return clusters, err
+	}
+	if err := clusters.Fence(ctx, access.Incarnation(run, inc), capi.Stamp{Run: run.UID, Epoch: epoch}); err != nil {
+		return nil, err
+	}
+	r.Claims.SetFenced(run.UID, inc.Name)
+	return clusters, nil
+}
+
+// lastLedger returns the last known external resources of a cluster that is gone and was not
+// drained.
+func (r *Observer) lastLedger(ctx context.Context, run *v1alpha1.RecoveryRun, inc *v1alpha1.Incarnation) (*v1alpha1.OutsideLedger, error) {
+	if inc.UID == "" || !steps.Ledgerless(inc) {
+		return nil, nil //nolint:nilnil // nothing is asked
+	}
+	plan, err := r.PlanNamed(ctx, run.Namespace, recovery.DoomedSide(run).Plan)
+	if err != nil || plan == nil {
+		return nil, err
+	}
+	if l := plan.Status.Ledger; l != nil && l.ClusterUID == inc.UID && l.Count > 0 {
+		return l, nil
+	}
+	return nil, nil //nolint:nilnil // nothing is known
+}
+
+func (r *Observer) cluster(ctx context.Context, run *v1alpha1.RecoveryRun, phase v1alpha1.Phase) (recovery.Cluster, error) {
+	pinned := run.Status.Target
+	if recovery.Deletes(phase) || phase == v1alpha1.PhaseApproval {
+		pinned = run.Status.Previous
+	}
+	if pinned == nil || phase == v1alpha1.PhasePreflight {
+		return recovery.Cluster{}, nil
+	}
+	clusters, err := r.Fenced(ctx, run, pinned)
+	if maySilence(run, phase) && capi.Silent(err) && ctx.Err() == nil {
+		return recovery.Cluster{Silent: err.Error()}, nil
+	}
+	if err != nil {
+		return recovery.Cluster{}, err
+	}
+	obs, err := clusters.Observe(ctx, run.Namespace, pinned.Name)
+	if err != nil {
+		return recovery.Cluster{}, err
+	}
+	cluster := recovery.Cluster{Observation: obs}
+	switch phase {
+	case v1alpha1.PhaseTeardown, v1alpha1.PhaseCleanup, v1alpha1.PhaseFence:
+		err = r.remains(ctx, clusters, &cluster, access.Incarnation(run, pinned))
+		if err == nil && !cluster.Exists && recovery.Deletes(phase) {
+			cluster.Ledger, err = r.lastLedger(ctx, run, pinned)
+		}
+	case v1alpha1.PhaseBootstrap:
+		err = healthOf(ctx, clusters, &cluster, run)
+	}
+	return cluster, err
+}
+
+// maySilence reports whether the run continues although the management cluster does not answer: a
+// failover does, because both may be in the region that is lost.
+func maySilence(run *v1alpha1.RecoveryRun, phase v1alpha1.Phase) bool {
+	return phase == v1alpha1.PhaseFence || phase == v1alpha1.PhaseApproval && recovery.FailsOver(run)
+}
+
+// patience is how long a deletion may take before Refloat looks for what blocks it. That takes one
+// request for each kind.
+const patience = 3 * time.Second
+
+func (r *Observer) remains(ctx context.Context, clusters *capi.Clusters, cluster *recovery.Cluster, inc capi.Incarnation) error {
+	if !cluster.Exists {
+		items, err := clusters.Leftovers(ctx, inc)
+		cluster.Leftovers = items
+		return err
+	}
+	if cluster.DeletingSince.IsZero() || r.Clock.Since(cluster.DeletingSince) < patience {
+		return nil
+	}
+	blocker, err := clusters.Blocker(ctx, inc)
+	if err != nil { // the deletion does not depend on the explanation
+		ctrl.LoggerFrom(ctx).Error(err, "cannot find what blocks the deletion")
+	}
+	if blocker != nil {
+		cluster.Blocker = blocker.String()
+	}
+	return nil
+}
+
+func healthOf(ctx context.Context, clusters *capi.Clusters, cluster *recovery.Cluster, run *v1alpha1.RecoveryRun) error {
+	target := run.Status.Target
+	if !cluster.Exists || cluster.UID != target.UID {
+		return nil
+	}
+	config, err := clusters.Connect(ctx, access.Incarnation(run, target))
+	var health capi.Health
+	if err == nil {
+		health, err = clusters.Probe(ctx, config, recovery.MinReadyNodes(run.Status.Pinned.Plan))
+	}
+	var notReady *capi.NotReadyError
+	switch {
+	case err == nil:
+		cluster.Health = &health
+	case errors.As(err, &notReady) || recovery.AsFault(err) != nil:
+		cluster.HealthErr = err
+	default:
+		return err
+	}
+	return nil
+}

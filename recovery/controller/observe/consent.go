@@ -1,0 +1,130 @@
+package observe
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1alpha1/admission"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/work"
+	"github.com/refloat-dev/refloat/recovery/decide"
+	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/schedules"
+)
+
+// objections reads what can stop the run before its deletion is sent, which is later than the
+// deletion is recorded.
+func (r *Observer) objections(ctx context.Context, o *recovery.Observation, phase v1alpha1.Phase) error {
+	run := o.Run
+	o.Run = decide.Unrecorded(*o)
+	defer func() { o.Run = run }()
+	if gates.StillWhole(o.Run) {
+		o.Preview = r.Work.State(work.PreviewKey(o.Run.UID))
+	}
+	known := *o
+	return work.Parallel(ctx,
+		func() error { return r.consent(ctx, o, phase) },
+		func() (err error) { o.Budgets, err = r.Budgets.Read(ctx, known, phase); return err },
+		func() error { return r.Serving.ObserveStandIn(ctx, o, phase) },
+	)
+}
+
+// consent reads what users say about the deletion that the run is about to send.
+func (r *Observer) consent(ctx context.Context, o *recovery.Observation, phase v1alpha1.Phase) error {
+	previous := o.Run.Status.Previous
+	asks := phase == v1alpha1.PhaseApproval || phase == v1alpha1.PhaseFence && recovery.AskedUnfenced(o.Run)
+	begun := previous == nil && phase != v1alpha1.PhaseFence || previous != nil && previous.DeleteRequestedAt != nil
+	if !asks && (!recovery.Deletes(phase) || begun) {
+		return nil
+	}
+	side := recovery.DoomedSide(o.Run)
+	makers, err := r.Makers(ctx, o.Run.Namespace, side.Plan, side.Cluster)
+	if err != nil {
+		return err
+	}
+	return work.Parallel(ctx,
+		func() error { return r.outage(ctx, o, phase) },
+		func() error { return r.holds(ctx, o, makers) },
+		func() error {
+			if a := o.Run.Status.Approval; !asks && (a == nil || a.ApprovedAt == nil) {
+				return nil
+			}
+			return r.approvals(ctx, o)
+		},
+		func() error { return r.policies(ctx, o, asks) },
+	)
+}
+
+// holds reads the holds for any plan of the cluster that the run deletes, also in the controller's
+// namespace.
+func (r *Observer) holds(ctx context.Context, o *recovery.Observation, makers map[string]bool) error {
+	for _, in := range slices.Compact([]string{o.Run.Namespace, cmp.Or(r.System, o.Run.Namespace)}) {
+		holds := &v1alpha1.HoldList{}
+		err := r.Pages(ctx, in, holds, func() {
+			for _, hold := range holds.Items {
+				if hold.Covers(o.Run.Namespace, makers) {
+					o.Holds = append(o.Holds, hold)
+				}
+			}
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (r *Observer) approvals(ctx context.Context, o *recovery.Observation) error {
+	approvals := &v1alpha1.RunApprovalList{}
+	return r.Pages(ctx, o.Run.Namespace, approvals, func() {
+		for _, approval := range approvals.Items {
+			if approval.Spec.RunRef.Name == o.Run.Name {
+				o.Approvals = append(o.Approvals, approval)
+			}
+		}
+	})
+}
+
+// schedule asks the schedule that requested a run whether it still wants it now. The schedule may
+// have changed while no controller was running, and a blackout may have begun.
+func (r *Observer) schedule(ctx context.Context, o *recovery.Observation) error {
+	by := o.Run.Spec.Schedule
+	if by == nil || o.Plan == nil || o.Run.DeletionTimestamp != nil {
+		return nil
+	}
+	schedule := &v1alpha1.RecoverySchedule{}
+	key := client.ObjectKey{Namespace: o.Run.Namespace, Name: by.Name}
+	err := r.Reader.Get(ctx, key, schedule) // the cache may not have the schedule yet
+	if apierrors.IsNotFound(err) {
+		schedule, err = nil, nil
+	}
+	if err != nil {
+		return fmt.Errorf("read schedule %s: %w", key, err)
+	}
+	if o.Unwanted = schedules.Unwanted(by, schedule, o.Plan); o.Unwanted != "" {
+		return nil
+	}
+	o.PutOff = schedules.Kept(o.Run, schedule, o.Plan, o.Now)
+	return nil
+}
+
+// policies checks whether admission verifies the user names on which an approval or an override
+// relies.
+func (r *Observer) policies(ctx context.Context, o *recovery.Observation, asks bool) (err error) {
+	a := o.Run.Status.Approval
+	if len(o.Run.Spec.Overrides) > 0 || (gates.SecondPerson(o.Run) || a != nil) && (asks || a != nil && a.ApprovedAt != nil) {
+		since := o.Run.CreationTimestamp.Time
+		if o.Run.Spec.Proposal != nil || gates.Leaves(o.Run) { // who requested it does not matter any more
+			since = time.Time{}
+		}
+		o.Unproven, err = admission.Unproven(ctx, r.Reader, since)
+	}
+	return err
+}

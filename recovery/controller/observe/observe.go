@@ -1,0 +1,162 @@
+// Package observe reads everything that the next decision of a run depends on.
+package observe
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/serverclock"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/controller/budget"
+	"github.com/refloat-dev/refloat/recovery/controller/history"
+	"github.com/refloat-dev/refloat/recovery/controller/lock"
+	"github.com/refloat-dev/refloat/recovery/controller/rendering"
+	"github.com/refloat-dev/refloat/recovery/controller/serving"
+	"github.com/refloat-dev/refloat/recovery/controller/work"
+	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/queue"
+	"github.com/refloat-dev/refloat/recovery/steps"
+)
+
+// Observer reads runs, and their plans, locks and clusters.
+type Observer struct {
+	*access.Access
+	Work    *work.Pool
+	Claims  *work.Claims
+	Locks   *lock.Locks
+	Budgets *budget.Budgets
+	Serving *serving.Records
+	History *history.Store
+	// System is the controller's own namespace, whose holds can apply everywhere.
+	System string
+	// Demand is the approval that every deletion needs; nil if the plans decide.
+	Demand *recovery.Demand
+	// Limits is how many runs may work at a time before scheduled ones wait.
+	Limits queue.Limits
+
+	lives lives
+	turns turns
+}
+
+// Forget removes what earlier observations of a run left in memory.
+func (r *Observer) Forget(run types.UID) { r.lives.seen(run, false, time.Time{}) }
+
+// Read observes a run. With an error, the observation has the parts that could be read.
+func (r *Observer) Read(ctx context.Context, key client.ObjectKey) (recovery.Observation, error) {
+	o := recovery.Observation{Run: &v1alpha1.RecoveryRun{}, Now: r.Clock.Now(), ClocksDiffer: serverclock.Difference(r.Clock), Demand: r.Demand}
+	if err := r.Reader.Get(ctx, key, o.Run); err != nil {
+		return o, fmt.Errorf("read run %s: %w", key, err)
+	}
+	o.Claimed, o.Untended = r.Claims.Of(o.Run.UID), r.Claims.Untended(o.Run, o.Now)
+	if current := recovery.Current(o.Run); current != nil && o.Run.Status.StartedAt != nil && o.Run.Status.FinishedAt == nil {
+		err := r.underWay(ctx, &o, current.Name)
+		return o, err
+	}
+	err := r.planAndLocks(ctx, &o)
+	if err != nil || o.Run.Status.FinishedAt != nil {
+		return o, err
+	}
+	if o.Run.Status.StartedAt == nil {
+		if err = r.queued(ctx, &o); err != nil {
+			return o, err
+		}
+	}
+	r.ending(ctx, &o)
+	return o, nil
+}
+
+// underWay reads what a phase needs.
+func (r *Observer) underWay(ctx context.Context, o *recovery.Observation, phase v1alpha1.Phase) (err error) {
+	if o.MoreUrgent, err = r.moreUrgent(ctx, o.Run); err != nil {
+		return err
+	}
+	r.observeWork(o, phase)
+	known := *o
+	err = work.Parallel(ctx,
+		func() (err error) { o.Lock, err = r.Locks.Read(ctx, known); return err },
+		func() (err error) { o.Cluster, err = r.cluster(ctx, known.Run, phase); return err },
+		func() error { return r.Serving.ObserveCommit(ctx, o, phase) },
+	)
+	if err != nil {
+		return err
+	}
+	return r.objections(ctx, o, phase)
+}
+
+// ending reads what is needed after the last phase. Read errors are not returned, because they must
+// not keep a run from ending.
+func (r *Observer) ending(ctx context.Context, o *recovery.Observation) {
+	var err error
+	if o.Report, err = r.History.StoredReport(ctx, o.Run); err != nil {
+		// Storing the report reads it as well, and that is given up after a while.
+		ctrl.LoggerFrom(ctx).Error(err, "cannot read the report; it counts as missing")
+	}
+	if !steps.InDoubt(o.Run) {
+		return
+	}
+	if _, o.Cluster.Observation, err = r.Observe(ctx, o.Run, o.Run.Status.Previous.Name); err != nil {
+		o.Cluster.Silent = err.Error()
+	}
+}
+
+func (r *Observer) queued(ctx context.Context, o *recovery.Observation) (err error) {
+	if o.Behind, err = r.turn(ctx, *o); err != nil {
+		return err
+	}
+	if gates.Automated(o.Run) && o.Plan != nil && o.Behind == "" {
+		makers, err := r.Makers(ctx, o.Run.Namespace, o.Plan.Name, o.Plan.Spec.Cluster.Name)
+		if err != nil {
+			return err
+		}
+		if err = r.holds(ctx, o, makers); err != nil {
+			return err
+		}
+	}
+	return r.schedule(ctx, o)
+}
+
+// planAndLocks reads the plan and the locks of the run.
+func (r *Observer) planAndLocks(ctx context.Context, o *recovery.Observation) (err error) {
+	started, finished := o.Run.Status.StartedAt != nil, o.Run.Status.FinishedAt != nil
+	if !started || finished {
+		if o.Plan, err = r.Plan(ctx, o.Run); err != nil {
+			return err
+		}
+		o.PlanInformed = history.Informed(o.Run, o.Plan)
+	}
+	if !started && o.Plan != nil {
+		if err = r.Serving.ObserveSides(ctx, o); err != nil {
+			return err
+		}
+	}
+	o.Lock, err = r.Locks.Read(ctx, *o)
+	return err
+}
+
+func (r *Observer) observeWork(o *recovery.Observation, phase v1alpha1.Phase) {
+	o.Work = r.Work.State(work.CurrentKey(o.Run, phase))
+	o.Materials = r.Work.State(work.RenderKey(o.Run.UID))
+	if m, err := work.Result[*rendering.Result](r.Work, work.RenderKey(o.Run.UID)); err == nil {
+		o.Rerendered = m.Differs(o.Run)
+	}
+}
+
+// moreUrgent returns the run that a drill has to yield to. It reads the cache, because a watch
+// reports new runs.
+func (r *Observer) moreUrgent(ctx context.Context, run *v1alpha1.RecoveryRun) (string, error) {
+	if run.Spec.Operation != v1alpha1.OperationDrill || run.Status.StartedAt == nil {
+		return "", nil
+	}
+	all := &v1alpha1.RecoveryRunList{}
+	if err := r.Client.List(ctx, all, client.InNamespace(run.Namespace), queue.Unfinished(), client.UnsafeDisableDeepCopy); err != nil {
+		return "", fmt.Errorf("list more urgent runs: %w", err)
+	}
+	return steps.MoreUrgent(run, all.Items), nil
+}

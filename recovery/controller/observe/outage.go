@@ -1,0 +1,162 @@
+package observe
+
+import (
+	"context"
+	"fmt"
+	"sync"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/failover"
+	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/management"
+)
+
+const (
+	// reviveLook limits the check whether an old cluster is alive again. It is most likely dead,
+	// and other runs wait for the worker.
+	reviveLook = 5 * time.Second
+	// reviveGap is the maximum time between two answers for the cluster to count as alive
+	// throughout.
+	reviveGap = 20 * time.Second
+)
+
+// lives holds since when old clusters that could not be fenced have answered, by run.
+type lives struct {
+	mu    sync.Mutex
+	known map[types.UID]life
+}
+
+type life struct{ since, last time.Time }
+
+// seen records the result of one check. It returns since when the cluster has been alive without
+// interruption.
+func (l *lives) seen(run types.UID, alive bool, now time.Time) time.Time {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	was := l.known[run]
+	if !alive {
+		delete(l.known, run)
+		return time.Time{}
+	}
+	if now.Sub(was.last) > reviveGap {
+		was.since = now
+	}
+	was.last = now
+	if l.known == nil {
+		l.known = map[types.UID]life{}
+	}
+	l.known[run] = was
+	return was.since
+}
+
+// revived checks whether the old cluster of a failover is alive again, right before the next
+// attempt to stop it. Only then is the result used, and checking a silent cluster takes long.
+func (r *Observer) revived(ctx context.Context, o *recovery.Observation) {
+	if !gates.MayRevive(o.Run) {
+		return
+	}
+	whole := o.Revived.Why != ""
+	if !whole && o.Work.State == recovery.WorkNone {
+		bounded, cancel := context.WithTimeout(ctx, reviveLook)
+		defer cancel()
+		o.Revived.Why, whole = r.oldSide(bounded, o.Run)
+	}
+	o.Revived.Since = r.lives.seen(o.Run.UID, whole, o.Now)
+}
+
+// oldSide returns how the old cluster of a failover answers. If its management cluster did not
+// answer at the start, the cluster is not pinned: it is read but never touched.
+func (r *Observer) oldSide(ctx context.Context, run *v1alpha1.RecoveryRun) (why string, whole bool) {
+	previous, nodes := run.Status.Previous, recovery.MinReadyNodes(run.Status.Failover.FromPlan)
+	named, pinned := failover.ManagedBy(run, previous.Name)
+	clusters, _, err := r.Managements.Find(ctx, management.Place{Namespace: run.Namespace, Named: named, UID: pinned})
+	if err != nil {
+		return "", false
+	}
+	inc := access.Incarnation(run, previous)
+	if inc.UID == "" {
+		obs, err := clusters.Observe(ctx, run.Namespace, previous.Name)
+		if err != nil || !obs.Exists {
+			return "", false
+		}
+		inc = obs.Incarnation
+	}
+	return r.answersWith(ctx, clusters, inc, nodes)
+}
+
+// outage checks whether the outage that caused a run is over, before the run deletes anything.
+func (r *Observer) outage(ctx context.Context, o *recovery.Observation, phase v1alpha1.Phase) error {
+	if proposal := o.Run.Spec.Proposal; proposal != nil {
+		policy, err := r.Policy(ctx, o.Run.Namespace, proposal.PolicyRef.Name)
+		if err != nil {
+			return err
+		}
+		o.OutageOver = gates.OutageOver(proposal, policy)
+		if recovery.Deletes(phase) && o.OutageOver == "" && !gates.Leaves(o.Run) {
+			o.OutageOver = r.answers(ctx, o.Run)
+		}
+		o.Revived.Why = gates.SeenAlive(proposal, policy)
+	} else if gates.MustBeDead(o.Run) && recovery.Deletes(phase) {
+		bounded, cancel := context.WithTimeout(ctx, reviveLook)
+		defer cancel()
+		o.OutageOver = r.answers(bounded, o.Run)
+	}
+	r.revived(ctx, o)
+	return nil
+}
+
+// answers returns how a cluster answers that is about to be deleted as dead; empty if it does not.
+// It asks again because this process may have been frozen since the last check.
+func (r *Observer) answers(ctx context.Context, run *v1alpha1.RecoveryRun) string {
+	previous := run.Status.Previous
+	if previous == nil || previous.UID == "" {
+		return ""
+	}
+	clusters, obs, err := r.Observe(ctx, run, previous.Name)
+	if err != nil || obs.UID != previous.UID {
+		return ""
+	}
+	config, err := access.ConnectAnyway(ctx, clusters, obs)
+	if err != nil {
+		return ""
+	}
+	// An API server that reports itself as not ready may still have users, so it only has to
+	// identify itself.
+	_, err = clusters.Identify(ctx, config)
+	return spoke(err)
+}
+
+// spoke returns how an API server answered, given the error of a request; empty if the cluster that
+// was declared dead does not answer.
+func spoke(err error) string {
+	switch {
+	case err == nil:
+		return "its API server answers"
+	case access.Denied(err):
+		return "its API server answers, but rejects the credentials of its kubeconfig"
+	}
+	return "" // also if it lost its data and answers as another cluster
+}
+
+// answersWith returns how a cluster answers, and whether it has enough Ready nodes. why is empty if
+// it does not answer, or answers as another cluster.
+func (r *Observer) answersWith(ctx context.Context, clusters *capi.Clusters, inc capi.Incarnation, nodes int) (why string, whole bool) {
+	config, err := clusters.Connect(ctx, inc)
+	if err != nil {
+		return "", false
+	}
+	health, err := clusters.Probe(ctx, config, nodes)
+	if err != nil {
+		return spoke(err), false
+	}
+	if health.ReadyNodes < nodes {
+		return fmt.Sprintf("its API server answers, with %d of %d nodes Ready", health.ReadyNodes, nodes), false
+	}
+	return spoke(nil), true
+}

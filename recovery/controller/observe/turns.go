@@ -1,0 +1,67 @@
+package observe
+
+import (
+	"context"
+	"fmt"
+	"sync"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/queue"
+)
+
+// turns remembers which runs may start until the cache shows that they have. Otherwise two runs
+// could take the same place.
+type turns struct {
+	mu    sync.Mutex
+	taken map[types.UID]time.Time
+}
+
+// turnLasts is how long a place is reserved for a run that may start but does not.
+const turnLasts = time.Minute
+
+// turn returns what a scheduled run waits for before it starts. The cache lags behind, so the
+// places that were given are remembered.
+func (r *Observer) turn(ctx context.Context, o recovery.Observation) (string, error) {
+	if o.Run.Spec.Schedule == nil || o.Lock.State == recovery.LockMine {
+		return "", nil
+	}
+	t := &r.turns
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.taken == nil {
+		t.taken = map[types.UID]time.Time{}
+	}
+	all := &v1alpha1.RecoveryRunList{}
+	if err := r.Client.List(ctx, all, queue.Unfinished(), client.UnsafeDisableDeepCopy); err != nil {
+		return "", fmt.Errorf("list the runs that wait: %w", err)
+	}
+	t.drop(all.Items, o.Now)
+	taken := make(map[types.UID]bool, len(t.taken))
+	for uid := range t.taken {
+		taken[uid] = true
+	}
+	behind := queue.Behind(o.Run, all.Items, taken, r.Limits)
+	if behind == "" && o.Lock.State == recovery.LockFree {
+		t.taken[o.Run.UID] = o.Now
+	}
+	return behind, nil
+}
+
+// drop frees the places of runs that have started. Other places are freed after turnLasts.
+func (t *turns) drop(unfinished []v1alpha1.RecoveryRun, now time.Time) {
+	for i := range unfinished {
+		if unfinished[i].Status.StartedAt != nil {
+			delete(t.taken, unfinished[i].UID)
+		}
+	}
+	for uid, at := range t.taken {
+		if now.Sub(at) > turnLasts {
+			delete(t.taken, uid)
+		}
+	}
+}

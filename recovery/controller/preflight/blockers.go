@@ -1,0 +1,59 @@
+package preflight
+
+import (
+	"context"
+	"errors"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/readiness"
+)
+
+// findBlockers checks the commit of a run like refloat check. All other checks of that command are already
+// part of the preflight.
+func (c *Checker) findBlockers(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+	plan, err := c.PlanNamed(ctx, run.Namespace, recovery.MadeSide(run).Plan)
+	if err != nil {
+		return err
+	}
+	if plan == nil {
+		return recovery.Faultf("PlanNotFound", "plan %s was deleted during the preflight; nothing else was deleted. Create the plan, then start another run", recovery.MadeSide(run).Plan)
+	}
+	e := &evaluation{Checker: c, run: run, facts: objectives(plan, c.Clock.Now())}
+	e.rendered(f.Manifests)
+	e.facts.Rendered.Unsteady = readiness.FoundUnsteady(plan, f.Manifests.Rendered.Commit)
+	e.take(ctx, commitChecks)
+	if f.again != nil {
+		e.fault(f.again, readiness.CheckClusterAPI)
+	}
+	if ctx.Err() != nil {
+		return ctx.Err()
+	}
+	if e.unavailable != nil && recovery.Graceful(run) {
+		return e.unavailable // the preflight tries again; a dead cluster cannot wait for it
+	}
+	f.Blockers = readiness.Judge(e.facts).Blocking()
+	failed := e.facts.Failed
+	// Once Git has changed, the cluster may have been fixed, so that blockers count again.
+	f.neverUp = failed != nil && f.Previous != nil && failed.ClusterUID != "" && failed.ClusterUID == f.Previous.UID && failed.Has(f.Manifests.Rendered.Commit, f.Manifests.Rendered.RebuildDigest)
+	return nil
+}
+
+func deniedAgain(err error) bool {
+	refused, ok := errors.AsType[*capi.RefusedError](err)
+	return ok && refused.Reason == capi.ReasonDeniedAgain
+}
+
+// noBlockers refuses to delete a cluster that may work if there are blockers.
+func (*Checker) noBlockers(_ context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+	fault, note := gates.JudgeBlockers(run, gates.AtStake{Incarnation: f.Previous, Loss: f.Loss, NeverUp: f.neverUp}, f.Blockers)
+	if fault != nil {
+		return fault
+	}
+	if note != "" {
+		f.Notes = append(f.Notes, note)
+	}
+	return nil
+}

@@ -1,0 +1,58 @@
+package preflight
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/steps"
+)
+
+// caKeepable checks in the preflight that the CA keys can be kept. It also finds stored ones,
+// if the new cluster does not get those of the previous cluster.
+func (c *Checker) caKeepable(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+	if !steps.KeepsIdentity(run) {
+		return nil
+	}
+	if err := f.Manifests.Cluster.HoldsIdentity(); err != nil {
+		return err
+	}
+	held, err := c.CAKeys.Stored(ctx, run, f.Previous)
+	live := f.Previous != nil && f.Previous.UID != ""
+	switch {
+	case err != nil:
+		return err
+	case held != nil:
+		return c.caFits(ctx, run, held, f)
+	case live:
+		_, err = c.CAKeys.OfCluster(ctx, run, f.Previous)
+		return err
+	case run.Spec.Operation == v1alpha1.OperationRebuild:
+		f.Notes = append(f.Notes, "there are no CA keys to keep; the new cluster gets new ones")
+	}
+	return nil
+}
+
+// caFits takes stored CA keys, if they still exist and nothing blocks them.
+func (c *Checker) caFits(ctx context.Context, run *v1alpha1.RecoveryRun, held *steps.HeldCA, f *Findings) error {
+	id, err := c.CAKeys.Read(ctx, run, &held.KeptCA)
+	if err != nil {
+		return err
+	}
+	inc := capi.Incarnation{Namespace: run.Namespace, Name: run.Status.Pinned.Plan.Cluster.Name}
+	if f.Previous != nil {
+		inc = access.Incarnation(run, f.Previous)
+	}
+	f.CA = &held.KeptCA
+	if run.Spec.Operation == v1alpha1.OperationTeardown {
+		return nil
+	}
+	f.Notes = append(f.Notes, fmt.Sprintf("the new cluster gets %s", held))
+	clusters, err := c.ClustersOf(ctx, run, inc.Name)
+	if err != nil {
+		return err
+	}
+	return clusters.Fits(ctx, inc, id)
+}

@@ -1,0 +1,86 @@
+package preflight
+
+import (
+	"context"
+	"errors"
+	"strings"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/refloat-dev/refloat/manifests/render"
+	"github.com/refloat-dev/refloat/manifests/render/helm"
+	"github.com/refloat-dev/refloat/manifests/render/sops"
+	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/readiness"
+)
+
+// checkOf maps reasons of faults to checks, where the step in which they occur does not tell the
+// check.
+var checkOf = map[string]readiness.Check{
+	"RepositoryUnusable":      readiness.CheckGit,
+	"SecretNotFound":          readiness.CheckSecrets,
+	"SigningKeyInvalid":       readiness.CheckSecrets,
+	"ProxyInvalid":            readiness.CheckSecrets,
+	"BootstrapSecretEmpty":    readiness.CheckBootstrapSecrets,
+	"ClusterManifestsInvalid": readiness.CheckClusterManifest,
+	capi.ReasonRights:         readiness.CheckRights,
+	"InternalError":           readiness.CheckItself,
+}
+
+// classify returns which check an error belongs to, and whether the error may pass by itself. For an
+// unreachable remote that is false, because a rebuild would not reach it either.
+func classify(err error, remotes []readiness.Remote, step readiness.Check) (check readiness.Check, unsure bool) {
+	var unreachable *source.UnreachableError
+	fault := recovery.AsFault(err)
+	switch {
+	case ofDecryption(err):
+		return readiness.CheckDecryption, false
+	case ofChart(err):
+		return readiness.CheckCharts, false
+	case errors.As(err, &unreachable):
+		for _, r := range remotes {
+			if r.URL == unreachable.URL {
+				return readiness.CheckGit, false
+			}
+		}
+		return readiness.CheckSources, false
+	case step == readiness.CheckManagement && (fault != nil || capi.Silent(err)):
+		return step, false
+	case webhookDown(err):
+		return readiness.CheckClusterAPI, false
+	case fault == nil, errors.Is(err, context.DeadlineExceeded), errors.Is(err, context.Canceled):
+		return step, true
+	case step == readiness.CheckBootstrapSecrets:
+		return step, false
+	case step == readiness.CheckRendering && fault.Reason == "BadClusterManifests":
+		return readiness.CheckClusterManifest, false
+	}
+	if named, ok := checkOf[fault.Reason]; ok {
+		return named, named == readiness.CheckItself
+	}
+	return step, false
+}
+
+func ofDecryption(err error) bool {
+	var missing *sops.MissingKeyError
+	return errors.As(err, &missing) || errors.Is(err, sops.ErrDamaged) || errors.Is(err, render.ErrEncrypted)
+}
+
+func ofChart(err error) bool {
+	var (
+		invalid     *helm.InvalidError
+		unreachable *helm.UnreachableError
+		denied      *helm.DeniedError
+		missing     *helm.NotFoundError
+		changed     *helm.DigestError
+	)
+	return errors.As(err, &invalid) || errors.As(err, &unreachable) || errors.As(err, &denied) || errors.As(err, &missing) || errors.As(err, &changed)
+}
+
+// webhookDown reports whether a controller of Cluster API does not answer. The API server calls its
+// webhook before it accepts an object.
+func webhookDown(err error) bool {
+	return apierrors.IsInternalError(err) && strings.Contains(err.Error(), "failed calling webhook")
+}

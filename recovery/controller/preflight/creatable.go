@@ -1,0 +1,89 @@
+package preflight
+
+import (
+	"cmp"
+	"context"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/steps"
+)
+
+// records are the rights for what a run writes besides its cluster: its lock, its report and its
+// status.
+var records = []capi.Right{
+	capi.RightTo("leases.coordination.k8s.io", "get", "create", "update", "delete"),
+	capi.RightTo("configmaps", "get", "create", "update"),
+	capi.RightTo("secrets", "get"),
+	capi.RightTo("recoveryruns/status.refloat.dev", "update"),
+}
+
+// hasRights checks all rights that a run needs later, when its cluster is gone. Without manifests it
+// checks only those for the deletion.
+func (c *Checker) hasRights(ctx context.Context, clusters *capi.Clusters, namespace string, m *capi.Manifests) error {
+	if err := capi.Allowed(ctx, c.Client, namespace, records); err != nil {
+		return err
+	}
+	return clusters.Entitled(ctx, namespace, m)
+}
+
+// clusterCreatable checks that the management cluster accepts the manifests, that Refloat has the rights to
+// create and delete the cluster, and that no foreign objects are in its place.
+func (c *Checker) clusterCreatable(ctx context.Context, run *v1alpha1.RecoveryRun, m *capi.Manifests) error {
+	clusters, err := c.ClustersOf(ctx, run, m.Name)
+	if err != nil {
+		return err
+	}
+	if err := c.hasRights(ctx, clusters, run.Namespace, m); err != nil {
+		return err
+	}
+	again := clusters.Preflight(ctx, m)
+	if again != nil && !deniedAgain(again) {
+		return again
+	}
+	return cmp.Or(clusters.Obstacles(ctx, m), again)
+}
+
+// noLeftovers refuses a run whose new manifests request what an earlier cluster may still use. The
+// cluster of a retry exists and may use it itself, so there it only adds notes.
+func (c *Checker) noLeftovers(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+	if run.Spec.Operation == v1alpha1.OperationTeardown {
+		return nil
+	}
+	doomed := recovery.DoomedSide(run).Plan
+	others, err := c.RunsOfSides(ctx, run)
+	if err != nil {
+		return err
+	}
+	left := steps.LeftSince(run, others)
+	if len(left) > 0 && f.Previous != nil && run.Spec.Operation != v1alpha1.OperationDrill {
+		plan, err := c.PlanNamed(ctx, run.Namespace, doomed)
+		if err != nil {
+			return err
+		}
+		if plan != nil {
+			left = steps.NotHeld(left, plan.Status.Ledger, f.Previous.UID)
+		}
+	}
+	collisions := steps.Collide(left, f.Manifests.Rendered.State, run.Status.Pinned.Plan.Teardown.Loss.Waivers, c.Clock.Now())
+	if f.Retried != nil {
+		f.Notes = append(f.Notes, collisions...)
+		return nil
+	}
+	if fault := steps.JudgeLeftovers(run, collisions); fault != nil {
+		return fault
+	}
+	return nil
+}
+
+// clusterAccepted is clusterCreatable for a run. If a webhook would not accept an existing object
+// again, that is a blocker and not an error: it protects only a cluster that may work.
+func (c *Checker) clusterAccepted(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+	err := c.clusterCreatable(ctx, run, f.Manifests.Cluster)
+	if deniedAgain(err) {
+		f.again = err
+		return nil
+	}
+	return err
+}

@@ -1,0 +1,345 @@
+package preflight
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1alpha1/admission"
+	"github.com/refloat-dev/refloat/internal/helper"
+	"github.com/refloat-dev/refloat/manifests/lint"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/rendering"
+	"github.com/refloat-dev/refloat/recovery/controller/work"
+	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/queue"
+	"github.com/refloat-dev/refloat/recovery/readiness"
+)
+
+const (
+	// evaluationLimit is the time limit of one evaluation. Checks that did not run by then are
+	// unknown.
+	evaluationLimit = 5 * time.Minute
+	// probeEach limits the request to one remote of the repository, checkEach the checks on the
+	// management cluster, and renderLimit fetching and rendering.
+	probeEach   = 20 * time.Second
+	checkEach   = 30 * time.Second
+	renderLimit = 4 * time.Minute
+)
+
+// evaluation checks whether a plan's cluster could be rebuilt. It makes the checks of a rebuild's
+// preflight, with a run that exists only in memory, and does not stop at the first fault. It sends
+// only reads and dry runs.
+type evaluation struct {
+	*Checker
+	run   *v1alpha1.RecoveryRun
+	facts readiness.Facts
+
+	access    engine.Access
+	manifests *rendering.Result
+	// locked is true without credentials for the repository, blind if something is missing for the
+	// rendering, and cutOff without access to the management cluster.
+	locked, blind, cutOff bool
+	// unavailable is the error if refloat-helper could not be used.
+	unavailable error
+}
+
+// Evaluate checks whether the cluster of a plan could be rebuilt now. It does not stop at a fault.
+func (c *Checker) Evaluate(ctx context.Context, plan *v1alpha1.RecoveryPlan) readiness.Facts {
+	ctx, cancel := context.WithTimeout(ctx, evaluationLimit)
+	defer cancel()
+	e := &evaluation{Checker: c, run: rebuildOf(plan), facts: objectives(plan, c.Clock.Now())}
+	e.take(ctx, lookUps)
+	e.take(ctx, commitChecks)
+	return e.facts
+}
+
+// step is one check of an evaluation, with its time limit.
+type step struct {
+	limit time.Duration
+	check readiness.Check
+	do    func(*evaluation, context.Context) error
+}
+
+// lookUps are the steps that are also part of a preflight, which stops at the first fault.
+var lookUps = []step{
+	{checkEach, readiness.CheckServing, (*evaluation).serves},
+	{checkEach, readiness.CheckSecrets, (*evaluation).lookUpSecrets},
+	{checkEach, readiness.CheckBootstrapSecrets, (*evaluation).lookUpBootstrapSecrets},
+	{renderLimit, readiness.CheckGit, (*evaluation).probe},
+	{renderLimit, readiness.CheckRendering, (*evaluation).renderTwice},
+	{checkEach, readiness.CheckManagement, (*evaluation).managed},
+	{checkEach, readiness.CheckClusterAPI, (*evaluation).accepted},
+	{checkEach, readiness.CheckApprovals, (*evaluation).approvable},
+}
+
+// commitChecks check a rendered commit. Evaluations and the preflights of runs that delete a cluster
+// share them, so both find the same blockers.
+var commitChecks = []step{
+	{checkEach, readiness.CheckLint, (*evaluation).lint},
+	{rehearsalLimit, readiness.CheckValidation, (*evaluation).creatable},
+	{checkEach, readiness.CheckVersion, (*evaluation).offered},
+	{checkEach, readiness.CheckLastDrill, (*evaluation).failing},
+}
+
+func (e *evaluation) take(ctx context.Context, steps []step) {
+	for _, step := range steps {
+		err := within(ctx, step.limit, func(ctx context.Context) error {
+			return work.Safely(ctx, func() error { return step.do(e, ctx) })
+		})
+		if err != nil {
+			e.fault(err, step.check)
+		}
+	}
+}
+
+func within(ctx context.Context, limit time.Duration, do func(context.Context) error) error {
+	ctx, cancel := context.WithTimeout(ctx, limit)
+	defer cancel()
+	return do(ctx)
+}
+
+// rebuildOf returns the rebuild that would be started now.
+func rebuildOf(plan *v1alpha1.RecoveryPlan) *v1alpha1.RecoveryRun {
+	run := &v1alpha1.RecoveryRun{Spec: v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: plan.Name}, Operation: v1alpha1.OperationRebuild}}
+	run.Namespace, run.Name, run.UID = plan.Namespace, plan.Name, plan.UID
+	run.Status.Pinned = &v1alpha1.PinnedInputs{PlanUID: plan.UID, PlanGeneration: plan.Generation, Plan: *plan.Spec.DeepCopy()}
+	return run
+}
+
+// objectives returns the objectives of a plan, and what was measured.
+func objectives(plan *v1alpha1.RecoveryPlan, now time.Time) readiness.Facts {
+	f := readiness.Facts{Now: now, Failed: plan.Status.FailedCommit}
+	if age := plan.Spec.Evaluate.MaxDrillAge; age != nil {
+		f.MaxDrillAge = age.Duration
+	}
+	if objective := plan.Spec.Objective.RecoveryTime; objective != nil {
+		f.Objective = objective.Duration
+	}
+	if last := recovery.LastDrill(plan); last != nil {
+		f.LastDrill = last.FinishedAt.Time
+		if took, err := time.ParseDuration(last.RecoveryTime); err == nil {
+			f.RecoveryTime = took
+		}
+	}
+	return f
+}
+
+// serves checks the plan itself: a rebuild is refused while another plan's cluster is active in its
+// place.
+func (e *evaluation) serves(ctx context.Context) error {
+	fault, err := e.Serving.Replaced(ctx, e.Client, e.run.Namespace, e.run.Spec.PlanRef.Name, e.run.Status.Pinned.Plan.Cluster.Name)
+	if err == nil && fault != nil {
+		return fault
+	}
+	return err
+}
+
+// lookUpSecrets checks the Secrets that the plan names, except the bootstrap Secrets.
+func (e *evaluation) lookUpSecrets(ctx context.Context) error {
+	var err error
+	if e.access, err = e.Checker.Source(ctx, e.run, e.run.Status.Pinned.Plan.Source); err != nil {
+		e.blind, e.locked = true, true
+		e.fault(err, readiness.CheckSecrets)
+	}
+	if _, err := e.Mirrors(ctx, e.run); err != nil {
+		e.blind = true
+		e.fault(err, readiness.CheckSecrets)
+	}
+	_, err = e.SigningKey(ctx, e.run)
+	return err
+}
+
+func (e *evaluation) lookUpBootstrapSecrets(ctx context.Context) error {
+	for i := range e.run.Status.Pinned.Plan.BootstrapSecrets {
+		if _, err := e.BootstrapSecretAt(ctx, e.run, i); err != nil {
+			e.blind = true
+			e.fault(err, readiness.CheckBootstrapSecrets)
+		}
+	}
+	return nil
+}
+
+// probe checks each remote of the repository, unless the credentials are missing.
+func (e *evaluation) probe(ctx context.Context) error {
+	plan := e.run.Status.Pinned.Plan
+	if e.locked {
+		return nil
+	}
+	answers, err := e.Engine.Probe(ctx, engine.RequestFor(plan, e.run.Namespace, plan.Cluster.Name, "", e.access), probeEach)
+	for _, a := range answers {
+		remote := readiness.Remote{URL: a.URL, Tip: a.Tip}
+		if a.Err != nil {
+			remote.Fault = a.Err.Error()
+		}
+		e.facts.Remotes = append(e.facts.Remotes, remote)
+	}
+	return err
+}
+
+// renderTwice renders as a rebuild would, first without pins and then with the pins of the first
+// result.
+func (e *evaluation) renderTwice(ctx context.Context) error {
+	if e.blind {
+		return nil
+	}
+	m, err := e.Renderer.RenderFrozen(ctx, e.run, "", nil)
+	if err != nil {
+		return err
+	}
+	e.rendered(m)
+	first := m.Rendered
+	pinned := e.run.DeepCopy()
+	m.PinSources(pinned.Status.Pinned)
+	second, err := e.Renderer.RenderFrozen(ctx, pinned, first.Commit, first.Frozen)
+	if err != nil {
+		return fmt.Errorf("render the same commit again: %w", err)
+	}
+	e.facts.Rendered.Unsteady = second.Rendered.Digest != first.Digest || second.Rendered.ClusterDigest != first.ClusterDigest
+	return nil
+}
+
+func (e *evaluation) rendered(m *rendering.Result) {
+	e.manifests = m
+	first := m.Rendered
+	e.facts.Rendered = &readiness.Rendered{Commit: first.Commit, Digest: first.RebuildDigest, Objects: len(first.State), Infrastructure: m.Cluster.Infrastructure()}
+	if first.Origin != nil {
+		e.facts.Rendered.Stale = first.Origin.Stale
+		if at := first.Origin.FetchedAt; at != nil {
+			e.facts.Rendered.FetchedAt = at.Time
+		}
+	}
+}
+
+func (e *evaluation) lint(context.Context) error {
+	if e.manifests == nil {
+		return nil
+	}
+	report, err := e.Engine.Lint(e.manifests.Rendered, e.run.Status.Pinned.Plan.BootstrapSecrets)
+	if err != nil {
+		return err
+	}
+	found := &readiness.Lint{Warnings: report.Count(lint.Warning)}
+	for _, f := range report.Only(lint.Error).Findings {
+		found.Errors = append(found.Errors, sentence(f))
+	}
+	e.facts.Lint = found
+	return nil
+}
+
+// sentence describes a finding. For a Secret, which is decrypted here, it gives only the location
+// and the rule.
+func sentence(f lint.Finding) string {
+	at := f.Object.String()
+	if f.Origin.String() != "" {
+		at += " (" + f.Origin.String() + ")"
+	}
+	if f.Object.Kind == "Secret" {
+		return fmt.Sprintf("%s violates rule %s; see refloat lint", at, f.Rule)
+	}
+	return fmt.Sprintf("%s: %s: %s: %s", at, f.Rule, f.Message, f.Fix)
+}
+
+// managed checks that the plan's management cluster can be used.
+func (e *evaluation) managed(ctx context.Context) error {
+	_, err := e.ClustersOf(ctx, e.run, e.run.Status.Pinned.Plan.Cluster.Name)
+	e.cutOff = err != nil
+	return err
+}
+
+// accepted checks that the management cluster accepts the cluster's manifests and has the CA keys
+// that the cluster has to keep.
+func (e *evaluation) accepted(ctx context.Context) error {
+	if e.manifests == nil || e.cutOff {
+		return nil
+	}
+	if err := e.clusterCreatable(ctx, e.run, e.manifests.Cluster); err != nil {
+		return err
+	}
+	clusters, err := e.ClustersOf(ctx, e.run, e.manifests.Cluster.Name)
+	if err != nil {
+		return err
+	}
+	obs, err := clusters.Observe(ctx, e.run.Namespace, e.manifests.Cluster.Name)
+	if err != nil {
+		return err
+	}
+	f := &Findings{Manifests: e.manifests}
+	if obs.Exists {
+		f.Previous = &v1alpha1.Incarnation{Name: obs.Name, UID: obs.UID, CreatedAt: new(metav1.NewTime(obs.CreatedAt))}
+	}
+	return e.caKeepable(ctx, e.run, f)
+}
+
+// failing finds a drill of the plan that failed and is still deleting its cluster. The plan's
+// status names it only after that.
+func (e *evaluation) failing(ctx context.Context) error {
+	if e.facts.Rendered == nil {
+		return nil
+	}
+	plan, rendered := recovery.MadeSide(e.run).Plan, e.facts.Rendered
+	found, err := e.RunsThat(ctx, e.run.Namespace, func(run *v1alpha1.RecoveryRun) bool {
+		if run.Spec.PlanRef.Name != plan || run.Spec.Operation != v1alpha1.OperationDrill {
+			return false
+		}
+		failed := gates.FailedCommitOf(run, e.facts.Now)
+		// A run that ended well since then may have brought the commit up.
+		return failed != nil && failed.Has(rendered.Commit, rendered.Digest) && e.facts.LastDrill.Before(run.Status.StartedAt.Time)
+	}, queue.Unfinished())
+	if known := e.facts.Failed; len(found) > 0 && (known == nil || !known.Has(rendered.Commit, rendered.Digest)) {
+		e.facts.Failed = gates.FailedCommitOf(&found[0], e.facts.Now)
+	}
+	return err
+}
+
+// offered compares the requested version with those that the cluster's class offers, if the class
+// lists any.
+func (e *evaluation) offered(ctx context.Context) error {
+	if e.manifests == nil || e.cutOff {
+		return nil
+	}
+	clusters, err := e.ClustersOf(ctx, e.run, e.manifests.Cluster.Name)
+	if err != nil {
+		return err
+	}
+	offer, err := clusters.Offered(ctx, e.manifests.Cluster)
+	if err != nil || offer == nil {
+		return err
+	}
+	e.facts.Version = &readiness.Version{Wanted: offer.Wanted, Class: offer.Class, Offered: offer.Versions}
+	return nil
+}
+
+// approvable checks that approvals count, if the deletion of the cluster needs one.
+func (e *evaluation) approvable(ctx context.Context) error {
+	if e.Demand == nil && e.run.Status.Pinned.Plan.Teardown.Policy != v1alpha1.TeardownNeedsApproval {
+		return nil
+	}
+	why, err := admission.Unproven(ctx, e.Reader, time.Time{})
+	if err == nil {
+		e.facts.Approvals = &readiness.Approvals{Unproven: why}
+	}
+	return err
+}
+
+// fault records the error of a check. If no remote of the repository has a commit, that is reported
+// only once.
+func (e *evaluation) fault(err error, otherwise readiness.Check) {
+	if _, missing := errors.AsType[*helper.UnavailableError](err); missing {
+		e.unavailable = err
+	}
+	check, unsure := classify(err, e.facts.Remotes, otherwise)
+	silent := true
+	for _, r := range e.facts.Remotes {
+		silent = silent && r.Fault != ""
+	}
+	if check == readiness.CheckGit && silent && len(e.facts.Remotes) > 0 && !unsure {
+		return
+	}
+	e.facts.Faults = append(e.facts.Faults, readiness.Fault{Check: check, Message: err.Error(), Unsure: unsure})
+}

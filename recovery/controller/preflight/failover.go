@@ -1,0 +1,245 @@
+package preflight
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	apiequality "k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/work"
+	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/queue"
+	"github.com/refloat-dev/refloat/recovery/report"
+)
+
+func (c *Checker) hooksUsable(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+	if err := c.Hooks.CheckSecrets(ctx, run); err != nil {
+		return err
+	}
+	return c.Hooks.CheckDirectories(ctx, run.Namespace, f.Manifests.Rendered.Directories)
+}
+
+// bothClusters checks the new and the old cluster in parallel, because users wait for a failover and
+// the old one may be dead.
+func (c *Checker) bothClusters(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+	old := &Findings{Previous: f.Previous, Manifests: f.Manifests}
+	err := work.Parallel(ctx,
+		func() error { return c.standbyCreatable(ctx, run, f) },
+		func() (err error) { f.Apart, err = c.canCreateEarly(ctx, run, f); return err },
+		func() error { return c.lossOfOld(ctx, run, old) },
+	)
+	f.Loss, f.Notes = old.Loss, append(f.Notes, old.Notes...)
+	return err
+}
+
+// standbyCreatable checks that a cluster that does not exist yet can be created.
+func (c *Checker) standbyCreatable(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+	if f.Target != nil {
+		return nil
+	}
+	return c.all(ctx, run, f, (*Checker).clusterAccepted, (*Checker).findBlockers, (*Checker).noLeftovers)
+}
+
+// findStandby finds the cluster that takes over, if it exists: a matching standby, or the cluster of an
+// unfinished failover, which this one continues.
+func (c *Checker) findStandby(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+	var err error
+	if f.Target, err = c.standby(ctx, run, f.Previous); err == nil && f.Target == nil {
+		return nil
+	}
+	if err == nil {
+		err = c.verifyStandby(ctx, run, f)
+	}
+	if err == nil {
+		f.Standby = true
+		return nil
+	}
+	if fault := recovery.AsFault(err); fault == nil || fault.Reason != "StandbyDiffers" && fault.Reason != "StandbyNotReady" {
+		return err
+	}
+	failed, readErr := c.Serving.OpenedBy(ctx, run)
+	if readErr != nil {
+		return readErr
+	}
+	_, obs, readErr := c.Observe(ctx, run, run.Status.Pinned.Plan.Cluster.Name)
+	if readErr != nil {
+		return readErr
+	}
+	if f.Target, f.Retried = queue.Completes(run, failed, f.Manifests.Rendered.ClusterDigest, obs); f.Target == nil {
+		return err
+	}
+	if failed.Status.Pinned.FrozenSecret != "" && failed.Status.Pinned.Commit == f.Manifests.Rendered.Commit {
+		if f.Manifests, err = c.Renderer.RenderAs(ctx, run, failed); err != nil {
+			return err
+		}
+	}
+	if obs.UID != f.Target.UID {
+		return &capi.IdentityChangedError{Object: "Cluster " + obs.Incarnation.String(), Want: f.Target.UID, Got: obs.UID}
+	}
+	return nil
+}
+
+// standby returns the cluster that takes over if it already exists; nil if it has to be created.
+func (c *Checker) standby(ctx context.Context, run *v1alpha1.RecoveryRun, old *v1alpha1.Incarnation) (*v1alpha1.Incarnation, error) {
+	clusters, obs, err := c.Observe(ctx, run, run.Status.Pinned.Plan.Cluster.Name)
+	if err != nil || !obs.Exists {
+		return nil, err
+	}
+	switch {
+	case !obs.DeletingSince.IsZero():
+		return nil, recovery.Faultf("StandbyDeleted", "standby Cluster %s is being deleted; start the failover again afterwards", obs.Incarnation)
+	case obs.Foreign != nil:
+		return nil, obs.Foreign
+	case obs.Paused:
+		return nil, recovery.Faultf("ClusterPaused", "standby Cluster %s is paused; unpause it first", obs.Incarnation)
+	}
+	return c.usable(ctx, clusters, run, obs, old)
+}
+
+// usable checks the identity of a standby, and that it answers.
+func (c *Checker) usable(ctx context.Context, clusters *capi.Clusters, run *v1alpha1.RecoveryRun, obs capi.Observation, old *v1alpha1.Incarnation) (*v1alpha1.Incarnation, error) {
+	unusable := func(err error) error {
+		return recovery.Faultf("StandbyNotReady", "standby Cluster %s cannot take over: %v; nothing was fenced. %s", obs.Incarnation, err, remedy(run))
+	}
+	if ok, why := obs.Serving(); !ok {
+		return nil, unusable(fmt.Errorf("waiting for %s", why))
+	}
+	config, err := clusters.Connect(ctx, obs.Incarnation)
+	if err != nil {
+		return nil, unusable(err)
+	}
+	health, err := clusters.Probe(ctx, config, recovery.MinReadyNodes(run.Status.Pinned.Plan))
+	if wrong := recovery.AsFault(err); wrong != nil {
+		return nil, wrong
+	}
+	if err != nil {
+		return nil, unusable(err)
+	}
+	if err := c.NeverManagement(ctx, clusters, run.Namespace, config, health.KubeSystemUID); err != nil {
+		return nil, err
+	}
+	switch {
+	case old != nil && old.KubeSystemUID == health.KubeSystemUID:
+		return nil, recovery.Faultf("SameCluster", "the kubeconfigs of Clusters %s and %s connect to the same cluster (kube-system UID %s)", old.Name, obs.Name, health.KubeSystemUID)
+	case health.ReadyNodes < recovery.MinReadyNodes(run.Status.Pinned.Plan):
+		return nil, unusable(fmt.Errorf("%d of %d required nodes are Ready", health.ReadyNodes, recovery.MinReadyNodes(run.Status.Pinned.Plan)))
+	}
+	created := metav1.NewTime(obs.CreatedAt)
+	return &v1alpha1.Incarnation{Name: obs.Name, UID: obs.UID, CreatedAt: &created, KubeSystemUID: health.KubeSystemUID, Simulated: health.Simulated}, nil
+}
+
+// remedy returns what to do about a cluster that cannot take over.
+func remedy(run *v1alpha1.RecoveryRun) string {
+	if f := run.Status.Failover; f.FromIdle { // it may be active, because it is uncertain whether it was fenced
+		return fmt.Sprintf("Fix it and start this run again, or fail over to plan %s to complete the unfinished failover", f.From.Plan)
+	}
+	return fmt.Sprintf("Fix it, or delete it (refloat teardown %s); then start the failover again", run.Status.Failover.To.Plan)
+}
+
+// verifyStandby compares a standby with the rendered manifests before anything is fenced. The
+// comparison is repeated after the fence.
+func (c *Checker) verifyStandby(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+	target, err := c.Reach(ctx, run, *f.Target, capi.RoleApplier, capi.RoleVerifier)
+	if err != nil {
+		return err
+	}
+	v, err := c.Engine.Verify(ctx, f.Manifests.Rendered, target, engine.VerifySettings{}, func(engine.ApplyProgress) {})
+	if err != nil {
+		return err
+	}
+	if n := len(f.Manifests.Rendered.State); v.Rendered != n || !v.Matches() {
+		return recovery.Faultf("StandbyDiffers", "standby Cluster %s cannot take over: %s; nothing was fenced. %s",
+			f.Target.Name, report.Mismatch(v.Verification, n), remedy(run))
+	}
+	return nil
+}
+
+// Time limits for checks of a cluster that was declared dead. The failover does not depend on them.
+const (
+	ungracefulProbe = 3 * time.Second
+	ungracefulLook  = 20 * time.Second
+	// rebuildProbe leaves time to report within ten seconds that the API server does not answer.
+	rebuildProbe = 8 * time.Second
+)
+
+// lookAtOld returns how long the cluster that a run has to delete may take to identify itself.
+func lookAtOld(run *v1alpha1.RecoveryRun) time.Duration {
+	if recovery.FailsOver(run) && !recovery.Graceful(run) {
+		return ungracefulProbe
+	}
+	return rebuildProbe
+}
+
+// hurried limits a check of the old cluster if the run declares it dead, because users wait.
+func hurried(ctx context.Context, run *v1alpha1.RecoveryRun, limit time.Duration) (context.Context, context.CancelFunc) {
+	if recovery.Graceful(run) {
+		return context.WithCancel(ctx)
+	}
+	return context.WithTimeout(ctx, limit)
+}
+
+// lossOfOld lists what would be lost with the old cluster, by the manifests of its own plan. In an
+// ungraceful failover these are only notes.
+func (c *Checker) lossOfOld(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+	if f.Previous == nil || f.Previous.UID == "" || !recovery.DeletesPrevious(run) {
+		return nil
+	}
+	if f.skipsLoss(run) {
+		return nil
+	}
+	bounded, cancel := hurried(ctx, run, ungracefulLook)
+	defer cancel()
+	old := &Findings{Previous: f.Previous, Manifests: f.Manifests}
+	var err error
+	if !sameState(run.Status.Pinned.Plan, run.Status.Failover.FromPlan, f.Manifests.Rendered) {
+		as := run.DeepCopy()
+		as.Status.Pinned.Plan, as.Status.Failover = run.Status.Failover.FromPlan, nil
+		old.Manifests, err = c.Renderer.Render(bounded, as, "")
+	}
+	if err == nil {
+		err = c.checkLoss(bounded, run, old)
+	}
+	f.Loss, f.Notes = old.Loss, append(f.Notes, old.Notes...)
+	fault := recovery.AsFault(err)
+	switch {
+	case err == nil, recovery.Graceful(run), ctx.Err() != nil, fault != nil && fault.Reason == "IdentityChanged":
+		return err
+	}
+	note := fmt.Sprintf("data loss unknown for Cluster %s: %v", f.Previous.Name, err)
+	if f.Loss.Preview == nil && f.Loss.Unseen == "" {
+		f.Loss.Unseen = note
+	}
+	f.Notes = append(f.Notes, note)
+	return nil
+}
+
+// sameState reports whether one rendering is valid for both plans. With charts it is not, because
+// their output may depend on the cluster's version.
+func sameState(a, b v1alpha1.RecoveryPlanSpec, rendered *engine.Rendered) bool {
+	asks := func(p v1alpha1.RecoveryPlanSpec) v1alpha1.RecoveryPlanSpec {
+		return v1alpha1.RecoveryPlanSpec{
+			Source: p.Source, State: p.State, BootstrapSecrets: p.BootstrapSecrets, KnownKinds: p.KnownKinds, ArgoCD: p.ArgoCD,
+			Mirrors: p.Mirrors, Waves: v1alpha1.WavePolicy{Optional: p.Waves.Optional},
+		}
+	}
+	return len(rendered.Charts) == 0 && apiequality.Semantic.DeepEqual(asks(a), asks(b))
+}
+
+// canCreateEarly reports whether the new cluster can be created while the active one exists: the policy
+// wants it, and they share neither an address nor an etcd.
+func (c *Checker) canCreateEarly(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) (bool, error) {
+	record := run.Status.Failover
+	if f.Target != nil || f.Previous == nil || f.Previous.UID == "" || !recovery.DeletesPrevious(run) || record.Policy.Create != v1alpha1.CreateDuringFence {
+		return false, nil
+	}
+	_, old, err := c.Observe(ctx, run, record.From.Cluster)
+	if capi.Silent(err) && ctx.Err() == nil {
+		return false, nil
+	}
+	return err == nil && f.Manifests.Cluster.Isolated(old.Endpoint) == nil, err
+}

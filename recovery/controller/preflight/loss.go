@@ -1,0 +1,229 @@
+package preflight
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/rest"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/manifests/verify/loss"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/report/pack"
+)
+
+const (
+	// lossTimeout limits reading one whole cluster.
+	lossTimeout = 3 * time.Minute
+	// acceptedKey is the key in the ConfigMap with the accepted losses of a plan.
+	acceptedKey = "accepted.json.gz"
+)
+
+// checkLoss lists what would be lost with the cluster that a run has to delete, and refuses the
+// run by the plan's policy. The findings get the result even then, for the report.
+//
+// A silent cluster counts as unreachable after two failed checks in one phase, at least a minute
+// apart. One that is already being deleted counts sooner, and one that a FailoverPolicy found dead
+// at once.
+func (c *Checker) checkLoss(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+	if f.Previous == nil || f.Previous.UID == "" || f.skipsLoss(run) {
+		return nil // there is nothing to lose, or it is unknown what
+	}
+	began := c.Clock.Now()
+	found, err := c.findLoss(ctx, run, f.Previous, f.Manifests.Rendered)
+	if err == nil && found.Preview != nil && f.Previous.KubeSystemUID == "" {
+		err = c.identifiedSince(ctx, run, f.Previous)
+	}
+	if err != nil {
+		return err
+	}
+	if found.Preview == nil && found.Unseen == "" {
+		return nil
+	}
+	silent := c.Work.Silence(run.UID, found.Preview == nil, began)
+	if !found.Silent { // a partial answer that took long is as good as several
+		silent = max(silent, c.Clock.Since(began))
+	}
+	if found.Preview == nil && recovery.Graceful(run) && silent < gates.Patience(run, found) {
+		return fmt.Errorf("check Cluster %s for data loss: %s", f.Previous.Name, found.Unseen)
+	}
+	fault, note := gates.JudgeLoss(run, f.Previous.Name, found)
+	f.Loss = found
+	if note != "" {
+		f.Notes = append(f.Notes, note)
+	}
+	if fault != nil {
+		return fault
+	}
+	return nil
+}
+
+// skipsLoss skips the check for a cluster that was declared dead and did not answer, and notes that.
+func (f *Findings) skipsLoss(run *v1alpha1.RecoveryRun) bool {
+	if recovery.Graceful(run) || f.Previous.KubeSystemUID != "" {
+		return false
+	}
+	f.Loss.Unseen = "it does not answer"
+	f.Notes = append(f.Notes, fmt.Sprintf("data loss unknown for Cluster %s: %s", f.Previous.Name, f.Loss.Unseen))
+	return true
+}
+
+// identifiedSince adds the identity of a cluster that did not answer at first and does now. Only a
+// cluster with a known identity is drained.
+func (c *Checker) identifiedSince(ctx context.Context, run *v1alpha1.RecoveryRun, previous *v1alpha1.Incarnation) error {
+	clusters, obs, err := c.Observe(ctx, run, previous.Name)
+	if err != nil {
+		return err
+	}
+	if obs.UID != previous.UID {
+		return &capi.IdentityChangedError{Object: "Cluster " + obs.Incarnation.String(), Want: previous.UID, Got: obs.UID}
+	}
+	answer, err := c.identifyPrevious(ctx, clusters, run, obs)
+	if err == nil && answer.uid == "" {
+		return fmt.Errorf("Cluster %s answered before, but its identity cannot be read now", obs.Incarnation)
+	}
+	previous.KubeSystemUID = answer.uid
+	return err
+}
+
+// findLoss checks the live cluster. An unreadable cluster is not an error, because the plan may
+// allow that. Errors are Faults, or may pass.
+func (c *Checker) findLoss(ctx context.Context, run *v1alpha1.RecoveryRun, previous *v1alpha1.Incarnation, rendered *engine.Rendered) (gates.LossFound, error) {
+	none, inc := gates.LossFound{}, access.Incarnation(run, previous)
+	clusters, obs, err := c.Observe(ctx, run, inc.Name)
+	if err != nil {
+		return none, err
+	}
+	config, health, unseen, err := reached(ctx, run, clusters, obs)
+	if err != nil || config == nil {
+		return unseen, err
+	}
+	if pinned := previous.KubeSystemUID; pinned != "" && health.KubeSystemUID != pinned {
+		return none, recovery.Faultf("IdentityChanged", "the kubeconfig of Cluster %s connects to a different cluster than before (kube-system UID %s, not %s)", inc, health.KubeSystemUID, pinned)
+	}
+	accepted, note, err := c.acceptedLoss(ctx, run)
+	if err != nil {
+		return none, err
+	}
+	plan := recovery.DoomedPlan(run)
+	bounded, cancel := context.WithTimeout(ctx, lossTimeout)
+	defer cancel()
+	target, lent := c.Readable(bounded, config, previous)
+	target.Simulated = health.Simulated
+	rules := gates.LossRules(plan, c.Clock.Now(), accepted)
+	rules.ExternalDrivers = c.ExternalDrivers
+	preview, err := c.Engine.Loss(bounded, rendered, target, engine.LossSettings{Rules: rules, Expected: gates.ExpectedOn(plan), ClusterID: health.KubeSystemUID})
+	switch {
+	case err == nil:
+		for _, note := range []string{note, lent} {
+			if note != "" {
+				preview.Notes = append(preview.Notes, note)
+			}
+		}
+		return gates.LossFound{Preview: preview}, nil
+	case recovery.AsFault(err) != nil || ctx.Err() != nil:
+		return none, err
+	}
+	return gates.LossFound{Unseen: err.Error(), Going: !obs.DeletingSince.IsZero()}, nil
+}
+
+// reached connects to a cluster that is about to be deleted. If config is nil, the cluster cannot
+// be read for the reason in unseen, or there is nothing to lose.
+func reached(ctx context.Context, run *v1alpha1.RecoveryRun, clusters *capi.Clusters, obs capi.Observation) (config *rest.Config, health capi.Health, unseen gates.LossFound, err error) {
+	config, err = access.ConnectAnyway(ctx, clusters, obs)
+	going := !obs.DeletingSince.IsZero()
+	var notReady *capi.NotReadyError
+	switch {
+	case errors.As(err, &notReady) && notReady.Reason == "NoKubeconfig" && !obs.Initialized:
+		return nil, health, unseen, nil // it never became a cluster
+	case errors.As(err, &notReady):
+		return nil, health, gates.LossFound{Unseen: notReady.Error(), Silent: true, Going: going}, nil
+	case err != nil:
+		return nil, health, unseen, err
+	}
+	health, err = clusters.Identify(ctx, config)
+	_, lost := errors.AsType[*capi.IdentityChangedError](err)
+	if recovery.AsFault(err) != nil && !(lost && recovery.TakenForDead(run)) {
+		return nil, health, unseen, err
+	}
+	if err != nil {
+		// A cluster that denies access is alive.
+		return nil, health, gates.LossFound{Unseen: err.Error(), Silent: !access.Denied(err), Going: going}, ctx.Err()
+	}
+	return config, health, unseen, nil
+}
+
+// acceptedLoss returns the last accepted list of the plan; nil if there is none or it is invalid,
+// which the note says. Then all losses count.
+func (c *Checker) acceptedLoss(ctx context.Context, run *v1alpha1.RecoveryRun) (accepted *loss.Accepted, note string, err error) {
+	side := recovery.DoomedSide(run)
+	if recovery.DoomedPlan(run).Teardown.Loss.Policy != v1alpha1.LossRefuseIfNew {
+		return nil, "", nil
+	}
+	held := &corev1.ConfigMap{}
+	key := client.ObjectKey{Namespace: run.Namespace, Name: gates.AcceptedLossName(side.Plan)}
+	err = c.Reader.Get(ctx, key, held)
+	switch {
+	case apierrors.IsNotFound(err):
+		return nil, "no losses were accepted yet", nil
+	case err != nil:
+		return nil, "", fmt.Errorf("read the accepted losses in ConfigMap %s: %w", key, err)
+	}
+	if owner := metav1.GetControllerOf(held); owner == nil || owner.UID != side.UID {
+		return nil, fmt.Sprintf("ConfigMap %s with accepted losses is ignored, because it does not belong to this plan", key), nil
+	}
+	accepted = &loss.Accepted{}
+	if err := pack.Unpack(held.BinaryData[acceptedKey], accepted); err != nil {
+		ctrl.LoggerFrom(ctx).Error(err, "cannot read the accepted losses; they are ignored", "configMap", key)
+		return nil, fmt.Sprintf("ConfigMap %s with accepted losses is ignored, because it cannot be read", key), nil
+	}
+	return accepted, "", nil
+}
+
+// AcceptLoss stores the losses of a preview as accepted. It replaces an earlier list.
+func AcceptLoss(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, accepted *loss.Accepted) (name string, err error) {
+	raw, err := pack.Pack(accepted)
+	if err == nil && len(raw) > pack.Most {
+		err = fmt.Errorf("the list is too large: %d KiB (limit %d KiB)", len(raw)>>10, pack.Most>>10)
+	}
+	if err != nil {
+		return "", fmt.Errorf("store the accepted losses: %w", err)
+	}
+	key := client.ObjectKey{Namespace: plan.Namespace, Name: gates.AcceptedLossName(plan.Name)}
+	held := &corev1.ConfigMap{}
+	err = c.Get(ctx, key, held)
+	found := err == nil
+	if err != nil && !apierrors.IsNotFound(err) {
+		return "", fmt.Errorf("read ConfigMap %s: %w", key, err)
+	}
+	if owner := metav1.GetControllerOf(held); found && (owner == nil || owner.UID != plan.UID) {
+		return "", fmt.Errorf("ConfigMap %s does not belong to this plan; delete it", key)
+	}
+	yes := true
+	held.Namespace, held.Name = key.Namespace, key.Name
+	held.OwnerReferences = []metav1.OwnerReference{{
+		APIVersion: v1alpha1.GroupVersion.String(), Kind: "RecoveryPlan", Name: plan.Name, UID: plan.UID, Controller: &yes,
+	}}
+	held.BinaryData = map[string][]byte{acceptedKey: raw}
+	held.Data = map[string]string{"reason": accepted.Reason, "by": accepted.By, "until": accepted.Until.UTC().Format(time.RFC3339)}
+	if found {
+		err = c.Update(ctx, held)
+	} else {
+		err = c.Create(ctx, held)
+	}
+	if err != nil {
+		return "", fmt.Errorf("store the accepted losses in ConfigMap %s: %w", key, err)
+	}
+	return held.Name, nil
+}

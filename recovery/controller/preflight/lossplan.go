@@ -1,0 +1,90 @@
+package preflight
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/client-go/rest"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/manifests/verify/loss"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/controller/rendering"
+	"github.com/refloat-dev/refloat/recovery/engine"
+)
+
+// ErrNothingToLose means that there is no cluster.
+var ErrNothingToLose = errors.New("does not exist, so there is nothing to lose")
+
+// LossOptions are the parameters of PreviewPlan.
+type LossOptions struct {
+	Engine engine.Engine
+	// Namespace and Plan name the cluster.
+	Namespace, Plan string
+	// Endpoint of the management cluster, which is never read as the plan's cluster.
+	Endpoint string
+	// ExternalDrivers are the same as in Checker.
+	ExternalDrivers []string
+}
+
+// PlanLoss is what would be lost with a plan's cluster now.
+type PlanLoss struct {
+	*loss.Preview
+	Plan *v1alpha1.RecoveryPlan
+	// Rendered are the manifests that the plan refers to now.
+	Rendered *engine.Rendered
+	// Config is the access to the cluster.
+	Config *rest.Config
+}
+
+// PreviewPlan compares the plan's live cluster with the manifests that the plan refers to now. It
+// changes nothing. An error means that the losses are unknown.
+func PreviewPlan(ctx context.Context, c client.Client, o LossOptions) (*PlanLoss, error) {
+	plan := &v1alpha1.RecoveryPlan{}
+	if err := c.Get(ctx, client.ObjectKey{Namespace: o.Namespace, Name: o.Plan}, plan); err != nil {
+		if apierrors.IsNotFound(err) {
+			return nil, fmt.Errorf("plan %q not found in namespace %q. List plans: refloat get plans", o.Plan, o.Namespace)
+		}
+		return nil, fmt.Errorf("read the plan: %w", err)
+	}
+	a := access.ForUser(c, o.Endpoint)
+	r := &Checker{Access: a, Engine: o.Engine, Renderer: &rendering.Renderer{Access: a, Engine: o.Engine}, ExternalDrivers: o.ExternalDrivers}
+	clusters, err := r.ManagementOf(ctx, plan)
+	if err != nil {
+		return nil, err
+	}
+	obs, err := clusters.Observe(ctx, o.Namespace, plan.Spec.Cluster.Name)
+	if err != nil {
+		return nil, err
+	}
+	if !obs.Exists {
+		return nil, fmt.Errorf("Cluster %s %w", obs.Incarnation, ErrNothingToLose)
+	}
+	run := &v1alpha1.RecoveryRun{}
+	run.Namespace, run.Name = o.Namespace, "preview"
+	run.Spec = v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: plan.Name}, Operation: v1alpha1.OperationTeardown}
+	run.Status.Pinned = &v1alpha1.PinnedInputs{PlanUID: plan.UID, Plan: plan.Spec}
+	m, err := r.Renderer.Render(ctx, run, "")
+	if err != nil {
+		return nil, err
+	}
+	previous := &v1alpha1.Incarnation{Name: obs.Name, UID: obs.UID}
+	found, err := r.findLoss(ctx, run, previous, m.Rendered)
+	if err != nil {
+		return nil, err
+	}
+	if found.Preview == nil {
+		if found.Unseen == "" {
+			found.Unseen = "it never started"
+		}
+		return nil, fmt.Errorf("Cluster %s: %s", obs.Incarnation, found.Unseen)
+	}
+	config, err := clusters.Connect(ctx, obs.Incarnation)
+	if err != nil {
+		return nil, err
+	}
+	return &PlanLoss{Preview: found.Preview, Plan: plan, Rendered: m.Rendered, Config: config}, nil
+}

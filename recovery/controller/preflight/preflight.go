@@ -1,0 +1,182 @@
+// Package preflight checks that a run can be carried out, before it deletes anything. Evaluate makes
+// the same checks for refloat check.
+package preflight
+
+import (
+	"context"
+	"time"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/controller/cakeys"
+	"github.com/refloat-dev/refloat/recovery/controller/hooks"
+	"github.com/refloat-dev/refloat/recovery/controller/rendering"
+	"github.com/refloat-dev/refloat/recovery/controller/serving"
+	"github.com/refloat-dev/refloat/recovery/controller/work"
+	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/gates"
+)
+
+// Checker checks runs and plans. It deletes nothing.
+type Checker struct {
+	*access.Access
+	Engine   engine.Engine
+	Renderer *rendering.Renderer
+	CAKeys   *cakeys.Store
+	Serving  *serving.Records
+	Hooks    *hooks.Caller
+	// Work remembers how long a cluster has not answered.
+	Work *work.Pool
+	// Demand is the approval that every deletion needs; nil if the plans decide.
+	Demand *recovery.Demand
+	// ExternalDrivers are additional CSI drivers that store data outside of every cluster.
+	ExternalDrivers []string
+}
+
+// Findings are the results of a preflight, which the run records.
+type Findings struct {
+	Manifests *rendering.Result
+	// Located is the run with the identities of its management clusters.
+	Located *v1alpha1.RecoveryRun
+	// Previous is the cluster that the run deletes or replaces; nil if there is none.
+	Previous *v1alpha1.Incarnation
+	// Target and Retried are set if the run continues with the cluster of a failed one.
+	Target  *v1alpha1.Incarnation
+	Retried *v1alpha1.RetriedRun
+	// Standby is true if Target only has to be verified again.
+	Standby bool
+	// Apart is true if the target can be created while the previous cluster still exists.
+	Apart bool
+	// CA refers to the CA keys that the new cluster gets, if they are not those of the previous one.
+	CA *v1alpha1.KeptCA
+	// Loss lists what would be lost with the previous cluster. CheckAgain sets LookedAt.
+	Loss     gates.LossFound
+	LookedAt time.Time
+	// Notes are warnings for users.
+	Notes []string
+	// Blockers are those that refloat check would report.
+	Blockers []v1alpha1.RecoverabilityBlocker
+
+	// neverUp is true if the previous cluster never came up.
+	neverUp bool
+	// again is set if a webhook would not accept an existing object again.
+	again error
+}
+
+// check is one step of a preflight. It adds to the findings. A Fault ends the run; after any other
+// error, the preflight starts again.
+type check func(*Checker, context.Context, *v1alpha1.RecoveryRun, *Findings) error
+
+// deletionChecks are for rebuilds and teardowns. Refloat deletes no cluster that it cannot rebuild.
+var deletionChecks = []check{
+	(*Checker).findPrevious,    // The cluster may be deleted, and is not a management cluster.
+	(*Checker).secretsExist,    // The Secrets that Git cannot hold are there.
+	(*Checker).render,          // The commit can be fetched and rendered.
+	(*Checker).notJustRebuilt,  // Another run did not do the same a moment ago.
+	(*Checker).clusterAccepted, // The management cluster accepts the Cluster API manifests.
+	(*Checker).caKeepable,      // The CA keys can be kept, if the plan asks for it.
+	(*Checker).noLeftovers,     // No earlier cluster holds an address or a volume of the new one.
+	(*Checker).findBlockers,    // Collects the blockers of refloat check.
+	(*Checker).checkLoss,       // No data is lost. It is late, to be close to the deletion.
+	(*Checker).notJustRebuilt,  // Again, because the cluster may answer only now.
+	(*Checker).noBlockers,      // It is last, because blockers do not protect a dead cluster.
+}
+
+// drillChecks are for drills, which delete only their own cluster.
+var drillChecks = []check{
+	(*Checker).secretsExist,
+	(*Checker).render,
+	(*Checker).nameFree, // No Cluster has the temporary name.
+	(*Checker).isolated, // The copy shares no address or cloud resource with the live cluster.
+	(*Checker).clusterAccepted,
+	(*Checker).noLeftovers,
+}
+
+// failoverChecks are for failovers and failbacks.
+var failoverChecks = []check{
+	(*Checker).findPrevious,
+	(*Checker).secretsExist,
+	(*Checker).render,
+	(*Checker).hooksUsable,  // After the fence, it would be too late to find a broken hook.
+	(*Checker).findStandby,  // A standby that exists matches the commit.
+	(*Checker).bothClusters, // The new cluster can be created, and no data is lost with the old one.
+	(*Checker).noBlockers,
+}
+
+// Check runs the checks of the run's operation, and stops at the first error. With an error, the
+// findings are nil, unless they list losses for the report.
+func (c *Checker) Check(ctx context.Context, run *v1alpha1.RecoveryRun) (*Findings, error) {
+	run, err := c.Located(ctx, run)
+	if err != nil {
+		return nil, err
+	}
+	f := &Findings{Located: run}
+	err = c.all(ctx, run, f, checksOf(run)...)
+	if err != nil && f.Loss == (gates.LossFound{}) {
+		return nil, err
+	}
+	return f, err
+}
+
+func checksOf(run *v1alpha1.RecoveryRun) []check {
+	switch {
+	case run.Spec.RetryOf != "":
+		return []check{(*Checker).checkRetry}
+	case recovery.FailsOver(run):
+		return failoverChecks
+	case run.Spec.Operation == v1alpha1.OperationDrill:
+		return drillChecks
+	}
+	return deletionChecks
+}
+
+func (c *Checker) all(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings, checks ...check) error {
+	for _, check := range checks {
+		if err := check(c, ctx, run, f); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (c *Checker) findPrevious(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) (err error) {
+	plan := recovery.DoomedPlan(run)
+	f.Previous, err = c.Previous(ctx, run, plan)
+	if capi.Silent(err) && recovery.FailsOver(run) && !recovery.Graceful(run) && ctx.Err() == nil {
+		f.lost(run, err)
+	} else if err != nil {
+		return err
+	}
+	if run.Spec.KeepExisting && f.Previous != nil && f.Previous.UID != "" {
+		return recovery.Faultf("ClusterExists", "Cluster %s/%s already exists, and the run must keep it (spec.keepExisting); nothing was deleted. To replace it: refloat rebuild %s",
+			run.Namespace, plan.Cluster.Name, run.Spec.PlanRef.Name)
+	}
+	return nil
+}
+
+func (c *Checker) secretsExist(ctx context.Context, run *v1alpha1.RecoveryRun, _ *Findings) error {
+	if _, err := c.BootstrapSecrets(ctx, run); err != nil {
+		return err
+	}
+	_, err := c.SigningKey(ctx, run)
+	return err
+}
+
+func (c *Checker) render(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) (err error) {
+	f.Manifests, err = c.Renderer.Render(ctx, run, "")
+	return err
+}
+
+func (c *Checker) notJustRebuilt(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+	plan, err := c.Plan(ctx, run)
+	if err != nil {
+		return err
+	}
+	m := f.Manifests.Rendered
+	if fault := gates.JustRebuilt(run, plan, f.Previous, m.Commit, m.RebuildDigest, c.Clock.Now()); fault != nil {
+		return fault
+	}
+	return nil
+}

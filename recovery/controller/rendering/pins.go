@@ -1,0 +1,28 @@
+package rendering
+
+import (
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/manifests/gitops"
+)
+
+// mostCharts limits how many charts a run can pin in its status.
+const mostCharts = 256
+
+// each converts a list between the types of the API and of package gitops.
+func each[A, B any](list []A, convert func(A) B) []B {
+	var out []B
+	for _, item := range list {
+		out = append(out, convert(item))
+	}
+	return out
+}
+
+func pinnedChart(c gitops.ChartPin) v1alpha1.PinnedChart    { return v1alpha1.PinnedChart(c) }
+func chartPin(c v1alpha1.PinnedChart) gitops.ChartPin       { return gitops.ChartPin(c) }
+func pinnedSource(s gitops.SourcePin) v1alpha1.PinnedSource { return v1alpha1.PinnedSource(s) }
+func sourcePin(s v1alpha1.PinnedSource) gitops.SourcePin    { return gitops.SourcePin(s) }
+
+// PinSources records the versions of the charts and of the other sources in p.
+func (m *Result) PinSources(p *v1alpha1.PinnedInputs) {
+	p.Charts, p.Sources = each(m.Rendered.Charts, pinnedChart), each(m.Rendered.Sources, pinnedSource)
+}

@@ -1,0 +1,143 @@
+// Package rendering renders the commit of a run with the Secrets of its plan, and pins what is needed
+// to get the same result after a restart.
+package rendering
+
+import (
+	"context"
+	"errors"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/manifests/drill"
+	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/failover"
+	"github.com/refloat-dev/refloat/recovery/steps"
+)
+
+// Renderer renders the commits of runs.
+type Renderer struct {
+	*access.Access
+	Engine engine.Engine
+}
+
+// DrillOptions returns the drill profile of a run; nil if its manifests are applied unchanged.
+func DrillOptions(run *v1alpha1.RecoveryRun) (*drill.Options, error) {
+	policy := run.Status.Pinned.Plan.Drill
+	if run.Spec.Operation != v1alpha1.OperationDrill || policy.Profile == v1alpha1.ProfileNone {
+		return nil, nil
+	}
+	return steps.DrillOptions(policy)
+}
+
+// Result has the rendered manifests of a run, in memory.
+type Result struct {
+	Rendered *engine.Rendered
+	Cluster  *capi.Manifests
+}
+
+// Render renders the pinned commit, or what the plan refers to now if commit is empty.
+func (r *Renderer) Render(ctx context.Context, run *v1alpha1.RecoveryRun, commit string) (*Result, error) {
+	if commit == "" {
+		return r.RenderFrozen(ctx, run, "", nil)
+	}
+	frozen, err := r.thaw(ctx, run)
+	if err != nil {
+		return nil, err
+	}
+	return r.RenderFrozen(ctx, run, commit, frozen)
+}
+
+// RenderFrozen renders a commit with the pins of the run and with the stored chart output.
+func (r *Renderer) RenderFrozen(ctx context.Context, run *v1alpha1.RecoveryRun, commit string, frozen []gitops.FrozenRelease) (*Result, error) {
+	plan := run.Status.Pinned.Plan
+	credentials, err := r.Source(ctx, run, plan.Source)
+	if err != nil {
+		return nil, err
+	}
+	name := recovery.TargetName(run, plan.Cluster.Name)
+	request := engine.RequestFor(plan, run.Namespace, name, commit, credentials)
+	request.Directories = failover.Directories(run)
+	if request.BootstrapSecrets, err = r.BootstrapSecretData(ctx, run); err != nil {
+		return nil, err
+	}
+	if request.Mirrors, err = r.Mirrors(ctx, run); err != nil {
+		return nil, err
+	}
+	if commit != "" {
+		request.Frozen = frozen
+		request.Charts = each(run.Status.Pinned.Charts, chartPin)
+		request.Sources = each(run.Status.Pinned.Sources, sourcePin)
+	}
+	if request.Drill, err = DrillOptions(run); err != nil {
+		return nil, err
+	}
+	rendered, err := r.Engine.Render(ctx, request)
+	if err != nil {
+		return nil, err
+	}
+	if len(rendered.Charts) > mostCharts {
+		return nil, recovery.Faultf("TooManyCharts", "commit %s needs %d charts (limit %d); split the plan, or commit charts to the repository", rendered.Commit, len(rendered.Charts), mostCharts)
+	}
+	if len(rendered.State) == 0 {
+		return nil, recovery.Faultf("NothingToApply", "commit %s has no objects in the paths of spec.state", rendered.Commit)
+	}
+	cluster, err := parse(rendered.Cluster, run, plan.Cluster.Name, name)
+	if err != nil {
+		return nil, err
+	}
+	return &Result{Rendered: rendered, Cluster: cluster}, nil
+}
+
+// parse reads the cluster's manifests. Those of a drill may use the plan's name or ${CLUSTER_NAME},
+// and are renamed, so that no object has the name of a live one.
+func parse(sources []capi.Source, run *v1alpha1.RecoveryRun, planned, name string) (*capi.Manifests, error) {
+	m, err := capi.Parse(sources, name, run.Namespace)
+	if run.Spec.Operation != v1alpha1.OperationDrill {
+		return m, err
+	}
+	var misnamed *capi.NameError
+	if errors.As(err, &misnamed) {
+		m, err = capi.Parse(sources, planned, run.Namespace)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return m.Rename(name), nil
+}
+
+// Notes returns what a reader of the report should know.
+func (m *Result) Notes() []string {
+	const enough = 50
+	notes := append(append([]string{}, m.Cluster.Notes...), m.Rendered.Warnings...)
+	return notes[:min(len(notes), enough)]
+}
+
+// Differs reports whether manifests in memory are not those that the run pinned. Once the Cluster is
+// created, only the workloads matter.
+func (m *Result) Differs(run *v1alpha1.RecoveryRun) bool {
+	p := run.Status.Pinned
+	if p == nil || p.RenderDigest == "" {
+		return false
+	}
+	return m.Rendered.Digest != p.RenderDigest || !ClusterCreated(run) && m.Rendered.ClusterDigest != p.ClusterDigest
+}
+
+// ClusterCreated reports whether the run has created its Cluster.
+func ClusterCreated(run *v1alpha1.RecoveryRun) bool {
+	return run.Status.Target != nil && run.Status.Target.UID != ""
+}
+
+// RenderAs renders with the pins of another run of the plan.
+func (r *Renderer) RenderAs(ctx context.Context, run, other *v1alpha1.RecoveryRun) (*Result, error) {
+	as := run.DeepCopy()
+	pinned, from := as.Status.Pinned, other.Status.Pinned
+	pinned.Charts, pinned.Sources, pinned.FrozenSecret = from.Charts, from.Sources, ""
+	frozen, err := r.thaw(ctx, other)
+	if err != nil {
+		return nil, err
+	}
+	return r.RenderFrozen(ctx, as, from.Commit, frozen)
+}

@@ -1,0 +1,260 @@
+// Package serving records which cluster is active for a plan, and changes the record in a failover.
+package serving
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	coordinationv1 "k8s.io/api/coordination/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/controller/work"
+	"github.com/refloat-dev/refloat/recovery/failover"
+	"github.com/refloat-dev/refloat/recovery/gates"
+)
+
+// Records reads and writes serving records.
+type Records struct{ *access.Access }
+
+// The serving record is a Lease. Its holder is the active plan, its transitions are the epoch, and
+// the rest is in annotations.
+const (
+	annotationServingCluster = "refloat.dev/serving-cluster"
+	annotationServingUID     = "refloat.dev/serving-uid"
+	annotationServingRun     = "refloat.dev/serving-run"
+	annotationServingDone    = "refloat.dev/serving-run-uid"
+	annotationPending        = "refloat.dev/pending-plan"
+	annotationPendingRun     = "refloat.dev/pending-run"
+	annotationPendingUID     = "refloat.dev/pending-run-uid"
+	annotationPendingDigest  = "refloat.dev/pending-digest"
+	annotationPendingSince   = "refloat.dev/pending-since"
+	annotationPendingIdle    = "refloat.dev/pending-idle"
+)
+
+// lease returns the Lease of a primary plan and its content; nil if there is none.
+func (r *Records) lease(ctx context.Context, namespace, plan string) (*coordinationv1.Lease, *recovery.Serving, error) {
+	lease := &coordinationv1.Lease{}
+	key := client.ObjectKey{Namespace: namespace, Name: failover.ServingName(plan)}
+	err := r.Reader.Get(ctx, key, lease)
+	if apierrors.IsNotFound(err) {
+		return nil, nil, nil
+	}
+	if err != nil {
+		return nil, nil, fmt.Errorf("read Lease %s: %w", key, err)
+	}
+	a := lease.Annotations
+	if lease.Spec.HolderIdentity == nil || *lease.Spec.HolderIdentity == "" || lease.Spec.LeaseTransitions == nil {
+		return nil, nil, recovery.Faultf("ServingUnreadable", "Lease %s, which records the active cluster of plan %s, has no holder or no transitions, probably because it was edited. Restore both, or delete it if the cluster of plan %s itself is active", key, plan, plan)
+	}
+	s := &recovery.Serving{
+		Plan: *lease.Spec.HolderIdentity, Cluster: a[annotationServingCluster], UID: types.UID(a[annotationServingUID]),
+		Epoch: int64(*lease.Spec.LeaseTransitions), Run: a[annotationServingRun], Done: types.UID(a[annotationServingDone]),
+		Pending: a[annotationPending], PendingName: a[annotationPendingRun], PendingRun: types.UID(a[annotationPendingUID]),
+		PendingDigest: a[annotationPendingDigest], PendingIdle: a[annotationPendingIdle] == "true",
+	}
+	if since, err := time.Parse(time.RFC3339Nano, a[annotationPendingSince]); err == nil {
+		s.PendingSince = since
+	}
+	if at := lease.Spec.AcquireTime; at != nil {
+		s.Since = at.Time
+	}
+	return lease, s, nil
+}
+
+// NewReplaced returns a function that returns why a rebuild of a plan would be refused: another
+// plan's cluster is active in its place, or the record is unreadable. cached reads plans.
+func NewReplaced(reader, cached client.Reader) func(context.Context, *v1alpha1.RecoveryPlan) (string, error) {
+	r := &Records{Access: &access.Access{Reader: reader}}
+	return func(ctx context.Context, plan *v1alpha1.RecoveryPlan) (string, error) {
+		fault, err := r.Replaced(ctx, cached, plan.Namespace, plan.Name, plan.Spec.Cluster.Name)
+		if err != nil || fault == nil {
+			return "", err
+		}
+		return fault.Message, nil
+	}
+}
+
+// Replaced returns why a plan's cluster must not be created: another one is active in its place,
+// by the record of the plan or of another plan for the same cluster; nil if it may be. The plans
+// come from a cache, because many waiting runs ask this.
+func (r *Records) Replaced(ctx context.Context, cached client.Reader, namespace, plan, cluster string) (*recovery.Fault, error) {
+	plans := &v1alpha1.RecoveryPlanList{}
+	if err := cached.List(ctx, plans, client.InNamespace(namespace), client.UnsafeDisableDeepCopy); err != nil {
+		return nil, fmt.Errorf("list the plans: %w", err)
+	}
+	names := []string{plan}
+	for _, twin := range gates.Twins(plans.Items, plan, cluster) {
+		names = append(names, twin.Name)
+	}
+	records, err := r.ofPlans(ctx, namespace, names)
+	if fault := recovery.AsFault(err); fault != nil {
+		return fault, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	for _, name := range names {
+		if fault := failover.ServesElsewhere(name, records[name]); fault != nil {
+			return fault, nil
+		}
+	}
+	return nil, nil
+}
+
+// ObserveSides reads what a run needs to know about the active cluster before it starts.
+func (r *Records) ObserveSides(ctx context.Context, o *recovery.Observation) error {
+	run := o.Run
+	if !recovery.FailsOver(run) {
+		var err error
+		if run.Spec.Operation == v1alpha1.OperationRebuild {
+			o.Sides.Fault, err = r.Replaced(ctx, r.Client, run.Namespace, o.Plan.Name, o.Plan.Spec.Cluster.Name)
+		}
+		return err
+	}
+	_, record, err := r.lease(ctx, run.Namespace, o.Plan.Name)
+	if fault := recovery.AsFault(err); fault != nil {
+		o.Sides.Fault = fault
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	o.Serving = record
+	if run.Spec.Failover == nil {
+		return nil
+	}
+	to := run.Spec.Failover.To.Name
+	if o.Sides.FromName, o.Sides.Fault = failover.Outgoing(o.Plan.Name, record, to); o.Sides.Fault != nil {
+		return nil
+	}
+	if record != nil && record.Pending != "" && record.Pending == o.Sides.FromName {
+		opened, err := r.opener(ctx, run.Namespace, record)
+		if err != nil {
+			return err
+		}
+		o.Sides.FromIdle = failover.Idle(o.Plan, record, o.Sides.FromName, opened)
+	}
+	if o.Sides.From, err = r.PlanNamed(ctx, run.Namespace, o.Sides.FromName); err != nil {
+		return err
+	}
+	if o.Sides.To, err = r.PlanNamed(ctx, run.Namespace, to); err != nil {
+		return err
+	}
+	return r.refuseTaken(ctx, o, to)
+}
+
+// refuseTaken refuses clusters that are active, or about to be, for other plans of the namespace.
+func (r *Records) refuseTaken(ctx context.Context, o *recovery.Observation, to string) error {
+	plans := &v1alpha1.RecoveryPlanList{}
+	var names []string
+	if err := r.Pages(ctx, o.Run.Namespace, plans, func() {
+		for i := range plans.Items {
+			names = append(names, plans.Items[i].Name)
+		}
+	}); err != nil {
+		return err
+	}
+	records, err := r.ofPlans(ctx, o.Run.Namespace, slices.DeleteFunc(names, func(name string) bool { return name == o.Plan.Name }))
+	if o.Sides.Fault = recovery.AsFault(err); o.Sides.Fault != nil {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	for _, side := range []string{o.Sides.FromName, to} {
+		if o.Sides.Fault = failover.Bound(side, records); o.Sides.Fault != nil {
+			return nil
+		}
+	}
+	return nil
+}
+
+// ofPlans reads the serving records of some primary plans; nil for those without one. Listing
+// Leases would need a right to those of others.
+func (r *Records) ofPlans(ctx context.Context, namespace string, plans []string) (map[string]*recovery.Serving, error) {
+	found := make([]*recovery.Serving, len(plans))
+	reads := make([]func() error, len(plans))
+	for i, plan := range plans {
+		reads[i] = func() (err error) {
+			_, found[i], err = r.lease(ctx, namespace, plan)
+			return err
+		}
+	}
+	if err := work.Parallel(ctx, reads...); err != nil {
+		return nil, err
+	}
+	records := make(map[string]*recovery.Serving, len(plans))
+	for i, plan := range plans {
+		records[plan] = found[i]
+	}
+	return records, nil
+}
+
+// ObserveCommit reads the serving record during the Commit phase, and whether the old cluster still
+// exists.
+func (r *Records) ObserveCommit(ctx context.Context, o *recovery.Observation, phase v1alpha1.Phase) (err error) {
+	if phase != v1alpha1.PhaseCommit {
+		return nil
+	}
+	run := o.Run
+	_, o.Serving, err = r.lease(ctx, run.Namespace, run.Spec.PlanRef.Name)
+	if fault := recovery.AsFault(err); fault != nil {
+		o.Sides.Fault, err = fault, nil
+	}
+	if err == nil && run.Status.Previous != nil {
+		o.Old, err = r.old(ctx, run)
+	}
+	return err
+}
+
+// old reads the old cluster of a failover. Its management cluster may not answer.
+func (r *Records) old(ctx context.Context, run *v1alpha1.RecoveryRun) (recovery.Cluster, error) {
+	_, obs, err := r.Observe(ctx, run, run.Status.Previous.Name)
+	if capi.Silent(err) && ctx.Err() == nil {
+		return recovery.Cluster{Silent: err.Error()}, nil
+	}
+	return recovery.Cluster{Observation: obs}, err
+}
+
+// Of reads the serving record of a primary plan; nil if no plan ever took over from it.
+func Of(ctx context.Context, c client.Reader, namespace, plan string) (*recovery.Serving, error) {
+	_, s, err := (&Records{Access: &access.Access{Reader: c}}).lease(ctx, namespace, plan)
+	return s, err
+}
+
+// OpenedBy returns the run that left the serving record open, from the record if the run was
+// deleted; nil if there is none.
+func (r *Records) OpenedBy(ctx context.Context, run *v1alpha1.RecoveryRun) (*v1alpha1.RecoveryRun, error) {
+	_, s, err := r.lease(ctx, run.Namespace, run.Spec.PlanRef.Name)
+	if err != nil || s == nil || s.Pending != run.Spec.Failover.To.Name {
+		return nil, err
+	}
+	opened, err := r.opener(ctx, run.Namespace, s)
+	if err == nil && opened == nil {
+		opened = failover.Remembered(s, run.Status.Failover.To)
+	}
+	return opened, err
+}
+
+// opener returns the run that began the open transition; nil if it is gone.
+func (r *Records) opener(ctx context.Context, namespace string, s *recovery.Serving) (*v1alpha1.RecoveryRun, error) {
+	failed := &v1alpha1.RecoveryRun{}
+	err := r.Reader.Get(ctx, client.ObjectKey{Namespace: namespace, Name: s.PendingName}, failed)
+	switch {
+	case apierrors.IsNotFound(err):
+		return nil, nil
+	case err != nil:
+		return nil, fmt.Errorf("read run %s, which began the unfinished failover: %w", s.PendingName, err)
+	case failed.UID != s.PendingRun:
+		return nil, nil
+	}
+	return failed, nil
+}

@@ -1,0 +1,62 @@
+package work
+
+import (
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/failover"
+)
+
+// DrainKey returns the key of the drain's current work. It returns false in phases that delete
+// nothing.
+func DrainKey(run *v1alpha1.RecoveryRun) (Key, bool) {
+	phase := recovery.Current(run).Name
+	if !recovery.Deletes(phase) && phase != v1alpha1.PhaseCleanup {
+		return Key{}, false
+	}
+	if inc := recovery.Doomed(run); inc != nil && inc.Drain != nil {
+		return DrainingKey(run.UID, phase), true
+	}
+	return SurveyKey(run.UID, phase), true
+}
+
+// SurveyKey is the key of the search for external resources before a drain.
+func SurveyKey(run types.UID, phase v1alpha1.Phase) Key {
+	return Key{run, string(phase) + "/survey"}
+}
+
+// DrainingKey is the key of the drain itself.
+func DrainingKey(run types.UID, phase v1alpha1.Phase) Key {
+	return Key{run, string(phase) + "/drain"}
+}
+
+// CallKey is the key of the call of a hook.
+func CallKey(run types.UID, call *recovery.Call) Key { return Key{run, "hook/" + call.Name} }
+
+// PreviewKey is the key of the repeated check for losses. It is that of the Teardown phase, so that
+// the report also gets the findings of a failed check.
+func PreviewKey(run types.UID) Key { return PhaseKey(run, v1alpha1.PhaseTeardown) }
+
+// CurrentKey returns the key of the phase's current work: a hook call, a drain or the phase itself.
+func CurrentKey(run *v1alpha1.RecoveryRun, phase v1alpha1.Phase) Key {
+	if call := failover.PendingCall(run); call != nil {
+		return CallKey(run.UID, call)
+	}
+	if key, ok := DrainKey(run); ok {
+		return key
+	}
+	return PhaseKey(run.UID, phase)
+}
+
+// Key identifies background work: the run, and the phase or other task.
+type Key struct {
+	Run  types.UID
+	What string
+}
+
+// RenderKey is the key of the rendered manifests of a run.
+func RenderKey(run types.UID) Key { return Key{run, "materials"} }
+
+// PhaseKey is the key of the main work of a phase.
+func PhaseKey(run types.UID, phase v1alpha1.Phase) Key { return Key{run, string(phase)} }

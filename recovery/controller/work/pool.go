@@ -1,0 +1,285 @@
+// Package work holds what one controller process knows about its runs in memory: background work
+// with its results, and the epochs under which it owns them. All of it is lost with the process.
+package work
+
+import (
+	"context"
+	"fmt"
+	"sync"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/clock"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery"
+)
+
+// Progress is what running work reports about itself.
+type Progress struct {
+	Progress     v1alpha1.Progress
+	Waiting      string
+	Since, Until time.Time
+}
+
+type job struct {
+	state    recovery.WorkState
+	cancel   context.CancelFunc
+	result   any
+	fault    *recovery.Fault
+	advance  Progress
+	lastErr  string
+	retryAt  time.Time
+	failures int
+	// first is when the work first started, and run is the run that it is for.
+	first    time.Time
+	last     time.Time // last time that a condition was seen, for keys without work
+	run      client.ObjectKey
+	notified time.Time
+}
+
+// Pool runs background work, each in its own goroutine, and notifies the reconcile loop of
+// changes.
+type Pool struct {
+	clock  clock.PassiveClock
+	spawn  func(func())
+	notify func(client.ObjectKey)
+
+	mu      sync.Mutex
+	jobs    map[Key]*job
+	stopped bool
+	running sync.WaitGroup
+}
+
+// NewPool returns an empty Pool. spawn starts a goroutine, and notify wakes the reconciler of a run.
+func NewPool(c clock.PassiveClock, spawn func(func()), notify func(client.ObjectKey)) *Pool {
+	return &Pool{clock: c, spawn: spawn, notify: notify, jobs: map[Key]*job{}}
+}
+
+const (
+	firstRetry = time.Second
+	lastRetry  = 30 * time.Second
+)
+
+// Begin starts work unless it is already running. If do returns an error that is not a Fault, the
+// work starts again after a while.
+func (w *Pool) Begin(key Key, run client.ObjectKey, do func(context.Context, func(Progress)) (any, error)) {
+	j, ctx := w.enter(key, run)
+	if j == nil {
+		return
+	}
+	w.spawn(func() {
+		defer w.running.Done()
+		var result any
+		err := Safely(ctx, func() (err error) {
+			result, err = do(ctx, func(a Progress) { w.tell(key, j, run, a) })
+			return err
+		})
+		w.end(j, result, err)
+		w.notify(run)
+	})
+}
+
+// enter marks the work as running; nil if it already is, or if no work may start.
+func (w *Pool) enter(key Key, run client.ObjectKey) (*job, context.Context) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	j := w.jobs[key]
+	if j == nil {
+		j = &job{first: w.clock.Now()}
+		w.jobs[key] = j
+	}
+	j.run = run
+	if w.stopped || j.state == recovery.WorkRunning {
+		return nil, nil
+	}
+	ctx, cancel := context.WithCancel(context.Background())
+	j.state, j.cancel, j.result, j.fault = recovery.WorkRunning, cancel, nil, nil
+	w.running.Add(1)
+	return j, ctx
+}
+
+func (w *Pool) tell(key Key, j *job, run client.ObjectKey, a Progress) {
+	w.mu.Lock()
+	now := w.clock.Now()
+	due := w.jobs[key] == j && now.Sub(j.notified) >= progressEvery
+	j.advance = a
+	if due {
+		j.notified = now
+	}
+	w.mu.Unlock()
+	if due {
+		w.notify(run)
+	}
+}
+
+func (w *Pool) end(j *job, result any, err error) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	j.cancel()
+	j.result, j.advance.Waiting = result, ""
+	if err == nil {
+		j.state = recovery.WorkReady
+		return
+	}
+	if j.fault = recovery.AsFault(err); j.fault != nil {
+		j.state = recovery.WorkFailed
+		return
+	}
+	j.failures++
+	j.state, j.lastErr = recovery.WorkBackoff, err.Error()
+	j.retryAt = w.clock.Now().Add(min(firstRetry<<min(j.failures-1, 10), lastRetry))
+}
+
+// State returns the state of the work; the zero value if it has to be started.
+func (w *Pool) State(key Key) recovery.Work {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	j := w.jobs[key]
+	switch {
+	case j == nil:
+		return recovery.Work{}
+	case j.state == recovery.WorkBackoff && !w.clock.Now().Before(j.retryAt):
+		return recovery.Work{}
+	case j.state == recovery.WorkBackoff:
+		return recovery.Work{State: j.state, Waiting: j.lastErr, RetryAt: j.retryAt}
+	}
+	return recovery.Work{State: j.state, Fault: j.fault, Waiting: j.advance.Waiting, Since: j.advance.Since, Until: j.advance.Until}
+}
+
+// Progress returns the progress of running work; nil if it reports none.
+func (w *Pool) Progress(key Key) *v1alpha1.Progress {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	j := w.jobs[key]
+	if j == nil || j.state != recovery.WorkRunning || j.advance.Progress.Total == 0 {
+		return nil
+	}
+	p := j.advance.Progress
+	return &p
+}
+
+// Put stores a result as if work had returned it.
+func (w *Pool) Put(key Key, result any) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.jobs[key] = &job{state: recovery.WorkReady, result: result}
+}
+
+// Since returns when it was first called for a key without work, until used resets it.
+func (w *Pool) Since(key Key) time.Time {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.jobs[key] == nil {
+		w.jobs[key] = &job{first: w.clock.Now()}
+	}
+	return w.jobs[key].first
+}
+
+// lasting returns since when a condition lasts that a check, which started at began, has just seen
+// again. After the first check it does not last yet, however long the check took. After more than
+// gap it is a new condition.
+func (w *Pool) lasting(key Key, began time.Time, gap time.Duration) time.Time {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	now, j := w.clock.Now(), w.jobs[key]
+	if j == nil || began.Sub(j.last) > gap {
+		w.jobs[key] = &job{first: began, last: now}
+		return now
+	}
+	j.last = now
+	return j.first
+}
+
+// Forget removes finished work whose result was recorded, so that it can start again.
+func (w *Pool) Forget(key Key) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if j := w.jobs[key]; j != nil && j.state != recovery.WorkRunning {
+		delete(w.jobs, key)
+	}
+}
+
+// Result returns the result of finished work; an error if there is none of type T.
+func Result[T any](w *Pool, key Key) (T, error) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if j := w.jobs[key]; j != nil && j.state != recovery.WorkRunning {
+		if result, ok := j.result.(T); ok {
+			return result, nil
+		}
+	}
+	var none T
+	return none, fmt.Errorf("the result of %s was lost; repeating it", key.What)
+}
+
+// Abandon removes some work and cancels it if it is running. It does not wait.
+func (w *Pool) Abandon(keys ...Key) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	for _, key := range keys {
+		if j := w.jobs[key]; j != nil && j.cancel != nil {
+			j.cancel()
+		}
+		delete(w.jobs, key)
+	}
+}
+
+// Drop removes all work of a run and cancels what is running. It does not wait.
+func (w *Pool) Drop(run types.UID) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	for key, j := range w.jobs {
+		if key.Run == run {
+			if j.cancel != nil {
+				j.cancel()
+			}
+			delete(w.jobs, key)
+		}
+	}
+}
+
+// DropNamed does the same for a run that disappeared before it finished, for example because a user
+// removed its finalizer.
+func (w *Pool) DropNamed(run client.ObjectKey) {
+	w.mu.Lock()
+	gone := map[types.UID]bool{}
+	for key, j := range w.jobs {
+		if j.run == run {
+			gone[key.Run] = true
+		}
+	}
+	w.mu.Unlock()
+	for uid := range gone {
+		w.Drop(uid)
+	}
+}
+
+// Stop cancels all work and waits for it.
+func (w *Pool) Stop() {
+	w.mu.Lock()
+	w.stopped = true
+	for _, j := range w.jobs {
+		if j.cancel != nil {
+			j.cancel()
+		}
+	}
+	w.mu.Unlock()
+	w.running.Wait()
+}
+
+// silenceGap is the maximum time between two checks of a silent cluster. A preflight may render in
+// between.
+const silenceGap = 5 * time.Minute
+
+// Silence records one check of the cluster that a run deletes. It returns how long the cluster has
+// not answered, over all checks in the phase. began is when this check began.
+func (w *Pool) Silence(run types.UID, silent bool, began time.Time) time.Duration {
+	key := Key{run, "silence"}
+	if !silent {
+		w.Forget(key)
+		return 0
+	}
+	return w.clock.Since(w.lasting(key, began, silenceGap))
+}
