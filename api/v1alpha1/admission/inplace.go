@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"sync"
 	"time"
 
 	admissionv1 "k8s.io/api/admissionregistration/v1"
@@ -19,12 +20,16 @@ import (
 // same name.
 var names = []string{"refloat-run-requester", "refloat-approver", "refloat-changed-by", "refloat-overrides", "refloat-holds"}
 
+// decoded returns the shipped policies, which must not be changed. A run that waits for an approval
+// compares them at every observation.
+var decoded = sync.OnceValues(All)
+
 // Unproven returns why the user names in a run and its approvals cannot be trusted, or "" if they
 // can. They cannot if a policy or its binding is missing, differs from the shipped one, or was
 // installed after the run was created. Approvals are always younger than their run. Pass a zero
 // time for a run that does not exist yet.
 func Unproven(ctx context.Context, installed client.Reader, created time.Time) (string, error) {
-	shipped, err := All()
+	shipped, err := decoded()
 	if err != nil {
 		return "", err
 	}
