@@ -76,11 +76,13 @@ func inPhase(phase v1alpha1.Phase) func(*v1alpha1.RecoveryRun) bool {
 
 func finished(r *v1alpha1.RecoveryRun) bool { return r.Status.FinishedAt != nil }
 
-// killController kills the controller.
+// killController kills the controller, and the provider with it, as the loss of a node would.
 func killController(t *testing.T) {
 	t.Helper()
-	if err := syscall.Kill(box.pid(t, "controller"), syscall.SIGKILL); err != nil {
-		t.Fatal(err)
+	for _, pid := range []int{box.pid(t, "controller"), box.pid(t, "local-provider")} {
+		if err := syscall.Kill(pid, syscall.SIGKILL); err != nil {
+			t.Fatal(err)
+		}
 	}
 }
 

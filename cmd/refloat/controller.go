@@ -9,16 +9,11 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/go-logr/logr"
-	"github.com/go-logr/zapr"
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
-	"go.uber.org/zap"
-	"golang.org/x/sync/errgroup"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
-	"k8s.io/klog/v2"
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
@@ -27,26 +22,23 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
 	"github.com/refloat-dev/refloat/deploy"
+	"github.com/refloat-dev/refloat/internal/ctrlopts"
+	"github.com/refloat-dev/refloat/internal/jsonlog"
 	"github.com/refloat-dev/refloat/internal/release"
 	"github.com/refloat-dev/refloat/internal/serverclock"
-	"github.com/refloat-dev/refloat/providers/local/assets"
-	"github.com/refloat-dev/refloat/providers/local/controllers"
 	"github.com/refloat-dev/refloat/providers/local/sandbox"
-
 	"github.com/refloat-dev/refloat/recovery/controller"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
 
 type controllerOptions struct {
 	sandboxDir  string
-	assets      string
 	cacheDir    string
 	healthAddr  string
 	metricsAddr string
 	reportsAddr string
 	elect       bool
 	electIn     string
-	audit       bool
 	remote      bool
 	drivers     []string
 	concurrency int
@@ -57,7 +49,7 @@ type controllerOptions struct {
 	verbose     bool
 }
 
-func newControllerCommand(t terminal, a *access) *cobra.Command {
+func newControllerCommand(a *access) *cobra.Command {
 	o := &controllerOptions{}
 	cmd := &cobra.Command{
 		Use:   "controller",
@@ -67,12 +59,11 @@ it to the plans and runs of one namespace.`,
 		Args: noArgsOr("argument"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			o.only = a.namespace
-			return runController(cmd.Context(), t, a, o)
+			return runController(cmd.Context(), a, o)
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&o.sandboxDir, "sandbox-dir", "", "run for the sandbox in this directory, with the local provider for its clusters")
-	flags.StringVar(&o.assets, "assets", "", "directory with prebuilt binaries for the local provider (default: $"+assets.EnvDir+", else built and cached)")
+	flags.StringVar(&o.sandboxDir, "sandbox-dir", "", "run for the sandbox in this directory")
 	flags.StringVar(&o.cacheDir, "cache-dir", "", "cache of fetched commits, used when the repository is not available (default: the user's cache directory)")
 	flags.StringVar(&o.healthAddr, "health-addr", "0", "address of /healthz and /readyz, 0 for none")
 	flags.StringVar(&o.metricsAddr, "metrics-addr", "0", "address of /metrics, served with TLS to users who may get it; 0 for none")
@@ -83,7 +74,6 @@ it to the plans and runs of one namespace.`,
 		" to impersonate (default: the user of the kubeconfig)")
 	addLimits(flags, &o.limits)
 	o.approval.add(flags)
-	flags.BoolVar(&o.audit, "audit", false, "keep an audit log of every cluster of the local provider")
 	flags.BoolVar(&o.remote, "allow-remote-bases", false, "allow remote kustomize bases")
 	addDrivers(flags, &o.drivers)
 	flags.IntVar(&o.concurrency, "apply-concurrency", 0, "maximum parallel requests of a run while it applies manifests; 0 = 32")
@@ -102,17 +92,15 @@ func addLimits(flags *pflag.FlagSet, l *queue.Limits) {
 	flags.StringToIntVar(&l.PerProvider, "max-active-runs-per-provider", nil, "maximum concurrent scheduled runs for each infrastructure kind: AWSCluster=5,LocalCluster=2")
 }
 
-func runController(ctx context.Context, t terminal, a *access, o *controllerOptions) error {
+func runController(ctx context.Context, a *access, o *controllerOptions) error {
 	demand, err := o.approval.demand()
 	if err != nil {
 		return err
 	}
-	log, err := newLogger(o.verbose)
+	log, err := jsonlog.Setup(o.verbose)
 	if err != nil {
 		return err
 	}
-	ctrl.SetLogger(log)
-	klog.SetLogger(log)
 	own, err := o.config(a)
 	if err != nil {
 		return err
@@ -145,30 +133,8 @@ func runController(ctx context.Context, t terminal, a *access, o *controllerOpti
 	if err := setUpFailover(mgr, roles, o.system(), o.reportsAddr, wall); err != nil {
 		return fmt.Errorf("set up the failover controller: %w", err)
 	}
-	managers := []ctrl.Manager{mgr}
-	if o.sandboxDir != "" {
-		local, err := o.localProvider(ctx, mgr, log, t)
-		if err != nil {
-			return err
-		}
-		managers = append(managers, local)
-	}
 	log.Info("starting", "version", release.Version(), "management", own.Host)
-	return start(ctx, managers)
-}
-
-// start runs the managers until one of them ends.
-func start(ctx context.Context, managers []ctrl.Manager) error {
-	group, ctx := errgroup.WithContext(ctx)
-	for _, mgr := range managers {
-		group.Go(func() error {
-			if err := mgr.Start(ctx); err != nil {
-				return err
-			}
-			return context.Canceled // if one ends, the others end too
-		})
-	}
-	if err := group.Wait(); err != nil && !errors.Is(err, context.Canceled) {
+	if err := mgr.Start(ctx); err != nil && !errors.Is(err, context.Canceled) {
 		return fmt.Errorf("run the controller: %w", err)
 	}
 	return nil
@@ -258,7 +224,7 @@ func (o *controllerOptions) manager(access roles) (ctrl.Manager, error) {
 	if err := queue.Index(context.Background(), mgr.GetFieldIndexer()); err != nil {
 		return nil, err
 	}
-	if err := errors.Join(mgr.AddHealthzCheck("ping", healthz.Ping), mgr.AddReadyzCheck("synced", synced(mgr))); err != nil {
+	if err := errors.Join(mgr.AddHealthzCheck("ping", healthz.Ping), mgr.AddReadyzCheck("synced", ctrlopts.Synced(mgr))); err != nil {
 		return nil, fmt.Errorf("set up health checks: %w", err)
 	}
 	return mgr, nil
@@ -279,68 +245,10 @@ func metricsFor(address string, own *rest.Config) server.Options {
 	}
 }
 
-func synced(mgr ctrl.Manager) healthz.Checker {
-	return func(r *http.Request) error {
-		if !mgr.GetCache().WaitForCacheSync(r.Context()) {
-			return errors.New("caches are not synced yet")
-		}
-		return nil
-	}
-}
-
 // caches limits the caches to the namespace of the controller, if it has one.
 func (o *controllerOptions) caches() cache.Options {
 	if o.only == "" {
 		return cache.Options{ByObject: queue.Cached()}
 	}
 	return cache.Options{ByObject: queue.Cached(), DefaultNamespaces: map[string]cache.Config{o.only: {}}}
-}
-
-// localProvider returns a second manager for the local provider. Like any other provider, it has
-// its own connection to the management cluster. The first manager reports its health.
-func (o *controllerOptions) localProvider(ctx context.Context, beside ctrl.Manager, log logr.Logger, t terminal) (ctrl.Manager, error) {
-	binaries, err := assets.Get(ctx, assets.Options{Dir: o.assets, Progress: func(line string) { say(t.Err, "%s", line) }})
-	if err != nil {
-		return nil, err
-	}
-	config, err := sandboxAccess(sandbox.Kubeconfig(o.sandboxDir))
-	if err != nil {
-		return nil, err
-	}
-	scheme := runtime.NewScheme()
-	if err := controllers.AddToScheme(scheme); err != nil {
-		return nil, fmt.Errorf("register API types: %w", err)
-	}
-	mgr, err := ctrl.NewManager(config, ctrl.Options{
-		Scheme: scheme, Metrics: server.Options{BindAddress: "0"}, HealthProbeBindAddress: "0",
-	})
-	if err != nil {
-		return nil, fmt.Errorf("reach the management cluster at %s: %w", config.Host, err)
-	}
-	if err := beside.AddReadyzCheck("local-provider", synced(mgr)); err != nil {
-		return nil, fmt.Errorf("set up health checks: %w", err)
-	}
-	options := controllers.Options{StateDir: o.sandboxDir, Binaries: binaries, Log: log}
-	if o.audit {
-		options.AuditPolicy = sandbox.AuditPolicy
-	}
-	if err := os.MkdirAll(filepath.Join(o.sandboxDir, "clusters"), 0o700); err != nil {
-		return nil, fmt.Errorf("create the directory for clusters: %w", err)
-	}
-	return mgr, controllers.SetupWithManager(ctx, mgr, options)
-}
-
-// newLogger returns a logger that writes JSON lines to stderr.
-func newLogger(verbose bool) (logr.Logger, error) {
-	config := zap.NewProductionConfig()
-	config.DisableStacktrace = true
-	config.Sampling = nil
-	if verbose {
-		config.Level = zap.NewAtomicLevelAt(zap.DebugLevel)
-	}
-	z, err := config.Build()
-	if err != nil {
-		return logr.Logger{}, fmt.Errorf("set up the log: %w", err)
-	}
-	return zapr.NewLogger(z), nil
 }

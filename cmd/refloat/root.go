@@ -102,7 +102,7 @@ func commandGroups(t terminal, a *access) []commandGroup {
 			newAdoptCommand(t, a), newCACommand(t, a), newAttestationCommand(t),
 		}},
 		{"Run Refloat", []*cobra.Command{
-			newSandboxCommand(t), newControllerCommand(t, a), newVersionCommand(t),
+			newSandboxCommand(t), newControllerCommand(a), newVersionCommand(t),
 		}},
 	}
 }

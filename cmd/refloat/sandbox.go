@@ -13,9 +13,10 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
-	ctrl "sigs.k8s.io/controller-runtime"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1/crds"
+	"github.com/refloat-dev/refloat/internal/helper"
+	"github.com/refloat-dev/refloat/internal/jsonlog"
 	"github.com/refloat-dev/refloat/providers/local/assets"
 	"github.com/refloat-dev/refloat/providers/local/sandbox"
 )
@@ -96,21 +97,21 @@ func (o *sandboxUpOptions) run(ctx context.Context, t terminal, dir string) erro
 	if err != nil {
 		return err
 	}
-	controller := []string{program, "controller", "--sandbox-dir", dir}
-	if o.audit {
-		controller = append(controller, "--audit")
+	provider, err := helper.Find("refloat-sandbox")
+	if err != nil {
+		return err
 	}
 	if o.assets != "" {
 		if o.assets, err = filepath.Abs(o.assets); err != nil {
 			return err
 		}
-		controller = append(controller, "--assets", o.assets)
 	}
 	began := time.Now()
 	err = sandbox.Up(ctx, sandbox.Options{
 		Dir: dir, Assets: o.assets, Definitions: definitions, Rules: rules, Audit: o.audit,
 		ControllerUser: controllerUser(),
-		Controller:     controller,
+		Controller:     []string{program, "controller", "--sandbox-dir", dir},
+		Provider:       []string{provider, "--dir", dir},
 		Supervisor:     []string{program, "sandbox", "supervise", "--dir", dir},
 		Progress:       func(step string) func(error) { return showStep(t.Err, step) },
 		Line:           func(line string) { say(t.Err, "  %s", line) },
@@ -274,11 +275,10 @@ func newSandboxSupervise() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			log, err := newLogger(false)
+			log, err := jsonlog.Setup(false)
 			if err != nil {
 				return err
 			}
-			ctrl.SetLogger(log)
 			return sandbox.Supervise(cmd.Context(), path, log)
 		},
 	}

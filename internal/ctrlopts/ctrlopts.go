@@ -1,11 +1,15 @@
-// Package ctrlopts has the queue settings that Refloat's controllers share.
+// Package ctrlopts has the settings that Refloat's controllers share.
 package ctrlopts
 
 import (
+	"errors"
+	"net/http"
 	"time"
 
 	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
+	"sigs.k8s.io/controller-runtime/pkg/healthz"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 )
 
@@ -18,5 +22,15 @@ func New(workers int, firstBackoff, lastBackoff time.Duration) controller.Option
 		// process by half a minute.
 		UsePriorityQueue: new(false),
 		RateLimiter:      workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](firstBackoff, lastBackoff),
+	}
+}
+
+// Synced returns a readiness check that passes when the caches of a manager are filled.
+func Synced(mgr manager.Manager) healthz.Checker {
+	return func(r *http.Request) error {
+		if !mgr.GetCache().WaitForCacheSync(r.Context()) {
+			return errors.New("caches are not synced yet")
+		}
+		return nil
 	}
 }

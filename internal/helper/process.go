@@ -103,14 +103,19 @@ func (p *pool) find() (string, error) {
 	if p.path != "" {
 		return p.path, nil
 	}
+	return Find(Name)
+}
+
+// Find returns the path of another program of Refloat, in the folder of this one or in PATH.
+func Find(name string) (string, error) {
 	if self, err := os.Executable(); err == nil {
-		if path := filepath.Join(filepath.Dir(self), Name); usable(path) {
+		if path := filepath.Join(filepath.Dir(self), name); usable(path) {
 			return path, nil
 		}
 	}
-	path, err := exec.LookPath(Name)
+	path, err := exec.LookPath(name)
 	if err != nil {
-		return "", unavailable("%s is missing: install it in the folder of refloat", Name)
+		return "", unavailable("%s is missing: install it in the folder of refloat", name)
 	}
 	return path, nil
 }

@@ -1,6 +1,6 @@
 // Package sandbox runs a management cluster on this machine: a Kubernetes control plane, the
-// unmodified controller of Cluster API core, and a controller of the caller. A supervisor, also a
-// program of the caller, keeps them running.
+// unmodified controller of Cluster API core, and a provider and a controller of the caller. A supervisor,
+// also a program of the caller, keeps them running.
 //
 // Everything is in one directory:
 //
@@ -10,8 +10,9 @@
 //	management/            the control plane
 //	core/                  certificate and port of Cluster API's webhooks
 //	controller/            port of the controller's health endpoint
+//	provider/              port of the provider's health endpoint
 //	clusters/              the clusters of the local provider
-//	run/, log/             records and logs of supervisor, core and controller
+//	run/, log/             records and logs of supervisor, core, provider and controller
 //
 // Processes are found again by their records, also after a crash or a restart of the machine. Up
 // starts the missing ones and keeps the others.

@@ -15,7 +15,7 @@ import (
 )
 
 // Down stops every process of the sandbox in dir: first the supervisor, so that nothing is
-// restarted, then the controller, then all control planes. With purge, it also removes every file.
+// restarted, then the controllers, then all control planes. With purge, it also removes every file.
 // It can be repeated after an error, and succeeds if nothing runs.
 func Down(ctx context.Context, dir string, purge bool) error {
 	dir, err := process.Canonical(dir)
@@ -42,7 +42,7 @@ func Down(ctx context.Context, dir string, purge bool) error {
 		return fmt.Errorf("stop the sandbox: %w", err)
 	}
 	defer lock.Release()
-	if err := process.StopAll(ctx, dir, stopGrace, []string{Supervisor}, []string{Controller}); err != nil {
+	if err := process.StopAll(ctx, dir, stopGrace, []string{Supervisor}, []string{Controller, Provider}); err != nil {
 		return fmt.Errorf("stop the sandbox: %w", err)
 	}
 	if err := l.endPlanes(ctx, purge); err != nil {
@@ -55,7 +55,7 @@ func Down(ctx context.Context, dir string, purge bool) error {
 	if err := process.StopBelow(ctx, dir); err != nil {
 		return fmt.Errorf("stop the sandbox: %w", err)
 	}
-	for _, reserved := range []string{l.coreHealth(), l.coreHooks(), l.controller()} {
+	for _, reserved := range []string{l.coreHealth(), l.coreHooks(), l.controller(), l.provider()} {
 		if err := controlplane.ReleasePort(ctx, reserved); err != nil {
 			return err
 		}

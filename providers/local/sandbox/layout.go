@@ -16,6 +16,7 @@ import (
 const (
 	Supervisor     = "supervisor"
 	ClusterAPICore = "cluster-api-core"
+	Provider       = "local-provider"
 	Controller     = "controller"
 )
 
@@ -31,6 +32,7 @@ func (l layout) management() string { return filepath.Join(string(l), "managemen
 func (l layout) core() string       { return filepath.Join(string(l), "core") }
 func (l layout) coreHealth() string { return filepath.Join(string(l), "core", "health") }
 func (l layout) coreHooks() string  { return filepath.Join(string(l), "core", "webhooks") }
+func (l layout) provider() string   { return filepath.Join(string(l), "provider") }
 func (l layout) controller() string { return filepath.Join(string(l), "controller") }
 func (l layout) controllerKubeconfig() string {
 	return filepath.Join(string(l), "controller.kubeconfig")
@@ -97,9 +99,10 @@ func (l layout) marked() (bool, error) {
 // settings are the settings that the supervisor needs.
 type settings struct {
 	Binaries assets.Binaries `json:"binaries"`
-	// Controller is the command line of the controller. The address of its health endpoint is
+	// Controller and Provider are command lines. The address of the health endpoint is
 	// appended as --health-addr.
 	Controller []string `json:"controller"`
+	Provider   []string `json:"provider"`
 	Audit      bool     `json:"audit,omitempty"`
 }
 
@@ -119,6 +122,12 @@ func (l layout) readSettings() (settings, error) {
 		return settings{}, fmt.Errorf("read the settings of the sandbox: %s: %w", l.settings(), err)
 	}
 	return s, nil
+}
+
+// Binaries returns the programs with which the sandbox in a directory was started, or ErrNone.
+func Binaries(dir string) (assets.Binaries, error) {
+	s, err := layout(dir).readSettings()
+	return s.Binaries, err
 }
 
 // Audited reports whether the sandbox in a directory keeps audit logs.

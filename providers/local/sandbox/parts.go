@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -72,16 +73,27 @@ func (p parts) core(ctx context.Context) (part, error) {
 	}}, nil
 }
 
+func (p parts) provider(ctx context.Context) (part, error) {
+	return program(ctx, Provider, p.settings.Provider, p.layout.provider(), digestOf(p.layout.kubeconfig())+digestOf(p.layout.settings()))
+}
+
 func (p parts) controller(ctx context.Context) (part, error) {
-	health, err := controlplane.ReservePort(ctx, p.layout.controller())
+	return program(ctx, Controller, p.settings.Controller, p.layout.controller(), digestOf(p.layout.controllerKubeconfig()))
+}
+
+// program describes a program of the caller. Its health port is reserved in dir. It is restarted if
+// its file or its inputs change.
+func program(ctx context.Context, name string, command []string, dir, inputs string) (part, error) {
+	if len(command) == 0 {
+		return part{}, fmt.Errorf("the settings of the sandbox have no command for %s; run 'refloat sandbox up'", name)
+	}
+	health, err := controlplane.ReservePort(ctx, dir)
 	if err != nil {
 		return part{}, err
 	}
-	argv := append(append([]string(nil), p.settings.Controller...),
-		"--health-addr", net.JoinHostPort("127.0.0.1", strconv.Itoa(health)))
+	argv := append(slices.Clone(command), "--health-addr", net.JoinHostPort("127.0.0.1", strconv.Itoa(health)))
 	return part{health: health, spec: process.Spec{
-		Name: Controller, Path: argv[0], Args: argv, Env: environment(),
-		Inputs: digestOf(p.layout.kubeconfig()) + digestOf(p.layout.controllerKubeconfig()) + programOf(argv[0]),
+		Name: name, Path: argv[0], Args: argv, Env: environment(), Inputs: inputs + programOf(argv[0]),
 	}}, nil
 }
 

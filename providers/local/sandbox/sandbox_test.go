@@ -60,6 +60,7 @@ func options(t *testing.T, dir string) Options {
 	return Options{
 		Dir:        dir,
 		Controller: []string{program, "play-controller"},
+		Provider:   []string{program, "play-controller"},
 		Supervisor: []string{program, "play-supervisor", dir},
 		Line:       func(line string) { t.Log(line) },
 		Log:        logr.Discard(),
@@ -90,7 +91,7 @@ func kill(t *testing.T, pid int) {
 }
 
 var everyPart = []string{
-	ClusterAPICore, Controller, "etcd", "kube-apiserver", "kube-controller-manager", Supervisor,
+	ClusterAPICore, Controller, Provider, "etcd", "kube-apiserver", "kube-controller-manager", Supervisor,
 }
 
 func assertRunning(t *testing.T, dir string) map[string]int {
@@ -149,7 +150,7 @@ func TestSandboxSurvives(t *testing.T) {
 		}
 	})
 	t.Run("the supervisor restarts killed parts", func(t *testing.T) {
-		for _, name := range []string{Controller, ClusterAPICore, "kube-apiserver"} {
+		for _, name := range []string{Controller, Provider, ClusterAPICore, "kube-apiserver"} {
 			old := pids(t, dir)[name]
 			kill(t, old)
 			awaitOther(t, dir, name, old)

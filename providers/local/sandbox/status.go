@@ -67,7 +67,7 @@ func Inspect(dir string) (Status, error) {
 	if err := controlplane.CheckDisk(dir); err != nil {
 		s.Disk = err.Error()
 	}
-	for _, name := range []string{Supervisor, Controller, ClusterAPICore} {
+	for _, name := range []string{Supervisor, Controller, Provider, ClusterAPICore} {
 		c := Component{Name: name, Log: process.LogPath(dir, name)}
 		if r, err := process.Find(dir, name); err == nil {
 			c.PID, c.Running, c.Since = r.PID, true, r.StartedAt

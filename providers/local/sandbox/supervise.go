@@ -41,7 +41,7 @@ func Supervise(ctx context.Context, dir string, log logr.Logger) error {
 		})
 	})
 	for name, describe := range map[string]func(context.Context) (part, error){
-		ClusterAPICore: p.core, Controller: p.controller,
+		ClusterAPICore: p.core, Provider: p.provider, Controller: p.controller,
 	} {
 		group.Go(func() error {
 			return p.keep(ctx, name, func(ctx context.Context) error { return p.run(ctx, describe) })

@@ -36,9 +36,9 @@ type Options struct {
 	// ControllerUser is the user in the controller's kubeconfig. Without a name, there is no such
 	// kubeconfig. See ControllerKubeconfig.
 	ControllerUser controlplane.User
-	// Controller is the command line of the controller, with an absolute path. It must accept
+	// Controller and Provider are command lines with absolute paths. Both programs must accept
 	// --health-addr and serve /readyz there.
-	Controller []string
+	Controller, Provider []string
 	// Supervisor is the command line of a program that calls Supervise.
 	Supervisor []string
 	// Audit enables the audit log of the management cluster.
@@ -117,6 +117,7 @@ func (u *upper) steps() []step {
 		{"Management plane", u.management},
 		{"Definitions", u.definitions},
 		{"Cluster API core", u.core},
+		{"Local provider", u.provider},
 		{"Refloat controller", u.controller},
 		{"Supervisor", u.supervisor},
 	}
@@ -131,7 +132,7 @@ func (u *upper) programs(ctx context.Context) error {
 	if err := u.parts.layout.stop(ctx, Supervisor); err != nil {
 		return err
 	}
-	u.parts.settings = settings{Binaries: binaries, Controller: u.options.Controller, Audit: u.options.Audit}
+	u.parts.settings = settings{Binaries: binaries, Controller: u.options.Controller, Provider: u.options.Provider, Audit: u.options.Audit}
 	return u.parts.layout.writeSettings(u.parts.settings)
 }
 
@@ -178,6 +179,14 @@ func (u *upper) core(ctx context.Context) error {
 		return err
 	}
 	return clusterapi.RegisterWebhooks(ctx, u.plane.AdminConfig(), webhook)
+}
+
+func (u *upper) provider(ctx context.Context) error {
+	provider, err := u.parts.provider(ctx)
+	if err != nil {
+		return err
+	}
+	return u.parts.start(ctx, provider)
 }
 
 func (u *upper) controller(ctx context.Context) error {
