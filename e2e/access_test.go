@@ -12,6 +12,7 @@ import (
 // only to create Refloat's own accounts and their tokens. All workloads are written by those
 // accounts, and verification does not report the accounts as extra objects.
 func TestCredentialsInTheCluster(t *testing.T) {
+	parallel(t)
 	const name = "borrowed"
 	repo := newRepository(t, map[string]string{"state/a.yaml": "apiVersion: v1\nkind: Namespace\nmetadata: {name: a}\n---\n" +
 		"apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: a}\ndata: {a: b}\n"})

@@ -13,6 +13,7 @@ const aNamespace = "apiVersion: v1\nkind: Namespace\nmetadata: {name: fine}\n"
 // TestBadInputDestroysNothing starts runs with different invalid inputs. Each must fail with one
 // clear sentence, create nothing, and leave the existing cluster unchanged.
 func TestBadInputDestroysNothing(t *testing.T) {
+	parallel(t)
 	tests := map[string]struct {
 		files map[string]string
 		extra string

@@ -30,6 +30,7 @@ spec:
 // teardown, a schedule and a policy must keep the cluster and report the reason. A user can force
 // the deletion with a reason, which the report contains.
 func TestBlockersKeepTheCluster(t *testing.T) {
+	mostlyWaits(t)
 	const name = "precious"
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})
 	box.must(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)

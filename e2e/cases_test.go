@@ -143,8 +143,10 @@ spec:
 
 // TestRebuildRepositories rebuilds, verifies, deletes and rebuilds a cluster from each repository.
 func TestRebuildRepositories(t *testing.T) {
+	mostlyWaits(t) // for its subtests
 	for name, repo := range repositories(t) {
 		t.Run(name, func(t *testing.T) {
+			parallel(t)
 			plan := repo.plan(t, name, "", "state")
 			first := parseReport(t, box.must(t, "rebuild", "-f", plan, "--confirm", name, "-o", "json").stdout)
 			assertVerified(t, first)

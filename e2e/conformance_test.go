@@ -23,6 +23,7 @@ const conformanceLook = 100 * time.Millisecond
 // TestLocalProviderConforms runs the conformance suite with the local provider and the real Cluster
 // API core controller, and with only the rights of the three accounts.
 func TestLocalProviderConforms(t *testing.T) {
+	parallel(t)
 	manifests, err := os.ReadFile("../examples/cluster/cluster.yaml")
 	if err != nil {
 		t.Fatal(err)

@@ -41,6 +41,7 @@ func approvalOf(run *v1alpha1.RecoveryRun, user string) *v1alpha1.RunApproval {
 
 // TestSecondPerson deletes a cluster that requires approval by a second user.
 func TestSecondPerson(t *testing.T) {
+	parallel(t)
 	const name = "guarded"
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})
 	plan := repo.plan(t, name, "  teardown: {policy: NeedsApproval}\n", "state")
@@ -89,6 +90,7 @@ func TestSecondPerson(t *testing.T) {
 // TestHoldSuspendAndCancel checks that a hold, a suspension and a cancellation each keep the
 // cluster.
 func TestHoldSuspendAndCancel(t *testing.T) {
+	parallel(t)
 	const name = "busy"
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})
 	box.must(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)
@@ -133,6 +135,7 @@ func TestHoldSuspendAndCancel(t *testing.T) {
 // TestBudgetOfAGroup blocks the deletion of a group of clusters, and lets a run wait until the
 // budget allows it.
 func TestBudgetOfAGroup(t *testing.T) {
+	parallel(t)
 	const name = "bounded"
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})
 	box.must(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)

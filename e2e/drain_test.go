@@ -71,6 +71,7 @@ spec:
 // TestDrain starts the teardown of a cluster with a claim that cannot be deleted, and cancels it.
 // Then it removes the finalizers and tries again, after a manual change of a volume.
 func TestDrain(t *testing.T) {
+	parallel(t)
 	const name = "holding"
 	repo := newRepository(t, map[string]string{"state/a.yaml": holding})
 	plan := repo.plan(t, name, "  teardown: {drain: {timeout: 10m}, loss: {policy: Warn}}\n", "state")

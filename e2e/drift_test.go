@@ -14,6 +14,7 @@ import (
 
 // TestVerifyFindsDrift manually changes a field, deletes an object and adds another one.
 func TestVerifyFindsDrift(t *testing.T) {
+	parallel(t)
 	const name = "drifting"
 	repo := newRepository(t, filesOf(t, "../examples/shop", "state/"))
 	box.must(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)

@@ -96,6 +96,7 @@ func kubeconfig(t *testing.T, access *rest.Config, token string) []byte {
 // deploy/elsewhere, and fails back. According to the audit logs of both management clusters, each
 // Cluster must be deleted only once.
 func TestFailoverElsewhere(t *testing.T) {
+	parallel(t)
 	const primary, spare = "lagoon", "fjord"
 	far := anotherBox(t)
 	access := far.grant(t)

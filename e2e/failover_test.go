@@ -113,6 +113,7 @@ func kill(dir string) (killed int) {
 // Each Cluster must be deleted once, each switch hook must be called once, and a rebuild must not
 // bring the old cluster back.
 func TestFailover(t *testing.T) {
+	parallel(t)
 	const primary, spare = "harbour", "haven"
 	repo := newRepository(t, map[string]string{"state/a.yaml": "apiVersion: v1\nkind: Namespace\nmetadata: {name: a}\n---\n" +
 		"apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: a}\ndata: {a: b}\n",

@@ -180,6 +180,7 @@ func TestPolicyProposes(t *testing.T) {
 
 // TestLastCluster checks that a budget protects the last cluster of a group from deletion.
 func TestLastCluster(t *testing.T) {
+	parallel(t)
 	const name = "last"
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})
 	box.must(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)

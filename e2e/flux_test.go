@@ -59,6 +59,7 @@ type fluxReport struct {
 // TestRebuildFromFlux rebuilds a cluster from Flux entry points. Flux itself is not in the
 // repository, so its objects are read but not applied.
 func TestRebuildFromFlux(t *testing.T) {
+	parallel(t)
 	files := fluxExample(t)
 	_, mirrors := chartServer(t)
 	repo := newRepository(t, files)
@@ -134,6 +135,7 @@ func assertFluxOrder(t *testing.T, name string) {
 // TestFluxComesBackLast rebuilds a cluster whose repository installs the definitions of Flux. The
 // Flux objects must be applied after the workloads that they declare.
 func TestFluxComesBackLast(t *testing.T) {
+	parallel(t)
 	const name = "flux-whole"
 	files := fluxExample(t)
 	_, mirrors := chartServer(t)

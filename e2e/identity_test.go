@@ -91,6 +91,7 @@ func (k *keeper) removeCopies() (removed int) {
 // TestIdentityFromAFile restores a cluster with its keys from a file, after all copies on the
 // management cluster are deleted. It checks that the keys were written nowhere else.
 func TestIdentityFromAFile(t *testing.T) {
+	parallel(t)
 	k := newKeeper(t, "heirloom")
 	k.rule(v1alpha1.CAKeep)
 	ca, keys := k.authority(), map[string][]byte{}
@@ -164,6 +165,7 @@ func assertUnwritten(t *testing.T, written, keys map[string][]byte) {
 // TestIdentityIsKept rebuilds a cluster with its keys, also after a teardown, and then with new
 // keys.
 func TestIdentityIsKept(t *testing.T) {
+	parallel(t)
 	k := newKeeper(t, "trusted")
 	uid, ca := clusterUID(t, k.name), k.authority()
 	k.rule(v1alpha1.CAKeep)

@@ -19,6 +19,7 @@ import (
 // TestScheduleLooksForUse checks that a teardown waits while a Lease in the cluster marks it as in
 // use.
 func TestScheduleLooksForUse(t *testing.T) {
+	mostlyWaits(t)
 	const name = "in-use"
 	repo := newRepository(t, map[string]string{"state/a.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: default}\ndata: {a: b}\n"})
 	box.must(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)

@@ -110,6 +110,7 @@ spec:
 // contain, with the rights of the three accounts. It does so with a complete creation, and with one
 // that ends before the Cluster.
 func TestAccountsMayHandleEveryKindOfAPlan(t *testing.T) {
+	parallel(t)
 	example, err := os.ReadFile("../examples/cluster/cluster.yaml")
 	if err != nil {
 		t.Fatal(err)

@@ -48,7 +48,8 @@ const secretCanary = "correct-horse-battery-staple"
 // TestLossIsAdoptedBeforeTeardown creates objects manually in a rebuilt cluster. The cluster must
 // not be deleted until the repository has them.
 func TestLossIsAdoptedBeforeTeardown(t *testing.T) {
-	const name = "precious"
+	parallel(t)
+	const name = "handmade"
 	files := filesOf(t, "../examples/shop", "state/")
 	repo := newRepository(t, files)
 	box.must(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)

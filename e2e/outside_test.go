@@ -58,6 +58,7 @@ spec: {deletionPolicy: Delete}
 // until a waiver names it. The machine must be deleted while its controller runs. Resources without
 // a controller must be reported.
 func TestMachinesInTheSandbox(t *testing.T) {
+	parallel(t)
 	const name = "costly"
 	repo := newRepository(t, map[string]string{"state/a.yaml": costly})
 	box.must(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)

@@ -19,6 +19,7 @@ import (
 // certificates, create a load balancer, charge customers and send alerts. It checks the drill's
 // cluster while it exists.
 func TestDrillOfADangerousRepository(t *testing.T) {
+	parallel(t)
 	const name = "teeth"
 	repo := newRepository(t, filesOf(t, "../examples/drill", "state/"))
 	plan := repo.plan(t, name, "  verify: {stableFor: 20s}\n  objective: {recoveryTime: 10m}\n", "state")
@@ -168,6 +169,7 @@ func assertToldWhatItChanged(t *testing.T, id string) {
 // TestUnknownControllerStopsADrill checks that an unknown controller with cloud credentials stops
 // the drill before anything is created, and that the error contains the fix.
 func TestUnknownControllerStopsADrill(t *testing.T) {
+	parallel(t)
 	const name = "unknown"
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace + `
 ---
@@ -203,9 +205,10 @@ spec:
 // TestDrillEndedInEveryPhase ends drills of a real cluster in each phase, by a cancellation and by
 // a more urgent run. Nothing of them may be left.
 func TestDrillEndedInEveryPhase(t *testing.T) {
+	parallel(t)
 	const name = "ended"
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})
-	plan := repo.plan(t, name, "  verify: {stableFor: 10s}\n", "state")
+	plan := repo.plan(t, name, "  verify: {stableFor: 20s}\n", "state")
 	for _, phase := range []v1alpha1.Phase{v1alpha1.PhasePreflight, v1alpha1.PhaseProvision, v1alpha1.PhaseBootstrap, v1alpha1.PhaseWaves, v1alpha1.PhaseVerify} {
 		id := start(t, "drill", "-f", plan)
 		await(t, id, "to get there", func(r *v1alpha1.RecoveryRun) bool { return entered(r, phase) })

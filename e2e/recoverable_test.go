@@ -22,6 +22,7 @@ import (
 // its next regular evaluation, and must report the fix after a requested one. Evaluations must
 // change only the status of the plan.
 func TestRecoverable(t *testing.T) {
+	mostlyWaits(t)
 	const name = "looked-at"
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})
 	c := managementClient(t)

@@ -8,6 +8,7 @@ import (
 // TestNewObjectsAreRehearsed uses objects that Kubernetes accepts as updates but refuses as new
 // objects. The cluster works, but no run may delete it, because it could not be rebuilt.
 func TestNewObjectsAreRehearsed(t *testing.T) {
+	parallel(t)
 	const name = "upgraded"
 	repo := newRepository(t, map[string]string{"state/shop.yaml": `apiVersion: v1
 kind: Namespace

@@ -20,6 +20,7 @@ import (
 // TestReports checks the reports of two drills: every format, the trend, and that the chain reveals
 // changed and deleted reports.
 func TestReports(t *testing.T) {
+	parallel(t)
 	const name = "reported"
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})
 	out := t.TempDir()

@@ -8,6 +8,7 @@ import (
 
 // TestRetry fixes the repository after a failed rebuild and continues with its cluster.
 func TestRetry(t *testing.T) {
+	parallel(t)
 	const name = "retried"
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace, "state/b.yaml": `
 apiVersion: v1
@@ -50,6 +51,7 @@ spec: {ports: [{port: 7000}]}
 // TestRetryFixesAWorkload fixes a Deployment that no node can run. The retry must update it
 // and leave unchanged objects alone.
 func TestRetryFixesAWorkload(t *testing.T) {
+	mostlyWaits(t)
 	const name = "mended"
 	web := func(selector string) string {
 		return "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web, namespace: default}\n" +
@@ -57,7 +59,7 @@ func TestRetryFixesAWorkload(t *testing.T) {
 			"    spec:\n      containers: [{name: web, image: web}]\n" + selector
 	}
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace, "state/web.yaml": web("      nodeSelector: {no: such-node}\n")})
-	r := box.run(t, "rebuild", "-f", repo.plan(t, name, "  waves: {timeout: 10s}\n", "state"), "--confirm", name)
+	r := box.run(t, "rebuild", "-f", repo.plan(t, name, "  waves: {timeout: 30s}\n", "state"), "--confirm", name)
 	if r.code != 1 || !strings.Contains(r.stderr, "Deployment.apps default/web") {
 		t.Fatalf("exit code %d\n%s%s", r.code, r.stdout, r.stderr)
 	}

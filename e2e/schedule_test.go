@@ -72,14 +72,15 @@ const (
 	// crafted is the name of the time zone. It must not be the zone of the machine that runs the
 	// tests.
 	crafted = "Antarctica/Troll"
-	// stride is the time between two jumps. It is enough for a rebuild.
-	stride = 40 * time.Second
+	// stride is the time between two jumps. It is enough for a rebuild beside other tests.
+	stride = 60 * time.Second
 )
 
 // TestScheduleThroughDST runs a schedule that deletes and rebuilds a cluster, twice. Its time zone
 // jumps by half a day at short intervals, so days pass in minutes. Every time of the schedule is in
 // a gap and must run at the jump. The last jump goes back and must not start a run.
 func TestScheduleThroughDST(t *testing.T) {
+	mostlyWaits(t)
 	const name = "nightly"
 	repo := newRepository(t, map[string]string{"state/a.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: default}\ndata: {a: b}\n"})
 	box.must(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)
@@ -113,7 +114,7 @@ func TestScheduleThroughDST(t *testing.T) {
 		if run.Spec.Operation != want || run.Status.Failure != nil {
 			t.Fatalf("run %d of the schedule: %s, %+v; want %s", i, run.Spec.Operation, run.Status.Failure, want)
 		}
-		if late := run.CreationTimestamp.Sub(run.Spec.Schedule.Due.Time); i == 0 && late > 3*time.Second {
+		if late := run.CreationTimestamp.Sub(run.Spec.Schedule.Due.Time); i == 0 && late > stride/2 {
 			t.Errorf("run %s was ordered %s late", run.Name, late)
 		}
 		if want == "Rebuild" && run.Status.Verification == nil {

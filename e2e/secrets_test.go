@@ -20,6 +20,7 @@ import (
 // TestSecretsStaySecret uses unique values in every place from which a run reads secrets, and
 // searches for them in everything that it writes.
 func TestSecretsStaySecret(t *testing.T) {
+	parallel(t)
 	const name = "discreet"
 	canaries := map[string]string{
 		"bootstrap": "canary-in-a-bootstrap-secret",

@@ -33,6 +33,7 @@ spec: {type: LoadBalancer, ports: [{port: 80}], selector: {app: web}}
 // TestKubeconfigOfAnotherCluster puts the kubeconfig of one cluster into the Secret of another.
 // Neither a teardown nor a rebuild of the second cluster may change the first.
 func TestKubeconfigOfAnotherCluster(t *testing.T) {
+	parallel(t)
 	const dev, prod = "mixed-dev", "mixed-prod"
 	repo := newRepository(t, map[string]string{"state/a.yaml": balanced})
 	for _, name := range []string{dev, prod} {
@@ -92,6 +93,7 @@ func TestKubeconfigOfAnotherCluster(t *testing.T) {
 // TestCopiedCluster copies a Cluster with its annotations, as 'kubectl get -o yaml | sed | kubectl
 // apply' does.
 func TestCopiedCluster(t *testing.T) {
+	parallel(t)
 	const name, copied = "original", "original-copy"
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})
 	box.must(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)
@@ -119,6 +121,7 @@ func TestCopiedCluster(t *testing.T) {
 
 // TestRebuildOfADeadCluster kills the control plane and rebuilds the cluster with --ungraceful.
 func TestRebuildOfADeadCluster(t *testing.T) {
+	parallel(t)
 	const name = "gone-at-three"
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})
 	box.must(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)

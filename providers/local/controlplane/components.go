@@ -3,6 +3,7 @@ package controlplane
 import (
 	"crypto/sha256"
 	"encoding/hex"
+	"os"
 	"path/filepath"
 	"runtime"
 	"strconv"
@@ -73,6 +74,8 @@ func (s specs) of(name string) process.Spec {
 	}
 	if s.options.GOGC > 0 {
 		spec.Env = append(spec.Env, "GOGC="+strconv.Itoa(s.options.GOGC))
+	} else if own := os.Getenv("GOGC"); own != "" {
+		spec.Env = append(spec.Env, "GOGC="+own)
 	}
 	var args []string
 	switch name {

@@ -74,8 +74,8 @@ type Options struct {
 	// AuditPolicy is an audit.k8s.io/v1 Policy. Empty means no audit log. The log is log/audit.log
 	// in Dir.
 	AuditPolicy []byte
-	// GOGC is the garbage collection target of the components in percent. 0 means Go's default of
-	// 100. Higher values use less processor time and more memory.
+	// GOGC is the garbage collection target of the components in percent. 0 means that of this
+	// process. Higher values use less processor time and more memory.
 	GOGC int
 	// Backoff sets the pauses between restarts of a component that keeps ending.
 	Backoff Backoff

@@ -102,7 +102,7 @@ func program(ctx context.Context, name string, command []string, dir, inputs str
 var inherited = []string{
 	"HOME", "PATH", "TMPDIR", "USER", "LANG", "TZ", "ZONEINFO", "SSL_CERT_FILE", "SSL_CERT_DIR",
 	"XDG_CACHE_HOME", "XDG_STATE_HOME", "HTTP_PROXY", "HTTPS_PROXY", "NO_PROXY",
-	"http_proxy", "https_proxy", "no_proxy", "REFLOAT_ASSETS", "GOMEMLIMIT", "GOMAXPROCS", "GODEBUG",
+	"http_proxy", "https_proxy", "no_proxy", "REFLOAT_ASSETS", "GOGC", "GOMEMLIMIT", "GOMAXPROCS", "GODEBUG",
 }
 
 // thisMachine are the addresses that a sandbox may connect to by default, for repositories and

@@ -64,9 +64,11 @@ var absent = map[string]string{
 	"machinepools":                "the feature is off",
 }
 
-// TestAllRightsAreUsed must run last. It compares the requests of the controller in all
+// TestAllRightsAreUsed runs last. It compares the requests of the controller in all
 // other tests with its rights from deploy/. No right may be missing or unused.
 func TestAllRightsAreUsed(t *testing.T) {
+	t.Parallel()
+	unfinished.Wait()
 	events := readAudit(t, filepath.Join(box.dir, "management"))
 	rights := rightsOf(t)
 	used := map[string]bool{}
