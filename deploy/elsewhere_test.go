@@ -74,7 +74,7 @@ func workElsewhere(t *testing.T, access *rest.Config) {
 	inc, err := far.Create(ctx, m, run)
 	must(err)
 	must(far.RefuseHome(ctx, inc))
-	must(far.MarkServing(ctx, inc, 1, true))
+	must(far.MarkActive(ctx, inc, 1, true))
 	must(far.MarkApplied(ctx, inc, metav1.Condition{Type: capi.GateCondition, Status: metav1.ConditionTrue, Reason: "Verified"}))
 	must(far.Fence(ctx, inc, capi.Stamp{Run: "run", Epoch: 2}))
 	if err := far.Delete(ctx, inc, run); err == nil {

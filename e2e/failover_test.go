@@ -272,14 +272,14 @@ func TestFailoverSurvives(t *testing.T) {
 	box.must(t, "teardown", primary, "-n", "default", "--confirm", primary)
 }
 
-func served(t *testing.T, c client.Reader, plan string) v1alpha1.ServingStatus {
+func served(t *testing.T, c client.Reader, plan string) v1alpha1.ActiveStatus {
 	t.Helper()
 	p := &v1alpha1.RecoveryPlan{}
 	if err := c.Get(t.Context(), client.ObjectKey{Namespace: "default", Name: plan}, p); err != nil {
 		t.Fatal(err)
 	}
-	if p.Status.Serving == nil {
+	if p.Status.Active == nil {
 		t.Fatalf("the status of plan %s has no active plan", plan)
 	}
-	return *p.Status.Serving
+	return *p.Status.Active
 }

@@ -86,7 +86,7 @@ const (
 	// RecordWaves and RecordVerification store the results.
 	RecordWaves        Action = "RecordWaves"
 	RecordVerification Action = "RecordVerification"
-	// RaiseEpoch gives the serving record its next epoch before the run touches the active cluster.
+	// RaiseEpoch gives the active-cluster record its next epoch before the run touches the active cluster.
 	RaiseEpoch Action = "RaiseEpoch"
 	// RecordCall records a hook before its call, CallHook starts the call, and RecordAnswer stores
 	// a successful answer.
@@ -102,9 +102,9 @@ const (
 	TakeUnfenced Action = "TakeUnfenced"
 	// RecordDecided records that a commit or a rollback begins after a wait.
 	RecordDecided Action = "RecordDecided"
-	// CommitServing makes the new cluster the active one. GiveBack makes the old one active again.
-	CommitServing Action = "CommitServing"
-	GiveBack      Action = "GiveBack"
+	// CommitActive makes the new cluster the active one. GiveBack makes the old one active again.
+	CommitActive Action = "CommitActive"
+	GiveBack     Action = "GiveBack"
 	// MarkApplied sets the condition on the Cluster.
 	MarkApplied Action = "MarkApplied"
 	// Advance ends the phase and enters the next, if there is one.

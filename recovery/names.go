@@ -9,10 +9,10 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
-// IdentityName returns the name of the Secret in which a run keeps the CA keys of the cluster that
+// CAKeysName returns the name of the Secret in which a run keeps the CA keys of the cluster that
 // it deletes.
-func IdentityName(run *v1alpha1.RecoveryRun) string {
-	return Bounded(run.Name+"-identity", MaxReportName)
+func CAKeysName(run *v1alpha1.RecoveryRun) string {
+	return Bounded(run.Name+"-ca-keys", MaxReportName)
 }
 
 const (

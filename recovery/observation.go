@@ -72,10 +72,10 @@ type Observation struct {
 	Unwanted, PutOff string
 	// MoreUrgent is the run that a drill has to yield to; empty if there is none.
 	MoreUrgent string
-	// Sides are the plans of a failover before it starts. Serving is the serving record before the
+	// Sides are the plans of a failover before it starts. Active is the active-cluster record before the
 	// start and until the commit; nil if no plan ever took over.
-	Sides   Sides
-	Serving *Serving
+	Sides  Sides
+	Active *Active
 	// Old is the old cluster of a failover, until its switch is committed.
 	Old Cluster
 	// Approvals of the run, while it waits for one, and until the approved action begins.
@@ -92,9 +92,9 @@ type Observation struct {
 	OutageOver string
 	// Revived is what is known of an old cluster that could not be fenced.
 	Revived Revived
-	// ServesAnother is true if the cluster that the run deletes is active in place of another
+	// ActiveForAnother is true if the cluster that the run deletes is active in place of another
 	// plan's cluster.
-	ServesAnother bool
+	ActiveForAnother bool
 	// Preview is the repeated check for losses.
 	Preview Work
 	// Budgets of the plan, until something is deleted.
@@ -221,9 +221,9 @@ type Revived struct {
 	Since time.Time
 }
 
-// Serving is which plan's cluster is active for a primary plan. It is kept in a Lease that is never
+// Active is which plan's cluster is active for a primary plan. It is kept in a Lease that is never
 // released: a fenced cluster must not come back because a record is missing.
-type Serving struct {
+type Active struct {
 	// Plan and Cluster are active. UID is the one that the Cluster had when it became active.
 	Plan, Cluster string
 	UID           types.UID

@@ -106,7 +106,7 @@ func ResultOf(run *v1alpha1.RecoveryRun) v1alpha1.Result {
 func saysNothing(reason string) bool {
 	switch reason {
 	case ReasonInterrupted, "Cancelled", "RunDeleted", "NameTaken", "DrillRefused", "DrillProfileInvalid",
-		"TeardownForbidden", "Held", "WouldLose", "LossUnknown", "LeftoverCollides", "Overtaken", "JustRebuilt", "DrainInterrupted", "OutageOver", ReasonLivesAgain, "NotServing", ReasonUnrecoverable:
+		"TeardownForbidden", "Held", "WouldLose", "LossUnknown", "LeftoverCollides", "Overtaken", "JustRebuilt", "DrainInterrupted", "OutageOver", ReasonLivesAgain, "NotActive", ReasonUnrecoverable:
 		return true
 	}
 	return false

@@ -14,7 +14,7 @@ import (
 // it fences it.
 func NeedsApproval(run *v1alpha1.RecoveryRun) bool {
 	s := run.Status
-	if s.Pinned == nil || run.Spec.Operation == v1alpha1.OperationDrill || DoomedPlan(run).Teardown.Policy != v1alpha1.TeardownNeedsApproval && !Proposed(run) {
+	if s.Pinned == nil || run.Spec.Operation == v1alpha1.OperationDrill || OutgoingPlan(run).Teardown.Policy != v1alpha1.TeardownNeedsApproval && !Proposed(run) {
 		return false
 	}
 	if FailsOver(run) {
@@ -127,7 +127,7 @@ func Deadline(run *v1alpha1.RecoveryRun) time.Time {
 	case v1alpha1.PhasePreflight:
 		return from.Add(preflightTimeout)
 	case v1alpha1.PhaseApproval:
-		return from.Add(orDefault(DoomedPlan(run).Teardown.ApprovalTimeout.Duration, DefaultApprovalTimeout))
+		return from.Add(orDefault(OutgoingPlan(run).Teardown.ApprovalTimeout.Duration, DefaultApprovalTimeout))
 	case v1alpha1.PhaseTeardown, v1alpha1.PhaseCleanup:
 		limit := orDefault(plan.Teardown.Timeout.Duration, DefaultTeardownTimeout)
 		if plan.Teardown.Drain.Policy != v1alpha1.DrainSkip {

@@ -18,7 +18,7 @@ import (
 // ApprovalDigest covers everything that a user approves. If any of it changes, older approvals do
 // not count.
 func ApprovalDigest(run *v1alpha1.RecoveryRun) string {
-	pinned, doomed := run.Status.Pinned, DoomedTarget(run)
+	pinned, outgoing := run.Status.Pinned, OutgoingTarget(run)
 	var to *v1alpha1.FailoverSide
 	if f := run.Status.Failover; f != nil {
 		to = &f.To
@@ -33,7 +33,7 @@ func ApprovalDigest(run *v1alpha1.RecoveryRun) string {
 		To                                  *v1alpha1.FailoverSide `json:",omitempty"`
 	}{
 		run.UID, pinned.PlanUID, pinned.PlanGeneration, run.Spec.Operation,
-		pinned.Commit, pinned.RenderDigest, pinned.ClusterDigest, doomed.Name, doomed.UID, to,
+		pinned.Commit, pinned.RenderDigest, pinned.ClusterDigest, outgoing.Name, outgoing.UID, to,
 	})
 	if err != nil {
 		return "" // cannot happen: strings and numbers always marshal
@@ -88,7 +88,7 @@ func RecordAdvance(run *v1alpha1.RecoveryRun, message string, now time.Time) {
 	}
 	following := next(run, name)
 	if following == v1alpha1.PhaseApproval {
-		run.Status.Approval = &v1alpha1.ApprovalRecord{Digest: ApprovalDigest(run), TargetUID: DoomedTarget(run).UID, RequestedAt: *Micro(now)}
+		run.Status.Approval = &v1alpha1.ApprovalRecord{Digest: ApprovalDigest(run), TargetUID: OutgoingTarget(run).UID, RequestedAt: *Micro(now)}
 	}
 	if following != "" {
 		enter(run, following, now)

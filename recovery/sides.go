@@ -6,9 +6,9 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
-// Doomed returns the cluster that the current phase deletes: in Cleanup the one that the run
+// Outgoing returns the cluster that the current phase deletes: in Cleanup the one that the run
 // created, otherwise the previous one.
-func Doomed(run *v1alpha1.RecoveryRun) *v1alpha1.Incarnation {
+func Outgoing(run *v1alpha1.RecoveryRun) *v1alpha1.Incarnation {
 	if CleaningUp(run) {
 		return run.Status.Target
 	}
@@ -32,28 +32,30 @@ func Graceful(run *v1alpha1.RecoveryRun) bool {
 // TakenForDead reports whether a user or a FailoverPolicy declared the cluster dead.
 func TakenForDead(run *v1alpha1.RecoveryRun) bool { return !Graceful(run) || run.Spec.Proposal != nil }
 
-// DoomedPlan returns the pinned plan of the cluster that the run deletes. In a failover, the new
+// OutgoingPlan returns the pinned plan of the cluster that the run deletes. In a failover, the new
 // cluster has another plan.
-func DoomedPlan(run *v1alpha1.RecoveryRun) v1alpha1.RecoveryPlanSpec { return *DoomedPlanInStatus(run) }
+func OutgoingPlan(run *v1alpha1.RecoveryRun) v1alpha1.RecoveryPlanSpec {
+	return *OutgoingPlanInStatus(run)
+}
 
-// DoomedPlanInStatus is like DoomedPlan, but changes to it change the status of the run.
-func DoomedPlanInStatus(run *v1alpha1.RecoveryRun) *v1alpha1.RecoveryPlanSpec {
+// OutgoingPlanInStatus is like OutgoingPlan, but changes to it change the status of the run.
+func OutgoingPlanInStatus(run *v1alpha1.RecoveryRun) *v1alpha1.RecoveryPlanSpec {
 	if f := run.Status.Failover; f != nil && !CleaningUp(run) {
 		return &f.FromPlan
 	}
 	return &run.Status.Pinned.Plan
 }
 
-// DoomedSide returns the name of that plan, its UID and its cluster.
-func DoomedSide(run *v1alpha1.RecoveryRun) v1alpha1.FailoverSide {
+// OutgoingSide returns the name of that plan, its UID and its cluster.
+func OutgoingSide(run *v1alpha1.RecoveryRun) v1alpha1.FailoverSide {
 	if f := run.Status.Failover; f != nil {
 		return f.From
 	}
 	return ownSide(run)
 }
 
-// MadeSide returns the same for the cluster that the run creates.
-func MadeSide(run *v1alpha1.RecoveryRun) v1alpha1.FailoverSide {
+// IncomingSide returns the same for the cluster that the run creates.
+func IncomingSide(run *v1alpha1.RecoveryRun) v1alpha1.FailoverSide {
 	if f := run.Status.Failover; f != nil {
 		return f.To
 	}
@@ -72,7 +74,7 @@ func ownSide(run *v1alpha1.RecoveryRun) v1alpha1.FailoverSide {
 // Drains reports whether the run drains the cluster that it deletes. A dead cluster cannot release
 // anything.
 func Drains(run *v1alpha1.RecoveryRun) bool {
-	return !TakenForDead(run) && DoomedPlan(run).Teardown.Drain.Policy != v1alpha1.DrainSkip
+	return !TakenForDead(run) && OutgoingPlan(run).Teardown.Drain.Policy != v1alpha1.DrainSkip
 }
 
 // DeletesPrevious reports whether the run deletes the cluster that it found.
@@ -85,7 +87,7 @@ func DeletesOld(f *v1alpha1.FailoverRecord) bool {
 	return f.Policy.Fence.Method != v1alpha1.FenceHook && !f.FromIdle
 }
 
-// FenceBegan reports whether the serving record already has the new epoch. Before that, nothing was
+// FenceBegan reports whether the active-cluster record already has the new epoch. Before that, nothing was
 // touched and the old cluster stays the active one.
 func FenceBegan(run *v1alpha1.RecoveryRun) bool {
 	return run.Status.Failover != nil && run.Status.Failover.Epoch != 0
@@ -106,11 +108,11 @@ func AskedUnfenced(run *v1alpha1.RecoveryRun) bool {
 	return f != nil && f.Fence != nil && f.Fence.Asked != nil && f.Fence.Outcome == ""
 }
 
-// DoomedTarget returns what an approval is for: the cluster that the run deletes, or the run itself
+// OutgoingTarget returns what an approval is for: the cluster that the run deletes, or the run itself
 // if there is none.
-func DoomedTarget(run *v1alpha1.RecoveryRun) v1alpha1.Incarnation {
+func OutgoingTarget(run *v1alpha1.RecoveryRun) v1alpha1.Incarnation {
 	if p := run.Status.Previous; p != nil && p.UID != "" {
 		return *p
 	}
-	return v1alpha1.Incarnation{Name: DoomedSide(run).Cluster, UID: run.UID}
+	return v1alpha1.Incarnation{Name: OutgoingSide(run).Cluster, UID: run.UID}
 }

@@ -22,10 +22,10 @@ type RecoveryPlanStatus struct {
 	//
 	// +optional
 	Reports *ReportChain `json:"reports,omitempty"`
-	// Serving is the plan whose cluster is active. It is set after the first failover.
+	// Active is the plan whose cluster is active. It is set after the first failover.
 	//
 	// +optional
-	Serving *ServingStatus `json:"serving,omitempty"`
+	Active *ActiveStatus `json:"active,omitempty"`
 	// Orders lists the runs that the plan has seen, as digests. A run that is created again with
 	// the same name is refused. Each operation has its own list, and so do scheduled runs.
 	//

@@ -1,8 +1,6 @@
 package v1alpha1
 
-import (
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-)
+import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 // RecoveryPlan describes one cluster: how to create it through Cluster API, and the manifests in
 // Git that it must match.
@@ -16,7 +14,7 @@ import (
 // +kubebuilder:printcolumn:name="Last run",type=string,JSONPath=`.status.lastRun.name`
 // +kubebuilder:printcolumn:name="Result",type=string,JSONPath=`.status.lastRun.result`
 // +kubebuilder:printcolumn:name="Recovery time",type=string,JSONPath=`.status.lastRun.recoveryTime`
-// +kubebuilder:printcolumn:name="Serving",type=string,JSONPath=`.status.serving.plan`,priority=1
+// +kubebuilder:printcolumn:name="Active",type=string,JSONPath=`.status.active.plan`,priority=1
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 type RecoveryPlan struct {
 	metav1.TypeMeta   `json:",inline"`

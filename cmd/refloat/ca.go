@@ -23,9 +23,8 @@ import (
 
 func newCACommand(t terminal, a *access) *cobra.Command {
 	cmd := &cobra.Command{
-		Use:     "ca",
-		Aliases: []string{"identity"},
-		Short:   "Back up and restore a cluster's CA keys",
+		Use:   "ca",
+		Short: "Back up and restore a cluster's CA keys",
 		Long: `The CA keys of a cluster decide which kubeconfigs and certificates are valid for it. With
 spec.cluster.ca: Keep, the next cluster of the plan gets the same keys. A backup file keeps them
 even if the management cluster is lost.`,

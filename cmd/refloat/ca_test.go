@@ -129,7 +129,7 @@ func TestCAKeysGoThroughAFile(t *testing.T) {
 		t.Fatal(err)
 	}
 	held := &corev1.Secret{}
-	if err := v.c.Get(t.Context(), client.ObjectKey{Namespace: "fleet", Name: "plan.identity"}, held); err != nil {
+	if err := v.c.Get(t.Context(), client.ObjectKey{Namespace: "fleet", Name: "plan.ca-keys"}, held); err != nil {
 		t.Fatal(err)
 	}
 	if !metav1.IsControlledBy(held, v.plan) || !bytes.Equal(held.Data["ca.tls.key"], ca["tls.key"]) || string(held.Data["sa.tls.key"]) != "canary" {

@@ -89,7 +89,7 @@ it is stopped: two active clusters destroy data.`,
 			if err := c.Create(ctx, approval); err != nil {
 				return explain(err, "approve the run")
 			}
-			cluster := recovery.DoomedSide(run).Cluster
+			cluster := recovery.OutgoingSide(run).Cluster
 			say(t.Err, "%s approved the %s of cluster %s at commit %.12s", user, run.Spec.Operation, cluster, run.Status.Pinned.Commit)
 			_, err = fmt.Fprintf(t.Out, "runapproval/%s created\n", approval.Name)
 			return err

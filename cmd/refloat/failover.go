@@ -12,7 +12,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/controller/serving"
+	"github.com/refloat-dev/refloat/recovery/controller/active"
 	outages "github.com/refloat-dev/refloat/recovery/detection"
 	"github.com/refloat-dev/refloat/recovery/failover"
 )
@@ -114,11 +114,11 @@ func startFailover(ctx context.Context, t terminal, a *access, op operationComma
 	if _, err := findPlan(ctx, c, namespace, o.to, ""); err != nil {
 		return err
 	}
-	serving, undoes, err := whoServes(ctx, c, plan, o.to)
+	current, undoes, err := activePlan(ctx, c, plan, o.to)
 	if err != nil {
 		return err
 	}
-	from, err := findPlan(ctx, c, namespace, serving, "")
+	from, err := findPlan(ctx, c, namespace, current, "")
 	if err != nil {
 		return err
 	}
@@ -177,15 +177,15 @@ func seenAlive(ctx context.Context, c client.Reader, plan *v1alpha1.RecoveryPlan
 	return ""
 }
 
-// whoServes returns the plan whose cluster must be fenced, and whether this plan was only about to
+// activePlan returns the plan whose cluster must be fenced, and whether this plan was only about to
 // become active. Users who cannot read the record get this from the status of the plan. The run
 // checks the record itself.
-func whoServes(ctx context.Context, c client.Reader, plan *v1alpha1.RecoveryPlan, to string) (from string, undoes bool, err error) {
-	record, err := serving.Of(ctx, c, plan.Namespace, plan.Name)
+func activePlan(ctx context.Context, c client.Reader, plan *v1alpha1.RecoveryPlan, to string) (from string, undoes bool, err error) {
+	record, err := active.Of(ctx, c, plan.Namespace, plan.Name)
 	switch {
 	case apierrors.IsForbidden(err):
-		if s := plan.Status.Serving; s != nil {
-			record = &recovery.Serving{Plan: s.Plan, Epoch: s.Epoch, Run: s.Run}
+		if s := plan.Status.Active; s != nil {
+			record = &recovery.Active{Plan: s.Plan, Epoch: s.Epoch, Run: s.Run}
 		}
 	case err != nil:
 		return "", false, explain(err, "read which plan is active")

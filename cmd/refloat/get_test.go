@@ -33,7 +33,7 @@ func TestGetShowsActiveCluster(t *testing.T) {
 	at := metav1.NewMicroTime(time.Now())
 	plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "prod"}}
 	plan.Spec.Cluster.Name = "prod-eu"
-	plan.Status.Serving = &v1alpha1.ServingStatus{Plan: "spare", Cluster: "prod-us", Epoch: 1, Since: at, Run: "over"}
+	plan.Status.Active = &v1alpha1.ActiveStatus{Plan: "spare", Cluster: "prod-us", Epoch: 1, Since: at, Run: "over"}
 	policy := &v1alpha1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "prod"}}
 	policy.Status.Signals = []v1alpha1.SignalStatus{{Name: "api", State: v1alpha1.SignalHealthy, Since: at}, {Name: "observer/b", State: v1alpha1.SignalUnknown, Since: at}}
 	policy.Status.Outage = &v1alpha1.Outage{Run: "withdrawn", OverAt: &at, Untouched: true}

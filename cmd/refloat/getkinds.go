@@ -105,7 +105,7 @@ func planRow(p *v1alpha1.RecoveryPlan) (columns, wide []string) {
 
 // clusterOf returns the cluster of a plan, and the active one after a failover.
 func clusterOf(p *v1alpha1.RecoveryPlan) string {
-	if s := p.Status.Serving; s != nil && s.Cluster != p.Spec.Cluster.Name {
+	if s := p.Status.Active; s != nil && s.Cluster != p.Spec.Cluster.Name {
 		return fmt.Sprintf("%s (%s is active)", p.Spec.Cluster.Name, s.Cluster)
 	}
 	return p.Spec.Cluster.Name

@@ -64,7 +64,7 @@ cannot be read.`,
 	flags.StringArrayVar(&o.paths, "path", nil, "directory of the repository (repeatable)")
 	flags.StringVarP(&o.file, "filename", "f", "", "file with a RecoveryPlan to read source, paths and bootstrap Secrets from")
 	flags.BoolVar(&o.remote, "allow-remote-bases", false, "allow remote kustomize bases")
-	flags.StringArrayVar(&o.secrets, "seed", nil, "Secret created outside Git, as NAMESPACE/NAME (repeatable)")
+	flags.StringArrayVar(&o.secrets, "bootstrap-secret", nil, "Secret created outside Git, as NAMESPACE/NAME (repeatable)")
 	o.state.addFlags(flags)
 	flags.Lookup("kube-version").Usage = "Kubernetes version of the new cluster, for example v1.36.3 (default: the newest that Refloat knows)"
 	flags.StringVar(&o.release, "kubernetes-version", "", "Kubernetes release of the new cluster, for example 1.34")
@@ -103,7 +103,7 @@ func (o *lintOptions) checkValues() error {
 	}
 	for _, s := range o.secrets {
 		if namespace, name, ok := strings.Cut(s, "/"); !ok || namespace == "" || name == "" || strings.Contains(name, "/") {
-			return usageError("--seed %q: write it as NAMESPACE/NAME", s)
+			return usageError("--bootstrap-secret %q: write it as NAMESPACE/NAME", s)
 		}
 	}
 	return nil

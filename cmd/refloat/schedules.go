@@ -5,7 +5,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	recoverycontroller "github.com/refloat-dev/refloat/recovery/controller"
-	"github.com/refloat-dev/refloat/recovery/controller/serving"
+	"github.com/refloat-dev/refloat/recovery/controller/active"
 	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/schedules"
 	"github.com/refloat-dev/refloat/schedules/controller"
@@ -23,7 +23,7 @@ func setUpSchedules(mgr ctrl.Manager, access roles, system string, limits queue.
 		return err
 	}
 	return controller.SetupWithManager(mgr, controller.Options{
-		Access: access.scheduler, Secrets: mgr.GetAPIReader(), InUse: inUse, Elsewhere: serving.NewReplaced(mgr.GetAPIReader(), mgr.GetCache()),
+		Access: access.scheduler, Secrets: mgr.GetAPIReader(), InUse: inUse, Elsewhere: active.NewReplaced(mgr.GetAPIReader(), mgr.GetCache()),
 		Limits: schedules.Limits{Active: limits.Active, Provider: limits.Provider},
 		Exists: exists, Clock: wall, System: system,
 	})

@@ -29,20 +29,20 @@ import (
 
 // stateFlags replace the settings of a plan when a repository is read without one.
 type stateFlags struct {
-	seedFiles []string
-	mirrors   []string
-	offline   bool
-	version   string
-	kinds     []string
-	known     map[schema.GroupKind]bool
-	namespace string
-	byPath    map[string]string // default namespaces of the plan, by path
-	clusters  []string
-	argo      gitops.ArgoOptions
+	bootstrapFiles []string
+	mirrors        []string
+	offline        bool
+	version        string
+	kinds          []string
+	known          map[schema.GroupKind]bool
+	namespace      string
+	byPath         map[string]string // default namespaces of the plan, by path
+	clusters       []string
+	argo           gitops.ArgoOptions
 }
 
 func (o *stateFlags) addFlags(flags *pflag.FlagSet) {
-	flags.StringArrayVar(&o.seedFiles, "seed-file", nil, "file with Secrets and ConfigMaps created outside Git, for values and keys; never printed (repeatable)")
+	flags.StringArrayVar(&o.bootstrapFiles, "bootstrap-file", nil, "file with Secrets and ConfigMaps created outside Git, for values and keys; never printed (repeatable)")
 	flags.StringArrayVar(&o.mirrors, "mirror", nil, "mirror for charts, artifacts and repositories: oci://quay.io=oci://mirror.example.com/quay (repeatable)")
 	flags.StringVar(&o.version, "kube-version", "", "Kubernetes version for charts, for example v1.36.3; a run uses that of its cluster")
 	flags.StringArrayVar(&o.kinds, "known-kind", nil, "custom resource installed by something else: GROUP/KIND, or GROUP/KIND:cluster if cluster-scoped (repeatable)")
@@ -91,10 +91,10 @@ func (o *stateFlags) options() (gitops.Options, error) {
 		}
 		out.Helm.Mirrors = append(out.Helm.Mirrors, mirror)
 	}
-	for _, file := range o.seedFiles {
+	for _, file := range o.bootstrapFiles {
 		secrets, err := readBootstrapSecrets(file)
 		if err != nil {
-			return out, usageError("--seed-file %s: %w", file, err)
+			return out, usageError("--bootstrap-file %s: %w", file, err)
 		}
 		out.BootstrapSecrets = append(out.BootstrapSecrets, secrets...)
 	}
@@ -115,7 +115,7 @@ func withFlag(err error) error {
 	lines := strings.Split(err.Error(), "\n")
 	for i, line := range lines {
 		if strings.Contains(line, "to spec.bootstrapSecrets") {
-			lines[i] += " (here by --seed-file)"
+			lines[i] += " (here by --bootstrap-file)"
 			return &flagError{error: err, text: strings.Join(lines, "\n")}
 		}
 	}

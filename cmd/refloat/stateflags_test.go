@@ -41,7 +41,7 @@ func TestClustersOfArgoCD(t *testing.T) {
 func TestHintFollowsItsAdvice(t *testing.T) {
 	first := errors.New("a.yaml:1: is encrypted: add the Secret with it to spec.bootstrapSecrets of the plan")
 	err := withFlag(errors.Join(first, errors.New("b.yaml:1: has no kind")))
-	if want := first.Error() + " (here by --seed-file)\nb.yaml:1: has no kind"; err.Error() != want || !errors.Is(err, first) {
+	if want := first.Error() + " (here by --bootstrap-file)\nb.yaml:1: has no kind"; err.Error() != want || !errors.Is(err, first) {
 		t.Errorf("%q, want %q", err, want)
 	}
 }

@@ -31,7 +31,7 @@ metadata: {name: shop, labels: {team: a}}
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: web, namespace: shop}
-data: {colour: blue}
+data: {color: blue}
 ---
 apiVersion: v1
 kind: Secret
@@ -110,7 +110,7 @@ func TestVerifyAnyClusterAndCheckItsAttestation(t *testing.T) {
 		}
 		must(t, err)
 	}
-	patch("configmaps", `{"data":{"colour":"red"}}`)
+	patch("configmaps", `{"data":{"color":"red"}}`)
 	patch("secrets", `{"stringData":{"password":"canary-two"}}`)
 	code, out, _ = run(append(base, "-o", "json", "--signing-key", private, "--attestation", file)...)
 	var v struct {
@@ -128,7 +128,7 @@ func TestVerifyAnyClusterAndCheckItsAttestation(t *testing.T) {
 	if code != 1 || v.Matches || v.Rendered != 3 || v.Matched != 1 || v.Changed != 2 || len(v.Attestation) == 0 {
 		t.Fatalf("exit %d\n%s", code, out)
 	}
-	if c := v.Details.Changed[0].Changes[0]; c.Path != "data.colour" || c.Rendered != `"blue"` || c.Live != `"red"` || c.Manager != "kubectl-edit" || c.Time == "" {
+	if c := v.Details.Changed[0].Changes[0]; c.Path != "data.color" || c.Rendered != `"blue"` || c.Live != `"red"` || c.Manager != "kubectl-edit" || c.Time == "" {
 		t.Errorf("change %+v", c)
 	}
 	if c := v.Details.Changed[1].Changes[0]; c.Path != "data.password" || c.Rendered+c.Live != "" || c.Manager != "kubectl-edit" {
@@ -143,7 +143,7 @@ func TestVerifyAnyClusterAndCheckItsAttestation(t *testing.T) {
 		t.Errorf("exit %d\n%s", code, out)
 	}
 
-	patch("configmaps", `{"data":{"colour":"blue"}}`)
+	patch("configmaps", `{"data":{"color":"blue"}}`)
 	patch("secrets", `{"stringData":{"password":"canary-one"}}`)
 	_, err := client.CoreV1().Namespaces().Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "mine"}}, metav1.CreateOptions{})
 	must(t, err)

@@ -26,8 +26,8 @@ import (
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
 )
 
-// witnessed is the group of the users whose requests are in the audit logs.
-const witnessed = "refloat:witnessed"
+// audited is the group of the users whose requests are in the audit logs.
+const audited = "refloat:audited"
 
 // auditPolicy returns an audit policy for every write of Refloat, with bodies except for Secrets.
 // Reads are logged only on workload clusters, because no rule needs them on the management cluster,
@@ -43,10 +43,10 @@ func auditPolicy(role controlplane.Role) []byte {
 const policy = `{"apiVersion":"audit.k8s.io/v1","kind":"Policy","omitStages":["RequestReceived","ResponseStarted"],"omitManagedFields":true,"rules":[
 {"level":"None","verbs":["watch"]},
 {"level":"None","nonResourceURLs":["/*"]},
-{"level":"READS","userGroups":["` + witnessed + `"],"verbs":["get","list"]},
-{"level":"Request","userGroups":["` + witnessed + `"],"verbs":["delete","deletecollection"]},
-{"level":"Metadata","userGroups":["` + witnessed + `"],"resources":[{"group":"","resources":["secrets","serviceaccounts/token"]}]},
-{"level":"RequestResponse","userGroups":["` + witnessed + `"]},
+{"level":"READS","userGroups":["` + audited + `"],"verbs":["get","list"]},
+{"level":"Request","userGroups":["` + audited + `"],"verbs":["delete","deletecollection"]},
+{"level":"Metadata","userGroups":["` + audited + `"],"resources":[{"group":"","resources":["secrets","serviceaccounts/token"]}]},
+{"level":"RequestResponse","userGroups":["` + audited + `"]},
 {"level":"None"}]}`
 
 // plane is a control plane with a record of its initial objects.
@@ -85,7 +85,7 @@ func (p *plane) auditLog() string { return filepath.Join(p.dir, "log", "audit.lo
 
 // user returns access for a user whose requests are in the audit log.
 func (p *plane) user(name string) (*rest.Config, error) {
-	raw, err := p.Kubeconfig(controlplane.User{Name: name, Groups: []string{"system:masters", witnessed}})
+	raw, err := p.Kubeconfig(controlplane.User{Name: name, Groups: []string{"system:masters", audited}})
 	if err != nil {
 		return nil, err
 	}

@@ -15,7 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/e2e/chaos/auditlog"
 	"github.com/refloat-dev/refloat/providers/capi"
-	"github.com/refloat-dev/refloat/recovery/controller/serving"
+	"github.com/refloat-dev/refloat/recovery/controller/active"
 	"github.com/refloat-dev/refloat/recovery/failover"
 )
 
@@ -95,25 +95,25 @@ func (t *trial) prepareSides(ctx context.Context, clusters *capi.Clusters, plan 
 		return fmt.Errorf("send users to the active cluster: %w", err)
 	}
 	if operation == v1alpha1.OperationFailback {
-		return t.prepareServing(ctx, clusters)
+		return t.prepareActive(ctx, clusters)
 	}
 	return nil
 }
 
-// prepareServing records that the second plan is active, as a failover does.
-func (t *trial) prepareServing(ctx context.Context, clusters *capi.Clusters) error {
+// prepareActive records that the second plan is active, as a failover does.
+func (t *trial) prepareActive(ctx context.Context, clusters *capi.Clusters) error {
 	obs, err := clusters.Observe(ctx, t.namespace, standbyCluster)
 	if err != nil {
 		return err
 	}
 	clusters.Destroyer = t.client
-	if err := clusters.MarkServing(ctx, obs.Incarnation, 1, true); err != nil {
+	if err := clusters.MarkActive(ctx, obs.Incarnation, 1, true); err != nil {
 		return err
 	}
 	at := metav1.NewMicroTime(time.Now())
 	return t.client.Create(ctx, &coordinationv1.Lease{
-		ObjectMeta: metav1.ObjectMeta{Namespace: t.namespace, Name: failover.ServingName(planName), Annotations: map[string]string{
-			"refloat.dev/serving-cluster": standbyCluster, "refloat.dev/serving-uid": string(obs.UID), "refloat.dev/serving-run": earlier, "refloat.dev/serving-run-uid": earlier}},
+		ObjectMeta: metav1.ObjectMeta{Namespace: t.namespace, Name: failover.ActiveLeaseName(planName), Annotations: map[string]string{
+			"refloat.dev/active-cluster": standbyCluster, "refloat.dev/active-uid": string(obs.UID), "refloat.dev/active-run": earlier, "refloat.dev/active-run-uid": earlier}},
 		Spec: coordinationv1.LeaseSpec{HolderIdentity: ptr.To(standbyPlan), LeaseTransitions: ptr.To[int32](1), AcquireTime: &at},
 	})
 }
@@ -144,7 +144,7 @@ func (t *trial) again(ctx context.Context, failed *v1alpha1.RecoveryRun) ([]audi
 	if f := done.Status.Failure; f != nil {
 		return breach("it failed in %s with %s: %s", f.Phase, f.Reason, f.Message), nil
 	}
-	s, err := serving.Of(ctx, t.client, t.namespace, planName)
+	s, err := active.Of(ctx, t.client, t.namespace, planName)
 	if err != nil {
 		return nil, err
 	}

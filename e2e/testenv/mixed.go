@@ -36,7 +36,7 @@ func Mixed(n int, prefix string) []manifests.Object {
 // Namespace returns a namespace with a label.
 func Namespace(name string) manifests.Object {
 	return Object(map[string]any{"apiVersion": "v1", "kind": "Namespace",
-		"metadata": map[string]any{"name": name, "labels": map[string]any{"made-by": "planetest"}}})
+		"metadata": map[string]any{"name": name, "labels": map[string]any{"made-by": "testenv"}}})
 }
 
 // ConfigMap returns a ConfigMap with one value.
@@ -79,8 +79,8 @@ var makers = []maker{
 			"rules": []any{map[string]any{"apiGroups": []any{""}, "resources": []any{"configmaps"}, "verbs": []any{"get", "list"}}}}
 	},
 	func(prefix, ns, name string) map[string]any {
-		return map[string]any{"apiVersion": prefix + ".planetest.dev/v1", "kind": "Widget", "metadata": meta(ns, name),
-			"spec": map[string]any{"size": int64(3), "colour": "blue"}}
+		return map[string]any{"apiVersion": prefix + ".testenv.dev/v1", "kind": "Widget", "metadata": meta(ns, name),
+			"spec": map[string]any{"size": int64(3), "color": "blue"}}
 	},
 }
 
@@ -97,7 +97,7 @@ func deployment(namespace, name string, replicas int64) map[string]any {
 }
 
 func definition(prefix string) manifests.Object {
-	group := prefix + ".planetest.dev"
+	group := prefix + ".testenv.dev"
 	return Object(map[string]any{"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",
 		"metadata": map[string]any{"name": "widgets." + group},
 		"spec": map[string]any{"group": group, "scope": "Namespaced",
@@ -105,7 +105,7 @@ func definition(prefix string) manifests.Object {
 			"versions": []any{map[string]any{"name": "v1", "served": true, "storage": true,
 				"schema": map[string]any{"openAPIV3Schema": map[string]any{"type": "object", "properties": map[string]any{
 					"spec": map[string]any{"type": "object", "properties": map[string]any{
-						"size":   map[string]any{"type": "integer"},
-						"colour": map[string]any{"type": "string"},
-						"depth":  map[string]any{"type": "integer", "default": int64(1)}}}}}}}}}})
+						"size":  map[string]any{"type": "integer"},
+						"color": map[string]any{"type": "string"},
+						"depth": map[string]any{"type": "integer", "default": int64(1)}}}}}}}}}})
 }

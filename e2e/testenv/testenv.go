@@ -50,7 +50,7 @@ const writesOnly = `{"apiVersion":"audit.k8s.io/v1","kind":"Policy","omitStages"
 func Start(ctx context.Context, o Options) (*Plane, error) {
 	ctx, cancel := context.WithTimeout(ctx, startTimeout)
 	defer cancel()
-	dir, err := os.MkdirTemp("", "planetest-")
+	dir, err := os.MkdirTemp("", "testenv-")
 	if err != nil {
 		return nil, fmt.Errorf("make a directory for the control plane: %w", err)
 	}

@@ -237,7 +237,7 @@ func TestTerminatingNamespaceIsWaitedFor(t *testing.T) {
 		t.Fatal(err)
 	}
 	held := testenv.ConfigMap("phoenix", "held", "x")
-	held.SetFinalizers([]string{"planetest.dev/hold"})
+	held.SetFinalizers([]string{"testenv.dev/hold"})
 	if _, err := c.Resource(configMaps).Namespace("phoenix").Create(ctx, held.Unstructured, metav1.CreateOptions{}); err != nil {
 		t.Fatal(err)
 	}
@@ -312,7 +312,7 @@ func TestWebhookWithoutBackendIsRetried(t *testing.T) {
 		"apiVersion": "admissionregistration.k8s.io/v1", "kind": "ValidatingWebhookConfiguration",
 		"metadata": map[string]any{"name": "no-backend"},
 		"webhooks": []any{map[string]any{
-			"name": "no-backend.planetest.dev", "sideEffects": "None", "admissionReviewVersions": []any{"v1"},
+			"name": "no-backend.testenv.dev", "sideEffects": "None", "admissionReviewVersions": []any{"v1"},
 			"clientConfig":      map[string]any{"service": map[string]any{"namespace": "default", "name": "no-backend"}},
 			"namespaceSelector": map[string]any{"matchLabels": map[string]any{"kubernetes.io/metadata.name": "hooked"}},
 			"rules":             []any{map[string]any{"apiGroups": []any{""}, "apiVersions": []any{"v1"}, "operations": []any{"*"}, "resources": []any{"configmaps"}}},

@@ -62,7 +62,7 @@ func TestEstablishedButNotServed(t *testing.T) {
 	o.Config = rest.CopyConfig(plane.Config)
 	o.Config.Wrap(func(next http.RoundTripper) http.RoundTripper {
 		return roundTripper(func(r *http.Request) (*http.Response, error) {
-			if !strings.Contains(r.URL.Path, "/apis/late.planetest.dev/v1/") {
+			if !strings.Contains(r.URL.Path, "/apis/late.testenv.dev/v1/") {
 				return next.RoundTrip(r)
 			}
 			if r.Method == http.MethodPatch && refused.Load() < 5 {
@@ -75,7 +75,7 @@ func TestEstablishedButNotServed(t *testing.T) {
 		})
 	})
 	r, err := apply.Run(t.Context(), build(t, []manifests.Object{testenv.Namespace("late-kind"),
-		crd("late.planetest.dev", "v1", "Late", ""), instance("late.planetest.dev", "v1", "Late", "late-kind")}), o)
+		crd("late.testenv.dev", "v1", "Late", ""), instance("late.testenv.dev", "v1", "Late", "late-kind")}), o)
 	allAtOnce(t, r, err)
 	if refused.Load() <= 5 || early.Load() > 0 {
 		t.Errorf("asked %d times, sent %d times before it was served", refused.Load(), early.Load())
@@ -84,7 +84,7 @@ func TestEstablishedButNotServed(t *testing.T) {
 
 // A known API group gets a new version.
 func TestNewVersionInAKnownGroup(t *testing.T) {
-	const group = "growing.planetest.dev"
+	const group = "growing.testenv.dev"
 	first := []manifests.Object{testenv.Namespace("growing"), crd(group, "v1", "Old", ""), instance(group, "v1", "Old", "growing")}
 	r, err := apply.Run(t.Context(), build(t, first), options())
 	allAtOnce(t, r, err)
@@ -95,7 +95,7 @@ func TestNewVersionInAKnownGroup(t *testing.T) {
 // Definitions that are too large for an annotation, and almost too large for etcd.
 func TestLargeDefinitions(t *testing.T) {
 	for name, size := range map[string]int{"big": 300 << 10, "huge": 1200 << 10} {
-		group := name + ".planetest.dev"
+		group := name + ".testenv.dev"
 		r, err := apply.Run(t.Context(), build(t, []manifests.Object{testenv.Namespace("crd-" + name),
 			crd(group, "v1", "Thing", strings.Repeat("0123456789abcde ", size/16)), instance(group, "v1", "Thing", "crd-"+name)}), options())
 		allAtOnce(t, r, err)
@@ -105,8 +105,8 @@ func TestLargeDefinitions(t *testing.T) {
 // An aggregated API without a backend only affects the discovery of its own group.
 func TestUnavailableAPIService(t *testing.T) {
 	api := testenv.Object(map[string]any{"apiVersion": "apiregistration.k8s.io/v1", "kind": "APIService",
-		"metadata": map[string]any{"name": "v1.no-backend.planetest.dev"},
-		"spec": map[string]any{"group": "no-backend.planetest.dev", "version": "v1", "groupPriorityMinimum": int64(100), "versionPriority": int64(10),
+		"metadata": map[string]any{"name": "v1.no-backend.testenv.dev"},
+		"spec": map[string]any{"group": "no-backend.testenv.dev", "version": "v1", "groupPriorityMinimum": int64(100), "versionPriority": int64(10),
 			"insecureSkipTLSVerify": true, "service": map[string]any{"namespace": "aggregated", "name": "no-backend"}}})
 	c := client(t).Resource(schema.GroupVersionResource{Group: "apiregistration.k8s.io", Version: "v1", Resource: "apiservices"})
 	t.Cleanup(func() {
@@ -114,7 +114,7 @@ func TestUnavailableAPIService(t *testing.T) {
 			t.Error(err)
 		}
 	})
-	group := "beside.planetest.dev"
+	group := "beside.testenv.dev"
 	objects := []manifests.Object{testenv.Namespace("aggregated"), api, testenv.ConfigMap("aggregated", "other", "x"),
 		crd(group, "v1", "Beside", ""), instance(group, "v1", "Beside", "aggregated")}
 	for round := range 2 {
@@ -138,7 +138,7 @@ func TestUnavailableAPIService(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err = apply.Run(t.Context(), g, o); err == nil || !strings.Contains(err.Error(), "APIService.apiregistration.k8s.io v1.no-backend.planetest.dev") ||
+	if _, err = apply.Run(t.Context(), g, o); err == nil || !strings.Contains(err.Error(), "APIService.apiregistration.k8s.io v1.no-backend.testenv.dev") ||
 		!strings.Contains(err.Error(), "not healthy within 3s: it is not available") {
 		t.Errorf("error %v", err)
 	}
@@ -146,15 +146,15 @@ func TestUnavailableAPIService(t *testing.T) {
 
 // Applying an aggregated role with empty rules does not remove the collected rules.
 func TestAggregatedRoleKeepsItsRules(t *testing.T) {
-	role := testenv.Object(map[string]any{"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "ClusterRole", "metadata": map[string]any{"name": "planetest-all"},
+	role := testenv.Object(map[string]any{"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "ClusterRole", "metadata": map[string]any{"name": "testenv-all"},
 		"rules":           []any{},
-		"aggregationRule": map[string]any{"clusterRoleSelectors": []any{map[string]any{"matchLabels": map[string]any{"planetest": "part"}}}}})
+		"aggregationRule": map[string]any{"clusterRoleSelectors": []any{map[string]any{"matchLabels": map[string]any{"testenv": "part"}}}}})
 	part := testenv.Object(map[string]any{"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "ClusterRole",
-		"metadata": map[string]any{"name": "planetest-part", "labels": map[string]any{"planetest": "part"}},
+		"metadata": map[string]any{"name": "testenv-part", "labels": map[string]any{"testenv": "part"}},
 		"rules":    []any{map[string]any{"apiGroups": []any{""}, "resources": []any{"pods"}, "verbs": []any{"get"}}}})
 	c := client(t).Resource(schema.GroupVersionResource{Group: "rbac.authorization.k8s.io", Version: "v1", Resource: "clusterroles"})
 	collected := func() int {
-		live, err := c.Get(t.Context(), "planetest-all", metav1.GetOptions{})
+		live, err := c.Get(t.Context(), "testenv-all", metav1.GetOptions{})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -170,7 +170,7 @@ func TestAggregatedRoleKeepsItsRules(t *testing.T) {
 	// Another manager must apply it again.
 	r, err = apply.Run(t.Context(), build(t, []manifests.Object{ruled(role, manifests.Rules{Manager: "again"}), part}), options())
 	allAtOnce(t, r, err)
-	if n := collected(); n != 1 || resultsByName(r)["planetest-all"].Attempts != 1 {
+	if n := collected(); n != 1 || resultsByName(r)["testenv-all"].Attempts != 1 {
 		t.Errorf("%d rules are left after it was applied again", n)
 	}
 }
@@ -178,7 +178,7 @@ func TestAggregatedRoleKeepsItsRules(t *testing.T) {
 // The API server rejects a placeholder certificate if the definition already exists.
 func TestPlaceholderOfAConversionWebhook(t *testing.T) {
 	converted := func(manager string) manifests.Object {
-		d := crd("converted.planetest.dev", "v1", "Converted", "")
+		d := crd("converted.testenv.dev", "v1", "Converted", "")
 		webhook := map[string]any{"strategy": "Webhook", "webhook": map[string]any{"conversionReviewVersions": []any{"v1"},
 			"clientConfig": map[string]any{"caBundle": "Cg==", "service": map[string]any{"namespace": "default", "name": "no-backend"}}}}
 		if err := unstructured.SetNestedMap(d.Object, webhook, "spec", "conversion"); err != nil {
@@ -239,10 +239,10 @@ func TestQuotaThatIsNotCountedYet(t *testing.T) {
 
 // The run does not wait for a claim that is bound only when a pod uses it.
 func TestClaimThatWaitsForItsConsumer(t *testing.T) {
-	class := testenv.Object(map[string]any{"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": map[string]any{"name": "planetest-late"},
-		"provisioner": "planetest.dev/none", "volumeBindingMode": "WaitForFirstConsumer"})
+	class := testenv.Object(map[string]any{"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": map[string]any{"name": "testenv-late"},
+		"provisioner": "testenv.dev/none", "volumeBindingMode": "WaitForFirstConsumer"})
 	claim := testenv.Object(map[string]any{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": map[string]any{"namespace": "claims", "name": "data"},
-		"spec": map[string]any{"storageClassName": "planetest-late", "accessModes": []any{"ReadWriteOnce"},
+		"spec": map[string]any{"storageClassName": "testenv-late", "accessModes": []any{"ReadWriteOnce"},
 			"resources": map[string]any{"requests": map[string]any{"storage": "1Gi"}}}})
 	r, err := apply.Run(t.Context(), build(t, []manifests.Object{testenv.Namespace("claims"), class, claim,
 		ruled(testenv.ConfigMap("claims", "later", "x"), manifests.Rules{Wave: 1})}), options())

@@ -13,7 +13,7 @@ import (
 
 // TestControllers checks that known controllers are recognized in all common installations.
 func TestControllers(t *testing.T) {
-	labelled := func(key, value string) string {
+	labeled := func(key, value string) string {
 		return `{apiVersion: apps/v1, kind: Deployment, metadata: {name: d, namespace: a, labels: {` + key + `: ` + value + `}}, spec: {selector: {}, template: {metadata: {labels: {x: d}}, spec: ` + plain + `}}}`
 	}
 	image := func(ref string) string { return deployment("d", `{containers: [{name: c, image: "`+ref+`"}]}`) }
@@ -23,31 +23,31 @@ func TestControllers(t *testing.T) {
 	}{
 		"external-dns by its image":             {image("registry.k8s.io/external-dns/external-dns:v0.15"), false},
 		"external-dns by digest and port":       {image("localhost:5000/mirror/external-dns@sha256:" + strings.Repeat("a", 64)), false},
-		"external-dns by its label":             {labelled("app.kubernetes.io/name", "external-dns"), false},
+		"external-dns by its label":             {labeled("app.kubernetes.io/name", "external-dns"), false},
 		"external-dns by its flags":             {deployment("d", `{containers: [{name: c, image: "x/y", args: [--source=service, --provider=aws]}]}`), false},
 		"one flag is not enough":                {deployment("d", `{containers: [{name: c, image: "x/y", args: [--source=service]}]}`), true},
 		"an image that only looks like it":      {image("x/my-external-dns-exporter:1"), true},
 		"Crossplane":                            {image("xpkg.upbound.io/upbound/provider-aws-s3:v1"), false},
 		"ACK":                                   {image("public.ecr.aws/aws-controllers-k8s/s3-controller:1"), false},
-		"Config Connector":                      {labelled("cnrm.cloud.google.com/component", "cnrm-controller-manager"), false},
+		"Config Connector":                      {labeled("cnrm.cloud.google.com/component", "cnrm-controller-manager"), false},
 		"cluster autoscaler":                    {image("registry.k8s.io/autoscaling/cluster-autoscaler:v1.36.0"), false},
 		"Karpenter":                             {image("public.ecr.aws/karpenter/controller:1"), false},
 		"Velero":                                {image("velero/velero:v1"), false},
 		"load balancer controller":              {image("public.ecr.aws/eks/aws-load-balancer-controller:v2"), false},
-		"Cluster API providers":                 {labelled("cluster.x-k8s.io/provider", "infrastructure-aws"), false},
+		"Cluster API providers":                 {labeled("cluster.x-k8s.io/provider", "infrastructure-aws"), false},
 		"Refloat":                               {image("ghcr.io/refloat-dev/refloat:1"), false},
-		"Argo CD":                               {labelled("app.kubernetes.io/name", "argocd-application-controller"), false},
+		"Argo CD":                               {labeled("app.kubernetes.io/name", "argocd-application-controller"), false},
 		"a tunnel":                              {image("cloudflare/cloudflared:2026"), false},
 		"a runner":                              {image("gitlab/gitlab-runner:v18"), false},
 		"cert-manager runs":                     {image("quay.io/jetstack/cert-manager-controller:v1"), true},
 		"the cloud controller manager":          {image("registry.k8s.io/provider-aws/cloud-controller-manager:v1"), false},
 		"Hetzner's cloud controller manager":    {image("hetznercloud/hcloud-cloud-controller-manager:v1"), false},
 		"vSphere's cloud controller manager":    {image("registry.k8s.io/cloud-pv-vsphere/cloud-provider-vsphere:v1"), false},
-		"cloud controller manager by its label": {labelled("k8s-app", "cloud-controller-manager"), false},
+		"cloud controller manager by its label": {labeled("k8s-app", "cloud-controller-manager"), false},
 		"cloud controller manager by its flags": {deployment("d", `{containers: [{name: c, image: x/y, args: [--cloud-provider=x, --cluster-name=prod, --configure-cloud-routes=true]}]}`), false},
 		"the cloud node manager runs":           {image("mcr.microsoft.com/oss/kubernetes/azure-cloud-node-manager:v1"), true},
 		"storage drivers run":                   {image("public.ecr.aws/ebs-csi-driver/aws-ebs-csi-driver:v1"), true},
-		"other parts of Argo CD run":            {labelled("app.kubernetes.io/name", "argocd-server"), true},
+		"other parts of Argo CD run":            {labeled("app.kubernetes.io/name", "argocd-server"), true},
 		"external-secrets runs":                 {image("ghcr.io/external-secrets/external-secrets:v1"), true},
 	} {
 		t.Run(name, func(t *testing.T) {

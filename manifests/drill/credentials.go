@@ -80,8 +80,8 @@ func (q *quarantine) credentials(w *workload) string {
 // named reports whether an object has an annotation or label with this key.
 func named(object map[string]any, key string) bool {
 	_, annotated := mapping(object, "metadata", "annotations")[key]
-	_, labelled := mapping(object, "metadata", "labels")[key]
-	return annotated || labelled
+	_, labeled := mapping(object, "metadata", "labels")[key]
+	return annotated || labeled
 }
 
 func (q *quarantine) environment(namespace string, c map[string]any) string {

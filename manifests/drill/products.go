@@ -15,8 +15,8 @@ type product struct {
 	images []string
 	// names are values of nameLabels that identify its workloads.
 	names []string
-	// labelled is a label that identifies its workloads, with any value.
-	labelled string
+	// labeled is a label that identifies its workloads, with any value.
+	labeled string
 	// flags identify its containers. A container must have at least one flag of each group.
 	flags [][]string
 	// fate is the fate of its workloads.
@@ -59,7 +59,7 @@ var products = []product{
 		why: "it would create or take over cloud resources", groups: []string{"services.k8s.aws", ".services.k8s.aws"},
 	},
 	{
-		name: "Config Connector", images: []string{"cnrm/*"}, labelled: "cnrm.cloud.google.com/component", fate: stopped,
+		name: "Config Connector", images: []string{"cnrm/*"}, labeled: "cnrm.cloud.google.com/component", fate: stopped,
 		why: "it would create or take over cloud resources", groups: []string{"cnrm.cloud.google.com", ".cnrm.cloud.google.com"},
 	},
 	{
@@ -86,7 +86,7 @@ var products = []product{
 		why: "it would change and delete backups of the real cluster", groups: []string{"velero.io"},
 	},
 	{
-		name: "Cluster API", images: []string{"cluster-api-*controller*", "capi-*"}, labelled: "cluster.x-k8s.io/provider", fate: stopped,
+		name: "Cluster API", images: []string{"cluster-api-*controller*", "capi-*"}, labeled: "cluster.x-k8s.io/provider", fate: stopped,
 		why: "it would create clusters", groups: []string{"cluster.x-k8s.io", ".cluster.x-k8s.io"},
 	},
 	{
@@ -144,7 +144,7 @@ func productOf(w *workload) *product {
 }
 
 func (p *product) fits(w *workload) bool {
-	if p.labelled != "" && (has(w.labels, p.labelled) || has(w.podLabels, p.labelled)) {
+	if p.labeled != "" && (has(w.labels, p.labeled) || has(w.podLabels, p.labeled)) {
 		return true
 	}
 	for _, key := range nameLabels {

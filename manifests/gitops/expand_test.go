@@ -157,13 +157,13 @@ func TestUnitsWaitForEachOther(t *testing.T) {
 
 // The unit that renders both definitions may set the fields that an expression compares.
 func TestReadyExpressionsSeeTheFinalDefinitions(t *testing.T) {
-	labelled := func(def, version string) string {
+	labeled := func(def, version string) string {
 		return strings.Replace(def, "metadata: {", "metadata: {labels: {version: \""+version+"\"}, ", 1)
 	}
 	repo := files{
 		"s/flux.yaml": installFlux(), "s/k.yaml": kustomization("all", "all", "postBuild: {substitute: {version: v7}}"), "b/b.yaml": cm("b"), "f/f.yaml": cm("f"),
-		"all/k.yaml": labelled(kustomization("back", "b"), "v7") +
-			labelled(kustomization("front", "f", `dependsOn: [{name: back, readyExpr: "self.metadata.labels.version == dep.metadata.labels.version"}]`), "${version}"),
+		"all/k.yaml": labeled(kustomization("back", "b"), "v7") +
+			labeled(kustomization("front", "f", `dependsOn: [{name: back, readyExpr: "self.metadata.labels.version == dep.metadata.labels.version"}]`), "${version}"),
 	}
 	r := expanded(t, repo, Options{}, "s", "all")
 	if len(r.Skipped) != 0 {

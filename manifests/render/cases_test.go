@@ -39,7 +39,7 @@ func reference(t *testing.T, dir string) string {
 			t.Fatal(err)
 		}
 		o := manifests.Object{Unstructured: u}
-		normalise(&o, "")
+		normalize(&o, "")
 		objects = append(objects, o)
 	}
 	objects, err = (&renderer{}).deduplicate(objects)

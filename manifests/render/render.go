@@ -134,7 +134,7 @@ func Render(ctx context.Context, snap *source.Snapshot, paths []string, o Option
 // result normalizes, sorts and digests the objects.
 func (r *renderer) result(all []manifests.Object) (*Result, error) {
 	for i := range all {
-		r.warnings.add(normalise(&all[i], r.options.DefaultNamespace)...)
+		r.warnings.add(normalize(&all[i], r.options.DefaultNamespace)...)
 	}
 	all, err := r.deduplicate(all)
 	if err != nil {

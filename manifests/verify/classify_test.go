@@ -72,7 +72,7 @@ var corpus = []situation{
 	one("token created by hand", "Secret shop/t", Extra, annotation(accountOfToken, "robot"), by("kubectl-create", "kube-controller-manager")),
 	one("helm release", "Secret shop/sh.helm.release.v1.x.v1", Derived, label("owner", "helm")),
 	one("helm release in a ConfigMap", "ConfigMap shop/sh.helm.release.v1.x.v1", Derived, label("owner", "helm")),
-	one("labelled like a helm release", "Secret shop/x", Extra, label("owner", "helm"), by("kubectl")),
+	one("labeled like a helm release", "Secret shop/x", Extra, label("owner", "helm"), by("kubectl")),
 	one("certificate's secret", "Secret shop/tls", Derived, annotation(certificateName, "web")),
 	one("first password of Argo CD", "Secret argocd/argocd-initial-admin-secret", Derived, by("argocd-server")),
 	one("first password of Argo CD, by hand", "Secret argocd/argocd-initial-admin-secret", Extra, by("kubectl-create")),
@@ -173,7 +173,7 @@ func TestClassifyCorpus(t *testing.T) {
 // A manual copy of an object keeps the labels of Flux. They explain the copy only if the
 // content of the Flux object is unknown.
 func TestCopiedFluxLabels(t *testing.T) {
-	labelled := func(kind, name string) *unstructured.Unstructured {
+	labeled := func(kind, name string) *unstructured.Unstructured {
 		return &unstructured.Unstructured{Object: parse(t, `{"apiVersion":"v1","kind":"`+kind+`","metadata":{"namespace":"shop","name":"`+name+`",
 			"labels":{"`+flux+`/name":"apps","`+flux+`/namespace":"flux-system"}}}`)}
 	}
@@ -181,9 +181,9 @@ func TestCopiedFluxLabels(t *testing.T) {
 		`{"apiVersion":"`+flux+`/v1","kind":"Kustomization","metadata":{"namespace":"flux-system","name":"apps"}}`)}}
 	for want, objects := range map[Class][]manifests.Object{
 		Derived: {definition},
-		Extra:   {definition, {Unstructured: labelled("ConfigMap", "web")}},
+		Extra:   {definition, {Unstructured: labeled("ConfigMap", "web")}},
 	} {
-		Classify([]*unstructured.Unstructured{labelled("Secret", "db-copy")}, objects, nil, Inventory{Each: func(l Live) {
+		Classify([]*unstructured.Unstructured{labeled("Secret", "db-copy")}, objects, nil, Inventory{Each: func(l Live) {
 			if l.Class != want {
 				t.Errorf("with %d rendered objects the copy is %s (%s), want %s", len(objects), l.Class, l.Reason, want)
 			}

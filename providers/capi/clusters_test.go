@@ -323,7 +323,7 @@ func TestAvailable(t *testing.T) {
 	}
 }
 
-func TestServing(t *testing.T) {
+func TestActive(t *testing.T) {
 	good := capi.Observation{Exists: true, Incarnation: capi.Incarnation{Namespace: "fleet", Name: "dev", UID: "u"}, Generation: 2, Kubeconfig: true, Initialized: true,
 		Conditions: []metav1.Condition{{Type: "Available", Status: metav1.ConditionFalse, Reason: "NotAvailable", Message: "no workers"}}}
 	for name, test := range map[string]struct {
@@ -343,7 +343,7 @@ func TestServing(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			o := good
 			test.change(&o)
-			if ok, why := o.Serving(); ok != (test.why == "") || !strings.Contains(why, test.why) {
+			if ok, why := o.Reachable(); ok != (test.why == "") || !strings.Contains(why, test.why) {
 				t.Errorf("got %t, %q", ok, why)
 			}
 		})

@@ -38,10 +38,10 @@ const (
 	AnnotationIncarnation = "refloat.dev/incarnation"
 	// AnnotationUnstarted has the name of a Cluster that Refloat created paused and did not start yet.
 	AnnotationUnstarted = "refloat.dev/unstarted"
-	// AnnotationServing is the epoch of the last failover that the Cluster took part in.
-	AnnotationServing = "refloat.dev/serving-epoch"
-	// AnnotationServes is whether the Cluster is active since that epoch.
-	AnnotationServes = "refloat.dev/serves"
+	// AnnotationActiveEpoch is the epoch of the last failover that the Cluster took part in.
+	AnnotationActiveEpoch = "refloat.dev/active-epoch"
+	// AnnotationActive is whether the Cluster is active since that epoch.
+	AnnotationActive = "refloat.dev/active"
 	// AnnotationOrders lists the runs that the plan had seen when the Cluster was created.
 	AnnotationOrders = "refloat.dev/orders"
 	// LabelCluster is the name of the Cluster that an object was created with.

@@ -58,7 +58,7 @@ func TestIdentityOfControlPlanes(t *testing.T) {
 				}
 			}
 			inc := capi.Incarnation{Namespace: "fleet", Name: "dev"}
-			kept, err := w.Identity(t.Context(), inc)
+			kept, err := w.CAKeys(t.Context(), inc)
 			var refused *capi.RefusedError
 			if test.refused != "" {
 				if !errors.As(err, &refused) || refused.Reason != "CAKeysUnknown" || !strings.Contains(err.Error(), test.refused) {
@@ -66,12 +66,12 @@ func TestIdentityOfControlPlanes(t *testing.T) {
 				}
 				return
 			}
-			whole, wholeErr := w.WholeIdentity(t.Context(), inc)
+			whole, wholeErr := w.WholeCAKeys(t.Context(), inc)
 			if err = errors.Join(err, wholeErr, whole.Check()); err != nil {
 				t.Fatal(err)
 			}
 			for _, c := range []struct {
-				got  capi.Identity
+				got  capi.CAKeys
 				want string
 			}{{kept, test.kept}, {whole, test.whole}} {
 				if got := strings.Join(slices.Sorted(maps.Keys(c.got)), " "); got != c.want {
@@ -86,15 +86,15 @@ func TestIdentityOfControlPlanes(t *testing.T) {
 func TestIdentityCheck(t *testing.T) {
 	pair := map[string][]byte{"tls.crt": []byte("c"), "tls.key": []byte("canary")}
 	for name, test := range map[string]struct {
-		id   capi.Identity
+		id   capi.CAKeys
 		want string
 	}{
-		"whole":         {capi.Identity{"ca": pair, "sa": pair}, ""},
-		"no accounts":   {capi.Identity{"ca": pair}, "its sa has no tls.crt and tls.key"},
-		"unknown part":  {capi.Identity{"ca": pair, "sa": pair, "x": pair}, `"x" is not part of the CA keys`},
-		"a huge part":   {capi.Identity{"ca": pair, "sa": {"tls.crt": make([]byte, 200<<10), "tls.key": []byte("k")}}, "its sa has more than 128 KiB"},
-		"half an etcd":  {capi.Identity{"ca": pair, "sa": pair, "etcd": {"tls.crt": []byte("c")}}, "its etcd has no"},
-		"external etcd": {capi.Identity{"ca": pair, "sa": pair, "etcd": {"tls.crt": []byte("c")}, "apiserver-etcd-client": pair}, ""},
+		"whole":         {capi.CAKeys{"ca": pair, "sa": pair}, ""},
+		"no accounts":   {capi.CAKeys{"ca": pair}, "its sa has no tls.crt and tls.key"},
+		"unknown part":  {capi.CAKeys{"ca": pair, "sa": pair, "x": pair}, `"x" is not part of the CA keys`},
+		"a huge part":   {capi.CAKeys{"ca": pair, "sa": {"tls.crt": make([]byte, 200<<10), "tls.key": []byte("k")}}, "its sa has more than 128 KiB"},
+		"half an etcd":  {capi.CAKeys{"ca": pair, "sa": pair, "etcd": {"tls.crt": []byte("c")}}, "its etcd has no"},
+		"external etcd": {capi.CAKeys{"ca": pair, "sa": pair, "etcd": {"tls.crt": []byte("c")}, "apiserver-etcd-client": pair}, ""},
 	} {
 		err := test.id.Check()
 		if (err == nil) != (test.want == "") || err != nil && (!strings.Contains(err.Error(), test.want) || strings.Contains(err.Error(), "canary")) {

@@ -40,9 +40,9 @@ type Observation struct {
 	// Paused is true if a user has to unpause the Cluster. Refloat starts those that it created paused,
 	// unless a user deletes them first.
 	Paused bool
-	// Serves is true if the Cluster became active in a failover or failback and was not recreated
+	// Active is true if the Cluster became active in a failover or failback and was not recreated
 	// since.
-	Serves bool
+	Active bool
 	// Orders is the value of AnnotationOrders.
 	Orders string
 	// Phase is Cluster API's summary for users. Do not base decisions on it.
@@ -83,7 +83,7 @@ func (c *Clusters) Observe(ctx context.Context, namespace, name string) (Observa
 		Generation:  cluster.Generation,
 		Stamp:       stamp,
 		Adopted:     adopted(cluster),
-		Serves:      cluster.Annotations[AnnotationServes] == "true",
+		Active:      cluster.Annotations[AnnotationActive] == "true",
 		Paused:      ptr.Deref(cluster.Spec.Paused, false) && (!unstarted(cluster) || cluster.DeletionTimestamp != nil) || hasKey(cluster.Annotations, clusterv1.PausedAnnotation),
 		Orders:      cluster.Annotations[AnnotationOrders],
 		Phase:       cluster.Status.Phase,
@@ -122,10 +122,10 @@ func (c *Clusters) hasKubeconfig(ctx context.Context, namespace, name string) (b
 	return err == nil, nil
 }
 
-// Serving reports whether the control plane is reachable according to Cluster API, and why not.
+// Reachable reports whether the control plane is reachable according to Cluster API, and why not.
 // Workers may still be missing, because they may need the pod network from the workloads. Also call
 // Probe, because the condition alone is no proof.
-func (o Observation) Serving() (bool, string) {
+func (o Observation) Reachable() (bool, string) {
 	if why := o.notWorkedOn(); why != "" {
 		return false, why
 	}

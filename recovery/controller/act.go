@@ -70,12 +70,12 @@ func (r *Reconciler) finalizer(ctx context.Context, o recovery.Observation, add 
 func (r *Reconciler) start(ctx context.Context, o recovery.Observation) error {
 	err := r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) {
 		recovery.RecordStart(run, o.Plan, now)
-		doomed := o.Plan
+		outgoing := o.Plan
 		if recovery.FailsOver(run) {
-			failover.RecordSides(run, o.Plan, o.Sides, o.Serving)
-			doomed = o.Sides.From
+			failover.RecordSides(run, o.Plan, o.Sides, o.Active)
+			outgoing = o.Sides.From
 		}
-		run.Status.Pinned.ChangedBy = doomed.Annotations[v1alpha1.AnnotationChangedBy]
+		run.Status.Pinned.ChangedBy = outgoing.Annotations[v1alpha1.AnnotationChangedBy]
 	})
 	if err == nil {
 		r.claims.Set(o.Run.UID, o.Run.Status.Epoch+1)

@@ -137,19 +137,19 @@ func (r *Reconciler) notAnother(ctx context.Context, run *v1alpha1.RecoveryRun, 
 	if p := run.Status.Previous; p != nil && p.KubeSystemUID == system {
 		return taken("the cluster that it replaces")
 	}
-	maker, makers := "", &v1alpha1.RecoveryRunList{}
-	err := r.Pages(ctx, run.Namespace, makers, func() {
-		for i := range makers.Items {
-			if other := &makers.Items[i]; other.UID != run.UID {
-				maker = other.Name
+	creator, runs := "", &v1alpha1.RecoveryRunList{}
+	err := r.Pages(ctx, run.Namespace, runs, func() {
+		for i := range runs.Items {
+			if other := &runs.Items[i]; other.UID != run.UID {
+				creator = other.Name
 			}
 		}
 	}, queue.ThatFound(system))
 	switch {
 	case err != nil:
 		return err
-	case maker != "":
-		return taken("the cluster that run " + maker + " created")
+	case creator != "":
+		return taken("the cluster that run " + creator + " created")
 	}
 	live := run.Status.Pinned.Plan.Cluster.Name
 	if live == run.Status.Target.Name {
@@ -194,7 +194,7 @@ func (r *Reconciler) identity(ctx context.Context, run *v1alpha1.RecoveryRun, na
 func (r *Reconciler) recordDelete(ctx context.Context, o recovery.Observation) error {
 	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) {
 		at := metav1.NewMicroTime(now)
-		recovery.Doomed(run).DeleteRequestedAt = &at
+		recovery.Outgoing(run).DeleteRequestedAt = &at
 		if overridden := gates.Overridden(o); len(overridden) > 0 {
 			run.Status.OverriddenHolds = overridden
 		}
@@ -203,7 +203,7 @@ func (r *Reconciler) recordDelete(ctx context.Context, o recovery.Observation) e
 
 // delete sends the deletion of a Cluster, or deletes what is left of one that no longer exists.
 func (r *Reconciler) delete(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
-	inc := access.Incarnation(o.Run, recovery.Doomed(o.Run))
+	inc := access.Incarnation(o.Run, recovery.Outgoing(o.Run))
 	clusters, err := r.ClustersOf(ctx, o.Run, inc.Name)
 	if err != nil {
 		return err
@@ -245,7 +245,7 @@ func (r *Reconciler) keepCA(ctx context.Context, o recovery.Observation) error {
 	if err != nil {
 		return err
 	}
-	if err := r.update(ctx, o, func(run *v1alpha1.RecoveryRun, _ time.Time) { steps.RecordIdentity(run, kept) }); err != nil {
+	if err := r.update(ctx, o, func(run *v1alpha1.RecoveryRun, _ time.Time) { steps.RecordCAKeys(run, kept) }); err != nil {
 		return err
 	}
 	r.caKeys.RemoveHandedOver(ctx, o.Run)

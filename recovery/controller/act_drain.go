@@ -127,7 +127,7 @@ func (r *Reconciler) drain(ctx context.Context, o recovery.Observation, d recove
 			return err
 		}
 		if !out.Complete {
-			r.event(o.Run, "Warning", "the drain of Cluster %s timed out while waiting for %s", recovery.Doomed(o.Run).Name, out.Waiting)
+			r.event(o.Run, "Warning", "the drain of Cluster %s timed out while waiting for %s", recovery.Outgoing(o.Run).Name, out.Waiting)
 		}
 		return nil
 	}
@@ -141,7 +141,7 @@ func (r *Reconciler) recordHeld(ctx context.Context, o recovery.Observation) err
 // is a drill's after any fault, because nothing else would delete it.
 func (r *Reconciler) survey(ctx context.Context, o recovery.Observation) (steps.Surveyed, error) {
 	began := r.Clock.Now()
-	target, err := r.doomed(ctx, o)
+	target, err := r.outgoing(ctx, o)
 	var found drain.Survey
 	if err == nil {
 		bounded, cancel := context.WithTimeout(ctx, recovery.SilentPatience)
@@ -164,20 +164,20 @@ func (r *Reconciler) survey(ctx context.Context, o recovery.Observation) (steps.
 
 // giveBack drains until the plan's time limit, which counts from the first attempt.
 func (r *Reconciler) giveBack(ctx context.Context, o recovery.Observation, tell func(work.Progress)) (drain.Outcome, error) {
-	record := recovery.Doomed(o.Run).Drain
-	limit := recovery.DrainTimeout(recovery.DoomedPlan(o.Run))
+	record := recovery.Outgoing(o.Run).Drain
+	limit := recovery.DrainTimeout(recovery.OutgoingPlan(o.Run))
 	until := record.StartedAt.Add(limit)
 	left := until.Sub(r.Clock.Now())
 	if left <= 0 {
 		return drain.Outcome{Unseen: true, Waiting: "a running controller"}, nil
 	}
-	target, err := r.doomed(ctx, o)
+	target, err := r.outgoing(ctx, o)
 	if err != nil {
 		return drain.Outcome{}, err
 	}
 	// The new epoch is set before the drain, so a process that lost the run notices at its next
 	// step.
-	if err := r.Stamp(ctx, o.Run, recovery.Doomed(o.Run), access.StampOf(o)); err != nil {
+	if err := r.Stamp(ctx, o.Run, recovery.Outgoing(o.Run), access.StampOf(o)); err != nil {
 		return drain.Outcome{}, err
 	}
 	bounded, cancel := context.WithTimeout(ctx, left)
@@ -202,10 +202,10 @@ func newest(record *v1alpha1.DrainRecord) time.Time {
 	return record.Newest.Time
 }
 
-// doomed returns access to the cluster that the phase deletes, after a check that it is the pinned
+// outgoing returns access to the cluster that the phase deletes, after a check that it is the pinned
 // one.
-func (r *Reconciler) doomed(ctx context.Context, o recovery.Observation) (engine.Target, error) {
-	return r.Reach(ctx, o.Run, *recovery.Doomed(o.Run), capi.RoleDestroyer)
+func (r *Reconciler) outgoing(ctx context.Context, o recovery.Observation) (engine.Target, error) {
+	return r.Reach(ctx, o.Run, *recovery.Outgoing(o.Run), capi.RoleDestroyer)
 }
 
 const (

@@ -80,7 +80,7 @@ func (r *Reconciler) actOnHooks(ctx context.Context, o recovery.Observation, d r
 }
 
 func (r *Reconciler) raiseEpoch(ctx context.Context, o recovery.Observation) error {
-	epoch, err := r.serving.Begin(ctx, o)
+	epoch, err := r.active.Begin(ctx, o)
 	if err != nil {
 		return err
 	}
@@ -88,14 +88,14 @@ func (r *Reconciler) raiseEpoch(ctx context.Context, o recovery.Observation) err
 }
 
 func (r *Reconciler) commit(ctx context.Context, o recovery.Observation) error {
-	if err := r.serving.Commit(ctx, o); err != nil {
+	if err := r.active.Commit(ctx, o); err != nil {
 		return err
 	}
 	return r.update(ctx, o, failover.RecordCommitted)
 }
 
 func (r *Reconciler) rollBack(ctx context.Context, o recovery.Observation) error {
-	if err := r.serving.RollBack(ctx, o); err != nil {
+	if err := r.active.RollBack(ctx, o); err != nil {
 		return err
 	}
 	return r.update(ctx, o, failover.RecordGivenBack)

@@ -71,7 +71,7 @@ func (r *Reconciler) actionTable() map[recovery.Action]action { //nolint:funlen 
 		recovery.AskUnfenced:   r.askUnfenced,
 		recovery.TakeUnfenced:  r.takeUnfenced,
 		recovery.RecordDecided: r.record(failover.RecordDecision),
-		recovery.CommitServing: plain(r.commit),
+		recovery.CommitActive:  plain(r.commit),
 		recovery.GiveBack:      plain(r.rollBack),
 
 		// End.

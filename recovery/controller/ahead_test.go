@@ -141,7 +141,7 @@ func TestUndoneAfterCreatedAhead(t *testing.T) {
 	w.order("back", v1alpha1.OperationFailback)
 	w.succeeds("back")
 	if got := w.clusters(); !slices.Equal(got, []string{"dev"}) || w.deletes[spare] != 1 || !w.serves("plan", 2) {
-		t.Errorf("clusters %v, deleted %v, %+v serves", got, w.deletes, w.serving())
+		t.Errorf("clusters %v, deleted %v, %+v serves", got, w.deletes, w.active())
 	}
 }
 
@@ -159,7 +159,7 @@ func TestOldSideCameBack(t *testing.T) {
 	w.order("again", v1alpha1.OperationFailover)
 	w.succeeds("again")
 	if w.uid("spare") != spare || !w.serves("other", 2) {
-		t.Errorf("clusters %v, %+v serves", w.clusters(), w.serving())
+		t.Errorf("clusters %v, %+v serves", w.clusters(), w.active())
 	}
 }
 
@@ -179,7 +179,7 @@ func TestKillAhead(t *testing.T) {
 	}
 	killing{begin: begin, drive: drive, right: func(t *testing.T, w *world, run *v1alpha1.RecoveryRun) {
 		if recovery.ResultOf(run) != v1alpha1.ResultSucceeded || !w.serves("other", 1) || len(w.calls()) != 2 {
-			t.Errorf("%+v, %+v serves, calls %v", run.Status.Failure, w.serving(), w.calls())
+			t.Errorf("%+v, %+v serves, calls %v", run.Status.Failure, w.active(), w.calls())
 		}
 	}}.everywhere(t)
 }

@@ -14,7 +14,7 @@ import (
 // TestMalformedAnnotations writes invalid marks to a Cluster, before a run and during it. The run
 // ends as usual, and the controller does not loop.
 func TestMalformedAnnotations(t *testing.T) {
-	for _, key := range []string{capi.AnnotationEpoch, capi.AnnotationServing, capi.AnnotationServes} {
+	for _, key := range []string{capi.AnnotationEpoch, capi.AnnotationActiveEpoch, capi.AnnotationActive} {
 		for _, value := range []string{"", "x", "-1", "1000", "9223372036854775807", "9223372036854775808", strings.Repeat("9", 10_000)} {
 			for _, midway := range []bool{false, true} {
 				t.Run(fmt.Sprintf("%s=%.20s midway=%t", key, value, midway), func(t *testing.T) {

@@ -47,13 +47,13 @@ func (w *world) budgeted() *v1alpha1.TeardownBudget {
 	return b
 }
 
-func labelled(p *v1alpha1.RecoveryPlan) { p.Labels = map[string]string{"tier": "dev"} }
+func labeled(p *v1alpha1.RecoveryPlan) { p.Labels = map[string]string{"tier": "dev"} }
 
 // sibling adds another plan of the group. Its cluster works if up is true.
 func (w *world) sibling(name string, up bool) {
 	w.t.Helper()
 	plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
-	labelled(plan)
+	labeled(plan)
 	plan.Spec = v1alpha1.RecoveryPlanSpec{
 		Source: v1alpha1.GitSource{URL: "https://git.example.com/fleet.git"}, Cluster: v1alpha1.ClusterTemplate{Name: name, Path: "capi"}, State: []v1alpha1.StatePath{{Path: "state"}},
 	}
@@ -110,7 +110,7 @@ func TestBudget(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
-			w.plan(labelled)
+			w.plan(labeled)
 			w.verified("dev")
 			w.sibling("other", true)
 			w.budget(test.budget...)
@@ -145,7 +145,7 @@ func TestBudget(t *testing.T) {
 func TestTurnByTurn(t *testing.T) {
 	w := newWorld(t)
 	w.plan(func(p *v1alpha1.RecoveryPlan) {
-		labelled(p)
+		labeled(p)
 		p.Spec.Teardown.Timeout = metav1.Duration{Duration: 10 * time.Minute}
 	})
 	w.verified("dev")
@@ -179,7 +179,7 @@ func TestTurnByTurn(t *testing.T) {
 // TestTwoRunsWantTheLastSlot lets another run take the last slot between the count and the write.
 func TestTwoRunsWantTheLastSlot(t *testing.T) {
 	w := newWorld(t)
-	w.plan(labelled)
+	w.plan(labeled)
 	w.verified("dev")
 	w.sibling("other", true)
 	w.budget(mostDown("1"))
@@ -213,7 +213,7 @@ func TestTwoRunsWantTheLastSlot(t *testing.T) {
 // TestFreezeDuringApproval creates the budget after the preflight.
 func TestFreezeDuringApproval(t *testing.T) {
 	w := newWorld(t)
-	w.plan(func(p *v1alpha1.RecoveryPlan) { labelled(p); needsApproval(p) })
+	w.plan(func(p *v1alpha1.RecoveryPlan) { labeled(p); needsApproval(p) })
 	w.verified("dev")
 	w.orderBy("ada", "run", v1alpha1.OperationTeardown)
 	run := w.until("run", "the approval", inPhase(v1alpha1.PhaseApproval))
@@ -228,7 +228,7 @@ func TestFreezeDuringApproval(t *testing.T) {
 // whether a budget applies.
 func TestBudgetOfAPlanThatIsGone(t *testing.T) {
 	w := newWorld(t)
-	w.plan(func(p *v1alpha1.RecoveryPlan) { labelled(p); needsApproval(p) })
+	w.plan(func(p *v1alpha1.RecoveryPlan) { labeled(p); needsApproval(p) })
 	w.verified("dev")
 	w.budget(perHour(9))
 	w.orderBy("ada", "run", v1alpha1.OperationTeardown)
@@ -245,7 +245,7 @@ func TestBudgetOfAPlanThatIsGone(t *testing.T) {
 func TestKillUnderABudget(t *testing.T) {
 	begin := func(t *testing.T) *world {
 		w := newWorld(t)
-		w.plan(labelled)
+		w.plan(labeled)
 		w.verified("dev")
 		w.sibling("other", false)
 		w.budget(perHour(1), mostDown("1"))
@@ -270,12 +270,12 @@ func TestKillUnderABudget(t *testing.T) {
 // still exists.
 func TestReplacedClusterIsDown(t *testing.T) {
 	w := newWorld(t)
-	w.plan(labelled)
+	w.plan(labeled)
 	w.verified("dev")
 	w.budget(mostDown("1"))
 	for _, active := range []string{"plan", "spare"} {
 		plan := w.planned()
-		plan.Status.Serving = &v1alpha1.ServingStatus{Plan: active, Cluster: active, Epoch: 1}
+		plan.Status.Active = &v1alpha1.ActiveStatus{Plan: active, Cluster: active, Epoch: 1}
 		w.must(w.store.Store.Status().Update(t.Context(), plan))
 		facts, err := w.r.budgets.Facts(t.Context(), w.budgeted())
 		if down := facts.Clusters["dev"]; err != nil || down != (active == "spare") {
@@ -287,7 +287,7 @@ func TestReplacedClusterIsDown(t *testing.T) {
 // TestRefreshBudget checks that the status of a budget is updated, and only written if it changed.
 func TestRefreshBudget(t *testing.T) {
 	w := newWorld(t)
-	w.plan(labelled)
+	w.plan(labeled)
 	w.verified("dev")
 	w.sibling("other", false)
 	w.budget(mostDown("50%"))

@@ -46,7 +46,7 @@ func TestCancelledFailoverContinues(t *testing.T) {
 				w.engine.wrote = map[string]int{}
 				w.order("again", v1alpha1.OperationFailover)
 				w.succeeds("again")
-				s := w.serving()
+				s := w.active()
 				if s.Plan != "other" || s.Pending != "" || w.deletes[old.UID] != 1 || len(w.deletes) != 1 {
 					t.Errorf("after %s: %+v serves, deleted %v", run.Status.Failure.Message, s, w.deletes)
 				}

@@ -178,7 +178,7 @@ func TestApprovalThatIsWithdrawn(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
-			w.plan(func(p *v1alpha1.RecoveryPlan) { needsApproval(p); labelled(p) })
+			w.plan(func(p *v1alpha1.RecoveryPlan) { needsApproval(p); labeled(p) })
 			w.existing(earlier)
 			w.budget(perHour(0))
 			w.orderBy("ada", "run", v1alpha1.OperationTeardown)

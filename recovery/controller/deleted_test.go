@@ -30,7 +30,7 @@ func (w *world) vanishes(name string) {
 		leases := &coordinationv1.LeaseList{}
 		w.must(w.store.Store.List(w.t.Context(), leases))
 		for _, lease := range leases.Items {
-			if lease.Name != failover.ServingName("plan") {
+			if lease.Name != failover.ActiveLeaseName("plan") {
 				w.t.Errorf("Lease %s is held by %s", lease.Name, *lease.Spec.HolderIdentity)
 			}
 		}
@@ -68,7 +68,7 @@ func TestRunIsDeletedAtEveryWrite(t *testing.T) {
 // again creates the run that follows a deleted one, and checks its result.
 func (w *world) again(operation v1alpha1.Operation) {
 	w.t.Helper()
-	serving := w.serving()
+	serving := w.active()
 	began := serving != nil && (serving.Pending != "" || serving.Plan != "plan")
 	want := "plan"
 	switch {
@@ -85,7 +85,7 @@ func (w *world) again(operation v1alpha1.Operation) {
 		w.order("again", operation)
 	}
 	w.succeeds("again")
-	if s := w.serving(); s != nil && (s.Plan != want || s.Pending != "") {
+	if s := w.active(); s != nil && (s.Plan != want || s.Pending != "") {
 		w.t.Errorf("%+v serves, want %s", s, want)
 	}
 }

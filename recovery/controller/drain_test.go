@@ -157,7 +157,7 @@ func TestLedgerOfADeadCluster(t *testing.T) {
 // waited for long.
 func TestSurveyMissesOneAnswer(t *testing.T) {
 	w := newWorld(t)
-	w.plan(labelled)
+	w.plan(labeled)
 	w.existing(earlier)
 	w.budget(perHour(0))
 	w.drains.surveyErr = errors.New("connection refused")
@@ -257,7 +257,7 @@ func TestDrainOfAnotherCluster(t *testing.T) {
 				return nil
 			}
 			done = true
-			w.store.Workload(recovery.Doomed(run).UID).SetIdentity("imposter")
+			w.store.Workload(recovery.Outgoing(run).UID).SetIdentity("imposter")
 			return nil
 		}
 	}

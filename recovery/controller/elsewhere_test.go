@@ -137,7 +137,7 @@ func TestFailoverElsewhere(t *testing.T) {
 	}
 	held := &clusterv1.Cluster{}
 	w.must(w.far.Store.Get(t.Context(), types.NamespacedName{Namespace: namespace, Name: "spare"}, held))
-	if held.Annotations[capi.AnnotationRun] != string(run.UID) || held.Annotations[capi.AnnotationServes] != "true" {
+	if held.Annotations[capi.AnnotationRun] != string(run.UID) || held.Annotations[capi.AnnotationActive] != "true" {
 		t.Errorf("the Cluster is marked %v", held.Annotations)
 	}
 	w.order("back", v1alpha1.OperationFailback)
@@ -267,7 +267,7 @@ func TestLostManagementCluster(t *testing.T) {
 			}))
 			run = w.succeeds("over")
 			if run.Status.Failover.Fence.Outcome != v1alpha1.FenceWaived || !w.serves("other", 1) {
-				t.Errorf("fence %+v, %+v serves", run.Status.Failover.Fence, w.serving())
+				t.Errorf("fence %+v, %+v serves", run.Status.Failover.Fence, w.active())
 			}
 			w.at("spare", "dev")
 		})
@@ -294,7 +294,7 @@ func TestNeverAnotherManagementCluster(t *testing.T) {
 func TestBudgetElsewhere(t *testing.T) {
 	w := newWorld(t)
 	w.abroad()
-	w.plan(func(p *v1alpha1.RecoveryPlan) { labelled(p); madeElsewhere(p) })
+	w.plan(func(p *v1alpha1.RecoveryPlan) { labeled(p); madeElsewhere(p) })
 	inc := w.existingElsewhere()
 	w.must(w.far.Clusters(w.far.Store).MarkApplied(t.Context(), inc, metav1.Condition{Type: v1alpha1.ConditionGitStateApplied, Status: metav1.ConditionTrue, Reason: "Verified"}))
 	w.budget(mostDown("0"))

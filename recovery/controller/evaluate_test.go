@@ -84,11 +84,11 @@ func TestEvaluation(t *testing.T) {
 		}, status: "True"},
 		"another plan serves": {world: func(w *world) {
 			w.must(w.store.Store.Create(w.t.Context(), &coordinationv1.Lease{
-				ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: failover.ServingName("plan")},
+				ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: failover.ActiveLeaseName("plan")},
 				Spec:       coordinationv1.LeaseSpec{HolderIdentity: new("other"), LeaseTransitions: new(int32(1))},
 			}))
 			w.writes, w.creates = 0, map[string]int{}
-		}, status: "False", found: []string{"Serving"}, says: "plan other has been active for plan plan"},
+		}, status: "False", found: []string{"Active"}, says: "plan other has been active for plan plan"},
 		"a bootstrap Secret is gone": {world: withoutSecret("age"), status: "False", found: []string{"BootstrapSecrets"}, says: "spec.bootstrapSecrets[0]"},
 		"two bootstrap Secrets are gone": {plan: func(p *v1alpha1.RecoveryPlan) {
 			p.Spec.BootstrapSecrets = append(p.Spec.BootstrapSecrets, v1alpha1.BootstrapSecret{SecretRef: v1alpha1.LocalSecretReference{Name: "other"}, Namespace: "x"})

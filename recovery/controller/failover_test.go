@@ -16,8 +16,8 @@ import (
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/active"
 	"github.com/refloat-dev/refloat/recovery/controller/hooks"
-	"github.com/refloat-dev/refloat/recovery/controller/serving"
 )
 
 // other creates the plan that takes over from "plan". Its cluster is "spare".
@@ -73,15 +73,15 @@ func (w *world) calls() []string {
 	return keys
 }
 
-func (w *world) serving() *recovery.Serving {
+func (w *world) active() *recovery.Active {
 	w.t.Helper()
-	s, err := serving.Of(w.t.Context(), w.store.Store, namespace, "plan")
+	s, err := active.Of(w.t.Context(), w.store.Store, namespace, "plan")
 	w.must(err)
 	return s
 }
 
 func (w *world) serves(plan string, epoch int64) bool {
-	s := w.serving()
+	s := w.active()
 	return s != nil && s.Plan == plan && s.Epoch == epoch && s.Pending == ""
 }
 
@@ -143,33 +143,33 @@ func TestFailoverAndBack(t *testing.T) {
 	if body.Kind != "Switch" || body.Epoch != 1 || body.From.Cluster != "dev" || body.To.Cluster != "spare" || body.To.Endpoint == "" {
 		t.Errorf("the hook got %+v", body)
 	}
-	if !w.serves("other", 1) || w.cluster("spare").Annotations[capi.AnnotationServing] != "1" || w.cluster("spare").Annotations[capi.AnnotationServes] != "true" {
-		t.Errorf("%+v serves, annotations %v", w.serving(), w.cluster("spare").Annotations)
+	if !w.serves("other", 1) || w.cluster("spare").Annotations[capi.AnnotationActiveEpoch] != "1" || w.cluster("spare").Annotations[capi.AnnotationActive] != "true" {
+		t.Errorf("%+v serves, annotations %v", w.active(), w.cluster("spare").Annotations)
 	}
 	plan := &v1alpha1.RecoveryPlan{}
 	w.must(w.store.Store.Get(t.Context(), types.NamespacedName{Namespace: namespace, Name: "plan"}, plan))
-	if s := plan.Status.Serving; s == nil || s.Plan != "other" || s.Cluster != "spare" || s.UID != w.uid("spare") || s.Epoch != 1 || s.Run != "over" {
-		t.Errorf("the plan says %+v", plan.Status.Serving)
+	if s := plan.Status.Active; s == nil || s.Plan != "other" || s.Cluster != "spare" || s.UID != w.uid("spare") || s.Epoch != 1 || s.Run != "over" {
+		t.Errorf("the plan says %+v", plan.Status.Active)
 	}
 	if run.Status.Loss == nil || run.Status.Loss.Unseen == "" {
 		t.Errorf("the unknown loss is not told: %+v", run.Status.Loss)
 	}
 
 	w.order("again", v1alpha1.OperationFailover)
-	w.failsWith("again", "AlreadyServing")
+	w.failsWith("again", "AlreadyActive")
 	w.order("back-door", v1alpha1.OperationRebuild)
-	w.failsWith("back-door", "NotServing", "refloat failback plan", "epoch 1")
+	w.failsWith("back-door", "NotActive", "refloat failback plan", "epoch 1")
 
 	w.engine.lossErr = nil
 	w.order("back", v1alpha1.OperationFailback)
 	w.succeeds("back")
 	if got := w.clusters(); !slices.Equal(got, []string{"dev"}) || !w.serves("plan", 2) || len(w.posts) != 4 {
-		t.Errorf("clusters %v, %+v serves, %d messages", got, w.serving(), len(w.posts))
+		t.Errorf("clusters %v, %+v serves, %d messages", got, w.active(), len(w.posts))
 	}
 	w.order("rebuild", v1alpha1.OperationRebuild)
 	w.succeeds("rebuild")
 	w.order("nothing", v1alpha1.OperationFailback)
-	w.failsWith("nothing", "AlreadyServing")
+	w.failsWith("nothing", "AlreadyActive")
 }
 
 // TestFailoverToItself refuses two plans with the same cluster, and plans that do not exist.
@@ -206,8 +206,8 @@ func TestFailoverToStandby(t *testing.T) {
 	w.order("differs", v1alpha1.OperationFailover)
 	w.failsWith("differs", "StandbyDiffers", "nothing was fenced", "refloat teardown other")
 	w.engine.live = live
-	if w.uid("dev") != old.UID || len(w.deletes) > 0 || w.serving() != nil || len(w.posts) > 0 {
-		t.Fatalf("something was touched: deleted %v, %+v serves", w.deletes, w.serving())
+	if w.uid("dev") != old.UID || len(w.deletes) > 0 || w.active() != nil || len(w.posts) > 0 {
+		t.Fatalf("something was touched: deleted %v, %+v serves", w.deletes, w.active())
 	}
 
 	w.order("over", v1alpha1.OperationFailover)
@@ -216,7 +216,7 @@ func TestFailoverToStandby(t *testing.T) {
 		t.Errorf("phases %s, want %s", got, want)
 	}
 	if w.uid("spare") != spare || w.deletes[old.UID] != 1 || !w.serves("other", 1) {
-		t.Errorf("UID %s, before %s; deleted %v; %+v serves", w.uid("spare"), spare, w.deletes, w.serving())
+		t.Errorf("UID %s, before %s; deleted %v; %+v serves", w.uid("spare"), spare, w.deletes, w.active())
 	}
 }
 
@@ -242,7 +242,7 @@ func TestGracefulFailover(t *testing.T) {
 	w.must(w.store.Store.Create(t.Context(), hold))
 	graceful("held")
 	w.failsWith("held", "Held", "audit")
-	if w.uid("dev") != old.UID || w.serving() != nil {
+	if w.uid("dev") != old.UID || w.active() != nil {
 		t.Fatal("the cluster was touched")
 	}
 	w.must(w.store.Store.Delete(t.Context(), hold))
@@ -298,7 +298,7 @@ func TestCancelBeforeTheFence(t *testing.T) {
 	w.until("over", "the question", inPhase(v1alpha1.PhaseApproval))
 	w.revise("over", func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{Reason: "false alarm"} })
 	w.failsWith("over", "Cancelled")
-	if w.uid("dev") != old.UID || w.serving() != nil {
+	if w.uid("dev") != old.UID || w.active() != nil {
 		t.Error("something was touched")
 	}
 	w.orderBy("ada", "rebuild", v1alpha1.OperationTeardown)
@@ -327,7 +327,7 @@ func TestFailoverContinues(t *testing.T) {
 		t.Errorf("phases %s, want %s", got, want)
 	}
 	if w.uid("spare") != spare || w.deletes[old.UID] != 1 || len(w.deletes) != 1 || !w.serves("other", 2) {
-		t.Errorf("UID %s, before %s; deleted %v; %+v serves", w.uid("spare"), spare, w.deletes, w.serving())
+		t.Errorf("UID %s, before %s; deleted %v; %+v serves", w.uid("spare"), spare, w.deletes, w.active())
 	}
 	if r := run.Status.Retried; r == nil || r.Name != "over" {
 		t.Errorf("retried %+v", r)
@@ -380,7 +380,7 @@ func TestKillFailover(t *testing.T) {
 			}
 			killing{begin: begin, right: func(t *testing.T, w *world, run *v1alpha1.RecoveryRun) {
 				if string(run.Status.Phase) != test.result || !w.serves(test.serves, test.epoch) || len(w.calls()) != test.calls {
-					t.Errorf("%s (%+v), %+v serves, calls %v", run.Status.Phase, run.Status.Failure, w.serving(), w.calls())
+					t.Errorf("%s (%+v), %+v serves, calls %v", run.Status.Phase, run.Status.Failure, w.active(), w.calls())
 				}
 			}}.everywhere(t)
 		})

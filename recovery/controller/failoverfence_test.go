@@ -74,8 +74,8 @@ func TestCouldNotFence(t *testing.T) {
 	if !strings.Contains(done.Message, "could not be fenced and may still run") {
 		t.Errorf("the verdict: %s", done.Message)
 	}
-	if w.cluster("dev").Annotations[capi.AnnotationServes] != "false" || !w.serves("other", 1) {
-		t.Errorf("%+v serves", w.serving())
+	if w.cluster("dev").Annotations[capi.AnnotationActive] != "false" || !w.serves("other", 1) {
+		t.Errorf("%+v serves", w.active())
 	}
 }
 

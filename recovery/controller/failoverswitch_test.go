@@ -34,24 +34,24 @@ func TestSwitchFails(t *testing.T) {
 			}
 			w.order("over", v1alpha1.OperationFailover)
 			w.failsWith("over", "SwitchFailed", "hook switch-pager", "500")
-			if s := w.serving(); s.Plan != "plan" || s.Pending != "other" || s.Epoch != 1 {
+			if s := w.active(); s.Plan != "plan" || s.Pending != "other" || s.Epoch != 1 {
 				t.Fatalf("%+v serves", s)
 			}
 			w.hook = nil
 			w.order("back-door", v1alpha1.OperationRebuild)
-			w.failsWith("back-door", "NotServing", "refloat failback plan")
+			w.failsWith("back-door", "NotActive", "refloat failback plan")
 			if undo {
 				w.order("back", v1alpha1.OperationFailback)
 				w.succeeds("back")
 				if got := w.clusters(); !slices.Equal(got, []string{"dev"}) || !w.serves("plan", 2) {
-					t.Errorf("clusters %v, %+v serves", got, w.serving())
+					t.Errorf("clusters %v, %+v serves", got, w.active())
 				}
 				return
 			}
 			w.order("go-on", v1alpha1.OperationFailover)
 			run := w.succeeds("go-on")
 			if !run.Status.Failover.Standby || !w.serves("other", 2) || w.deletes[old.UID] != 1 || len(w.deletes) != 1 {
-				t.Errorf("%+v serves, deleted %v", w.serving(), w.deletes)
+				t.Errorf("%+v serves, deleted %v", w.active(), w.deletes)
 			}
 		})
 	}
@@ -85,7 +85,7 @@ func TestCommitPolicies(t *testing.T) {
 			for range 5 {
 				w.step("over")
 			}
-			if s := w.serving(); s.Plan != "plan" || s.Pending != "other" {
+			if s := w.active(); s.Plan != "plan" || s.Pending != "other" {
 				t.Fatalf("%+v serves before the decision", s)
 			}
 			if test.decide != "" {
@@ -95,7 +95,7 @@ func TestCommitPolicies(t *testing.T) {
 			if !test.back {
 				w.succeeds("over")
 				if !w.serves("other", 1) || len(w.calls()) != 3 {
-					t.Errorf("%+v serves, calls %v", w.serving(), w.calls())
+					t.Errorf("%+v serves, calls %v", w.active(), w.calls())
 				}
 				return
 			}
@@ -103,8 +103,8 @@ func TestCommitPolicies(t *testing.T) {
 			if got, want := w.calls(), []string{"fence", "switch-dns", "switch-pager", "release", "rollback-dns"}; !slices.Equal(got, want) {
 				t.Errorf("calls %v, want %v", got, want)
 			}
-			if !w.serves("plan", 2) || w.cluster("dev").Annotations[capi.AnnotationServes] != "true" || w.cluster("spare").Annotations[capi.AnnotationServes] != "false" {
-				t.Errorf("%+v serves", w.serving())
+			if !w.serves("plan", 2) || w.cluster("dev").Annotations[capi.AnnotationActive] != "true" || w.cluster("spare").Annotations[capi.AnnotationActive] != "false" {
+				t.Errorf("%+v serves", w.active())
 			}
 		})
 	}
@@ -135,7 +135,7 @@ func TestCommittedRecordIsNotRolledBack(t *testing.T) {
 	w.revise("over", func(s *v1alpha1.RecoveryRunSpec) { s.Commit = v1alpha1.DecideRollBack })
 	w.succeeds("over")
 	if got, want := w.calls(), []string{"fence", "switch-dns", "switch-pager"}; !slices.Equal(got, want) || !w.serves("other", 1) {
-		t.Errorf("calls %v, want %v; %+v serves", got, want, w.serving())
+		t.Errorf("calls %v, want %v; %+v serves", got, want, w.active())
 	}
 }
 
@@ -217,7 +217,7 @@ func TestSwitchDirectoryRefused(t *testing.T) {
 			w.engine.record = test.record
 			w.order("over", v1alpha1.OperationFailover)
 			run := w.failsWith("over", "SwitchInvalid", "record.yaml", test.says)
-			if run.Status.Failure.Phase != v1alpha1.PhasePreflight || w.uid("dev") != old.UID || w.serving() != nil || len(w.posts) > 0 || w.applies > 0 {
+			if run.Status.Failure.Phase != v1alpha1.PhasePreflight || w.uid("dev") != old.UID || w.active() != nil || len(w.posts) > 0 || w.applies > 0 {
 				t.Errorf("something was touched in %s", run.Status.Failure.Phase)
 			}
 		})

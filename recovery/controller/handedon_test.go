@@ -51,12 +51,12 @@ func TestIdentityOutlivesItsRun(t *testing.T) {
 		return w
 	}, func(t *testing.T, w *world) {
 		own := &corev1.Secret{}
-		own.Namespace, own.Name = namespace, "run-identity"
+		own.Namespace, own.Name = namespace, "run-ca-keys"
 		w.must(client.IgnoreNotFound(w.store.Store.Delete(t.Context(), own))) // as the garbage collector does
 		w.insist("again")
 		w.succeeds("again")
 		w.sameKeys(w.store)
-		if left := w.identities(); left != "again-identity" {
+		if left := w.identities(); left != "again-ca-keys" {
 			t.Errorf("identities are left in %s", left)
 		}
 	})
@@ -106,10 +106,10 @@ func TestIdentityElsewhere(t *testing.T) {
 	w.succeeds("run")
 	w.at("", "dev")
 	w.sameKeys(w.far)
-	if kept := w.identities(); kept != "down-identity run-identity" {
+	if kept := w.identities(); kept != "down-ca-keys run-ca-keys" {
 		t.Errorf("the copies here are %s", kept)
 	}
-	for name, at := range map[string]*fake.Management{"dev-ca": w.store, "run-identity": w.far} {
+	for name, at := range map[string]*fake.Management{"dev-ca": w.store, "run-ca-keys": w.far} {
 		if err := at.Store.Get(t.Context(), types.NamespacedName{Namespace: namespace, Name: name}, &corev1.Secret{}); !apierrors.IsNotFound(err) {
 			t.Errorf("Secret %s is on the wrong management cluster: %v", name, err)
 		}

@@ -62,7 +62,7 @@ func (w *world) assertKept(run *v1alpha1.RecoveryRun, purposes ...string) {
 			w.t.Errorf("Secret %s: owners %+v", s.Name, s.OwnerReferences)
 		}
 	}
-	kept := w.secret("run-identity")
+	kept := w.secret("run-ca-keys")
 	if kept.Type != cakeys.SecretType || len(kept.Labels) > 0 || !metav1.IsControlledBy(kept, run) {
 		w.t.Errorf("Secret %s: type %s, labels %v, owners %v", kept.Name, kept.Type, kept.Labels, kept.OwnerReferences)
 	}
@@ -71,9 +71,9 @@ func (w *world) assertKept(run *v1alpha1.RecoveryRun, purposes ...string) {
 	}
 }
 
-// TestKeepIdentity rebuilds a cluster with the keys of the old one, and kills the controller at
+// TestKeepCAKeys rebuilds a cluster with the keys of the old one, and kills the controller at
 // every write.
-func TestKeepIdentity(t *testing.T) {
+func TestKeepCAKeys(t *testing.T) {
 	begin := func(t *testing.T) *world {
 		w := newWorld(t)
 		w.plan(keep)
@@ -111,7 +111,7 @@ func TestIdentityIsRotated(t *testing.T) {
 			if run.Status.Failure != nil || run.Status.CA != nil {
 				t.Errorf("failure %+v, CA keys %+v", run.Status.Failure, run.Status.CA)
 			}
-			err := w.store.Store.Get(t.Context(), types.NamespacedName{Namespace: namespace, Name: "run-identity"}, &corev1.Secret{})
+			err := w.store.Store.Get(t.Context(), types.NamespacedName{Namespace: namespace, Name: "run-ca-keys"}, &corev1.Secret{})
 			if client.IgnoreNotFound(err) != nil || err == nil {
 				t.Errorf("a Secret of the run: %v", err)
 			}
@@ -188,9 +188,9 @@ func TestIdentityProvidedByUser(t *testing.T) {
 // deletion and the creation.
 func TestIdentityThatIsLost(t *testing.T) {
 	for name, spoil := range map[string]func(*world){
-		"deleted": func(w *world) { w.must(w.store.Store.Delete(w.t.Context(), w.secret("run-identity"))) },
+		"deleted": func(w *world) { w.must(w.store.Store.Delete(w.t.Context(), w.secret("run-ca-keys"))) },
 		"changed": func(w *world) {
-			s := w.secret("run-identity")
+			s := w.secret("run-ca-keys")
 			delete(s.Data, "sa.tls.key")
 			delete(s.Data, "sa.tls.crt")
 			w.must(w.store.Store.Update(w.t.Context(), s))
@@ -257,7 +257,7 @@ func TestIdentityOutlivesTheCluster(t *testing.T) {
 	imported := func(w *world) {
 		plan := &v1alpha1.RecoveryPlan{}
 		w.must(w.store.Store.Get(t.Context(), types.NamespacedName{Namespace: namespace, Name: "plan"}, plan))
-		id := capi.Identity{}
+		id := capi.CAKeys{}
 		for _, purpose := range []string{"ca", "sa"} {
 			id[purpose] = map[string][]byte{"tls.crt": []byte("certificate of " + purpose), "tls.key": []byte("key of " + purpose)}
 		}
@@ -286,9 +286,9 @@ func TestIdentityOutlivesTheCluster(t *testing.T) {
 		"imported twice":             {[]func(*world){imported, imported}, ""},
 		"restored by hand":           {[]func(*world){torn, in("dev-ca", same)}, ""},
 		"other keys made by hand":    {[]func(*world){torn, in("dev-ca", map[string][]byte{"tls.key": []byte("x")})}, "CAKeysConflict"},
-		"another owner's in place":   {[]func(*world){in("plan.identity", same)}, "CAKeysUnknown"},
-		"the copy is gone":           {[]func(*world){torn, func(w *world) { w.must(w.store.Store.Delete(t.Context(), w.secret("down-identity"))) }}, "CAKeysLost"},
-		"gone and imported":          {[]func(*world){torn, func(w *world) { w.must(w.store.Store.Delete(t.Context(), w.secret("down-identity"))) }, imported}, ""},
+		"another owner's in place":   {[]func(*world){in("plan.ca-keys", same)}, "CAKeysUnknown"},
+		"the copy is gone":           {[]func(*world){torn, func(w *world) { w.must(w.store.Store.Delete(t.Context(), w.secret("down-ca-keys"))) }}, "CAKeysLost"},
+		"gone and imported":          {[]func(*world){torn, func(w *world) { w.must(w.store.Store.Delete(t.Context(), w.secret("down-ca-keys"))) }, imported}, ""},
 		"imported over a live one's": {[]func(*world){func(w *world) { w.identity(w.existing(earlier), "sa") }, imported}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -31,7 +31,7 @@ func TestKillAtEveryWrite(t *testing.T) {
 					t.Errorf("%s: %+v", run.Status.Phase, run.Status.Failure)
 				}
 				if calls := w.calls(); operation == v1alpha1.OperationFailover && (len(calls) != 2 || !w.serves("other", 1)) {
-					t.Errorf("hooks were called with the keys %v, and %+v serves", calls, w.serving())
+					t.Errorf("hooks were called with the keys %v, and %+v serves", calls, w.active())
 				}
 				if r := w.report(run); string(r.Result) != "Succeeded" || operation != v1alpha1.OperationTeardown && len(r.Waves) == 0 {
 					t.Errorf("report: result %q, %d waves", r.Result, len(r.Waves))
@@ -67,7 +67,7 @@ func TestErrorAtEveryWrite(t *testing.T) {
 					}
 					w.succeeds("run")
 					if operation == v1alpha1.OperationFailover && !w.serves("other", 1) {
-						t.Errorf("%+v serves", w.serving())
+						t.Errorf("%+v serves", w.active())
 					}
 				})
 			}

@@ -22,6 +22,7 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/controller/active"
 	"github.com/refloat-dev/refloat/recovery/controller/budget"
 	"github.com/refloat-dev/refloat/recovery/controller/cakeys"
 	"github.com/refloat-dev/refloat/recovery/controller/evaluate"
@@ -31,7 +32,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/observe"
 	"github.com/refloat-dev/refloat/recovery/controller/preflight"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
-	"github.com/refloat-dev/refloat/recovery/controller/serving"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/queue"
@@ -125,7 +125,7 @@ type Reconciler struct {
 	locks     *lock.Locks
 	budgets   *budget.Budgets
 	caKeys    *cakeys.Store
-	serving   *serving.Records
+	active    *active.Records
 	hooks     *hooks.Caller
 	history   *history.Store
 }
@@ -142,16 +142,16 @@ func newReconciler(c client.Client, reader client.Reader, clusters *capi.Cluster
 		locks:    &lock.Locks{Access: a, Notify: notify},
 		budgets:  &budget.Budgets{Access: a},
 		caKeys:   &cakeys.Store{Access: a},
-		serving:  &serving.Records{Access: a},
+		active:   &active.Records{Access: a},
 		hooks:    &hooks.Caller{Access: a, Post: o.Post, Work: pool},
 		history:  &history.Store{Access: a},
 	}
 	r.observer = &observe.Observer{
-		Access: a, Work: pool, Claims: r.claims, Locks: r.locks, Budgets: r.budgets, Serving: r.serving, History: r.history,
+		Access: a, Work: pool, Claims: r.claims, Locks: r.locks, Budgets: r.budgets, Active: r.active, History: r.history,
 		System: o.System, Demand: o.Demand, Limits: o.Limits,
 	}
 	r.checker = &preflight.Checker{
-		Access: a, Engine: o.Engine, Renderer: r.renderer, CAKeys: r.caKeys, Serving: r.serving, Hooks: r.hooks, Work: pool,
+		Access: a, Engine: o.Engine, Renderer: r.renderer, CAKeys: r.caKeys, Active: r.active, Hooks: r.hooks, Work: pool,
 		Demand: o.Demand, ExternalDrivers: o.ExternalDrivers,
 	}
 	r.evaluator = &evaluate.Evaluator{Access: a, Checker: r.checker, History: r.history, Survey: o.Drainer.Survey}

@@ -21,7 +21,7 @@ import (
 // stops before it sends the deletion.
 func recorded(t *testing.T, change func(*v1alpha1.RecoveryRunSpec)) *world {
 	w := newWorld(t)
-	w.plan(labelled)
+	w.plan(labeled)
 	w.nightly()
 	w.verified("dev")
 	w.sibling("other", false)
@@ -117,7 +117,7 @@ func TestRecalledDeletion(t *testing.T) {
 // one of the budget fails before that.
 func TestClusterFailsAfterTheSlot(t *testing.T) {
 	w := newWorld(t)
-	w.plan(labelled)
+	w.plan(labeled)
 	w.verified("dev")
 	w.sibling("other", true)
 	w.budget(mostDown("1"), waitFor(0))

@@ -58,7 +58,7 @@ func (r *Reconciler) logAction(ctx context.Context, o recovery.Observation, d re
 	if current := recovery.Current(o.Run); current != nil {
 		phase = current.Name
 	}
-	ctrl.LoggerFrom(ctx).Info("run continues", "action", d.Action, "phase", phase, "plan", o.Run.Spec.PlanRef.Name, "cluster", recovery.DoomedSide(o.Run).Cluster,
+	ctrl.LoggerFrom(ctx).Info("run continues", "action", d.Action, "phase", phase, "plan", o.Run.Spec.PlanRef.Name, "cluster", recovery.OutgoingSide(o.Run).Cluster,
 		"took", r.Clock.Since(began).Round(time.Millisecond).String())
 }
 

@@ -50,7 +50,7 @@ func TestOldSideLivesAgain(t *testing.T) {
 	w.order("back", v1alpha1.OperationFailback)
 	w.succeeds("back")
 	if !w.serves("plan", 3) || w.uid("spare") != spare || len(w.deletes) > 0 || slices.Contains(w.calls()[began:], "fence") {
-		t.Errorf("%+v serves, deleted %v, calls %v", w.serving(), w.deletes, w.calls())
+		t.Errorf("%+v serves, deleted %v, calls %v", w.active(), w.deletes, w.calls())
 	}
 }
 

@@ -91,7 +91,7 @@ func lastApplied(ctx context.Context, a *access.Access, o VerifyOptions) (*v1alp
 	if err := a.Reader.List(ctx, runs, client.InNamespace(o.Namespace)); err != nil {
 		return nil, fmt.Errorf("list runs: %w", err)
 	}
-	run := gates.Maker(runs.Items, o.Plan, obs.UID)
+	run := gates.LastApplied(runs.Items, o.Plan, obs.UID)
 	if run == nil {
 		return nil, fmt.Errorf("no run of this plan created the current Cluster %s, so its commit is unknown. Compare it with a repository: refloat verify --target-kubeconfig FILE --git DIR --path PATH", obs.Incarnation)
 	}

@@ -16,7 +16,7 @@ import (
 )
 
 // known sets the identity of the cluster that is to be deleted, as if it had answered.
-func known(o *recovery.Observation) { recovery.Doomed(o.Run).KubeSystemUID = "system" }
+func known(o *recovery.Observation) { recovery.Outgoing(o.Run).KubeSystemUID = "system" }
 
 // drained adds a record of a drain.
 func drained(change func(*v1alpha1.DrainRecord)) func(*recovery.Observation) {
@@ -24,7 +24,7 @@ func drained(change func(*v1alpha1.DrainRecord)) func(*recovery.Observation) {
 		known(o)
 		d := &v1alpha1.DrainRecord{StartedAt: *recovery.Micro(t0)}
 		change(d)
-		recovery.Doomed(o.Run).Drain = d
+		recovery.Outgoing(o.Run).Drain = d
 	}
 }
 

@@ -14,35 +14,35 @@ import (
 	"github.com/refloat-dev/refloat/recovery/failover"
 )
 
-// TestOutgoing checks which plan is fenced for each serving record, and which runs complete, undo
+// TestOutgoing checks which plan is fenced for each active-cluster record, and which runs complete, undo
 // or conflict with an open transition.
 func TestOutgoing(t *testing.T) {
 	for name, test := range map[string]struct {
-		record   *recovery.Serving
+		record   *recovery.Active
 		to       string
 		from     string
 		refused  string
 		rebuilds bool // whether the primary plan may be rebuilt
 	}{
 		"nothing ever took over":          {to: "b", from: "a", rebuilds: true},
-		"to itself":                       {to: "a", refused: "AlreadyServing", rebuilds: true},
-		"b is active, back to a":          {record: &recovery.Serving{Plan: "b"}, to: "a", from: "b"},
-		"b is active, on to c":            {record: &recovery.Serving{Plan: "b"}, to: "c", from: "b"},
-		"b is active, to b":               {record: &recovery.Serving{Plan: "b"}, to: "b", refused: "AlreadyServing"},
-		"a is active again":               {record: &recovery.Serving{Plan: "a"}, to: "b", from: "a", rebuilds: true},
-		"open to b, completed":            {record: &recovery.Serving{Plan: "a", Pending: "b"}, to: "b", from: "a"},
-		"open to b, undone":               {record: &recovery.Serving{Plan: "a", Pending: "b"}, to: "a", from: "b"},
-		"open to b, a third one":          {record: &recovery.Serving{Plan: "a", Pending: "b"}, to: "c", refused: "TransitionOpen"},
-		"a failback that is open, again":  {record: &recovery.Serving{Plan: "b", Pending: "a"}, to: "a", from: "b"},
-		"a failback that is open, undone": {record: &recovery.Serving{Plan: "b", Pending: "a"}, to: "b", from: "a"},
-		"an undoing that is open, again":  {record: &recovery.Serving{Plan: "b", Pending: "a"}, to: "a", from: "b"},
+		"to itself":                       {to: "a", refused: "AlreadyActive", rebuilds: true},
+		"b is active, back to a":          {record: &recovery.Active{Plan: "b"}, to: "a", from: "b"},
+		"b is active, on to c":            {record: &recovery.Active{Plan: "b"}, to: "c", from: "b"},
+		"b is active, to b":               {record: &recovery.Active{Plan: "b"}, to: "b", refused: "AlreadyActive"},
+		"a is active again":               {record: &recovery.Active{Plan: "a"}, to: "b", from: "a", rebuilds: true},
+		"open to b, completed":            {record: &recovery.Active{Plan: "a", Pending: "b"}, to: "b", from: "a"},
+		"open to b, undone":               {record: &recovery.Active{Plan: "a", Pending: "b"}, to: "a", from: "b"},
+		"open to b, a third one":          {record: &recovery.Active{Plan: "a", Pending: "b"}, to: "c", refused: "TransitionOpen"},
+		"a failback that is open, again":  {record: &recovery.Active{Plan: "b", Pending: "a"}, to: "a", from: "b"},
+		"a failback that is open, undone": {record: &recovery.Active{Plan: "b", Pending: "a"}, to: "b", from: "a"},
+		"an undoing that is open, again":  {record: &recovery.Active{Plan: "b", Pending: "a"}, to: "a", from: "b"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			from, fault := failover.Outgoing("a", test.record, test.to)
 			if reason := reasonOf(fault); from != test.from || reason != test.refused {
 				t.Errorf("from %q, refused as %q; want %q, %q", from, reason, test.from, test.refused)
 			}
-			if fault := failover.ServesElsewhere("a", test.record); (fault == nil) != test.rebuilds {
+			if fault := failover.ActiveElsewhere("a", test.record); (fault == nil) != test.rebuilds {
 				t.Errorf("a rebuild is refused: %v", fault)
 			}
 		})
@@ -52,8 +52,8 @@ func TestOutgoing(t *testing.T) {
 // TestIdle checks that a cluster is left alone only if an open transition certainly never touched
 // it.
 func TestIdle(t *testing.T) {
-	open := func(change func(*recovery.Serving)) *recovery.Serving {
-		s := &recovery.Serving{Plan: "a", Pending: "b", PendingRun: "run-uid", Epoch: 3}
+	open := func(change func(*recovery.Active)) *recovery.Active {
+		s := &recovery.Active{Plan: "a", Pending: "b", PendingRun: "run-uid", Epoch: 3}
 		if change != nil {
 			change(s)
 		}
@@ -61,7 +61,7 @@ func TestIdle(t *testing.T) {
 	}
 	in := func(phase v1alpha1.Phase) *v1alpha1.RecoveryRun { return takingOver(phase).Run }
 	for name, test := range map[string]struct {
-		record *recovery.Serving
+		record *recovery.Active
 		opened *v1alpha1.RecoveryRun
 		told   int64
 		want   bool
@@ -76,12 +76,12 @@ func TestIdle(t *testing.T) {
 		}(), 2, false},
 		"it waited for its commit":    {open(nil), in(v1alpha1.PhaseCommit), 2, false},
 		"it is gone":                  {open(nil), nil, 2, false},
-		"another run":                 {open(func(s *recovery.Serving) { s.PendingRun = "x" }), in(v1alpha1.PhaseFence), 2, false},
+		"another run":                 {open(func(s *recovery.Active) { s.PendingRun = "x" }), in(v1alpha1.PhaseFence), 2, false},
 		"another one was open before": {open(nil), in(v1alpha1.PhaseFence), 1, false},
-		"the other way":               {open(func(s *recovery.Serving) { s.Pending = "a" }), in(v1alpha1.PhaseFence), 2, false},
-		"nothing is open":             {open(func(s *recovery.Serving) { s.Pending = "" }), in(v1alpha1.PhaseFence), 2, false},
+		"the other way":               {open(func(s *recovery.Active) { s.Pending = "a" }), in(v1alpha1.PhaseFence), 2, false},
+		"nothing is open":             {open(func(s *recovery.Active) { s.Pending = "" }), in(v1alpha1.PhaseFence), 2, false},
 	} {
-		primary := &v1alpha1.RecoveryPlan{Status: v1alpha1.RecoveryPlanStatus{Serving: &v1alpha1.ServingStatus{Epoch: test.told}}}
+		primary := &v1alpha1.RecoveryPlan{Status: v1alpha1.RecoveryPlanStatus{Active: &v1alpha1.ActiveStatus{Epoch: test.told}}}
 		if got := failover.Idle(primary, test.record, "b", test.opened); got != test.want {
 			t.Errorf("%s: %t, want %t", name, got, test.want)
 		}
@@ -103,15 +103,15 @@ func TestInvolves(t *testing.T) {
 // made to take over.
 func TestBound(t *testing.T) {
 	for name, test := range map[string]struct {
-		records map[string]*recovery.Serving
+		records map[string]*recovery.Active
 		bound   bool
 	}{
-		"no failover yet":                  {map[string]*recovery.Serving{"c": nil}, false},
-		"it is active for another":         {map[string]*recovery.Serving{"c": {Plan: "b"}}, true},
-		"it is about to":                   {map[string]*recovery.Serving{"c": {Plan: "c", Pending: "b"}}, true},
-		"it may still be fenced there":     {map[string]*recovery.Serving{"c": {Plan: "b", Pending: "c"}}, true},
-		"others are active for others":     {map[string]*recovery.Serving{"c": {Plan: "d", Pending: "c"}, "d": {Plan: "d"}}, false},
-		"it is active itself, as recorded": {map[string]*recovery.Serving{"b": {Plan: "b"}}, true},
+		"no failover yet":                  {map[string]*recovery.Active{"c": nil}, false},
+		"it is active for another":         {map[string]*recovery.Active{"c": {Plan: "b"}}, true},
+		"it is about to":                   {map[string]*recovery.Active{"c": {Plan: "c", Pending: "b"}}, true},
+		"it may still be fenced there":     {map[string]*recovery.Active{"c": {Plan: "b", Pending: "c"}}, true},
+		"others are active for others":     {map[string]*recovery.Active{"c": {Plan: "d", Pending: "c"}, "d": {Plan: "d"}}, false},
+		"it is active itself, as recorded": {map[string]*recovery.Active{"b": {Plan: "b"}}, true},
 	} {
 		if fault := failover.Bound("b", test.records); (fault != nil) != test.bound {
 			t.Errorf("%s: %v", name, fault)
@@ -319,29 +319,29 @@ func TestDecideFailover(t *testing.T) {
 		}), recovery.Fail, "did not end"},
 		"a rollback requested late": {takingOver(v1alpha1.PhaseCommit, byHook, manual, back, oldThere, at(9*24*time.Hour)), recovery.RecordDecided, ""},
 		"a commit requested late":   {takingOver(v1alpha1.PhaseCommit, manual, commit, at(9*24*time.Hour)), recovery.RecordDecided, ""},
-		"a late commit":             {takingOver(v1alpha1.PhaseCommit, manual, commit, at(9*24*time.Hour), decidedAt(9*24*time.Hour)), recovery.CommitServing, ""},
+		"a late commit":             {takingOver(v1alpha1.PhaseCommit, manual, commit, at(9*24*time.Hour), decidedAt(9*24*time.Hour)), recovery.CommitActive, ""},
 		"the first switch hook":     {takingOver(v1alpha1.PhaseSwitch), recovery.RecordCall, ""},
 		"the second":                {takingOver(v1alpha1.PhaseSwitch, answered("switch-dns"), sent("switch-lb")), recovery.CallHook, ""},
 		"a switch hook fails":       {takingOver(v1alpha1.PhaseSwitch, sent("switch-dns"), refusedHook), recovery.Fail, "start the failover again"},
 		"all have answered":         {takingOver(v1alpha1.PhaseSwitch, answered("switch-dns", "switch-lb")), recovery.Advance, ""},
 		"the new side is gone":      {takingOver(v1alpha1.PhaseSwitch, func(o *recovery.Observation) { o.Cluster = recovery.Cluster{} }), recovery.Fail, "deleted during the run"},
-		"commit at once":            {takingOver(v1alpha1.PhaseCommit), recovery.CommitServing, ""},
+		"commit at once":            {takingOver(v1alpha1.PhaseCommit), recovery.CommitActive, ""},
 		"a user decides":            {takingOver(v1alpha1.PhaseCommit, manual), recovery.Wait, "refloat commit run"},
 		"no rollback is offered":    {takingOver(v1alpha1.PhaseCommit, manual), recovery.Wait, "refloat commit run."},
 		"a rollback is offered":     {takingOver(v1alpha1.PhaseCommit, byHook, manual), recovery.Wait, "or refloat rollback run"},
-		"a user commits":            {takingOver(v1alpha1.PhaseCommit, decidedAt(0), manual, func(o *recovery.Observation) { o.Run.Spec.Commit = v1alpha1.DecideCommit }), recovery.CommitServing, ""},
+		"a user commits":            {takingOver(v1alpha1.PhaseCommit, decidedAt(0), manual, func(o *recovery.Observation) { o.Run.Spec.Commit = v1alpha1.DecideCommit }), recovery.CommitActive, ""},
 		"rolled back after the record was committed": {takingOver(v1alpha1.PhaseCommit, epoch, byHook, manual, back, oldThere, func(o *recovery.Observation) {
-			o.Serving = &recovery.Serving{Plan: "b", Epoch: 1, Done: o.Run.UID}
-		}), recovery.CommitServing, ""},
+			o.Active = &recovery.Active{Plan: "b", Epoch: 1, Done: o.Run.UID}
+		}), recovery.CommitActive, ""},
 		"rolled back, another run's record": {takingOver(v1alpha1.PhaseCommit, decidedAt(0), epoch, byHook, manual, back, oldThere, func(o *recovery.Observation) {
-			o.Serving = &recovery.Serving{Plan: "a", Epoch: 1, Done: "before", Pending: "b", PendingRun: o.Run.UID}
+			o.Active = &recovery.Active{Plan: "a", Epoch: 1, Done: "before", Pending: "b", PendingRun: o.Run.UID}
 		}), recovery.RecordCall, ""},
 		"an unreadable record": {takingOver(v1alpha1.PhaseCommit, epoch, byHook, manual, back, oldThere, func(o *recovery.Observation) {
-			o.Sides.Fault = recovery.Faultf("ServingUnreadable", "no holder")
+			o.Sides.Fault = recovery.Faultf("ActiveUnknown", "no holder")
 		}), recovery.Fail, "no holder"},
 		"nothing to roll back to":            {takingOver(v1alpha1.PhaseCommit, manual, back), recovery.Wait, "no longer exists"},
 		"a rollback without the method Hook": {takingOver(v1alpha1.PhaseCommit, manual, back, oldThere), recovery.Wait, "fence.method is not Hook"},
-		"committed without the method Hook":  {takingOver(v1alpha1.PhaseCommit, decidedAt(0), manual, oldThere, answered("rollback-lb"), func(o *recovery.Observation) { o.Run.Spec.Commit = v1alpha1.DecideCommit }), recovery.CommitServing, ""},
+		"committed without the method Hook":  {takingOver(v1alpha1.PhaseCommit, decidedAt(0), manual, oldThere, answered("rollback-lb"), func(o *recovery.Observation) { o.Run.Spec.Commit = v1alpha1.DecideCommit }), recovery.CommitActive, ""},
 		"rolled back, the hook":              {takingOver(v1alpha1.PhaseCommit, decidedAt(0), byHook, manual, back, oldThere), recovery.RecordCall, ""},
 		"rolled back, the record":            {takingOver(v1alpha1.PhaseCommit, decidedAt(0), byHook, manual, back, oldThere, answered("rollback-lb")), recovery.GiveBack, ""},
 		"rolled back, then committed":        {takingOver(v1alpha1.PhaseCommit, decidedAt(0), byHook, manual, oldThere, answered("rollback-lb"), func(o *recovery.Observation) { o.Run.Spec.Commit = v1alpha1.DecideCommit }), recovery.GiveBack, ""},

@@ -30,7 +30,7 @@ func TestExpired(t *testing.T) {
 	proven := func(r *v1alpha1.RecoveryRun) { r.Status.RecoveredAt = r.Status.FinishedAt }
 	makes := func(r *v1alpha1.RecoveryRun) { r.Status.Target = &v1alpha1.Incarnation{Name: "dev", UID: "new"} }
 	keeps := func(r *v1alpha1.RecoveryRun) {
-		r.Status.CA = &v1alpha1.KeptCA{SecretName: recovery.IdentityName(r)}
+		r.Status.CA = &v1alpha1.KeptCA{SecretName: recovery.CAKeysName(r)}
 	}
 	left := func(r *v1alpha1.RecoveryRun) {
 		r.Status.Previous = &v1alpha1.Incarnation{Name: "dev", DeleteRequestedAt: r.Status.FinishedAt, Drain: &v1alpha1.DrainRecord{LeftCount: 1}}
@@ -88,7 +88,7 @@ func TestExpired(t *testing.T) {
 // holdsFor gives a run the only reference to another run's copy of the keys.
 func holdsFor(name string) func(*v1alpha1.RecoveryRun) {
 	return func(r *v1alpha1.RecoveryRun) {
-		r.Status.CA = &v1alpha1.KeptCA{SecretName: name + "-identity"}
+		r.Status.CA = &v1alpha1.KeptCA{SecretName: name + "-ca-keys"}
 	}
 }
 

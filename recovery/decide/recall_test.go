@@ -32,7 +32,7 @@ func TestRecall(t *testing.T) {
 		"a hold":                   {[]change{hold(t0.Add(time.Hour))}, recovery.Fail, "Held", "its drain had begun"},
 		"a hold, overridden":       {[]change{hold(t0.Add(time.Hour)), func(o *recovery.Observation) { o.Run.Spec.Overrides = []v1alpha1.Override{v1alpha1.OverrideHolds} }}, recovery.Delete, "", ""},
 		"a hold of all plans":      {[]change{byTimetable, allHeld(v1alpha1.HoldAutomatic)}, recovery.Fail, "Held", "its drain had begun"},
-		"it is active for another": {[]change{func(o *recovery.Observation) { o.ServesAnother = true }}, recovery.Fail, "Serving", ""},
+		"it is active for another": {[]change{func(o *recovery.Observation) { o.ActiveForAnother = true }}, recovery.Fail, "Active", ""},
 		"cancelled":                {[]change{cancelled}, recovery.Fail, "Cancelled", "was cancelled: wrong cluster"},
 		"the run was deleted":      {[]change{deleted}, recovery.Fail, "RunDeleted", ""},
 		"a budget":                 {[]change{full}, recovery.AwaitSlot, "", ""},

@@ -240,7 +240,7 @@ func healthy(o Observation, v Verdict) metav1.Condition {
 	case v.Dead:
 		c.Reason, c.Message = "Suspected", Told(o.Samples)
 	default:
-		c.Reason, c.Message = "NotKnown", Told(o.Samples)
+		c.Reason, c.Message = "Unknown", Told(o.Samples)
 	}
 	return c
 }
@@ -294,7 +294,7 @@ func disarmed(o Observation, sick bool) (reason, message string) {
 	case o.Barrier.Reason != "":
 		return o.Barrier.Reason, o.Barrier.Message
 	case sick && o.Breaker.Unsure:
-		return "FleetNotKnown", o.Breaker.Why
+		return "FleetUnknown", o.Breaker.Why
 	}
 	return "", ""
 }

@@ -28,7 +28,7 @@ func going(m *metav1.ObjectMeta) { at := metav1.NewTime(t0); m.DeletionTimestamp
 func younger(m *metav1.ObjectMeta) {
 	m.CreationTimestamp = metav1.NewTime(t0.Add(time.Second))
 }
-func labelled(pairs ...string) func(*metav1.ObjectMeta) {
+func labeled(pairs ...string) func(*metav1.ObjectMeta) {
 	return func(m *metav1.ObjectMeta) {
 		m.Labels = map[string]string{}
 		for i := 0; i < len(pairs); i += 2 {
@@ -44,11 +44,11 @@ func ownedBy(kind, name string, uid types.UID) func(*metav1.ObjectMeta) {
 }
 
 var (
-	flux     = labelled("app.kubernetes.io/part-of", "flux")
-	fluxOp   = labelled("app.kubernetes.io/name", "flux-operator")
-	argo     = labelled("app.kubernetes.io/part-of", "argocd", "app.kubernetes.io/component", "application-controller")
-	argoUI   = labelled("app.kubernetes.io/part-of", "argocd", "app.kubernetes.io/component", "server")
-	fleetApp = labelled("app", "fleet-agent")
+	flux     = labeled("app.kubernetes.io/part-of", "flux")
+	fluxOp   = labeled("app.kubernetes.io/name", "flux-operator")
+	argo     = labeled("app.kubernetes.io/part-of", "argocd", "app.kubernetes.io/component", "application-controller")
+	argoUI   = labeled("app.kubernetes.io/part-of", "argocd", "app.kubernetes.io/component", "server")
+	fleetApp = labeled("app", "fleet-agent")
 )
 
 func deployment(m metav1.ObjectMeta, wanted, running int32) appsv1.Deployment {

@@ -17,11 +17,11 @@ const (
 	clusterSecret = "cluster"
 )
 
-// recognised are the labels and annotations by which Argo CD, Sealed Secrets and Flux find their
+// recognized are the labels and annotations by which Argo CD, Sealed Secrets and Flux find their
 // Secrets on the new cluster. Others are not copied. Some name the tool on the management cluster
 // that owns the Secret, and the same tool on the new cluster might delete the copy. The
 // last-applied annotation of kubectl contains the whole Secret in clear text.
-var recognised = []string{
+var recognized = []string{
 	secretType,
 	"argocd.argoproj.io/auto-label-cluster-info",
 	"argocd.argoproj.io/skip-reconcile",
@@ -61,7 +61,7 @@ func bootstrapSecretAnnotations(source *corev1.Secret) map[string]string {
 func kept(source *corev1.Secret, from map[string]string) map[string]string {
 	out := map[string]string{}
 	for key, value := range from {
-		if slices.Contains(recognised, key) || source.Labels[secretType] == clusterSecret && !byTool(key) {
+		if slices.Contains(recognized, key) || source.Labels[secretType] == clusterSecret && !byTool(key) {
 			out[key] = value
 		}
 	}

@@ -30,13 +30,13 @@ func Commit(o recovery.Observation) recovery.Decision {
 	case o.Sides.Fault != nil:
 		return recovery.Failed(o, o.Sides.Fault) // the active cluster is unknown
 	case committed(o), f.FromIdle: // the old cluster was never active, so there is nothing to choose
-		return recovery.Decision{Action: recovery.CommitServing}
+		return recovery.Decision{Action: recovery.CommitActive}
 	case rollingBack(f), order == v1alpha1.DecideRollBack, order == "" && over && rule.Policy == v1alpha1.CommitRollBackAfter:
 		return decided(f, rollBack(o, wait))
 	case rule.Policy == "", rule.Policy == v1alpha1.CommitImmediately:
-		return recovery.Decision{Action: recovery.CommitServing}
+		return recovery.Decision{Action: recovery.CommitActive}
 	case order == v1alpha1.DecideCommit, rule.Policy == v1alpha1.CommitAfter && over:
-		return decided(f, recovery.Decision{Action: recovery.CommitServing})
+		return decided(f, recovery.Decision{Action: recovery.CommitActive})
 	case rule.Policy == v1alpha1.CommitAfter:
 		wait.Waiting = "the automatic commit, or " + wait.Waiting
 	case rule.Policy == v1alpha1.CommitRollBackAfter:
@@ -48,7 +48,7 @@ func Commit(o recovery.Observation) recovery.Decision {
 // decided records a commit or a rollback before it begins. That can be at any time in the phase, or
 // long after it if no controller was running, so it has its own limit.
 func decided(f *v1alpha1.FailoverRecord, d recovery.Decision) recovery.Decision {
-	if f.DecidedAt == nil && (d.Action == recovery.RecordCall || d.Action == recovery.CommitServing || d.Action == recovery.GiveBack) {
+	if f.DecidedAt == nil && (d.Action == recovery.RecordCall || d.Action == recovery.CommitActive || d.Action == recovery.GiveBack) {
 		return recovery.Decision{Action: recovery.RecordDecided}
 	}
 	return d
@@ -60,10 +60,10 @@ func RecordDecision(run *v1alpha1.RecoveryRun, now time.Time) {
 	run.Status.Waiting = nil // its limit was that of the decision
 }
 
-// committed reports whether the serving record already shows the commit of this run: a process
+// committed reports whether the active-cluster record already shows the commit of this run: a process
 // crashed before it updated the run. Later requests cannot reverse that.
 func committed(o recovery.Observation) bool {
-	s, f := o.Serving, o.Run.Status.Failover
+	s, f := o.Active, o.Run.Status.Failover
 	return s != nil && s.Done == o.Run.UID && s.Pending == "" && s.Epoch == f.Epoch && s.Plan == f.To.Plan
 }
 

@@ -92,7 +92,7 @@ func ConfirmedCluster(o recovery.Observation) (plan, cluster string) {
 
 // RecordSides pins the two plans of a failover. The run creates the cluster of the plan that takes
 // over.
-func RecordSides(run *v1alpha1.RecoveryRun, primary *v1alpha1.RecoveryPlan, sides recovery.Sides, s *recovery.Serving) {
+func RecordSides(run *v1alpha1.RecoveryRun, primary *v1alpha1.RecoveryPlan, sides recovery.Sides, s *recovery.Active) {
 	record := &v1alpha1.FailoverRecord{
 		PrimaryCluster: primary.Spec.Cluster.Name, FromIdle: sides.FromIdle, From: sideOf(sides.From), FromPlan: *sides.From.Spec.DeepCopy(), To: sideOf(sides.To),
 	}
@@ -112,7 +112,7 @@ func sideOf(plan *v1alpha1.RecoveryPlan) v1alpha1.FailoverSide {
 	return v1alpha1.FailoverSide{Plan: plan.Name, UID: plan.UID, Generation: plan.Generation, Cluster: plan.Spec.Cluster.Name}
 }
 
-// RecordEpoch stores the new epoch of the serving record.
+// RecordEpoch stores the new epoch of the active-cluster record.
 func RecordEpoch(run *v1alpha1.RecoveryRun, epoch int64) { run.Status.Failover.Epoch = epoch }
 
 // RecordFenced records the result of the fence and ends the phase.

@@ -18,7 +18,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/steps"
 )
 
-// Fence stops the active cluster. It raises the epoch of the serving record, then calls the hook
+// Fence stops the active cluster. It raises the epoch of the active-cluster record, then calls the hook
 // and deletes the Cluster, as the plan sets.
 func Fence(o recovery.Observation) recovery.Decision {
 	f, previous := o.Run.Status.Failover, o.Run.Status.Previous
@@ -132,7 +132,7 @@ func whyNotUnfenced(o recovery.Observation, a *v1alpha1.RunApproval) string {
 // RecordAskUnfenced records that the fence failed, and what a user has to approve.
 func RecordAskUnfenced(run *v1alpha1.RecoveryRun, message string, now time.Time) {
 	sum := sha256.Sum256([]byte("unfenced\n" + recovery.ApprovalDigest(run)))
-	target := recovery.DoomedTarget(run)
+	target := recovery.OutgoingTarget(run)
 	run.Status.Failover.Fence = &v1alpha1.FenceRecord{Asked: &v1alpha1.ApprovalRecord{
 		Digest: "sha256:" + hex.EncodeToString(sum[:]), TargetUID: target.UID, RequestedAt: *recovery.Micro(now),
 	}}

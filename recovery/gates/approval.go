@@ -19,7 +19,7 @@ func Approval(o recovery.Observation) recovery.Decision {
 	if d := HeldBack(o); d != nil {
 		return *d
 	}
-	asked, previous := o.Run.Status.Approval, recovery.DoomedTarget(o.Run)
+	asked, previous := o.Run.Status.Approval, recovery.OutgoingTarget(o.Run)
 	if asked == nil {
 		return recovery.Failed(o, recovery.Faultf("ApprovalUnknown", "status.approval of the run is missing, probably because its status was edited; start another run"))
 	}
@@ -40,7 +40,7 @@ func Approval(o recovery.Observation) recovery.Decision {
 
 // awaitApproval says who can approve what, and why the approvals so far do not count.
 func awaitApproval(o recovery.Observation, refused []string) recovery.Decision {
-	what := "the deletion of Cluster " + recovery.DoomedTarget(o.Run).Name
+	what := "the deletion of Cluster " + recovery.OutgoingTarget(o.Run).Name
 	if f := o.Run.Status.Failover; f != nil {
 		what = fmt.Sprintf("the failover from Cluster %s to Cluster %s", f.From.Cluster, f.To.Cluster)
 	}

@@ -223,7 +223,7 @@ func overHour(b *v1alpha1.TeardownBudget, now time.Time) (why string, free time.
 // down then.
 func overDown(b *v1alpha1.TeardownBudget, facts BudgetFacts, run *v1alpha1.RecoveryRun) string {
 	byUser := !recovery.Graceful(run) && run.Spec.Proposal == nil
-	if b.Spec.MaxDown == nil || facts.Clusters[recovery.DoomedSide(run).Cluster] && byUser {
+	if b.Spec.MaxDown == nil || facts.Clusters[recovery.OutgoingSide(run).Cluster] && byUser {
 		return ""
 	}
 	most, err := mostDown(b, len(facts.Clusters))
@@ -231,8 +231,8 @@ func overDown(b *v1alpha1.TeardownBudget, facts BudgetFacts, run *v1alpha1.Recov
 		return err.Error()
 	}
 	others := down(b.Status, facts, run.UID)
-	delete(others, recovery.DoomedSide(run).Cluster)
-	delete(others, recovery.MadeSide(run).Cluster)
+	delete(others, recovery.OutgoingSide(run).Cluster)
+	delete(others, recovery.IncomingSide(run).Cluster)
 	if len(others)+1 <= most {
 		return ""
 	}
@@ -252,7 +252,7 @@ func RecordSlot(b *v1alpha1.TeardownBudget, run *v1alpha1.RecoveryRun, now time.
 		return
 	}
 	s := &b.Status
-	s.Slots = append(s.Slots, v1alpha1.TeardownSlot{Run: run.Name, UID: run.UID, Cluster: recovery.DoomedSide(run).Cluster, TakenAt: *recovery.Micro(now)})
+	s.Slots = append(s.Slots, v1alpha1.TeardownSlot{Run: run.Name, UID: run.UID, Cluster: recovery.OutgoingSide(run).Cluster, TakenAt: *recovery.Micro(now)})
 	s.LastHour++
 }
 

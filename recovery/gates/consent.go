@@ -15,7 +15,7 @@ func RecordDemand(run *v1alpha1.RecoveryRun, d *recovery.Demand) {
 	if d == nil || !recovery.DeletesPrevious(run) {
 		return
 	}
-	rules := &recovery.DoomedPlanInStatus(run).Teardown // changes the status
+	rules := &recovery.OutgoingPlanInStatus(run).Teardown // changes the status
 	switch rules.Policy {
 	case v1alpha1.TeardownForbidden:
 	case v1alpha1.TeardownNeedsApproval: // a rule never adds accounts to those of the plan
@@ -28,7 +28,7 @@ func RecordDemand(run *v1alpha1.RecoveryRun, d *recovery.Demand) {
 // demanded fails a run that started without approval before an administrator required it.
 func demanded(o recovery.Observation) *recovery.Decision {
 	previous := o.Run.Status.Previous
-	if o.Demand == nil || o.Run.Spec.Operation == v1alpha1.OperationDrill || !recovery.DeletesPrevious(o.Run) || previous == nil || previous.UID == "" || recovery.DoomedPlan(o.Run).Teardown.Policy == v1alpha1.TeardownNeedsApproval {
+	if o.Demand == nil || o.Run.Spec.Operation == v1alpha1.OperationDrill || !recovery.DeletesPrevious(o.Run) || previous == nil || previous.UID == "" || recovery.OutgoingPlan(o.Run).Teardown.Policy == v1alpha1.TeardownNeedsApproval {
 		return nil
 	}
 	d := recovery.Failed(o, recovery.Faultf("ApprovalDemanded", "the controller requires approval for every deletion (--require-approval), but the run started without it; nothing was deleted. Start another run and have it approved"))
@@ -48,7 +48,7 @@ func unprovenOverride(o recovery.Observation) *recovery.Decision {
 // SecondPerson reports whether the requester cannot approve the run. Any user can approve a
 // proposal, because the run ends if the cluster turns out to be alive.
 func SecondPerson(run *v1alpha1.RecoveryRun) bool {
-	return run.Spec.Proposal == nil && recovery.DoomedPlan(run).Teardown.Policy == v1alpha1.TeardownNeedsApproval
+	return run.Spec.Proposal == nil && recovery.OutgoingPlan(run).Teardown.Policy == v1alpha1.TeardownNeedsApproval
 }
 
 // WhyNotBy returns why a user cannot approve what the run deletes; empty if the user can.
@@ -70,9 +70,9 @@ func WhyNotBy(run *v1alpha1.RecoveryRun, user string) string {
 	case strings.EqualFold(user, by):
 		return user + " requested the run"
 	case strings.EqualFold(user, changedBy):
-		return fmt.Sprintf("%s last changed spec.teardown of plan %s", user, recovery.DoomedSide(run).Plan)
+		return fmt.Sprintf("%s last changed spec.teardown of plan %s", user, recovery.OutgoingSide(run).Plan)
 	case account != "" && strings.EqualFold(by, changedBy):
-		return fmt.Sprintf("%s requested the run and last changed spec.teardown of plan %s, which allows service account %s to approve", by, recovery.DoomedSide(run).Plan, account)
+		return fmt.Sprintf("%s requested the run and last changed spec.teardown of plan %s, which allows service account %s to approve", by, recovery.OutgoingSide(run).Plan, account)
 	}
 	return ""
 }
@@ -120,5 +120,5 @@ func serviceAccount(user string) string {
 }
 
 func countsAsUser(run *v1alpha1.RecoveryRun, account string) bool {
-	return slices.Contains(recovery.DoomedPlan(run).Teardown.ServiceAccounts, account)
+	return slices.Contains(recovery.OutgoingPlan(run).Teardown.ServiceAccounts, account)
 }

@@ -67,7 +67,7 @@ func held(o recovery.Observation) *recovery.Decision {
 	if declaredDead(o.Run) && !o.Run.Status.Failover.Answered {
 		return nil
 	}
-	if fault := HeldBy(o, recovery.DoomedSide(o.Run).Cluster); fault != nil {
+	if fault := HeldBy(o, recovery.OutgoingSide(o.Run).Cluster); fault != nil {
 		d := recovery.Failed(o, fault)
 		return &d
 	}
@@ -76,11 +76,11 @@ func held(o recovery.Observation) *recovery.Decision {
 
 // standsIn fails a run that would delete a cluster that is active in place of another plan's.
 func standsIn(o recovery.Observation) *recovery.Decision {
-	if !o.ServesAnother || declaredDead(o.Run) || o.Run.Spec.Ignores(v1alpha1.OverrideHolds) {
+	if !o.ActiveForAnother || declaredDead(o.Run) || o.Run.Spec.Ignores(v1alpha1.OverrideHolds) {
 		return nil
 	}
-	d := recovery.Failed(o, recovery.Faultf("Serving", "cluster %s has been active for another plan since a failover; nothing was deleted. Fail back that plan first, or use --override-holds",
-		recovery.DoomedSide(o.Run).Cluster))
+	d := recovery.Failed(o, recovery.Faultf("Active", "cluster %s has been active for another plan since a failover; nothing was deleted. Fail back that plan first, or use --override-holds",
+		recovery.OutgoingSide(o.Run).Cluster))
 	return &d
 }
 

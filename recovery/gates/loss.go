@@ -134,7 +134,7 @@ func RecordLossAgain(run *v1alpha1.RecoveryRun, found LossFound, at time.Time) {
 // JudgeLoss decides whether a cluster may be deleted. It returns a Fault if not, otherwise a note
 // for users, which may be empty.
 func JudgeLoss(run *v1alpha1.RecoveryRun, cluster string, found LossFound) (*recovery.Fault, string) {
-	policy, plan := recovery.DoomedPlan(run).Teardown.Loss, recovery.DoomedSide(run).Plan
+	policy, plan := recovery.OutgoingPlan(run).Teardown.Loss, recovery.OutgoingSide(run).Plan
 	// The data of a dead cluster is already lost, and often it is unknown what it was.
 	warn := policy.Policy == v1alpha1.LossWarn || !recovery.Graceful(run)
 	if found.moot(run) {

@@ -40,7 +40,7 @@ func calledOff(o recovery.Observation) *recovery.Decision {
 		if !MustBeDead(o.Run) || o.OutageOver == "" {
 			return nil
 		}
-		d := recovery.Failed(o, notDead(o.Run, recovery.DoomedSide(o.Run).Cluster, o.OutageOver))
+		d := recovery.Failed(o, notDead(o.Run, recovery.OutgoingSide(o.Run).Cluster, o.OutageOver))
 		return &d
 	}
 	why := o.OutageOver
@@ -55,7 +55,7 @@ func calledOff(o recovery.Observation) *recovery.Decision {
 		return nil
 	}
 	d := recovery.Failed(o, recovery.Faultf("OutageOver", "the run was requested because cluster %s was dead, which no longer applies: %s; nothing was deleted",
-		recovery.DoomedSide(o.Run).Cluster, why))
+		recovery.OutgoingSide(o.Run).Cluster, why))
 	return &d
 }
 

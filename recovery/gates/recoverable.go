@@ -34,7 +34,7 @@ func JudgeBlockers(run *v1alpha1.RecoveryRun, d AtStake, blockers []v1alpha1.Rec
 		return nil, "a rebuild may fail: " + first
 	}
 	return recovery.Faultf(recovery.ReasonUnrecoverable, "Cluster %s was not deleted, because it cannot be rebuilt (see refloat check %s): %s",
-		d.Incarnation.Name, recovery.MadeSide(run).Plan, first), ""
+		d.Incarnation.Name, recovery.IncomingSide(run).Plan, first), ""
 }
 
 // protected reports whether blockers prevent the deletion. They do not if the cluster is gone,

@@ -37,8 +37,8 @@ type Header struct {
 }
 
 type sealed struct {
-	Header Header        `json:"header"`
-	Parts  capi.Identity `json:"parts"`
+	Header Header      `json:"header"`
+	Parts  capi.CAKeys `json:"parts"`
 }
 
 const (
@@ -49,7 +49,7 @@ const (
 )
 
 // NewHeader returns the header for a cluster's CA keys, or an error if they are incomplete.
-func NewHeader(plan, cluster string, id capi.Identity, now time.Time) (Header, error) {
+func NewHeader(plan, cluster string, id capi.CAKeys, now time.Time) (Header, error) {
 	authority, err := check(id)
 	if err != nil {
 		return Header{}, err
@@ -72,7 +72,7 @@ func (h *Header) lines() []struct {
 }
 
 // Seal encrypts CA keys for the recipients.
-func Seal(h Header, id capi.Identity, recipients []age.Recipient) ([]byte, error) {
+func Seal(h Header, id capi.CAKeys, recipients []age.Recipient) ([]byte, error) {
 	plain, err := json.Marshal(sealed{Header: h, Parts: id})
 	if err != nil {
 		return nil, errors.New("the CA keys cannot be encoded") // the cause could quote the keys
@@ -101,7 +101,7 @@ var errDamaged = errors.New("it is incomplete or damaged; use another copy")
 
 // Open decrypts a file with the private keys of recipients. The error is one sentence without the
 // name of the file.
-func Open(file []byte, keys ...age.Identity) (Header, capi.Identity, error) {
+func Open(file []byte, keys ...age.Identity) (Header, capi.CAKeys, error) {
 	h, armored, err := read(file)
 	if err != nil {
 		return h, nil, err
@@ -165,7 +165,7 @@ func unseal(armored []byte, keys []age.Identity) ([]byte, error) {
 
 // check checks that all parts exist and that keys match their certificates. It returns the
 // certificate of the cluster CA.
-func check(id capi.Identity) (*x509.Certificate, error) {
+func check(id capi.CAKeys) (*x509.Certificate, error) {
 	if err := id.Check(); err != nil {
 		return nil, err
 	}

@@ -50,7 +50,7 @@ func newKey(t *testing.T) *age.X25519Identity {
 	return key
 }
 
-func sealedFor(t *testing.T, id capi.Identity, keys ...*age.X25519Identity) (Header, string) {
+func sealedFor(t *testing.T, id capi.CAKeys, keys ...*age.X25519Identity) (Header, string) {
 	t.Helper()
 	h, err := NewHeader("fleet/dev", "dev", id, now)
 	if err != nil {
@@ -72,7 +72,7 @@ func sealedFor(t *testing.T, id capi.Identity, keys ...*age.X25519Identity) (Hea
 }
 
 func TestSealAndOpen(t *testing.T) {
-	id := capi.Identity{"ca": pair(t, "ca"), "sa": {"tls.crt": []byte("public"), "tls.key": []byte("canary")}}
+	id := capi.CAKeys{"ca": pair(t, "ca"), "sa": {"tls.crt": []byte("public"), "tls.key": []byte("canary")}}
 	one, two := newKey(t), newKey(t)
 	h, file := sealedFor(t, id, one, two)
 	if h.Expired(now) || !h.Expired(now.Add(time.Hour)) || h.Exported != "2026-12-18T15:00:00Z" {
@@ -97,10 +97,10 @@ func TestSealAndOpen(t *testing.T) {
 // TestOpenRefuses checks that invalid files are refused with one sentence that quotes none of their
 // content.
 func TestOpenRefuses(t *testing.T) {
-	id := capi.Identity{"ca": pair(t, "ca"), "sa": {"tls.crt": []byte("public"), "tls.key": []byte("canary")}}
+	id := capi.CAKeys{"ca": pair(t, "ca"), "sa": {"tls.crt": []byte("public"), "tls.key": []byte("canary")}}
 	mine := newKey(t)
 	h, file := sealedFor(t, id, mine)
-	other, _ := sealedFor(t, capi.Identity{"ca": pair(t, "ca"), "sa": id["sa"]}, mine)
+	other, _ := sealedFor(t, capi.CAKeys{"ca": pair(t, "ca"), "sa": id["sa"]}, mine)
 	middle := len(file) / 2
 	for name, test := range map[string]struct {
 		file string
@@ -135,14 +135,14 @@ func TestOpenRefuses(t *testing.T) {
 func TestNewHeaderRefuses(t *testing.T) {
 	ca, sa := pair(t, "ca"), map[string][]byte{"tls.crt": []byte("public"), "tls.key": []byte("canary")}
 	for name, test := range map[string]struct {
-		id   capi.Identity
+		id   capi.CAKeys
 		want string
 	}{
 		"nothing":         {nil, "its ca has no"},
-		"no certificate":  {capi.Identity{"ca": sa, "sa": sa}, "key and certificate of its ca"},
-		"keys of another": {capi.Identity{"ca": {"tls.crt": ca["tls.crt"], "tls.key": pair(t, "x")["tls.key"]}, "sa": sa}, "do not match"},
-		"etcd of another": {capi.Identity{"ca": ca, "sa": sa, "etcd": {"tls.crt": ca["tls.crt"], "tls.key": pair(t, "x")["tls.key"]}}, "its etcd do not"},
-		"a part too much": {capi.Identity{"ca": ca, "sa": sa, "kubeconfig": sa}, "not part of the CA keys"},
+		"no certificate":  {capi.CAKeys{"ca": sa, "sa": sa}, "key and certificate of its ca"},
+		"keys of another": {capi.CAKeys{"ca": {"tls.crt": ca["tls.crt"], "tls.key": pair(t, "x")["tls.key"]}, "sa": sa}, "do not match"},
+		"etcd of another": {capi.CAKeys{"ca": ca, "sa": sa, "etcd": {"tls.crt": ca["tls.crt"], "tls.key": pair(t, "x")["tls.key"]}}, "its etcd do not"},
+		"a part too much": {capi.CAKeys{"ca": ca, "sa": sa, "kubeconfig": sa}, "not part of the CA keys"},
 	} {
 		if _, err := NewHeader("fleet/dev", "dev", test.id, now); err == nil || !strings.Contains(err.Error(), test.want) || strings.Contains(err.Error(), "canary") {
 			t.Errorf("%s: %v, want %q", name, err, test.want)

@@ -102,13 +102,13 @@ func stillNeeded(finished []*v1alpha1.RecoveryRun) map[types.UID]bool {
 		if s.CA != nil && keys == "" {
 			keys, needed[run.UID] = s.CA.SecretName, true
 		}
-		first("copy of the keys", keys == recovery.IdentityName(run), run)
+		first("copy of the keys", keys == recovery.CAKeysName(run), run)
 		first("proof by "+string(run.Spec.Operation), s.RecoveredAt != nil, run)
-		if inc := steps.LeftOutside(run); inc != nil && inc.Drain.LeftCount > 0 && !verified[recovery.DoomedSide(run).Plan] {
+		if inc := steps.LeftOutside(run); inc != nil && inc.Drain.LeftCount > 0 && !verified[recovery.OutgoingSide(run).Plan] {
 			needed[run.UID] = true
 		}
 		if steps.Settles(run) {
-			verified[recovery.MadeSide(run).Plan] = true
+			verified[recovery.IncomingSide(run).Plan] = true
 		}
 	}
 	return needed

@@ -34,12 +34,12 @@ func Retry(run, failed *v1alpha1.RecoveryRun) (*v1alpha1.Incarnation, *v1alpha1.
 	case f.Reason == "IdentityChanged", f.Reason == "ClusterVanished", f.Reason == "ClusterDeleted", f.Reason == "ManagementCluster":
 		return no("its cluster was replaced or deleted (" + f.Reason + ")")
 	}
-	going, retried := goingOn(failed)
+	going, retried := inherited(failed)
 	return going, retried, nil
 }
 
-// goingOn returns the cluster that a failed run created, without traces of a deletion.
-func goingOn(failed *v1alpha1.RecoveryRun) (*v1alpha1.Incarnation, *v1alpha1.RetriedRun) {
+// inherited returns the cluster that a failed run created, without traces of a deletion.
+func inherited(failed *v1alpha1.RecoveryRun) (*v1alpha1.Incarnation, *v1alpha1.RetriedRun) {
 	retried := &v1alpha1.RetriedRun{Name: failed.Name, UID: failed.UID, StartedAt: *failed.Status.StartedAt, Phase: failed.Status.Failure.Phase}
 	if first := failed.Status.Retried; first != nil {
 		retried.StartedAt = first.StartedAt
@@ -66,7 +66,7 @@ func Completes(run, failed *v1alpha1.RecoveryRun, clusterDigest string, found ca
 	if target == nil || failed.Status.Failover.To.UID != run.Status.Failover.To.UID || pinned.ClusterDigest != clusterDigest {
 		return nil, nil
 	}
-	going, retried := goingOn(failed)
+	going, retried := inherited(failed)
 	if target.UID == "" {
 		if !found.Exists || found.Name != target.Name || found.Stamp.Run != failed.UID {
 			return nil, nil

@@ -17,7 +17,7 @@ type Check string
 
 // The checks, in the order in which they are listed.
 const (
-	CheckServing          Check = "Serving"
+	CheckActive           Check = "Active"
 	CheckGit              Check = "Git"
 	CheckSecrets          Check = "Secrets"
 	CheckBootstrapSecrets Check = "BootstrapSecrets"
@@ -43,7 +43,7 @@ var order = map[Check]int{}
 
 func init() { //nolint:gochecknoinits // a table of the constants above
 	for i, c := range []Check{
-		CheckServing, CheckGit, CheckSecrets, CheckBootstrapSecrets, CheckDecryption, CheckCharts, CheckSources, CheckRendering, CheckLint, CheckValidation, CheckManagement,
+		CheckActive, CheckGit, CheckSecrets, CheckBootstrapSecrets, CheckDecryption, CheckCharts, CheckSources, CheckRendering, CheckLint, CheckValidation, CheckManagement,
 		CheckClusterManifest, CheckRights, CheckClusterAPI, CheckVersion, CheckApprovals, CheckLastDrill, CheckRecoveryTime, CheckItself,
 	} {
 		order[c] = i

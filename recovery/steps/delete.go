@@ -85,7 +85,7 @@ func leftovers(o recovery.Observation) recovery.Decision {
 		}
 	}
 	slices.Sort(going)
-	outside := drainMessage(recovery.Doomed(o.Run))
+	outside := drainMessage(recovery.Outgoing(o.Run))
 	switch {
 	case discard && o.Run.Status.Previous != nil && o.Run.Status.Previous.DeleteRequestedAt == nil:
 		return CheckFirst(o, recovery.Decision{Action: recovery.Discard})

@@ -70,7 +70,7 @@ func LivesOn(o recovery.Observation) bool {
 // DrainMandate returns what a drain may delete outside of the cluster. Data needs a waiver in the
 // plan or, with RefuseIfNew, acceptance of every loss.
 func DrainMandate(run *v1alpha1.RecoveryRun, now time.Time) drain.Mandate {
-	plan := recovery.DoomedPlan(run)
+	plan := recovery.OutgoingPlan(run)
 	m := drain.Mandate{Drill: run.Spec.Operation == v1alpha1.OperationDrill}
 	if plan.Teardown.Loss.Policy != v1alpha1.LossRefuseIfNew {
 		m.MayLose = gates.LossRules(plan, now, nil).WaivesData
@@ -100,7 +100,7 @@ type Surveyed struct {
 // RecordSurvey stores what was found before anything is released.
 func RecordSurvey(run *v1alpha1.RecoveryRun, found Surveyed, now time.Time) {
 	record := &v1alpha1.DrainRecord{StartedAt: *recovery.Micro(now), Found: int32(len(found.Ledger))}
-	recovery.Doomed(run).Drain = record
+	recovery.Outgoing(run).Drain = record
 	if !found.Newest.IsZero() {
 		at := metav1.NewTime(found.Newest)
 		record.Newest = &at
@@ -116,7 +116,7 @@ func RecordSurvey(run *v1alpha1.RecoveryRun, found Surveyed, now time.Time) {
 
 // RecordDrain stores how a drain ended.
 func RecordDrain(run *v1alpha1.RecoveryRun, out drain.Outcome, now time.Time) {
-	record := recovery.Doomed(run).Drain
+	record := recovery.Outgoing(run).Drain
 	if !out.Unseen {
 		left(record, out.Left)
 	}
@@ -178,11 +178,11 @@ func RecordResumed(run *v1alpha1.RecoveryRun, err error, now time.Time) {
 
 // deletedMessage says that a cluster is deleted and, if that is known, that nothing is left.
 func deletedMessage(run *v1alpha1.RecoveryRun) string {
-	inc := recovery.Doomed(run)
+	inc := recovery.Outgoing(run)
 	switch {
 	case inc != nil && inc.Drain != nil && (inc.Drain.LeftCount > 0 || inc.Drain.Outcome == v1alpha1.DrainUnreachable || inc.Drain.Outcome == v1alpha1.DrainSkipped):
 		return "deleted"
-	case inc != nil && inc.Drain == nil && inc.KubeSystemUID != "" && recovery.DoomedPlan(run).Teardown.Drain.Policy == v1alpha1.DrainSkip:
+	case inc != nil && inc.Drain == nil && inc.KubeSystemUID != "" && recovery.OutgoingPlan(run).Teardown.Drain.Policy == v1alpha1.DrainSkip:
 		return "deleted without a drain; check for leftover load balancers, volumes and other external resources"
 	}
 	return "deleted, nothing is left"

@@ -30,7 +30,7 @@ func RecordLedger(run *v1alpha1.RecoveryRun, seen *v1alpha1.OutsideLedger, now t
 	if record == nil {
 		record = &v1alpha1.DrainRecord{StartedAt: *recovery.Micro(now)}
 		outcome, message := v1alpha1.DrainUnreachable, "the cluster could not be drained"
-		if recovery.DoomedPlan(run).Teardown.Drain.Policy == v1alpha1.DrainSkip {
+		if recovery.OutgoingPlan(run).Teardown.Drain.Policy == v1alpha1.DrainSkip {
 			outcome, message = v1alpha1.DrainSkipped, "the cluster was not drained"
 		}
 		end(record, outcome, message, now)

@@ -29,7 +29,7 @@ type Left struct {
 // omits what was left before one of these plans was last verified on a cluster, because it blocked
 // nothing, and leftovers of plans that skip the drain.
 func LeftSince(run *v1alpha1.RecoveryRun, others []v1alpha1.RecoveryRun) []Left {
-	made, doomed := recovery.MadeSide(run).UID, recovery.DoomedSide(run).UID
+	made, outgoing := recovery.IncomingSide(run).UID, recovery.OutgoingSide(run).UID
 	verified := map[types.UID]time.Time{}
 	leftBy := map[types.UID][]Left{}
 	for i := range others {
@@ -37,16 +37,16 @@ func LeftSince(run *v1alpha1.RecoveryRun, others []v1alpha1.RecoveryRun) []Left 
 		if other.UID == run.UID || other.Status.Pinned == nil {
 			continue
 		}
-		if by := recovery.MadeSide(other).UID; Settles(other) && other.Status.RecoveredAt.After(verified[by]) {
+		if by := recovery.IncomingSide(other).UID; Settles(other) && other.Status.RecoveredAt.After(verified[by]) {
 			verified[by] = other.Status.RecoveredAt.Time
 		}
 		if inc := LeftOutside(other); inc != nil && len(inc.Drain.Left) > 0 {
-			by := recovery.DoomedSide(other).UID
+			by := recovery.OutgoingSide(other).UID
 			leftBy[by] = append(leftBy[by], Left{Run: other.Name, At: goneAt(inc).Time, Cluster: inc.Name, Leftovers: inc.Drain.Left})
 		}
 	}
 	var left []Left
-	for _, plan := range slices.Compact([]types.UID{made, doomed}) {
+	for _, plan := range slices.Compact([]types.UID{made, outgoing}) {
 		for _, l := range leftBy[plan] {
 			if !l.At.Before(verified[plan]) && !l.At.Before(verified[made]) {
 				left = append(left, l)
@@ -156,5 +156,5 @@ func JudgeLeftovers(run *v1alpha1.RecoveryRun, collisions []string) *recovery.Fa
 		return nil
 	}
 	return recovery.Faultf("LeftoverCollides", "%s; nothing was deleted. Release it by hand, then add its ID as leftover to spec.teardown.loss.waivers of plan %s",
-		recovery.SomeOf(collisions, "; "), recovery.MadeSide(run).Plan)
+		recovery.SomeOf(collisions, "; "), recovery.IncomingSide(run).Plan)
 }

@@ -76,7 +76,7 @@ func Provision(o recovery.Observation) recovery.Decision {
 		})
 	}
 	return OnTarget(o, func() recovery.Decision {
-		if ok, why := o.Cluster.Serving(); !ok {
+		if ok, why := o.Cluster.Reachable(); !ok {
 			return recovery.Decision{Action: recovery.Wait, Waiting: why, Again: forSecret(o)}
 		}
 		return recovery.Decision{Action: recovery.Advance, Message: fmt.Sprintf("Cluster %s has a control plane", o.Cluster.Name)}

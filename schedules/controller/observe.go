@@ -88,16 +88,16 @@ func (p *pass) observe(ctx context.Context, plan *v1alpha1.RecoveryPlan, known *
 // holds returns the holds on all plans for the same cluster, because its runs respect them all, and
 // those without a plan.
 func (p *pass) holds(ctx context.Context, plan *v1alpha1.RecoveryPlan) ([]schedules.Hold, error) {
-	makers := &v1alpha1.RecoveryPlanList{}
-	if err := p.Client.List(ctx, makers, client.InNamespace(plan.Namespace), client.MatchingFields{indexCluster: plan.Spec.Cluster.Name}, client.UnsafeDisableDeepCopy); err != nil {
+	planNames := &v1alpha1.RecoveryPlanList{}
+	if err := p.Client.List(ctx, planNames, client.InNamespace(plan.Namespace), client.MatchingFields{indexCluster: plan.Spec.Cluster.Name}, client.UnsafeDisableDeepCopy); err != nil {
 		return nil, fmt.Errorf("list the plans: %w", err)
 	}
 	on := []client.ObjectKey{{Namespace: plan.Namespace, Name: anyPlan}}
 	if p.System != "" && p.System != plan.Namespace {
 		on = append(on, client.ObjectKey{Namespace: p.System, Name: anyPlan})
 	}
-	for i := range makers.Items {
-		on = append(on, client.ObjectKeyFromObject(&makers.Items[i]))
+	for i := range planNames.Items {
+		on = append(on, client.ObjectKeyFromObject(&planNames.Items[i]))
 	}
 	var found []schedules.Hold
 	for _, key := range on {

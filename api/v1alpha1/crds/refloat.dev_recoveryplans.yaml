@@ -37,8 +37,8 @@ spec:
     - jsonPath: .status.lastRun.recoveryTime
       name: Recovery time
       type: string
-    - jsonPath: .status.serving.plan
-      name: Serving
+    - jsonPath: .status.active.plan
+      name: Active
       priority: 1
       type: string
     - jsonPath: .metadata.creationTimestamp
@@ -1255,6 +1255,38 @@ spec:
           status:
             description: RecoveryPlanStatus is the observed state of a plan.
             properties:
+              active:
+                description: Active is the plan whose cluster is active. It is set
+                  after the first failover.
+                properties:
+                  cluster:
+                    type: string
+                  epoch:
+                    description: Epoch increases with each failover. A cluster with
+                      a lower epoch is not active.
+                    format: int64
+                    type: integer
+                  plan:
+                    description: Plan and Cluster are the names of the active plan
+                      and its Cluster.
+                    type: string
+                  run:
+                    type: string
+                  since:
+                    description: Since is when the cluster became active, and Run
+                      is the run that did it.
+                    format: date-time
+                    type: string
+                  uid:
+                    description: UID of the Cluster when it became active.
+                    type: string
+                required:
+                - cluster
+                - epoch
+                - plan
+                - run
+                - since
+                type: object
               conditions:
                 items:
                   description: Condition contains details for one aspect of the current
@@ -1653,38 +1685,6 @@ spec:
                     type: integer
                 required:
                 - sequence
-                type: object
-              serving:
-                description: Serving is the plan whose cluster is active. It is set
-                  after the first failover.
-                properties:
-                  cluster:
-                    type: string
-                  epoch:
-                    description: Epoch increases with each failover. A cluster with
-                      a lower epoch is not active.
-                    format: int64
-                    type: integer
-                  plan:
-                    description: Plan and Cluster are the names of the active plan
-                      and its Cluster.
-                    type: string
-                  run:
-                    type: string
-                  since:
-                    description: Since is when the cluster became active, and Run
-                      is the run that did it.
-                    format: date-time
-                    type: string
-                  uid:
-                    description: UID of the Cluster when it became active.
-                    type: string
-                required:
-                - cluster
-                - epoch
-                - plan
-                - run
-                - since
                 type: object
             type: object
         required:

@@ -43,7 +43,7 @@ func budgetsAreKept(h *history) []string {
 // ofPrevious reports whether a request deletes the cluster that existed before the run.
 func (h *history) ofPrevious(e Event) bool {
 	run := h.statusAt(e.Received.Time)
-	return run != nil && run.Status.Previous != nil && run.Status.Previous.UID == h.doomed(e)
+	return run != nil && run.Status.Previous != nil && run.Status.Previous.UID == h.outgoing(e)
 }
 
 func slotted(b *v1alpha1.TeardownBudget, run types.UID) bool {

@@ -36,7 +36,7 @@ func oneDelete(h *history) []string {
 	var out breaches
 	first := map[types.UID]Event{}
 	for _, e := range h.deletes {
-		uid := h.doomed(e)
+		uid := h.outgoing(e)
 		before, twice := first[uid]
 		out.add(!twice, "%s, after %s", e, before)
 		first[uid] = e
@@ -47,7 +47,7 @@ func oneDelete(h *history) []string {
 func stampedFirst(h *history) []string {
 	var out breaches
 	for _, e := range h.deletes {
-		s := h.stampAt(h.doomed(e), e.Received.Time)
+		s := h.stampAt(h.outgoing(e), e.Received.Time)
 		if s == nil || s.run != h.RunUID {
 			out.add(false, "%s: the Cluster did not carry the mark of run %s", e, h.RunUID)
 		}
@@ -58,7 +58,7 @@ func stampedFirst(h *history) []string {
 func recordedFirst(h *history) []string {
 	var out breaches
 	for _, e := range h.deletes {
-		inc := pinned(h.statusAt(e.Received.Time), h.doomed(e))
+		inc := pinned(h.statusAt(e.Received.Time), h.outgoing(e))
 		out.add(inc != nil && inc.DeleteRequestedAt != nil, "%s: the run had not recorded it", e)
 	}
 	return out
@@ -74,7 +74,7 @@ func deposedNeverDeletes(h *history) []string {
 		}
 		epoch, user := h.epochAt(e.Received.Time)
 		out.add(user == e.User.Username, "%s: epoch %d had been taken by %s", e, epoch, user)
-		if s := h.stampAt(h.doomed(e), e.Received.Time); s != nil && s.run == h.RunUID {
+		if s := h.stampAt(h.outgoing(e), e.Received.Time); s != nil && s.run == h.RunUID {
 			out.add(s.epoch == epoch, "%s: the mark was of epoch %d, the run was in epoch %d", e, s.epoch, epoch)
 		}
 	}
@@ -86,7 +86,7 @@ func deposedNeverDeletes(h *history) []string {
 // progress. The old process was not deposed yet.
 func (h *history) fencing(e Event) bool {
 	epoch, user := h.epochAt(e.Received.Time)
-	mark := h.stampAt(h.doomed(e), e.Received.Time)
+	mark := h.stampAt(h.outgoing(e), e.Received.Time)
 	if user == e.User.Username || mark == nil || mark.run != h.RunUID || mark.epoch != epoch-1 {
 		return false
 	}
@@ -97,7 +97,7 @@ func (h *history) fencing(e Event) bool {
 		case s.run.Status.Epoch == epoch && claimed:
 			return false // the successor had already continued
 		case s.run.Status.Epoch == epoch:
-			inc := pinned(&s.run, h.doomed(e))
+			inc := pinned(&s.run, h.outgoing(e))
 			if inc == nil || inc.DeleteRequestedAt == nil {
 				return false
 			}

@@ -158,9 +158,9 @@ func (h *history) holderAt(lock string, t time.Time) types.UID {
 	return holder
 }
 
-// doomed returns the UID of the Cluster that a deletion removed: the one that had this name
+// outgoing returns the UID of the Cluster that a deletion removed: the one that had this name
 // according to its last stamp, or the UID in the request.
-func (h *history) doomed(e Event) types.UID {
+func (h *history) outgoing(e Event) types.UID {
 	if p := preconditionsOf(e); p != nil && p.UID != nil {
 		return *p.UID
 	}

@@ -59,7 +59,7 @@ type record struct {
 const (
 	pendingPlan = "refloat.dev/pending-plan"
 	pendingRun  = "refloat.dev/pending-run-uid"
-	doneBy      = "refloat.dev/serving-run-uid"
+	doneBy      = "refloat.dev/active-run-uid"
 )
 
 // records returns the states of the record in order.
@@ -149,7 +149,7 @@ func (h *history) ledRight() []string {
 			out.add(e.User.Username == inCharge || !led[inCharge], "%s: the run had been taken over by %s, which led users since", e, inCharge)
 			led[e.User.Username] = true
 		case e.is("clusters") && e.object().UID == h.LiveUID:
-			out.add(e.object().Annotations[capi.AnnotationServes] != "true", "%s: the old cluster is marked as active", e)
+			out.add(e.object().Annotations[capi.AnnotationActive] != "true", "%s: the old cluster is marked as active", e)
 		}
 	}
 	return out
@@ -177,7 +177,7 @@ func (h *history) sendings() []sending {
 		}
 	}
 	for _, e := range h.Events {
-		marked := e.is("clusters") && e.object().UID != h.LiveUID && e.object().Annotations[capi.AnnotationServes] == "true"
+		marked := e.is("clusters") && e.object().UID != h.LiveUID && e.object().Annotations[capi.AnnotationActive] == "true"
 		if e.Server == Management && e.Wrote() && (marked || h.leadsUsers(e)) {
 			out = append(out, sending{e.String(), e.Received.Time})
 		}

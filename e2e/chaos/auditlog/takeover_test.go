@@ -18,8 +18,8 @@ import (
 )
 
 // serving writes the record of the active plan.
-func (w *teller) serving(verb, holder string, epoch int32, annotations map[string]string) {
-	l := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "refloat.serving.plan", UID: "record", Annotations: annotations},
+func (w *teller) active(verb, holder string, epoch int32, annotations map[string]string) {
+	l := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "refloat.active.plan", UID: "record", Annotations: annotations},
 		Spec: coordinationv1.LeaseSpec{HolderIdentity: &holder, LeaseTransitions: &epoch}}
 	w.say(Management, verb, "coordination.k8s.io", "leases", "n", l.Name, nil, l)
 }
@@ -38,7 +38,7 @@ func (w *teller) locks(verb string) {
 
 func (w *teller) side(verb, name string, uid types.UID, serves string) {
 	c := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: name, UID: uid, Labels: map[string]string{capi.LabelCluster: name},
-		Annotations: map[string]string{capi.AnnotationRun: "run-uid", capi.AnnotationEpoch: "1", capi.AnnotationServes: serves}}}
+		Annotations: map[string]string{capi.AnnotationRun: "run-uid", capi.AnnotationEpoch: "1", capi.AnnotationActive: serves}}}
 	w.say(Management, verb, "cluster.x-k8s.io", "clusters", "n", name, nil, c)
 }
 
@@ -53,7 +53,7 @@ func (w *teller) call(t *Takeover) {
 // are sent there.
 func failover(t *testing.T) Case {
 	w := &teller{t: t, clock: began, user: "one"}
-	known := &Takeover{Record: "refloat.serving.plan", FromPlan: "plan", ToPlan: "standby", To: "spare", Lease: "refloat-spare", Users: "users", Stopped: map[types.UID]time.Time{}}
+	known := &Takeover{Record: "refloat.active.plan", FromPlan: "plan", ToPlan: "standby", To: "spare", Lease: "refloat-spare", Users: "users", Stopped: map[types.UID]time.Time{}}
 	w.run = v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "run", UID: "run-uid", Generation: 1},
 		Spec: v1alpha1.RecoveryRunSpec{Operation: v1alpha1.OperationFailover}}
 	w.finalizers("refloat.dev/run")
@@ -69,7 +69,7 @@ func failover(t *testing.T) Case {
 		s.Previous, s.Target = &v1alpha1.Incarnation{Name: "dev", UID: "old"}, &v1alpha1.Incarnation{Name: "spare"}
 		w.enter(v1alpha1.PhaseFence)(s)
 	})
-	w.serving("create", "plan", 1, map[string]string{pendingPlan: "standby", pendingRun: "run-uid"})
+	w.active("create", "plan", 1, map[string]string{pendingPlan: "standby", pendingRun: "run-uid"})
 	w.side("patch", "dev", "old", "false")
 	w.record(func(s *v1alpha1.RecoveryRunStatus) {
 		at := w.now()
@@ -102,7 +102,7 @@ func failover(t *testing.T) Case {
 	w.say(Management, "patch", "", "configmaps", "n", "users", nil, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "users"}})
 	w.record(w.enter(v1alpha1.PhaseCommit))
 	w.side("patch", "spare", "new", "true")
-	w.serving("update", "standby", 1, map[string]string{doneBy: "run-uid"})
+	w.active("update", "standby", 1, map[string]string{doneBy: "run-uid"})
 	w.record(func(s *v1alpha1.RecoveryRunStatus) {
 		w.leave(s)
 		at := w.now()
@@ -171,7 +171,7 @@ var craftedFailovers = []struct {
 	{"one-cluster-serves", "users sent there before the fence", later("patch", "configmaps", 0, "delete", "clusters", 0)},
 	{"one-cluster-serves", "users sent there by a replaced process", again("patch", "configmaps", 0, func(e *Event) { e.User.Username = "two" })},
 	{"one-cluster-serves", "marked before the verification", later("patch", "clusters", 1, "create", "clusters", 0)},
-	{"one-cluster-serves", "the old one marked", replaced("patch", "clusters", 0, `"refloat.dev/serves":"false"`, `"refloat.dev/serves":"true"`)},
+	{"one-cluster-serves", "the old one marked", replaced("patch", "clusters", 0, `"refloat.dev/active":"false"`, `"refloat.dev/active":"true"`)},
 	{"hooks-act-once", "another key", repeated(time.Millisecond, func(c *Call) { c.Key = "other" })},
 	{"hooks-act-once", "no key", called(func(c *Call) { c.Key = "" })},
 	{"hooks-act-once", "another message", repeated(time.Millisecond, func(c *Call) { c.Raw = []byte(`{"a":1}`) })},

@@ -46,7 +46,7 @@ func onlyThePlans(h *history) []string {
 		}
 		if h.Operation == v1alpha1.OperationDrill {
 			delete(allowed, h.Cluster)
-			out.add(e.object().UID != h.LiveUID && (e.Verb != "delete" || h.doomed(e) != h.LiveUID), "%s: that is the live cluster", e)
+			out.add(e.object().UID != h.LiveUID && (e.Verb != "delete" || h.outgoing(e) != h.LiveUID), "%s: that is the live cluster", e)
 		}
 		out.add(allowed[e.name()], "%s: the run may write to %v", e, allowed)
 	}

@@ -246,13 +246,13 @@ spec: {volumes: [{name: v, secret: {secretName: s}}]}`, meta("v1", "Secret", "s"
 					"- {name: b, failurePolicy: Fail, rules: [{apiGroups: [''], resources: [secrets], operations: [DELETE]}]}\n"+
 					"- {name: c, failurePolicy: Ignore, rules: [{apiGroups: [''], resources: [secrets], operations: ['*']}]}\n"+
 					"- {name: d, failurePolicy: Fail, rules: [{apiGroups: [''], resources: [secrets], operations: ['*'], scope: Cluster}]}"),
-				widgets, meta("v1", "Secret", "s"), meta("example.com/v1", "Widget", "unlabelled"),
+				widgets, meta("v1", "Secret", "s"), meta("example.com/v1", "Widget", "unlabeled"),
 				"apiVersion: example.com/v1\nkind: Widget\nmetadata: {name: seen, namespace: default, labels: {check: 'yes'}}",
 				"apiVersion: example.com/v1\nkind: Widget\nmetadata: {name: far, namespace: kube-system, labels: {check: 'yes'}}"),
 			edges: []string{
 				"Widget.example.com default/seen after CustomResourceDefinition.apiextensions.k8s.io widgets.example.com: CRD (Hard Served)",
 				"Widget.example.com default/seen after ValidatingWebhookConfiguration.admissionregistration.k8s.io hook: webhook (Inferred Ready)",
-				"Widget.example.com default/unlabelled after CustomResourceDefinition.apiextensions.k8s.io widgets.example.com: CRD (Hard Served)",
+				"Widget.example.com default/unlabeled after CustomResourceDefinition.apiextensions.k8s.io widgets.example.com: CRD (Hard Served)",
 				"Widget.example.com kube-system/far after CustomResourceDefinition.apiextensions.k8s.io widgets.example.com: CRD (Hard Served)",
 			},
 		},

@@ -68,7 +68,7 @@ func (b *builder) binding(i int, granted map[account][]int) {
 // aggregation makes an aggregated ClusterRole wait for the roles that it selects.
 func (b *builder) aggregation() {
 	roles := b.byKind[clusterRoleKind]
-	byLabel := b.labelled(roles)
+	byLabel := b.labeled(roles)
 	for _, i := range roles {
 		for _, raw := range list(b.items[i].Unstructured.Object, "aggregationRule", "clusterRoleSelectors") {
 			selector, required, ok := parseSelector(raw)
@@ -90,7 +90,7 @@ func (b *builder) aggregation() {
 	}
 }
 
-func (s *set) labelled(items []int) map[label][]int {
+func (s *set) labeled(items []int) map[label][]int {
 	m := map[label][]int{}
 	for _, i := range items {
 		for k, v := range s.items[i].labels {

@@ -66,10 +66,10 @@ func TestCheck(t *testing.T) {
 func TestOwnKinds(t *testing.T) {
 	const definition = `{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: widgets.example.com}, spec: {group: example.com, names: {kind: Widget}, versions: [
 {name: v1, served: true, schema: {openAPIV3Schema: {type: object, properties: {spec: {type: object, properties: {
-  size: {type: integer}, port: {x-kubernetes-int-or-string: true}, colour: {type: string, nullable: true}, free: {type: object, x-kubernetes-preserve-unknown-fields: true}, labels: {type: object, additionalProperties: {type: string}}}}}}}},
+  size: {type: integer}, port: {x-kubernetes-int-or-string: true}, color: {type: string, nullable: true}, free: {type: object, x-kubernetes-preserve-unknown-fields: true}, labels: {type: object, additionalProperties: {type: string}}}}}}}},
 {name: v1alpha1, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]}}`
 	for spec, says := range map[string]string{
-		"v1, spec: {size: 3, port: http, colour: null, free: {a: [1]}, labels: {a: b}}, status: {any: thing}": "",
+		"v1, spec: {size: 3, port: http, color: null, free: {a: [1]}, labels: {a: b}}, status: {any: thing}": "",
 		"v1, spec: {port: 80}":                "",
 		"v1, spec: {size: big}":               "spec.size: expected numeric",
 		"v1, spec: {sise: 3}":                 "spec.sise: unknown field",

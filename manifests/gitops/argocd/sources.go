@@ -63,14 +63,14 @@ func (x *expansion) listed() ([]source, error) {
 		}
 		return []source{{RepoURL: url, TargetRevision: h.SyncSource.TargetBranch, Path: h.SyncSource.Path, hydrated: true}}, nil
 	case spec.Source != nil:
-		return []source{normalised(*spec.Source)}, nil
+		return []source{withoutEmptyTools(*spec.Source)}, nil
 	}
 	return nil, errors.New("has neither spec.source nor spec.sources")
 }
 
-// normalised removes empty blocks from a single source. Argo CD does this before it determines the
+// withoutEmptyTools removes empty blocks from a single source. Argo CD does this before it determines the
 // type of the source (util/argo NormalizeSource).
-func normalised(s source) source {
+func withoutEmptyTools(s source) source {
 	if s.Helm != nil && reflect.ValueOf(*s.Helm).IsZero() {
 		s.Helm = nil
 	}

@@ -136,7 +136,7 @@ func byHands(t *testing.T) []string {
 	patch(t, core("configmaps"), "tuned", "kubectl-edit", `{"data":{"value":"other"}}`)
 	patch(t, core("configmaps"), "noted", "kubectl-client-side-apply", `{"metadata":{"annotations":{"kubectl.kubernetes.io/last-applied-configuration":"{}"}}}`)
 	patch(t, deployments, "restarted", "kubectl-rollout", `{"spec":{"template":{"metadata":{"annotations":{"kubectl.kubernetes.io/restartedAt":"2026-12-01T12:00:00Z"}}}}}`)
-	patch(t, core("configmaps"), "labelled", "kubectl-label", `{"metadata":{"labels":{"team":"x"}}}`)
+	patch(t, core("configmaps"), "labeled", "kubectl-label", `{"metadata":{"labels":{"team":"x"}}}`)
 	await(t, core("serviceaccounts"), "default", []string{"metadata", "name"}, "default")
 	patch(t, core("serviceaccounts"), "default", "kubectl-patch", `{"imagePullSecrets":[{"name":"registry"}]}`)
 	patch(t, core("configmaps"), "newer", "refloat", `{"data":{"value":"what an earlier commit had"}}`)
@@ -144,7 +144,7 @@ func byHands(t *testing.T) []string {
 	patch(t, core("configmaps"), "authority", "operator", `{"data":{"ca.crt":"created by each cluster"}}`)
 	return []string{
 		"Data PersistentVolumeClaim real/data",
-		"Fields ConfigMap real/drifted", "Fields ConfigMap real/edited", "Fields ConfigMap real/labelled", "Fields ConfigMap real/tuned", "Fields Deployment.apps real/web", "Fields Secret real/argocd-secret", "Fields ServiceAccount real/default",
+		"Fields ConfigMap real/drifted", "Fields ConfigMap real/edited", "Fields ConfigMap real/labeled", "Fields ConfigMap real/tuned", "Fields Deployment.apps real/web", "Fields Secret real/argocd-secret", "Fields ServiceAccount real/default",
 		"Object ClusterRole.rbac.authorization.k8s.io by:hand", "Object ConfigMap real/mine", "Object Deployment.apps real/hand", "Object Job.batch real/once",
 		"Object Namespace stranger", "Object PersistentVolume disk", "Object PersistentVolumeClaim real/data", "Object Secret real/key", "Object Service real/door",
 	}
@@ -161,7 +161,7 @@ func createdOnly(o manifests.Object) manifests.Object {
 func TestRealCluster(t *testing.T) {
 	objects := append(testenv.Mixed(40, "loss"), testenv.Namespace("real"), testenv.Deployment("real", "web", 1), testenv.Deployment("real", "restarted", 1),
 		testenv.ConfigMap("real", "edited", "one"), testenv.ConfigMap("real", "noted", "one"),
-		testenv.ConfigMap("real", "drifted", "one"), testenv.ConfigMap("real", "labelled", "one"), testenv.ConfigMap("real", "newer", "one"),
+		testenv.ConfigMap("real", "drifted", "one"), testenv.ConfigMap("real", "labeled", "one"), testenv.ConfigMap("real", "newer", "one"),
 		testenv.ConfigMap("real", "authority", "one"), createdOnly(testenv.ConfigMap("real", "tuned", "one")), createdOnly(testenv.ConfigMap("real", "as-made", "one")), testenv.Object(object(t, `{apiVersion: v1, kind: Secret, metadata: {namespace: real, name: argocd-secret}, type: Opaque}`).Object))
 	g, err := order.Build(objects, order.Options{Simulated: true})
 	if err != nil {

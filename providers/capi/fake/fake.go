@@ -133,7 +133,7 @@ func (m *Management) create(ctx context.Context, c client.WithWatch, obj client.
 	return c.Create(ctx, obj, opts...)
 }
 
-// delete honours the UID precondition.
+// delete honors the UID precondition.
 func (m *Management) delete(ctx context.Context, c client.WithWatch, obj client.Object, opts ...client.DeleteOption) error {
 	options := (&client.DeleteOptions{}).ApplyOptions(opts)
 	if options.Preconditions != nil && options.Preconditions.UID != nil {

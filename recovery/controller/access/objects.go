@@ -18,23 +18,23 @@ import (
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
 
-// Makers returns the names of all plans for a cluster.
-func (a *Access) Makers(ctx context.Context, namespace, plan, cluster string) (map[string]bool, error) {
-	twins, err := a.Twins(ctx, namespace, plan, cluster)
+// PlanNamesOf returns the names of all plans for a cluster.
+func (a *Access) PlanNamesOf(ctx context.Context, namespace, plan, cluster string) (map[string]bool, error) {
+	sharing, err := a.SharingPlans(ctx, namespace, plan, cluster)
 	names := map[string]bool{plan: true}
-	for i := range twins {
-		names[twins[i].Name] = true
+	for i := range sharing {
+		names[sharing[i].Name] = true
 	}
 	return names, err
 }
 
-// Twins returns the other plans for a cluster. It reads the API server, because the cache may not
+// SharingPlans returns the other plans for a cluster. It reads the API server, because the cache may not
 // have the latest protection yet.
-func (a *Access) Twins(ctx context.Context, namespace, plan, cluster string) ([]v1alpha1.RecoveryPlan, error) {
-	var twins []v1alpha1.RecoveryPlan
+func (a *Access) SharingPlans(ctx context.Context, namespace, plan, cluster string) ([]v1alpha1.RecoveryPlan, error) {
+	var sharing []v1alpha1.RecoveryPlan
 	plans := &v1alpha1.RecoveryPlanList{}
-	err := a.Pages(ctx, namespace, plans, func() { twins = append(twins, gates.Twins(plans.Items, plan, cluster)...) })
-	return twins, err
+	err := a.Pages(ctx, namespace, plans, func() { sharing = append(sharing, gates.SharingPlans(plans.Items, plan, cluster)...) })
+	return sharing, err
 }
 
 // pageSize limits one response of the API server, because any user may create many of these
@@ -85,17 +85,17 @@ func Incarnation(run *v1alpha1.RecoveryRun, pinned *v1alpha1.Incarnation) capi.I
 // RunsOfSides returns the runs that created or deleted a cluster of the run's two plans, including
 // failovers of other plans. Runs that may have left something are never labeled as past.
 func (a *Access) RunsOfSides(ctx context.Context, run *v1alpha1.RecoveryRun) ([]v1alpha1.RecoveryRun, error) {
-	made, doomed := recovery.MadeSide(run).Plan, recovery.DoomedSide(run).Plan
-	selections := []client.ListOption{queue.OfPlan(made), queue.Of(v1alpha1.OperationFailover), queue.Of(v1alpha1.OperationFailback)}
-	if doomed != made {
-		selections = append(selections, queue.OfPlan(doomed))
+	incoming, outgoing := recovery.IncomingSide(run).Plan, recovery.OutgoingSide(run).Plan
+	selections := []client.ListOption{queue.OfPlan(incoming), queue.Of(v1alpha1.OperationFailover), queue.Of(v1alpha1.OperationFailback)}
+	if outgoing != incoming {
+		selections = append(selections, queue.OfPlan(outgoing))
 	}
 	seen := map[types.UID]bool{}
 	var others []v1alpha1.RecoveryRun
 	for _, selected := range selections {
 		found, err := a.RunsThat(ctx, run.Namespace, func(other *v1alpha1.RecoveryRun) bool {
-			m, d := recovery.MadeSide(other).Plan, recovery.DoomedSide(other).Plan
-			return !seen[other.UID] && (m == made || m == doomed || d == made || d == doomed)
+			m, d := recovery.IncomingSide(other).Plan, recovery.OutgoingSide(other).Plan
+			return !seen[other.UID] && (m == incoming || m == outgoing || d == incoming || d == outgoing)
 		}, selected, queue.Present())
 		if err != nil {
 			return nil, err

@@ -33,7 +33,7 @@ func (r *Budgets) Read(ctx context.Context, o recovery.Observation, phase v1alph
 	if err != nil || len(all) == 0 {
 		return nil, err
 	}
-	side := recovery.DoomedSide(o.Run)
+	side := recovery.OutgoingSide(o.Run)
 	plan, err := r.PlanNamed(ctx, o.Run.Namespace, side.Plan)
 	if err != nil {
 		return nil, err
@@ -42,13 +42,13 @@ func (r *Budgets) Read(ctx context.Context, o recovery.Observation, phase v1alph
 		return []recovery.Budget{{Budget: &all[0], Fault: recovery.Faultf("BudgetUnknown",
 			"plan %s no longer exists, so it is unknown whether TeardownBudget %s selects it; the cluster was not deleted", side.Plan, all[0].Name)}}, nil
 	}
-	twins, err := r.Twins(ctx, o.Run.Namespace, side.Plan, side.Cluster)
+	sharing, err := r.SharingPlans(ctx, o.Run.Namespace, side.Plan, side.Cluster)
 	if err != nil {
 		return nil, err
 	}
 	labels := []map[string]string{plan.Labels}
-	for i := range twins {
-		labels = append(labels, twins[i].Labels)
+	for i := range sharing {
+		labels = append(labels, sharing[i].Labels)
 	}
 	var found []recovery.Budget
 	for i := range all {
@@ -136,7 +136,7 @@ func (r *Budgets) clustersDown(ctx context.Context, b *v1alpha1.TeardownBudget, 
 
 // isReplaced reports whether the cluster of another plan is active in place of the plan's own.
 func isReplaced(p *v1alpha1.RecoveryPlan) bool {
-	return p.Status.Serving != nil && p.Status.Serving.Plan != p.Name
+	return p.Status.Active != nil && p.Status.Active.Plan != p.Name
 }
 
 // downElsewhere adds the clusters on other management clusters. What cannot be read counts as down.

@@ -29,7 +29,7 @@ type Store struct{ *access.Access }
 
 // SecretType is the type of Secrets that store CA keys. Cluster API looks for neither this
 // type nor their labels.
-const SecretType corev1.SecretType = "refloat.dev/identity"
+const SecretType corev1.SecretType = "refloat.dev/ca-keys"
 
 // Stored returns the CA keys that count for the plan and are stored outside of its cluster;
 // nil if there are none.
@@ -51,7 +51,7 @@ func (s *Store) Stored(ctx context.Context, run *v1alpha1.RecoveryRun, previous 
 		return nil, err
 	}
 	others = append(others, gone...)
-	held := steps.NewestIdentity(run, live, imported, others)
+	held := steps.NewestCAKeys(run, live, imported, others)
 	if held == nil && !live.IsZero() {
 		held = steps.KeptOf(previous.UID, others)
 	}
@@ -77,7 +77,7 @@ func (s *Store) imported(ctx context.Context, run *v1alpha1.RecoveryRun) (*steps
 }
 
 // describe describes stored CA keys, as a run records them.
-func describe(name string, id capi.Identity, at time.Time) v1alpha1.KeptCA {
+func describe(name string, id capi.CAKeys, at time.Time) v1alpha1.KeptCA {
 	return v1alpha1.KeptCA{
 		SecretName: name, Parts: slices.Sorted(maps.Keys(id)), KeptAt: metav1.NewMicroTime(at),
 		Fingerprint: steps.Fingerprint(id[string(secret.ClusterCA)][secret.TLSCrtDataName]),
@@ -85,7 +85,7 @@ func describe(name string, id capi.Identity, at time.Time) v1alpha1.KeptCA {
 }
 
 // Read reads stored CA keys. It returns a Fault if the Secret is gone or was changed.
-func (s *Store) Read(ctx context.Context, run *v1alpha1.RecoveryRun, kept *v1alpha1.KeptCA) (capi.Identity, error) {
+func (s *Store) Read(ctx context.Context, run *v1alpha1.RecoveryRun, kept *v1alpha1.KeptCA) (capi.CAKeys, error) {
 	held := &corev1.Secret{}
 	key := client.ObjectKey{Namespace: run.Namespace, Name: kept.SecretName}
 	err := s.Reader.Get(ctx, key, held)
@@ -110,7 +110,7 @@ func (s *Store) Keep(ctx context.Context, run *v1alpha1.RecoveryRun, now time.Ti
 	}
 	kept := &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{
-			Namespace: run.Namespace, Name: recovery.IdentityName(run), OwnerReferences: []metav1.OwnerReference{access.OwnedByRun(run)},
+			Namespace: run.Namespace, Name: recovery.CAKeysName(run), OwnerReferences: []metav1.OwnerReference{access.OwnedByRun(run)},
 		},
 		Type: SecretType, Data: flat(id),
 	}
@@ -122,7 +122,7 @@ func (s *Store) Keep(ctx context.Context, run *v1alpha1.RecoveryRun, now time.Ti
 
 // toKeep returns the CA keys that the preflight found elsewhere, or those of the previous
 // cluster.
-func (s *Store) toKeep(ctx context.Context, run *v1alpha1.RecoveryRun) (capi.Identity, error) {
+func (s *Store) toKeep(ctx context.Context, run *v1alpha1.RecoveryRun) (capi.CAKeys, error) {
 	if elsewhere := run.Status.CA; elsewhere != nil {
 		return s.Read(ctx, run, elsewhere)
 	}
@@ -130,12 +130,12 @@ func (s *Store) toKeep(ctx context.Context, run *v1alpha1.RecoveryRun) (capi.Ide
 }
 
 // OfCluster returns the CA keys of a live cluster, on whichever management cluster it is.
-func (s *Store) OfCluster(ctx context.Context, run *v1alpha1.RecoveryRun, inc *v1alpha1.Incarnation) (capi.Identity, error) {
+func (s *Store) OfCluster(ctx context.Context, run *v1alpha1.RecoveryRun, inc *v1alpha1.Incarnation) (capi.CAKeys, error) {
 	clusters, err := s.ClustersOf(ctx, run, inc.Name)
 	if err != nil {
 		return nil, err
 	}
-	return clusters.Identity(ctx, access.Incarnation(run, inc))
+	return clusters.CAKeys(ctx, access.Incarnation(run, inc))
 }
 
 // write writes a Secret, which an earlier attempt may have created.
@@ -182,11 +182,11 @@ func (s *Store) AddTo(ctx context.Context, o recovery.Observation, m *capi.Manif
 	if err != nil {
 		return nil, err
 	}
-	return clusters.WithIdentity(ctx, m, id, access.StampOf(o))
+	return clusters.WithCAKeys(ctx, m, id, access.StampOf(o))
 }
 
 // flat converts CA keys to the data of one Secret, with keys such as ca.tls.crt.
-func flat(id capi.Identity) map[string][]byte {
+func flat(id capi.CAKeys) map[string][]byte {
 	data := map[string][]byte{}
 	for purpose, part := range id {
 		for key, value := range part {
@@ -197,8 +197,8 @@ func flat(id capi.Identity) map[string][]byte {
 }
 
 // partsOf is the reverse of flat.
-func partsOf(data map[string][]byte) capi.Identity {
-	id := capi.Identity{}
+func partsOf(data map[string][]byte) capi.CAKeys {
+	id := capi.CAKeys{}
 	for name, value := range data {
 		purpose, key, ok := strings.Cut(name, ".")
 		if !ok {

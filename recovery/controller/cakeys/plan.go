@@ -17,13 +17,13 @@ import (
 )
 
 // Export calls OfPlan with the rights of a user.
-func Export(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan) (id capi.Identity, from string, err error) {
+func Export(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan) (id capi.CAKeys, from string, err error) {
 	return (&Store{access.ForUser(c, "")}).OfPlan(ctx, plan)
 }
 
 // OfPlan returns the CA keys of a plan's cluster, or those that the next cluster would get. from says
 // which.
-func (s *Store) OfPlan(ctx context.Context, plan *v1alpha1.RecoveryPlan) (id capi.Identity, from string, err error) {
+func (s *Store) OfPlan(ctx context.Context, plan *v1alpha1.RecoveryPlan) (id capi.CAKeys, from string, err error) {
 	clusters, err := s.ManagementOf(ctx, plan)
 	if err != nil {
 		return nil, "", err
@@ -33,7 +33,7 @@ func (s *Store) OfPlan(ctx context.Context, plan *v1alpha1.RecoveryPlan) (id cap
 		return nil, "", err
 	}
 	if obs.Exists {
-		id, err = clusters.WholeIdentity(ctx, obs.Incarnation)
+		id, err = clusters.WholeCAKeys(ctx, obs.Incarnation)
 		return id, "the CA keys of Cluster " + obs.Incarnation.String(), err
 	}
 	run := &v1alpha1.RecoveryRun{}
@@ -52,7 +52,7 @@ func (s *Store) OfPlan(ctx context.Context, plan *v1alpha1.RecoveryPlan) (id cap
 
 // Import stores CA keys for the next cluster of a plan, instead of those that were imported
 // before, and returns the name of the Secret. It is deleted with the plan.
-func Import(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, id capi.Identity) (string, error) {
+func Import(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, id capi.CAKeys) (string, error) {
 	held := &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: plan.Namespace, Name: steps.ImportedName(plan.Name),

@@ -54,7 +54,7 @@ func (s *Store) WithOrders(ctx context.Context, run *v1alpha1.RecoveryRun, m *ca
 	if run.Spec.Operation == v1alpha1.OperationDrill {
 		return m, nil
 	}
-	plan, err := s.PlanNamed(ctx, run.Namespace, recovery.MadeSide(run).Plan)
+	plan, err := s.PlanNamed(ctx, run.Namespace, recovery.IncomingSide(run).Plan)
 	if err != nil || plan == nil {
 		return m, err
 	}

@@ -29,7 +29,7 @@ func (s *Store) informStandby(ctx context.Context, run *v1alpha1.RecoveryRun) er
 	if !recovery.FailsOver(run) || run.Status.RecoveredAt == nil {
 		return nil
 	}
-	plan, err := s.PlanNamed(ctx, run.Namespace, recovery.MadeSide(run).Plan)
+	plan, err := s.PlanNamed(ctx, run.Namespace, recovery.IncomingSide(run).Plan)
 	if err != nil || plan == nil || plan.Status.FailedCommit == nil || !plan.Status.FailedCommit.Has(run.Status.Pinned.Commit, run.Status.Pinned.RebuildDigest) {
 		return err
 	}

@@ -38,7 +38,7 @@ type Body struct {
 	RunUID    types.UID `json:"runUID"`
 	Operation string    `json:"operation"`
 	Reason    string    `json:"reason,omitempty"`
-	// Epoch of the serving record. A receiver that has seen a higher one does nothing.
+	// Epoch of the active-cluster record. A receiver that has seen a higher one does nothing.
 	Epoch int64    `json:"epoch"`
 	From  hookSide `json:"from"`
 	To    hookSide `json:"to"`

@@ -35,7 +35,7 @@ func (r *Observer) lastLedger(ctx context.Context, run *v1alpha1.RecoveryRun, in
 	if inc.UID == "" || !steps.Ledgerless(inc) {
 		return nil, nil //nolint:nilnil // nothing is asked
 	}
-	plan, err := r.PlanNamed(ctx, run.Namespace, recovery.DoomedSide(run).Plan)
+	plan, err := r.PlanNamed(ctx, run.Namespace, recovery.OutgoingSide(run).Plan)
 	if err != nil || plan == nil {
 		return nil, err
 	}

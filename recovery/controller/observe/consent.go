@@ -32,7 +32,7 @@ func (r *Observer) objections(ctx context.Context, o *recovery.Observation, phas
 	return work.Parallel(ctx,
 		func() error { return r.consent(ctx, o, phase) },
 		func() (err error) { o.Budgets, err = r.Budgets.Read(ctx, known, phase); return err },
-		func() error { return r.Serving.ObserveStandIn(ctx, o, phase) },
+		func() error { return r.Active.ObserveStandIn(ctx, o, phase) },
 	)
 }
 
@@ -44,14 +44,14 @@ func (r *Observer) consent(ctx context.Context, o *recovery.Observation, phase v
 	if !asks && (!recovery.Deletes(phase) || begun) {
 		return nil
 	}
-	side := recovery.DoomedSide(o.Run)
-	makers, err := r.Makers(ctx, o.Run.Namespace, side.Plan, side.Cluster)
+	side := recovery.OutgoingSide(o.Run)
+	planNames, err := r.PlanNamesOf(ctx, o.Run.Namespace, side.Plan, side.Cluster)
 	if err != nil {
 		return err
 	}
 	return work.Parallel(ctx,
 		func() error { return r.outage(ctx, o, phase) },
-		func() error { return r.holds(ctx, o, makers) },
+		func() error { return r.holds(ctx, o, planNames) },
 		func() error {
 			if a := o.Run.Status.Approval; !asks && (a == nil || a.ApprovedAt == nil) {
 				return nil
@@ -64,12 +64,12 @@ func (r *Observer) consent(ctx context.Context, o *recovery.Observation, phase v
 
 // holds reads the holds for any plan of the cluster that the run deletes, also in the controller's
 // namespace.
-func (r *Observer) holds(ctx context.Context, o *recovery.Observation, makers map[string]bool) error {
+func (r *Observer) holds(ctx context.Context, o *recovery.Observation, planNames map[string]bool) error {
 	for _, in := range slices.Compact([]string{o.Run.Namespace, cmp.Or(r.System, o.Run.Namespace)}) {
 		holds := &v1alpha1.HoldList{}
 		err := r.Pages(ctx, in, holds, func() {
 			for _, hold := range holds.Items {
-				if hold.Covers(o.Run.Namespace, makers) {
+				if hold.Covers(o.Run.Namespace, planNames) {
 					o.Holds = append(o.Holds, hold)
 				}
 			}

@@ -14,11 +14,11 @@ import (
 	"github.com/refloat-dev/refloat/internal/serverclock"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/controller/active"
 	"github.com/refloat-dev/refloat/recovery/controller/budget"
 	"github.com/refloat-dev/refloat/recovery/controller/history"
 	"github.com/refloat-dev/refloat/recovery/controller/lock"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
-	"github.com/refloat-dev/refloat/recovery/controller/serving"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/queue"
@@ -32,7 +32,7 @@ type Observer struct {
 	Claims  *work.Claims
 	Locks   *lock.Locks
 	Budgets *budget.Budgets
-	Serving *serving.Records
+	Active  *active.Records
 	History *history.Store
 	// System is the controller's own namespace, whose holds can apply everywhere.
 	System string
@@ -82,7 +82,7 @@ func (r *Observer) underWay(ctx context.Context, o *recovery.Observation, phase 
 	err = work.Parallel(ctx,
 		func() (err error) { o.Lock, err = r.Locks.Read(ctx, known); return err },
 		func() (err error) { o.Cluster, err = r.cluster(ctx, known.Run, phase); return err },
-		func() error { return r.Serving.ObserveCommit(ctx, o, phase) },
+		func() error { return r.Active.ObserveCommit(ctx, o, phase) },
 	)
 	if err != nil {
 		return err
@@ -111,11 +111,11 @@ func (r *Observer) queued(ctx context.Context, o *recovery.Observation) (err err
 		return err
 	}
 	if gates.Automated(o.Run) && o.Plan != nil && o.Behind == "" {
-		makers, err := r.Makers(ctx, o.Run.Namespace, o.Plan.Name, o.Plan.Spec.Cluster.Name)
+		planNames, err := r.PlanNamesOf(ctx, o.Run.Namespace, o.Plan.Name, o.Plan.Spec.Cluster.Name)
 		if err != nil {
 			return err
 		}
-		if err = r.holds(ctx, o, makers); err != nil {
+		if err = r.holds(ctx, o, planNames); err != nil {
 			return err
 		}
 	}
@@ -132,7 +132,7 @@ func (r *Observer) planAndLocks(ctx context.Context, o *recovery.Observation) (e
 		o.PlanInformed = history.Informed(o.Run, o.Plan)
 	}
 	if !started && o.Plan != nil {
-		if err = r.Serving.ObserveSides(ctx, o); err != nil {
+		if err = r.Active.ObserveSides(ctx, o); err != nil {
 			return err
 		}
 	}

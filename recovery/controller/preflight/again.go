@@ -33,7 +33,7 @@ func (c *Checker) CheckAgain(ctx context.Context, run *v1alpha1.RecoveryRun, m *
 // deletion.
 func (c *Checker) stillCreatable(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
 	run = run.DeepCopy()
-	plan, err := c.PlanNamed(ctx, run.Namespace, recovery.DoomedSide(run).Plan)
+	plan, err := c.PlanNamed(ctx, run.Namespace, recovery.OutgoingSide(run).Plan)
 	if err != nil {
 		return err
 	}

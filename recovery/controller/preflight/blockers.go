@@ -14,12 +14,12 @@ import (
 // findBlockers checks the commit of a run like refloat check. All other checks of that command are already
 // part of the preflight.
 func (c *Checker) findBlockers(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
-	plan, err := c.PlanNamed(ctx, run.Namespace, recovery.MadeSide(run).Plan)
+	plan, err := c.PlanNamed(ctx, run.Namespace, recovery.IncomingSide(run).Plan)
 	if err != nil {
 		return err
 	}
 	if plan == nil {
-		return recovery.Faultf("PlanNotFound", "plan %s was deleted during the preflight; nothing else was deleted. Create the plan, then start another run", recovery.MadeSide(run).Plan)
+		return recovery.Faultf("PlanNotFound", "plan %s was deleted during the preflight; nothing else was deleted. Create the plan, then start another run", recovery.IncomingSide(run).Plan)
 	}
 	e := &evaluation{Checker: c, run: run, facts: objectives(plan, c.Clock.Now())}
 	e.rendered(f.Manifests)

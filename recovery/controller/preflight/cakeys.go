@@ -13,10 +13,10 @@ import (
 // caKeepable checks in the preflight that the CA keys can be kept. It also finds stored ones,
 // if the new cluster does not get those of the previous cluster.
 func (c *Checker) caKeepable(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
-	if !steps.KeepsIdentity(run) {
+	if !steps.KeepsCAKeys(run) {
 		return nil
 	}
-	if err := f.Manifests.Cluster.HoldsIdentity(); err != nil {
+	if err := f.Manifests.Cluster.HoldsCAKeys(); err != nil {
 		return err
 	}
 	held, err := c.CAKeys.Stored(ctx, run, f.Previous)

@@ -51,14 +51,14 @@ func (c *Checker) noLeftovers(ctx context.Context, run *v1alpha1.RecoveryRun, f 
 	if run.Spec.Operation == v1alpha1.OperationTeardown {
 		return nil
 	}
-	doomed := recovery.DoomedSide(run).Plan
+	outgoing := recovery.OutgoingSide(run).Plan
 	others, err := c.RunsOfSides(ctx, run)
 	if err != nil {
 		return err
 	}
 	left := steps.LeftSince(run, others)
 	if len(left) > 0 && f.Previous != nil && run.Spec.Operation != v1alpha1.OperationDrill {
-		plan, err := c.PlanNamed(ctx, run.Namespace, doomed)
+		plan, err := c.PlanNamed(ctx, run.Namespace, outgoing)
 		if err != nil {
 			return err
 		}

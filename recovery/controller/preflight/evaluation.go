@@ -68,7 +68,7 @@ type step struct {
 
 // lookUps are the steps that are also part of a preflight, which stops at the first fault.
 var lookUps = []step{
-	{checkEach, readiness.CheckServing, (*evaluation).serves},
+	{checkEach, readiness.CheckActive, (*evaluation).serves},
 	{checkEach, readiness.CheckSecrets, (*evaluation).lookUpSecrets},
 	{checkEach, readiness.CheckBootstrapSecrets, (*evaluation).lookUpBootstrapSecrets},
 	{renderLimit, readiness.CheckGit, (*evaluation).probe},
@@ -133,7 +133,7 @@ func objectives(plan *v1alpha1.RecoveryPlan, now time.Time) readiness.Facts {
 // serves checks the plan itself: a rebuild is refused while another plan's cluster is active in its
 // place.
 func (e *evaluation) serves(ctx context.Context) error {
-	fault, err := e.Serving.Replaced(ctx, e.Client, e.run.Namespace, e.run.Spec.PlanRef.Name, e.run.Status.Pinned.Plan.Cluster.Name)
+	fault, err := e.Active.Replaced(ctx, e.Client, e.run.Namespace, e.run.Spec.PlanRef.Name, e.run.Status.Pinned.Plan.Cluster.Name)
 	if err == nil && fault != nil {
 		return fault
 	}
@@ -282,7 +282,7 @@ func (e *evaluation) failing(ctx context.Context) error {
 	if e.facts.Rendered == nil {
 		return nil
 	}
-	plan, rendered := recovery.MadeSide(e.run).Plan, e.facts.Rendered
+	plan, rendered := recovery.IncomingSide(e.run).Plan, e.facts.Rendered
 	found, err := e.RunsThat(ctx, e.run.Namespace, func(run *v1alpha1.RecoveryRun) bool {
 		if run.Spec.PlanRef.Name != plan || run.Spec.Operation != v1alpha1.OperationDrill {
 			return false

@@ -62,7 +62,7 @@ func (c *Checker) findStandby(ctx context.Context, run *v1alpha1.RecoveryRun, f 
 	if fault := recovery.AsFault(err); fault == nil || fault.Reason != "StandbyDiffers" && fault.Reason != "StandbyNotReady" {
 		return err
 	}
-	failed, readErr := c.Serving.OpenedBy(ctx, run)
+	failed, readErr := c.Active.OpenedBy(ctx, run)
 	if readErr != nil {
 		return readErr
 	}
@@ -106,7 +106,7 @@ func (c *Checker) usable(ctx context.Context, clusters *capi.Clusters, run *v1al
 	unusable := func(err error) error {
 		return recovery.Faultf("StandbyNotReady", "standby Cluster %s cannot take over: %v; nothing was fenced. %s", obs.Incarnation, err, remedy(run))
 	}
-	if ok, why := obs.Serving(); !ok {
+	if ok, why := obs.Reachable(); !ok {
 		return nil, unusable(fmt.Errorf("waiting for %s", why))
 	}
 	config, err := clusters.Connect(ctx, obs.Incarnation)

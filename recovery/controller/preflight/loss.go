@@ -116,7 +116,7 @@ func (c *Checker) findLoss(ctx context.Context, run *v1alpha1.RecoveryRun, previ
 	if err != nil {
 		return none, err
 	}
-	plan := recovery.DoomedPlan(run)
+	plan := recovery.OutgoingPlan(run)
 	bounded, cancel := context.WithTimeout(ctx, lossTimeout)
 	defer cancel()
 	target, lent := c.Readable(bounded, config, previous)
@@ -167,8 +167,8 @@ func reached(ctx context.Context, run *v1alpha1.RecoveryRun, clusters *capi.Clus
 // acceptedLoss returns the last accepted list of the plan; nil if there is none or it is invalid,
 // which the note says. Then all losses count.
 func (c *Checker) acceptedLoss(ctx context.Context, run *v1alpha1.RecoveryRun) (accepted *loss.Accepted, note string, err error) {
-	side := recovery.DoomedSide(run)
-	if recovery.DoomedPlan(run).Teardown.Loss.Policy != v1alpha1.LossRefuseIfNew {
+	side := recovery.OutgoingSide(run)
+	if recovery.OutgoingPlan(run).Teardown.Loss.Policy != v1alpha1.LossRefuseIfNew {
 		return nil, "", nil
 	}
 	held := &corev1.ConfigMap{}

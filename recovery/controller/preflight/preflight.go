@@ -10,10 +10,10 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/controller/active"
 	"github.com/refloat-dev/refloat/recovery/controller/cakeys"
 	"github.com/refloat-dev/refloat/recovery/controller/hooks"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
-	"github.com/refloat-dev/refloat/recovery/controller/serving"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/gates"
@@ -25,7 +25,7 @@ type Checker struct {
 	Engine   engine.Engine
 	Renderer *rendering.Renderer
 	CAKeys   *cakeys.Store
-	Serving  *serving.Records
+	Active   *active.Records
 	Hooks    *hooks.Caller
 	// Work remembers how long a cluster has not answered.
 	Work *work.Pool
@@ -142,7 +142,7 @@ func (c *Checker) all(ctx context.Context, run *v1alpha1.RecoveryRun, f *Finding
 }
 
 func (c *Checker) findPrevious(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) (err error) {
-	plan := recovery.DoomedPlan(run)
+	plan := recovery.OutgoingPlan(run)
 	f.Previous, err = c.Previous(ctx, run, plan)
 	if capi.Silent(err) && recovery.FailsOver(run) && !recovery.Graceful(run) && ctx.Err() == nil {
 		f.lost(run, err)

@@ -138,11 +138,11 @@ func (c *Checker) mayDelete(ctx context.Context, run *v1alpha1.RecoveryRun, plan
 	if fault := gates.Overtaken(run, obs); fault != nil {
 		return fault
 	}
-	twins, err := c.Twins(ctx, run.Namespace, recovery.DoomedSide(run).Plan, plan.Cluster.Name)
+	sharing, err := c.SharingPlans(ctx, run.Namespace, recovery.OutgoingSide(run).Plan, plan.Cluster.Name)
 	if err != nil {
 		return err
 	}
-	if fault := gates.JudgeTwins(twins, plan.Teardown.Policy); fault != nil {
+	if fault := gates.JudgeSharingPlans(sharing, plan.Teardown.Policy); fault != nil {
 		return fault
 	}
 	return nil

@@ -64,8 +64,8 @@ func (c *Checker) dryRunCluster(ctx context.Context, run *v1alpha1.RecoveryRun) 
 	}
 	ctx, cancel := context.WithTimeout(ctx, stageLimit)
 	defer cancel()
-	plan := &v1alpha1.RecoveryPlan{Spec: recovery.DoomedPlan(run)}
-	plan.Namespace, plan.Name = run.Namespace, recovery.DoomedSide(run).Plan
+	plan := &v1alpha1.RecoveryPlan{Spec: recovery.OutgoingPlan(run)}
+	plan.Namespace, plan.Name = run.Namespace, recovery.OutgoingSide(run).Plan
 	config, inc, err := c.Live(ctx, plan)
 	if err != nil || config == nil || c.Lend == nil {
 		return config, err

@@ -15,7 +15,7 @@ func DrainKey(run *v1alpha1.RecoveryRun) (Key, bool) {
 	if !recovery.Deletes(phase) && phase != v1alpha1.PhaseCleanup {
 		return Key{}, false
 	}
-	if inc := recovery.Doomed(run); inc != nil && inc.Drain != nil {
+	if inc := recovery.Outgoing(run); inc != nil && inc.Drain != nil {
 		return DrainingKey(run.UID, phase), true
 	}
 	return SurveyKey(run.UID, phase), true

@@ -146,7 +146,7 @@ func (b *board) remade(key client.ObjectKey, at time.Time) {
 	b.made[key] = at
 }
 
-type judgement struct {
+type judgment struct {
 	verdict detection.Verdict
 	barrier detection.Barrier
 	// doubted is true when an observer sees the cluster alive. The time that it must be dead
@@ -161,7 +161,7 @@ type judgement struct {
 
 // judge stores the verdict about a policy's cluster. It returns the policy's breaker, and since
 // when failures of the cluster count.
-func (b *board) judge(key client.ObjectKey, j judgement, now time.Time) (detection.Breaker, time.Time) {
+func (b *board) judge(key client.ObjectKey, j judgment, now time.Time) (detection.Breaker, time.Time) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	own := b.breakers[key]

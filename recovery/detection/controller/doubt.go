@@ -48,7 +48,7 @@ func doubted(policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan, plans
 		if p.Name == makes && c != nil && c.Status == metav1.ConditionFalse && c.ObservedGeneration == p.Generation {
 			return fmt.Sprintf("the cluster of RecoveryPlan %s cannot be created: %s", makes, c.Message)
 		}
-		s := p.Status.Serving
+		s := p.Status.Active
 		if p.Name != plan.Name && s != nil && makes != plan.Name && (s.Plan == makes || s.Plan == plan.Name) {
 			return fmt.Sprintf("RecoveryPlan %s is active for RecoveryPlan %s, and can take part in the failovers of only one plan", s.Plan, p.Name)
 		}
@@ -81,14 +81,14 @@ var judged = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		return false
 	}
 	said := func(p *v1alpha1.RecoveryPlan) string {
-		c, serving := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionRecoverable), ""
-		if p.Status.Serving != nil {
-			serving = p.Status.Serving.Plan
+		c, active := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionRecoverable), ""
+		if p.Status.Active != nil {
+			active = p.Status.Active.Plan
 		}
 		if c == nil {
-			return serving
+			return active
 		}
-		return serving + " " + string(c.Status) + c.Message
+		return active + " " + string(c.Status) + c.Message
 	}
 	return said(before) != said(after)
 }}

@@ -310,7 +310,7 @@ func TestReports(t *testing.T) {
 	p := w.policy("prod", func(s *v1alpha1.FailoverPolicySpec) {
 		s.Unhealthy.Signals = []v1alpha1.Signal{{Name: "told", Webhook: &v1alpha1.WebhookSignal{SecretRef: v1alpha1.LocalSecretReference{Name: "key"}}}}
 	})
-	w.until(p, "watched", has(v1alpha1.ConditionClusterHealthy, "NotKnown"))
+	w.until(p, "watched", has(v1alpha1.ConditionClusterHealthy, "Unknown"))
 	send := func(signal string, body []byte, id, signature string) int {
 		t.Helper()
 		request, err := http.NewRequestWithContext(t.Context(), http.MethodPost, fmt.Sprintf("http://%s/signals/%s/prod/%s", address, w.ns, signal), bytes.NewReader(body))

@@ -66,7 +66,7 @@ func (r *Reconciler) observe(ctx context.Context, policy *v1alpha1.FailoverPolic
 	}
 	o.Samples = r.samples(policy, seen, o.Now)
 	armed := meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionArmed)
-	o.Breaker, o.From = r.board.judge(key, judgement{
+	o.Breaker, o.From = r.board.judge(key, judgment{
 		verdict: detection.Judge(o.Samples, int(policy.Spec.Unhealthy.Quorum)), barrier: o.Barrier, doubted: detection.SeenAlive(o.Sightings),
 		open: armed != nil && armed.Reason == detection.ReasonBreakerOpen, rule: policy.Spec.Breaker,
 		automatic: policy.Spec.Mode == v1alpha1.FailoverAutomatic,
@@ -248,8 +248,8 @@ func (r *Reconciler) holds(ctx context.Context, plan *v1alpha1.RecoveryPlan, now
 		return nil, fmt.Errorf("list plans: %w", err)
 	}
 	about := map[string]bool{plan.Name: true}
-	for _, twin := range gates.Twins(plans.Items, plan.Name, plan.Spec.Cluster.Name) {
-		about[twin.Name] = true
+	for _, other := range gates.SharingPlans(plans.Items, plan.Name, plan.Spec.Cluster.Name) {
+		about[other.Name] = true
 	}
 	var found []v1alpha1.Hold
 	for _, in := range slices.Compact([]string{plan.Namespace, cmp.Or(r.System, plan.Namespace)}) {
@@ -268,10 +268,10 @@ func (r *Reconciler) holds(ctx context.Context, plan *v1alpha1.RecoveryPlan, now
 
 // ofCluster returns a barrier that follows from the state of the cluster.
 func ofCluster(plan *v1alpha1.RecoveryPlan, seen capi.Observation, now time.Time) detection.Barrier {
-	serving := plan.Status.Serving
+	active := plan.Status.Active
 	switch {
-	case serving != nil && serving.Plan != plan.Name:
-		return bar("NotServing", "the cluster of plan %s is active instead; to return to this one: refloat failback %s", serving.Plan, plan.Name)
+	case active != nil && active.Plan != plan.Name:
+		return bar("NotActive", "the cluster of plan %s is active instead; to return to this one: refloat failback %s", active.Plan, plan.Name)
 	case !seen.DeletingSince.IsZero():
 		return bar("Deleting", "Cluster %s is being deleted", seen.Name)
 	case seen.Paused:

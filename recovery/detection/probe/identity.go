@@ -19,13 +19,13 @@ func Records(reader client.Reader) capi.Records {
 		known := capi.Recorded{}
 		// An unfinished run may not have recorded the UID of its Cluster yet.
 		for _, which := range []client.ListOption{queue.ThatMade(inc.UID), queue.Unfinished()} {
-			makers := &v1alpha1.RecoveryRunList{}
-			if err := reader.List(ctx, makers, client.InNamespace(inc.Namespace), which); err != nil {
+			runs := &v1alpha1.RecoveryRunList{}
+			if err := reader.List(ctx, runs, client.InNamespace(inc.Namespace), which); err != nil {
 				return known, fmt.Errorf("list the runs that created clusters: %w", err)
 			}
-			for i := range makers.Items {
-				t := makers.Items[i].Status.Target
-				if t == nil || t.Name != inc.Name || t.UID != inc.UID && (t.UID != "" || makers.Items[i].UID != by) {
+			for i := range runs.Items {
+				t := runs.Items[i].Status.Target
+				if t == nil || t.Name != inc.Name || t.UID != inc.UID && (t.UID != "" || runs.Items[i].UID != by) {
 					continue
 				}
 				known.Made = true
@@ -41,12 +41,12 @@ func Records(reader client.Reader) capi.Records {
 
 // Identity returns the kube-system UID that runs recorded for an incarnation; empty when none did.
 func Identity(ctx context.Context, reader client.Reader, inc capi.Incarnation) (types.UID, error) {
-	makers := &v1alpha1.RecoveryRunList{}
-	if err := reader.List(ctx, makers, client.InNamespace(inc.Namespace), queue.ThatMade(inc.UID)); err != nil {
+	runs := &v1alpha1.RecoveryRunList{}
+	if err := reader.List(ctx, runs, client.InNamespace(inc.Namespace), queue.ThatMade(inc.UID)); err != nil {
 		return "", fmt.Errorf("list the runs that created clusters: %w", err)
 	}
-	for i := range makers.Items {
-		if t := makers.Items[i].Status.Target; t != nil && t.KubeSystemUID != "" {
+	for i := range runs.Items {
+		if t := runs.Items[i].Status.Target; t != nil && t.KubeSystemUID != "" {
 			return t.KubeSystemUID, nil
 		}
 	}

@@ -48,10 +48,10 @@ func (by adviser) halfway(run *v1alpha1.RecoveryRun) []string {
 func (by adviser) ofTakeover(run *v1alpha1.RecoveryRun) []string {
 	order := "then start the failover again: " + by.takeover(run)
 	switch run.Status.Failure.Reason {
-	case "NotServing":
+	case "NotActive":
 		return []string{"to return to the cluster of this plan: " + by.refloat("failback", run.Spec.PlanRef.Name)}
-	case "AlreadyServing", "TransitionOpen", "NoFailover":
-		return []string{"see which plan is active: kubectl get recoveryplan " + run.Spec.PlanRef.Name + " -n " + run.Namespace + " -o yaml (status.serving)"}
+	case "AlreadyActive", "TransitionOpen", "NoFailover":
+		return []string{"see which plan is active: kubectl get recoveryplan " + run.Spec.PlanRef.Name + " -n " + run.Namespace + " -o yaml (status.active)"}
 	case recovery.ReasonLivesAgain:
 		return []string{"to keep the old cluster active: " + by.undo(run), "to fail over anyway: " + by.takeover(run)}
 	case "SameCluster":
@@ -60,8 +60,8 @@ func (by adviser) ofTakeover(run *v1alpha1.RecoveryRun) []string {
 		return []string{"see what differs: " + by.refloat("verify", "PLAN"), "or delete the standby: " + by.refloat("teardown", "PLAN"), order}
 	case "SwitchFailed", "SwitchInvalid", "RollBackFailed", "HookFailed":
 		return []string{"fix the hook or directory in the message: spec.failover of plan " + run.Spec.PlanRef.Name, order + " (completed steps are not repeated)"}
-	case "ServingChanged", "ServingUnreadable", "RolledBack", "FailoverUnknown":
-		return []string{"before you start another run, see which plan is active: kubectl get leases " + failover.ServingName(run.Spec.PlanRef.Name) + " -n " + run.Namespace + " -o yaml"}
+	case "ActiveChanged", "ActiveUnknown", "RolledBack", "FailoverUnknown":
+		return []string{"before you start another run, see which plan is active: kubectl get leases " + failover.ActiveLeaseName(run.Spec.PlanRef.Name) + " -n " + run.Namespace + " -o yaml"}
 	}
 	return nil
 }

@@ -54,7 +54,7 @@ func (by adviser) remedies(run *v1alpha1.RecoveryRun) []string {
 	case "WouldLose", "LossUnknown", "LeftoverCollides", "ClassInUse", "AddonInUse", "DrainInterrupted", "BudgetExceeded", "BudgetInvalid", "BudgetUnknown":
 		return fix(by.beforeDeletion(run)...)
 	case recovery.ReasonUnrecoverable:
-		plan := recovery.MadeSide(run).Plan
+		plan := recovery.IncomingSide(run).Plan
 		return []string{"see all blockers: " + by.refloat("check", plan, "--now"), "fix them, " + by.again(run) + " (to delete the cluster anyway, add --force-unrecoverable --reason …)"}
 	case "ForeignCluster", "ClusterPaused", "IdentityChanged", "ClusterVanished", "ClusterDeleted", "OlderCluster", "StaleKubeconfig":
 		return fix(by.aboutCluster(run)...)
@@ -77,10 +77,10 @@ func (by adviser) aboutCluster(run *v1alpha1.RecoveryRun) []string {
 	case f.Reason == "ClusterPaused":
 		return []string{"unpause the Cluster: spec.paused and the annotation cluster.x-k8s.io/paused"}
 	case f.Reason == "IdentityChanged" && strings.Contains(f.Message, "-kubeconfig") && run.Status.Pinned != nil:
-		doomed := recovery.DoomedSide(run)
+		outgoing := recovery.OutgoingSide(run)
 		return []string{
-			"if the kubeconfig Secret is wrong, delete it; Cluster API recreates it: kubectl delete secret " + doomed.Cluster + "-kubeconfig -n " + run.Namespace,
-			"if the cluster lost its data, rebuild it: " + by.refloat("rebuild", doomed.Plan, "--ungraceful"),
+			"if the kubeconfig Secret is wrong, delete it; Cluster API recreates it: kubectl delete secret " + outgoing.Cluster + "-kubeconfig -n " + run.Namespace,
+			"if the cluster lost its data, rebuild it: " + by.refloat("rebuild", outgoing.Plan, "--ungraceful"),
 		}
 	}
 	return []string{"find out who else changes this cluster; Refloat did not change it"}
@@ -131,7 +131,7 @@ func (by adviser) beforeDeletion(run *v1alpha1.RecoveryRun) []string {
 	plan := run.Spec.PlanRef.Name
 	switch reason := run.Status.Failure.Reason; reason {
 	case "LeftoverCollides":
-		return []string{"release the resource in the message manually, and add its ID as leftover to spec.teardown.loss.waivers of plan " + recovery.MadeSide(run).Plan}
+		return []string{"release the resource in the message manually, and add its ID as leftover to spec.teardown.loss.waivers of plan " + recovery.IncomingSide(run).Plan}
 	case "ClassInUse":
 		return []string{"move the ClusterClass, its templates and their Secrets out of spec.cluster.path of the plan, and apply them separately",
 			"keep the ClusterClass when the Cluster is deleted: " + releaseClass(run)}
@@ -145,7 +145,7 @@ func (by adviser) beforeDeletion(run *v1alpha1.RecoveryRun) []string {
 		return []string{"fix or delete the budget in the message: kubectl get teardownbudgets -n " + run.Namespace}
 	default:
 		if run.Status.Pinned != nil {
-			plan = recovery.DoomedSide(run).Plan // a failback deletes the cluster of another plan
+			plan = recovery.OutgoingSide(run).Plan // a failback deletes the cluster of another plan
 		}
 		if reason == "LossUnknown" && recovery.FailsOver(run) {
 			return []string{"if the cluster works, fix access to it and check again: " + by.refloat("loss", plan), "if the cluster is dead, start this run again with --ungraceful"}

@@ -203,7 +203,7 @@ func TestExplain(t *testing.T) {
 		"a failover called off":       {fails(takesOver(v1alpha1.PhaseFence, nil), "Cancelled", "the run was cancelled: not today"), why.Interrupted, "not today", "may or may not be fenced", "refloat failback dev"},
 		"a standby":                   {fails(takesOver(v1alpha1.PhasePreflight, func(run *v1alpha1.RecoveryRun) { run.Status.Failover.Epoch = 0 }), "StandbyDiffers", "1 of 9"), why.Failed, "1 of 9", "nothing was fenced", "refloat teardown PLAN"},
 		"a failback from the unknown": {fails(takesOver(v1alpha1.PhasePreflight, func(run *v1alpha1.RecoveryRun) { run.Status.Failover.Epoch = 0 }), "LossUnknown", "data loss unknown"), why.Refused, "data loss unknown", "nothing was fenced", "start this run again with --ungraceful"},
-		"another plan is active":      {fails(in(rebuild), "NotServing", "plan other has been active"), why.Refused, "plan other has been active", "has finished", "refloat failback dev"},
+		"another plan is active":      {fails(in(rebuild), "NotActive", "plan other has been active"), why.Refused, "plan other has been active", "has finished", "refloat failback dev"},
 		"done": {func() *v1alpha1.RecoveryRun {
 			run := in(teardown, v1alpha1.PhaseTeardown)
 			recovery.RecordFinish(run, t0)
@@ -267,7 +267,7 @@ func TestCommandsNameTheNamespace(t *testing.T) {
 		"loss":       fails(untouched, "WouldLose", "1 object"),
 		"failover":   fails(takesOver(v1alpha1.PhaseSwitch, nil), "SwitchFailed", "500"),
 		"commit":     waits(takesOver(v1alpha1.PhaseCommit, nil), "a decision"),
-		"serving":    fails(in(rebuild), "NotServing", "plan other has been active"),
+		"serving":    fails(in(rebuild), "NotActive", "plan other has been active"),
 		"withdrawn":  withdrawnProposal("Cancelled"),
 		"drill":      fails(in(drill, v1alpha1.PhasePreflight), "DrillRefused", "a Secret"),
 		"no defects": fails(in(rebuild, v1alpha1.PhasePreflight), "InternalError", "bug in Refloat"),

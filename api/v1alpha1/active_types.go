@@ -5,9 +5,9 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// ServingStatus shows which plan is active for a primary plan. Refloat decides by the Lease
-// refloat.serving.PLAN, not by this copy.
-type ServingStatus struct {
+// ActiveStatus shows which plan is active for a primary plan. Refloat decides by the Lease
+// refloat.active.PLAN, not by this copy.
+type ActiveStatus struct {
 	// Plan and Cluster are the names of the active plan and its Cluster.
 	Plan    string `json:"plan"`
 	Cluster string `json:"cluster"`

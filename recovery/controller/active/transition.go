@@ -1,4 +1,4 @@
-package serving
+package active
 
 import (
 	"context"
@@ -18,9 +18,9 @@ import (
 	"github.com/refloat-dev/refloat/recovery/failover"
 )
 
-// transition changes the serving record, if no other process changed it. change returns done if
+// transition changes the active-cluster record, if no other process changed it. change returns done if
 // this run already made the change; then nothing is written.
-func (r *Records) transition(ctx context.Context, o recovery.Observation, change func(lease *coordinationv1.Lease, s *recovery.Serving) (done bool, err error)) (int64, error) {
+func (r *Records) transition(ctx context.Context, o recovery.Observation, change func(lease *coordinationv1.Lease, s *recovery.Active) (done bool, err error)) (int64, error) {
 	run := o.Run
 	if err := r.OwnsRun(ctx, o); err != nil {
 		return 0, err
@@ -31,8 +31,8 @@ func (r *Records) transition(ctx context.Context, o recovery.Observation, change
 	}
 	found := lease != nil
 	if !found {
-		s = &recovery.Serving{Plan: run.Spec.PlanRef.Name}
-		lease = &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: run.Namespace, Name: failover.ServingName(run.Spec.PlanRef.Name)}}
+		s = &recovery.Active{Plan: run.Spec.PlanRef.Name}
+		lease = &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: run.Namespace, Name: failover.ActiveLeaseName(run.Spec.PlanRef.Name)}}
 	}
 	if lease.Annotations == nil {
 		lease.Annotations = map[string]string{}
@@ -53,16 +53,16 @@ func (r *Records) transition(ctx context.Context, o recovery.Observation, change
 	return int64(*lease.Spec.LeaseTransitions), nil
 }
 
-// Begin begins the transition in the serving record and marks the active cluster, before that
+// Begin begins the transition in the active-cluster record and marks the active cluster, before that
 // cluster is touched. It returns the new epoch.
 func (r *Records) Begin(ctx context.Context, o recovery.Observation) (int64, error) {
 	run, f := o.Run, o.Run.Status.Failover
-	epoch, err := r.transition(ctx, o, func(lease *coordinationv1.Lease, s *recovery.Serving) (bool, error) {
+	epoch, err := r.transition(ctx, o, func(lease *coordinationv1.Lease, s *recovery.Active) (bool, error) {
 		if s.PendingRun == run.UID {
 			return true, nil
 		}
 		if s.Epoch != f.FoundEpoch {
-			return false, recovery.Faultf("ServingChanged", "the active cluster of plan %s changed during the preflight (epoch %d, not %d); start another run", run.Spec.PlanRef.Name, s.Epoch, f.FoundEpoch)
+			return false, recovery.Faultf("ActiveChanged", "the active cluster of plan %s changed during the preflight (epoch %d, not %d); start another run", run.Spec.PlanRef.Name, s.Epoch, f.FoundEpoch)
 		}
 		idle, err := r.stillIdle(ctx, run, s)
 		if err != nil {
@@ -72,7 +72,7 @@ func (r *Records) Begin(ctx context.Context, o recovery.Observation) (int64, err
 		lease.Spec.HolderIdentity, lease.Spec.LeaseTransitions = &f.From.Plan, &next
 		a := lease.Annotations
 		a[annotationPendingIdle] = strconv.FormatBool(idle)
-		a[annotationServingCluster] = f.From.Cluster
+		a[annotationActiveCluster] = f.From.Cluster
 		a[annotationPending], a[annotationPendingRun], a[annotationPendingUID] = f.To.Plan, run.Name, string(run.UID)
 		a[annotationPendingDigest], a[annotationPendingSince] = run.Status.Pinned.ClusterDigest, run.Status.StartedAt.UTC().Format(time.RFC3339Nano)
 		return false, nil
@@ -82,7 +82,7 @@ func (r *Records) Begin(ctx context.Context, o recovery.Observation) (int64, err
 	}
 	// A management cluster that was lost with the cluster does not block the failover, because the
 	// record itself is here.
-	if err := r.markServing(ctx, run, run.Status.Previous, epoch, false); err != nil && !capi.Silent(err) {
+	if err := r.markActive(ctx, run, run.Status.Previous, epoch, false); err != nil && !capi.Silent(err) {
 		return 0, err
 	}
 	return epoch, nil
@@ -90,7 +90,7 @@ func (r *Records) Begin(ctx context.Context, o recovery.Observation) (int64, err
 
 // stillIdle reports whether the same transition was begun before and created nothing for the new
 // cluster. However often it is begun, undoing it must not touch that cluster.
-func (r *Records) stillIdle(ctx context.Context, run *v1alpha1.RecoveryRun, s *recovery.Serving) (bool, error) {
+func (r *Records) stillIdle(ctx context.Context, run *v1alpha1.RecoveryRun, s *recovery.Active) (bool, error) {
 	to := run.Status.Failover.To.Plan
 	if s.Pending != to {
 		return false, nil
@@ -103,14 +103,14 @@ func (r *Records) stillIdle(ctx context.Context, run *v1alpha1.RecoveryRun, s *r
 	return err == nil && plan != nil && failover.Idle(plan, s, to, opened), err
 }
 
-// markServing sets the mark on a Cluster, if it still exists.
-func (r *Records) markServing(ctx context.Context, run *v1alpha1.RecoveryRun, inc *v1alpha1.Incarnation, epoch int64, serves bool) error {
+// markActive sets the mark on a Cluster, if it still exists.
+func (r *Records) markActive(ctx context.Context, run *v1alpha1.RecoveryRun, inc *v1alpha1.Incarnation, epoch int64, serves bool) error {
 	if inc == nil || inc.UID == "" {
 		return nil
 	}
 	clusters, err := r.ClustersOf(ctx, run, inc.Name)
 	if err == nil {
-		err = clusters.MarkServing(ctx, access.Incarnation(run, inc), epoch, serves)
+		err = clusters.MarkActive(ctx, access.Incarnation(run, inc), epoch, serves)
 	}
 	var gone *capi.NotFoundError
 	if errors.As(err, &gone) {
@@ -122,7 +122,7 @@ func (r *Records) markServing(ctx context.Context, run *v1alpha1.RecoveryRun, in
 // Commit ends the transition with the new cluster active.
 func (r *Records) Commit(ctx context.Context, o recovery.Observation) error {
 	f, target := o.Run.Status.Failover, o.Run.Status.Target
-	if err := r.markServing(ctx, o.Run, target, f.Epoch, true); err != nil {
+	if err := r.markActive(ctx, o.Run, target, f.Epoch, true); err != nil {
 		return err
 	}
 	return r.endTransition(ctx, o, f.To, target.UID, f.Epoch)
@@ -131,10 +131,10 @@ func (r *Records) Commit(ctx context.Context, o recovery.Observation) error {
 // RollBack ends the transition with the old cluster active, under a new epoch.
 func (r *Records) RollBack(ctx context.Context, o recovery.Observation) error {
 	f, previous := o.Run.Status.Failover, o.Run.Status.Previous
-	if err := r.markServing(ctx, o.Run, o.Run.Status.Target, f.Epoch+1, false); err != nil {
+	if err := r.markActive(ctx, o.Run, o.Run.Status.Target, f.Epoch+1, false); err != nil {
 		return err
 	}
-	if err := r.markServing(ctx, o.Run, previous, f.Epoch+1, true); err != nil {
+	if err := r.markActive(ctx, o.Run, previous, f.Epoch+1, true); err != nil {
 		return err
 	}
 	return r.endTransition(ctx, o, f.From, previous.UID, f.Epoch+1)
@@ -143,18 +143,18 @@ func (r *Records) RollBack(ctx context.Context, o recovery.Observation) error {
 // endTransition records which cluster is active, also in the plan's status.
 func (r *Records) endTransition(ctx context.Context, o recovery.Observation, side v1alpha1.FailoverSide, uid types.UID, epoch int64) error {
 	run, at := o.Run, metav1.NewMicroTime(o.Now)
-	_, err := r.transition(ctx, o, func(lease *coordinationv1.Lease, s *recovery.Serving) (bool, error) {
+	_, err := r.transition(ctx, o, func(lease *coordinationv1.Lease, s *recovery.Active) (bool, error) {
 		if s.Done == run.UID && s.Pending == "" && s.Epoch == epoch {
 			return true, nil
 		}
 		if s.PendingRun != run.UID || s.Epoch != run.Status.Failover.Epoch {
-			return false, recovery.Faultf("ServingChanged", "another run changed the active cluster of plan %s (epoch %d, run %s), so this run ends", run.Spec.PlanRef.Name, s.Epoch, s.PendingName)
+			return false, recovery.Faultf("ActiveChanged", "another run changed the active cluster of plan %s (epoch %d, run %s), so this run ends", run.Spec.PlanRef.Name, s.Epoch, s.PendingName)
 		}
 		next := int32(epoch)
 		lease.Spec.HolderIdentity, lease.Spec.LeaseTransitions, lease.Spec.AcquireTime = &side.Plan, &next, &at
 		a := lease.Annotations
-		a[annotationServingCluster], a[annotationServingUID] = side.Cluster, string(uid)
-		a[annotationServingRun], a[annotationServingDone] = run.Name, string(run.UID)
+		a[annotationActiveCluster], a[annotationActiveUID] = side.Cluster, string(uid)
+		a[annotationActiveRun], a[annotationActiveDone] = run.Name, string(run.UID)
 		for _, key := range []string{annotationPending, annotationPendingRun, annotationPendingUID, annotationPendingDigest, annotationPendingSince, annotationPendingIdle} {
 			delete(a, key)
 		}
@@ -167,10 +167,10 @@ func (r *Records) endTransition(ctx context.Context, o recovery.Observation, sid
 	if err != nil || plan == nil {
 		return err
 	}
-	if told := plan.Status.Serving; told != nil && told.Epoch >= epoch {
+	if told := plan.Status.Active; told != nil && told.Epoch >= epoch {
 		return nil
 	}
-	plan.Status.Serving = &v1alpha1.ServingStatus{Plan: side.Plan, Cluster: side.Cluster, UID: uid, Epoch: epoch, Since: at, Run: run.Name}
+	plan.Status.Active = &v1alpha1.ActiveStatus{Plan: side.Plan, Cluster: side.Cluster, UID: uid, Epoch: epoch, Since: at, Run: run.Name}
 	if err := r.Client.Status().Update(ctx, plan); err != nil {
 		return fmt.Errorf("record the active cluster in the status of plan %s: %w", plan.Name, err)
 	}

@@ -10,16 +10,16 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 )
 
-// Maker returns the run whose commit a live Cluster is compared with: the last one that verified
+// LastApplied returns the run whose commit a live Cluster is compared with: the last one that verified
 // it, otherwise the last one that worked on it. It returns nil if no known run applied anything to
 // this Cluster. Drills have their own Clusters.
-func Maker(runs []v1alpha1.RecoveryRun, plan string, cluster types.UID) *v1alpha1.RecoveryRun {
+func LastApplied(runs []v1alpha1.RecoveryRun, plan string, cluster types.UID) *v1alpha1.RecoveryRun {
 	var best *v1alpha1.RecoveryRun
 	for i := range runs {
 		run := &runs[i]
 		target := run.Status.Target
 		if run.Status.Pinned == nil || run.Status.StartedAt == nil || target == nil || cluster == "" || target.UID != cluster ||
-			target.KubeSystemUID == "" || run.Spec.Operation == v1alpha1.OperationDrill || recovery.MadeSide(run).Plan != plan {
+			target.KubeSystemUID == "" || run.Spec.Operation == v1alpha1.OperationDrill || recovery.IncomingSide(run).Plan != plan {
 			continue
 		}
 		if best == nil || later(run, best) > 0 {

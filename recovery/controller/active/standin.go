@@ -1,4 +1,4 @@
-package serving
+package active
 
 import (
 	"context"
@@ -8,7 +8,7 @@ import (
 )
 
 // ObserveStandIn checks whether a teardown or a scheduled rebuild would delete a cluster that is active
-// in place of another plan's. Users may rebuild such a cluster. The serving records decide, because
+// in place of another plan's. Users may rebuild such a cluster. The active-cluster records decide, because
 // a mark is lost when the Cluster is recreated.
 func (r *Records) ObserveStandIn(ctx context.Context, o *recovery.Observation, phase v1alpha1.Phase) error {
 	run, previous := o.Run, o.Run.Status.Previous
@@ -16,18 +16,18 @@ func (r *Records) ObserveStandIn(ctx context.Context, o *recovery.Observation, p
 	if !about || !takesDown(run) {
 		return nil
 	}
-	cluster := recovery.DoomedSide(run).Cluster
-	primaries, err := r.servedBy(ctx, run.Namespace, cluster, o.Cluster.Serves)
+	cluster := recovery.OutgoingSide(run).Cluster
+	primaries, err := r.servedBy(ctx, run.Namespace, cluster, o.Cluster.Active)
 	if err != nil {
 		return err
 	}
 	records, err := r.ofPlans(ctx, run.Namespace, primaries)
 	if recovery.AsFault(err) != nil {
-		o.ServesAnother = true // the status of a plan names this cluster
+		o.ActiveForAnother = true // the status of a plan names this cluster
 		return nil
 	}
 	for _, s := range records {
-		o.ServesAnother = o.ServesAnother || s != nil && s.Cluster == cluster
+		o.ActiveForAnother = o.ActiveForAnother || s != nil && s.Cluster == cluster
 	}
 	return err
 }
@@ -44,7 +44,7 @@ func (r *Records) servedBy(ctx context.Context, namespace, cluster string, marke
 	err = r.Pages(ctx, namespace, plans, func() {
 		for i := range plans.Items {
 			p := &plans.Items[i]
-			if s := p.Status.Serving; p.Spec.Cluster.Name != cluster && (marked || s != nil && s.Cluster == cluster) {
+			if s := p.Status.Active; p.Spec.Cluster.Name != cluster && (marked || s != nil && s.Cluster == cluster) {
 				primaries = append(primaries, p.Name)
 			}
 		}

@@ -1,5 +1,5 @@
-// Package serving records which cluster is active for a plan, and changes the record in a failover.
-package serving
+// Package active records which cluster is active for a plan, and changes the record in a failover.
+package active
 
 import (
 	"context"
@@ -21,28 +21,28 @@ import (
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
 
-// Records reads and writes serving records.
+// Records reads and writes active-cluster records.
 type Records struct{ *access.Access }
 
-// The serving record is a Lease. Its holder is the active plan, its transitions are the epoch, and
+// The active-cluster record is a Lease. Its holder is the active plan, its transitions are the epoch, and
 // the rest is in annotations.
 const (
-	annotationServingCluster = "refloat.dev/serving-cluster"
-	annotationServingUID     = "refloat.dev/serving-uid"
-	annotationServingRun     = "refloat.dev/serving-run"
-	annotationServingDone    = "refloat.dev/serving-run-uid"
-	annotationPending        = "refloat.dev/pending-plan"
-	annotationPendingRun     = "refloat.dev/pending-run"
-	annotationPendingUID     = "refloat.dev/pending-run-uid"
-	annotationPendingDigest  = "refloat.dev/pending-digest"
-	annotationPendingSince   = "refloat.dev/pending-since"
-	annotationPendingIdle    = "refloat.dev/pending-idle"
+	annotationActiveCluster = "refloat.dev/active-cluster"
+	annotationActiveUID     = "refloat.dev/active-uid"
+	annotationActiveRun     = "refloat.dev/active-run"
+	annotationActiveDone    = "refloat.dev/active-run-uid"
+	annotationPending       = "refloat.dev/pending-plan"
+	annotationPendingRun    = "refloat.dev/pending-run"
+	annotationPendingUID    = "refloat.dev/pending-run-uid"
+	annotationPendingDigest = "refloat.dev/pending-digest"
+	annotationPendingSince  = "refloat.dev/pending-since"
+	annotationPendingIdle   = "refloat.dev/pending-idle"
 )
 
 // lease returns the Lease of a primary plan and its content; nil if there is none.
-func (r *Records) lease(ctx context.Context, namespace, plan string) (*coordinationv1.Lease, *recovery.Serving, error) {
+func (r *Records) lease(ctx context.Context, namespace, plan string) (*coordinationv1.Lease, *recovery.Active, error) {
 	lease := &coordinationv1.Lease{}
-	key := client.ObjectKey{Namespace: namespace, Name: failover.ServingName(plan)}
+	key := client.ObjectKey{Namespace: namespace, Name: failover.ActiveLeaseName(plan)}
 	err := r.Reader.Get(ctx, key, lease)
 	if apierrors.IsNotFound(err) {
 		return nil, nil, nil
@@ -52,11 +52,11 @@ func (r *Records) lease(ctx context.Context, namespace, plan string) (*coordinat
 	}
 	a := lease.Annotations
 	if lease.Spec.HolderIdentity == nil || *lease.Spec.HolderIdentity == "" || lease.Spec.LeaseTransitions == nil {
-		return nil, nil, recovery.Faultf("ServingUnreadable", "Lease %s, which records the active cluster of plan %s, has no holder or no transitions, probably because it was edited. Restore both, or delete it if the cluster of plan %s itself is active", key, plan, plan)
+		return nil, nil, recovery.Faultf("ActiveUnknown", "Lease %s, which records the active cluster of plan %s, has no holder or no transitions, probably because it was edited. Restore both, or delete it if the cluster of plan %s itself is active", key, plan, plan)
 	}
-	s := &recovery.Serving{
-		Plan: *lease.Spec.HolderIdentity, Cluster: a[annotationServingCluster], UID: types.UID(a[annotationServingUID]),
-		Epoch: int64(*lease.Spec.LeaseTransitions), Run: a[annotationServingRun], Done: types.UID(a[annotationServingDone]),
+	s := &recovery.Active{
+		Plan: *lease.Spec.HolderIdentity, Cluster: a[annotationActiveCluster], UID: types.UID(a[annotationActiveUID]),
+		Epoch: int64(*lease.Spec.LeaseTransitions), Run: a[annotationActiveRun], Done: types.UID(a[annotationActiveDone]),
 		Pending: a[annotationPending], PendingName: a[annotationPendingRun], PendingRun: types.UID(a[annotationPendingUID]),
 		PendingDigest: a[annotationPendingDigest], PendingIdle: a[annotationPendingIdle] == "true",
 	}
@@ -91,8 +91,8 @@ func (r *Records) Replaced(ctx context.Context, cached client.Reader, namespace,
 		return nil, fmt.Errorf("list the plans: %w", err)
 	}
 	names := []string{plan}
-	for _, twin := range gates.Twins(plans.Items, plan, cluster) {
-		names = append(names, twin.Name)
+	for _, other := range gates.SharingPlans(plans.Items, plan, cluster) {
+		names = append(names, other.Name)
 	}
 	records, err := r.ofPlans(ctx, namespace, names)
 	if fault := recovery.AsFault(err); fault != nil {
@@ -102,7 +102,7 @@ func (r *Records) Replaced(ctx context.Context, cached client.Reader, namespace,
 		return nil, err
 	}
 	for _, name := range names {
-		if fault := failover.ServesElsewhere(name, records[name]); fault != nil {
+		if fault := failover.ActiveElsewhere(name, records[name]); fault != nil {
 			return fault, nil
 		}
 	}
@@ -127,7 +127,7 @@ func (r *Records) ObserveSides(ctx context.Context, o *recovery.Observation) err
 	if err != nil {
 		return err
 	}
-	o.Serving = record
+	o.Active = record
 	if run.Spec.Failover == nil {
 		return nil
 	}
@@ -177,10 +177,10 @@ func (r *Records) refuseTaken(ctx context.Context, o *recovery.Observation, to s
 	return nil
 }
 
-// ofPlans reads the serving records of some primary plans; nil for those without one. Listing
+// ofPlans reads the active-cluster records of some primary plans; nil for those without one. Listing
 // Leases would need a right to those of others.
-func (r *Records) ofPlans(ctx context.Context, namespace string, plans []string) (map[string]*recovery.Serving, error) {
-	found := make([]*recovery.Serving, len(plans))
+func (r *Records) ofPlans(ctx context.Context, namespace string, plans []string) (map[string]*recovery.Active, error) {
+	found := make([]*recovery.Active, len(plans))
 	reads := make([]func() error, len(plans))
 	for i, plan := range plans {
 		reads[i] = func() (err error) {
@@ -191,21 +191,21 @@ func (r *Records) ofPlans(ctx context.Context, namespace string, plans []string)
 	if err := work.Parallel(ctx, reads...); err != nil {
 		return nil, err
 	}
-	records := make(map[string]*recovery.Serving, len(plans))
+	records := make(map[string]*recovery.Active, len(plans))
 	for i, plan := range plans {
 		records[plan] = found[i]
 	}
 	return records, nil
 }
 
-// ObserveCommit reads the serving record during the Commit phase, and whether the old cluster still
+// ObserveCommit reads the active-cluster record during the Commit phase, and whether the old cluster still
 // exists.
 func (r *Records) ObserveCommit(ctx context.Context, o *recovery.Observation, phase v1alpha1.Phase) (err error) {
 	if phase != v1alpha1.PhaseCommit {
 		return nil
 	}
 	run := o.Run
-	_, o.Serving, err = r.lease(ctx, run.Namespace, run.Spec.PlanRef.Name)
+	_, o.Active, err = r.lease(ctx, run.Namespace, run.Spec.PlanRef.Name)
 	if fault := recovery.AsFault(err); fault != nil {
 		o.Sides.Fault, err = fault, nil
 	}
@@ -224,13 +224,13 @@ func (r *Records) old(ctx context.Context, run *v1alpha1.RecoveryRun) (recovery.
 	return recovery.Cluster{Observation: obs}, err
 }
 
-// Of reads the serving record of a primary plan; nil if no plan ever took over from it.
-func Of(ctx context.Context, c client.Reader, namespace, plan string) (*recovery.Serving, error) {
+// Of reads the active-cluster record of a primary plan; nil if no plan ever took over from it.
+func Of(ctx context.Context, c client.Reader, namespace, plan string) (*recovery.Active, error) {
 	_, s, err := (&Records{Access: &access.Access{Reader: c}}).lease(ctx, namespace, plan)
 	return s, err
 }
 
-// OpenedBy returns the run that left the serving record open, from the record if the run was
+// OpenedBy returns the run that left the active-cluster record open, from the record if the run was
 // deleted; nil if there is none.
 func (r *Records) OpenedBy(ctx context.Context, run *v1alpha1.RecoveryRun) (*v1alpha1.RecoveryRun, error) {
 	_, s, err := r.lease(ctx, run.Namespace, run.Spec.PlanRef.Name)
@@ -245,7 +245,7 @@ func (r *Records) OpenedBy(ctx context.Context, run *v1alpha1.RecoveryRun) (*v1a
 }
 
 // opener returns the run that began the open transition; nil if it is gone.
-func (r *Records) opener(ctx context.Context, namespace string, s *recovery.Serving) (*v1alpha1.RecoveryRun, error) {
+func (r *Records) opener(ctx context.Context, namespace string, s *recovery.Active) (*v1alpha1.RecoveryRun, error) {
 	failed := &v1alpha1.RecoveryRun{}
 	err := r.Reader.Get(ctx, client.ObjectKey{Namespace: namespace, Name: s.PendingName}, failed)
 	switch {

@@ -9,10 +9,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// MarkServing records on one incarnation whether it is active since an epoch. A higher epoch is not
+// MarkActive records on one incarnation whether it is active since an epoch. A higher epoch is not
 // overwritten. It makes one attempt. After a NotFoundError or IdentityChangedError, there is no
 // Cluster to update. If the Cluster changed meanwhile, it returns a NotReadyError.
-func (c *Clusters) MarkServing(ctx context.Context, inc Incarnation, epoch int64, serves bool) error {
+func (c *Clusters) MarkActive(ctx context.Context, inc Incarnation, epoch int64, serves bool) error {
 	if c.Destroyer == nil {
 		return errHarmless(inc)
 	}
@@ -23,15 +23,15 @@ func (c *Clusters) MarkServing(ctx context.Context, inc Incarnation, epoch int64
 	if cluster.UID != inc.UID {
 		return &IdentityChangedError{Object: "Cluster " + inc.String(), Want: inc.UID, Got: cluster.UID}
 	}
-	found, err := strconv.ParseInt(cluster.Annotations[AnnotationServing], 10, 64)
-	if err == nil && found > epoch || err == nil && found == epoch && cluster.Annotations[AnnotationServes] == strconv.FormatBool(serves) {
+	found, err := strconv.ParseInt(cluster.Annotations[AnnotationActiveEpoch], 10, 64)
+	if err == nil && found > epoch || err == nil && found == epoch && cluster.Annotations[AnnotationActive] == strconv.FormatBool(serves) {
 		return nil
 	}
 	before := cluster.DeepCopy()
 	if cluster.Annotations == nil {
 		cluster.Annotations = map[string]string{}
 	}
-	cluster.Annotations[AnnotationServing] = strconv.FormatInt(epoch, 10)
-	cluster.Annotations[AnnotationServes] = strconv.FormatBool(serves)
+	cluster.Annotations[AnnotationActiveEpoch] = strconv.FormatInt(epoch, 10)
+	cluster.Annotations[AnnotationActive] = strconv.FormatBool(serves)
 	return unlessChanged(c.Destroyer.Patch(ctx, cluster, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})), inc, "mark")
 }

@@ -18,19 +18,19 @@ import (
 // ImportedName returns the name of the Secret with the CA keys that a user imported for a plan.
 // The dot keeps it apart from those of runs.
 func ImportedName(plan string) string {
-	const end = ".identity"
+	const end = ".ca-keys"
 	return recovery.Bounded(plan, recovery.MaxReportName-len(end)) + end
 }
 
 // HandedOnName returns the name of the Secret with the CA keys that a deleted run left to its plan.
 func HandedOnName(plan string) string {
-	const end = ".kept-identity"
+	const end = ".kept-ca-keys"
 	return recovery.Bounded(plan, recovery.MaxReportName-len(end)) + end
 }
 
-// KeepsIdentity reports whether the next cluster gets the CA keys of the cluster that the run
+// KeepsCAKeys reports whether the next cluster gets the CA keys of the cluster that the run
 // deletes. After a teardown, the next rebuild creates that cluster.
-func KeepsIdentity(run *v1alpha1.RecoveryRun) bool {
+func KeepsCAKeys(run *v1alpha1.RecoveryRun) bool {
 	s := run.Status
 	return (run.Spec.Operation == v1alpha1.OperationRebuild || run.Spec.Operation == v1alpha1.OperationTeardown) &&
 		s.Pinned != nil && s.Pinned.Plan.Cluster.CA == v1alpha1.CAKeep
@@ -42,7 +42,7 @@ func KeepsIdentity(run *v1alpha1.RecoveryRun) bool {
 func keepFirst(o recovery.Observation) *recovery.Decision {
 	elsewhere := o.Run.Status.CA
 	switch {
-	case !KeepsIdentity(o.Run), elsewhere == nil && !gates.NeedsSlot(o.Run), elsewhere != nil && elsewhere.SecretName == recovery.IdentityName(o.Run):
+	case !KeepsCAKeys(o.Run), elsewhere == nil && !gates.NeedsSlot(o.Run), elsewhere != nil && elsewhere.SecretName == recovery.CAKeysName(o.Run):
 		return nil
 	}
 	return &recovery.Decision{Action: recovery.KeepCA}
@@ -66,10 +66,10 @@ func (h HeldCA) String() string {
 	return s
 }
 
-// NewestIdentity returns the stored CA keys for the new cluster; nil if it gets those of the
+// NewestCAKeys returns the stored CA keys for the new cluster; nil if it gets those of the
 // cluster that it replaces, or if none are known. The latest creation, stored copy or import counts.
 // live is when the existing cluster was created; zero if there is none.
-func NewestIdentity(run *v1alpha1.RecoveryRun, live time.Time, imported *HeldCA, others []v1alpha1.RecoveryRun) *HeldCA {
+func NewestCAKeys(run *v1alpha1.RecoveryRun, live time.Time, imported *HeldCA, others []v1alpha1.RecoveryRun) *HeldCA {
 	newest, since := imported, live
 	if imported != nil {
 		if !imported.KeptAt.After(live) {
@@ -129,8 +129,8 @@ func identityOf(run *v1alpha1.RecoveryRun) time.Time {
 	return time.Time{}
 }
 
-// RecordIdentity stores where the CA keys are kept.
-func RecordIdentity(run *v1alpha1.RecoveryRun, kept v1alpha1.KeptCA) {
+// RecordCAKeys stores where the CA keys are kept.
+func RecordCAKeys(run *v1alpha1.RecoveryRun, kept v1alpha1.KeptCA) {
 	run.Status.CA = &kept
 }
 
@@ -138,7 +138,7 @@ func RecordIdentity(run *v1alpha1.RecoveryRun, kept v1alpha1.KeptCA) {
 // keys, and the run's Secret is deleted with it. It gives up after ReportPatience.
 func HandsOn(o recovery.Observation) bool {
 	s, plan := o.Run.Status, o.Plan
-	if o.Run.DeletionTimestamp == nil || s.CA == nil || s.CA.SecretName != recovery.IdentityName(o.Run) {
+	if o.Run.DeletionTimestamp == nil || s.CA == nil || s.CA.SecretName != recovery.CAKeysName(o.Run) {
 		return false
 	}
 	if plan == nil || plan.DeletionTimestamp != nil || plan.UID != s.Pinned.PlanUID {

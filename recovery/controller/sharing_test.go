@@ -42,7 +42,7 @@ func TestAnotherPlanOfTheCluster(t *testing.T) {
 				other.Spec.Cluster.Name = test.cluster
 			}
 			if test.frozen {
-				labelled(other)
+				labeled(other)
 				w.budget(perHour(0), waitFor(0))
 			}
 			w.must(w.store.Store.Create(t.Context(), other))

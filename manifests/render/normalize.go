@@ -16,9 +16,9 @@ var setByServer = []string{"managedFields", "uid", "resourceVersion", "generatio
 // lastApplied is an annotation that contains a copy of the whole object, including Secrets.
 const lastApplied = "kubectl.kubernetes.io/last-applied-configuration"
 
-// normalise removes fields that are not desired state and sets the default namespace. It returns a
+// normalize removes fields that are not desired state and sets the default namespace. It returns a
 // warning for fields that the user would not expect to be removed.
-func normalise(o *manifests.Object, namespace string) []string {
+func normalize(o *manifests.Object, namespace string) []string {
 	metadata, ok := o.Object["metadata"].(map[string]any)
 	if !ok {
 		return nil

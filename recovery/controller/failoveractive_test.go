@@ -10,7 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/recovery/controller/serving"
+	"github.com/refloat-dev/refloat/recovery/controller/active"
 	"github.com/refloat-dev/refloat/recovery/failover"
 )
 
@@ -35,14 +35,14 @@ func TestUndoLeavesTheStandby(t *testing.T) {
 				}
 				return nil
 			}
-			w.until("over", "the epoch", func(*v1alpha1.RecoveryRun) bool { return w.serving() != nil && w.serving().Pending == "other" })
+			w.until("over", "the epoch", func(*v1alpha1.RecoveryRun) bool { return w.active() != nil && w.active().Pending == "other" })
 			w.fail = nil
 			w.revise("over", func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{Reason: "false alarm"} })
 			w.failsWith("over", "Cancelled")
 			w.order("back", v1alpha1.OperationFailback)
 			run := w.succeeds("back")
 			if w.uid("spare") != spare || w.uid("dev") != dev || len(w.deletes) > 0 || slices.Contains(w.calls(), "fence") || !w.serves("plan", 2) {
-				t.Errorf("deleted %v, calls %v, %+v serves", w.deletes, w.calls(), w.serving())
+				t.Errorf("deleted %v, calls %v, %+v serves", w.deletes, w.calls(), w.active())
 			}
 			if f := run.Status.Failover.Fence; f.Outcome != v1alpha1.FenceNothing {
 				t.Errorf("fence %+v", f)
@@ -51,9 +51,9 @@ func TestUndoLeavesTheStandby(t *testing.T) {
 	}
 }
 
-// TestServesAnother checks that a cluster that is active for another primary plan is neither fenced
+// TestActiveForAnother checks that a cluster that is active for another primary plan is neither fenced
 // nor used for a failover.
-func TestServesAnother(t *testing.T) {
+func TestActiveForAnother(t *testing.T) {
 	for _, bound := range []string{"plan", "other"} {
 		t.Run(bound, func(t *testing.T) {
 			w := newWorld(t)
@@ -66,21 +66,21 @@ func TestServesAnother(t *testing.T) {
 			}))
 			transitions := int32(1)
 			w.must(w.store.Store.Create(t.Context(), &coordinationv1.Lease{
-				ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: failover.ServingName("third")},
+				ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: failover.ActiveLeaseName("third")},
 				Spec:       coordinationv1.LeaseSpec{HolderIdentity: &bound, LeaseTransitions: &transitions},
 			}))
 			w.order("over", v1alpha1.OperationFailover)
-			w.failsWith("over", "ServesAnother", "plan "+bound, "for plan third")
-			if w.uid("dev") != old.UID || w.serving() != nil {
+			w.failsWith("over", "ActiveForAnother", "plan "+bound, "for plan third")
+			if w.uid("dev") != old.UID || w.active() != nil {
 				t.Error("something was touched")
 			}
 		})
 	}
 }
 
-// TestServingRecordChangedByAnotherRun checks that a run ends before it touches anything if the epoch
+// TestActiveRecordChangedByAnotherRun checks that a run ends before it touches anything if the epoch
 // changed since its preflight.
-func TestServingRecordChangedByAnotherRun(t *testing.T) {
+func TestActiveRecordChangedByAnotherRun(t *testing.T) {
 	w := newWorld(t)
 	w.plan(needsApproval)
 	w.other()
@@ -89,12 +89,12 @@ func TestServingRecordChangedByAnotherRun(t *testing.T) {
 	w.until("over", "the question", inPhase(v1alpha1.PhaseApproval))
 	holder, epoch := "third", int32(7)
 	w.must(w.store.Store.Create(t.Context(), &coordinationv1.Lease{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: failover.ServingName("plan")},
+		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: failover.ActiveLeaseName("plan")},
 		Spec:       coordinationv1.LeaseSpec{HolderIdentity: &holder, LeaseTransitions: &epoch},
 	}))
 	w.approve("grace", w.run("over"), nil)
-	w.failsWith("over", "ServingChanged")
-	if w.uid("dev") != old.UID || w.serving().Epoch != 7 {
+	w.failsWith("over", "ActiveChanged")
+	if w.uid("dev") != old.UID || w.active().Epoch != 7 {
 		t.Error("something was touched")
 	}
 }
@@ -121,7 +121,7 @@ func TestTeardownOfActiveCluster(t *testing.T) {
 		w.must(w.store.Store.Create(t.Context(), run))
 	}
 	down("down", "other", "spare", nil)
-	w.failsWith("down", "Serving", "cluster spare", "Fail back")
+	w.failsWith("down", "Active", "cluster spare", "Fail back")
 	if w.uid("spare") != spare {
 		t.Fatal("it was touched")
 	}
@@ -130,7 +130,7 @@ func TestTeardownOfActiveCluster(t *testing.T) {
 	w.must(w.store.Store.Create(t.Context(), again))
 	w.succeeds("again") // a user fixed it, and it is active as before
 	down("down-again", "other", "spare", nil)
-	w.failsWith("down-again", "Serving", "cluster spare", "Fail back")
+	w.failsWith("down-again", "Active", "cluster spare", "Fail back")
 	w.order("back", v1alpha1.OperationFailback)
 	w.succeeds("back")
 	down("primary", "plan", "dev", nil)
@@ -151,7 +151,7 @@ func TestRebuildByAnotherPlan(t *testing.T) {
 	w.succeeds("over")
 	w.must(w.store.Store.Create(t.Context(), &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "up"},
 		Spec: v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "twin"}, Operation: v1alpha1.OperationRebuild}}))
-	w.failsWith("up", "NotServing", "plan other has been active for plan plan")
+	w.failsWith("up", "NotActive", "plan other has been active for plan plan")
 }
 
 // TestElsewhere checks that schedules learn why a rebuild would be refused.
@@ -159,7 +159,7 @@ func TestElsewhere(t *testing.T) {
 	w := newWorld(t)
 	ask := func(want ...string) {
 		t.Helper()
-		says, err := serving.NewReplaced(w.store.Store, w.store.Store)(t.Context(), &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "plan"}})
+		says, err := active.NewReplaced(w.store.Store, w.store.Store)(t.Context(), &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "plan"}})
 		w.must(err)
 		for _, part := range want {
 			if !strings.Contains(says, part) {
@@ -171,7 +171,7 @@ func TestElsewhere(t *testing.T) {
 		}
 	}
 	ask()
-	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: failover.ServingName("plan")}}
+	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: failover.ActiveLeaseName("plan")}}
 	w.must(w.store.Store.Create(t.Context(), lease))
 	ask("probably because it was edited")
 	lease.Spec = coordinationv1.LeaseSpec{HolderIdentity: new("third"), LeaseTransitions: new(int32(1))}

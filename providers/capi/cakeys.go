@@ -19,9 +19,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Identity has the CA keys and other keys of a cluster, by purpose (ca, etcd, proxy, sa), each with
+// CAKeys has the CA keys and other keys of a cluster, by purpose (ca, etcd, proxy, sa), each with
 // the data of its Secret. A new cluster with these keys is trusted like the old one.
-type Identity map[string]map[string][]byte
+type CAKeys map[string]map[string][]byte
 
 // identityParts are the purposes of the keys. Those that are not optional must exist. The client
 // certificate for an external etcd comes first, because the CA of such an etcd has no key here.
@@ -34,21 +34,21 @@ var identityParts = []struct {
 // KiB.
 const maxIdentity = 128 << 10
 
-// Identity reads the keys of an incarnation that are deleted with it. Secrets that a user created
+// CAKeys reads the keys of an incarnation that are deleted with it. Secrets that a user created
 // have another type than Cluster API's. They remain, so they are not included. If the provider has
-// no such Secrets, Identity returns a RefusedError.
-func (c *Clusters) Identity(ctx context.Context, inc Incarnation) (Identity, error) {
-	return c.identity(ctx, inc, func(s *corev1.Secret) bool { return s.Type == clusterv1.ClusterSecretType })
+// no such Secrets, CAKeys returns a RefusedError.
+func (c *Clusters) CAKeys(ctx context.Context, inc Incarnation) (CAKeys, error) {
+	return c.caKeys(ctx, inc, func(s *corev1.Secret) bool { return s.Type == clusterv1.ClusterSecretType })
 }
 
-// WholeIdentity also includes the Secrets that remain. It is for recreating the cluster on another
+// WholeCAKeys also includes the Secrets that remain. It is for recreating the cluster on another
 // management cluster.
-func (c *Clusters) WholeIdentity(ctx context.Context, inc Incarnation) (Identity, error) {
-	return c.identity(ctx, inc, func(*corev1.Secret) bool { return true })
+func (c *Clusters) WholeCAKeys(ctx context.Context, inc Incarnation) (CAKeys, error) {
+	return c.caKeys(ctx, inc, func(*corev1.Secret) bool { return true })
 }
 
-func (c *Clusters) identity(ctx context.Context, inc Incarnation, wanted func(*corev1.Secret) bool) (Identity, error) {
-	found, etcdElsewhere := Identity{}, false
+func (c *Clusters) caKeys(ctx context.Context, inc Incarnation, wanted func(*corev1.Secret) bool) (CAKeys, error) {
+	found, etcdElsewhere := CAKeys{}, false
 	for _, p := range identityParts {
 		held, err := c.identitySecret(ctx, inc.Namespace, inc.Name, string(p.purpose))
 		if err != nil {
@@ -74,7 +74,7 @@ func (c *Clusters) identity(ctx context.Context, inc Incarnation, wanted func(*c
 
 // Check returns an error if CA keys from another source are invalid. The error names the wrong
 // part and does not quote its data.
-func (id Identity) Check() error {
+func (id CAKeys) Check() error {
 	_, etcdElsewhere := id[string(secret.APIServerEtcdClient)]
 	known := map[string]bool{}
 	for _, p := range identityParts {
@@ -131,9 +131,9 @@ func (c *Clusters) identitySecret(ctx context.Context, namespace, cluster, purpo
 	return held, nil
 }
 
-// HoldsIdentity returns an error if the manifests have their own CA keys, because then there is
+// HoldsCAKeys returns an error if the manifests have their own CA keys, because then there is
 // nothing to keep.
-func (m *Manifests) HoldsIdentity() error {
+func (m *Manifests) HoldsCAKeys() error {
 	for _, src := range m.others {
 		if purpose := m.authority(src); purpose != "" && purpose != secret.Kubeconfig {
 			return fault(src, "contains the %s of the cluster, but the plan keeps the existing one (spec.cluster.ca). Remove the Secret from the repository, or set the field to Rotate", purpose)
@@ -144,7 +144,7 @@ func (m *Manifests) HoldsIdentity() error {
 
 // Fits returns an error if a Secret with other keys uses the name of one from the CA keys, and
 // would remain after the incarnation is deleted.
-func (c *Clusters) Fits(ctx context.Context, inc Incarnation, id Identity) error {
+func (c *Clusters) Fits(ctx context.Context, inc Incarnation, id CAKeys) error {
 	line := c.lineage(inc)
 	for _, purpose := range slices.Sorted(maps.Keys(id)) {
 		live, err := c.identitySecret(ctx, inc.Namespace, inc.Name, purpose)
@@ -170,10 +170,10 @@ func conflict(s *corev1.Secret) error {
 	return &RefusedError{Reason: "CAKeysConflict", Message: fmt.Sprintf("Secret %s/%s exists with other keys than the kept ones; delete it", s.Namespace, s.Name)}
 }
 
-// WithIdentity returns the manifests with the Secrets of the CA keys. They are created before the
+// WithCAKeys returns the manifests with the Secrets of the CA keys. They are created before the
 // Cluster, so that the control plane provider finds them. An existing Secret with the same data is
 // kept. One with other data is a RefusedError.
-func (c *Clusters) WithIdentity(ctx context.Context, m *Manifests, id Identity, stamp Stamp) (*Manifests, error) {
+func (c *Clusters) WithCAKeys(ctx context.Context, m *Manifests, id CAKeys, stamp Stamp) (*Manifests, error) {
 	out := *m
 	out.others = slices.Clone(m.others)
 	for _, purpose := range slices.Sorted(maps.Keys(id)) {

@@ -23,9 +23,9 @@ import (
 func TestIdentityIsKeptFirst(t *testing.T) {
 	keep := func(o *recovery.Observation) { o.Run.Status.Pinned.Plan.Cluster.CA = v1alpha1.CAKeep }
 	inSecret := func(secret string) change {
-		return func(o *recovery.Observation) { steps.RecordIdentity(o.Run, v1alpha1.KeptCA{SecretName: secret}) }
+		return func(o *recovery.Observation) { steps.RecordCAKeys(o.Run, v1alpha1.KeptCA{SecretName: secret}) }
 	}
-	kept, elsewhere := func(o *recovery.Observation) { inSecret(recovery.IdentityName(o.Run))(o) }, inSecret("earlier-identity")
+	kept, elsewhere := func(o *recovery.Observation) { inSecret(recovery.CAKeysName(o.Run))(o) }, inSecret("earlier-ca-keys")
 	unmade := func(o *recovery.Observation) { o.Run.Status.Target.UID = "" }
 	for name, test := range map[string]struct {
 		o    recovery.Observation
@@ -51,8 +51,8 @@ func TestIdentityIsKeptFirst(t *testing.T) {
 	}
 }
 
-// TestNewestIdentity checks which stored CA keys a new cluster gets.
-func TestNewestIdentity(t *testing.T) {
+// TestNewestCAKeys checks which stored CA keys a new cluster gets.
+func TestNewestCAKeys(t *testing.T) {
 	at := func(hour int) time.Time { return t0.Add(time.Duration(hour) * time.Hour) }
 	kept := func(hour int) *v1alpha1.KeptCA {
 		return &v1alpha1.KeptCA{SecretName: "s", KeptAt: metav1.NewMicroTime(at(hour))}
@@ -108,7 +108,7 @@ func TestNewestIdentity(t *testing.T) {
 			if test.imported > 0 {
 				imported = &steps.HeldCA{KeptCA: *kept(test.imported)}
 			}
-			got := steps.NewestIdentity(&me, live, imported, test.others)
+			got := steps.NewestCAKeys(&me, live, imported, test.others)
 			if (got == nil) != (test.want == "") || got != nil && !strings.Contains(got.String(), test.want) {
 				t.Errorf("got %v, want %q", got, test.want)
 			}
@@ -163,7 +163,7 @@ func TestFingerprint(t *testing.T) {
 // them, before it releases the lock, and that it does not try forever.
 func TestIdentityIsHandedOn(t *testing.T) {
 	gone := func(o *recovery.Observation) {
-		steps.RecordIdentity(o.Run, v1alpha1.KeptCA{SecretName: recovery.IdentityName(o.Run)})
+		steps.RecordCAKeys(o.Run, v1alpha1.KeptCA{SecretName: recovery.CAKeysName(o.Run)})
 		o.Run.Status.Target = &v1alpha1.Incarnation{Name: "dev"}
 		o.Run.Status.Previous.DeleteRequestedAt = recovery.Micro(t0)
 		o.PlanInformed, o.Plan = true, &v1alpha1.RecoveryPlan{}
@@ -177,7 +177,7 @@ func TestIdentityIsHandedOn(t *testing.T) {
 		"between the clusters": {func(*recovery.Observation) {}, recovery.HandCAOn},
 		"not deleted":          {func(o *recovery.Observation) { o.Run.DeletionTimestamp = nil }, recovery.ReleaseLock},
 		"handed on":            {func(o *recovery.Observation) { o.Run.Status.CA = nil }, recovery.ReleaseLock},
-		"not its copy":         {func(o *recovery.Observation) { o.Run.Status.CA.SecretName = "plan.identity" }, recovery.ReleaseLock},
+		"not its copy":         {func(o *recovery.Observation) { o.Run.Status.CA.SecretName = "plan.ca-keys" }, recovery.ReleaseLock},
 		"the old one stands":   {func(o *recovery.Observation) { o.Run.Status.Previous.DeleteRequestedAt = nil }, recovery.ReleaseLock},
 		"the new one is made":  {func(o *recovery.Observation) { o.Run.Status.Target.UID = "new" }, recovery.ReleaseLock},
 		"no plan":              {func(o *recovery.Observation) { o.Plan = nil }, recovery.ReleaseLock},

@@ -72,7 +72,7 @@ func (k *keeper) rule(rule v1alpha1.CARule) {
 // removeCopies deletes the copies of CA keys that runs keep, and returns their number.
 func (k *keeper) removeCopies() (removed int) {
 	k.t.Helper()
-	list, err := k.secrets.List(k.t.Context(), metav1.ListOptions{FieldSelector: "type=refloat.dev/identity"})
+	list, err := k.secrets.List(k.t.Context(), metav1.ListOptions{FieldSelector: "type=refloat.dev/ca-keys"})
 	if err != nil {
 		k.t.Fatal(err)
 	}

@@ -8,9 +8,9 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 )
 
-// Remembered rebuilds a deleted run that left a transition open from the serving record; nil if the
+// Remembered rebuilds a deleted run that left a transition open from the active-cluster record; nil if the
 // record does not have enough data.
-func Remembered(s *recovery.Serving, to v1alpha1.FailoverSide) *v1alpha1.RecoveryRun {
+func Remembered(s *recovery.Active, to v1alpha1.FailoverSide) *v1alpha1.RecoveryRun {
 	if s.PendingDigest == "" || s.PendingSince.IsZero() {
 		return nil
 	}
@@ -26,15 +26,15 @@ func Remembered(s *recovery.Serving, to v1alpha1.FailoverSide) *v1alpha1.Recover
 	return run
 }
 
-// ServingName returns the name of the Lease with the serving record of a primary plan. The dots
+// ActiveLeaseName returns the name of the Lease with the active-cluster record of a primary plan. The dots
 // keep it apart from the locks of clusters.
-func ServingName(plan string) string {
-	return recovery.Bounded("refloat.serving."+plan, recovery.MaxReportName)
+func ActiveLeaseName(plan string) string {
+	return recovery.Bounded("refloat.active."+plan, recovery.MaxReportName)
 }
 
 // Outgoing returns which plan has to be fenced for another one to take over. The next run either
 // completes or undoes an unfinished transition.
-func Outgoing(primary string, s *recovery.Serving, to string) (string, *recovery.Fault) {
+func Outgoing(primary string, s *recovery.Active, to string) (string, *recovery.Fault) {
 	from := primary
 	if s != nil {
 		from = s.Plan
@@ -48,7 +48,7 @@ func Outgoing(primary string, s *recovery.Serving, to string) (string, *recovery
 			s.PendingName, s.Plan, s.Pending, s.Pending, s.Plan)
 	}
 	if from == to {
-		return "", recovery.Faultf("AlreadyServing", "the cluster of plan %s is already active; nothing was done", to)
+		return "", recovery.Faultf("AlreadyActive", "the cluster of plan %s is already active; nothing was done", to)
 	}
 	return from, nil
 }
@@ -56,7 +56,7 @@ func Outgoing(primary string, s *recovery.Serving, to string) (string, *recovery
 // Idle reports whether an unfinished transition created nothing for the new cluster and sent no
 // users there. That cluster may be an unchanged standby and must not be deleted. It is false if
 // unknown, because the run that opened the transition is gone or continued an earlier one.
-func Idle(primary *v1alpha1.RecoveryPlan, s *recovery.Serving, from string, opened *v1alpha1.RecoveryRun) bool {
+func Idle(primary *v1alpha1.RecoveryPlan, s *recovery.Active, from string, opened *v1alpha1.RecoveryRun) bool {
 	if s == nil || s.Pending == "" || s.Pending != from || opened == nil || opened.UID != s.PendingRun {
 		return false
 	}
@@ -64,7 +64,7 @@ func Idle(primary *v1alpha1.RecoveryPlan, s *recovery.Serving, from string, open
 		return false
 	}
 	ended := int64(0)
-	if told := primary.Status.Serving; told != nil {
+	if told := primary.Status.Active; told != nil {
 		ended = told.Epoch
 	}
 	for _, phase := range []v1alpha1.Phase{v1alpha1.PhaseProvision, v1alpha1.PhaseSwitch, v1alpha1.PhaseCommit} {
@@ -78,29 +78,29 @@ func Idle(primary *v1alpha1.RecoveryPlan, s *recovery.Serving, from string, open
 // Bound returns why a plan cannot take part in a failover: its cluster is active, or about to be,
 // for another primary plan, whose users a fence would cut off. records are those of the other
 // plans.
-func Bound(side string, records map[string]*recovery.Serving) *recovery.Fault {
+func Bound(side string, records map[string]*recovery.Active) *recovery.Fault {
 	for _, primary := range slices.Sorted(maps.Keys(records)) {
 		s := records[primary]
 		if s == nil || s.Plan != side && s.Pending != side {
 			continue
 		}
-		return recovery.Faultf("ServesAnother", "plan %s is also active for plan %s, or about to be (Lease %s, epoch %d), and a failover here could stop it there. Fail back plan %s first, or delete the Lease if plan %s no longer uses failover",
-			side, primary, ServingName(primary), s.Epoch, primary, primary)
+		return recovery.Faultf("ActiveForAnother", "plan %s is also active for plan %s, or about to be (Lease %s, epoch %d), and a failover here could stop it there. Fail back plan %s first, or delete the Lease if plan %s no longer uses failover",
+			side, primary, ActiveLeaseName(primary), s.Epoch, primary, primary)
 	}
 	return nil
 }
 
-// ServesElsewhere returns a Fault if another plan's cluster is active in place of this plan's, or
+// ActiveElsewhere returns a Fault if another plan's cluster is active in place of this plan's, or
 // is about to be; nil if none is.
-func ServesElsewhere(plan string, s *recovery.Serving) *recovery.Fault {
+func ActiveElsewhere(plan string, s *recovery.Active) *recovery.Fault {
 	switch {
 	case s == nil:
 		return nil
 	case s.Plan != plan:
-		return recovery.Faultf("NotServing", "plan %s has been active for plan %s since run %s (epoch %d), and a rebuild would bring back the fenced cluster; fail back instead (refloat failback %s)",
+		return recovery.Faultf("NotActive", "plan %s has been active for plan %s since run %s (epoch %d), and a rebuild would bring back the fenced cluster; fail back instead (refloat failback %s)",
 			s.Plan, plan, s.Run, s.Epoch, plan)
 	case s.Pending != "" && s.Pending != plan:
-		return recovery.Faultf("NotServing", "run %s fenced plan %s for a failover to plan %s (epoch %d) and is unfinished; if it waits for a decision, run refloat commit or rollback %s, otherwise fail over to %s to complete it, or undo it (refloat failback %s)",
+		return recovery.Faultf("NotActive", "run %s fenced plan %s for a failover to plan %s (epoch %d) and is unfinished; if it waits for a decision, run refloat commit or rollback %s, otherwise fail over to %s to complete it, or undo it (refloat failback %s)",
 			s.PendingName, plan, s.Pending, s.Epoch, s.PendingName, s.Pending, plan)
 	}
 	return nil

@@ -11,7 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
-func TestMaker(t *testing.T) {
+func TestLastApplied(t *testing.T) {
 	at := func(minute int) *metav1.MicroTime {
 		return &metav1.MicroTime{Time: time.Date(2026, 1, 1, 0, minute, 0, 0, time.UTC)}
 	}
@@ -55,7 +55,7 @@ func TestMaker(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			got := ""
-			if made := Maker(runs, test.plan, test.cluster); made != nil {
+			if made := LastApplied(runs, test.plan, test.cluster); made != nil {
 				got = made.Name
 			}
 			if got != test.want {

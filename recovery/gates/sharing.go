@@ -1,0 +1,34 @@
+package gates
+
+import (
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery"
+)
+
+// SharingPlans returns the other plans for the same cluster. What protects the cluster in one plan also
+// protects it from runs of the others.
+func SharingPlans(plans []v1alpha1.RecoveryPlan, plan, cluster string) []v1alpha1.RecoveryPlan {
+	var sharing []v1alpha1.RecoveryPlan
+	for i := range plans {
+		if p := &plans[i]; p.Name != plan && p.Spec.Cluster.Name == cluster && p.DeletionTimestamp == nil {
+			sharing = append(sharing, *p)
+		}
+	}
+	return sharing
+}
+
+// JudgeSharingPlans refuses a deletion that another plan of the cluster forbids, or for which only that
+// plan requires an approval.
+func JudgeSharingPlans(sharing []v1alpha1.RecoveryPlan, own v1alpha1.TeardownRule) *recovery.Fault {
+	for i := range sharing {
+		other := &sharing[i]
+		switch rule := other.Spec.Teardown.Policy; {
+		case rule == v1alpha1.TeardownForbidden:
+			return recovery.Faultf("TeardownForbidden", "plan %s is also for cluster %s and forbids its teardown (spec.teardown.policy)", other.Name, other.Spec.Cluster.Name)
+		case rule == v1alpha1.TeardownNeedsApproval && own != rule:
+			return recovery.Faultf("TeardownForbidden", "plan %s is also for cluster %s and requires approval for its teardown; set spec.teardown.policy of this plan to NeedsApproval, too",
+				other.Name, other.Spec.Cluster.Name)
+		}
+	}
+	return nil
+}
