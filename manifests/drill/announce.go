@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/manifests"
+	workloads "github.com/refloat-dev/refloat/manifests/workload"
 )
 
 const (
@@ -98,7 +99,7 @@ var peering = []string{"--peer-router-ips", "--peer-router-asns"}
 
 // peers returns the first such flag of a workload, or an empty string.
 func peers(w *workload) string {
-	for _, c := range w.containers() {
+	for _, c := range workloads.Containers(w.pod) {
 		for _, arg := range append(texts(c, "command"), texts(c, "args")...) {
 			if name, _, _ := strings.Cut(arg, "="); slices.Contains(peering, name) {
 				return name

@@ -1,6 +1,7 @@
 package drill
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -69,12 +70,7 @@ func (q *quarantine) credentials(w *workload) string {
 			return fmt.Sprintf("has a cloud identity through %s of its pods", key)
 		}
 	}
-	for _, c := range w.containers() {
-		if why := q.environment(w.id.Namespace, c); why != "" {
-			return why
-		}
-	}
-	return q.volumes(w)
+	return cmp.Or(credentialsInSpec(w), q.referencedCredentials(w))
 }
 
 // named reports whether an object has an annotation or label with this key.
@@ -84,44 +80,36 @@ func named(object map[string]any, key string) bool {
 	return annotated || labeled
 }
 
-func (q *quarantine) environment(namespace string, c map[string]any) string {
-	for _, e := range list(c, "env") {
-		if name := str(e, "name"); telling(name) {
-			return fmt.Sprintf("has cloud credentials in %s of container %s", name, str(c, "name"))
+// credentialsInSpec finds variables and projected tokens that give the pods access to a cloud.
+func credentialsInSpec(w *workload) string {
+	for _, c := range workloads.Containers(w.pod) {
+		for _, e := range list(c, "env") {
+			if name := str(e, "name"); telling(name) {
+				return fmt.Sprintf("has cloud credentials in %s of container %s", name, str(c, "name"))
+			}
 		}
 	}
-	for _, e := range list(c, "envFrom") {
-		prefix := str(e, "prefix")
-		for _, ref := range []manifests.ID{
-			{Kind: "Secret", Namespace: namespace, Name: str(e, "secretRef", "name")},
-			{Kind: "ConfigMap", Namespace: namespace, Name: str(e, "configMapRef", "name")},
-		} {
-			for _, key := range q.keys(ref) {
-				if telling(prefix + key) {
-					return fmt.Sprintf("has cloud credentials in %s of %s (environment of container %s)", key, ref, str(c, "name"))
-				}
+	for _, v := range list(w.pod, "volumes") {
+		for _, source := range list(v, "projected", "sources") {
+			audience := str(source, "serviceAccountToken", "audience")
+			if slices.ContainsFunc(audiences, func(a string) bool { return strings.Contains(audience, a) }) {
+				return fmt.Sprintf("has a cloud identity through a token for %s in volume %s", audience, str(v, "name"))
 			}
 		}
 	}
 	return ""
 }
 
-func (q *quarantine) volumes(w *workload) string {
-	for _, v := range list(w.pod, "volumes") {
-		secrets := []string{str(v, "secret", "secretName")}
-		for _, source := range list(v, "projected", "sources") {
-			secrets = append(secrets, str(source, "secret", "name"))
-			audience := str(source, "serviceAccountToken", "audience")
-			if slices.ContainsFunc(audiences, func(a string) bool { return strings.Contains(audience, a) }) {
-				return fmt.Sprintf("has a cloud identity through a token for %s in volume %s", audience, str(v, "name"))
-			}
-		}
-		for _, name := range secrets {
-			ref := manifests.ID{Kind: "Secret", Namespace: w.id.Namespace, Name: name}
-			for _, key := range q.keys(ref) {
-				if tellingKey(key) {
-					return fmt.Sprintf("has cloud credentials in %s of %s (volume %s)", key, ref, str(v, "name"))
-				}
+// referencedCredentials finds credentials among the keys of the Secrets and ConfigMaps of the pods.
+func (q *quarantine) referencedCredentials(w *workload) string {
+	for _, r := range workloads.References(w.pod) {
+		id := manifests.ID{Group: r.Kind.Group, Kind: r.Kind.Kind, Namespace: r.Namespace(w.id.Namespace), Name: r.Name}
+		for _, key := range q.keys(id) {
+			switch {
+			case r.Use == workloads.Environment && telling(r.Variable+key):
+				return fmt.Sprintf("has cloud credentials in %s of %s (environment of container %s)", key, id, r.In)
+			case r.Use == workloads.Mount && id.Kind == "Secret" && tellingKey(key):
+				return fmt.Sprintf("has cloud credentials in %s of %s (volume %s)", key, id, r.In)
 			}
 		}
 	}
@@ -161,16 +149,14 @@ func (q *quarantine) keys(id manifests.ID) []string {
 func (q *quarantine) disarm(w *workload) {
 	q.edit(w.at)
 	pod := workloadOf(q.objects[w.at], w.at).pod
-	for _, kind := range []string{"initContainers", "containers"} {
-		for _, c := range list(pod, kind) {
-			all, _ := c["env"].([]any)
-			kept := slices.DeleteFunc(slices.Clone(all), func(e any) bool {
-				entry, _ := e.(map[string]any)
-				return telling(str(entry, "name"))
-			})
-			if len(kept) < len(all) {
-				c["env"] = kept
-			}
+	for _, c := range workloads.Containers(pod) {
+		all, _ := c["env"].([]any)
+		kept := slices.DeleteFunc(slices.Clone(all), func(e any) bool {
+			entry, _ := e.(map[string]any)
+			return telling(str(entry, "name"))
+		})
+		if len(kept) < len(all) {
+			c["env"] = kept
 		}
 	}
 }

@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	workloads "github.com/refloat-dev/refloat/manifests/workload"
 )
 
 // product is a known controller.
@@ -152,7 +154,7 @@ func (p *product) fits(w *workload) bool {
 			return true
 		}
 	}
-	for _, c := range w.containers() {
+	for _, c := range workloads.Containers(w.pod) {
 		image := str(c, "image")
 		if slices.ContainsFunc(p.images, func(pattern string) bool { return imageFits(pattern, image) }) || p.flagged(c) {
 			return true

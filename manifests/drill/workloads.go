@@ -42,13 +42,8 @@ func workloadOf(o manifests.Object, at int) *workload {
 	}
 }
 
-func (w *workload) containers() []map[string]any {
-	return append(list(w.pod, "initContainers"), list(w.pod, "containers")...)
-}
-
 func (w *workload) account() manifests.ID {
-	name := cmp.Or(str(w.pod, "serviceAccountName"), str(w.pod, "serviceAccount"), "default")
-	return manifests.ID{Kind: "ServiceAccount", Namespace: w.id.Namespace, Name: name}
+	return manifests.ID{Kind: "ServiceAccount", Namespace: w.id.Namespace, Name: workloads.ServiceAccount(w.pod)}
 }
 
 func (q *quarantine) workloads() {

@@ -111,19 +111,14 @@ var readers = map[schema.GroupKind]func(reader){
 }
 
 func (w *workload) references(r reader) {
-	if name := w.account(); name != "default" {
-		r.local(accountKind, name, "its pods run as")
-	}
-	r.global(priorityClassKind, str(w.pod, "priorityClassName"), "its pods have the priority of")
-	r.global(runtimeClassKind, str(w.pod, "runtimeClassName"), "its pods run with")
-	for _, s := range list(w.pod, "imagePullSecrets") {
-		r.local(secretKind, str(s, "name"), "its images are pulled with", soft)
-	}
-	for _, v := range list(w.pod, "volumes") {
-		r.volume(v)
-	}
-	for _, c := range w.containers() {
-		r.environment(c)
+	for _, ref := range workloads.References(w.pod) {
+		if ref.Use == workloads.Account && ref.Name == "default" {
+			continue
+		}
+		for _, key := range append([]string{""}, ref.Keys...) {
+			r.add(ref.Kind, ref.Namespace(w.id.Namespace), ref.Name, describeUse(ref), optionally(ref.Optional), entry(key),
+				func(added *reference) { added.soft = ref.Use == workloads.ImagePull })
+		}
 	}
 	if w.is(statefulSetKind) {
 		for _, t := range list(w.spec, "volumeClaimTemplates") {
@@ -132,44 +127,26 @@ func (w *workload) references(r reader) {
 	}
 }
 
-func (r reader) volume(v map[string]any) {
-	how := "its volume " + str(v, "name") + " mounts"
-	r.file(secretKind, mapping(v, "secret"), "secretName", how)
-	r.file(configMapKind, mapping(v, "configMap"), "name", how)
-	r.local(secretKind, str(v, "csi", "nodePublishSecretRef", "name"), how)
-	r.local(claimKind, str(v, "persistentVolumeClaim", "claimName"), how)
-	r.storage(mapping(v, "ephemeral", "volumeClaimTemplate"), "its volume "+str(v, "name")+" claims storage of")
-	for _, source := range list(v, "projected", "sources") {
-		r.file(secretKind, mapping(source, "secret"), "name", how)
-		r.file(configMapKind, mapping(source, "configMap"), "name", how)
+// describeUse returns the start of a sentence that ends with the object.
+func describeUse(ref workloads.Reference) string {
+	container := strings.TrimSpace("container " + ref.In) // Knative does not require a name
+	switch ref.Use {
+	case workloads.Account:
+		return "its pods run as"
+	case workloads.Priority:
+		return "its pods have the priority of"
+	case workloads.Runtime:
+		return "its pods run with"
+	case workloads.ImagePull:
+		return "its images are pulled with"
+	case workloads.Storage:
+		return "its volume " + ref.In + " claims storage of"
+	case workloads.Environment:
+		return container + " takes its environment from"
+	case workloads.Variable:
+		return container + " reads variable " + ref.Variable + " from"
 	}
-}
-
-// file adds a reference to a mounted object and to each key that is mounted by name.
-func (r reader) file(gk schema.GroupKind, source map[string]any, nameField, how string) {
-	name, optional := str(source, nameField), optionally(truth(source, "optional"))
-	r.local(gk, name, how, optional)
-	for _, i := range list(source, "items") {
-		r.local(gk, name, how, optional, entry(str(i, "key")))
-	}
-}
-
-func (r reader) environment(c container) {
-	for _, e := range list(c.raw, "envFrom") {
-		for field, gk := range map[string]schema.GroupKind{"secretRef": secretKind, "configMapRef": configMapKind} {
-			source := mapping(e, field)
-			r.local(gk, str(source, "name"), c.name+" takes its environment from", optionally(truth(source, "optional")))
-		}
-	}
-	for _, e := range list(c.raw, "env") {
-		how := c.name + " reads variable " + str(e, "name") + " from"
-		for field, gk := range map[string]schema.GroupKind{"secretKeyRef": secretKind, "configMapKeyRef": configMapKind} {
-			source := mapping(e, "valueFrom", field)
-			optional := optionally(truth(source, "optional"))
-			r.local(gk, str(source, "name"), how, optional)
-			r.local(gk, str(source, "name"), how, optional, entry(str(source, "key")))
-		}
-	}
+	return "its volume " + ref.In + " mounts"
 }
 
 func (r reader) storage(claim map[string]any, how string) {

@@ -1,7 +1,6 @@
 package lint
 
 import (
-	"cmp"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/labels"
@@ -52,10 +51,6 @@ func (w *workload) containers() []container {
 		}
 	}
 	return out
-}
-
-func (w *workload) account() string {
-	return cmp.Or(str(w.pod, "serviceAccountName"), str(w.pod, "serviceAccount"), "default")
 }
 
 // lasting reports whether the workload runs permanently. Jobs and CronJobs do not.

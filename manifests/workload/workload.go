@@ -1,4 +1,4 @@
-// Package workload finds the pod templates in objects.
+// Package workload finds the pod templates in objects, and the objects that their pods refer to.
 package workload
 
 import (

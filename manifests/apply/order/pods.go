@@ -1,6 +1,8 @@
 package order
 
 import (
+	"cmp"
+
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/manifests/cluster/builtin"
@@ -33,25 +35,13 @@ func (s *set) findWorkloads() []workload {
 	return out
 }
 
-func (w workload) serviceAccount() string {
-	for _, key := range []string{"serviceAccountName", "serviceAccount"} {
-		if name := str(w.spec, key); name != "" {
-			return name
-		}
-	}
-	return "default"
-}
-
 var (
 	secretKind         = schema.GroupKind{Kind: "Secret"}
-	configMapKind      = schema.GroupKind{Kind: "ConfigMap"}
 	serviceKind        = schema.GroupKind{Kind: "Service"}
 	serviceAccountKind = schema.GroupKind{Kind: "ServiceAccount"}
 	claimKind          = schema.GroupKind{Kind: "PersistentVolumeClaim"}
 	volumeKind         = schema.GroupKind{Kind: "PersistentVolume"}
 	storageClassKind   = schema.GroupKind{Group: "storage.k8s.io", Kind: "StorageClass"}
-	priorityClassKind  = schema.GroupKind{Group: "scheduling.k8s.io", Kind: "PriorityClass"}
-	runtimeClassKind   = schema.GroupKind{Group: "node.k8s.io", Kind: "RuntimeClass"}
 	ingressClassKind   = schema.GroupKind{Group: "networking.k8s.io", Kind: "IngressClass"}
 	ingressKind        = schema.GroupKind{Group: "networking.k8s.io", Kind: "Ingress"}
 	statefulSetKind    = schema.GroupKind{Group: "apps", Kind: "StatefulSet"}
@@ -67,19 +57,8 @@ func (b *builder) podReferences(w workload) {
 			b.prefer(w.index, b.find(gk, namespace, name), Applied, reference, reason)
 		}
 	}
-	after(serviceAccountKind, ns, w.serviceAccount(), "ServiceAccount")
-	after(priorityClassKind, "", str(w.spec, "priorityClassName"), "PriorityClass")
-	after(runtimeClassKind, "", str(w.spec, "runtimeClassName"), "RuntimeClass")
-	for _, s := range list(w.spec, "imagePullSecrets") {
-		after(secretKind, ns, str(s, "name"), "image pull Secret")
-	}
-	for _, v := range list(w.spec, "volumes") {
-		volumeReferences(v, ns, after)
-	}
-	for _, kind := range []string{"initContainers", "containers"} {
-		for _, c := range list(w.spec, kind) {
-			containerReferences(c, ns, after)
-		}
+	for _, r := range workloads.References(w.spec) {
+		after(r.Kind, r.Namespace(ns), r.Name, cmp.Or(reasons[r.Use], r.Kind.Kind))
 	}
 	if b.items[w.index].id.GroupKind() == statefulSetKind {
 		b.statefulReferences(w.index, ns, after)
@@ -88,38 +67,11 @@ func (b *builder) podReferences(w workload) {
 
 type referrer func(gk schema.GroupKind, namespace, name, reason string)
 
-const (
-	mounts = "volume"
-	reads  = "environment variables"
-)
-
-func volumeReferences(v map[string]any, ns string, after referrer) {
-	after(secretKind, ns, str(v, "secret", "secretName"), mounts)
-	after(configMapKind, ns, str(v, "configMap", "name"), mounts)
-	after(secretKind, ns, str(v, "csi", "nodePublishSecretRef", "name"), mounts)
-	after(claimKind, ns, str(v, "persistentVolumeClaim", "claimName"), mounts)
-	ephemeral, _ := field(v, "ephemeral", "volumeClaimTemplate").(map[string]any)
-	claimed, _ := builtin.ClaimClass(ephemeral)
-	after(storageClassKind, "", claimed, "StorageClass")
-	for _, source := range list(v, "projected", "sources") {
-		after(secretKind, ns, str(source, "secret", "name"), mounts)
-		after(configMapKind, ns, str(source, "configMap", "name"), mounts)
-	}
-}
-
-func containerReferences(c map[string]any, ns string, after referrer) {
-	for _, e := range list(c, "envFrom") {
-		after(secretKind, ns, str(e, "secretRef", "name"), reads)
-		after(configMapKind, ns, str(e, "configMapRef", "name"), reads)
-	}
-	for _, e := range list(c, "env") {
-		from, ok := e["valueFrom"].(map[string]any)
-		if !ok {
-			continue
-		}
-		after(secretKind, ns, str(from, "secretKeyRef", "name"), reads)
-		after(configMapKind, ns, str(from, "configMapKeyRef", "name"), reads)
-	}
+// reasons explain a reference, where its kind alone does not.
+var reasons = map[workloads.Use]string{
+	workloads.ImagePull: "image pull Secret",
+	workloads.Mount:     "volume", workloads.Driver: "volume",
+	workloads.Environment: "environment variables", workloads.Variable: "environment variables",
 }
 
 func (b *builder) statefulReferences(i int, ns string, after referrer) {

@@ -5,6 +5,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	workloads "github.com/refloat-dev/refloat/manifests/workload"
 )
 
 const rbacGroup = "rbac.authorization.k8s.io"
@@ -20,7 +22,7 @@ type account struct{ namespace, name string }
 
 // permissions makes workloads wait for their RBAC bindings. A controller that starts without
 // them often does not retry for minutes.
-func (b *builder) permissions(workloads []workload) {
+func (b *builder) permissions(all []workload) {
 	b.aggregation()
 	granted := map[account][]int{}
 	for _, gk := range []schema.GroupKind{roleBindingKind, clusterRoleBindingKind} {
@@ -30,8 +32,8 @@ func (b *builder) permissions(workloads []workload) {
 	}
 	users := map[account][]int{}
 	var accounts []account
-	for _, w := range workloads {
-		a := account{b.items[w.index].id.Namespace, w.serviceAccount()}
+	for _, w := range all {
+		a := account{b.items[w.index].id.Namespace, workloads.ServiceAccount(w.spec)}
 		if len(granted[a]) == 0 {
 			continue
 		}
