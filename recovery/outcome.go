@@ -10,7 +10,6 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/text"
-	"github.com/refloat-dev/refloat/recovery/readiness"
 )
 
 // ReasonInterrupted is the failure of a drill that a more urgent run ended.
@@ -144,7 +143,7 @@ func RecordPlanReady(plan *v1alpha1.RecoveryPlan, run *v1alpha1.RecoveryRun, now
 
 // Extent describes how much a run applies.
 func Extent(pinned *v1alpha1.PinnedInputs) string {
-	return readiness.Plural(int(pinned.Objects), "object") + " in " + readiness.Plural(int(pinned.Waves), "wave")
+	return text.Count(int(pinned.Objects), "object") + " in " + text.Count(int(pinned.Waves), "wave")
 }
 
 // ReasonUnrecoverable is the failure of a run that did not delete a cluster because it cannot be

@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // RunName returns the name of the run for a scheduled time. The name is the lock that allows only
@@ -21,5 +23,5 @@ func RunName(schedule types.UID, plan string, due Due, attempt int32) string {
 // shortened leaves room in the name for the suffixes of the run and of its objects.
 func shortened(name string) string {
 	const enough = 180
-	return strings.TrimRight(name[:min(len(name), enough)], "-.")
+	return text.NamePrefix(name, enough)
 }

@@ -220,7 +220,7 @@ func recoverable(plan *v1alpha1.RecoveryPlan, now time.Time) string {
 		return "yes"
 	case metav1.ConditionFalse:
 		n := readiness.Count(plan.Status.Recoverability.Blockers, v1alpha1.SeverityBlocker)
-		return "no (" + readiness.Plural(n, "blocker") + ")"
+		return "no (" + text.Count(n, "blocker") + ")"
 	}
 	return "not known"
 }

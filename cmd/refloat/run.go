@@ -22,6 +22,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/internal/username"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
 )
@@ -228,7 +229,7 @@ func orderRun(ctx context.Context, t terminal, c client.WithWatch, plan *v1alpha
 // shortened leaves room for a suffix.
 func shortened(name string) string {
 	const enough = 200
-	return strings.TrimRight(name[:min(len(name), enough)], "-.")
+	return text.NamePrefix(name, enough)
 }
 
 // createRun creates the run. If no answer arrives, it checks whether the run exists. Sending the

@@ -15,3 +15,11 @@ func Shorten(s string, limit int) string {
 	// The last character may be incomplete, which ToValidUTF8 removes.
 	return strings.ToValidUTF8(s[:limit-len(mark)], "") + mark
 }
+
+// Line is like Shorten, but first replaces line breaks and repeated spaces by one space.
+func Line(s string, limit int) string { return Shorten(strings.Join(strings.Fields(s), " "), limit) }
+
+// NamePrefix returns at most limit bytes of an object's name, so that a suffix can follow.
+func NamePrefix(name string, limit int) string {
+	return strings.TrimRight(name[:min(len(name), limit)], "-.")
+}

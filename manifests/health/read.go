@@ -35,7 +35,7 @@ func notReported() Assessment {
 
 // bounded returns the message on one line, shortened to maxMessage.
 func bounded(s string) string {
-	return words.Shorten(strings.Join(strings.Fields(s), " "), maxMessage)
+	return words.Line(s, maxMessage)
 }
 
 // condition is a status condition in the standard Kubernetes format.

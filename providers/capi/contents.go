@@ -303,5 +303,5 @@ func conditionsOf(live *unstructured.Unstructured) map[string]metav1.Condition {
 // oneLine shortens a condition message to one line.
 func oneLine(message string) string {
 	const limit = 300
-	return words.Shorten(strings.Join(strings.Fields(message), " "), limit)
+	return words.Line(message, limit)
 }

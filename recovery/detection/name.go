@@ -4,10 +4,11 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
-	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // RunName returns the name of the run for an attempt at an outage. The name is the lock that allows
@@ -15,5 +16,5 @@ import (
 func RunName(policy, cluster types.UID, plan string, since time.Time, attempt int32) string {
 	sum := sha256.Sum256(fmt.Appendf(nil, "%s/%s/%s/%d/%d", policy, cluster, plan, since.UnixMicro(), attempt))
 	const enough = 180
-	return fmt.Sprintf("%s-outage-%s-%s", strings.TrimRight(plan[:min(len(plan), enough)], "-."), since.UTC().Format("20060102t150405"), hex.EncodeToString(sum[:4]))
+	return fmt.Sprintf("%s-outage-%s-%s", text.NamePrefix(plan, enough), since.UTC().Format("20060102t150405"), hex.EncodeToString(sum[:4]))
 }

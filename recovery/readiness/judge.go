@@ -73,14 +73,14 @@ func Judge(f Facts) Verdict {
 	switch {
 	case blockers > 0:
 		v.Status, v.Reason = metav1.ConditionFalse, "Blocked"
-		v.Message = fmt.Sprintf("%s: first %s: %s", Plural(blockers, "blocker"), v.Blockers[0].Check, v.Blockers[0].Message)
+		v.Message = fmt.Sprintf("%s: first %s: %s", text.Count(blockers, "blocker"), v.Blockers[0].Check, v.Blockers[0].Message)
 	case unsure != "":
 		v.Status, v.Reason, v.Message = metav1.ConditionUnknown, "CheckFailed", unsure
 	case f.Rendered == nil:
 		v.Status, v.Reason, v.Message = metav1.ConditionUnknown, "CheckFailed", "nothing was rendered"
 	default:
 		v.Reason = "Recoverable"
-		v.Message = fmt.Sprintf("%s at commit %.12s; %s", Plural(f.Rendered.Objects, "object"), v.Commit, Plural(len(v.Blockers), "warning"))
+		v.Message = fmt.Sprintf("%s at commit %.12s; %s", text.Count(f.Rendered.Objects, "object"), v.Commit, text.Count(len(v.Blockers), "warning"))
 	}
 	v.Message = oneLine(v.Message)
 	return v
@@ -175,7 +175,7 @@ func lintErrors(f Facts) []found {
 		out = append(out, found{check: CheckLint, severity: v1alpha1.SeverityBlocker, message: text})
 	}
 	if n := f.Lint.Warnings; n > 0 {
-		out = append(out, found{check: CheckLint, severity: v1alpha1.SeverityWarning, message: Plural(n, "lint warning") + ": see refloat lint"})
+		out = append(out, found{check: CheckLint, severity: v1alpha1.SeverityWarning, message: text.Count(n, "lint warning") + ": see refloat lint"})
 	}
 	return out
 }
@@ -255,14 +255,6 @@ func Count(all []v1alpha1.RecoverabilityBlocker, severity v1alpha1.BlockerSeveri
 	return n
 }
 
-// Plural adds an s if needed.
-func Plural(n int, word string) string {
-	if n == 1 {
-		return "1 " + word
-	}
-	return fmt.Sprintf("%d %ss", n, word)
-}
-
 func weight(s v1alpha1.BlockerSeverity) int {
 	if s == v1alpha1.SeverityBlocker {
 		return 0
@@ -277,11 +269,11 @@ func ago(now, then time.Time) string {
 	}
 	switch d := max(now.Sub(then), 0); {
 	case d < 2*time.Hour:
-		return Plural(int(d.Minutes()), "minute") + " ago"
+		return text.Count(int(d.Minutes()), "minute") + " ago"
 	case d < 48*time.Hour:
-		return Plural(int(d.Hours()), "hour") + " ago"
+		return text.Count(int(d.Hours()), "hour") + " ago"
 	default:
-		return Plural(int(d.Hours()/24), "day") + " ago"
+		return text.Count(int(d.Hours()/24), "day") + " ago"
 	}
 }
 

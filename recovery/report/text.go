@@ -246,7 +246,7 @@ func (r *Report) waves(b *bytes.Buffer) {
 			adopted++
 		}
 	}
-	fmt.Fprintf(b, "\nwaves: %s in %s", counted(len(all), "object"), counted(len(r.Waves), "wave"))
+	fmt.Fprintf(b, "\nwaves: %s in %s", text.Count(len(all), "object"), text.Count(len(r.Waves), "wave"))
 	if adopted > 0 {
 		fmt.Fprintf(b, ", %d already applied %s", adopted, r.foundApplied("before a restart"))
 	}
@@ -349,13 +349,6 @@ func (f Finding) Explained() string {
 		return f.Detail
 	}
 	return f.Detail + " (by rule: " + f.Rule + ")"
-}
-
-func counted(n int, what string) string {
-	if n == 1 {
-		return "1 " + what
-	}
-	return fmt.Sprintf("%d %ss", n, what)
 }
 
 // foundApplied returns why objects were already applied: by the failed run, or the given restart.

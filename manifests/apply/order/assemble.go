@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // simulatedLast orders webhook configurations and aggregated APIs after all other objects,
@@ -20,7 +22,7 @@ func (b *builder) simulatedLast() {
 	if len(rest) == 0 || len(last) == 0 {
 		return
 	}
-	done := b.barrier(count(len(rest), "other object"))
+	done := b.barrier(text.Count(len(rest), "other object"))
 	for _, i := range rest {
 		b.need(done, i, Ready, Inferred, "before webhooks and APIServices")
 	}

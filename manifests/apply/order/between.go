@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -76,7 +77,7 @@ func (b *builder) end(u manifests.Unit, start int, members []int, definitions ma
 	case len(u.Ready.Objects) > 0:
 		how = fmt.Sprintf("applied, %d healthy", len(u.Ready.Objects))
 	}
-	done := b.barrier(fmt.Sprintf("%s: %s %s", u.Name, count(len(members), "object"), how))
+	done := b.barrier(fmt.Sprintf("%s: %s %s", u.Name, text.Count(len(members), "object"), how))
 	if start >= 0 {
 		b.need(done, start, Ready, Declared, "dependency of "+u.Name)
 	}
@@ -135,7 +136,7 @@ func (b *builder) handedLast() {
 	if len(rest) == 0 {
 		return
 	}
-	done := b.barrier(count(len(rest), "other object") + " applied")
+	done := b.barrier(text.Count(len(rest), "other object") + " applied")
 	for _, i := range rest {
 		b.soft = append(b.soft, link{from: i, to: done, gate: Applied, kind: Declared, reason: "before the sync from Git starts", strength: handover})
 	}

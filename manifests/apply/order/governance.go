@@ -1,6 +1,10 @@
 package order
 
-import "k8s.io/apimachinery/pkg/runtime/schema"
+import (
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/refloat-dev/refloat/internal/text"
+)
 
 var (
 	networkPolicyKind = schema.GroupKind{Group: "networking.k8s.io", Kind: "NetworkPolicy"}
@@ -37,6 +41,6 @@ func (b *builder) governance(x *labelIndex) {
 			governed = append(governed, x.workloads[n].index)
 		}
 		b.join(governed, rules[ns], Applied, governance,
-			count(len(rules[ns]), "object")+" with limits for namespace "+ns, "namespace limits")
+			text.Count(len(rules[ns]), "object")+" with limits for namespace "+ns, "namespace limits")
 	}
 }

@@ -1,6 +1,10 @@
 package order
 
-import "fmt"
+import (
+	"fmt"
+
+	"github.com/refloat-dev/refloat/internal/text"
+)
 
 // settle drops soft edges that contradict the order of sync waves or units, and then soft edges
 // that would close a cycle, weakest first. It reports them as warnings.
@@ -139,12 +143,12 @@ func (b *builder) report(dropped []link, but func(link) string) {
 	}
 	for n, c := range causes {
 		if n == maxPrinted {
-			b.warn("and %s", count(len(causes)-n, "more such warning"))
+			b.warn("and %s", text.Count(len(causes)-n, "more such warning"))
 			return
 		}
 		first, others := groups[c][0], ""
 		if more := len(groups[c]) - 1; more > 0 {
-			others = " and " + count(more, "more object")
+			others = " and " + text.Count(more, "more object")
 		}
 		b.warn("%s%s should wait for %s, but %s. This dependency is ignored",
 			b.name(first.to), others, b.because(first.from, first.reason), but(first))

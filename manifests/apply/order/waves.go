@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -141,7 +142,7 @@ func (b *builder) chain(unit string, places map[place][]int) {
 	for k, p := range sequence[:len(sequence)-1] {
 		next := sequence[k+1]
 		members := places[p]
-		done := b.barrier(fmt.Sprintf("%s of %s%s", count(len(members), "object"), p, of(unit)))
+		done := b.barrier(fmt.Sprintf("%s of %s%s", text.Count(len(members), "object"), p, of(unit)))
 		for _, i := range members {
 			reason := p.String()
 			if b.ahead[i] {
@@ -160,11 +161,4 @@ func of(unit string) string {
 		return ""
 	}
 	return " of " + unit
-}
-
-func count(n int, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	return fmt.Sprintf("%d %ss", n, noun)
 }

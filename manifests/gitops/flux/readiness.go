@@ -105,7 +105,7 @@ const maxShown = 120
 
 // shown returns an expression on one line.
 func shown(expr string) string {
-	return "'" + text.Shorten(strings.Join(strings.Fields(expr), " "), maxShown) + "'"
+	return "'" + text.Line(expr, maxShown) + "'"
 }
 
 // Content returns the parts of a definition that its expansion depends on.

@@ -10,6 +10,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	words "github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/lint"
 )
@@ -65,19 +66,12 @@ func printable(s string) string {
 
 // Summary returns the number of objects and findings.
 func Summary(r *lint.Report) string {
-	s := fmt.Sprintf("%s: %s, %s, %s", count(r.Objects, "object"),
-		count(r.Count(lint.Error), "error"), count(r.Count(lint.Warning), "warning"), count(r.Count(lint.Note), "note"))
+	s := fmt.Sprintf("%s: %s, %s, %s", words.Count(r.Objects, "object"),
+		words.Count(r.Count(lint.Error), "error"), words.Count(r.Count(lint.Warning), "warning"), words.Count(r.Count(lint.Note), "note"))
 	if n := len(r.Ignored); n > 0 {
 		s += fmt.Sprintf(", %d ignored by annotation", n)
 	}
 	return s
-}
-
-func count(n int, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	return fmt.Sprintf("%d %ss", n, noun)
 }
 
 // Rules prints the table of rules.

@@ -115,4 +115,4 @@ func cause(err error) error {
 // maxLine limits texts of other components, in bytes.
 const maxLine = 200
 
-func line(s string) string { return text.Shorten(strings.Join(strings.Fields(s), " "), maxLine) }
+func line(s string) string { return text.Line(s, maxLine) }

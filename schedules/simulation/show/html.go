@@ -6,6 +6,7 @@ import (
 	"io"
 	"time"
 
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/schedules/simulation"
 )
 
@@ -125,7 +126,7 @@ func together(transitions []simulation.Transition, clock string) []line {
 	for _, key := range order {
 		all := of[key]
 		first, last := all[0].Time.Format(clock), all[len(all)-1].Time.Format(clock)
-		l := line{Time: first, Plan: counted(len(all), "plan"), Kind: key.kind, Reason: all[0].Reason}
+		l := line{Time: first, Plan: text.Count(len(all), "plan"), Kind: key.kind, Reason: all[0].Reason}
 		if last != first {
 			l.Time += "–" + last
 		}

@@ -14,6 +14,7 @@ import (
 
 	"github.com/prometheus/common/model"
 
+	words "github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/schedules/simulation"
 )
 
@@ -73,7 +74,7 @@ func Summary(r *simulation.Result) string {
 		}
 		skipped[skip{t.Skipped, strings.ToLower(string(t.Operation))}]++
 	}
-	fmt.Fprint(&b, counted(made, "operation"))
+	fmt.Fprint(&b, words.Count(made, "operation"))
 	if len(plans) > 1 {
 		fmt.Fprintf(&b, " on %d plans", len(plans))
 	}
@@ -89,10 +90,10 @@ func Summary(r *simulation.Result) string {
 		return cmp.Or(cmp.Compare(a.why, b.why), cmp.Compare(a.operation, b.operation))
 	})
 	for _, s := range reasons[:min(len(reasons), maxReasons)] {
-		fmt.Fprintf(&b, "skipped %s (%s)\n", counted(skipped[s], s.operation), s.why)
+		fmt.Fprintf(&b, "skipped %s (%s)\n", words.Count(skipped[s], s.operation), s.why)
 	}
 	if more := len(reasons) - maxReasons; more > 0 {
-		fmt.Fprintf(&b, "skipped more for %s; see --skipped\n", counted(more, "other reason"))
+		fmt.Fprintf(&b, "skipped more for %s; see --skipped\n", words.Count(more, "other reason"))
 	}
 	for _, text := range Warnings(r) {
 		fmt.Fprintf(&b, "warning: %s\n", text)
@@ -120,7 +121,7 @@ func Warnings(r *simulation.Result) []string {
 		}
 	}
 	if late > 0 {
-		all = append(all, fmt.Sprintf("%s will be up to %s too late because of the queue. Raise spec.concurrency, or set an earlier readyBy", counted(late, "rebuild"), seconds(most)))
+		all = append(all, fmt.Sprintf("%s will be up to %s too late because of the queue. Raise spec.concurrency, or set an earlier readyBy", words.Count(late, "rebuild"), seconds(most)))
 	}
 	return all
 }
@@ -148,11 +149,4 @@ func Listed(r *simulation.Result, skipped bool) []simulation.Transition {
 
 func seconds(s float64) model.Duration {
 	return model.Duration(time.Duration(s * float64(time.Second)).Round(time.Second))
-}
-
-func counted(n int, what string) string {
-	if n == 1 {
-		return "1 " + what
-	}
-	return fmt.Sprintf("%d %ss", n, what)
 }

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	words "github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/apply/order"
 	"github.com/refloat-dev/refloat/manifests/cluster/builtin"
@@ -65,7 +66,7 @@ func (p *printer) legend(v order.View) {
 	for _, w := range v.Waves {
 		total += len(w.Objects)
 	}
-	p.line(fmt.Sprintf("%s in %s. Each object is applied after the objects listed below it.", count(total, "object"), count(len(v.Waves), "wave")))
+	p.line(fmt.Sprintf("%s in %s. Each object is applied after the objects listed below it.", words.Count(total, "object"), words.Count(len(v.Waves), "wave")))
 	p.line("")
 }
 
@@ -80,7 +81,7 @@ func (p *printer) units(v order.View) {
 		}
 		width := columnWidth(rows)
 		for _, u := range v.Units {
-			p.line(fmt.Sprintf("  %-*s  %s  %s", width, u.Name, count(u.Objects, "object"), u.Origin))
+			p.line(fmt.Sprintf("  %-*s  %s  %s", width, u.Name, words.Count(u.Objects, "object"), u.Origin))
 			for _, d := range u.After {
 				p.line(fmt.Sprintf("    after %s  %s", d.Unit, d.Reason))
 			}
@@ -97,7 +98,7 @@ func (p *printer) units(v order.View) {
 }
 
 func (p *printer) wave(w order.WaveView) {
-	p.line(fmt.Sprintf("Wave %d (%s)", w.Number, count(len(w.Objects), "object")))
+	p.line(fmt.Sprintf("Wave %d (%s)", w.Number, words.Count(len(w.Objects), "object")))
 	rows := make([][2]string, 0, len(w.Objects))
 	for _, o := range w.Objects {
 		rows = append(rows, [2]string{name(o.ID), ""})
@@ -219,13 +220,6 @@ func kindOf(n order.NeedView) string {
 		return ""
 	}
 	return n.Object.GroupKind().String()
-}
-
-func count(n int, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	return fmt.Sprintf("%d %ss", n, noun)
 }
 
 func columnWidth(rows [][2]string) int {
