@@ -38,7 +38,7 @@ func decoded(err error) error {
 		if is := map[string]string{"number": "a number", "bool": "true or false"}[what]; is != "" && kind.Type.Kind() == reflect.String {
 			return fmt.Errorf("%s must be a string, not %s: put the value in quotes", kind.Field, is)
 		}
-		return fmt.Errorf("%s cannot be of the type %s", kind.Field, what)
+		return fmt.Errorf("%s must be %s", kind.Field, yamlType(kind.Type))
 	}
 	if at, ok := errors.AsType[*time.ParseError](err); ok {
 		return fmt.Errorf("%q is not a time such as 2026-12-01T22:00:00Z", at.Value)
@@ -48,6 +48,21 @@ func decoded(err error) error {
 		text = strings.TrimPrefix(text, prefix)
 	}
 	return errors.New(text)
+}
+
+// yamlType returns what a user has to write for a field of this type.
+func yamlType(t reflect.Type) string {
+	switch t.Kind() {
+	case reflect.String:
+		return "a string"
+	case reflect.Bool:
+		return "true or false"
+	case reflect.Slice:
+		return "a list"
+	case reflect.Struct, reflect.Map:
+		return "a map"
+	}
+	return "an integer"
 }
 
 // notFile refuses a path in place of an object name, and suggests the right flag.

@@ -15,3 +15,6 @@ func durationVar(flags *pflag.FlagSet, p *time.Duration, name string, value time
 		flags.Lookup(name).DefValue = "" // do not show 0 as default in the help
 	}
 }
+
+// localTime returns a time for a sentence, in the time zone of the terminal: Dec 24 14:49 CET.
+func localTime(t time.Time) string { return t.Local().Format("Jan 2 15:04 MST") }

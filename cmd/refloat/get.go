@@ -87,7 +87,7 @@ func getObjects(ctx context.Context, t terminal, c client.Reader, kind *listedKi
 		return err
 	}
 	if len(items) == 0 && !o.output.structured() {
-		say(t.Err, "nothing found in %s", o.where())
+		say(t.Err, "no %s found in %s", kind.plural, o.where())
 		return nil
 	}
 	if o.output.structured() {

@@ -46,6 +46,9 @@ func reasonOf(p *v1alpha1.FailoverPolicy, kind string) string {
 	return c.Reason
 }
 
+// whyNotArmed explains the reasons of a policy that needs no attention.
+var whyNotArmed = map[string]string{"NoCluster": "cluster is down", "NotActive": "cluster is not active", "CoolingDown": "started a run recently"}
+
 func armedOf(p *v1alpha1.FailoverPolicy) string {
 	c := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionArmed)
 	switch {
@@ -54,5 +57,5 @@ func armedOf(p *v1alpha1.FailoverPolicy) string {
 	case c.Status == metav1.ConditionTrue:
 		return "yes"
 	}
-	return "no (" + c.Reason + ")"
+	return "no (" + cmp.Or(whyNotArmed[c.Reason], c.Reason) + ")"
 }

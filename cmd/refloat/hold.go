@@ -87,7 +87,7 @@ func createHold(ctx context.Context, t terminal, c client.Client, hold *v1alpha1
 	}
 	until := "the hold is deleted"
 	if hold.Spec.Until != nil {
-		until = hold.Spec.Until.Format(time.RFC3339)
+		until = localTime(hold.Spec.Until.Time)
 	}
 	say(t.Err, "%s until %s", effect, until)
 	_, err := fmt.Fprintf(t.Out, "hold/%s created\n", hold.Name)

@@ -21,7 +21,7 @@ func TestHold(t *testing.T) {
 		namespace string
 		says, row string
 	}{
-		"a plan":         {holdOptions{length: time.Hour}, "fleet", "cluster dev-eu is protected until 2", "dev"},
+		"a plan":         {holdOptions{length: time.Hour}, "fleet", "cluster dev-eu is protected until " + time.Now().Add(time.Hour).Format("Jan"), "dev"},
 		"without an end": {holdOptions{}, "fleet", "cluster dev-eu is protected until the hold is deleted", "dev  <none>"},
 		"a namespace":    {holdOptions{all: true}, "fleet", "every cluster in namespace fleet is protected", "<all>  <none>"},
 		"everywhere":     {holdOptions{all: true, automatic: true}, deploy.Namespace, "schedules and failover policies start no runs for every cluster (if the controller serves all namespaces) until", "<all> Automatic <none>"},

@@ -79,7 +79,7 @@ cannot be read.`,
 func (o *lintOptions) checkArgs(args []string) error {
 	switch {
 	case len(args) > 0:
-		return usageError("lint takes no argument: name the repository with --git and --path, or a plan's file with -f")
+		return usageError("unexpected argument %q. Try: refloat lint --git . --path DIR", args[0])
 	case !slices.Contains([]string{"text", "json", "sarif"}, o.output):
 		return usageError("unknown output format %q; use text, json or sarif", o.output)
 	case o.rules:

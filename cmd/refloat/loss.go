@@ -164,7 +164,7 @@ func (o *lossOptions) keep(ctx context.Context, t terminal, c client.Client, p *
 	if err != nil {
 		return &exitError{code: exitFailed, err: err}
 	}
-	say(t.Err, "%s accepted the loss of %d items until %s (ConfigMap %s)", who, len(p.Lost), until.UTC().Format(time.RFC3339), name)
+	say(t.Err, "%s accepted the loss of %d items until %s (ConfigMap %s)", who, len(p.Lost), localTime(until), name)
 	if p.Plan.Spec.Teardown.Loss.Policy != v1alpha1.LossRefuseIfNew {
 		say(t.Err, "note: the list has no effect yet, because spec.teardown.loss.policy of plan %s is not RefuseIfNew", p.Plan.Name)
 	}

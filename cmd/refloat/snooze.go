@@ -66,8 +66,8 @@ func snooze(ctx context.Context, t terminal, c client.Client, plan *v1alpha1.Rec
 	if may.schedule == "" {
 		say(t.Err, "no schedule deletes cluster %s. It is protected until the hold ends", plan.Spec.Cluster.Name)
 	} else if until.After(may.latest()) {
-		return usageError("too long: schedule %s allows to delay its teardown of %s by at most %s (until %s), not by %s from now",
-			may.schedule, may.due.Format(time.RFC3339), text.Duration(may.limit), may.latest().Format(time.RFC3339), text.Duration(length))
+		return usageError("too long: the teardown of schedule %s can be delayed by at most %s (until %s)",
+			may.schedule, text.Duration(may.limit), localTime(may.latest()))
 	}
 	hold := &v1alpha1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: plan.Namespace, GenerateName: plan.Name + "-snooze-"}}
 	hold.Spec = v1alpha1.HoldSpec{PlanRef: &v1alpha1.PlanReference{Name: plan.Name}, Until: &metav1.Time{Time: until}, Reason: reason}

@@ -45,7 +45,9 @@ func writeAnswer(w io.Writer, a why.Answer) error {
 	if a.Since != nil {
 		text += fmt.Sprintf("Since  %s (%s)\n", a.Since.UTC().Format(time.RFC3339), age(*a.Since))
 	}
-	text += "Next   " + a.Next + "\n"
+	if a.Next != why.Finished {
+		text += "Next   " + a.Next + "\n"
+	}
 	for i, do := range a.Do {
 		label := "       "
 		if i == 0 {

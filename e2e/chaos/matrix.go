@@ -143,7 +143,7 @@ func ParsePoint(text string) (Point, error) {
 	}
 	switch {
 	case !slices.Contains(operations, operation):
-		return Point{}, fmt.Errorf("point %q: operation %q is none of %v", text, parts[0], operations)
+		return Point{}, fmt.Errorf("point %q: unknown operation %q; use one of %v", text, parts[0], operations)
 	case !known:
 		return Point{}, fmt.Errorf("point %q: unknown fault %q", text, parts[1])
 	case err != nil || at < 1 && !symbolic.MatchString(parts[2]) || repeated && (again < 1 || !fault.repeats()):

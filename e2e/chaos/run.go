@@ -110,7 +110,7 @@ func Chaos(ctx context.Context, o Options) (err error) {
 		return err
 	}
 	if o.Part != "" && o.Only != "" {
-		return errors.New("say which points, or which part of all")
+		return errors.New("use either POINT or PART")
 	}
 	began := time.Now()
 	w, err := NewWorld(ctx, o.Lanes, o.Log)

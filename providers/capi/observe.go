@@ -124,7 +124,7 @@ func (c *Clusters) hasKubeconfig(ctx context.Context, namespace, name string) (b
 
 // Reachable reports whether the control plane is reachable according to Cluster API, and why not.
 // Workers may still be missing, because they may need the pod network from the workloads. Also call
-// Probe, because the condition alone is no proof.
+// Probe, because the condition alone does not prove it.
 func (o Observation) Reachable() (bool, string) {
 	if why := o.notWorkedOn(); why != "" {
 		return false, why
@@ -166,7 +166,7 @@ func (o Observation) kubeconfigSecret() string {
 }
 
 // Available reports whether the cluster is available according to Cluster API, for its current
-// spec, and why not. Also call Probe, because the condition alone is no proof.
+// spec, and why not. Also call Probe, because the condition alone does not prove it.
 func (o Observation) Available() (bool, string) {
 	if why := o.notWorkedOn(); why != "" {
 		return false, why

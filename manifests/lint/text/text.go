@@ -64,9 +64,13 @@ func printable(s string) string {
 	}, s)
 }
 
-// Summary returns the number of objects and findings.
+// Summary returns the verdict, and the number of objects and findings.
 func Summary(r *lint.Report) string {
-	s := fmt.Sprintf("%s: %s, %s, %s", words.Count(r.Objects, "object"),
+	verdict := "probably"
+	if r.Worst(lint.Error) {
+		verdict = "no"
+	}
+	s := fmt.Sprintf("Would come up: %s. %s: %s, %s, %s", verdict, words.Count(r.Objects, "object"),
 		words.Count(r.Count(lint.Error), "error"), words.Count(r.Count(lint.Warning), "warning"), words.Count(r.Count(lint.Note), "note"))
 	if n := len(r.Ignored); n > 0 {
 		s += fmt.Sprintf(", %d ignored by annotation", n)

@@ -23,7 +23,7 @@ func TestFindingsAreSentences(t *testing.T) {
   why   Why.
   fix   Fix.
 
-1 object: 1 error, 0 warnings, 0 notes
+Would come up: no. 1 object: 1 error, 0 warnings, 0 notes
 `
 	if out.String() != want {
 		t.Errorf("got\n%s\nwant\n%s", out.String(), want)

@@ -17,6 +17,9 @@ import (
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
+// Finished is the Next of a run after which nothing happens.
+const Finished = "the run has finished"
+
 // State is the state of a run in one word.
 type State string
 
@@ -102,7 +105,7 @@ func when(t *metav1.MicroTime) *time.Time {
 }
 
 func (by adviser) succeeded(run *v1alpha1.RecoveryRun, a Answer) Answer {
-	a.State, a.Since, a.Next = Succeeded, when(run.Status.FinishedAt), "the run has finished"
+	a.State, a.Since, a.Next = Succeeded, when(run.Status.FinishedAt), Finished
 	a.Cause = "the run succeeded"
 	if c := meta.FindStatusCondition(run.Status.Conditions, v1alpha1.ConditionSucceeded); c != nil && c.Message != "" {
 		a.Cause += ": " + c.Message
@@ -128,7 +131,7 @@ func (by adviser) failed(run *v1alpha1.RecoveryRun, a Answer) Answer {
 	if a.Since == nil {
 		a.Since = when(run.Status.FinishedAt)
 	}
-	a.Next = "the run has finished" + whatIsLeft(run)
+	a.Next = Finished + whatIsLeft(run)
 	if run.Status.FinishedAt == nil {
 		a.Next = "the run stores its report and finishes" + whatIsLeft(run)
 	}
