@@ -1,13 +1,9 @@
-// Package gates decides whether a run may continue: approvals, holds, budgets, data that would be
-// lost, clusters that cannot be rebuilt. Functions with an Observation return a decision, or nil to
-// continue. Functions that start with Judge return a Fault, and those with Record change the status.
 package gates
 
 import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -90,20 +86,6 @@ func RecordApproval(run *v1alpha1.RecoveryRun, a *v1alpha1.RunApproval, now time
 	recovery.RecordAdvance(run, message, now)
 }
 
-// HeldBack fails a run if a hold or another rule protects its cluster, or if it is no longer wanted,
-// until something is deleted or a fence begins.
-func HeldBack(o recovery.Observation) *recovery.Decision {
-	if recovery.CleaningUp(o.Run) || Leaves(o.Run) { // what began is completed
-		return nil
-	}
-	for _, rule := range []func(recovery.Observation) *recovery.Decision{calledOff, withdrawn, demanded, unprovenOverride, standsIn, held} {
-		if d := rule(o); d != nil {
-			return sayDrained(o, d)
-		}
-	}
-	return nil
-}
-
 // withdrawn fails a run whose approval no longer counts. Once the drain has begun, an approval
 // cannot expire.
 func withdrawn(o recovery.Observation) *recovery.Decision {
@@ -128,19 +110,4 @@ func withdrawn(o recovery.Observation) *recovery.Decision {
 	d := recovery.Failed(o, recovery.Faultf("ApprovalWithdrawn", "approval %s by %s no longer counts: %s; nothing was deleted. Start another run and have it approved",
 		asked.Name, asked.ApprovedBy, why))
 	return &d
-}
-
-// sayDrained corrects the message "nothing was deleted" if the drain had begun.
-func sayDrained(o recovery.Observation, d *recovery.Decision) *recovery.Decision {
-	if p := o.Run.Status.Previous; d.Failure != nil && p != nil && p.Drain != nil && DrainInterrupted(o.Run) {
-		d.Failure.Message = strings.Replace(d.Failure.Message, "nothing was deleted",
-			fmt.Sprintf("Cluster %s was not deleted, but its drain had begun and may have released load balancers and volumes", p.Name), 1)
-	}
-	return d
-}
-
-// IdentityChanged returns the Fault for a Cluster that is not the pinned one.
-func IdentityChanged(o recovery.Observation, pinned *v1alpha1.Incarnation) *recovery.Fault {
-	return recovery.Faultf("IdentityChanged", "Cluster %s/%s is not the one that the run recorded (UID %s, not %s); it was not changed",
-		o.Run.Namespace, pinned.Name, o.Cluster.UID, pinned.UID)
 }

@@ -42,10 +42,15 @@ func DeleteCluster(o recovery.Observation, inc *v1alpha1.Incarnation) recovery.D
 	return recovery.Decision{Action: recovery.Wait, Waiting: waiting, Again: 5 * recovery.LookAgain}
 }
 
-// CheckFirst returns the decision to delete a cluster only if no hold or rule protects it, and after
-// the last checks: the manifests are in memory, which proves that the cluster can be rebuilt, the
-// run has its slots, the data that would be lost is known, and the CA keys are kept. The temporary
-// cluster of a drill needs no check.
+// lastChecks are the gates that let a run wait or act before a drain, a fence or a deletion.
+var lastChecks = []gates.Gate{
+	gates.WithSlots,    // The run has a slot of every TeardownBudget.
+	gates.PreviewFirst, // After a wait, the preflight was repeated.
+	keepFirst,          // The CA keys are copied, if the plan keeps them.
+}
+
+// CheckFirst returns the decision to delete a cluster only if no gate refuses it, the manifests for the
+// rebuild are in memory, and the last checks passed. The temporary cluster of a drill needs no check.
 func CheckFirst(o recovery.Observation, destroy recovery.Decision) recovery.Decision {
 	if recovery.CleaningUp(o.Run) {
 		return destroy
@@ -56,7 +61,7 @@ func CheckFirst(o recovery.Observation, destroy recovery.Decision) recovery.Deci
 		}
 	}
 	return WithMaterials(o, func() recovery.Decision {
-		for _, first := range []func(recovery.Observation) *recovery.Decision{gates.WithSlots, gates.PreviewFirst, keepFirst} {
+		for _, first := range lastChecks {
 			if d := first(o); d != nil {
 				return *d
 			}

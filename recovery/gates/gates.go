@@ -1,0 +1,54 @@
+// Package gates decides whether a run may continue: approvals, holds, budgets, data that would be
+// lost, clusters that cannot be rebuilt. Functions with an Observation return a decision, or nil to
+// continue. Functions that start with Judge return a Fault, and those with Record change the status.
+package gates
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery"
+)
+
+// Gate returns what a run does instead of deleting its cluster; nil if it may continue.
+type Gate func(recovery.Observation) *recovery.Decision
+
+// refusals are the gates that fail a run. Those that let it wait are in package steps.
+var refusals = []Gate{
+	calledOff,        // The outage that caused the run is over.
+	withdrawn,        // Its approval was deleted or has expired.
+	demanded,         // An administrator now requires an approval that the run did not ask for.
+	unprovenOverride, // It ignores a protection, and admission did not check the user's right to do so.
+	standsIn,         // The cluster is active for another plan.
+	held,             // A Hold protects the cluster.
+}
+
+// HeldBack fails a run if a hold or another rule protects its cluster, or if it is no longer wanted,
+// until something is deleted or a fence begins.
+func HeldBack(o recovery.Observation) *recovery.Decision {
+	if recovery.CleaningUp(o.Run) || Leaves(o.Run) { // what began is completed
+		return nil
+	}
+	for _, rule := range refusals {
+		if d := rule(o); d != nil {
+			return sayDrained(o, d)
+		}
+	}
+	return nil
+}
+
+// sayDrained corrects the message "nothing was deleted" if the drain had begun.
+func sayDrained(o recovery.Observation, d *recovery.Decision) *recovery.Decision {
+	if p := o.Run.Status.Previous; d.Failure != nil && p != nil && p.Drain != nil && DrainInterrupted(o.Run) {
+		d.Failure.Message = strings.Replace(d.Failure.Message, "nothing was deleted",
+			fmt.Sprintf("Cluster %s was not deleted, but its drain had begun and may have released load balancers and volumes", p.Name), 1)
+	}
+	return d
+}
+
+// IdentityChanged returns the Fault for a Cluster that is not the pinned one.
+func IdentityChanged(o recovery.Observation, pinned *v1alpha1.Incarnation) *recovery.Fault {
+	return recovery.Faultf("IdentityChanged", "Cluster %s/%s is not the one that the run recorded (UID %s, not %s); it was not changed",
+		o.Run.Namespace, pinned.Name, o.Cluster.UID, pinned.UID)
+}
