@@ -254,10 +254,12 @@ func (r *Reconciler) keepCA(ctx context.Context, o recovery.Observation) error {
 
 // handOverCA leaves the CA keys of a deleted run to its plan. If they are lost, the run ends anyway.
 func (r *Reconciler) handOverCA(ctx context.Context, o recovery.Observation) error {
-	err := r.caKeys.HandOver(ctx, o.Run, o.Plan)
+	keys, err := r.caKeys.Read(ctx, o.Run, o.Run.Status.CA)
 	if recovery.AsFault(err) != nil {
 		r.event(o.Run, "Warning", "%v", err)
 	} else if err != nil {
+		return err
+	} else if err := r.caKeys.HandOver(ctx, o.Run, o.Plan, keys); err != nil {
 		return err
 	}
 	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, _ time.Time) { run.Status.CA = nil })

@@ -101,7 +101,7 @@ func (drainer) Resume(ctx context.Context, target engine.Target) error {
 }
 
 func (r *Reconciler) drain(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
-	key, ok := work.DrainKey(o.Run)
+	key, ok := work.CurrentDrainKey(o.Run)
 	if !ok {
 		return fmt.Errorf("phase %s has no drain", recovery.Current(o.Run).Name)
 	}

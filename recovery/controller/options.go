@@ -8,31 +8,16 @@ import (
 	"fmt"
 
 	"github.com/go-logr/logr"
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/rest"
-	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/clock"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
-	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/controller/access"
-	"github.com/refloat-dev/refloat/recovery/controller/active"
-	"github.com/refloat-dev/refloat/recovery/controller/budget"
-	"github.com/refloat-dev/refloat/recovery/controller/cakeys"
-	"github.com/refloat-dev/refloat/recovery/controller/evaluate"
-	"github.com/refloat-dev/refloat/recovery/controller/history"
 	"github.com/refloat-dev/refloat/recovery/controller/hooks"
-	"github.com/refloat-dev/refloat/recovery/controller/lock"
-	"github.com/refloat-dev/refloat/recovery/controller/observe"
-	"github.com/refloat-dev/refloat/recovery/controller/preflight"
-	"github.com/refloat-dev/refloat/recovery/controller/rendering"
-	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
@@ -104,73 +89,3 @@ func AddToScheme(s *runtime.Scheme) error {
 	}
 	return nil
 }
-
-// Reconciler carries out the actions of runs, and is the only writer of their status.
-type Reconciler struct {
-	*access.Access
-	Engine  engine.Engine
-	Drainer Drainer
-	Events  events.EventRecorder
-	// ApplyConcurrency is the same as in Options.
-	ApplyConcurrency int
-
-	actions map[recovery.Action]action
-	work    *work.Pool
-	claims  *work.Claims
-
-	observer  *observe.Observer
-	checker   *preflight.Checker
-	evaluator *evaluate.Evaluator
-	renderer  *rendering.Renderer
-	locks     *lock.Locks
-	budgets   *budget.Budgets
-	caKeys    *cakeys.Store
-	active    *active.Records
-	hooks     *hooks.Caller
-	history   *history.Store
-}
-
-// newReconciler connects the parts of a Reconciler. spawn starts long work, and notify wakes a run.
-func newReconciler(c client.Client, reader client.Reader, clusters *capi.Clusters, o Options, recorder events.EventRecorder, spawn func(func()), notify func(run client.ObjectKey)) *Reconciler {
-	a, pool := access.New(c, reader, clusters), work.NewPool(o.Clock, spawn, notify)
-	a.DrainRights = o.Drainer.Rights
-	r := &Reconciler{
-		Access: a, Engine: o.Engine, Drainer: o.Drainer, Events: recorder, ApplyConcurrency: o.ApplyConcurrency,
-		work:     pool,
-		claims:   work.NewClaims(),
-		renderer: &rendering.Renderer{Access: a, Engine: o.Engine},
-		locks:    &lock.Locks{Access: a, Notify: notify},
-		budgets:  &budget.Budgets{Access: a},
-		caKeys:   &cakeys.Store{Access: a},
-		active:   &active.Records{Access: a},
-		hooks:    &hooks.Caller{Access: a, Post: o.Post, Work: pool},
-		history:  &history.Store{Access: a},
-	}
-	r.observer = &observe.Observer{
-		Access: a, Work: pool, Claims: r.claims, Locks: r.locks, Budgets: r.budgets, Active: r.active, History: r.history,
-		System: o.System, Demand: o.Demand, Limits: o.Limits,
-	}
-	r.checker = &preflight.Checker{
-		Access: a, Engine: o.Engine, Renderer: r.renderer, CAKeys: r.caKeys, Active: r.active, Hooks: r.hooks, Work: pool,
-		Demand: o.Demand, ExternalDrivers: o.ExternalDrivers,
-	}
-	r.evaluator = &evaluate.Evaluator{Access: a, Checker: r.checker, History: r.history, Survey: o.Drainer.Survey}
-	r.actions = r.actionTable()
-	return r
-}
-
-func (r *Reconciler) event(run *v1alpha1.RecoveryRun, reason, format string, args ...any) {
-	kind := corev1.EventTypeNormal
-	switch reason {
-	case "Failed", "CouldNotFence", "Warning", "CleanupLate", "DeletionBlocked":
-		kind = corev1.EventTypeWarning
-	}
-	note := fmt.Sprintf(format, args...)
-	if len(note) > maxNote {
-		note = note[:maxNote]
-	}
-	r.Events.Eventf(run, nil, kind, reason, "Recover", "%s", note)
-}
-
-// maxNote is the maximum length of an event's note, with room for a broken character.
-const maxNote = 1000

@@ -7,16 +7,55 @@ import (
 	"strings"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/client-go/tools/events"
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/controller/active"
+	"github.com/refloat-dev/refloat/recovery/controller/budget"
+	"github.com/refloat-dev/refloat/recovery/controller/cakeys"
+	"github.com/refloat-dev/refloat/recovery/controller/evaluate"
+	"github.com/refloat-dev/refloat/recovery/controller/history"
+	"github.com/refloat-dev/refloat/recovery/controller/hooks"
+	"github.com/refloat-dev/refloat/recovery/controller/lock"
+	"github.com/refloat-dev/refloat/recovery/controller/observe"
+	"github.com/refloat-dev/refloat/recovery/controller/preflight"
+	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/decide"
+	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/failover"
 )
+
+// Reconciler carries out the actions of runs, and is the only writer of their status.
+type Reconciler struct {
+	*access.Access
+	Engine  engine.Engine
+	Drainer Drainer
+	Events  events.EventRecorder
+	// ApplyConcurrency is the same as in Options.
+	ApplyConcurrency int
+
+	actions map[recovery.Action]action
+	work    *work.Pool
+	claims  *work.Claims
+
+	observer  *observe.Observer
+	checker   *preflight.Checker
+	evaluator *evaluate.Evaluator
+	renderer  *rendering.Renderer
+	locks     *lock.Locks
+	budgets   *budget.Budgets
+	caKeys    *cakeys.Store
+	active    *active.Records
+	hooks     *hooks.Caller
+	history   *history.Store
+}
 
 // maxSteps limits the steps within one call of Reconcile. Then other runs have their turn.
 const maxSteps = 32
@@ -203,3 +242,19 @@ func (r *Reconciler) announce(before, after *v1alpha1.RecoveryRun) {
 		r.event(after, "PhaseStarted", "%s", is.Name)
 	}
 }
+
+func (r *Reconciler) event(run *v1alpha1.RecoveryRun, reason, format string, args ...any) {
+	kind := corev1.EventTypeNormal
+	switch reason {
+	case "Failed", "CouldNotFence", "Warning", "CleanupLate", "DeletionBlocked":
+		kind = corev1.EventTypeWarning
+	}
+	note := fmt.Sprintf(format, args...)
+	if len(note) > maxNote {
+		note = note[:maxNote]
+	}
+	r.Events.Eventf(run, nil, kind, reason, "Recover", "%s", note)
+}
+
+// maxNote is the maximum length of an event's note, with room for a broken character.
+const maxNote = 1000

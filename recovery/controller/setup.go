@@ -7,6 +7,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
+	"k8s.io/client-go/tools/events"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
@@ -22,6 +23,18 @@ import (
 	"github.com/refloat-dev/refloat/internal/ctrlopts"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/controller/active"
+	"github.com/refloat-dev/refloat/recovery/controller/budget"
+	"github.com/refloat-dev/refloat/recovery/controller/cakeys"
+	"github.com/refloat-dev/refloat/recovery/controller/evaluate"
+	"github.com/refloat-dev/refloat/recovery/controller/history"
+	"github.com/refloat-dev/refloat/recovery/controller/hooks"
+	"github.com/refloat-dev/refloat/recovery/controller/lock"
+	"github.com/refloat-dev/refloat/recovery/controller/observe"
+	"github.com/refloat-dev/refloat/recovery/controller/preflight"
+	"github.com/refloat-dev/refloat/recovery/controller/rendering"
+	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/detection/probe"
 	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/steps"
@@ -233,4 +246,33 @@ func orderedBy(cached client.Reader) handler.MapFunc {
 			return by != nil && by.Name == o.GetName() && run.Status.StartedAt == nil && run.Status.FinishedAt == nil
 		})
 	}
+}
+
+// newReconciler connects the parts of a Reconciler. spawn starts long work, and notify wakes a run.
+func newReconciler(c client.Client, reader client.Reader, clusters *capi.Clusters, o Options, recorder events.EventRecorder, spawn func(func()), notify func(run client.ObjectKey)) *Reconciler {
+	a, pool := access.New(c, reader, clusters), work.NewPool(o.Clock, spawn, notify)
+	a.DrainRights = o.Drainer.Rights
+	r := &Reconciler{
+		Access: a, Engine: o.Engine, Drainer: o.Drainer, Events: recorder, ApplyConcurrency: o.ApplyConcurrency,
+		work:     pool,
+		claims:   work.NewClaims(),
+		renderer: &rendering.Renderer{Access: a, Engine: o.Engine},
+		locks:    &lock.Locks{Access: a, Notify: notify},
+		budgets:  &budget.Budgets{Access: a},
+		caKeys:   &cakeys.Store{Access: a},
+		active:   &active.Records{Access: a},
+		hooks:    &hooks.Caller{Access: a, Post: o.Post, Work: pool},
+		history:  &history.Store{Access: a},
+	}
+	r.observer = &observe.Observer{
+		Access: a, Work: pool, Claims: r.claims, Locks: r.locks, Budgets: r.budgets, Active: r.active, History: r.history,
+		System: o.System, Demand: o.Demand, Limits: o.Limits,
+	}
+	r.checker = &preflight.Checker{
+		Access: a, Engine: o.Engine, Renderer: r.renderer, CAKeys: r.caKeys, Active: r.active, Hooks: r.hooks, Work: pool,
+		Demand: o.Demand, ExternalDrivers: o.ExternalDrivers,
+	}
+	r.evaluator = &evaluate.Evaluator{Access: a, Checker: r.checker, History: r.history, Survey: o.Drainer.Survey}
+	r.actions = r.actionTable()
+	return r
 }

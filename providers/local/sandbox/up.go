@@ -117,8 +117,8 @@ func (u *upper) steps() []step {
 		{"Management plane", u.management},
 		{"Definitions", u.definitions},
 		{"Cluster API core", u.core},
-		{"Local provider", u.provider},
 		{"Refloat controller", u.controller},
+		{"Local provider", u.provider},
 		{"Supervisor", u.supervisor},
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/steps"
@@ -27,13 +28,9 @@ const (
 )
 
 // HandOver copies the CA keys of a run into a Secret of the plan, because the run's own is deleted
-// with it. It returns a Fault if that Secret is already gone.
-func (s *Store) HandOver(ctx context.Context, run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPlan) error {
+// with it.
+func (s *Store) HandOver(ctx context.Context, run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPlan, id capi.CAKeys) error {
 	kept := run.Status.CA
-	id, err := s.Read(ctx, run, kept)
-	if err != nil {
-		return err
-	}
 	left := &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: run.Namespace, Name: steps.HandedOnName(plan.Name), OwnerReferences: []metav1.OwnerReference{access.OwnedByPlan(plan)},

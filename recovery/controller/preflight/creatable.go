@@ -10,22 +10,15 @@ import (
 	"github.com/refloat-dev/refloat/recovery/steps"
 )
 
-// records are the rights for what a run writes besides its cluster: its lock, its report and its
-// status.
-var records = []capi.Right{
-	capi.RightTo("leases.coordination.k8s.io", "get", "create", "update", "delete"),
-	capi.RightTo("configmaps", "get", "create", "update"),
-	capi.RightTo("secrets", "get"),
-	capi.RightTo("recoveryruns/status.refloat.dev", "update"),
-}
-
-// hasRights checks all rights that a run needs later, when its cluster is gone. Without manifests it
-// checks only those for the deletion.
-func (c *Checker) hasRights(ctx context.Context, clusters *capi.Clusters, namespace string, m *capi.Manifests) error {
-	if err := capi.Allowed(ctx, c.Client, namespace, records); err != nil {
-		return err
+// clusterAccepted is clusterCreatable for a run. If a webhook would not accept an existing object
+// again, that is a blocker and not an error: it protects only a cluster that may work.
+func (c *Checker) clusterAccepted(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+	err := c.clusterCreatable(ctx, run, f.Manifests.Cluster)
+	if deniedAgain(err) {
+		f.again = err
+		return nil
 	}
-	return clusters.Entitled(ctx, namespace, m)
+	return err
 }
 
 // clusterCreatable checks that the management cluster accepts the manifests, that Refloat has the rights to
@@ -43,6 +36,24 @@ func (c *Checker) clusterCreatable(ctx context.Context, run *v1alpha1.RecoveryRu
 		return again
 	}
 	return cmp.Or(clusters.Obstacles(ctx, m), again)
+}
+
+// records are the rights for what a run writes besides its cluster: its lock, its report and its
+// status.
+var records = []capi.Right{
+	capi.RightTo("leases.coordination.k8s.io", "get", "create", "update", "delete"),
+	capi.RightTo("configmaps", "get", "create", "update"),
+	capi.RightTo("secrets", "get"),
+	capi.RightTo("recoveryruns/status.refloat.dev", "update"),
+}
+
+// hasRights checks all rights that a run needs later, when its cluster is gone. Without manifests it
+// checks only those for the deletion.
+func (c *Checker) hasRights(ctx context.Context, clusters *capi.Clusters, namespace string, m *capi.Manifests) error {
+	if err := capi.Allowed(ctx, c.Client, namespace, records); err != nil {
+		return err
+	}
+	return clusters.Entitled(ctx, namespace, m)
 }
 
 // noLeftovers refuses a run whose new manifests request what an earlier cluster may still use. The
@@ -75,15 +86,4 @@ func (c *Checker) noLeftovers(ctx context.Context, run *v1alpha1.RecoveryRun, f 
 		return fault
 	}
 	return nil
-}
-
-// clusterAccepted is clusterCreatable for a run. If a webhook would not accept an existing object
-// again, that is a blocker and not an error: it protects only a cluster that may work.
-func (c *Checker) clusterAccepted(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
-	err := c.clusterCreatable(ctx, run, f.Manifests.Cluster)
-	if deniedAgain(err) {
-		f.again = err
-		return nil
-	}
-	return err
 }

@@ -27,7 +27,7 @@ type Checker struct {
 	CAKeys   *cakeys.Store
 	Active   *active.Records
 	Hooks    *hooks.Caller
-	// Work remembers how long a cluster has not answered.
+	// Work remembers how long a cluster has not answered. Only Check and CheckAgain need it.
 	Work *work.Pool
 	// Demand is the approval that every deletion needs; nil if the plans decide.
 	Demand *recovery.Demand

@@ -18,6 +18,65 @@ import (
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
 
+// Previous finds the cluster that the run has to delete, and refuses the run if it may not; nil if
+// there is no such cluster.
+func (c *Checker) Previous(ctx context.Context, run *v1alpha1.RecoveryRun, plan v1alpha1.RecoveryPlanSpec) (*v1alpha1.Incarnation, error) {
+	clusters, obs, err := c.Observe(ctx, run, plan.Cluster.Name)
+	if err != nil {
+		return nil, err
+	}
+	goes := recovery.DeletesPrevious(run)
+	if goes {
+		if err := c.hasRights(ctx, clusters, run.Namespace, nil); err != nil {
+			return nil, err
+		}
+	}
+	if !obs.Exists {
+		return remainder(ctx, clusters, obs.Incarnation)
+	}
+	switch {
+	case goes && plan.Teardown.Policy == v1alpha1.TeardownForbidden:
+		return nil, recovery.Faultf("TeardownForbidden", "the plan forbids deleting Cluster %s (spec.teardown.policy)", obs.Incarnation)
+	case obs.Foreign != nil:
+		return nil, obs.Foreign
+	case goes:
+		if err := c.mayDelete(ctx, run, plan, obs); err != nil {
+			return nil, err
+		}
+	}
+	created := metav1.NewTime(obs.CreatedAt)
+	inc := &v1alpha1.Incarnation{Name: obs.Name, UID: obs.UID, CreatedAt: &created}
+	answer, err := c.identifyPrevious(ctx, clusters, run, obs)
+	inc.KubeSystemUID = answer.uid
+	if run.Status.Failover != nil {
+		run.Status.Failover.Answered = answer.alive != ""
+	}
+	if err != nil || !goes && !recovery.FailsOver(run) || answer.never || run.Spec.KeepExisting {
+		return inc, err
+	}
+	found := gates.LossFound{Unseen: answer.missing, Silent: true, Going: !obs.DeletingSince.IsZero()}
+	return inc, gates.JudgeAnswer(run, obs.Name, answer.alive, found, answer.silent)
+}
+
+// mayDelete refuses to delete a Cluster that is paused, newer than the run, or protected by another
+// plan.
+func (c *Checker) mayDelete(ctx context.Context, run *v1alpha1.RecoveryRun, plan v1alpha1.RecoveryPlanSpec, obs capi.Observation) error {
+	if obs.Paused && obs.DeletingSince.IsZero() {
+		return recovery.Faultf("ClusterPaused", "Cluster %s is paused, so Cluster API does not delete it; unpause it first", obs.Incarnation)
+	}
+	if fault := gates.Overtaken(run, obs); fault != nil {
+		return fault
+	}
+	sharing, err := c.SharingPlans(ctx, run.Namespace, recovery.OutgoingSide(run).Plan, plan.Cluster.Name)
+	if err != nil {
+		return err
+	}
+	if fault := gates.JudgeSharingPlans(sharing, plan.Teardown.Policy); fault != nil {
+		return fault
+	}
+	return nil
+}
+
 // answer is how the cluster that a run has to delete answered.
 type answer struct {
 	// uid of the kube-system namespace, if the cluster returned it.
@@ -87,65 +146,6 @@ func (f *Findings) lost(run *v1alpha1.RecoveryRun, err error) {
 	run.Status.Failover.FromManagementUID = ""
 	f.Previous = &v1alpha1.Incarnation{Name: run.Status.Failover.From.Cluster}
 	f.Notes = append(f.Notes, fmt.Sprintf("Cluster %s can only be fenced by a hook or manually: %v", f.Previous.Name, err))
-}
-
-// Previous finds the cluster that the run has to delete, and refuses the run if it may not; nil if
-// there is no such cluster.
-func (c *Checker) Previous(ctx context.Context, run *v1alpha1.RecoveryRun, plan v1alpha1.RecoveryPlanSpec) (*v1alpha1.Incarnation, error) {
-	clusters, obs, err := c.Observe(ctx, run, plan.Cluster.Name)
-	if err != nil {
-		return nil, err
-	}
-	goes := recovery.DeletesPrevious(run)
-	if goes {
-		if err := c.hasRights(ctx, clusters, run.Namespace, nil); err != nil {
-			return nil, err
-		}
-	}
-	if !obs.Exists {
-		return remainder(ctx, clusters, obs.Incarnation)
-	}
-	switch {
-	case goes && plan.Teardown.Policy == v1alpha1.TeardownForbidden:
-		return nil, recovery.Faultf("TeardownForbidden", "the plan forbids deleting Cluster %s (spec.teardown.policy)", obs.Incarnation)
-	case obs.Foreign != nil:
-		return nil, obs.Foreign
-	case goes:
-		if err := c.mayDelete(ctx, run, plan, obs); err != nil {
-			return nil, err
-		}
-	}
-	created := metav1.NewTime(obs.CreatedAt)
-	inc := &v1alpha1.Incarnation{Name: obs.Name, UID: obs.UID, CreatedAt: &created}
-	answer, err := c.identifyPrevious(ctx, clusters, run, obs)
-	inc.KubeSystemUID = answer.uid
-	if run.Status.Failover != nil {
-		run.Status.Failover.Answered = answer.alive != ""
-	}
-	if err != nil || !goes && !recovery.FailsOver(run) || answer.never || run.Spec.KeepExisting {
-		return inc, err
-	}
-	found := gates.LossFound{Unseen: answer.missing, Silent: true, Going: !obs.DeletingSince.IsZero()}
-	return inc, gates.JudgeAnswer(run, obs.Name, answer.alive, found, answer.silent)
-}
-
-// mayDelete refuses to delete a Cluster that is paused, newer than the run, or protected by another
-// plan.
-func (c *Checker) mayDelete(ctx context.Context, run *v1alpha1.RecoveryRun, plan v1alpha1.RecoveryPlanSpec, obs capi.Observation) error {
-	if obs.Paused && obs.DeletingSince.IsZero() {
-		return recovery.Faultf("ClusterPaused", "Cluster %s is paused, so Cluster API does not delete it; unpause it first", obs.Incarnation)
-	}
-	if fault := gates.Overtaken(run, obs); fault != nil {
-		return fault
-	}
-	sharing, err := c.SharingPlans(ctx, run.Namespace, recovery.OutgoingSide(run).Plan, plan.Cluster.Name)
-	if err != nil {
-		return err
-	}
-	if fault := gates.JudgeSharingPlans(sharing, plan.Teardown.Policy); fault != nil {
-		return fault
-	}
-	return nil
 }
 
 // remainder finds objects of an earlier run that failed before it created a Cluster.

@@ -8,9 +8,21 @@ import (
 	"github.com/refloat-dev/refloat/recovery/failover"
 )
 
-// DrainKey returns the key of the drain's current work. It returns false in phases that delete
+// Key identifies background work: the run, and the phase or other task.
+type Key struct {
+	Run  types.UID
+	What string
+}
+
+// PhaseKey is the key of the main work of a phase.
+func PhaseKey(run types.UID, phase v1alpha1.Phase) Key { return Key{run, string(phase)} }
+
+// RenderKey is the key of the rendered manifests of a run.
+func RenderKey(run types.UID) Key { return Key{run, "render"} }
+
+// CurrentDrainKey returns the key of the drain's current work. It returns false in phases that delete
 // nothing.
-func DrainKey(run *v1alpha1.RecoveryRun) (Key, bool) {
+func CurrentDrainKey(run *v1alpha1.RecoveryRun) (Key, bool) {
 	phase := recovery.Current(run).Name
 	if !recovery.Deletes(phase) && phase != v1alpha1.PhaseCleanup {
 		return Key{}, false
@@ -43,20 +55,8 @@ func CurrentKey(run *v1alpha1.RecoveryRun, phase v1alpha1.Phase) Key {
 	if call := failover.PendingCall(run); call != nil {
 		return CallKey(run.UID, call)
 	}
-	if key, ok := DrainKey(run); ok {
+	if key, ok := CurrentDrainKey(run); ok {
 		return key
 	}
 	return PhaseKey(run.UID, phase)
 }
-
-// Key identifies background work: the run, and the phase or other task.
-type Key struct {
-	Run  types.UID
-	What string
-}
-
-// RenderKey is the key of the rendered manifests of a run.
-func RenderKey(run types.UID) Key { return Key{run, "materials"} }
-
-// PhaseKey is the key of the main work of a phase.
-func PhaseKey(run types.UID, phase v1alpha1.Phase) Key { return Key{run, string(phase)} }
