@@ -7,6 +7,7 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -51,6 +52,9 @@ func readAudit(t *testing.T, dir string) []auditEvent {
 		if err := lines.Err(); err != nil {
 			t.Fatal(err)
 		}
+	}
+	if now, _ := filepath.Glob(filepath.Join(dir, "log", "audit*.log")); !slices.Equal(now, logs) {
+		return readAudit(t, dir) // the log was rotated meanwhile
 	}
 	return events
 }

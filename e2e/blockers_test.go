@@ -3,6 +3,7 @@ package e2e
 import (
 	"strings"
 	"testing"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -59,7 +60,7 @@ func TestBlockersKeepTheCluster(t *testing.T) {
 	schedule := &v1alpha1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}}
 	schedule.Spec = v1alpha1.RecoveryScheduleSpec{
 		PlanRef: &v1alpha1.PlanReference{Name: name}, TimeZone: "Etc/UTC",
-		Teardown: &v1alpha1.TeardownTimes{Cron: "* * * * *", Notice: v1alpha1.TeardownNotice{Before: &metav1.Duration{}}},
+		Teardown: &v1alpha1.TeardownTimes{Cron: daily(time.Now().UTC().Add(70 * time.Second)), Notice: v1alpha1.TeardownNotice{Before: &metav1.Duration{}}},
 	}
 	if err := c.Create(t.Context(), schedule); err != nil {
 		t.Fatal(err)
@@ -75,6 +76,7 @@ func TestBlockersKeepTheCluster(t *testing.T) {
 
 	policy := &v1alpha1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}}
 	policy.Spec.PlanRef.Name = name
+	policy.Spec.Unhealthy.RecoverFor = &metav1.Duration{Duration: 2 * time.Second}
 	if err := c.Create(t.Context(), policy); err != nil {
 		t.Fatal(err)
 	}
@@ -82,6 +84,7 @@ func TestBlockersKeepTheCluster(t *testing.T) {
 	revive := keepDead(t, name)
 	run = await(t, awaitPolicy(t, name, "a proposal", proposes).Status.Outage.Run, "the end", finished)
 	revive()
+	awaitPolicy(t, name, "a healthy cluster", reason(v1alpha1.ConditionClusterHealthy, "Alive"))
 	if err := c.Delete(t.Context(), policy); err != nil {
 		t.Fatal(err)
 	}

@@ -107,7 +107,7 @@ func TestHoldSuspendAndCancel(t *testing.T) {
 		t.Errorf("a hold without reason: exit code %d", r.code)
 	}
 
-	drill := start(t, "drill", name, "-n", "default")
+	drill := start(t, "drill", "-f", repo.plan(t, name, neverStable, "state"))
 	await(t, drill, "to start", func(r *v1alpha1.RecoveryRun) bool { return r.Status.StartedAt != nil })
 	box.must(t, "suspend", drill, "-n", "default")
 	await(t, drill, "to stand still", func(r *v1alpha1.RecoveryRun) bool { return r.Status.SuspendedAt != nil })

@@ -27,7 +27,7 @@ func TestDrillSurvivesFaults(t *testing.T) {
 	for fault, inject := range map[string]func(run string){
 		"the controller is killed": func(run string) {
 			await(t, run, "its cluster", created)
-			killController(t)
+			killProcesses(t, "controller") // the provider continues
 			await(t, run, "the end", finished)
 		},
 		"the repository is gone": func(run string) { // the next controller must render without fetching

@@ -32,7 +32,7 @@ func TestScheduleLooksForUse(t *testing.T) {
 		t.Fatal(err)
 	}
 	c := managementClient(t)
-	soon := time.Now().UTC().Add(time.Minute)
+	soon := time.Now().UTC().Add(70 * time.Second)
 	schedule := &v1alpha1.RecoverySchedule{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name},
 		Spec: v1alpha1.RecoveryScheduleSpec{

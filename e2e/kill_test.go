@@ -79,7 +79,16 @@ func finished(r *v1alpha1.RecoveryRun) bool { return r.Status.FinishedAt != nil 
 // killController kills the controller, and the provider with it, as the loss of a node would.
 func killController(t *testing.T) {
 	t.Helper()
-	for _, pid := range []int{box.pid(t, "controller"), box.pid(t, "local-provider")} {
+	killProcesses(t, "controller", "local-provider")
+}
+
+func killProcesses(t *testing.T, components ...string) {
+	t.Helper()
+	var pids []int // read first, because sandbox status fails while a process is missing
+	for _, component := range components {
+		pids = append(pids, box.pid(t, component))
+	}
+	for _, pid := range pids {
 		if err := syscall.Kill(pid, syscall.SIGKILL); err != nil {
 			t.Fatal(err)
 		}

@@ -1,7 +1,9 @@
 package e2e
 
 import (
+	"flag"
 	"runtime"
+	"strconv"
 	"sync"
 	"testing"
 )
@@ -10,12 +12,24 @@ import (
 // controller, run first and alone. All others call parallel or mostlyWaits.
 
 var (
-	// busy limits the tests that need processor time. There are more of them than processors, because
-	// each one waits for about half of its time.
-	busy = make(chan struct{}, min(2*runtime.NumCPU(), 8))
+	// busy limits the tests that need processor time.
+	busy chan struct{}
 	// unfinished counts the parallel tests, for the test that must be the last.
 	unfinished sync.WaitGroup
 )
+
+// limitBusyTests applies the flag -parallel only to tests that need processor time. The default is
+// higher than usual, because even those wait for a part of their time.
+func limitBusyTests() error {
+	limit := min(runtime.NumCPU()+1, 8)
+	flag.Visit(func(f *flag.Flag) {
+		if f.Name == "test.parallel" {
+			limit, _ = strconv.Atoi(f.Value.String()) // package flag has checked it
+		}
+	})
+	busy = make(chan struct{}, max(limit, 1))
+	return flag.Set("test.parallel", "1000")
+}
 
 // parallel lets a test run beside a few others.
 func parallel(t *testing.T) {

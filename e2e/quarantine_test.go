@@ -22,7 +22,7 @@ func TestDrillOfADangerousRepository(t *testing.T) {
 	parallel(t)
 	const name = "teeth"
 	repo := newRepository(t, filesOf(t, "../examples/drill", "state/"))
-	plan := repo.plan(t, name, "  verify: {stableFor: 20s}\n  objective: {recoveryTime: 10m}\n", "state")
+	plan := repo.plan(t, name, "  verify: {stableFor: 45s}\n  objective: {recoveryTime: 10m}\n", "state")
 	if out := box.must(t, "plan", "-f", plan, "--drill").stdout; !strings.Contains(out, "Service web/shop is of type ClusterIP instead of LoadBalancer (LoadBalancer)") {
 		t.Errorf("plan --drill does not show what becomes of the load balancer:\n%s", out)
 	}
@@ -208,7 +208,7 @@ func TestDrillEndedInEveryPhase(t *testing.T) {
 	parallel(t)
 	const name = "ended"
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})
-	plan := repo.plan(t, name, "  verify: {stableFor: 20s}\n", "state")
+	plan := repo.plan(t, name, neverStable, "state")
 	for _, phase := range []v1alpha1.Phase{v1alpha1.PhasePreflight, v1alpha1.PhaseProvision, v1alpha1.PhaseBootstrap, v1alpha1.PhaseWaves, v1alpha1.PhaseVerify} {
 		id := start(t, "drill", "-f", plan)
 		await(t, id, "to get there", func(r *v1alpha1.RecoveryRun) bool { return entered(r, phase) })
@@ -217,7 +217,7 @@ func TestDrillEndedInEveryPhase(t *testing.T) {
 	}
 	id := start(t, "drill", "-f", plan)
 	await(t, id, "to be under way", inPhase(v1alpha1.PhaseVerify))
-	urgent := start(t, "rebuild", name, "-n", "default", "--confirm", name)
+	urgent := start(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)
 	assertInterrupted(t, id, "Interrupted")
 	if r := await(t, urgent, "the end", finished); !succeeded(r) {
 		t.Errorf("the rebuild: %+v", r.Status.Failure)

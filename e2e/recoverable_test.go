@@ -38,13 +38,13 @@ func TestRecoverable(t *testing.T) {
 		t.Fatal(err)
 	}
 	good := becomes(t, c, name, metav1.ConditionTrue)
-	if r := good.Status.Recoverability; len(r.Blockers) != 1 || r.Blockers[0].Check != "LastDrill" || r.Commit != repo.git(t, "rev-parse", "HEAD") || r.NextAt == nil {
+	if r := good.Status.Recoverability; len(r.Blockers) != 1 || r.Blockers[0].Check != "LastDrill" || r.Commit != repo.git(t, "rev-parse", "HEAD") || r.NextAt == nil || r.NextAt.Sub(r.EvaluatedAt.Time) > 75*time.Second {
 		t.Errorf("it found %+v", r)
 	}
 
 	repo.commit(t, map[string]string{"state/a.yaml": aNamespace + "---\nkind: [broken\n"})
 	bad := becomes(t, c, name, metav1.ConditionFalse)
-	if r := bad.Status.Recoverability; r.Blockers[0].Check != "Rendering" || !strings.Contains(r.Blockers[0].Message, "state/a.yaml") || bad.Status.Recoverability.EvaluatedAt.Sub(good.Status.Recoverability.EvaluatedAt.Time) > 75*time.Second {
+	if r := bad.Status.Recoverability; r.Blockers[0].Check != "Rendering" || !strings.Contains(r.Blockers[0].Message, "state/a.yaml") {
 		t.Errorf("it found %+v", r)
 	}
 	if out := box.must(t, "get", "plans", name, "-n", "default").stdout; !strings.Contains(out, "RECOVERABLE") || !strings.Contains(out, "no (1 blocker)") {

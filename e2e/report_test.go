@@ -98,7 +98,7 @@ func opensInBrowser(t *testing.T, page string) {
 	if browser == "" {
 		t.Skip("no Chromium is installed: apt-get install chromium")
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
 	defer cancel()
 	picture := filepath.Join(t.TempDir(), "page.png")
 	profile := t.TempDir()

@@ -100,6 +100,9 @@ func filesOf(t *testing.T, root, prefix string) map[string]string {
 	return files
 }
 
+// neverStable is a part of a plan that keeps its runs in Verify until a test ends them.
+const neverStable = "  verify: {stableFor: 10m}\n"
+
 // plan writes a plan file for a cluster with this name, with paths of the repository.
 func (r *repository) plan(t *testing.T, name string, extra string, paths ...string) string {
 	t.Helper()

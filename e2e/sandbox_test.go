@@ -33,8 +33,7 @@ type sandbox struct {
 
 func TestMain(m *testing.M) {
 	flag.Parse()
-	// The function parallel has its own limit, which does not count waiting tests.
-	if err := flag.Set("test.parallel", "1000"); err != nil {
+	if err := limitBusyTests(); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}

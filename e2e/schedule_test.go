@@ -123,6 +123,10 @@ func TestScheduleThroughDST(t *testing.T) {
 	}
 	noMore(t, c, schedule, begin.Add(4*stride+10*time.Second), len(runs))
 	checkSchedules(t, name)
+	if err := c.Delete(t.Context(), schedule); err != nil {
+		t.Fatal(err)
+	}
+	box.must(t, "teardown", name, "-n", "default", "--confirm", name, "--override-holds", "--reason", "the test is over")
 }
 
 // daily returns a cron expression for a time of day.
@@ -171,7 +175,7 @@ func nextOf(t *testing.T, c client.WithWatch, schedule *v1alpha1.RecoverySchedul
 // noMore checks that the schedule starts no further runs until a given time.
 func noMore(t *testing.T, c client.WithWatch, schedule *v1alpha1.RecoverySchedule, until time.Time, want int) {
 	t.Helper()
-	ctx, cancel := context.WithDeadline(t.Context(), until)
+	ctx, cancel := context.WithTimeout(t.Context(), max(time.Until(until), 10*time.Second)) // the last run may have ended late
 	defer cancel()
 	events, err := c.Watch(ctx, &v1alpha1.RecoveryRunList{}, client.InNamespace(schedule.Namespace))
 	if err != nil {

@@ -20,6 +20,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 )
@@ -60,7 +61,9 @@ type Spec struct {
 // digest changes if a running process no longer matches the spec.
 func (s Spec) digest() string {
 	h := sha256.New()
-	for _, list := range [][]string{{s.Path, s.WorkDir, s.Inputs}, s.Args, s.Env} {
+	// Another target of the garbage collector is not worth a restart.
+	env := slices.DeleteFunc(slices.Clone(s.Env), func(v string) bool { return strings.HasPrefix(v, "GOGC=") })
+	for _, list := range [][]string{{s.Path, s.WorkDir, s.Inputs}, s.Args, env} {
 		fmt.Fprintf(h, "%d\n", len(list))
 		for _, item := range list {
 			fmt.Fprintf(h, "%d:%s", len(item), item)
