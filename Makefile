@@ -15,11 +15,14 @@ export GOFLAGS += -trimpath -gcflags=all=-dwarf=false
 # kustomize imports the standard library's plugin package, which with cgo makes every
 # link slow and every program big, and could load code. Only the race detector needs C.
 export CGO_ENABLED = 0
-# With more memory, compilers need a sixth less processor time.
-build assets lint vet: export GOGC = 400
+# With more memory, compilers and API servers need a sixth less processor time.
+build assets generate lint vuln race test-unit test-packages test-handover test-e2e test-alerts: export GOGC = 400
+
+# The linter runs the checks of go vet, which would otherwise analyze every dependency again.
+TEST = CASES="$(abspath $(CASES))" $(GO) test -vet=off
 
 .DEFAULT_GOAL := help
-.PHONY: help build assets demo test test-unit test-handover test-e2e test-alerts soak chaos chaos-bugs race bench lint vet generate check-generate check-files vuln clean
+.PHONY: help build assets demo test test-unit test-packages test-handover test-e2e test-alerts soak chaos chaos-bugs race bench lint generate check-generate check-files vuln clean
 
 help: ## List the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | awk -F ':.*## ' '{printf "  %-16s %s\n", $$1, $$2}'
@@ -34,21 +37,27 @@ assets: build ## Build (first time) and cache Kubernetes, Cluster API and kwok
 demo: build ## Drill a real repository on a real control plane and print the recovery time
 	@CASES="$(CASES)" REFLOAT="$(REFLOAT)" sh hack/demo.sh
 
-test: assets test-unit test-handover test-e2e test-alerts ## Run every test
+test: assets test-packages test-handover test-e2e test-alerts ## Run every test
 
-test-unit: ## Run the tests that need no more than this machine's own control planes
-	CASES="$(abspath $(CASES))" $(GO) test -timeout 20m $$($(GO) list ./... | grep -v '/e2e$$')
+test-unit: ## Run the quick tests: those of the packages that start no control plane
+	$(TEST) -short $$($(GO) list -f '{{.ImportPath}} {{.TestImports}} {{.XTestImports}}' ./... | grep -vE '/e2e|/local/(controlplane|sandbox)' | cut -d' ' -f1)
+
+# More packages than processors, because tests with an API server often wait.
+test-packages: ## Run the tests of all packages, many of them with a real API server
+	$(TEST) -timeout 20m -p $$(($$(nproc) + 1)) $$($(GO) list ./... | grep -v '/e2e$$')
 
 test-handover: ## Rebuild real repositories and let Flux's own library find nothing to change
-	CASES="$(abspath $(CASES))" $(GO) -C e2e/bench test -timeout 20m .
+	cd e2e/bench && $(TEST) -timeout 20m .
 
 test-e2e: ## Rebuild, verify, break and tear down real clusters
-	CASES="$(abspath $(CASES))" $(GO) test -timeout 45m -count=1 ./e2e
+	$(TEST) -timeout 45m -count=1 ./e2e
 
-test-alerts: ## Check and test the alerts that deploy/alerts ships
-	@$(GO) build -C hack/promtool -tags remove_all_sd -o ../../$(BIN)/promtool github.com/prometheus/prometheus/cmd/promtool
+test-alerts: $(BIN)/promtool ## Check and test the alerts that deploy/alerts ships
 	$(BIN)/promtool check rules deploy/alerts/refloat.rules.yaml
 	$(BIN)/promtool test rules deploy/alerts/refloat.test.yaml
+
+$(BIN)/promtool:
+	@sh hack/promtool/get.sh $@
 
 soak: ## Trouble living clusters at real times for SOAK=20m: no policy may propose a run for one
 	$(GO) test -count=1 -v -timeout 0 -parallel 8 -run 'TestSoak$$' ./recovery/detection/controller -soak $(SOAK)
@@ -64,20 +73,17 @@ chaos-bugs: assets ## Seed deliberate bugs and show that the fault harness catch
 
 # Tests that kill a run at each of its writes repeat the same code some hundred times.
 race: ## Run the concurrent packages under the race detector
-	CGO_ENABLED=1 $(GO) test -race -timeout 30m -skip '^Test.*Kill|^TestIdentityOutlivesItsRun$$' ./manifests/apply ./recovery/controller/... ./recovery/detection/... \
+	CGO_ENABLED=1 $(TEST) -race -timeout 30m -short -skip '^Test.*Kill|^TestIdentityOutlivesItsRun$$' ./recovery/controller/...
+	CGO_ENABLED=1 $(TEST) -race -timeout 30m -skip '^Test.*Kill' ./manifests/apply ./recovery/detection/... \
 		./recovery/drain ./recovery/queue ./recovery/engine ./providers/capi/... ./schedules/controller
 
 bench: build assets ## Print apply, overhead and memory figures, one "name value unit" a line
 	@$(GO) -C e2e/bench run .
 
-lint: ## Run golangci-lint with the architecture rules
+lint: ## Run golangci-lint with the checks of go vet and the architecture rules
 	$(GO) build -C hack/lint -o ../../$(BIN)/golangci-lint github.com/golangci/golangci-lint/v2/cmd/golangci-lint
 	$(BIN)/golangci-lint run ./...
-
-vet: ## Run go vet
-	$(GO) vet ./...
-	$(GO) -C providers/local/assets/kubernetes vet .
-	$(GO) -C e2e/bench vet .
+	cd e2e/bench && ../../$(BIN)/golangci-lint run --enable-only govet .
 
 generate: ## Regenerate deepcopy code, CRDs and embedded recipes
 	$(GO) generate ./...

@@ -1,4 +1,7 @@
+//go:build !race
+
 package controller_test
 
-// The tests need no refloat-helper.
+// The tests need no refloat-helper. The race detector runs without its 900 packages, which take minutes
+// to compile.
 import _ "github.com/refloat-dev/refloat/internal/helper/all"

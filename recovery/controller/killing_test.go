@@ -25,15 +25,13 @@ type killing struct {
 	but cmp.Options
 }
 
-// rarely is how many writes lie between two kills under the race detector, which makes the tests
-// ten times slower. Everything in a world happens in one goroutine, so more kills would find
-// nothing new.
+// rarely is the number of writes between two kills with -short.
 const rarely = 16
 
 // disturbed returns the writes from first to last that are disturbed.
 func disturbed(first, last int) []int {
 	step := 1
-	if raced {
+	if testing.Short() {
 		step = rarely
 	}
 	var writes []int

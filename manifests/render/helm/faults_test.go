@@ -215,6 +215,7 @@ func TestBombsEndInAnError(t *testing.T) {
 }
 
 func TestMemoryIsLimited(t *testing.T) {
+	runtime.GC() // the limit starts at the last live heap, which earlier tests have made large
 	req := request(chartOf(t, map[string]string{
 		"templates/a.yaml": "\n" + `{{ $s := "0123456789abcdef" }}{{ range until 60 }}{{ $s = printf "%s%s" $s $s }}{{ end }}{{ $s }}`,
 	}))

@@ -1,4 +1,0 @@
-package access_test
-
-// The tests need no refloat-helper.
-import _ "github.com/refloat-dev/refloat/internal/helper/all"
