@@ -34,14 +34,14 @@ type Answer struct {
 }
 
 // alone validates an object without a cluster. It returns false if that is not possible.
-func alone(ctx context.Context, o manifests.Object, release string, hidden *redact.Texts) (verdict, bool, error) {
+func alone(ctx context.Context, o manifests.Object, release string, hidden *redact.Texts, memory *Memory) (verdict, bool, error) {
 	if o.GroupVersionKind().GroupKind() == definitionKind {
 		return checkDefinition(ctx, o, release, hidden), true, nil
 	}
 	if release != "" {
-		return checkBuiltin(ctx, o, release, hidden)
+		return checkBuiltin(ctx, o, release, hidden, memory)
 	}
-	v, known, err := checkBuiltin(ctx, o, builtin.Release, hidden)
+	v, known, err := checkBuiltin(ctx, o, builtin.Release, hidden, memory)
 	if v.refusal != "" {
 		v = verdict{gap: fmt.Sprintf("the Kubernetes version of the new cluster is unknown, and %s refuses the object: %s", builtin.Release, v.refusal)}
 	}
@@ -51,7 +51,7 @@ func alone(ctx context.Context, o manifests.Object, release string, hidden *reda
 // checkBuiltin validates an object of a built-in kind with the code of the API server. It
 // returns false if the kind is not supported or the cluster does not have the release of that
 // code.
-func checkBuiltin(ctx context.Context, o manifests.Object, release string, hidden *redact.Texts) (v verdict, known bool, err error) {
+func checkBuiltin(ctx context.Context, o manifests.Object, release string, hidden *redact.Texts, memory *Memory) (v verdict, known bool, err error) {
 	gvk := o.GroupVersionKind()
 	kind := builtin.Lookup(gvk.GroupKind())
 	if kind == nil || !sameRelease(builtin.Release, release) {
@@ -62,8 +62,11 @@ func checkBuiltin(ctx context.Context, o manifests.Object, release string, hidde
 	if err != nil {
 		return verdict{refusal: said(err, gvk.GroupKind(), hidden)}, true, nil
 	}
-	var a Answer
-	if err := helper.Call(ctx, Function, Request{Of: r, Body: body}, &a); err != nil {
+	a, err := memory.validate(body, func() (a Answer, err error) {
+		err = helper.Call(ctx, Function, Request{Of: r, Body: body}, &a)
+		return a, err
+	})
+	if err != nil {
 		var missing *helper.UnavailableError
 		if errors.As(err, &missing) || ctx.Err() != nil {
 			return verdict{}, false, err

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"golang.org/x/sync/singleflight"
 	"k8s.io/utils/lru"
 
 	"github.com/refloat-dev/refloat/manifests"
@@ -14,16 +15,21 @@ const (
 	// Memory stores at most this many rehearsals, and none with more refusals.
 	remembered   = 128
 	mostRefusals = 100
+	// mostAccepted limits the digests of single objects, to about 4 MiB.
+	mostAccepted = 20_000
 )
 
 // Memory caches results, so that a periodic check of a plan does not send the same requests
 // each time. It is safe for concurrent use.
 type Memory struct {
 	cache *lru.Cache
+	// accepted has the digests of the objects that refloat-helper accepted.
+	accepted *lru.Cache
+	asking   singleflight.Group
 }
 
 // NewMemory returns an empty Memory.
-func NewMemory() *Memory { return &Memory{lru.New(remembered)} }
+func NewMemory() *Memory { return &Memory{cache: lru.New(remembered), accepted: lru.New(mostAccepted)} }
 
 // subject is the key of a rehearsal.
 type subject struct {
@@ -65,4 +71,30 @@ func (m *Memory) keep(of subject, runs string, r *Result) {
 		return
 	}
 	m.cache.Add(of, outcome{runs: runs, result: Result{Refusals: slices.Clone(r.Refusals), Gaps: slices.Clone(r.Gaps)}})
+}
+
+// validate calls ask unless it has accepted the same object before. In the morning, many plans
+// without a cluster validate the same objects at the same time.
+func (m *Memory) validate(body []byte, ask func() (Answer, error)) (Answer, error) {
+	if m == nil {
+		return ask()
+	}
+	sum := sha256.Sum256(body)
+	key, asked := string(sum[:]), false
+	shared, err, _ := m.asking.Do(key, func() (any, error) {
+		if _, known := m.accepted.Get(key); known {
+			return Answer{Supported: true}, nil
+		}
+		asked = true
+		a, err := ask()
+		if err == nil && a.Supported && a.Status == nil {
+			m.accepted.Add(key, nil)
+		}
+		return a, err
+	})
+	if err != nil && !asked {
+		return ask() // the error may be the time limit of another run
+	}
+	a, _ := shared.(Answer)
+	return a, err
 }

@@ -138,7 +138,7 @@ func fillGaps(ctx context.Context, objects []manifests.Object, others []int, ver
 		if verdicts[i].gap == "" {
 			continue
 		}
-		v, known, err := alone(limited, objects[i], o.Release, o.Confidential)
+		v, known, err := alone(limited, objects[i], o.Release, o.Confidential, o.Memory)
 		if err != nil {
 			return fmt.Errorf("test the creation of %s: %w", objects[i].ID(), err)
 		}
