@@ -47,7 +47,7 @@ func rebuildAtOnce(ctx context.Context, v version, s settings) (took time.Durati
 	if err != nil {
 		return 0, 0, err
 	}
-	c, err := f.run(ctx, v.refloat)
+	c, err := f.run(ctx, v)
 	if err != nil {
 		return 0, 0, err
 	}

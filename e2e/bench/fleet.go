@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"k8s.io/client-go/tools/clientcmd"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/e2e/scheduleload"
 	"github.com/refloat-dev/refloat/e2e/testenv"
@@ -74,12 +75,31 @@ type controller struct {
 	log *os.File
 }
 
-func (f *fleet) run(ctx context.Context, refloat string) (*controller, error) {
+// addKinds installs the kinds that only an older build has. Its controller does not start without them.
+func (f *fleet) addKinds(ctx context.Context, v version) error {
+	all, err := testenv.Kustomize(filepath.Join(v.source, "api", "v1alpha1", "crds"))
+	if err != nil {
+		return err
+	}
+	for _, definition := range all {
+		if err := f.Client.Create(ctx, definition); client.IgnoreAlreadyExists(err) != nil {
+			return fmt.Errorf("install %s: %w", definition.GetName(), err)
+		}
+	}
+	return nil
+}
+
+func (f *fleet) run(ctx context.Context, v version) (*controller, error) {
+	if v.source != "" {
+		if err := f.addKinds(ctx, v); err != nil {
+			return nil, err
+		}
+	}
 	log, err := os.Create(filepath.Join(f.work, "controller.log"))
 	if err != nil {
 		return nil, err
 	}
-	cmd := exec.CommandContext(ctx, refloat, "controller", "--leader-elect=false", "--cache-dir", filepath.Join(f.work, "git"))
+	cmd := exec.CommandContext(ctx, v.refloat, "controller", "--leader-elect=false", "--cache-dir", filepath.Join(f.work, "git"))
 	cmd.Env = []string{"PATH=" + os.Getenv("PATH"), "HOME=" + f.work, "KUBECONFIG=" + f.kubeconfig()}
 	cmd.Stdout, cmd.Stderr = log, log
 	if err := cmd.Start(); err != nil {
@@ -90,34 +110,38 @@ func (f *fleet) run(ctx context.Context, refloat string) (*controller, error) {
 
 // stop stops the process and returns its CPU time.
 func (c *controller) stop() (time.Duration, error) {
+	took, cpuErr := c.cpu()
 	if err := c.cmd.Process.Signal(syscall.SIGKILL); err != nil && !errors.Is(err, os.ErrProcessDone) {
 		return 0, err
 	}
 	_ = c.cmd.Wait() // it was killed
-	state := c.cmd.ProcessState
-	return state.UserTime() + state.SystemTime(), c.log.Close()
+	return took, errors.Join(cpuErr, c.log.Close())
 }
 
-// cpu returns the CPU time of the process.
+// cpu returns the CPU time of the process and of its children, such as refloat-helper.
 func (c *controller) cpu() (time.Duration, error) {
-	raw, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", c.cmd.Process.Pid))
+	files, err := filepath.Glob("/proc/[0-9]*/stat")
 	if err != nil {
 		return 0, err
 	}
-	// The fields after the name in parentheses start with the third. The times are the 14th and
-	// 15th.
-	const user, system, perSecond = 14 - 3, 15 - 3, 100
-	fields := strings.Fields(string(raw[strings.LastIndexByte(string(raw), ')')+1:]))
-	if len(fields) <= system {
-		return 0, fmt.Errorf("%q has no CPU time", raw)
-	}
-	var ticks int
-	for _, field := range []int{user, system} {
-		n, err := strconv.Atoi(fields[field])
-		if err != nil {
-			return 0, err
+	// See proc_pid_stat(5). The fields after the name in parentheses start with the third. The four
+	// times include those of children that have ended.
+	const parent, firstTime, lastTime, perSecond = 4 - 3, 14 - 3, 17 - 3, 100
+	pid, ticks := strconv.Itoa(c.cmd.Process.Pid), 0
+	for _, file := range files {
+		raw, _ := os.ReadFile(file) // other processes come and go
+		stat := string(raw)
+		fields := strings.Fields(stat[strings.LastIndexByte(stat, ')')+1:])
+		if len(fields) <= lastTime || fields[parent] != pid && !strings.HasPrefix(stat, pid+" ") {
+			continue
 		}
-		ticks += n
+		for _, field := range fields[firstTime : lastTime+1] {
+			n, err := strconv.Atoi(field)
+			if err != nil {
+				return 0, fmt.Errorf("read %s: %w", file, err)
+			}
+			ticks += n
+		}
 	}
 	return time.Duration(ticks) * time.Second / perSecond, nil
 }

@@ -25,7 +25,10 @@ import (
 )
 
 // version is a build of Refloat to measure.
-type version struct{ name, refloat string }
+type version struct {
+	name, refloat string
+	source        string // the checkout of an older build
+}
 
 // versions returns the command from `make build` and an older one.
 func (s *settings) versions(ctx context.Context) ([]version, func() error, error) {
@@ -35,12 +38,12 @@ func (s *settings) versions(ctx context.Context) ([]version, func() error, error
 	}
 	clean := func() error { return os.RemoveAll(dir) }
 	now, err := filepath.Abs(filepath.Join("..", "..", "bin", "refloat"))
-	compared := []version{{"", now}}
+	compared := []version{{refloat: now}}
 	if err == nil && s.older != "" {
 		fmt.Fprintf(os.Stderr, "building commit %s, for comparison\n", s.older)
 		var older string
 		older, err = buildOf(ctx, s.older, dir)
-		compared = append(compared, version{"older_", older})
+		compared = append(compared, version{"older_", older, filepath.Join(dir, "tree")})
 	}
 	if err != nil {
 		return nil, nil, errors.Join(err, clean())
@@ -87,7 +90,7 @@ func benchStart(ctx context.Context, out io.Writer, s settings, compared []versi
 			return err
 		}
 		began := time.Now()
-		c, err := f.run(ctx, v.refloat)
+		c, err := f.run(ctx, v)
 		if err != nil {
 			return err
 		}
@@ -128,7 +131,7 @@ func rebuildBeside(ctx context.Context, v version, s settings) (took time.Durati
 		return 0, err
 	}
 	defer func() { err = errors.Join(err, f.stop(context.WithoutCancel(ctx))) }()
-	c, err := f.run(ctx, v.refloat) // before the runs are created, because the older build does not start with them
+	c, err := f.run(ctx, v) // before the runs are created, because the older build does not start with them
 	if err != nil {
 		return 0, err
 	}
