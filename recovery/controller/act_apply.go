@@ -10,12 +10,23 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests/verify/attestation"
+	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
+
+// ownedTarget returns access to the cluster that the run created, optionally with another role for
+// reads. Getting it takes several requests, so another process may own the run afterwards.
+func (r *Reconciler) ownedTarget(ctx context.Context, o recovery.Observation, reads ...capi.Role) (engine.Target, error) {
+	target, err := r.Target(ctx, o.Run, reads...)
+	if err != nil {
+		return engine.Target{}, err
+	}
+	return target, r.OwnsRun(ctx, o)
+}
 
 // verifySettings returns the settings for a verification. With an unusable signing key there is no
 // attestation, and a note says so, but the run does not fail.
@@ -58,7 +69,7 @@ func (r *Reconciler) writeBootstrapSecrets(ctx context.Context, o recovery.Obser
 	if err != nil {
 		return err
 	}
-	target, err := r.Target(ctx, o.Run)
+	target, err := r.ownedTarget(ctx, o)
 	if err != nil {
 		return err
 	}
@@ -72,7 +83,8 @@ func (r *Reconciler) writeBootstrapSecrets(ctx context.Context, o recovery.Obser
 
 // beginApply starts the waves. After a restart it starts them again, without writing anything
 // twice. On the cluster of a failed run, it also updates what that run applied.
-func (r *Reconciler) beginApply(run *v1alpha1.RecoveryRun) error {
+func (r *Reconciler) beginApply(_ context.Context, o recovery.Observation) error {
+	run := o.Run
 	m, err := work.Result[*rendering.Result](r.work, work.RenderKey(run.UID))
 	if err != nil {
 		return err
@@ -86,7 +98,7 @@ func (r *Reconciler) beginApply(run *v1alpha1.RecoveryRun) error {
 		limits.MaxFailures = int(*most)
 	}
 	r.work.Begin(work.PhaseKey(run.UID, v1alpha1.PhaseWaves), client.ObjectKeyFromObject(run), func(ctx context.Context, tell func(work.Progress)) (any, error) {
-		target, err := r.Target(ctx, run)
+		target, err := r.ownedTarget(ctx, o)
 		if err != nil {
 			return nil, err
 		}
@@ -116,7 +128,8 @@ func (r *Reconciler) recordWaves(ctx context.Context, o recovery.Observation) er
 
 // beginVerify compares the cluster with the manifests, and repeats that while differences may still
 // disappear.
-func (r *Reconciler) beginVerify(run *v1alpha1.RecoveryRun) error {
+func (r *Reconciler) beginVerify(_ context.Context, o recovery.Observation) error {
+	run := o.Run
 	m, err := work.Result[*rendering.Result](r.work, work.RenderKey(run.UID))
 	if err != nil {
 		return err
@@ -127,7 +140,7 @@ func (r *Reconciler) beginVerify(run *v1alpha1.RecoveryRun) error {
 		before = nil // this is the first comparison
 	}
 	r.work.Begin(key, client.ObjectKeyFromObject(run), func(ctx context.Context, tell func(work.Progress)) (any, error) {
-		target, err := r.VerifyTarget(ctx, run)
+		target, err := r.ownedTarget(ctx, o, capi.RoleVerifier)
 		if err != nil {
 			return nil, err
 		}

@@ -54,9 +54,9 @@ func (r *Reconciler) actionTable() map[recovery.Action]action { //nolint:funlen 
 		recovery.PinTarget:             plain(r.pinFoundTarget),
 		recovery.PinSystem:             plain(r.pinSystem),
 		recovery.WriteBootstrapSecrets: plain(r.writeBootstrapSecrets),
-		recovery.Apply:                 tryBegin(r.beginApply),
+		recovery.Apply:                 plain(r.beginApply),
 		recovery.RecordWaves:           plain(r.recordWaves),
-		recovery.Verify:                tryBegin(r.beginVerify),
+		recovery.Verify:                plain(r.beginVerify),
 		recovery.RecordVerification:    plain(r.recordVerification),
 		recovery.MarkApplied:           plain(r.markApplied),
 
@@ -107,12 +107,6 @@ func begin(start func(*v1alpha1.RecoveryRun)) action {
 	return func(_ context.Context, o recovery.Observation, _ recovery.Decision) error {
 		start(o.Run)
 		return nil
-	}
-}
-
-func tryBegin(start func(*v1alpha1.RecoveryRun) error) action {
-	return func(_ context.Context, o recovery.Observation, _ recovery.Decision) error {
-		return start(o.Run)
 	}
 }
 

@@ -1,10 +1,15 @@
 package controller
 
 import (
+	"context"
 	"testing"
 	"time"
 
+	rbacv1 "k8s.io/api/rbac/v1"
+	"k8s.io/client-go/rest"
+
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/providers/capi"
 )
 
 // TestLeaderThatWakes lets a frozen leader take a run over from its successor, and exit. The
@@ -25,5 +30,28 @@ func TestLeaderThatWakes(t *testing.T) {
 	}
 	if f := w.finish("run").Status.Failure; f != nil {
 		t.Errorf("failure %+v", f)
+	}
+}
+
+// TestReplacedProcessStartsNoWork lets another process take the run over while this one gets access
+// to the new cluster. make chaos found this at Failover:freeze-late:50.
+func TestReplacedProcessStartsNoWork(t *testing.T) {
+	for _, phase := range []v1alpha1.Phase{v1alpha1.PhaseSecrets, v1alpha1.PhaseWaves, v1alpha1.PhaseVerify} {
+		w := newWorld(t)
+		w.plan(nil)
+		w.order("run", v1alpha1.OperationRebuild)
+		writes := 0 // when the process was replaced
+		w.r.Lend = func(_ context.Context, admin *rest.Config, _ capi.Role, _ ...rbacv1.PolicyRule) (*rest.Config, error) {
+			if run := w.run("run"); writes == 0 && inPhase(phase)(run) {
+				run.Status.Epoch++
+				w.must(w.store.Store.Status().Update(t.Context(), run))
+				writes = w.writes
+			}
+			return admin, nil
+		}
+		w.until("run", "the takeover", func(*v1alpha1.RecoveryRun) bool { return writes > 0 })
+		if verified := w.engine.settings.Facts.Run != ""; verified || w.writes != writes {
+			t.Errorf("%s: the replaced process made %d more writes; verified: %t", phase, w.writes-writes, verified)
+		}
 	}
 }

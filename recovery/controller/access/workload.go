@@ -15,13 +15,8 @@ import (
 
 // Target returns access to the cluster that the run created, after a check that it is the pinned
 // one. Every write repeats the check.
-func (a *Access) Target(ctx context.Context, run *v1alpha1.RecoveryRun) (engine.Target, error) {
-	return a.Reach(ctx, run, *run.Status.Target, capi.RoleApplier)
-}
-
-// VerifyTarget is like Target, with a read-only role for reads.
-func (a *Access) VerifyTarget(ctx context.Context, run *v1alpha1.RecoveryRun) (engine.Target, error) {
-	return a.Reach(ctx, run, *run.Status.Target, capi.RoleApplier, capi.RoleVerifier)
+func (a *Access) Target(ctx context.Context, run *v1alpha1.RecoveryRun, reads ...capi.Role) (engine.Target, error) {
+	return a.Reach(ctx, run, *run.Status.Target, capi.RoleApplier, reads...)
 }
 
 // Reach returns access to a pinned cluster with a role, and optionally another role for reads. The
