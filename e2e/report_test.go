@@ -49,7 +49,7 @@ func TestReports(t *testing.T) {
 			t.Errorf("exit code %d, want %d and %q:\n%s%s", r.code, code, want, r.stdout, r.stderr)
 		}
 	}
-	chain(0, "intact: 2 reports, 2 of them are there and proven")
+	chain(0, "intact: 2 reports, 2 found and verified")
 
 	admin, err := client.New(box.management(t), client.Options{})
 	if err != nil {
@@ -79,11 +79,11 @@ func TestReports(t *testing.T) {
 		t.Fatal(err)
 	}
 	chain(1, "was deleted, but the run still exists")
-	chain(0, "2 of them are there and proven", "--file", filepath.Join(out, first+".json"))
+	chain(0, "2 found and verified", "--file", filepath.Join(out, first+".json"))
 	if err := admin.Create(t.Context(), back); err != nil { // because other tests read all reports
 		t.Fatal(err)
 	}
-	chain(0, "2 of them are there and proven")
+	chain(0, "2 found and verified")
 }
 
 // opensInBrowser loads a page in Chromium without network access.

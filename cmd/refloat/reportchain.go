@@ -124,7 +124,7 @@ func writeVerdict(w io.Writer, v *report.Verdict) error {
 		text = "nothing is proven, because no other report holds the digests of these"
 	}
 	if v.Length > 0 {
-		text += fmt.Sprintf(": %d reports, %d of them are there and proven", v.Length, v.Proven)
+		text += fmt.Sprintf(": %d reports, %d found and verified", v.Length, v.Proven)
 	}
 	fmt.Fprintln(w, text)
 	for _, p := range v.Problems {
