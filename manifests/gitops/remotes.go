@@ -238,7 +238,7 @@ func (r *remotes) explain(ctx context.Context, o source.Options, err error) erro
 		return err
 	}
 	message := err.Error()
-	if a := o.Auth; unreachable.Why != source.NotTrusted && a.Username == "" && a.Password == "" && a.BearerToken == "" && len(a.SSHIdentity) == 0 {
+	if a := o.Auth; unreachable.Why != source.NotTrusted && unreachable.Why != source.Blocked && a.Username == "" && a.Password == "" && a.BearerToken == "" && len(a.SSHIdentity) == 0 {
 		message += "; no credentials were sent: add a Secret with them to spec.bootstrapSecrets of the plan, and name it in the definition of the repository"
 	}
 	return &unreadError{message}

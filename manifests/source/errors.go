@@ -32,6 +32,8 @@ const (
 	NotGit Why = "NotGit"
 	// Denied means that the credentials are wrong or missing.
 	Denied Why = "Denied"
+	// Blocked means that Refloat does not connect to the address. See package httpclient.
+	Blocked Why = "Blocked"
 	// NotTrusted means that the TLS certificate or the ssh host key is not valid.
 	NotTrusted Why = "NotTrusted"
 	// Absent means that the repository does not exist or that the credentials have no access to it.

@@ -78,7 +78,7 @@ func diagnose(err error) (Why, string) {
 	case errors.As(err, &known):
 		return known.why, known.text
 	case errors.As(err, &refused):
-		return Denied, refused.Error()
+		return Blocked, refused.Error()
 	case errors.Is(err, transport.ErrAuthenticationRequired), errors.Is(err, transport.ErrAuthorizationFailed):
 		return Denied, strings.TrimRight(err.Error(), ": \n")
 	case errors.Is(err, transport.ErrRepositoryNotFound):
