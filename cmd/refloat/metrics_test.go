@@ -54,7 +54,7 @@ func metricsAreGuarded(t *testing.T, config *rest.Config, address string) {
 		t.Helper()
 		last := 0
 		err := wait.PollUntilContextTimeout(t.Context(), 200*time.Millisecond, 45*time.Second, true, func(ctx context.Context) (bool, error) {
-			request, err := http.NewRequestWithContext(ctx, http.MethodGet, "https://"+address+"/metrics", http.NoBody)
+			request, err := http.NewRequestWithContext(ctx, http.MethodGet, "https://"+address+"/metrics", nil)
 			if err != nil {
 				return false, err
 			}
