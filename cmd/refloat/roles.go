@@ -67,6 +67,5 @@ func managementRules() ([]*unstructured.Unstructured, error) {
 	if err != nil {
 		return nil, err
 	}
-	gitOps, err := deploy.GitOps()
-	return slices.Concat(policies, access, gitOps), err
+	return slices.Concat(policies, access), nil
 }

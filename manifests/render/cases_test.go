@@ -46,7 +46,7 @@ func reference(t *testing.T, dir string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	sum, err := Digest(objects)
+	sum, err := digest(objects)
 	if err != nil {
 		t.Fatal(err)
 	}

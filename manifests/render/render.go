@@ -26,11 +26,9 @@ import (
 
 // Options configure a rendering.
 type Options struct {
-	// Variables replace ${NAME} and ${NAME:=default} in every file before it is parsed. Variables
-	// with other names stay; see substitute. nil disables this.
+	// Variables replace ${NAME} and ${NAME:=default} in every file before it is parsed, like
+	// clusterctl. nil disables this. With an empty map, only defaults are used.
 	Variables map[string]string
-	// Unescape turns every $${ into ${, as clusterctl and Flux do, not only before names in Variables.
-	Unescape bool
 	// AllowRemoteBases allows http(s) URLs of files in kustomizations. The result then no longer
 	// depends only on the commit.
 	AllowRemoteBases bool
@@ -142,7 +140,7 @@ func (r *renderer) result(all []manifests.Object) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	digest, err := Digest(all)
+	digest, err := digest(all)
 	if err != nil {
 		return nil, err
 	}

@@ -30,7 +30,7 @@ func TestDefinitionsHaveOnlyTheStorageVersion(t *testing.T) {
 }
 
 func TestEveryWebhookPointsToThisMachine(t *testing.T) {
-	c, err := Core.read()
+	c, err := read()
 	if err != nil {
 		t.Fatal(err)
 	}

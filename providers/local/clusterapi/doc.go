@@ -1,8 +1,9 @@
-// Package clusterapi installs the controllers of the Cluster API project on a management cluster on
-// this machine: their definitions, their webhooks and their command lines.
+// Package clusterapi installs Cluster API core on a management cluster on this machine: its
+// definitions, its admission webhooks, and the command line of its unmodified controller.
 //
-// A generator copies the definitions from the modules, because go:embed cannot reach files of
-// another module.
+// A generator copies the definitions from the module, because go:embed cannot reach files of
+// another module. It keeps only the storage version. Older versions would need a conversion webhook
+// and are not used here.
 package clusterapi
 
-//go:generate go run ./generate components
+//go:generate go run ./generate core.yaml

@@ -56,7 +56,7 @@ func TestCertificateUsages(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	proxy, err := a.ProxyPair(testTime)
+	proxy, err := a.proxyPair(testTime)
 	if err != nil {
 		t.Fatal(err)
 	}
