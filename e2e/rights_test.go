@@ -2,8 +2,10 @@ package e2e
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/apiextensions-apiserver/pkg/apihelpers"
@@ -11,6 +13,7 @@ import (
 	apiextensions "k8s.io/apiextensions-apiserver/pkg/client/clientset/clientset/typed/apiextensions/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/kubernetes"
 	"sigs.k8s.io/yaml"
 )
@@ -36,6 +39,15 @@ func TestMissingRight(t *testing.T) {
 		ctx := context.WithoutCancel(t.Context())
 		if err := definitions.Delete(ctx, kind.Name, metav1.DeleteOptions{}); err != nil && !apierrors.IsNotFound(err) {
 			t.Error(err)
+		}
+		// While discovery lists the kind, the runs of the next test miss the same right.
+		server := kubernetes.NewForConfigOrDie(access).Discovery()
+		err := wait.PollUntilContextTimeout(ctx, conformanceLook, time.Minute, true, func(context.Context) (bool, error) {
+			groups, err := server.ServerGroups()
+			return err == nil && !slices.ContainsFunc(groups.Groups, func(g metav1.APIGroup) bool { return g.Name == kind.Spec.Group }), err
+		})
+		if err != nil {
+			t.Errorf("wait until %s is gone: %v", kind.Name, err)
 		}
 	})
 	eventually(t, "the kind to be served", func(ctx context.Context) (bool, error) {
