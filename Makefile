@@ -49,7 +49,8 @@ test-packages: ## Run the tests of all packages, many of them with a real API se
 test-handover: ## Rebuild real repositories and let Flux's own library find nothing to change
 	cd e2e/bench && $(TEST) -timeout 20m .
 
-test-e2e: ## Rebuild, verify, break and tear down real clusters
+test-e2e: build ## Rebuild, verify, break and tear down real clusters
+	@$(REFLOAT) sandbox assets --with kubeadm
 	$(TEST) -timeout 45m -count=1 ./e2e
 
 test-alerts: $(BIN)/promtool ## Check and test the alerts that deploy/alerts ships

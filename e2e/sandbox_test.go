@@ -89,7 +89,7 @@ func (s *sandbox) up() error {
 
 // begin starts the sandbox with the programs from the user's cache.
 func (s *sandbox) begin(ctx context.Context) error {
-	up := exec.CommandContext(ctx, s.refloat, "sandbox", "up", "--dir", s.dir, "--audit")
+	up := exec.CommandContext(ctx, s.refloat, "sandbox", "up", "--dir", s.dir, "--audit", "--with", "kubeadm")
 	up.Stdout, up.Stderr = io.Discard, os.Stderr
 	return up.Run()
 }

@@ -42,6 +42,7 @@ func run(ctx context.Context, dir, health string) error {
 	if options.Binaries, err = sandbox.Binaries(dir); err != nil {
 		return err
 	}
+	options.InMemory.Public, options.InMemory.Private = sandbox.InMemoryHosts(dir)
 	if sandbox.Audited(dir) {
 		options.AuditPolicy = sandbox.AuditPolicy
 	}

@@ -6,8 +6,11 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 	"text/tabwriter"
 	"time"
 
@@ -53,7 +56,20 @@ func (d sandboxDir) resolve() (string, error) {
 	return filepath.Abs(dir)
 }
 
+// withKubeadm is the flag --with, which has one value so far.
+type withKubeadm bool
+
+func (w *withKubeadm) addFlag(flags *pflag.FlagSet) {
+	flags.Func("with", "add `kubeadm`: KubeadmControlPlane, kubeadm bootstrap and the development provider of Cluster API", func(value string) error {
+		if *w = value == "kubeadm"; !*w {
+			return errors.New("use kubeadm")
+		}
+		return nil
+	})
+}
+
 type sandboxUpOptions struct {
+	with   withKubeadm
 	dir    sandboxDir
 	assets string
 	audit  bool
@@ -79,6 +95,7 @@ and kwok, which takes about ten minutes on two cores.`,
 		},
 	}
 	o.dir.addFlag(cmd.Flags())
+	o.with.addFlag(cmd.Flags())
 	cmd.Flags().StringVar(&o.assets, "assets", "", "directory with prebuilt binaries (default: $"+assets.EnvDir+", else built and cached)")
 	cmd.Flags().BoolVar(&o.audit, "audit", false, "keep an audit log of every API server; stays on until --audit=false")
 	return cmd
@@ -108,7 +125,7 @@ func (o *sandboxUpOptions) run(ctx context.Context, t terminal, dir string) erro
 	}
 	began := time.Now()
 	err = sandbox.Up(ctx, sandbox.Options{
-		Dir: dir, Assets: o.assets, Definitions: definitions, Rules: rules, Audit: o.audit,
+		Dir: dir, Assets: o.assets, Definitions: definitions, Rules: rules, Audit: o.audit, Kubeadm: bool(o.with),
 		ControllerUser: controllerUser(),
 		Controller:     []string{program, "controller", "--sandbox-dir", dir},
 		Provider:       []string{provider, "--dir", dir},
@@ -248,19 +265,23 @@ removes all files.`,
 }
 
 func newSandboxAssets(t terminal) *cobra.Command {
-	return &cobra.Command{
+	var with withKubeadm
+	cmd := &cobra.Command{
 		Use:   "assets",
 		Short: "Build and cache the binaries that the sandbox runs",
 		Args:  noArgsOr("argument"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			b, err := assets.Get(cmd.Context(), assets.Options{Progress: func(line string) { say(t.Err, "%s", line) }})
+			b, err := assets.Get(cmd.Context(), assets.Options{Kubeadm: bool(with), Progress: func(line string) { say(t.Err, "%s", line) }})
 			if err != nil {
 				return err
 			}
-			_, err = fmt.Fprintf(t.Out, "%s\n%s\n%s\n", b.Kubernetes, b.ClusterAPICore, b.Kwok)
+			paths := append([]string{b.Kubernetes, b.ClusterAPICore, b.Kwok}, slices.Sorted(maps.Values(b.Providers))...)
+			_, err = fmt.Fprintln(t.Out, strings.Join(paths, "\n"))
 			return err
 		},
 	}
+	with.addFlag(cmd.Flags())
+	return cmd
 }
 
 func newSandboxSupervise() *cobra.Command {

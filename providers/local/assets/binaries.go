@@ -13,6 +13,13 @@ const (
 	Kwok           Name = "kwok"
 )
 
+// Providers of the Cluster API project. They are built only on request.
+const (
+	KubeadmBootstrap    Name = "kubeadm-bootstrap"
+	KubeadmControlPlane Name = "kubeadm-control-plane"
+	DevInfrastructure   Name = "dev-infrastructure"
+)
+
 // KubernetesVersion is the version that the Kubernetes program reports. Cluster API core refuses an
 // API server without a version.
 const KubernetesVersion = "v1.36.3"
@@ -25,4 +32,6 @@ type Binaries struct {
 	Kubernetes     string
 	ClusterAPICore string
 	Kwok           string
+	// Providers has the paths of the providers of the Cluster API project.
+	Providers map[Name]string `json:",omitempty"`
 }

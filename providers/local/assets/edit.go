@@ -10,7 +10,7 @@ import (
 	"strings"
 )
 
-// edit replaces one passage of a dependency in one build. It is for settings without a flag. The
+// edit replaces a passage of a dependency in one build. It is for settings without a flag. The
 // build fails if the dependency no longer has this passage.
 type edit struct {
 	module, file string
@@ -25,6 +25,19 @@ var loopbackWebhooks = edit{
 	old: "	if o.WebhookMux == nil {\n",
 	new: "	if o.Host == \"\" {\n		o.Host = \"127.0.0.1\"\n	}\n\n	if o.WebhookMux == nil {\n",
 }
+
+// EnvListen is the environment variable with the address on which DevInfrastructure serves its
+// in-memory clusters.
+const EnvListen = "LISTEN_IP"
+
+// loopbackClusters adds EnvListen to the development provider. Without it, the provider serves its
+// clusters on every interface, without authentication.
+var loopbackClusters = []edit{
+	{module: "sigs.k8s.io/cluster-api/test", file: inMemoryServer, old: `net.Listen("tcp", `, new: `net.Listen("tcp", os.Getenv("` + EnvListen + `")+`},
+	{module: "sigs.k8s.io/cluster-api/test", file: inMemoryServer, old: `"net/http"`, new: `"net/http"; "os"`},
+}
+
+const inMemoryServer = "infrastructure/inmemory/pkg/server/mux.go"
 
 // applyEdits copies the modules to edit below dir, edits the copies, and replaces the modules with
 // them.
@@ -44,22 +57,24 @@ func (g *goCommand) apply(ctx context.Context, e edit, dir string) error {
 	}
 	name := filepath.Base(e.module)
 	replacement := filepath.Join(dir, name)
-	if err := os.CopyFS(replacement, os.DirFS(original)); err != nil {
-		return err
+	if _, err := os.Stat(replacement); err != nil { // an earlier edit may have copied it
+		if err := os.CopyFS(replacement, os.DirFS(original)); err != nil {
+			return err
+		}
 	}
 	file := filepath.Join(replacement, filepath.FromSlash(e.file))
 	content, err := os.ReadFile(file)
 	if err != nil {
 		return err
 	}
-	if n := bytes.Count(content, []byte(e.old)); n != 1 {
-		return fmt.Errorf("found %d times what is to be replaced, want once", n)
+	if !bytes.Contains(content, []byte(e.old)) {
+		return fmt.Errorf("the file does not contain %q", e.old)
 	}
 	// Files from the module cache are read-only.
 	if err := os.Chmod(file, 0o600); err != nil {
 		return err
 	}
-	if err := os.WriteFile(file, bytes.Replace(content, []byte(e.old), []byte(e.new), 1), 0o600); err != nil {
+	if err := os.WriteFile(file, bytes.ReplaceAll(content, []byte(e.old), []byte(e.new)), 0o600); err != nil {
 		return err
 	}
 	return g.run(ctx, dir, "mod", "edit", "-replace="+e.module+"=./"+name)

@@ -28,6 +28,8 @@ type Options struct {
 	Cache string
 	// Only lists the requested programs. Empty means all.
 	Only []Name
+	// Kubeadm adds the providers of the Cluster API project.
+	Kubeadm bool
 	// Progress is called with lines for users, one call at a time. It can be nil.
 	Progress func(line string)
 	// Clock defaults to the real one.
@@ -69,7 +71,7 @@ func (o Options) complete() (Options, error) {
 // wanted returns the recipes of the requested programs.
 func (o Options) wanted() []recipe {
 	return slices.DeleteFunc(slices.Clone(all), func(r recipe) bool {
-		return len(o.Only) > 0 && !slices.Contains(o.Only, r.name)
+		return r.optional && !o.Kubeadm || len(o.Only) > 0 && !slices.Contains(o.Only, r.name)
 	})
 }
 
@@ -99,30 +101,31 @@ func Get(ctx context.Context, o Options) (Binaries, error) {
 	return findAll(ctx, o.wanted(), find)
 }
 
-// findAll gets all programs in parallel. Downloading and linking use at most one processor, so
-// others can compile meanwhile.
+// findAll gets the required programs in parallel. Downloading and linking use at most one processor,
+// so others can compile meanwhile. Optional programs follow one by one, because they share most of
+// their packages.
 func findAll(ctx context.Context, wanted []recipe, find func(context.Context, recipe) (string, error)) (Binaries, error) {
-	paths := make([]string, len(wanted))
-	group, ctx := errgroup.WithContext(ctx)
-	for i, r := range wanted {
-		group.Go(func() (err error) {
-			paths[i], err = find(ctx, r)
-			return err
-		})
+	var b Binaries
+	required := map[Name]*string{Kubernetes: &b.Kubernetes, ClusterAPICore: &b.ClusterAPICore, Kwok: &b.Kwok}
+	group, groupCtx := errgroup.WithContext(ctx)
+	for _, r := range wanted {
+		if !r.optional {
+			group.Go(func() (err error) {
+				*required[r.name], err = find(groupCtx, r)
+				return err
+			})
+		}
 	}
 	if err := group.Wait(); err != nil {
 		return Binaries{}, err
 	}
-	var b Binaries
-	for i, r := range wanted {
-		switch r.name {
-		case Kubernetes:
-			b.Kubernetes = paths[i]
-		case ClusterAPICore:
-			b.ClusterAPICore = paths[i]
-		case Kwok:
-			b.Kwok = paths[i]
+	b.Providers = map[Name]string{}
+	for _, r := range slices.DeleteFunc(wanted, func(r recipe) bool { return !r.optional }) {
+		path, err := find(ctx, r)
+		if err != nil {
+			return Binaries{}, err
 		}
+		b.Providers[r.name] = path
 	}
 	return b, nil
 }

@@ -33,13 +33,15 @@ type recipe struct {
 	edits []edit
 	// cost is the duration of the first build on two cores, for users.
 	cost string
+	// optional programs are built only with Options.Kubeadm.
+	optional bool
 }
 
 // all lists the recipes in build order. The two with the most common packages come first.
 var all = []recipe{
 	{
 		name: ClusterAPICore, files: embedded("main"), target: "sigs.k8s.io/cluster-api/core",
-		module: "sigs.k8s.io/cluster-api", version: "v1.14.2",
+		module: "sigs.k8s.io/cluster-api", version: clusterAPIVersion,
 		edits: []edit{loopbackWebhooks},
 		cost:  "2 to 4 minutes",
 	},
@@ -54,6 +56,19 @@ var all = []recipe{
 		stamps: kubernetesStamps(),
 		cost:   "5 to 8 minutes",
 	},
+	provider(KubeadmBootstrap, "sigs.k8s.io/cluster-api", "bootstrap/kubeadm"),
+	provider(KubeadmControlPlane, "sigs.k8s.io/cluster-api", "controlplane/kubeadm"),
+	provider(DevInfrastructure, "sigs.k8s.io/cluster-api/test", "infrastructure/docker", loopbackClusters...),
+}
+
+const clusterAPIVersion = "v1.14.2"
+
+// provider returns the recipe of a provider of the Cluster API project.
+func provider(name Name, module, dir string, edits ...edit) recipe {
+	return recipe{
+		name: name, files: embedded("main"), target: module + "/" + dir, module: module, version: clusterAPIVersion,
+		edits: append([]edit{loopbackWebhooks}, edits...), cost: "a minute", optional: true,
+	}
 }
 
 // kubernetesStamps returns variables that a plain build leaves empty. Clients refuse a server

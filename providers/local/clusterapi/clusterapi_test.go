@@ -30,7 +30,7 @@ func TestDefinitionsHaveOnlyTheStorageVersion(t *testing.T) {
 }
 
 func TestEveryWebhookPointsToThisMachine(t *testing.T) {
-	c, err := read()
+	c, err := Core.read()
 	if err != nil {
 		t.Fatal(err)
 	}

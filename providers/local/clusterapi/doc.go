@@ -1,9 +1,8 @@
-// Package clusterapi installs Cluster API core on a management cluster on this machine: its
-// definitions, its admission webhooks, and the command line of its unmodified controller.
+// Package clusterapi installs the controllers of the Cluster API project on a management cluster on
+// this machine: their definitions, their webhooks and their command lines.
 //
-// A generator copies the definitions from the module, because go:embed cannot reach files of
-// another module. It keeps only the storage version. Older versions would need a conversion webhook
-// and are not used here.
+// A generator copies the definitions from the modules, because go:embed cannot reach files of
+// another module.
 package clusterapi
 
-//go:generate go run ./generate core.yaml
+//go:generate go run ./generate components

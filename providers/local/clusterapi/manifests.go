@@ -2,10 +2,11 @@ package clusterapi
 
 import (
 	"bytes"
-	_ "embed"
+	"embed"
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 
 	admissionv1 "k8s.io/api/admissionregistration/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
@@ -13,38 +14,55 @@ import (
 	"k8s.io/apimachinery/pkg/util/yaml"
 )
 
-//go:embed core.yaml
-var core []byte
+//go:embed components
+var files embed.FS
 
-// components are the objects of Cluster API core in the API server.
+// components are the objects of a controller in the API server.
 type components struct {
 	definitions []*apiextensionsv1.CustomResourceDefinition
 	mutating    []*admissionv1.MutatingWebhookConfiguration
 	validating  []*admissionv1.ValidatingWebhookConfiguration
 }
 
-// Definitions returns the definitions of Cluster API core, with their storage version.
+// Definitions returns the definitions of Cluster API core with only their storage version, for API
+// servers without its webhooks.
 func Definitions() ([]*apiextensionsv1.CustomResourceDefinition, error) {
-	c, err := read()
+	c, err := Core.read()
+	for _, d := range c.definitions {
+		d.Spec.Versions = slices.DeleteFunc(d.Spec.Versions, func(v apiextensionsv1.CustomResourceDefinitionVersion) bool { return !v.Storage })
+	}
 	return c.definitions, err
 }
 
-func read() (components, error) {
-	var c components
-	documents := yaml.NewYAMLOrJSONDecoder(bytes.NewReader(core), 4096)
-	for {
-		var raw rawDocument
-		err := documents.Decode(&raw)
-		if errors.Is(err, io.EOF) {
-			return c, nil
-		}
-		if err == nil && len(raw) > 0 {
-			err = c.add(raw)
-		}
-		if err != nil {
-			return c, fmt.Errorf("read the embedded manifests of Cluster API: %w", err)
+// Definitions returns the definitions of the controller with all served versions. Its webhook
+// converts between them.
+func (c Controller) Definitions(w Webhook) ([]*apiextensionsv1.CustomResourceDefinition, error) {
+	all, err := c.read()
+	for _, d := range all.definitions {
+		if len(d.Spec.Versions) > 1 {
+			d.Spec.Conversion = &apiextensionsv1.CustomResourceConversion{Strategy: apiextensionsv1.WebhookConverter, Webhook: &apiextensionsv1.WebhookConversion{
+				ClientConfig:             &apiextensionsv1.WebhookClientConfig{URL: new(w.url("/convert")), CABundle: w.CABundle},
+				ConversionReviewVersions: []string{"v1"},
+			}}
 		}
 	}
+	return all.definitions, err
+}
+
+func (c Controller) read() (components, error) {
+	var all components
+	content, err := files.ReadFile("components/" + string(c.Name) + ".yaml")
+	documents := yaml.NewYAMLOrJSONDecoder(bytes.NewReader(content), 4096)
+	for err == nil {
+		var raw rawDocument
+		if err = documents.Decode(&raw); err == nil && len(raw) > 0 {
+			err = all.add(raw)
+		}
+	}
+	if errors.Is(err, io.EOF) {
+		return all, nil
+	}
+	return all, fmt.Errorf("read the embedded manifests of %s: %w", c.Name, err)
 }
 
 // rawDocument is one document as JSON.

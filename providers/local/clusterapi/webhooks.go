@@ -17,7 +17,7 @@ import (
 	certutil "k8s.io/client-go/util/cert"
 )
 
-// Webhook is the address of the core controller's admission webhooks.
+// Webhook is the address of a controller's webhooks.
 type Webhook struct {
 	// Port on the loopback interface.
 	Port int
@@ -25,20 +25,20 @@ type Webhook struct {
 	CABundle []byte
 }
 
-// RegisterWebhooks registers the admission webhooks of the core controller. As in every
+// RegisterWebhooks registers the admission webhooks of the controller. As in every
 // installation of Cluster API, they set defaults and refuse invalid objects.
-func RegisterWebhooks(ctx context.Context, config *rest.Config, w Webhook) error {
+func (c Controller) RegisterWebhooks(ctx context.Context, config *rest.Config, w Webhook) error {
 	client, err := kubernetes.NewForConfig(config)
 	if err != nil {
 		return fmt.Errorf("register the webhooks of Cluster API: %w", err)
 	}
-	c, err := read()
+	all, err := c.read()
 	if err != nil {
 		return err
 	}
 	api := client.AdmissionregistrationV1()
-	for _, m := range c.mutating {
-		m.Name = "cluster-api-core"
+	for _, m := range all.mutating {
+		m.Name = string(c.Name)
 		for i := range m.Webhooks {
 			w.rewrite(&m.Webhooks[i].ClientConfig)
 		}
@@ -46,8 +46,8 @@ func RegisterWebhooks(ctx context.Context, config *rest.Config, w Webhook) error
 			return fmt.Errorf("register the mutating webhooks of Cluster API: %w", err)
 		}
 	}
-	for _, v := range c.validating {
-		v.Name = "cluster-api-core"
+	for _, v := range all.validating {
+		v.Name = string(c.Name)
 		for i := range v.Webhooks {
 			w.rewrite(&v.Webhooks[i].ClientConfig)
 		}
@@ -64,8 +64,11 @@ func (w Webhook) rewrite(c *admissionv1.WebhookClientConfig) {
 	if c.Service != nil && c.Service.Path != nil {
 		path = *c.Service.Path
 	}
-	url := "https://" + net.JoinHostPort("127.0.0.1", strconv.Itoa(w.Port)) + path
-	*c = admissionv1.WebhookClientConfig{URL: &url, CABundle: w.CABundle}
+	*c = admissionv1.WebhookClientConfig{URL: new(w.url(path)), CABundle: w.CABundle}
+}
+
+func (w Webhook) url(path string) string {
+	return "https://" + net.JoinHostPort("127.0.0.1", strconv.Itoa(w.Port)) + path
 }
 
 // writer is the common interface of the clients for both kinds of webhook configurations.
@@ -89,7 +92,7 @@ func createOrReplace[T metav1.Object](ctx context.Context, client writer[T], wan
 	return err
 }
 
-// File names that the core controller expects in its certificate directory.
+// File names that a controller expects in its certificate directory.
 const (
 	certFile = "tls.crt"
 	keyFile  = "tls.key"

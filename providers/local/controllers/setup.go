@@ -24,6 +24,7 @@ import (
 	infrav1 "github.com/refloat-dev/refloat/providers/local/api/infrastructure/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/local/assets"
 	"github.com/refloat-dev/refloat/providers/local/controllers/fleet"
+	"github.com/refloat-dev/refloat/providers/local/controllers/inmemory"
 )
 
 // Options configure the provider. StateDir and Binaries are required.
@@ -34,6 +35,9 @@ type Options struct {
 	Binaries assets.Binaries
 	// AuditPolicy is an audit.k8s.io/v1 Policy for every cluster. With nil, there is no audit log.
 	AuditPolicy []byte
+	// InMemory has the addresses of the in-memory clusters of the development provider. It is used if
+	// Binaries has that provider.
+	InMemory inmemory.Hosts
 	// Concurrency is how many objects of a kind are reconciled at the same time. 0 means 10.
 	Concurrency int
 	// ConcurrentStarts is how many control planes start at the same time. 0 means 2.
@@ -93,7 +97,10 @@ func SetupWithManager(ctx context.Context, mgr ctrl.Manager, o Options) error {
 	if err := setupMachines(ctx, mgr, o, planes); err != nil {
 		return fmt.Errorf("set up LocalMachines: %w", err)
 	}
-	return nil
+	if o.Binaries.Providers[assets.DevInfrastructure] == "" {
+		return nil
+	}
+	return inmemory.Setup(mgr, planes, o.InMemory, o.Clock)
 }
 
 func (o Options) controller() controller.Options {

@@ -100,7 +100,9 @@ func (a *Authorities) clientPair(u User, now time.Time) (Pair, error) {
 	}, now)
 }
 
-func (a *Authorities) proxyPair(now time.Time) (Pair, error) {
+// ProxyPair returns a new client certificate for a proxy that names its users in the headers
+// X-Remote-User and X-Remote-Group.
+func (a *Authorities) ProxyPair(now time.Time) (Pair, error) {
 	return sign(a.FrontProxy, &x509.Certificate{
 		Subject:     pkix.Name{CommonName: frontProxyName},
 		NotAfter:    now.Add(leafValidity),

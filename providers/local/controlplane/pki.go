@@ -120,7 +120,7 @@ func (k pki) files(a *Authorities, cluster string, e Endpoint, now time.Time) (m
 	if err != nil {
 		return nil, err
 	}
-	proxy, err := a.proxyPair(now)
+	proxy, err := a.ProxyPair(now)
 	if err != nil {
 		return nil, err
 	}

@@ -56,7 +56,7 @@ func TestCertificateUsages(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	proxy, err := a.proxyPair(testTime)
+	proxy, err := a.ProxyPair(testTime)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,7 +8,7 @@
 //	controller.kubeconfig  for the controller
 //	sandbox.json           settings of the last start, for the supervisor
 //	management/            the control plane
-//	core/                  certificate and port of Cluster API's webhooks
+//	cluster-api-core/      certificate and ports of this controller; kubeadm providers have the same
 //	controller/            port of the controller's health endpoint
 //	provider/              port of the provider's health endpoint
 //	clusters/              the clusters of the local provider

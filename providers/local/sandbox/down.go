@@ -55,7 +55,7 @@ func Down(ctx context.Context, dir string, purge bool) error {
 	if err := process.StopBelow(ctx, dir); err != nil {
 		return fmt.Errorf("stop the sandbox: %w", err)
 	}
-	for _, reserved := range []string{l.coreHealth(), l.coreHooks(), l.controller(), l.provider()} {
+	for _, reserved := range l.reservations() {
 		if err := controlplane.ReleasePort(ctx, reserved); err != nil {
 			return err
 		}
@@ -84,4 +84,13 @@ func (l layout) endPlanes(ctx context.Context, purge bool) error {
 		return err
 	}
 	return end(ctx, l.management())
+}
+
+// reservations returns the directories that can have a port, besides those of control planes.
+func (l layout) reservations() []string {
+	dirs := []string{l.controller(), l.provider()}
+	for _, c := range everyUpstream {
+		dirs = append(dirs, l.upstream(c, "health"), l.upstream(c, "webhooks"))
+	}
+	return dirs
 }

@@ -1,6 +1,7 @@
 package sandbox
 
 import (
+	"crypto/sha256"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -9,6 +10,7 @@ import (
 	"path/filepath"
 
 	"github.com/refloat-dev/refloat/providers/local/assets"
+	"github.com/refloat-dev/refloat/providers/local/clusterapi"
 	"github.com/refloat-dev/refloat/providers/local/process"
 )
 
@@ -29,15 +31,17 @@ func (l layout) lock() string       { return filepath.Join(string(l), "lock") }
 func (l layout) settings() string   { return filepath.Join(string(l), "sandbox.json") }
 func (l layout) kubeconfig() string { return filepath.Join(string(l), "kubeconfig") }
 func (l layout) management() string { return filepath.Join(string(l), "management") }
-func (l layout) core() string       { return filepath.Join(string(l), "core") }
-func (l layout) coreHealth() string { return filepath.Join(string(l), "core", "health") }
-func (l layout) coreHooks() string  { return filepath.Join(string(l), "core", "webhooks") }
 func (l layout) provider() string   { return filepath.Join(string(l), "provider") }
 func (l layout) controller() string { return filepath.Join(string(l), "controller") }
 func (l layout) controllerKubeconfig() string {
 	return filepath.Join(string(l), "controller.kubeconfig")
 }
 func (l layout) planes() string { return filepath.Join(string(l), "clusters", "*", "plane") }
+
+// upstream returns the directory with the certificate and the ports of a Cluster API controller.
+func (l layout) upstream(c clusterapi.Controller, below ...string) string {
+	return filepath.Join(append([]string{string(l), string(c.Name)}, below...)...)
+}
 
 // DefaultDir returns the default directory of a sandbox.
 func DefaultDir() (string, error) {
@@ -104,6 +108,28 @@ type settings struct {
 	Controller []string `json:"controller"`
 	Provider   []string `json:"provider"`
 	Audit      bool     `json:"audit,omitempty"`
+}
+
+// upstream returns the Cluster API controllers that the sandbox runs.
+func (s settings) upstream() []clusterapi.Controller {
+	if len(s.Binaries.Providers) == 0 {
+		return []clusterapi.Controller{clusterapi.Core}
+	}
+	return everyUpstream
+}
+
+var everyUpstream = append([]clusterapi.Controller{clusterapi.Core}, clusterapi.Kubeadm...)
+
+// InMemoryHosts returns two loopback addresses for the in-memory clusters of the sandbox in dir:
+// the one in their kubeconfigs, and the one on which the development provider listens. They depend
+// on dir, because that provider uses the same ports in every sandbox.
+func InMemoryHosts(dir string) (public, private string) {
+	if canonical, err := process.Canonical(dir); err == nil {
+		dir = canonical
+	}
+	sum := sha256.Sum256([]byte(dir))
+	network := fmt.Sprintf("127.%d.%d.", max(sum[0], 1), sum[1])
+	return network + "1", network + "2"
 }
 
 // ErrNone means that there is no sandbox in the directory.

@@ -17,6 +17,7 @@ import (
 	"k8s.io/utils/clock"
 
 	"github.com/refloat-dev/refloat/internal/httpclient"
+	"github.com/refloat-dev/refloat/providers/local/assets"
 	"github.com/refloat-dev/refloat/providers/local/clusterapi"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
 	"github.com/refloat-dev/refloat/providers/local/process"
@@ -53,23 +54,22 @@ type part struct {
 	health int // port of /readyz on the loopback interface
 }
 
-func (p parts) core(ctx context.Context) (part, error) {
-	health, err := controlplane.ReservePort(ctx, p.layout.coreHealth())
+func (p parts) upstream(ctx context.Context, c clusterapi.Controller) (part, error) {
+	health, err := controlplane.ReservePort(ctx, p.layout.upstream(c, "health"))
 	if err != nil {
 		return part{}, err
 	}
-	hooks, err := controlplane.ReservePort(ctx, p.layout.coreHooks())
+	webhook, err := p.webhook(ctx, c)
 	if err != nil {
 		return part{}, err
 	}
-	core := clusterapi.Core{
-		Kubeconfig: p.layout.kubeconfig(), HealthPort: health, WebhookPort: hooks,
-		CertDir: p.layout.core(), Processors: runtime.NumCPU(),
-	}
+	public, private := InMemoryHosts(p.layout.dir())
 	return part{health: health, spec: process.Spec{
-		Name: ClusterAPICore, Path: p.settings.Binaries.ClusterAPICore,
-		Args: append([]string{string(ClusterAPICore)}, core.Arguments()...),
-		Env:  environment(), Inputs: digestOf(p.layout.kubeconfig()),
+		Name: string(c.Name), Path: cmp.Or(p.settings.Binaries.Providers[c.Name], p.settings.Binaries.ClusterAPICore),
+		Args: c.Arguments(clusterapi.Settings{
+			Kubeconfig: p.layout.kubeconfig(), HealthPort: health, WebhookPort: webhook.Port, CertDir: p.layout.upstream(c), Processors: runtime.NumCPU(),
+		}),
+		Env: append(environment(), "POD_IP="+public, assets.EnvListen+"="+private), Inputs: digestOf(p.layout.kubeconfig()),
 	}}, nil
 }
 
@@ -129,13 +129,13 @@ func programOf(path string) string {
 	return fmt.Sprintf("%d/%d", info.Size(), info.ModTime().UnixNano())
 }
 
-// webhook returns the address of the webhooks of Cluster API core.
-func (p parts) webhook(ctx context.Context) (clusterapi.Webhook, error) {
-	bundle, err := clusterapi.ServingCertificate(p.layout.core())
+// webhook returns the address of the webhooks of a Cluster API controller.
+func (p parts) webhook(ctx context.Context, c clusterapi.Controller) (clusterapi.Webhook, error) {
+	bundle, err := clusterapi.ServingCertificate(p.layout.upstream(c))
 	if err != nil {
 		return clusterapi.Webhook{}, err
 	}
-	port, err := controlplane.ReservePort(ctx, p.layout.coreHooks())
+	port, err := controlplane.ReservePort(ctx, p.layout.upstream(c, "webhooks"))
 	return clusterapi.Webhook{Port: port, CABundle: bundle}, err
 }
 

@@ -60,14 +60,19 @@ func Inspect(dir string) (Status, error) {
 		return Status{}, err
 	}
 	l := layout(dir)
-	if _, err := l.readSettings(); err != nil {
+	settings, err := l.readSettings()
+	if err != nil {
 		return Status{}, err
 	}
 	s := Status{Dir: dir, Kubeconfig: l.kubeconfig(), Clusters: []Cluster{}}
 	if err := controlplane.CheckDisk(dir); err != nil {
 		s.Disk = err.Error()
 	}
-	for _, name := range []string{Supervisor, Controller, Provider, ClusterAPICore} {
+	names := []string{Supervisor, Controller, Provider}
+	for _, c := range settings.upstream() {
+		names = append(names, string(c.Name))
+	}
+	for _, name := range names {
 		c := Component{Name: name, Log: process.LogPath(dir, name)}
 		if r, err := process.Find(dir, name); err == nil {
 			c.PID, c.Running, c.Since = r.PID, true, r.StartedAt

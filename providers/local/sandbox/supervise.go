@@ -40,9 +40,11 @@ func Supervise(ctx context.Context, dir string, log logr.Logger) error {
 			return plane.Run(ctx)
 		})
 	})
-	for name, describe := range map[string]func(context.Context) (part, error){
-		ClusterAPICore: p.core, Provider: p.provider, Controller: p.controller,
-	} {
+	all := map[string]func(context.Context) (part, error){Provider: p.provider, Controller: p.controller}
+	for _, c := range p.settings.upstream() {
+		all[string(c.Name)] = func(ctx context.Context) (part, error) { return p.upstream(ctx, c) }
+	}
+	for name, describe := range all {
 		group.Go(func() error {
 			return p.keep(ctx, name, func(ctx context.Context) error { return p.run(ctx, describe) })
 		})

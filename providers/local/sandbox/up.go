@@ -43,6 +43,9 @@ type Options struct {
 	Supervisor []string
 	// Audit enables the audit log of the management cluster.
 	Audit bool
+	// Kubeadm adds the kubeadm providers and the development provider of the Cluster API project. A
+	// sandbox keeps them, because their webhooks stay registered.
+	Kubeadm bool
 	// Progress is called when a step starts. It returns a function that is called with the result
 	// of the step. It can be nil.
 	Progress func(step string) (done func(error))
@@ -116,7 +119,7 @@ func (u *upper) steps() []step {
 		{"Programs", u.programs},
 		{"Management plane", u.management},
 		{"Definitions", u.definitions},
-		{"Cluster API core", u.core},
+		{"Cluster API", u.upstream},
 		{"Refloat controller", u.controller},
 		{"Local provider", u.provider},
 		{"Supervisor", u.supervisor},
@@ -124,7 +127,9 @@ func (u *upper) steps() []step {
 }
 
 func (u *upper) programs(ctx context.Context) error {
-	binaries, err := assets.Get(ctx, assets.Options{Dir: u.options.Assets, Progress: u.options.line, Clock: u.options.Clock})
+	before, _ := u.parts.layout.readSettings() // a new sandbox has none
+	kubeadm := u.options.Kubeadm || len(before.Binaries.Providers) > 0
+	binaries, err := assets.Get(ctx, assets.Options{Dir: u.options.Assets, Kubeadm: kubeadm, Progress: u.options.line, Clock: u.options.Clock})
 	if err != nil {
 		return err
 	}
@@ -151,34 +156,46 @@ func (u *upper) management(ctx context.Context) (err error) {
 }
 
 func (u *upper) definitions(ctx context.Context) error {
-	core, err := clusterapi.Definitions()
+	all, err := crds.All()
 	if err != nil {
 		return err
 	}
-	local, err := crds.All()
-	if err != nil {
-		return err
+	all = append(all, u.options.Definitions...)
+	for _, c := range u.parts.settings.upstream() {
+		webhook, err := u.parts.webhook(ctx, c)
+		if err != nil {
+			return err
+		}
+		own, err := c.Definitions(webhook)
+		if err != nil {
+			return err
+		}
+		all = append(all, own...)
 	}
-	all := append(append(core, local...), u.options.Definitions...)
 	if err := clusterapi.Install(ctx, u.plane.AdminConfig(), all); err != nil {
 		return err
 	}
 	return clusterapi.InstallRules(ctx, u.plane.AdminConfig(), u.options.Rules)
 }
 
-func (u *upper) core(ctx context.Context) error {
-	webhook, err := u.parts.webhook(ctx)
-	if err != nil {
-		return err
+func (u *upper) upstream(ctx context.Context) error {
+	for _, c := range u.parts.settings.upstream() {
+		webhook, err := u.parts.webhook(ctx, c)
+		if err != nil {
+			return err
+		}
+		part, err := u.parts.upstream(ctx, c)
+		if err != nil {
+			return err
+		}
+		if err := u.parts.start(ctx, part); err != nil {
+			return err
+		}
+		if err := c.RegisterWebhooks(ctx, u.plane.AdminConfig(), webhook); err != nil {
+			return err
+		}
 	}
-	core, err := u.parts.core(ctx)
-	if err != nil {
-		return err
-	}
-	if err := u.parts.start(ctx, core); err != nil {
-		return err
-	}
-	return clusterapi.RegisterWebhooks(ctx, u.plane.AdminConfig(), webhook)
+	return nil
 }
 
 func (u *upper) provider(ctx context.Context) error {
