@@ -29,6 +29,7 @@ const (
 
 //go:embed access/accounts.yaml access/planner.yaml access/applier.yaml access/destroyer.yaml access/scheduler.yaml
 //go:embed access/providers.yaml access/anyprovider.yaml access/management.yaml access/users.yaml everywhere/bindings.yaml
+//go:embed gitops/policy.yaml gitops/rights.yaml
 var files embed.FS
 
 // accessFiles are listed in the order in which they are applied.
@@ -40,6 +41,12 @@ var accessFiles = []string{
 // Access returns the namespace, the accounts with their rights in every namespace, and the roles
 // for users, freshly decoded.
 func Access() ([]*unstructured.Unstructured, error) { return decoded(accessFiles...) }
+
+// GitOps returns the optional rights to suspend Flux and Argo CD objects, with the policy that
+// restricts them.
+func GitOps() ([]*unstructured.Unstructured, error) {
+	return decoded("gitops/policy.yaml", "gitops/rights.yaml")
+}
 
 func decoded(names ...string) ([]*unstructured.Unstructured, error) {
 	var all []*unstructured.Unstructured

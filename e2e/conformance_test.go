@@ -24,16 +24,32 @@ const conformanceLook = 100 * time.Millisecond
 // API core controller, and with only the rights of the three accounts.
 func TestLocalProviderConforms(t *testing.T) {
 	parallel(t)
-	manifests, err := os.ReadFile("../examples/cluster/cluster.yaml")
+	conforms(t, example(t, "cluster"), "default")
+}
+
+func TestKubeadmProvidersConform(t *testing.T) {
+	mostlyWaits(t)
+	applyByHand(t, "test", "{apiVersion: v1, kind: Namespace, metadata: {name: kubeadm}}", "")
+	conforms(t, example(t, "kubeadm"), "kubeadm")
+}
+
+// example returns the manifests of a cluster in examples.
+func example(t *testing.T, dir string) string {
+	t.Helper()
+	manifests, err := os.ReadFile("../examples/" + dir + "/cluster.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}
+	return string(manifests)
+}
+
+func conforms(t *testing.T, manifests, namespace string) {
 	conformance.Conformance(t, func(t *testing.T) conformance.Target {
 		return conformance.Target{
 			Clusters:  actingClusters(t),
-			Namespace: "default",
-			Sources:   func(name string) []capi.Source { return sourcesOf(t, string(manifests), name) },
-			Timeout:   2 * time.Minute,
+			Namespace: namespace,
+			Sources:   func(name string) []capi.Source { return sourcesOf(t, manifests, name) },
+			Timeout:   5 * time.Minute,
 			MinNodes:  3,
 			Await: func(ctx context.Context, what string, done func(context.Context) (bool, error)) error {
 				if err := wait.PollUntilContextCancel(ctx, conformanceLook, true, done); err != nil {

@@ -112,7 +112,7 @@ kind: RecoveryPlan
 metadata: {name: %s, namespace: default}
 spec:
   source: {url: "file://%s", ref: {branch: main}}
-  cluster: {name: %s, path: cluster, ready: {timeout: 3m, minReadyNodes: 2}}
+  cluster: {name: %s, path: cluster, ready: {timeout: 6m, minReadyNodes: 2}}
   state:
 `, name, r.dir, name)
 	for _, p := range paths {

@@ -84,12 +84,12 @@ func (s *sandbox) up() error {
 	if err := build.Run(); err != nil {
 		return fmt.Errorf("build: %w", err)
 	}
-	return s.begin(ctx)
+	return s.begin(ctx, "--with", "kubeadm")
 }
 
 // begin starts the sandbox with the programs from the user's cache.
-func (s *sandbox) begin(ctx context.Context) error {
-	up := exec.CommandContext(ctx, s.refloat, "sandbox", "up", "--dir", s.dir, "--audit", "--with", "kubeadm")
+func (s *sandbox) begin(ctx context.Context, flags ...string) error {
+	up := exec.CommandContext(ctx, s.refloat, append([]string{"sandbox", "up", "--dir", s.dir, "--audit"}, flags...)...)
 	up.Stdout, up.Stderr = io.Discard, os.Stderr
 	return up.Run()
 }

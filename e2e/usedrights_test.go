@@ -37,6 +37,8 @@ var unusedRights = map[string]string{
 	"refloat-planner: list failoverpolicies.refloat.dev":                   "as above",
 	"refloat-scheduler: update recoveryruns.refloat.dev":                   "only used to cancel a queued run whose time has passed",
 	"refloat-applier: patch machinedeployments.cluster.x-k8s.io":           "Cluster API may set the owner reference first",
+	"refloat-applier: patch *.bootstrap.cluster.x-k8s.io":                  "as above",
+	"refloat-applier: patch machinepools.cluster.x-k8s.io":                 "as above",
 	"refloat-applier: patch machinesets.cluster.x-k8s.io":                  "as above",
 	"refloat-applier: patch machinehealthchecks.cluster.x-k8s.io":          "as above",
 	"refloat-applier: patch machines.cluster.x-k8s.io":                     "no plan in these tests has Machines without a MachineSet",
@@ -47,6 +49,9 @@ var unusedRights = map[string]string{
 	"refloat-destroyer: delete clusterclasses.cluster.x-k8s.io":            "as above",
 	"refloat-destroyer: delete machinedrainrules.cluster.x-k8s.io":         "as above",
 	"refloat-destroyer: delete machinehealthchecks.cluster.x-k8s.io":       "as above",
+	"refloat-destroyer: delete *.bootstrap.cluster.x-k8s.io":               "as above",
+	"refloat-destroyer: delete *.addons.cluster.x-k8s.io":                  "as above",
+	"refloat-destroyer: delete machinepools.cluster.x-k8s.io":              "as above",
 	"refloat-destroyer: delete secrets":                                    "as above",
 	"refloat-destroyer: delete configmaps":                                 "as above",
 	"refloat-destroyer: delete *.infrastructure.cluster.x-k8s.io":          "as above",
@@ -56,12 +61,10 @@ var unusedRights = map[string]string{
 
 // absent are groups and resources that the sandbox does not serve.
 var absent = map[string]string{
-	"bootstrap.cluster.x-k8s.io":  "its provider needs no bootstrap provider",
 	"clusterctl.cluster.x-k8s.io": "Cluster API is installed without clusterctl",
 	"operator.cluster.x-k8s.io":   "Cluster API is installed without the operator",
+	"helm.toolkit.fluxcd.io":      "it runs no helm-controller",
 	"ipam.cluster.x-k8s.io":       "its kinds come with a provider",
-	"addons.cluster.x-k8s.io":     "no plan in these tests has add-ons",
-	"machinepools":                "the feature is off",
 }
 
 // TestAllRightsAreUsed runs last. It compares the requests of the controller in all

@@ -49,6 +49,10 @@ const (
 	RecordDrained  Action = "RecordDrained"
 	// ResumeDrained restarts what a drain stopped in a cluster that is not deleted after all.
 	ResumeDrained Action = "ResumeDrained"
+	// SuspendOwners suspends the Flux and Argo CD objects that would recreate the cluster.
+	// ResumeOwners resumes them at the end of the run, if the cluster exists.
+	SuspendOwners Action = "SuspendOwners"
+	ResumeOwners  Action = "ResumeOwners"
 	// RecordHeld stores the external resources of a deleted cluster that was not drained.
 	RecordHeld Action = "RecordHeld"
 	// AwaitSlot records that the run waits for a slot of a budget, TakeSlot takes one, and EndWait

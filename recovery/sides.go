@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/providers/capi/owners"
 )
 
 // Outgoing returns the cluster that the current phase deletes: in Cleanup the one that the run
@@ -115,4 +116,9 @@ func OutgoingTarget(run *v1alpha1.RecoveryRun) v1alpha1.Incarnation {
 		return *p
 	}
 	return v1alpha1.Incarnation{Name: OutgoingSide(run).Cluster, UID: run.UID}
+}
+
+// OwnerRef returns the name of a GitOps owner.
+func OwnerRef(o v1alpha1.GitOpsOwner) owners.Ref {
+	return owners.Ref{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name}
 }

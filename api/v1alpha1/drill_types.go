@@ -23,6 +23,47 @@ type DrillPolicy struct {
 	//
 	// +optional
 	Egress *DrillEgress `json:"egress,omitempty"`
+	// Variables replace or add to cluster.variables in a drill, for example to give it a free address.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxProperties=128
+	// +kubebuilder:validation:XValidation:rule="!('CLUSTER_NAME' in self) && !('NAMESPACE' in self)",message="Refloat sets CLUSTER_NAME and NAMESPACE; remove them"
+	Variables map[string]string `json:"variables,omitempty"`
+	// Patches change the Cluster API manifests for a drill, in order. Each must match an object.
+	//
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=32
+	Patches []DrillPatch `json:"patches,omitempty"`
+}
+
+// DrillPatch changes the Cluster API manifests for a drill. To and patch can use ${CLUSTER_NAME}.
+//
+// +kubebuilder:validation:XValidation:rule="has(self.from) == has(self.to) && has(self.from) != has(self.patch)",message="set either from and to, or patch"
+// +kubebuilder:validation:XValidation:rule="!has(self.patch) || has(self.target)",message="patch requires a target"
+type DrillPatch struct {
+	// Target selects objects by their names in the live cluster. The default is all objects.
+	//
+	// +optional
+	Target *ObjectPattern `json:"target,omitempty"`
+	// From is an address or a name. It is replaced wherever it occurs as a whole, also in files for nodes.
+	//
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=253
+	From string `json:"from,omitempty"`
+	// To replaces from.
+	//
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=253
+	To string `json:"to,omitempty"`
+	// Patch is a JSON merge patch (a map) or a JSON patch (a list), written as YAML or JSON.
+	//
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=4096
+	Patch string `json:"patch,omitempty"`
 }
 
 // DrillProfile sets how a drill changes the workloads.

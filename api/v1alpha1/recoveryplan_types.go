@@ -126,12 +126,19 @@ type ClusterTemplate struct {
 	// +kubebuilder:validation:MaxLength=50
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Name string `json:"name"`
-	// Path is the directory of the repository with the Cluster API manifests. They can use
-	// ${CLUSTER_NAME} and ${NAMESPACE}.
+	// Path is the directory of the repository with the Cluster API manifests: plain YAML, a
+	// kustomization or a Helm chart. They can use ${CLUSTER_NAME}, ${NAMESPACE} and the variables.
 	//
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
 	Path string `json:"path"`
+	// Variables are the values for ${NAME} in path. Other variables, such as those of scripts, stay as
+	// they are. Do not put secrets here.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxProperties=128
+	// +kubebuilder:validation:XValidation:rule="!('CLUSTER_NAME' in self) && !('NAMESPACE' in self)",message="Refloat sets CLUSTER_NAME and NAMESPACE; remove them"
+	Variables map[string]string `json:"variables,omitempty"`
 	// ManagementCluster is the management cluster to create the cluster on. The default is the one
 	// that has this plan. The namespace there has the same name.
 	//

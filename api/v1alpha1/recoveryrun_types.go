@@ -292,6 +292,12 @@ type RecoveryRunStatus struct {
 	//
 	// +optional
 	Previous *Incarnation `json:"previous,omitempty"`
+	// GitOpsOwners would recreate the cluster, so the run suspends them while it is deleted.
+	//
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=16
+	GitOpsOwners []GitOpsOwner `json:"gitOpsOwners,omitempty"`
 	// Retried is the failed run that this run continues.
 	//
 	// +optional

@@ -1,16 +1,19 @@
 package main
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io/fs"
 
 	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery/controller"
 )
 
@@ -84,5 +87,16 @@ func (a *access) connect() (client.WithWatch, string, error) {
 	if err != nil {
 		return nil, "", fmt.Errorf("reach the management cluster at %s: %w", config.Host, err)
 	}
-	return c, namespace, nil
+	return watching{capi.AnyVersion(c), c}, namespace, nil
+}
+
+// watching adds the watches of one client to another.
+type watching struct {
+	client.Client
+	watches client.WithWatch
+}
+
+// Watch implements client.WithWatch.
+func (w watching) Watch(ctx context.Context, list client.ObjectList, options ...client.ListOption) (watch.Interface, error) {
+	return w.watches.Watch(ctx, list, options...)
 }

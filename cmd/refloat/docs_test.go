@@ -20,6 +20,8 @@ func guides(t *testing.T) map[string]string {
 	if err != nil || len(files) == 0 {
 		t.Fatalf("no guide: %v", err)
 	}
+	providers, _ := filepath.Glob("../../docs/providers/*.md")
+	files = append(files, providers...)
 	out := map[string]string{}
 	for _, file := range append(files, "../../README.md") {
 		text, err := os.ReadFile(file)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/release"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
@@ -33,6 +34,8 @@ type lintOptions struct {
 	rules    bool
 	output   string
 	state    stateFlags
+	// plan is nil with --git.
+	plan *v1alpha1.RecoveryPlan
 }
 
 func newLintCommand(t terminal) *cobra.Command {
@@ -135,6 +138,8 @@ func (o *lintOptions) run(ctx context.Context, t terminal) error {
 		return badInput(err)
 	}
 	in.BootstrapSecrets, in.Release, in.KnownKinds = idsOf(options.BootstrapSecrets), cmp.Or(o.release, o.state.version), o.state.known
+	faults, notes := lintCluster(ctx, snapshot, o.plan, options)
+	in.Faults, warnings = append(in.Faults, faults...), append(warnings, notes...)
 	report, err := lint.Run(in)
 	if err != nil {
 		return badInput(err)
@@ -179,7 +184,7 @@ func (o *lintOptions) open(ctx context.Context) (*source.Snapshot, []string, []m
 	o.state.planned(plan.Spec.ArgoCD)
 	planned := &planOptions{file: o.file}
 	snapshot, paths, err := planned.open(ctx, nil, nil)
-	o.state.byPath = planned.state.byPath
+	o.plan, o.state.byPath = plan, planned.state.byPath
 	return snapshot, paths, secrets, err
 }
 

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -21,6 +22,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/providers/capi"
 )
 
 type planOptions struct {
@@ -34,6 +36,8 @@ type planOptions struct {
 	drill     bool
 	state     stateFlags
 	kinds     []v1alpha1.KnownKind
+	// plan is nil with --git.
+	plan *v1alpha1.RecoveryPlan
 	// mirrors and secrets are those of the plan.
 	mirrors []v1alpha1.Mirror
 	secrets []v1alpha1.BootstrapSecret
@@ -110,7 +114,7 @@ func (o *planOptions) open(ctx context.Context, a *access, args []string) (*sour
 	}
 	o.mirrors, o.secrets, o.kinds = plan.Spec.Mirrors, plan.Spec.BootstrapSecrets, plan.Spec.KnownKinds
 	o.state.planned(plan.Spec.ArgoCD)
-	o.profile = plan.Spec.Drill
+	o.plan, o.profile = plan, plan.Spec.Drill
 	paths := make([]string, len(plan.Spec.State))
 	o.state.byPath = map[string]string{}
 	for i, s := range plan.Spec.State {
@@ -231,6 +235,11 @@ func (o *planOptions) show(ctx context.Context, t terminal, snapshot *source.Sna
 		return err
 	}
 	warn(t, snapshot.Warnings, nil) // print warnings before errors, because they can explain them
+	cluster, err := o.cluster(ctx, t, snapshot, options)
+	if err != nil {
+		return err
+	}
+	options.Helm.KubeVersion = cmp.Or(o.state.version, capi.KubernetesVersion(cluster), options.Helm.KubeVersion)
 	options.PathNamespaces = o.state.namespaces(paths)
 	rendered, err := gitops.Expand(ctx, snapshot, paths, options)
 	if err != nil {
@@ -239,7 +248,7 @@ func (o *planOptions) show(ctx context.Context, t terminal, snapshot *source.Sna
 	if len(rendered.Objects) == 0 {
 		return usageError("no Kubernetes objects found in %s", strings.Join(paths, ", "))
 	}
-	changes, err := o.drilled(rendered, options)
+	changes, err := o.drilled(rendered, cluster, options)
 	if err != nil {
 		return err
 	}
@@ -250,7 +259,7 @@ func (o *planOptions) show(ctx context.Context, t terminal, snapshot *source.Sna
 	}
 	view := graph.View()
 	if o.output.structured() {
-		return o.output.write(t.Out, planView{Commit: snapshot.Commit, Digest: rendered.Digest, Drill: changes, View: view})
+		return o.output.write(t.Out, planView{Commit: snapshot.Commit, Digest: rendered.Digest, Cluster: clusterView(cluster), Drill: changes, View: view})
 	}
 	from := snapshot.Ref
 	if snapshot.Commit != "" {
@@ -259,7 +268,7 @@ func (o *planOptions) show(ctx context.Context, t terminal, snapshot *source.Sna
 	if err := o.showDrill(t, changes); err != nil {
 		return err
 	}
-	if _, err := fmt.Fprintf(t.Out, "read from %s%s\n\n", from, addedBy(changes)); err != nil {
+	if _, err := fmt.Fprintf(t.Out, "read from %s%s\n\n%s", from, addedBy(changes), clusterText(cluster)); err != nil {
 		return err
 	}
 	return text.Write(t.Out, view, text.Options{All: o.all})
@@ -307,6 +316,8 @@ func (o *planOptions) hasBootstrapSecret(options gitops.Options) func(string) bo
 type planView struct {
 	Commit string `json:"commit,omitempty"`
 	Digest string `json:"digest"`
+	// Cluster lists the objects of the cluster path, with a plan.
+	Cluster []clusterObject `json:"cluster,omitempty"`
 	// Drill lists the changes by the drill profile, with --drill.
 	Drill []drill.Change `json:"drill,omitempty"`
 	order.View

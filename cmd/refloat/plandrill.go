@@ -4,15 +4,15 @@ import (
 	"fmt"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/steps"
 )
 
-// drilled applies the changes of a drill to the manifests, with --drill. It does not know the
-// networks of the cluster, which are in the cluster path.
-func (o *planOptions) drilled(state *gitops.Result, options gitops.Options) ([]drill.Change, error) {
+// drilled applies the changes of a drill to the manifests, with --drill.
+func (o *planOptions) drilled(state *gitops.Result, cluster []capi.Source, options gitops.Options) ([]drill.Change, error) {
 	if !o.drill || o.profile.Profile == v1alpha1.ProfileNone {
 		return nil, nil
 	}
@@ -20,20 +20,11 @@ func (o *planOptions) drilled(state *gitops.Result, options gitops.Options) ([]d
 	if err != nil {
 		return nil, badInput(err)
 	}
-	profile.BootstrapSecrets = map[manifests.ID][]string{}
-	for _, s := range options.BootstrapSecrets {
-		for key := range s.Data {
-			id := manifests.ID{Kind: s.Kind, Namespace: s.Namespace, Name: s.Name}
-			profile.BootstrapSecrets[id] = append(profile.BootstrapSecrets[id], key)
-		}
-	}
-	result, err := drill.Apply(state.Objects, state.Units, *profile)
+	changes, err := engine.Drilled(state, engine.RenderRequest{Drill: profile, BootstrapSecrets: options.BootstrapSecrets}, cluster)
 	if err != nil {
 		return nil, badInput(fmt.Errorf("cannot drill this: %w", err))
 	}
-	state.Objects, state.Units = result.Objects, result.Units
-	state.Warnings = append(state.Warnings, result.Warnings...)
-	return result.Changes, nil
+	return changes, nil
 }
 
 // showDrill prints the changes of a drill.

@@ -67,5 +67,6 @@ func managementRules() ([]*unstructured.Unstructured, error) {
 	if err != nil {
 		return nil, err
 	}
-	return slices.Concat(policies, access), nil
+	gitOps, err := deploy.GitOps()
+	return slices.Concat(policies, access, gitOps), err
 }

@@ -46,6 +46,9 @@ func (v *runView) show(run *v1alpha1.RecoveryRun) {
 	case run.Status.FinishedAt != nil:
 		if !v.ended {
 			v.ended = true
+			for _, owner := range run.Status.GitOpsOwners {
+				v.line(fmt.Sprintf("  %s %s", recovery.OwnerRef(owner), owner.Outcome))
+			}
 			v.line(outcomeLine(run))
 		}
 	case v.smart:

@@ -59,6 +59,19 @@ rules:
   - apiGroups: [cluster.x-k8s.io]
     resources: [clusterclasses, machinedeployments, machinedrainrules, machinehealthchecks, machinepools, machines, machinesets]
     verbs: [get]
+  # To see whether Flux or Argo CD would recreate a cluster. deploy/gitops allows to suspend them.
+  - apiGroups: [kustomize.toolkit.fluxcd.io]
+    resources: [kustomizations]
+    verbs: [get, list]
+  - apiGroups: [helm.toolkit.fluxcd.io]
+    resources: [helmreleases]
+    verbs: [get, list]
+  - apiGroups: [argoproj.io]
+    resources: [applications]
+    verbs: [get, list]
+  - apiGroups: [argoproj.io]
+    resources: [applicationsets]
+    verbs: [get]
 ---
 # Cluster-scoped reads that show whether a cluster is the management cluster, which Refloat
 # never deletes: the UID of kube-system and the annotations of the nodes.

@@ -39,7 +39,7 @@ func (s *sandbox) byHand(ctx context.Context, name string, objects []manifests.O
 		defer func() { began = now }()
 		return now.Sub(began)
 	}
-	cluster, err := createByHand(ctx, c, name)
+	cluster, err := s.createByHand(ctx, c, name)
 	if err != nil {
 		return p, err
 	}
@@ -85,8 +85,8 @@ func (s *sandbox) management() (client.WithWatch, error) {
 }
 
 // createByHand creates the manifests of the example and returns the Cluster.
-func createByHand(ctx context.Context, c client.Client, name string) (*unstructured.Unstructured, error) {
-	raw, err := os.ReadFile(filepath.Join("..", "..", "examples", "cluster", "cluster.yaml"))
+func (s *sandbox) createByHand(ctx context.Context, c client.Client, name string) (*unstructured.Unstructured, error) {
+	raw, err := os.ReadFile(filepath.Join("..", "..", "examples", s.example, "cluster.yaml"))
 	if err != nil {
 		return nil, err
 	}
@@ -101,6 +101,7 @@ func createByHand(ctx context.Context, c client.Client, name string) (*unstructu
 		if err := yaml.Unmarshal(content, &o.Object); err != nil {
 			return nil, err
 		}
+		o.SetNamespace(metav1.NamespaceDefault)
 		if err := c.Create(ctx, o); err != nil {
 			return nil, err
 		}

@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/e2e/testenv"
+	"github.com/refloat-dev/refloat/e2e/testenv/fluxpeer"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/apply"
 	"github.com/refloat-dev/refloat/manifests/apply/order"
@@ -42,7 +43,7 @@ func benchChain(ctx context.Context, out io.Writer, s settings) error {
 	if s.rounds < 1 || s.chainRounds < 1 {
 		return nil
 	}
-	peer, err := buildFluxPeer(ctx)
+	peer, err := fluxpeer.Build(ctx, "../testenv/fluxpeer/controller")
 	if ctx.Err() != nil {
 		return context.Cause(ctx)
 	}
@@ -67,7 +68,7 @@ func benchChain(ctx context.Context, out io.Writer, s settings) error {
 		}
 		if round < s.chainRounds {
 			took, err := chainTurn(ctx, "kustomize-controller", round, func(ctx context.Context, p *testenv.Plane) (time.Duration, error) {
-				return peer.chain(ctx, p, files)
+				return fluxChain(ctx, peer, p, files)
 			})
 			if err != nil {
 				return err
@@ -184,15 +185,12 @@ func chainFiles() (map[string]string, error) {
 	return files, nil
 }
 
-// fluxNamespace is the namespace of Flux objects.
-const fluxNamespace = "flux-system"
-
 // chainDefinitions returns the source and the Kustomizations, each with a dependency on the
 // previous one.
 func chainDefinitions() []*unstructured.Unstructured {
 	all := []*unstructured.Unstructured{{Object: map[string]any{
 		"apiVersion": "source.toolkit.fluxcd.io/v1", "kind": "GitRepository",
-		"metadata": map[string]any{"namespace": fluxNamespace, "name": "fleet"},
+		"metadata": map[string]any{"namespace": fluxpeer.Namespace, "name": "fleet"},
 		"spec":     map[string]any{"interval": "10m", "url": chainURL, "ref": map[string]any{"branch": "main"}},
 	}}}
 	for n := range chainLength {
@@ -205,7 +203,7 @@ func chainDefinitions() []*unstructured.Unstructured {
 		}
 		all = append(all, &unstructured.Unstructured{Object: map[string]any{
 			"apiVersion": "kustomize.toolkit.fluxcd.io/v1", "kind": "Kustomization",
-			"metadata": map[string]any{"namespace": fluxNamespace, "name": link(n)}, "spec": spec,
+			"metadata": map[string]any{"namespace": fluxpeer.Namespace, "name": link(n)}, "spec": spec,
 		}})
 	}
 	return all

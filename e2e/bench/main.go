@@ -40,7 +40,7 @@ func main() {
 	flag.IntVar(&s.rebuildsAtOnce, "rebuilds-at-once", 100, "rebuilds that are ordered at once")
 	flag.IntVar(&s.chartObjects, "chart-objects", 1200, "objects of the chart that they share")
 	flag.StringVar(&s.older, "older", "ed788f7", "commit of Refloat that history and atonce are compared with; empty for none")
-	flag.StringVar(&s.only, "only", "", "measure only apply, waves, chain, large, plan, loss, schedule, report, overhead, takeover, detect, git, history, atonce or memory")
+	flag.StringVar(&s.only, "only", "", "measure only apply, waves, chain, large, plan, loss, schedule, report, overhead, takeover, detect, kubeadm, git, history, atonce or memory")
 	flag.StringVar(&s.fetch, "fetch", "", "fetch this repository and say what it took, for the benchmark of sources")
 	flag.Parse()
 	log.SetLogger(logr.Discard()) // controllers run in this process, too, and their logs are not needed
@@ -63,7 +63,7 @@ func run(ctx context.Context, out io.Writer, s settings) error {
 	}{
 		{"apply", benchApply}, {"waves", benchWaves}, {"chain", benchChain}, {"large", benchLarge}, {"plan", benchPlan},
 		{"loss", benchLoss}, {"schedule", benchSchedule}, {"report", benchReport}, {"overhead", benchOverhead}, {"takeover", benchTakeover}, {"detect", benchDetect},
-		{"git", benchGit}, {"history", benchHistory}, {"atonce", benchAtOnce}, {"memory", benchMemory},
+		{"kubeadm", benchKubeadm}, {"git", benchGit}, {"history", benchHistory}, {"atonce", benchAtOnce}, {"memory", benchMemory},
 	} {
 		if s.only != "" && s.only != part.name {
 			continue

@@ -19,10 +19,12 @@ import (
 // sandbox is a real sandbox. The benchmarks use it through the command.
 type sandbox struct {
 	refloat, work string
+	// example is the directory in examples with the manifests of the clusters.
+	example string
 }
 
 // startSandbox starts a sandbox with the command from `make build`.
-func startSandbox(ctx context.Context) (*sandbox, error) {
+func startSandbox(ctx context.Context, flags ...string) (*sandbox, error) {
 	refloat, err := filepath.Abs(filepath.Join("..", "..", "bin", "refloat"))
 	if err != nil {
 		return nil, err
@@ -31,8 +33,8 @@ func startSandbox(ctx context.Context) (*sandbox, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &sandbox{refloat: refloat, work: work}
-	if _, err := s.run(ctx, "sandbox", "up", "--dir", s.dir()); err != nil {
+	s := &sandbox{refloat: refloat, work: work, example: "cluster"}
+	if _, err := s.run(ctx, append([]string{"sandbox", "up", "--dir", s.dir()}, flags...)...); err != nil {
 		return nil, errors.Join(err, s.stop(context.WithoutCancel(ctx)))
 	}
 	return s, nil
@@ -83,7 +85,7 @@ func (s *sandbox) drill(ctx context.Context, name string, objects []manifests.Ob
 // plan commits the objects to a new repository and writes a plan for it.
 func (s *sandbox) plan(ctx context.Context, name string, objects []manifests.Object) (string, error) {
 	repository := filepath.Join(s.work, name)
-	if err := writeRepository(ctx, repository, objects); err != nil {
+	if err := s.writeRepository(ctx, repository, objects); err != nil {
 		return "", err
 	}
 	plan := filepath.Join(s.work, name+".yaml")
@@ -100,8 +102,8 @@ spec:
 	return plan, os.WriteFile(plan, []byte(content), 0o600)
 }
 
-func writeRepository(ctx context.Context, dir string, objects []manifests.Object) error {
-	cluster, err := os.ReadFile(filepath.Join("..", "..", "examples", "cluster", "cluster.yaml"))
+func (s *sandbox) writeRepository(ctx context.Context, dir string, objects []manifests.Object) error {
+	cluster, err := os.ReadFile(filepath.Join("..", "..", "examples", s.example, "cluster.yaml"))
 	if err != nil {
 		return err
 	}

@@ -46,7 +46,7 @@ func reference(t *testing.T, dir string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	sum, err := digest(objects)
+	sum, err := Digest(objects)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -72,9 +72,9 @@ func canonical(o manifests.Object) ([]byte, error) {
 	return text, nil
 }
 
-// digest returns the digest of sorted objects. The length precedes each object, so that different
+// Digest returns the digest of sorted objects. The length precedes each object, so that different
 // lists of objects never have the same bytes.
-func digest(objects []manifests.Object) (string, error) {
+func Digest(objects []manifests.Object) (string, error) {
 	sum := sha256.New()
 	for _, o := range objects {
 		text, err := canonical(o)

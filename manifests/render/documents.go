@@ -50,7 +50,7 @@ func (r *renderer) documents(file string, data []byte) ([]document, error) {
 	kept := docs[:0]
 	for _, d := range docs {
 		if r.options.Variables != nil {
-			if d.text, err = substitute(file, d.line, d.text, r.options.Variables, r.limits.FileBytes); err != nil {
+			if d.text, err = substitute(file, d.line, d.text, r.options, r.limits.FileBytes); err != nil {
 				return nil, err
 			}
 		}

@@ -26,9 +26,11 @@ import (
 
 // Options configure a rendering.
 type Options struct {
-	// Variables replace ${NAME} and ${NAME:=default} in every file before it is parsed, like
-	// clusterctl. nil disables this. With an empty map, only defaults are used.
+	// Variables replace ${NAME} and ${NAME:=default} in every file before it is parsed. Variables
+	// with other names stay; see substitute. nil disables this.
 	Variables map[string]string
+	// Unescape turns every $${ into ${, as clusterctl and Flux do, not only before names in Variables.
+	Unescape bool
 	// AllowRemoteBases allows http(s) URLs of files in kustomizations. The result then no longer
 	// depends only on the commit.
 	AllowRemoteBases bool
@@ -140,7 +142,7 @@ func (r *renderer) result(all []manifests.Object) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	digest, err := digest(all)
+	digest, err := Digest(all)
 	if err != nil {
 		return nil, err
 	}

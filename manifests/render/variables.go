@@ -1,84 +1,133 @@
 package render
 
 import (
-	"bytes"
-	"slices"
+	"regexp"
 	"strings"
 
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests/render/envsubst"
 )
 
-// maxNestedDefaults limits the nesting of ${A:=${B:=…}}.
-const maxNestedDefaults = 10
+const (
+	// maxNestedDefaults limits the nesting of ${A:=${B:=…}}.
+	maxNestedDefaults = 10
+	// maxVariable is the maximum length of a variable with its default, and of the line before it
+	// that is searched for a field name.
+	maxVariable = 4 << 10
+)
 
-// substitute replaces ${NAME} and ${NAME:=default} in text. $${NAME} becomes ${NAME}. A variable
-// with neither a value nor a default is an error that names the line.
-func substitute(file string, line int, text []byte, values map[string]string, most int64) ([]byte, error) {
-	if !bytes.Contains(text, []byte("${")) {
-		return text, nil
+var (
+	// variable matches the text between the braces: the name, an operator for a default, and the rest.
+	variable = regexp.MustCompile(`^ *([A-Za-z_]\w*) *(:=|:-|=)?(.*)$`)
+	// fieldValue matches a line up to the first word of a YAML value.
+	fieldValue = regexp.MustCompile(`^\s*- ["']?$|(^\s*(- )?|[{,] *)[\w./-]+: +\S*$`)
+	// blockStart matches a line that starts a block of text, with the indentation of its key.
+	blockStart = regexp.MustCompile(`^(?:([ -]*)[^#]*:|( *)-) +[|>][-+0-9]*\s*(#.*\s*)?$`)
+)
+
+// substitute replaces ${NAME}, also with operators as in ${NAME:=default}, for the names in o.Variables,
+// and $${NAME} by ${NAME}. Other variables stay, because scripts for nodes use the same syntax. The
+// exception is a variable with a default as the value of a field, which gets its default, as with
+// clusterctl.
+func substitute(file string, line int, text []byte, o Options, most int64) ([]byte, error) {
+	var out []byte
+	block := -1 // the indentation of the line that started a block of text
+	for each := range strings.Lines(string(text)) {
+		if content := strings.TrimLeft(each, " "); strings.TrimSpace(content) != "" && len(each)-len(content) <= block {
+			block = -1
+		}
+		out = append(out, substitution{values: o.Variables, unescape: o.Unescape, most: int(most), inText: block >= 0}.expand(each, 0)...)
+		if int64(len(out)) > most {
+			return nil, inputErrorf(file, line, "is larger than %d bytes after its variables are replaced", most)
+		}
+		if start := blockStart.FindStringSubmatch(each); start != nil && block < 0 {
+			block = len(start[1]) + len(start[2])
+		}
 	}
-	s := substitution{file: file, line: line, values: values, most: most}
-	out, err := s.expand(string(text), 0)
-	return []byte(out), err
+	return out, nil
+}
+
+// Substitute replaces variables in all strings below a value, as Options.Variables does in files.
+func Substitute(in any, values map[string]string) any {
+	switch v := in.(type) {
+	case map[string]any:
+		out := make(map[string]any, len(v))
+		for key, child := range v {
+			out[Substitute(key, values).(string)] = Substitute(child, values)
+		}
+		return out
+	case []any:
+		out := make([]any, len(v))
+		for i := range v {
+			out[i] = Substitute(v[i], values)
+		}
+		return out
+	case string:
+		return substitution{values: values, most: int(Limits{}.withDefaults().FileBytes), inText: true}.expand(v, 0)
+	}
+	return in
 }
 
 type substitution struct {
-	file   string
-	line   int // first line of the text
-	values map[string]string
-	most   int64
-	size   int64
+	values   map[string]string
+	unescape bool
+	// most is the length of a result at which replacing stops.
+	most int
+	// inText is true within a string that can be a script. There, ${NAME:-default} is for the shell.
+	inText bool
 }
 
-func (s *substitution) expand(text string, depth int) (string, error) {
-	if depth > maxNestedDefaults {
-		return "", inputErrorf(s.file, s.line, "has variables nested deeper than %d", maxNestedDefaults)
-	}
+func (s substitution) expand(text string, depth int) string {
 	var out strings.Builder
-	line := s.line
-	for {
-		at := strings.Index(text, "${")
+	done := 0
+	for from := 0; out.Len() <= s.most && depth <= maxNestedDefaults; {
+		at := strings.Index(text[from:], "${")
 		if at < 0 {
-			out.WriteString(text)
-			return out.String(), s.grow(line, len(text))
+			break
 		}
-		line += strings.Count(text[:at], "\n")
-		if at > 0 && text[at-1] == '$' {
-			out.WriteString(text[:at-1] + "${")
-			text = text[at+2:]
-			continue
+		at += from
+		from = at + 2
+		end := at + closing(text[at:min(len(text), at+maxVariable)])
+		parts := variable.FindStringSubmatch(text[from:max(from, end)])
+		if parts == nil {
+			parts = make([]string, 4) // no name, but it may be escaped
 		}
-		out.WriteString(text[:at])
-		end := closing(text[at:])
-		if end < 0 {
-			return "", inputErrorf(s.file, line, "has a ${ without a closing }; write $${ for a literal ${")
+		_, known := s.values[parts[1]]
+		known = known && parts[1] != ""
+		escaped, defaults := at > 0 && text[at-1] == '$', parts[2] != "" && (parts[2] != ":-" || !s.inText)
+		switch {
+		case escaped && (known || s.unescape):
+			out.WriteString(text[done : at-1])
+			done = at
+		case !escaped && (known || defaults && (depth > 0 || inField(text[:at]))):
+			out.WriteString(text[done:at] + s.value(parts[1], parts[2], parts[3], depth))
+			done, from = end+1, end+1
 		}
-		inside := text[at+2 : at+end]
-		value, err := (&substitution{file: s.file, line: line, values: s.values, most: s.most}).value(inside, depth)
-		if err != nil {
-			return "", err
-		}
-		out.WriteString(value)
-		if err := s.grow(line, at+len(value)); err != nil {
-			return "", err
-		}
-		line += strings.Count(inside, "\n")
-		text = text[at+end+1:]
 	}
+	return out.String() + text[done:]
 }
 
-// grow limits the size of the result to that of a file.
-func (s *substitution) grow(line, n int) error {
-	if s.size += int64(n); s.size > s.most {
-		return inputErrorf(s.file, line, "is larger than %d bytes after its variables are replaced", s.most)
+// value returns the value of a variable. An expression that is not supported stays as it is.
+func (s substitution) value(name, operator, rest string, depth int) string {
+	switch {
+	case operator == "" && rest != "":
+		return envsubst.Expression("${"+name+rest+"}", s.values)
+	case s.values[name] == "":
+		return s.expand(rest, depth+1)
 	}
-	return nil
+	return s.values[name]
+}
+
+// inField reports whether a text ends within the first word of a YAML value.
+func inField(before string) bool {
+	before = before[max(0, len(before)-maxVariable):]
+	return fieldValue.MatchString(before[strings.LastIndexByte(before, '\n')+1:])
 }
 
 // closing returns the offset of the brace that closes the ${ at the start of text, or -1.
 func closing(text string) int {
 	depth := 0
-	for i := 0; i < len(text); i++ {
+	for i := 0; i < len(text) && text[i] != '\n' && depth <= maxNestedDefaults; i++ {
 		switch {
 		case strings.HasPrefix(text[i:], "${"):
 			depth++
@@ -90,51 +139,6 @@ func closing(text string) int {
 		}
 	}
 	return -1
-}
-
-// value returns the value for the text between the braces.
-func (s *substitution) value(inside string, depth int) (string, error) {
-	name := inside
-	for i := range inside {
-		if !isNameByte(inside[i], i == 0) {
-			name = inside[:i]
-			break
-		}
-	}
-	rest := inside[len(name):]
-	if name == "" {
-		return "", inputErrorf(s.file, s.line, "has ${%s}, which is not a variable; write $${ for a literal ${", short(inside))
-	}
-	value, given := s.values[name]
-	for _, operator := range []string{":=", ":-"} {
-		if fallback, ok := strings.CutPrefix(rest, operator); ok {
-			if value != "" {
-				return value, nil
-			}
-			return s.expand(fallback, depth+1)
-		}
-	}
-	if rest != "" {
-		return "", inputErrorf(s.file, s.line, "has ${%s}: only ${NAME} and ${NAME:=default} are supported", short(inside))
-	}
-	if !given {
-		return "", inputErrorf(s.file, s.line, "uses the variable %s, which has no value: set it or give a default with ${%s:=…} (known: %s)",
-			name, name, strings.Join(s.known(), ", "))
-	}
-	return value, nil
-}
-
-func (s *substitution) known() []string {
-	names := make([]string, 0, len(s.values))
-	for n := range s.values {
-		names = append(names, n)
-	}
-	slices.Sort(names)
-	return names
-}
-
-func isNameByte(b byte, first bool) bool {
-	return b == '_' || (b|0x20 >= 'a' && b|0x20 <= 'z') || (!first && b >= '0' && b <= '9')
 }
 
 func short(s string) string { return text.Shorten(s, 40) }

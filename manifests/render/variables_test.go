@@ -10,25 +10,28 @@ import (
 func TestVariables(t *testing.T) {
 	values := map[string]string{"NAME": "dev", "EMPTY": "", "_u1": "u"}
 	for text, want := range map[string]string{
-		"plain $NAME and $":         "plain $NAME and $",
-		"a ${NAME} b ${NAME}":       "a dev b dev",
-		"${_u1}":                    "u",
-		"${NAME:=other}":            "dev",
-		"${NONE:=1.2.3}":            "1.2.3",
-		"${EMPTY:=full}":            "full",
-		"${EMPTY}":                  "",
-		"${NONE:-x y}":              "x y",
-		`${NONE:=["10.0.0.0/16"]}`:  `["10.0.0.0/16"]`,
-		"${NONE:=${NAME}-suffix}":   "dev-suffix",
-		"${NONE:=}":                 "",
-		"$${NAME}":                  "${NAME}",
-		"${NONE:=a}\n${NONE:=b} ${": "!f:2: has a ${ without a closing }",
-		"x\n${NONE}":                "!f:2: uses the variable NONE, which has no value",
-		"${NAME^^}":                 "!f:1: has ${NAME^^}",
-		"${}":                       "!f:1: has ${}",
-		"${1}":                      "!f:1: has ${1}",
+		"plain $NAME and $":               "plain $NAME and $",
+		"a ${NAME} b ${NAME}":             "a dev b dev",
+		"${_u1}":                          "u",
+		"${NAME:=other}":                  "dev",
+		"${EMPTY:=full}":                  "full",
+		"${EMPTY}":                        "",
+		"${ NAME }":                       "dev",
+		"$${NAME}":                        "${NAME}",
+		"v: ${NONE:=1.2.3}":               "v: 1.2.3",
+		`  - a: ${NONE:=["10.0.0.0/16"]}`: `  - a: ["10.0.0.0/16"]`,
+		"a: ${NONE:=${NAME}-suffix}":      "a: dev-suffix",
+		"- ${NONE:=}":                     "- ",
+		// Scripts.
+		"echo ${HOSTNAME} ${NAME}":               "echo ${HOSTNAME} dev",
+		"- echo ${X:=1} ${Y:-${NAME}}":           "- echo ${X:=1} ${Y:-dev}",
+		`: "${X:=1}"`:                            `: "${X:=1}"`,
+		"- a: |\n    b: ${X:-1}\n\n  c: ${X:-1}": "- a: |\n    b: ${X:-1}\n\n  c: 1",
+		"${a[@]} ${#a} ${1} ${} $${X} ${":        "${a[@]} ${#a} ${1} ${} $${X} ${",
+		"${NAME^^} ${f%.yaml}":                   "DEV ${f%.yaml}",
+		strings.Repeat("${NAME}", 400):           "!f:1: is larger than 1000 bytes",
 	} {
-		got, err := substitute("f", 1, []byte(text), values, 1000)
+		got, err := substitute("f", 1, []byte(text), Options{Variables: values}, 1000)
 		result := string(got)
 		if err != nil {
 			result = "!" + err.Error()
@@ -59,9 +62,6 @@ func TestVariablesInFiles(t *testing.T) {
 			t.Errorf("count is %v", n)
 		}
 	}
-	renderFails(t, files{"a.yaml": cm("a") + "---\n# x\n" + cm("${X}")}, Options{Variables: map[string]string{}}, "a.yaml:11", "variable X")
-	renderFails(t, files{"kustomization.yaml": "resources: [a.yaml]", "a.yaml": cm("a") + "---\n" + cm("${X}")},
-		Options{Variables: map[string]string{}}, "a.yaml:10", "variable X")
 	if got := render(t, files{"a.yaml": cm("a") + "data: {x: \"${X}\"}"}, Options{}).Objects[0].Object["data"]; !cmp.Equal(got, map[string]any{"x": "${X}"}) {
 		t.Errorf("variables are off, but data is %v", got)
 	}
@@ -72,9 +72,15 @@ func FuzzVariables(f *testing.F) {
 		f.Add(seed)
 	}
 	f.Fuzz(func(t *testing.T, text string) {
-		out, err := substitute("f", 1, []byte(text), map[string]string{"A": "value"}, 1<<16)
+		out, err := substitute("f", 1, []byte(text), Options{Variables: map[string]string{"A": "value"}}, 1<<16)
 		if err == nil && len(out) > 1<<17 {
 			t.Errorf("%d bytes became %d", len(text), len(out))
 		}
 	})
+}
+
+func TestTemplatesEscapeAllVariables(t *testing.T) {
+	if got, _ := substitute("f", 1, []byte("$${X} $${1} ${Y}"), Options{Unescape: true}, 100); string(got) != "${X} ${1} ${Y}" {
+		t.Errorf("got %s", got)
+	}
 }

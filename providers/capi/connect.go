@@ -45,9 +45,19 @@ func (c *Clusters) Connect(ctx context.Context, inc Incarnation) (*rest.Config, 
 	if obs.UID != inc.UID {
 		return nil, &IdentityChangedError{Object: "Cluster " + inc.String(), Want: inc.UID, Got: obs.UID}
 	}
+	config, err := c.kubeconfig(ctx, inc)
+	if err != nil {
+		return nil, err
+	}
+	c.renewToken(config, inc)
+	return config, c.prove(ctx, config, obs)
+}
+
+// kubeconfig reads the kubeconfig Secret of an incarnation.
+func (c *Clusters) kubeconfig(ctx context.Context, inc Incarnation) (*rest.Config, error) {
 	key := types.NamespacedName{Namespace: inc.Namespace, Name: secret.Name(inc.Name, secret.Kubeconfig)}
 	holder := &corev1.Secret{}
-	err = c.Client.Get(ctx, key, holder)
+	err := c.Client.Get(ctx, key, holder)
 	if apierrors.IsNotFound(err) {
 		return nil, &NotReadyError{Reason: "NoKubeconfig", Message: fmt.Sprintf("Secret %s does not exist yet", key)}
 	}
@@ -64,7 +74,7 @@ func (c *Clusters) Connect(ctx context.Context, inc Incarnation) (*rest.Config, 
 	if err != nil {
 		return nil, &RefusedError{Reason: "UnsafeKubeconfig", Message: fmt.Sprintf("Secret %s: %v", key, err)}
 	}
-	return config, c.prove(ctx, config, obs)
+	return config, nil
 }
 
 // checkHolder returns an error unless the Secret belongs to this incarnation.

@@ -214,7 +214,7 @@ func (c *Clusters) Blocker(ctx context.Context, inc Incarnation) (*Item, error) 
 	}
 	blocker := deepest(items)
 	if blocker == nil {
-		blocker = &Item{Kind: "Cluster", Name: inc.Name, UID: inc.UID, gvk: clusterv1.GroupVersion.WithKind("Cluster")}
+		blocker = &Item{Kind: "Cluster", Name: inc.Name, UID: inc.UID, gvk: servedVersion(c.Client.RESTMapper()).WithKind("Cluster")}
 	}
 	live := &unstructured.Unstructured{}
 	live.SetGroupVersionKind(blocker.gvk)
@@ -292,7 +292,8 @@ func deletionMessage(live *unstructured.Unstructured) string {
 func conditionsOf(live *unstructured.Unstructured) map[string]metav1.Condition {
 	found := map[string]metav1.Condition{}
 	conditions, _, _ := unstructured.NestedSlice(live.Object, "status", "conditions")
-	for _, raw := range conditions {
+	newer, _, _ := unstructured.NestedSlice(live.Object, "status", "v1beta2", "conditions") // of v1beta1 objects
+	for _, raw := range append(conditions, newer...) {
 		fields, _ := raw.(map[string]any)
 		text := func(key string) string { s, _ := fields[key].(string); return s }
 		found[text("type")] = metav1.Condition{Status: metav1.ConditionStatus(text("status")), Reason: text("reason"), Message: text("message")}

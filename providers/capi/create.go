@@ -16,7 +16,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
@@ -31,20 +30,18 @@ const attempts = 10
 // If a webhook refuses to create an object that already exists, Preflight finishes all other checks
 // first. Then it returns a RefusedError with ReasonDeniedAgain.
 func (c *Clusters) Preflight(ctx context.Context, m *Manifests) error {
+	shared, err := c.missingShared(ctx, m)
+	if err != nil {
+		return err
+	}
 	var again error
-	for _, src := range m.Sources() {
-		gvk := src.Object.GroupVersionKind()
-		mapping, err := c.Client.RESTMapper().RESTMapping(gvk.GroupKind(), gvk.Version)
-		switch {
-		case meta.IsNoMatchError(err):
-			if other, otherwise := c.Client.RESTMapper().RESTMapping(gvk.GroupKind()); otherwise == nil {
-				return fault(src, "the management cluster does not serve %s; convert the object to %s", gvk.GroupVersion(), other.GroupVersionKind.GroupVersion())
-			}
-			return fault(src, "%s is not served by the management cluster; install its Cluster API provider", gvk)
-		case err != nil:
-			return fmt.Errorf("look up %s: %w", gvk, err)
-		case mapping.Scope.Name() != meta.RESTScopeNameNamespace:
-			return fault(src, "%s is cluster-scoped; the cluster path may contain only namespaced objects", gvk.Kind)
+	for _, src := range append(shared, m.Sources()...) {
+		mapping, err := c.mapping(src)
+		if err != nil {
+			return err
+		}
+		if mapping.Scope.Name() != meta.RESTScopeNameNamespace {
+			return fault(src, "is cluster-scoped. Apply it once with kubectl, %s", markShared)
 		}
 		if err := c.preflightEndpoint(src); err != nil {
 			return err
@@ -57,6 +54,22 @@ func (c *Clusters) Preflight(ctx context.Context, m *Manifests) error {
 		}
 	}
 	return again
+}
+
+// mapping returns an InputError if the management cluster does not serve the version of an object.
+func (c *Clusters) mapping(src Source) (*meta.RESTMapping, error) {
+	gvk := src.Object.GroupVersionKind()
+	mapping, err := c.Client.RESTMapper().RESTMapping(gvk.GroupKind(), gvk.Version)
+	switch {
+	case meta.IsNoMatchError(err):
+		if other, otherwise := c.Client.RESTMapper().RESTMapping(gvk.GroupKind()); otherwise == nil {
+			return nil, fault(src, "the management cluster does not serve %s; convert the object to %s", gvk.GroupVersion(), other.GroupVersionKind.GroupVersion())
+		}
+		return nil, fault(src, "%s is not served by the management cluster; install its Cluster API provider", gvk)
+	case err != nil:
+		return nil, fmt.Errorf("look up %s: %w", gvk, err)
+	}
+	return mapping, nil
 }
 
 func (c *Clusters) preflightEndpoint(src Source) error {
@@ -109,7 +122,7 @@ const ReasonDeniedAgain = "DeniedAgain"
 func (c *Clusters) deniedAgain(ctx context.Context, src Source, denied error) error {
 	existing := &unstructured.Unstructured{}
 	existing.SetGroupVersionKind(src.Object.GroupVersionKind())
-	err := c.Client.Get(ctx, client.ObjectKeyFromObject(src.Object), existing)
+	err := c.Reader.Get(ctx, client.ObjectKeyFromObject(src.Object), existing)
 	if apierrors.IsNotFound(err) {
 		return nil
 	}
@@ -158,31 +171,14 @@ func (c *Clusters) Obstacles(ctx context.Context, m *Manifests) error {
 		return err
 	}
 	if obs.Exists {
-		if err := c.stillMade(ctx, m); err != nil {
+		if err := cmp.Or(c.stillMade(ctx, m), c.complete(ctx, m, line)); err != nil {
 			return err
 		}
 	}
-	for _, src := range m.others {
-		about := &metav1.PartialObjectMetadata{}
-		about.SetGroupVersionKind(src.Object.GroupVersionKind())
-		err := c.Reader.Get(ctx, client.ObjectKeyFromObject(src.Object), about)
-		if apierrors.IsNotFound(err) {
-			continue
-		}
-		if err != nil {
-			return fmt.Errorf("look for %s: %w", describe(src.Object), err)
-		}
-		item := itemOf(about, src.Object.GroupVersionKind())
-		if item.Owned, err = line.goes(ctx, about); err != nil {
-			return err
-		}
-		if item.Goes() || item.Abandoned() && about.Labels[LabelCluster] == m.Name {
-			continue
-		}
-		stamp, _ := stampOf(about.Annotations)
-		return &ForeignError{Object: describe(src.Object), Run: stamp.Run}
+	if _, err := c.toAdopt(ctx, m, obs); err != nil {
+		return err
 	}
-	return c.etcdStays(ctx, m)
+	return cmp.Or(c.etcdStays(ctx, m), c.datastoreStays(ctx, m))
 }
 
 // Create creates every object of the manifests, the Cluster last, and returns the incarnation. If
@@ -203,6 +199,9 @@ func (c *Clusters) Create(ctx context.Context, m *Manifests, stamp Stamp) (Incar
 func (c *Clusters) CreateWhile(ctx context.Context, m *Manifests, stamp Stamp, wanted func(context.Context) error) (Incarnation, error) {
 	if c.Destroyer == nil {
 		return Incarnation{}, errHarmless(Incarnation{Namespace: m.Namespace, Name: m.Name})
+	}
+	if err := c.createShared(ctx, m); err != nil {
+		return Incarnation{}, err
 	}
 	for _, src := range m.others {
 		if err := wanted(ctx); err != nil {
@@ -257,19 +256,12 @@ func paused(cluster Source) Source {
 func (c *Clusters) createOne(ctx context.Context, m *Manifests, src Source, stamp Stamp) (*unstructured.Unstructured, error) {
 	u := src.Object.DeepCopy()
 	mark(u, m.Name, stamp)
-	err := c.Client.Create(ctx, u)
-	var status apierrors.APIStatus
-	switch {
-	case err == nil:
+	err := c.Client.Create(ctx, u, client.FieldOwner(m.manager))
+	if err == nil {
 		return u, nil
-	case apierrors.IsInvalid(err):
-		return nil, rejected(src, err)
-	case apierrors.IsAlreadyExists(err):
-	case u.GetKind() == "Secret" && errors.As(err, &status):
-		// The error may quote the object.
-		return nil, fmt.Errorf("create %s (%s): the API server refused it (%d %s)", describe(u), src.From, status.Status().Code, status.Status().Reason)
-	default:
-		return nil, fmt.Errorf("create %s (%s): %w", describe(u), src.From, err)
+	}
+	if !apierrors.IsAlreadyExists(err) {
+		return nil, notCreated(src, err)
 	}
 	live := &unstructured.Unstructured{}
 	live.SetGroupVersionKind(u.GroupVersionKind())
@@ -288,6 +280,18 @@ func (c *Clusters) createOne(ctx context.Context, m *Manifests, src Source, stam
 	return live, nil
 }
 
+func notCreated(src Source, err error) error {
+	var status apierrors.APIStatus
+	switch {
+	case apierrors.IsInvalid(err):
+		return rejected(src, err)
+	case src.Object.GetKind() == "Secret" && errors.As(err, &status):
+		// The error may quote the object.
+		return fmt.Errorf("create %s (%s): the API server refused it (%d %s)", describe(src.Object), src.From, status.Status().Code, status.Status().Reason)
+	}
+	return fmt.Errorf("create %s (%s): %w", describe(src.Object), src.From, err)
+}
+
 // own makes the Cluster an owner of an object, so that the garbage collector deletes the object
 // with the Cluster. Cluster API does this only for some kinds, and not if the Cluster is deleted
 // before Cluster API saw it.
@@ -304,7 +308,7 @@ func (c *Clusters) own(ctx context.Context, src Source, inc Incarnation) error {
 		}
 		owned := live.DeepCopy()
 		owned.SetOwnerReferences(append(owned.GetOwnerReferences(), metav1.OwnerReference{
-			APIVersion: clusterv1.GroupVersion.String(), Kind: "Cluster", Name: inc.Name, UID: inc.UID,
+			APIVersion: servedVersion(c.Client.RESTMapper()).String(), Kind: "Cluster", Name: inc.Name, UID: inc.UID,
 		}))
 		err := c.Client.Patch(ctx, owned, client.MergeFromWithOptions(live, client.MergeFromWithOptimisticLock{}))
 		if err == nil {

@@ -44,6 +44,9 @@ const (
 	AnnotationActive = "refloat.dev/active"
 	// AnnotationOrders lists the runs that the plan had seen when the Cluster was created.
 	AnnotationOrders = "refloat.dev/orders"
+	// AnnotationShared with the value "true" marks an object in the cluster path that Refloat never
+	// renames, changes or deletes.
+	AnnotationShared = "refloat.dev/shared"
 	// LabelCluster is the name of the Cluster that an object was created with.
 	LabelCluster = "refloat.dev/cluster"
 	// GateCondition is set on a Cluster when the workloads are applied and verified. It can be used

@@ -29,6 +29,7 @@ func (c *Clusters) Elsewhere(kubeconfig []byte) (*Clusters, error) {
 	if err != nil { // the cause may quote a certificate or a key
 		return nil, &RefusedError{Reason: "UnsafeKubeconfig", Message: "the kubeconfig has an invalid certificate or key"}
 	}
+	far = AnyVersion(far)
 	return &Clusters{
 		Client: far, Reader: far, Destroyer: far, Clock: c.Clock, Endpoint: config.Host, CA: config.CAData, Home: c,
 	}, nil

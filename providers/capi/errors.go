@@ -67,9 +67,9 @@ func (e *ForeignError) Error() string {
 	case e.Adopt != "":
 		return fmt.Sprintf("%s exists and was not created by Refloat. Delete it, or allow Refloat to delete it: %s", e.Object, e.Adopt)
 	case e.Run == "":
-		return fmt.Sprintf("%s exists and was not created by Refloat; delete it", e.Object)
+		return fmt.Sprintf("%s exists and was not created by Refloat; delete it, or %s", e.Object, markShared)
 	}
-	return fmt.Sprintf("%s exists and belongs to run %s. Wait for the cleanup of that run, or delete the object. If several clusters share it, move it out of their cluster paths", e.Object, e.Run)
+	return fmt.Sprintf("%s exists and belongs to run %s. Wait for the cleanup of that run, or delete the object. If several clusters share it, %s", e.Object, e.Run, markShared)
 }
 
 // IdentityChangedError means that an object has another UID than expected: it was deleted and

@@ -31,7 +31,7 @@ func RefuseOlder(cluster Observation, health Health) error {
 // empty or loopback, it is not checked), or a Secret that Cluster API would use as CA keys of the
 // cluster.
 func (m *Manifests) Isolated(endpoint string) error {
-	hosts := slices.Clone(m.live)
+	hosts := endpointsOf(m.live, m.Name)
 	if host, _, err := net.SplitHostPort(endpoint); err == nil {
 		hosts = append(hosts, host)
 	}
@@ -45,7 +45,7 @@ func (m *Manifests) Isolated(endpoint string) error {
 		}
 		for _, host := range hosts {
 			if holds(src.Object.Object, host, src.Object.GetKind() == "Secret") {
-				return fault(src, "contains %s, the address of the live cluster's API server, which a drill must not use; use ${CLUSTER_NAME} in it, or remove it", host)
+				return fault(src, "contains %s, the address of the live cluster's API server, which a drill must not use. %s", host, giveAnother(host))
 			}
 		}
 	}
@@ -78,7 +78,7 @@ func holds(in any, host string, encoded bool) bool {
 	switch v := in.(type) {
 	case map[string]any:
 		for key, child := range v {
-			if mentions(key, host) || holds(child, host, encoded) {
+			if mentions(key, host) || holds(child, host, encoded || v["encoding"] == "base64") {
 				return true
 			}
 		}
@@ -96,24 +96,29 @@ func holds(in any, host string, encoded bool) bool {
 	return false
 }
 
-// mentions reports whether a text has a host as a whole, not as part of a longer name or number.
+// mentions reports whether a text has a host as a whole, in any case.
 func mentions(text, host string) bool {
-	text, host = strings.ToLower(text), strings.ToLower(host)
-	for from := 0; ; {
-		at := strings.Index(text[from:], host)
-		if at < 0 {
-			return false
+	return indexWhole(strings.ToLower(text), strings.ToLower(host), 0) >= 0
+}
+
+// indexWhole returns the first position at or after from where a text has a word as a whole, not as
+// part of a longer name or number; -1 if there is none.
+func indexWhole(text, word string, from int) int {
+	for {
+		at := strings.Index(text[from:], word)
+		if at < 0 || word == "" {
+			return -1
 		}
-		begin, end := from+at, from+at+len(host)
+		begin, end := from+at, from+at+len(word)
 		before := begin > 0 && (inName(text[begin-1]) || text[begin-1] == '.')
 		after := end < len(text) && (inName(text[end]) || text[end] == '.' && end+1 < len(text) && inName(text[end+1]))
 		if !before && !after {
-			return true
+			return begin
 		}
 		from = begin + 1
 	}
 }
 
 func inName(b byte) bool {
-	return b == '-' || b >= '0' && b <= '9' || b >= 'a' && b <= 'z'
+	return b == '-' || b >= '0' && b <= '9' || b >= 'a' && b <= 'z' || b >= 'A' && b <= 'Z'
 }

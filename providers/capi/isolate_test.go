@@ -74,7 +74,7 @@ func TestOwnNames(t *testing.T) {
 		"virtual IP":               {"VSphereCluster", "{controlPlaneEndpoint: {host: 10.0.0.5, port: 6443}}", "spec.controlPlaneEndpoint.host has 10.0.0.5"},
 		"virtual IP, by name":      {"VSphereCluster", "{controlPlaneEndpoint: {host: dev-drill.example.com, port: 6443}}", ""},
 		"virtual IP, not needed":   {"AWSCluster", "{controlPlaneEndpoint: {host: 10.0.0.5, port: 6443}}", ""},
-		"addresses of machines":    {"ProxmoxCluster", "{ipv4Config: {addresses: [10.0.0.10-10.0.0.19]}}", "spec.ipv4Config.addresses has 10.0.0.10-10.0.0.19"},
+		"addresses of machines":    {"ProxmoxCluster", "{ipv4Config: {addresses: [10.0.0.10-10.0.0.19]}}", "spec.ipv4Config.addresses[0] has 10.0.0.10-10.0.0.19"},
 		"addresses, in a variable": {"FakeCluster", "{variables: [{name: controlPlaneEndpoint, value: {host: 10.0.0.5}}]}", "spec.variables[controlPlaneEndpoint].host has 10.0.0.5"},
 		"kube-vip":                 {"FakeCluster", "{files: [{content: 'image: kube-vip, env: [{name: address, value: \"10.0.0.5\"}]'}]}", "spec.files[0].content (kube-vip) has 10.0.0.5"},
 		"a resource by its ID":     {"AzureCluster", "{resourceGroup: dev, subnet: /subscriptions/a/resourceGroups/Dev/providers/b}", "spec.subnet is in resource group dev"},

@@ -26,18 +26,22 @@ type Source struct {
 type Manifests struct {
 	// Name and Namespace of the Cluster.
 	Name, Namespace string
-	// Notes are sentences for users about changes that Rename made.
+	// Notes are sentences for users about objects that Refloat skips or changes.
 	Notes []string
 
 	cluster Source
 	others  []Source
-	// live has the addresses of the live cluster's API server that Rename removed.
-	live []string
+	// shared are objects that the cluster uses, but that do not belong to it. See isShared.
+	shared []Source
+	// manager is the field manager of new objects; empty for Refloat's own.
+	manager string
+	// live are the manifests of the live cluster, after Rename.
+	live []Source
 	// groups are the Azure resource groups of the live cluster that Rename renamed.
 	groups []string
 }
 
-// Sources returns all objects, the Cluster last. Do not change them.
+// Sources returns all objects that belong to the cluster, the Cluster last. Do not change them.
 func (m *Manifests) Sources() []Source { return append(slices.Clone(m.others), m.cluster) }
 
 // Annotated returns the manifests with an annotation on the Cluster, or without it if the value is
@@ -72,14 +76,19 @@ func Parse(objects []Source, clusterName, namespace string) (*Manifests, error) 
 	m := &Manifests{Name: clusterName, Namespace: namespace}
 	var clusters []Source
 	seen := map[objectKey]string{}
+	first := objects[0].From
+	objects, err := m.takeShared(objects)
+	if err != nil {
+		return nil, err
+	}
 	for _, in := range objects {
 		src := Source{Object: in.Object.DeepCopy(), From: in.From}
 		if err := accept(src, namespace); err != nil {
 			return nil, err
 		}
 		key := keyOf(src.Object)
-		if first, dup := seen[key]; dup {
-			return nil, fault(src, "is defined twice; the first is at %s", first)
+		if at, dup := seen[key]; dup {
+			return nil, fault(src, "is defined twice; the first is at %s", at)
 		}
 		seen[key] = src.From
 		if isCluster(src.Object) {
@@ -90,26 +99,36 @@ func Parse(objects []Source, clusterName, namespace string) (*Manifests, error) 
 	}
 	switch len(clusters) {
 	case 0:
-		return nil, &InputError{From: objects[0].From, Problem: fmt.Sprintf("no Cluster of %s among the %d objects in the cluster path", clusterv1.GroupVersion, len(objects))}
+		return nil, &InputError{From: first, Problem: fmt.Sprintf("no Cluster of %s among the %d objects in the cluster path", clusterv1.GroupVersion.Group, len(objects)+len(m.shared))}
 	case 1:
 		m.cluster = clusters[0]
 	default:
 		return nil, fault(clusters[1], "is the second Cluster (the first is %s at %s); a plan has exactly one", clusters[0].Object.GetName(), clusters[0].From)
 	}
-	if got := m.cluster.Object.GetName(); got != clusterName {
-		return nil, &NameError{From: m.cluster.From, Want: clusterName, Got: got}
+	if err := m.check(); err != nil {
+		return nil, err
+	}
+	slices.SortStableFunc(m.others, byRank)
+	return m, nil
+}
+
+// check returns an error if the objects would not become the plan's cluster.
+func (m *Manifests) check() error {
+	if got := m.cluster.Object.GetName(); got != m.Name {
+		return &NameError{From: m.cluster.From, Want: m.Name, Got: got}
 	}
 	if on, _, _ := unstructured.NestedBool(m.cluster.Object.Object, "spec", "paused"); on || hasKey(m.cluster.Object.GetAnnotations(), clusterv1.PausedAnnotation) {
-		return nil, fault(m.cluster, "is paused, so Cluster API would not create the cluster; remove spec.paused or the annotation %s", clusterv1.PausedAnnotation)
+		return fault(m.cluster, "is paused, so Cluster API would not create the cluster; remove spec.paused or the annotation %s", clusterv1.PausedAnnotation)
 	}
 	for _, src := range m.others {
 		if err := m.ours(src); err != nil {
-			return nil, err
+			return err
 		}
 	}
-	slices.SortStableFunc(m.others, func(a, b Source) int { return cmp.Compare(rank(a.Object), rank(b.Object)) })
-	return m, nil
+	return nil
 }
+
+func byRank(a, b Source) int { return cmp.Compare(rank(a.Object), rank(b.Object)) }
 
 // accept checks and normalizes one object.
 func accept(src Source, namespace string) error {
@@ -120,7 +139,7 @@ func accept(src Source, namespace string) error {
 		return fault(src, "has no apiVersion or kind")
 	case gvk.Group == "" && (gvk.Kind == "Secret" || gvk.Kind == "ConfigMap"):
 	case !inClusterAPI(gvk.Group):
-		return fault(src, "does not belong in the cluster path, which allows only kinds of *.cluster.x-k8s.io, Secrets and ConfigMaps; move it to a path in spec.state")
+		return fault(src, "does not belong in the cluster path, which allows only kinds of *.cluster.x-k8s.io, Secrets and ConfigMaps. If it is for the workload cluster, move it to a path in spec.state; otherwise %s", markShared)
 	}
 	if u.GetName() == "" {
 		return fault(src, "has no metadata.name; generateName is not supported")

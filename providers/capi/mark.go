@@ -128,3 +128,12 @@ func (c *Clusters) Pin(ctx context.Context, inc Incarnation, kubeSystem types.UI
 	}
 	return &NotReadyError{Reason: "Conflict", Message: fmt.Sprintf("Cluster %s changed %d times while it was being marked", inc, attempts)}
 }
+
+// AllowDeletion sets AnnotationAdopt, as a user does with kubectl. The value is the UID, so it has no
+// effect on a Cluster that was recreated meanwhile.
+func (c *Clusters) AllowDeletion(ctx context.Context, inc Incarnation) error {
+	before := c.clusterNamed(inc)
+	cluster := before.DeepCopy()
+	cluster.SetAnnotations(map[string]string{AnnotationAdopt: string(inc.UID)})
+	return unlessChanged(c.Client.Patch(ctx, cluster, client.MergeFrom(before)), inc, "adopt")
+}

@@ -32,7 +32,7 @@ func NetworkOf(sources []Source) Network {
 			}
 		}
 		// Managed control planes use the HTTPS port.
-		if kind, _, _ := unstructured.NestedString(src.Object.Object, "spec", "controlPlaneRef", "kind"); strings.Contains(kind, "Managed") {
+		if kind, _, _ := unstructured.NestedString(src.Object.Object, "spec", "controlPlaneRef", "kind"); strings.Contains(kind, "Managed") || kind == "ROSAControlPlane" {
 			n.APIPort = 443
 		}
 		port, _, _ := unstructured.NestedFieldNoCopy(src.Object.Object, "spec", "clusterNetwork", "apiServerPort")

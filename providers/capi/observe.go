@@ -17,6 +17,8 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/secret"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/providers/capi/owners"
 )
 
 // Observation is the state of one Cluster on the management cluster, from one read.
@@ -35,6 +37,8 @@ type Observation struct {
 	Foreign *ForeignError
 	// Adopted is true if a user allowed Refloat to delete the Cluster.
 	Adopted bool
+	// Owner is the Flux or Argo CD object that the labels of the Cluster name, if any.
+	Owner owners.Ref
 	// KubeSystemUID is the last known UID of the kube-system namespace in the cluster, or "".
 	KubeSystemUID types.UID
 	// Paused is true if a user has to unpause the Cluster. Refloat starts those that it created paused,
@@ -83,6 +87,7 @@ func (c *Clusters) Observe(ctx context.Context, namespace, name string) (Observa
 		Generation:  cluster.Generation,
 		Stamp:       stamp,
 		Adopted:     adopted(cluster),
+		Owner:       owners.Of(cluster),
 		Active:      cluster.Annotations[AnnotationActive] == "true",
 		Paused:      ptr.Deref(cluster.Spec.Paused, false) && (!unstarted(cluster) || cluster.DeletionTimestamp != nil) || hasKey(cluster.Annotations, clusterv1.PausedAnnotation),
 		Orders:      cluster.Annotations[AnnotationOrders],

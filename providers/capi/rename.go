@@ -26,10 +26,13 @@ const maxName = 63
 // that start with the name of the Cluster. Otherwise, the provider would use those of the live
 // cluster.
 //
-// A fixed control plane endpoint is that of the live cluster. It is removed, with an entry in
-// Notes.
-func (m *Manifests) Rename(newName string) *Manifests {
-	r := renamer{oldName: m.Name, newName: newName, namespace: m.Namespace, names: map[objectKey]string{}}
+// live are the manifests of the live cluster, if they differ from m. Their control plane endpoint is
+// removed from the result, with an entry in Notes.
+func (m *Manifests) Rename(newName string, live ...Source) *Manifests {
+	if len(live) == 0 {
+		live = m.Sources()
+	}
+	r := renamer{oldName: m.Name, newName: newName, namespace: m.Namespace, names: map[objectKey]string{}, hosts: endpointsOf(live, newName)}
 	for _, src := range m.Sources() {
 		for _, p := range partsOf("", src.Object.Object) {
 			r.learn(p)
@@ -37,10 +40,17 @@ func (m *Manifests) Rename(newName string) *Manifests {
 	}
 	out := &Manifests{Name: newName, Namespace: m.Namespace, Notes: append([]string(nil), m.Notes...)}
 	out.cluster = r.object(m.cluster)
+	for _, src := range m.shared {
+		if strings.Contains(src.Object.GetName(), newName) && m.mayCreate(src.Object) { // only this drill uses it
+			out.others = append(out.others, src)
+		} else {
+			out.shared = append(out.shared, src)
+		}
+	}
 	for _, src := range m.others {
 		out.others = append(out.others, r.object(src))
 	}
-	out.Notes, out.live, out.groups = append(out.Notes, r.notes...), r.hosts, r.groups
+	out.Notes, out.live, out.groups = append(out.Notes, r.notes...), live, r.groups
 	return out
 }
 
@@ -50,7 +60,7 @@ type renamer struct {
 	namespace string
 	names     map[objectKey]string
 	notes     []string
-	// hosts of removed control plane endpoints.
+	// hosts of the live cluster's API server.
 	hosts []string
 	// groups are the Azure resource groups that got new names.
 	groups []string
@@ -102,6 +112,10 @@ func (r *renamer) object(src Source) Source {
 	r.made = strings.HasPrefix(u.GroupVersionKind().Group, "infrastructure.") || isCluster(u)
 	r.dropEndpoint(u, src)
 	r.confine(u)
+	// The name of an AKS pool defaults to that of its object, and has at most 12 characters.
+	if spec, ok := u.Object["spec"].(map[string]any); ok && u.GetKind() == "AzureManagedMachinePool" && spec["name"] == nil {
+		spec["name"] = src.Object.GetName()
+	}
 	if class, _, _ := unstructured.NestedString(u.Object, "spec", "topology", "class"); class != "" { // v1beta1
 		if renamed, ours := r.names[objectKey{classKind.GroupKind(), class}]; ours {
 			u.Object["spec"].(map[string]any)["topology"].(map[string]any)["class"] = renamed
@@ -135,21 +149,18 @@ func (r *renamer) confine(u *unstructured.Unstructured) {
 	u.Object["spec"].(map[string]any)["clusterSelector"] = selector
 }
 
-// addressed are the kinds whose providers need a fixed address for the API server.
-var addressed = []string{"VSphereCluster", "ProxmoxCluster", "Metal3Cluster", "NutanixCluster", "TinkerbellCluster", "ByoCluster"}
-
-// dropEndpoint removes spec.controlPlaneEndpoint, unless it contains the new name.
+// dropEndpoint removes spec.controlPlaneEndpoint if it is that of the live cluster, and the
+// provider can choose another one.
 func (r *renamer) dropEndpoint(u *unstructured.Unstructured, src Source) {
 	if !inClusterAPI(u.GroupVersionKind().Group) {
 		return
 	}
 	host, found, err := unstructured.NestedString(u.Object, "spec", "controlPlaneEndpoint", "host")
-	if err != nil || !found || host == "" || strings.Contains(host, r.newName) || slices.Contains(addressed, u.GetKind()) {
+	if err != nil || !found || host == "" || !slices.Contains(r.hosts, host) && !loopback(host) || slices.Contains(known.needEndpoint, u.GetKind()) {
 		return
 	}
-	r.hosts = append(r.hosts, host)
 	unstructured.RemoveNestedField(u.Object, "spec", "controlPlaneEndpoint")
-	r.notes = append(r.notes, fmt.Sprintf("%s: %s %s: the drill does not use spec.controlPlaneEndpoint %s, because it is the address of the live cluster. If the provider needs an address, use ${CLUSTER_NAME} in it",
+	r.notes = append(r.notes, fmt.Sprintf("%s: %s %s: the drill does not use spec.controlPlaneEndpoint %s, because it is the address of the live cluster. If the provider needs an address, set one in spec.drill.patches of the plan",
 		src.From, u.GetKind(), src.Object.GetName(), host))
 }
 
@@ -174,7 +185,7 @@ func (r *renamer) labels(u *unstructured.Unstructured) {
 func (r *renamer) value(field string, in any) any {
 	switch v := in.(type) {
 	case map[string]any:
-		if slices.Contains(found, field) {
+		if slices.Contains(known.existing, field) {
 			return v
 		}
 		if inner := partsOf("", v); len(inner) > 0 && inner[0].path == "" {
@@ -205,13 +216,14 @@ func (r *renamer) value(field string, in any) any {
 // field implies the kind. It reports whether the map is a reference.
 func (r *renamer) reference(field string, ref map[string]any) bool {
 	name, kind := text(ref["name"]), cmp.Or(text(ref["kind"]), kindOfField(field))
-	if name == "" || kind == "" && ref["key"] == nil && field != "owner" {
+	refers := kind != "" || ref["key"] != nil || field == "owner" || strings.HasSuffix(strings.TrimSuffix(field, "s"), "Ref") || slices.Contains(known.refs, field)
+	if name == "" || !refers {
 		return false
 	}
 	if ns := text(ref["namespace"]); ns == "" || ns == r.namespace {
-		group, known := groupOf(ref)
+		group, given := groupOf(ref)
 		ref["name"] = r.referred(name, func(key objectKey) bool {
-			return (key.Kind == kind || kind == "") && (!known || key.Group == group)
+			return (key.Kind == kind || kind == "") && (!given || key.Group == group)
 		}, kind == "Secret")
 	}
 	return true
@@ -224,22 +236,13 @@ func (r *renamer) referred(name string, matches func(objectKey) bool, secret boo
 			return renamed
 		}
 	}
-	// The Azure provider creates this Secret for each set of machines, with the configuration for
-	// its nodes.
-	if of, ok := strings.CutSuffix(name, azureConfig); ok && secret {
-		for key, renamed := range r.names {
-			if key.Name == of {
-				return renamed + azureConfig
-			}
+	for _, suffix := range known.generated {
+		if of, ok := strings.CutSuffix(name, suffix); ok && secret && r.renames(of) {
+			return r.rename(of) + suffix
 		}
 	}
 	return name
 }
-
-const azureConfig = "-azure-json"
-
-// found are fields that select existing resources.
-var found = []string{"filter", "image", "flavor", "externalNetwork"}
 
 func groupOf(ref map[string]any) (string, bool) {
 	for _, field := range []string{"apiGroup", "group"} {
@@ -263,7 +266,7 @@ func kindOfField(field string) string {
 	switch {
 	case field == "classRef":
 		return "ClusterClass"
-	case strings.Contains(lower, "secret"), field == "identityRef", field == "credentialsRef":
+	case strings.Contains(lower, "secret"), slices.Contains(known.secretRefs, field):
 		return "Secret"
 	case strings.Contains(lower, "configmap"):
 		return "ConfigMap"
@@ -307,10 +310,5 @@ func (r *renamer) scalar(key, value string) string {
 		}
 		kind = "Secret"
 	}
-	for named, renamed := range r.names {
-		if named.Kind == kind && named.Name == value {
-			return renamed
-		}
-	}
-	return value
+	return r.referred(value, func(named objectKey) bool { return named.Kind == kind }, kind == "Secret")
 }

@@ -59,17 +59,11 @@ func (r *renamer) renames(name string) bool {
 	return false
 }
 
-// shared are the fields with names of things that several clusters use, such as images and SSH
-// keys.
-var shared = []string{
-	"sshKeyName", "imageName", "className", "networkName", "cloudName", "profileName", "storagePolicyName", "templateName", "vmClassName", "hostName",
-}
-
 // outside renames an external resource that the infrastructure provider creates, such as a resource
 // group, network or load balancer, if its name starts with that of the Cluster.
 func (r *renamer) outside(key, value string) string {
-	named := key == "name" || strings.HasSuffix(key, "Name") || strings.HasSuffix(key, "esourceGroup") || key == "dnsPrefix" || key == "fqdnSubdomain"
-	if !named || slices.Contains(shared, key) || !r.made && !slices.Contains(cloudNames, key) {
+	named := key == "name" || strings.HasSuffix(key, "Name") || strings.HasSuffix(key, "esourceGroup") || slices.Contains([]string{"dnsPrefix", "fqdnSubdomain", "subnet"}, key)
+	if !named || slices.Contains(known.existing, key) || !r.made && !strings.HasSuffix(key, "ClusterName") {
 		return value
 	}
 	renamed, _ := r.follow(value)

@@ -1,171 +1,129 @@
 package capi
 
 import (
+	"cmp"
 	"context"
 	"fmt"
-	"maps"
-	"regexp"
 	"slices"
+	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/types"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-var classKind = clusterv1.GroupVersion.WithKind("ClusterClass")
+// markShared is the advice for an object that does not belong to one cluster.
+const markShared = "give it the annotation " + AnnotationShared + `: "true" in Git, and Refloat leaves it alone`
 
-// classesFree returns an error if a ClusterClass would be deleted with an incarnation although
-// another Cluster uses it. Cluster API refuses to delete such a class, so the deletion would never
-// end.
-func (c *Clusters) classesFree(ctx context.Context, line *lineage) error {
-	inc := line.inc
-	users, err := c.classUsers(ctx, inc)
-	if err != nil {
-		return err
-	}
-	for _, name := range slices.Sorted(maps.Keys(users)) {
-		class := &metav1.PartialObjectMetadata{}
-		class.SetGroupVersionKind(classKind)
-		err := c.Reader.Get(ctx, types.NamespacedName{Namespace: inc.Namespace, Name: name}, class)
-		if apierrors.IsNotFound(err) || err == nil && !belongs(class, classKind, inc, nil) {
+// isShared reports whether an object of the cluster path outlives the cluster. Published templates
+// contain identities and address pools that all clusters of a team use.
+func isShared(u *unstructured.Unstructured) bool {
+	kind := u.GroupVersionKind().GroupKind()
+	identity := inClusterAPI(kind.Group) && strings.HasSuffix(kind.Kind, "Identity")
+	return !isCluster(u) && (u.GetAnnotations()[AnnotationShared] == "true" || identity || clusterScoped(u) || slices.Contains(known.external, kind.String()))
+}
+
+func clusterScoped(u *unstructured.Unstructured) bool {
+	return u.GetAPIVersion() == "v1" && u.GetKind() == "Namespace" || inClusterAPI(u.GroupVersionKind().Group) && slices.Contains(known.clusterScoped, u.GetKind())
+}
+
+// takeShared keeps the shared objects, with the objects that they refer to, and returns the others.
+func (m *Manifests) takeShared(objects []Source) (others []Source, err error) {
+	shared := slices.DeleteFunc(slices.Clone(objects), func(s Source) bool { return !isShared(s.Object) })
+	for _, in := range objects {
+		needed := func(by Source) bool {
+			return by.Object == in.Object || refersTo(by.Object, in.Object.GetKind(), in.Object.GetName())
+		}
+		if isCluster(in.Object) || !slices.ContainsFunc(shared, needed) {
+			others = append(others, in)
 			continue
 		}
+		src := Source{Object: in.Object.DeepCopy(), From: in.From}
+		if m.mayCreate(src.Object) {
+			if err := accept(src, m.Namespace); err != nil {
+				return nil, err
+			}
+		} else {
+			m.Notes = append(m.Notes, fault(src, "Refloat neither creates nor deletes it; apply it to the management cluster yourself").Error())
+		}
+		m.shared = append(m.shared, src)
+	}
+	slices.SortStableFunc(m.shared, byRank)
+	return others, nil
+}
+
+// mayCreate reports whether Refloat creates a shared object if it is missing. Users who can push to
+// the repository must not create anything else on the management cluster.
+func (m *Manifests) mayCreate(u *unstructured.Unstructured) bool {
+	gvk := u.GroupVersionKind()
+	allowed := inClusterAPI(gvk.Group) || gvk.Group == "" && (gvk.Kind == "Secret" || gvk.Kind == "ConfigMap")
+	return allowed && !clusterScoped(u) && cmp.Or(u.GetNamespace(), m.Namespace) == m.Namespace
+}
+
+// missingShared returns the shared objects that Refloat has to create. A missing cluster-scoped
+// object of a provider is an InputError.
+func (c *Clusters) missingShared(ctx context.Context, m *Manifests) (missing []Source, err error) {
+	for _, src := range m.shared {
+		if !m.mayCreate(src.Object) && !slices.Contains(known.clusterScoped, src.Object.GetKind()) {
+			continue
+		}
+		mapping, err := c.mapping(src)
 		if err != nil {
-			return fmt.Errorf("read ClusterClass %s/%s: %w", inc.Namespace, name, err)
+			return nil, err
 		}
-		item := itemOf(class, classKind)
-		if item.Owned, err = line.goes(ctx, class); err != nil {
-			return err
-		}
-		if item.Goes() || item.Abandoned() {
-			return &RefusedError{Reason: "ClassInUse", Message: fmt.Sprintf("ClusterClass %s/%s would be deleted with Cluster %s, but Cluster %s uses it. Move the class out of the plan's cluster path, and release it from this Cluster",
-				inc.Namespace, name, inc, users[name])}
+		live, err := c.metadataOf(ctx, src.Object)
+		switch {
+		case live != nil || apierrors.IsForbidden(err): // an installation for one namespace cannot check
+		case err != nil:
+			return nil, err
+		case mapping.Scope.Name() != meta.RESTScopeNameNamespace || !m.mayCreate(src.Object):
+			return nil, fault(src, "does not exist on the management cluster, and Refloat creates no cluster-scoped objects; apply it once with kubectl")
+		default:
+			missing = append(missing, src)
 		}
 	}
-	return nil
+	return missing, nil
 }
 
-// classUsers returns, for each ClusterClass in the namespace of the incarnation, another Cluster
-// that uses it. It includes Clusters of other namespaces if it may list them.
-func (c *Clusters) classUsers(ctx context.Context, inc Incarnation) (map[string]string, error) {
-	users, err := c.classUsersIn(ctx, inc, metav1.NamespaceAll)
-	if apierrors.IsForbidden(err) {
-		users, err = c.classUsersIn(ctx, inc, inc.Namespace)
+// createShared creates missing shared objects without a stamp or an owner, so that they stay.
+func (c *Clusters) createShared(ctx context.Context, m *Manifests) error {
+	missing, err := c.missingShared(ctx, m)
+	for _, src := range missing {
+		if err := c.Client.Create(ctx, src.Object.DeepCopy()); client.IgnoreAlreadyExists(err) != nil {
+			return notCreated(src, err)
+		}
+	}
+	return err
+}
+
+// metadataOf reads the metadata of the live object for a manifest; nil if there is none.
+func (c *Clusters) metadataOf(ctx context.Context, u *unstructured.Unstructured) (*metav1.PartialObjectMetadata, error) {
+	live := &metav1.PartialObjectMetadata{}
+	live.SetGroupVersionKind(u.GroupVersionKind())
+	err := c.Reader.Get(ctx, client.ObjectKeyFromObject(u), live)
+	if apierrors.IsNotFound(err) {
+		return nil, nil
 	}
 	if err != nil {
-		return nil, fmt.Errorf("list the Clusters that use a ClusterClass: %w", err)
+		return nil, fmt.Errorf("look for %s: %w", describe(u), err)
 	}
-	return users, nil
+	live.SetGroupVersionKind(u.GroupVersionKind())
+	return live, nil
 }
 
-func (c *Clusters) classUsersIn(ctx context.Context, inc Incarnation, namespace string) (map[string]string, error) {
-	users := map[string]string{}
-	err := c.eachCluster(ctx, namespace, labels.Everything(), func(cluster *clusterv1.Cluster) {
-		class := cluster.GetClassKey()
-		itself := cluster.Namespace == inc.Namespace && cluster.Name == inc.Name
-		if class.Namespace == inc.Namespace && !itself {
-			users[class.Name] = client.ObjectKeyFromObject(cluster).String()
+// refersTo reports whether the spec of an object names another one, with its kind or in a field that
+// implies the kind.
+func refersTo(by *unstructured.Unstructured, kind, name string) bool {
+	where, _ := find("spec", by.Object["spec"], func(path, key string, value any) (string, string) {
+		ref, _ := value.(map[string]any)
+		implied := kindOfField(cmp.Or(key, path[strings.LastIndex(path, ".")+1:]))
+		if text(ref["name"]) == name && cmp.Or(text(ref["kind"]), implied) == kind ||
+			text(value) == name && (implied == kind || strings.EqualFold(key, kind+"Name")) {
+			return path, name
 		}
+		return "", ""
 	})
-	return users, err
-}
-
-// eachCluster calls each for all selected Clusters of a namespace, or of all namespaces.
-func (c *Clusters) eachCluster(ctx context.Context, namespace string, selected labels.Selector, each func(*clusterv1.Cluster)) error {
-	for next := ""; ; {
-		page := &clusterv1.ClusterList{}
-		if err := c.Reader.List(ctx, page, client.InNamespace(namespace), client.MatchingLabelsSelector{Selector: selected}, client.Limit(listPage), client.Continue(next)); err != nil {
-			return err
-		}
-		for i := range page.Items {
-			each(&page.Items[i])
-		}
-		if next = page.Continue; next == "" {
-			return nil
-		}
-	}
-}
-
-// Leftovers returns the Contents of an incarnation whose Cluster is gone. If another Cluster uses a
-// ClusterClass among them, the item names it.
-func (c *Clusters) Leftovers(ctx context.Context, inc Incarnation) ([]Item, error) {
-	isClass := func(i Item) bool { return i.gvk.GroupKind() == classKind.GroupKind() }
-	items, err := c.Contents(ctx, inc)
-	if err != nil || !slices.ContainsFunc(items, isClass) {
-		return items, err
-	}
-	users, err := c.classUsers(ctx, inc)
-	if err != nil {
-		return nil, err
-	}
-	for i := range items {
-		if user := users[items[i].Name]; isClass(items[i]) && user != "" {
-			items[i].InUse, items[i].Message = true, "Cluster "+user+" uses it"
-		}
-	}
-	return items, nil
-}
-
-// stillMade returns an error if the Cluster could not be recreated, because its ClusterClass does
-// not exist, or if other Clusters would lose an add-on with it.
-func (c *Clusters) stillMade(ctx context.Context, m *Manifests) error {
-	if class := m.class(); class.Name != "" && !m.holds("ClusterClass", class.Name) {
-		about := &metav1.PartialObjectMetadata{}
-		about.SetGroupVersionKind(classKind)
-		err := c.Reader.Get(ctx, class, about)
-		if apierrors.IsNotFound(err) {
-			return fault(m.cluster, "uses ClusterClass %s, which does not exist; apply the class first", class)
-		}
-		if err != nil && !apierrors.IsForbidden(err) {
-			return fmt.Errorf("read ClusterClass %s: %w", class, err)
-		}
-	}
-	for _, src := range m.others {
-		if err := c.addonFree(ctx, m, src); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-var throwAway = regexp.MustCompile(`-drill-[0-9a-f]{6}$`)
-
-// ThrowAway reports whether a Cluster has the name of a drill's cluster. Such a Cluster is deleted
-// anyway.
-func ThrowAway(name string) bool { return throwAway.MatchString(name) }
-
-// addonFree returns an error if other Clusters use an add-on of the manifests. It is deleted with
-// the Cluster, and its provider then uninstalls it from all clusters.
-func (c *Clusters) addonFree(ctx context.Context, m *Manifests, src Source) error {
-	raw, selects, _ := unstructured.NestedMap(src.Object.Object, "spec", "clusterSelector")
-	if !selects || src.Object.GetKind() == "ClusterResourceSet" { // a ClusterResourceSet leaves its objects behind
-		return nil
-	}
-	selector := &metav1.LabelSelector{}
-	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(raw, selector); err != nil {
-		return fault(src, "spec.clusterSelector is invalid: %v", err)
-	}
-	selected, err := metav1.LabelSelectorAsSelector(selector)
-	if err != nil {
-		return fault(src, "spec.clusterSelector: %v", err)
-	}
-	user := ""
-	err = c.eachCluster(ctx, m.Namespace, selected, func(cluster *clusterv1.Cluster) {
-		if cluster.Name != m.Name && !ThrowAway(cluster.Name) && cluster.DeletionTimestamp == nil {
-			user = cluster.Name
-		}
-	})
-	if err != nil {
-		return fmt.Errorf("list the Clusters that %s selects: %w", describe(src.Object), err)
-	}
-	if user == "" {
-		return nil
-	}
-	return &RefusedError{Reason: "AddonInUse", Message: fmt.Sprintf("%s (%s) would be deleted with Cluster %s/%s, but Cluster %s uses it, too; move the add-on out of the plan's cluster path",
-		describe(src.Object), src.From, m.Namespace, m.Name, user)}
+	return where != ""
 }

@@ -59,6 +59,11 @@ func (r *Reconciler) assemble(ctx context.Context, o recovery.Observation) error
 	if manifests, err = r.history.WithOrders(ctx, o.Run, manifests); err != nil {
 		return err
 	}
+	for _, owner := range o.Run.Status.GitOpsOwners {
+		if owner.Cluster == manifests.Name {
+			manifests = manifests.CreatedFor(recovery.OwnerRef(owner))
+		}
+	}
 	clusters, err := r.ClustersOf(ctx, o.Run, o.Run.Status.Target.Name)
 	if err != nil {
 		return err
@@ -190,8 +195,28 @@ func (r *Reconciler) identity(ctx context.Context, run *v1alpha1.RecoveryRun, na
 	return health.KubeSystemUID, nil
 }
 
+// adopt makes sure that the objects of the cluster path are deleted with the Cluster. A failover has
+// only the manifests of the incoming cluster.
+func (r *Reconciler) adopt(ctx context.Context, o recovery.Observation) error {
+	if recovery.CleaningUp(o.Run) || recovery.FailsOver(o.Run) {
+		return nil
+	}
+	m, err := work.Result[*rendering.Result](r.work, work.RenderKey(o.Run.UID))
+	if err != nil {
+		return err
+	}
+	clusters, err := r.ClustersOf(ctx, o.Run, o.Cluster.Name)
+	if err != nil {
+		return err
+	}
+	return clusters.Adopt(ctx, m.Cluster, o.Cluster.Observation)
+}
+
 // recordDelete records the deletion before it is sent.
 func (r *Reconciler) recordDelete(ctx context.Context, o recovery.Observation) error {
+	if err := r.adopt(ctx, o); err != nil {
+		return err
+	}
 	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) {
 		at := metav1.NewMicroTime(now)
 		recovery.Outgoing(run).DeleteRequestedAt = &at

@@ -65,7 +65,7 @@ func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation
 		}
 		p.ManagementUID = f.Located.Status.Pinned.ManagementUID
 		run.Status.Previous, run.Status.CA = f.Previous, f.CA
-		run.Status.Blockers = f.Blockers
+		run.Status.Blockers, run.Status.GitOpsOwners = f.Blockers, f.Owners
 		gates.RecordLoss(run, f.Loss)
 		if stored {
 			run.Status.ReportRef = &v1alpha1.LocalConfigMapReference{Name: recovery.ReportName(run)}
@@ -139,7 +139,7 @@ func (r *Reconciler) recordPreview(ctx context.Context, o recovery.Observation) 
 		if p := run.Status.Previous; p != nil && p.KubeSystemUID == "" {
 			p.KubeSystemUID = f.Previous.KubeSystemUID
 		}
-		run.Status.Blockers = f.Blockers
+		run.Status.Blockers, run.Status.GitOpsOwners = f.Blockers, f.Owners
 		gates.RecordLossAgain(run, f.Loss, f.LookedAt)
 	})
 	if err != nil {

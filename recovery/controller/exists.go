@@ -6,7 +6,6 @@ import (
 	"sync"
 	"time"
 
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -39,10 +38,11 @@ func existing(a *access.Access, cached client.Reader) func(context.Context, *v1a
 		at  time.Time
 		err error
 	}
+	cluster := capi.ClusterMetadata(a.Client.RESTMapper())
 	failed := map[place]failure{}
 	return func(ctx context.Context, plan *v1alpha1.RecoveryPlan) (bool, error) {
 		if plan.Spec.Cluster.ManagementCluster == nil {
-			err := cached.Get(ctx, client.ObjectKey{Namespace: plan.Namespace, Name: plan.Spec.Cluster.Name}, &clusterv1.Cluster{})
+			err := cached.Get(ctx, client.ObjectKey{Namespace: plan.Namespace, Name: plan.Spec.Cluster.Name}, cluster.DeepCopy())
 			return err == nil, client.IgnoreNotFound(err)
 		}
 		at := place{plan.Namespace, *plan.Spec.Cluster.ManagementCluster}

@@ -8,7 +8,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/events"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -68,7 +67,7 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 	if err != nil {
 		return err
 	}
-	r := newReconciler(mgr.GetClient(), mgr.GetAPIReader(), clusters, o, mgr.GetEventRecorder("refloat"), func(work func()) { go work() }, notify)
+	r := newReconciler(mgr.GetClient(), clusters.Reader, clusters, o, mgr.GetEventRecorder("refloat"), func(work func()) { go work() }, notify)
 	r.Lend = clusters.LendWith
 	stop := manager.RunnableFunc(func(ctx context.Context) error {
 		<-ctx.Done()
@@ -88,7 +87,7 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 		Watches(&v1alpha1.RunApproval{}, handler.EnqueueRequestsFromMapFunc(approvedRun)).
 		Watches(&v1alpha1.TeardownBudget{}, handler.EnqueueRequestsFromMapFunc(waitingForTurn(cached)), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		Watches(&v1alpha1.RecoverySchedule{}, handler.EnqueueRequestsFromMapFunc(orderedBy(cached)), builder.WithPredicates(editedOrGone)).
-		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(workingOn(cached))).
+		Watches(capi.ClusterMetadata(mgr.GetRESTMapper()), handler.EnqueueRequestsFromMapFunc(workingOn(cached))).
 		WatchesRawSource(source.Channel(reported, &handler.EnqueueRequestForObject{})).
 		WithOptions(ctrlopts.New(o.MaxConcurrent, firstBackoff, lastBackoff)).
 		Complete(r)
@@ -119,8 +118,12 @@ func clustersOf(mgr ctrl.Manager, o Options) (*capi.Clusters, error) {
 	if err != nil {
 		return nil, err
 	}
+	planner, err := direct(mgr, mgr.GetConfig())
+	if err != nil {
+		return nil, err
+	}
 	return &capi.Clusters{
-		Client: applier, Reader: mgr.GetAPIReader(), Destroyer: destroyer,
+		Client: capi.AnyVersion(applier), Reader: capi.AnyVersion(planner), Destroyer: capi.AnyVersion(destroyer),
 		Clock: o.Clock, Endpoint: own.Host, CA: own.CAData, Records: probe.Records(mgr.GetClient()),
 	}, nil
 }

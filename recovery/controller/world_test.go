@@ -218,6 +218,10 @@ func (w *world) faults() interceptor.Funcs {
 			return w.write("update", o, func() error { return c.Update(ctx, o, opts...) })
 		},
 		Patch: func(ctx context.Context, c client.WithWatch, o client.Object, p client.Patch, opts ...client.PatchOption) error {
+			if p.Type() == types.ApplyPatchType { // the store cannot apply
+				data, _ := p.Data(o)
+				p = client.RawPatch(types.MergePatchType, data)
+			}
 			return w.write("patch", o, func() error { return c.Patch(ctx, o, p, opts...) })
 		},
 		// The store cannot apply, so it writes the whole object.

@@ -97,6 +97,9 @@ func inFailover(o recovery.Observation, phase v1alpha1.Phase) recovery.Decision 
 }
 
 func finishing(o recovery.Observation) recovery.Decision {
+	if steps.ResumesOwners(o.Run) {
+		return recovery.Decision{Action: recovery.ResumeOwners}
+	}
 	// The report is deleted with its run, and a namespace that is being deleted accepts no new one.
 	switch r := o.Report; {
 	case o.Run.DeletionTimestamp != nil:

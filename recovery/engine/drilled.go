@@ -14,9 +14,9 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 )
 
-// drilled applies the drill profile of the request to the workload manifests before they are
+// Drilled applies the drill profile of the request to the workload manifests before they are
 // ordered. The run freezes the result: it is what is applied, verified and counted.
-func drilled(state *gitops.Result, request RenderRequest, cluster []capi.Source) ([]drill.Change, error) {
+func Drilled(state *gitops.Result, request RenderRequest, cluster []capi.Source) ([]drill.Change, error) {
 	if request.Drill == nil {
 		return nil, nil
 	}

@@ -70,8 +70,9 @@ type Rendered struct {
 	// Sources are other repositories and artifacts that were fetched.
 	Sources []gitops.SourcePin
 	// Waves is the number of waves in which State is applied.
-	Waves   int
-	Cluster []capi.Source
+	Waves int
+	// Cluster and Live are the same as in ClusterPath.
+	Cluster, Live []capi.Source
 	// Directories are the manifests of a failover's switch, by call.
 	Directories map[string][]capi.Source
 	// BootstrapSecretNamespaces and KnownKinds are copied from the request, for ordering.

@@ -75,16 +75,12 @@ func (e *engine) Render(ctx context.Context, request RenderRequest) (*Rendered, 
 		return nil, InputFault("RepositoryUnusable", err)
 	}
 	at := fmt.Sprintf("commit %.12s: ", snapshot.Commit)
-	cluster, err := e.cluster(ctx, snapshot, request, request.ClusterPath, request.ClusterName)
-	planned := cluster
-	if err == nil && request.PlannedName != "" && request.PlannedName != request.ClusterName {
-		planned, err = e.cluster(ctx, snapshot, request, request.ClusterPath, request.PlannedName)
-	}
+	cluster, err := RenderCluster(ctx, snapshot, request, e.expandOptions(request, ""))
 	if err != nil {
 		return nil, InputFault("ClusterManifestsInvalid", fmt.Errorf("%s%w", at, err))
 	}
-	made := clusterSources(cluster.Objects)
-	directories, digest, err := e.directories(ctx, snapshot, request, cluster.Digest)
+	made := cluster.Objects
+	directories, digest, err := e.directories(ctx, snapshot, request, cluster.digest)
 	if err != nil {
 		return nil, InputFault("SwitchInvalid", fmt.Errorf("%s%w", at, err))
 	}
@@ -94,7 +90,7 @@ func (e *engine) Render(ctx context.Context, request RenderRequest) (*Rendered, 
 	}
 	state := new(*expanded) // other runs may share expanded, so only the copy may change
 	state.Warnings = slices.Clip(state.Warnings)
-	drilled, err := drilled(state, request, made)
+	drilled, err := Drilled(state, request, made)
 	if err != nil {
 		return nil, err
 	}
@@ -105,8 +101,8 @@ func (e *engine) Render(ctx context.Context, request RenderRequest) (*Rendered, 
 	}
 	r := &Rendered{
 		Commit: snapshot.Commit, CommitTime: snapshot.CommitTime, Origin: originOf(snapshot),
-		Digest: state.Digest, ClusterDigest: digest, RebuildDigest: expanded.Digest + "/" + planned.Digest,
-		Cluster: made, Directories: directories, State: state.Objects, Units: state.Units, Charts: state.Charts, Frozen: state.Frozen, Sources: state.Sources,
+		Digest: state.Digest, ClusterDigest: digest, RebuildDigest: expanded.Digest + "/" + cluster.liveDigest,
+		Cluster: made, Live: cluster.Live, Directories: directories, State: state.Objects, Units: state.Units, Charts: state.Charts, Frozen: state.Frozen, Sources: state.Sources,
 		Waves: len(graph.Waves), BootstrapSecretNamespaces: request.BootstrapSecretNamespaces, KnownKinds: request.KnownKinds,
 		Warnings: append(append(snapshot.Warnings, state.Warnings...), graph.Warnings...), Drilled: drilled, Confidential: state.Confidential, expanded: expanded,
 	}
@@ -114,14 +110,6 @@ func (e *engine) Render(ctx context.Context, request RenderRequest) (*Rendered, 
 		r.Warnings = append(r.Warnings, "not expanded: "+s.Reason)
 	}
 	return r, nil
-}
-
-// cluster renders Cluster API manifests for a cluster with this name.
-func (e *engine) cluster(ctx context.Context, snapshot *source.Snapshot, request RenderRequest, path, name string) (*render.Result, error) {
-	return render.Render(ctx, snapshot, []string{path}, render.Options{
-		AllowRemoteBases: e.AllowRemoteBases, DefaultNamespace: request.Namespace,
-		Variables: map[string]string{"CLUSTER_NAME": name, "NAMESPACE": request.Namespace},
-	})
 }
 
 // expand renders the workload manifests, unless another run already did.
@@ -144,22 +132,14 @@ func (e *engine) directories(ctx context.Context, snapshot *source.Snapshot, req
 	out, sum := map[string][]capi.Source{}, sha256.New()
 	fmt.Fprintln(sum, digest)
 	for _, d := range request.Directories {
-		r, err := e.cluster(ctx, snapshot, request, d.Path, d.Cluster)
+		objects, digest, err := renderDirectory(ctx, snapshot, d.Path, request.variables(d.Cluster), e.expandOptions(request, ""))
 		if err != nil {
 			return nil, "", fmt.Errorf("spec.failover.switch, %s: %w", d.Call, err)
 		}
-		out[d.Call] = clusterSources(r.Objects)
-		fmt.Fprintln(sum, d.Call, r.Digest)
+		out[d.Call] = objects
+		fmt.Fprintln(sum, d.Call, digest)
 	}
 	return out, hex.EncodeToString(sum.Sum(nil)), nil
-}
-
-func clusterSources(objects []manifests.Object) []capi.Source {
-	var out []capi.Source
-	for _, o := range objects {
-		out = append(out, capi.Source{Object: o.Unstructured, From: o.Origin.String()})
-	}
-	return out
 }
 
 // expandOptions returns what is known about the cluster before the workloads are applied.

@@ -21,7 +21,10 @@ type RenderRequest struct {
 	ClusterPath, ClusterName, Namespace string
 	// PlannedName is the cluster's name in the plan. The cluster of a drill has another one.
 	PlannedName string
-	StatePaths  []string
+	// Variables are those of the cluster path. ForDrill has other values and patches for a drill.
+	Variables  map[string]string
+	ForDrill   v1alpha1.DrillPolicy
+	StatePaths []string
 	// PathNamespaces are the default namespaces for objects without one, by state path.
 	PathNamespaces map[string]string
 	// BootstrapSecretNamespaces exist before the workloads are applied.
@@ -56,6 +59,7 @@ func RequestFor(plan v1alpha1.RecoveryPlanSpec, namespace, cluster, commit strin
 	request := RenderRequest{
 		Source: plan.Source, Access: access, Commit: commit,
 		ClusterPath: plan.Cluster.Path, ClusterName: cluster, Namespace: namespace, PlannedName: plan.Cluster.Name,
+		Variables: plan.Cluster.Variables, ForDrill: plan.Drill,
 	}
 	request.PathNamespaces = map[string]string{}
 	for _, s := range plan.State {

@@ -47,6 +47,7 @@ var lastChecks = []gates.Gate{
 	gates.WithSlots,    // The run has a slot of every TeardownBudget.
 	gates.PreviewFirst, // After a wait, the preflight was repeated.
 	keepFirst,          // The CA keys are copied, if the plan keeps them.
+	suspendFirst,       // Flux or Argo CD does not recreate the cluster.
 }
 
 // CheckFirst returns the decision to delete a cluster only if no gate refuses it, the manifests for the

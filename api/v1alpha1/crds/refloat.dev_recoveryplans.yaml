@@ -202,8 +202,8 @@ spec:
                     type: string
                   path:
                     description: |-
-                      Path is the directory of the repository with the Cluster API manifests. They can use
-                      ${CLUSTER_NAME} and ${NAMESPACE}.
+                      Path is the directory of the repository with the Cluster API manifests: plain YAML, a
+                      kustomization or a Helm chart. They can use ${CLUSTER_NAME}, ${NAMESPACE} and the variables.
                     maxLength: 1024
                     minLength: 1
                     type: string
@@ -232,6 +232,17 @@ spec:
                           rule: duration(self) > duration('0s') && duration(self)
                             <= duration('168h')
                     type: object
+                  variables:
+                    additionalProperties:
+                      type: string
+                    description: |-
+                      Variables are the values for ${NAME} in path. Other variables, such as those of scripts, stay as
+                      they are. Do not put secrets here.
+                    maxProperties: 128
+                    type: object
+                    x-kubernetes-validations:
+                    - message: Refloat sets CLUSTER_NAME and NAMESPACE; remove them
+                      rule: '!(''CLUSTER_NAME'' in self) && !(''NAMESPACE'' in self)'
                 required:
                 - name
                 - path
@@ -352,6 +363,72 @@ spec:
                     maxItems: 128
                     type: array
                     x-kubernetes-list-type: atomic
+                  patches:
+                    description: Patches change the Cluster API manifests for a drill,
+                      in order. Each must match an object.
+                    items:
+                      description: DrillPatch changes the Cluster API manifests for
+                        a drill. To and patch can use ${CLUSTER_NAME}.
+                      properties:
+                        from:
+                          description: From is an address or a name. It is replaced
+                            wherever it occurs as a whole, also in files for nodes.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                        patch:
+                          description: Patch is a JSON merge patch (a map) or a JSON
+                            patch (a list), written as YAML or JSON.
+                          maxLength: 4096
+                          minLength: 1
+                          type: string
+                        target:
+                          description: Target selects objects by their names in the
+                            live cluster. The default is all objects.
+                          properties:
+                            group:
+                              description: Group of the kind. Empty matches every
+                                group.
+                              maxLength: 253
+                              type: string
+                            kind:
+                              description: Kind of the objects, such as Deployment.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                            name:
+                              description: Name of the objects. It can contain the
+                                wildcards * and ?.
+                              maxLength: 253
+                              minLength: 1
+                              pattern: ^[-A-Za-z0-9.:*?]+$
+                              type: string
+                            namespace:
+                              description: Namespace of the objects. It can contain
+                                the wildcards * and ?.
+                              maxLength: 63
+                              minLength: 1
+                              pattern: ^[-a-z0-9*?]+$
+                              type: string
+                          type: object
+                          x-kubernetes-validations:
+                          - message: set at least one of kind, namespace and name
+                            rule: has(self.kind) || has(self.namespace) || has(self.name)
+                        to:
+                          description: To replaces from.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                      type: object
+                      x-kubernetes-validations:
+                      - message: set either from and to, or patch
+                        rule: has(self.from) == has(self.to) && has(self.from) !=
+                          has(self.patch)
+                      - message: patch requires a target
+                        rule: '!has(self.patch) || has(self.target)'
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-type: atomic
                   profile:
                     default: Quarantine
                     description: |-
@@ -361,6 +438,16 @@ spec:
                     - Quarantine
                     - None
                     type: string
+                  variables:
+                    additionalProperties:
+                      type: string
+                    description: Variables replace or add to cluster.variables in
+                      a drill, for example to give it a free address.
+                    maxProperties: 128
+                    type: object
+                    x-kubernetes-validations:
+                    - message: Refloat sets CLUSTER_NAME and NAMESPACE; remove them
+                      rule: '!(''CLUSTER_NAME'' in self) && !(''NAMESPACE'' in self)'
                 type: object
                 x-kubernetes-validations:
                 - message: profile None does not change the manifests; remove overrides

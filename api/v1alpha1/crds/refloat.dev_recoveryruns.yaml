@@ -780,6 +780,40 @@ spec:
                 description: FinishedAt is when the run ended.
                 format: date-time
                 type: string
+              gitOpsOwners:
+                description: GitOpsOwners would recreate the cluster, so the run suspends
+                  them while it is deleted.
+                items:
+                  description: |-
+                    GitOpsOwner is a Flux Kustomization or HelmRelease, or an Argo CD Application, that applies the
+                    Cluster API manifests of a cluster to the management cluster.
+                  properties:
+                    cluster:
+                      description: Cluster is the name of the cluster.
+                      type: string
+                    kind:
+                      type: string
+                    name:
+                      type: string
+                    namespace:
+                      type: string
+                    outcome:
+                      description: Outcome says at the end of the run whether the
+                        owner was resumed, or why not.
+                      type: string
+                    suspended:
+                      description: Suspended is true after the run made sure that
+                        the owner applies nothing.
+                      type: boolean
+                  required:
+                  - cluster
+                  - kind
+                  - name
+                  - namespace
+                  type: object
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
               loss:
                 description: Loss is the summary of what would be, or was, lost with
                   the previous cluster.

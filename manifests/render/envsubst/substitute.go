@@ -78,6 +78,15 @@ func Disabled(u *unstructured.Unstructured) bool {
 	return strings.EqualFold(u.GetLabels()[DisabledKey], "disabled") || strings.EqualFold(u.GetAnnotations()[DisabledKey], "disabled")
 }
 
+// Expression returns the value of one expression, such as ${NAME:0:20}, or the expression itself if
+// it is not valid.
+func Expression(text string, values Values) string {
+	if value, err := replace(text, values); err == nil {
+		return value
+	}
+	return text
+}
+
 // replace limits the input of the library, because the library cannot be interrupted.
 func replace(text string, values Values) (replaced string, err error) {
 	if !strings.Contains(text, "${") {

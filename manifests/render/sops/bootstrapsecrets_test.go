@@ -1,6 +1,7 @@
 package sops_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -53,5 +54,38 @@ func TestPlainPathsAreDecryptedWithBootstrapSecrets(t *testing.T) {
 			t.Errorf("%s: %v, want %q", name, err, test.want)
 		}
 		quiet(t, err, a)
+	}
+}
+
+func TestClusterPathIsDecrypted(t *testing.T) {
+	key := agePerson(t)
+	sealed := func(kind string) string {
+		return encrypt(t, "yaml", "apiVersion: v1\nkind: "+kind+"\nmetadata:\n  name: ${CLUSTER_NAME}-cloud\nstringData:\n  password: "+canary+"\n", how{regex: "^stringData$", people: []person{key}})
+	}
+	keys := []gitops.BootstrapSecret{{Kind: "Secret", Data: map[string][]byte{key.file: key.private}}}
+	for name, test := range map[string]struct {
+		files map[string]string
+		keys  []gitops.BootstrapSecret
+		want  string
+	}{
+		"plain":         {map[string]string{"s.yaml": sealed("Secret")}, keys, "dev-cloud map[password:" + canary},
+		"kustomization": {map[string]string{"s.yaml": sealed("Secret"), "kustomization.yaml": "resources: [s.yaml]"}, keys, "dev-cloud map[password:" + canary},
+		"no key":        {map[string]string{"s.yaml": sealed("Secret")}, nil, "capi/s.yaml:1: is encrypted with SOPS"},
+		"another kind":  {map[string]string{"s.yaml": sealed("ConfigMap")}, keys, "only for the data of Secrets"},
+	} {
+		files := fstest.MapFS{}
+		for file, content := range test.files {
+			files["capi/"+file] = &fstest.MapFile{Data: []byte(content)}
+		}
+		o := gitops.Options{BootstrapSecrets: test.keys}
+		o.Variables = map[string]string{"CLUSTER_NAME": "dev"}
+		result, err := gitops.RenderDirectory(t.Context(), &source.Snapshot{FS: files}, "capi", "dev", o)
+		got := fmt.Sprint(err)
+		if err == nil {
+			got = fmt.Sprint(result.Objects[0].GetName(), " ", result.Objects[0].Object["stringData"])
+		}
+		if !strings.Contains(got, test.want) {
+			t.Errorf("%s: %s, want %s", name, got, test.want)
+		}
 	}
 }

@@ -103,6 +103,9 @@ func New(t testing.TB, o Options) *Management {
 		plural, _ := meta.UnsafeGuessKindToResource(gvk)
 		builder.WithObjects(&apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: plural.Resource + "." + gvk.Group}})
 	}
+	flux := schema.GroupVersion{Group: "kustomize.toolkit.fluxcd.io", Version: "v1"}
+	o.Scheme.AddKnownTypeWithName(flux.WithKind("Kustomization"), &unstructured.Unstructured{})
+	o.Scheme.AddKnownTypeWithName(flux.WithKind("KustomizationList"), &unstructured.UnstructuredList{})
 	builder.WithObjects(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: metav1.NamespaceSystem, UID: cmp.Or(o.System, SystemUID)}})
 	// The default tracker keeps managed fields, which these tests do not read. For that, it builds
 	// a mapper of the whole scheme at every write, which took 90 % of the time of the tests.

@@ -2,6 +2,7 @@ package preflight
 
 import (
 	"context"
+	"slices"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
@@ -11,8 +12,8 @@ import (
 // CheckAgain repeats the checks with the pinned manifests after a wait, for example for an approval.
 // It returns the findings also with an error.
 func (c *Checker) CheckAgain(ctx context.Context, run *v1alpha1.RecoveryRun, m *rendering.Result) (*Findings, error) {
-	f := &Findings{Manifests: m, Previous: run.Status.Previous.DeepCopy(), Blockers: run.Status.Blockers}
-	if err := c.stillCreatable(ctx, run, f); err != nil {
+	f := &Findings{Manifests: m, Previous: run.Status.Previous.DeepCopy(), Blockers: run.Status.Blockers, Owners: slices.Clone(run.Status.GitOpsOwners)}
+	if err := c.all(ctx, run, f, (*Checker).stillCreatable, (*Checker).findOwners); err != nil {
 		return f, err
 	}
 	look := c.checkLoss

@@ -51,11 +51,14 @@ func (c *Checker) noMisdirectedDrill(ctx context.Context, run *v1alpha1.Recovery
 
 // isolated checks that a drill's cluster shares nothing with the live one.
 func (c *Checker) isolated(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
-	_, live, err := c.Observe(ctx, run, run.Status.Pinned.Plan.Cluster.Name)
+	clusters, live, err := c.Observe(ctx, run, run.Status.Pinned.Plan.Cluster.Name)
 	if err != nil {
 		return err
 	}
 	if err := f.Manifests.Cluster.OwnNames(); err != nil {
+		return err
+	}
+	if err := clusters.Unclaimed(ctx, f.Manifests.Cluster); err != nil {
 		return err
 	}
 	return f.Manifests.Cluster.Isolated(live.Endpoint)

@@ -273,7 +273,7 @@ func (e *evaluation) accepted(ctx context.Context) error {
 	if obs.Exists {
 		f.Previous = &v1alpha1.Incarnation{Name: obs.Name, UID: obs.UID, CreatedAt: new(metav1.NewTime(obs.CreatedAt))}
 	}
-	return e.caKeepable(ctx, e.run, f)
+	return e.all(ctx, e.run, f, (*Checker).caKeepable, (*Checker).ownersOfPrevious)
 }
 
 // failing finds a drill of the plan that failed and is still deleting its cluster. The plan's

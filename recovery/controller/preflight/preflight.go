@@ -54,6 +54,8 @@ type Findings struct {
 	// Loss lists what would be lost with the previous cluster. CheckAgain sets LookedAt.
 	Loss     gates.LossFound
 	LookedAt time.Time
+	// Owners are the Flux and Argo CD objects that the run suspends or resumes.
+	Owners []v1alpha1.GitOpsOwner
 	// Notes are warnings for users.
 	Notes []string
 	// Blockers are those that refloat check would report.
@@ -76,6 +78,7 @@ var deletionChecks = []check{
 	(*Checker).render,          // The commit can be fetched and rendered.
 	(*Checker).notJustRebuilt,  // Another run did not do the same a moment ago.
 	(*Checker).clusterAccepted, // The management cluster accepts the Cluster API manifests.
+	(*Checker).findOwners,      // Flux or Argo CD can be suspended, if it applies them, too.
 	(*Checker).caKeepable,      // The CA keys can be kept, if the plan asks for it.
 	(*Checker).noLeftovers,     // No earlier cluster holds an address or a volume of the new one.
 	(*Checker).findBlockers,    // Collects the blockers of refloat check.
@@ -99,8 +102,9 @@ var failoverChecks = []check{
 	(*Checker).findPrevious,
 	(*Checker).secretsExist,
 	(*Checker).render,
-	(*Checker).hooksUsable,  // After the fence, it would be too late to find a broken hook.
-	(*Checker).findStandby,  // A standby that exists matches the commit.
+	(*Checker).hooksUsable, // After the fence, it would be too late to find a broken hook.
+	(*Checker).findStandby, // A standby that exists matches the commit.
+	(*Checker).findOwners,
 	(*Checker).bothClusters, // The new cluster can be created, and no data is lost with the old one.
 	(*Checker).noBlockers,
 }
@@ -123,7 +127,7 @@ func (c *Checker) Check(ctx context.Context, run *v1alpha1.RecoveryRun) (*Findin
 func checksOf(run *v1alpha1.RecoveryRun) []check {
 	switch {
 	case run.Spec.RetryOf != "":
-		return []check{(*Checker).checkRetry}
+		return []check{(*Checker).checkRetry, (*Checker).findOwners}
 	case recovery.FailsOver(run):
 		return failoverChecks
 	case run.Spec.Operation == v1alpha1.OperationDrill:

@@ -4,7 +4,6 @@ package rendering
 
 import (
 	"context"
-	"errors"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests/drill"
@@ -84,28 +83,11 @@ func (r *Renderer) RenderFrozen(ctx context.Context, run *v1alpha1.RecoveryRun, 
 	if len(rendered.State) == 0 {
 		return nil, recovery.Faultf("NothingToApply", "commit %s has no objects in the paths of spec.state", rendered.Commit)
 	}
-	cluster, err := parse(rendered.Cluster, run, plan.Cluster.Name, name)
+	cluster, err := (&engine.ClusterPath{Objects: rendered.Cluster, Live: rendered.Live}).Parse(request)
 	if err != nil {
 		return nil, err
 	}
 	return &Result{Rendered: rendered, Cluster: cluster}, nil
-}
-
-// parse reads the cluster's manifests. Those of a drill may use the plan's name or ${CLUSTER_NAME},
-// and are renamed, so that no object has the name of a live one.
-func parse(sources []capi.Source, run *v1alpha1.RecoveryRun, planned, name string) (*capi.Manifests, error) {
-	m, err := capi.Parse(sources, name, run.Namespace)
-	if run.Spec.Operation != v1alpha1.OperationDrill {
-		return m, err
-	}
-	var misnamed *capi.NameError
-	if errors.As(err, &misnamed) {
-		m, err = capi.Parse(sources, planned, run.Namespace)
-	}
-	if err != nil {
-		return nil, err
-	}
-	return m.Rename(name), nil
 }
 
 // Notes returns what a reader of the report should know.

@@ -5,11 +5,22 @@ import (
 	"strings"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery"
 )
 
 // stuck returns what to do about a deletion that does not finish, based on what the run waits or
 // waited for; nil when there is no advice.
 func stuck(run *v1alpha1.RecoveryRun, waiting string) []string {
+	var advice []string
+	for _, owner := range run.Status.GitOpsOwners {
+		if ref := recovery.OwnerRef(owner); owner.Suspended && strings.Contains(waiting, "Cluster API to delete") {
+			advice = append(advice, fmt.Sprintf("if %s was resumed, it recreates the machines; suspend it again: %s", ref, ref.SuspendCommand()))
+		}
+	}
+	return append(advice, blocked(run, waiting)...)
+}
+
+func blocked(run *v1alpha1.RecoveryRun, waiting string) []string {
 	has := func(text string) bool { return strings.Contains(waiting, text) }
 	switch {
 	case has("to be unpaused"), has("is paused"):

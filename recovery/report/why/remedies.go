@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/decide"
 )
@@ -47,6 +48,8 @@ func (by adviser) remedies(run *v1alpha1.RecoveryRun) []string {
 		return fix("fix the Cluster API manifests in spec.cluster.path of the plan (see the message)")
 	case "SecretNotFound", "BootstrapSecretEmpty", "BootstrapSecretInvalid", "SigningKeyInvalid", "ManagementKubeconfig", "SameManagementCluster", "ManagementClusterChanged":
 		return fix("create or fix the Secret in namespace " + run.Namespace)
+	case capi.ReasonGitOpsOwner, "ObjectInUse":
+		return fix("do what the message says; see docs/providers.md")
 	case "TeardownForbidden":
 		return []string{"to allow the deletion, set spec.teardown.policy of the plan to Allowed or NeedsApproval", by.again(run)}
 	case "Held":

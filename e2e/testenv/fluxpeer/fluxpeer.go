@@ -1,4 +1,6 @@
-package main
+// Package fluxpeer runs Flux's kustomize-controller for tests and benchmarks, and stands in for its
+// source-controller.
+package fluxpeer
 
 import (
 	"bytes"
@@ -12,36 +14,33 @@ import (
 	"sync"
 	"syscall"
 	"time"
-
-	"k8s.io/client-go/tools/clientcmd"
-
-	"github.com/refloat-dev/refloat/e2e/testenv"
 )
 
 const (
-	fluxPeerModule = "github.com/fluxcd/kustomize-controller"
-	fluxPeerDir    = "fluxpeer"
-	// fluxBuildLimit is long, because the first build takes minutes.
-	fluxBuildLimit = 30 * time.Minute
-	fluxStopDelay  = 10 * time.Second
+	module = "github.com/fluxcd/kustomize-controller"
+	// Namespace is the namespace of Flux objects.
+	Namespace = "flux-system"
+	// buildLimit is long, because the first build takes minutes.
+	buildLimit = 30 * time.Minute
+	stopDelay  = 10 * time.Second
 )
 
-// fluxPeer is Flux's kustomize-controller.
-type fluxPeer struct {
+// Controller is Flux's kustomize-controller.
+type Controller struct {
 	program string
 	// definition is the path of its CustomResourceDefinition.
 	definition string
 }
 
-// buildFluxPeer builds the version from the module file. It caches the program by version in the
+// Build builds the version that the module in dir pins. It caches the program by version in the
 // user's cache directory, so only the first build takes long.
-func buildFluxPeer(ctx context.Context) (*fluxPeer, error) {
-	ctx, cancel := context.WithTimeoutCause(ctx, fluxBuildLimit, fmt.Errorf("the build took more than %s", fluxBuildLimit))
+func Build(ctx context.Context, dir string) (*Controller, error) {
+	ctx, cancel := context.WithTimeoutCause(ctx, buildLimit, fmt.Errorf("the build took more than %s", buildLimit))
 	defer cancel()
-	if _, err := goInFluxPeer(ctx, "mod", "download", fluxPeerModule); err != nil {
+	if _, err := goIn(ctx, dir, "mod", "download", module); err != nil {
 		return nil, err
 	}
-	found, err := goInFluxPeer(ctx, "list", "-m", "-f", "{{.Version}}\n{{.Dir}}", fluxPeerModule)
+	found, err := goIn(ctx, dir, "list", "-m", "-f", "{{.Version}}\n{{.Dir}}", module)
 	if err != nil {
 		return nil, err
 	}
@@ -50,20 +49,20 @@ func buildFluxPeer(ctx context.Context) (*fluxPeer, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := &fluxPeer{
+	p := &Controller{
 		program:    filepath.Join(cache, "refloat", "bench", "kustomize-controller-"+version),
 		definition: filepath.Join(sources, "config", "crd", "bases", "kustomize.toolkit.fluxcd.io_kustomizations.yaml"),
 	}
-	fmt.Fprintln(os.Stderr, "chain: building kustomize-controller", version, "which takes some minutes the first time")
-	_, err = goInFluxPeer(ctx, "build", "-ldflags=-s -w", "-o", p.program, fluxPeerModule)
+	fmt.Fprintln(os.Stderr, "Building kustomize-controller", version, "which takes some minutes the first time")
+	_, err = goIn(ctx, dir, "build", "-ldflags=-s -w", "-o", p.program, module)
 	return p, err
 }
 
-// goInFluxPeer runs the Go command in the module that pins the controller's version.
-func goInFluxPeer(ctx context.Context, args ...string) (string, error) {
+// goIn runs the Go command in the module that pins the controller's version.
+func goIn(ctx context.Context, dir string, args ...string) (string, error) {
 	cmd := exec.CommandContext(ctx, "go", args...)
-	cmd.Dir = fluxPeerDir
-	cmd.WaitDelay = fluxStopDelay
+	cmd.Dir = dir
+	cmd.WaitDelay = stopDelay
 	var complaint bytes.Buffer
 	cmd.Stderr = &complaint
 	text, err := cmd.Output()
@@ -77,26 +76,22 @@ func goInFluxPeer(ctx context.Context, args ...string) (string, error) {
 	return strings.TrimSpace(string(text)), nil
 }
 
-// run runs the controller on a control plane with its default settings, and calls use when it is
-// ready. The context of use ends if the controller ends. run leaves no processes or files behind.
-func (p *fluxPeer) run(ctx context.Context, plane *testenv.Plane, use func(context.Context) error) (err error) {
+// Run runs the controller on a control plane with its default settings, and calls use when it is
+// ready. The context of use ends if the controller ends. Run leaves no processes or files behind.
+func (p *Controller) Run(ctx context.Context, kubeconfig string, use func(context.Context) error) (err error) {
 	dir, err := os.MkdirTemp("", "bench-flux-")
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
-	kubeconfig := filepath.Join(dir, "kubeconfig")
-	if err := clientcmd.WriteToFile(kubeconfigOf(plane.Config), kubeconfig); err != nil {
-		return err
-	}
 	ctx, cancel := context.WithCancelCause(ctx)
 	cmd := exec.CommandContext(ctx, p.program, "--metrics-addr=127.0.0.1:0", "--health-addr=127.0.0.1:0")
-	cmd.Env = []string{"KUBECONFIG=" + kubeconfig, "RUNTIME_NAMESPACE=" + fluxNamespace, "HOME=" + dir, "TMPDIR=" + dir}
+	cmd.Env = []string{"KUBECONFIG=" + kubeconfig, "RUNTIME_NAMESPACE=" + Namespace, "HOME=" + dir, "TMPDIR=" + dir}
 	cmd.Dir = dir
 	said := &controllerLog{working: make(chan struct{})}
 	cmd.Stdout, cmd.Stderr = said, said
 	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGTERM) }
-	cmd.WaitDelay = fluxStopDelay
+	cmd.WaitDelay = stopDelay
 	if err := cmd.Start(); err != nil {
 		cancel(nil)
 		return err

@@ -1,0 +1,104 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery/onboard"
+)
+
+type importOptions struct {
+	onboard.Options
+	all, adopt bool
+}
+
+func newImportCommand(t terminal, a *access) *cobra.Command {
+	o := &importOptions{}
+	cluster := &cobra.Command{
+		Use:     "cluster NAME | --all",
+		Aliases: []string{"clusters"},
+		Short:   "Write a plan for an existing Cluster",
+		Long: `Write a RecoveryPlan for an existing Cluster to standard output, and list what is missing before
+Refloat can rebuild it. If Flux or Argo CD applies the Cluster, Refloat takes the repository and the
+paths from there. Paths can use ${CLUSTER_NAME}. Nothing is changed without --adopt.`,
+		Example: `  refloat import cluster dev -n fleet > plan.yaml
+  refloat import cluster --all -n fleet --git https://git.example.com/fleet.git --path 'clusters/${CLUSTER_NAME}' --state apps`,
+		Args: func(_ *cobra.Command, args []string) error {
+			if len(args) > 1 || o.all == (len(args) == 1) {
+				return usageError("give the name of one Cluster, or --all for the whole namespace")
+			}
+			return nil
+		},
+		RunE: func(cmd *cobra.Command, args []string) error { return o.run(cmd.Context(), t, a, args) },
+	}
+	flags := cluster.Flags()
+	flags.BoolVar(&o.all, "all", false, "import every Cluster of the namespace that has no plan")
+	flags.BoolVar(&o.adopt, "adopt", false, "allow Refloat to delete the Cluster and the objects in its cluster path")
+	flags.StringVar(&o.URL, "git", "", "https, ssh or file URL of the repository")
+	flags.StringVar(&o.Branch, "branch", "", "branch of the repository (default: the default branch)")
+	flags.StringVar(&o.Path, "path", "", "directory with the Cluster API manifests")
+	flags.StringArrayVar(&o.State, "state", nil, "directory with workloads (repeatable)")
+	cmd := &cobra.Command{
+		Use: "import", Short: "Write plans for existing clusters", Args: noArgsOr("command"),
+		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
+	}
+	cmd.AddCommand(cluster)
+	return cmd
+}
+
+func (o *importOptions) run(ctx context.Context, t terminal, a *access, names []string) error {
+	if credentials.MatchString(o.URL) {
+		return usageError("--git must not contain credentials. Put them into a Secret and set spec.source.secretRef of the plan")
+	}
+	c, namespace, err := a.connect()
+	if err != nil {
+		return err
+	}
+	importer := onboard.New(c, namespace, o.Options)
+	if o.all {
+		if names, err = importer.WithoutPlan(ctx); err != nil {
+			return explain(err, "list the Clusters")
+		}
+		say(t.Err, "namespace %s has %s without a plan", namespace, text.Count(len(names), "Cluster"))
+	}
+	for _, name := range names {
+		draft, err := importer.Import(ctx, name, o.adopt)
+		if _, absent := errors.AsType[*capi.NotFoundError](err); absent {
+			return usageError("%w. To list them: kubectl get clusters -A", err)
+		}
+		if err != nil {
+			return explain(err, "import Cluster "+name)
+		}
+		if err := printDraft(t, draft); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func printDraft(t terminal, d *onboard.Draft) error {
+	document, err := d.YAML()
+	if err != nil {
+		return err
+	}
+	if _, err := fmt.Fprintf(t.Out, "---\n%s", document); err != nil {
+		return err
+	}
+	if len(d.Missing) == 0 {
+		say(t.Err, "✔ %s: apply the plan, then run: refloat check %[1]s -n %s", d.Plan.Name, d.Plan.Namespace)
+	} else {
+		say(t.Err, "✗ %s: %s to do before a rebuild", d.Plan.Name, text.Count(len(d.Missing), "thing"))
+	}
+	for _, line := range d.Missing {
+		say(t.Err, "  - %s", line)
+	}
+	for _, line := range d.Notes {
+		say(t.Err, "  note: %s", line)
+	}
+	return nil
+}

@@ -1,0 +1,114 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"regexp"
+	"strconv"
+	"strings"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/manifests/lint"
+	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/engine"
+)
+
+// clusterPath renders and checks the cluster path of a plan as far as that is possible without a
+// management cluster.
+func clusterPath(ctx context.Context, snapshot *source.Snapshot, plan *v1alpha1.RecoveryPlan, drill bool, o gitops.Options) (*capi.Manifests, error) {
+	run := &v1alpha1.RecoveryRun{}
+	if drill {
+		run.Spec.Operation = v1alpha1.OperationDrill
+	}
+	request := engine.RequestFor(plan.Spec, cmp.Or(plan.Namespace, "default"), recovery.TargetName(run, plan.Spec.Cluster.Name), "", engine.Access{})
+	if len(o.BootstrapSecrets) == 0 {
+		o.Decrypt = lint.Closed{} // the keys are in the cluster, and the checks need only names
+	}
+	rendered, err := engine.RenderCluster(ctx, snapshot, request, o)
+	if err != nil {
+		return nil, err
+	}
+	for _, src := range rendered.Objects {
+		if plan.Namespace == "" && src.Object.GetKind() == "Cluster" && src.Object.GetNamespace() != "" {
+			placed := plan.DeepCopy() // the user will apply the plan to this namespace
+			placed.Namespace = src.Object.GetNamespace()
+			return clusterPath(ctx, snapshot, placed, drill, o)
+		}
+	}
+	m, err := rendered.Parse(request)
+	if err != nil || !drill {
+		return m, err
+	}
+	return m, cmp.Or(m.OwnNames(), m.Isolated(""))
+}
+
+// cluster returns the Cluster API manifests of the plan; none without a plan.
+func (o *planOptions) cluster(ctx context.Context, t terminal, snapshot *source.Snapshot, options gitops.Options) ([]capi.Source, error) {
+	if o.plan == nil {
+		return nil, nil
+	}
+	m, err := clusterPath(ctx, snapshot, o.plan, o.drill, options)
+	if err != nil {
+		return nil, badInput(withFlag(err))
+	}
+	warn(t, m.Notes, nil)
+	return m.Sources(), nil
+}
+
+// clusterObject is a Cluster API object in the output of plan.
+type clusterObject struct {
+	Kind   string `json:"kind"`
+	Name   string `json:"name"`
+	Origin string `json:"origin"`
+}
+
+func clusterView(sources []capi.Source) (view []clusterObject) {
+	for _, src := range sources {
+		view = append(view, clusterObject{src.Object.GetKind(), src.Object.GetName(), src.From})
+	}
+	return view
+}
+
+// clusterText lists the Cluster API objects in the order of their creation.
+func clusterText(sources []capi.Source) string {
+	if len(sources) == 0 {
+		return ""
+	}
+	var b strings.Builder
+	fmt.Fprintf(&b, "on the management cluster: %s\n", text.Count(len(sources), "object"))
+	for _, o := range clusterView(sources) {
+		fmt.Fprintf(&b, "  %s %s (%s)\n", o.Kind, o.Name, o.Origin)
+	}
+	return b.String() + "\n"
+}
+
+// lintCluster returns the errors in the cluster path of a plan. What stops only drills is a warning.
+func lintCluster(ctx context.Context, snapshot *source.Snapshot, plan *v1alpha1.RecoveryPlan, o gitops.Options) (faults []lint.Fault, warnings []string) {
+	if plan == nil {
+		return nil, nil
+	}
+	m, err := clusterPath(ctx, snapshot, plan, false, o)
+	if err == nil {
+		if _, err := clusterPath(ctx, snapshot, plan, true, o); err != nil {
+			return nil, append(m.Notes, "a drill would be refused: "+err.Error())
+		}
+		return nil, m.Notes
+	}
+	if faults = lint.FaultsOf(err); len(faults) > 0 {
+		return faults, nil
+	}
+	fault := lint.Fault{File: plan.Spec.Cluster.Path, Message: err.Error()}
+	if at := position.FindStringSubmatch(fault.Message); at != nil {
+		fault.File, fault.Message = at[1], fault.Message[len(at[0]):]
+		fault.Line, _ = strconv.Atoi(at[2]) // it has only digits
+	}
+	return []lint.Fault{fault}, nil
+}
+
+// position matches the file and line at the start of an error.
+var position = regexp.MustCompile(`^(\S+):(\d+): `)

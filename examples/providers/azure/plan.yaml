@@ -1,0 +1,32 @@
+# Rebuilds the cluster "dev" on Azure. See docs/providers/azure.md.
+apiVersion: refloat.dev/v1alpha1
+kind: RecoveryPlan
+metadata: {name: dev, namespace: fleet}
+spec:
+  source:
+    url: https://git.example.com/platform/fleet.git
+    ref: {branch: main}
+  cluster:
+    name: dev
+    path: examples/providers/azure/cluster
+    variables:
+      KUBERNETES_VERSION: v1.35.8
+      AZURE_SUBSCRIPTION_ID: 00000000-0000-0000-0000-000000000000
+      AZURE_LOCATION: westeurope
+      AZURE_IDENTITY: resourceGroups/identities/providers/Microsoft.ManagedIdentity/userAssignedIdentities/cloud-provider
+    ready:
+      timeout: 30m
+      minReadyNodes: 0   # no node is Ready before the pod network is applied
+  state:
+    # Replace this with your workloads, and add the pod network, the cloud controller manager and a storage driver.
+    - path: examples/shop
+  drill:
+    patches:
+      - target: {kind: MachineDeployment}
+        patch: "spec: {replicas: 1}"
+    overrides:
+      # The cloud controller manager runs in drills with its real credentials. Check its settings first: see the guide.
+      - namespace: kube-system
+        name: "*cloud-controller-manager"
+        action: Keep
+        reason: "nodes take no pods without it, and it manages no routes"

@@ -1,0 +1,235 @@
+package capi
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net/netip"
+	"reflect"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+// claimType is what the value of a field stands for.
+type claimType int
+
+const (
+	// cloudName is a name by which a provider finds, changes and deletes an external resource.
+	cloudName claimType = iota
+	// endpoint is the address of the API server. address is any other address, range or CIDR.
+	endpoint
+	address
+	// datastore is the URL of an external database, or a Secret with it. keys is a Secret with CA keys.
+	// Messages do not quote them.
+	datastore
+	keys
+)
+
+// field is a field that only one cluster can use with a given value.
+type field struct {
+	is claimType
+	// kind is a prefix of the kinds that have the field; empty for all.
+	kind string
+	// path is the end of the field's path, without indexes.
+	path string
+	// within is a field of the spec in which the value is unique, such as a resource group. If it is
+	// unset, or differs from only, the field is harmless.
+	within, only string
+}
+
+// claim is the value of such a field.
+type claim struct {
+	is           claimType
+	src          Source
+	where, value string
+	// scope is the value of field.within.
+	scope string
+	// content is that of the Secret that value names, if the manifests have it.
+	content any
+}
+
+var (
+	// announced matches the address that kube-vip announces, in its static pod or its command line.
+	announced = regexp.MustCompile(`(?:name:\s*["']?(?:vip_)?address["']?\s*,?\s*value:\s*|--(?:address|vip)[= ]+)["']?([\w-]*[.:][\w:.-]+)`)
+	index     = regexp.MustCompile(`\[\d+\]`)
+	// plain converts the path of a variable to that of a field.
+	plain = strings.NewReplacer("[", ".", "]", "")
+)
+
+// claimsOf returns the claims of manifests, except those that contain own, the name of a drill's cluster.
+func claimsOf(sources []Source, own string) (all []claim) {
+	for _, src := range sources {
+		gvk := src.Object.GroupVersionKind()
+		for _, c := range claimsIn(src) {
+			// Templates of a ClusterClass contain only placeholders for addresses, because its patches
+			// replace them for each cluster.
+			placeholder := c.addresses() && (strings.HasSuffix(gvk.Kind, "ClusterTemplate") || loopback(c.value))
+			named := func(s Source) bool { return s.Object.GetKind() == "Secret" && s.Object.GetName() == c.value }
+			if at := slices.IndexFunc(sources, named); at >= 0 && c.is >= datastore {
+				c.content = []any{sources[at].Object.Object["data"], sources[at].Object.Object["stringData"]}
+			}
+			if ours := own != "" && c.content == nil && strings.Contains(c.scope+"/"+c.value, own); !placeholder && !ours {
+				all = append(all, c)
+			}
+		}
+	}
+	return all
+}
+
+func claimsIn(src Source) (all []claim) {
+	u := src.Object
+	find("", u.Object, func(where, _ string, value any) (string, string) {
+		if number, ok := value.(int64); ok {
+			value = strconv.FormatInt(number, 10)
+		}
+		written := text(value)
+		if found := announced.FindStringSubmatch(written); found != nil && strings.Contains(written, "kube-vip") && u.GetKind() != "Secret" {
+			all = append(all, claim{is: endpoint, src: src, where: where + " (kube-vip)", value: found[1]})
+		}
+		if written == "" || !strings.HasPrefix(where, "spec.") || strings.Contains(written, "{{") {
+			return "", ""
+		}
+		path := "." + plain.Replace(index.ReplaceAllString(where, ""))
+		for _, f := range known.claims {
+			if !strings.HasSuffix(path, "."+f.path) || !strings.HasPrefix(u.GetKind(), f.kind) {
+				continue
+			}
+			scope, _, _ := unstructured.NestedString(u.Object, strings.Split("spec."+f.within, ".")...)
+			if f.within == "" || scope != "" && cmp.Or(f.only, scope) == scope {
+				all = append(all, claim{is: f.is, src: src, where: where, value: written, scope: scope})
+			}
+		}
+		return "", ""
+	})
+	return all
+}
+
+func (c claim) addresses() bool { return c.is == endpoint || c.is == address }
+
+// overlaps reports whether two clusters with these claims would get in each other's way.
+func (c claim) overlaps(other claim) bool {
+	if c.addresses() && other.addresses() {
+		first, last := rangeOf(c.value)
+		from, to := rangeOf(other.value)
+		return strings.EqualFold(c.value, other.value) || first.IsValid() && from.IsValid() && first.Compare(to) <= 0 && from.Compare(last) <= 0
+	}
+	same := strings.EqualFold(c.scope+"/"+c.value, other.scope+"/"+other.value)
+	return c.is == other.is && (same || c.content != nil && reflect.DeepEqual(c.content, other.content))
+}
+
+// rangeOf returns the first and the last address of an address, a range or a CIDR. An address with
+// a prefix length, such as 10.0.0.5/24, is one address. The results are invalid for other texts.
+func rangeOf(written string) (first, last netip.Addr) {
+	if prefix, err := netip.ParsePrefix(written); err == nil {
+		bytes := prefix.Addr().AsSlice()
+		for bit := prefix.Bits(); bit < prefix.Addr().BitLen() && prefix == prefix.Masked(); bit++ {
+			bytes[bit/8] |= 0x80 >> (bit % 8)
+		}
+		last, _ = netip.AddrFromSlice(bytes)
+		return prefix.Addr(), last
+	}
+	from, to, _ := strings.Cut(written, "-")
+	first, _ = netip.ParseAddr(strings.TrimSpace(from))
+	last, _ = netip.ParseAddr(strings.TrimSpace(cmp.Or(to, from)))
+	return first.Unmap(), last.Unmap()
+}
+
+// endpointsOf returns the fixed addresses of the API server in manifests. own is as for claimsOf.
+func endpointsOf(sources []Source, own string) (hosts []string) {
+	for _, c := range claimsOf(sources, own) {
+		if c.is == endpoint {
+			hosts = append(hosts, c.value)
+		}
+	}
+	return hosts
+}
+
+// overlap returns an InputError for the first claim that overlaps one of another cluster.
+func overlap(ours, theirs []claim, whose string) error {
+	for _, c := range ours {
+		at := slices.IndexFunc(theirs, c.overlaps)
+		switch {
+		case at < 0:
+		case c.is >= datastore:
+			return fault(c.src, "%s gives a drill the data or the keys of %s; change or remove it in spec.drill.patches of the plan", c.where, whose)
+		case c.is == cloudName:
+			return fault(c.src, "names %s in %s, which the provider would share with %s and may delete after the drill. %s", c.value, c.where, whose, giveAnother(c.value))
+		case c.value != theirs[at].value:
+			return fault(c.src, "%s has %s, which overlaps %s of %s; give the drill free addresses in spec.drill of the plan", c.where, c.value, theirs[at].value, whose)
+		default:
+			return fault(c.src, "%s has %s, an address of %s, which a drill must not use. %s", c.where, c.value, whose, giveAnother(c.value))
+		}
+	}
+	return nil
+}
+
+func giveAnother(value string) string {
+	return fmt.Sprintf("Give the drill another one in the plan: spec.drill.patches: [{from: %q, to: ...}]", value)
+}
+
+// Unclaimed returns an InputError if a drill would use an address or a name that the live objects
+// have, which may differ from Git, or the endpoint of any other Cluster.
+func (c *Clusters) Unclaimed(ctx context.Context, m *Manifests) error {
+	ours := claimsOf(m.Sources(), m.Name)
+	if len(ours) == 0 {
+		return nil
+	}
+	live, err := c.liveClaims(ctx, m.Namespace, m.live)
+	if err != nil {
+		return err
+	}
+	taken := overlap(ours, live, "the live cluster")
+	check := func(other *clusterv1.Cluster) {
+		theirs := []claim{{is: endpoint, value: other.Spec.ControlPlaneEndpoint.Host}}
+		taken = cmp.Or(taken, overlap(ours, theirs, "Cluster "+client.ObjectKeyFromObject(other).String()))
+	}
+	if err = c.eachCluster(ctx, metav1.NamespaceAll, labels.Everything(), check); apierrors.IsForbidden(err) {
+		err = c.eachCluster(ctx, m.Namespace, labels.Everything(), check)
+	}
+	if err != nil {
+		return fmt.Errorf("list the endpoints of Clusters: %w", err)
+	}
+	return taken
+}
+
+// liveClaims returns the claims of the objects that exist for manifests.
+func (c *Clusters) liveClaims(ctx context.Context, namespace string, manifests []Source) ([]claim, error) {
+	var found []Source
+	for _, src := range manifests {
+		if !inClusterAPI(src.Object.GroupVersionKind().Group) {
+			continue
+		}
+		live := &unstructured.Unstructured{}
+		live.SetGroupVersionKind(src.Object.GroupVersionKind())
+		err := c.Reader.Get(ctx, client.ObjectKey{Namespace: namespace, Name: src.Object.GetName()}, live)
+		if unread := apierrors.IsNotFound(err) || meta.IsNoMatchError(err) || apierrors.IsForbidden(err) && isShared(src.Object); err != nil && !unread {
+			return nil, fmt.Errorf("read %s: %w", describe(src.Object), err)
+		}
+		found = append(found, Source{Object: live})
+	}
+	return claimsOf(found, ""), nil
+}
+
+// datastoreStays returns an InputError if the new cluster would start with the database of the old one.
+func (c *Clusters) datastoreStays(ctx context.Context, m *Manifests) error {
+	for _, store := range claimsOf(m.Sources(), "") {
+		if store.is != datastore {
+			continue
+		}
+		live, err := c.liveClaims(ctx, m.Namespace, []Source{store.src})
+		if err != nil || slices.ContainsFunc(live, store.overlaps) {
+			return cmp.Or(err, fault(store.src, "%s names a database that outlives the cluster, so a new cluster would not be empty; name another one", store.where))
+		}
+	}
+	return nil
+}

@@ -1,0 +1,171 @@
+package capi
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+var classKind = clusterv1.GroupVersion.WithKind("ClusterClass")
+
+// classesFree returns an error if a ClusterClass would be deleted with an incarnation although
+// another Cluster uses it. Cluster API refuses to delete such a class, so the deletion would never
+// end.
+func (c *Clusters) classesFree(ctx context.Context, line *lineage) error {
+	inc := line.inc
+	users, err := c.classUsers(ctx, inc)
+	if err != nil {
+		return err
+	}
+	for _, name := range slices.Sorted(maps.Keys(users)) {
+		class := &metav1.PartialObjectMetadata{}
+		class.SetGroupVersionKind(classKind)
+		err := c.Reader.Get(ctx, types.NamespacedName{Namespace: inc.Namespace, Name: name}, class)
+		if apierrors.IsNotFound(err) || err == nil && !belongs(class, classKind, inc, nil) {
+			continue
+		}
+		if err != nil {
+			return fmt.Errorf("read ClusterClass %s/%s: %w", inc.Namespace, name, err)
+		}
+		item := itemOf(class, classKind)
+		if item.Owned, err = line.goes(ctx, class); err != nil {
+			return err
+		}
+		if item.Goes() || item.Abandoned() {
+			return &RefusedError{Reason: "ClassInUse", Message: fmt.Sprintf("ClusterClass %s/%s would be deleted with Cluster %s, but Cluster %s uses it. Move the class out of the plan's cluster path, and release it from this Cluster",
+				inc.Namespace, name, inc, users[name])}
+		}
+	}
+	return nil
+}
+
+// classUsers returns, for each ClusterClass in the namespace of the incarnation, another Cluster
+// that uses it. It includes Clusters of other namespaces if it may list them.
+func (c *Clusters) classUsers(ctx context.Context, inc Incarnation) (map[string]string, error) {
+	users, err := c.classUsersIn(ctx, inc, metav1.NamespaceAll)
+	if apierrors.IsForbidden(err) {
+		users, err = c.classUsersIn(ctx, inc, inc.Namespace)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("list the Clusters that use a ClusterClass: %w", err)
+	}
+	return users, nil
+}
+
+func (c *Clusters) classUsersIn(ctx context.Context, inc Incarnation, namespace string) (map[string]string, error) {
+	users := map[string]string{}
+	err := c.eachCluster(ctx, namespace, labels.Everything(), func(cluster *clusterv1.Cluster) {
+		class := cluster.GetClassKey()
+		itself := cluster.Namespace == inc.Namespace && cluster.Name == inc.Name
+		if class.Namespace == inc.Namespace && !itself {
+			users[class.Name] = client.ObjectKeyFromObject(cluster).String()
+		}
+	})
+	return users, err
+}
+
+// eachCluster calls each for all selected Clusters of a namespace, or of all namespaces.
+func (c *Clusters) eachCluster(ctx context.Context, namespace string, selected labels.Selector, each func(*clusterv1.Cluster)) error {
+	for next := ""; ; {
+		page := &clusterv1.ClusterList{}
+		if err := c.Reader.List(ctx, page, client.InNamespace(namespace), client.MatchingLabelsSelector{Selector: selected}, client.Limit(listPage), client.Continue(next)); err != nil {
+			return err
+		}
+		for i := range page.Items {
+			each(&page.Items[i])
+		}
+		if next = page.Continue; next == "" {
+			return nil
+		}
+	}
+}
+
+// Leftovers returns the Contents of an incarnation whose Cluster is gone. If another Cluster uses a
+// ClusterClass among them, the item names it.
+func (c *Clusters) Leftovers(ctx context.Context, inc Incarnation) ([]Item, error) {
+	isClass := func(i Item) bool { return i.gvk.GroupKind() == classKind.GroupKind() }
+	items, err := c.Contents(ctx, inc)
+	if err != nil || !slices.ContainsFunc(items, isClass) {
+		return items, err
+	}
+	users, err := c.classUsers(ctx, inc)
+	if err != nil {
+		return nil, err
+	}
+	for i := range items {
+		if user := users[items[i].Name]; isClass(items[i]) && user != "" {
+			items[i].InUse, items[i].Message = true, "Cluster "+user+" uses it"
+		}
+	}
+	return items, nil
+}
+
+// stillMade returns an error if the Cluster could not be recreated, because its ClusterClass does
+// not exist, or if other Clusters would lose an add-on with it.
+func (c *Clusters) stillMade(ctx context.Context, m *Manifests) error {
+	if class := m.class(); class.Name != "" && !m.holds("ClusterClass", class.Name) {
+		about := &metav1.PartialObjectMetadata{}
+		about.SetGroupVersionKind(classKind)
+		err := c.Reader.Get(ctx, class, about)
+		if apierrors.IsNotFound(err) {
+			return fault(m.cluster, "uses ClusterClass %s, which does not exist; apply the class first", class)
+		}
+		if err != nil && !apierrors.IsForbidden(err) {
+			return fmt.Errorf("read ClusterClass %s: %w", class, err)
+		}
+	}
+	for _, src := range m.others {
+		if err := c.addonFree(ctx, m, src); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+var throwAway = regexp.MustCompile(`-drill-[0-9a-f]{6}$`)
+
+// ThrowAway reports whether a Cluster has the name of a drill's cluster. Such a Cluster is deleted
+// anyway.
+func ThrowAway(name string) bool { return throwAway.MatchString(name) }
+
+// addonFree returns an error if other Clusters use an add-on of the manifests. It is deleted with
+// the Cluster, and its provider then uninstalls it from all clusters.
+func (c *Clusters) addonFree(ctx context.Context, m *Manifests, src Source) error {
+	raw, selects, _ := unstructured.NestedMap(src.Object.Object, "spec", "clusterSelector")
+	if !selects || src.Object.GetKind() == "ClusterResourceSet" { // a ClusterResourceSet leaves its objects behind
+		return nil
+	}
+	selector := &metav1.LabelSelector{}
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(raw, selector); err != nil {
+		return fault(src, "spec.clusterSelector is invalid: %v", err)
+	}
+	selected, err := metav1.LabelSelectorAsSelector(selector)
+	if err != nil {
+		return fault(src, "spec.clusterSelector: %v", err)
+	}
+	user := ""
+	err = c.eachCluster(ctx, m.Namespace, selected, func(cluster *clusterv1.Cluster) {
+		if cluster.Name != m.Name && !ThrowAway(cluster.Name) && cluster.DeletionTimestamp == nil {
+			user = cluster.Name
+		}
+	})
+	if err != nil {
+		return fmt.Errorf("list the Clusters that %s selects: %w", describe(src.Object), err)
+	}
+	if user == "" {
+		return nil
+	}
+	return &RefusedError{Reason: "AddonInUse", Message: fmt.Sprintf("%s (%s) would be deleted with Cluster %s/%s, but Cluster %s uses it, too; move the add-on out of the plan's cluster path",
+		describe(src.Object), src.From, m.Namespace, m.Name, user)}
+}

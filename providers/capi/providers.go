@@ -1,0 +1,128 @@
+package capi
+
+// provider lists what the API of a provider names. Each entry was read from the provider's types and
+// controllers; docs/providers.md has the versions, too.
+type provider struct {
+	// clusterScoped kinds are shared by all clusters. So are the kinds of other API groups in external.
+	clusterScoped, external []string
+	// secretRefs are fields that name a Secret without a kind. refs name other objects without a
+	// kind; fields that end in Ref need no entry.
+	secretRefs, refs []string
+	// generated are the suffixes of Secrets that the provider creates for an object.
+	generated []string
+	// existing are fields that select existing resources, or whose names are unique only within a
+	// cluster. A drill keeps them.
+	existing []string
+	// needEndpoint are kinds that do not work without spec.controlPlaneEndpoint.
+	needEndpoint []string
+	// claims are fields whose values a drill must not have in common with the live cluster.
+	claims []field
+}
+
+var known = merge([]provider{
+	{ // Cluster API v1.14.2 and its in-cluster IPAM provider
+		clusterScoped: []string{"ExtensionConfig", "GlobalInClusterIPPool"},
+		generated:     []string{"-kubeconfig", "-ca"},
+		claims:        []field{{is: endpoint, path: "controlPlaneEndpoint.host"}, {is: address, path: "spec.addresses"}},
+	},
+	{ // AWS, commit 2cf09d785 after v2.10.0
+		clusterScoped: []string{"AWSClusterControllerIdentity", "AWSClusterRoleIdentity", "AWSClusterStaticIdentity"},
+		refs:          []string{"issuerCertificateAuthority"},
+		existing:      []string{"sshKeyName", "placementGroupName", "ipamPool", "profileName", "nodePoolName", "eksNodegroupName"},
+		claims: []field{
+			{path: "eksClusterName"}, {path: "rosaClusterName"}, {path: "s3Bucket.name"},
+			{path: "controlPlaneLoadBalancer.name"}, {path: "secondaryControlPlaneLoadBalancer.name"},
+			{kind: "AWSFargateProfile", path: "roleName"}, {kind: "ROSANetwork", path: "stackName"},
+			{kind: "ROSARoleConfig", path: "prefix"}, {kind: "ROSAControlPlane", path: "domainPrefix"},
+		},
+	},
+	{ // Azure, commit 69ec3a40a after v1.26.0
+		generated: []string{"-azure-json"},
+		existing:  []string{"peerings", "managerName", "managerResourceGroup"},
+		claims: []field{
+			{path: "apiServerLB.name", within: "resourceGroup"}, {path: "nodeOutboundLB.name", within: "resourceGroup"},
+			{path: "controlPlaneOutboundLB.name", within: "resourceGroup"},
+			{path: "securityGroup.name", within: "resourceGroup"}, {path: "routeTable.name", within: "resourceGroup"},
+			{path: "privateDNSZoneName", within: "resourceGroup"}, {path: "privateDNSZoneName", within: "networkSpec.privateDNSZoneResourceGroup"},
+			{path: "peerings.remoteVnetName", within: "networkSpec.vnet.name"},
+			{path: "nodeResourceGroupName"}, {path: "fleetsMember.name"}, {path: "publicIP.dnsName"},
+		},
+	},
+	{ // Google Cloud, commit 5e0bb3b2 after v1.12.0
+		secretRefs: []string{"credentialsRef"},
+		existing:   []string{"subnetworkRangeName", "podRangeName", "nodePoolName"},
+		claims: []field{
+			{kind: "GCPManagedControlPlane", path: "clusterName"}, {is: address, path: "internalLoadBalancer.ipAddress"},
+			{kind: "GCP", path: "subnets.description", within: "network.name"}, // it marks a subnet as the cluster's own
+		},
+	},
+	{ // vSphere, commit 111a1ba9b after v1.17.0-rc.0
+		clusterScoped: []string{"VSphereClusterIdentity", "VSphereDeploymentZone", "VSphereFailureDomain"},
+		existing:      []string{"imageName", "className", "networkName", "storagePolicyName", "templateName", "vmClassName", "hostName"},
+		needEndpoint:  []string{"VSphereCluster"},
+		claims: []field{
+			{is: endpoint, path: "controlPlaneIpAddr"}, {is: address, path: "ipAddrs"}, {is: address, path: "macAddr"}, {path: "clusterModules.moduleUUID"},
+			// The provider deletes this Secret with any cluster that names it.
+			{kind: "VSphereCluster", path: "identityRef.name", within: "identityRef.kind", only: "Secret"}, {path: "credsSecretName"},
+		},
+	},
+	{ // OpenStack, commit e52de58ab after v0.15.0-beta.0
+		clusterScoped: []string{"OpenStackClusterIdentity"}, external: []string{"Image.openstack.k-orc.cloud"},
+		secretRefs: []string{"identityRef"},
+		existing:   []string{"filter", "image", "flavor", "externalNetwork", "cloudName", "availabilityZone"},
+		claims: []field{
+			{is: endpoint, path: "apiServerFloatingIP"}, {is: endpoint, path: "apiServerFixedIP"}, {is: address, path: "floatingIP"}, {is: address, path: "fixedIP"},
+			{is: address, path: "fixedIPs.ipAddress"}, {is: address, path: "ports.macAddress"}, {is: address, path: "preAllocatedFloatingIPs"},
+		},
+	},
+	{ // Proxmox, commit 38e3ded after v0.9.0
+		secretRefs: []string{"credentialsRef"}, existing: []string{"snapName"}, needEndpoint: []string{"ProxmoxCluster"},
+		claims: []field{{is: address, path: "ipv4Config.addresses"}, {is: address, path: "ipv6Config.addresses"}},
+	},
+	{ // Hetzner, commit 1c4fe745f after v1.1.5
+		existing: []string{"sshKeys", "hcloudSSHKeyName", "hcloudControlPlaneMachineImageName", "hcloudWorkerMachineImageName"},
+		claims:   []field{{is: endpoint, path: "clusterEndpointHost"}, {kind: "HetznerBareMetalHost", path: "serverID"}},
+	},
+	{ // Metal3, commit 2f6d76b8 after v1.14.0-rc.0. The other providers for bare metal were not read.
+		external:     []string{"IPPool.ipam.metal3.io", "BareMetalHost.metal3.io"},
+		refs:         []string{"dataTemplate", "userData", "metaData", "networkData"},
+		needEndpoint: []string{"Metal3Cluster", "NutanixCluster", "TinkerbellCluster", "ByoCluster"},
+	},
+	{ // K3s, commit 7ed944f after v0.3.1, and RKE2, commit c8a3286 after v0.25.0
+		refs: []string{"resolvConf"}, generated: []string{"-token"},
+		claims: []field{
+			{is: endpoint, path: "registrationAddress"}, {is: endpoint, path: "serverConfig.advertiseAddress"},
+			{is: datastore, path: "externalDatastoreSecret.name"}, {path: "backupConfig.s3.bucket"},
+		},
+	},
+	{ // k0smotron, commit 3897bbe6 after v2.1.0
+		needEndpoint: []string{"RemoteCluster"},
+		claims: []field{
+			{is: endpoint, path: "externalAddress"}, {is: endpoint, path: "ingress.apiHost"}, {is: address, path: "ingress.konnectivityHost"},
+			{is: address, kind: "RemoteMachine", path: "address"}, {is: address, kind: "PooledRemoteMachine", path: "address"},
+			{is: datastore, path: "kine.dataSourceURL"}, {is: datastore, path: "kine.dataSourceSecretName"}, {is: datastore, path: "kine.dataSource"},
+			{is: datastore, path: "kineDataSourceURL"}, {is: datastore, path: "kineDataSourceSecretName"},
+			{path: "externalCluster.etcdPrefix"}, {path: "persistence.hostPath"}, {is: keys, path: "certificateRefs.name"},
+		},
+	},
+	{ // Kamaji, commit b26279a after v0.20.0
+		generated: []string{"-admin-kubeconfig"},
+		claims: []field{
+			{path: "dataStoreSchema"}, {path: "dataStoreUsername"}, // it deletes both with the control plane
+			{is: endpoint, path: "network.serviceAddress"}, {is: endpoint, path: "network.advertiseAddress"},
+			{is: endpoint, path: "network.ingress.hostname"}, {is: endpoint, path: "network.gateway.hostname"},
+		},
+	},
+})
+
+// merge returns one entry for all providers. The variables of a ClusterClass have the same field
+// names, and do not tell their provider.
+func merge(providers []provider) (all provider) {
+	for _, p := range providers {
+		all.clusterScoped, all.external = append(all.clusterScoped, p.clusterScoped...), append(all.external, p.external...)
+		all.secretRefs, all.refs = append(all.secretRefs, p.secretRefs...), append(all.refs, p.refs...)
+		all.generated, all.existing = append(all.generated, p.generated...), append(all.existing, p.existing...)
+		all.needEndpoint, all.claims = append(all.needEndpoint, p.needEndpoint...), append(all.claims, p.claims...)
+	}
+	return all
+}

@@ -1,0 +1,67 @@
+package controller
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/controller/work"
+	"github.com/refloat-dev/refloat/recovery/steps"
+)
+
+// busyPatience is how long a suspended owner gets to finish applying. After that, its controller is
+// down or only waits for health checks.
+const busyPatience = 30 * time.Second
+
+// suspendOwners suspends the Flux and Argo CD objects that would recreate the outgoing cluster.
+func (r *Reconciler) suspendOwners(ctx context.Context, o recovery.Observation) error {
+	inc := access.Incarnation(o.Run, o.Run.Status.Previous)
+	clusters, err := r.ClustersOf(ctx, o.Run, inc.Name)
+	if err != nil {
+		return err
+	}
+	all := slices.Clone(o.Run.Status.GitOpsOwners)
+	for i, owner := range all {
+		if !steps.ToSuspend(o.Run, owner) {
+			continue
+		}
+		ref := recovery.OwnerRef(owner)
+		busy, err := clusters.SuspendOwner(ctx, ref, inc, func(ctx context.Context) error { return r.OwnsRun(ctx, o) })
+		if err != nil {
+			return err
+		}
+		if busy && r.Clock.Since(r.work.Since(work.Key{Run: o.Run.UID, What: ref.String()})) < busyPatience {
+			return &capi.NotReadyError{Reason: "OwnerBusy", Message: ref.String() + " is suspended, but may still be applying objects"}
+		}
+		all[i].Suspended = true
+		r.event(o.Run, "OwnerSuspended", "%s is suspended, so that it does not recreate Cluster %s", ref, inc.Name)
+	}
+	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, _ time.Time) { run.Status.GitOpsOwners = all })
+}
+
+// resumeOwners resumes the owners of clusters that exist, and records the outcome for each.
+func (r *Reconciler) resumeOwners(ctx context.Context, o recovery.Observation) error {
+	all := slices.Clone(o.Run.Status.GitOpsOwners)
+	for i, owner := range all {
+		ref, reason := recovery.OwnerRef(owner), "GitOpsOwner"
+		clusters, err := r.ClustersOf(ctx, o.Run, owner.Cluster)
+		if err == nil {
+			inc := capi.Incarnation{Namespace: o.Run.Namespace, Name: owner.Cluster}
+			all[i].Outcome, err = clusters.ResumeOwner(ctx, ref, inc, func(ctx context.Context) error { return r.OwnsRun(ctx, o) })
+		}
+		if err != nil {
+			if r.Clock.Since(r.work.Since(work.Key{Run: o.Run.UID, What: "resume"})) < steps.ResumePatience {
+				return err
+			}
+			reason, all[i].Outcome = "Warning", fmt.Sprintf("may still be suspended (%s); to resume it: %s", text.Line(err.Error(), 200), ref.ResumeCommand())
+		}
+		r.event(o.Run, reason, "%s %s", ref, all[i].Outcome)
+	}
+	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, _ time.Time) { run.Status.GitOpsOwners = all })
+}

@@ -1,0 +1,63 @@
+package preflight
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/owners"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
+)
+
+// mostOwners is the limit of status.gitOpsOwners.
+const mostOwners = 16
+
+// findOwners finds the Flux and Argo CD objects that the run has to suspend, and those that an
+// earlier run left suspended for the cluster that this one creates.
+func (c *Checker) findOwners(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+	if err := c.ownersOfPrevious(ctx, run, f); err != nil {
+		return err
+	}
+	name := f.Manifests.Cluster.Name
+	clusters, err := c.ClustersOf(ctx, run, name)
+	if err != nil {
+		return err
+	}
+	found, err := clusters.SuspendedOwners(ctx, capi.Incarnation{Namespace: run.Namespace, Name: name})
+	return cmp.Or(err, f.addOwners(name, found))
+}
+
+func (c *Checker) ownersOfPrevious(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+	if f.Previous == nil || f.Previous.UID == "" || !recovery.DeletesPrevious(run) {
+		return nil
+	}
+	clusters, err := c.ClustersOf(ctx, run, f.Previous.Name)
+	if capi.Silent(err) && recovery.FailsOver(run) {
+		return nil // the fence decides about a management cluster that was lost meanwhile
+	}
+	if err != nil {
+		return err
+	}
+	m := f.Manifests.Cluster
+	if recovery.FailsOver(run) {
+		m = nil // they are those of the incoming cluster
+	}
+	found, notes, err := clusters.Owners(ctx, access.Incarnation(run, f.Previous), m)
+	f.Notes = append(f.Notes, notes...)
+	return cmp.Or(err, f.addOwners(f.Previous.Name, found))
+}
+
+func (f *Findings) addOwners(cluster string, found []owners.Ref) error {
+	for _, ref := range found {
+		if !slices.ContainsFunc(f.Owners, func(o v1alpha1.GitOpsOwner) bool { return o.Cluster == cluster && recovery.OwnerRef(o) == ref }) {
+			f.Owners = append(f.Owners, v1alpha1.GitOpsOwner{Cluster: cluster, Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name})
+		}
+	}
+	if len(f.Owners) > mostOwners {
+		return recovery.Faultf(capi.ReasonGitOpsOwner, "%d Flux or Argo CD objects apply the manifests of Cluster %s (limit %d); use one for each cluster", len(f.Owners), cluster, mostOwners)
+	}
+	return nil
+}

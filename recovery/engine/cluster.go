@@ -1,0 +1,107 @@
+package engine
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/manifests/render"
+	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/providers/capi"
+)
+
+// ClusterPath has the rendered Cluster API manifests of a plan.
+type ClusterPath struct {
+	// Objects are for the cluster of the request. For a drill, Live are those of the plan's cluster.
+	Objects, Live      []capi.Source
+	digest, liveDigest string
+}
+
+// RenderCluster renders the cluster path. For a drill, it uses the plan's variables and patches for drills.
+func RenderCluster(ctx context.Context, snapshot *source.Snapshot, request RenderRequest, o gitops.Options) (*ClusterPath, error) {
+	o.Unescape = len(request.Variables) > 0 // the path is a template, not the output of one
+	live, digest, err := renderDirectory(ctx, snapshot, request.ClusterPath, request.variables(cmp.Or(request.PlannedName, request.ClusterName)), o)
+	if err != nil {
+		return nil, err
+	}
+	out := &ClusterPath{Objects: live, digest: digest, liveDigest: digest}
+	if !request.drills() {
+		return out, nil
+	}
+	variables := request.variables(request.ClusterName, request.ForDrill.Variables)
+	if out.Objects, out.digest, err = renderDirectory(ctx, snapshot, request.ClusterPath, variables, o); err != nil {
+		return nil, err
+	}
+	out.Live = live
+	for i, p := range request.ForDrill.Patches {
+		if err := request.patch(p, variables).Apply(out.Objects); err != nil {
+			return nil, &capi.InputError{From: request.ClusterPath, Problem: fmt.Sprintf("spec.drill.patches[%d] of the plan %v", i, err)}
+		}
+	}
+	return out, nil
+}
+
+// Parse checks the objects. Those of a drill may use the plan's name or ${CLUSTER_NAME}, and are
+// renamed, so that no object has the name of a live one.
+func (c *ClusterPath) Parse(request RenderRequest) (*capi.Manifests, error) {
+	m, err := capi.Parse(c.Objects, request.ClusterName, request.Namespace)
+	if !request.drills() {
+		return m, err
+	}
+	if _, misnamed := errors.AsType[*capi.NameError](err); misnamed {
+		m, err = capi.Parse(c.Objects, request.PlannedName, request.Namespace)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return m.Rename(request.ClusterName, c.Live...), nil
+}
+
+func (r RenderRequest) drills() bool { return r.PlannedName != "" && r.PlannedName != r.ClusterName }
+
+// variables returns the variables for a cluster. Values can use ${CLUSTER_NAME} and ${NAMESPACE}.
+func (r RenderRequest) variables(cluster string, more ...map[string]string) map[string]string {
+	builtIn := map[string]string{"CLUSTER_NAME": cluster, "NAMESPACE": r.Namespace}
+	all := map[string]string{}
+	for _, values := range append([]map[string]string{r.Variables}, more...) {
+		for name, value := range values {
+			all[name] = render.Substitute(value, builtIn).(string)
+		}
+	}
+	maps.Copy(all, builtIn)
+	return all
+}
+
+func (r RenderRequest) patch(p v1alpha1.DrillPatch, variables map[string]string) capi.Patch {
+	return capi.Patch{
+		From: p.From, To: render.Substitute(p.To, variables).(string), Text: render.Substitute(p.Patch, variables).(string),
+		Selects: func(u *unstructured.Unstructured) bool {
+			id := manifests.Object{Unstructured: u}.ID()
+			id.Name = strings.ReplaceAll(id.Name, r.ClusterName, r.PlannedName)
+			return p.Target == nil || manifests.Pattern(*p.Target).Matches(id)
+		},
+	}
+}
+
+// renderDirectory renders objects for the management cluster, and returns their digest.
+func renderDirectory(ctx context.Context, snapshot *source.Snapshot, path string, variables map[string]string, o gitops.Options) ([]capi.Source, string, error) {
+	o.Variables, o.DefaultNamespace, o.PathNamespaces = variables, variables["NAMESPACE"], nil
+	o.Helm.Pins, o.Helm.Frozen = nil, nil // they are those of the workloads
+	result, err := gitops.RenderDirectory(ctx, snapshot, path, variables["CLUSTER_NAME"], o)
+	if err != nil {
+		return nil, "", err
+	}
+	var out []capi.Source
+	for _, each := range result.Objects {
+		out = append(out, capi.Source{Object: each.Unstructured, From: each.Origin.String()})
+	}
+	return out, result.Digest, capi.UnsetVariables(out, variables)
+}

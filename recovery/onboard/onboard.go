@@ -1,0 +1,227 @@
+// Package onboard drafts a RecoveryPlan for an existing Cluster, and finds what is missing before
+// Refloat can rebuild it.
+package onboard
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io/fs"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+	"sync"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/utils/clock"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/manifests/lint"
+	"github.com/refloat-dev/refloat/manifests/render"
+	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery/detection/probe"
+	"github.com/refloat-dev/refloat/recovery/engine"
+)
+
+// Options replace what Refloat finds in Flux and Argo CD objects. Paths can use ${CLUSTER_NAME}.
+type Options struct {
+	URL, Branch, Path string
+	State             []string
+}
+
+// Draft is a plan for an existing Cluster.
+type Draft struct {
+	Plan *v1alpha1.RecoveryPlan
+	// Missing lists what a user has to do first, and Notes what else the user should know.
+	Missing, Notes []string
+}
+
+func (d *Draft) lacks(format string, args ...any) {
+	d.Missing = append(d.Missing, fmt.Sprintf(format, args...))
+}
+
+// YAML returns the plan without empty fields.
+func (d *Draft) YAML() ([]byte, error) {
+	spec := d.Plan.Spec
+	cluster := map[string]any{"name": spec.Cluster.Name, "path": spec.Cluster.Path}
+	if len(spec.Cluster.Variables) > 0 {
+		cluster["variables"] = spec.Cluster.Variables
+	}
+	return yaml.Marshal(map[string]any{
+		"apiVersion": v1alpha1.GroupVersion.String(), "kind": "RecoveryPlan",
+		"metadata": map[string]any{"name": d.Plan.Name, "namespace": d.Plan.Namespace},
+		"spec":     map[string]any{"source": spec.Source, "cluster": cluster, "state": append([]v1alpha1.StatePath{}, spec.State...)},
+	})
+}
+
+// Importer drafts plans for the Clusters of one namespace, with the rights of the user.
+type Importer struct {
+	client    client.Client
+	clusters  *capi.Clusters
+	namespace string
+	options   Options
+	// fetched has each revision once, because a fleet often has one repository.
+	fetched map[string]func() (*source.Snapshot, error)
+}
+
+// New returns an Importer.
+func New(c client.Client, namespace string, o Options) *Importer {
+	return &Importer{
+		client: c, namespace: namespace, options: o, fetched: map[string]func() (*source.Snapshot, error){},
+		clusters: &capi.Clusters{Client: c, Reader: c, Clock: clock.RealClock{}, Records: probe.Records(c)},
+	}
+}
+
+// WithoutPlan returns the Clusters that no plan names, except those of drills.
+func (i *Importer) WithoutPlan(ctx context.Context) (names []string, err error) {
+	plans, clusters := &v1alpha1.RecoveryPlanList{}, &clusterv1.ClusterList{}
+	if err := i.client.List(ctx, plans, client.InNamespace(i.namespace)); err != nil && !meta.IsNoMatchError(err) {
+		return nil, err
+	}
+	err = i.client.List(ctx, clusters, client.InNamespace(i.namespace))
+	for _, cluster := range clusters.Items {
+		planned := slices.ContainsFunc(plans.Items, func(p v1alpha1.RecoveryPlan) bool { return p.Spec.Cluster.Name == cluster.Name })
+		if !planned && !capi.ThrowAway(cluster.Name) && cluster.DeletionTimestamp == nil {
+			names = append(names, cluster.Name)
+		}
+	}
+	return names, err
+}
+
+// Import drafts the plan for a Cluster. With adopt, it allows Refloat to delete the Cluster if
+// nothing else is missing. A Cluster that does not exist is a capi.NotFoundError.
+func (i *Importer) Import(ctx context.Context, name string, adopt bool) (*Draft, error) {
+	obs, err := i.clusters.Observe(ctx, i.namespace, name)
+	if err != nil || !obs.Exists {
+		return nil, cmp.Or[error](err, &capi.NotFoundError{Namespace: i.namespace, Name: name})
+	}
+	d := &Draft{Plan: &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: i.namespace, Name: name}}}
+	d.Plan.Spec.Cluster.Name = name
+	if err := i.fromOwner(ctx, d, obs); err != nil {
+		d.Notes = append(d.Notes, err.Error())
+	}
+	i.fromOptions(&d.Plan.Spec)
+	i.findState(ctx, d, obs)
+	i.check(ctx, d, obs)
+	switch {
+	case obs.Foreign == nil:
+	case adopt && len(d.Missing) == 0:
+		d.Notes = append(d.Notes, "adopted: runs of the plan may delete this Cluster")
+		return d, i.clusters.AllowDeletion(ctx, obs.Incarnation)
+	default:
+		d.lacks("Allow Refloat to delete the Cluster: use --adopt when nothing else is missing, or run: %s", obs.Foreign.Adopt)
+	}
+	return d, nil
+}
+
+func (i *Importer) fromOptions(spec *v1alpha1.RecoveryPlanSpec) {
+	named := strings.NewReplacer("${CLUSTER_NAME}", spec.Cluster.Name, "${NAMESPACE}", i.namespace).Replace
+	spec.Source.URL, spec.Cluster.Path = cmp.Or(i.options.URL, spec.Source.URL), cmp.Or(named(i.options.Path), spec.Cluster.Path)
+	if i.options.Branch != "" {
+		spec.Source.Ref = v1alpha1.GitRef{Branch: i.options.Branch}
+	}
+	for _, path := range i.options.State {
+		spec.State = append(spec.State, v1alpha1.StatePath{Path: named(path)})
+	}
+}
+
+// check makes the checks of a preflight that are about the Cluster API objects.
+func (i *Importer) check(ctx context.Context, d *Draft, obs capi.Observation) {
+	m := i.render(ctx, d)
+	if len(d.Plan.Spec.State) == 0 {
+		d.lacks("Name the directories with the workloads: --state DIR")
+	}
+	if obs.Paused {
+		d.lacks("Unpause the Cluster; Cluster API does not delete paused Clusters")
+	}
+	found, notes, err := i.clusters.Owners(ctx, obs.Incarnation, m)
+	for _, owner := range found {
+		notes = append(notes, fmt.Sprintf("Refloat suspends %s while the cluster is deleted. That needs the rights in deploy/gitops", owner))
+	}
+	d.Notes = append(d.Notes, notes...)
+	errs := []error{err, i.clusters.RefuseHome(ctx, obs.Incarnation)}
+	if m != nil {
+		absent, err := i.clusters.NotInPath(ctx, m)
+		for _, object := range absent {
+			d.lacks("Add %s to %s; a rebuilt cluster would not have it", object, d.Plan.Spec.Cluster.Path)
+		}
+		errs, d.Notes = append(errs, err, cmp.Or(i.clusters.Preflight(ctx, m), i.clusters.Obstacles(ctx, m))), append(d.Notes, m.Notes...)
+	}
+	for _, err := range errs {
+		if err != nil {
+			d.lacks("%v", err)
+		}
+	}
+}
+
+// render returns the manifests in the cluster path; nil if they cannot be read.
+func (i *Importer) render(ctx context.Context, d *Draft) *capi.Manifests {
+	spec := &d.Plan.Spec
+	if spec.Source.URL == "" || spec.Cluster.Path == "" {
+		d.lacks("Commit the Cluster API manifests of the cluster, and name them: --git URL --path DIR")
+		return nil
+	}
+	snapshot, err := i.fetch(ctx, spec.Source)
+	if err != nil {
+		d.lacks("The manifests were not checked: %v. Apply the plan and run refloat check", err)
+		return nil
+	}
+	// One Kustomization often applies a directory with a subdirectory for each cluster.
+	if own := path.Join(spec.Cluster.Path, spec.Cluster.Name); i.options.Path == "" && exists(snapshot, own) {
+		spec.Cluster.Path = own
+	}
+	for _, state := range spec.State {
+		if !exists(snapshot, state.Path) {
+			d.lacks("The repository has no directory %s; name the workloads with --state DIR", state.Path)
+		}
+	}
+	request := engine.RequestFor(*spec, i.namespace, spec.Cluster.Name, "", engine.Access{})
+	rendered, err := engine.RenderCluster(ctx, snapshot, request, gitops.Options{Options: render.Options{Decrypt: withoutKeys{draft: d}}})
+	var m *capi.Manifests
+	if err == nil {
+		m, err = rendered.Parse(request)
+	}
+	if err != nil {
+		d.lacks("%v", err)
+	}
+	return m
+}
+
+func exists(snapshot *source.Snapshot, dir string) bool {
+	_, err := fs.Stat(snapshot.FS, path.Clean("./"+dir))
+	return err == nil
+}
+
+func (i *Importer) fetch(ctx context.Context, src v1alpha1.GitSource) (*source.Snapshot, error) {
+	key := fmt.Sprint(src.URL, src.Ref)
+	if i.fetched[key] == nil {
+		i.fetched[key] = sync.OnceValues(func() (*source.Snapshot, error) {
+			return source.Fetch(ctx, source.Options{URL: src.URL, Branch: src.Ref.Branch, Tag: src.Ref.Tag, SemVer: src.Ref.SemVer, Commit: src.Ref.Commit})
+		})
+	}
+	return i.fetched[key]()
+}
+
+// withoutKeys empties encrypted Secrets, so that the other checks can run.
+type withoutKeys struct {
+	lint.Closed
+	draft *Draft
+}
+
+// Object implements render.Decrypter.
+func (w withoutKeys) Object(u *unstructured.Unstructured) (bool, error) {
+	if !render.Sealed(u.Object) {
+		return false, nil
+	}
+	w.draft.lacks("Secret %s is encrypted; add the Secret with the SOPS key to spec.bootstrapSecrets of the plan", u.GetName())
+	maps.DeleteFunc(u.Object, func(field string, _ any) bool { return field != "apiVersion" && field != "kind" && field != "metadata" })
+	return true, nil
+}
