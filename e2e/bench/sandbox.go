@@ -85,7 +85,7 @@ func (s *sandbox) drill(ctx context.Context, name string, objects []manifests.Ob
 // plan commits the objects to a new repository and writes a plan for it.
 func (s *sandbox) plan(ctx context.Context, name string, objects []manifests.Object) (string, error) {
 	repository := filepath.Join(s.work, name)
-	if err := s.writeRepository(ctx, repository, objects); err != nil {
+	if err := writeRepository(ctx, repository, s.example, objects); err != nil {
 		return "", err
 	}
 	plan := filepath.Join(s.work, name+".yaml")
@@ -102,8 +102,8 @@ spec:
 	return plan, os.WriteFile(plan, []byte(content), 0o600)
 }
 
-func (s *sandbox) writeRepository(ctx context.Context, dir string, objects []manifests.Object) error {
-	cluster, err := os.ReadFile(filepath.Join("..", "..", "examples", s.example, "cluster.yaml"))
+func writeRepository(ctx context.Context, dir, example string, objects []manifests.Object) error {
+	cluster, err := os.ReadFile(filepath.Join("..", "..", "examples", example, "cluster.yaml"))
 	if err != nil {
 		return err
 	}

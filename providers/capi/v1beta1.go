@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"slices"
+	"strings"
 	"sync/atomic"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -170,4 +172,23 @@ func (s anyStatus) Patch(ctx context.Context, o client.Object, patch client.Patc
 		return err
 	}
 	return convert(s.SubResourceWriter.Patch(ctx, old, client.RawPatch(types.MergePatchType, data), options...), old, o)
+}
+
+// convertReferences converts the references of a v1beta2 object that still have the format of
+// v1beta1, and returns a note for each.
+func convertReferences(src Source) (notes []string) {
+	gvk := src.Object.GroupVersionKind()
+	if gvk.Version != clusterv1.GroupVersion.Version || gvk.Group != clusterv1.GroupVersion.Group && gvk.Kind != "KubeadmControlPlane" {
+		return nil
+	}
+	find("spec", src.Object.Object["spec"], func(path, field string, value any) (string, string) {
+		ref, _ := value.(map[string]any)
+		if slices.Contains([]string{"infrastructureRef", "controlPlaneRef", "configRef"}, field) && ref["apiVersion"] != nil && !strings.Contains(path, "[") {
+			ref["apiGroup"], _ = groupOf(ref)
+			delete(ref, "apiVersion")
+			notes = append(notes, fault(src, "%s has apiVersion, but v1beta2 needs apiGroup. Refloat converts it; kubectl and Flux do not", path).Error())
+		}
+		return "", ""
+	})
+	return notes
 }

@@ -3,6 +3,8 @@ package capi_test
 import (
 	"context"
 	"errors"
+	"fmt"
+	"strings"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
@@ -60,5 +62,17 @@ func TestOnlyV1beta1IsServed(t *testing.T) {
 	must(clusters.Obstacles(t.Context(), m), clusters.Delete(t.Context(), inc, capi.Stamp{Run: "run-2", Epoch: 1}))
 	if obs, err = clusters.Observe(t.Context(), "default", "old"); err != nil || obs.Exists {
 		t.Errorf("after the deletion: %+v, %v", obs, err)
+	}
+}
+
+func TestReferencesOfV1beta1AreConverted(t *testing.T) {
+	for version, want := range map[string]string{"v1beta1": "map[apiVersion:example.com/v1 kind", "v1beta2": "map[apiGroup:example.com kind"} {
+		m, err := capi.Parse(decode(t, "{apiVersion: cluster.x-k8s.io/"+version+", kind: Cluster, metadata: {name: a}, spec: {infrastructureRef: {apiVersion: example.com/v1, kind: A, name: a}}}"), "a", "fleet")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := fmt.Sprint(m.Sources()[0].Object); !strings.Contains(got, want) {
+			t.Errorf("%s: %s", version, got)
+		}
 	}
 }
