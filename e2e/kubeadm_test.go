@@ -141,6 +141,9 @@ func TestImportOfAnExistingCluster(t *testing.T) {
 	command := []string{"import", "cluster", name, "--git", "file://" + repo.dir, "--path", "cluster", "--state", "state", "--adopt"}
 	box.run(t, command...).says(t, 0, "Add MachineDeployment imported-workers", "refers to KubeadmControlPlane imported, which would be deleted", "kubectl annotate")
 
+	repo.commit(t, map[string]string{"cluster/cluster.yaml": example(t, "kubeadm") + "\n---\n" + documents[len(documents)-1]})
+	box.run(t, command...).says(t, 0, "refers to ConfigMap imported-network, which would be deleted")
+
 	repo.commit(t, map[string]string{"cluster/cluster.yaml": whole})
 	imported := box.must(t, command...)
 	imported.says(t, 0, "✔ "+name)

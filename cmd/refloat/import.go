@@ -30,7 +30,7 @@ paths from there. Paths can use ${CLUSTER_NAME}. Nothing is changed without --ad
   refloat import cluster --all -n fleet --git https://git.example.com/fleet.git --path 'clusters/${CLUSTER_NAME}' --state apps`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) > 1 || o.all == (len(args) == 1) {
-				return usageError("give the name of one Cluster, or --all for the whole namespace")
+				return usageError("import cluster needs the name of one Cluster, or --all")
 			}
 			return nil
 		},

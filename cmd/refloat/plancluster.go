@@ -87,7 +87,7 @@ func clusterText(sources []capi.Source) string {
 	return b.String() + "\n"
 }
 
-// lintCluster returns the errors in the cluster path of a plan. What stops only drills is a warning.
+// lintCluster returns the errors in the cluster path of a plan. Errors that affect only drills are warnings.
 func lintCluster(ctx context.Context, snapshot *source.Snapshot, plan *v1alpha1.RecoveryPlan, o gitops.Options) (faults []lint.Fault, warnings []string) {
 	if plan == nil {
 		return nil, nil

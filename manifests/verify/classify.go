@@ -210,7 +210,7 @@ var accesses = map[string]bool{
 func classify(s stray, known, wanted map[manifests.ID]bool) (Class, string) {
 	switch {
 	case wanted[s.id]:
-		return Expected, "expected by the caller"
+		return Expected, "a bootstrap Secret or an add-on"
 	case s.labels[manifests.BootstrapSecretLabel] != "":
 		return Expected, BootstrapSecretByLabel
 	case s.labels[manifests.AccessLabel] != "" && accesses[s.id.GroupKind().String()]:

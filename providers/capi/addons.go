@@ -5,38 +5,72 @@ import (
 	"encoding/base64"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime"
 	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
+	addonsv1 "sigs.k8s.io/cluster-api/api/addons/v1beta2"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// AddOns returns the objects that ClusterResourceSets applied to a cluster. Cluster API applies them
-// to the next one, too. Resources that are missing, invalid or forbidden add nothing.
-func (c *Clusters) AddOns(ctx context.Context, inc Incarnation) (objects []*unstructured.Unstructured, err error) {
+const resourceSetKind = "ClusterResourceSet"
+
+// AddOns returns the objects that ClusterResourceSets applied to a cluster, and that they will apply
+// to the next one, which has the manifests m. Resources that are missing, invalid or forbidden add nothing.
+func (c *Clusters) AddOns(ctx context.Context, inc Incarnation, m *Manifests) (objects []*unstructured.Unstructured, err error) {
 	read := func(apiVersion, kind, name string) map[string]any {
+		if at := slices.IndexFunc(m.others, func(s Source) bool { return s.Object.GetKind() == kind && s.Object.GetName() == name }); at >= 0 {
+			return m.others[at].Object.Object
+		}
 		u := &unstructured.Unstructured{Object: map[string]any{"apiVersion": apiVersion, "kind": kind}}
 		failed := c.Reader.Get(ctx, client.ObjectKey{Namespace: inc.Namespace, Name: name}, u)
 		if client.IgnoreNotFound(failed) != nil && !meta.IsNoMatchError(failed) && !apierrors.IsForbidden(failed) {
 			err = fmt.Errorf("read %s %s/%s: %w", kind, inc.Namespace, name, failed)
 		}
+		if u.GetLabels()[LabelCluster] == inc.Name {
+			return nil // it is deleted with the cluster, and no longer in Git
+		}
 		return u.Object
 	}
-	binding := read("addons."+servedVersion(c.Client.RESTMapper()).String(), "ClusterResourceSetBinding", inc.Name)
-	find("spec", binding["spec"], func(_, _ string, value any) (string, string) {
-		resource, _ := value.(map[string]any)
-		if kind := text(resource["kind"]); kind == "Secret" || kind == "ConfigMap" {
-			data, _ := read("v1", kind, text(resource["name"]))["data"].(map[string]any)
-			for _, content := range data {
-				objects = append(objects, objectsIn(text(content), kind == "Secret")...)
+	version := "addons." + servedVersion(c.Client.RESTMapper()).String()
+	bindings, _, _ := unstructured.NestedSlice(read(version, resourceSetKind+"Binding", inc.Name), "spec", "bindings")
+	for _, each := range bindings {
+		binding, _ := each.(map[string]any)
+		for _, ref := range m.resourcesOf(read(version, resourceSetKind, text(binding["clusterResourceSetName"]))) {
+			resource := read("v1", ref.Kind, ref.Name)
+			for _, field := range []string{"data", "stringData"} {
+				data, _ := resource[field].(map[string]any)
+				for _, content := range data {
+					objects = append(objects, objectsIn(text(content), ref.Kind == "Secret" && field == "data")...)
+				}
 			}
 		}
-		return "", ""
-	})
+	}
 	return objects, err
+}
+
+// resourcesOf returns the resources of a ClusterResourceSet if it selects the Cluster of the manifests.
+func (m *Manifests) resourcesOf(raw map[string]any) []addonsv1.ResourceRef {
+	set := &addonsv1.ClusterResourceSet{}
+	if runtime.DefaultUnstructuredConverter.FromUnstructured(map[string]any{"spec": raw["spec"]}, set) != nil {
+		return nil
+	}
+	selector, err := metav1.LabelSelectorAsSelector(&set.Spec.ClusterSelector)
+	all := labels.Merge(m.cluster.Object.GetLabels(), labels.Set{LabelCluster: m.Name})
+	if m.class().Name != "" { // Cluster API labels only Clusters with a class
+		all[clusterv1.ClusterNameLabel], all[clusterv1.ClusterTopologyOwnedLabel] = m.Name, ""
+	}
+	if err != nil || selector.Empty() || !selector.Matches(all) {
+		return nil
+	}
+	return set.Spec.Resources
 }
 
 // objectsIn returns the objects in YAML documents or a JSON list, up to the first error.

@@ -17,6 +17,10 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi/owners"
 )
 
+// ReasonObjectInUse is the reason of a RefusedError if an object that has to stay would be deleted
+// with the Cluster.
+const ReasonObjectInUse = "ObjectInUse"
+
 // Adopt makes a Cluster the owner of the objects in its cluster path that a user or a GitOps tool
 // created, so that they are deleted with it. Call it right before the deletion. Its errors are those
 // of Obstacles.
@@ -56,19 +60,53 @@ func (c *Clusters) toAdopt(ctx context.Context, m *Manifests, obs Observation) (
 			sources, staying = append(sources, src), append(staying, live)
 		}
 	}
-	for _, live := range staying {
-		goes, err := after.goes(ctx, live)
-		switch stamp, _ := stampOf(live.Annotations); {
-		case err != nil:
+	for i, live := range staying {
+		if err := adoptable(ctx, sources[i], live, obs, after); err != nil {
 			return nil, err
-		case !comesWith(live, obs) || len(live.OwnerReferences) > 0 && !goes:
-			return nil, &ForeignError{Object: describe(live), Run: stamp.Run}
 		}
 	}
-	if err := c.unusedByOthers(ctx, sources, after); err != nil {
+	if err := cmp.Or(c.complete(ctx, m, obs, after), c.unusedByOthers(ctx, sources, after)); err != nil {
 		return nil, err
 	}
 	return sources, nil
+}
+
+// adoptable returns an error if Refloat may not delete a live object with the Cluster.
+func adoptable(ctx context.Context, src Source, live *metav1.PartialObjectMetadata, obs Observation, after *lineage) error {
+	goes, err := after.goes(ctx, live)
+	switch stamp, _ := stampOf(live.Annotations); {
+	case err != nil:
+		return err
+	case !comesWith(live, obs) || len(live.OwnerReferences) > 0 && !goes:
+		return &ForeignError{Object: describe(live), Run: stamp.Run}
+	case appliedByAnother(live, obs):
+		return inUse(src, obs.Name, owners.Of(live).String()+" applies it")
+	case owners.Protected(live) && src.Object.GetAnnotations()[AnnotationShared] != "false":
+		return &RefusedError{Reason: ReasonObjectInUse, Message: fmt.Sprintf(`%s (%s) is protected from pruning. To keep it, %s; to delete it with the Cluster, use "false"`,
+			describe(live), src.From, markShared)}
+	}
+	return nil
+}
+
+// appliedByAnother reports whether an object has another GitOps owner than the Cluster.
+func appliedByAnother(live *metav1.PartialObjectMetadata, obs Observation) bool {
+	owner := owners.Of(live)
+	return owner != (owners.Ref{}) && owner != obs.Owner
+}
+
+func inUse(src Source, cluster, because string) error {
+	return &RefusedError{Reason: ReasonObjectInUse, Message: fmt.Sprintf("%s (%s) would be deleted with Cluster %s, but %s; %s", describe(src.Object), src.From, cluster, because, markShared)}
+}
+
+// UnusedBy returns a RefusedError if the spec of an object, such as a plan, names a Secret that is
+// deleted with the cluster.
+func (m *Manifests) UnusedBy(user string, object map[string]any) error {
+	for _, src := range m.others {
+		if src.Object.GetKind() == "Secret" && refersTo(&unstructured.Unstructured{Object: object}, "Secret", src.Object.GetName()) {
+			return inUse(src, m.Name, user+" uses it")
+		}
+	}
+	return nil
 }
 
 // comesWith reports whether the permission to delete a Cluster includes an object of its cluster
@@ -86,16 +124,13 @@ func (c *Clusters) unusedByOthers(ctx context.Context, adopted []Source, after *
 	if len(adopted) == 0 {
 		return nil
 	}
-	inUse := func(src Source, user string) error {
-		return &RefusedError{Reason: "ObjectInUse", Message: fmt.Sprintf("%s (%s) would be deleted with Cluster %s, but %s uses it; %s", describe(src.Object), src.From, after.inc, user, markShared)}
-	}
 	users, err := c.classUsers(ctx, after.inc)
 	if err != nil {
 		return err
 	}
 	for _, src := range adopted {
 		if user := users[src.Object.GetName()]; user != "" && src.Object.GetKind() == classKind.Kind {
-			return inUse(src, "Cluster "+user)
+			return inUse(src, after.inc.Name, "Cluster "+user+" uses it")
 		}
 	}
 	return c.eachObject(ctx, after.inc.Namespace, func(u *unstructured.Unstructured) error {
@@ -108,7 +143,7 @@ func (c *Clusters) unusedByOthers(ctx context.Context, adopted []Source, after *
 		if goes, err := after.allGo(ctx, u.GetOwnerReferences(), 0); err != nil || of == after.inc.Name || of == "" && goes {
 			return err
 		}
-		return inUse(adopted[at], describe(u))
+		return inUse(adopted[at], after.inc.Name, describe(u)+" uses it")
 	})
 }
 
@@ -137,7 +172,10 @@ func (c *Clusters) eachObject(ctx context.Context, namespace string, each func(*
 
 // complete returns an InputError if the manifests refer to an object that is not among them and
 // would be deleted with the Cluster. The new cluster would wait for it forever.
-func (c *Clusters) complete(ctx context.Context, m *Manifests, line *lineage) error {
+func (c *Clusters) complete(ctx context.Context, m *Manifests, obs Observation, after *lineage) error {
+	if !obs.Exists {
+		return nil
+	}
 	for _, src := range m.Sources() {
 		for _, key := range m.neededBy(src) {
 			mapping, err := c.Client.RESTMapper().RESTMapping(key.GroupKind)
@@ -153,22 +191,33 @@ func (c *Clusters) complete(ctx context.Context, m *Manifests, line *lineage) er
 			if client.IgnoreNotFound(err) != nil && !apierrors.IsForbidden(err) {
 				return fmt.Errorf("look for %s %s: %w", key.Kind, key.Name, err)
 			}
-			if goes, err := line.goes(ctx, live); err != nil || goes {
-				return cmp.Or(err, fault(src, "refers to %s %s, which would be deleted with the Cluster and is not in the cluster path; add it there", key.Kind, key.Name))
+			switch goes, err := after.goes(ctx, live); {
+			case err != nil:
+				return err
+			case appliedByAnother(live, obs) && live.Labels[clusterv1.ClusterNameLabel] == "": // its owner recreates it
+			case goes:
+				return fault(src, "refers to %s %s, which would be deleted with the Cluster and is not in the cluster path; add it there", key.Kind, key.Name)
+			case ownedOnlyBy(live, clusterv1.ClusterKind, src.Object.GetKind()):
+				return fault(src, "refers to %s %s, which would be deleted with the last cluster that uses it. Add it to the cluster path, and %s", key.Kind, key.Name, markShared)
 			}
 		}
 	}
 	return nil
 }
 
-// neededBy returns the Cluster API objects and credentials that an object refers to and that are not
+func ownedOnlyBy(live *metav1.PartialObjectMetadata, kinds ...string) bool {
+	return len(live.OwnerReferences) > 0 && !slices.ContainsFunc(live.OwnerReferences, func(o metav1.OwnerReference) bool { return !slices.Contains(kinds, o.Kind) })
+}
+
+// neededBy returns the Cluster API objects, add-ons and credentials that an object refers to and that are not
 // in the manifests. Providers generate other Secrets themselves.
 func (m *Manifests) neededBy(src Source) (keys []objectKey) {
 	find("spec", src.Object.Object["spec"], func(_, field string, value any) (string, string) {
 		ref, _ := value.(map[string]any)
 		group, _ := groupOf(ref)
 		key := objectKey{schema.GroupKind{Group: group, Kind: cmp.Or(text(ref["kind"]), kindOfField(field))}, text(ref["name"])}
-		wanted := inClusterAPI(group) && key.Kind != "Cluster" || key.Kind == "Secret" && slices.Contains(known.secretRefs, field)
+		wanted := inClusterAPI(group) && key.Kind != "Cluster" || key.Kind == "Secret" && slices.Contains(known.secretRefs, field) ||
+			key.Kind != "" && src.Object.GetKind() == resourceSetKind
 		if wanted && key.Name != "" && cmp.Or(text(ref["namespace"]), m.Namespace) == m.Namespace && !m.holds(key.Kind, key.Name) {
 			keys = append(keys, key)
 		}

@@ -24,12 +24,16 @@ func TestAdoption(t *testing.T) {
 		inGit, live, and string
 		want             string
 	}{
-		"with the Cluster":       {adopted: true, want: "owners: 1"},
-		"not without permission": {want: "was not created by Refloat"},
-		"not of another cluster": {adopted: true, live: ", labels: {cluster.x-k8s.io/cluster-name: prod}", want: "was not created by Refloat"},
-		"not with another owner": {adopted: true, live: ", ownerReferences: [{apiVersion: example.com/v1, kind: ExternalSecret, name: a, uid: a}]", want: "was not created by Refloat"},
-		"not if others use it":   {adopted: true, and: user, want: "FakeCluster fleet/prod uses it"},
-		"not if it is shared":    {adopted: true, inGit: shared, and: user, want: "owners: 0"},
+		"with the Cluster":            {adopted: true, want: "owners: 1"},
+		"not without permission":      {want: "was not created by Refloat"},
+		"not of another cluster":      {adopted: true, live: ", labels: {cluster.x-k8s.io/cluster-name: prod}", want: "was not created by Refloat"},
+		"not with another owner":      {adopted: true, live: ", ownerReferences: [{apiVersion: example.com/v1, kind: ExternalSecret, name: a, uid: a}]", want: "was not created by Refloat"},
+		"not if others use it":        {adopted: true, and: user, want: "FakeCluster fleet/prod uses it"},
+		"not of another GitOps owner": {adopted: true, live: ", labels: {kustomize.toolkit.fluxcd.io/name: platform}", want: "Kustomization platform applies it"},
+		"not if it is protected":      {adopted: true, live: ", annotations: {helm.sh/resource-policy: keep}", want: "protected from pruning"},
+		"protected, but not shared":   {adopted: true, inGit: `, annotations: {refloat.dev/shared: "false"}`, live: ", annotations: {helm.sh/resource-policy: keep}", want: "owners: 1"},
+		"shared after its creation":   {inGit: shared, live: ", labels: {refloat.dev/cluster: dev}", want: "Release it: kubectl patch secret cloud -n fleet"},
+		"not if it is shared":         {adopted: true, inGit: shared, and: user, want: "owners: 0"},
 	} {
 		w := newWorld(t, interceptor.Funcs{})
 		inc := w.made(t)
@@ -75,5 +79,46 @@ func TestLiveAddresses(t *testing.T) {
 		if got := fmt.Sprint(w.Unclaimed(t.Context(), m.Rename("dev-drill", decode(t, fmt.Sprintf(pool, ""))...))); !strings.Contains(got, want) {
 			t.Errorf("%s: %s, want %s", address, got, want)
 		}
+	}
+}
+
+func TestSharedObjects(t *testing.T) {
+	const shared = `{apiVersion: %scluster.x-k8s.io/v1beta2, kind: %s, metadata: {name: a, annotations: {refloat.dev/shared: "true"}}, spec: %s}`
+	parse := func(objects ...string) (*capi.Manifests, error) {
+		return capi.Parse(append(fake.Sources("dev"), decode(t, objects...)...), "dev", "fleet")
+	}
+	if _, err := parse(fmt.Sprintf(shared, "", "MachineDeployment", "{clusterName: prod}")); !strings.Contains(fmt.Sprint(err), "cannot be shared") {
+		t.Errorf("workers for another cluster: %v", err)
+	}
+	const secret = "{apiVersion: v1, kind: Secret, metadata: {name: c}}"
+	m, err := parse(secret, fmt.Sprintf(shared, "", "ClusterClass", "{ref: {kind: FakeTemplate, name: b}}"),
+		"{apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: FakeTemplate, metadata: {name: b}, spec: {secretName: c}}")
+	plan := map[string]any{"spec": map[string]any{"secretRef": map[string]any{"name": "c"}}}
+	if err != nil || len(m.Sources()) != len(fake.Sources("dev")) || m.UnusedBy("a plan", plan) != nil {
+		t.Errorf("the Secret of the template of a shared class must be shared: %v", err)
+	}
+	if m, _ := parse(secret); m.UnusedBy("a plan", plan) == nil {
+		t.Error("the Secret of a plan would be deleted")
+	}
+}
+
+func TestDrillCreatesSharedObjectsWithLiveValues(t *testing.T) {
+	const settings = `{apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: fleet, annotations: {refloat.dev/shared: "true"}}, data: {for: %s}}`
+	const addOn = `{apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: FakeCluster, metadata: {name: b, namespace: fleet, annotations: {refloat.dev/shared: "true"}}, spec: {clusterSelector: {}}}`
+	w := newWorld(t, interceptor.Funcs{})
+	objects := decode(t, fmt.Sprintf(settings, "drill"), addOn)
+	m, err := capi.Parse(append(fake.Sources("dev"), objects...), "dev", "fleet")
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, err = w.Create(t.Context(), m.Rename("dev-drill", decode(t, fmt.Sprintf(settings, "live"))...), capi.Stamp{Run: "a", Epoch: 1})
+	read := func(i int) error {
+		return w.Store.Get(t.Context(), client.ObjectKeyFromObject(objects[i].Object), objects[i].Object)
+	}
+	if err = errors.Join(err, read(0)); err != nil || fmt.Sprint(objects[0].Object.Object["data"]) != "map[for:live]" {
+		t.Errorf("%v: %v", objects[0].Object, err)
+	}
+	if read(1) == nil {
+		t.Error("the drill created an add-on for all clusters")
 	}
 }

@@ -116,7 +116,7 @@ func claimsIn(src Source) (all []claim) {
 
 func (c claim) addresses() bool { return c.is == endpoint || c.is == address }
 
-// overlaps reports whether two clusters with these claims would get in each other's way.
+// overlaps reports whether two clusters with these claims would conflict.
 func (c claim) overlaps(other claim) bool {
 	if c.addresses() && other.addresses() {
 		first, last := rangeOf(c.value)

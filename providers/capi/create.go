@@ -15,6 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
@@ -41,7 +42,7 @@ func (c *Clusters) Preflight(ctx context.Context, m *Manifests) error {
 			return err
 		}
 		if mapping.Scope.Name() != meta.RESTScopeNameNamespace {
-			return fault(src, "is cluster-scoped. Apply it once with kubectl, %s", markShared)
+			return fault(src, "is cluster-scoped. Apply it once with kubectl, and %s", markShared)
 		}
 		if err := c.preflightEndpoint(src); err != nil {
 			return err
@@ -171,14 +172,14 @@ func (c *Clusters) Obstacles(ctx context.Context, m *Manifests) error {
 		return err
 	}
 	if obs.Exists {
-		if err := cmp.Or(c.stillMade(ctx, m), c.complete(ctx, m, line)); err != nil {
+		if err := c.stillMade(ctx, m); err != nil {
 			return err
 		}
 	}
 	if _, err := c.toAdopt(ctx, m, obs); err != nil {
 		return err
 	}
-	return cmp.Or(c.etcdStays(ctx, m), c.datastoreStays(ctx, m))
+	return cmp.Or(c.sharedStay(ctx, m), c.etcdStays(ctx, m), c.datastoreStays(ctx, m))
 }
 
 // Create creates every object of the manifests, the Cluster last, and returns the incarnation. If
@@ -307,6 +308,7 @@ func (c *Clusters) own(ctx context.Context, src Source, inc Incarnation) error {
 			return nil
 		}
 		owned := live.DeepCopy()
+		owned.SetLabels(labels.Merge(owned.GetLabels(), labels.Set{LabelCluster: inc.Name}))
 		owned.SetOwnerReferences(append(owned.GetOwnerReferences(), metav1.OwnerReference{
 			APIVersion: servedVersion(c.Client.RESTMapper()).String(), Kind: "Cluster", Name: inc.Name, UID: inc.UID,
 		}))
@@ -330,12 +332,7 @@ func mark(u *unstructured.Unstructured, cluster string, stamp Stamp) {
 	annotations[AnnotationEpoch] = strconv.FormatInt(stamp.Epoch, 10)
 	delete(annotations, corev1.LastAppliedConfigAnnotation)
 	u.SetAnnotations(annotations)
-	labels := u.GetLabels()
-	if labels == nil {
-		labels = map[string]string{}
-	}
-	labels[LabelCluster] = cluster
-	u.SetLabels(labels)
+	u.SetLabels(labels.Merge(u.GetLabels(), labels.Set{LabelCluster: cluster}))
 }
 
 // maxEpoch is higher than any run gets. Each start of a controller adds one epoch.

@@ -58,7 +58,10 @@ func (c *Clusters) Owners(ctx context.Context, inc Incarnation, m *Manifests) (f
 			return nil, nil, err
 		case owner == nil:
 		case owner.Manual():
-			notes = append(notes, fmt.Sprintf("%s has %s; do not sync it while the cluster is deleted", owner.Ref(), describe(live)))
+			notes = append(notes, fmt.Sprintf("%s manages %s; do not sync it while the cluster is deleted", owner.Ref(), describe(live)))
+		case owner.Shared():
+			notes = append(notes, fmt.Sprintf("%s applies more than Cluster %s, and applies nothing while that cluster is down", owner.Ref(), inc))
+			fallthrough
 		default:
 			found = append(found, owner.Ref())
 		}

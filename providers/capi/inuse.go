@@ -143,7 +143,7 @@ func ThrowAway(name string) bool { return throwAway.MatchString(name) }
 // the Cluster, and its provider then uninstalls it from all clusters.
 func (c *Clusters) addonFree(ctx context.Context, m *Manifests, src Source) error {
 	raw, selects, _ := unstructured.NestedMap(src.Object.Object, "spec", "clusterSelector")
-	if !selects || src.Object.GetKind() == "ClusterResourceSet" { // a ClusterResourceSet leaves its objects behind
+	if !selects || src.Object.GetKind() == resourceSetKind { // a ClusterResourceSet leaves its objects behind
 		return nil
 	}
 	selector := &metav1.LabelSelector{}

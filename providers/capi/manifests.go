@@ -86,7 +86,7 @@ func Parse(objects []Source, clusterName, namespace string) (*Manifests, error) 
 		if err := accept(src, namespace); err != nil {
 			return nil, err
 		}
-		m.Notes = append(m.Notes, convertReferences(src)...)
+		m.Notes = slices.Concat(m.Notes, convertReferences(src), escapedVariables(src))
 		key := keyOf(src.Object)
 		if at, dup := seen[key]; dup {
 			return nil, fault(src, "is defined twice; the first is at %s", at)

@@ -92,9 +92,10 @@ func (c *Clusters) recorded(ctx context.Context, inc Incarnation, run types.UID)
 	return Recorded{}, nil
 }
 
-// adoptCommand returns the command that allows Refloat to delete a Cluster.
+// adoptCommand returns the command that allows Refloat to delete a Cluster. Flux would remove an
+// annotation of kubectl's own field manager.
 func adoptCommand(inc Incarnation) string {
-	return fmt.Sprintf("kubectl annotate cluster %s -n %s --overwrite %s=%s", inc.Name, inc.Namespace, AnnotationAdopt, inc.UID)
+	return fmt.Sprintf("kubectl annotate cluster %s -n %s --overwrite %s=%s --field-manager=refloat", inc.Name, inc.Namespace, AnnotationAdopt, inc.UID)
 }
 
 // Pin records in AnnotationIncarnation that Refloat may delete this incarnation, and the UID of its

@@ -40,13 +40,7 @@ func (m *Manifests) Rename(newName string, live ...Source) *Manifests {
 	}
 	out := &Manifests{Name: newName, Namespace: m.Namespace, Notes: append([]string(nil), m.Notes...)}
 	out.cluster = r.object(m.cluster)
-	for _, src := range m.shared {
-		if strings.Contains(src.Object.GetName(), newName) && m.mayCreate(src.Object) { // only this drill uses it
-			out.others = append(out.others, src)
-		} else {
-			out.shared = append(out.shared, src)
-		}
-	}
+	m.shareWith(out, &r, live)
 	for _, src := range m.others {
 		out.others = append(out.others, r.object(src))
 	}

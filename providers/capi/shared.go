@@ -15,7 +15,7 @@ import (
 )
 
 // markShared is the advice for an object that does not belong to one cluster.
-const markShared = "give it the annotation " + AnnotationShared + `: "true" in Git, and Refloat leaves it alone`
+const markShared = "mark it as shared in Git (annotation " + AnnotationShared + `: "true")`
 
 // isShared reports whether an object of the cluster path outlives the cluster. Published templates
 // contain identities and address pools that all clusters of a team use.
@@ -29,29 +29,78 @@ func clusterScoped(u *unstructured.Unstructured) bool {
 	return u.GetAPIVersion() == "v1" && u.GetKind() == "Namespace" || inClusterAPI(u.GroupVersionKind().Group) && slices.Contains(known.clusterScoped, u.GetKind())
 }
 
-// takeShared keeps the shared objects, with the objects that they refer to, and returns the others.
-func (m *Manifests) takeShared(objects []Source) (others []Source, err error) {
+// sharedAmong returns the shared objects, and all objects that they need.
+func sharedAmong(objects []Source) []Source {
 	shared := slices.DeleteFunc(slices.Clone(objects), func(s Source) bool { return !isShared(s.Object) })
-	for _, in := range objects {
-		needed := func(by Source) bool {
-			return by.Object == in.Object || refersTo(by.Object, in.Object.GetKind(), in.Object.GetName())
+	for i := 0; i < len(shared); i++ {
+		for _, in := range objects {
+			if !isCluster(in.Object) && !slices.Contains(shared, in) && refersTo(shared[i].Object, in.Object.GetKind(), in.Object.GetName()) {
+				shared = append(shared, in)
+			}
 		}
-		if isCluster(in.Object) || !slices.ContainsFunc(shared, needed) {
-			others = append(others, in)
-			continue
-		}
+	}
+	return shared
+}
+
+// takeShared keeps the shared objects and returns the others.
+func (m *Manifests) takeShared(objects []Source) (others []Source, err error) {
+	shared := sharedAmong(objects)
+	for _, in := range shared {
 		src := Source{Object: in.Object.DeepCopy(), From: in.From}
-		if m.mayCreate(src.Object) {
+		switch of, _, _ := unstructured.NestedString(src.Object.Object, "spec", "clusterName"); {
+		case of != "" && src.Object.GroupVersionKind().Group == classKind.Group:
+			return nil, fault(src, "belongs to Cluster %s (spec.clusterName), so it cannot be shared; remove the annotation %s", of, AnnotationShared)
+		case m.mayCreate(src.Object):
 			if err := accept(src, m.Namespace); err != nil {
 				return nil, err
 			}
-		} else {
+		default:
 			m.Notes = append(m.Notes, fault(src, "Refloat neither creates nor deletes it; apply it to the management cluster yourself").Error())
 		}
 		m.shared = append(m.shared, src)
 	}
 	slices.SortStableFunc(m.shared, byRank)
-	return others, nil
+	return slices.DeleteFunc(slices.Clone(objects), func(s Source) bool { return slices.Contains(shared, s) }), nil
+}
+
+// shareWith adds the shared objects to the manifests of a drill. They outlive the drill, so they keep
+// the values of the live cluster.
+func (m *Manifests) shareWith(drill *Manifests, r *renamer, live []Source) {
+	for _, src := range m.shared {
+		if at := slices.IndexFunc(live, func(l Source) bool { return keyOf(l.Object) == keyOf(src.Object) }); at >= 0 {
+			src = live[at]
+		}
+		src.Object = src.Object.DeepCopy()
+		_, addOn, _ := unstructured.NestedMap(src.Object.Object, "spec", "clusterSelector")
+		switch {
+		case !m.mayCreate(src.Object):
+			drill.shared = append(drill.shared, src)
+		case strings.Contains(src.Object.GetName(), drill.Name): // only this drill uses it
+			r.confine(src.Object)
+			drill.others = append(drill.others, src)
+		case !addOn && accept(src, m.Namespace) == nil: // a new add-on would change live clusters
+			drill.shared = append(drill.shared, src)
+		}
+	}
+}
+
+// sharedStay returns a RefusedError if an object was marked as shared after Refloat tied it to the cluster.
+func (c *Clusters) sharedStay(ctx context.Context, m *Manifests) error {
+	for _, src := range m.shared {
+		if !m.mayCreate(src.Object) {
+			continue
+		}
+		live, err := c.metadataOf(ctx, src.Object)
+		if err != nil && !apierrors.IsForbidden(err) {
+			return err
+		}
+		if live != nil && live.Labels[LabelCluster] == m.Name {
+			return &RefusedError{Reason: ReasonObjectInUse, Message: fmt.Sprintf(
+				`%s (%s) is shared, but would still be deleted with Cluster %s. Release it: kubectl patch %s %s -n %s --type merge -p '{"metadata":{"ownerReferences":null,"labels":{%q:null}}}'`,
+				describe(live), src.From, m.Name, strings.ToLower(keyOf(src.Object).GroupKind.String()), live.Name, m.Namespace, LabelCluster)}
+		}
+	}
+	return nil
 }
 
 // mayCreate reports whether Refloat creates a shared object if it is missing. Users who can push to

@@ -9,7 +9,7 @@ var (
 	// unset matches a value of one word with a variable.
 	unset = regexp.MustCompile(`^\S*?\$\{ *([A-Za-z_]\w*)[^}]*\}\S*$`)
 	// forNodes matches fields whose content a node evaluates.
-	forNodes = regexp.MustCompile(`(?i)config(spec|uration)|(agent|server|plane|k0s)config|commands|files|script|userdata|patches`)
+	forNodes = regexp.MustCompile(`(?i:config(spec|uration)|(agent|server|plane|k0s)config|commands|userdata|patches)|\b(files|script)|Files|Script`)
 )
 
 // UnsetVariables returns an InputError if a field has a variable without a value, such as
@@ -33,4 +33,18 @@ func UnsetVariables(sources []Source, given map[string]string) error {
 		}
 	}
 	return nil
+}
+
+// escapedVariables returns a note if an object still has $${, which a shell reads as its process ID.
+func escapedVariables(src Source) []string {
+	where, _ := find("spec", src.Object.Object["spec"], func(path, _ string, value any) (string, string) {
+		if strings.Contains(text(value), "$${") {
+			return path, ""
+		}
+		return "", ""
+	})
+	if where == "" {
+		return nil
+	}
+	return []string{fault(src, "%s has $${…}, which stays unchanged. If that is an escape for clusterctl or Flux, set spec.cluster.variables of the plan", where).Error()}
 }

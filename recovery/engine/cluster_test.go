@@ -70,6 +70,7 @@ func TestDrillOfProviders(t *testing.T) {
 		"a variable":             {"DevCluster", "{controlPlaneEndpoint: {host: '${VIP:=10.0.0.5}'}}", "{variables: {VIP: 10.0.0.6}}", "host:10.0.0.6"},
 		"the same value":         {"VSphereCluster", "{controlPlaneEndpoint: {host: '${VIP:=10.0.0.5}'}}", "{variables: {VIP: 10.0.0.5}}", "!has 10.0.0.5"},
 		"an unset variable":      {"AWSCluster", "{region: '${AWS_REGION}'}", "{}", "!spec.region uses the variable AWS_REGION"},
+		"an unset subscription":  {"AzureCluster", "{subscriptionID: '${ID}'}", "{}", "!uses the variable ID"},
 		"the address in a script": {"VSphereCluster", "{controlPlaneEndpoint: {host: 10.0.0.5}, commands: [ip addr add 10.0.0.5/32]}",
 			"{patches: [{target: {name: prod, kind: VSphereCluster}, patch: 'spec: {controlPlaneEndpoint: {host: 10.0.0.6}}'}]}", "!contains 10.0.0.5"},
 		"a JSON patch":          {"AWSCluster", "{s3Bucket: {name: a}}", `{patches: [{target: {kind: AWSCluster}, patch: '[{op: replace, path: /spec/s3Bucket/name, value: "a-${CLUSTER_NAME}"}]'}]}`, "name:a-" + drillName},

@@ -16,6 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/utils/clock"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -55,10 +56,17 @@ func (d *Draft) YAML() ([]byte, error) {
 	if len(spec.Cluster.Variables) > 0 {
 		cluster["variables"] = spec.Cluster.Variables
 	}
+	source, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&spec.Source)
+	if err != nil {
+		return nil, err
+	}
+	if spec.Source.Ref == (v1alpha1.GitRef{}) {
+		delete(source, "ref")
+	}
 	return yaml.Marshal(map[string]any{
 		"apiVersion": v1alpha1.GroupVersion.String(), "kind": "RecoveryPlan",
 		"metadata": map[string]any{"name": d.Plan.Name, "namespace": d.Plan.Namespace},
-		"spec":     map[string]any{"source": spec.Source, "cluster": cluster, "state": append([]v1alpha1.StatePath{}, spec.State...)},
+		"spec":     map[string]any{"source": source, "cluster": cluster, "state": append([]v1alpha1.StatePath{}, spec.State...)},
 	})
 }
 
@@ -137,7 +145,7 @@ func (i *Importer) fromOptions(spec *v1alpha1.RecoveryPlanSpec) {
 func (i *Importer) check(ctx context.Context, d *Draft, obs capi.Observation) {
 	m := i.render(ctx, d)
 	if len(d.Plan.Spec.State) == 0 {
-		d.lacks("Name the directories with the workloads: --state DIR")
+		d.lacks("Pass the directories with the workloads: --state DIR")
 	}
 	if obs.Paused {
 		d.lacks("Unpause the Cluster; Cluster API does not delete paused Clusters")
@@ -166,7 +174,7 @@ func (i *Importer) check(ctx context.Context, d *Draft, obs capi.Observation) {
 func (i *Importer) render(ctx context.Context, d *Draft) *capi.Manifests {
 	spec := &d.Plan.Spec
 	if spec.Source.URL == "" || spec.Cluster.Path == "" {
-		d.lacks("Commit the Cluster API manifests of the cluster, and name them: --git URL --path DIR")
+		d.lacks("Commit the Cluster API manifests of the cluster, and pass their location: --git URL --path DIR")
 		return nil
 	}
 	snapshot, err := i.fetch(ctx, spec.Source)
@@ -180,7 +188,7 @@ func (i *Importer) render(ctx context.Context, d *Draft) *capi.Manifests {
 	}
 	for _, state := range spec.State {
 		if !exists(snapshot, state.Path) {
-			d.lacks("The repository has no directory %s; name the workloads with --state DIR", state.Path)
+			d.lacks("The repository has no directory %s; pass the directories with the workloads: --state DIR", state.Path)
 		}
 	}
 	request := engine.RequestFor(*spec, i.namespace, spec.Cluster.Name, "", engine.Access{})
@@ -221,7 +229,7 @@ func (w withoutKeys) Object(u *unstructured.Unstructured) (bool, error) {
 	if !render.Sealed(u.Object) {
 		return false, nil
 	}
-	w.draft.lacks("Secret %s is encrypted; add the Secret with the SOPS key to spec.bootstrapSecrets of the plan", u.GetName())
+	w.draft.lacks("Secret %s is encrypted; add its SOPS key to spec.bootstrapSecrets of the plan. Refloat copies that key to the cluster, so use one that decrypts nothing else", u.GetName())
 	maps.DeleteFunc(u.Object, func(field string, _ any) bool { return field != "apiVersion" && field != "kind" && field != "metadata" })
 	return true, nil
 }

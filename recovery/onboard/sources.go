@@ -51,7 +51,7 @@ func (i *Importer) fromOwner(ctx context.Context, d *Draft, obs capi.Observation
 	}
 	for _, field := range notReproduced {
 		if _, set, _ := unstructured.NestedFieldNoCopy(owner.Object, strings.Split("spec."+field, ".")...); set {
-			d.lacks("%s sets spec.%s, which Refloat does not read; put the same into the cluster path or spec.cluster.variables", owner.Ref(), field)
+			d.lacks("%s sets spec.%s, which Refloat does not read; move these settings to the cluster path or to spec.cluster.variables", owner.Ref(), field)
 		}
 	}
 	spec := &d.Plan.Spec

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -14,7 +15,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-const listPage = 500
+const (
+	listPage     = 500
+	fieldManager = "refloat"
+)
 
 // Client reads and changes the owners on one management cluster, without a cache.
 type Client struct {
@@ -58,15 +62,25 @@ func (c Client) Find(ctx context.Context, object *metav1.PartialObjectMetadata) 
 	return nil, nil
 }
 
-// SuspendedFor returns the owners that Refloat suspended for a cluster, given as namespace/name.
+// SuspendedFor returns the owners that Refloat suspended for a cluster, given as namespace/name. Any
+// tenant can write the annotation, so an owner counts only if it applies objects to that namespace.
 func (c Client) SuspendedFor(ctx context.Context, cluster string) ([]Ref, error) {
 	var all []Ref
+	namespace, _, _ := strings.Cut(cluster, "/")
 	for _, kind := range slices.Sorted(maps.Keys(versions)) {
 		found, err := c.list(ctx, kind, func(o metav1.Object) bool { return slices.Contains(clustersOf(o), cluster) })
 		if err != nil && !apierrors.IsForbidden(err) { // see MaySuspend
 			return nil, err
 		}
-		all = append(all, found...)
+		for _, ref := range found {
+			owner, err := c.Get(ctx, ref)
+			if err != nil {
+				return nil, err
+			}
+			if owner != nil && owner.lists(namespace, func(entry) bool { return true }) {
+				all = append(all, ref)
+			}
+		}
 	}
 	return all, nil
 }
@@ -99,7 +113,7 @@ func (c Client) Change(ctx context.Context, from, to Owner, options ...client.Pa
 		return nil
 	}
 	patch := client.MergeFromWithOptions(from.Unstructured, client.MergeFromWithOptimisticLock{})
-	if err := c.Writer.Patch(ctx, to.Unstructured, patch, append(options, client.FieldOwner("refloat"))...); err != nil {
+	if err := c.Writer.Patch(ctx, to.Unstructured, patch, append(options, client.FieldOwner(fieldManager))...); err != nil {
 		return fmt.Errorf("change %s: %w", from.Ref(), err)
 	}
 	return nil
@@ -121,7 +135,7 @@ func (c Client) MaySuspend(ctx context.Context, owner Owner, cluster string) err
 
 // Reverted returns why a suspension would not last, and what to do; "" if it would.
 func (c Client) Reverted(ctx context.Context, owner Owner) (string, error) {
-	if owner.setInGit() && !owner.Suspended() {
+	if slices.ContainsFunc(owner.suspendedBy(), isTool) && !owner.Suspended() {
 		return "its manifest sets spec.suspend, which would undo a suspension. Remove that field from Git", nil
 	}
 	parent := metav1.GetControllerOf(owner)

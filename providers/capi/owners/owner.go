@@ -1,7 +1,6 @@
 package owners
 
 import (
-	"cmp"
 	"encoding/json"
 	"slices"
 	"strings"
@@ -22,32 +21,42 @@ func (o Owner) Text(fields ...string) string {
 	return s
 }
 
-// has reports whether a list has an entry with these values.
-func (o Owner) has(want map[string]string, fields ...string) bool {
-	raw, _, _ := unstructured.NestedFieldNoCopy(o.Object, fields...)
-	list, _ := raw.([]any)
-	return slices.ContainsFunc(list, func(raw any) bool {
-		entry, _ := raw.(map[string]any)
-		for key, value := range want {
-			if got, _ := entry[key].(string); got != value {
-				return false
-			}
+// entry is an object that an owner applied.
+type entry struct{ namespace, name, group, kind string }
+
+func (o Owner) entries() (all []entry) {
+	resources, _, _ := unstructured.NestedSlice(o.Object, "status", "resources")
+	inventory, _, _ := unstructured.NestedSlice(o.Object, "status", "inventory", "entries")
+	for _, raw := range append(resources, inventory...) {
+		fields, _ := raw.(map[string]any)
+		text := func(field string) string { s, _ := fields[field].(string); return s }
+		if id := strings.Split(text("id"), "_"); len(id) == 4 {
+			all = append(all, entry{id[0], id[1], id[2], id[3]})
+		} else {
+			all = append(all, entry{text("namespace"), text("name"), text("group"), text("kind")})
 		}
-		return true
-	})
+	}
+	return all
+}
+
+// lists reports whether the owner applied a matching object to a namespace. Before Flux 2.8, a
+// HelmRelease has no inventory; it counts for its own namespace.
+func (o Owner) lists(namespace string, matches func(entry) bool) bool {
+	all := o.entries()
+	return slices.ContainsFunc(all, func(e entry) bool { return e.namespace == namespace && matches(e) }) ||
+		len(all) == 0 && o.GetKind() == HelmRelease && o.GetNamespace() == namespace
+}
+
+// Shared reports whether the owner applies several Clusters, or other owners.
+func (o Owner) Shared() bool {
+	return len(slices.DeleteFunc(o.entries(), func(e entry) bool { return e.kind != "Cluster" && versions[e.kind].Empty() })) > 1
 }
 
 // Applies reports whether the owner itself lists an object. Labels are not enough, because a tenant
 // could use them to make Refloat suspend the owners of others.
 func (o Owner) Applies(object *metav1.PartialObjectMetadata) bool {
 	gvk := object.GroupVersionKind()
-	switch {
-	case o.GetKind() == Application:
-		return o.has(map[string]string{"group": gvk.Group, "kind": gvk.Kind, "namespace": object.Namespace, "name": object.Name}, "status", "resources")
-	case o.GetKind() == HelmRelease && !o.has(nil, "status", "inventory", "entries"): // before Flux 2.8
-		return cmp.Or(o.Text("spec", "targetNamespace"), o.GetNamespace()) == object.Namespace
-	}
-	return o.has(map[string]string{"id": strings.Join([]string{object.Namespace, object.Name, gvk.Group, gvk.Kind}, "_")}, "status", "inventory", "entries")
+	return o.lists(object.Namespace, func(e entry) bool { return e == entry{object.Namespace, object.Name, gvk.Group, gvk.Kind} })
 }
 
 // Manual reports whether the owner is an Application that only users sync.
@@ -66,9 +75,9 @@ func (o Owner) Suspended() bool {
 }
 
 // Clusters returns the clusters for which Refloat suspended the owner. There are none after a user
-// resumed it.
+// resumed it, even if the user suspended it again.
 func (o Owner) Clusters() []string {
-	if !o.Suspended() {
+	if by := o.suspendedBy(); !o.Suspended() || len(by) > 0 && !slices.Contains(by, fieldManager) {
 		return nil
 	}
 	return clustersOf(o)
@@ -99,7 +108,7 @@ func (o Owner) SuspendFor(cluster string) Owner {
 
 // ResumeFor returns a copy that is no longer suspended for a cluster.
 func (o Owner) ResumeFor(cluster string) Owner {
-	if !slices.Contains(clustersOf(o), cluster) {
+	if !slices.Contains(clustersOf(o), cluster) || o.Suspended() && len(o.Clusters()) == 0 {
 		return o
 	}
 	return o.with(slices.DeleteFunc(o.Clusters(), func(c string) bool { return c == cluster }))
@@ -124,12 +133,20 @@ func (o Owner) with(clusters []string) Owner {
 	return out
 }
 
-// setInGit reports whether another GitOps object sets spec.suspend of the owner.
-func (o Owner) setInGit() bool {
-	return slices.ContainsFunc(o.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
-		var fields struct {
-			Spec map[string]any `json:"f:spec"`
+// suspendedBy returns the managers of the field that suspends the owner.
+func (o Owner) suspendedBy() (managers []string) {
+	field := []string{"f:spec", "f:suspend"}
+	if o.GetKind() == Application {
+		field = []string{"f:metadata", "f:annotations", "f:" + argoSkip}
+	}
+	for _, entry := range o.GetManagedFields() {
+		var fields map[string]any
+		if entry.FieldsV1 == nil || json.Unmarshal(entry.FieldsV1.GetRawBytes(), &fields) != nil {
+			continue
 		}
-		return isTool(entry.Manager) && entry.FieldsV1 != nil && json.Unmarshal(entry.FieldsV1.GetRawBytes(), &fields) == nil && fields.Spec["f:suspend"] != nil
-	})
+		if _, set, _ := unstructured.NestedFieldNoCopy(fields, field...); set {
+			managers = append(managers, entry.Manager)
+		}
+	}
+	return managers
 }

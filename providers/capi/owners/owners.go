@@ -32,8 +32,11 @@ const FluxManager = "kustomize-controller"
 
 const (
 	argoTracking = "argocd.argoproj.io/tracking-id"
-	argoSkip     = "argocd.argoproj.io/skip-reconcile"
-	fluxRequest  = "reconcile.fluxcd.io/requestedAt"
+	// argoOwner names the Application until Argo CD labels a new Cluster. A tracking ID that is not
+	// exactly Argo CD's could make another Application prune the Cluster.
+	argoOwner   = "refloat.dev/application"
+	argoSkip    = "argocd.argoproj.io/skip-reconcile"
+	fluxRequest = "reconcile.fluxcd.io/requestedAt"
 )
 
 var versions = map[string]schema.GroupVersion{
@@ -61,13 +64,22 @@ func Of(o metav1.Object) Ref {
 	if name == "" && strings.HasPrefix(Manager(o), "argocd") { // most charts set this label, too
 		name = labels["app.kubernetes.io/instance"]
 	}
-	if name == "" {
+	if name = cmp.Or(name, o.GetAnnotations()[argoOwner]); name == "" {
 		return Ref{}
 	}
 	if namespace, rest, qualified := strings.Cut(name, "_"); qualified {
 		return Ref{Application, namespace, rest}
 	}
 	return Ref{Kind: Application, Name: name}
+}
+
+// Protected reports whether a user told Flux, Argo CD or Helm never to delete an object.
+func Protected(o metav1.Object) bool {
+	const fluxPrune = "kustomize.toolkit.fluxcd.io/prune"
+	annotations := o.GetAnnotations()
+	options := annotations["argocd.argoproj.io/sync-options"]
+	return strings.EqualFold(cmp.Or(annotations[fluxPrune], o.GetLabels()[fluxPrune]), "disabled") || annotations["helm.sh/resource-policy"] == "keep" ||
+		strings.Contains(options, "Prune=false") || strings.Contains(options, "Delete=false")
 }
 
 // Manager returns the field manager of Flux or Argo CD that wrote an object, or "".
@@ -87,8 +99,7 @@ func isTool(manager string) bool {
 // Mark sets the labels or the annotation by which Of finds the owner.
 func (r Ref) Mark(o *metav1.PartialObjectMetadata) {
 	if r.Kind == Application {
-		gvk := o.GroupVersionKind()
-		metav1.SetMetaDataAnnotation(&o.ObjectMeta, argoTracking, fmt.Sprintf("%s:%s/%s:%s/%s", r.Name, gvk.Group, gvk.Kind, o.Namespace, o.Name))
+		metav1.SetMetaDataAnnotation(&o.ObjectMeta, argoOwner, r.Name)
 		return
 	}
 	metav1.SetMetaDataLabel(&o.ObjectMeta, versions[r.Kind].Group+"/name", r.Name)
@@ -101,8 +112,8 @@ func (r Ref) UnmarkCommand(o *metav1.PartialObjectMetadata) string {
 	switch {
 	case r.Kind != Application:
 		return fmt.Sprintf("kubectl label %s %s/name-", object, versions[r.Kind].Group)
-	case o.Annotations[argoTracking] != "":
-		return fmt.Sprintf("kubectl annotate %s %s-", object, argoTracking)
+	case o.Annotations[argoTracking] != "" || o.Annotations[argoOwner] != "":
+		return fmt.Sprintf("kubectl annotate %s %s- %s-", object, argoTracking, argoOwner)
 	}
 	return fmt.Sprintf("kubectl label %s argocd.argoproj.io/instance- app.kubernetes.io/instance-", object)
 }

@@ -3,6 +3,11 @@ package preflight
 import (
 	"cmp"
 	"context"
+	"fmt"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -35,7 +40,26 @@ func (c *Checker) clusterCreatable(ctx context.Context, run *v1alpha1.RecoveryRu
 	if again != nil && !deniedAgain(again) {
 		return again
 	}
-	return cmp.Or(clusters.Obstacles(ctx, m), again)
+	return cmp.Or(clusters.Obstacles(ctx, m), c.secretsStay(ctx, run, m), again)
+}
+
+// secretsStay checks that no plan needs a Secret that is deleted with the cluster.
+func (c *Checker) secretsStay(ctx context.Context, run *v1alpha1.RecoveryRun, m *capi.Manifests) error {
+	hasSecrets := slices.ContainsFunc(m.Sources(), func(s capi.Source) bool { return s.Object.GetKind() == "Secret" })
+	if !hasSecrets || run.Status.Pinned.Plan.Cluster.ManagementCluster != nil {
+		return nil
+	}
+	plans := &v1alpha1.RecoveryPlanList{}
+	if err := c.Client.List(ctx, plans, client.InNamespace(run.Namespace)); err != nil {
+		return fmt.Errorf("list the plans: %w", err)
+	}
+	for i := range plans.Items {
+		plan, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&plans.Items[i])
+		if err = cmp.Or(err, m.UnusedBy("plan "+plans.Items[i].Name, plan)); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // records are the rights for what a run writes besides its cluster: its lock, its report and its

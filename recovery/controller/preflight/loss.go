@@ -19,6 +19,7 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/report/pack"
@@ -42,7 +43,7 @@ func (c *Checker) checkLoss(ctx context.Context, run *v1alpha1.RecoveryRun, f *F
 		return nil // there is nothing to lose, or it is unknown what
 	}
 	began := c.Clock.Now()
-	found, err := c.findLoss(ctx, run, f.Previous, f.Manifests.Rendered)
+	found, err := c.findLoss(ctx, run, f.Previous, f.Manifests)
 	if err == nil && found.Preview != nil && f.Previous.KubeSystemUID == "" {
 		err = c.identifiedSince(ctx, run, f.Previous)
 	}
@@ -100,7 +101,7 @@ func (c *Checker) identifiedSince(ctx context.Context, run *v1alpha1.RecoveryRun
 
 // findLoss checks the live cluster. An unreadable cluster is not an error, because the plan may
 // allow that. Errors are Faults, or may pass.
-func (c *Checker) findLoss(ctx context.Context, run *v1alpha1.RecoveryRun, previous *v1alpha1.Incarnation, rendered *engine.Rendered) (gates.LossFound, error) {
+func (c *Checker) findLoss(ctx context.Context, run *v1alpha1.RecoveryRun, previous *v1alpha1.Incarnation, m *rendering.Result) (gates.LossFound, error) {
 	none, inc := gates.LossFound{}, access.Incarnation(run, previous)
 	clusters, obs, err := c.Observe(ctx, run, inc.Name)
 	if err != nil {
@@ -118,7 +119,7 @@ func (c *Checker) findLoss(ctx context.Context, run *v1alpha1.RecoveryRun, previ
 		return none, err
 	}
 	plan := recovery.OutgoingPlan(run)
-	expected, err := expectedOn(ctx, clusters, inc, plan)
+	expected, err := expectedOn(ctx, clusters, inc, m.Cluster, plan)
 	if err != nil {
 		return none, err
 	}
@@ -128,7 +129,7 @@ func (c *Checker) findLoss(ctx context.Context, run *v1alpha1.RecoveryRun, previ
 	target.Simulated = health.Simulated
 	rules := gates.LossRules(plan, c.Clock.Now(), accepted)
 	rules.ExternalDrivers = c.ExternalDrivers
-	preview, err := c.Engine.Loss(bounded, rendered, target, engine.LossSettings{Rules: rules, Expected: expected, ClusterID: health.KubeSystemUID})
+	preview, err := c.Engine.Loss(bounded, m.Rendered, target, engine.LossSettings{Rules: rules, Expected: expected, ClusterID: health.KubeSystemUID})
 	switch {
 	case err == nil:
 		for _, note := range []string{note, lent} {
@@ -234,8 +235,8 @@ func AcceptLoss(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPla
 }
 
 // expectedOn returns the objects that come back although they are not among the workloads.
-func expectedOn(ctx context.Context, clusters *capi.Clusters, inc capi.Incarnation, plan v1alpha1.RecoveryPlanSpec) ([]manifests.ID, error) {
-	addOns, err := clusters.AddOns(ctx, inc)
+func expectedOn(ctx context.Context, clusters *capi.Clusters, inc capi.Incarnation, next *capi.Manifests, plan v1alpha1.RecoveryPlanSpec) ([]manifests.ID, error) {
+	addOns, err := clusters.AddOns(ctx, inc, next)
 	expected := gates.ExpectedOn(plan)
 	for _, u := range addOns {
 		id := manifests.Object{Unstructured: u}.ID()

@@ -72,7 +72,7 @@ func PreviewPlan(ctx context.Context, c client.Client, o LossOptions) (*PlanLoss
 		return nil, err
 	}
 	previous := &v1alpha1.Incarnation{Name: obs.Name, UID: obs.UID}
-	found, err := r.findLoss(ctx, run, previous, m.Rendered)
+	found, err := r.findLoss(ctx, run, previous, m)
 	if err != nil {
 		return nil, err
 	}

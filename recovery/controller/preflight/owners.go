@@ -3,6 +3,7 @@ package preflight
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -27,7 +28,11 @@ func (c *Checker) findOwners(ctx context.Context, run *v1alpha1.RecoveryRun, f *
 		return err
 	}
 	found, err := clusters.SuspendedOwners(ctx, capi.Incarnation{Namespace: run.Namespace, Name: name})
-	return cmp.Or(err, f.addOwners(name, found))
+	if f.addOwners(name, found) != nil { // annotations of other tenants must not stop a rebuild
+		f.Owners = f.Owners[:mostOwners]
+		f.Notes = append(f.Notes, fmt.Sprintf("%d objects name Cluster %s in the annotation %s; Refloat resumes at most %d", len(found), name, owners.AnnotationSuspendedFor, mostOwners))
+	}
+	return err
 }
 
 func (c *Checker) ownersOfPrevious(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
