@@ -11,7 +11,9 @@ spec:
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
 kind: DevCluster
-metadata: {name: "${CLUSTER_NAME}"}
+metadata:
+  name: ${CLUSTER_NAME}
+  annotations: {kubernetes.io/description: In-memory machines for the sandbox}
 spec: {backend: {inMemory: {}}}
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
