@@ -13,7 +13,8 @@ import (
 var inTheWorkloadCluster = []string{
 	"RecoveryPlan.spec.argoCD.namespace", // only compared with rendered objects
 	"RecoveryPlan.spec.bootstrapSecrets[].namespace",
-	"RecoveryPlan.spec.drill.overrides[].namespace", // only compared with rendered objects
+	"RecoveryPlan.spec.drill.overrides[].namespace",      // only compared with rendered objects
+	"RecoveryPlan.spec.drill.patches[].target.namespace", // only compared with rendered objects
 	"RecoveryPlan.spec.state[].namespace",
 	"RecoveryPlan.spec.teardown.loss.waivers[].object.namespace",
 	"RecoveryPlan.spec.waves.optional[].namespace",
