@@ -68,7 +68,7 @@ func nightWithFlux(t *testing.T, names []string) {
 
 	// Flux has the objects again, and can remove a field that Refloat created.
 	rebuilt := clusterUID(t, names[0])
-	patchByHand(t, managed(t, fluxAPI, "Kustomization", "fleet"), `{"spec":{"patches":[{"target":{"kind":"ConfigMap"},"patch":"[{op: remove, path: /data/old}]"}]}}`)
+	patchByHand(t, managed(t, fluxAPI, "Kustomization", "fleet"), `{"spec":{"patches":[{"target":{"kind":"ConfigMap"},"patch":"- {op: remove, path: /data/old}"}]}}`)
 	eventually(t, "Flux to remove the field", func(context.Context) (bool, error) {
 		return fieldOf(managed(t, "v1", "ConfigMap", names[0]), "data") == "map[kept:a]", nil
 	})

@@ -30,9 +30,12 @@ func (r *Reconciler) ownedTarget(ctx context.Context, o recovery.Observation, re
 
 // verifySettings returns the settings for a verification. With an unusable signing key there is no
 // attestation, and a note says so, but the run does not fail.
-func (r *Reconciler) verifySettings(ctx context.Context, run *v1alpha1.RecoveryRun) (settings engine.VerifySettings, note string, err error) {
+func (r *Reconciler) verifySettings(ctx context.Context, run *v1alpha1.RecoveryRun, m *rendering.Result) (settings engine.VerifySettings, note string, err error) {
 	plan := run.Status.Pinned.Plan
 	settings = engine.VerifySettings{Thorough: plan.Verify.Thorough, StableFor: recovery.StableFor(plan), Facts: factsOf(run)}
+	if settings.Expected, err = m.ExpectedOnTarget(ctx, r.Access, run); err != nil {
+		return settings, "", err
+	}
 	settings.Key, err = r.SigningKey(ctx, run)
 	if fault := recovery.AsFault(err); fault != nil {
 		return settings, "no attestation was created: " + fault.Message, nil
@@ -140,11 +143,11 @@ func (r *Reconciler) beginVerify(_ context.Context, o recovery.Observation) erro
 		before = nil // this is the first comparison
 	}
 	r.work.Begin(key, client.ObjectKeyFromObject(run), func(ctx context.Context, tell func(work.Progress)) (any, error) {
-		target, err := r.ownedTarget(ctx, o, capi.RoleVerifier)
+		settings, note, err := r.verifySettings(ctx, run, m)
 		if err != nil {
 			return nil, err
 		}
-		settings, note, err := r.verifySettings(ctx, run)
+		target, err := r.ownedTarget(ctx, o, capi.RoleVerifier)
 		if err != nil {
 			return nil, err
 		}

@@ -60,6 +60,9 @@ func VerifyPlan(ctx context.Context, c client.Client, o VerifyOptions) (*engine.
 		Thorough:  o.Thorough || run.Status.Pinned.Plan.Verify.Thorough,
 		StableFor: o.StableFor, Key: o.Key, Unmatched: true, Facts: factsOf(run),
 	}
+	if settings.Expected, err = m.ExpectedOnTarget(ctx, a, run); err != nil {
+		return nil, err
+	}
 	tell := o.Tell
 	if tell == nil {
 		tell = func(engine.ApplyProgress) {}

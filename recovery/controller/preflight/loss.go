@@ -14,7 +14,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
@@ -119,7 +118,7 @@ func (c *Checker) findLoss(ctx context.Context, run *v1alpha1.RecoveryRun, previ
 		return none, err
 	}
 	plan := recovery.OutgoingPlan(run)
-	expected, err := expectedOn(ctx, clusters, inc, m.Cluster, plan)
+	addOns, err := m.AddOns(ctx, clusters, inc.Name)
 	if err != nil {
 		return none, err
 	}
@@ -129,7 +128,7 @@ func (c *Checker) findLoss(ctx context.Context, run *v1alpha1.RecoveryRun, previ
 	target.Simulated = health.Simulated
 	rules := gates.LossRules(plan, c.Clock.Now(), accepted)
 	rules.ExternalDrivers = c.ExternalDrivers
-	preview, err := c.Engine.Loss(bounded, m.Rendered, target, engine.LossSettings{Rules: rules, Expected: expected, ClusterID: health.KubeSystemUID})
+	preview, err := c.Engine.Loss(bounded, m.Rendered, target, engine.LossSettings{Rules: rules, Expected: append(gates.ExpectedOn(plan), addOns...), ClusterID: health.KubeSystemUID})
 	switch {
 	case err == nil:
 		for _, note := range []string{note, lent} {
@@ -232,16 +231,4 @@ func AcceptLoss(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPla
 		return "", fmt.Errorf("store the accepted losses in ConfigMap %s: %w", key, err)
 	}
 	return held.Name, nil
-}
-
-// expectedOn returns the objects that come back although they are not among the workloads.
-func expectedOn(ctx context.Context, clusters *capi.Clusters, inc capi.Incarnation, next *capi.Manifests, plan v1alpha1.RecoveryPlanSpec) ([]manifests.ID, error) {
-	addOns, err := clusters.AddOns(ctx, inc, next)
-	expected := gates.ExpectedOn(plan)
-	for _, u := range addOns {
-		id := manifests.Object{Unstructured: u}.ID()
-		// Manifests often give a namespace to cluster-scoped objects, too.
-		expected = append(expected, id, manifests.ID{Group: id.Group, Kind: id.Kind, Name: id.Name})
-	}
-	return expected, err
 }

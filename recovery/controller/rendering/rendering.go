@@ -6,6 +6,7 @@ import (
 	"context"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -122,4 +123,24 @@ func (r *Renderer) RenderAs(ctx context.Context, run, other *v1alpha1.RecoveryRu
 		return nil, err
 	}
 	return r.RenderFrozen(ctx, as, from.Commit, frozen)
+}
+
+// AddOns returns the objects that Cluster API applies to a cluster besides the workloads.
+func (m *Result) AddOns(ctx context.Context, clusters *capi.Clusters, name string) (ids []manifests.ID, err error) {
+	objects, err := clusters.AddOns(ctx, capi.Incarnation{Namespace: m.Cluster.Namespace, Name: name}, m.Cluster)
+	for _, u := range objects {
+		id := manifests.IDOf(u)
+		// Manifests often give a namespace to cluster-scoped objects, too.
+		ids = append(ids, id, manifests.ID{Group: id.Group, Kind: id.Kind, Name: id.Name})
+	}
+	return ids, err
+}
+
+// ExpectedOnTarget returns the AddOns of the cluster that a run created.
+func (m *Result) ExpectedOnTarget(ctx context.Context, a *access.Access, run *v1alpha1.RecoveryRun) ([]manifests.ID, error) {
+	clusters, err := a.ClustersOf(ctx, run, run.Status.Target.Name)
+	if err != nil {
+		return nil, err
+	}
+	return m.AddOns(ctx, clusters, run.Status.Target.Name)
 }
