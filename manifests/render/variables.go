@@ -94,7 +94,7 @@ func (s substitution) expand(text string, depth int) string {
 		}
 		_, known := s.values[parts[1]]
 		known = known && parts[1] != ""
-		escaped, defaults := at > 0 && text[at-1] == '$', parts[2] != "" && (parts[2] != ":-" || !s.inText)
+		escaped, defaults := at > 0 && text[at-1] == '$', s.setsDefault(parts[2])
 		switch {
 		case escaped && (known || s.unescape):
 			out.WriteString(text[done : at-1])
@@ -105,6 +105,10 @@ func (s substitution) expand(text string, depth int) string {
 		}
 	}
 	return out.String() + text[done:]
+}
+
+func (s substitution) setsDefault(operator string) bool {
+	return operator != "" && (operator != ":-" || !s.inText)
 }
 
 // value returns the value of a variable. An expression that is not supported stays as it is.

@@ -5,7 +5,6 @@ import (
 	"encoding/base64"
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -26,7 +25,7 @@ const resourceSetKind = "ClusterResourceSet"
 // to the next one, which has the manifests m. Resources that are missing, invalid or forbidden add nothing.
 func (c *Clusters) AddOns(ctx context.Context, inc Incarnation, m *Manifests) (objects []*unstructured.Unstructured, err error) {
 	read := func(apiVersion, kind, name string) map[string]any {
-		if at := slices.IndexFunc(m.others, func(s Source) bool { return s.Object.GetKind() == kind && s.Object.GetName() == name }); at >= 0 {
+		if at := m.indexOf(kind, name); at >= 0 {
 			return m.others[at].Object.Object
 		}
 		u := &unstructured.Unstructured{Object: map[string]any{"apiVersion": apiVersion, "kind": kind}}
@@ -34,8 +33,8 @@ func (c *Clusters) AddOns(ctx context.Context, inc Incarnation, m *Manifests) (o
 		if client.IgnoreNotFound(failed) != nil && !meta.IsNoMatchError(failed) && !apierrors.IsForbidden(failed) {
 			err = fmt.Errorf("read %s %s/%s: %w", kind, inc.Namespace, name, failed)
 		}
-		if u.GetLabels()[LabelCluster] == inc.Name {
-			return nil // it is deleted with the cluster, and no longer in Git
+		if u.GetLabels()[LabelCluster] != "" {
+			return nil // it is deleted with this or another cluster, and is not in the cluster path
 		}
 		return u.Object
 	}

@@ -6,11 +6,8 @@ import (
 	"fmt"
 	"slices"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -65,7 +62,8 @@ func (c *Clusters) toAdopt(ctx context.Context, m *Manifests, obs Observation) (
 			return nil, err
 		}
 	}
-	if err := cmp.Or(c.complete(ctx, m, obs, after), c.unusedByOthers(ctx, sources, after)); err != nil {
+	tied, err := c.tiedTo(ctx, m)
+	if err := cmp.Or(err, c.complete(ctx, m, obs, after), c.unusedByOthers(ctx, slices.Concat(sources, tied), after)); err != nil {
 		return nil, err
 	}
 	return sources, nil
@@ -95,14 +93,49 @@ func appliedByAnother(live *metav1.PartialObjectMetadata, obs Observation) bool 
 }
 
 func inUse(src Source, cluster, because string) error {
-	return &RefusedError{Reason: ReasonObjectInUse, Message: fmt.Sprintf("%s (%s) would be deleted with Cluster %s, but %s; %s", describe(src.Object), src.From, cluster, because, markShared)}
+	advice := markShared
+	if src.From == "" {
+		src.From, advice = "no longer in Git", "release it: "+releaseCommand(src.Object)
+	}
+	return &RefusedError{Reason: ReasonObjectInUse, Message: fmt.Sprintf("%s (%s) would be deleted with Cluster %s, but %s; %s", describe(src.Object), src.From, cluster, because, advice)}
 }
 
-// UnusedBy returns a RefusedError if the spec of an object, such as a plan, names a Secret that is
-// deleted with the cluster.
-func (m *Manifests) UnusedBy(user string, object map[string]any) error {
-	for _, src := range m.others {
-		if src.Object.GetKind() == "Secret" && refersTo(&unstructured.Unstructured{Object: object}, "Secret", src.Object.GetName()) {
+// tiedTo returns the Secrets and ConfigMaps that Refloat created for a cluster, also for earlier commits.
+// Unlike templates, they get no second owner when another cluster starts to use them.
+func (c *Clusters) tiedTo(ctx context.Context, m *Manifests) (tied []Source, err error) {
+	for _, kind := range []string{"Secret", "ConfigMap"} {
+		list := &metav1.PartialObjectMetadataList{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: kind + "List"}}
+		if err := c.lister().List(ctx, list, client.InNamespace(m.Namespace), client.MatchingLabels{LabelCluster: m.Name}); err != nil {
+			return nil, fmt.Errorf("list the %ss of Cluster %s: %w", kind, m.Name, err)
+		}
+		for _, o := range list.Items {
+			src := Source{Object: &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": kind, "metadata": map[string]any{"name": o.Name, "namespace": o.Namespace}}}}
+			if at := m.indexOf(kind, o.Name); at >= 0 {
+				src = m.others[at]
+			}
+			if slices.ContainsFunc(o.OwnerReferences, func(ref metav1.OwnerReference) bool { return ref.Kind == clusterv1.ClusterKind }) {
+				tied = append(tied, src)
+			}
+		}
+	}
+	return tied, nil
+}
+
+// indexOf returns the position of an object among those that belong to the cluster, or -1.
+func (m *Manifests) indexOf(kind, name string) int {
+	return slices.IndexFunc(m.others, func(s Source) bool { return s.Object.GetKind() == kind && s.Object.GetName() == name })
+}
+
+// SecretsOf returns the Secrets that are deleted with a cluster.
+func (c *Clusters) SecretsOf(ctx context.Context, m *Manifests) ([]Source, error) {
+	tied, err := c.tiedTo(ctx, m)
+	return slices.DeleteFunc(slices.Concat(m.others, tied), func(s Source) bool { return s.Object.GetKind() != "Secret" }), err
+}
+
+// UnusedBy returns a RefusedError if the spec of an object, such as a plan, names one of the Secrets.
+func (m *Manifests) UnusedBy(user string, object map[string]any, secrets []Source) error {
+	for _, src := range secrets {
+		if refersTo(&unstructured.Unstructured{Object: object}, "Secret", src.Object.GetName()) {
 			return inUse(src, m.Name, user+" uses it")
 		}
 	}
@@ -135,12 +168,15 @@ func (c *Clusters) unusedByOthers(ctx context.Context, adopted []Source, after *
 	}
 	return c.eachObject(ctx, after.inc.Namespace, func(u *unstructured.Unstructured) error {
 		at := slices.IndexFunc(adopted, func(src Source) bool { return refersTo(u, src.Object.GetKind(), src.Object.GetName()) })
+		if at >= 0 && u.GetKind() == resourceSetKind+"Binding" && adopted[at].Object.GetKind() != resourceSetKind {
+			return nil // it only records what was applied
+		}
 		if at < 0 || u.GetUID() == after.inc.UID || after.verdicts[u.GetUID()] {
 			return nil
 		}
 		of, _, _ := unstructured.NestedString(u.Object, "spec", "clusterName")
 		of = cmp.Or(u.GetLabels()[clusterv1.ClusterNameLabel], of)
-		if goes, err := after.allGo(ctx, u.GetOwnerReferences(), 0); err != nil || of == after.inc.Name || of == "" && goes {
+		if goes, err := after.allGo(ctx, u.GetOwnerReferences(), 0); err != nil || of == after.inc.Name || ThrowAway(of) || of == "" && goes {
 			return err
 		}
 		return inUse(adopted[at], after.inc.Name, describe(u)+" uses it")
@@ -168,77 +204,4 @@ func (c *Clusters) eachObject(ctx context.Context, namespace string, each func(*
 		}
 	}
 	return err
-}
-
-// complete returns an InputError if the manifests refer to an object that is not among them and
-// would be deleted with the Cluster. The new cluster would wait for it forever.
-func (c *Clusters) complete(ctx context.Context, m *Manifests, obs Observation, after *lineage) error {
-	if !obs.Exists {
-		return nil
-	}
-	for _, src := range m.Sources() {
-		for _, key := range m.neededBy(src) {
-			mapping, err := c.Client.RESTMapper().RESTMapping(key.GroupKind)
-			if meta.IsNoMatchError(err) {
-				continue
-			}
-			if err != nil {
-				return fmt.Errorf("look up %s: %w", key.GroupKind, err)
-			}
-			live := &metav1.PartialObjectMetadata{}
-			live.SetGroupVersionKind(mapping.GroupVersionKind)
-			err = c.Reader.Get(ctx, client.ObjectKey{Namespace: m.Namespace, Name: key.Name}, live)
-			if client.IgnoreNotFound(err) != nil && !apierrors.IsForbidden(err) {
-				return fmt.Errorf("look for %s %s: %w", key.Kind, key.Name, err)
-			}
-			switch goes, err := after.goes(ctx, live); {
-			case err != nil:
-				return err
-			case appliedByAnother(live, obs) && live.Labels[clusterv1.ClusterNameLabel] == "": // its owner recreates it
-			case goes:
-				return fault(src, "refers to %s %s, which would be deleted with the Cluster and is not in the cluster path; add it there", key.Kind, key.Name)
-			case ownedOnlyBy(live, clusterv1.ClusterKind, src.Object.GetKind()):
-				return fault(src, "refers to %s %s, which would be deleted with the last cluster that uses it. Add it to the cluster path, and %s", key.Kind, key.Name, markShared)
-			}
-		}
-	}
-	return nil
-}
-
-func ownedOnlyBy(live *metav1.PartialObjectMetadata, kinds ...string) bool {
-	return len(live.OwnerReferences) > 0 && !slices.ContainsFunc(live.OwnerReferences, func(o metav1.OwnerReference) bool { return !slices.Contains(kinds, o.Kind) })
-}
-
-// neededBy returns the Cluster API objects, add-ons and credentials that an object refers to and that are not
-// in the manifests. Providers generate other Secrets themselves.
-func (m *Manifests) neededBy(src Source) (keys []objectKey) {
-	find("spec", src.Object.Object["spec"], func(_, field string, value any) (string, string) {
-		ref, _ := value.(map[string]any)
-		group, _ := groupOf(ref)
-		key := objectKey{schema.GroupKind{Group: group, Kind: cmp.Or(text(ref["kind"]), kindOfField(field))}, text(ref["name"])}
-		wanted := inClusterAPI(group) && key.Kind != "Cluster" || key.Kind == "Secret" && slices.Contains(known.secretRefs, field) ||
-			key.Kind != "" && src.Object.GetKind() == resourceSetKind
-		if wanted && key.Name != "" && cmp.Or(text(ref["namespace"]), m.Namespace) == m.Namespace && !m.holds(key.Kind, key.Name) {
-			keys = append(keys, key)
-		}
-		return "", ""
-	})
-	return keys
-}
-
-// NotInPath returns the workers and health checks of a live cluster that are not in its manifests,
-// as "Kind name". A rebuilt cluster would not have them.
-func (c *Clusters) NotInPath(ctx context.Context, m *Manifests) (missing []string, err error) {
-	for _, kind := range []string{"MachineDeployment", "MachinePool", "MachineHealthCheck"} {
-		list, err := c.listKind(ctx, clusterv1.GroupVersion.WithKind(kind), m.Namespace)
-		if err != nil {
-			return nil, err
-		}
-		for _, o := range list.Items {
-			if o.Labels[clusterv1.ClusterNameLabel] == m.Name && !hasKey(o.Labels, clusterv1.ClusterTopologyOwnedLabel) && !m.holds(kind, o.Name) {
-				missing = append(missing, kind+" "+o.Name)
-			}
-		}
-	}
-	return missing, nil
 }

@@ -93,12 +93,8 @@ func TestSharedObjects(t *testing.T) {
 	const secret = "{apiVersion: v1, kind: Secret, metadata: {name: c}}"
 	m, err := parse(secret, fmt.Sprintf(shared, "", "ClusterClass", "{ref: {kind: FakeTemplate, name: b}}"),
 		"{apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: FakeTemplate, metadata: {name: b}, spec: {secretName: c}}")
-	plan := map[string]any{"spec": map[string]any{"secretRef": map[string]any{"name": "c"}}}
-	if err != nil || len(m.Sources()) != len(fake.Sources("dev")) || m.UnusedBy("a plan", plan) != nil {
+	if err != nil || len(m.Sources()) != len(fake.Sources("dev")) {
 		t.Errorf("the Secret of the template of a shared class must be shared: %v", err)
-	}
-	if m, _ := parse(secret); m.UnusedBy("a plan", plan) == nil {
-		t.Error("the Secret of a plan would be deleted")
 	}
 }
 
@@ -120,5 +116,47 @@ func TestDrillCreatesSharedObjectsWithLiveValues(t *testing.T) {
 	}
 	if read(1) == nil {
 		t.Error("the drill created an add-on for all clusters")
+	}
+}
+
+func TestSecretThatLeftGitStaysWhileItIsUsed(t *testing.T) {
+	w := newWorld(t, interceptor.Funcs{})
+	before, _ := capi.Parse(append(fake.Sources("dev"), decode(t, "{apiVersion: v1, kind: Secret, metadata: {name: cloud}}")...), "dev", "fleet")
+	now, _ := capi.Parse(fake.Sources("dev"), "dev", "fleet")
+	_, err := w.Create(t.Context(), before, capi.Stamp{Run: "a", Epoch: 1})
+	user := decode(t, "{apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: FakeCluster, metadata: {name: prod, namespace: fleet}, spec: {identityRef: {name: cloud}}}")[0].Object
+	secrets, unread := w.SecretsOf(t.Context(), now)
+	if err := errors.Join(err, unread, w.Obstacles(t.Context(), now), w.Store.Create(t.Context(), user)); err != nil {
+		t.Fatal(err)
+	}
+	for want, err := range map[string]error{
+		"prod uses it; mark it as shared": w.Obstacles(t.Context(), before),
+		"prod uses it; release it":        w.Obstacles(t.Context(), now),
+		"a plan uses it; release it":      now.UnusedBy("a plan", user.Object, secrets),
+	} {
+		if !strings.Contains(fmt.Sprint(err), want) {
+			t.Errorf("%v, want %q", err, want)
+		}
+	}
+}
+
+func TestDrillTakesNoObjectOutsideOfThePath(t *testing.T) {
+	const cluster = "{apiVersion: cluster.x-k8s.io/v1beta2, kind: Cluster, metadata: {name: dev}, spec: {infrastructureRef: {kind: FakeCluster, name: dev}}}"
+	m, _ := capi.Parse(decode(t, cluster), "dev", "fleet")
+	if err := m.Rename("dev-drill").Isolated(""); !strings.Contains(fmt.Sprint(err), "a drill would delete the live one") {
+		t.Errorf("infrastructure outside of the path: %v", err)
+	}
+	_, err := capi.Parse(decode(t, cluster, `{apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: FakeCluster, metadata: {name: dev, annotations: {refloat.dev/shared: "true"}}}`), "dev", "fleet")
+	if !strings.Contains(fmt.Sprint(err), "cannot be shared") {
+		t.Errorf("shared infrastructure: %v", err)
+	}
+
+	w := newWorld(t, interceptor.Funcs{})
+	m, _ = capi.Parse(append(fake.Sources("dev"), decode(t, "{apiVersion: addons.cluster.x-k8s.io/v1beta2, kind: ClusterResourceSet, metadata: {name: a}, spec: {resources: [{kind: ConfigMap, name: cni}]}}")...), "dev", "fleet")
+	if err := w.Store.Create(t.Context(), decode(t, "{apiVersion: v1, kind: ConfigMap, metadata: {name: cni, namespace: fleet, uid: a}}")[0].Object); err != nil {
+		t.Fatal(err)
+	}
+	if err := w.Obstacles(t.Context(), m.Rename("dev-drill")); !strings.Contains(fmt.Sprint(err), "ConfigMap cni, which would be deleted") {
+		t.Errorf("an add-on outside of the path: %v", err)
 	}
 }

@@ -168,7 +168,7 @@ func (c *Clusters) Obstacles(ctx context.Context, m *Manifests) error {
 		return err
 	}
 	line := c.lineage(obs.Incarnation)
-	if err := c.classesFree(ctx, line); err != nil {
+	if err := cmp.Or(c.sharedStay(ctx, m), c.classesFree(ctx, line)); err != nil {
 		return err
 	}
 	if obs.Exists {
@@ -179,7 +179,7 @@ func (c *Clusters) Obstacles(ctx context.Context, m *Manifests) error {
 	if _, err := c.toAdopt(ctx, m, obs); err != nil {
 		return err
 	}
-	return cmp.Or(c.sharedStay(ctx, m), c.etcdStays(ctx, m), c.datastoreStays(ctx, m))
+	return cmp.Or(c.etcdStays(ctx, m), c.datastoreStays(ctx, m))
 }
 
 // Create creates every object of the manifests, the Cluster last, and returns the incarnation. If

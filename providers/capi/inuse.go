@@ -166,6 +166,6 @@ func (c *Clusters) addonFree(ctx context.Context, m *Manifests, src Source) erro
 	if user == "" {
 		return nil
 	}
-	return &RefusedError{Reason: "AddonInUse", Message: fmt.Sprintf("%s (%s) would be deleted with Cluster %s/%s, but Cluster %s uses it, too; move the add-on out of the plan's cluster path",
-		describe(src.Object), src.From, m.Namespace, m.Name, user)}
+	return &RefusedError{Reason: "AddonInUse", Message: fmt.Sprintf("%s (%s) would be deleted with Cluster %s/%s, but Cluster %s uses it, too; %s",
+		describe(src.Object), src.From, m.Namespace, m.Name, user, markShared)}
 }

@@ -126,7 +126,7 @@ func (m *Manifests) check() error {
 			return err
 		}
 	}
-	return nil
+	return m.exclusive(m.holds, "which Cluster API deletes with the cluster, so it cannot be shared; remove the annotation "+AnnotationShared)
 }
 
 func byRank(a, b Source) int { return cmp.Compare(rank(a.Object), rank(b.Object)) }

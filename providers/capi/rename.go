@@ -154,7 +154,7 @@ func (r *renamer) dropEndpoint(u *unstructured.Unstructured, src Source) {
 		return
 	}
 	unstructured.RemoveNestedField(u.Object, "spec", "controlPlaneEndpoint")
-	r.notes = append(r.notes, fmt.Sprintf("%s: %s %s: the drill does not use spec.controlPlaneEndpoint %s, because it is the address of the live cluster. If the provider needs an address, set one in spec.drill.patches of the plan",
+	r.notes = append(r.notes, fmt.Sprintf("%s: %s %s: the drill does not use spec.controlPlaneEndpoint %s, because it is a loopback address or the address of the live cluster. If the provider needs an address, set another one in spec.drill.patches of the plan",
 		src.From, u.GetKind(), src.Object.GetName(), host))
 }
 

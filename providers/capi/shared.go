@@ -95,12 +95,16 @@ func (c *Clusters) sharedStay(ctx context.Context, m *Manifests) error {
 			return err
 		}
 		if live != nil && live.Labels[LabelCluster] == m.Name {
-			return &RefusedError{Reason: ReasonObjectInUse, Message: fmt.Sprintf(
-				`%s (%s) is shared, but would still be deleted with Cluster %s. Release it: kubectl patch %s %s -n %s --type merge -p '{"metadata":{"ownerReferences":null,"labels":{%q:null}}}'`,
-				describe(live), src.From, m.Name, strings.ToLower(keyOf(src.Object).GroupKind.String()), live.Name, m.Namespace, LabelCluster)}
+			return &RefusedError{Reason: ReasonObjectInUse, Message: fmt.Sprintf("%s (%s) is shared, but would still be deleted with Cluster %s. Release it: %s",
+				describe(live), src.From, m.Name, releaseCommand(src.Object))}
 		}
 	}
 	return nil
+}
+
+func releaseCommand(u *unstructured.Unstructured) string {
+	return fmt.Sprintf(`kubectl patch %s %s -n %s --type merge -p '{"metadata":{"ownerReferences":null,"labels":{%q:null}}}'`,
+		strings.ToLower(keyOf(u).GroupKind.String()), u.GetName(), u.GetNamespace(), LabelCluster)
 }
 
 // mayCreate reports whether Refloat creates a shared object if it is missing. Users who can push to

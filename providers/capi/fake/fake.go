@@ -86,7 +86,7 @@ func New(t testing.TB, o Options) *Management {
 		}
 	}
 	m := &Management{Clock: o.Clock, prefix: o.System, held: map[string]string{}, stuck: map[string]bool{}, workloads: map[types.UID]*Workload{}, t: t}
-	mapper := meta.NewDefaultRESTMapper(nil)
+	mapper := meta.NewDefaultRESTMapper([]schema.GroupVersion{{Version: "v1"}})
 	for gvk := range o.Scheme.AllKnownTypes() {
 		mapper.Add(gvk, scopeOf(gvk))
 	}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"slices"
 
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -40,14 +39,17 @@ func (c *Checker) clusterCreatable(ctx context.Context, run *v1alpha1.RecoveryRu
 	if again != nil && !deniedAgain(again) {
 		return again
 	}
-	return cmp.Or(clusters.Obstacles(ctx, m), c.secretsStay(ctx, run, m), again)
+	return cmp.Or(clusters.Obstacles(ctx, m), c.secretsStay(ctx, run, clusters, m), again)
 }
 
 // secretsStay checks that no plan needs a Secret that is deleted with the cluster.
-func (c *Checker) secretsStay(ctx context.Context, run *v1alpha1.RecoveryRun, m *capi.Manifests) error {
-	hasSecrets := slices.ContainsFunc(m.Sources(), func(s capi.Source) bool { return s.Object.GetKind() == "Secret" })
-	if !hasSecrets || run.Status.Pinned.Plan.Cluster.ManagementCluster != nil {
+func (c *Checker) secretsStay(ctx context.Context, run *v1alpha1.RecoveryRun, clusters *capi.Clusters, m *capi.Manifests) error {
+	if run.Status.Pinned.Plan.Cluster.ManagementCluster != nil {
 		return nil
+	}
+	secrets, err := clusters.SecretsOf(ctx, m)
+	if err != nil || len(secrets) == 0 {
+		return err
 	}
 	plans := &v1alpha1.RecoveryPlanList{}
 	if err := c.Client.List(ctx, plans, client.InNamespace(run.Namespace)); err != nil {
@@ -55,7 +57,7 @@ func (c *Checker) secretsStay(ctx context.Context, run *v1alpha1.RecoveryRun, m 
 	}
 	for i := range plans.Items {
 		plan, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&plans.Items[i])
-		if err = cmp.Or(err, m.UnusedBy("plan "+plans.Items[i].Name, plan)); err != nil {
+		if err = cmp.Or(err, m.UnusedBy("plan "+plans.Items[i].Name, plan, secrets)); err != nil {
 			return err
 		}
 	}

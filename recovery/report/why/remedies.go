@@ -48,10 +48,8 @@ func (by adviser) remedies(run *v1alpha1.RecoveryRun) []string {
 		return fix("fix the Cluster API manifests in spec.cluster.path of the plan (see the message)")
 	case "SecretNotFound", "BootstrapSecretEmpty", "BootstrapSecretInvalid", "SigningKeyInvalid", "ManagementKubeconfig", "SameManagementCluster", "ManagementClusterChanged":
 		return fix("create or fix the Secret in namespace " + run.Namespace)
-	case capi.ReasonGitOpsOwner:
-		return fix("let Refloat suspend Flux or Argo CD, or suspend it yourself (docs/providers.md#flux-and-argo-cd)")
-	case capi.ReasonObjectInUse:
-		return fix("mark the object as shared, or move it out of spec.cluster.path (docs/providers.md#shared-objects)")
+	case capi.ReasonGitOpsOwner, capi.ReasonObjectInUse:
+		return fix("suspend the GitOps object or release the shared object that the message names; see docs/providers.md")
 	case "TeardownForbidden":
 		return []string{"to allow the deletion, set spec.teardown.policy of the plan to Allowed or NeedsApproval", by.again(run)}
 	case "Held":
