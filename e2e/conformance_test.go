@@ -28,7 +28,7 @@ func TestLocalProviderConforms(t *testing.T) {
 }
 
 func TestKubeadmProvidersConform(t *testing.T) {
-	mostlyWaits(t)
+	onUpstream(t)
 	applyByHand(t, "test", "{apiVersion: v1, kind: Namespace, metadata: {name: kubeadm}}", "")
 	conforms(t, example(t, "kubeadm"), "kubeadm")
 }

@@ -14,7 +14,7 @@ import (
 
 // TestKubeadmCluster rebuilds, drills and deletes a cluster in v1beta1 on upstream's providers.
 func TestKubeadmCluster(t *testing.T) {
-	mostlyWaits(t)
+	onUpstream(t)
 	const name, controlPlanes = "upstream", "controlplane." + clusterAPI
 	withAddress := strings.Replace(example(t, "kubeadm"), "preKubeadmCommands:", "preKubeadmCommands:\n      - kube-vip manifest pod --address 192.0.2.50", 1)
 	repo := newRepository(t, map[string]string{"cluster/cluster.yaml": withAddress, "state/a.yaml": oneConfigMap})
@@ -87,7 +87,7 @@ spec:
 
 // TestKubeadmClusterClass drills a cluster from a chart, with a class in another namespace.
 func TestKubeadmClusterClass(t *testing.T) {
-	mostlyWaits(t)
+	onUpstream(t)
 	applyByHand(t, "test", kubeadmClass, "")
 	repo := newRepository(t, map[string]string{
 		"cluster/cluster.yaml": "", "state/a.yaml": oneConfigMap,
@@ -129,7 +129,7 @@ spec:
 
 // TestImportOfAnExistingCluster rebuilds a cluster that a user applied, with an add-on beside it.
 func TestImportOfAnExistingCluster(t *testing.T) {
-	mostlyWaits(t)
+	onUpstream(t)
 	const name = "imported"
 	whole := example(t, "kubeadm") + addons
 	applyByHand(t, "kubectl", whole, name)

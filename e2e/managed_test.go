@@ -57,7 +57,7 @@ spec:
 
 // TestManagedControlPlane rebuilds a cluster whose kubeconfig has a token that expires within each phase.
 func TestManagedControlPlane(t *testing.T) {
-	mostlyWaits(t)
+	onUpstream(t)
 	const name, behind = "cloudy", "behind-the-cloud"
 	const ready = "{ready: true, replicas: 0, externalManagedControlPlane: true, initialization: {provisioned: true, controlPlaneInitialized: true}}"
 	for kind, group := range map[string]string{"CloudCluster": "infrastructure", "CloudMachinePool": "infrastructure", "CloudIdentity": "infrastructure", "CloudControlPlane": "controlplane"} {

@@ -23,7 +23,7 @@ func TestFluxManagedClustersSleep(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	mostlyWaits(t)
+	onUpstream(t)
 	if err := flux.Install(t.Context(), managementClient(t)); err != nil {
 		t.Fatal(err)
 	}

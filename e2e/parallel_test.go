@@ -34,13 +34,32 @@ func limitBusyTests() error {
 // parallel lets a test run beside a few others.
 func parallel(t *testing.T) {
 	t.Helper()
-	mostlyWaits(t)
+	besideOthers(t)
 	busy <- struct{}{}
 	t.Cleanup(func() { <-busy })
 }
 
-// mostlyWaits lets a test that needs little processor time run beside any number of others.
+// upstream counts the tests with upstream's providers that have not finished.
+var upstream sync.WaitGroup
+
+// onUpstream lets the tests with upstream's providers run at the same time. Each waits a lot, but
+// together they keep the processors busy.
+func onUpstream(t *testing.T) {
+	t.Helper()
+	upstream.Add(1)
+	t.Cleanup(upstream.Done)
+	besideOthers(t)
+}
+
+// mostlyWaits lets a test that needs little processor time run beside any number of others. Such
+// tests follow the real clock, so they start after those with upstream's providers.
 func mostlyWaits(t *testing.T) {
+	t.Helper()
+	besideOthers(t)
+	upstream.Wait()
+}
+
+func besideOthers(t *testing.T) {
 	t.Helper()
 	unfinished.Add(1)
 	t.Cleanup(unfinished.Done)
