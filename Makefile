@@ -22,7 +22,7 @@ build assets generate lint vuln race test-unit test-packages test-handover test-
 TEST = CASES="$(abspath $(CASES))" $(GO) test -vet=off
 
 .DEFAULT_GOAL := help
-.PHONY: help build assets demo test test-unit test-packages test-handover test-e2e test-alerts soak chaos chaos-bugs race bench lint generate check-generate check-files vuln clean
+.PHONY: help build assets demo test test-unit test-packages test-handover test-e2e test-alerts soak chaos chaos-bugs race compat bench lint generate check-generate check-files vuln clean
 
 help: ## List the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | awk -F ':.*## ' '{printf "  %-16s %s\n", $$1, $$2}'
@@ -77,6 +77,10 @@ race: ## Run the concurrent packages under the race detector
 	CGO_ENABLED=1 $(TEST) -race -timeout 30m -short -skip '^Test.*Kill|^TestIdentityOutlivesItsRun$$' ./recovery/controller/...
 	CGO_ENABLED=1 $(TEST) -race -timeout 30m -skip '^Test.*Kill' ./manifests/apply ./recovery/detection/... \
 		./recovery/drain ./recovery/queue ./recovery/engine ./providers/capi/... ./schedules/controller
+
+compat: ## Compare with the code of Flux and Argo CD: the cases, RANDOM_CASES=1000, or REPO=dir ENTRY=path [URL=address]; TOOL=flux or argocd
+	@$(GO) build -ldflags "-s -w" -o $(BIN)/compat ./e2e/compat/cmd
+	@$(BIN)/compat -cases "$(CASES)/peers" -tool "$(TOOL)" -random $(or $(RANDOM_CASES),0) -repo "$(abspath $(REPO))" -path "$(or $(ENTRY),.)" -url "$(URL)"
 
 bench: build assets ## Print apply, overhead and memory figures, one "name value unit" a line
 	@$(GO) -C e2e/bench run .

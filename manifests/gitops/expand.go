@@ -116,6 +116,8 @@ type Result struct {
 	// Digest covers only the objects if there are no units or rules besides them. Otherwise it
 	// covers units and rules too.
 	Digest string
+	// Follows names the releases that Refloat rendered like, such as "Flux 2.9 with Helm 4".
+	Follows []string
 	// Warnings are messages for users.
 	Warnings []string
 	// Faults are invalid definitions. They are set only with Options.Everything; the other

@@ -1,0 +1,3 @@
+package compat
+
+func argoCD() Tool { return Tool{Name: "argocd"} }

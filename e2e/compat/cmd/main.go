@@ -1,0 +1,170 @@
+// Command cmd compares Refloat with the code of Flux and Argo CD. Run it with "make compat".
+package main
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"os"
+	"os/signal"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/refloat-dev/refloat/e2e/compat"
+)
+
+// mostKept is the number of differences after which a generator stops.
+const mostKept = 5
+
+type options struct {
+	tool, cases, kind string
+	repository        compat.Input
+	random, seed      uint64
+}
+
+// comparison counts the results of all tools.
+type comparison struct {
+	options
+	compat.Tool
+	ask                          func(compat.Input) (compat.Answer, error)
+	compared, differ, deliberate int
+}
+
+func main() {
+	c := &comparison{}
+	flag.StringVar(&c.tool, "tool", "", "flux or argocd (default: both)")
+	flag.StringVar(&c.cases, "cases", "", "directory with more cases")
+	flag.StringVar(&c.repository.Dir, "repo", "", "directory of a repository to compare instead of the cases")
+	flag.StringVar(&c.repository.Path, "path", ".", "entry point in the repository")
+	flag.StringVar(&c.repository.URL, "url", "", "address by which the manifests refer to the repository")
+	flag.StringVar(&c.repository.Secrets, "secrets", "", "file with the Secrets and ConfigMaps on the cluster")
+	flag.Uint64Var(&c.random, "random", 0, "number of random cases of each kind to compare instead")
+	flag.Uint64Var(&c.seed, "seed", 0, "number of the first random case")
+	flag.StringVar(&c.kind, "kind", "", "only this kind of random cases")
+	flag.Parse()
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
+	err := c.run(ctx)
+	stop()
+	if err != nil {
+		fmt.Fprintln(os.Stderr, "compat:", err)
+		os.Exit(2)
+	}
+	fmt.Printf("%d compared, %d differ, %d deliberate\n", c.compared, c.differ, c.deliberate)
+	os.Exit(min(c.differ, 1))
+}
+
+func (c *comparison) run(ctx context.Context) (err error) {
+	compare := c.recordedCases
+	if c.random > 0 {
+		compare = c.randomCases
+	} else if c.repository.Dir != "" {
+		compare = c.oneRepository
+	}
+	for _, c.Tool = range compat.Tools() {
+		if c.tool != "" && c.tool != c.Name {
+			continue
+		}
+		if c.ask, err = c.Start(ctx); err != nil {
+			return err
+		}
+		if err := compare(ctx); err != nil {
+			return err
+		}
+	}
+	if c.compared == 0 {
+		return errors.New("nothing was compared; check the tool, the kind and the path")
+	}
+	return nil
+}
+
+func (c *comparison) recordedCases(ctx context.Context) error {
+	for _, dir := range c.Cases("e2e/compat/testdata", c.cases) {
+		theirs, err := c.ask(c.Case(dir))
+		if err != nil {
+			return fmt.Errorf("%s: %w", dir, err)
+		}
+		c.count(filepath.Base(dir), c.Compare(ctx, c.Case(dir), theirs))
+	}
+	return nil
+}
+
+func (c *comparison) count(name string, differences []string) {
+	switch c.compared++; {
+	case len(differences) == 0:
+	case c.Deliberate[name] != "":
+		c.deliberate++
+		fmt.Printf("deliberate: %s/%s: %s\n", c.Name, name, c.Deliberate[name])
+	default:
+		c.differ++
+		fmt.Printf("differs: %s/%s\n%s\n", c.Name, name, strings.Join(differences, "\n"))
+	}
+}
+
+// oneRepository counts objects, not cases.
+func (c *comparison) oneRepository(ctx context.Context) error {
+	theirs, err := c.ask(c.repository)
+	if err != nil {
+		return err
+	}
+	differences := c.Compare(ctx, c.repository, theirs)
+	for _, each := range differences {
+		fmt.Println("differs:", each)
+	}
+	fmt.Printf("%s: %d objects; %d units fail, and %d cannot be rendered here\n", c.Name, len(theirs.Objects), len(theirs.Failed), len(theirs.Skipped))
+	c.compared, c.differ = c.compared+len(theirs.Objects), c.differ+len(differences)
+	return nil
+}
+
+// randomCases keeps the smallest form of each case that differs in out/compat.
+func (c *comparison) randomCases(ctx context.Context) error {
+	for _, kind := range slices.Sorted(maps.Keys(c.Generators)) {
+		if c.kind != "" && c.kind != kind {
+			continue
+		}
+		n, refused, before := uint64(0), 0, c.differ
+		for ; n < c.random && c.differ < before+mostKept; n++ {
+			files := c.Generators[kind](rand.New(rand.NewPCG(c.seed+n, 0)))
+			failed, err := c.randomCase(ctx, fmt.Sprint(kind, "-", c.seed+n), files)
+			if err != nil {
+				return err
+			}
+			refused += min(failed, 1)
+		}
+		fmt.Printf("%s: %d random %s, of which it refuses %d\n", c.Name, n, kind, refused)
+	}
+	return nil
+}
+
+// randomCase returns the number of units on which the tool fails.
+func (c *comparison) randomCase(ctx context.Context, name string, files compat.Files) (int, error) {
+	dir, err := filepath.Abs(filepath.Join("out/compat", c.Name, name))
+	if err != nil {
+		return 0, err
+	}
+	try := func(files compat.Files) ([]string, int, error) {
+		if err := files.Write(dir); err != nil {
+			return nil, 0, err
+		}
+		theirs, err := c.ask(c.Case(dir))
+		return c.Compare(ctx, c.Case(dir), theirs), len(theirs.Failed), err
+	}
+	differences, failed, err := try(files)
+	if err != nil {
+		return 0, fmt.Errorf("%s: %w", dir, err)
+	}
+	if len(differences) == 0 {
+		c.count(name, nil)
+		return failed, os.RemoveAll(dir)
+	}
+	first, _, _ := strings.Cut(differences[0], "\n")
+	differences, _, err = try(files.Shrink(func(smaller compat.Files) bool {
+		still, fails, err := try(smaller)
+		return err == nil && fails == failed && len(still) > 0 && strings.HasPrefix(still[0], first)
+	}))
+	c.count(name, append(differences, "kept in "+dir))
+	return failed, err
+}

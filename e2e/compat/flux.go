@@ -1,0 +1,3 @@
+package compat
+
+func flux() Tool { return Tool{Name: "flux"} }
