@@ -1,8 +1,6 @@
 package manifests
 
-import (
-	"time"
-)
+import "time"
 
 // Unit is a part of the repository that is rendered on its own: a state path, or the source of
 // a Flux or Argo CD object. Object.Origin contains the unit that rendered the object.
@@ -23,7 +21,14 @@ type Unit struct {
 	// First lists objects that another, later unit renders but that are applied at the start of
 	// this unit. The definition of the later unit cannot be read without them.
 	First []ID `json:"first,omitempty"`
+	// Input is a Secret or ConfigMap that the unit needs for its rendering, and that exists only when
+	// the cluster runs.
+	Input ID `json:"input,omitzero"`
 }
+
+// Delegated reports whether Flux renders and applies the unit, because of its Input. It has no objects,
+// and is ready when its definition is.
+func (u Unit) Delegated() bool { return u.Input != ID{} }
 
 // Dependency is a dependency on another unit.
 type Dependency struct {

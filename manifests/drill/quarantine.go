@@ -32,6 +32,9 @@ func Apply(objects []manifests.Object, units []manifests.Unit, o Options) (*Resu
 	q.storage()
 	q.backends()
 	q.unanswered()
+	q.withoutNodePools()
+	q.withoutRestores()
+	q.withoutFlux(units)
 	guards := q.guards()
 	return q.result(q.unitsOf(units, len(guards) > 0), append(guards, q.egress()...)), nil
 }

@@ -52,6 +52,8 @@ type attempt struct {
 	skipped  *skippedError
 	waiting  *notYetError
 	fault    error
+	// delegated is set, besides waiting, if the unit is left to Flux.
+	delegated *manifests.Unit
 }
 
 // made reports whether a definition has been rendered. Such a definition never waits again for

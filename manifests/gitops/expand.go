@@ -80,6 +80,14 @@ type BootstrapSecret struct {
 	Data                map[string][]byte
 }
 
+// IDs returns the IDs of bootstrap Secrets.
+func IDs(secrets []BootstrapSecret) (ids []manifests.ID) {
+	for _, s := range secrets {
+		ids = append(ids, manifests.ID{Kind: s.Kind, Namespace: s.Namespace, Name: s.Name})
+	}
+	return ids
+}
+
 // Bounds limit an expansion. Zero values mean the defaults.
 type Bounds struct {
 	// Depth limits how deep definitions may render other definitions. Default 10.
@@ -135,6 +143,8 @@ type Result struct {
 	// Confidential contains the values of the Secrets in the manifests, the bootstrap Secrets
 	// and encrypted files.
 	Confidential *redact.Texts
+	// Private is the part of them that a reader of the repository cannot see.
+	Private *redact.Texts
 }
 
 // Skipped is a definition that was not expanded.
@@ -206,6 +216,7 @@ func Expand(ctx context.Context, snap *source.Snapshot, paths []string, o Option
 		return nil, err
 	}
 	result.Frozen, result.Confidential = charts.Frozen(), opened
+	result.Private = private(opened, d.given[:len(o.BootstrapSecrets)], result.Objects)
 	noteSecrets(opened, result.Objects, d.given)
 	if elsewhere != nil {
 		result.Sources = elsewhere.Taken()

@@ -12,7 +12,7 @@ import (
 type planned struct {
 	manifests.Unit
 	def      manifests.ID
-	declared *declaration // nil for a state path and for a part of a unit
+	declared *declaration // nil for a state path, a delegated unit and a part of a unit
 	parent   string       // the unit that rendered the definition
 	gate     bool         // a part of a unit that others wait for
 }
@@ -29,6 +29,9 @@ func (d *driver) units(static []manifests.Object) ([]*planned, error) {
 	}
 	for _, id := range slices.SortedFunc(maps.Keys(d.attempt), manifests.ID.Compare) {
 		a := d.attempt[id]
+		if a.delegated != nil {
+			all = append(all, &planned{Unit: *a.delegated})
+		}
 		if a.declared == nil || a.declared.generator {
 			continue
 		}
@@ -104,6 +107,8 @@ func (d *driver) resolve(all []*planned, byName map[string]*planned) error {
 				kept = append(kept, dep)
 			case skipped[dep.Unit]:
 				d.warn(fmt.Sprintf("%s: %s: %s names %s, which is skipped: Refloat does not wait for it", p.Origin, p.Name, dep.Reason, dep.Unit))
+			case d.mayDeclare():
+				d.warn(fmt.Sprintf("%s: %s: %s names %s, which may be in a unit that is left to Flux: Refloat does not wait for it", p.Origin, p.Name, dep.Reason, dep.Unit))
 			default:
 				faults = append(faults, fmt.Errorf("%s: %s: %s names %s, which is not in the repository", p.Origin, p.Name, dep.Reason, dep.Unit))
 			}

@@ -83,6 +83,8 @@ func (c *checker) kind(it *item) (finding, bool) {
 		return finding{}, false
 	case k == nil && flux.Owns(gk) && len(c.byKind[fluxInstanceKind]) > 0: // the Flux Operator installs it
 		return finding{}, false
+	case k == nil && c.installer(gk.Group) != nil:
+		return finding{rule: "missing-definition", severity: Warning, message: fmt.Sprintf("the CRD of {} is not in the repository; Refloat expects %s to install it", c.installer(gk.Group).id)}, true
 	case k == nil:
 		return finding{rule: "missing-definition", by: c.definedBy(gk.Group), message: "the CRD of {} is missing"}, true
 	case !slices.Contains(k.Versions, version):

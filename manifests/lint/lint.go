@@ -61,7 +61,7 @@ var checks = []func(*checker){
 	(*checker).references, (*checker).keys, (*checker).defaultStorage, (*checker).dependsOn,
 	(*checker).webhooks, (*checker).apiServices, (*checker).conversions,
 	(*checker).serviceSelectors, (*checker).disruptionBudgets, (*checker).registries, (*checker).mutableImages,
-	(*checker).waves, (*checker).cycles,
+	(*checker).waves, (*checker).cycles, (*checker).besideRelease, (*checker).startChecks,
 	(*checker).listKeys, (*checker).selectors, (*checker).sizes,
 	(*checker).quotas, (*checker).limitRanges, (*checker).podSecurity, (*checker).networkPolicies,
 	(*checker).sealedSecrets, (*checker).decryption, (*checker).controllers, (*checker).taints,

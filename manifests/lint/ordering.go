@@ -168,11 +168,14 @@ func (c *checker) cycles() {
 			graphed = append(graphed, c.repaired(it))
 		}
 	}
-	_, err := order.Build(graphed, order.Options{
+	graph, err := order.Build(graphed, order.Options{
 		Units:             c.in.Units,
 		KnownKind:         func(gvk schema.GroupVersionKind) (bool, bool) { return scopes[gvk.GroupKind()], true },
 		ExistingNamespace: func(string) bool { return true },
 	})
+	if err == nil {
+		c.deadlocks(graph)
+	}
 	var faults order.Faults
 	if err != nil && !errors.As(err, &faults) {
 		faults = order.Faults{err}

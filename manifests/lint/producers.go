@@ -9,15 +9,15 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/manifests"
+	known "github.com/refloat-dev/refloat/manifests/products"
 )
 
 // products are objects that controllers create from rendered ones. An empty namespace means all
 // namespaces.
 type products struct {
 	made map[manifests.ID]bool
-	// prefixes are the names of objects whose operator creates Secrets with names derived from
-	// them, by namespace.
-	prefixes map[string][]string
+	// Index has the products that other packages need, too.
+	*known.Index
 	// arguments are names of Secrets in the arguments of containers, by namespace.
 	arguments map[string][]string
 	// granted are Secrets that a Role allows to update by name.
@@ -31,8 +31,8 @@ var born = map[string][]string{
 	"kube-public": {"cluster-info"},
 }
 
-func (s *state) findProducts() *products {
-	p := &products{made: map[manifests.ID]bool{}, prefixes: map[string][]string{}, arguments: map[string][]string{}, granted: map[manifests.ID]bool{}}
+func (s *state) findProducts(in Input) *products {
+	p := &products{made: map[manifests.ID]bool{}, Index: known.Of(in.Objects, in.Units), arguments: map[string][]string{}, granted: map[manifests.ID]bool{}}
 	for namespace, names := range born {
 		for _, name := range names {
 			p.make(configMapKind, namespace, name)
@@ -42,7 +42,6 @@ func (s *state) findProducts() *products {
 		if produce := producers[it.id.GroupKind()]; produce != nil {
 			produce(p, it)
 		}
-		p.common(it)
 	}
 	for _, w := range s.workloads {
 		p.arguments[w.id.Namespace] = append(p.arguments[w.id.Namespace], w.secretArguments()...)
@@ -77,62 +76,15 @@ func (p *products) has(id manifests.ID) bool {
 	if p.made[id] || p.made[anywhere] || p.granted[id] || p.granted[anywhere] {
 		return true
 	}
-	if id.Kind != "Secret" {
-		return false
-	}
-	return slices.Contains(p.arguments[id.Namespace], id.Name) ||
-		slices.ContainsFunc(p.prefixes[id.Namespace], func(prefix string) bool { return derived(id.Name, prefix) })
-}
-
-// derived reports whether a name is derived from another one. For example, pg-app and
-// app.pg.credentials are derived from pg.
-func derived(name, of string) bool {
-	return name == of || strings.HasPrefix(name, of+"-") || strings.HasPrefix(name, of+".") || strings.Contains(name, "."+of+".")
-}
-
-// at returns a producer for one Secret. The name is at the path, or is the name of the object.
-func at(path ...string) func(*products, *item) {
-	return func(p *products, it *item) {
-		name := it.id.Name
-		if len(path) > 0 {
-			name = cmp.Or(str(it.raw, path...), name)
-		}
-		p.make(secretKind, it.id.Namespace, name)
-	}
+	_, made := p.LikelyMaker(id)
+	return made || id.Kind == "Secret" && slices.Contains(p.arguments[id.Namespace], id.Name)
 }
 
 // producers contains the documented products of known tools.
 var producers = map[schema.GroupKind]func(*products, *item){
-	sealedSecretKind:   at("spec", "template", "metadata", "name"),
-	externalSecretKind: at("spec", "target", "name"),
-	certificateKind:    at("spec", "secretName"),
-	issuerKind:         acmeAccount, clusterIssuerKind: acmeAccount,
+	issuerKind: acmeAccount, clusterIssuerKind: acmeAccount,
 	ingressKind: annotatedCertificates, gatewayKind: annotatedCertificates,
 	statefulSetKind: templateClaims, serviceKind: servingCertificate, roleKind: grantedWrites, clusterRoleKind: grantedWrites,
-	{Group: "external-secrets.io", Kind: "ClusterExternalSecret"}: func(p *products, it *item) {
-		p.make(secretKind, "", cmp.Or(str(it.spec, "externalSecretSpec", "target", "name"), str(it.spec, "externalSecretName"), it.id.Name))
-	},
-	{Group: "trust.cert-manager.io", Kind: "Bundle"}: func(p *products, it *item) {
-		p.make(configMapKind, "", it.id.Name)
-		p.make(secretKind, "", it.id.Name)
-	},
-	{Group: "secrets.hashicorp.com", Kind: "VaultStaticSecret"}:  at("spec", "destination", "name"),
-	{Group: "secrets.hashicorp.com", Kind: "VaultDynamicSecret"}: at("spec", "destination", "name"),
-	{Group: "secrets.hashicorp.com", Kind: "VaultPKISecret"}:     at("spec", "destination", "name"),
-	{Group: "onepassword.com", Kind: "OnePasswordItem"}:          at(),
-	{Group: "secrets.infisical.com", Kind: "InfisicalSecret"}:    at("spec", "managedSecretReference", "secretName"),
-	{Group: "secrets.doppler.com", Kind: "DopplerSecret"}:        at("spec", "managedSecret", "name"),
-	{Group: "spv.no", Kind: "AzureKeyVaultSecret"}:               at("spec", "output", "secret", "name"),
-	{Group: "kafka.strimzi.io", Kind: "KafkaUser"}:               at(),
-	{Group: "secretgen.k14s.io", Kind: "Password"}:               at(),
-	{Group: "secretgen.k14s.io", Kind: "Certificate"}:            at(),
-	{Group: "secretgen.k14s.io", Kind: "RSAKey"}:                 at(),
-	{Group: "secretgen.k14s.io", Kind: "SSHKey"}:                 at(),
-	{Group: "secretgen.carvel.dev", Kind: "SecretImport"}:        at(),
-	{Group: "objectbucket.io", Kind: "ObjectBucketClaim"}: func(p *products, it *item) {
-		p.make(secretKind, it.id.Namespace, it.id.Name)
-		p.make(configMapKind, it.id.Namespace, it.id.Name)
-	},
 	{Group: "cdi.kubevirt.io", Kind: "DataVolume"}: func(p *products, it *item) { p.make(claimKind, it.id.Namespace, it.id.Name) },
 	artifactGeneratorKind: func(p *products, it *item) {
 		for _, a := range list(it.spec, "artifacts") {
@@ -141,11 +93,6 @@ var producers = map[schema.GroupKind]func(*products, *item){
 	},
 	fluxInstanceKind: func(p *products, it *item) {
 		p.make(schema.GroupKind{Group: sourceGroup, Kind: str(it.spec, "sync", "kind")}, it.id.Namespace, cmp.Or(str(it.spec, "sync", "name"), it.id.Namespace))
-	},
-	{Group: "isindir.github.com", Kind: "SopsSecret"}: func(p *products, it *item) {
-		for _, t := range list(it.spec, "secretTemplates") {
-			p.make(secretKind, it.id.Namespace, str(t, "name"))
-		}
 	},
 	{Group: "secrets-store.csi.x-k8s.io", Kind: "SecretProviderClass"}: func(p *products, it *item) {
 		for _, o := range list(it.spec, "secretObjects") {
@@ -157,39 +104,6 @@ var producers = map[schema.GroupKind]func(*products, *item){
 			p.make(schema.GroupKind{Kind: str(r, "generate", "kind")}, "", str(r, "generate", "name"))
 		}
 	},
-}
-
-// derivers contains API groups whose operators create Secrets with names derived from their
-// objects.
-var derivers = set("postgresql.cnpg.io", "acid.zalan.do", "rabbitmq.com", "elasticsearch.k8s.elastic.co", "kibana.k8s.elastic.co",
-	"kafka.strimzi.io", "pgv2.percona.com", "pxc.percona.com", "psmdb.percona.com", "mongodbcommunity.mongodb.com",
-	"minio.min.io", "mysql.oracle.com", "k8s.mariadb.com", "databases.spotahome.com", "postgres-operator.crunchydata.com",
-	"mysql.presslabs.org", "opensearch.opster.io", "k8ssandra.io", "cassandra.datastax.com", "dragonflydb.io", "monitoring.coreos.com",
-	"k8s.keycloak.org", "grafana.integreatly.org", "kubedb.com", "clickhouse.altinity.com", "apps.emqx.io", "temporal.io")
-
-// replicated contains annotations that copy a Secret or ConfigMap to other namespaces.
-var replicated = []string{
-	"reflector.v1.k8s.emberstack.com/reflection-allowed", "reflector.v1.k8s.emberstack.com/reflection-auto-enabled",
-	"replicator.v1.mittwald.de/replicate-to", "replicator.v1.mittwald.de/replicate-to-matching",
-	"kubed.appscode.com/sync", "config.syncer.appscode.com/sync",
-}
-
-// common adds the products that objects of any kind can have.
-func (p *products) common(it *item) {
-	for _, a := range replicated {
-		if _, ok := it.annotations[a]; ok {
-			p.make(it.id.GroupKind(), "", it.id.Name)
-		}
-	}
-	if derivers[it.id.Group] {
-		p.prefixes[it.id.Namespace] = append(p.prefixes[it.id.Namespace], it.id.Name)
-	}
-	// Crossplane writes the connection details of the resources that it creates.
-	for _, key := range []string{"writeConnectionSecretToRef", "publishConnectionDetailsTo"} {
-		if ref := mapping(it.spec, key); ref != nil {
-			p.make(secretKind, cmp.Or(str(ref, "namespace"), it.id.Namespace), str(ref, "name"))
-		}
-	}
 }
 
 // acmeAccount adds the account key of cert-manager. For a ClusterIssuer, it is in the namespace

@@ -134,7 +134,7 @@ func index(in Input) *state {
 	s.findOpaque(in.Units)
 	s.findWorkloads()
 	s.refs = s.readReferences()
-	s.produced = s.findProducts()
+	s.produced = s.findProducts(in)
 	return s
 }
 
@@ -200,7 +200,7 @@ func (s *state) findOpaque(units []manifests.Unit) {
 	expanded := map[manifests.ID]bool{}
 	s.definedAt = map[string]manifests.Origin{}
 	for _, u := range units {
-		expanded[u.Definition], s.definedAt[u.Name] = true, u.Origin
+		expanded[u.Definition], s.definedAt[u.Name] = !u.Delegated(), u.Origin
 	}
 	for _, gk := range []schema.GroupKind{helmReleaseKind, fluxKind, applicationKind, applicationSetKind, helmChartKind} {
 		for _, it := range s.byKind[gk] {

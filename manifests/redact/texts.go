@@ -6,6 +6,7 @@ package redact
 import (
 	"encoding/base64"
 	"fmt"
+	"maps"
 	"regexp"
 	"strconv"
 	"strings"
@@ -51,6 +52,13 @@ func (t *Texts) Add(texts ...string) {
 			}
 		}
 	}
+}
+
+// Clone returns a copy of the set.
+func (t *Texts) Clone() *Texts {
+	t.mu.RLock()
+	defer t.mu.RUnlock()
+	return &Texts{telling: maps.Clone(t.telling), plain: maps.Clone(t.plain)}
 }
 
 // ordinary matches one or two words, host names, and URLs without credentials.

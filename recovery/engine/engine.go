@@ -79,6 +79,8 @@ type Rendered struct {
 	BootstrapSecretNamespaces []string
 	KnownKinds                KnownKinds
 	Warnings                  []string
+	// Stuck is set if the declared order can never finish on a new cluster.
+	Stuck error
 	// Drilled are the changes of the drill profile.
 	Drilled []drill.Change
 	// Confidential are texts of the manifests that no message may quote.

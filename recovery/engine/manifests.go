@@ -105,6 +105,7 @@ func (e *engine) Render(ctx context.Context, request RenderRequest) (*Rendered, 
 		Cluster: made, Live: cluster.Live, Directories: directories, State: state.Objects, Units: state.Units, Charts: state.Charts, Frozen: state.Frozen, Sources: state.Sources,
 		Waves: len(graph.Waves), BootstrapSecretNamespaces: request.BootstrapSecretNamespaces, KnownKinds: request.KnownKinds,
 		Warnings: append(append(snapshot.Warnings, state.Warnings...), graph.Warnings...), Drilled: drilled, Confidential: state.Confidential, expanded: expanded,
+		Stuck: graph.Stuck(gitops.IDs(request.BootstrapSecrets)),
 	}
 	for _, s := range state.Skipped {
 		r.Warnings = append(r.Warnings, "not expanded: "+s.Reason)

@@ -28,6 +28,10 @@ func (b *builder) declaredUnits() {
 	done := map[string]int{}
 	for _, u := range b.units.sorted() {
 		start := b.begin(u, own[u.Name], done)
+		if u.Delegated() {
+			done[u.Name] = b.delegated(u, start)
+			continue
+		}
 		definition, handed := b.byID[u.Definition]
 		handed = handed && !b.late[definition] && len(members[u.Name]) > 0
 		if handed && b.items[definition].Origin.Unit == u.Name {

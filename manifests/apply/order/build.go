@@ -45,6 +45,7 @@ func Build(objects []manifests.Object, o Options) (*Graph, error) {
 		return nil, Faults(cycles)
 	}
 	b.infer()
+	b.installedKinds(o)
 	b.handedLast()
 	b.settle()
 	if o.Simulated {

@@ -1,8 +1,6 @@
 package order
 
-import (
-	"fmt"
-)
+import "fmt"
 
 // strength ranks edges from strongest to weakest. When edges contradict each other, the weaker
 // one is dropped. Firm edges are never dropped.
@@ -51,7 +49,8 @@ type builder struct {
 	// whole contains definitions that are part of the unit that they define.
 	whole []int
 	// counted items must be ready before their unit is ready.
-	counted []bool
+	counted   []bool
+	deadlocks []Deadlock
 }
 
 func newBuilder(s *set, o Options) *builder {

@@ -140,7 +140,7 @@ func (s *set) scope(gvk schema.GroupVersionKind, o Options) (scope, cause) {
 	if d, ok := s.definitions[gk]; ok {
 		return scopeOf(d.namespaced), unserved(gvk, d.served, s.items[d.index].where())
 	}
-	if _, ok := s.aggregated[gvk.GroupVersion()]; ok {
+	if _, ok := s.aggregated[gvk.GroupVersion()]; ok || s.installer(gk) >= 0 {
 		return unknownScope, cause{}
 	}
 	return unknownScope, undefined(gk, "")

@@ -12,9 +12,7 @@
 // is an error. Every edge has a reason.
 package order
 
-import (
-	"github.com/refloat-dev/refloat/manifests"
-)
+import "github.com/refloat-dev/refloat/manifests"
 
 // Gate is the state of a dependency that must be observed before its dependents are applied.
 type Gate string
@@ -86,6 +84,8 @@ type Graph struct {
 	Units []manifests.Unit
 	// LeftOut contains the objects with the rule WriteNever.
 	LeftOut []manifests.Object
+	// Deadlocks are the workloads that can never become ready in the declared order.
+	Deadlocks []Deadlock
 }
 
 // Len returns the number of objects. They are Nodes[:Len()].

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
 	"github.com/refloat-dev/refloat/manifests/cluster/builtin"
 )
 
@@ -13,6 +15,9 @@ func (b *builder) infer() {
 	for _, w := range workloads {
 		b.podReferences(w)
 	}
+	b.nodePools(workloads)
+	b.startChecks(workloads)
+	b.findDeadlocks(workloads)
 	b.accounts()
 	b.permissions(workloads)
 	b.storage()
@@ -41,6 +46,10 @@ func (b *builder) storage() {
 		spec, _ := field(b.items[i].Unstructured.Object, "spec").(map[string]any)
 		if class, _ := builtin.ClaimClass(b.items[i].Unstructured.Object); class != "" {
 			b.prefer(i, b.find(storageClassKind, "", class), Applied, reference, "StorageClass")
+		}
+		for _, from := range []string{"dataSource", "dataSourceRef"} {
+			kind := schema.GroupKind{Group: str(spec, from, "apiGroup"), Kind: str(spec, from, "kind")}
+			b.prefer(i, b.find(kind, cmp.Or(str(spec, from, "namespace"), b.items[i].id.Namespace), str(spec, from, "name")), Applied, reference, "data source")
 		}
 		if volume := str(spec, "volumeName"); volume != "" {
 			b.prefer(i, b.find(volumeKind, "", volume), Applied, reference, "volume")

@@ -11,6 +11,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster/builtin"
+	"github.com/refloat-dev/refloat/manifests/products"
 )
 
 // item is an object with fields that are read repeatedly.
@@ -37,6 +38,7 @@ type set struct {
 	definitions map[schema.GroupKind]definition
 	aggregated  map[schema.GroupVersion]int // index of the APIService
 	units       *units
+	products    *products.Index
 	// copies contains, for each unit, the items that it also renders but that belong to another
 	// unit.
 	copies map[string][]int
@@ -74,6 +76,7 @@ func index(objects []manifests.Object, known *units) (*set, []error) {
 		definitions: map[schema.GroupKind]definition{},
 		aggregated:  map[schema.GroupVersion]int{},
 		units:       known,
+		products:    products.Of(objects, known.list),
 		copies:      map[string][]int{},
 	}
 	sorted := make([]item, 0, len(objects))

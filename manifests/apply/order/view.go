@@ -19,6 +19,8 @@ type UnitView struct {
 	Origin     manifests.Origin       `json:"origin,omitzero"`
 	Objects    int                    `json:"objects"`
 	After      []manifests.Dependency `json:"after,omitempty"`
+	// Input is set if the unit is left to Flux.
+	Input manifests.ID `json:"input,omitzero"`
 }
 
 // LeftOutView is an object that is never written.
@@ -96,7 +98,7 @@ func (g *Graph) units() []UnitView {
 	}
 	out := make([]UnitView, 0, len(g.Units))
 	for _, u := range g.Units {
-		view := UnitView{Name: u.Name, Origin: u.Origin, Objects: objects[u.Name], After: u.After}
+		view := UnitView{Name: u.Name, Origin: u.Origin, Objects: objects[u.Name], After: u.After, Input: u.Input}
 		if u.Definition != (manifests.ID{}) {
 			view.Definition = &u.Definition
 		}

@@ -40,7 +40,7 @@ func (r *reader) data(field, kind, name string, optional bool) (map[string][]byt
 	case optional && !r.patient:
 		return nil, nil
 	}
-	return nil, &NotYetError{Optional: optional, Err: r.faultf(field,
+	return nil, &NotYetError{Optional: optional, Needs: id, Err: r.faultf(field,
 		"needs %s, which is not in the repository: add it to spec.bootstrapSecrets of the plan", id)}
 }
 
@@ -149,4 +149,18 @@ func (l locked) Object(u *unstructured.Unstructured) (bool, error) {
 func sealed(object map[string]any) bool {
 	sops, ok := object["sops"].(map[string]any)
 	return ok && sops["mac"] != nil
+}
+
+// Delegated returns the unit of a definition that is left to Flux because of an input.
+func Delegated(def manifests.Object, input manifests.ID) manifests.Unit {
+	unit := manifests.Unit{Name: UnitName(def.ID()), Definition: def.ID(), Origin: def.Origin, Input: input}
+	depends, _, _ := unstructured.NestedSlice(def.Object, "spec", "dependsOn")
+	for _, each := range depends {
+		entry, _ := each.(map[string]any)
+		name, _ := entry["name"].(string)
+		namespace, _ := entry["namespace"].(string)
+		on := (&reader{def: def}).id(def.ID().GroupKind(), namespace, name)
+		unit.After = append(unit.After, manifests.Dependency{Unit: UnitName(on), Reason: "spec.dependsOn"})
+	}
+	return unit
 }

@@ -195,6 +195,8 @@ type NotYetError struct {
 	// Theirs is true if the input is not a bootstrap Secret, so that the tool itself may find it. If
 	// the manifests install the tool, the unit can be left to it.
 	Theirs bool
+	// Needs is the missing Secret or ConfigMap, if that is the input.
+	Needs manifests.ID
 }
 
 func (e *NotYetError) Error() string { return e.Err.Error() }

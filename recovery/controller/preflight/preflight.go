@@ -76,6 +76,7 @@ var deletionChecks = []check{
 	(*Checker).findPrevious,    // The cluster may be deleted, and is not a management cluster.
 	(*Checker).secretsExist,    // The Secrets that Git cannot hold are there.
 	(*Checker).render,          // The commit can be fetched and rendered.
+	(*Checker).orderFinishes,   // No workload needs an object that waits for it.
 	(*Checker).notJustRebuilt,  // Another run did not do the same a moment ago.
 	(*Checker).clusterAccepted, // The management cluster accepts the Cluster API manifests.
 	(*Checker).findOwners,      // Flux or Argo CD can be suspended, if it applies them, too.
@@ -91,6 +92,7 @@ var deletionChecks = []check{
 var drillChecks = []check{
 	(*Checker).secretsExist,
 	(*Checker).render,
+	(*Checker).orderFinishes,
 	(*Checker).nameFree, // No Cluster has the temporary name.
 	(*Checker).isolated, // The copy shares no address or cloud resource with the live cluster.
 	(*Checker).clusterAccepted,
@@ -171,6 +173,16 @@ func (c *Checker) secretsExist(ctx context.Context, run *v1alpha1.RecoveryRun, _
 func (c *Checker) render(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) (err error) {
 	f.Manifests, err = c.Renderer.Render(ctx, run, "")
 	return err
+}
+
+// orderFinishes refuses to create a cluster that can never become ready. If there is a cluster to
+// delete, noBlockers decides.
+func (*Checker) orderFinishes(_ context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+	stuck, replaces := f.Manifests.Rendered.Stuck, f.Previous != nil && f.Previous.UID != ""
+	if stuck == nil || replaces || run.Spec.Operation == v1alpha1.OperationTeardown || run.Spec.Ignores(v1alpha1.OverrideUnrecoverable) {
+		return nil
+	}
+	return recovery.Faultf("StateInvalid", "%v", stuck)
 }
 
 func (c *Checker) notJustRebuilt(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {

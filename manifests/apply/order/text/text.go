@@ -81,7 +81,11 @@ func (p *printer) units(v order.View) {
 		}
 		width := columnWidth(rows)
 		for _, u := range v.Units {
-			p.line(fmt.Sprintf("  %-*s  %s  %s", width, u.Name, words.Count(u.Objects, "object"), u.Origin))
+			content := words.Count(u.Objects, "object")
+			if u.Input.Name != "" {
+				content = "left to Flux (needs " + name(u.Input) + ")"
+			}
+			p.line(fmt.Sprintf("  %-*s  %s  %s", width, u.Name, content, u.Origin))
 			for _, d := range u.After {
 				p.line(fmt.Sprintf("    after %s  %s", d.Unit, d.Reason))
 			}

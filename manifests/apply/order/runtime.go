@@ -1,0 +1,111 @@
+package order
+
+import (
+	"slices"
+
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/cluster/builtin"
+	"github.com/refloat-dev/refloat/manifests/products"
+)
+
+// at returns the index of an object that was found; otherwise -1.
+func (s *set) at(id manifests.ID, _ bool) int { return s.find(id.GroupKind(), id.Namespace, id.Name) }
+
+// delegated orders the definition of a unit that is left to Flux. It returns the barrier that opens
+// when Flux reports the unit as ready.
+func (b *builder) delegated(u manifests.Unit, start int) int {
+	done := b.barrier(u.Name + ": applied by Flux")
+	if start >= 0 {
+		b.need(done, start, Ready, Declared, "dependency of "+u.Name)
+	}
+	definition, applied := b.byID[u.Definition]
+	if !applied {
+		return done
+	}
+	b.prefer(definition, b.at(b.products.LikelyMaker(u.Input)), Ready, reference, "creates "+u.Input.String())
+	for _, d := range u.After { // Flux waits for their definitions, not for their objects
+		b.prefer(definition, b.at(b.units.list[b.units.index[d.Unit]].Definition, true), Applied, handover, d.Reason)
+	}
+	b.soft = append(b.soft, link{from: definition, to: done, gate: Ready, kind: Declared, reason: "left to Flux", strength: reference})
+	return done
+}
+
+// installer returns the object that installs the CRD of a kind when the cluster runs, or -1.
+func (s *set) installer(gk schema.GroupKind) int {
+	if _, defined := s.definitions[gk]; defined || builtin.Lookup(gk) != nil {
+		return -1
+	}
+	return s.at(s.products.Installer(gk.Group))
+}
+
+// installedKinds makes objects wait for the installer of their CRD. The CRD can come later still, so
+// package apply retries.
+func (b *builder) installedKinds(o Options) {
+	for i, it := range b.items {
+		gk := it.id.GroupKind()
+		by := b.installer(gk)
+		if _, aggregated := b.servedBy(i); by < 0 || aggregated {
+			continue
+		}
+		if o.KnownKind != nil {
+			if _, known := o.KnownKind(it.gvk); known {
+				continue
+			}
+		}
+		// The installer may need the object to become ready.
+		b.prefer(i, by, Applied, reference, "installs the CRD")
+		switch {
+		case b.byKind[gk][0] != i:
+		case b.simulated:
+			b.warn("%s cannot be applied on a simulated cluster, because %s does not install its CRD there", b.sample(b.byKind[gk]), b.name(by))
+		default:
+			b.warn("the CRD for %s is not in the repository; Refloat expects %s to install it", kindName(gk), b.name(by))
+		}
+	}
+}
+
+// startChecks makes an operator wait for the CRDs that it looks for only at its start. It skips CRDs
+// that wait for pods, because those may need the operator for their network.
+func (b *builder) startChecks(workloads []workload) {
+	pods := make([]int, len(workloads))
+	for i, w := range workloads {
+		pods[i] = w.index
+	}
+	for _, check := range products.StartChecks() {
+		at := slices.IndexFunc(pods, func(i int) bool { return check.RunsIn(b.items[i].Unstructured) })
+		if at < 0 {
+			continue
+		}
+		before := predecessors(b.nodes(), b.strong)
+		for _, gk := range b.definedKinds() {
+			if crd := b.definitions[gk].index; gk.Group == check.Kind.Group && len(among(pods, crd, before)) == 0 {
+				b.prefer(pods[at], crd, Served, reference, "checked only at the start")
+			}
+		}
+	}
+}
+
+// nodePools makes workloads wait for the Karpenter NodePool that they must run on.
+func (b *builder) nodePools(workloads []workload) {
+	for _, w := range workloads {
+		b.prefer(w.index, b.nodePoolOf(w), Applied, reference, "nodes")
+	}
+}
+
+func (s *set) nodePoolOf(w workload) int {
+	const label = "karpenter.sh/nodepool"
+	name := str(w.spec, "nodeSelector", label)
+	if terms := list(w.spec, "affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution", "nodeSelectorTerms"); len(terms) == 1 {
+		for _, e := range list(terms[0], "matchExpressions") {
+			if values := texts(e, "values"); e["key"] == label && e["operator"] == "In" && len(values) == 1 {
+				name = values[0]
+			}
+		}
+	}
+	if s.items[w.index].id.Kind == "DaemonSet" { // it is ready without nodes
+		return -1
+	}
+	return s.find(schema.GroupKind{Group: "karpenter.sh", Kind: "NodePool"}, "", name)
+}

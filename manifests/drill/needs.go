@@ -1,0 +1,99 @@
+package drill
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/cluster/builtin"
+	made "github.com/refloat-dev/refloat/manifests/products"
+)
+
+// withoutNodePools lets pods run on any node if they ask for nodes of Karpenter, which is stopped.
+func (q *quarantine) withoutNodePools() {
+	if q.still["node autoscaler"] == nil {
+		return
+	}
+	labels := map[string]any{}
+	for _, o := range q.objects {
+		if o.ID().Group == "karpenter.sh" {
+			maps.Copy(labels, mapping(o.Object, "spec", "template", "metadata", "labels"))
+		}
+	}
+	ofPool := func(key string) bool { return strings.HasPrefix(key, "karpenter.") || labels[key] != nil }
+	for _, w := range q.pods {
+		if w.fate == stopped || w.id.Kind == "DaemonSet" || q.keeps(w.id) {
+			continue
+		}
+		q.edit(w.at)
+		w.pod = workloadOf(q.objects[w.at], w.at).pod
+		if removed := unselect(w.pod, ofPool); len(removed) > 0 {
+			q.record(w.at, "Nodes", "does not require the node label "+strings.Join(removed, ", "), "Karpenter is stopped, so no node gets it")
+		}
+	}
+}
+
+// unselect removes the requirements of a pod for some node labels, and returns these labels.
+func unselect(pod map[string]any, matches func(key string) bool) []string {
+	removed := map[string]bool{}
+	for key := range mapping(pod, "nodeSelector") {
+		if matches(key) {
+			delete(mapping(pod, "nodeSelector"), key)
+			removed[key] = true
+		}
+	}
+	for _, term := range list(pod, "affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution", "nodeSelectorTerms") {
+		for _, e := range list(term, "matchExpressions") {
+			if key := str(e, "key"); matches(key) && e["operator"] != "NotIn" && e["operator"] != "DoesNotExist" {
+				// A term without expressions would match no node, so this one matches all.
+				e["key"], e["operator"], removed[key] = Label, "DoesNotExist", true
+				delete(e, "values")
+			}
+		}
+	}
+	return slices.Sorted(maps.Keys(removed))
+}
+
+// withoutRestores gives empty volumes to the claims that VolSync would fill, unless the plan keeps the
+// ReplicationDestination.
+func (q *quarantine) withoutRestores() {
+	const group, why = "volsync.backube", "a drill cannot reach the backup; to restore it, keep the ReplicationDestination in spec.drill.overrides and add the store to spec.drill.egress"
+	for i, o := range q.objects {
+		ref := mapping(o.Object, "spec", "dataSourceRef")
+		from := manifests.ID{Group: str(ref, "apiGroup"), Kind: str(ref, "kind"), Namespace: o.GetNamespace(), Name: str(ref, "name")}
+		if from.Group != group || !q.mine(i) || q.keeps(from) {
+			continue
+		}
+		q.drop(i, "spec", "dataSourceRef")
+		q.drop(i, "spec", "dataSource")
+		q.record(i, "Storage", "gets an empty volume", why)
+		if at, exists := q.index[from]; exists && q.mine(at) && q.set(at, true, "spec", "paused") {
+			q.rules(at).HealthIgnored = true
+			q.record(at, "Storage", "is paused", "its claim gets an empty volume")
+		}
+	}
+}
+
+// withoutFlux records the units that are left to Flux, which is suspended, and omits the objects whose
+// CRDs they install.
+func (q *quarantine) withoutFlux(units []manifests.Unit) {
+	untested := map[manifests.ID]bool{}
+	for _, u := range units {
+		if i, exists := q.index[u.Definition]; exists && u.Delegated() && !q.keeps(u.Definition) {
+			untested[u.Definition] = true
+			q.record(i, "GitOps", "is not tested", "only Flux can render it; to test it, add "+u.Input.String()+" to spec.bootstrapSecrets of the plan")
+		}
+	}
+	if len(untested) == 0 {
+		return
+	}
+	all := made.Of(q.objects, units)
+	for i, o := range q.objects {
+		gk := o.ID().GroupKind()
+		_, defined := q.defined[gk]
+		if by, _ := all.Installer(gk.Group); untested[by] && !defined && builtin.Lookup(gk) == nil && q.mine(i) {
+			q.omit(i, "GitOps", by.String()+" installs its CRD and is suspended")
+		}
+	}
+}

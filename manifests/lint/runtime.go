@@ -1,0 +1,96 @@
+package lint
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/apply/order"
+	known "github.com/refloat-dev/refloat/manifests/products"
+)
+
+// installer returns the object that installs the CRDs of an API group when the cluster runs, or nil.
+func (s *state) installer(group string) *item {
+	id, _ := s.produced.Installer(group)
+	return s.byID[id]
+}
+
+// deadlocks reports those that the check of waves does not.
+func (c *checker) deadlocks(graph *order.Graph) {
+	for _, d := range graph.Deadlocks {
+		it, needed := c.byID[d.Workload], c.byID[d.Needs]
+		if it == nil || c.bootstrapSecrets[d.Needs] || needed != nil && needed.Origin.Unit == it.Origin.Unit && blocking[d.Needs.GroupKind()] {
+			continue
+		}
+		c.report(it, finding{rule: "order-deadlock", subject: d.Needs.String(), message: d.Message})
+	}
+}
+
+func (c *checker) units() map[string]manifests.Unit {
+	byName := map[string]manifests.Unit{}
+	for _, u := range c.in.Units {
+		byName[u.Name] = u
+	}
+	return byName
+}
+
+// besideRelease reports custom resources whose CRD comes from a unit that their own Kustomization declares.
+func (c *checker) besideRelease() {
+	var all groups
+	units := c.units()
+	for _, it := range c.items {
+		crd, defined := c.definitions[it.id.GroupKind()]
+		// The kinds of Flux exist before it reads a Kustomization.
+		if !defined || crd.by.Origin.Unit == it.Origin.Unit || tool(it.id.Group) == "fluxcd.io" || units[it.Origin.Unit].Definition.GroupKind() != fluxKind {
+			continue
+		}
+		if by := c.byID[units[crd.by.Origin.Unit].Definition]; by != nil && by.Origin.Unit == it.Origin.Unit {
+			all.add(it, finding{rule: "resource-beside-its-release", subject: by.id.String(),
+				message: fmt.Sprintf("Flux would be stuck on a new cluster: %s has {}, but the CRD comes from %s, which it has not applied yet", it.Origin.Unit, by.id)})
+		}
+	}
+	all.report(c)
+}
+
+// startChecks reports objects that an operator ignores, because a CRD is missing when it starts.
+func (c *checker) startChecks() {
+	for _, check := range known.StartChecks() {
+		users := slices.DeleteFunc(slices.Clone(c.items), func(it *item) bool { return !check.UsedBy(it.Unstructured) })
+		at := slices.IndexFunc(c.items, func(it *item) bool { return check.RunsIn(it.Unstructured) })
+		if _, exists := c.known[check.Kind]; exists || at < 0 {
+			continue
+		}
+		f := finding{rule: "crd-needed-at-start", subject: check.CRD}
+		switch crd, defined := c.definitions[check.Kind]; {
+		case !defined:
+			f.by, f.message = c.definedBy(check.Kind.Group), fmt.Sprintf("%s ignores {}, because the CRD %s is missing", check.Operator, check.CRD)
+		case !c.precedes(crd.by, c.items[at]):
+			f.severity, f.message = Warning, fmt.Sprintf("%s ignores {} if it starts before the CRD %s exists, and no declared order prevents that", check.Operator, check.CRD)
+		default:
+			continue
+		}
+		c.reportAll(users, f)
+	}
+}
+
+// precedes reports whether Flux or Argo CD applies a CRD before an object.
+func (c *checker) precedes(crd, it *item) bool {
+	units := c.units()
+	if crd.Origin.Unit == it.Origin.Unit {
+		first, _ := placed(crd)
+		second, _ := placed(it)
+		return !second.before(first)
+	}
+	before := []string{it.Origin.Unit}
+	for i := 0; i < len(before); i++ {
+		unit := units[before[i]]
+		delete(units, before[i])
+		for _, d := range unit.After {
+			before = append(before, d.Unit)
+		}
+		if definition := c.byID[unit.Definition]; definition != nil {
+			before = append(before, definition.Origin.Unit)
+		}
+	}
+	return slices.Contains(before, crd.Origin.Unit) || units[crd.Origin.Unit].Definition.Name == ""
+}
