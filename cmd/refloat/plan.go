@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -14,15 +13,16 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/apply/order"
 	"github.com/refloat-dev/refloat/manifests/apply/order/text"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/source"
-	"github.com/refloat-dev/refloat/providers/capi"
 )
 
 type planOptions struct {
@@ -68,17 +68,22 @@ work tree at its HEAD commit.`,
 		},
 	}
 	flags := cmd.Flags()
+	flags.BoolVar(&o.simulated, "simulated", false, "preview for a sandbox cluster, which runs no containers")
+	flags.BoolVar(&o.drill, "drill", false, "show what a drill changes in the manifests, and why")
+	flags.BoolVar(&o.all, "all-edges", false, "print one dependency per line")
+	o.addFlags(flags)
+	return cmd
+}
+
+// addFlags adds the flags that plan and render share.
+func (o *planOptions) addFlags(flags *pflag.FlagSet) {
 	flags.StringVar(&o.git, "git", "", "repository: a directory, or an https, ssh or file URL")
 	flags.StringVar(&o.ref, "ref", "", "branch, tag or full commit (default: the default branch)")
 	flags.StringArrayVar(&o.paths, "path", nil, "directory of the repository (repeatable)")
 	flags.StringVarP(&o.file, "filename", "f", "", "file with a RecoveryPlan to read source and paths from")
-	flags.BoolVar(&o.simulated, "simulated", false, "preview for a sandbox cluster, which runs no containers")
 	flags.BoolVar(&o.remote, "allow-remote-bases", false, "allow remote kustomize bases")
-	flags.BoolVar(&o.drill, "drill", false, "show what a drill changes in the manifests, and why")
-	flags.BoolVar(&o.all, "all-edges", false, "print one dependency per line")
 	o.state.addFlags(flags)
 	o.output.addFlag(flags)
-	return cmd
 }
 
 func (o *planOptions) checkArgs(args []string) error {
@@ -230,36 +235,21 @@ func noSuchRef(err error, ref string, dir fs.FileInfo) error {
 
 // show renders the manifests, calculates the order and prints it.
 func (o *planOptions) show(ctx context.Context, t terminal, snapshot *source.Snapshot, paths []string) error {
-	options, err := o.expandOptions()
+	rendered, err := o.render(ctx, t, snapshot, paths)
 	if err != nil {
 		return err
 	}
-	warn(t, snapshot.Warnings, nil) // print warnings before errors, because they can explain them
-	cluster, err := o.cluster(ctx, t, snapshot, options)
-	if err != nil {
-		return err
-	}
-	options.Helm.KubeVersion = cmp.Or(o.state.version, capi.KubernetesVersion(cluster), options.Helm.KubeVersion)
-	options.PathNamespaces = o.state.namespaces(paths)
-	rendered, err := gitops.Expand(ctx, snapshot, paths, options)
-	if err != nil {
-		return badInput(withFlag(err))
-	}
-	if len(rendered.Objects) == 0 {
-		return usageError("no Kubernetes objects found in %s", strings.Join(paths, ", "))
-	}
-	changes, err := o.drilled(rendered, cluster, options)
-	if err != nil {
-		return err
-	}
-	warn(t, rendered.Warnings, rendered.Skipped)
+	options, cluster, changes := rendered.options, rendered.cluster, rendered.changes
 	graph, err := order.Build(rendered.Objects, order.Options{Simulated: o.simulated, Units: rendered.Units, ExistingNamespace: o.hasBootstrapSecret(options), KnownKind: o.state.knownKind})
+	if err == nil {
+		err = graph.Stuck(o.existing(options))
+	}
 	if err != nil {
 		return badInput(err)
 	}
 	view := graph.View()
 	if o.output.structured() {
-		return o.output.write(t.Out, planView{Commit: snapshot.Commit, Digest: rendered.Digest, Cluster: clusterView(cluster), Drill: changes, View: view})
+		return o.output.write(t.Out, planView{Commit: snapshot.Commit, Digest: rendered.Digest, Follows: rendered.Follows, Cluster: clusterView(cluster), Drill: changes, View: view})
 	}
 	from := snapshot.Ref
 	if snapshot.Commit != "" {
@@ -268,7 +258,7 @@ func (o *planOptions) show(ctx context.Context, t terminal, snapshot *source.Sna
 	if err := o.showDrill(t, changes); err != nil {
 		return err
 	}
-	if _, err := fmt.Fprintf(t.Out, "read from %s%s\n\n%s", from, addedBy(changes), clusterText(cluster)); err != nil {
+	if _, err := fmt.Fprintf(t.Out, "read from %s%s\n%s\n%s", from, addedBy(changes), followsText(rendered.Follows), clusterText(cluster)); err != nil {
 		return err
 	}
 	return text.Write(t.Out, view, text.Options{All: o.all})
@@ -307,15 +297,32 @@ func (o *planOptions) expandOptions() (gitops.Options, error) {
 // hasBootstrapSecret reports whether a bootstrap Secret creates a namespace.
 func (o *planOptions) hasBootstrapSecret(options gitops.Options) func(string) bool {
 	return func(name string) bool {
-		return slices.ContainsFunc(options.BootstrapSecrets, func(s gitops.BootstrapSecret) bool { return s.Namespace == name }) ||
-			slices.ContainsFunc(o.secrets, func(s v1alpha1.BootstrapSecret) bool { return s.Namespace == name })
+		return slices.ContainsFunc(o.existing(options), func(id manifests.ID) bool { return id.Namespace == name })
 	}
+}
+
+// existing returns the bootstrap Secrets of the flags and of the plan.
+func (o *planOptions) existing(options gitops.Options) []manifests.ID {
+	ids := gitops.IDs(options.BootstrapSecrets)
+	for _, s := range o.secrets {
+		ids = append(ids, manifests.ID{Kind: "Secret", Namespace: s.Namespace, Name: s.SecretRef.Name})
+	}
+	return ids
+}
+
+func followsText(releases []string) string {
+	if len(releases) == 0 {
+		return ""
+	}
+	return "rendered like " + strings.Join(releases, ", and like ") + "\n"
 }
 
 // planView is the JSON and YAML output of plan.
 type planView struct {
 	Commit string `json:"commit,omitempty"`
 	Digest string `json:"digest"`
+	// Follows names the releases of Flux, Argo CD and Helm that Refloat rendered like.
+	Follows []string `json:"follows,omitempty"`
 	// Cluster lists the objects of the cluster path, with a plan.
 	Cluster []clusterObject `json:"cluster,omitempty"`
 	// Drill lists the changes by the drill profile, with --drill.

@@ -36,7 +36,7 @@ List. Refloat masks the values of Secrets, and decrypted values wherever it reco
 			if err != nil {
 				return err
 			}
-			return writeObjects(t.Out, o.output, rendered.applied(showSecrets))
+			return writeManifests(t.Out, o.output, rendered.applied(showSecrets))
 		},
 	}
 	flags := cmd.Flags()
@@ -101,7 +101,7 @@ func (p *preview) applied(showSecrets bool) []map[string]any {
 	return objects
 }
 
-func writeObjects(w io.Writer, format outputFormat, objects []map[string]any) error {
+func writeManifests(w io.Writer, format outputFormat, objects []map[string]any) error {
 	if format == "json" {
 		return format.write(w, map[string]any{"apiVersion": "v1", "kind": "List", "items": objects})
 	}

@@ -81,7 +81,8 @@ type commandGroup struct {
 func commandGroups(t terminal, a *access) []commandGroup {
 	return []commandGroup{
 		{"Check a repository or a cluster", []*cobra.Command{
-			newImportCommand(t, a), newLintCommand(t), newPlanCommand(t, a), newCheckCommand(t, a), newLossCommand(t, a), newVerifyCommand(t, a),
+			newImportCommand(t, a), newLintCommand(t), newPlanCommand(t, a), newRenderCommand(t, a),
+			newCheckCommand(t, a), newDiffCommand(t, a), newLossCommand(t, a), newVerifyCommand(t, a),
 		}},
 		{"Rebuild, test and delete clusters", []*cobra.Command{
 			newRunCommand(t, a, rebuildCommand), newRunCommand(t, a, drillCommand), newRunCommand(t, a, teardownCommand),

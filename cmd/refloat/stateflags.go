@@ -42,7 +42,7 @@ type stateFlags struct {
 }
 
 func (o *stateFlags) addFlags(flags *pflag.FlagSet) {
-	flags.StringArrayVar(&o.bootstrapFiles, "bootstrap-file", nil, "file with Secrets and ConfigMaps created outside Git, for values and keys; never printed (repeatable)")
+	flags.StringArrayVar(&o.bootstrapFiles, "bootstrap-file", nil, "file with Secrets and ConfigMaps created outside Git, for values and keys (repeatable)")
 	flags.StringArrayVar(&o.mirrors, "mirror", nil, "mirror for charts, artifacts and repositories: oci://quay.io=oci://mirror.example.com/quay (repeatable)")
 	flags.StringVar(&o.version, "kube-version", "", "Kubernetes version for charts, for example v1.36.3; a run uses that of its cluster")
 	flags.StringArrayVar(&o.kinds, "known-kind", nil, "custom resource installed by something else: GROUP/KIND, or GROUP/KIND:cluster if cluster-scoped (repeatable)")

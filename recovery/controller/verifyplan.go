@@ -10,6 +10,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests/verify/attestation"
+	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
@@ -70,6 +71,45 @@ func VerifyPlan(ctx context.Context, c client.Client, o VerifyOptions) (*engine.
 	return o.Engine.Verify(ctx, m.Rendered, target, settings, tell)
 }
 
+// DiffPlan compares the live cluster of a plan with the commit that a rebuild would use now. It changes
+// nothing, and needs no earlier run.
+func DiffPlan(ctx context.Context, c client.Client, e engine.Engine, plan *v1alpha1.RecoveryPlan) (*engine.Rendered, *engine.Verified, error) {
+	a := access.ForUser(c, "")
+	clusters, obs, err := runningCluster(ctx, a, plan)
+	if err != nil {
+		return nil, nil, err
+	}
+	config, err := clusters.Connect(ctx, obs.Incarnation)
+	if err != nil {
+		return nil, nil, err
+	}
+	run := &v1alpha1.RecoveryRun{}
+	run.Namespace, run.Status.Pinned = plan.Namespace, &v1alpha1.PinnedInputs{PlanUID: plan.UID, Plan: plan.Spec}
+	m, err := (&rendering.Renderer{Access: a, Engine: e}).Render(ctx, run, "")
+	if err != nil {
+		return nil, nil, err
+	}
+	expected, err := m.AddOns(ctx, clusters, obs.Name)
+	if err != nil {
+		return nil, nil, err
+	}
+	target := engine.Target{Config: config, Guard: func(context.Context) error { return nil }}
+	v, err := e.Verify(ctx, m.Rendered, target, engine.VerifySettings{Expected: expected}, func(engine.ApplyProgress) {})
+	return m.Rendered, v, err
+}
+
+func runningCluster(ctx context.Context, a *access.Access, plan *v1alpha1.RecoveryPlan) (*capi.Clusters, capi.Observation, error) {
+	clusters, err := a.ManagementOf(ctx, plan)
+	if err != nil {
+		return nil, capi.Observation{}, err
+	}
+	obs, err := clusters.Observe(ctx, plan.Namespace, plan.Spec.Cluster.Name)
+	if err == nil && !obs.Exists {
+		err = fmt.Errorf("cluster %s is not running", plan.Spec.Cluster.Name)
+	}
+	return clusters, obs, err
+}
+
 // lastApplied returns the run that created the plan's present cluster.
 func lastApplied(ctx context.Context, a *access.Access, o VerifyOptions) (*v1alpha1.RecoveryRun, error) {
 	plan := &v1alpha1.RecoveryPlan{}
@@ -79,16 +119,9 @@ func lastApplied(ctx context.Context, a *access.Access, o VerifyOptions) (*v1alp
 		}
 		return nil, fmt.Errorf("read the plan: %w", err)
 	}
-	clusters, err := a.ManagementOf(ctx, plan)
+	_, obs, err := runningCluster(ctx, a, plan)
 	if err != nil {
 		return nil, err
-	}
-	obs, err := clusters.Observe(ctx, o.Namespace, plan.Spec.Cluster.Name)
-	if err != nil {
-		return nil, err
-	}
-	if !obs.Exists {
-		return nil, fmt.Errorf("cluster %s is not running", plan.Spec.Cluster.Name)
 	}
 	runs := &v1alpha1.RecoveryRunList{}
 	if err := a.Reader.List(ctx, runs, client.InNamespace(o.Namespace)); err != nil {
