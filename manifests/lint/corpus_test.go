@@ -124,7 +124,8 @@ func TestCorpus(t *testing.T) {
 		t.Errorf("the corpus has %d broken and %d healthy repositories, want at least 36 and 12", broken, healthy)
 	}
 	// Other tests cover these rules. order-fault is for unexpected errors.
-	for _, other := range []string{"order-fault", "nondeterministic-render", "object-too-large", "last-applied-too-large"} {
+	for _, other := range []string{"order-fault", "nondeterministic-render", "object-too-large", "last-applied-too-large",
+		"order-deadlock", "resource-beside-its-release", "crd-needed-at-start"} {
 		used[other] = true
 	}
 	for _, r := range lint.Rules() {
