@@ -79,14 +79,8 @@ func (c *checker) kind(it *item) (finding, bool) {
 	}
 	k := builtin.Lookup(gk)
 	switch {
-	case k == nil && c.aggregated[it.gvk.GroupVersion()]:
-		return finding{}, false
-	case k == nil && flux.Owns(gk) && len(c.byKind[fluxInstanceKind]) > 0: // the Flux Operator installs it
-		return finding{}, false
-	case k == nil && c.installer(gk.Group) != nil:
-		return finding{rule: "missing-definition", severity: Warning, message: fmt.Sprintf("the CRD of {} is not in the repository; Refloat expects %s to install it", c.installer(gk.Group).id)}, true
 	case k == nil:
-		return finding{rule: "missing-definition", by: c.definedBy(gk.Group), message: "the CRD of {} is missing"}, true
+		return c.undefined(it)
 	case !slices.Contains(k.Versions, version):
 		return finding{rule: "version-not-served", message: fmt.Sprintf("version %s of {} is not served: Kubernetes %s has %s",
 			version, builtin.Release, strings.Join(k.Versions, ", "))}, true
@@ -94,6 +88,19 @@ func (c *checker) kind(it *item) (finding, bool) {
 		return finding{rule: "api-not-enabled", message: fmt.Sprintf("version %s of {} is disabled by default", version)}, true
 	}
 	return scoped(it, k.Namespaced)
+}
+
+// undefined returns the problem with a kind that has no CRD in the manifests.
+func (c *checker) undefined(it *item) (finding, bool) {
+	switch gk, by := it.id.GroupKind(), c.installer(it.id.Group); {
+	case c.aggregated[it.gvk.GroupVersion()]:
+		return finding{}, false
+	case flux.Owns(gk) && len(c.byKind[fluxInstanceKind]) > 0: // the Flux Operator installs it
+		return finding{}, false
+	case by != nil:
+		return finding{rule: "missing-definition", severity: Warning, message: fmt.Sprintf("the CRD of {} is not in the repository; Refloat expects %s to install it", by.id)}, true
+	}
+	return finding{rule: "missing-definition", by: c.definedBy(it.id.Group), message: "the CRD of {} is missing"}, true
 }
 
 // lookup returns a built-in kind if the table contains this version of it.
