@@ -160,7 +160,7 @@ type Skipped struct {
 // Expand renders paths of a snapshot and expands the definitions in them. The paths are those of
 // render.Render.
 func Expand(ctx context.Context, snap *source.Snapshot, paths []string, o Options) (*Result, error) {
-	o.Bounds = o.Bounds.withDefaults()
+	o.Bounds, o.Repository = o.Bounds.withDefaults(), o.Repository.With(snap.Origin)
 	if o.Decrypt == nil {
 		o.Decrypt = withKeysOf(o.BootstrapSecrets)
 	}

@@ -121,6 +121,26 @@ func (r *remote) openLocal() (*git.Repository, error) {
 	return streaming(repo)
 }
 
+// clonedFrom returns the address of the remote "origin" of a local repository, if it has a valid one.
+func (r *remote) clonedFrom() string {
+	if !r.local() {
+		return ""
+	}
+	repo, err := r.openLocal()
+	if err != nil {
+		return ""
+	}
+	named, err := repo.Remote(git.DefaultRemoteName)
+	if err != nil || len(named.Config().URLs) == 0 {
+		return ""
+	}
+	parsed, err := parseRemote(named.Config().URLs[0], Auth{})
+	if err != nil {
+		return ""
+	}
+	return parsed.display
+}
+
 // streamedFrom is the size from which objects of a local repository are streamed instead of kept in
 // memory.
 const streamedFrom = 1 << 20

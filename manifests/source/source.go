@@ -28,6 +28,9 @@ type Snapshot struct {
 	FS fs.FS
 	// URL is the address without credentials, or the directory.
 	URL string
+	// Origin is the address, without credentials, that a local repository was cloned from; "" if
+	// there is none.
+	Origin string
 	// Ref is the requested reference: refs/heads/main, refs/tags/v1, commit, HEAD, or "directory"
 	// for a plain directory.
 	Ref string

@@ -71,6 +71,14 @@ type Repository struct {
 	URLs []string
 }
 
+// With returns the repository with one more address, unless that is empty.
+func (r Repository) With(url string) Repository {
+	if url != "" {
+		r.URLs = append([]string{url}, r.URLs...)
+	}
+	return r
+}
+
 // Git fetches other repositories that the manifests refer to.
 type Git interface {
 	Fetch(ctx context.Context, r GitRequest) (*source.Snapshot, error)

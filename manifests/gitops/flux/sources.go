@@ -141,6 +141,9 @@ func (e *Expander) known(url string) bool {
 // sameRef reports whether the reference can mean the rendered commit.
 func (e *Expander) sameRef(ref gitRef) bool {
 	here := e.Snapshot.Ref
+	if e.Snapshot.Origin != "" && ref.Tag+ref.SemVer != "" {
+		here = e.Snapshot.Reference() // the branch of a clone stands in for any branch, but not for a release
+	}
 	branch, isBranch := strings.CutPrefix(here, "refs/heads/")
 	tag, isTag := strings.CutPrefix(here, "refs/tags/")
 	switch {
