@@ -234,7 +234,7 @@ func TestFile(t *testing.T) {
 			if err != nil || !changed {
 				t.Fatalf("changed %v, %v", changed, err)
 			}
-			if strings.Join(strings.Fields(string(got)), " ") != strings.Join(strings.Fields(d.plain), " ") {
+			if strings.Join(strings.Fields(string(got)), " ") != strings.Join(strings.Fields(d.plain), " ") || d.format == "json" && string(got) != d.plain {
 				t.Errorf("got %q, want %q", got, d.plain)
 			}
 			_, _, err = agePerson(t).keys(t).File(d.name, []byte(sealed))

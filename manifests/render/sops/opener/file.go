@@ -26,7 +26,7 @@ func storeOf(f sops.Format) upstream.Store {
 	case sops.INI:
 		return ini.NewStore(&config.INIStoreConfig{})
 	case sops.JSON:
-		return jsonstore.NewStore(&config.JSONStoreConfig{Indent: 2})
+		return jsonstore.NewStore(&config.JSONStoreConfig{Indent: -1}) // tabs, as Flux and sops write; the hash in a generated name depends on it
 	case sops.YAML:
 		return yamlstore.NewStore(&config.YAMLStoreConfig{})
 	case sops.Binary:
