@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -53,7 +54,9 @@ func validate(c *helmchart.Chart, values map[string]any, warn func(string)) (fau
 		return broken(err)
 	}
 	compiler := jsonschema.NewCompiler()
+	partial := false
 	compiler.UseLoader(elsewhere(func(address string) {
+		partial = true
 		warn(fmt.Sprintf("chart %s: its values.schema.json refers to %s, which is not read: some values are not checked", c.Name(), printable(address)))
 	}))
 	const here = "chart:///values.schema.json"
@@ -61,6 +64,9 @@ func validate(c *helmchart.Chart, values map[string]any, warn func(string)) (fau
 		return broken(err)
 	}
 	schema, err := compiler.Compile(here)
+	if partial && (err != nil || negations.Match(c.Schema)) {
+		return nil // a reference points into the other file, or what it allows may be refused
+	}
 	if err != nil {
 		return broken(err)
 	}
@@ -70,6 +76,9 @@ func validate(c *helmchart.Chart, values map[string]any, warn func(string)) (fau
 	}
 	return nil
 }
+
+// negations matches the keywords with which a schema that allows more can refuse more.
+var negations = regexp.MustCompile(`"(oneOf|not|if|unevaluatedProperties)"`)
 
 // elsewhere replaces every external reference by a schema that allows everything.
 type elsewhere func(address string)
