@@ -28,6 +28,10 @@ const (
 	reconciles = operatorGroup + "/reconcile"
 	// mostInputs limits the inputs of one ResourceSet.
 	mostInputs = 10_000
+	mostSteps  = 20
+	// ownerName and ownerNamespace are the labels that name the ResourceSet of an object.
+	ownerName      = "resourceset." + operatorGroup + "/name"
+	ownerNamespace = "resourceset." + operatorGroup + "/namespace"
 )
 
 // resourceSetSpec contains the fields of a ResourceSet that create objects.
@@ -37,9 +41,9 @@ type resourceSetSpec struct {
 	InputStrategy *struct {
 		Name string `json:"name"`
 	} `json:"inputStrategy"`
-	Resources         []map[string]any `json:"resources"`
-	ResourcesTemplate string           `json:"resourcesTemplate"`
-	CommonMetadata    struct {
+	resourceStep
+	Steps          []resourceStep `json:"steps"`
+	CommonMetadata struct {
 		Labels      map[string]string `json:"labels"`
 		Annotations map[string]string `json:"annotations"`
 	} `json:"commonMetadata"`
@@ -51,6 +55,12 @@ type resourceSetSpec struct {
 		ReadyExpr  string `json:"readyExpr"`
 	} `json:"dependsOn"`
 	Wait bool `json:"wait"`
+}
+
+// resourceStep contains templates whose objects are applied together.
+type resourceStep struct {
+	Resources         []map[string]any `json:"resources"`
+	ResourcesTemplate string           `json:"resourcesTemplate"`
 }
 
 // resourceSet fills in the templates of a ResourceSet with the inputs from the repository.
@@ -72,23 +82,45 @@ func (t operatorTool) resourceSet(ctx context.Context, def manifests.Object, s f
 	if err != nil {
 		return nil, err
 	}
-	files, names, err := spec.filled(ctx, inputs)
-	if err != nil {
+	d := &declaration{waved: len(spec.Steps) > 0}
+	if err := t.steps(ctx, unit, spec, inputs, d); err != nil {
 		return nil, fmt.Errorf("%s: %w", where, err)
 	}
-	rendered, err := render.Files(ctx, render.Target{Files: tree.Over(nil, files), Where: unit, Unit: unit}, names, t.render)
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", where, err)
-	}
-	d := &declaration{}
-	d.Namespace, d.Warnings = def.GetNamespace(), rendered.Warnings
-	d.Objects = spec.kept(def, unit, rendered.Objects)
+	d.Namespace, d.Ownership = def.GetNamespace(), []string{ownerName, ownerNamespace}
+	d.Objects = spec.kept(def, unit, d.Objects)
 	if err := t.copied(d.Objects, where, s); err != nil {
 		return nil, err
 	}
 	d.Unit = manifests.Unit{Name: unit, Definition: def.ID(), Origin: def.Origin, Ready: manifests.Readiness{All: spec.Wait}}
 	spec.order(def, where, d)
 	return d, nil
+}
+
+// steps renders the templates. Each step is a wave, because it waits until the one before is ready.
+func (t operatorTool) steps(ctx context.Context, unit string, spec resourceSetSpec, inputs []map[string]any, d *declaration) error {
+	if len(spec.Steps) > mostSteps {
+		return fmt.Errorf("spec.steps has %d entries; at most %d are allowed", len(spec.Steps), mostSteps)
+	}
+	for i, step := range append([]resourceStep{spec.resourceStep}, spec.Steps...) {
+		field := "spec"
+		if i > 0 {
+			field = fmt.Sprintf("spec.steps[%d]", i-1)
+		}
+		files, names, err := step.filled(ctx, field, inputs)
+		if err != nil {
+			return err
+		}
+		rendered, err := render.Files(ctx, render.Target{Files: tree.Over(nil, files), Where: unit, Unit: unit}, names, t.render)
+		if err != nil {
+			return err
+		}
+		for _, o := range rendered.Objects {
+			o.Rules = &manifests.Rules{Manager: operatorManager, Wave: i}
+			d.Objects = append(d.Objects, o)
+		}
+		d.Warnings = append(d.Warnings, rendered.Warnings...)
+	}
+	return nil
 }
 
 // inputs returns the inputs from the repository. If there are inputs from elsewhere, the
@@ -142,7 +174,7 @@ func provided(values map[string]any, by manifests.Object) map[string]any {
 
 // filled returns the rendered templates as files, one for each set of inputs, and their names in
 // order of precedence.
-func (spec resourceSetSpec) filled(ctx context.Context, inputs []map[string]any) (files map[string][]byte, names []string, err error) {
+func (spec resourceStep) filled(ctx context.Context, at string, inputs []map[string]any) (files map[string][]byte, names []string, err error) {
 	files = map[string][]byte{}
 	texts := argocd.NewTexts(ctx, "<<", ">>", "inputs")
 	add := func(field, template string) error {
@@ -160,16 +192,16 @@ func (spec resourceSetSpec) filled(ctx context.Context, inputs []map[string]any)
 	for i, r := range spec.Resources {
 		text, err := yaml.Marshal(r)
 		if err != nil {
-			return nil, nil, fmt.Errorf("spec.resources[%d] cannot be written as YAML: %w", i, err)
+			return nil, nil, fmt.Errorf("%s.resources[%d] cannot be written as YAML: %w", at, i, err)
 		}
-		if err := add(fmt.Sprintf("spec.resources[%d]", i), string(text)); err != nil {
+		if err := add(fmt.Sprintf("%s.resources[%d]", at, i), string(text)); err != nil {
 			return nil, nil, err
 		}
 	}
 	if spec.ResourcesTemplate == "" {
 		return files, names, nil
 	}
-	return files, names, add("spec.resourcesTemplate", spec.ResourcesTemplate)
+	return files, names, add(at+".resourcesTemplate", spec.ResourcesTemplate)
 }
 
 // kept removes excluded objects and duplicates. The first duplicate wins.
@@ -182,9 +214,9 @@ func (spec resourceSetSpec) kept(def manifests.Object, unit string, all []manife
 			continue
 		}
 		seen[id] = true
+		flux.SetMetadata(o, map[string]string{ownerName: def.GetName(), ownerNamespace: def.GetNamespace()}, nil)
 		flux.SetMetadata(o, spec.CommonMetadata.Labels, spec.CommonMetadata.Annotations)
 		o.Origin = manifests.Origin{Unit: unit, File: def.Origin.File, Line: def.Origin.Line}
-		o.Rules = &manifests.Rules{Manager: operatorManager}
 		out = append(out, o)
 	}
 	return out
