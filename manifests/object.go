@@ -85,6 +85,9 @@ type Object struct {
 	Origin Origin
 	// Rules override how the object is applied and verified. Nil for most objects.
 	Rules *Rules
+	// Written is the output of a chart's template until the post-renderers have run. The result of
+	// a patch depends on which values are quoted.
+	Written string
 }
 
 // ID returns the ID of the object.

@@ -118,11 +118,16 @@ func (c *Charts) Render(ctx context.Context, r flux.ChartRequest) (*flux.Chart, 
 	if found, err = withValuesFiles(found, r); err != nil {
 		return nil, err
 	}
+	if r.DigestAsBuild {
+		if r.Build, err = c.shortDigest(ctx, *r.Source.OCI); err != nil {
+			return nil, err
+		}
+	}
 	// A kind that is unknown now may become known when more is rendered.
 	unknown := false
 	result, err := c.renderOnce(ctx, helm.Request{
 		Chart: found, Unit: r.Unit, ReleaseName: r.Release, Namespace: r.Namespace, Values: r.Values, Redact: r.Redact,
-		IncludeCRDs: !r.SkipCRDs, SkipSchemaValidation: r.NoSchema,
+		IncludeCRDs: !r.SkipCRDs, SkipSchemaValidation: r.NoSchema, Flux: r.Strategy, Build: r.Build,
 		KubeVersion: c.options.KubeVersion, APIVersions: found.WithKnown(r.Kinds, c.known), PostRender: r.PostRender, Twice: true,
 		Namespaced: func(gk schema.GroupKind) (namespaced, known bool) {
 			if r.Namespaced != nil {
@@ -141,6 +146,20 @@ func (c *Charts) Render(ctx context.Context, r flux.ChartRequest) (*flux.Chart, 
 	out := rendered(r, found, result)
 	out.AsksForKinds = unknown || found.Mentions("APIVersions")
 	return out, nil
+}
+
+// shortDigest returns the start of the digest of a chart's manifest.
+func (c *Charts) shortDigest(ctx context.Context, o flux.OCIReference) (string, error) {
+	ref, err := ociRef(o)
+	if err != nil {
+		return "", err
+	}
+	fetched, err := c.fetch(ctx, ref)
+	if err != nil {
+		return "", err
+	}
+	_, digits, _ := strings.Cut(fetched.Pinned.Manifest, ":")
+	return fmt.Sprintf("%.12s", digits), nil
 }
 
 // rendered converts the result for a unit of Flux.
@@ -341,7 +360,7 @@ func valuesFile(from *helm.Chart, s flux.ChartSource, name string) ([]byte, erro
 	if s.Files == nil {
 		return from.ReadFile(name)
 	}
-	clean := strings.TrimPrefix(strings.TrimPrefix(name, "./"), "/")
+	clean := cleaned(name)
 	if !fs.ValidPath(clean) {
 		return nil, fmt.Errorf("the values file %q leaves the repository", name)
 	}

@@ -26,6 +26,8 @@ type driver struct {
 	paths    []manifests.Unit
 	given    []manifests.Object // bootstrap Secrets and the content of the state paths
 	warnings map[string]bool
+	// unreadable has the errors of state paths that only their Kustomization may be able to render.
+	unreadable map[string]error
 
 	// turns lists the definitions in the order of their expansion, from 1.
 	turns   []manifests.ID
@@ -71,7 +73,7 @@ func newDriver(snap *source.Snapshot, o Options, charts *Charts) *driver {
 	}
 	d.tools = []tool{fluxTool{Expander: &flux.Expander{
 		Snapshot: snap, Repository: o.Repository, Render: inner, Closed: o.Everything,
-		Charts: o.Charts, Git: o.Git, OCI: o.OCI, Decryption: o.Decryption,
+		Charts: o.Charts, Git: o.Git, OCI: o.OCI, Decryption: o.Decryption, KubeVersion: o.Helm.KubeVersion,
 	}, read: map[manifests.ID]*reads{}}, d.argo, operatorTool{render: inner, read: map[manifests.ID]*reads{}, closed: o.Everything}}
 	return d
 }
@@ -290,6 +292,7 @@ func (d *driver) take(id manifests.ID, a *attempt) error {
 	for _, o := range x.Objects {
 		d.state.add(o, a.turn)
 	}
+	d.handOver(id, x)
 	return nil
 }
 
@@ -299,6 +302,11 @@ func (d *driver) forget(before *attempt) {
 		return
 	}
 	d.objects -= before.declared.size()
+	d.restate()
+}
+
+// restate computes the state again from the state paths and the current expansions.
+func (d *driver) restate() {
 	for again := true; again; {
 		d.state = newState()
 		for _, o := range d.given {

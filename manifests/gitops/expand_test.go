@@ -188,7 +188,10 @@ func TestTheSameObjectTwice(t *testing.T) {
 	warned(t, r, "ConfigMap x/same is rendered twice, identically")
 
 	repo["a/a.yaml"] = strings.Replace(cm("same"), "value", "other", 1)
-	refused(t, repo, Options{}, "s", "different content", "Kustomization flux-system/z (z/z.yaml:1)", "Kustomization flux-system/a (a/a.yaml:1)")
+	r = expanded(t, repo, Options{}, "s")
+	warned(t, r, "different content, by Kustomization flux-system/z (z/z.yaml:1) and by Kustomization flux-system/a (a/a.yaml:1)")
+	same(t, "objects", listing(r), "ConfigMap x/same < Kustomization flux-system/z")
+	rendersText(t, r, "key:other")
 
 	repo["s/same.yaml"], repo["a/a.yaml"] = cm("same"), cm("a")
 	r = expanded(t, repo, Options{}, "s")

@@ -25,7 +25,7 @@ import (
 func (d *driver) result(rendered *render.Result, charts []ChartPin) (*Result, error) {
 	d.lift(rendered)
 	skipped, err := d.outcome()
-	if err != nil {
+	if err = cmp.Or(err, d.handedOver(rendered)); err != nil {
 		return nil, err
 	}
 	units, err := d.units(rendered.Objects)
@@ -52,6 +52,7 @@ func (d *driver) result(rendered *render.Result, charts []ChartPin) (*Result, er
 		r.Units = append(r.Units, p.Unit)
 	}
 	d.heed()
+	r.Follows = append(r.Follows, d.followedFlux()...)
 	if len(r.Objects) == 0 {
 		return nil, d.nothing(skipped)
 	}
@@ -137,7 +138,7 @@ func (d *driver) merged(static []manifests.Object, units []*planned) ([]manifest
 		if c.id != first.id || first.object.Unstructured == nil {
 			first = c
 			kept = append(kept, c.object)
-		} else if err := d.again(first, c); err != nil {
+		} else if err := d.again(first, c, &kept[len(kept)-1]); err != nil {
 			faults = append(faults, err)
 		}
 	}
@@ -157,7 +158,7 @@ func (d *driver) ordinary(id manifests.ID) bool {
 }
 
 // again checks an object that is rendered a second time.
-func (d *driver) again(first, second claim) error {
+func (d *driver) again(first, second claim, kept *manifests.Object) error {
 	if second.unit == nil && first.object.Origin.File == second.object.Origin.File {
 		return nil // the state path contains the file that the unit renders
 	}
@@ -166,6 +167,15 @@ func (d *driver) again(first, second claim) error {
 		return err
 	}
 	a, b := where(first), where(second)
+	if !same && first.ofFlux() && (second.ofFlux() || second.unit == nil) {
+		// The object keeps its place in the first unit, which may need it. A definition keeps the
+		// content that was expanded.
+		if second.unit != nil && (d.tool(second.id.GroupKind()) == nil || d.state.objects[second.id].object.Unstructured == second.object.Unstructured) {
+			kept.Unstructured, kept.Origin.File, kept.Origin.Line = second.object.Unstructured, second.object.Origin.File, second.object.Origin.Line
+		}
+		d.warn(fmt.Sprintf("%s is rendered twice with different content, by %s and by %s: in Flux the last one wins; keep one", second.id, a, b))
+		return nil
+	}
 	if !same {
 		return fmt.Errorf("%s: %s is rendered twice with different content, by %s and by %s: keep one",
 			second.object.Origin, second.id, a, b)
@@ -173,6 +183,8 @@ func (d *driver) again(first, second claim) error {
 	d.warn(fmt.Sprintf("%s is rendered twice, identically, by %s and by %s: it is applied once, with %s", second.id, a, b, first.object.Origin.Unit))
 	return nil
 }
+
+func (c claim) ofFlux() bool { return c.unit != nil && flux.Defines(c.unit.def.GroupKind()) }
 
 func where(c claim) string { return fmt.Sprintf("%s (%s)", c.object.Origin.Unit, c.object.Origin) }
 

@@ -50,6 +50,8 @@ type declaration struct {
 	apart bool
 	// leftOut lists the parts of the definition that were not expanded, with reasons.
 	leftOut []string
+	// read contains the lookups of a unit of Flux; nil for other tools.
+	read *reads
 }
 
 // size is the number of objects.
@@ -68,9 +70,9 @@ type fluxTool struct {
 func (fluxTool) name() string                     { return flux.Tool }
 func (fluxTool) owns(gk schema.GroupKind) bool    { return flux.Owns(gk) }
 func (fluxTool) defines(gk schema.GroupKind) bool { return flux.Defines(gk) }
-func (fluxTool) begin(*state)                     {}
-func (fluxTool) content(def manifests.Object) any { return flux.Content(def) }
 func (fluxTool) warnings() []string               { return nil }
+
+func (t fluxTool) content(def manifests.Object) any { return []any{flux.Content(def), t.Behavior} }
 
 func (t fluxTool) stale(id manifests.ID, s *state) string { return t.read[id].changed(s) }
 
@@ -82,7 +84,7 @@ func (t fluxTool) expand(ctx context.Context, def manifests.Object, s *state, pa
 	if err != nil {
 		return nil, err
 	}
-	return &declaration{Expansion: *x}, nil
+	return &declaration{Expansion: *x, read: seen}, nil
 }
 
 // tool returns the tool that expands a kind; nil if the kind is not a definition.

@@ -27,6 +27,8 @@ type Changes struct {
 	CommonLabels, CommonAnnotations map[string]string
 	// BuildMetadata adds options, for example originAnnotations.
 	BuildMetadata []string
+	// Flux is set if Flux makes the changes.
+	Flux *Flux
 }
 
 // change edits the kustomization of the rendered directory. Existing fields keep their line

@@ -37,18 +37,20 @@ func isManifestName(name string) bool {
 }
 
 // discover walks a directory. It does not enter directories with their own kustomization, because
-// kustomize builds them, as in Flux. It includes hidden files only if hidden is true.
-func (r *renderer) discover(ctx context.Context, dir string, hidden bool) (found, error) {
+// kustomize builds them, as in Flux. It skips hidden files.
+func (r *renderer) discover(ctx context.Context, dir string) (found, error) {
 	var all found
+	ignored := r.ignoredBelow(dir)
 	err := fs.WalkDir(r.files, dir, func(name string, d fs.DirEntry, err error) error {
 		switch {
 		case ctx.Err() != nil:
 			return context.Cause(ctx)
 		case err != nil:
 			return inputErrorf(name, 0, "cannot be read: %v", reason(err))
-		case !hidden && strings.HasPrefix(d.Name(), ".") && name != dir && d.IsDir():
-			return fs.SkipDir
-		case !hidden && strings.HasPrefix(d.Name(), ".") && name != dir:
+		case name != dir && (strings.HasPrefix(d.Name(), ".") || ignored(name, d)):
+			if d.IsDir() {
+				return fs.SkipDir
+			}
 			return nil
 		case d.IsDir():
 			return r.enter(&all, name)
@@ -56,6 +58,19 @@ func (r *renderer) discover(ctx context.Context, dir string, hidden bool) (found
 		return r.consider(&all, name, d)
 	})
 	return all, err
+}
+
+// ignoredBelow applies Options.Ignored, unless the directory itself is ignored and so is not for Flux.
+func (r *renderer) ignoredBelow(dir string) func(string, fs.DirEntry) bool {
+	applies := r.options.Ignored != nil && !r.options.Ignored(dir, true)
+	return func(name string, d fs.DirEntry) bool {
+		// A later pattern may include files of an ignored directory again.
+		if !applies || !isManifestName(name) && !(d.IsDir() && r.hasKustomization(name)) || !r.options.Ignored(name, d.IsDir()) {
+			return false
+		}
+		r.warnings.add(dir + ": skipped the manifests that a .sourceignore excludes")
+		return true
+	}
 }
 
 // enter decides whether a directory is walked or built.
@@ -70,7 +85,7 @@ func (r *renderer) enter(all *found, dir string) error {
 			continue
 		}
 		if r.isComponent(file) {
-			r.warnings.add(fmt.Sprintf("%s: skipped: a kustomize component is used only as part of a kustomization", file))
+			r.warnings.add(fmt.Sprintf("%s: skipped: a kustomize component is used only as part of a kustomization; Flux will fail if it reads this path", file))
 		} else {
 			all.kustomizations = append(all.kustomizations, dir)
 		}

@@ -14,6 +14,8 @@ type document struct {
 	// root is the parsed document; nil if it is empty.
 	root *yaml.Node
 	json bool
+	// forFlux is true if Flux reads the document, not kubectl.
+	forFlux bool
 }
 
 // at returns the line of a node in the file.

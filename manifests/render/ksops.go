@@ -12,7 +12,7 @@ import (
 // encrypted objects. The result is the same as that of the ksops program, which is not run.
 func (s *survey) ksops(k *kustomization, dir string) {
 	list := field(k.root, "generators")
-	if list == nil || list.Kind != yaml.SequenceNode || s.r.options.Decrypt == nil {
+	if list == nil || list.Kind != yaml.SequenceNode || s.r.options.Decrypt == nil || s.r.flux != nil {
 		return
 	}
 	var others, files []*yaml.Node

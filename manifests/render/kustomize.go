@@ -40,7 +40,7 @@ func (r *renderer) kustomize(ctx context.Context, unit, dir string) ([]manifests
 	}
 	built, err := r.build(ctx, pre, dir)
 	if err != nil {
-		return nil, err
+		return nil, r.doubts.explain(err)
 	}
 	resources := built.Resources()
 	if len(resources) > r.limits.Objects {
@@ -63,7 +63,7 @@ func (r *renderer) kustomize(ctx context.Context, unit, dir string) ([]manifests
 	for _, o := range objects {
 		r.builtBy[o.Unstructured] = pre.root
 	}
-	return objects, joined(faults)
+	return objects, r.doubts.explain(joined(faults))
 }
 
 // build runs kustomize. kustomize cannot be interrupted. When ctx ends, build returns, but the
@@ -85,6 +85,9 @@ func (r *renderer) build(ctx context.Context, pre *survey, dir string) (resmap.R
 		var o outcome
 		if schemaDirty {
 			openapi.ResetOpenAPI()
+		}
+		if r.flux != nil && pre.customSchema {
+			openapi.Schema() // in Flux, a custom schema adds to the built-in one
 		}
 		schemaDirty = true // until the build succeeds
 		o.err = recovered(pre.root, func() (err error) {
@@ -144,8 +147,8 @@ func (s *survey) object(res *resource.Resource) (manifests.Object, error) {
 	o.Object = i.content
 	s.traced(res, &o)
 	_, kind, err := i.types()
-	if err != nil {
-		return manifests.Object{}, err
+	if err != nil || s.r.flux != nil {
+		return o, err
 	}
 	return o, i.check(kind)
 }

@@ -38,6 +38,9 @@ func (r *renderer) parse(file string, d document) (*yaml.Node, error) {
 	if r.lastKeyWins {
 		c.twice = func(fault error) { r.warnings.add(fault.Error() + "; the last one is used") }
 	}
+	if r.flux != nil {
+		c.twice = r.doubts.add
+	}
 	if _, err := c.check(root, 1); err != nil {
 		return nil, err
 	}
@@ -159,6 +162,9 @@ func (c *checker) keys(n *yaml.Node) error {
 	seen := make(map[string]int, len(n.Content)/2)
 	for i := 0; i+1 < len(n.Content); i += 2 {
 		key := n.Content[i]
+		if to := resolved(key); to != key && to.Kind == yaml.ScalarNode {
+			*key = yaml.Node{Kind: to.Kind, Tag: to.Tag, Style: to.Style, Value: to.Value, Line: key.Line}
+		}
 		if key.Kind == yaml.MappingNode && n.Style&yaml.FlowStyle != 0 {
 			return c.fault(key, "has a key that is not a plain value: if {{ … }} is a Helm template, use the directory of its chart")
 		}

@@ -23,11 +23,19 @@ func (r *renderer) objects(unit, file string, d document) ([]manifests.Object, e
 	if d.root.Kind != yaml.MappingNode {
 		return nil, inputErrorf(file, d.at(d.root), "is %s, not a Kubernetes object", kindOfNode(d.root))
 	}
-	content, err := decode(file, d, !r.lastKeyWins)
-	if err != nil {
+	i := item{unit: unit, file: file, line: d.at(d.root), node: d.root, doc: d, loose: d.forFlux}
+	if d.forFlux && !d.json {
+		if i.content = decodeAsFlux(d); i.content != nil {
+			return r.expand(i)
+		}
+		r.warnings.add(manifests.FluxWillFail.Warningf(manifests.Origin{File: file},
+			"Flux will fail to read a %s, because a key occurs twice or is not a string: remove or quote it", short(d.kind())))
+	}
+	var err error
+	if i.content, err = decode(file, d, !r.lastKeyWins); err != nil {
 		return nil, err
 	}
-	return r.expand(item{unit: unit, file: file, line: d.at(d.root), node: d.root, doc: d, content: content})
+	return r.expand(i)
 }
 
 func decode(file string, d document, strict bool) (map[string]any, error) {
@@ -66,6 +74,8 @@ type item struct {
 	node       *yaml.Node // for positions; may not contain everything that content has
 	doc        document
 	content    map[string]any
+	// loose leaves labels and annotations unchecked, because Flux may drop them.
+	loose bool
 }
 
 func (i item) fault(format string, args ...any) error {
@@ -155,7 +165,7 @@ func (r *renderer) list(i item, apiVersion, kind string, value any) ([]manifests
 	nodes := field(i.node, "items")
 	var all []manifests.Object
 	for n, v := range items {
-		element := item{unit: i.unit, file: i.file, line: i.line, doc: i.doc}
+		element := item{unit: i.unit, file: i.file, line: i.line, doc: i.doc, loose: i.loose}
 		if nodes != nil && n < len(nodes.Content) {
 			element.node = resolved(nodes.Content[n])
 			element.line = i.doc.at(element.node)
@@ -235,7 +245,7 @@ func (i item) generated() bool {
 }
 
 func (i item) stringMap(kind, name, f string, value any) error {
-	if value == nil {
+	if value == nil || i.loose {
 		return nil
 	}
 	entries, ok := value.(map[string]any)

@@ -178,7 +178,11 @@ func (r *renderer) manifests(unit, file string, data []byte) ([]manifests.Object
 		return nil, err
 	}
 	var objects []manifests.Object
+	forFlux := r.options.Ignored != nil && bytes.Contains(data, []byte(".toolkit.fluxcd.io/v"))
 	for _, d := range docs {
+		if d.forFlux = forFlux; forFlux {
+			d.quoteAnnotations()
+		}
 		found, err := r.objects(unit, file, d)
 		if err != nil {
 			return nil, err

@@ -51,6 +51,9 @@ type Options struct {
 	Decrypt Decrypter
 	// Inflate renders the charts in helmCharts of kustomizations; nil rejects them with ErrProgram.
 	Inflate Inflater
+	// Ignored reports whether a .sourceignore excludes a file or directory from a plain directory.
+	// It is set for paths that Flux may read. Files with objects of Flux are then decoded as in Flux.
+	Ignored func(name string, isDir bool) bool
 	Limits  Limits
 }
 
@@ -168,6 +171,8 @@ type renderer struct {
 	lastKeyWins bool
 	// changes apply to the kustomization of the rendered directory; nil for none.
 	changes *Changes
+	flux    *Flux
+	doubts  doubts
 	// builtBy maps an object to the kustomization that built it. If two overlays build the same
 	// file, two objects have the same origin.
 	builtBy map[*unstructured.Unstructured]string
@@ -212,7 +217,7 @@ func (r *renderer) unit(ctx context.Context, unit string) ([]manifests.Object, e
 		}
 		return r.plainFiles(ctx, unit, []string{unit})
 	}
-	found, err := r.discover(ctx, unit, false)
+	found, err := r.discover(ctx, unit)
 	if err != nil {
 		return nil, err
 	}

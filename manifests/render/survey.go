@@ -35,6 +35,7 @@ type survey struct {
 	keepOrigin   bool // the user wants origin annotations
 	customSchema bool
 	sorts        bool
+	namespacedBy string // the nearest kustomization above the current one that sets a namespace
 
 	visited   map[string]bool
 	names     map[string][]string // directories that each directory names, including duplicates
@@ -110,6 +111,11 @@ func (s *survey) directory(ctx context.Context, dir string, from place, forConfi
 	if forConfigs {
 		s.onlyResources(k)
 	}
+	if field(k.root, "namespace") != nil {
+		defer func(above string) { s.namespacedBy = above }(s.namespacedBy)
+		s.namespacedBy = file
+	}
+	s.earlyNamespace(k)
 	s.ksops(k, dir)
 	for i := 0; i+1 < len(k.root.Content); i += 2 {
 		name, value := k.root.Content[i].Value, resolved(k.root.Content[i+1])
@@ -169,6 +175,8 @@ func (s *survey) open(file string) (*kustomization, bool) {
 	case err != nil:
 		s.faults = append(s.faults, err)
 		return nil, false
+	case s.r.flux != nil:
+		return s.openAsFlux(file, docs)
 	case len(docs) != 1:
 		s.fault(place{file: file}, "has %d documents: a kustomization must have exactly one", len(docs))
 		return nil, false
@@ -276,7 +284,9 @@ func (s *survey) outline(file string) (outline, error) {
 				return o, err
 			}
 		}
-		if err := o.add(file, d, d.root); err != nil {
+		if err := o.add(file, d, d.root); err != nil && s.r.flux != nil {
+			s.r.doubts.add(err)
+		} else if err != nil {
 			return o, err
 		}
 	}
@@ -309,10 +319,10 @@ func (o outline) add(file string, d document, n *yaml.Node) error {
 		}
 	}
 	i.content["metadata"] = metadata
-	if err := i.check(kind); err != nil {
+	name, _ := metadata["name"].(string)
+	if err := i.check(kind); err != nil && !strings.Contains(name, "${") { // checked when it is replaced
 		return err
 	}
-	name, _ := metadata["name"].(string)
 	if o.byKind[kind] == nil {
 		o.byKind[kind] = map[string]int{}
 	}

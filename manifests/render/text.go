@@ -15,7 +15,9 @@ type DocumentOptions struct {
 	LastKeyWins bool
 	// GeneratedNames accepts objects that have only a generateName, as in Options.
 	GeneratedNames bool
-	Limits         Limits
+	// PostRendered decodes like the post-renderer of Flux. RawHooks exempts the hooks of Helm.
+	PostRendered, RawHooks bool
+	Limits                 Limits
 }
 
 // Documents decodes generated text, such as the output of a template or a decrypted file. It
@@ -35,9 +37,13 @@ func Documents(unit, file string, text []byte, o DocumentOptions) (objects []man
 			return err
 		}
 		for _, d := range docs {
+			d.forFlux = o.PostRendered && (!o.RawHooks || field(d.annotations(), "helm.sh/hook") == nil)
 			found, err := r.objects(unit, file, d)
 			if err != nil {
 				return err
+			}
+			if d.forFlux && len(found) == 1 && found[0].GetKind() == d.kind() {
+				found[0].Written = string(d.text)
 			}
 			if objects = append(objects, found...); len(objects) > r.limits.Objects {
 				return inputErrorf(file, 0, "%s", fmt.Sprintf("more than %d objects", r.limits.Objects))

@@ -2,7 +2,6 @@ package render
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -42,7 +41,7 @@ func Kustomization(ctx context.Context, t Target, c Changes, o Options) (*Result
 		return nil, err
 	}
 	r := newRenderer(t.Files, t.Where, o)
-	r.changes = &c
+	r.changes, r.flux = &c, c.Flux
 	info, err := fs.Stat(t.Files, dir)
 	if err != nil {
 		return nil, r.missing(dir, err)
@@ -59,7 +58,7 @@ func Kustomization(ctx context.Context, t Target, c Changes, o Options) (*Result
 			return nil, relocated(t.Files, err)
 		}
 		if text == nil {
-			return &Result{Warnings: []string{fmt.Sprintf("%s: contains no manifests", tree.OriginIn(t.Files, dir))}}, nil
+			return &Result{Warnings: append(r.warnings.sorted(), tree.OriginIn(t.Files, dir)+": contains no manifests")}, nil
 		}
 		r.files = Overlay(t.Files, map[string][]byte{path.Join(dir, kustomizationNames[0]): text})
 	}
@@ -69,6 +68,9 @@ func Kustomization(ctx context.Context, t Target, c Changes, o Options) (*Result
 	}
 	for i := range objects {
 		objects[i].Origin.File = tree.OriginIn(t.Files, objects[i].Origin.File)
+	}
+	if objects, err = r.finished(objects); err != nil {
+		return nil, err
 	}
 	return r.result(objects)
 }
@@ -101,20 +103,19 @@ func (r *renderer) hasKustomization(dir string) bool {
 // generate returns a kustomization for a directory that has none; nil if there are no files to
 // list.
 func (r *renderer) generate(ctx context.Context, dir string) ([]byte, error) {
-	all, err := r.discover(ctx, dir, true)
+	names, err := r.scan(ctx, dir)
 	if err != nil {
 		return nil, err
 	}
 	k := types.Kustomization{TypeMeta: types.TypeMeta{APIVersion: types.KustomizationVersion, Kind: types.KustomizationKind}}
-	for _, name := range append(all.files, all.kustomizations...) {
-		if path.Ext(name) != ".json" {
-			k.Resources = append(k.Resources, strings.TrimPrefix(name, strings.TrimPrefix(dir+"/", "./")))
+	for _, name := range names {
+		k.Resources = append(k.Resources, "./"+strings.TrimPrefix(name, dir+"/"))
+	}
+	if len(names) == 0 {
+		if k.Namespace = emptyNamespace; len(r.changes.Components) == 0 {
+			return nil, nil
 		}
 	}
-	if len(k.Resources) == 0 {
-		return nil, nil
-	}
-	slices.Sort(k.Resources)
 	return yaml.Marshal(k)
 }
 
@@ -139,7 +140,7 @@ func Patched(ctx context.Context, unit string, objects []manifests.Object, c Cha
 	k := types.Kustomization{TypeMeta: types.TypeMeta{APIVersion: types.KustomizationVersion, Kind: types.KustomizationKind}}
 	known := map[string]manifests.Object{}
 	for i, object := range objects {
-		text, err := json.Marshal(object.Object)
+		text, err := written(object)
 		if err != nil {
 			return nil, inputErrorf(object.Origin.File, object.Origin.Line, "%s cannot be written as JSON: %v", object.ID(), err)
 		}
@@ -150,6 +151,7 @@ func Patched(ctx context.Context, unit string, objects []manifests.Object, c Cha
 	if len(objects) == 0 {
 		return nil, nil
 	}
+	k.Images, c.Images = c.Images, nil // several entries for one image all apply
 	text, err := yaml.Marshal(k)
 	if err != nil {
 		return nil, err
@@ -157,16 +159,29 @@ func Patched(ctx context.Context, unit string, objects []manifests.Object, c Cha
 	files[kustomizationNames[0]] = text
 	o.Decrypt = nil
 	r := newRenderer(tree.Over(nil, files), unit, o)
-	r.changes = &c
+	r.changes, r.flux = &c, c.Flux
 	built, err := r.kustomize(ctx, unit, ".")
 	if err != nil {
 		return nil, withoutOwnFiles(err, known)
 	}
 	for i := range built {
-		before := known[built[i].Origin.File]
+		before, ok := known[built[i].Origin.File]
+		if !ok { // a patch replaced all annotations, including the one with the origin
+			before = objects[max(0, slices.IndexFunc(objects, func(o manifests.Object) bool { return o.ID() == built[i].ID() }))]
+		}
 		built[i].Origin, built[i].Rules = before.Origin, before.Rules
+		normalize(&built[i], "")
 	}
-	return built, nil
+	return r.finished(built)
+}
+
+// written returns the text of an object. JSON would not do, because a patch keeps the quotes of the
+// value that it replaces.
+func written(o manifests.Object) ([]byte, error) {
+	if o.Written != "" {
+		return []byte(o.Written), nil
+	}
+	return yaml.Marshal(o.Object)
 }
 
 // withoutOwnFiles removes temporary file names from an error and adds the origin of the object. The

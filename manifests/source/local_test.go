@@ -21,3 +21,12 @@ func TestLocalServersAreRejected(t *testing.T) {
 	auth := Auth{Password: "x", SSHKnownHosts: []byte("[127.0.0.1]:" + port + " ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIB0XfPzLAcCy0JQmK6oZrAkDFXeIh7X0zOOUzGWr0Bl0\n")}
 	fetchFails(t, Options{URL: "ssh://git@127.0.0.1:" + port + "/r.git", Auth: auth}, httpclient.AllowEnv)
 }
+
+func TestTheOriginOfACloneHasNoCredentials(t *testing.T) {
+	r := newRepo(t)
+	r.commit(map[string]string{"a": "b"})
+	r.git("remote", "add", "origin", "https://user:secret@git.example.com/fleet.git")
+	if got := fetchOK(t, Options{URL: r.dir}).Origin; got != "https://git.example.com/fleet.git" {
+		t.Errorf("the origin is %q", got)
+	}
+}

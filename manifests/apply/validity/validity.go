@@ -49,7 +49,7 @@ func Check(objects []manifests.Object, release string) []error {
 		if builtin.Lookup(o.ID().GroupKind()) != nil {
 			wrong = cmp.Or(check(schemas(), o.Object, fields), encoded(o))
 		} else {
-			wrong = custom.check(o)
+			wrong = cmp.Or(metadata(o), custom.check(o))
 		}
 		if wrong != "" {
 			faults = append(faults, &render.InputError{File: o.Origin.File, Line: o.Origin.Line, Message: fmt.Sprintf("the API server refuses %s: %s", o.ID(), wrong)})
@@ -115,6 +115,16 @@ func encoded(o manifests.Object) string {
 		text, ok := data[key].(string)
 		if _, err := base64.StdEncoding.DecodeString(text); ok && err != nil {
 			return "data." + key + ": not base64; use stringData for plain text"
+		}
+	}
+	return ""
+}
+
+// metadata returns an error message if a label or an annotation is not a string.
+func metadata(o manifests.Object) string {
+	for _, field := range []string{"labels", "annotations"} {
+		if _, _, err := unstructured.NestedNullCoercingStringMap(o.Object, "metadata", field); err != nil {
+			return "metadata." + field + ": expected strings: put the values in quotes"
 		}
 	}
 	return ""

@@ -2,13 +2,16 @@ package flux
 
 import (
 	"context"
+	"fmt"
 	"io/fs"
+	"path"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/render/helm"
 )
 
 // Charts renders Helm charts.
@@ -29,6 +32,12 @@ type ChartRequest struct {
 	Values                   map[string]any
 	ValuesFiles              []string
 	IgnoreMissingValuesFiles bool
+	// Build replaces the part of the chart's version after the plus sign; "" keeps it. DigestAsBuild
+	// takes it from the digest of Source.OCI.
+	Build         string
+	DigestAsBuild bool
+	// Strategy is empty if Flux does not install the chart.
+	Strategy helm.Strategy
 	// SkipCRDs excludes the crds directory of the chart.
 	SkipCRDs bool
 	// NoHooks excludes hooks.
@@ -127,7 +136,7 @@ func (e *Expander) chartRef(ctx context.Context, r *reader, ref reference, reque
 	switch ref.Kind {
 	case "OCIRepository":
 		oci, err := e.ociReference(r, field, id)
-		request.Source.OCI = &oci
+		request.Source.OCI, request.DigestAsBuild = &oci, !r.NoChartDigest
 		return err
 	case "HelmChart":
 		o, ok := r.state.Get(id)
@@ -152,7 +161,10 @@ func (e *Expander) chartOf(ctx context.Context, r *reader, field, namespace stri
 	if spec.Chart == "" {
 		return r.faultf(field, "has no chart")
 	}
-	request.ValuesFiles, request.IgnoreMissingValuesFiles = spec.ValuesFiles, spec.IgnoreMissingValuesFiles
+	if files := spec.ValuesFiles; len(files) > 1 || len(files) == 1 && path.Clean(files[0]) != "values.yaml" {
+		request.ValuesFiles, request.IgnoreMissingValuesFiles = files, spec.IgnoreMissingValuesFiles
+		request.Build = "1" // the generation of a new HelmChart
+	}
 	ref := spec.SourceRef
 	if ref.Namespace == "" {
 		ref.Namespace = namespace
@@ -165,6 +177,9 @@ func (e *Expander) chartOf(ctx context.Context, r *reader, field, namespace stri
 			return err
 		}
 		request.Source.Files, request.Source.Path, request.Source.FilePrefix = t.files, clean(spec.Chart), t.prefix
+		if spec.ReconcileStrategy == "Revision" {
+			request.Build = strings.Trim(fmt.Sprintf("%.12s.%s", t.commit, request.Build), ".")
+		}
 		request.Source.Declared = func(address string) (*ChartRepository, error) { return r.declared(ref.Namespace, address) }
 		return nil
 	}

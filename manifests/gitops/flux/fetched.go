@@ -38,7 +38,7 @@ func (e *Expander) other(ctx context.Context, r *reader, field string, id manife
 	if err != nil {
 		return nil, r.faultf(field, "names %s, whose files cannot be listed: %w", id, err)
 	}
-	return e.keep(key, &sourceTree{files: files, where: url, prefix: fmt.Sprintf("%s@%.12s:", url, snap.Commit)}), nil
+	return e.keep(key, &sourceTree{files: files, where: url, commit: snap.Commit, prefix: fmt.Sprintf("%s@%.12s:", url, snap.Commit)}), nil
 }
 
 // gitRequest converts a GitRepository to a request. It is sent each time, so that no source gets a

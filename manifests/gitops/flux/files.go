@@ -6,11 +6,13 @@ import (
 	"io/fs"
 	"net/url"
 	"path"
+	"slices"
 	"strings"
 
 	"github.com/fluxcd/pkg/sourceignore"
 	"github.com/fluxcd/pkg/sourceignore/gitignore"
 
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/source/tree"
 )
 
@@ -51,7 +53,7 @@ func filtered(files fs.FS, ignore *string, sparse []string) (*tree.Tree, error) 
 	}
 	matcher := sourceignore.NewDefaultMatcher(nil, nil)
 	if len(patterns) > 0 {
-		matcher = sourceignore.NewMatcher(patterns)
+		matcher = sourceignore.NewMatcher(append(sourceignore.VCSPatterns(nil), patterns...))
 	}
 	t := tree.New()
 	for _, name := range names {
@@ -60,6 +62,39 @@ func filtered(files fs.FS, ignore *string, sparse []string) (*tree.Tree, error) 
 		}
 	}
 	return t, nil
+}
+
+// Ignored returns a test for the names that .sourceignore files exclude. It reads them on demand and
+// is not safe for concurrent use.
+func Ignored(files fs.FS) func(name string, isDir bool) bool {
+	known := map[string][]gitignore.Pattern{}
+	var patterns func(dir string) []gitignore.Pattern
+	patterns = func(dir string) []gitignore.Pattern {
+		all, ok := known[dir]
+		if ok {
+			return all
+		}
+		if dir != "." {
+			all = patterns(path.Dir(dir))
+		}
+		if text, err := readSmall(files, path.Join(dir, sourceignore.IgnoreFile)); err == nil {
+			all = slices.Concat(all, sourceignore.ReadPatterns(bytes.NewReader(text), domain(dir)))
+		}
+		known[dir] = all
+		return all
+	}
+	return func(name string, isDir bool) bool {
+		return sourceignore.NewMatcher(patterns(path.Dir(name))).Match(strings.Split(name, "/"), isDir)
+	}
+}
+
+// exposed adds the cause to the warnings about files that Flux would ignore by default.
+func (r *reader) exposed(warnings []string) {
+	for _, w := range warnings {
+		if p, at, _ := manifests.PitfallOf(w); p == manifests.FluxWillFail && sourceignore.NewDefaultMatcher(nil, nil).Match(strings.Split(at.File, "/"), false) {
+			r.pitfallf(manifests.IgnoreListReplaced, at, "Flux reads this file, because any pattern in a .sourceignore or in spec.ignore replaces its default list")
+		}
+	}
 }
 
 func domain(dir string) []string {

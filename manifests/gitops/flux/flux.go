@@ -147,14 +147,30 @@ type Expander struct {
 	// Closed is for callers that check what is written and have no keys. Encrypted objects stay
 	// encrypted, and a placeholder replaces their values in other units.
 	Closed bool
+	// KubeVersion is the Kubernetes version of the cluster; "" if it is unknown.
+	KubeVersion string
+	Behavior    Behavior
 
 	trees map[string]*sourceTree
+}
+
+// Behavior lists how older releases and feature gates differ from the newest Flux. Package releases
+// describes the changes.
+type Behavior struct {
+	// These belong to kustomize-controller.
+	OldPatches, LenientVariables, ReplaceImages bool
+	// These belong to helm-controller.
+	OldPostRenderPatches, InlineValuesWin, AnyKindInCRDs, RawHooks, NoChartDigest bool
+	// AlwaysWait requires a dependency with a readyExpr to be ready too.
+	AlwaysWait bool
 }
 
 // Expansion is the result of expanding a definition.
 type Expansion struct {
 	Unit    manifests.Unit
 	Objects []manifests.Object
+	// Path is the directory that a Kustomization builds, if it is in the snapshot.
+	Path string
 	// Implied objects are created only if no unit renders them.
 	Implied []manifests.Object
 	// Namespace is set on namespaced objects without a namespace; "" for the default one.
@@ -174,6 +190,7 @@ type Expansion struct {
 // not be expanded here, and *DefinitionError if the definition is invalid.
 func (e *Expander) Expand(ctx context.Context, def manifests.Object, s State, patient bool) (*Expansion, error) {
 	r := &reader{def: def, unit: UnitName(def.ID()), state: s, patient: patient, closed: e.Closed}
+	r.Behavior = e.Behavior
 	var x *Expansion
 	var err error
 	switch def.ID().GroupKind() {
@@ -190,6 +207,11 @@ func (e *Expander) Expand(ctx context.Context, def manifests.Object, s State, pa
 	x.Unit.Name, x.Unit.Definition, x.Unit.Origin = r.unit, def.ID(), def.Origin
 	for i := range x.Objects {
 		x.Objects[i].Origin.Unit = r.unit
+	}
+	for i, w := range x.Warnings {
+		if p, at, message := manifests.PitfallOf(w); p == manifests.FluxWillFail {
+			x.Warnings[i] = p.Warningf(at, "%s: %s", r.unit, message)
+		}
 	}
 	x.Warnings = append(r.warnings, x.Warnings...)
 	return x, nil
@@ -248,6 +270,7 @@ func (e *DefinitionError) Unwrap() error { return e.Err }
 
 // reader reads one definition.
 type reader struct {
+	Behavior
 	def      manifests.Object
 	unit     string
 	state    State
@@ -272,6 +295,10 @@ func (r *reader) unsupportedf(field, format string, args ...any) error {
 
 func (r *reader) warnf(format string, args ...any) {
 	r.warnings = append(r.warnings, fmt.Sprintf("%s: %s: %s", r.def.Origin, r.unit, fmt.Sprintf(format, args...)))
+}
+
+func (r *reader) pitfallf(p manifests.Pitfall, at manifests.Origin, format string, args ...any) {
+	r.warnings = append(r.warnings, p.Warningf(at, format, args...))
 }
 
 // explained adds the definition to an error that does not name it yet.

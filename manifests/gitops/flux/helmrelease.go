@@ -1,6 +1,7 @@
 package flux
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
@@ -13,6 +14,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/render"
+	"github.com/refloat-dev/refloat/manifests/render/helm"
 )
 
 const (
@@ -46,7 +48,8 @@ type helmReleaseSpec struct {
 			Images                []types.Image `json:"images"`
 		} `json:"kustomize"`
 	} `json:"postRenderers"`
-	DriftDetection struct {
+	PostRenderStrategy helm.Strategy `json:"postRenderStrategy"`
+	DriftDetection     struct {
 		Mode   any          `json:"mode"`
 		Ignore []ignoreRule `json:"ignore"`
 	} `json:"driftDetection"`
@@ -60,20 +63,19 @@ type helmReleaseSpec struct {
 	Test               any `json:"test"`
 	Rollback           any `json:"rollback"`
 	Uninstall          any `json:"uninstall"`
-	PostRenderStrategy any `json:"postRenderStrategy"`
 	WaitStrategy       any `json:"waitStrategy"`
 }
 
 type installSpec struct {
 	Timeout                 *metav1.Duration `json:"timeout"`
 	CRDs                    string           `json:"crds"`
-	SkipCRDs                bool             `json:"skipCRDs"`
 	CreateNamespace         bool             `json:"createNamespace"`
 	DisableWait             bool             `json:"disableWait"`
 	DisableHooks            bool             `json:"disableHooks"`
 	DisableSchemaValidation bool             `json:"disableSchemaValidation"`
 
 	Strategy                 any `json:"strategy"`
+	SkipCRDs                 any `json:"skipCRDs"`
 	Remediation              any `json:"remediation"`
 	DisableTakeOwnership     any `json:"disableTakeOwnership"`
 	DisableWaitForJobs       any `json:"disableWaitForJobs"`
@@ -96,12 +98,13 @@ func (e *Expander) helmRelease(ctx context.Context, r *reader) (*Expansion, erro
 		return nil, r.unsupportedf("", "Helm charts are not rendered here")
 	}
 	request := ChartRequest{
-		Unit: r.unit, Release: releaseName(r.def, spec), Namespace: spec.TargetNamespace,
-		SkipCRDs: spec.Install.SkipCRDs || spec.Install.CRDs == "Skip", NoHooks: spec.Install.DisableHooks,
+		Unit: r.unit, Release: releaseName(r.def, spec), Namespace: cmp.Or(spec.TargetNamespace, r.def.GetNamespace()),
+		Strategy: cmp.Or(spec.PostRenderStrategy, helm.Combined),
+		SkipCRDs: spec.Install.CRDs == "Skip", NoHooks: spec.Install.DisableHooks,
 		NoSchema: spec.Install.DisableSchemaValidation, Kinds: installed(r.state), Namespaced: scopes(r.state),
 	}
-	if request.Namespace == "" {
-		request.Namespace = r.def.GetNamespace()
+	if spec.PostRenderStrategy == "" && r.RawHooks {
+		request.Strategy = helm.NoHooks
 	}
 	if err := e.chart(ctx, r, spec, &request); err != nil {
 		return nil, err
@@ -127,7 +130,7 @@ func (e *Expander) helmRelease(ctx context.Context, r *reader) (*Expansion, erro
 	case err != nil:
 		return nil, r.faultf("spec.chart", "(%s) cannot be rendered: %w", request.Source.From, err)
 	}
-	return r.release(spec, request, chart, chart.Objects)
+	return r.release(spec, request, chart)
 }
 
 // releaseName returns the same name as helm-controller.
@@ -188,10 +191,11 @@ func (e *Expander) postRendered(ctx context.Context, r *reader, spec helmRelease
 		changes, err := r.changes(kustomizationSpec{
 			Patches: p.Kustomize.Patches, PatchesStrategicMerge: p.Kustomize.PatchesStrategicMerge,
 			PatchesJSON6902: p.Kustomize.PatchesJSON6902, Images: p.Kustomize.Images,
-		})
+		}, r.OldPostRenderPatches)
 		if err != nil {
 			return nil, err
 		}
+		changes.Flux = &render.Flux{}
 		if objects, err = render.Patched(ctx, r.unit, objects, changes, e.Render); err != nil {
 			return nil, r.faultf("spec.postRenderers", "cannot be applied: %w", err)
 		}
@@ -200,28 +204,12 @@ func (e *Expander) postRendered(ctx context.Context, r *reader, spec helmRelease
 }
 
 // release adds the metadata of Helm and Flux to the objects and sets the dependencies of the unit.
-func (r *reader) release(spec helmReleaseSpec, request ChartRequest, chart *Chart, objects []manifests.Object) (*Expansion, error) {
-	owner := ownerLabels(helmGroup, r.def.ID())
-	for i := range objects {
-		o := objects[i]
-		if o.Rules == nil || o.Rules.Hook == nil {
-			SetMetadata(o, map[string]string{"app.kubernetes.io/managed-by": "Helm"}, map[string]string{
-				"meta.helm.sh/release-name": request.Release, "meta.helm.sh/release-namespace": request.Namespace,
-			})
-		}
-		if m := spec.CommonMetadata; m != nil {
-			SetMetadata(o, m.Labels, m.Annotations)
-		}
-		SetMetadata(o, owner, nil)
-	}
+func (r *reader) release(spec helmReleaseSpec, request ChartRequest, chart *Chart) (*Expansion, error) {
 	timeout := longer(spec.Timeout)
 	if spec.Install.Timeout != nil {
 		timeout = longer(spec.Install.Timeout)
 	}
-	for _, o := range chart.CRDs {
-		SetMetadata(o, owner, nil)
-	}
-	all := append(chart.CRDs[:len(chart.CRDs):len(chart.CRDs)], objects...)
+	all := r.labeled(spec, request, chart)
 	for i := range all {
 		rules := manifests.Rules{}
 		if all[i].Rules != nil {
@@ -245,7 +233,7 @@ func (r *reader) release(spec helmReleaseSpec, request ChartRequest, chart *Char
 		return nil, err
 	}
 	x.Unit.Ready.All = !spec.Install.DisableWait
-	if spec.Install.CreateNamespace {
+	if spec.Install.CreateNamespace && spec.TargetNamespace != "" {
 		x.Implied = []manifests.Object{r.namespace(request.Namespace)}
 	}
 	return x, nil

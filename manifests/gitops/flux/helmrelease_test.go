@@ -129,8 +129,8 @@ func TestObjectsOfAHelmRelease(t *testing.T) {
 	hook := named("ConfigMap", "hook")
 	hook.Rules = &manifests.Rules{Phase: manifests.PhaseBefore, Hook: &manifests.Hook{DeleteSucceeded: true}}
 	e := expander(nil)
-	e.Charts = &charts{chart: &Chart{Objects: []manifests.Object{named("ConfigMap", "plain"), hook}, CRDs: []manifests.Object{named("ConfigMap", "crd")}}}
-	x := expands(t, e, hr(chart, "install: {createNamespace: true}", "commonMetadata: {labels: {team: a}}", "dependsOn: [{name: b}]",
+	e.Charts = &charts{chart: &Chart{Objects: []manifests.Object{named("ConfigMap", "plain"), hook}, CRDs: []manifests.Object{named("CustomResourceDefinition", "crd")}}}
+	x := expands(t, e, hr(chart, "install: {createNamespace: true}", "targetNamespace: flux-system", "releaseName: app", "commonMetadata: {labels: {team: a}}", "dependsOn: [{name: b}]",
 		"postRenderers: [{kustomize: {patches: [{target: {kind: ConfigMap, name: plain}, patch: '[{\"op\": \"add\", \"path\": \"/data\", \"value\": {\"k\": \"v\"}}]'}]}}]",
 		"driftDetection: {mode: enabled, ignore: [{paths: [/data], target: {name: plain}}]}",
 		"healthCheckExprs: [{apiVersion: v1, kind: ConfigMap, current: 'true'}]")+repository)

@@ -43,24 +43,25 @@ func (e *Expander) kustomization(ctx context.Context, r *reader) (*Expansion, er
 	if options.Decrypt, err = e.decrypter(r, spec.Decryption); err != nil {
 		return nil, err
 	}
-	changes, err := r.changes(spec)
+	changes, err := r.changes(spec, r.OldPatches)
 	if err != nil {
 		return nil, err
 	}
+	changes.Flux = &render.Flux{ReplaceImages: r.ReplaceImages, Finish: func(o manifests.Object) (bool, error) {
+		return e.postBuild(r, spec, values, o)
+	}}
 	built, err := render.Kustomization(ctx, render.Target{Files: from.files, Where: from.where, Dir: spec.Path, Unit: r.unit}, changes, options)
 	if err != nil {
 		return nil, r.rendered(spec.Path, err)
 	}
-	always := spec.PostBuild != nil && spec.PostBuild.SubstituteStrategy == "Always"
 	for i, o := range built.Objects {
-		if err := envsubst.Object(o.Unstructured, values, always); err != nil {
-			return nil, r.faultf("spec.postBuild", "cannot be applied to %s at %s: it %w", o.ID(), o.Origin, err)
-		}
-		if from.prefix != "" {
-			built.Objects[i].Origin.File = from.prefix + o.Origin.File
-		}
+		built.Objects[i].Origin.File = from.prefix + o.Origin.File
 	}
+	r.exposed(built.Warnings)
 	x := &Expansion{Objects: built.Objects, Warnings: built.Warnings, Ownership: ownership(kustomizeGroup)}
+	if from.own {
+		x.Path = clean(spec.Path)
+	}
 	return x, r.finish(x, spec)
 }
 
@@ -69,6 +70,8 @@ func (r *reader) rendered(path string, err error) error {
 	var missing *render.MissingPathError
 	var input *render.InputError
 	switch {
+	case errors.As(err, new(*DefinitionError)):
+		return err
 	case errors.As(err, &missing):
 		return r.faultf("spec.path", "is wrong: %w", err)
 	case errors.Is(err, render.ErrEncrypted) && errors.As(err, &input): // without spec.decryption there are no keys
@@ -77,16 +80,9 @@ func (r *reader) rendered(path string, err error) error {
 	return r.faultf("", "rendering %q: %w", path, err)
 }
 
-// finish adds the metadata of Flux to the objects and sets the dependencies of the unit.
+// finish sets the rules of the objects and the dependencies of the unit.
 func (r *reader) finish(x *Expansion, spec kustomizationSpec) error {
-	if m := spec.CommonMetadata; m != nil {
-		for _, o := range x.Objects {
-			SetMetadata(o, m.Labels, m.Annotations)
-		}
-	}
-	owner := ownerLabels(kustomizeGroup, r.def.ID())
 	for i := range x.Objects {
-		SetMetadata(x.Objects[i], owner, nil)
 		x.Objects[i].Rules = annotated(x.Objects[i], &manifests.Rules{Manager: kustomizeManager, Timeout: longer(spec.Timeout)})
 	}
 	if err := r.healthExprs(x.Objects, spec.HealthCheckExprs); err != nil {
@@ -125,13 +121,17 @@ func longer(d *metav1.Duration) time.Duration {
 }
 
 // changes returns the changes to the kustomization at spec.path.
-func (r *reader) changes(spec kustomizationSpec) (render.Changes, error) {
+func (r *reader) changes(spec kustomizationSpec, oldPatches bool) (render.Changes, error) {
 	c := render.Changes{
 		Namespace: spec.TargetNamespace, NamePrefix: spec.NamePrefix, NameSuffix: spec.NameSuffix, Images: spec.Images,
 		Components: spec.Components, IgnoreMissingComponents: spec.IgnoreMissingComponents, BuildMetadata: spec.BuildMetadata,
 	}
 	for _, p := range spec.Patches {
 		c.Patches = append(c.Patches, types.Patch{Patch: p.Patch, Target: p.Target})
+	}
+	if !oldPatches && len(spec.PatchesStrategicMerge)+len(spec.PatchesJSON6902) > 0 {
+		r.warnf("Flux ignores patchesStrategicMerge and patchesJson6902: use patches")
+		return c, nil
 	}
 	for _, p := range spec.PatchesStrategicMerge {
 		text, err := yaml.Marshal(p)

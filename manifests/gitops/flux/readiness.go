@@ -24,11 +24,25 @@ func (r *reader) after(gk schema.GroupKind, depends []dependency) ([]manifests.D
 			if err := r.readyBy(fmt.Sprintf("spec.dependsOn[%d].readyExpr", i), d.ReadyExpr, id); err != nil {
 				return nil, err
 			}
+			if r.readyAtOnce(d.ReadyExpr, id) {
+				continue
+			}
 			reason += " with readyExpr " + shown(d.ReadyExpr)
 		}
 		all = append(all, manifests.Dependency{Unit: UnitName(id), Reason: reason})
 	}
 	return all, nil
+}
+
+// readyAtOnce reports whether readyExpr is true before Flux has seen the dependency. The expression
+// replaces the usual check, so Flux does not wait then.
+func (r *reader) readyAtOnce(expr string, on manifests.ID) bool {
+	dep, ok := r.state.Get(on)
+	if !ok || r.AlwaysWait {
+		return false
+	}
+	holds, err := health.Holds(expr, map[string]any{"self": reported(r.def, false), "dep": reported(dep, false)})
+	return holds && err == nil
 }
 
 // readyBy checks whether readyExpr will be true once the dependency is ready. Flux evaluates it on

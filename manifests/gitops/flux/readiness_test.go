@@ -26,7 +26,7 @@ func TestReadyExpressions(t *testing.T) {
 		"known only to Flux": {expr: "dep.status.inventory.entries.size() > 0", version: "v1", warning: "cannot be evaluated before Flux runs (no such key: inventory)"},
 		"last revision":      {expr: "has(dep.status.lastAppliedRevision)", version: "v1", warning: "cannot be evaluated before Flux runs (only Flux sets lastAppliedRevision)"},
 		"reason of Flux":     {expr: "dep.status.conditions.exists(e, e.reason == 'ReconciliationSucceeded')", version: "v1", warning: "(only Flux sets reason)"},
-		"of the spec":        {expr: "dep.spec.wait", version: "v1"},
+		"of the spec":        {expr: "dep.spec.wait && has(dep.status.conditions)", version: "v1"},
 		"self and dep":       {expr: "self.status.observedGeneration == -1 && dep.status.observedGeneration == 1", version: "v1"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -23,6 +23,9 @@ type sourceTree struct {
 	where string
 	// prefix is the prefix of file names from other repositories.
 	prefix string
+	// commit is set for Git repositories, and own is true for the snapshot.
+	commit string
+	own    bool
 }
 
 // OCIReference is an OCIRepository without types of Flux.
@@ -175,7 +178,7 @@ func (e *Expander) own(r *reader, spec gitSpec, id manifests.ID) (*sourceTree, e
 	if err != nil {
 		return nil, r.faultf("spec.sourceRef", "names %s, whose files cannot be listed: %w", id, err)
 	}
-	return e.keep(key, &sourceTree{files: files, where: "this repository"}), nil
+	return e.keep(key, &sourceTree{files: files, where: "this repository", commit: e.Snapshot.Commit, own: true}), nil
 }
 
 func (e *Expander) keep(key string, t *sourceTree) *sourceTree {
@@ -226,5 +229,5 @@ func (e *Expander) included(ctx context.Context, r *reader, t *sourceTree, id ma
 			return nil, r.faultf("spec.sourceRef", "names %s, which includes %s: %w", id, inc.Repository.Name, err)
 		}
 	}
-	return &sourceTree{files: files, where: t.where, prefix: t.prefix}, nil
+	return &sourceTree{files: files, where: t.where, prefix: t.prefix, commit: t.commit, own: t.own}, nil
 }

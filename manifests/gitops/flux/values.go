@@ -1,15 +1,17 @@
 package flux
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
+	"regexp"
 	"strings"
 
 	"helm.sh/helm/v4/pkg/strvals"
-	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/manifests/redact"
+	"github.com/refloat-dev/refloat/manifests/render/helm"
 )
 
 type valuesReference struct {
@@ -30,19 +32,21 @@ const (
 )
 
 // values returns the values of a release. Those of spec.valuesFrom come first, in order, and
-// spec.values overrides them.
+// spec.values overrides them. As in Flux, a targetPath still wins where it writes into a mapping or
+// list that only spec.values has, because the merged values share those with spec.values.
 func (r *reader) values(spec helmReleaseSpec) (map[string]any, error) {
 	merged := map[string]any{}
+	inline, err := helm.Values{Inline: spec.Values}.Merge() // a copy in which all numbers are float64
+	if err != nil {
+		return nil, err
+	}
 	for i, from := range spec.ValuesFrom {
 		field := fmt.Sprintf("spec.valuesFrom[%d]", i)
 		data, err := r.data(field, from.Kind, from.Name, from.Optional)
 		if err != nil {
 			return nil, err
 		}
-		key := from.ValuesKey
-		if key == "" {
-			key = "values.yaml"
-		}
+		key := cmp.Or(from.ValuesKey, "values.yaml")
 		text, ok := data[key]
 		if from.Kind == "Secret" {
 			r.redact = append(r.redact, redact.In(text)...)
@@ -56,6 +60,9 @@ func (r *reader) values(spec helmReleaseSpec) (map[string]any, error) {
 			return nil, r.faultf(field, "names %s %s, whose key %q is larger than %d bytes", from.Kind, from.Name, key, maxValuesBytes)
 		}
 		if from.TargetPath != "" {
+			if !r.InlineValuesWin {
+				merged = helm.MergeValues(merged, inline)
+			}
 			if err := setPath(merged, from.TargetPath, string(text), from.Literal); err != nil {
 				return nil, r.faultf(field+".targetPath", "%w", err)
 			}
@@ -66,30 +73,9 @@ func (r *reader) values(spec helmReleaseSpec) (map[string]any, error) {
 			// The message of the parser could contain a secret.
 			return nil, r.faultf(field, "names %s %s, whose key %q is not a YAML mapping", from.Kind, from.Name, key)
 		}
-		merge(merged, values)
+		merged = helm.MergeValues(merged, values)
 	}
-	merge(merged, runtime.DeepCopyJSON(normal(spec.Values)))
-	return merged, nil
-}
-
-// normal returns the mapping, or an empty one for nil.
-func normal(m map[string]any) map[string]any {
-	if m == nil {
-		return map[string]any{}
-	}
-	return m
-}
-
-// merge merges one mapping into another. The values of over win.
-func merge(into, over map[string]any) {
-	for key, v := range over {
-		below, isMap := into[key].(map[string]any)
-		if above, ok := v.(map[string]any); ok && isMap {
-			merge(below, above)
-			continue
-		}
-		into[key] = v
-	}
+	return helm.MergeValues(merged, inline), nil
 }
 
 // setPath sets one value as Flux does. The parser of helm --set reads the path and the value: a
@@ -97,9 +83,9 @@ func merge(into, over map[string]any) {
 // not parsed.
 func setPath(values map[string]any, path, text string, literal bool) (err error) {
 	// The message of the parser would contain the value.
-	fault := errors.New("does not fit the value: write the path as a.b or a[0], or set literal if the value contains , { or =")
+	fault := errors.New("does not fit the value: write the path as a.b or a[0], or set literal if the value contains , { or =; Flux will fail too")
 	switch {
-	case len(path) > maxPath, strings.Count(path+text, "[") > maxIndexes && !literal:
+	case len(path) > maxPath, strings.Count(path, "[") > maxIndexes, strings.Count(path+text, "[") > maxIndexes && !literal:
 		return fmt.Errorf("is longer than %d characters, or sets more than %d list entries", maxPath, maxIndexes)
 	case strings.Contains(path, "="), strings.Count(path, "[") != strings.Count(path, "]"): // the parser would ignore it
 		return fault
@@ -111,7 +97,7 @@ func setPath(values map[string]any, path, text string, literal bool) (err error)
 	}()
 	switch quoted := inQuotes(text); {
 	case literal:
-		err = strvals.ParseLiteralInto(path+"="+text, values)
+		err = strvals.ParseIntoString(path+"="+syntax.ReplaceAllString(text, `\$0`), values)
 	case quoted:
 		err = strvals.ParseIntoString(path+"="+strings.Trim(text, `'"`), values)
 	default:
@@ -122,6 +108,9 @@ func setPath(values map[string]any, path, text string, literal bool) (err error)
 	}
 	return nil
 }
+
+// syntax matches the characters that have a meaning in a value of helm --set.
+var syntax = regexp.MustCompile(`[\\,{]`)
 
 func inQuotes(text string) bool {
 	for _, quote := range []string{"'", `"`} {

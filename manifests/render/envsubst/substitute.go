@@ -6,6 +6,8 @@
 package envsubst
 
 import (
+	"bytes"
+	"encoding/json"
 	"fmt"
 	"regexp"
 	"slices"
@@ -46,26 +48,41 @@ func (v Values) Set(name, value string) error {
 	return nil
 }
 
-// Object replaces the variables in an object. Without any values it does nothing, unless always is
-// true. A variable with neither a value nor a default is an error.
-func Object(u *unstructured.Unstructured, values Values, always bool) error {
-	if len(values) == 0 && !always || Disabled(u) {
+// Options configure Object.
+type Options struct {
+	// Always replaces variables even if there are no values.
+	Always bool
+	// Lenient treats a variable without a value and a default as empty, not as an error.
+	Lenient bool
+	// Halved is called if a $$ that does not escape a variable becomes $; it may be nil.
+	Halved func()
+}
+
+// loneDollars matches $$ that is not followed by something that looks like a variable.
+var loneDollars = regexp.MustCompile(`[^$]\$\$[^${(\w]`)
+
+// Object replaces the variables in an object.
+func Object(u *unstructured.Unstructured, values Values, o Options) error {
+	if len(values) == 0 && !o.Always || Disabled(u) || !affected(u.Object) {
 		return nil
 	}
 	text, err := yaml.Marshal(u.Object)
 	if err != nil {
 		return fmt.Errorf("cannot be written as YAML: %w", err)
 	}
-	replaced, err := replace(string(text), values)
-	if err != nil || replaced == string(text) {
+	if o.Halved != nil && bytes.Contains(text, []byte("$$")) && loneDollars.Match(text) {
+		o.Halved()
+	}
+	replaced, err := replace(string(text), values, o.Lenient)
+	if err != nil {
 		return err
 	}
-	content := map[string]any{}
-	asJSON, err := yaml.YAMLToJSON([]byte(replaced))
-	if err == nil {
-		err = utiljson.Unmarshal(asJSON, &content)
+	var rounded, content map[string]any // in Flux, all numbers pass through float64
+	var asJSON []byte
+	if err = yaml.Unmarshal([]byte(replaced), &rounded); err == nil {
+		asJSON, err = json.Marshal(rounded)
 	}
-	if err != nil {
+	if err != nil || utiljson.Unmarshal(asJSON, &content) != nil {
 		// The message of the parser could contain a value.
 		return fmt.Errorf("is not valid YAML after its variables are replaced: quote ${%s} if it is a string", firstUsed(string(text), values))
 	}
@@ -73,22 +90,42 @@ func Object(u *unstructured.Unstructured, values Values, always bool) error {
 	return nil
 }
 
+// affected reports whether Object could change a value.
+func affected(value any) bool {
+	switch v := value.(type) {
+	case string:
+		return strings.Contains(v, "$")
+	case int64:
+		return v > 1<<53 || v < -1<<53
+	case []any:
+		return slices.ContainsFunc(v, affected)
+	case map[string]any:
+		for key, child := range v {
+			if strings.Contains(key, "$") || affected(child) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
 // Disabled reports whether the object is excluded.
 func Disabled(u *unstructured.Unstructured) bool {
-	return strings.EqualFold(u.GetLabels()[DisabledKey], "disabled") || strings.EqualFold(u.GetAnnotations()[DisabledKey], "disabled")
+	label, _, _ := unstructured.NestedString(u.Object, "metadata", "labels", DisabledKey)
+	return label == "disabled" || u.GetAnnotations()[DisabledKey] == "disabled"
 }
 
 // Expression returns the value of one expression, such as ${NAME:0:20}, or the expression itself if
 // it is not valid.
 func Expression(text string, values Values) string {
-	if value, err := replace(text, values); err == nil {
+	if value, err := replace(text, values, false); err == nil {
 		return value
 	}
 	return text
 }
 
 // replace limits the input of the library, because the library cannot be interrupted.
-func replace(text string, values Values) (replaced string, err error) {
+func replace(text string, values Values, lenient bool) (replaced string, err error) {
 	if !strings.Contains(text, "${") {
 		// The library also replaces $$ by $.
 		if !strings.Contains(text, "$$") {
@@ -110,7 +147,7 @@ func replace(text string, values Values) (replaced string, err error) {
 			missing = ""
 			return "", false
 		}
-		if !ok {
+		if ok = ok || lenient; !ok {
 			missing = name
 		}
 		return value, ok
@@ -119,7 +156,7 @@ func replace(text string, values Values) (replaced string, err error) {
 	case size > maxText || len(replaced) > maxText:
 		return "", fmt.Errorf("is larger than %d bytes after its variables are replaced", maxText)
 	case err != nil && missing != "":
-		return "", fmt.Errorf("uses the variable %s, which has no value: set it, write ${%s:=default}, or $${%s} for the literal text (known: %s)", missing, missing, missing, known(values))
+		return "", fmt.Errorf("uses the variable %s, which has no value: set it, write ${%s:=default}, or $${%s} for the literal text (known: %s); Flux will fail too", missing, missing, missing, known(values))
 	case err != nil:
 		return "", fmt.Errorf("has a variable that cannot be parsed: write $${ for a literal ${")
 	}

@@ -34,7 +34,7 @@ func TestForms(t *testing.T) {
 		"${MISSING:-${A}}": `"one"`, "$A": `"$A"`,
 	} {
 		u := object(t, "kind: X\nv: "+in+"\n")
-		if err := Object(u, values, false); err != nil {
+		if err := Object(u, values, Options{}); err != nil {
 			t.Errorf("%s: %v", in, err)
 			continue
 		}
@@ -50,16 +50,16 @@ func TestUnchangedObjects(t *testing.T) {
 		text   string
 		values Values
 	}{
-		"no values":           {"kind: X\nv: ${A}\n", nil},
-		"label":               {"kind: X\nmetadata: {labels: {" + DisabledKey + ": disabled}}\nv: ${A}\n", Values{"A": "1"}},
-		"annotation, any way": {"kind: X\nmetadata: {annotations: {" + DisabledKey + ": Disabled}}\nv: ${A}\n", Values{"A": "1"}},
+		"no values":  {"kind: X\nv: ${A}\n", nil},
+		"label":      {"kind: X\nmetadata: {labels: {" + DisabledKey + ": disabled}}\nv: ${A}\n", Values{"A": "1"}},
+		"annotation": {"kind: X\nmetadata: {annotations: {" + DisabledKey + ": disabled}}\nv: ${A}\n", Values{"A": "1"}},
 	} {
 		u := object(t, c.text)
-		if err := Object(u, c.values, false); err != nil || u.Object["v"] != "${A}" {
+		if err := Object(u, c.values, Options{}); err != nil || u.Object["v"] != "${A}" {
 			t.Errorf("%s: %v, %v", name, u.Object["v"], err)
 		}
 	}
-	if err := Object(object(t, "v: ${A}"), nil, true); err == nil {
+	if err := Object(object(t, "v: ${A}"), nil, Options{Always: true}); err == nil {
 		t.Error("with always, a variable without a value causes no error")
 	}
 }
@@ -74,18 +74,18 @@ func TestErrorsContainNoValue(t *testing.T) {
 		"deep":      {"v: " + strings.Repeat("${B:-", 60) + strings.Repeat("}", 60), "nested deeper"},
 		"explosion": {"v: " + strings.Repeat("${A}", 100), ""},
 	} {
-		err := Object(object(t, c.text), Values{"A": secret}, false)
+		err := Object(object(t, c.text), Values{"A": secret}, Options{})
 		if err == nil || !strings.Contains(err.Error(), c.want) || strings.Contains(err.Error(), canary) {
 			t.Errorf("%s: error %v, want %q", name, err, c.want)
 		}
 	}
 	escaped := "v: \"" + strings.Repeat("$${x ", 100) + "\""
-	if u := object(t, escaped); Object(u, Values{"A": "1"}, false) != nil || !strings.HasPrefix(u.Object["v"].(string), "${x ${x") {
+	if u := object(t, escaped); Object(u, Values{"A": "1"}, Options{}) != nil || !strings.HasPrefix(u.Object["v"].(string), "${x ${x") {
 		t.Errorf("escaped text is read as variables: %v", u.Object["v"])
 	}
 	big := Values{"A": strings.Repeat("a", 1<<20)}
 	for _, text := range []string{"v: " + strings.Repeat("${A}", 40), "v: ${A//a/bbbbbbbbbbbbbbbbbbbbbb}", "v: ${A%%*b}", "v: ${A//a/${A}}"} {
-		if err := Object(object(t, text), big, false); err == nil {
+		if err := Object(object(t, text), big, Options{}); err == nil {
 			t.Errorf("%.20s is not bounded", text)
 		}
 	}
@@ -100,6 +100,6 @@ func FuzzObject(f *testing.F) {
 	}
 	f.Fuzz(func(_ *testing.T, s string) {
 		u := &unstructured.Unstructured{Object: map[string]any{"v": s}}
-		_ = Object(u, Values{"A": "one"}, false)
+		_ = Object(u, Values{"A": "one"}, Options{})
 	})
 }

@@ -23,6 +23,7 @@ func (j *job) assemble(ctx context.Context, out *output) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
+	var all []manifests.Object
 	for _, name := range sortedKeys(out.templates) {
 		if ctx.Err() != nil {
 			return nil, j.stopped(context.Cause(ctx), nil)
@@ -35,19 +36,18 @@ func (j *job) assemble(ctx context.Context, out *output) (*Result, error) {
 		if err != nil {
 			return nil, err
 		}
-		for _, o := range objects {
-			rules, reason := j.hook(o)
-			if reason != "" {
-				result.LeftOut = append(result.LeftOut, LeftOut{ID: o.ID(), Origin: o.Origin, Reason: reason})
-				continue
-			}
-			o.Rules = rules
-			result.Objects = append(result.Objects, o)
-		}
+		all = append(all, objects...)
 	}
-	if j.PostRender != nil {
-		if result.Objects, err = j.PostRender(ctx, result.Objects); err != nil {
-			return nil, fmt.Errorf("%s: after rendering: %w", j.Chart, err)
+	if all, err = j.postRendered(ctx, all, result); err != nil {
+		return nil, err
+	}
+	for _, o := range all {
+		var reason string
+		o.Written = ""
+		if o.Rules, reason = j.hook(o); reason != "" {
+			result.LeftOut = append(result.LeftOut, LeftOut{ID: o.ID(), Origin: o.Origin, Reason: reason})
+		} else {
+			result.Objects = append(result.Objects, o)
 		}
 	}
 	if j.ReleaseMetadata {
@@ -98,6 +98,7 @@ func (j *job) documents(file, text string, result *Result) ([]manifests.Object, 
 	text = marker.ReplaceAllString(text, "--- $1")
 	objects, warnings, err := render.Documents(j.Unit, file, []byte(text), render.DocumentOptions{
 		LastKeyWins: true, GeneratedNames: j.Hooks == HooksOfSync, Limits: j.limits.Documents,
+		PostRendered: j.Flux != "", RawHooks: j.Flux == NoHooks,
 	})
 	var fault *render.InputError
 	if errors.As(err, &fault) {
@@ -111,7 +112,11 @@ func (j *job) documents(file, text string, result *Result) ([]manifests.Object, 
 		return nil, err
 	}
 	for _, w := range warnings {
-		result.Warnings = append(result.Warnings, "in the output, "+w)
+		if pitfall, _, _ := manifests.PitfallOf(w); pitfall == "" {
+			result.Warnings = append(result.Warnings, "in the output, "+w)
+		} else if j.PostRender == nil { // else the post-renderer fixes the object or fails
+			result.Warnings = append(result.Warnings, w)
+		}
 	}
 	for i := range objects {
 		objects[i].Origin.Line = 0

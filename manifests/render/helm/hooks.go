@@ -38,7 +38,7 @@ var others = []string{"pre-delete", "post-delete", "pre-rollback", "post-rollbac
 
 // hook reads the hook annotations of an object. If the object is left out, it returns the reason.
 func (j *job) hook(o manifests.Object) (rules *manifests.Rules, reason string) {
-	annotations := o.GetAnnotations()
+	annotations := annotationsOf(o)
 	weight, weightErr := strconv.Atoi(strings.TrimSpace(annotations[weightAnnotation]))
 	if weightErr != nil {
 		weight = 0

@@ -57,6 +57,10 @@ type Request struct {
 	// Namespaced returns the scope of kinds that are neither built in nor defined by the chart.
 	Namespaced func(schema.GroupKind) (namespaced, known bool)
 
+	// Flux is set if helm-controller installs the chart.
+	Flux Strategy
+	// Build replaces the part of the chart's version after the plus sign; "" keeps it.
+	Build string
 	// PostRender changes the rendered objects before namespaces and release metadata are added.
 	PostRender func(context.Context, []manifests.Object) ([]manifests.Object, error)
 	// Twice renders a second time, with a later time for the templates, and records the
@@ -237,6 +241,7 @@ func (j *job) templates(g *guard) (output, error) {
 	if err != nil {
 		return none, err
 	}
+	j.versioned(c)
 	if err := complete(j.Chart, c); err != nil {
 		return none, err
 	}
@@ -247,7 +252,7 @@ func (j *job) templates(g *guard) (output, error) {
 	default:
 		return none, &InvalidError{Message: fmt.Sprintf("%s has the type %q, which is neither application nor library", j.Chart, printable(c.Metadata.Type))}
 	}
-	values := copied(j.Values)
+	values := j.values()
 	if err := helmutil.ProcessDependencies(c, values); err != nil {
 		return none, &InvalidError{Message: fmt.Sprintf("%s: its dependencies cannot be processed: %s", j.Chart, printable(err.Error()))}
 	}

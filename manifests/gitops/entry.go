@@ -1,0 +1,138 @@
+package gitops
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"io"
+	"io/fs"
+	"path"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/render"
+	"github.com/refloat-dev/refloat/manifests/source"
+)
+
+// renderEntries renders the state paths. A path that Flux syncs need not be valid without its
+// variables and ignore rules. If it is not, the expansion starts with what leads to Flux.
+func (d *driver) renderEntries(ctx context.Context, snap *source.Snapshot, paths []string, o render.Options, charts *Charts) (*render.Result, error) {
+	o.Ignored = flux.Ignored(snap.FS)
+	all, failure := renderPaths(ctx, snap, paths, o, charts)
+	if _, invalid := errors.AsType[*render.InputError](failure); !invalid {
+		return all, failure
+	}
+	var found []manifests.Object
+	all, d.unreadable = &render.Result{}, map[string]error{}
+	for _, u := range pathUnits(paths) {
+		if objects := leads(ctx, snap, u.Name, o); slices.ContainsFunc(objects, syncs(u.Name)) {
+			found, d.unreadable[u.Name] = append(found, objects...), failure
+		}
+	}
+	if len(found) == 0 {
+		return nil, failure
+	}
+	if rest := slices.DeleteFunc(slices.Clone(paths), func(p string) bool { return d.unreadable[cleaned(p)] != nil }); len(rest) > 0 {
+		if all, failure = renderPaths(ctx, snap, rest, o, charts); failure != nil {
+			return nil, failure
+		}
+	}
+	seen := map[manifests.ID]bool{}
+	all.Objects = slices.DeleteFunc(append(all.Objects, found...), func(o manifests.Object) bool {
+		defer func() { seen[o.ID()] = true }()
+		return seen[o.ID()] && d.unreadable[o.Origin.Unit] != nil
+	})
+	return all, nil
+}
+
+// syncs returns a test for Kustomizations and FluxInstances that name a directory.
+func syncs(dir string) func(manifests.Object) bool {
+	return func(o manifests.Object) bool {
+		field := []string{"spec", "path"}
+		if gk := o.ID().GroupKind(); gk == fluxInstance {
+			field = []string{"spec", "sync", "path"}
+		} else if !flux.Defines(gk) || gk.Kind != "Kustomization" {
+			return false
+		}
+		named, _, _ := unstructured.NestedString(o.Object, field...)
+		return cleaned(named) == dir
+	}
+}
+
+// leads returns the objects in the valid files of a directory that Flux may need to build it. Those
+// that flux bootstrap wrote come first, with their patches.
+func leads(ctx context.Context, snap *source.Snapshot, dir string, o render.Options) (found []manifests.Object) {
+	const mostFiles = 1_000
+	names := []string{path.Join(dir, flux.Bootstrap)}
+	_ = fs.WalkDir(snap.FS, dir, func(name string, _ fs.DirEntry, _ error) error { // the caller has an error already
+		if ext := path.Ext(name); (ext == ".yaml" || ext == ".yml") && path.Base(name) != "kustomization"+ext && !o.Ignored(name, false) {
+			names = append(names, name)
+		}
+		return ctx.Err()
+	})
+	if !slices.ContainsFunc(names[:min(len(names), mostFiles)], func(name string) bool { return mentionsFlux(snap.FS, name) }) {
+		return nil
+	}
+	for _, name := range names[:min(len(names), mostFiles)] {
+		rendered, err := render.Render(ctx, snap, []string{name}, o)
+		if err != nil {
+			continue
+		}
+		for _, each := range rendered.Objects {
+			if syncs(dir)(each) || slices.Contains([]string{"GitRepository", "ConfigMap", "Secret", "Deployment"}, each.GetKind()) {
+				each.Origin.Unit = dir
+				found = append(found, each)
+			}
+		}
+	}
+	return found
+}
+
+// mentionsFlux looks at the start of a file.
+func mentionsFlux(files fs.FS, name string) bool {
+	f, err := files.Open(name)
+	if err != nil {
+		return false
+	}
+	defer f.Close()
+	start, err := io.ReadAll(io.LimitReader(f, 64<<10))
+	return err == nil && bytes.Contains(start, []byte("fluxcd"))
+}
+
+// handOver leaves a state path to the Kustomization that builds it. Objects that the Kustomization
+// does not render are dropped, unless it needs them itself.
+func (d *driver) handOver(def manifests.ID, x *declaration) {
+	if !slices.ContainsFunc(d.paths, func(u manifests.Unit) bool { return u.Name == x.Path }) {
+		return
+	}
+	delete(d.unreadable, x.Path)
+	kept := map[manifests.ID]bool{def: true}
+	for _, o := range x.Objects {
+		kept[o.ID()] = true
+	}
+	before := len(d.given)
+	d.given = slices.DeleteFunc(d.given, func(o manifests.Object) bool {
+		id := o.ID()
+		return o.Origin.Unit == x.Path && !kept[id] && x.read.objects[id].object == nil && id.GroupKind() != fluxInstance
+	})
+	if len(d.given) < before {
+		d.restate()
+	}
+}
+
+// handedOver removes the objects that handOver dropped. It returns the error of a state path that no
+// Kustomization has built.
+func (d *driver) handedOver(rendered *render.Result) error {
+	given := map[*unstructured.Unstructured]bool{}
+	for _, o := range d.given {
+		given[o.Unstructured] = true
+	}
+	rendered.Objects = slices.DeleteFunc(rendered.Objects, func(o manifests.Object) bool { return !given[o.Unstructured] })
+	for _, err := range d.unreadable {
+		return err // the same for all paths
+	}
+	return nil
+}

@@ -1,0 +1,95 @@
+package gitops
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/Masterminds/semver/v3"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/gitops/releases"
+)
+
+// fluxController is a controller of Flux as the manifests install it.
+type fluxController struct {
+	version releases.Version
+	// settings is text that contains its arguments.
+	settings string
+}
+
+// gate returns the value of a feature gate.
+func (c fluxController) gate(name string, byDefault bool) bool {
+	return strings.Contains(c.settings, name+"=true") || byDefault && !strings.Contains(c.settings, name+"=false")
+}
+
+var (
+	controllerImage = regexp.MustCompile(`(?:kustomize|helm)-controller:v(\d+\.\d+\.\d+)`)
+	// fixedMinor matches versions and ranges that allow only one minor release of Flux.
+	fixedMinor = regexp.MustCompile(`^[~=]?v?2\.(\d+)(\.[\dx*]+)?$`)
+)
+
+// findController reads the Deployment of a controller, or else a FluxInstance. behind is the distance
+// between the minor versions of Flux and of the controller.
+func findController(s *state, name string, behind int) (c fluxController) {
+	var ids []manifests.ID
+	for id := range s.kinds[schema.GroupKind{Group: "apps", Kind: "Deployment"}] {
+		if id.Name == name {
+			ids = append(ids, id)
+		}
+	}
+	if len(ids) > 0 {
+		c.settings = fmt.Sprint(s.objects[slices.MinFunc(ids, manifests.ID.Compare)].object.Object["spec"])
+		if m := controllerImage.FindStringSubmatch(c.settings); m != nil {
+			c.version = releases.Version(m[1])
+		}
+		return c
+	}
+	for _, o := range s.List(fluxInstance) {
+		c.settings = fmt.Sprint(o.Object["spec"])
+		version, _, _ := unstructured.NestedString(o.Object, "spec", "distribution", "version")
+		if m := fixedMinor.FindStringSubmatch(version); m != nil {
+			minor, _ := strconv.Atoi(m[1])
+			c.version = releases.Version(fmt.Sprintf("1.%d.999", max(0, minor-behind))) // its last patch release
+		}
+	}
+	return c
+}
+
+// begin makes the expander follow the Flux that the manifests install.
+func (t fluxTool) begin(s *state) {
+	k, h := findController(s, "kustomize-controller", 0), findController(s, "helm-controller", 3)
+	if k.settings+h.settings == "" {
+		return // keep what was found: the unit that installs Flux may be about to be rendered again
+	}
+	t.Behavior = flux.Behavior{
+		OldPatches:           !k.version.Has(releases.FluxOnlyPatches),
+		LenientVariables:     !k.gate("StrictPostBuildSubstitutions", k.version.Has(releases.FluxStrictVariables)),
+		ReplaceImages:        !k.version.Has(releases.FluxMergesImages),
+		AlwaysWait:           k.gate("AdditiveCELDependencyCheck", false) || h.gate("AdditiveCELDependencyCheck", false),
+		OldPostRenderPatches: !h.version.Has(releases.FluxOnlyPostRenderPatches),
+		InlineValuesWin:      !h.version.Has(releases.FluxTargetPathWins),
+		AnyKindInCRDs:        !h.version.Has(releases.FluxOnlyCRDs),
+		RawHooks:             !h.version.Has(releases.FluxPostRendersHooks) || h.gate("UseHelm3Defaults", false),
+		NoChartDigest:        h.gate("DisableChartDigestTracking", false),
+	}
+}
+
+// followedFlux names the release of Flux that units were rendered like, if there are any.
+func (d *driver) followedFlux() []string {
+	release := releases.NewestFlux
+	if v, err := semver.NewVersion(string(findController(d.state, "kustomize-controller", 0).version)); err == nil && v.Major() == 1 {
+		release = fmt.Sprint("2.", v.Minor())
+	}
+	for id := range d.attempt {
+		if flux.Defines(id.GroupKind()) {
+			return []string{"Flux " + release + " with Helm 4"}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,26 @@
+package releases
+
+// NewestFlux is the newest release of Flux that Refloat was compared with.
+const NewestFlux = "2.9"
+
+// The controllers of Flux have their own versions: Flux 2.N has kustomize-controller 1.N and, from
+// 2.3 on, helm-controller 1.(N-3).
+const (
+	kustomizeChangelog = "https://github.com/fluxcd/kustomize-controller/blob/v1.9.5/CHANGELOG.md"
+	helmChangelog      = "https://github.com/fluxcd/helm-controller/blob/v1.6.4/CHANGELOG.md"
+)
+
+// These are the changes of kustomize-controller.
+var (
+	FluxOnlyPatches     = Change{"1.0.0", "spec.patchesStrategicMerge and spec.patchesJson6902 have no effect", kustomizeChangelog}
+	FluxStrictVariables = Change{"1.9.0", "a variable without a value and a default is an error", kustomizeChangelog}
+	FluxMergesImages    = Change{"1.9.4", "spec.images keeps the other fields of the kustomization's entry", kustomizeChangelog}
+)
+
+// These are the changes of helm-controller.
+var (
+	FluxOnlyPostRenderPatches = Change{"1.0.0", "patchesStrategicMerge and patchesJson6902 of post-renderers have no effect", helmChangelog}
+	FluxTargetPathWins        = Change{"1.1.0", "a targetPath can overwrite inline values", helmChangelog}
+	FluxOnlyCRDs              = Change{"1.5.5", "other kinds in the crds directory of a chart are ignored", helmChangelog}
+	FluxPostRendersHooks      = Change{"1.6.0", "hooks pass through post-renderers by default", helmChangelog}
+)

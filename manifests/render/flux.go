@@ -1,0 +1,259 @@
+package render
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"path"
+	"slices"
+	"strings"
+	"sync"
+
+	"go.yaml.in/yaml/v3"
+	utiljson "k8s.io/apimachinery/pkg/util/json"
+	"sigs.k8s.io/kustomize/api/types"
+	sigsyaml "sigs.k8s.io/yaml"
+
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/source/tree"
+)
+
+// Flux makes a build follow kustomize-controller, which accepts more than kustomize does.
+type Flux struct {
+	// ReplaceImages makes Changes.Images replace whole entries, not only the fields that they set.
+	ReplaceImages bool
+	// Finish changes a built object before it is checked. It returns false to drop the object.
+	Finish func(manifests.Object) (keep bool, err error)
+}
+
+// finished passes the objects of a build through Flux.Finish.
+func (r *renderer) finished(objects []manifests.Object) ([]manifests.Object, error) {
+	if r.flux == nil {
+		return objects, nil
+	}
+	kept := objects[:0]
+	for _, o := range objects {
+		written := o.GetName()
+		if r.flux.Finish != nil {
+			if keep, err := r.flux.Finish(o); err != nil {
+				return nil, err
+			} else if !keep {
+				continue
+			}
+		}
+		// The message of the check could quote the value of a variable.
+		if i := (item{file: o.Origin.File, line: o.Origin.Line, content: o.Object, loose: true}); i.check("") != nil {
+			return nil, i.fault("%s %q gets an invalid metadata.name or metadata.namespace", short(o.GetKind()), short(written))
+		}
+		kept = append(kept, o)
+	}
+	return kept, nil
+}
+
+// doubts are faults that kustomize may get over. They explain a build that fails.
+type doubts struct {
+	mu     sync.Mutex
+	faults []error
+}
+
+func (d *doubts) add(fault error) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.faults = append(d.faults, fault)
+}
+
+func (d *doubts) explain(err error) error {
+	if err == nil || len(d.faults) == 0 {
+		return err
+	}
+	return errors.Join(joined(d.faults), err)
+}
+
+// scan lists what Flux puts into the kustomization of a directory that has none.
+func (r *renderer) scan(ctx context.Context, dir string) (names []string, err error) {
+	err = fs.WalkDir(r.files, dir, func(name string, d fs.DirEntry, err error) error {
+		if err = cmp.Or(context.Cause(ctx), err); err != nil || name == dir {
+			return err
+		}
+		if len(names) >= r.limits.Files {
+			return inputErrorf(name, 0, "more than %d files: use a smaller directory", r.limits.Files)
+		}
+		switch ext := path.Ext(name); {
+		case d.IsDir() && r.hasKustomization(name):
+			err = fs.SkipDir
+		case d.IsDir(), ext != ".yaml" && ext != ".yml":
+			return nil
+		}
+		if what := r.unlistable(name, d); what != "" {
+			r.warnings.add(manifests.FluxWillFail.Warningf(manifests.Origin{File: tree.OriginIn(r.files, name)},
+				"skipped: it is %s; Flux will fail to build %s unless you move it or add a kustomization.yaml", what, dir))
+		} else {
+			names = append(names, name)
+		}
+		return err
+	})
+	return names, err
+}
+
+// unlistable describes a file or directory that cannot be a resource; "" if it may be one.
+func (r *renderer) unlistable(name string, d fs.DirEntry) string {
+	if d.IsDir() {
+		if slices.ContainsFunc(kustomizationNames, func(file string) bool { return r.isComponent(path.Join(name, file)) }) {
+			return "a kustomize component"
+		}
+		return ""
+	}
+	data, err := r.read(name)
+	if err != nil || !unrelated(data) {
+		return ""
+	}
+	docs, err := r.documents(name, data)
+	if err != nil || slices.ContainsFunc(docs, func(d document) bool { return d.root.Value != "" || len(d.root.Content) > 0 }) {
+		return "not a Kubernetes manifest"
+	}
+	return ""
+}
+
+// openAsFlux returns a kustomization with the fields that kustomize will see. Flux decodes the
+// topmost one leniently and writes it again.
+func (s *survey) openAsFlux(file string, docs []document) (*kustomization, bool) {
+	k := &kustomization{file: file, changed: file == s.root}
+	if len(docs) > 0 {
+		k.doc = docs[0]
+	}
+	var typed types.Kustomization
+	if err := sigsyaml.Unmarshal(k.doc.text, &typed); err != nil {
+		s.fault(place{file: file, line: k.doc.line}, "is not a valid kustomization: %s", kustomizeReason(err.Error()))
+		return nil, false
+	}
+	e := &edit{s: s, k: k}
+	if k.changed {
+		s.compare(k, k.doc.root, e.node(typed), "")
+		s.changeAsFlux(&typed)
+	}
+	k.root = e.node(typed)
+	placeLike(k.root, k.doc.root)
+	return k, true
+}
+
+// changeAsFlux makes those changes in which Flux differs from "kustomize edit".
+func (s *survey) changeAsFlux(k *types.Kustomization) {
+	c := s.r.changes
+	switch {
+	case len(c.BuildMetadata) > 0:
+		k.BuildMetadata = c.BuildMetadata
+	case len(k.Resources) == 0 && k.Namespace != emptyNamespace:
+		k.BuildMetadata = []string{types.OriginAnnotations}
+	}
+	for _, image := range c.Images {
+		at := slices.IndexFunc(k.Images, func(has types.Image) bool { return has.Name == image.Name })
+		if at < 0 {
+			k.Images = append(k.Images, image)
+			continue
+		}
+		if was := k.Images[at]; !s.r.flux.ReplaceImages {
+			image.NewName, image.TagSuffix = cmp.Or(image.NewName, was.NewName), was.TagSuffix
+			if image.NewTag+image.Digest == "" {
+				image.NewTag, image.Digest = was.NewTag, was.Digest
+			}
+		}
+		k.Images[at] = image
+	}
+	c.BuildMetadata, c.Images = nil, nil
+}
+
+// emptyNamespace is the namespace that Flux sets for a directory without manifests. The objects of
+// spec.components get it.
+const emptyNamespace = "_placeholder"
+
+// compare warns about the parts of a kustomization that Flux ignores or changes.
+func (s *survey) compare(k *kustomization, written, read *yaml.Node, key string) {
+	if written = resolved(written); written == nil {
+		return
+	}
+	at := manifests.Origin{File: tree.OriginIn(s.r.files, k.file), Line: k.doc.at(written)}
+	switch {
+	case read == nil:
+		if key != "<<" && (written.Tag == "!!str" && written.Value != "" || written.Kind == yaml.SequenceNode && len(written.Content) > 0) {
+			s.r.warnings.add(fmt.Sprintf("%s: Flux ignores the unknown field %q", at, short(key)))
+		}
+	case written.Kind == yaml.ScalarNode && written.Tag != "!!null" && read.Tag == "!!str" && read.Value != written.Value:
+		s.r.warnings.add(manifests.UnquotedNumber.Warningf(at, "Flux reads the value of %s as a number or boolean and changes it, like 1.30 to 1.3: quote it", short(key)))
+	}
+	if read != nil {
+		eachChild(written, read, func(name string, a, b *yaml.Node) { s.compare(k, a, b, cmp.Or(name, key)) })
+	}
+}
+
+// placeLike copies the line numbers of the text.
+func placeLike(n, written *yaml.Node) {
+	if n != nil && written != nil {
+		n.Line = written.Line
+		eachChild(resolved(written), n, func(_ string, a, b *yaml.Node) { placeLike(b, a) })
+	}
+}
+
+// eachChild visits the children of a, each with its counterpart in b or nil. Of duplicate keys it
+// visits the last one.
+func eachChild(a, b *yaml.Node, visit func(key string, inA, inB *yaml.Node)) {
+	if a.Kind == yaml.SequenceNode {
+		for i := range min(len(a.Content), len(b.Content)) {
+			visit("", a.Content[i], b.Content[i])
+		}
+		return
+	}
+	inB, seen := map[string]*yaml.Node{}, map[string]bool{}
+	for i := 0; i+1 < len(b.Content); i += 2 {
+		inB[strings.ToLower(b.Content[i].Value)] = b.Content[i+1]
+	}
+	for i := len(a.Content) - 2; i >= 0; i -= 2 {
+		if key := strings.ToLower(a.Content[i].Value); !seen[key] {
+			seen[key] = true
+			visit(a.Content[i].Value, a.Content[i+1], inB[key])
+		}
+	}
+}
+
+// decodeAsFlux decodes a document with the parser of kustomize, for which yes and on are text. It
+// returns nil if that fails.
+func decodeAsFlux(d document) (content map[string]any) {
+	var decoded map[string]any
+	if d.root.Decode(&decoded) != nil {
+		return nil
+	}
+	if text, err := json.Marshal(decoded); err != nil || utiljson.Unmarshal(text, &content) != nil {
+		return nil
+	}
+	return content
+}
+
+func (d document) annotations() *yaml.Node { return field(field(d.root, "metadata"), "annotations") }
+
+// quoteAnnotations keeps annotations as they are written, like a build by kustomize.
+func (d document) quoteAnnotations() {
+	if all := d.annotations(); all != nil {
+		for _, n := range all.Content {
+			if n.Kind == yaml.ScalarNode && n.Anchor == "" && n.Tag != "!!merge" {
+				n.Tag = "!!str"
+			}
+		}
+	}
+}
+
+// earlyNamespace warns if a component copies a namespace that a kustomization above it sets later.
+func (s *survey) earlyNamespace(k *kustomization) {
+	kind, replacements := field(k.root, "kind"), field(k.root, "replacements")
+	if s.namespacedBy == "" || s.namespacedBy == k.file || kind == nil || kind.Value != types.ComponentKind || replacements == nil {
+		return
+	}
+	for _, each := range replacements.Content {
+		if from := field(field(resolved(each), "source"), "fieldPath"); from != nil && from.Value == "metadata.namespace" {
+			const early = "the component copies metadata.namespace before %s sets it: move the replacement there"
+			s.r.warnings.add(manifests.ComponentNamespace.Warningf(manifests.Origin{File: k.file, Line: k.doc.at(from)}, early, s.namespacedBy))
+			s.r.doubts.add(inputErrorf(k.file, k.doc.at(from), early, s.namespacedBy))
+		}
+	}
+}
