@@ -199,11 +199,11 @@ func lintInput(ctx context.Context, snapshot *source.Snapshot, paths []string, o
 		}
 		return lint.Input{Faults: faults}, []string{"Fix these errors first; other checks were skipped."}, nil
 	}
-	warnings := rendered.Warnings
+	pitfalls, warnings := lint.Pitfalls(rendered.Warnings)
 	for _, s := range rendered.Skipped {
 		warnings = append(warnings, "skipped: "+s.Reason)
 	}
-	in := lint.Input{Objects: rendered.Objects, Units: rendered.Units}
+	in := lint.Input{Objects: rendered.Objects, Units: rendered.Units, Faults: pitfalls}
 	if closed := lint.Encrypted(rendered.Objects); closed != "" {
 		warnings = append(warnings, closed)
 	}

@@ -128,6 +128,9 @@ func TestCorpus(t *testing.T) {
 		"order-deadlock", "resource-beside-its-release", "crd-needed-at-start"} {
 		used[other] = true
 	}
+	for _, p := range pitfalls {
+		used[string(p.rule)] = true
+	}
 	for _, r := range lint.Rules() {
 		if !used[r.ID] {
 			t.Errorf("no repository of the corpus breaks rule %s", r.ID)

@@ -1,0 +1,36 @@
+package lint
+
+import "github.com/refloat-dev/refloat/manifests"
+
+var pitfallRules = []Rule{
+	{string(manifests.FluxWillFail), Error, "Flux cannot build a directory or install a chart",
+		"The running cluster has the objects from before. On a new one Refloat applies them, but Flux never takes over.",
+		"Fix the problem in the message."},
+	{string(manifests.MetadataDropped), Warning, "A number or boolean in the metadata makes Flux drop data",
+		"Flux reports no error. Selectors and controllers miss the labels, the annotations or the object.",
+		"Quote the value. For a variable, put the quotes into its value."},
+	{string(manifests.UnquotedNumber), Warning, "Flux changes an unquoted value in a kustomization",
+		"With newTag: 1.30, a new cluster pulls the tag 1.3.",
+		"Quote the value."},
+	{string(manifests.DoubleDollar), Warning, "Flux turns $$ into $",
+		"Scripts and passwords reach the cluster changed. A script that ran only once fails on a new cluster.",
+		"Write $$$$, or annotate the object with kustomize.toolkit.fluxcd.io/substitute: disabled."},
+	{string(manifests.IgnoreListReplaced), Warning, "An ignore pattern turns off the default list of Flux",
+		"Flux then reads files such as .sops.yaml as manifests and fails.",
+		"Add the file to .sourceignore or spec.ignore."},
+	{string(manifests.ComponentNamespace), Warning, "A component copies a namespace before it is set",
+		"The running cluster may have the right names from before. A new one gets the placeholders.",
+		"Move the replacement to the kustomization that sets the namespace."},
+}
+
+// Pitfalls splits the warnings of a rendering into those that name a rule and the rest.
+func Pitfalls(warnings []string) (faults []Fault, rest []string) {
+	for _, w := range warnings {
+		if p, at, message := manifests.PitfallOf(w); Known(string(p)) {
+			faults = append(faults, Fault{Rule: string(p), File: at.File, Line: at.Line, Message: message})
+		} else {
+			rest = append(rest, w)
+		}
+	}
+	return faults, rest
+}
