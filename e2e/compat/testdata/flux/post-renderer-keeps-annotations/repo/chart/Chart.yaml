@@ -1,0 +1,1 @@
+{apiVersion: v2, name: chart, version: v1.2.3}
