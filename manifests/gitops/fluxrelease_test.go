@@ -29,7 +29,7 @@ func TestTheInstalledKustomizeControllerIsFollowed(t *testing.T) {
 	repo := files{
 		"s/k.yaml":               kustomization("app", "app", "postBuild: {substitute: {A: a}}", "images: [{name: a, newName: b}]") + kustomization("flux", "flux"),
 		"app/kustomization.yaml": "resources: [pod.yaml]\nimages: [{name: a, newTag: new}]",
-		"app/pod.yaml":           fluxObject("v1", "Pod", "pod${UNSET}", "containers: [{name: a, image: 'a:old'}]"),
+		"app/pod.yaml":           fluxObject("v1", "Pod", "'pod${UNSET}'", "containers: [{name: a, image: 'a:old'}]"),
 	}
 	for _, c := range []struct{ flux, follows, image string }{
 		{fluxDeployment("kustomize-controller", "1.7.3", ""), "2.7", "b:old"},

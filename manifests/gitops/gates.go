@@ -78,6 +78,8 @@ func (g *gates) set(p *planned) argocd.GateSet {
 	switch {
 	case p.declared == nil:
 		s = g.driver.argo.expander.Gates(p.Unit, g.static[p.Name])
+	case p.def.GroupKind() == resourceSet:
+		s = stepGates(p.Unit, p.declared.Objects)
 	case p.declared.waved:
 		s = g.driver.argo.expander.Gates(p.Unit, p.declared.Objects)
 	}

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -82,7 +83,7 @@ func (t operatorTool) resourceSet(ctx context.Context, def manifests.Object, s f
 	if err != nil {
 		return nil, err
 	}
-	d := &declaration{waved: len(spec.Steps) > 0}
+	d := &declaration{}
 	if err := t.steps(ctx, unit, spec, inputs, d); err != nil {
 		return nil, fmt.Errorf("%s: %w", where, err)
 	}
@@ -121,6 +122,24 @@ func (t operatorTool) steps(ctx context.Context, unit string, spec resourceSetSp
 		d.Warnings = append(d.Warnings, rendered.Warnings...)
 	}
 	return nil
+}
+
+// stepGates makes the units that a step defines wait until the steps before it are ready.
+func stepGates(unit manifests.Unit, objects []manifests.Object) argocd.GateSet {
+	set := argocd.GateSet{After: map[manifests.ID][]manifests.Dependency{}}
+	var earlier []manifests.ID
+	var after []manifests.Dependency
+	for i, o := range objects {
+		if i > 0 && o.Rules.Wave != objects[i-1].Rules.Wave {
+			name := fmt.Sprintf("%s, step %d", unit.Name, objects[i-1].Rules.Wave)
+			set.Units = append(set.Units, manifests.Unit{
+				Name: name, Origin: unit.Origin, After: slices.Clone(unit.After), Ready: manifests.Readiness{Objects: slices.Clone(earlier)},
+			})
+			after = []manifests.Dependency{{Unit: name, Reason: "spec.steps"}}
+		}
+		set.After[o.ID()], earlier = after, append(earlier, o.ID())
+	}
+	return set
 }
 
 // inputs returns the inputs from the repository. If there are inputs from elsewhere, the

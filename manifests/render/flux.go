@@ -44,9 +44,12 @@ func (r *renderer) finished(objects []manifests.Object) ([]manifests.Object, err
 				continue
 			}
 		}
-		// The message of the check could quote the value of a variable.
-		if i := (item{file: o.Origin.File, line: o.Origin.Line, content: o.Object, loose: true}); i.check("") != nil {
-			return nil, i.fault("%s %q gets an invalid metadata.name or metadata.namespace", short(o.GetKind()), short(written))
+		i := item{file: o.Origin.File, line: o.Origin.Line, content: o.Object, loose: true}
+		if err := i.check(o.GetKind()); err != nil {
+			if r.flux.Finish != nil { // the error could quote the value of a variable
+				err = i.fault("%s %q gets an invalid metadata.name, namespace or annotations", short(o.GetKind()), short(written))
+			}
+			return nil, err
 		}
 		kept = append(kept, o)
 	}
@@ -74,6 +77,7 @@ func (d *doubts) explain(err error) error {
 
 // scan lists what Flux puts into the kustomization of a directory that has none.
 func (r *renderer) scan(ctx context.Context, dir string) (names []string, err error) {
+	var skipped []string
 	err = fs.WalkDir(r.files, dir, func(name string, d fs.DirEntry, err error) error {
 		if err = cmp.Or(context.Cause(ctx), err); err != nil || name == dir {
 			return err
@@ -88,6 +92,7 @@ func (r *renderer) scan(ctx context.Context, dir string) (names []string, err er
 			return nil
 		}
 		if what := r.unlistable(name, d); what != "" {
+			skipped = append(skipped, name)
 			r.warnings.add(manifests.FluxWillFail.Warningf(manifests.Origin{File: tree.OriginIn(r.files, name)},
 				"skipped: it is %s; Flux will fail to build %s unless you move it or add a kustomization.yaml", what, dir))
 		} else {
@@ -95,6 +100,9 @@ func (r *renderer) scan(ctx context.Context, dir string) (names []string, err er
 		}
 		return err
 	})
+	if len(names) == 0 {
+		return skipped, err // the path is probably wrong, so the build must fail
+	}
 	return names, err
 }
 

@@ -74,7 +74,7 @@ type item struct {
 	node       *yaml.Node // for positions; may not contain everything that content has
 	doc        document
 	content    map[string]any
-	// loose leaves labels and annotations unchecked, because Flux may drop them.
+	// loose accepts any values in labels and annotations, because Flux may drop them.
 	loose bool
 }
 
@@ -245,7 +245,7 @@ func (i item) generated() bool {
 }
 
 func (i item) stringMap(kind, name, f string, value any) error {
-	if value == nil || i.loose {
+	if value == nil {
 		return nil
 	}
 	entries, ok := value.(map[string]any)
@@ -253,7 +253,7 @@ func (i item) stringMap(kind, name, f string, value any) error {
 		return i.fault("%s %s has metadata.%s that are not a mapping", kind, name, f)
 	}
 	for key, v := range entries {
-		if _, ok := v.(string); !ok {
+		if _, ok := v.(string); !ok && !i.loose {
 			at := i
 			if n := field(field(field(i.node, "metadata"), f), key); n != nil {
 				at.line = i.doc.at(n)

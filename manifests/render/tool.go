@@ -161,6 +161,9 @@ func Patched(ctx context.Context, unit string, objects []manifests.Object, c Cha
 	r := newRenderer(tree.Over(nil, files), unit, o)
 	r.changes, r.flux = &c, c.Flux
 	built, err := r.kustomize(ctx, unit, ".")
+	if err == nil {
+		built, err = r.finished(built)
+	}
 	if err != nil {
 		return nil, withoutOwnFiles(err, known)
 	}
@@ -172,7 +175,7 @@ func Patched(ctx context.Context, unit string, objects []manifests.Object, c Cha
 		built[i].Origin, built[i].Rules = before.Origin, before.Rules
 		normalize(&built[i], "")
 	}
-	return r.finished(built)
+	return built, nil
 }
 
 // written returns the text of an object. JSON would not do, because a patch keeps the quotes of the

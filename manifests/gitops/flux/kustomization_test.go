@@ -91,7 +91,9 @@ func TestFieldsOfAKustomization(t *testing.T) {
 			if inner, ok := strings.CutPrefix(field, "{"); ok {
 				fields = strings.Split(strings.TrimSuffix(inner, "}"), ", ")
 			}
-			x := expands(t, expander(app()), ks(append(fields, "path: ./app")...))
+			e := expander(app())
+			e.Behavior.OldPatches = true
+			x := expands(t, e, ks(append(fields, "path: ./app")...))
 			if len(x.Objects) != 1 || !check(x) {
 				t.Errorf("gives %+v, objects %v, %+v", x.Unit, x.Objects, x.Warnings)
 			}

@@ -92,7 +92,9 @@ func TestFilesThatASourceExcludes(t *testing.T) {
 		"app/a.yaml": fmt.Sprintf(thing, "a"), "app/.sops.yaml": "creation_rules: []\n", "app/x/skip.yaml": "not: one\n", "other/b.yaml": fmt.Sprintf(thing, "b"),
 		"app/kept.yaml": fmt.Sprintf(thing, "kept"), ".github/workflow.yaml": "on: push\n",
 	}
-	fails(t, expander(repo), from("flux-system"), "app/x/skip.yaml")
+	if w := expands(t, expander(repo), from("flux-system")).Warnings; len(w) != 1 || !strings.HasPrefix(w[0], "app/x/skip.yaml") {
+		t.Errorf("warnings %q", w)
+	}
 	x := expands(t, expander(repo), from("flux-system")+git("flux-system", "url: u", `ignore: "x/\n.sops.yaml"`))
 	if got := strings.Join(names(x), " "); got != "ConfigMap a ConfigMap kept" {
 		t.Errorf("with spec.ignore: %s", got)
