@@ -115,6 +115,7 @@ func (c *Charts) Render(ctx context.Context, r flux.ChartRequest) (*flux.Chart, 
 	if err != nil {
 		return nil, err
 	}
+	_, noDefaults := found.ReadFile("values.yaml")
 	if found, err = withValuesFiles(found, r); err != nil {
 		return nil, err
 	}
@@ -144,6 +145,10 @@ func (c *Charts) Render(ctx context.Context, r flux.ChartRequest) (*flux.Chart, 
 		return nil, err
 	}
 	out := rendered(r, found, result)
+	if noDefaults != nil && len(r.ValuesFiles) > 0 {
+		out.Warnings = append(out.Warnings, manifests.FluxWillFail.Warningf(manifests.Origin{File: cmp.Or(found.Dir, found.String())},
+			"Flux will fail to apply valuesFiles, because the chart has no values.yaml: add an empty one"))
+	}
 	out.AsksForKinds = unknown || found.Mentions("APIVersions")
 	return out, nil
 }

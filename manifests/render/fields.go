@@ -36,7 +36,7 @@ func (s *survey) field(ctx context.Context, k *kustomization, dir, name string, 
 		}
 	case "patchesStrategicMerge":
 		for _, n := range value.Content {
-			if n = resolved(n); !inline(n.Value) {
+			if n = resolved(n); !inline(n.Value) && !strings.HasPrefix(n.Value, "{") {
 				s.file(k.at(n, name), dir, n.Value)
 			}
 		}

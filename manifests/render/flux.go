@@ -1,6 +1,7 @@
 package render
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"encoding/json"
@@ -11,6 +12,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 
 	"go.yaml.in/yaml/v3"
 	utiljson "k8s.io/apimachinery/pkg/util/json"
@@ -223,6 +225,28 @@ func eachChild(a, b *yaml.Node, visit func(key string, inA, inB *yaml.Node)) {
 			visit(a.Content[i].Value, a.Content[i+1], inB[key])
 		}
 	}
+}
+
+var fluxAPI = []byte(".toolkit.fluxcd.io/v")
+
+// eachEntryFile is eachFile for a plain directory. If it has a Kustomization of Flux, Flux most likely
+// syncs it, so the other files are read again as Flux decodes them.
+func (r *renderer) eachEntryFile(ctx context.Context, files []string, parse func(string, []byte) ([]manifests.Object, error)) ([]manifests.Object, error) {
+	var synced, others atomic.Bool
+	objects, err := r.eachFile(ctx, files, func(file string, data []byte) ([]manifests.Object, error) {
+		if !bytes.Contains(data, fluxAPI) {
+			others.Store(true)
+		} else if bytes.Contains(data, []byte("apiVersion: kustomize.toolkit.fluxcd.io/")) {
+			synced.Store(true)
+		}
+		return parse(file, data)
+	})
+	if r.options.Ignored == nil || !synced.Load() || !others.Load() {
+		return objects, err
+	}
+	r.besideFlux = true
+	defer func() { r.besideFlux = false }()
+	return r.eachFile(ctx, files, parse)
 }
 
 // decodeAsFlux decodes a document with the parser of kustomize, for which yes and on are text. It

@@ -73,7 +73,7 @@ func (r *renderer) read(file string) ([]byte, error) {
 // instead.
 func (r *renderer) mixedFiles(ctx context.Context, unit string, all found) ([]manifests.Object, error) {
 	var others warnings
-	objects, err := r.eachFile(ctx, all.files, func(file string, data []byte) ([]manifests.Object, error) {
+	objects, err := r.eachEntryFile(ctx, all.files, func(file string, data []byte) ([]manifests.Object, error) {
 		if unrelated(data) {
 			if program := programs[path.Base(file)].name; program != "" && bytes.Contains(data, []byte("chart:")) {
 				r.warnings.add(fmt.Sprintf("%s: skipped the charts that %s installs: "+
@@ -178,7 +178,7 @@ func (r *renderer) manifests(unit, file string, data []byte) ([]manifests.Object
 		return nil, err
 	}
 	var objects []manifests.Object
-	forFlux := r.options.Ignored != nil && bytes.Contains(data, []byte(".toolkit.fluxcd.io/v"))
+	forFlux := r.besideFlux || r.options.Ignored != nil && bytes.Contains(data, fluxAPI)
 	for _, d := range docs {
 		if d.forFlux = forFlux; forFlux {
 			d.quoteAnnotations()

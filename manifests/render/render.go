@@ -173,6 +173,8 @@ type renderer struct {
 	changes *Changes
 	flux    *Flux
 	doubts  doubts
+	// besideFlux is true while a plain directory with a Kustomization of Flux is read.
+	besideFlux bool
 	// builtBy maps an object to the kustomization that built it. If two overlays build the same
 	// file, two objects have the same origin.
 	builtBy map[*unstructured.Unstructured]string

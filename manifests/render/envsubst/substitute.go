@@ -165,8 +165,10 @@ func replace(text string, values Values, lenient bool) (replaced string, err err
 
 // replacing and cutting match the forms whose cost can exceed the size of the text.
 var (
-	replacing = regexp.MustCompile(`\$\{([_[:alpha:]]\w*)//?[#%]?([^}]*)`)
-	cutting   = regexp.MustCompile(`\$\{([_[:alpha:]]\w*)[#%]`)
+	replacing = regexp.MustCompile(`\$\{([_[:alpha:]]\w*)//?[#%]?([^}]*)(}})?`)
+	// lastVariable matches a pattern and a replacement whose only variable is at the end.
+	lastVariable = regexp.MustCompile(`^[^$]*\$\{(\w+)$`)
+	cutting      = regexp.MustCompile(`\$\{([_[:alpha:]]\w*)[#%]`)
 )
 
 func checkText(text string, values Values) error {
@@ -186,8 +188,10 @@ func checkText(text string, values Values) error {
 		}
 	}
 	for _, m := range replacing.FindAllStringSubmatch(text, -1) {
-		if strings.Contains(m[2], "${") {
-			return fmt.Errorf("replaces text in the variable %s with another variable, which is not supported", m[1])
+		if last := lastVariable.FindStringSubmatch(m[2]); last != nil && m[3] != "" {
+			m[2] += values[last[1]]
+		} else if strings.Contains(m[2], "${") {
+			return fmt.Errorf("replaces text in the variable %s with a nested expression, which is not supported", m[1])
 		}
 		if len(values[m[1]])*len(m[2]) > maxText {
 			return fmt.Errorf("is larger than %d bytes after text in the variable %s is replaced", maxText, m[1])

@@ -92,10 +92,16 @@ func (j *job) definitions(out *output, result *Result) ([]manifests.Object, erro
 // marker matches the start of a document. Helm also accepts text directly after ---.
 var marker = regexp.MustCompile(`(?m)^---([^\s-])`)
 
+// firstIndent matches the indentation of the first line of a document, which Helm removes.
+var firstIndent = regexp.MustCompile(`(\A(?:\s*\n)?|(?m:^---)\s*\n)[ \t]+`)
+
 // documents decodes the output of one template. Its line numbers are not those of the template, so
 // only errors contain them, with an explanation.
 func (j *job) documents(file, text string, result *Result) ([]manifests.Object, error) {
 	text = marker.ReplaceAllString(text, "--- $1")
+	if j.Flux != "" {
+		text = firstIndent.ReplaceAllString(text, "$1")
+	}
 	objects, warnings, err := render.Documents(j.Unit, file, []byte(text), render.DocumentOptions{
 		LastKeyWins: true, GeneratedNames: j.Hooks == HooksOfSync, Limits: j.limits.Documents,
 		PostRendered: j.Flux != "", RawHooks: j.Flux == NoHooks,

@@ -1,0 +1,30 @@
+objects:
+- object:
+    apiVersion: kustomize.toolkit.fluxcd.io/v1
+    kind: Kustomization
+    metadata:
+      creationTimestamp: null
+      labels:
+        kustomize.toolkit.fluxcd.io/name: ENTRY
+        kustomize.toolkit.fluxcd.io/namespace: flux-system
+      name: app
+      namespace: flux-system
+    spec:
+      path: ./app
+      sourceRef:
+        kind: GitRepository
+        name: flux-system
+  of: Kustomization flux-system/ENTRY
+- object:
+    apiVersion: v1
+    data:
+      a: b
+    kind: ConfigMap
+    metadata:
+      creationTimestamp: null
+      labels:
+        kustomize.toolkit.fluxcd.io/name: app
+        kustomize.toolkit.fluxcd.io/namespace: flux-system
+      name: a
+      namespace: x
+  of: Kustomization flux-system/app

@@ -1,0 +1,2 @@
+resources: [a.yaml]
+patchesStrategicMerge: ["{apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: x}, data: {a: b}}"]

@@ -1,0 +1,7 @@
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: b
+  namespace: x
+
+data: {a: yes}
