@@ -224,7 +224,8 @@ func (t *argoTool) stale(id manifests.ID, s *state) string {
 func (t *argoTool) warnings() []string {
 	all := append(slices.Clone(t.said), t.noneHere()...)
 	for _, url := range t.adopted {
-		all = append(all, fmt.Sprintf("%s is treated as this repository, because it is the only one that the Applications name", flux.Redacted(url)))
+		all = append(all, fmt.Sprintf("%s is treated as this repository, because it is the only one that the Applications name; "+
+			"if it is another one, set the address of this one with git remote add origin URL", flux.Redacted(url)))
 	}
 	return all
 }

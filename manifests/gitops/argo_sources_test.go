@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/refloat-dev/refloat/internal/charttest"
+	"github.com/refloat-dev/refloat/internal/gittest"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/source"
 )
@@ -21,14 +22,21 @@ func TestAddressesOfTheRepository(t *testing.T) {
 	}{
 		"written differently": {from: mine},
 		"a mirror":            {from: fork, options: Options{Repository: flux.Repository{URLs: []string{fork}}}},
-		"a fork":              {from: fork, warning: "is treated as this repository, because it is the only one that the Applications name"},
+		"a directory":         {from: fork, warning: "is treated as this repository, because it is the only one that the Applications name"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			repo := guestbook()
 			for file, text := range repo {
 				repo[file] = strings.ReplaceAll(text, fleet, c.from)
 			}
-			r := expanded(t, repo, c.options, "argocd")
+			snap := repo.snapshot()
+			if c.warning != "" {
+				snap.URL = "/fleet"
+			}
+			r, err := Expand(t.Context(), snap, []string{"argocd"}, c.options)
+			if err != nil {
+				t.Fatal(err)
+			}
 			object(t, r, "ConfigMap shop/ui")
 			said := slices.ContainsFunc(r.Warnings, func(w string) bool {
 				return strings.Contains(w, "is treated as this repository, because it is the only one that the Applications name")
@@ -106,5 +114,39 @@ func TestChartsOfApplications(t *testing.T) {
 	repo["s/app.yaml"] = application("mine", "charts/demo")
 	if o := object(t, expanded(t, repo, Options{}, "s"), "ConfigMap shop/mine-own"); o.Origin.File != "charts/demo/templates/a.yaml" {
 		t.Errorf("comes from %s", o.Origin)
+	}
+}
+
+// trusting returns the settings with which Argo CD accepts the certificate of the server.
+func trusting(server *gittest.Server) string {
+	return fmt.Sprintf("---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: %s, namespace: argocd}\ndata: {127.0.0.1: %q}\n", tlsCertsName, server.CA())
+}
+
+func TestAnotherRepositoryIsNeverTakenForThisOne(t *testing.T) {
+	team := gittest.NewRepo(t)
+	team.Commit(map[string]string{"dir/a.yaml": plainCM("theirs"), "teams/one/a.yaml": plainCM("theirs"), "values.yaml": "name: theirs\n"})
+	server, registry := gittest.NewServer(t, map[string]*gittest.Repo{"team.git": team}), charttest.New(t)
+	registry.Add(charttest.Pack(map[string]string{
+		"Chart.yaml": "apiVersion: v2\nname: demo\nversion: 1.0.0\n", "values.yaml": "name: default\n", "templates/a.yaml": plainCM("{{ .Values.name }}"),
+	}))
+	for name, definition := range map[string]string{
+		"directory": application("a", "dir"),
+		"generator": argoObject("ApplicationSet", "a", "", "generators: [{git: {repoURL: "+fleet+", directories: [{path: teams/*}]}}]",
+			"template: {metadata: {name: a}, spec: {"+toShop+", source: {repoURL: "+fleet+", path: '{{path}}'}}}"),
+		"values": argoObject("Application", "a", "", toShop, "sources:", "- {repoURL: "+fleet+", ref: values}", "- {repoURL: "+registry.Repository()+
+			", chart: demo, targetRevision: 1.0.0, helm: {valueFiles: [$values/values.yaml], ignoreMissingValueFiles: true}}"),
+	} {
+		t.Run(name, func(t *testing.T) {
+			repo := files{"s/a.yaml": trusting(server) + strings.ReplaceAll(definition, fleet, server.URL("team.git")), "dir/a.yaml": plainCM("ours")}
+			clone := repo.snapshot()
+			clone.URL, clone.Origin = "/fleet", fleet
+			for _, snap := range []*source.Snapshot{repo.snapshot(), clone} {
+				r, err := Expand(t.Context(), snap, []string{"s"}, Options{Remotes: &RemoteOptions{}})
+				if err != nil {
+					t.Fatal(err)
+				}
+				object(t, r, "ConfigMap shop/theirs")
+			}
+		})
 	}
 }

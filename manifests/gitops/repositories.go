@@ -5,6 +5,7 @@ import (
 	"io/fs"
 	"net/url"
 	"path"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -32,11 +33,18 @@ func (r *argoRenderer) knows(canonical string) bool {
 	return slices.ContainsFunc(mine, func(m string) bool { return m != "" && flux.CanonicalURL(m) == canonical })
 }
 
-// adopt handles forks and local clones, whose address the definitions do not name. If the
-// definitions name only one repository, and this repository contains all paths that they name in
-// it, then that address means this repository. The decision is permanent.
+// hasAddress reports whether an address of the repository on a server is known.
+func (r *argoRenderer) hasAddress() bool {
+	return slices.ContainsFunc(append([]string{r.tool.snapshot.URL}, r.options.Repository.URLs...), func(address string) bool {
+		return strings.Contains(address, ":") && !strings.HasPrefix(address, "file://") && !filepath.IsAbs(address)
+	})
+}
+
+// adopt guesses the address of a local directory that has none. If the definitions name only one
+// repository, and the directory contains all paths that they name in it, then that address means
+// the directory. The decision is permanent.
 func (t *argoTool) adopt(s *state) {
-	if len(t.adopted) > 0 {
+	if len(t.adopted) > 0 || t.renderer.hasAddress() {
 		return
 	}
 	named := map[string]*namedRepository{}
