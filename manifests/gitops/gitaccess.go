@@ -18,8 +18,6 @@ import (
 
 var (
 	fullCommit = regexp.MustCompile(`^[0-9a-f]{40}([0-9a-f]{24})?$`)
-	// versions matches version ranges that Argo CD resolves to tags. It does not match plain names.
-	versions = regexp.MustCompile(`^[v^~<>=! ]*[0-9]+(\.([0-9]+|[xX*])){0,2}.*$`)
 	// remoteAddress matches addresses of other machines. Refloat never reads a repository that the
 	// manifests name from the local disk.
 	remoteAddress = regexp.MustCompile(`^(?i)(https?|ssh)://.`)
@@ -42,6 +40,9 @@ func requestedOf(q flux.GitRequest) string {
 		text = "branch " + q.Branch
 	case q.Revision != "":
 		text = "revision " + q.Revision
+	}
+	if q.Tags.Prefix != "" {
+		text += " after " + q.Tags.Prefix
 	}
 	if q.Submodules {
 		text += " with submodules"
@@ -71,8 +72,10 @@ func alternatives(q flux.GitRequest) []source.Options {
 		return []source.Options{{Commit: word}}
 	case strings.HasPrefix(word, "refs/"):
 		return []source.Options{named(word)}
-	case versions.MatchString(word):
-		return []source.Options{{Branch: word}, {Tag: word}, {SemVer: word}}
+	case onlyRange(word):
+		return []source.Options{{SemVer: word}}
+	case isRange(word):
+		return []source.Options{{SemVer: word}, {Branch: word}, {Tag: word}}
 	default:
 		return []source.Options{{Branch: word}, {Tag: word}}
 	}

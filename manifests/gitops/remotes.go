@@ -203,6 +203,7 @@ func (r *remotes) read(ctx context.Context, key sourceKey, q flux.GitRequest) (*
 	var first error
 	for _, alternative := range alternatives(q) {
 		at := o
+		at.Tags = q.Tags
 		at.Branch, at.Tag, at.SemVer, at.Name, at.Commit = alternative.Branch, alternative.Tag, alternative.SemVer, alternative.Name, alternative.Commit
 		if pin, ok := r.pinned(key); ok {
 			at.Commit = pin.Revision

@@ -11,6 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
+	"github.com/refloat-dev/refloat/manifests/source"
 )
 
 // argoRenderer renders Applications, one at a time.
@@ -44,6 +45,9 @@ func (r *argoRenderer) warn(message string) { r.warnings = append(r.warnings, me
 
 // Tree implements argocd.Renderer.
 func (r *argoRenderer) Tree(ctx context.Context, q argocd.TreeRequest) (argocd.Tree, error) {
+	if isVersion(q.Revision) {
+		q.Revision, q.TagPrefix = q.TagPrefix+q.Revision, ""
+	}
 	if r.own(q.RepoURL) {
 		if r.sameRevision(q.Revision) {
 			return r.here(), nil
@@ -57,7 +61,7 @@ func (r *argoRenderer) Tree(ctx context.Context, q argocd.TreeRequest) (argocd.T
 	case r.options.Git == nil:
 		return argocd.Tree{}, fmt.Errorf("%w: %s is another repository, which is not fetched offline", argocd.ErrUnavailable, shown)
 	}
-	return r.fetch(ctx, q.RepoURL, q.Revision)
+	return r.fetch(ctx, q.RepoURL, q.Revision, tagsOf(q))
 }
 
 // here returns the repository at the rendered commit.
@@ -67,8 +71,8 @@ func (r *argoRenderer) here() argocd.Tree {
 }
 
 // fetch reads another repository and resolves the revision there.
-func (r *argoRenderer) fetch(ctx context.Context, repoURL, revision string) (argocd.Tree, error) {
-	snap, err := r.options.Git.Fetch(ctx, flux.GitRequest{URL: repoURL, Revision: revision, Credentials: r.trust.gitCredentials(repoURL, r.credentialFor(repoURL))})
+func (r *argoRenderer) fetch(ctx context.Context, repoURL, revision string, tags source.Tags) (argocd.Tree, error) {
+	snap, err := r.options.Git.Fetch(ctx, flux.GitRequest{URL: repoURL, Revision: revision, Tags: tags, Credentials: r.trust.gitCredentials(repoURL, r.credentialFor(repoURL))})
 	if skipped := (*skippedError)(nil); errors.As(err, &skipped) {
 		return argocd.Tree{}, fmt.Errorf("%w: %s %w", argocd.ErrUnavailable, flux.Redacted(repoURL), skipped.Err)
 	}

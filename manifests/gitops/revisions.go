@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/Masterminds/semver/v3"
+
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/source"
@@ -30,14 +32,14 @@ func (r *argoRenderer) otherRevision(ctx context.Context, q argocd.TreeRequest) 
 		asked, certain = []flux.GitRequest{{Branch: q.Revision}}, true
 	}
 	for _, request := range asked {
-		request.URL = remotes.Own.URL
+		request.URL, request.Tags = remotes.Own.URL, tagsOf(q)
 		snap, err := r.options.Git.Fetch(ctx, request)
 		switch gone := (*source.RefNotFoundError)(nil); {
 		case err == nil:
 			return r.at(snap), nil
 		case errors.As(err, &gone) && q.Hydrated:
 			return argocd.Tree{}, fmt.Errorf("%w: branch %s does not exist until the hydrator of Argo CD writes it", argocd.ErrUnavailable, shortened(q.Revision))
-		case errors.As(err, &gone):
+		case errors.As(err, &gone) && !onlyRange(q.Revision):
 			continue
 		case r.tool.snapshot.Stale && !certain && passing(err): // it may be a branch, and the remote does not answer
 			r.warn(r.revisionWarning(q.Revision))
@@ -71,8 +73,26 @@ func fixed(revision string) (asked []flux.GitRequest, certain bool) {
 		return []flux.GitRequest{{Name: revision}}, true
 	case strings.HasPrefix(revision, "refs/"):
 		return nil, false
-	case versions.MatchString(revision):
-		return []flux.GitRequest{{Tag: revision}, {SemVer: revision}}, true
+	case isRange(revision):
+		return []flux.GitRequest{{SemVer: revision}, {Tag: revision}}, true
 	}
-	return []flux.GitRequest{{Tag: revision}}, false
+	return []flux.GitRequest{{Tag: revision}}, isVersion(revision)
+}
+
+func tagsOf(q argocd.TreeRequest) source.Tags { return source.Tags{Prefix: q.TagPrefix, Short: true} }
+
+func isVersion(revision string) bool {
+	_, err := semver.NewVersion(revision)
+	return err == nil
+}
+
+// isRange reports whether Argo CD looks for the newest tag that fits. A single version is a name.
+func isRange(revision string) bool {
+	_, err := semver.NewConstraint(revision)
+	return err == nil && !isVersion(revision)
+}
+
+// onlyRange reports whether the revision is a range that, unlike 1.x, cannot be the name of a branch.
+func onlyRange(revision string) bool {
+	return isRange(revision) && strings.ContainsAny(revision, "*^~ <>=|")
 }

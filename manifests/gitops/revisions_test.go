@@ -116,3 +116,28 @@ func TestTheCheckedOutBranchIsNotAnotherRevision(t *testing.T) {
 		}
 	}
 }
+
+func TestVersionRangesSelectTheNewestTag(t *testing.T) {
+	repo := gittest.NewRepo(t)
+	for _, tag := range []string{"v0.9", "v1.0.0", "v1.1.0", "v1.0.5", "web/1.0.1", "web/1.3.0"} {
+		repo.Commit(map[string]string{"app/a.yaml": plainCM(strings.ReplaceAll(tag, "/", "-"))})
+		repo.Git("tag", tag)
+	}
+	repo.Git("branch", "1.x")
+	server := gittest.NewServer(t, map[string]*gittest.Repo{"team.git": repo})
+	url := server.URL("team.git")
+	at := func(revision string) files {
+		return files{"s/a.yaml": trusting(server) + strings.NewReplacer(fleet, url, "main", revision).Replace(application("a", "app"))}
+	}
+	own := Options{Remotes: &RemoteOptions{Own: source.Options{URL: url, Auth: source.Auth{CABundle: server.CA()}}}}
+	own.Repository.URLs = []string{url}
+	for _, o := range []Options{own, {Remotes: &RemoteOptions{}}} {
+		for revision, want := range map[string]string{
+			"1.*": "v1.1.0", "v1.*": "v1.1.0", "^1.0.0": "v1.1.0", "~1.0": "v1.0.5", "'>=1.0.0 <2.0.0'": "v1.1.0", "'*'": "v1.1.0", "1 - 2": "v1.1.0",
+			"1.x": "v1.1.0", "0.*": "v0.9", "1.*, tagPrefix: web/": "web-1.3.0", "1.0.1, tagPrefix: web/": "web-1.0.1",
+		} {
+			t.Run(revision, func(t *testing.T) { object(t, expanded(t, at(revision), o, "s"), "ConfigMap shop/"+want) })
+		}
+		refused(t, at("3.*"), o, "s", `tag with a version in the range "3.*"`)
+	}
+}

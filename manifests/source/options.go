@@ -14,6 +14,8 @@ type Options struct {
 	// hexadecimal digits) overrides the others. Only a Commit is read from the cache while remotes
 	// are reachable. If all are empty, the default branch is read.
 	Branch, Tag, SemVer, Commit string
+	// Tags applies to SemVer.
+	Tags Tags
 	// Name is a full reference name, such as refs/pull/7/head. It replaces Branch, Tag and SemVer.
 	Name string
 	Auth Auth

@@ -16,6 +16,27 @@ const maxRangeBytes = 256
 type versionRange struct {
 	text  string
 	rules *semver.Constraints
+	tags  Tags
+}
+
+// Tags describes the tags that a version range selects from.
+type Tags struct {
+	// Prefix comes before the version.
+	Prefix string
+	// Short accepts incomplete versions such as v1 or 1.2. They are off by default, because these
+	// tags often move.
+	Short bool
+}
+
+// String returns "" for the default, and otherwise a text to append to the range.
+func (t Tags) String() (text string) {
+	if t.Prefix != "" {
+		text = " after " + t.Prefix
+	}
+	if t.Short {
+		text += " with short versions"
+	}
+	return text
 }
 
 func parseRange(text string) (*versionRange, error) {
@@ -29,15 +50,19 @@ func parseRange(text string) (*versionRange, error) {
 	return &versionRange{text: text, rules: rules}, nil
 }
 
-// versionOf parses a tag such as 1.2.3 or v1.2.3-rc.1. It rejects incomplete versions such as v1 or
-// 1.2, because these tags often move.
-func versionOf(tag string) (*semver.Version, bool) {
-	v, err := semver.StrictNewVersion(strings.TrimPrefix(tag, "v"))
-	return v, err == nil
+// versionOf parses a tag such as 1.2.3 or v1.2.3-rc.1.
+func (r *versionRange) versionOf(tag string) (*semver.Version, bool) {
+	parse := semver.StrictNewVersion
+	if r.tags.Short {
+		parse = semver.NewVersion
+	}
+	tag, ok := strings.CutPrefix(tag, r.tags.Prefix)
+	v, err := parse(strings.TrimPrefix(tag, "v"))
+	return v, ok && err == nil
 }
 
 func (r *versionRange) holds(tag string) bool {
-	v, ok := versionOf(tag)
+	v, ok := r.versionOf(tag)
 	return ok && r.rules.Check(v)
 }
 
@@ -54,7 +79,7 @@ func (r *versionRange) newest(url string, refs []string, suits func(ref string) 
 		if !ok {
 			continue
 		}
-		v, ok := versionOf(tag)
+		v, ok := r.versionOf(tag)
 		if !ok {
 			continue
 		}

@@ -31,7 +31,7 @@ func (t target) key() string {
 	case t.ref != "":
 		return t.ref.String()
 	case t.semver != nil:
-		return "semver " + t.semver.text
+		return "semver " + t.semver.text + t.semver.tags.String()
 	}
 	return "HEAD"
 }
@@ -72,6 +72,7 @@ func (o Options) want() (target, error) {
 		if t.semver, err = parseRange(o.SemVer); err != nil {
 			return target{}, err
 		}
+		t.semver.tags = o.Tags
 	}
 	if t.ref != "" {
 		if err := t.ref.Validate(); err != nil {

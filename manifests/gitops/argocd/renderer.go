@@ -30,6 +30,8 @@ type Renderer interface {
 // TreeRequest is a request for a repository.
 type TreeRequest struct {
 	RepoURL, Revision string
+	// TagPrefix comes before the version in the tags, if Revision is a version or a range.
+	TagPrefix string
 	// Hydrated is true if a hydrator writes the branch. Then the Renderer must read this branch and
 	// not the pinned commit.
 	Hydrated bool

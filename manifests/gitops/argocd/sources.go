@@ -150,7 +150,7 @@ func (j *sourceJob) run(ctx context.Context) (Rendered, error) {
 		return j.helm(ctx)
 	}
 	var err error
-	if j.tree, err = j.renderer.Tree(ctx, TreeRequest{RepoURL: j.source.RepoURL, Revision: j.source.TargetRevision, Hydrated: j.source.hydrated}); err != nil {
+	if j.tree, err = j.renderer.Tree(ctx, TreeRequest{RepoURL: j.source.RepoURL, Revision: j.source.TargetRevision, TagPrefix: j.source.TagPrefix, Hydrated: j.source.hydrated}); err != nil {
 		return Rendered{}, err
 	}
 	j.revision = j.tree.Commit

@@ -90,9 +90,11 @@ type GitRequest struct {
 	// If several are set, the order is Commit, Name, SemVer, Tag, Branch. If none is set, it is the
 	// default branch.
 	Branch, Tag, SemVer, Name, Commit string
-	// Revision is a single value as in Argo CD: a branch, else a tag, else a version range. The
-	// other fields are then empty.
+	// Revision is a single value as in Argo CD: a version range, else a branch, else a tag. The
+	// fields above are then empty.
 	Revision string
+	// Tags applies to version ranges.
+	Tags source.Tags
 	// Credentials are the data of the Secret in secretRef, and Proxy those of proxySecretRef; nil
 	// for none.
 	Credentials, Proxy map[string][]byte
