@@ -16,6 +16,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/cluster/builtin"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/gitops/releases"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/source"
 )
@@ -95,13 +96,17 @@ func (t *argoTool) begin(s *state) {
 	t.adopt(s)
 	home := t.home(s)
 	objects := settingsObjects(s, t.options.Namespace)
-	version := home + versionOf(objects)
+	release := argoRelease(s, home)
+	version := home + string(release) + versionOf(objects)
 	if version == t.version {
 		return
 	}
 	t.version = version
 	settings, warnings := argocd.ReadSettings(objects)
-	t.said, settings.Namespace = warnings, home
+	t.said, settings.Namespace, settings.Release = warnings, home, release
+	if !release.Has(releases.ArgoTracksByAnnotation) {
+		settings.TrackingMethod = cmp.Or(settings.TrackingMethod, "label")
+	}
 	t.renderer.credentials, t.renderer.trust = credentialsOf(objects), trustOf(objects)
 	t.set(settings)
 }

@@ -118,6 +118,8 @@ func (b Bounds) withDefaults() Bounds {
 type Result struct {
 	// Objects are sorted by ID and API version. Each ID occurs once.
 	Objects []manifests.Object
+	// Generated are the Applications that Argo CD will create from ApplicationSets.
+	Generated []manifests.Object
 	// Units are the state paths, followed by the units that definitions declare. Each unit comes
 	// after those that it waits for.
 	Units []manifests.Unit
@@ -217,6 +219,7 @@ func Expand(ctx context.Context, snap *source.Snapshot, paths []string, o Option
 	}
 	result.Frozen, result.Confidential = charts.Frozen(), opened
 	result.Private = private(opened, d.given[:len(o.BootstrapSecrets)], result.Objects)
+	d.argo.report(result)
 	noteSecrets(opened, result.Objects, d.given)
 	if elsewhere != nil {
 		result.Sources = elsewhere.Taken()

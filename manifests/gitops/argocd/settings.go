@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/gitops/releases"
 )
 
 // These are the ways in which Argo CD marks the objects of an Application.
@@ -31,6 +32,8 @@ const parametersName = "argocd-cmd-params-cm"
 type Settings struct {
 	// Namespace is the namespace of Argo CD; "" means argocd.
 	Namespace string
+	// Release is the release of Argo CD; "" means the newest.
+	Release releases.Version
 	// TrackingMethod is how Argo CD marks objects; "" means by annotation.
 	TrackingMethod string
 	// InstanceLabelKey is the label for tracking by label.

@@ -1,0 +1,51 @@
+package gitops
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
+	"github.com/refloat-dev/refloat/manifests/gitops/releases"
+)
+
+// argoImage matches the image of Argo CD in any registry.
+var argoImage = regexp.MustCompile(`(?:^|/)argo-?cd:v?(\d+\.\d+\.\d+)`)
+
+// argoRelease returns the release of the repo-server in the manifests; "" if there is none.
+func argoRelease(s *state, namespace string) releases.Version {
+	for _, o := range s.List(schema.GroupKind{Group: "apps", Kind: "Deployment"}) {
+		if !strings.HasSuffix(o.GetName(), "repo-server") || cmp.Or(o.GetNamespace(), namespace) != namespace {
+			continue
+		}
+		containers, _, _ := unstructured.NestedSlice(o.Object, "spec", "template", "spec", "containers")
+		for _, c := range containers {
+			container, _ := c.(map[string]any)
+			if found := argoImage.FindStringSubmatch(fmt.Sprint(container["image"])); found != nil {
+				return releases.Version(found[1])
+			}
+		}
+	}
+	return ""
+}
+
+// report adds the generated Applications and the release of Argo CD to the result.
+func (t *argoTool) report(r *Result) {
+	if len(t.used) == 0 {
+		return
+	}
+	for _, o := range t.state.List(schema.GroupKind{Group: argocd.Group, Kind: argocd.KindApplication}) {
+		if _, ok := t.generated[o.ID()]; ok {
+			r.Generated = append(r.Generated, o)
+		}
+	}
+	release, major := cmp.Or(t.settings.Release, releases.NewestArgoCD), 3
+	if release.Has(releases.ArgoHelm4) {
+		major = 4
+	}
+	r.Follows = append(r.Follows, fmt.Sprintf("Argo CD %s with Helm %d", release, major))
+}
