@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/strategicpatch"
 	"sigs.k8s.io/yaml"
 
 	words "github.com/refloat-dev/refloat/internal/text"
@@ -23,7 +24,10 @@ type applicationSet struct {
 		Generators        []map[string]any `json:"generators"`
 		Template          map[string]any   `json:"template"`
 		TemplatePatch     string           `json:"templatePatch"`
-		Strategy          struct {
+		SyncPolicy        struct {
+			PreserveResourcesOnDeletion bool `json:"preserveResourcesOnDeletion"`
+		} `json:"syncPolicy"`
+		Strategy struct {
 			Type        string `json:"type"`
 			RollingSync struct {
 				Steps []struct {
@@ -91,7 +95,7 @@ type params = map[string]any
 
 // generator adds the Applications of one generator.
 func (s *set) generator(i int, g map[string]any) error {
-	all, err := s.generate(g, nil, 0)
+	all, err := s.generate(g, 0)
 	if reason := reasonOf(err); reason != "" {
 		s.out.LeftOut = append(s.out.LeftOut, fmt.Sprintf("%s: spec.generators[%d]: %s", where(s.object), i, reason))
 		return nil
@@ -139,6 +143,9 @@ func (s *set) application(template map[string]any, p params) (manifests.Object, 
 		return manifests.Object{}, fmt.Errorf("spec.template: %w", err)
 	}
 	app, _ := tree.(map[string]any)
+	if metadata := asParams(app["metadata"]); metadata != nil && empty(metadata["finalizers"]) && !s.definition.Spec.SyncPolicy.PreserveResourcesOnDeletion {
+		metadata["finalizers"] = []any{"resources-finalizer.argocd.argoproj.io"}
+	}
 	if patch := s.definition.Spec.TemplatePatch; patch != "" {
 		if app, err = s.patch(app, patch, p); err != nil {
 			return manifests.Object{}, fmt.Errorf("spec.templatePatch: %w", err)
@@ -178,7 +185,7 @@ func (s *set) finished(app, metadata map[string]any) (manifests.Object, error) {
 	}, nil
 }
 
-// patch merges spec.templatePatch into an Application.
+// patch merges spec.templatePatch into an Application. It cannot change the project.
 func (s *set) patch(app map[string]any, patch string, p params) (map[string]any, error) {
 	text, err := s.templates.text(patch, p)
 	if err != nil {
@@ -188,7 +195,14 @@ func (s *set) patch(app map[string]any, patch string, p params) (map[string]any,
 	if err := yaml.Unmarshal([]byte(text), &parsed); err != nil {
 		return nil, fmt.Errorf("not a YAML mapping: %s", defect.YAML(err.Error()))
 	}
-	return mergePatch(app, parsed), nil
+	project, _, _ := unstructured.NestedString(app, "spec", "project")
+	switch app, err = strategicpatch.StrategicMergeMapPatchUsingLookupPatchMeta(app, parsed, patchedField("")); {
+	case errors.Is(err, errPatchedValues):
+		return nil, err
+	case err != nil, unstructured.SetNestedField(app, project, "spec", "project") != nil: // these errors quote values
+		return nil, errors.New("cannot be merged into the template: check its $patch directives and the types of its fields")
+	}
+	return app, nil
 }
 
 // rollingSync makes the Applications of each step wait for those of the previous step.

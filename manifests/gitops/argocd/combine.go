@@ -4,8 +4,11 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
+
+	"github.com/refloat-dev/refloat/manifests/gitops/releases"
 )
 
 // children returns the generators inside a matrix or merge generator.
@@ -27,7 +30,7 @@ func children(body map[string]any) ([]map[string]any, error) {
 
 // matrix combines each parameter set of the first generator with each set of the second. The second
 // generator may use the parameters of the first.
-func (s *set) matrix(body map[string]any, given params, depth int) ([]params, error) {
+func (s *set) matrix(body map[string]any, depth int) ([]params, error) {
 	generators, err := children(body)
 	if err != nil {
 		return nil, fmt.Errorf("matrix: %w", err)
@@ -35,13 +38,13 @@ func (s *set) matrix(body map[string]any, given params, depth int) ([]params, er
 	if len(generators) > 2 {
 		return nil, errors.New("matrix: has more than two generators; nest another matrix")
 	}
-	first, err := s.generate(generators[0], given, depth)
+	first, err := s.generate(generators[0], depth)
 	if err != nil {
 		return nil, fmt.Errorf("matrix.generators[0]: %w", err)
 	}
 	var all []params
 	for _, a := range first {
-		second, err := s.generate(generators[1], merged(given, a), depth)
+		second, err := s.second(generators[1], a, depth)
 		if err != nil {
 			return nil, fmt.Errorf("matrix.generators[1]: %w", err)
 		}
@@ -59,19 +62,76 @@ func (s *set) matrix(body map[string]any, given params, depth int) ([]params, er
 	return all, nil
 }
 
+// second expands the second generator of a matrix for one parameter set of the first.
+func (s *set) second(g map[string]any, given params, depth int) ([]params, error) {
+	if len(given) == 0 {
+		return s.generate(g, depth)
+	}
+	with, err := s.interpolated(g, given)
+	if err != nil {
+		return nil, err
+	}
+	with["selector"] = g["selector"] // Argo CD reads it before it fills in parameters
+	return s.generate(with, depth)
+}
+
+// interpolated fills parameters into a copy of a generator and of those inside it.
+func (s *set) interpolated(g map[string]any, given params) (map[string]any, error) {
+	kind, body, err := generatorOf(g)
+	if err != nil {
+		return nil, err
+	}
+	rest := maps.Clone(body)
+	rest["template"], rest["values"], rest["generators"] = nil, nil, nil
+	tree, err := s.templates.tree(params{kind: rest, "selector": g["selector"]}, given)
+	if err != nil {
+		return nil, err
+	}
+	out, values := asParams(tree), maps.Clone(asParams(body["values"]))
+	for _, key := range slices.Sorted(maps.Keys(values)) {
+		if values[key], err = s.outerValue(values[key], given); err != nil {
+			return nil, fmt.Errorf("%s: values.%s: %w", kind, cut(key), err)
+		}
+	}
+	inner, _ := body["generators"].([]any)
+	inner = slices.Clone(inner)
+	for i := range inner {
+		if inner[i], err = s.interpolated(asParams(inner[i]), given); err != nil {
+			return nil, fmt.Errorf("%s.generators[%d]: %w", kind, i, err)
+		}
+	}
+	if body = asParams(out[kind]); body != nil {
+		body["values"], body["generators"] = values, inner
+	}
+	return out, nil
+}
+
+// outerValue fills the parameters of a matrix's first generator into a value of the second.
+func (s *set) outerValue(value any, given params) (any, error) {
+	switch text, ok := value.(string); {
+	case ok && s.settings.Release.Has(releases.ArgoOuterValues):
+		return s.templates.ifKnown(text, given)
+	case ok && !s.settings.Release.Has(releases.ArgoOwnValues):
+		return s.templates.text(text, given)
+	}
+	return value, nil
+}
+
 // combined returns the union of both sets. With Go templates the values of the first set win.
 // Otherwise different values for the same parameter are an error.
 func (s *set) combined(a, b params) (params, error) {
-	if s.definition.Spec.GoTemplate {
-		return filled(a, b), nil
-	}
 	both := make(params, len(a)+len(b))
+	if s.definition.Spec.GoTemplate {
+		maps.Copy(both, b)
+		override(both, a)
+		return both, nil
+	}
 	for _, side := range []params{a, b} {
 		for key, value := range side {
-			if old, ok := both[key]; ok && fmt.Sprint(old) != fmt.Sprint(value) {
+			if old, ok := both[key]; ok && old != fmt.Sprint(value) {
 				return nil, fmt.Errorf("both generators set parameter %q, but to different values: rename one, for example with pathParamPrefix", key)
 			}
-			both[key] = value
+			both[key] = fmt.Sprint(value)
 		}
 	}
 	return both, nil
@@ -79,7 +139,7 @@ func (s *set) combined(a, b params) (params, error) {
 
 // merge adds the parameters of the later generators to the sets of the first generator with the
 // same keys.
-func (s *set) merge(body map[string]any, given params, depth int) ([]params, error) {
+func (s *set) merge(body map[string]any, depth int) ([]params, error) {
 	generators, err := children(body)
 	if err != nil {
 		return nil, fmt.Errorf("merge: %w", err)
@@ -94,66 +154,49 @@ func (s *set) merge(body map[string]any, given params, depth int) ([]params, err
 	if len(keys) == 0 {
 		return nil, errors.New("merge: mergeKeys is missing")
 	}
-	base, err := s.generate(generators[0], given, depth)
-	if err != nil {
-		return nil, fmt.Errorf("merge.generators[0]: %w", err)
-	}
-	for i, g := range generators[1:] {
-		over, err := s.generate(g, given, depth)
+	var base []params
+	var byKey map[string]params
+	for i, g := range generators {
+		all, err := s.generate(g, depth)
 		if err != nil {
-			return nil, fmt.Errorf("merge.generators[%d]: %w", i+1, err)
+			return nil, fmt.Errorf("merge.generators[%d]: %w", i, err)
 		}
-		byKey := map[string]params{}
-		for _, p := range over {
-			key := keyOf(p, keys)
-			if _, ok := byKey[key]; ok {
-				return nil, fmt.Errorf("merge.generators[%d]: two parameter sets have the same %s", i+1, strings.Join(keys, ", "))
-			}
-			byKey[key] = p
+		own := keyed(all, keys)
+		if len(own) < len(all) {
+			return nil, fmt.Errorf("merge.generators[%d]: two parameter sets have the same %s: use keys that are unique and not nested", i, strings.Join(keys, ", "))
 		}
-		for k, p := range base {
-			if o, ok := byKey[keyOf(p, keys)]; ok {
-				base[k] = s.overridden(p, o)
-			}
+		if i == 0 {
+			base, byKey = all, own
+			continue
+		}
+		for _, key := range slices.Sorted(maps.Keys(own)) {
+			s.override(byKey[key], own[key])
 		}
 	}
 	return base, nil
 }
 
-func (s *set) overridden(base, over params) params {
-	if s.definition.Spec.GoTemplate {
-		return merged(base, over)
+func (s *set) override(base, over params) {
+	switch {
+	case base == nil:
+	case s.definition.Spec.GoTemplate:
+		override(base, over)
+	default:
+		maps.Copy(base, over)
 	}
-	out := make(params, len(base)+len(over))
-	for _, side := range []params{base, over} {
-		for key, value := range side {
-			out[key] = value
+}
+
+// keyed returns parameter sets by the values of their merge keys. As in Argo CD, a key with dots
+// does not refer to a nested value.
+func keyed(all []params, keys []string) map[string]params {
+	byKey := map[string]params{}
+	for _, p := range all {
+		values := make([]any, len(keys))
+		for i, key := range keys {
+			values[i] = p[key]
 		}
+		text, _ := json.Marshal(values) // parameters come from JSON
+		byKey[string(text)] = p
 	}
-	return out
-}
-
-// keyOf returns the values of the merge keys as text. A key with dots may refer to a nested value.
-func keyOf(p params, keys []string) string {
-	values := make([]any, len(keys))
-	for i, key := range keys {
-		values[i] = lookup(p, key)
-	}
-	text, err := json.Marshal(values)
-	if err != nil {
-		return fmt.Sprint(values)
-	}
-	return string(text)
-}
-
-func lookup(p params, key string) any {
-	if value, ok := p[key]; ok {
-		return value
-	}
-	head, rest, dotted := strings.Cut(key, ".")
-	below, ok := p[head].(map[string]any)
-	if !dotted || !ok {
-		return nil
-	}
-	return lookup(below, rest)
+	return byKey
 }

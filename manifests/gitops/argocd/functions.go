@@ -209,7 +209,7 @@ var notInSlugs = regexp.MustCompile(`[^a-z0-9]+`)
 // words, and the text.
 func slugified(args ...any) (string, error) {
 	const usual = 50
-	most, words, text := usual, false, ""
+	most, words, text := usual, true, ""
 	for _, a := range args {
 		switch v := a.(type) {
 		case int:
@@ -222,13 +222,15 @@ func slugified(args ...any) (string, error) {
 			return "", errors.New("slugify takes an integer, a boolean and a string")
 		}
 	}
-	slug := strings.Trim(notInSlugs.ReplaceAllString(strings.ToLower(text), "-"), "-")
+	if text = normalized(text); !words && most >= 0 {
+		text = short(text, most)
+	}
+	slug := strings.Trim(notInSlugs.ReplaceAllString(text, "-"), "-")
 	if most <= 0 || len(slug) <= most {
 		return slug, nil
 	}
-	short := slug[:most]
-	if i := strings.LastIndexByte(short, '-'); words && slug[most] != '-' && i > 0 {
-		short = short[:i]
+	if i := strings.LastIndexByte(slug[:most+1], '-'); i > 0 {
+		most = i
 	}
-	return strings.Trim(short, "-"), nil
+	return slug[:most], nil
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -17,13 +18,14 @@ import (
 var outside = map[string]string{
 	"scmProvider":             "it needs the list of repositories of a hosting service",
 	"pullRequest":             "it needs the list of pull requests of a hosting service",
+	"oci":                     "it needs the files of an OCI artifact",
 	"plugin":                  "it needs data from a plugin",
 	"clusterDecisionResource": "it needs an object that only a running cluster has",
 }
 
-// generate returns the parameter sets of one generator. given are the parameters from an enclosing
-// matrix. depth is the number of enclosing matrix and merge generators.
-func (s *set) generate(g map[string]any, given params, depth int) ([]params, error) {
+// generate returns the parameter sets of one generator. depth is the number of enclosing matrix
+// and merge generators.
+func (s *set) generate(g map[string]any, depth int) ([]params, error) {
 	if s.ctx.Err() != nil {
 		return nil, context.Cause(s.ctx)
 	}
@@ -40,12 +42,12 @@ func (s *set) generate(g map[string]any, given params, depth int) ([]params, err
 			return nil, fmt.Errorf("%s is nested too deeply: at most one matrix or merge within another", kind)
 		}
 		if kind == "matrix" {
-			all, err = s.matrix(body, given, depth+1)
+			all, err = s.matrix(body, depth+1)
 		} else {
-			all, err = s.merge(body, given, depth+1)
+			all, err = s.merge(body, depth+1)
 		}
 	default:
-		all, err = s.leaf(kind, body, given)
+		all, err = s.leaf(kind, body)
 	}
 	if err != nil {
 		return nil, err
@@ -53,20 +55,11 @@ func (s *set) generate(g map[string]any, given params, depth int) ([]params, err
 	if len(all) > s.options.Limits.Applications {
 		return nil, s.tooMany()
 	}
-	return s.selected(g, given, all)
+	return s.selected(g, all)
 }
 
 // leaf expands a generator that contains no other generators.
-func (s *set) leaf(kind string, body map[string]any, given params) ([]params, error) {
-	body = maps.Clone(body)
-	delete(body, "template") // only the template of the outermost generator is used
-	if len(given) > 0 {
-		tree, err := s.templates.tree(body, given)
-		if err != nil {
-			return nil, fmt.Errorf("%s: %w", kind, err)
-		}
-		body, _ = tree.(map[string]any)
-	}
+func (s *set) leaf(kind string, body map[string]any) ([]params, error) {
 	var all []params
 	var err error
 	switch kind {
@@ -169,7 +162,7 @@ func (s *set) clusters(body map[string]any) ([]params, error) {
 	known := s.knownClusters()
 	local := func(c Cluster) bool { return strings.TrimRight(c.Server, "/") == InCluster }
 	if selector.empty() && !slices.ContainsFunc(known, local) {
-		known = append([]Cluster{{Name: inClusterName, Server: InCluster}}, known...)
+		known = append(known, Cluster{Name: inClusterName, Server: InCluster})
 	}
 	var all []params
 	for _, c := range known {
@@ -185,12 +178,8 @@ func (s *set) clusters(body map[string]any) ([]params, error) {
 	if len(known) == 0 && !selector.empty() {
 		s.warn("selects clusters by label, but no cluster Secret is known: add them to spec.bootstrapSecrets of the plan")
 	}
-	if flat, _ := body["flatList"].(bool); flat && s.definition.Spec.GoTemplate {
-		list := make([]any, len(all))
-		for i := range all {
-			list[i] = all[i]
-		}
-		return []params{{"clusters": list}}, nil
+	if flat, _ := body["flatList"].(bool); flat {
+		return []params{{"clusters": all}}, nil
 	}
 	return all, nil
 }
@@ -204,22 +193,32 @@ func (s *set) knownClusters() []Cluster {
 	for _, c := range s.options.Clusters {
 		is := func(k Cluster) bool { return c.meets(ClusterName{Name: k.Name, Server: k.Server}) }
 		if !c.meets(here) && !slices.ContainsFunc(known, is) {
-			known = append(known, Cluster{Name: cmp.Or(c.Name, c.Server), Server: c.Server})
+			known = append(known, Cluster{Name: cmp.Or(c.Name, c.Server), Server: c.Server, Labels: map[string]string{}})
 		}
 	}
 	return known
 }
 
+// bookkeeping matches the annotations of a cluster Secret that are not parameters.
+var bookkeeping = regexp.MustCompile(`^(argocd\.argoproj\.io/((refresh|hydrate)(-timestamp)?|(tracking|installation)-id)|kubectl\.kubernetes\.io/last-applied-configuration)$`)
+
 func (s *set) clusterParams(c Cluster) params {
 	p := params{"name": c.Name, "nameNormalized": normalized(c.Name), "server": c.Server, "project": c.Project}
-	if s.definition.Spec.GoTemplate {
-		p["metadata"] = map[string]any{"labels": anyMap(c.Labels), "annotations": anyMap(c.Annotations)}
+	annotations := maps.Clone(c.Annotations)
+	maps.DeleteFunc(annotations, func(key, _ string) bool { return bookkeeping.MatchString(key) })
+	if s.definition.Spec.GoTemplate && c.Labels != nil {
+		// Templates see the types: index returns "" for an absent key only in a map of strings.
+		metadata := params{"labels": maps.Clone(c.Labels)}
+		if len(c.Annotations) > 0 {
+			metadata["annotations"] = annotations
+		}
+		p["metadata"] = metadata
 		return p
 	}
 	for key, value := range c.Labels {
 		p["metadata.labels."+key] = value
 	}
-	for key, value := range c.Annotations {
+	for key, value := range annotations {
 		p["metadata.annotations."+key] = value
 	}
 	return p
@@ -228,7 +227,7 @@ func (s *set) clusterParams(c Cluster) params {
 // addValues adds the generator's own values. They may use its parameters, but not each other.
 func (s *set) addValues(p params, values any) error {
 	m, _ := values.(map[string]any)
-	out := map[string]any{}
+	out := map[string]string{}
 	for key, value := range m {
 		text, ok := value.(string)
 		if !ok {
@@ -253,17 +252,10 @@ func (s *set) addValues(p params, values any) error {
 }
 
 // selected keeps the parameter sets that match the generator's selector.
-func (s *set) selected(g map[string]any, given params, all []params) ([]params, error) {
+func (s *set) selected(g map[string]any, all []params) ([]params, error) {
 	raw, ok := g["selector"]
 	if !ok || raw == nil {
 		return all, nil
-	}
-	if len(given) > 0 {
-		tree, err := s.templates.tree(raw, given)
-		if err != nil {
-			return nil, fmt.Errorf("selector: %w", err)
-		}
-		raw = tree
 	}
 	selector, err := selectorOf(raw)
 	if err != nil {

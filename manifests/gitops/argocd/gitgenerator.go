@@ -76,20 +76,19 @@ func (s *set) git(body map[string]any) ([]params, error) {
 }
 
 // gitDirectories returns the directories that match a pattern and no exclusion. It ignores names
-// that start with a dot.
+// that start with a dot, unless the settings include them.
 func (s *set) gitDirectories(tree Tree, items []gitItem, prefix string) ([]params, error) {
 	for i, item := range items {
 		if _, err := path.Match(item.path, ""); err != nil {
 			return nil, fmt.Errorf("directories[%d].path %q is not a valid pattern", i, cut(item.path))
 		}
-		items[i].path = strings.TrimSuffix(item.path, "/")
 	}
 	var all []params
 	err := walk(tree.FS, ".", s.options.Limits.Files, func(name string, d fs.DirEntry) error {
 		if !d.IsDir() {
 			return nil
 		}
-		if strings.HasPrefix(d.Name(), ".") {
+		if strings.HasPrefix(d.Name(), ".") && !s.settings.hiddenDirectories {
 			return fs.SkipDir
 		}
 		included, excluded := false, false
@@ -180,12 +179,13 @@ func (s *set) gitFiles(tree Tree, items []gitItem, prefix string) ([]params, err
 func (s *set) matchingFiles(tree Tree, items []gitItem) ([]string, error) {
 	matchers := make([]func(string) bool, len(items))
 	for i, item := range items {
+		item.path = path.Join(".", item.path)
 		match, err := compileGlob(item.path, globOptions{segments: s.settings.pathGlobs, braces: s.settings.pathGlobs})
 		if err != nil {
 			return nil, fmt.Errorf("files[%d].path: %w", i, err)
 		}
 		// Git matches a directory with everything below it.
-		below := strings.TrimSuffix(item.path, "/") + "/"
+		below := strings.TrimPrefix(item.path+"/", "./")
 		matchers[i] = func(name string) bool {
 			return match(name) || !s.settings.pathGlobs && strings.HasPrefix(name, below)
 		}

@@ -11,7 +11,7 @@ import (
 type globOptions struct {
 	// braces enables {a,b}.
 	braces bool
-	// segments limits * and ? to one path segment. Only ** matches across segments.
+	// segments limits * and ? to one path segment. Only the segment ** matches across segments.
 	segments bool
 }
 
@@ -49,10 +49,11 @@ func (g *globber) next() {
 	if g.options.segments {
 		many, one = "[^/]*", "[^/]"
 	}
+	whole := g.options.segments && (g.at == 0 || strings.IndexByte("/{,", g.pattern[g.at-1]) >= 0)
 	switch c := rest[0]; {
-	case g.options.segments && strings.HasPrefix(rest, "**/"):
+	case whole && strings.HasPrefix(rest, "**/"):
 		g.emit("(?:.*/)?", 3)
-	case strings.HasPrefix(rest, "**"):
+	case whole && rest == "**":
 		g.emit(".*", 2)
 	case c == '*':
 		g.emit(many, 1)

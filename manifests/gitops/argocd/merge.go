@@ -1,6 +1,12 @@
 package argocd
 
-import "reflect"
+import (
+	"errors"
+	"maps"
+	"reflect"
+
+	"k8s.io/apimachinery/pkg/util/strategicpatch"
+)
 
 // mergePatch merges as in RFC 7396: null deletes a field, and lists are replaced.
 func mergePatch(target map[string]any, patch map[string]any) map[string]any {
@@ -22,29 +28,76 @@ func mergePatch(target map[string]any, patch map[string]any) map[string]any {
 	return target
 }
 
-// filled returns base and adds the values from more that are empty in base. It changes neither map.
-func filled(base, more map[string]any) map[string]any { return merged(more, base) }
-
-// merged returns base with the values of over on top. Empty values in over do not override. It
-// changes neither map, but the result shares values that were not merged.
-func merged(base, over map[string]any) map[string]any {
-	out := make(map[string]any, len(base)+len(over))
+// filled returns a template whose empty fields have the values of another one. It changes neither.
+func filled(base, more map[string]any) map[string]any {
+	out := map[string]any{}
+	maps.Copy(out, more)
 	for key, value := range base {
-		out[key] = value
-	}
-	for key, value := range over {
 		below, isMap := out[key].(map[string]any)
-		sub, isSub := value.(map[string]any)
-		_, present := out[key]
+		own, isOwnMap := value.(map[string]any)
 		switch {
-		case isMap && isSub:
-			out[key] = merged(below, sub)
-		case !present || !empty(value):
+		case isOwnMap && key == "valuesObject": // a single value for Argo CD
+			out[key] = own
+		case isMap && isOwnMap:
+			out[key] = filled(own, below)
+		case out[key] == nil || !empty(value):
 			out[key] = value
 		}
 	}
 	return out
 }
+
+// override writes parameters into base, also empty ones. It changes nested maps in place, as Argo CD
+// does: the sets that a matrix makes of one element share them, and all see the change.
+func override(base, over params) {
+	for key, value := range over {
+		texts, isTexts := base[key].(map[string]string)
+		moreTexts, isMoreTexts := value.(map[string]string)
+		switch below, more := asParams(base[key]), asParams(value); {
+		case isTexts && isMoreTexts:
+			maps.Copy(texts, moreTexts)
+		case len(below) > 0 && more != nil:
+			override(below, more)
+			base[key] = below
+		default:
+			base[key] = value
+		}
+	}
+}
+
+// asParams returns nil if the value is not a map.
+func asParams(value any) params {
+	if texts, ok := value.(map[string]string); ok {
+		return anyMap(texts)
+	}
+	p, _ := value.(params)
+	return p
+}
+
+// patchedField describes a field of an Application to a strategic merge patch.
+type patchedField string
+
+// Name implements strategicpatch.LookupPatchMeta.
+func (f patchedField) Name() string { return string(f) }
+
+// LookupPatchMetadataForStruct implements strategicpatch.LookupPatchMeta.
+func (f patchedField) LookupPatchMetadataForStruct(key string) (strategicpatch.LookupPatchMeta, strategicpatch.PatchMeta, error) {
+	var meta strategicpatch.PatchMeta
+	if f == "valuesObject" {
+		return nil, meta, errPatchedValues
+	}
+	if key == "finalizers" {
+		meta.SetPatchStrategies([]string{"merge"})
+	}
+	return patchedField(key), meta, nil
+}
+
+// LookupPatchMetadataForSlice implements strategicpatch.LookupPatchMeta.
+func (f patchedField) LookupPatchMetadataForSlice(key string) (strategicpatch.LookupPatchMeta, strategicpatch.PatchMeta, error) {
+	return f.LookupPatchMetadataForStruct(key)
+}
+
+var errPatchedValues = errors.New("sets a mapping or list in valuesObject that the template also sets, which Argo CD cannot merge: set it in one place")
 
 func empty(value any) bool {
 	if value == nil {

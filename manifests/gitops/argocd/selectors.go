@@ -82,10 +82,8 @@ func flattened(p params) map[string]string {
 			for i, below := range v {
 				walk(prefix+"."+strconv.Itoa(i), below)
 			}
-		case []string:
-			for i, below := range v {
-				walk(prefix+"."+strconv.Itoa(i), below)
-			}
+		case map[string]string:
+			walk(prefix, anyMap(v))
 		default:
 			out[prefix] = fmt.Sprintf("%v", v)
 		}

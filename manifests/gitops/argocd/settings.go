@@ -47,12 +47,14 @@ type Settings struct {
 	// waves of Applications wait for their objects.
 	ApplicationHealth bool
 	// pathGlobs is true if the patterns of git files match segment by segment.
-	pathGlobs  bool
-	health     []healthRule
-	ignore     []ignoreRule
-	exclusions []resourceFilter
-	inclusions []resourceFilter
-	projects   []*project
+	pathGlobs bool
+	// hiddenDirectories is true if git directories include names that start with a dot.
+	hiddenDirectories bool
+	health            []healthRule
+	ignore            []ignoreRule
+	exclusions        []resourceFilter
+	inclusions        []resourceFilter
+	projects          []*project
 }
 
 // KustomizeSettings are the build options of kustomize that Refloat supports.
@@ -145,6 +147,7 @@ func (r *settingsReader) object(o manifests.Object) {
 		r.configMap(o)
 	case id.Name == parametersName:
 		r.settings.pathGlobs = data(o)["applicationsetcontroller.enable.new.git.file.globbing"] == "true"
+		r.settings.hiddenDirectories = data(o)["reposerver.include.hidden.directories"] == "true"
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 	"text/template"
@@ -39,6 +40,7 @@ type templater struct {
 	left, right string
 	funcs       template.FuncMap
 	cache       map[string]*template.Template
+	strictCache map[string]*template.Template // for ifKnown
 	steps       int
 	written     int
 	nested      int
@@ -52,12 +54,13 @@ func newTemplater(ctx context.Context, goMode bool, options []string, limits Lim
 	}
 	t := &templater{ctx: ctx, limits: limits, goMode: goMode, options: options, cache: map[string]*template.Template{}}
 	if goMode {
-		t.funcs = t.functions()
+		t.funcs, t.strictCache = t.functions(), map[string]*template.Template{}
 	}
 	return t, nil
 }
 
-// tree fills parameters into all texts of a tree, including keys.
+// tree fills parameters into all texts of a tree, including keys. Like Argo CD, it drops keys
+// whose value is null.
 func (t *templater) tree(value any, p params) (any, error) {
 	switch v := value.(type) {
 	case string:
@@ -74,6 +77,9 @@ func (t *templater) tree(value any, p params) (any, error) {
 	case map[string]any:
 		out := make(map[string]any, len(v))
 		for _, key := range slices.Sorted(maps.Keys(v)) {
+			if v[key] == nil {
+				continue
+			}
 			name, err := t.text(key, p)
 			if err != nil {
 				return nil, err
@@ -101,6 +107,21 @@ func (t *templater) text(text string, p params) (string, error) {
 	}
 	return t.execute(text, p, out)
 }
+
+// ifKnown fills parameters into a text, but keeps the whole text if a Go template needs other ones.
+func (t *templater) ifKnown(text string, p params) (string, error) {
+	options, cache := t.options, t.cache
+	t.options, t.cache = []string{"missingkey=error"}, t.strictCache
+	defer func() { t.options, t.cache = options, cache }()
+	out, err := t.text(text, p)
+	if err != nil && unknownParameter.MatchString(err.Error()) {
+		return text, nil
+	}
+	return out, err
+}
+
+// unknownParameter matches errors of text/template, which have no types.
+var unknownParameter = regexp.MustCompile(`no entry for key|can't evaluate field`)
 
 // simple replaces {{name}} by the parameter with that name. It keeps unknown names.
 func simple(text string, p params, out *boundedText) (string, error) {
