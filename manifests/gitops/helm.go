@@ -40,7 +40,7 @@ func (r *argoRenderer) Helm(ctx context.Context, q argocd.HelmRequest) (argocd.R
 	}
 	result, err := r.charts.renderOnce(ctx, helm.Request{
 		Chart: c, Unit: r.unit, ReleaseName: q.Release, Namespace: q.Namespace, Into: q.Into, Values: merged, Redact: r.redact,
-		IncludeCRDs: !q.SkipCRDs, Hooks: helm.HooksOfSync, SkipSchemaValidation: q.SkipSchemaValidation,
+		IncludeCRDs: !q.SkipCRDs, Hooks: helm.HooksOfSync, SkipTests: q.SkipTests, SkipSchemaValidation: q.SkipSchemaValidation,
 		KubeVersion: cmp.Or(q.KubeVersion, r.charts.options.KubeVersion), APIVersions: kinds, Twice: true,
 		Namespaced: func(gk schema.GroupKind) (bool, bool) { return r.tool.scope(gk) },
 	})

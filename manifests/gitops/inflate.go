@@ -44,7 +44,7 @@ func (r *argoRenderer) inflate(ctx context.Context, q argocd.KustomizeRequest, h
 	}
 	result, err := r.charts.renderOnce(ctx, helm.Request{
 		Chart: c, Unit: r.unit, ReleaseName: release, Namespace: cmp.Or(h.Namespace, "default"), Unplaced: true, Values: values, Redact: r.redact,
-		IncludeCRDs: h.IncludeCRDs, Hooks: helm.HooksOfSync, Twice: true, APIVersions: kinds,
+		IncludeCRDs: h.IncludeCRDs, Hooks: helm.HooksOfSync, SkipTests: h.SkipTests, Twice: true, APIVersions: kinds,
 		KubeVersion: cmp.Or(h.KubeVersion, q.KubeVersion, r.charts.options.KubeVersion),
 		Namespaced:  func(gk schema.GroupKind) (bool, bool) { return r.tool.scope(gk) },
 	})
@@ -58,7 +58,7 @@ func (r *argoRenderer) inflate(ctx context.Context, q argocd.KustomizeRequest, h
 	}
 	var objects []manifests.Object
 	for _, o := range result.Objects {
-		if !h.SkipHooks || o.Rules == nil || o.Rules.Hook == nil {
+		if !h.SkipHooks || o.GetAnnotations()["helm.sh/hook"] == "" {
 			objects = append(objects, o)
 		}
 	}

@@ -3,6 +3,7 @@ package argocd
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
@@ -66,19 +67,19 @@ func (x *expansion) finish() error {
 			known = o.Rules.Ignore
 		}
 		o.Rules = rules
+		x.track(*o)
 		NameHook(*o, rules, x.revision)
 		if o.GetName() == "" && rules.Write != manifests.WriteNever {
 			return fmt.Errorf("%s at %s has no name: only hooks can use generateName", o.GetKind(), o.Origin)
 		}
-		if rules.Write != manifests.WriteNever && x.settings.excludes(o.ID(), x.app.Spec.Destination) {
+		if why := x.settings.ignores(*o, x.app.Spec.Destination); why != "" && rules.Write != manifests.WriteNever {
 			rules.Write = manifests.WriteNever
-			x.warn("%s is skipped, because resource.exclusions or resource.inclusions of argocd-cm exclude its kind", o.ID())
+			x.warn("%s is skipped, because %s", o.ID(), why)
 		}
 		if !rules.HealthIgnored {
 			rules.Health = x.settings.Health(o.ID().GroupKind())
 		}
 		rules.Ignore = slices.Concat(known, x.settings.Ignored(o.ID()), ignored(differences, o.ID()))
-		x.track(*o)
 	}
 	x.checkObjects()
 	return nil
@@ -93,7 +94,7 @@ func (x *expansion) track(o manifests.Object) {
 	}
 	method, name := x.settings.TrackingMethod, x.instance()
 	if method == trackLabel || method == trackBoth {
-		setLabel(o, x.settings.instanceLabel(), name[:min(len(name), 63)])
+		setLabel(o, x.settings.instanceLabel(), strings.TrimRight(short(name, 63), "-_."))
 	}
 	if method == trackLabel {
 		return
@@ -102,7 +103,7 @@ func (x *expansion) track(o manifests.Object) {
 	if ns == "" {
 		ns = x.app.Spec.Destination.Namespace
 	}
-	setAnnotation(o, annotationTracking, fmt.Sprintf("%s:%s/%s:%s/%s", name, id.Group, id.Kind, ns, id.Name))
+	setAnnotation(o, annotationTracking, fmt.Sprintf("%s:%s/%s:%s/%s", name, id.Group, id.Kind, ns, o.GetName()))
 	if x.settings.InstallationID != "" {
 		setAnnotation(o, annotationInstallation, x.settings.InstallationID)
 	}

@@ -93,17 +93,15 @@ func (r *reading) hookTypes() (types []string, isHook bool) {
 	if len(types) > 0 {
 		return types, true
 	}
-	helm := options(r.annotations[annotationHelmHook])
-	for _, t := range helm {
-		if t == "crd-install" {
-			// Left over from Helm 2: Argo CD treats the CRD as an ordinary object.
-			return nil, false
-		}
+	_, isOwn := r.annotations[annotationHook]
+	helm, isHelm := r.annotations[annotationHelmHook]
+	for _, t := range options(helm) {
 		if mapped, ok := helmHooks[t]; ok {
 			types = append(types, mapped)
 		}
 	}
-	return types, len(own)+len(helm) > 0
+	// crd-install is left over from Helm 2: Argo CD treats the CRD as an ordinary object.
+	return types, isOwn || isHelm && helm != "crd-install"
 }
 
 // deletion reads the delete policies. The default, BeforeHookCreation, has no effect on a new

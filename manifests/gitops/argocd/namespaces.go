@@ -37,9 +37,7 @@ func (x *expansion) namespace() *manifests.Object {
 			annotations = map[string]string{}
 		}
 		// Argo CD sets this annotation on namespaces whose metadata it manages.
-		if annotations[annotationSyncOptions] == "" {
-			annotations[annotationSyncOptions] = "ServerSideApply=true"
-		}
+		annotations[annotationSyncOptions] = "ServerSideApply=true"
 		o.SetAnnotations(annotations)
 		if len(m.Labels) > 0 {
 			o.SetLabels(m.Labels)

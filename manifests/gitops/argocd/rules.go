@@ -64,7 +64,7 @@ func (r *reading) wave() {
 		if !ok {
 			continue
 		}
-		n, err := strconv.Atoi(strings.TrimSpace(text))
+		n, err := strconv.Atoi(text)
 		if err == nil {
 			r.rules.Wave = n
 			return

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/yaml"
 
@@ -54,6 +55,7 @@ type Settings struct {
 	ignore            []ignoreRule
 	exclusions        []resourceFilter
 	inclusions        []resourceFilter
+	selectors         []resourceFilter
 	projects          []*project
 }
 
@@ -188,6 +190,7 @@ func (r *settingsReader) configMap(o manifests.Object) {
 	r.buildOptions(o, values)
 	s.exclusions = r.filters(o, "resource.exclusions", values)
 	s.inclusions = r.filters(o, "resource.inclusions", values)
+	s.selectors = r.filters(o, "resource.selectors", values)
 	r.customizations(o, values)
 }
 
@@ -214,6 +217,8 @@ type resourceFilter struct {
 	APIGroups []string `json:"apiGroups"`
 	Kinds     []string `json:"kinds"`
 	Clusters  []string `json:"clusters"`
+	// Selector is a label selector, only in resource.selectors.
+	Selector string `json:"selector"`
 }
 
 func (r *settingsReader) filters(o manifests.Object, key string, values map[string]string) []resourceFilter {
@@ -245,13 +250,29 @@ func (f resourceFilter) matches(id manifests.ID, d destination) bool {
 	return in(f.APIGroups, id.Group) && in(f.Kinds, id.Kind) && in(f.Clusters, servers...)
 }
 
-// excludes reports whether Argo CD ignores the kind.
-func (s *Settings) excludes(id manifests.ID, d destination) bool {
+// unwatched reports whether Argo CD ignores the kind with any settings.
+func unwatched(id manifests.ID) bool {
+	return id.Group == "events.k8s.io" || id.Group == "metrics.k8s.io" || id.Group == "" && id.Kind == "Event" || id.Group == "coordination.k8s.io" && id.Kind == "Lease"
+}
+
+// ignores returns why Argo CD does not apply an object; "" if it does.
+func (s *Settings) ignores(o manifests.Object, d destination) string {
+	id := o.ID()
 	matches := func(f resourceFilter) bool { return f.matches(id, d) }
-	if len(s.inclusions) > 0 && !slices.ContainsFunc(s.inclusions, matches) {
-		return true
+	forCluster := func(f resourceFilter) bool { return matches(resourceFilter{Clusters: f.Clusters}) }
+	rejects := func(f resourceFilter) bool {
+		selector, err := labels.Parse(f.Selector)
+		return err == nil && matches(f) && !selector.Matches(labels.Set(o.GetLabels()))
 	}
-	return slices.ContainsFunc(s.exclusions, matches)
+	switch {
+	case unwatched(id):
+		return "Argo CD never applies its kind"
+	case slices.ContainsFunc(s.exclusions, matches), slices.ContainsFunc(s.inclusions, forCluster) && !slices.ContainsFunc(s.inclusions, matches):
+		return "resource.exclusions or resource.inclusions of argocd-cm exclude its kind"
+	case slices.ContainsFunc(s.selectors, rejects) && s.Release.Has(releases.ArgoSelectors):
+		return "its labels do not match resource.selectors of argocd-cm"
+	}
+	return ""
 }
 
 // cluster reads the name and the address from a cluster Secret, but not the credentials.

@@ -46,9 +46,13 @@ func (j *job) hook(o manifests.Object) (rules *manifests.Rules, reason string) {
 	text, isHook := annotations[hookAnnotation]
 	sync := j.Hooks == HooksOfSync
 	switch {
+	case isHook && unknownHook(text):
+		return nil, "unknown Helm hook " + printable(text)
+	case j.SkipTests && slices.Contains(words(text), "test"):
+		return nil, "skipTests is set"
 	case sync && annotations[argoHook] != "":
 		return nil, ""
-	case !isHook, sync && words(text) == nil, sync && slices.Equal(words(text), []string{"crd-install"}):
+	case !isHook:
 		if sync && weight != 0 {
 			return &manifests.Rules{Wave: weight}, ""
 		}
@@ -70,18 +74,21 @@ func (j *job) hook(o manifests.Object) (rules *manifests.Rules, reason string) {
 	return rules, ""
 }
 
+// unknownHook reports whether Helm does not know one of the hooks. It then ignores the whole object.
+func unknownHook(text string) bool {
+	return len(words(text)) <= strings.Count(text, ",") || slices.ContainsFunc(words(text), func(event string) bool {
+		_, runs := phases[event]
+		return !runs && !slices.Contains(others, event)
+	})
+}
+
 // phaseOf returns the phase of a hook. A hook for both before and after runs before, so that its
 // result is available for the other objects.
 func phaseOf(events []string, sync bool) (manifests.Phase, string) {
 	found := map[manifests.Phase]bool{}
 	for _, event := range events {
-		phase, places := phases[event]
-		switch {
-		case places && (sync || strings.HasSuffix(event, "-install")):
+		if phase, places := phases[event]; places && (sync || strings.HasSuffix(event, "-install")) {
 			found[phase] = true
-		case !places && !sync && !slices.Contains(others, event):
-			// Helm ignores the whole object if it does not know one of its hooks.
-			return 0, "unknown Helm hook " + printable(event)
 		}
 	}
 	switch {

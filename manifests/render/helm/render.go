@@ -43,6 +43,8 @@ type Request struct {
 	IncludeCRDs bool
 	// Hooks selects the rules for hooks.
 	Hooks HookRules
+	// SkipTests also leaves out tests that are other hooks too.
+	SkipTests bool
 	// SkipSchemaValidation disables the check of the values against the chart's schema.
 	SkipSchemaValidation bool
 	// ReleaseMetadata adds the label and annotations by which Helm recognizes the objects of a
