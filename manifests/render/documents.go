@@ -43,7 +43,8 @@ func (r *renderer) documents(file string, data []byte) ([]document, error) {
 	var docs []document
 	if looksLikeJSON(data) {
 		docs, err = splitJSON(file, data, r.limits)
-	} else {
+	}
+	if !looksLikeJSON(data) || err != nil && r.lastKeyWins { // only YAML may have a key twice
 		docs, err = split(file, data, r.limits.Documents)
 	}
 	if err != nil {

@@ -102,7 +102,7 @@ func (r *renderer) expand(i item) ([]manifests.Object, error) {
 		r.warnings.add(fmt.Sprintf("%s:%d: skipped %s: it is a configuration file for %s", i.file, i.line, short(kind), program))
 		return nil, nil
 	}
-	if i.local() {
+	if i.local() && !r.keepLocal {
 		r.warnings.add(fmt.Sprintf("%s:%d: skipped %s: it has the annotation %s", i.file, i.line, short(kind), localConfig))
 		return nil, nil
 	}

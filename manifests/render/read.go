@@ -15,6 +15,8 @@ import (
 	"unicode/utf8"
 
 	"golang.org/x/sync/errgroup"
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 
 	"github.com/refloat-dev/refloat/manifests"
 )
@@ -201,6 +203,14 @@ var (
 	utf8Mark     = []byte("\xef\xbb\xbf")
 	lfsSignature = []byte("version https://git-lfs.github.com/spec/")
 )
+
+// UTF8 converts text that starts with a byte order mark. It returns other data unchanged.
+func UTF8(data []byte) []byte {
+	if text, _, err := transform.Bytes(unicode.BOMOverride(transform.Nop), data); err == nil {
+		return text
+	}
+	return data
+}
 
 // textOf checks that a file is valid text for YAML and removes a byte order mark.
 func textOf(file string, data []byte) ([]byte, error) {

@@ -169,6 +169,8 @@ type renderer struct {
 	warnings warnings
 	// lastKeyWins accepts duplicate keys with a warning.
 	lastKeyWins bool
+	// keepLocal keeps objects with the annotation localConfig.
+	keepLocal bool
 	// changes apply to the kustomization of the rendered directory; nil for none.
 	changes *Changes
 	flux    *Flux

@@ -75,11 +75,14 @@ func Kustomization(ctx context.Context, t Target, c Changes, o Options) (*Result
 	return r.result(objects)
 }
 
-// Files renders files one by one, in order. It keeps objects with the same ID, because the tool
-// decides which one to use. t.Dir is ignored.
+// Files renders files one by one, as Argo CD does. It keeps objects with the same ID, because the
+// tool decides which one to use. t.Dir is ignored.
 func Files(ctx context.Context, t Target, files []string, o Options) (*Result, error) {
 	r := newRenderer(t.Files, t.Where, o)
-	objects, err := r.plainFiles(ctx, t.Unit, files)
+	r.lastKeyWins, r.keepLocal = true, true
+	objects, err := r.eachFile(ctx, files, func(file string, data []byte) ([]manifests.Object, error) {
+		return r.manifests(t.Unit, file, UTF8(data))
+	})
 	if err != nil {
 		return nil, relocated(t.Files, err)
 	}

@@ -9,6 +9,8 @@ import (
 	"path"
 	"regexp"
 	"strings"
+
+	"github.com/refloat-dev/refloat/manifests/render"
 )
 
 // skipMarker is a text that makes Argo CD ignore a file.
@@ -19,6 +21,10 @@ func (j *sourceJob) directory(ctx context.Context) (Rendered, error) {
 	o := j.source.Directory
 	if o == nil {
 		o = &directoryOptions{}
+	}
+	if j.linked() {
+		j.warn("%s is a symbolic link, in which Argo CD finds no manifests: use the directory itself", j.source.said())
+		return Rendered{}, nil
 	}
 	files, err := j.manifests(o)
 	if err != nil {
@@ -75,10 +81,15 @@ func (j *sourceJob) wanted(file string) (bool, error) {
 	if path.Ext(file) == ".jsonnet" {
 		return false, leaveOut("%s is Jsonnet, which is not supported: commit the rendered manifests", file)
 	}
+	if info, err := fs.Stat(j.tree.FS, file); errors.Is(err, fs.ErrNotExist) || err == nil && info.IsDir() {
+		j.warn("%s is skipped, as in Argo CD, because it is a symbolic link that does not lead to a file", file)
+		return false, nil
+	}
 	data, err := readFile(j.tree.FS, file, j.options.Limits.FileBytes)
 	if err != nil {
 		return false, err
 	}
+	data = render.UTF8(data)
 	return looksLikeManifest(file, data) && !bytes.Contains(data, skipMarker), nil
 }
 

@@ -1,6 +1,9 @@
 package argocd
 
-import "os"
+import (
+	"cmp"
+	"os"
+)
 
 // environment substitutes variables such as $ARGOCD_APP_NAME. As in Argo CD, unknown names become
 // empty and $$ becomes a dollar sign. It does not read the environment of the process.
@@ -14,7 +17,7 @@ func (j *sourceJob) environment(text string) string {
 		case "ARGOCD_APP_NAMESPACE":
 			return j.app.Spec.Destination.Namespace
 		case "ARGOCD_APP_PROJECT_NAME":
-			return j.app.Spec.Project
+			return cmp.Or(j.app.Spec.Project, "default")
 		case "ARGOCD_APP_REVISION":
 			return j.revision
 		case "ARGOCD_APP_REVISION_SHORT":

@@ -1,14 +1,14 @@
 package argocd
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"path"
-	"reflect"
+	"slices"
 	"strings"
 
 	"sigs.k8s.io/yaml"
@@ -35,7 +35,7 @@ func (x *expansion) sources(ctx context.Context) error {
 		if all[i].Ref != "" && all[i].Path == "" && all[i].Chart == "" {
 			continue
 		}
-		job := &sourceJob{expansion: x, refs: refs, source: all[i]}
+		job := &sourceJob{expansion: x, refs: refs, source: withoutEmptyTools(all[i])}
 		rendered, err := job.run(ctx)
 		if err != nil {
 			return fmt.Errorf("source %d, %s: %w", i+1, all[i].said(), err)
@@ -53,8 +53,6 @@ func (x *expansion) sources(ctx context.Context) error {
 func (x *expansion) listed() ([]source, error) {
 	spec := x.app.Spec
 	switch {
-	case len(spec.Sources) > 0:
-		return spec.Sources, nil
 	case spec.SourceHydrator != nil:
 		h := spec.SourceHydrator
 		url := h.SyncSource.RepoURL
@@ -62,31 +60,40 @@ func (x *expansion) listed() ([]source, error) {
 			url = h.DrySource.RepoURL
 		}
 		return []source{{RepoURL: url, TargetRevision: h.SyncSource.TargetBranch, Path: h.SyncSource.Path, hydrated: true}}, nil
+	case len(spec.Sources) > 0:
+		return spec.Sources, nil
 	case spec.Source != nil:
-		return []source{withoutEmptyTools(*spec.Source)}, nil
+		return []source{*spec.Source}, nil
 	}
 	return nil, errors.New("has neither spec.source nor spec.sources")
 }
 
-// withoutEmptyTools removes empty blocks from a single source. Argo CD does this before it determines the
+// withoutEmptyTools removes empty blocks from a source. Argo CD does this before it determines the
 // type of the source (util/argo NormalizeSource).
 func withoutEmptyTools(s source) source {
-	if s.Helm != nil && reflect.ValueOf(*s.Helm).IsZero() {
+	if onlyHas(s.Helm) {
 		s.Helm = nil
 	}
-	if s.Kustomize != nil && reflect.ValueOf(*s.Kustomize).IsZero() {
+	if onlyHas(s.Kustomize, "forceCommonLabels", "forceCommonAnnotations", "labelWithoutSelector", "labelIncludeTemplates", "commonAnnotationsEnvsubst") {
 		s.Kustomize = nil
 	}
-	if d := s.Directory; d != nil {
-		rest := *d
-		if text := string(bytes.TrimSpace(rest.Jsonnet)); text == "{}" || text == "null" {
-			rest.Jsonnet = nil
-		}
-		if reflect.ValueOf(rest).IsZero() {
-			s.Directory = nil
-		}
+	if onlyHas(s.Directory) {
+		s.Directory = nil
 	}
 	return s
+}
+
+// onlyHas reports whether all other fields of the options are empty.
+func onlyHas(options any, fields ...string) bool {
+	var all map[string]any
+	text, err := json.Marshal(options)
+	if err != nil || json.Unmarshal(text, &all) != nil {
+		return false
+	}
+	maps.DeleteFunc(all, func(key string, value any) bool {
+		return empty(value) && key != "valuesObject" || slices.Contains(fields, key)
+	})
+	return len(all) == 0
 }
 
 // add adds rendered objects to the unit. at is the index of each object.
@@ -209,13 +216,34 @@ func (j *sourceJob) kind() (string, error) {
 	if len(said) == 1 {
 		return said[0], nil
 	}
-	if j.exists("Chart.yaml") {
-		return "helm", nil
+	return j.detected()
+}
+
+// detected returns the type that the files suggest. As in Argo CD, the last one by name decides.
+func (j *sourceJob) detected() (string, error) {
+	entries, err := fs.ReadDir(j.tree.FS, j.dir)
+	if err != nil || j.linked() {
+		return "directory", plain(err)
 	}
-	if j.kustomization() != "" {
-		return "kustomize", nil
+	for _, e := range slices.Backward(entries) {
+		switch {
+		case e.IsDir():
+		case strings.HasSuffix(e.Name(), "Chart.yaml"):
+			if !j.exists("Chart.yaml") {
+				return "", fmt.Errorf("%s makes Argo CD take the directory for a chart: rename the file", cut(e.Name()))
+			}
+			return "helm", nil
+		case slices.Contains(kustomizationNames, e.Name()):
+			return "kustomize", nil
+		}
 	}
 	return "directory", nil
+}
+
+// linked reports whether the directory is a symbolic link, in which Argo CD finds no files.
+func (j *sourceJob) linked() bool {
+	info, err := fs.Lstat(j.tree.FS, j.dir)
+	return err == nil && info.Mode()&fs.ModeSymlink != 0
 }
 
 func (j *sourceJob) exists(name string) bool {
@@ -249,13 +277,15 @@ func (j *sourceJob) overrides() error {
 	return nil
 }
 
+// patched decodes the result over a copy of the source, as Argo CD does. Therefore null removes
+// nothing, except inside valuesObject.
 func patched(s source, patch map[string]any) (merged source, err error) {
 	text, err := json.Marshal(s)
 	if err != nil {
 		return s, err
 	}
 	var target map[string]any
-	if err := json.Unmarshal(text, &target); err != nil {
+	if err := errors.Join(json.Unmarshal(text, &target), json.Unmarshal(text, &merged)); err != nil {
 		return s, err
 	}
 	if text, err = json.Marshal(mergePatch(target, patch)); err != nil {

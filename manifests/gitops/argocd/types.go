@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 
+	"k8s.io/apimachinery/pkg/util/intstr"
+
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -91,6 +93,7 @@ type directoryOptions struct {
 }
 
 type helmOptions struct {
+	Version                 string          `json:"version,omitempty"`
 	ReleaseName             string          `json:"releaseName,omitempty"`
 	Namespace               string          `json:"namespace,omitempty"`
 	ValueFiles              []string        `json:"valueFiles,omitempty"`
@@ -122,8 +125,8 @@ type kustomizeOptions struct {
 	Namespace  string   `json:"namespace,omitempty"`
 	Images     []string `json:"images,omitempty"`
 	Replicas   []struct {
-		Name  string `json:"name"`
-		Count any    `json:"count"`
+		Name  string             `json:"name"`
+		Count intstr.IntOrString `json:"count"`
 	} `json:"replicas,omitempty"`
 	CommonLabels              map[string]string `json:"commonLabels,omitempty"`
 	ForceCommonLabels         bool              `json:"forceCommonLabels,omitempty"`
