@@ -2,11 +2,15 @@ package argocd
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io/fs"
 	"maps"
 	"path"
+	"path/filepath"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"sigs.k8s.io/yaml"
@@ -79,8 +83,7 @@ func (e *kustomizeEdit) run(file string) ([]byte, error) {
 	e.set("nameSuffix", e.options.NameSuffix)
 	e.set("namespace", e.options.Namespace)
 	e.images()
-	e.replicas()
-	for _, step := range []func() error{e.labels, e.annotations, e.components} {
+	for _, step := range []func() error{e.replicas, e.labels, e.annotations, e.components} {
 		if err := step(); err != nil {
 			return nil, fmt.Errorf("%s: %w", file, err)
 		}
@@ -109,17 +112,25 @@ func (e *kustomizeEdit) append(field string, more ...any) {
 	e.content[field], e.changed = append(slices.Clone(e.list(field)), more...), true
 }
 
-// put replaces the list entry with the same name, or appends the entry.
-func (e *kustomizeEdit) put(field string, entry map[string]any) {
-	list := slices.Clone(e.list(field))
-	for i, old := range list {
-		if m, ok := old.(map[string]any); ok && m["name"] == entry["name"] {
-			list[i] = kept(entry, m)
-			e.content[field], e.changed = list, true
-			return
+// put replaces or adds entries of a list. As with kustomize edit, the list then has each name once
+// and is sorted, which matters if one image is renamed to another.
+func (e *kustomizeEdit) put(field string, entries map[string]map[string]any) {
+	if len(entries) == 0 {
+		return
+	}
+	for _, element := range e.list(field) {
+		old := asParams(element)
+		if name := fmt.Sprint(old["name"]); entries[name] == nil {
+			entries[name] = old
+		} else {
+			entries[name] = kept(entries[name], old)
 		}
 	}
-	e.append(field, kept(entry, nil))
+	var list []any
+	for _, name := range slices.Sorted(maps.Keys(entries)) {
+		list = append(list, kept(entries[name], nil))
+	}
+	e.content[field], e.changed = list, true
 }
 
 // kept replaces the value * by the old value.
@@ -136,9 +147,16 @@ func kept(entry, old map[string]any) map[string]any {
 }
 
 func (e *kustomizeEdit) images() {
+	entries := map[string]map[string]any{}
 	for _, image := range e.options.Images {
-		e.put("images", imageOf(e.job.environment(image)))
+		entry := imageOf(e.job.environment(image))
+		entries[fmt.Sprint(entry["name"])] = entry
 	}
+	if old := e.list("imageTags"); len(old) > 0 {
+		e.append("images", old...)
+		delete(e.content, "imageTags")
+	}
+	e.put("images", entries)
 }
 
 // imageOf parses name=newName:newTag@digest. All parts except the name are optional.
@@ -166,54 +184,82 @@ func imageOf(text string) map[string]any {
 	return entry
 }
 
-func (e *kustomizeEdit) replicas() {
-	for _, r := range e.options.Replicas {
-		e.put("replicas", map[string]any{"name": r.Name, "count": r.Count})
+func (e *kustomizeEdit) replicas() error {
+	entries := map[string]map[string]any{}
+	for i, r := range e.options.Replicas {
+		count, err := strconv.Atoi(r.Count.String())
+		if err != nil {
+			return fmt.Errorf("kustomize.replicas[%d].count of the Application is not a whole number", i)
+		}
+		entries[r.Name] = map[string]any{"name": r.Name, "count": count}
 	}
+	e.put("replicas", entries)
+	return nil
 }
 
 func (e *kustomizeEdit) labels() error {
 	o := e.options
-	if len(o.CommonLabels) == 0 {
-		return nil
+	for _, key := range slices.Sorted(maps.Keys(o.CommonLabels)) {
+		in, field := e.content, "commonLabels"
+		if o.LabelWithoutSelector {
+			in, field = e.labelEntry(key), "pairs"
+		} else if o.LabelIncludeTemplates {
+			return errors.New("the Application sets labelIncludeTemplates without labelWithoutSelector: set both or neither")
+		}
+		if err := e.pair(in, field, key, e.job.environment(o.CommonLabels[key]), o.ForceCommonLabels); err != nil {
+			return err
+		}
 	}
-	if o.LabelWithoutSelector {
-		e.append("labels", map[string]any{
-			"pairs": anyMap(o.CommonLabels), "includeSelectors": false, "includeTemplates": o.LabelIncludeTemplates,
-		})
-		return nil
+	return nil
+}
+
+// labelEntry returns an entry of labels with the options of the Application: the one that has the
+// key, else the first, else a new one.
+func (e *kustomizeEdit) labelEntry(key string) (first map[string]any) {
+	for _, element := range e.list("labels") {
+		switch entry := asParams(element); {
+		case !empty(entry["includeSelectors"]), empty(entry["includeTemplates"]) == e.options.LabelIncludeTemplates:
+		case asParams(entry["pairs"])[key] != nil:
+			return entry
+		case first == nil:
+			first = entry
+		}
 	}
-	return e.pairs("commonLabels", o.CommonLabels, o.ForceCommonLabels)
+	if first == nil {
+		first = map[string]any{"includeSelectors": false, "includeTemplates": e.options.LabelIncludeTemplates}
+		e.append("labels", first)
+	}
+	return first
 }
 
 func (e *kustomizeEdit) annotations() error {
 	o := e.options
-	values := maps.Clone(o.CommonAnnotations)
-	if o.CommonAnnotationsEnvsubst {
-		for key, value := range values {
-			values[key] = e.job.environment(value)
+	for _, key := range slices.Sorted(maps.Keys(o.CommonAnnotations)) {
+		value := o.CommonAnnotations[key]
+		if o.CommonAnnotationsEnvsubst {
+			value = e.job.environment(value)
+		}
+		if err := e.pair(e.content, "commonAnnotations", key, value, o.ForceCommonAnnotations); err != nil {
+			return err
 		}
 	}
-	return e.pairs("commonAnnotations", values, o.ForceCommonAnnotations)
+	return nil
 }
 
-// pairs adds entries to a map in the kustomization. Without force, an existing key is an error.
-func (e *kustomizeEdit) pairs(field string, values map[string]string, force bool) error {
-	if len(values) == 0 {
-		return nil
+// quoted matches a value whose quotes kustomize edit removes.
+var quoted = regexp.MustCompile(`(?s)^"(.*)"$`)
+
+// pair adds an entry to a map in the kustomization. Without force, an existing key is an error.
+func (e *kustomizeEdit) pair(in map[string]any, field, key, value string, force bool) error {
+	pairs := asParams(in[field])
+	if pairs == nil {
+		pairs = map[string]any{}
 	}
-	old, _ := e.content[field].(map[string]any)
-	out := maps.Clone(old)
-	if out == nil {
-		out = map[string]any{}
+	if _, ok := pairs[key]; ok && !force {
+		return fmt.Errorf("%s already has %q, which the Application also sets: remove one, or set forceCommonLabels or forceCommonAnnotations", field, key)
 	}
-	for _, key := range slices.Sorted(maps.Keys(values)) {
-		if _, ok := out[key]; ok && !force {
-			return fmt.Errorf("%s already has %q, which the Application also sets: remove one, or set forceCommonLabels or forceCommonAnnotations", field, key)
-		}
-		out[key] = values[key]
-	}
-	e.content[field], e.changed = out, true
+	pairs[key] = quoted.ReplaceAllString(value, "$1")
+	in[field], e.changed = pairs, true
 	return nil
 }
 
@@ -223,12 +269,32 @@ func (e *kustomizeEdit) components() error {
 		if err != nil {
 			return err
 		}
-		if _, err := fs.Stat(e.job.tree.FS, dir); err != nil && e.options.IgnoreMissingComponents {
+		has := func(name string) bool { return e.job.exists(path.Join(c, name)) }
+		if e.options.IgnoreMissingComponents && !slices.ContainsFunc(kustomizationNames, has) {
 			continue
 		}
-		e.append("components", c)
+		for _, name := range e.matching(c, dir) {
+			if !slices.Contains(e.list("components"), any(name)) {
+				e.append("components", name)
+			}
+		}
 	}
 	return nil
+}
+
+// matching expands a component with wildcards. full is its path in the repository. Without a match
+// it returns the component, so that the build reports it.
+func (e *kustomizeEdit) matching(component, full string) (names []string) {
+	matches, err := fs.Glob(e.job.tree.FS, full)
+	if err != nil || len(matches) == 0 || matches[0] == full {
+		return []string{component}
+	}
+	for _, match := range matches {
+		if name, err := filepath.Rel(e.job.dir, match); err == nil && !strings.HasPrefix(path.Base(match), ".") {
+			names = append(names, filepath.ToSlash(name))
+		}
+	}
+	return names
 }
 
 func anyMap(m map[string]string) map[string]any {
