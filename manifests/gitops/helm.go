@@ -14,6 +14,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
+	"github.com/refloat-dev/refloat/manifests/gitops/releases"
 	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 )
@@ -40,6 +41,7 @@ func (r *argoRenderer) Helm(ctx context.Context, q argocd.HelmRequest) (argocd.R
 	}
 	result, err := r.charts.renderOnce(ctx, helm.Request{
 		Chart: c, Unit: r.unit, ReleaseName: q.Release, Namespace: q.Namespace, Into: q.Into, Values: merged, Redact: r.redact,
+		Command: true, Helm3: !r.tool.settings.Release.Has(releases.ArgoHelm4),
 		IncludeCRDs: !q.SkipCRDs, Hooks: helm.HooksOfSync, SkipTests: q.SkipTests, SkipSchemaValidation: q.SkipSchemaValidation,
 		KubeVersion: cmp.Or(q.KubeVersion, r.charts.options.KubeVersion), APIVersions: kinds, Twice: true,
 		Namespaced: func(gk schema.GroupKind) (bool, bool) { return r.tool.scope(gk) },
@@ -91,37 +93,65 @@ func (r *argoRenderer) dependencyAuth(repository string) (helm.Auth, bool, error
 	return r.chartAuth(repository), false, nil
 }
 
-// helmValues returns the values in the order of the definition.
-func (r *argoRenderer) helmValues(c *helm.Chart, q argocd.HelmRequest) (helm.Values, error) {
-	var out helm.Values
-	for _, v := range q.Values {
-		if v.ChartFile == "" {
-			text, err := r.opened(v.From, v.Data)
-			if err != nil {
-				return out, err
+// chartFiles reads values that are files of the chart.
+func chartFiles(c *helm.Chart, v argocd.HelmValues) (all []argocd.HelmValues, _ error) {
+	if v.ChartFile == "" {
+		return []argocd.HelmValues{v}, nil
+	}
+	names := []string{v.ChartFile}
+	if strings.ContainsAny(v.ChartFile, "*?[") {
+		names = c.Glob(v.ChartFile)
+		argocd.SortMatches(names)
+	}
+	for _, name := range names {
+		if data, err := c.ReadFile(name); err == nil {
+			all = append(all, argocd.HelmValues{From: name, Data: data, ChartFile: name, Matched: name != v.ChartFile})
+		} else if !errors.Is(err, fs.ErrNotExist) {
+			return nil, fmt.Errorf("helm.valueFiles: %w", err)
+		}
+	}
+	if len(all) == 0 && !v.Optional {
+		return nil, fmt.Errorf("helm.valueFiles: %s has no file %q; fix the name or set ignoreMissingValueFiles: %w", c, shortened(v.ChartFile), fs.ErrNotExist)
+	}
+	return all, nil
+}
+
+// valueFiles returns the files in the order of the definition. A file counts once: where it is first
+// named, else where a glob first matches it.
+func (r *argoRenderer) valueFiles(c *helm.Chart, q argocd.HelmRequest) (out []helm.ValuesFile, err error) {
+	var all []argocd.HelmValues
+	place := map[[2]string]int{}
+	for _, given := range q.Values {
+		found, err := chartFiles(c, given)
+		if err != nil {
+			return nil, err
+		}
+		for _, v := range found {
+			key := [2]string{v.Repository, v.From}
+			if i, seen := place[key]; !seen || all[i].Matched && !v.Matched {
+				place[key] = len(all)
 			}
-			out.Files = append(out.Files, helm.ValuesFile{Name: v.From, Data: text})
+			all = append(all, v)
+		}
+	}
+	for i, v := range all {
+		if place[[2]string{v.Repository, v.From}] != i && r.tool.settings.Release.Has(releases.ArgoValueFilesOnce) {
 			continue
 		}
-		names := []string{v.ChartFile}
-		if strings.ContainsAny(v.ChartFile, "*?[") {
-			names = c.Glob(v.ChartFile)
-		}
-		found := false
-		for _, name := range names {
-			data, err := c.ReadFile(name)
-			if errors.Is(err, fs.ErrNotExist) {
-				continue
+		if v.ChartFile == "" { // the keys are not for files from a chart repository
+			if v.Data, err = r.opened(v.From, v.Data); err != nil {
+				return nil, err
 			}
-			if err != nil {
-				return out, fmt.Errorf("helm.valueFiles: %w", err)
-			}
-			found = true
-			out.Files = append(out.Files, helm.ValuesFile{Name: name, Data: data})
 		}
-		if !found && !v.Optional {
-			return out, fmt.Errorf("helm.valueFiles: %s has no file %q; fix the name or set ignoreMissingValueFiles: %w", c, shortened(v.ChartFile), fs.ErrNotExist)
-		}
+		out = append(out, helm.ValuesFile{Name: v.From, Data: v.Data})
+	}
+	return out, nil
+}
+
+// helmValues returns the value files and the parameters.
+func (r *argoRenderer) helmValues(c *helm.Chart, q argocd.HelmRequest) (out helm.Values, err error) {
+	if out.Files, err = r.valueFiles(c, q); err != nil {
+		return out, err
 	}
 	for _, p := range q.Parameters {
 		switch {

@@ -14,6 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/gitops/releases"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 )
@@ -44,6 +45,7 @@ func (r *argoRenderer) inflate(ctx context.Context, q argocd.KustomizeRequest, h
 	}
 	result, err := r.charts.renderOnce(ctx, helm.Request{
 		Chart: c, Unit: r.unit, ReleaseName: release, Namespace: cmp.Or(h.Namespace, "default"), Unplaced: true, Values: values, Redact: r.redact,
+		Command: true, Helm3: !r.tool.settings.Release.Has(releases.ArgoHelm4),
 		IncludeCRDs: h.IncludeCRDs, Hooks: helm.HooksOfSync, SkipTests: h.SkipTests, Twice: true, APIVersions: kinds,
 		KubeVersion: cmp.Or(h.KubeVersion, q.KubeVersion, r.charts.options.KubeVersion),
 		Namespaced:  func(gk schema.GroupKind) (bool, bool) { return r.tool.scope(gk) },

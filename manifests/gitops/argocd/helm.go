@@ -1,6 +1,7 @@
 package argocd
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -9,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/util/version"
 	"sigs.k8s.io/yaml"
 )
 
@@ -22,7 +24,7 @@ func (j *sourceJob) helm(ctx context.Context) (Rendered, error) {
 		// Templates see helm.namespace. Objects go to the namespace of the destination.
 		Release: o.ReleaseName, Namespace: o.Namespace, Into: j.app.Spec.Destination.Namespace,
 		SkipCRDs: o.SkipCrds, SkipTests: o.SkipTests, SkipSchemaValidation: o.SkipSchemaValidation, PassCredentials: o.PassCredentials,
-		KubeVersion: o.KubeVersion, APIVersions: o.APIVersions,
+		KubeVersion: plainVersion(o.KubeVersion), APIVersions: o.APIVersions,
 	}
 	if request.Release == "" {
 		request.Release = j.app.Metadata.Name
@@ -154,7 +156,7 @@ func (j *sourceJob) valueFile(ctx context.Context, file string, optional bool) (
 		case err != nil:
 			return nil, fmt.Errorf("helm.valueFiles: %w", err)
 		}
-		all = append(all, HelmValues{From: f, Data: data})
+		all = append(all, HelmValues{From: f, Data: data, Repository: p.tree.URL, Matched: f != p.file})
 	}
 	if len(all) == 0 && !optional {
 		return nil, fmt.Errorf("helm.valueFiles: no file matches %q; fix the name or set ignoreMissingValueFiles", cut(file))
@@ -184,8 +186,25 @@ func (j *sourceJob) matching(p place, pattern string) ([]string, error) {
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("helm.valueFiles %q: %w", cut(pattern), err)
 	}
-	slices.Sort(files)
+	SortMatches(files)
 	return files, nil
+}
+
+// SortMatches sorts the value files of a glob: those of a directory come before its subdirectories.
+func SortMatches(files []string) {
+	slices.SortFunc(files, func(a, b string) int {
+		dirA, _ := path.Split(a)
+		dirB, _ := path.Split(b)
+		return cmp.Or(slices.Compare(strings.Split(dirA, "/"), strings.Split(dirB, "/")), strings.Compare(a, b))
+	})
+}
+
+// plainVersion removes a suffix from a version of Kubernetes, as Argo CD does.
+func plainVersion(text string) string {
+	if v, err := version.ParseGeneric(text); err == nil {
+		return v.String()
+	}
+	return text
 }
 
 func (j *sourceJob) parameters(ctx context.Context, o *helmOptions) ([]HelmParameter, error) {

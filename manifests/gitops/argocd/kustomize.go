@@ -38,7 +38,7 @@ func (j *sourceJob) kustomize(ctx context.Context) (Rendered, error) {
 		o = &kustomizeOptions{}
 	}
 	request := KustomizeRequest{
-		Tree: j.tree, Path: j.dir, KubeVersion: o.KubeVersion, APIVersions: o.APIVersions,
+		Tree: j.tree, Path: j.dir, KubeVersion: plainVersion(o.KubeVersion), APIVersions: o.APIVersions,
 		LoadAnywhere: j.settings.Kustomize.LoadAnywhere, EnableHelm: j.settings.Kustomize.EnableHelm,
 	}
 	name := j.kustomization()

@@ -103,6 +103,9 @@ type HelmValues struct {
 	// From describes the source of the values for messages.
 	From string
 	Data []byte
+	// Repository contains the file. Matched is true if a glob found the file.
+	Repository string
+	Matched    bool
 	// ChartFile is a file or a glob in a chart from a chart repository.
 	ChartFile string
 	// Optional is true if the file may be missing.

@@ -16,12 +16,12 @@ import (
 	"github.com/refloat-dev/refloat/manifests/render"
 )
 
-// DefaultKubeVersion is used if a request sets no version.
-const DefaultKubeVersion = "v" + builtin.Release + ".0"
+// DefaultKubeVersion is used if a request sets no version. It is that of the sandbox.
+const DefaultKubeVersion = "v" + builtin.Release + ".3"
 
 // capabilities returns what templates see of the cluster: the stable built-in versions, those that
-// the caller adds, and those of the chart's own CRDs. Helm's default is not used, because it lists
-// versions that clusters no longer serve.
+// the caller adds, and those of the chart's own CRDs. Helm's default is only used with Command,
+// because it lists versions that clusters no longer serve.
 func (j *job) capabilities(crds []helmchart.CRD) (*common.Capabilities, error) {
 	text := j.KubeVersion
 	if text == "" {
@@ -34,6 +34,9 @@ func (j *job) capabilities(crds []helmchart.CRD) (*common.Capabilities, error) {
 	caps := common.DefaultCapabilities.Copy()
 	caps.KubeVersion = *version
 	versions := append(builtinVersions(), j.APIVersions...)
+	if j.Command {
+		versions = append(versions, caps.APIVersions...)
+	}
 	for _, crd := range crds {
 		objects, _, err := render.Documents("", crd.Filename, crd.File.Data, render.DocumentOptions{LastKeyWins: true, Limits: j.limits.Documents})
 		if err == nil { // otherwise the error is reported when the file is rendered

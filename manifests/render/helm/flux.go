@@ -24,7 +24,7 @@ const (
 
 // values returns a copy of the values. Those of Flux already have the right number types.
 func (j *job) values() map[string]any {
-	if j.Flux != "" {
+	if j.Flux != "" || j.Command {
 		return runtime.DeepCopyJSON(j.Values)
 	}
 	return copied(j.Values)

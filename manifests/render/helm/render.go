@@ -38,6 +38,11 @@ type Request struct {
 	Values map[string]any
 	// Redact lists values from Secrets that must not appear in messages.
 	Redact []string
+	// Command renders like "helm template": integers in Values stay integers, and templates also see
+	// the API versions that Helm assumes without a cluster.
+	Command bool
+	// Helm3 treats null in values as Helm 3 does.
+	Helm3 bool
 
 	// IncludeCRDs includes the objects of the chart's crds directories.
 	IncludeCRDs bool
@@ -254,7 +259,7 @@ func (j *job) templates(g *guard) (output, error) {
 	default:
 		return none, &InvalidError{Message: fmt.Sprintf("%s has the type %q, which is neither application nor library", j.Chart, printable(c.Metadata.Type))}
 	}
-	values := j.values()
+	values, own := j.values(), copied(c.Values)
 	if err := helmutil.ProcessDependencies(c, values); err != nil {
 		return none, &InvalidError{Message: fmt.Sprintf("%s: its dependencies cannot be processed: %s", j.Chart, printable(err.Error()))}
 	}
@@ -264,6 +269,7 @@ func (j *job) templates(g *guard) (output, error) {
 	if err != nil {
 		return none, err
 	}
+	out.warnings = append(out.warnings, j.idleNulls(own, merged)...)
 	if err := j.instrument(g, c); err != nil {
 		return none, err
 	}
@@ -299,6 +305,9 @@ func (j *job) merged(c *helmchart.Chart, values map[string]any, out *output) (co
 	if err != nil {
 		// The message of a mismatch would contain the value.
 		return nil, &ValuesError{Chart: j.Chart.String(), Faults: []string{"the values of a subchart must be a mapping"}}
+	}
+	if j.Helm3 {
+		valuesOfHelm3(c, values, all)
 	}
 	if j.SkipSchemaValidation {
 		return all, nil
