@@ -22,12 +22,12 @@ import (
 // inflate renders a chart from helmCharts of a kustomization, like the helm command that kustomize
 // runs. Values have the order of kustomize, and objects keep the namespace that they set.
 func (r *argoRenderer) inflate(ctx context.Context, q argocd.KustomizeRequest, h render.HelmChart) ([]manifests.Object, []string, error) {
-	release := cmp.Or(h.NameTemplate, h.ReleaseName)
+	release := cmp.Or(h.NameTemplate, h.ReleaseName, "release-name") // the default of helm template
 	switch {
 	case h.Name == "":
 		return nil, nil, errors.New("an entry has no name")
-	case release == "" || strings.Contains(release, "{{"):
-		return nil, nil, &flux.SkippedError{Err: fmt.Errorf("chart %s has no releaseName, so its objects get new names each time", shortened(h.Name))}
+	case strings.Contains(release, "{{"):
+		return nil, nil, &flux.SkippedError{Err: fmt.Errorf("chart %s has a template as nameTemplate, so its objects may get new names each time", shortened(h.Name))}
 	}
 	c, err := r.chartOfEntry(ctx, h)
 	if err != nil {
@@ -40,8 +40,10 @@ func (r *argoRenderer) inflate(ctx context.Context, q argocd.KustomizeRequest, h
 	kinds := r.tool.kinds(r.unit)
 	r.tool.current.asks, r.tool.current.kinds = r.tool.current.asks || c.Mentions("APIVersions"), kinds
 	kinds = c.WithKnown(kinds, r.charts.known)
-	if given := append(h.ApiVersions[:len(h.ApiVersions):len(h.ApiVersions)], q.APIVersions...); len(given) > 0 {
-		kinds = given
+	if len(h.ApiVersions) > 0 {
+		kinds = h.ApiVersions
+	} else if len(q.APIVersions) > 0 {
+		kinds = q.APIVersions
 	}
 	result, err := r.charts.renderOnce(ctx, helm.Request{
 		Chart: c, Unit: r.unit, ReleaseName: release, Namespace: cmp.Or(h.Namespace, "default"), Unplaced: true, Values: values, Redact: r.redact,

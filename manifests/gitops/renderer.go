@@ -9,6 +9,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/gitops/releases"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/manifests/source"
@@ -120,6 +121,11 @@ func (r *argoRenderer) Files(ctx context.Context, q argocd.FilesRequest) (argocd
 func (r *argoRenderer) Kustomize(ctx context.Context, q argocd.KustomizeRequest) (argocd.Rendered, error) {
 	target, inner := r.target(q.Tree, q.Path), r.inner
 	target.Files = render.Overlay(q.Tree.FS, q.Overlay)
+	if release := r.tool.settings.Release; releases.ArgoHasNewKustomize(release) {
+		inner.Kustomize = render.NewerKustomize
+	} else if !release.Has(releases.ArgoChartNamespaces) {
+		inner.Kustomize = render.OlderKustomize
+	}
 	if q.EnableHelm {
 		inner.Inflate = func(ctx context.Context, c render.HelmChart) ([]manifests.Object, []string, error) {
 			return r.inflate(ctx, q, c)

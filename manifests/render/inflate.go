@@ -1,6 +1,7 @@
 package render
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -11,6 +12,8 @@ import (
 	"strings"
 
 	"go.yaml.in/yaml/v3"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/kustomize/api/konfig"
 	"sigs.k8s.io/kustomize/api/resource"
 	"sigs.k8s.io/kustomize/api/types"
 	sigsyaml "sigs.k8s.io/yaml"
@@ -34,9 +37,32 @@ type HelmChart struct {
 // mostCharts limits the charts in one kustomization.
 const mostCharts = 100
 
-// inflate renders the charts of a kustomization into a file and lists it as a resource. kustomize
-// treats both the same, but would run a program for charts.
-func (s *survey) inflate(ctx context.Context, k *kustomization, dir string) {
+// charts is the state of the helmCharts in one build.
+type charts struct {
+	// kustomizations and entries are keyed by directory.
+	kustomizations map[string]*kustomization
+	entries        map[string][]chartEntry
+	// turns has the content of a chart's file for each time that kustomize reaches it, because each
+	// overlay passes its own namespace.
+	turns  map[string][][]byte
+	visits int
+}
+
+type chartEntry struct {
+	HelmChart
+	at   place
+	file string
+	// texts are the renderings by namespace.
+	texts map[string][]byte
+}
+
+// listCharts replaces each chart of a kustomization by a resource file, because kustomize would run
+// a program for it.
+func (s *survey) listCharts(k *kustomization, dir string) {
+	if s.charts.entries == nil {
+		s.charts = charts{kustomizations: map[string]*kustomization{}, entries: map[string][]chartEntry{}, turns: map[string][][]byte{}}
+	}
+	s.charts.kustomizations[dir] = k
 	list := field(k.root, "helmCharts")
 	if list == nil || len(list.Content) == 0 {
 		return
@@ -55,59 +81,75 @@ func (s *survey) inflate(ctx context.Context, k *kustomization, dir string) {
 		s.fault(k.at(n, "helmGlobals"), "is not valid: chartHome and configHome must be strings")
 		return
 	}
-	home := globals.ChartHome
-	if home == "" {
-		home = types.HelmDefaultHome
-	}
-	var made []string
 	for i, n := range list.Content {
 		name := fmt.Sprintf(".helm-chart-%d.yaml", i)
-		if s.inflateOne(ctx, k.at(n, "helmCharts"), resolved(n), HelmChart{Files: s.r.files, Dir: dir, Home: path.Join(dir, home)}, path.Join(dir, name)) {
-			made = append(made, name)
+		c := HelmChart{Files: s.r.files, Dir: dir, Home: path.Join(dir, cmp.Or(globals.ChartHome, types.HelmDefaultHome))}
+		if at = k.at(n, "helmCharts"); decodeNode(resolved(n), &c.HelmChart) != nil {
+			s.fault(at, "has an entry that is not valid: one of its fields has the wrong type")
 		}
+		file := path.Join(dir, name)
+		s.charts.entries[dir] = append(s.charts.entries[dir], chartEntry{c, at, file, map[string][]byte{}})
+		s.overlay[file], s.inflated[file] = nil, map[string]manifests.Object{}
+		(&edit{s: s, k: k}).add("resources", name)
 	}
 	k.without("helmCharts", "helmGlobals")
-	resources := (&edit{s: s, k: k}).value("resources", yaml.SequenceNode)
-	resources.Style = 0
-	for _, name := range made {
-		resources.Content = append(resources.Content, &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Value: name})
-	}
-	k.changed = true
 }
 
-// inflateOne renders one chart into a file of the overlay. It returns false if there are no
-// objects.
-func (s *survey) inflateOne(ctx context.Context, at place, n *yaml.Node, c HelmChart, file string) bool {
-	if err := decodeNode(n, &c.HelmChart); err != nil {
-		s.fault(at, "has an entry that is not valid: one of its fields has the wrong type")
-		return false
+// inflate renders the listed charts.
+func (s *survey) inflate(ctx context.Context) {
+	if len(s.charts.entries) > 0 && len(s.faults) == 0 {
+		s.inflateBelow(ctx, s.dir, "")
 	}
-	objects, warnings, err := s.r.options.Inflate(ctx, c)
+}
+
+// inflateBelow visits kustomizations in the order of kustomize. A chart without a namespace gets
+// that of the nearest kustomization.
+func (s *survey) inflateBelow(ctx context.Context, dir, namespace string) {
+	k := s.charts.kustomizations[dir]
+	if k == nil || s.charts.visits > mostBuilds { // only a cycle gets this far, and kustomize reports it
+		return
+	}
+	s.charts.visits++
+	if n := field(k.root, "namespace"); n != nil && n.Tag != "!!null" && s.r.options.Kustomize != OlderKustomize {
+		namespace = cmp.Or(n.Value, namespace)
+	}
+	for _, c := range s.charts.entries[dir] {
+		c.Namespace = cmp.Or(c.Namespace, namespace)
+		if _, done := c.texts[c.Namespace]; !done {
+			c.texts[c.Namespace] = s.inflateOne(ctx, c)
+		}
+		s.charts.turns[c.file] = append(s.charts.turns[c.file], c.texts[c.Namespace])
+	}
+	for _, name := range []string{"resources", "bases", "components"} {
+		for _, n := range cmp.Or(field(k.root, name), &yaml.Node{}).Content {
+			if below, err := delink(s.r.files, path.Join(dir, resolved(n).Value)); err == nil {
+				s.inflateBelow(ctx, below, namespace)
+			}
+		}
+	}
+}
+
+// inflateOne returns the objects of a chart as text.
+func (s *survey) inflateOne(ctx context.Context, c chartEntry) (text []byte) {
+	objects, warnings, err := s.r.options.Inflate(ctx, c.HelmChart)
 	if err != nil {
-		s.faultBy(err, at, "cannot be rendered: %v", err)
-		return false
+		s.faultBy(err, c.at, "cannot be rendered: %v", err)
+		return nil
 	}
 	s.r.warnings.add(warnings...)
-	if len(objects) == 0 {
-		return false
-	}
-	var text []byte
-	known := map[string]manifests.Object{}
 	for _, o := range objects {
-		doc, err := json.Marshal(o.Object)
-		if err != nil {
-			s.fault(at, "renders %s, which cannot be written as JSON", o.ID())
-			return false
+		if s.r.options.Kustomize != OlderKustomize { // kustomize keeps the namespace of marked objects, and removes the mark
+			err = unstructured.SetNestedField(o.Object, "true", "metadata", "annotations", konfig.HelmGeneratedAnnotation)
+		}
+		doc, invalid := json.Marshal(o.Object)
+		if err != nil || invalid != nil {
+			s.fault(c.at, "renders %s, which cannot be written as JSON", o.ID())
+			return nil
 		}
 		text = append(append(append(text, "---\n"...), doc...), '\n')
-		known[o.GetKind()+"/"+o.GetName()] = o
+		s.inflated[c.file][o.GetKind()+"/"+o.GetName()] = o
 	}
-	s.overlay[file], s.inflated[file] = text, known
-	if !s.listed[file] {
-		s.listed[file] = true
-		s.resources = append(s.resources, file)
-	}
-	return true
+	return text
 }
 
 // traced restores the origin of an object from a chart, and the rules for fields that differ in

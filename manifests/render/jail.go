@@ -20,6 +20,8 @@ type jail struct {
 	r   *renderer
 	// overlay replaces files of the repository. The keys are paths in it.
 	overlay map[string][]byte
+	// turns are files of the overlay that have another content for each read.
+	turns map[string][][]byte
 }
 
 var _ filesys.FileSystem = (*jail)(nil)
@@ -110,6 +112,10 @@ func (j *jail) ReadFile(p string) ([]byte, error) {
 	name, err := j.name(p)
 	if err != nil {
 		return nil, err
+	}
+	if turns := j.turns[name]; len(turns) > 0 {
+		j.turns[name] = turns[1:]
+		return bytes.Clone(turns[0]), nil
 	}
 	if content, ok := j.overlay[name]; ok {
 		return bytes.Clone(content), nil

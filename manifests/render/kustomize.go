@@ -91,7 +91,7 @@ func (r *renderer) build(ctx context.Context, pre *survey, dir string) (resmap.R
 		}
 		schemaDirty = true // until the build succeeds
 		o.err = recovered(pre.root, func() (err error) {
-			o.built, err = krusty.MakeKustomizer(pre.options()).Run(&jail{ctx: ctx, r: r, overlay: pre.overlay}, inJail(dir))
+			o.built, err = krusty.MakeKustomizer(pre.options()).Run(&jail{ctx: ctx, r: r, overlay: pre.overlay, turns: pre.charts.turns}, inJail(dir))
 			return err
 		})
 		schemaDirty = pre.customSchema || o.err != nil

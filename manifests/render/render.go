@@ -54,7 +54,9 @@ type Options struct {
 	// Ignored reports whether a .sourceignore excludes a file or directory from a plain directory.
 	// It is set for paths that Flux may read. Files with objects of Flux are then decoded as in Flux.
 	Ignored func(name string, isDir bool) bool
-	Limits  Limits
+	// Kustomize is the release of kustomize to follow.
+	Kustomize KustomizeRelease
+	Limits    Limits
 }
 
 // Limits limit the cost of a rendering. Zero values mean the defaults.

@@ -31,6 +31,7 @@ type survey struct {
 	// inflated contains the objects that charts rendered, by overlay file and by kind and name.
 	inflated map[string]map[string]manifests.Object
 	lines    map[string]outline
+	charts   charts
 
 	keepOrigin   bool // the user wants origin annotations
 	customSchema bool
@@ -59,6 +60,7 @@ func (r *renderer) survey(ctx context.Context, unit, dir string) (*survey, error
 		return nil, context.Cause(ctx)
 	}
 	s.builds()
+	s.inflate(ctx)
 	if err := joined(s.faults); err != nil {
 		return nil, err
 	}
@@ -121,7 +123,8 @@ func (s *survey) directory(ctx context.Context, dir string, from place, forConfi
 		name, value := k.root.Content[i].Value, resolved(k.root.Content[i+1])
 		s.field(ctx, k, dir, name, value, forConfigs)
 	}
-	s.inflate(ctx, k, dir)
+	s.listCharts(k, dir)
+	s.asNewer(k, dir)
 	if dir == s.dir {
 		s.askForOrigins(k)
 	}
