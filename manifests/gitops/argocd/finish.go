@@ -1,10 +1,12 @@
 package argocd
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/manifests"
@@ -21,10 +23,7 @@ func Scopes(objects []manifests.Object) Scope {
 			continue
 		}
 		spec, _ := o.Object["spec"].(map[string]any)
-		names, _ := spec["names"].(map[string]any)
-		group, _ := spec["group"].(string)
-		kind, _ := names["kind"].(string)
-		defined[schema.GroupKind{Group: group, Kind: kind}] = spec["scope"] == "Namespaced"
+		defined[definedKind(o)] = spec["scope"] == "Namespaced"
 	}
 	return func(gk schema.GroupKind) (namespaced, known bool) {
 		if k := builtin.Lookup(gk); k != nil {
@@ -81,8 +80,35 @@ func (x *expansion) finish() error {
 		}
 		rules.Ignore = slices.Concat(known, x.settings.Ignored(o.ID()), ignored(differences, o.ID()))
 	}
+	advance(x.objects)
 	x.checkObjects()
 	return nil
+}
+
+// advance moves namespaces and CRDs to the wave of the first object that needs them, as Argo CD does.
+func advance(objects []manifests.Object) {
+	namespaces, kinds := map[string]*manifests.Rules{}, map[schema.GroupKind]*manifests.Rules{}
+	for _, o := range objects {
+		switch o.ID().GroupKind() {
+		case schema.GroupKind{Kind: "Namespace"}:
+			namespaces[o.GetName()] = o.Rules
+		case crdKind:
+			kinds[definedKind(o)] = o.Rules
+		}
+	}
+	for _, o := range objects {
+		for _, needed := range []*manifests.Rules{namespaces[o.GetNamespace()], kinds[o.ID().GroupKind()]} {
+			if r := o.Rules; needed != nil && r.Write != manifests.WriteNever && cmp.Or(cmp.Compare(r.Phase, needed.Phase), cmp.Compare(r.Wave, needed.Wave)) < 0 {
+				needed.Phase, needed.Wave = r.Phase, r.Wave
+			}
+		}
+	}
+}
+
+func definedKind(crd manifests.Object) (gk schema.GroupKind) {
+	gk.Group, _, _ = unstructured.NestedString(crd.Object, "spec", "group")
+	gk.Kind, _, _ = unstructured.NestedString(crd.Object, "spec", "names", "kind")
+	return gk
 }
 
 // track marks an object as Argo CD does, so that Argo CD changes nothing. As in Argo CD, the mark
