@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -111,8 +112,11 @@ func (t *argoTool) begin(s *state) {
 	t.set(settings)
 }
 
+var argoNamespace = regexp.MustCompile(`argo|gitops|cd$`)
+
 // home returns the namespace of Argo CD. It is the namespace of the settings, else of the objects
-// that Argo CD reads only in its own namespace, else of the definitions.
+// that Argo CD reads only in its own namespace, else of the definitions. These can also be in the
+// namespace of a team, so its name must suggest Argo CD.
 func (t *argoTool) home(s *state) string {
 	if t.options.Namespace != "" {
 		return t.options.Namespace
@@ -121,16 +125,17 @@ func (t *argoTool) home(s *state) string {
 	named := func(names ...string) func(manifests.Object) bool {
 		return func(o manifests.Object) bool { return slices.Contains(names, o.GetName()) }
 	}
+	likely := func(o manifests.Object) bool { return argoNamespace.MatchString(o.GetNamespace()) }
 	for _, sign := range []struct {
 		kind string
 		is   func(manifests.Object) bool
 	}{
 		{"ConfigMap", named(argocd.SettingsName)}, {argocd.KindAppProject, nil},
 		{"Secret", func(o manifests.Object) bool { return o.GetLabels()[secretType] != "" }},
-		{argocd.KindApplicationSet, nil}, {argocd.KindApplication, nil},
+		{argocd.KindApplicationSet, likely}, {argocd.KindApplication, likely},
 	} {
 		gk := schema.GroupKind{Kind: sign.kind}
-		if sign.is == nil {
+		if builtin.Lookup(gk) == nil {
 			gk.Group = argocd.Group
 		}
 		found := map[string]bool{}
