@@ -3,9 +3,11 @@ package gitops
 import (
 	"context"
 	"fmt"
+	"io/fs"
 	"slices"
 	"strings"
 	"testing"
+	"testing/fstest"
 
 	"github.com/refloat-dev/refloat/internal/charttest"
 	"github.com/refloat-dev/refloat/internal/gittest"
@@ -149,4 +151,22 @@ func TestAnotherRepositoryIsNeverTakenForThisOne(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestLinksAndEncodingsInDirectories(t *testing.T) {
+	snap := files{
+		"s/a.yaml": application("a", "a") + application("b", "b"), "shared/a.yaml": plainCM("shared"), "shared/b.yaml": plainCM("unread"),
+		"a/wide.yaml":  "\xff\xfe" + strings.Join(strings.Split(plainCM("wide"), ""), "\x00") + "\x00",
+		"a/twice.json": `{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "first", "name": "last"}}`,
+	}.snapshot()
+	for link, target := range map[string]string{"a/file.yaml": "../shared/a.yaml", "a/broken.yaml": "none", "a/dir.yaml": "../shared", "b": "shared"} {
+		snap.FS.(fstest.MapFS)[link] = &fstest.MapFile{Data: []byte(target), Mode: fs.ModeSymlink}
+	}
+	r, err := Expand(t.Context(), snap, []string{"s"}, Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	const unit = " < Application argocd/a"
+	same(t, "objects", listing(r), "ConfigMap shop/last"+unit, "ConfigMap shop/shared"+unit, "ConfigMap shop/wide"+unit)
+	warned(t, r, "is a symbolic link, in which Argo CD finds no manifests")
 }

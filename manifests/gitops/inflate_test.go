@@ -78,7 +78,9 @@ func TestKustomizationsThatNeedAProgramAreSkipped(t *testing.T) {
 		"not enabled": {func(f files) {
 			f["s/argo.yaml"] = strings.Replace(f["s/argo.yaml"], "--enable-helm", "--load-restrictor=None", 1)
 		}, "base/kustomization.yaml:3: helmCharts is not supported here, because it runs the helm program"},
-		"no release name": {func(f files) { f["base/kustomization.yaml"] = "helmCharts: [{name: demo}]\n" }, "chart demo has no releaseName"},
+		"a name template": {func(f files) {
+			f["base/kustomization.yaml"] = "helmCharts: [{name: demo, nameTemplate: '{{ now }}'}]\n"
+		}, "chart demo has a template"},
 		"generator": {func(f files) {
 			f["base/kustomization.yaml"] = "generators: [g.yaml]\n"
 			f["base/g.yaml"] = "apiVersion: viaduct.ai/v1\nkind: ksops\nmetadata: {name: g}\nsecretFrom: [{files: [x]}]\n"
@@ -102,4 +104,14 @@ func TestKustomizationsThatNeedAProgramAreSkipped(t *testing.T) {
 	// An error of kustomize itself stays an error.
 	bad := inflated("valuesMerge: mix")
 	refused(t, bad, Options{}, "s", "base/kustomization.yaml:3: helmCharts cannot be rendered", "use merge, override or replace")
+}
+
+func TestEachOverlayPassesItsNamespaceToACommonChart(t *testing.T) {
+	r := expanded(t, files{
+		"s/kustomization.yaml": "namespace: outer\nresources: [../b, ../a]\n",
+		"a/kustomization.yaml": "namespace: a\nnamePrefix: a-\nresources: [../base]\n", "b/kustomization.yaml": "namePrefix: b-\nresources: [../base]\n",
+		"base/kustomization.yaml": "helmCharts: [{name: c}]\n", "base/charts/c/Chart.yaml": "apiVersion: v2\nname: c\nversion: 1.0.0\n",
+		"base/charts/c/templates/a.yaml": cm("in-{{ .Release.Namespace }}"),
+	}, Options{}, "s")
+	same(t, "objects", listing(r), "ConfigMap x/a-in-a < s", "ConfigMap x/b-in-outer < s")
 }

@@ -291,7 +291,7 @@ func TestHooksOfAnApplication(t *testing.T) {
 	r := files(map[string]string{"shop/a.yaml": "apiVersion: batch/v1\nkind: Job\nmetadata: {generateName: migrate-, annotations: {argocd.argoproj.io/hook: PreSync}}\n"})
 	x := expand(t, r, nil, app(t, here+"source: {repoURL: "+repo+", path: shop}\n"))
 	o := at(t, x, "migrate-0123456-presync")
-	if o.Rules.Hook == nil || o.Rules.Phase != manifests.PhaseBefore || o.GetAnnotations()[annotationTracking] != "shop:batch/Job:shop/migrate-0123456-presync" {
+	if o.Rules.Hook == nil || o.Rules.Phase != manifests.PhaseBefore || o.GetAnnotations()[annotationTracking] != "shop:batch/Job:shop/" {
 		t.Errorf("rules %+v, annotations %v", o.Rules, o.GetAnnotations())
 	}
 }

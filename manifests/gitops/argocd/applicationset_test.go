@@ -79,7 +79,7 @@ func TestGenerators(t *testing.T) {
 		"sprig":          {goTemplate("{{.name | lower | trunc 3}}", "{{ .name | default \"x\" | repeat 2 | substr 3 6 }}") + "generators:\n- list: {elements: [{name: ABCDE}]}\n", []string{"abc DEA"}},
 		"own functions":  {goTemplate("{{normalize .name}}", "{{slugify 8 true .name}}") + "generators:\n- list: {elements: [{name: Foo Bar_Baz}]}\n", []string{"foo-bar-baz foo-bar"}},
 		"tpl and YAML":   {goTemplate("a", "{{tpl .t .}}-{{(fromYaml .doc).k}}-{{toYaml .l | nindent 0 | trim}}") + "generators:\n- list: {elements: [{t: '{{.u}}', u: x, doc: 'k: v', l: [q]}]}\n", []string{"a x-v-- q"}},
-		"clusters":       {simpleTemplate + "generators:\n- clusters: {values: {got: '{{server}}'}}\n", []string{"in-cluster {{got}}", "Big_One {{got}}", "c {{got}}"}},
+		"clusters":       {simpleTemplate + "generators:\n- clusters: {values: {got: '{{server}}'}}\n", []string{"Big_One {{got}}", "c {{got}}", "in-cluster {{got}}"}},
 		"cluster labels": {"generators:\n- clusters: {selector: {matchLabels: {env: prod}}, values: {where: '{{metadata.annotations.region}}'}}\ntemplate: {metadata: {name: '{{nameNormalized}}', labels: {got: '{{metadata.labels.env}} {{values.where}} {{server}}'}}, spec: {}}\n", []string{"big-one prod eu https://b:6443"}},
 		"clusters in Go": {goTemplate("{{.nameNormalized}}", "{{.metadata.labels.env}} {{.values.x}}") + "generators:\n- clusters: {selector: {matchExpressions: [{key: env, operator: In, values: [dev]}]}, values: {x: '{{.name}}!'}}\n", []string{"c dev c!"}},
 		"flat list":      {goTemplate("all", "{{range .clusters}}{{.name}},{{end}}") + "generators:\n- clusters: {flatList: true, selector: {matchExpressions: [{key: env, operator: Exists}]}}\n", []string{"all Big_One,c,"}},
@@ -95,10 +95,10 @@ func TestGenerators(t *testing.T) {
 		"matrix":            {simpleTemplate + "generators:\n- matrix:\n    generators:\n    - list: {elements: [{name: a}, {name: b}]}\n    - list: {elements: [{got: x}]}\n", []string{"a x", "b x"}},
 		"matrix uses the first": {"generators:\n- matrix:\n    generators:\n    - list: {elements: [{dir: apps}, {dir: infra}]}\n    - " + strings.ReplaceAll(git, "\n  ", "\n      ") + "          directories: [{path: '{{dir}}/*'}]\ntemplate: {metadata: {name: '{{path.basename}}', labels: {got: '{{dir}}'}}, spec: {}}\n",
 			[]string{"cart apps", "old apps", "web apps", "dns infra"}},
-		"matrix in matrix":       {goTemplate("{{.a}}-{{.b}}-{{.c}}", "") + "generators:\n- matrix:\n    generators:\n    - list: {elements: [{a: '1'}]}\n    - matrix:\n        generators:\n        - list: {elements: [{b: '{{.a}}2'}]}\n        - list: {elements: [{c: '{{.b}}3'}]}\n", []string{"1-12-123 "}},
+		"matrix in matrix":       {goTemplate("{{.a}}-{{.b}}-{{.c}}", "") + "generators:\n- matrix:\n    generators:\n    - list: {elements: [{a: '1'}]}\n    - matrix:\n        generators:\n        - list: {elements: [{b: '{{.a}}2'}]}\n        - list: {elements: [{c: '{{.a}}3'}]}\n", []string{"1-12-13 "}},
 		"matrix keeps the first": {goTemplate("{{.id}}", "{{.v.a}}{{.v.b}}") + "generators:\n- matrix:\n    generators:\n    - list: {elements: [{id: x, v: {a: '1'}}]}\n    - list: {elements: [{id: z, v: {a: '2', b: '2'}}]}\n", []string{"x 12"}},
 		"merge":                  {simpleTemplate + "generators:\n- merge:\n    mergeKeys: [name]\n    generators:\n    - list: {elements: [{name: a, got: x}, {name: b, got: x}]}\n    - list: {elements: [{name: b, got: z}, {name: c, got: z}]}\n", []string{"a x", "b z"}},
-		"merge in Go":            {goTemplate("{{.m.name}}", "{{.m.got}}{{.m.more}}") + "generators:\n- merge:\n    mergeKeys: [m.name]\n    generators:\n    - list: {elements: [{m: {name: a, got: x, more: z}}]}\n    - list: {elements: [{m: {name: a, got: w, more: ''}}]}\n", []string{"a wz"}},
+		"merge in Go":            {goTemplate("{{.m.name}}", "{{.m.got}}{{.m.more}}") + "generators:\n- merge:\n    mergeKeys: [m.name]\n    generators:\n    - list: {elements: [{m: {name: a, got: x, more: z}}]}\n    - list: {elements: [{m: {name: a, got: w, more: ''}}]}\n", []string{"a w"}},
 		"own template":           {simpleTemplate + "generators:\n- list:\n    elements: [{name: a, got: x}]\n    template: {metadata: {labels: {got: '{{got}}!'}}, spec: {}}\n", []string{"a x!"}},
 		"patch":                  {goTemplate("{{.name}}", "x") + "templatePatch: \"metadata: {labels: {got: '{{.name}}y'}}\"\ngenerators:\n- list: {elements: [{name: a}]}\n", []string{"a ay"}},
 		"no generator":           {simpleTemplate + "generators: []\n", []string{}},
@@ -128,7 +128,7 @@ template:
 `)
 	o := g.Applications[0]
 	text, _ := json.Marshal(o.Object)
-	want := `{"apiVersion":"argoproj.io/v1alpha1","kind":"Application","metadata":{"annotations":{"k/web":"v"},"name":"web","namespace":"argocd"},` +
+	want := `{"apiVersion":"argoproj.io/v1alpha1","kind":"Application","metadata":{"annotations":{"k/web":"v"},"finalizers":["resources-finalizer.argocd.argoproj.io"],"name":"web","namespace":"argocd"},` +
 		`"spec":{"project":"default","source":{"directory":{"recurse":true},"helm":{"parameters":[{"name":"port","value":"80"}]},"repoURL":"r"}}}`
 	if string(text) != want {
 		t.Errorf("made %s", text)

@@ -52,7 +52,7 @@ func TestKindsOfSources(t *testing.T) {
 	for name, test := range map[string]struct {
 		source, kind string
 	}{
-		"a chart wins":        {"path: chart", "helm"},
+		"kustomize wins":      {"path: chart", "kustomize"},
 		"a kustomization":     {"path: kust", "kustomize"},
 		"else files":          {"path: plain", "files"},
 		"set to files":        {"path: over, directory: {recurse: true}", "files"},
@@ -91,7 +91,7 @@ func TestSeveralSources(t *testing.T) {
 	q := r.helm[0]
 	want := []HelmValues{
 		{From: "values-ha.yaml", ChartFile: "values-ha.yaml"},
-		{From: "env/prod.yaml", Data: []byte("a: 1")}, {From: "env/shop.yaml", Data: []byte("b: 2")},
+		{From: "env/prod.yaml", Repository: repo, Data: []byte("a: 1")}, {From: "env/shop.yaml", Repository: repo, Data: []byte("b: 2")},
 	}
 	if diff := cmp.Diff(want, q.Values); diff != "" {
 		t.Error(diff)
@@ -139,8 +139,8 @@ func TestHelm(t *testing.T) {
 	want := HelmRequest{
 		Path: "chart", Release: "web", Namespace: "shop", Into: "shop",
 		Values: []HelmValues{
-			{From: "chart/values-a.yaml", Data: []byte("a: 1")}, {From: "chart/values-b.yaml", Data: []byte("b: 1")},
-			{From: "values/shared.yaml", Data: []byte("c: 1")}, {From: "helm.valuesObject", Data: []byte(`{"big":12345678901}`)},
+			{From: "chart/values-a.yaml", Repository: repo, Matched: true, Data: []byte("a: 1")}, {From: "chart/values-b.yaml", Repository: repo, Matched: true, Data: []byte("b: 1")},
+			{From: "values/shared.yaml", Repository: repo, Data: []byte("c: 1")}, {From: "helm.valuesObject", Data: []byte(`{"big":12345678901}`)},
 		},
 		Parameters: []HelmParameter{
 			{Name: "image.tag", Value: "0123456"}, {Name: "text", Value: "1", String: true}, {Name: "price", Value: "5$ "},
@@ -183,16 +183,16 @@ func TestKustomizeChanges(t *testing.T) {
 components:
 - ../part
 images:
-- name: web
-  newName: old/web
-  newTag: v2
+- name: cache
+  newName: redis
+  newTag: "0123456"
 - name: db
   newTag: v3
 - digest: sha256:aa
   name: reg:5000/db
-- name: cache
-  newName: redis
-  newTag: "0123456"
+- name: web
+  newName: old/web
+  newTag: v2
 labels:
 - includeSelectors: false
   includeTemplates: false

@@ -15,6 +15,7 @@ var (
 	ArgoHelm4              = Change{"3.5.0", "Helm 4 ignores null in the values.yaml of a chart", argoTools}
 	ArgoSelectors          = Change{"3.6.4", "objects that do not match resource.selectors are not applied", "controller/state.go"}
 
+	// 3.4.14 does not have the backport. The releases between it and 3.4.18 were not read.
 	argoClaimLabels         = Change{"3.5.12", "includeTemplates of kustomize does not label claim templates", argoTools}
 	argoClaimLabelsBackport = Change{"3.4.18", argoClaimLabels.What, argoTools}
 )

@@ -98,7 +98,6 @@ func TestHooksBecomeRules(t *testing.T) {
 	sync := map[string]*manifests.Rules{
 		"migrate": install["migrate"], "announce": install["announce"],
 		"upgrade-only": hook(manifests.Hook{}, manifests.PhaseAfter, 0),
-		"odd":          hook(manifests.Hook{}, manifests.PhaseBefore, 0),
 	}
 	for _, test := range []struct {
 		rules   HookRules
@@ -106,7 +105,7 @@ func TestHooksBecomeRules(t *testing.T) {
 		leftOut []string
 	}{
 		{HooksOfInstall, install, []string{"bye", "odd", "try", "upgrade-only"}},
-		{HooksOfSync, sync, []string{"bye", "try"}},
+		{HooksOfSync, sync, []string{"bye", "odd", "try"}},
 	} {
 		req := request(chartOf(t, fixture(t, "web")))
 		req.Hooks = test.rules
@@ -156,8 +155,8 @@ metadata: {name: crd, annotations: {helm.sh/hook: crd-install}}
 	if r := byName(t, result.Objects, "ConfigMap", "weighed").Rules; r == nil || r.Wave != 7 || r.Hook != nil {
 		t.Errorf("a weight gives %+v", r)
 	}
-	if r := byName(t, result.Objects, "ConfigMap", "crd").Rules; r != nil {
-		t.Errorf("crd-install is not a hook, got %+v", r)
+	if len(result.LeftOut) != 1 || result.LeftOut[0].ID.Name != "crd" {
+		t.Errorf("Helm drops crd-install, got %+v", result.LeftOut)
 	}
 }
 
