@@ -41,7 +41,7 @@ func (r *argoRenderer) Helm(ctx context.Context, q argocd.HelmRequest) (argocd.R
 	}
 	result, err := r.charts.renderOnce(ctx, helm.Request{
 		Chart: c, Unit: r.unit, ReleaseName: q.Release, Namespace: q.Namespace, Into: q.Into, Values: merged, Redact: r.redact,
-		Command: true, Helm3: !r.tool.settings.Release.Has(releases.ArgoHelm4),
+		OnlyAPIVersions: len(q.APIVersions) > 0, Command: true, Helm3: !r.tool.settings.Release.Has(releases.ArgoHelm4),
 		IncludeCRDs: !q.SkipCRDs, Hooks: helm.HooksOfSync, SkipTests: q.SkipTests, SkipSchemaValidation: q.SkipSchemaValidation,
 		KubeVersion: cmp.Or(q.KubeVersion, r.charts.options.KubeVersion), APIVersions: kinds, Twice: true,
 		Namespaced: func(gk schema.GroupKind) (bool, bool) { return r.tool.scope(gk) },

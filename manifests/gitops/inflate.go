@@ -47,7 +47,7 @@ func (r *argoRenderer) inflate(ctx context.Context, q argocd.KustomizeRequest, h
 	}
 	result, err := r.charts.renderOnce(ctx, helm.Request{
 		Chart: c, Unit: r.unit, ReleaseName: release, Namespace: cmp.Or(h.Namespace, "default"), Unplaced: true, Values: values, Redact: r.redact,
-		Command: true, Helm3: !r.tool.settings.Release.Has(releases.ArgoHelm4),
+		OnlyAPIVersions: len(h.ApiVersions)+len(q.APIVersions) > 0, Command: true, Helm3: !r.tool.settings.Release.Has(releases.ArgoHelm4),
 		IncludeCRDs: h.IncludeCRDs, Hooks: helm.HooksOfSync, SkipTests: h.SkipTests, Twice: true, APIVersions: kinds,
 		KubeVersion: cmp.Or(h.KubeVersion, q.KubeVersion, r.charts.options.KubeVersion),
 		Namespaced:  func(gk schema.GroupKind) (bool, bool) { return r.tool.scope(gk) },

@@ -31,7 +31,7 @@ type argoRenderer struct {
 }
 
 func newArgoRenderer(t *argoTool, o Options, inner render.Options, charts *Charts) *argoRenderer {
-	inner.GeneratedNames = true
+	inner.GeneratedNames, inner.ForArgoCD = true, true
 	// Argo CD has no decryption keys. A plugin decrypts files with the keys from the
 	// bootstrap Secrets.
 	if inner.Decrypt = o.Decrypt; inner.Decrypt == nil {

@@ -145,6 +145,7 @@ func (s *survey) object(res *resource.Resource) (manifests.Object, error) {
 		return manifests.Object{}, err
 	}
 	o.Object = i.content
+	s.r.emptyLabels(i)
 	s.traced(res, &o)
 	_, kind, err := i.types()
 	if err != nil || s.r.flux != nil {

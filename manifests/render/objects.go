@@ -28,8 +28,10 @@ func (r *renderer) objects(unit, file string, d document) ([]manifests.Object, e
 		if i.content = decodeAsFlux(d); i.content != nil {
 			return r.expand(i)
 		}
-		r.warnings.add(manifests.FluxWillFail.Warningf(manifests.Origin{File: file},
-			"Flux will fail to read a %s, because a key occurs twice or is not a string: remove or quote it", short(d.kind())))
+		if !r.options.ForArgoCD {
+			r.warnings.add(manifests.FluxWillFail.Warningf(manifests.Origin{File: file},
+				"Flux will fail to read a %s, because a key occurs twice or is not a string: remove or quote it", short(d.kind())))
+		}
 	}
 	var err error
 	if i.content, err = decode(file, d, !r.lastKeyWins); err != nil {
@@ -102,13 +104,14 @@ func (r *renderer) expand(i item) ([]manifests.Object, error) {
 		r.warnings.add(fmt.Sprintf("%s:%d: skipped %s: it is a configuration file for %s", i.file, i.line, short(kind), program))
 		return nil, nil
 	}
-	if i.local() && !r.keepLocal {
+	if i.local() && !r.options.ForArgoCD {
 		r.warnings.add(fmt.Sprintf("%s:%d: skipped %s: it has the annotation %s", i.file, i.line, short(kind), localConfig))
 		return nil, nil
 	}
 	if items, isList := i.content["items"]; strings.HasSuffix(kind, "List") && (isList || kind == "List") {
 		return r.list(i, apiVersion, kind, items)
 	}
+	r.emptyLabels(i)
 	if !r.options.GeneratedNames || !i.generated() {
 		if err := i.check(kind); err != nil {
 			return nil, err
@@ -118,6 +121,17 @@ func (r *renderer) expand(i item) ([]manifests.Object, error) {
 		Unstructured: &unstructured.Unstructured{Object: i.content},
 		Origin:       manifests.Origin{Unit: i.unit, File: i.file, Line: i.line},
 	}}, nil
+}
+
+// emptyLabels replaces null in labels by the empty value that an API server stores.
+func (r *renderer) emptyLabels(i item) {
+	metadata, _ := i.content["metadata"].(map[string]any)
+	labels, _ := metadata["labels"].(map[string]any)
+	for key, value := range labels {
+		if value == nil && r.options.ForArgoCD {
+			labels[key] = ""
+		}
+	}
 }
 
 // localConfig marks objects that kpt and kustomize read and that are never applied.

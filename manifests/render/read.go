@@ -212,6 +212,10 @@ func UTF8(data []byte) []byte {
 	return data
 }
 
+// Terminated ends the last line, as the YAML reader of Kubernetes does. A block scalar at the end of
+// the text keeps that line break.
+func Terminated(text string) string { return strings.TrimSuffix(text, "\n") + "\n" }
+
 // textOf checks that a file is valid text for YAML and removes a byte order mark.
 func textOf(file string, data []byte) ([]byte, error) {
 	data = bytes.TrimPrefix(data, utf8Mark)

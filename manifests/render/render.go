@@ -54,6 +54,8 @@ type Options struct {
 	// Ignored reports whether a .sourceignore excludes a file or directory from a plain directory.
 	// It is set for paths that Flux may read. Files with objects of Flux are then decoded as in Flux.
 	Ignored func(name string, isDir bool) bool
+	// ForArgoCD keeps objects that are marked as local configuration, and accepts null as a label.
+	ForArgoCD bool
 	// Kustomize is the release of kustomize to follow.
 	Kustomize KustomizeRelease
 	Limits    Limits
@@ -171,8 +173,6 @@ type renderer struct {
 	warnings warnings
 	// lastKeyWins accepts duplicate keys with a warning.
 	lastKeyWins bool
-	// keepLocal keeps objects with the annotation localConfig.
-	keepLocal bool
 	// changes apply to the kustomization of the rendered directory; nil for none.
 	changes *Changes
 	flux    *Flux

@@ -15,7 +15,9 @@ type DocumentOptions struct {
 	LastKeyWins bool
 	// GeneratedNames accepts objects that have only a generateName, as in Options.
 	GeneratedNames bool
-	// PostRendered decodes like the post-renderer of Flux. RawHooks exempts the hooks of Helm.
+	// ForArgoCD is as in Options.
+	ForArgoCD bool
+	// PostRendered decodes like kustomize and the post-renderer of Flux. RawHooks exempts the hooks of Helm.
 	PostRendered, RawHooks bool
 	Limits                 Limits
 }
@@ -25,7 +27,7 @@ type DocumentOptions struct {
 // file names the text in errors, and lines refer to the text. Errors about content are *InputError.
 func Documents(unit, file string, text []byte, o DocumentOptions) (objects []manifests.Object, warnings []string, err error) {
 	r := &renderer{
-		limits: o.Limits.withDefaults(), lastKeyWins: o.LastKeyWins, options: Options{GeneratedNames: o.GeneratedNames},
+		limits: o.Limits.withDefaults(), lastKeyWins: o.LastKeyWins, options: Options{GeneratedNames: o.GeneratedNames, ForArgoCD: o.ForArgoCD},
 		builtBy: map[*unstructured.Unstructured]string{},
 	}
 	if int64(len(text)) > r.limits.FileBytes {

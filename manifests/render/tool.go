@@ -79,9 +79,9 @@ func Kustomization(ctx context.Context, t Target, c Changes, o Options) (*Result
 // tool decides which one to use. t.Dir is ignored.
 func Files(ctx context.Context, t Target, files []string, o Options) (*Result, error) {
 	r := newRenderer(t.Files, t.Where, o)
-	r.lastKeyWins, r.keepLocal = true, true
+	r.lastKeyWins = true
 	objects, err := r.eachFile(ctx, files, func(file string, data []byte) ([]manifests.Object, error) {
-		return r.manifests(t.Unit, file, UTF8(data))
+		return r.manifests(t.Unit, file, []byte(Terminated(string(UTF8(data)))))
 	})
 	if err != nil {
 		return nil, relocated(t.Files, err)

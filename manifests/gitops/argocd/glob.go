@@ -91,7 +91,8 @@ func (g *globber) emit(expression string, width int) {
 	g.at += width
 }
 
-// class converts [a-z] and [!a-z]. An opening bracket without a closing one is literal.
+// class converts [a-z] and [!a-z]. An opening bracket without a closing one is literal. Only
+// the dialects for files of Git and Helm know [^a-z].
 func (g *globber) class(rest string) {
 	body, _, closed := strings.Cut(rest[1:], "]")
 	if !closed || body == "" {
@@ -99,7 +100,7 @@ func (g *globber) class(rest string) {
 		return
 	}
 	inner, sign := body, ""
-	if strings.HasPrefix(body, "!") || strings.HasPrefix(body, "^") {
+	if strings.HasPrefix(body, "!") || strings.HasPrefix(body, "^") && (g.options.segments || !g.options.braces) {
 		inner, sign = body[1:], "^"
 	}
 	inner = strings.NewReplacer(`\`, `\\`, `[`, `\[`, `^`, `\^`, `&`, `\&`).Replace(inner)

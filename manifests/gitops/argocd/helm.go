@@ -30,7 +30,7 @@ func (j *sourceJob) helm(ctx context.Context) (Rendered, error) {
 		request.Release = j.app.Metadata.Name
 	}
 	if request.Namespace == "" {
-		request.Namespace = j.app.Spec.Destination.Namespace
+		request.Namespace = cmp.Or(j.app.Spec.Destination.Namespace, "default")
 	}
 	if j.source.Chart != "" {
 		request.RepoURL, request.Chart, request.Version = j.source.RepoURL, j.source.Chart, j.source.TargetRevision

@@ -81,7 +81,7 @@ func (r *reading) neverRuns(types []string) {
 }
 
 // hookTypes returns the hook types of an object in terms of Argo CD. Helm's annotation counts only
-// if Argo CD's annotation is missing.
+// if Argo CD's annotation names no type, or only deletions.
 func (r *reading) hookTypes() (types []string, isHook bool) {
 	known := []string{hookPreSync, hookSync, hookPostSync, hookSyncFail, hookPreDelete, hookPostDelete, hookSkip}
 	own := options(r.annotations[annotationHook])
@@ -90,7 +90,7 @@ func (r *reading) hookTypes() (types []string, isHook bool) {
 			types = append(types, t)
 		}
 	}
-	if len(types) > 0 {
+	if slices.ContainsFunc(types, func(t string) bool { return t != hookPreDelete && t != hookPostDelete }) {
 		return types, true
 	}
 	_, isOwn := r.annotations[annotationHook]

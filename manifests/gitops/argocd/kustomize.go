@@ -79,6 +79,10 @@ func (e *kustomizeEdit) run(file string) ([]byte, error) {
 	if e.content == nil {
 		e.content = map[string]any{}
 	}
+	if yaml.UnmarshalStrict(data, new(any)) != nil {
+		e.changed = true
+		e.job.warn("%s has a key twice; the last one is used", file)
+	}
 	e.set("namePrefix", e.options.NamePrefix)
 	e.set("nameSuffix", e.options.NameSuffix)
 	e.set("namespace", e.options.Namespace)

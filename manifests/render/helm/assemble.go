@@ -102,9 +102,12 @@ func (j *job) documents(file, text string, result *Result) ([]manifests.Object, 
 	if j.Flux != "" {
 		text = firstIndent.ReplaceAllString(text, "$1")
 	}
+	if j.Command {
+		text = render.Terminated(text)
+	}
 	objects, warnings, err := render.Documents(j.Unit, file, []byte(text), render.DocumentOptions{
 		LastKeyWins: true, GeneratedNames: j.Hooks == HooksOfSync, Limits: j.limits.Documents,
-		PostRendered: j.Flux != "", RawHooks: j.Flux == NoHooks,
+		ForArgoCD: j.Command, PostRendered: j.Flux != "" || j.Unplaced, RawHooks: j.Flux == NoHooks,
 	})
 	var fault *render.InputError
 	if errors.As(err, &fault) {

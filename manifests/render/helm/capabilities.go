@@ -34,6 +34,9 @@ func (j *job) capabilities(crds []helmchart.CRD) (*common.Capabilities, error) {
 	caps := common.DefaultCapabilities.Copy()
 	caps.KubeVersion = *version
 	versions := append(builtinVersions(), j.APIVersions...)
+	if j.OnlyAPIVersions {
+		versions, crds = slices.Clone(j.APIVersions), nil
+	}
 	if j.Command {
 		versions = append(versions, caps.APIVersions...)
 	}

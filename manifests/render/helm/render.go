@@ -32,7 +32,7 @@ type Request struct {
 	ReleaseName, Namespace string
 	// Into is the namespace for objects that set none, if it differs from Namespace.
 	Into string
-	// Unplaced does not set a namespace on objects that have none.
+	// Unplaced is for kustomize: it decodes as kustomize does, and sets no namespace on objects.
 	Unplaced bool
 	// Values override those of the chart. Create them with Values.Merge.
 	Values map[string]any
@@ -61,6 +61,8 @@ type Request struct {
 	// APIVersions are available in addition to the built-in ones, as group/version and
 	// group/version/Kind. APIVersionsOf lists those that the repository installs.
 	APIVersions []string
+	// OnlyAPIVersions leaves out the built-in ones and those of the chart.
+	OnlyAPIVersions bool
 	// Namespaced returns the scope of kinds that are neither built in nor defined by the chart.
 	Namespaced func(schema.GroupKind) (namespaced, known bool)
 
