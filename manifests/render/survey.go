@@ -32,6 +32,8 @@ type survey struct {
 	inflated map[string]map[string]manifests.Object
 	lines    map[string]outline
 	charts   charts
+	// mergedSecrets are the names of the Secrets that generators merge into.
+	mergedSecrets []string
 
 	keepOrigin   bool // the user wants origin annotations
 	customSchema bool
@@ -64,7 +66,10 @@ func (r *renderer) survey(ctx context.Context, unit, dir string) (*survey, error
 	if err := joined(s.faults); err != nil {
 		return nil, err
 	}
-	return s, s.outlines(ctx)
+	if err := s.outlines(ctx); err != nil {
+		return nil, err
+	}
+	return s, s.keepStringData()
 }
 
 // place is a location in a kustomization.
