@@ -172,6 +172,9 @@ func (t argoTask) add(to Answer) {
 	}
 	delete(o.Object, "status")
 	metadata, _ := o.Object["metadata"].(map[string]any)
+	if labels, found, _ := unstructured.NestedNullCoercingStringMap(metadata, "labels"); found {
+		o.SetLabels(labels)
+	}
 	maps.DeleteFunc(metadata, func(key string, value any) bool { return key == "creationTimestamp" || argoEmpty(value) })
 	to.Objects[manifests.IDOf(o).String()] = argoPlain(t)
 }
