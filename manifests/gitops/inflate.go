@@ -10,6 +10,9 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	kyaml "sigs.k8s.io/kustomize/kyaml/yaml"
+	"sigs.k8s.io/kustomize/kyaml/yaml/merge2"
+	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
@@ -110,34 +113,27 @@ func (r *argoRenderer) chartOfEntry(ctx context.Context, h render.HelmChart) (*h
 // inflatedValues returns the values that kustomize passes to helm, which override those of the
 // chart.
 func (r *argoRenderer) inflatedValues(c *helm.Chart, h render.HelmChart) (map[string]any, error) {
-	own := map[string]any{}
+	text, _ := c.ReadFile("values.yaml") // a chart may have none
 	var err error
 	if h.ValuesFile != "" {
-		if own, err = r.kustomizeValues(h, h.ValuesFile); err != nil {
-			return nil, err
-		}
-	} else if text, readErr := c.ReadFile("values.yaml"); readErr == nil {
-		if own, err = helm.ParseValues("values.yaml", text); err != nil {
+		if text, err = r.kustomizeValues(h, h.ValuesFile); err != nil {
 			return nil, err
 		}
 	}
-	var values map[string]any
-	switch {
-	case len(h.ValuesInline) == 0:
-		values = own
-	case h.ValuesMerge == "" || h.ValuesMerge == "override":
-		values = helm.MergeValues(own, h.ValuesInline)
-		withoutNulls(values, h.ValuesInline)
-	case h.ValuesMerge == "merge":
-		values = helm.MergeValues(h.ValuesInline, own)
-	case h.ValuesMerge == "replace":
-		values = h.ValuesInline
-	default:
-		return nil, fmt.Errorf("chart %s has an unknown valuesMerge %q; use merge, override or replace", shortened(h.Name), shortened(h.ValuesMerge))
+	values, err := helm.ParseValues(cmp.Or(h.ValuesFile, "values.yaml"), text)
+	if err == nil && len(h.ValuesInline) > 0 {
+		if len(values) == 0 {
+			text = []byte("{}")
+		}
+		values, err = withInline(text, h)
+	}
+	if err != nil {
+		return nil, err
 	}
 	for _, file := range h.AdditionalValuesFiles {
-		more, err := r.kustomizeValues(h, file)
-		if err != nil {
+		text, unread := r.kustomizeValues(h, file)
+		more, err := helm.ParseValues(path.Join(h.Dir, file), text)
+		if err = cmp.Or(unread, err); err != nil {
 			return nil, err
 		}
 		values = helm.MergeValues(values, more)
@@ -145,21 +141,36 @@ func (r *argoRenderer) inflatedValues(c *helm.Chart, h render.HelmChart) (map[st
 	return values, nil
 }
 
-// withoutNulls removes the keys that inline values set to null. kustomize deletes them from the
-// file, so that the default of the chart applies again.
-func withoutNulls(values, inline map[string]any) {
-	for key, v := range inline {
-		below, isMap := values[key].(map[string]any)
-		if inner, ok := v.(map[string]any); ok && isMap {
-			withoutNulls(below, inner)
-		} else if v == nil {
-			delete(values, key)
-		}
+// withInline merges valuesInline with a values file. kustomize merges them like a patch, so null
+// removes a key from the file, and the default of the chart applies again.
+func withInline(file []byte, h render.HelmChart) (map[string]any, error) {
+	below, unparsed := kyaml.Parse(string(file))
+	above, err := kyaml.FromMap(h.ValuesInline)
+	switch h.ValuesMerge {
+	case "", "override":
+	case "merge":
+		below, above = above, below
+	case "replace":
+		return h.ValuesInline, nil
+	default:
+		return nil, fmt.Errorf("chart %s has an unknown valuesMerge %q; use merge, override or replace", shortened(h.Name), shortened(h.ValuesMerge))
 	}
+	if err = cmp.Or(unparsed, err); err == nil {
+		below, err = merge2.Merge(above, below.Copy(), kyaml.MergeOptions{})
+	}
+	var values map[string]any
+	if err == nil {
+		values, err = below.Map()
+	}
+	text, unwritten := yaml.Marshal(values)
+	if err != nil || unwritten != nil { // these errors quote values
+		return nil, fmt.Errorf("valuesInline of chart %s cannot be merged with its values file: give each key the same type in both, or use additionalValuesFiles", shortened(h.Name))
+	}
+	return helm.ParseValues("valuesInline", text)
 }
 
 // kustomizeValues reads a values file next to a kustomization.
-func (r *argoRenderer) kustomizeValues(h render.HelmChart, name string) (map[string]any, error) {
+func (r *argoRenderer) kustomizeValues(h render.HelmChart, name string) ([]byte, error) {
 	if strings.Contains(name, "://") {
 		return nil, fmt.Errorf("chart %s uses values from outside the repository: copy them into it", shortened(h.Name))
 	}
@@ -171,8 +182,5 @@ func (r *argoRenderer) kustomizeValues(h render.HelmChart, name string) (map[str
 	if err != nil {
 		return nil, fmt.Errorf("the values file %q cannot be read", shortened(name))
 	}
-	if text, err = r.opened(file, text); err != nil {
-		return nil, err
-	}
-	return helm.ParseValues(file, text)
+	return r.opened(file, text)
 }
