@@ -43,9 +43,13 @@ func (t *argoTool) report(r *Result) {
 			r.Generated = append(r.Generated, o)
 		}
 	}
-	release, major := cmp.Or(t.settings.Release, releases.NewestArgoCD), 3
-	if release.Has(releases.ArgoHelm4) {
-		major = 4
+	release := cmp.Or(t.settings.Release, releases.NewestArgoCD)
+	r.Follows = append(r.Follows, "Argo CD "+string(release)+withHelm(release.Has(releases.ArgoHelm4)))
+}
+
+func withHelm(four bool) string {
+	if four {
+		return " with Helm 4"
 	}
-	r.Follows = append(r.Follows, fmt.Sprintf("Argo CD %s with Helm %d", release, major))
+	return " with Helm 3"
 }

@@ -128,7 +128,7 @@ func (c *Charts) Render(ctx context.Context, r flux.ChartRequest) (*flux.Chart, 
 	unknown := false
 	result, err := c.renderOnce(ctx, helm.Request{
 		Chart: found, Unit: r.Unit, ReleaseName: r.Release, Namespace: r.Namespace, Values: r.Values, Redact: r.Redact,
-		IncludeCRDs: !r.SkipCRDs, SkipSchemaValidation: r.NoSchema, Flux: r.Strategy, Build: r.Build,
+		IncludeCRDs: !r.SkipCRDs, SkipSchemaValidation: r.NoSchema, Flux: r.Strategy, Build: r.Build, Helm3: r.Helm3,
 		KubeVersion: c.options.KubeVersion, APIVersions: found.WithKnown(r.Kinds, c.known), PostRender: r.PostRender, Twice: true,
 		Namespaced: func(gk schema.GroupKind) (namespaced, known bool) {
 			if r.Namespaced != nil {

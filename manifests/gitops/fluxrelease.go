@@ -76,6 +76,7 @@ func (t fluxTool) begin(s *state) {
 		InlineValuesWin:      !h.version.Has(releases.FluxTargetPathWins),
 		AnyKindInCRDs:        !h.version.Has(releases.FluxOnlyCRDs),
 		RawHooks:             !h.version.Has(releases.FluxPostRendersHooks) || h.gate("UseHelm3Defaults", false),
+		Helm3:                !h.version.Has(releases.FluxHelm4),
 		NoChartDigest:        h.gate("DisableChartDigestTracking", false),
 	}
 }
@@ -88,7 +89,7 @@ func (d *driver) followedFlux() []string {
 	}
 	for id := range d.attempt {
 		if flux.Defines(id.GroupKind()) {
-			return []string{"Flux " + release + " with Helm 4"}
+			return []string{"Flux " + release + withHelm(findController(d.state, "helm-controller", 3).version.Has(releases.FluxHelm4))}
 		}
 	}
 	return nil

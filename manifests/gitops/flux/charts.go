@@ -38,6 +38,8 @@ type ChartRequest struct {
 	DigestAsBuild bool
 	// Strategy is empty if Flux does not install the chart.
 	Strategy helm.Strategy
+	// Helm3 is true if the installed Flux has Helm 3.
+	Helm3 bool
 	// SkipCRDs excludes the crds directory of the chart.
 	SkipCRDs bool
 	// NoHooks excludes hooks.

@@ -162,7 +162,7 @@ type Behavior struct {
 	// These belong to kustomize-controller.
 	OldPatches, LenientVariables, ReplaceImages bool
 	// These belong to helm-controller.
-	OldPostRenderPatches, InlineValuesWin, AnyKindInCRDs, RawHooks, NoChartDigest bool
+	OldPostRenderPatches, InlineValuesWin, AnyKindInCRDs, RawHooks, NoChartDigest, Helm3 bool
 	// AlwaysWait requires a dependency with a readyExpr to be ready too.
 	AlwaysWait bool
 }

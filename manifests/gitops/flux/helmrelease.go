@@ -99,7 +99,7 @@ func (e *Expander) helmRelease(ctx context.Context, r *reader) (*Expansion, erro
 	}
 	request := ChartRequest{
 		Unit: r.unit, Release: releaseName(r.def, spec), Namespace: cmp.Or(spec.TargetNamespace, r.def.GetNamespace()),
-		Strategy: cmp.Or(spec.PostRenderStrategy, helm.Combined),
+		Strategy: cmp.Or(spec.PostRenderStrategy, helm.Combined), Helm3: r.Helm3,
 		SkipCRDs: spec.Install.CRDs == "Skip", NoHooks: spec.Install.DisableHooks,
 		NoSchema: spec.Install.DisableSchemaValidation, Kinds: installed(r.state), Namespaced: scopes(r.state),
 	}

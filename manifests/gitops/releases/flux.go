@@ -21,6 +21,7 @@ var (
 var (
 	FluxOnlyPostRenderPatches = Change{"1.0.0", "patchesStrategicMerge and patchesJson6902 of post-renderers have no effect", helmChangelog}
 	FluxTargetPathWins        = Change{"1.1.0", "a targetPath can overwrite inline values", helmChangelog}
+	FluxHelm4                 = Change{"1.5.0", "Helm 4 ignores null in the values.yaml of a chart", helmChangelog}
 	FluxOnlyCRDs              = Change{"1.5.5", "other kinds in the crds directory of a chart are ignored", helmChangelog}
 	FluxPostRendersHooks      = Change{"1.6.0", "hooks pass through post-renderers by default", helmChangelog}
 )
