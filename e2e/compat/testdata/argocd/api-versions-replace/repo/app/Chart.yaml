@@ -1,0 +1,2 @@
+name: top
+version: 1.0.0

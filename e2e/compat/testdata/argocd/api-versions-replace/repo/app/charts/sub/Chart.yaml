@@ -1,0 +1,2 @@
+name: sub
+version: 1.0.0

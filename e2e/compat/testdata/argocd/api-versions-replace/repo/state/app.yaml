@@ -1,0 +1,20 @@
+apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata:
+  name: web
+spec:
+  destination:
+    name: in-cluster
+    namespace: demo
+  source:
+    helm:
+      apiVersions:
+      - example.com/v1
+      releaseName: rel
+    path: app
+    repoURL: https://git.example.com/q.git
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: argocd-cm

@@ -1,0 +1,7 @@
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: db}
+---
+apiVersion: batch/v1
+kind: CronJob
+metadata: {name: job}

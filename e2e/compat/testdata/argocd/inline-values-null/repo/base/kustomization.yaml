@@ -1,0 +1,5 @@
+helmCharts:
+- name: top
+  namespace: chart
+  valuesInline:
+    global:

@@ -1,0 +1,3 @@
+resources: [a.yaml]
+namePrefix: a-
+namePrefix: b-

@@ -1,0 +1,2 @@
+resources: [a.yaml]
+secretGenerator: [{name: s, behavior: merge, literals: [b=new]}]
