@@ -9,7 +9,6 @@ import (
 	"io/fs"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/manifests"
@@ -33,31 +32,34 @@ func (r *argoRenderer) Helm(ctx context.Context, q argocd.HelmRequest) (argocd.R
 	if err != nil {
 		return argocd.Rendered{}, err
 	}
-	kinds := r.tool.kinds(r.unit)
-	r.tool.current.asks, r.tool.current.kinds = r.tool.current.asks || c.Mentions("APIVersions"), kinds
-	kinds = c.WithKnown(kinds, r.charts.known)
-	if len(q.APIVersions) > 0 {
-		kinds = q.APIVersions
-	}
-	result, err := r.charts.renderOnce(ctx, helm.Request{
-		Chart: c, Unit: r.unit, ReleaseName: q.Release, Namespace: q.Namespace, Into: q.Into, Values: merged, Redact: r.redact,
-		OnlyAPIVersions: len(q.APIVersions) > 0, Command: true, Helm3: !r.tool.settings.Release.Has(releases.ArgoHelm4),
-		IncludeCRDs: !q.SkipCRDs, Hooks: helm.HooksOfSync, SkipTests: q.SkipTests, SkipSchemaValidation: q.SkipSchemaValidation,
-		KubeVersion: cmp.Or(q.KubeVersion, r.charts.options.KubeVersion), APIVersions: kinds, Twice: true,
-		Namespaced: func(gk schema.GroupKind) (bool, bool) { return r.tool.scope(gk) },
+	out, err := r.template(ctx, helm.Request{
+		Chart: c, ReleaseName: q.Release, Namespace: q.Namespace, Into: q.Into, Values: merged, KubeVersion: q.KubeVersion, APIVersions: q.APIVersions,
+		IncludeCRDs: !q.SkipCRDs, SkipTests: q.SkipTests, SkipSchemaValidation: q.SkipSchemaValidation,
 	})
+	if q.Chart == "" {
+		for i := range out.Objects {
+			out.Objects[i].Origin.File = r.prefix(q.Tree) + out.Objects[i].Origin.File
+		}
+	}
+	return out, err
+}
+
+// template completes a request and renders it like the "helm template" that Argo CD bundles.
+func (r *argoRenderer) template(ctx context.Context, q helm.Request) (argocd.Rendered, error) {
+	kinds := r.tool.kinds(r.unit)
+	r.tool.current.asks, r.tool.current.kinds = r.tool.current.asks || q.Chart.Mentions("APIVersions"), kinds
+	if q.OnlyAPIVersions = len(q.APIVersions) > 0; !q.OnlyAPIVersions {
+		q.APIVersions = q.Chart.WithKnown(kinds, r.charts.known)
+	}
+	q.KubeVersion = cmp.Or(q.KubeVersion, r.charts.options.KubeVersion)
+	q.Unit, q.Redact, q.Namespaced, q.Twice = r.unit, r.redact, r.tool.scope, true
+	q.Command, q.Hooks, q.Helm3 = true, helm.HooksOfSync, !r.tool.settings.Release.Has(releases.ArgoHelm4)
+	result, err := r.charts.renderOnce(ctx, q)
 	if err != nil {
 		return argocd.Rendered{}, err
 	}
-	unsteady(result, c)
-	prefix := ""
-	if q.Chart == "" {
-		prefix = r.prefix(q.Tree)
-	}
+	unsteady(result, q.Chart)
 	out := argocd.Rendered{Objects: result.Objects, Warnings: result.Warnings}
-	for i := range out.Objects {
-		out.Objects[i].Origin.File = prefix + out.Objects[i].Origin.File
-	}
 	for _, l := range result.LeftOut {
 		out.Warnings = append(out.Warnings, fmt.Sprintf("%s: %s (%s) is skipped: %s", r.unit, l.ID, l.Origin, l.Reason))
 	}

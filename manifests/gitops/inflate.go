@@ -7,9 +7,9 @@ import (
 	"fmt"
 	"io/fs"
 	"path"
+	"slices"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	kyaml "sigs.k8s.io/kustomize/kyaml/yaml"
 	"sigs.k8s.io/kustomize/kyaml/yaml/merge2"
 	"sigs.k8s.io/yaml"
@@ -17,7 +17,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
-	"github.com/refloat-dev/refloat/manifests/gitops/releases"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 )
@@ -40,36 +39,15 @@ func (r *argoRenderer) inflate(ctx context.Context, q argocd.KustomizeRequest, h
 	if err != nil {
 		return nil, nil, err
 	}
-	kinds := r.tool.kinds(r.unit)
-	r.tool.current.asks, r.tool.current.kinds = r.tool.current.asks || c.Mentions("APIVersions"), kinds
-	kinds = c.WithKnown(kinds, r.charts.known)
-	if len(h.ApiVersions) > 0 {
-		kinds = h.ApiVersions
-	} else if len(q.APIVersions) > 0 {
-		kinds = q.APIVersions
+	if len(h.ApiVersions) == 0 {
+		h.ApiVersions = q.APIVersions
 	}
-	result, err := r.charts.renderOnce(ctx, helm.Request{
-		Chart: c, Unit: r.unit, ReleaseName: release, Namespace: cmp.Or(h.Namespace, "default"), Unplaced: true, Values: values, Redact: r.redact,
-		OnlyAPIVersions: len(h.ApiVersions)+len(q.APIVersions) > 0, Command: true, Helm3: !r.tool.settings.Release.Has(releases.ArgoHelm4),
-		IncludeCRDs: h.IncludeCRDs, Hooks: helm.HooksOfSync, SkipTests: h.SkipTests, Twice: true, APIVersions: kinds,
-		KubeVersion: cmp.Or(h.KubeVersion, q.KubeVersion, r.charts.options.KubeVersion),
-		Namespaced:  func(gk schema.GroupKind) (bool, bool) { return r.tool.scope(gk) },
+	out, err := r.template(ctx, helm.Request{
+		Chart: c, ReleaseName: release, Namespace: cmp.Or(h.Namespace, "default"), Unplaced: true, Values: values,
+		IncludeCRDs: h.IncludeCRDs, SkipTests: h.SkipTests, APIVersions: h.ApiVersions, KubeVersion: cmp.Or(h.KubeVersion, q.KubeVersion),
 	})
-	if err != nil {
-		return nil, nil, err
-	}
-	unsteady(result, c)
-	warnings := result.Warnings
-	for _, l := range result.LeftOut {
-		warnings = append(warnings, fmt.Sprintf("%s: %s (%s) is skipped: %s", r.unit, l.ID, l.Origin, l.Reason))
-	}
-	var objects []manifests.Object
-	for _, o := range result.Objects {
-		if !h.SkipHooks || o.GetAnnotations()["helm.sh/hook"] == "" {
-			objects = append(objects, o)
-		}
-	}
-	return objects, warnings, nil
+	skipped := func(o manifests.Object) bool { return h.SkipHooks && o.GetAnnotations()["helm.sh/hook"] != "" }
+	return slices.DeleteFunc(out.Objects, skipped), out.Warnings, err
 }
 
 // inflate renders a chart for the kustomization of a state path, like kustomize build

@@ -74,13 +74,18 @@ func (r *argoRenderer) here() argocd.Tree {
 // fetch reads another repository and resolves the revision there.
 func (r *argoRenderer) fetch(ctx context.Context, repoURL, revision string, tags source.Tags) (argocd.Tree, error) {
 	snap, err := r.options.Git.Fetch(ctx, flux.GitRequest{URL: repoURL, Revision: revision, Tags: tags, Credentials: r.trust.gitCredentials(repoURL, r.credentialFor(repoURL))})
-	if skipped := (*skippedError)(nil); errors.As(err, &skipped) {
-		return argocd.Tree{}, fmt.Errorf("%w: %s %w", argocd.ErrUnavailable, flux.Redacted(repoURL), skipped.Err)
-	}
 	if err != nil {
-		return argocd.Tree{}, fmt.Errorf("%s at %q cannot be fetched: %w", flux.Redacted(repoURL), shortened(revision), err)
+		return argocd.Tree{}, unfetchedTree(repoURL, revision, err)
 	}
 	return argocd.Tree{FS: snap.FS, URL: flux.Redacted(repoURL), Commit: snap.Commit}, nil
+}
+
+// unfetchedTree converts the error of a fetch for package argocd.
+func unfetchedTree(url, revision string, err error) error {
+	if skipped := (*skippedError)(nil); errors.As(err, &skipped) {
+		return fmt.Errorf("%w: %s %w", argocd.ErrUnavailable, flux.Redacted(url), skipped.Err)
+	}
+	return fmt.Errorf("%s at %q cannot be fetched: %w", flux.Redacted(url), shortened(revision), err)
 }
 
 // target converts a tree for package render.

@@ -45,10 +45,7 @@ func (r *argoRenderer) otherRevision(ctx context.Context, q argocd.TreeRequest) 
 			r.warn(r.revisionWarning(q.Revision))
 			return r.here(), nil
 		}
-		if skipped := (*skippedError)(nil); errors.As(err, &skipped) {
-			return argocd.Tree{}, fmt.Errorf("%w: %s %w", argocd.ErrUnavailable, flux.Redacted(request.URL), skipped.Err)
-		}
-		return argocd.Tree{}, fmt.Errorf("%s at %q cannot be fetched: %w", flux.Redacted(request.URL), shortened(q.Revision), err)
+		return argocd.Tree{}, unfetchedTree(request.URL, q.Revision, err)
 	}
 	r.warn(r.revisionWarning(q.Revision))
 	return r.here(), nil
