@@ -84,6 +84,7 @@ compat: ## Compare with the code of Flux and Argo CD: the cases, RANDOM_CASES=10
 
 bench: build assets ## Print apply, overhead and memory figures, one "name value unit" a line
 	@$(GO) -C e2e/bench run .
+	@$(GO) run ./e2e/compat/cmd -speed $(REFLOAT)
 
 lint: ## Run golangci-lint with the checks of go vet and the architecture rules
 	$(GO) build -C hack/lint -o ../../$(BIN)/golangci-lint github.com/golangci/golangci-lint/v2/cmd/golangci-lint

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"io"
 	"maps"
 	"math/rand/v2"
 	"os"
@@ -21,21 +22,22 @@ import (
 const mostKept = 5
 
 type options struct {
-	tool, cases, kind string
-	repository        compat.Input
-	random, seed      uint64
+	tool, cases, kind, speed string
+	repository               compat.Input
+	random, seed             uint64
 }
 
 // comparison counts the results of all tools.
 type comparison struct {
 	options
 	compat.Tool
+	out                          io.Writer
 	ask                          func(compat.Input) (compat.Answer, error)
 	compared, differ, deliberate int
 }
 
 func main() {
-	c := &comparison{}
+	c := &comparison{out: os.Stdout}
 	flag.StringVar(&c.tool, "tool", "", "flux or argocd (default: both)")
 	flag.StringVar(&c.cases, "cases", "", "directory with more cases")
 	flag.StringVar(&c.repository.Dir, "repo", "", "directory of a repository to compare instead of the cases")
@@ -45,6 +47,7 @@ func main() {
 	flag.Uint64Var(&c.random, "random", 0, "number of random cases of each kind to compare instead")
 	flag.Uint64Var(&c.seed, "seed", 0, "number of the first random case")
 	flag.StringVar(&c.kind, "kind", "", "only this kind of random cases")
+	flag.StringVar(&c.speed, "speed", "", "program refloat, to compare its speed instead")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	err := c.run(ctx)
@@ -53,11 +56,13 @@ func main() {
 		fmt.Fprintln(os.Stderr, "compat:", err)
 		os.Exit(2)
 	}
-	fmt.Printf("%d compared, %d differ, %d deliberate\n", c.compared, c.differ, c.deliberate)
 	os.Exit(min(c.differ, 1))
 }
 
 func (c *comparison) run(ctx context.Context) (err error) {
+	if c.speed != "" {
+		return compat.Speed(ctx, c.out, c.speed)
+	}
 	compare := c.recordedCases
 	if c.random > 0 {
 		compare = c.randomCases
@@ -78,6 +83,7 @@ func (c *comparison) run(ctx context.Context) (err error) {
 	if c.compared == 0 {
 		return errors.New("nothing was compared; check the tool, the kind and the path")
 	}
+	fmt.Fprintf(c.out, "%d compared, %d differ, %d deliberate\n", c.compared, c.differ, c.deliberate)
 	return nil
 }
 
@@ -97,10 +103,10 @@ func (c *comparison) count(name string, differences []string) {
 	case len(differences) == 0:
 	case c.Deliberate[name] != "":
 		c.deliberate++
-		fmt.Printf("deliberate: %s/%s: %s\n", c.Name, name, c.Deliberate[name])
+		fmt.Fprintf(c.out, "deliberate: %s/%s: %s\n", c.Name, name, c.Deliberate[name])
 	default:
 		c.differ++
-		fmt.Printf("differs: %s/%s\n%s\n", c.Name, name, strings.Join(differences, "\n"))
+		fmt.Fprintf(c.out, "differs: %s/%s\n%s\n", c.Name, name, strings.Join(differences, "\n"))
 	}
 }
 
@@ -112,9 +118,9 @@ func (c *comparison) oneRepository(ctx context.Context) error {
 	}
 	differences := c.Compare(ctx, c.repository, theirs)
 	for _, each := range differences {
-		fmt.Println("differs:", each)
+		fmt.Fprintln(c.out, "differs:", each)
 	}
-	fmt.Printf("%s: %d objects; %d units fail, and %d cannot be rendered here\n", c.Name, len(theirs.Objects), len(theirs.Failed), len(theirs.Skipped))
+	fmt.Fprintf(c.out, "%s: %d objects; %d units fail, and %d cannot be rendered here\n", c.Name, len(theirs.Objects), len(theirs.Failed), len(theirs.Skipped))
 	c.compared, c.differ = c.compared+len(theirs.Objects), c.differ+len(differences)
 	return nil
 }
@@ -134,7 +140,7 @@ func (c *comparison) randomCases(ctx context.Context) error {
 			}
 			refused += min(failed, 1)
 		}
-		fmt.Printf("%s: %d random %s, of which it refuses %d\n", c.Name, n, kind, refused)
+		fmt.Fprintf(c.out, "%s: %d random %s, of which it refuses %d\n", c.Name, n, kind, refused)
 	}
 	return nil
 }
