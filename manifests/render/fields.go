@@ -242,7 +242,7 @@ func remoteInside(file string, d document, n *yaml.Node, key string) error {
 	switch n.Kind {
 	case yaml.MappingNode:
 		for i := 0; i+1 < len(n.Content); i += 2 {
-			if err := remoteInside(file, d, resolved(n.Content[i+1]), n.Content[i].Value); err != nil {
+			if err := remoteInside(file, d, resolved(n.Content[i+1]), resolved(n.Content[i]).Value); err != nil {
 				return err
 			}
 		}

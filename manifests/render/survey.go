@@ -122,6 +122,7 @@ func (s *survey) directory(ctx context.Context, dir string, from place, forConfi
 		defer func(above string) { s.namespacedBy = above }(s.namespacedBy)
 		s.namespacedBy = file
 	}
+	s.plainlyWritten(k)
 	s.earlyNamespace(k)
 	s.ksops(k, dir)
 	for i := 0; i+1 < len(k.root.Content); i += 2 {

@@ -1,0 +1,50 @@
+package render
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+)
+
+// surveyed are the keys of a kustomization that lead to files or programs.
+var surveyed = strings.Fields(`resources bases components generators transformers validators crds configurations patchesStrategicMerge
+	patches patchesJson6902 replacements openapi configMapGenerator secretGenerator helmCharts helmChartInflationGenerator path files envs env`)
+
+// plainlyWritten makes sure that the survey sees each file that kustomize reads. The survey needs
+// the fields under their exact names.
+func (s *survey) plainlyWritten(k *kustomization) {
+	if name := unseenKey(k.root); name != "" {
+		s.fault(k.at(k.root, name), "must be written under exactly this name, without an anchor")
+	}
+	for _, name := range []string{"patches", "patchesJson6902", "replacements", "openapi", "configMapGenerator", "secretGenerator"} {
+		value := field(k.root, name)
+		if value == nil {
+			continue
+		}
+		for _, entry := range append([]*yaml.Node{value}, value.Content...) {
+			if unseenKey(resolved(entry)) == "" {
+				continue
+			}
+			if err := remoteInside(k.file, k.doc, resolved(entry), ""); err != nil {
+				s.faults = append(s.faults, err)
+			}
+		}
+	}
+}
+
+// unseenKey returns a surveyed key that a mapping has, but that field does not find; "" if there is none.
+func unseenKey(n *yaml.Node) string {
+	var decoded map[string]yaml.Node
+	if n.Kind == yaml.MappingNode {
+		_ = n.Decode(&decoded) // kustomize reports invalid mappings
+	}
+	for _, key := range slices.Sorted(maps.Keys(decoded)) {
+		at := slices.IndexFunc(surveyed, func(name string) bool { return strings.EqualFold(name, key) })
+		if at >= 0 && (surveyed[at] != key || field(n, key) == nil) {
+			return surveyed[at]
+		}
+	}
+	return ""
+}

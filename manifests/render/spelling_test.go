@@ -1,0 +1,22 @@
+package render
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"github.com/refloat-dev/refloat/manifests/source"
+)
+
+func TestFieldsWithFilesNeedTheirExactNames(t *testing.T) {
+	for text, want := range map[string]string{
+		"Resources: [a.yaml]": "exactly this name",
+		"configMapGenerator: [&a {name: a, files: [a.yaml]}, {<<: *a, name: b}]": "<nil>",
+	} {
+		files := fstest.MapFS{"kustomization.yaml": {Data: []byte(text)}, "a.yaml": {Data: []byte("{apiVersion: v1, kind: Namespace, metadata: {name: a}}")}}
+		if _, err := Render(t.Context(), &source.Snapshot{FS: files}, nil, Options{}); !strings.Contains(fmt.Sprint(err), want) {
+			t.Errorf("%s: %v, want %q", text, err, want)
+		}
+	}
+}
