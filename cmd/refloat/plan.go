@@ -36,6 +36,8 @@ type planOptions struct {
 	drill     bool
 	state     stateFlags
 	kinds     []v1alpha1.KnownKind
+	// unapplied is true for render.
+	unapplied bool
 	// plan is nil with --git.
 	plan *v1alpha1.RecoveryPlan
 	// mirrors and secrets are those of the plan.

@@ -19,7 +19,7 @@ import (
 )
 
 func newRenderCommand(t terminal, a *access) *cobra.Command {
-	o, showSecrets := &planOptions{}, false
+	o, showSecrets := &planOptions{unapplied: true}, false
 	cmd := &cobra.Command{
 		Use:   "render PLAN | -f FILE | --git URL_OR_DIR --path PATH",
 		Short: "Print the objects that a run would apply",
@@ -70,13 +70,10 @@ func (o *planOptions) render(ctx context.Context, t terminal, snapshot *source.S
 		return nil, err
 	}
 	options.Helm.KubeVersion = cmp.Or(o.state.version, capi.KubernetesVersion(cluster), options.Helm.KubeVersion)
-	options.PathNamespaces = o.state.namespaces(paths)
+	options.PathNamespaces, options.Unapplied = o.state.namespaces(paths), o.unapplied
 	rendered, err := gitops.Expand(ctx, snapshot, paths, options)
 	if err != nil {
 		return nil, badInput(withFlag(err))
-	}
-	if len(rendered.Objects) == 0 {
-		return nil, usageError("no Kubernetes objects found in %s", strings.Join(paths, ", "))
 	}
 	changes, err := o.drilled(rendered, cluster, options)
 	if err != nil {

@@ -58,7 +58,10 @@ type Options struct {
 	// It is for callers that check what is written, not what is applied. Invalid definitions are
 	// reported in Faults.
 	Everything bool
-	Bounds     Bounds
+	// Unapplied is for callers that print the objects. It is only a warning then if there are none, or
+	// if an API server would refuse one.
+	Unapplied bool
+	Bounds    Bounds
 }
 
 // ArgoOptions describe the Argo CD that reads the Applications.
@@ -171,32 +174,13 @@ func Expand(ctx context.Context, snap *source.Snapshot, paths []string, o Option
 	}
 	opened := &redact.Texts{}
 	o.Decrypt, o.Decryption = noting{o.Decrypt, opened}, notingFlux{o.Decryption, opened}
-	first := o.Options
 	charts := NewCharts(o.Helm)
 	charts.partial, charts.known = o.Partial, o.KnownKinds
 	if o.Charts == nil {
 		o.Charts = charts
 	}
-	var elsewhere *remotes
-	if o.Remotes != nil && !o.Helm.Offline {
-		elsewhere = newRemotes(*o.Remotes, o)
-		if o.Git == nil {
-			o.Git = elsewhere
-		}
-		if o.OCI == nil {
-			o.OCI = elsewhere
-		}
-	}
-	if o.Git != nil {
-		o.Clone = func(ctx context.Context, repository, revision string) (fs.FS, error) {
-			snap, err := o.Git.Fetch(ctx, flux.GitRequest{URL: repository, Revision: revision})
-			if err != nil {
-				return nil, err
-			}
-			return snap.FS, nil
-		}
-		first.Clone = o.Clone
-	}
+	elsewhere := o.connect()
+	first := o.Options
 	first.GeneratedNames = true // hooks get a name later; other objects without a name are rejected
 	d := newDriver(snap, o, charts)
 	first.Inflate = d.inflate
@@ -225,6 +209,30 @@ func Expand(ctx context.Context, snap *source.Snapshot, paths []string, o Option
 		result.Sources = elsewhere.Taken()
 	}
 	return result, nil
+}
+
+// connect sets how other repositories and artifacts are fetched. It returns nil if they are not.
+func (o *Options) connect() *remotes {
+	var elsewhere *remotes
+	if o.Remotes != nil && !o.Helm.Offline {
+		elsewhere = newRemotes(*o.Remotes, *o)
+		if o.Git == nil {
+			o.Git = elsewhere
+		}
+		if o.OCI == nil {
+			o.OCI = elsewhere
+		}
+	}
+	if o.Git != nil {
+		o.Clone = func(ctx context.Context, repository, revision string) (fs.FS, error) {
+			snap, err := o.Git.Fetch(ctx, flux.GitRequest{URL: repository, Revision: revision})
+			if err != nil {
+				return nil, err
+			}
+			return snap.FS, nil
+		}
+	}
+	return elsewhere
 }
 
 // withSOPS implements the decryption of Flux.

@@ -42,7 +42,7 @@ func (d *driver) result(rendered *render.Result, charts []ChartPin) (*Result, er
 		}
 		objects = d.applicable(objects)
 	}
-	if err := d.tolerated(append(invalidRules(objects), validity.Check(manifests.Optional(objects, d.options.Optional), d.options.Helm.KubeVersion)...)); err != nil {
+	if err := d.valid(objects); err != nil {
 		return nil, err
 	}
 	r := &Result{Objects: objects, Skipped: skipped, Digest: rendered.Digest, Charts: charts, Faults: d.faults}
@@ -53,7 +53,7 @@ func (d *driver) result(rendered *render.Result, charts []ChartPin) (*Result, er
 	}
 	d.heed()
 	r.Follows = append(r.Follows, d.followedFlux()...)
-	if len(r.Objects) == 0 {
+	if len(r.Objects) == 0 && !d.options.Unapplied {
 		return nil, d.nothing(skipped)
 	}
 	special := func(o manifests.Object) bool { return o.Rules != nil }
@@ -64,6 +64,18 @@ func (d *driver) result(rendered *render.Result, charts []ChartPin) (*Result, er
 	}
 	r.Warnings = slices.Sorted(maps.Keys(d.warnings))
 	return r, nil
+}
+
+// valid returns an error for invalid rules, and for objects that an API server would refuse.
+func (d *driver) valid(objects []manifests.Object) error {
+	faults := append(invalidRules(objects), validity.Check(manifests.Optional(objects, d.options.Optional), d.options.Helm.KubeVersion)...)
+	if !d.options.Unapplied {
+		return d.tolerated(faults)
+	}
+	for _, fault := range faults {
+		d.warn("a run would fail: " + fault.Error())
+	}
+	return nil
 }
 
 // heed collects the warnings of all definitions and tools.
