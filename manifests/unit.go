@@ -24,10 +24,12 @@ type Unit struct {
 	// Input is a Secret or ConfigMap that the unit needs for its rendering, and that exists only when
 	// the cluster runs.
 	Input ID `json:"input,omitzero"`
+	// Outline has the objects of such a unit, as far as they are known without the Input.
+	Outline []ID `json:"outline,omitempty"`
 }
 
-// Delegated reports whether Flux renders and applies the unit, because of its Input. It has no objects,
-// and is ready when its definition is.
+// Delegated reports whether Flux renders and applies the unit, because of its Input. Refloat creates only
+// its namespaces. It is ready when its definition is.
 func (u Unit) Delegated() bool { return u.Input != ID{} }
 
 // Dependency is a dependency on another unit.

@@ -116,7 +116,7 @@ func (a fluxAnswer) answer() Answer {
 }
 
 // renderLikeFlux renders like "refloat plan --offline" for a cluster that has Flux. Only if both
-// Refloat and Flux fail does it go on like "refloat lint", to compare the other units.
+// Refloat and Flux fail does it continue like "refloat lint", to compare the other units.
 func renderLikeFlux(ctx context.Context, in Input, theirs Answer) (Answer, error) {
 	ours := Answer{Objects: map[string]any{}, Failed: map[string]string{}}
 	snapshot := &source.Snapshot{FS: os.DirFS(in.Dir), URL: in.Dir, Origin: in.URL, Ref: "commit", Commit: strings.Repeat("c", 40)}

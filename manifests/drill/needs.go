@@ -92,7 +92,7 @@ func (q *quarantine) withoutFlux(units []manifests.Unit) {
 	for i, o := range q.objects {
 		gk := o.ID().GroupKind()
 		_, defined := q.defined[gk]
-		if by, _ := all.Installer(gk.Group); untested[by] && !defined && builtin.Lookup(gk) == nil && q.mine(i) {
+		if by, _ := all.Installer(gk.Group); (untested[by] || by.Kind == "FluxInstance" && untested[o.ID()]) && !defined && builtin.Lookup(gk) == nil && q.mine(i) {
 			q.omit(i, "GitOps", by.String()+" installs its CRD and is suspended")
 		}
 	}

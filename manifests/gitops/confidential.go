@@ -88,3 +88,11 @@ func private(opened *redact.Texts, bootstrap, objects []manifests.Object) *redac
 	}
 	return all
 }
+
+// hide removes private values from the messages. Variables can put them into any field that one quotes.
+func (r *Result) hide(private *redact.Texts) {
+	r.Private = private
+	for i := range r.Warnings {
+		r.Warnings[i] = private.Scrub(r.Warnings[i])
+	}
+}

@@ -130,6 +130,11 @@ func (d *driver) handedOver(rendered *render.Result) error {
 	for _, o := range d.given {
 		given[o.Unstructured] = true
 	}
+	for _, o := range rendered.Objects {
+		if !given[o.Unstructured] && path.Ext(o.Origin.File) == ".json" {
+			d.warn(o.Origin.File + " is not applied, because Flux reads JSON files only if a kustomization lists them")
+		}
+	}
 	rendered.Objects = slices.DeleteFunc(rendered.Objects, func(o manifests.Object) bool { return !given[o.Unstructured] })
 	for _, err := range d.unreadable {
 		return err // the same for all paths

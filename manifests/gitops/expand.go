@@ -197,12 +197,14 @@ func Expand(ctx context.Context, snap *source.Snapshot, paths []string, o Option
 	if elsewhere != nil {
 		d.warn(elsewhere.Warnings()...)
 	}
+	d.delegate(ctx)
+	hidden := private(opened, d.given[:len(o.BootstrapSecrets)], d.state.List(schema.GroupKind{Kind: "Secret"}))
 	result, err := d.result(rendered, charts.Taken())
 	if err != nil {
-		return nil, err
+		return nil, hidden.ScrubError(err)
 	}
 	result.Frozen, result.Confidential = charts.Frozen(), opened
-	result.Private = private(opened, d.given[:len(o.BootstrapSecrets)], result.Objects)
+	result.hide(hidden)
 	d.argo.report(result)
 	noteSecrets(opened, result.Objects, d.given)
 	if elsewhere != nil {

@@ -159,7 +159,7 @@ func (d *driver) merged(static []manifests.Object, units []*planned) ([]manifest
 
 func (p *planned) implied() []manifests.Object {
 	if p.declared == nil {
-		return nil
+		return namespacesOf(p.Unit)
 	}
 	return p.declared.Implied
 }
@@ -212,7 +212,7 @@ func equal(a, b claim) (bool, error) {
 }
 
 func (c claim) ownership() []string {
-	if c.unit == nil {
+	if c.unit == nil || c.unit.declared == nil {
 		return nil
 	}
 	return slices.Clone(c.unit.declared.Ownership)
@@ -241,7 +241,7 @@ func (d *driver) applicable(objects []manifests.Object) []manifests.Object {
 	kept := objects[:0:0]
 	for _, o := range objects {
 		gk := o.ID().GroupKind()
-		if t := d.owner(gk); t != nil && !d.known(gk) {
+		if t := d.owner(gk); t != nil && !d.known(gk) && !d.awaited(o.ID()) {
 			why := fmt.Sprintf("because the manifests do not install %[1]s; the workloads are applied, but the new cluster will not sync from Git until you add %[1]s", t.name())
 			if t.name() == flux.Tool && d.known(schema.GroupKind{Group: "kustomize.toolkit.fluxcd.io", Kind: "Kustomization"}) {
 				why = "because the Flux in the manifests has no controller for this kind; add it (for images: flux bootstrap --components-extra=image-reflector-controller,image-automation-controller)"

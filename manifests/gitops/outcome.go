@@ -14,7 +14,6 @@ import (
 
 // outcome returns the definitions that were not expanded, or an error.
 func (d *driver) outcome() ([]Skipped, error) {
-	d.delegate()
 	var skipped []Skipped
 	var faults []error
 	for _, id := range slices.SortedFunc(maps.Keys(d.attempt), manifests.ID.Compare) {

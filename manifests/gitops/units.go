@@ -107,7 +107,7 @@ func (d *driver) resolve(all []*planned, byName map[string]*planned) error {
 				kept = append(kept, dep)
 			case skipped[dep.Unit]:
 				d.warn(fmt.Sprintf("%s: %s: %s names %s, which is skipped: Refloat does not wait for it", p.Origin, p.Name, dep.Reason, dep.Unit))
-			case d.mayDeclare():
+			case d.mayDeclare(dep.Unit):
 				d.warn(fmt.Sprintf("%s: %s: %s names %s, which may be in a unit that is left to Flux: Refloat does not wait for it", p.Origin, p.Name, dep.Reason, dep.Unit))
 			default:
 				faults = append(faults, fmt.Errorf("%s: %s: %s names %s, which is not in the repository", p.Origin, p.Name, dep.Reason, dep.Unit))

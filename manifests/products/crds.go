@@ -1,6 +1,7 @@
 package products
 
 import (
+	"cmp"
 	"path"
 	"slices"
 	"strings"
@@ -46,12 +47,27 @@ func (x *Index) addInstaller(id manifests.ID, u *unstructured.Unstructured, dele
 		name, _, _ := strings.Cut(path.Base(text(spec, field)), ":")
 		x.installers = append(x.installers, installer{id: id, name: name})
 	}
-	if delegated {
-		x.installers = append(x.installers, installer{id: id, name: id.Name + "-" + path.Base(text(spec, "chart.spec.chart"))})
+	if delegated && id.Kind == "HelmRelease" {
+		x.installers = append(x.installers, installer{id: id, name: path.Base(cmp.Or(text(spec, "chart.spec.chart"), text(spec, "chartRef.name")))})
+	}
+	if id.GroupKind().String() == "FluxInstance.fluxcd.controlplane.io" {
+		x.installers = append(x.installers, installer{id: id, groups: []string{"kustomize.toolkit.fluxcd.io", "helm.toolkit.fluxcd.io"}})
 	}
 	for image, groups := range selfInstalling {
 		if id.Kind == "Deployment" && runs(u, image) {
 			x.installers = append(x.installers, installer{id: id, groups: groups})
+		}
+	}
+}
+
+// addOutline adds the CRDs and the releases in a Kustomization that is left to Flux.
+func (x *Index) addOutline(u manifests.Unit) {
+	for _, id := range u.Outline {
+		switch _, group, _ := strings.Cut(id.Name, "."); id.Kind {
+		case "CustomResourceDefinition":
+			x.installers = append(x.installers, installer{id: u.Definition, groups: []string{group}})
+		case "HelmRelease":
+			x.installers = append(x.installers, installer{id: u.Definition, name: id.Name})
 		}
 	}
 }

@@ -26,6 +26,7 @@ func Of(objects []manifests.Object, units []manifests.Unit) *Index {
 	x := &Index{makers: map[manifests.ID]manifests.ID{}, derivers: map[string][]manifests.ID{}}
 	delegated := map[manifests.ID]bool{}
 	for _, u := range units {
+		x.addOutline(u)
 		delegated[u.Definition] = u.Delegated()
 	}
 	for _, o := range objects {
@@ -89,6 +90,13 @@ var secretNames = map[string][]string{
 	"SecretImport.secretgen.carvel.dev":         nil,
 }
 
+// secretSuffixes has what operators append to the name of an object for its Secrets.
+var secretSuffixes = map[string][]string{
+	"Cluster.postgresql.cnpg.io":                 {"-app", "-superuser", "-ca"},
+	"RabbitmqCluster.rabbitmq.com":               {"-default-user"},
+	"Elasticsearch.elasticsearch.k8s.elastic.co": {"-es-elastic-user"},
+}
+
 // derivers contains API groups whose operators create Secrets with names derived from their
 // objects.
 var derivers = []string{
@@ -122,6 +130,9 @@ func madeBy(id manifests.ID, u *unstructured.Unstructured) (made []manifests.ID)
 			names = texts(spec, fields[at])
 		}
 		add("Secret", id.Namespace, names...)
+	}
+	for _, suffix := range secretSuffixes[kind] {
+		add("Secret", id.Namespace, id.Name+suffix)
 	}
 	switch kind {
 	case "Bundle.trust.cert-manager.io", "ObjectBucketClaim.objectbucket.io":

@@ -1,8 +1,12 @@
 package redact
 
 import (
+	"cmp"
 	"encoding/base64"
+	"errors"
+	"maps"
 	"slices"
+	"strings"
 )
 
 // masked is not valid base64, so an API server refuses a masked Secret.
@@ -25,7 +29,7 @@ func (t *Texts) Mask(object map[string]any) map[string]any {
 		case name != "" && slices.Contains([]string{"apiVersion", "kind", "name", "namespace"}, field) && !t.Quoted(name):
 			out[field] = value // a common word that is also in a Secret
 		default:
-			out[field] = t.mask(value)
+			out[t.Scrub(field)] = t.mask(value)
 		}
 	}
 	return out
@@ -42,7 +46,7 @@ func (t *Texts) mask(value any) any {
 		}
 		return out
 	case string:
-		if plain, err := base64.StdEncoding.DecodeString(v); err == nil && t.Within(string(plain)) {
+		if plain, err := base64.StdEncoding.DecodeString(v); err == nil && t.Within(string(plain)) || t.hasWord(v) {
 			return masked
 		}
 	}
@@ -50,4 +54,41 @@ func (t *Texts) mask(value any) any {
 		return masked
 	}
 	return value
+}
+
+// hasWord reports whether a value contains one of the texts that could also occur by chance.
+func (t *Texts) hasWord(value string) bool {
+	if t == nil {
+		return false
+	}
+	t.mu.RLock()
+	defer t.mu.RUnlock()
+	for text := range t.plain {
+		if strings.Contains(value, text) {
+			return true
+		}
+	}
+	return false
+}
+
+// Scrub masks the texts that Quoted finds in a message.
+func (t *Texts) Scrub(message string) string {
+	if !t.Quoted(message) {
+		return message
+	}
+	t.mu.RLock()
+	defer t.mu.RUnlock()
+	longestFirst := func(a, b string) int { return cmp.Or(len(b)-len(a), cmp.Compare(a, b)) }
+	for _, text := range slices.SortedFunc(maps.Keys(t.telling), longestFirst) {
+		message = strings.ReplaceAll(message, text, masked)
+	}
+	return message
+}
+
+// ScrubError returns an error whose message is scrubbed. It has no cause if that changes the message.
+func (t *Texts) ScrubError(err error) error {
+	if !t.Quoted(err.Error()) {
+		return err
+	}
+	return errors.New(t.Scrub(err.Error()))
 }

@@ -117,7 +117,8 @@ func (b *builder) handedLast() {
 	if len(b.whole) == 0 {
 		return
 	}
-	out := adjacency(b.nodes(), b.strong)
+	links := b.with(b.strong, handover)
+	out := adjacency(b.nodes(), links)
 	behind := make([]bool, b.nodes())
 	queue := slices.Clone(b.whole)
 	for len(queue) > 0 {
@@ -128,7 +129,7 @@ func (b *builder) handedLast() {
 		}
 		behind[n] = true
 		for _, k := range out[n] {
-			queue = append(queue, b.strong[k].to)
+			queue = append(queue, links[k].to)
 		}
 	}
 	var rest []int

@@ -37,8 +37,12 @@ func (b *builder) findDeadlocks(all []workload) {
 			continue
 		}
 		it := b.items[w.index]
-		check := func(needs manifests.ID, by int) {
-			if by < 0 || b.declaredBetween(w.index, by) == "" || !b.awaits(by, w.index, out) {
+		inTime := func(by int) bool {
+			return by >= 0 && (b.declaredBetween(w.index, by) == "" || !b.awaits(by, w.index, out))
+		}
+		check := func(needs manifests.ID, providers ...int) {
+			by := slices.Max(providers)
+			if by < 0 || slices.ContainsFunc(providers, inTime) {
 				return
 			}
 			d := Deadlock{it.id, needs, fmt.Sprintf("%s can never become ready: it needs %s, but %s", it.where(), b.name(by), b.declaredBetween(w.index, by))}
@@ -48,7 +52,7 @@ func (b *builder) findDeadlocks(all []workload) {
 		}
 		for _, r := range workloads.References(w.spec) {
 			if id := (manifests.ID{Group: r.Kind.Group, Kind: r.Kind.Kind, Namespace: r.Namespace(it.id.Namespace), Name: r.Name}); required(r) {
-				check(id, b.provider(id))
+				check(id, b.at(id, true), b.at(b.products.Maker(id)))
 			}
 		}
 		if pool := b.nodePoolOf(w); pool >= 0 {
@@ -59,14 +63,6 @@ func (b *builder) findDeadlocks(all []workload) {
 
 func required(r workloads.Reference) bool {
 	return !r.Optional && r.Use != workloads.ImagePull && (r.Use != workloads.Account || r.Name != "default")
-}
-
-// provider returns the object, or else its maker, or else -1.
-func (s *set) provider(id manifests.ID) int {
-	if i, ok := s.byID[id]; ok {
-		return i
-	}
-	return s.at(s.products.Maker(id))
 }
 
 // startsPods reports whether the readiness of a workload certainly depends on a running pod.

@@ -1,6 +1,7 @@
 package order
 
 import (
+	"fmt"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -24,11 +25,16 @@ func (b *builder) delegated(u manifests.Unit, start int) int {
 	if !applied {
 		return done
 	}
-	b.prefer(definition, b.at(b.products.LikelyMaker(u.Input)), Ready, reference, "creates "+u.Input.String())
-	for _, d := range u.After { // Flux waits for their definitions, not for their objects
-		b.prefer(definition, b.at(b.units.list[b.units.index[d.Unit]].Definition, true), Applied, handover, d.Reason)
+	maker := b.at(b.products.Maker(u.Input))
+	if maker >= 0 && b.units.after(b.unit[maker], u.Name) {
+		b.deadlocks = append(b.deadlocks, Deadlock{u.Definition, u.Input,
+			fmt.Sprintf("%s can never become ready: it needs %s, but %s waits for it", b.name(definition), b.name(maker), b.unit[maker])})
 	}
-	b.soft = append(b.soft, link{from: definition, to: done, gate: Ready, kind: Declared, reason: "left to Flux", strength: reference})
+	b.prefer(definition, maker, Ready, reference, "creates "+u.Input.String())
+	for _, on := range sortedKeys(b.units.closure(b.units.index[u.Name])) { // Flux waits for their definitions, not for their objects
+		b.prefer(definition, b.at(b.units.list[on].Definition, true), Applied, handover, "spec.dependsOn")
+	}
+	b.soft = append(b.soft, link{from: definition, to: done, gate: Ready, kind: Declared, reason: "left to Flux", strength: handover})
 	return done
 }
 

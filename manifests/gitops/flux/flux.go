@@ -154,6 +154,8 @@ type Expander struct {
 	Behavior    Behavior
 
 	trees map[string]*sourceTree
+	// outline collects the IDs for Outline.
+	outline *[]manifests.ID
 }
 
 // Behavior lists how older releases and feature gates differ from the newest Flux. Package releases

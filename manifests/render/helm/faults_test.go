@@ -261,7 +261,7 @@ func TestRecursionEndsSoon(t *testing.T) {
 			}
 			contains(t, err.Error(), test.want)
 			t.Logf("%v, %d MiB: %v", took, most>>20, err)
-			if most > 200<<20 {
+			if took > time.Minute || most > 200<<20 {
 				t.Errorf("it took %v and %d MiB", took, most>>20)
 			}
 		})
