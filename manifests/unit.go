@@ -59,6 +59,8 @@ type Rules struct {
 	// previous phase is healthy. The same applies to the waves of a phase.
 	Phase Phase `json:"phase,omitempty"`
 	Wave  int   `json:"wave,omitempty"`
+	// NotAwaited objects need not be healthy before the next phase or wave starts.
+	NotAwaited bool `json:"notAwaited,omitempty"`
 	// Hook is set for objects that run once and can be deleted afterwards.
 	Hook *Hook `json:"hook,omitempty"`
 	// Write defines how the object is written.

@@ -141,7 +141,7 @@ var blocking = map[schema.GroupKind]bool{
 }
 
 func (c *checker) contradiction(it, needed *item, severity Severity, how string) {
-	if needed == nil || needed == it || needed.Origin.Unit != it.Origin.Unit {
+	if needed == nil || needed == it || needed.Origin.Unit != it.Origin.Unit || it.Rules != nil && it.Rules.NotAwaited {
 		return
 	}
 	first, ok := placed(it)

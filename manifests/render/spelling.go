@@ -15,8 +15,14 @@ var surveyed = strings.Fields(`resources bases components generators transformer
 // plainlyWritten makes sure that the survey sees each file that kustomize reads. The survey needs
 // the fields under their exact names.
 func (s *survey) plainlyWritten(k *kustomization) {
+	for i := 0; i < len(k.root.Content); i += 2 {
+		key := k.root.Content[i]
+		if name := exactName(key.Value); name != "" && key.Kind == yaml.ScalarNode && field(k.root, name) == nil {
+			key.Value, k.changed = name, true
+		}
+	}
 	if name := unseenKey(k.root); name != "" {
-		s.fault(k.at(k.root, name), "must be written under exactly this name, without an anchor")
+		s.fault(k.at(k.root, name), "must be written once, and not through an anchor")
 	}
 	for _, name := range []string{"patches", "patchesJson6902", "replacements", "openapi", "configMapGenerator", "secretGenerator"} {
 		value := field(k.root, name)
@@ -41,10 +47,16 @@ func unseenKey(n *yaml.Node) string {
 		_ = n.Decode(&decoded) // kustomize reports invalid mappings
 	}
 	for _, key := range slices.Sorted(maps.Keys(decoded)) {
-		at := slices.IndexFunc(surveyed, func(name string) bool { return strings.EqualFold(name, key) })
-		if at >= 0 && (surveyed[at] != key || field(n, key) == nil) {
-			return surveyed[at]
+		if name := exactName(key); name != "" && (name != key || field(n, key) == nil) {
+			return name
 		}
+	}
+	return ""
+}
+
+func exactName(key string) string {
+	if at := slices.IndexFunc(surveyed, func(name string) bool { return strings.EqualFold(name, key) }); at >= 0 {
+		return surveyed[at]
 	}
 	return ""
 }

@@ -9,9 +9,11 @@ import (
 	"github.com/refloat-dev/refloat/manifests/source"
 )
 
-func TestFieldsWithFilesNeedTheirExactNames(t *testing.T) {
+func TestFieldsWithFilesAreSurveyed(t *testing.T) {
 	for text, want := range map[string]string{
-		"Resources: [a.yaml]": "exactly this name",
+		"Resources: [a.yaml]":       "<nil>",
+		"Resources: [b.yaml]":       `resources refers to "b.yaml"`,
+		"<<: {resources: [a.yaml]}": "not through an anchor",
 		"configMapGenerator: [&a {name: a, files: [a.yaml]}, {<<: *a, name: b}]": "<nil>",
 	} {
 		files := fstest.MapFS{"kustomization.yaml": {Data: []byte(text)}, "a.yaml": {Data: []byte("{apiVersion: v1, kind: Namespace, metadata: {name: a}}")}}

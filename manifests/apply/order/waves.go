@@ -148,7 +148,11 @@ func (b *builder) chain(unit string, places map[place][]int) {
 			if b.ahead[i] {
 				reason = "needed first, regardless of its own wave"
 			}
-			b.need(done, i, Ready, Declared, reason)
+			gate := Ready
+			if rules := b.items[i].Rules; rules != nil && rules.NotAwaited {
+				gate = Applied
+			}
+			b.need(done, i, gate, Declared, reason)
 		}
 		for _, i := range places[next] {
 			b.need(i, done, Ready, Declared, next.String())

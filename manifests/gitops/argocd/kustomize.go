@@ -1,6 +1,7 @@
 package argocd
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -81,7 +82,9 @@ func (e *kustomizeEdit) run(file string) ([]byte, error) {
 	}
 	if yaml.UnmarshalStrict(data, new(any)) != nil {
 		e.changed = true
-		e.job.warn("%s has a key twice; the last one is used", file)
+		if !bytes.Contains(data, []byte("<<:")) { // the strict parser takes a merged key for a second one
+			e.job.warn("%s has a key twice; the last one is used", file)
+		}
 	}
 	e.set("namePrefix", e.options.NamePrefix)
 	e.set("nameSuffix", e.options.NameSuffix)

@@ -74,14 +74,23 @@ type installSpec struct {
 	DisableHooks            bool             `json:"disableHooks"`
 	DisableSchemaValidation bool             `json:"disableSchemaValidation"`
 
-	Strategy                 any `json:"strategy"`
-	SkipCRDs                 any `json:"skipCRDs"`
-	Remediation              any `json:"remediation"`
-	DisableTakeOwnership     any `json:"disableTakeOwnership"`
-	DisableWaitForJobs       any `json:"disableWaitForJobs"`
-	DisableOpenAPIValidation any `json:"disableOpenAPIValidation"`
-	Replace                  any `json:"replace"`
-	ServerSideApply          any `json:"serverSideApply"`
+	Strategy                 any  `json:"strategy"`
+	SkipCRDs                 any  `json:"skipCRDs"`
+	Remediation              any  `json:"remediation"`
+	DisableTakeOwnership     any  `json:"disableTakeOwnership"`
+	DisableWaitForJobs       bool `json:"disableWaitForJobs"`
+	DisableOpenAPIValidation any  `json:"disableOpenAPIValidation"`
+	Replace                  any  `json:"replace"`
+	ServerSideApply          any  `json:"serverSideApply"`
+}
+
+// skipsWait reports whether Helm continues while an object is not ready. Of the hooks, it waits only
+// for Jobs and Pods.
+func (s installSpec) skipsWait(id manifests.ID, hook bool) bool {
+	if hook {
+		return id.Group == "apps"
+	}
+	return s.DisableWait || s.DisableWaitForJobs && id.Kind == "Job"
 }
 
 func (e *Expander) helmRelease(ctx context.Context, r *reader) (*Expansion, error) {
@@ -215,7 +224,7 @@ func (r *reader) release(spec helmReleaseSpec, request ChartRequest, chart *Char
 		if all[i].Rules != nil {
 			rules = *all[i].Rules
 		}
-		rules.Manager = helmManager
+		rules.Manager, rules.NotAwaited = helmManager, spec.Install.skipsWait(all[i].ID(), rules.Hook != nil)
 		if rules.Timeout == 0 {
 			rules.Timeout = timeout
 		}
