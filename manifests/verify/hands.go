@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	utiljson "k8s.io/apimachinery/pkg/util/json"
 )
 
 // hands are the field managers of tools for manual changes. Applying the repository does not
@@ -37,12 +39,34 @@ func setByHand(desired, live map[string]any, record []metav1.ManagedFieldsEntry,
 		}
 		if fields, ok := fieldsOf(m); ok {
 			h := hand{manager: m, ignored: ignored, used: used}
-			h.walk(nil, fields, desired, live)
+			h.walk(nil, fields, desired, live, sentBy(m.Manager, live))
 			found = append(found, h.found...)
 		}
 	}
 	slices.SortFunc(found, func(a, b difference) int { return slices.Compare(a.path, b.path) })
 	return found[:min(len(found), most)]
+}
+
+// sentBy returns the object that a manager sent, or else the live one. A client-side apply also owns
+// the defaults that the API server added, but its annotation shows what the user wrote.
+func sentBy(manager string, live map[string]any) map[string]any {
+	if manager != "kubectl-client-side-apply" || live["kind"] == "Secret" { // stringData becomes data
+		return live
+	}
+	var sent map[string]any
+	text, _, _ := unstructured.NestedString(live, "metadata", "annotations", annotationsOfHands[0])
+	if utiljson.Unmarshal([]byte(text), &sent) != nil || sent["apiVersion"] == nil || sent["apiVersion"] != live["apiVersion"] {
+		return live
+	}
+	return sent
+}
+
+// stepInSent is step for the result of sentBy. A list entry that it cannot find counts as sent.
+func stepInSent(key string, sent, live any) (any, bool) {
+	if value, found := step(key, sent, true); found || strings.HasPrefix(key, "f:") {
+		return value, found
+	}
+	return live, true
 }
 
 // argoServer is the field manager for changes in the web UI and CLI of Argo CD.
@@ -83,15 +107,16 @@ type hand struct {
 	found   []difference
 }
 
-func (h *hand) walk(path []string, fields map[string]any, desired, live any) {
+func (h *hand) walk(path []string, fields map[string]any, desired, live, sent any) {
 	for key, below := range fields {
 		at := append(slices.Clone(path), placeOf(key, live))
 		if key == "." || slices.Contains(annotationsOfHands, at[len(at)-1]) || onlyName(key, below) {
 			continue
 		}
 		have, exists := step(key, live, true)
-		if !exists {
-			continue // a default key, or a field that was removed
+		written, wasSent := stepInSent(key, sent, have)
+		if !exists || !wasSent {
+			continue // a default, or a field that was removed
 		}
 		deeper, _ := below.(map[string]any)
 		want, rendered := step(key, desired, true)
@@ -108,7 +133,7 @@ func (h *hand) walk(path []string, fields map[string]any, desired, live any) {
 		case !rendered && have != nil:
 			h.found = append(h.found, h.difference(at, have))
 		case rendered && len(deeper) > 0:
-			h.walk(at, deeper, want, have)
+			h.walk(at, deeper, want, have, written)
 		}
 	}
 }
