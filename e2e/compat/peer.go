@@ -15,12 +15,12 @@ const Programs = "bin/peers"
 
 // build builds a package of a module below peers, with the Go version that the module asks for. It
 // returns the absolute path of the program.
-func build(ctx context.Context, module, pkg, name string, flags ...string) (string, error) {
+func build(ctx context.Context, module, pkg, name string) (string, error) {
 	program, err := filepath.Abs(filepath.Join(Programs, name))
 	if err != nil {
 		return "", err
 	}
-	cmd := exec.CommandContext(ctx, "go", append(append([]string{"build", "-o", program, "-ldflags=-s -w"}, flags...), pkg)...)
+	cmd := exec.CommandContext(ctx, "go", "build", "-o", program, "-ldflags=-s -w", pkg)
 	cmd.Dir, cmd.Env, cmd.Stderr = filepath.Join("e2e/compat/peers", module), append(os.Environ(), "GOTOOLCHAIN=auto"), os.Stderr
 	if err := cmd.Run(); err != nil {
 		return "", fmt.Errorf("build %s: %w", name, err)

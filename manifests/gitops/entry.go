@@ -97,7 +97,7 @@ func mentionsFlux(files fs.FS, name string) bool {
 	if err != nil {
 		return false
 	}
-	defer f.Close()
+	defer func() { _ = f.Close() }() // it is only read
 	start, err := io.ReadAll(io.LimitReader(f, 64<<10))
 	return err == nil && bytes.Contains(start, []byte("fluxcd"))
 }

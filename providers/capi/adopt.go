@@ -167,10 +167,7 @@ func (c *Clusters) unusedByOthers(ctx context.Context, adopted []Source, after *
 		}
 	}
 	return c.eachObject(ctx, after.inc.Namespace, func(u *unstructured.Unstructured) error {
-		at := slices.IndexFunc(adopted, func(src Source) bool { return refersTo(u, src.Object.GetKind(), src.Object.GetName()) })
-		if at >= 0 && u.GetKind() == resourceSetKind+"Binding" && adopted[at].Object.GetKind() != resourceSetKind {
-			return nil // it only records what was applied
-		}
+		at := slices.IndexFunc(adopted, func(src Source) bool { return uses(u, src.Object) })
 		if at < 0 || u.GetUID() == after.inc.UID || after.verdicts[u.GetUID()] {
 			return nil
 		}
@@ -181,6 +178,12 @@ func (c *Clusters) unusedByOthers(ctx context.Context, adopted []Source, after *
 		}
 		return inUse(adopted[at], after.inc.Name, describe(u)+" uses it")
 	})
+}
+
+// uses reports whether an object needs another one. A binding only records the resources that its sets applied.
+func uses(user, used *unstructured.Unstructured) bool {
+	records := user.GetKind() == resourceSetKind+"Binding" && used.GetKind() != resourceSetKind
+	return !records && refersTo(user, used.GetKind(), used.GetName())
 }
 
 // eachObject calls each for all Cluster API objects of a namespace.
