@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -84,7 +85,17 @@ func (d *difference) write(w io.Writer, format outputFormat) error {
 		fmt.Fprintf(&b, "+ %s (%s)\n", f.ID, f.Origin)
 	}
 	for _, f := range d.Changed {
-		fmt.Fprintf(&b, "~ %s (%s)\n    %s\n", f.ID, f.Origin, f.Explained())
+		fmt.Fprintf(&b, "~ %s (%s)\n", f.ID, f.Origin)
+		for _, c := range f.Changes {
+			if c.Live == "" && c.Rendered == "" { // confidential
+				fmt.Fprintf(&b, "    %s\n", c.Path)
+			} else {
+				fmt.Fprintf(&b, "    %s: %s -> %s\n", c.Path, cmp.Or(c.Live, "(none)"), cmp.Or(c.Rendered, "(none)"))
+			}
+		}
+		if len(f.Changes) == 0 {
+			fmt.Fprintf(&b, "    %s\n", f.Detail)
+		}
 	}
 	for _, f := range d.Removed {
 		fmt.Fprintf(&b, "- %s\n", f.ID)

@@ -52,7 +52,7 @@ func (v *verifier) comparison(ctx context.Context, i int, live *unstructured.Uns
 	if err != nil {
 		return c, v.unprunable(ctx, c, err)
 	}
-	c.added, c.whole = setByHand(want, have, live.GetManagedFields(), c.ignored, c.used, v.most()), v.Inventory != nil
+	c.added, c.whole = setByHand(want, have, live.GetManagedFields(), c.ignored, c.used, v.most()), v.most() > maxDifferences
 	if c.whole {
 		c.added = append(c.added, setInArgoCD(want, have, live.GetManagedFields(), c.ignored)...)
 	}
@@ -74,7 +74,7 @@ func (v *verifier) comparison(ctx context.Context, i int, live *unstructured.Uns
 
 // most returns the maximum number of differences to collect for one object.
 func (v *verifier) most() int {
-	if v.Inventory != nil {
+	if v.Inventory != nil || v.AllChanges {
 		return mostDifferences
 	}
 	return maxDifferences

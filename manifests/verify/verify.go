@@ -28,6 +28,8 @@ type Options struct {
 	// Thorough sends a dry run for every object, with a separate field manager, instead of
 	// relying on the local comparison.
 	Thorough bool
+	// AllChanges lists up to 200 fields of a changed object, not five.
+	AllChanges bool
 	// Concurrency is the number of dry runs in flight. 0 means 16.
 	Concurrency int
 	// Simulated is true if the cluster runs no containers.

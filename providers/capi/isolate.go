@@ -31,7 +31,7 @@ func RefuseOlder(cluster Observation, health Health) error {
 // empty or loopback, it is not checked), or a Secret that Cluster API would use as CA keys of the
 // cluster.
 func (m *Manifests) Isolated(endpoint string) error {
-	if err := m.exclusive(func(_, _ string) bool { return true }, "which is not in the cluster path, so a drill would delete the live one; add it there"); err != nil {
+	if err := m.exclusive(func(_, _ string) bool { return true }, "which is not in the cluster path, so a drill would delete the live one or never start; add it there"); err != nil {
 		return err
 	}
 	hosts := endpointsOf(m.live, m.Name)

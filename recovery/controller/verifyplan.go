@@ -94,7 +94,7 @@ func DiffPlan(ctx context.Context, c client.Client, e engine.Engine, plan *v1alp
 		return nil, nil, err
 	}
 	target := engine.Target{Config: config, Guard: func(context.Context) error { return nil }}
-	v, err := e.Verify(ctx, m.Rendered, target, engine.VerifySettings{Expected: expected}, func(engine.ApplyProgress) {})
+	v, err := e.Verify(ctx, m.Rendered, target, engine.VerifySettings{Expected: expected, AllChanges: true}, func(engine.ApplyProgress) {})
 	return m.Rendered, v, err
 }
 

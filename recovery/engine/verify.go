@@ -17,6 +17,8 @@ type VerifySettings struct {
 	// objects must stay healthy.
 	Thorough  bool
 	StableFor time.Duration
+	// AllChanges lists up to 200 fields of a changed object, not five.
+	AllChanges bool
 	// Expected objects are not extra.
 	Expected []manifests.ID
 	// Key signs the attestation; nil for no attestation. Unmatched also creates one for a cluster
@@ -43,7 +45,7 @@ func (e *engine) Verify(ctx context.Context, rendered *Rendered, target Target, 
 	started := e.Clock.Now()
 	r, err := verify.Verify(ctx, rendered.State, verify.Options{
 		Config: cmp.Or(target.Reads, target.Config), Ask: target.Config, Simulated: target.Simulated, Log: e.Log, Clock: e.Clock,
-		Thorough: settings.Thorough, StableFor: settings.StableFor, Expected: settings.Expected, Confidential: rendered.Confidential,
+		Thorough: settings.Thorough, AllChanges: settings.AllChanges, StableFor: settings.StableFor, Expected: settings.Expected, Confidential: rendered.Confidential,
 		Tell: func(w verify.Wait) { tell(ApplyProgress{Waiting: w.For, Since: w.Since, Until: w.Until}) },
 	})
 	if err != nil {
