@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/rogpeppe/go-internal/testscript"
@@ -25,6 +26,10 @@ func TestSources(t *testing.T) {
 	registry := charttest.New(t)
 	registry.Put(charttest.Artifact{Name: "team/app", Tag: "1.2.0", Layers: []charttest.Layer{{
 		MediaType: charttest.FluxLayer, Data: charttest.PackFiles(map[string]string{"deploy/cm.yaml": fmt.Sprintf(configMap, "app")})}}})
+	registry.Add(charttest.Pack(map[string]string{
+		"Chart.yaml":        "{apiVersion: v2, name: web, version: 2.0.0}",
+		"templates/cm.yaml": fmt.Sprintf(configMap, "web") + "data: {version: {{ .Chart.Version }}}\n",
+	}))
 
 	kustomization := func(name, kind string) string {
 		return "apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\nmetadata: {name: " + name + ", namespace: flux-system}\n" +
@@ -41,6 +46,9 @@ func TestSources(t *testing.T) {
 			object("OCIRepository", "app", "url: 'oci://registry.example.com/team/app', ref: {semver: 1.x}"),
 		"repo/clusters/dev/own.yaml":   fmt.Sprintf(configMap, "own") + "---\napiVersion: v1\nkind: Namespace\nmetadata: {name: x}\n",
 		"repo/clusters/wrong/all.yaml": lib("mein"),
+		"repo/clusters/chart/all.yaml": object("OCIRepository", "web", "url: 'oci://registry.example.com/charts/web', ref: {tag: 2.0.0}") +
+			"apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: {name: web, namespace: flux-system}\n" +
+			"spec: {interval: 1h, chartRef: {kind: OCIRepository, name: web}}\n",
 		"secrets.yaml": "apiVersion: v1\nkind: Secret\nmetadata: {name: lib, namespace: flux-system}\ndata:\n  username: " + encoded("reader") +
 			"\n  password: " + encoded("canary") + "\n  ca.crt: " + encoded(string(git.CA())) + "\n",
 	}
@@ -52,6 +60,7 @@ func TestSources(t *testing.T) {
 			env.Setenv("XDG_CACHE_HOME", env.WorkDir+"/cache")
 			env.Setenv("KUBECONFIG", env.WorkDir+"/no-such-kubeconfig")
 			env.Setenv("MIRROR", "oci://"+registry.Host())
+			env.Setenv("SHORT_DIGEST", strings.TrimPrefix(registry.ManifestDigest("web", "2.0.0"), "sha256:")[:12])
 			for name, text := range files {
 				full := filepath.Join(env.WorkDir, name)
 				if err := os.MkdirAll(filepath.Dir(full), 0o755); err != nil {
