@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -19,7 +20,8 @@ import (
 )
 
 func newRenderCommand(t terminal, a *access) *cobra.Command {
-	o, showSecrets := &planOptions{unapplied: true}, false
+	o := &planOptions{unapplied: true}
+	var showSecrets, generated bool
 	cmd := &cobra.Command{
 		Use:   "render PLAN | -f FILE | --git URL_OR_DIR --path PATH",
 		Short: "Print the objects that a run would apply",
@@ -36,13 +38,18 @@ List. Refloat masks the values of Secrets, and decrypted values wherever it reco
 			if err != nil {
 				return err
 			}
-			return writeManifests(t.Out, o.output, rendered.applied(showSecrets))
+			objects := slices.DeleteFunc(rendered.Objects, neverWritten)
+			if generated {
+				objects = rendered.Generated
+			}
+			return writeManifests(t.Out, o.output, rendered.printable(objects, showSecrets))
 		},
 	}
 	flags := cmd.Flags()
 	o.addFlags(flags)
 	flags.Lookup("output").Usage = "output format: yaml or json"
 	flags.BoolVar(&o.drill, "drill", false, "print the objects of a drill")
+	flags.BoolVar(&generated, "generated", false, "print the Applications that ApplicationSets generate instead")
 	flags.BoolVar(&showSecrets, "show-secrets", false, "do not mask values")
 	flags.SetNormalizeFunc(func(_ *pflag.FlagSet, name string) pflag.NormalizedName {
 		return pflag.NormalizedName(strings.Replace(name, "seed-file", "bootstrap-file", 1)) // its former name
@@ -83,19 +90,19 @@ func (o *planOptions) render(ctx context.Context, t terminal, snapshot *source.S
 	return &preview{Result: rendered, options: options, cluster: cluster, changes: changes}, nil
 }
 
-// applied returns the content of the objects that a run writes.
-func (p *preview) applied(showSecrets bool) []map[string]any {
-	objects := []map[string]any{}
-	for _, o := range p.Objects {
-		switch {
-		case o.Rules != nil && o.Rules.Write == manifests.WriteNever:
-		case showSecrets:
-			objects = append(objects, o.Object)
-		default:
-			objects = append(objects, p.Private.Mask(o.Object))
+func neverWritten(o manifests.Object) bool {
+	return o.Rules != nil && o.Rules.Write == manifests.WriteNever
+}
+
+// printable returns the content of objects.
+func (p *preview) printable(objects []manifests.Object, showSecrets bool) []map[string]any {
+	contents := make([]map[string]any, len(objects))
+	for i, o := range objects {
+		if contents[i] = o.Object; !showSecrets {
+			contents[i] = p.Private.Mask(o.Object)
 		}
 	}
-	return objects
+	return contents
 }
 
 func writeManifests(w io.Writer, format outputFormat, objects []map[string]any) error {
