@@ -215,14 +215,19 @@ func assertGone(t *testing.T, name string) {
 // workload returns a client configuration for a workload cluster.
 func workload(t *testing.T, name string) *rest.Config {
 	t.Helper()
+	config, err := clientcmd.RESTConfigFromKubeConfig(workloadKubeconfig(t, name))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return config
+}
+
+func workloadKubeconfig(t *testing.T, name string) []byte {
+	t.Helper()
 	kube := kubernetes.NewForConfigOrDie(box.management(t))
 	s, err := kube.CoreV1().Secrets("default").Get(context.Background(), name+"-kubeconfig", metav1.GetOptions{})
 	if err != nil {
 		t.Fatal(err)
 	}
-	config, err := clientcmd.RESTConfigFromKubeConfig(s.Data["value"])
-	if err != nil {
-		t.Fatal(err)
-	}
-	return config
+	return s.Data["value"]
 }

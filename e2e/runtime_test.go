@@ -1,12 +1,18 @@
 package e2e
 
 import (
+	"context"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/rogpeppe/go-internal/txtar"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/e2e/testenv/fluxpeer"
 )
 
 // runTimeRepository has the files of the script that tests the same cases without a cluster.
@@ -22,30 +28,16 @@ func runTimeRepository(t *testing.T) (*repository, map[string]string) {
 	return newRepository(t, files), files
 }
 
-// TestUnitThatIsLeftToFlux plays Flux by hand. It also shows refloat diff.
+// TestUnitThatIsLeftToFlux runs Flux's kustomize-controller on the new cluster. It also shows refloat diff.
 func TestUnitThatIsLeftToFlux(t *testing.T) {
+	flux, err := fluxpeer.Build(t.Context(), "testenv/fluxpeer/controller") // before other tests need the processors
+	if err != nil {
+		t.Fatal(err)
+	}
 	parallel(t)
 	const name = "delegated"
 	repo, files := runTimeRepository(t)
 	assertVerified(t, parseReport(t, box.must(t, "rebuild", "-f", repo.plan(t, name, "", "late/entry", "flux"), "--confirm", name, "-o", "json").stdout))
-
-	c, err := client.New(workload(t, name), client.Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	byFlux := sourcesOf(t, `{apiVersion: v1, kind: ConfigMap, metadata: {name: tunnel, namespace: default,
-  labels: {kustomize.toolkit.fluxcd.io/name: tunnel, kustomize.toolkit.fluxcd.io/namespace: default}}}`, "")[0].Object
-	if err := c.Create(t.Context(), byFlux); err != nil {
-		t.Fatal(err)
-	}
-	definition := sourcesOf(t, "{apiVersion: "+fluxAPI+", kind: Kustomization, metadata: {name: tunnel, namespace: default}}", "")[0].Object
-	for code, ready := range []string{"True", "False"} {
-		status := `{"status":{"conditions":[{"type":"Ready","status":"` + ready + `"}]}}`
-		if err := c.Status().Patch(t.Context(), definition, client.RawPatch(types.MergePatchType, []byte(status))); err != nil {
-			t.Fatal(err)
-		}
-		box.run(t, "verify", name).says(t, code, "managed by Kustomization")
-	}
 
 	box.run(t, "diff", name).says(t, 0, "0 to add, 0 to change, 0 to remove")
 	repo.commit(t, map[string]string{
@@ -53,6 +45,22 @@ func TestUnitThatIsLeftToFlux(t *testing.T) {
 		"late/entry/a.yaml": strings.Replace(files["late/entry/a.yaml"], ", dependsOn: [{name: tunnel}]", "", 1),
 	})
 	box.run(t, "diff", name).says(t, 1, "+ ConfigMap default/shop", "- ConfigMap default/web", "spec.dependsOn")
+	repo.commit(t, files)
+
+	c, err := client.NewWithWatch(workload(t, name), client.Options{})
+	check(t, err)
+	check(t, flux.Install(t.Context(), c))
+	artifact, stop, err := fluxpeer.ServeArtifact(t.Context(), files)
+	check(t, err)
+	defer stop()
+	source := sourcesOf(t, "{apiVersion: source.toolkit.fluxcd.io/v1, kind: GitRepository, metadata: {name: flux-system, namespace: flux-system}}", "")
+	check(t, fluxpeer.CreateSource(t.Context(), c, source[0].Object, artifact))
+	kubeconfig := filepath.Join(t.TempDir(), "kubeconfig")
+	check(t, os.WriteFile(kubeconfig, workloadKubeconfig(t, name), 0o600))
+	check(t, flux.Run(t.Context(), kubeconfig, func(context.Context) error {
+		secretComesLate(t, c, name)
+		return nil
+	}))
 	if err := managementClient(t).Delete(t.Context(), managed(t, clusterAPI, "Cluster", name)); err != nil {
 		t.Fatal(err)
 	}
@@ -65,4 +73,36 @@ func TestDrillWithoutKarpenterAndBackups(t *testing.T) {
 	box.run(t, "rebuild", "-f", repo.plan(t, name, "", "nodes", "restore"), "--confirm", name).says(t, 1, "can never become ready")
 	assertNoClusters(t, name)
 	box.must(t, "drill", name)
+}
+
+func check(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// secretComesLate plays External Secrets. The verification must follow the result of Flux.
+func secretComesLate(t *testing.T, c client.Client, name string) {
+	awaitFlux := func(unit, status string) {
+		u := sourcesOf(t, "{apiVersion: "+fluxAPI+", kind: Kustomization, metadata: {name: "+unit+", namespace: default}}", "")[0].Object
+		request := `{"metadata":{"annotations":{"reconcile.fluxcd.io/requestedAt":"` + status + `"}}}`
+		check(t, c.Patch(t.Context(), u, client.RawPatch(types.MergePatchType, []byte(request))))
+		eventually(t, "Flux to report "+status, func(ctx context.Context) (bool, error) {
+			err := c.Get(ctx, client.ObjectKeyFromObject(u), u)
+			return strings.Contains(fieldOf(u, "status.conditions"), "status:"+status+" type:Ready"), err
+		})
+	}
+	awaitFlux("tunnel", "False")
+	box.run(t, "verify", name).says(t, 1, "Kustomization default/tunnel")
+
+	secret := sourcesOf(t, `{apiVersion: v1, kind: Secret, metadata: {name: ids, namespace: default}, stringData: {ID: "42"}}`, "")
+	check(t, c.Create(t.Context(), secret[0].Object))
+	awaitFlux("tunnel", "True")
+	awaitFlux("web", "True")
+	box.run(t, "verify", name).says(t, 0, "managed by Kustomization")
+	applied := &corev1.ConfigMap{}
+	if err := c.Get(t.Context(), client.ObjectKey{Namespace: "default", Name: "tunnel"}, applied); err != nil || applied.Data["id"] != "id-42" {
+		t.Errorf("Flux applied %v: %v", applied.Data, err)
+	}
 }

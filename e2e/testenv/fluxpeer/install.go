@@ -42,7 +42,7 @@ func (p *Controller) Install(ctx context.Context, c client.WithWatch) error {
 		sourceDefinition("Bucket", "buckets"),
 	}
 	for _, o := range objects {
-		if err := c.Create(ctx, o); err != nil {
+		if err := c.Create(ctx, o); client.IgnoreAlreadyExists(err) != nil {
 			return err
 		}
 	}
