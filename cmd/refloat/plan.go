@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"net/url"
 	"os"
@@ -235,19 +236,30 @@ func noSuchRef(err error, ref string, dir fs.FileInfo) error {
 	return fmt.Errorf("--ref %s: not found in repository %s. Use a branch, a tag or a full commit hash%s", ref, missing.URL, near)
 }
 
-// show renders the manifests, calculates the order and prints it.
+// show renders the manifests and prints their order. Variables can put private values into any name.
 func (o *planOptions) show(ctx context.Context, t terminal, snapshot *source.Snapshot, paths []string) error {
 	rendered, err := o.render(ctx, t, snapshot, paths)
 	if err != nil {
 		return err
 	}
+	var printed strings.Builder
+	out := t.Out
+	t.Out = &printed
+	if err := o.showOrder(t, snapshot, rendered); err != nil {
+		return err
+	}
+	_, err = io.WriteString(out, rendered.Private.Scrub(printed.String()))
+	return err
+}
+
+func (o *planOptions) showOrder(t terminal, snapshot *source.Snapshot, rendered *preview) error {
 	options, cluster, changes := rendered.options, rendered.cluster, rendered.changes
 	graph, err := order.Build(rendered.Objects, order.Options{Simulated: o.simulated, Units: rendered.Units, ExistingNamespace: o.hasBootstrapSecret(options), KnownKind: o.state.knownKind})
 	if err == nil {
 		err = graph.Stuck(o.existing(options))
 	}
 	if err != nil {
-		return badInput(err)
+		return badInput(rendered.Private.ScrubError(err))
 	}
 	view := graph.View()
 	if o.output.structured() {

@@ -95,4 +95,7 @@ func (r *Result) hide(private *redact.Texts) {
 	for i := range r.Warnings {
 		r.Warnings[i] = private.Scrub(r.Warnings[i])
 	}
+	for i := range r.Skipped {
+		r.Skipped[i].Reason = private.Scrub(r.Skipped[i].Reason)
+	}
 }

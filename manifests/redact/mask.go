@@ -13,12 +13,30 @@ import (
 const masked = "***"
 
 // Mask returns a copy of an object without the values of Secrets, and without values that contain one
-// of the texts.
+// of the texts. The fields that identify the object keep single words, which can match by chance.
 func (t *Texts) Mask(object map[string]any) map[string]any {
+	out := t.maskFields(object)
+	t.restore(out, object, "apiVersion", "kind")
+	from, _ := object["metadata"].(map[string]any)
+	if to, ok := out["metadata"].(map[string]any); ok {
+		t.restore(to, from, "name", "namespace")
+	}
+	return out
+}
+
+func (t *Texts) restore(to, from map[string]any, fields ...string) {
+	for _, field := range fields {
+		text, ok := from[field].(string)
+		if host := field == "name" && strings.Contains(text, "."); ok && !host && !t.Quoted(text) {
+			to[field] = text
+		}
+	}
+}
+
+func (t *Texts) maskFields(object map[string]any) map[string]any {
 	out := make(map[string]any, len(object))
 	for field, value := range object {
 		entries, _ := value.(map[string]any)
-		name, _ := value.(string)
 		switch {
 		case object["kind"] == "Secret" && (field == "data" || field == "stringData") && entries != nil:
 			hidden := map[string]any{}
@@ -26,8 +44,8 @@ func (t *Texts) Mask(object map[string]any) map[string]any {
 				hidden[key] = masked
 			}
 			out[field] = hidden
-		case name != "" && slices.Contains([]string{"apiVersion", "kind", "name", "namespace"}, field) && !t.Quoted(name):
-			out[field] = value // a common word that is also in a Secret
+		case t != nil && t.is(field):
+			out[masked] = t.mask(value)
 		default:
 			out[t.Scrub(field)] = t.mask(value)
 		}
@@ -38,7 +56,7 @@ func (t *Texts) Mask(object map[string]any) map[string]any {
 func (t *Texts) mask(value any) any {
 	switch v := value.(type) {
 	case map[string]any:
-		return t.Mask(v)
+		return t.maskFields(v)
 	case []any:
 		out := make([]any, len(v))
 		for i := range v {
@@ -85,9 +103,10 @@ func (t *Texts) Scrub(message string) string {
 	return message
 }
 
-// ScrubError returns an error whose message is scrubbed. It has no cause if that changes the message.
+// ScrubError returns an error whose message is scrubbed; nil for nil. It has no cause if that changes
+// the message.
 func (t *Texts) ScrubError(err error) error {
-	if !t.Quoted(err.Error()) {
+	if err == nil || !t.Quoted(err.Error()) {
 		return err
 	}
 	return errors.New(t.Scrub(err.Error()))

@@ -97,7 +97,10 @@ func (e *engine) Render(ctx context.Context, request RenderRequest) (*Rendered, 
 	state.Objects = manifests.Optional(state.Objects, request.Optional)
 	graph, err := order.Build(state.Objects, orderOptions(request.BootstrapSecretNamespaces, request.KnownKinds, state.Units, false))
 	if err != nil {
-		return nil, InputFault("StateInvalid", fmt.Errorf("%s%w", at, err))
+		return nil, InputFault("StateInvalid", fmt.Errorf("%s%w", at, state.Private.ScrubError(err)))
+	}
+	for i, warning := range graph.Warnings {
+		graph.Warnings[i] = state.Private.Scrub(warning)
 	}
 	r := &Rendered{
 		Commit: snapshot.Commit, CommitTime: snapshot.CommitTime, Origin: originOf(snapshot),
@@ -105,7 +108,7 @@ func (e *engine) Render(ctx context.Context, request RenderRequest) (*Rendered, 
 		Cluster: made, Live: cluster.Live, Directories: directories, State: state.Objects, Units: state.Units, Charts: state.Charts, Frozen: state.Frozen, Sources: state.Sources,
 		Waves: len(graph.Waves), BootstrapSecretNamespaces: request.BootstrapSecretNamespaces, KnownKinds: request.KnownKinds,
 		Warnings: append(append(snapshot.Warnings, state.Warnings...), graph.Warnings...), Drilled: drilled, Confidential: state.Confidential, expanded: expanded,
-		Stuck: graph.Stuck(gitops.IDs(request.BootstrapSecrets)),
+		Stuck: state.Private.ScrubError(graph.Stuck(gitops.IDs(request.BootstrapSecrets))),
 	}
 	for _, s := range state.Skipped {
 		r.Warnings = append(r.Warnings, "not expanded: "+s.Reason)
