@@ -142,7 +142,9 @@ func TestAnotherRepositoryIsNeverTakenForThisOne(t *testing.T) {
 			repo := files{"s/a.yaml": trusting(server) + strings.ReplaceAll(definition, fleet, server.URL("team.git")), "dir/a.yaml": plainCM("ours")}
 			clone := repo.snapshot()
 			clone.URL, clone.Origin = "/fleet", fleet
-			for _, snap := range []*source.Snapshot{repo.snapshot(), clone} {
+			directory := repo.snapshot()
+			directory.URL = "/fleet"
+			for _, snap := range []*source.Snapshot{repo.snapshot(), clone, directory} {
 				r, err := Expand(t.Context(), snap, []string{"s"}, Options{Remotes: &RemoteOptions{}})
 				if err != nil {
 					t.Fatal(err)

@@ -57,10 +57,22 @@ func (t *argoTool) adopt(s *state) {
 		return
 	}
 	for canonical, n := range named {
-		if !t.renderer.knows(canonical) && t.holdsAll(n.paths) {
+		if !t.renderer.knows(canonical) && !t.renderer.atHand(n.url) && t.holdsAll(n.paths) {
 			t.adopted[canonical] = n.url
 		}
 	}
+}
+
+// atHand reports whether a repository is on this machine or has a mirror. It can then be read, so
+// there is no need to guess.
+func (r *argoRenderer) atHand(address string) bool {
+	if u, err := url.Parse(address); err == nil && (u.Scheme == "file" || loopback(u)) || filepath.IsAbs(address) {
+		return true
+	}
+	return slices.ContainsFunc(r.options.Helm.Mirrors, func(m Mirror) bool {
+		_, ok := below(address, m.From)
+		return ok
+	})
 }
 
 // namedRepository is a repository that definitions name: its address and the paths in it.
