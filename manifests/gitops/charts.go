@@ -115,6 +115,10 @@ func (c *Charts) Render(ctx context.Context, r flux.ChartRequest) (*flux.Chart, 
 	if err != nil {
 		return nil, err
 	}
+	if r.Unrendered {
+		names, more := found.CRDs(r.SkipCRDs)
+		return &flux.Chart{CRDNames: names, MoreCRDs: more}, nil
+	}
 	_, noDefaults := found.ReadFile("values.yaml")
 	if found, err = withValuesFiles(found, r); err != nil {
 		return nil, err

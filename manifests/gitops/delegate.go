@@ -1,9 +1,11 @@
 package gitops
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -12,50 +14,67 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/products"
+	"github.com/refloat-dev/refloat/manifests/render/envsubst"
 )
 
 // delegate leaves those definitions to Flux whose input a controller creates on the cluster, such as
 // the Secret of an ExternalSecret. Their rendering would depend on more than the commit.
-func (d *driver) delegate(ctx context.Context) {
+func (d *driver) delegate(ctx context.Context) error {
 	objects := make([]manifests.Object, 0, len(d.state.objects))
 	for _, e := range d.state.objects {
 		objects = append(objects, e.object)
 	}
 	made := products.Of(objects, nil)
 	for id, a := range d.attempt {
-		if a.waiting == nil {
-			d.warnOfOptionalInputs(id, a, made)
-			continue
-		}
-		input, def := a.waiting.Needs, d.state.objects[id].object
 		t, byFlux := d.tool(id.GroupKind()).(fluxTool)
-		maker, ok := made.Maker(input)
-		// Refloat applies a state path itself, so it needs the variables of that.
-		if !ok || !byFlux || slices.ContainsFunc(d.paths, func(u manifests.Unit) bool { return syncs(u.Name)(def) }) {
+		if !byFlux {
 			continue
 		}
-		outline, err := t.Outline(ctx, def, d.state)
-		if err != nil && !errors.As(err, new(*notYetError)) && !errors.As(err, new(*skippedError)) {
-			a.waiting, a.fault = nil, err
-			continue
-		}
-		a.delegated = new(flux.Delegated(def, input))
-		a.delegated.Outline = outline
-		a.waiting = &notYetError{Theirs: true, Err: fmt.Errorf("%s: %s is left to Flux, because it needs %s, which %s creates on the cluster", a.origin, unitName(id), input, maker)}
-	}
-}
-
-func (d *driver) warnOfOptionalInputs(id manifests.ID, a *attempt, made *products.Index) {
-	t, ok := d.tool(id.GroupKind()).(fluxTool)
-	if !ok || !a.made() || t.read[id] == nil {
-		return
-	}
-	for input, found := range t.read[id].objects {
-		if maker, ok := made.Maker(input); ok && found.object == nil {
+		input, def := lateInput(a, t.read[id], made), d.state.objects[id].object
+		switch maker, ok := made.Maker(input); {
+		case !ok:
+		case a.made():
 			d.warn(fmt.Sprintf("%s: %s is rendered without the optional %s, which %s creates later. If Flux then changes the objects, the verification fails; make the reference required",
 				a.origin, unitName(id), input, maker))
+		case slices.ContainsFunc(d.paths, func(u manifests.Unit) bool { return syncs(u.Name)(def) }):
+			// Refloat applies a state path itself, so it needs the variables of that.
+		default:
+			outline, err := t.Outline(ctx, def, d.state)
+			if passing(err) || ctx.Err() != nil {
+				return cmp.Or(context.Cause(ctx), withMirrors(err))
+			}
+			a.leave(def, input, maker, outline, err)
 		}
 	}
+	return nil
+}
+
+// lateInput returns the Secret or ConfigMap that a definition lacks; zero if there is none. An optional
+// one counts only if a controller creates it.
+func lateInput(a *attempt, read *reads, made *products.Index) manifests.ID {
+	if a.waiting != nil {
+		return a.waiting.Needs
+	}
+	if read != nil && (a.made() || errors.Is(a.fault, envsubst.ErrUnset)) {
+		for _, id := range slices.SortedFunc(maps.Keys(read.objects), manifests.ID.Compare) {
+			if _, ok := made.Maker(id); ok && read.objects[id].object == nil {
+				return id
+			}
+		}
+	}
+	return manifests.ID{}
+}
+
+// leave delegates a definition, unless the error of its outline shows that Flux would fail too.
+func (a *attempt) leave(def manifests.Object, input, maker manifests.ID, outline []manifests.ID, err error) {
+	if err != nil && !errors.As(err, new(*notYetError)) && !errors.As(err, new(*skippedError)) {
+		a.waiting, a.fault = nil, err
+		return
+	}
+	a.fault, a.delegated = nil, new(flux.Delegated(def, input))
+	a.delegated.Outline = outline
+	a.waiting = &notYetError{Theirs: true, Err: fmt.Errorf("%s: %s is left to Flux, because it needs %s, which %s creates on the cluster",
+		a.origin, a.delegated.Name, input, maker)}
 }
 
 // mayDeclare reports whether a unit that is left to Flux has the definition of a unit, or further

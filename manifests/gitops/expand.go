@@ -197,8 +197,10 @@ func Expand(ctx context.Context, snap *source.Snapshot, paths []string, o Option
 	if elsewhere != nil {
 		d.warn(elsewhere.Warnings()...)
 	}
-	d.delegate(ctx)
 	hidden := private(opened, d.given[:len(o.BootstrapSecrets)], d.state.List(schema.GroupKind{Kind: "Secret"}))
+	if err := d.delegate(ctx); err != nil {
+		return nil, hidden.ScrubError(err)
+	}
 	result, err := d.result(rendered, charts.Taken())
 	if err != nil {
 		return nil, hidden.ScrubError(err)

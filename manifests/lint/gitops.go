@@ -148,7 +148,7 @@ func (c *checker) controllers() {
 			running = running || strings.Contains(image, op.image)
 		}
 		if len(used) > 0 && !running {
-			c.reportAll(used, finding{rule: "missing-controller", subject: op.image, by: c.brings(""),
+			c.reportAll(used, finding{rule: "missing-controller", subject: op.image, by: c.brings("", c.waitingFor(used)...),
 				message: fmt.Sprintf("%s is missing, which {} needs", op.image)})
 		}
 	}

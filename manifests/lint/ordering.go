@@ -169,8 +169,10 @@ func (c *checker) cycles() {
 		}
 	}
 	graph, err := order.Build(graphed, order.Options{
-		Units:             c.in.Units,
-		KnownKind:         func(gvk schema.GroupVersionKind) (bool, bool) { return scopes[gvk.GroupKind()], true },
+		Units: c.in.Units,
+		KnownKind: func(gvk schema.GroupVersionKind) (bool, bool) {
+			return scopes[gvk.GroupKind()], !c.installedLater(gvk.GroupKind())
+		},
 		ExistingNamespace: func(string) bool { return true },
 	})
 	if err == nil {

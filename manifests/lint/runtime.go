@@ -4,8 +4,11 @@ import (
 	"fmt"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/apply/order"
+	"github.com/refloat-dev/refloat/manifests/cluster/builtin"
 	known "github.com/refloat-dev/refloat/manifests/products"
 )
 
@@ -13,6 +16,13 @@ import (
 func (s *state) installer(group string) *item {
 	id, _ := s.produced.Installer(group)
 	return s.byID[id]
+}
+
+// installedLater reports whether a kind exists only after its installer has run.
+func (s *state) installedLater(gk schema.GroupKind) bool {
+	_, defined := s.definitions[gk]
+	_, given := s.known[gk]
+	return !defined && !given && builtin.Lookup(gk) == nil && s.installer(gk.Group) != nil
 }
 
 // deadlocks reports those that the check of waves does not.
@@ -24,6 +34,18 @@ func (c *checker) deadlocks(graph *order.Graph) {
 		}
 		c.report(it, finding{rule: "order-deadlock", subject: d.Needs.String(), message: d.Message})
 	}
+}
+
+// waitingFor returns the definitions that are left to Flux and need one of the objects to be
+// reconciled first. They cannot install its controller.
+func (c *checker) waitingFor(objects []*item) (definitions []*item) {
+	for _, u := range c.in.Units {
+		maker, _ := c.produced.Maker(u.Input)
+		if it := c.byID[u.Definition]; u.Delegated() && (slices.Contains(objects, it) || slices.Contains(objects, c.byID[maker])) {
+			definitions = append(definitions, it)
+		}
+	}
+	return definitions
 }
 
 func (c *checker) units() map[string]manifests.Unit {

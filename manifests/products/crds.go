@@ -1,7 +1,6 @@
 package products
 
 import (
-	"cmp"
 	"path"
 	"slices"
 	"strings"
@@ -41,14 +40,11 @@ var selfInstalling = map[string][]string{
 // common are parts of API groups that name no product.
 var common = strings.Fields("io com org net dev sh k8s x-k8s kubernetes openshift coreos operator operators app apps api config cluster core")
 
-func (x *Index) addInstaller(id manifests.ID, u *unstructured.Unstructured, delegated bool) {
+func (x *Index) addInstaller(id manifests.ID, u *unstructured.Unstructured) {
 	spec := u.Object["spec"]
 	if field := packageNames[id.GroupKind().String()]; field != "" {
 		name, _, _ := strings.Cut(path.Base(text(spec, field)), ":")
 		x.installers = append(x.installers, installer{id: id, name: name})
-	}
-	if delegated && id.Kind == "HelmRelease" {
-		x.installers = append(x.installers, installer{id: id, name: path.Base(cmp.Or(text(spec, "chart.spec.chart"), text(spec, "chartRef.name")))})
 	}
 	if id.GroupKind().String() == "FluxInstance.fluxcd.controlplane.io" {
 		x.installers = append(x.installers, installer{id: id, groups: []string{"kustomize.toolkit.fluxcd.io", "helm.toolkit.fluxcd.io"}})
@@ -60,13 +56,13 @@ func (x *Index) addInstaller(id manifests.ID, u *unstructured.Unstructured, dele
 	}
 }
 
-// addOutline adds the CRDs and the releases in a Kustomization that is left to Flux.
+// addOutline adds the CRDs and the charts in a unit that is left to Flux.
 func (x *Index) addOutline(u manifests.Unit) {
 	for _, id := range u.Outline {
 		switch _, group, _ := strings.Cut(id.Name, "."); id.Kind {
 		case "CustomResourceDefinition":
 			x.installers = append(x.installers, installer{id: u.Definition, groups: []string{group}})
-		case "HelmRelease":
+		case "HelmRelease", "HelmChart":
 			x.installers = append(x.installers, installer{id: u.Definition, name: id.Name})
 		}
 	}

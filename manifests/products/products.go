@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/api/validate/content"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/refloat-dev/refloat/manifests"
@@ -24,10 +25,8 @@ type Index struct {
 // Of returns the products of the objects, and of the units that are left to Flux.
 func Of(objects []manifests.Object, units []manifests.Unit) *Index {
 	x := &Index{makers: map[manifests.ID]manifests.ID{}, derivers: map[string][]manifests.ID{}}
-	delegated := map[manifests.ID]bool{}
 	for _, u := range units {
 		x.addOutline(u)
-		delegated[u.Definition] = u.Delegated()
 	}
 	for _, o := range objects {
 		if o.Unstructured == nil {
@@ -42,7 +41,7 @@ func Of(objects []manifests.Object, units []manifests.Unit) *Index {
 		if slices.Contains(derivers, id.Group) {
 			x.derivers[id.Namespace] = append(x.derivers[id.Namespace], id)
 		}
-		x.addInstaller(id, o.Unstructured, delegated[id])
+		x.addInstaller(id, o.Unstructured)
 	}
 	slices.SortStableFunc(x.installers, func(a, b installer) int { return a.id.Compare(b.id) })
 	return x
@@ -107,11 +106,30 @@ var derivers = []string{
 	"k8s.keycloak.org", "grafana.integreatly.org", "kubedb.com", "clickhouse.altinity.com", "apps.emqx.io", "temporal.io",
 }
 
-// replicated contains annotations that copy a Secret or ConfigMap to other namespaces.
-var replicated = []string{
-	"reflector.v1.k8s.emberstack.com/reflection-allowed", "reflector.v1.k8s.emberstack.com/reflection-auto-enabled",
-	"replicator.v1.mittwald.de/replicate-to", "replicator.v1.mittwald.de/replicate-to-matching",
-	"kubed.appscode.com/sync", "config.syncer.appscode.com/sync",
+// copiedTo returns the namespaces to which annotations copy a Secret or ConfigMap. "" stands for any,
+// also if a selector or a regular expression limits them.
+func copiedTo(annotations map[string]string) (namespaces []string) {
+	const reflector, replicator = "reflector.v1.k8s.emberstack.com/reflection-", "replicator.v1.mittwald.de/"
+	add := func(list string) {
+		for name := range strings.SplitSeq(list, ",") {
+			if name = strings.TrimSpace(name); len(content.IsDNS1123Label(name)) > 0 {
+				name = ""
+			}
+			namespaces = append(namespaces, name)
+		}
+	}
+	if strings.EqualFold(annotations[reflector+"allowed"], "true") && strings.EqualFold(annotations[reflector+"auto-enabled"], "true") {
+		add(cmp.Or(annotations[reflector+"auto-namespaces"], annotations[reflector+"allowed-namespaces"]))
+	}
+	if list := annotations[replicator+"replicate-to"]; list != "" {
+		add(list)
+	}
+	for _, selector := range []string{replicator + "replicate-to-matching", "kubed.appscode.com/sync", "config.syncer.appscode.com/sync"} {
+		if _, set := annotations[selector]; set {
+			add("")
+		}
+	}
+	return namespaces
 }
 
 func madeBy(id manifests.ID, u *unstructured.Unstructured) (made []manifests.ID) {
@@ -139,9 +157,8 @@ func madeBy(id manifests.ID, u *unstructured.Unstructured) (made []manifests.ID)
 		add("Secret", id.Namespace, id.Name)
 		add("ConfigMap", id.Namespace, id.Name)
 	case "Secret", "ConfigMap":
-		annotations := u.GetAnnotations()
-		if slices.ContainsFunc(replicated, func(key string) bool { _, set := annotations[key]; return set }) {
-			add(kind, "", id.Name)
+		for _, namespace := range copiedTo(u.GetAnnotations()) {
+			add(kind, namespace, id.Name)
 		}
 	}
 	// Crossplane and Terraform write the outputs of the resources that they create.

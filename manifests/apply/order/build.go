@@ -46,6 +46,7 @@ func Build(objects []manifests.Object, o Options) (*Graph, error) {
 	}
 	b.infer()
 	b.installedKinds(o)
+	b.lateCRDs(o)
 	b.handedLast()
 	b.settle()
 	if o.Simulated {

@@ -30,7 +30,7 @@ func (s *set) check(o Options) []error {
 	for i := range s.items {
 		c.object(i)
 	}
-	return c.faults()
+	return append(c.faults(), s.outlines(o)...)
 }
 
 // cause is a problem that several objects can share. The names of the objects are inserted

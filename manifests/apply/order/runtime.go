@@ -3,6 +3,7 @@ package order
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
@@ -38,6 +39,60 @@ func (b *builder) delegated(u manifests.Unit, start int) int {
 	return done
 }
 
+// lateCRDs finds units that are left to Flux and must be ready before the maker of their input can exist.
+func (b *builder) lateCRDs(o Options) {
+	for _, u := range b.units.list {
+		maker := b.at(b.products.Maker(u.Input))
+		definition, applied := b.byID[u.Definition]
+		if !u.Delegated() || !applied || maker < 0 || o.knows(b.items[maker].gvk) {
+			continue
+		}
+		by := b.installer(b.items[maker].id.GroupKind())
+		follows := func(other manifests.Unit) bool {
+			return other.Definition == b.items[by].id && b.units.after(other.Name, u.Name)
+		}
+		if by >= 0 && (by == definition || b.units.after(b.unit[by], u.Name) || slices.ContainsFunc(b.units.list, follows)) {
+			b.deadlocks = append(b.deadlocks, Deadlock{u.Definition, u.Input,
+				fmt.Sprintf("%s can never become ready: it needs %s, whose CRD exists only after it", b.name(definition), b.name(maker))})
+		}
+	}
+}
+
+func (o Options) knows(gvk schema.GroupVersionKind) (known bool) {
+	if o.KnownKind != nil {
+		_, known = o.KnownKind(gvk)
+	}
+	return known
+}
+
+// outlines returns an error for each kind that a unit of Flux needs and that nothing can install.
+func (s *set) outlines(o Options) (faults []error) {
+	const flux = ".toolkit.fluxcd.io"
+	opaque := func(id manifests.ID) bool {
+		return strings.HasSuffix(id.Group, flux) && slices.Contains([]string{"Kustomization", "HelmRelease", "HelmChart"}, id.Kind)
+	}
+	if slices.ContainsFunc(s.units.list, func(u manifests.Unit) bool { return slices.ContainsFunc(u.Outline, opaque) }) {
+		return nil // these can contain any CRD
+	}
+	seen := map[schema.GroupKind]bool{}
+	for gv := range s.aggregated {
+		seen[schema.GroupKind{Group: gv.Group}] = true
+	}
+	for _, u := range s.units.list {
+		for _, id := range u.Outline {
+			gk := id.GroupKind()
+			if seen[gk] || seen[schema.GroupKind{Group: gk.Group}] || strings.HasSuffix(gk.Group, flux) {
+				continue
+			}
+			seen[gk] = true
+			if _, why := s.scope(gk.WithVersion(""), o); why.undefined {
+				faults = append(faults, &undefinedError{fmt.Errorf("%s%s (%s)", why.before, u.Name, u.Origin)})
+			}
+		}
+	}
+	return faults
+}
+
 // installer returns the object that installs the CRD of a kind when the cluster runs, or -1.
 func (s *set) installer(gk schema.GroupKind) int {
 	if _, defined := s.definitions[gk]; defined || builtin.Lookup(gk) != nil {
@@ -52,13 +107,8 @@ func (b *builder) installedKinds(o Options) {
 	for i, it := range b.items {
 		gk := it.id.GroupKind()
 		by := b.installer(gk)
-		if _, aggregated := b.servedBy(i); by < 0 || aggregated {
+		if _, aggregated := b.servedBy(i); by < 0 || aggregated || o.knows(it.gvk) {
 			continue
-		}
-		if o.KnownKind != nil {
-			if _, known := o.KnownKind(it.gvk); known {
-				continue
-			}
 		}
 		// The installer may need the object to become ready.
 		b.prefer(i, by, Applied, reference, "installs the CRD")

@@ -42,6 +42,8 @@ type ChartRequest struct {
 	Helm3 bool
 	// SkipCRDs excludes the crds directory of the chart.
 	SkipCRDs bool
+	// Unrendered only reads the chart, for Chart.CRDNames.
+	Unrendered bool
 	// NoHooks excludes hooks.
 	NoHooks bool
 	// NoSchema disables the check of the values against the chart's schema.
@@ -98,6 +100,9 @@ type Chart struct {
 	Warnings []string
 	// AsksForKinds is true if the result may depend on the kinds that the manifests install.
 	AsksForKinds bool
+	// CRDNames and MoreCRDs are the result of helm.Chart.CRDs, for a request with Unrendered.
+	CRDNames []string
+	MoreCRDs bool
 }
 
 type helmRepositorySpec struct {

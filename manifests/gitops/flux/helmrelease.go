@@ -111,6 +111,7 @@ func (e *Expander) helmRelease(ctx context.Context, r *reader) (*Expansion, erro
 		Strategy: cmp.Or(spec.PostRenderStrategy, helm.Combined), Helm3: r.Helm3,
 		SkipCRDs: spec.Install.CRDs == "Skip", NoHooks: spec.Install.DisableHooks,
 		NoSchema: spec.Install.DisableSchemaValidation, Kinds: installed(r.state), Namespaced: scopes(r.state),
+		Unrendered: e.outline != nil,
 	}
 	if spec.PostRenderStrategy == "" && r.RawHooks {
 		request.Strategy = helm.NoHooks
@@ -138,6 +139,9 @@ func (e *Expander) helmRelease(ctx context.Context, r *reader) (*Expansion, erro
 		return nil, own
 	case err != nil:
 		return nil, r.faultf("spec.chart", "(%s) cannot be rendered: %w", request.Source.From, err)
+	case request.Unrendered:
+		*e.outline = outlineOf(r.def, chart)
+		return &Expansion{}, nil
 	}
 	return r.release(spec, request, chart)
 }

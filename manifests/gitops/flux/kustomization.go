@@ -10,7 +10,6 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/kustomize/api/types"
 	"sigs.k8s.io/yaml"
 
@@ -68,20 +67,6 @@ func (e *Expander) kustomization(ctx context.Context, r *reader) (*Expansion, er
 		x.Path = clean(spec.Path)
 	}
 	return x, r.finish(x, spec)
-}
-
-// Outline returns the IDs of a Kustomization's objects before variables are replaced. Its errors are
-// those of Expand.
-func (e *Expander) Outline(ctx context.Context, def manifests.Object, s State) (ids []manifests.ID, err error) {
-	if def.ID().GroupKind() != kustomizationKind {
-		return nil, nil
-	}
-	def.Unstructured = def.DeepCopy()
-	unstructured.RemoveNestedField(def.Object, "spec", "postBuild")
-	outliner := *e
-	outliner.outline = &ids
-	_, err = outliner.Expand(ctx, def, s, false)
-	return ids, err
 }
 
 // rendered adds the field that caused an error, unless the error has its own location.

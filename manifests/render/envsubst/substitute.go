@@ -8,6 +8,7 @@ package envsubst
 import (
 	"bytes"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -33,6 +34,9 @@ const (
 	// square of the size.
 	maxCutValue = 16 << 10
 )
+
+// ErrUnset means that a variable has neither a value nor a default.
+var ErrUnset = errors.New("has no value")
 
 var validName = regexp.MustCompile(`^[_[:alpha:]][_[:alpha:][:digit:]]*$`)
 
@@ -156,7 +160,7 @@ func replace(text string, values Values, lenient bool) (replaced string, err err
 	case size > maxText || len(replaced) > maxText:
 		return "", fmt.Errorf("is larger than %d bytes after its variables are replaced", maxText)
 	case err != nil && missing != "":
-		return "", fmt.Errorf("uses the variable %s, which has no value: set it, write ${%s:=default}, or $${%s} for the literal text (known: %s); Flux will fail too", missing, missing, missing, known(values))
+		return "", fmt.Errorf("uses the variable %s, which %w: set it, write ${%s:=default}, or $${%s} for the literal text (known: %s); Flux will fail too", missing, ErrUnset, missing, missing, known(values))
 	case err != nil:
 		return "", fmt.Errorf("has a variable that cannot be parsed: write $${ for a literal ${")
 	}
