@@ -17,6 +17,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/apply/validity"
 	"github.com/refloat-dev/refloat/manifests/cluster/builtin"
+	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/render"
 )
@@ -188,6 +189,10 @@ func (d *driver) again(first, second claim, kept *manifests.Object) error {
 		d.warn(fmt.Sprintf("%s is rendered twice with different content, by %s and by %s: in Flux the last one wins; keep one", second.id, a, b))
 		return nil
 	}
+	if !same && first.ofArgoCD() && second.ofArgoCD() {
+		d.warn(fmt.Sprintf("%s is rendered twice with different content, by %s and by %s: Refloat applies the first, and in Argo CD the last sync wins; keep one", second.id, a, b))
+		return nil
+	}
 	if !same {
 		return fmt.Errorf("%s: %s is rendered twice with different content, by %s and by %s: keep one",
 			second.object.Origin, second.id, a, b)
@@ -197,6 +202,8 @@ func (d *driver) again(first, second claim, kept *manifests.Object) error {
 }
 
 func (c claim) ofFlux() bool { return c.unit != nil && flux.Defines(c.unit.def.GroupKind()) }
+
+func (c claim) ofArgoCD() bool { return c.unit != nil && c.unit.def.Group == argocd.Group }
 
 func where(c claim) string { return fmt.Sprintf("%s (%s)", c.object.Origin.Unit, c.object.Origin) }
 
