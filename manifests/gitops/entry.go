@@ -33,7 +33,7 @@ func (d *driver) renderEntries(ctx context.Context, snap *source.Snapshot, paths
 		}
 	}
 	if len(found) == 0 {
-		return nil, failure
+		return builtByFlux(ctx, snap, paths, o, failure)
 	}
 	if rest := slices.DeleteFunc(slices.Clone(paths), func(p string) bool { return d.unreadable[cleaned(p)] != nil }); len(rest) > 0 {
 		if all, failure = renderPaths(ctx, snap, rest, o, charts); failure != nil {
@@ -46,6 +46,24 @@ func (d *driver) renderEntries(ctx context.Context, snap *source.Snapshot, paths
 		return seen[o.ID()] && d.unreadable[o.Origin.Unit] != nil
 	})
 	return all, nil
+}
+
+// builtByFlux builds a single state path as Flux does, if it has a kustomization with definitions of
+// Flux. The Kustomization that syncs it need not be in the repository. Otherwise it returns failure.
+func builtByFlux(ctx context.Context, snap *source.Snapshot, paths []string, o render.Options, failure error) (*render.Result, error) {
+	if len(paths) != 1 {
+		return nil, failure
+	}
+	dir := cleaned(paths[0])
+	if _, err := fs.Stat(snap.FS, path.Join(dir, "kustomization.yaml")); err != nil {
+		return nil, failure
+	}
+	built, err := render.Kustomization(ctx, render.Target{Files: snap.FS, Dir: dir, Unit: dir}, render.Changes{Flux: &render.Flux{}}, o)
+	if err != nil || !slices.ContainsFunc(built.Objects, func(o manifests.Object) bool { return flux.Defines(o.ID().GroupKind()) }) {
+		return nil, failure
+	}
+	render.Place(built.Objects, func(manifests.Object) string { return o.PathNamespaces[paths[0]] })
+	return built, nil
 }
 
 // syncs returns a test for Kustomizations and FluxInstances that name a directory.

@@ -1,0 +1,2 @@
+resources: [a.yaml, ../../shared/a.yaml]
+foo: 1
