@@ -229,7 +229,7 @@ func TestLimitsAndCycles(t *testing.T) {
 	explosion["a/a.yaml"] = all.String()
 	refused(t, explosion, Options{Bounds: Bounds{Objects: 1000}}, "s", "more than 1000 objects in all")
 
-	refused(t, files{"s/k.yaml": kustomization("k", "../../etc")}, Options{}, "s", "s/k.yaml:2: Kustomization flux-system/k", "leaves the repository")
+	refused(t, files{"s/k.yaml": kustomization("k", "../../etc")}, Options{}, "s", "s/k.yaml:2: Kustomization flux-system/k", `path "etc"`)
 	refused(t, files{"s/k.yaml": kustomization("k", "./gone")}, Options{}, "s", "s/k.yaml:2: Kustomization flux-system/k: spec.path is wrong", `"gone" does not exist in this repository`)
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()

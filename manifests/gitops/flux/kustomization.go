@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"path"
 	"strings"
 	"time"
 
@@ -54,7 +55,8 @@ func (e *Expander) kustomization(ctx context.Context, r *reader) (*Expansion, er
 		}
 		return e.postBuild(r, spec, values, o)
 	}}
-	built, err := render.Kustomization(ctx, render.Target{Files: from.files, Where: from.where, Dir: spec.Path, Unit: r.unit}, changes, options)
+	dir := clean(path.Join("/", spec.Path)) // in Flux, .. ends at the root
+	built, err := render.Kustomization(ctx, render.Target{Files: from.files, Where: from.where, Dir: dir, Unit: r.unit}, changes, options)
 	if err != nil {
 		return nil, r.rendered(spec.Path, err)
 	}
@@ -64,7 +66,7 @@ func (e *Expander) kustomization(ctx context.Context, r *reader) (*Expansion, er
 	r.exposed(built.Warnings)
 	x := &Expansion{Objects: built.Objects, Warnings: built.Warnings, Ownership: ownership(kustomizeGroup)}
 	if from.own {
-		x.Path = clean(spec.Path)
+		x.Path = dir
 	}
 	return x, r.finish(x, spec)
 }

@@ -109,7 +109,7 @@ func TestFaultsOfAKustomization(t *testing.T) {
 		"wrong type":   {ks("wait: often"), []string{"s/k.yaml:1: Kustomization flux-system/app: spec cannot be read"}},
 		"time-out":     {ks("timeout: soon"), []string{"spec cannot be read"}},
 		"path":         {ks("path: ./apps"), []string{"spec.path is wrong", `path "apps" does not exist in this repository; the root contains: app,`}},
-		"outside":      {ks("path: ../x"), []string{"leaves the repository"}},
+		"outside":      {ks("path: ../x"), []string{`path "x"`}},
 		"component":    {ks("path: app", "components: [../no]"), []string{"components refers to", "no"}},
 		"far away":     {ks("path: app", "components: ['https://example.com/x']"), []string{"components refers to the remote"}},
 		"kind":         {define("kustomize.toolkit.fluxcd.io/v1", "Kustomization", "path: app"), []string{"spec.sourceRef has no kind"}},
