@@ -5,6 +5,8 @@ import (
 
 	"github.com/prometheus/common/model"
 	"github.com/spf13/pflag"
+
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // durationVar adds a flag for a duration that can have days, such as 7d.
@@ -17,4 +19,4 @@ func durationVar(flags *pflag.FlagSet, p *time.Duration, name string, value time
 }
 
 // localTime returns a time for a sentence, in the time zone of the terminal: Dec 24 14:49 CET.
-func localTime(t time.Time) string { return t.Local().Format("Jan 2 15:04 MST") }
+func localTime(t time.Time) string { return text.Time(t.Local()) }

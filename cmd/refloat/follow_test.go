@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"io"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -173,6 +174,9 @@ func TestALostAnswerMakesNoSecondRun(t *testing.T) {
 		creates := 0
 		c := managementOf(t, interceptor.Funcs{
 			Create: func(ctx context.Context, c client.WithWatch, o client.Object, opts ...client.CreateOption) error {
+				if _, ok := o.(*v1alpha1.RecoveryRun); !ok {
+					return errRefused
+				}
 				creates++
 				if test.arrives {
 					if err := c.Create(ctx, o, opts...); err != nil {
@@ -192,8 +196,9 @@ func TestALostAnswerMakesNoSecondRun(t *testing.T) {
 				return errors.Join(ctx.Err(), c.Get(ctx, k, o, opts...))
 			},
 		})
-		run := named(&v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{}})
-		if got := exitCode(createRun(ctx, c, run)); got != test.code || creates != 1 {
+		plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
+		err := orderRun(ctx, terminal{Out: io.Discard, Err: io.Discard}, c, plan, drillCommand, &runOptions{detach: true}, "")
+		if got := exitCode(err); got != test.code || creates != 1 {
 			t.Errorf("%s: exit code %d, want %d; ordered %d times", name, got, test.code, creates)
 		}
 		cancel()

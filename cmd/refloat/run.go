@@ -14,17 +14,13 @@ import (
 	"github.com/spf13/pflag"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	utilnet "k8s.io/apimachinery/pkg/util/net"
-	utilrand "k8s.io/apimachinery/pkg/util/rand"
 	"k8s.io/client-go/util/retry"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/internal/text"
-	"github.com/refloat-dev/refloat/internal/username"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
+	"github.com/refloat-dev/refloat/recovery/request"
 )
 
 // operationCommand has the differences between the commands that create a run.
@@ -150,7 +146,7 @@ func startRun(ctx context.Context, t terminal, a *access, op operationCommand, o
 		return err
 	}
 	if (op.confirm || op.keep) && !o.again {
-		if run := underway(ctx, c, plan, op.operation); run != nil {
+		if run := request.Underway(ctx, c, plan, op.operation); run != nil {
 			return attach(ctx, t, c, run, op, o)
 		}
 	}
@@ -167,52 +163,49 @@ func startRun(ctx context.Context, t terminal, a *access, op operationCommand, o
 	return orderRun(ctx, t, c, plan, op, o, "")
 }
 
-// exists reports whether the cluster of the plan exists. It only avoids useless runs: if the user
-// cannot read clusters, the run checks it.
-func exists(ctx context.Context, c client.Reader, plan *v1alpha1.RecoveryPlan) bool {
-	cluster := &clusterv1.Cluster{}
-	err := c.Get(ctx, client.ObjectKey{Namespace: plan.Namespace, Name: plan.Spec.Cluster.Name}, cluster)
-	return err == nil && cluster.DeletionTimestamp == nil
-}
-
 // orderRun creates the run and watches it.
 func orderRun(ctx context.Context, t terminal, c client.WithWatch, plan *v1alpha1.RecoveryPlan, op operationCommand, o *runOptions, retryOf string) error {
-	if op.keep && exists(ctx, c, plan) {
-		say(t.Err, "cluster %s is already running. To compare it with Git: refloat verify %s", plan.Spec.Cluster.Name, plan.Name)
-		return nil
+	if op.keep {
+		return wake(ctx, t, c, plan, op, o)
 	}
-	// The user name is only required for approvals and overrides.
-	user, err := username.Ask(ctx, c)
-	overrides := o.overrides.list()
-	if err != nil && (plan.Spec.Teardown.Policy == v1alpha1.TeardownNeedsApproval || len(overrides) > 0) {
-		return explain(err, "ask the management cluster for your user name")
-	}
-	run := &v1alpha1.RecoveryRun{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: plan.Namespace,
-			// The name is chosen here, so that the run can be found if the answer gets lost.
-			Name: shortened(plan.Name) + "-" + op.use + "-" + utilrand.String(5),
-		},
-		Spec: v1alpha1.RecoveryRunSpec{
-			PlanRef:      v1alpha1.PlanReference{Name: plan.Name},
-			Operation:    op.operation,
-			Cluster:      plan.Spec.Cluster.Name,
-			Reason:       o.reason,
-			RequestedBy:  user,
-			Overrides:    overrides,
-			RetryOf:      retryOf,
-			KeepExisting: op.keep,
-			Again:        o.again,
-			Ungraceful:   o.ungraceful,
-		},
+	spec := v1alpha1.RecoveryRunSpec{
+		Operation: op.operation, Reason: o.reason, Overrides: o.overrides.list(), RetryOf: retryOf, Again: o.again, Ungraceful: o.ungraceful,
 	}
 	if op.order != nil {
-		op.order(&run.Spec)
+		op.order(&spec)
 	}
-	if err := createRun(ctx, c, run); err != nil {
-		return err
+	run, err := request.Run(ctx, c, plan, op.use, spec)
+	if err != nil {
+		return notCreated(err)
 	}
-	say(t.Err, "%s of plan %s/%s: run %s", op.use, plan.Namespace, plan.Name, run.Name)
+	return followNew(ctx, t, c, run, op, o)
+}
+
+func wake(ctx context.Context, t terminal, c client.WithWatch, plan *v1alpha1.RecoveryPlan, op operationCommand, o *runOptions) error {
+	run, created, err := request.Wake(ctx, c, plan, o.reason)
+	switch {
+	case err != nil:
+		return notCreated(err)
+	case run == nil:
+		say(t.Err, "cluster %s is already running. To compare it with Git: refloat verify %s", plan.Spec.Cluster.Name, plan.Name)
+		return nil
+	case !created:
+		return attach(ctx, t, c, run, op, o)
+	}
+	return followNew(ctx, t, c, run, op, o)
+}
+
+// notCreated explains an error from the creation of a run.
+func notCreated(err error) error {
+	if _, ok := errors.AsType[*request.UnansweredError](err); ok {
+		return &exitError{code: exitStillRunning, err: err}
+	}
+	return explain(err, "create the run")
+}
+
+// followNew announces a run that the command created, and watches it.
+func followNew(ctx context.Context, t terminal, c client.WithWatch, run *v1alpha1.RecoveryRun, op operationCommand, o *runOptions) error {
+	say(t.Err, "%s of plan %s/%s: run %s", op.use, run.Namespace, run.Spec.PlanRef.Name, run.Name)
 	if o.detach {
 		if o.output.structured() {
 			run.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind("RecoveryRun"))
@@ -225,35 +218,6 @@ func orderRun(ctx context.Context, t terminal, c client.WithWatch, plan *v1alpha
 		timeout: o.timeout, reportDir: o.reportDir, output: o.output,
 	})
 }
-
-// shortened leaves room for a suffix.
-func shortened(name string) string {
-	const enough = 200
-	return text.NamePrefix(name, enough)
-}
-
-// createRun creates the run. If no answer arrives, it checks whether the run exists. Sending the
-// request again under another name could create two runs.
-func createRun(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun) error {
-	err := c.Create(ctx, run)
-	var answer apierrors.APIStatus
-	if err == nil || errors.As(err, &answer) || meta.IsNoMatchError(err) {
-		return explain(err, "create the run")
-	}
-	ask, cancel := context.WithTimeout(context.WithoutCancel(ctx), lostAnswer)
-	defer cancel()
-	switch asked := c.Get(ask, client.ObjectKeyFromObject(run), run); {
-	case asked == nil:
-		return nil
-	case apierrors.IsNotFound(asked):
-		return explain(err, "create the run")
-	}
-	return &exitError{code: exitStillRunning, err: fmt.Errorf("the management cluster did not answer, and may have created run %s. Check it before you start another one: refloat watch %s -n %s: %w",
-		run.Name, run.Name, run.Namespace, err)}
-}
-
-// lostAnswer is the timeout for this check.
-const lostAnswer = 5 * time.Second
 
 // findPlan returns the named plan, or the one in the file. It does not write.
 func findPlan(ctx context.Context, c client.Client, namespace, name, file string) (*v1alpha1.RecoveryPlan, error) {

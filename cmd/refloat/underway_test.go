@@ -9,6 +9,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery/request"
 )
 
 // TestAttach checks that a command watches a run with the same operation, and no other run.
@@ -31,10 +32,10 @@ func TestAttach(t *testing.T) {
 		run("d-cancelled", "dev", v1alpha1.OperationTeardown, func(r *v1alpha1.RecoveryRun) { r.Spec.Cancel = &v1alpha1.Cancellation{Reason: "no"} }),
 		run("e-other-plan", "prod", v1alpha1.OperationTeardown, nil))
 	plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
-	if found := underway(t.Context(), c, plan, v1alpha1.OperationTeardown); found != nil {
+	if found := request.Underway(t.Context(), c, plan, v1alpha1.OperationTeardown); found != nil {
 		t.Errorf("found %s", found.Name)
 	}
-	found := underway(t.Context(), c, plan, v1alpha1.OperationRebuild)
+	found := request.Underway(t.Context(), c, plan, v1alpha1.OperationRebuild)
 	if found == nil || found.Name != "b-works" {
 		t.Fatalf("found %+v", found)
 	}

@@ -16,3 +16,6 @@ func Duration(d time.Duration) string {
 	}
 	return s
 }
+
+// Time returns t for a sentence, in its own time zone: Dec 24 14:49 CET.
+func Time(t time.Time) string { return t.Format("Jan 2 15:04 MST") }

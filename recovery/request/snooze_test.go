@@ -1,19 +1,22 @@
-package main
+package request
 
 import (
+	"errors"
 	"testing"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
-// TestSnoozableInTheQueue checks that a snooze applies to a queued teardown, and not to the next
+// TestSnoozeInTheQueue checks that a snooze applies to a queued teardown, and not to the next
 // one.
-func TestSnoozableInTheQueue(t *testing.T) {
+func TestSnoozeInTheQueue(t *testing.T) {
 	due := time.Date(2026, 11, 30, 20, 0, 0, 0, time.UTC)
 	plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
 	schedule := &v1alpha1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "night", UID: "night"}}
@@ -30,9 +33,18 @@ func TestSnoozableInTheQueue(t *testing.T) {
 		"in the queue": {[]client.Object{schedule, queued}, due},
 		"not ordered":  {[]client.Object{schedule}, due.AddDate(0, 0, 1)},
 	} {
-		may, err := snoozableBy(t.Context(), managementOf(t, interceptor.Funcs{}, test.objects...), plan, due.Add(time.Hour))
-		if err != nil || !may.due.Equal(test.want) {
-			t.Errorf("%s: %+v, %v; want %s", name, may, err, test.want)
+		done, err := Snooze(t.Context(), management(t, test.objects...), due.Add(time.Hour), due.Add(2*time.Hour), "release", plan)
+		if err != nil || !done[0].Teardown.Due.Equal(test.want) {
+			t.Errorf("%s: %+v, %v; want %s", name, done, err, test.want)
 		}
 	}
+}
+
+func management(t *testing.T, objects ...client.Object) client.Client {
+	t.Helper()
+	scheme := runtime.NewScheme()
+	if err := errors.Join(v1alpha1.AddToScheme(scheme), clusterv1.AddToScheme(scheme)); err != nil {
+		t.Fatal(err)
+	}
+	return fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).Build()
 }

@@ -1,0 +1,72 @@
+package request
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/text"
+)
+
+// RefusedError says why a request is not allowed. Nothing was changed.
+type RefusedError string
+
+func (e RefusedError) Error() string { return string(e) }
+
+// Snoozed is the result of a snooze for one plan.
+type Snoozed struct {
+	Hold *v1alpha1.Hold
+	// Teardown is the first scheduled teardown of the plan.
+	Teardown Teardown
+	// Message tells the user the effect.
+	Message string
+}
+
+// Snooze delays the scheduled teardown of plans of one namespace, with one hold for each. If a
+// schedule does not allow this for one of them, it creates no hold and returns a RefusedError. With
+// other errors it returns the holds that it created. Messages use the time zone of now.
+func Snooze(ctx context.Context, c client.Client, now, until time.Time, reason string, plans ...*v1alpha1.RecoveryPlan) ([]Snoozed, error) {
+	if len(plans) == 0 {
+		return nil, nil
+	}
+	a, err := readAgenda(ctx, c, plans[0].Namespace)
+	if err != nil {
+		return nil, err
+	}
+	all := make([]Snoozed, len(plans))
+	for i, plan := range plans {
+		if all[i], err = a.snooze(plan, now, until, reason); err != nil {
+			return nil, err
+		}
+	}
+	for i, one := range all {
+		if err := c.Create(ctx, one.Hold); err != nil {
+			return all[:i], fmt.Errorf("create the hold of plan %s: %w", plans[i].Name, err)
+		}
+	}
+	return all, nil
+}
+
+// snooze decides on the snooze of one plan.
+func (a *agenda) snooze(plan *v1alpha1.RecoveryPlan, now, until time.Time, reason string) (Snoozed, error) {
+	at := func(t time.Time) string { return text.Time(t.In(now.Location())) }
+	first, strictest := a.teardowns(plan, now)
+	if strictest.Schedule != "" && until.After(strictest.Latest()) {
+		return Snoozed{}, RefusedError(fmt.Sprintf("too long: schedule %s can delay the teardown of plan %s by at most %s (until %s)",
+			strictest.Schedule, plan.Name, text.Duration(strictest.Limit), at(strictest.Latest())))
+	}
+	hold := &v1alpha1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: plan.Namespace, GenerateName: snoozePrefix(plan.Name)}}
+	hold.Spec = v1alpha1.HoldSpec{PlanRef: &v1alpha1.PlanReference{Name: plan.Name}, Until: &metav1.Time{Time: until}, Reason: reason}
+	message := fmt.Sprintf("cluster %s is protected until %s", plan.Spec.Cluster.Name, at(until))
+	if first.Schedule == "" {
+		message += "; no schedule deletes it"
+	}
+	return Snoozed{Hold: hold, Teardown: first, Message: message}, nil
+}
+
+// snoozePrefix starts the names of the holds that snooze a plan.
+func snoozePrefix(plan string) string { return plan + "-snooze-" }

@@ -1,0 +1,100 @@
+package request
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/schedules"
+)
+
+// Teardown is the scheduled teardown that a snooze applies to.
+type Teardown struct {
+	// Schedule is empty if no schedule deletes the cluster.
+	Schedule string
+	// Due is in the past if the teardown is delayed or queued.
+	Due time.Time
+	// Limit is how long users may delay it.
+	Limit time.Duration
+}
+
+// Latest returns until when the teardown can be delayed.
+func (t Teardown) Latest() time.Time { return t.Due.Add(t.Limit) }
+
+// agenda has the schedules and runs of one namespace.
+type agenda struct {
+	schedules v1alpha1.RecoveryScheduleList
+	runs      v1alpha1.RecoveryRunList
+}
+
+func readAgenda(ctx context.Context, c client.Reader, namespace string) (*agenda, error) {
+	a := &agenda{}
+	if err := c.List(ctx, &a.schedules, client.InNamespace(namespace)); err != nil {
+		return nil, fmt.Errorf("list the schedules: %w", err)
+	}
+	if err := c.List(ctx, &a.runs, client.InNamespace(namespace)); err != nil {
+		return nil, fmt.Errorf("list the runs: %w", err)
+	}
+	return a, nil
+}
+
+// teardowns returns the first teardown of all schedules of a plan, and the one with the strictest
+// limit.
+func (a *agenda) teardowns(plan *v1alpha1.RecoveryPlan, now time.Time) (first, strictest Teardown) {
+	for i := range a.schedules.Items {
+		s := &a.schedules.Items[i]
+		selects, err := schedules.Selector(&s.Spec)
+		if err != nil || s.Spec.Teardown == nil || s.Spec.Suspend || !selects(plan) {
+			continue
+		}
+		due, ok := queuedTeardown(s, plan, a.runs.Items)
+		if !ok {
+			due, ok = teardownOf(s, plan, now)
+		}
+		one := Teardown{Schedule: s.Name, Due: due, Limit: schedules.MaxSnooze(&s.Spec)}
+		if ok && (first.Schedule == "" || one.Due.Before(first.Due)) {
+			first = one
+		}
+		if ok && (strictest.Schedule == "" || one.Latest().Before(strictest.Latest())) {
+			strictest = one
+		}
+	}
+	return first, strictest
+}
+
+// queuedTeardown returns the scheduled time of a queued teardown, if there is one.
+func queuedTeardown(s *v1alpha1.RecoverySchedule, plan *v1alpha1.RecoveryPlan, runs []v1alpha1.RecoveryRun) (time.Time, bool) {
+	for i := range runs {
+		run := &runs[i]
+		by := run.Spec.Schedule
+		if by != nil && by.UID == s.UID && run.Spec.PlanRef.Name == plan.Name && run.Spec.Operation == v1alpha1.OperationTeardown &&
+			run.Status.StartedAt == nil && run.Status.FinishedAt == nil {
+			return by.Due.Time, true
+		}
+	}
+	return time.Time{}, false
+}
+
+// inGrace limits how long ago a delayed teardown was due.
+const inGrace = 8 * 24 * time.Hour
+
+// teardownOf returns the teardown that a snooze now applies to: a delayed one, or the next one.
+func teardownOf(s *v1alpha1.RecoverySchedule, plan *v1alpha1.RecoveryPlan, now time.Time) (time.Time, bool) {
+	table, err := schedules.Compile(&s.Spec, nil)
+	if err != nil {
+		return time.Time{}, false
+	}
+	pace, _ := table.PaceOf(s, plan, nil)
+	for _, known := range s.Status.Plans {
+		if p := known.Postponed; known.Name == plan.Name && p != nil && p.Operation == v1alpha1.DirectionTeardown {
+			if due, ok := table.LastOf(v1alpha1.DirectionTeardown, now.Add(-inGrace), now, pace); ok {
+				return due.Start, true
+			}
+		}
+	}
+	due, ok := table.NextOf(v1alpha1.DirectionTeardown, now, pace)
+	return due.Start, ok
+}
