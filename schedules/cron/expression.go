@@ -25,6 +25,8 @@ type Expression struct {
 	// either is true when both day fields are restricted. Then it is enough that one of them
 	// matches.
 	either bool
+	// list has the entries of a list of times. The bits are then unused.
+	list []Expression
 }
 
 // Tick is one run of an expression.
@@ -92,6 +94,12 @@ const cycle = 28
 
 // Both returns the first local time that matches two expressions, starting with the day of from.
 func Both(one, other Expression, zone *time.Location, from time.Time) (Nominal, bool) {
+	if other.list != nil {
+		one, other = other, one
+	}
+	if one.list != nil {
+		return one.pick(false, func(e Expression) (Nominal, bool) { return Both(e, other, zone, from) })
+	}
 	clock, ok := Expression{minutes: one.minutes & other.minutes, hours: one.hours & other.hours}.clockFrom(0, 0)
 	if !ok {
 		return Nominal{}, false
@@ -112,6 +120,9 @@ func Both(one, other Expression, zone *time.Location, from time.Time) (Nominal, 
 // from returns the earliest matching nominal time that is not before n. Each month is checked at
 // most once, and each possible date exists within eight years.
 func (e Expression) from(n Nominal) (Nominal, bool) {
+	if e.list != nil {
+		return e.pick(false, func(one Expression) (Nominal, bool) { return one.from(n) })
+	}
 	year, month, begun := n.Year, n.Month, true
 	for year <= lastYear {
 		days := e.daysOf(year, month)
@@ -137,6 +148,9 @@ func (e Expression) from(n Nominal) (Nominal, bool) {
 
 // until returns the latest matching nominal time that is not after n.
 func (e Expression) until(n Nominal) (Nominal, bool) {
+	if e.list != nil {
+		return e.pick(true, func(one Expression) (Nominal, bool) { return one.until(n) })
+	}
 	year, month, begun := n.Year, n.Month, true
 	for year >= firstYear {
 		days := e.daysOf(year, month)

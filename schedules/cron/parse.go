@@ -31,7 +31,7 @@ var (
 
 // Parse accepts five fields (minute, hour, day of month, month, day of week), or one of @hourly,
 // @daily, @midnight, @weekly, @monthly, @yearly and @annually. If both day fields are restricted,
-// one match is enough, as in every cron.
+// one match is enough, as in every cron. It also accepts a list such as "Mon-Thu 20:00, Fri 23:00".
 func Parse(text string) (Expression, error) {
 	if len(text) > MaxLength {
 		return Expression{}, fmt.Errorf("cron %s is %d characters long; at most %d are allowed", quote(text), len(text), MaxLength)
@@ -44,6 +44,9 @@ func Parse(text string) (Expression, error) {
 	}
 	parts := strings.Fields(text)
 	clean := strings.Join(parts, " ")
+	if strings.Contains(clean, ":") {
+		return parseList(clean)
+	}
 	normal, err := normalize(parts)
 	if err != nil {
 		return Expression{}, fmt.Errorf("cron %s %w", quote(clean), err)

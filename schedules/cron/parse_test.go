@@ -3,6 +3,7 @@ package cron
 import (
 	"errors"
 	"math/rand/v2"
+	"reflect"
 	"regexp"
 	"strings"
 	"testing"
@@ -225,7 +226,7 @@ func FuzzParse(f *testing.F) {
 			t.Errorf("%q: last %v %v, want %v", text, last, ok, tick)
 		}
 		again, err := Parse(e.String())
-		if err != nil || again != e {
+		if err != nil || !reflect.DeepEqual(again, e) {
 			t.Errorf("%q: read again %v %v", text, again, err)
 		}
 	})

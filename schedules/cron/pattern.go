@@ -19,8 +19,8 @@ const (
 )
 
 // Pattern is a regular expression (RE2) for validation at admission. It accepts everything that
-// Parse accepts, and also reversed ranges, expressions that never fire, and expressions that are
-// too long.
+// Parse accepts except lists of times, and also reversed ranges, expressions that never fire, and
+// expressions that are too long.
 const Pattern = `^ *(?:@(?:hourly|daily|midnight|weekly|monthly|yearly|annually)|` +
 	minuteItem + `(?:,` + minuteItem + `)* +` +
 	hourItem + `(?:,` + hourItem + `)* +` +

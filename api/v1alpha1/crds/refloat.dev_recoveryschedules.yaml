@@ -204,15 +204,15 @@ spec:
                       rule: '!self.startsWith(''@every'')'
                     - message: 'must have five fields: minute hour day-of-month month
                         weekday'
-                      rule: self.contains('TZ=') || self.startsWith('@') || self.matches('^
-                        *[^ ]+( +[^ ]+){4} *$')
+                      rule: self.contains(':') || self.contains('TZ=') || self.startsWith('@')
+                        || self.matches('^ *[^ ]+( +[^ ]+){4} *$')
                     - message: has an invalid field or name. Use minute 0-59, hour
                         0-23, day 1-31, month 1-12 or jan-dec, weekday 0-7 or sun-sat,
                         or one of @hourly, @daily, @midnight, @weekly, @monthly, @yearly,
                         @annually
-                      rule: self.contains('TZ=') || self.startsWith('@every') || !self.startsWith('@')
-                        && !self.matches('^ *[^ ]+( +[^ ]+){4} *$') || self.matches('^
-                        *(?:@(?:hourly|daily|midnight|weekly|monthly|yearly|annually)|(?:[*?]|(?:[0-5]?[0-9])(?:-(?:[0-5]?[0-9]))?)(?:/(?:0?[1-9]|[1-5][0-9]|60))?(?:,(?:[*?]|(?:[0-5]?[0-9])(?:-(?:[0-5]?[0-9]))?)(?:/(?:0?[1-9]|[1-5][0-9]|60))?)*
+                      rule: self.contains(':') || self.contains('TZ=') || self.startsWith('@every')
+                        || !self.startsWith('@') && !self.matches('^ *[^ ]+( +[^ ]+){4}
+                        *$') || self.matches('^ *(?:@(?:hourly|daily|midnight|weekly|monthly|yearly|annually)|(?:[*?]|(?:[0-5]?[0-9])(?:-(?:[0-5]?[0-9]))?)(?:/(?:0?[1-9]|[1-5][0-9]|60))?(?:,(?:[*?]|(?:[0-5]?[0-9])(?:-(?:[0-5]?[0-9]))?)(?:/(?:0?[1-9]|[1-5][0-9]|60))?)*
                         +(?:[*?]|(?:[01]?[0-9]|2[0-3])(?:-(?:[01]?[0-9]|2[0-3]))?)(?:/(?:0?[1-9]|1[0-9]|2[0-4]))?(?:,(?:[*?]|(?:[01]?[0-9]|2[0-3])(?:-(?:[01]?[0-9]|2[0-3]))?)(?:/(?:0?[1-9]|1[0-9]|2[0-4]))?)*
                         +(?:[*?]|(?:0?[1-9]|[12][0-9]|3[01])(?:-(?:0?[1-9]|[12][0-9]|3[01]))?)(?:/(?:0?[1-9]|[12][0-9]|3[01]))?(?:,(?:[*?]|(?:0?[1-9]|[12][0-9]|3[01])(?:-(?:0?[1-9]|[12][0-9]|3[01]))?)(?:/(?:0?[1-9]|[12][0-9]|3[01]))?)*
                         +(?:[*?]|(?:0?[1-9]|1[0-2]|(?i:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec))(?:-(?:0?[1-9]|1[0-2]|(?i:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)))?)(?:/(?:0?[1-9]|1[0-2]))?(?:,(?:[*?]|(?:0?[1-9]|1[0-2]|(?i:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec))(?:-(?:0?[1-9]|1[0-2]|(?i:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)))?)(?:/(?:0?[1-9]|1[0-2]))?)*
@@ -220,8 +220,8 @@ spec:
                         *$')
                     - message: has a range that runs backwards, such as 5-1; use two
                         ranges
-                      rule: self.findAll('[0-9]{1,2}-[0-9]{1,2}').all(r, int(r.split('-')[0])
-                        <= int(r.split('-')[1])) && self.lowerAscii().findAll('[a-z]{3}-[a-z]{3}').all(r,
+                      rule: self.contains(':') || self.findAll('[0-9]{1,2}-[0-9]{1,2}').all(r,
+                        int(r.split('-')[0]) <= int(r.split('-')[1])) && self.lowerAscii().findAll('[a-z]{3}-[a-z]{3}').all(r,
                         'jan feb mar apr may jun jul aug sep oct nov dec sun mon tue
                         wed thu fri sat'.indexOf(r.substring(0, 3)) <= 'jan feb mar
                         apr may jun jul aug sep oct nov dec --- mon tue wed thu fri
@@ -231,6 +231,11 @@ spec:
                         +(?:0?2|(?i:feb))(?:,(?:0?2|(?i:feb)))* +[*?] *$'') && !self.matches(''^
                         *[^ ]+ +[^ ]+ +31 +(?:0?[2469]|11|(?i:feb|apr|jun|sep|nov))(?:,(?:0?[2469]|11|(?i:feb|apr|jun|sep|nov)))*
                         +[*?] *$'')'
+                    - message: is not a list of times such as Mon-Thu 20:00, Fri 23:00
+                      rule: '!self.contains('':'') || (self + '','').matches(''(?i)^(?:
+                        *(?:(?:mon|tue|wed|thu|fri|sat|sun|(?:mon|tues|wednes|thurs|fri|satur|sun)day)(?:-(?:mon|tue|wed|thu|fri|sat|sun|(?:mon|tues|wednes|thurs|fri|satur|sun)day))?(?:,
+                        *(?:mon|tue|wed|thu|fri|sat|sun|(?:mon|tues|wednes|thurs|fri|satur|sun)day)(?:-(?:mon|tue|wed|thu|fri|sat|sun|(?:mon|tues|wednes|thurs|fri|satur|sun)day))?)*
+                        +)?(?:[01]?[0-9]|2[0-3]):[0-5][0-9] *,)+$'')'
                   missed:
                     description: Missed sets how late a missed drill may start. The
                       default is twelve hours.
@@ -380,15 +385,15 @@ spec:
                       rule: '!self.startsWith(''@every'')'
                     - message: 'must have five fields: minute hour day-of-month month
                         weekday'
-                      rule: self.contains('TZ=') || self.startsWith('@') || self.matches('^
-                        *[^ ]+( +[^ ]+){4} *$')
+                      rule: self.contains(':') || self.contains('TZ=') || self.startsWith('@')
+                        || self.matches('^ *[^ ]+( +[^ ]+){4} *$')
                     - message: has an invalid field or name. Use minute 0-59, hour
                         0-23, day 1-31, month 1-12 or jan-dec, weekday 0-7 or sun-sat,
                         or one of @hourly, @daily, @midnight, @weekly, @monthly, @yearly,
                         @annually
-                      rule: self.contains('TZ=') || self.startsWith('@every') || !self.startsWith('@')
-                        && !self.matches('^ *[^ ]+( +[^ ]+){4} *$') || self.matches('^
-                        *(?:@(?:hourly|daily|midnight|weekly|monthly|yearly|annually)|(?:[*?]|(?:[0-5]?[0-9])(?:-(?:[0-5]?[0-9]))?)(?:/(?:0?[1-9]|[1-5][0-9]|60))?(?:,(?:[*?]|(?:[0-5]?[0-9])(?:-(?:[0-5]?[0-9]))?)(?:/(?:0?[1-9]|[1-5][0-9]|60))?)*
+                      rule: self.contains(':') || self.contains('TZ=') || self.startsWith('@every')
+                        || !self.startsWith('@') && !self.matches('^ *[^ ]+( +[^ ]+){4}
+                        *$') || self.matches('^ *(?:@(?:hourly|daily|midnight|weekly|monthly|yearly|annually)|(?:[*?]|(?:[0-5]?[0-9])(?:-(?:[0-5]?[0-9]))?)(?:/(?:0?[1-9]|[1-5][0-9]|60))?(?:,(?:[*?]|(?:[0-5]?[0-9])(?:-(?:[0-5]?[0-9]))?)(?:/(?:0?[1-9]|[1-5][0-9]|60))?)*
                         +(?:[*?]|(?:[01]?[0-9]|2[0-3])(?:-(?:[01]?[0-9]|2[0-3]))?)(?:/(?:0?[1-9]|1[0-9]|2[0-4]))?(?:,(?:[*?]|(?:[01]?[0-9]|2[0-3])(?:-(?:[01]?[0-9]|2[0-3]))?)(?:/(?:0?[1-9]|1[0-9]|2[0-4]))?)*
                         +(?:[*?]|(?:0?[1-9]|[12][0-9]|3[01])(?:-(?:0?[1-9]|[12][0-9]|3[01]))?)(?:/(?:0?[1-9]|[12][0-9]|3[01]))?(?:,(?:[*?]|(?:0?[1-9]|[12][0-9]|3[01])(?:-(?:0?[1-9]|[12][0-9]|3[01]))?)(?:/(?:0?[1-9]|[12][0-9]|3[01]))?)*
                         +(?:[*?]|(?:0?[1-9]|1[0-2]|(?i:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec))(?:-(?:0?[1-9]|1[0-2]|(?i:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)))?)(?:/(?:0?[1-9]|1[0-2]))?(?:,(?:[*?]|(?:0?[1-9]|1[0-2]|(?i:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec))(?:-(?:0?[1-9]|1[0-2]|(?i:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)))?)(?:/(?:0?[1-9]|1[0-2]))?)*
@@ -396,8 +401,8 @@ spec:
                         *$')
                     - message: has a range that runs backwards, such as 5-1; use two
                         ranges
-                      rule: self.findAll('[0-9]{1,2}-[0-9]{1,2}').all(r, int(r.split('-')[0])
-                        <= int(r.split('-')[1])) && self.lowerAscii().findAll('[a-z]{3}-[a-z]{3}').all(r,
+                      rule: self.contains(':') || self.findAll('[0-9]{1,2}-[0-9]{1,2}').all(r,
+                        int(r.split('-')[0]) <= int(r.split('-')[1])) && self.lowerAscii().findAll('[a-z]{3}-[a-z]{3}').all(r,
                         'jan feb mar apr may jun jul aug sep oct nov dec sun mon tue
                         wed thu fri sat'.indexOf(r.substring(0, 3)) <= 'jan feb mar
                         apr may jun jul aug sep oct nov dec --- mon tue wed thu fri
@@ -407,6 +412,11 @@ spec:
                         +(?:0?2|(?i:feb))(?:,(?:0?2|(?i:feb)))* +[*?] *$'') && !self.matches(''^
                         *[^ ]+ +[^ ]+ +31 +(?:0?[2469]|11|(?i:feb|apr|jun|sep|nov))(?:,(?:0?[2469]|11|(?i:feb|apr|jun|sep|nov)))*
                         +[*?] *$'')'
+                    - message: is not a list of times such as Mon-Thu 20:00, Fri 23:00
+                      rule: '!self.contains('':'') || (self + '','').matches(''(?i)^(?:
+                        *(?:(?:mon|tue|wed|thu|fri|sat|sun|(?:mon|tues|wednes|thurs|fri|satur|sun)day)(?:-(?:mon|tue|wed|thu|fri|sat|sun|(?:mon|tues|wednes|thurs|fri|satur|sun)day))?(?:,
+                        *(?:mon|tue|wed|thu|fri|sat|sun|(?:mon|tues|wednes|thurs|fri|satur|sun)day)(?:-(?:mon|tue|wed|thu|fri|sat|sun|(?:mon|tues|wednes|thurs|fri|satur|sun)day))?)*
+                        +)?(?:[01]?[0-9]|2[0-3]):[0-5][0-9] *,)+$'')'
                   expected:
                     description: |-
                       Expected is the duration of a rebuild, used until Refloat has measured one. The default is
@@ -464,15 +474,15 @@ spec:
                       rule: '!self.startsWith(''@every'')'
                     - message: 'must have five fields: minute hour day-of-month month
                         weekday'
-                      rule: self.contains('TZ=') || self.startsWith('@') || self.matches('^
-                        *[^ ]+( +[^ ]+){4} *$')
+                      rule: self.contains(':') || self.contains('TZ=') || self.startsWith('@')
+                        || self.matches('^ *[^ ]+( +[^ ]+){4} *$')
                     - message: has an invalid field or name. Use minute 0-59, hour
                         0-23, day 1-31, month 1-12 or jan-dec, weekday 0-7 or sun-sat,
                         or one of @hourly, @daily, @midnight, @weekly, @monthly, @yearly,
                         @annually
-                      rule: self.contains('TZ=') || self.startsWith('@every') || !self.startsWith('@')
-                        && !self.matches('^ *[^ ]+( +[^ ]+){4} *$') || self.matches('^
-                        *(?:@(?:hourly|daily|midnight|weekly|monthly|yearly|annually)|(?:[*?]|(?:[0-5]?[0-9])(?:-(?:[0-5]?[0-9]))?)(?:/(?:0?[1-9]|[1-5][0-9]|60))?(?:,(?:[*?]|(?:[0-5]?[0-9])(?:-(?:[0-5]?[0-9]))?)(?:/(?:0?[1-9]|[1-5][0-9]|60))?)*
+                      rule: self.contains(':') || self.contains('TZ=') || self.startsWith('@every')
+                        || !self.startsWith('@') && !self.matches('^ *[^ ]+( +[^ ]+){4}
+                        *$') || self.matches('^ *(?:@(?:hourly|daily|midnight|weekly|monthly|yearly|annually)|(?:[*?]|(?:[0-5]?[0-9])(?:-(?:[0-5]?[0-9]))?)(?:/(?:0?[1-9]|[1-5][0-9]|60))?(?:,(?:[*?]|(?:[0-5]?[0-9])(?:-(?:[0-5]?[0-9]))?)(?:/(?:0?[1-9]|[1-5][0-9]|60))?)*
                         +(?:[*?]|(?:[01]?[0-9]|2[0-3])(?:-(?:[01]?[0-9]|2[0-3]))?)(?:/(?:0?[1-9]|1[0-9]|2[0-4]))?(?:,(?:[*?]|(?:[01]?[0-9]|2[0-3])(?:-(?:[01]?[0-9]|2[0-3]))?)(?:/(?:0?[1-9]|1[0-9]|2[0-4]))?)*
                         +(?:[*?]|(?:0?[1-9]|[12][0-9]|3[01])(?:-(?:0?[1-9]|[12][0-9]|3[01]))?)(?:/(?:0?[1-9]|[12][0-9]|3[01]))?(?:,(?:[*?]|(?:0?[1-9]|[12][0-9]|3[01])(?:-(?:0?[1-9]|[12][0-9]|3[01]))?)(?:/(?:0?[1-9]|[12][0-9]|3[01]))?)*
                         +(?:[*?]|(?:0?[1-9]|1[0-2]|(?i:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec))(?:-(?:0?[1-9]|1[0-2]|(?i:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)))?)(?:/(?:0?[1-9]|1[0-2]))?(?:,(?:[*?]|(?:0?[1-9]|1[0-2]|(?i:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec))(?:-(?:0?[1-9]|1[0-2]|(?i:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)))?)(?:/(?:0?[1-9]|1[0-2]))?)*
@@ -480,8 +490,8 @@ spec:
                         *$')
                     - message: has a range that runs backwards, such as 5-1; use two
                         ranges
-                      rule: self.findAll('[0-9]{1,2}-[0-9]{1,2}').all(r, int(r.split('-')[0])
-                        <= int(r.split('-')[1])) && self.lowerAscii().findAll('[a-z]{3}-[a-z]{3}').all(r,
+                      rule: self.contains(':') || self.findAll('[0-9]{1,2}-[0-9]{1,2}').all(r,
+                        int(r.split('-')[0]) <= int(r.split('-')[1])) && self.lowerAscii().findAll('[a-z]{3}-[a-z]{3}').all(r,
                         'jan feb mar apr may jun jul aug sep oct nov dec sun mon tue
                         wed thu fri sat'.indexOf(r.substring(0, 3)) <= 'jan feb mar
                         apr may jun jul aug sep oct nov dec --- mon tue wed thu fri
@@ -491,6 +501,11 @@ spec:
                         +(?:0?2|(?i:feb))(?:,(?:0?2|(?i:feb)))* +[*?] *$'') && !self.matches(''^
                         *[^ ]+ +[^ ]+ +31 +(?:0?[2469]|11|(?i:feb|apr|jun|sep|nov))(?:,(?:0?[2469]|11|(?i:feb|apr|jun|sep|nov)))*
                         +[*?] *$'')'
+                    - message: is not a list of times such as Mon-Thu 20:00, Fri 23:00
+                      rule: '!self.contains('':'') || (self + '','').matches(''(?i)^(?:
+                        *(?:(?:mon|tue|wed|thu|fri|sat|sun|(?:mon|tues|wednes|thurs|fri|satur|sun)day)(?:-(?:mon|tue|wed|thu|fri|sat|sun|(?:mon|tues|wednes|thurs|fri|satur|sun)day))?(?:,
+                        *(?:mon|tue|wed|thu|fri|sat|sun|(?:mon|tues|wednes|thurs|fri|satur|sun)day)(?:-(?:mon|tue|wed|thu|fri|sat|sun|(?:mon|tues|wednes|thurs|fri|satur|sun)day))?)*
+                        +)?(?:[01]?[0-9]|2[0-3]):[0-5][0-9] *,)+$'')'
                 type: object
                 x-kubernetes-validations:
                 - message: set either cron (when to start) or readyBy (when to be
@@ -504,8 +519,8 @@ spec:
                 description: Teardown sets when the clusters are deleted.
                 properties:
                   cron:
-                    description: 'Cron is when to delete the clusters: minute, hour,
-                      day of the month, month, weekday.'
+                    description: 'Cron is when to delete the clusters: "0 20 * * 1-5",
+                      or a list such as "Mon-Thu 20:00, Fri 23:00".'
                     maxLength: 256
                     type: string
                     x-kubernetes-validations:
@@ -516,15 +531,15 @@ spec:
                       rule: '!self.startsWith(''@every'')'
                     - message: 'must have five fields: minute hour day-of-month month
                         weekday'
-                      rule: self.contains('TZ=') || self.startsWith('@') || self.matches('^
-                        *[^ ]+( +[^ ]+){4} *$')
+                      rule: self.contains(':') || self.contains('TZ=') || self.startsWith('@')
+                        || self.matches('^ *[^ ]+( +[^ ]+){4} *$')
                     - message: has an invalid field or name. Use minute 0-59, hour
                         0-23, day 1-31, month 1-12 or jan-dec, weekday 0-7 or sun-sat,
                         or one of @hourly, @daily, @midnight, @weekly, @monthly, @yearly,
                         @annually
-                      rule: self.contains('TZ=') || self.startsWith('@every') || !self.startsWith('@')
-                        && !self.matches('^ *[^ ]+( +[^ ]+){4} *$') || self.matches('^
-                        *(?:@(?:hourly|daily|midnight|weekly|monthly|yearly|annually)|(?:[*?]|(?:[0-5]?[0-9])(?:-(?:[0-5]?[0-9]))?)(?:/(?:0?[1-9]|[1-5][0-9]|60))?(?:,(?:[*?]|(?:[0-5]?[0-9])(?:-(?:[0-5]?[0-9]))?)(?:/(?:0?[1-9]|[1-5][0-9]|60))?)*
+                      rule: self.contains(':') || self.contains('TZ=') || self.startsWith('@every')
+                        || !self.startsWith('@') && !self.matches('^ *[^ ]+( +[^ ]+){4}
+                        *$') || self.matches('^ *(?:@(?:hourly|daily|midnight|weekly|monthly|yearly|annually)|(?:[*?]|(?:[0-5]?[0-9])(?:-(?:[0-5]?[0-9]))?)(?:/(?:0?[1-9]|[1-5][0-9]|60))?(?:,(?:[*?]|(?:[0-5]?[0-9])(?:-(?:[0-5]?[0-9]))?)(?:/(?:0?[1-9]|[1-5][0-9]|60))?)*
                         +(?:[*?]|(?:[01]?[0-9]|2[0-3])(?:-(?:[01]?[0-9]|2[0-3]))?)(?:/(?:0?[1-9]|1[0-9]|2[0-4]))?(?:,(?:[*?]|(?:[01]?[0-9]|2[0-3])(?:-(?:[01]?[0-9]|2[0-3]))?)(?:/(?:0?[1-9]|1[0-9]|2[0-4]))?)*
                         +(?:[*?]|(?:0?[1-9]|[12][0-9]|3[01])(?:-(?:0?[1-9]|[12][0-9]|3[01]))?)(?:/(?:0?[1-9]|[12][0-9]|3[01]))?(?:,(?:[*?]|(?:0?[1-9]|[12][0-9]|3[01])(?:-(?:0?[1-9]|[12][0-9]|3[01]))?)(?:/(?:0?[1-9]|[12][0-9]|3[01]))?)*
                         +(?:[*?]|(?:0?[1-9]|1[0-2]|(?i:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec))(?:-(?:0?[1-9]|1[0-2]|(?i:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)))?)(?:/(?:0?[1-9]|1[0-2]))?(?:,(?:[*?]|(?:0?[1-9]|1[0-2]|(?i:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec))(?:-(?:0?[1-9]|1[0-2]|(?i:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)))?)(?:/(?:0?[1-9]|1[0-2]))?)*
@@ -532,8 +547,8 @@ spec:
                         *$')
                     - message: has a range that runs backwards, such as 5-1; use two
                         ranges
-                      rule: self.findAll('[0-9]{1,2}-[0-9]{1,2}').all(r, int(r.split('-')[0])
-                        <= int(r.split('-')[1])) && self.lowerAscii().findAll('[a-z]{3}-[a-z]{3}').all(r,
+                      rule: self.contains(':') || self.findAll('[0-9]{1,2}-[0-9]{1,2}').all(r,
+                        int(r.split('-')[0]) <= int(r.split('-')[1])) && self.lowerAscii().findAll('[a-z]{3}-[a-z]{3}').all(r,
                         'jan feb mar apr may jun jul aug sep oct nov dec sun mon tue
                         wed thu fri sat'.indexOf(r.substring(0, 3)) <= 'jan feb mar
                         apr may jun jul aug sep oct nov dec --- mon tue wed thu fri
@@ -543,6 +558,11 @@ spec:
                         +(?:0?2|(?i:feb))(?:,(?:0?2|(?i:feb)))* +[*?] *$'') && !self.matches(''^
                         *[^ ]+ +[^ ]+ +31 +(?:0?[2469]|11|(?i:feb|apr|jun|sep|nov))(?:,(?:0?[2469]|11|(?i:feb|apr|jun|sep|nov)))*
                         +[*?] *$'')'
+                    - message: is not a list of times such as Mon-Thu 20:00, Fri 23:00
+                      rule: '!self.contains('':'') || (self + '','').matches(''(?i)^(?:
+                        *(?:(?:mon|tue|wed|thu|fri|sat|sun|(?:mon|tues|wednes|thurs|fri|satur|sun)day)(?:-(?:mon|tue|wed|thu|fri|sat|sun|(?:mon|tues|wednes|thurs|fri|satur|sun)day))?(?:,
+                        *(?:mon|tue|wed|thu|fri|sat|sun|(?:mon|tues|wednes|thurs|fri|satur|sun)day)(?:-(?:mon|tue|wed|thu|fri|sat|sun|(?:mon|tues|wednes|thurs|fri|satur|sun)day))?)*
+                        +)?(?:[01]?[0-9]|2[0-3]):[0-5][0-9] *,)+$'')'
                   inUse:
                     description: InUse delays the teardown of a cluster that is in
                       use.
