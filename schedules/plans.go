@@ -38,6 +38,9 @@ func MaxSnooze(spec *v1alpha1.RecoveryScheduleSpec) time.Duration {
 	return orDefault(spec.Teardown.MaxSnooze, defaultMaxSnooze)
 }
 
+// SnoozePrefix returns the generateName of the holds that snooze a plan.
+func SnoozePrefix(plan string) string { return plan + "-snooze-" }
+
 // Selector returns a function that reports whether a schedule selects a plan.
 func Selector(spec *v1alpha1.RecoveryScheduleSpec) (func(*v1alpha1.RecoveryPlan) bool, error) {
 	if ref := spec.PlanRef; ref != nil {

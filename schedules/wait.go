@@ -1,7 +1,6 @@
 package schedules
 
 import (
-	"fmt"
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -25,15 +24,18 @@ func (o Observed) holding(operation v1alpha1.Direction) *Hold {
 	return longest
 }
 
+// These start the reason of a time that a user delayed.
+const bySnooze, byHold = "snoozed: ", "hold "
+
 // held postpones a time because of a hold.
 func (t *Timetable) held(o Observed, due Due, d *Decision) bool {
 	longest := o.holding(due.Operation)
 	if longest == nil {
 		return false
 	}
-	reason := "snoozed: " + longest.Reason
+	reason := bySnooze + longest.Reason
 	if longest.Name != "" {
-		reason = fmt.Sprintf("hold %s: %s", longest.Name, longest.Reason)
+		reason = byHold + longest.Name + ": " + longest.Reason
 	}
 	if longest.Until.Equal(Forever) {
 		d.postpone(due, t.lookAgain(o, due), reason, o)

@@ -7,6 +7,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/schedules"
 )
 
 func TestHoldPostpones(t *testing.T) {
@@ -29,6 +30,27 @@ func TestHoldPostpones(t *testing.T) {
 	w.runs(1)
 	if s.Status.Plans[0].Postponed != nil {
 		t.Errorf("still postponed: %+v", s.Status.Plans[0].Postponed)
+	}
+}
+
+// TestResultOfAnEvent also checks that the API server accepts a list of times.
+func TestResultOfAnEvent(t *testing.T) {
+	w := newWorld(t)
+	w.plan("qa", nil)
+	w.plan("test", nil)
+	s := w.office(func(s *v1alpha1.RecoveryScheduleSpec) {
+		s.PlanRef, s.PlanSelector, s.Teardown.Cron = nil, &metav1.LabelSelector{}, "Mon-Thu 20:00, Fri-Sun 20:00"
+	})
+	w.must(w.c.Create(t.Context(), &v1alpha1.Hold{
+		ObjectMeta: metav1.ObjectMeta{Namespace: w.ns, GenerateName: schedules.SnoozePrefix("dev")},
+		Spec:       v1alpha1.HoldSpec{PlanRef: &v1alpha1.PlanReference{Name: "dev"}, Until: new(metav1.NewTime(w.time("23:00"))), Reason: "release"},
+	}))
+	for _, step := range [][2]string{{"20:00", "2 started, 1 snoozed"}, {"20:10", "2 deleted, 1 snoozed"}, {"23:00", "1 started, 2 deleted"}, {"23:10", "3 deleted"}} {
+		w.at(step[0], s)
+		if want := "Teardown " + w.base.Format("2006-01-02") + "T20:00: " + step[1]; s.Status.Last != want {
+			t.Errorf("at %s: %q, want %q", step[0], s.Status.Last, want)
+		}
+		w.finish()
 	}
 }
 

@@ -166,7 +166,7 @@ func (p *pass) each(ctx context.Context, plans []*v1alpha1.RecoveryPlan) (time.T
 	}
 	ahead.into(&p.schedule.Status)
 	ahead.observe(p.schedule)
-	if last := lastOf(p.schedule.Status.Plans); last != "" {
+	if last := schedules.Summary(p.schedule.Status.Plans, p.cachedRun(ctx)); last != "" {
 		p.schedule.Status.Last = last
 	}
 	return again, first

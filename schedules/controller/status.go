@@ -3,7 +3,6 @@ package controller
 import (
 	"context"
 	"fmt"
-	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -151,54 +150,18 @@ func (u upcoming) into(status *v1alpha1.RecoveryScheduleStatus) {
 	status.NextDrill = at(v1alpha1.DirectionDrill)
 }
 
-// words are the outcomes in status.last.
-var words = map[v1alpha1.HandledOutcome]string{
-	v1alpha1.OutcomeOrdered: "started", v1alpha1.OutcomeSkipped: "skipped", v1alpha1.OutcomeMissed: "missed",
-	v1alpha1.OutcomeSuperseded: "replaced", v1alpha1.OutcomeAlreadySo: "unchanged",
-}
-
-// lastOf summarizes the latest handled time, such as "Teardown 2026-11-30T20:00: 2 started, 1 delayed".
-func lastOf(plans []v1alpha1.ScheduledPlan) string {
-	var operation v1alpha1.Direction
-	last := &v1alpha1.HandledTime{}
-	for i := range plans {
-		for _, d := range []v1alpha1.Direction{v1alpha1.DirectionTeardown, v1alpha1.DirectionRebuild, v1alpha1.DirectionDrill} {
-			if h := handledOf(&plans[i], d); h != nil && !h.At.Time.Before(last.At.Time) {
-				operation, last = d, h
-			}
-		}
-	}
-	if operation == "" {
-		return ""
-	}
-	count := map[string]int{}
-	for i := range plans {
-		if p := plans[i].Postponed; p != nil && p.Operation == operation && p.Nominal == last.Nominal {
-			count["delayed"]++
-		} else if h := handledOf(&plans[i], operation); h != nil && h.Nominal == last.Nominal {
-			count[words[h.Outcome]]++
-		}
-	}
-	var parts []string
-	for _, word := range []string{"started", "delayed", "skipped", "missed", "replaced", "unchanged"} {
-		if n := count[word]; n > 0 {
-			parts = append(parts, fmt.Sprintf("%d %s", n, word))
-		}
-	}
-	return fmt.Sprintf("%s %s: %s", operation, last.Nominal, strings.Join(parts, ", "))
-}
-
-func handledOf(plan *v1alpha1.ScheduledPlan, d v1alpha1.Direction) *v1alpha1.HandledTime {
-	switch d {
-	case v1alpha1.DirectionTeardown:
-		return plan.Teardown
-	case v1alpha1.DirectionDrill:
-		return plan.Drill
-	}
-	return plan.Rebuild
-}
-
 // equalStatus ignores how times are represented in memory.
 func equalStatus(a, b *v1alpha1.RecoveryScheduleStatus) bool {
 	return equality.Semantic.DeepEqual(a, b)
+}
+
+// cachedRun returns a function that reads a run from the cache. It returns nil for an unknown run.
+func (p *pass) cachedRun(ctx context.Context) func(string) *v1alpha1.RecoveryRun {
+	return func(name string) *v1alpha1.RecoveryRun {
+		run := &v1alpha1.RecoveryRun{}
+		if p.Client.Get(ctx, client.ObjectKey{Namespace: p.schedule.Namespace, Name: name}, run, client.UnsafeDisableDeepCopy) != nil {
+			return nil
+		}
+		return run
+	}
 }

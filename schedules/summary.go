@@ -1,0 +1,87 @@
+package schedules
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+)
+
+var (
+	outcomeWords = map[v1alpha1.HandledOutcome]string{
+		v1alpha1.OutcomeOrdered: "started", v1alpha1.OutcomeSkipped: "skipped", v1alpha1.OutcomeMissed: "missed",
+		v1alpha1.OutcomeSuperseded: "replaced", v1alpha1.OutcomeAlreadySo: "unchanged",
+	}
+	successWords = map[v1alpha1.Direction]string{
+		v1alpha1.DirectionTeardown: "deleted", v1alpha1.DirectionRebuild: "rebuilt", v1alpha1.DirectionDrill: "passed",
+	}
+)
+
+// Summary returns the result of the latest scheduled time for all plans, such as
+// "Teardown 2026-11-30T20:00: 2 deleted, 1 snoozed". find returns nil for an unknown run.
+func Summary(plans []v1alpha1.ScheduledPlan, find func(run string) *v1alpha1.RecoveryRun) string {
+	operation, nominal := latestTime(plans)
+	if operation == "" {
+		return ""
+	}
+	count := map[string]int{}
+	for i := range plans {
+		word, name := outcomeAt(&plans[i], operation, nominal)
+		if word == "started" {
+			word = resultOf(find(name), operation)
+		}
+		count[word]++
+	}
+	var parts []string
+	for _, word := range []string{"started", successWords[operation], "failed", "snoozed", "held", "delayed", "skipped", "missed", "replaced", "unchanged"} {
+		if n := count[word]; n > 0 {
+			parts = append(parts, fmt.Sprintf("%d %s", n, word))
+		}
+	}
+	return fmt.Sprintf("%s %s: %s", operation, nominal, strings.Join(parts, ", "))
+}
+
+func resultOf(run *v1alpha1.RecoveryRun, operation v1alpha1.Direction) string {
+	switch {
+	case run == nil || run.Status.FinishedAt == nil:
+		return "started"
+	case run.Status.Failure != nil:
+		return "failed"
+	}
+	return successWords[operation]
+}
+
+func latestTime(plans []v1alpha1.ScheduledPlan) (operation v1alpha1.Direction, nominal string) {
+	for i := range plans {
+		for _, d := range []v1alpha1.Direction{v1alpha1.DirectionTeardown, v1alpha1.DirectionRebuild, v1alpha1.DirectionDrill} {
+			if h := handledOf(&plans[i], d); h != nil && h.Nominal >= nominal {
+				operation, nominal = d, h.Nominal
+			}
+		}
+		if p := plans[i].Postponed; p != nil && p.Nominal > nominal {
+			operation, nominal = p.Operation, p.Nominal
+		}
+	}
+	return operation, nominal
+}
+
+// outcomeAt returns what happened to a plan at a scheduled time; "" if the time did not apply to it.
+func outcomeAt(plan *v1alpha1.ScheduledPlan, operation v1alpha1.Direction, nominal string) (word, run string) {
+	reason := ""
+	if p := plan.Postponed; p != nil && p.Operation == operation && p.Nominal == nominal {
+		word, reason = "delayed", p.Reason
+	} else if h := handledOf(plan, operation); h != nil && h.Nominal == nominal {
+		word, reason, run = outcomeWords[h.Outcome], h.Message, h.Run
+	}
+	switch {
+	case strings.HasPrefix(reason, bySnooze), strings.HasPrefix(reason, byHold+SnoozePrefix(plan.Name)):
+		word = "snoozed"
+	case strings.HasPrefix(reason, byHold):
+		word = "held"
+	}
+	return word, run
+}
+
+func handledOf(plan *v1alpha1.ScheduledPlan, d v1alpha1.Direction) *v1alpha1.HandledTime {
+	return Observed{Teardown: plan.Teardown, Rebuild: plan.Rebuild, Drill: plan.Drill}.handled(d)
+}

@@ -1,0 +1,39 @@
+package schedules
+
+import (
+	"testing"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+)
+
+func TestSummary(t *testing.T) {
+	const at = "2026-11-30T20:00"
+	runs := map[string]*v1alpha1.RecoveryRun{
+		"done":   {Status: v1alpha1.RecoveryRunStatus{FinishedAt: &metav1.MicroTime{}}},
+		"failed": {Status: v1alpha1.RecoveryRunStatus{FinishedAt: &metav1.MicroTime{}, Failure: &v1alpha1.Failure{}}},
+		"busy":   {},
+	}
+	for want, states := range map[string][]string{
+		"2 deleted, 1 snoozed":           {"done", "hold dev-snooze-x7k2p: release", "done"},
+		"1 held":                         {"hold audit: the audit"},
+		"1 deleted, 1 failed, 1 delayed": {"failed", "in use: a Job", "done"},
+		"1 started, 1 deleted":           {"done", "busy"},
+		"1 snoozed":                      {"snoozed: release"},
+	} {
+		plans := make([]v1alpha1.ScheduledPlan, len(states))
+		for i, state := range states {
+			plans[i].Name = "dev"
+			plans[i].Drill = &v1alpha1.HandledTime{Nominal: "2026-11-30T08:00", Outcome: v1alpha1.OutcomeMissed}
+			if runs[state] == nil {
+				plans[i].Postponed = &v1alpha1.Postponement{Operation: v1alpha1.DirectionTeardown, Nominal: at, Reason: state}
+			} else {
+				plans[i].Teardown = &v1alpha1.HandledTime{Nominal: at, Outcome: v1alpha1.OutcomeOrdered, Run: state}
+			}
+		}
+		if got := Summary(plans, func(name string) *v1alpha1.RecoveryRun { return runs[name] }); got != "Teardown "+at+": "+want {
+			t.Errorf("got %q, want %s", got, want)
+		}
+	}
+}
