@@ -212,6 +212,7 @@ func checkSchedules(t *testing.T, name string) {
 	if r := box.run(t, "snooze", name, "--for", "400h", "--reason", "a demo"); r.code != 2 || !strings.Contains(r.stderr, "12h") {
 		t.Errorf("a snooze beyond the limit: %d %s", r.code, r.stderr)
 	}
+	box.run(t, "unsnooze", name).says(t, 0, "is no longer snoozed", "hold/"+name+"-snooze-")
 	if r := box.run(t, "wake", name); r.code != 0 || !strings.Contains(r.stderr, "is already running") {
 		t.Errorf("wake of a cluster that is up: %d %s", r.code, r.stderr)
 	}

@@ -89,7 +89,8 @@ func commandGroups(t terminal, a *access) []commandGroup {
 			newRetryCommand(t, a),
 		}},
 		{"Schedules", []*cobra.Command{
-			newSimulateCommand(t, a), newRunCommand(t, a, wakeCommand), newSnoozeCommand(t, a), newHoldCommand(t, a),
+			newSimulateCommand(t, a), newRunCommand(t, a, wakeCommand), newSnoozeCommand(t, a), newUnsnoozeCommand(t, a),
+			newHoldCommand(t, a),
 		}},
 		{"Failover", []*cobra.Command{
 			newFailoverCommand(t, a), newFailbackCommand(t, a), newDecideCommand(t, a, v1alpha1.DecideCommit),

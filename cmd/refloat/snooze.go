@@ -7,53 +7,139 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery/request"
 )
 
+type snoozeOptions struct {
+	plans         planChoice
+	reason, until string
+	length        time.Duration
+}
+
 func newSnoozeCommand(t terminal, a *access) *cobra.Command {
-	var reason string
-	var length time.Duration
+	o := &snoozeOptions{}
 	cmd := &cobra.Command{
-		Use:   "snooze PLAN --for 2h --reason WHY",
+		Use:   "snooze PLAN --until 23:00 --reason WHY",
 		Short: "Delay a scheduled teardown",
-		Long: `Delay the next scheduled teardown of a cluster. --for counts from now; spec.maxSnooze of the
-schedule limits it.
+		Long: `Delay the next scheduled teardown of a cluster. --until is in the time zone of your terminal, and
+--for counts from now. spec.teardown.maxSnooze of the schedule limits the delay.
 
 The teardown runs when the snooze ends, unless the next rebuild is due. To end the snooze early:
-kubectl delete hold NAME`,
-		Args: oneArg("the name of a plan. List plans: refloat get plans"),
+refloat unsnooze PLAN`,
+		Example: `  refloat snooze dev-eu --until 23:00 --reason "release night"
+  refloat snooze -l team=shop --for 3h --reason "load test"`,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if reason = strings.TrimSpace(reason); reason == "" || length <= 0 {
-				return usageError("--for and --reason are required, e.g. --for 2h --reason \"load test\"")
-			}
-			c, namespace, err := a.connect()
+			now := time.Now()
+			until, err := o.end(now)
 			if err != nil {
 				return err
 			}
-			plan, err := findPlan(cmd.Context(), c, namespace, args[0], "")
+			c, plans, err := o.plans.find(cmd.Context(), a, args)
 			if err != nil {
 				return err
 			}
-			return snooze(cmd.Context(), t, c, plan, length, reason)
+			done, err := request.Snooze(cmd.Context(), c, now, until, strings.TrimSpace(o.reason), plans...)
+			for _, one := range done {
+				say(t.Err, "%s", one.Message)
+				say(t.Out, "hold/%s created", one.Hold.Name)
+			}
+			if refused, ok := errors.AsType[request.RefusedError](err); ok {
+				return usageError("%w", refused)
+			}
+			return explain(err, "snooze")
 		},
 	}
-	cmd.Flags().StringVar(&reason, "reason", "", "reason, shown to other users")
-	durationVar(cmd.Flags(), &length, "for", 0, "how long")
+	o.plans.addTo(cmd)
+	cmd.Flags().StringVar(&o.reason, "reason", "", "reason, shown to other users")
+	cmd.Flags().StringVar(&o.until, "until", "", `when the snooze ends: 23:00, "Fri 23:00" or 2026-12-01T22:00:00Z`)
+	durationVar(cmd.Flags(), &o.length, "for", 0, "how long, instead of --until")
 	return cmd
 }
 
-func snooze(ctx context.Context, t terminal, c client.Client, plan *v1alpha1.RecoveryPlan, length time.Duration, reason string) error {
-	now := time.Now()
-	done, err := request.Snooze(ctx, c, now, now.Add(length), reason, plan)
-	for _, one := range done {
-		say(t.Err, "%s", one.Message)
-		say(t.Out, "hold/%s created", one.Hold.Name)
+// end checks the flags and returns when the snooze ends.
+func (o *snoozeOptions) end(now time.Time) (time.Time, error) {
+	if strings.TrimSpace(o.reason) == "" || (o.until != "") == (o.length > 0) {
+		return time.Time{}, usageError(`--reason and either --until or --for are required, e.g. --until 23:00 --reason "load test"`)
 	}
-	if refused, ok := errors.AsType[request.RefusedError](err); ok {
-		return usageError("%w", refused)
+	if o.until == "" {
+		return now.Add(o.length), nil
 	}
-	return explain(err, "snooze")
+	until, err := request.ParseUntil(o.until, now)
+	if err != nil {
+		return until, usageError("--until: %w", err)
+	}
+	return until, nil
+}
+
+func newUnsnoozeCommand(t terminal, a *access) *cobra.Command {
+	choice := &planChoice{}
+	cmd := &cobra.Command{
+		Use:   "unsnooze PLAN",
+		Short: "End a snooze early",
+		Long: `End all snoozes of a cluster, also those of other users. Other holds stay.
+
+If the time of the teardown has passed, the schedule deletes the cluster right away.`,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			c, plans, err := choice.find(cmd.Context(), a, args)
+			if err != nil {
+				return err
+			}
+			done, err := request.Unsnooze(cmd.Context(), c, time.Now(), plans...)
+			for _, one := range done {
+				say(t.Err, "%s", one.Message)
+				for _, name := range one.Deleted {
+					say(t.Out, "hold/%s deleted", name)
+				}
+			}
+			return explain(err, "unsnooze")
+		},
+	}
+	choice.addTo(cmd)
+	return cmd
+}
+
+// planChoice lets a command take the name of a plan or a label selector.
+type planChoice struct{ selector string }
+
+func (p *planChoice) addTo(cmd *cobra.Command) {
+	cmd.Flags().StringVarP(&p.selector, "selector", "l", "", "select plans by label instead of by name, e.g. team=shop")
+	cmd.Args = func(_ *cobra.Command, args []string) error {
+		// A blank selector would match all plans.
+		if len(args) > 1 || (len(args) == 1) == (strings.TrimSpace(p.selector) != "") {
+			return usageError("give a plan name or -l SELECTOR. List plans: refloat get plans")
+		}
+		return nil
+	}
+}
+
+// find connects to the management cluster and returns the chosen plans, at least one.
+func (p *planChoice) find(ctx context.Context, a *access, args []string) (client.Client, []*v1alpha1.RecoveryPlan, error) {
+	selector, err := labels.Parse(p.selector)
+	if err != nil {
+		return nil, nil, usageError("--selector: %w", err)
+	}
+	c, namespace, err := a.connect()
+	if err != nil {
+		return nil, nil, err
+	}
+	if len(args) == 1 {
+		plan, err := findPlan(ctx, c, namespace, args[0], "")
+		return c, []*v1alpha1.RecoveryPlan{plan}, err
+	}
+	list := &v1alpha1.RecoveryPlanList{}
+	if err := c.List(ctx, list, inNamespace(namespace), client.MatchingLabelsSelector{Selector: selector}); err != nil {
+		return nil, nil, explain(err, "list the plans")
+	}
+	if len(list.Items) == 0 {
+		return nil, nil, usageError("no plans in namespace %q match %s", namespace, selector)
+	}
+	plans := make([]*v1alpha1.RecoveryPlan, len(list.Items))
+	for i := range list.Items {
+		plans[i] = &list.Items[i]
+	}
+	return c, plans, nil
 }

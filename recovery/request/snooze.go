@@ -3,6 +3,7 @@ package request
 import (
 	"context"
 	"fmt"
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -10,6 +11,8 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/schedules"
+	"github.com/refloat-dev/refloat/schedules/cron"
 )
 
 // RefusedError says why a request is not allowed. Nothing was changed.
@@ -54,19 +57,36 @@ func Snooze(ctx context.Context, c client.Client, now, until time.Time, reason s
 // snooze decides on the snooze of one plan.
 func (a *agenda) snooze(plan *v1alpha1.RecoveryPlan, now, until time.Time, reason string) (Snoozed, error) {
 	at := func(t time.Time) string { return text.Time(t.In(now.Location())) }
+	if !until.After(now) {
+		return Snoozed{}, RefusedError("the end of the snooze, " + at(until) + ", is in the past")
+	}
 	first, strictest := a.teardowns(plan, now)
 	if strictest.Schedule != "" && until.After(strictest.Latest()) {
 		return Snoozed{}, RefusedError(fmt.Sprintf("too long: schedule %s can delay the teardown of plan %s by at most %s (until %s)",
 			strictest.Schedule, plan.Name, text.Duration(strictest.Limit), at(strictest.Latest())))
 	}
-	hold := &v1alpha1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: plan.Namespace, GenerateName: snoozePrefix(plan.Name)}}
+	hold := &v1alpha1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: plan.Namespace, GenerateName: schedules.SnoozePrefix(plan.Name)}}
 	hold.Spec = v1alpha1.HoldSpec{PlanRef: &v1alpha1.PlanReference{Name: plan.Name}, Until: &metav1.Time{Time: until}, Reason: reason}
 	message := fmt.Sprintf("cluster %s is protected until %s", plan.Spec.Cluster.Name, at(until))
-	if first.Schedule == "" {
+	switch {
+	case first.Schedule == "":
 		message += "; no schedule deletes it"
+	case !until.After(first.Due):
+		message = fmt.Sprintf("the snooze has no effect on the schedule: it ends %s, and cluster %s is not deleted before %s", at(until), plan.Spec.Cluster.Name, at(first.Due))
 	}
 	return Snoozed{Hold: hold, Teardown: first, Message: message}, nil
 }
 
-// snoozePrefix starts the names of the holds that snooze a plan.
-func snoozePrefix(plan string) string { return plan + "-snooze-" }
+// ParseUntil returns the end of a snooze: a time in RFC 3339, or the next "23:00" or "Fri 23:00" in
+// the time zone of now.
+func ParseUntil(s string, now time.Time) (time.Time, error) {
+	if at, err := time.Parse(time.RFC3339, s); err == nil {
+		return at, nil
+	}
+	if times, err := cron.Parse(s); err == nil && strings.Count(s, ":") == 1 {
+		if next, ok := times.Next(now.Location(), now); ok {
+			return next.At, nil
+		}
+	}
+	return time.Time{}, RefusedError(fmt.Sprintf(`%q is not a time such as 23:00, "Fri 23:00" or 2026-12-01T22:00:00Z`, s))
+}

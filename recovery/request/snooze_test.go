@@ -2,6 +2,7 @@ package request
 
 import (
 	"errors"
+	"strings"
 	"testing"
 	"time"
 
@@ -12,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/schedules"
 )
 
 // TestSnoozeInTheQueue checks that a snooze applies to a queued teardown, and not to the next
@@ -36,6 +38,96 @@ func TestSnoozeInTheQueue(t *testing.T) {
 		done, err := Snooze(t.Context(), management(t, test.objects...), due.Add(time.Hour), due.Add(2*time.Hour), "release", plan)
 		if err != nil || !done[0].Teardown.Due.Equal(test.want) {
 			t.Errorf("%s: %+v, %v; want %s", name, done, err, test.want)
+		}
+	}
+}
+
+// evening is Monday at 17:00 in Rome.
+var evening = time.Date(2026, 11, 30, 17, 0, 0, 0, time.FixedZone("CET", 3600))
+
+func planNamed(name string) *v1alpha1.RecoveryPlan {
+	plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name}}
+	plan.Spec.Cluster.Name = name
+	return plan
+}
+
+// nightly deletes the cluster of plan dev at 20:00 in Rome.
+func nightly() *v1alpha1.RecoverySchedule {
+	return &v1alpha1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "night"}, Spec: v1alpha1.RecoveryScheduleSpec{
+		PlanRef: &v1alpha1.PlanReference{Name: "dev"}, TimeZone: "Europe/Rome", Teardown: &v1alpha1.TeardownTimes{Cron: "20:00"},
+	}}
+}
+
+func countHolds(t *testing.T, c client.Client) int {
+	t.Helper()
+	holds := &v1alpha1.HoldList{}
+	if err := c.List(t.Context(), holds); err != nil {
+		t.Fatal(err)
+	}
+	return len(holds.Items)
+}
+
+func TestSnooze(t *testing.T) {
+	for text, test := range map[string]struct {
+		says  string
+		holds int
+	}{
+		"23:00":                {"cluster dev is protected until Nov 30 23:00 CET", 2},
+		"2:30":                 {"cluster dev is protected until Dec 1 02:30 CET", 2},
+		"Tue 8:00":             {"cluster dev is protected until Dec 1 08:00 CET", 2},
+		"2026-11-30T21:00:00Z": {"cluster dev is protected until Nov 30 22:00 CET", 2},
+		"19:00":                {"no effect on the schedule: it ends Nov 30 19:00 CET, and cluster dev is not deleted before Nov 30 20:00 CET", 2},
+		"20:00":                {"no effect", 2},
+		"Tue 8:01":             {"plan dev by at most 12h (until Dec 1 08:00 CET)", 0},
+		"2026-11-30T12:00:00Z": {"is in the past", 0},
+		"tonight":              {"is not a time such as 23:00", 0},
+		"0 23 * * *":           {"is not a time", 0},
+		"22:00, 23:00":         {"is not a time", 0},
+	} {
+		c := management(t, nightly())
+		var done []Snoozed
+		until, err := ParseUntil(text, evening)
+		if err == nil {
+			done, err = Snooze(t.Context(), c, evening, until, "release", planNamed("unscheduled"), planNamed("dev"))
+		}
+		refused, _ := errors.AsType[RefusedError](err)
+		said := string(refused)
+		if err == nil {
+			said = done[1].Message
+		}
+		if holds := countHolds(t, c); !strings.Contains(said, test.says) || holds != test.holds {
+			t.Errorf("until %s: %q, %v, %d holds", text, said, err, holds)
+		}
+	}
+}
+
+func TestUnsnooze(t *testing.T) {
+	delayed, annotated := nightly(), planNamed("dev")
+	delayed.Status.Plans = []v1alpha1.ScheduledPlan{{Name: "dev", Postponed: &v1alpha1.Postponement{Operation: v1alpha1.DirectionTeardown}}}
+	annotated.Annotations = map[string]string{schedules.AnnotationSnooze: "2026-11-30T22:00:00Z"}
+	audit := &v1alpha1.Hold{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev-x7k2p", GenerateName: "dev-"},
+		Spec:       v1alpha1.HoldSpec{PlanRef: &v1alpha1.PlanReference{Name: "dev"}, Reason: "audit"},
+	}
+	for says, test := range map[string]struct {
+		plan    *v1alpha1.RecoveryPlan
+		objects []client.Object
+		later   time.Duration
+		left    int
+	}{
+		"no longer snoozed; its next teardown is Nov 30 20:00 CET": {planNamed("dev"), []client.Object{nightly()}, 0, 1},
+		"its delayed teardown is due now":                          {planNamed("dev"), []client.Object{delayed}, 4 * time.Hour, 1},
+		"hold dev-x7k2p still applies: audit":                      {planNamed("dev"), []client.Object{nightly(), audit}, 0, 2},
+		"still snoozed by the annotation":                          {annotated, nil, 0, 1},
+		"cluster other is not snoozed":                             {planNamed("other"), nil, 0, 3},
+	} {
+		c, now := management(t, test.objects...), evening.Add(test.later)
+		if _, err := Snooze(t.Context(), c, now, now.Add(time.Hour), "release", planNamed("dev"), planNamed("dev"), planNamed("qa")); err != nil {
+			t.Fatal(err)
+		}
+		done, err := Unsnooze(t.Context(), c, now, test.plan)
+		if left := countHolds(t, c); err != nil || !strings.Contains(done[0].Message, says) || left != test.left {
+			t.Errorf("%s: %+v, %v, %d holds left", says, done, err, left)
 		}
 	}
 }

@@ -1,0 +1,88 @@
+package request
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/schedules"
+)
+
+// Unsnoozed is the result of ending the snoozes of one plan.
+type Unsnoozed struct {
+	// Deleted has the names of the deleted holds.
+	Deleted []string
+	// Message tells the user the effect.
+	Message string
+}
+
+// Unsnooze ends the snoozes of plans of one namespace, also those of other users. It leaves all other
+// holds alone. With an error it returns what it did so far. Messages use the time zone of now.
+func Unsnooze(ctx context.Context, c client.Client, now time.Time, plans ...*v1alpha1.RecoveryPlan) ([]Unsnoozed, error) {
+	if len(plans) == 0 {
+		return nil, nil
+	}
+	a, err := readAgenda(ctx, c, plans[0].Namespace)
+	if err != nil {
+		return nil, err
+	}
+	holds := &v1alpha1.HoldList{}
+	if err := c.List(ctx, holds, client.InNamespace(plans[0].Namespace)); err != nil {
+		return nil, fmt.Errorf("list the holds: %w", err)
+	}
+	var all []Unsnoozed
+	for _, plan := range plans {
+		snoozes, others := holdsOf(plan, holds.Items, now)
+		var one Unsnoozed
+		for _, hold := range snoozes {
+			if err := c.Delete(ctx, hold, client.Preconditions{UID: &hold.UID}); client.IgnoreNotFound(err) != nil {
+				one.Message = "cluster " + plan.Spec.Cluster.Name + " is still snoozed"
+				return append(all, one), fmt.Errorf("delete hold %s: %w", hold.Name, err)
+			}
+			one.Deleted = append(one.Deleted, hold.Name)
+		}
+		one.Message = a.afterUnsnooze(plan, len(snoozes) > 0, others, now)
+		all = append(all, one)
+	}
+	return all, nil
+}
+
+// holdsOf returns the holds that apply to a plan now: its snoozes, and the others.
+func holdsOf(plan *v1alpha1.RecoveryPlan, holds []v1alpha1.Hold, now time.Time) (snoozes, others []*v1alpha1.Hold) {
+	names := map[string]bool{plan.Name: true}
+	for i := range holds {
+		switch hold := &holds[i]; {
+		case !hold.InForce(now) || !hold.Covers(plan.Namespace, names):
+		case hold.Spec.PlanRef != nil && hold.GenerateName == schedules.SnoozePrefix(plan.Name):
+			snoozes = append(snoozes, hold)
+		default:
+			others = append(others, hold)
+		}
+	}
+	return snoozes, others
+}
+
+// afterUnsnooze says what happens to a cluster next.
+func (a *agenda) afterUnsnooze(plan *v1alpha1.RecoveryPlan, ended bool, others []*v1alpha1.Hold, now time.Time) string {
+	cluster := "cluster " + plan.Spec.Cluster.Name
+	if until, err := time.Parse(time.RFC3339, plan.Annotations[schedules.AnnotationSnooze]); err == nil && until.After(now) {
+		return fmt.Sprintf("%s is still snoozed by the annotation %s. Remove it from plan %s", cluster, schedules.AnnotationSnooze, plan.Name)
+	}
+	message := cluster + " is no longer snoozed"
+	if !ended {
+		message = cluster + " is not snoozed"
+	}
+	switch first, _ := a.teardowns(plan, now); {
+	case len(others) > 0:
+		return fmt.Sprintf("%s; hold %s still applies: %s", message, others[0].Name, others[0].Spec.Reason)
+	case first.Schedule == "" || !ended:
+		return message
+	case first.Due.After(now):
+		return message + "; its next teardown is " + text.Time(first.Due.In(now.Location()))
+	}
+	return message + "; its delayed teardown is due now"
+}
