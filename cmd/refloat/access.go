@@ -5,6 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
 
 	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -50,7 +53,7 @@ func (a *access) home() (string, error) {
 	unnamed.namespace = ""
 	namespace, _, err := unnamed.loader().Namespace()
 	if err != nil {
-		return "", usageError("read kubeconfig: %w", err)
+		return "", a.unusable(err)
 	}
 	return namespace, nil
 }
@@ -58,15 +61,36 @@ func (a *access) home() (string, error) {
 // config returns the connection to the management cluster.
 func (a *access) config() (*rest.Config, error) {
 	config, err := a.loader().ClientConfig()
-	if clientcmd.IsEmptyConfig(err) || errors.Is(err, fs.ErrNotExist) {
-		return nil, usageError("no management cluster: set KUBECONFIG or --kubeconfig, or start a local one with 'refloat sandbox up'")
-	}
 	if err != nil {
-		return nil, usageError("read kubeconfig: %w", err)
+		return nil, a.unusable(err)
 	}
 	config.UserAgent = "refloat"
 	explainDisk(config, a.loader().ConfigAccess().GetLoadingPrecedence())
 	return config, nil
+}
+
+// unusable explains an error from loading the kubeconfig. client-go skips missing files of KUBECONFIG
+// and then only reports that there is no configuration.
+func (a *access) unusable(err error) error {
+	named, from := a.kubeconfig, "--kubeconfig"
+	files := []string{named}
+	if named == "" {
+		named, from = os.Getenv(clientcmd.RecommendedConfigPathEnvVar), clientcmd.RecommendedConfigPathEnvVar
+		files = filepath.SplitList(named)
+	}
+	found := slices.ContainsFunc(files, func(file string) bool {
+		_, err := os.Stat(file)
+		return !errors.Is(err, fs.ErrNotExist)
+	})
+	switch {
+	case named != "" && !found:
+		return usageError("kubeconfig %s not found. Check %s, or start a local management cluster: refloat sandbox up", named, from)
+	case !clientcmd.IsEmptyConfig(err):
+		return usageError("read kubeconfig: %w", err)
+	case named != "":
+		return usageError("kubeconfig %s has no current context with a cluster. Choose one with --context", named)
+	}
+	return usageError("no management cluster: set KUBECONFIG or --kubeconfig, or start a local one with 'refloat sandbox up'")
 }
 
 // connect returns a client of the management cluster and the namespace to work in.
@@ -77,7 +101,7 @@ func (a *access) connect() (client.WithWatch, string, error) {
 	}
 	namespace, _, err := a.loader().Namespace()
 	if err != nil {
-		return nil, "", usageError("read kubeconfig: %w", err)
+		return nil, "", a.unusable(err)
 	}
 	scheme := runtime.NewScheme()
 	if err := controller.AddToScheme(scheme); err != nil {
