@@ -142,9 +142,10 @@ func TestPolicyProposes(t *testing.T) {
 	if clusterUID(t, primary) != before {
 		t.Fatal("the cluster was replaced without an approval")
 	}
-	if out := box.must(t, "get", "policies", primary, "-n", "default").stdout; !strings.Contains(out, "Dead") || !strings.Contains(out, second) {
-		t.Errorf("get policies:\n%s", out)
-	}
+	awaitPolicy(t, primary, "the reason AwaitingApproval", func(p *v1alpha1.FailoverPolicy) bool {
+		return meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionArmed).Reason == "AwaitingApproval"
+	})
+	box.run(t, "get", "policies", primary, "-n", "default").says(t, 0, "Dead", "run is waiting for approval", second)
 	box.must(t, "approve", second, "-n", "default", "--reason", "it is dead")
 	r := await(t, second, "the end", finished)
 	revive()

@@ -46,8 +46,11 @@ func reasonOf(p *v1alpha1.FailoverPolicy, kind string) string {
 	return c.Reason
 }
 
-// whyNotArmed explains the reasons of a policy that needs no attention.
-var whyNotArmed = map[string]string{"NoCluster": "cluster is down", "NotActive": "cluster is not active", "CoolingDown": "started a run recently"}
+// whyNotArmed explains the reasons that occur in normal operation.
+var whyNotArmed = map[string]string{
+	"NoCluster": "cluster is down", "NotActive": "cluster is not active", "CoolingDown": "started a run recently",
+	"AwaitingApproval": "run is waiting for approval", "RunInProgress": "run is in progress",
+}
 
 func armedOf(p *v1alpha1.FailoverPolicy) string {
 	c := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionArmed)

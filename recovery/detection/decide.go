@@ -77,6 +77,8 @@ type Run struct {
 	Untouched, Cancelled bool
 	// Unfenced is true when all attempts to stop the cluster failed to reach it.
 	Unfenced bool
+	// AwaitsApproval is true while the run waits for a user.
+	AwaitsApproval bool
 	// Gone is true when the run was deleted.
 	Gone bool
 }
@@ -310,6 +312,10 @@ func spent(o Observation, outage *v1alpha1.Outage) (reason, message string) {
 	switch {
 	case o.Run != nil && o.Run.Finished && (o.Run.Cancelled || o.Run.Gone):
 		return "CalledOff", fmt.Sprintf("run %s was cancelled or deleted, so no more runs are started for this outage", o.Run.Name)
+	case o.Run != nil && !o.Run.Finished && o.Run.AwaitsApproval:
+		return "AwaitingApproval", fmt.Sprintf("run %s is waiting for approval: refloat approve %[1]s", o.Run.Name)
+	case o.Run != nil && !o.Run.Finished:
+		return "RunInProgress", fmt.Sprintf("run %s is in progress for this outage", o.Run.Name)
 	case outage.Attempts >= attempts:
 		return "AttemptsUsedUp", fmt.Sprintf("%d runs were started for this outage, which is the maximum (spec.maxAttempts); continue manually", outage.Attempts)
 	case o.Policy.Spec.Mode == v1alpha1.FailoverAutomatic && len(o.Sightings) > 0 && dead == "":

@@ -52,6 +52,7 @@ func with(o detection.Observation, change func(*detection.Observation)) detectio
 
 func TestDecide(t *testing.T) {
 	untouched, working := detection.Run{Name: "r", Untouched: true}, detection.Run{Name: "r"}
+	proposed := detection.Run{Name: "r", Untouched: true, AwaitsApproval: true}
 	failed, succeeded := detection.Run{Name: "r", Finished: true}, detection.Run{Name: "r", Finished: true, Succeeded: true}
 	for name, c := range map[string]struct {
 		o      detection.Observation
@@ -107,13 +108,15 @@ func TestDecide(t *testing.T) {
 			o.Policy.Spec.Mode = v1alpha1.FailoverAutomatic
 			o.Sightings = []detection.Sighting{{Observer: "b", State: v1alpha1.SignalFailing}}
 		}), detection.Order, "Watching", metav1.ConditionFalse, 0},
-		"the run waits":                      {orderedAt(outage(dead(20), 1), 12, untouched), detection.Rest, "CoolingDown", metav1.ConditionFalse, 22},
-		"the run works":                      {orderedAt(outage(dead(20), 1), 12, working), detection.Rest, "CoolingDown", metav1.ConditionFalse, 22},
+		"the run waits":                      {orderedAt(outage(dead(20), 1), 12, untouched), detection.Rest, "RunInProgress", metav1.ConditionFalse, 22},
+		"the proposal waits":                 {orderedAt(outage(dead(20), 1), 12, proposed), detection.Rest, "AwaitingApproval", metav1.ConditionFalse, 22},
+		"the last proposal waits for hours":  {orderedAt(outage(dead(9999), 2), 12, proposed), detection.Rest, "AwaitingApproval", metav1.ConditionFalse, 10001},
+		"the run works":                      {orderedAt(outage(dead(20), 1), 12, working), detection.Rest, "RunInProgress", metav1.ConditionFalse, 22},
 		"it failed; not again at once":       {orderedAt(outage(dead(3611), 1), 12, failed), detection.Rest, "CoolingDown", metav1.ConditionFalse, 3612},
 		"it failed; again":                   {orderedAt(outage(dead(3612), 1), 12, failed), detection.Order, "Watching", metav1.ConditionFalse, 0},
 		"attempts are used up":               {orderedAt(outage(dead(9999), 2), 12, failed), detection.Rest, "AttemptsUsedUp", metav1.ConditionFalse, 0},
 		"it succeeded, and yet":              {orderedAt(outage(dead(9999), 1), 12, succeeded), detection.Rest, "Watching", metav1.ConditionFalse, 0},
-		"alive again, not for long":          {orderedAt(outage(alive(59, 30), 1), 12, untouched), detection.Rest, "CoolingDown", metav1.ConditionFalse, 60},
+		"alive again, not for long":          {orderedAt(outage(alive(59, 30), 1), 12, untouched), detection.Rest, "RunInProgress", metav1.ConditionFalse, 60},
 		"alive again: withdraw":              {orderedAt(outage(alive(60, 30), 1), 12, untouched), detection.Withdraw, "", metav1.ConditionFalse, 0},
 		"withdrawn: over":                    {orderedAt(outage(alive(60, 30), 1), 12, detection.Run{Untouched: true, Cancelled: true}), detection.End, "", metav1.ConditionFalse, 0},
 		"alive again, no run started":        {outage(alive(60, 30), 0), detection.End, "", metav1.ConditionFalse, 0},

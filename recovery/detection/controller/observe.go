@@ -16,6 +16,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/detection"
 	"github.com/refloat-dev/refloat/recovery/detection/probe"
 	"github.com/refloat-dev/refloat/recovery/gates"
@@ -181,6 +182,9 @@ func (r *Reconciler) lastRun(ctx context.Context, o *detection.Observation) erro
 		Name: run.Name, Finished: run.Status.FinishedAt != nil, Succeeded: run.Status.FinishedAt != nil && run.Status.Failure == nil,
 		Untouched: gates.Untouched(run), Cancelled: run.Spec.Cancel != nil,
 		Unfenced: gates.MayRevive(run),
+	}
+	if phase := recovery.Current(run); phase != nil {
+		o.Run.AwaitsApproval = phase.Name == v1alpha1.PhaseApproval
 	}
 	return nil
 }
