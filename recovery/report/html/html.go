@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"html/template"
 	"io"
+	"regexp"
 
 	"github.com/refloat-dev/refloat/recovery/report"
 )
@@ -19,7 +20,15 @@ var pageText string
 //go:embed page.css
 var style string
 
-var page = template.Must(template.New("page").Parse(pageText))
+var page = template.Must(template.New("page").Funcs(template.FuncMap{"times": times}).Parse(pageText))
+
+// timestamp matches a local time or one in RFC 3339.
+var timestamp = regexp.MustCompile(`\d{4}-\d\d-\d\dT\d\d:\d\d(?::\d\d)?Z?`)
+
+// times escapes a text and marks its timestamps, which browsers would otherwise break at a hyphen.
+func times(s string) template.HTML {
+	return template.HTML(timestamp.ReplaceAllString(template.HTMLEscapeString(s), "<time>$0</time>"))
+}
 
 const (
 	// MaxBytes limits the size of a page.

@@ -46,6 +46,11 @@ func TestPageContent(t *testing.T) {
 		{Object: manifests.ID{Kind: "Service", Namespace: "shop", Name: "api"}, Rule: "LoadBalancer", Change: "is of type ClusterIP"},
 	}
 	page := render(t, r)
+	// Browsers must not wrap a time.
+	if loose := regexp.MustCompile(`.{6}(?:\d{4}-\d\d-\d\dT\d\d:\d\d|<td>\d\d:\d\d)`).FindString(regexp.MustCompile(`<time>.*?</time>|<title>.*?</title>`).ReplaceAllString(page, "")); loose != "" {
+		t.Errorf("this time can wrap: %s", loose)
+	}
+	page = strings.NewReplacer("<time>", "", "</time>", "").Replace(page)
 	for _, want := range []string{
 		"Rebuild of plan fleet/shop", "Succeeded", "shop-rebuild-7", "ada@example.com", "by grace@example.com at 2026-11-23T09:00:40Z: seen in the weekly review",
 		"nightly, for 2026-11-23T09:00", "fair (until", "the trade fair", "2h before the run started", "commit signed by ada@example.com", "the repository was unreachable: the run used the last fetched commit",
@@ -96,7 +101,7 @@ func TestUntrustedTextIsEscaped(t *testing.T) {
 	if n := strings.Count(page, "alert(1)"); n < 40 {
 		t.Errorf("the texts are shown %d times only", n)
 	}
-	known := regexp.MustCompile(`^/?(html|head|meta|title|style|body|header|h1|h2|h3|p|span|b|code|div|strong|table|tr|th|td|details|summary|svg|line|text|rect|ul|li|br|pre|polyline|circle|footer)$`)
+	known := regexp.MustCompile(`^/?(html|head|meta|time|title|style|body|header|h1|h2|h3|p|span|b|code|div|strong|table|tr|th|td|details|summary|svg|line|text|rect|ul|li|br|pre|polyline|circle|footer)$`)
 	for _, tag := range regexp.MustCompile(`<(/?[a-zA-Z0-9]+)`).FindAllStringSubmatch(page, -1) {
 		if !known.MatchString(tag[1]) {
 			t.Errorf("element %q is not in the template", tag[1])
