@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
@@ -48,7 +49,7 @@ func (s *Store) InformPlan(ctx context.Context, o recovery.Observation) error {
 		Name: o.Run.Name, UID: o.Run.UID, Operation: o.Run.Spec.Operation, Result: recovery.ResultOf(o.Run), Outcome: status.Outcome, FinishedAt: metav1.NewTime(status.FinishedAt.Time),
 	}
 	if took := recovery.RecoveryTime(o.Run); took > 0 {
-		plan.Status.LastRun.RecoveryTime = took.Round(100 * time.Millisecond).String()
+		plan.Status.LastRun.RecoveryTime = text.Duration(took.Round(100 * time.Millisecond))
 	}
 	if status.Pinned.Infrastructure != "" && !recovery.FailsOver(o.Run) {
 		plan.Status.Infrastructure = status.Pinned.Infrastructure
