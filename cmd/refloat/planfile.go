@@ -1,15 +1,21 @@
 package main
 
 import (
+	"bufio"
+	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"os"
 	"regexp"
 	"slices"
+	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -18,32 +24,70 @@ import (
 // maxPlanFile limits the size of a plan file.
 const maxPlanFile = 1 << 20
 
+// readPlanFile returns the only plan of a file.
 func readPlanFile(file string) (*v1alpha1.RecoveryPlan, error) {
+	plans, _, err := readPlans(file)
+	if err != nil {
+		return nil, err
+	}
+	return plans[0], onePlan(file, plans)
+}
+
+// onePlan refuses a file with several plans.
+func onePlan(file string, plans []*v1alpha1.RecoveryPlan) error {
+	if len(plans) == 1 {
+		return nil
+	}
+	return usageError("%s has %d plans, but this command takes one. Give each plan its own file", file, len(plans))
+}
+
+// readPlans returns the plans of a file, at least one, and the kinds of its other objects.
+func readPlans(file string) (plans []*v1alpha1.RecoveryPlan, others []string, err error) {
 	info, err := os.Stat(file)
 	if err != nil {
-		return nil, usageError("read plan: %w", err)
+		return nil, nil, usageError("read plan: %w", err)
 	}
 	if info.IsDir() || info.Size() > maxPlanFile {
-		return nil, usageError("read plan: %s is not a file of at most %d bytes", file, maxPlanFile)
+		return nil, nil, usageError("read plan: %s is not a file of at most %d bytes", file, maxPlanFile)
 	}
 	data, err := os.ReadFile(file)
 	if err != nil {
-		return nil, usageError("read plan: %w", err)
+		return nil, nil, usageError("read plan: %w", err)
 	}
-	plan, err := parsePlan(data)
-	if err != nil {
-		return nil, usageError("read plan: %s: %w", file, err)
+	documents := utilyaml.NewYAMLReader(bufio.NewReader(bytes.NewReader(data)))
+	for n, at := 1, file; ; n, at = n+1, fmt.Sprintf("%s, document %d", file, n+1) {
+		document, err := documents.Read()
+		if errors.Is(err, io.EOF) {
+			break
+		}
+		var kind metav1.TypeMeta // check this first, because other kinds have other fields
+		if err == nil {
+			err = yaml.Unmarshal(document, &kind)
+		}
+		switch {
+		case err != nil:
+			return nil, nil, usageError("read plan: %s: %w", at, decoded(err))
+		case comment(document):
+		case kind.Kind != "" && kind.Kind != "RecoveryPlan":
+			others = append(others, kind.Kind)
+		default:
+			plan, err := parsePlan(document, kind)
+			if err != nil {
+				return nil, nil, usageError("read plan: %s: %w", at, err)
+			}
+			plans = append(plans, plan)
+		}
 	}
-	return plan, nil
+	others = slices.Compact(slices.Sorted(slices.Values(others)))
+	if len(plans) == 0 {
+		return nil, nil, usageError("read plan: %s: expected a RecoveryPlan, got %s", file, cmp.Or(strings.Join(others, ", "), "an empty file"))
+	}
+	return plans, others, nil
 }
 
-func parsePlan(data []byte) (*v1alpha1.RecoveryPlan, error) {
-	var kind metav1.TypeMeta // check this first, because other kinds have other fields
-	if err := yaml.Unmarshal(data, &kind); err != nil {
-		return nil, decoded(err)
-	}
-	if want := v1alpha1.GroupVersion.String(); kind.APIVersion != want || kind.Kind != "RecoveryPlan" {
-		return nil, fmt.Errorf("expected a RecoveryPlan of %s, got %[3]s of %[2]s", want, kind.APIVersion, kind.Kind)
+func parsePlan(data []byte, kind metav1.TypeMeta) (*v1alpha1.RecoveryPlan, error) {
+	if want := v1alpha1.GroupVersion.String(); kind.APIVersion != want || kind.Kind == "" {
+		return nil, fmt.Errorf("expected apiVersion %s and kind RecoveryPlan, got %q and %q", want, kind.APIVersion, kind.Kind)
 	}
 	plan := &v1alpha1.RecoveryPlan{}
 	if err := decodeOwn(data, plan); err != nil {
