@@ -16,7 +16,7 @@ kind: Service
 metadata: {name: broken, namespace: default}
 spec: {ports: [{port: 70000}]}
 `})
-	r := box.run(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)
+	r := box.run(t, "rebuild", "-f", repo.plan(t, name, "", "state")) // there is no cluster, so nothing to confirm
 	if r.code != 1 || !strings.Contains(r.stderr, "refloat retry "+name) && !strings.Contains(r.stderr, "Service default/broken") {
 		t.Fatalf("exit code %d\n%s%s", r.code, r.stdout, r.stderr)
 	}
@@ -43,9 +43,8 @@ spec: {ports: [{port: 7000}]}
 	}
 	box.must(t, "verify", name, "-n", "default")
 	box.must(t, "teardown", name, "-n", "default", "--confirm", name)
-	if r := box.run(t, "retry", id, "-n", "default"); r.code != 1 || !strings.Contains(r.stderr, "was deleted or is being deleted") {
-		t.Errorf("retry without the cluster: exit code %d\n%s%s", r.code, r.stdout, r.stderr)
-	}
+	box.run(t, "retry", id, "-n", "default").says(t, 2, "its cluster no longer exists")
+	box.run(t, "teardown", name, "-n", "default").says(t, 0, "does not exist; nothing was changed")
 }
 
 // TestRetryFixesAWorkload fixes a Deployment that no node can run. The retry must update it

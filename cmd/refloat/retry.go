@@ -1,10 +1,14 @@
 package main
 
 import (
+	"context"
+
 	"github.com/spf13/cobra"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery/queue"
+	"github.com/refloat-dev/refloat/recovery/request"
 )
 
 func newRetryCommand(t terminal, a *access) *cobra.Command {
@@ -21,22 +25,34 @@ Nothing is deleted. The recovery time counts from the first attempt.`,
 			if err != nil {
 				return err
 			}
-			failed, err := readRun(cmd.Context(), c, client.ObjectKey{Namespace: namespace, Name: args[0]})
-			if err != nil {
-				return err
-			}
-			if failed.Spec.Operation != v1alpha1.OperationRebuild || failed.Status.FinishedAt == nil || failed.Status.Failure == nil {
-				return usageError("run %s is not a failed rebuild. Details: refloat why %s", failed.Name, failed.Name)
-			}
-			plan, err := findPlan(cmd.Context(), c, namespace, failed.Spec.PlanRef.Name, "")
-			if err != nil {
-				return err
-			}
-			op := rebuildCommand
-			op.use = "retry"
-			return orderRun(cmd.Context(), t, c, plan, op, o, failed.Name)
+			return retryRun(cmd.Context(), t, c, client.ObjectKey{Namespace: namespace, Name: args[0]}, o)
 		},
 	}
 	o.addFlags(cmd.Flags())
 	return cmd
+}
+
+// retryRun refuses at once what the controller would refuse, so that the plan gets no further failed run.
+func retryRun(ctx context.Context, t terminal, c client.WithWatch, key client.ObjectKey, o *runOptions) error {
+	failed, err := readRun(ctx, c, key)
+	if err != nil {
+		return err
+	}
+	if failed.Spec.Operation != v1alpha1.OperationRebuild || failed.Status.FinishedAt == nil || failed.Status.Failure == nil {
+		return usageError("run %s is not a failed rebuild. Details: refloat why %s", failed.Name, failed.Name)
+	}
+	plan, err := findPlan(ctx, c, key.Namespace, failed.Spec.PlanRef.Name, "")
+	if err != nil {
+		return err
+	}
+	why := queue.WhyNoRetry(failed, plan.UID)
+	if why == "" && request.Down(ctx, c, plan) {
+		why = "its cluster no longer exists"
+	}
+	if why != "" {
+		return usageError("run %s cannot be retried: %s. Start a new one: refloat rebuild %s", failed.Name, why, plan.Name)
+	}
+	op := rebuildCommand
+	op.use = "retry"
+	return orderRun(ctx, t, c, plan, op, o, failed.Name)
 }

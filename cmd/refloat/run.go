@@ -62,7 +62,8 @@ until nothing of the cluster is left.`,
 		long: `Test a rebuild on a temporary copy of the cluster: create it, compare it with the commit,
 measure the recovery time, and delete it.
 
-Refloat never changes the plan's own cluster in a drill.`,
+Refloat never changes the plan's own cluster in a drill. If the file of -f has several plans, they
+are drilled one after the other.`,
 	}
 	wakeCommand = operationCommand{
 		operation: v1alpha1.OperationRebuild, use: "wake", keep: true,
@@ -141,18 +142,36 @@ func startRun(ctx context.Context, t terminal, a *access, op operationCommand, o
 	if err != nil {
 		return err
 	}
-	plan, err := findPlan(ctx, c, namespace, planName, o.file)
+	if o.file != "" {
+		return startFile(ctx, t, c, namespace, op, o)
+	}
+	plan, err := findPlan(ctx, c, namespace, planName, "")
 	if err != nil {
 		return err
 	}
+	return startPlan(ctx, t, c, plan, op, o)
+}
+
+// startPlan starts the run of one plan, unless it is already running or has nothing to do.
+func startPlan(ctx context.Context, t terminal, c client.WithWatch, plan *v1alpha1.RecoveryPlan, op operationCommand, o *runOptions) (err error) {
 	if (op.confirm || op.keep) && !o.again {
 		if run := request.Underway(ctx, c, plan, op.operation); run != nil {
 			return attach(ctx, t, c, run, op, o)
 		}
 	}
-	if op.confirm {
+	switch down := op.confirm && request.Down(ctx, c, plan); {
+	case down && o.confirmed == "" && op.operation == v1alpha1.OperationTeardown:
+		return nothingToDelete(t, plan, o.file)
+	case down && o.confirmed == "":
+		// The user confirmed no deletion, so the run must fail if the cluster appears before it starts.
+		op.order = func(s *v1alpha1.RecoveryRunSpec) { s.KeepExisting = true }
+		say(t.Err, "cluster %s does not exist; creating it", plan.Spec.Cluster.Name)
+	case op.confirm:
 		if err := confirm(t, op, plan, o.confirmed); err != nil {
 			return err
+		}
+		if down && op.operation == v1alpha1.OperationTeardown {
+			say(t.Err, "cluster %s does not exist; the run only deletes objects that it left behind", plan.Spec.Cluster.Name)
 		}
 	}
 	if o.file != "" {
@@ -161,6 +180,14 @@ func startRun(ctx context.Context, t terminal, a *access, op operationCommand, o
 		}
 	}
 	return orderRun(ctx, t, c, plan, op, o, "")
+}
+
+func nothingToDelete(t terminal, plan *v1alpha1.RecoveryPlan, file string) error {
+	say(t.Err, "cluster %s does not exist; nothing was changed. To delete objects that it left behind, add --confirm %[1]s", plan.Spec.Cluster.Name)
+	if file != "" {
+		say(t.Err, "%s was not applied", file)
+	}
+	return nil
 }
 
 // orderRun creates the run and watches it.

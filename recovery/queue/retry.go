@@ -2,6 +2,7 @@ package queue
 
 import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -17,25 +18,33 @@ func Retry(run, failed *v1alpha1.RecoveryRun) (*v1alpha1.Incarnation, *v1alpha1.
 	if failed == nil {
 		return no("it does not exist in namespace " + run.Namespace)
 	}
-	f, target, pinned := failed.Status.Failure, failed.Status.Target, failed.Status.Pinned
-	switch {
-	case failed.Status.FinishedAt == nil:
-		return no("it has not ended")
-	case f == nil:
-		return no("it did not fail")
-	case failed.Spec.Operation != v1alpha1.OperationRebuild:
-		return no("it is a " + string(failed.Spec.Operation) + ", not a Rebuild")
-	case pinned == nil:
-		return no("it never started")
-	case pinned.PlanUID != run.Status.Pinned.PlanUID:
-		return no("it is a run of another plan")
-	case target == nil || target.UID == "":
-		return no("it failed in " + string(f.Phase) + ", before it created a cluster")
-	case f.Reason == "IdentityChanged", f.Reason == "ClusterVanished", f.Reason == "ClusterDeleted", f.Reason == "ManagementCluster":
-		return no("its cluster was replaced or deleted (" + f.Reason + ")")
+	if why := WhyNoRetry(failed, run.Status.Pinned.PlanUID); why != "" {
+		return no(why)
 	}
 	going, retried := inherited(failed)
 	return going, retried, nil
+}
+
+// WhyNoRetry returns why a run cannot be retried for a plan; empty if its record allows it.
+func WhyNoRetry(failed *v1alpha1.RecoveryRun, plan types.UID) string {
+	f, target, pinned := failed.Status.Failure, failed.Status.Target, failed.Status.Pinned
+	switch {
+	case failed.Status.FinishedAt == nil:
+		return "it has not ended"
+	case f == nil:
+		return "it did not fail"
+	case failed.Spec.Operation != v1alpha1.OperationRebuild:
+		return "it is a " + string(failed.Spec.Operation) + ", not a Rebuild"
+	case pinned == nil:
+		return "it never started"
+	case pinned.PlanUID != plan:
+		return "it is a run of another plan"
+	case target == nil || target.UID == "":
+		return "it failed in " + string(f.Phase) + ", before it created a cluster"
+	case f.Reason == "IdentityChanged", f.Reason == "ClusterVanished", f.Reason == "ClusterDeleted", f.Reason == "ManagementCluster":
+		return "its cluster was replaced or deleted (" + f.Reason + ")"
+	}
+	return ""
 }
 
 // inherited returns the cluster that a failed run created, without traces of a deletion.

@@ -3,6 +3,7 @@ package request
 import (
 	"context"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -15,17 +16,28 @@ func Wake(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, rea
 	if run := Underway(ctx, c, plan, v1alpha1.OperationRebuild); run != nil {
 		return run, false, nil
 	}
-	if exists(ctx, c, plan) {
+	if cluster, _ := clusterOf(ctx, c, plan); cluster != nil && cluster.DeletionTimestamp == nil {
 		return nil, false, nil
 	}
 	run, err = Run(ctx, c, plan, "wake", v1alpha1.RecoveryRunSpec{Operation: v1alpha1.OperationRebuild, Reason: reason, KeepExisting: true})
 	return run, err == nil, err
 }
 
-// exists reports whether the cluster of the plan exists. It only avoids useless runs: if the user
-// cannot read clusters, the run checks it.
-func exists(ctx context.Context, c client.Reader, plan *v1alpha1.RecoveryPlan) bool {
-	cluster := &clusterv1.Cluster{}
-	err := c.Get(ctx, client.ObjectKey{Namespace: plan.Namespace, Name: plan.Spec.Cluster.Name}, cluster)
-	return err == nil && cluster.DeletionTimestamp == nil
+// Down reports whether the cluster of a plan is known not to exist, and no rebuild is creating it.
+func Down(ctx context.Context, c client.Reader, plan *v1alpha1.RecoveryPlan) bool {
+	cluster, known := clusterOf(ctx, c, plan)
+	return known && cluster == nil && Underway(ctx, c, plan, v1alpha1.OperationRebuild) == nil
+}
+
+// clusterOf returns the Cluster of a plan; nil if there is none. This is unknown if the user cannot
+// read it, or if it is on another management cluster. The run checks it then.
+func clusterOf(ctx context.Context, c client.Reader, plan *v1alpha1.RecoveryPlan) (cluster *clusterv1.Cluster, known bool) {
+	if plan.Spec.Cluster.ManagementCluster != nil {
+		return nil, false
+	}
+	cluster = &clusterv1.Cluster{}
+	if err := c.Get(ctx, client.ObjectKey{Namespace: plan.Namespace, Name: plan.Spec.Cluster.Name}, cluster); err != nil {
+		return nil, apierrors.IsNotFound(err)
+	}
+	return cluster, true
 }

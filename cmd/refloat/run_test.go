@@ -1,0 +1,141 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+)
+
+func devPlan() *v1alpha1.RecoveryPlan {
+	plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev", UID: "plan"}}
+	plan.Spec.Cluster.Name = "dev-eu"
+	return plan
+}
+
+// newRuns returns the runs that a command created.
+func newRuns(t *testing.T, c client.Reader) (specs []v1alpha1.RecoveryRunSpec) {
+	t.Helper()
+	runs := &v1alpha1.RecoveryRunList{}
+	if err := c.List(t.Context(), runs); err != nil {
+		t.Fatal(err)
+	}
+	for _, run := range runs.Items {
+		if run.Spec.Cluster != "" {
+			specs = append(specs, run.Spec)
+		}
+	}
+	return specs
+}
+
+// TestConfirmOnlyADeletion checks that no run can delete a cluster unless the user confirmed it.
+func TestConfirmOnlyADeletion(t *testing.T) {
+	up := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev-eu"}}
+	creating := named(&v1alpha1.RecoveryRun{Spec: v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "dev"}, Operation: v1alpha1.OperationRebuild}})
+	hidden := interceptor.Funcs{Get: func(context.Context, client.WithWatch, client.ObjectKey, client.Object, ...client.GetOption) error {
+		return apierrors.NewForbidden(schema.GroupResource{}, "dev-eu", errors.New("no"))
+	}}
+	const asks = "Confirm with --confirm dev-eu"
+	for name, test := range map[string]struct {
+		op                    operationCommand
+		objects               []client.Object
+		funcs                 interceptor.Funcs
+		elsewhere             bool
+		confirmed, says, runs string
+	}{
+		"rebuild, down":             {op: rebuildCommand, says: "does not exist; creating it", runs: "keeps"},
+		"rebuild, down, confirmed":  {op: rebuildCommand, confirmed: "dev-eu", runs: "deletes"},
+		"rebuild, down, wrong name": {op: rebuildCommand, confirmed: "prod", says: "does not match"},
+		"rebuild, up":               {op: rebuildCommand, objects: []client.Object{up}, says: asks},
+		"rebuild, cannot read":      {op: rebuildCommand, funcs: hidden, says: asks},
+		"teardown, down":            {op: teardownCommand, says: "does not exist; nothing was changed"},
+		"teardown, down, confirmed": {op: teardownCommand, confirmed: "dev-eu", says: "only deletes objects that it left behind", runs: "deletes"},
+		"teardown, being created":   {op: teardownCommand, objects: []client.Object{creating}, says: asks},
+		"teardown, elsewhere":       {op: teardownCommand, elsewhere: true, says: asks},
+		"wake, elsewhere":           {op: wakeCommand, objects: []client.Object{up}, elsewhere: true, runs: "keeps"},
+	} {
+		plan, c := devPlan(), managementOf(t, test.funcs, test.objects...)
+		if test.elsewhere {
+			plan.Spec.Cluster.ManagementCluster = &v1alpha1.ManagementCluster{}
+		}
+		var said strings.Builder
+		err := startPlan(t.Context(), terminal{Out: io.Discard, Err: &said}, c, plan, test.op, &runOptions{detach: true, confirmed: test.confirmed})
+		runs := ""
+		for _, spec := range newRuns(t, c) {
+			runs += map[bool]string{true: "keeps", false: "deletes"}[spec.KeepExisting]
+		}
+		if got := fmt.Sprint(said.String(), err); !strings.Contains(got, test.says) || runs != test.runs {
+			t.Errorf("%s: %q, runs %q", name, got, runs)
+		}
+	}
+}
+
+func TestRetryWithoutACluster(t *testing.T) {
+	pinned := &v1alpha1.PinnedInputs{PlanUID: "plan"}
+	for says, status := range map[string]v1alpha1.RecoveryRunStatus{
+		"it never started":             {},
+		"before it created a cluster":  {Pinned: pinned},
+		"its cluster no longer exists": {Pinned: pinned, Target: &v1alpha1.Incarnation{Name: "dev-eu", UID: "gone"}},
+	} {
+		status.FinishedAt, status.Failure = new(metav1.NowMicro()), &v1alpha1.Failure{Phase: v1alpha1.PhasePreflight}
+		failed := named(&v1alpha1.RecoveryRun{Spec: v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "dev"}, Operation: v1alpha1.OperationRebuild}, Status: status})
+		c := managementOf(t, interceptor.Funcs{}, devPlan(), failed)
+		err := retryRun(t.Context(), terminal{Out: io.Discard, Err: io.Discard}, c, client.ObjectKeyFromObject(failed), &runOptions{detach: true})
+		if exitCode(err) != exitUsage || !strings.Contains(err.Error(), says+". Start a new one: refloat rebuild dev") || len(newRuns(t, c)) > 0 {
+			t.Errorf("%s: %v", says, err)
+		}
+	}
+}
+
+func TestFileWithThreePlans(t *testing.T) {
+	content := "# the fleet\n---\n{apiVersion: v1, kind: Secret}\n"
+	for _, name := range []string{"a", "b", "c"} {
+		content += fmt.Sprintf("---\n{apiVersion: refloat.dev/v1alpha1, kind: RecoveryPlan, metadata: {name: %s}, spec: {cluster: {name: %[1]s}}}\n", name)
+	}
+	file := filepath.Join(t.TempDir(), "plans.yaml")
+	if err := os.WriteFile(file, []byte(content), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	for name, test := range map[string]struct {
+		op         operationCommand
+		ofB        error // the answer to the creation of the second run
+		says       string
+		runs, code int
+	}{
+		"drill":      {drillCommand, nil, "3 drills: a started, b started, c started", 3, exitDone},
+		"one fails":  {drillCommand, apierrors.NewInternalError(errRefused), "a started, b failed, c started", 2, exitFailed},
+		"no answer":  {drillCommand, errRefused, "a started, b is still running, c not started", 1, exitStillRunning},
+		"rebuild":    {rebuildCommand, nil, "has 3 plans, but this command takes one", 0, exitUsage},
+		"the Secret": {teardownCommand, nil, "not its Secret", 0, exitUsage},
+	} {
+		c := managementOf(t, interceptor.Funcs{
+			Create: func(ctx context.Context, c client.WithWatch, o client.Object, opts ...client.CreateOption) error {
+				if test.ofB != nil && strings.HasPrefix(o.GetName(), "b-drill-") {
+					return test.ofB
+				}
+				return c.Create(ctx, o, opts...)
+			},
+			Get: func(context.Context, client.WithWatch, client.ObjectKey, client.Object, ...client.GetOption) error {
+				return errRefused
+			},
+		})
+		var said strings.Builder
+		err := startFile(t.Context(), terminal{Out: io.Discard, Err: &said}, c, "fleet", test.op, &runOptions{detach: true, file: file})
+		if got := fmt.Sprint(said.String(), err); !strings.Contains(got, test.says) || len(newRuns(t, c)) != test.runs || exitCode(err) != test.code {
+			t.Errorf("%s: %q, %d runs, exit code %d", name, got, len(newRuns(t, c)), exitCode(err))
+		}
+	}
+}
