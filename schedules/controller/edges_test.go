@@ -44,10 +44,15 @@ func TestADay(t *testing.T) {
 	w.outcome(s, teardown, "20:00", v1alpha1.OutcomeOrdered)
 	version = s.ResourceVersion
 	w.at("20:01", s)
-	w.finish()
-	w.at("21:00", s)
 	if s.ResourceVersion != version {
 		t.Error("written although nothing happened")
+	}
+	w.finish()
+	w.at("20:10", s)
+	version = s.ResourceVersion // with the result of the run
+	w.at("21:00", s)
+	if s.ResourceVersion != version {
+		t.Error("written although nothing happened since the run ended")
 	}
 	w.at("1 8:00", s)
 	w.outcome(s, rebuild, "1 8:00", v1alpha1.OutcomeOrdered)
