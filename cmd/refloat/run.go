@@ -159,10 +159,11 @@ func startPlan(ctx context.Context, t terminal, c client.WithWatch, plan *v1alph
 			return attach(ctx, t, c, run, op, o)
 		}
 	}
-	switch down := op.confirm && request.Down(ctx, c, plan); {
-	case down && o.confirmed == "" && op.operation == v1alpha1.OperationTeardown:
+	down := op.confirm && request.Down(ctx, c, plan)
+	switch unconfirmed := down && o.confirmed == ""; {
+	case unconfirmed && op.operation == v1alpha1.OperationTeardown:
 		return nothingToDelete(t, plan, o.file)
-	case down && o.confirmed == "":
+	case unconfirmed:
 		// The user confirmed no deletion, so the run must fail if the cluster appears before it starts.
 		op.order = func(s *v1alpha1.RecoveryRunSpec) { s.KeepExisting = true }
 		say(t.Err, "cluster %s does not exist; creating it", plan.Spec.Cluster.Name)
