@@ -59,7 +59,7 @@ Secrets.`,
 			if err != nil {
 				return err
 			}
-			plan, err := findPlan(cmd.Context(), c, namespace, args[0], "")
+			plan, err := findPlan(cmd.Context(), c, namespace, args[0])
 			if err != nil {
 				return err
 			}
@@ -186,7 +186,7 @@ uses them if spec.cluster.ca is Keep. The current cluster is not changed.`,
 			if err != nil {
 				return err
 			}
-			plan, err := findPlan(cmd.Context(), c, namespace, args[0], "")
+			plan, err := findPlan(cmd.Context(), c, namespace, args[0])
 			if err != nil {
 				return err
 			}

@@ -60,7 +60,7 @@ Exit codes: 0 it can be rebuilt; 1 it cannot; 2 unknown, or wrong usage.`,
 }
 
 func check(ctx context.Context, t terminal, c client.WithWatch, key client.ObjectKey, o *checkOptions) error {
-	plan, err := findPlan(ctx, c, key.Namespace, key.Name, "")
+	plan, err := findPlan(ctx, c, key.Namespace, key.Name)
 	if err != nil {
 		return err
 	}

@@ -60,7 +60,7 @@ func diffPlan(ctx context.Context, t terminal, a *access, name string) (*differe
 	if err != nil {
 		return nil, err
 	}
-	plan, err := findPlan(ctx, c, namespace, name, "")
+	plan, err := findPlan(ctx, c, namespace, name)
 	if err != nil {
 		return nil, err
 	}

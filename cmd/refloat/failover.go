@@ -107,18 +107,18 @@ func startFailover(ctx context.Context, t terminal, a *access, op operationComma
 	if err != nil {
 		return err
 	}
-	plan, err := findPlan(ctx, c, namespace, name, "")
+	plan, err := findPlan(ctx, c, namespace, name)
 	if err != nil {
 		return err
 	}
-	if _, err := findPlan(ctx, c, namespace, o.to, ""); err != nil {
+	if _, err := findPlan(ctx, c, namespace, o.to); err != nil {
 		return err
 	}
 	current, undoes, err := activePlan(ctx, c, plan, o.to)
 	if err != nil {
 		return err
 	}
-	from, err := findPlan(ctx, c, namespace, current, "")
+	from, err := findPlan(ctx, c, namespace, current)
 	if err != nil {
 		return err
 	}

@@ -63,7 +63,7 @@ func (o *holdOptions) hold(ctx context.Context, t terminal, c client.Client, nam
 		what = "every cluster (if the controller serves all namespaces)"
 	}
 	if !o.all {
-		plan, err := findPlan(ctx, c, namespace, plans[0], "")
+		plan, err := findPlan(ctx, c, namespace, plans[0])
 		if err != nil {
 			return err
 		}

@@ -168,7 +168,7 @@ func (o *planOptions) readPlan(ctx context.Context, a *access, args []string) (*
 	if err != nil {
 		return nil, err
 	}
-	return findPlan(ctx, c, namespace, args[0], "")
+	return findPlan(ctx, c, namespace, args[0])
 }
 
 var fullCommit = regexp.MustCompile(`^[0-9a-f]{40}([0-9a-f]{24})?$`)

@@ -41,7 +41,7 @@ func retryRun(ctx context.Context, t terminal, c client.WithWatch, key client.Ob
 	if failed.Spec.Operation != v1alpha1.OperationRebuild || failed.Status.FinishedAt == nil || failed.Status.Failure == nil {
 		return usageError("run %s is not a failed rebuild. Details: refloat why %s", failed.Name, failed.Name)
 	}
-	plan, err := findPlan(ctx, c, key.Namespace, failed.Spec.PlanRef.Name, "")
+	plan, err := findPlan(ctx, c, key.Namespace, failed.Spec.PlanRef.Name)
 	if err != nil {
 		return err
 	}

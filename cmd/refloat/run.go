@@ -145,7 +145,7 @@ func startRun(ctx context.Context, t terminal, a *access, op operationCommand, o
 	if o.file != "" {
 		return startFile(ctx, t, c, namespace, op, o)
 	}
-	plan, err := findPlan(ctx, c, namespace, planName, "")
+	plan, err := findPlan(ctx, c, namespace, planName)
 	if err != nil {
 		return err
 	}
@@ -247,24 +247,14 @@ func followNew(ctx context.Context, t terminal, c client.WithWatch, run *v1alpha
 	})
 }
 
-// findPlan returns the named plan, or the one in the file. It does not write.
-func findPlan(ctx context.Context, c client.Client, namespace, name, file string) (*v1alpha1.RecoveryPlan, error) {
-	if file == "" {
-		plan := &v1alpha1.RecoveryPlan{}
-		if err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, plan); err != nil {
-			if apierrors.IsNotFound(err) {
-				return nil, usageError("plan %q not found in namespace %q. List plans: refloat get plans", name, namespace)
-			}
-			return nil, explain(err, "read the plan")
+// findPlan returns the named plan.
+func findPlan(ctx context.Context, c client.Client, namespace, name string) (*v1alpha1.RecoveryPlan, error) {
+	plan := &v1alpha1.RecoveryPlan{}
+	if err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, plan); err != nil {
+		if apierrors.IsNotFound(err) {
+			return nil, usageError("plan %q not found in namespace %q. List plans: refloat get plans", name, namespace)
 		}
-		return plan, nil
-	}
-	plan, err := readPlanFile(file)
-	if err != nil {
-		return nil, err
-	}
-	if plan.Namespace == "" {
-		plan.Namespace = namespace
+		return nil, explain(err, "read the plan")
 	}
 	return plan, nil
 }

@@ -127,7 +127,7 @@ func (p *planChoice) find(ctx context.Context, a *access, args []string) (client
 		return nil, nil, err
 	}
 	if len(args) == 1 {
-		plan, err := findPlan(ctx, c, namespace, args[0], "")
+		plan, err := findPlan(ctx, c, namespace, args[0])
 		return c, []*v1alpha1.RecoveryPlan{plan}, err
 	}
 	list := &v1alpha1.RecoveryPlanList{}
