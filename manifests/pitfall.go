@@ -18,6 +18,7 @@ const (
 	DoubleDollar       Pitfall = "double-dollar"
 	IgnoreListReplaced Pitfall = "ignore-list-replaced"
 	ComponentNamespace Pitfall = "component-namespace"
+	NotChecked         Pitfall = "not-checked"
 )
 
 // Warningf returns the warning for one occurrence.

@@ -12,6 +12,7 @@ const (
 	exitFailed          = 1
 	exitUsage           = 2 // bad usage or bad input
 	exitObjectiveMissed = 3 // done, but later than the objective
+	exitIncomplete      = 3 // no error found, but not everything could be checked
 	exitStillRunning    = 4 // timed out waiting; the run continues
 )
 

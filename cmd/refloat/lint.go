@@ -49,7 +49,7 @@ Git does not, and dependencies in the wrong order. Each finding has a place, a r
 The annotation ` + lint.IgnoreAnnotation + `: RULE[,RULE] of an object disables rules for it.
 
 Exit codes: 0 no finding at or above --fail-on; 1 findings; 2 wrong usage, or the repository
-cannot be read.`,
+cannot be read; 3 no such finding, but charts or other sources could not be read.`,
 		Example: `  refloat lint --git . --path deploy
   refloat lint --git https://git.example.com/platform/fleet.git --ref main --path clusters/dev/state -o sarif
   refloat lint -f plan.yaml --fail-on warning`,
@@ -104,6 +104,10 @@ func (o *lintOptions) checkValues() error {
 			return usageError("%w", err)
 		}
 	}
+	return o.checkSecrets()
+}
+
+func (o *lintOptions) checkSecrets() error {
 	for _, s := range o.secrets {
 		if namespace, name, ok := strings.Cut(s, "/"); !ok || namespace == "" || name == "" || strings.Contains(name, "/") {
 			return usageError("--bootstrap-secret %q: write it as NAMESPACE/NAME", s)
@@ -132,37 +136,56 @@ func (o *lintOptions) run(ctx context.Context, t terminal) error {
 	if err != nil {
 		return err
 	}
-	options.PathNamespaces = o.state.namespaces(paths)
-	in, warnings, err := lintInput(ctx, snapshot, paths, options)
+	checked, err := o.check(ctx, snapshot, paths, options)
 	if err != nil {
-		return badInput(err)
-	}
-	in.BootstrapSecrets, in.Release, in.KnownKinds = idsOf(options.BootstrapSecrets), cmp.Or(o.release, o.state.version), o.state.known
-	faults, notes := lintCluster(ctx, snapshot, o.plan, options)
-	in.Faults, warnings = append(in.Faults, faults...), append(warnings, notes...)
-	report, err := lint.Run(in)
-	if err != nil {
-		return badInput(err)
-	}
-	for _, w := range append(slices.Clone(snapshot.Warnings), warnings...) {
-		say(t.Err, "warning: %s", w)
-	}
-	if err := o.print(t.Out, snapshot, report); err != nil {
 		return err
 	}
-	if report.Worst(lint.Severity(o.failOn)) {
+	warn(t, append(slices.Clone(snapshot.Warnings), checked.warnings...), nil)
+	if err := o.print(t.Out, snapshot, checked.report); err != nil {
+		return err
+	}
+	switch {
+	case checked.report.Worst(lint.Severity(o.failOn)):
 		return &exitError{code: exitFailed}
+	case checked.report.Unchecked() != "":
+		return &exitError{code: exitIncomplete}
 	}
 	return nil
 }
 
-// open fetches the repository and returns the paths and the known bootstrap Secrets.
-func (o *lintOptions) open(ctx context.Context) (*source.Snapshot, []string, []manifests.ID, error) {
-	secrets := make([]manifests.ID, 0, len(o.secrets))
+// linted is the result of a check.
+type linted struct {
+	objects  []manifests.Object
+	report   *lint.Report
+	warnings []string
+}
+
+// check renders the paths and applies the rules.
+func (o *lintOptions) check(ctx context.Context, snapshot *source.Snapshot, paths []string, options gitops.Options) (linted, error) {
+	options.PathNamespaces = o.state.namespaces(paths)
+	in, warnings, err := lintInput(ctx, snapshot, paths, options)
+	if err != nil {
+		return linted{}, badInput(err)
+	}
+	in.BootstrapSecrets, in.Release, in.KnownKinds = idsOf(options.BootstrapSecrets), cmp.Or(o.release, o.state.version), o.state.known
+	faults, notes := lintCluster(ctx, snapshot, o.plan, options)
+	in.Faults = append(in.Faults, faults...)
+	report, err := lint.Run(in)
+	return linted{in.Objects, report, append(warnings, notes...)}, badInput(err)
+}
+
+// secretIDs returns the values of --bootstrap-secret.
+func (o *lintOptions) secretIDs() (secrets []manifests.ID) {
 	for _, s := range o.secrets {
 		namespace, name, _ := strings.Cut(s, "/")
 		secrets = append(secrets, manifests.ID{Kind: "Secret", Namespace: namespace, Name: name})
 	}
+	return secrets
+}
+
+// open fetches the repository and returns the paths and the known bootstrap Secrets.
+func (o *lintOptions) open(ctx context.Context) (*source.Snapshot, []string, []manifests.ID, error) {
+	secrets := o.secretIDs()
 	if o.git != "" {
 		snapshot, err := openRepository(ctx, o.git, o.ref)
 		return snapshot, o.paths, secrets, err
@@ -200,17 +223,21 @@ func lintInput(ctx context.Context, snapshot *source.Snapshot, paths []string, o
 		return lint.Input{Faults: faults}, []string{"Fix these errors first; other checks were skipped."}, nil
 	}
 	pitfalls, warnings := lint.Pitfalls(rendered.Warnings)
-	for _, s := range rendered.Skipped {
-		warnings = append(warnings, "skipped: "+s.Reason)
-	}
 	in := lint.Input{Objects: rendered.Objects, Units: rendered.Units, Faults: pitfalls}
+	for _, s := range rendered.Skipped {
+		if s.Meant {
+			warnings = append(warnings, "skipped: "+s.Reason)
+		} else {
+			in.Unread = append(in.Unread, lint.Unread{Definition: s.Definition, Origin: s.Origin, Reason: s.Reason})
+		}
+	}
 	if closed := lint.Encrypted(rendered.Objects); closed != "" {
 		warnings = append(warnings, closed)
 	}
 	for _, fault := range rendered.Faults {
 		found := lint.FaultsOf(fault)
 		if in.Faults = append(in.Faults, found...); len(found) == 0 {
-			warnings = append(warnings, "skipped: "+fault.Error())
+			in.Faults = append(in.Faults, lint.Fault{Rule: string(manifests.NotChecked), Message: fault.Error()})
 		}
 	}
 	return in, warnings, nil
@@ -252,6 +279,8 @@ func (closed) Decrypter(string, map[string][]byte) (render.Decrypter, error) {
 // lintView is the JSON output of lint.
 type lintView struct {
 	Commit string `json:"commit,omitempty"`
+	// Complete is false if charts or other sources could not be read.
+	Complete bool `json:"complete"`
 	*lint.Report
 }
 
@@ -259,7 +288,7 @@ func (o *lintOptions) print(w io.Writer, snapshot *source.Snapshot, report *lint
 	shown := report.Only(lint.Severity(o.severity))
 	switch o.output {
 	case "json":
-		return outputFormat("json").write(w, lintView{Commit: snapshot.Commit, Report: shown})
+		return outputFormat("json").write(w, lintView{Commit: snapshot.Commit, Complete: report.Unchecked() == "", Report: shown})
 	case "sarif":
 		return sarif.Write(w, shown, release.Version())
 	}

@@ -98,13 +98,12 @@ func (o *stateFlags) options() (gitops.Options, error) {
 		}
 		out.BootstrapSecrets = append(out.BootstrapSecrets, secrets...)
 	}
-	if !o.offline {
-		dir, err := os.UserCacheDir()
-		if err != nil {
-			return out, fmt.Errorf("find the cache directory: %w", err)
-		}
-		out.Helm.CacheDir = filepath.Join(dir, "refloat", "charts")
-		out.Remotes = &gitops.RemoteOptions{CacheDir: filepath.Join(dir, "refloat", "repositories")}
+	if o.offline {
+		return out, nil
+	}
+	out.Remotes = &gitops.RemoteOptions{}
+	if dir, err := os.UserCacheDir(); err == nil { // CI jobs often have no HOME, and need no cache
+		out.Helm.CacheDir, out.Remotes.CacheDir = filepath.Join(dir, "refloat", "charts"), filepath.Join(dir, "refloat", "repositories")
 	}
 	return out, nil
 }

@@ -56,7 +56,7 @@ func (d *driver) inflate(ctx context.Context, c render.HelmChart) ([]manifests.O
 	d.argo.renderer.begin(c.Dir)
 	objects, warnings, err := d.argo.renderer.inflate(ctx, argocd.KustomizeRequest{}, c)
 	if skipped := (*flux.SkippedError)(nil); errors.As(err, &skipped) && d.options.Partial {
-		return nil, []string{fmt.Sprintf("%s: a chart of helmCharts is skipped: %v", c.Dir, err)}, nil
+		return nil, []string{manifests.NotChecked.Warningf(manifests.Origin{File: c.Dir}, "a chart of helmCharts is skipped: %v", err)}, nil
 	}
 	return objects, warnings, err
 }

@@ -100,9 +100,9 @@ func (r *Report) Worst(s Severity) bool {
 	return slices.ContainsFunc(r.Findings, func(f Finding) bool { return f.Severity.AtLeast(s) })
 }
 
-// Only returns the report without findings below this severity.
+// Only returns the report without findings below this severity. Parts that could not be read stay.
 func (r *Report) Only(s Severity) *Report {
-	weaker := func(f Finding) bool { return !f.Severity.AtLeast(s) }
+	weaker := func(f Finding) bool { return !f.Severity.AtLeast(s) && !f.Unchecked() }
 	return &Report{
 		Findings: slices.DeleteFunc(slices.Clone(r.Findings), weaker),
 		Ignored:  slices.DeleteFunc(slices.Clone(r.Ignored), weaker),

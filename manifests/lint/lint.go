@@ -30,6 +30,8 @@ type Input struct {
 	Taints []Taint
 	// Faults are errors in files that could not be rendered.
 	Faults []Fault
+	// Unread are definitions that could not be expanded.
+	Unread []Unread
 	// Release is the Kubernetes version of the new cluster, for example 1.36. Empty means the
 	// version of the table of built-in kinds.
 	Release string
@@ -56,7 +58,7 @@ type Fault struct {
 
 // checks run in this order. They do not depend on each other.
 var checks = []func(*checker){
-	(*checker).faults, (*checker).duplicates,
+	(*checker).faults, (*checker).unread, (*checker).duplicates,
 	(*checker).kinds, (*checker).namespaces,
 	(*checker).references, (*checker).keys, (*checker).defaultStorage, (*checker).dependsOn,
 	(*checker).webhooks, (*checker).apiServices, (*checker).conversions,

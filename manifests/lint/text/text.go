@@ -18,11 +18,16 @@ import (
 // Write prints the findings and a summary.
 func Write(w io.Writer, r *lint.Report) error {
 	b := bufio.NewWriter(w)
-	for _, f := range r.Findings {
-		finding(b, f)
-	}
+	Findings(b, r)
 	fmt.Fprintln(b, Summary(r))
 	return b.Flush()
+}
+
+// Findings prints only the findings.
+func Findings(w io.Writer, r *lint.Report) {
+	for _, f := range r.Findings {
+		finding(w, f)
+	}
 }
 
 func finding(w io.Writer, f lint.Finding) {
@@ -69,8 +74,15 @@ func Summary(r *lint.Report) string {
 	verdict := "probably"
 	if r.Worst(lint.Error) {
 		verdict = "no"
+	} else if unchecked := r.Unchecked(); unchecked != "" {
+		verdict += ", but " + unchecked
 	}
-	s := fmt.Sprintf("Would come up: %s. %s: %s, %s, %s", verdict, words.Count(r.Objects, "object"),
+	return fmt.Sprintf("Would come up: %s. %s", verdict, Counts(r))
+}
+
+// Counts returns the number of objects and findings.
+func Counts(r *lint.Report) string {
+	s := fmt.Sprintf("%s: %s, %s, %s", words.Count(r.Objects, "object"),
 		words.Count(r.Count(lint.Error), "error"), words.Count(r.Count(lint.Warning), "warning"), words.Count(r.Count(lint.Note), "note"))
 	if n := len(r.Ignored); n > 0 {
 		s += fmt.Sprintf(", %d ignored by annotation", n)

@@ -1,0 +1,80 @@
+package lint
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests"
+)
+
+const notChecked = string(manifests.NotChecked)
+
+// DrillFailed is the rule for problems that only the drill of refloat try finds.
+const DrillFailed = "drill-failed"
+
+var coverageRules = []Rule{
+	{notChecked, Warning, "A chart or source could not be read",
+		"Its objects are unknown, so they can have any problem.",
+		"Make it reachable, or use --mirror. Pass credentials with --bootstrap-file."},
+	{DrillFailed, Error, "The drill of refloat try failed",
+		"The running cluster may have the object from before, or run another release of Kubernetes.",
+		"Fix the problem in the message."},
+}
+
+// Unread is a definition whose objects are unknown, such as a HelmRelease whose chart cannot be fetched.
+type Unread struct {
+	Definition manifests.ID
+	Origin     manifests.Origin
+	Reason     string
+}
+
+// unread reports the definitions in Input.Unread.
+func (c *checker) unread() {
+	for _, u := range c.in.Unread {
+		it := c.byID[u.Definition]
+		if it == nil {
+			it = &item{id: u.Definition, Object: manifests.Object{Origin: u.Origin}}
+		}
+		c.report(it, finding{rule: notChecked, message: strings.TrimPrefix(u.Reason, u.Origin.String()+": ")})
+	}
+}
+
+// Unchecked reports whether the finding is about a part of the repository that could not be read.
+func (f Finding) Unchecked() bool { return f.Rule == notChecked }
+
+// Unchecked returns a text such as "3 charts could not be checked"; "" if everything was read.
+func (r *Report) Unchecked() string {
+	n, noun := 0, "chart"
+	for _, f := range r.Findings {
+		if !f.Unchecked() {
+			continue
+		}
+		if n++; f.Object.Kind != "HelmRelease" && !strings.Contains(f.Message, "chart") {
+			noun = "source"
+		}
+	}
+	if n == 0 {
+		return ""
+	}
+	return text.Count(n, noun) + " could not be checked"
+}
+
+// Add adds a finding that another check made.
+func (r *Report) Add(name string, severity Severity, at manifests.Origin, message string) {
+	r.Findings = settle(append(r.Findings, Finding{
+		Rule: name, Severity: severity, Origin: at, Message: message, Why: rule(name).Why, Fix: rule(name).Fix,
+	}))
+}
+
+// Since returns the report without the findings that base has too. Parts that could not be read
+// stay, because they may have changed.
+func (r *Report) Since(base *Report) *Report {
+	newer := *r
+	newer.Findings = slices.DeleteFunc(slices.Clone(r.Findings), func(f Finding) bool {
+		return !f.Unchecked() && slices.ContainsFunc(base.Findings, func(old Finding) bool {
+			return old.Fingerprint == f.Fingerprint && old.Severity.AtLeast(f.Severity) && len(old.Also) >= len(f.Also)
+		})
+	})
+	return &newer
+}
