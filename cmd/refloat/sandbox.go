@@ -30,7 +30,7 @@ func newSandboxCommand(t terminal) *cobra.Command {
 		Short: "Run a management cluster and real control planes on this machine",
 		Long: `Run a management cluster on this machine: a Kubernetes control plane, Cluster API
 and Refloat, with a provider whose clusters are real control planes too. Nodes and
-pods are simulated. Everything listens on loopback only.`,
+pods are simulated. The API servers listen on loopback only.`,
 		Args: noArgsOr("command"),
 		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
@@ -68,11 +68,21 @@ func (w *withKubeadm) addFlag(flags *pflag.FlagSet) {
 	})
 }
 
+// versionVar adds the flag for the version of a sandbox.
+func versionVar(flags *pflag.FlagSet, version *string, byDefault string) {
+	flags.Func("kubernetes-version", "Kubernetes `version`, from 1.33 to 1.37 (default: "+byDefault+")", func(value string) error {
+		*version = value
+		_, err := assets.FullVersion(value)
+		return err
+	})
+}
+
 type sandboxUpOptions struct {
-	with   withKubeadm
-	dir    sandboxDir
-	assets string
-	audit  bool
+	with    withKubeadm
+	dir     sandboxDir
+	assets  string
+	version string
+	audit   bool
 }
 
 func newSandboxUp(t terminal) *cobra.Command {
@@ -80,8 +90,8 @@ func newSandboxUp(t terminal) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "up",
 		Short: "Start the sandbox",
-		Long: `Start the sandbox, also after a crash or a reboot. The first start builds Kubernetes, Cluster API
-and kwok, which takes about ten minutes on two cores.`,
+		Long: `Start the sandbox, also after a crash or a reboot. The first start downloads Kubernetes, Cluster API
+and kwok. If that fails, or with REFLOAT_OFFLINE=1, it builds them, which takes about ten minutes.`,
 		Args: noArgsOr("argument"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			dir, err := o.dir.resolve()
@@ -96,43 +106,44 @@ and kwok, which takes about ten minutes on two cores.`,
 	}
 	o.dir.addFlag(cmd.Flags())
 	o.with.addFlag(cmd.Flags())
-	cmd.Flags().StringVar(&o.assets, "assets", "", "directory with prebuilt binaries (default: $"+assets.EnvDir+", else built and cached)")
+	versionVar(cmd.Flags(), &o.version, assets.KubernetesVersion)
+	cmd.Flags().StringVar(&o.assets, "assets", "", "directory with prebuilt binaries (default: $"+assets.EnvDir+", else downloaded or built)")
 	cmd.Flags().BoolVar(&o.audit, "audit", false, "keep an audit log of every API server; stays on until --audit=false")
 	return cmd
 }
 
-func (o *sandboxUpOptions) run(ctx context.Context, t terminal, dir string) error {
+// sandboxOptions returns the options that all sandboxes have.
+func sandboxOptions(t terminal, dir, version string) (o sandbox.Options, err error) {
 	program, err := os.Executable()
 	if err != nil {
-		return fmt.Errorf("find the program to run as controller: %w", err)
+		return o, fmt.Errorf("find the program to run as controller: %w", err)
 	}
-	definitions, err := crds.All()
-	if err != nil {
-		return err
+	o = sandbox.Options{
+		Controller: []string{program, "controller", "--sandbox-dir", dir},
+		Supervisor: []string{program, "sandbox", "supervise", "--dir", dir},
+		Dir:        dir, Version: version, From: assets.Official(), ControllerUser: controllerUser(),
+		Line: func(line string) { say(t.Err, "  %s", line) },
 	}
-	rules, err := managementRules()
-	if err != nil {
-		return err
+	if o.Definitions, err = crds.All(); err != nil {
+		return o, err
+	}
+	if o.Rules, err = managementRules(); err != nil {
+		return o, err
 	}
 	provider, err := helper.Find("refloat-sandbox")
+	o.Provider = []string{provider, "--dir", dir}
+	return o, err
+}
+
+func (o *sandboxUpOptions) run(ctx context.Context, t terminal, dir string) error {
+	options, err := sandboxOptions(t, dir, o.version)
 	if err != nil {
 		return err
 	}
-	if o.assets != "" {
-		if o.assets, err = filepath.Abs(o.assets); err != nil {
-			return err
-		}
-	}
+	options.Assets, options.Audit, options.Kubeadm = o.assets, o.audit, bool(o.with)
+	options.Progress = func(step string) func(error) { return showStep(t.Err, step) }
 	began := time.Now()
-	err = sandbox.Up(ctx, sandbox.Options{
-		Dir: dir, Assets: o.assets, Definitions: definitions, Rules: rules, Audit: o.audit, Kubeadm: bool(o.with),
-		ControllerUser: controllerUser(),
-		Controller:     []string{program, "controller", "--sandbox-dir", dir},
-		Provider:       []string{provider, "--dir", dir},
-		Supervisor:     []string{program, "sandbox", "supervise", "--dir", dir},
-		Progress:       func(step string) func(error) { return showStep(t.Err, step) },
-		Line:           func(line string) { say(t.Err, "  %s", line) },
-	})
+	err = sandbox.Up(ctx, options)
 	if errors.Is(err, context.Canceled) {
 		say(t.Err, "interrupted. To continue: refloat sandbox up. To remove everything: refloat sandbox down --purge")
 		return &exitError{code: exitFailed}
@@ -140,7 +151,11 @@ func (o *sandboxUpOptions) run(ctx context.Context, t terminal, dir string) erro
 	if err != nil {
 		return fmt.Errorf("sandbox up: %w", err)
 	}
-	say(t.Err, "the sandbox is up after %s; to use it:", seconds(time.Since(began)))
+	binaries, err := sandbox.Binaries(dir)
+	if err != nil {
+		return err
+	}
+	say(t.Err, "the sandbox is up after %s, for clusters with Kubernetes %s; to use it:", seconds(time.Since(began)), binaries.Version)
 	_, err = fmt.Fprintf(t.Out, "export KUBECONFIG=%s\n", sandbox.Kubeconfig(dir))
 	return err
 }
@@ -266,21 +281,25 @@ removes all files.`,
 
 func newSandboxAssets(t terminal) *cobra.Command {
 	var with withKubeadm
+	var version string
 	cmd := &cobra.Command{
 		Use:   "assets",
-		Short: "Build and cache the binaries that the sandbox runs",
+		Short: "Download or build the binaries that the sandbox runs",
 		Args:  noArgsOr("argument"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			b, err := assets.Get(cmd.Context(), assets.Options{Kubeadm: bool(with), Progress: func(line string) { say(t.Err, "%s", line) }})
+			b, err := assets.Get(cmd.Context(), assets.Options{
+				Version: version, From: assets.Official(), Kubeadm: bool(with), Progress: func(line string) { say(t.Err, "%s", line) },
+			})
 			if err != nil {
 				return err
 			}
-			paths := append([]string{b.Kubernetes, b.ClusterAPICore, b.Kwok}, slices.Sorted(maps.Values(b.Providers))...)
-			_, err = fmt.Fprintln(t.Out, strings.Join(paths, "\n"))
+			paths := slices.Concat([]string{b.Kubernetes, b.ClusterAPICore, b.Kwok}, slices.Sorted(maps.Values(b.Components)), slices.Sorted(maps.Values(b.Providers)))
+			_, err = fmt.Fprintln(t.Out, strings.TrimSpace(strings.Join(paths, "\n")))
 			return err
 		},
 	}
 	with.addFlag(cmd.Flags())
+	versionVar(cmd.Flags(), &version, assets.KubernetesVersion)
 	return cmd
 }
 

@@ -1,7 +1,8 @@
 // Package assets provides the programs that the local provider runs: Kubernetes, Cluster API core
-// and kwok. It builds them from pinned Go modules on first use and caches them by a digest of the
-// inputs.
+// and kwok. It downloads them, or builds them from pinned Go modules, and caches them.
 package assets
+
+import "cmp"
 
 // Name is the name of a program, and of its file in a directory of prebuilt programs.
 type Name string
@@ -11,6 +12,8 @@ const (
 	Kubernetes     Name = "kubernetes"
 	ClusterAPICore Name = "cluster-api-core"
 	Kwok           Name = "kwok"
+	// etcd is a program of its own only if Kubernetes is not the pinned build.
+	etcd Name = "etcd"
 )
 
 // Providers of the Cluster API project. They are built only on request.
@@ -20,8 +23,7 @@ const (
 	DevInfrastructure   Name = "dev-infrastructure"
 )
 
-// KubernetesVersion is the version that the Kubernetes program reports. Cluster API core refuses an
-// API server without a version.
+// KubernetesVersion is the pinned version of Kubernetes.
 const KubernetesVersion = "v1.36.3"
 
 // Binaries are the absolute paths of verified programs. Programs that were not requested have an
@@ -29,9 +31,18 @@ const KubernetesVersion = "v1.36.3"
 type Binaries struct {
 	// Kubernetes contains etcd and the control plane. argv[0] or the first argument selects the
 	// component.
-	Kubernetes     string
+	Kubernetes string
+	// Components has the paths of components that are programs of their own, by name.
+	Components map[Name]string `json:",omitempty"`
+	// Version is the version of Kubernetes.
+	Version        string
 	ClusterAPICore string
 	Kwok           string
 	// Providers has the paths of the providers of the Cluster API project.
 	Providers map[Name]string `json:",omitempty"`
+}
+
+// Component returns the program for etcd or for a component of the control plane.
+func (b Binaries) Component(name string) string {
+	return cmp.Or(b.Components[Name(name)], b.Kubernetes)
 }

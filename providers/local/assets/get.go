@@ -1,6 +1,7 @@
 package assets
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -19,6 +20,12 @@ import (
 // EnvDir is the environment variable with the path of a directory of prebuilt programs.
 const EnvDir = "REFLOAT_ASSETS"
 
+// EnvOffline is the environment variable that turns downloads off.
+const EnvOffline = "REFLOAT_OFFLINE"
+
+// Offline reports whether EnvOffline is set.
+func Offline() bool { return !slices.Contains([]string{"", "0", "false"}, os.Getenv(EnvOffline)) }
+
 // Options set the source of the programs.
 type Options struct {
 	// Dir contains prebuilt programs, each with its Name as file name. The default is the directory
@@ -26,6 +33,11 @@ type Options struct {
 	Dir string
 	// Cache is the directory for built programs. The default is the user's cache directory.
 	Cache string
+	// Version selects Kubernetes: a minor release such as 1.34, a patch release, or AnyVersion. The
+	// default is KubernetesVersion.
+	Version string
+	// From has the sources of ready-made programs. Without it, Get uses only built ones.
+	From *Sources
 	// Only lists the requested programs. Empty means all.
 	Only []Name
 	// Kubeadm adds the providers of the Cluster API project.
@@ -65,7 +77,9 @@ func (o Options) complete() (Options, error) {
 			return o, fmt.Errorf("there is no program called %q", name)
 		}
 	}
-	return o, nil
+	o.Version = cmp.Or(o.Version, KubernetesVersion)
+	_, err := FullVersion(o.Version)
+	return o, err
 }
 
 // wanted returns the recipes of the requested programs.
@@ -75,43 +89,68 @@ func (o Options) wanted() []recipe {
 	})
 }
 
-// Get returns the requested programs from a directory of prebuilt ones, from the cache, or from a
-// build, which takes minutes. It verifies each program. If two processes request the same program
-// at the same time, it is built once. An interrupted build leaves nothing in the cache.
+// Get returns the requested programs from a directory of prebuilt ones, from the cache, from a
+// download, or from a build, which takes minutes. It verifies each program. If two processes request
+// the same program at the same time, it is built once. An interrupted build leaves nothing in the cache.
 func Get(ctx context.Context, o Options) (Binaries, error) {
 	o, err := o.complete()
 	if err != nil {
 		return Binaries{}, err
 	}
-	find := func(ctx context.Context, r recipe) (string, error) { return prebuilt(ctx, o.Dir, r) }
+	f := &finder{Options: o}
 	if o.Dir == "" {
-		g, err := findGo(o)
-		if err != nil {
-			return Binaries{}, err
-		}
 		if err := os.MkdirAll(o.Cache, 0o700); err != nil {
 			return Binaries{}, fmt.Errorf("make the cache for built programs: %w", err)
 		}
-		toolchain, err := g.toolchain(ctx, o.Cache)
-		if err != nil {
-			return Binaries{}, err
+		if f.builder, f.cannotBuild = findGo(o); f.cannotBuild == nil {
+			f.toolchain, f.cannotBuild = f.builder.toolchain(ctx, o.Cache)
 		}
-		find = func(ctx context.Context, r recipe) (string, error) { return cached(ctx, o, g, r, toolchain) }
 	}
-	return findAll(ctx, o.wanted(), find)
+	return f.findAll(ctx, o.wanted())
+}
+
+// finder is the state of one call of Get.
+type finder struct {
+	Options
+	builder   *goCommand
+	toolchain string
+	// cannotBuild matters only if a program cannot be downloaded.
+	cannotBuild error
+}
+
+// find returns one program from the quickest source.
+func (f *finder) find(ctx context.Context, r recipe) (string, error) {
+	if f.Dir != "" {
+		return prebuilt(ctx, f.Dir, r)
+	}
+	if f.From != nil && r.image != "" && !f.isBuilt(r) {
+		if path := f.fromImage(ctx, r); path != "" {
+			return path, nil
+		}
+	}
+	if f.cannotBuild != nil {
+		return "", f.cannotBuild
+	}
+	return cached(ctx, f.Options, f.builder, r, f.toolchain)
+}
+
+func (f *finder) isBuilt(r recipe) bool {
+	return checkSealed(filepath.Join(f.Cache, string(r.name)+"-"+r.key(f.toolchain)), r) == nil
 }
 
 // findAll gets the required programs in parallel. Downloading and linking use at most one processor,
 // so others can compile meanwhile. Optional programs follow one by one, because they share most of
 // their packages.
-func findAll(ctx context.Context, wanted []recipe, find func(context.Context, recipe) (string, error)) (Binaries, error) {
+func (f *finder) findAll(ctx context.Context, wanted []recipe) (Binaries, error) {
 	var b Binaries
-	required := map[Name]*string{Kubernetes: &b.Kubernetes, ClusterAPICore: &b.ClusterAPICore, Kwok: &b.Kwok}
+	required := map[Name]*string{ClusterAPICore: &b.ClusterAPICore, Kwok: &b.Kwok}
 	group, groupCtx := errgroup.WithContext(ctx)
 	for _, r := range wanted {
-		if !r.optional {
+		if r.name == Kubernetes {
+			group.Go(func() error { return f.kubernetes(groupCtx, r, &b) })
+		} else if !r.optional {
 			group.Go(func() (err error) {
-				*required[r.name], err = find(groupCtx, r)
+				*required[r.name], err = f.find(groupCtx, r)
 				return err
 			})
 		}
@@ -121,7 +160,7 @@ func findAll(ctx context.Context, wanted []recipe, find func(context.Context, re
 	}
 	b.Providers = map[Name]string{}
 	for _, r := range slices.DeleteFunc(wanted, func(r recipe) bool { return !r.optional }) {
-		path, err := find(ctx, r)
+		path, err := f.find(ctx, r)
 		if err != nil {
 			return Binaries{}, err
 		}

@@ -33,6 +33,8 @@ type recipe struct {
 	edits []edit
 	// cost is the duration of the first build on two cores, for users.
 	cost string
+	// image is the official image with its tag, and inImage the path of the program in it.
+	image, inImage string
 	// optional programs are built only with Options.Kubeadm.
 	optional bool
 }
@@ -44,11 +46,13 @@ var all = []recipe{
 		module: "sigs.k8s.io/cluster-api", version: clusterAPIVersion,
 		edits: []edit{loopbackWebhooks},
 		cost:  "2 to 4 minutes",
+		image: "cluster-api/cluster-api-controller:" + clusterAPIVersion, inImage: "manager",
 	},
 	{
 		name: Kwok, files: embedded("main"), target: "sigs.k8s.io/kwok/cmd/kwok",
 		module: "sigs.k8s.io/kwok", version: "v0.8.0",
-		cost: "1 to 2 minutes",
+		cost:  "1 to 2 minutes",
+		image: "kwok/kwok:v0.8.0", inImage: "usr/local/bin/kwok",
 	},
 	{
 		name: Kubernetes, files: embedded("kubernetes"), target: ".",
@@ -59,6 +63,13 @@ var all = []recipe{
 	provider(KubeadmBootstrap, "sigs.k8s.io/cluster-api", "bootstrap/kubeadm"),
 	provider(KubeadmControlPlane, "sigs.k8s.io/cluster-api", "controlplane/kubeadm"),
 	provider(DevInfrastructure, "sigs.k8s.io/cluster-api/test", "infrastructure/docker", loopbackClusters...),
+}
+
+// etcdRecipe does not use conda-forge, whose etcd 3.4.16 lacks the progress notifications for consistent reads.
+var etcdRecipe = recipe{
+	name: etcd, files: embedded("kubernetes"), target: "go.etcd.io/etcd/server/v3",
+	module: "go.etcd.io/etcd/server/v3", version: "v3.6.8", cost: "a minute",
+	image: "etcd:3.6.8-0", inImage: "usr/local/bin/etcd",
 }
 
 const clusterAPIVersion = "v1.14.2"

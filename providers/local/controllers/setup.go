@@ -1,6 +1,7 @@
 package controllers
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -139,7 +140,7 @@ func setupControlPlanes(ctx context.Context, mgr ctrl.Manager, o Options, planes
 		WatchesRawSource(planeEvents(planes, c, localControlPlaneKind)).
 		WithOptions(o.controller()).
 		Complete(&controlPlaneReconciler{
-			client: c, direct: direct, planes: planes, clock: o.Clock, version: assets.KubernetesVersion,
+			client: c, direct: direct, planes: planes, clock: o.Clock, version: cmp.Or(o.Binaries.Version, assets.KubernetesVersion),
 		})
 }
 

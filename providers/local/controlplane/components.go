@@ -64,7 +64,7 @@ type specs struct {
 func (s specs) of(name string) process.Spec {
 	spec := process.Spec{
 		Name: name,
-		Path: s.options.Binaries.Kubernetes,
+		Path: s.options.Binaries.Component(name),
 		Env: []string{
 			"PATH=/usr/bin:/bin",
 			// kwok reads a configuration from the home directory, if there is one.

@@ -47,7 +47,7 @@ func (o *Options) complete() error {
 		return errors.New("the name is empty")
 	case o.Role != Management && o.Role != Workload && o.Role != Bare:
 		return fmt.Errorf("unknown role %q; use %s, %s or %s", o.Role, Management, Workload, Bare)
-	case o.Binaries.Kubernetes == "":
+	case o.Binaries.Component(apiServer) == "":
 		return errors.New("the path of the Kubernetes program is empty")
 	case o.Role == Workload && o.Binaries.Kwok == "":
 		return errors.New("the path of the kwok program is empty")

@@ -1,6 +1,7 @@
 package sandbox
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
@@ -28,6 +29,9 @@ type Options struct {
 	Dir string
 	// Assets is a directory with prebuilt programs. See assets.Options.
 	Assets string
+	// Version and From are as in assets.Options. An existing sandbox keeps its version.
+	Version string
+	From    *assets.Sources
 	// Definitions are installed in addition to those of Cluster API and of the local provider.
 	Definitions []*apiextensionsv1.CustomResourceDefinition
 	// Rules are admission policies, accounts and their rights. They are installed after the
@@ -129,7 +133,13 @@ func (u *upper) steps() []step {
 func (u *upper) programs(ctx context.Context) error {
 	before, _ := u.parts.layout.readSettings() // a new sandbox has none
 	kubeadm := u.options.Kubeadm || len(before.Binaries.Providers) > 0
-	binaries, err := assets.Get(ctx, assets.Options{Dir: u.options.Assets, Kubeadm: kubeadm, Progress: u.options.line, Clock: u.options.Clock})
+	has, wanted := before.Binaries.Version, u.options.Version
+	if has != "" && wanted != "" && !assets.Fits(has, wanted) {
+		return fmt.Errorf("the sandbox has Kubernetes %s. For %s, use another --dir, or first run: refloat sandbox down --purge", has, wanted)
+	}
+	binaries, err := assets.Get(ctx, assets.Options{
+		Dir: u.options.Assets, Version: cmp.Or(has, wanted), From: u.options.From, Kubeadm: kubeadm, Progress: u.options.line, Clock: u.options.Clock,
+	})
 	if err != nil {
 		return err
 	}

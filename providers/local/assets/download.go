@@ -1,0 +1,248 @@
+package assets
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"net/url"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/refloat-dev/refloat/internal/httpclient"
+	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/providers/local/filelock"
+)
+
+const (
+	// answerTimeout is short, because a closed network must not delay the build.
+	answerTimeout   = 5 * time.Second
+	condaTimeout    = 2 * time.Minute
+	downloadTimeout = 10 * time.Minute
+	maxProgram      = 512 << 20
+)
+
+// Sources are the places with ready-made programs. Each is tried once. Empty fields are skipped.
+type Sources struct {
+	// Conda is the path of micromamba or conda.
+	Conda string
+	// Releases is the URL of the release binaries of Kubernetes, and Images that of its registry.
+	Releases, Images string
+}
+
+// Official returns conda-forge and the servers of the Kubernetes project. With EnvOffline, only earlier
+// downloads are used.
+func Official() *Sources {
+	if Offline() {
+		return &Sources{}
+	}
+	mamba, _ := exec.LookPath("micromamba")
+	conda, _ := exec.LookPath("conda")
+	return &Sources{Conda: cmp.Or(mamba, conda), Releases: "https://dl.k8s.io/release", Images: "https://registry.k8s.io"}
+}
+
+var controlPlane = []Name{"kube-apiserver", "kube-controller-manager", "kube-scheduler"}
+
+var web = &http.Client{Timeout: downloadTimeout, Transport: &http.Transport{
+	Proxy: http.ProxyFromEnvironment, DialContext: (&net.Dialer{Timeout: answerTimeout}).DialContext,
+	TLSHandshakeTimeout: answerTimeout, ResponseHeaderTimeout: answerTimeout, DisableKeepAlives: true,
+}}
+
+// readyMade puts a control plane into the cache and returns its version; "" if no source has one.
+func (f *finder) readyMade(ctx context.Context) string {
+	entries, _ := os.ReadDir(f.Cache) // Get has created it
+	for _, e := range slices.Backward(entries) {
+		version, ok := strings.CutPrefix(e.Name(), string(controlPlane[0])+"-")
+		if ok && Fits(version, f.Version) && len(f.components(version)) > 0 {
+			return version
+		}
+	}
+	for _, source := range []struct {
+		name, at string
+		get      func(context.Context) (string, error)
+	}{{"conda-forge", f.From.Conda, f.fromConda}, {f.From.Releases, f.From.Releases, f.fromRelease}} {
+		if source.at == "" {
+			continue
+		}
+		if version, err := source.get(ctx); f.tell(strings.TrimSpace("Kubernetes "+version), source.name, err) {
+			return version
+		}
+	}
+	return ""
+}
+
+// tell prints the result of a download and reports whether it succeeded.
+func (f *finder) tell(what, from string, err error) bool {
+	if failed, ok := errors.AsType[*url.Error](err); ok {
+		err = httpclient.Unaddressed(failed)
+	}
+	if err != nil {
+		f.Progress(fmt.Sprintf("Cannot download %s from %s: %s", what, from, text.Line(err.Error(), 200)))
+	} else {
+		f.Progress(fmt.Sprintf("Downloaded %s from %s", what, from))
+	}
+	return err == nil
+}
+
+// components returns the downloaded control plane of a version. It is empty if a part is missing.
+func (f *finder) components(version string) map[Name]string {
+	all := map[Name]string{}
+	for _, name := range controlPlane {
+		if all[name] = f.downloaded(name, version); all[name] == "" {
+			return map[Name]string{}
+		}
+	}
+	return all
+}
+
+// downloaded returns the path of an intact program in the cache, or "".
+func (f *finder) downloaded(name Name, version string) string {
+	dir := filepath.Join(f.Cache, string(name)+"-"+version)
+	if checkSealed(dir, recipe{name: name}) != nil {
+		return ""
+	}
+	return filepath.Join(dir, string(name))
+}
+
+// store puts the program that write creates into the cache, completely or not at all.
+func (f *finder) store(ctx context.Context, name Name, version string, write func(path string) error) error {
+	final := filepath.Join(f.Cache, string(name)+"-"+version)
+	lock, err := filelock.Acquire(ctx, final+".lock", nil)
+	if err != nil {
+		return err
+	}
+	defer lock.Release()
+	if f.downloaded(name, version) != "" {
+		return nil
+	}
+	if err := clear(final); err != nil {
+		return err
+	}
+	dir, err := os.MkdirTemp(f.Cache, workPrefix(final))
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(dir)
+	if err := write(filepath.Join(dir, string(name))); err != nil {
+		return err
+	}
+	if err := seal(dir, recipe{name: name}); err != nil {
+		return err
+	}
+	return os.Rename(dir, final)
+}
+
+func writeProgram(path string, content io.Reader) error {
+	file, err := os.OpenFile(path, os.O_CREATE|os.O_WRONLY|os.O_TRUNC, 0o700)
+	if err != nil {
+		return err
+	}
+	_, err = io.Copy(file, http.MaxBytesReader(nil, io.NopCloser(content), maxProgram))
+	return errors.Join(err, file.Close())
+}
+
+// fromConda installs the package of conda-forge. The package manager verifies its checksum.
+func (f *finder) fromConda(ctx context.Context) (version string, err error) {
+	ctx, cancel := context.WithTimeout(ctx, condaTimeout)
+	defer cancel()
+	work, err := os.MkdirTemp(f.Cache, workPrefix("conda"))
+	if err != nil {
+		return "", err
+	}
+	defer os.RemoveAll(work)
+	prefix, spec := filepath.Join(work, "env"), "kubernetes-server="+strings.TrimPrefix(f.Version, "v")
+	if f.Version == AnyVersion {
+		spec = fmt.Sprintf("kubernetes-server>=1.%d,<1.%d", oldest, newest+1)
+	}
+	cmd := exec.CommandContext(ctx, f.From.Conda, "create", "--yes", "--quiet", "--prefix", prefix, "--override-channels", "--channel", "conda-forge", "--no-deps", spec)
+	cmd.Env = append(os.Environ(), "CONDA_PKGS_DIRS="+filepath.Join(work, "packages"), "CONDA_REGISTER_ENVS=false", "MAMBA_REGISTER_ENVS=false",
+		"CONDA_REMOTE_MAX_RETRIES=0", "MAMBA_REMOTE_MAX_RETRIES=0", "CONDA_REMOTE_CONNECT_TIMEOUT_SECS=5", "MAMBA_REMOTE_CONNECT_TIMEOUT_SECS=5")
+	cmd.WaitDelay = stopDelay
+	if err := cmd.Run(); err != nil {
+		return "", fmt.Errorf("%s cannot install %s (%w)", filepath.Base(f.From.Conda), spec, err)
+	}
+	out, err := exec.CommandContext(ctx, filepath.Join(prefix, "bin", string(controlPlane[0])), "--version").Output()
+	if version = strings.TrimSpace(strings.TrimPrefix(string(out), "Kubernetes ")); err != nil || !Fits(version, f.Version) {
+		return "", fmt.Errorf("the API server of %s reports the version %q", spec, version)
+	}
+	for _, name := range controlPlane { // they are linked statically
+		err = errors.Join(err, f.store(ctx, name, version, func(path string) error { return os.Rename(filepath.Join(prefix, "bin", string(name)), path) }))
+	}
+	return version, err
+}
+
+// fromRelease downloads the release binaries of the Kubernetes project.
+func (f *finder) fromRelease(ctx context.Context) (string, error) {
+	version, err := f.release(ctx)
+	if err != nil {
+		return "", err
+	}
+	for _, name := range controlPlane {
+		address := fmt.Sprintf("%s/%s/bin/linux/%s/%s", f.From.Releases, version, runtime.GOARCH, name)
+		if err := f.store(ctx, name, version, func(path string) error { return downloadVerified(ctx, address, path) }); err != nil {
+			return version, err
+		}
+	}
+	return version, nil
+}
+
+// release returns the patch release to download. For a minor release other than the pinned one, it
+// asks for the latest.
+func (f *finder) release(ctx context.Context) (string, error) {
+	version, err := FullVersion(f.Version)
+	if err != nil || version == KubernetesVersion || strings.Count(f.Version, ".") == 2 {
+		return version, err
+	}
+	err = download(ctx, f.From.Releases+"/stable-"+strings.TrimPrefix(f.Version, "v")+".txt", func(body io.Reader) error {
+		data, err := io.ReadAll(io.LimitReader(body, 32))
+		if version = strings.TrimSpace(string(data)); err == nil && !Fits(version, f.Version) {
+			return fmt.Errorf("the latest release of %s is given as %q", f.Version, version)
+		}
+		return err
+	})
+	return version, err
+}
+
+// downloadVerified compares a file with the checksum that is published beside it.
+func downloadVerified(ctx context.Context, address, path string) error {
+	want := make([]byte, 2*sha256.Size)
+	err := download(ctx, address+".sha256", func(body io.Reader) error {
+		_, err := io.ReadFull(body, want)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	sum := sha256.New()
+	err = download(ctx, address, func(body io.Reader) error { return writeProgram(path, io.TeeReader(body, sum)) })
+	if err == nil && hex.EncodeToString(sum.Sum(nil)) != string(want) {
+		return fmt.Errorf("%s does not have its published checksum", filepath.Base(path))
+	}
+	return err
+}
+
+func download(ctx context.Context, address string, read func(io.Reader) error) error {
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address, nil)
+	if err != nil {
+		return err
+	}
+	response, err := web.Do(request)
+	if err != nil {
+		return err
+	}
+	defer response.Body.Close()
+	if response.StatusCode != http.StatusOK {
+		return errors.New("the server answers " + httpclient.StatusOf(response))
+	}
+	return read(response.Body)
+}
