@@ -1,0 +1,192 @@
+package worktree
+
+import (
+	"context"
+	"fmt"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"sort"
+	"strings"
+	"time"
+
+	"github.com/go-git/go-git/v5"
+	"github.com/go-git/go-git/v5/plumbing"
+	"github.com/go-git/go-git/v5/plumbing/filemode"
+	"github.com/go-git/go-git/v5/plumbing/format/gitignore"
+	"github.com/go-git/go-git/v5/plumbing/object"
+	"github.com/go-git/go-git/v5/plumbing/storer"
+)
+
+const (
+	// maxFile is the limit for a packed chart. Larger files are left out.
+	maxFile  = 20 << 20
+	maxBytes = 512 << 20
+	maxFiles = 100_000
+)
+
+// Commit creates a bare repository in the directory to, with the branch and the origin of the tree.
+// Its only commit has the files that "git add --all" would add, those of submodules, and the extra
+// files at the top.
+func (t *Tree) Commit(ctx context.Context, to string, extra map[string]string, now time.Time) error {
+	repo, err := git.PlainInitWithOptions(to, &git.PlainInitOptions{Bare: true, InitOptions: git.InitOptions{DefaultBranch: t.branch()}})
+	if err != nil {
+		return err
+	}
+	if origin := t.origin(); origin != nil {
+		if _, err := repo.CreateRemote(origin); err != nil {
+			return err
+		}
+	}
+	w := &writer{root: t.Root, objects: repo.Storer, tracked: t.tracked()}
+	if w.own, err = os.Stat(to); err != nil {
+		return err
+	}
+	entries, err := w.directory(ctx, ".", patternsOf(filepath.Join(t.Root, ".git", "info", "exclude"), "."))
+	if err != nil {
+		return err
+	}
+	for name, content := range extra {
+		hash, err := w.blob([]byte(content))
+		if err != nil {
+			return err
+		}
+		entries = append(entries, object.TreeEntry{Name: name, Mode: filemode.Regular, Hash: hash})
+	}
+	top, err := w.tree(entries)
+	if err != nil {
+		return err
+	}
+	author := object.Signature{Name: "Refloat", When: now}
+	commit, err := w.store(&object.Commit{Author: author, Committer: author, Message: "Working tree\n", TreeHash: top})
+	if err != nil {
+		return err
+	}
+	return repo.Storer.SetReference(plumbing.NewHashReference(t.branch(), commit))
+}
+
+// tracked returns the files in the index and their directories. Ignore rules do not apply to them.
+func (t *Tree) tracked() map[string]bool {
+	tracked := map[string]bool{}
+	if t.repo == nil {
+		return tracked
+	}
+	if index, err := t.repo.Storer.Index(); err == nil {
+		for _, e := range index.Entries {
+			for name := e.Name; !tracked[name]; name = path.Dir(name) {
+				tracked[name] = true
+			}
+		}
+	}
+	return tracked
+}
+
+// patternsOf reads the ignore rules for a directory; none if the file cannot be read.
+func patternsOf(file, dir string) (patterns []gitignore.Pattern) {
+	if info, err := os.Lstat(file); err != nil || !info.Mode().IsRegular() || info.Size() > maxFile {
+		return nil
+	}
+	data, _ := os.ReadFile(file)
+	var domain []string
+	if dir != "." {
+		domain = strings.Split(dir, "/")
+	}
+	for line := range strings.Lines(string(data)) {
+		if line = strings.TrimRight(line, "\r\n"); strings.TrimSpace(line) != "" && line[0] != '#' {
+			patterns = append(patterns, gitignore.ParsePattern(line, domain))
+		}
+	}
+	return patterns
+}
+
+// writer stores the files below root as Git objects.
+type writer struct {
+	root    string
+	objects storer.EncodedObjectStorer
+	// own is the directory of the new repository, which can be inside of root.
+	own          fs.FileInfo
+	tracked      map[string]bool
+	files, bytes int
+}
+
+func (w *writer) directory(ctx context.Context, dir string, ignore []gitignore.Pattern) ([]object.TreeEntry, error) {
+	found, err := os.ReadDir(filepath.Join(w.root, dir))
+	if err != nil {
+		return nil, err
+	}
+	ignore = slices.Concat(ignore, patternsOf(filepath.Join(w.root, dir, ".gitignore"), dir))
+	var entries []object.TreeEntry
+	for _, f := range found {
+		name := path.Join(dir, f.Name())
+		if f.Name() == git.GitDirName || !w.tracked[name] && gitignore.NewMatcher(ignore).Match(strings.Split(name, "/"), f.IsDir()) {
+			continue
+		}
+		entry, err := w.entry(ctx, name, ignore)
+		if err != nil {
+			return nil, err
+		}
+		if !entry.Hash.IsZero() {
+			entries = append(entries, entry)
+		}
+	}
+	return entries, ctx.Err()
+}
+
+// entry stores a file, a link or a directory. The hash is zero if it is left out.
+func (w *writer) entry(ctx context.Context, name string, ignore []gitignore.Pattern) (e object.TreeEntry, err error) {
+	file := filepath.Join(w.root, name)
+	info, err := os.Lstat(file)
+	if err != nil {
+		return e, err
+	}
+	var content []byte
+	switch e.Name = info.Name(); {
+	case info.IsDir() && !os.SameFile(info, w.own):
+		entries, err := w.directory(ctx, name, ignore)
+		if len(entries) > 0 && err == nil {
+			e.Mode = filemode.Dir
+			e.Hash, err = w.tree(entries)
+		}
+		return e, err
+	case info.Mode()&fs.ModeSymlink != 0:
+		var target string
+		target, err = os.Readlink(file)
+		e.Mode, content = filemode.Symlink, []byte(target)
+	case info.Mode().IsRegular() && info.Size() <= maxFile:
+		e.Mode = filemode.Regular
+		content, err = os.ReadFile(file)
+	default:
+		return e, nil
+	}
+	if err == nil {
+		e.Hash, err = w.blob(content)
+	}
+	return e, err
+}
+
+func (w *writer) blob(content []byte) (plumbing.Hash, error) {
+	if w.files, w.bytes = w.files+1, w.bytes+len(content); w.files > maxFiles || w.bytes > maxBytes {
+		return plumbing.ZeroHash, fmt.Errorf("%s has more than %d files or %d MiB; use the directory of one repository", w.root, maxFiles, maxBytes>>20)
+	}
+	blob := &plumbing.MemoryObject{}
+	blob.SetType(plumbing.BlobObject)
+	if _, err := blob.Write(content); err != nil {
+		return plumbing.ZeroHash, err
+	}
+	return w.objects.SetEncodedObject(blob)
+}
+
+func (w *writer) tree(entries []object.TreeEntry) (plumbing.Hash, error) {
+	sort.Sort(object.TreeEntrySorter(entries))
+	return w.store(&object.Tree{Entries: entries})
+}
+
+func (w *writer) store(o object.Object) (plumbing.Hash, error) {
+	encoded := &plumbing.MemoryObject{}
+	if err := o.Encode(encoded); err != nil {
+		return plumbing.ZeroHash, err
+	}
+	return w.objects.SetEncodedObject(encoded)
+}
