@@ -1,0 +1,77 @@
+package entry
+
+import (
+	"fmt"
+	"testing"
+	"testing/fstest"
+)
+
+func object(name string) string {
+	return "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: " + name + "}\n"
+}
+
+func application(name, spec string) string {
+	return "apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: " + name + "}\nspec: " + spec + "\n"
+}
+
+func TestFind(t *testing.T) {
+	type files = map[string]string
+	flux := files{
+		"clusters/prod/flux-system/gotk-sync.yaml": "", "clusters/dev/flux-system/gotk-sync.yaml": "", "apps/a.yaml": object("a"),
+	}
+	overlays := files{"crds/a.yaml": object("crd"), "README.md": ""}
+	for _, app := range []string{"a", "b"} {
+		overlays[app+"/base/kustomization.yaml"], overlays[app+"/base/x.yaml"] = "resources: [x.yaml]", object(app)
+		overlays[app+"/dev/kustomization.yaml"], overlays[app+"/prod/kustomization.yaml"] = "resources: [../base]", "resources: [../base]"
+	}
+	overlays["docs/guide.md"] = ""
+	for name, test := range map[string]struct {
+		files     files
+		dir, want string
+	}{
+		"nothing":                 {files{"values.yaml": "a: b", ".github/a.yaml": object("a")}, ".", "[]"},
+		"plain":                   {files{"a/x.yaml": object("a"), "b/c/x.yaml": object("b")}, ".", "[[.]]"},
+		"plain, in a folder":      {files{"a/x.yaml": object("a"), "b/c/x.yaml": object("b")}, "b", "[[b]]"},
+		"a broken file counts":    {files{"a/x.yaml": "apiVersion: v1\nmetadata: ["}, ".", "[[.]]"},
+		"a duplicate is an error": {files{"x.yaml": object("a"), "y.yaml": object("a")}, ".", "[[.]]"},
+		"copies for each stage": {files{
+			"envs/dev/x.yaml": object("a"), "envs/dev/y.yaml": object("debug"), "envs/prod/x.yaml": object("a"), "common/x.yaml": object("c"),
+		}, ".", "[[common envs/dev] [common envs/prod]]"},
+		"other tools": {files{
+			"k8s/x.yaml": object("a"), "skaffold.yaml": "apiVersion: skaffold/v3\nmetadata: {}", "examples/x.yaml": object("b"),
+			"capi/c.yaml": "apiVersion: cluster.x-k8s.io/v1beta2\nmetadata: {}",
+		}, ".", "[[k8s]]"},
+		"an example, on request": {files{"k8s/x.yaml": object("a"), "examples/x/kustomization.yaml": ""}, "examples/x", "[[examples/x]]"},
+		"nested and components": {files{
+			"k/kustomization.yaml": "resources: [base]", "k/base/kustomization.yaml": "", "k/off/kustomization.yaml": "", "c/kustomization.yaml": "kind: Component",
+		}, ".", "[[k]]"},
+		"nested, on request":        {files{"kustomization.yaml": "", "off/kustomization.yaml": ""}, "off", "[[off]]"},
+		"charts":                    {files{"web/Chart.yaml": "", "web/templates/x.yaml": object("a"), "lib/Chart.yaml": "type: library"}, ".", "[[web]]"},
+		"overlays":                  {overlays, ".", "[[a/dev b/dev crds] [a/prod b/prod crds]]"},
+		"in an overlay":             {overlays, "a/dev", "[[a/dev]]"},
+		"in a base":                 {overlays, "a/base", "[[a/dev] [a/prod]]"},
+		"in a folder without parts": {overlays, "docs", "[[a/dev b/dev crds] [a/prod b/prod crds]]"},
+		"Flux":                      {flux, ".", "[[clusters/dev] [clusters/prod]]"},
+		"Flux, in the apps":         {flux, "apps", "[[clusters/dev] [clusters/prod]]"},
+		"Flux, in a cluster":        {flux, "clusters/dev/flux-system", "[[clusters/dev]]"},
+		"Flux Operator": {files{
+			"c/dev/i.yaml": "apiVersion: fluxcd.controlplane.io/v1\nkind: FluxInstance\nmetadata: {}\nspec: {sync: {path: ./c/dev}}", "apps/a.yaml": object("a"),
+		}, ".", "[[c/dev]]"},
+		"app of apps": {files{
+			"boot/root.yaml": application("root", "{source: {path: apps}}"), "apps/web.yaml": application("web", "{sources: [{path: ./web}]}"),
+			"apps/set.yaml":  application("set", "{generators: [{git: {directories: [{path: 'teams/*'}]}}], source: {path: '{{path}}'}}"),
+			"web/Chart.yaml": "", "teams/a/x.yaml": object("a"),
+		}, "web", "[[boot]]"},
+		"a root that manages itself": {files{
+			"apps/root.yaml": application("root", "{source: {path: apps}}"), "apps/a.yaml": object("a"),
+		}, ".", "[[apps/root.yaml]]"},
+	} {
+		tree := fstest.MapFS{}
+		for file, content := range test.files {
+			tree[file] = &fstest.MapFile{Data: []byte(content)}
+		}
+		if got := fmt.Sprint(Find(tree, test.dir)); got != test.want {
+			t.Errorf("%s: got %s, want %s", name, got, test.want)
+		}
+	}
+}
