@@ -34,7 +34,7 @@ pods are simulated. The API servers listen on loopback only.`,
 		Args: noArgsOr("command"),
 		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
-	cmd.AddCommand(newSandboxUp(t), newSandboxStatus(t), newSandboxDown(t), newSandboxAssets(t), newSandboxSupervise())
+	cmd.AddCommand(newSandboxUp(t), newSandboxStatus(t), newSandboxDown(t), newSandboxBreak(t), newSandboxAssets(t), newSandboxSupervise())
 	return cmd
 }
 

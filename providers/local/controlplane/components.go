@@ -177,7 +177,7 @@ func (s specs) scheduler() []string {
 
 func (s specs) kwok() []string {
 	return []string{
-		"--kubeconfig=" + filepath.Join(s.options.Dir, "pki", kwok+".conf"),
+		"--kubeconfig=" + NodesKubeconfig(s.options.Dir),
 		"--config=" + filepath.Join(s.options.Dir, kwokConfigFile),
 	}
 }

@@ -133,6 +133,9 @@ func (p *Plane) ensure(ctx context.Context, name string) (process.Record, bool, 
 	if err != nil {
 		return process.Record{}, false, err
 	}
+	if name == apiServer && isBroken(p.options.Dir) {
+		return process.Record{}, false, errBroken
+	}
 	return process.Start(ctx, p.options.Dir, p.specs.of(name), p.options.Clock.Now())
 }
 

@@ -34,3 +34,6 @@ func (r Record) Wait(context.Context) error { return errPlatform }
 
 // Stop returns an error, because this platform is not supported.
 func (r Record) Stop(context.Context, time.Duration) error { return errPlatform }
+
+// Freeze needs Linux.
+func (r Record) Freeze() error { return errPlatform }

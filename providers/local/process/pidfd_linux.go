@@ -147,3 +147,13 @@ func (r Record) Stop(ctx context.Context, grace time.Duration) error {
 	}
 	return nil
 }
+
+// Freeze suspends the process until it is killed.
+func (r Record) Freeze() error {
+	h, err := open(r)
+	if err != nil {
+		return err
+	}
+	defer h.close()
+	return h.signal(unix.SIGSTOP)
+}

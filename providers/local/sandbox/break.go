@@ -1,0 +1,117 @@
+package sandbox
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/wait"
+	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
+	"k8s.io/client-go/tools/clientcmd"
+
+	"github.com/refloat-dev/refloat/providers/local/controlplane"
+	"github.com/refloat-dev/refloat/providers/local/process"
+)
+
+// Fault is a way to break a cluster.
+type Fault string
+
+// These are the faults.
+const (
+	APIServerFault Fault = "api-server"
+	NetworkFault   Fault = "network"
+	NodeFault      Fault = "node"
+)
+
+// simulated is the annotation by which kwok selects its nodes: "fake" while a node runs.
+const simulated = "kwok.x-k8s.io/node"
+
+// Break causes a fault in a cluster of the sandbox in dir until Repair, and describes the effect.
+func Break(ctx context.Context, dir, cluster string, fault Fault) (string, error) {
+	plane, err := findPlane(dir, cluster)
+	if err != nil {
+		return "", err
+	}
+	switch fault {
+	case APIServerFault:
+		return "the API server is stopped", controlplane.Break(ctx, plane, false)
+	case NetworkFault:
+		return "requests to the API server get no answer", controlplane.Break(ctx, plane, true)
+	}
+	api, nodes, err := nodesOf(ctx, plane, "fake")
+	if err != nil || len(nodes) == 0 {
+		return "", cmp.Or(err, errors.New("all nodes are already lost"))
+	}
+	// Kubernetes would set the same condition when the heartbeats have been missing for a minute.
+	const lost = `{"metadata":{"annotations":{"` + simulated + `":"lost"}},"status":{"conditions":[{"type":"Ready","status":"Unknown","reason":"NodeStatusUnknown"}]}}`
+	_, err = api.PatchStatus(ctx, nodes[0], []byte(lost))
+	return "node " + nodes[0] + " is lost", err
+}
+
+// Repair ends all faults of a cluster, and waits until its API server answers.
+func Repair(ctx context.Context, dir, cluster string) error {
+	plane, err := findPlane(dir, cluster)
+	if err != nil {
+		return err
+	}
+	if err := controlplane.Repair(ctx, plane); err != nil {
+		return err
+	}
+	var last error
+	err = wait.PollUntilContextTimeout(ctx, readyEvery, readyTimeout, true, func(ctx context.Context) (bool, error) {
+		api, nodes, err := nodesOf(ctx, plane, "lost")
+		last = err
+		for _, name := range nodes {
+			_, err := api.PatchStatus(ctx, name, []byte(`{"metadata":{"annotations":{"`+simulated+`":"fake"}}}`))
+			last = errors.Join(last, err)
+		}
+		return last == nil, nil
+	})
+	if err != nil {
+		return fmt.Errorf("wait for the API server: %w", cmp.Or(last, err))
+	}
+	return nil
+}
+
+// nodesOf returns the nodes whose annotation has a value.
+func nodesOf(ctx context.Context, plane, value string) (api corev1client.NodeInterface, names []string, err error) {
+	config, err := clientcmd.BuildConfigFromFlags("", controlplane.NodesKubeconfig(plane))
+	if err != nil {
+		return nil, nil, err
+	}
+	config.Timeout = 10 * time.Second
+	core, err := corev1client.NewForConfig(config)
+	if err != nil {
+		return nil, nil, err
+	}
+	list, err := core.Nodes().List(ctx, metav1.ListOptions{})
+	if err != nil {
+		return nil, nil, err
+	}
+	for _, n := range list.Items {
+		if n.Annotations[simulated] == value {
+			names = append(names, n.Name)
+		}
+	}
+	return core.Nodes(), names, nil
+}
+
+func findPlane(dir, cluster string) (string, error) {
+	dir, err := process.Canonical(dir)
+	if err != nil {
+		return "", err
+	}
+	planes, err := layout(dir).clusterPlanes()
+	planes = slices.DeleteFunc(planes, func(plane string) bool {
+		status, err := controlplane.Inspect(plane)
+		return err != nil || status.Name != cluster
+	})
+	if len(planes) != 1 {
+		return "", cmp.Or(err, fmt.Errorf("the sandbox in %s has %d clusters with this name. List clusters: refloat sandbox status", dir, len(planes)))
+	}
+	return planes[0], nil
+}
