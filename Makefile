@@ -17,6 +17,8 @@ export GOFLAGS += -trimpath -gcflags=all=-dwarf=false
 export CGO_ENABLED = 0
 # With more memory, compilers and API servers need a sixth less processor time.
 build assets generate lint vuln race test-unit test-packages test-handover test-e2e test-alerts: export GOGC = 400
+# Tests use the pinned builds of Kubernetes and Cluster API.
+assets test-e2e bench: export REFLOAT_OFFLINE = 1
 
 # The linter runs the checks of go vet, which would otherwise analyze every dependency again.
 TEST = CASES="$(abspath $(CASES))" $(GO) test -vet=off
@@ -34,8 +36,8 @@ build: ## Build refloat and its helper programs into bin/
 assets: build ## Build (first time) and cache Kubernetes, Cluster API and kwok
 	@$(REFLOAT) sandbox assets
 
-demo: build ## Drill a real repository on a real control plane and print the recovery time
-	@CASES="$(CASES)" REFLOAT="$(REFLOAT)" sh hack/demo.sh
+demo: build ## Run refloat try on a real repository and print the recovery time
+	$(REFLOAT) try $(or $(wildcard $(CASES)/kube-prometheus),examples/shop) --report-dir out
 
 test: assets test-packages test-handover test-e2e test-alerts ## Run every test
 

@@ -47,6 +47,8 @@ type controllerOptions struct {
 	approval    approvalOptions
 	only        string // the namespace to reconcile; empty for all
 	verbose     bool
+	partial     bool
+	offline     bool
 }
 
 func newControllerCommand(a *access) *cobra.Command {
@@ -58,6 +60,9 @@ func newControllerCommand(a *access) *cobra.Command {
 it to the plans and runs of one namespace.`,
 		Args: noArgsOr("argument"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
+			if (o.partial || o.offline) && o.sandboxDir == "" {
+				return usageError("--sandbox-partial and --sandbox-offline require --sandbox-dir")
+			}
 			o.only = a.namespace
 			return runController(cmd.Context(), a, o)
 		},
@@ -78,6 +83,9 @@ it to the plans and runs of one namespace.`,
 	addDrivers(flags, &o.drivers)
 	flags.IntVar(&o.concurrency, "apply-concurrency", 0, "maximum parallel requests of a run while it applies manifests; 0 = 32")
 	flags.BoolVarP(&o.verbose, "verbose", "v", false, "log more")
+	flags.BoolVar(&o.partial, "sandbox-partial", false, "for refloat try: skip charts and sources that cannot be read")
+	flags.BoolVar(&o.offline, "sandbox-offline", false, "for refloat try: fetch no charts and other sources")
+	_, _ = flags.MarkHidden("sandbox-partial"), flags.MarkHidden("sandbox-offline") // the flags exist
 	return cmd
 }
 
@@ -124,6 +132,7 @@ func runController(ctx context.Context, a *access, o *controllerOptions) error {
 	if err := controller.SetupWithManager(mgr, controller.Options{
 		CacheDir: cacheDir, Clock: wall, Log: log, AllowRemoteBases: o.remote, ApplyConcurrency: o.concurrency, ExternalDrivers: o.drivers,
 		Version: release.Version(), Limits: o.limits, System: o.system(), Demand: demand, Applier: roles.applier, Destroyer: roles.destroyer,
+		Partial: o.partial, Offline: o.offline,
 	}); err != nil {
 		return fmt.Errorf("set up the run controller: %w", err)
 	}

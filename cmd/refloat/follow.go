@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"errors"
-	"fmt"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -66,7 +65,7 @@ func follow(ctx context.Context, t terminal, c client.WithWatch, key client.Obje
 	case err == nil:
 		return finish(ctx, t, c, run, o)
 	case ctx.Err() != nil:
-		say(t.Err, "stopped waiting; %s", whatGoesOn(t, key))
+		say(t.Err, "stopped waiting; the run continues: refloat watch %s -n %s", key.Name, key.Namespace)
 		return &exitError{code: exitStillRunning}
 	case errors.Is(waitCtx.Err(), context.DeadlineExceeded):
 		say(t.Err, "still running after %s: %s. Continue waiting: refloat watch %s -n %s", text.Duration(o.timeout), view.standing, key.Name, key.Namespace)
@@ -74,20 +73,6 @@ func follow(ctx context.Context, t terminal, c client.WithWatch, key client.Obje
 	default:
 		return err
 	}
-}
-
-// envDetached is an environment variable with the message after an interrupt, for scripts that
-// delete the sandbox and its runs then.
-const envDetached = "REFLOAT_DETACHED"
-
-// whatGoesOn returns what happens to the run when the command stops waiting.
-func whatGoesOn(t terminal, key client.ObjectKey) string {
-	if t.Getenv != nil {
-		if text := t.Getenv(envDetached); text != "" {
-			return text
-		}
-	}
-	return fmt.Sprintf("the run continues: refloat watch %s -n %s", key.Name, key.Namespace)
 }
 
 // watchRun shows each state of the run and returns the finished run. It restarts the watch when the

@@ -119,21 +119,15 @@ func TestInterruptedWatchIsNotAnError(t *testing.T) {
 	}
 }
 
-// TestDetachedMessage checks that the message does not suggest to watch a run that a script deletes
-// next.
+// TestDetachedMessage checks that the message says how to continue.
 func TestDetachedMessage(t *testing.T) {
-	for set, want := range map[string]string{
-		"":                       "stopped waiting; the run continues: refloat watch dev-1 -n fleet\n",
-		"the sandbox is deleted": "stopped waiting; the sandbox is deleted\n",
-	} {
-		ctx, cancel := context.WithCancel(t.Context())
-		cancel()
-		var said bytes.Buffer
-		term := terminal{Out: &bytes.Buffer{}, Err: &said, Getenv: func(name string) string { return map[string]string{envDetached: set}[name] }}
-		err := follow(ctx, term, managementOf(t, interceptor.Funcs{}, named(drillAt(1))), client.ObjectKey{Namespace: "fleet", Name: "dev-1"}, followOptions{})
-		if exitCode(err) != exitStillRunning || !strings.HasSuffix(said.String(), want) {
-			t.Errorf("%v: %q, want %q", err, said.String(), want)
-		}
+	const want = "stopped waiting; the run continues: refloat watch dev-1 -n fleet\n"
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	var said bytes.Buffer
+	err := follow(ctx, terminal{Out: &bytes.Buffer{}, Err: &said}, managementOf(t, interceptor.Funcs{}, named(drillAt(1))), client.ObjectKey{Namespace: "fleet", Name: "dev-1"}, followOptions{})
+	if exitCode(err) != exitStillRunning || !strings.HasSuffix(said.String(), want) {
+		t.Errorf("%v: %q, want %q", err, said.String(), want)
 	}
 }
 

@@ -28,6 +28,8 @@ type runView struct {
 	quiet    int    // heartbeats since
 	told     string // the last error that was printed
 	standing string // the last known state of the run, for the last sentence
+	// phasesOnly leaves the result to the caller.
+	phasesOnly bool
 }
 
 func newRunView(w io.Writer, smart bool) *runView {
@@ -44,7 +46,7 @@ func (v *runView) show(run *v1alpha1.RecoveryRun) {
 	v.last, v.standing = currentLine(run), standingOf(run)
 	switch {
 	case run.Status.FinishedAt != nil:
-		if !v.ended {
+		if !v.ended && !v.phasesOnly {
 			v.ended = true
 			for _, owner := range run.Status.GitOpsOwners {
 				v.line(fmt.Sprintf("  %s %s", recovery.OwnerRef(owner), owner.Outcome))

@@ -52,7 +52,7 @@ type Options struct {
 	// value is true if the kind is namespaced.
 	KnownKinds map[schema.GroupKind]bool
 	// Partial skips definitions that cannot be expanded here, instead of returning an error. It is
-	// for callers that inspect manifests and apply nothing.
+	// for callers that apply nothing to a real cluster.
 	Partial bool
 	// Everything keeps encrypted objects, and definitions whose tool the manifests do not install.
 	// It is for callers that check what is written, not what is applied. Invalid definitions are

@@ -38,6 +38,8 @@ type Options struct {
 	Post hooks.Poster
 	// AllowRemoteBases lets kustomizations refer to files by URL.
 	AllowRemoteBases bool
+	// Partial and Offline are as in engine.Options.
+	Partial, Offline bool
 	// ApplyConcurrency limits the parallel requests of a run while it applies manifests; 0 means 32.
 	ApplyConcurrency int
 	// ExternalDrivers are additional CSI drivers that store data outside of every cluster.
@@ -69,7 +71,9 @@ func (o Options) withDefaults() Options {
 		o.MaxConcurrent = 16
 	}
 	if o.Engine == nil {
-		o.Engine = engine.New(engine.Options{CacheDir: o.CacheDir, AllowRemoteBases: o.AllowRemoteBases, Version: o.Version, Clock: o.Clock, Log: o.Log})
+		o.Engine = engine.New(engine.Options{
+			CacheDir: o.CacheDir, AllowRemoteBases: o.AllowRemoteBases, Partial: o.Partial, Offline: o.Offline, Version: o.Version, Clock: o.Clock, Log: o.Log,
+		})
 	}
 	if o.Drainer == nil {
 		o.Drainer = drainer{}

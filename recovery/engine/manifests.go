@@ -37,6 +37,9 @@ type Options struct {
 	CacheDir string
 	// AllowRemoteBases allows kustomizations to refer to files by URL.
 	AllowRemoteBases bool
+	// Partial skips charts and sources that cannot be read, and Offline reads none from the network.
+	// Clusters are then incomplete, so both are only for the temporary sandbox of refloat try.
+	Partial, Offline bool
 	// Version is the version of Refloat, for attestations.
 	Version string
 	Clock   clock.WithTicker
@@ -148,14 +151,14 @@ func (e *engine) directories(ctx context.Context, snapshot *source.Snapshot, req
 
 // expandOptions returns what is known about the cluster before the workloads are applied.
 func (e *engine) expandOptions(request RenderRequest, kubernetes string) gitops.Options {
-	helm := gitops.ChartOptions{Mirrors: request.Mirrors, Pins: request.Charts, Frozen: request.Frozen, KubeVersion: kubernetes}
+	helm := gitops.ChartOptions{Mirrors: request.Mirrors, Pins: request.Charts, Frozen: request.Frozen, KubeVersion: kubernetes, Offline: e.Offline}
 	if e.CacheDir != "" {
 		// Namespace names contain no dot, so this path is not a namespace's commit cache.
 		helm.CacheDir = filepath.Join(e.CacheDir, "charts.cache", request.Namespace)
 	}
 	own := fetchOptions(request, e.CacheDir, e.Clock.Now)
 	return gitops.Options{
-		Helm: helm,
+		Helm: helm, Partial: e.Partial,
 		Remotes: &gitops.RemoteOptions{
 			CacheDir: own.CacheDir, Own: own, Pins: request.Sources, AllowStale: own.AllowStale, Now: own.Now,
 		},

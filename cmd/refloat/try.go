@@ -1,0 +1,288 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"os/signal"
+	"path"
+	"path/filepath"
+	"slices"
+	"syscall"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/refloat-dev/refloat/internal/release"
+	"github.com/refloat-dev/refloat/manifests/entry"
+	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/manifests/lint"
+	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/worktree"
+	"github.com/refloat-dev/refloat/providers/local/assets"
+	"github.com/refloat-dev/refloat/providers/local/sandbox"
+	"github.com/refloat-dev/refloat/recovery/try"
+	"github.com/refloat-dev/refloat/recovery/try/ci"
+)
+
+type tryOptions struct {
+	lint      lintOptions
+	lintOnly  bool
+	base      string
+	version   string
+	timeout   time.Duration
+	reportDir string
+	output    string
+}
+
+var tryOutputs = map[string]func(io.Writer, []*try.Cluster) error{"text": ci.Text, "json": ci.JSON, "github": ci.GitHub}
+
+func newTryCommand(t terminal) *cobra.Command {
+	o := &tryOptions{version: assets.AnyVersion}
+	cmd := &cobra.Command{
+		Use:   "try [DIR]",
+		Short: "Check whether a repository would come up on a new cluster",
+		Long: `Check whether a repository would come up on a new cluster. Refloat reads the working tree, with
+uncommitted files, finds its clusters and lints them. Then it applies each to a temporary control
+plane on this machine, prints a verdict and removes everything. It needs no Docker and no cluster.
+
+Exit codes: 0 yes; 1 no; 2 wrong usage, or the repository cannot be read; 3 no error found, but
+not everything could be checked.`,
+		Example: `  refloat try
+  refloat try --path clusters/staging
+  refloat try --lint-only --base origin/main`,
+		Args: func(_ *cobra.Command, args []string) error {
+			switch {
+			case len(args) > 1:
+				return usageError("try takes one directory. For several paths in it, use --path")
+			case tryOutputs[o.output] == nil:
+				return usageError("unknown output format %q; use text, json or github", o.output)
+			}
+			return o.lint.checkSecrets()
+		},
+		RunE: func(cmd *cobra.Command, args []string) error {
+			// A closed terminal or pipe must not end the process while its sandbox runs.
+			ctx, stop := signal.NotifyContext(cmd.Context(), syscall.SIGHUP)
+			defer stop()
+			signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
+			err := o.run(ctx, t, append(args, ".")[0])
+			if ctx.Err() != nil && errors.Is(err, context.Canceled) {
+				return errors.New("interrupted")
+			}
+			return err
+		},
+	}
+	o.addFlags(cmd)
+	return cmd
+}
+
+func (o *tryOptions) addFlags(cmd *cobra.Command) {
+	flags := cmd.Flags()
+	flags.StringArrayVar(&o.lint.paths, "path", nil, "entry point of one cluster, relative to DIR (repeatable; default: detected)")
+	flags.BoolVar(&o.lintOnly, "lint-only", false, "skip the drill")
+	flags.StringVar(&o.base, "base", "", "show only findings that this commit, branch or tag does not have")
+	flags.StringVar(&o.reportDir, "report-dir", "", "directory for the reports (default: in the user's cache directory)")
+	flags.StringVarP(&o.output, "output", "o", "text", "output format: text, json or github")
+	flags.StringArrayVar(&o.lint.secrets, "bootstrap-secret", nil, "Secret created outside Git, as NAMESPACE/NAME (repeatable)")
+	flags.BoolVar(&o.lint.remote, "allow-remote-bases", false, "allow remote kustomize bases")
+	durationVar(flags, &o.timeout, "timeout", 2*time.Minute, "time for each object to become ready")
+	versionVar(flags, &o.version, "the quickest to get")
+	o.lint.state.addFlags(flags)
+	flags.Lookup("default-namespace").Usage += ` (default "default")`
+	_ = flags.MarkHidden("kube-version") // the flag exists; --kubernetes-version also selects the sandbox
+	o.lint.state.offline = assets.Offline()
+}
+
+// clusterFile has the manifests of the temporary cluster in the copy of the working tree. Without an
+// extension, no tool takes it for a workload.
+const clusterFile = ".refloat-cluster"
+
+// trial is the state of one call of refloat try.
+type trial struct {
+	*tryOptions
+	t    terminal
+	tree *worktree.Tree
+	// work is the temporary directory for the copy of the working tree and the sandbox.
+	work     string
+	options  gitops.Options
+	clusters []*try.Cluster
+	// drills has a request for each cluster in which lint found no error.
+	drills map[*try.Cluster]try.Request
+}
+
+func (o *tryOptions) run(ctx context.Context, t terminal, dir string) (err error) {
+	r := &trial{tryOptions: o, t: t, drills: map[*try.Cluster]try.Request{}}
+	if err := r.prepare(dir); err != nil {
+		return badInput(err)
+	}
+	if r.work, err = os.MkdirTemp("", "refloat-try-"); err != nil {
+		return badInput(err)
+	}
+	defer func() { err = errors.Join(err, r.remove(ctx)) }()
+	if err := r.lintAll(ctx); err != nil {
+		return badInput(err)
+	}
+	if !o.lintOnly && len(r.drills) > 0 {
+		if err := r.drillAll(ctx); err != nil {
+			return err
+		}
+	}
+	return r.finish()
+}
+
+// prepare checks the flags and completes their defaults.
+func (r *trial) prepare(dir string) (err error) {
+	if r.tree, err = worktree.Open(dir); err != nil {
+		return err
+	}
+	if r.tree.IsRepository() {
+		r.lint.git = r.tree.Root // for definitions that use a tag of the repository
+	}
+	if cache, err := os.UserCacheDir(); err == nil && r.reportDir == "" {
+		r.reportDir = filepath.Join(cache, "refloat", "reports", r.name("."))
+	}
+	version, err := assets.FullVersion(r.version)
+	if err != nil {
+		return err
+	}
+	state := &r.lint.state
+	state.version, state.namespace = cmp.Or(state.version, version), cmp.Or(state.namespace, "default")
+	r.options, err = r.lint.expandOptions(r.lint.secretIDs())
+	return err
+}
+
+// name returns a name for the cluster with this path.
+func (r *trial) name(p string) string { return try.Name(filepath.Base(filepath.Join(r.tree.Root, p))) }
+
+func (r *trial) lintAll(ctx context.Context) error {
+	repository := filepath.Join(r.work, "repository")
+	if err := r.tree.Commit(ctx, repository, map[string]string{clusterFile: sandbox.ClusterTemplate}, time.Now()); err != nil {
+		return fmt.Errorf("read the working tree: %w", err)
+	}
+	snapshot, err := source.Fetch(ctx, source.Options{URL: repository})
+	if err != nil {
+		return err
+	}
+	// Messages must not name a directory or a commit that the user has never seen.
+	snapshot.URL, snapshot.Commit = r.tree.Root, r.head()
+	base, err := r.openBase(ctx, snapshot)
+	if err != nil {
+		return fmt.Errorf("--base %s: %w", r.base, err)
+	}
+	entries, err := r.entries(snapshot.FS)
+	for _, paths := range entries {
+		if err := r.lintCluster(ctx, snapshot, base, paths); err != nil {
+			return err
+		}
+	}
+	return err
+}
+
+// head returns the commit that is checked out; "" if there is none.
+func (r *trial) head() string {
+	commit, _ := r.tree.Resolve("HEAD")
+	return commit
+}
+
+// openBase returns the base commit, as if it were on the branch of the working tree; nil without --base.
+func (r *trial) openBase(ctx context.Context, current *source.Snapshot) (*source.Snapshot, error) {
+	if r.base == "" {
+		return nil, nil
+	}
+	commit, err := r.tree.Resolve(r.base)
+	if err != nil {
+		return nil, err
+	}
+	base, err := source.Fetch(ctx, source.Options{URL: r.tree.Root, Commit: commit})
+	if err == nil {
+		base.Ref, base.Origin = current.Ref, current.Origin
+	}
+	return base, err
+}
+
+// entries returns the paths of each cluster, relative to the root.
+func (r *trial) entries(files fs.FS) ([][]string, error) {
+	var paths []string
+	for _, p := range r.lint.paths {
+		paths = append(paths, path.Join(r.tree.Dir, p))
+		if filepath.IsAbs(p) || !fs.ValidPath(paths[len(paths)-1]) {
+			return nil, fmt.Errorf("--path %s must be a relative path inside of %s", p, r.tree.Root)
+		}
+	}
+	if len(paths) > 0 {
+		return [][]string{paths}, nil
+	}
+	if found := entry.Find(files, r.tree.Dir); len(found) > 0 {
+		return found, nil
+	}
+	return nil, fmt.Errorf("no Kubernetes manifests found in %s. Name their directory with --path", r.tree.Root)
+}
+
+func (r *trial) lintCluster(ctx context.Context, snapshot, base *source.Snapshot, paths []string) error {
+	began := time.Now()
+	now, err := r.lint.check(ctx, snapshot, paths, r.options)
+	if err != nil {
+		return err
+	}
+	var before *lint.Report
+	if base != nil {
+		existing := slices.DeleteFunc(slices.Clone(paths), func(p string) bool { _, err := fs.Stat(base.FS, p); return err != nil })
+		if len(existing) > 0 {
+			old, _ := r.lint.check(ctx, base, existing, r.options) // if it cannot be read, all findings are new
+			before = old.report
+		}
+	}
+	c := try.Linted(paths, now.report, before)
+	r.clusters = append(r.clusters, c)
+	mark := "✗"
+	if c.Verdict != try.No {
+		mark, r.drills[c] = "✔", try.Request{Paths: paths, Objects: now.objects}
+	}
+	say(r.t.Err, "%s %-10s %7s  %s", mark, "Lint", seconds(time.Since(began)), c.Name())
+	warn(r.t, now.warnings, nil)
+	return nil
+}
+
+// finish writes the reports, prints the verdicts and returns the exit code.
+func (r *trial) finish() error {
+	if err := r.writeReports(); err != nil {
+		say(r.t.Err, "the reports could not be written: %v", err)
+	}
+	say(r.t.Err, "")
+	if err := tryOutputs[r.output](r.t.Out, r.clusters); err != nil {
+		return err
+	}
+	switch {
+	case slices.ContainsFunc(r.clusters, (*try.Cluster).Failed):
+		if slices.ContainsFunc(try.Findings(r.clusters).Findings, aboutSecrets) {
+			say(r.t.Err, "\nIf you create a Secret outside Git, add --bootstrap-secret NAMESPACE/NAME or --bootstrap-file FILE.")
+		}
+		return &exitError{code: exitFailed}
+	case slices.ContainsFunc(r.clusters, (*try.Cluster).Incomplete):
+		return &exitError{code: exitIncomplete}
+	}
+	return nil
+}
+
+func aboutSecrets(f lint.Finding) bool {
+	return slices.Contains([]string{"missing-secret", "sops-key", "sealed-secrets-key"}, f.Rule)
+}
+
+func (r *trial) writeReports() error {
+	if r.reportDir == "" {
+		return nil
+	}
+	files, err := ci.Files(r.clusters, release.Version())
+	err = cmp.Or(err, os.MkdirAll(r.reportDir, 0o700))
+	for name, content := range files {
+		err = cmp.Or(err, writeWhole(filepath.Join(r.reportDir, name), content))
+	}
+	if err == nil {
+		say(r.t.Err, "reports: %s", r.reportDir)
+	}
+	return err
+}

@@ -1,0 +1,138 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/providers/local/assets"
+	"github.com/refloat-dev/refloat/providers/local/sandbox"
+	"github.com/refloat-dev/refloat/recovery/try"
+)
+
+func (r *trial) sandboxDir() string { return filepath.Join(r.work, "sandbox") }
+
+// drillAll starts a sandbox and drills the clusters one by one. It returns an error only if it is
+// interrupted: the findings of lint are useful without a drill.
+func (r *trial) drillAll(ctx context.Context) error {
+	began := time.Now()
+	management, version, failure := r.up(ctx)
+	if failure == nil {
+		say(r.t.Err, "✔ %-10s %7s  Cluster API and Kubernetes %s", "Sandbox", seconds(time.Since(began)), version)
+	}
+	taken := map[string]int{}
+	for _, c := range r.clusters {
+		request, ok := r.drills[c]
+		if !ok {
+			continue
+		}
+		request.Name = r.name(c.Paths[0])
+		if taken[request.Name]++; taken[request.Name] > 1 {
+			request.Name += fmt.Sprint("-", taken[request.Name])
+		}
+		err := failure
+		if err == nil {
+			err = r.drill(ctx, management, c, request, version)
+		}
+		if ctx.Err() != nil {
+			return ctx.Err()
+		}
+		if err != nil {
+			c.Undrilled(err.Error())
+		}
+	}
+	return nil
+}
+
+// up starts the sandbox and gives it the bootstrap Secrets. It returns the version of Kubernetes.
+func (r *trial) up(ctx context.Context) (client.WithWatch, string, error) {
+	o, err := sandboxOptions(r.t, r.sandboxDir(), r.version)
+	if err != nil {
+		return nil, "", err
+	}
+	o.Controller = append(o.Controller, "--sandbox-partial", fmt.Sprint("--sandbox-offline=", r.lint.state.offline), fmt.Sprint("--allow-remote-bases=", r.lint.remote))
+	if r.lint.state.offline {
+		o.From = &assets.Sources{}
+	}
+	if err := sandbox.Up(ctx, o); err != nil {
+		return nil, "", fmt.Errorf("the sandbox did not start: %w", err)
+	}
+	binaries, err := sandbox.Binaries(o.Dir)
+	if err != nil {
+		return nil, "", err
+	}
+	c, _, err := (&access{kubeconfig: sandbox.Kubeconfig(o.Dir)}).connect()
+	if err != nil {
+		return nil, "", err
+	}
+	for _, s := range r.options.BootstrapSecrets {
+		if s.Kind != "Secret" {
+			continue
+		}
+		meta := metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: s.Name, Labels: s.Labels, Annotations: s.Annotations}
+		if err := client.IgnoreAlreadyExists(c.Create(ctx, &corev1.Secret{ObjectMeta: meta, Data: s.Data})); err != nil {
+			return nil, "", explain(err, "write bootstrap Secret "+s.Name)
+		}
+	}
+	return c, binaries.Version, nil
+}
+
+func (r *trial) drill(ctx context.Context, c client.WithWatch, cluster *try.Cluster, request try.Request, version string) error {
+	request.URL, request.Options, request.Timeout = "file://"+filepath.Join(r.work, "repository"), r.options, r.timeout
+	request.Options.PathNamespaces = r.lint.state.namespaces(request.Paths)
+	request.Cluster = v1alpha1.ClusterTemplate{Path: clusterFile, Variables: map[string]string{"KUBERNETES_VERSION": version}}
+	plan, omitted := try.Plan(request)
+	if err := createPlan(ctx, c, plan); err != nil {
+		return explain(err, "create the plan")
+	}
+	run := &v1alpha1.RecoveryRun{
+		ObjectMeta: metav1.ObjectMeta{Namespace: plan.Namespace, Name: "drill-" + plan.Name},
+		Spec: v1alpha1.RecoveryRunSpec{
+			PlanRef: v1alpha1.PlanReference{Name: plan.Name}, Operation: v1alpha1.OperationDrill, Cluster: plan.Name, Reason: "refloat try",
+		},
+	}
+	if err := createRun(ctx, c, run); err != nil {
+		return err
+	}
+	if len(r.clusters) > 1 {
+		say(r.t.Err, "drill of %s", cluster.Name())
+	}
+	view := newRunView(r.t.Err, smart(r.t.Err, r.t.Getenv))
+	view.phasesOnly = true
+	run, err := watchRun(ctx, c, client.ObjectKeyFromObject(run), view)
+	view.close()
+	if err != nil {
+		return err
+	}
+	report, err := loadReport(ctx, c, run)
+	if err != nil {
+		return err
+	}
+	cluster.Drilled(report.Report, version, omitted)
+	if r.reportDir != "" {
+		if _, err := writeForms(report, r.reportDir); err != nil {
+			say(r.t.Err, "the report of the drill could not be written: %v", err)
+		}
+	}
+	return nil
+}
+
+// remove stops the sandbox and deletes the temporary directory, also after an interrupt.
+func (r *trial) remove(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 2*time.Minute)
+	defer cancel()
+	if _, err := os.Stat(r.sandboxDir()); err == nil {
+		if err := sandbox.Down(ctx, r.sandboxDir(), true); err != nil && !errors.Is(err, sandbox.ErrNone) {
+			return fmt.Errorf("%w. To remove the sandbox: refloat sandbox down --purge --dir %s", err, r.sandboxDir())
+		}
+	}
+	return os.RemoveAll(r.work)
+}

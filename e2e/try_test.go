@@ -1,0 +1,69 @@
+package e2e
+
+import (
+	"bytes"
+	"encoding/json"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// TestTry runs refloat try in a folder of a repository with two uncommitted clusters. One has the
+// example and a chart that cannot be fetched. The other has an object that only an API server refuses.
+func TestTry(t *testing.T) {
+	parallel(t)
+	repo := newRepository(t, map[string]string{"notes/README.md": "Nothing is deployed from here.\n"})
+	files := filesOf(t, "../examples/shop", "clusters/good/shop/")
+	files["clusters/good/flux-system/gotk-sync.yaml"], files["clusters/bad/flux-system/gotk-sync.yaml"] = "", ""
+	files["clusters/good/chart.yaml"] = `apiVersion: source.toolkit.fluxcd.io/v1
+kind: HelmRepository
+metadata: {name: web, namespace: shop}
+spec: {interval: 1h, url: "https://charts.example.com"}
+---
+apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: web, namespace: shop}
+spec: {interval: 1h, chart: {spec: {chart: web, sourceRef: {kind: HelmRepository, name: web}}}}
+---
+{apiVersion: example.com/v1, kind: FromTheChart, metadata: {name: a, namespace: shop}}
+`
+	files["clusters/bad/web.yaml"] = "{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {ports: [{port: 70000}]}}\n"
+	for name, content := range files {
+		repo.write(t, name, content)
+	}
+	// The sandbox is below the home of the tests, so that it ends with them.
+	work, err := os.MkdirTemp(box.home, "try")
+	if err != nil {
+		t.Fatal(err)
+	}
+	reports := t.TempDir()
+	cmd := exec.CommandContext(t.Context(), box.refloat, "try", "--offline", "--kubernetes-version", "1.36", "--timeout", "10m", "--report-dir", reports, "-o", "json")
+	var stderr bytes.Buffer
+	cmd.Dir, cmd.Env, cmd.Stderr = filepath.Join(repo.dir, "notes"), append(os.Environ(), "TMPDIR="+work), &stderr
+	out, _ := cmd.Output()
+	var result struct {
+		Clusters []struct {
+			Verdict  string
+			Gaps     []string
+			Findings []struct{ Rule, Message string }
+			Drill    struct{ Matched int }
+		}
+	}
+	if err := json.Unmarshal(out, &result); err != nil || len(result.Clusters) != 2 || cmd.ProcessState.ExitCode() != 1 {
+		t.Fatalf("%v, %s\n%s\n%s", err, cmd.ProcessState, out, &stderr)
+	}
+	if bad := result.Clusters[0]; bad.Verdict != "no" || len(bad.Findings) != 1 || bad.Findings[0].Rule != "drill-failed" || !strings.Contains(bad.Findings[0].Message, "65535") {
+		t.Errorf("the cluster with an invalid port: %+v\n%s", bad, &stderr)
+	}
+	if good := result.Clusters[1]; good.Verdict != "yes" || len(good.Gaps) != 2 || good.Drill.Matched < 12 {
+		t.Errorf("the cluster with the example: %+v\n%s", good, &stderr)
+	}
+	if _, err := os.Stat(filepath.Join(reports, "drill-good.html")); err != nil {
+		t.Error(err)
+	}
+	if left, _ := os.ReadDir(work); len(left)+len(processesOf(work)) > 0 {
+		t.Errorf("left: %v, %v", left, processesOf(work))
+	}
+}

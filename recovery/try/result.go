@@ -1,0 +1,177 @@
+// Package try has the decisions of refloat try: the plan that drills a repository in a sandbox, and
+// the verdict from the findings of lint and the report of the drill.
+package try
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/lint"
+	"github.com/refloat-dev/refloat/recovery/report"
+)
+
+// Verdict says whether a cluster would come up.
+type Verdict string
+
+// These are the verdicts.
+const (
+	// Yes means that the drill succeeded.
+	Yes Verdict = "yes"
+	// Probably means that lint found no error, and that there was no drill.
+	Probably Verdict = "probably"
+	// Unknown means that the drill failed for a reason that may exist only in the sandbox.
+	Unknown Verdict = "unknown"
+	// No means that lint found an error, or that the API server refused an object.
+	No Verdict = "no"
+)
+
+// Cluster is the result for one cluster of a repository.
+type Cluster struct {
+	Paths   []string `json:"paths"`
+	Verdict Verdict  `json:"verdict"`
+	// Gaps describe what the verdict does not cover.
+	Gaps []string `json:"gaps,omitempty"`
+	// Report has the findings. With a base commit, it has only the new ones, and Old counts the rest.
+	*lint.Report
+	Old   int    `json:"oldFindings,omitempty"`
+	Drill *Drill `json:"drill,omitempty"`
+}
+
+// Drill is the summary of a drill that succeeded.
+type Drill struct {
+	Kubernetes  string  `json:"kubernetes"`
+	Seconds     float64 `json:"recoveryTimeSeconds"`
+	Matched     int     `json:"matched"`
+	NotProvable int     `json:"notProvable"`
+}
+
+// Linted returns the result before a drill. base has the findings of the base commit; it can be nil.
+func Linted(paths []string, found, base *lint.Report) *Cluster {
+	c := &Cluster{Paths: paths, Verdict: Probably, Report: found}
+	if found.Worst(lint.Error) {
+		c.Verdict = No
+	}
+	if gap := found.Unchecked(); gap != "" {
+		c.Gaps = append(c.Gaps, gap)
+	}
+	if base != nil {
+		c.Report = found.Since(base)
+		c.Old = len(found.Findings) - len(c.Findings)
+	}
+	return c
+}
+
+// Drilled updates the result with the report of a drill. omitted counts the objects that the drill
+// left out because their CRDs are missing in the sandbox.
+func (c *Cluster) Drilled(r *report.Report, kubernetes string, omitted int) {
+	if v := r.Verification; v.Matches() && r.RecoveryTimeSeconds != nil {
+		c.Verdict, c.Drill = Yes, &Drill{Kubernetes: kubernetes, Seconds: *r.RecoveryTimeSeconds, Matched: v.Matched, NotProvable: v.NotProvable}
+		if omitted > 0 {
+			c.Gaps = append(c.Gaps, "the drill left out "+text.Count(omitted, "object")+" with CRDs from elsewhere")
+		}
+		return
+	}
+	failure := report.Failure{Phase: v1alpha1.PhaseVerify, Message: "the cluster was not verified"}
+	if r.Failure != nil {
+		failure = *r.Failure
+	}
+	for _, wave := range r.Waves {
+		for _, o := range wave.Objects {
+			if refused(o, len(c.Gaps)+omitted == 0) && strings.Contains(failure.Message, o.ID) {
+				c.Verdict = No
+				c.Add(lint.DrillFailed, lint.Error, originOf(o), fmt.Sprintf("Kubernetes %s refuses %s: %s", kubernetes, o.ID, o.Message))
+			}
+		}
+	}
+	if c.Verdict != No {
+		c.Undrilled(fmt.Sprintf("the drill stopped in %s: %s", failure.Phase, failure.Message))
+	}
+}
+
+// Undrilled records why the sandbox gave no answer.
+func (c *Cluster) Undrilled(reason string) {
+	c.Verdict = Unknown
+	c.Add(lint.DrillFailed, lint.Warning, manifests.Origin{File: c.Paths[0]}, reason)
+}
+
+// refused reports whether a real cluster would refuse the object too. Webhooks do not run in the
+// sandbox. If parts of the repository are missing, only invalid values count.
+func refused(o report.Object, complete bool) bool {
+	return o.Attempts > 0 && o.AppliedAt == nil && !strings.Contains(o.Message, "webhook") && (complete || strings.Contains(o.Message, " is invalid"))
+}
+
+func originOf(o report.Object) manifests.Origin {
+	if i := strings.LastIndex(o.Origin, ":"); i >= 0 {
+		if line, err := strconv.Atoi(o.Origin[i+1:]); err == nil {
+			return manifests.Origin{File: o.Origin[:i], Line: line}
+		}
+	}
+	return manifests.Origin{File: o.Origin}
+}
+
+// Name returns the paths for a heading.
+func (c *Cluster) Name() string {
+	const shown = 5
+	name := strings.Join(c.Paths[:min(len(c.Paths), shown)], ", ")
+	if more := len(c.Paths) - shown; more > 0 {
+		name += fmt.Sprintf(" and %d more", more)
+	}
+	return name
+}
+
+// Answer returns the verdict as a sentence.
+func (c *Cluster) Answer() string {
+	answer := "Would come up: " + string(c.Verdict)
+	switch {
+	case c.Verdict == No && !c.Failed():
+		answer += ", as at the base commit"
+	case c.Verdict == Unknown:
+		answer += ", because the drill did not finish"
+	case c.Verdict != No && len(c.Gaps) > 0:
+		answer += ", but " + strings.Join(c.Gaps, ", and ")
+	}
+	return answer
+}
+
+// Failed reports whether the result has an error that the base commit does not have.
+func (c *Cluster) Failed() bool { return c.Worst(lint.Error) }
+
+// Incomplete reports whether the checks missed a part of the repository.
+func (c *Cluster) Incomplete() bool { return c.Verdict == Unknown || len(c.Gaps) > 0 }
+
+// String describes the drill in one line.
+func (d *Drill) String() string {
+	took := time.Duration(d.Seconds * float64(time.Second)).Round(100 * time.Millisecond)
+	s := fmt.Sprintf("%s verified on Kubernetes %s, recovery time %s", text.Count(d.Matched, "object"), d.Kubernetes, took)
+	if d.NotProvable > 0 {
+		s += fmt.Sprintf("; the health of %d depends on containers, which do not run here", d.NotProvable)
+	}
+	return s
+}
+
+// Findings returns the findings of all clusters, each once.
+func Findings(clusters []*Cluster) *lint.Report {
+	all := &lint.Report{}
+	for _, c := range clusters {
+		all.Findings, all.Ignored = appendNew(all.Findings, c.Findings), appendNew(all.Ignored, c.Ignored)
+	}
+	return all
+}
+
+func appendNew(all, more []lint.Finding) []lint.Finding {
+	for _, f := range more {
+		i := slices.IndexFunc(all, func(other lint.Finding) bool { return other.Fingerprint == f.Fingerprint })
+		if i < 0 {
+			all = append(all, f)
+		} else if !all[i].Severity.AtLeast(f.Severity) {
+			all[i] = f
+		}
+	}
+	return all
+}

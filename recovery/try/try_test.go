@@ -1,0 +1,82 @@
+package try
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/lint"
+	"github.com/refloat-dev/refloat/recovery/report"
+)
+
+func TestVerdict(t *testing.T) {
+	verified := &report.Report{Verification: &report.Verification{Rendered: 1, Matched: 1}, RecoveryTimeSeconds: new(1.0)}
+	failed := func(applied *time.Time, message string) *report.Report {
+		return &report.Report{
+			Failure: &report.Failure{Phase: "Waves", Message: "Pod a/b: " + message},
+			Waves:   []report.Wave{{Objects: []report.Object{{ID: "Pod a/b", Origin: "a.yaml:3", Attempts: 1, AppliedAt: applied, Message: message}}}},
+		}
+	}
+	const unknown = "unknown, because the drill did not finish"
+	for name, test := range map[string]struct {
+		unread, omitted int
+		drill           *report.Report
+		want            string
+	}{
+		"verified":                  {0, 0, verified, "yes"},
+		"a chart is missing":        {1, 0, verified, "yes, but 1 chart could not be checked"},
+		"objects were left out":     {0, 2, verified, "yes, but the drill left out 2 objects with CRDs from elsewhere"},
+		"refused":                   {0, 0, failed(nil, "forbidden"), "no"},
+		"refused, without a chart":  {1, 0, failed(nil, "namespace a not found"), unknown},
+		"invalid, without a chart":  {1, 0, failed(nil, `Pod "b" is invalid`), "no"},
+		"a webhook does not answer": {0, 0, failed(nil, "conversion webhook failed"), unknown},
+		"not healthy in time":       {0, 0, failed(&time.Time{}, "no node has the label"), unknown},
+		"no result":                 {0, 0, &report.Report{}, unknown},
+	} {
+		found := &lint.Report{}
+		for range test.unread {
+			found.Add(string(manifests.NotChecked), lint.Warning, manifests.Origin{}, "a chart is skipped")
+		}
+		c := Linted([]string{"."}, found, nil)
+		c.Drilled(test.drill, "v1.36.3", test.omitted)
+		if c.Answer() != "Would come up: "+test.want || c.Failed() != (test.want == "no") || !c.Failed() && c.Incomplete() == (test.want == "yes") {
+			t.Errorf("%s: %s; failed %t, incomplete %t", name, c.Answer(), c.Failed(), c.Incomplete())
+		}
+	}
+}
+
+func TestBaseHidesOnlyOldFindings(t *testing.T) {
+	base := &lint.Report{Findings: []lint.Finding{
+		{Fingerprint: "same", Severity: lint.Error}, {Fingerprint: "worse", Severity: lint.Warning},
+		{Fingerprint: "more", Severity: lint.Error}, {Fingerprint: "unread", Rule: "not-checked"},
+	}}
+	now := &lint.Report{Findings: []lint.Finding{
+		base.Findings[0], {Fingerprint: "worse", Severity: lint.Error}, {Fingerprint: "more", Severity: lint.Error, Also: []manifests.ID{{}}}, base.Findings[3],
+	}}
+	if c := Linted(nil, now, base); c.Old != 1 || c.Findings[0].Fingerprint != "worse" {
+		t.Errorf("%d old, new: %+v", c.Old, c.Findings)
+	}
+}
+
+func TestPlanOmitsKindsWithoutCRD(t *testing.T) {
+	var objects []manifests.Object
+	for _, k := range [][2]string{
+		{"apiextensions.k8s.io/v1", "CustomResourceDefinition"}, {"example.com/v1", "Known"}, {"example.com/v1", "Unknown"}, {"example.com/v1", "Unknown"},
+		{"apps/v1", "Deployment"}, {"admissionregistration.k8s.io/v1", "ValidatingWebhookConfiguration"}, {"argoproj.io/v1alpha1", "Application"},
+	} {
+		objects = append(objects, manifests.Object{Unstructured: &unstructured.Unstructured{Object: map[string]any{
+			"apiVersion": k[0], "kind": k[1], "spec": map[string]any{"group": "example.com", "names": map[string]any{"kind": "Known"}},
+		}}})
+	}
+	plan, omitted := Plan(Request{Objects: objects})
+	got := fmt.Sprint(omitted)
+	for _, o := range plan.Spec.Drill.Overrides {
+		got += fmt.Sprintf(", %s %s", o.Action, o.Kind)
+	}
+	if want := "2, Omit Unknown, Keep Deployment, Omit Application"; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}
