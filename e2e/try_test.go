@@ -39,7 +39,8 @@ spec: {interval: 1h, chart: {spec: {chart: web, sourceRef: {kind: HelmRepository
 		t.Fatal(err)
 	}
 	reports := t.TempDir()
-	cmd := exec.CommandContext(t.Context(), box.refloat, "try", "--offline", "--kubernetes-version", "1.36", "--timeout", "10m", "--report-dir", reports, "-o", "json")
+	cmd := exec.CommandContext(t.Context(), box.refloat, "try", "--offline", "--kubernetes-version", "1.36",
+		"--bootstrap-secret", "default/by-hand", "--timeout", "10m", "--report-dir", reports, "-o", "json")
 	var stderr bytes.Buffer
 	cmd.Dir, cmd.Env, cmd.Stderr = filepath.Join(repo.dir, "notes"), append(os.Environ(), "TMPDIR="+work), &stderr
 	out, _ := cmd.Output()

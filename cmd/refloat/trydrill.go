@@ -77,6 +77,9 @@ func (r *trial) up(ctx context.Context) (client.WithWatch, string, error) {
 		if s.Kind != "Secret" {
 			continue
 		}
+		if len(s.Data) == 0 { // --bootstrap-secret has only the name, and a run refuses an empty Secret
+			s.Data = map[string][]byte{"placeholder": []byte("refloat try")}
+		}
 		meta := metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: s.Name, Labels: s.Labels, Annotations: s.Annotations}
 		if err := client.IgnoreAlreadyExists(c.Create(ctx, &corev1.Secret{ObjectMeta: meta, Data: s.Data})); err != nil {
 			return nil, "", explain(err, "write bootstrap Secret "+s.Name)
