@@ -134,6 +134,9 @@ func TestBuild(t *testing.T) {
 		"queued":   {changes{down, running(v1alpha1.OperationRebuild, "")}, "Down, , rebuild is queued"},
 		"starting": {changes{running(v1alpha1.OperationRebuild, v1alpha1.PhaseWaves)}, "Starting, , rebuild: wave 2 of 5"},
 		"draining": {changes{running(v1alpha1.OperationTeardown, v1alpha1.PhaseTeardown)}, "Stopping, , teardown: phase Teardown"},
+		"about to finish": {changes{running(v1alpha1.OperationRebuild, v1alpha1.PhaseVerify), func(in *objects) {
+			in.Runs[0].Status.Phases[0].FinishedAt = in.Runs[0].Status.StartedAt
+		}}, "Up, , rebuild: phase Verify"},
 		"a drill starts nothing": {
 			changes{down, running(v1alpha1.OperationDrill, v1alpha1.PhaseWaves)}, "Down, tomorrow 08:00, drill: wave 2 of 5",
 		},

@@ -25,7 +25,10 @@ type Run struct {
 
 func summaryOf(run *v1alpha1.RecoveryRun) *Run {
 	s := run.Status
-	r := &Run{Name: run.Name, Operation: run.Spec.Operation, Phase: phaseOf(run), Suspended: s.SuspendedAt != nil, NeedsApproval: needsApproval(run)}
+	r := &Run{Name: run.Name, Operation: run.Spec.Operation, Suspended: s.SuspendedAt != nil, NeedsApproval: needsApproval(run)}
+	if n := len(s.Phases); n > 0 { // also after the last phase, while the report is stored
+		r.Phase = s.Phases[n-1].Name
+	}
 	if r.Phase == v1alpha1.PhaseWaves && s.Progress != nil && s.Pinned != nil {
 		r.Wave, r.Waves = s.Progress.Wave, s.Pinned.Waves
 	}

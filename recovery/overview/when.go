@@ -31,8 +31,9 @@ func Ago(t, now time.Time) string { return duration.ShortHumanDuration(max(now.S
 
 // Took returns a measured duration: in seconds, or in tenths of a second below one minute.
 func Took(d time.Duration) string {
-	if d < time.Minute {
-		return text.Duration(d.Round(100 * time.Millisecond))
+	// The status of a plan has tenths. Rounding to them first gives the same text for its run.
+	if d = d.Round(100 * time.Millisecond); d < time.Minute {
+		return text.Duration(d)
 	}
 	return text.Duration(d.Round(time.Second))
 }
