@@ -2,19 +2,18 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/internal/username"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/decide"
-	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/request"
 )
 
 const whichRun = "the name of a run. List runs: refloat get runs"
@@ -61,58 +60,27 @@ Valid only for this run and commit. You cannot approve your own run.
 --unfenced continues a failover that could not stop the old cluster. First make sure that
 it is stopped: two active clusters destroy data.`,
 		func(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun) error {
-			asked, err := askedOf(run, unfenced)
-			if err != nil {
-				return err
-			}
-			if unfenced && reason == "" {
-				return usageError("--unfenced requires --reason")
-			}
-			user, err := username.Ask(ctx, c)
-			if err != nil {
-				return explain(err, "ask the management cluster for your user name")
-			}
-			if why := gates.WhyNotBy(run, user); why != "" {
-				return usageError("you cannot approve run %[2]s: %[1]s. Ask another user", why, run.Name)
-			}
-			approval := &v1alpha1.RunApproval{
-				ObjectMeta: metav1.ObjectMeta{Namespace: run.Namespace, GenerateName: run.Name + "-"},
-				Spec: v1alpha1.RunApprovalSpec{
-					RunRef: v1alpha1.RunReference{Name: run.Name}, Digest: asked.Digest, TargetUID: string(asked.TargetUID), ApprovedBy: user, Reason: reason,
-					Unfenced: unfenced,
-				},
-			}
+			consent := request.Consent{Reason: reason, Unfenced: unfenced}
 			if valid > 0 {
-				at := metav1.NewTime(time.Now().Add(valid))
-				approval.Spec.ExpiresAt = &at
+				consent.Expires = time.Now().Add(valid)
 			}
-			if err := c.Create(ctx, approval); err != nil {
+			approval, err := request.Approve(ctx, c, run, consent)
+			if refused, ok := errors.AsType[request.RefusedError](err); ok {
+				return usageError("%w", refused)
+			}
+			if err != nil {
 				return explain(err, "approve the run")
 			}
 			cluster := recovery.OutgoingSide(run).Cluster
 			say(t.Err, "%s approved the %s of cluster %s at commit %.12s. Watch: refloat watch %s -n %s",
-				user, run.Spec.Operation, cluster, run.Status.Pinned.Commit, run.Name, run.Namespace)
+				approval.Spec.ApprovedBy, run.Spec.Operation, cluster, run.Status.Pinned.Commit, run.Name, run.Namespace)
 			_, err = fmt.Fprintf(t.Out, "runapproval/%s created\n", approval.Name)
 			return err
 		})
 	cmd.Flags().StringVar(&reason, "reason", "", "reason, stored in the report")
 	cmd.Flags().BoolVar(&unfenced, "unfenced", false, "continue a failover although the old cluster could not be stopped")
-	durationVar(cmd.Flags(), &valid, "expires-in", time.Hour, "lifetime of the approval; 0 = no expiry")
+	durationVar(cmd.Flags(), &valid, "expires-in", request.ApprovalLifetime, "lifetime of the approval; 0 = no expiry")
 	return cmd
-}
-
-// askedOf returns what the run needs an approval for.
-func askedOf(run *v1alpha1.RecoveryRun, unfenced bool) (*v1alpha1.ApprovalRecord, error) {
-	switch {
-	case run.Status.FinishedAt != nil:
-	case unfenced && recovery.AskedUnfenced(run):
-		return run.Status.Failover.Fence.Asked, nil
-	case unfenced:
-		return nil, usageError("run %s does not wait for --unfenced", run.Name)
-	case run.Status.Approval != nil && run.Status.Approval.ApprovedAt == nil:
-		return run.Status.Approval, nil
-	}
-	return nil, usageError("run %s does not need approval", run.Name)
 }
 
 func newCancelCommand(t terminal, a *access) *cobra.Command {

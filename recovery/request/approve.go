@@ -1,0 +1,74 @@
+package request
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/username"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/gates"
+)
+
+// ApprovalLifetime is the default time after which an unused approval expires.
+const ApprovalLifetime = time.Hour
+
+// Consent has what a user adds to an approval.
+type Consent struct {
+	Reason string
+	// Unfenced lets a failover continue although its old cluster may still run.
+	Unfenced bool
+	// Expires is zero for an approval that does not expire.
+	Expires time.Time
+}
+
+// Approve approves a run as it was read. It returns a RefusedError if the run needs no approval, or
+// if an approval by this user would not count.
+func Approve(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun, consent Consent) (*v1alpha1.RunApproval, error) {
+	asked, err := askedOf(run, consent.Unfenced)
+	if err != nil {
+		return nil, err
+	}
+	if consent.Unfenced && consent.Reason == "" {
+		return nil, RefusedError("--unfenced requires --reason")
+	}
+	user, err := username.Ask(ctx, c)
+	if err != nil {
+		return nil, fmt.Errorf("ask the management cluster for your user name: %w", err)
+	}
+	if why := gates.WhyNotBy(run, user); why != "" {
+		return nil, RefusedError(fmt.Sprintf("you cannot approve run %s: %s. Ask another user", run.Name, why))
+	}
+	approval := &v1alpha1.RunApproval{
+		ObjectMeta: metav1.ObjectMeta{Namespace: run.Namespace, GenerateName: run.Name + "-"},
+		Spec: v1alpha1.RunApprovalSpec{
+			RunRef: v1alpha1.RunReference{Name: run.Name}, Digest: asked.Digest, TargetUID: string(asked.TargetUID), ApprovedBy: user,
+			Reason: consent.Reason, Unfenced: consent.Unfenced,
+		},
+	}
+	if !consent.Expires.IsZero() {
+		approval.Spec.ExpiresAt = &metav1.Time{Time: consent.Expires}
+	}
+	if err := c.Create(ctx, approval); err != nil {
+		return nil, err
+	}
+	return approval, nil
+}
+
+// askedOf returns what the run needs an approval for.
+func askedOf(run *v1alpha1.RecoveryRun, unfenced bool) (*v1alpha1.ApprovalRecord, error) {
+	switch {
+	case run.Status.FinishedAt != nil:
+	case unfenced && recovery.AskedUnfenced(run):
+		return run.Status.Failover.Fence.Asked, nil
+	case unfenced:
+		return nil, RefusedError(fmt.Sprintf("run %s does not wait for --unfenced", run.Name))
+	case run.Status.Approval != nil && run.Status.Approval.ApprovedAt == nil:
+		return run.Status.Approval, nil
+	}
+	return nil, RefusedError(fmt.Sprintf("run %s does not need approval", run.Name))
+}
