@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"time"
 
@@ -24,15 +25,19 @@ func completeName(cmd *cobra.Command, a *access) {
 		"PLAN": &v1alpha1.RecoveryPlanList{}, "RUN": &v1alpha1.RecoveryRunList{},
 		"SCHEDULE": &v1alpha1.RecoveryScheduleList{}, "POLICY": &v1alpha1.FailoverPolicyList{},
 	}
-	list := lists[words[1]]
-	if list == nil {
+	kinds := slices.DeleteFunc(strings.Split(strings.Trim(words[1], "[.]"), "|"), func(kind string) bool { return lists[kind] == nil })
+	if len(kinds) == 0 {
 		return
 	}
 	cmd.ValidArgsFunction = func(cmd *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
 		if len(args) > 0 {
 			return nil, cobra.ShellCompDirectiveDefault
 		}
-		return namesOf(cmd.Context(), a, list), cobra.ShellCompDirectiveNoFileComp
+		var names []string
+		for _, kind := range kinds {
+			names = append(names, namesOf(cmd.Context(), a, lists[kind])...)
+		}
+		return names, cobra.ShellCompDirectiveNoFileComp
 	}
 }
 

@@ -11,7 +11,6 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -31,10 +30,10 @@ type reportOptions struct {
 func newReportCommand(t terminal, a *access) *cobra.Command {
 	o := reportOptions{}
 	cmd := &cobra.Command{
-		Use:   "report RUN | --trend PLAN | --chain PLAN",
+		Use:   "report RUN|PLAN | --trend PLAN | --chain PLAN",
 		Short: "Show the report of a run or the recovery times of a plan",
 		Long: `Print the report of a run: who requested it, its result, how long each phase took, and how the
-live cluster compared with Git.
+live cluster compared with Git. For a plan, it prints the report of the last finished run.
 
 --trend PLAN shows the recovery times of a plan and which phase changed most.
 
@@ -93,7 +92,7 @@ func (o *reportOptions) source(cmd *cobra.Command, args []string, of bool) error
 	case len(o.files) == 0 && len(args) != 1 && of:
 		return usageError("give a plan name or --file. List plans: refloat get plans")
 	case len(o.files) == 0 && len(args) != 1:
-		return usageError("%s needs exactly one argument: the name of a run. List runs: refloat get runs", cmd.CommandPath())
+		return usageError("%s needs exactly one argument: %s", cmd.CommandPath(), whichRunOrPlan)
 	}
 	return nil
 }
@@ -164,7 +163,7 @@ func storedReport(ctx context.Context, c client.Client, namespace, name string) 
 }
 
 func reportRun(ctx context.Context, t terminal, a *access, o *reportOptions, name string) error {
-	l, err := o.load(ctx, a, name)
+	l, err := o.load(ctx, t, a, name)
 	if err != nil {
 		return err
 	}
@@ -180,7 +179,7 @@ func reportRun(ctx context.Context, t terminal, a *access, o *reportOptions, nam
 	return o.deliver(t, func(w io.Writer) error { return l.write(w, o.format) })
 }
 
-func (o *reportOptions) load(ctx context.Context, a *access, name string) (*loaded, error) {
+func (o *reportOptions) load(ctx context.Context, t terminal, a *access, name string) (*loaded, error) {
 	if len(o.files) > 0 {
 		raw, err := readReport(o.files[0])
 		if err != nil {
@@ -196,12 +195,9 @@ func (o *reportOptions) load(ctx context.Context, a *access, name string) (*load
 	if err != nil {
 		return nil, err
 	}
-	run := &v1alpha1.RecoveryRun{}
-	if err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, run); err != nil {
-		if apierrors.IsNotFound(err) {
-			return nil, usageError("run %q not found in namespace %q. List runs: refloat get runs", name, namespace)
-		}
-		return nil, explain(err, "read the run")
+	run, err := findRun(ctx, t, c, client.ObjectKey{Namespace: namespace, Name: name}, true)
+	if err != nil {
+		return nil, err
 	}
 	return loadReport(ctx, c, run)
 }

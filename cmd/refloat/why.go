@@ -1,7 +1,6 @@
 package main
 
 import (
-	"context"
 	"fmt"
 	"io"
 	"time"
@@ -9,15 +8,26 @@ import (
 	"github.com/spf13/cobra"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery/report/why"
 )
 
 func newWhyCommand(t terminal, a *access) *cobra.Command {
 	var output outputFormat
-	cmd := runCommand(a, "why", "Explain why a run is waiting or failed",
-		`Explain why a run is waiting or failed, since when, what happens next, and what you can do.`,
-		func(_ context.Context, _ client.Client, run *v1alpha1.RecoveryRun) error {
+	cmd := &cobra.Command{
+		Use:   "why RUN|PLAN",
+		Short: "Explain why a run is waiting or failed",
+		Long: `Explain why a run is waiting or failed, since when, what happens next, and what you can do.
+For a plan, it explains the current run, or else the last one.`,
+		Args: oneArg(whichRunOrPlan),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			c, namespace, err := a.connect()
+			if err != nil {
+				return err
+			}
+			run, err := findRun(cmd.Context(), t, c, client.ObjectKey{Namespace: namespace, Name: args[0]}, false)
+			if err != nil {
+				return err
+			}
 			home, err := a.home()
 			if err != nil {
 				return err
@@ -27,7 +37,8 @@ func newWhyCommand(t terminal, a *access) *cobra.Command {
 				return output.write(t.Out, answer)
 			}
 			return writeAnswer(t.Out, answer)
-		})
+		},
+	}
 	output.addFlag(cmd.Flags())
 	return cmd
 }

@@ -1,0 +1,48 @@
+package main
+
+import (
+	"context"
+	"slices"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery/overview"
+	"github.com/refloat-dev/refloat/recovery/queue"
+)
+
+const whichRunOrPlan = "the name of a run or a plan. List plans: refloat status"
+
+// findRun returns the run with a name, or else a run of the plan with that name: its current or last
+// one. With finished, it prefers the last one that has finished.
+func findRun(ctx context.Context, t terminal, c client.Reader, key client.ObjectKey, finished bool) (*v1alpha1.RecoveryRun, error) {
+	run := &v1alpha1.RecoveryRun{}
+	if err := c.Get(ctx, key, run); !apierrors.IsNotFound(err) {
+		return run, explain(err, "read the run")
+	}
+	list := &v1alpha1.RecoveryRunList{}
+	if err := c.List(ctx, list, client.InNamespace(key.Namespace), queue.OfPlan(key.Name)); err != nil {
+		return nil, explain(err, "list the runs")
+	}
+	var runs []*v1alpha1.RecoveryRun
+	for i := range list.Items {
+		runs = append(runs, &list.Items[i])
+	}
+	ended := slices.DeleteFunc(slices.Clone(runs), func(r *v1alpha1.RecoveryRun) bool { return r.Status.FinishedAt == nil })
+	if finished && len(ended) > 0 {
+		runs = ended
+	}
+	if run := overview.Foremost(runs); run != nil {
+		say(t.Err, "run %s of plan %s", run.Name, key.Name)
+		return run, nil
+	}
+	err := c.Get(ctx, key, &v1alpha1.RecoveryPlan{})
+	switch {
+	case err == nil:
+		return nil, usageError("plan %[1]s has no runs. To see whether it can be rebuilt: refloat check %[1]s", key.Name)
+	case apierrors.IsNotFound(err):
+		return nil, usageError("run or plan %q not found in namespace %q. List plans: refloat status", key.Name, key.Namespace)
+	}
+	return nil, explain(err, "read the plan")
+}
