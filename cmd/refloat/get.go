@@ -99,7 +99,7 @@ func getObjects(ctx context.Context, t terminal, c client.Reader, kind *listedKi
 		}
 	}
 	table := newTable(t.Out, kind, o)
-	return table.print(items...)
+	return table.print(ctx, c, items...)
 }
 
 func (o getOptions) where() string {
@@ -160,7 +160,13 @@ func newTable(out io.Writer, kind *listedKind, o getOptions) *table {
 }
 
 // print prints the objects, after the header the first time.
-func (t *table) print(items ...client.Object) error {
+func (t *table) print(ctx context.Context, c client.Reader, items ...client.Object) (err error) {
+	row := t.kind.row
+	if t.kind.rows != nil && !t.o.output.name {
+		if row, err = t.kind.rows(ctx, c, t.o.namespace); err != nil {
+			return err
+		}
+	}
 	var rows [][]string
 	if t.widths == nil && !t.o.output.name {
 		rows = append(rows, t.row("NAMESPACE", t.kind.header, t.kind.wide))
@@ -170,9 +176,13 @@ func (t *table) print(items ...client.Object) error {
 			rows = append(rows, []string{strings.ToLower(t.kind.kind) + "/" + item.GetName()})
 			continue
 		}
-		columns, wide := t.kind.row(item)
+		columns, wide := row(item)
 		rows = append(rows, t.row(item.GetNamespace(), columns, wide))
 	}
+	return t.write(rows)
+}
+
+func (t *table) write(rows [][]string) error {
 	for _, row := range rows {
 		for i, cell := range row {
 			if i == len(t.widths) {

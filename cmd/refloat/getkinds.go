@@ -14,6 +14,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/overview"
 )
 
 // listedKind is a kind that get lists.
@@ -24,6 +25,8 @@ type listedKind struct {
 	// header has the names of the columns that row returns, and wide those of -o wide.
 	header, wide []string
 	row          func(client.Object) (columns, wide []string)
+	// rows replaces row for a kind whose columns depend on other objects of the namespace.
+	rows func(ctx context.Context, c client.Reader, namespace string) (func(client.Object) (columns, wide []string), error)
 	// problems prints what is wrong with a single object; nil prints nothing.
 	problems func(context.Context, terminal, client.Reader, client.Object) error
 	byAge    bool
@@ -33,9 +36,9 @@ var listedKinds = []*listedKind{
 	{
 		kind: "RecoveryPlan", plural: "plans", names: []string{"plan", "recoveryplan", "recoveryplans", "rplan"},
 		list:   func() client.ObjectList { return &v1alpha1.RecoveryPlanList{} },
-		header: []string{"NAME", "CLUSTER", "READY", "RECOVERABLE", "LAST RUN", "RESULT", "RECOVERY TIME", "AGE"},
+		header: []string{"NAME", "CLUSTER", "STATE", "RECOVERABLE", "LAST RUN", "RESULT", "RECOVERY TIME", "AGE"},
 		wide:   []string{"PATH", "REPOSITORY"},
-		row:    rowOf(planRow),
+		rows:   planRows,
 	},
 	{
 		kind: "RecoveryRun", plural: "runs", names: []string{"run", "recoveryrun", "recoveryruns", "rrun"},
@@ -91,14 +94,26 @@ func rowOf[T client.Object](row func(T) (columns, wide []string)) func(client.Ob
 
 const none = "<none>"
 
-func planRow(p *v1alpha1.RecoveryPlan) (columns, wide []string) {
+func planRows(ctx context.Context, c client.Reader, namespace string) (func(client.Object) (columns, wide []string), error) {
+	all, err := readOverview(ctx, c, namespace, time.Now())
+	if err != nil {
+		return nil, err
+	}
+	return rowOf(func(p *v1alpha1.RecoveryPlan) (columns, wide []string) {
+		if cluster := all.Find(p.Namespace, p.Name); cluster != nil {
+			return planRow(p, cluster.State)
+		}
+		return planRow(p, overview.Unknown)
+	}), nil
+}
+
+func planRow(p *v1alpha1.RecoveryPlan, state overview.State) (columns, wide []string) {
 	last := v1alpha1.LastRun{Name: none, Result: none, RecoveryTime: none}
 	if p.Status.LastRun != nil {
 		last = *p.Status.LastRun
 	}
 	return []string{
-		p.Name, clusterOf(p),
-		statusOf(meta.IsStatusConditionTrue(p.Status.Conditions, v1alpha1.ConditionReady), meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionReady) != nil),
+		p.Name, clusterOf(p), string(state),
 		recoverable(p, time.Now()), last.Name, cmp.Or(string(last.Outcome), string(last.Result)), cmp.Or(last.RecoveryTime, none), age(p.CreationTimestamp.Time),
 	}, []string{p.Spec.Cluster.Path, p.Spec.Source.URL}
 }

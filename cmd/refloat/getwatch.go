@@ -8,7 +8,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/watch"
+	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/internal/watchcache"
 )
 
 // watchObjects prints the objects of a kind, then each change, until ctx ends. When the API server
@@ -18,6 +21,7 @@ func watchObjects(ctx context.Context, t terminal, c client.WithWatch, kind *lis
 		return usageError("--watch cannot be used with -o json or yaml")
 	}
 	table, printed := newTable(t.Out, kind, o), map[types.UID]string{}
+	related := watchcache.New(ctx, c, clock.RealClock{}) // a change of one plan must not list all others again
 	show := func(items ...client.Object) error {
 		items = slices.DeleteFunc(items, func(item client.Object) bool {
 			known := printed[item.GetUID()] == item.GetResourceVersion()
@@ -27,7 +31,7 @@ func watchObjects(ctx context.Context, t terminal, c client.WithWatch, kind *lis
 		if len(items) == 0 {
 			return nil
 		}
-		return table.print(items...)
+		return table.print(ctx, related, items...)
 	}
 	for {
 		err := watchObjectsOnce(ctx, c, kind, o, show)

@@ -23,7 +23,7 @@ spec:
       name: Cluster
       type: string
     - jsonPath: .status.conditions[?(@.type=="Ready")].status
-      name: Ready
+      name: Rendered
       type: string
     - jsonPath: .status.conditions[?(@.type=="Recoverable")].status
       name: Recoverable

@@ -1,0 +1,114 @@
+package main
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"text/tabwriter"
+	"time"
+
+	"github.com/spf13/cobra"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/recovery/overview"
+	"github.com/refloat-dev/refloat/recovery/report"
+)
+
+type statusOptions struct {
+	// namespace is empty for all.
+	namespace string
+	plans     []string
+	output    outputFormat
+}
+
+func newStatusCommand(t terminal, a *access) *cobra.Command {
+	var o statusOptions
+	var all bool
+	cmd := &cobra.Command{
+		Use:   "status [PLAN...]",
+		Short: "Show which clusters are up, and until when",
+		Long: `Show one line for each cluster: whether it is up, until when, whether it can be rebuilt, how
+long its last drill or rebuild took, and what needs attention. Times are local.`,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			c, namespace, err := a.connect()
+			if err != nil {
+				return err
+			}
+			if o.plans = args; !all {
+				o.namespace = namespace
+			}
+			return showStatus(cmd.Context(), t, c, o, time.Now())
+		},
+	}
+	cmd.Flags().BoolVarP(&all, "all-namespaces", "A", false, "show all namespaces")
+	o.output.addFlag(cmd.Flags())
+	return cmd
+}
+
+func readOverview(ctx context.Context, c client.Reader, namespace string, now time.Time) (*overview.Overview, error) {
+	objects, err := overview.Read(ctx, c, namespace)
+	if err != nil {
+		return nil, explain(err, "read the state of the clusters")
+	}
+	return overview.Build(objects, now), nil
+}
+
+func showStatus(ctx context.Context, t terminal, c client.Reader, o statusOptions, now time.Time) error {
+	all, err := readOverview(ctx, c, o.namespace, now)
+	if err != nil {
+		return err
+	}
+	where := getOptions{namespace: o.namespace, all: o.namespace == ""}.where()
+	for _, plan := range o.plans {
+		if !slices.ContainsFunc(all.Clusters, func(c overview.Cluster) bool { return c.Plan == plan }) {
+			return usageError("plan %q not found in %s. List plans: refloat status", plan, where)
+		}
+	}
+	all.Clusters = slices.DeleteFunc(all.Clusters, func(c overview.Cluster) bool { return len(o.plans) > 0 && !slices.Contains(o.plans, c.Plan) })
+	if o.output.structured() {
+		return o.output.write(t.Out, all)
+	}
+	for _, warning := range all.Warnings {
+		say(t.Err, "warning: %s", warning)
+	}
+	if len(all.Clusters) == 0 {
+		say(t.Err, "no plans found in %s", where)
+		return nil
+	}
+	return writeStatus(t.Out, all.Clusters, o.namespace == "", now)
+}
+
+func writeStatus(w io.Writer, clusters []overview.Cluster, namespaces bool, now time.Time) error {
+	var b bytes.Buffer
+	table := tabwriter.NewWriter(&b, 0, 0, 3, ' ', 0)
+	line := func(cells ...string) {
+		if !namespaces {
+			cells = cells[1:]
+		}
+		fmt.Fprintln(table, strings.Join(cells, "\t"))
+	}
+	line("NAMESPACE", "PLAN", "STATE", "UNTIL", "RECOVERABLE", "RECOVERY TIME", "NOTE")
+	recoverable := map[metav1.ConditionStatus]string{metav1.ConditionTrue: "yes", metav1.ConditionFalse: "no"}
+	for i := range clusters {
+		const maxNote = 100
+		c, until, took := &clusters[i], "-", "-"
+		if c.Next != nil {
+			until = overview.When(c.Next.At, now) + c.Next.At.In(now.Location()).Format(" MST")
+		}
+		if c.LastDrill != nil {
+			took = fmt.Sprintf("%s (%s)", overview.Took(c.RecoveryTime()), overview.Ago(c.LastDrill.FinishedAt.Time, now))
+		}
+		line(c.Namespace, c.Plan, string(c.State), until, cmp.Or(recoverable[c.Recoverable], "not known"), took, cmp.Or(text.Line(c.Note(), maxNote), "-"))
+	}
+	if err := table.Flush(); err != nil {
+		return err
+	}
+	_, err := w.Write(report.Printable(b.Bytes()))
+	return err
+}

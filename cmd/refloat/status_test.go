@@ -1,0 +1,92 @@
+package main
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+)
+
+func inFleet(name string) metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: "fleet", Name: name} }
+
+// TestStatus checks that a cluster that is down is shown as down although its plan is Ready, and that
+// times are in the zone of the terminal.
+func TestStatus(t *testing.T) {
+	now := time.Date(2026, 12, 1, 13, 0, 0, 0, time.FixedZone("CET", 3600))
+	plan := func(name string) *v1alpha1.RecoveryPlan {
+		p := &v1alpha1.RecoveryPlan{ObjectMeta: inFleet(name)}
+		p.Spec.Cluster.Name = name
+		p.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionReady, Status: metav1.ConditionTrue}}
+		p.Status.LastDrill = &v1alpha1.LastRun{RecoveryTime: "8m2.1s", FinishedAt: metav1.NewTime(now.AddDate(0, 0, -3))}
+		return p
+	}
+	c := managementOf(t, interceptor.Funcs{}, plan("dev"), plan("qa"), &clusterv1.Cluster{ObjectMeta: inFleet("dev")},
+		&v1alpha1.Hold{ObjectMeta: inFleet("h"), Spec: v1alpha1.HoldSpec{
+			PlanRef: &v1alpha1.PlanReference{Name: "dev"}, Reason: "load\ntest\x1b", Until: &metav1.Time{Time: now.Add(10 * time.Hour)},
+		}},
+		&v1alpha1.RecoverySchedule{ObjectMeta: inFleet("office"), Spec: v1alpha1.RecoveryScheduleSpec{
+			PlanSelector: &metav1.LabelSelector{}, Teardown: &v1alpha1.TeardownTimes{Cron: "0 19 * * *"}, Rebuild: &v1alpha1.RebuildTimes{Cron: "0 7 * * *"},
+		}})
+	for _, test := range []struct {
+		options statusOptions
+		want    string
+	}{
+		{statusOptions{namespace: "fleet"}, `PLAN   STATE   UNTIL                RECOVERABLE   RECOVERY TIME   NOTE
+dev    Up      today 23:00 CET      not known     8m2s (3d ago)   held: load test` + "\ufffd" + `
+qa     Down    tomorrow 08:00 CET   not known     8m2s (3d ago)   -
+`},
+		{statusOptions{plans: []string{"qa"}}, "NOTE\nfleet       qa     Down"},
+		{statusOptions{output: "json"}, `"at": "2026-12-02T07:00:00Z"`},
+		{statusOptions{namespace: "other"}, `no plans found in namespace "other"`},
+		{statusOptions{plans: []string{"nope"}}, `plan "nope" not found in any namespace`},
+	} {
+		var out strings.Builder
+		if err := showStatus(t.Context(), terminal{Out: &out, Err: &out}, c, test.options, now); err != nil {
+			out.WriteString(err.Error())
+		}
+		if !strings.Contains(out.String(), test.want) {
+			t.Errorf("%+v: want %q in:\n%s", test.options, test.want, out.String())
+		}
+	}
+	var out strings.Builder
+	err := getOf(t, "plans", terminal{Out: &out, Err: &out}, c, getOptions{namespace: "fleet"})
+	if words := strings.Join(strings.Fields(out.String()), " "); err != nil || !strings.Contains(words, "dev dev Up") || !strings.Contains(words, "qa qa Down") {
+		t.Errorf("get plans: %v\n%s", err, out.String())
+	}
+}
+
+// TestFindRun checks which run why and report choose for a name.
+func TestFindRun(t *testing.T) {
+	run := func(name, plan string, finished int64) *v1alpha1.RecoveryRun {
+		r := &v1alpha1.RecoveryRun{ObjectMeta: inFleet(name)}
+		if r.Spec.PlanRef.Name = plan; finished > 0 {
+			r.Status.FinishedAt = &metav1.MicroTime{Time: time.Unix(finished, 0)}
+		}
+		return r
+	}
+	c := managementOf(t, interceptor.Funcs{}, run("a-last", "dev", 2), run("b-first", "dev", 1), run("c-current", "dev", 0),
+		run("qa", "dev", 1), run("of-qa", "qa", 1), run("only", "new", 0), &v1alpha1.RecoveryPlan{ObjectMeta: inFleet("unused")})
+	for _, test := range []struct {
+		name     string
+		finished bool
+		want     string
+	}{
+		{"dev", false, "c-current"},
+		{"dev", true, "a-last"},
+		{"new", true, "only"},
+		{"qa", false, "qa"},
+		{"unused", false, "plan unused has no runs"},
+		{"nope", false, `run or plan "nope" not found`},
+	} {
+		found, err := findRun(t.Context(), terminal{Err: &strings.Builder{}}, c, client.ObjectKey{Namespace: "fleet", Name: test.name}, test.finished)
+		if err == nil && found.Name != test.want || err != nil && (exitCode(err) != exitUsage || !strings.HasPrefix(err.Error(), test.want)) {
+			t.Errorf("%+v: %+v, %v", test, found, err)
+		}
+	}
+}
