@@ -62,6 +62,10 @@ test-alerts: $(BIN)/promtool ## Check and test the alerts that deploy/alerts shi
 $(BIN)/promtool:
 	@sh hack/promtool/get.sh $@
 
+.PHONY: test-browser
+test-browser: assets ## Test the web page in Chromium, which it installs if needed; SCREENSHOTS=docs/images renews the images
+	chromium=$$(sh hack/browser.sh) && $(TEST) -count=1 -run '^TestBrowser$$' ./recovery/ui -chromium "$$chromium" -screenshots "$(abspath $(SCREENSHOTS))"
+
 soak: ## Trouble living clusters at real times for SOAK=20m: no policy may propose a run for one
 	$(GO) test -count=1 -v -timeout 0 -parallel 8 -run 'TestSoak$$' ./recovery/detection/controller -soak $(SOAK)
 
@@ -87,6 +91,7 @@ compat: ## Compare with the code of Flux and Argo CD: the cases, RANDOM_CASES=10
 bench: build assets ## Print apply, overhead and memory figures, one "name value unit" a line
 	@$(GO) -C e2e/bench run .
 	@$(GO) run ./e2e/compat/cmd -speed $(REFLOAT)
+	@out=$$($(TEST) -run '^$$' -bench Views -benchtime 1x ./recovery/ui) || { echo "$$out"; exit 1; }; echo "$$out" | grep -o 'page\..*'
 
 lint: ## Run golangci-lint with the checks of go vet and the architecture rules
 	$(GO) build -C hack/lint -o ../../$(BIN)/golangci-lint github.com/golangci/golangci-lint/v2/cmd/golangci-lint

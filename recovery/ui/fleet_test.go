@@ -1,0 +1,199 @@
+package ui_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/report"
+)
+
+// now is a Tuesday, 14:20 in Rome.
+var now = time.Date(2026, 12, 1, 13, 20, 0, 0, time.UTC)
+
+const oneDay = 24 * time.Hour
+
+// fleet has the objects of a namespace, with the status that the controller would write.
+type fleet struct {
+	namespace string
+	objects   []client.Object
+}
+
+func add[T client.Object](f *fleet, name string, o T) T {
+	o.SetNamespace(f.namespace)
+	o.SetName(name)
+	f.objects = append(f.objects, o)
+	return o
+}
+
+func condition(kind string, status metav1.ConditionStatus) []metav1.Condition {
+	return []metav1.Condition{{Type: kind, Status: status, Reason: "Test", ObservedGeneration: 1, LastTransitionTime: metav1.NewTime(now)}}
+}
+
+func planSpec(name string) v1alpha1.RecoveryPlanSpec {
+	return v1alpha1.RecoveryPlanSpec{
+		Source:    v1alpha1.GitSource{URL: "https://git.example.com/fleet.git", Ref: v1alpha1.GitRef{Branch: "main"}},
+		Cluster:   v1alpha1.ClusterTemplate{Name: name, Path: "clusters/" + name},
+		State:     []v1alpha1.StatePath{{Path: "apps"}},
+		Objective: v1alpha1.Objective{RecoveryTime: &metav1.Duration{Duration: 15 * time.Minute}},
+	}
+}
+
+// plan adds a plan that can be rebuilt. Its last drill took some time, some time ago.
+func (f *fleet) plan(name, tier string, up bool, took, ago time.Duration) *v1alpha1.RecoveryPlan {
+	p := add(f, name, &v1alpha1.RecoveryPlan{Spec: planSpec(name)})
+	p.Labels, p.Generation = map[string]string{"tier": tier}, 1
+	p.Status.Conditions = condition(v1alpha1.ConditionRecoverable, metav1.ConditionTrue)
+	p.Status.Recoverability = &v1alpha1.Recoverability{EvaluatedAt: &metav1.Time{Time: now}}
+	if took > 0 {
+		p.Status.LastDrill = &v1alpha1.LastRun{
+			Name: name + "-drill", Operation: v1alpha1.OperationDrill, Result: v1alpha1.ResultSucceeded, RecoveryTime: took.String(), FinishedAt: metav1.NewTime(now.Add(-ago)),
+		}
+	}
+	if up {
+		cluster := add(f, name, &clusterv1.Cluster{Spec: clusterv1.ClusterSpec{Paused: new(false)}})
+		cluster.Status.Conditions = condition(clusterv1.ClusterAvailableCondition, metav1.ConditionTrue)
+	}
+	return p
+}
+
+func block(p *v1alpha1.RecoveryPlan, findings ...v1alpha1.RecoverabilityBlocker) {
+	p.Status.Conditions, p.Status.Recoverability.Blockers = condition(v1alpha1.ConditionRecoverable, metav1.ConditionFalse), findings
+}
+
+func (f *fleet) schedule(name, tier, teardown, readyBy string) *v1alpha1.RecoverySchedule {
+	s := add(f, name, &v1alpha1.RecoverySchedule{})
+	s.Spec.PlanSelector, s.Spec.TimeZone = &metav1.LabelSelector{MatchLabels: map[string]string{"tier": tier}}, "Europe/Rome"
+	if teardown != "" {
+		s.Spec.Teardown = &v1alpha1.TeardownTimes{Cron: v1alpha1.CronExpression(teardown)}
+		s.Spec.Rebuild = &v1alpha1.RebuildTimes{ReadyBy: v1alpha1.CronExpression(readyBy)}
+	}
+	return s
+}
+
+func (f *fleet) hold(plan, reason string, length time.Duration) {
+	add(f, plan, &v1alpha1.Hold{Spec: v1alpha1.HoldSpec{PlanRef: &v1alpha1.PlanReference{Name: plan}, Reason: reason, Until: &metav1.Time{Time: now.Add(length)}}})
+}
+
+// run adds a run that started some time ago.
+func (f *fleet) run(name, plan string, operation v1alpha1.Operation, ago time.Duration) *v1alpha1.RecoveryRun {
+	r := add(f, name, &v1alpha1.RecoveryRun{Spec: v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: plan}, Operation: operation, RequestedBy: "ben@example.com"}})
+	r.Status.StartedAt = recovery.Micro(now.Add(-ago))
+	r.Status.Pinned = &v1alpha1.PinnedInputs{Commit: strings.Repeat("a405b39113", 4), Objects: 412, Waves: 6, Plan: planSpec(plan)}
+	enter(r, v1alpha1.PhasePreflight, 0, "")
+	return r
+}
+
+// enter ends the current phase of a run after some time, and starts the next one, if there is one.
+func enter(r *v1alpha1.RecoveryRun, next v1alpha1.Phase, after time.Duration, message string) time.Time {
+	at := r.Status.StartedAt.Time
+	if current := recovery.Current(r); current != nil {
+		at = current.StartedAt.Add(after)
+		current.FinishedAt, current.Message = recovery.Micro(at), message
+	}
+	if next != "" {
+		r.Status.Phases = append(r.Status.Phases, v1alpha1.PhaseRecord{Name: next, StartedAt: *recovery.Micro(at)})
+	}
+	return at
+}
+
+// toWaves lets a run reach its third wave after five minutes.
+func toWaves(r *v1alpha1.RecoveryRun) *v1alpha1.RecoveryRun {
+	enter(r, v1alpha1.PhaseProvision, 4*time.Second, "412 objects in 6 waves at commit a405b39113a4")
+	enter(r, v1alpha1.PhaseBootstrap, 4*time.Minute+12*time.Second, "the cluster has a control plane")
+	at := enter(r, v1alpha1.PhaseWaves, 44*time.Second, "the API server answers, 3 nodes are Ready")
+	r.Status.Progress = &v1alpha1.Progress{Total: 412, Applied: 187, Healthy: 171, Wave: 3}
+	r.Status.Waiting = &v1alpha1.Waiting{For: "Deployment ingress/nginx: 1 of 3 replicas are available", Since: *recovery.Micro(at)}
+	return r
+}
+
+// finish lets a run in its waves succeed with a recovery time, or fail if that is 0.
+func finish(r *v1alpha1.RecoveryRun, took time.Duration) {
+	r.Status.Progress, r.Status.Waiting = nil, nil
+	if took == 0 {
+		r.Status.Failure = &v1alpha1.Failure{Phase: v1alpha1.PhaseWaves, Reason: "TimedOut", Message: "Deployment shop/cart has no available replicas"}
+		r.Status.FinishedAt = recovery.Micro(enter(r, "", 10*time.Minute, r.Status.Failure.Message))
+		return
+	}
+	enter(r, v1alpha1.PhaseVerify, took-5*time.Minute-3*time.Second, "412 objects applied and settled")
+	r.Status.FinishedAt = recovery.Micro(enter(r, "", 3*time.Second, "412 of 412 objects match"))
+	r.Status.RecoveredAt = r.Status.FinishedAt
+}
+
+// team returns a small fleet with a cluster in each state.
+func team(t testing.TB, namespace string) *fleet {
+	const s = time.Second
+	f := &fleet{namespace: namespace}
+	f.plan("dev-eu", "dev", true, 482*s, 6*time.Hour)
+	f.plan("dev-us", "us", false, 547*s, 23*time.Hour)
+	f.plan("load-test", "dev", true, 1034*s, 6*time.Hour)
+	f.plan("preview", "dev", true, 391*s, oneDay)
+	f.plan("prod-eu", "prod", true, 702*s, 2*oneDay)
+	f.plan("qa", "dev", true, 455*s, 6*time.Hour)
+	f.plan("staging", "none", true, 618*s, 9*oneDay)
+	f.plan("training", "none", false, 0, 0)
+	block(f.plan("prod-us", "prod", true, 771*s, 2*oneDay),
+		v1alpha1.RecoverabilityBlocker{Check: "Secrets", Severity: v1alpha1.SeverityBlocker, Message: "Secret sops-age not found"},
+		v1alpha1.RecoverabilityBlocker{Check: "Sources", Severity: v1alpha1.SeverityWarning, Message: "chart cert-manager has no fixed version, so a rebuild may get another one"})
+	f.schedule("office-hours", "dev", "0 20 * * 1-5", "0 8 * * 1-5").Spec.Calendar = &v1alpha1.ExceptionCalendar{
+		ExceptConfigMapRef: &v1alpha1.ConfigMapKeyReference{Name: "holidays", Key: "it.ics"},
+	}
+	add(f, "holidays", &corev1.ConfigMap{Data: map[string]string{
+		"it.ics": "BEGIN:VCALENDAR\nVERSION:2.0\nBEGIN:VEVENT\nUID:1\nDTSTART;VALUE=DATE:20261207\nSUMMARY:Company holiday\nEND:VEVENT\nEND:VCALENDAR\n",
+	}})
+	f.schedule("us-hours", "us", "0 20 * * 1-5", "0 9 * * 1-5").Spec.TimeZone = "America/New_York"
+	f.schedule("drills", "prod", "", "").Spec.Drill = &v1alpha1.DrillTimes{Cron: "0 5 * * 0"}
+	f.hold("load-test", "soak test of release 4.2", 9*time.Hour+10*time.Minute)
+	toWaves(f.run("preview-wake", "preview", v1alpha1.OperationRebuild, 6*time.Minute+31*s)).Spec.Reason = "demo at 15:00"
+	waiting := f.run("staging-rebuild", "staging", v1alpha1.OperationRebuild, 12*time.Minute)
+	waiting.Status.Pinned.Plan.Teardown.Policy, waiting.Status.Pinned.ChangedBy = v1alpha1.TeardownNeedsApproval, "ben@example.com"
+	waiting.Status.Previous, waiting.Spec.Reason = &v1alpha1.Incarnation{Name: "staging"}, "move to the new network"
+	asked := *recovery.Micro(enter(waiting, v1alpha1.PhaseApproval, 5*s, "412 objects in 6 waves at commit a405b39113a4"))
+	waiting.Status.Approval = &v1alpha1.ApprovalRecord{Digest: "sha256:1", TargetUID: "1", RequestedAt: asked}
+	waiting.Status.Waiting = &v1alpha1.Waiting{For: "an approval", Since: asked}
+	for week, took := range []time.Duration{771, 655, 640, 688, 0, 701, 742, 975, 810, 795} {
+		r := f.run(fmt.Sprintf("prod-us-drill-%d", 10-week), "prod-us", v1alpha1.OperationDrill, time.Duration(2+7*week)*oneDay+9*time.Hour+20*time.Minute)
+		if finish(toWaves(r), took*s); week == 0 {
+			stored, err := report.Build(r, nil).Compress()
+			must(t, err)
+			r.Status.ReportRef = &v1alpha1.LocalConfigMapReference{Name: recovery.ReportName(r)}
+			add(f, r.Status.ReportRef.Name, &corev1.ConfigMap{BinaryData: map[string][]byte{report.ConfigMapKey: stored}})
+		}
+	}
+	return f
+}
+
+// thousand returns 1,000 clusters on 20 schedules. Every tenth is blocked, held, and has a run.
+func thousand(namespace string) *fleet {
+	f, long := &fleet{namespace: namespace}, strings.Repeat("<word> ", 140)
+	for i := range 20 {
+		s := f.schedule(fmt.Sprint("team-", i), fmt.Sprint(i), fmt.Sprintf("%d 20 * * 1-5", i), fmt.Sprintf("%d 8 * * 1-5", i))
+		s.Spec.Jitter = &metav1.Duration{Duration: 10 * time.Minute}
+	}
+	for i := range 1000 {
+		p := f.plan(clusterName(i), fmt.Sprint(i/50), i%3 != 0, time.Duration(400+i)*time.Second, oneDay)
+		switch i % 10 {
+		case 0:
+			block(p, v1alpha1.RecoverabilityBlocker{Check: "Rendering", Severity: v1alpha1.SeverityBlocker, Message: long})
+		case 1:
+			f.hold(p.Name, long, time.Duration(6*60+i)*time.Minute)
+		case 2:
+			toWaves(f.run(p.Name, p.Name, v1alpha1.OperationRebuild, 6*time.Minute))
+		}
+	}
+	for i := range 20 {
+		finish(toWaves(f.run(fmt.Sprint("drill-", i), clusterName(0), v1alpha1.OperationDrill, time.Duration(i+1)*oneDay)), 10*time.Minute)
+	}
+	return f
+}
+
+// clusterName returns a name of the maximum length.
+func clusterName(i int) string { return fmt.Sprintf("%s-%04d", strings.Repeat("c", 45), i) }

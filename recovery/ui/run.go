@@ -1,0 +1,155 @@
+package ui
+
+import (
+	"bytes"
+	"net/http"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/report"
+	"github.com/refloat-dev/refloat/recovery/report/html"
+	"github.com/refloat-dev/refloat/recovery/report/why"
+)
+
+// maxWaves limits the waves that a run shows one by one.
+const maxWaves = 200
+
+// progress is how far a phase or a wave is.
+type progress string
+
+const (
+	pending progress = "pending"
+	running progress = "running"
+	done    progress = "done"
+	failed  progress = "failed"
+)
+
+type runDetails struct {
+	Run                *v1alpha1.RecoveryRun
+	Path, PlanPath, By string
+	Answer             why.Answer
+	RecoveryTime       time.Duration
+	Phases             []phase
+	// Asked is the approval that the run waits for, and Outgoing the cluster that it is about.
+	Asked    *v1alpha1.ApprovalRecord
+	Outgoing string
+}
+
+type phase struct {
+	Name     v1alpha1.Phase
+	Progress progress
+	Took     time.Duration
+	Message  string
+	// Waves and Objects are only set for the phase Waves.
+	Waves   []wave
+	Objects *v1alpha1.Progress
+}
+
+type wave struct {
+	Number   int32
+	Progress progress
+}
+
+func runView(v *visit) error {
+	run := &v1alpha1.RecoveryRun{}
+	if err := v.get(run); err != nil {
+		return err
+	}
+	details := runDetails{
+		Run: run, Path: runPath(run), PlanPath: planPath(run.Namespace, run.Spec.PlanRef.Name), By: requester(run),
+		Answer: why.Explain(run, v.now, ""), RecoveryTime: recovery.RecoveryTime(run), Phases: phasesOf(run, v.now),
+	}
+	p := page{Title: run.Name, Tab: "clusters"}
+	if run.Status.FinishedAt == nil {
+		p.Refresh = 1
+		if a := run.Status.Approval; a != nil && a.ApprovedAt == nil {
+			details.Asked, details.Outgoing = a, recovery.OutgoingSide(run).Cluster
+		}
+	}
+	p.Body = details
+	return v.show(http.StatusOK, "run", p)
+}
+
+// phasesOf returns the phases that a run has entered and, unless it has failed, those ahead.
+func phasesOf(run *v1alpha1.RecoveryRun, now time.Time) []phase {
+	var phases []phase
+	for _, record := range run.Status.Phases {
+		p := phase{Name: record.Name, Progress: running, Took: max(now.Sub(record.StartedAt.Time), 0).Truncate(time.Second), Message: record.Message}
+		if record.FinishedAt != nil {
+			p.Progress, p.Took = done, record.FinishedAt.Sub(record.StartedAt.Time)
+		}
+		if f := run.Status.Failure; f != nil && f.Phase == record.Name {
+			p.Progress = failed
+		}
+		phases = append(phases, p)
+	}
+	if run.Status.FinishedAt == nil && run.Status.Failure == nil {
+		for _, name := range recovery.Sequence(run) {
+			if recovery.Entered(run, name) == nil {
+				phases = append(phases, phase{Name: name, Progress: pending})
+			}
+		}
+	}
+	if i := slices.IndexFunc(phases, func(p phase) bool { return p.Name == v1alpha1.PhaseWaves }); i >= 0 {
+		phases[i].addWaves(&run.Status)
+	}
+	return phases
+}
+
+func (p *phase) addWaves(s *v1alpha1.RecoveryRunStatus) {
+	if s.Pinned == nil || p.Progress == failed { // only the report has the wave that failed
+		return
+	}
+	current := int32(1)
+	if p.Progress == running && s.Progress != nil {
+		p.Objects, current = s.Progress, s.Progress.Wave
+	}
+	for n := int32(1); n <= min(s.Pinned.Waves, maxWaves); n++ {
+		w := wave{Number: n, Progress: p.Progress}
+		switch {
+		case p.Progress != running:
+		case n < current || current == 0: // 0: no wave is incomplete
+			w.Progress = done
+		case n > current:
+			w.Progress = pending
+		}
+		p.Waves = append(p.Waves, w)
+	}
+}
+
+// reportView shows the same page as `refloat report -o html`.
+func reportView(v *visit) error {
+	run := &v1alpha1.RecoveryRun{}
+	if err := v.get(run); err != nil {
+		return err
+	}
+	stored := &corev1.ConfigMap{}
+	if err := v.viewer.client.Get(v.ctx, client.ObjectKey{Namespace: run.Namespace, Name: recovery.ReportName(run)}, stored); err != nil {
+		return err
+	}
+	raw, err := report.RawFromConfigMap(stored)
+	if err != nil {
+		return err
+	}
+	parsed, err := report.FromJSON(raw)
+	if err != nil {
+		return err
+	}
+	digest, err := report.Digest(raw)
+	if err != nil {
+		return err
+	}
+	var b bytes.Buffer
+	if err := html.Write(&b, parsed, digest); err != nil {
+		return err
+	}
+	v.w.Header().Set("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'; sandbox")
+	v.w.Header().Set("Content-Type", "text/html; charset=utf-8")
+	_, _ = b.WriteTo(v.w) // only fails if the browser is gone
+	return nil
+}

@@ -1,0 +1,55 @@
+// Keeps the view current. Every page and every button also works without this script.
+"use strict";
+
+const view = () => document.getElementById("view");
+const outdated = document.getElementById("outdated");
+const updates = document.getElementById("updates");
+
+// busy reports whether an update would discard input or a selection.
+function busy() {
+  const edited = [...view().querySelectorAll(".search input")].some((input) => input.value !== input.defaultValue);
+  return edited || document.querySelector(":popover-open") !== null || !getSelection().isCollapsed;
+}
+
+// update changes only the elements that differ, so that the focus and screen readers keep their place.
+async function update() {
+  let problem = "";
+  try {
+    const response = await fetch(location.href, { signal: AbortSignal.timeout(35000) });
+    const page = new DOMParser().parseFromString(await response.text(), "text/html");
+    if (!response.ok) {
+      problem = page.getElementById("error")?.textContent ?? "Reload it.";
+    } else if (!busy()) {
+      Idiomorph.morph(view(), page.getElementById("view"));
+    }
+  } catch {
+    problem = "The server does not answer.";
+  }
+  const text = problem && `This page is out of date. ${problem}`;
+  if (outdated.textContent !== text) outdated.textContent = text;
+}
+
+function schedule() {
+  const seconds = Number(view().dataset.refresh);
+  if (updates) updates.hidden = seconds === 0;
+  if (seconds === 0) return;
+  setTimeout(async () => {
+    if (!document.hidden && updates.control.checked && !busy()) await update();
+    schedule();
+  }, seconds * 1000);
+}
+
+// The server renders times in the zone of the browser, once it knows it.
+const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
+document.cookie = `refloat-zone=${zone}; path=/; max-age=31536000; samesite=lax`;
+if (updates && document.documentElement.dataset.zone !== zone) update();
+schedule();
+
+// A double click must not start two runs.
+let sent = false;
+document.addEventListener("submit", (event) => {
+  if (event.target.method !== "post") return;
+  if (sent) event.preventDefault();
+  sent = true;
+});
+addEventListener("pageshow", () => (sent = false));
