@@ -103,15 +103,21 @@ func (a *access) connect() (client.WithWatch, string, error) {
 	if err != nil {
 		return nil, "", a.unusable(err)
 	}
+	c, err := clientFor(config)
+	return c, namespace, err
+}
+
+// clientFor returns a client for a connection to the management cluster.
+func clientFor(config *rest.Config) (client.WithWatch, error) {
 	scheme := runtime.NewScheme()
 	if err := controller.AddToScheme(scheme); err != nil {
-		return nil, "", err
+		return nil, err
 	}
 	c, err := client.NewWithWatch(config, client.Options{Scheme: scheme})
 	if err != nil {
-		return nil, "", fmt.Errorf("reach the management cluster at %s: %w", config.Host, err)
+		return nil, fmt.Errorf("reach the management cluster at %s: %w", config.Host, err)
 	}
-	return watching{capi.AnyVersion(c), c}, namespace, nil
+	return watching{capi.AnyVersion(c), c}, nil
 }
 
 // watching adds the watches of one client to another.

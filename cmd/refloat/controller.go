@@ -45,6 +45,7 @@ type controllerOptions struct {
 	accountsIn  string
 	limits      queue.Limits
 	approval    approvalOptions
+	ui          uiOptions
 	only        string // the namespace to reconcile; empty for all
 	verbose     bool
 	partial     bool
@@ -79,6 +80,7 @@ it to the plans and runs of one namespace.`,
 		" to impersonate (default: the user of the kubeconfig)")
 	addLimits(flags, &o.limits)
 	o.approval.add(flags)
+	o.ui.add(flags)
 	flags.BoolVar(&o.remote, "allow-remote-bases", false, "allow remote kustomize bases")
 	addDrivers(flags, &o.drivers)
 	flags.IntVar(&o.concurrency, "apply-concurrency", 0, "maximum parallel requests of a run while it applies manifests; 0 = 32")
@@ -141,6 +143,9 @@ func runController(ctx context.Context, a *access, o *controllerOptions) error {
 	}
 	if err := setUpFailover(mgr, roles, o.system(), o.reportsAddr, wall); err != nil {
 		return fmt.Errorf("set up the failover controller: %w", err)
+	}
+	if err := o.ui.setUp(mgr, own, o.only); err != nil {
+		return fmt.Errorf("set up the web page: %w", err)
 	}
 	log.Info("starting", "version", release.Version(), "management", own.Host)
 	if err := mgr.Start(ctx); err != nil && !errors.Is(err, context.Canceled) {

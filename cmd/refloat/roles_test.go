@@ -86,11 +86,11 @@ func TestControllersElectALeader(t *testing.T) {
 	defer cancel()
 	ended := make(chan int, 1)
 	var log bytes.Buffer
-	metrics := freeAddress(t)
+	metrics, page := freeAddress(t), freeAddress(t)
 	go func() {
 		ended <- execute(ctx, []string{"controller", "--kubeconfig", tokenOf(t, plane.Config, deploy.Controller), "--namespace", "fleet",
 			"--act-as-accounts-in", deploy.Namespace, "--leader-elect-namespace", deploy.Namespace, "--cache-dir", t.TempDir(),
-			"--max-active-runs-per-provider", "AWSCluster=1", "--metrics-addr", metrics}, terminal{Out: &log, Err: &log})
+			"--max-active-runs-per-provider", "AWSCluster=1", "--metrics-addr", metrics, "--ui-addr", page}, terminal{Out: &log, Err: &log})
 	}()
 	ours = finishedRun(t, c, ours, ended)
 	if ours.Status.Failure == nil || ours.Status.Failure.Reason != "PlanNotFound" {
@@ -98,6 +98,7 @@ func TestControllersElectALeader(t *testing.T) {
 	}
 	limitOfAProvider(t, c)
 	metricsAreGuarded(t, plane.Config, metrics)
+	pagesAreServed(t, plane.Config, page)
 	lease := &coordinationv1.Lease{}
 	if err := c.Get(t.Context(), client.ObjectKey{Namespace: deploy.Namespace, Name: "controller.refloat.dev"}, lease); err != nil || lease.Spec.HolderIdentity == nil {
 		t.Errorf("lease of the leader: %+v, %v", lease.Spec, err)

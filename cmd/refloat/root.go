@@ -99,7 +99,7 @@ func commandGroups(t terminal, a *access) []commandGroup {
 			newDecideCommand(t, a, v1alpha1.DecideRollBack), newObserveCommand(t, a),
 		}},
 		{"Runs", []*cobra.Command{
-			newStatusCommand(t, a),
+			newStatusCommand(t, a), newUICommand(t, a),
 			newGetCommand(t, a), newWatchCommand(t, a), newWhyCommand(t, a), newReportCommand(t, a), newApproveCommand(t, a),
 			newSuspendCommand(t, a), newResumeCommand(t, a), newCancelCommand(t, a),
 		}},

@@ -1,0 +1,88 @@
+package main
+
+import (
+	"context"
+	"crypto/rand"
+	"fmt"
+	"net"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+	"k8s.io/client-go/rest"
+	"k8s.io/utils/clock"
+	ctrl "sigs.k8s.io/controller-runtime"
+
+	"github.com/refloat-dev/refloat/recovery/ui"
+)
+
+func newUICommand(t terminal, a *access) *cobra.Command {
+	var address string
+	var all bool
+	cmd := &cobra.Command{
+		Use:   "ui",
+		Short: "Show the clusters in a web page",
+		Long: `Serve a web page with the clusters, their calendar and their runs, until you press Ctrl-C.
+Its buttons snooze, wake, drill and approve with the rights of your kubeconfig.
+
+The page is only for this machine, and only for a browser that opens the printed address.
+To serve it to a team: refloat controller --ui-addr`,
+		Args: noArgsOr("argument"),
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if !ui.IsLoopback(address) {
+				return usageError("--address must be on loopback, such as localhost:8080, because the page has your rights. For a team, use refloat controller --ui-addr")
+			}
+			return serveUI(cmd.Context(), t, a, address, all)
+		},
+	}
+	cmd.Flags().StringVar(&address, "address", "127.0.0.1:0", "loopback address to listen on; port 0 picks a free one")
+	cmd.Flags().BoolVarP(&all, "all-namespaces", "A", false, "start with all namespaces")
+	return cmd
+}
+
+func serveUI(ctx context.Context, t terminal, a *access, address string, all bool) error {
+	config, err := a.config()
+	if err != nil {
+		return err
+	}
+	o := ui.Options{Config: config, Connect: clientFor, Clock: clock.RealClock{}}
+	if !all {
+		if o.Namespace, _, err = a.loader().Namespace(); err != nil {
+			return usageError("read kubeconfig: %w", err)
+		}
+	}
+	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", address)
+	if err != nil {
+		return fmt.Errorf("serve the web page: %w", err)
+	}
+	key := rand.Text()
+	say(t.Err, "Open this address, and do not share it. Press Ctrl-C to stop.")
+	say(t.Out, "%s", ui.LocalURL(listener.Addr(), key))
+	return ui.Serve(ctx, listener, ui.Local(ctx, o, key))
+}
+
+// uiOptions configure the web page of the controller.
+type uiOptions struct{ address, certDir string }
+
+func (o *uiOptions) add(flags *pflag.FlagSet) {
+	flags.StringVar(&o.address, "ui-addr", "", "address of the web page, served with TLS to users who sign in with their own token; empty for none")
+	flags.StringVar(&o.certDir, "ui-cert-dir", "", "directory with tls.crt and tls.key for the web page (default: a self-signed certificate)")
+}
+
+func (o *uiOptions) setUp(mgr ctrl.Manager, server *rest.Config, namespace string) error {
+	if o.address == "" {
+		return nil
+	}
+	return mgr.Add(onEveryReplica(func(ctx context.Context) error {
+		page := ui.Shared(ctx, ui.Options{Config: server, Connect: clientFor, Namespace: namespace, Clock: clock.RealClock{}})
+		return ui.ServeTLS(ctx, o.address, o.certDir, page)
+	}))
+}
+
+// onEveryReplica is a task of the manager that does not wait for the leader election.
+type onEveryReplica func(context.Context) error
+
+// Start implements manager.Runnable.
+func (f onEveryReplica) Start(ctx context.Context) error { return f(ctx) }
+
+// NeedLeaderElection implements manager.LeaderElectionRunnable.
+func (onEveryReplica) NeedLeaderElection() bool { return false }
