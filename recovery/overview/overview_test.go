@@ -49,13 +49,13 @@ func office(changes ...func(*objects)) *objects {
 func down(in *objects) { in.Clusters = nil }
 
 // held adds a hold on a plan, or on all. It has no end if hours is 0.
-func held(plan string, hours time.Duration, runs v1alpha1.HeldRuns) func(*objects) {
+func held(plan string, hours int, runs v1alpha1.HeldRuns) func(*objects) {
 	h := v1alpha1.Hold{ObjectMeta: named("h"), Spec: v1alpha1.HoldSpec{Reason: "demo", Runs: runs}}
 	if plan != "" {
 		h.Spec.PlanRef = &v1alpha1.PlanReference{Name: plan}
 	}
 	if hours != 0 {
-		h.Spec.Until = &metav1.Time{Time: now.Add(hours * time.Hour)}
+		h.Spec.Until = &metav1.Time{Time: now.Add(time.Duration(hours) * time.Hour)}
 	}
 	return func(in *objects) { in.Holds = append(in.Holds, h) }
 }
@@ -216,10 +216,10 @@ func TestEvents(t *testing.T) {
 
 func TestWhen(t *testing.T) {
 	zone := time.FixedZone("", 10*3600) // it is 22:00 there
-	for hours, want := range map[time.Duration]string{
+	for hours, want := range map[int]string{
 		-23: "Nov 30 23:00", 1: "today 23:00", 2: "tomorrow 00:00", 26: "Thu 00:00", 145: "Mon 23:00", 146: "Dec 8 00:00", 800: "Jan 4 2027 06:00",
 	} {
-		if got := overview.When(now.Add(hours*time.Hour), now.In(zone)); got != want {
+		if got := overview.When(now.Add(time.Duration(hours)*time.Hour), now.In(zone)); got != want {
 			t.Errorf("%d hours: %q, want %q", hours, got, want)
 		}
 	}

@@ -48,8 +48,8 @@ func (r row) SnoozeEnds() []time.Time {
 		from = r.Next.At
 	}
 	var ends []time.Time
-	for _, hours := range []time.Duration{1, 2, 3, 4, 8} {
-		ends = append(ends, from.Add(hours*time.Hour))
+	for _, hours := range []int{1, 2, 3, 4, 8} {
+		ends = append(ends, from.Add(time.Duration(hours)*time.Hour))
 	}
 	return ends
 }

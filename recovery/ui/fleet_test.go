@@ -159,9 +159,9 @@ func team(t testing.TB, namespace string) *fleet {
 	asked := *recovery.Micro(enter(waiting, v1alpha1.PhaseApproval, 5*s, "412 objects in 6 waves at commit a405b39113a4"))
 	waiting.Status.Approval = &v1alpha1.ApprovalRecord{Digest: "sha256:1", TargetUID: "1", RequestedAt: asked}
 	waiting.Status.Waiting = &v1alpha1.Waiting{For: "an approval", Since: asked}
-	for week, took := range []time.Duration{771, 655, 640, 688, 0, 701, 742, 975, 810, 795} {
+	for week, took := range []int{771, 655, 640, 688, 0, 701, 742, 975, 810, 795} {
 		r := f.run(fmt.Sprintf("prod-us-drill-%d", 10-week), "prod-us", v1alpha1.OperationDrill, time.Duration(2+7*week)*oneDay+9*time.Hour+20*time.Minute)
-		if finish(toWaves(r), took*s); week == 0 {
+		if finish(toWaves(r), time.Duration(took)*s); week == 0 {
 			stored, err := report.Build(r, nil).Compress()
 			must(t, err)
 			r.Status.ReportRef = &v1alpha1.LocalConfigMapReference{Name: recovery.ReportName(r)}
