@@ -43,6 +43,10 @@ func TestInstall(t *testing.T) {
 		}
 	}
 	t.Run("one namespace", func(t *testing.T) {
+		fleet := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "fleet"}}
+		if _, err := client.CoreV1().Namespaces().Create(t.Context(), fleet, metav1.CreateOptions{}); err != nil {
+			t.Fatal(err)
+		}
 		install(t, "one-namespace")
 		check(t, client, append(always(), inNamespace("fleet", true)...))
 		check(t, client, inNamespace("other", false))

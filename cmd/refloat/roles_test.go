@@ -11,6 +11,7 @@ import (
 
 	authenticationv1 "k8s.io/api/authentication/v1"
 	coordinationv1 "k8s.io/api/coordination/v1"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/kubernetes"
@@ -67,7 +68,7 @@ func TestControllersElectALeader(t *testing.T) {
 			t.Error(err)
 		}
 	})
-	install(t, plane.Config)
+	installForFleet(t, plane.Config)
 	c := served(t, plane.Config)
 	order := func(namespace string) *v1alpha1.RecoveryRun {
 		run := &v1alpha1.RecoveryRun{
@@ -112,7 +113,7 @@ func TestControllersElectALeader(t *testing.T) {
 	}
 }
 
-func install(t *testing.T, config *rest.Config) {
+func installForFleet(t *testing.T, config *rest.Config) {
 	t.Helper()
 	definitions, err := clusterapi.Definitions()
 	if err != nil {
@@ -123,6 +124,9 @@ func install(t *testing.T, config *rest.Config) {
 	}
 	objects, err := testenv.Kustomize("../../deploy/one-namespace")
 	if err != nil {
+		t.Fatal(err)
+	}
+	if err := served(t, config).Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "fleet"}}); err != nil {
 		t.Fatal(err)
 	}
 	if err := testenv.Apply(t.Context(), config, objects); err != nil {

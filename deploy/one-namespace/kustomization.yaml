@@ -1,12 +1,12 @@
-# Refloat for only the namespace fleet. For another one, change the name in namespace.yaml, in
-# bindings.yaml and in the argument below.
+# Refloat for only the namespace fleet. For another one, change the name in bindings.yaml and in the
+# argument below. Create the namespace first. It is not listed here, because kubectl delete -k would
+# delete it with all its clusters.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
   - ../../api/v1alpha1/crds
   - ../../api/v1alpha1/admission
   - ../access
-  - namespace.yaml
   - bindings.yaml
   - ../controller
 patches:
