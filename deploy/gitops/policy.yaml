@@ -17,7 +17,7 @@ spec:
   variables:
     # Each part of the object before and after the change, with the keys that may differ.
     - name: parts
-      expression: >-
+      expression: |-
         [
           [dyn(oldObject), dyn(object), dyn(['metadata', 'spec'])],
           [dyn(oldObject.spec), dyn(object.spec), dyn(['suspend'])],
@@ -26,7 +26,7 @@ spec:
             dyn(['refloat.dev/suspended-for', 'reconcile.fluxcd.io/requestedAt', 'argocd.argoproj.io/skip-reconcile'])]
         ]
   validations:
-    - expression: >-
+    - expression: |-
         variables.parts.all(p,
           p[0].all(key, key in p[2] || key in p[1] && p[0][key] == p[1][key]) && p[1].all(key, key in p[2] || key in p[0]))
       message: Refloat may only suspend and resume this object
