@@ -27,9 +27,7 @@ const (
 	Scheduler  = "refloat-scheduler"
 )
 
-//go:embed access/accounts.yaml access/planner.yaml access/applier.yaml access/destroyer.yaml access/scheduler.yaml
-//go:embed access/providers.yaml access/anyprovider.yaml access/management.yaml access/users.yaml everywhere/bindings.yaml
-//go:embed gitops/policy.yaml gitops/rights.yaml
+//go:embed kustomization.yaml */*.yaml
 var files embed.FS
 
 // accessFiles are listed in the order in which they are applied.

@@ -1,0 +1,68 @@
+// Package chart builds the Helm chart. Its templates contain no objects: they read the manifests of
+// package deploy, which Files adds to the chart.
+package chart
+
+import (
+	"bytes"
+	"embed"
+	"fmt"
+	"io/fs"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/refloat-dev/refloat/deploy"
+)
+
+//go:embed files
+var files embed.FS
+
+// Files returns the files of the chart by their paths. The version has the form v1.2.3, and is the
+// default tag of the image in the repository.
+func Files(version, repository string) (map[string][]byte, error) {
+	chart, err := manifests()
+	if err != nil {
+		return nil, err
+	}
+	err = fs.WalkDir(files, "files", func(name string, d fs.DirEntry, err error) error {
+		if err == nil && !d.IsDir() {
+			chart[strings.TrimPrefix(name, "files/")], err = files.ReadFile(name)
+		}
+		return err
+	})
+	if err != nil {
+		return nil, fmt.Errorf("read the embedded chart: %w", err)
+	}
+	chart["Chart.yaml"] = fmt.Appendf(chart["Chart.yaml"], "version: %q\nappVersion: %q\n", strings.TrimPrefix(version, "v"), version)
+	chart["values.yaml"] = bytes.Replace(chart["values.yaml"], []byte(`repository: ""`), fmt.Appendf(nil, "repository: %q", repository), 1)
+	return chart, nil
+}
+
+// manifests returns a file for each part, and one for the Deployment.
+func manifests() (map[string][]byte, error) {
+	parts, err := deploy.Parts()
+	if err != nil {
+		return nil, err
+	}
+	for _, u := range parts[deploy.PartAPI] {
+		// Without this, helm uninstall would delete all plans, runs and reports.
+		if err := unstructured.SetNestedField(u.Object, "keep", "metadata", "annotations", "helm.sh/resource-policy"); err != nil {
+			return nil, err
+		}
+	}
+	// Helm creates the namespace of a release itself, and never deletes it.
+	parts[deploy.PartController] = slices.DeleteFunc(parts[deploy.PartController], func(u *unstructured.Unstructured) bool {
+		if u.GetKind() == "Deployment" {
+			parts["deployment"] = append(parts["deployment"], u)
+		}
+		return u.GetKind() == "Deployment" || u.GetKind() == "Namespace"
+	})
+	out := map[string][]byte{}
+	for part, objects := range parts {
+		if out["manifests/"+string(part)+".yaml"], err = deploy.YAML(objects); err != nil {
+			return nil, err
+		}
+	}
+	return out, nil
+}

@@ -1,0 +1,188 @@
+package chart_test
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"github.com/google/go-cmp/cmp"
+	appsv1 "k8s.io/api/apps/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/yaml"
+
+	"github.com/refloat-dev/refloat/deploy"
+	"github.com/refloat-dev/refloat/deploy/chart"
+	"github.com/refloat-dev/refloat/e2e/testenv"
+	"github.com/refloat-dev/refloat/manifests/render/helm"
+)
+
+const image = "example.com/refloat:v1.2.3"
+
+type objects = []*unstructured.Unstructured
+
+func render(t *testing.T, namespace, values string) (objects, error) {
+	t.Helper()
+	files, err := chart.Files("v1.2.3", "example.com/refloat")
+	if err != nil {
+		t.Fatal(err)
+	}
+	tree := fstest.MapFS{}
+	for name, data := range files {
+		tree["refloat/"+name] = &fstest.MapFile{Data: data}
+	}
+	request := helm.Request{ReleaseName: "refloat", Namespace: namespace, KubeVersion: "v1.36.3", Unplaced: true}
+	if request.Chart, err = helm.FromFS(t.Context(), tree, "refloat", helm.TreeOptions{}); err != nil {
+		t.Fatal(err)
+	}
+	if request.Values, err = helm.ParseValues("values", []byte(values)); err != nil {
+		t.Fatal(err)
+	}
+	result, err := helm.Render(t.Context(), request)
+	if err != nil {
+		return nil, err
+	}
+	var rendered objects
+	for _, o := range result.Objects {
+		rendered = append(rendered, o.Unstructured)
+	}
+	return rendered, nil
+}
+
+func text(t *testing.T, all objects) string {
+	t.Helper()
+	deploy.Sort(all)
+	data, err := deploy.YAML(all)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(data)
+}
+
+// TestAllWaysGiveTheSameObjects compares the objects of refloat install, which are also the plain
+// manifests, with those of kustomize and Helm.
+func TestAllWaysGiveTheSameObjects(t *testing.T) {
+	for values, c := range map[string]struct {
+		options deploy.Options
+		dirs    []string
+	}{
+		"{}":                                 {deploy.Options{AnyProvider: true}, []string{"."}},
+		"{watchNamespace: fleet}":            {deploy.Options{AnyProvider: true, WatchNamespace: "fleet"}, []string{"one-namespace"}},
+		"{gitops: true}":                     {deploy.Options{AnyProvider: true, GitOps: true}, []string{".", "gitops"}},
+		"{changedBy: true}":                  {deploy.Options{AnyProvider: true, ChangedBy: true}, []string{".", "changed-by"}},
+		"{anyProvider: false}":               {options: deploy.Options{}},
+		"{watchNamespace: '1', args: [--x]}": {options: deploy.Options{AnyProvider: true, WatchNamespace: "1", Args: []string{"--x"}}},
+	} {
+		t.Run(values, func(t *testing.T) {
+			c.options.Image = image
+			want, err := deploy.Objects(c.options)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if c.dirs != nil {
+				if diff := cmp.Diff(text(t, want), text(t, kustomize(t, c.dirs))); diff != "" {
+					t.Errorf("kustomize (+) differs from refloat install (-):\n%s", diff)
+				}
+			}
+			got, err := render(t, deploy.Namespace, values)
+			if err != nil {
+				t.Fatal(err)
+			}
+			for _, u := range got {
+				removeKeep(t, u)
+			}
+			want = slices.DeleteFunc(want, func(u *unstructured.Unstructured) bool {
+				return u.GetKind() == "Namespace" && u.GetName() == deploy.Namespace
+			})
+			if diff := cmp.Diff(text(t, want), text(t, got)); diff != "" {
+				t.Errorf("Helm (+) differs from refloat install (-):\n%s", diff)
+			}
+		})
+	}
+}
+
+func kustomize(t *testing.T, dirs []string) objects {
+	t.Helper()
+	var all objects
+	for _, dir := range dirs {
+		built, err := testenv.Kustomize("../" + dir)
+		if err != nil {
+			t.Fatal(err)
+		}
+		all = append(all, built...)
+	}
+	deploy.Sort(all)
+	deploy.Container(all[len(all)-1])["image"] = image
+	return all
+}
+
+// removeKeep removes the annotation with which an object survives helm uninstall. CRDs must have it.
+func removeKeep(t *testing.T, u *unstructured.Unstructured) {
+	t.Helper()
+	const key = "helm.sh/resource-policy"
+	annotations := u.GetAnnotations()
+	if kept := annotations[key] == "keep"; !kept && u.GetKind() == "CustomResourceDefinition" || kept && strings.HasSuffix(u.GetKind(), "RoleBinding") {
+		t.Errorf("%s %s survives helm uninstall: %v", u.GetKind(), u.GetName(), kept)
+	}
+	if delete(annotations, key); len(annotations) == 0 {
+		annotations = nil
+	}
+	u.SetAnnotations(annotations)
+}
+
+func TestValuesOfThePod(t *testing.T) {
+	digest := "sha256:" + strings.Repeat("a", 64)
+	rendered, err := render(t, deploy.Namespace, `
+image: {repository: mirror.example.com/refloat, tag: mine, digest: "`+digest+`"}
+imagePullSecrets: [{name: pull}]
+env: [{name: HTTPS_PROXY, value: proxy}]
+cacheClaim: commits
+replicas: 0
+resources: {limits: {memory: 8Gi}}
+podAnnotations: {a: b}
+priorityClassName: high
+nodeSelector: {pool: system}
+tolerations: [{operator: Exists}]
+affinity: {nodeAffinity: {}}
+`)
+	if err != nil {
+		t.Fatal(err)
+	}
+	deploy.Sort(rendered)
+	var d appsv1.Deployment
+	if err := yaml.UnmarshalStrict([]byte(text(t, rendered[len(rendered)-1:])), &d); err != nil {
+		t.Fatal(err)
+	}
+	got, _ := json.Marshal(d.Spec)
+	for _, want := range []string{
+		`"image":"mirror.example.com/refloat:mine@` + digest + `"`, `"imagePullSecrets":[{"name":"pull"}]`,
+		`{"name":"HOME","value":"/tmp"}`, `{"name":"HTTPS_PROXY","value":"proxy"}`,
+		`{"name":"cache","persistentVolumeClaim":{"claimName":"commits"}}`, `{"name":"tmp","emptyDir"`, `"replicas":0`,
+		`"limits":{"memory":"8Gi"},"requests":{"cpu"`, `"annotations":{"a":"b"}`, `"priorityClassName":"high"`,
+		`"nodeSelector":{"pool":"system"}`, `"tolerations":[{"operator":"Exists"}]`, `"affinity":{"nodeAffinity":{}}`,
+	} {
+		if !strings.Contains(string(got), want) {
+			t.Errorf("%s is missing in %s", want, got)
+		}
+	}
+}
+
+func TestWrongValues(t *testing.T) {
+	for values, want := range map[string]string{
+		"{gitOps: true}":                    "gitOps",
+		"{replicas: two}":                   "replicas",
+		"{watchNamespace: 'a,b'}":           "watchNamespace",
+		"{image: {digest: latest}}":         "digest",
+		"{args: [require-approval]}":        "args",
+		"{args: [--namespace=a]}":           "--namespace=a cannot be set",
+		"{args: ['--act-as-accounts-in=']}": "cannot be set",
+	} {
+		if _, err := render(t, deploy.Namespace, values); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: error %v, want one with %q", values, err, want)
+		}
+	}
+	if _, err := render(t, "default", "{}"); err == nil || !strings.Contains(err.Error(), "--namespace refloat-system") {
+		t.Errorf("another namespace: %v", err)
+	}
+}

@@ -1,0 +1,33 @@
+image:
+  repository: ""
+  # Default: the version of the chart.
+  tag: ""
+  # sha256:..., to pin the image.
+  digest: ""
+imagePullSecrets: []
+
+# The only namespace with plans. It must exist. Empty means all namespaces.
+watchNamespace: ""
+# Give access to every kind in the API groups of Cluster API providers.
+anyProvider: true
+# Allow Refloat to suspend the Flux and Argo CD objects that apply your Clusters.
+gitops: false
+# Let the API server record who changed a plan or a schedule. Needs Kubernetes 1.36.
+changedBy: false
+
+# Additional flags of the controller, such as --require-approval or --max-active-runs=5.
+args: []
+# Additional environment variables, such as HTTPS_PROXY.
+env: []
+# A PersistentVolumeClaim for fetched commits. All replicas mount it. Empty means an emptyDir.
+cacheClaim: ""
+
+# One replica is active, and the others take over.
+replicas: 2
+# Merged into the default requests and limits.
+resources: {}
+podAnnotations: {}
+priorityClassName: ""
+nodeSelector: {}
+tolerations: []
+affinity: {}
