@@ -107,6 +107,7 @@ func commandGroups(t terminal, a *access) []commandGroup {
 			newAdoptCommand(t, a), newCACommand(t, a), newAttestationCommand(t),
 		}},
 		{"Run Refloat", []*cobra.Command{
+			newInstallCommand(t, a), newUpgradeCommand(t, a), newUninstallCommand(t, a),
 			newSandboxCommand(t), newControllerCommand(a), newVersionCommand(t),
 		}},
 	}
