@@ -115,3 +115,5 @@ vuln: ## Check for known vulnerabilities, if the database can be reached
 
 clean: ## Remove what was built here (the cache of built binaries stays)
 	rm -rf $(BIN) out
+
+include hack/release/release.mk
