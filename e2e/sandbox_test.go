@@ -80,9 +80,15 @@ func (s *sandbox) up() error {
 	ctx, cancel := context.WithTimeout(context.Background(), 20*time.Minute)
 	defer cancel()
 	build := exec.CommandContext(ctx, "go", "build", "-trimpath", "-ldflags=-s -w", "-o", filepath.Dir(s.refloat)+"/", "../cmd/...")
+	if *upgradeFrom != "" {
+		build.Dir = filepath.Join(*upgradeFrom, "e2e")
+	}
 	build.Stdout, build.Stderr = os.Stderr, os.Stderr
 	if err := build.Run(); err != nil {
 		return fmt.Errorf("build: %w", err)
+	}
+	if *upgradeFrom != "" {
+		return s.begin(ctx) // TestUpgrade needs no more providers
 	}
 	return s.begin(ctx, "--with", "kubeadm")
 }
