@@ -89,6 +89,12 @@ linters:
               desc: schedules knows no Cluster API
             - pkg: github.com/go-git/go-git
               desc: schedules knows no Git
+        notifications:
+          files: ["**/recovery/**", "**/schedules/**", "!$test"]
+          list-mode: lax
+          deny:
+            - pkg: github.com/refloat-dev/refloat/notifications
+              desc: runs and schedules never wait for a notification
         httpclient:
           files: ["**/internal/httpclient/**"]
           deny:

@@ -136,7 +136,7 @@ func inNamespace(namespace string, served bool) []question {
 	ask(deploy.Planner, "update", "recoveryruns/status.refloat.dev recoveryplans/status.refloat.dev teardownbudgets/status.refloat.dev", true)
 	ask(deploy.Planner, "list watch create update patch delete", "secrets", false)
 	ask(deploy.Planner, "create update patch delete deletecollection", "clusters.cluster.x-k8s.io "+providers, false)
-	ask(deploy.Planner, "create update delete", "recoveryplans.refloat.dev runapprovals.refloat.dev holds.refloat.dev teardownbudgets.refloat.dev", false)
+	ask(deploy.Planner, "create update delete", "recoveryplans.refloat.dev runapprovals.refloat.dev holds.refloat.dev notifiers.refloat.dev teardownbudgets.refloat.dev", false)
 	ask(deploy.Planner, "create update deletecollection", "recoveryruns.refloat.dev", false)
 	ask(deploy.Planner, "delete", "recoveryruns.refloat.dev", true) // to enforce the history limit of their plan
 

@@ -107,11 +107,11 @@ func (u *users) roles() {
 		verbs, resources string
 		who              []string
 	}{
-		{"get list watch", "recoveryplans recoveryruns recoveryschedules failoverpolicies holds runapprovals teardownbudgets", []string{"vera", "otto", "anna", "adam", "victor", "ed", "ada"}},
+		{"get list watch", "recoveryplans recoveryruns recoveryschedules failoverpolicies holds notifiers runapprovals teardownbudgets", []string{"vera", "otto", "anna", "adam", "victor", "ed", "ada"}},
 		{"create update patch", "recoveryruns holds", runs},
 		{"delete", "holds", runs},
 		{"delete", "recoveryruns", plans},
-		{"create update patch delete", "recoveryplans recoveryschedules failoverpolicies teardownbudgets", plans},
+		{"create update patch delete", "recoveryplans recoveryschedules failoverpolicies notifiers teardownbudgets", plans},
 		{"override", "recoveryplans", plans},
 		{"create delete", "runapprovals", []string{"anna"}},
 		{"update patch", "recoveryruns/status recoveryplans/status recoveryschedules/status runapprovals", nil},

@@ -88,7 +88,7 @@ func observe(t *testing.T, policy, name string) (stop func() string) {
 // TestPolicyProposes watches a cluster from two locations. A restart of its API server must not
 // create a run. Its death creates a run, which is withdrawn when the cluster works again. The run
 // after the second death is approved and fails over to the cluster of another plan. Every Cluster
-// must be deleted once.
+// must be deleted once. A webhook must learn of the outages and proposals, and of their ends.
 func TestPolicyProposes(t *testing.T) {
 	const primary, spare = "lighthouse", "beacon"
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})
@@ -117,11 +117,13 @@ func TestPolicyProposes(t *testing.T) {
 		t.Errorf("a restart is an outage: %+v", p.Status.Outage)
 	}
 
+	gets := notified(t, primary)
 	revive := keepDead(t, primary)
 	died := time.Now()
 	first := awaitPolicy(t, primary, "a proposal", proposes).Status.Outage.Run
 	t.Logf("proposed %s after the death", time.Since(died).Round(10*time.Millisecond))
 	await(t, first, "the approval", inPhase(v1alpha1.PhaseApproval))
+	gets("Outage open", "ApprovalWaiting open")
 	revive()
 	awaitPolicy(t, primary, "the end of the outage", func(p *v1alpha1.FailoverPolicy) bool { return p.Status.Outage.OverAt != nil })
 	// Either the policy cancels the run, or the run itself finds out first that the observer
@@ -129,6 +131,7 @@ func TestPolicyProposes(t *testing.T) {
 	if r := await(t, first, "the end", finished); r.Status.Failure == nil || r.Status.Failure.Reason != "Cancelled" && r.Status.Failure.Reason != "OutageOver" {
 		t.Errorf("the run of a cluster that lives: %+v", r.Status.Failure)
 	}
+	gets("Outage closed", "ApprovalWaiting closed")
 	before := clusterUID(t, primary)
 
 	revive = keepDead(t, primary)
@@ -146,6 +149,7 @@ func TestPolicyProposes(t *testing.T) {
 		return meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionArmed).Reason == "AwaitingApproval"
 	})
 	box.run(t, "get", "policies", primary, "-n", "default").says(t, 0, "Dead", "run is waiting for approval", second)
+	gets("Outage open", "ApprovalWaiting open")
 	box.must(t, "approve", second, "-n", "default", "--reason", "it is dead")
 	r := await(t, second, "the end", finished)
 	revive()
@@ -157,6 +161,7 @@ func TestPolicyProposes(t *testing.T) {
 		t.Errorf("the plan says %+v", s)
 	}
 	awaitPolicy(t, primary, "the end of the outage", func(p *v1alpha1.FailoverPolicy) bool { return p.Status.Outage.OverAt != nil })
+	gets("Outage closed", "ApprovalWaiting closed")
 	out := box.must(t, "report", second, "-n", "default").stdout
 	for _, want := range []string{"it is dead", "api-server", "observer/b"} {
 		if !strings.Contains(out, want) {

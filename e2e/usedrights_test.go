@@ -35,6 +35,7 @@ var unusedRights = map[string]string{
 	"refloat-planner: list clusters.cluster.x-k8s.io":                      "as above",
 	"refloat-planner: list recoveryschedules.refloat.dev":                  "as above",
 	"refloat-planner: list failoverpolicies.refloat.dev":                   "as above",
+	"refloat-planner: list notifiers.refloat.dev":                          "as above",
 	"refloat-scheduler: update recoveryruns.refloat.dev":                   "only used to cancel a queued run whose time has passed",
 	"refloat-applier: patch machinedeployments.cluster.x-k8s.io":           "Cluster API may set the owner reference first",
 	"refloat-applier: patch *.bootstrap.cluster.x-k8s.io":                  "as above",

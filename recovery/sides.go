@@ -109,6 +109,19 @@ func AskedUnfenced(run *v1alpha1.RecoveryRun) bool {
 	return f != nil && f.Fence != nil && f.Fence.Asked != nil && f.Fence.Outcome == ""
 }
 
+// AwaitedApproval returns the approval that a run waits for; nil if it waits for none.
+func AwaitedApproval(run *v1alpha1.RecoveryRun) *v1alpha1.ApprovalRecord {
+	switch asked := run.Status.Approval; {
+	case run.Status.FinishedAt != nil || run.Status.Failure != nil:
+		return nil
+	case AskedUnfenced(run):
+		return run.Status.Failover.Fence.Asked
+	case asked != nil && asked.ApprovedAt == nil:
+		return asked
+	}
+	return nil
+}
+
 // OutgoingTarget returns what an approval is for: the cluster that the run deletes, or the run itself
 // if there is none.
 func OutgoingTarget(run *v1alpha1.RecoveryRun) v1alpha1.Incarnation {

@@ -1,5 +1,5 @@
 // Package v1alpha1 defines the API of Refloat: plans, the runs that carry them out, schedules,
-// failover policies, holds and budgets.
+// failover policies, holds, budgets and notifiers.
 //
 // +kubebuilder:object:generate=true
 // +groupName=refloat.dev

@@ -181,7 +181,7 @@ type TeardownTimes struct {
 	MaxSnooze *metav1.Duration `json:"maxSnooze,omitempty"`
 }
 
-// TeardownNotice is an Event on the plan, and optionally a webhook call, before a teardown.
+// TeardownNotice is an Event on the plan before a teardown. Notifiers send it as TeardownNear.
 type TeardownNotice struct {
 	// Before is how long before the teardown the notice is sent. 0s disables it.
 	//
@@ -189,24 +189,6 @@ type TeardownNotice struct {
 	// +kubebuilder:default="15m"
 	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('0s') && duration(self) <= duration('24h')",message="must be between 0s and 24h"
 	Before *metav1.Duration `json:"before,omitempty"`
-	// Webhook gets the notice, too.
-	//
-	// +optional
-	Webhook *NoticeWebhook `json:"webhook,omitempty"`
-}
-
-// NoticeWebhook is an HTTP endpoint that gets the notice as JSON.
-type NoticeWebhook struct {
-	// URL that gets a POST request.
-	//
-	// +kubebuilder:validation:MaxLength=2048
-	// +kubebuilder:validation:XValidation:rule="self.matches('^https?://[^ ]+$')",message="must start with https:// or http://"
-	URL string `json:"url"`
-	// SecretRef names a Secret. Its key signs the body (HMAC-SHA256 in the header
-	// Refloat-Signature), and its optional token is sent as bearer token.
-	//
-	// +optional
-	SecretRef *LocalSecretReference `json:"secretRef,omitempty"`
 }
 
 // InUsePolicy sets when a cluster counts as in use. Set at least one of jobs, leases and

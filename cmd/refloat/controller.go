@@ -26,8 +26,10 @@ import (
 	"github.com/refloat-dev/refloat/internal/jsonlog"
 	"github.com/refloat-dev/refloat/internal/release"
 	"github.com/refloat-dev/refloat/internal/serverclock"
+	notifiers "github.com/refloat-dev/refloat/notifications/controller"
 	"github.com/refloat-dev/refloat/providers/local/sandbox"
 	"github.com/refloat-dev/refloat/recovery/controller"
+	"github.com/refloat-dev/refloat/recovery/controller/runmetrics"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
 
@@ -146,6 +148,9 @@ func runController(ctx context.Context, a *access, o *controllerOptions) error {
 	}
 	if err := o.ui.setUp(mgr, own, o.only); err != nil {
 		return fmt.Errorf("set up the web page: %w", err)
+	}
+	if err := errors.Join(notifiers.SetupWithManager(mgr, wall), mgr.Add(runmetrics.New(mgr.GetCache()))); err != nil {
+		return fmt.Errorf("set up notifications: %w", err)
 	}
 	log.Info("starting", "version", release.Version(), "management", own.Host)
 	if err := mgr.Start(ctx); err != nil && !errors.Is(err, context.Canceled) {

@@ -95,28 +95,22 @@ func TestReadmeNeedsNoNetwork(t *testing.T) {
 
 var blocks = regexp.MustCompile("(?ms)^```yaml\n(.*?)^```$")
 
-// TestGuidesNameFields checks that the objects in the guides only have existing fields, and that
-// one of them shows the notice before a teardown.
+// TestGuidesNameFields checks that the objects in the guides only have existing fields.
 func TestGuidesNameFields(t *testing.T) {
 	kinds := map[string]func() any{
 		"RecoveryPlan":     func() any { return &v1alpha1.RecoveryPlan{} },
 		"RecoveryRun":      func() any { return &v1alpha1.RecoveryRun{} },
 		"RecoverySchedule": func() any { return &v1alpha1.RecoverySchedule{} },
 		"FailoverPolicy":   func() any { return &v1alpha1.FailoverPolicy{} },
+		"Notifier":         func() any { return &v1alpha1.Notifier{} },
 	}
-	checked, notices := 0, 0
+	checked := 0
 	for file, text := range guides(t) {
 		for _, block := range blocks.FindAllStringSubmatch(text, -1) {
 			for _, document := range strings.Split(block[1], "\n---\n") {
-				var head struct {
-					Kind     string
-					Teardown *v1alpha1.TeardownTimes
-				}
+				var head struct{ Kind string }
 				if err := yaml.Unmarshal([]byte(document), &head); err != nil {
 					continue // not YAML
-				}
-				if head.Teardown != nil && head.Teardown.Notice.Webhook != nil {
-					notices++
 				}
 				if made := kinds[head.Kind]; made != nil {
 					checked++
@@ -127,8 +121,8 @@ func TestGuidesNameFields(t *testing.T) {
 			}
 		}
 	}
-	if checked < 4 || notices == 0 {
-		t.Errorf("%d objects and %d notices were found", checked, notices)
+	if checked < 4 {
+		t.Errorf("%d objects were found", checked)
 	}
 }
 

@@ -57,7 +57,7 @@ func TestRolesOnTheWire(t *testing.T) {
 
 // TestControllersElectALeader runs the controller with the token of its service account and the
 // rights of deploy/one-namespace. It must become the leader and only reconcile its namespace, with
-// its limits for schedules and runs.
+// its limits for schedules and runs. A failed run must reach the webhook of a Notifier.
 func TestControllersElectALeader(t *testing.T) {
 	plane, err := testenv.Start(t.Context(), testenv.Options{})
 	if err != nil {
@@ -80,6 +80,7 @@ func TestControllersElectALeader(t *testing.T) {
 		}
 		return run
 	}
+	sent := notifier(t, c)
 	elsewhere := order("default")
 	ours := order("fleet")
 
@@ -97,6 +98,7 @@ func TestControllersElectALeader(t *testing.T) {
 	if ours.Status.Failure == nil || ours.Status.Failure.Reason != "PlanNotFound" {
 		t.Errorf("the run of a plan that does not exist: %+v", ours.Status)
 	}
+	failureIsSent(t, c, ours, sent)
 	limitOfAProvider(t, c)
 	metricsAreGuarded(t, plane.Config, metrics)
 	pagesAreServed(t, plane.Config, page)

@@ -14,10 +14,10 @@ rules:
     resources: [failoverpolicies]
     verbs: [get, list, watch]
   - apiGroups: [refloat.dev]
-    resources: [teardownbudgets]
+    resources: [notifiers, teardownbudgets]
     verbs: [get, list, watch]
   - apiGroups: [refloat.dev]
-    resources: [teardownbudgets/status]
+    resources: [notifiers/status, teardownbudgets/status]
     verbs: [update]
   - apiGroups: [refloat.dev]
     resources: [recoveryplans/status, recoveryruns/status]
@@ -48,7 +48,7 @@ rules:
   - apiGroups: [events.k8s.io]
     resources: [events]
     verbs: [create, patch]
-  # Read by the names in a plan, never listed, watched or written.
+  # Read by the names in a plan or notifier, never listed, watched or written.
   - apiGroups: [""]
     resources: [secrets]
     verbs: [get]

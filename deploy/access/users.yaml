@@ -7,7 +7,7 @@ metadata:
   labels: {rbac.authorization.k8s.io/aggregate-to-view: "true"}
 rules:
   - apiGroups: [refloat.dev]
-    resources: [failoverpolicies, holds, recoveryplans, recoveryruns, recoveryschedules, runapprovals, teardownbudgets]
+    resources: [failoverpolicies, holds, notifiers, recoveryplans, recoveryruns, recoveryschedules, runapprovals, teardownbudgets]
     verbs: [get, list, watch]
   # The Cluster of a plan, and the reports of its runs.
   - apiGroups: [cluster.x-k8s.io]
@@ -22,7 +22,7 @@ kind: ClusterRole
 metadata: {name: refloat-operator}
 rules:
   - apiGroups: [refloat.dev]
-    resources: [failoverpolicies, holds, recoveryplans, recoveryruns, recoveryschedules, runapprovals, teardownbudgets]
+    resources: [failoverpolicies, holds, notifiers, recoveryplans, recoveryruns, recoveryschedules, runapprovals, teardownbudgets]
     verbs: [get, list, watch]
   # The Cluster of a plan, and the reports of its runs.
   - apiGroups: [cluster.x-k8s.io]
@@ -44,7 +44,7 @@ kind: ClusterRole
 metadata: {name: refloat-approver}
 rules:
   - apiGroups: [refloat.dev]
-    resources: [failoverpolicies, holds, recoveryplans, recoveryruns, recoveryschedules, runapprovals, teardownbudgets]
+    resources: [failoverpolicies, holds, notifiers, recoveryplans, recoveryruns, recoveryschedules, runapprovals, teardownbudgets]
     verbs: [get, list, watch]
   # The Cluster of a plan, and the reports of its runs.
   - apiGroups: [cluster.x-k8s.io]
@@ -62,7 +62,7 @@ kind: ClusterRole
 metadata: {name: refloat-administrator}
 rules:
   - apiGroups: [refloat.dev]
-    resources: [failoverpolicies, holds, recoveryplans, recoveryruns, recoveryschedules, runapprovals, teardownbudgets]
+    resources: [failoverpolicies, holds, notifiers, recoveryplans, recoveryruns, recoveryschedules, runapprovals, teardownbudgets]
     verbs: [get, list, watch]
   # The Cluster of a plan, and the reports of its runs.
   - apiGroups: [cluster.x-k8s.io]
@@ -72,7 +72,7 @@ rules:
     resources: [configmaps]
     verbs: [get, list]
   - apiGroups: [refloat.dev]
-    resources: [failoverpolicies, holds, recoveryplans, recoveryruns, recoveryschedules, teardownbudgets]
+    resources: [failoverpolicies, holds, notifiers, recoveryplans, recoveryruns, recoveryschedules, teardownbudgets]
     verbs: [create, update, patch, delete]
   # To set spec.overrides in a run: the policy refloat-overrides checks this verb.
   - apiGroups: [refloat.dev]

@@ -49,7 +49,6 @@ func (p *pass) act(ctx context.Context, plan *v1alpha1.RecoveryPlan, known *v1al
 		d.Message += fmt.Sprintf(". To keep it: refloat snooze %s --for 2h --reason WHY", plan.Name)
 		p.news = append(p.news, func() {
 			p.Recorder.Eventf(plan, p.schedule, corev1.EventTypeNormal, "TeardownNear", "Notify", "schedule %s: %s", p.schedule.Name, d.Message)
-			p.notices.send(p.schedule, plan, d)
 		})
 		return nil
 	}

@@ -1,7 +1,6 @@
 package controller
 
 import (
-	"context"
 	"time"
 
 	"k8s.io/client-go/tools/events"
@@ -10,13 +9,7 @@ import (
 
 // NewReconciler returns a Reconciler for tests, which call Reconcile themselves.
 func NewReconciler(c client.Client, recorder events.EventRecorder, o Options, set func(client.ObjectKey, time.Time), call func(client.ObjectKey)) *Reconciler {
-	return newReconciler(c, c, c, recorder, o, set, call)
-}
-
-// SendNotices sends notices until the context ends. timeout is the time for a webhook to answer.
-func (r *Reconciler) SendNotices(ctx context.Context, timeout time.Duration) error {
-	r.notices.timeout = timeout
-	return r.notices.Start(ctx)
+	return newReconciler(c, c, recorder, o, set, call)
 }
 
 // FetchWithin sets the timeout for downloads of calendars.

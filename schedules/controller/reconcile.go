@@ -39,7 +39,6 @@ type Reconciler struct {
 	// none.
 	System    string
 	tables    tables
-	notices   *notices
 	calendars *fetched
 	// looks checks whether clusters are in use. It is nil when that is not possible; then no
 	// teardown is postponed because of use.

@@ -49,8 +49,6 @@ type Options struct {
 	// Access is the connection to the management cluster for writes and for calendars. The default
 	// is the manager's connection.
 	Access *rest.Config
-	// Secrets reads the Secrets for webhooks by name. The default is the manager's API reader.
-	Secrets client.Reader
 	// MaxConcurrent is how many schedules are reconciled at the same time.
 	MaxConcurrent int
 }
@@ -84,17 +82,13 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 	}
 	clockwork := newAlarm(o.Clock, call)
 	recorder := mgr.GetEventRecorder("refloat-schedules")
-	secrets := o.Secrets
-	if secrets == nil {
-		secrets = mgr.GetAPIReader()
-	}
-	r := newReconciler(writer, reader, secrets, recorder, o, clockwork.set, call)
+	r := newReconciler(writer, reader, recorder, o, clockwork.set, call)
 	stop := manager.RunnableFunc(func(ctx context.Context) error {
 		<-ctx.Done()
 		close(done)
 		return nil
 	})
-	for _, runnable := range []manager.Runnable{stop, clockwork, r.notices} {
+	for _, runnable := range []manager.Runnable{stop, clockwork} {
 		if err := mgr.Add(runnable); err != nil {
 			return fmt.Errorf("set up the schedule controller: %w", err)
 		}
@@ -117,10 +111,10 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 
 // newReconciler returns a Reconciler. set triggers a reconcile at a given time, and call triggers
 // one now.
-func newReconciler(c client.Client, reader, secrets client.Reader, recorder events.EventRecorder, o Options, set func(client.ObjectKey, time.Time), call func(client.ObjectKey)) *Reconciler {
+func newReconciler(c client.Client, reader client.Reader, recorder events.EventRecorder, o Options, set func(client.ObjectKey, time.Time), call func(client.ObjectKey)) *Reconciler {
 	r := &Reconciler{
 		Client: c, Reader: reader, Recorder: recorder, Clock: o.Clock, Exists: o.Exists, Elsewhere: o.Elsewhere, Limits: o.Limits, System: o.System, call: set,
-		notices: newNotices(secrets, recorder, o.Clock.Now), calendars: newFetched(download, o.Clock.Now, call),
+		calendars: newFetched(download, o.Clock.Now, call),
 	}
 	if o.InUse != nil {
 		r.looks = newLooks(o.InUse, o.Clock.Now, call)

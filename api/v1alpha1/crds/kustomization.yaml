@@ -3,6 +3,7 @@ kind: Kustomization
 resources:
   - refloat.dev_failoverpolicies.yaml
   - refloat.dev_holds.yaml
+  - refloat.dev_notifiers.yaml
   - refloat.dev_recoveryplans.yaml
   - refloat.dev_recoveryruns.yaml
   - refloat.dev_recoveryschedules.yaml

@@ -648,31 +648,6 @@ spec:
                         - message: must be between 0s and 24h
                           rule: duration(self) >= duration('0s') && duration(self)
                             <= duration('24h')
-                      webhook:
-                        description: Webhook gets the notice, too.
-                        properties:
-                          secretRef:
-                            description: |-
-                              SecretRef names a Secret. Its key signs the body (HMAC-SHA256 in the header
-                              Refloat-Signature), and its optional token is sent as bearer token.
-                            properties:
-                              name:
-                                maxLength: 253
-                                minLength: 1
-                                type: string
-                            required:
-                            - name
-                            type: object
-                          url:
-                            description: URL that gets a POST request.
-                            maxLength: 2048
-                            type: string
-                            x-kubernetes-validations:
-                            - message: must start with https:// or http://
-                              rule: self.matches('^https?://[^ ]+$')
-                        required:
-                        - url
-                        type: object
                     type: object
                 required:
                 - cron

@@ -1,0 +1,259 @@
+package controller
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
+	clocktesting "k8s.io/utils/clock/testing"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	_ "github.com/refloat-dev/refloat/internal/allowlocal"
+	"github.com/refloat-dev/refloat/notifications"
+	"github.com/refloat-dev/refloat/recovery"
+)
+
+var key = client.ObjectKey{Namespace: "fleet", Name: "team"}
+
+// world has a Notifier for a webhook. Each reconcile is made by a new Reconciler, as after a restart.
+type world struct {
+	t     *testing.T
+	c     client.WithWatch
+	clock *clocktesting.FakePassiveClock
+	url   string
+	// writes is how many more updates of the status succeed; negative for all.
+	writes int
+
+	mu  sync.Mutex
+	got []notifications.Event
+	// answer returns the HTTP status for the nth request, starting with 1.
+	answer func(nth int) int
+}
+
+func newWorld(t *testing.T) *world {
+	t.Helper()
+	w := &world{t: t, clock: clocktesting.NewFakePassiveClock(time.Date(2026, 11, 30, 12, 0, 0, 0, time.UTC)), writes: -1}
+	w.answer = func(int) int { return http.StatusOK }
+	server := httptest.NewServer(http.HandlerFunc(func(to http.ResponseWriter, r *http.Request) {
+		w.mu.Lock()
+		defer w.mu.Unlock()
+		var e notifications.Event
+		if err := json.NewDecoder(r.Body).Decode(&e); err != nil {
+			t.Error(err)
+		}
+		w.got = append(w.got, e)
+		to.WriteHeader(w.answer(len(w.got)))
+	}))
+	t.Cleanup(server.Close)
+	w.url = server.URL + "/canary"
+	scheme := runtime.NewScheme()
+	w.must(errors.Join(corev1.AddToScheme(scheme), v1alpha1.AddToScheme(scheme)))
+	n := &v1alpha1.Notifier{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name}}
+	n.Spec = v1alpha1.NotifierSpec{Type: v1alpha1.ReceiverWebhook, SecretRef: v1alpha1.LocalSecretReference{Name: "hook"}}
+	w.c = fake.NewClientBuilder().WithScheme(scheme).WithStatusSubresource(n).WithObjects(n, w.secret()).WithInterceptorFuncs(interceptor.Funcs{
+		SubResourceUpdate: func(ctx context.Context, c client.Client, sub string, o client.Object, opts ...client.SubResourceUpdateOption) error {
+			if w.writes == 0 || ctx.Err() != nil {
+				return errors.New("not written")
+			}
+			w.writes--
+			return c.SubResource(sub).Update(ctx, o, opts...)
+		},
+	}).Build()
+	return w
+}
+
+func (w *world) secret() *corev1.Secret {
+	return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: "hook"}, Data: map[string][]byte{"url": []byte(w.url), "key": []byte("canary")}}
+}
+
+func (w *world) must(err error) {
+	w.t.Helper()
+	if err != nil {
+		w.t.Fatal(err)
+	}
+}
+
+func (w *world) failRuns(count int) {
+	for i := range count {
+		name := fmt.Sprint("run-", i)
+		run := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: name, UID: types.UID(name)}}
+		run.Status.FinishedAt, run.Status.Failure = recovery.Micro(w.clock.Now()), &v1alpha1.Failure{Reason: "TimedOut", Message: "the details"}
+		w.must(w.c.Create(w.t.Context(), run))
+	}
+}
+
+func (w *world) reconcile(ctx context.Context) (ctrl.Result, error) {
+	cache := interceptor.NewClient(w.c, interceptor.Funcs{List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, opts ...client.ListOption) error {
+		err := c.List(ctx, list, opts...)
+		if runs, ok := list.(*v1alpha1.RecoveryRunList); ok {
+			for _, run := range runs.Items {
+				if run.Status.Failure != nil {
+					run.Status.Failure.Message = "" // as queue.Cached does
+				}
+			}
+		}
+		return err
+	}})
+	return (&Reconciler{Client: cache, Reader: w.c, Clock: w.clock}).Reconcile(ctx, ctrl.Request{NamespacedName: key})
+}
+
+// after reconciles after some time, and checks the total of requests and the next reconcile.
+func (w *world) after(d time.Duration, requests int, again time.Duration) {
+	w.t.Helper()
+	w.clock.SetTime(w.clock.Now().Add(d))
+	result, err := w.reconcile(w.t.Context())
+	w.must(err)
+	if got := len(w.requests()); got != requests || result.RequeueAfter != again {
+		w.t.Fatalf("%d requests, again in %s; want %d and %s", got, result.RequeueAfter, requests, again)
+	}
+}
+
+func (w *world) requests() []notifications.Event {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.got
+}
+
+func (w *world) ready(want string) {
+	w.t.Helper()
+	n := &v1alpha1.Notifier{}
+	w.must(w.c.Get(w.t.Context(), key, n))
+	c := meta.FindStatusCondition(n.Status.Conditions, v1alpha1.ConditionReady)
+	if got := fmt.Sprintf("%s %s: %s", c.Status, c.Reason, c.Message); !strings.Contains(got, want) || strings.Contains(got, "canary") {
+		w.t.Errorf("Ready is %q, want %q", got, want)
+	}
+}
+
+func (w *world) annotate(value string) error {
+	patch := fmt.Sprintf(`{"metadata":{"annotations":{%q:%q}}}`, v1alpha1.AnnotationTest, value)
+	n := &v1alpha1.Notifier{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name}}
+	return w.c.Patch(w.t.Context(), n, client.RawPatch(types.MergePatchType, []byte(patch)))
+}
+
+func TestRestartsRepeatNothing(t *testing.T) {
+	w := newWorld(t)
+	w.failRuns(maxRequests + 2)
+	w.after(0, maxRequests, time.Millisecond)
+	w.after(0, maxRequests+2, 0)
+	w.writes = 0 // nothing is left to write
+	w.after(time.Hour, maxRequests+2, 0)
+	w.ready("True Delivered")
+	if got := w.requests()[0].Message; !strings.HasSuffix(got, "(TimedOut): the details") {
+		t.Errorf("the message is %q", got)
+	}
+}
+
+func TestReceiverFails(t *testing.T) {
+	w := newWorld(t)
+	w.answer = func(nth int) int {
+		if nth == 2 {
+			return http.StatusForbidden
+		}
+		return http.StatusOK
+	}
+	w.failRuns(3)
+	w.after(0, 2, 5*time.Second)
+	w.ready("False DeliveryFailed: the receiver answers 403 Forbidden")
+	w.after(time.Second, 2, 4*time.Second)
+	w.after(4*time.Second, 4, 0)
+	w.ready("True Delivered")
+	if got := w.requests(); got[2].ID != got[1].ID || got[3].ID == got[0].ID {
+		t.Errorf("it did not continue with the rejected event: %+v", got)
+	}
+}
+
+func TestStatusCannotBeWritten(t *testing.T) {
+	w := newWorld(t)
+	w.failRuns(1)
+	for writes, requests := range []int{0, 1} { // the second is like a crash after the request
+		w.writes = writes
+		if _, err := w.reconcile(t.Context()); err == nil || len(w.requests()) != requests {
+			t.Fatalf("with %d writes: %d requests, error %v", writes, len(w.requests()), err)
+		}
+	}
+	w.writes = -1
+	w.after(0, 1, attemptLasts)
+	w.after(attemptLasts, 2, 0)
+	if got := w.requests(); got[0].ID != got[1].ID {
+		t.Error("the repeated event has another ID")
+	}
+}
+
+func TestStopWhileSending(t *testing.T) {
+	w := newWorld(t)
+	ctx, stop := context.WithCancel(t.Context())
+	defer stop()
+	w.answer = func(nth int) int {
+		if nth == 2 {
+			stop()
+			return http.StatusServiceUnavailable
+		}
+		return http.StatusOK
+	}
+	w.failRuns(2)
+	_, err := w.reconcile(ctx)
+	w.must(err)
+	w.after(0, 3, 0)
+}
+
+// TestChangeWhileSending checks that a conflict with a user does not repeat an event. The change
+// requests a test, which is sent once for each value.
+func TestChangeWhileSending(t *testing.T) {
+	w := newWorld(t)
+	w.answer = func(nth int) int {
+		if nth == 1 && w.annotate("1") != nil {
+			return http.StatusBadRequest
+		}
+		return http.StatusOK
+	}
+	w.failRuns(1)
+	w.after(0, 1, 0)
+	w.after(0, 2, 0)
+	w.after(time.Hour, 2, 0)
+	w.must(w.annotate("2"))
+	w.after(0, 3, 0)
+	if got := w.requests(); got[1].Type != notifications.EventTest || got[2].Type != notifications.EventTest {
+		t.Errorf("it sent %+v", got)
+	}
+}
+
+func TestSecretIsCreatedLater(t *testing.T) {
+	w := newWorld(t)
+	w.must(w.c.Delete(t.Context(), w.secret()))
+	w.after(0, 0, 5*time.Second)
+	w.ready("False Invalid: read Secret hook")
+	w.must(w.c.Create(t.Context(), w.secret()))
+	w.after(5*time.Second, 0, 0)
+	w.ready("True Configured")
+}
+
+func TestLateRebuildOpensAndCloses(t *testing.T) {
+	w := newWorld(t)
+	run := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: "slow"}}
+	run.Spec.Operation, run.Spec.Schedule = v1alpha1.OperationRebuild, &v1alpha1.ScheduledTime{ReadyBy: new(metav1.NewTime(w.clock.Now().Add(time.Hour)))}
+	w.must(w.c.Create(t.Context(), run))
+	w.after(0, 0, time.Hour)
+	w.after(time.Hour, 1, 0)
+	w.must(w.c.Delete(t.Context(), run))
+	w.after(0, 2, 0)
+	w.after(0, 2, 0)
+	if got := w.requests(); got[0].State != notifications.Open || got[1].State != notifications.Closed || got[0].ID != got[1].ID {
+		t.Errorf("it sent %+v", got)
+	}
+}

@@ -1,0 +1,80 @@
+package controller
+
+import (
+	"context"
+	"time"
+
+	"k8s.io/client-go/util/workqueue"
+	"k8s.io/utils/clock"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/builder"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/ctrlopts"
+	"github.com/refloat-dev/refloat/notifications"
+	"github.com/refloat-dev/refloat/recovery"
+)
+
+const (
+	// workers is how many receivers can be slow without a delay for the others.
+	workers = 16
+	// gather is how long changes are collected, so that an outage and its proposal share a message.
+	gather = time.Second
+	// firstBackoff and lastBackoff limit the delay after an error of the API server.
+	firstBackoff = 200 * time.Millisecond
+	lastBackoff  = 30 * time.Second
+)
+
+// SetupWithManager adds the controller of Notifiers to a manager.
+func SetupWithManager(mgr ctrl.Manager, wall clock.PassiveClock) error {
+	all := notifiersOfNamespace(mgr.GetCache())
+	return ctrl.NewControllerManagedBy(mgr).
+		Named("notifier").
+		For(&v1alpha1.Notifier{}, builder.WithPredicates(predicate.Or[client.Object](predicate.GenerationChangedPredicate{}, predicate.AnnotationChangedPredicate{}))).
+		Watches(&v1alpha1.RecoveryPlan{}, all, builder.WithPredicates(predicate.LabelChangedPredicate{})).
+		Watches(&v1alpha1.RecoveryRun{}, all, builder.WithPredicates(predicate.Funcs{UpdateFunc: runChanged})).
+		Watches(&v1alpha1.RecoverySchedule{}, all).
+		Watches(&v1alpha1.FailoverPolicy{}, all).
+		WithOptions(ctrlopts.New(workers, firstBackoff, lastBackoff)).
+		Complete(&Reconciler{Client: mgr.GetClient(), Reader: mgr.GetAPIReader(), Clock: wall})
+}
+
+// runChanged reports whether an update can change the events of a run. Most updates are progress.
+func runChanged(e event.UpdateEvent) bool {
+	was, ok := e.ObjectOld.(*v1alpha1.RecoveryRun)
+	is, isRun := e.ObjectNew.(*v1alpha1.RecoveryRun)
+	if !ok || !isRun {
+		return true
+	}
+	awaited := func(run *v1alpha1.RecoveryRun) string {
+		if asked := recovery.AwaitedApproval(run); asked != nil {
+			return asked.Digest
+		}
+		return ""
+	}
+	return !was.Status.FinishedAt.Equal(is.Status.FinishedAt) || awaited(was) != awaited(is) || !notifications.Due(was).Equal(notifications.Due(is))
+}
+
+// notifiersOfNamespace returns a handler that queues all Notifiers in the namespace of an object.
+func notifiersOfNamespace(cache client.Reader) handler.EventHandler {
+	type queue = workqueue.TypedRateLimitingInterface[ctrl.Request]
+	add := func(ctx context.Context, o client.Object, q queue) {
+		list := &v1alpha1.NotifierList{}
+		if err := cache.List(ctx, list, client.InNamespace(o.GetNamespace()), client.UnsafeDisableDeepCopy); err != nil {
+			ctrl.LoggerFrom(ctx).Error(err, "cannot list notifiers")
+			return
+		}
+		for i := range list.Items {
+			q.AddAfter(ctrl.Request{NamespacedName: client.ObjectKeyFromObject(&list.Items[i])}, gather)
+		}
+	}
+	return handler.Funcs{
+		CreateFunc: func(ctx context.Context, e event.CreateEvent, q queue) { add(ctx, e.Object, q) },
+		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q queue) { add(ctx, e.ObjectNew, q) },
+		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q queue) { add(ctx, e.Object, q) },
+	}
+}

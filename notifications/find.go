@@ -1,0 +1,127 @@
+package notifications
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/text"
+)
+
+// maxEvents is how many IDs fit into the status of a Notifier.
+const maxEvents = 20000
+
+// byUrgency is the order in which events are sent.
+var byUrgency = []v1alpha1.EventType{
+	v1alpha1.EventOutage, v1alpha1.EventApprovalWaiting, EventTest, v1alpha1.EventRunFailed,
+	v1alpha1.EventRebuildLate, v1alpha1.EventDrillMissed, v1alpha1.EventTeardownNear,
+}
+
+// Objects are the objects in the namespace of a Notifier. Find does not change them.
+type Objects struct {
+	Plans     []v1alpha1.RecoveryPlan
+	Runs      []v1alpha1.RecoveryRun
+	Schedules []v1alpha1.RecoverySchedule
+	Policies  []v1alpha1.FailoverPolicy
+}
+
+// Find returns the current events for a Notifier, the most urgent first. again is when a rebuild
+// becomes late; zero if none can.
+func Find(n *v1alpha1.Notifier, o Objects, now time.Time) (events []Event, again time.Time, err error) {
+	selects, err := selector(&n.Spec, o)
+	if err != nil {
+		return nil, time.Time{}, err
+	}
+	for i := range o.Policies {
+		events = append(events, ofPolicy(&o.Policies[i])...)
+	}
+	for i := range o.Schedules {
+		events = append(events, ofSchedule(&o.Schedules[i], now)...)
+	}
+	for i := range o.Runs {
+		events = append(events, OfRun(&o.Runs[i], now)...)
+		if due := Due(&o.Runs[i]); due.After(now) {
+			again = sooner(again, due)
+		}
+	}
+	events = slices.DeleteFunc(events, func(e Event) bool {
+		history := e.State == Once && e.Time.Before(n.CreationTimestamp.Time)
+		return history || !wants(&n.Spec, e.Type) || !selects(e.Plan)
+	})
+	events = append(events, test(n, now)...)
+	slices.SortFunc(events, func(a, b Event) int {
+		return cmp.Or(cmp.Compare(slices.Index(byUrgency, a.Type), slices.Index(byUrgency, b.Type)), a.Time.Compare(b.Time), cmp.Compare(a.Plan, b.Plan), cmp.Compare(a.ID, b.ID))
+	})
+	return events[:min(len(events), maxEvents)], again, nil
+}
+
+func wants(spec *v1alpha1.NotifierSpec, kind v1alpha1.EventType) bool {
+	if len(spec.Events) > 0 {
+		return slices.Contains(spec.Events, kind)
+	}
+	return spec.Type != v1alpha1.ReceiverPagerDuty || kind != v1alpha1.EventTeardownNear // it would page every evening
+}
+
+// selector returns a function that reports whether a Notifier applies to a plan.
+func selector(spec *v1alpha1.NotifierSpec, o Objects) (func(plan string) bool, error) {
+	names := sets.New[string]()
+	switch {
+	case spec.PlanRef != nil:
+		names.Insert(spec.PlanRef.Name)
+	case spec.PlanSelector != nil:
+		s, err := metav1.LabelSelectorAsSelector(spec.PlanSelector)
+		if err != nil {
+			return nil, fmt.Errorf("spec.planSelector: %w", err)
+		}
+		for i := range o.Plans {
+			if s.Matches(labels.Set(o.Plans[i].Labels)) {
+				names.Insert(o.Plans[i].Name)
+			}
+		}
+	case spec.ScheduleRef != nil:
+		i := slices.IndexFunc(o.Schedules, func(s v1alpha1.RecoverySchedule) bool { return s.Name == spec.ScheduleRef.Name })
+		if i < 0 {
+			return nil, fmt.Errorf("spec.scheduleRef: schedule %s not found", spec.ScheduleRef.Name)
+		}
+		for _, plan := range o.Schedules[i].Status.Plans {
+			names.Insert(plan.Name)
+		}
+	default:
+		return func(string) bool { return true }, nil
+	}
+	return names.Has, nil
+}
+
+func test(n *v1alpha1.Notifier, now time.Time) []Event {
+	value := n.Annotations[v1alpha1.AnnotationTest]
+	if value == "" {
+		return nil
+	}
+	return one(Event{
+		ID: idOf(EventTest, n.UID, value), Type: EventTest, State: Once, Namespace: n.Namespace, Time: now,
+		Title: fmt.Sprintf("Test of notifier %s/%s", n.Namespace, n.Name), Message: "Refloat can reach this receiver.",
+	})
+}
+
+func one(e Event) []Event { return []Event{e.tidy()} }
+
+// tidy completes an event and bounds its texts, which can quote users and other programs.
+func (e Event) tidy() Event {
+	e.Severity = cmp.Or(e.Severity, severityOf(e))
+	e.Title, e.Message, e.Command = text.Line(e.Title, maxTitle), text.Line(e.Message, maxMessage), text.Line(e.Command, maxTitle)
+	e.Time = e.Time.UTC().Truncate(time.Second)
+	return e
+}
+
+func sooner(a, b time.Time) time.Time {
+	if a.IsZero() || !b.IsZero() && b.Before(a) {
+		return b
+	}
+	return a
+}

@@ -1,0 +1,208 @@
+package receivers
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"errors"
+	"fmt"
+	"io"
+	"mime"
+	"mime/quotedprintable"
+	"net"
+	"net/mail"
+	"net/smtp"
+	"net/textproto"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/httpclient"
+	"github.com/refloat-dev/refloat/notifications"
+)
+
+const (
+	// schemeInsecure is SMTP without TLS, for a relay in the same network.
+	schemeInsecure = "smtp+insecure"
+	// maxReplies limits the bytes that are read from a mail server.
+	maxReplies = 1 << 20
+)
+
+var smtpPorts = map[string]string{"smtp": "587", "smtps": "465", schemeInsecure: "25"}
+
+// mailbox has the addresses of an email and the account that sends it.
+type mailbox struct {
+	from               *mail.Address
+	to                 []*mail.Address
+	username, password string
+}
+
+func newMailbox(addresses *v1alpha1.EmailAddresses, server *url.URL, username, password string) (*mailbox, error) {
+	switch {
+	case addresses == nil:
+		return nil, errors.New("type Email needs spec.email")
+	case server.User != nil:
+		return nil, errors.New("the url of the mail server contains an account; use the keys username and password of the Secret")
+	case username != "" && server.Scheme == schemeInsecure:
+		return nil, errors.New("a password is only sent with TLS; use smtp:// or smtps://")
+	}
+	m := &mailbox{username: username, password: password}
+	var err error
+	if m.from, err = mail.ParseAddress(addresses.From); err != nil {
+		return nil, fmt.Errorf("spec.email.from: %q is not an email address", addresses.From)
+	}
+	for _, to := range addresses.To {
+		address, err := mail.ParseAddress(to)
+		if err != nil {
+			return nil, fmt.Errorf("spec.email.to: %q is not an email address", to)
+		}
+		m.to = append(m.to, address)
+	}
+	return m, nil
+}
+
+// message returns an email in plain text (RFC 5322).
+func (m *mailbox) message(events []notifications.Event, now time.Time) ([]byte, error) {
+	var to []string
+	for _, address := range m.to {
+		to = append(to, address.String())
+	}
+	var b bytes.Buffer
+	for _, header := range [][2]string{
+		{"From", m.from.String()},
+		{"To", strings.Join(to, ",\r\n ")},
+		{"Subject", strings.ReplaceAll(mime.QEncoding.Encode("utf-8", "[Refloat] "+subject(events)), "?= =?", "?=\r\n =?")},
+		{"Date", now.UTC().Format(time.RFC1123Z)},
+		{"Message-ID", "<" + keyOf(events) + "@refloat.dev>"},
+		{"Auto-Submitted", "auto-generated"},
+		{"MIME-Version", "1.0"},
+		{"Content-Type", "text/plain; charset=utf-8"},
+		{"Content-Transfer-Encoding", "quoted-printable"},
+	} {
+		fmt.Fprintf(&b, "%s: %s\r\n", header[0], header[1])
+	}
+	b.WriteString("\r\n")
+	body := quotedprintable.NewWriter(&b)
+	shown, more := listed(events)
+	for _, e := range shown {
+		fmt.Fprintf(body, "%s\n\n", strings.TrimSpace(e.Title+"\n"+e.Message+"\n"+e.Command))
+	}
+	fmt.Fprint(body, more)
+	err := body.Close()
+	return b.Bytes(), err
+}
+
+func (r *Receiver) email(ctx context.Context, events []notifications.Event, now time.Time) error {
+	message, err := r.mail.message(events, now)
+	if err != nil {
+		return fmt.Errorf("write the email: %w", err)
+	}
+	config := &tls.Config{ServerName: r.url.Hostname(), MinVersion: tls.VersionTLS12}
+	if ca := r.credentials.CA; len(ca) > 0 {
+		if config.RootCAs = x509.NewCertPool(); !config.RootCAs.AppendCertsFromPEM(ca) {
+			return errors.New("ca.crt in the Secret contains no PEM certificate")
+		}
+	}
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	conn, err := (&httpclient.Dialer{}).DialContext(ctx, "tcp", net.JoinHostPort(r.url.Hostname(), cmp.Or(r.url.Port(), smtpPorts[r.url.Scheme])))
+	if err != nil {
+		return httpclient.Unaddressed(err)
+	}
+	defer conn.Close()
+	defer context.AfterFunc(ctx, func() { conn.Close() })() // package smtp takes no context
+	if step, err := r.converse(limited{conn, io.LimitReader(conn, maxReplies)}, config, message); err != nil {
+		return mailError(step, cmp.Or(ctx.Err(), err))
+	}
+	return nil
+}
+
+// limited is a connection that reads from a bounded reader.
+type limited struct {
+	net.Conn
+	from io.Reader
+}
+
+func (l limited) Read(p []byte) (int, error) { return l.from.Read(p) }
+
+// converse hands a message to a mail server. With an error, it returns the step that failed.
+func (r *Receiver) converse(conn net.Conn, config *tls.Config, message []byte) (step string, err error) {
+	if r.url.Scheme == "smtps" {
+		conn = tls.Client(conn, config)
+	}
+	c, err := smtp.NewClient(conn, config.ServerName)
+	if err != nil {
+		return "the connection", err
+	}
+	if r.url.Scheme == "smtp" {
+		if err := c.StartTLS(config); err != nil {
+			return "STARTTLS", err
+		}
+	}
+	if err := r.mail.logIn(c, config.ServerName); err != nil {
+		return "the login", err
+	}
+	if err := c.Mail(r.mail.from.Address); err != nil {
+		return "the sender", err
+	}
+	for _, to := range r.mail.to {
+		if err := c.Rcpt(to.Address); err != nil {
+			return "the recipient " + to.Address, err
+		}
+	}
+	w, err := c.Data()
+	if err != nil {
+		return "the message", err
+	}
+	_, err = w.Write(message)
+	if err := errors.Join(err, w.Close()); err != nil {
+		return "the message", err
+	}
+	c.Quit() //nolint:errcheck // the server has accepted the message, and an error would repeat it
+	return "", nil
+}
+
+func (m *mailbox) logIn(c *smtp.Client, host string) error {
+	if m.username == "" {
+		return nil
+	}
+	if _, offered := c.Extension("AUTH"); slices.Contains(strings.Fields(offered), "PLAIN") {
+		return c.Auth(smtp.PlainAuth("", m.username, m.password, host))
+	}
+	return c.Auth(&login{m.username, m.password})
+}
+
+// login has the remaining answers of the mechanism LOGIN, for servers that do not offer PLAIN.
+type login []string
+
+func (*login) Start(*smtp.ServerInfo) (string, []byte, error) { return "LOGIN", nil, nil }
+
+func (l *login) Next(_ []byte, more bool) ([]byte, error) {
+	if !more {
+		return nil, nil
+	}
+	if len(*l) == 0 {
+		return nil, errors.New("too many questions")
+	}
+	answer := (*l)[0]
+	*l = (*l)[1:]
+	return []byte(answer), nil
+}
+
+// mailError describes an error without text from the server, which may repeat credentials.
+func mailError(step string, err error) error {
+	if reply, ok := errors.AsType[*textproto.Error](err); ok {
+		return fmt.Errorf("the mail server rejects %s with code %d", step, reply.Code)
+	}
+	if _, ok := errors.AsType[*tls.CertificateVerificationError](err); ok {
+		return errors.New("cannot verify the certificate of the mail server. Check its host name, or set ca.crt in the Secret")
+	}
+	if errors.Is(err, context.DeadlineExceeded) {
+		return errors.New("the mail server did not answer in time")
+	}
+	return fmt.Errorf("the mail server gave no valid reply to %s. Check the scheme and the port of its url", step)
+}

@@ -1,0 +1,196 @@
+package notifications
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/detection"
+	"github.com/refloat-dev/refloat/recovery/report"
+	"github.com/refloat-dev/refloat/schedules"
+)
+
+// keepResults is how long the result of a run is an event.
+const keepResults = 24 * time.Hour
+
+func ofPolicy(policy *v1alpha1.FailoverPolicy) []Event {
+	outage := detection.Current(policy)
+	if outage == nil {
+		return nil
+	}
+	e := Event{
+		ID: idOf(v1alpha1.EventOutage, policy.UID, outage.Since.UnixMicro()), Type: v1alpha1.EventOutage, State: Open,
+		Namespace: policy.Namespace, Plan: policy.Spec.PlanRef.Name, Policy: policy.Name, Run: outage.Run, Time: outage.Since.Time,
+		Title:   fmt.Sprintf("The cluster of plan %s/%s is dead", policy.Namespace, policy.Spec.PlanRef.Name),
+		Message: fmt.Sprintf("The signals of policy %s have failed since %s.", policy.Name, stamp(outage.Since.Time)),
+		Command: fmt.Sprintf("refloat get policies %s -n %s", policy.Name, policy.Namespace),
+	}
+	if armed := meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionArmed); outage.Run != "" {
+		e.Message += fmt.Sprintf(" The policy created run %s.", outage.Run)
+	} else if armed != nil && armed.Status == metav1.ConditionFalse {
+		e.Message += " The policy does not start a run: " + armed.Message
+	}
+	return one(e)
+}
+
+// OfRun returns the current events of a run.
+func OfRun(run *v1alpha1.RecoveryRun, now time.Time) []Event {
+	if ended := run.Status.FinishedAt; ended != nil {
+		if now.Sub(ended.Time) > keepResults {
+			return nil
+		}
+		return ofResult(run)
+	}
+	var events []Event
+	if asked := recovery.AwaitedApproval(run); asked != nil {
+		e := about(run, v1alpha1.EventApprovalWaiting, Open, asked.RequestedAt.Time, "waits for approval")
+		e.ID = idOf(e.Type, run.UID, asked.Digest) // a failover can ask twice
+		if recovery.AskedUnfenced(run) {
+			e.Message += " The old cluster could not be fenced and may still run."
+		} else {
+			e.Command = fmt.Sprintf("refloat approve %s -n %s", run.Name, run.Namespace)
+		}
+		if run.Spec.Reason != "" {
+			e.Message += " Reason for the run: " + run.Spec.Reason
+		}
+		events = append(events, e.tidy())
+	}
+	if due := Due(run); !due.IsZero() && !now.Before(due) {
+		e := about(run, v1alpha1.EventRebuildLate, Open, due, "is late")
+		e.Message = fmt.Sprintf("The cluster was due at %s.", stamp(due))
+		if waiting := run.Status.Waiting; waiting != nil {
+			e.Message += fmt.Sprintf(" Run %s waits for %s", run.Name, waiting.For)
+		}
+		events = append(events, e.tidy())
+	}
+	return events
+}
+
+// Due returns when a rebuild in progress must have its cluster ready: by the time of its schedule,
+// or else within the objective of its plan. It is zero for all other runs.
+func Due(run *v1alpha1.RecoveryRun) time.Time {
+	s := &run.Status
+	switch by := run.Spec.Schedule; {
+	case run.Spec.Operation != v1alpha1.OperationRebuild || s.FinishedAt != nil || s.RecoveredAt != nil:
+		return time.Time{}
+	case by != nil && by.ReadyBy != nil:
+		return by.ReadyBy.Time
+	case s.StartedAt != nil && s.Pinned != nil && s.Pinned.Plan.Objective.RecoveryTime != nil:
+		return s.StartedAt.Add(s.Pinned.Plan.Objective.RecoveryTime.Duration)
+	}
+	return time.Time{}
+}
+
+func ofResult(run *v1alpha1.RecoveryRun) []Event {
+	ended := run.Status.FinishedAt.Time
+	if recovery.OutcomeOf(run) == v1alpha1.DrillMissed {
+		e := about(run, v1alpha1.EventDrillMissed, Once, ended, "missed its objective")
+		e.Message = fmt.Sprintf("Run %s recovered the cluster in %s, which is too slow.", run.Name, text.Duration(recovery.RecoveryTime(run).Round(time.Second)))
+		e.Command = fmt.Sprintf("refloat report %s -n %s", run.Name, run.Namespace)
+		return one(e)
+	}
+	failure := run.Status.Failure
+	if failure == nil || expected(run) {
+		return nil
+	}
+	e := about(run, v1alpha1.EventRunFailed, Once, ended, "failed")
+	e.Message = fmt.Sprintf("Run %s failed in phase %s (%s)", run.Name, failure.Phase, failure.Reason)
+	if failure.Message != "" {
+		e.Message += ": " + failure.Message
+	}
+	return one(e)
+}
+
+// expected reports whether a failure needs no attention: the run was stopped on purpose, was not
+// needed, or gave way to a hold and will be repeated by its schedule.
+func expected(run *v1alpha1.RecoveryRun) bool {
+	failure, scheduled := run.Status.Failure, run.Spec.Schedule != nil
+	switch failure.Reason {
+	case "Overtaken", "JustRebuilt", "RolledBack":
+		return true
+	case v1alpha1.ReasonHeld:
+		return scheduled
+	case v1alpha1.ReasonNotStarted:
+		return scheduled && run.Spec.Operation != v1alpha1.OperationTeardown // ofSchedule reports it as missed
+	}
+	return report.EndingOf(failure.Phase, failure.Reason) == report.EndingInterrupted
+}
+
+// about returns an event of a run. what completes the title.
+func about(run *v1alpha1.RecoveryRun, kind v1alpha1.EventType, state State, at time.Time, what string) Event {
+	e := Event{
+		ID: idOf(kind, run.UID), Type: kind, State: state, Namespace: run.Namespace, Plan: run.Spec.PlanRef.Name, Run: run.Name, Time: at,
+		Title:   fmt.Sprintf("The %s of plan %s/%s %s", strings.ToLower(string(run.Spec.Operation)), run.Namespace, run.Spec.PlanRef.Name, what),
+		Message: fmt.Sprintf("Run %s %s.", run.Name, what),
+		Command: fmt.Sprintf("refloat why %s -n %s", run.Name, run.Namespace),
+	}
+	if by := run.Spec.Schedule; by != nil {
+		e.Schedule = by.Name
+	}
+	if by := run.Spec.Proposal; by != nil {
+		e.Policy = by.PolicyRef.Name
+	}
+	return e
+}
+
+func ofSchedule(s *v1alpha1.RecoverySchedule, now time.Time) []Event {
+	status := s.Status.DeepCopy()
+	schedules.Unpack(status, s.UID)
+	zone, err := time.LoadLocation(s.Spec.TimeZone)
+	announces := err == nil && !s.Spec.Suspend
+	var events []Event
+	for i := range status.Plans {
+		plan := &status.Plans[i]
+		events = append(events, missed(s, plan, v1alpha1.EventRebuildLate, plan.Rebuild)...)
+		events = append(events, missed(s, plan, v1alpha1.EventDrillMissed, plan.Drill)...)
+		if announces {
+			events = append(events, near(s, plan, zone, now)...)
+		}
+	}
+	return events
+}
+
+func missed(s *v1alpha1.RecoverySchedule, plan *v1alpha1.ScheduledPlan, kind v1alpha1.EventType, h *v1alpha1.HandledTime) []Event {
+	if h == nil || h.Outcome != v1alpha1.OutcomeMissed {
+		return nil
+	}
+	operation, command := "drill", "drill"
+	if kind == v1alpha1.EventRebuildLate {
+		operation, command = "rebuild", "wake"
+	}
+	return one(Event{
+		ID: idOf(kind, s.UID, plan.UID, h.Nominal), Type: kind, State: Once, Namespace: s.Namespace, Plan: plan.Name, Schedule: s.Name, Time: h.At.Time,
+		Title:   fmt.Sprintf("The %s of plan %s/%s did not start", operation, s.Namespace, plan.Name),
+		Message: fmt.Sprintf("Schedule %s missed %s %s: %s.", s.Name, strings.Replace(h.Nominal, "T", " ", 1), s.Spec.TimeZone, h.Message),
+		Command: fmt.Sprintf("refloat %s %s -n %s", command, plan.Name, s.Namespace),
+	})
+}
+
+// near returns the teardown that the schedule announced, until it starts.
+func near(s *v1alpha1.RecoverySchedule, plan *v1alpha1.ScheduledPlan, zone *time.Location, now time.Time) []Event {
+	const layout = "2006-01-02T15:04"
+	parsed, err := time.ParseInLocation(layout, plan.Notified, zone)
+	if err != nil {
+		return nil // no teardown was announced
+	}
+	// A local time occurs twice when the clocks go back, and Go may return either instant.
+	for _, at := range []time.Time{parsed.Add(-time.Hour), parsed, parsed.Add(time.Hour)} {
+		if !at.After(now) || at.Format(layout) != plan.Notified {
+			continue
+		}
+		return one(Event{
+			ID: idOf(v1alpha1.EventTeardownNear, s.UID, plan.UID, plan.Notified), Type: v1alpha1.EventTeardownNear, State: Once,
+			Namespace: s.Namespace, Plan: plan.Name, Schedule: s.Name, Time: at,
+			Title:   fmt.Sprintf("The cluster of plan %s/%s will be deleted at %s", s.Namespace, plan.Name, at.Format("15:04 MST")),
+			Message: fmt.Sprintf("Schedule %s deletes it. To keep it longer, snooze the teardown.", s.Name),
+			Command: fmt.Sprintf("refloat snooze %s -n %s --for 2h --reason WHY", plan.Name, s.Namespace),
+		})
+	}
+	return nil
+}

@@ -1,0 +1,64 @@
+// Package runmetrics exports metrics about runs. It reads them from the cache for each scrape, so no
+// series outlives its run.
+package runmetrics
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/metrics"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/queue"
+)
+
+// readTimeout limits how long a scrape waits for the cache.
+const readTimeout = 5 * time.Second
+
+var awaitingApproval = prometheus.NewDesc("refloat_run_awaiting_approval",
+	"1 while a run waits for approval. The label policy names the FailoverPolicy that proposed it, if any.",
+	[]string{"namespace", "plan", "run", "policy"}, nil)
+
+// Collector collects the metrics of runs.
+type Collector struct{ cache client.Reader }
+
+// New returns a Collector for a cache with the indexes of queue.Index.
+func New(cache client.Reader) *Collector { return &Collector{cache} }
+
+// Start exports the metrics until the context ends. A manager calls it only on the leader.
+func (c *Collector) Start(ctx context.Context) error {
+	if err := metrics.Registry.Register(c); err != nil {
+		return fmt.Errorf("register the metrics of runs: %w", err)
+	}
+	defer metrics.Registry.Unregister(c)
+	<-ctx.Done()
+	return nil
+}
+
+// Describe implements prometheus.Collector.
+func (*Collector) Describe(to chan<- *prometheus.Desc) { to <- awaitingApproval }
+
+// Collect implements prometheus.Collector.
+func (c *Collector) Collect(to chan<- prometheus.Metric) {
+	ctx, cancel := context.WithTimeout(context.Background(), readTimeout)
+	defer cancel()
+	runs := &v1alpha1.RecoveryRunList{}
+	if err := c.cache.List(ctx, runs, queue.Unfinished(), client.UnsafeDisableDeepCopy); err != nil {
+		to <- prometheus.NewInvalidMetric(awaitingApproval, err)
+		return
+	}
+	for i := range runs.Items {
+		run, policy := &runs.Items[i], ""
+		if recovery.AwaitedApproval(run) == nil {
+			continue
+		}
+		if run.Spec.Proposal != nil {
+			policy = run.Spec.Proposal.PolicyRef.Name
+		}
+		to <- prometheus.MustNewConstMetric(awaitingApproval, prometheus.GaugeValue, 1, run.Namespace, run.Spec.PlanRef.Name, run.Name, policy)
+	}
+}

@@ -1,0 +1,52 @@
+package runmetrics
+
+import (
+	"context"
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery"
+)
+
+type cached struct {
+	client.Reader
+	runs []v1alpha1.RecoveryRun
+}
+
+func (c cached) List(_ context.Context, list client.ObjectList, _ ...client.ListOption) error {
+	list.(*v1alpha1.RecoveryRunList).Items = c.runs
+	return nil
+}
+
+func TestAwaitingApproval(t *testing.T) {
+	run := func(name string, approval *v1alpha1.ApprovalRecord) v1alpha1.RecoveryRun {
+		r := v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name}}
+		r.Spec.PlanRef.Name, r.Status.Approval = "prod", approval
+		r.Spec.Proposal = &v1alpha1.Proposal{PolicyRef: v1alpha1.PolicyReference{Name: "watch"}}
+		return r
+	}
+	registry := prometheus.NewPedanticRegistry()
+	registry.MustRegister(New(cached{runs: []v1alpha1.RecoveryRun{
+		run("automatic", nil), run("waiting", &v1alpha1.ApprovalRecord{}), run("approved", &v1alpha1.ApprovalRecord{ApprovedAt: recovery.Micro(time.Now())}),
+	}}))
+	families, err := registry.Gather()
+	if err != nil || len(families) != 1 {
+		t.Fatalf("%v, %v", families, err)
+	}
+	got := ""
+	for _, m := range families[0].GetMetric() {
+		for _, label := range m.GetLabel() {
+			got += label.GetName() + "=" + label.GetValue() + " "
+		}
+		got += fmt.Sprint(m.GetGauge().GetValue())
+	}
+	if want := "namespace=fleet plan=prod policy=watch run=waiting 1"; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}
