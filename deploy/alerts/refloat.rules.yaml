@@ -1,4 +1,4 @@
-# Prometheus alerts for plans and schedules. Each description says what to do.
+# Prometheus alerts for plans, schedules, failover policies and notifiers. Each description says what to do.
 # Tests are in refloat.test.yaml: make test-alerts
 groups:
   - name: refloat-plans
@@ -55,3 +55,33 @@ groups:
           description: >-
             It did not start before its deadline (missed.deadline). The controller may have been down, or the concurrency may be
             too low. To do it now, run refloat wake or refloat teardown.
+  - name: refloat-failover
+    rules:
+      # No "for": the policy has already waited for spec.unhealthy.for.
+      - alert: RefloatClusterDead
+        expr: refloat_failover_cluster_dead == 1
+        labels: {severity: critical}
+        annotations:
+          summary: The cluster of policy {{ $labels.namespace }}/{{ $labels.policy }} is dead
+          description: >-
+            Its signals fail. See them, and whether the policy created a run, with
+            refloat get policies {{ $labels.policy }} -n {{ $labels.namespace }}.
+      - alert: RefloatProposalWaiting
+        expr: refloat_run_awaiting_approval{policy!=""} == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: The recovery of plan {{ $labels.namespace }}/{{ $labels.plan }} waits for approval
+          description: >-
+            Policy {{ $labels.policy }} proposed a run for a dead cluster. See what to approve with
+            refloat why {{ $labels.run }} -n {{ $labels.namespace }}.
+  - name: refloat-notifiers
+    rules:
+      - alert: RefloatNotifierFailing
+        expr: refloat_notifier_ready == 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: Notifier {{ $labels.namespace }}/{{ $labels.notifier }} cannot send
+          description: >-
+            Its receiver gets no notifications. See why with kubectl get notifiers {{ $labels.notifier }} -n {{ $labels.namespace }}.

@@ -88,3 +88,47 @@ tests:
               summary: Schedule fleet/night missed a Teardown
               description: "It did not start before its deadline (missed.deadline). The controller may have been down, or the concurrency may be too low. To do it now, run refloat wake or refloat teardown."
       - {eval_time: 80m, alertname: RefloatTimeMissed, exp_alerts: []}
+  - name: one cluster of two is dead for ten minutes
+    interval: 1m
+    input_series:
+      - {series: 'refloat_failover_cluster_dead{namespace="fleet",policy="prod"}', values: "0x4 1x9 0x10"}
+      - {series: 'refloat_failover_cluster_dead{namespace="fleet",policy="test"}', values: "0x30"}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: RefloatClusterDead, exp_alerts: []}
+      - eval_time: 5m
+        alertname: RefloatClusterDead
+        exp_alerts:
+          - exp_labels: {severity: critical, namespace: fleet, policy: prod}
+            exp_annotations:
+              summary: The cluster of policy fleet/prod is dead
+              description: Its signals fail. See them, and whether the policy created a run, with refloat get policies prod -n fleet.
+      - {eval_time: 15m, alertname: RefloatClusterDead, exp_alerts: []}
+  - name: a proposal waits until it is approved, and a manual run waits all the time
+    interval: 1m
+    input_series:
+      - {series: 'refloat_run_awaiting_approval{namespace="fleet",plan="prod",run="prod-1",policy="watch"}', values: "1x9 stale"}
+      - {series: 'refloat_run_awaiting_approval{namespace="fleet",plan="dev",run="dev-1"}', values: "1x30"}
+    alert_rule_test:
+      - {eval_time: 0m, alertname: RefloatProposalWaiting, exp_alerts: []}
+      - eval_time: 1m
+        alertname: RefloatProposalWaiting
+        exp_alerts:
+          - exp_labels: {severity: critical, namespace: fleet, plan: prod, run: prod-1, policy: watch}
+            exp_annotations:
+              summary: The recovery of plan fleet/prod waits for approval
+              description: Policy watch proposed a run for a dead cluster. See what to approve with refloat why prod-1 -n fleet.
+      - {eval_time: 10m, alertname: RefloatProposalWaiting, exp_alerts: []}
+  - name: one notifier keeps failing, and another one recovers
+    interval: 1m
+    input_series:
+      - {series: 'refloat_notifier_ready{namespace="fleet",notifier="team"}', values: "0x30"}
+      - {series: 'refloat_notifier_ready{namespace="fleet",notifier="pager"}', values: "0x5 1x25"}
+    alert_rule_test:
+      - {eval_time: 14m, alertname: RefloatNotifierFailing, exp_alerts: []}
+      - eval_time: 16m
+        alertname: RefloatNotifierFailing
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: fleet, notifier: team}
+            exp_annotations:
+              summary: Notifier fleet/team cannot send
+              description: Its receiver gets no notifications. See why with kubectl get notifiers team -n fleet.
