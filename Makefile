@@ -59,6 +59,10 @@ test-alerts: $(BIN)/promtool ## Check and test the alerts that deploy/alerts shi
 	$(BIN)/promtool check rules deploy/alerts/refloat.rules.yaml
 	$(BIN)/promtool test rules deploy/alerts/refloat.test.yaml
 
+.PHONY: test-receivers
+test-receivers: ## Check notifications with the packages of their vendors and a real Alertmanager
+	@sh hack/receivers/check.sh
+
 $(BIN)/promtool:
 	@sh hack/promtool/get.sh $@
 
