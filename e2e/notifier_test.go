@@ -12,6 +12,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/kubernetes"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/notifications"
@@ -30,12 +31,13 @@ func notified(t *testing.T, plan string) func(want ...string) {
 		got <- fmt.Sprintf("%s %s", e.Type, e.State)
 	}))
 	t.Cleanup(server.Close)
-	c, name := managementClient(t), metav1.ObjectMeta{Namespace: "default", Name: "notify-" + plan}
+	name := metav1.ObjectMeta{Namespace: "default", Name: "notify-" + plan}
 	secret := &corev1.Secret{ObjectMeta: name, StringData: map[string]string{"url": server.URL, "key": "the-key"}}
 	n := &v1alpha1.Notifier{ObjectMeta: name, Spec: v1alpha1.NotifierSpec{
 		Type: v1alpha1.ReceiverWebhook, SecretRef: v1alpha1.LocalSecretReference{Name: name.Name}, PlanRef: &v1alpha1.PlanReference{Name: plan},
 	}}
-	if err := errors.Join(c.Create(t.Context(), secret), c.Create(t.Context(), n)); err != nil {
+	_, err := kubernetes.NewForConfigOrDie(box.management(t)).CoreV1().Secrets(name.Namespace).Create(t.Context(), secret, metav1.CreateOptions{})
+	if err := errors.Join(err, managementClient(t).Create(t.Context(), n)); err != nil {
 		t.Fatal(err)
 	}
 	return func(want ...string) {
