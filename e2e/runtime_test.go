@@ -93,14 +93,21 @@ func secretComesLate(t *testing.T, c client.Client, name string) {
 			return strings.Contains(fieldOf(u, "status.conditions"), "status:"+status+" type:Ready"), err
 		})
 	}
+	// The test installed Flux, so that is extra. While Flux retries, its status is briefly unknown.
+	awaitVerify := func(code int, text string) {
+		eventually(t, "verify to say "+text, func(context.Context) (bool, error) {
+			r := box.run(t, "verify", name, "--allow-extra")
+			return r.code == code && strings.Contains(r.stdout, text), nil
+		})
+	}
 	awaitFlux("tunnel", "False")
-	box.run(t, "verify", name).says(t, 1, "Kustomization default/tunnel")
+	awaitVerify(1, "unhealthy     Kustomization.kustomize.toolkit.fluxcd.io default/tunnel")
 
 	secret := sourcesOf(t, `{apiVersion: v1, kind: Secret, metadata: {name: ids, namespace: default}, stringData: {ID: "42"}}`, "")
 	check(t, c.Create(t.Context(), secret[0].Object))
 	awaitFlux("tunnel", "True")
 	awaitFlux("web", "True")
-	box.run(t, "verify", name).says(t, 0, "managed by Kustomization")
+	awaitVerify(0, "managed by Kustomization")
 	applied := &corev1.ConfigMap{}
 	if err := c.Get(t.Context(), client.ObjectKey{Namespace: "default", Name: "tunnel"}, applied); err != nil || applied.Data["id"] != "id-42" {
 		t.Errorf("Flux applied %v: %v", applied.Data, err)
