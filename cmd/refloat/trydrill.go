@@ -102,8 +102,8 @@ func (r *trial) drill(ctx context.Context, c client.WithWatch, cluster *try.Clus
 			PlanRef: v1alpha1.PlanReference{Name: plan.Name}, Operation: v1alpha1.OperationDrill, Cluster: plan.Name, Reason: "refloat try",
 		},
 	}
-	if err := createRun(ctx, c, run); err != nil {
-		return err
+	if err := c.Create(ctx, run); err != nil {
+		return explain(err, "create the drill")
 	}
 	if len(r.clusters) > 1 {
 		say(r.t.Err, "drill of %s", cluster.Name())
