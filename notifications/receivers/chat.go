@@ -22,7 +22,7 @@ type object = map[string]any
 func listed(events []notifications.Event) (shown []notifications.Event, more string) {
 	size := 0
 	for _, e := range events[:min(len(events), maxListed)] {
-		encoded, _ := json.Marshal(e) //nolint:errcheck // only its length counts
+		encoded, _ := json.Marshal(e) // only its length counts
 		if size += len(encoded); size > maxListedBytes && len(shown) > 0 {
 			break
 		}

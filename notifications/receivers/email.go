@@ -113,8 +113,9 @@ func (r *Receiver) email(ctx context.Context, events []notifications.Event, now 
 	if err != nil {
 		return httpclient.Unaddressed(err)
 	}
-	defer conn.Close()
-	defer context.AfterFunc(ctx, func() { conn.Close() })() // package smtp takes no context
+	hangUp := func() { conn.Close() } //nolint:errcheck // the replies decide the result
+	defer hangUp()
+	defer context.AfterFunc(ctx, hangUp)() // package smtp takes no context
 	if step, err := r.converse(limited{conn, io.LimitReader(conn, maxReplies)}, config, message); err != nil {
 		return mailError(step, cmp.Or(ctx.Err(), err))
 	}
