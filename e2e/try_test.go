@@ -11,7 +11,8 @@ import (
 )
 
 // TestTry runs refloat try in a folder of a repository with two uncommitted clusters. One has the
-// example and a chart that cannot be fetched. The other has an object that only an API server refuses.
+// example, a chart that cannot be fetched, and a Kustomization that needs a ConfigMap which only lint has.
+// The other has an object that only an API server refuses.
 func TestTry(t *testing.T) {
 	parallel(t)
 	repo := newRepository(t, map[string]string{"notes/README.md": "Nothing is deployed from here.\n"})
@@ -29,6 +30,18 @@ spec: {interval: 1h, chart: {spec: {chart: web, sourceRef: {kind: HelmRepository
 ---
 {apiVersion: example.com/v1, kind: FromTheChart, metadata: {name: a, namespace: shop}}
 `
+	files["clusters/good/apps.yaml"] = `apiVersion: source.toolkit.fluxcd.io/v1
+kind: GitRepository
+metadata: {name: flux-system, namespace: shop}
+spec: {interval: 1h, url: "https://git.example.com/fleet"}
+---
+apiVersion: kustomize.toolkit.fluxcd.io/v1
+kind: Kustomization
+metadata: {name: apps, namespace: shop}
+spec: {interval: 1h, path: apps, prune: true, sourceRef: {kind: GitRepository, name: flux-system}, postBuild: {substituteFrom: [{kind: ConfigMap, name: vars}]}}
+`
+	files["apps/a.yaml"] = "{apiVersion: v1, kind: ConfigMap, metadata: {name: substituted, namespace: shop}}\n"
+	files["notes/vars.yaml"] = "{apiVersion: v1, kind: ConfigMap, metadata: {name: vars, namespace: shop}, data: {a: b}}\n"
 	files["clusters/bad/web.yaml"] = "{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {ports: [{port: 70000}]}}\n"
 	for name, content := range files {
 		repo.write(t, name, content)
@@ -40,7 +53,7 @@ spec: {interval: 1h, chart: {spec: {chart: web, sourceRef: {kind: HelmRepository
 	}
 	reports := t.TempDir()
 	cmd := exec.CommandContext(t.Context(), box.refloat, "try", "--offline", "--kubernetes-version", "1.36",
-		"--bootstrap-secret", "default/by-hand", "--timeout", "10m", "--report-dir", reports, "-o", "json")
+		"--bootstrap-secret", "default/by-hand", "--bootstrap-file", "vars.yaml", "--timeout", "10m", "--report-dir", reports, "-o", "json")
 	var stderr bytes.Buffer
 	cmd.Dir, cmd.Env, cmd.Stderr = filepath.Join(repo.dir, "notes"), append(os.Environ(), "TMPDIR="+work), &stderr
 	out, _ := cmd.Output()
@@ -58,7 +71,7 @@ spec: {interval: 1h, chart: {spec: {chart: web, sourceRef: {kind: HelmRepository
 	if bad := result.Clusters[0]; bad.Verdict != "no" || len(bad.Findings) != 1 || bad.Findings[0].Rule != "drill-failed" || !strings.Contains(bad.Findings[0].Message, "65535") {
 		t.Errorf("the cluster with an invalid port: %+v\n%s", bad, &stderr)
 	}
-	if good := result.Clusters[1]; good.Verdict != "yes" || len(good.Gaps) != 2 || good.Drill.Matched < 12 {
+	if good := result.Clusters[1]; good.Verdict != "yes" || len(good.Gaps) != 3 || good.Gaps[1] != "the drill skipped 1 source" || good.Drill.Matched < 12 {
 		t.Errorf("the cluster with the example: %+v\n%s", good, &stderr)
 	}
 	if _, err := os.Stat(filepath.Join(reports, "drill-good.html")); err != nil {

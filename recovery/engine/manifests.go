@@ -17,6 +17,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/helper"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/apply"
 	"github.com/refloat-dev/refloat/manifests/apply/order"
@@ -113,10 +114,23 @@ func (e *engine) Render(ctx context.Context, request RenderRequest) (*Rendered, 
 		Warnings: append(append(snapshot.Warnings, state.Warnings...), graph.Warnings...), Drilled: drilled, Confidential: state.Confidential, expanded: expanded,
 		Stuck: state.Private.ScrubError(graph.Stuck(gitops.IDs(request.BootstrapSecrets))),
 	}
-	for _, s := range state.Skipped {
-		r.Warnings = append(r.Warnings, "not expanded: "+s.Reason)
-	}
+	r.Warnings = e.withSkipped(r.Warnings, state.Skipped)
 	return r, nil
+}
+
+// withSkipped adds the definitions that were not expanded to warnings. With Partial, those whose
+// objects are missing come first: refloat try reads them from the report, which has a limit.
+func (e *engine) withSkipped(warnings []string, skipped []gitops.Skipped) []string {
+	var unread []string
+	for _, s := range skipped {
+		if e.Partial && !s.Meant {
+			reason := text.Line(strings.TrimPrefix(s.Reason, s.Origin.String()+": "), 2000)
+			unread = append(unread, manifests.NotChecked.Warningf(s.Origin, "%s", reason))
+		} else {
+			warnings = append(warnings, "not expanded: "+s.Reason)
+		}
+	}
+	return append(unread, warnings...)
 }
 
 // expand renders the workload manifests, unless another run already did.

@@ -70,6 +70,7 @@ func Linted(paths []string, found, base *lint.Report) *Cluster {
 // Drilled updates the result with the report of a drill. omitted counts the objects that the drill
 // left out because their CRDs are missing in the sandbox.
 func (c *Cluster) Drilled(r *report.Report, kubernetes string, omitted int) {
+	c.addSkipped(r.Notes)
 	if v := r.Verification; v.Matches() && r.RecoveryTimeSeconds != nil {
 		c.Verdict, c.Drill = Yes, &Drill{Kubernetes: kubernetes, Seconds: *r.RecoveryTimeSeconds, Matched: v.Matched, NotProvable: v.NotProvable}
 		if omitted > 0 {
@@ -91,6 +92,22 @@ func (c *Cluster) Drilled(r *report.Report, kubernetes string, omitted int) {
 	}
 	if c.Verdict != No {
 		c.Undrilled(fmt.Sprintf("the drill stopped in %s: %s", failure.Phase, failure.Message))
+	}
+}
+
+// addSkipped records the parts that lint read and the drill did not.
+func (c *Cluster) addSkipped(notes []string) {
+	known, n := slices.Concat(c.Findings, c.Ignored), 0
+	for _, note := range notes {
+		pitfall, at, message := manifests.PitfallOf(note)
+		same := func(f lint.Finding) bool { return f.Unchecked() && f.Origin.String() == at.String() }
+		if pitfall == manifests.NotChecked && !slices.ContainsFunc(known, same) {
+			c.Add(string(pitfall), lint.Warning, at, "only in the drill: "+message)
+			n++
+		}
+	}
+	if n > 0 {
+		c.Gaps = append(c.Gaps, "the drill skipped "+text.Count(n, "source"))
 	}
 }
 

@@ -20,6 +20,11 @@ func TestVerdict(t *testing.T) {
 			Waves:   []report.Wave{{Objects: []report.Object{{ID: "Pod a/b", Origin: "a.yaml:3", Attempts: 1, AppliedAt: applied, Message: message}}}},
 		}
 	}
+	noted := func(note string) *report.Report {
+		r := *verified
+		r.Notes = []string{"not expanded: suspended", note}
+		return &r
+	}
 	const unknown = "unknown, because the drill did not finish"
 	for name, test := range map[string]struct {
 		unread, omitted int
@@ -29,6 +34,8 @@ func TestVerdict(t *testing.T) {
 		"verified":                  {0, 0, verified, "yes"},
 		"a chart is missing":        {1, 0, verified, "yes, but 1 chart could not be checked"},
 		"objects were left out":     {0, 2, verified, "yes, but the drill left out 2 objects with CRDs from elsewhere"},
+		"only the drill skips":      {0, 0, noted("b.yaml:1: no ConfigMap [not-checked]"), "yes, but the drill skipped 1 source"},
+		"both skip":                 {1, 0, noted("a.yaml:3: no chart [not-checked]"), "yes, but 1 chart could not be checked"},
 		"refused":                   {0, 0, failed(nil, "forbidden"), "no"},
 		"refused, without a chart":  {1, 0, failed(nil, "namespace a not found"), unknown},
 		"invalid, without a chart":  {1, 0, failed(nil, `Pod "b" is invalid`), "no"},
@@ -38,7 +45,7 @@ func TestVerdict(t *testing.T) {
 	} {
 		found := &lint.Report{}
 		for range test.unread {
-			found.Add(string(manifests.NotChecked), lint.Warning, manifests.Origin{}, "a chart is skipped")
+			found.Add(string(manifests.NotChecked), lint.Warning, manifests.Origin{File: "a.yaml", Line: 3}, "a chart is skipped")
 		}
 		c := Linted([]string{"."}, found, nil)
 		c.Drilled(test.drill, "v1.36.3", test.omitted)
