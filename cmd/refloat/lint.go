@@ -158,20 +158,24 @@ type linted struct {
 	objects  []manifests.Object
 	report   *lint.Report
 	warnings []string
+	// gaps describe the unchecked parts that no finding of the rule not-checked names.
+	gaps []string
 }
 
 // check renders the paths and applies the rules.
 func (o *lintOptions) check(ctx context.Context, snapshot *source.Snapshot, paths []string, options gitops.Options) (linted, error) {
 	options.PathNamespaces = o.state.namespaces(paths)
-	in, warnings, err := lintInput(ctx, snapshot, paths, options)
+	var out linted
+	in, err := out.input(ctx, snapshot, paths, options)
 	if err != nil {
 		return linted{}, badInput(err)
 	}
 	in.BootstrapSecrets, in.Release, in.KnownKinds = idsOf(options.BootstrapSecrets), cmp.Or(o.release, o.state.version), o.state.known
 	faults, notes := lintCluster(ctx, snapshot, o.plan, options)
 	in.Faults = append(in.Faults, faults...)
-	report, err := lint.Run(in)
-	return linted{in.Objects, report, append(warnings, notes...)}, badInput(err)
+	out.objects, out.warnings = in.Objects, append(out.warnings, notes...)
+	out.report, err = lint.Run(in)
+	return out, badInput(err)
 }
 
 // secretIDs returns the values of --bootstrap-secret.
@@ -211,16 +215,17 @@ func (o *lintOptions) open(ctx context.Context) (*source.Snapshot, []string, []m
 	return snapshot, paths, secrets, err
 }
 
-// lintInput renders the manifests. Errors in single files become findings. Other errors are
-// returned.
-func lintInput(ctx context.Context, snapshot *source.Snapshot, paths []string, o gitops.Options) (lint.Input, []string, error) {
+// input renders the manifests and records warnings and gaps. Errors in single files become findings.
+// Other errors are returned.
+func (l *linted) input(ctx context.Context, snapshot *source.Snapshot, paths []string, o gitops.Options) (lint.Input, error) {
 	rendered, err := gitops.Expand(ctx, snapshot, paths, o)
 	if err != nil {
 		faults := lint.FaultsOf(err)
 		if len(faults) == 0 {
-			return lint.Input{}, nil, err
+			return lint.Input{}, err
 		}
-		return lint.Input{Faults: faults}, []string{"Fix these errors first; other checks were skipped."}, nil
+		l.warnings = []string{"Fix these errors first; other checks were skipped."}
+		return lint.Input{Faults: faults}, nil
 	}
 	pitfalls, warnings := lint.Pitfalls(rendered.Warnings)
 	in := lint.Input{Objects: rendered.Objects, Units: rendered.Units, Faults: pitfalls}
@@ -240,7 +245,11 @@ func lintInput(ctx context.Context, snapshot *source.Snapshot, paths []string, o
 			in.Faults = append(in.Faults, lint.Fault{Rule: string(manifests.NotChecked), Message: fault.Error()})
 		}
 	}
-	return in, warnings, nil
+	if rendered.AllElsewhere {
+		l.gaps = append(l.gaps, "no Application deploys to this cluster (name it with --argocd-cluster)")
+	}
+	l.warnings = warnings
+	return in, nil
 }
 
 // expandOptions includes everything and decrypts nothing. Sources that cannot be expanded are

@@ -236,7 +236,7 @@ func (r *trial) lintCluster(ctx context.Context, snapshot, base *source.Snapshot
 			before = old.report
 		}
 	}
-	c := try.Linted(paths, now.report, before)
+	c := try.Linted(paths, now.report, before, now.gaps...)
 	r.clusters = append(r.clusters, c)
 	mark := "✗"
 	if c.Verdict != try.No {

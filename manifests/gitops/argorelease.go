@@ -43,6 +43,7 @@ func (t *argoTool) report(r *Result) {
 			r.Generated = append(r.Generated, o)
 		}
 	}
+	r.AllElsewhere = len(t.noneHere()) > 0
 	release := cmp.Or(t.settings.Release, releases.NewestArgoCD)
 	r.Follows = append(r.Follows, "Argo CD "+string(release)+withHelm(release.Has(releases.ArgoHelm4)))
 }

@@ -138,6 +138,8 @@ type Result struct {
 	Faults []error
 	// Skipped are the definitions that were not expanded, sorted.
 	Skipped []Skipped
+	// AllElsewhere is true if there are Applications, and all of them deploy to other clusters.
+	AllElsewhere bool
 	// Frozen are releases that render differently each time. Pass them in ChartOptions to get the
 	// same result for the same commit. They contain secrets.
 	Frozen []FrozenRelease

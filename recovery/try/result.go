@@ -52,8 +52,9 @@ type Drill struct {
 }
 
 // Linted returns the result before a drill. base has the findings of the base commit; it can be nil.
-func Linted(paths []string, found, base *lint.Report) *Cluster {
-	c := &Cluster{Paths: paths, Verdict: Probably, Report: found}
+// gaps are those that the findings do not show.
+func Linted(paths []string, found, base *lint.Report, gaps ...string) *Cluster {
+	c := &Cluster{Paths: paths, Verdict: Probably, Gaps: slices.Clip(gaps), Report: found}
 	if found.Worst(lint.Error) {
 		c.Verdict = No
 	}
