@@ -215,6 +215,9 @@ func (o *lintOptions) open(ctx context.Context) (*source.Snapshot, []string, []m
 	return snapshot, paths, secrets, err
 }
 
+// unfinished is the gap for errors that stop a rendering. They can hide other errors.
+const unfinished = "errors kept some manifests from being checked"
+
 // input renders the manifests and records warnings and gaps. Errors in single files become findings.
 // Other errors are returned.
 func (l *linted) input(ctx context.Context, snapshot *source.Snapshot, paths []string, o gitops.Options) (lint.Input, error) {
@@ -224,7 +227,7 @@ func (l *linted) input(ctx context.Context, snapshot *source.Snapshot, paths []s
 		if len(faults) == 0 {
 			return lint.Input{}, err
 		}
-		l.warnings = []string{"Fix these errors first; other checks were skipped."}
+		l.warnings, l.gaps = []string{"Fix these errors first; other checks were skipped."}, []string{unfinished}
 		return lint.Input{Faults: faults}, nil
 	}
 	pitfalls, warnings := lint.Pitfalls(rendered.Warnings)
@@ -244,6 +247,9 @@ func (l *linted) input(ctx context.Context, snapshot *source.Snapshot, paths []s
 		if in.Faults = append(in.Faults, found...); len(found) == 0 {
 			in.Faults = append(in.Faults, lint.Fault{Rule: string(manifests.NotChecked), Message: fault.Error()})
 		}
+	}
+	if rendered.Unfinished {
+		l.gaps = append(l.gaps, unfinished)
 	}
 	if rendered.AllElsewhere {
 		l.gaps = append(l.gaps, "no Application deploys to this cluster (name it with --argocd-cluster)")

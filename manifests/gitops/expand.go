@@ -136,6 +136,8 @@ type Result struct {
 	// Faults are invalid definitions. They are set only with Options.Everything; the other
 	// definitions are still expanded.
 	Faults []error
+	// Unfinished is true if one of the Faults kept a definition from being expanded.
+	Unfinished bool
 	// Skipped are the definitions that were not expanded, sorted.
 	Skipped []Skipped
 	// AllElsewhere is true if there are Applications, and all of them deploy to other clusters.

@@ -29,6 +29,7 @@ func (d *driver) result(rendered *render.Result, charts []ChartPin) (*Result, er
 	if err = cmp.Or(err, d.handedOver(rendered)); err != nil {
 		return nil, err
 	}
+	unfinished := len(d.faults) > 0 // later faults hide no objects
 	units, err := d.units(rendered.Objects)
 	if err != nil {
 		return nil, err
@@ -46,7 +47,7 @@ func (d *driver) result(rendered *render.Result, charts []ChartPin) (*Result, er
 	if err := d.valid(objects); err != nil {
 		return nil, err
 	}
-	r := &Result{Objects: objects, Skipped: skipped, Digest: rendered.Digest, Charts: charts, Faults: d.faults}
+	r := &Result{Objects: objects, Skipped: skipped, Digest: rendered.Digest, Charts: charts, Faults: d.faults, Unfinished: unfinished}
 	confine(units, r.Objects)
 	d.bootstrapped(units, r.Objects)
 	for _, p := range units {

@@ -147,11 +147,16 @@ func (c *Cluster) Name() string {
 func (c *Cluster) Answer() string {
 	answer := "Would come up: " + string(c.Verdict)
 	switch {
-	case c.Verdict == No && !c.Failed():
-		answer += ", as at the base commit"
+	case c.Verdict == No:
+		if !c.Failed() {
+			answer += ", as at the base commit"
+		}
+		if len(c.Gaps) > 0 {
+			answer += "; also, " + strings.Join(c.Gaps, ", and ")
+		}
 	case c.Verdict == Unknown:
 		answer += ", because the drill did not finish"
-	case c.Verdict != No && len(c.Gaps) > 0:
+	case len(c.Gaps) > 0:
 		answer += ", but " + strings.Join(c.Gaps, ", and ")
 	}
 	return answer

@@ -2,6 +2,7 @@ package try
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -38,7 +39,7 @@ func TestVerdict(t *testing.T) {
 		"both skip":                 {1, 0, noted("a.yaml:3: no chart [not-checked]"), "yes, but 1 chart could not be checked"},
 		"refused":                   {0, 0, failed(nil, "forbidden"), "no"},
 		"refused, without a chart":  {1, 0, failed(nil, "namespace a not found"), unknown},
-		"invalid, without a chart":  {1, 0, failed(nil, `Pod "b" is invalid`), "no"},
+		"invalid, without a chart":  {1, 0, failed(nil, `Pod "b" is invalid`), "no; also, 1 chart could not be checked"},
 		"a webhook does not answer": {0, 0, failed(nil, "conversion webhook failed"), unknown},
 		"not healthy in time":       {0, 0, failed(&time.Time{}, "no node has the label"), unknown},
 		"no result":                 {0, 0, &report.Report{}, unknown},
@@ -49,7 +50,7 @@ func TestVerdict(t *testing.T) {
 		}
 		c := Linted([]string{"."}, found, nil)
 		c.Drilled(test.drill, "v1.36.3", test.omitted)
-		if c.Answer() != "Would come up: "+test.want || c.Failed() != (test.want == "no") || !c.Failed() && c.Incomplete() == (test.want == "yes") {
+		if c.Answer() != "Would come up: "+test.want || c.Failed() != strings.HasPrefix(test.want, "no") || !c.Failed() && c.Incomplete() == (test.want == "yes") {
 			t.Errorf("%s: %s; failed %t, incomplete %t", name, c.Answer(), c.Failed(), c.Incomplete())
 		}
 	}
