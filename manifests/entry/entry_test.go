@@ -34,6 +34,14 @@ func TestFind(t *testing.T) {
 		"plain, in a folder":      {files{"a/x.yaml": object("a"), "b/c/x.yaml": object("b")}, "b", "[[b]]"},
 		"a broken file counts":    {files{"a/x.yaml": "apiVersion: v1\nmetadata: ["}, ".", "[[.]]"},
 		"a duplicate is an error": {files{"x.yaml": object("a"), "y.yaml": object("a")}, ".", "[[.]]"},
+		"a typo in metadata counts": {files{
+			"a/x.yaml": "apiVersion: v1\nkind: ConfigMap\nmetdata: {}", "b/x.yaml": "apiVersion: example.com/v1\nkind: A\nmetdata: {}\nspec: {}",
+			"kind.yaml": "apiVersion: kind.x-k8s.io/v1alpha4\nkind: Cluster",
+		}, ".", "[[a b]]"},
+		"JSON and quoted keys": {files{
+			"a/x.json": "{\n  \"apiVersion\": \"v1\",\n  \"metadata\": {}\n}", "b/x.yaml": "'apiVersion': v1\n'metadata': {}",
+			"c/schema.json": `{"properties": {"apiVersion": {}, "metadata": {}}}`, "d/package.json": "{}",
+		}, ".", "[[a b]]"},
 		"copies for each stage": {files{
 			"envs/dev/x.yaml": object("a"), "envs/dev/y.yaml": object("debug"), "envs/prod/x.yaml": object("a"), "common/x.yaml": object("c"),
 		}, ".", "[[common envs/dev] [common envs/prod]]"},

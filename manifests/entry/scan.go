@@ -2,6 +2,7 @@ package entry
 
 import (
 	"bytes"
+	"encoding/json"
 	"io/fs"
 	"path"
 	"regexp"
@@ -9,6 +10,9 @@ import (
 	"strings"
 
 	yaml "go.yaml.in/yaml/v3"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/refloat-dev/refloat/manifests/cluster/builtin"
 )
 
 // maxParsed is the size up to which files are parsed. Larger ones are CRDs or dashboards, which
@@ -78,7 +82,7 @@ func (s *scanner) entry(name string, e fs.DirEntry, inner bool) {
 		}
 	case e.IsDir():
 		s.scan(name, inner)
-	case !hidden && slices.Contains([]string{".yaml", ".yml"}, path.Ext(name)) && !slices.Contains(kustomizationNames, e.Name()):
+	case !hidden && slices.Contains([]string{".yaml", ".yml", ".json"}, path.Ext(name)) && !slices.Contains(kustomizationNames, e.Name()):
 		s.file(name, inner)
 	}
 }
@@ -104,7 +108,19 @@ func (s *scanner) kustomization(file string, inner bool) {
 	s.parts = append(s.parts, p)
 }
 
-var manifest = regexp.MustCompile(`(?m)(?:^|[{,] *)apiVersion: *["']?(\S+)`)
+var manifest = regexp.MustCompile(`(?m)(?:^|[{,]\s*)["']?apiVersion["']? *: *["']?(\S+)`)
+
+// configuration reports whether a file with an apiVersion is for a tool. Such files have no metadata,
+// but neither has a manifest with a typo in that key.
+func configuration(data []byte) bool {
+	var top struct{ APIVersion any }
+	if json.Unmarshal(data, &top) == nil && top.APIVersion == nil {
+		return true // JSON that has the key further down, such as a schema
+	}
+	return !bytes.Contains(data, []byte("metadata")) && !slices.ContainsFunc(documents(data), func(d map[string]any) bool {
+		return d["spec"] != nil || builtin.Lookup(schema.FromAPIVersionAndKind(text(d, "apiVersion"), text(d, "kind")).GroupKind()) != nil
+	})
+}
 
 func (s *scanner) file(name string, inner bool) {
 	data := s.read(name)
@@ -112,7 +128,7 @@ func (s *scanner) file(name string, inner bool) {
 	if first == nil {
 		return
 	}
-	if foreignGroups.Match(first[1]) || !bytes.Contains(data, []byte("metadata")) {
+	if foreignGroups.Match(first[1]) || configuration(data) {
 		s.foreign = append(s.foreign, name)
 		return
 	}
