@@ -55,7 +55,7 @@ func (d *driver) result(rendered *render.Result, charts []ChartPin) (*Result, er
 	}
 	d.heed()
 	r.Follows = append(r.Follows, d.followedFlux()...)
-	if len(r.Objects) == 0 && !d.options.Unapplied {
+	if len(r.Objects) == 0 && !d.options.Unapplied && !slices.ContainsFunc(rendered.Warnings, unchecked) {
 		return nil, d.nothing(skipped)
 	}
 	special := func(o manifests.Object) bool { return o.Rules != nil }
@@ -66,6 +66,12 @@ func (d *driver) result(rendered *render.Result, charts []ChartPin) (*Result, er
 	}
 	r.Warnings = slices.Sorted(maps.Keys(d.warnings))
 	return r, nil
+}
+
+// unchecked reports whether a warning is about a chart that Options.Partial skipped.
+func unchecked(warning string) bool {
+	pitfall, _, _ := manifests.PitfallOf(warning)
+	return pitfall == manifests.NotChecked
 }
 
 // valid returns an error for invalid rules, and for objects that an API server would refuse.

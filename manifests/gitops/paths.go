@@ -2,9 +2,11 @@ package gitops
 
 import (
 	"context"
+	"errors"
 	"path"
 	"strings"
 
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
@@ -34,7 +36,11 @@ func renderPaths(ctx context.Context, snap *source.Snapshot, paths []string, o r
 		}
 	}
 	for _, dir := range releases {
-		if err := release(ctx, snap, dir, namespaceOf(o, paths, dir), charts, all); err != nil {
+		err := release(ctx, snap, dir, namespaceOf(o, paths, dir), charts, all)
+		if _, skipped := errors.AsType[*flux.SkippedError](err); skipped && charts.partial {
+			at := manifests.Origin{File: dir}
+			all.Warnings = append(all.Warnings, manifests.NotChecked.Warningf(at, "%s", strings.TrimPrefix(err.Error(), dir+": ")))
+		} else if err != nil {
 			return nil, err
 		}
 	}

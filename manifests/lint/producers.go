@@ -83,6 +83,7 @@ func (p *products) has(id manifests.ID) bool {
 // producers contains the documented products of known tools.
 var producers = map[schema.GroupKind]func(*products, *item){
 	issuerKind: acmeAccount, clusterIssuerKind: acmeAccount,
+	helmReleaseKind: istiodChart, applicationKind: istiodChart,
 	ingressKind: annotatedCertificates, gatewayKind: annotatedCertificates,
 	statefulSetKind: templateClaims, serviceKind: servingCertificate, roleKind: grantedWrites, clusterRoleKind: grantedWrites,
 	{Group: "cdi.kubevirt.io", Kind: "DataVolume"}: func(p *products, it *item) { p.make(claimKind, it.id.Namespace, it.id.Name) },
@@ -104,6 +105,18 @@ var producers = map[schema.GroupKind]func(*products, *item){
 			p.make(schema.GroupKind{Kind: str(r, "generate", "kind")}, "", str(r, "generate", "name"))
 		}
 	},
+}
+
+// istiodChart adds the ConfigMap that istiod creates in every namespace. If the chart cannot be read,
+// no container shows that istiod runs.
+func istiodChart(p *products, it *item) {
+	charts := []string{str(it.spec, "chart", "spec", "chart"), str(it.spec, "chartRef", "name"), str(it.spec, "source", "chart")}
+	for _, source := range list(it.spec, "sources") {
+		charts = append(charts, str(source, "chart"))
+	}
+	if slices.Contains(charts, "istiod") {
+		p.make(configMapKind, "", "istio-ca-root-cert")
+	}
 }
 
 // acmeAccount adds the account key of cert-manager. For a ClusterIssuer, it is in the namespace

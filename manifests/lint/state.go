@@ -131,7 +131,7 @@ func index(in Input) *state {
 	for _, secret := range in.BootstrapSecrets {
 		s.bootstrapSecrets[secret] = true
 	}
-	s.findOpaque(in.Units)
+	s.findOpaque(in.Units, in.Faults)
 	s.findWorkloads()
 	s.refs = s.readReferences()
 	s.produced = s.findProducts(in)
@@ -195,8 +195,9 @@ func (s *state) target(id manifests.ID) *item {
 	return nil
 }
 
-// findOpaque finds Flux, Argo CD and Helm objects whose content was not rendered.
-func (s *state) findOpaque(units []manifests.Unit) {
+// findOpaque finds Flux, Argo CD and Helm objects whose content was not rendered, and directories
+// with a chart that could not be read.
+func (s *state) findOpaque(units []manifests.Unit, faults []Fault) {
 	expanded := map[manifests.ID]bool{}
 	s.definedAt = map[string]manifests.Origin{}
 	for _, u := range units {
@@ -207,6 +208,11 @@ func (s *state) findOpaque(units []manifests.Unit) {
 			if !expanded[it.id] {
 				s.opaque = append(s.opaque, it)
 			}
+		}
+	}
+	for _, f := range faults {
+		if f.Rule == notChecked && f.File != "" {
+			s.opaque = append(s.opaque, &item{id: manifests.ID{Kind: "Chart", Name: f.File}})
 		}
 	}
 }
