@@ -8,7 +8,6 @@ import (
 	"path/filepath"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -54,6 +53,10 @@ func (r *trial) drillAll(ctx context.Context) error {
 
 // up starts the sandbox and gives it the bootstrap Secrets. It returns the version of Kubernetes.
 func (r *trial) up(ctx context.Context) (client.WithWatch, string, error) {
+	secrets, err := try.Secrets(r.options.BootstrapSecrets)
+	if err != nil {
+		return nil, "", err
+	}
 	o, err := sandboxOptions(r.t, r.sandboxDir(), r.version)
 	if err != nil {
 		return nil, "", err
@@ -73,15 +76,8 @@ func (r *trial) up(ctx context.Context) (client.WithWatch, string, error) {
 	if err != nil {
 		return nil, "", err
 	}
-	for _, s := range r.options.BootstrapSecrets {
-		if s.Kind != "Secret" {
-			continue
-		}
-		if len(s.Data) == 0 { // --bootstrap-secret has only the name, and a run refuses an empty Secret
-			s.Data = map[string][]byte{"placeholder": []byte("refloat try")}
-		}
-		meta := metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: s.Name, Labels: s.Labels, Annotations: s.Annotations}
-		if err := client.IgnoreAlreadyExists(c.Create(ctx, &corev1.Secret{ObjectMeta: meta, Data: s.Data})); err != nil {
+	for _, s := range secrets {
+		if err := c.Create(ctx, s); err != nil {
 			return nil, "", explain(err, "write bootstrap Secret "+s.Name)
 		}
 	}

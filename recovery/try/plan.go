@@ -1,11 +1,15 @@
 package try
 
 import (
+	"bytes"
+	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -63,6 +67,31 @@ func Plan(r Request) (plan *v1alpha1.RecoveryPlan, omitted int) {
 		spec.ArgoCD.Clusters = append(spec.ArgoCD.Clusters, v1alpha1.ArgoCDCluster(c))
 	}
 	return &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: r.Name}, Spec: spec}, omitted
+}
+
+// Secrets returns the Secrets that the plans refer to. A plan copies a Secret under its own name, so
+// bootstrap Secrets with one name share one, and must have the same content.
+func Secrets(bootstrap []gitops.BootstrapSecret) (secrets []*corev1.Secret, err error) {
+	byName := map[string]gitops.BootstrapSecret{}
+	for _, s := range bootstrap {
+		switch other := byName[s.Name]; {
+		case s.Kind != "Secret":
+		case len(other.Data) == 0:
+			byName[s.Name] = s
+		case len(s.Data) > 0 && !(maps.EqualFunc(s.Data, other.Data, bytes.Equal) && maps.Equal(s.Labels, other.Labels)):
+			return nil, fmt.Errorf("the bootstrap Secrets %s/%s and %s/%s differ, but a plan can have only one Secret with this name. Rename one, or use --lint-only",
+				other.Namespace, s.Name, s.Namespace, s.Name)
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(byName)) {
+		s := byName[name]
+		if len(s.Data) == 0 { // --bootstrap-secret has only the name, and a run refuses an empty Secret
+			s.Data = map[string][]byte{"placeholder": []byte("refloat try")}
+		}
+		meta := metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: name, Labels: s.Labels, Annotations: s.Annotations}
+		secrets = append(secrets, &corev1.Secret{ObjectMeta: meta, Data: s.Data})
+	}
+	return secrets, nil
 }
 
 var workloads = []string{"Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "Job", "CronJob", "Pod"}

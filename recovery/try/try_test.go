@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
@@ -86,5 +87,19 @@ func TestPlanOmitsKindsWithoutCRD(t *testing.T) {
 	}
 	if want := "2, Omit Unknown, Keep Deployment, Omit Application"; got != want {
 		t.Errorf("got %s, want %s", got, want)
+	}
+}
+
+func TestSecretsWithOneName(t *testing.T) {
+	secret := func(namespace, value string) gitops.BootstrapSecret {
+		return gitops.BootstrapSecret{Kind: "Secret", Namespace: namespace, Name: "db", Data: map[string][]byte{"key": []byte(value)}}
+	}
+	named := gitops.BootstrapSecret{Kind: "Secret", Namespace: "c", Name: "db"}
+	got, err := Secrets([]gitops.BootstrapSecret{named, secret("a", "x"), secret("b", "x"), named, {Kind: "ConfigMap", Name: "vars"}})
+	if err != nil || len(got) != 1 || string(got[0].Data["key"]) != "x" {
+		t.Errorf("the same content: %v, %v", got, err)
+	}
+	if _, err := Secrets([]gitops.BootstrapSecret{secret("a", "x"), secret("b", "y")}); err == nil || !strings.Contains(err.Error(), "a/db and b/db differ") {
+		t.Errorf("different content: %v", err)
 	}
 }
