@@ -24,6 +24,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/manifests/source/worktree"
 	"github.com/refloat-dev/refloat/providers/local/assets"
+	"github.com/refloat-dev/refloat/providers/local/filelock"
 	"github.com/refloat-dev/refloat/providers/local/sandbox"
 	"github.com/refloat-dev/refloat/recovery/try"
 	"github.com/refloat-dev/refloat/recovery/try/ci"
@@ -119,10 +120,14 @@ func (o *tryOptions) run(ctx context.Context, t terminal, dir string) (err error
 	if err := r.prepare(dir); err != nil {
 		return badInput(err)
 	}
-	if r.work, err = os.MkdirTemp("", "refloat-try-"); err != nil {
+	removeAbandoned(ctx, t)
+	if r.work, err = os.MkdirTemp("", workPrefix); err != nil {
 		return badInput(err)
 	}
-	defer func() { err = errors.Join(err, r.remove(ctx)) }()
+	if claim, err := filelock.Claim(r.work); err == nil { // without it, only later calls cannot clean up
+		defer func() { _ = claim.Release() }()
+	}
+	defer func() { err = errors.Join(err, removeWork(ctx, t, r.work)) }()
 	if err := r.lintAll(ctx); err != nil {
 		return badInput(err)
 	}

@@ -13,11 +13,15 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/local/assets"
+	"github.com/refloat-dev/refloat/providers/local/filelock"
 	"github.com/refloat-dev/refloat/providers/local/sandbox"
 	"github.com/refloat-dev/refloat/recovery/try"
 )
 
-func (r *trial) sandboxDir() string { return filepath.Join(r.work, "sandbox") }
+// workPrefix starts the name of the temporary directory.
+const workPrefix = "refloat-try-"
+
+func sandboxIn(work string) string { return filepath.Join(work, "sandbox") }
 
 // drillAll starts a sandbox and drills the clusters one by one. It returns an error only if it is
 // interrupted: the findings of lint are useful without a drill.
@@ -57,7 +61,7 @@ func (r *trial) up(ctx context.Context) (client.WithWatch, string, error) {
 	if err != nil {
 		return nil, "", err
 	}
-	o, err := sandboxOptions(r.t, r.sandboxDir(), r.version)
+	o, err := sandboxOptions(r.t, sandboxIn(r.work), r.version)
 	if err != nil {
 		return nil, "", err
 	}
@@ -124,14 +128,32 @@ func (r *trial) drill(ctx context.Context, c client.WithWatch, cluster *try.Clus
 	return nil
 }
 
-// remove stops the sandbox and deletes the temporary directory, also after an interrupt.
-func (r *trial) remove(ctx context.Context) error {
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 2*time.Minute)
-	defer cancel()
-	if _, err := os.Stat(r.sandboxDir()); err == nil {
-		if err := sandbox.Down(ctx, r.sandboxDir(), true); err != nil && !errors.Is(err, sandbox.ErrNone) {
-			return fmt.Errorf("%w. To remove the sandbox: refloat sandbox down --purge --dir %s", err, r.sandboxDir())
+// removeWork stops the sandbox and deletes the temporary directory, also after an interrupt.
+func removeWork(ctx context.Context, t terminal, work string) error {
+	dir := sandboxIn(work)
+	if _, err := os.Stat(dir); err == nil {
+		byHand := fmt.Sprintf("refloat sandbox down --purge --dir %s && rm -r %s", dir, work)
+		if ctx.Err() != nil {
+			say(t.Err, "removing the sandbox. If you interrupt this, run refloat try again, or: %s", byHand)
+		}
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 2*time.Minute)
+		defer cancel()
+		if err := sandbox.Down(ctx, dir, true); err != nil && !errors.Is(err, sandbox.ErrNone) {
+			return fmt.Errorf("%w. To remove the sandbox: %s", err, byHand)
 		}
 	}
-	return os.RemoveAll(r.work)
+	return os.RemoveAll(work)
+}
+
+// removeAbandoned removes the sandboxes and the bootstrap Secrets of calls that were killed.
+func removeAbandoned(ctx context.Context, t terminal) {
+	found, _ := filepath.Glob(filepath.Join(os.TempDir(), workPrefix+"*"))
+	for _, work := range found {
+		if claim := filelock.Abandoned(work); claim != nil {
+			say(t.Err, "removing %s, which an earlier refloat try left", work)
+			if err := errors.Join(removeWork(ctx, t, work), claim.Release()); err != nil {
+				say(t.Err, "warning: %v", err)
+			}
+		}
+	}
 }

@@ -94,3 +94,26 @@ func TestDirectoryMustExist(t *testing.T) {
 		t.Fatalf("got %v, want ErrNotExist", err)
 	}
 }
+
+func TestAbandoned(t *testing.T) {
+	dir, link := t.TempDir(), filepath.Join(t.TempDir(), "link")
+	check := func(state, path string, want bool, errs ...error) {
+		t.Helper()
+		l := Abandoned(path)
+		if l != nil {
+			errs = append(errs, l.Release())
+		}
+		if err := errors.Join(errs...); err != nil || (l != nil) != want {
+			t.Errorf("%s: abandoned %t, %v", state, l != nil, err)
+		}
+	}
+	check("never claimed", dir, false, os.Chmod(dir, 0o700))
+	claim, err := Claim(dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	check("in use", dir, false)
+	check("released", dir, true, claim.Release())
+	check("a link", link, false, os.Symlink(dir, link))
+	check("shared", dir, false, os.Chmod(dir, 0o777))
+}

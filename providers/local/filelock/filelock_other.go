@@ -16,5 +16,11 @@ func Try(string) (*Lock, error) { return nil, errors.ErrUnsupported }
 // Acquire returns an error, because this platform is not supported.
 func Acquire(context.Context, string, func()) (*Lock, error) { return nil, errors.ErrUnsupported }
 
+// Claim returns a lock that does nothing.
+func Claim(string) (*Lock, error) { return &Lock{}, nil }
+
+// Abandoned returns nil, because this platform is not supported.
+func Abandoned(string) *Lock { return nil }
+
 // Release does nothing.
 func (l *Lock) Release() error { return nil }
