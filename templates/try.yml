@@ -41,9 +41,15 @@ spec:
   script:
     - |
       mkdir -p .refloat && echo '*' >.refloat/.gitignore
-      export PATH="$PATH:$PWD/.refloat/bin" XDG_CACHE_HOME="$PWD/.refloat/cache"
+      export XDG_CACHE_HOME="$PWD/.refloat/cache"
       if ! command -v refloat >/dev/null; then
-        CGO_ENABLED=0 GOBIN="$PWD/.refloat/bin" go install -trimpath -ldflags "-s -w" "github.com/refloat-dev/refloat/cmd/...@$REFLOAT_VERSION"
+        # latest and branches move, so compare the version that they mean now with the cached one.
+        version=$(go -C / list -m -f '{{.Version}}' "github.com/refloat-dev/refloat@$REFLOAT_VERSION")
+        if [ "$version" != "$(cat .refloat/bin/version 2>/dev/null)" ]; then
+          CGO_ENABLED=0 GOBIN="$PWD/.refloat/bin" go install -trimpath -ldflags "-s -w" "github.com/refloat-dev/refloat/cmd/...@$version"
+          echo "$version" >.refloat/bin/version
+        fi
+        export PATH="$PATH:$PWD/.refloat/bin"
       fi
       set -f
       set -- $REFLOAT_ARGS

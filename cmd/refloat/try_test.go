@@ -65,16 +65,40 @@ func TestGitHubAction(t *testing.T) {
 	}
 }
 
-func TestGitLabComponent(t *testing.T) {
+type gitLabJob struct {
+	Script    []string
+	Artifacts struct{ Reports map[string]string }
+}
+
+func componentJob(t *testing.T) gitLabJob {
+	t.Helper()
 	_, jobs, _ := strings.Cut(contentOf(t, "../../templates/try.yml"), "\n---\n")
-	var component map[string]struct {
-		Script    []string
-		Artifacts struct{ Reports map[string]string }
-	}
+	var component map[string]gitLabJob
 	if err := yaml.Unmarshal([]byte(jobs), &component); err != nil {
 		t.Fatal(err)
 	}
-	job := component["$[[ inputs.job ]]"]
+	return component["$[[ inputs.job ]]"]
+}
+
+func TestGitLabComponentFollowsLatest(t *testing.T) {
+	// The job runs three times with one cache, and with a go that installs a program which does nothing.
+	const script = `mkdir ../bin && for tool in mkdir cat chmod; do ln -s "$(command -v $tool)" ../bin; done
+PATH=$PWD/../bin
+go() {
+  case $1 in
+  install) echo "built $LATEST" && mkdir -p "$GOBIN" && echo '#!/bin/sh' >"$GOBIN/refloat" && chmod +x "$GOBIN/refloat" ;;
+  *) echo "$LATEST" ;;
+  esac
+}
+for LATEST in v1 v1 v2; do (eval "$JOB"); done`
+	_, out, code := ciJob(t, "sh", script, "JOB="+strings.Join(componentJob(t).Script, "\n"), "REFLOAT_VERSION=latest")
+	if code != 0 || out != "built v1\nbuilt v2\n" {
+		t.Errorf("exit code %d:\n%s", code, out)
+	}
+}
+
+func TestGitLabComponent(t *testing.T) {
+	job := componentJob(t)
 	dir, out, code := ciJob(t, "sh", strings.Join(job.Script, "\n"), "REFLOAT_DIRECTORY=.", "REFLOAT_ARGS=--lint-only --offline", "REFLOAT_BASE=target")
 	if code != 1 {
 		t.Fatalf("exit code %d:\n%s", code, out)
