@@ -20,19 +20,25 @@ import (
 const keepResults = 24 * time.Hour
 
 func ofPolicy(policy *v1alpha1.FailoverPolicy) []Event {
-	outage := detection.Current(policy)
-	if outage == nil {
-		return nil
-	}
 	e := Event{
-		ID: idOf(v1alpha1.EventOutage, policy.UID, outage.Since.UnixMicro()), Type: v1alpha1.EventOutage, State: Open,
-		Namespace: policy.Namespace, Plan: policy.Spec.PlanRef.Name, Policy: policy.Name, Run: outage.Run, Time: outage.Since.Time,
-		Title:   fmt.Sprintf("The cluster of plan %s/%s is dead", policy.Namespace, policy.Spec.PlanRef.Name),
-		Message: fmt.Sprintf("The signals of policy %s have failed since %s.", policy.Name, stamp(outage.Since.Time)),
+		Type: v1alpha1.EventOutage, State: Open, Namespace: policy.Namespace, Plan: policy.Spec.PlanRef.Name, Policy: policy.Name,
 		Command: fmt.Sprintf("refloat get policies %s -n %s", policy.Name, policy.Namespace),
 	}
-	if armed := meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionArmed); outage.Run != "" {
-		e.Message += fmt.Sprintf(" The policy created run %s.", outage.Run)
+	switch outage := detection.Current(policy); {
+	case outage != nil:
+		e.ID, e.Run, e.Time = idOf(e.Type, policy.UID, outage.Since.UnixMicro()), outage.Run, outage.Since.Time
+		e.Title = fmt.Sprintf("The cluster of plan %s/%s is dead", e.Namespace, e.Plan)
+		e.Message = fmt.Sprintf("The signals of policy %s have failed since %s.", policy.Name, stamp(e.Time))
+	case detection.BehindBreaker(policy):
+		e.Time = meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionClusterHealthy).LastTransitionTime.Time
+		e.ID = idOf(e.Type, policy.UID, detection.ReasonBreakerOpen, e.Time.Unix())
+		e.Title = fmt.Sprintf("The cluster of plan %s/%s looks dead", e.Namespace, e.Plan)
+		e.Message = fmt.Sprintf("The signals of policy %s fail.", policy.Name)
+	default:
+		return nil
+	}
+	if armed := meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionArmed); e.Run != "" {
+		e.Message += fmt.Sprintf(" The policy created run %s.", e.Run)
 	} else if armed != nil && armed.Status == metav1.ConditionFalse {
 		e.Message += " The policy does not start a run: " + armed.Message
 	}

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
@@ -141,6 +142,14 @@ func Current(policy *v1alpha1.FailoverPolicy) *v1alpha1.Outage {
 	return nil
 }
 
+// BehindBreaker reports whether the signals of a policy fail while its breaker is open. The policy
+// records no outage then, although many clusters may be dead.
+func BehindBreaker(policy *v1alpha1.FailoverPolicy) bool {
+	cluster := meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionClusterHealthy)
+	armed := meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionArmed)
+	return cluster != nil && cluster.Reason == reasonSuspected && armed != nil && armed.Reason == ReasonBreakerOpen
+}
+
 // watching decides when there is no outage.
 func watching(o Observation, v Verdict, d Decision) Decision {
 	d.Armed = armed(o, nil, v.Dead)
@@ -240,19 +249,20 @@ func healthy(o Observation, v Verdict) metav1.Condition {
 	case v.Alive:
 		c.Status, c.Reason, c.Message = metav1.ConditionTrue, "Alive", "enough signals are healthy"
 	case v.Dead:
-		c.Reason, c.Message = "Suspected", Told(o.Samples)
+		c.Reason, c.Message = reasonSuspected, Told(o.Samples)
 	default:
 		c.Reason, c.Message = "Unknown", Told(o.Samples)
 	}
 	return c
 }
 
-// Reasons of the Armed condition that other code checks.
+// Reasons of conditions that other code checks.
 const (
 	ReasonBreakerOpen = "BreakerOpen"
 	ReasonSeenAlive   = "SeenAlive"
 	noSecondOpinion   = "NoSecondOpinion"
 	reasonUnseen      = "ManagementSilent"
+	reasonSuspected   = "Suspected"
 )
 
 // SightingLook is how often observers are read while one of them blocks a run.
