@@ -68,7 +68,9 @@ func (a *agenda) snooze(plan *v1alpha1.RecoveryPlan, now, until time.Time, reaso
 	hold := &v1alpha1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: plan.Namespace, GenerateName: schedules.SnoozePrefix(plan.Name)}}
 	hold.Spec = v1alpha1.HoldSpec{PlanRef: &v1alpha1.PlanReference{Name: plan.Name}, Until: &metav1.Time{Time: until}, Reason: reason}
 	message := fmt.Sprintf("cluster %s is protected until %s", plan.Spec.Cluster.Name, at(until))
-	switch {
+	switch caveat := a.caveat(plan); {
+	case caveat != "": // no refusal, which would also leave the other plans of a selector unprotected
+		message = caveat
 	case first.Schedule == "":
 		message += "; no schedule deletes it"
 	case !until.After(first.Due):

@@ -42,6 +42,38 @@ func TestSnoozeInTheQueue(t *testing.T) {
 	}
 }
 
+// TestSnoozeAfterTheStart snoozes at 20:01, while a teardown is in progress.
+func TestSnoozeAfterTheStart(t *testing.T) {
+	due := evening.Add(3 * time.Hour)
+	started := metav1.NewMicroTime(due)
+	deleting := func(r *v1alpha1.RecoveryRun) { r.Status.Previous = &v1alpha1.Incarnation{DeleteRequestedAt: &started} }
+	const late = "too late: run first is already deleting cluster dev. To start it again afterward: refloat wake dev"
+	for name, test := range map[string]struct {
+		change func(*v1alpha1.RecoveryRun)
+		says   string
+	}{
+		"nothing is deleted yet": {func(*v1alpha1.RecoveryRun) {}, "cluster dev is protected until Nov 30 23:00 CET"},
+		"deleting":               {deleting, late},
+		"a user is deleting":     {func(r *v1alpha1.RecoveryRun) { deleting(r); r.Spec.Schedule = nil }, late},
+		"ended":                  {func(r *v1alpha1.RecoveryRun) { deleting(r); r.Status.FinishedAt = &started }, "not deleted before Dec 1 20:00 CET"},
+		"draining": {func(r *v1alpha1.RecoveryRun) {
+			r.Status.Previous = &v1alpha1.Incarnation{Drain: &v1alpha1.DrainRecord{}}
+		}, "already draining"},
+		"holds are overridden": {func(r *v1alpha1.RecoveryRun) {
+			r.Spec.Schedule, r.Spec.Overrides = nil, []v1alpha1.Override{v1alpha1.OverrideHolds}
+		}, "does not stop run first"},
+	} {
+		run := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "first"}}
+		run.Spec.PlanRef.Name, run.Spec.Operation, run.Status.StartedAt = "dev", v1alpha1.OperationTeardown, &started
+		run.Spec.Schedule = &v1alpha1.ScheduledTime{Name: "night", Due: started}
+		test.change(run)
+		done, err := Snooze(t.Context(), management(t, nightly(), run), due.Add(time.Minute), due.Add(3*time.Hour), "release", planNamed("dev"))
+		if err != nil || !strings.Contains(done[0].Message, test.says) {
+			t.Errorf("%s: %+v, %v; want %q", name, done, err, test.says)
+		}
+	}
+}
+
 // evening is Monday at 17:00 in Rome.
 var evening = time.Date(2026, 11, 30, 17, 0, 0, 0, time.FixedZone("CET", 3600))
 

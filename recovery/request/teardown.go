@@ -8,6 +8,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/schedules"
 )
 
@@ -15,7 +16,7 @@ import (
 type Teardown struct {
 	// Schedule is empty if no schedule deletes the cluster.
 	Schedule string
-	// Due is in the past if the teardown is delayed or queued.
+	// Due is in the past if the teardown is delayed, queued or in progress.
 	Due time.Time
 	// Limit is how long users may delay it.
 	Limit time.Duration
@@ -50,7 +51,7 @@ func (a *agenda) teardowns(plan *v1alpha1.RecoveryPlan, now time.Time) (first, s
 		if err != nil || s.Spec.Teardown == nil || s.Spec.Suspend || !selects(plan) {
 			continue
 		}
-		due, ok := queuedTeardown(s, plan, a.runs.Items)
+		due, ok := a.orderedTeardown(s, plan)
 		if !ok {
 			due, ok = teardownOf(s, plan, now)
 		}
@@ -65,17 +66,40 @@ func (a *agenda) teardowns(plan *v1alpha1.RecoveryPlan, now time.Time) (first, s
 	return first, strictest
 }
 
-// queuedTeardown returns the scheduled time of a queued teardown, if there is one.
-func queuedTeardown(s *v1alpha1.RecoverySchedule, plan *v1alpha1.RecoveryPlan, runs []v1alpha1.RecoveryRun) (time.Time, bool) {
-	for i := range runs {
-		run := &runs[i]
-		by := run.Spec.Schedule
-		if by != nil && by.UID == s.UID && run.Spec.PlanRef.Name == plan.Name && run.Spec.Operation == v1alpha1.OperationTeardown &&
-			run.Status.StartedAt == nil && run.Status.FinishedAt == nil {
+// unfinished returns the teardowns of a plan that are queued or in progress.
+func (a *agenda) unfinished(plan *v1alpha1.RecoveryPlan) (runs []*v1alpha1.RecoveryRun) {
+	for i := range a.runs.Items {
+		run := &a.runs.Items[i]
+		if run.Spec.PlanRef.Name == plan.Name && run.Spec.Operation == v1alpha1.OperationTeardown && run.Status.FinishedAt == nil {
+			runs = append(runs, run)
+		}
+	}
+	return runs
+}
+
+// orderedTeardown returns the scheduled time of an unfinished teardown, if the schedule has one.
+func (a *agenda) orderedTeardown(s *v1alpha1.RecoverySchedule, plan *v1alpha1.RecoveryPlan) (time.Time, bool) {
+	for _, run := range a.unfinished(plan) {
+		if by := run.Spec.Schedule; by != nil && by.UID == s.UID {
 			return by.Due.Time, true
 		}
 	}
 	return time.Time{}, false
+}
+
+// caveat says why a new hold may not keep the cluster as it is; empty if it does.
+func (a *agenda) caveat(plan *v1alpha1.RecoveryPlan) string {
+	for _, run := range a.unfinished(plan) {
+		switch cluster := plan.Spec.Cluster.Name; {
+		case gates.Leaves(run):
+			return fmt.Sprintf("too late: run %s is already deleting cluster %s. To start it again afterward: refloat wake %s", run.Name, cluster, plan.Name)
+		case run.Spec.Ignores(v1alpha1.OverrideHolds):
+			return fmt.Sprintf("the snooze does not stop run %s, which overrides holds and deletes cluster %s. To stop it: refloat cancel %[1]s", run.Name, cluster)
+		case !gates.Untouched(run):
+			return fmt.Sprintf("run %s is already draining cluster %s, so load balancers and volumes may be gone. To see whether the snooze stopped it: refloat why %[1]s", run.Name, cluster)
+		}
+	}
+	return ""
 }
 
 // inGrace limits how long ago a delayed teardown was due.
