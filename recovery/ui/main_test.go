@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"io"
+	"net"
 	"net/http"
 	"net/http/httptest"
 	"net/url"
@@ -165,6 +166,18 @@ func options(config *rest.Config, namespace string) ui.Options {
 }
 
 const key = "the-key"
+
+// root is the secret path of a local page with that key.
+var root = strings.TrimSuffix(strings.TrimPrefix(ui.LocalURL(&net.TCPAddr{}, key), "http://:0"), "/signin?key="+key)
+
+// local returns a local page that takes paths without root.
+func local(ctx context.Context, o ui.Options) http.Handler {
+	page := ui.Local(ctx, o, key)
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		r.URL.Path = root + r.URL.Path
+		page.ServeHTTP(w, r)
+	})
+}
 
 // answer is the response to one request.
 type answer struct {

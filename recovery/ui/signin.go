@@ -141,6 +141,7 @@ func (v *visit) dropCookie(name string) { v.sendCookie(name, "", -1) }
 
 func (v *visit) sendCookie(name, value string, maxAge int) {
 	http.SetCookie(v.w, &http.Cookie{
-		Name: v.cookieName(name), Value: value, MaxAge: maxAge, Path: "/", HttpOnly: true, Secure: !v.site.local, SameSite: http.SameSiteLaxMode,
+		Name: v.cookieName(name), Value: value, MaxAge: maxAge, Path: v.site.root + "/",
+		HttpOnly: true, Secure: !v.site.local, SameSite: http.SameSiteLaxMode,
 	})
 }

@@ -20,7 +20,6 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery/queue"
-	"github.com/refloat-dev/refloat/recovery/ui"
 )
 
 // largeViews are the views of thousand, each with a text that it must have.
@@ -47,7 +46,7 @@ func TestSizeOfViews(t *testing.T) {
 	}
 	o := options(&rest.Config{}, "")
 	o.Connect = func(*rest.Config) (client.WithWatch, error) { return builder.Build(), nil }
-	page, static := ui.Local(t.Context(), o, key), 0
+	page, static := local(t.Context(), o), 0
 	for _, file := range []string{"page.css", "page.js", "idiomorph.min.js", "icon.svg"} {
 		a := send(t, page, "/static/"+file, nil)
 		a.expect(t, file, http.StatusOK, "")
@@ -67,7 +66,7 @@ func TestSizeOfViews(t *testing.T) {
 // format of `make bench`. The first view of a viewer also lists the objects.
 func BenchmarkViews(b *testing.B) {
 	seed(b, thousand("large"))
-	page := ui.Local(b.Context(), options(plane.Config, "large"), key)
+	page := local(b.Context(), options(plane.Config, "large"))
 	measure := func(path, has string) time.Duration {
 		start := time.Now()
 		send(b, page, path, nil, bearer(key)...).expect(b, path, http.StatusOK, has)

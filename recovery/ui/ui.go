@@ -7,13 +7,17 @@ package ui
 
 import (
 	"context"
+	"crypto/sha256"
 	"crypto/subtle"
 	"embed"
+	"encoding/hex"
 	"errors"
+	"html/template"
 	"net"
 	"net/http"
 	"net/netip"
 	"net/url"
+	"sync"
 	"time"
 
 	"k8s.io/client-go/rest"
@@ -54,6 +58,9 @@ type site struct {
 	life context.Context
 	// local is true for `refloat ui`, and false in the controller.
 	local bool
+	// root is the path under which the page is served; empty in the controller.
+	root      string
+	templates func() (*template.Template, error)
 	// configFor returns the connection of the viewer with a key or token; nil if it is wrong.
 	configFor func(secret string) *rest.Config
 	viewers   *lru.Cache
@@ -63,18 +70,38 @@ type site struct {
 // Local returns the page for the user of o.Config, to be served on a loopback address. A browser
 // must first open LocalURL, so that other users of the machine cannot use the page.
 func Local(ctx context.Context, o Options, key string) http.Handler {
-	s := &site{Options: o, life: ctx, local: true, configFor: func(secret string) *rest.Config {
+	s := &site{Options: o, life: ctx, local: true, root: rootOf(key), configFor: func(secret string) *rest.Config {
 		if subtle.ConstantTimeCompare([]byte(secret), []byte(key)) != 1 {
 			return nil
 		}
 		return rest.CopyConfig(o.Config)
 	}}
-	return onlyLoopback(s.handler())
+	return onlyLoopback(onlyUnder(s.root, s.handler()))
+}
+
+// rootOf returns the secret path of a Local page. Browsers send a cookie to every port of a host,
+// so only its path keeps it from the servers of other users. The path does not reveal the key.
+func rootOf(key string) string {
+	sum := sha256.Sum256([]byte("path " + key))
+	return "/" + hex.EncodeToString(sum[:16])
+}
+
+// onlyUnder serves a page under a secret path. Other requests get an answer without that path.
+func onlyUnder(root string, page http.Handler) http.Handler {
+	page = http.StripPrefix(root, page)
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		start := r.URL.Path[:min(len(r.URL.Path), len(root)+1)]
+		if subtle.ConstantTimeCompare([]byte(start), []byte(root+"/")) != 1 {
+			http.Error(w, "Open the address that refloat ui printed. It changes with every start.", http.StatusNotFound)
+			return
+		}
+		page.ServeHTTP(w, r)
+	})
 }
 
 // LocalURL returns the address that signs a browser in to a Local page.
 func LocalURL(listener net.Addr, key string) string {
-	return "http://" + listener.String() + "/signin?key=" + url.QueryEscape(key)
+	return "http://" + listener.String() + rootOf(key) + "/signin?key=" + url.QueryEscape(key)
 }
 
 // Shared returns the page for users who bring their own token, to be served with TLS. It uses only
@@ -90,6 +117,7 @@ func Shared(ctx context.Context, o Options) http.Handler {
 }
 
 func (s *site) handler() http.Handler {
+	s.templates = sync.OnceValues(s.parseTemplates)
 	s.slots = make(chan struct{}, maxVisits)
 	s.viewers = lru.NewWithEvictionFunc(maxViewers, func(_ lru.Key, evicted any) {
 		if v, ok := evicted.(*viewer); ok {

@@ -1,8 +1,11 @@
 package ui_test
 
 import (
+	"fmt"
 	"net/http"
+	"net/http/cookiejar"
 	"net/url"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -78,7 +81,7 @@ func TestLocalPage(t *testing.T) {
 	const namespace = "local"
 	c := seed(t, team(t, namespace))
 	as := func(user string, roles ...string) http.Handler {
-		return ui.Local(t.Context(), options(grant(t, c, namespace, user, roles...), namespace), key)
+		return local(t.Context(), options(grant(t, c, namespace, user, roles...), namespace))
 	}
 	page, before := as("ana", "refloat-operator", "refloat-approver"), written(t, c, namespace)
 	for _, path := range views(namespace) {
@@ -135,5 +138,36 @@ func assertActions(t *testing.T, c client.Client, namespace, user string) {
 	}
 	if got, want := strings.Join(got, ", "), "Rebuild dev-us, Drill qa, staging-rebuild sha256:1"; got != want {
 		t.Errorf("%s created %q, want %q", user, got, want)
+	}
+}
+
+// TestKeyStaysWithLocalPage checks that a server of another user, on another port, gets no cookie
+// unless it knows the secret path, and that only the printed address reveals that path.
+func TestKeyStaysWithLocalPage(t *testing.T) {
+	const namespace = "cookies"
+	c := seed(t, team(t, namespace))
+	page := ui.Local(t.Context(), options(grant(t, c, namespace, "ana", "refloat-operator", "refloat-approver"), namespace), key)
+	signIn := send(t, page, root+"/signin?key="+key, nil)
+	signIn.expect(t, "the printed address", http.StatusSeeOther, "")
+	jar, err := cookiejar.New(nil)
+	must(t, err)
+	jar.SetCookies(&url.URL{Scheme: "http", Host: "localhost:80"}, (&http.Response{Header: signIn.header}).Cookies())
+	if got := jar.Cookies(&url.URL{Scheme: "http", Host: "localhost:81", Path: "/"}); len(got) > 0 {
+		t.Fatalf("another port gets %v", got)
+	}
+	own := jar.Cookies(&url.URL{Scheme: "http", Host: "localhost:80", Path: signIn.header.Get("Location")})
+	if len(own) != 1 {
+		t.Fatalf("the page gets %v", own)
+	}
+	links := regexp.MustCompile(`(?:href|src|action)="([^#"][^"]*)"`)
+	for _, path := range append(views(namespace), "/runs/cookies/staging-rebuild", "/plans/cookies/nope", "/signin") {
+		if a := send(t, page, path, nil); a.status != http.StatusNotFound || strings.Contains(fmt.Sprint(a), root) {
+			t.Errorf("%s without the secret path: %v", path, a)
+		}
+		for _, link := range links.FindAllStringSubmatch(send(t, page, root+path, nil, "Cookie", own[0].String()).body, -1) {
+			if !strings.HasPrefix(link[1], root+"/") {
+				t.Errorf("%s has a link to %s", path, link[1])
+			}
+		}
 	}
 }

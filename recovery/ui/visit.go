@@ -8,7 +8,6 @@ import (
 	"html/template"
 	"net/http"
 	"strings"
-	"sync"
 	"time"
 	"unicode"
 	"unicode/utf8"
@@ -33,13 +32,13 @@ const (
 	refreshEvery = 5
 )
 
-// templates are parsed on first use, because most commands never show a page.
-var templates = sync.OnceValues(func() (*template.Template, error) {
+// parseTemplates returns the templates of a site. Every link in them starts with root.
+func (s *site) parseTemplates() (*template.Template, error) {
 	return template.New("").Funcs(template.FuncMap{
 		"when": overview.When, "ago": overview.Ago, "took": overview.Took, "count": text.Count, "line": text.Line,
-		"sentence": sentence, "lower": lower,
+		"sentence": sentence, "lower": lower, "root": func() string { return s.root },
 	}).ParseFS(files, "templates/*.tmpl")
-})
+}
 
 // visit is one request.
 type visit struct {
@@ -113,7 +112,7 @@ func (v *visit) show(status int, name string, p page) error {
 		p.Message = message
 		v.dropCookie(messageCookie)
 	}
-	all, err := templates()
+	all, err := v.site.templates()
 	if err != nil {
 		return err
 	}
@@ -132,7 +131,7 @@ func (v *visit) redirect(path, message string) error {
 	if message != "" {
 		v.setCookie(messageCookie, text.Shorten(message, maxMessage))
 	}
-	http.Redirect(v.w, v.r, path, http.StatusSeeOther)
+	http.Redirect(v.w, v.r, v.site.root+path, http.StatusSeeOther)
 	return nil
 }
 

@@ -51,6 +51,7 @@ test("clusters, calendar and plan, in the time zone of the browser", async (t) =
   const page = await open(t, LOCAL_URL);
   await row(page, "dev-eu").getByText("Up until today 20:00").waitFor();
   assert.doesNotMatch(page.url(), /key/);
+  assert.deepEqual((await page.context().cookies(CONTROLLER_URL)).map((c) => c.name), ["refloat-zone"], "another port gets the key");
   assert.match(await row(page, "dev-us").innerText(), /Down until today 15:00/);
   assert.match(await row(page, "load-test").innerText(), /until today 23:30[^]*17m14s, too slow[^]*Held: soak test/);
   await check(page, "clusters");
@@ -124,7 +125,7 @@ test("approve, and a double click starts one drill", async (t) => {
   await button(page, "Approve the run").click();
   await page.getByText("You approved this run.").waitFor();
 
-  await page.goto("/plans/fleet/qa");
+  await page.goto(new URL("plans/fleet/qa", LOCAL_URL).href);
   await button(page, "Drill").click();
   await button(page, "Start drill").dblclick();
   await page.getByRole("heading", { name: "Drill of qa" }).waitFor();
