@@ -2,6 +2,7 @@ package overview
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -11,6 +12,16 @@ import (
 	"github.com/refloat-dev/refloat/schedules/simulation"
 )
 
+const (
+	// maxNamed limits the clusters that an event names.
+	maxNamed = 4
+	// maxPredicted limits the events of all groups together, and so the time and memory of Events.
+	maxPredicted = 100_000
+)
+
+// ErrTooManyEvents is the error of Events if the schedules start too many runs.
+var ErrTooManyEvents = errors.New("the schedules have too many events to show; select fewer clusters")
+
 // Event is an operation that schedules start for some clusters at the same time.
 type Event struct {
 	// At is when the runs start, without jitter, or with ReadyBy when the clusters must be ready.
@@ -18,8 +29,16 @@ type Event struct {
 	ReadyBy   bool
 	Operation v1alpha1.Direction
 	// Skipped is why no run starts; empty if runs start.
-	Skipped  string
-	Clusters []*Cluster
+	Skipped string
+	// Named has the first few clusters, and Others is the number of the rest.
+	Named  []*Cluster
+	Others int
+}
+
+func (e *Event) add(clusters []*Cluster) {
+	named := min(len(clusters), maxNamed-len(e.Named))
+	e.Named = append(e.Named, clusters[:named]...)
+	e.Others += len(clusters) - named
 }
 
 // Events returns what the schedules will do with some clusters of the overview, from now until a
@@ -32,18 +51,21 @@ func (o *Overview) Events(clusters []*Cluster, until time.Time) ([]Event, error)
 		skipped   string
 	}
 	var events []Event
-	position := map[same]int{}
+	position, total := map[same]int{}, 0
 	for _, g := range groupsOf(clusters, o.now) {
 		predicted, err := g.simulate(o.now, until)
 		if err != nil {
 			return nil, fmt.Errorf("schedule %s: %w", g.schedule.object.Name, err)
+		}
+		if total += len(predicted); total > maxPredicted {
+			return nil, ErrTooManyEvents
 		}
 		for _, e := range predicted {
 			id := same{e.At.Unix(), e.ReadyBy, e.Operation, e.Skipped}
 			if _, ok := position[id]; !ok {
 				position[id], events = len(events), append(events, e)
 			}
-			events[position[id]].Clusters = append(events[position[id]].Clusters, g.clusters...)
+			events[position[id]].add(g.clusters)
 		}
 	}
 	slices.SortStableFunc(events, func(a, b Event) int { return cmp.Or(a.At.Compare(b.At), cmp.Compare(a.Skipped, b.Skipped)) })

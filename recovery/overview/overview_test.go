@@ -204,13 +204,34 @@ func TestEvents(t *testing.T) {
 	}
 	var got []string
 	for _, e := range events {
-		got = append(got, strings.TrimSpace(fmt.Sprintf("%s %s %d %s", overview.When(e.At, now), e.Operation, len(e.Clusters), e.Skipped)))
+		got = append(got, strings.TrimSpace(fmt.Sprintf("%s %s %d %s", overview.When(e.At, now), e.Operation, len(e.Named), e.Skipped)))
 	}
 	want := []string{
 		"today 20:00 Teardown 2", "today 23:00 Teardown 1", "tomorrow 08:00 Rebuild 3", "tomorrow 20:00 Teardown 3 blackout until 2026-12-03 00:00 UTC: release",
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)
+	}
+}
+
+// TestEventsAreBounded has a drill of ten clusters in every minute.
+func TestEventsAreBounded(t *testing.T) {
+	o := overview.Build(office(func(in *objects) {
+		for i := range 9 {
+			in.Plans = append(in.Plans, v1alpha1.RecoveryPlan{ObjectMeta: named(fmt.Sprint("qa-", i))})
+		}
+		in.Schedules[0].Spec.Drill = &v1alpha1.DrillTimes{Cron: "* * * * *"}
+	}), now)
+	var all []*overview.Cluster
+	for i := range o.Clusters {
+		all = append(all, &o.Clusters[i])
+	}
+	events, err := o.Events(all, now.Add(time.Hour))
+	if err != nil || len(events) == 0 || len(events[0].Named) != 4 || events[0].Others != 6 {
+		t.Errorf("%d events, %v; the first is %+v", len(events), err, events[:min(len(events), 1)])
+	}
+	if events, err := o.Events(all, now.AddDate(0, 0, 70)); !errors.Is(err, overview.ErrTooManyEvents) {
+		t.Errorf("70 days: %d events, %v", len(events), err)
 	}
 }
 

@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"errors"
 	"net/http"
 	"time"
 
@@ -9,9 +10,8 @@ import (
 
 const (
 	calendarDays = 7
-	// maxPerDay limits the events of a day, and maxNamed the clusters that an event names.
+	// maxPerDay limits the events of a day.
 	maxPerDay = 24
-	maxNamed  = 4
 )
 
 type week struct {
@@ -28,9 +28,7 @@ type day struct {
 
 type event struct {
 	overview.Event
-	Named []row
-	// Others is the number of clusters that are not named.
-	Others int
+	Rows []row
 }
 
 func calendarView(v *visit) error {
@@ -39,7 +37,9 @@ func calendarView(v *visit) error {
 		return err
 	}
 	days, err := v.days(o, found)
-	if err != nil {
+	if errors.Is(err, overview.ErrTooManyEvents) {
+		o.Warnings = append([]string{err.Error()}, o.Warnings...) // the page has the form to select fewer
+	} else if err != nil {
 		return err
 	}
 	return v.show(http.StatusOK, "calendar", page{
@@ -72,10 +72,10 @@ func (v *visit) days(o *overview.Overview, clusters []*overview.Cluster) ([]day,
 }
 
 func eventOf(of overview.Event, now time.Time) event {
-	e := event{Event: of, Others: max(len(of.Clusters)-maxNamed, 0)}
+	e := event{Event: of}
 	e.At = e.At.In(now.Location())
-	for _, c := range of.Clusters[:len(of.Clusters)-e.Others] {
-		e.Named = append(e.Named, row{c, now})
+	for _, c := range of.Named {
+		e.Rows = append(e.Rows, row{c, now})
 	}
 	return e
 }
