@@ -40,6 +40,7 @@ const (
 const (
 	reasonConfigured = "Configured"
 	reasonDelivered  = "Delivered"
+	reasonPartly     = "PartlyDelivered"
 	reasonInvalid    = "Invalid"
 	reasonFailed     = "DeliveryFailed"
 )
@@ -159,6 +160,8 @@ func (r *Reconciler) attempt(ctx context.Context, n *v1alpha1.Notifier, current,
 	}
 	notifications.Record(&n.Status, current, events[:sent], r.Clock.Now())
 	switch {
+	case err == nil && to.Rejected() != nil:
+		notifications.RecordReady(n, reasonPartly, "the last email did not reach all recipients: "+to.Rejected().Error(), r.Clock.Now())
 	case err == nil:
 		notifications.RecordReady(n, reasonDelivered, "the receiver accepted the last notification", r.Clock.Now())
 	case ctx.Err() != nil: // this process is stopping, and the next one continues at once

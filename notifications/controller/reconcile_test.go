@@ -5,6 +5,8 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
+	"net"
 	"net/http"
 	"net/http/httptest"
 	"strings"
@@ -176,6 +178,37 @@ func TestReceiverFails(t *testing.T) {
 	if got := w.requests(); got[2].ID != got[1].ID || got[3].ID == got[0].ID {
 		t.Errorf("it did not continue with the rejected event: %+v", got)
 	}
+}
+
+// edit changes the spec of the Notifier.
+func (w *world) edit(change func(*v1alpha1.NotifierSpec)) {
+	n := &v1alpha1.Notifier{}
+	w.must(w.c.Get(w.t.Context(), key, n))
+	change(&n.Spec)
+	n.Generation++ // the fake client does not count
+	w.must(w.c.Update(w.t.Context(), n))
+}
+
+func TestRejectedRecipientIsInTheStatus(t *testing.T) {
+	w := newWorld(t)
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	w.must(err)
+	defer l.Close()
+	go func() {
+		if conn, err := l.Accept(); err == nil {
+			defer conn.Close()
+			io.WriteString(conn, "220 ready\r\n250 hello\r\n250 sender\r\n550 canary\r\n250 recipient\r\n354 data\r\n250 sent\r\n221 bye\r\n")
+			io.Copy(io.Discard, conn)
+		}
+	}()
+	w.url = "smtp+insecure://" + l.Addr().String()
+	w.must(w.c.Update(t.Context(), w.secret()))
+	w.edit(func(s *v1alpha1.NotifierSpec) {
+		s.Type, s.Email = v1alpha1.ReceiverEmail, &v1alpha1.EmailAddresses{From: "r@example.com", To: []string{"left@example.com", "a@example.com"}}
+	})
+	w.failRuns(1)
+	w.after(0, 0, 0)
+	w.ready("True PartlyDelivered: the last email did not reach all recipients: the mail server rejects the recipient left@example.com with code 550")
 }
 
 func TestStatusCannotBeWritten(t *testing.T) {

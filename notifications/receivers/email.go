@@ -150,10 +150,8 @@ func (r *Receiver) converse(conn net.Conn, config *tls.Config, message []byte) (
 	if err := c.Mail(r.mail.from.Address); err != nil {
 		return "the sender", err
 	}
-	for _, to := range r.mail.to {
-		if err := c.Rcpt(to.Address); err != nil {
-			return "the recipient " + to.Address, err
-		}
+	if step, err := r.nameRecipients(c); err != nil {
+		return step, err
 	}
 	w, err := c.Data()
 	if err != nil {
@@ -164,6 +162,23 @@ func (r *Receiver) converse(conn net.Conn, config *tls.Config, message []byte) (
 		return "the message", err
 	}
 	c.Quit() //nolint:errcheck // the server has accepted the message, and an error would repeat it
+	return "", nil
+}
+
+// nameRecipients skips the addresses that the server rejects permanently, unless it rejects all.
+// A temporary error fails the email, so that a retry reaches that recipient, too.
+func (r *Receiver) nameRecipients(c *smtp.Client) (step string, err error) {
+	r.rejected = nil
+	for _, to := range r.mail.to {
+		step, err = "the recipient "+to.Address, c.Rcpt(to.Address)
+		if err == nil {
+			continue
+		}
+		r.rejected = append(r.rejected, mailError(step, err))
+		if reply, ok := errors.AsType[*textproto.Error](err); !ok || reply.Code < 500 || len(r.rejected) == len(r.mail.to) {
+			return step, err
+		}
+	}
 	return "", nil
 }
 

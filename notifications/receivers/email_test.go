@@ -13,6 +13,7 @@ import (
 	"net"
 	"net/http/httptest"
 	"net/mail"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -63,6 +64,9 @@ func (s *session) Mail(from string, _ *smtp.MailOptions) error {
 }
 
 func (s *session) Rcpt(to string, _ *smtp.RcptOptions) error {
+	if code, err := strconv.Atoi(to[:3]); err == nil { // as in 550@example.com
+		return &smtp.SMTPError{Code: code, Message: canary}
+	}
 	s.envelope = append(s.envelope, to)
 	return nil
 }
@@ -165,6 +169,31 @@ func TestEmail(t *testing.T) {
 				t.Errorf("body %s", body)
 			}
 		})
+	}
+}
+
+func TestRejectedRecipients(t *testing.T) {
+	for to, test := range map[string]struct {
+		sent int
+		says string
+	}{
+		"550@example.com a@example.com":   {1, "the mail server rejects the recipient 550@example.com with code 550"},
+		"550@example.com 553@example.com": {0, "the mail server rejects the recipient 553@example.com with code 553"},
+		"a@example.com 450@example.com":   {0, "the mail server rejects the recipient 450@example.com with code 450"},
+	} {
+		address, _, got := mailServer(t, schemeInsecure, sasl.Plain)
+		spec := &v1alpha1.NotifierSpec{Type: v1alpha1.ReceiverEmail, Email: &v1alpha1.EmailAddresses{From: "refloat@example.com", To: strings.Fields(to)}}
+		r, err := New(spec, map[string][]byte{"url": []byte(schemeInsecure + "://" + address)})
+		if err != nil {
+			t.Fatal(err)
+		}
+		sent, err := r.Send(t.Context(), []notifications.Event{outage}, now)
+		if err == nil {
+			err = r.Rejected()
+		}
+		if sent != test.sent || len(got) != sent || err == nil || err.Error() != test.says {
+			t.Errorf("to %s: %d sent, %d arrived, %v", to, sent, len(got), err)
+		}
 	}
 }
 

@@ -34,6 +34,7 @@ type Receiver struct {
 	credentials httpclient.Credentials
 	routingKey  string
 	mail        *mailbox
+	rejected    []error
 }
 
 // New returns the receiver of a Notifier with the data of its Secret.
@@ -104,6 +105,10 @@ func (r *Receiver) Send(ctx context.Context, events []notifications.Event, now t
 	}
 	return len(events), nil
 }
+
+// Rejected returns an error that names the recipients whom the last email did not reach, although
+// it reached others; nil if there are none.
+func (r *Receiver) Rejected() error { return errors.Join(r.rejected...) }
 
 func (r *Receiver) post(ctx context.Context, events []notifications.Event, body any, now time.Time) error {
 	_, err := httpclient.Post(ctx, httpclient.Message{URL: r.url.String(), Credentials: r.credentials, Key: keyOf(events), Body: body, Timeout: timeout, Now: now})
