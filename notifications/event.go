@@ -62,10 +62,11 @@ type Event struct {
 }
 
 // severityOf returns the severity of a new event. The approval of a scheduled run is routine, and a
-// schedule can ask for thousands.
+// schedule can ask for thousands. When the run of a policy fails, its outage may already be closed,
+// because the run deleted the cluster.
 func severityOf(e Event) string {
 	switch {
-	case e.Type == v1alpha1.EventOutage, e.Type == v1alpha1.EventApprovalWaiting && e.Schedule == "":
+	case e.Type == v1alpha1.EventOutage, e.Type == v1alpha1.EventApprovalWaiting && e.Schedule == "", e.Type == v1alpha1.EventRunFailed && e.Policy != "":
 		return Critical
 	case e.Type == v1alpha1.EventTeardownNear, e.Type == EventTest:
 		return Info

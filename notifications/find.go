@@ -17,7 +17,7 @@ import (
 // maxEvents is how many IDs fit into the status of a Notifier.
 const maxEvents = 20000
 
-// byUrgency is the order in which events are sent.
+// byUrgency is the order in which events are sent, after the critical ones.
 var byUrgency = []v1alpha1.EventType{
 	v1alpha1.EventOutage, v1alpha1.EventApprovalWaiting, EventTest, v1alpha1.EventRunFailed,
 	v1alpha1.EventRebuildLate, v1alpha1.EventDrillMissed, v1alpha1.EventTeardownNear,
@@ -56,9 +56,16 @@ func Find(n *v1alpha1.Notifier, o Objects, now time.Time) (events []Event, again
 	})
 	events = append(events, test(n, now)...)
 	slices.SortFunc(events, func(a, b Event) int {
-		return cmp.Or(cmp.Compare(slices.Index(byUrgency, a.Type), slices.Index(byUrgency, b.Type)), a.Time.Compare(b.Time), cmp.Compare(a.Plan, b.Plan), cmp.Compare(a.ID, b.ID))
+		return cmp.Or(cmp.Compare(rank(a), rank(b)), a.Time.Compare(b.Time), cmp.Compare(a.Plan, b.Plan), cmp.Compare(a.ID, b.ID))
 	})
 	return events[:min(len(events), maxEvents)], again, nil
+}
+
+func rank(e Event) int {
+	if e.Severity == Critical {
+		return slices.Index(byUrgency, e.Type) - len(byUrgency)
+	}
+	return slices.Index(byUrgency, e.Type)
 }
 
 func wants(spec *v1alpha1.NotifierSpec, kind v1alpha1.EventType) bool {

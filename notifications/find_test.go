@@ -189,6 +189,24 @@ func TestSeverity(t *testing.T) {
 	}
 }
 
+// TestFailedRunOfAPolicy checks that the failure pages, because the outage closed when the run
+// deleted the cluster, and that it is sent before warnings.
+func TestFailedRunOfAPolicy(t *testing.T) {
+	o := run(failed("TimedOut"), func(r *v1alpha1.RecoveryRun) {
+		r.UID, r.Spec.Proposal = "ordered", &v1alpha1.Proposal{}
+		r.Spec.Proposal.PolicyRef.Name = "watch"
+	})
+	o.Runs = append(o.Runs, run(failed("TimedOut")).Runs[0], run(asks, readyIn(time.Hour)).Runs[0])
+	events, _ := find(t, v1alpha1.NotifierSpec{}, o, now)
+	got := ""
+	for _, e := range events {
+		got += fmt.Sprintf("%s %s,", e.Type, e.Severity)
+	}
+	if want := "RunFailed critical,ApprovalWaiting warning,RunFailed warning,"; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}
+
 func TestSecondApprovalIsAnotherEvent(t *testing.T) {
 	first, second := OfRun(&run(asks).Runs[0], now), OfRun(&run(asks, approved, unfenced).Runs[0], now)
 	if first[0].ID == second[0].ID {
