@@ -128,6 +128,19 @@ func Record(status *v1alpha1.NotifierStatus, current, accepted []Event, now time
 	}
 }
 
+// RepeatOpen marks the open events as unsent if the spec has changed, because the receiver may be
+// another one. Call it before the status records the new generation.
+func RepeatOpen(n *v1alpha1.Notifier) {
+	if n.Status.ObservedGeneration == n.Generation {
+		return
+	}
+	sent := sets.New(n.Status.Sent...)
+	for _, e := range n.Status.Open {
+		sent.Delete(e.ID)
+	}
+	n.Status.Sent = sets.List(sent)
+}
+
 // RecordReady sets the Ready condition of a Notifier that works.
 func RecordReady(n *v1alpha1.Notifier, reason, message string, now time.Time) {
 	setReady(n, metav1.ConditionTrue, reason, message, now)

@@ -72,6 +72,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 	if at := notifications.RetryAt(n, now); !at.IsZero() {
 		return r.at(at), nil
 	}
+	notifications.RepeatOpen(n)
 	current, late, err := notifications.Find(n, objects, now)
 	if err != nil {
 		notifications.RecordFailure(n, reasonInvalid, err, now)

@@ -276,6 +276,27 @@ func TestSecretIsCreatedLater(t *testing.T) {
 	w.ready("True Configured")
 }
 
+// TestChangedNotifierGetsOpenEvents also checks that a failure in between does not lose them, and
+// that past events are not repeated.
+func TestChangedNotifierGetsOpenEvents(t *testing.T) {
+	w := newWorld(t)
+	policy := &v1alpha1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: "watch"}}
+	policy.Status.Outage = &v1alpha1.Outage{Since: *recovery.Micro(w.clock.Now())}
+	w.must(w.c.Create(t.Context(), policy))
+	w.failRuns(1)
+	w.after(0, 2, 0)
+	w.edit(func(s *v1alpha1.NotifierSpec) { s.SecretRef.Name = "other" })
+	w.after(0, 2, 5*time.Second)
+	other := w.secret()
+	other.Name = "other"
+	w.must(w.c.Create(t.Context(), other))
+	w.after(5*time.Second, 3, 0)
+	w.after(time.Hour, 3, 0)
+	if got := w.requests()[2]; got.Type != v1alpha1.EventOutage || got.State != notifications.Open {
+		t.Errorf("it sent %+v", got)
+	}
+}
+
 func TestLateRebuildOpensAndCloses(t *testing.T) {
 	w := newWorld(t)
 	run := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: "slow"}}
