@@ -125,6 +125,8 @@ type Decision struct {
 	Dealt map[v1alpha1.Direction]Dealt
 	// Postponed is the time that waits; nil when none does.
 	Postponed *v1alpha1.Postponement
+	// Retract is true when the announced teardown no longer starts at that time, as after a snooze.
+	Retract bool
 	// Message explains the action to the user.
 	Message string
 	// Again is when to decide again at the latest; zero for never.

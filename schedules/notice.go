@@ -13,6 +13,7 @@ import (
 // notify announces a teardown shortly before it starts. A teardown that a hold prevents is
 // announced before the hold ends, so that the user can extend the hold.
 func (t *Timetable) notify(o Observed, d *Decision) {
+	d.Retract = o.Notified != "" && o.Notified > t.minute(o.Now) // unless it is confirmed below
 	if t.notice == 0 || o.State == Down {
 		return
 	}
@@ -25,6 +26,7 @@ func (t *Timetable) notify(o Observed, d *Decision) {
 		return
 	}
 	if o.Notified == t.minute(due.Start) {
+		d.Retract = false
 		return
 	}
 	d.Action, d.Due = Notify, due

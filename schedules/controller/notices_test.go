@@ -13,7 +13,7 @@ import (
 )
 
 // TestNotice checks that there is one event before a teardown, and that notifiers find the notice
-// in the status.
+// in the status until a snooze.
 func TestNotice(t *testing.T) {
 	w := newWorld(t)
 	s := w.office(func(s *v1alpha1.RecoveryScheduleSpec) {
@@ -38,6 +38,11 @@ func TestNotice(t *testing.T) {
 	}
 	if events := found(); len(events) != 1 || events[0].Type != v1alpha1.EventTeardownNear || !events[0].Time.Equal(w.time("20:00")) {
 		t.Errorf("notifiers find %+v", events)
+	}
+	w.hold("23:00")
+	w.at("19:51", s)
+	if events := found(); len(events) > 0 {
+		t.Errorf("after a snooze, notifiers find %+v", events)
 	}
 	w.runs(0)
 }

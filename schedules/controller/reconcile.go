@@ -225,6 +225,9 @@ func (p *pass) upAndDown(ctx context.Context, plan *v1alpha1.RecoveryPlan, known
 		}
 		known.Postponed = d.Postponed
 		seen.Postponed = d.Postponed
+		if d.Retract {
+			known.Notified, seen.Notified = "", ""
+		}
 		if d.Action == schedules.Rest || d.Action == schedules.Record || d.Action == schedules.Postpone {
 			p.observePlan(plan, *seen)
 			return sooner(d.Again, p.foresee(plan, seen)), nil
