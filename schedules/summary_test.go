@@ -8,6 +8,19 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
+func TestSummaryOfDrills(t *testing.T) {
+	plans := make([]v1alpha1.ScheduledPlan, 2)
+	for i, outcome := range []v1alpha1.DrillOutcome{v1alpha1.DrillMissed, v1alpha1.DrillSucceeded} {
+		plans[i].Drill = &v1alpha1.HandledTime{Nominal: "2026-11-30T08:00", Outcome: v1alpha1.OutcomeOrdered, Run: string(outcome)}
+	}
+	got := Summary(plans, func(outcome string) *v1alpha1.RecoveryRun {
+		return &v1alpha1.RecoveryRun{Status: v1alpha1.RecoveryRunStatus{FinishedAt: &metav1.MicroTime{}, Outcome: v1alpha1.DrillOutcome(outcome)}}
+	})
+	if want := "Drill 2026-11-30T08:00: 1 passed, 1 too slow"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 func TestSummary(t *testing.T) {
 	const at = "2026-11-30T20:00"
 	runs := map[string]*v1alpha1.RecoveryRun{
