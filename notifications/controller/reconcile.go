@@ -52,10 +52,20 @@ type Reconciler struct {
 	// Reader reads from the API server. A cached Notifier could lack the last events that were sent.
 	Reader client.Reader
 	Clock  clock.PassiveClock
+
+	busy shares
 }
 
 // Reconcile sends what is due, and returns when to look again.
 func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
+	if !r.busy.enter(request.Namespace) {
+		return ctrl.Result{RequeueAfter: gather}, nil
+	}
+	defer r.busy.leave(request.Namespace)
+	return r.reconcile(ctx, request)
+}
+
+func (r *Reconciler) reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
 	n := &v1alpha1.Notifier{}
 	if err := r.Reader.Get(ctx, request.NamespacedName, n); apierrors.IsNotFound(err) {
 		unobserve(request.NamespacedName)

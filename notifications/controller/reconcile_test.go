@@ -266,6 +266,29 @@ func TestChangeWhileSending(t *testing.T) {
 	}
 }
 
+// TestNamespaceHasLimitedWorkers reconciles while other Notifiers of a namespace wait for their receivers.
+func TestNamespaceHasLimitedWorkers(t *testing.T) {
+	w := newWorld(t)
+	w.failRuns(1)
+	r := &Reconciler{Client: w.c, Reader: w.c, Clock: w.clock}
+	check := func(requests int, again time.Duration) {
+		t.Helper()
+		result, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: key})
+		if got := len(w.requests()); err != nil || got != requests || result.RequeueAfter != again {
+			t.Fatalf("%d requests, again in %s, %v; want %d and %s", got, result.RequeueAfter, err, requests, again)
+		}
+	}
+	for range workersPerNamespace {
+		r.busy.enter(key.Namespace)
+		r.busy.enter("other")
+	}
+	check(0, gather)
+	r.busy.leave(key.Namespace)
+	for range workersPerNamespace { // each one frees its worker
+		check(1, 0)
+	}
+}
+
 func TestSecretIsCreatedLater(t *testing.T) {
 	w := newWorld(t)
 	w.must(w.c.Delete(t.Context(), w.secret()))

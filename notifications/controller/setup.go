@@ -22,6 +22,8 @@ import (
 const (
 	// workers is how many receivers can be slow without a delay for the others.
 	workers = 16
+	// workersPerNamespace keeps the slow receivers of one tenant from occupying all workers.
+	workersPerNamespace = 4
 	// gather is how long changes are collected, so that an outage and its proposal share a message.
 	gather = time.Second
 	// firstBackoff and lastBackoff limit the delay after an error of the API server.
