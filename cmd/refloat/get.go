@@ -25,12 +25,12 @@ type getOptions struct {
 func newGetCommand(t terminal, a *access) *cobra.Command {
 	var o getOptions
 	cmd := &cobra.Command{
-		Use:       "get plans|runs|schedules|holds|budgets|policies [NAME]",
+		Use:       "get plans|runs|schedules|holds|budgets|policies|notifiers [NAME]",
 		Short:     "List plans, runs, schedules and other resources",
-		ValidArgs: []string{"plans", "runs", "schedules", "holds", "budgets", "policies"},
+		ValidArgs: []string{"plans", "runs", "schedules", "holds", "budgets", "policies", "notifiers"},
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) == 0 || len(args) > 2 {
-				return usageError("give a resource: plans, runs, schedules, holds, budgets or policies, and optionally a name")
+				return usageError("give a resource: plans, runs, schedules, holds, budgets, policies or notifiers, and optionally a name")
 			}
 			return nil
 		},

@@ -46,6 +46,16 @@ func TestGetShowsActiveCluster(t *testing.T) {
 	}
 }
 
+func TestGetNotifiers(t *testing.T) {
+	n := &v1alpha1.Notifier{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "team"}, Spec: v1alpha1.NotifierSpec{Type: v1alpha1.ReceiverSlack}}
+	n.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse, Message: "the receiver answers 403"}}
+	var out bytes.Buffer
+	err := getOf(t, "notifiers", terminal{Out: &out}, managementOf(t, interceptor.Funcs{}, n), getOptions{namespace: "fleet"})
+	if got := strings.Join(strings.Fields(out.String()), " "); err != nil || !strings.HasSuffix(got, "team Slack False <none> the receiver answers 403") {
+		t.Errorf("%v:\n%s", err, out.String())
+	}
+}
+
 func getOf(t *testing.T, noun string, to terminal, c client.Reader, o getOptions) error {
 	t.Helper()
 	kind, err := listedKindOf(noun)

@@ -72,6 +72,12 @@ var listedKinds = []*listedKind{
 		header: []string{"NAME", "PLAN", "MODE", "CLUSTER", "SIGNALS", "ARMED", "RUN"},
 		row:    rowOf(policyRow),
 	},
+	{
+		kind: "Notifier", plural: "notifiers", names: []string{"notifier"},
+		list:   func() client.ObjectList { return &v1alpha1.NotifierList{} },
+		header: []string{"NAME", "TYPE", "READY", "LAST SENT", "STATUS"},
+		row:    rowOf(notifierRow),
+	},
 }
 
 func listedKindOf(noun string) (*listedKind, error) {
@@ -80,7 +86,7 @@ func listedKindOf(noun string) (*listedKind, error) {
 			return k, nil
 		}
 	}
-	return nil, usageError("unknown resource %q. Use: plans, runs, schedules, holds, budgets, policies", noun)
+	return nil, usageError("unknown resource %q. Use: plans, runs, schedules, holds, budgets, policies, notifiers", noun)
 }
 
 func rowOf[T client.Object](row func(T) (columns, wide []string)) func(client.Object) (columns, wide []string) {
@@ -171,6 +177,17 @@ func budgetRow(b *v1alpha1.TeardownBudget) (columns, wide []string) {
 		statusOf(meta.IsStatusConditionTrue(b.Status.Conditions, v1alpha1.ConditionReady), meta.FindStatusCondition(b.Status.Conditions, v1alpha1.ConditionReady) != nil),
 		age(b.CreationTimestamp.Time),
 	}, nil
+}
+
+func notifierRow(n *v1alpha1.Notifier) (columns, wide []string) {
+	ready, message, sent := "Unknown", none, none
+	if c := meta.FindStatusCondition(n.Status.Conditions, v1alpha1.ConditionReady); c != nil {
+		ready, message = string(c.Status), c.Message
+	}
+	if at := n.Status.LastSentAt; at != nil {
+		sent = age(at.Time)
+	}
+	return []string{n.Name, string(n.Spec.Type), ready, sent, message}, nil
 }
 
 func statusOf(isTrue, known bool) string {
