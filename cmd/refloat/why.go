@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery/report/why"
 )
 
@@ -36,36 +37,36 @@ For a plan, it explains the current run, or else the last one.`,
 			if output.structured() {
 				return output.write(t.Out, answer)
 			}
-			return writeAnswer(t.Out, answer)
+			return writeAnswer(t.Out, answer, time.Local)
 		},
 	}
 	output.addFlag(cmd.Flags())
 	return cmd
 }
 
-func writeAnswer(w io.Writer, a why.Answer) error {
+func writeAnswer(w io.Writer, a why.Answer, zone *time.Location) error {
 	place := ""
 	if a.Phase != "" {
 		place = " in " + string(a.Phase)
 	}
-	text := fmt.Sprintf("%s of plan %s: %s%s\n\n", a.Operation, a.Plan, a.State, place)
-	text += "Why    " + a.Cause + "\n"
+	out := fmt.Sprintf("%s of plan %s: %s%s\n\n", a.Operation, a.Plan, a.State, place)
+	out += "Why    " + a.Cause + "\n"
 	if a.Reason != "" {
-		text += "Reason " + a.Reason + "\n"
+		out += "Reason " + a.Reason + "\n"
 	}
 	if a.Since != nil {
-		text += fmt.Sprintf("Since  %s (%s)\n", a.Since.UTC().Format(time.RFC3339), age(*a.Since))
+		out += fmt.Sprintf("Since  %s (%s)\n", text.Time(a.Since.In(zone)), age(*a.Since))
 	}
 	if a.Next != why.Finished {
-		text += "Next   " + a.Next + "\n"
+		out += "Next   " + a.Next + "\n"
 	}
 	for i, do := range a.Do {
 		label := "       "
 		if i == 0 {
 			label = "Do     "
 		}
-		text += label + do + "\n"
+		out += label + do + "\n"
 	}
-	_, err := io.WriteString(w, text)
+	_, err := io.WriteString(w, out)
 	return err
 }
