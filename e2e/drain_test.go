@@ -78,12 +78,8 @@ func TestDrain(t *testing.T) {
 	box.must(t, "rebuild", "-f", plan, "--confirm", name)
 	kube := kubernetes.NewForConfigOrDie(workload(t, name))
 	claims := kube.CoreV1().PersistentVolumeClaims("outside")
-	claim, err := claims.Get(t.Context(), "outside", metav1.GetOptions{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	claim.Finalizers = append(claim.Finalizers, "example.com/backup")
-	if _, err := claims.Update(t.Context(), claim, metav1.UpdateOptions{}); err != nil {
+	finalizer := []byte(`{"metadata":{"finalizers":["example.com/backup"]}}`)
+	if _, err := claims.Patch(t.Context(), "outside", types.StrategicMergePatchType, finalizer, metav1.PatchOptions{}); err != nil {
 		t.Fatal(err)
 	}
 

@@ -118,8 +118,9 @@ func TestFailoverElsewhere(t *testing.T) {
 	if err := c.Create(t.Context(), other); err != nil {
 		t.Fatal(err)
 	}
+	before := client.MergeFrom(other.DeepCopy())
 	other.Spec.Cluster.ManagementCluster = nil
-	if err := c.Update(t.Context(), other); err == nil || !strings.Contains(err.Error(), "Create another plan for the new management cluster") {
+	if err := c.Patch(t.Context(), other, before); err == nil || !strings.Contains(err.Error(), "Create another plan for the new management cluster") {
 		t.Errorf("a plan moved from one management cluster to another: %v", err)
 	}
 

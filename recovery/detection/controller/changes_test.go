@@ -10,11 +10,13 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
+// edit changes the spec with a patch, because the controller may write the status at any time.
 func (w *world) edit(p *v1alpha1.FailoverPolicy, change func(*v1alpha1.FailoverPolicySpec)) {
 	w.t.Helper()
 	w.must(w.c.Get(w.t.Context(), client.ObjectKeyFromObject(p), p))
+	before := client.MergeFrom(p.DeepCopy())
 	change(&p.Spec)
-	w.must(w.c.Update(w.t.Context(), p))
+	w.must(w.c.Patch(w.t.Context(), p, before))
 }
 
 // TestSuspend checks that suspending a policy withdraws its open proposal, and that the policy
@@ -80,12 +82,14 @@ func TestCancelled(t *testing.T) {
 	w.set("prod", refused)
 	w.until(p, "ordered", ordered)
 	run := &w.runs(1)[0]
+	before := client.MergeFrom(run.DeepCopy())
 	run.Spec.Cancel = &v1alpha1.Cancellation{Reason: "I see to it"}
-	w.must(w.c.Update(t.Context(), run))
+	w.must(w.c.Patch(t.Context(), run, before))
+	before = client.MergeFrom(run.DeepCopy())
 	now := metav1.NewMicroTime(time.Now())
 	run.Status.FinishedAt = &now
 	run.Status.Failure = &v1alpha1.Failure{Phase: v1alpha1.PhaseApproval, Reason: "Cancelled", Message: "m"}
-	w.must(w.c.Status().Update(t.Context(), run))
+	w.must(w.c.Status().Patch(t.Context(), run, before))
 	w.until(p, "left to users", has(v1alpha1.ConditionArmed, "CalledOff"))
 	w.runs(1)
 }

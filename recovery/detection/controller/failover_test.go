@@ -271,9 +271,9 @@ func TestProblems(t *testing.T) {
 	twin.Namespace, twin.Spec.Cluster.Name = w.ns, "prod"
 	w.must(w.c.Create(t.Context(), twin))
 	for to, reason := range map[string]string{"none": "StandbyNotFound", "twin": "SameCluster"} {
-		w.must(w.c.Get(t.Context(), client.ObjectKeyFromObject(second), second))
-		second.Spec.Action = v1alpha1.FailoverAction{Operation: v1alpha1.FailoverToStandby, To: &v1alpha1.PlanReference{Name: to}}
-		w.must(w.c.Update(t.Context(), second))
+		w.edit(second, func(s *v1alpha1.FailoverPolicySpec) {
+			s.Action = v1alpha1.FailoverAction{Operation: v1alpha1.FailoverToStandby, To: &v1alpha1.PlanReference{Name: to}}
+		})
 		w.until(second, "refused", has(v1alpha1.ConditionReady, reason))
 	}
 

@@ -80,7 +80,7 @@ func testEndpointOnce(t *testing.T, m *management, meta metav1.ObjectMeta) {
 	} {
 		changed := o.DeepCopy()
 		changed.Spec.ControlPlaneEndpoint = step.endpoint
-		err := m.client.Update(t.Context(), changed)
+		err := m.client.Patch(t.Context(), changed, client.MergeFrom(o))
 		switch {
 		case step.refused == "" && err != nil:
 			t.Fatal(err)

@@ -15,6 +15,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/yaml"
 	"k8s.io/client-go/tools/clientcmd"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -109,16 +110,9 @@ func (m *management) connect(ctx context.Context, t *testing.T, name string) cli
 // wipeStatus removes the status of our objects, as a restored backup or clusterctl move does.
 func (m *management) wipeStatus(ctx context.Context, t *testing.T, name string) {
 	t.Helper()
-	key := client.ObjectKey{Namespace: "default", Name: name}
-	local, controlPlane := &infrav1.LocalCluster{}, &controlplanev1.LocalControlPlane{}
-	for _, o := range []client.Object{local, controlPlane} {
-		if err := m.client.Get(ctx, key, o); err != nil {
-			t.Fatal(err)
-		}
-	}
-	local.Status, controlPlane.Status = infrav1.LocalClusterStatus{}, controlplanev1.LocalControlPlaneStatus{}
-	for _, o := range []client.Object{local, controlPlane} {
-		if err := m.client.Status().Update(ctx, o); err != nil {
+	meta := metav1.ObjectMeta{Namespace: "default", Name: name}
+	for _, o := range []client.Object{&infrav1.LocalCluster{ObjectMeta: meta}, &controlplanev1.LocalControlPlane{ObjectMeta: meta}} {
+		if err := m.client.Status().Patch(ctx, o, client.RawPatch(types.MergePatchType, []byte(`{"status":null}`))); err != nil {
 			t.Fatal(err)
 		}
 	}
