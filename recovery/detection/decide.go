@@ -5,7 +5,6 @@ import (
 	"strings"
 	"time"
 
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
@@ -142,14 +141,6 @@ func Current(policy *v1alpha1.FailoverPolicy) *v1alpha1.Outage {
 	return nil
 }
 
-// BehindBreaker reports whether the signals of a policy fail while its breaker is open. The policy
-// records no outage then, although many clusters may be dead.
-func BehindBreaker(policy *v1alpha1.FailoverPolicy) bool {
-	cluster := meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionClusterHealthy)
-	armed := meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionArmed)
-	return cluster != nil && cluster.Reason == reasonSuspected && armed != nil && armed.Reason == ReasonBreakerOpen
-}
-
 // watching decides when there is no outage.
 func watching(o Observation, v Verdict, d Decision) Decision {
 	d.Armed = armed(o, nil, v.Dead)
@@ -233,106 +224,8 @@ func isOver(o Observation, outage *v1alpha1.Outage, v Verdict, d *Decision) stri
 	return fmt.Sprintf("the cluster has answered again since %s", v.Since.UTC().Format(time.RFC3339))
 }
 
-func healthy(o Observation, v Verdict) metav1.Condition {
-	c := metav1.Condition{Type: v1alpha1.ConditionClusterHealthy, Status: metav1.ConditionUnknown}
-	switch {
-	case o.Problem != "":
-		c.Reason, c.Message = o.ProblemReason, o.Problem
-	case o.Policy.Spec.Suspend:
-		c.Reason, c.Message = "Suspended", "the policy is suspended; nothing is probed"
-	case o.Unseen != "":
-		c.Reason, c.Message = reasonUnseen, o.Unseen
-	case o.Cluster == "":
-		c.Reason, c.Message = "NoCluster", "the cluster does not exist"
-	case Current(o.Policy) != nil:
-		c.Status, c.Reason, c.Message = metav1.ConditionFalse, "Dead", Told(o.Samples)
-	case v.Alive:
-		c.Status, c.Reason, c.Message = metav1.ConditionTrue, "Alive", "enough signals are healthy"
-	case v.Dead:
-		c.Reason, c.Message = reasonSuspected, Told(o.Samples)
-	default:
-		c.Reason, c.Message = "Unknown", Told(o.Samples)
-	}
-	return c
-}
-
-// Reasons of conditions that other code checks.
-const (
-	ReasonBreakerOpen = "BreakerOpen"
-	ReasonSeenAlive   = "SeenAlive"
-	noSecondOpinion   = "NoSecondOpinion"
-	reasonUnseen      = "ManagementSilent"
-	reasonSuspected   = "Suspected"
-)
-
 // SightingLook is how often observers are read while one of them blocks a run.
 const SightingLook = 2 * time.Second
-
-// armed returns the Armed condition: whether a run would follow an outage. The attempts count only
-// during an outage. Observers count only when the cluster looks dead from here.
-func armed(o Observation, outage *v1alpha1.Outage, sick bool) metav1.Condition {
-	c := metav1.Condition{Type: v1alpha1.ConditionArmed, Status: metav1.ConditionFalse}
-	c.Reason, c.Message = disarmed(o, sick)
-	if c.Reason == "" && outage != nil {
-		c.Reason, c.Message = spent(o, outage)
-	}
-	switch {
-	case c.Reason != "":
-	case o.Now.Before(cooledDown(o)):
-		c.Reason, c.Message = "CoolingDown", fmt.Sprintf("the policy started a run recently; the next one can start at %s", cooledDown(o).UTC().Format(time.RFC3339))
-	default:
-		c.Status, c.Reason, c.Message = metav1.ConditionTrue, "Watching", "an outage starts a run"
-	}
-	return c
-}
-
-// disarmed returns what blocks all runs; empty when nothing does. An unsure breaker blocks only
-// when the cluster looks dead. Reasons that also cancel an active run come first.
-func disarmed(o Observation, sick bool) (reason, message string) {
-	alive, _ := sightings(o.Sightings)
-	switch {
-	case o.Problem != "":
-		return o.ProblemReason, o.Problem
-	case o.Policy.Spec.Suspend:
-		return "Suspended", "the policy is suspended"
-	case o.Unseen != "":
-		return reasonUnseen, o.Unseen
-	case o.Cluster == "":
-		return "NoCluster", "the cluster does not exist"
-	case !o.Breaker.Since.IsZero():
-		return ReasonBreakerOpen, o.Breaker.Why
-	case sick && alive != "":
-		return ReasonSeenAlive, fmt.Sprintf("%s reports that the cluster is alive, so only the connection from this controller is broken", alive)
-	case o.Barrier.Reason != "":
-		return o.Barrier.Reason, o.Barrier.Message
-	case sick && o.Breaker.Unsure:
-		return "FleetUnknown", o.Breaker.Why
-	}
-	return "", ""
-}
-
-// spent returns why the current outage causes no further run, or none yet; empty when it may cause
-// one.
-func spent(o Observation, outage *v1alpha1.Outage) (reason, message string) {
-	attempts := o.Policy.Spec.MaxAttempts
-	if attempts <= 0 {
-		attempts = DefaultMaxAttempts
-	}
-	_, dead := sightings(o.Sightings)
-	switch {
-	case o.Run != nil && o.Run.Finished && (o.Run.Cancelled || o.Run.Gone):
-		return "CalledOff", fmt.Sprintf("run %s was cancelled or deleted, so no more runs are started for this outage", o.Run.Name)
-	case o.Run != nil && !o.Run.Finished && o.Run.AwaitsApproval:
-		return "AwaitingApproval", fmt.Sprintf("run %s is waiting for approval: refloat approve %[1]s", o.Run.Name)
-	case o.Run != nil && !o.Run.Finished:
-		return "RunInProgress", fmt.Sprintf("run %s is in progress for this outage", o.Run.Name)
-	case outage.Attempts >= attempts:
-		return "AttemptsUsedUp", fmt.Sprintf("%d runs were started for this outage, which is the maximum (spec.maxAttempts); continue manually", outage.Attempts)
-	case o.Policy.Spec.Mode == v1alpha1.FailoverAutomatic && len(o.Sightings) > 0 && dead == "":
-		return noSecondOpinion, "no observer reports that the cluster is dead, which spec.mode Automatic requires"
-	}
-	return "", ""
-}
 
 // SeenAlive reports whether an observer sees the cluster alive.
 func SeenAlive(all []Sighting) bool {
