@@ -87,7 +87,7 @@ func closing(namespace string, open v1alpha1.OpenEvent) Event {
 	switch open.Type {
 	case v1alpha1.EventOutage:
 		e.Title = "Closed: outage of plan " + plan
-		e.Message = fmt.Sprintf("It began at %s. The cluster works again, was deleted or replaced, or is no longer watched, or the breaker has closed.", since)
+		e.Message = fmt.Sprintf("It began at %s. The cluster works again, was deleted or replaced, is held or being changed, or is no longer watched, or the breaker has closed.", since)
 	case v1alpha1.EventApprovalWaiting:
 		e.Title = "Closed: request for approval of plan " + plan
 		e.Message = fmt.Sprintf("The run that asked at %s was approved or has ended.", since)

@@ -128,6 +128,7 @@ func TestFind(t *testing.T) {
 
 		"suspected, breaker open": {objects: unrecorded("Suspected", "BreakerOpen"), want: "Outage open: The cluster of plan fleet/prod looks dead | The signals of policy watch fail. The policy does not start a run: too many look dead"},
 		"alive, breaker open":     {objects: unrecorded("Alive", "BreakerOpen")},
+		"held, breaker open":      {objects: unrecorded("Held", "BreakerOpen")},
 		"suspected in a rollout":  {objects: unrecorded("Suspected", "Busy")},
 
 		"a run in progress": {objects: run()},

@@ -20,7 +20,8 @@ const (
 )
 
 // BehindBreaker reports whether the signals of a policy fail while its breaker is open. The policy
-// records no outage then, although many clusters may be dead.
+// records no outage then, although many clusters may be dead. It is false while a hold or another
+// barrier applies, because an outage would not count with a closed breaker either.
 func BehindBreaker(policy *v1alpha1.FailoverPolicy) bool {
 	cluster := meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionClusterHealthy)
 	armed := meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionArmed)
@@ -43,6 +44,9 @@ func healthy(o Observation, v Verdict) metav1.Condition {
 		c.Status, c.Reason, c.Message = metav1.ConditionFalse, "Dead", Told(o.Samples)
 	case v.Alive:
 		c.Status, c.Reason, c.Message = metav1.ConditionTrue, "Alive", "enough signals are healthy"
+	case v.Dead && o.Barrier.Reason != "" && !o.Breaker.Since.IsZero():
+		// Armed names only the breaker then, and a suspected cluster behind it would page.
+		c.Reason, c.Message = o.Barrier.Reason, o.Barrier.Message
 	case v.Dead:
 		c.Reason, c.Message = reasonSuspected, Told(o.Samples)
 	default:

@@ -154,6 +154,42 @@ func TestDecide(t *testing.T) {
 	}
 }
 
+// TestBehindBreaker checks which clusters without a recorded outage cause a notification and an alert.
+func TestBehindBreaker(t *testing.T) {
+	for name, c := range map[string]struct {
+		o       detection.Observation
+		open    bool
+		barrier string
+		cluster string // reason
+		want    bool
+	}{
+		"dead":                     {dead(100), true, "", "Suspected", true},
+		"alive":                    {alive(100, 0), true, "", "Alive", false},
+		"held":                     {dead(100), true, "Held", "Held", false},
+		"all plans are held":       {dead(100), true, "AllHeld", "AllHeld", false},
+		"being deleted":            {dead(100), true, "Deleting", "Deleting", false},
+		"held and alive":           {alive(100, 0), true, "Held", "Alive", false},
+		"held during an outage":    {outage(dead(100), 0), true, "Held", "Dead", false},
+		"dead, the breaker closed": {dead(100), false, "", "Suspected", false},
+		"held, the breaker closed": {dead(100), false, "Held", "Suspected", false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			if c.o.Barrier.Reason = c.barrier; c.open {
+				c.o.Breaker.Since = at(50)
+			}
+			d := detection.Decide(c.o)
+			c.o.Policy.Status.Conditions = []metav1.Condition{d.Healthy, d.Armed}
+			if got := detection.BehindBreaker(c.o.Policy); got != c.want || d.Healthy.Reason != c.cluster {
+				t.Errorf("%v with cluster %s; want %v, %s", got, d.Healthy.Reason, c.want, c.cluster)
+			}
+			// Runs and a restarted controller read the state of the breaker there.
+			if open := d.Armed.Reason == detection.ReasonBreakerOpen; open != c.open {
+				t.Errorf("armed: %s", d.Armed.Reason)
+			}
+		})
+	}
+}
+
 func TestRunNames(t *testing.T) {
 	names := map[string]bool{}
 	for _, plan := range []string{"a", strings.Repeat("long-", 60)} {
