@@ -44,7 +44,7 @@ func serveUI(ctx context.Context, t terminal, a *access, address string, all boo
 	if err != nil {
 		return err
 	}
-	o := ui.Options{Config: config, Connect: clientFor, Clock: clock.RealClock{}}
+	o := ui.Options{Config: config, Connect: clientFor, Clock: clock.RealClock{}, Preload: true}
 	if !all {
 		if o.Namespace, _, err = a.loader().Namespace(); err != nil {
 			return usageError("read kubeconfig: %w", err)
@@ -55,9 +55,10 @@ func serveUI(ctx context.Context, t terminal, a *access, address string, all boo
 		return fmt.Errorf("serve the web page: %w", err)
 	}
 	key := rand.Text()
+	page := ui.Local(ctx, o, key)
 	say(t.Err, "Open this address, and do not share it. Press Ctrl-C to stop.")
 	say(t.Out, "%s", ui.LocalURL(listener.Addr(), key))
-	return ui.Serve(ctx, listener, ui.Local(ctx, o, key))
+	return ui.Serve(ctx, listener, page)
 }
 
 // uiOptions configure the web page of the controller.

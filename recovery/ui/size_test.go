@@ -7,7 +7,9 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -20,6 +22,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery/queue"
+	"github.com/refloat-dev/refloat/recovery/ui"
 )
 
 // largeViews are the views of thousand, each with a text that it must have.
@@ -31,14 +34,17 @@ var largeViews = []struct{ name, path, has string }{
 	{"run", "/runs/large/" + clusterName(2), "187 of 412 objects"},
 }
 
-// TestSizeOfViews checks that a view of 1,000 clusters with long names and messages has less than
-// 300 kB, including the files that it loads.
-func TestSizeOfViews(t *testing.T) {
+// inMemory returns the options of a page without an API server. It counts the lists that it answers.
+func inMemory(f *fleet, lists *atomic.Int32) ui.Options {
 	s := scheme()
 	tracker := clienttesting.NewObjectTracker(s, serializer.NewCodecFactory(s).UniversalDecoder()) // the default one is much slower
-	builder := fake.NewClientBuilder().WithScheme(s).WithObjectTracker(tracker).WithObjects(thousand("large").objects...).WithInterceptorFuncs(interceptor.Funcs{
+	builder := fake.NewClientBuilder().WithScheme(s).WithObjectTracker(tracker).WithObjects(f.objects...).WithInterceptorFuncs(interceptor.Funcs{
 		Create: func(_ context.Context, _ client.WithWatch, review client.Object, _ ...client.CreateOption) error {
 			return unstructured.SetNestedField(review.(*unstructured.Unstructured).Object, "ana", "status", "userInfo", "username")
+		},
+		List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
+			lists.Add(1)
+			return c.List(ctx, list, options...)
 		},
 	})
 	for field, value := range queue.Fields() {
@@ -46,7 +52,28 @@ func TestSizeOfViews(t *testing.T) {
 	}
 	o := options(&rest.Config{}, "")
 	o.Connect = func(*rest.Config) (client.WithWatch, error) { return builder.Build(), nil }
-	page, static := local(t.Context(), o), 0
+	return o
+}
+
+// TestPreload checks that the first view of a local page is answered from memory.
+func TestPreload(t *testing.T) {
+	var lists atomic.Int32
+	o := inMemory(team(t, "team"), &lists)
+	o.Preload = true
+	synctest.Test(t, func(t *testing.T) { // so that a busy machine does not reach the limit of the preload
+		page := local(t.Context(), o)
+		before := lists.Load()
+		send(t, page, "/", nil, bearer(key)...).expect(t, "the first view", http.StatusOK, "prod-eu")
+		if more := lists.Load() - before; more > 0 {
+			t.Errorf("the first view needed %d lists", more)
+		}
+	})
+}
+
+// TestSizeOfViews checks that a view of 1,000 clusters with long names and messages has less than
+// 300 kB, including the files that it loads.
+func TestSizeOfViews(t *testing.T) {
+	page, static := local(t.Context(), inMemory(thousand("large"), new(atomic.Int32))), 0
 	for _, file := range []string{"page.css", "page.js", "idiomorph.min.js", "icon.svg"} {
 		a := send(t, page, "/static/"+file, nil)
 		a.expect(t, file, http.StatusOK, "")
@@ -63,15 +90,19 @@ func TestSizeOfViews(t *testing.T) {
 }
 
 // BenchmarkViews prints the median time of each view of 1,000 clusters on a real API server, in the
-// format of `make bench`. The first view of a viewer also lists the objects.
+// format of `make bench`. A cold view lists the objects, as the first one does in the controller.
 func BenchmarkViews(b *testing.B) {
 	seed(b, thousand("large"))
-	page := local(b.Context(), options(plane.Config, "large"))
+	o := options(plane.Config, "large")
+	page := local(b.Context(), o)
 	measure := func(path, has string) time.Duration {
 		start := time.Now()
 		send(b, page, path, nil, bearer(key)...).expect(b, path, http.StatusOK, has)
 		return time.Since(start)
 	}
+	fmt.Fprintf(os.Stdout, "page.1000_cold_view_ms %d ms\n", measure("/", "of 1000").Milliseconds())
+	o.Preload = true
+	page = local(b.Context(), o)
 	fmt.Fprintf(os.Stdout, "page.1000_first_view_ms %d ms\n", measure("/", "of 1000").Milliseconds())
 	for _, view := range largeViews {
 		times := make([]time.Duration, 21)

@@ -25,6 +25,8 @@ import (
 	"k8s.io/utils/clock"
 	"k8s.io/utils/lru"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/recovery/overview"
 )
 
 //go:embed static templates
@@ -39,6 +41,8 @@ const (
 	maxForm = 16 << 10
 	// patience limits the requests to the API server for one view or action.
 	patience = 30 * time.Second
+	// maxPreload limits how long a slow API server delays the start of a local page.
+	maxPreload = 5 * time.Second
 )
 
 // Options configure the page.
@@ -50,6 +54,9 @@ type Options struct {
 	// Namespace is shown until the viewer chooses another one; empty for all.
 	Namespace string
 	Clock     clock.Clock
+	// Preload makes Local list the objects of Namespace before it returns, so that the first view is
+	// as fast as later ones. Shared ignores it, because it has no credentials yet.
+	Preload bool
 }
 
 type site struct {
@@ -76,7 +83,29 @@ func Local(ctx context.Context, o Options, key string) http.Handler {
 		}
 		return rest.CopyConfig(o.Config)
 	}}
-	return onlyLoopback(onlyUnder(s.root, s.handler()))
+	page := onlyLoopback(onlyUnder(s.root, s.handler()))
+	if o.Preload {
+		s.preload(ctx, key)
+	}
+	return page
+}
+
+// preload fills the cache of a viewer. It ignores errors, because the first view tries again and
+// shows them.
+func (s *site) preload(ctx context.Context, secret string) {
+	ctx, cancel := context.WithTimeout(ctx, maxPreload)
+	defer cancel()
+	done := make(chan struct{})
+	go func() { // discovery does not end with ctx
+		defer close(done)
+		if v, err := s.viewerOf(ctx, secret); err == nil {
+			_, _ = overview.Read(ctx, v.lists, s.Namespace)
+		}
+	}()
+	select {
+	case <-done:
+	case <-ctx.Done():
+	}
 }
 
 // rootOf returns the secret path of a Local page. Browsers send a cookie to every port of a host,
