@@ -4,7 +4,9 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"maps"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -59,7 +61,7 @@ func TestInstallUpgradeUninstall(t *testing.T) {
 		name string
 		run  func(site)
 	}{
-		{"install", site.install}, {"upgrade", site.upgrade}, {"limit to a namespace", site.limit},
+		{"install", site.install}, {"upgrade", site.upgrade}, {"serve the page", site.servePage}, {"limit to a namespace", site.limit},
 		{"uninstall with runs", site.uninstall}, {"take over from kubectl", site.takeOver}, {"purge", site.purge},
 	} {
 		if !t.Run(step.name, func(t *testing.T) { step.run(site{t, c, kubeconfig}) }) {
@@ -124,6 +126,26 @@ roleRef: {kind: ClusterRole, name: limited}, subjects: [{kind: User, name: limit
 	s.refloat(exitFailed, "timed out after 1s waiting for the controller", "upgrade --gitops=false --timeout 1s")
 	s.has(siteRole("refloat-destroyer-gitops"))
 	s.patch(siteController, "{spec: {template: {spec: {nodeSelector: {type: kwok}}}}}")
+}
+
+// servePage follows docs/status-and-ui.md. The pods are simulated, so it compares ports and labels.
+func (s site) servePage() {
+	guide := guides(s.T)["../../docs/status-and-ui.md"]
+	found := regexp.MustCompile("(?s)refloat (upgrade --arg=(--ui-addr=:(\\d+))).*port-forward deployment/refloat-controller (\\d+).*```yaml\n(.*?)---\n(.*?)```").FindStringSubmatch(guide)
+	if found == nil || found[3] != found[4] {
+		s.Fatalf("the guide does not turn the page on and forward its port: %q", found)
+	}
+	command, arg, port, service, policy := found[1], found[2], found[3], found[5], found[6]
+	s.create(service, client.FieldValidation("Strict"))
+	s.create(policy, client.FieldValidation("Strict"))
+	s.refloat(0, "refloat-controller configured", command+" --arg=--require-approval")
+
+	pods, _, _ := unstructured.NestedStringMap(s.has(siteController, arg).Object, "spec", "selector", "matchLabels")
+	served, _, _ := unstructured.NestedStringMap(s.has(service, "targetPort: "+port).Object, "spec", "selector")
+	allowed, _, _ := unstructured.NestedStringMap(s.has(policy, "port: "+port).Object, "spec", "podSelector", "matchLabels")
+	if !maps.Equal(served, pods) || !maps.Equal(allowed, pods) {
+		s.Errorf("the Service selects %v and the NetworkPolicy %v, want %v", served, allowed, pods)
+	}
 }
 
 func (s site) limit() {

@@ -72,6 +72,7 @@ func TestAllWaysGiveTheSameObjects(t *testing.T) {
 		"{gitops: true}":                     {deploy.Options{AnyProvider: true, GitOps: true}, []string{".", "gitops"}},
 		"{changedBy: true}":                  {deploy.Options{AnyProvider: true, ChangedBy: true}, []string{".", "changed-by"}},
 		"{anyProvider: false}":               {options: deploy.Options{}},
+		"{args: ['--ui-addr=:8444']}":        {options: deploy.Options{AnyProvider: true, Args: []string{"--ui-addr=:8444"}}},
 		"{watchNamespace: '1', args: [--x]}": {options: deploy.Options{AnyProvider: true, WatchNamespace: "1", Args: []string{"--x"}}},
 	} {
 		t.Run(values, func(t *testing.T) {
