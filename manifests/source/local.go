@@ -12,11 +12,13 @@ import (
 	"github.com/go-git/go-git/v5/plumbing"
 	gitcache "github.com/go-git/go-git/v5/plumbing/cache"
 	"github.com/go-git/go-git/v5/storage/filesystem"
+
+	"github.com/refloat-dev/refloat/manifests/source/worktree"
 )
 
 // Directory reads a local directory. If it contains a Git repository, Directory reads its HEAD
-// commit and adds a warning, because other users of the repository see the same. A plain directory
-// is read as it is. Symbolic links cannot leave it.
+// commit, because other users of the repository see the same, and warns if the working tree differs.
+// A plain directory is read as it is. Symbolic links cannot leave it.
 func Directory(path string) (*Snapshot, error) {
 	r := &remote{}
 	if err := r.setPath(path); err != nil {
@@ -35,8 +37,10 @@ func Directory(path string) (*Snapshot, error) {
 		if err != nil {
 			return nil, err
 		}
-		snap.Warnings = append(snap.Warnings, fmt.Sprintf(
-			"%s: using commit %.12s; uncommitted changes are ignored", dir, snap.Commit))
+		if modified(dir) {
+			snap.Warnings = append(snap.Warnings, fmt.Sprintf(
+				"%s: using commit %.12s; uncommitted changes are ignored", dir, snap.Commit))
+		}
 		return snap, nil
 	}
 	root, err := os.OpenRoot(dir)
@@ -44,6 +48,15 @@ func Directory(path string) (*Snapshot, error) {
 		return nil, fmt.Errorf("read directory %s: %w", dir, err)
 	}
 	return &Snapshot{FS: root.FS(), URL: dir, From: dir, Ref: "directory"}, nil
+}
+
+// modified reports whether a repository has a working tree that may differ from its HEAD commit.
+func modified(dir string) bool {
+	if _, err := os.Lstat(filepath.Join(dir, git.GitDirName)); err != nil {
+		return false
+	}
+	tree, err := worktree.Open(dir)
+	return err != nil || !tree.Clean(context.Background())
 }
 
 // isRepository reports whether a directory is a worktree (.git is a directory, or a file that

@@ -17,7 +17,6 @@ import (
 	"github.com/go-git/go-git/v5/plumbing/filemode"
 	"github.com/go-git/go-git/v5/plumbing/format/gitignore"
 	"github.com/go-git/go-git/v5/plumbing/object"
-	"github.com/go-git/go-git/v5/plumbing/storer"
 )
 
 const (
@@ -40,11 +39,11 @@ func (t *Tree) Commit(ctx context.Context, to string, extra map[string]string, n
 			return err
 		}
 	}
-	w := &writer{root: t.Root, objects: repo.Storer, tracked: t.tracked()}
+	w := &writer{root: t.Root, put: repo.Storer.SetEncodedObject, tracked: t.tracked()}
 	if w.own, err = os.Stat(to); err != nil {
 		return err
 	}
-	entries, err := w.directory(ctx, ".", patternsOf(filepath.Join(t.Root, ".git", "info", "exclude"), "."))
+	entries, err := w.top(ctx)
 	if err != nil {
 		return err
 	}
@@ -65,6 +64,43 @@ func (t *Tree) Commit(ctx context.Context, to string, extra map[string]string, n
 		return err
 	}
 	return repo.Storer.SetReference(plumbing.NewHashReference(t.branch(), commit))
+}
+
+// Clean reports whether "git add --all" would leave the files of HEAD as they are. It does not look
+// into submodules. In doubt, as with very large files or filters of Git, the tree is not clean.
+func (t *Tree) Clean(ctx context.Context) bool {
+	if t.repo == nil {
+		return false
+	}
+	head, err := t.repo.Head()
+	if err != nil {
+		return false
+	}
+	commit, err := t.repo.CommitObject(head.Hash())
+	if err != nil {
+		return false
+	}
+	hashOnly := func(o plumbing.EncodedObject) (plumbing.Hash, error) { return o.Hash(), nil }
+	w := &writer{root: t.Root, put: hashOnly, tracked: t.tracked(), submodules: t.submodules()}
+	entries, err := w.top(ctx)
+	if err != nil {
+		return false
+	}
+	top, err := w.tree(entries)
+	return err == nil && top == commit.TreeHash
+}
+
+// submodules returns the commits of the submodules in the index.
+func (t *Tree) submodules() map[string]plumbing.Hash {
+	commits := map[string]plumbing.Hash{}
+	if index, err := t.repo.Storer.Index(); err == nil {
+		for _, e := range index.Entries {
+			if e.Mode == filemode.Submodule {
+				commits[e.Name] = e.Hash
+			}
+		}
+	}
+	return commits
 }
 
 // tracked returns the files in the index and their directories. Ignore rules do not apply to them.
@@ -103,12 +139,18 @@ func patternsOf(file, dir string) (patterns []gitignore.Pattern) {
 
 // writer stores the files below root as Git objects.
 type writer struct {
-	root    string
-	objects storer.EncodedObjectStorer
+	root string
+	put  func(plumbing.EncodedObject) (plumbing.Hash, error)
+	// submodules are stored as their commit. All others are stored as directories.
+	submodules map[string]plumbing.Hash
 	// own is the directory of the new repository, which can be inside of root.
 	own          fs.FileInfo
 	tracked      map[string]bool
 	files, bytes int
+}
+
+func (w *writer) top(ctx context.Context) ([]object.TreeEntry, error) {
+	return w.directory(ctx, ".", patternsOf(filepath.Join(w.root, ".git", "info", "exclude"), "."))
 }
 
 func (w *writer) directory(ctx context.Context, dir string, ignore []gitignore.Pattern) ([]object.TreeEntry, error) {
@@ -143,6 +185,9 @@ func (w *writer) entry(ctx context.Context, name string, ignore []gitignore.Patt
 	}
 	var content []byte
 	switch e.Name = info.Name(); {
+	case info.IsDir() && !w.submodules[name].IsZero():
+		e.Mode, e.Hash = filemode.Submodule, w.submodules[name]
+		return e, nil
 	case info.IsDir() && !os.SameFile(info, w.own):
 		entries, err := w.directory(ctx, name, ignore)
 		if len(entries) > 0 && err == nil {
@@ -155,7 +200,9 @@ func (w *writer) entry(ctx context.Context, name string, ignore []gitignore.Patt
 		target, err = os.Readlink(file)
 		e.Mode, content = filemode.Symlink, []byte(target)
 	case info.Mode().IsRegular() && info.Size() <= maxFile:
-		e.Mode = filemode.Regular
+		if e.Mode = filemode.Regular; info.Mode()&0o100 != 0 {
+			e.Mode = filemode.Executable
+		}
 		content, err = os.ReadFile(file)
 	default:
 		return e, nil
@@ -175,7 +222,7 @@ func (w *writer) blob(content []byte) (plumbing.Hash, error) {
 	if _, err := blob.Write(content); err != nil {
 		return plumbing.ZeroHash, err
 	}
-	return w.objects.SetEncodedObject(blob)
+	return w.put(blob)
 }
 
 func (w *writer) tree(entries []object.TreeEntry) (plumbing.Hash, error) {
@@ -188,5 +235,5 @@ func (w *writer) store(o object.Object) (plumbing.Hash, error) {
 	if err := o.Encode(encoded); err != nil {
 		return plumbing.ZeroHash, err
 	}
-	return w.objects.SetEncodedObject(encoded)
+	return w.put(encoded)
 }

@@ -1,4 +1,4 @@
-package worktree
+package worktree_test
 
 import (
 	"io/fs"
@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/worktree"
 )
 
 func TestCommitHasTheFilesThatGitWouldAdd(t *testing.T) {
@@ -26,7 +27,7 @@ ln -s a/changed link && mkfifo pipe`)
 	if out, err := setup.CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
-	tree, err := Open(filepath.Join(root, "a"))
+	tree, err := worktree.Open(filepath.Join(root, "a"))
 	if err != nil || tree.Dir != "a" {
 		t.Fatalf("%+v, %v", tree, err)
 	}
@@ -52,5 +53,35 @@ ln -s a/changed link && mkfifo pipe`)
 	config, _ := os.ReadFile(filepath.Join(to, "config"))
 	if snapshot.Origin != "https://git.example.com/fleet.git" || snapshot.Reference() != "refs/heads/topic" || strings.Contains(string(config), "canary") {
 		t.Errorf("origin %s, reference %s, configuration %s", snapshot.Origin, snapshot.Reference(), config)
+	}
+}
+
+func TestClean(t *testing.T) {
+	root := t.TempDir()
+	for _, step := range []struct {
+		script string
+		clean  bool
+	}{
+		{`git init -q . && mkdir -p a/empty a.b sub && touch a/x a.b/x run && chmod +x run && ln -s run link && echo out >.gitignore
+git add --all && git update-index --add --cacheinfo 160000,1111111111111111111111111111111111111111,sub
+git -c user.name=a -c user.email=a@example.com -c commit.gpgsign=false commit -q -m first`, true},
+		{"touch out sub/x", true},
+		{"touch a/new", false},
+		{"rm a/new && echo changed >a/x", false},
+		{"rm a/x", false},
+		{"touch a/x", true},
+	} {
+		change := exec.Command("sh", "-ec", step.script)
+		change.Dir = root
+		if out, err := change.CombinedOutput(); err != nil {
+			t.Fatalf("%v: %s", err, out)
+		}
+		snapshot, err := source.Directory(root)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if warned := strings.Contains(strings.Join(snapshot.Warnings, ""), "uncommitted"); warned == step.clean {
+			t.Errorf("after %s: warnings %q", step.script, snapshot.Warnings)
+		}
 	}
 }
