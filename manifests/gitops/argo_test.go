@@ -146,7 +146,7 @@ func TestDefinitionsWithoutArgoCDAreNotApplied(t *testing.T) {
 	repo := files{"s/app.yaml": application("shop", "shop"), "shop/a.yaml": plainCM("a")}
 	r := expanded(t, repo, Options{}, "s")
 	same(t, "objects", listing(r), "ConfigMap shop/a < Application argocd/shop")
-	warned(t, r, "s/app.yaml:2: Application.argoproj.io argocd/shop (1 in all) is read but not applied, because the manifests do not install Argo CD")
+	warned(t, r, "s/app.yaml:2: Application.argoproj.io argocd/shop is read but not applied, because the manifests do not install Argo CD")
 
 	elsewhere := strings.Replace(application("other", "x"), fleet, "https://git.example.com/else/where.git", 1)
 	repo["s/other.yaml"] = elsewhere

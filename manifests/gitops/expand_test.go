@@ -96,7 +96,7 @@ func TestAPatchOfTheBootstrapReachesTheDefinitionsBelow(t *testing.T) {
 func TestDefinitionsWithoutFluxAreNotApplied(t *testing.T) {
 	r := expanded(t, files{"s/k.yaml": kustomization("apps", "apps"), "apps/a.yaml": cm("a")}, Options{}, "s")
 	same(t, "objects", listing(r), "ConfigMap x/a < Kustomization flux-system/apps")
-	warned(t, r, "is read but not applied, because the manifests do not install Flux")
+	warned(t, r, "read but not applied, because the manifests do not install Flux")
 }
 
 func TestDefinitionsThatAreSkipped(t *testing.T) {

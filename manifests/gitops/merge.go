@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/apply/validity"
 	"github.com/refloat-dev/refloat/manifests/cluster/builtin"
@@ -269,7 +270,11 @@ func (d *driver) applicable(objects []manifests.Object) []manifests.Object {
 		kept = append(kept, o)
 	}
 	for why, all := range left {
-		d.warn(fmt.Sprintf("%s: %s (%d in all) is read but not applied, %s", all[0].Origin, all[0].ID(), len(all), why))
+		subject := all[0].ID().String() + " is"
+		if len(all) > 1 {
+			subject = fmt.Sprintf("%s and %s are", all[0].ID(), text.Count(len(all)-1, "more object"))
+		}
+		d.warn(fmt.Sprintf("%s: %s read but not applied, %s", all[0].Origin, subject, why))
 	}
 	return kept
 }

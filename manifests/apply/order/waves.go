@@ -14,6 +14,8 @@ import (
 type place struct {
 	phase manifests.Phase
 	wave  int
+	// step is true for the steps of a ResourceSet.
+	step bool
 }
 
 func (p place) compare(q place) int {
@@ -22,6 +24,8 @@ func (p place) compare(q place) int {
 
 func (p place) String() string {
 	switch {
+	case p.step:
+		return fmt.Sprintf("step %d", p.wave)
 	case p.phase < manifests.PhaseMain:
 		return fmt.Sprintf("pre-sync-wave %d", p.wave)
 	case p.phase > manifests.PhaseMain:
@@ -69,7 +73,19 @@ func (b *builder) readPlaces() {
 		}
 		b.place[i] = place{wave: n}
 	}
+	b.markSteps()
 	b.moveFirst()
+}
+
+// markSteps marks the places in the units of ResourceSets, which have steps instead of sync-waves.
+func (b *builder) markSteps() {
+	sets := map[string]bool{}
+	for _, u := range b.units.list {
+		sets[u.Name] = u.Definition.Kind == "ResourceSet"
+	}
+	for i, unit := range b.unit {
+		b.place[i].step = sets[unit]
+	}
 }
 
 // moveFirst moves the objects in Unit.First to the earliest place of the unit.
