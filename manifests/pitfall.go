@@ -18,6 +18,7 @@ const (
 	DoubleDollar       Pitfall = "double-dollar"
 	IgnoreListReplaced Pitfall = "ignore-list-replaced"
 	ComponentNamespace Pitfall = "component-namespace"
+	DeprecatedField    Pitfall = "deprecated-kustomize-field"
 	NotChecked         Pitfall = "not-checked"
 )
 

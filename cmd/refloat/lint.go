@@ -148,7 +148,7 @@ func (o *lintOptions) run(ctx context.Context, t terminal) error {
 	case checked.report.Worst(lint.Severity(o.failOn)):
 		return &exitError{code: exitFailed}
 	case checked.report.Unchecked() != "":
-		return &exitError{code: exitIncomplete}
+		return &exitError{code: exitIncomplete, err: fmt.Errorf("exit code %d, because %s; see the not-checked findings", exitIncomplete, checked.report.Unchecked())}
 	}
 	return nil
 }
@@ -160,6 +160,8 @@ type linted struct {
 	warnings []string
 	// gaps describe the unchecked parts that no finding of the rule not-checked names.
 	gaps []string
+	// stopped is true if the paths could not be rendered.
+	stopped bool
 }
 
 // check renders the paths and applies the rules.
@@ -227,7 +229,10 @@ func (l *linted) input(ctx context.Context, snapshot *source.Snapshot, paths []s
 		if len(faults) == 0 {
 			return lint.Input{}, err
 		}
-		l.warnings, l.gaps = []string{"Fix these errors first; other checks were skipped."}, []string{unfinished}
+		l.stopped, l.warnings, l.gaps = true, []string{"Fix these errors first; other checks were skipped."}, []string{unfinished}
+		if !slices.ContainsFunc(faults, func(f lint.Fault) bool { return f.Rule != string(manifests.NotChecked) }) {
+			l.warnings, l.gaps = []string{"Nothing was checked, because the manifests need remote bases. Add --allow-remote-bases."}, []string{"nothing was rendered"}
+		}
 		return lint.Input{Faults: faults}, nil
 	}
 	pitfalls, warnings := lint.Pitfalls(rendered.Warnings)
@@ -263,7 +268,7 @@ func (l *linted) input(ctx context.Context, snapshot *source.Snapshot, paths []s
 func (o *lintOptions) expandOptions(secrets []manifests.ID) (gitops.Options, error) {
 	options, err := o.state.options()
 	options.AllowRemoteBases, options.Decrypt, options.Decryption = o.remote, lint.Closed{}, closed{}
-	options.Partial, options.Everything = true, true
+	options.Partial, options.Everything, options.Deprecations = true, true, true
 	if options.Remotes != nil {
 		options.Remotes.Own.URL = o.git
 	}

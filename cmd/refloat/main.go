@@ -3,9 +3,13 @@ package main
 
 import (
 	"context"
+	"io"
 	"os"
 	"os/signal"
 	"syscall"
+	"time"
+
+	"github.com/refloat-dev/refloat/manifests/render"
 )
 
 func main() { os.Exit(run()) }
@@ -16,5 +20,29 @@ func run() int {
 	defer stop()
 	// A second interrupt ends the process immediately.
 	context.AfterFunc(ctx, stop)
-	return execute(ctx, os.Args[1:], terminal{In: os.Stdin, Out: os.Stdout, Err: os.Stderr, Getenv: os.Getenv})
+	t := terminal{In: os.Stdin, Out: os.Stdout, Err: os.Stderr, Getenv: os.Getenv}
+	defer filterStderr()()
+	return execute(ctx, os.Args[1:], t)
+}
+
+// filterStderr removes the warnings of kustomize from the text that libraries write to os.Stderr. The
+// rest must pass, because credential plugins of a kubeconfig print their prompts there.
+func filterStderr() (flush func()) {
+	r, w, err := os.Pipe()
+	if err != nil {
+		return func() {}
+	}
+	filtered, done := render.WithoutDeprecations(os.Stderr), make(chan struct{})
+	os.Stderr = w
+	go func() {
+		defer close(done)
+		_, _ = io.Copy(filtered, r) // there is no other place to report an error
+	}()
+	return func() {
+		_ = w.Close()
+		select {
+		case <-done:
+		case <-time.After(time.Second): // a child process still has the pipe
+		}
+	}
 }

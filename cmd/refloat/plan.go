@@ -259,7 +259,7 @@ func (o *planOptions) showOrder(t terminal, snapshot *source.Snapshot, rendered 
 		err = graph.Stuck(o.existing(options))
 	}
 	if err != nil {
-		return badInput(rendered.Private.ScrubError(err))
+		return badInput(rendered.Private.ScrubError(withSkipped(err, rendered.Result, o.state.offline)))
 	}
 	view := graph.View()
 	if o.output.structured() {
@@ -276,6 +276,18 @@ func (o *planOptions) showOrder(t terminal, snapshot *source.Snapshot, rendered 
 		return err
 	}
 	return text.Write(t.Out, view, text.Options{All: o.all})
+}
+
+// withSkipped adds to an error about missing CRDs that the skipped charts may have them.
+func withSkipped(err error, rendered *gitops.Result, offline bool) error {
+	if !errors.Is(err, order.ErrUndefined) || !slices.ContainsFunc(rendered.Skipped, func(s gitops.Skipped) bool { return !s.Meant }) {
+		return err
+	}
+	hint := "The skipped charts and sources probably have the missing CRDs."
+	if offline {
+		hint += " Run without --offline to fetch them."
+	}
+	return fmt.Errorf("%w\n%s", err, hint)
 }
 
 // warn prints warnings about uncommitted changes, which are ignored, and about charts that were

@@ -42,6 +42,9 @@ List. Refloat masks the values of Secrets, and decrypted values wherever it reco
 			if generated {
 				objects = rendered.Generated
 			}
+			if generated && len(objects) == 0 {
+				say(t.Err, "no ApplicationSet in %s generates an Application. To print the objects of a run, leave out --generated", strings.Join(paths, ", "))
+			}
 			return writeManifests(t.Out, o.output, rendered.printable(objects, showSecrets))
 		},
 	}

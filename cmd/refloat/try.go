@@ -244,7 +244,7 @@ func (r *trial) lintCluster(ctx context.Context, snapshot, base *source.Snapshot
 	c := try.Linted(paths, now.report, before, now.gaps...)
 	r.clusters = append(r.clusters, c)
 	mark := "✗"
-	if c.Verdict != try.No {
+	if c.Verdict != try.No && !now.stopped {
 		mark, r.drills[c] = "✔", try.Request{Paths: paths, Objects: now.objects}
 	}
 	say(r.t.Err, "%s %-10s %7s  %s", mark, "Lint", seconds(time.Since(began)), c.Name())

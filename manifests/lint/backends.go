@@ -47,8 +47,8 @@ func (c *checker) apiServices() {
 	}
 }
 
-// unless returns an object that was not rendered and could contain the missing backend.
-func (c *checker) unless(b backend) *item {
+// unless returns the objects that were not rendered and could contain the missing backend.
+func (c *checker) unless(b backend) []*item {
 	if b.service != nil {
 		return nil
 	}

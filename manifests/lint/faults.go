@@ -42,6 +42,8 @@ func FaultsOf(err error) []Fault {
 		f.Rule = "duplicate-object"
 	case errors.Is(err, render.ErrUnmade):
 		f.Rule = "missing-definition"
+	case errors.Is(err, render.ErrRemote): // the file is valid, and Argo CD or Flux may fetch the base
+		f.Rule = notChecked
 	}
 	return []Fault{f}
 }
@@ -136,6 +138,9 @@ func (c *checker) faults() {
 			name = "invalid-manifest"
 		}
 		r := rule(name)
+		if name == notChecked {
+			r.Fix = uncheckedFix(f.Message)
+		}
 		c.found = append(c.found, Finding{
 			Rule: name, Severity: r.Severity, Origin: manifests.Origin{File: f.File, Line: f.Line},
 			Message: strings.ReplaceAll(f.Message, "\n", " "), Why: r.Why, Fix: r.Fix,

@@ -98,9 +98,12 @@ func (c *checker) undefined(it *item) (finding, bool) {
 	case flux.Owns(gk) && len(c.byKind[fluxInstanceKind]) > 0: // the Flux Operator installs it
 		return finding{}, false
 	case by != nil:
-		return finding{rule: "missing-definition", severity: Warning, message: fmt.Sprintf("the CRD of {} is not in the repository; Refloat expects %s to install it", by.id)}, true
+		return finding{rule: "missing-definition", severity: Warning, why: "This is a problem only if the CRD is not installed that way.",
+			message: fmt.Sprintf("the CRD of {} is not in the repository; Refloat expects %s to install it", by.id)}, true
 	}
-	return finding{rule: "missing-definition", by: c.definedBy(it.id.Group), message: "the CRD of {} is missing"}, true
+	// If a chart probably has the CRD, one finding for the kind is enough.
+	by := c.definedBy(it.id.Group)
+	return finding{rule: "missing-definition", by: by, once: by != nil, message: "the CRD of {} is missing"}, true
 }
 
 // lookup returns a built-in kind if the table contains this version of it.
@@ -116,7 +119,7 @@ func scoped(it *item, namespaced bool) (finding, bool) {
 	case namespaced && it.id.Namespace == "":
 		return finding{rule: "namespace-required", subject: "namespace", message: "no namespace is set for {}"}, true
 	case !namespaced && it.id.Namespace != "":
-		return finding{rule: "namespace-forbidden", subject: "namespace", message: "metadata.namespace is set in {}, which is cluster-scoped"}, true
+		return finding{rule: "namespace-forbidden", subject: "namespace", message: "the kind of {} is cluster-scoped, but metadata.namespace is set"}, true
 	}
 	return finding{}, false
 }

@@ -1,6 +1,7 @@
 package lint
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -96,11 +97,12 @@ type finding struct {
 	severity Severity
 	subject  string
 	message  string
+	why      string
 	fix      string
 	// once is true if the cause is the same in all units.
 	once bool
-	// by is an object that was not rendered and could contain the missing object.
-	by *item
+	// by are the objects that were not rendered and could contain the missing object.
+	by []*item
 }
 
 // report adds a finding about an object, unless its annotation suppresses the rule.
@@ -129,7 +131,7 @@ func (f finding) about(items []*item) Finding {
 	r := rule(f.rule)
 	out := Finding{
 		Rule: f.rule, Severity: f.severity, Object: items[0].id, Origin: items[0].Origin,
-		Subject: f.subject, Message: strings.ReplaceAll(f.message, "{}", sample(items)), Why: r.Why, Fix: f.fix,
+		Subject: f.subject, Message: strings.ReplaceAll(f.message, "{}", sample(items)), Why: cmp.Or(f.why, r.Why), Fix: f.fix,
 	}
 	if out.Severity == "" {
 		out.Severity = r.Severity
@@ -137,9 +139,15 @@ func (f finding) about(items []*item) Finding {
 	if out.Fix == "" {
 		out.Fix = r.Fix
 	}
-	if f.by != nil {
+	if len(f.by) > 0 {
+		from := "one of the charts or sources that were not rendered"
+		if len(f.by) == 1 {
+			from = f.by[0].id.String() + ", which was not rendered"
+		}
 		out.Severity = out.Severity.lowered()
-		out.Message += fmt.Sprintf("; it may come from %s, which was not rendered", f.by.id)
+		out.Message += "; it may come from " + from
+		out.Why = "This is a problem only if no chart or source creates it."
+		out.Fix = "None if it comes from there. Otherwise: " + out.Fix
 	}
 	for _, it := range items[1:] {
 		out.Also = append(out.Also, it.id)

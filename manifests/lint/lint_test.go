@@ -96,6 +96,42 @@ func TestUnrenderedObjectsWeakenFindings(t *testing.T) {
 	same(t, ids(t, in), "error missing-definition Widget.example.org default/w")
 }
 
+// Of several charts that were not rendered, a finding names only one that has the name of the project.
+func TestFindingsNameOnlyALikelySource(t *testing.T) {
+	for group, want := range map[string]string{
+		"acme.cert-manager.io": "may come from HelmRelease.helm.toolkit.fluxcd.io default/cert-manager,",
+		"example.org":          "may come from one of the charts",
+	} {
+		first, second := object(group+"/v1", "Widget", "default", "a", nil), object(group+"/v1", "Widget", "default", "b", nil)
+		second.Origin.Unit = "other"
+		report, err := lint.Run(lint.Input{Objects: []manifests.Object{first, second,
+			object("helm.toolkit.fluxcd.io/v2", "HelmRelease", "default", "app", nil),
+			object("helm.toolkit.fluxcd.io/v2", "HelmRelease", "default", "cert-manager", nil),
+		}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		found := slices.DeleteFunc(report.Findings, func(f lint.Finding) bool { return f.Object.Kind != "Widget" })
+		if len(found) != 1 || !strings.Contains(found[0].Message, want) || strings.Contains(found[0].Why, "by hand") {
+			t.Errorf("%s: %+v", group, found)
+		}
+	}
+}
+
+func TestTheFixOfAnUnreadSourceFitsTheReason(t *testing.T) {
+	for reason, want := range map[string]string{
+		"needs chart a, which is not fetched offline":                 "without --offline",
+		"it needs a config management plugin, which is not supported": "another tool",
+		"needs Secret a/b: add it to spec.bootstrapSecrets":           "missing object",
+		"connection refused": "--mirror",
+	} {
+		report, err := lint.Run(lint.Input{Unread: []lint.Unread{{Reason: reason}}})
+		if err != nil || len(report.Findings) != 1 || !strings.Contains(report.Findings[0].Fix, want) {
+			t.Errorf("%s: %+v, %v", reason, report, err)
+		}
+	}
+}
+
 func TestReleases(t *testing.T) {
 	for _, text := range []string{"1.36", "v1.34", "1.30.4", ""} {
 		if _, err := lint.Run(lint.Input{Release: text}); err != nil {

@@ -96,8 +96,8 @@ func (c *checker) references() {
 		if !ok || r.optional || r.key != "" || c.unasked(r) || c.present(r.to) || e.given != nil && e.given(r.to) {
 			continue
 		}
-		f := finding{rule: e.rule, subject: r.subject(), by: c.brings(r.to.Namespace, append(c.strangers(r.to), needing[r.to]...)...),
-			message: fmt.Sprintf("%s %s, which is missing", r.how, r.to)}
+		by := c.brings(r.to.Namespace, append(c.strangers(r.to), needing[r.to]...)...)
+		f := finding{rule: e.rule, subject: r.subject(), by: likeliest(by, r.to.Name), message: fmt.Sprintf("%s %s, which is missing", r.how, r.to)}
 		if r.soft {
 			f.severity = e.soft
 		}

@@ -21,6 +21,9 @@ var pitfallRules = []Rule{
 	{string(manifests.ComponentNamespace), Warning, "A component copies a namespace before it is set",
 		"The running cluster may have the right names from before. A new one gets the placeholders.",
 		"Move the replacement to the kustomization that sets the namespace."},
+	{string(manifests.DeprecatedField), Note, "A kustomization has a deprecated field",
+		"It works today. A new cluster may get a later Flux or Argo CD, whose kustomize no longer has it.",
+		"Run kustomize edit fix in the directory."},
 }
 
 // Pitfalls splits the warnings of a rendering into those that name a rule and the rest.

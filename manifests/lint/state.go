@@ -2,6 +2,7 @@ package lint
 
 import (
 	"cmp"
+	"path"
 	"reflect"
 	"slices"
 	"strings"
@@ -217,20 +218,32 @@ func (s *state) findOpaque(units []manifests.Unit, faults []Fault) {
 	}
 }
 
-// brings returns an object that was not rendered and could contain an object in the namespace.
-// An empty namespace means a cluster-scoped object. It skips the objects in but, because an
-// object cannot provide its own dependencies.
-func (s *state) brings(namespace string, but ...*item) *item {
+// opaqueWith returns the objects that were not rendered and meet a condition; nil if there are none.
+func (s *state) opaqueWith(condition func(*item) bool) (found []*item) {
 	for _, it := range s.opaque {
-		targets := it.targets()
-		if slices.Contains(but, it) {
-			continue
-		}
-		if namespace == "" || len(targets) == 0 || slices.Contains(targets, namespace) {
-			return it
+		if condition(it) {
+			found = append(found, it)
 		}
 	}
-	return nil
+	return found
+}
+
+// brings returns the objects that were not rendered and could contain an object in the namespace.
+// An empty namespace means a cluster-scoped object. It skips the objects in but, because an
+// object cannot provide its own dependencies.
+func (s *state) brings(namespace string, but ...*item) []*item {
+	return s.opaqueWith(func(it *item) bool {
+		targets := it.targets()
+		return !slices.Contains(but, it) && (namespace == "" || len(targets) == 0 || slices.Contains(targets, namespace))
+	})
+}
+
+// likeliest returns only the candidates with this name, if there are any.
+func likeliest(candidates []*item, name string) []*item {
+	if same := slices.DeleteFunc(slices.Clone(candidates), func(it *item) bool { return it.id.Name != name }); len(same) > 0 {
+		return same
+	}
+	return candidates
 }
 
 // strangers returns objects that cannot contain the given one. A Helm chart does not contain
@@ -264,24 +277,17 @@ func tool(group string) string {
 	return ""
 }
 
-// definedBy returns an object that was not rendered and could define the kinds of an API group.
+// definedBy returns the objects that were not rendered and could define the kinds of an API group.
 // It skips objects of the tool that owns the group, because they need these kinds themselves.
-func (s *state) definedBy(group string) *item {
-	for _, it := range s.opaque {
-		if t := tool(group); t == "" || t != tool(it.id.Group) {
-			return it
-		}
-	}
-	return nil
+func (s *state) definedBy(group string) []*item {
+	t := tool(group)
+	project := strings.TrimSuffix(group, path.Ext(group)) // cert-manager for acme.cert-manager.io
+	project = project[strings.LastIndex(project, ".")+1:]
+	return likeliest(s.opaqueWith(func(it *item) bool { return t == "" || t != tool(it.id.Group) }), project)
 }
 
-// createdBy returns an object that was not rendered and could create a namespace. It skips
+// createdBy returns the objects that were not rendered and could create a namespace. It skips
 // objects in that namespace.
-func (s *state) createdBy(namespace string) *item {
-	for _, it := range s.opaque {
-		if it.id.Namespace != namespace {
-			return it
-		}
-	}
-	return nil
+func (s *state) createdBy(namespace string) []*item {
+	return s.opaqueWith(func(it *item) bool { return it.id.Namespace != namespace })
 }

@@ -16,7 +16,7 @@ const DrillFailed = "drill-failed"
 var coverageRules = []Rule{
 	{notChecked, Warning, "A chart or source could not be read",
 		"Its objects are unknown, so they can have any problem.",
-		"Make it reachable, or use --mirror. Pass credentials with --bootstrap-file."},
+		"Check its address and the network, or use --mirror. Pass credentials with --bootstrap-file."},
 	{DrillFailed, Error, "The drill of refloat try failed",
 		"The running cluster may have the object from before, or run another release of Kubernetes.",
 		"Fix the problem in the message."},
@@ -36,8 +36,23 @@ func (c *checker) unread() {
 		if it == nil {
 			it = &item{id: u.Definition, Object: manifests.Object{Origin: u.Origin}}
 		}
-		c.report(it, finding{rule: notChecked, message: strings.TrimPrefix(u.Reason, u.Origin.String()+": ")})
+		c.report(it, finding{rule: notChecked, fix: uncheckedFix(u.Reason), message: strings.TrimPrefix(u.Reason, u.Origin.String()+": ")})
 	}
+}
+
+// uncheckedFix returns the fix for the reason why something was not read.
+func uncheckedFix(reason string) string {
+	switch {
+	case strings.Contains(reason, "not fetched offline"):
+		return "Run without --offline (and, for refloat try, without REFLOAT_OFFLINE)."
+	case strings.Contains(reason, "--allow-remote-bases"):
+		return "Add --allow-remote-bases."
+	case strings.Contains(reason, "not supported"):
+		return "Refloat cannot render it. Check it with another tool."
+	case strings.Contains(reason, "spec.bootstrapSecrets"):
+		return "Pass the missing object with --bootstrap-file."
+	}
+	return rule(notChecked).Fix
 }
 
 // Unchecked reports whether the finding is about a part of the repository that could not be read.

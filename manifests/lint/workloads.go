@@ -130,7 +130,10 @@ func (s *state) podMaker(namespace string) *item {
 			return it
 		}
 	}
-	return s.brings(namespace)
+	if by := s.brings(namespace); by != nil {
+		return by[0]
+	}
+	return nil
 }
 
 // podless contains custom kinds whose controllers create no pods.

@@ -2,6 +2,7 @@ package render
 
 import (
 	"context"
+	"errors"
 	"io/fs"
 	"net/url"
 	"path"
@@ -114,6 +115,9 @@ func (s *survey) base(ctx context.Context, k *kustomization, dir, name string, n
 	}
 }
 
+// ErrRemote means that a kustomization names a remote base, and that Options.AllowRemoteBases is off.
+var ErrRemote = errors.New("remote bases are not allowed")
+
 // allowRemotes is the alternative in messages, for runs and for the command line.
 const allowRemotes = "or use --allow-remote-bases (for runs, set it on refloat controller)"
 
@@ -126,7 +130,7 @@ func (s *survey) cloneBase(ctx context.Context, k *kustomization, dir string, n 
 		s.remote(at, n.Value)
 		return false
 	case !s.r.options.AllowRemoteBases:
-		s.fault(at, "refers to the remote %q: copy the directory into the repository, "+allowRemotes, redacted(n.Value))
+		s.faultBy(ErrRemote, at, "refers to the remote %q: copy the directory into the repository, "+allowRemotes, redacted(n.Value))
 		return false
 	}
 	local, ok := s.clone(ctx, at, dir, b)
@@ -178,7 +182,7 @@ func (s *survey) remote(at place, value string) {
 		s.fault(at, "refers to the remote %q, which kustomize would clone: "+
 			"copy the directory, or the output of \"kustomize build\", into the repository", redacted(value))
 	default:
-		s.fault(at, "refers to the remote %q: copy it into the repository, "+allowRemotes, redacted(value))
+		s.faultBy(ErrRemote, at, "refers to the remote %q: copy it into the repository, "+allowRemotes, redacted(value))
 	}
 }
 

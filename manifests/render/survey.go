@@ -112,6 +112,7 @@ func (s *survey) directory(ctx context.Context, dir string, from place, forConfi
 	if !ok {
 		return
 	}
+	s.deprecations(k)
 	if dir == s.dir && s.r.changes != nil {
 		s.change(k, dir)
 	}

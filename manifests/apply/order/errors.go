@@ -42,6 +42,12 @@ func (f Faults) title() string {
 // undefinedError means that the kind of some objects is not defined.
 type undefinedError struct{ error }
 
+// ErrUndefined matches the faults about missing CRDs.
+var ErrUndefined = errors.New("CRD not found")
+
+// Is reports whether target is ErrUndefined.
+func (*undefinedError) Is(target error) bool { return target == ErrUndefined }
+
 // Unwrap lets errors.As find each fault.
 func (f Faults) Unwrap() []error { return f }
 
