@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -160,8 +161,9 @@ type linted struct {
 	warnings []string
 	// gaps describe the unchecked parts that no finding of the rule not-checked names.
 	gaps []string
-	// stopped is true if the paths could not be rendered.
-	stopped bool
+	// unreadable is an error among the findings that is a limit of Refloat, such as a remote base.
+	// It fails a run, but does not show that the repository is broken.
+	unreadable error
 }
 
 // check renders the paths and applies the rules.
@@ -229,9 +231,12 @@ func (l *linted) input(ctx context.Context, snapshot *source.Snapshot, paths []s
 		if len(faults) == 0 {
 			return lint.Input{}, err
 		}
-		l.stopped, l.warnings, l.gaps = true, []string{"Fix these errors first; other checks were skipped."}, []string{unfinished}
+		if errors.Is(err, render.ErrRemote) || errors.Is(err, render.ErrProgram) {
+			l.unreadable = err
+		}
+		l.warnings, l.gaps = []string{"Fix these errors first; other checks were skipped."}, []string{unfinished}
 		if !slices.ContainsFunc(faults, func(f lint.Fault) bool { return f.Rule != string(manifests.NotChecked) }) {
-			l.warnings, l.gaps = []string{"Nothing was checked, because the manifests need remote bases. Add --allow-remote-bases."}, []string{"nothing was rendered"}
+			l.warnings, l.gaps = []string{"Nothing was checked, because a remote base was not read."}, []string{"nothing was rendered"}
 		}
 		return lint.Input{Faults: faults}, nil
 	}
@@ -256,11 +261,30 @@ func (l *linted) input(ctx context.Context, snapshot *source.Snapshot, paths []s
 	if rendered.Unfinished {
 		l.gaps = append(l.gaps, unfinished)
 	}
-	if rendered.AllElsewhere {
-		l.gaps = append(l.gaps, "no Application deploys to this cluster (name it with --argocd-cluster)")
+	if gap := otherClusters(rendered, o); gap != "" {
+		l.gaps = append(l.gaps, gap)
+	}
+	if i := slices.IndexFunc(rendered.Faults, func(fault error) bool { return errors.Is(fault, render.ErrRemote) }); i >= 0 {
+		l.unreadable = rendered.Faults[i]
 	}
 	l.warnings = warnings
 	return in, nil
+}
+
+// otherClusters returns the gap for Applications that deploy to other clusters. If the user named
+// this cluster and it has Applications, the others are left out on purpose.
+func otherClusters(rendered *gitops.Result, o gitops.Options) string {
+	const shown = 3
+	switch names := rendered.Elsewhere; {
+	case rendered.AllElsewhere:
+		return "no Application deploys to this cluster (name it with --argocd-cluster)"
+	case len(names) == 0 || len(o.ArgoCD.Clusters) > 0:
+		return ""
+	case len(names) > shown:
+		return fmt.Sprintf("the Applications for %d other clusters were not checked (choose a cluster with --argocd-cluster)", len(names))
+	default:
+		return "the Applications for " + strings.Join(names, ", ") + " were not checked (choose a cluster with --argocd-cluster)"
+	}
 }
 
 // expandOptions includes everything and decrypts nothing. Sources that cannot be expanded are

@@ -12,6 +12,7 @@ import (
 	"path"
 	"path/filepath"
 	"slices"
+	"strings"
 	"syscall"
 	"time"
 
@@ -147,7 +148,11 @@ func (r *trial) prepare(dir string) (err error) {
 	if r.tree.IsRepository() {
 		r.lint.git = r.tree.Root // for definitions that use a tag of the repository
 	}
-	if cache, err := os.UserCacheDir(); err == nil && r.reportDir == "" {
+	if r.reportDir != "" { // CI jobs depend on the reports, so fail before the drill
+		if err := os.MkdirAll(r.reportDir, 0o700); err != nil {
+			return fmt.Errorf("--report-dir: %w", err)
+		}
+	} else if cache, err := os.UserCacheDir(); err == nil {
 		r.reportDir = filepath.Join(cache, "refloat", "reports", r.name("."))
 	}
 	version, err := assets.FullVersion(r.version)
@@ -230,7 +235,7 @@ func (r *trial) entries(files fs.FS) ([][]string, error) {
 func (r *trial) lintCluster(ctx context.Context, snapshot, base *source.Snapshot, paths []string) error {
 	began := time.Now()
 	now, err := r.lint.check(ctx, snapshot, paths, r.options)
-	if err != nil {
+	if err := cmp.Or(err, now.unreadable); err != nil {
 		return err
 	}
 	var before *lint.Report
@@ -241,15 +246,27 @@ func (r *trial) lintCluster(ctx context.Context, snapshot, base *source.Snapshot
 			before = old.report
 		}
 	}
-	c := try.Linted(paths, now.report, before, now.gaps...)
+	c := try.Linted(paths, now.report, before, append(now.gaps, r.missing(paths, now.report)...)...)
 	r.clusters = append(r.clusters, c)
 	mark := "✗"
-	if c.Verdict != try.No && !now.stopped {
+	if c.Verdict != try.No {
 		mark, r.drills[c] = "✔", try.Request{Paths: paths, Objects: now.objects}
 	}
 	say(r.t.Err, "%s %-10s %7s  %s", mark, "Lint", seconds(time.Since(began)), c.Name())
 	warn(r.t, now.warnings, nil)
 	return nil
+}
+
+// missing returns the gaps for parts of the working tree that may belong to a cluster and were not
+// copied. With --path, those outside of the paths count only as a possible cause of errors.
+func (r *trial) missing(paths []string, found *lint.Report) (gaps []string) {
+	for _, m := range r.tree.Missing {
+		near := func(p string) bool { return p == "." || strings.HasPrefix(m.Path+"/", p+"/") }
+		if len(r.lint.paths) == 0 || slices.ContainsFunc(paths, near) || found.Worst(lint.Error) {
+			gaps = append(gaps, m.Path+" "+m.Reason)
+		}
+	}
+	return gaps
 }
 
 // finish writes the reports, prints the verdicts and returns the exit code.

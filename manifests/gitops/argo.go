@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -240,24 +239,27 @@ func (t *argoTool) warnings() []string {
 	return all
 }
 
+// destinations returns the other clusters that Applications deploy to, and whether one deploys to this cluster.
+func (t *argoTool) destinations() (others []string, here bool) {
+	for _, o := range t.state.List(schema.GroupKind{Group: argocd.Group, Kind: argocd.KindApplication}) {
+		switch cluster, known := t.elsewhere[o.ID()]; {
+		case cluster != "":
+			others = append(others, cluster)
+		case known:
+			here = true
+		}
+	}
+	return slices.Compact(slices.Sorted(slices.Values(others))), here
+}
+
 // noneHere warns when every Application deploys to another cluster. Then the names of this
 // cluster are probably missing from the plan.
 func (t *argoTool) noneHere() []string {
-	others := map[string]bool{}
-	for _, o := range t.state.List(schema.GroupKind{Group: argocd.Group, Kind: argocd.KindApplication}) {
-		cluster, known := t.elsewhere[o.ID()]
-		if known && cluster == "" {
-			return nil
-		}
-		if known {
-			others[cluster] = true
-		}
-	}
-	if len(others) == 0 {
+	names, here := t.destinations()
+	if here || len(names) == 0 {
 		return nil
 	}
 	const shown = 5
-	names := slices.Sorted(maps.Keys(others))
 	return []string{fmt.Sprintf("no Application deploys to this cluster, only to %s; if one of these is the rebuilt cluster, "+
 		"add it to spec.argoCD.clusters of the plan or use --argocd-cluster", strings.Join(names[:min(shown, len(names))], ", "))}
 }

@@ -43,7 +43,8 @@ func (t *argoTool) report(r *Result) {
 			r.Generated = append(r.Generated, o)
 		}
 	}
-	r.AllElsewhere = len(t.noneHere()) > 0
+	others, here := t.destinations()
+	r.Elsewhere, r.AllElsewhere = others, len(others) > 0 && !here
 	release := cmp.Or(t.settings.Release, releases.NewestArgoCD)
 	r.Follows = append(r.Follows, "Argo CD "+string(release)+withHelm(release.Has(releases.ArgoHelm4)))
 }

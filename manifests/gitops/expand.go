@@ -140,6 +140,8 @@ type Result struct {
 	Unfinished bool
 	// Skipped are the definitions that were not expanded, sorted.
 	Skipped []Skipped
+	// Elsewhere are the other clusters that Applications deploy to, sorted.
+	Elsewhere []string
 	// AllElsewhere is true if there are Applications, and all of them deploy to other clusters.
 	AllElsewhere bool
 	// Frozen are releases that render differently each time. Pass them in ChartOptions to get the
@@ -222,6 +224,7 @@ func Expand(ctx context.Context, snap *source.Snapshot, paths []string, o Option
 // connect sets how other repositories and artifacts are fetched. It returns nil if they are not.
 func (o *Options) connect() *remotes {
 	var elsewhere *remotes
+	o.Offline = o.Helm.Offline
 	if o.Remotes != nil && !o.Helm.Offline {
 		elsewhere = newRemotes(*o.Remotes, *o)
 		if o.Git == nil {

@@ -17,8 +17,8 @@ type InputError struct {
 	File    string // path in the repository
 	Line    int    // from 1; 0 if unknown
 	Message string
-	// Err is set if a caller can handle the cause: ErrDuplicate, ErrEncrypted, ErrProgram, or the
-	// error of a Decrypter. Otherwise it is nil.
+	// Err is set if a caller can handle the cause: ErrDuplicate, ErrEncrypted, ErrProgram,
+	// ErrRemote, or the error of a Decrypter. Otherwise it is nil.
 	Err error
 }
 
@@ -27,6 +27,9 @@ var ErrDuplicate = errors.New("defined twice")
 
 // ErrProgram means that kustomize needs an external program to build the kustomization.
 var ErrProgram = errors.New("needs an external program")
+
+// ErrRemote means that a kustomization refers to a URL that was not read.
+var ErrRemote = errors.New("refers to a URL that was not read")
 
 // ErrUnmade means that neither the rendering nor a tool on the cluster creates the objects of a
 // definition.

@@ -26,9 +26,13 @@ const fetchTimeout = 30 * time.Second
 // fetch downloads a remote resource file and replaces its URL. kustomize never sees the URL,
 // because its client has no timeout and no size limit, and falls back to running git.
 func (s *survey) fetch(ctx context.Context, k *kustomization, dir string, n *yaml.Node) {
+	if s.r.options.Offline {
+		s.faultBy(ErrRemote, k.at(n, "resources"), "refers to %q, which is not fetched offline", redacted(n.Value))
+		return
+	}
 	content, err := download(ctx, n.Value, s.r.limits.FileBytes)
 	if err != nil {
-		s.fault(k.at(n, "resources"), "refers to %q, which cannot be fetched: %v; copy it into the repository", redacted(n.Value), err)
+		s.faultBy(ErrRemote, k.at(n, "resources"), "refers to %q, which cannot be fetched: %v; copy it into the repository", redacted(n.Value), err)
 		return
 	}
 	sum := sha256.Sum256([]byte(n.Value))

@@ -2,7 +2,6 @@ package render
 
 import (
 	"context"
-	"errors"
 	"io/fs"
 	"net/url"
 	"path"
@@ -115,9 +114,6 @@ func (s *survey) base(ctx context.Context, k *kustomization, dir, name string, n
 	}
 }
 
-// ErrRemote means that a kustomization names a remote base, and that Options.AllowRemoteBases is off.
-var ErrRemote = errors.New("remote bases are not allowed")
-
 // allowRemotes is the alternative in messages, for runs and for the command line.
 const allowRemotes = "or use --allow-remote-bases (for runs, set it on refloat controller)"
 
@@ -179,7 +175,7 @@ func (s *survey) stat(at place, dir, value string) (string, fs.FileInfo, bool) {
 func (s *survey) remote(at place, value string) {
 	switch {
 	case at.field != "resources" || !isHTTP(value) || isClone(value):
-		s.fault(at, "refers to the remote %q, which kustomize would clone: "+
+		s.faultBy(ErrRemote, at, "refers to the remote %q, which kustomize would clone: "+
 			"copy the directory, or the output of \"kustomize build\", into the repository", redacted(value))
 	default:
 		s.faultBy(ErrRemote, at, "refers to the remote %q: copy it into the repository, "+allowRemotes, redacted(value))

@@ -34,6 +34,8 @@ type Options struct {
 	// AllowRemoteBases allows http(s) URLs of files in kustomizations. The result then no longer
 	// depends only on the commit.
 	AllowRemoteBases bool
+	// Offline rejects these URLs even with AllowRemoteBases.
+	Offline bool
 	// Clone fetches other repositories whose directories kustomizations name; nil rejects them. It
 	// is used only with AllowRemoteBases.
 	Clone Cloner
@@ -130,7 +132,7 @@ func Render(ctx context.Context, snap *source.Snapshot, paths []string, o Option
 		if err != nil {
 			return nil, err
 		}
-		if len(objects) == 0 {
+		if len(objects) == 0 && !r.skippedChart() {
 			return nil, r.empty(unit)
 		}
 		named[unit] = o.PathNamespaces[p]
@@ -140,6 +142,14 @@ func Render(ctx context.Context, snap *source.Snapshot, paths []string, o Option
 	}
 	Place(all, func(o manifests.Object) string { return named[o.Origin.Unit] })
 	return r.result(all)
+}
+
+// skippedChart reports whether the Inflater skipped a chart, which may be all that a path has.
+func (r *renderer) skippedChart() bool {
+	return slices.ContainsFunc(r.warnings.sorted(), func(warning string) bool {
+		pitfall, _, _ := manifests.PitfallOf(warning)
+		return pitfall == manifests.NotChecked
+	})
 }
 
 // result normalizes, sorts and digests the objects.

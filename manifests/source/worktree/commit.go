@@ -16,6 +16,7 @@ import (
 	"github.com/go-git/go-git/v5/plumbing"
 	"github.com/go-git/go-git/v5/plumbing/filemode"
 	"github.com/go-git/go-git/v5/plumbing/format/gitignore"
+	"github.com/go-git/go-git/v5/plumbing/format/index"
 	"github.com/go-git/go-git/v5/plumbing/object"
 )
 
@@ -47,7 +48,9 @@ func (t *Tree) Commit(ctx context.Context, to string, extra map[string]string, n
 	if err != nil {
 		return err
 	}
+	t.Missing = append(w.tooLarge, t.emptySubmodules()...)
 	for name, content := range extra {
+		entries = slices.DeleteFunc(entries, func(e object.TreeEntry) bool { return e.Name == name })
 		hash, err := w.blob([]byte(content))
 		if err != nil {
 			return err
@@ -106,17 +109,35 @@ func (t *Tree) submodules() map[string]plumbing.Hash {
 // tracked returns the files in the index and their directories. Ignore rules do not apply to them.
 func (t *Tree) tracked() map[string]bool {
 	tracked := map[string]bool{}
-	if t.repo == nil {
-		return tracked
-	}
-	if index, err := t.repo.Storer.Index(); err == nil {
-		for _, e := range index.Entries {
-			for name := e.Name; !tracked[name]; name = path.Dir(name) {
-				tracked[name] = true
-			}
+	for _, e := range t.index() {
+		for name := e.Name; !tracked[name]; name = path.Dir(name) {
+			tracked[name] = true
 		}
 	}
 	return tracked
+}
+
+// emptySubmodules returns the submodules that are not checked out, as in most CI jobs.
+func (t *Tree) emptySubmodules() (missing []Missing) {
+	for _, e := range t.index() {
+		if e.Mode != filemode.Submodule {
+			continue
+		}
+		if files, err := os.ReadDir(filepath.Join(t.Root, e.Name)); err == nil && len(files) == 0 {
+			missing = append(missing, Missing{e.Name, "is a submodule that is not checked out (run git submodule update --init)"})
+		}
+	}
+	return missing
+}
+
+// index returns the entries of the index; none if it cannot be read.
+func (t *Tree) index() []*index.Entry {
+	if t.repo != nil {
+		if found, err := t.repo.Storer.Index(); err == nil {
+			return found.Entries
+		}
+	}
+	return nil
 }
 
 // patternsOf reads the ignore rules for a directory; none if the file cannot be read.
@@ -146,6 +167,7 @@ type writer struct {
 	// own is the directory of the new repository, which can be inside of root.
 	own          fs.FileInfo
 	tracked      map[string]bool
+	tooLarge     []Missing
 	files, bytes int
 }
 
@@ -204,6 +226,9 @@ func (w *writer) entry(ctx context.Context, name string, ignore []gitignore.Patt
 			e.Mode = filemode.Executable
 		}
 		content, err = os.ReadFile(file)
+	case info.Mode().IsRegular() && slices.Contains([]string{".yaml", ".yml"}, path.Ext(name)):
+		w.tooLarge = append(w.tooLarge, Missing{name, fmt.Sprintf("has more than %d MiB and was not read", maxFile>>20)})
+		return e, nil
 	default:
 		return e, nil
 	}

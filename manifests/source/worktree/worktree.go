@@ -8,6 +8,7 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"github.com/go-git/go-git/v5"
 	"github.com/go-git/go-git/v5/config"
@@ -20,8 +21,17 @@ type Tree struct {
 	Root string
 	// Dir is the directory that was opened, relative to Root and with slashes.
 	Dir string
+	// Missing are the possible manifests that Commit left out.
+	Missing []Missing
 	// repo is nil for a plain directory.
 	repo *git.Repository
+}
+
+// Missing is a path that a commit of the tree lacks.
+type Missing struct {
+	Path string
+	// Reason completes a sentence that starts with the path.
+	Reason string
 }
 
 // Open returns the working tree that contains dir. Outside of a repository, dir is the root.
@@ -56,6 +66,9 @@ func (t *Tree) IsRepository() bool { return t.repo != nil }
 func (t *Tree) Resolve(revision string) (string, error) {
 	if t.repo == nil {
 		return "", fmt.Errorf("%s is not a Git repository", t.Root)
+	}
+	if strings.Contains(revision, "@{") || strings.Contains(revision, ":") { // go-git drops these parts, so main@{1} would be main
+		return "", errors.New("this form of revision is not supported. Use a commit, a branch or a tag")
 	}
 	commit, err := t.repo.ResolveRevision(plumbing.Revision(revision))
 	if err != nil {
