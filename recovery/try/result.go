@@ -121,7 +121,9 @@ func (c *Cluster) Undrilled(reason string) {
 // refused reports whether a real cluster would refuse the object too. Webhooks do not run in the
 // sandbox. If parts of the repository are missing, only invalid values count.
 func refused(o report.Object, complete bool) bool {
-	return o.Attempts > 0 && o.AppliedAt == nil && !strings.Contains(o.Message, "webhook") && (complete || strings.Contains(o.Message, " is invalid"))
+	says := func(part string) bool { return strings.Contains(o.Message, part) }
+	invalid := says(" is invalid") || says(" (Invalid)") // the second form hides values from Secrets
+	return o.Attempts > 0 && o.AppliedAt == nil && (invalid && !says("admission webhook") || complete && !says("webhook"))
 }
 
 func originOf(o report.Object) manifests.Origin {

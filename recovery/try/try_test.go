@@ -41,6 +41,8 @@ func TestVerdict(t *testing.T) {
 		"refused":                   {0, 0, failed(nil, "forbidden"), "no"},
 		"refused, without a chart":  {1, 0, failed(nil, "namespace a not found"), unknown},
 		"invalid, without a chart":  {1, 0, failed(nil, `Pod "b" is invalid`), "no; also, 1 chart could not be checked"},
+		"invalid, values hidden":    {1, 0, failed(nil, "the API server refused the Pod (Invalid): spec"), "no; also, 1 chart could not be checked"},
+		"invalid, named webhook":    {0, 0, failed(nil, `Pod "webhook" is invalid`), "no"},
 		"a webhook does not answer": {0, 0, failed(nil, "conversion webhook failed"), unknown},
 		"not healthy in time":       {0, 0, failed(&time.Time{}, "no node has the label"), unknown},
 		"no result":                 {0, 0, &report.Report{}, unknown},
