@@ -42,6 +42,8 @@ func Plan(r Request) (plan *v1alpha1.RecoveryPlan, omitted int) {
 		Source: v1alpha1.GitSource{URL: r.URL}, Cluster: r.Cluster,
 		Waves:    v1alpha1.WavePolicy{Timeout: metav1.Duration{Duration: r.Timeout}},
 		Evaluate: v1alpha1.EvaluatePolicy{Every: &metav1.Duration{}},
+		// The sandbox has no external resources, and no operator that would remove a finalizer.
+		Teardown: v1alpha1.TeardownPolicy{Drain: v1alpha1.DrainPolicy{Policy: v1alpha1.DrainSkip}},
 		// No pod can connect to anything. The profile stays on, because the API server is real and
 		// would call webhooks at URLs.
 		Drill:  v1alpha1.DrillPolicy{Egress: &v1alpha1.DrillEgress{Policy: v1alpha1.EgressAllow}},

@@ -83,6 +83,9 @@ func TestPlanOmitsKindsWithoutCRD(t *testing.T) {
 		}}})
 	}
 	plan, omitted := Plan(Request{Objects: objects})
+	if drain := plan.Spec.Teardown.Drain.Policy; drain != "Skip" {
+		t.Errorf("drain policy %q: the cleanup would wait for finalizers", drain)
+	}
 	got := fmt.Sprint(omitted)
 	for _, o := range plan.Spec.Drill.Overrides {
 		got += fmt.Sprintf(", %s %s", o.Action, o.Kind)
