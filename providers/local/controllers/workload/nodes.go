@@ -139,10 +139,11 @@ func compareNodes(pool *Pool, existing []corev1.Node) nodeChanges {
 		if ready(node) && node.DeletionTimestamp.IsZero() {
 			changes.count.Ready++
 		}
-		if !contains(node.Labels, want.Labels) || !contains(node.Annotations, want.Annotations) {
+		_, annotated := node.Annotations[kwokAnnotation] // "refloat sandbox break" sets another value
+		if !contains(node.Labels, want.Labels) || !annotated {
 			changed := node.DeepCopy()
 			changed.Labels = merged(node.Labels, want.Labels)
-			changed.Annotations = merged(node.Annotations, want.Annotations)
+			changed.Annotations = merged(want.Annotations, node.Annotations)
 			changes.relabel = append(changes.relabel, changed)
 		}
 		if !equality.Semantic.DeepEqual(node.Status.Capacity, want.Status.Capacity) {

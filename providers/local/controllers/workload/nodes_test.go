@@ -53,6 +53,15 @@ func TestNodesOfAPool(t *testing.T) {
 	}
 }
 
+func TestLostNodeStaysLost(t *testing.T) {
+	pool := &Pool{Count: 1}
+	node := pool.nodes()[0]
+	node.Annotations[kwokAnnotation] = "lost"
+	if changes := compareNodes(pool, []corev1.Node{*node}); len(changes.relabel) > 0 {
+		t.Errorf("the node gets the annotations %v", changes.relabel[0].Annotations)
+	}
+}
+
 func TestCompareNodes(t *testing.T) {
 	tests := map[string]struct {
 		pool     *Pool
