@@ -23,6 +23,14 @@ const (
 	DevInfrastructure   Name = "dev-infrastructure"
 )
 
+// Programs of the nodes that run containers. They are built only on request.
+const (
+	Kubelet   Name = "kubelet"
+	KubeProxy Name = "kube-proxy"
+	CoreDNS   Name = "coredns"
+	Pause     Name = "pause"
+)
+
 // KubernetesVersion is the pinned version of Kubernetes.
 const KubernetesVersion = "v1.36.3"
 
@@ -40,6 +48,8 @@ type Binaries struct {
 	Kwok           string
 	// Providers has the paths of the providers of the Cluster API project.
 	Providers map[Name]string `json:",omitempty"`
+	// Node has the paths of the programs of nodes that run containers.
+	Node map[Name]string `json:",omitempty"`
 }
 
 // Component returns the program for etcd or for a component of the control plane.

@@ -51,18 +51,24 @@ func Official() *Sources {
 	return &Sources{Conda: cmp.Or(mamba, conda), Releases: "https://dl.k8s.io/release", Images: "https://registry.k8s.io"}
 }
 
-var controlPlane = []Name{"kube-apiserver", "kube-controller-manager", "kube-scheduler"}
+// bundle is a set of programs that must come from the same release of Kubernetes.
+type bundle struct {
+	title, condaPackage string
+	programs            []Name
+}
+
+var controlPlane = bundle{"Kubernetes", "kubernetes-server", []Name{"kube-apiserver", "kube-controller-manager", "kube-scheduler"}}
 
 var web = &http.Client{Timeout: downloadTimeout, Transport: &http.Transport{
 	Proxy: http.ProxyFromEnvironment, DialContext: (&net.Dialer{Timeout: answerTimeout}).DialContext,
 	TLSHandshakeTimeout: answerTimeout, ResponseHeaderTimeout: answerTimeout, DisableKeepAlives: true,
 }}
 
-// readyMade puts a control plane into the cache and returns its version; "" if no source has one.
+// readyMade puts the bundle into the cache and returns its version; "" if no source has one.
 func (f *finder) readyMade(ctx context.Context) string {
 	entries, _ := os.ReadDir(f.Cache) // Get has created it
 	for _, e := range slices.Backward(entries) {
-		version, ok := strings.CutPrefix(e.Name(), string(controlPlane[0])+"-")
+		version, ok := strings.CutPrefix(e.Name(), string(f.bundle.programs[0])+"-")
 		if ok && Fits(version, f.Version) && len(f.components(version)) > 0 {
 			return version
 		}
@@ -74,7 +80,7 @@ func (f *finder) readyMade(ctx context.Context) string {
 		if source.at == "" {
 			continue
 		}
-		if version, err := source.get(ctx); f.tell(strings.TrimSpace("Kubernetes "+version), source.name, err) {
+		if version, err := source.get(ctx); f.tell(strings.TrimSpace(f.bundle.title+" "+version), source.name, err) {
 			return version
 		}
 	}
@@ -94,10 +100,10 @@ func (f *finder) tell(what, from string, err error) bool {
 	return err == nil
 }
 
-// components returns the downloaded control plane of a version. It is empty if a part is missing.
+// components returns the downloaded bundle of a version. It is empty if a part is missing.
 func (f *finder) components(version string) map[Name]string {
 	all := map[Name]string{}
-	for _, name := range controlPlane {
+	for _, name := range f.bundle.programs {
 		if all[name] = f.downloaded(name, version); all[name] == "" {
 			return map[Name]string{}
 		}
@@ -160,9 +166,9 @@ func (f *finder) fromConda(ctx context.Context) (version string, err error) {
 		return "", err
 	}
 	defer os.RemoveAll(work)
-	prefix, spec := filepath.Join(work, "env"), "kubernetes-server="+strings.TrimPrefix(f.Version, "v")
+	prefix, spec := filepath.Join(work, "env"), f.bundle.condaPackage+"="+strings.TrimPrefix(f.Version, "v")
 	if f.Version == AnyVersion {
-		spec = fmt.Sprintf("kubernetes-server>=1.%d,<1.%d", oldest, newest+1)
+		spec = fmt.Sprintf("%s>=1.%d,<1.%d", f.bundle.condaPackage, oldest, newest+1)
 	}
 	cmd := exec.CommandContext(ctx, f.From.Conda, "create", "--yes", "--quiet", "--prefix", prefix, "--override-channels", "--channel", "conda-forge", "--no-deps", spec)
 	cmd.Env = append(os.Environ(), "CONDA_PKGS_DIRS="+filepath.Join(work, "packages"), "CONDA_REGISTER_ENVS=false", "MAMBA_REGISTER_ENVS=false",
@@ -171,11 +177,11 @@ func (f *finder) fromConda(ctx context.Context) (version string, err error) {
 	if err := cmd.Run(); err != nil {
 		return "", fmt.Errorf("%s cannot install %s (%w)", filepath.Base(f.From.Conda), spec, err)
 	}
-	out, err := exec.CommandContext(ctx, filepath.Join(prefix, "bin", string(controlPlane[0])), "--version").Output()
+	out, err := exec.CommandContext(ctx, filepath.Join(prefix, "bin", string(f.bundle.programs[0])), "--version").Output()
 	if version = strings.TrimSpace(strings.TrimPrefix(string(out), "Kubernetes ")); err != nil || !Fits(version, f.Version) {
-		return "", fmt.Errorf("the API server of %s reports the version %q", spec, version)
+		return "", fmt.Errorf("%s of %s reports the version %q", f.bundle.programs[0], spec, version)
 	}
-	for _, name := range controlPlane { // they are linked statically
+	for _, name := range f.bundle.programs { // they are linked statically
 		err = errors.Join(err, f.store(ctx, name, version, func(path string) error { return os.Rename(filepath.Join(prefix, "bin", string(name)), path) }))
 	}
 	return version, err
@@ -187,7 +193,7 @@ func (f *finder) fromRelease(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	for _, name := range controlPlane {
+	for _, name := range f.bundle.programs {
 		address := fmt.Sprintf("%s/%s/bin/linux/%s/%s", f.From.Releases, version, runtime.GOARCH, name)
 		if err := f.store(ctx, name, version, func(path string) error { return downloadVerified(ctx, address, path) }); err != nil {
 			return version, err

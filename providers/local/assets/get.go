@@ -42,6 +42,8 @@ type Options struct {
 	Only []Name
 	// Kubeadm adds the providers of the Cluster API project.
 	Kubeadm bool
+	// Containers adds the programs of nodes that run containers.
+	Containers bool
 	// Progress is called with lines for users, one call at a time. It can be nil.
 	Progress func(line string)
 	// Clock defaults to the real one.
@@ -97,7 +99,7 @@ func Get(ctx context.Context, o Options) (Binaries, error) {
 	if err != nil {
 		return Binaries{}, err
 	}
-	f := &finder{Options: o}
+	f := &finder{Options: o, bundle: controlPlane}
 	if o.Dir == "" {
 		if err := os.MkdirAll(o.Cache, 0o700); err != nil {
 			return Binaries{}, fmt.Errorf("make the cache for built programs: %w", err)
@@ -106,12 +108,17 @@ func Get(ctx context.Context, o Options) (Binaries, error) {
 			f.toolchain, f.cannotBuild = f.builder.toolchain(ctx, o.Cache)
 		}
 	}
-	return f.findAll(ctx, o.wanted())
+	b, err := f.findAll(ctx, o.wanted())
+	if err == nil && o.Containers {
+		b.Node, err = f.node(ctx, b.Version)
+	}
+	return b, err
 }
 
 // finder is the state of one call of Get.
 type finder struct {
 	Options
+	bundle    bundle
 	builder   *goCommand
 	toolchain string
 	// cannotBuild matters only if a program cannot be downloaded.

@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	_ "embed"
 	"encoding/hex"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -25,7 +26,7 @@ type recipe struct {
 	files map[string][]byte
 	// target is the main package.
 	target string
-	// module and version are what the built program reports.
+	// module and version are what the built program reports. Without a module, they are not checked.
 	module, version string
 	// stamps are the variables that contain the version.
 	stamps map[string]string
@@ -141,7 +142,8 @@ func (r recipe) key(toolchain string) string {
 // unpack writes the recipe's files into dir.
 func (r recipe) unpack(dir string) error {
 	for name, data := range r.files {
-		if err := os.WriteFile(filepath.Join(dir, name), data, 0o600); err != nil {
+		path := filepath.Join(dir, name)
+		if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, data, 0o600)); err != nil {
 			return fmt.Errorf("unpack the module files of %s: %w", r.name, err)
 		}
 	}

@@ -124,6 +124,9 @@ func checkVersion(ctx context.Context, r recipe, path string) error {
 	if !info.Mode().IsRegular() || info.Mode().Perm()&0o100 == 0 {
 		return fmt.Errorf("%s: %s is not an executable file", r.name, path)
 	}
+	if r.module == "" {
+		return nil
+	}
 	build, err := buildinfo.ReadFile(path)
 	if err != nil {
 		return fmt.Errorf("%s: %s does not say what it was built from: %w", r.name, path, err)

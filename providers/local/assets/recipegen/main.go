@@ -18,6 +18,9 @@ var sources = []struct{ name, path string }{
 	{"kubernetes/go.mod", "providers/local/assets/kubernetes/go.mod"},
 	{"kubernetes/go.sum", "providers/local/assets/kubernetes/go.sum"},
 	{"kubernetes/main.go", "providers/local/assets/kubernetes/main.go"},
+	{"kubernetes/kubelet/main.go", "providers/local/assets/kubernetes/kubelet/main.go"},
+	{"kubernetes/coredns/main.go", "providers/local/assets/kubernetes/coredns/main.go"},
+	{"kubernetes/pause/main.go", "providers/local/assets/kubernetes/pause/main.go"},
 }
 
 func main() {
