@@ -30,11 +30,11 @@ func newSandboxCommand(t terminal) *cobra.Command {
 		Short: "Run a management cluster and real control planes on this machine",
 		Long: `Run a management cluster on this machine: a Kubernetes control plane, Cluster API
 and Refloat, with a provider whose clusters are real control planes too. Nodes and
-pods are simulated. The API servers listen on loopback only.`,
+pods are simulated, unless you set --nodes containers. The API servers listen on loopback only.`,
 		Args: noArgsOr("command"),
 		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
-	cmd.AddCommand(newSandboxUp(t), newSandboxStatus(t), newSandboxDown(t), newSandboxBreak(t), newSandboxAssets(t), newSandboxSupervise())
+	cmd.AddCommand(newSandboxUp(t), newSandboxStatus(t), newSandboxDown(t), newSandboxBreak(t), newSandboxAssets(t), newSandboxRegistry(t), newSandboxSupervise())
 	return cmd
 }
 
@@ -79,6 +79,7 @@ func versionVar(flags *pflag.FlagSet, version *string, byDefault string) {
 
 type sandboxUpOptions struct {
 	with    withKubeadm
+	nodes   nodeFlags
 	dir     sandboxDir
 	assets  string
 	version string
@@ -106,6 +107,7 @@ and kwok. If that fails, or with REFLOAT_OFFLINE=1, it builds them, which takes 
 	}
 	o.dir.addFlag(cmd.Flags())
 	o.with.addFlag(cmd.Flags())
+	o.nodes.addFlags(cmd.Flags())
 	versionVar(cmd.Flags(), &o.version, assets.KubernetesVersion)
 	cmd.Flags().StringVar(&o.assets, "assets", "", "directory with prebuilt binaries (default: $"+assets.EnvDir+", else downloaded or built)")
 	cmd.Flags().BoolVar(&o.audit, "audit", false, "keep an audit log of every API server; stays on until --audit=false")
@@ -138,6 +140,9 @@ func sandboxOptions(t terminal, dir, version string) (o sandbox.Options, err err
 func (o *sandboxUpOptions) run(ctx context.Context, t terminal, dir string) error {
 	options, err := sandboxOptions(t, dir, o.version)
 	if err != nil {
+		return err
+	}
+	if options.Nodes, err = o.nodes.settings(assets.Offline()); err != nil {
 		return err
 	}
 	options.Assets, options.Audit, options.Kubeadm = o.assets, o.audit, bool(o.with)
@@ -281,6 +286,7 @@ removes all files.`,
 
 func newSandboxAssets(t terminal) *cobra.Command {
 	var with withKubeadm
+	var nodes nodeFlags
 	var version string
 	cmd := &cobra.Command{
 		Use:   "assets",
@@ -288,17 +294,20 @@ func newSandboxAssets(t terminal) *cobra.Command {
 		Args:  noArgsOr("argument"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			b, err := assets.Get(cmd.Context(), assets.Options{
-				Version: version, From: assets.Official(), Kubeadm: bool(with), Progress: func(line string) { say(t.Err, "%s", line) },
+				Version: version, From: assets.Official(), Kubeadm: bool(with), Containers: nodes.containers,
+				Progress: func(line string) { say(t.Err, "%s", line) },
 			})
 			if err != nil {
 				return err
 			}
-			paths := slices.Concat([]string{b.Kubernetes, b.ClusterAPICore, b.Kwok}, slices.Sorted(maps.Values(b.Components)), slices.Sorted(maps.Values(b.Providers)))
+			paths := slices.Concat([]string{b.Kubernetes, b.ClusterAPICore, b.Kwok},
+				slices.Sorted(maps.Values(b.Components)), slices.Sorted(maps.Values(b.Providers)), slices.Compact(slices.Sorted(maps.Values(b.Node))))
 			_, err = fmt.Fprintln(t.Out, strings.TrimSpace(strings.Join(paths, "\n")))
 			return err
 		},
 	}
 	with.addFlag(cmd.Flags())
+	nodes.addRuntimeFlag(cmd.Flags())
 	versionVar(cmd.Flags(), &version, assets.KubernetesVersion)
 	return cmd
 }

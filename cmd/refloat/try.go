@@ -26,6 +26,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/source/worktree"
 	"github.com/refloat-dev/refloat/providers/local/assets"
 	"github.com/refloat-dev/refloat/providers/local/filelock"
+	"github.com/refloat-dev/refloat/providers/local/nodes"
 	"github.com/refloat-dev/refloat/providers/local/sandbox"
 	"github.com/refloat-dev/refloat/recovery/try"
 	"github.com/refloat-dev/refloat/recovery/try/ci"
@@ -33,6 +34,7 @@ import (
 
 type tryOptions struct {
 	lint      lintOptions
+	nodes     nodeFlags
 	lintOnly  bool
 	base      string
 	version   string
@@ -93,6 +95,7 @@ func (o *tryOptions) addFlags(cmd *cobra.Command) {
 	flags.BoolVar(&o.lint.remote, "allow-remote-bases", false, "allow remote kustomize bases")
 	durationVar(flags, &o.timeout, "timeout", 2*time.Minute, "time for each object to become ready")
 	versionVar(flags, &o.version, "the quickest to get")
+	o.nodes.addFlags(flags)
 	o.lint.state.addFlags(flags)
 	flags.Lookup("default-namespace").Usage += ` (default "default")`
 	_ = flags.MarkHidden("kube-version") // the flag exists; --kubernetes-version also selects the sandbox
@@ -109,9 +112,11 @@ type trial struct {
 	t    terminal
 	tree *worktree.Tree
 	// work is the temporary directory for the copy of the working tree and the sandbox.
-	work     string
-	options  gitops.Options
-	clusters []*try.Cluster
+	work    string
+	options gitops.Options
+	// containers is nil if the nodes are simulated.
+	containers *nodes.Settings
+	clusters   []*try.Cluster
 	// drills has a request for each cluster in which lint found no error.
 	drills map[*try.Cluster]try.Request
 }
@@ -154,6 +159,9 @@ func (r *trial) prepare(dir string) (err error) {
 		}
 	} else if cache, err := os.UserCacheDir(); err == nil {
 		r.reportDir = filepath.Join(cache, "refloat", "reports", r.name("."))
+	}
+	if r.containers, err = r.nodes.settings(r.lint.state.offline); err != nil {
+		return err
 	}
 	version, err := assets.FullVersion(r.version)
 	if err != nil {

@@ -66,7 +66,7 @@ func (r *trial) up(ctx context.Context) (client.WithWatch, string, error) {
 		return nil, "", err
 	}
 	o.Controller = append(o.Controller, "--sandbox-partial", fmt.Sprint("--sandbox-offline=", r.lint.state.offline), fmt.Sprint("--allow-remote-bases=", r.lint.remote))
-	if r.lint.state.offline {
+	if o.Nodes = r.containers; r.lint.state.offline {
 		o.From = &assets.Sources{}
 	}
 	if err := sandbox.Up(ctx, o); err != nil {
@@ -91,7 +91,7 @@ func (r *trial) up(ctx context.Context) (client.WithWatch, string, error) {
 func (r *trial) drill(ctx context.Context, c client.WithWatch, cluster *try.Cluster, request try.Request, version string) error {
 	request.URL, request.Options, request.Timeout = "file://"+filepath.Join(r.work, "repository"), r.options, r.timeout
 	request.Options.PathNamespaces = r.lint.state.namespaces(request.Paths)
-	request.Cluster = v1alpha1.ClusterTemplate{Path: clusterFile, Variables: map[string]string{"KUBERNETES_VERSION": version}}
+	request.Cluster = v1alpha1.ClusterTemplate{Path: clusterFile, Variables: map[string]string{"KUBERNETES_VERSION": version, "NODE_RUNTIME": string(r.nodes.runtime())}}
 	plan, omitted := try.Plan(request)
 	if err := createPlan(ctx, c, plan); err != nil {
 		return explain(err, "create the plan")

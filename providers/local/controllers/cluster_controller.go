@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
@@ -45,7 +46,7 @@ func (r *clusterReconciler) Reconcile(ctx context.Context, request reconcile.Req
 	if err != nil {
 		return reconcile.Result{}, err
 	}
-	if taken, err := takeOn(ctx, r.client, local, infrav1.ClusterFinalizer, nil); err != nil || taken {
+	if taken, err := takeOn(ctx, r.client, local, infrav1.ClusterFinalizer, runsContainers(local), nil); err != nil || taken {
 		return reconcile.Result{}, err
 	}
 	if stop, requeue, err := paused.EnsurePausedCondition(ctx, r.direct, cluster, local); err != nil || stop || requeue {
@@ -142,6 +143,27 @@ func (r *clusterReconciler) delete(ctx context.Context, local *infrav1.LocalClus
 	}
 	controllerutil.RemoveFinalizer(local, infrav1.ClusterFinalizer)
 	return nil
+}
+
+// runsContainers reports whether the nodes of a cluster run containers. local can be nil.
+func runsContainers(local *infrav1.LocalCluster) bool {
+	return local != nil && local.Spec.Nodes.Runtime == infrav1.RuntimeContainers
+}
+
+// localCluster returns the LocalCluster of a Cluster. It returns nil if the Cluster has another kind
+// of infrastructure, or if one of the two does not exist.
+func localCluster(ctx context.Context, c client.Reader, cluster *clusterv1.Cluster) (*infrav1.LocalCluster, error) {
+	if cluster == nil || !refersTo(cluster.Spec.InfrastructureRef, localClusterKind) {
+		return nil, nil
+	}
+	ref, local := cluster.Spec.InfrastructureRef, &infrav1.LocalCluster{}
+	switch err := c.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: ref.Name}, local); {
+	case apierrors.IsNotFound(err):
+		return nil, nil
+	case err != nil:
+		return nil, fmt.Errorf("read LocalCluster %s/%s: %w", cluster.Namespace, ref.Name, err)
+	}
+	return local, nil
 }
 
 func poolOf(local *infrav1.LocalCluster, key types.NamespacedName) workload.Pool {

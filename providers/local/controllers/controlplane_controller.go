@@ -59,13 +59,17 @@ func (r *controlPlaneReconciler) Reconcile(ctx context.Context, request reconcil
 	if err != nil {
 		return reconcile.Result{}, err
 	}
+	local, err := localCluster(ctx, r.client, cluster)
+	if err != nil {
+		return reconcile.Result{}, err
+	}
 	addPrefix := func() bool {
 		full := versionOf(controlPlane.Spec.Version)
 		changed := controlPlane.Spec.Version != full
 		controlPlane.Spec.Version = full
 		return changed
 	}
-	if taken, err := takeOn(ctx, r.client, controlPlane, controlplanev1.ControlPlaneFinalizer, addPrefix); err != nil || taken {
+	if taken, err := takeOn(ctx, r.client, controlPlane, controlplanev1.ControlPlaneFinalizer, runsContainers(local), addPrefix); err != nil || taken {
 		return reconcile.Result{}, err
 	}
 	if stop, requeue, err := paused.EnsurePausedCondition(ctx, r.direct, cluster, controlPlane); err != nil || stop || requeue {
@@ -85,15 +89,11 @@ func (r *controlPlaneReconciler) Reconcile(ctx context.Context, request reconcil
 	if !controlPlane.DeletionTimestamp.IsZero() {
 		return reconcile.Result{}, r.delete(ctx, controlPlane, key)
 	}
-	return r.normal(ctx, controlPlane, cluster, key)
+	return r.normal(ctx, controlPlane, endpointOf(cluster, local), runsContainers(local), key)
 }
 
-func (r *controlPlaneReconciler) normal(ctx context.Context, controlPlane *controlplanev1.LocalControlPlane, cluster *clusterv1.Cluster, key types.NamespacedName) (reconcile.Result, error) {
+func (r *controlPlaneReconciler) normal(ctx context.Context, controlPlane *controlplanev1.LocalControlPlane, endpoint controlplane.Endpoint, containers bool, key types.NamespacedName) (reconcile.Result, error) {
 	controlPlane.Status.ExternalManagedControlPlane = ptr.To(true)
-	endpoint, err := r.endpoint(ctx, cluster)
-	if err != nil {
-		return reconcile.Result{}, err
-	}
 	seen := r.planes.Observe(key)
 	if refused := obstacle(endpoint, seen.Served, controlPlane.Spec.Version, r.version); refused != nil {
 		conditions.Set(controlPlane, *refused)
@@ -106,7 +106,7 @@ func (r *controlPlaneReconciler) normal(ctx context.Context, controlPlane *contr
 		return reconcile.Result{}, err
 	}
 	// Create the kubeconfig only after the CA keys were checked against the data directory.
-	err = r.planes.Ensure(key, fleet.Want{Authorities: authorities, Port: endpoint.Port})
+	err = r.planes.Ensure(key, fleet.Want{Authorities: authorities, Port: endpoint.Port, Containers: containers})
 	if errors.Is(err, fleet.ErrForeignState) {
 		conditions.Set(controlPlane, condition(controlplanev1.AvailableCondition, metav1.ConditionFalse,
 			controlplanev1.ForeignStateReason, bounded(err.Error())))
@@ -151,26 +151,18 @@ func usable(kind string, err error) metav1.Condition {
 	return condition(kind, metav1.ConditionTrue, controlplanev1.SecretsUsableReason, "")
 }
 
-// endpoint returns the address for the API server, or port 0 if it is not set yet. The Cluster has
+// endpointOf returns the address for the API server, or port 0 if it is not known yet. The Cluster has
 // the address only when its infrastructure is provisioned, and a LocalCluster is provisioned only
-// when this control plane answers. So endpoint also reads the LocalCluster.
-func (r *controlPlaneReconciler) endpoint(ctx context.Context, cluster *clusterv1.Cluster) (controlplane.Endpoint, error) {
-	if e := cluster.Spec.ControlPlaneEndpoint; e.IsValid() {
-		return controlplane.Endpoint{Host: e.Host, Port: int(e.Port)}, nil
+// when this control plane answers. So the LocalCluster counts, too. While it is missing, the runtime of
+// the nodes is unknown, and the control plane must not start.
+func endpointOf(cluster *clusterv1.Cluster, local *infrav1.LocalCluster) controlplane.Endpoint {
+	switch e := cluster.Spec.ControlPlaneEndpoint; {
+	case e.IsValid() && (local != nil || !refersTo(cluster.Spec.InfrastructureRef, localClusterKind) || ptr.Deref(cluster.Status.Initialization.InfrastructureProvisioned, false)):
+		return controlplane.Endpoint{Host: e.Host, Port: int(e.Port)}
+	case local != nil:
+		return controlplane.Endpoint{Host: local.Spec.ControlPlaneEndpoint.Host, Port: int(local.Spec.ControlPlaneEndpoint.Port)}
 	}
-	ref := cluster.Spec.InfrastructureRef
-	if !refersTo(ref, localClusterKind) {
-		return controlplane.Endpoint{}, nil
-	}
-	local := &infrav1.LocalCluster{}
-	if err := r.client.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: ref.Name}, local); err != nil {
-		if client.IgnoreNotFound(err) == nil {
-			return controlplane.Endpoint{}, nil
-		}
-		return controlplane.Endpoint{}, fmt.Errorf("read LocalCluster %s/%s: %w", cluster.Namespace, ref.Name, err)
-	}
-	e := local.Spec.ControlPlaneEndpoint
-	return controlplane.Endpoint{Host: e.Host, Port: int(e.Port)}, nil
+	return controlplane.Endpoint{}
 }
 
 // delete stops the processes, and deletes their data and then the keys. It needs neither the

@@ -46,7 +46,11 @@ func (r *machineReconciler) Reconcile(ctx context.Context, request reconcile.Req
 	if err != nil {
 		return reconcile.Result{}, err
 	}
-	if taken, err := takeOn(ctx, r.client, local, infrav1.MachineFinalizer, nil); err != nil || taken {
+	infrastructure, err := localCluster(ctx, r.client, cluster)
+	if err != nil {
+		return reconcile.Result{}, err
+	}
+	if taken, err := takeOn(ctx, r.client, local, infrav1.MachineFinalizer, runsContainers(infrastructure), nil); err != nil || taken {
 		return reconcile.Result{}, err
 	}
 	if stop, requeue, err := paused.EnsurePausedCondition(ctx, r.client, cluster, local); err != nil || stop || requeue {

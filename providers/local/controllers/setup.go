@@ -26,6 +26,7 @@ import (
 	"github.com/refloat-dev/refloat/providers/local/assets"
 	"github.com/refloat-dev/refloat/providers/local/controllers/fleet"
 	"github.com/refloat-dev/refloat/providers/local/controllers/inmemory"
+	"github.com/refloat-dev/refloat/providers/local/process"
 )
 
 // Options configure the provider. StateDir and Binaries are required.
@@ -34,6 +35,9 @@ type Options struct {
 	StateDir string
 	// Binaries are the programs of the control planes.
 	Binaries assets.Binaries
+	// Nodes is the process that runs the nodes of a cluster with containers. Without a path, such
+	// clusters do not start.
+	Nodes process.Spec
 	// AuditPolicy is an audit.k8s.io/v1 Policy for every cluster. With nil, there is no audit log.
 	AuditPolicy []byte
 	// InMemory has the addresses of the in-memory clusters of the development provider. It is used if
@@ -84,7 +88,7 @@ func SetupWithManager(ctx context.Context, mgr ctrl.Manager, o Options) error {
 	}
 	planes := fleet.New(fleet.Options{
 		StateDir: o.StateDir, Concurrency: o.ConcurrentStarts, Clock: o.Clock, Log: o.Log,
-		Driver: &fleet.Real{Binaries: o.Binaries, AuditPolicy: o.AuditPolicy, Clock: o.Clock, Log: o.Log},
+		Driver: &fleet.Real{Binaries: o.Binaries, Nodes: o.Nodes, AuditPolicy: o.AuditPolicy, Clock: o.Clock, Log: o.Log},
 	})
 	if err := mgr.Add(planes); err != nil {
 		return fmt.Errorf("set up the local provider: %w", err)

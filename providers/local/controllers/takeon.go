@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"strconv"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
@@ -15,7 +16,7 @@ import (
 // is done for it. In the same write, it applies the changes of adjust, which reports whether there
 // are any and can be nil. It reports whether it wrote the object. The write triggers the next
 // reconcile.
-func takeOn(ctx context.Context, c client.Client, o client.Object, finalizer string, adjust func() bool) (bool, error) {
+func takeOn(ctx context.Context, c client.Client, o client.Object, finalizer string, containers bool, adjust func() bool) (bool, error) {
 	if !o.GetDeletionTimestamp().IsZero() {
 		return false, nil
 	}
@@ -24,10 +25,10 @@ func takeOn(ctx context.Context, c client.Client, o client.Object, finalizer str
 		return false, fmt.Errorf("copy %T: the copy is not an object", o)
 	}
 	changed := controllerutil.AddFinalizer(o, finalizer)
-	if o.GetLabels()[api.SimulatedLabel] != api.SimulatedValue {
+	if simulated := strconv.FormatBool(!containers); o.GetLabels()[api.SimulatedLabel] != simulated {
 		labels := map[string]string{}
 		maps.Copy(labels, o.GetLabels())
-		labels[api.SimulatedLabel] = api.SimulatedValue
+		labels[api.SimulatedLabel] = simulated
 		o.SetLabels(labels)
 		changed = true
 	}

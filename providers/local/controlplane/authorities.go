@@ -111,18 +111,20 @@ func (a *Authorities) ProxyPair(now time.Time) (Pair, error) {
 	}, now)
 }
 
-// ServerPair returns a new server certificate for these addresses.
+// ServerPair returns a new certificate for an API server on loopback and on these addresses.
 func (a *Authorities) ServerPair(name string, now time.Time, addresses ...net.IP) (Pair, error) {
+	hosts := []string{"localhost", "kubernetes", "kubernetes.default", "kubernetes.default.svc", "kubernetes.default.svc.cluster.local"}
+	return a.serverPair(name, hosts, append([]net.IP{net.IPv4(127, 0, 0, 1), net.IPv6loopback}, addresses...), now)
+}
+
+func (a *Authorities) serverPair(name string, hosts []string, addresses []net.IP, now time.Time) (Pair, error) {
 	return sign(a.CA, &x509.Certificate{
 		Subject:     pkix.Name{CommonName: name},
 		NotAfter:    now.Add(leafValidity),
 		KeyUsage:    x509.KeyUsageDigitalSignature,
 		ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
-		DNSNames: []string{
-			"localhost", "kubernetes", "kubernetes.default", "kubernetes.default.svc",
-			"kubernetes.default.svc.cluster.local",
-		},
-		IPAddresses: append([]net.IP{net.IPv4(127, 0, 0, 1), net.IPv6loopback}, addresses...),
+		DNSNames:    hosts,
+		IPAddresses: addresses,
 	}, now)
 }
 

@@ -53,5 +53,5 @@ func Repair(ctx context.Context, dir string) error {
 	return os.Remove(filepath.Join(dir, brokenFile))
 }
 
-// NodesKubeconfig returns the path of the kubeconfig with which the nodes in dir are simulated.
+// NodesKubeconfig returns the path of the kubeconfig with which the nodes in dir are managed.
 func NodesKubeconfig(dir string) string { return filepath.Join(dir, "pki", kwok+".conf") }

@@ -19,13 +19,16 @@ const (
 	controllerManager = "kube-controller-manager"
 	scheduler         = "kube-scheduler"
 	kwok              = "kwok"
+	nodes             = "nodes"
 )
 
+// ServiceRange has the addresses of the Services of every cluster.
+const ServiceRange = "10.96.0.0/16"
+
 const (
-	loopback     = "127.0.0.1"
-	serviceRange = "10.96.0.0/16"
-	serviceIP    = "10.96.0.1"
-	podRange     = "10.244.0.1/16"
+	loopback  = "127.0.0.1"
+	serviceIP = "10.96.0.1"
+	podRange  = "10.244.0.1/16"
 
 	// etcdSocket is relative to the directory of the control plane, in which etcd and the API
 	// server run. The path of a socket can have at most 107 bytes. etcd requires the format
@@ -49,6 +52,8 @@ func componentsOf(r Role) []string {
 		return []string{etcd, apiServer, controllerManager}
 	case Bare:
 		return []string{etcd, apiServer}
+	case Containers: // kwok gives load balancers their addresses
+		return []string{etcd, apiServer, controllerManager, scheduler, kwok, nodes}
 	}
 	return []string{etcd, apiServer, controllerManager, scheduler, kwok}
 }
@@ -62,6 +67,11 @@ type specs struct {
 }
 
 func (s specs) of(name string) process.Spec {
+	if name == nodes {
+		spec := s.options.Nodes
+		spec.Name, spec.Inputs = nodes, spec.Inputs+s.certificates
+		return spec
+	}
 	spec := process.Spec{
 		Name: name,
 		Path: s.options.Binaries.Component(name),
@@ -126,10 +136,7 @@ func (s specs) apiServer() []string {
 	args := []string{
 		"--etcd-servers=unix://" + etcdSocket,
 		"--bind-address=" + loopback, "--secure-port=" + strconv.Itoa(s.endpoint.Port),
-		"--advertise-address=" + loopback,
-		// An Endpoints object cannot contain a loopback address.
-		"--endpoint-reconciler-type=none",
-		"--service-cluster-ip-range=" + serviceRange,
+		"--service-cluster-ip-range=" + ServiceRange,
 		"--authorization-mode=Node,RBAC", "--enable-admission-plugins=NodeRestriction",
 		"--allow-privileged=true", "--profiling=false",
 		"--tls-cert-file=pki/apiserver.crt", "--tls-private-key-file=pki/apiserver.key",
@@ -142,6 +149,11 @@ func (s specs) apiServer() []string {
 		"--requestheader-group-headers=X-Remote-Group", "--requestheader-username-headers=X-Remote-User",
 		"--proxy-client-cert-file=pki/front-proxy-client.crt",
 		"--proxy-client-key-file=pki/front-proxy-client.key",
+	}
+	if s.options.Role == Containers {
+		args = append(args, nodeArguments...)
+	} else { // an Endpoints object cannot contain a loopback address
+		args = append(args, "--advertise-address="+loopback, "--endpoint-reconciler-type=none")
 	}
 	if len(s.options.AuditPolicy) > 0 {
 		args = append(args,

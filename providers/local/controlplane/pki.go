@@ -23,7 +23,7 @@ const (
 
 // leavesForm must change when the output of issue changes, so that existing control planes get new
 // certificates.
-const leavesForm = "2"
+const leavesForm = "3"
 
 // Identities of the components. kwok acts for every kubelet, so it needs administrator rights. A
 // separate role would be an object in the cluster that is in no repository. The controllers share
@@ -124,7 +124,12 @@ func (k pki) files(a *Authorities, cluster string, e Endpoint, now time.Time) (m
 	if err != nil {
 		return nil, err
 	}
+	toKubelets, err := a.clientPair(User{Name: "kube-apiserver-kubelet-client", Groups: Admin.Groups}, now)
+	if err != nil {
+		return nil, err
+	}
 	files := map[string][]byte{
+		"kubelet-client.crt": toKubelets.Cert, "kubelet-client.key": toKubelets.Key,
 		"ca.crt": a.CA.Cert, "ca.key": a.CA.Key,
 		"front-proxy-ca.crt": a.FrontProxy.Cert,
 		"sa.pub":             a.ServiceAccount.Cert, "sa.key": a.ServiceAccount.Key,

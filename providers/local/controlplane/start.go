@@ -45,11 +45,11 @@ func (o *Options) complete() error {
 	switch {
 	case o.Name == "":
 		return errors.New("the name is empty")
-	case o.Role != Management && o.Role != Workload && o.Role != Bare:
-		return fmt.Errorf("unknown role %q; use %s, %s or %s", o.Role, Management, Workload, Bare)
+	case !slices.Contains([]Role{Management, Workload, Containers, Bare}, o.Role):
+		return fmt.Errorf("unknown role %q; use %s, %s, %s or %s", o.Role, Management, Workload, Containers, Bare)
 	case o.Binaries.Component(apiServer) == "":
 		return errors.New("the path of the Kubernetes program is empty")
-	case o.Role == Workload && o.Binaries.Kwok == "":
+	case slices.Contains(componentsOf(o.Role), kwok) && o.Binaries.Kwok == "":
 		return errors.New("the path of the kwok program is empty")
 	}
 	if o.Clock == nil {
@@ -107,7 +107,12 @@ func (p *Plane) writeConfigs() error {
 			return err
 		}
 	}
-	if p.options.Role != Workload {
+	if p.options.Role == Containers {
+		if err := process.WriteFile(filepath.Join(p.options.Dir, egressFile), []byte(egressConfig)); err != nil {
+			return err
+		}
+	}
+	if !slices.Contains(componentsOf(p.options.Role), kwok) {
 		return nil
 	}
 	return process.WriteFile(filepath.Join(p.options.Dir, kwokConfigFile), kwokConfig())

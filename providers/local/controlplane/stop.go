@@ -29,11 +29,11 @@ func Stop(ctx context.Context, dir string) error {
 	if err := markStopped(dir); err != nil {
 		return err
 	}
-	err = process.StopAll(ctx, dir, stopGrace, []string{kwok, scheduler, controllerManager}, []string{apiServer})
+	err = process.StopAll(ctx, dir, stopGrace, []string{nodes, kwok, scheduler, controllerManager}, []string{apiServer})
 	if err != nil {
 		return fmt.Errorf("stop the control plane in %s: %w", dir, err)
 	}
-	return nil
+	return removeGroups(dir)
 }
 
 // Purge kills every component, removes dir with everything in it, and releases the port. It can be
@@ -55,6 +55,9 @@ func Purge(ctx context.Context, dir string) error {
 	}
 	if err := process.StopAll(ctx, dir, 0); err != nil {
 		return fmt.Errorf("stop the control plane in %s: %w", dir, err)
+	}
+	if err := removeGroups(dir); err != nil {
+		return err
 	}
 	if err := os.RemoveAll(dir); err != nil {
 		return fmt.Errorf("remove the control plane: %w", err)

@@ -15,6 +15,7 @@ import (
 	"k8s.io/utils/clock"
 
 	"github.com/refloat-dev/refloat/providers/local/assets"
+	"github.com/refloat-dev/refloat/providers/local/process"
 )
 
 // Role selects the components of a control plane.
@@ -27,6 +28,8 @@ const (
 	// Workload has all controllers, the scheduler, and kwok instead of nodes. Its data is not
 	// synced to disk.
 	Workload Role = "Workload"
+	// Containers is Workload with Options.Nodes, which runs nodes with real containers.
+	Containers Role = "Containers"
 	// Bare has only etcd and the API server, for tests. No controller acts on its objects. Its data
 	// is not synced to disk.
 	Bare Role = "Bare"
@@ -63,6 +66,8 @@ type Options struct {
 	Role Role
 	// Binaries must have Kubernetes, and Kwok for the role Workload.
 	Binaries assets.Binaries
+	// Nodes is the process that runs the nodes of the role Containers. Its name is ignored.
+	Nodes process.Spec
 	// Authorities are the CA keys. If nil, the keys in Dir are used, which the first start creates.
 	// If they differ from those in Dir, all certificates are recreated and the components are
 	// restarted.

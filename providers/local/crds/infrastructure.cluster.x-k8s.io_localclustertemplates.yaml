@@ -124,8 +124,8 @@ spec:
                         x-kubernetes-list-type: set
                       nodes:
                         default: {}
-                        description: nodes describes the simulated nodes that the
-                          provider creates in the cluster.
+                        description: nodes describes the nodes that the provider creates
+                          in the cluster.
                         properties:
                           capacity:
                             additionalProperties:
@@ -135,7 +135,7 @@ spec:
                               pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                               x-kubernetes-int-or-string: true
                             description: |-
-                              capacity is the capacity that each node reports, as Kubernetes quantities. The scheduler
+                              capacity is the capacity that each simulated node reports, as Kubernetes quantities. The scheduler
                               respects it, but the nodes use nothing of it on this machine. The defaults are cpu 32, memory
                               256Gi, ephemeral-storage 1Ti and pods 110.
                             type: object
@@ -160,7 +160,24 @@ spec:
                             maxProperties: 32
                             minProperties: 1
                             type: object
+                          runtime:
+                            default: Simulated
+                            description: |-
+                              runtime is Simulated or Containers, and cannot change. It also applies to LocalMachines.
+                              Containers needs a sandbox that was started with --nodes containers. Its nodes report the
+                              capacity of this machine.
+                            enum:
+                            - Simulated
+                            - Containers
+                            type: string
+                            x-kubernetes-validations:
+                            - message: runtime is immutable
+                              rule: self == oldSelf
                         type: object
+                        x-kubernetes-validations:
+                        - message: at most 250 nodes can run containers
+                          rule: '!has(self.runtime) || self.runtime != ''Containers''
+                            || self.count <= 250'
                     type: object
                     x-kubernetes-validations:
                     - message: controlPlaneEndpoint cannot be removed once set

@@ -1,7 +1,7 @@
 package sandbox
 
 // ClusterTemplate has the Cluster API manifests of a cluster with three nodes in three zones. Besides
-// the name and the namespace, it needs the variable KUBERNETES_VERSION.
+// the name and the namespace, it needs the variables KUBERNETES_VERSION and NODE_RUNTIME.
 const ClusterTemplate = `apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata: {name: "${CLUSTER_NAME}"}
@@ -12,7 +12,7 @@ spec:
 apiVersion: infrastructure.cluster.x-k8s.io/v1alpha1
 kind: LocalCluster
 metadata: {name: "${CLUSTER_NAME}"}
-spec: {nodes: {count: 3}, failureDomains: [a, b, c]}
+spec: {nodes: {count: 3, runtime: "${NODE_RUNTIME}"}, failureDomains: [a, b, c]}
 ---
 apiVersion: controlplane.cluster.x-k8s.io/v1alpha1
 kind: LocalControlPlane

@@ -11,6 +11,7 @@ import (
 
 	"github.com/refloat-dev/refloat/providers/local/assets"
 	"github.com/refloat-dev/refloat/providers/local/clusterapi"
+	"github.com/refloat-dev/refloat/providers/local/nodes"
 	"github.com/refloat-dev/refloat/providers/local/process"
 )
 
@@ -108,6 +109,8 @@ type settings struct {
 	Controller []string `json:"controller"`
 	Provider   []string `json:"provider"`
 	Audit      bool     `json:"audit,omitempty"`
+	// Nodes is nil unless clusters can run containers.
+	Nodes *nodes.Settings `json:"nodes,omitempty"`
 }
 
 // upstream returns the Cluster API controllers that the sandbox runs.
@@ -154,6 +157,12 @@ func (l layout) readSettings() (settings, error) {
 func Binaries(dir string) (assets.Binaries, error) {
 	s, err := layout(dir).readSettings()
 	return s.Binaries, err
+}
+
+// Nodes returns the settings for nodes with containers of the sandbox in a directory; nil if it has none.
+func Nodes(dir string) *nodes.Settings {
+	s, _ := layout(dir).readSettings() // a new sandbox has none
+	return s.Nodes
 }
 
 // Audited reports whether the sandbox in a directory keeps audit logs.

@@ -20,6 +20,7 @@ import (
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
 	"github.com/refloat-dev/refloat/providers/local/crds"
 	"github.com/refloat-dev/refloat/providers/local/filelock"
+	"github.com/refloat-dev/refloat/providers/local/nodes"
 	"github.com/refloat-dev/refloat/providers/local/process"
 )
 
@@ -50,6 +51,8 @@ type Options struct {
 	// Kubeadm adds the kubeadm providers and the development provider of the Cluster API project. A
 	// sandbox keeps them, because their webhooks stay registered.
 	Kubeadm bool
+	// Nodes lets clusters run containers. If it is nil, a sandbox keeps its settings for them.
+	Nodes *nodes.Settings
 	// Progress is called when a step starts. It returns a function that is called with the result
 	// of the step. It can be nil.
 	Progress func(step string) (done func(error))
@@ -137,8 +140,18 @@ func (u *upper) programs(ctx context.Context) error {
 	if has != "" && wanted != "" && !assets.Fits(has, wanted) {
 		return fmt.Errorf("the sandbox has Kubernetes %s. For %s, use another --dir, or first run: refloat sandbox down --purge", has, wanted)
 	}
+	containers := cmp.Or(u.options.Nodes, before.Nodes)
+	if containers != nil {
+		if err := nodes.Check(u.parts.layout.dir()); err != nil {
+			return err
+		}
+		if err := containers.FindPrograms(); err != nil {
+			return err
+		}
+	}
 	binaries, err := assets.Get(ctx, assets.Options{
-		Dir: u.options.Assets, Version: cmp.Or(has, wanted), From: u.options.From, Kubeadm: kubeadm, Progress: u.options.line, Clock: u.options.Clock,
+		Dir: u.options.Assets, Version: cmp.Or(has, wanted), From: u.options.From, Kubeadm: kubeadm, Containers: containers != nil,
+		Progress: u.options.line, Clock: u.options.Clock,
 	})
 	if err != nil {
 		return err
@@ -147,7 +160,7 @@ func (u *upper) programs(ctx context.Context) error {
 	if err := u.parts.layout.stop(ctx, Supervisor); err != nil {
 		return err
 	}
-	u.parts.settings = settings{Binaries: binaries, Controller: u.options.Controller, Provider: u.options.Provider, Audit: u.options.Audit}
+	u.parts.settings = settings{Binaries: binaries, Controller: u.options.Controller, Provider: u.options.Provider, Audit: u.options.Audit, Nodes: containers}
 	return u.parts.layout.writeSettings(u.parts.settings)
 }
 

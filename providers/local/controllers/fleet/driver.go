@@ -13,6 +13,7 @@ import (
 	"github.com/refloat-dev/refloat/providers/local/assets"
 	"github.com/refloat-dev/refloat/providers/local/controllers/workload"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
+	"github.com/refloat-dev/refloat/providers/local/process"
 )
 
 // Driver runs one control plane in one directory, and the controllers for the cluster in it.
@@ -23,11 +24,11 @@ type Driver interface {
 	HasData(dir string) (bool, error)
 	// Start starts the missing processes in dir and returns when the API server serves
 	// administrators.
-	Start(ctx context.Context, dir, name string, authorities *controlplane.Authorities) (Plane, error)
+	Start(ctx context.Context, dir, name string, want Want) (Plane, error)
 	// Purge stops all processes of dir and removes it.
 	Purge(ctx context.Context, dir string) error
 	// Helpers returns the controllers for a cluster.
-	Helpers(config *rest.Config, name string, nodesChanged func()) (Helpers, error)
+	Helpers(o workload.Options) (Helpers, error)
 }
 
 // Plane is a control plane that has been running at least once.
@@ -53,6 +54,7 @@ type Helpers interface {
 // Real is the Driver for real processes.
 type Real struct {
 	Binaries    assets.Binaries
+	Nodes       process.Spec
 	AuditPolicy []byte
 	Clock       clock.WithTicker
 	Log         logr.Logger
@@ -77,10 +79,16 @@ func (r *Real) HasData(dir string) (bool, error) {
 }
 
 // Start implements Driver.
-func (r *Real) Start(ctx context.Context, dir, name string, authorities *controlplane.Authorities) (Plane, error) {
+func (r *Real) Start(ctx context.Context, dir, name string, want Want) (Plane, error) {
+	role := controlplane.Workload
+	if want.Containers {
+		if role = controlplane.Containers; r.Nodes.Path == "" {
+			return nil, errors.New("the LocalCluster has spec.nodes.runtime: Containers. Run: refloat sandbox up --nodes containers")
+		}
+	}
 	plane, err := controlplane.Start(ctx, controlplane.Options{
-		Dir: dir, Name: name, Role: controlplane.Workload, Early: true,
-		Binaries: r.Binaries, Authorities: authorities, AuditPolicy: r.AuditPolicy,
+		Dir: dir, Name: name, Role: role, Early: true, Nodes: r.Nodes,
+		Binaries: r.Binaries, Authorities: want.Authorities, AuditPolicy: r.AuditPolicy,
 		Clock: r.Clock, Log: r.Log.WithValues("cluster", name),
 	})
 	if err != nil {
@@ -93,8 +101,4 @@ func (r *Real) Start(ctx context.Context, dir, name string, authorities *control
 func (r *Real) Purge(ctx context.Context, dir string) error { return controlplane.Purge(ctx, dir) }
 
 // Helpers implements Driver.
-func (r *Real) Helpers(config *rest.Config, name string, nodesChanged func()) (Helpers, error) {
-	return workload.New(workload.Options{
-		Config: config, NodesChanged: nodesChanged, Log: r.Log.WithValues("cluster", name),
-	})
-}
+func (r *Real) Helpers(o workload.Options) (Helpers, error) { return workload.New(o) }

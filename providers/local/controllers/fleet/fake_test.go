@@ -42,7 +42,7 @@ func (d *fakeDriver) HasData(dir string) (bool, error) {
 	return d.data[dir], nil
 }
 
-func (d *fakeDriver) Start(ctx context.Context, dir, _ string, _ *controlplane.Authorities) (Plane, error) {
+func (d *fakeDriver) Start(ctx context.Context, dir, _ string, _ Want) (Plane, error) {
 	d.mu.Lock()
 	d.started++
 	n, start := d.started, d.start
@@ -63,7 +63,7 @@ func (d *fakeDriver) Purge(_ context.Context, dir string) error {
 	return os.RemoveAll(dir)
 }
 
-func (d *fakeDriver) Helpers(*rest.Config, string, func()) (Helpers, error) { return d.helpers, nil }
+func (d *fakeDriver) Helpers(workload.Options) (Helpers, error) { return d.helpers, nil }
 
 func (d *fakeDriver) starts() int {
 	d.mu.Lock()

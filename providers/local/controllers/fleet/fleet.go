@@ -69,6 +69,8 @@ type Want struct {
 	Authorities *controlplane.Authorities
 	// Port of the API server. See Fleet.Reserve.
 	Port int
+	// Containers is true if the nodes run containers.
+	Containers bool
 }
 
 // Options configure a fleet. StateDir and Driver are required.

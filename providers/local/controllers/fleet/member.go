@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/providers/local/controllers/workload"
+	"github.com/refloat-dev/refloat/providers/local/controlplane"
 )
 
 // probeTimeout is the time limit of one probe.
@@ -63,7 +64,10 @@ func (m *member) startAndServe() error {
 	if err != nil {
 		return err
 	}
-	helpers, err := m.fleet.options.Driver.Helpers(plane.AdminConfig(), m.key.Name, m.changed)
+	helpers, err := m.fleet.options.Driver.Helpers(workload.Options{
+		Config: plane.AdminConfig(), NodesChanged: m.changed, Log: m.fleet.options.Log.WithValues("cluster", m.key.Name),
+		Containers: m.want.Containers, Volumes: controlplane.VolumesDir(m.fleet.planeDirectory(m.key)),
+	})
 	if err != nil {
 		return err
 	}
@@ -97,7 +101,7 @@ func (m *member) start() (Plane, error) {
 	if endpoint.Port != m.want.Port {
 		return nil, fmt.Errorf("reserve port %d: the data directory has port %d", m.want.Port, endpoint.Port)
 	}
-	plane, err := m.fleet.options.Driver.Start(ctx, dir, m.key.Name, m.want.Authorities)
+	plane, err := m.fleet.options.Driver.Start(ctx, dir, m.key.Name, m.want)
 	if err != nil {
 		return nil, fmt.Errorf("start the control plane: %w", err)
 	}

@@ -1,6 +1,6 @@
-// Package workload makes a control plane without nodes usable as a cluster. It creates nodes that
-// kwok simulates, creates storage classes, provisions volumes that exist only as objects, and
-// labels the cluster as simulated.
+// Package workload makes a control plane without nodes usable as a cluster. It creates Node objects,
+// for which kwok or package nodes then acts, creates storage classes, provisions volumes, and labels
+// the cluster as simulated or not.
 //
 // It runs in the process of the provider, with one small manager per cluster. It has no state, so
 // it can continue after a crash.
@@ -42,6 +42,9 @@ type Options struct {
 	Log logr.Logger
 	// NodesChanged is called, from any goroutine, when the result of Nodes changes.
 	NodesChanged func()
+	// Containers is true if the nodes run containers. Each volume then gets a directory in Volumes.
+	Containers bool
+	Volumes    string
 }
 
 // Cluster manages the nodes and volumes of one cluster.
@@ -93,7 +96,7 @@ func (c *Cluster) Run(ctx context.Context) error {
 	if err := (&nodeReconciler{cluster: c, client: mgr.GetClient()}).setup(mgr); err != nil {
 		return fmt.Errorf("set up nodes: %w", err)
 	}
-	if err := setupStorage(mgr); err != nil {
+	if err := setupStorage(mgr, c.options); err != nil {
 		return fmt.Errorf("set up storage: %w", err)
 	}
 	if err := mgr.Start(ctx); err != nil {
@@ -118,6 +121,7 @@ func (c *Cluster) connect() (client.Client, error) {
 
 // SetNodes sets the nodes of the cluster.
 func (c *Cluster) SetNodes(pool Pool) {
+	pool.containers = c.options.Containers
 	c.mu.Lock()
 	changed := c.pool == nil || !c.pool.equal(pool)
 	c.pool = &pool

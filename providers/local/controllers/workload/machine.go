@@ -30,12 +30,14 @@ type Machine struct {
 	Labels map[string]string
 	// Zone of the node. It can be empty.
 	Zone string
+
+	containers bool
 }
 
 func (m Machine) node() *corev1.Node {
 	capacity := defaultCapacity()
 	maps.Copy(capacity, m.Capacity)
-	return &corev1.Node{
+	node := &corev1.Node{
 		ObjectMeta: metav1.ObjectMeta{
 			Name:        m.Name,
 			Labels:      nodeLabels(m.Labels, MachineLabel, "true", m.Name, m.Zone),
@@ -44,6 +46,10 @@ func (m Machine) node() *corev1.Node {
 		Spec:   corev1.NodeSpec{ProviderID: m.ProviderID},
 		Status: corev1.NodeStatus{Capacity: capacity, Allocatable: capacity.DeepCopy()},
 	}
+	if m.containers {
+		withKubelet(node)
+	}
+	return node
 }
 
 // EnsureNode creates the node of a machine, unless it exists.
@@ -52,6 +58,7 @@ func (c *Cluster) EnsureNode(ctx context.Context, m Machine) error {
 	if err != nil {
 		return err
 	}
+	m.containers = c.options.Containers
 	return ensureNode(ctx, direct, m)
 }
 

@@ -3,6 +3,7 @@ package workload
 import (
 	"fmt"
 	"maps"
+	"runtime"
 	"slices"
 	"strconv"
 
@@ -38,6 +39,8 @@ type Pool struct {
 	Labels map[string]string
 	// Zones that the nodes are spread over. It can be empty.
 	Zones []string
+
+	containers bool
 }
 
 func (p *Pool) equal(q Pool) bool {
@@ -84,8 +87,19 @@ func (p *Pool) nodes() []*corev1.Node {
 			// a node without capacity.
 			Status: corev1.NodeStatus{Capacity: capacity.DeepCopy(), Allocatable: capacity.DeepCopy()},
 		})
+		if p.containers {
+			withKubelet(nodes[i])
+		}
 	}
 	return nodes
+}
+
+// withKubelet turns a simulated node into one that runs containers. Its kubelet writes the status.
+func withKubelet(node *corev1.Node) {
+	delete(node.Labels, "type")
+	node.Labels[api.SimulatedLabel], node.Labels[corev1.LabelArchStable] = "false", runtime.GOARCH
+	node.Annotations = map[string]string{api.KubeletAnnotation: api.KubeletRunning}
+	node.Status = corev1.NodeStatus{}
 }
 
 func (p *Pool) nodeLabels(name string, index int) map[string]string {
@@ -146,7 +160,7 @@ func compareNodes(pool *Pool, existing []corev1.Node) nodeChanges {
 			changed.Annotations = merged(want.Annotations, node.Annotations)
 			changes.relabel = append(changes.relabel, changed)
 		}
-		if !equality.Semantic.DeepEqual(node.Status.Capacity, want.Status.Capacity) {
+		if !pool.containers && !equality.Semantic.DeepEqual(node.Status.Capacity, want.Status.Capacity) {
 			changed := node.DeepCopy()
 			changed.Status.Capacity, changed.Status.Allocatable = want.Status.Capacity, want.Status.Allocatable
 			changes.resize = append(changes.resize, changed)

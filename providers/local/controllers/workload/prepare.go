@@ -3,6 +3,7 @@ package workload
 import (
 	"context"
 	"fmt"
+	"strconv"
 
 	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
@@ -28,22 +29,22 @@ const (
 
 const defaultClassAnnotation = "storageclass.kubernetes.io/is-default-class"
 
-// Prepare creates the storage classes of a new cluster and then labels it as simulated. If the
-// label exists, Prepare changes nothing, so storage classes that a user deleted are not created
+// Prepare creates the storage classes of a new cluster and then labels it as simulated or not. If
+// the label exists, Prepare changes nothing, so storage classes that a user deleted are not created
 // again.
 func (c *Cluster) Prepare(ctx context.Context) error {
 	direct, err := c.connect()
 	if err != nil {
 		return err
 	}
-	return prepare(ctx, direct)
+	return prepare(ctx, direct, !c.options.Containers)
 }
 
-func prepare(ctx context.Context, c client.Client) error {
+func prepare(ctx context.Context, c client.Client, simulated bool) error {
 	system := &corev1.Namespace{}
 	err := c.Get(ctx, client.ObjectKey{Name: metav1.NamespaceSystem}, system)
 	switch {
-	case err == nil && system.Labels[api.SimulatedLabel] == api.SimulatedValue:
+	case err == nil && system.Labels[api.SimulatedLabel] != "":
 		return nil
 	case err != nil && !apierrors.IsNotFound(err):
 		return fmt.Errorf("read namespace %s: %w", metav1.NamespaceSystem, err)
@@ -56,9 +57,9 @@ func prepare(ctx context.Context, c client.Client) error {
 	// The API server creates kube-system shortly after it is ready. Server-side apply creates it if
 	// it does not exist yet, so there is no need to wait.
 	mark := corev1ac.Namespace(metav1.NamespaceSystem).
-		WithLabels(map[string]string{api.SimulatedLabel: api.SimulatedValue})
+		WithLabels(map[string]string{api.SimulatedLabel: strconv.FormatBool(simulated)})
 	if err := c.Apply(ctx, mark, fieldOwner, client.ForceOwnership); err != nil {
-		return fmt.Errorf("mark namespace %s as simulated: %w", metav1.NamespaceSystem, err)
+		return fmt.Errorf("label namespace %s: %w", metav1.NamespaceSystem, err)
 	}
 	return nil
 }

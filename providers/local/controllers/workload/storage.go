@@ -3,6 +3,8 @@ package workload
 import (
 	"context"
 	"fmt"
+	"os"
+	"path/filepath"
 
 	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
@@ -30,21 +32,45 @@ const (
 	noProvisioner             = "kubernetes.io/no-provisioner"
 )
 
-// volumeDirectory is the path in simulated volumes. There is no kubelet, so nothing opens it.
-const volumeDirectory = "/var/lib/refloat-simulated/"
+// disk is the directory with the data of the volumes. It is empty in a simulated cluster.
+type disk string
 
-func setupStorage(mgr ctrl.Manager) error {
+// create makes the directory of a volume writable for every user, because the kubelet does not apply
+// fsGroup to a hostPath.
+func (d disk) create(volume string) error {
+	if d == "" {
+		return nil
+	}
+	dir := filepath.Join(string(d), volume)
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return err
+	}
+	return os.Chmod(dir, 0o777) //nolint:gosec // the parent is private
+}
+
+func (d disk) remove(volume string) error {
+	if d == "" {
+		return nil
+	}
+	return os.RemoveAll(filepath.Join(string(d), volume)) // the name of an object has no slash
+}
+
+func setupStorage(mgr ctrl.Manager, o Options) error {
+	var data disk
+	if o.Containers {
+		data = disk(o.Volumes)
+	}
 	err := ctrl.NewControllerManagedBy(mgr).Named("local-claims").
 		For(&corev1.PersistentVolumeClaim{}, builder.WithPredicates(unbound())).
 		Watches(&storagev1.StorageClass{}, handler.EnqueueRequestsFromMapFunc(claimsOfClass(mgr.GetClient())),
 			builder.WithPredicates(onlyCreation())).
-		Complete(&claimReconciler{client: mgr.GetClient()})
+		Complete(&claimReconciler{client: mgr.GetClient(), disk: data})
 	if err != nil {
 		return err
 	}
 	return ctrl.NewControllerManagedBy(mgr).Named("local-volumes").
 		For(&corev1.PersistentVolume{}).
-		Complete(&volumeReconciler{client: mgr.GetClient()})
+		Complete(&volumeReconciler{client: mgr.GetClient(), disk: data})
 }
 
 func unbound() predicate.Predicate {
@@ -81,7 +107,10 @@ func claimsOfClass(c client.Client) handler.MapFunc {
 
 // claimReconciler provisions a volume for each claim. It replaces the provisioners of all classes,
 // because the workloads use classes of a real cloud, whose drivers are only simulated here.
-type claimReconciler struct{ client client.Client }
+type claimReconciler struct {
+	client client.Client
+	disk   disk
+}
 
 // Reconcile creates the volume of one claim.
 func (r *claimReconciler) Reconcile(ctx context.Context, request reconcile.Request) (reconcile.Result, error) {
@@ -99,6 +128,9 @@ func (r *claimReconciler) Reconcile(ctx context.Context, request reconcile.Reque
 		return reconcile.Result{}, nil
 	}
 	volume := volumeFor(claim, class)
+	if err := r.disk.create(volume.Name); err != nil {
+		return reconcile.Result{}, fmt.Errorf("create the directory for claim %s: %w", request, err)
+	}
 	if err := r.client.Create(ctx, volume); err != nil && !apierrors.IsAlreadyExists(err) {
 		return reconcile.Result{}, fmt.Errorf("create volume %s for claim %s: %w", volume.Name, request, err)
 	}
@@ -106,7 +138,10 @@ func (r *claimReconciler) Reconcile(ctx context.Context, request reconcile.Reque
 }
 
 // volumeReconciler deletes the volumes of claimReconciler when their claims are gone.
-type volumeReconciler struct{ client client.Client }
+type volumeReconciler struct {
+	client client.Client
+	disk   disk
+}
 
 // Reconcile deletes a volume if it is released and its reclaim policy allows it.
 func (r *volumeReconciler) Reconcile(ctx context.Context, request reconcile.Request) (reconcile.Result, error) {
@@ -121,7 +156,7 @@ func (r *volumeReconciler) Reconcile(ctx context.Context, request reconcile.Requ
 	if client.IgnoreNotFound(err) != nil {
 		return reconcile.Result{}, fmt.Errorf("delete released volume %s: %w", volume.Name, err)
 	}
-	return reconcile.Result{}, nil
+	return reconcile.Result{}, r.disk.remove(volume.Name)
 }
 
 // wantsVolume reports whether Kubernetes has requested a volume for the claim by an annotation. A
@@ -170,7 +205,7 @@ func volumeFor(claim *corev1.PersistentVolumeClaim, class *storagev1.StorageClas
 				Namespace: claim.Namespace, Name: claim.Name, UID: claim.UID, ResourceVersion: claim.ResourceVersion,
 			},
 			PersistentVolumeSource: corev1.PersistentVolumeSource{
-				HostPath: &corev1.HostPathVolumeSource{Path: volumeDirectory + name},
+				HostPath: &corev1.HostPathVolumeSource{Path: api.VolumeDirectory + "/" + name},
 			},
 		},
 	}

@@ -173,7 +173,7 @@ func TestVolumeIsDeletedWhenReleased(t *testing.T) {
 
 func TestPrepareOnce(t *testing.T) {
 	c := newClient()
-	if err := prepare(t.Context(), c); err != nil {
+	if err := prepare(t.Context(), c, true); err != nil {
 		t.Fatal(err)
 	}
 	system := &corev1.Namespace{}
@@ -205,7 +205,7 @@ func TestPrepareOnce(t *testing.T) {
 	if err := c.Delete(t.Context(), &classes.Items[0]); err != nil {
 		t.Fatal(err)
 	}
-	if err := prepare(t.Context(), c); err != nil {
+	if err := prepare(t.Context(), c, true); err != nil {
 		t.Fatal(err)
 	}
 	if err := c.List(t.Context(), &classes); err != nil || len(classes.Items) != 1 {

@@ -42,7 +42,7 @@ const (
 )
 
 // LocalCluster is the infrastructure of one cluster on this machine: a loopback address for its API
-// server and simulated nodes. The API server is real, but pods are simulated.
+// server, and nodes. The API server is real. Pods are simulated unless spec.nodes.runtime is Containers.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:storageversion
@@ -94,7 +94,7 @@ type LocalClusterSpec struct {
 	//
 	// +optional
 	ControlPlaneEndpoint APIEndpoint `json:"controlPlaneEndpoint,omitempty,omitzero"`
-	// nodes describes the simulated nodes that the provider creates in the cluster.
+	// nodes describes the nodes that the provider creates in the cluster.
 	//
 	// +optional
 	// +kubebuilder:default={}
@@ -132,8 +132,28 @@ type APIEndpoint struct {
 // IsZero reports whether the endpoint is unset.
 func (e APIEndpoint) IsZero() bool { return e == APIEndpoint{} }
 
+// Runtime says how the nodes of a cluster run pods.
+type Runtime string
+
+// These are the runtimes.
+const (
+	RuntimeSimulated  Runtime = "Simulated"
+	RuntimeContainers Runtime = "Containers"
+)
+
 // Nodes describes a number of identical nodes.
+//
+// +kubebuilder:validation:XValidation:rule="!has(self.runtime) || self.runtime != 'Containers' || self.count <= 250",message="at most 250 nodes can run containers"
 type Nodes struct {
+	// runtime is Simulated or Containers, and cannot change. It also applies to LocalMachines.
+	// Containers needs a sandbox that was started with --nodes containers. Its nodes report the
+	// capacity of this machine.
+	//
+	// +optional
+	// +kubebuilder:default=Simulated
+	// +kubebuilder:validation:Enum=Simulated;Containers
+	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="runtime is immutable"
+	Runtime Runtime `json:"runtime,omitempty"`
 	// count is the number of nodes to create. Set 0 to use only LocalMachines, or nodes that
 	// something else creates.
 	//
@@ -142,7 +162,7 @@ type Nodes struct {
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=1000
 	Count *int32 `json:"count,omitempty"`
-	// capacity is the capacity that each node reports, as Kubernetes quantities. The scheduler
+	// capacity is the capacity that each simulated node reports, as Kubernetes quantities. The scheduler
 	// respects it, but the nodes use nothing of it on this machine. The defaults are cpu 32, memory
 	// 256Gi, ephemeral-storage 1Ti and pods 110.
 	//

@@ -1,0 +1,90 @@
+package main
+
+import (
+	"errors"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	infrav1 "github.com/refloat-dev/refloat/providers/local/api/infrastructure/v1alpha1"
+	"github.com/refloat-dev/refloat/providers/local/nodes"
+	"github.com/refloat-dev/refloat/providers/local/registry"
+)
+
+// nodeFlags are the flags for nodes that run containers.
+type nodeFlags struct {
+	containers, egress bool
+	mirrors            []nodes.Mirror
+}
+
+func (f *nodeFlags) addRuntimeFlag(flags *pflag.FlagSet) {
+	flags.Func("nodes", "`runtime` of the nodes: simulated, or containers, which needs root and containerd", func(value string) error {
+		if f.containers = value == "containers"; !f.containers && value != "simulated" {
+			return errors.New("use simulated or containers")
+		}
+		return nil
+	})
+}
+
+func (f *nodeFlags) addFlags(flags *pflag.FlagSet) {
+	f.addRuntimeFlag(flags)
+	flags.Func("image-mirror", "pull images from a mirror, as `REGISTRY=URL`; * means all registries (repeatable)", func(value string) error {
+		mirror, err := nodes.ParseMirror(value)
+		f.mirrors = append(f.mirrors, mirror)
+		return err
+	})
+	flags.BoolVar(&f.egress, "egress", false, "let containers connect to the networks of this machine")
+}
+
+// settings returns nil if the nodes are simulated.
+func (f *nodeFlags) settings(offline bool) (*nodes.Settings, error) {
+	switch {
+	case f.containers:
+		return &nodes.Settings{Mirrors: f.mirrors, Egress: f.egress, Offline: offline}, nil
+	case f.egress || len(f.mirrors) > 0:
+		return nil, usageError("--image-mirror and --egress require --nodes containers")
+	}
+	return nil, nil
+}
+
+func (f *nodeFlags) runtime() infrav1.Runtime {
+	if f.containers {
+		return infrav1.RuntimeContainers
+	}
+	return infrav1.RuntimeSimulated
+}
+
+func newSandboxRegistry(t terminal) *cobra.Command {
+	var address string
+	cmd := &cobra.Command{
+		Use:   "registry [IMAGE=FILE...]",
+		Short: "Serve images on loopback, for nodes that run containers",
+		Long: `Serve images on loopback until Ctrl-C. FILE is an archive of docker save, or a statically linked
+program that becomes the entry point of the image. Other tools can push images, too. Refloat
+removes all images at the end.`,
+		Example: `  refloat sandbox registry example.com/hello:1=hello.tar &
+  refloat try --nodes containers --image-mirror example.com=127.0.0.1:5000`,
+		RunE: func(cmd *cobra.Command, args []string) (err error) {
+			r, err := registry.Start(cmd.Context(), address, nil)
+			if err != nil {
+				return badInput(err)
+			}
+			defer func() { err = errors.Join(err, r.Close()) }()
+			for _, arg := range args {
+				tag, file, ok := strings.Cut(arg, "=")
+				if !ok {
+					return usageError("%q has no file. Use IMAGE=FILE", arg)
+				}
+				if err := r.Add(cmd.Context(), tag, file); err != nil {
+					return badInput(err)
+				}
+			}
+			say(t.Err, "the registry listens on %s; to use it: --image-mirror REGISTRY=%[1]s", r.Address)
+			<-cmd.Context().Done()
+			return nil
+		},
+	}
+	cmd.Flags().StringVar(&address, "addr", "127.0.0.1:5000", "address to listen on")
+	return cmd
+}

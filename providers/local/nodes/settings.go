@@ -1,0 +1,159 @@
+package nodes
+
+import (
+	"errors"
+	"fmt"
+	"net"
+	"net/url"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/refloat-dev/refloat/providers/local/assets"
+)
+
+// Settings apply to all nodes of a sandbox. The owner of the machine sets them, not a manifest.
+type Settings struct {
+	Mirrors []Mirror `json:"mirrors,omitempty"`
+	// Egress gives pods a route to the networks of this machine, except loopback.
+	Egress bool `json:"egress,omitempty"`
+	// Offline limits image pulls to the mirrors.
+	Offline bool `json:"offline,omitempty"`
+	// System has the paths of the programs that FindPrograms found on this machine, by name.
+	System map[string]string `json:"system"`
+}
+
+// Mirror replaces a registry for image pulls. There is no fallback to the registry.
+type Mirror struct {
+	// From is the host of a registry, such as docker.io, or AnyRegistry.
+	From string `json:"from"`
+	// To is an HTTP or HTTPS URL. Its path is put before the names of the repositories.
+	To string `json:"to"`
+}
+
+// AnyRegistry stands for all registries without a mirror of their own.
+const AnyRegistry = "*"
+
+var (
+	hostForm = regexp.MustCompile(`^[a-z0-9]([a-z0-9.-]*[a-z0-9])?(:\d{1,5})?$`)
+	pathForm = regexp.MustCompile(`^[a-z0-9._/-]*$`)
+)
+
+// ParseMirror parses REGISTRY=URL. A URL without a scheme uses HTTP on loopback and HTTPS elsewhere.
+func ParseMirror(value string) (Mirror, error) {
+	from, to, _ := strings.Cut(value, "=")
+	scheme, rest, explicit := strings.Cut(to, "://")
+	if !explicit {
+		scheme, rest = "https", to
+	}
+	host, path, _ := strings.Cut(rest, "/")
+	if from != AnyRegistry && !hostForm.MatchString(from) || !hostForm.MatchString(host) || !pathForm.MatchString(path) || scheme != "http" && scheme != "https" {
+		return Mirror{}, errors.New("use REGISTRY=URL without credentials, such as docker.io=https://mirror.example.com")
+	}
+	u := url.URL{Scheme: scheme, Host: host, Path: strings.Trim(path, "/")}
+	if !explicit && isLoopback(u.Hostname()) {
+		u.Scheme = "http"
+	}
+	return Mirror{From: from, To: u.String()}, nil
+}
+
+func (m Mirror) url() *url.URL {
+	u, err := url.Parse(m.To)
+	if err != nil {
+		return &url.URL{}
+	}
+	return u
+}
+
+// address returns host and port of the mirror.
+func (m Mirror) address() string { return addressOf(m.url()) }
+
+func addressOf(u *url.URL) string {
+	switch {
+	case u.Port() != "":
+		return u.Host
+	case u.Scheme == "http":
+		return net.JoinHostPort(u.Hostname(), "80")
+	}
+	return net.JoinHostPort(u.Hostname(), "443")
+}
+
+func isLoopback(host string) bool { return host == "localhost" || net.ParseIP(host).IsLoopback() }
+
+// systemProgram is a program that must be installed on this machine.
+type systemProgram struct {
+	name string
+	// debian is its package in Debian and Ubuntu.
+	debian string
+	// alternative is a program that can replace it.
+	alternative string
+	// dirs are searched in place of PATH.
+	dirs []string
+}
+
+var cniDirs = []string{"/opt/cni/bin", "/usr/lib/cni", "/usr/libexec/cni"}
+
+var required = []systemProgram{
+	{name: "containerd", debian: "containerd"},
+	{name: "containerd-shim-runc-v2", debian: "containerd"},
+	{name: "ctr", debian: "containerd"},
+	{name: "runc", debian: "runc", alternative: "crun"},
+	{name: "ip", debian: "iproute2"},
+	{name: "nft", debian: "nftables"},
+	{name: "iptables", debian: "iptables"},
+	{name: "ptp", debian: "containernetworking-plugins", dirs: cniDirs},
+	{name: "host-local", debian: "containernetworking-plugins", dirs: cniDirs},
+	{name: "loopback", debian: "containernetworking-plugins", dirs: cniDirs},
+	{name: "portmap", debian: "containernetworking-plugins", dirs: cniDirs},
+}
+
+const slirp = "slirp4netns"
+
+// FindPrograms sets System. Its error names the missing programs and their packages.
+func (s *Settings) FindPrograms() error {
+	wanted := slices.Clone(required)
+	if s.Egress {
+		wanted = append(wanted, systemProgram{name: slirp, debian: slirp})
+	}
+	s.System = map[string]string{}
+	var names, packages []string
+	for _, p := range wanted {
+		if s.System[p.name] = p.find(); s.System[p.name] == "" {
+			names, packages = append(names, p.name), append(packages, p.debian)
+		}
+	}
+	if len(names) > 0 {
+		return fmt.Errorf("nodes with containers need programs that are not installed: %s. On Debian or Ubuntu, run: apt-get install %s",
+			strings.Join(names, ", "), strings.Join(slices.Compact(packages), " "))
+	}
+	return nil
+}
+
+func (p systemProgram) find() string {
+	dirs := p.dirs
+	if dirs == nil {
+		dirs = filepath.SplitList(os.Getenv("PATH"))
+	}
+	for _, name := range []string{p.name, p.alternative} {
+		for _, dir := range dirs {
+			if path, err := exec.LookPath(filepath.Join(dir, name)); err == nil && filepath.IsAbs(path) {
+				return path
+			}
+		}
+	}
+	return ""
+}
+
+// Options configure Run.
+type Options struct {
+	Settings
+	// Dir is the directory of the control plane.
+	Dir string
+	// Programs are those of assets.Binaries.Node.
+	Programs map[assets.Name]string
+	// Init is the command line of a program that calls Init.
+	Init []string
+}
