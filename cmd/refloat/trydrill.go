@@ -92,6 +92,7 @@ func (r *trial) drill(ctx context.Context, c client.WithWatch, cluster *try.Clus
 	request.URL, request.Options, request.Timeout = "file://"+filepath.Join(r.work, "repository"), r.options, r.timeout
 	request.Options.PathNamespaces = r.lint.state.namespaces(request.Paths)
 	request.Cluster = v1alpha1.ClusterTemplate{Path: clusterFile, Variables: map[string]string{"KUBERNETES_VERSION": version, "NODE_RUNTIME": string(r.nodes.runtime())}}
+	request.Egress = r.nodes.egress
 	plan, omitted := try.Plan(request)
 	if err := createPlan(ctx, c, plan); err != nil {
 		return explain(err, "create the plan")

@@ -34,6 +34,8 @@ type Request struct {
 	Objects []manifests.Object
 	// Timeout is the time for one object to become ready.
 	Timeout time.Duration
+	// Egress is true if containers run and can connect to other machines.
+	Egress bool
 }
 
 // Plan returns the plan for a drill in a sandbox, and the number of objects that it leaves out.
@@ -44,13 +46,17 @@ func Plan(r Request) (plan *v1alpha1.RecoveryPlan, omitted int) {
 		Evaluate: v1alpha1.EvaluatePolicy{Every: &metav1.Duration{}},
 		// The sandbox has no external resources, and no operator that would remove a finalizer.
 		Teardown: v1alpha1.TeardownPolicy{Drain: v1alpha1.DrainPolicy{Policy: v1alpha1.DrainSkip}},
-		// No pod can connect to anything. The profile stays on, because the API server is real and
-		// would call webhooks at URLs.
+		// The sandbox does not enforce NetworkPolicies. The profile stays on, because the API server is
+		// real and would call webhooks at URLs.
 		Drill:  v1alpha1.DrillPolicy{Egress: &v1alpha1.DrillEgress{Policy: v1alpha1.EgressAllow}},
 		ArgoCD: &v1alpha1.ArgoCDPolicy{Namespace: r.Options.ArgoCD.Namespace},
 	}
 	spec.Cluster.Name = r.Name
 	spec.Drill.Overrides, omitted = overrides(r.Objects)
+	if r.Egress { // the workloads could harm production, as in any other drill
+		spec.Teardown = v1alpha1.TeardownPolicy{}
+		spec.Drill.Overrides = slices.DeleteFunc(spec.Drill.Overrides, func(o v1alpha1.DrillOverride) bool { return o.Action == v1alpha1.DrillKeep })
+	}
 	for _, p := range r.Paths {
 		spec.State = append(spec.State, v1alpha1.StatePath{Path: p, Namespace: r.Options.PathNamespaces[p]})
 	}
@@ -115,7 +121,7 @@ func overrides(objects []manifests.Object) (list []v1alpha1.DrillOverride, omitt
 		entry := v1alpha1.DrillOverride{ObjectPattern: v1alpha1.ObjectPattern{Group: gk.Group, Kind: gk.Kind}}
 		switch builtIn := builtin.Lookup(gk) != nil; {
 		case builtIn && slices.Contains(workloads, gk.Kind):
-			entry.Action, entry.Reason = v1alpha1.DrillKeep, "the sandbox runs no containers"
+			entry.Action, entry.Reason = v1alpha1.DrillKeep, "pods in the sandbox cannot connect to other machines"
 		case !builtIn && !defined[gk]:
 			entry.Action, entry.Reason = v1alpha1.DrillOmit, "the sandbox does not have its CRD"
 			if !isDefinition(gk) {

@@ -13,6 +13,7 @@ import (
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	"k8s.io/client-go/tools/clientcmd"
 
+	"github.com/refloat-dev/refloat/providers/local/api"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
 	"github.com/refloat-dev/refloat/providers/local/process"
 )
@@ -27,8 +28,11 @@ const (
 	NodeFault      Fault = "node"
 )
 
-// simulated is the annotation by which kwok selects its nodes: "fake" while a node runs.
-const simulated = "kwok.x-k8s.io/node"
+// running has the annotations by which kwok and package nodes select their nodes, with the value of a
+// node that runs.
+var running = map[string]string{"kwok.x-k8s.io/node": "fake", api.KubeletAnnotation: api.KubeletRunning}
+
+const lost = "lost"
 
 // Break causes a fault in a cluster of the sandbox in dir until Repair, and describes the effect.
 func Break(ctx context.Context, dir, cluster string, fault Fault) (string, error) {
@@ -42,14 +46,14 @@ func Break(ctx context.Context, dir, cluster string, fault Fault) (string, error
 	case NetworkFault:
 		return "requests to the API server get no answer", controlplane.Break(ctx, plane, true)
 	}
-	api, nodes, err := nodesOf(ctx, plane, "fake")
+	client, nodes, err := nodesOf(ctx, plane, false)
 	if err != nil || len(nodes) == 0 {
 		return "", cmp.Or(err, errors.New("all nodes are already lost"))
 	}
 	// Kubernetes would set the same condition when the heartbeats have been missing for a minute.
-	const lost = `{"metadata":{"annotations":{"` + simulated + `":"lost"}},"status":{"conditions":[{"type":"Ready","status":"Unknown","reason":"NodeStatusUnknown"}]}}`
-	_, err = api.PatchStatus(ctx, nodes[0], []byte(lost))
-	return "node " + nodes[0] + " is lost", err
+	const patch = `{"metadata":{"annotations":{%q:%q}},"status":{"conditions":[{"type":"Ready","status":"Unknown","reason":"NodeStatusUnknown"}]}}`
+	_, err = client.PatchStatus(ctx, nodes[0].name, fmt.Appendf(nil, patch, nodes[0].annotation, lost))
+	return "node " + nodes[0].name + " is lost", err
 }
 
 // Repair ends all faults of a cluster, and waits until its API server answers.
@@ -63,10 +67,10 @@ func Repair(ctx context.Context, dir, cluster string) error {
 	}
 	var last error
 	err = wait.PollUntilContextTimeout(ctx, readyEvery, readyTimeout, true, func(ctx context.Context) (bool, error) {
-		api, nodes, err := nodesOf(ctx, plane, "lost")
+		client, nodes, err := nodesOf(ctx, plane, true)
 		last = err
-		for _, name := range nodes {
-			_, err := api.PatchStatus(ctx, name, []byte(`{"metadata":{"annotations":{"`+simulated+`":"fake"}}}`))
+		for _, n := range nodes {
+			_, err := client.PatchStatus(ctx, n.name, fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, n.annotation, running[n.annotation]))
 			last = errors.Join(last, err)
 		}
 		return last == nil, nil
@@ -77,8 +81,11 @@ func Repair(ctx context.Context, dir, cluster string) error {
 	return nil
 }
 
-// nodesOf returns the nodes whose annotation has a value.
-func nodesOf(ctx context.Context, plane, value string) (api corev1client.NodeInterface, names []string, err error) {
+// node is a Node with the key of running that applies to it.
+type node struct{ name, annotation string }
+
+// nodesOf returns the nodes that are lost, or those that are not.
+func nodesOf(ctx context.Context, plane string, areLost bool) (client corev1client.NodeInterface, found []node, err error) {
 	config, err := clientcmd.BuildConfigFromFlags("", controlplane.NodesKubeconfig(plane))
 	if err != nil {
 		return nil, nil, err
@@ -93,11 +100,13 @@ func nodesOf(ctx context.Context, plane, value string) (api corev1client.NodeInt
 		return nil, nil, err
 	}
 	for _, n := range list.Items {
-		if n.Annotations[simulated] == value {
-			names = append(names, n.Name)
+		for key := range running {
+			if value, ok := n.Annotations[key]; ok && (value == lost) == areLost {
+				found = append(found, node{n.Name, key})
+			}
 		}
 	}
-	return core.Nodes(), names, nil
+	return core.Nodes(), found, nil
 }
 
 func findPlane(dir, cluster string) (string, error) {

@@ -153,11 +153,11 @@ func compareNodes(pool *Pool, existing []corev1.Node) nodeChanges {
 		if ready(node) && node.DeletionTimestamp.IsZero() {
 			changes.count.Ready++
 		}
-		_, annotated := node.Annotations[kwokAnnotation] // "refloat sandbox break" sets another value
-		if !contains(node.Labels, want.Labels) || !annotated {
+		annotations := merged(want.Annotations, node.Annotations) // "refloat sandbox break" sets other values
+		if !contains(node.Labels, want.Labels) || !contains(node.Annotations, annotations) {
 			changed := node.DeepCopy()
 			changed.Labels = merged(node.Labels, want.Labels)
-			changed.Annotations = merged(want.Annotations, node.Annotations)
+			changed.Annotations = annotations
 			changes.relabel = append(changes.relabel, changed)
 		}
 		if !pool.containers && !equality.Semantic.DeepEqual(node.Status.Capacity, want.Status.Capacity) {
