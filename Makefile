@@ -16,9 +16,9 @@ export GOFLAGS += -trimpath -gcflags=all=-dwarf=false
 # link slow and every program big, and could load code. Only the race detector needs C.
 export CGO_ENABLED = 0
 # With more memory, compilers and API servers need a sixth less processor time.
-build assets generate lint vuln race test-unit test-packages test-handover test-e2e test-alerts: export GOGC = 400
+build assets generate lint vuln race test-unit test-packages test-handover test-e2e test-containers test-alerts: export GOGC = 400
 # Tests use the pinned builds of Kubernetes and Cluster API.
-assets test-e2e bench: export REFLOAT_OFFLINE = 1
+assets test-e2e test-containers bench: export REFLOAT_OFFLINE = 1
 
 # The linter runs the checks of go vet, which would otherwise analyze every dependency again.
 TEST = CASES="$(abspath $(CASES))" $(GO) test -vet=off
@@ -39,14 +39,14 @@ assets: build ## Build (first time) and cache Kubernetes, Cluster API and kwok
 demo: build ## Run refloat try on a real repository and print the recovery time
 	$(REFLOAT) try $(or $(wildcard $(CASES)/kube-prometheus),examples/shop) --report-dir out
 
-test: assets test-packages test-handover test-e2e test-alerts ## Run every test
+test: assets test-packages test-handover test-e2e test-containers test-alerts ## Run every test
 
 test-unit: ## Run the quick tests: those of the packages that start no control plane
 	$(TEST) -short $$($(GO) list -f '{{.ImportPath}} {{.TestImports}} {{.XTestImports}}' ./... | grep -vE '/e2e|/local/(controlplane|sandbox)' | cut -d' ' -f1)
 
 # More packages than processors, because tests with an API server often wait.
 test-packages: ## Run the tests of all packages, many of them with a real API server
-	$(TEST) -timeout 20m -p $$(($$(nproc) + 1)) $$($(GO) list ./... | grep -v '/e2e$$')
+	$(TEST) -timeout 20m -p $$(($$(nproc) + 1)) $$($(GO) list ./... | grep -vE '/e2e(/containers|/software.*)?$$')
 
 test-handover: ## Rebuild real repositories and let Flux's own library find nothing to change
 	cd e2e/bench && $(TEST) -timeout 20m .
@@ -54,6 +54,11 @@ test-handover: ## Rebuild real repositories and let Flux's own library find noth
 test-e2e: build ## Rebuild, verify, break and tear down real clusters
 	@$(REFLOAT) sandbox assets --with kubeadm
 	$(TEST) -timeout 45m -count=1 ./e2e
+
+.PHONY: test-containers
+test-containers: build ## Run real containers; installs containerd with apt if needed, and skips without root
+	@sh hack/containers.sh $(REFLOAT)
+	$(TEST) -timeout 20m -count=1 ./e2e/containers
 
 test-alerts: $(BIN)/promtool ## Check and test the alerts that deploy/alerts ships
 	$(BIN)/promtool check rules deploy/alerts/refloat.rules.yaml

@@ -18,57 +18,24 @@ import (
 	"github.com/refloat-dev/refloat/internal/jsonlog"
 	"github.com/refloat-dev/refloat/providers/local/controllers"
 	"github.com/refloat-dev/refloat/providers/local/nodes"
-	"github.com/refloat-dev/refloat/providers/local/process"
 	"github.com/refloat-dev/refloat/providers/local/sandbox"
 )
 
 func main() {
+	if child := nodes.Child(os.Args); child != nil {
+		if err := child(); err != nil {
+			fmt.Fprintln(os.Stderr, err)
+			os.Exit(1)
+		}
+		return
+	}
 	dir := flag.String("dir", "", "directory of the sandbox")
 	health := flag.String("health-addr", "0", "address of /readyz, 0 for none")
 	flag.Parse()
-	var err error
-	switch flag.Arg(0) {
-	case nodesCommand:
-		err = runNodes(ctrl.SetupSignalHandler(), *dir)
-	case initCommand:
-		err = nodes.Init(os.Stdin)
-	default:
-		err = run(ctrl.SetupSignalHandler(), *dir, *health)
-	}
-	if err != nil {
-		fmt.Fprintln(os.Stderr, err)
+	if err := run(ctrl.SetupSignalHandler(), *dir, *health); err != nil {
+		fmt.Fprintln(os.Stderr, "refloat-sandbox:", err)
 		os.Exit(1)
 	}
-}
-
-// The provider starts this program again with these arguments: for the nodes of a cluster, and as the
-// first process of each node.
-const nodesCommand, initCommand = "nodes", "init"
-
-// runNodes runs the nodes of the control plane in the working directory.
-func runNodes(ctx context.Context, dir string) error {
-	settings := sandbox.Nodes(dir)
-	if settings == nil {
-		return fmt.Errorf("the sandbox in %s was started without --nodes containers", dir)
-	}
-	log, logErr := jsonlog.Setup(false)
-	binaries, binariesErr := sandbox.Binaries(dir)
-	plane, planeErr := os.Getwd()
-	if err := errors.Join(logErr, binariesErr, planeErr); err != nil {
-		return err
-	}
-	// This path stays valid if a new build replaces the program.
-	return nodes.Run(ctx, nodes.Options{Settings: *settings, Dir: plane, Programs: binaries.Node, Init: []string{"/proc/self/exe", initCommand}}, log)
-}
-
-// nodesProcess returns the process that calls runNodes. It has no path if the sandbox runs no containers.
-func nodesProcess(dir string) (process.Spec, error) {
-	settings := sandbox.Nodes(dir)
-	if settings == nil {
-		return process.Spec{}, nil
-	}
-	program, err := os.Executable()
-	return process.Spec{Path: program, Args: []string{program, "--dir", dir, nodesCommand}, Env: os.Environ(), Inputs: fmt.Sprint(*settings)}, err
 }
 
 func run(ctx context.Context, dir, health string) error {
@@ -83,8 +50,10 @@ func run(ctx context.Context, dir, health string) error {
 	if options.Binaries, err = sandbox.Binaries(dir); err != nil {
 		return err
 	}
-	if options.Nodes, err = nodesProcess(dir); err != nil {
-		return err
+	if settings := sandbox.Nodes(dir); settings != nil {
+		if options.Nodes, err = nodes.Process(*settings, options.Binaries.Node); err != nil {
+			return err
+		}
 	}
 	options.InMemory.Public, options.InMemory.Private = sandbox.InMemoryHosts(dir)
 	if sandbox.Audited(dir) {

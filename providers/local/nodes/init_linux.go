@@ -22,9 +22,9 @@ import (
 // startTimeout limits the start of containerd.
 const startTimeout = 2 * time.Minute
 
-// Init is the first process of a node. It reads its order from parent, and returns when parent is
+// initNode is the first process of a node. It reads its order from parent, and returns when parent is
 // closed or a program of the node ends. The process must then exit, which ends all others.
-func Init(parent io.Reader) error {
+func initNode(parent io.Reader) error {
 	if os.Getpid() != 1 {
 		return errors.New("only the sandbox can start a node")
 	}

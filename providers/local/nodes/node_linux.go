@@ -43,7 +43,7 @@ const namespaces = syscall.CLONE_NEWPID | syscall.CLONE_NEWNS | syscall.CLONE_NE
 // run starts the node and returns when it has ended, always with an error.
 func (n *node) run(ctx context.Context) (err error) {
 	o := order{
-		Name: n.name, Root: filepath.Join(n.dir, "root"), Volumes: controlplane.VolumesDir(n.Dir),
+		Name: n.name, Root: filepath.Join(n.dir, "root"), Volumes: controlplane.VolumesDir(n.cluster.dir),
 		Programs: maps.Clone(n.System), Proxy: n.router.proxyURL, IP: n.slot.nodeIP(),
 	}
 	for name, path := range n.Programs {
@@ -59,7 +59,8 @@ func (n *node) run(ctx context.Context) (err error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	// The process inherits the marks of package process, so Stop and Purge wait for it, too.
-	cmd := exec.CommandContext(ctx, n.Init[0], n.Init[1:]...)
+	cmd := exec.CommandContext(ctx, "/proc/self/exe") // valid even after a new build
+	cmd.Args = []string{initName}
 	var complaint bytes.Buffer
 	cmd.Stderr, cmd.SysProcAttr = &complaint, &syscall.SysProcAttr{Cloneflags: namespaces}
 	orders, err := cmd.StdinPipe()
@@ -91,7 +92,7 @@ func (n *node) run(ctx context.Context) (err error) {
 // writeFiles replaces the configuration of the node. Its images and containers stay.
 func (n *node) writeFiles(o order) error {
 	files, err := nodeFiles(facts{
-		Name: n.name, Slot: n.slot, Settings: n.Settings, Overlay: supportsOverlay(n.Dir),
+		Name: n.name, Slot: n.slot, Settings: n.Settings, Overlay: supportsOverlay(n.cluster.dir),
 	}, n.identity)
 	if err != nil {
 		return err

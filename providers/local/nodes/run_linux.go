@@ -29,9 +29,10 @@ var restart = wait.Backoff{Duration: time.Second, Factor: 2, Steps: 6}
 
 const requestTimeout = 10 * time.Second
 
-// cluster is the state of one call of Run.
+// cluster is the state of one call of runCluster.
 type cluster struct {
-	Options
+	options
+	dir string
 	log      logr.Logger
 	api      corev1client.NodeInterface
 	identity controlplane.Identity
@@ -39,10 +40,14 @@ type cluster struct {
 	running  map[types.UID]*node
 }
 
-// Run runs a node for each Node object with api.KubeletAnnotation, until ctx ends. Then it stops all
-// nodes. The working directory must be o.Dir.
-func Run(ctx context.Context, o Options, log logr.Logger) error {
-	config, err := clientcmd.BuildConfigFromFlags("", controlplane.NodesKubeconfig(o.Dir))
+// runCluster runs a node for each Node object with api.KubeletAnnotation, until ctx ends. Then it stops
+// all nodes. The working directory is that of the control plane.
+func runCluster(ctx context.Context, o options, log logr.Logger) error {
+	dir, err := os.Getwd()
+	if err != nil {
+		return err
+	}
+	config, err := clientcmd.BuildConfigFromFlags("", controlplane.NodesKubeconfig(dir))
 	if err != nil {
 		return err
 	}
@@ -50,8 +55,8 @@ func Run(ctx context.Context, o Options, log logr.Logger) error {
 	if err != nil {
 		return err
 	}
-	c := &cluster{Options: o, log: log, api: core.Nodes(), running: map[types.UID]*node{}}
-	if c.identity, err = controlplane.ReadIdentity(o.Dir); err != nil {
+	c := &cluster{options: o, dir: dir, log: log, api: core.Nodes(), running: map[types.UID]*node{}}
+	if c.identity, err = controlplane.ReadIdentity(dir); err != nil {
 		return err
 	}
 	ctx, cancel := context.WithCancelCause(ctx)
@@ -135,7 +140,7 @@ func (c *cluster) reconcile(ctx context.Context, objects []*corev1.Node) {
 func (c *cluster) start(ctx context.Context, object *corev1.Node, s slot) *node {
 	ctx, cancel := context.WithCancel(ctx)
 	done := make(chan struct{})
-	n := &node{cluster: c, name: object.Name, slot: s, dir: controlplane.NodeDir(c.Dir, string(object.UID)), stop: func() { cancel(); <-done }}
+	n := &node{cluster: c, name: object.Name, slot: s, dir: controlplane.NodeDir(c.dir, string(object.UID)), stop: func() { cancel(); <-done }}
 	go func() {
 		defer close(done)
 		_ = restart.DelayFunc().Until(ctx, true, true, func(ctx context.Context) (bool, error) { // only ctx ends it

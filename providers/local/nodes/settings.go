@@ -11,8 +11,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-
-	"github.com/refloat-dev/refloat/providers/local/assets"
 )
 
 // Settings apply to all nodes of a sandbox. The owner of the machine sets them, not a manifest.
@@ -145,15 +143,4 @@ func (p systemProgram) find() string {
 		}
 	}
 	return ""
-}
-
-// Options configure Run.
-type Options struct {
-	Settings
-	// Dir is the directory of the control plane.
-	Dir string
-	// Programs are those of assets.Binaries.Node.
-	Programs map[assets.Name]string
-	// Init is the command line of a program that calls Init.
-	Init []string
 }
