@@ -163,6 +163,11 @@ func (r *trial) prepare(dir string) (err error) {
 	if r.containers, err = r.nodes.settings(r.lint.state.offline); err != nil {
 		return err
 	}
+	if r.containers != nil && !r.lintOnly {
+		if err := cmp.Or(nodes.Check(), r.containers.FindPrograms()); err != nil {
+			return err
+		}
+	}
 	version, err := assets.FullVersion(r.version)
 	if err != nil {
 		return err

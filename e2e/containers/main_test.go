@@ -53,10 +53,21 @@ func run(m *testing.M) (err error) {
 	if tool, err = realnodes.Build(ctx, ".", "./testdata/tool", work); err != nil {
 		return err
 	}
-	if shared, err = realnodes.Start(ctx, realnodes.Options{Nodes: 2}); err != nil {
+	options := realnodes.Options{Nodes: 2}
+	if isolated() {
+		options = realnodes.Options{Nodes: 1, Egress: true}
+		if err := addOutsideAddress(ctx); err != nil {
+			return err
+		}
+	}
+	before, err := machine(ctx)
+	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, shared.Stop()) }()
+	if shared, err = realnodes.Start(ctx, options); err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, shared.Stop(), unchanged(ctx, before)) }()
 	if err := shared.Registry.Add(ctx, toolImage, tool); err != nil {
 		return err
 	}

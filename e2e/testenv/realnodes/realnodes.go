@@ -56,15 +56,8 @@ type Cluster struct {
 	stops []func() error
 }
 
-// Unavailable returns why this machine cannot run nodes, or nil.
-func Unavailable() error {
-	dir, err := os.MkdirTemp("", "realnodes-")
-	if err != nil {
-		return err
-	}
-	defer os.RemoveAll(dir)
-	return nodes.Check(dir)
-}
+// Unavailable returns why this process may not run nodes, or nil.
+func Unavailable() error { return nodes.Check() }
 
 // Start starts a cluster and returns when its nodes are ready. Call Stop to end it. It also ends if
 // this program is killed.

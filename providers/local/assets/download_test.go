@@ -25,7 +25,7 @@ func layerOf(content string) string {
 	var layer bytes.Buffer
 	zipped := gzip.NewWriter(&layer)
 	files := tar.NewWriter(zipped)
-	for _, name := range []string{"manager", "./usr/local/bin/kwok", "usr/local/bin/etcd"} {
+	for _, name := range []string{"manager", "./usr/local/bin/kwok", "usr/local/bin/etcd", "coredns", "pause"} {
 		files.WriteHeader(&tar.Header{Name: name, Size: int64(len(content))})
 		files.Write([]byte(content))
 	}
@@ -79,12 +79,12 @@ func TestDownloadsAreCached(t *testing.T) {
 		t.Errorf("offline sources: %+v", Official())
 	}
 	for _, o := range []Options{{From: from, Version: "1.37"}, {From: Official(), Version: AnyVersion}} {
-		o.Cache, o.Progress = cache, func(line string) { t.Log(line) }
+		o.Cache, o.Containers, o.Progress = cache, true, func(line string) { t.Log(line) }
 		b, err := Get(t.Context(), o)
 		if err != nil || b.Version != "v1.37.2" {
 			t.Fatalf("%+v, %v", b, err)
 		}
-		for _, file := range []string{b.Component("etcd"), b.Component("kube-scheduler"), b.Kwok, b.ClusterAPICore} {
+		for _, file := range []string{b.Component("etcd"), b.Component("kube-scheduler"), b.Kwok, b.ClusterAPICore, b.Node[Kubelet], b.Node[KubeProxy], b.Node[CoreDNS], b.Node[Pause]} {
 			if data, err := os.ReadFile(file); string(data) != "program" {
 				t.Errorf("%s: %q, %v", file, data, err)
 			}

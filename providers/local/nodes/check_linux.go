@@ -11,8 +11,7 @@ import (
 )
 
 // Check returns an error unless this process may create the namespaces and control groups of a node.
-// It writes a temporary file to dir.
-func Check(dir string) error {
+func Check() error {
 	if os.Geteuid() != 0 {
 		return errors.New("nodes with containers need root. Use sudo, or --nodes simulated")
 	}
@@ -20,7 +19,12 @@ func Check(dir string) error {
 	if err := onThread(func() error { return unix.Unshare(unix.CLONE_NEWNET | unix.CLONE_NEWCGROUP) }); err != nil {
 		return fmt.Errorf("nodes with containers need namespaces, which this process cannot create (%w). %s", err, hint)
 	}
-	_, err := cgroup.Create(dir)
+	dir, err := os.MkdirTemp("", "refloat-check-")
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(dir)
+	_, err = cgroup.Create(dir)
 	if err = errors.Join(err, cgroup.Remove(dir)); err != nil {
 		return fmt.Errorf("nodes with containers need control groups: %w. %s", err, hint)
 	}

@@ -13,7 +13,7 @@ import (
 var errNotLinux = errors.New("nodes with containers need Linux")
 
 // Check returns an error, because nodes need Linux.
-func Check(string) error { return errNotLinux }
+func Check() error { return errNotLinux }
 
 func runCluster(context.Context, options, logr.Logger) error { return errNotLinux }
 

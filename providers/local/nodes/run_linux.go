@@ -32,7 +32,7 @@ const requestTimeout = 10 * time.Second
 // cluster is the state of one call of runCluster.
 type cluster struct {
 	options
-	dir string
+	dir      string
 	log      logr.Logger
 	api      corev1client.NodeInterface
 	identity controlplane.Identity

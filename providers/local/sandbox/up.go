@@ -142,10 +142,7 @@ func (u *upper) programs(ctx context.Context) error {
 	}
 	containers := cmp.Or(u.options.Nodes, before.Nodes)
 	if containers != nil {
-		if err := nodes.Check(u.parts.layout.dir()); err != nil {
-			return err
-		}
-		if err := containers.FindPrograms(); err != nil {
+		if err := cmp.Or(nodes.Check(), containers.FindPrograms()); err != nil {
 			return err
 		}
 	}

@@ -1,0 +1,205 @@
+package containers
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/fields"
+	"k8s.io/apimachinery/pkg/util/intstr"
+	"k8s.io/apimachinery/pkg/watch"
+	"k8s.io/client-go/kubernetes"
+	"k8s.io/client-go/kubernetes/scheme"
+	"k8s.io/client-go/rest"
+	"k8s.io/client-go/tools/cache"
+	"k8s.io/client-go/tools/remotecommand"
+	watchtools "k8s.io/client-go/tools/watch"
+
+	"github.com/refloat-dev/refloat/e2e/testenv/realnodes"
+	"github.com/refloat-dev/refloat/providers/local/process"
+)
+
+// site is a namespace of a test.
+type site struct {
+	*testing.T
+	config    *rest.Config
+	kube      *kubernetes.Clientset
+	namespace string
+}
+
+func newSite(t *testing.T, config *rest.Config) site {
+	s := site{t, config, kubernetes.NewForConfigOrDie(config), namespaceOf(t)}
+	_, err := s.kube.CoreV1().Namespaces().Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: s.namespace}}, metav1.CreateOptions{})
+	must(t, err)
+	// The default account appears a moment later.
+	_, err = s.kube.CoreV1().ServiceAccounts(s.namespace).Create(t.Context(), &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Name: "test"}}, metav1.CreateOptions{})
+	must(t, err)
+	return s
+}
+
+// serve starts a pod that serves on port 8080 and ignores SIGTERM, and waits until it is ready.
+func (s site) serve(name, node string, change func(*corev1.PodSpec)) *corev1.Pod {
+	s.Helper()
+	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{"app": name}}, Spec: corev1.PodSpec{
+		ServiceAccountName: "test", NodeSelector: map[string]string{corev1.LabelHostname: node},
+		Containers: []corev1.Container{{
+			Name: "tool", Image: toolImage, Args: []string{"ignore", "", "say", "started", "serve", ":8080"},
+			ReadinessProbe: &corev1.Probe{PeriodSeconds: 1, TimeoutSeconds: 30, ProbeHandler: corev1.ProbeHandler{HTTPGet: &corev1.HTTPGetAction{Port: intstr.FromInt32(8080)}}},
+		}},
+	}}
+	if change != nil {
+		change(&pod.Spec)
+	}
+	_, err := s.kube.CoreV1().Pods(s.namespace).Create(s.Context(), pod, metav1.CreateOptions{})
+	must(s.T, err)
+	return s.awaitStart(name, 0)
+}
+
+// awaitStart waits until a pod is ready after at least this many restarts.
+func (s site) awaitStart(name string, restarts int32) (pod *corev1.Pod) {
+	s.Helper()
+	ctx, cancel := context.WithTimeout(s.Context(), patience)
+	defer cancel()
+	source := cache.NewListWatchFromClient(s.kube.CoreV1().RESTClient(), "pods", s.namespace, fields.OneTermEqualSelector("metadata.name", name))
+	_, err := watchtools.UntilWithSync(ctx, source, &corev1.Pod{}, nil, func(e watch.Event) (bool, error) {
+		pod, _ = e.Object.(*corev1.Pod)
+		return slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool { return c.Ready && c.RestartCount >= restarts }), nil
+	})
+	if err != nil {
+		s.Fatalf("pod %s: %v: %+v", name, err, pod)
+	}
+	return pod
+}
+
+// exec runs steps of the tool in a pod, and returns their output and error.
+func (s site) exec(pod string, steps ...string) string {
+	s.Helper()
+	request := s.kube.CoreV1().RESTClient().Post().Namespace(s.namespace).Resource("pods").Name(pod).SubResource("exec").
+		VersionedParams(&corev1.PodExecOptions{Command: append([]string{"/tool"}, steps...), Stdout: true, Stderr: true}, scheme.ParameterCodec)
+	executor, err := remotecommand.NewWebSocketExecutor(s.config, "GET", request.URL().String())
+	must(s.T, err)
+	var stdout, stderr bytes.Buffer
+	err = executor.StreamWithContext(s.Context(), remotecommand.StreamOptions{Stdout: &stdout, Stderr: &stderr})
+	return fmt.Sprint(stdout.String(), stderr.String(), err)
+}
+
+func (s site) expect(got, want string) {
+	s.Helper()
+	if !strings.Contains(got, want) {
+		s.Errorf("%q is not in: %s", want, got)
+	}
+}
+
+// TestNetwork checks what a pod can reach, and what it cannot. TestTry covers Services and DNS.
+func TestNetwork(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, shared.Config)
+	server := s.serve("server", "node-1", nil)
+	s.serve("client", "node-2", nil)
+	for url, want := range map[string]string{
+		"http://" + server.Status.PodIP + ":8080": "server\n",
+		"https://kubernetes.default":              "certificate signed by unknown authority",
+		"http://192.0.2.1":                        "network is unreachable",
+	} {
+		s.expect(s.exec("client", "get", url), want)
+	}
+	// The proxy for image pulls must not be a way out.
+	s.serve("proxied", "node-2", func(spec *corev1.PodSpec) {
+		spec.Containers[0].Env = []corev1.EnvVar{{Name: "HTTPS_PROXY", Value: "http://10.245.0.1:3128"}}
+	})
+	s.expect(s.exec("proxied", "get", "https://example.com"), "Proxy Authentication Required")
+
+	log, err := s.kube.CoreV1().Pods(s.namespace).GetLogs("server", &corev1.PodLogOptions{}).DoRaw(t.Context())
+	must(t, err)
+	s.expect(string(log), "started\n")
+	// Webhooks and aggregated APIs take the same way.
+	body, err := s.kube.CoreV1().Pods(s.namespace).ProxyGet("http", "server", "8080", "/", nil).DoRaw(t.Context())
+	must(t, err)
+	s.expect(string(body), "server\n")
+}
+
+func mountAt(path string, source corev1.VolumeSource) func(*corev1.PodSpec) {
+	return func(spec *corev1.PodSpec) {
+		spec.Volumes = []corev1.Volume{{Name: "v", VolumeSource: source}}
+		spec.Containers[0].VolumeMounts = []corev1.VolumeMount{{Name: "v", MountPath: path}}
+	}
+}
+
+// TestVolume checks that a pod without root can write to a claim, and that another node has the data.
+func TestVolume(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, shared.Config)
+	_, err := s.kube.CoreV1().PersistentVolumeClaims(s.namespace).Create(t.Context(), &corev1.PersistentVolumeClaim{
+		ObjectMeta: metav1.ObjectMeta{Name: "data"},
+		Spec: corev1.PersistentVolumeClaimSpec{
+			AccessModes: []corev1.PersistentVolumeAccessMode{corev1.ReadWriteMany},
+			Resources:   corev1.VolumeResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceStorage: resource.MustParse("1Mi")}},
+		},
+	}, metav1.CreateOptions{})
+	must(t, err)
+	claim := mountAt("/data", corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: "data"}})
+	s.serve("writer", "node-1", claim)
+	s.serve("reader", "node-2", claim)
+	s.expect(s.exec("writer", "write", "/data/file"), "<nil>")
+	s.expect(s.exec("reader", "read", "/data/file"), "written\n")
+}
+
+// TestNodeHasItsOwnFiles checks that a DaemonSet that manages nodes cannot change this machine by accident.
+func TestNodeHasItsOwnFiles(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, shared.Config)
+	s.serve("agent", "node-1", func(spec *corev1.PodSpec) {
+		mountAt("/host", corev1.VolumeSource{HostPath: &corev1.HostPathVolumeSource{Path: "/"}})(spec)
+		spec.Containers[0].SecurityContext = &corev1.SecurityContext{RunAsUser: new(int64(0))}
+	})
+	s.expect(s.exec("agent", "read", "/host"+tool), "no such file")
+	s.expect(s.exec("agent", "read", "/host/etc/hostname"), "node-1\n")
+	name := filepath.Base(work)
+	s.expect(s.exec("agent", "write", "/host/usr/"+name), "read-only file system")
+	s.expect(s.exec("agent", "write", "/host/etc/"+name), "<nil>")
+	if _, err := os.Stat("/etc/" + name); err == nil {
+		t.Error("the pod wrote to /etc of this machine", os.Remove("/etc/"+name))
+	}
+	devices := s.exec("agent", "list", "/host/dev")
+	s.expect(devices, " null\n")
+	if strings.Contains("\n"+devices, "\nD-") {
+		t.Errorf("the node has a block device:\n%s", devices)
+	}
+}
+
+// TestKilled kills the process that runs the nodes, which is also what a reboot does to them. The pod
+// ignores SIGTERM.
+func TestKilled(t *testing.T) {
+	t.Parallel()
+	c, err := realnodes.Start(t.Context(), realnodes.Options{Nodes: 1})
+	must(t, err)
+	t.Cleanup(func() {
+		must(t, c.Stop())
+		if left := usersOf(filepath.Dir(c.Dir)); len(left) > 0 {
+			t.Errorf("left: %v", left)
+		}
+	})
+	must(t, c.Registry.Add(t.Context(), toolImage, tool))
+	s := newSite(t, c.Config)
+	s.serve("stubborn", "node-1", nil)
+	before := slices.DeleteFunc(usersOf(filepath.Dir(c.Dir)), func(p string) bool { return !strings.HasSuffix(p, " tool") })
+	if len(before) != 1 {
+		t.Fatalf("processes of the pod: %v", before)
+	}
+
+	parent, err := process.Find(c.Dir, "nodes")
+	must(t, err)
+	must(t, parent.Stop(t.Context(), 0))
+	s.awaitStart("stubborn", 1)
+	if slices.Contains(usersOf(filepath.Dir(c.Dir)), before[0]) {
+		t.Errorf("%s has survived its node", before[0])
+	}
+}
