@@ -93,6 +93,10 @@ func TestPlanOmitsKindsWithoutCRD(t *testing.T) {
 	if want := "2, Omit Unknown, Keep Deployment, Omit Application"; got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
+	// With a route out, the Deployment could be external-dns with the credentials of production.
+	if plan, _ = Plan(Request{Objects: objects, Egress: true}); len(plan.Spec.Drill.Overrides) != 2 || plan.Spec.Teardown.Drain.Policy != "" {
+		t.Errorf("with egress: %+v, %+v", plan.Spec.Drill.Overrides, plan.Spec.Teardown.Drain)
+	}
 }
 
 func TestSecretsWithOneName(t *testing.T) {

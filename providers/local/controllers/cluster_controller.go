@@ -150,9 +150,9 @@ func runsContainers(local *infrav1.LocalCluster) bool {
 	return local != nil && local.Spec.Nodes.Runtime == infrav1.RuntimeContainers
 }
 
-// localCluster returns the LocalCluster of a Cluster. It returns nil if the Cluster has another kind
+// localClusterOf returns the LocalCluster of a Cluster. It returns nil if the Cluster has another kind
 // of infrastructure, or if one of the two does not exist.
-func localCluster(ctx context.Context, c client.Reader, cluster *clusterv1.Cluster) (*infrav1.LocalCluster, error) {
+func localClusterOf(ctx context.Context, c client.Reader, cluster *clusterv1.Cluster) (*infrav1.LocalCluster, error) {
 	if cluster == nil || !refersTo(cluster.Spec.InfrastructureRef, localClusterKind) {
 		return nil, nil
 	}

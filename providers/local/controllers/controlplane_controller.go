@@ -59,7 +59,7 @@ func (r *controlPlaneReconciler) Reconcile(ctx context.Context, request reconcil
 	if err != nil {
 		return reconcile.Result{}, err
 	}
-	local, err := localCluster(ctx, r.client, cluster)
+	local, err := localClusterOf(ctx, r.client, cluster)
 	if err != nil {
 		return reconcile.Result{}, err
 	}

@@ -16,6 +16,7 @@ import (
 
 	"github.com/refloat-dev/refloat/providers/local/api"
 	controlplanev1 "github.com/refloat-dev/refloat/providers/local/api/controlplane/v1alpha1"
+	infrav1 "github.com/refloat-dev/refloat/providers/local/api/infrastructure/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/local/controllers/fleet"
 )
 
@@ -69,6 +70,25 @@ func TestControlPlaneDoesNothing(t *testing.T) {
 				t.Errorf("%d Secrets were written (%v)", len(secrets.Items), err)
 			}
 		})
+	}
+}
+
+// TestControlPlaneWaitsForTheRuntime checks that a Cluster with an address of its own does not start
+// with simulated nodes, only because its LocalCluster comes a moment later.
+func TestControlPlaneWaitsForTheRuntime(t *testing.T) {
+	c, local := cluster(), localCluster()
+	c.Spec.ControlPlaneEndpoint = clusterv1.APIEndpoint{Host: "127.0.0.1", Port: port}
+	local.Spec.Nodes.Runtime = infrav1.RuntimeContainers
+	b := newBench(t, c, localControlPlane())
+	if b.settle(b.controlPlanes); b.planes.want != nil {
+		t.Fatalf("requested %+v", b.planes.want)
+	}
+	if err := b.client.Create(t.Context(), local); err != nil {
+		t.Fatal(err)
+	}
+	b.settle(b.controlPlanes)
+	if label := b.controlPlane().Labels[api.SimulatedLabel]; b.planes.want == nil || !b.planes.want.Containers || label != "false" {
+		t.Errorf("requested %+v, label %q", b.planes.want, label)
 	}
 }
 

@@ -46,7 +46,7 @@ func (r *machineReconciler) Reconcile(ctx context.Context, request reconcile.Req
 	if err != nil {
 		return reconcile.Result{}, err
 	}
-	infrastructure, err := localCluster(ctx, r.client, cluster)
+	infrastructure, err := localClusterOf(ctx, r.client, cluster)
 	if err != nil {
 		return reconcile.Result{}, err
 	}

@@ -29,6 +29,7 @@ func testDefinitions(t *testing.T, m *management) {
 		"endpoint on a low port":     {local(endpoint("127.0.0.1", 443)), "greater than or equal to 1024"},
 		"endpoint without port":      {local(endpoint("127.0.0.1", 0)), "port"},
 		"too many nodes":             {local(infrav1.LocalClusterSpec{Nodes: infrav1.Nodes{Count: ptr.To[int32](1001)}}), "less than or equal to 1000"},
+		"too many real nodes":        {local(infrav1.LocalClusterSpec{Nodes: infrav1.Nodes{Runtime: infrav1.RuntimeContainers, Count: ptr.To[int32](251)}}), "at most 250"},
 		"a zone twice":               {local(infrav1.LocalClusterSpec{FailureDomains: []string{"a", "a"}}), "Duplicate value"},
 		"a zone that is not a label": {local(infrav1.LocalClusterSpec{FailureDomains: []string{"A_"}}), "should match"},
 		"no version":                 {&controlplanev1.LocalControlPlane{ObjectMeta: meta}, "spec.version"},

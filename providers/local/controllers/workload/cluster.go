@@ -121,7 +121,7 @@ func (c *Cluster) connect() (client.Client, error) {
 
 // SetNodes sets the nodes of the cluster.
 func (c *Cluster) SetNodes(pool Pool) {
-	pool.containers = c.options.Containers
+	pool.Containers = c.options.Containers
 	c.mu.Lock()
 	changed := c.pool == nil || !c.pool.equal(pool)
 	c.pool = &pool

@@ -30,8 +30,8 @@ type Machine struct {
 	Labels map[string]string
 	// Zone of the node. It can be empty.
 	Zone string
-
-	containers bool
+	// Containers is set by the Cluster from its options.
+	Containers bool
 }
 
 func (m Machine) node() *corev1.Node {
@@ -46,7 +46,7 @@ func (m Machine) node() *corev1.Node {
 		Spec:   corev1.NodeSpec{ProviderID: m.ProviderID},
 		Status: corev1.NodeStatus{Capacity: capacity, Allocatable: capacity.DeepCopy()},
 	}
-	if m.containers {
+	if m.Containers {
 		withKubelet(node)
 	}
 	return node
@@ -58,7 +58,7 @@ func (c *Cluster) EnsureNode(ctx context.Context, m Machine) error {
 	if err != nil {
 		return err
 	}
-	m.containers = c.options.Containers
+	m.Containers = c.options.Containers
 	return ensureNode(ctx, direct, m)
 }
 

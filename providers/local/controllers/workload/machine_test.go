@@ -7,6 +7,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/providers/local/api"
 )
 
 func TestNodeOfAMachine(t *testing.T) {
@@ -46,5 +48,12 @@ func TestNodeOfAMachine(t *testing.T) {
 	}
 	if err := c.Get(t.Context(), client.ObjectKey{Name: "m-1"}, node); !apierrors.IsNotFound(err) {
 		t.Errorf("the node is still there: %v", err)
+	}
+}
+
+func TestMachineWithContainers(t *testing.T) {
+	node := Machine{Name: "m", Containers: true}.node()
+	if _, simulated := node.Annotations[kwokAnnotation]; simulated || node.Annotations[api.KubeletAnnotation] != api.KubeletRunning || len(node.Status.Capacity) > 0 {
+		t.Errorf("%+v", node)
 	}
 }

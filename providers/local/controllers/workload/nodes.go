@@ -39,8 +39,8 @@ type Pool struct {
 	Labels map[string]string
 	// Zones that the nodes are spread over. It can be empty.
 	Zones []string
-
-	containers bool
+	// Containers is set by the Cluster from its options.
+	Containers bool
 }
 
 func (p *Pool) equal(q Pool) bool {
@@ -87,7 +87,7 @@ func (p *Pool) nodes() []*corev1.Node {
 			// a node without capacity.
 			Status: corev1.NodeStatus{Capacity: capacity.DeepCopy(), Allocatable: capacity.DeepCopy()},
 		})
-		if p.containers {
+		if p.Containers {
 			withKubelet(nodes[i])
 		}
 	}
@@ -160,7 +160,7 @@ func compareNodes(pool *Pool, existing []corev1.Node) nodeChanges {
 			changed.Annotations = annotations
 			changes.relabel = append(changes.relabel, changed)
 		}
-		if !pool.containers && !equality.Semantic.DeepEqual(node.Status.Capacity, want.Status.Capacity) {
+		if !pool.Containers && !equality.Semantic.DeepEqual(node.Status.Capacity, want.Status.Capacity) {
 			changed := node.DeepCopy()
 			changed.Status.Capacity, changed.Status.Allocatable = want.Status.Capacity, want.Status.Allocatable
 			changes.resize = append(changes.resize, changed)

@@ -116,7 +116,7 @@ func TestClaimGetsItsVolumeOnce(t *testing.T) {
 		ClaimRef: &corev1.ObjectReference{
 			APIVersion: "v1", Kind: "PersistentVolumeClaim", Namespace: "app", Name: "data", UID: "claim-uid", ResourceVersion: "999",
 		},
-		PersistentVolumeSource: corev1.PersistentVolumeSource{HostPath: &corev1.HostPathVolumeSource{Path: volumeDirectory + "pvc-claim-uid"}},
+		PersistentVolumeSource: corev1.PersistentVolumeSource{HostPath: &corev1.HostPathVolumeSource{Path: api.VolumeDirectory + "/" + "pvc-claim-uid"}},
 	}
 	if diff := cmp.Diff(want, got.Spec); diff != "" {
 		t.Errorf("spec (-want +got):\n%s", diff)
