@@ -34,7 +34,7 @@ pods are simulated, unless you set --nodes containers. The API servers listen on
 		Args: noArgsOr("command"),
 		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
-	cmd.AddCommand(newSandboxUp(t), newSandboxStatus(t), newSandboxDown(t), newSandboxBreak(t), newSandboxAssets(t), newSandboxRegistry(t), newSandboxSupervise())
+	cmd.AddCommand(newSandboxUp(t), newSandboxStatus(t), newSandboxDown(t), newSandboxBreak(t), newSandboxAssets(t), newSandboxRegistry(t), newSandboxSupervise(t))
 	return cmd
 }
 
@@ -101,6 +101,9 @@ and kwok. If that fails, or with REFLOAT_OFFLINE=1, it builds them, which takes 
 			}
 			if !cmd.Flags().Changed("audit") {
 				o.audit = sandbox.Audited(dir) // keep the setting when the sandbox is repaired
+			}
+			if kept := sandbox.Nodes(dir); kept != nil && !cmd.Flags().Changed("nodes") && !o.nodes.egress && o.nodes.mirrors == nil {
+				o.nodes = nodeFlags{containers: true, egress: kept.Egress, mirrors: kept.Mirrors}
 			}
 			return o.run(cmd.Context(), t, dir)
 		},
@@ -312,8 +315,9 @@ func newSandboxAssets(t terminal) *cobra.Command {
 	return cmd
 }
 
-func newSandboxSupervise() *cobra.Command {
+func newSandboxSupervise(t terminal) *cobra.Command {
 	var dir sandboxDir
+	var temporary bool
 	cmd := &cobra.Command{
 		Use:    "supervise",
 		Short:  "Keep the parts of the sandbox running; started by 'sandbox up'",
@@ -328,9 +332,14 @@ func newSandboxSupervise() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return sandbox.Supervise(cmd.Context(), path, log)
+			supervise := func(ctx context.Context) error { return sandbox.Supervise(ctx, path, log) }
+			if temporary {
+				return whileClaimed(cmd.Context(), t, filepath.Dir(path), supervise)
+			}
+			return supervise(cmd.Context())
 		},
 	}
+	cmd.Flags().BoolVar(&temporary, "temporary", false, "for refloat try: remove the sandbox if that command is killed")
 	dir.addFlag(cmd.Flags())
 	return cmd
 }

@@ -130,9 +130,11 @@ func (o *tryOptions) run(ctx context.Context, t terminal, dir string) (err error
 	if r.work, err = os.MkdirTemp("", workPrefix); err != nil {
 		return badInput(err)
 	}
-	if claim, err := filelock.Claim(r.work); err == nil { // without it, only later calls cannot clean up
-		defer func() { _ = claim.Release() }()
+	claim, err := filelock.Claim(r.work)
+	if err != nil {
+		return badInput(errors.Join(err, os.RemoveAll(r.work)))
 	}
+	defer func() { _ = claim.Release() }()
 	defer func() { err = errors.Join(err, removeWork(ctx, t, r.work)) }()
 	if err := r.lintAll(ctx); err != nil {
 		return badInput(err)

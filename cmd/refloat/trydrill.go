@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -66,6 +67,7 @@ func (r *trial) up(ctx context.Context) (client.WithWatch, string, error) {
 		return nil, "", err
 	}
 	o.Controller = append(o.Controller, "--sandbox-partial", fmt.Sprint("--sandbox-offline=", r.lint.state.offline), fmt.Sprint("--allow-remote-bases=", r.lint.remote))
+	o.Supervisor = append(o.Supervisor, "--temporary")
 	if o.Nodes = r.containers; r.lint.state.offline {
 		o.From = &assets.Sources{}
 	}
@@ -144,6 +146,29 @@ func removeWork(ctx context.Context, t terminal, work string) error {
 		}
 	}
 	return os.RemoveAll(work)
+}
+
+// whileClaimed calls supervise. If the refloat try that claimed work ends meanwhile, it was killed, and
+// whileClaimed removes its sandbox, so that no container keeps running.
+func whileClaimed(ctx context.Context, t terminal, work string, supervise func(context.Context) error) error {
+	if !strings.HasPrefix(filepath.Base(work), workPrefix) {
+		return usageError("%s does not belong to refloat try", work)
+	}
+	supervising, stop := context.WithCancel(ctx)
+	inherited := make(chan *filelock.Lock)
+	go func() {
+		claim, _ := filelock.Inherit(supervising, work) // nil if the supervisor ends first
+		if claim != nil {
+			stop()
+		}
+		inherited <- claim
+	}()
+	err := supervise(supervising)
+	stop()
+	if claim := <-inherited; claim != nil {
+		return errors.Join(removeWork(ctx, t, work), claim.Release())
+	}
+	return err
 }
 
 // removeAbandoned removes the sandboxes and the bootstrap Secrets of calls that were killed.

@@ -19,7 +19,10 @@ import (
 // machine describes the parts of this machine that nodes must not change, one line for each item.
 // Other programs can run meanwhile, so it lists processes and mounts only if they belong to the tests.
 func machine(ctx context.Context) ([]string, error) {
-	all := append(usersOf(work), emptyGroups()...)
+	all := usersOf(work)
+	if !isolated() { // the parent's tests start and kill nodes meanwhile
+		all = append(all, emptyGroups()...)
+	}
 	interfaces, err := net.Interfaces()
 	for _, i := range interfaces {
 		all = append(all, "interface "+i.Name)

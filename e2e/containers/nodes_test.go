@@ -163,10 +163,11 @@ func TestNodeHasItsOwnFiles(t *testing.T) {
 	s.expect(s.exec("agent", "read", "/host"+tool), "no such file")
 	s.expect(s.exec("agent", "read", "/host/etc/hostname"), "node-1\n")
 	name := filepath.Base(work)
-	s.expect(s.exec("agent", "write", "/host/usr/"+name), "read-only file system")
-	s.expect(s.exec("agent", "write", "/host/etc/"+name), "<nil>")
-	if _, err := os.Stat("/etc/" + name); err == nil {
-		t.Error("the pod wrote to /etc of this machine", os.Remove("/etc/"+name))
+	for _, path := range []string{"/etc/" + name, "/usr/" + name, "/etc/ssl/certs/" + name} {
+		s.expect(s.exec("agent", "write", "/host"+path), "<nil>")
+		if os.Remove(path) == nil {
+			t.Errorf("the pod wrote %s on this machine", path)
+		}
 	}
 	devices := s.exec("agent", "list", "/host/dev")
 	s.expect(devices, " null\n")

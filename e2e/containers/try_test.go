@@ -7,8 +7,12 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/wait"
 
 	"github.com/refloat-dev/refloat/e2e/testenv/realnodes"
 )
@@ -32,6 +36,35 @@ func TestTry(t *testing.T) {
 	report, err := os.ReadFile(filepath.Join(reports, "drill-manifests.json"))
 	if err != nil || strings.Contains(string(report), `"simulated"`) || !strings.Contains(string(report), "smoke-test") {
 		t.Errorf("%v\n%s", err, report)
+	}
+}
+
+// TestTryKilled kills refloat try while its nodes run.
+func TestTryKilled(t *testing.T) {
+	t.Parallel()
+	temporary, err := os.MkdirTemp("", "killed-")
+	must(t, err)
+	cmd := exec.CommandContext(t.Context(), refloat, "try", "../../examples/containers/manifests", "--path", ".", "--nodes", "containers",
+		"--image-mirror", "example.com="+shared.Registry.Address, "--offline", "--kubernetes-version", "1.36", "--report-dir", t.TempDir())
+	cmd.Env = append(os.Environ(), "TMPDIR="+temporary)
+	stderr, err := cmd.StderrPipe()
+	must(t, err)
+	must(t, cmd.Start())
+	for lines := bufio.NewScanner(stderr); lines.Scan() && !strings.Contains(lines.Text(), "✔ Bootstrap"); {
+		t.Log(lines.Text())
+	}
+	if !slices.ContainsFunc(usersOf(temporary), func(p string) bool { return strings.HasSuffix(p, " kubelet") }) {
+		t.Error("no kubelet runs")
+	}
+	must(t, cmd.Process.Kill())
+	_ = cmd.Wait() // it was killed
+	// The test is not the parent of these processes, so it gets no event.
+	err = wait.PollUntilContextTimeout(t.Context(), 200*time.Millisecond, patience, true, func(context.Context) (bool, error) {
+		files, err := os.ReadDir(temporary)
+		return len(files)+len(usersOf(temporary)) == 0, err
+	})
+	if err != nil {
+		t.Errorf("%v; left: %v", err, usersOf(temporary))
 	}
 }
 

@@ -94,8 +94,10 @@ func (c *Cluster) startPlane(ctx context.Context, o Options) (*controlplane.Plan
 	settings := nodes.Settings{Offline: true, Egress: o.Egress, Mirrors: []nodes.Mirror{
 		{From: nodes.AnyRegistry, To: "http://" + c.Registry.Address}, {From: "unreachable.example", To: "http://127.0.0.1:1"},
 	}}
-	// Otherwise, reserved ports would be recorded in the user's state directory.
-	if err := errors.Join(settings.FindPrograms(), os.Setenv("XDG_STATE_HOME", filepath.Join(dir, "state"))); err != nil {
+	if os.Getenv("XDG_STATE_HOME") != os.TempDir() { // reserved ports must not be recorded in the user's state directory
+		err = os.Setenv("XDG_STATE_HOME", filepath.Join(dir, "state"))
+	}
+	if err := errors.Join(err, settings.FindPrograms()); err != nil {
 		return nil, err
 	}
 	binaries, err := assets.Get(ctx, assets.Options{Only: []assets.Name{assets.Kubernetes, assets.Kwok}, Containers: true})

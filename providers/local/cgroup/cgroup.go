@@ -13,6 +13,11 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"syscall"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/client-go/util/retry"
 
 	"github.com/refloat-dev/refloat/providers/local/process"
 )
@@ -21,6 +26,9 @@ import (
 const Root = "/sys/fs/cgroup"
 
 const prefix = "refloat-"
+
+// dying waits about 20 seconds in all.
+var dying = wait.Backoff{Duration: 10 * time.Millisecond, Factor: 2, Steps: 12}
 
 // Group is the control group of a node in one hierarchy.
 type Group struct {
@@ -126,7 +134,7 @@ func Join(path string) error {
 	return os.WriteFile(filepath.Join(path, "cgroup.procs"), []byte("0"), 0)
 }
 
-// Remove removes the groups of the node with this directory. Its processes must have ended.
+// Remove removes the groups of the node with this directory. Its processes must have been killed.
 func Remove(dir string) error {
 	data, err := os.ReadFile(record(dir))
 	if errors.Is(err, fs.ErrNotExist) {
@@ -139,7 +147,8 @@ func Remove(dir string) error {
 		if path != filepath.Clean(path) || !strings.HasPrefix(path, Root+"/") || !strings.HasPrefix(filepath.Base(path), prefix) {
 			continue
 		}
-		if err := removeTree(path); err != nil {
+		// The kernel can still be killing the processes of the node, and v1 has no event for an empty group.
+		if err := retry.OnError(dying, func(err error) bool { return errors.Is(err, syscall.EBUSY) }, func() error { return removeTree(path) }); err != nil {
 			return fmt.Errorf("remove a control group: %w", err)
 		}
 	}

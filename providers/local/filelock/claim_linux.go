@@ -1,6 +1,7 @@
 package filelock
 
 import (
+	"context"
 	"errors"
 	"os"
 	"path/filepath"
@@ -22,6 +23,11 @@ func Claim(dir string) (*Lock, error) {
 		return nil, errors.Join(err, l.Release())
 	}
 	return l, nil
+}
+
+// Inherit waits until the claim on dir has ended, and takes it over.
+func Inherit(ctx context.Context, dir string) (*Lock, error) {
+	return Acquire(ctx, filepath.Join(dir, claimFile), nil)
 }
 
 // Abandoned takes over a claim that has ended; nil if there is none. It accepts only private

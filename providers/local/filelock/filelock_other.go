@@ -19,6 +19,9 @@ func Acquire(context.Context, string, func()) (*Lock, error) { return nil, error
 // Claim returns a lock that does nothing.
 func Claim(string) (*Lock, error) { return &Lock{}, nil }
 
+// Inherit returns an error, because this platform is not supported.
+func Inherit(context.Context, string) (*Lock, error) { return nil, errors.ErrUnsupported }
+
 // Abandoned returns nil, because this platform is not supported.
 func Abandoned(string) *Lock { return nil }
 

@@ -13,7 +13,7 @@ import (
 // Check returns an error unless this process may create the namespaces and control groups of a node.
 func Check() error {
 	if os.Geteuid() != 0 {
-		return errors.New("nodes with containers need root. Use sudo, or --nodes simulated")
+		return errors.New("nodes with containers need root. Use sudo, or leave out --nodes containers")
 	}
 	const hint = "In a container, Refloat needs --privileged"
 	if err := onThread(func() error { return unix.Unshare(unix.CLONE_NEWNET | unix.CLONE_NEWCGROUP) }); err != nil {

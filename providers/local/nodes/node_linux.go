@@ -97,7 +97,7 @@ func (n *node) writeFiles(o order) error {
 	if err != nil {
 		return err
 	}
-	if err := errors.Join(os.MkdirAll(o.Volumes, 0o700), os.MkdirAll(o.Root, 0o700)); err != nil {
+	if err := errors.Join(os.MkdirAll(o.Volumes, 0o700), os.MkdirAll(o.Root, 0o755)); err != nil { //nolint:gosec // the parent is private
 		return err
 	}
 	// Pods can have replaced files by links, which must not lead out of the node.

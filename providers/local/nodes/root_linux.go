@@ -17,14 +17,14 @@ import (
 // machine is where the files of this machine are while the node is set up.
 const machine = "/.machine"
 
-// borrowed are the paths of this machine that a node can read: the programs that the kubelet calls,
-// their libraries, and the CAs of registries.
+// borrowed are the paths of this machine of which a node gets a copy: the programs that the kubelet
+// calls, their libraries, and the CAs of registries.
 var borrowed = []string{
 	"/usr", "/bin", "/sbin", "/lib", "/lib64", "/nix/store",
 	"/etc/alternatives", "/etc/ld.so.cache", "/etc/protocols", "/etc/ssl/certs", "/etc/pki/ca-trust", "/etc/pki/tls/certs", "/etc/ca-certificates",
 }
 
-// devices are all that a privileged container gets. Without disks, a storage operator cannot format one.
+// devices are all that a privileged container finds. Without disks, a storage operator formats none.
 var devices = []string{"null", "zero", "full", "random", "urandom", "tty", "kmsg", "fuse", "net/tun"}
 
 // tunables are settings of the whole kernel that the kubelet changes unless they have these values.
@@ -42,41 +42,44 @@ func (o order) enter() error {
 			return err
 		}
 	}
-	sources, err := o.sources()
+	copies, programs, err := o.sources()
 	if err != nil {
 		return err
 	}
 	m := &mounter{err: errors.Join(unix.Unshare(unix.CLONE_NEWCGROUP), unix.Sethostname([]byte(o.Name[:min(len(o.Name), 64)])))}
-	// The root changes first, so that links in the node cannot redirect a mount or a write.
+	// The root changes first, so that an absolute link in the node does not lead to this machine.
 	m.mount("", "/", "", unix.MS_REC|unix.MS_PRIVATE, "")
 	m.mount(o.Root, o.Root, "", unix.MS_BIND, "")
 	m.do(func() error { return os.MkdirAll(o.Root+machine, 0o700) })
 	m.do(func() error { return errors.Join(unix.PivotRoot(o.Root, o.Root+machine), os.Chdir("/")) })
-	for target, source := range sources {
+	m.kernel()
+	for target, source := range copies {
+		m.copy(machine+source, target)
+	}
+	for target, source := range programs {
 		m.bind(machine+source, target, unix.MS_RDONLY)
 	}
 	m.bind(machine+o.Volumes, api.VolumeDirectory, 0)
-	m.kernel()
 	m.groups(o.Groups)
 	m.do(func() error { return errors.Join(unix.Unmount(machine, unix.MNT_DETACH), os.Remove(machine)) })
 	m.mount("", "/", "", unix.MS_REC|unix.MS_SHARED, "") // for pods with mountPropagation
 	return m.err
 }
 
-// sources returns the real paths on this machine by their paths in the node.
-func (o order) sources() (sources map[string]string, err error) {
-	sources = map[string]string{}
+// sources returns real paths on this machine by their paths in the node.
+func (o order) sources() (copies, programs map[string]string, err error) {
+	copies, programs = map[string]string{}, map[string]string{}
 	for _, path := range borrowed {
 		if real, err := filepath.EvalSymlinks(path); err == nil {
-			sources[path] = real
+			copies[path] = real
 		}
 	}
 	for name, path := range o.Programs {
-		if sources[filepath.Join("/", binDir, name)], err = filepath.EvalSymlinks(path); err != nil {
-			return nil, err
+		if programs[filepath.Join("/", binDir, name)], err = filepath.EvalSymlinks(path); err != nil {
+			return nil, nil, err
 		}
 	}
-	return sources, nil
+	return copies, programs, nil
 }
 
 // mounter keeps the first error and does nothing after it.
@@ -118,6 +121,25 @@ func (m *mounter) bind(source, target string, flags uintptr) {
 	if flags != 0 {
 		m.mount("", target, "", unix.MS_BIND|unix.MS_REMOUNT|flags, "")
 	}
+}
+
+// copy gives the node a copy of a file, or an overlay of a directory whose changes stay in memory. A
+// read-only bind mount is not enough, because runc 1.2 and later make it writable for a hostPath volume.
+func (m *mounter) copy(source, target string) {
+	if info, err := os.Stat(source); err == nil && info.IsDir() {
+		changes := "/run/overlays/" + strings.ReplaceAll(target, "/", "_")
+		m.mkdir(changes + "/upper")
+		m.mkdir(changes + "/work")
+		m.create("overlay", target, 0, fmt.Sprintf("lowerdir=%s,upperdir=%s/upper,workdir=%[2]s/work", source, changes))
+		return
+	}
+	m.do(func() error {
+		content, err := os.ReadFile(source)
+		if err != nil {
+			return err
+		}
+		return os.WriteFile(target, content, 0o644) //nolint:gosec // as on this machine
+	})
 }
 
 func (m *mounter) link(to, path string) {

@@ -7,6 +7,7 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"syscall"
 	"time"
 
 	"github.com/go-logr/logr"
@@ -21,6 +22,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/providers/local/api"
+	"github.com/refloat-dev/refloat/providers/local/cgroup"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
 )
 
@@ -59,6 +61,8 @@ func runCluster(ctx context.Context, o options, log logr.Logger) error {
 	if c.identity, err = controlplane.ReadIdentity(dir); err != nil {
 		return err
 	}
+	syscall.Umask(0o022) // with a stricter one, only root could read the files of containers
+	caller := ctx
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	if c.router, err = startRouter(ctx, o.Settings, c.identity.Endpoint, cancel); err != nil {
@@ -68,10 +72,10 @@ func runCluster(ctx context.Context, o options, log logr.Logger) error {
 	for _, n := range c.running {
 		n.stop()
 	}
-	if cause := context.Cause(ctx); cause != ctx.Err() { //nolint:errorlint // only the router sets a cause
-		return cause
+	if caller.Err() != nil {
+		return nil
 	}
-	return nil
+	return context.Cause(ctx)
 }
 
 // watch reconciles after each change of a Node, until ctx ends.
@@ -112,16 +116,12 @@ func (c *cluster) watch(ctx context.Context, source cache.ListerWatcher) {
 // reconcile stops nodes first, because new ones can get their slots.
 func (c *cluster) reconcile(ctx context.Context, objects []*corev1.Node) {
 	for uid, n := range c.running {
-		i := slices.IndexFunc(objects, func(o *corev1.Node) bool { return o.UID == uid })
-		if i >= 0 && objects[i].Annotations[api.KubeletAnnotation] == api.KubeletRunning {
-			continue
-		}
-		n.stop()
-		delete(c.running, uid)
-		if i < 0 {
-			c.logError(os.RemoveAll(n.dir), "Cannot remove the files of a deleted node", n.name)
+		if !slices.ContainsFunc(objects, func(o *corev1.Node) bool { return o.UID == uid && wanted(o) }) {
+			n.stop()
+			delete(c.running, uid)
 		}
 	}
+	c.removeFiles(objects)
 	for i, o := range objects {
 		if n := c.running[o.UID]; n != nil { // the cache may not have its pod CIDR yet
 			objects[i] = o.DeepCopy()
@@ -130,9 +130,27 @@ func (c *cluster) reconcile(ctx context.Context, objects []*corev1.Node) {
 	}
 	slots := assignSlots(objects)
 	for _, o := range objects {
-		if s, ok := slots[o.Name]; ok && c.running[o.UID] == nil && o.Annotations[api.KubeletAnnotation] == api.KubeletRunning {
+		if s, ok := slots[o.Name]; ok && c.running[o.UID] == nil && wanted(o) {
 			c.running[o.UID] = c.start(ctx, o, s)
 		}
+	}
+}
+
+func wanted(o *corev1.Node) bool { return o.Annotations[api.KubeletAnnotation] == api.KubeletRunning }
+
+// removeFiles removes the directories of nodes that were deleted.
+func (c *cluster) removeFiles(objects []*corev1.Node) {
+	entries, _ := os.ReadDir(controlplane.NodeDir(c.dir, "")) // the first node creates it
+	for _, e := range entries {
+		if slices.ContainsFunc(objects, func(o *corev1.Node) bool { return string(o.UID) == e.Name() }) {
+			continue
+		}
+		dir := controlplane.NodeDir(c.dir, e.Name())
+		err := cgroup.Remove(dir)
+		if err == nil {
+			err = os.RemoveAll(dir)
+		}
+		c.logError(err, "Cannot remove the files of a deleted node", e.Name())
 	}
 }
 

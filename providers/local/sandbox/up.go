@@ -51,7 +51,7 @@ type Options struct {
 	// Kubeadm adds the kubeadm providers and the development provider of the Cluster API project. A
 	// sandbox keeps them, because their webhooks stay registered.
 	Kubeadm bool
-	// Nodes lets clusters run containers. If it is nil, a sandbox keeps its settings for them.
+	// Nodes lets clusters run containers. Once a sandbox has it, it is required.
 	Nodes *nodes.Settings
 	// Progress is called when a step starts. It returns a function that is called with the result
 	// of the step. It can be nil.
@@ -140,7 +140,10 @@ func (u *upper) programs(ctx context.Context) error {
 	if has != "" && wanted != "" && !assets.Fits(has, wanted) {
 		return fmt.Errorf("the sandbox has Kubernetes %s. For %s, use another --dir, or first run: refloat sandbox down --purge", has, wanted)
 	}
-	containers := cmp.Or(u.options.Nodes, before.Nodes)
+	containers := u.options.Nodes
+	if containers == nil && before.Nodes != nil {
+		return errors.New("the sandbox runs containers. Use --nodes containers, or first run: refloat sandbox down --purge")
+	}
 	if containers != nil {
 		if err := cmp.Or(nodes.Check(), containers.FindPrograms()); err != nil {
 			return err
