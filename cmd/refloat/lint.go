@@ -241,7 +241,7 @@ func (l *linted) input(ctx context.Context, snapshot *source.Snapshot, paths []s
 		return lint.Input{Faults: faults}, nil
 	}
 	pitfalls, warnings := lint.Pitfalls(rendered.Warnings)
-	in := lint.Input{Objects: rendered.Objects, Units: rendered.Units, Faults: pitfalls}
+	in := lint.Input{Objects: rendered.Objects, Units: rendered.Units, Faults: pitfalls, Unseen: unseen(o.BootstrapSecrets), Private: rendered.Private}
 	for _, s := range rendered.Skipped {
 		if s.Meant {
 			warnings = append(warnings, "skipped: "+s.Reason)
@@ -310,6 +310,11 @@ func idsOf(secrets []gitops.BootstrapSecret) []manifests.ID {
 		ids[i] = manifests.ID{Kind: s.Kind, Namespace: s.Namespace, Name: s.Name}
 	}
 	return ids
+}
+
+// unseen returns the bootstrap Secrets of which only the name is known.
+func unseen(secrets []gitops.BootstrapSecret) []manifests.ID {
+	return idsOf(slices.DeleteFunc(slices.Clone(secrets), func(s gitops.BootstrapSecret) bool { return s.Data != nil }))
 }
 
 // closed is a Decryption without keys.

@@ -1,10 +1,14 @@
 package lint
 
 import (
+	"cmp"
 	"fmt"
+	"strconv"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/refloat-dev/refloat/manifests/images"
 )
 
 // registryHost returns the registry host of an image. It is empty for the default registry.
@@ -74,6 +78,36 @@ func (c *checker) hosts() map[string]*item {
 	return out
 }
 
+// imageNames finds images whose name the kubelet refuses.
+func (c *checker) imageNames() {
+	for _, u := range images.List(images.Input{Objects: c.in.Objects, Units: c.in.Units, Unseen: c.in.Unseen}) {
+		it, err := c.byID[u.Object], images.CheckName(u.Image)
+		if it == nil || err == nil || u.Replaced != "" || strings.HasPrefix(u.Image, cipher) {
+			continue
+		}
+		// A finding would take {} for the names of its objects.
+		quoted := strings.ReplaceAll(strconv.Quote(c.in.Private.Scrub(u.Image)), "{}", "{ }")
+		f := finding{rule: "invalid-image", subject: u.In, message: fmt.Sprintf("image %s of %s %v", quoted, u.In, err)}
+		if doubt := cmp.Or(u.Doubt, it.dispensable()); doubt != "" {
+			f.severity, f.message = Warning, f.message+"; "+doubt
+		}
+		c.report(it, f)
+	}
+}
+
+// dispensable returns why a cluster comes up without the pods of an object; empty if it needs them.
+func (it *item) dispensable() string {
+	switch {
+	case number(it.spec, 1, "replicas") == 0:
+		return "it has no replicas now"
+	case truth(it.spec, "suspend"):
+		return "it is suspended now"
+	case it.Rules != nil && it.Rules.Optional:
+		return "the object is optional"
+	}
+	return ""
+}
+
 // injected is the placeholder that Istio's webhook replaces with its own image.
 const injected = "auto"
 
@@ -86,7 +120,7 @@ func (c *checker) mutableImages() {
 		}
 		for _, x := range w.containers() {
 			image := str(x.raw, "image")
-			if image == "" || strings.Contains(image, "@") || strings.ContainsAny(image, "${") || image == injected {
+			if strings.Contains(image, "@") || image == injected || images.CheckName(image) != nil {
 				continue
 			}
 			_, tag, tagged := strings.Cut(image[strings.LastIndex(image, "/")+1:], ":")

@@ -10,6 +10,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster/builtin"
+	"github.com/refloat-dev/refloat/manifests/redact"
 )
 
 // IgnoreAnnotation is an annotation with a comma-separated list of rules. Findings of these
@@ -24,6 +25,10 @@ type Input struct {
 	Units []manifests.Unit
 	// BootstrapSecrets exist on the new cluster before the first object.
 	BootstrapSecrets []manifests.ID
+	// Unseen are the bootstrap Secrets whose values the rendering did not have.
+	Unseen []manifests.ID
+	// Private are the values that no finding may quote; it may be nil.
+	Private *redact.Texts
 	// KnownKinds are kinds that exist on the cluster but are not defined in the manifests. The
 	// value is true for namespaced kinds.
 	KnownKinds map[schema.GroupKind]bool
@@ -63,7 +68,7 @@ var checks = []func(*checker){
 	(*checker).kinds, (*checker).namespaces,
 	(*checker).references, (*checker).keys, (*checker).defaultStorage, (*checker).dependsOn,
 	(*checker).webhooks, (*checker).apiServices, (*checker).conversions,
-	(*checker).serviceSelectors, (*checker).disruptionBudgets, (*checker).registries, (*checker).mutableImages,
+	(*checker).serviceSelectors, (*checker).disruptionBudgets, (*checker).registries, (*checker).imageNames, (*checker).mutableImages,
 	(*checker).waves, (*checker).cycles, (*checker).besideRelease, (*checker).startChecks,
 	(*checker).listKeys, (*checker).selectors, (*checker).sizes,
 	(*checker).quotas, (*checker).limitRanges, (*checker).podSecurity, (*checker).networkPolicies,
@@ -111,6 +116,7 @@ func (c *checker) report(it *item, f finding) { c.reportAll([]*item{it}, f) }
 // reportAll adds one finding for several objects with the same problem. In the message, {}
 // stands for the objects that do not suppress the rule.
 func (c *checker) reportAll(items []*item, f finding) {
+	f.subject, f.message = c.in.Private.Scrub(f.subject), c.in.Private.Scrub(f.message)
 	var rest, hushed []*item
 	for _, it := range items {
 		if it.ignores(f.rule) {

@@ -48,6 +48,12 @@ func Path(gk schema.GroupKind) ([]string, bool) {
 	return path, ok
 }
 
+// Known reports whether the pod templates of a kind are at a known path.
+func Known(gk schema.GroupKind) bool {
+	_, ok := plain[gk]
+	return ok || special[gk] != nil
+}
+
 // Templates returns the pod templates of an object, without copying them. A Pod is its own
 // template. An Argo Rollout that refers to a Deployment has none. If the kind is not in the
 // tables, spec.template counts if it has containers.

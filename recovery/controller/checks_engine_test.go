@@ -18,6 +18,7 @@ import (
 
 const (
 	plainObject = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: one, namespace: default}\n"
+	unbuilt     = "apiVersion: v1\nkind: Pod\nmetadata: {name: web, namespace: default}\nspec: {containers: [{name: web, image: 'ko://web'}]}\n"
 	sealed      = plainObject + `data: {a: "ENC[AES256_GCM,data:AAAA,iv:AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA=,tag:AAAAAAAAAAAAAAAAAAAAAA==,type:str]"}
 sops:
   age: [{recipient: age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p, enc: nothing}]
@@ -99,6 +100,7 @@ func TestEvaluationWithTheRealEngine(t *testing.T) {
 		{release, cluster, "False", "Charts", "127.0.0.1:1"},
 		{elsewhere, cluster, "False", "Sources", "127.0.0.1:1/lib.git"},
 		{lonelyWebhook, cluster, "False", "Lint", "gate"},
+		{unbuilt, cluster, "False", "Lint", `invalid-image: image "ko://web"`},
 		{plainObject, "kind: [", "False", "ClusterManifests", "capi/cluster.yaml"},
 		{plainObject, "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: one}\n", "False", "ClusterManifests", "no Cluster"},
 		{plainObject, cluster, "True", "", ""},

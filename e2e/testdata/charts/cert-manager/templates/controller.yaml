@@ -11,4 +11,4 @@ spec:
     metadata: {labels: {app: {{ .Release.Name }}}}
     spec:
       serviceAccountName: {{ .Release.Name }}
-      containers: [{name: controller, image: "cert-manager:{{ .Chart.Version }}"}]
+      containers: [{name: controller, image: "cert-manager:1.15.0"}]

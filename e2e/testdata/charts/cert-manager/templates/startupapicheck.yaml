@@ -7,4 +7,4 @@ spec:
   template:
     spec:
       restartPolicy: Never
-      containers: [{name: check, image: "cert-manager:{{ .Chart.Version }}"}]
+      containers: [{name: check, image: "cert-manager:1.15.0"}]

@@ -14,4 +14,4 @@ spec:
     spec:
       serviceAccountName: {{ .Release.Name }}-certgen
       restartPolicy: Never
-      containers: [{name: certgen, image: "gateway:{{ .Chart.Version }}"}]
+      containers: [{name: certgen, image: "gateway:1.8.0"}]

@@ -6,4 +6,4 @@ spec:
   template:
     metadata: {labels: {app: {{ .Release.Name }}}}
     spec:
-      containers: [{name: gateway, image: "gateway:{{ .Chart.Version }}"}]
+      containers: [{name: gateway, image: "gateway:1.8.0"}]

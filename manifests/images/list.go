@@ -1,0 +1,217 @@
+// Package images lists the container images that rendered manifests need.
+package images
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/workload"
+)
+
+// Input contains the rendered manifests.
+type Input struct {
+	Objects []manifests.Object
+	Units   []manifests.Unit
+	// Unseen are the bootstrap Secrets whose values the rendering did not have.
+	Unseen []manifests.ID
+}
+
+// Use is a place where an object names an image.
+type Use struct {
+	Object manifests.ID     `json:"object"`
+	Origin manifests.Origin `json:"origin,omitzero"`
+	// In is the part of the object, such as "container web" or "volume models".
+	In string `json:"in"`
+	// Image is the name as it is written.
+	Image string `json:"-"`
+	// Replaced says what sets the real image in the cluster. Image is then only a placeholder.
+	Replaced string `json:"-"`
+	// Doubt says why a node may get another name than Image.
+	Doubt string `json:"-"`
+
+	// pod is the spec of the pod, and part the container or the source of the volume.
+	pod, part map[string]any
+}
+
+// operated contains the field with the image for kinds that have no pod template. Their specs name
+// pull Secrets as a pod does.
+var operated = map[schema.GroupKind]string{
+	{Group: "monitoring.coreos.com", Kind: "Alertmanager"}:    "image",
+	{Group: "monitoring.coreos.com", Kind: "Prometheus"}:      "image",
+	{Group: "monitoring.coreos.com", Kind: "PrometheusAgent"}: "image",
+	{Group: "monitoring.coreos.com", Kind: "ThanosRuler"}:     "image",
+	{Group: "postgresql.cnpg.io", Kind: "Cluster"}:            "imageName",
+}
+
+// List returns the uses of images in the objects that a run applies, in the order of the objects.
+func List(in Input) []Use {
+	var all []Use
+	values := valuesOf(in)
+	for _, o := range in.Objects {
+		if o.Unstructured == nil || o.Rules != nil && o.Rules.Write == manifests.WriteNever {
+			continue
+		}
+		_, plain := workload.Path(o.GroupVersionKind().GroupKind())
+		for _, u := range usesIn(o.Unstructured) {
+			if u.Image == "" && !plain {
+				continue // the controller has a default
+			}
+			u.Object, u.Origin = o.ID(), o.Origin
+			u.Replaced, u.Doubt = replaced(o.Unstructured, u), values.doubt(u)
+			all = append(all, u)
+		}
+	}
+	return all
+}
+
+func usesIn(o *unstructured.Unstructured) (all []Use) {
+	if name, ok := operated[o.GroupVersionKind().GroupKind()]; ok {
+		spec := mapping(o.Object, "spec")
+		return append(usesInPod(spec), Use{In: "spec." + name, Image: str(spec, name), pod: spec, part: spec})
+	}
+	for _, template := range workload.Templates(o) {
+		all = append(all, usesInPod(mapping(template, "spec"))...)
+	}
+	return all
+}
+
+const inVolume = "volume "
+
+func usesInPod(pod map[string]any) (all []Use) {
+	for _, c := range append(workload.Containers(pod), list(pod, "ephemeralContainers")...) {
+		in := strings.TrimSpace("container " + str(c, "name")) // Knative does not require a name
+		all = append(all, Use{In: in, Image: str(c, "image"), pod: pod, part: c})
+	}
+	for _, v := range list(pod, "volumes") {
+		if source := mapping(v, "image"); source != nil {
+			all = append(all, Use{In: inVolume + str(v, "name"), Image: str(source, "reference"), pod: pod, part: source})
+		}
+	}
+	return all
+}
+
+// replaced returns what sets the image of a use in the cluster; empty if nothing is known to.
+func replaced(o *unstructured.Unstructured, u Use) string {
+	switch {
+	case u.Image == "auto":
+		return "Istio's webhook sets the image"
+	case triggered(o, str(u.part, "name")):
+		return "an OpenShift trigger sets the image"
+	}
+	return ""
+}
+
+// triggered reports whether OpenShift sets the image of a container from an ImageStream.
+func triggered(o *unstructured.Unstructured, container string) bool {
+	// The annotation selects a container by name or by index, in JSON with escaped quotes.
+	if paths := str(o.Object, "metadata", "annotations", "image.openshift.io/triggers"); paths != "" {
+		return !strings.Contains(paths, "@.name") || strings.Contains(paths, `"`+container+`\"`) || strings.Contains(paths, "'"+container+"'")
+	}
+	return slices.ContainsFunc(list(o.Object, "spec", "triggers"), func(trigger map[string]any) bool {
+		names, _ := field(trigger, "imageChangeParams", "containerNames").([]any)
+		return slices.Contains(names, any(container))
+	})
+}
+
+// values knows which inputs of a rendering could not be read.
+type values struct {
+	objects     map[manifests.ID]manifests.Object
+	definitions map[string]manifests.ID
+	unseen      []manifests.ID
+	// substitutes is true if a Flux Kustomization replaces variables.
+	substitutes bool
+}
+
+var fluxKind = schema.GroupKind{Group: "kustomize.toolkit.fluxcd.io", Kind: "Kustomization"}
+
+func valuesOf(in Input) values {
+	v := values{objects: map[manifests.ID]manifests.Object{}, definitions: map[string]manifests.ID{}, unseen: in.Unseen}
+	for _, o := range in.Objects {
+		if o.Unstructured != nil {
+			id := o.ID()
+			v.objects[id] = o
+			v.substitutes = v.substitutes || id.GroupKind() == fluxKind && field(o.Object, "spec", "postBuild") != nil
+		}
+	}
+	for _, u := range in.Units {
+		v.definitions[u.Name] = u.Definition
+	}
+	return v
+}
+
+// doubt returns why a node may get another name; empty if the name is final. A rendering without
+// keys leaves encrypted values out, or puts the word "encrypted" in their place.
+func (v values) doubt(u Use) string {
+	if strings.HasPrefix(u.Image, "ENC[") {
+		return "the name is encrypted"
+	}
+	if valid(u.Image) && !strings.Contains(u.Image, "encrypted") {
+		return ""
+	}
+	if input, ok := v.unreadInput(u.Origin.Unit); ok {
+		return "the name may depend on values of " + input.String() + ", which were not read"
+	}
+	switch {
+	case valid(u.Image):
+		return ""
+	case v.substitutes && strings.Contains(u.Image, "${") && v.definitions[u.Origin.Unit] == manifests.ID{}:
+		return "a Flux Kustomization may replace the variable"
+	case !workload.Known(u.Object.GroupKind()) || u.Object.Kind == "PodTemplate":
+		return "a controller may complete the name"
+	}
+	return ""
+}
+
+// unreadInput returns an object with unknown values that a unit, or a unit above it, depends on.
+func (v values) unreadInput(unit string) (manifests.ID, bool) {
+	for range len(v.definitions) { // a unit can contain its own definition
+		definition, ok := v.objects[v.definitions[unit]]
+		if !ok {
+			break
+		}
+		inputs := []manifests.ID{definition.ID()}
+		for _, from := range append(list(definition.Object, "spec", "postBuild", "substituteFrom"), list(definition.Object, "spec", "valuesFrom")...) {
+			inputs = append(inputs, manifests.ID{Kind: cmp.Or(str(from, "kind"), "ConfigMap"), Namespace: definition.GetNamespace(), Name: str(from, "name")})
+		}
+		for _, id := range inputs {
+			if o, ok := v.objects[id]; ok && encrypted(o) || !ok && slices.Contains(v.unseen, id) {
+				return id, true
+			}
+		}
+		unit = definition.Origin.Unit
+	}
+	return manifests.ID{}, false
+}
+
+func encrypted(o manifests.Object) bool { return field(o.Object, "sops", "mac") != nil }
+
+func field(m map[string]any, path ...string) any {
+	v, _, _ := unstructured.NestedFieldNoCopy(m, path...)
+	return v
+}
+
+func mapping(m map[string]any, path ...string) map[string]any {
+	v, _ := field(m, path...).(map[string]any)
+	return v
+}
+
+func str(m map[string]any, path ...string) string {
+	s, _ := field(m, path...).(string)
+	return s
+}
+
+// list reads a list of maps and skips other elements.
+func list(m map[string]any, path ...string) (all []map[string]any) {
+	elements, _ := field(m, path...).([]any)
+	for _, e := range elements {
+		if v, ok := e.(map[string]any); ok {
+			all = append(all, v)
+		}
+	}
+	return all
+}
