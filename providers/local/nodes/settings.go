@@ -1,16 +1,16 @@
 package nodes
 
 import (
-	"errors"
 	"fmt"
 	"net"
 	"net/url"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/refloat-dev/refloat/internal/imagemirror"
 )
 
 // Settings apply to all nodes of a sandbox. The owner of the machine sets them, not a manifest.
@@ -24,38 +24,16 @@ type Settings struct {
 	System map[string]string `json:"system"`
 }
 
-// Mirror replaces a registry for image pulls. There is no fallback to the registry.
-type Mirror struct {
-	// From is the host of a registry, such as docker.io, or AnyRegistry.
-	From string `json:"from"`
-	// To is an HTTP or HTTPS URL. Its path is put before the names of the repositories.
-	To string `json:"to"`
-}
+// Mirror is a mirror that the nodes use.
+type Mirror imagemirror.Mirror
 
 // AnyRegistry stands for all registries without a mirror of their own.
-const AnyRegistry = "*"
+const AnyRegistry = imagemirror.AnyRegistry
 
-var (
-	hostForm = regexp.MustCompile(`^[a-z0-9]([a-z0-9.-]*[a-z0-9])?(:\d{1,5})?$`)
-	pathForm = regexp.MustCompile(`^[a-z0-9._/-]*$`)
-)
-
-// ParseMirror parses REGISTRY=URL. A URL without a scheme uses HTTP on loopback and HTTPS elsewhere.
+// ParseMirror parses REGISTRY=URL.
 func ParseMirror(value string) (Mirror, error) {
-	from, to, _ := strings.Cut(value, "=")
-	scheme, rest, explicit := strings.Cut(to, "://")
-	if !explicit {
-		scheme, rest = "https", to
-	}
-	host, path, _ := strings.Cut(rest, "/")
-	if from != AnyRegistry && !hostForm.MatchString(from) || !hostForm.MatchString(host) || !pathForm.MatchString(path) || scheme != "http" && scheme != "https" {
-		return Mirror{}, errors.New("use REGISTRY=URL without credentials, such as docker.io=https://mirror.example.com")
-	}
-	u := url.URL{Scheme: scheme, Host: host, Path: strings.Trim(path, "/")}
-	if !explicit && isLoopback(u.Hostname()) {
-		u.Scheme = "http"
-	}
-	return Mirror{From: from, To: u.String()}, nil
+	m, err := imagemirror.Parse(value)
+	return Mirror(m), err
 }
 
 func (m Mirror) url() *url.URL {
@@ -79,7 +57,7 @@ func addressOf(u *url.URL) string {
 	return net.JoinHostPort(u.Hostname(), "443")
 }
 
-func isLoopback(host string) bool { return host == "localhost" || net.ParseIP(host).IsLoopback() }
+func isLoopback(host string) bool { return imagemirror.IsLoopback(host) }
 
 // systemProgram is a program that must be installed on this machine.
 type systemProgram struct {
