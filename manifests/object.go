@@ -7,6 +7,7 @@
 //	source              a commit                            -> a file tree
 //	render              YAML, kustomizations, Helm charts   -> objects
 //	gitops              Flux and Argo CD objects            -> units and their objects
+//	images              the objects and registries          -> images that cannot be pulled
 //	drill               the objects, for a drill            -> objects that cannot affect production
 //	apply/order         objects and their dependencies      -> a graph
 //	apply               a graph and a cluster               -> applied objects

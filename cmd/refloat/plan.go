@@ -39,6 +39,8 @@ type planOptions struct {
 	kinds     []v1alpha1.KnownKind
 	// unapplied is true for render.
 	unapplied bool
+	// lenient is true for images, which lists as much as it can render.
+	lenient bool
 	// plan is nil with --git.
 	plan *v1alpha1.RecoveryPlan
 	// mirrors and secrets are those of the plan.
@@ -313,6 +315,9 @@ func (o *planOptions) expandOptions() (gitops.Options, error) {
 	}
 	if options.Remotes != nil {
 		options.Remotes.Own = o.own
+	}
+	if o.lenient {
+		options = lenient(options, o.existing(options))
 	}
 	for _, m := range o.mirrors {
 		options.Helm.Mirrors = append(options.Helm.Mirrors, gitops.Mirror{From: m.From, To: m.To})

@@ -84,7 +84,7 @@ func commandGroups(t terminal, a *access) []commandGroup {
 	return []commandGroup{
 		{"Check a repository or a cluster", []*cobra.Command{
 			newTryCommand(t), newImportCommand(t, a), newLintCommand(t), newPlanCommand(t, a), newRenderCommand(t, a),
-			newCheckCommand(t, a), newDiffCommand(t, a), newLossCommand(t, a), newVerifyCommand(t, a),
+			newImagesCommand(t, a), newCheckCommand(t, a), newDiffCommand(t, a), newLossCommand(t, a), newVerifyCommand(t, a),
 		}},
 		{"Rebuild, test and delete clusters", []*cobra.Command{
 			newRunCommand(t, a, rebuildCommand), newRunCommand(t, a, drillCommand), newRunCommand(t, a, teardownCommand),

@@ -1,4 +1,5 @@
-// Package images lists the container images that rendered manifests need.
+// Package images lists the container images that rendered manifests need, and asks registries
+// whether a node could pull them. It downloads no layers.
 package images
 
 import (
@@ -19,6 +20,8 @@ type Input struct {
 	Units   []manifests.Unit
 	// Unseen are the bootstrap Secrets whose values the rendering did not have.
 	Unseen []manifests.ID
+	// Secrets contains the data of the other bootstrap Secrets. Only Check needs it.
+	Secrets map[manifests.ID]map[string][]byte
 }
 
 // Use is a place where an object names an image.
@@ -49,10 +52,10 @@ var operated = map[schema.GroupKind]string{
 }
 
 // List returns the uses of images in the objects that a run applies, in the order of the objects.
-func List(in Input) []Use {
-	var all []Use
-	values := valuesOf(in)
-	for _, o := range in.Objects {
+func List(in Input) []Use { return valuesOf(in).uses(in.Objects) }
+
+func (v values) uses(objects []manifests.Object) (all []Use) {
+	for _, o := range objects {
 		if o.Unstructured == nil || o.Rules != nil && o.Rules.Write == manifests.WriteNever {
 			continue
 		}
@@ -62,7 +65,7 @@ func List(in Input) []Use {
 				continue // the controller has a default
 			}
 			u.Object, u.Origin = o.ID(), o.Origin
-			u.Replaced, u.Doubt = replaced(o.Unstructured, u), values.doubt(u)
+			u.Replaced, u.Doubt = replaced(o.Unstructured, u), v.doubt(u)
 			all = append(all, u)
 		}
 	}
@@ -118,7 +121,7 @@ func triggered(o *unstructured.Unstructured, container string) bool {
 	})
 }
 
-// values knows which inputs of a rendering could not be read.
+// values contains the objects by ID, and knows which inputs of the rendering were not read.
 type values struct {
 	objects     map[manifests.ID]manifests.Object
 	definitions map[string]manifests.ID

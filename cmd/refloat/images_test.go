@@ -1,0 +1,58 @@
+package main
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+
+	"github.com/google/go-containerregistry/pkg/name"
+	v1 "github.com/google/go-containerregistry/pkg/v1"
+	"github.com/google/go-containerregistry/pkg/v1/empty"
+	"github.com/google/go-containerregistry/pkg/v1/mutate"
+	"github.com/google/go-containerregistry/pkg/v1/remote"
+	"github.com/rogpeppe/go-internal/testscript"
+
+	"github.com/refloat-dev/refloat/providers/local/registry"
+)
+
+// TestImages runs the real command with the registry of the sandbox.
+func TestImages(t *testing.T) {
+	must := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	r, err := registry.Start(t.Context(), "127.0.0.1:0", func(next http.Handler) http.Handler {
+		return http.HandlerFunc(func(w http.ResponseWriter, request *http.Request) {
+			if _, password, _ := request.BasicAuth(); strings.HasPrefix(request.URL.Path, "/v2/private/") && request.URL.Query().Has("ns") && password != "canary-7f" {
+				w.Header().Set("WWW-Authenticate", `Basic realm="test"`)
+				w.WriteHeader(http.StatusUnauthorized)
+				return
+			}
+			next.ServeHTTP(w, request)
+		})
+	})
+	must(err)
+	t.Cleanup(func() { must(r.Close()) })
+	image, err := mutate.ConfigFile(empty.Image, &v1.ConfigFile{OS: "linux", Architecture: "amd64"})
+	must(err)
+	digest, err := image.Digest()
+	must(err)
+	for _, repository := range []string{"web", "private/db"} {
+		tag, err := name.NewTag(r.Address + "/" + repository + ":1")
+		must(err)
+		must(remote.Write(tag, image, remote.WithContext(t.Context()), remote.WithTransport(&http.Transport{DisableKeepAlives: true})))
+	}
+	testscript.Run(t, testscript.Params{
+		Dir:                 "testdata/images",
+		RequireExplicitExec: true,
+		Setup: func(env *testscript.Env) error {
+			env.Setenv("HOME", env.WorkDir)
+			env.Setenv("KUBECONFIG", env.WorkDir+"/no-such-kubeconfig")
+			env.Setenv("MIRROR", "--image-mirror=example.com="+r.Address)
+			env.Setenv("DIGEST", digest.String())
+			return nil
+		},
+	})
+}
