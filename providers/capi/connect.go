@@ -1,6 +1,7 @@
 package capi
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -157,6 +158,8 @@ type Health struct {
 	CreatedAt time.Time
 	// ReadyNodes is the number of Ready nodes, at most the requested number.
 	ReadyNodes int
+	// NotReady has the message of one node that is not Ready, if Probe saw one.
+	NotReady string
 	// Simulated is true if the cluster is marked as running no containers.
 	Simulated bool
 }
@@ -176,7 +179,7 @@ func (c *Clusters) Probe(ctx context.Context, config *rest.Config, minNodes int)
 	if err != nil {
 		return Health{}, err
 	}
-	health.ReadyNodes, err = readyNodes(ctx, access, minNodes)
+	health.ReadyNodes, health.NotReady, err = readyNodes(ctx, access, minNodes)
 	if err != nil {
 		return Health{}, unready(config, "nodes", err)
 	}
@@ -231,23 +234,35 @@ func unready(config *rest.Config, what string, err error) error {
 // failedCheck matches one failed check in the answer of /readyz.
 var failedCheck = regexp.MustCompile(`\[-\][\w/.-]+`)
 
-func readyNodes(ctx context.Context, access kubernetes.Interface, enough int) (int, error) {
-	ready, next := 0, ""
+func readyNodes(ctx context.Context, access kubernetes.Interface, enough int) (ready int, notReady string, err error) {
+	next := ""
 	for ready < enough {
 		page, err := access.CoreV1().Nodes().List(ctx, metav1.ListOptions{Limit: nodePage, Continue: next})
 		if err != nil {
-			return 0, err
+			return 0, "", err
 		}
 		for i := range page.Items {
 			if nodeReady(&page.Items[i]) {
 				ready++
+			} else if notReady == "" {
+				notReady = whyNotReady(&page.Items[i])
 			}
 		}
 		if next = page.Continue; next == "" {
 			break
 		}
 	}
-	return ready, nil
+	return ready, notReady, nil
+}
+
+// whyNotReady returns "" if the node reports no reason.
+func whyNotReady(node *corev1.Node) string {
+	for _, c := range node.Status.Conditions {
+		if why := cmp.Or(c.Message, c.Reason); c.Type == corev1.NodeReady && why != "" {
+			return fmt.Sprintf("node %s is not Ready: %s", node.Name, oneLine(why))
+		}
+	}
+	return ""
 }
 
 func nodeReady(node *corev1.Node) bool {

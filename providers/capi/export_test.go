@@ -7,3 +7,6 @@ func RightsDigest(role Role) string { return roles[role].digest() }
 
 // Unready returns the error of an API server that is not ready.
 func Unready(host string, err error) error { return unready(&rest.Config{Host: host}, "/readyz", err) }
+
+// WhyNotReady is whyNotReady.
+var WhyNotReady = whyNotReady

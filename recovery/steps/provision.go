@@ -133,6 +133,9 @@ const nodesPatience = time.Minute
 
 func nodesWanted(o recovery.Observation, want int) string {
 	s := fmt.Sprintf("%d nodes of %s to be Ready, %d are", want, o.Run.Status.Target.Name, o.Cluster.Health.ReadyNodes)
+	if why := o.Cluster.Health.NotReady; why != "" {
+		s += "; " + why
+	}
 	if o.Now.Sub(recovery.Current(o.Run).StartedAt.Time) > nodesPatience {
 		s += "; if the pod network is installed from Git, set spec.cluster.ready.minReadyNodes of the plan to 0"
 	}
