@@ -31,6 +31,8 @@ type Texts struct {
 	// plain texts are common words. They are hidden only if they are the whole value.
 	// Otherwise, messages would become unreadable.
 	plain map[string]bool
+	// whole has the values of Secrets, however short. Only Output hides them.
+	whole map[string]bool
 }
 
 // Add adds texts to the set.
@@ -58,7 +60,7 @@ func (t *Texts) Add(texts ...string) {
 func (t *Texts) Clone() *Texts {
 	t.mu.RLock()
 	defer t.mu.RUnlock()
-	return &Texts{telling: maps.Clone(t.telling), plain: maps.Clone(t.plain)}
+	return &Texts{telling: maps.Clone(t.telling), plain: maps.Clone(t.plain), whole: maps.Clone(t.whole)}
 }
 
 // ordinary matches one or two words, host names, and URLs without credentials.
@@ -75,8 +77,18 @@ func (t *Texts) AddSecret(secret *unstructured.Unstructured) {
 				text = string(plain)
 			}
 			t.Add(In([]byte(text))...)
+			t.addWhole(text)
 		}
 	}
+}
+
+func (t *Texts) addWhole(value string) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.whole == nil {
+		t.whole = map[string]bool{}
+	}
+	t.whole[value], t.whole[strings.TrimSpace(value)] = true, true
 }
 
 // Quoted reports whether a message contains one of the texts.
