@@ -15,6 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/apply/order"
 	"github.com/refloat-dev/refloat/manifests/cluster"
 	"github.com/refloat-dev/refloat/manifests/health"
+	"github.com/refloat-dev/refloat/manifests/health/pods"
 	"github.com/refloat-dev/refloat/manifests/redact"
 )
 
@@ -33,6 +34,9 @@ type Options struct {
 	Timeout time.Duration
 	// Simulated is true if the cluster runs no containers.
 	Simulated bool
+	// Partial makes a workload not provable if its image cannot be pulled here, and also the objects
+	// that need it. It is only for the temporary cluster of refloat try.
+	Partial bool
 	// Settle is how long an operator can take to report on a new object. It is also how long a
 	// health check of the repository can take to withdraw a failure. 0 means
 	// health.DefaultSettle.
@@ -86,6 +90,8 @@ type ObjectResult struct {
 	Status health.Status
 	// Message explains a status other than Healthy, or adds details.
 	Message string
+	// Cause classifies the problem of its pods, if it is not ready.
+	Cause pods.Cause
 	// Failed is true if the object was rejected, failed or timed out. This ended the run unless
 	// the object is Optional.
 	Failed bool

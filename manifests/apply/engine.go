@@ -16,6 +16,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/cluster"
 	"github.com/refloat-dev/refloat/manifests/cluster/builtin"
 	"github.com/refloat-dev/refloat/manifests/health"
+	"github.com/refloat-dev/refloat/manifests/health/unpulled"
 )
 
 // engine runs the parts together. Only the goroutine of loop accesses its state. All others
@@ -30,6 +31,11 @@ type engine struct {
 	watcher *watcher
 	classes *cluster.StorageClasses
 	refresh singleflight.Group
+	// checks has an entry for each check of pods in flight.
+	checks chan struct{}
+	// unpulled is nil without Partial. last is true when only postponed objects are left.
+	unpulled *unpulled.Set
+	last     bool
 
 	items    []item // one for each object: Graph.Nodes[:Len()]
 	index    map[manifests.ID]int
@@ -84,6 +90,7 @@ func newEngine(g *order.Graph, o Options, client *cluster.Client) (*engine, erro
 		index:   make(map[manifests.ID]int, g.Len()),
 		events:  make(chan event, eventBuffer),
 		classes: &cluster.StorageClasses{},
+		checks:  make(chan struct{}, checksAtOnce),
 	}
 	for i := range e.items {
 		e.items[i].seen.Assessment = health.Assessment{Status: health.Missing}
@@ -94,8 +101,13 @@ func newEngine(g *order.Graph, o Options, client *cluster.Client) (*engine, erro
 			e.classes.Learn(object.Unstructured)
 		}
 	}
+	objects := make([]manifests.Object, len(e.items))
 	for i := range e.items {
-		e.index[e.key(g.Nodes[i].Object)] = i
+		objects[i] = g.Nodes[i].Object
+		e.index[e.key(objects[i])] = i
+	}
+	if o.Partial && !o.Simulated {
+		e.unpulled = unpulled.New(objects)
 	}
 	e.tally = newTally(g)
 	return e, nil
@@ -161,7 +173,7 @@ func (e *engine) loop(ctx context.Context) error {
 			return e.broken
 		}
 		if e.over() {
-			if e.sweep() {
+			if e.sweep() || e.queuePostponed() {
 				continue
 			}
 			return e.verdict()
@@ -266,6 +278,9 @@ func (e *engine) send(ctx context.Context) {
 		i, ok := e.sched.next()
 		if !ok {
 			return
+		}
+		if e.postpone(i) {
+			continue
 		}
 		it := &e.items[i]
 		if it.attempts == 0 {

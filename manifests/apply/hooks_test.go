@@ -266,7 +266,7 @@ func TestFailedWorkloadReportsItsPods(t *testing.T) {
 		want    []string
 	}{
 		"crashing": {map[string]any{"reason": "CrashLoopBackOff", "message": "back-off 5m0s"},
-			[]string{"not healthy within 6s", "pod web-", "container main waits: CrashLoopBackOff: back-off 5m0s, last exit code 3"}},
+			[]string{"not healthy within 6s", "pod web-", "container main ended with exit code 3 (7 restarts)"}},
 		"hopeless": {map[string]any{"reason": "InvalidImageName", "message": "no such form"},
 			[]string{"waiting does not help", "container main waits: InvalidImageName: no such form"}},
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests/cluster"
 	"github.com/refloat-dev/refloat/manifests/health"
+	"github.com/refloat-dev/refloat/manifests/health/pods"
 )
 
 func random() float64 { return rand.Float64() }
@@ -56,6 +57,13 @@ type item struct {
 	// meantime.
 	explaining bool
 	doom       string
+	// pods is the result of the last check of the pods.
+	pods pods.Finding
+	// readySince is when the workload last became ready. fell is true if it was ready and then not.
+	readySince time.Time
+	fell       bool
+	// postponed objects wait for all others.
+	postponed bool
 	// recorded is true if an earlier process recorded the finished work of the object. retired
 	// is true if this process has retired the object.
 	recorded, retired bool
@@ -84,7 +92,7 @@ func newer(a, b string) bool {
 
 // done reports whether the object needs nothing more for now.
 func (it *item) done() bool {
-	return it.given || it.phase == applied && it.seen.Status.Settled()
+	return it.given || it.postponed || it.phase == applied && it.seen.Status.Settled()
 }
 
 // settled applies a status change that is due after a delay. No watch event announces it.

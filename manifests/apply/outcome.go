@@ -9,6 +9,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/apply/order"
 	"github.com/refloat-dev/refloat/manifests/health"
+	"github.com/refloat-dev/refloat/manifests/health/pods"
 )
 
 func (e *engine) accepted(a *answer) {
@@ -85,6 +86,8 @@ func (e *engine) assessed(i int) {
 	if isDefinition(e.graph.Nodes[i].Object) && it.seen.Status == health.Healthy && !it.served {
 		it.seen.Assessment = health.Assessment{Status: health.Progressing, Message: unserved}
 	}
+	it.seen.Assessment = e.unpulled.Assess(i, it.seen.Assessment)
+	e.steady(i)
 	if s := it.seen.Settles; s != nil {
 		e.timers.add(s.At, i)
 	}
@@ -95,11 +98,10 @@ func (e *engine) assessed(i int) {
 	e.tally.set(i, it.seen.Status)
 	switch it.seen.Status {
 	case health.Healthy, health.NotProvable, health.NotReported:
-		if it.readyAt.IsZero() {
-			it.readyAt = e.Clock.Now()
-		}
-		e.sched.observe(i, order.Ready)
-		if !helps(e.graph.Nodes[i].Object) {
+		it.pods = pods.Finding{}
+		e.release(i)
+		// A hook without its image has not done its work.
+		if !helps(e.graph.Nodes[i].Object) && (it.seen.Status == health.Healthy || !e.unpulled.Has(i)) {
 			e.retire(i, true)
 		}
 	case health.Failed:
@@ -111,8 +113,17 @@ func (e *engine) assessed(i int) {
 		if before.Settled() {
 			it.deadline = e.Clock.Now().Add(e.timeout(i))
 			e.timers.add(it.deadline, i)
+			e.watchPods(i, e.Clock.Now())
 		}
 	}
+}
+
+// release lets the objects continue that wait until an object is ready.
+func (e *engine) release(i int) {
+	if it := &e.items[i]; it.readyAt.IsZero() {
+		it.readyAt = e.Clock.Now()
+	}
+	e.sched.observe(i, order.Ready)
 }
 
 // reason returns why an object failed. An object from an earlier run may have failed then. It
@@ -176,15 +187,6 @@ func (e *engine) recovered(i int) {
 	e.tally.giveUp(i, false)
 }
 
-// watchPods schedules the next check of the pods of a workload.
-func (e *engine) watchPods(i int, now time.Time) {
-	if !e.items[i].watched || podsOf(e.graph.Nodes[i].Object) == nil {
-		return
-	}
-	e.items[i].suspectAt = now.Add(min(suspicion, e.timeout(i)/4))
-	e.timers.add(e.items[i].suspectAt, i)
-}
-
 // expire handles due timers: retries and timeouts.
 func (e *engine) expire(now time.Time) {
 	for {
@@ -211,7 +213,7 @@ func (e *engine) overdue(i int, now time.Time) {
 	case !it.deadline.After(now):
 		e.explain(i, fmt.Sprintf("not healthy within %s: %s", model.Duration(e.timeout(i)), it.seen.Message))
 	case !it.suspectAt.IsZero() && !it.suspectAt.After(now):
-		e.suspect(i)
+		e.look(i, "")
 		e.watchPods(i, now)
 	}
 }

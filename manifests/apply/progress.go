@@ -2,11 +2,13 @@ package apply
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/refloat-dev/refloat/manifests/apply/order"
 	"github.com/refloat-dev/refloat/manifests/health"
+	"github.com/refloat-dev/refloat/manifests/health/pods"
 )
 
 // progressEvery is the minimum time between two progress reports.
@@ -99,24 +101,29 @@ func (e *engine) report(last bool) {
 	e.Progress(p)
 }
 
-// waitingFor describes the first object of a wave that is not done.
+// waitingFor describes the first object of a wave whose pods have an error, or else the first that
+// is not done.
 func (e *engine) waitingFor(wave int) (sentence string, since, until time.Time) {
-	for _, i := range e.graph.Waves[wave] {
+	members := e.graph.Waves[wave]
+	at := slices.IndexFunc(members, func(i int) bool {
 		it := &e.items[i]
-		if it.done() {
-			continue
-		}
-		sentence = fmt.Sprintf("%s: %s", e.graph.Nodes[i].Object.ID(), e.stateOf(i))
-		if others := e.tally.left[wave] - 1; others > 0 {
-			sentence += fmt.Sprintf(" (and %d more of wave %d)", others, wave+1)
-		}
-		since = it.startedAt
-		if it.phase == applied {
-			since = it.appliedAt
-		}
-		return sentence, since, it.deadline
+		return !it.done() && it.pods.Cause != "" && it.pods.Cause != pods.Starting
+	})
+	if at < 0 {
+		at = slices.IndexFunc(members, func(i int) bool { return !e.items[i].done() })
 	}
-	return "", time.Time{}, time.Time{}
+	if at < 0 {
+		return "", time.Time{}, time.Time{}
+	}
+	i, it := members[at], &e.items[members[at]]
+	sentence = fmt.Sprintf("%s: %s", e.graph.Nodes[i].Object.ID(), e.stateOf(i))
+	if others := e.tally.left[wave] - 1; others > 0 {
+		sentence += fmt.Sprintf(" (and %d more of wave %d)", others, wave+1)
+	}
+	if it.phase == applied {
+		return sentence, it.appliedAt, it.deadline
+	}
+	return sentence, it.startedAt, it.deadline
 }
 
 func (e *engine) stateOf(i int) string {
@@ -125,7 +132,9 @@ func (e *engine) stateOf(i int) string {
 	case it.failed:
 		return it.lastError
 	case it.phase == applied:
-		return it.seen.Message
+		return pods.Finding{Why: it.pods.Why}.After(it.seen.Message)
+	case it.postponed:
+		return "applied last, because its backend does not run"
 	case it.phase == delayed:
 		return fmt.Sprintf("refused %d times, retrying: %s", it.attempts, it.lastError)
 	case it.phase == inFlight:
@@ -158,13 +167,15 @@ func (e *engine) resultOf(i int) ObjectResult {
 	it, n := &e.items[i], e.graph.Nodes[i]
 	r := ObjectResult{
 		ID: n.Object.ID(), Origin: n.Object.Origin, Wave: n.Wave,
-		Status: it.seen.Status, Message: it.seen.Message, Failed: it.failed, Optional: e.rules(i).Optional,
+		Status: it.seen.Status, Message: it.seen.Message, Cause: it.pods.Cause, Failed: it.failed, Optional: e.rules(i).Optional,
 		ReleasedAt: it.releasedAt, StartedAt: it.startedAt, AppliedAt: it.appliedAt, ReadyAt: it.readyAt,
 		Attempts: it.attempts, Adopted: it.adopted, Created: it.refusal != "" && it.phase == applied,
 	}
 	switch {
 	case it.failed:
 		r.Message = it.lastError
+	case it.pods.Cause != "":
+		r.Message = e.stateOf(i)
 	case it.note != "" && it.phase == applied:
 		r.Message = it.note
 	case r.Created && r.Message == "":

@@ -29,8 +29,8 @@ const (
 	Progressing Status = "Progressing"
 	// Failed objects do not become ready without a change.
 	Failed Status = "Failed"
-	// NotProvable objects depend on code that does not run on a simulated cluster. They are
-	// counted separately from healthy and failed objects.
+	// NotProvable objects depend on code that does not run on a simulated cluster, or whose image
+	// refloat try cannot pull. They are counted separately from healthy and failed objects.
 	NotProvable Status = "NotProvable"
 	// NotReported objects have a kind with a status, but no controller wrote one in time.
 	// Nothing waits for them. They are counted separately from healthy objects, because their

@@ -17,11 +17,15 @@ import (
 	"github.com/refloat-dev/refloat/manifests/cluster"
 	"github.com/refloat-dev/refloat/manifests/cluster/builtin"
 	"github.com/refloat-dev/refloat/manifests/health"
+	"github.com/refloat-dev/refloat/manifests/health/unpulled"
 )
 
 // verifier is the state of one verification.
 type verifier struct {
 	Options
+	// unpulled is nil without Partial.
+	unpulled *unpulled.Set
+
 	client  *cluster.Client
 	kinds   *cluster.Kinds
 	classes *cluster.StorageClasses
@@ -75,6 +79,9 @@ const listsAtOnce = 4
 
 // prepare reads the kinds and storage classes of the cluster and indexes the rendered objects.
 func (v *verifier) prepare(ctx context.Context) error {
+	if err := v.findUnpulled(ctx); err != nil {
+		return err
+	}
 	if err := v.discover(ctx); err != nil {
 		return err
 	}
@@ -99,6 +106,7 @@ func (v *verifier) run(ctx context.Context) error {
 	if err := v.unseen(ctx); err != nil {
 		return err
 	}
+	v.explainUnhealthy(ctx)
 	v.sortOut()
 	v.tellInventory()
 	return nil
@@ -125,34 +133,20 @@ func (v *verifier) indexAll() error {
 	return nil
 }
 
-// discover ignores an aggregated API that does not respond only if the cluster is simulated and
-// the repository contains the APIService.
+// discover ignores an aggregated API that does not respond only if its backend cannot run here.
 func (v *verifier) discover(ctx context.Context) error {
 	var partial *cluster.PartialError
 	err := v.client.Discover(ctx, v.kinds)
 	if !errors.As(err, &partial) {
 		return err
 	}
-	if !v.Simulated {
-		return err
-	}
 	for gv := range partial.Groups {
-		if !v.rendersAPI(gv) {
+		if !v.unserved(gv) {
 			return err
 		}
 	}
-	v.Log.Info("an aggregated API does not answer, as expected on a simulated cluster", "detail", partial.Error())
+	v.Log.Info("an aggregated API does not answer, because its backend cannot run here", "detail", partial.Error())
 	return nil
-}
-
-func (v *verifier) rendersAPI(gv schema.GroupVersion) bool {
-	for _, o := range v.objects {
-		id := o.ID()
-		if id.Group == "apiregistration.k8s.io" && id.Kind == "APIService" && id.Name == gv.Version+"."+gv.Group {
-			return true
-		}
-	}
-	return false
 }
 
 // key returns the ID of the live object.
@@ -306,7 +300,7 @@ func (v *verifier) finding(i int, detail string) Finding {
 }
 
 func (v *verifier) assess(i int, live *unstructured.Unstructured) {
-	a := v.assessment(v.objects[i], live)
+	a := v.unpulled.Assess(i, v.assessment(v.objects[i], live))
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	message := string(a.Status) + ": " + a.Message

@@ -34,6 +34,8 @@ type Options struct {
 	Concurrency int
 	// Simulated is true if the cluster runs no containers.
 	Simulated bool
+	// Partial is as in apply.Options.
+	Partial bool
 	// Expected lists objects that are not in the repository but belong to the cluster, for
 	// example bootstrap Secrets.
 	Expected []manifests.ID
@@ -113,7 +115,7 @@ type Report struct {
 	Extra []Finding
 	// Unhealthy objects exist but are not healthy.
 	Unhealthy []Finding
-	// NotProvable objects depend on code that does not run on a simulated cluster.
+	// NotProvable objects depend on code that does not run on a simulated cluster, or with Partial.
 	NotProvable []Finding
 	// NotReported objects have a kind with a status, but no controller wrote one. Their health
 	// is unknown.

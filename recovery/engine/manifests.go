@@ -38,8 +38,9 @@ type Options struct {
 	CacheDir string
 	// AllowRemoteBases allows kustomizations to refer to files by URL.
 	AllowRemoteBases bool
-	// Partial skips charts and sources that cannot be read, and Offline reads none from the network.
-	// Clusters are then incomplete, so both are only for the temporary sandbox of refloat try.
+	// Partial skips charts and sources that cannot be read, and accepts images that cannot be pulled.
+	// Offline reads no charts and sources from the network. Clusters are then incomplete, so both are
+	// only for the temporary sandbox of refloat try.
 	Partial, Offline bool
 	// Version is the version of Refloat, for attestations.
 	Version string
@@ -236,7 +237,7 @@ func (e *engine) Apply(ctx context.Context, rendered *Rendered, target Target, l
 	}
 	result, err := apply.Run(ctx, graph, apply.Options{
 		Config: target.Config, Concurrency: limits.Concurrency, Timeout: limits.Timeout, MaxFailures: limits.MaxFailures, RecoveryPoint: limits.RecoveryPoint,
-		Inherited: limits.Inherited, Simulated: target.Simulated, Clock: e.Clock, Log: e.Log, Guard: target.Guard, Confidential: rendered.Confidential,
+		Inherited: limits.Inherited, Simulated: target.Simulated, Partial: e.Partial, Clock: e.Clock, Log: e.Log, Guard: target.Guard, Confidential: rendered.Confidential,
 		Progress: func(p apply.Progress) { tell(progressOf(p)) },
 	})
 	objects := make([]report.Object, 0, len(result.Objects))
@@ -262,7 +263,7 @@ func progressOf(p apply.Progress) ApplyProgress {
 
 func objectOf(o apply.ObjectResult) report.Object {
 	out := report.Object{
-		ID: o.ID.String(), Origin: o.Origin.String(), Status: string(o.Status), Message: o.Message,
+		ID: o.ID.String(), Origin: o.Origin.String(), Status: string(o.Status), Message: o.Message, Cause: string(o.Cause),
 		StartedAt: known(o.StartedAt), AppliedAt: known(o.AppliedAt), ReadyAt: known(o.ReadyAt),
 		Attempts: o.Attempts, Adopted: o.Adopted, Optional: o.Optional, Wave: o.Wave,
 	}

@@ -44,7 +44,7 @@ func (e *engine) Verify(ctx context.Context, rendered *Rendered, target Target, 
 	}
 	started := e.Clock.Now()
 	r, err := verify.Verify(ctx, rendered.State, verify.Options{
-		Config: cmp.Or(target.Reads, target.Config), Ask: target.Config, Simulated: target.Simulated, Log: e.Log, Clock: e.Clock,
+		Config: cmp.Or(target.Reads, target.Config), Ask: target.Config, Simulated: target.Simulated, Partial: e.Partial, Log: e.Log, Clock: e.Clock,
 		Thorough: settings.Thorough, AllChanges: settings.AllChanges, StableFor: settings.StableFor, Expected: settings.Expected, Confidential: rendered.Confidential,
 		Tell: func(w verify.Wait) { tell(ApplyProgress{Waiting: w.For, Since: w.Since, Until: w.Until}) },
 	})

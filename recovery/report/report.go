@@ -200,6 +200,8 @@ type Object struct {
 	Origin  string `json:"origin,omitempty"`
 	Status  string `json:"status"`
 	Message string `json:"message,omitempty"`
+	// Cause classifies why the pods of a workload are not ready, for example Crash.
+	Cause string `json:"cause,omitempty"`
 	// StartedAt is when the first attempt started. For an adopted object, AppliedAt is the creation
 	// time of the live object, and the other times are unknown.
 	StartedAt *time.Time `json:"startedAt,omitempty"`

@@ -3,6 +3,7 @@
 package main
 
 import (
+	"bytes"
 	"fmt"
 	"io"
 	"log"
@@ -40,6 +41,11 @@ var steps = map[string]func(value string) error{
 		if err == nil {
 			_, err = io.Copy(os.Stdout, response.Body)
 		}
+		return err
+	},
+	"allocate": func(mebibytes string) error {
+		n, err := strconv.Atoi(mebibytes)
+		_, _ = io.Discard.Write(bytes.Repeat([]byte{1}, n<<20))
 		return err
 	},
 	"ignore": func(string) error { signal.Ignore(syscall.SIGTERM); return nil },
