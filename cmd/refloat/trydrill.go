@@ -16,6 +16,7 @@ import (
 	"github.com/refloat-dev/refloat/providers/local/assets"
 	"github.com/refloat-dev/refloat/providers/local/filelock"
 	"github.com/refloat-dev/refloat/providers/local/sandbox"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/try"
 )
 
@@ -102,7 +103,7 @@ func (r *trial) drill(ctx context.Context, c client.WithWatch, cluster *try.Clus
 	run := &v1alpha1.RecoveryRun{
 		ObjectMeta: metav1.ObjectMeta{Namespace: plan.Namespace, Name: "drill-" + plan.Name},
 		Spec: v1alpha1.RecoveryRunSpec{
-			PlanRef: v1alpha1.PlanReference{Name: plan.Name}, Operation: v1alpha1.OperationDrill, Cluster: plan.Name, Reason: "refloat try",
+			PlanRef: v1alpha1.PlanReference{Name: plan.Name}, Operation: v1alpha1.OperationDrill, Cluster: plan.Name, Reason: recovery.ReasonOfTry,
 		},
 	}
 	if err := c.Create(ctx, run); err != nil {
@@ -122,6 +123,7 @@ func (r *trial) drill(ctx context.Context, c client.WithWatch, cluster *try.Clus
 	if err != nil {
 		return err
 	}
+	cluster.Sandbox = try.Sandbox{Containers: r.containers != nil, Egress: r.nodes.egress, Placeholders: len(r.lint.secrets) > 0}
 	cluster.Drilled(report.Report, version, omitted)
 	if r.reportDir != "" {
 		if _, err := writeForms(report, r.reportDir); err != nil {

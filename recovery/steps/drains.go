@@ -180,6 +180,8 @@ func RecordResumed(run *v1alpha1.RecoveryRun, err error, now time.Time) {
 func deletedMessage(run *v1alpha1.RecoveryRun) string {
 	inc := recovery.Outgoing(run)
 	switch {
+	case inc != nil && inc.Drain == nil && run.Spec.Operation == v1alpha1.OperationDrill && run.Spec.Reason == recovery.ReasonOfTry:
+		return "deleted"
 	case inc != nil && inc.Drain != nil && (inc.Drain.LeftCount > 0 || inc.Drain.Outcome == v1alpha1.DrainUnreachable || inc.Drain.Outcome == v1alpha1.DrainSkipped):
 		return "deleted"
 	case inc != nil && inc.Drain == nil && inc.KubeSystemUID != "" && recovery.OutgoingPlan(run).Teardown.Drain.Policy == v1alpha1.DrainSkip:

@@ -44,7 +44,7 @@ func Plan(r Request) (plan *v1alpha1.RecoveryPlan, omitted int) {
 		Source: v1alpha1.GitSource{URL: r.URL}, Cluster: r.Cluster,
 		Waves:    v1alpha1.WavePolicy{Timeout: metav1.Duration{Duration: r.Timeout}},
 		Evaluate: v1alpha1.EvaluatePolicy{Every: &metav1.Duration{}},
-		// The sandbox has no external resources, and no operator that would remove a finalizer.
+		// Without egress, the sandbox has no external resources. Its operators may not run, so finalizers would stay.
 		Teardown: v1alpha1.TeardownPolicy{Drain: v1alpha1.DrainPolicy{Policy: v1alpha1.DrainSkip}},
 		// The sandbox does not enforce NetworkPolicies. The profile stays on, because the API server is
 		// real and would call webhooks at URLs.

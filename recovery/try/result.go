@@ -27,7 +27,8 @@ const (
 	Probably Verdict = "probably"
 	// Unknown means that the drill failed for a reason that may exist only in the sandbox.
 	Unknown Verdict = "unknown"
-	// No means that lint found an error, or that the API server refused an object.
+	// No means that lint found an error, that the API server refused an object, or that a
+	// workload is broken.
 	No Verdict = "no"
 )
 
@@ -41,6 +42,10 @@ type Cluster struct {
 	*lint.Report
 	Old   int    `json:"oldFindings,omitempty"`
 	Drill *Drill `json:"drill,omitempty"`
+	// Unpulled are the images that could not be pulled on this machine.
+	Unpulled []string `json:"unpulledImages,omitempty"`
+	// Sandbox is an input of Drilled.
+	Sandbox Sandbox `json:"-"`
 }
 
 // Drill is the summary of a drill that succeeded.
@@ -49,6 +54,8 @@ type Drill struct {
 	Seconds     float64 `json:"recoveryTimeSeconds"`
 	Matched     int     `json:"matched"`
 	NotProvable int     `json:"notProvable"`
+	// Containers is true if the nodes ran containers.
+	Containers bool `json:"containers,omitempty"`
 }
 
 // Linted returns the result before a drill. base has the findings of the base commit; it can be nil.
@@ -72,8 +79,9 @@ func Linted(paths []string, found, base *lint.Report, gaps ...string) *Cluster {
 // left out because their CRDs are missing in the sandbox.
 func (c *Cluster) Drilled(r *report.Report, kubernetes string, omitted int) {
 	c.addSkipped(r.Notes)
+	c.addUnpulled(r)
 	if v := r.Verification; v.Matches() && r.RecoveryTimeSeconds != nil {
-		c.Verdict, c.Drill = Yes, &Drill{Kubernetes: kubernetes, Seconds: *r.RecoveryTimeSeconds, Matched: v.Matched, NotProvable: v.NotProvable}
+		c.Verdict, c.Drill = Yes, &Drill{Kubernetes: kubernetes, Seconds: *r.RecoveryTimeSeconds, Matched: v.Matched, NotProvable: v.NotProvable, Containers: c.Sandbox.Containers}
 		if omitted > 0 {
 			c.Gaps = append(c.Gaps, "the drill left out "+text.Count(omitted, "object")+" with CRDs from elsewhere")
 		}
@@ -83,17 +91,34 @@ func (c *Cluster) Drilled(r *report.Report, kubernetes string, omitted int) {
 	if r.Failure != nil {
 		failure = *r.Failure
 	}
+	c.Verdict = Unknown
+	explained := false
 	for _, wave := range r.Waves {
 		for _, o := range wave.Objects {
-			if refused(o, len(c.Gaps)+omitted == 0) && strings.Contains(failure.Message, o.ID) {
-				c.Verdict = No
-				c.Add(lint.DrillFailed, lint.Error, originOf(o), fmt.Sprintf("Kubernetes %s refuses %s: %s", kubernetes, o.ID, o.Message))
+			if strings.Contains(failure.Message, o.ID+" ") || strings.Contains(failure.Message, o.ID+":") {
+				explained = c.addFailed(o, kubernetes, len(c.Gaps)+omitted == 0) || explained
 			}
 		}
 	}
-	if c.Verdict != No {
+	if !explained {
 		c.Undrilled(fmt.Sprintf("the drill stopped in %s: %s", failure.Phase, failure.Message))
 	}
+}
+
+// addFailed records an object that ended the drill. It reports whether it added a finding.
+func (c *Cluster) addFailed(o report.Object, kubernetes string, complete bool) bool {
+	message, certain := c.Sandbox.broken(o, complete)
+	if c.Sandbox.refused(o, complete) {
+		message, certain = fmt.Sprintf("Kubernetes %s refuses %s: %s", kubernetes, o.ID, o.Message), true
+	}
+	switch {
+	case certain:
+		c.Verdict = No
+		c.Add(lint.DrillFailed, lint.Error, originOf(o), message)
+	case message != "":
+		c.Add(lint.DrillFailed, lint.Warning, originOf(o), message)
+	}
+	return message != ""
 }
 
 // addSkipped records the parts that lint read and the drill did not.
@@ -118,12 +143,13 @@ func (c *Cluster) Undrilled(reason string) {
 	c.Add(lint.DrillFailed, lint.Warning, manifests.Origin{File: c.Paths[0]}, reason)
 }
 
-// refused reports whether a real cluster would refuse the object too. Webhooks do not run in the
-// sandbox. If parts of the repository are missing, only invalid values count.
-func refused(o report.Object, complete bool) bool {
+// refused reports whether a real cluster would refuse the object too. A webhook counts only if it
+// runs and denies the object. If parts of the repository are missing, only invalid values count.
+func (s Sandbox) refused(o report.Object, complete bool) bool {
 	says := func(part string) bool { return strings.Contains(o.Message, part) }
 	invalid := says(" is invalid") || says(" (Invalid)") // the second form hides values from Secrets
-	return o.Attempts > 0 && o.AppliedAt == nil && (invalid && !says("admission webhook") || complete && !says("webhook"))
+	denied := s.Containers && says("denied the request") && (s.Egress || !networkError.MatchString(o.Message))
+	return o.Attempts > 0 && o.AppliedAt == nil && (invalid && !says("admission webhook") || complete && (denied || !says("webhook")))
 }
 
 func originOf(o report.Object) manifests.Origin {
@@ -174,8 +200,12 @@ func (c *Cluster) Incomplete() bool { return c.Verdict == Unknown || len(c.Gaps)
 func (d *Drill) String() string {
 	took := time.Duration(d.Seconds * float64(time.Second)).Round(100 * time.Millisecond)
 	s := fmt.Sprintf("%s verified on Kubernetes %s, recovery time %s", text.Count(d.Matched, "object"), d.Kubernetes, took)
-	if d.NotProvable > 0 {
-		s += fmt.Sprintf("; the health of %d depends on containers, which do not run here", d.NotProvable)
+	switch {
+	case d.NotProvable == 0:
+	case d.Containers:
+		s += fmt.Sprintf("; the health of %d is not provable, see the report", d.NotProvable)
+	default:
+		s += fmt.Sprintf("; the health of %d depends on containers, which run only with --nodes containers", d.NotProvable)
 	}
 	return s
 }

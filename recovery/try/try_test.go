@@ -59,6 +59,51 @@ func TestVerdict(t *testing.T) {
 	}
 }
 
+func TestVerdictWithContainers(t *testing.T) {
+	const crash = "pod b: container c ended with exit code 1; its log ends with: "
+	failed := func(cause, message string, others ...report.Object) *report.Report {
+		o := report.Object{ID: "Job a/b", Attempts: 1, AppliedAt: &time.Time{}, Cause: cause, Message: message}
+		if strings.Contains(message, "webhook") {
+			o.AppliedAt = nil
+		}
+		return &report.Report{Failure: &report.Failure{Message: "Job a/b: " + message}, Waves: []report.Wave{{Objects: append(others, o)}}}
+	}
+	hook := report.Object{ID: "Job a/hook", Status: report.StatusNotProvable, Message: "images x:1, y:1 cannot be pulled here; pod"}
+	verified := &report.Report{RecoveryTimeSeconds: new(1.0), Waves: []report.Wave{{Objects: []report.Object{hook}}}, Verification: &report.Verification{
+		Rendered: 1, Matched: 1, Details: report.Details{NotProvable: []report.Finding{{Detail: "it needs Pod a/c, whose images y:1, z:1 cannot be pulled here"}}},
+	}}
+	for name, test := range map[string]struct {
+		in            Sandbox
+		drill         *report.Report
+		want, finding string
+	}{
+		"images are not pulled":    {Sandbox{}, verified, "yes, but 3 images could not be pulled", ""},
+		"crash":                    {Sandbox{}, failed("Crash", crash+"bad flag"), "no", "bad flag. If it needs other machines, add --egress"},
+		"network error":            {Sandbox{}, failed("Crash", crash+"lookup db: no such host"), "unknown", "without --egress"},
+		"network error, egress":    {Sandbox{Egress: true}, failed("Crash", crash+"lookup db: no such host"), "no", "no such host"},
+		"log not shown":            {Sandbox{}, failed("Crash", "its output is not shown"), "unknown", "without --egress"},
+		"crash, placeholder":       {Sandbox{Placeholders: true}, failed("Crash", crash), "unknown", "--bootstrap-file"},
+		"crash, image not pulled":  {Sandbox{}, failed("Crash", crash, hook), "unknown", "parts of the cluster are missing"},
+		"crash of a node agent":    {Sandbox{}, failed("NodeAgentCrash", crash), "unknown", "uses its node"},
+		"Job without pods":         {Sandbox{Egress: true}, failed("", "the Job failed: BackoffLimitExceeded"), "no", "Job a/b does not come up"},
+		"no such image":            {Sandbox{}, failed("ImageNotFound", "not found", hook), "no; also, 2 images could not be pulled", "not found"},
+		"image must be on nodes":   {Sandbox{}, failed("ImageInvalid", "ErrImageNeverPull"), "unknown", "the drill stopped"},
+		"probe":                    {Sandbox{}, failed("Probe", "readiness probe failed"), "unknown", "readiness probe failed"},
+		"a webhook denies":         {Sandbox{}, failed("", `admission webhook "w" denied the request`), "no", "refuses Job a/b"},
+		"a webhook has no network": {Sandbox{}, failed("", `admission webhook "w" denied the request: dial tcp`), "unknown", "the drill stopped"},
+		"a webhook is down":        {Sandbox{}, failed("", "failed calling webhook"), "unknown", "the drill stopped"},
+	} {
+		c := Linted([]string{"."}, &lint.Report{}, nil)
+		c.Sandbox = test.in
+		c.Sandbox.Containers = true
+		c.Drilled(test.drill, "v1.36.3", 0)
+		answer := strings.TrimSuffix(c.Answer(), ", because the drill did not finish")
+		if answer != "Would come up: "+test.want || c.Failed() != (c.Verdict == No) || test.finding != "" && !strings.Contains(c.Findings[0].Message, test.finding) {
+			t.Errorf("%s: %s; %+v", name, answer, c.Findings)
+		}
+	}
+}
+
 func TestBaseHidesOnlyOldFindings(t *testing.T) {
 	base := &lint.Report{Findings: []lint.Finding{
 		{Fingerprint: "same", Severity: lint.Error}, {Fingerprint: "worse", Severity: lint.Warning},

@@ -58,6 +58,9 @@ func details(c *try.Cluster) []string {
 	if c.Drill != nil {
 		lines = append(lines, "drill  "+c.Drill.String())
 	}
+	for _, image := range c.Unpulled {
+		lines = append(lines, "image  "+line(image)+" could not be pulled")
+	}
 	return lines
 }
 

@@ -1,0 +1,80 @@
+package try
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+
+	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests/health/pods"
+	"github.com/refloat-dev/refloat/manifests/health/unpulled"
+	"github.com/refloat-dev/refloat/recovery/report"
+)
+
+// Sandbox describes how the temporary cluster differs from a real one.
+type Sandbox struct {
+	// Containers is true if the nodes run containers, and Egress if those can reach other machines.
+	Containers, Egress bool
+	// Placeholders is true if a bootstrap Secret does not have its real content.
+	Placeholders bool
+}
+
+// addUnpulled records the images that could not be pulled. Hooks are only in the waves of a report.
+func (c *Cluster) addUnpulled(r *report.Report) {
+	var messages []string
+	for _, wave := range r.Waves {
+		for _, o := range wave.Objects {
+			if o.Status == report.StatusNotProvable {
+				messages = append(messages, o.Message)
+			}
+		}
+	}
+	if v := r.Verification; v != nil {
+		for _, f := range v.Details.NotProvable {
+			messages = append(messages, f.Detail)
+		}
+	}
+	if c.Unpulled = unpulled.Images(messages...); len(c.Unpulled) > 0 {
+		c.Gaps = append(c.Gaps, text.Count(len(c.Unpulled), "image")+" could not be pulled")
+	}
+}
+
+// networkError matches what programs print when they cannot reach another machine.
+var networkError = regexp.MustCompile(`(?i)dial (tcp|udp)|no such host|unreachable|no route to host|timed out|timeout|deadline exceeded|server misbehaving|` +
+	`name resolution|(not|unable to|n't) (resolve|connect)|unknownhost|getaddrinfo|ENOTFOUND|EAI_AGAIN|bad address|name or service not known`)
+
+// outputShown matches a message that would contain a network error, if there was one.
+var outputShown = regexp.MustCompile(`; its log (ends with|is empty)| cannot start: `)
+
+// broken describes a workload that fails because of its image or its program; otherwise it returns "".
+// certain is false if the sandbox may be the reason. complete is false if the cluster lacks something.
+func (s Sandbox) broken(o report.Object, complete bool) (message string, certain bool) {
+	message = o.ID + " does not come up: " + o.Message
+	cause := pods.Cause(o.Cause)
+	// A failed Job may have deleted its pods.
+	failedJob := strings.HasPrefix(o.Message, "the Job failed: BackoffLimitExceeded") && (cause == "" || cause == pods.Starting)
+	doubt := ""
+	switch {
+	case !s.Containers:
+		return "", false
+	case cause == pods.ImageNotFound, cause == pods.ImageInvalid && strings.Contains(o.Message, "InvalidImageName"):
+		return message, true
+	case cause == pods.NodeAgentCrash:
+		doubt = "it uses its node, which differs from a real one"
+	case cause != pods.Crash && !failedJob:
+		return "", false
+	case !complete:
+		doubt = "parts of the cluster are missing here"
+	case s.Placeholders:
+		doubt = "--bootstrap-secret creates Secrets without their content; use --bootstrap-file"
+	case s.Egress:
+	case networkError.MatchString(o.Message) || !outputShown.MatchString(o.Message):
+		doubt = "containers cannot reach other machines without --egress"
+	default:
+		message += ". If it needs other machines, add --egress"
+	}
+	if doubt != "" {
+		return fmt.Sprintf("%s. The sandbox may be the reason: %s", message, doubt), false
+	}
+	return message, true
+}
