@@ -76,9 +76,6 @@ func troubleOf(pod *corev1.Pod, events []corev1.Event) trouble {
 	if s := pod.Status; s.Phase == corev1.PodFailed && s.Reason != "" {
 		return trouble{cause: Evicted, why: join(s.Reason, s.Message)}
 	}
-	if c := condition(pod, corev1.PodScheduled); c.Status == corev1.ConditionFalse {
-		return trouble{cause: Unschedulable, why: join("not scheduled", cmp.Or(c.Message, c.Reason))}
-	}
 	var worst trouble
 	var unpulled []string
 	for _, c := range containersOf(pod, events) {
@@ -88,7 +85,9 @@ func troubleOf(pod *corev1.Pod, events []corev1.Event) trouble {
 		}
 	}
 	worst.unpulled = unpulled
-	switch {
+	switch scheduled := condition(pod, corev1.PodScheduled); {
+	case worst.cause == "" && scheduled.Status == corev1.ConditionFalse:
+		worst = trouble{cause: Unschedulable, why: join("not scheduled", cmp.Or(scheduled.Message, scheduled.Reason))}
 	case worst.cause == Crash && usesNode(pod):
 		worst.cause = NodeAgentCrash
 	case worst.cause == "":
