@@ -18,7 +18,7 @@ var coverageRules = []Rule{
 		"Its objects are unknown, so they can have any problem.",
 		"Check its address and the network, or use --mirror. Pass credentials with --bootstrap-file."},
 	{DrillFailed, Error, "The drill of refloat try failed",
-		"The running cluster may have the object from before, or run another release of Kubernetes.",
+		"A running cluster can hide this: it may have the object or the image from before, or another release of Kubernetes.",
 		"Fix the problem in the message."},
 }
 
