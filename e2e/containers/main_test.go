@@ -28,7 +28,7 @@ var (
 
 func TestMain(m *testing.M) {
 	if err := realnodes.Unavailable(); err != nil {
-		fmt.Println("skipped:", err)
+		fmt.Fprintln(os.Stderr, "skipped:", err)
 		return
 	}
 	if err := run(m); err != nil {
