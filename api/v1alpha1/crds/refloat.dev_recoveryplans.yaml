@@ -1325,6 +1325,14 @@ spec:
                     maxItems: 64
                     type: array
                     x-kubernetes-list-type: atomic
+                  prefetch:
+                    description: |-
+                      Prefetch sets whether nodes pull the images of later waves while earlier waves are applied.
+                      The default is Auto.
+                    enum:
+                    - Auto
+                    - Never
+                    type: string
                   timeout:
                     default: 10m
                     description: Timeout for one object to become ready after it is
