@@ -1,0 +1,139 @@
+// Package prefetch makes nodes pull the images of later waves while earlier waves become ready.
+//
+// For each image and node it creates an unprivileged pod whose command cannot exist, and deletes the
+// pod when the node has the image. It is best effort: it never returns an error, and starts pulls
+// only while no other pod waits for an image.
+//
+// plan.go orders the images, next.go chooses the next pulls, and pod.go describes the pods. They send
+// no requests.
+package prefetch
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/go-logr/logr"
+	"k8s.io/client-go/rest"
+
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/apply/order"
+	"github.com/refloat-dev/refloat/manifests/cluster"
+)
+
+// requestTimeout limits each request, and the cleanup as a whole.
+const requestTimeout = 10 * time.Second
+
+// Options of Start.
+type Options struct {
+	Config *rest.Config
+	// Guard is optional. It runs before the first write. If it returns an error, nothing is written.
+	Guard func(context.Context) error
+	// Disabled only deletes the pods that an earlier process left behind.
+	Disabled bool
+	Log      logr.Logger
+}
+
+// Image is the result for an image that a pod was created for.
+type Image struct {
+	Name string
+	// Nodes is the number of nodes on which a prefetch pod got the image.
+	Nodes int
+	// Failure is why the image was given up. It can quote the manifests.
+	Failure string
+}
+
+// Prefetcher pulls images in the background.
+type Prefetcher struct {
+	stop  context.CancelFunc
+	ended chan struct{}
+	wake  chan struct{}
+	// images is set when ended is closed.
+	images map[manifests.ID][]Image
+
+	mu   sync.Mutex
+	done map[int]bool
+}
+
+// Start starts to prefetch for a graph that is being applied. The caller must call Done for each
+// object, and Stop in the end. After ctx has ended nothing is written, because another process may
+// own the cluster by then. The next Start deletes the remaining pods.
+func Start(ctx context.Context, g *order.Graph, o Options) *Prefetcher {
+	watching, stop := context.WithCancel(ctx)
+	p := &Prefetcher{stop: stop, ended: make(chan struct{}), wake: make(chan struct{}, 1), done: map[int]bool{}}
+	go func() {
+		defer close(p.ended)
+		if err := p.run(ctx, watching, g, o); err != nil && ctx.Err() == nil {
+			o.Log.Info("prefetching ended early; the run continues", "reason", err.Error())
+		}
+	}()
+	return p
+}
+
+func (p *Prefetcher) run(ctx, watching context.Context, g *order.Graph, o Options) (err error) {
+	defer func() {
+		if r := recover(); r != nil {
+			err = fmt.Errorf("internal error: %v", r)
+		}
+	}()
+	client, err := cluster.New(o.Config)
+	if err != nil {
+		return err
+	}
+	defer client.Close()
+	w := &worker{Options: o, state: newState(), client: client, plan: newPlan(g), results: map[*consumer]map[string]int{}}
+	// Stop does not cancel writes. A canceled request could create its pod after the cleanup.
+	if err := w.sweep(ctx); err != nil || o.Disabled {
+		return err
+	}
+	if err = w.loop(ctx, watching, p); watching.Err() != nil {
+		err = nil
+	}
+	p.images = w.images()
+	if w.created > 0 {
+		if err := w.sweep(ctx); err != nil {
+			return err
+		}
+	}
+	return err
+}
+
+// Done records that the run no longer waits for an object, given by its index in the graph. It does
+// not block.
+func (p *Prefetcher) Done(object int) {
+	p.mu.Lock()
+	p.done[object] = true
+	p.mu.Unlock()
+	select {
+	case p.wake <- struct{}{}:
+	default:
+	}
+}
+
+func (p *Prefetcher) doneSoFar() map[int]bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return maps.Clone(p.done)
+}
+
+// Stop ends prefetching and deletes the pods. It returns the images by the workload that they were
+// pulled for.
+func (p *Prefetcher) Stop() map[manifests.ID][]Image {
+	p.stop()
+	<-p.ended
+	return p.images
+}
+
+func (w *worker) images() map[manifests.ID][]Image {
+	out := map[manifests.ID][]Image{}
+	for c, nodes := range w.results {
+		id := w.plan.graph.Nodes[c.object].Object.ID()
+		for _, name := range slices.Sorted(maps.Keys(nodes)) {
+			out[id] = append(out[id], Image{Name: name, Nodes: nodes[name], Failure: w.failed[name]})
+		}
+	}
+	return out
+}
