@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 	"path"
+	"path/filepath"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -51,7 +52,9 @@ func benchChain(ctx context.Context, out io.Writer, s settings) error {
 		fmt.Fprintln(os.Stderr, "chain: left out, because Flux's kustomize-controller cannot be built here:", err)
 		return nil
 	}
-	files, err := chainFiles()
+	files, err := chainFiles(chainLength, func(n int) []manifests.Object {
+		return []manifests.Object{testenv.Deployment(link(n), "web", 2)}
+	})
 	if err != nil {
 		return err
 	}
@@ -68,7 +71,7 @@ func benchChain(ctx context.Context, out io.Writer, s settings) error {
 		}
 		if round < s.chainRounds {
 			took, err := chainTurn(ctx, "kustomize-controller", round, func(ctx context.Context, p *testenv.Plane) (time.Duration, error) {
-				return fluxChain(ctx, peer, p, files)
+				return fluxChain(ctx, peer, p.Config, filepath.Dir(p.Etcd), files, chainDefinitions(chainLength))
 			})
 			if err != nil {
 				return err
@@ -103,6 +106,17 @@ func chainTurn(ctx context.Context, name string, round int, rebuild func(context
 
 // chainByRefloat measures the engine from the rendering to the last healthy object.
 func chainByRefloat(ctx context.Context, p *testenv.Plane, files map[string]string) (time.Duration, error) {
+	return timeChain(ctx, files, func(state *gitops.Result) error {
+		g, err := order.Build(state.Objects, order.Options{Simulated: true, Units: state.Units})
+		if err == nil {
+			_, err = apply.Run(ctx, g, apply.Options{Config: p.Config, Simulated: true})
+		}
+		return err
+	})
+}
+
+// timeChain returns how long it takes to render a repository and to use the result.
+func timeChain(ctx context.Context, files map[string]string, use func(*gitops.Result) error) (time.Duration, error) {
 	dir, err := os.MkdirTemp("", "bench-chain-")
 	if err != nil {
 		return 0, err
@@ -120,14 +134,8 @@ func chainByRefloat(ctx context.Context, p *testenv.Plane, files map[string]stri
 	if err != nil {
 		return 0, err
 	}
-	g, err := order.Build(state.Objects, order.Options{Simulated: true, Units: state.Units})
-	if err != nil {
-		return 0, err
-	}
-	if _, err = apply.Run(ctx, g, apply.Options{Config: p.Config, Simulated: true}); err != nil {
-		return 0, err
-	}
-	return time.Since(started), nil
+	err = use(state)
+	return time.Since(started), err
 }
 
 // chainIsReady checks that a contender has completed all of its work.
@@ -154,7 +162,7 @@ func chainIsReady(ctx context.Context, p *testenv.Plane) error {
 func link(n int) string { return fmt.Sprintf("link-%d", n) }
 
 // chainFiles returns the repository: the Kustomizations and their manifests.
-func chainFiles() (map[string]string, error) {
+func chainFiles(length int, workloads func(link int) []manifests.Object) (map[string]string, error) {
 	files := map[string]string{}
 	add := func(name string, objects ...map[string]any) error {
 		for _, o := range objects {
@@ -167,16 +175,14 @@ func chainFiles() (map[string]string, error) {
 		return nil
 	}
 	var definitions []map[string]any
-	for _, d := range chainDefinitions() {
+	for _, d := range chainDefinitions(length) {
 		definitions = append(definitions, d.Object)
 	}
 	if err := add(path.Join(chainEntry, "chain.yaml"), definitions...); err != nil {
 		return nil, err
 	}
-	for n := range chainLength {
-		for _, o := range []manifests.Object{
-			testenv.Namespace(link(n)), testenv.ConfigMap(link(n), "settings", "x"), testenv.Deployment(link(n), "web", 2),
-		} {
+	for n := range length {
+		for _, o := range append([]manifests.Object{testenv.Namespace(link(n)), testenv.ConfigMap(link(n), "settings", "x")}, workloads(n)...) {
 			if err := add(path.Join("apps", link(n), "app.yaml"), o.Object); err != nil {
 				return nil, err
 			}
@@ -187,13 +193,13 @@ func chainFiles() (map[string]string, error) {
 
 // chainDefinitions returns the source and the Kustomizations, each with a dependency on the
 // previous one.
-func chainDefinitions() []*unstructured.Unstructured {
+func chainDefinitions(length int) []*unstructured.Unstructured {
 	all := []*unstructured.Unstructured{{Object: map[string]any{
 		"apiVersion": "source.toolkit.fluxcd.io/v1", "kind": "GitRepository",
 		"metadata": map[string]any{"namespace": fluxpeer.Namespace, "name": "fleet"},
 		"spec":     map[string]any{"interval": "10m", "url": chainURL, "ref": map[string]any{"branch": "main"}},
 	}}}
-	for n := range chainLength {
+	for n := range length {
 		spec := map[string]any{
 			"interval": "10m", "timeout": "5m", "path": "./apps/" + link(n), "prune": true, "wait": true,
 			"sourceRef": map[string]any{"kind": "GitRepository", "name": "fleet"},

@@ -5,18 +5,19 @@ import (
 	"path/filepath"
 	"time"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/e2e/testenv"
 	"github.com/refloat-dev/refloat/e2e/testenv/fluxpeer"
 )
 
 // fluxChain returns how long kustomize-controller takes until the last Kustomization is ready. The time
 // starts when all of its inputs exist. The installation of its definitions and its start are not
-// included.
-func fluxChain(ctx context.Context, p *fluxpeer.Controller, plane *testenv.Plane, files map[string]string) (took time.Duration, err error) {
-	c, err := client.NewWithWatch(plane.Config, client.Options{})
+// included. dir is for a kubeconfig.
+func fluxChain(ctx context.Context, p *fluxpeer.Controller, config *rest.Config, dir string, files map[string]string, definitions []*unstructured.Unstructured) (took time.Duration, err error) {
+	c, err := client.NewWithWatch(config, client.Options{})
 	if err != nil {
 		return 0, err
 	}
@@ -28,12 +29,11 @@ func fluxChain(ctx context.Context, p *fluxpeer.Controller, plane *testenv.Plane
 		return 0, err
 	}
 	defer stop()
-	kubeconfig := filepath.Join(filepath.Dir(plane.Etcd), "flux.kubeconfig")
-	if err := clientcmd.WriteToFile(kubeconfigOf(plane.Config), kubeconfig); err != nil {
+	kubeconfig := filepath.Join(dir, "flux.kubeconfig")
+	if err := clientcmd.WriteToFile(kubeconfigOf(config), kubeconfig); err != nil {
 		return 0, err
 	}
 	err = p.Run(ctx, kubeconfig, func(ctx context.Context) error {
-		definitions := chainDefinitions()
 		if err := fluxpeer.CreateSource(ctx, c, definitions[0], artifact); err != nil {
 			return err
 		}

@@ -31,7 +31,7 @@ func main() {
 	flag.IntVar(&s.kubectlObjects, "kubectl-objects", 400, "objects that kubectl applies, which takes long; rates are compared")
 	flag.IntVar(&s.memoryObjects, "memory-objects", 10000, "objects while the peak memory is measured")
 	flag.IntVar(&s.largeObjects, "large-objects", 10000, "objects of the comparisons with many")
-	flag.IntVar(&s.chainRounds, "chain-rounds", 1, "how often kustomize-controller takes its chain, which lasts minutes; 0 leaves the chain out")
+	flag.IntVar(&s.chainRounds, "chain-rounds", 1, "how often kustomize-controller takes its chain, which lasts minutes; 0 leaves out the chain, and Flux with containers")
 	flag.IntVar(&s.schedules, "schedules", 1000, "schedules that are due in the same second")
 	flag.IntVar(&s.idleSchedules, "idle-schedules", 10000, "schedules that are not due while the use of a core is measured")
 	flag.IntVar(&s.reportObjects, "report-objects", 10000, "objects of the report that is rendered")
@@ -40,7 +40,7 @@ func main() {
 	flag.IntVar(&s.rebuildsAtOnce, "rebuilds-at-once", 100, "rebuilds that are ordered at once")
 	flag.IntVar(&s.chartObjects, "chart-objects", 1200, "objects of the chart that they share")
 	flag.StringVar(&s.older, "older", "ed788f7", "commit of Refloat that history and atonce are compared with; empty for none")
-	flag.StringVar(&s.only, "only", "", "measure only apply, waves, chain, large, plan, loss, schedule, report, overhead, takeover, detect, kubeadm, git, history, atonce or memory")
+	flag.StringVar(&s.only, "only", "", "measure only apply, waves, chain, containers, large, plan, loss, schedule, report, overhead, takeover, detect, kubeadm, git, history, atonce or memory")
 	flag.StringVar(&s.fetch, "fetch", "", "fetch this repository and say what it took, for the benchmark of sources")
 	flag.Parse()
 	log.SetLogger(logr.Discard()) // controllers run in this process, too, and their logs are not needed
@@ -61,7 +61,7 @@ func run(ctx context.Context, out io.Writer, s settings) error {
 		name    string
 		measure func(context.Context, io.Writer, settings) error
 	}{
-		{"apply", benchApply}, {"waves", benchWaves}, {"chain", benchChain}, {"large", benchLarge}, {"plan", benchPlan},
+		{"apply", benchApply}, {"waves", benchWaves}, {"chain", benchChain}, {"containers", benchContainers}, {"large", benchLarge}, {"plan", benchPlan},
 		{"loss", benchLoss}, {"schedule", benchSchedule}, {"report", benchReport}, {"overhead", benchOverhead}, {"takeover", benchTakeover}, {"detect", benchDetect},
 		{"kubeadm", benchKubeadm}, {"git", benchGit}, {"history", benchHistory}, {"atonce", benchAtOnce}, {"memory", benchMemory},
 	} {

@@ -27,6 +27,8 @@ const (
 
 // Controller is Flux's kustomize-controller.
 type Controller struct {
+	// Flags change its default settings.
+	Flags   []string
 	program string
 	// definition is the path of its CustomResourceDefinition.
 	definition string
@@ -76,7 +78,7 @@ func goIn(ctx context.Context, dir string, args ...string) (string, error) {
 	return strings.TrimSpace(string(text)), nil
 }
 
-// Run runs the controller on a control plane with its default settings, and calls use when it is
+// Run runs the controller on a control plane with Flags, and calls use when it is
 // ready. The context of use ends if the controller ends. Run leaves no processes or files behind.
 func (p *Controller) Run(ctx context.Context, kubeconfig string, use func(context.Context) error) (err error) {
 	dir, err := os.MkdirTemp("", "bench-flux-")
@@ -86,6 +88,7 @@ func (p *Controller) Run(ctx context.Context, kubeconfig string, use func(contex
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
 	ctx, cancel := context.WithCancelCause(ctx)
 	cmd := exec.CommandContext(ctx, p.program, "--metrics-addr=127.0.0.1:0", "--health-addr=127.0.0.1:0")
+	cmd.Args = append(cmd.Args, p.Flags...)
 	cmd.Env = []string{"KUBECONFIG=" + kubeconfig, "RUNTIME_NAMESPACE=" + Namespace, "HOME=" + dir, "TMPDIR=" + dir}
 	cmd.Dir = dir
 	said := &controllerLog{working: make(chan struct{})}

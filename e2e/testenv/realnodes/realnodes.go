@@ -3,6 +3,7 @@
 package realnodes
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -52,8 +53,10 @@ type Cluster struct {
 	// Registry is the mirror of all registries, except that unreachable.example has none.
 	Registry *registry.Registry
 	// Dir is the directory of the control plane.
-	Dir   string
-	stops []func() error
+	Dir string
+	// Answered is when the control plane was ready, and FirstNode when the first node was.
+	Answered, FirstNode time.Time
+	stops               []func() error
 }
 
 // Unavailable returns why this process may not run nodes, or nil.
@@ -67,7 +70,7 @@ func Start(ctx context.Context, o Options) (*Cluster, error) {
 	c := &Cluster{}
 	plane, err := c.startPlane(ctx, o)
 	if err == nil {
-		c.Config = plane.AdminConfig()
+		c.Config, c.Answered = plane.AdminConfig(), time.Now()
 		err = c.addNodes(ctx, plane, o.Nodes)
 	}
 	if err != nil {
@@ -139,10 +142,14 @@ func (c *Cluster) addNodes(ctx context.Context, plane *controlplane.Plane, count
 	for helpers.Nodes().Ready < count {
 		select {
 		case <-changed:
+			if c.FirstNode.IsZero() && helpers.Nodes().Ready > 0 {
+				c.FirstNode = time.Now()
+			}
 		case <-ctx.Done():
 			return fmt.Errorf("wait for %d nodes: %w", count, ctx.Err())
 		}
 	}
+	c.FirstNode = cmp.Or(c.FirstNode, time.Now())
 	return nil
 }
 
