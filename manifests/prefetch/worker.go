@@ -110,7 +110,7 @@ func (w *worker) follow(ctx context.Context, r cluster.Resource, saw handler) (e
 	}()
 	return buffered, func() {
 		cancel()
-		for range buffered { //nolint:revive // waits until the watch has ended
+		for range buffered { // waits until the watch has ended
 		}
 	}, nil
 }
