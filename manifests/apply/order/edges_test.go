@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/manifests/apply/order"
 )
@@ -299,8 +300,8 @@ spec: {volumes: [{name: v, secret: {secretName: s}}]}`, meta("v1", "Secret", "s"
 }
 
 // The webhook may intercept objects of the controller that injects its certificate, and no
-// field shows this. So no object may wait for such a webhook.
-func TestNoObjectWaitsForAnInjectedWebhook(t *testing.T) {
+// field shows this. So no workload may wait for such a webhook.
+func TestNoWorkloadWaitsForAnInjectedWebhook(t *testing.T) {
 	configuration := strings.Replace(webhook("MutatingWebhookConfiguration", "Fail", pods, ""),
 		"metadata: {name: hook", "metadata: {annotations: {cert-manager.io/inject-ca-from: default/hook}, name: hook", 1)
 	if !strings.Contains(configuration, "inject-ca-from") {
@@ -310,6 +311,41 @@ func TestNoObjectWaitsForAnInjectedWebhook(t *testing.T) {
 	for _, e := range edges(g) {
 		if strings.Contains(e, ": webhook (") {
 			t.Errorf("unwanted edge: %s", e)
+		}
+	}
+}
+
+// A custom resource that is applied before its webhook gets no defaults and is never checked.
+func TestCustomResourcesWaitForTheirInjectedWebhook(t *testing.T) {
+	const (
+		issued     = "cert-manager.io/inject-ca-from: default/hook"
+		selfMade   = "cert-manager.io/inject-ca-from-secret: default/ca"
+		fromSecret = "cert-manager.io/inject-ca-from-secret: default/tls"
+	)
+	objects := docs(service, deployment("hook", "{}"), meta("example.com/v1", "Database", "a"), meta("cert-manager.io/v1", "Issuer", "a"),
+		meta("cert-manager.io/v1", "Certificate", "hook")+"spec: {secretName: tls}\n")
+	known := order.Options{KnownKind: func(gvk schema.GroupVersionKind) (namespaced, known bool) {
+		return true, gvk.Group == "example.com" || gvk.Group == "cert-manager.io"
+	}}
+	for name, test := range map[string]struct{ annotation, groups, want string }{
+		"the webhook of an operator":    {issued, "example.com", "Database"},
+		"the webhook of cert-manager":   {selfMade, "cert-manager.io", "Certificate Issuer"},
+		"it needs a Certificate":        {issued, "cert-manager.io", ""},
+		"it needs a Certificate's data": {fromSecret, "cert-manager.io", ""},
+		"it intercepts all groups":      {issued, "'*'", ""},
+		"it names a built-in group":     {issued, "apps", ""},
+	} {
+		rule := "{apiGroups: [" + test.groups + "], apiVersions: [v1], resources: ['*'], operations: [CREATE]}"
+		configuration := strings.Replace(webhook("MutatingWebhookConfiguration", "Fail", rule, ""),
+			"metadata: {name: hook", "metadata: {annotations: {"+test.annotation+"}, name: hook", 1)
+		var waiting []string
+		for _, e := range edges(build(t, docs(configuration, objects, deployment("app", "{}")), known)) {
+			if kind, _, _ := strings.Cut(e, "."); strings.Contains(e, ": webhook (") {
+				waiting = append(waiting, kind)
+			}
+		}
+		if got := strings.Join(waiting, " "); got != test.want {
+			t.Errorf("%s: %q wait, want %q", name, got, test.want)
 		}
 	}
 }

@@ -6,6 +6,9 @@ import (
 
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/cluster/builtin"
 )
 
 // maxInterceptions limits the edges that webhooks add to a graph. Objects above the limit are
@@ -28,12 +31,6 @@ func (b *builder) interceptions(workloads []workload) {
 	m := newMatcher(b.set, workloads)
 	budget := maxInterceptions
 	for _, c := range configurations {
-		if injected(b.items[c].Unstructured.GetAnnotations()) {
-			// A controller injects the certificate of this webhook and also creates the one of
-			// its backend. The webhook may intercept objects of that controller, and no field
-			// shows this. An edge could then cause a deadlock.
-			continue
-		}
 		seen := map[int]bool{}
 		for _, w := range list(b.items[c].Unstructured.Object, "webhooks") {
 			in, ok := readWebhook(w, b.items[c].id.GroupKind() == mutatingKind)
@@ -41,7 +38,7 @@ func (b *builder) interceptions(workloads []workload) {
 				continue
 			}
 			for _, i := range m.matches(in) {
-				if seen[i] || budget == 0 {
+				if seen[i] || budget == 0 || !b.canWait(i, c, in) {
 					continue
 				}
 				seen[i] = true
@@ -53,6 +50,31 @@ func (b *builder) interceptions(workloads []workload) {
 	if budget == 0 {
 		b.warn("webhooks match more than %d objects; the others do not wait for them", maxInterceptions)
 	}
+}
+
+// canWait reports whether an item can wait for a webhook of configuration c. If cert-manager injects
+// the CA, the webhook needs objects that no field refers to, such as the pods of cert-manager, and an
+// edge could cause a deadlock. Then only the custom resources of groups that the webhook names wait.
+// Without the edge, they would be applied before the webhook can set defaults or reject them.
+func (b *builder) canWait(i, c int, in interceptor) bool {
+	annotations := b.items[c].Unstructured.GetAnnotations()
+	if !injected(annotations) {
+		return true
+	}
+	gk := b.items[i].id.GroupKind()
+	named := slices.ContainsFunc(in.rules, func(r map[string]any) bool { return slices.Contains(texts(r, "apiGroups"), gk.Group) })
+	if !named || builtin.Lookup(gk) != nil {
+		return false
+	}
+	return gk.Group != "cert-manager.io" || !b.issued(annotations)
+}
+
+// issued reports whether the CA of a webhook comes from a Certificate. The webhook of cert-manager
+// itself creates its own.
+func (b *builder) issued(annotations map[string]string) bool {
+	namespace, name, _ := strings.Cut(annotations["cert-manager.io/inject-ca-from-secret"], "/")
+	_, made := b.products.Maker(manifests.ID{Kind: "Secret", Namespace: namespace, Name: name})
+	return made || annotations["cert-manager.io/inject-ca-from"] != ""
 }
 
 // injected reports whether cert-manager injects the certificate of a webhook configuration.
