@@ -184,7 +184,7 @@ func origin(s stray) string {
 // skipped reports whether a kind is not read. These are short-lived records and measurements,
 // or views of other objects. All other listable kinds are read.
 func skipped(gk schema.GroupKind) bool {
-	if strings.HasSuffix(gk.Group, "metrics.k8s.io") {
+	if servesMetrics(gk.Group) {
 		return true
 	}
 	switch gk.Group {
@@ -199,6 +199,8 @@ func skipped(gk schema.GroupKind) bool {
 	}
 	return false
 }
+
+func servesMetrics(group string) bool { return strings.HasSuffix(group, "metrics.k8s.io") }
 
 // accesses contains the kinds that Refloat creates for its own access.
 var accesses = map[string]bool{

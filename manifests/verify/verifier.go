@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"slices"
 	"sync"
 
 	"golang.org/x/sync/errgroup"
@@ -133,7 +134,7 @@ func (v *verifier) indexAll() error {
 	return nil
 }
 
-// discover ignores an aggregated API that does not respond only if its backend cannot run here.
+// discover fails if an aggregated API does not respond, unless the result does not depend on it.
 func (v *verifier) discover(ctx context.Context) error {
 	var partial *cluster.PartialError
 	err := v.client.Discover(ctx, v.kinds)
@@ -141,12 +142,19 @@ func (v *verifier) discover(ctx context.Context) error {
 		return err
 	}
 	for gv := range partial.Groups {
-		if !v.unserved(gv) {
+		if !v.canDoWithout(gv) {
 			return err
 		}
 	}
-	v.Log.Info("an aggregated API does not answer, because its backend cannot run here", "detail", partial.Error())
+	v.Log.Info("continuing without an aggregated API", "detail", partial.Error())
 	return nil
+}
+
+// canDoWithout reports whether an aggregated API may be down. Metrics are never read, and discovery
+// still fails for them shortly after their APIService has become available.
+func (v *verifier) canDoWithout(gv schema.GroupVersion) bool {
+	inGroup := func(o manifests.Object) bool { return o.ID().Group == gv.Group }
+	return servesMetrics(gv.Group) && !slices.ContainsFunc(v.objects, inGroup) || v.unserved(gv)
 }
 
 // key returns the ID of the live object.
