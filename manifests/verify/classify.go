@@ -131,10 +131,14 @@ func (v *verifier) sortOut() {
 		known[s.id] = true
 	}
 	forgetExpanded(known, v.objects)
+	installed := installationsOf(v.objects)
 	for _, s := range v.strays {
 		class, reason := classify(s, known, v.expected)
 		if class == Extra && v.generated(s.id, s.generateName) {
 			class, reason = Expected, ofNameless
+		}
+		if class == Extra && installed.explains(s) {
+			class, reason = Derived, "a CRD that an operator creates"
 		}
 		if _, named := v.index[s.id]; named && class == Extra {
 			reason = LeftAlone

@@ -74,6 +74,8 @@ var corpus = []situation{
 	one("helm release in a ConfigMap", "ConfigMap shop/sh.helm.release.v1.x.v1", Derived, label("owner", "helm")),
 	one("labeled like a helm release", "Secret shop/x", Extra, label("owner", "helm"), by("kubectl")),
 	one("certificate's secret", "Secret shop/tls", Derived, annotation(certificateName, "web")),
+	one("CA of cert-manager's webhook", "Secret certs/webhook-ca", Derived, label("app.kubernetes.io/managed-by", "cert-manager-webhook"), by("webhook")),
+	one("copy of that CA", "Secret shop/ca", Extra, label("app.kubernetes.io/managed-by", "cert-manager-webhook"), by("kubectl-create")),
 	one("first password of Argo CD", "Secret argocd/argocd-initial-admin-secret", Derived, by("argocd-server")),
 	one("first password of Argo CD, by hand", "Secret argocd/argocd-initial-admin-secret", Extra, by("kubectl-create")),
 	one("certificate that is gone", "Secret shop/tls", Extra, annotation(certificateName, "gone")),
@@ -188,5 +190,40 @@ func TestCopiedFluxLabels(t *testing.T) {
 				t.Errorf("with %d rendered objects the copy is %s (%s), want %s", len(objects), l.Class, l.Reason, want)
 			}
 		}})
+	}
+}
+
+// Many operators create their CRDs when they start, without an owner reference.
+func TestCRDsOfOperators(t *testing.T) {
+	object := func(text string) *unstructured.Unstructured {
+		return &unstructured.Unstructured{Object: parse(t, text)}
+	}
+	crd := func(name, manager string) *unstructured.Unstructured {
+		return object(`{"apiVersion":"apiextensions.k8s.io/v1","kind":"CustomResourceDefinition",
+			"metadata":{"name":"` + name + `","managedFields":[{"manager":"` + manager + `"},{"manager":"kube-apiserver"}]}}`)
+	}
+	rendered := []manifests.Object{
+		{Unstructured: object(`{"apiVersion":"example.com/v1","kind":"Greeter","metadata":{"name":"a"}}`)},
+		{Unstructured: object(`{"apiVersion":"shop.example/v1","kind":"Cart","metadata":{"name":"a"}}`)},
+		{Unstructured: crd("carts.shop.example", "")},
+		{Unstructured: object(`{"apiVersion":"apps/v1","kind":"Deployment","metadata":{"name":"a"},
+			"spec":{"template":{"spec":{"containers":[{"image":"quay.io/cilium/operator-generic:v1"}]}}}}`)},
+	}
+	for name, test := range map[string]struct {
+		crd, manager string
+		want         Class
+	}{
+		"the repository uses the group":    {"greeters.example.com", "greeter", Derived},
+		"the repository has the operator":  {"ciliumnodes.cilium.io", "cilium-operator-generic", Derived},
+		"by hand":                          {"greeters.example.com", "kubectl-create", Extra},
+		"from an earlier commit":           {"greeters.example.com", manifests.FieldManager, Extra},
+		"the repository defines the group": {"orders.shop.example", "manager", Extra},
+		"an unrelated group":               {"things.other.example", "manager", Extra},
+	} {
+		var got Class
+		Classify([]*unstructured.Unstructured{crd(test.crd, test.manager)}, rendered, nil, Inventory{Each: func(l Live) { got = l.Class }})
+		if got != test.want {
+			t.Errorf("%s: %s is %q, want %s", name, test.crd, got, test.want)
+		}
 	}
 }

@@ -72,6 +72,8 @@ func secretOf(s stray, in func(group, kind, name string) bool) string {
 	switch {
 	case in("cert-manager.io", "Certificate", s.annotations[certificateName]):
 		return "the Secret of a Certificate"
+	case s.labels["app.kubernetes.io/managed-by"] == "cert-manager-webhook" && !slices.ContainsFunc(s.managers, ByHand):
+		return "the CA that the webhook of cert-manager creates for itself"
 	case s.id.Name == "argocd-initial-admin-secret" && slices.Equal(s.managers, []string{argoServer}):
 		return "the initial password of Argo CD"
 	}
