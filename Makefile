@@ -60,6 +60,13 @@ test-containers: build ## Run real containers; installs containerd with apt if n
 	@sh hack/containers.sh $(REFLOAT)
 	$(TEST) -timeout 20m -count=1 ./e2e/containers
 
+.PHONY: test-software
+test-software: export GOGC = 400
+test-software: export REFLOAT_OFFLINE = 1
+test-software: build ## Rebuild clusters with cert-manager, metrics-server and Flux in containers; renews e2e/software/passed.sha256
+	@sh hack/containers.sh $(REFLOAT)
+	SOFTWARE_DIGEST=$$(sh hack/software-digest.sh) $(TEST) -v -timeout 90m -count=1 ./e2e/software
+
 test-alerts: $(BIN)/promtool ## Check and test the alerts that deploy/alerts ships
 	$(BIN)/promtool check rules deploy/alerts/refloat.rules.yaml
 	$(BIN)/promtool test rules deploy/alerts/refloat.test.yaml

@@ -1,0 +1,2 @@
+resources: [web.yaml]
+configMapGenerator: [{name: web, literals: ["REGION=${REGION}", GREETING=hello]}]
