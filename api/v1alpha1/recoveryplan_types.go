@@ -269,7 +269,7 @@ type WavePolicy struct {
 	// +kubebuilder:validation:Maximum=100000
 	MaxFailures *int32 `json:"maxFailures,omitempty"`
 	// Prefetch sets whether nodes pull the images of later waves while earlier waves are applied.
-	// The default is Auto.
+	// The default is Never.
 	//
 	// +optional
 	Prefetch PrefetchPolicy `json:"prefetch,omitempty"`

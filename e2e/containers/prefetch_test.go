@@ -87,12 +87,12 @@ func TestPrefetch(t *testing.T) {
 	}
 }
 
-// checkNeverRuns checks the first container that is created.
+// checkNeverRuns checks the first container that the kubelet tries to start.
 func checkNeverRuns(t *testing.T, pods watch.Interface) {
 	defer pods.Stop()
 	for event := range pods.ResultChan() {
 		pod, ok := event.Object.(*corev1.Pod)
-		if !ok || len(pod.Status.ContainerStatuses) == 0 || pod.Status.ContainerStatuses[0].ContainerID == "" {
+		if !ok || len(pod.Status.ContainerStatuses) == 0 || pod.Status.ContainerStatuses[0].State.Waiting != nil {
 			continue
 		}
 		if s := pod.Status.ContainerStatuses[0].State; s.Running != nil || s.Terminated != nil && s.Terminated.Reason != "StartError" {
@@ -171,6 +171,11 @@ func (w *prefetchWorld) prepare() {
 		ObjectMeta: metav1.ObjectMeta{Name: "none"}, Spec: corev1.ResourceQuotaSpec{Hard: corev1.ResourceList{"pods": resource.MustParse("0")}},
 	}, metav1.CreateOptions{})
 	must(t, err)
+	w.await("the enforcement of the quota", func() bool {
+		quota, err := core.ResourceQuotas("full").Get(ctx, "none", metav1.GetOptions{})
+		must(t, err)
+		return len(quota.Status.Hard) > 0
+	})
 	// Each pod needs the default ServiceAccount of its namespace, which appears with a delay.
 	foreign := &corev1.Pod{
 		ObjectMeta: metav1.ObjectMeta{Name: "refloat-prefetch-foreign", Labels: map[string]string{prefetch.Label: "foreign"}},

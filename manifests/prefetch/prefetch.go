@@ -32,9 +32,7 @@ type Options struct {
 	Config *rest.Config
 	// Guard is optional. It runs before the first write. If it returns an error, nothing is written.
 	Guard func(context.Context) error
-	// Disabled only deletes the pods that an earlier process left behind.
-	Disabled bool
-	Log      logr.Logger
+	Log   logr.Logger
 }
 
 // Image is the result for an image that a pod was created for.
@@ -86,7 +84,7 @@ func (p *Prefetcher) run(ctx, watching context.Context, g *order.Graph, o Option
 	defer client.Close()
 	w := &worker{Options: o, state: newState(), client: client, plan: newPlan(g), results: map[*consumer]map[string]int{}}
 	// Stop does not cancel writes. A canceled request could create its pod after the cleanup.
-	if err := w.sweep(ctx); err != nil || o.Disabled {
+	if err := w.sweep(ctx); err != nil {
 		return err
 	}
 	if err = w.loop(ctx, watching, p); watching.Err() != nil {

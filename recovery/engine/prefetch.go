@@ -13,10 +13,10 @@ import (
 
 // prefetch starts to prefetch images. done is for apply.Options, and stop must be called in the end.
 func (e *engine) prefetch(ctx context.Context, g *order.Graph, target Target, limits ApplyLimits) (done func(int), stop func() map[manifests.ID][]prefetch.Image) {
-	if target.Simulated {
+	if target.Simulated || !limits.Prefetch {
 		return nil, func() map[manifests.ID][]prefetch.Image { return nil }
 	}
-	p := prefetch.Start(ctx, g, prefetch.Options{Config: target.Config, Guard: target.Guard, Disabled: !limits.Prefetch, Log: e.Log})
+	p := prefetch.Start(ctx, g, prefetch.Options{Config: target.Config, Guard: target.Guard, Log: e.Log})
 	return p.Done, p.Stop
 }
 

@@ -1328,7 +1328,7 @@ spec:
                   prefetch:
                     description: |-
                       Prefetch sets whether nodes pull the images of later waves while earlier waves are applied.
-                      The default is Auto.
+                      The default is Never.
                     enum:
                     - Auto
                     - Never
