@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/refloat-dev/refloat/internal/imagemirror"
 	infrav1 "github.com/refloat-dev/refloat/providers/local/api/infrastructure/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/local/nodes"
 	"github.com/refloat-dev/refloat/providers/local/registry"
@@ -15,7 +16,7 @@ import (
 // nodeFlags are the flags for nodes that run containers.
 type nodeFlags struct {
 	containers, egress bool
-	mirrors            []nodes.Mirror
+	mirrors            []imagemirror.Mirror
 }
 
 func (f *nodeFlags) addRuntimeFlag(flags *pflag.FlagSet) {
@@ -30,7 +31,7 @@ func (f *nodeFlags) addRuntimeFlag(flags *pflag.FlagSet) {
 func (f *nodeFlags) addFlags(flags *pflag.FlagSet) {
 	f.addRuntimeFlag(flags)
 	flags.Func("image-mirror", "pull images from a mirror, as `REGISTRY=URL`; * means all registries (repeatable)", func(value string) error {
-		mirror, err := nodes.ParseMirror(value)
+		mirror, err := imagemirror.Parse(value)
 		f.mirrors = append(f.mirrors, mirror)
 		return err
 	})

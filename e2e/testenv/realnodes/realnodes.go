@@ -19,6 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/refloat-dev/refloat/e2e/testenv"
+	"github.com/refloat-dev/refloat/internal/imagemirror"
 	"github.com/refloat-dev/refloat/providers/local/assets"
 	"github.com/refloat-dev/refloat/providers/local/controllers/workload"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
@@ -94,8 +95,8 @@ func (c *Cluster) startPlane(ctx context.Context, o Options) (*controlplane.Plan
 		return nil, err
 	}
 	c.stops = append(c.stops, c.Registry.Close)
-	settings := nodes.Settings{Offline: true, Egress: o.Egress, Mirrors: []nodes.Mirror{
-		{From: nodes.AnyRegistry, To: "http://" + c.Registry.Address}, {From: "unreachable.example", To: "http://127.0.0.1:1"},
+	settings := nodes.Settings{Offline: true, Egress: o.Egress, Mirrors: []imagemirror.Mirror{
+		{From: imagemirror.AnyRegistry, To: "http://" + c.Registry.Address}, {From: "unreachable.example", To: "http://127.0.0.1:1"},
 	}}
 	if os.Getenv("XDG_STATE_HOME") != os.TempDir() { // reserved ports must not be recorded in the user's state directory
 		err = os.Setenv("XDG_STATE_HOME", filepath.Join(dir, "state"))

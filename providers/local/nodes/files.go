@@ -14,6 +14,7 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/tarball"
 	"github.com/rogpeppe/go-internal/txtar"
 
+	"github.com/refloat-dev/refloat/internal/imagemirror"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
 	"github.com/refloat-dev/refloat/providers/local/registry"
 )
@@ -63,18 +64,18 @@ func nodeFiles(f facts, identity controlplane.Identity) (map[string][]byte, erro
 		all[file.Name] = file.Data
 	}
 	for _, m := range f.Mirrors {
-		dir, content := m.hostsFile()
+		dir, content := hostsFile(m)
 		all[path.Join(configDir, "registries", dir, "hosts.toml")] = []byte(content)
 	}
 	return all, nil
 }
 
 // hostsFile returns the directory and the content of containerd's file for the mirror.
-func (m Mirror) hostsFile() (dir, content string) {
-	if dir = m.From; dir == AnyRegistry {
+func hostsFile(m imagemirror.Mirror) (dir, content string) {
+	if dir = m.From; dir == imagemirror.AnyRegistry {
 		dir = "_default"
 	}
-	u := m.url()
+	u := urlOf(m)
 	u.Path = path.Join("/v2", u.Path)
 	// containerd 1.6 ignores a file without the table host.
 	return dir, fmt.Sprintf("server = %q\noverride_path = true\n[host]\n", u)

@@ -17,6 +17,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"github.com/refloat-dev/refloat/internal/imagemirror"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
 )
 
@@ -211,8 +212,8 @@ func (r *router) connect(ctx context.Context, s slot, pid int) error {
 func (r *router) loopbackAddresses() []string {
 	all := []string{net.JoinHostPort("127.0.0.1", r.apiPort)}
 	for _, m := range r.Mirrors {
-		if isLoopback(m.url().Hostname()) {
-			all = append(all, strings.Replace(m.address(), "localhost", "127.0.0.1", 1))
+		if u := urlOf(m); imagemirror.IsLoopback(u.Hostname()) {
+			all = append(all, strings.Replace(addressOf(u), "localhost", "127.0.0.1", 1))
 		}
 	}
 	slices.Sort(all)

@@ -13,6 +13,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/refloat-dev/refloat/internal/imagemirror"
 )
 
 func TestParseMirror(t *testing.T) {
@@ -29,8 +31,8 @@ func TestParseMirror(t *testing.T) {
 		"docker.io=https://me:canary@example.com": "",
 	} {
 		got := ""
-		if m, err := ParseMirror(value); err == nil {
-			dir, content := m.hostsFile()
+		if m, err := imagemirror.Parse(value); err == nil {
+			dir, content := hostsFile(m)
 			got = dir + " " + strings.Split(content, `"`)[1]
 		} else if strings.Contains(err.Error(), "canary") {
 			t.Error(err)
@@ -78,7 +80,7 @@ func TestPullProxy(t *testing.T) {
 	through := func(s *httptest.Server, password string) func(*http.Request) (*url.URL, error) {
 		return http.ProxyURL(&url.URL{Scheme: "http", Host: s.Listener.Addr().String(), User: url.UserPassword(proxyUser, password)})
 	}
-	offline := Settings{Offline: true, Mirrors: []Mirror{{To: secure.URL}}}
+	offline := Settings{Offline: true, Mirrors: []imagemirror.Mirror{{To: secure.URL}}}
 	for name, test := range map[string]struct {
 		settings            Settings
 		next                func(*http.Request) (*url.URL, error)

@@ -15,6 +15,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/refloat-dev/refloat/internal/imagemirror"
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
@@ -86,7 +87,7 @@ func pullProxy(s Settings, password string, next func(*http.Request) (*url.URL, 
 		ErrorHandler: func(w http.ResponseWriter, _ *http.Request, err error) { tunnel(w, nil, err) },
 	}
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		mirrored := slices.ContainsFunc(s.Mirrors, func(m Mirror) bool { return m.address() == addressOf(r.URL) })
+		mirrored := slices.ContainsFunc(s.Mirrors, func(m imagemirror.Mirror) bool { return addressOf(urlOf(m)) == addressOf(r.URL) })
 		switch {
 		case subtle.ConstantTimeCompare([]byte(r.Header.Get("Proxy-Authorization")), []byte(basic(proxyUser, password))) != 1:
 			w.WriteHeader(http.StatusProxyAuthRequired)

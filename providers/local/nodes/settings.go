@@ -15,7 +15,7 @@ import (
 
 // Settings apply to all nodes of a sandbox. The owner of the machine sets them, not a manifest.
 type Settings struct {
-	Mirrors []Mirror `json:"mirrors,omitempty"`
+	Mirrors []imagemirror.Mirror `json:"mirrors,omitempty"`
 	// Egress gives pods a route to the networks of this machine, except loopback.
 	Egress bool `json:"egress,omitempty"`
 	// Offline limits image pulls to the mirrors.
@@ -24,19 +24,7 @@ type Settings struct {
 	System map[string]string `json:"system"`
 }
 
-// Mirror is a mirror that the nodes use.
-type Mirror imagemirror.Mirror
-
-// AnyRegistry stands for all registries without a mirror of their own.
-const AnyRegistry = imagemirror.AnyRegistry
-
-// ParseMirror parses REGISTRY=URL.
-func ParseMirror(value string) (Mirror, error) {
-	m, err := imagemirror.Parse(value)
-	return Mirror(m), err
-}
-
-func (m Mirror) url() *url.URL {
+func urlOf(m imagemirror.Mirror) *url.URL {
 	u, err := url.Parse(m.To)
 	if err != nil {
 		return &url.URL{}
@@ -44,9 +32,7 @@ func (m Mirror) url() *url.URL {
 	return u
 }
 
-// address returns host and port of the mirror.
-func (m Mirror) address() string { return addressOf(m.url()) }
-
+// addressOf returns the host and the port of a URL.
 func addressOf(u *url.URL) string {
 	switch {
 	case u.Port() != "":
@@ -56,8 +42,6 @@ func addressOf(u *url.URL) string {
 	}
 	return net.JoinHostPort(u.Hostname(), "443")
 }
-
-func isLoopback(host string) bool { return imagemirror.IsLoopback(host) }
 
 // systemProgram is a program that must be installed on this machine.
 type systemProgram struct {
