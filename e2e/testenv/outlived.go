@@ -5,11 +5,15 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"os/exec"
 	"os/signal"
+	"path/filepath"
+	"strings"
 	"syscall"
 
+	"github.com/refloat-dev/refloat/providers/local/cgroup"
 	"github.com/refloat-dev/refloat/providers/local/process"
 )
 
@@ -33,10 +37,25 @@ func survive(dir string) int {
 	_, _ = io.Copy(io.Discard, os.Stdin)
 	ctx := context.Background()
 	// Twice, because a supervisor may have started another process before it was stopped.
-	if errors.Join(process.StopBelow(ctx, dir), process.StopBelow(ctx, dir), os.RemoveAll(dir)) != nil {
+	if errors.Join(process.StopBelow(ctx, dir), process.StopBelow(ctx, dir), removeGroups(dir), os.RemoveAll(dir)) != nil {
 		return 1 // there is no parent to report this to
 	}
 	return 0
+}
+
+// removeGroups removes the control groups of all nodes below dir.
+func removeGroups(dir string) (err error) {
+	_ = filepath.WalkDir(dir, func(path string, _ fs.DirEntry, _ error) error { // another survivor can remove files meanwhile
+		if !strings.HasSuffix(path, "/plane/nodes") {
+			return nil
+		}
+		entries, _ := os.ReadDir(path)
+		for _, e := range entries {
+			err = errors.Join(err, cgroup.Remove(filepath.Join(path, e.Name())))
+		}
+		return fs.SkipDir
+	})
+	return err
 }
 
 // EndsWithUs stops every process for dir, and for directories below it, when this program ends,
