@@ -75,7 +75,11 @@ func (o order) sources() (copies, programs map[string]string, err error) {
 		}
 	}
 	for name, path := range o.Programs {
-		if programs[filepath.Join("/", binDir, name)], err = filepath.EvalSymlinks(path); err != nil {
+		into := programs
+		if name == "runc" { // since 1.2, it cannot start containers if its program is a mount point
+			into = copies
+		}
+		if into[filepath.Join("/", binDir, name)], err = filepath.EvalSymlinks(path); err != nil {
 			return nil, nil, err
 		}
 	}
@@ -133,12 +137,13 @@ func (m *mounter) copy(source, target string) {
 		m.create("overlay", target, 0, fmt.Sprintf("lowerdir=%s,upperdir=%s/upper,workdir=%[2]s/work", source, changes))
 		return
 	}
+	m.mkdir(filepath.Dir(target))
 	m.do(func() error {
 		content, err := os.ReadFile(source)
 		if err != nil {
 			return err
 		}
-		return os.WriteFile(target, content, 0o644) //nolint:gosec // as on this machine
+		return os.WriteFile(target, content, 0o755) //nolint:gosec // it can be a program
 	})
 }
 
