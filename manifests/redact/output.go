@@ -39,6 +39,38 @@ var credentials = []*regexp.Regexp{
 	regexp.MustCompile(`(?m)^([A-Za-z0-9+/=]{60,})$`),
 }
 
+// setting matches what follows a name such as "token" in a configuration and is not a credential.
+var setting = regexp.MustCompile(`(?i)^(.{0,3}|true|false|null)$`)
+
+// parameter matches one part of a connection string or a query.
+var parameter = regexp.MustCompile(`(?:"[^"]*"|'[^']*'|[^;&,])+`)
+
+// AddCredentials adds the credentials within a value, such as the password in a URL or a connection
+// string, because a program can print them alone. Only Output hides them.
+func (t *Texts) AddCredentials(value string) {
+	if len(value) > largestEncoded || strings.HasPrefix(value, "-----BEGIN ") { // slow to search
+		return
+	}
+	// A separator may end the credential or be part of it.
+	parts := []string{value}
+	if strings.ContainsAny(value, ";&,") {
+		parts = append(parts, parameter.FindAllString(value, -1)...)
+	}
+	for _, part := range parts {
+		for _, pattern := range credentials {
+			for _, match := range pattern.FindAllStringSubmatch(part, -1) {
+				found := strings.Trim(match[1], `\"'`)
+				decoded, _ := url.PathUnescape(found) // empty if it is not encoded
+				for _, form := range []string{found, decoded} {
+					if !setting.MatchString(form) {
+						t.addWhole(form)
+					}
+				}
+			}
+		}
+	}
+}
+
 var escapeSequence = regexp.MustCompile(`\x1b\[[0-?]*[ -/]*[@-~]`)
 
 // Output returns what a program wrote, without control characters, obvious credentials and the texts

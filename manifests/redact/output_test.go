@@ -14,11 +14,14 @@ func TestOutput(t *testing.T) {
 	texts.AddSecret(&unstructured.Unstructured{Object: map[string]any{"data": map[string]any{
 		"a": b64("s3cr&t/<pw>"), "word": b64("hunter"), "pin": b64("471\n"), "long": b64(long), "overlaps": b64("<pw>-and-more"),
 		"file": b64("user: Admin-7\nkey: |\n  First-Line\n  Second-Line\n"), "binary": b64("\x00\xff\n\x01\x02"),
+		"url": b64("postgres://app:In%2FUrl9@db/x"), "dsn": b64("Server=x;Password=InDsn9;Token='a;b c';UseSecret=true"),
 	}}})
 	for output, want := range map[string]string{
 		`secret "db" not found; code 14710`:    `secret "db" not found; code 14710`,
 		"a s3cr&t/<pw> b":                      "a *** b",
 		"s3cr&t/<pw>-and-more":                 "***",
+		"In/Url9 or In%2FUrl9":                 "*** or ***",
+		"InDsn9, a;b c, true":                  "***, ***, true",
 		"hunter, 471":                          "***, ***",
 		"Second-Line\nfor Admin-7":             "***\nfor ***",
 		"as " + b64("s3cr&t/<pw>"):             "as ***",

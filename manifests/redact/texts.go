@@ -31,7 +31,8 @@ type Texts struct {
 	// plain texts are common words. They are hidden only if they are the whole value.
 	// Otherwise, messages would become unreadable.
 	plain map[string]bool
-	// whole has the values of Secrets, however short. Only Output hides them.
+	// whole has the values of Secrets, however short, and the credentials in them. Only Output hides
+	// them.
 	whole map[string]bool
 }
 
@@ -78,6 +79,7 @@ func (t *Texts) AddSecret(secret *unstructured.Unstructured) {
 			}
 			t.Add(In([]byte(text))...)
 			t.addWhole(text)
+			t.AddCredentials(text)
 		}
 	}
 }

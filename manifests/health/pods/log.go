@@ -61,7 +61,9 @@ func (in Inspector) inline(pod *corev1.Pod, secrets *redact.Texts) error {
 	}
 	for _, c := range slices.Concat(pod.Spec.InitContainers, pod.Spec.Containers) {
 		values := slices.Concat(c.Command, c.Args)
+		secrets.AddCredentials(strings.Join(values, " "))
 		for _, variable := range c.Env {
+			secrets.AddCredentials(variable.Value)
 			if values = append(values, variable.Value); redact.CredentialName.MatchString(variable.Name) {
 				secrets.Add(variable.Value)
 			}
