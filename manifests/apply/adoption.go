@@ -180,6 +180,7 @@ func (e *engine) start(ctx context.Context) {
 		if it.watched = e.needsWatch(object, it.resource); it.watched {
 			it.seen.Assessment = health.Assessment{Status: health.Progressing, Message: "already applied; reading its status"}
 			e.watcher.open(ctx, it.resource)
+			e.watchPods(i, now)
 		} else {
 			it.seen.Assessment = e.assessUnwatched(object, it.resource)
 		}

@@ -247,13 +247,10 @@ func (e *engine) perform(ctx context.Context, t task) (ev event) {
 }
 
 func (e *engine) over() bool {
-	switch {
-	case e.underway > 0:
+	if e.stopping && e.inFlight > 0 || !e.stopping && !e.tally.complete() {
 		return false
-	case e.stopping:
-		return e.inFlight == 0
 	}
-	return e.tally.complete()
+	return e.underway <= e.needless()
 }
 
 func (e *engine) verdict() error {

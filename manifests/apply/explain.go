@@ -37,13 +37,16 @@ func (e *engine) hasPods(i int) bool {
 	return ok
 }
 
+// grace is the longest time between two checks, and the time for which an invalid image is tolerated.
+func (e *engine) grace(i int) time.Duration { return min(suspicion, e.timeout(i)/4) }
+
 // watchPods schedules the next check of the pods of a workload.
 func (e *engine) watchPods(i int, now time.Time) {
 	it := &e.items[i]
 	if !it.watched || !e.hasPods(i) {
 		return
 	}
-	delay := min(suspicion, e.timeout(i)/4)
+	delay := e.grace(i)
 	if !e.Simulated {
 		delay = min(delay, max(firstSuspicion, now.Sub(it.appliedAt)))
 	}
@@ -71,12 +74,18 @@ func (e *engine) look(i int, verdict string) {
 	}
 	it.explaining = true
 	object := e.graph.Nodes[i].Object
-	// A Job that fails may delete its pods, so their logs are read early.
-	withLog := !e.Simulated && (verdict != "" || object.GetKind() == "Job")
+	logs := pods.NoLog
+	switch {
+	case e.Simulated:
+	case verdict != "":
+		logs = pods.AnyLog
+	case object.GetKind() == "Job": // it may delete its pods when it fails
+		logs = pods.LogOfProblem
+	}
 	e.queued = append(e.queued, task{item: i, do: func(ctx context.Context) event {
 		e.checks <- struct{}{}
 		defer func() { <-e.checks }()
-		found, err := pods.Inspector{Client: e.client, Confidential: e.Confidential}.Inspect(ctx, object, withLog)
+		found, err := pods.Inspector{Client: e.client, Confidential: e.Confidential}.Inspect(ctx, object, logs)
 		if err != nil {
 			e.Log.V(1).Info("cannot read the pods of a workload", "object", e.name(i), "error", err.Error())
 		}
@@ -107,11 +116,34 @@ func (e *engine) explainedNow(x *explained) {
 		e.fail(x.item, it.pods.After(x.verdict))
 	case doom != "":
 		e.look(x.item, doom) // with the log
-	case x.pods.Cause == pods.ImageInvalid, x.pods.Cause == pods.ImageNotFound && e.Partial:
-		// Waiting solves most other problems: an image may be pushed later, a container may wait
-		// for another one, and a missing Secret may come from an operator that is still starting.
+	case e.hopeless(x.item, x.pods):
 		e.fail(x.item, "waiting does not help: "+x.pods.Why)
 	}
+}
+
+// hopeless reports whether a workload fails before its timeout. Waiting solves most problems: an image
+// may be pushed later, a container may wait for another one, and a missing Secret may come from an
+// operator that is still starting.
+func (e *engine) hopeless(i int, f pods.Finding) bool {
+	switch {
+	case !f.OwnImage:
+		return false
+	case e.Partial:
+		return f.Cause == pods.ImageInvalid || f.Cause == pods.ImageNotFound
+	}
+	// A DaemonSet may still be loading the image onto the node.
+	waitingSince := e.items[i].deadline.Add(-e.timeout(i))
+	return f.Cause == pods.ImageInvalid && e.Clock.Since(waitingSince) >= e.grace(i)
+}
+
+// needless returns the number of checks in flight whose workload is done.
+func (e *engine) needless() (n int) {
+	for i := range e.items {
+		if it := &e.items[i]; it.explaining && it.done() {
+			n++
+		}
+	}
+	return n
 }
 
 // steady keeps a workload progressing until it has stayed ready for a while, because a container
@@ -136,6 +168,11 @@ func (e *engine) steady(i int) {
 			}
 		}
 	}
+}
+
+// steadying reports whether a workload became ready before its deadline and has yet to stay ready.
+func (it *item) steadying() bool {
+	return it.seen.Settles != nil && !it.readySince.IsZero() && it.readySince.Before(it.deadline)
 }
 
 // unprobed reports whether a workload has a container that is ready as soon as it runs.

@@ -10,19 +10,71 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/apply/order"
 	"github.com/refloat-dev/refloat/manifests/health"
+	"github.com/refloat-dev/refloat/manifests/health/pods"
 )
 
+// waitingFor returns an engine that has applied a Pod with one container.
+func waitingFor(t *testing.T, container map[string]any, partial bool) (*engine, *clocktesting.FakeClock) {
+	t.Helper()
+	pod := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": "Pod", "spec": map[string]any{"containers": []any{container}}}}
+	clock := clocktesting.NewFakeClock(time.Now())
+	g := &order.Graph{Nodes: []order.Node{{Object: manifests.Object{Unstructured: pod}}}, Waves: [][]int{{0}}}
+	e, err := newEngine(g, Options{Clock: clock, Partial: partial}.withDefaults(), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	e.accepted(&answer{watched: true, seen: observation{Assessment: health.Assessment{Status: health.Progressing}}})
+	return e, clock
+}
+
+func TestImagesThatFailBeforeTheTimeout(t *testing.T) {
+	for _, tt := range []struct {
+		cause                pods.Cause
+		after                time.Duration
+		own, partial, failed bool
+	}{
+		{cause: pods.ImageInvalid, after: firstSuspicion, own: true},
+		{cause: pods.ImageInvalid, after: suspicion, own: true, failed: true},
+		{cause: pods.ImageInvalid, after: suspicion},
+		{cause: pods.ImageNotFound, after: suspicion, own: true},
+		{cause: pods.ImageNotFound, after: firstSuspicion, own: true, partial: true, failed: true},
+		{cause: pods.ImageNotFound, after: firstSuspicion, partial: true},
+	} {
+		e, clock := waitingFor(t, nil, tt.partial)
+		clock.Step(tt.after)
+		e.explainedNow(&explained{pods: pods.Finding{Cause: tt.cause, OwnImage: tt.own}})
+		if e.items[0].failed != tt.failed {
+			t.Errorf("%+v", tt)
+		}
+	}
+}
+
+func TestCheckOfReadyWorkloadDoesNotDelayTheEnd(t *testing.T) {
+	e, _ := waitingFor(t, nil, false)
+	e.look(0, "")
+	e.observed(&observed{observation: observation{Assessment: health.Assessment{Status: health.Healthy}}})
+	for underway, want := range map[int]bool{1: true, 2: false} { // the second task is not a check
+		if e.underway = underway; e.over() != want {
+			t.Errorf("with %d tasks, over is not %t", underway, want)
+		}
+	}
+}
+
 // In the steps, + and - are reports that the pod is ready or not, and a dot lets steadiness pass.
+// > skips to a second before the deadline, and a comma lets two seconds pass.
 func TestReadinessBetweenCrashesDoesNotCount(t *testing.T) {
 	for _, tt := range []struct {
 		steps           string
 		partial, probed bool
-		done            bool
+		done, late      bool
 	}{
 		{steps: "-+", done: true},
 		{steps: "+-+"},
 		{steps: "+-+.", done: true},
 		{steps: "+-+-."},
+		{steps: "+->+,.", done: true},
+		{steps: "+->+,-.", late: true},
+		{steps: "+->+,-+,,", late: true},
 		{steps: "+-+", probed: true, done: true},
 		{steps: "-++", partial: true},
 		{steps: "-++.", partial: true, done: true},
@@ -31,23 +83,17 @@ func TestReadinessBetweenCrashesDoesNotCount(t *testing.T) {
 		if tt.probed {
 			container["readinessProbe"] = map[string]any{}
 		}
-		pod := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": "Pod", "spec": map[string]any{"containers": []any{container}}}}
-		clock := clocktesting.NewFakeClock(time.Now())
-		g := &order.Graph{Nodes: []order.Node{{Object: manifests.Object{Unstructured: pod}}}, Waves: [][]int{{0}}}
-		e, err := newEngine(g, Options{Clock: clock, Partial: tt.partial}.withDefaults(), nil)
-		if err != nil {
-			t.Fatal(err)
-		}
-		e.accepted(&answer{watched: true, seen: observation{Assessment: health.Assessment{Status: health.Progressing}}})
+		e, clock := waitingFor(t, container, tt.partial)
 		for _, step := range tt.steps {
 			if status, ok := map[rune]health.Status{'+': health.Healthy, '-': health.Progressing}[step]; ok {
 				e.observed(&observed{observation: observation{Assessment: health.Assessment{Status: status}}})
 				continue
 			}
-			clock.Step(steadiness)
+			clock.Step(map[rune]time.Duration{'.': steadiness, ',': 2 * time.Second, '>': e.timeout(0) - time.Second}[step])
 			e.expire(clock.Now())
 		}
-		if e.tally.complete() != tt.done {
+		// No check of the pods ends here, so a timeout stays in doom.
+		if e.tally.complete() != tt.done || (e.items[0].doom != "") != tt.late {
 			t.Errorf("%+v: %+v", tt, e.items[0].seen)
 		}
 	}

@@ -275,9 +275,14 @@ func TestFailedWorkloadReportsItsPods(t *testing.T) {
 			web := unschedulable(t, testenv.Deployment("pods-"+name, "web", 1))
 			var patched sync.WaitGroup
 			patched.Go(func() { setContainers(t, "pods-"+name, tt.waiting) })
-			_, err := apply.Run(t.Context(), build(t, []manifests.Object{testenv.Namespace("pods-" + name),
-				ruled(web, manifests.Rules{Timeout: 6 * time.Second})}), options())
+			graph := build(t, []manifests.Object{testenv.Namespace("pods-" + name), ruled(web, manifests.Rules{Timeout: 6 * time.Second})})
+			_, err := apply.Run(t.Context(), graph, options())
 			patched.Wait()
+			if name == "hopeless" { // the pods of an adopted workload are checked too
+				if _, err := apply.Run(t.Context(), graph, options()); err == nil || !strings.Contains(err.Error(), tt.want[0]) {
+					t.Errorf("adopted: error %v, want %q", err, tt.want[0])
+				}
+			}
 			for _, part := range tt.want {
 				if err == nil || !strings.Contains(err.Error(), part) || strings.Contains(err.Error(), "hunter2") {
 					t.Errorf("error %v, want %q", err, part)

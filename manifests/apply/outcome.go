@@ -212,7 +212,7 @@ func (e *engine) overdue(i int, now time.Time) {
 	case it.settled(now):
 		e.assessed(i)
 	case it.done():
-	case !it.deadline.After(now):
+	case !it.deadline.After(now) && !it.steadying():
 		e.explain(i, fmt.Sprintf("not healthy within %s: %s", model.Duration(e.timeout(i)), it.seen.Message))
 	case !it.suspectAt.IsZero() && !it.suspectAt.After(now):
 		e.look(i, "")

@@ -15,7 +15,7 @@ import (
 const maxExplained = 10
 
 func (v *verifier) inspect(ctx context.Context, o manifests.Object) (pods.Finding, error) {
-	return pods.Inspector{Client: v.client, Confidential: v.Confidential}.Inspect(ctx, o, false)
+	return pods.Inspector{Client: v.client, Confidential: v.Confidential}.Inspect(ctx, o, pods.NoLog)
 }
 
 // findUnpulled finds the objects that are not provable with Partial.

@@ -17,6 +17,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
 	"github.com/refloat-dev/refloat/manifests/redact"
+	"github.com/refloat-dev/refloat/manifests/workload"
 )
 
 const (
@@ -52,7 +53,21 @@ type Finding struct {
 	Log string
 	// Unpulled are the images of the pod with the cause ImageNotPulled, sorted.
 	Unpulled []string
+	// OwnImage is true if the container waits and the object names its image. Otherwise the pod may be
+	// from an earlier version of the object.
+	OwnImage bool
 }
+
+// Logs selects when Inspect reads the log of a container.
+type Logs int
+
+// These are the choices for Logs.
+const (
+	NoLog Logs = iota
+	// LogOfProblem skips a container with the cause Starting.
+	LogOfProblem
+	AnyLog
+)
 
 // After returns a message, followed by the finding.
 func (f Finding) After(message string) string {
@@ -91,8 +106,8 @@ func Selector(object manifests.Object) (metav1.ListOptions, bool) {
 	return o, o.LabelSelector != "" || o.FieldSelector != ""
 }
 
-// Inspect returns why the pods of an object are not ready, optionally with the log.
-func (in Inspector) Inspect(ctx context.Context, object manifests.Object, withLog bool) (Finding, error) {
+// Inspect returns why the pods of an object are not ready.
+func (in Inspector) Inspect(ctx context.Context, object manifests.Object, logs Logs) (Finding, error) {
 	selector, ok := Selector(object)
 	if !ok {
 		return Finding{}, nil
@@ -111,11 +126,20 @@ func (in Inspector) Inspect(ctx context.Context, object manifests.Object, withLo
 		}
 		return a.CreationTimestamp.Compare(b.CreationTimestamp.Time)
 	})
-	f := in.describe(ctx, &pod, troubleOf(&pod, in.events(ctx, &pod)), withLog)
+	t := troubleOf(&pod, in.events(ctx, &pod))
+	f := in.describe(ctx, &pod, t, logs == AnyLog || logs == LogOfProblem && t.cause != Starting)
+	f.OwnImage = hasImage(object, t.image)
 	if len(all) > 1 {
 		f.Why += fmt.Sprintf(" (and %s)", text.Count(len(all)-1, "other pod"))
 	}
 	return f, nil
+}
+
+func hasImage(object manifests.Object, image string) bool {
+	return image != "" && slices.ContainsFunc(workload.Templates(object.Unstructured), func(t map[string]any) bool {
+		spec, _ := t["spec"].(map[string]any)
+		return slices.ContainsFunc(workload.Containers(spec), func(c map[string]any) bool { return c["image"] == image })
+	})
 }
 
 func (in Inspector) describe(ctx context.Context, pod *corev1.Pod, t trouble, withLog bool) Finding {

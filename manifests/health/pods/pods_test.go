@@ -43,12 +43,13 @@ func (f fake) Log(_ context.Context, _, _ string, o cluster.LogOptions) ([]byte,
 	return []byte(f.log[:min(len(f.log), o.Bytes)]), nil
 }
 
-func inspect(t *testing.T, f fake, withLog bool) Finding {
+func inspect(t *testing.T, f fake, logs Logs) Finding {
 	t.Helper()
 	known := &redact.Texts{}
 	known.Add("From-Git-1")
-	pod := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": "Pod"}}
-	found, err := Inspector{Client: f, Confidential: known}.Inspect(t.Context(), manifests.Object{Unstructured: pod}, withLog)
+	pod := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": "Pod",
+		"spec": map[string]any{"containers": []any{map[string]any{"image": "own"}}}}}
+	found, err := Inspector{Client: f, Confidential: known}.Inspect(t.Context(), manifests.Object{Unstructured: pod}, logs)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -103,6 +104,8 @@ func TestCauses(t *testing.T) {
 		"no image":   {waits("ErrImagePull", `code = NotFound desc = resolve "r/i:1": r/i:1: not found`), "", ImageNotFound, "container c cannot pull image r/i:1: r/i:1: not found"},
 		"no registry": {waits("ImagePullBackOff", backOff+`: ErrImagePull: Head "https://r": no such host`), "", ImageNotPulled,
 			"container c cannot pull image r/i:1: no such host"},
+		"other platform": {waits("ErrImagePull", `code = NotFound desc = unpack "r/i:1": no match for platform in manifest: not found`), "", ImageNotPulled,
+			"container c cannot pull image r/i:1: no match for platform in manifest: not found"},
 		"older kubelet": {waits("ImagePullBackOff", backOff), event("Failed", `Failed to pull image "r/i:1": manifest unknown`), ImageNotFound,
 			"container c cannot pull image r/i:1: manifest unknown"},
 		"reason unknown": {waits("ImagePullBackOff", backOff), "", Starting, "container c cannot pull image r/i:1"},
@@ -110,9 +113,26 @@ func TestCauses(t *testing.T) {
 		"evicted":        {"status: {phase: Failed, reason: Evicted, message: low on ephemeral-storage}", "", Evicted, "Evicted: low on ephemeral-storage"},
 		"no node":        {"status: {conditions: [{type: PodScheduled, status: 'False', message: 0/1 nodes}]}", "", Unschedulable, "not scheduled: 0/1 nodes"},
 	} {
-		got := inspect(t, fake{pod: tt.pod, events: tt.events, log: "a"}, false)
+		got := inspect(t, fake{pod: tt.pod, events: tt.events, log: "a"}, NoLog)
 		if got.Cause != tt.cause || strings.TrimPrefix(got.Why, "pod p: ") != tt.why || got.Log != "" || (len(got.Unpulled) > 0) != (tt.cause == ImageNotPulled) {
 			t.Errorf("%s: %+v", name, got)
+		}
+	}
+}
+
+func TestOwnImage(t *testing.T) {
+	for image, want := range map[string]bool{"own": true, "earlier": false} {
+		pod := "spec: {containers: [{name: c, image: " + image + "}, {name: d, image: own}]}, " + status("state: {waiting: {reason: InvalidImageName}}")
+		if got := inspect(t, fake{pod: pod}, NoLog); got.OwnImage != want {
+			t.Errorf("%s: %+v", image, got)
+		}
+	}
+}
+
+func TestLogOfProblem(t *testing.T) {
+	for before, want := range map[string]bool{"": false, crashed: true} {
+		if got := inspect(t, fake{pod: status(before + "state: {running: {}}"), log: "a"}, LogOfProblem); (got.Log != "") != want {
+			t.Errorf("%+v", got)
 		}
 	}
 }
@@ -124,6 +144,8 @@ func TestLogs(t *testing.T) {
 		"empty":             {"", "", "its log is empty"},
 		"secrets":           {from("name: db"), "a hunter2\n\nb From-Git-1\n", shown + "a *** | b ***"},
 		"literal password":  {"containers: [{env: [{name: DB_PASSWORD, value: Literal-1}]}]", "Literal-1", shown + "***"},
+		"literal URL":       {"containers: [{env: [{name: DB, value: 'pg://a:Literal-1@db'}]}]", "Literal-1", shown + "***"},
+		"literal argument":  {"containers: [{args: [--password, Literal-1]}]", "Literal-1", shown + "***"},
 		"optional, absent":  {from("name: absent, optional: true"), "a", shown + "a"},
 		"absent":            {from("name: absent"), "a", hidden + "its Secret absent cannot be read"},
 		"optional, refused": {from("name: forbidden, optional: true"), "a", hidden + "its Secret forbidden cannot be read"},
@@ -133,12 +155,12 @@ func TestLogs(t *testing.T) {
 		"cut in a secret":   {from("name: db"), "a\n" + strings.Repeat(" ", maxReadBytes-8) + "hunter2", shown + "a | …"},
 		"shortened in one":  {from("name: db"), strings.Repeat(".", 294) + "hunter2", shown + strings.Repeat(".", 294) + "***"},
 	} {
-		if got := inspect(t, fake{pod: "spec: {" + tt.spec + "}, " + status(crashed+"state: {running: {}}"), log: tt.log}, true); got.Log != tt.want {
+		if got := inspect(t, fake{pod: "spec: {" + tt.spec + "}, " + status(crashed+"state: {running: {}}"), log: tt.log}, AnyLog); got.Log != tt.want {
 			t.Errorf("%s: %q", name, got.Log)
 		}
 	}
 	probe := fake{pod: "spec: {" + from("name: absent") + "}, " + status("state: {running: {}}"), events: event("Unhealthy", "Readiness probe failed: hunter2")}
-	if got := inspect(t, probe, false).After(""); strings.Contains(got, "hunter2") {
+	if got := inspect(t, probe, NoLog).After(""); strings.Contains(got, "hunter2") {
 		t.Errorf("the output of a probe is shown without its Secret: %s", got)
 	}
 }

@@ -20,9 +20,10 @@ type Cause string
 const (
 	// ImageInvalid means that the kubelet never pulls the image.
 	ImageInvalid Cause = "ImageInvalid"
-	// ImageNotFound means that the registry does not have the image, or not for this platform.
+	// ImageNotFound means that the registry does not have the image.
 	ImageNotFound Cause = "ImageNotFound"
-	// ImageNotPulled means that the pull failed for another reason, such as the network.
+	// ImageNotPulled means that the pull failed for another reason, such as the network or the
+	// platform of the node.
 	ImageNotPulled Cause = "ImageNotPulled"
 	// Crash means that a container ends by itself or exceeds its memory limit.
 	Crash Cause = "Crash"
@@ -53,6 +54,8 @@ type trouble struct {
 	previous  bool
 	// unpulled are the images with the cause ImageNotPulled.
 	unpulled []string
+	// image is the image of a waiting container, as in the spec of the pod.
+	image string
 }
 
 func (t trouble) rank() int { return slices.Index(ranking, t.cause) }
@@ -112,8 +115,8 @@ func usesNode(pod *corev1.Pod) bool {
 // container is the status of a container with its events.
 type container struct {
 	corev1.ContainerStatus
-	title  string
-	events []corev1.Event
+	title, specImage string
+	events           []corev1.Event
 }
 
 func containersOf(pod *corev1.Pod, events []corev1.Event) (all []container) {
@@ -121,6 +124,11 @@ func containersOf(pod *corev1.Pod, events []corev1.Event) (all []container) {
 		c := container{ContainerStatus: status, title: "container " + status.Name}
 		if i < len(pod.Status.InitContainerStatuses) {
 			c.title = "init " + c.title
+		}
+		for _, spec := range slices.Concat(pod.Spec.InitContainers, pod.Spec.Containers) {
+			if spec.Name == status.Name {
+				c.specImage = spec.Image
+			}
 		}
 		for _, e := range events {
 			if strings.HasSuffix(e.InvolvedObject.FieldPath, "{"+status.Name+"}") {
@@ -143,7 +151,9 @@ func (c container) trouble() trouble {
 	case state.Waiting != nil && before != nil && (state.Waiting.Reason == "CrashLoopBackOff" || state.Waiting.Reason == "RunContainerError"):
 		return c.ended(before, true)
 	case state.Waiting != nil:
-		return c.waiting(state.Waiting)
+		t := c.waiting(state.Waiting)
+		t.image = c.specImage
+		return t
 	case state.Running == nil:
 		return trouble{}
 	case before != nil && (c.RestartCount > 1 || c.killedBy() != ""): // one restart is common on a new cluster
@@ -219,10 +229,11 @@ func (c container) notPulled(w *corev1.ContainerStateWaiting) trouble {
 	}
 	t := trouble{why: join(c.title+" cannot pull image "+c.Image, afterQuotes(reason))}
 	has := func(part string) bool { return strings.Contains(reason, part) }
+	absent := has("code = NotFound") || strings.HasSuffix(reason, ": not found") || has("manifest unknown")
 	switch {
 	case reason == "" || has("pull QPS exceeded"):
 		t.cause = Starting
-	case has("code = NotFound"), strings.HasSuffix(reason, ": not found"), has("manifest unknown"), has("no match for platform"):
+	case absent && !has("no match for platform"): // other nodes may be able to run it
 		t.cause = ImageNotFound
 	default:
 		t.cause, t.unpulled = ImageNotPulled, []string{c.Image}
