@@ -46,6 +46,8 @@ var networkError = regexp.MustCompile(`(?i)dial (tcp|udp)|no such host|unreachab
 // outputShown matches a message that would contain a network error, if there was one.
 var outputShown = regexp.MustCompile(`; its log (ends with|is empty)| cannot start: `)
 
+const placeholderDoubt = "--bootstrap-secret creates Secrets without their content; use --bootstrap-file"
+
 // broken describes a workload that fails because of its image or its program; otherwise it returns "".
 // certain is false if the sandbox may be the reason. complete is false if the cluster lacks something.
 func (s Sandbox) broken(o report.Object, complete bool) (message string, certain bool) {
@@ -53,11 +55,14 @@ func (s Sandbox) broken(o report.Object, complete bool) (message string, certain
 	cause := pods.Cause(o.Cause)
 	// A failed Job may have deleted its pods.
 	failedJob := strings.HasPrefix(o.Message, "the Job failed: BackoffLimitExceeded") && (cause == "" || cause == pods.Starting)
+	badImage := cause == pods.ImageNotFound || cause == pods.ImageInvalid && strings.Contains(o.Message, "InvalidImageName")
 	doubt := ""
 	switch {
 	case !s.Containers:
 		return "", false
-	case cause == pods.ImageNotFound, cause == pods.ImageInvalid && strings.Contains(o.Message, "InvalidImageName"):
+	case badImage && s.Placeholders: // a pull Secret, or a variable in the name
+		doubt = placeholderDoubt
+	case badImage:
 		return message, true
 	case cause == pods.NodeAgentCrash:
 		doubt = "it uses its node, which differs from a real one"
@@ -66,7 +71,7 @@ func (s Sandbox) broken(o report.Object, complete bool) (message string, certain
 	case !complete:
 		doubt = "parts of the cluster are missing here"
 	case s.Placeholders:
-		doubt = "--bootstrap-secret creates Secrets without their content; use --bootstrap-file"
+		doubt = placeholderDoubt
 	case s.Egress:
 	case networkError.MatchString(o.Message) || !outputShown.MatchString(o.Message):
 		doubt = "containers cannot reach other machines without --egress"

@@ -87,6 +87,8 @@ func TestVerdictWithContainers(t *testing.T) {
 		"crash of a node agent":    {Sandbox{}, failed("NodeAgentCrash", crash), "unknown", "uses its node"},
 		"Job without pods":         {Sandbox{Egress: true}, failed("", "the Job failed: BackoffLimitExceeded"), "no", "Job a/b does not come up"},
 		"no such image":            {Sandbox{}, failed("ImageNotFound", "not found", hook), "no; also, 2 images could not be pulled", "not found"},
+		"no image, placeholder":    {Sandbox{Placeholders: true}, failed("ImageNotFound", "not found"), "unknown", "--bootstrap-file"},
+		"bad name, placeholder":    {Sandbox{Placeholders: true}, failed("ImageInvalid", "InvalidImageName"), "unknown", "--bootstrap-file"},
 		"image must be on nodes":   {Sandbox{}, failed("ImageInvalid", "ErrImageNeverPull"), "unknown", "the drill stopped"},
 		"probe":                    {Sandbox{}, failed("Probe", "readiness probe failed"), "unknown", "readiness probe failed"},
 		"a webhook denies":         {Sandbox{}, failed("", `admission webhook "w" denied the request`), "no", "refuses Job a/b"},
