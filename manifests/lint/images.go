@@ -104,6 +104,10 @@ func (it *item) dispensable() string {
 		return "it is suspended now"
 	case it.Rules != nil && it.Rules.Optional:
 		return "the object is optional"
+	case it.Rules != nil && it.Rules.HealthIgnored:
+		return "its health is ignored"
+	case it.id.Group == "batch" && it.id.Kind == "CronJob":
+		return "a run does not wait for its Jobs"
 	}
 	return ""
 }

@@ -23,11 +23,17 @@ func TestSeverityOfAnInvalidImage(t *testing.T) {
 		{"Knative", "serving.knative.dev/v1", "Service", "ko://a", map[string]any{}, lint.Error},
 		{"no replicas", "apps/v1", "Deployment", "ko://a", map[string]any{"replicas": int64(0)}, lint.Warning},
 		{"suspended", "batch/v1", "Job", "ko://a", map[string]any{"suspend": true}, lint.Warning},
+		{"CronJob", "batch/v1", "CronJob", "ko://a", map[string]any{}, lint.Warning},
+		{"health ignored", "apps/v1", "Deployment", "ko://a", map[string]any{}, lint.Warning},
 		{"unknown kind", "example.com/v1", "Task", "$(params.image)", map[string]any{}, lint.Warning},
 		{"encrypted", "apps/v1", "Deployment", "ENC[AES256_GCM,data:AA==,type:str]", map[string]any{}, ""},
 	} {
 		c.spec["template"] = map[string]any{"spec": map[string]any{"containers": []any{map[string]any{"name": "a", "image": c.image}}}}
+		if c.kind == "CronJob" {
+			c.spec = map[string]any{"jobTemplate": map[string]any{"spec": c.spec}}
+		}
 		o := object(c.apiVersion, c.kind, "default", "a", map[string]any{"spec": c.spec})
+		o.Rules = &manifests.Rules{HealthIgnored: c.name == "health ignored"}
 		report, err := lint.Run(lint.Input{Objects: []manifests.Object{o}, Private: private})
 		if err != nil {
 			t.Fatal(err)
