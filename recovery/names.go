@@ -69,6 +69,3 @@ func SomeOf(names []string, between string) string {
 	}
 	return fmt.Sprintf("%s and %d more", strings.Join(names[:limit], between), len(names)-limit)
 }
-
-// ReasonOfTry is spec.reason of the drills of refloat try, whose clusters are local and temporary.
-const ReasonOfTry = "refloat try"

@@ -30,6 +30,8 @@ type runView struct {
 	standing string // the last known state of the run, for the last sentence
 	// phasesOnly leaves the result to the caller.
 	phasesOnly bool
+	// omitted is removed from the messages of phases.
+	omitted string
 }
 
 func newRunView(w io.Writer, smart bool) *runView {
@@ -40,7 +42,9 @@ func newRunView(w io.Writer, smart bool) *runView {
 func (v *runView) show(run *v1alpha1.RecoveryRun) {
 	phases := run.Status.Phases
 	for ; v.finished < len(phases) && phases[v.finished].FinishedAt != nil; v.finished++ {
-		v.line(phaseLine(phases[v.finished], run))
+		phase := phases[v.finished]
+		phase.Message = strings.ReplaceAll(phase.Message, v.omitted, "")
+		v.line(phaseLine(phase, run))
 	}
 	v.begun = max(v.begun, v.finished)
 	v.last, v.standing = currentLine(run), standingOf(run)

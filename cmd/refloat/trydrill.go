@@ -16,7 +16,7 @@ import (
 	"github.com/refloat-dev/refloat/providers/local/assets"
 	"github.com/refloat-dev/refloat/providers/local/filelock"
 	"github.com/refloat-dev/refloat/providers/local/sandbox"
-	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/steps"
 	"github.com/refloat-dev/refloat/recovery/try"
 )
 
@@ -103,7 +103,7 @@ func (r *trial) drill(ctx context.Context, c client.WithWatch, cluster *try.Clus
 	run := &v1alpha1.RecoveryRun{
 		ObjectMeta: metav1.ObjectMeta{Namespace: plan.Namespace, Name: "drill-" + plan.Name},
 		Spec: v1alpha1.RecoveryRunSpec{
-			PlanRef: v1alpha1.PlanReference{Name: plan.Name}, Operation: v1alpha1.OperationDrill, Cluster: plan.Name, Reason: recovery.ReasonOfTry,
+			PlanRef: v1alpha1.PlanReference{Name: plan.Name}, Operation: v1alpha1.OperationDrill, Cluster: plan.Name, Reason: "refloat try",
 		},
 	}
 	if err := c.Create(ctx, run); err != nil {
@@ -113,7 +113,7 @@ func (r *trial) drill(ctx context.Context, c client.WithWatch, cluster *try.Clus
 		say(r.t.Err, "drill of %s", cluster.Name())
 	}
 	view := newRunView(r.t.Err, smart(r.t.Err, r.t.Getenv))
-	view.phasesOnly = true
+	view.phasesOnly, view.omitted = true, steps.Undrained // a sandbox has no external resources
 	run, err := watchRun(ctx, c, client.ObjectKeyFromObject(run), view)
 	view.close()
 	if err != nil {

@@ -176,16 +176,17 @@ func RecordResumed(run *v1alpha1.RecoveryRun, err error, now time.Time) {
 	}
 }
 
+// Undrained is the warning in the message about a cluster that was deleted without a drain.
+const Undrained = " without a drain; check for leftover load balancers, volumes and other external resources"
+
 // deletedMessage says that a cluster is deleted and, if that is known, that nothing is left.
 func deletedMessage(run *v1alpha1.RecoveryRun) string {
 	inc := recovery.Outgoing(run)
 	switch {
-	case inc != nil && inc.Drain == nil && run.Spec.Operation == v1alpha1.OperationDrill && run.Spec.Reason == recovery.ReasonOfTry:
-		return "deleted"
 	case inc != nil && inc.Drain != nil && (inc.Drain.LeftCount > 0 || inc.Drain.Outcome == v1alpha1.DrainUnreachable || inc.Drain.Outcome == v1alpha1.DrainSkipped):
 		return "deleted"
 	case inc != nil && inc.Drain == nil && inc.KubeSystemUID != "" && recovery.OutgoingPlan(run).Teardown.Drain.Policy == v1alpha1.DrainSkip:
-		return "deleted without a drain; check for leftover load balancers, volumes and other external resources"
+		return "deleted" + Undrained
 	}
 	return "deleted, nothing is left"
 }
