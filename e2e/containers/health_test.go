@@ -58,6 +58,10 @@ func TestFaultyWorkloads(t *testing.T) {
 		"no-registry": {pods.ImageNotPulled, "container main cannot pull image unreachable.example/app:1", ""},
 		"no-node":     {pods.Unschedulable, "not scheduled: 0/2 nodes are available", ""},
 	}
+	says := func(name, message string) bool {
+		// containerd can see the exit before the event about memory, and then reports only the signal.
+		return strings.Contains(message, faults[name].why) || name == "memory" && strings.Contains(message, "pod memory: container main ended with exit code 137")
+	}
 	objects := healthObjects(t, "faulty.yaml")
 	for i := range objects {
 		objects[i].Rules = &manifests.Rules{HealthIgnored: true}
@@ -85,7 +89,7 @@ func TestFaultyWorkloads(t *testing.T) {
 		}
 		return len(report.Unhealthy) == len(faults) && !slices.ContainsFunc(report.Unhealthy, func(f verify.Finding) bool {
 			// After one restart, a running container does not count as crashing yet.
-			return !strings.Contains(f.Detail, faults[f.ID.Name].why) || f.ID.Name == "crash" && !strings.Contains(f.Detail, " restarts)")
+			return !says(f.ID.Name, f.Detail) || f.ID.Name == "crash" && !strings.Contains(f.Detail, " restarts)")
 		}), nil
 	})
 	if err != nil {
@@ -96,17 +100,26 @@ func TestFaultyWorkloads(t *testing.T) {
 			objects[i].Rules = &manifests.Rules{Optional: true, Timeout: time.Second}
 		}
 	}
-	for _, o := range run(patience).Objects {
-		want, faulty := faults[o.ID.Name]
-		if o.Failed != faulty || o.Cause != want.cause || !strings.Contains(o.Message, want.why) || !strings.Contains(o.Message, want.log) ||
-			faulty && !strings.Contains(o.Message, "pod "+o.ID.Name) {
-			t.Errorf("%s: failed %t, %s: %s", o.ID, o.Failed, o.Cause, o.Message)
+	// A container can restart between the reads of its pod and its log, so a run may be repeated.
+	var wrong []string
+	for range 5 {
+		wrong = nil
+		for _, o := range run(patience).Objects {
+			want, faulty := faults[o.ID.Name]
+			if o.Failed != faulty || o.Cause != want.cause || !says(o.ID.Name, o.Message) || !strings.Contains(o.Message, want.log) ||
+				faulty && !strings.Contains(o.Message, "pod "+o.ID.Name) {
+				wrong = append(wrong, fmt.Sprintf("%s: failed %t, %s: %s", o.ID, o.Failed, o.Cause, o.Message))
+			}
+			if all := o.Message + last; strings.Contains(all, canary) || strings.Contains(all, base64.StdEncoding.EncodeToString([]byte(canary))) {
+				t.Errorf("%s: the secret is in %s", o.ID, all)
+			}
+			t.Log(o.ID, o.Message)
 		}
-		if all := o.Message + last; strings.Contains(all, canary) || strings.Contains(all, base64.StdEncoding.EncodeToString([]byte(canary))) {
-			t.Errorf("%s: the secret is in %s", o.ID, all)
+		if wrong == nil {
+			return
 		}
-		t.Log(o.ID, o.Message)
 	}
+	t.Error(strings.Join(wrong, "\n"))
 }
 
 // TestImagesThatTryCannotPull checks the leniency of refloat try. TestFaultyWorkloads shows that other
