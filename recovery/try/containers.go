@@ -53,8 +53,6 @@ const placeholderDoubt = "--bootstrap-secret creates Secrets without their conte
 func (s Sandbox) broken(o report.Object, complete bool) (message string, certain bool) {
 	message = o.ID + " does not come up: " + o.Message
 	cause := pods.Cause(o.Cause)
-	// A failed Job may have deleted its pods.
-	failedJob := strings.HasPrefix(o.Message, "the Job failed: BackoffLimitExceeded") && (cause == "" || cause == pods.Starting)
 	badImage := cause == pods.ImageNotFound || cause == pods.ImageInvalid && strings.Contains(o.Message, "InvalidImageName")
 	doubt := ""
 	switch {
@@ -66,7 +64,7 @@ func (s Sandbox) broken(o report.Object, complete bool) (message string, certain
 		return message, true
 	case cause == pods.NodeAgentCrash:
 		doubt = "it uses its node, which differs from a real one"
-	case cause != pods.Crash && !failedJob:
+	case !crashed(o):
 		return "", false
 	case !complete:
 		doubt = "parts of the cluster are missing here"
@@ -82,4 +80,10 @@ func (s Sandbox) broken(o report.Object, complete bool) (message string, certain
 		return fmt.Sprintf("%s. The sandbox may be the reason: %s", message, doubt), false
 	}
 	return message, true
+}
+
+// crashed reports whether a program of the object has failed. A failed Job may have deleted its pods.
+func crashed(o report.Object) bool {
+	cause := pods.Cause(o.Cause)
+	return cause == pods.Crash || strings.HasPrefix(o.Message, "the Job failed: BackoffLimitExceeded") && (cause == "" || cause == pods.Starting)
 }

@@ -36,7 +36,7 @@ func get(url string) error {
 	if err != nil {
 		return err
 	}
-	response, err := http.DefaultClient.Do(request)
+	response, err := http.DefaultClient.Do(request) //nolint:forbidigo // this example is not part of Refloat
 	if err != nil {
 		return err
 	}

@@ -95,7 +95,7 @@ func (c children) containerd(proxy string) error {
 	if err != nil {
 		return err
 	}
-	defer notices.Close()
+	defer func() { _ = notices.Close() }()
 	cmd, err := c.start([]string{"containerd", "--config", "/" + configDir + "/containerd.toml"},
 		"NOTIFY_SOCKET="+socket, "HTTP_PROXY="+proxy, "HTTPS_PROXY="+proxy)
 	if err != nil {

@@ -105,7 +105,7 @@ func (n *node) writeFiles(o order) error {
 	if err != nil {
 		return err
 	}
-	defer root.Close()
+	defer func() { _ = root.Close() }()
 	if err := root.RemoveAll(configDir); err != nil {
 		return err
 	}

@@ -39,7 +39,7 @@ func forward(ctx context.Context, l net.Listener, address string) {
 			return
 		}
 		go func() {
-			defer from.Close()
+			defer func() { _ = from.Close() }()
 			defer context.AfterFunc(ctx, func() { _ = from.Close() })()
 			if to, err := dialer.DialContext(ctx, "tcp", address); err == nil {
 				splice(from, to)
@@ -67,11 +67,11 @@ func tunnel(w http.ResponseWriter, to net.Conn, failure error) {
 	}
 	from, _, err := http.NewResponseController(w).Hijack()
 	if err == nil {
-		defer from.Close()
+		defer func() { _ = from.Close() }()
 		_, err = fmt.Fprintf(from, "HTTP/1.1 %s\r\n\r\n", status)
 	}
 	if failure == nil {
-		defer to.Close()
+		defer func() { _ = to.Close() }()
 	}
 	if err == nil && failure == nil {
 		splice(from, to)

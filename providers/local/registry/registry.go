@@ -91,7 +91,7 @@ func Load(file string) (v1.Image, error) {
 		}
 		return image, nil
 	}
-	defer program.Close()
+	defer func() { _ = program.Close() }()
 	for _, p := range program.Progs {
 		if p.Type == elf.PT_INTERP {
 			return nil, fmt.Errorf("%s needs shared libraries. Link it statically; for Go, set CGO_ENABLED=0", file)
