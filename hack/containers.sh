@@ -5,6 +5,7 @@ set -eu
 
 [ "$(id -u)" = 0 ] || exit 0
 
+PATH=$PATH:/usr/sbin:/sbin
 missing=
 for pair in containerd:containerd runc:runc ip:iproute2 nft:nftables iptables:iptables slirp4netns:slirp4netns; do
 	command -v "${pair%:*}" >/dev/null || missing="$missing ${pair#*:}"

@@ -47,7 +47,7 @@ func run(m *testing.M) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, done()) }()
-	if err := errors.Join(os.Setenv("TMPDIR", work), os.Setenv("XDG_STATE_HOME", work)); err != nil {
+	if err := errors.Join(os.Setenv("TMPDIR", work), os.Setenv("XDG_STATE_HOME", work), os.Setenv("PATH", os.Getenv("PATH")+":/usr/sbin:/sbin")); err != nil {
 		return err
 	}
 	if tool, err = realnodes.Build(ctx, ".", "./testdata/tool", work); err != nil {

@@ -45,6 +45,8 @@ func TestParseMirror(t *testing.T) {
 
 func TestMissingProgramsAreNamed(t *testing.T) {
 	t.Setenv("PATH", t.TempDir())
+	defer func(dirs []string) { adminDirs = dirs }(adminDirs)
+	adminDirs = nil
 	err := (&Settings{Egress: true}).FindPrograms()
 	for _, want := range []string{"not installed: containerd, ", "apt-get install containerd runc iproute2 nftables ", " slirp4netns"} {
 		if err == nil || !strings.Contains(err.Error(), want) {

@@ -54,6 +54,9 @@ type systemProgram struct {
 	dirs []string
 }
 
+// adminDirs are searched after PATH, because sudo can pass on a PATH without them.
+var adminDirs = []string{"/usr/local/sbin", "/usr/sbin", "/sbin"}
+
 var cniDirs = []string{"/opt/cni/bin", "/usr/lib/cni", "/usr/libexec/cni"}
 
 var required = []systemProgram{
@@ -95,7 +98,7 @@ func (s *Settings) FindPrograms() error {
 func (p systemProgram) find() string {
 	dirs := p.dirs
 	if dirs == nil {
-		dirs = filepath.SplitList(os.Getenv("PATH"))
+		dirs = append(filepath.SplitList(os.Getenv("PATH")), adminDirs...)
 	}
 	for _, name := range []string{p.name, p.alternative} {
 		for _, dir := range dirs {
