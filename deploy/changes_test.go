@@ -109,8 +109,9 @@ func (u *users) inPlace() {
 	says("ValidatingAdmissionPolicyBinding refloat-approver is missing")
 	policy := &admissionv1.ValidatingAdmissionPolicy{ObjectMeta: metav1.ObjectMeta{Name: "refloat-run-requester"}}
 	u.must(c.Get(ctx, client.ObjectKeyFromObject(policy), policy))
+	before := client.MergeFrom(policy.DeepCopy()) // the controller manager writes its status
 	policy.Spec.MatchConstraints.NamespaceSelector = &metav1.LabelSelector{MatchLabels: map[string]string{"guarded": "true"}}
-	u.must(c.Update(ctx, policy))
+	u.must(c.Patch(ctx, policy, before))
 	says("ValidatingAdmissionPolicy refloat-run-requester differs from the one of this version")
 	u.must(c.Delete(ctx, policy))
 	u.must(testenv.Apply(ctx, u.config, built(u.t, ".")))

@@ -80,8 +80,9 @@ func TestFaultyWorkloads(t *testing.T) {
 	var last string
 	err := wait.PollUntilContextTimeout(t.Context(), 2*time.Second, patience, false, func(ctx context.Context) (bool, error) {
 		report, err := verify.Verify(ctx, objects, verify.Options{Config: shared.Config})
-		if err != nil {
-			return false, err
+		if err != nil { // another test can change the APIs of the cluster meanwhile
+			last = err.Error()
+			return false, nil
 		}
 		last = ""
 		for _, f := range report.Unhealthy {
@@ -131,7 +132,11 @@ func TestImagesThatTryCannotPull(t *testing.T) {
 	must(t, err)
 	result, err := apply.Run(t.Context(), graph, apply.Options{Config: shared.Config, Timeout: patience, Partial: true})
 	must(t, err)
-	report, err := verify.Verify(t.Context(), objects, verify.Options{Config: shared.Config, Partial: true})
+	var report *verify.Report // the kubelet limits the rate of pulls, and the status of a pod can show only that
+	_ = wait.PollUntilContextTimeout(t.Context(), 2*time.Second, patience, true, func(context.Context) (bool, error) {
+		report, err = verify.Verify(t.Context(), objects, verify.Options{Config: shared.Config, Partial: true})
+		return err == nil && report.Clean(), nil
+	})
 	must(t, err)
 	var applied, verified []string
 	for _, o := range result.Objects {

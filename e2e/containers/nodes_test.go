@@ -9,12 +9,14 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/apimachinery/pkg/util/intstr"
+	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/kubernetes/scheme"
@@ -109,7 +111,12 @@ func TestNetwork(t *testing.T) {
 		"https://kubernetes.default":              "certificate signed by unknown authority",
 		"http://192.0.2.1":                        "network is unreachable",
 	} {
-		s.expect(s.exec("client", "get", url), want)
+		var got string // CoreDNS and kube-proxy can start after their node is ready
+		_ = wait.PollUntilContextTimeout(t.Context(), time.Second, patience, true, func(context.Context) (bool, error) {
+			got = s.exec("client", "get", url)
+			return strings.Contains(got, want), nil
+		})
+		s.expect(got, want)
 	}
 	// The proxy for image pulls must not be a way out.
 	s.serve("proxied", "node-2", func(spec *corev1.PodSpec) {

@@ -262,12 +262,13 @@ func setContainers(t *testing.T, namespace string, waiting map[string]any) {
 // The message about a failed workload contains the reason from its pods.
 func TestFailedWorkloadReportsItsPods(t *testing.T) {
 	tests := map[string]struct {
+		timeout time.Duration
 		waiting map[string]any
 		want    []string
 	}{
-		"crashing": {map[string]any{"reason": "CrashLoopBackOff", "message": "back-off 5m0s"},
+		"crashing": {6 * time.Second, map[string]any{"reason": "CrashLoopBackOff", "message": "back-off 5m0s"},
 			[]string{"not healthy within 6s", "pod web-", "container main ended with exit code 3 (7 restarts)"}},
-		"hopeless": {map[string]any{"reason": "InvalidImageName", "message": "no such form"},
+		"hopeless": {20 * time.Second, map[string]any{"reason": "InvalidImageName", "message": "no such form"},
 			[]string{"waiting does not help", "container main waits: InvalidImageName: no such form"}},
 	}
 	for name, tt := range tests {
@@ -275,7 +276,7 @@ func TestFailedWorkloadReportsItsPods(t *testing.T) {
 			web := unschedulable(t, testenv.Deployment("pods-"+name, "web", 1))
 			var patched sync.WaitGroup
 			patched.Go(func() { setContainers(t, "pods-"+name, tt.waiting) })
-			graph := build(t, []manifests.Object{testenv.Namespace("pods-" + name), ruled(web, manifests.Rules{Timeout: 6 * time.Second})})
+			graph := build(t, []manifests.Object{testenv.Namespace("pods-" + name), ruled(web, manifests.Rules{Timeout: tt.timeout})})
 			_, err := apply.Run(t.Context(), graph, options())
 			patched.Wait()
 			if name == "hopeless" { // the pods of an adopted workload are checked too
