@@ -58,11 +58,7 @@ func (m *Management) provision(ctx context.Context, cluster *clusterv1.Cluster) 
 		condition.Status, condition.Reason, condition.Message = metav1.ConditionFalse, "NotAvailable", reason
 	} else {
 		if workload == nil {
-			workload = newWorkload(types.UID("kube-system-of-"+string(cluster.UID)), m.Clock.Now())
-			m.t.Cleanup(workload.server.Close)
-			m.mu.Lock()
-			m.workloads[cluster.UID] = workload
-			m.mu.Unlock()
+			workload = m.addWorkload(cluster.UID)
 		}
 		if err := m.provider(ctx, cluster, workload); err != nil {
 			return err
@@ -77,6 +73,26 @@ func (m *Management) provision(ctx context.Context, cluster *clusterv1.Cluster) 
 		return nil
 	}
 	return m.Store.Status().Update(ctx, cluster)
+}
+
+// addWorkload starts the API server of a cluster. The kernel can offer the port of a stopped one,
+// whose kubeconfig would then reach the new cluster.
+func (m *Management) addWorkload(cluster types.UID) *Workload {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	for {
+		w := newWorkload("kube-system-of-"+cluster, m.Clock.Now())
+		taken := false
+		for _, other := range m.workloads {
+			taken = taken || other.server.URL == w.server.URL
+		}
+		if !taken {
+			m.t.Cleanup(w.server.Close)
+			m.workloads[cluster] = w
+			return w
+		}
+		defer w.server.Close() // until then, the kernel cannot offer this port again
+	}
 }
 
 // provider writes what an infrastructure provider and a control plane provider write.
