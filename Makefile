@@ -30,7 +30,7 @@ help: ## List the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | awk -F ':.*## ' '{printf "  %-16s %s\n", $$1, $$2}'
 
 build: ## Build refloat and its helper programs into bin/
-	@test -x $(REFLOAT) || echo "Building refloat; with an empty compiler cache this takes about five minutes on two cores"
+	@test -x $(REFLOAT) || echo "Building refloat; with an empty compiler cache this takes about ten minutes on two cores"
 	@$(GO) build -ldflags "-s -w -X github.com/refloat-dev/refloat/internal/release.version=$(VERSION)" -o $(BIN)/ ./cmd/...
 
 assets: build ## Build (first time) and cache Kubernetes, Cluster API and kwok
