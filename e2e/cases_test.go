@@ -74,7 +74,7 @@ func assertVerified(t *testing.T, r report) {
 // example of this repository.
 func repositories(t *testing.T) map[string]*repository {
 	repos := map[string]*repository{
-		"shop": newRepository(t, filesOf(t, "../examples/shop", "state/")),
+		"shop": newRepository(t, filesOf(t, "testdata/shop", "state/")),
 	}
 	cases := os.Getenv("CASES")
 	if cases == "" {

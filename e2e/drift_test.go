@@ -16,7 +16,7 @@ import (
 func TestVerifyFindsDrift(t *testing.T) {
 	parallel(t)
 	const name = "drifting"
-	repo := newRepository(t, filesOf(t, "../examples/shop", "state/"))
+	repo := newRepository(t, filesOf(t, "testdata/shop", "state/"))
 	box.must(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)
 	box.must(t, "verify", name, "-n", "default")
 

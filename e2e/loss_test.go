@@ -50,7 +50,7 @@ const secretCanary = "correct-horse-battery-staple"
 func TestLossIsAdoptedBeforeTeardown(t *testing.T) {
 	parallel(t)
 	const name = "handmade"
-	files := filesOf(t, "../examples/shop", "state/")
+	files := filesOf(t, "testdata/shop", "state/")
 	repo := newRepository(t, files)
 	box.must(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)
 	before := clusterUID(t, name)

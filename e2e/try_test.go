@@ -16,7 +16,7 @@ import (
 func TestTry(t *testing.T) {
 	parallel(t)
 	repo := newRepository(t, map[string]string{"notes/README.md": "Nothing is deployed from here.\n"})
-	files := filesOf(t, "../examples/shop", "clusters/good/shop/")
+	files := filesOf(t, "testdata/shop", "clusters/good/shop/")
 	files["clusters/good/flux-system/gotk-sync.yaml"], files["clusters/bad/flux-system/gotk-sync.yaml"] = "", ""
 	files["clusters/good/chart.yaml"] = `apiVersion: source.toolkit.fluxcd.io/v1
 kind: HelmRepository

@@ -1,4 +1,4 @@
-# Rebuilds examples/shop as cluster "shop". For your own manifests, set source.url to their
+# Rebuilds the dev cluster of examples/shop as "shop". For your own manifests, set source.url to their
 # repository; a repository on this machine is file:///path/to/repository.
 apiVersion: refloat.dev/v1alpha1
 kind: RecoveryPlan
@@ -13,6 +13,6 @@ spec:
     name: shop
     path: examples/cluster
   state:
-    - path: examples/shop
+    - path: examples/shop/clusters/dev
   objective:
     recoveryTime: 5m

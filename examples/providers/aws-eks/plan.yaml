@@ -16,7 +16,7 @@ spec:
       timeout: 40m
   state:
     # Replace this with your workloads, and add a storage driver.
-    - path: examples/shop
+    - path: examples/shop/clusters/dev
   teardown:
     timeout: 45m
   drill:

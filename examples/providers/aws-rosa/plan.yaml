@@ -19,6 +19,6 @@ spec:
     - {group: config.openshift.io, kind: ClusterVersion, clusterScoped: true}
   state:
     # Replace this with your workloads.
-    - path: examples/shop
+    - path: examples/shop/clusters/dev
   teardown:
     timeout: 60m

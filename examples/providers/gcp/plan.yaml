@@ -20,7 +20,7 @@ spec:
       minReadyNodes: 0   # no node is Ready before the pod network is applied
   state:
     # Replace this with your workloads, and add the pod network, the cloud controller manager and a storage driver.
-    - path: examples/shop
+    - path: examples/shop/clusters/dev
   drill:
     patches:
       - target: {kind: MachineDeployment}

@@ -23,7 +23,7 @@ spec:
       minReadyNodes: 0   # no node is Ready before the pod network is applied
   state:
     # Replace this with your workloads, and add the pod network and a storage driver.
-    - path: examples/shop
+    - path: examples/shop/clusters/dev
   drill:
     variables:   # reserve these for drills of this plan
       CONTROL_PLANE_IP: 10.20.0.51

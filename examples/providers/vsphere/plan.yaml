@@ -26,7 +26,7 @@ spec:
       minReadyNodes: 0   # no node is Ready before the pod network is applied
   state:
     # Replace this with your workloads, and add the pod network, the cloud controller manager and a storage driver.
-    - path: examples/shop
+    - path: examples/shop/clusters/dev
   bootstrapSecrets:
     - secretRef: {name: vsphere-cloud-secret}   # for the cloud controller manager
       namespace: kube-system
