@@ -1,5 +1,5 @@
-# make help lists what there is. Everything it needs besides Go, git, make and a C
-# compiler is built on first use and cached.
+# make help lists what there is. Everything it needs besides Go, git and make is built on
+# first use and cached.
 
 GO       ?= go
 BIN      := bin
@@ -16,15 +16,15 @@ export GOFLAGS += -trimpath -gcflags=all=-dwarf=false
 # link slow and every program big, and could load code. Only the race detector needs C.
 export CGO_ENABLED = 0
 # With more memory, compilers and API servers need a sixth less processor time.
-build assets generate lint vuln race test-unit test-packages test-handover test-e2e test-containers test-alerts: export GOGC = 400
+build assets generate lint vuln race test test-extended test-handover test-containers test-alerts: export GOGC = 400
 # Tests use the pinned builds of Kubernetes and Cluster API.
-assets test-e2e test-containers bench: export REFLOAT_OFFLINE = 1
+assets test test-extended test-containers bench: export REFLOAT_OFFLINE = 1
 
 # The linter runs the checks of go vet, which would otherwise analyze every dependency again.
 TEST = CASES="$(abspath $(CASES))" $(GO) test -vet=off
 
 .DEFAULT_GOAL := help
-.PHONY: help build assets demo test test-unit test-packages test-handover test-e2e test-alerts soak chaos chaos-bugs race compat bench lint generate check-generate check-files vuln clean
+.PHONY: help build assets demo test test-all test-extended test-handover test-alerts soak chaos chaos-bugs race compat bench lint generate check-generate check-files vuln clean
 
 help: ## List the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | awk -F ':.*## ' '{printf "  %-16s %s\n", $$1, $$2}'
@@ -39,21 +39,27 @@ assets: build ## Build (first time) and cache Kubernetes, Cluster API and kwok
 demo: build ## Run refloat try on a real repository and print the recovery time
 	$(REFLOAT) try $(or $(wildcard $(CASES)/kube-prometheus),examples/shop) --report-dir out
 
-test: assets test-packages test-handover test-e2e test-containers test-alerts ## Run every test
+# The name of a test decides its tier: make test skips these, and make test-extended runs them.
+EXTENDED := ^TestExtended
+# More packages than processors, because tests with an API server often wait. No cached results,
+# because go test does not see the programs that a test builds and starts.
+TIER = sh hack/test.sh -vet=off -count=1 -p $$(($$(nproc) + 2))
+# The slowest packages come first, so that the others use the processors while these wait.
+SLOWEST := ./e2e ./e2e/... ./manifests/verify ./manifests/apply ./cmd/refloat ./recovery/detection/controller ./recovery/controller
 
-test-unit: ## Run the quick tests: those of the packages that start no control plane
-	$(TEST) -short $$($(GO) list -f '{{.ImportPath}} {{.TestImports}} {{.XTestImports}}' ./... | grep -vE '/e2e|/local/(controlplane|sandbox)' | cut -d' ' -f1)
+test: ## Test the packages, and rebuild, teardown, schedule, failover and drill end to end
+	@PREPARE="$(MAKE) --no-print-directory assets" $(TIER) -timeout 40m -skip '$(EXTENDED)' \
+		$$($(GO) list -e $(SLOWEST) ./... | grep -vE '/e2e/(containers|software)')
 
-# More packages than processors, because tests with an API server often wait.
-test-packages: ## Run the tests of all packages, many of them with a real API server
-	$(TEST) -timeout 20m -p $$(($$(nproc) + 1)) $$($(GO) list ./... | grep -vE '/e2e(/containers|/software.*)?$$')
+test-all: test test-extended ## Run make test and make test-extended
+
+test-extended: assets test-alerts test-receivers test-handover test-containers ## Run what make test leaves out; installs Chromium and containerd if needed
+	@$(REFLOAT) sandbox assets --with kubeadm
+	@CHROMIUM=$$(sh hack/browser.sh) && export CHROMIUM && RESULTS=out/test-extended.json $(TIER) -timeout 60m -run '$(EXTENDED)' \
+		./e2e $$(grep -rl --include='*_test.go' '^func TestExtended' . | xargs -n 1 dirname | sort -u)
 
 test-handover: ## Rebuild real repositories and let Flux's own library find nothing to change
 	cd e2e/bench && $(TEST) -timeout 20m .
-
-test-e2e: build ## Rebuild, verify, break and tear down real clusters
-	@$(REFLOAT) sandbox assets --with kubeadm
-	$(TEST) -timeout 45m -count=1 ./e2e
 
 .PHONY: test-containers
 test-containers: build ## Run real containers; installs containerd with apt if needed, and skips without root
@@ -85,10 +91,10 @@ $(BIN)/promtool:
 
 .PHONY: test-browser
 test-browser: assets ## Test the web page in Chromium, which it installs if needed; SCREENSHOTS=docs/images renews the images
-	chromium=$$(sh hack/browser.sh) && $(TEST) -count=1 -run '^TestBrowser$$' ./recovery/ui -chromium "$$chromium" -screenshots "$(abspath $(SCREENSHOTS))"
+	CHROMIUM=$$(sh hack/browser.sh) && export CHROMIUM && $(TEST) -count=1 -run '^TestExtendedBrowser$$' ./recovery/ui -screenshots "$(abspath $(SCREENSHOTS))"
 
 soak: ## Trouble living clusters at real times for SOAK=20m: no policy may propose a run for one
-	$(GO) test -count=1 -v -timeout 0 -parallel 8 -run 'TestSoak$$' ./recovery/detection/controller -soak $(SOAK)
+	$(GO) test -count=1 -v -timeout 0 -parallel 8 -run 'TestExtendedSoak$$' ./recovery/detection/controller -soak $(SOAK)
 
 chaos: assets ## Let things go wrong at every write: FULL=1 for all points, PART=1/4 for a quarter, POINT=Rebuild:kill-after:17 for one
 	@$(if $(POINT)$(FAULTS)$(filter-out 1/%,$(PART)),true,$(MAKE) --no-print-directory chaos-bugs)
@@ -99,11 +105,10 @@ chaos-bugs: assets ## Seed deliberate bugs and show that the fault harness catch
 	@$(GO) build -ldflags "-s -w" -o $(BIN)/chaos ./e2e/chaos/cmd
 	@$(BIN)/chaos -bugs $(if $(LANES),-lanes $(LANES))
 
-# Tests that kill a run at each of its writes repeat the same code some hundred times.
-race: ## Run the concurrent packages under the race detector
-	CGO_ENABLED=1 $(TEST) -race -timeout 30m -short -skip '^Test.*Kill|^TestIdentityOutlivesItsRun$$' ./recovery/controller/...
-	CGO_ENABLED=1 $(TEST) -race -timeout 30m -skip '^Test.*Kill' ./manifests/apply ./recovery/detection/... \
-		./recovery/drain ./recovery/queue ./recovery/engine ./providers/capi/... ./schedules/controller
+# With -short, tests that disturb a run at each of its writes take a sample.
+race: ## Run the concurrent packages under the race detector; needs a C compiler
+	CGO_ENABLED=1 $(TEST) -race -timeout 30m -short -skip '$(EXTENDED)' -p $$(($$(nproc) + 2)) ./manifests/apply ./recovery/detection/... \
+		./recovery/controller/... ./recovery/drain ./recovery/queue ./recovery/engine ./providers/capi/... ./schedules/controller
 
 compat: ## Compare with the code of Flux and Argo CD: the cases, RANDOM_CASES=1000, or REPO=dir ENTRY=path [URL=address]; TOOL=flux or argocd
 	@$(GO) build -ldflags "-s -w" -o $(BIN)/compat ./e2e/compat/cmd
@@ -122,7 +127,7 @@ bench-restore: export REFLOAT_OFFLINE = 1
 bench-restore: export GOGC = 100
 bench-restore: build ## Lose and restore a management cluster with CLUSTERS=20 kubeadm clusters, and print the time
 	@$(REFLOAT) sandbox assets --with kubeadm >/dev/null
-	@out=$$($(TEST) -v -count=1 -timeout 60m -run '^TestManagementClusterLost$$' ./e2e -clusters $(or $(CLUSTERS),20) 2>&1) || { echo "$$out"; exit 1; }; echo "$$out" | grep '^restore\.'
+	@out=$$($(TEST) -v -count=1 -timeout 60m -run '^TestExtendedManagementClusterLost$$' ./e2e -clusters $(or $(CLUSTERS),20) 2>&1) || { echo "$$out"; exit 1; }; echo "$$out" | grep '^restore\.'
 
 lint: ## Run golangci-lint with the checks of go vet and the architecture rules
 	$(GO) build -C hack/lint -o ../../$(BIN)/golangci-lint github.com/golangci/golangci-lint/v2/cmd/golangci-lint

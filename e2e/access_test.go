@@ -8,10 +8,10 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi"
 )
 
-// TestCredentialsInTheCluster checks that the administrator credentials from Cluster API are used
+// TestExtendedCredentialsInTheCluster checks that the administrator credentials from Cluster API are used
 // only to create Refloat's own accounts and their tokens. All workloads are written by those
 // accounts, and verification does not report the accounts as extra objects.
-func TestCredentialsInTheCluster(t *testing.T) {
+func TestExtendedCredentialsInTheCluster(t *testing.T) {
 	parallel(t)
 	const name = "borrowed"
 	repo := newRepository(t, map[string]string{"state/a.yaml": "apiVersion: v1\nkind: Namespace\nmetadata: {name: a}\n---\n" +

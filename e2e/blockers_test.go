@@ -27,10 +27,10 @@ spec:
       containers: [{name: migrate, image: "registry.example.com/web:1.0.0"}]
 `
 
-// TestBlockersKeepTheCluster adds an error to the repository that prevents a rebuild. A rebuild, a
+// TestExtendedBlockersKeepTheCluster adds an error to the repository that prevents a rebuild. A rebuild, a
 // teardown, a schedule and a policy must keep the cluster and report the reason. A user can force
 // the deletion with a reason, which the report contains.
-func TestBlockersKeepTheCluster(t *testing.T) {
+func TestExtendedBlockersKeepTheCluster(t *testing.T) {
 	mostlyWaits(t)
 	const name = "precious"
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})

@@ -14,8 +14,8 @@ import (
 	watchtools "k8s.io/client-go/tools/watch"
 )
 
-// TestSandboxBreak causes each fault in a cluster and ends it.
-func TestSandboxBreak(t *testing.T) {
+// TestExtendedSandboxBreak causes each fault in a cluster and ends it.
+func TestExtendedSandboxBreak(t *testing.T) {
 	parallel(t)
 	const name = "brittle"
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})

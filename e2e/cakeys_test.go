@@ -88,9 +88,9 @@ func (k *keeper) removeCopies() (removed int) {
 	return removed
 }
 
-// TestIdentityFromAFile restores a cluster with its keys from a file, after all copies on the
+// TestExtendedIdentityFromAFile restores a cluster with its keys from a file, after all copies on the
 // management cluster are deleted. It checks that the keys were written nowhere else.
-func TestIdentityFromAFile(t *testing.T) {
+func TestExtendedIdentityFromAFile(t *testing.T) {
 	parallel(t)
 	k := newKeeper(t, "heirloom")
 	k.rule(v1alpha1.CAKeep)
@@ -162,9 +162,9 @@ func assertUnwritten(t *testing.T, written, keys map[string][]byte) {
 	}
 }
 
-// TestIdentityIsKept rebuilds a cluster with its keys, also after a teardown, and then with new
+// TestExtendedIdentityIsKept rebuilds a cluster with its keys, also after a teardown, and then with new
 // keys.
-func TestIdentityIsKept(t *testing.T) {
+func TestExtendedIdentityIsKept(t *testing.T) {
 	parallel(t)
 	k := newKeeper(t, "trusted")
 	uid, ca := clusterUID(t, k.name), k.authority()

@@ -99,7 +99,7 @@ components:
 `
 	repos["online-boutique"] = newRepository(t, boutique)
 	flux := filesOf(t, filepath.Join(cases, "flux-example"), "")
-	// This is its plain part. TestRebuildFromFlux uses the Flux entry points. The definitions come
+	// This is its plain part. TestExtendedRebuildFromFlux uses the Flux entry points. The definitions come
 	// from charts, which are not in the repository.
 	inCluster := func(definition string) string {
 		return strings.Replace(definition, "scope: Namespaced", "scope: Cluster", 1)

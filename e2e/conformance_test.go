@@ -20,14 +20,14 @@ import (
 // cluster.
 const conformanceLook = 100 * time.Millisecond
 
-// TestLocalProviderConforms runs the conformance suite with the local provider and the real Cluster
+// TestExtendedLocalProviderConforms runs the conformance suite with the local provider and the real Cluster
 // API core controller, and with only the rights of the three accounts.
-func TestLocalProviderConforms(t *testing.T) {
+func TestExtendedLocalProviderConforms(t *testing.T) {
 	parallel(t)
 	conforms(t, example(t, "cluster"), "default")
 }
 
-func TestKubeadmProvidersConform(t *testing.T) {
+func TestExtendedKubeadmProvidersConform(t *testing.T) {
 	onUpstream(t)
 	applyByHand(t, "test", "{apiVersion: v1, kind: Namespace, metadata: {name: kubeadm}}", "")
 	conforms(t, example(t, "kubeadm"), "kubeadm")

@@ -39,8 +39,8 @@ func approvalOf(run *v1alpha1.RecoveryRun, user string) *v1alpha1.RunApproval {
 	}
 }
 
-// TestSecondPerson deletes a cluster that requires approval by a second user.
-func TestSecondPerson(t *testing.T) {
+// TestExtendedSecondPerson deletes a cluster that requires approval by a second user.
+func TestExtendedSecondPerson(t *testing.T) {
 	parallel(t)
 	const name = "guarded"
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})
@@ -87,9 +87,9 @@ func TestSecondPerson(t *testing.T) {
 	}
 }
 
-// TestHoldSuspendAndCancel checks that a hold, a suspension and a cancellation each keep the
+// TestExtendedHoldSuspendAndCancel checks that a hold, a suspension and a cancellation each keep the
 // cluster.
-func TestHoldSuspendAndCancel(t *testing.T) {
+func TestExtendedHoldSuspendAndCancel(t *testing.T) {
 	parallel(t)
 	const name = "busy"
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})
@@ -132,9 +132,9 @@ func TestHoldSuspendAndCancel(t *testing.T) {
 	assertGone(t, name)
 }
 
-// TestBudgetOfAGroup blocks the deletion of a group of clusters, and lets a run wait until the
+// TestExtendedBudgetOfAGroup blocks the deletion of a group of clusters, and lets a run wait until the
 // budget allows it.
-func TestBudgetOfAGroup(t *testing.T) {
+func TestExtendedBudgetOfAGroup(t *testing.T) {
 	parallel(t)
 	const name = "bounded"
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})

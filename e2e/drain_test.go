@@ -68,9 +68,9 @@ spec:
         - {name: b, persistentVolumeClaim: {claimName: node}}
 `
 
-// TestDrain starts the teardown of a cluster with a claim that cannot be deleted, and cancels it.
+// TestExtendedDrain starts the teardown of a cluster with a claim that cannot be deleted, and cancels it.
 // Then it removes the finalizers and tries again, after a manual change of a volume.
-func TestDrain(t *testing.T) {
+func TestExtendedDrain(t *testing.T) {
 	parallel(t)
 	const name = "holding"
 	repo := newRepository(t, map[string]string{"state/a.yaml": holding})

@@ -14,8 +14,8 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
-// TestDrillSurvivesFaults injects faults into drills. They must succeed as if nothing had happened.
-func TestDrillSurvivesFaults(t *testing.T) {
+// TestExtendedDrillSurvivesFaults injects faults into drills. They must succeed as if nothing had happened.
+func TestExtendedDrillSurvivesFaults(t *testing.T) {
 	const name = "shaken"
 	var b strings.Builder
 	for i := range 300 {

@@ -85,10 +85,10 @@ func kubeconfig(t *testing.T, access *rest.Config, token string) []byte {
 	return raw
 }
 
-// TestFailoverElsewhere fails over to a cluster on another management cluster, with the rights from
+// TestExtendedFailoverElsewhere fails over to a cluster on another management cluster, with the rights from
 // deploy/elsewhere, and fails back. According to the audit logs of both management clusters, each
 // Cluster must be deleted only once.
-func TestFailoverElsewhere(t *testing.T) {
+func TestExtendedFailoverElsewhere(t *testing.T) {
 	parallel(t)
 	const primary, spare = "lagoon", "fjord"
 	far := anotherBox(t)

@@ -206,10 +206,10 @@ func likewise(t *testing.T, c client.Client, plan, name string) {
 	}
 }
 
-// TestFailoverSurvives kills the controller while it waits for the answer of a hook. The next
+// TestExtendedFailoverSurvives kills the controller while it waits for the answer of a hook. The next
 // controller must send the same key again, and the Cluster must be deleted once. Then a hook
 // refuses the fence, and the run waits for a user.
-func TestFailoverSurvives(t *testing.T) {
+func TestExtendedFailoverSurvives(t *testing.T) {
 	const primary, spare = "quay", "jetty"
 	repo := newRepository(t, map[string]string{"state/a.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: default}\ndata: {a: b}\n"})
 	board := newSwitchboard(t)

@@ -85,11 +85,11 @@ func observe(t *testing.T, policy, name string) (stop func() string) {
 	return stop
 }
 
-// TestPolicyProposes watches a cluster from two locations. A restart of its API server must not
+// TestExtendedPolicyProposes watches a cluster from two locations. A restart of its API server must not
 // create a run. Its death creates a run, which is withdrawn when the cluster works again. The run
 // after the second death is approved and fails over to the cluster of another plan. Every Cluster
 // must be deleted once. A webhook must learn of the outages and proposals, and of their ends.
-func TestPolicyProposes(t *testing.T) {
+func TestExtendedPolicyProposes(t *testing.T) {
 	const primary, spare = "lighthouse", "beacon"
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})
 	box.must(t, "rebuild", "-f", repo.plan(t, primary, "", "state"), "--confirm", primary)
@@ -184,8 +184,8 @@ func TestPolicyProposes(t *testing.T) {
 	}
 }
 
-// TestLastCluster checks that a budget protects the last cluster of a group from deletion.
-func TestLastCluster(t *testing.T) {
+// TestExtendedLastCluster checks that a budget protects the last cluster of a group from deletion.
+func TestExtendedLastCluster(t *testing.T) {
 	parallel(t)
 	const name = "last"
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})

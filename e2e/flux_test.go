@@ -56,9 +56,9 @@ type fluxReport struct {
 	} `json:"waves"`
 }
 
-// TestRebuildFromFlux rebuilds a cluster from Flux entry points. Flux itself is not in the
+// TestExtendedRebuildFromFlux rebuilds a cluster from Flux entry points. Flux itself is not in the
 // repository, so its objects are read but not applied.
-func TestRebuildFromFlux(t *testing.T) {
+func TestExtendedRebuildFromFlux(t *testing.T) {
 	parallel(t)
 	files := fluxExample(t)
 	_, mirrors := chartServer(t)
@@ -132,9 +132,9 @@ func assertFluxOrder(t *testing.T, name string) {
 	}
 }
 
-// TestFluxComesBackLast rebuilds a cluster whose repository installs the definitions of Flux. The
+// TestExtendedFluxComesBackLast rebuilds a cluster whose repository installs the definitions of Flux. The
 // Flux objects must be applied after the workloads that they declare.
-func TestFluxComesBackLast(t *testing.T) {
+func TestExtendedFluxComesBackLast(t *testing.T) {
 	parallel(t)
 	const name = "flux-whole"
 	files := fluxExample(t)

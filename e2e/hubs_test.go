@@ -28,9 +28,9 @@ const hubsOfSpoke = `  hubs:
     - {name: inventory, hook: {url: "%s"}}
 `
 
-// TestHubs uses the management cluster as every kind of hub, with the rights from the guides. The test
+// TestExtendedHubs uses the management cluster as every kind of hub, with the rights from the guides. The test
 // plays the controllers and agents of ACM and Rancher.
-func TestHubs(t *testing.T) {
+func TestExtendedHubs(t *testing.T) {
 	parallel(t)
 	hub := newFleetHub(t)
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})

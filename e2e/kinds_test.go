@@ -106,10 +106,10 @@ spec:
       infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: LocalMachineTemplate, name: "${CLUSTER_NAME}"}
 `
 
-// TestAccountsMayHandleEveryKindOfAPlan creates and deletes every kind that a cluster path can
+// TestExtendedAccountsMayHandleEveryKindOfAPlan creates and deletes every kind that a cluster path can
 // contain, with the rights of the three accounts. It does so with a complete creation, and with one
 // that ends before the Cluster.
-func TestAccountsMayHandleEveryKindOfAPlan(t *testing.T) {
+func TestExtendedAccountsMayHandleEveryKindOfAPlan(t *testing.T) {
 	parallel(t)
 	example, err := os.ReadFile("../examples/cluster/cluster.yaml")
 	if err != nil {

@@ -45,9 +45,9 @@ func lossOf(t *testing.T, name string) []string {
 
 const secretCanary = "correct-horse-battery-staple"
 
-// TestLossIsAdoptedBeforeTeardown creates objects manually in a rebuilt cluster. The cluster must
+// TestExtendedLossIsAdoptedBeforeTeardown creates objects manually in a rebuilt cluster. The cluster must
 // not be deleted until the repository has them.
-func TestLossIsAdoptedBeforeTeardown(t *testing.T) {
+func TestExtendedLossIsAdoptedBeforeTeardown(t *testing.T) {
 	parallel(t)
 	const name = "handmade"
 	files := filesOf(t, "testdata/shop", "state/")

@@ -55,8 +55,8 @@ spec:
       infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: CloudMachinePool, name: "${CLUSTER_NAME}"}
 `
 
-// TestManagedControlPlane rebuilds a cluster whose kubeconfig has a token that expires within each phase.
-func TestManagedControlPlane(t *testing.T) {
+// TestExtendedManagedControlPlane rebuilds a cluster whose kubeconfig has a token that expires within each phase.
+func TestExtendedManagedControlPlane(t *testing.T) {
 	onUpstream(t)
 	const name, behind = "cloudy", "behind-the-cloud"
 	const ready = "{ready: true, replicas: 0, externalManagedControlPlane: true, initialization: {provisioned: true, controlPlaneInitialized: true}}"

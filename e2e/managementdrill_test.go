@@ -26,9 +26,9 @@ type backupDriller struct {
 	temp, backups, keyFile string
 }
 
-// TestManagementDrill drills an outdated and a current backup. It has its own sandbox, because the
+// TestExtendedManagementDrill drills an outdated and a current backup. It has its own sandbox, because the
 // clusters of other tests would outdate every backup.
-func TestManagementDrill(t *testing.T) {
+func TestExtendedManagementDrill(t *testing.T) {
 	parallel(t)
 	key, err := age.GenerateX25519Identity()
 	check(t, err)

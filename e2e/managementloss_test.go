@@ -29,7 +29,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
-var orphanCount = flag.Int("clusters", 1, "number of clusters in TestManagementClusterLost; see make bench-restore")
+var orphanCount = flag.Int("clusters", 1, "number of clusters in TestExtendedManagementClusterLost; see make bench-restore")
 
 // machinesPerOrphan is the number of Machines in examples/kubeadm.
 const machinesPerOrphan = 3
@@ -44,9 +44,9 @@ type orphans struct {
 	workloads map[string]kubernetes.Interface
 }
 
-// TestManagementClusterLost deletes the management cluster of clusters with a KubeadmControlPlane,
+// TestExtendedManagementClusterLost deletes the management cluster of clusters with a KubeadmControlPlane,
 // and restores it from a backup. It prints the time until all clusters are managed again.
-func TestManagementClusterLost(t *testing.T) {
+func TestExtendedManagementClusterLost(t *testing.T) {
 	parallel(t)
 	o := newOrphans(t, max(*orphanCount, 1))
 	first, last := o.names[0], o.names[len(o.names)-1]

@@ -18,9 +18,9 @@ const (
 	grafanaCSV               = "grafana-operator.v5.21.2"
 )
 
-// TestOpenShift rebuilds examples/openshift. The test plays OLM and the controllers of OpenShift. It
+// TestExtendedOpenShift rebuilds examples/openshift. The test plays OLM and the controllers of OpenShift. It
 // takes each step only when the run reports that it waits for it.
-func TestOpenShift(t *testing.T) {
+func TestExtendedOpenShift(t *testing.T) {
 	parallel(t)
 	const name = "openshift"
 	files := filesOf(t, "../examples/openshift", "")

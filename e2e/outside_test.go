@@ -54,10 +54,10 @@ metadata: {name: orders}
 spec: {deletionPolicy: Delete}
 `
 
-// TestMachinesInTheSandbox deletes a cluster with a machine and a database. The data counts as lost
+// TestExtendedMachinesInTheSandbox deletes a cluster with a machine and a database. The data counts as lost
 // until a waiver names it. The machine must be deleted while its controller runs. Resources without
 // a controller must be reported.
-func TestMachinesInTheSandbox(t *testing.T) {
+func TestExtendedMachinesInTheSandbox(t *testing.T) {
 	parallel(t)
 	const name = "costly"
 	repo := newRepository(t, map[string]string{"state/a.yaml": costly})

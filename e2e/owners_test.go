@@ -16,9 +16,9 @@ import (
 
 const fluxAPI, argoAPI = "kustomize.toolkit.fluxcd.io/v1", "argoproj.io/v1alpha1"
 
-// TestFluxManagedClustersSleep has two clusters in one Kustomization. Flux's kustomize-controller
+// TestExtendedFluxManagedClustersSleep has two clusters in one Kustomization. Flux's kustomize-controller
 // runs all the time, and applies them every few seconds.
-func TestFluxManagedClustersSleep(t *testing.T) {
+func TestExtendedFluxManagedClustersSleep(t *testing.T) {
 	flux, err := fluxpeer.Build(t.Context(), "testenv/fluxpeer/controller") // before other tests need the processors
 	if err != nil {
 		t.Fatal(err)
@@ -111,8 +111,8 @@ func reconcileFlux(t *testing.T, request string) {
 	})
 }
 
-// TestArgoManagedCluster uses the objects of Argo CD, without its controllers.
-func TestArgoManagedCluster(t *testing.T) {
+// TestExtendedArgoManagedCluster uses the objects of Argo CD, without its controllers.
+func TestExtendedArgoManagedCluster(t *testing.T) {
 	parallel(t)
 	const name, skip = "argoed", "argocd.argoproj.io/skip-reconcile"
 	repo := newRepository(t, map[string]string{"state/a.yaml": oneConfigMap})

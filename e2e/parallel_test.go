@@ -46,6 +46,9 @@ var upstream sync.WaitGroup
 // together they keep the processors busy.
 func onUpstream(t *testing.T) {
 	t.Helper()
+	if err := addKubeadm(); err != nil { // parallel tests have not started yet
+		t.Fatalf("sandbox up --with kubeadm: %v", err)
+	}
 	upstream.Add(1)
 	t.Cleanup(upstream.Done)
 	besideOthers(t)

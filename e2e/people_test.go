@@ -15,9 +15,9 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
-// TestOneAccountAlone tries to delete a cluster that needs approval with a single account: with its
+// TestExtendedOneAccountAlone tries to delete a cluster that needs approval with a single account: with its
 // own schedule, through a service account, and while an admission policy is missing.
-func TestOneAccountAlone(t *testing.T) {
+func TestExtendedOneAccountAlone(t *testing.T) {
 	const name = "foureyes"
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})
 	box.must(t, "rebuild", "-f", repo.plan(t, name, "  teardown: {policy: NeedsApproval}\n", "state"), "--confirm", name)

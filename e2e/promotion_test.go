@@ -23,9 +23,9 @@ import (
 
 const qaPlan, prodPlan = "stage-qa", "stage-prod"
 
-// TestFromQAToProduction promotes a commit with the approval of a second user, and then compares both
+// TestExtendedFromQAToProduction promotes a commit with the approval of a second user, and then compares both
 // clusters with each other and with their baseline.
-func TestFromQAToProduction(t *testing.T) {
+func TestExtendedFromQAToProduction(t *testing.T) {
 	parallel(t)
 	s := newStages(t)
 	s.startByHand()

@@ -202,9 +202,9 @@ spec:
 	assertNoClusters(t, name)
 }
 
-// TestDrillEndedInEveryPhase ends drills of a real cluster in each phase, by a cancellation and by
+// TestExtendedDrillEndedInEveryPhase ends drills of a real cluster in each phase, by a cancellation and by
 // a more urgent run. Nothing of them may be left.
-func TestDrillEndedInEveryPhase(t *testing.T) {
+func TestExtendedDrillEndedInEveryPhase(t *testing.T) {
 	parallel(t)
 	const name = "ended"
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})

@@ -18,10 +18,10 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
-// TestRecoverable breaks the repository of an unchanged cluster. The plan must report that after
+// TestExtendedRecoverable breaks the repository of an unchanged cluster. The plan must report that after
 // its next regular evaluation, and must report the fix after a requested one. Evaluations must
 // change only the status of the plan.
-func TestRecoverable(t *testing.T) {
+func TestExtendedRecoverable(t *testing.T) {
 	mostlyWaits(t)
 	const name = "looked-at"
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})

@@ -17,9 +17,9 @@ import (
 	reports "github.com/refloat-dev/refloat/recovery/report"
 )
 
-// TestReports checks the reports of two drills: every format, the trend, and that the chain reveals
+// TestExtendedReports checks the reports of two drills: every format, the trend, and that the chain reveals
 // changed and deleted reports.
-func TestReports(t *testing.T) {
+func TestExtendedReports(t *testing.T) {
 	parallel(t)
 	const name = "reported"
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})

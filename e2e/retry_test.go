@@ -6,8 +6,8 @@ import (
 	"testing"
 )
 
-// TestRetry fixes the repository after a failed rebuild and continues with its cluster.
-func TestRetry(t *testing.T) {
+// TestExtendedRetry fixes the repository after a failed rebuild and continues with its cluster.
+func TestExtendedRetry(t *testing.T) {
 	parallel(t)
 	const name = "retried"
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace, "state/b.yaml": `
@@ -47,9 +47,9 @@ spec: {ports: [{port: 7000}]}
 	box.run(t, "teardown", name, "-n", "default").says(t, 0, "does not exist; nothing was changed")
 }
 
-// TestRetryFixesAWorkload fixes a Deployment that no node can run. The retry must update it
+// TestExtendedRetryFixesAWorkload fixes a Deployment that no node can run. The retry must update it
 // and leave unchanged objects alone.
-func TestRetryFixesAWorkload(t *testing.T) {
+func TestExtendedRetryFixesAWorkload(t *testing.T) {
 	mostlyWaits(t)
 	const name = "mended"
 	web := func(selector string) string {

@@ -18,9 +18,9 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// TestMissingRight installs a kind of a provider that the destroyer may not list. The run must fail
+// TestExtendedMissingRight installs a kind of a provider that the destroyer may not list. The run must fail
 // before it deletes a Cluster, because it could not see which objects remain.
-func TestMissingRight(t *testing.T) {
+func TestExtendedMissingRight(t *testing.T) {
 	const name, sentence = "reef", "system:serviceaccount:refloat-system:refloat-destroyer may not list providerserviceaccounts.vmware.infrastructure.cluster.x-k8s.io in namespace default"
 	repo := newRepository(t, map[string]string{"state/a.yaml": "apiVersion: v1\nkind: Namespace\nmetadata: {name: a}\n"})
 	box.must(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)

@@ -28,8 +28,8 @@ func runTimeRepository(t *testing.T) (*repository, map[string]string) {
 	return newRepository(t, files), files
 }
 
-// TestUnitThatIsLeftToFlux runs Flux's kustomize-controller on the new cluster. It also shows refloat diff.
-func TestUnitThatIsLeftToFlux(t *testing.T) {
+// TestExtendedUnitThatIsLeftToFlux runs Flux's kustomize-controller on the new cluster. It also shows refloat diff.
+func TestExtendedUnitThatIsLeftToFlux(t *testing.T) {
 	flux, err := fluxpeer.Build(t.Context(), "testenv/fluxpeer/controller") // before other tests need the processors
 	if err != nil {
 		t.Fatal(err)
@@ -66,7 +66,7 @@ func TestUnitThatIsLeftToFlux(t *testing.T) {
 	}
 }
 
-func TestDrillWithoutKarpenterAndBackups(t *testing.T) {
+func TestExtendedDrillWithoutKarpenterAndBackups(t *testing.T) {
 	parallel(t)
 	const name = "poolless"
 	repo, _ := runTimeRepository(t)

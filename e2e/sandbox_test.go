@@ -12,6 +12,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -57,7 +58,7 @@ func testMain(m *testing.M) (code int) {
 			code = 1
 		}
 	}()
-	// This directory has an additional time zone. See TestScheduleThroughDST.
+	// This directory has an additional time zone. See TestExtendedScheduleThroughDST.
 	if err := useZones(filepath.Join(work, "zoneinfo")); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		return 1
@@ -87,11 +88,16 @@ func (s *sandbox) up() error {
 	if err := build.Run(); err != nil {
 		return fmt.Errorf("build: %w", err)
 	}
-	if *upgradeFrom != "" {
-		return s.begin(ctx) // TestUpgrade needs no more providers
-	}
-	return s.begin(ctx, "--with", "kubeadm")
+	return s.begin(ctx)
 }
+
+// addKubeadm adds upstream's providers to the shared sandbox. They take minutes to build, so only
+// the tests that need them ask for them. No other test may run meanwhile.
+var addKubeadm = sync.OnceValue(func() error {
+	ctx, cancel := context.WithTimeout(context.Background(), 20*time.Minute)
+	defer cancel()
+	return box.begin(ctx, "--with", "kubeadm")
+})
 
 // begin starts the sandbox with the programs from the user's cache.
 func (s *sandbox) begin(ctx context.Context, flags ...string) error {

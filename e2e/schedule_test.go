@@ -87,10 +87,10 @@ const (
 	stride = 60 * time.Second
 )
 
-// TestScheduleThroughDST runs a schedule that deletes and rebuilds a cluster, twice. Its time zone
+// TestExtendedScheduleThroughDST runs a schedule that deletes and rebuilds a cluster, twice. Its time zone
 // jumps by half a day at short intervals, so days pass in minutes. Every time of the schedule is in
 // a gap and must run at the jump. The last jump goes back and must not start a run.
-func TestScheduleThroughDST(t *testing.T) {
+func TestExtendedScheduleThroughDST(t *testing.T) {
 	mostlyWaits(t)
 	const name = "nightly"
 	repo := newRepository(t, map[string]string{"state/a.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: default}\ndata: {a: b}\n"})

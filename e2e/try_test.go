@@ -10,10 +10,10 @@ import (
 	"testing"
 )
 
-// TestTry runs refloat try in a folder of a repository with two uncommitted clusters. One has the
+// TestExtendedTry runs refloat try in a folder of a repository with two uncommitted clusters. One has the
 // example, a chart that cannot be fetched, a pod for a node pool, and a Kustomization that needs a ConfigMap
 // which only lint has. The other has an object that only an API server refuses.
-func TestTry(t *testing.T) {
+func TestExtendedTry(t *testing.T) {
 	parallel(t)
 	repo := newRepository(t, map[string]string{"notes/README.md": "Nothing is deployed from here.\n"})
 	files := filesOf(t, "testdata/shop", "clusters/good/shop/")

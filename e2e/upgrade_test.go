@@ -23,9 +23,9 @@ import (
 
 var upgradeFrom = flag.String("upgrade-from", "", "checkout of an earlier version, which then runs the sandbox; see make test-upgrade")
 
-// TestUpgrade lets the version before delete a cluster and begin to rebuild it. This version must
+// TestExtendedUpgrade lets the version before delete a cluster and begin to rebuild it. This version must
 // complete the run. Then it removes itself, and the cluster must stay.
-func TestUpgrade(t *testing.T) {
+func TestExtendedUpgrade(t *testing.T) {
 	if *upgradeFrom == "" {
 		t.Skip("needs an earlier version: make test-upgrade")
 	}

@@ -68,9 +68,10 @@ var absent = map[string]string{
 	"ipam.cluster.x-k8s.io":       "its kinds come with a provider",
 }
 
-// TestAllRightsAreUsed runs last. It compares the requests of the controller in all
-// other tests with its rights from deploy/. No right may be missing or unused.
-func TestAllRightsAreUsed(t *testing.T) {
+// usedRights waits for the end of the other tests, and returns the rights from deploy/ that the
+// controller used in them. None of its requests may have been forbidden.
+func usedRights(t *testing.T) map[string]bool {
+	t.Helper()
 	t.Parallel()
 	unfinished.Wait()
 	events := readAudit(t, filepath.Join(box.dir, "management"))
@@ -95,16 +96,23 @@ func TestAllRightsAreUsed(t *testing.T) {
 	if requests == 0 {
 		t.Fatal("the audit log of the management plane has no request of the controller")
 	}
-	complain := t.Errorf
-	if flag.Lookup("test.run").Value.String() != "" {
-		complain = t.Logf // not every test ran
+	return used
+}
+
+func TestNoRightIsMissing(t *testing.T) { usedRights(t) }
+
+// TestExtendedAllRightsAreUsed checks that the controller has no right that the extended tests do not use.
+func TestExtendedAllRightsAreUsed(t *testing.T) {
+	used, rights := usedRights(t), rightsOf(t)
+	if only := flag.Lookup("test.run").Value.String(); only != "" && only != "^TestExtended" {
+		t.Skip("unused rights show only after all extended tests: make test-extended")
 	}
 	for _, r := range rights {
 		if absent[r.group] != "" || absent[r.resource] != "" {
 			continue
 		}
 		if reason := unusedRights[r.String()]; !used[r.String()] && reason == "" {
-			complain("nothing used the right %q", r)
+			t.Errorf("nothing used the right %q", r)
 		}
 	}
 	for name := range unusedRights {

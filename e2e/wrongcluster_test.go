@@ -90,9 +90,9 @@ func TestKubeconfigOfAnotherCluster(t *testing.T) {
 	}
 }
 
-// TestCopiedCluster copies a Cluster with its annotations, as 'kubectl get -o yaml | sed | kubectl
+// TestExtendedCopiedCluster copies a Cluster with its annotations, as 'kubectl get -o yaml | sed | kubectl
 // apply' does.
-func TestCopiedCluster(t *testing.T) {
+func TestExtendedCopiedCluster(t *testing.T) {
 	parallel(t)
 	const name, copied = "original", "original-copy"
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})
@@ -119,8 +119,8 @@ func TestCopiedCluster(t *testing.T) {
 	}
 }
 
-// TestRebuildOfADeadCluster kills the control plane and rebuilds the cluster with --ungraceful.
-func TestRebuildOfADeadCluster(t *testing.T) {
+// TestExtendedRebuildOfADeadCluster kills the control plane and rebuilds the cluster with --ungraceful.
+func TestExtendedRebuildOfADeadCluster(t *testing.T) {
 	parallel(t)
 	const name = "gone-at-three"
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})

@@ -40,11 +40,8 @@ const few = "Rebuild:kill-before:DELETE.clusters,Rebuild:kill-after:DELETE.clust
 	"Rebuild:second-order:DELETE.clusters,Rebuild:applied-again:PUT.recoveryplans/status,Teardown:applied-again:DELETE.clusters," +
 	"Failover:409:PATCH.configmaps.3,Failover:cancel:POST.localclusters,Teardown:wrong-kubeconfig:1,Rebuild:copied-cluster:1"
 
-// TestFewPoints runs a small part of make chaos.
-func TestFewPoints(t *testing.T) {
-	if testing.Short() {
-		t.Skip("starts control planes")
-	}
+// TestExtendedFewPoints runs a small part of make chaos.
+func TestExtendedFewPoints(t *testing.T) {
 	w, err := NewWorld(t.Context(), 3, t.Output())
 	t.Cleanup(func() {
 		if err := w.Close(context.WithoutCancel(t.Context())); err != nil {

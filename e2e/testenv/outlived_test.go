@@ -38,9 +38,6 @@ func TestMain(m *testing.M) {
 // TestKilledTestLeavesNothing kills a test binary that has started a control plane. Nothing may be
 // left.
 func TestKilledTestLeavesNothing(t *testing.T) {
-	if testing.Short() {
-		t.Skip("starts a control plane")
-	}
 	self, err := os.Executable()
 	if err != nil {
 		t.Fatal(err)

@@ -26,4 +26,4 @@ usr/bin/prometheus-alertmanager --config.file=config.yaml --storage.path=data --
 server=$!
 address=$(timeout 60 tail --pid="$server" -n +1 -f log | sed -n '/Listening on/{s/.*address=//p;q;}')
 [ -n "$address" ] || { cat log; exit 1; }
-ALERTMANAGER_URL=http://$address go test -C "$root" -vet=off -count=1 -run 'TestFormats|TestRealAlertmanager' ./notifications/receivers
+ALERTMANAGER_URL=http://$address go test -C "$root" -vet=off -count=1 -run 'TestFormats|TestExtendedRealAlertmanager' ./notifications/receivers

@@ -41,4 +41,4 @@ release: ## Build the image, and the archives, checksums, chart and manifests in
 
 test-upgrade: ## Upgrade from the commit FROM while a run is under way, then uninstall
 	@before=$$(mktemp -d) && trap 'rm -rf "$$before"' EXIT && git archive $(FROM) | tar -x -C "$$before" && \
-		$(TEST) -timeout 45m -count=1 -v -run '^TestUpgrade$$' ./e2e -upgrade-from "$$before"
+		$(TEST) -timeout 45m -count=1 -v -run '^TestExtendedUpgrade$$' ./e2e -upgrade-from "$$before"

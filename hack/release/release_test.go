@@ -46,8 +46,8 @@ func check(t *testing.T, err error) {
 	}
 }
 
-// TestRelease packages a tiny program, because the real ones take many minutes for each platform.
-func TestRelease(t *testing.T) {
+// TestExtendedRelease packages a tiny program, because the real ones take many minutes for each platform.
+func TestExtendedRelease(t *testing.T) {
 	server := httptest.NewServer(registry.New(registry.Logger(log.New(io.Discard, "", 0))))
 	defer server.Close()
 	t.Setenv("DOCKER_CONFIG", t.TempDir())

@@ -395,7 +395,7 @@ func TestLargeObject(t *testing.T) {
 	}
 }
 
-func TestFiveThousandObjects(t *testing.T) {
+func TestExtendedFiveThousandObjects(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), 4*time.Minute)
 	defer cancel()
 	objects := testenv.Mixed(5000, "many")

@@ -189,8 +189,8 @@ func TestErrorsHaveNoSecrets(t *testing.T) {
 	}
 }
 
-// TestRealAlertmanager opens and closes an alert in the Alertmanager of make test-receivers.
-func TestRealAlertmanager(t *testing.T) {
+// TestExtendedRealAlertmanager opens and closes an alert in the Alertmanager of make test-receivers.
+func TestExtendedRealAlertmanager(t *testing.T) {
 	url := os.Getenv("ALERTMANAGER_URL")
 	if url == "" {
 		t.Skip("run make test-receivers")

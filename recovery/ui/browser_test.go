@@ -15,15 +15,12 @@ import (
 	"github.com/refloat-dev/refloat/recovery/ui"
 )
 
-var (
-	chromium    = flag.String("chromium", "", "path of Chromium, for TestBrowser")
-	screenshots = flag.String("screenshots", "", "directory for the screenshots of TestBrowser")
-)
+var screenshots = flag.String("screenshots", "", "directory for the screenshots of TestExtendedBrowser")
 
-// TestBrowser runs browser/page.test.mjs against pages on a real API server. It plays the controller
+// TestExtendedBrowser runs browser/page.test.mjs against pages on a real API server. It plays the controller
 // when the script asks for it.
-func TestBrowser(t *testing.T) {
-	if *chromium == "" {
+func TestExtendedBrowser(t *testing.T) {
+	if os.Getenv("CHROMIUM") == "" {
 		t.Skip("needs Chromium and Node.js: make test-browser")
 	}
 	const namespace, user = "fleet", "ana@example.com"
@@ -49,7 +46,7 @@ func TestBrowser(t *testing.T) {
 
 	script := exec.CommandContext(t.Context(), "node", "--test-reporter=spec", "browser/page.test.mjs")
 	script.Stdout, script.Stderr = t.Output(), t.Output()
-	script.Env = append(os.Environ(), "CHROMIUM="+*chromium, "SCREENSHOTS="+*screenshots, "LOCAL_URL="+ui.LocalURL(local.Listener.Addr(), key),
+	script.Env = append(os.Environ(), "SCREENSHOTS="+*screenshots, "LOCAL_URL="+ui.LocalURL(local.Listener.Addr(), key),
 		"SHARED_URL="+shared.URL, "CONTROLLER_URL="+controller.URL, "VIEWER_TOKEN="+tokenWith(t, c, namespace, "viewer", "refloat-viewer"))
 	must(t, script.Run())
 	assertActions(t, c, namespace, user)

@@ -10,8 +10,8 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
-// soakFor is how long TestSoak disturbs clusters in real time; see make soak.
-var soakFor = flag.Duration("soak", 0, "let TestSoak trouble clusters for so long, at real times and with the defaults of a policy")
+// soakFor is how long TestExtendedSoak disturbs clusters in real time; see make soak.
+var soakFor = flag.Duration("soak", 0, "let TestExtendedSoak trouble clusters for so long, at real times and with the defaults of a policy")
 
 // trouble is a sequence of states that a living cluster goes through now and then.
 type trouble []struct {
@@ -44,10 +44,10 @@ func defaults(lasts time.Duration) soak {
 	}
 }
 
-// TestSoak checks that restarts, slow servers and temporary partitions do not cause an outage, and
+// TestExtendedSoak checks that restarts, slow servers and temporary partitions do not cause an outage, and
 // that a dead cluster does. Each controller watches only one cluster, so that the breaker does not
 // hide mistakes.
-func TestSoak(t *testing.T) {
+func TestExtendedSoak(t *testing.T) {
 	if *soakFor == 0 {
 		t.Skip("takes real time and a machine that does nothing else: make soak")
 	}
