@@ -150,9 +150,14 @@ check-generate: ## Fail when generated code is not current
 	after=$$(git status --porcelain; git diff | cksum); \
 	[ "$$before" = "$$after" ] || { git status --short; echo "generated code is not current: run 'make generate' and commit"; exit 1; }
 
-check-files: ## Fail when a file is too large to be a source, such as a program that was built here
+check-files: ## Fail when a file is too large to be a source, or when tools cannot read the graph of a module
 	@large=$$(git ls-files -z | xargs -0 sh -c 'find "$$@" -size +1024k' sh); \
 	[ -z "$$large" ] || { echo "too large for this repository: $$large"; exit 1; }
+	@for file in $$(git ls-files go.mod '*/go.mod'); do \
+		out=$$($(GO) -C $$(dirname $$file) list -m all 2>&1 >/dev/null) || case $$out in \
+		*"requires go >="*) echo "skipped $$file: it needs a newer Go" ;; \
+		*) echo "'go list -m all' fails for $$file: $$out"; exit 1 ;; esac; \
+	done
 
 vuln: ## Check for known vulnerabilities, if the database can be reached
 	@sh hack/vuln.sh

@@ -2,23 +2,19 @@ package store
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"crypto/md5"
-	"crypto/tls"
 	"encoding/base64"
 	"errors"
 	"net/http"
 	"regexp"
 	"strings"
 
-	"github.com/aws/aws-sdk-go-v2/aws"
-	awshttp "github.com/aws/aws-sdk-go-v2/aws/transport/http"
-	"github.com/aws/aws-sdk-go-v2/config"
-	"github.com/aws/aws-sdk-go-v2/service/s3"
-	"github.com/aws/smithy-go"
-	"github.com/aws/smithy-go/logging"
+	"github.com/minio/minio-go/v7"
 )
+
+// bucketAttempts limits how often a request is sent.
+const bucketAttempts = 3
 
 // bucket is a target in S3 or a compatible service. prefix is empty or ends with a slash.
 type bucket struct{ name, prefix string }
@@ -41,69 +37,41 @@ func (b bucket) address(name string) string {
 }
 
 // with connects to the service for f, and explains its error.
-func (b bucket) with(ctx context.Context, name string, f func(*s3.Client) error) error {
-	settings, err := awsSettings(ctx)
+func (b bucket) with(ctx context.Context, name string, f func(minio.Core) error) error {
+	settings, err := readAWSSettings(ctx)
 	if err != nil {
 		return failed(b.address(name), err)
 	}
-	var trusted *tls.Config
-	if own, ok := settings.HTTPClient.(*awshttp.BuildableClient); ok {
-		trusted = own.GetTransport().TLSClientConfig // it has AWS_CA_BUNDLE
-	}
-	client := boundedClient(trusted)
-	client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse } // Go would turn a PUT into a GET
+	client := boundedClient(settings.trusted)
 	defer client.CloseIdleConnections()
-	err = f(s3.NewFromConfig(settings, func(o *s3.Options) {
-		o.HTTPClient = client
-		o.UsePathStyle = o.BaseEndpoint != nil // other servers rarely have a host name for each bucket
-		// Not all other servers know the newer checksums. put sends Content-MD5, and age detects damage.
-		o.RequestChecksumCalculation = aws.RequestChecksumCalculationWhenRequired
-		o.ResponseChecksumValidation = aws.ResponseChecksumValidationWhenRequired
-	}))
-	return failed(b.address(name), bucketAnswer(err))
-}
-
-// awsSettings reads the standard environment and files of AWS. Credentials are fetched with the
-// client of the SDK, because those of instances and pods come from link-local addresses. Causes are
-// left out of errors, because they can quote a file or the output of credential_process.
-func awsSettings(ctx context.Context) (aws.Config, error) {
-	settings, err := config.LoadDefaultConfig(ctx, config.WithLogger(logging.Nop{}), config.WithDefaultRegion("us-east-1"))
+	c, err := minio.NewCore(settings.endpoint.Host, &minio.Options{
+		Creds: settings.credentials, Secure: settings.endpoint.Scheme == "https", Region: settings.region, BucketLookup: settings.lookup,
+		Transport: client.Transport, MaxRetries: bucketAttempts,
+	})
 	if err != nil {
-		return settings, problem("the AWS configuration cannot be loaded. Check AWS_PROFILE, AWS_CA_BUNDLE and the files in ~/.aws")
+		return failed(b.address(name), errEndpoint)
 	}
-	if endpoint := settings.BaseEndpoint; endpoint != nil && !strings.Contains(*endpoint, "://") {
-		return settings, problem("AWS_ENDPOINT_URL must start with https:// or http://")
-	}
-	if _, err := settings.Credentials.Retrieve(ctx); err != nil {
-		text := "no AWS credentials"
-		if code := codeOf(err); errorCode.MatchString(code) {
-			text += " (" + code + ")"
-		}
-		return settings, cmp.Or[error](ctx.Err(), problem(text+". Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or check the profile or the role"))
-	}
-	return settings, nil
-}
-
-func codeOf(err error) string {
-	if api, ok := errors.AsType[smithy.APIError](err); ok {
-		return api.ErrorCode()
-	}
-	return ""
+	c.SetS3EnableDualstack(false) // private endpoints and firewalls often know only the plain host names
+	return failed(b.address(name), bucketAnswer(f(*c)))
 }
 
 // bucketAnswer explains an error response, and returns other errors unchanged.
 func bucketAnswer(err error) error {
-	response, ok := errors.AsType[*awshttp.ResponseError](err)
-	if !ok || response.HTTPStatusCode() < http.StatusMultipleChoices {
+	response, ok := errors.AsType[minio.ErrorResponse](err)
+	if !ok {
 		return err
 	}
-	status, code, advice := response.HTTPStatusCode(), codeOf(err), ""
+	status, code, advice := response.StatusCode, response.Code, ""
 	switch {
-	case code == "NoSuchKey":
+	case code == minio.NoSuchKey:
 		return errNotFound
-	case code == "NoSuchBucket":
+	case status == 0 && code == minio.NotImplemented: // the newest backups would be missing
+		return problem("the server sent only a part of the listing; it must support ListObjectsV2")
+	case status < http.StatusMultipleChoices:
+		return problem("the server does not answer like S3. Check AWS_ENDPOINT_URL")
+	case code == minio.NoSuchBucket:
 		advice = "Create the bucket, or check AWS_ENDPOINT_URL"
-	case status < http.StatusBadRequest, code == "AuthorizationHeaderMalformed":
+	case status < http.StatusBadRequest, code == minio.AuthorizationHeaderMalformed:
 		advice = "Set AWS_REGION to the region of the bucket"
 	case status == http.StatusForbidden:
 		advice = "Check the AWS credentials and their rights"
@@ -113,53 +81,45 @@ func bucketAnswer(err error) error {
 
 func (b bucket) put(ctx context.Context, e Entry, file []byte) error {
 	sum := md5.Sum(file)
-	return b.with(ctx, "", func(c *s3.Client) error {
-		_, err := c.PutObject(ctx, &s3.PutObjectInput{
-			Bucket: &b.name, Key: new(b.prefix + e.Name), Body: bytes.NewReader(file), ContentMD5: new(base64.StdEncoding.EncodeToString(sum[:])),
-		})
+	return b.with(ctx, "", func(c minio.Core) error {
+		// Not all other servers know signed chunks or the newer checksums. age detects damage, too.
+		_, err := c.PutObject(ctx, b.name, b.prefix+e.Name, bytes.NewReader(file), int64(len(file)),
+			base64.StdEncoding.EncodeToString(sum[:]), "", minio.PutObjectOptions{DisableContentSha256: true})
 		return err
 	})
 }
 
 func (b bucket) list(ctx context.Context) (names []string, err error) {
-	err = b.with(ctx, "", func(c *s3.Client) error {
-		pages := s3.NewListObjectsV2Paginator(c, &s3.ListObjectsV2Input{Bucket: &b.name, Prefix: &b.prefix, Delimiter: new("/")})
-		for pages.HasMorePages() {
-			page, err := pages.NextPage(ctx)
-			if err != nil {
-				return err
+	err = b.with(ctx, "", func(c minio.Core) error {
+		for o := range c.ListObjectsIter(ctx, b.name, minio.ListObjectsOptions{Prefix: b.prefix}) {
+			if o.Err != nil {
+				return o.Err
 			}
-			for _, o := range page.Contents {
-				names = append(names, strings.TrimPrefix(aws.ToString(o.Key), b.prefix))
-			}
-			if len(names) > maxNames {
+			if names = append(names, strings.TrimPrefix(o.Key, b.prefix)); len(names) > maxNames {
 				return errTooMany
 			}
-			if aws.ToBool(page.IsTruncated) && !pages.HasMorePages() { // the newest backups would be missing
-				return problem("the server sent only a part of the listing; it must support ListObjectsV2")
-			}
 		}
-		return nil
+		return ctx.Err() // a canceled listing ends without an error
 	})
 	return names, err
 }
 
 func (b bucket) get(ctx context.Context, name string) (file []byte, err error) {
-	err = b.with(ctx, name, func(c *s3.Client) error {
-		o, err := c.GetObject(ctx, &s3.GetObjectInput{Bucket: &b.name, Key: new(b.prefix + name)})
+	err = b.with(ctx, name, func(c minio.Core) error {
+		body, _, _, err := c.GetObject(ctx, b.name, b.prefix+name, minio.GetObjectOptions{})
 		if err != nil {
 			return err
 		}
-		defer o.Body.Close()
-		file, err = readAll(o.Body)
+		defer body.Close()
+		file, err = readAll(body)
 		return err
 	})
 	return file, err
 }
 
 func (b bucket) delete(ctx context.Context, name string) error {
-	return b.with(ctx, name, func(c *s3.Client) error {
-		if _, err := c.DeleteObject(ctx, &s3.DeleteObjectInput{Bucket: &b.name, Key: new(b.prefix + name)}); codeOf(err) != "NoSuchKey" {
+	return b.with(ctx, name, func(c minio.Core) error {
+		if err := c.RemoveObject(ctx, b.name, b.prefix+name, minio.RemoveObjectOptions{}); minio.ToErrorResponse(err).Code != minio.NoSuchKey {
 			return err
 		}
 		return nil

@@ -136,7 +136,9 @@ func (f *fakeS3) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		fail(http.StatusNotFound, "NoSuchKey")
 	case r.Method == http.MethodDelete:
 		delete(f.objects, key)
+		w.WriteHeader(http.StatusNoContent)
 	default:
+		w.Header().Set("Last-Modified", start.UTC().Format(http.TimeFormat))
 		w.Write(f.objects[key])
 	}
 }
@@ -156,7 +158,7 @@ func startS3(t *testing.T) string {
 	}
 	for name, value := range map[string]string{
 		"ENDPOINT_URL": server.URL, "CA_BUNDLE": dir + "/ca", "ACCESS_KEY_ID": "ana", "SECRET_ACCESS_KEY": canary, "SESSION_TOKEN": canary,
-		"CONFIG_FILE": dir + "/none", "SHARED_CREDENTIALS_FILE": dir + "/none", "EC2_METADATA_DISABLED": "true", "MAX_ATTEMPTS": "1",
+		"CONFIG_FILE": dir + "/none", "SHARED_CREDENTIALS_FILE": dir + "/none", "EC2_METADATA_DISABLED": "true",
 	} {
 		t.Setenv("AWS_"+name, value)
 	}
