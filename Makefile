@@ -36,8 +36,12 @@ build: ## Build refloat and its helper programs into bin/
 assets: build ## Build (first time) and cache Kubernetes, Cluster API and kwok
 	@$(REFLOAT) sandbox assets
 
-demo: build ## Run refloat try on a real repository and print the recovery time
-	$(REFLOAT) try $(or $(wildcard $(CASES)/kube-prometheus),examples/shop) --report-dir out
+demo: build ## See a scheduled night, an outage and a drill; DEMO=--keep passes arguments, CASES=DIR takes DIR/kube-prometheus
+	@$(REFLOAT) demo $(if $(CASES),"$(CASES)/kube-prometheus") --report-dir out $(DEMO)
+
+.PHONY: recording
+recording: build ## Record the demo for the README; run it once before, so that nothing is built meanwhile
+	$(GO) run ./hack/recording docs/images/demo.svg "make demo" $(REFLOAT) demo --report-dir out
 
 # The name of a test decides its tier: make test skips these, and make test-extended runs them.
 EXTENDED := ^TestExtended

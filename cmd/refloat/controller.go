@@ -91,7 +91,7 @@ it to the plans and runs of one namespace.`,
 	o.retired.add(flags)
 	flags.IntVar(&o.concurrency, "apply-concurrency", 0, "maximum parallel requests of a run while it applies manifests; 0 = 32")
 	flags.BoolVarP(&o.verbose, "verbose", "v", false, "log more")
-	flags.BoolVar(&o.partial, "sandbox-partial", false, "for refloat try: skip charts, sources and images that cannot be read")
+	flags.BoolVar(&o.partial, "sandbox-partial", false, "for refloat try: skip charts, sources and images that cannot be read, and give every run the drill profile")
 	flags.BoolVar(&o.offline, "sandbox-offline", false, "for refloat try: fetch no charts and other sources")
 	_, _ = flags.MarkHidden("sandbox-partial"), flags.MarkHidden("sandbox-offline") // the flags exist
 	return cmd

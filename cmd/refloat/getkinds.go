@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/overview"
 )
@@ -136,7 +137,7 @@ func clusterOf(p *v1alpha1.RecoveryPlan) string {
 func runRow(r *v1alpha1.RecoveryRun) (columns, wide []string) {
 	took := none
 	if d := recovery.RecoveryTime(r); d > 0 {
-		took = seconds(d)
+		took = text.Seconds(d)
 	}
 	succeeded, reason := "Unknown", none
 	if c := meta.FindStatusCondition(r.Status.Conditions, v1alpha1.ConditionSucceeded); c != nil {

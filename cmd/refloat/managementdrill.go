@@ -267,7 +267,7 @@ func (d *managementDrill) print(result *backup.Drill) error {
 	}
 	if result.RestoreTime != nil {
 		verdict += fmt.Sprintf(": %d of %s would be adopted; restore time %s; backup of %s", result.Adopted(),
-			text.Count(len(result.Clusters), "cluster"), seconds(result.RestoreTime.Duration), localTime(result.Backup.TakenAt))
+			text.Count(len(result.Clusters), "cluster"), text.Seconds(result.RestoreTime.Duration), localTime(result.Backup.TakenAt))
 	}
 	say(d.t.Out, "%s", verdict)
 	return nil

@@ -33,22 +33,26 @@ Run it in another network and with other power than the controller.`,
 			if err != nil {
 				return err
 			}
-			wall := clock.RealClock{}
-			clusters := &capi.Clusters{Client: c, Reader: c, Clock: wall, Records: probe.Records(c)}
-			o := &observer.Observer{
-				Client: c, Clusters: clusters, Elsewhere: elsewhere(&management.Finder{Here: clusters, Reader: c}),
-				Policy: client.ObjectKey{Namespace: namespace, Name: args[0]}, Name: name, Clock: wall,
-				Tell: func(s detection.Sighting) {
-					line := s.Since.UTC().Format(time.RFC3339) + " " + string(s.State)
-					if s.Message != "" {
-						line += ": " + s.Message
-					}
-					say(t.Err, "%s", line)
-				},
-			}
+			o := newObserver(c, client.ObjectKey{Namespace: namespace, Name: args[0]}, name, func(s detection.Sighting) {
+				line := s.Since.UTC().Format(time.RFC3339) + " " + string(s.State)
+				if s.Message != "" {
+					line += ": " + s.Message
+				}
+				say(t.Err, "%s", line)
+			})
 			return explain(o.Run(cmd.Context()), "observe")
 		},
 	}
 	cmd.Flags().StringVar(&name, "name", "", "name of the observer in spec.observers")
 	return cmd
+}
+
+// newObserver returns an observer of a policy that calls tell when it sees a change.
+func newObserver(c client.Client, policy client.ObjectKey, name string, tell func(detection.Sighting)) *observer.Observer {
+	wall := clock.RealClock{}
+	clusters := &capi.Clusters{Client: c, Reader: c, Clock: wall, Records: probe.Records(c)}
+	return &observer.Observer{
+		Client: c, Clusters: clusters, Elsewhere: elsewhere(&management.Finder{Here: clusters, Reader: c}),
+		Policy: policy, Name: name, Clock: wall, Tell: tell,
+	}
 }

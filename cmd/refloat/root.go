@@ -45,7 +45,7 @@ func newRootCommand(t terminal) *cobra.Command {
 A plan names a Git repository, the Cluster API manifests of a cluster and the directories
 with its workloads. A run rebuilds, tests or deletes the cluster once.
 
-To start, run 'refloat try' in a repository with manifests.
+To start, run 'refloat demo', or 'refloat try' in a repository with manifests.
 
 Exit codes: 0 succeeded; 1 failed; 2 wrong usage or input; 3 succeeded, but slower than
 the objective; 4 timed out waiting, the run continues.`,
@@ -83,7 +83,7 @@ type commandGroup struct {
 func commandGroups(t terminal, a *access) []commandGroup {
 	return []commandGroup{
 		{"Check a repository or a cluster", []*cobra.Command{
-			newTryCommand(t), newImportCommand(t, a), newLintCommand(t), newPlanCommand(t, a), newRenderCommand(t, a),
+			newDemoCommand(t), newTryCommand(t), newImportCommand(t, a), newLintCommand(t), newPlanCommand(t, a), newRenderCommand(t, a),
 			newImagesCommand(t, a), newCheckCommand(t, a), newDiffCommand(t, a), newLossCommand(t, a), newVerifyCommand(t, a),
 			newCompareCommand(t, a), newBaselineCommand(t, a),
 		}},

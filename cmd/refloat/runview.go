@@ -5,7 +5,6 @@ import (
 	"io"
 	"slices"
 	"strings"
-	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
@@ -101,9 +100,12 @@ func (v *runView) line(s string) {
 	fmt.Fprintln(v.w, s)
 }
 
+// eraseLine clears the current line of a terminal.
+const eraseLine = "\r\x1b[K"
+
 func (v *runView) erase() {
 	if v.painted {
-		fmt.Fprint(v.w, "\r\x1b[K")
+		fmt.Fprint(v.w, eraseLine)
 		v.painted = false
 	}
 }
@@ -113,7 +115,7 @@ func phaseLine(p v1alpha1.PhaseRecord, run *v1alpha1.RecoveryRun) string {
 	if f := run.Status.Failure; f != nil && f.Phase == p.Name {
 		mark = "✗"
 	}
-	return strings.TrimRight(fmt.Sprintf("%s %-10s %7s  %s", mark, p.Name, seconds(p.FinishedAt.Sub(p.StartedAt.Time)), p.Message), " ")
+	return strings.TrimRight(fmt.Sprintf("%s %-10s %7s  %s", mark, p.Name, text.Seconds(p.FinishedAt.Sub(p.StartedAt.Time)), p.Message), " ")
 }
 
 // standingOf returns the current state of an unfinished run.
@@ -165,7 +167,7 @@ func outcomeLine(run *v1alpha1.RecoveryRun) string {
 	}
 	line := fmt.Sprintf("✔ %s succeeded", strings.ToLower(string(run.Spec.Operation)))
 	if took, s := recovery.RecoveryTime(run), run.Status; took > 0 {
-		line += fmt.Sprintf(": recovery time %s", seconds(took))
+		line += fmt.Sprintf(": recovery time %s", text.Seconds(took))
 		if met := meta.FindStatusCondition(s.Conditions, v1alpha1.ConditionObjectiveMet); met != nil && s.Pinned != nil && s.Pinned.Plan.Objective.RecoveryTime != nil {
 			verdict := "met"
 			if met.Status != "True" {
@@ -182,14 +184,6 @@ func told(run *v1alpha1.RecoveryRun, f *v1alpha1.Failure) bool {
 	return slices.ContainsFunc(run.Status.Phases, func(p v1alpha1.PhaseRecord) bool {
 		return p.Name == f.Phase && p.FinishedAt != nil && p.Message == f.Message
 	})
-}
-
-// seconds formats a duration, in tenths of a second below one minute.
-func seconds(d time.Duration) string {
-	if d >= time.Minute {
-		return text.Duration(d.Round(time.Second))
-	}
-	return fmt.Sprintf("%.1fs", d.Seconds())
 }
 
 func conditionTrue(run *v1alpha1.RecoveryRun, kind string) bool {

@@ -20,6 +20,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1/crds"
 	"github.com/refloat-dev/refloat/internal/helper"
 	"github.com/refloat-dev/refloat/internal/jsonlog"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/providers/local/assets"
 	"github.com/refloat-dev/refloat/providers/local/sandbox"
 )
@@ -164,7 +165,7 @@ func (o *sandboxUpOptions) run(ctx context.Context, t terminal, dir string) erro
 	if err != nil {
 		return err
 	}
-	say(t.Err, "the sandbox is up after %s, for clusters with Kubernetes %s; to use it:", seconds(time.Since(began)), binaries.Version)
+	say(t.Err, "the sandbox is up after %s, for clusters with Kubernetes %s; to use it:", text.Seconds(time.Since(began)), binaries.Version)
 	_, err = fmt.Fprintf(t.Out, "export KUBECONFIG=%s\n", sandbox.Kubeconfig(dir))
 	return err
 }
@@ -177,7 +178,7 @@ func showStep(w io.Writer, name string) func(error) {
 		if err != nil {
 			mark = "✗"
 		}
-		say(w, "%s %-20s %7s", mark, name, seconds(time.Since(began)))
+		say(w, "%s %-20s %7s", mark, name, text.Seconds(time.Since(began)))
 	}
 }
 

@@ -17,8 +17,10 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"github.com/refloat-dev/refloat/internal/release"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/entry"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/lint"
@@ -69,15 +71,7 @@ not everything could be checked.`,
 			return o.lint.checkSecrets()
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			// A closed terminal or pipe must not end the process while its sandbox runs.
-			ctx, stop := signal.NotifyContext(cmd.Context(), syscall.SIGHUP)
-			defer stop()
-			signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
-			err := o.run(ctx, t, append(args, ".")[0])
-			if ctx.Err() != nil && errors.Is(err, context.Canceled) {
-				return &exitError{code: exitIncomplete, err: errors.New("interrupted")} // 1 would mean "no"
-			}
-			return err
+			return o.inWorkDir(cmd.Context(), t, func(ctx context.Context, r *trial) error { return r.try(ctx, append(args, ".")[0]) })
 		},
 	}
 	o.addFlags(cmd)
@@ -86,17 +80,22 @@ not everything could be checked.`,
 
 func (o *tryOptions) addFlags(cmd *cobra.Command) {
 	flags := cmd.Flags()
-	flags.StringArrayVar(&o.lint.paths, "path", nil, "entry point of one cluster, relative to DIR (repeatable; default: detected)")
+	o.addRepositoryFlags(flags)
 	flags.BoolVar(&o.lintOnly, "lint-only", false, "skip the drill")
 	flags.StringVar(&o.base, "base", "", "show only findings that this commit, branch or tag does not have")
-	flags.StringVar(&o.reportDir, "report-dir", "", "directory for the reports (default: in the user's cache directory)")
 	flags.StringVarP(&o.output, "output", "o", "text", "output format: text, json or github")
+	o.nodes.addFlags(flags)
+	o.lint.retired.add(flags)
+}
+
+// addRepositoryFlags adds the flags that refloat demo has too.
+func (o *tryOptions) addRepositoryFlags(flags *pflag.FlagSet) {
+	flags.StringArrayVar(&o.lint.paths, "path", nil, "entry point of one cluster, relative to DIR (repeatable; default: detected)")
+	flags.StringVar(&o.reportDir, "report-dir", "", "directory for the reports (default: in the user's cache directory)")
 	flags.StringArrayVar(&o.lint.secrets, "bootstrap-secret", nil, "Secret created outside Git, as NAMESPACE/NAME (repeatable)")
 	flags.BoolVar(&o.lint.remote, "allow-remote-bases", false, "allow remote kustomize bases")
 	durationVar(flags, &o.timeout, "timeout", 2*time.Minute, "time for each object to become ready")
 	versionVar(flags, &o.version, "the quickest to get")
-	o.nodes.addFlags(flags)
-	o.lint.retired.add(flags)
 	o.lint.state.addFlags(flags)
 	flags.Lookup("default-namespace").Usage += ` (default "default")`
 	_ = flags.MarkHidden("kube-version") // the flag exists; --kubernetes-version also selects the sandbox
@@ -107,11 +106,15 @@ func (o *tryOptions) addFlags(cmd *cobra.Command) {
 // extension, no tool takes it for a workload.
 const clusterFile = ".refloat-cluster"
 
-// trial is the state of one call of refloat try.
+// trial is the state of one call of refloat try or refloat demo.
 type trial struct {
 	*tryOptions
 	t    terminal
 	tree *worktree.Tree
+	// example is true if the tree is the built-in example, which needs nothing that the sandbox lacks.
+	example bool
+	// firstOnly ignores all clusters of the tree but the first.
+	firstOnly bool
 	// work is the temporary directory for the copy of the working tree and the sandbox.
 	work    string
 	options gitops.Options
@@ -122,11 +125,14 @@ type trial struct {
 	drills map[*try.Cluster]try.Request
 }
 
-func (o *tryOptions) run(ctx context.Context, t terminal, dir string) (err error) {
+// inWorkDir calls do with a temporary directory. It removes the directory and its sandbox afterwards,
+// also after an interrupt.
+func (o *tryOptions) inWorkDir(ctx context.Context, t terminal, do func(context.Context, *trial) error) (err error) {
+	// A closed terminal or pipe must not end the process while its sandbox runs.
+	ctx, stop := signal.NotifyContext(ctx, syscall.SIGHUP)
+	defer stop()
+	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
 	r := &trial{tryOptions: o, t: t, drills: map[*try.Cluster]try.Request{}}
-	if err := r.prepare(dir); err != nil {
-		return badInput(err)
-	}
 	removeAbandoned(ctx, t)
 	if r.work, err = os.MkdirTemp("", workPrefix); err != nil {
 		return badInput(err)
@@ -136,11 +142,21 @@ func (o *tryOptions) run(ctx context.Context, t terminal, dir string) (err error
 		return badInput(errors.Join(err, os.RemoveAll(r.work)))
 	}
 	defer func() { _ = claim.Release() }()
-	defer func() { err = errors.Join(err, removeWork(ctx, t, r.work)) }()
+	if err = do(ctx, r); ctx.Err() != nil && errors.Is(err, context.Canceled) {
+		err = &exitError{code: exitIncomplete, err: errors.New("interrupted")} // 1 would mean "no"
+	}
+	return errors.Join(err, removeWork(ctx, t, r.work))
+}
+
+// try lints and drills the clusters of a directory.
+func (r *trial) try(ctx context.Context, dir string) (err error) {
+	if r.tree, err = worktree.Open(dir); err != nil {
+		return badInput(err)
+	}
 	if err := r.lintAll(ctx); err != nil {
 		return badInput(err)
 	}
-	if !o.lintOnly && len(r.drills) > 0 {
+	if !r.lintOnly && len(r.drills) > 0 {
 		if err := r.drillAll(ctx); err != nil {
 			return err
 		}
@@ -149,10 +165,7 @@ func (o *tryOptions) run(ctx context.Context, t terminal, dir string) (err error
 }
 
 // prepare checks the flags and completes their defaults.
-func (r *trial) prepare(dir string) (err error) {
-	if r.tree, err = worktree.Open(dir); err != nil {
-		return err
-	}
+func (r *trial) prepare() (err error) {
 	if r.tree.IsRepository() {
 		r.lint.git = r.tree.Root // for definitions that use a tag of the repository
 	}
@@ -185,7 +198,11 @@ func (r *trial) prepare(dir string) (err error) {
 // name returns a name for the cluster with this path.
 func (r *trial) name(p string) string { return try.Name(filepath.Base(filepath.Join(r.tree.Root, p))) }
 
+// lintAll commits the working tree, finds its clusters and lints them.
 func (r *trial) lintAll(ctx context.Context) error {
+	if err := r.prepare(); err != nil {
+		return err
+	}
 	repository := filepath.Join(r.work, "repository")
 	if err := r.tree.Commit(ctx, repository, map[string]string{clusterFile: sandbox.ClusterTemplate}, time.Now()); err != nil {
 		return fmt.Errorf("read the working tree: %w", err)
@@ -201,6 +218,10 @@ func (r *trial) lintAll(ctx context.Context) error {
 		return fmt.Errorf("--base %s: %w", r.base, err)
 	}
 	entries, err := r.entries(snapshot.FS)
+	if r.firstOnly && len(entries) > 1 {
+		say(r.t.Err, "Using the first of %d clusters. For another one, add --path %s", len(entries), strings.Join(entries[1], " --path "))
+		entries = entries[:1]
+	}
 	for _, paths := range entries {
 		if err := r.lintCluster(ctx, snapshot, base, paths); err != nil {
 			return err
@@ -269,7 +290,7 @@ func (r *trial) lintCluster(ctx context.Context, snapshot, base *source.Snapshot
 	if c.Verdict != try.No {
 		mark, r.drills[c] = "✔", try.Request{Paths: paths, Objects: now.objects}
 	}
-	say(r.t.Err, "%s %-10s %7s  %s", mark, "Lint", seconds(time.Since(began)), c.Name())
+	say(r.t.Err, "%s %-10s %7s  %s", mark, "Lint", text.Seconds(time.Since(began)), c.Name())
 	warn(r.t, now.warnings, nil)
 	return nil
 }
@@ -297,14 +318,18 @@ func (r *trial) finish() error {
 	}
 	switch {
 	case slices.ContainsFunc(r.clusters, (*try.Cluster).Failed):
-		if slices.ContainsFunc(try.Findings(r.clusters).Findings, aboutSecrets) {
-			say(r.t.Err, "\nIf you create a Secret outside Git, add --bootstrap-secret NAMESPACE/NAME or --bootstrap-file FILE.")
-		}
+		r.adviseOnSecrets()
 		return &exitError{code: exitFailed}
 	case slices.ContainsFunc(r.clusters, (*try.Cluster).Incomplete):
 		return &exitError{code: exitIncomplete}
 	}
 	return nil
+}
+
+func (r *trial) adviseOnSecrets() {
+	if slices.ContainsFunc(try.Findings(r.clusters).Findings, aboutSecrets) {
+		say(r.t.Err, "\nIf you create a Secret outside Git, add --bootstrap-secret NAMESPACE/NAME or --bootstrap-file FILE.")
+	}
 }
 
 func aboutSecrets(f lint.Finding) bool {

@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/providers/local/assets"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
 	"github.com/refloat-dev/refloat/providers/local/filelock"
@@ -29,11 +30,7 @@ func sandboxIn(work string) string { return filepath.Join(work, "sandbox") }
 // drillAll starts a sandbox and drills the clusters one by one. It returns an error only if it is
 // interrupted: the findings of lint are useful without a drill.
 func (r *trial) drillAll(ctx context.Context) error {
-	began := time.Now()
 	management, version, failure := r.up(ctx)
-	if failure == nil {
-		say(r.t.Err, "✔ %-10s %7s  Cluster API and Kubernetes %s", "Sandbox", seconds(time.Since(began)), version)
-	}
 	taken := map[string]int{}
 	for _, c := range r.clusters {
 		request, ok := r.drills[c]
@@ -73,6 +70,7 @@ func (r *trial) untilDiskIsFull(ctx context.Context, drill func(context.Context)
 
 // up starts the sandbox and gives it the bootstrap Secrets. It returns the version of Kubernetes.
 func (r *trial) up(ctx context.Context) (client.WithWatch, string, error) {
+	began := time.Now()
 	secrets, err := try.Secrets(r.options.BootstrapSecrets)
 	if err != nil {
 		return nil, "", err
@@ -81,7 +79,8 @@ func (r *trial) up(ctx context.Context) (client.WithWatch, string, error) {
 	if err != nil {
 		return nil, "", err
 	}
-	o.Controller = append(o.Controller, "--sandbox-partial", fmt.Sprint("--sandbox-offline=", r.lint.state.offline), fmt.Sprint("--allow-remote-bases=", r.lint.remote))
+	o.Controller = append(o.Controller, fmt.Sprint("--sandbox-partial=", !r.example),
+		fmt.Sprint("--sandbox-offline=", r.example || r.lint.state.offline), fmt.Sprint("--allow-remote-bases=", r.lint.remote))
 	o.Supervisor = append(o.Supervisor, "--temporary")
 	if o.Nodes = r.containers; r.lint.state.offline {
 		o.From = &assets.Sources{}
@@ -102,15 +101,29 @@ func (r *trial) up(ctx context.Context) (client.WithWatch, string, error) {
 			return nil, "", explain(err, "write bootstrap Secret "+s.Name)
 		}
 	}
+	say(r.t.Err, "✔ %-10s %7s  Cluster API and Kubernetes %s", "Sandbox", text.Seconds(time.Since(began)), binaries.Version)
 	return c, binaries.Version, nil
 }
 
-func (r *trial) drill(ctx context.Context, c client.WithWatch, cluster *try.Cluster, request try.Request, version string) error {
+// plan returns the plan for a cluster in the sandbox, and the number of objects that its drills leave out.
+func (r *trial) plan(request try.Request, version string) (plan *v1alpha1.RecoveryPlan, omitted int) {
 	request.URL, request.Options, request.Timeout = "file://"+filepath.Join(r.work, "repository"), r.options, r.timeout
 	request.Options.PathNamespaces = r.lint.state.namespaces(request.Paths)
 	request.Cluster = v1alpha1.ClusterTemplate{Path: clusterFile, Variables: map[string]string{"KUBERNETES_VERSION": version, "NODE_RUNTIME": string(r.nodes.runtime())}}
 	request.Egress = r.nodes.egress
-	plan, omitted := try.Plan(request)
+	return try.Plan(request)
+}
+
+// watchInSandbox shows the phases of a run, and returns the run when it has finished.
+func watchInSandbox(ctx context.Context, t terminal, c client.WithWatch, run client.ObjectKey) (*v1alpha1.RecoveryRun, error) {
+	view := newRunView(t.Err, smart(t.Err, t.Getenv))
+	defer view.close()
+	view.phasesOnly, view.omitted = true, steps.Undrained // a sandbox has no external resources
+	return watchRun(ctx, c, run, view)
+}
+
+func (r *trial) drill(ctx context.Context, c client.WithWatch, cluster *try.Cluster, request try.Request, version string) error {
+	plan, omitted := r.plan(request, version)
 	if err := createPlan(ctx, c, plan); err != nil {
 		return explain(err, "create the plan")
 	}
@@ -126,10 +139,7 @@ func (r *trial) drill(ctx context.Context, c client.WithWatch, cluster *try.Clus
 	if len(r.clusters) > 1 {
 		say(r.t.Err, "drill of %s", cluster.Name())
 	}
-	view := newRunView(r.t.Err, smart(r.t.Err, r.t.Getenv))
-	view.phasesOnly, view.omitted = true, steps.Undrained // a sandbox has no external resources
-	run, err := watchRun(ctx, c, client.ObjectKeyFromObject(run), view)
-	view.close()
+	run, err := watchInSandbox(ctx, r.t, c, client.ObjectKeyFromObject(run))
 	if err != nil {
 		return err
 	}
@@ -153,7 +163,7 @@ func removeWork(ctx context.Context, t terminal, work string) error {
 	if _, err := os.Stat(dir); err == nil {
 		byHand := fmt.Sprintf("refloat sandbox down --purge --dir %s && rm -r %s", dir, work)
 		if ctx.Err() != nil {
-			say(t.Err, "removing the sandbox. If you interrupt this, run refloat try again, or: %s", byHand)
+			say(t.Err, "removing the sandbox. If you interrupt this, run refloat try or refloat demo again, or: %s", byHand)
 		}
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 2*time.Minute)
 		defer cancel()
@@ -192,7 +202,7 @@ func removeAbandoned(ctx context.Context, t terminal) {
 	found, _ := filepath.Glob(filepath.Join(os.TempDir(), workPrefix+"*"))
 	for _, work := range found {
 		if claim := filelock.Abandoned(work); claim != nil {
-			say(t.Err, "removing %s, which an earlier refloat try left", work)
+			say(t.Err, "removing %s, which an earlier refloat try or refloat demo left", work)
 			if err := errors.Join(removeWork(ctx, t, work), claim.Release()); err != nil {
 				say(t.Err, "warning: %v", err)
 			}

@@ -1,6 +1,7 @@
 package text
 
 import (
+	"fmt"
 	"strings"
 	"time"
 )
@@ -19,3 +20,11 @@ func Duration(d time.Duration) string {
 
 // Time returns t for a sentence, in its own time zone: Dec 24 14:49 CET.
 func Time(t time.Time) string { return t.Format("Jan 2 15:04 MST") }
+
+// Seconds formats a measured duration: in tenths of a second below one minute, else in whole seconds.
+func Seconds(d time.Duration) string {
+	if d >= time.Minute {
+		return Duration(d.Round(time.Second))
+	}
+	return fmt.Sprintf("%.1fs", d.Seconds())
+}

@@ -40,7 +40,7 @@ type Options struct {
 	Post hooks.Poster
 	// AllowRemoteBases lets kustomizations refer to files by URL.
 	AllowRemoteBases bool
-	// Partial and Offline are as in engine.Options.
+	// Partial and Offline are as in engine.Options. With Partial, every run has the drill profile.
 	Partial, Offline bool
 	// Retired lists sources that are gone; nil for the built-in table.
 	Retired *retired.Table

@@ -259,7 +259,7 @@ func newReconciler(c client.Client, reader client.Reader, clusters *capi.Cluster
 		Access: a, Engine: o.Engine, Drainer: o.Drainer, Events: recorder, ApplyConcurrency: o.ApplyConcurrency,
 		work:     pool,
 		claims:   work.NewClaims(),
-		renderer: &rendering.Renderer{Access: a, Engine: o.Engine},
+		renderer: &rendering.Renderer{Access: a, Engine: o.Engine, AlwaysDrill: o.Partial},
 		locks:    &lock.Locks{Access: a, Notify: notify},
 		budgets:  &budget.Budgets{Access: a},
 		caKeys:   &cakeys.Store{Access: a},

@@ -42,7 +42,7 @@ type Options struct {
 	// Partial skips charts and sources that cannot be read, accepts images that cannot be pulled, and
 	// lets drills ignore node labels.
 	// Offline reads no charts and sources from the network. Clusters are then incomplete, so both are
-	// only for the temporary sandbox of refloat try.
+	// only for the temporary sandbox of refloat try and refloat demo.
 	Partial, Offline bool
 	// Retired lists sources that are gone; nil for the built-in table.
 	Retired *retired.Table

@@ -24,12 +24,15 @@ type Renderer struct {
 	Engine engine.Engine
 	// Confirm is that of engine.RenderRequest.
 	Confirm bool
+	// AlwaysDrill gives every run the drill profile. It is for a temporary sandbox with a user's
+	// repository, where no cluster is the real one.
+	AlwaysDrill bool
 }
 
 // DrillOptions returns the drill profile of a run; nil if its manifests are applied unchanged.
-func DrillOptions(run *v1alpha1.RecoveryRun) (*drill.Options, error) {
+func (r *Renderer) DrillOptions(run *v1alpha1.RecoveryRun) (*drill.Options, error) {
 	policy := run.Status.Pinned.Plan.Drill
-	if run.Spec.Operation != v1alpha1.OperationDrill || policy.Profile == v1alpha1.ProfileNone {
+	if run.Spec.Operation != v1alpha1.OperationDrill && !r.AlwaysDrill || policy.Profile == v1alpha1.ProfileNone {
 		return nil, nil
 	}
 	return steps.DrillOptions(policy)
@@ -77,7 +80,7 @@ func (r *Renderer) RenderFrozen(ctx context.Context, run *v1alpha1.RecoveryRun, 
 		request.Charts = each(run.Status.Pinned.Charts, chartPin)
 		request.Sources = each(run.Status.Pinned.Sources, sourcePin)
 	}
-	if request.Drill, err = DrillOptions(run); err != nil {
+	if request.Drill, err = r.DrillOptions(run); err != nil {
 		return nil, err
 	}
 	rendered, err := r.Engine.Render(ctx, request)

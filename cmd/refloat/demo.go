@@ -1,0 +1,221 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net/url"
+	"os"
+	"path/filepath"
+	"sync"
+	"time"
+
+	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/utils/clock"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/examples"
+	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests/source/worktree"
+	"github.com/refloat-dev/refloat/providers/local/assets"
+	"github.com/refloat-dev/refloat/providers/local/sandbox"
+	"github.com/refloat-dev/refloat/recovery/detection"
+	"github.com/refloat-dev/refloat/recovery/try"
+	"github.com/refloat-dev/refloat/recovery/try/ci"
+	"github.com/refloat-dev/refloat/recovery/try/demo"
+)
+
+func newDemoCommand(t terminal) *cobra.Command {
+	o := &tryOptions{version: assets.AnyVersion}
+	var keep bool
+	cmd := &cobra.Command{
+		Use:   "demo [DIR]",
+		Short: "See a scheduled night, an outage and a drill on this machine",
+		Long: `See what Refloat does, in about three minutes. In a temporary sandbox, Refloat builds a cluster
+from Git. A schedule deletes it for the night and has it back by morning. The cluster breaks,
+and a policy rebuilds it. A drill proves the recovery time. It needs no Docker and no cloud.
+
+Without DIR, the demo uses a built-in example. With DIR, it uses one cluster of that working
+tree, and disables in every run what a drill disables, so that nothing reaches production.`,
+		Example: `  refloat demo
+  refloat demo --keep
+  refloat demo ~/fleet --path clusters/dev`,
+		Args: func(_ *cobra.Command, args []string) error {
+			switch {
+			case len(args) > 1:
+				return usageError("demo takes one directory. For several paths in it, use --path")
+			case len(args) == 0 && len(o.lint.paths) > 0:
+				return usageError("--path needs a directory, as in: refloat demo . --path %s", o.lint.paths[0])
+			}
+			return o.lint.checkSecrets()
+		},
+		RunE: func(cmd *cobra.Command, args []string) error {
+			return o.inWorkDir(cmd.Context(), t, func(ctx context.Context, r *trial) error {
+				cluster, err := r.lintForDemo(ctx, args)
+				if err != nil {
+					return err
+				}
+				return r.demo(ctx, cluster, keep)
+			})
+		},
+	}
+	o.addRepositoryFlags(cmd.Flags())
+	cmd.Flags().BoolVar(&keep, "keep", false, "at the end, serve the web page and keep the sandbox until Ctrl-C")
+	return cmd
+}
+
+// lintForDemo returns the cluster for the demo: the first one of the directory in args, or that of the example.
+func (r *trial) lintForDemo(ctx context.Context, args []string) (_ *try.Cluster, err error) {
+	if r.example = len(args) == 0; r.example {
+		r.tree = &worktree.Tree{Root: filepath.Join(r.work, "demo"), Dir: "."}
+		r.lint.paths = []string{examples.ShopDev}
+		err = os.CopyFS(filepath.Join(r.tree.Root, examples.Dir), examples.Files)
+	} else {
+		r.tree, err = worktree.Open(args[0])
+	}
+	if err != nil {
+		return nil, badInput(err)
+	}
+	r.firstOnly = true
+	if err := r.lintAll(ctx); err != nil {
+		return nil, badInput(err)
+	}
+	if cluster := r.clusters[0]; cluster.Verdict != try.No {
+		return cluster, nil
+	}
+	if err := ci.Text(r.t.Err, r.clusters); err != nil {
+		return nil, err
+	}
+	r.adviseOnSecrets()
+	return nil, errors.New("the demo needs a cluster that would come up. Fix the errors above, or choose another cluster with --path")
+}
+
+// demo starts the sandbox, carries out the demo and prints its results.
+func (r *trial) demo(ctx context.Context, cluster *try.Cluster, keep bool) error {
+	c, version, err := r.up(ctx)
+	if err != nil {
+		return err
+	}
+	request := r.drills[cluster]
+	request.Name = r.name(cluster.Paths[0])
+	plan, _ := r.plan(request, version)
+	demo.Prepare(plan)
+	if err := createPlan(ctx, c, plan); err != nil {
+		return explain(err, "create the plan")
+	}
+	observing, stop := context.WithCancelCause(ctx)
+	box := &demoSandbox{dir: sandboxIn(r.work), client: c, fail: stop}
+	defer box.observers.Wait()
+	defer stop(nil)
+	screen := &demoScreen{t: r.t, client: c}
+	results, failure := (&demo.Demo{Client: c, Plan: plan, Sandbox: box, Screen: screen, Clock: clock.RealClock{}}).Run(observing)
+	screen.clear()
+	if ctx.Err() != nil {
+		return ctx.Err()
+	}
+	failure = errors.Join(failure, r.showResults(ctx, c, cluster, results))
+	if !keep {
+		return failure
+	}
+	kubeconfig := sandbox.Kubeconfig(box.dir)
+	say(r.t.Err, "\nThe sandbox runs until you press Ctrl-C. To use it in another terminal: export KUBECONFIG=%s", kubeconfig)
+	return errors.Join(failure, serveUI(ctx, r.t, &access{kubeconfig: kubeconfig}, "127.0.0.1:0", false))
+}
+
+// showResults prints the table, and writes the report of the last run: the drill, or the run that failed.
+func (r *trial) showResults(ctx context.Context, c client.Client, cluster *try.Cluster, results []demo.Result) error {
+	if len(results) == 0 {
+		return nil
+	}
+	say(r.t.Err, "")
+	if err := demo.WriteTable(r.t.Out, results); err != nil {
+		return err
+	}
+	for _, gap := range cluster.Gaps {
+		say(r.t.Err, "note: %s", gap)
+	}
+	if r.reportDir == "" {
+		return errors.New("the report was not written, because HOME is not set. Use --report-dir")
+	}
+	last := results[len(results)-1].Run
+	_, err := writeReport(ctx, c, last, r.reportDir)
+	page, pathErr := filepath.Abs(filepath.Join(r.reportDir, last.Name+".html"))
+	if err := cmp.Or(err, pathErr); err != nil {
+		return fmt.Errorf("write the report of run %s: %w", last.Name, err)
+	}
+	say(r.t.Out, "\nReport: %s", &url.URL{Scheme: "file", Path: page})
+	return nil
+}
+
+// demoSandbox implements demo.Sandbox.
+type demoSandbox struct {
+	dir       string
+	client    client.Client
+	observers sync.WaitGroup
+	// fail ends the demo.
+	fail context.CancelCauseFunc
+}
+
+func (s *demoSandbox) Break(ctx context.Context, cluster string) error {
+	_, err := sandbox.Break(ctx, s.dir, cluster, sandbox.APIServerFault)
+	return err
+}
+
+func (s *demoSandbox) Observe(ctx context.Context, policy client.ObjectKey, name string) {
+	s.observers.Go(func() {
+		if err := newObserver(s.client, policy, name, func(detection.Sighting) {}).Run(ctx); err != nil {
+			s.fail(fmt.Errorf("observe the cluster: %w", err))
+		}
+	})
+}
+
+// demoScreen implements demo.Screen.
+type demoScreen struct {
+	t      terminal
+	client client.WithWatch
+	// stopCountdown is nil unless a countdown runs.
+	stopCountdown func()
+}
+
+func (s *demoScreen) Step(sentence string) {
+	s.clear()
+	say(s.t.Err, "\n%s", sentence)
+}
+
+func (s *demoScreen) Follow(ctx context.Context, run client.ObjectKey) (*v1alpha1.RecoveryRun, error) {
+	s.clear()
+	return watchInSandbox(ctx, s.t, s.client, run)
+}
+
+// Waiting prints one line. On a terminal, the line counts the seconds down and disappears afterwards.
+func (s *demoScreen) Waiting(what string, due time.Time) {
+	s.clear()
+	line := func() string {
+		left := ""
+		if d := time.Until(due).Round(time.Second); d > 0 {
+			left = text.Duration(d)
+		}
+		return fmt.Sprintf("◎ %-10s %7s  for %s", "Waiting", left, what)
+	}
+	if !smart(s.t.Err, s.t.Getenv) {
+		say(s.t.Err, "%s", line())
+		return
+	}
+	ctx, cancel := context.WithCancel(context.Background())
+	var painter sync.WaitGroup
+	painter.Go(func() {
+		wait.UntilWithContext(ctx, func(context.Context) { fmt.Fprint(s.t.Err, eraseLine+line()) }, time.Second)
+		fmt.Fprint(s.t.Err, eraseLine)
+	})
+	s.stopCountdown = func() { cancel(); painter.Wait() }
+}
+
+func (s *demoScreen) clear() {
+	if s.stopCountdown != nil {
+		s.stopCountdown()
+		s.stopCountdown = nil
+	}
+}

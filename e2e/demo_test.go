@@ -1,0 +1,195 @@
+package e2e
+
+import (
+	"bufio"
+	"bytes"
+	"fmt"
+	"net"
+	"net/http"
+	"net/http/cookiejar"
+	"net/http/httptest"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/client-go/tools/clientcmd"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+)
+
+// demo is a running refloat demo.
+type demo struct {
+	cmd           *exec.Cmd
+	work, reports string
+	output        *bufio.Scanner
+	seen          bytes.Buffer
+}
+
+func startDemo(t *testing.T, args ...string) *demo {
+	t.Helper()
+	// The sandbox is below the home of the tests, so that it ends with them.
+	work, err := os.MkdirTemp(box.home, "demo")
+	if err != nil {
+		t.Fatal(err)
+	}
+	d := &demo{work: work, reports: t.TempDir()}
+	d.cmd = exec.CommandContext(t.Context(), box.refloat, append([]string{"demo", "--kubernetes-version", "1.36", "--timeout", "10m", "--report-dir", d.reports}, args...)...)
+	d.cmd.Dir, d.cmd.Env = work, append(os.Environ(), "TMPDIR="+work)
+	d.cmd.Cancel = func() error { return d.cmd.Process.Signal(os.Interrupt) }
+	output, err := d.cmd.StdoutPipe()
+	if err != nil {
+		t.Fatal(err)
+	}
+	d.cmd.Stderr, d.output = d.cmd.Stdout, bufio.NewScanner(output)
+	if err := d.cmd.Start(); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = d.cmd.Wait() })
+	return d
+}
+
+// until reads the output up to a line that matches, and returns the last group of the pattern.
+func (d *demo) until(t *testing.T, pattern string) string {
+	t.Helper()
+	for d.output.Scan() {
+		fmt.Fprintln(&d.seen, d.output.Text())
+		if found := regexp.MustCompile(pattern).FindStringSubmatch(d.output.Text()); found != nil {
+			return found[len(found)-1]
+		}
+	}
+	t.Fatalf("no further line matches %q:\n%s", pattern, &d.seen)
+	return ""
+}
+
+// ends checks the exit code, and that no process and no file is left.
+func (d *demo) ends(t *testing.T, code int) {
+	t.Helper()
+	for d.output.Scan() {
+		fmt.Fprintln(&d.seen, d.output.Text())
+	}
+	if _ = d.cmd.Wait(); d.cmd.ProcessState.ExitCode() != code {
+		t.Errorf("%s, want exit code %d:\n%s", d.cmd.ProcessState, code, &d.seen)
+	}
+	if left, _ := os.ReadDir(d.work); len(left)+len(processesOf(d.work)) > 0 {
+		t.Errorf("left: %v, %v", left, processesOf(d.work))
+	}
+}
+
+// TestDemo runs the first command of the README. The sandbox that it keeps must show that the schedule
+// and the policy created their runs, and that each step had another cluster.
+func TestDemo(t *testing.T) {
+	besideOthers(t)
+	d := startDemo(t, "--keep")
+	const matches = ` +[0-9.ms]+ +\d{2,3} of \d{2,3} objects match`
+	for _, row := range []string{"First build" + matches, "Night .* deleted", "Morning" + matches + ".*; ready", "Outage" + matches + ".*; noticed", "Drill" + matches + ".*; objective"} {
+		d.until(t, "^"+row)
+	}
+	if page, err := os.ReadFile(d.until(t, "^Report: file://(.*)")); err != nil || !bytes.Contains(page, []byte("dev-drill")) {
+		t.Errorf("the report is not that of the drill: %v", err)
+	}
+	checkDemoRuns(t, d.until(t, "export KUBECONFIG=(.*)"))
+	jar, _ := cookiejar.New(nil)
+	response, err := (&http.Client{Jar: jar}).Get(d.until(t, "^http://127.0.0.1:.*"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if response.Body.Close(); response.StatusCode != http.StatusOK {
+		t.Errorf("the web page answers %s", response.Status)
+	}
+	if err := d.cmd.Process.Signal(os.Interrupt); err != nil {
+		t.Fatal(err)
+	}
+	d.ends(t, 0)
+}
+
+func checkDemoRuns(t *testing.T, kubeconfig string) {
+	t.Helper()
+	config, err := clientcmd.BuildConfigFromFlags("", kubeconfig)
+	if err != nil {
+		t.Fatal(err)
+	}
+	scheme, runs := runtime.NewScheme(), &v1alpha1.RecoveryRunList{}
+	if err := v1alpha1.AddToScheme(scheme); err != nil {
+		t.Fatal(err)
+	}
+	c, err := client.New(config, client.Options{Scheme: scheme})
+	if err == nil {
+		err = c.List(t.Context(), runs)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	var got []string
+	clusters := map[string]bool{}
+	for _, run := range runs.Items {
+		got = append(got, fmt.Sprintf("%s schedule=%t policy=%t succeeded=%t", run.Spec.Operation, run.Spec.Schedule != nil, run.Spec.Proposal != nil, succeeded(&run)))
+		if run.Status.Verification != nil {
+			clusters[string(run.Status.Target.KubeSystemUID)] = true
+		}
+	}
+	slices.Sort(got)
+	if want := []string{
+		"Drill schedule=false policy=false succeeded=true",
+		"Rebuild schedule=false policy=false succeeded=true",
+		"Rebuild schedule=false policy=true succeeded=true",
+		"Rebuild schedule=true policy=false succeeded=true",
+		"Teardown schedule=true policy=false succeeded=true",
+	}; !slices.Equal(got, want) || len(clusters) != 4 {
+		t.Errorf("%d verified clusters, and these runs:\n%s", len(clusters), strings.Join(got, "\n"))
+	}
+}
+
+// TestExtendedDemoOfARepository interrupts the demo of a user's repository after its first build. That
+// run is not a drill, but must not call the webhook of production, and must not wait for its node pool.
+func TestExtendedDemoOfARepository(t *testing.T) {
+	parallel(t)
+	var calls atomic.Int32
+	production := httptest.NewUnstartedServer(nil)
+	production.Config.ConnState = func(net.Conn, http.ConnState) { calls.Add(1) }
+	production.StartTLS()
+	defer production.Close()
+	repo := newRepository(t, map[string]string{"state/all.yaml": `
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {name: audit}
+webhooks:
+  - name: audit.example.com
+    clientConfig: {url: "` + production.URL + `"}
+    rules: [{apiGroups: [""], apiVersions: [v1], operations: ["*"], resources: [pods, configmaps]}]
+    admissionReviewVersions: [v1]
+    sideEffects: None
+    failurePolicy: Ignore
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: pooled, namespace: default, annotations: {argocd.argoproj.io/sync-wave: "1"}}
+spec: {nodeSelector: {pool: a}, containers: [{name: c, image: web}]}
+`})
+	d := startDemo(t, repo.dir)
+	d.until(t, "^✔ Verify")
+	d.until(t, "^2/5 Night")
+	if err := d.cmd.Process.Signal(os.Interrupt); err != nil {
+		t.Fatal(err)
+	}
+	d.ends(t, 3)
+	if calls.Load() > 0 {
+		t.Error("the cluster of the demo connected to the webhook of production")
+	}
+}
+
+// TestDemoRefusesABrokenRepository checks that errors of lint end the demo before it starts a sandbox.
+func TestDemoRefusesABrokenRepository(t *testing.T) {
+	parallel(t)
+	repo := newRepository(t, map[string]string{"state/a.yaml": "{apiVersion: example.com/v1, kind: Undefined, metadata: {name: a, namespace: default}}\n"})
+	d := startDemo(t, repo.dir)
+	d.until(t, "state/a.yaml:1: error")
+	d.until(t, "the demo needs a cluster that would come up")
+	d.ends(t, 1)
+}

@@ -1,0 +1,63 @@
+package demo
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/text"
+)
+
+const (
+	// observerName names the second opinion that a policy needs to act without an approval.
+	observerName = "demo"
+	// deadAfter is how long the API server must fail. The default of a policy is four times as long.
+	deadAfter = 3 * time.Second
+)
+
+func (d *Demo) outage(ctx context.Context) (Result, error) {
+	d.announce("the demo stops the API server. A FailoverPolicy notices, and Refloat rebuilds the cluster.")
+	policy, err := d.watchCluster(ctx)
+	if err != nil {
+		return Result{}, err
+	}
+	broken := d.Clock.Now()
+	if err := d.Sandbox.Break(ctx, d.Plan.Spec.Cluster.Name); err != nil {
+		return Result{}, fmt.Errorf("stop the API server: %w", err)
+	}
+	run, err := d.awaitRun(ctx, "the policy to notice the outage", time.Time{}, func(spec v1alpha1.RecoveryRunSpec) bool {
+		return spec.Proposal != nil && spec.Proposal.UID == policy.UID
+	})
+	if err != nil {
+		return Result{}, err
+	}
+	noticed := d.Clock.Since(broken)
+	result, err := d.follow(ctx, run)
+	if err == nil && result.Run.Status.RecoveredAt != nil {
+		result.Took = result.Run.Status.RecoveredAt.Sub(broken) // users wait from the fault on
+	}
+	result.Remark = "noticed after " + text.Seconds(noticed)
+	return result, err
+}
+
+// watchCluster creates the policy, and returns when it would act on an outage.
+func (d *Demo) watchCluster(ctx context.Context) (*v1alpha1.FailoverPolicy, error) {
+	policy := &v1alpha1.FailoverPolicy{ObjectMeta: d.named("outages"), Spec: v1alpha1.FailoverPolicySpec{
+		PlanRef: d.planRef(), Mode: v1alpha1.FailoverAutomatic,
+		Unhealthy: v1alpha1.UnhealthyRule{For: &metav1.Duration{Duration: deadAfter}},
+		Observers: []v1alpha1.Observer{{Name: observerName}},
+	}}
+	if err := d.Client.Create(ctx, policy); err != nil {
+		return nil, fmt.Errorf("create FailoverPolicy %s: %w", policy.Name, err)
+	}
+	d.Sandbox.Observe(ctx, client.ObjectKeyFromObject(policy), observerName)
+	return await(ctx, d, "the policy to see a healthy cluster", time.Time{}, &v1alpha1.FailoverPolicyList{}, func(p *v1alpha1.FailoverPolicy) bool {
+		return p.UID == policy.UID && meta.IsStatusConditionTrue(p.Status.Conditions, v1alpha1.ConditionClusterHealthy) &&
+			meta.IsStatusConditionTrue(p.Status.Conditions, v1alpha1.ConditionArmed)
+	})
+}

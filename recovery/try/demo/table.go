@@ -1,0 +1,62 @@
+package demo
+
+import (
+	"fmt"
+	"io"
+	"strings"
+	"text/tabwriter"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/text"
+)
+
+// WriteTable prints one row for each result.
+func WriteTable(w io.Writer, results []Result) error {
+	table := tabwriter.NewWriter(w, 0, 0, 3, ' ', 0)
+	fmt.Fprintln(table, "STEP\tTIME\tRESULT")
+	for _, r := range results {
+		fmt.Fprintf(table, "%s\t%s\t%s\n", r.Step, text.Seconds(r.Took), r.summary())
+	}
+	return table.Flush()
+}
+
+func (r Result) summary() string {
+	s := r.Run.Status
+	if s.Failure != nil {
+		return fmt.Sprintf("failed in %s: %s", s.Failure.Phase, s.Failure.Reason)
+	}
+	var parts []string
+	if v := s.Verification; v != nil {
+		matches := fmt.Sprintf("%d of %d objects match", v.Matched, v.Rendered)
+		if v.NotProvable > 0 {
+			matches += fmt.Sprintf(", %d not provable", v.NotProvable)
+		}
+		parts = append(parts, matches)
+	}
+	if r.Remark != "" {
+		parts = append(parts, r.Remark)
+	}
+	return strings.Join(parts, "; ")
+}
+
+// morningRemark says whether a rebuild was verified in time.
+func morningRemark(run *v1alpha1.RecoveryRun, readyBy time.Time) string {
+	if run.Status.RecoveredAt == nil {
+		return ""
+	}
+	early := readyBy.Sub(run.Status.RecoveredAt.Time)
+	if early < 0 {
+		return "ready " + text.Seconds(-early) + " late"
+	}
+	return "ready " + text.Seconds(early) + " early"
+}
+
+func objectiveRemark(run *v1alpha1.RecoveryRun) string {
+	if meta.IsStatusConditionTrue(run.Status.Conditions, v1alpha1.ConditionObjectiveMet) {
+		return "objective of " + text.Duration(objective) + " met"
+	}
+	return "objective of " + text.Duration(objective) + " missed"
+}
