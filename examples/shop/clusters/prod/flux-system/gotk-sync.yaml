@@ -1,14 +1,5 @@
-# The entry point of the cluster, as after flux bootstrap. Flux's own controllers are left out.
-apiVersion: source.toolkit.fluxcd.io/v1
-kind: GitRepository
-metadata:
-  name: flux-system
-  namespace: flux-system
-spec:
-  interval: 1m
-  url: https://github.com/refloat-dev/refloat.git
-  ref: {branch: main}
----
+# The entry point of the cluster. flux bootstrap would add the controllers and the GitRepository
+# flux-system. Without that object, the name means this repository, whatever its URL and branch.
 apiVersion: kustomize.toolkit.fluxcd.io/v1
 kind: Kustomization
 metadata:
