@@ -5,6 +5,7 @@ kind: RecoveryPlan
 metadata:
   name: shop
   namespace: default
+  labels: {tier: dev}
 spec:
   source:
     url: https://github.com/refloat-dev/refloat.git

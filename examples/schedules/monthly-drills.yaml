@@ -1,7 +1,7 @@
 # Drills every plan of production on the first of each month, two at a time.
 apiVersion: refloat.dev/v1alpha1
 kind: RecoverySchedule
-metadata: {name: monthly-drills, namespace: fleet}
+metadata: {name: monthly-drills, namespace: default}
 spec:
   planSelector: {matchLabels: {tier: prod}}
   timeZone: Europe/Rome

@@ -2,18 +2,18 @@
 # holidays. Preview: refloat simulate -f examples/schedules/office-hours.yaml
 apiVersion: refloat.dev/v1alpha1
 kind: RecoverySchedule
-metadata: {name: office-hours, namespace: fleet}
+metadata: {name: office-hours, namespace: default}
 spec:
-  planSelector: {matchLabels: {tier: dev}}
-  timeZone: Europe/Rome
-  teardown: {cron: "0 20 * * 1-5"}
-  rebuild: {readyBy: "0 8 * * 1-5"}
+  planSelector: {matchLabels: {tier: dev}}   # or planRef: {name: shop}
+  timeZone: Europe/Rome                      # an IANA name; the default is UTC
+  teardown: {cron: "0 20 * * 1-5"}           # or a list: "Mon-Thu 20:00, Fri 23:00"
+  rebuild: {readyBy: "0 8 * * 1-5"}          # or cron: when to start
   calendar: {exceptConfigMapRef: {name: holidays, key: it.ics}}
   concurrency: 20
 ---
 apiVersion: v1
 kind: ConfigMap
-metadata: {name: holidays, namespace: fleet}
+metadata: {name: holidays, namespace: default}
 data:
   it.ics: |
     BEGIN:VCALENDAR
