@@ -16,7 +16,7 @@ export GOFLAGS += -trimpath -gcflags=all=-dwarf=false
 # link slow and every program big, and could load code. Only the race detector needs C.
 export CGO_ENABLED = 0
 # With more memory, compilers and API servers need a sixth less processor time.
-build assets generate lint vuln race test test-extended test-handover test-containers test-alerts: export GOGC = 400
+build build-quick build-helper assets generate lint vuln race test test-extended test-handover test-containers test-alerts: export GOGC = 400
 # Tests use the pinned builds of Kubernetes and Cluster API.
 assets test test-extended test-containers bench: export REFLOAT_OFFLINE = 1
 
@@ -29,9 +29,18 @@ TEST = CASES="$(abspath $(CASES))" $(GO) test -vet=off
 help: ## List the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | awk -F ':.*## ' '{printf "  %-16s %s\n", $$1, $$2}'
 
+BUILD = GO="$(GO)" BIN="$(BIN)" VERSION="$(VERSION)" exec sh hack/build.sh
+
 build: ## Build refloat and its helper programs into bin/
-	@test -x $(REFLOAT) || echo "Building refloat; with an empty compiler cache this takes about ten minutes on two cores"
-	@$(GO) build -ldflags "-s -w -X github.com/refloat-dev/refloat/internal/release.version=$(VERSION)" -o $(BIN)/ ./cmd/...
+	@$(BUILD) refloat refloat-sandbox refloat-helper
+
+# refloat runs build-helper itself when it first needs that program.
+.PHONY: build-quick build-helper
+build-quick: ## Build only refloat and refloat-sandbox; refloat-helper follows when it is first needed
+	@$(BUILD) refloat refloat-sandbox
+
+build-helper:
+	@$(BUILD) refloat-helper
 
 assets: build ## Build (first time) and cache Kubernetes, Cluster API and kwok
 	@$(REFLOAT) sandbox assets

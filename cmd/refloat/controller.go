@@ -11,18 +11,20 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/runtime"
+	authentication "k8s.io/client-go/kubernetes/typed/authentication/v1"
+	authorization "k8s.io/client-go/kubernetes/typed/authorization/v1"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/healthz"
-	"sigs.k8s.io/controller-runtime/pkg/metrics/filters"
 	"sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
 	"github.com/refloat-dev/refloat/deploy"
 	"github.com/refloat-dev/refloat/internal/ctrlopts"
 	"github.com/refloat-dev/refloat/internal/jsonlog"
+	"github.com/refloat-dev/refloat/internal/metricsauth"
 	"github.com/refloat-dev/refloat/internal/release"
 	"github.com/refloat-dev/refloat/internal/serverclock"
 	"github.com/refloat-dev/refloat/manifests/images"
@@ -267,11 +269,15 @@ func metricsFor(address string, own *rest.Config) server.Options {
 	return server.Options{
 		BindAddress: address, SecureServing: true,
 		FilterProvider: func(*rest.Config, *http.Client) (server.Filter, error) {
-			c, err := rest.HTTPClientFor(own)
+			tokens, err := authentication.NewForConfig(own)
 			if err != nil {
 				return nil, fmt.Errorf("set up access to metrics: %w", err)
 			}
-			return filters.WithAuthenticationAndAuthorization(own, c)
+			access, err := authorization.NewForConfig(own)
+			if err != nil {
+				return nil, fmt.Errorf("set up access to metrics: %w", err)
+			}
+			return metricsauth.New(tokens.TokenReviews().Create, access.SubjectAccessReviews().Create, clock.RealClock{}).Filter, nil
 		},
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -17,7 +18,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/api/v1alpha1/crds"
+	"github.com/refloat-dev/refloat/internal/helper"
 	"github.com/refloat-dev/refloat/schedules"
 	"github.com/refloat-dev/refloat/schedules/calendar"
 	"github.com/refloat-dev/refloat/schedules/simulation"
@@ -46,15 +47,15 @@ func readSchedules(ctx context.Context, t terminal, o *simulateOptions) (*simula
 	if err != nil {
 		return nil, usageError("%w", err)
 	}
-	rules, err := crds.RulesOf("RecoverySchedule")
-	if err != nil {
-		return nil, err
+	validate := helper.Built(ctx, helper.SpecFunction) // a simulation is not worth a build
+	if !validate {
+		say(t.Err, "Not checked whether an API server accepts %s, because %s is not built. To build it: make build", o.file, helper.Name)
 	}
 	in := &simulated{}
 	for _, schedule := range file.schedules {
 		one, err := file.compile(schedule.RecoverySchedule, o)
-		if err == nil {
-			err = accepted(ctx, rules, schedule.spec)
+		if err == nil && validate {
+			err = accepted(ctx, schedule.spec)
 		}
 		if err != nil {
 			return nil, usageError("%s: RecoverySchedule %s: %w", o.file, schedule.Name, err)
@@ -70,12 +71,16 @@ func readSchedules(ctx context.Context, t terminal, o *simulateOptions) (*simula
 }
 
 // accepted returns the error with which an API server would refuse the schedule.
-func accepted(ctx context.Context, rules *crds.Rules, spec map[string]any) error {
-	broken := rules.Broken(ctx, spec, nil)
-	if len(broken) == 0 {
-		return nil
+func accepted(ctx context.Context, spec map[string]any) error {
+	raw, err := json.Marshal(spec)
+	if err != nil {
+		return err
 	}
-	text := broken[0].Error()
+	var broken []string
+	if err := helper.Call(ctx, helper.SpecFunction, helper.SpecRequest{Kind: "RecoverySchedule", Spec: raw}, &broken); err != nil || len(broken) == 0 {
+		return err
+	}
+	text := broken[0]
 	if before, after, ok := strings.Cut(text, " in body "); ok { // remove the second name of the field
 		text = before[:strings.LastIndex(before, " ")+1] + after
 	}

@@ -38,19 +38,24 @@ type answer struct {
 }
 
 // shared is the program that all calls of this process use.
-var shared pool
+var shared = pool{clone: ownClone()}
 
 // pool starts the program when needed and ends it after a while without calls.
 type pool struct {
-	path string // of the program; empty means to look for it
+	path  string // of the program; empty means to look for it
+	clone string // in which the program can be built; empty means that it cannot
 
 	mu      sync.Mutex
 	running *process
 	calls   int // under way
 	rest    *time.Timer
+	build   *build // the latest
 }
 
 func (p *pool) call(ctx context.Context, function string, raw json.RawMessage) (json.RawMessage, error) {
+	if err := p.prepare(ctx); err != nil {
+		return nil, err
+	}
 	running, err := p.begin(ctx)
 	if err != nil {
 		return nil, err
@@ -102,6 +107,9 @@ func (p *pool) end() {
 func (p *pool) find() (string, error) {
 	if p.path != "" {
 		return p.path, nil
+	}
+	if p.clone != "" { // an installed one in PATH has another version
+		return filepath.Join(p.clone, "bin", Name), nil
 	}
 	return Find(Name)
 }

@@ -59,3 +59,24 @@ func TestRunWaitsForTheHelper(t *testing.T) {
 		t.Errorf("failure %+v", f)
 	}
 }
+
+// TestOnlyADeletionBuildsTheHelper checks which runs may have refloat-helper built for a rehearsal.
+func TestOnlyADeletionBuildsTheHelper(t *testing.T) {
+	for _, test := range []struct {
+		operation        v1alpha1.Operation
+		exists, required bool
+	}{
+		{v1alpha1.OperationRebuild, false, false}, {v1alpha1.OperationDrill, true, false},
+		{v1alpha1.OperationRebuild, true, true}, {v1alpha1.OperationTeardown, true, true},
+	} {
+		w := newWorld(t)
+		w.plan(nil)
+		if test.exists {
+			w.existing(earlier)
+		}
+		w.order("run", test.operation)
+		if f := w.finish("run").Status.Failure; f != nil || w.engine.rehearsalRequired != test.required {
+			t.Errorf("%+v: required is %t, failure %+v", test, w.engine.rehearsalRequired, f)
+		}
+	}
+}

@@ -471,16 +471,17 @@ type scripted struct {
 	asked  engine.RenderRequest // request of the last rendering
 	limits engine.ApplyLimits   // limits of the last apply
 
-	drilled      []drill.Change
-	renderings   int
-	onRender     func(n int) error // called before each rendering, counted from 1
-	origin       *v1alpha1.CommitOrigin
-	probed       []source.Probed // one remote that answers if nil
-	findings     []lint.Finding
-	rehearsal    rehearsal.Result
-	rehearseErr  error
-	rehearsedOn  *rest.Config // config of the last rehearsal
-	panicsOnLint bool
+	drilled           []drill.Change
+	renderings        int
+	onRender          func(n int) error // called before each rendering, counted from 1
+	origin            *v1alpha1.CommitOrigin
+	probed            []source.Probed // one remote that answers if nil
+	findings          []lint.Finding
+	rehearsal         rehearsal.Result
+	rehearseErr       error
+	rehearsalRequired bool
+	rehearsedOn       *rest.Config // config of the last rehearsal
+	panicsOnLint      bool
 }
 
 func (s *scripted) Probe(_ context.Context, request engine.RenderRequest, _ time.Duration) ([]source.Probed, error) {
@@ -497,8 +498,8 @@ func (s *scripted) Lint(*engine.Rendered, v1alpha1.RecoveryPlanSpec, time.Time) 
 	return &lint.Report{Findings: s.findings}, nil
 }
 
-func (s *scripted) Rehearse(_ context.Context, _ *engine.Rendered, present *rest.Config) (*rehearsal.Result, error) {
-	s.rehearsedOn = present
+func (s *scripted) Rehearse(_ context.Context, _ *engine.Rendered, present *rest.Config, required bool) (*rehearsal.Result, error) {
+	s.rehearsedOn, s.rehearsalRequired = present, s.rehearsalRequired || required
 	return &s.rehearsal, s.rehearseErr
 }
 

@@ -33,3 +33,17 @@ func All() ([]*apiextensionsv1.CustomResourceDefinition, error) {
 	}
 	return all, nil
 }
+
+// SpecOf returns the schema of the spec of a kind.
+func SpecOf(kind string) (*apiextensionsv1.JSONSchemaProps, error) {
+	all, err := All()
+	if err != nil {
+		return nil, err
+	}
+	for _, definition := range all {
+		if definition.Spec.Names.Kind == kind {
+			return new(definition.Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"]), nil
+		}
+	}
+	return nil, fmt.Errorf("unknown kind %s", kind)
+}

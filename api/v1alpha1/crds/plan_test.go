@@ -24,7 +24,7 @@ func TestSmallestPlan(t *testing.T) {
 		}
 	}
 	spec := smallest()
-	defaulting.Default(spec, rules.structural)
+	defaulting.Default(spec, rules.Structural)
 	if errs := rules.Broken(t.Context(), spec, nil); len(errs) > 0 {
 		t.Fatal(errs)
 	}

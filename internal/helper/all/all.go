@@ -3,7 +3,13 @@
 package all
 
 import (
+	"context"
+
+	utiljson "k8s.io/apimachinery/pkg/util/json"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1/crds"
 	"github.com/refloat-dev/refloat/internal/helper"
+	"github.com/refloat-dev/refloat/internal/specrules"
 	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"
 	"github.com/refloat-dev/refloat/manifests/apply/rehearsal/validate"
 	"github.com/refloat-dev/refloat/manifests/render/sops"
@@ -13,4 +19,26 @@ import (
 func init() {
 	helper.Provide(sops.Function, opener.Open)
 	helper.Provide(rehearsal.Function, validate.Create)
+	helper.Provide(rehearsal.DefinitionFunction, validate.Definition)
+	helper.Provide(rehearsal.CustomFunction, validate.Custom)
+	helper.Provide(helper.SpecFunction, brokenRules)
+}
+
+func brokenRules(ctx context.Context, r helper.SpecRequest) (broken []string, err error) {
+	schema, err := crds.SpecOf(r.Kind)
+	if err != nil {
+		return nil, err
+	}
+	rules, err := specrules.Of(schema)
+	if err != nil {
+		return nil, err
+	}
+	var spec map[string]any
+	if err := utiljson.Unmarshal(r.Spec, &spec); err != nil {
+		return nil, err
+	}
+	for _, one := range rules.Broken(ctx, spec, nil) {
+		broken = append(broken, one.Error())
+	}
+	return broken, nil
 }

@@ -12,7 +12,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
 	"github.com/refloat-dev/refloat/manifests/cluster/builtin"
-	"github.com/refloat-dev/refloat/manifests/redact"
 )
 
 // Function is the name of the function of refloat-helper that validates objects of built-in kinds,
@@ -33,15 +32,46 @@ type Answer struct {
 	Status    *metav1.Status
 }
 
-// alone validates an object without a cluster. It returns false if that is not possible.
-func alone(ctx context.Context, o manifests.Object, release string, hidden *redact.Texts, memory *Memory) (verdict, bool, error) {
+// local validates objects without a cluster, in refloat-helper.
+type local struct {
+	Options
+	// skip is true if refloat-helper is not built, and the result is not worth a build.
+	skip bool
+}
+
+var errNotBuilt = errors.New("only " + helper.Name + " can test it now, which is not built yet (make build)")
+
+// ask calls a function of refloat-helper.
+func (l local) ask(ctx context.Context, function string, request, answer any) error {
+	if l.skip {
+		return errNotBuilt
+	}
+	return helper.Call(ctx, function, request, answer)
+}
+
+// call is ask with the error as a gap, unless the rehearsal must be tried again.
+func (l local) call(ctx context.Context, function string, request, answer any) (verdict, error) {
+	return gapOf(ctx, l.ask(ctx, function, request, answer))
+}
+
+func gapOf(ctx context.Context, err error) (verdict, error) {
+	if _, missing := errors.AsType[*helper.UnavailableError](err); err == nil || missing || ctx.Err() != nil {
+		return verdict{}, err
+	}
+	// A passing gap is not cached, so that a later deletion cannot rely on it.
+	return verdict{gap: err.Error(), passing: errors.Is(err, errNotBuilt)}, nil
+}
+
+// check validates an object of a built-in kind. It returns false if that is not possible.
+func (l local) check(ctx context.Context, o manifests.Object) (verdict, bool, error) {
 	if o.GroupVersionKind().GroupKind() == definitionKind {
-		return checkDefinition(ctx, o, release, hidden), true, nil
+		v, err := l.checkDefinition(ctx, o)
+		return v, true, err
 	}
-	if release != "" {
-		return checkBuiltin(ctx, o, release, hidden, memory)
+	if l.Release != "" {
+		return l.checkBuiltin(ctx, o, l.Release)
 	}
-	v, known, err := checkBuiltin(ctx, o, builtin.Release, hidden, memory)
+	v, known, err := l.checkBuiltin(ctx, o, builtin.Release)
 	if v.refusal != "" {
 		v = verdict{gap: fmt.Sprintf("the Kubernetes version of the new cluster is unknown, and %s refuses the object: %s", builtin.Release, v.refusal)}
 	}
@@ -51,7 +81,7 @@ func alone(ctx context.Context, o manifests.Object, release string, hidden *reda
 // checkBuiltin validates an object of a built-in kind with the code of the API server. It
 // returns false if the kind is not supported or the cluster does not have the release of that
 // code.
-func checkBuiltin(ctx context.Context, o manifests.Object, release string, hidden *redact.Texts, memory *Memory) (v verdict, known bool, err error) {
+func (l local) checkBuiltin(ctx context.Context, o manifests.Object, release string) (v verdict, known bool, err error) {
 	gvk := o.GroupVersionKind()
 	kind := builtin.Lookup(gvk.GroupKind())
 	if kind == nil || !sameRelease(builtin.Release, release) {
@@ -60,21 +90,18 @@ func checkBuiltin(ctx context.Context, o manifests.Object, release string, hidde
 	r := cluster.Resource{GroupVersionResource: gvk.GroupVersion().WithResource(kind.Resource), Kind: gvk.Kind, Namespaced: kind.Namespaced}
 	body, err := cluster.Body(o.Unstructured, r)
 	if err != nil {
-		return verdict{refusal: said(err, gvk.GroupKind(), hidden)}, true, nil
+		return verdict{refusal: said(err, gvk.GroupKind(), l.Confidential)}, true, nil
 	}
-	a, err := memory.validate(body, func() (a Answer, err error) {
-		err = helper.Call(ctx, Function, Request{Of: r, Body: body}, &a)
+	a, err := l.Memory.validate(body, func() (a Answer, err error) {
+		err = l.ask(ctx, Function, Request{Of: r, Body: body}, &a)
 		return a, err
 	})
 	if err != nil {
-		var missing *helper.UnavailableError
-		if errors.As(err, &missing) || ctx.Err() != nil {
-			return verdict{}, false, err
-		}
-		return verdict{gap: err.Error()}, true, nil
+		v, err = gapOf(ctx, err)
+		return v, true, err
 	}
 	if a.Status != nil {
-		v.refusal = said(&apierrors.StatusError{ErrStatus: *a.Status}, gvk.GroupKind(), hidden)
+		v.refusal = said(&apierrors.StatusError{ErrStatus: *a.Status}, gvk.GroupKind(), l.Confidential)
 	}
 	return v, a.Supported, nil
 }

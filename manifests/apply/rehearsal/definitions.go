@@ -2,64 +2,94 @@ package rehearsal
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"slices"
 
 	admissionv1 "k8s.io/api/admissionregistration/v1"
-	"k8s.io/apiextensions-apiserver/pkg/apis/apiextensions"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	definitionvalidation "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/validation"
-	structural "k8s.io/apiextensions-apiserver/pkg/apiserver/schema"
-	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/cel"
-	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/defaulting"
-	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/listtype"
-	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/objectmeta"
-	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/pruning"
-	"k8s.io/apiextensions-apiserver/pkg/apiserver/validation"
+	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metavalidation "k8s.io/apimachinery/pkg/api/validation"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/apimachinery/pkg/util/validation/field"
-	"k8s.io/apimachinery/pkg/util/version"
-	celconfig "k8s.io/apiserver/pkg/apis/cel"
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
-	"github.com/refloat-dev/refloat/manifests/defect"
-	"github.com/refloat-dev/refloat/manifests/redact"
 )
 
-// definitions contains the CustomResourceDefinitions of the manifests. A definition is parsed
-// when an object first needs it, because most kinds of a large operator are not used.
-type definitions struct {
-	release string
-	// completed kinds are changed by a webhook of the manifests before they are validated.
-	completed map[schema.GroupVersionKind]bool
-	written   map[schema.GroupVersionKind]manifests.Object
-	read      map[schema.GroupVersionKind]*checker
+// The functions of refloat-helper that answer a DefinitionRequest and a CustomRequest.
+const (
+	DefinitionFunction = "definition"
+	CustomFunction     = "custom"
+)
+
+// DefinitionRequest asks whether an API server would accept a new CustomResourceDefinition.
+type DefinitionRequest struct {
+	// Body is the definition as JSON.
+	Body []byte
+	// Release is the Kubernetes version of the API server. It can be empty.
+	Release string
 }
 
-func definitionsIn(objects []manifests.Object, release string) *definitions {
-	d := &definitions{
-		release: release, completed: map[schema.GroupVersionKind]bool{},
-		written: map[schema.GroupVersionKind]manifests.Object{}, read: map[schema.GroupVersionKind]*checker{},
-	}
-	kinds, webhooks := &cluster.Kinds{}, mutated(objects)
+// CustomRequest asks whether an API server would accept new objects of one version of a custom kind.
+type CustomRequest struct {
+	Definition DefinitionRequest
+	Version    string
+	// Objects are JSON.
+	Objects [][]byte
+}
+
+// CustomAnswer is empty if the API server would accept the object.
+type CustomAnswer struct {
+	Status *metav1.Status
+	// Gap is the reason why the object was not validated.
+	Gap string
+}
+
+var definitionResource = cluster.Resource{
+	GroupVersionResource: apiextensionsv1.SchemeGroupVersion.WithResource("customresourcedefinitions"), Kind: definitionKind.Kind, StatusSubresource: true,
+}
+
+// customKind is one version of a kind that the manifests define.
+type customKind struct {
+	schema.GroupVersionKind
+	definition manifests.Object
+	// completed is true if a webhook of the manifests changes the objects before they are validated.
+	completed bool
+	// objects has the indexes of the objects of this kind.
+	objects []int
+}
+
+// split returns the kinds that the manifests define and use, and the indexes of all other objects.
+func split(objects []manifests.Object) (used []*customKind, others []int) {
+	defined, kinds, webhooks := map[schema.GroupVersionKind]*customKind{}, &cluster.Kinds{}, mutated(objects)
 	for _, o := range objects {
 		if o.GroupVersionKind().GroupKind() != definitionKind || Exempt(o) {
 			continue
 		}
 		for _, r := range kinds.Announce(o.Unstructured) {
-			d.written[r.GroupVersionKind()] = o
-			d.completed[r.GroupVersionKind()] = slices.ContainsFunc(webhooks, func(rule admissionv1.Rule) bool {
-				return matches(rule.APIGroups, r.Group) && matches(rule.Resources, r.Resource)
-			})
+			defined[r.GroupVersionKind()] = &customKind{
+				GroupVersionKind: r.GroupVersionKind(), definition: o,
+				completed: slices.ContainsFunc(webhooks, func(rule admissionv1.Rule) bool {
+					return matches(rule.APIGroups, r.Group) && matches(rule.Resources, r.Resource)
+				}),
+			}
 		}
 	}
-	return d
+	for i, o := range objects {
+		switch kind := defined[o.GroupVersionKind()]; {
+		case Exempt(o):
+		case kind == nil:
+			others = append(others, i)
+		default:
+			if kind.objects = append(kind.objects, i); len(kind.objects) == 1 {
+				used = append(used, kind)
+			}
+		}
+	}
+	return used, others
 }
 
 // mutated returns the rules of the mutating webhooks in the manifests.
@@ -86,158 +116,74 @@ func matches(list []string, name string) bool {
 	return slices.Contains(list, name) || slices.Contains(list, "*") || slices.Contains(list, "*/*")
 }
 
-func (d *definitions) has(gvk schema.GroupVersionKind) bool {
-	_, ok := d.written[gvk]
-	return ok
-}
-
-func (d *definitions) check(ctx context.Context, o manifests.Object, hidden *redact.Texts) (v verdict) {
-	defer func() {
-		if p := recover(); p != nil {
-			v = verdict{gap: "internal error in Refloat; please report it: " + defect.Words(p)}
-		}
-	}()
-	gvk := o.GroupVersionKind()
-	c, ok := d.read[gvk]
-	if !ok {
-		c = readDefinition(d.written[gvk], gvk.Version, d.release)
-		d.read[gvk] = c
-	}
-	if c == nil {
-		return verdict{gap: "its CRD is not valid"}
-	}
-	if faults := c.check(ctx, o); len(faults) > 0 {
-		refusal := said(apierrors.NewInvalid(gvk.GroupKind(), o.GetName(), faults), gvk.GroupKind(), hidden)
-		if d.completed[gvk] {
-			return verdict{gap: "refused, unless a webhook in the manifests completes it first: " + refusal}
-		}
-		return verdict{refusal: refusal}
-	}
-	return verdict{}
-}
-
-// checker validates objects of one version of a kind. It follows the steps of the API server
-// for a new object after decoding. It does not check for unknown fields, because rendering does
-// this.
-type checker struct {
-	schema *structural.Structural
-	fields validation.SchemaValidator
-	rules  *cel.Validator
-	// status is true if the API server drops the status of new objects.
-	status, namespaced bool
-}
-
-// readDefinition returns nil if the definition is invalid. checkDefinition reports that.
-func readDefinition(o manifests.Object, name, release string) *checker {
-	definition, err := internal(o, release)
+// definedAlike reports whether the present cluster validates a kind by the definition in the manifests.
+func (s *stage) definedAlike(ctx context.Context, k *customKind) bool {
+	live, err := s.client.Get(ctx, definitionResource, "", k.definition.GetName())
 	if err != nil {
-		return nil
+		return false
 	}
-	props, err := apiextensions.GetSchemaForVersion(definition, name)
-	if err != nil || props == nil || props.OpenAPIV3Schema == nil {
-		return nil
-	}
-	c := &checker{namespaced: definition.Spec.Scope == apiextensions.NamespaceScoped}
-	if c.schema, err = structural.NewStructural(props.OpenAPIV3Schema); err != nil {
-		return nil
-	}
-	if c.fields, _, err = validation.NewSchemaValidator(props.OpenAPIV3Schema); err != nil {
-		return nil
-	}
-	c.rules = cel.NewValidator(c.schema, true, celconfig.PerCallLimit)
-	sub, err := apiextensions.GetSubresourcesForVersion(definition, name)
-	c.status = err == nil && sub != nil && sub.Status != nil
-	return c
+	a, b := validatedBy(live), validatedBy(k.definition.Unstructured)
+	return a != nil && b != nil && equality.Semantic.DeepEqual(a, b)
 }
 
-func (c *checker) check(ctx context.Context, o manifests.Object) field.ErrorList {
-	sent := runtime.DeepCopyJSON(o.Object)
-	if c.status {
-		delete(sent, "status")
+// validatedBy returns the part of a definition that decides about new objects; nil if it is invalid.
+func validatedBy(u *unstructured.Unstructured) *apiextensionsv1.CustomResourceDefinitionSpec {
+	d := &apiextensionsv1.CustomResourceDefinition{}
+	if runtime.DefaultUnstructuredConverter.FromUnstructured(u.Object, d) != nil {
+		return nil
 	}
-	object := &unstructured.Unstructured{Object: sent}
-	if c.namespaced && object.GetNamespace() == "" {
-		object.SetNamespace(metav1.NamespaceDefault)
-	}
-	pruning.Prune(sent, c.schema, true)
-	defaulting.PruneNonNullableNullsWithoutDefaults(sent, c.schema)
-	defaulting.Default(sent, c.schema)
-	faults := metavalidation.ValidateObjectMetaAccessor(object, c.namespaced, metavalidation.NameIsDNSSubdomain, field.NewPath("metadata"))
-	faults = append(faults, validation.ValidateCustomResource(nil, sent, c.fields)...)
-	faults = append(faults, objectmeta.Validate(nil, sent, c.schema, false)...)
-	faults = append(faults, listtype.ValidateListSetsAndMaps(nil, c.schema, sent)...)
-	if len(faults) > 0 || c.rules == nil {
-		return faults // the CEL rules need an object with valid fields
-	}
-	faults, _ = c.rules.Validate(ctx, nil, c.schema, sent, nil, celconfig.RuntimeCELCostBudget)
-	return faults
+	apiextensionsv1.SetObjectDefaults_CustomResourceDefinition(d)
+	d.Spec.Conversion = nil // its CA is often injected
+	return &d.Spec
 }
 
-// checkDefinition validates a new definition like the API server.
-func checkDefinition(ctx context.Context, o manifests.Object, release string, hidden *redact.Texts) (v verdict) {
-	defer func() {
-		if p := recover(); p != nil {
-			v = verdict{gap: "internal error in Refloat; please report it: " + defect.Words(p)}
-		}
-	}()
-	definition, err := internal(o, release)
+// checkCustom validates the objects of a kind that have a gap.
+func (l local) checkCustom(ctx context.Context, k *customKind, objects []manifests.Object, verdicts []verdict) error {
+	open := slices.DeleteFunc(slices.Clone(k.objects), func(i int) bool { return verdicts[i].gap == "" })
+	if len(open) == 0 {
+		return nil
+	}
+	request, answers := CustomRequest{Version: k.Version, Objects: make([][]byte, len(open))}, []CustomAnswer{}
+	for n, i := range open {
+		request.Objects[n], _ = json.Marshal(objects[i].Object) // the helper reports an empty one
+	}
+	request.Definition = l.definitionRequest(k.definition)
+	failed, err := l.call(ctx, CustomFunction, request, &answers)
 	if err != nil {
-		return verdict{refusal: said(apierrors.NewBadRequest(err.Error()), definitionKind, hidden)}
+		return fmt.Errorf("test the creation of %s: %w", objects[open[0]].ID(), err)
 	}
-	definition.Status = apiextensions.CustomResourceDefinitionStatus{}
-	for _, v := range definition.Spec.Versions {
-		if v.Storage {
-			definition.Status.StoredVersions = append(definition.Status.StoredVersions, v.Name)
+	for n, i := range open {
+		if n < len(answers) {
+			verdicts[i] = l.judgeCustom(k, answers[n])
+		} else if failed.gap != "" {
+			verdicts[i] = failed
 		}
 	}
-	if faults := definitionvalidation.ValidateCustomResourceDefinition(ctx, definition); len(faults) > 0 {
-		return verdict{refusal: said(apierrors.NewInvalid(definitionKind, o.GetName(), faults), definitionKind, hidden)}
-	}
-	return verdict{}
+	return nil
 }
 
-// internal returns a definition in its internal form, with the defaults of the API.
-func internal(o manifests.Object, release string) (*apiextensions.CustomResourceDefinition, error) {
-	if o.GroupVersionKind().Version != apiextensionsv1.SchemeGroupVersion.Version {
-		return nil, fmt.Errorf("version %s of the kind is not served", o.GroupVersionKind().Version)
+func (l local) judgeCustom(k *customKind, a CustomAnswer) verdict {
+	if a.Status == nil {
+		return verdict{gap: a.Gap}
 	}
-	sent := runtime.DeepCopyJSON(cluster.Desired(o.Unstructured, cluster.Resource{
-		GroupVersionResource: apiextensionsv1.SchemeGroupVersion.WithResource("customresourcedefinitions"), Kind: definitionKind.Kind, StatusSubresource: true,
-	}))
-	if !boundsNumbers(release) {
-		withoutNumericFormats(sent["spec"])
+	refusal := said(&apierrors.StatusError{ErrStatus: *a.Status}, k.GroupKind(), l.Confidential)
+	if k.completed {
+		return verdict{gap: "refused, unless a webhook in the manifests completes it first: " + refusal}
 	}
-	written, out := &apiextensionsv1.CustomResourceDefinition{}, &apiextensions.CustomResourceDefinition{}
-	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(sent, written); err != nil {
-		return nil, fmt.Errorf("decode the definition: %w", err)
-	}
-	apiextensionsv1.SetObjectDefaults_CustomResourceDefinition(written)
-	if err := apiextensionsv1.Convert_v1_CustomResourceDefinition_To_apiextensions_CustomResourceDefinition(written, out, nil); err != nil {
-		return nil, fmt.Errorf("decode the definition: %w", err)
-	}
-	return out, nil
+	return verdict{refusal: refusal}
 }
 
-// boundsNumbers reports whether a release rejects numbers that exceed the format of their
-// field, such as 4294967296 for int32. Kubernetes does this since 1.36.
-func boundsNumbers(release string) bool {
-	v, err := version.ParseGeneric(release)
-	return err == nil && v.AtLeast(version.MajorMinor(1, 36))
+// checkDefinition validates a new definition.
+func (l local) checkDefinition(ctx context.Context, o manifests.Object) (verdict, error) {
+	var a Answer
+	v, err := l.call(ctx, DefinitionFunction, l.definitionRequest(o), &a)
+	if a.Status != nil {
+		v.refusal = said(&apierrors.StatusError{ErrStatus: *a.Status}, definitionKind, l.Confidential)
+	}
+	return v, err
 }
 
-// withoutNumericFormats removes the formats of numbers from a schema.
-func withoutNumericFormats(value any) {
-	switch value := value.(type) {
-	case map[string]any:
-		if _, ok := value["format"].(string); ok && (value["type"] == "integer" || value["type"] == "number") {
-			delete(value, "format")
-		}
-		for _, below := range value {
-			withoutNumericFormats(below)
-		}
-	case []any:
-		for _, below := range value {
-			withoutNumericFormats(below)
-		}
-	}
+func (l local) definitionRequest(o manifests.Object) DefinitionRequest {
+	body, _ := json.Marshal(cluster.Desired(o.Unstructured, definitionResource)) // the helper reports an empty one
+	return DefinitionRequest{Body: body, Release: l.Release}
 }

@@ -93,7 +93,7 @@ func (m *Memory) validate(body []byte, ask func() (Answer, error)) (Answer, erro
 		return a, err
 	})
 	if err != nil && !asked {
-		return ask() // the error may be the time limit of another run
+		return ask() // the error may be specific to the other run, such as its time limit
 	}
 	a, _ := shared.(Answer)
 	return a, err

@@ -7,6 +7,9 @@
 // have the same Kubernetes release. Objects of kinds that the manifests define are validated
 // locally, because the present cluster can have another definition. Objects that no cluster can
 // validate are also checked locally, with the code of the API server.
+//
+// That code is in refloat-helper, which a clone of the repository may not have built yet. Then
+// custom resources also go to the present cluster, if it has the same definition as the manifests.
 package rehearsal
 
 import (
@@ -22,6 +25,7 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/utils/clock"
 
+	"github.com/refloat-dev/refloat/internal/helper"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/render"
@@ -41,6 +45,9 @@ type Options struct {
 	// Memory contains earlier results. The key is the Digest of the objects. Both are optional.
 	Memory *Memory
 	Digest string
+	// Required is true if the result can prevent the deletion of a cluster. Then refloat-helper is
+	// built if an object needs it. Otherwise such an object is a gap.
+	Required bool
 }
 
 // Refusal is an object that the new API server would reject.
@@ -88,6 +95,13 @@ type verdict struct {
 // for the whole time limit of the caller.
 const aloneLimit = time.Minute
 
+// isBuilt reports whether refloat-helper can be called without a build. Tests replace it.
+var isBuilt = func(ctx context.Context) bool {
+	ctx, cancel := context.WithTimeout(ctx, aloneLimit)
+	defer cancel()
+	return helper.Built(ctx, Function)
+}
+
 // Run rehearses the creation of all objects. It returns an error only if the context is canceled, or
 // with the refusals found so far if refloat-helper is not available.
 func Run(ctx context.Context, objects []manifests.Object, o Options) (*Result, error) {
@@ -105,15 +119,24 @@ func Run(ctx context.Context, objects []manifests.Object, o Options) (*Result, e
 		return known, nil
 	}
 	verdicts := make([]verdict, len(objects))
-	others := here(ctx, objects, verdicts, o)
-	if stage != nil {
-		stage.rehearseAll(ctx, objects, others, verdicts)
-	} else {
+	custom, others := split(objects)
+	for _, kind := range custom {
+		for _, i := range kind.objects {
+			verdicts[i].gap = "it was not validated"
+		}
+	}
+	built := isBuilt(context.WithoutCancel(ctx))
+	switch {
+	case stage == nil:
 		for _, i := range others {
 			verdicts[i] = *why
 		}
+	case built:
+		stage.rehearseAll(ctx, objects, others, nil, verdicts)
+	default:
+		stage.rehearseAll(ctx, objects, others, custom, verdicts)
 	}
-	err := fillGaps(ctx, objects, others, verdicts, o)
+	err := local{Options: o, skip: !built && !o.Required}.fillGaps(ctx, objects, custom, others, verdicts)
 	if canceled := ctx.Err(); errors.Is(canceled, context.Canceled) {
 		return nil, fmt.Errorf("test the creation of %d objects: %w", len(objects), canceled)
 	}
@@ -128,9 +151,19 @@ func Run(ctx context.Context, objects []manifests.Object, o Options) (*Result, e
 }
 
 // fillGaps validates the objects without a verdict of a cluster.
-func fillGaps(ctx context.Context, objects []manifests.Object, others []int, verdicts []verdict, o Options) error {
+func (l local) fillGaps(ctx context.Context, objects []manifests.Object, custom []*customKind, others []int, verdicts []verdict) error {
 	limited, cancel := context.WithTimeout(context.WithoutCancel(ctx), aloneLimit)
 	defer cancel()
+	defer context.AfterFunc(ctx, func() {
+		if errors.Is(ctx.Err(), context.Canceled) {
+			cancel()
+		}
+	})()
+	for _, kind := range custom {
+		if err := l.checkCustom(limited, kind, objects, verdicts); err != nil {
+			return err
+		}
+	}
 	for _, i := range others {
 		if errors.Is(ctx.Err(), context.Canceled) {
 			return nil
@@ -138,7 +171,7 @@ func fillGaps(ctx context.Context, objects []manifests.Object, others []int, ver
 		if verdicts[i].gap == "" {
 			continue
 		}
-		v, known, err := alone(limited, objects[i], o.Release, o.Confidential, o.Memory)
+		v, known, err := l.check(limited, objects[i])
 		if err != nil {
 			return fmt.Errorf("test the creation of %s: %w", objects[i].ID(), err)
 		}
@@ -147,22 +180,6 @@ func fillGaps(ctx context.Context, objects []manifests.Object, others []int, ver
 		}
 	}
 	return nil
-}
-
-// here validates the objects whose kinds the manifests define. It returns the indexes of the
-// others.
-func here(ctx context.Context, objects []manifests.Object, verdicts []verdict, o Options) (others []int) {
-	defined := definitionsIn(objects, o.Release)
-	for i, object := range objects {
-		switch {
-		case Exempt(object):
-		case defined.has(object.GroupVersionKind()):
-			verdicts[i] = defined.check(ctx, object, o.Confidential)
-		default:
-			others = append(others, i)
-		}
-	}
-	return others
 }
 
 // Exempt reports whether an object is not rehearsed, because it is not created or can fail.

@@ -43,16 +43,25 @@ func AnswerOf(err error) Answer {
 // patience limits the decryption of one document, and the start of refloat-helper.
 const patience = 2 * time.Minute
 
+// call waits for a build of refloat-helper first, which can take longer than patience.
+func call(r Request) (a Answer, err error) {
+	if err := helper.Prepare(context.Background(), Function); err != nil {
+		return a, err
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	defer cancel()
+	err = helper.Call(ctx, Function, r, &a)
+	return a, err
+}
+
 // ask decrypts a document.
 func (k *Keys) ask(r Request) (Answer, error) {
 	var notes []string
 	if k != nil {
 		r.Keys, notes = k.files, k.notes
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
-	defer cancel()
-	var a Answer
-	if err := helper.Call(ctx, Function, r, &a); err != nil {
+	a, err := call(r)
+	if err != nil {
 		return Answer{}, &unreadableError{text: "is encrypted with SOPS, and cannot be decrypted now: " + err.Error(), cause: err}
 	}
 	switch {

@@ -42,6 +42,8 @@ type Binaries struct {
 	Kubernetes string
 	// Components has the paths of components that are programs of their own, by name.
 	Components map[Name]string `json:",omitempty"`
+	// OldEtcd is true for an etcd from conda-forge, which may be as old as 3.4.16.
+	OldEtcd bool `json:",omitempty"`
 	// Version is the version of Kubernetes.
 	Version        string
 	ClusterAPICore string

@@ -10,8 +10,10 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"runtime"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -33,6 +35,9 @@ type goCommand struct {
 	path     string
 	clock    clock.WithTicker
 	progress func(string)
+	// compiling is held by one of the builds that share their packages, which would otherwise each
+	// compile them.
+	compiling sync.Mutex
 }
 
 func findGo(o Options) (*goCommand, error) {
@@ -79,10 +84,15 @@ func (g *goCommand) build(ctx context.Context, r recipe, dir, output string) err
 	if err := g.applyEdits(ctx, r, dir); err != nil {
 		return err
 	}
+	if r.sharesPackages() {
+		g.compiling.Lock() // the build that has it ends with the same context
+		defer g.compiling.Unlock()
+	}
 	// The compiler flags are those of the Makefile, so that both share the cache.
 	cmd := exec.CommandContext(ctx, g.path, "build", "-mod=readonly", "-trimpath", "-gcflags=all=-dwarf=false", "-v",
 		"-ldflags", r.ldflags(), "-o", output, r.target)
-	cmd.Dir, cmd.Env = dir, g.environment()
+	// An interrupted Go command leaves its temporary files, so they go where the caller removes them.
+	cmd.Dir, cmd.Env = dir, append(g.environment(), "GOTMPDIR="+filepath.Dir(dir))
 	cmd.WaitDelay = stopDelay
 	inGroup(cmd)
 	stderr, err := cmd.StderrPipe()
@@ -100,9 +110,21 @@ func (g *goCommand) build(ctx context.Context, r recipe, dir, output string) err
 		if ctx.Err() != nil {
 			return fmt.Errorf("build %s: %w", r.name, context.Cause(ctx))
 		}
-		return fmt.Errorf("build %s: %w: %s", r.name, err, complaint)
+		return fmt.Errorf("build %s: %w", r.name, goError(err, complaint))
 	}
 	return nil
+}
+
+// unreachable matches the reason in a message of the Go command about a module proxy.
+var unreachable = regexp.MustCompile(`(dial tcp|proxyconnect|module lookup disabled).*`)
+
+// goError returns an error with the output of the Go command. Without a network, that output has a
+// line for each module, so it is replaced.
+func goError(err error, output string) error {
+	if reason := unreachable.FindString(output); reason != "" {
+		return fmt.Errorf("its Go modules cannot be downloaded (%s). Check the network and GOPROXY", reason)
+	}
+	return fmt.Errorf("%w: %s", err, output)
 }
 
 // readOutput counts the compiled packages and returns all other lines. It reads to the end, so that

@@ -30,6 +30,11 @@ const (
 	condaTimeout    = 2 * time.Minute
 	downloadTimeout = 10 * time.Minute
 	maxProgram      = 512 << 20
+
+	// condaEtcdSpec has the versions of etcd that accept the flags for Binaries.OldEtcd.
+	condaEtcdSpec = "etcd>=3.4.16,<3.7"
+	// condaEtcd takes the place of its version in the cache.
+	condaEtcd = "conda"
 )
 
 // Sources are the places with ready-made programs. Each is tried once. Empty fields are skipped.
@@ -77,7 +82,7 @@ func (f *finder) readyMade(ctx context.Context) string {
 		name, at string
 		get      func(context.Context) (string, error)
 	}{{"conda-forge", f.From.Conda, f.fromConda}, {f.From.Releases, f.From.Releases, f.fromRelease}} {
-		if source.at == "" {
+		if source.at == "" || ctx.Err() != nil {
 			continue
 		}
 		if version, err := source.get(ctx); f.tell(strings.TrimSpace(f.bundle.title+" "+version), source.name, err) {
@@ -91,6 +96,9 @@ func (f *finder) readyMade(ctx context.Context) string {
 func (f *finder) tell(what, from string, err error) bool {
 	if failed, ok := errors.AsType[*url.Error](err); ok {
 		err = httpclient.Unaddressed(failed)
+	}
+	if errors.Is(err, context.Canceled) {
+		return false
 	}
 	if err != nil {
 		f.Progress(fmt.Sprintf("Cannot download %s from %s: %s", what, from, text.Line(err.Error(), 200)))
@@ -170,21 +178,38 @@ func (f *finder) fromConda(ctx context.Context) (version string, err error) {
 	if f.Version == AnyVersion {
 		spec = fmt.Sprintf("%s>=1.%d,<1.%d", f.bundle.condaPackage, oldest, newest+1)
 	}
-	cmd := exec.CommandContext(ctx, f.From.Conda, "create", "--yes", "--quiet", "--prefix", prefix, "--override-channels", "--channel", "conda-forge", "--no-deps", spec)
-	cmd.Env = append(os.Environ(), "CONDA_PKGS_DIRS="+filepath.Join(work, "packages"), "CONDA_REGISTER_ENVS=false", "MAMBA_REGISTER_ENVS=false",
-		"CONDA_REMOTE_MAX_RETRIES=0", "MAMBA_REMOTE_MAX_RETRIES=0", "CONDA_REMOTE_CONNECT_TIMEOUT_SECS=5", "MAMBA_REMOTE_CONNECT_TIMEOUT_SECS=5")
-	cmd.WaitDelay = stopDelay
-	if err := cmd.Run(); err != nil {
-		return "", fmt.Errorf("%s cannot install %s (%w)", filepath.Base(f.From.Conda), spec, err)
+	// One call gets both, because reading the index of conda-forge is most of the work.
+	withEtcd := f.needsEtcd && f.condaCreate(ctx, work, spec, condaEtcdSpec) == nil
+	if !withEtcd {
+		if err := f.condaCreate(ctx, work, spec); err != nil {
+			return "", fmt.Errorf("%s cannot install %s (%w)", filepath.Base(f.From.Conda), spec, err)
+		}
 	}
 	out, err := exec.CommandContext(ctx, filepath.Join(prefix, "bin", string(f.bundle.programs[0])), "--version").Output()
 	if version = strings.TrimSpace(strings.TrimPrefix(string(out), "Kubernetes ")); err != nil || !Fits(version, f.Version) {
 		return "", fmt.Errorf("%s of %s reports the version %q", f.bundle.programs[0], spec, version)
 	}
-	for _, name := range f.bundle.programs { // they are linked statically
-		err = errors.Join(err, f.store(ctx, name, version, func(path string) error { return os.Rename(filepath.Join(prefix, "bin", string(name)), path) }))
+	keep := func(name Name, version string) error { // the programs are linked statically
+		return f.store(ctx, name, version, func(path string) error { return os.Rename(filepath.Join(prefix, "bin", string(name)), path) })
+	}
+	if withEtcd { // first, so that a process that finds the bundle finds etcd too
+		f.tell(string(etcd), "conda-forge", keep(etcd, condaEtcd))
+	}
+	for _, name := range f.bundle.programs {
+		err = errors.Join(err, keep(name, version))
 	}
 	return version, err
+}
+
+// condaCreate installs packages in the directory env below work, and writes its other files below work too.
+func (f *finder) condaCreate(ctx context.Context, work string, specs ...string) error {
+	args := []string{"create", "--yes", "--quiet", "--prefix", filepath.Join(work, "env"), "--override-channels", "--channel", "conda-forge", "--no-deps"}
+	cmd := exec.CommandContext(ctx, f.From.Conda, append(args, specs...)...)
+	cmd.Env = append(os.Environ(), "CONDA_PKGS_DIRS="+filepath.Join(work, "packages"), "TMPDIR="+work, "CONDA_REGISTER_ENVS=false", "MAMBA_REGISTER_ENVS=false",
+		"CONDA_REMOTE_MAX_RETRIES=0", "MAMBA_REMOTE_MAX_RETRIES=0", "CONDA_REMOTE_CONNECT_TIMEOUT_SECS=5", "MAMBA_REMOTE_CONNECT_TIMEOUT_SECS=5")
+	cmd.WaitDelay = stopDelay
+	err := cmd.Run()
+	return cmp.Or(ctx.Err(), err)
 }
 
 // fromRelease downloads the release binaries of the Kubernetes project.

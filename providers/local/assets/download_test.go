@@ -97,7 +97,7 @@ func TestFailedDownloadLeadsToABuild(t *testing.T) {
 		name         Name
 		served, want string
 		requests     int64
-	}{{Kubernetes, "changed", "published checksum", 2}, {Kwok, "changed", "mismatched digest", 3}, {Kubernetes, "", "503", 1}, {Kwok, "", "503", 1}} {
+	}{{Kubernetes, "changed", "published checksum", 5}, {Kwok, "changed", "mismatched digest", 3}, {Kubernetes, "", "503", 2}, {Kwok, "", "503", 1}} {
 		from, requests := publisher(t, test.served)
 		b := &bench{options: Options{Cache: t.TempDir(), From: from, Only: []Name{test.name}}}
 		said := ""
@@ -128,5 +128,35 @@ func TestOnlyThePinnedVersionIsBuilt(t *testing.T) {
 	_, err := Get(t.Context(), Options{Cache: t.TempDir(), From: from, Version: "1.35", Only: []Name{Kubernetes}})
 	if err == nil || !strings.Contains(err.Error(), "only "+KubernetesVersion+" can be built") {
 		t.Error(err)
+	}
+}
+
+// TestEtcdFromConda checks that conda-forge replaces only a build of etcd, and that a cache keeps its etcd.
+func TestEtcdFromConda(t *testing.T) {
+	online, _ := publisher(t, "program")
+	conda := func(withEtcd string) *Sources {
+		from := &Sources{Conda: filepath.Join(t.TempDir(), "micromamba")}
+		writeProgram(from.Conda, strings.NewReader(`#!/bin/sh
+PATH=/usr/bin:/bin; mkdir -p "$5/bin" && cd "$5/bin" || exit
+case "$*" in *etcd*) `+withEtcd+`; esac
+for p in apiserver controller-manager scheduler; do printf '#!/bin/sh\necho Kubernetes v1.34.3' >kube-$p; done
+chmod +x kube-*`))
+		return from
+	}
+	has := conda("printf old >etcd")
+	both := &Sources{Conda: has.Conda, Images: online.Images}
+	for want, calls := range map[string][]*Sources{"old": {has, both, {}}, "program": {both, has, {}}} {
+		cache := t.TempDir()
+		for i, from := range calls {
+			b, err := Get(t.Context(), Options{Cache: cache, From: from, Version: AnyVersion, Only: []Name{Kubernetes}})
+			if got, _ := os.ReadFile(b.Component("etcd")); err != nil || string(got) != want || b.OldEtcd != (want == "old") {
+				t.Errorf("call %d: etcd is %q, want %q: %+v, %v", i, got, want, b, err)
+			}
+		}
+	}
+	said := ""
+	_, err := Get(t.Context(), Options{Cache: t.TempDir(), From: conda("exit 1"), Version: AnyVersion, Only: []Name{Kubernetes}, Progress: func(line string) { said += line }})
+	if !errors.Is(err, exec.ErrNotFound) || !strings.Contains(said, "Downloaded Kubernetes v1.34.3") {
+		t.Errorf("without a package of etcd, it must be built: %v: %s", err, said)
 	}
 }

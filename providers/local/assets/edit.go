@@ -2,6 +2,7 @@ package assets
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"os"
@@ -97,7 +98,7 @@ func (g *goCommand) run(ctx context.Context, dir string, args ...string) error {
 	cmd := exec.CommandContext(ctx, g.path, args...)
 	cmd.Dir, cmd.Env = dir, g.environment()
 	if out, err := cmd.CombinedOutput(); err != nil {
-		return fmt.Errorf("go %s: %w: %s", strings.Join(args, " "), err, out)
+		return fmt.Errorf("go %s: %w", strings.Join(args, " "), cmp.Or(ctx.Err(), goError(err, string(out))))
 	}
 	return nil
 }

@@ -123,6 +123,8 @@ type finder struct {
 	toolchain string
 	// cannotBuild matters only if a program cannot be downloaded.
 	cannotBuild error
+	// needsEtcd is true if etcd should come from conda-forge with the bundle.
+	needsEtcd bool
 }
 
 // find returns one program from the quickest source.
@@ -135,6 +137,11 @@ func (f *finder) find(ctx context.Context, r recipe) (string, error) {
 			return path, nil
 		}
 	}
+	return f.built(ctx, r)
+}
+
+// built returns the build of a recipe from the cache. It builds it if necessary.
+func (f *finder) built(ctx context.Context, r recipe) (string, error) {
 	if f.cannotBuild != nil {
 		return "", f.cannotBuild
 	}
@@ -145,9 +152,8 @@ func (f *finder) isBuilt(r recipe) bool {
 	return checkSealed(filepath.Join(f.Cache, string(r.name)+"-"+r.key(f.toolchain)), r) == nil
 }
 
-// findAll gets the required programs in parallel. Downloading and linking use at most one processor,
-// so others can compile meanwhile. Optional programs follow one by one, because they share most of
-// their packages.
+// findAll gets the required programs in parallel. Downloads and linking use at most one processor,
+// so others can compile meanwhile. Optional programs follow one by one.
 func (f *finder) findAll(ctx context.Context, wanted []recipe) (Binaries, error) {
 	var b Binaries
 	required := map[Name]*string{ClusterAPICore: &b.ClusterAPICore, Kwok: &b.Kwok}

@@ -66,7 +66,6 @@ var all = []recipe{
 	provider(DevInfrastructure, "sigs.k8s.io/cluster-api/test", "infrastructure/docker", loopbackClusters...),
 }
 
-// etcdRecipe does not use conda-forge, whose etcd 3.4.16 lacks the progress notifications for consistent reads.
 var etcdRecipe = recipe{
 	name: etcd, files: embedded("kubernetes"), target: "go.etcd.io/etcd/server/v3",
 	module: "go.etcd.io/etcd/server/v3", version: "v3.6.8", cost: "a minute",
@@ -95,6 +94,11 @@ func kubernetesStamps() map[string]string {
 		stamps[pkg+".gitTreeState"] = "clean"
 	}
 	return stamps
+}
+
+// sharesPackages reports whether the program is built with the module versions of Refloat itself.
+func (r recipe) sharesPackages() bool {
+	return bytes.HasPrefix(r.files["go.mod"], []byte("module github.com/refloat-dev/refloat\n"))
 }
 
 // ldflags returns the flags in a fixed order, because they are part of the key.

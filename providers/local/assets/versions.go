@@ -49,9 +49,7 @@ func Fits(version, wanted string) bool {
 func (f *finder) kubernetes(ctx context.Context, r recipe, b *Binaries) (err error) {
 	pinned := Fits(KubernetesVersion, f.Version)
 	if f.Dir == "" && f.From != nil && (!pinned || !f.isBuilt(r)) {
-		if version := f.readyMade(ctx); version != "" {
-			b.Version, b.Components = version, f.components(version)
-			b.Components[etcd], err = f.find(ctx, etcdRecipe)
+		if found, err := f.readyMadePlane(ctx, b); found {
 			return err
 		}
 	}
@@ -61,4 +59,25 @@ func (f *finder) kubernetes(ctx context.Context, r recipe, b *Binaries) (err err
 	b.Version = KubernetesVersion
 	b.Kubernetes, err = f.find(ctx, r)
 	return err
+}
+
+// readyMadePlane finds a control plane that need not be built, and an etcd for it. It keeps the etcd
+// that earlier calls chose, because another version may not read the data of a sandbox.
+func (f finder) readyMadePlane(ctx context.Context, b *Binaries) (found bool, err error) {
+	path := f.downloaded(etcd, condaEtcd)
+	if path == "" && !f.isBuilt(etcdRecipe) {
+		path = f.fromImage(ctx, etcdRecipe)
+		f.needsEtcd = path == ""
+	}
+	version := f.readyMade(ctx)
+	if version == "" {
+		return false, nil
+	}
+	old := f.downloaded(etcd, condaEtcd)
+	if path = cmp.Or(old, path); path == "" {
+		path, err = f.built(ctx, etcdRecipe)
+	}
+	b.Version, b.Components, b.OldEtcd = version, f.components(version), old != ""
+	b.Components[etcd] = path
+	return true, err
 }

@@ -122,9 +122,13 @@ func (s specs) etcd() []string {
 		// The single member elects itself after one to two times this timeout. The default is a
 		// second.
 		"--heartbeat-interval=20", "--election-timeout=100",
-		// The API server needs these notifications for consistent lists from its cache.
-		"--watch-progress-notify-interval=5s",
 		"--log-level=warn",
+	}
+	// The API server needs these notifications for consistent lists from its cache.
+	if s.options.Binaries.OldEtcd {
+		args = append(args, "--experimental-watch-progress-notify-interval=5s", "--logger=zap")
+	} else {
+		args = append(args, "--watch-progress-notify-interval=5s")
 	}
 	if s.options.Role != Management {
 		args = append(args, "--unsafe-no-fsync")
@@ -154,6 +158,11 @@ func (s specs) apiServer() []string {
 		args = append(args, nodeArguments...)
 	} else { // an Endpoints object cannot contain a loopback address
 		args = append(args, "--advertise-address="+loopback, "--endpoint-reconciler-type=none")
+	}
+	if s.options.Binaries.OldEtcd {
+		// Before 3.4.31, etcd cannot be asked for its progress. The API server then lists from etcd, but
+		// with this feature it would refuse watches that start with the current state.
+		args = append(args, "--feature-gates=WatchList=false")
 	}
 	if len(s.options.AuditPolicy) > 0 {
 		args = append(args,

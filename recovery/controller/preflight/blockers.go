@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/helper"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
@@ -22,6 +23,7 @@ func (c *Checker) findBlockers(ctx context.Context, run *v1alpha1.RecoveryRun, f
 		return recovery.Faultf("PlanNotFound", "plan %s was deleted during the preflight; nothing else was deleted. Create the plan, then start another run", recovery.IncomingSide(run).Plan)
 	}
 	e := &evaluation{Checker: c, run: run, facts: objectives(plan, c.Clock.Now()), plan: plan, fetched: forRun(run, f.Previous)}
+	e.deletes = recovery.DeletesPrevious(run) && f.Previous != nil && f.Previous.UID != ""
 	e.rendered(f.Manifests)
 	e.facts.Rendered.Unsteady = readiness.FoundUnsteady(plan, f.Manifests.Rendered.Commit)
 	e.keptCA(f.caDates)
@@ -32,8 +34,9 @@ func (c *Checker) findBlockers(ctx context.Context, run *v1alpha1.RecoveryRun, f
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
-	if e.unavailable != nil && recovery.Graceful(run) {
-		return e.unavailable // the preflight tries again; a dead cluster cannot wait for it
+	// A dead cluster cannot wait for a helper that may never come, but a build ends soon.
+	if e.unavailable != nil && recovery.Graceful(run) || errors.Is(e.unavailable, helper.ErrBuilding) {
+		return e.unavailable // the preflight tries again
 	}
 	f.Blockers = readiness.Judge(e.facts).Blocking()
 	f.Tags = tagDigests(e.fetched.images)

@@ -48,6 +48,8 @@ type evaluation struct {
 	// locked is true without credentials for the repository, blind if something is missing for the
 	// rendering, and cutOff without access to the management cluster.
 	locked, blind, cutOff bool
+	// deletes is true in the preflight of a run that would delete an existing cluster.
+	deletes bool
 	// unavailable is the error if refloat-helper could not be used.
 	unavailable error
 	// expired are warnings about dates that have passed.

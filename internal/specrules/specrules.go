@@ -1,4 +1,6 @@
-package crds
+// Package specrules validates a spec against the rules of its CustomResourceDefinition, with the code
+// of the API server. It runs in refloat-helper and in tests.
+package specrules
 
 import (
 	"context"
@@ -15,27 +17,13 @@ import (
 
 // Rules are the validation rules of a kind, evaluated as the API server does for unsaved objects.
 type Rules struct {
-	structural *schema.Structural
+	Structural *schema.Structural
 	plain      validation.SchemaValidator
 	rules      *cel.Validator
 }
 
-// RulesOf returns the rules for the spec of a kind.
-func RulesOf(kind string) (*Rules, error) {
-	all, err := All()
-	if err != nil {
-		return nil, err
-	}
-	for _, definition := range all {
-		if definition.Spec.Names.Kind == kind {
-			spec := definition.Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"]
-			return newRules(&spec)
-		}
-	}
-	return nil, fmt.Errorf("unknown kind %s", kind)
-}
-
-func newRules(spec *apiextensionsv1.JSONSchemaProps) (*Rules, error) {
+// Of returns the rules of the schema of a spec.
+func Of(spec *apiextensionsv1.JSONSchemaProps) (*Rules, error) {
 	internal := &apiextensions.JSONSchemaProps{}
 	if err := apiextensionsv1.Convert_v1_JSONSchemaProps_To_apiextensions_JSONSchemaProps(spec, internal, nil); err != nil {
 		return nil, fmt.Errorf("read an embedded definition: %w", err)
@@ -59,6 +47,6 @@ func (r *Rules) Broken(ctx context.Context, spec, before any) field.ErrorList {
 	if len(errs) > 0 {
 		return errs // the other rules rely on them
 	}
-	errs, _ = r.rules.Validate(ctx, path, r.structural, spec, before, celconfig.RuntimeCELCostBudget)
+	errs, _ = r.rules.Validate(ctx, path, r.Structural, spec, before, celconfig.RuntimeCELCostBudget)
 	return errs
 }
