@@ -118,9 +118,9 @@ chaos-bugs: assets ## Seed deliberate bugs and show that the fault harness catch
 	@$(GO) build -ldflags "-s -w" -o $(BIN)/chaos ./e2e/chaos/cmd
 	@$(BIN)/chaos -bugs $(if $(LANES),-lanes $(LANES))
 
-# With -short, tests that disturb a run at each of its writes take a sample.
+# Tests that kill a run at its writes only repeat the code of other tests.
 race: ## Run the concurrent packages under the race detector; needs a C compiler
-	CGO_ENABLED=1 $(TEST) -race -timeout 30m -short -skip '$(EXTENDED)' -p $$(($$(nproc) + 2)) ./manifests/apply ./recovery/detection/... \
+	CGO_ENABLED=1 $(TEST) -race -timeout 30m -skip '$(EXTENDED)|^Test.*Kill|^TestIdentityOutlivesItsRun$$' -p $$(($$(nproc) + 2)) ./manifests/apply ./recovery/detection/... \
 		./recovery/controller/... ./recovery/drain ./recovery/queue ./recovery/engine ./providers/capi/... ./schedules/controller
 
 compat: ## Compare with the code of Flux and Argo CD: the cases, RANDOM_CASES=1000, or REPO=dir ENTRY=path [URL=address]; TOOL=flux or argocd

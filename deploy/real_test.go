@@ -164,7 +164,7 @@ func inNamespace(namespace string, served bool) []question {
 func check(t *testing.T, client kubernetes.Interface, questions []question) {
 	t.Helper()
 	for _, q := range questions {
-		ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
+		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 		err := wait.PollUntilContextCancel(ctx, 50*time.Millisecond, true, func(ctx context.Context) (bool, error) {
 			answer, err := client.AuthorizationV1().SubjectAccessReviews().Create(ctx, q.review(), metav1.CreateOptions{})
 			return err == nil && answer.Status.Allowed == q.allowed, err

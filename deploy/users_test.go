@@ -136,7 +136,7 @@ func (u *users) may(user, verb, resource, namespace string, allowed bool) {
 	review := &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{User: user, ResourceAttributes: &authorizationv1.ResourceAttributes{
 		Verb: verb, Group: v1alpha1.GroupVersion.Group, Resource: resource, Subresource: sub, Namespace: namespace,
 	}}}
-	err := wait.PollUntilContextTimeout(u.t.Context(), 50*time.Millisecond, 10*time.Second, true, func(ctx context.Context) (bool, error) {
+	err := wait.PollUntilContextTimeout(u.t.Context(), 50*time.Millisecond, time.Minute, true, func(ctx context.Context) (bool, error) {
 		answer, err := api.Create(ctx, review, metav1.CreateOptions{})
 		return err == nil && answer.Status.Allowed == allowed, err
 	})
@@ -150,7 +150,7 @@ func (u *users) may(user, verb, resource, namespace string, allowed bool) {
 func (u *users) refused(what, text string, write func(context.Context) error) {
 	u.t.Helper()
 	var last error
-	err := wait.PollUntilContextTimeout(u.t.Context(), 100*time.Millisecond, 20*time.Second, true, func(ctx context.Context) (bool, error) {
+	err := wait.PollUntilContextTimeout(u.t.Context(), 100*time.Millisecond, time.Minute, true, func(ctx context.Context) (bool, error) {
 		last = write(ctx)
 		return text == "" && last == nil || text != "" && last != nil && strings.Contains(last.Error(), text), nil
 	})

@@ -48,6 +48,11 @@ const writesOnly = `{"apiVersion":"audit.k8s.io/v1","kind":"Policy","omitStages"
 // Start starts a workload control plane in a new temporary directory. Call Stop to end it. It also
 // ends if this program is killed.
 func Start(ctx context.Context, o Options) (*Plane, error) {
+	// Outside of the time limit, because the first call builds them.
+	binaries, err := assets.Get(ctx, assets.Options{Only: []assets.Name{assets.Kubernetes, assets.Kwok}})
+	if err != nil {
+		return nil, fmt.Errorf("get the Kubernetes binaries: %w", err)
+	}
 	ctx, cancel := context.WithTimeout(ctx, startTimeout)
 	defer cancel()
 	dir, err := os.MkdirTemp("", "testenv-")
@@ -60,20 +65,16 @@ func Start(ctx context.Context, o Options) (*Plane, error) {
 	}
 	p := &Plane{dir: dir, done: done, AuditLog: filepath.Join(dir, "plane", "log", "audit.log"),
 		Etcd: filepath.Join(dir, "plane", "etcd:1")}
-	if err := p.start(ctx, o); err != nil {
+	if err := p.start(ctx, binaries, o); err != nil {
 		return nil, errors.Join(err, p.Stop(context.WithoutCancel(ctx)))
 	}
 	return p, nil
 }
 
-func (p *Plane) start(ctx context.Context, o Options) error {
+func (p *Plane) start(ctx context.Context, binaries assets.Binaries, o Options) error {
 	// Otherwise, reserved ports would be recorded in the user's state directory.
 	if err := os.Setenv("XDG_STATE_HOME", filepath.Join(p.dir, "state")); err != nil {
 		return err
-	}
-	binaries, err := assets.Get(ctx, assets.Options{Only: []assets.Name{assets.Kubernetes, assets.Kwok}})
-	if err != nil {
-		return fmt.Errorf("get the Kubernetes binaries: %w", err)
 	}
 	options := controlplane.Options{Dir: filepath.Join(p.dir, "plane"), Name: "test",
 		Role: controlplane.Workload, Binaries: binaries, Log: logr.Discard()}

@@ -51,6 +51,9 @@ func writes(t *testing.T, part string) map[string]int {
 	}
 	out := map[string]int{}
 	for line := range strings.Lines(string(log)) {
+		if !strings.HasSuffix(line, "\n") {
+			break // the server is still writing it
+		}
 		var e struct {
 			Verb, UserAgent string
 			ObjectRef       struct{ Resource, Subresource, Namespace, Name string }
@@ -175,7 +178,6 @@ func TestServerMessageNamesObjectAndOrigin(t *testing.T) {
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			defer goleak.VerifyNone(t, goleak.IgnoreCurrent())
-			started := time.Now()
 			r, err := apply.Run(t.Context(), build(t, []manifests.Object{testenv.Namespace("bad"), tc.object}), options())
 			var failed *apply.Error
 			if !errors.As(err, &failed) || len(failed.Failed) != 1 || len(r.Objects) != 2 {
@@ -189,8 +191,8 @@ func TestServerMessageNamesObjectAndOrigin(t *testing.T) {
 			if strings.Contains(err.Error(), tc.never) {
 				t.Errorf("error %q contains %q", err, tc.never)
 			}
-			if time.Since(started) > 20*time.Second {
-				t.Error("a final refusal was retried")
+			if n := resultsByName(r)[tc.object.GetName()].Attempts; n > 1 {
+				t.Errorf("a final refusal was tried %d times", n)
 			}
 		})
 	}
@@ -214,14 +216,13 @@ func TestDependantsOfAFailureAreSkipped(t *testing.T) {
 
 func TestObjectThatIsNeverReadyIsLate(t *testing.T) {
 	o := options()
+	stuck := unschedulable(t, testenv.Deployment("late", "stuck", 1))
+	// The limit of the run is for the Deployment alone.
+	namespace := ruled(testenv.Namespace("late"), manifests.Rules{Timeout: o.Timeout})
 	o.Timeout = 3 * time.Second
-	stuck := testenv.Deployment("late", "stuck", 1)
-	if err := unstructured.SetNestedField(stuck.Object, map[string]any{"no": "such-node"}, "spec", "template", "spec", "nodeSelector"); err != nil {
-		t.Fatal(err)
-	}
 	var last apply.Progress
 	o.Progress = func(p apply.Progress) { last = p }
-	_, err := apply.Run(t.Context(), build(t, []manifests.Object{testenv.Namespace("late"), stuck}), o)
+	_, err := apply.Run(t.Context(), build(t, []manifests.Object{namespace, stuck}), o)
 	if err == nil || !strings.Contains(err.Error(), "Deployment.apps late/stuck (deployment.yaml:1): not healthy within 3s") {
 		t.Errorf("error %v", err)
 	}

@@ -3,7 +3,6 @@ package apply_test
 import (
 	"strings"
 	"testing"
-	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -32,9 +31,8 @@ func TestAnotherRunAppliesChangedObjects(t *testing.T) {
 		changed.Object["data"] = data
 		return []manifests.Object{testenv.Namespace(ns), account, testenv.ConfigMap(ns, "same", "x"), changed, web}
 	}
-	o := options()
-	o.Timeout = 3 * time.Second
-	if _, err := apply.Run(t.Context(), build(t, state(unschedulable(t, testenv.Deployment(ns, "web", 1)), map[string]any{"a": "1", "b": "2"})), o); err == nil {
+	stuck := givenUpOn(unschedulable(t, testenv.Deployment(ns, "web", 1)))
+	if _, err := apply.Run(t.Context(), build(t, state(stuck, map[string]any{"a": "1", "b": "2"})), options()); err == nil {
 		t.Fatal("pods without a node ran")
 	}
 	mended := state(testenv.Deployment(ns, "web", 1), map[string]any{"b": "3"})

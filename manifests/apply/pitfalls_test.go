@@ -134,7 +134,7 @@ func TestUnavailableAPIService(t *testing.T) {
 		}
 	}
 	o := options()
-	o.Simulated, o.Timeout = false, 3*time.Second
+	o.Simulated, objects[1] = false, givenUpOn(api)
 	g, err := order.Build(objects, order.Options{})
 	if err != nil {
 		t.Fatal(err)
@@ -206,13 +206,12 @@ func TestImmutableFieldIsAnError(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	started := time.Now()
-	_, err = apply.Run(ctx, build(t, []manifests.Object{testenv.Namespace("immutable"), testenv.ConfigMap("immutable", "fixed", "new")}), options())
+	r, err := apply.Run(ctx, build(t, []manifests.Object{testenv.Namespace("immutable"), testenv.ConfigMap("immutable", "fixed", "new")}), options())
 	if err == nil || !strings.Contains(err.Error(), "immutable/fixed (configmap.yaml:1)") || !strings.Contains(err.Error(), "does not delete objects to change them") {
-		t.Errorf("error %v", err)
+		t.Fatalf("error %v", err)
 	}
-	if time.Since(started) > 20*time.Second {
-		t.Error("a final refusal was retried")
+	if n := resultsByName(r)["fixed"].Attempts; n > 1 {
+		t.Errorf("a final refusal was tried %d times", n)
 	}
 	after, err := c.Resource(configMaps).Namespace("immutable").Get(ctx, "fixed", metav1.GetOptions{})
 	if err != nil || after.GetUID() != before.GetUID() {

@@ -2,6 +2,7 @@ package apply_test
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -55,7 +56,7 @@ func backedUp(t *testing.T, namespace, name string, age time.Duration) {
 func TestRestoreIsAGate(t *testing.T) {
 	const namespace = "velero"
 	o := options()
-	o.Simulated, o.RecoveryPoint, o.Timeout = false, 24*time.Hour, 3*time.Second
+	o.Simulated, o.RecoveryPoint = false, 24*time.Hour
 	kinds := []manifests.Object{veleroKind("Backup", "backups"), veleroKind("Restore", "restores"), testenv.Namespace(namespace)}
 	if _, err := apply.Run(t.Context(), build(t, kinds), o); err != nil {
 		t.Fatal(err)
@@ -64,8 +65,8 @@ func TestRestoreIsAGate(t *testing.T) {
 
 	after := testenv.ConfigMap(namespace, "after", "x")
 	after.SetAnnotations(map[string]string{"config.kubernetes.io/depends-on": "velero.io/namespaces/" + namespace + "/Restore/data"})
-	objects := append(kinds, restore(namespace, "daily"), after)
-	_, err := apply.Run(t.Context(), build(t, objects), o)
+	objects := slices.Concat(kinds, []manifests.Object{after, restore(namespace, "daily")})
+	_, err := apply.Run(t.Context(), build(t, slices.Concat(kinds, []manifests.Object{after, givenUpOn(restore(namespace, "daily"))})), o)
 	if err == nil || !strings.Contains(err.Error(), "backup old is too old") || !strings.Contains(err.Error(), "the plan allows 1d") {
 		t.Fatalf("from an old backup: %v", err)
 	}
@@ -74,7 +75,6 @@ func TestRestoreIsAGate(t *testing.T) {
 	}
 
 	backedUp(t, namespace, "new", time.Hour)
-	o.Timeout = time.Minute
 	completed := make(chan time.Time, 1)
 	go func() { completed <- completeRestore(t, namespace) }()
 	r, err := apply.Run(t.Context(), build(t, objects), o)

@@ -23,6 +23,12 @@ func ruled(o manifests.Object, r manifests.Rules) manifests.Object {
 	return o
 }
 
+// givenUpOn returns an object that fails after three seconds. A limit for the whole run would also
+// fail its other objects on a busy machine.
+func givenUpOn(o manifests.Object) manifests.Object {
+	return ruled(o, manifests.Rules{Timeout: 3 * time.Second})
+}
+
 // unschedulable changes a workload so that its pods never run.
 func unschedulable(t *testing.T, o manifests.Object) manifests.Object {
 	t.Helper()
@@ -112,11 +118,9 @@ func TestIgnoredHealthDoesNotBlock(t *testing.T) {
 // A health rule of the repository replaces the common rules, by which a ConfigMap is always
 // healthy.
 func TestHealthByARuleOfTheRepository(t *testing.T) {
-	o := options()
-	o.Timeout = 3 * time.Second
-	_, err := apply.Run(t.Context(), build(t, []manifests.Object{testenv.Namespace("checked"),
-		ruled(testenv.ConfigMap("checked", "it", "x"), manifests.Rules{Health: &manifests.HealthCheck{Current: "data.value == 'y'"}})}), o)
-	if err == nil || !strings.Contains(err.Error(), "checked/it (configmap.yaml:1): not healthy within 3s") {
+	rules := manifests.Rules{Timeout: time.Second, Health: &manifests.HealthCheck{Current: "data.value == 'y'"}}
+	_, err := apply.Run(t.Context(), build(t, []manifests.Object{testenv.Namespace("checked"), ruled(testenv.ConfigMap("checked", "it", "x"), rules)}), options())
+	if err == nil || !strings.Contains(err.Error(), "checked/it (configmap.yaml:1): not healthy within 1s") {
 		t.Errorf("error %v", err)
 	}
 }

@@ -35,27 +35,25 @@ func silent(name string) manifests.Object {
 // applies.
 func TestSilentOperator(t *testing.T) {
 	o := options()
-	o.Simulated, o.Settle = false, 3*time.Second
-	checked := silent("checked")
-	checked.Rules = &manifests.Rules{Health: &manifests.HealthCheck{Current: "spec.size == 1"}}
-	var last apply.Progress
-	o.Progress = func(p apply.Progress) { last = p }
-	r, err := apply.Run(t.Context(), build(t, []manifests.Object{silentKind(), silent("plain"), checked}), o)
+	o.Simulated, o.Settle = false, time.Hour // longer than the run may take
+	checked := ruled(silent("checked"), manifests.Rules{Health: &manifests.HealthCheck{Current: "spec.size == 1"}})
+	r, err := apply.Run(t.Context(), build(t, []manifests.Object{silentKind(), checked}), o)
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, x := range r.Objects {
-		took := x.ReadyAt.Sub(x.AppliedAt)
-		switch {
-		case x.ID.Name == "plain" && x.Status != health.NotReported, x.ID.Name != "plain" && x.Status != health.Healthy:
-			t.Errorf("%s: %s %q", x.ID, x.Status, x.Message)
-		case x.ID.Name == "plain" && (took < time.Second || x.Message != "no controller has reported its status"):
-			// Creation times are in whole seconds, so up to one of the three seconds can be
-			// missing.
-			t.Errorf("%s after %s: %q", x.ID, took, x.Message)
-		case x.ID.Name == "checked" && (took > o.Settle || x.Message != ""):
-			t.Errorf("%s after %s: %q", x.ID, took, x.Message)
-		}
+	if x := resultsByName(r)["checked"]; x.Status != health.Healthy || x.Message != "" {
+		t.Errorf("%s: %s %q", x.ID, x.Status, x.Message)
+	}
+
+	var last apply.Progress
+	o.Settle, o.Progress = 3*time.Second, func(p apply.Progress) { last = p }
+	if r, err = apply.Run(t.Context(), build(t, []manifests.Object{silentKind(), silent("plain"), checked}), o); err != nil {
+		t.Fatal(err)
+	}
+	// Creation times are in whole seconds, so up to one second can be missing.
+	x := resultsByName(r)["plain"]
+	if took := x.ReadyAt.Sub(x.StartedAt); x.Status != health.NotReported || took < o.Settle-time.Second || x.Message != "no controller has reported its status" {
+		t.Errorf("%s after %s: %s %q", x.ID, took, x.Status, x.Message)
 	}
 	if last.Healthy != 2 || last.NotReported != 1 {
 		t.Errorf("counted %+v", last)

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -214,13 +215,24 @@ func TestBadInput(t *testing.T) {
 		"duplicate, different": {cm("a") + "---\n" + cm("a") + "data: {a: b}\n", []string{"f.yaml:7", "ConfigMap x/a is defined twice", "f.yaml:1"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			start := time.Now()
+			start := processorTime(t)
 			renderFails(t, files{"f.yaml": test.text}, Options{}, test.wants...)
-			if spent := time.Since(start); spent > 5*time.Second {
+			if spent := processorTime(t) - start; spent > 5*time.Second {
 				t.Errorf("took %s", spent)
 			}
 		})
 	}
+}
+
+// processorTime returns the time that this process has computed. Unlike the clock, it does not
+// depend on other processes.
+func processorTime(t *testing.T) time.Duration {
+	t.Helper()
+	var usage syscall.Rusage
+	if err := syscall.Getrusage(syscall.RUSAGE_SELF, &usage); err != nil {
+		t.Fatal(err)
+	}
+	return time.Duration(usage.Utime.Nano())
 }
 
 func TestAllFaultsAreReportedInOrder(t *testing.T) {

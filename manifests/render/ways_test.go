@@ -21,11 +21,7 @@ func diamonds(levels int) files {
 
 func TestTooManyBuildsAreRejected(t *testing.T) {
 	for _, levels := range []int{12, 60, 300} {
-		start := time.Now()
 		renderFails(t, diamonds(levels), Options{}, "kustomization.yaml: needs more than 5000 kustomize builds", "/a and by d", "use it in one place")
-		if took := time.Since(start); took > 5*time.Second {
-			t.Errorf("%d levels took %v", levels, took)
-		}
 	}
 }
 

@@ -253,8 +253,10 @@ func TestHealthMustLast(t *testing.T) {
 		said = append(said, w.For)
 		if !disturbed && len(said) > 1 {
 			disturbed = true
-			pods := client(t).Resource(schema.GroupVersionResource{Version: "v1", Resource: "pods"}).Namespace("stable")
-			if err := pods.DeleteCollection(t.Context(), metav1.DeleteOptions{}, metav1.ListOptions{}); err != nil {
+			// Its controller corrects this. The loss of a pod might reach the status only after the
+			// three seconds.
+			unready := []byte(`{"status":{"readyReplicas":0,"availableReplicas":0}}`)
+			if _, err := client(t).Resource(deployments).Namespace("stable").Patch(t.Context(), "web", types.MergePatchType, unready, metav1.PatchOptions{}, "status"); err != nil {
 				t.Error(err)
 			}
 		}

@@ -27,7 +27,7 @@ func TestCancelledFailoverContinues(t *testing.T) {
 	}
 	w, _ := begin(t)
 	w.succeeds("over")
-	for _, k := range disturbed(1, w.writes) {
+	for _, k := range disturbed(t, 1, w.writes) {
 		for _, after := range []bool{false, true} {
 			t.Run(fmt.Sprintf("write %d after=%t", k, after), func(t *testing.T) {
 				t.Parallel()

@@ -55,7 +55,7 @@ func TestErrorAtEveryWrite(t *testing.T) {
 			}
 			w := begin(t)
 			w.succeeds("run")
-			for _, k := range disturbed(1, w.writes) {
+			for _, k := range disturbed(t, 1, w.writes) {
 				t.Run(fmt.Sprintf("write %d", k), func(t *testing.T) {
 					t.Parallel()
 					w, n := begin(t), 0

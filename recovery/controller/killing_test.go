@@ -2,6 +2,7 @@ package controller
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -25,14 +26,47 @@ type killing struct {
 	but cmp.Options
 }
 
-// rarely is the number of writes between two kills with -short.
+// samplers returns the tests that disturb a sample of the writes of a run, by name.
+func samplers() map[string]func(*testing.T) {
+	return map[string]func(*testing.T){
+		"TestCancelledFailoverContinues":         TestCancelledFailoverContinues,
+		"TestChainSurvivesKillAtEveryWrite":      TestChainSurvivesKillAtEveryWrite,
+		"TestErrorAtEveryWrite":                  TestErrorAtEveryWrite,
+		"TestHubIsToldAfterEveryKill":            TestHubIsToldAfterEveryKill,
+		"TestIdentityOutlivesItsRun":             TestIdentityOutlivesItsRun,
+		"TestInterruptedDrillKilledAtEveryWrite": TestInterruptedDrillKilledAtEveryWrite,
+		"TestKeepCAKeys":                         TestKeepCAKeys,
+		"TestKillAfterALongApproval":             TestKillAfterALongApproval,
+		"TestKillAhead":                          TestKillAhead,
+		"TestKillAtEveryWrite":                   TestKillAtEveryWrite,
+		"TestKillElsewhere":                      TestKillElsewhere,
+		"TestKillFailover":                       TestKillFailover,
+		"TestKillUnderABudget":                   TestKillUnderABudget,
+		"TestOwnerIsResumedAfterEveryKill":       TestOwnerIsResumedAfterEveryKill,
+		"TestRetry":                              TestRetry,
+		"TestRunIsDeletedAtEveryWrite":           TestRunIsDeletedAtEveryWrite,
+	}
+}
+
+// TestExtendedEveryWrite runs these tests for all writes.
+func TestExtendedEveryWrite(t *testing.T) {
+	for name, test := range samplers() {
+		t.Run(name, test)
+	}
+}
+
+// rarely is the distance between two writes of a sample.
 const rarely = 16
 
 // disturbed returns the writes from first to last that are disturbed.
-func disturbed(first, last int) []int {
+func disturbed(t *testing.T, first, last int) []int {
+	t.Helper()
 	step := 1
-	if testing.Short() {
+	if name, _, _ := strings.Cut(t.Name(), "/"); name != "TestExtendedEveryWrite" {
 		step = rarely
+		if samplers()[name] == nil {
+			t.Fatalf("add %s to samplers, or it never runs for all writes", name)
+		}
 	}
 	var writes []int
 	for k := first; k <= last; k += step {
@@ -60,7 +94,7 @@ func (k killing) everywhere(t *testing.T) {
 	if k.last > 0 {
 		first = max(total-k.last, 1)
 	}
-	for _, n := range disturbed(first, total) {
+	for _, n := range disturbed(t, first, total) {
 		for _, after := range []bool{false, true} {
 			t.Run(fmt.Sprintf("write %d after=%t", n, after), func(t *testing.T) {
 				t.Parallel()
@@ -82,7 +116,6 @@ func (k killing) everywhere(t *testing.T) {
 			})
 		}
 	}
-	t.Logf("%d writes, killed before and after each of the last %d", total, total-first+1)
 }
 
 // deletedAtEveryWrite repeats a scenario whose run is "run". Each time, it deletes the run after
@@ -93,7 +126,7 @@ func deletedAtEveryWrite(t *testing.T, begin func(*testing.T) *world, then func(
 	w := begin(t)
 	before := w.writes
 	w.succeeds("run")
-	for _, n := range disturbed(1, w.writes-before) {
+	for _, n := range disturbed(t, 1, w.writes-before) {
 		t.Run(fmt.Sprintf("write %d", n), func(t *testing.T) {
 			t.Parallel()
 			w := begin(t)

@@ -172,9 +172,15 @@ func TestMachinesAndDatabases(t *testing.T) {
 	}
 
 	apply(t, plane, "{apiVersion: karpenter.sh/v1, kind: NodeClaim, metadata: {name: stuck, "+finalizers+"}}")
-	late, stop := context.WithTimeout(t.Context(), 3*time.Second)
-	defer stop()
-	out, err = c.Drain(late, o)
+	// On a busy machine, a short limit can end before the first look at the cluster.
+	for limit := time.Second; limit < time.Minute; limit *= 2 {
+		late, stop := context.WithTimeout(t.Context(), limit)
+		out, err = c.Drain(late, o)
+		stop()
+		if err != nil || !out.Unseen {
+			break
+		}
+	}
 	if err != nil || out.Complete || !strings.Contains(out.Waiting, "NodeClaim.karpenter.sh stuck") || !slices.ContainsFunc(out.Left, func(e drain.Entry) bool { return e.Kind == "Machine" }) {
 		t.Errorf("a machine without a controller: %+v, %v", out, err)
 	}

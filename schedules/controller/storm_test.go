@@ -14,10 +14,7 @@ import (
 // TestStorm has many schedules that are due in the same second, and stops the controller in the
 // middle. Each run must be created exactly once.
 func TestStorm(t *testing.T) {
-	n := 1000
-	if testing.Short() {
-		n = 100
-	}
+	const n = 100 // make bench has more
 	ctx, cancel := context.WithTimeout(t.Context(), 4*time.Minute)
 	defer cancel()
 	w, err := scheduleload.New(ctx, plane.Config)

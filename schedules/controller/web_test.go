@@ -115,7 +115,11 @@ func TestDownload(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			ctx, cancel := context.WithTimeout(t.Context(), 3*time.Second)
+			limit := time.Minute
+			if test.says == "in time" {
+				limit = time.Second
+			}
+			ctx, cancel := context.WithTimeout(t.Context(), limit)
 			defer cancel()
 			data, err := controller.Download(ctx, serve(t, test.handler)+"/private-"+canary+"?token="+canary)
 			switch {

@@ -46,9 +46,12 @@ type world struct {
 	events []string
 }
 
+// installed installs the API once, because the server compiles all validation rules each time.
+var installed = sync.OnceValues(func() (*scheduleload.World, error) { return scheduleload.New(context.Background(), plane.Config) })
+
 func newWorld(t *testing.T) *world {
 	t.Helper()
-	api, err := scheduleload.New(t.Context(), plane.Config)
+	api, err := installed()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -206,10 +206,7 @@ func TestAgreesWithNaiveReference(t *testing.T) {
 	if len(all) < 400 {
 		t.Fatalf("only %d zones", len(all))
 	}
-	expressions := 10_000
-	if testing.Short() {
-		expressions = 1_000
-	}
+	const expressions = 10_000
 	each := (expressions + len(all) - 1) / len(all)
 	r := rand.New(rand.NewPCG(2026, 3))
 	compared, ticks, shifted := 0, 0, 0

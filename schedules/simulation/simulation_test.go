@@ -204,9 +204,6 @@ func TestRunRefuses(t *testing.T) {
 		"many plans": {many, days(time.UTC, 2026, 1, 1, 2), "1000000 operations or more; simulate fewer days or plans"},
 		"many days":  {one, days(time.UTC, 2026, 1, 1, 3660), "1000000 operations or more; simulate fewer days or plans"},
 	} {
-		if testing.Short() && name == "many days" {
-			continue // a million decisions take seconds
-		}
 		if _, err := Run([]Schedule{test.schedule}, Options{Span: test.span}); err == nil || !strings.Contains(err.Error(), test.says) {
 			t.Errorf("%s: %v, want it to say %q", name, err, test.says)
 		}

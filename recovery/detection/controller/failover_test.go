@@ -16,6 +16,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -372,17 +373,15 @@ func TestNoWrites(t *testing.T) {
 	p := w.policy("prod", nil)
 	w.until(p, "healthy", lives)
 	before := w.clusters["prod"].leases.Load()
-	ctx, cancel := context.WithTimeout(t.Context(), 4*time.Second)
-	defer cancel()
-	events, err := w.c.Watch(ctx, &v1alpha1.FailoverPolicyList{}, client.InNamespace(w.ns))
-	w.must(err)
-	defer events.Stop()
-	for e := range events.ResultChan() {
-		if now, ok := e.Object.(*v1alpha1.FailoverPolicy); ok && now.ResourceVersion != p.ResourceVersion {
-			t.Errorf("the policy was written: %+v", now.Status)
-		}
+	err := wait.PollUntilContextTimeout(t.Context(), 100*time.Millisecond, time.Minute, true, func(context.Context) (bool, error) {
+		return w.clusters["prod"].leases.Load() >= before+4, nil
+	})
+	if err != nil {
+		t.Errorf("the cluster was not probed four times: %v", err)
 	}
-	if after := w.clusters["prod"].leases.Load(); after < before+2 {
-		t.Errorf("the cluster was not probed: %d writes of its Lease, %d before", after, before)
+	now := &v1alpha1.FailoverPolicy{}
+	w.must(w.c.Get(t.Context(), client.ObjectKeyFromObject(p), now))
+	if now.ResourceVersion != p.ResourceVersion {
+		t.Errorf("the policy was written: %+v", now.Status)
 	}
 }

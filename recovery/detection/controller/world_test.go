@@ -62,20 +62,24 @@ type world struct {
 	stop     func()
 }
 
-// install installs the CRDs of Cluster API once for all tests.
-var install = sync.OnceValue(func() error { return testenv.InstallClusterAPI(context.Background(), plane.Config) })
+// install installs the CRDs of Refloat and Cluster API once for all tests.
+var install = sync.OnceValue(func() error {
+	if _, err := scheduleload.New(context.Background(), plane.Config); err != nil {
+		return err
+	}
+	return testenv.InstallClusterAPI(context.Background(), plane.Config)
+})
 
 func newWorld(t *testing.T) *world {
 	t.Helper()
 	w := &world{t: t, clusters: map[string]*cluster{}, scheme: runtime.NewScheme()}
 	w.must(recoverycontroller.AddToScheme(w.scheme))
-	_, err := scheduleload.New(t.Context(), plane.Config) // installs the API
-	w.must(err)
 	w.must(install())
 	access := rest.CopyConfig(plane.Config)
 	access.QPS = -1
-	w.c, err = client.NewWithWatch(access, client.Options{Scheme: w.scheme})
+	c, err := client.NewWithWatch(access, client.Options{Scheme: w.scheme})
 	w.must(err)
+	w.c = c
 	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "failover-"}}
 	w.must(w.c.Create(t.Context(), ns))
 	w.ns = ns.Name
