@@ -118,10 +118,11 @@ chaos-bugs: assets ## Seed deliberate bugs and show that the fault harness catch
 	@$(GO) build -ldflags "-s -w" -o $(BIN)/chaos ./e2e/chaos/cmd
 	@$(BIN)/chaos -bugs $(if $(LANES),-lanes $(LANES))
 
-# Tests that kill a run at its writes only repeat the code of other tests.
+# In the tests of recovery/controller only reads are concurrent, so a few runs of each operation suffice.
 race: ## Run the concurrent packages under the race detector; needs a C compiler
-	CGO_ENABLED=1 $(TEST) -race -timeout 30m -skip '$(EXTENDED)|^Test.*Kill|^TestIdentityOutlivesItsRun$$' -p $$(($$(nproc) + 2)) ./manifests/apply ./recovery/detection/... \
-		./recovery/controller/... ./recovery/drain ./recovery/queue ./recovery/engine ./providers/capi/... ./schedules/controller
+	CGO_ENABLED=1 $(TEST) -race -timeout 30m -skip '$(EXTENDED)' -p $$(($$(nproc) + 2)) ./manifests/apply ./recovery/detection/... \
+		./schedules/controller ./recovery/drain ./recovery/queue ./recovery/engine ./providers/capi/... $$($(GO) list ./recovery/controller/... | tail -n +2)
+	CGO_ENABLED=1 $(TEST) -race -run '^Test(KillAtEveryWrite|ErrorAtEveryWrite|FailoverElsewhere)$$' ./recovery/controller
 
 compat: ## Compare with the code of Flux and Argo CD: the cases, RANDOM_CASES=1000, or REPO=dir ENTRY=path [URL=address]; TOOL=flux or argocd
 	@$(GO) build -ldflags "-s -w" -o $(BIN)/compat ./e2e/compat/cmd
