@@ -54,9 +54,9 @@ recording: build ## Record the demo for the README; run it once before, so that 
 
 # The name of a test decides its tier: make test skips these, and make test-extended runs them.
 EXTENDED := ^TestExtended
-# More packages than processors, because tests with an API server often wait. No cached results,
-# because go test does not see the programs that a test builds and starts.
-TIER = sh hack/test.sh -vet=off -count=1 -p $$(($$(nproc) + 2))
+# More packages than processors, because tests with an API server often wait. Go keeps the results of
+# unchanged packages unless GOFLAGS=-count=1. The end-to-end tests read TEST_RUN, so they always run.
+TIER = TEST_RUN="$$(date)" sh hack/test.sh -vet=off -p $$(($$(nproc) + 2))
 # The slowest packages come first, so that the others use the processors while these wait.
 SLOWEST := ./e2e ./e2e/... ./manifests/verify ./manifests/apply ./cmd/refloat ./recovery/detection/controller ./recovery/controller
 

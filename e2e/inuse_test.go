@@ -16,9 +16,9 @@ import (
 	"github.com/refloat-dev/refloat/recovery/gates/inuse"
 )
 
-// TestScheduleLooksForUse checks that a teardown waits while a Lease in the cluster marks it as in
+// TestExtendedScheduleLooksForUse checks that a teardown waits while a Lease in the cluster marks it as in
 // use.
-func TestScheduleLooksForUse(t *testing.T) {
+func TestExtendedScheduleLooksForUse(t *testing.T) {
 	mostlyWaits(t)
 	const name = "in-use"
 	repo := newRepository(t, map[string]string{"state/a.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: default}\ndata: {a: b}\n"})

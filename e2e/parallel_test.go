@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"flag"
+	"os"
 	"runtime"
 	"strconv"
 	"sync"
@@ -64,6 +65,9 @@ func mostlyWaits(t *testing.T) {
 
 func besideOthers(t *testing.T) {
 	t.Helper()
+	// go test cannot see that the programs under test have changed. It reuses no result if a variable
+	// that a test read has another value.
+	_ = os.Getenv("TEST_RUN")
 	unfinished.Add(1)
 	t.Cleanup(unfinished.Done)
 	t.Parallel()

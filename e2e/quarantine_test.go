@@ -166,9 +166,9 @@ func assertToldWhatItChanged(t *testing.T, id string) {
 	}
 }
 
-// TestUnknownControllerStopsADrill checks that an unknown controller with cloud credentials stops
+// TestExtendedUnknownControllerStopsADrill checks that an unknown controller with cloud credentials stops
 // the drill before anything is created, and that the error contains the fix.
-func TestUnknownControllerStopsADrill(t *testing.T) {
+func TestExtendedUnknownControllerStopsADrill(t *testing.T) {
 	parallel(t)
 	const name = "unknown"
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace + `

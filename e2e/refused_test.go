@@ -5,9 +5,9 @@ import (
 	"testing"
 )
 
-// TestNewObjectsAreRehearsed uses objects that Kubernetes accepts as updates but refuses as new
+// TestExtendedNewObjectsAreRehearsed uses objects that Kubernetes accepts as updates but refuses as new
 // objects. The cluster works, but no run may delete it, because it could not be rebuilt.
-func TestNewObjectsAreRehearsed(t *testing.T) {
+func TestExtendedNewObjectsAreRehearsed(t *testing.T) {
 	parallel(t)
 	const name = "upgraded"
 	repo := newRepository(t, map[string]string{"state/shop.yaml": `apiVersion: v1

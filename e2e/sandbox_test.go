@@ -16,8 +16,10 @@ import (
 	"testing"
 	"time"
 
+	"github.com/go-logr/logr"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
+	ctrllog "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/refloat-dev/refloat/deploy"
 	"github.com/refloat-dev/refloat/e2e/testenv"
@@ -34,6 +36,7 @@ type sandbox struct {
 
 func TestMain(m *testing.M) {
 	flag.Parse()
+	ctrllog.SetLogger(logr.Discard()) // without a logger, the first warning of a server prints a stack trace
 	if err := limitBusyTests(); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"flag"
 	"fmt"
 	"net"
 	"net/http"
@@ -43,6 +44,7 @@ var plane *testenv.Plane
 
 func TestMain(m *testing.M) {
 	ctrl.SetLogger(logr.Discard())
+	_ = flag.Set("test.parallel", "6") // these tests mostly wait; the command line overrides it
 	os.Exit(testenv.Main(m, &plane, testenv.Options{}))
 }
 
