@@ -16,7 +16,7 @@ export GOFLAGS += -trimpath -gcflags=all=-dwarf=false
 # link slow and every program big, and could load code. Only the race detector needs C.
 export CGO_ENABLED = 0
 # With more memory, compilers and API servers need a sixth less processor time.
-build build-quick build-helper assets generate lint vuln race test test-extended test-handover test-containers test-alerts: export GOGC = 400
+build build-quick build-helper demo assets generate lint vuln race test test-extended test-handover test-containers test-alerts: export GOGC = 400
 # Tests use the pinned builds of Kubernetes and Cluster API.
 assets test test-extended test-containers bench: export REFLOAT_OFFLINE = 1
 
@@ -45,7 +45,7 @@ build-helper:
 assets: build ## Build (first time) and cache Kubernetes, Cluster API and kwok
 	@$(REFLOAT) sandbox assets
 
-demo: build ## See a scheduled night, an outage and a drill; DEMO=--keep passes arguments, CASES=DIR takes DIR/kube-prometheus
+demo: build-quick ## See a scheduled night, an outage and a drill; DEMO=--keep passes arguments, CASES=DIR takes DIR/kube-prometheus
 	@$(REFLOAT) demo $(if $(CASES),"$(CASES)/kube-prometheus") --report-dir out $(DEMO)
 
 .PHONY: recording
