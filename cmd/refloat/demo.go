@@ -207,8 +207,8 @@ func (s *demoScreen) Waiting(what string, due time.Time) {
 	ctx, cancel := context.WithCancel(context.Background())
 	var painter sync.WaitGroup
 	painter.Go(func() {
-		wait.UntilWithContext(ctx, func(context.Context) { fmt.Fprint(s.t.Err, eraseLine+line()) }, time.Second)
-		fmt.Fprint(s.t.Err, eraseLine)
+		wait.UntilWithContext(ctx, func(context.Context) { paint(s.t.Err, line()) }, time.Second)
+		paint(s.t.Err, "")
 	})
 	s.stopCountdown = func() { cancel(); painter.Wait() }
 }

@@ -57,8 +57,7 @@ func (v *runView) show(run *v1alpha1.RecoveryRun) {
 			v.line(outcomeLine(run))
 		}
 	case v.smart:
-		v.erase()
-		fmt.Fprintf(v.w, "\r%s", v.last)
+		paint(v.w, v.last)
 		v.painted = true
 	case v.begun < len(phases):
 		v.begun = len(phases)
@@ -100,12 +99,15 @@ func (v *runView) line(s string) {
 	fmt.Fprintln(v.w, s)
 }
 
-// eraseLine clears the current line of a terminal.
-const eraseLine = "\r\x1b[K"
+// paint replaces the current line of a terminal. It turns wrapping off meanwhile, because only the last
+// row of a wrapped line could be erased again.
+func paint(terminal io.Writer, line string) {
+	fmt.Fprintf(terminal, "\r\x1b[K\x1b[?7l%s\x1b[?7h", line)
+}
 
 func (v *runView) erase() {
 	if v.painted {
-		fmt.Fprint(v.w, eraseLine)
+		paint(v.w, "")
 		v.painted = false
 	}
 }
