@@ -204,17 +204,21 @@ func (f *fleet) rebuilds(ctx context.Context, repository string, n int) ([]*v1al
 // await waits until holds returns true for each of the runs. It updates the runs.
 func (f *fleet) await(ctx context.Context, limit time.Duration, holds func(*v1alpha1.RecoveryRun) bool, runs ...*v1alpha1.RecoveryRun) error {
 	const look = 100 * time.Millisecond
-	return wait.PollUntilContextTimeout(ctx, look, limit, true, func(ctx context.Context) (bool, error) {
-		for _, run := range runs {
-			if holds(run) {
-				continue
+	ctx, cancel := context.WithTimeout(ctx, limit)
+	defer cancel()
+	for _, run := range runs {
+		err := wait.PollUntilContextCancel(ctx, look, true, func(ctx context.Context) (bool, error) {
+			err := f.Client.Get(ctx, client.ObjectKeyFromObject(run), run)
+			if failure := run.Status.Failure; err == nil && failure != nil && !holds(run) {
+				err = fmt.Errorf("it failed in %s: %s", failure.Phase, failure.Message)
 			}
-			if err := f.Client.Get(ctx, client.ObjectKeyFromObject(run), run); err != nil || !holds(run) {
-				return false, err
-			}
+			return holds(run), err
+		})
+		if err != nil {
+			return fmt.Errorf("wait for run %s, which is in phase %q and waits for %+v: %w", run.Name, run.Status.Phase, run.Status.Waiting, err)
 		}
-		return true, nil
-	})
+	}
+	return nil
 }
 
 // finished writes n finished runs of many plans directly into etcd, as the controller leaves them:
@@ -253,7 +257,10 @@ func (f *fleet) finished(ctx context.Context, n int) error {
 	if last == nil {
 		return nil
 	}
-	return f.caughtUp(ctx, last, revision)
+	if err := f.caughtUp(ctx, last, revision); err != nil {
+		return fmt.Errorf("wait until the API server has read the finished runs: %w", err)
+	}
+	return nil
 }
 
 // caughtUp waits until the API server has read a run at a revision of etcd into its cache. Decoding
@@ -269,7 +276,8 @@ func (f *fleet) caughtUp(ctx context.Context, run *v1alpha1.RecoveryRun, revisio
 			events.Stop()
 			err = f.Client.Get(ctx, client.ObjectKeyFromObject(run), &v1alpha1.RecoveryRun{}, &client.GetOptions{Raw: &since})
 		}
-		if apierrors.IsTooManyRequests(err) || apierrors.IsTimeout(err) {
+		// All runs of a transaction have one revision, so the cache has that revision before it has the last run.
+		if apierrors.IsTooManyRequests(err) || apierrors.IsTimeout(err) || apierrors.IsNotFound(err) {
 			return false, nil
 		}
 		return err == nil, err
