@@ -49,7 +49,7 @@ demo: build-quick ## See a scheduled night, an outage and a drill; DEMO=--keep p
 	@$(REFLOAT) demo $(if $(CASES),"$(CASES)/kube-prometheus") --report-dir out $(DEMO)
 
 .PHONY: recording
-recording: build ## Record the demo for the README; run it once before, so that nothing is built meanwhile
+recording: build-quick ## Record the demo for the README; run it once before, so that nothing is built meanwhile
 	$(GO) run ./hack/recording docs/images/demo.svg "make demo" $(REFLOAT) demo --report-dir out
 
 # The name of a test decides its tier: make test skips these, and make test-extended runs them.

@@ -38,6 +38,8 @@ func TestGuideForDrills(t *testing.T) {
 	followGuide(t, "docs/drills.md", sandboxSection).hasRuns(t, "Drill of shop by a user")
 }
 
+func TestExtendedReadme(t *testing.T) { followGuide(t, "README.md", "Use it") }
+
 var shellBlock = regexp.MustCompile("(?ms)^```sh\n(.*?)^```$")
 
 // commandsOf returns the shell blocks in one section of a Markdown text, as one script. A section
