@@ -4,7 +4,6 @@
 GO       ?= go
 BIN      := bin
 REFLOAT  := $(BIN)/refloat
-CASES    ?= ../shared/cases
 SOAK     ?= 20m
 VERSION  ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo unknown)
 
@@ -21,7 +20,7 @@ build build-quick build-helper demo assets generate lint vuln race test test-ext
 assets test test-extended test-containers bench: export REFLOAT_OFFLINE = 1
 
 # The linter runs the checks of go vet, which would otherwise analyze every dependency again.
-TEST = CASES="$(abspath $(CASES))" $(GO) test -vet=off
+TEST = $(GO) test -vet=off
 
 .DEFAULT_GOAL := help
 .PHONY: help build assets demo test test-all test-extended test-handover test-alerts soak chaos chaos-bugs race compat bench lint generate check-generate check-files vuln clean
@@ -77,7 +76,21 @@ test-handover: ## Rebuild real repositories and let Flux's own library find noth
 .PHONY: test-containers
 test-containers: build ## Run real containers; installs containerd with apt if needed, and skips without root
 	@sh hack/containers.sh $(REFLOAT)
-	$(TEST) -timeout 20m -count=1 ./e2e/containers
+	@RESULTS=out/test-containers.json $(TIER) -timeout 20m ./e2e/containers
+
+# The folders of CASES. Their tests have the build tag cases, and names that begin with TestPublished.
+PUBLISHED := kube-prometheus online-boutique flux-example providers/templates new-releases/gateway-api
+
+.PHONY: test-cases
+test-cases: export GOGC = 400
+test-cases: export REFLOAT_OFFLINE = 1
+test-cases: ## Run the tests on files that other projects publish, in CASES=DIR
+	$(if $(CASES),,$(error CASES is not set: run make test-cases CASES=DIR, where DIR has the folders $(PUBLISHED)))
+	$(foreach folder,$(PUBLISHED),$(if $(wildcard $(CASES)/$(folder)/*),,$(error $(CASES)/$(folder) is missing or empty: CONTRIBUTING.md says what CASES must contain)))
+	@$(MAKE) --no-print-directory assets
+	@status=0; for dir in $$(find . -name published_test.go -exec dirname {} +); do \
+		CASES="$(abspath $(CASES))" $(GO) -C $$dir test -vet=off -tags cases -count=1 -timeout 30m -run '^TestPublished' . || status=1; \
+	done; exit $$status
 
 .PHONY: test-software
 test-software: export GOGC = 400
@@ -126,7 +139,7 @@ race: ## Run the concurrent packages under the race detector; needs a C compiler
 
 compat: ## Compare with the code of Flux and Argo CD: the cases, RANDOM_CASES=1000, or REPO=dir ENTRY=path [URL=address]; TOOL=flux or argocd
 	@$(GO) build -ldflags "-s -w" -o $(BIN)/compat ./e2e/compat/cmd
-	@$(BIN)/compat -cases "$(CASES)/peers" -tool "$(TOOL)" -random $(or $(RANDOM_CASES),0) -repo "$(abspath $(REPO))" -path "$(or $(ENTRY),.)" -url "$(URL)"
+	@$(BIN)/compat -tool "$(TOOL)" -random $(or $(RANDOM_CASES),0) -repo "$(abspath $(REPO))" -path "$(or $(ENTRY),.)" -url "$(URL)"
 
 bench: build assets ## Print apply, overhead and memory figures, one "name value unit" a line
 	@$(GO) -C e2e/bench run .
@@ -164,16 +177,18 @@ check-generate: ## Fail when generated code is not current
 	after=$$(git status --porcelain; git diff | cksum); \
 	[ "$$before" = "$$after" ] || { git status --short; echo "generated code is not current: run 'make generate' and commit"; exit 1; }
 
-check-files: ## Fail when a file is too large to be a source, or when tools cannot read the graph of a module
+check-files: ## Fail when a file is too large or names a folder beside the repository, or when tools cannot read the graph of a module
 	@large=$$(git ls-files -z | xargs -0 sh -c 'find "$$@" -size +1024k' sh); \
 	[ -z "$$large" ] || { echo "too large for this repository: $$large"; exit 1; }
+	@git grep -nE '\.\./[s]hared\b|\bshared/(cases|facts)\b'; \
+	[ $$? = 1 ] || { echo "a clone has no such folder: commit the test data, or read it with casetest.Published"; exit 1; }
 	@for file in $$(git ls-files go.mod '*/go.mod'); do \
 		out=$$($(GO) -C $$(dirname $$file) list -m all 2>&1 >/dev/null) || case $$out in \
 		*"requires go >="*) echo "skipped $$file: it needs a newer Go" ;; \
 		*) echo "'go list -m all' fails for $$file: $$out"; exit 1 ;; esac; \
 	done
 
-vuln: ## Check for known vulnerabilities, if the database can be reached
+vuln: ## Check for known vulnerabilities; with VULN_MAY_SKIP=1, skip if the database cannot be reached
 	@sh hack/vuln.sh
 
 clean: ## Remove what was built here (the cache of built binaries stays)

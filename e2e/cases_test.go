@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -70,54 +69,6 @@ func assertVerified(t *testing.T, r report) {
 	}
 }
 
-// repositories returns real repositories from other projects, if the shared folder exists, and the
-// example of this repository.
-func repositories(t *testing.T) map[string]*repository {
-	repos := map[string]*repository{
-		"shop": newRepository(t, filesOf(t, "testdata/shop", "state/")),
-	}
-	cases := os.Getenv("CASES")
-	if cases == "" {
-		cases = "../../shared/cases"
-	}
-	if _, err := os.Stat(cases); err != nil {
-		t.Logf("%s not found: only the example of this repository is rebuilt", cases)
-		return repos
-	}
-	repos["kube-prometheus"] = newRepository(t, filesOf(t, filepath.Join(cases, "kube-prometheus"), "state/"))
-	boutique := filesOf(t, filepath.Join(cases, "online-boutique", "kustomize"), "kustomize/")
-	boutique["state/kustomization.yaml"] = `apiVersion: kustomize.config.k8s.io/v1beta1
-kind: Kustomization
-namespace: default
-resources: [../kustomize/base]
-components:
-  - ../kustomize/components/network-policies
-  - ../kustomize/components/non-public-frontend
-  - ../kustomize/components/single-shared-session
-  - ../kustomize/components/without-loadgenerator
-  - ../kustomize/components/cymbal-branding
-`
-	repos["online-boutique"] = newRepository(t, boutique)
-	flux := filesOf(t, filepath.Join(cases, "flux-example"), "")
-	// This is its plain part. TestExtendedRebuildFromFlux uses the Flux entry points. The definitions come
-	// from charts, which are not in the repository.
-	inCluster := func(definition string) string {
-		return strings.Replace(definition, "scope: Namespaced", "scope: Cluster", 1)
-	}
-	flux["state/definitions.yaml"] = inCluster(definition("cert-manager.io", "v1", "ClusterIssuer")) +
-		inCluster(definition("gateway.networking.k8s.io", "v1", "GatewayClass")) +
-		definition("gateway.networking.k8s.io", "v1", "Gateway") +
-		"---\napiVersion: v1\nkind: Namespace\nmetadata: {name: envoy-gateway-system}\n"
-	flux["state/kustomization.yaml"] = `apiVersion: kustomize.config.k8s.io/v1beta1
-kind: Kustomization
-resources:
-  - definitions.yaml
-  - ../infrastructure/configs
-`
-	repos["flux-example"] = newRepository(t, flux)
-	return repos
-}
-
 // definition returns a definition without a schema.
 func definition(group, version, kind string) string {
 	plural := strings.TrimSuffix(strings.ToLower(kind), "y") + "s"
@@ -141,33 +92,32 @@ spec:
 `, plural, group, kind, strings.ToLower(kind), version)
 }
 
-// TestRebuildRepositories rebuilds, verifies, deletes and rebuilds a cluster from each repository.
-func TestRebuildRepositories(t *testing.T) {
-	mostlyWaits(t) // for its subtests
-	for name, repo := range repositories(t) {
-		t.Run(name, func(t *testing.T) {
-			parallel(t)
-			plan := repo.plan(t, name, "", "state")
-			first := parseReport(t, box.must(t, "rebuild", "-f", plan, "--confirm", name, "-o", "json").stdout)
-			assertVerified(t, first)
-			uid := clusterUID(t, name)
+func TestRebuildRepository(t *testing.T) {
+	parallel(t)
+	rebuildAndDelete(t, "shop", newRepository(t, filesOf(t, "testdata/shop", "state/")))
+}
 
-			second := parseReport(t, box.must(t, "rebuild", name, "-n", "default", "--confirm", name, "--again", "-o", "json").stdout)
-			assertVerified(t, second)
-			if again := clusterUID(t, name); again == uid {
-				t.Errorf("the cluster still has UID %s: it was not recreated", uid)
-			}
-			box.must(t, "verify", name, "-n", "default")
+// rebuildAndDelete rebuilds, verifies, deletes and rebuilds a cluster from the path state of a repository.
+func rebuildAndDelete(t *testing.T, name string, repo *repository) {
+	plan := repo.plan(t, name, "", "state")
+	first := parseReport(t, box.must(t, "rebuild", "-f", plan, "--confirm", name, "-o", "json").stdout)
+	assertVerified(t, first)
+	uid := clusterUID(t, name)
 
-			box.must(t, "teardown", name, "-n", "default", "--confirm", name)
-			assertGone(t, name)
-
-			third := parseReport(t, box.must(t, "rebuild", name, "-n", "default", "--confirm", name, "-o", "json").stdout)
-			assertVerified(t, third)
-			box.must(t, "teardown", name, "-n", "default", "--confirm", name)
-			assertGone(t, name)
-		})
+	second := parseReport(t, box.must(t, "rebuild", name, "-n", "default", "--confirm", name, "--again", "-o", "json").stdout)
+	assertVerified(t, second)
+	if again := clusterUID(t, name); again == uid {
+		t.Errorf("the cluster still has UID %s: it was not recreated", uid)
 	}
+	box.must(t, "verify", name, "-n", "default")
+
+	box.must(t, "teardown", name, "-n", "default", "--confirm", name)
+	assertGone(t, name)
+
+	third := parseReport(t, box.must(t, "rebuild", name, "-n", "default", "--confirm", name, "-o", "json").stdout)
+	assertVerified(t, third)
+	box.must(t, "teardown", name, "-n", "default", "--confirm", name)
+	assertGone(t, name)
 }
 
 var clusters = schema.GroupVersionResource{Group: "cluster.x-k8s.io", Version: "v1beta2", Resource: "clusters"}

@@ -4,33 +4,36 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
+	"github.com/refloat-dev/refloat/internal/casetest"
 	"github.com/refloat-dev/refloat/internal/charttest"
 )
 
-// fluxExample returns a real repository with only Flux objects: Kustomizations for artifacts, and
-// releases of charts from three sources.
-func fluxExample(t *testing.T) map[string]string {
-	t.Helper()
-	cases := os.Getenv("CASES")
-	if cases == "" {
-		cases = "../../shared/cases"
-	}
-	if _, err := os.Stat(cases); err != nil {
-		t.Skipf("%s not found", cases)
-	}
-	return filesOf(t, filepath.Join(cases, "flux-example"), "")
+// fluxRepository has only Flux objects: Kustomizations for artifacts, and releases of the charts in
+// testdata/charts.
+type fluxRepository struct {
+	// name is the prefix of its clusters' names.
+	name string
+	dir  string
+	// The addresses of the repositories from which it takes each chart.
+	podinfo, certManager, gateway string
 }
 
-// chartServer serves replacements for the charts of the example. mirrors is the field of a plan
-// that selects them.
-func chartServer(t *testing.T) (server *charttest.Server, mirrors string) {
+func ownFleet(t *testing.T) fluxRepository {
 	t.Helper()
-	server = charttest.New(t)
+	return fluxRepository{
+		name: "flux", dir: casetest.Dir(t, "testdata/fleet.txtar"),
+		podinfo: "https://apps.example.com/charts", certManager: "oci://security.example.com/charts", gateway: "oci://network.example.com/charts",
+	}
+}
+
+// serveCharts serves the charts, and returns the field of a plan that selects the server.
+func (f fluxRepository) serveCharts(t *testing.T) (mirrors string) {
+	t.Helper()
+	server := charttest.New(t)
 	charts := os.DirFS("testdata/charts")
 	for _, name := range []string{"podinfo", "cert-manager", "gateway-helm"} {
 		server.Add(charttest.PackDir(t, charts, name))
@@ -38,11 +41,11 @@ func chartServer(t *testing.T) (server *charttest.Server, mirrors string) {
 	newer := filesOf(t, "testdata/charts/podinfo", "")
 	newer["Chart.yaml"] = strings.Replace(newer["Chart.yaml"], "6.7.0", "6.8.0-rc.1", 1)
 	server.Add(charttest.Pack(newer))
-	return server, fmt.Sprintf(`  mirrors:
-    - {from: "https://stefanprodan.github.io/podinfo", to: "%s"}
-    - {from: "oci://quay.io/jetstack/charts", to: "%s"}
-    - {from: "oci://docker.io/envoyproxy", to: "%s"}
-`, server.Repository(), server.OCI(), server.OCI())
+	return fmt.Sprintf(`  mirrors:
+    - {from: %q, to: %q}
+    - {from: %q, to: %q}
+    - {from: %q, to: %q}
+`, f.podinfo, server.Repository(), f.certManager, server.OCI(), f.gateway, server.OCI())
 }
 
 // fluxReport has additional fields of a report that these tests need.
@@ -56,16 +59,19 @@ type fluxReport struct {
 	} `json:"waves"`
 }
 
-// TestExtendedRebuildFromFlux rebuilds a cluster from Flux entry points. Flux itself is not in the
+// TestRebuildFromFlux rebuilds a cluster from Flux entry points. Flux itself is not in the
 // repository, so its objects are read but not applied.
-func TestExtendedRebuildFromFlux(t *testing.T) {
+func TestRebuildFromFlux(t *testing.T) {
 	parallel(t)
-	files := fluxExample(t)
-	_, mirrors := chartServer(t)
-	repo := newRepository(t, files)
+	rebuildFromFlux(t, ownFleet(t))
+}
+
+func rebuildFromFlux(t *testing.T, f fluxRepository) {
+	mirrors := f.serveCharts(t)
+	repo := newRepository(t, filesOf(t, f.dir, ""))
 	for cluster, podinfo := range map[string]string{"staging": "6.8.0-rc.1", "production": "6.7.0"} {
 		t.Run(cluster, func(t *testing.T) {
-			name := "flux-" + cluster
+			name := f.name + "-" + cluster
 			plan := repo.plan(t, name, mirrors, "clusters/"+cluster)
 			out := box.must(t, "rebuild", "-f", plan, "--confirm", name, "-o", "json").stdout
 			assertVerified(t, parseReport(t, out))
@@ -81,9 +87,9 @@ func TestExtendedRebuildFromFlux(t *testing.T) {
 				}
 			}
 			if want := []string{
-				"https://stefanprodan.github.io/podinfo podinfo " + podinfo,
-				"oci://docker.io/envoyproxy/gateway-helm 1.8.0",
-				"oci://quay.io/jetstack/charts/cert-manager 1.15.0",
+				f.podinfo + " podinfo " + podinfo,
+				f.gateway + "/gateway-helm 1.8.0",
+				f.certManager + "/cert-manager 1.15.0",
 			}; !slices.Equal(charts, want) {
 				t.Errorf("charts %q, want %q", charts, want)
 			}
@@ -132,13 +138,15 @@ func assertFluxOrder(t *testing.T, name string) {
 	}
 }
 
-// TestExtendedFluxComesBackLast rebuilds a cluster whose repository installs the definitions of Flux. The
+// TestFluxComesBackLast rebuilds a cluster whose repository installs the definitions of Flux. The
 // Flux objects must be applied after the workloads that they declare.
-func TestExtendedFluxComesBackLast(t *testing.T) {
+func TestFluxComesBackLast(t *testing.T) {
 	parallel(t)
-	const name = "flux-whole"
-	files := fluxExample(t)
-	_, mirrors := chartServer(t)
+	fluxComesBackLast(t, ownFleet(t))
+}
+
+func fluxComesBackLast(t *testing.T, f fluxRepository) {
+	name, files, mirrors := f.name+"-whole", filesOf(t, f.dir, ""), f.serveCharts(t)
 	kinds := "apiVersion: v1\nkind: Namespace\nmetadata: {name: flux-system}\n"
 	for _, k := range [][3]string{
 		{"kustomize.toolkit.fluxcd.io", "v1", "Kustomization"}, {"helm.toolkit.fluxcd.io", "v2", "HelmRelease"},
@@ -158,7 +166,6 @@ kind: Kustomization
 metadata: {name: flux-system, namespace: flux-system}
 spec: {interval: 10m, path: ./clusters/staging, prune: true, sourceRef: {kind: GitRepository, name: flux-system}}
 `
-	delete(files, "clusters/staging/flux-system/kustomization.yaml")
 	files["clusters/staging/flux-system/kustomization.yaml"] = "apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization\nresources: [gotk-components.yaml, gotk-sync.yaml]\n"
 	repo := newRepository(t, files)
 	plan := repo.plan(t, name, mirrors, "clusters/staging")

@@ -6,7 +6,6 @@ import (
 	"io/fs"
 	"os"
 	"path"
-	"path/filepath"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -17,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/e2e/testenv"
+	"github.com/refloat-dev/refloat/internal/casetest"
 	"github.com/refloat-dev/refloat/internal/charttest"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/apply"
@@ -133,17 +133,10 @@ func bootstrapped() fstest.MapFS {
 	}
 }
 
-// mounted adds the files of a real repository below a directory.
-func mounted(t *testing.T, into fstest.MapFS, at, name string) fstest.MapFS {
+// mounted adds the files of a directory below a path.
+func mounted(t *testing.T, into fstest.MapFS, at, dir string) fstest.MapFS {
 	t.Helper()
-	cases := os.Getenv("CASES")
-	if cases == "" {
-		cases = "../../../shared/cases"
-	}
-	root := os.DirFS(filepath.Join(cases, name))
-	if _, err := fs.Stat(root, "."); err != nil {
-		t.Skipf("%s not found", name)
-	}
+	root := os.DirFS(dir)
 	err := fs.WalkDir(root, ".", func(p string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() {
 			return err
@@ -158,47 +151,51 @@ func mounted(t *testing.T, into fstest.MapFS, at, name string) fstest.MapFS {
 	return into
 }
 
-// standIns replaces the charts of the Flux example, which are on the internet.
-func standIns(t *testing.T) gitops.Options {
+// standIns serves the charts of testdata/charts in place of the repositories at these addresses.
+func standIns(t *testing.T, addresses []string) (o gitops.Options) {
 	t.Helper()
 	server := charttest.New(t)
 	for _, name := range []string{"podinfo", "cert-manager", "gateway-helm"} {
 		server.Add(charttest.PackDir(t, os.DirFS("../testdata/charts"), name))
 	}
-	return gitops.Options{Helm: gitops.ChartOptions{Mirrors: []gitops.Mirror{
-		{From: "https://stefanprodan.github.io/podinfo", To: server.Repository()},
-		{From: "oci://quay.io/jetstack/charts", To: server.OCI()}, {From: "oci://docker.io/envoyproxy", To: server.OCI()},
-	}}}
+	for _, from := range addresses {
+		to := server.Repository()
+		if strings.HasPrefix(from, "oci://") {
+			to = server.OCI()
+		}
+		o.Helm.Mirrors = append(o.Helm.Mirrors, gitops.Mirror{From: from, To: to})
+	}
+	return o
+}
+
+// handOver is a repository for Flux.
+type handOver struct {
+	files  fstest.MapFS
+	path   string
+	least  int      // minimum number of objects
+	charts []string // addresses of its chart repositories
 }
 
 // TestFluxFindsNothingToChange rebuilds repositories for Flux on a real API server. Then it applies
 // everything with Flux's own library and field managers, as the controllers do when they start.
 // Nothing may change, and only these managers may own rendered fields.
 func TestFluxFindsNothingToChange(t *testing.T) {
-	for name, c := range map[string]struct {
-		files func(*testing.T) fstest.MapFS
-		path  string
-		least int // minimum number of objects
-	}{
-		"all sorts of fields": {func(*testing.T) fstest.MapFS { return handedOver }, "clusters/dev", 9},
-		"kube-prometheus": {func(t *testing.T) fstest.MapFS {
-			return mounted(t, fstest.MapFS{"clusters/dev/a.yaml": entry("monitoring", "./state")}, "state", "kube-prometheus")
-		}, "clusters/dev", 100},
-		"online-boutique": {func(t *testing.T) fstest.MapFS {
-			return mounted(t, fstest.MapFS{
-				"clusters/dev/a.yaml": entry("shop", "./state"),
-				"state/kustomization.yaml": file("namespace: default\nresources: [../online-boutique/kustomize/base]\n" +
-					"components: [../online-boutique/kustomize/components/network-policies, ../online-boutique/kustomize/components/non-public-frontend]\n"),
-			}, "online-boutique", "online-boutique")
-		}, "clusters/dev", 30},
-		"a repository that manages itself": {func(*testing.T) fstest.MapFS { return bootstrapped() }, "clusters/dev", 7},
-		"flux-example":                     {func(t *testing.T) fstest.MapFS { return mounted(t, fstest.MapFS{}, ".", "flux-example") }, "clusters/production", 10},
-	} {
+	handOverAll(t, map[string]handOver{
+		"all sorts of fields":              {files: handedOver, path: "clusters/dev", least: 9},
+		"a repository that manages itself": {files: bootstrapped(), path: "clusters/dev", least: 7},
+		"artifacts and charts": {
+			files: mounted(t, fstest.MapFS{}, ".", casetest.Dir(t, "../testdata/fleet.txtar")), path: "clusters/production", least: 10,
+			charts: []string{"https://apps.example.com/charts", "oci://security.example.com/charts", "oci://network.example.com/charts"},
+		},
+	})
+}
+
+func handOverAll(t *testing.T, repositories map[string]handOver) {
+	for name, c := range repositories {
 		t.Run(name, func(t *testing.T) {
-			files := c.files(t)
 			objects, live := rebuilt(t, &source.Snapshot{
-				FS: files, URL: "https://git.example.com/fleet.git", Ref: "refs/heads/main", Commit: strings.Repeat("c", 40),
-			}, c.path)
+				FS: c.files, URL: "https://git.example.com/fleet.git", Ref: "refs/heads/main", Commit: strings.Repeat("c", 40),
+			}, c.path, standIns(t, c.charts))
 			if len(objects) < c.least {
 				t.Fatalf("%d objects: want at least %d", len(objects), c.least)
 			}
@@ -208,7 +205,7 @@ func TestFluxFindsNothingToChange(t *testing.T) {
 }
 
 // rebuilt applies a repository to a new control plane.
-func rebuilt(t *testing.T, snapshot *source.Snapshot, path string) ([]manifests.Object, client.Client) {
+func rebuilt(t *testing.T, snapshot *source.Snapshot, path string, options gitops.Options) ([]manifests.Object, client.Client) {
 	t.Helper()
 	ctx := t.Context()
 	plane, err := testenv.Start(ctx, testenv.Options{Nodes: 2})
@@ -220,7 +217,7 @@ func rebuilt(t *testing.T, snapshot *source.Snapshot, path string) ([]manifests.
 			t.Error(err)
 		}
 	})
-	state, err := gitops.Expand(ctx, snapshot, []string{path}, standIns(t))
+	state, err := gitops.Expand(ctx, snapshot, []string{path}, options)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -37,12 +37,10 @@ const (
 const argoUnrecorded = "objects of generated Applications"
 
 func argoCD() Tool {
-	const links = "the answer was recorded with symbolic links, but the case stores them as text files"
 	return Tool{
 		Name:     "argocd",
 		Case:     func(dir string) Input { return Input{Dir: filepath.Join(dir, "repo"), Path: "state", URL: argoURL} },
 		Recorded: argoRecorded, Start: argoStart, Refloat: argoRefloat,
-		Deliberate: map[string]string{"symlinks": links, "symlink-broken": links},
 		Generators: map[string]func(*rand.Rand) Files{"applicationsets": randomApplicationSet, "applications": randomApplication},
 	}
 }
@@ -70,11 +68,16 @@ var argoPhases = []string{"PreSync", "Sync", "PostSync"}
 
 func argoRecorded(dir string) (Answer, error) {
 	var a argoAnswer
+	recorded := false
 	for name, into := range map[string]any{"objects.yaml": &a.Units, "applications.yaml": &a.Generated} {
 		data, err := os.ReadFile(filepath.Join(dir, name))
 		if err = cmp.Or(err, yaml.Unmarshal(data, into)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return Answer{}, err
 		}
+		recorded = recorded || err == nil
+	}
+	if !recorded {
+		return Answer{}, errors.New("the case has neither objects.yaml nor applications.yaml")
 	}
 	answer := a.answer()
 	if a.Units == nil {

@@ -7,29 +7,18 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/refloat-dev/refloat/internal/casetest"
 )
 
-// Cases returns the directories of the tool's cases below the roots.
-func (t Tool) Cases(roots ...string) (dirs []string) {
-	for _, root := range roots {
-		entries, _ := os.ReadDir(filepath.Join(root, t.Name)) // a root may have no cases
-		for _, entry := range entries {
-			if dir, err := filepath.Abs(filepath.Join(root, t.Name, entry.Name())); err == nil && entry.IsDir() {
-				dirs = append(dirs, dir)
-			}
-		}
-	}
-	return dirs
+// Cases returns the tool's recorded cases below a directory. It fails if there are none.
+func (t Tool) Cases(root string) ([]casetest.Case, error) {
+	return casetest.ReadDir(filepath.Join(root, t.Name))
 }
 
 // Write replaces a directory by the files.
 func (f Files) Write(dir string) error {
-	err := os.RemoveAll(dir)
-	for name, content := range f {
-		file := filepath.Join(dir, name)
-		err = errors.Join(err, os.MkdirAll(filepath.Dir(file), 0o750), os.WriteFile(file, []byte(content), 0o600))
-	}
-	return err
+	return errors.Join(os.RemoveAll(dir), casetest.Case{Files: f}.Write(dir))
 }
 
 // Shrink removes files and lines as long as the case still differs.

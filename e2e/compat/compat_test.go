@@ -1,27 +1,39 @@
 package compat
 
 import (
-	"os"
-	"path/filepath"
+	"maps"
 	"strings"
 	"testing"
 )
 
 func TestRecordedAnswers(t *testing.T) {
 	for _, tool := range Tools() {
-		for _, dir := range tool.Cases("testdata", filepath.Join(os.Getenv("CASES"), "peers")) {
-			t.Run(tool.Name+"/"+filepath.Base(dir), func(t *testing.T) {
+		cases, err := tool.Cases("testdata")
+		if err != nil {
+			t.Fatal(err)
+		}
+		unused := maps.Clone(tool.Deliberate)
+		for _, c := range cases {
+			delete(unused, c.Name)
+			t.Run(tool.Name+"/"+c.Name, func(t *testing.T) {
+				dir := t.TempDir()
+				if err := c.Write(dir); err != nil {
+					t.Fatal(err)
+				}
 				theirs, err := tool.Recorded(dir)
 				if err != nil {
 					t.Fatal(err)
 				}
-				switch differences, why := tool.Compare(t.Context(), tool.Case(dir), theirs), tool.Deliberate[filepath.Base(dir)]; {
+				switch differences, why := tool.Compare(t.Context(), tool.Case(dir), theirs), tool.Deliberate[c.Name]; {
 				case why == "" && len(differences) > 0:
 					t.Error(strings.Join(differences, "\n"))
 				case why != "" && len(differences) == 0:
 					t.Error("the case agrees; remove it from the deliberate differences")
 				}
 			})
+		}
+		for name := range unused {
+			t.Errorf("%s has no case %s; remove it from the deliberate differences", tool.Name, name)
 		}
 	}
 }

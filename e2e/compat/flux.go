@@ -35,7 +35,7 @@ func flux() Tool {
 				"Refloat keeps the text, because it has kustomize record the file of each object",
 			"e01-yesno": plain + "for which yes is a boolean (f01 is the same with Flux)",
 			"e02-json":  plain + "which applies JSON files (f02 is the same with Flux)",
-			"e07-links": "nothing in the repository belongs to Flux, so Refloat skips a file that is not a manifest without saying that Flux fails on it (in f07 it does)",
+			"e07-links": plain + "which follows symbolic links (f07 is the same with Flux)",
 		},
 		Generators: map[string]func(*rand.Rand) Files{"substitutions": fluxSubstitutions, "values": fluxValues, "kustomizations": fluxKustomizations},
 	}

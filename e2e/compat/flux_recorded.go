@@ -6,7 +6,6 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"strings"
 
 	yamlv3 "go.yaml.in/yaml/v3"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -25,18 +24,14 @@ func fluxRecorded(dir string) (Answer, error) {
 	}
 	content, err = json.Marshal(plain)
 	err = cmp.Or(err, json.Unmarshal(content, &a))
-	a.complete(dir)
+	a.complete()
 	return a.answer(), err
 }
 
 // complete corrects the recordings where the peer shows that Flux does something else.
-func (a *fluxAnswer) complete(dir string) {
+func (a *fluxAnswer) complete() {
 	if a.Note != "" {
 		a.Skipped = []string{fluxEntry, "HelmRelease flux-system/app"}
-	}
-	// These cases were recorded with a symbolic link, which is now a file that contains the target.
-	if info, err := os.Lstat(filepath.Join(dir, "repo/clusters/c/a.yaml")); err == nil && info.Mode().IsRegular() && strings.HasSuffix(dir, "07-links") {
-		a.Errors = []string{a.Objects[len(a.Objects)-1].Of + ": a.yaml is not a manifest"}
 	}
 	// The recordings lack the namespaces that Helm creates.
 	for _, o := range a.Objects {

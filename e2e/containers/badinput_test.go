@@ -37,7 +37,7 @@ func expectAll(t *testing.T, got string, parts ...string) {
 
 // TestUnfitMachine checks that refloat try says what a machine lacks, before it starts anything.
 func TestUnfitMachine(t *testing.T) {
-	t.Parallel()
+	parallel(t)
 	for _, test := range []struct{ setup, says, exit string }{
 		{`set -- setpriv --reuid=65534 --inh-caps=+dac_override --ambient-caps=+dac_override "$@"`, "need root. Use sudo", "2"},
 		{`set -- setpriv --bounding-set=-sys_admin "$@"`, "need namespaces, which this process cannot create", "2"},
@@ -55,7 +55,7 @@ func TestUnfitMachine(t *testing.T) {
 
 // TestDiskFillsDuringAPull takes the last byte of the disk when a node asks for an image.
 func TestDiskFillsDuringAPull(t *testing.T) {
-	t.Parallel()
+	parallel(t)
 	filler := make(chan string, 1)
 	fill := sync.OnceFunc(func() {
 		f, err := os.Create(<-filler)

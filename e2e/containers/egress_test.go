@@ -28,7 +28,7 @@ func addOutsideAddress(ctx context.Context) error {
 // TestEgress checks that with --egress a pod reaches other machines, but not the loopback interface
 // of this one, where the API servers of the sandbox listen.
 func TestEgress(t *testing.T) {
-	t.Parallel()
+	parallel(t)
 	if !isolated() {
 		cmd := exec.CommandContext(t.Context(), os.Args[0], "-test.run=^TestEgress$", "-test.v")
 		cmd.Env, cmd.SysProcAttr = append(os.Environ(), isolatedVariable+"=1"), &syscall.SysProcAttr{Cloneflags: syscall.CLONE_NEWNET}

@@ -41,7 +41,7 @@ func healthObjects(t *testing.T, file string) (objects []manifests.Object) {
 // TestFaultyWorkloads first waits until a verification names each fault. A second run then finds the
 // objects and fails at once, so the test does not depend on the speed of the machine.
 func TestFaultyWorkloads(t *testing.T) {
-	t.Parallel()
+	parallel(t)
 	const canary = "canary-7Gq2x"
 	faults := map[string]struct {
 		cause    pods.Cause
@@ -126,7 +126,7 @@ func TestFaultyWorkloads(t *testing.T) {
 // TestImagesThatTryCannotPull checks the leniency of refloat try. TestFaultyWorkloads shows that other
 // runs do not have it.
 func TestImagesThatTryCannotPull(t *testing.T) {
-	t.Parallel()
+	parallel(t)
 	objects := healthObjects(t, "unpulled.yaml")
 	graph, err := order.Build(objects, order.Options{})
 	must(t, err)

@@ -26,10 +26,12 @@ var (
 	work, tool string
 )
 
+// unavailable is the reason why this machine cannot run containers, or nil. Each test skips with it.
+var unavailable error
+
 func TestMain(m *testing.M) {
-	if err := realnodes.Unavailable(); err != nil {
-		fmt.Fprintln(os.Stderr, "skipped:", err)
-		return
+	if unavailable = realnodes.Unavailable(); unavailable != nil {
+		os.Exit(m.Run())
 	}
 	if err := run(m); err != nil {
 		fmt.Fprintln(os.Stderr, err)
@@ -76,6 +78,15 @@ func run(m *testing.M) (err error) {
 		return errors.New("tests failed")
 	}
 	return nil
+}
+
+// parallel begins each test.
+func parallel(t *testing.T) {
+	t.Helper()
+	if unavailable != nil {
+		t.Skip(unavailable)
+	}
+	t.Parallel()
 }
 
 func must(t *testing.T, err error) {

@@ -106,7 +106,7 @@ func (s site) expect(got, want string) {
 
 // TestNetwork checks what a pod can reach, and what it cannot. TestTry covers Services and DNS.
 func TestNetwork(t *testing.T) {
-	t.Parallel()
+	parallel(t)
 	s := newSite(t, shared.Config)
 	server := s.serve("server", "node-1", nil)
 	s.serve("client", "node-2", nil)
@@ -146,7 +146,7 @@ func mountAt(path string, source corev1.VolumeSource) func(*corev1.PodSpec) {
 
 // TestVolume checks that a pod without root can write to a claim, and that another node has the data.
 func TestVolume(t *testing.T) {
-	t.Parallel()
+	parallel(t)
 	s := newSite(t, shared.Config)
 	_, err := s.kube.CoreV1().PersistentVolumeClaims(s.namespace).Create(t.Context(), &corev1.PersistentVolumeClaim{
 		ObjectMeta: metav1.ObjectMeta{Name: "data"},
@@ -165,7 +165,7 @@ func TestVolume(t *testing.T) {
 
 // TestNodeHasItsOwnFiles checks that a DaemonSet that manages nodes cannot change this machine by accident.
 func TestNodeHasItsOwnFiles(t *testing.T) {
-	t.Parallel()
+	parallel(t)
 	s := newSite(t, shared.Config)
 	s.serve("agent", "node-1", func(spec *corev1.PodSpec) {
 		mountAt("/host", corev1.VolumeSource{HostPath: &corev1.HostPathVolumeSource{Path: "/"}})(spec)
@@ -190,7 +190,7 @@ func TestNodeHasItsOwnFiles(t *testing.T) {
 // TestKilled kills every process of a cluster, as a reboot does. At the end, it removes the cluster
 // while a pull hangs and a pod may ignore SIGTERM for a day.
 func TestKilled(t *testing.T) {
-	t.Parallel()
+	parallel(t)
 	c, err := realnodes.Start(t.Context(), realnodes.Options{Nodes: 1, Registry: hangFor("/hangs/")})
 	must(t, err)
 	t.Cleanup(func() {

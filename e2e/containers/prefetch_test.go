@@ -33,7 +33,7 @@ import (
 // meanwhile. The first attempt is interrupted during a pull. The test has its own cluster, because
 // starting pods of other tests would pause prefetching.
 func TestPrefetch(t *testing.T) {
-	t.Parallel()
+	parallel(t)
 	w := newPrefetchWorld(t)
 	rendered := &engine.Rendered{BootstrapSecretNamespaces: []string{"open", "full"}, State: []manifests.Object{
 		w.pod("open/first", "", "readinessGates: [{conditionType: example.com/go}]"),

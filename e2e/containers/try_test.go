@@ -23,7 +23,7 @@ const refloat = "../../bin/refloat"
 // TestTry runs the example of docs/containers.md. Its sandbox runs beside the shared cluster, with the
 // same addresses.
 func TestTry(t *testing.T) {
-	t.Parallel()
+	parallel(t)
 	hello, err := realnodes.Build(t.Context(), "../..", "./examples/containers/hello", t.TempDir())
 	must(t, err)
 	address := startRegistry(t, "example.com/hello:1="+hello)
@@ -41,7 +41,7 @@ func TestTry(t *testing.T) {
 
 // TestTryKilled kills refloat try while its nodes run.
 func TestTryKilled(t *testing.T) {
-	t.Parallel()
+	parallel(t)
 	temporary, err := os.MkdirTemp("", "killed-")
 	must(t, err)
 	cmd := exec.CommandContext(t.Context(), refloat, "try", "../../examples/containers/manifests", "--path", ".", "--nodes", "containers",

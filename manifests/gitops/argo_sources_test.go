@@ -157,11 +157,11 @@ func TestAnotherRepositoryIsNeverTakenForThisOne(t *testing.T) {
 
 func TestLinksAndEncodingsInDirectories(t *testing.T) {
 	snap := files{
-		"s/a.yaml": application("a", "a") + application("b", "b"), "shared/a.yaml": plainCM("shared"), "shared/b.yaml": plainCM("unread"),
+		"s/a.yaml": application("a", "a") + application("b", "b"), "common/a.yaml": plainCM("shared"), "common/b.yaml": plainCM("unread"),
 		"a/wide.yaml":  "\xff\xfe" + strings.Join(strings.Split(plainCM("wide"), ""), "\x00") + "\x00",
 		"a/twice.json": `{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "first", "name": "last"}}`,
 	}.snapshot()
-	for link, target := range map[string]string{"a/file.yaml": "../shared/a.yaml", "a/broken.yaml": "none", "a/dir.yaml": "../shared", "b": "shared"} {
+	for link, target := range map[string]string{"a/file.yaml": "../common/a.yaml", "a/broken.yaml": "none", "a/dir.yaml": "../common", "b": "common"} {
 		snap.FS.(fstest.MapFS)[link] = &fstest.MapFile{Data: []byte(target), Mode: fs.ModeSymlink}
 	}
 	r, err := Expand(t.Context(), snap, []string{"s"}, Options{})

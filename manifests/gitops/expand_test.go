@@ -2,15 +2,13 @@ package gitops
 
 import (
 	"context"
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/internal/casetest"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/source"
 )
@@ -238,16 +236,13 @@ func TestLimitsAndCycles(t *testing.T) {
 	}
 }
 
-// The official example of Flux expands without changes.
-func TestRealFluxExample(t *testing.T) {
-	dir, err := filepath.Abs("../../../shared/cases/flux-example")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if _, err := os.Stat(dir); err != nil {
-		t.Logf("no repository at %s: nothing to expand", dir)
-		return
-	}
+func TestFleet(t *testing.T) {
+	expandFleet(t, casetest.Dir(t, "../../e2e/testdata/fleet.txtar"), "platform/settings/issuer.yaml", "https://apps.example.com/charts")
+}
+
+// expandFleet checks a repository with artifacts and charts for two clusters. issuer is the file of its
+// ClusterIssuer, and podinfo the address of that chart's repository.
+func expandFleet(t *testing.T, dir, issuer, podinfo string) {
 	snap, err := source.Directory(dir)
 	if err != nil {
 		t.Fatal(err)
@@ -255,12 +250,10 @@ func TestRealFluxExample(t *testing.T) {
 	for cluster, version := range map[string]string{"staging": ">=1.0.0-alpha", "production": ">=1.0.0"} {
 		t.Run(cluster, func(t *testing.T) {
 			fake := &charts{}
-			start := time.Now()
 			r, err := Expand(context.Background(), snap, []string{"clusters/" + cluster}, Options{Charts: fake})
 			if err != nil {
 				t.Fatal(err)
 			}
-			t.Logf("%d objects in %s", len(r.Objects), time.Since(start))
 			same(t, "units", plan(r), "clusters/"+cluster,
 				"HelmRelease cert-manager/cert-manager (all)", "HelmRelease envoy-gateway-system/envoy-gateway (all)",
 				"Kustomization flux-system/infra-controllers (all)",
@@ -277,11 +270,11 @@ func TestRealFluxExample(t *testing.T) {
 				"ConfigMap envoy-gateway-system/envoy-gateway < HelmRelease envoy-gateway-system/envoy-gateway",
 				"Gateway.gateway.networking.k8s.io envoy-gateway-system/envoy < Kustomization flux-system/infra-configs",
 				"ConfigMap podinfo/podinfo < HelmRelease podinfo/podinfo")
-			if o := object(t, r, "ClusterIssuer.cert-manager.io letsencrypt"); o.Origin.File != "infrastructure/configs/cluster-issuers.yaml" || o.Origin.Line != 2 {
+			if o := object(t, r, "ClusterIssuer.cert-manager.io letsencrypt"); o.Origin.File != issuer || o.Origin.Line != 2 {
 				t.Errorf("the issuer comes from %s", o.Origin)
 			}
 			for _, request := range fake.requests {
-				if request.Release == "podinfo" && (request.Source.Repository.Version != version || request.Source.Repository.URL != "https://stefanprodan.github.io/podinfo") {
+				if request.Release == "podinfo" && (request.Source.Repository.Version != version || request.Source.Repository.URL != podinfo) {
 					t.Errorf("podinfo: %+v", request.Source.Repository)
 				}
 				if request.Release == "cert-manager" && (request.Source.OCI.SemVer != "1.x" || !request.Source.OCI.Copy) {

@@ -25,8 +25,8 @@ const foreign = "testdata/foreign"
 // and for the plan either error or unit, in the order of the units.
 func TestForeignRepositories(t *testing.T) {
 	entries, err := os.ReadDir(foreign)
-	if err != nil {
-		t.Fatal(err)
+	if err != nil || len(entries) == 0 {
+		t.Fatalf("no repositories: %v", err)
 	}
 	for _, e := range entries {
 		t.Run(e.Name(), func(t *testing.T) {

@@ -180,40 +180,10 @@ func TestReportsDoNotDependOnSequenceOrPlace(t *testing.T) {
 	}
 }
 
-// The real repositories have only known findings.
-func TestRealRepositories(t *testing.T) {
-	cases := os.Getenv("CASES")
-	if cases == "" {
-		cases = "../../../shared/cases"
-	}
-	if _, err := os.Stat(cases); err != nil {
-		t.Skip("set CASES to a directory with the repositories to run this test")
-	}
-	undefined := func(kinds ...string) (want []string) {
-		for _, k := range kinds {
-			want = append(want, "error missing-definition "+k)
-		}
-		return want
-	}
-	for _, c := range []struct {
-		repo, path string
-		want       []string
-	}{
-		{"kube-prometheus", ".", nil},
-		{"online-boutique", "kustomize", []string{"error namespace-required Service adservice"}},
-		// Flux is installed by its bootstrap, so there is one warning.
-		{"flux-example", "apps/production", []string{"warning missing-definition HelmRelease.helm.toolkit.fluxcd.io podinfo/podinfo"}},
-		{"flux-example", "infrastructure/controllers", []string{"warning missing-definition HelmRelease.helm.toolkit.fluxcd.io cert-manager/cert-manager"}},
-		{"flux-example", "infrastructure/configs", append(undefined("ClusterIssuer.cert-manager.io letsencrypt", "GatewayClass.gateway.networking.k8s.io envoy",
-			"Gateway.gateway.networking.k8s.io envoy-gateway-system/envoy"), "error missing-namespace Gateway.gateway.networking.k8s.io envoy-gateway-system/envoy")},
-		{"flux-example", "clusters/production", []string{
-			"warning missing-definition Kustomization.kustomize.toolkit.fluxcd.io flux-system/apps",
-		}},
-	} {
-		t.Run(c.repo+" "+c.path, func(t *testing.T) {
-			same(t, ids(t, renderedPath(t, filepath.Join(cases, c.repo), c.path)), c.want...)
-		})
-	}
+// The parts of the example have no findings when they are read alone.
+func TestExampleRepository(t *testing.T) {
+	same(t, ids(t, renderedPath(t, "../../examples/shop", "infrastructure")))
+	same(t, ids(t, renderedPath(t, "../../examples/shop", "clusters/prod")))
 }
 
 // The guide has exactly one row for each rule.

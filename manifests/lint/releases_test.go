@@ -2,7 +2,6 @@ package lint_test
 
 import (
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -13,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/yaml"
 
+	"github.com/refloat-dev/refloat/internal/casetest"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/lint"
 )
@@ -188,10 +188,7 @@ func TestRefusedDefinitionStopsFlux(t *testing.T) {
 	wantOne(t, in, "error: ", "refused-definition")
 }
 
-func TestPublishedPolicyOfGatewayAPI(t *testing.T) {
-	cases := os.Getenv("CASES")
-	if cases == "" {
-		t.Skip("CASES is not set")
-	}
-	wantOne(t, rendered(t, filepath.Join(cases, "new-releases", "gateway-api"), lint.Input{}), `bundle version "v1.4.1"`, "refused-definition")
+func TestPolicyOfGatewayAPI(t *testing.T) {
+	in := rendered(t, casetest.Dir(t, "testdata/gateway-api-policy.txtar"), lint.Input{})
+	wantOne(t, in, `bundle version "v1.4.1"`, "refused-definition")
 }

@@ -5,7 +5,6 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
-	"time"
 
 	"sigs.k8s.io/kustomize/api/krusty"
 	"sigs.k8s.io/kustomize/api/types"
@@ -61,7 +60,10 @@ func TestSameAsKustomize(t *testing.T) {
 		"base/a.yaml":             cm("a") + "data: {yes: no, n: '012', port: 0o17}\n",
 		"base/d.yaml": "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: d, annotations: {}}\nspec:\n  template:\n    metadata: {creationTimestamp: null}\n" +
 			"    spec:\n      containers: [{name: c, image: img, envFrom: [{configMapRef: {name: gen}}]}]\n",
-		"kustomization.yaml": "resources: [base]\nnamePrefix: p-\nnamespace: other\nimages: [{name: img, newTag: v2}]\n" +
+		"extra/kustomization.yaml": "apiVersion: kustomize.config.k8s.io/v1alpha1\nkind: Component\nresources: [b.yaml]\n" +
+			"patches: [{target: {kind: Deployment}, patch: '- {op: add, path: /spec/paused, value: true}'}]\n",
+		"extra/b.yaml": cm("b"),
+		"kustomization.yaml": "resources: [base]\ncomponents: [extra]\nnamePrefix: p-\nnamespace: other\nimages: [{name: img, newTag: v2}]\n" +
 			"configMapGenerator: [{name: gen, files: [f=base/a.yaml], literals: [a=b]}]\nreplicas: [{name: d, count: 3}]\n",
 	} {
 		writeTestFile(t, filepath.Join(dir, name), content)
@@ -89,55 +91,37 @@ func writeTestFile(t *testing.T, name, content string) {
 	}
 }
 
-// TestRealRepositories renders public repositories. They are next to the checkout, if they exist.
-func TestRealRepositories(t *testing.T) {
-	cases, err := filepath.Abs("../../../shared/cases")
+// renderRepository renders a path of a repository. Each object must have its file and, unless it is generated,
+// its line. A kustomization must give what kustomize itself gives. It returns the number of objects.
+func renderRepository(t *testing.T, dir, path string) int {
+	t.Helper()
+	snap, err := source.Directory(dir)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := os.Stat(cases); err != nil {
-		t.Logf("no repositories at %s: nothing to render", cases)
-		return
+	res, err := Render(t.Context(), snap, []string{path}, Options{})
+	if err != nil {
+		t.Fatal(err)
 	}
-	for name, test := range map[string]struct {
-		path      string
-		objects   int
-		kustomize bool
-	}{
-		"kube-prometheus":   {".", 131, true},
-		"kube-prometheus/":  {"manifests", 131, false},
-		"online-boutique":   {"kustomize", 35, true},
-		"online-boutique/":  {"kustomize/tests/memorystore-with-all-components", 49, true},
-		"online-boutique//": {"kustomize/tests/service-mesh-istio-with-all-components", 0, true},
-		"flux-example":      {"infrastructure/controllers", 0, true},
-		"flux-example/":     {"apps/production", 0, true},
-		"flux-example//":    {"clusters/staging", 0, false},
-	} {
-		t.Run(name+" "+test.path, func(t *testing.T) {
-			dir := filepath.Join(cases, name)
-			snap, err := source.Directory(dir)
-			if err != nil {
-				t.Fatal(err)
-			}
-			start := time.Now()
-			res, err := Render(context.Background(), snap, []string{test.path}, Options{})
-			if err != nil {
-				t.Fatal(err)
-			}
-			t.Logf("%d objects in %s", len(res.Objects), time.Since(start))
-			if test.objects > 0 && len(res.Objects) != test.objects {
-				t.Errorf("%d objects, want %d", len(res.Objects), test.objects)
-			}
-			for _, o := range res.Objects {
-				if o.Origin.File == "" || o.Origin.Line == 0 {
-					t.Errorf("%s comes from %q", o.ID(), o.Origin)
-				}
-			}
-			if test.kustomize {
-				if want := reference(t, filepath.Join(dir, test.path)); res.Digest != want {
-					t.Errorf("digest %s, kustomize itself gives %s", res.Digest, want)
-				}
-			}
-		})
+	if len(res.Objects) == 0 {
+		t.Errorf("%s has no objects", path)
+	}
+	for _, o := range res.Objects {
+		generated := filepath.Base(o.Origin.File) == "kustomization.yaml"
+		if o.Origin.File == "" || o.Origin.Line == 0 && !generated {
+			t.Errorf("%s comes from %q", o.ID(), o.Origin)
+		}
+	}
+	if _, err := os.Stat(filepath.Join(dir, path, "kustomization.yaml")); err == nil {
+		if want := reference(t, filepath.Join(dir, path)); res.Digest != want {
+			t.Errorf("%s: digest %s, kustomize itself gives %s", path, res.Digest, want)
+		}
+	}
+	return len(res.Objects)
+}
+
+func TestExampleRepository(t *testing.T) {
+	for _, path := range []string{"infrastructure", "apps/dev", "apps/prod", "clusters/prod"} {
+		renderRepository(t, "../../examples/shop", path)
 	}
 }

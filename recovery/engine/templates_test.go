@@ -4,72 +4,118 @@ import (
 	"cmp"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 
-	"github.com/fluxcd/pkg/envsubst"
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/casetest"
 )
 
-// elsewhere has free addresses and names for the values of variablesOf.
+// elsewhere has free addresses and names for the fixed ones of the templates.
 var elsewhere = map[string]string{"10.20.0.50": "10.20.0.51", "10.20.0.60-10.20.0.69": "10.20.0.70-10.20.0.79", "aws-s3-bucket-name": "drills"}
 
-// TestTemplates plans and drills each published template in two forms: as clusterctl generates it,
-// and unchanged with its variables in the plan. Those with fixed addresses must be refused until the
-// plan gives others. A drill must not use any name of the live cluster.
+// templateCase is the file expect.yaml of a case in testdata/templates.
+type templateCase struct {
+	// Variables are those of the plan.
+	Variables map[string]string
+	// Fixed says that the cluster has addresses or names that the plan must replace for a drill.
+	Fixed bool
+	// Planned and Drilled are parts of the objects, as JSON without quotes.
+	Planned, Drilled []string
+	// Absent are parts that neither may have.
+	Absent []string
+	// Refused is a part of the error, if the cluster path cannot be used.
+	Refused string
+}
+
+// TestTemplates plans and drills cluster paths with the shapes that providers publish and that teams have,
+// in two forms: with the variables in the plan, and with their values in the files.
 func TestTemplates(t *testing.T) {
-	dir := filepath.Join(cmp.Or(os.Getenv("CASES"), "../../../shared/cases"), "providers", "templates")
-	files, _ := filepath.Glob(filepath.Join(dir, "*.yaml"))
-	if len(files) == 0 {
-		t.Skipf("%s has no templates", dir)
+	cases, err := casetest.ReadDir("testdata/templates")
+	if err != nil {
+		t.Fatal(err)
 	}
-	for _, file := range files {
-		raw, err := os.ReadFile(file)
-		if err != nil {
-			t.Fatal(err)
+	for _, c := range cases {
+		var want templateCase
+		if err := yaml.UnmarshalStrict([]byte(c.Files["expect.yaml"]), &want); err != nil || len(want.Drilled) == 0 && want.Refused == "" {
+			t.Fatalf("%s: expect.yaml needs drilled or refused: %v", c.Name, err)
 		}
-		template, variables := string(raw), variablesOf(string(raw))
-		if !regexp.MustCompile(`(?m)^kind: Cluster\s*$`).MatchString(template) { // only a ClusterClass
-			template += "\n---\n" + oneCluster
+		values := []string{"${CLUSTER_NAME}", "prod", "${NAMESPACE}", "default"}
+		for name, value := range want.Variables {
+			values = append(values, "${"+name+"}", value)
 		}
-		t.Run(filepath.Base(file)+" unchanged", func(t *testing.T) { drillTemplate(t, template, variables) })
-		t.Run(filepath.Base(file)+" generated", func(t *testing.T) {
-			generated, err := envsubst.Eval(odd.ReplaceAllString(template, "$${$1}"), func(name string) (string, bool) { return variables[name], true })
-			if err != nil {
-				t.Fatal(err)
-			}
-			drillTemplate(t, generated, nil)
-		})
+		generated := map[string]string{}
+		for name, content := range c.Files {
+			generated[name] = strings.NewReplacer(values...).Replace(content)
+		}
+		t.Run(c.Name+" unchanged", func(t *testing.T) { want.check(t, c.Files, want.Variables) })
+		t.Run(c.Name+" generated", func(t *testing.T) { want.check(t, generated, nil) })
 	}
 }
 
-func drillTemplate(t *testing.T, template string, variables map[string]string) {
-	files := map[string]string{"capi/cluster.yaml": template}
-	plan := v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: "prod", Path: "capi", Variables: variables}}
-	planned, err := clusterOf(t, files, plan, "prod")
+func (want templateCase) check(t *testing.T, files, variables map[string]string) {
+	if want.Refused != "" {
+		if _, err := clusterOf(t, files, planFor(variables), "prod"); err == nil || !strings.Contains(err.Error(), want.Refused) {
+			t.Errorf("got %v, want an error with %q", err, want.Refused)
+		}
+		return
+	}
+	planned, drilled, fixed := drillTemplate(t, files, variables)
+	if fixed != want.Fixed {
+		t.Errorf("the drill needs patches: %t, want %t", fixed, want.Fixed)
+	}
+	for _, part := range want.Absent {
+		if strings.Contains(planned+drilled, part) {
+			t.Errorf("%s is in %s or %s", part, planned, drilled)
+		}
+	}
+	for got, parts := range map[string][]string{planned: want.Planned, drilled: want.Drilled} {
+		for _, part := range parts {
+			if !strings.Contains(got, part) {
+				t.Errorf("%s is not in %s", part, got)
+			}
+		}
+	}
+}
+
+func planFor(variables map[string]string) v1alpha1.RecoveryPlanSpec {
+	return v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: "prod", Path: "capi", Variables: variables}}
+}
+
+// drillTemplate returns the objects of the cluster and of its drill. A drill of a cluster with fixed
+// addresses must be refused until the plan gives others. It must not use any name of the live cluster.
+func drillTemplate(t *testing.T, files, variables map[string]string) (planned, drilled string, fixed bool) {
+	plan := planFor(variables)
+	live, err := clusterOf(t, files, plan, "prod")
 	if err != nil {
 		t.Fatal(err)
 	}
+	planned = written(t, live)
 	_, refused := clusterOf(t, files, plan, drillName)
 	for from, to := range elsewhere {
-		if strings.Contains(written(t, planned), from) {
+		if strings.Contains(planned, from) {
 			plan.Drill.Patches = append(plan.Drill.Patches, v1alpha1.DrillPatch{From: from, To: to})
 		}
 	}
-	if fixed := len(plan.Drill.Patches) > 0; fixed != (refused != nil) || fixed && !strings.Contains(refused.Error(), "spec.drill.patches") {
+	if fixed = len(plan.Drill.Patches) > 0; fixed != (refused != nil) || fixed && !strings.Contains(refused.Error(), "spec.drill.patches") {
 		t.Fatalf("without the patches %v: %v", plan.Drill.Patches, refused)
 	}
-	drilled, err := clusterOf(t, files, plan, drillName)
+	drill, err := clusterOf(t, files, plan, drillName)
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Logf("drilled with %d patches", len(plan.Drill.Patches))
-	for _, src := range drilled.Sources() {
+	for _, src := range drill.Sources() {
 		liveNames(t, src.Object.GetKind(), src.Object.Object)
 	}
+	drilled = written(t, drill)
+	for _, patch := range plan.Drill.Patches {
+		if strings.Contains(drilled, patch.From) {
+			t.Errorf("the drill still has %s", patch.From)
+		}
+	}
+	return planned, drilled, fixed
 }
 
 // liveNames reports every name of the live cluster in a value. Labels remain, because add-ons select
@@ -91,30 +137,6 @@ func liveNames(t *testing.T, path string, in any) {
 			t.Errorf("%s is %s", path, v)
 		}
 	}
-}
-
-var (
-	// required matches variables without a default, and odd the unusual forms that clusterctl accepts.
-	required = regexp.MustCompile(`[^$]\$\{ *([A-Z][A-Z0-9_]*) *\}`)
-	odd      = regexp.MustCompile(`\$\{ *([A-Z_]+) *(="")?\}`)
-)
-
-// variablesOf returns plausible values for the required variables of a template.
-func variablesOf(template string) map[string]string {
-	values := map[string]string{"CLUSTER_NAME": "prod", "NAMESPACE": "default"}
-	for _, found := range required.FindAllStringSubmatch(strings.ReplaceAll(template, "}", "} "), -1) {
-		name := found[1]
-		values[name] = strings.ReplaceAll(strings.ToLower(name), "_", "-")
-		for suffix, value := range map[string]string{
-			"CLUSTER_NAME": "prod", "NAMESPACE": "default", "_COUNT": "1", "_PORT": "6443", "_PREFIX": "24", "ENDPOINT_IP": "10.20.0.50", "_RANGES": "[10.20.0.60-10.20.0.69]",
-			"DNS_SERVERS": "[10.20.0.1]", "KUBERNETES_VERSION": "v1.36.3", "_B64": "ZXhhbXBsZQ==",
-		} {
-			if strings.HasSuffix(name, suffix) {
-				values[name] = value
-			}
-		}
-	}
-	return values
 }
 
 // TestProviderExamples plans and drills the examples of the guides in docs/providers.

@@ -22,9 +22,9 @@ import (
 const mostKept = 5
 
 type options struct {
-	tool, cases, kind, speed string
-	repository               compat.Input
-	random, seed             uint64
+	tool, kind, speed string
+	repository        compat.Input
+	random, seed      uint64
 }
 
 // comparison counts the results of all tools.
@@ -39,7 +39,6 @@ type comparison struct {
 func main() {
 	c := &comparison{out: os.Stdout}
 	flag.StringVar(&c.tool, "tool", "", "flux or argocd (default: both)")
-	flag.StringVar(&c.cases, "cases", "", "directory with more cases")
 	flag.StringVar(&c.repository.Dir, "repo", "", "directory of a repository to compare instead of the cases")
 	flag.StringVar(&c.repository.Path, "path", ".", "entry point in the repository")
 	flag.StringVar(&c.repository.URL, "url", "", "address by which the manifests refer to the repository")
@@ -88,12 +87,25 @@ func (c *comparison) run(ctx context.Context) (err error) {
 }
 
 func (c *comparison) recordedCases(ctx context.Context) error {
-	for _, dir := range c.Cases("e2e/compat/testdata", c.cases) {
+	cases, err := c.Cases("e2e/compat/testdata")
+	if err != nil {
+		return err
+	}
+	work, err := os.MkdirTemp("", "refloat-compat-")
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(work)
+	for _, each := range cases {
+		dir := filepath.Join(work, each.Name)
+		if err := each.Write(dir); err != nil {
+			return err
+		}
 		theirs, err := c.ask(c.Case(dir))
 		if err != nil {
-			return fmt.Errorf("%s: %w", dir, err)
+			return fmt.Errorf("%s/%s: %w", c.Name, each.Name, err)
 		}
-		c.count(filepath.Base(dir), c.Compare(ctx, c.Case(dir), theirs))
+		c.count(each.Name, c.Compare(ctx, c.Case(dir), theirs))
 	}
 	return nil
 }

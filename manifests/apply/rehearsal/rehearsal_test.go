@@ -2,12 +2,10 @@ package rehearsal_test
 
 import (
 	"context"
-	"os"
-	"path/filepath"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -15,6 +13,7 @@ import (
 	"k8s.io/client-go/dynamic"
 	"sigs.k8s.io/yaml"
 
+	"github.com/refloat-dev/refloat/internal/casetest"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"
 	"github.com/refloat-dev/refloat/manifests/cluster"
@@ -216,56 +215,25 @@ func TestMemory(t *testing.T) {
 	}
 }
 
-// TestRealRepositories checks that real repositories are accepted, except one with objects that
-// a new cluster rejects.
-func TestRealRepositories(t *testing.T) {
-	cases := os.Getenv("CASES")
-	if cases == "" {
-		cases = "../../../../shared/cases"
+// wantRefused checks the names of the objects in a path of a repository that a new cluster rejects.
+func wantRefused(t *testing.T, dir, path string, want ...string) {
+	t.Helper()
+	snapshot, err := source.Directory(dir)
+	if err != nil {
+		t.Fatal(err)
 	}
-	if _, err := os.Stat(cases); err != nil {
-		t.Skip("set CASES to a directory with the repositories to run this test")
+	state, err := render.Render(t.Context(), snapshot, []string{path}, render.Options{DefaultNamespace: "default"})
+	if err != nil {
+		t.Fatal(err)
 	}
-	for path, want := range map[string][]string{
-		"kube-prometheus":               nil,
-		"online-boutique/kustomize":     nil,
-		"flux-example/apps/production":  nil,
-		"new-releases/refused-by-1.36":  {"big", "office", "stores.example.com", "web"},
-		"new-releases/gateway-api":      nil,
-		"flux-example/clusters/staging": nil,
-	} {
-		t.Run(path, func(t *testing.T) {
-			dir, err := source.Directory(filepath.Join(cases, path))
-			if err != nil {
-				t.Fatal(err)
-			}
-			if strings.HasPrefix(path, "flux-example") { // the bases are in the parent directory
-				if dir, err = source.Directory(filepath.Join(cases, "flux-example")); err != nil {
-					t.Fatal(err)
-				}
-			}
-			within := "."
-			if _, below, ok := strings.Cut(path, "flux-example/"); ok {
-				within = below
-			}
-			state, err := render.Render(t.Context(), dir, []string{within}, render.Options{DefaultNamespace: "default"})
-			if err != nil {
-				t.Fatal(err)
-			}
-			began := time.Now()
-			r := run(t, state.Objects, nil)
-			t.Logf("%d objects in %s", len(state.Objects), time.Since(began))
-			var got []string
-			for _, one := range r.Refusals {
-				got = append(got, one.ID.Name)
-				t.Logf("%s (%s): %s", one.ID, one.Origin, one.Message)
-			}
-			t.Log(r.Gaps)
-			if slices.Sort(got); !slices.Equal(got, want) {
-				t.Errorf("refused %q, want %q", got, want)
-			}
-		})
+	if got := refused(run(t, state.Objects, nil)); !slices.Equal(slices.Sorted(maps.Keys(got)), want) {
+		t.Errorf("%s: refused %q, want %q", path, got, want)
 	}
+}
+
+func TestRepositories(t *testing.T) {
+	wantRefused(t, "../../../examples/shop", "infrastructure")
+	wantRefused(t, casetest.Dir(t, "testdata/refused-by-1.36.txtar"), ".", "big", "office", "stores.example.com", "web")
 }
 
 // TestCompletedByAWebhook checks that missing fields are not a refusal if a webhook of the

@@ -74,7 +74,7 @@ func FuzzTicksChangeNothing(f *testing.F) {
 	f.Add("{{ define \"a\" }}{{ end }}{{ range .l }}{{/* */}}{{ end }}")
 	f.Fuzz(func(t *testing.T, text string) {
 		if strings.Contains(text, tick) || strings.Contains(text, "template") || strings.Contains(text, "block") {
-			t.Skip() // they may recurse
+			t.Skip("the templates may recurse")
 		}
 		parse := func(text string) (*template.Template, error) {
 			return template.New("x").Funcs(template.FuncMap{

@@ -126,14 +126,14 @@ func TestLinksStayInTheRepository(t *testing.T) {
 		}
 	}
 	must(os.WriteFile(outside+"/canary", []byte("canary"), 0o600))
-	for _, name := range []string{"good/templates", "shared", "bad", "round"} {
+	for _, name := range []string{"good/templates", "common", "bad", "round"} {
 		must(os.MkdirAll(dir+"/"+name, 0o700))
 	}
 	for _, name := range []string{"good", "bad", "round"} {
 		must(os.WriteFile(dir+"/"+name+"/Chart.yaml", []byte("apiVersion: v2\nname: demo\nversion: 1.0.0\n"), 0o600))
 	}
-	must(os.WriteFile(dir+"/shared/a.yaml", []byte(configMap), 0o600))
-	must(os.Symlink("../../shared/a.yaml", dir+"/good/templates/a.yaml"))
+	must(os.WriteFile(dir+"/common/a.yaml", []byte(configMap), 0o600))
+	must(os.Symlink("../../common/a.yaml", dir+"/good/templates/a.yaml"))
 	must(os.Symlink(outside+"/canary", dir+"/bad/file"))
 	must(os.Symlink("../round", dir+"/round/again"))
 	root, err := os.OpenRoot(dir)

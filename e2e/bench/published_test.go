@@ -1,0 +1,32 @@
+//go:build cases
+
+package main
+
+import (
+	"testing"
+	"testing/fstest"
+
+	"github.com/refloat-dev/refloat/internal/casetest"
+)
+
+// TestPublishedRepositories is TestFluxFindsNothingToChange for the repositories of other projects.
+func TestPublishedRepositories(t *testing.T) {
+	handOverAll(t, map[string]handOver{
+		"kube-prometheus": {
+			files: mounted(t, fstest.MapFS{"clusters/dev/a.yaml": entry("monitoring", "./state")}, "state", casetest.Published(t, "kube-prometheus")),
+			path:  "clusters/dev", least: 100,
+		},
+		"online-boutique": {
+			files: mounted(t, fstest.MapFS{
+				"clusters/dev/a.yaml": entry("shop", "./state"),
+				"state/kustomization.yaml": file("namespace: default\nresources: [../online-boutique/kustomize/base]\n" +
+					"components: [../online-boutique/kustomize/components/network-policies, ../online-boutique/kustomize/components/non-public-frontend]\n"),
+			}, "online-boutique", casetest.Published(t, "online-boutique")),
+			path: "clusters/dev", least: 30,
+		},
+		"flux-example": {
+			files: mounted(t, fstest.MapFS{}, ".", casetest.Published(t, "flux-example")), path: "clusters/production", least: 10,
+			charts: []string{"https://stefanprodan.github.io/podinfo", "oci://quay.io/jetstack/charts", "oci://docker.io/envoyproxy"},
+		},
+	})
+}

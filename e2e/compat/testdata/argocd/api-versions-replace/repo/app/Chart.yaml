@@ -1,2 +1,0 @@
-name: top
-version: 1.0.0

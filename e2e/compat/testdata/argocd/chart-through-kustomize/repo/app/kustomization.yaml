@@ -1,1 +1,0 @@
-helmCharts: [{name: c}]

@@ -1,2 +1,0 @@
-name: sub
-version: 1.0.0

@@ -1,5 +1,0 @@
-helmCharts:
-- name: top
-  namespace: chart
-  valuesInline:
-    global:

@@ -1,3 +1,0 @@
-resources: [a.yaml]
-namePrefix: a-
-namePrefix: b-

@@ -1,3 +1,0 @@
-apiVersion: v1
-kind: ConfigMap
-metadata: {name: a, labels: {a: null}, annotations: null}

@@ -1,4 +1,0 @@
-apiVersion: v1
-kind: Secret
-metadata: {name: s}
-stringData: {a: old, b: old}

@@ -1,2 +1,0 @@
-resources: [a.yaml]
-secretGenerator: [{name: s, behavior: merge, literals: [b=new]}]

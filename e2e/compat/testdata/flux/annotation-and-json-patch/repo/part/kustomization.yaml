@@ -1,2 +1,0 @@
-kind: Component
-commonAnnotations: {part: x}

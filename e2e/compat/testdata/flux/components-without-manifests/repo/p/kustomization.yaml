@@ -1,2 +1,0 @@
-kind: Component
-resources: [a.yaml]

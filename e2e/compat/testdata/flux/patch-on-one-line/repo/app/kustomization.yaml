@@ -1,2 +1,0 @@
-resources: [a.yaml]
-patchesStrategicMerge: ["{apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: x}, data: {a: b}}"]

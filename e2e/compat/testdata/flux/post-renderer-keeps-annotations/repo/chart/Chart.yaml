@@ -1,1 +1,0 @@
-{apiVersion: v2, name: chart, version: v1.2.3}

@@ -1,1 +1,0 @@
-{apiVersion: v2, name: chart, version: 1.0.0-rc.1+build}

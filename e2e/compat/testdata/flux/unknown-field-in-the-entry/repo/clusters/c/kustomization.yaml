@@ -1,2 +1,0 @@
-resources: [a.yaml, ../../shared/a.yaml]
-foo: 1

@@ -1,7 +1,0 @@
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: b
-  namespace: x
-
-data: {a: yes}
