@@ -47,7 +47,7 @@ func await(t *testing.T, name, what string, holds func(*v1alpha1.RecoveryRun) bo
 	ctx, cancel := context.WithTimeout(t.Context(), 4*time.Minute)
 	defer cancel()
 	c := managementClient(t)
-	var last *v1alpha1.RecoveryRun
+	last := &v1alpha1.RecoveryRun{}
 	for ctx.Err() == nil {
 		w, err := c.Watch(ctx, &v1alpha1.RecoveryRunList{}, &client.ListOptions{
 			Namespace: "default", FieldSelector: fields.OneTermEqualSelector("metadata.name", name)})

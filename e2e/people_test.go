@@ -42,7 +42,7 @@ func TestExtendedOneAccountAlone(t *testing.T) {
 		if err := as(t, user).Create(t.Context(), approval); err != nil {
 			t.Fatal(err)
 		}
-		await(t, run.Name, says, func(r *v1alpha1.RecoveryRun) bool { return strings.Contains(r.Status.Waiting.For, says) })
+		await(t, run.Name, says, waitsFor(says))
 		if clusterUID(t, name) != before {
 			t.Fatalf("%s alone deleted the cluster", user)
 		}
@@ -62,9 +62,7 @@ func TestExtendedOneAccountAlone(t *testing.T) {
 	}
 	restore()
 	// Without the policy, any user could have ordered and approved this run.
-	await(t, run.Name, "the reason", func(r *v1alpha1.RecoveryRun) bool {
-		return strings.Contains(r.Status.Waiting.For, "was installed after the run was created")
-	})
+	await(t, run.Name, "the reason", waitsFor("was installed after the run was created"))
 	box.must(t, "cancel", run.Name, "-n", "default", "--reason", "again")
 	run = await(t, start(t, "teardown", name, "-n", "default", "--confirm", name), "the approval", inPhase(v1alpha1.PhaseApproval))
 	if err := as(t, "grace").Create(t.Context(), approvalOf(run, "grace")); err != nil {
@@ -76,6 +74,12 @@ func TestExtendedOneAccountAlone(t *testing.T) {
 	assertGone(t, name)
 	if err := eve.Delete(t.Context(), schedule); err != nil {
 		t.Error(err)
+	}
+}
+
+func waitsFor(text string) func(*v1alpha1.RecoveryRun) bool {
+	return func(r *v1alpha1.RecoveryRun) bool {
+		return r.Status.Waiting != nil && strings.Contains(r.Status.Waiting.For, text)
 	}
 }
 
