@@ -58,9 +58,11 @@ EXTENDED := ^TestExtended
 TIER = TEST_RUN="$$(date)" sh hack/test.sh -vet=off -p $$(($$(nproc) + 2))
 # The slowest packages come first, so that the others use the processors while these wait.
 SLOWEST := ./e2e ./e2e/... ./manifests/verify ./manifests/apply ./cmd/refloat ./recovery/detection/controller ./recovery/controller
+# Not a prerequisite, so that a failed build also ends with the line of counts.
+MAKE_ASSETS = $(MAKE) --no-print-directory assets
 
 test: ## Test the packages, and rebuild, teardown, schedule, failover and drill end to end
-	@PREPARE="$(MAKE) --no-print-directory assets" $(TIER) -timeout 40m -skip '$(EXTENDED)' \
+	@PREPARE="$(MAKE_ASSETS)" $(TIER) -timeout 40m -skip '$(EXTENDED)' \
 		$$($(GO) list -e $(SLOWEST) ./... | grep -vE '/e2e/(containers|software)')
 
 test-all: test test-extended ## Run make test and make test-extended
@@ -76,7 +78,7 @@ test-handover: ## Rebuild real repositories and let Flux's own library find noth
 .PHONY: test-containers
 test-containers: build ## Run real containers; installs containerd with apt if needed, and skips without root
 	@sh hack/containers.sh $(REFLOAT)
-	@RESULTS=out/test-containers.json $(TIER) -timeout 20m ./e2e/containers
+	@RESULTS=out/test-containers.json $(TIER) -count=1 -timeout 20m ./e2e/containers
 
 # The folders of CASES. Their tests have the build tag cases, and names that begin with TestPublished.
 PUBLISHED := kube-prometheus online-boutique flux-example providers/templates new-releases/gateway-api

@@ -59,9 +59,9 @@ type fluxReport struct {
 	} `json:"waves"`
 }
 
-// TestRebuildFromFlux rebuilds a cluster from Flux entry points. Flux itself is not in the
+// TestExtendedRebuildFromFlux rebuilds a cluster from Flux entry points. Flux itself is not in the
 // repository, so its objects are read but not applied.
-func TestRebuildFromFlux(t *testing.T) {
+func TestExtendedRebuildFromFlux(t *testing.T) {
 	parallel(t)
 	rebuildFromFlux(t, ownFleet(t))
 }
@@ -138,9 +138,9 @@ func assertFluxOrder(t *testing.T, name string) {
 	}
 }
 
-// TestFluxComesBackLast rebuilds a cluster whose repository installs the definitions of Flux. The
+// TestExtendedFluxComesBackLast rebuilds a cluster whose repository installs the definitions of Flux. The
 // Flux objects must be applied after the workloads that they declare.
-func TestFluxComesBackLast(t *testing.T) {
+func TestExtendedFluxComesBackLast(t *testing.T) {
 	parallel(t)
 	fluxComesBackLast(t, ownFleet(t))
 }
