@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/helper"
 	"github.com/refloat-dev/refloat/manifests"
@@ -57,6 +59,32 @@ func TestRunWaitsForTheHelper(t *testing.T) {
 	w.engine.rehearseErr = nil
 	if f := w.finish("run").Status.Failure; f != nil {
 		t.Errorf("failure %+v", f)
+	}
+}
+
+// TestPolicyWaitsForTheHelper checks the same for the failover of a policy. It takes the cluster for
+// dead, which may only be silent.
+func TestPolicyWaitsForTheHelper(t *testing.T) {
+	w := newWorld(t)
+	w.plan(nil)
+	w.other()
+	inc, since := w.existing(earlier), metav1.NewMicroTime(w.clock.Now())
+	w.store.Workload(inc.UID).Stop()
+	policy := &v1alpha1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "prod", UID: "policy-uid"}}
+	policy.Status.Outage = &v1alpha1.Outage{ClusterUID: inc.UID, Since: since, ConfirmedAt: since}
+	w.must(w.store.Store.Create(t.Context(), policy))
+	run := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "run"}, Spec: v1alpha1.RecoveryRunSpec{
+		PlanRef: v1alpha1.PlanReference{Name: "plan"}, Operation: v1alpha1.OperationFailover, Failover: takesOver(v1alpha1.OperationFailover),
+		Proposal: &v1alpha1.Proposal{PolicyRef: v1alpha1.PolicyReference{Name: "prod"}, UID: policy.UID, ClusterUID: inc.UID, OutageSince: since},
+	}}
+	run.Spec.Failover.Mode = v1alpha1.FailoverUngraceful
+	w.must(w.store.Store.Create(t.Context(), run))
+	w.engine.rehearseErr = fmt.Errorf("no helper: %w", &helper.UnavailableError{})
+	w.until("run", "the helper", func(run *v1alpha1.RecoveryRun) bool {
+		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "no helper")
+	})
+	if len(w.deletes) > 0 {
+		t.Error("the cluster was deleted")
 	}
 }
 

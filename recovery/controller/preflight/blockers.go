@@ -34,8 +34,9 @@ func (c *Checker) findBlockers(ctx context.Context, run *v1alpha1.RecoveryRun, f
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
-	// A dead cluster cannot wait for a helper that may never come, but a build ends soon.
-	if e.unavailable != nil && recovery.Graceful(run) || errors.Is(e.unavailable, helper.ErrBuilding) {
+	// A user who says that the cluster is dead cannot wait for a helper that may never come, but a build
+	// ends soon. A policy can be wrong about a silent cluster.
+	if e.unavailable != nil && (recovery.Graceful(run) || run.Spec.Proposal != nil && e.deletes) || errors.Is(e.unavailable, helper.ErrBuilding) {
 		return e.unavailable // the preflight tries again
 	}
 	f.Blockers = readiness.Judge(e.facts).Blocking()
