@@ -119,9 +119,11 @@ func (b bucket) get(ctx context.Context, name string) (file []byte, err error) {
 
 func (b bucket) delete(ctx context.Context, name string) error {
 	return b.with(ctx, name, func(c minio.Core) error {
-		if err := c.RemoveObject(ctx, b.name, b.prefix+name, minio.RemoveObjectOptions{}); minio.ToErrorResponse(err).Code != minio.NoSuchKey {
-			return err
+		err := c.RemoveObject(ctx, b.name, b.prefix+name, minio.RemoveObjectOptions{})
+		// S3 answers 204, also for a missing key. Other servers answer 200 or NoSuchKey.
+		if answer := minio.ToErrorResponse(err); answer.StatusCode == http.StatusOK || answer.Code == minio.NoSuchKey {
+			return nil
 		}
-		return nil
+		return err
 	})
 }
