@@ -10,6 +10,7 @@ import (
 	"net/http/httptest"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -31,7 +32,7 @@ type demo struct {
 	seen          bytes.Buffer
 }
 
-func startDemo(t *testing.T, args ...string) *demo {
+func startDemo(t *testing.T, refloat string, args ...string) *demo {
 	t.Helper()
 	// The sandbox is below the home of the tests, so that it ends with them.
 	work, err := os.MkdirTemp(box.home, "demo")
@@ -39,7 +40,7 @@ func startDemo(t *testing.T, args ...string) *demo {
 		t.Fatal(err)
 	}
 	d := &demo{work: work, reports: t.TempDir()}
-	d.cmd = exec.CommandContext(t.Context(), box.refloat, append([]string{"demo", "--kubernetes-version", "1.36", "--timeout", "10m", "--report-dir", d.reports}, args...)...)
+	d.cmd = exec.CommandContext(t.Context(), refloat, append([]string{"demo", "--kubernetes-version", "1.36", "--timeout", "10m", "--report-dir", d.reports}, args...)...)
 	d.cmd.Dir, d.cmd.Env = work, append(os.Environ(), "TMPDIR="+work)
 	d.cmd.Cancel = func() error { return d.cmd.Process.Signal(os.Interrupt) }
 	output, err := d.cmd.StdoutPipe()
@@ -81,13 +82,36 @@ func (d *demo) ends(t *testing.T, code int) {
 	}
 }
 
+// quickBuild returns a refloat like that of make demo: in a clone, and without refloat-helper. The test
+// fails if that refloat starts to build the helper, which would take a new user minutes.
+func quickBuild(t *testing.T) string {
+	t.Helper()
+	clone, err := filepath.EvalSymlinks(t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
+	flags := "-ldflags=-s -w -X github.com/refloat-dev/refloat/internal/helper.source=" + clone
+	if out, err := exec.CommandContext(t.Context(), "go", "build", "-trimpath", flags, "-o", clone+"/bin/", "../cmd/refloat", "../cmd/refloat-sandbox").CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	if err := os.WriteFile(filepath.Join(clone, "Makefile"), []byte("build-helper:\n\ttouch asked; false\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		if _, err := os.Stat(filepath.Join(clone, "asked")); err == nil {
+			t.Error("the demo needs refloat-helper")
+		}
+	})
+	return filepath.Join(clone, "bin", "refloat")
+}
+
 // TestDemo runs the first command of the README. The sandbox that it keeps must show that the schedule
 // and the policy created their runs, and that each step had another cluster.
 func TestDemo(t *testing.T) {
 	besideOthers(t)
-	d := startDemo(t, "--keep")
+	d := startDemo(t, quickBuild(t), "--keep")
 	const matches = ` +[0-9.ms]+ +\d{2,3} of \d{2,3} objects match`
-	for _, row := range []string{"First build" + matches, "Night .* deleted", "Morning" + matches + ".*; ready", "Outage" + matches + ".*; noticed", "Drill" + matches + ".*; objective"} {
+	for _, row := range []string{"First build" + matches, "Night .* deleted", "Morning" + matches + ".*; ready", "Outage" + matches + ".*; noticed", "Drill" + matches + ".*; objective of .* met"} {
 		d.until(t, "^"+row)
 	}
 	if page, err := os.ReadFile(d.until(t, "^Report: file://(.*)")); err != nil || !bytes.Contains(page, []byte("dev-drill")) {
@@ -171,7 +195,7 @@ kind: Pod
 metadata: {name: pooled, namespace: default, annotations: {argocd.argoproj.io/sync-wave: "1"}}
 spec: {nodeSelector: {pool: a}, containers: [{name: c, image: web}]}
 `})
-	d := startDemo(t, repo.dir)
+	d := startDemo(t, box.refloat, repo.dir)
 	d.until(t, "^✔ Verify")
 	d.until(t, "^2/5 Night")
 	if err := d.cmd.Process.Signal(os.Interrupt); err != nil {
@@ -187,7 +211,7 @@ spec: {nodeSelector: {pool: a}, containers: [{name: c, image: web}]}
 func TestDemoRefusesABrokenRepository(t *testing.T) {
 	parallel(t)
 	repo := newRepository(t, map[string]string{"state/a.yaml": "{apiVersion: example.com/v1, kind: Undefined, metadata: {name: a, namespace: default}}\n"})
-	d := startDemo(t, repo.dir)
+	d := startDemo(t, box.refloat, repo.dir)
 	d.until(t, "state/a.yaml:1: error")
 	d.until(t, "the demo needs a cluster that would come up")
 	d.ends(t, 1)

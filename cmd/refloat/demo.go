@@ -18,7 +18,9 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/examples"
+	"github.com/refloat-dev/refloat/internal/helper"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"
 	"github.com/refloat-dev/refloat/manifests/source/worktree"
 	"github.com/refloat-dev/refloat/providers/local/assets"
 	"github.com/refloat-dev/refloat/providers/local/sandbox"
@@ -39,7 +41,10 @@ from Git. A schedule deletes it for the night and has it back by morning. The cl
 and a policy rebuilds it. A drill proves the recovery time. It needs no Docker and no cloud.
 
 Without DIR, the demo uses a built-in example. With DIR, it uses one cluster of that working
-tree, and disables in every run what a drill disables, so that nothing reaches production.`,
+tree, and disables in every run what a drill disables, so that nothing reaches production.
+
+Exit codes: 0 every run succeeded; 1 a step failed; 2 wrong usage; 3 interrupted before the
+end, or the drill missed its objective.`,
 		Example: `  refloat demo
   refloat demo --keep
   refloat demo ~/fleet --path clusters/dev`,
@@ -95,9 +100,14 @@ func (r *trial) lintForDemo(ctx context.Context, args []string) (_ *try.Cluster,
 
 // demo starts the sandbox, carries out the demo and prints its results.
 func (r *trial) demo(ctx context.Context, cluster *try.Cluster, keep bool) error {
+	if !r.example { // a run would have to build it within the time limit of its preflight
+		if err := helper.Prepare(ctx, rehearsal.Function); err != nil {
+			return cmp.Or(ctx.Err(), err)
+		}
+	}
 	c, version, err := r.up(ctx)
 	if err != nil {
-		return err
+		return cmp.Or(ctx.Err(), err)
 	}
 	request := r.drills[cluster]
 	request.Name = r.name(cluster.Paths[0])
@@ -116,13 +126,21 @@ func (r *trial) demo(ctx context.Context, cluster *try.Cluster, keep bool) error
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
-	failure = errors.Join(failure, r.showResults(ctx, c, cluster, results))
+	if failure != nil {
+		failure = cmp.Or(context.Cause(observing), failure)
+	}
+	if failure = errors.Join(failure, r.showResults(ctx, c, cluster, results)); failure == nil {
+		failure = outcome(results[len(results)-1].Run)
+	} else {
+		say(r.t.Err, "refloat: %v", failure) // now, because the sandbox may stay for a long time
+		failure = &exitError{code: exitFailed}
+	}
 	if !keep {
 		return failure
 	}
 	kubeconfig := sandbox.Kubeconfig(box.dir)
 	say(r.t.Err, "\nThe sandbox runs until you press Ctrl-C. To use it in another terminal: export KUBECONFIG=%s", kubeconfig)
-	return errors.Join(failure, serveUI(ctx, r.t, &access{kubeconfig: kubeconfig}, "127.0.0.1:0", false))
+	return cmp.Or(serveUI(ctx, r.t, &access{kubeconfig: kubeconfig}, "127.0.0.1:0", false), failure)
 }
 
 // showResults prints the table, and writes the report of the last run: the drill, or the run that failed.
