@@ -50,7 +50,8 @@ if ! GOTMPDIR=$work "$GO" build -buildvcs=false -o "$BIN/" \
 fi
 
 # Uncommitted changes do not change the version, so refloat could not tell that the helper is older.
-case $packages in
+case "$packages $VERSION" in
 */refloat-helper*) ;;
+*-dirty) rm -f "$BIN/refloat-helper" ;;
 *) [ "$before" = "$(cksum <"$BIN/refloat")" ] || rm -f "$BIN/refloat-helper" ;;
 esac

@@ -8,7 +8,7 @@ results=${RESULTS:-out/test.json}
 
 run() {
 	mkdir -p "$(dirname "$results")" && : >"$results" && sh -c "${PREPARE:-}" &&
-		go build -C "$root/hack/gotestsum" -o "$root/bin/" gotest.tools/gotestsum &&
+		"${GO:-go}" build -C "$root/hack/gotestsum" -o "$root/bin/" gotest.tools/gotestsum &&
 		"$root/bin/gotestsum" --format-hide-empty-pkg --jsonfile-timing-events "$results" -- "$@"
 }
 

@@ -103,7 +103,7 @@ var inherited = []string{
 	"HOME", "PATH", "TMPDIR", "USER", "LANG", "TZ", "ZONEINFO", "SSL_CERT_FILE", "SSL_CERT_DIR",
 	"XDG_CACHE_HOME", "XDG_STATE_HOME", "HTTP_PROXY", "HTTPS_PROXY", "NO_PROXY",
 	"http_proxy", "https_proxy", "no_proxy", "REFLOAT_ASSETS", "GOGC", "GOMEMLIMIT", "GOMAXPROCS", "GODEBUG",
-	"GOPATH", "GOCACHE", "GOMODCACHE", "GOPROXY", // for a build of refloat-helper
+	"GO", "GOPATH", "GOCACHE", "GOMODCACHE", "GOPROXY", "GOTOOLCHAIN", "GOSUMDB", "GONOSUMDB", // for a build of refloat-helper
 }
 
 // thisMachine are the addresses that a sandbox may connect to by default, for repositories and
