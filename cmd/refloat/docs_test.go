@@ -179,3 +179,21 @@ func TestGuidesNameFiles(t *testing.T) {
 		t.Errorf("%d files", checked)
 	}
 }
+
+var relativeLink = regexp.MustCompile(`\]\(([^):#]+)(?:#[^)]*)?\)`)
+
+// TestGuidesLinkToFiles checks that the pages and images that the guides link to exist.
+func TestGuidesLinkToFiles(t *testing.T) {
+	checked := 0
+	for guide, text := range guides(t) {
+		for _, found := range relativeLink.FindAllStringSubmatch(text, -1) {
+			checked++
+			if _, err := os.Stat(filepath.Join(filepath.Dir(guide), found[1])); err != nil {
+				t.Errorf("%s: %v", guide, err)
+			}
+		}
+	}
+	if checked < 100 {
+		t.Errorf("only %d links were found", checked)
+	}
+}
