@@ -36,7 +36,7 @@ for program; do
 	packages="$packages ./cmd/$program"
 	[ -x "$BIN/$program" ] || missing="${missing:+$missing, }$program"
 done
-[ -z "$missing" ] || echo "Building $missing; with an empty compiler cache this takes about five minutes on two cores"
+[ -z "$missing" ] || echo "Building $missing; with an empty compiler cache this takes a few minutes"
 
 module=github.com/refloat-dev/refloat
 before=$(cat "$BIN/refloat" 2>/dev/null | cksum)

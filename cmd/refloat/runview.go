@@ -99,12 +99,6 @@ func (v *runView) line(s string) {
 	fmt.Fprintln(v.w, s)
 }
 
-// paint replaces the current line of a terminal. It turns wrapping off meanwhile, because only the last
-// row of a wrapped line could be erased again.
-func paint(terminal io.Writer, line string) {
-	fmt.Fprintf(terminal, "\r\x1b[K\x1b[?7l%s\x1b[?7h", line)
-}
-
 func (v *runView) erase() {
 	if v.painted {
 		paint(v.w, "")

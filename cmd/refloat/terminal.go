@@ -1,6 +1,7 @@
 package main
 
 import (
+	"fmt"
 	"io"
 	"os"
 
@@ -26,4 +27,21 @@ func smart(w io.Writer, getenv func(string) string) bool {
 	f, ok := w.(*os.File)
 	return ok && term.IsTerminal(int(f.Fd())) &&
 		getenv("TERM") != "dumb" && getenv("NO_COLOR") == "" && getenv("CI") == ""
+}
+
+// paint replaces the current line of a terminal.
+func paint(w io.Writer, line string) {
+	if f, ok := w.(*os.File); ok {
+		columns, _, _ := term.GetSize(int(f.Fd())) // 0 if unknown
+		line = fit(line, columns)
+	}
+	fmt.Fprint(w, "\r\x1b[K", line)
+}
+
+// fit shortens a line that would wrap, because only its last row could be erased again.
+func fit(line string, columns int) string {
+	if runes := []rune(line); columns > 1 && len(runes) >= columns {
+		return string(runes[:columns-2]) + "…"
+	}
+	return line
 }

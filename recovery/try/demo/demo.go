@@ -113,12 +113,12 @@ func (d *Demo) timeOfDay(at time.Time) string {
 }
 
 func (d *Demo) build(ctx context.Context) (Result, error) {
-	d.announce("Refloat creates cluster %s with Cluster API, applies the repository and verifies it.", d.Plan.Spec.Cluster.Name)
+	d.announce("Refloat creates cluster %s from Git and verifies it.", d.Plan.Spec.Cluster.Name)
 	return d.start(ctx, "first-build", v1alpha1.OperationRebuild)
 }
 
 func (d *Demo) drill(ctx context.Context) (Result, error) {
-	d.announce("Refloat rebuilds a temporary copy beside the cluster, to prove the recovery time.")
+	d.announce("Refloat rebuilds a temporary copy to prove the recovery time.")
 	result, err := d.start(ctx, "drill", v1alpha1.OperationDrill)
 	if err == nil {
 		result.Remark = objectiveRemark(result.Run)

@@ -55,14 +55,14 @@ func (d *Demo) tearDown(ctx context.Context) (Result, error) {
 	if err := d.Client.Create(ctx, d.schedule); err != nil {
 		return Result{}, fmt.Errorf("create RecoverySchedule %s: %w", d.schedule.Name, err)
 	}
-	d.announce("a RecoverySchedule deletes the cluster at %s, after a check that it can be rebuilt.", d.timeOfDay(d.night.teardown))
+	d.announce("a RecoverySchedule deletes the cluster at %s.", d.timeOfDay(d.night.teardown))
 	result, err := d.scheduled(ctx, v1alpha1.OperationTeardown, d.night.teardown)
 	result.Remark = "deleted on schedule"
 	return result, err
 }
 
 func (d *Demo) bringBack(ctx context.Context) (Result, error) {
-	d.announce("the cluster must be back by %s, so the schedule starts the rebuild early enough.", d.timeOfDay(d.night.readyBy))
+	d.announce("the schedule starts early enough to have it back by %s.", d.timeOfDay(d.night.readyBy))
 	result, err := d.scheduled(ctx, v1alpha1.OperationRebuild, d.night.teardown.Add(asleep))
 	if err == nil {
 		result.Remark = morningRemark(result.Run, d.night.readyBy)

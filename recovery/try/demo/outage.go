@@ -21,7 +21,7 @@ const (
 )
 
 func (d *Demo) outage(ctx context.Context) (Result, error) {
-	d.announce("the demo stops the API server. A FailoverPolicy notices, and Refloat rebuilds the cluster.")
+	d.announce("the API server dies, and a FailoverPolicy has the cluster rebuilt.")
 	policy, err := d.watchCluster(ctx)
 	if err != nil {
 		return Result{}, err
