@@ -100,10 +100,8 @@ func (r *trial) lintForDemo(ctx context.Context, args []string) (_ *try.Cluster,
 
 // demo starts the sandbox, carries out the demo and prints its results.
 func (r *trial) demo(ctx context.Context, cluster *try.Cluster, keep bool) error {
-	if !r.example { // a run would have to build it within the time limit of its preflight
-		if err := helper.Prepare(ctx, rehearsal.Function); err != nil {
-			return cmp.Or(ctx.Err(), err)
-		}
+	if err := r.prepareHelper(ctx); err != nil {
+		return cmp.Or(ctx.Err(), err)
 	}
 	c, version, err := r.up(ctx)
 	if err != nil {
@@ -141,6 +139,19 @@ func (r *trial) demo(ctx context.Context, cluster *try.Cluster, keep bool) error
 	kubeconfig := sandbox.Kubeconfig(box.dir)
 	say(r.t.Err, "\nThe sandbox runs until you press Ctrl-C. To use it in another terminal: export KUBECONFIG=%s", kubeconfig)
 	return cmp.Or(serveUI(ctx, r.t, &access{kubeconfig: kubeconfig}, "127.0.0.1:0", false), failure)
+}
+
+// prepareHelper spares a run the wait for refloat-helper, which the time limit of its preflight would end.
+// In a clone that has not built the helper, the example does without it.
+func (r *trial) prepareHelper(ctx context.Context) error {
+	switch {
+	case helper.Built(ctx, rehearsal.Function): // outside of a clone, it may still be missing
+		_, err := helper.Find(helper.Name)
+		return err
+	case r.example:
+		return nil
+	}
+	return helper.Prepare(ctx, rehearsal.Function)
 }
 
 // showResults prints the table, and writes the report of the last run: the drill, or the run that failed.

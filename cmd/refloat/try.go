@@ -135,7 +135,7 @@ func (o *tryOptions) inWorkDir(ctx context.Context, t terminal, do func(context.
 	r := &trial{tryOptions: o, t: t, drills: map[*try.Cluster]try.Request{}}
 	removeAbandoned(ctx, t)
 	if r.work, err = os.MkdirTemp("", workPrefix); err != nil {
-		return badInput(err)
+		return usageError("create a temporary directory: %w. Check TMPDIR", err)
 	}
 	claim, err := filelock.Claim(r.work)
 	if err != nil {
@@ -170,7 +170,7 @@ func (r *trial) prepare() (err error) {
 		r.lint.git = r.tree.Root // for definitions that use a tag of the repository
 	}
 	if r.reportDir != "" { // CI jobs depend on the reports, so fail before the drill
-		if err := os.MkdirAll(r.reportDir, 0o700); err != nil {
+		if err := makeWritable(r.reportDir); err != nil {
 			return fmt.Errorf("--report-dir: %w", err)
 		}
 	} else if cache, err := os.UserCacheDir(); err == nil {
@@ -193,6 +193,18 @@ func (r *trial) prepare() (err error) {
 	state.version, state.namespace = cmp.Or(state.version, version), cmp.Or(state.namespace, "default")
 	r.options, err = r.lint.expandOptions(r.lint.secretIDs())
 	return err
+}
+
+// makeWritable creates a directory, and returns an error unless files can be created in it.
+func makeWritable(dir string) error {
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return err
+	}
+	probe, err := os.CreateTemp(dir, ".refloat-")
+	if err != nil {
+		return fmt.Errorf("cannot write to %s: %w", dir, errors.Unwrap(err))
+	}
+	return errors.Join(probe.Close(), os.Remove(probe.Name()))
 }
 
 // name returns a name for the cluster with this path.
