@@ -71,10 +71,25 @@ func Reserve(ctx context.Context, dir string) (Endpoint, error) {
 	return Endpoint{Host: loopback, Port: port}, nil
 }
 
-// ReservePort reserves a port for another server, with its files in dir.
+// ReservePort reserves a port for another server, with its files in dir. Repeated calls return the same
+// port, also if the registry has lost it: a process with another /tmp takes dir for deleted.
 func ReservePort(ctx context.Context, dir string) (int, error) {
-	e, err := Reserve(ctx, dir)
-	return e.Port, err
+	dir, err := makeDir(dir)
+	if err != nil {
+		return 0, err
+	}
+	r, err := openRegistry()
+	if err != nil {
+		return 0, err
+	}
+	file := filepath.Join(dir, "port")
+	recorded, _ := os.ReadFile(file) // it is missing at the first call
+	had, _ := strconv.Atoi(string(recorded))
+	port, err := r.reserve(ctx, dir, had, PortFree)
+	if err != nil || port == had {
+		return port, err
+	}
+	return port, process.WriteFile(file, []byte(strconv.Itoa(port)))
 }
 
 // ReleasePort releases the port of dir.

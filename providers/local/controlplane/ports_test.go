@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"net"
 	"os"
 	"path/filepath"
 	"sync"
@@ -128,5 +129,24 @@ func TestReleaseLeavesNothing(t *testing.T) {
 	}
 	if _, err := os.Stat(r.dir); !errors.Is(err, fs.ErrNotExist) {
 		t.Errorf("the registry is still there: %v", err)
+	}
+}
+
+// TestServerKeepsItsPort checks that a running server is not given another port after the registry has
+// lost its reservation. Its clients, such as a webhook configuration, would keep the old one.
+func TestServerKeepsItsPort(t *testing.T) {
+	r, dir := newRegistry(t), t.TempDir()
+	port, err := ReservePort(t.Context(), dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if server, err := net.Listen("tcp", fmt.Sprintf("%s:%d", loopback, port)); err == nil { // else it is in use too
+		defer server.Close()
+	}
+	if err := os.Remove(r.file(port)); err != nil {
+		t.Fatal(err)
+	}
+	if again, err := ReservePort(t.Context(), dir); again != port || err != nil {
+		t.Errorf("the port changed from %d to %d: %v", port, again, err)
 	}
 }
