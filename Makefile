@@ -98,6 +98,7 @@ test-cases: ## Run the tests on files that other projects publish, in CASES=DIR
 test-software: export GOGC = 400
 test-software: export REFLOAT_OFFLINE = 1
 test-software: build ## Rebuild clusters with cert-manager, metrics-server and Flux in containers; renews e2e/software/passed.sha256
+	@[ "$$(id -u)" = 0 ] || { echo "these tests run containers, so they need root: sudo make test-software"; exit 1; }
 	@sh hack/containers.sh $(REFLOAT)
 	SOFTWARE_DIGEST=$$(sh hack/software-digest.sh) $(TEST) -v -timeout 90m -count=1 ./e2e/software
 

@@ -18,7 +18,7 @@ import (
 func TestExtendedDrillSurvivesFaults(t *testing.T) {
 	const name = "shaken"
 	var b strings.Builder
-	for i := range 300 {
+	for i := range 30 {
 		fmt.Fprintf(&b, "---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: item-%03d, namespace: fine}\n", i)
 	}
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace + b.String()})
@@ -38,9 +38,14 @@ func TestExtendedDrillSurvivesFaults(t *testing.T) {
 			})
 		},
 		"every write is refused for a while": func(run string) {
-			refuseWrites(t, await(t, run, "the waves", inPhase(v1alpha1.PhaseWaves)).Status.Target.Name, func() {
+			// The run stands still until the webhook is there. Otherwise the waves could end first.
+			cluster := await(t, run, "its cluster", created).Status.Target.Name
+			box.must(t, "suspend", run, "-n", "default")
+			awaitAvailable(t, cluster)
+			refuseWrites(t, cluster, func() {
+				box.must(t, "resume", run, "-n", "default")
 				await(t, run, "a refused write", func(r *v1alpha1.RecoveryRun) bool {
-					return finished(r) || r.Status.Waiting != nil && strings.Contains(r.Status.Waiting.For, "refused")
+					return r.Status.Waiting != nil && strings.Contains(r.Status.Waiting.For, "refused")
 				})
 			})
 			await(t, run, "the end", finished)
