@@ -48,7 +48,11 @@ func (t *trial) onFreeze(front *faultproxy.Front) {
 	frozen := t.last()
 	frozen.freeze()
 	t.pending.Go(func() {
-		ctx, cancel := context.WithTimeout(context.Background(), takeover)
+		limit := t.patience(takeover)
+		if t.point.Fault.Late { // if it is thawed before the run has ended, the point tests another fault
+			limit = t.limit(t.point)
+		}
+		ctx, cancel := context.WithTimeout(context.Background(), limit)
 		defer cancel()
 		epoch := t.epoch(ctx)
 		if err := t.startProcess(context.Background()); err != nil {
