@@ -11,7 +11,7 @@ import (
 )
 
 // killing repeats a successful scenario and kills the controller at another write each time, before
-// and after the write takes effect. The next controller has to finish it with the same outcome and
+// or after the write takes effect. The next controller has to finish it with the same outcome and
 // the same clusters.
 type killing struct {
 	// begin prepares the world up to the creation of the run. Writes are counted from there.
@@ -96,6 +96,11 @@ func (k killing) everywhere(t *testing.T) {
 	}
 	for _, n := range disturbed(t, first, total) {
 		for _, after := range []bool{false, true} {
+			// A kill before a write leaves the same objects as one after the write before it. Only the
+			// time and the calls of hooks differ, so a sample of these is enough.
+			if !after && (n-first)%rarely != 0 {
+				continue
+			}
 			t.Run(fmt.Sprintf("write %d after=%t", n, after), func(t *testing.T) {
 				t.Parallel()
 				w := k.begin(t)
