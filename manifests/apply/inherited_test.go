@@ -106,7 +106,8 @@ func TestAnotherRunAndImmutableFields(t *testing.T) {
 				"containers": []any{map[string]any{"name": "a", "image": image}}}}}})
 	}
 	created := func(second string) manifests.Object {
-		web := testenv.Deployment("fixed", "web", 0)
+		web := testenv.Deployment("fixed", "web", 1)
+		web.Object["spec"].(map[string]any)["minReadySeconds"] = int64(590) // it stays unavailable, which the rule ignores
 		containers, _, _ := unstructured.NestedSlice(web.Object, "spec", "template", "spec", "containers")
 		containers[0].(map[string]any)["env"] = []any{map[string]any{"name": "A", "value": "1"}, map[string]any{"name": "A", "value": second}}
 		if err := unstructured.SetNestedSlice(web.Object, containers, "spec", "template", "spec", "containers"); err != nil {

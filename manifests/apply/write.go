@@ -86,6 +86,9 @@ func (e *engine) write(ctx context.Context, j job) *answer {
 	case live != nil:
 		a.doomed = live.GetDeletionTimestamp() != nil
 		a.seen = observation{version: live.GetResourceVersion(), uid: live.GetUID(), Assessment: health.Assess(live, e.environment())}
+		if unminded(object) { // it existed already, and no watch would see it become healthy
+			a.seen.Assessment = e.assessUnwatched(object, a.resource)
+		}
 	default:
 		a.seen = observation{Assessment: e.assessUnwatched(object, a.resource)}
 	}
