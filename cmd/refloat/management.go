@@ -239,7 +239,7 @@ func openBackup(ctx context.Context, t terminal, m *backup.Management, path stri
 	if err != nil {
 		return nil, explain(err, "identify the management cluster")
 	}
-	file, path, err := store.Read(ctx, path, here)
+	file, path, err := store.Read(ctx, path, here, time.Now())
 	if err != nil {
 		return nil, usageError("read the backup: %w", err)
 	}

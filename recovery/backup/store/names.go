@@ -57,19 +57,19 @@ func splitName(address string) (store, name string) {
 //
 // Only hours and days with a backup count, so neither a long pause nor a wrong clock expires
 // everything. Backups of other management clusters stay, so that an empty replacement cannot push
-// them out.
+// them out. Names after that of the added one do not count either: anyone who may write to the store
+// could otherwise push out all real backups with empty files.
 func expired(entries []Entry, added Entry, newest int) []Entry {
 	var old []Entry
 	count, hours, days := 0, map[int64]bool{}, map[int64]bool{}
 	for _, e := range slices.Backward(entries) {
-		if e.Source != added.Source {
+		if e.Source != added.Source || e.TakenAt.After(added.TakenAt) {
 			continue
 		}
 		count++
 		lastOfHour := claim(hours, e.TakenAt.Truncate(time.Hour), hourly)
 		lastOfDay := claim(days, e.TakenAt.Truncate(24*time.Hour), daily)
-		// The added one is not the newest if the clock was set back.
-		if count > newest && !lastOfHour && !lastOfDay && e.Name != added.Name {
+		if count > newest && !lastOfHour && !lastOfDay {
 			old = append(old, e)
 		}
 	}

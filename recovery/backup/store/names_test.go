@@ -26,7 +26,8 @@ func TestExpired(t *testing.T) {
 		"fewer than the limit":      {all: []time.Duration{0, s}, added: s, newest: 100},
 		"the last of an hour stays": {all: []time.Duration{0, h - s, h, h + s}, added: h + s, newest: 1, want: []time.Duration{0, h}},
 		"after a long pause":        {all: []time.Duration{0, h, 400 * day}, added: 400 * day, newest: 1},
-		"the clock was set back":    {all: []time.Duration{0, s, 2 * s}, added: 0, newest: 1, want: []time.Duration{s}},
+		"the clock was set back":    {all: []time.Duration{0, s, 2 * s}, added: 0, newest: 1},
+		"names from the future":     {all: []time.Duration{0, s, 400 * day, 401 * day}, added: s, newest: 2},
 	} {
 		var all []Entry
 		for _, after := range test.all {

@@ -145,8 +145,9 @@ func (s *Store) Prune(ctx context.Context, added Entry, newest int) error {
 }
 
 // Read returns the file of a backup and its address without credentials. If address is that of a
-// store, Read takes the newest backup that is not from the management cluster except.
-func Read(ctx context.Context, address string, except types.UID) (file []byte, from string, err error) {
+// store, Read takes the newest backup that is not from the management cluster except, and not from
+// the future.
+func Read(ctx context.Context, address string, except types.UID, now time.Time) (file []byte, from string, err error) {
 	if info, err := os.Stat(address); err == nil && !info.IsDir() {
 		file, err := readFile(address) // users may have renamed it
 		return file, address, err
@@ -157,7 +158,7 @@ func Read(ctx context.Context, address string, except types.UID) (file []byte, f
 		return nil, "", err
 	}
 	if name == "" {
-		if name, err = s.newest(ctx, except); err != nil {
+		if name, err = s.newest(ctx, except, now); err != nil {
 			return nil, "", err
 		}
 	}
@@ -167,13 +168,16 @@ func Read(ctx context.Context, address string, except types.UID) (file []byte, f
 	return file, s.Address(name), err
 }
 
-func (s *Store) newest(ctx context.Context, except types.UID) (string, error) {
+// clockSkew is how far the clock of the machine that took a backup may be ahead.
+const clockSkew = 10 * time.Minute
+
+func (s *Store) newest(ctx context.Context, except types.UID, now time.Time) (string, error) {
 	entries, err := s.List(ctx)
 	if err != nil {
 		return "", err
 	}
 	for _, e := range slices.Backward(entries) {
-		if e.Source != except {
+		if e.Source != except && e.TakenAt.Before(now.Add(clockSkew)) {
 			return e.Name, nil
 		}
 	}

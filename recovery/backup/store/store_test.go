@@ -71,11 +71,11 @@ func contract(t *testing.T, address string) {
 		t.Errorf("the file of a user is gone: %v", err)
 	}
 	for given, want := range map[string]Entry{address: all[2], address + "/": all[2], s.Address(all[1].Name): all[1], address + "/" + all[3].Name: all[3]} {
-		if file, from, err := Read(ctx, given, replacement); err != nil || !bytes.Equal(file, fileOf(want)) || from != s.Address(want.Name) {
+		if file, from, err := Read(ctx, given, replacement, start); err != nil || !bytes.Equal(file, fileOf(want)) || from != s.Address(want.Name) {
 			t.Errorf("%s gave %d bytes of %s, want %s: %v", given, len(file), from, want.Name, err)
 		}
 	}
-	if _, _, err := Read(ctx, s.Address(all[0].Name), replacement); err == nil || !os.IsNotExist(err) && !strings.Contains(err.Error(), "not found") {
+	if _, _, err := Read(ctx, s.Address(all[0].Name), replacement, start); err == nil || !os.IsNotExist(err) && !strings.Contains(err.Error(), "not found") {
 		t.Errorf("a deleted backup gave %v", err)
 	}
 }
@@ -86,7 +86,7 @@ func TestLargeBackupInRegistry(t *testing.T) {
 	must(t, err)
 	_, err = s.Add(t.Context(), start, "a", large)
 	must(t, err)
-	if file, _, err := Read(t.Context(), address, ""); err != nil || len(file) != len(large) {
+	if file, _, err := Read(t.Context(), address, "", start); err != nil || len(file) != len(large) {
 		t.Errorf("got %d bytes: %v", len(file), err)
 	}
 }
@@ -130,7 +130,7 @@ func TestErrorsSayWhatToDoAndHideCredentials(t *testing.T) {
 			must(t, err)
 			_, err = s.Add(t.Context(), start, "a", []byte("file"))
 			wantError(t, err, want)
-			_, _, err = Read(t.Context(), address, "")
+			_, _, err = Read(t.Context(), address, "", start)
 			wantError(t, err, want)
 		})
 	}
@@ -138,7 +138,7 @@ func TestErrorsSayWhatToDoAndHideCredentials(t *testing.T) {
 
 func TestIncompleteListingIsAnError(t *testing.T) {
 	startS3(t)
-	_, _, err := Read(t.Context(), "s3://cut", "")
+	_, _, err := Read(t.Context(), "s3://cut", "", start)
 	wantError(t, err, "only a part of the listing")
 }
 
@@ -217,10 +217,10 @@ func TestAddresses(t *testing.T) {
 }
 
 func TestReadRenamedFileAndEmptyStore(t *testing.T) {
-	dir := directoryWith(t, map[string]string{"renamed": "file", entry(0, "a").Name: "own"})
-	if file, _, err := Read(t.Context(), dir+"/renamed", "a"); string(file) != "file" {
+	dir := directoryWith(t, map[string]string{"renamed": "file", entry(0, "a").Name: "own", entry(24*time.Hour, "b").Name: "from the future"})
+	if file, _, err := Read(t.Context(), dir+"/renamed", "a", start); string(file) != "file" {
 		t.Errorf("got %q: %v", file, err)
 	}
-	_, _, err := Read(t.Context(), dir, "a")
+	_, _, err := Read(t.Context(), dir, "a", start)
 	wantError(t, err, "has no backup of another management cluster")
 }
