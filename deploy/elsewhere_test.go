@@ -77,14 +77,14 @@ func workElsewhere(t *testing.T, access *rest.Config) {
 	must(far.MarkActive(ctx, inc, 1, true))
 	must(far.MarkApplied(ctx, inc, metav1.Condition{Type: capi.GateCondition, Status: metav1.ConditionTrue, Reason: "Verified"}))
 	must(far.Fence(ctx, inc, capi.Stamp{Run: "run", Epoch: 2}))
-	if err := far.Delete(ctx, inc, run); err == nil {
+	if err := far.Delete(ctx, inc, run, nil); err == nil {
 		t.Error("a process that was deposed deleted the Cluster")
 	}
 	items, err := far.Contents(ctx, inc)
 	if err != nil || len(items) != 2 {
 		t.Errorf("the cluster consists of %v, %v; want a Secret and a ConfigMap", items, err)
 	}
-	must(far.Delete(ctx, inc, capi.Stamp{Run: "run", Epoch: 2}))
+	must(far.Delete(ctx, inc, capi.Stamp{Run: "run", Epoch: 2}, nil))
 	if obs, err := far.Observe(ctx, "fleet", "isle"); err != nil || obs.Exists && obs.DeletingSince.IsZero() {
 		t.Errorf("after the deletion: %+v, %v", obs, err)
 	}

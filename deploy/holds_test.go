@@ -2,6 +2,7 @@ package deploy_test
 
 import (
 	"context"
+	"errors"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -10,14 +11,20 @@ import (
 )
 
 // holds checks that operators can hold single plans, and only administrators can hold all plans or
-// end such a hold.
+// end the hold of another user.
 func (u *users) holds() {
 	hold := func(name string, plan *v1alpha1.PlanReference) *v1alpha1.Hold {
 		return &v1alpha1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name}, Spec: v1alpha1.HoldSpec{PlanRef: plan, Reason: "an audit"}}
 	}
 	const refused = "otto cannot create, change or delete a hold without spec.planRef"
 	dev := &v1alpha1.PlanReference{Name: "dev"}
-	u.tries("otto", hold("one", dev), "")
+	by := func(user string, h *v1alpha1.Hold) *v1alpha1.Hold {
+		h.Annotations = map[string]string{v1alpha1.AnnotationChangedBy: user}
+		return h
+	}
+	u.tries("otto", by("otto", hold("one", dev)), "")
+	u.tries("otto", by("adam", hold("one", dev)), "must be the user who creates the hold: otto")
+	u.tries("otto", hold("one", dev), "must be the user who creates the hold: otto")
 	u.tries("otto", hold("all", nil), refused)
 	u.tries("adam", hold("all", nil), "")
 	all, otto := hold("all", nil), u.as("otto")
@@ -27,4 +34,15 @@ func (u *users) holds() {
 	narrowed.Spec.PlanRef = dev
 	u.refused("otto narrows it", refused, func(ctx context.Context) error { return otto.Update(ctx, narrowed, client.DryRunAll) })
 	u.refused("adam deletes it", "", func(ctx context.Context) error { return u.as("adam").Delete(ctx, all) })
+
+	const another = "otto cannot change or delete the hold of another user"
+	own, others := by("otto", hold("own", dev)), hold("others", dev)
+	u.must(errors.Join(otto.Create(u.t.Context(), own), u.as("adam").Create(u.t.Context(), others)))
+	u.refused("otto deletes adam's hold", another, func(ctx context.Context) error { return otto.Delete(ctx, others) })
+	u.refused("otto takes it over", another, func(ctx context.Context) error { return otto.Update(ctx, by("otto", others.DeepCopy())) })
+	ended := others.DeepCopy()
+	ended.Spec.Until = &ended.CreationTimestamp
+	u.refused("otto shortens it", another, func(ctx context.Context) error { return otto.Update(ctx, ended) })
+	u.refused("otto deletes his own", "", func(ctx context.Context) error { return otto.Delete(ctx, own) })
+	u.refused("adam deletes his", "", func(ctx context.Context) error { return u.as("adam").Delete(ctx, others) })
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -29,6 +30,17 @@ func applyByHand(t *testing.T, manager, manifests, name string) {
 			return true, err
 		})
 	}
+}
+
+// applyPlan stores the plan of a file, as kubectl does, and returns the file.
+func applyPlan(t *testing.T, file string) string {
+	t.Helper()
+	plan, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	applyByHand(t, "kubectl", string(plan), "")
+	return file
 }
 
 const clusterAPI = "cluster.x-k8s.io/v1beta2"

@@ -142,7 +142,7 @@ func TestExtendedAccountsMayHandleEveryKindOfAPlan(t *testing.T) {
 		t.Fatalf("create: %v", err)
 	}
 	eventually(t, "the Cluster to be deleted", func(ctx context.Context) (bool, error) {
-		err := clusters.Delete(ctx, inc, stamp)
+		err := clusters.Delete(ctx, inc, stamp, nil)
 		var changed *capi.NotReadyError
 		if errors.As(err, &changed) {
 			return false, nil

@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"testing"
 
@@ -21,7 +22,7 @@ func TestExtendedKubeadmCluster(t *testing.T) {
 	plan := repo.plan(t, name, "", "state")
 	box.run(t, "drill", "-f", plan).says(t, 1, "has 192.0.2.50, an address of the live cluster") // although it is down
 
-	assertVerified(t, parseReport(t, box.must(t, "rebuild", name, "--confirm", name, "-o", "json").stdout))
+	assertVerified(t, parseReport(t, box.must(t, "rebuild", "-f", plan, "--confirm", name, "-o", "json").stdout))
 	if got := fieldOf(managed(t, controlPlanes, "KubeadmControlPlane", name), "spec.kubeadmConfigSpec"); !strings.Contains(got, "${HOSTNAME}") {
 		t.Errorf("the script lost its variable: %s", got)
 	}
@@ -139,7 +140,11 @@ func TestExtendedImportOfAnExistingCluster(t *testing.T) {
 	documents := strings.Split(whole, "\n---\n")
 	repo := newRepository(t, map[string]string{"cluster/cluster.yaml": strings.Join(documents[:2], "\n---\n"), "state/a.yaml": oneConfigMap})
 	command := []string{"import", "cluster", name, "--git", "file://" + repo.dir, "--path", "cluster", "--state", "state", "--adopt"}
-	box.run(t, command...).says(t, 0, "Add MachineDeployment imported-workers", "refers to KubeadmControlPlane imported, which would be deleted", "kubectl annotate")
+	box.run(t, command...).says(t, 0, "refers to KubeadmControlPlane imported, which is not in the cluster path", "kubectl annotate")
+
+	withoutWorkers := slices.DeleteFunc(slices.Clone(documents), func(d string) bool { return strings.Contains(d, "\nkind: MachineDeployment\n") })
+	repo.commit(t, map[string]string{"cluster/cluster.yaml": strings.Join(withoutWorkers, "\n---\n")})
+	box.run(t, command...).says(t, 0, "Add MachineDeployment imported-workers", "kubectl annotate")
 
 	repo.commit(t, map[string]string{"cluster/cluster.yaml": example(t, "kubeadm") + "\n---\n" + documents[len(documents)-1]})
 	box.run(t, command...).says(t, 0, "refers to ConfigMap imported-network, which would be deleted")

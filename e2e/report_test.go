@@ -24,7 +24,8 @@ func TestExtendedReports(t *testing.T) {
 	const name = "reported"
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})
 	out := t.TempDir()
-	box.must(t, "drill", "-f", repo.plan(t, name, "", "state"), "--reason", `<script>alert("monthly")</script>`, "--report-dir", out)
+	applyPlan(t, repo.plan(t, name, "", "state"))
+	box.must(t, "drill", name, "-n", "default", "--reason", `<script>alert("monthly")</script>`, "--report-dir", out)
 	box.must(t, "drill", name, "-n", "default")
 
 	pages, err := filepath.Glob(filepath.Join(out, "*.html"))

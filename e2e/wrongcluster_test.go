@@ -108,7 +108,7 @@ func TestExtendedCopiedCluster(t *testing.T) {
 		t.Fatal(err)
 	}
 	r := box.run(t, "rebuild", "-f", repo.plan(t, copied, "", "state"), "--confirm", copied)
-	if r.code != 1 || !strings.Contains(r.stderr, fmt.Sprintf("kubectl annotate cluster %s -n default --overwrite %s=%s", copied, capi.AnnotationAdopt, again.UID)) {
+	if r.code != 1 || !strings.Contains(r.stderr, fmt.Sprintf("kubectl annotate cluster %s -n default --field-manager=refloat --overwrite %s=%s", copied, capi.AnnotationAdopt, again.UID)) {
 		t.Errorf("a rebuild of the copy: exit code %d\n%s", r.code, r.stderr)
 	}
 	if clusterUID(t, copied) != string(again.UID) {

@@ -17,7 +17,7 @@ const (
 	// Rest means that this process has nothing more to do for the run.
 	Rest Action = "Rest"
 
-	// RememberOrder stores the run in its plan's status, so that it is not carried out a second
+	// RememberOrder stores the run in the record of its cluster, so that it is not carried out a second
 	// time.
 	RememberOrder   Action = "RememberOrder"
 	AddFinalizer    Action = "AddFinalizer"

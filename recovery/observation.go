@@ -56,6 +56,8 @@ type Observation struct {
 	Run *v1alpha1.RecoveryRun
 	// Plan is the current plan, until the run has started; nil if it does not exist.
 	Plan *v1alpha1.RecoveryPlan
+	// Record is that of the plan's cluster, until the run has started.
+	Record ClusterRecord
 	// Claimed is the epoch under which this process works on the run; 0 if it has not taken the run
 	// over yet.
 	Claimed int64
@@ -226,9 +228,11 @@ type Revived struct {
 	Since time.Time
 }
 
-// Active is which plan's cluster is active for a primary plan. It is kept in a Lease that is never
+// Active is which plan's cluster is active for a primary cluster. It is kept in a Lease that is never
 // released: a fenced cluster must not come back because a record is missing.
 type Active struct {
+	// Lease is the name of the Lease.
+	Lease string
 	// Plan and Cluster are active. UID is the one that the Cluster had when it became active.
 	Plan, Cluster string
 	UID           types.UID
@@ -239,8 +243,8 @@ type Active struct {
 	Since time.Time
 	// Pending is the plan that is taking over, or should have in an unfinished run. PendingRun is
 	// the UID of that run. Plan may already be fenced then.
-	Pending    string
-	PendingRun types.UID
+	Pending, PendingCluster string
+	PendingRun              types.UID
 	// PendingName is the name of that run. Done is the UID of the run that ended the last
 	// transition.
 	PendingName string

@@ -63,6 +63,14 @@ func IncomingSide(run *v1alpha1.RecoveryRun) v1alpha1.FailoverSide {
 	return ownSide(run)
 }
 
+// PlanOf returns the name of the plan for one of the run's clusters.
+func PlanOf(run *v1alpha1.RecoveryRun, cluster string) string {
+	if from := OutgoingSide(run); from.Cluster == cluster {
+		return from.Plan
+	}
+	return IncomingSide(run).Plan
+}
+
 // ownSide returns the plan of the run. Before the plan is pinned, only its name is known.
 func ownSide(run *v1alpha1.RecoveryRun) v1alpha1.FailoverSide {
 	side := v1alpha1.FailoverSide{Plan: run.Spec.PlanRef.Name}

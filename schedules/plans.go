@@ -50,7 +50,7 @@ func Selector(spec *v1alpha1.RecoveryScheduleSpec) (func(*v1alpha1.RecoveryPlan)
 	if err != nil {
 		return nil, fmt.Errorf("spec.planSelector: %w", err)
 	}
-	return func(p *v1alpha1.RecoveryPlan) bool { return selector.Matches(labels.Set(p.Labels)) }, nil
+	return func(p *v1alpha1.RecoveryPlan) bool { return !p.Temporary() && selector.Matches(labels.Set(p.Labels)) }, nil
 }
 
 // History returns the recovery times of a plan's successful rebuilds and drills, the latest first.

@@ -6,7 +6,7 @@ import (
 )
 
 // ActiveStatus shows which plan is active for a primary plan. Refloat decides by the Lease
-// refloat.active.PLAN, not by this copy.
+// refloat.active.CLUSTER, not by this copy.
 type ActiveStatus struct {
 	// Plan and Cluster are the names of the active plan and its Cluster.
 	Plan    string `json:"plan"`

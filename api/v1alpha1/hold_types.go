@@ -38,6 +38,12 @@ type HoldSpec struct {
 	//
 	// +optional
 	PlanRef *PlanReference `json:"planRef,omitempty"`
+	// Cluster is the name of the plan's cluster. If it is set, no run deletes that cluster, even after
+	// it was handed to another plan.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=63
+	Cluster string `json:"cluster,omitempty"`
 	// Runs is All or Automatic. With All, no run deletes the cluster of the plan. Runs that delete
 	// nothing continue, such as drills. With Automatic, schedules and failover policies start no
 	// runs at all, and manual runs continue.

@@ -26,12 +26,6 @@ type RecoveryPlanStatus struct {
 	//
 	// +optional
 	Active *ActiveStatus `json:"active,omitempty"`
-	// Orders lists the runs that the plan has seen, as digests. A run that is created again with
-	// the same name is refused. Each operation has its own list, and so do scheduled runs.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxProperties=8
-	Orders map[string]OrderDigests `json:"orders,omitempty"`
 	// Rebuilt is the cluster that a Rebuild of the plan last created and verified.
 	//
 	// +optional
@@ -90,11 +84,6 @@ type FailedCommit struct {
 func (f *FailedCommit) Has(commit, digest string) bool {
 	return f.Commit == commit || digest != "" && f.Digest == digest
 }
-
-// OrderDigests has 16 characters for each run, the oldest first: 8 for its name and 8 for its UID.
-//
-// +kubebuilder:validation:MaxLength=8000
-type OrderDigests string
 
 // RebuiltCluster is a cluster that a Rebuild created and verified.
 type RebuiltCluster struct {

@@ -135,6 +135,14 @@ type Recoverability struct {
 	//
 	// +optional
 	More int32 `json:"more,omitempty"`
+	// Deletes names the objects on the management cluster that a teardown would delete. It is empty
+	// if there is no cluster, or if not all of them provably belong to the plan.
+	//
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=24
+	// +kubebuilder:validation:items:MaxLength=400
+	Deletes []string `json:"deletes,omitempty"`
 	// Expiries are the dates at which certificates, keys and sources stop working, the earliest
 	// first.
 	//

@@ -343,3 +343,10 @@ type Objective struct {
 	// +kubebuilder:validation:XValidation:rule="duration(self) > duration('0s') && duration(self) <= duration('8760h')",message="must be longer than 0s and at most 8760h"
 	RecoveryPoint *metav1.Duration `json:"recoveryPoint,omitempty"`
 }
+
+// LabelTemporary with the value "true" marks a plan that refloat drill -f created for one drill. It is
+// not evaluated, no schedule selects it, and its rules do not apply to other plans for its cluster.
+const LabelTemporary = "refloat.dev/temporary"
+
+// Temporary reports whether the plan has LabelTemporary.
+func (p *RecoveryPlan) Temporary() bool { return p.Labels[LabelTemporary] == "true" }

@@ -38,6 +38,19 @@ type Incarnation struct {
 	//
 	// +optional
 	CreatedAt *metav1.Time `json:"createdAt,omitempty"`
+	// CAFingerprint is the SHA-256 of the CA certificate of a cluster whose successor must get another.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	CAFingerprint string `json:"caFingerprint,omitempty"`
+	// Deletes names the objects on the management cluster that are deleted with the cluster, and why
+	// they belong to the plan.
+	//
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=24
+	// +kubebuilder:validation:items:MaxLength=400
+	Deletes []string `json:"deletes,omitempty"`
 	// DeleteRequestedAt is recorded before Refloat sends the deletion of the Cluster.
 	//
 	// +optional

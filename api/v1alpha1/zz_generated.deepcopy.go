@@ -1376,6 +1376,11 @@ func (in *Incarnation) DeepCopyInto(out *Incarnation) {
 		in, out := &in.CreatedAt, &out.CreatedAt
 		*out = (*in).DeepCopy()
 	}
+	if in.Deletes != nil {
+		in, out := &in.Deletes, &out.Deletes
+		*out = make([]string, len(*in))
+		copy(*out, *in)
+	}
 	if in.DeleteRequestedAt != nil {
 		in, out := &in.DeleteRequestedAt, &out.DeleteRequestedAt
 		*out = (*in).DeepCopy()
@@ -2249,6 +2254,11 @@ func (in *Recoverability) DeepCopyInto(out *Recoverability) {
 		*out = make([]RecoverabilityBlocker, len(*in))
 		copy(*out, *in)
 	}
+	if in.Deletes != nil {
+		in, out := &in.Deletes, &out.Deletes
+		*out = make([]string, len(*in))
+		copy(*out, *in)
+	}
 	if in.Expiries != nil {
 		in, out := &in.Expiries, &out.Expiries
 		*out = make([]Expiry, len(*in))
@@ -2460,13 +2470,6 @@ func (in *RecoveryPlanStatus) DeepCopyInto(out *RecoveryPlanStatus) {
 		in, out := &in.Active, &out.Active
 		*out = new(ActiveStatus)
 		(*in).DeepCopyInto(*out)
-	}
-	if in.Orders != nil {
-		in, out := &in.Orders, &out.Orders
-		*out = make(map[string]OrderDigests, len(*in))
-		for key, val := range *in {
-			(*out)[key] = val
-		}
 	}
 	if in.Rebuilt != nil {
 		in, out := &in.Rebuilt, &out.Rebuilt

@@ -27,8 +27,11 @@ func createPlan(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPla
 
 // updatePlan changes the spec of a plan, and records the user if spec.teardown or the promoted commit
 // changes. A dry run shows whether spec.teardown does, because the API server adds defaults.
-func updatePlan(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, spec v1alpha1.RecoveryPlanSpec) error {
+func updatePlan(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, spec v1alpha1.RecoveryPlanSpec, dryRun bool) error {
 	user, err := username.Ask(ctx, c)
+	if dryRun {
+		c = client.NewDryRunClient(c)
+	}
 	live := plan.DeepCopy()
 	if spec.Source.AwaitsPromotion() { // a file without a commit keeps the promoted one
 		spec.Source.Ref.Commit = live.Spec.Source.Ref.Commit

@@ -199,8 +199,32 @@ func (a checkAnswer) print(w io.Writer) error {
 	if a.Recoverable == metav1.ConditionFalse && a.Commit == "" {
 		text += "\nThe manifests could not be rendered, so the checks of their content were skipped. refloat lint checks the readable parts.\n"
 	}
-	_, err := io.WriteString(w, text+a.dates()+a.history())
+	_, err := io.WriteString(w, text+deletes(a.Deletes, "")+a.dates()+a.history())
 	return err
+}
+
+// deletes lists what the proof of ownership found.
+func deletes(objects []string, when string) string {
+	if len(objects) == 0 {
+		return ""
+	}
+	return "\nA teardown deletes on the management cluster" + when + ":\n  " + strings.Join(objects, "\n  ") + "\n"
+}
+
+// ownership returns what the last check of a plan says about the deletion of its cluster. Users may
+// lack the rights to make the proof themselves.
+func ownership(plan *v1alpha1.RecoveryPlan) string {
+	if plan == nil || plan.Status.Recoverability == nil || plan.Status.Recoverability.EvaluatedAt == nil {
+		return ""
+	}
+	r := plan.Status.Recoverability
+	when := " (checked " + age(r.EvaluatedAt.Time) + " ago)"
+	for _, b := range r.Blockers {
+		if b.Check == string(readiness.CheckOwnership) {
+			return "\nA teardown would be refused" + when + ": " + b.Message + "\n"
+		}
+	}
+	return deletes(r.Deletes, when)
 }
 
 // dates lists what expires or has expired.

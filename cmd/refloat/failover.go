@@ -181,7 +181,7 @@ func seenAlive(ctx context.Context, c client.Reader, plan *v1alpha1.RecoveryPlan
 // become active. Users who cannot read the record get this from the status of the plan. The run
 // checks the record itself.
 func activePlan(ctx context.Context, c client.Reader, plan *v1alpha1.RecoveryPlan, to string) (from string, undoes bool, err error) {
-	record, err := active.Of(ctx, c, plan.Namespace, plan.Name)
+	record, err := active.Of(ctx, c, plan)
 	switch {
 	case apierrors.IsForbidden(err):
 		if s := plan.Status.Active; s != nil {

@@ -12,6 +12,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/deploy"
+	"github.com/refloat-dev/refloat/recovery/request"
 )
 
 type holdOptions struct {
@@ -68,7 +69,7 @@ func (o *holdOptions) hold(ctx context.Context, t terminal, c client.Client, nam
 			return err
 		}
 		hold.GenerateName, hold.Spec.PlanRef = plan.Name+"-", &v1alpha1.PlanReference{Name: plan.Name}
-		what = "cluster " + plan.Spec.Cluster.Name
+		hold.Spec.Cluster, what = plan.Spec.Cluster.Name, "cluster "+plan.Spec.Cluster.Name
 	}
 	if o.length > 0 {
 		hold.Spec.Until = &metav1.Time{Time: time.Now().Add(o.length)}
@@ -82,7 +83,7 @@ func (o *holdOptions) hold(ctx context.Context, t terminal, c client.Client, nam
 
 // createHold creates a hold and tells the user its effect.
 func createHold(ctx context.Context, t terminal, c client.Client, hold *v1alpha1.Hold, effect string) error {
-	if err := c.Create(ctx, hold); err != nil {
+	if err := request.Hold(ctx, c, hold); err != nil {
 		return explain(err, "create the hold")
 	}
 	until := "the hold is deleted"

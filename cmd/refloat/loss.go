@@ -146,6 +146,7 @@ func printLoss(t terminal, p *preflight.PlanLoss) error {
 		fmt.Fprintf(&b, "%s would be lost with cluster %s: compared %d live objects with commit %.12s\n", gates.Losses(p.Preview), cluster, p.Live, p.Rendered.Commit)
 	}
 	p.WriteText(&b)
+	b.WriteString(ownership(p.Plan))
 	_, err := t.Out.Write(b.Bytes())
 	return err
 }

@@ -254,6 +254,9 @@ func (o *planOptions) show(ctx context.Context, t terminal, snapshot *source.Sna
 	if err := o.showOrder(t, snapshot, rendered); err != nil {
 		return err
 	}
+	if !o.output.structured() {
+		printed.WriteString(ownership(o.plan))
+	}
 	_, err = io.WriteString(out, rendered.Private.Scrub(printed.String()))
 	return err
 }

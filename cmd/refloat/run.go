@@ -15,7 +15,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	utilnet "k8s.io/apimachinery/pkg/util/net"
-	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -62,8 +61,8 @@ until nothing of the cluster is left.`,
 		long: `Test a rebuild on a temporary copy of the cluster: create it, compare it with the commit,
 measure the recovery time, and delete it.
 
-Refloat never changes the plan's own cluster in a drill. If the file of -f has several plans, they
-are drilled one after the other.`,
+Refloat never changes the plan's own cluster in a drill, nor a stored plan. If the file of -f has
+several plans, they are drilled one after the other.`,
 	}
 	wakeCommand = operationCommand{
 		operation: v1alpha1.OperationRebuild, use: "wake", keep: true,
@@ -110,7 +109,11 @@ Waits for the run to finish. Press Ctrl-C to stop waiting; the run continues.`,
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringVarP(&o.file, "filename", "f", "", "apply this plan file first")
+	fileUsage := "apply this plan file first"
+	if op.operation == v1alpha1.OperationDrill {
+		fileUsage = "drill the plans in this file, and change no stored plan"
+	}
+	flags.StringVarP(&o.file, "filename", "f", "", fileUsage)
 	o.addFlags(flags)
 	if op.operation == v1alpha1.OperationRebuild && !op.keep {
 		flags.BoolVar(&o.again, "again", false, "rebuild again, even if the cluster is being rebuilt or was rebuilt within the last hour")
@@ -156,7 +159,7 @@ func startRun(ctx context.Context, t terminal, a *access, op operationCommand, o
 }
 
 // startPlan starts the run of one plan, unless it is already running or has nothing to do.
-func startPlan(ctx context.Context, t terminal, c client.WithWatch, plan *v1alpha1.RecoveryPlan, op operationCommand, o *runOptions) (err error) {
+func startPlan(ctx context.Context, t terminal, c client.WithWatch, plan *v1alpha1.RecoveryPlan, op operationCommand, o *runOptions) error {
 	if (op.confirm || op.keep) && !o.again {
 		if run := request.Underway(ctx, c, plan, op.operation); run != nil {
 			return attach(ctx, t, c, run, op, o)
@@ -179,11 +182,21 @@ func startPlan(ctx context.Context, t terminal, c client.WithWatch, plan *v1alph
 		}
 	}
 	if o.file != "" {
-		if plan, err = writePlan(ctx, c, plan, o.file); err != nil {
-			return err
-		}
+		return orderFromFile(ctx, t, c, plan, op, o)
 	}
 	return orderRun(ctx, t, c, plan, op, o, "")
+}
+
+// orderFromFile orders a run of a plan that was read from a file. A drill leaves the stored plan as it is.
+func orderFromFile(ctx context.Context, t terminal, c client.WithWatch, plan *v1alpha1.RecoveryPlan, op operationCommand, o *runOptions) error {
+	if op.operation == v1alpha1.OperationDrill {
+		return drillFile(ctx, t, c, plan, op, o)
+	}
+	stored, err := writePlan(ctx, t, c, plan, o.file)
+	if err != nil {
+		return err
+	}
+	return orderRun(ctx, t, c, stored, op, o, "")
 }
 
 func nothingToDelete(t terminal, plan *v1alpha1.RecoveryPlan, file string) error {
@@ -258,25 +271,6 @@ func findPlan(ctx context.Context, c client.Client, namespace, name string) (*v1
 			return nil, usageError("plan %q not found in namespace %q. List plans: refloat get plans", name, namespace)
 		}
 		return nil, explain(err, "read the plan")
-	}
-	return plan, nil
-}
-
-// writePlan creates or updates the plan of a file.
-func writePlan(ctx context.Context, c client.Client, desired *v1alpha1.RecoveryPlan, file string) (*v1alpha1.RecoveryPlan, error) {
-	plan := desired.DeepCopy()
-	err := createPlan(ctx, c, plan)
-	if apierrors.IsAlreadyExists(err) {
-		// The controller can update the status of the plan at any time.
-		err = retry.RetryOnConflict(retry.DefaultBackoff, func() error {
-			if err := c.Get(ctx, client.ObjectKeyFromObject(desired), plan); err != nil {
-				return err
-			}
-			return updatePlan(ctx, c, plan, desired.Spec)
-		})
-	}
-	if err != nil {
-		return nil, explain(err, fmt.Sprintf("write the plan of %s", file))
 	}
 	return plan, nil
 }

@@ -123,7 +123,7 @@ func TestFileWithThreePlans(t *testing.T) {
 	} {
 		c := managementOf(t, interceptor.Funcs{
 			Create: func(ctx context.Context, c client.WithWatch, o client.Object, opts ...client.CreateOption) error {
-				if test.ofB != nil && strings.HasPrefix(o.GetName(), "b-drill-") {
+				if run, ok := o.(*v1alpha1.RecoveryRun); ok && test.ofB != nil && run.Spec.Cluster == "b" {
 					return test.ofB
 				}
 				return c.Create(ctx, o, opts...)

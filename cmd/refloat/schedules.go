@@ -24,7 +24,7 @@ func setUpSchedules(mgr ctrl.Manager, access roles, system string, limits queue.
 		return err
 	}
 	return controller.SetupWithManager(mgr, controller.Options{
-		Access: access.scheduler, InUse: inUse, Elsewhere: active.NewReplaced(mgr.GetAPIReader(), mgr.GetCache()),
+		Access: access.scheduler, InUse: inUse, Elsewhere: active.NewReplaced(mgr.GetAPIReader()),
 		Limits: schedules.Limits{Active: limits.Active, Provider: limits.Provider},
 		Exists: exists, Clock: wall, System: system, Zones: new(tzdb.Usual()),
 	})

@@ -80,7 +80,7 @@ func newUnsnoozeCommand(t terminal, a *access) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "unsnooze PLAN",
 		Short: "End a snooze early",
-		Long: `End all snoozes of a cluster, also those of other users. Other holds stay.
+		Long: `End all snoozes of a cluster. Those of other users need the right to override holds. Other holds stay.
 
 If the time of the teardown has passed, the schedule deletes the cluster right away.`,
 		RunE: func(cmd *cobra.Command, args []string) error {

@@ -16,6 +16,10 @@ rules:
   - apiGroups: [""]
     resources: [secrets, configmaps]
     verbs: [list, delete]
+  # A Metal3 address pool that names a Cluster is deleted with it, so Refloat then refuses the deletion.
+  - apiGroups: [ipam.metal3.io]
+    resources: [ippools]
+    verbs: [list]
 ---
 # To find the kinds of Cluster API.
 apiVersion: rbac.authorization.k8s.io/v1

@@ -59,6 +59,20 @@ rules:
   - apiGroups: [cluster.x-k8s.io]
     resources: [clusterclasses, machinedeployments, machinedrainrules, machinehealthchecks, machinepools, machines, machinesets]
     verbs: [get]
+  # Shared objects that published templates contain. A rebuild needs them to exist.
+  - apiGroups: [ipam.metal3.io]
+    resources: [ippools]
+    verbs: [get]
+  - apiGroups: [metal3.io]
+    resources: [baremetalhosts]
+    verbs: [get]
+  - apiGroups: [openstack.k-orc.cloud]
+    resources: [images]
+    verbs: [get]
+  # A quota must have room for the next cluster when this one is gone.
+  - apiGroups: [""]
+    resources: [resourcequotas]
+    verbs: [list]
   # To see whether Flux or Argo CD would recreate a cluster. deploy/gitops allows to suspend them.
   - apiGroups: [kustomize.toolkit.fluxcd.io]
     resources: [kustomizations]

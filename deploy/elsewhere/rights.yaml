@@ -15,6 +15,20 @@ rules:
   - apiGroups: [""]
     resources: [secrets, configmaps]
     verbs: [get, list, create, patch, delete]
+  # Shared objects that published templates contain. A rebuild needs them to exist.
+  - apiGroups: [ipam.metal3.io]
+    resources: [ippools]
+    verbs: [get, list]
+  - apiGroups: [metal3.io]
+    resources: [baremetalhosts]
+    verbs: [get]
+  - apiGroups: [openstack.k-orc.cloud]
+    resources: [images]
+    verbs: [get]
+  # A quota must have room for the next cluster when this one is gone.
+  - apiGroups: [""]
+    resources: [resourcequotas]
+    verbs: [list]
 ---
 # The kinds of all providers. To restrict the rights, name only yours.
 apiVersion: rbac.authorization.k8s.io/v1

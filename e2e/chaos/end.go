@@ -175,7 +175,7 @@ func (m mask) of(u *unstructured.Unstructured) (any, error) {
 		{"metadata", "uid"}, {"metadata", "resourceVersion"}, {"metadata", "creationTimestamp"}, {"metadata", "managedFields"}, {"metadata", "generation"},
 		{"status", "epoch"}, {"status", "failover", "aheadAt"}, {"status", "pinned", "clusterDigest"}, {"status", "lastRun", "recoveryTime"}, {"status", "lastDrill", "recoveryTime"}, {"status", "phase"}, {"status", "reportRef", "bytes"}, {"status", "rebuilt", "digest"}, {"status", "pinned", "rebuildDigest"}, {"status", "failedCommit", "digest"},
 		{"spec", "controlPlaneEndpoint", "port"}, {"metadata", "annotations", capi.AnnotationEpoch},
-		{"metadata", "annotations", capi.AnnotationOrders}, {"status", "orders"}, // they contain digests of UIDs
+		{"metadata", "annotations", capi.AnnotationObjects}, // it lists UIDs
 	} {
 		unstructured.RemoveNestedField(u.Object, path...)
 	}

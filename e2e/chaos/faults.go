@@ -79,6 +79,8 @@ func Faults() []Fault {
 		{Name: "applied-again", Kind: faultproxy.KillAfter, Repeat: true},
 		{Name: "wrong-kubeconfig", Kind: faultproxy.Event, hand: wrongKubeconfig, Refuses: capi.ReasonIdentityChanged},
 		{Name: "copied-cluster", Kind: faultproxy.Event, hand: copiedCluster, Refuses: "ForeignCluster"},
+		{Name: "other-plan", Kind: faultproxy.Event, hand: otherPlan, Refuses: "ForeignCluster"},
+		{Name: "object-of-another", Kind: faultproxy.Event, hand: objectOfAnother, Refuses: capi.ReasonNotOwned},
 		{Name: "cancel", Kind: faultproxy.Event, hand: cancel, Anyhow: true},
 	}
 }

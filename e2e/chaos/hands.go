@@ -179,9 +179,29 @@ func wrongKubeconfig(ctx context.Context, t *trial) error {
 // copiedCluster makes the old Cluster look like a copy: its annotation has the UID of another
 // Cluster.
 func copiedCluster(ctx context.Context, t *trial) error {
+	return t.annotateCluster(ctx, capi.AnnotationIncarnation, "the-original")
+}
+
+// otherPlan makes the plan of the run a copy of the one that has the old Cluster.
+func otherPlan(ctx context.Context, t *trial) error {
+	return t.annotateCluster(ctx, capi.AnnotationPlan, "the-original")
+}
+
+func (t *trial) annotateCluster(ctx context.Context, key, value string) error {
 	cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: t.namespace, Name: clusterName}}
-	mark := fmt.Sprintf(`{"metadata":{"annotations":{%q:"the-original"}}}`, capi.AnnotationIncarnation)
-	return t.client.Patch(ctx, cluster, client.RawPatch(types.MergePatchType, []byte(mark)))
+	return t.client.Patch(ctx, cluster, client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, key, value)))
+}
+
+// objectOfAnother makes the old Cluster the owner of a Secret of another cluster.
+func objectOfAnother(ctx context.Context, t *trial) error {
+	uid, err := t.clusterUID(ctx)
+	if err != nil {
+		return err
+	}
+	return t.client.Create(ctx, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{
+		Namespace: t.namespace, Name: "another-ca", Labels: map[string]string{clusterv1.ClusterNameLabel: "another"},
+		OwnerReferences: []metav1.OwnerReference{{APIVersion: clusterv1.GroupVersion.String(), Kind: clusterv1.ClusterKind, Name: clusterName, UID: uid}},
+	}})
 }
 
 // cancel cancels the run, as a user does.

@@ -38,7 +38,7 @@ func (t *trial) judge(ctx context.Context, marks []*auditlog.Mark, run *v1alpha1
 	}
 	if takesOver(t.point.Operation) {
 		c.Takeover = &auditlog.Takeover{
-			Record: failover.ActiveLeaseName(planName), FromPlan: side.fromPlan, ToPlan: side.toPlan, To: side.to, Lease: recovery.LockName(side.to),
+			Record: failover.ActiveLeaseName(clusterName), FromPlan: side.fromPlan, ToPlan: side.toPlan, To: side.to, Lease: recovery.LockName(side.to),
 			FoundEpoch: foundEpoch(t.point.Operation), Stopped: stopped, Users: usersName, Calls: t.receiver.received(),
 		}
 	}

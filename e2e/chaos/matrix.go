@@ -59,8 +59,10 @@ var density = map[string]struct{ usual, full every }{
 	"applied-again": {every{25, 1}, every{6, 1}},
 	"cancel":        {every{20, 9}, every{3, 1}},
 	// These faults exist before the run starts.
-	"wrong-kubeconfig": {onlyFirst, onlyFirst},
-	"copied-cluster":   {onlyFirst, onlyFirst},
+	"wrong-kubeconfig":  {onlyFirst, onlyFirst},
+	"copied-cluster":    {onlyFirst, onlyFirst},
+	"other-plan":        {onlyFirst, onlyFirst},
+	"object-of-another": {onlyFirst, onlyFirst},
 }
 
 // rarer reduces the number of points for failovers, in the default matrix by these factors, because most of a

@@ -2,10 +2,12 @@ package chaos
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -61,13 +63,21 @@ func (t *trial) repeat(ctx context.Context, first *v1alpha1.RecoveryRun) ([]audi
 	return nil, nil
 }
 
-// secondRun resumes the run of the other user, or creates the first one again.
+// secondRun resumes the run of the other user, or creates the first one again, with its plan.
 func (t *trial) secondRun(ctx context.Context, first *v1alpha1.RecoveryRun) (*v1alpha1.RecoveryRun, error) {
 	if t.point.Fault.hand != nil {
 		second := orderOf(t.namespace, secondName, t.point.Operation)
 		return second, t.client.Patch(ctx, second, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"suspend":false}}`)))
 	}
 	if err := t.client.Delete(ctx, first); err != nil {
+		return nil, err
+	}
+	old := &v1alpha1.RecoveryPlan{}
+	if err := t.client.Get(ctx, client.ObjectKey{Namespace: t.namespace, Name: planName}, old); err != nil {
+		return nil, err
+	}
+	plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: old.Namespace, Name: old.Name, Labels: old.Labels, Annotations: old.Annotations}, Spec: old.Spec}
+	if err := errors.Join(t.client.Delete(ctx, old), t.client.Create(ctx, plan)); err != nil {
 		return nil, err
 	}
 	again := orderOf(t.namespace, runName, t.point.Operation)

@@ -246,7 +246,7 @@ func (t *trial) prepare(ctx context.Context, played *sync.WaitGroup) (*v1alpha1.
 	if err != nil {
 		return nil, err
 	}
-	clusters := &capi.Clusters{Client: t.client, Reader: t.client, Destroyer: t.client, Clock: t.clock}
+	clusters := (&capi.Clusters{Client: t.client, Reader: t.client, Destroyer: t.client, Clock: t.clock}).For(sidesOf(t.point.Operation).fromPlan)
 	inc, err := clusters.Create(ctx, m, capi.Stamp{Run: earlier, Epoch: 1})
 	if err != nil {
 		return nil, err

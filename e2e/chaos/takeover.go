@@ -15,6 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/e2e/chaos/auditlog"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/active"
 	"github.com/refloat-dev/refloat/recovery/failover"
 )
@@ -112,7 +113,7 @@ func (t *trial) prepareActive(ctx context.Context, clusters *capi.Clusters) erro
 	}
 	at := metav1.NewMicroTime(time.Now())
 	return t.client.Create(ctx, &coordinationv1.Lease{
-		ObjectMeta: metav1.ObjectMeta{Namespace: t.namespace, Name: failover.ActiveLeaseName(planName), Annotations: map[string]string{
+		ObjectMeta: metav1.ObjectMeta{Namespace: t.namespace, Name: failover.ActiveLeaseName(clusterName), Annotations: map[string]string{
 			"refloat.dev/active-cluster": standbyCluster, "refloat.dev/active-uid": string(obs.UID), "refloat.dev/active-run": earlier, "refloat.dev/active-run-uid": earlier}},
 		Spec: coordinationv1.LeaseSpec{HolderIdentity: ptr.To(standbyPlan), LeaseTransitions: ptr.To[int32](1), AcquireTime: &at},
 	})
@@ -144,7 +145,7 @@ func (t *trial) again(ctx context.Context, failed *v1alpha1.RecoveryRun) ([]audi
 	if f := done.Status.Failure; f != nil {
 		return breach("it failed in %s with %s: %s", f.Phase, f.Reason, f.Message), nil
 	}
-	s, err := active.Of(ctx, t.client, t.namespace, planName)
+	s, err := t.activeRecord(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -157,4 +158,13 @@ func (t *trial) again(ctx context.Context, failed *v1alpha1.RecoveryRun) ([]audi
 		return breach("it succeeded, and Cluster %s is still there", obs.Incarnation), nil
 	}
 	return nil, err
+}
+
+// activeRecord reads which cluster serves the primary plan.
+func (t *trial) activeRecord(ctx context.Context) (*recovery.Active, error) {
+	primary := &v1alpha1.RecoveryPlan{}
+	if err := t.client.Get(ctx, client.ObjectKey{Namespace: t.namespace, Name: planName}, primary); err != nil {
+		return nil, err
+	}
+	return active.Of(ctx, t.client, primary)
 }

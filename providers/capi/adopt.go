@@ -9,7 +9,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/providers/capi/owners"
 )
@@ -20,18 +19,24 @@ const ReasonObjectInUse = "ObjectInUse"
 
 // Adopt makes a Cluster the owner of the objects in its cluster path that a user or a GitOps tool
 // created, so that they are deleted with it. Call it right before the deletion. Its errors are those
-// of Obstacles.
+// of Obstacles and Prove.
 func (c *Clusters) Adopt(ctx context.Context, m *Manifests, obs Observation) error {
 	if obs.Foreign != nil || !obs.Adopted && obs.Owner == (owners.Ref{}) {
 		return nil
 	}
 	adopted, err := c.toAdopt(ctx, m, obs)
+	if err != nil || len(adopted) == 0 {
+		return err
+	}
+	if _, err := c.Prove(ctx, obs, m); err != nil {
+		return err
+	}
 	for _, src := range adopted {
 		if err := c.own(ctx, src, obs.Incarnation); err != nil {
 			return err
 		}
 	}
-	return err
+	return nil
 }
 
 // toAdopt returns the objects of the manifests that exist and would outlive the Cluster. It returns
@@ -62,8 +67,7 @@ func (c *Clusters) toAdopt(ctx context.Context, m *Manifests, obs Observation) (
 			return nil, err
 		}
 	}
-	tied, err := c.tiedTo(ctx, m)
-	if err := cmp.Or(err, c.complete(ctx, m, obs, after), c.unusedByOthers(ctx, slices.Concat(sources, tied), after)); err != nil {
+	if err := c.complete(ctx, m, obs, after); err != nil {
 		return nil, err
 	}
 	return sources, nil
@@ -92,54 +96,44 @@ func appliedByAnother(live *metav1.PartialObjectMetadata, obs Observation) bool 
 	return owner != (owners.Ref{}) && owner != obs.Owner
 }
 
-func inUse(src Source, cluster, because string) error {
-	advice := markShared
-	if src.From == "" {
-		src.From, advice = "no longer in Git", "release it: "+releaseCommand(src.Object)
-	}
-	return &RefusedError{Reason: ReasonObjectInUse, Message: fmt.Sprintf("%s (%s) would be deleted with Cluster %s, but %s; %s", describe(src.Object), src.From, cluster, because, advice)}
-}
-
-// tiedTo returns the Secrets and ConfigMaps that Refloat created for a cluster, also for earlier commits.
-// Unlike templates, they get no second owner when another cluster starts to use them.
-func (c *Clusters) tiedTo(ctx context.Context, m *Manifests) (tied []Source, err error) {
-	for _, kind := range []string{"Secret", "ConfigMap"} {
-		list := &metav1.PartialObjectMetadataList{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: kind + "List"}}
-		if err := c.lister().List(ctx, list, client.InNamespace(m.Namespace), client.MatchingLabels{LabelCluster: m.Name}); err != nil {
-			return nil, fmt.Errorf("list the %ss of Cluster %s: %w", kind, m.Name, err)
-		}
-		for _, o := range list.Items {
-			src := Source{Object: &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": kind, "metadata": map[string]any{"name": o.Name, "namespace": o.Namespace}}}}
-			if at := m.indexOf(kind, o.Name); at >= 0 {
-				src = m.others[at]
-			}
-			if slices.ContainsFunc(o.OwnerReferences, func(ref metav1.OwnerReference) bool { return ref.Kind == clusterv1.ClusterKind }) {
-				tied = append(tied, src)
-			}
-		}
-	}
-	return tied, nil
-}
-
 // indexOf returns the position of an object among those that belong to the cluster, or -1.
 func (m *Manifests) indexOf(kind, name string) int {
 	return slices.IndexFunc(m.others, func(s Source) bool { return s.Object.GetKind() == kind && s.Object.GetName() == name })
 }
 
-// SecretsOf returns the Secrets that are deleted with a cluster.
-func (c *Clusters) SecretsOf(ctx context.Context, m *Manifests) ([]Source, error) {
-	tied, err := c.tiedTo(ctx, m)
-	return slices.DeleteFunc(slices.Concat(m.others, tied), func(s Source) bool { return s.Object.GetKind() != "Secret" }), err
+// Secrets returns the names of the Secrets of the manifests and of a deletion. Those that a provider
+// generates again for the next cluster are left out.
+func (m *Manifests) Secrets(deletion Deletion) (names []string) {
+	for _, src := range m.others {
+		if src.Object.GetKind() == "Secret" {
+			names = append(names, src.Object.GetName())
+		}
+	}
+	for _, o := range deletion {
+		if o.Kind == "Secret" && !o.comesBack() {
+			names = append(names, o.Name)
+		}
+	}
+	return names
 }
 
 // UnusedBy returns a RefusedError if the spec of an object, such as a plan, names one of the Secrets.
-func (m *Manifests) UnusedBy(user string, object map[string]any, secrets []Source) error {
-	for _, src := range secrets {
-		if refersTo(&unstructured.Unstructured{Object: object}, "Secret", src.Object.GetName()) {
-			return inUse(src, m.Name, user+" uses it")
+func (m *Manifests) UnusedBy(user string, object map[string]any, secrets []string) error {
+	for _, name := range secrets {
+		if !refersTo(&unstructured.Unstructured{Object: object}, "Secret", name) {
+			continue
 		}
+		if at := m.indexOf("Secret", name); at >= 0 {
+			return inUse(m.others[at], m.Name, user+" uses it")
+		}
+		return &RefusedError{Reason: ReasonObjectInUse, Message: fmt.Sprintf("Secret %s/%s would be deleted with Cluster %s, but %s uses it; release it: %s",
+			m.Namespace, name, m.Name, user, releaseCommand("secret", m.Namespace, name))}
 	}
 	return nil
+}
+
+func inUse(src Source, cluster, because string) error {
+	return &RefusedError{Reason: ReasonObjectInUse, Message: fmt.Sprintf("%s (%s) would be deleted with Cluster %s, but %s; %s", describe(src.Object), src.From, cluster, because, markShared)}
 }
 
 // comesWith reports whether the permission to delete a Cluster includes an object of its cluster
@@ -149,62 +143,4 @@ func comesWith(live *metav1.PartialObjectMetadata, obs Observation) bool {
 		return false
 	}
 	return obs.Adopted || obs.Foreign != nil || obs.Owner != (owners.Ref{}) && owners.Of(live) == obs.Owner
-}
-
-// unusedByOthers returns a RefusedError if a Cluster API object that stays refers to one of the
-// objects, such as another cluster to a Secret with credentials.
-func (c *Clusters) unusedByOthers(ctx context.Context, adopted []Source, after *lineage) error {
-	if len(adopted) == 0 {
-		return nil
-	}
-	users, err := c.classUsers(ctx, after.inc)
-	if err != nil {
-		return err
-	}
-	for _, src := range adopted {
-		if user := users[src.Object.GetName()]; user != "" && src.Object.GetKind() == classKind.Kind {
-			return inUse(src, after.inc.Name, "Cluster "+user+" uses it")
-		}
-	}
-	return c.eachObject(ctx, after.inc.Namespace, func(u *unstructured.Unstructured) error {
-		at := slices.IndexFunc(adopted, func(src Source) bool { return uses(u, src.Object) })
-		if at < 0 || u.GetUID() == after.inc.UID || after.verdicts[u.GetUID()] {
-			return nil
-		}
-		of, _, _ := unstructured.NestedString(u.Object, "spec", "clusterName")
-		of = cmp.Or(u.GetLabels()[clusterv1.ClusterNameLabel], of)
-		if goes, err := after.allGo(ctx, u.GetOwnerReferences(), 0); err != nil || of == after.inc.Name || ThrowAway(of) || of == "" && goes {
-			return err
-		}
-		return inUse(adopted[at], after.inc.Name, describe(u)+" uses it")
-	})
-}
-
-// uses reports whether an object needs another one. A binding only records the resources that its sets applied.
-func uses(user, used *unstructured.Unstructured) bool {
-	records := user.GetKind() == resourceSetKind+"Binding" && used.GetKind() != resourceSetKind
-	return !records && refersTo(user, used.GetKind(), used.GetName())
-}
-
-// eachObject calls each for all Cluster API objects of a namespace.
-func (c *Clusters) eachObject(ctx context.Context, namespace string, each func(*unstructured.Unstructured) error) error {
-	kinds, err := c.kinds(ctx)
-	for _, gvk := range kinds {
-		for next := ""; gvk.Group != ""; {
-			page := &unstructured.UnstructuredList{}
-			page.SetGroupVersionKind(gvk.GroupVersion().WithKind(gvk.Kind + "List"))
-			if err := c.lister().List(ctx, page, client.InNamespace(namespace), client.Limit(listPage), client.Continue(next)); err != nil {
-				return fmt.Errorf("list %s: %w", gvk.Kind, err)
-			}
-			for i := range page.Items {
-				if err := each(&page.Items[i]); err != nil {
-					return err
-				}
-			}
-			if next = page.GetContinue(); next == "" {
-				break
-			}
-		}
-	}
-	return err
 }

@@ -50,7 +50,7 @@ func TestAdoption(t *testing.T) {
 		if err != nil || unseen != nil {
 			t.Fatal(err, unseen)
 		}
-		err = errors.Join(w.Obstacles(t.Context(), m), w.Adopt(t.Context(), m, obs), w.Store.Get(t.Context(), client.ObjectKeyFromObject(live), live))
+		err = errors.Join(w.refusal(t, m), w.Adopt(t.Context(), m, obs), w.Store.Get(t.Context(), client.ObjectKeyFromObject(live), live))
 		got := fmt.Sprint("owners: ", len(live.GetOwnerReferences()))
 		if err != nil && !strings.Contains(fmt.Sprint(live.GetOwnerReferences()), "Cluster") {
 			got = err.Error()
@@ -125,14 +125,14 @@ func TestSecretThatLeftGitStaysWhileItIsUsed(t *testing.T) {
 	now, _ := capi.Parse(fake.Sources("dev"), "dev", "fleet")
 	_, err := w.Create(t.Context(), before, capi.Stamp{Run: "a", Epoch: 1})
 	user := decode(t, "{apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: FakeCluster, metadata: {name: prod, namespace: fleet}, spec: {identityRef: {name: cloud}}}")[0].Object
-	secrets, unread := w.SecretsOf(t.Context(), now)
-	if err := errors.Join(err, unread, w.Obstacles(t.Context(), now), w.Store.Create(t.Context(), user)); err != nil {
+	deletion, unproven := w.prove(t, now)
+	if err := errors.Join(err, unproven, w.Obstacles(t.Context(), now), w.Store.Create(t.Context(), user)); err != nil {
 		t.Fatal(err)
 	}
 	for want, err := range map[string]error{
-		"prod uses it; mark it as shared": w.Obstacles(t.Context(), before),
-		"prod uses it; release it":        w.Obstacles(t.Context(), now),
-		"a plan uses it; release it":      now.UnusedBy("a plan", user.Object, secrets),
+		"prod uses it; mark it as shared": w.refusal(t, before),
+		"prod uses it; release it":        w.refusal(t, now),
+		"a plan uses it; release it":      now.UnusedBy("a plan", user.Object, now.Secrets(deletion)),
 	} {
 		if !strings.Contains(fmt.Sprint(err), want) {
 			t.Errorf("%v, want %q", err, want)
@@ -140,10 +140,9 @@ func TestSecretThatLeftGitStaysWhileItIsUsed(t *testing.T) {
 	}
 }
 
-func TestDrillTakesNoObjectOutsideOfThePath(t *testing.T) {
+func TestClusterTakesNoObjectOutsideOfThePath(t *testing.T) {
 	const cluster = "{apiVersion: cluster.x-k8s.io/v1beta2, kind: Cluster, metadata: {name: dev}, spec: {infrastructureRef: {kind: FakeCluster, name: dev}}}"
-	m, _ := capi.Parse(decode(t, cluster), "dev", "fleet")
-	if err := m.Rename("dev-drill").Isolated(""); !strings.Contains(fmt.Sprint(err), "a drill would delete the live one") {
+	if _, err := capi.Parse(decode(t, cluster), "dev", "fleet"); !strings.Contains(fmt.Sprint(err), "FakeCluster dev, which is not in the cluster path") {
 		t.Errorf("infrastructure outside of the path: %v", err)
 	}
 	_, err := capi.Parse(decode(t, cluster, `{apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: FakeCluster, metadata: {name: dev, annotations: {refloat.dev/shared: "true"}}}`), "dev", "fleet")
@@ -152,7 +151,7 @@ func TestDrillTakesNoObjectOutsideOfThePath(t *testing.T) {
 	}
 
 	w := newWorld(t, interceptor.Funcs{})
-	m, _ = capi.Parse(append(fake.Sources("dev"), decode(t, "{apiVersion: addons.cluster.x-k8s.io/v1beta2, kind: ClusterResourceSet, metadata: {name: a}, spec: {resources: [{kind: ConfigMap, name: cni}]}}")...), "dev", "fleet")
+	m, _ := capi.Parse(append(fake.Sources("dev"), decode(t, "{apiVersion: addons.cluster.x-k8s.io/v1beta2, kind: ClusterResourceSet, metadata: {name: a}, spec: {resources: [{kind: ConfigMap, name: cni}]}}")...), "dev", "fleet")
 	if err := w.Store.Create(t.Context(), decode(t, "{apiVersion: v1, kind: ConfigMap, metadata: {name: cni, namespace: fleet, uid: a}}")[0].Object); err != nil {
 		t.Fatal(err)
 	}

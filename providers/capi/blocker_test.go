@@ -72,7 +72,7 @@ func TestBlocker(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
-			must(w.Delete(t.Context(), inc, stamp))
+			must(w.Delete(t.Context(), inc, stamp, nil))
 			for _, plural := range []string{"machinedeployments", "machinesets", "machines"} {
 				must(w.Store.Create(t.Context(), &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: plural + "." + core.Group}}))
 			}

@@ -136,7 +136,7 @@ func (c *Clusters) identitySecret(ctx context.Context, namespace, cluster, purpo
 func (m *Manifests) HoldsCAKeys() error {
 	for _, src := range m.others {
 		if purpose := m.authority(src); purpose != "" && purpose != secret.Kubeconfig {
-			return fault(src, "contains the %s of the cluster, but the plan keeps the existing one (spec.cluster.ca). Remove the Secret from the repository, or set the field to Rotate", purpose)
+			return fault(src, "contains the %s of the cluster, but the plan keeps the existing one (spec.cluster.ca). Remove the Secret from the repository; refloat ca import stores keys for a plan", purpose)
 		}
 	}
 	return nil
@@ -154,16 +154,23 @@ func (c *Clusters) Fits(ctx context.Context, inc Incarnation, id CAKeys) error {
 		if live == nil || maps.EqualFunc(live.Data, id[purpose], bytes.Equal) {
 			continue
 		}
-		about := &metav1.PartialObjectMetadata{ObjectMeta: live.ObjectMeta}
-		item := itemOf(about, corev1.SchemeGroupVersion.WithKind("Secret"))
-		if item.Owned, err = line.goes(ctx, about); err != nil {
+		stays, err := line.stays(ctx, live)
+		if err != nil {
 			return err
 		}
-		if !item.Goes() && !item.Abandoned() {
+		if stays {
 			return conflict(live)
 		}
 	}
 	return nil
+}
+
+// stays reports whether a Secret remains after the incarnation is deleted.
+func (l *lineage) stays(ctx context.Context, live *corev1.Secret) (stays bool, err error) {
+	about := &metav1.PartialObjectMetadata{ObjectMeta: live.ObjectMeta}
+	item := itemOf(about, corev1.SchemeGroupVersion.WithKind("Secret"))
+	item.Owned, err = l.goes(ctx, about)
+	return !item.Goes() && !item.Abandoned(), err
 }
 
 func conflict(s *corev1.Secret) error {

@@ -15,7 +15,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/labels"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
@@ -193,8 +192,8 @@ func (c *Clusters) Unclaimed(ctx context.Context, m *Manifests) error {
 		theirs := []claim{{is: endpoint, value: other.Spec.ControlPlaneEndpoint.Host}}
 		taken = cmp.Or(taken, overlap(ours, theirs, "Cluster "+client.ObjectKeyFromObject(other).String()))
 	}
-	if err = c.eachCluster(ctx, metav1.NamespaceAll, labels.Everything(), check); apierrors.IsForbidden(err) {
-		err = c.eachCluster(ctx, m.Namespace, labels.Everything(), check)
+	if err = c.eachCluster(ctx, metav1.NamespaceAll, check); apierrors.IsForbidden(err) {
+		err = c.eachCluster(ctx, m.Namespace, check)
 	}
 	if err != nil {
 		return fmt.Errorf("list the endpoints of Clusters: %w", err)

@@ -233,7 +233,7 @@ func TestDelete(t *testing.T) {
 				wants[0] = test.first
 			}
 			for _, want := range wants {
-				err := w.Delete(t.Context(), inc, test.stamp)
+				err := w.Delete(t.Context(), inc, test.stamp, nil)
 				if want == "" && err != nil || want != "" && (err == nil || !strings.Contains(err.Error(), want)) {
 					t.Fatalf("got %v, want %q", err, want)
 				}
@@ -271,7 +271,7 @@ func TestStuckDeletionNamesTheDeepestBlocker(t *testing.T) {
 	if err := w.Store.Delete(t.Context(), machine); err != nil {
 		t.Fatal(err)
 	}
-	if err := w.Delete(t.Context(), inc, stamp); err != nil {
+	if err := w.Delete(t.Context(), inc, stamp, nil); err != nil {
 		t.Fatal(err)
 	}
 	if err := w.Settle(t.Context()); err != nil {
@@ -417,7 +417,7 @@ func TestObjectsWithOtherOwnersStay(t *testing.T) {
 		t.Fatal(err)
 	}
 	inc := w.made(t)
-	if err := w.Delete(t.Context(), inc, stamp); err != nil {
+	if err := w.Delete(t.Context(), inc, stamp, nil); err != nil {
 		t.Fatal(err)
 	}
 	owner := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "shared"}}

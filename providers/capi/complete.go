@@ -15,36 +15,54 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// complete returns an InputError if the manifests refer to an object that is not among them and
-// would be deleted with the Cluster. The new cluster would wait for it forever.
+// complete returns an InputError if the manifests refer to an object that is not among them and is
+// missing or would be deleted with the Cluster. The new cluster would wait for it forever.
 func (c *Clusters) complete(ctx context.Context, m *Manifests, obs Observation, after *lineage) error {
 	for _, src := range m.Sources() {
 		for _, key := range m.neededBy(src) {
-			mapping, err := c.Client.RESTMapper().RESTMapping(key.GroupKind)
-			if meta.IsNoMatchError(err) {
-				continue
-			}
-			if err != nil {
-				return fmt.Errorf("look up %s: %w", key.GroupKind, err)
-			}
-			live := &metav1.PartialObjectMetadata{}
-			live.SetGroupVersionKind(mapping.GroupVersionKind)
-			err = c.Reader.Get(ctx, client.ObjectKey{Namespace: m.Namespace, Name: key.Name}, live)
-			if client.IgnoreNotFound(err) != nil && !apierrors.IsForbidden(err) {
-				return fmt.Errorf("look for %s %s: %w", key.Kind, key.Name, err)
-			}
-			switch goes, err := after.goes(ctx, live); {
-			case err != nil:
+			if err := c.remains(ctx, m.Namespace, src, key, obs, after); err != nil {
 				return err
-			case appliedByAnother(live, obs) && live.Labels[clusterv1.ClusterNameLabel] == "": // its owner recreates it
-			case live.UID != "" && len(live.OwnerReferences) == 0 && (strings.HasSuffix(key.Kind, "Template") || src.Object.GetKind() == resourceSetKind):
-				fallthrough // Cluster API is going to make this cluster its only owner
-			case goes:
-				return fault(src, "refers to %s %s, which would be deleted with the Cluster and is not in the cluster path; add it there", key.Kind, key.Name)
-			case ownedOnlyBy(live, clusterv1.ClusterKind, src.Object.GetKind()):
-				return fault(src, "refers to %s %s, which would be deleted with the last cluster that uses it. Add it to the cluster path, and %s", key.Kind, key.Name, markShared)
 			}
 		}
+	}
+	return nil
+}
+
+// remains returns an InputError unless the next cluster can count on the object that src refers to.
+func (c *Clusters) remains(ctx context.Context, namespace string, src Source, key objectKey, obs Observation, after *lineage) error {
+	mapping, err := c.Client.RESTMapper().RESTMapping(key.GroupKind)
+	if meta.IsNoMatchError(err) {
+		return nil
+	}
+	if err != nil {
+		return fmt.Errorf("look up %s: %w", key.GroupKind, err)
+	}
+	live := &metav1.PartialObjectMetadata{}
+	live.SetGroupVersionKind(mapping.GroupVersionKind)
+	err = c.Reader.Get(ctx, client.ObjectKey{Namespace: namespace, Name: key.Name}, live)
+	if client.IgnoreNotFound(err) != nil && !apierrors.IsForbidden(err) {
+		return fmt.Errorf("look for %s %s: %w", key.Kind, key.Name, err)
+	}
+	if apierrors.IsNotFound(err) && inClusterAPI(key.Group) && key.Kind != classKind.Kind {
+		return fault(src, "refers to %s %s, which is neither in the cluster path nor on the management cluster; correct the name, or add the object", key.Kind, key.Name)
+	}
+	goes, err := after.goes(ctx, live)
+	if err != nil {
+		return err
+	}
+	return outlivesCluster(src, key, live, obs, goes)
+}
+
+// outlivesCluster returns an InputError if the live object goes with this cluster or with the last one that uses it.
+func outlivesCluster(src Source, key objectKey, live *metav1.PartialObjectMetadata, obs Observation, goes bool) error {
+	switch {
+	case appliedByAnother(live, obs) && live.Labels[clusterv1.ClusterNameLabel] == "": // its owner recreates it
+	case live.UID != "" && len(live.OwnerReferences) == 0 && (strings.HasSuffix(key.Kind, "Template") || src.Object.GetKind() == resourceSetKind):
+		fallthrough // Cluster API is going to make this cluster its only owner
+	case goes:
+		return fault(src, "refers to %s %s, which would be deleted with the Cluster and is not in the cluster path; add it there", key.Kind, key.Name)
+	case ownedOnlyBy(live, clusterv1.ClusterKind, src.Object.GetKind()):
+		return fault(src, "refers to %s %s, which would be deleted with the last cluster that uses it. Add it to the cluster path, and %s", key.Kind, key.Name, markShared)
 	}
 	return nil
 }
@@ -87,25 +105,20 @@ func (c *Clusters) NotInPath(ctx context.Context, m *Manifests) (missing []strin
 	return missing, nil
 }
 
-// exclusive returns an InputError if a control plane, infrastructure or bootstrap object is not among
-// those of the cluster, and refused says so. Cluster API deletes such an object with any cluster that
-// refers to it, even if it has other owners.
-func (m *Manifests) exclusive(refused func(kind, name string) bool, problem string) error {
-	for _, src := range m.Sources() {
-		where, what := find("spec", src.Object.Object["spec"], func(path, field string, value any) (string, string) {
-			ref, _ := value.(map[string]any)
-			kind, name := text(ref["kind"]), text(ref["name"])
-			if !slices.Contains(partReferences, field) || name == "" || strings.HasSuffix(kind, "Template") || m.indexOf(kind, name) >= 0 || !refused(kind, name) {
-				return "", ""
-			}
-			return path, kind + " " + name
-		})
-		if where != "" && src.Object.GroupVersionKind().Group == classKind.Group {
-			return fault(src, "%s refers to %s, %s", where, what, problem)
+// hasParts returns an InputError if a control plane, infrastructure or bootstrap object is not among
+// those of the cluster. The cluster would never start, or would take that of another one with it.
+func (m *Manifests) hasParts(src Source) error {
+	if src.Object.GroupVersionKind().Group != clusterKind.Group {
+		return nil
+	}
+	for _, part := range partsIn(src.Object.Object["spec"]) {
+		switch {
+		case m.indexOf(part.kind, part.name) >= 0:
+		case m.holds(part.kind, part.name):
+			return fault(src, "%s refers to %s %s, which Cluster API deletes with the cluster, so it cannot be shared; remove the annotation %s", part.field, part.kind, part.name, AnnotationShared)
+		default:
+			return fault(src, "%s refers to %s %s, which is not in the cluster path; correct the name, or add the object there", part.field, part.kind, part.name)
 		}
 	}
 	return nil
 }
-
-// partReferences are the fields in which Cluster API's own kinds name those of providers.
-var partReferences = []string{"infrastructureRef", "controlPlaneRef", "configRef"}

@@ -125,7 +125,7 @@ func restConfig(raw []byte) (*rest.Config, error) {
 			ServerName: cluster.TLSServerName, CAData: cluster.CertificateAuthorityData,
 			CertData: user.ClientCertificateData, KeyData: user.ClientKeyData,
 		},
-		QPS: -1, UserAgent: "refloat",
+		QPS: -1, UserAgent: "refloat", WrapTransport: limitAnswers(),
 	}, nil
 }
 

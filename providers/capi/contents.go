@@ -183,7 +183,7 @@ func (c *Clusters) kinds(ctx context.Context) ([]schema.GroupVersionKind, error)
 	mapper := c.Client.RESTMapper()
 	for _, definition := range definitions.Items {
 		resource, group, _ := strings.Cut(definition.Name, ".")
-		if !inClusterAPI(group) {
+		if !inClusterAPI(group) && !slices.Contains(known.clusterOwned, definition.Name) {
 			continue
 		}
 		gvk, err := mapper.KindFor(schema.GroupVersionResource{Group: group, Resource: resource})

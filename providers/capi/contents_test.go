@@ -73,7 +73,7 @@ func TestForeignFinalizerOnTheCluster(t *testing.T) {
 	if err := w.Store.Update(t.Context(), cluster); err != nil {
 		t.Fatal(err)
 	}
-	if err := w.Delete(t.Context(), inc, stamp); err != nil {
+	if err := w.Delete(t.Context(), inc, stamp, nil); err != nil {
 		t.Fatal(err)
 	}
 	if err := w.Settle(t.Context()); err != nil {

@@ -104,8 +104,8 @@ func (c *Clusters) dryRun(ctx context.Context, src Source) error {
 	return fmt.Errorf("dry run of %s (%s): %w", describe(src.Object), src.From, err)
 }
 
-// passing reports whether a quota refuses an object. The quota is free again when the existing
-// cluster is deleted. The API server distinguishes the reasons for Forbidden only by their text.
+// passing reports whether a quota refuses an object. It may have room when the existing
+// cluster is deleted; HasRoom decides that. The API server distinguishes the reasons for Forbidden only by their text.
 func passing(err error) bool {
 	return apierrors.IsForbidden(err) && strings.Contains(err.Error(), "exceeded quota:")
 }
@@ -160,8 +160,8 @@ func rejected(src Source, err error) error {
 
 // Obstacles checks what would block a new cluster after the deletion of the current one. It returns
 // a ForeignError if an object of the manifests exists already and would remain, an InputError if
-// the new cluster would reuse the etcd of the old one, and a RefusedError if an object of the
-// Cluster cannot be deleted because others use it.
+// the new cluster would reuse the etcd of the old one, and a RefusedError if the deletion would not
+// end, or would take an object that is marked as shared. See also Prove.
 func (c *Clusters) Obstacles(ctx context.Context, m *Manifests) error {
 	obs, err := c.Observe(ctx, m.Namespace, m.Name)
 	if err != nil {
@@ -172,7 +172,7 @@ func (c *Clusters) Obstacles(ctx context.Context, m *Manifests) error {
 		return err
 	}
 	if obs.Exists {
-		if err := c.stillMade(ctx, m); err != nil {
+		if err := c.classExists(ctx, m); err != nil {
 			return err
 		}
 	}
@@ -201,20 +201,24 @@ func (c *Clusters) CreateWhile(ctx context.Context, m *Manifests, stamp Stamp, w
 	if c.Destroyer == nil {
 		return Incarnation{}, errHarmless(Incarnation{Namespace: m.Namespace, Name: m.Name})
 	}
-	if err := c.createShared(ctx, m); err != nil {
+	uids, err := c.createShared(ctx, m)
+	if err != nil {
 		return Incarnation{}, err
 	}
 	for _, src := range m.others {
 		if err := wanted(ctx); err != nil {
 			return Incarnation{}, err
 		}
-		if _, err := c.createOne(ctx, m, src, stamp); err != nil {
+		created, err := c.createOne(ctx, m, src, stamp)
+		if err != nil {
 			return Incarnation{}, err
 		}
+		uids = append(uids, string(created.GetUID()))
 	}
 	if err := wanted(ctx); err != nil {
 		return Incarnation{}, err
 	}
+	m = m.Annotated(AnnotationPlan, c.plan).Annotated(AnnotationObjects, strings.Join(uids, " "))
 	cluster, err := c.createOne(ctx, m, paused(m.cluster), stamp)
 	if err != nil {
 		return Incarnation{}, err

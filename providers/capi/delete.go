@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -13,8 +14,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Delete deletes one incarnation through Cluster API. It first writes the stamp of the run to the
-// Cluster. Then it deletes the Cluster with preconditions on UID and resourceVersion. If another
+// Delete deletes one incarnation through Cluster API. It first proves that all that goes with it
+// belongs to the plan (see Prove; m is nil if the cluster path is unknown), and writes the stamp of the
+// run to the Cluster. Then it deletes the Cluster with preconditions on UID and resourceVersion. If another
 // process took over the run meanwhile, one of them has changed, and the API server refuses the
 // request.
 //
@@ -23,9 +25,9 @@ import (
 // deleted.
 //
 // Delete returns nil if the deletion is in progress, whoever started it, and a NotFoundError if the
-// cluster is gone. After an IdentityChangedError, ForeignError or DeposedError, nothing was
-// deleted.
-func (c *Clusters) Delete(ctx context.Context, inc Incarnation, stamp Stamp) error {
+// cluster is gone. After an IdentityChangedError, ForeignError, RefusedError or DeposedError, nothing
+// was deleted.
+func (c *Clusters) Delete(ctx context.Context, inc Incarnation, stamp Stamp, m *Manifests) error {
 	if c.Destroyer == nil {
 		return errHarmless(inc)
 	}
@@ -34,9 +36,16 @@ func (c *Clusters) Delete(ctx context.Context, inc Incarnation, stamp Stamp) err
 	}
 	cluster, err := c.deletable(ctx, inc, stamp)
 	if err == nil && cluster != nil && unstarted(cluster) { // Cluster API does not delete paused Clusters
-		if err = c.Pin(ctx, inc, ""); err == nil {
+		// Once it is started, Cluster API takes over what it refers to.
+		if _, err = c.Prove(ctx, Observation{Incarnation: inc}, m); err == nil {
+			err = c.Pin(ctx, inc, "")
+		}
+		if err == nil {
 			cluster, err = c.deletable(ctx, inc, stamp)
 		}
+	}
+	if err == nil && cluster != nil {
+		cluster, err = c.proven(ctx, cluster, stamp, m)
 	}
 	if err != nil || cluster == nil {
 		return err
@@ -105,6 +114,20 @@ func (c *Clusters) deletable(ctx context.Context, inc Incarnation, stamp Stamp) 
 		return nil, err
 	}
 	return cluster, nil
+}
+
+// proven makes the proof for a deletable Cluster, and returns it as deletable does. It reads the Cluster
+// again, because its status may have changed meanwhile. Its references must not have.
+func (c *Clusters) proven(ctx context.Context, before *clusterv1.Cluster, stamp Stamp, m *Manifests) (*clusterv1.Cluster, error) {
+	inc := Incarnation{Namespace: before.Namespace, Name: before.Name, UID: before.UID}
+	if _, err := c.Prove(ctx, Observation{Incarnation: inc}, m); err != nil {
+		return nil, err
+	}
+	cluster, err := c.deletable(ctx, inc, stamp)
+	if cluster != nil && cluster.Generation != before.Generation {
+		return nil, &NotReadyError{Reason: "Conflict", Message: fmt.Sprintf("Cluster %s changed before Refloat could delete it", inc)}
+	}
+	return cluster, err
 }
 
 // claim writes the stamp if the Cluster did not change, and updates the resourceVersion in cluster.
@@ -180,13 +203,14 @@ func (c *Clusters) Clear(ctx context.Context, inc Incarnation, run types.UID) er
 // that of stamp.
 func (c *Clusters) discard(ctx context.Context, inc Incarnation, kept types.UID, stamp Stamp) error {
 	items, err := c.Contents(ctx, inc)
-	if err != nil {
+	items = slices.DeleteFunc(items, func(item Item) bool { return !item.Abandoned() || item.stamp.Run == kept })
+	if err != nil || len(items) == 0 {
+		return err
+	}
+	if _, err := c.Prove(ctx, Observation{Incarnation: inc}, nil); err != nil {
 		return err
 	}
 	for _, item := range items {
-		if !item.Abandoned() || item.stamp.Run == kept {
-			continue
-		}
 		if item.stamp.Run == stamp.Run && item.stamp.Epoch > stamp.Epoch {
 			return &DeposedError{Object: item.Kind + " " + inc.Namespace + "/" + item.Name, Mine: stamp.Epoch, Found: item.stamp.Epoch}
 		}

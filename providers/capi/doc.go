@@ -11,6 +11,7 @@
 //     done.
 //   - Delete deletes only the Cluster. Cluster API deletes the rest in the right order. No other
 //     function of Refloat deletes a Cluster.
+//   - Nothing is deleted without the proof that all that goes with it belongs to the plan. See Prove.
 //   - The caller waits. Observe, Contents and Probe check once and return.
 //   - An error of any other type comes from the management API server or the network. It contains
 //     no information about the cluster, and the caller can retry.
@@ -30,8 +31,13 @@ const (
 	AnnotationRun = "refloat.dev/run"
 	// AnnotationEpoch is the epoch of that run at that time. See Stamp.
 	AnnotationEpoch = "refloat.dev/epoch"
-	// AnnotationAdopt allows a run to delete a Cluster that Refloat did not create. Its value is
-	// the UID of the Cluster.
+	// AnnotationPlan is the name of the only plan whose runs may delete the Cluster. A user hands the
+	// Cluster to another plan by changing it.
+	AnnotationPlan = "refloat.dev/plan"
+	// AnnotationObjects lists the UIDs of the objects that the Cluster was created with.
+	AnnotationObjects = "refloat.dev/objects"
+	// AnnotationAdopt allows a run to delete a Cluster that Refloat did not create, or another object
+	// together with a Cluster. Its value is the UID of the annotated object.
 	AnnotationAdopt = "refloat.dev/adopt"
 	// AnnotationIncarnation allows a run to delete the Cluster with this UID. After a slash, it has
 	// the UID of the kube-system namespace in that cluster, when Refloat knows it.
@@ -42,8 +48,6 @@ const (
 	AnnotationActiveEpoch = "refloat.dev/active-epoch"
 	// AnnotationActive is whether the Cluster is active since that epoch.
 	AnnotationActive = "refloat.dev/active"
-	// AnnotationOrders lists the runs that the plan had seen when the Cluster was created.
-	AnnotationOrders = "refloat.dev/orders"
 	// AnnotationShared with the value "true" marks an object in the cluster path that Refloat never
 	// renames, changes or deletes.
 	AnnotationShared = "refloat.dev/shared"
@@ -80,6 +84,17 @@ type Clusters struct {
 	// Home is the management cluster that Refloat runs on, if this is another one. Home is never a
 	// target either. See Elsewhere.
 	Home *Clusters
+
+	// plan is the plan that creates and deletes through this access. See For.
+	plan string
+}
+
+// For returns the access for the runs of one plan. The Clusters that it creates name the plan, and
+// those that name another one are foreign to it.
+func (c *Clusters) For(plan string) *Clusters {
+	scoped := *c
+	scoped.plan = plan
+	return &scoped
 }
 
 // Stamp identifies who acts on an object.

@@ -58,10 +58,14 @@ type ForeignError struct {
 	Adopt string
 	// Copied is true if the Cluster was copied from another one together with its annotations.
 	Copied bool
+	// Plan is the other plan that the Cluster belongs to, if it names one.
+	Plan string
 }
 
 func (e *ForeignError) Error() string {
 	switch {
+	case e.Plan != "":
+		return fmt.Sprintf("%s belongs to plan %s. If this plan is a copy, give it its own spec.cluster.name. If it replaces plan %s, hand the Cluster over: %s", e.Object, e.Plan, e.Plan, e.Adopt)
 	case e.Copied:
 		return fmt.Sprintf("%s is a copy of a Cluster that Refloat created, so Refloat does not delete it. If it was moved or restored, you can allow the deletion: %s", e.Object, e.Adopt)
 	case e.Adopt != "":

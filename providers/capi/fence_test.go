@@ -54,19 +54,19 @@ func TestFence(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
-			err := w.Delete(t.Context(), inc, old)
+			err := w.Delete(t.Context(), inc, old, nil)
 			var deposed *capi.DeposedError
 			var again *capi.NotReadyError
 			if verb == "get" && !errors.As(err, &deposed) || verb != "get" && !errors.As(err, &again) {
 				t.Errorf("the frozen process got %v", err)
 			}
-			if err := w.Delete(t.Context(), inc, old); !errors.As(err, &deposed) {
+			if err := w.Delete(t.Context(), inc, old, nil); !errors.As(err, &deposed) {
 				t.Errorf("the second attempt got %v, want DeposedError", err)
 			}
 			if !fenced || deleted != 0 {
 				t.Errorf("fenced %t, %d deletions took effect", fenced, deleted)
 			}
-			if err := w.Delete(t.Context(), inc, taken); err != nil || deleted != 1 {
+			if err := w.Delete(t.Context(), inc, taken, nil); err != nil || deleted != 1 {
 				t.Errorf("the newer process: %v, %d deletions", err, deleted)
 			}
 		})

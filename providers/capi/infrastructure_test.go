@@ -16,7 +16,10 @@ func TestInfrastructure(t *testing.T) {
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata: {name: dev}
-spec: {infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSCluster, name: dev}}`}},
+spec: {infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSCluster, name: dev}}`, `
+apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+kind: AWSCluster
+metadata: {name: dev}`}},
 		"by class": {want: "AWSCluster.infrastructure.cluster.x-k8s.io", documents: []string{`
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster

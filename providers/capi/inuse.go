@@ -9,9 +9,6 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -65,7 +62,7 @@ func (c *Clusters) classUsers(ctx context.Context, inc Incarnation) (map[string]
 
 func (c *Clusters) classUsersIn(ctx context.Context, inc Incarnation, namespace string) (map[string]string, error) {
 	users := map[string]string{}
-	err := c.eachCluster(ctx, namespace, labels.Everything(), func(cluster *clusterv1.Cluster) {
+	err := c.eachCluster(ctx, namespace, func(cluster *clusterv1.Cluster) {
 		class := cluster.GetClassKey()
 		itself := cluster.Namespace == inc.Namespace && cluster.Name == inc.Name
 		if class.Namespace == inc.Namespace && !itself {
@@ -75,11 +72,11 @@ func (c *Clusters) classUsersIn(ctx context.Context, inc Incarnation, namespace 
 	return users, err
 }
 
-// eachCluster calls each for all selected Clusters of a namespace, or of all namespaces.
-func (c *Clusters) eachCluster(ctx context.Context, namespace string, selected labels.Selector, each func(*clusterv1.Cluster)) error {
+// eachCluster calls each for all Clusters of a namespace, or of all namespaces.
+func (c *Clusters) eachCluster(ctx context.Context, namespace string, each func(*clusterv1.Cluster)) error {
 	for next := ""; ; {
 		page := &clusterv1.ClusterList{}
-		if err := c.Reader.List(ctx, page, client.InNamespace(namespace), client.MatchingLabelsSelector{Selector: selected}, client.Limit(listPage), client.Continue(next)); err != nil {
+		if err := c.Reader.List(ctx, page, client.InNamespace(namespace), client.Limit(listPage), client.Continue(next)); err != nil {
 			return err
 		}
 		for i := range page.Items {
@@ -111,9 +108,9 @@ func (c *Clusters) Leftovers(ctx context.Context, inc Incarnation) ([]Item, erro
 	return items, nil
 }
 
-// stillMade returns an error if the Cluster could not be recreated, because its ClusterClass does
-// not exist, or if other Clusters would lose an add-on with it.
-func (c *Clusters) stillMade(ctx context.Context, m *Manifests) error {
+// classExists returns an error if the Cluster could not be recreated, because its ClusterClass does
+// not exist.
+func (c *Clusters) classExists(ctx context.Context, m *Manifests) error {
 	if class := m.class(); class.Name != "" && !m.holds("ClusterClass", class.Name) {
 		about := &metav1.PartialObjectMetadata{}
 		about.SetGroupVersionKind(classKind)
@@ -125,11 +122,6 @@ func (c *Clusters) stillMade(ctx context.Context, m *Manifests) error {
 			return fmt.Errorf("read ClusterClass %s: %w", class, err)
 		}
 	}
-	for _, src := range m.others {
-		if err := c.addonFree(ctx, m, src); err != nil {
-			return err
-		}
-	}
 	return nil
 }
 
@@ -138,34 +130,3 @@ var throwAway = regexp.MustCompile(`-drill-[0-9a-f]{6}$`)
 // ThrowAway reports whether a Cluster has the name of a drill's cluster. Such a Cluster is deleted
 // anyway.
 func ThrowAway(name string) bool { return throwAway.MatchString(name) }
-
-// addonFree returns an error if other Clusters use an add-on of the manifests. It is deleted with
-// the Cluster, and its provider then uninstalls it from all clusters.
-func (c *Clusters) addonFree(ctx context.Context, m *Manifests, src Source) error {
-	raw, selects, _ := unstructured.NestedMap(src.Object.Object, "spec", "clusterSelector")
-	if !selects || src.Object.GetKind() == resourceSetKind { // a ClusterResourceSet leaves its objects behind
-		return nil
-	}
-	selector := &metav1.LabelSelector{}
-	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(raw, selector); err != nil {
-		return fault(src, "spec.clusterSelector is invalid: %v", err)
-	}
-	selected, err := metav1.LabelSelectorAsSelector(selector)
-	if err != nil {
-		return fault(src, "spec.clusterSelector: %v", err)
-	}
-	user := ""
-	err = c.eachCluster(ctx, m.Namespace, selected, func(cluster *clusterv1.Cluster) {
-		if cluster.Name != m.Name && !ThrowAway(cluster.Name) && cluster.DeletionTimestamp == nil {
-			user = cluster.Name
-		}
-	})
-	if err != nil {
-		return fmt.Errorf("list the Clusters that %s selects: %w", describe(src.Object), err)
-	}
-	if user == "" {
-		return nil
-	}
-	return &RefusedError{Reason: "AddonInUse", Message: fmt.Sprintf("%s (%s) would be deleted with Cluster %s/%s, but Cluster %s uses it, too; %s",
-		describe(src.Object), src.From, m.Namespace, m.Name, user, markShared)}
-}

@@ -3,6 +3,7 @@ package capi_test
 import (
 	"context"
 	"errors"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -63,7 +64,7 @@ func TestSharedClass(t *testing.T) {
 		"a class of that name elsewhere":           {other: using("shop", "b", std)},
 		"moved out of the path, but it still goes": {other: using("fleet", "b", std), moved: true, user: "Cluster fleet/b"},
 		"left by a Cluster that is gone": {other: using("fleet", "b", std), user: "Cluster fleet/b", change: func(t *testing.T, w *world, inc capi.Incarnation, _ *clusterv1.ClusterClass) {
-			if err := w.Delete(t.Context(), inc, stamp); err != nil {
+			if err := w.Delete(t.Context(), inc, stamp, nil); err != nil {
 				t.Fatal(err)
 			}
 		}},
@@ -108,44 +109,18 @@ func TestSharedClass(t *testing.T) {
 	}
 }
 
-// TestClusterThatCannotBeRecreated checks that a Cluster is not deleted if its class is missing, or
-// if other Clusters use its add-on. A Cluster that does not exist has no such checks.
-func TestClusterThatCannotBeRecreated(t *testing.T) {
-	addon := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{"clusterSelector": map[string]any{"matchLabels": map[string]any{"cni": "calico"}}}}}
-	addon.SetGroupVersionKind(schema.GroupVersionKind{Group: "addons.cluster.x-k8s.io", Version: "v1alpha1", Kind: "HelmChartProxy"})
-	addon.SetName("cni")
-	set, err := capi.Parse(append(fake.Sources("dev"), capi.Source{From: "cni.yaml:1", Object: addon}), "dev", "fleet")
-	if err != nil {
+// TestClusterWithoutItsClass checks that a Cluster is not deleted if its class is missing. A Cluster
+// that does not exist has no such check.
+func TestClusterWithoutItsClass(t *testing.T) {
+	w, m := newWorld(t, interceptor.Funcs{}), classy(t, "dev", false)
+	if err := w.Obstacles(t.Context(), m); err != nil {
+		t.Errorf("without a Cluster: %v", err)
+	}
+	if _, err := w.Create(t.Context(), parsed(t, "dev"), stamp); err != nil {
 		t.Fatal(err)
 	}
-	neighbour := using("fleet", "b", clusterv1.ClusterClassRef{})
-	neighbour.Spec = clusterv1.ClusterSpec{}
-	for name, test := range map[string]struct {
-		m      *capi.Manifests
-		labels map[string]string
-		exists bool
-		want   string
-	}{
-		"no class":             {m: classy(t, "dev", false), exists: true, want: "ClusterClass fleet/std, which does not exist"},
-		"no class, no cluster": {m: classy(t, "dev", false)},
-		"an add-on of its own": {m: set, exists: true},
-		"a shared add-on":      {m: set, exists: true, labels: map[string]string{"cni": "calico"}, want: "Cluster b uses it, too"},
-	} {
-		w := newWorld(t, interceptor.Funcs{})
-		if test.exists {
-			if _, err := w.Create(t.Context(), parsed(t, "dev"), stamp); err != nil {
-				t.Fatal(err)
-			}
-		}
-		other := neighbour.DeepCopy()
-		other.Labels = test.labels
-		if err := w.Store.Create(t.Context(), other); err != nil {
-			t.Fatal(err)
-		}
-		err := w.Obstacles(t.Context(), test.m)
-		if test.want == "" && err != nil || test.want != "" && (err == nil || !strings.Contains(err.Error(), test.want)) {
-			t.Errorf("%s: %v, want %q", name, err, test.want)
-		}
+	if err := w.Obstacles(t.Context(), m); !strings.Contains(fmt.Sprint(err), "ClusterClass fleet/std, which does not exist") {
+		t.Errorf("with a Cluster: %v", err)
 	}
 }
 

@@ -31,9 +31,6 @@ func RefuseOlder(cluster Observation, health Health) error {
 // empty or loopback, it is not checked), or a Secret that Cluster API would use as CA keys of the
 // cluster.
 func (m *Manifests) Isolated(endpoint string) error {
-	if err := m.exclusive(func(_, _ string) bool { return true }, "which is not in the cluster path, so a drill would delete the live one or never start; add it there"); err != nil {
-		return err
-	}
 	hosts := endpointsOf(m.live, m.Name)
 	if host, _, err := net.SplitHostPort(endpoint); err == nil {
 		hosts = append(hosts, host)

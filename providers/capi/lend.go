@@ -71,7 +71,7 @@ func (c *Clusters) LendWith(ctx context.Context, admin *rest.Config, role Role, 
 	}
 	lent := rest.AnonymousClientConfig(admin)
 	lent.QPS, lent.UserAgent = -1, "refloat"
-	lent.WrapTransport = transport.ResettableTokenSourceWrapTransport(transport.NewCachedTokenSource(l))
+	lent.WrapTransport = transport.Wrappers(limitAnswers(), transport.ResettableTokenSourceWrapTransport(transport.NewCachedTokenSource(l)))
 	if !made {
 		return lent, nil
 	}

@@ -44,12 +44,8 @@ type Manifests struct {
 // Sources returns all objects that belong to the cluster, the Cluster last. Do not change them.
 func (m *Manifests) Sources() []Source { return append(slices.Clone(m.others), m.cluster) }
 
-// Annotated returns the manifests with an annotation on the Cluster, or without it if the value is
-// empty.
+// Annotated returns the manifests with an annotation on the Cluster.
 func (m *Manifests) Annotated(key, value string) *Manifests {
-	if value == "" {
-		return m
-	}
 	annotated := *m
 	annotated.cluster.Object = m.cluster.Object.DeepCopy()
 	annotations := annotated.cluster.Object.GetAnnotations()
@@ -121,12 +117,12 @@ func (m *Manifests) check() error {
 	if on, _, _ := unstructured.NestedBool(m.cluster.Object.Object, "spec", "paused"); on || hasKey(m.cluster.Object.GetAnnotations(), clusterv1.PausedAnnotation) {
 		return fault(m.cluster, "is paused, so Cluster API would not create the cluster; remove spec.paused or the annotation %s", clusterv1.PausedAnnotation)
 	}
-	for _, src := range m.others {
-		if err := m.ours(src); err != nil {
+	for _, src := range m.Sources() {
+		if err := cmp.Or(m.ours(src), m.hasParts(src)); err != nil {
 			return err
 		}
 	}
-	return m.exclusive(m.holds, "which Cluster API deletes with the cluster, so it cannot be shared; remove the annotation "+AnnotationShared)
+	return nil
 }
 
 func byRank(a, b Source) int { return cmp.Compare(rank(a.Object), rank(b.Object)) }

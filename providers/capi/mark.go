@@ -53,10 +53,29 @@ func (c *Clusters) ownership(ctx context.Context, cluster *clusterv1.Cluster) (k
 			return "", nil, err
 		}
 	}
+	handOver := adoptCommand("cluster", inc.Namespace, inc.Name, inc.UID)
 	if bound == cluster.UID || known.Made || adopted(cluster) || unstarted(cluster) {
-		return cmp.Or(kubeSystem, known.KubeSystemUID), nil, nil
+		return cmp.Or(kubeSystem, known.KubeSystemUID), c.ofAnotherPlan(cluster), nil
 	}
-	return "", &ForeignError{Object: "Cluster " + inc.String(), Adopt: adoptCommand(inc), Copied: stamped}, nil
+	if c.plan != "" {
+		handOver += " " + AnnotationPlan + "=" + c.plan
+	}
+	return "", &ForeignError{Object: "Cluster " + inc.String(), Adopt: handOver, Copied: stamped}, nil
+}
+
+// ofAnotherPlan returns a ForeignError if a Cluster names another plan than that of this access.
+func (c *Clusters) ofAnotherPlan(cluster *clusterv1.Cluster) *ForeignError {
+	plan := cluster.Annotations[AnnotationPlan]
+	if plan == "" || plan == c.plan {
+		return nil
+	}
+	inc := Incarnation{Namespace: cluster.Namespace, Name: cluster.Name}
+	return &ForeignError{Object: "Cluster " + inc.String(), Plan: plan, Adopt: HandOverCommand(inc, c.plan)}
+}
+
+// HandOverCommand returns the command that gives a Cluster to a plan.
+func HandOverCommand(inc Incarnation, plan string) string {
+	return annotateCommand("cluster", inc.Namespace, inc.Name, AnnotationPlan+"="+plan)
 }
 
 // unstarted reports whether Refloat created a Cluster and did not start it yet; see CreateWhile.
@@ -92,15 +111,20 @@ func (c *Clusters) recorded(ctx context.Context, inc Incarnation, run types.UID)
 	return Recorded{}, nil
 }
 
-// adoptCommand returns the command that allows Refloat to delete a Cluster. Flux would remove an
-// annotation of kubectl's own field manager.
-func adoptCommand(inc Incarnation) string {
-	return fmt.Sprintf("kubectl annotate cluster %s -n %s --overwrite %s=%s --field-manager=refloat", inc.Name, inc.Namespace, AnnotationAdopt, inc.UID)
+// adoptCommand returns the command that allows Refloat to delete an object.
+func adoptCommand(resource, namespace, name string, uid types.UID) string {
+	return annotateCommand(resource, namespace, name, AnnotationAdopt+"="+string(uid))
+}
+
+// annotateCommand names a field manager, because Flux would remove an annotation of kubectl's own.
+func annotateCommand(resource, namespace, name, annotation string) string {
+	return fmt.Sprintf("kubectl annotate %s %s -n %s --field-manager=refloat --overwrite %s", resource, name, namespace, annotation)
 }
 
 // Pin records in AnnotationIncarnation that Refloat may delete this incarnation, and the UID of its
-// kube-system namespace, unless that is empty. It starts a Cluster that was just created. A recorded UID is not overwritten. If it differs,
-// Pin returns an IdentityChangedError.
+// kube-system namespace, unless that is empty. It starts a Cluster that was just created, and names
+// the plan on one that names none. A recorded UID is not overwritten. If it differs, Pin returns an
+// IdentityChangedError.
 func (c *Clusters) Pin(ctx context.Context, inc Incarnation, kubeSystem types.UID) error {
 	if c.Destroyer == nil {
 		return errHarmless(inc)
@@ -114,14 +138,20 @@ func (c *Clusters) Pin(ctx context.Context, inc Incarnation, kubeSystem types.UI
 			return &IdentityChangedError{Object: "Cluster " + inc.String(), Want: inc.UID, Got: cluster.UID}
 		}
 		bound, known := markOf(cluster.Annotations)
+		unnamed := c.plan != "" && cluster.Annotations[AnnotationPlan] == ""
 		switch {
-		case bound == inc.UID && (kubeSystem == "" || known == kubeSystem):
-			return nil
-		case bound == inc.UID && known != "":
+		case bound != inc.UID:
+			known = ""
+		case kubeSystem != "" && known != "" && known != kubeSystem:
 			return misled(inc, known, kubeSystem)
+		case !unnamed && (kubeSystem == "" || known == kubeSystem):
+			return nil
 		}
 		before := cluster.DeepCopy()
-		start(cluster, kubeSystem)
+		start(cluster, cmp.Or(kubeSystem, known))
+		if unnamed {
+			cluster.Annotations[AnnotationPlan] = c.plan
+		}
 		err := c.Destroyer.Patch(ctx, cluster, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}))
 		if !apierrors.IsConflict(err) {
 			return unlessChanged(err, inc, "mark")
@@ -130,11 +160,12 @@ func (c *Clusters) Pin(ctx context.Context, inc Incarnation, kubeSystem types.UI
 	return &NotReadyError{Reason: "Conflict", Message: fmt.Sprintf("Cluster %s changed %d times while it was being marked", inc, attempts)}
 }
 
-// AllowDeletion sets AnnotationAdopt, as a user does with kubectl. The value is the UID, so it has no
-// effect on a Cluster that was recreated meanwhile.
+// AllowDeletion hands a Cluster to the plan, as a user does with kubectl. It fails if the Cluster was
+// recreated meanwhile.
 func (c *Clusters) AllowDeletion(ctx context.Context, inc Incarnation) error {
 	before := c.clusterNamed(inc)
 	cluster := before.DeepCopy()
-	cluster.SetAnnotations(map[string]string{AnnotationAdopt: string(inc.UID)})
+	cluster.SetUID(inc.UID)
+	cluster.SetAnnotations(map[string]string{AnnotationAdopt: string(inc.UID), AnnotationPlan: c.plan})
 	return unlessChanged(c.Client.Patch(ctx, cluster, client.MergeFrom(before)), inc, "adopt")
 }

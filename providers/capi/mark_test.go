@@ -23,7 +23,7 @@ import (
 func copied(t *testing.T, w *world, name string, change func(*clusterv1.Cluster)) capi.Incarnation {
 	t.Helper()
 	original := amend(t, w, nil)
-	c := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name, Annotations: original.Annotations, Labels: original.Labels}, Spec: original.Spec}
+	c := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name, Annotations: original.Annotations, Labels: original.Labels}}
 	if err := w.Store.Create(t.Context(), c); err != nil {
 		t.Fatal(err)
 	}
@@ -69,7 +69,7 @@ func TestCopiedCluster(t *testing.T) {
 		"of one handed over":        {original: annotate(capi.AnnotationAdopt, itself), want: "is a copy"},
 		"handed over without a UID": {change: annotate(capi.AnnotationAdopt, func(*clusterv1.Cluster) string { return "true" }), want: "is a copy"},
 		"of one without a mark": {original: func(c *clusterv1.Cluster) { delete(c.Annotations, capi.AnnotationIncarnation) },
-			want: "kubectl annotate cluster copy -n fleet --overwrite refloat.dev/adopt=uid-"},
+			want: "kubectl annotate cluster copy -n fleet --field-manager=refloat --overwrite refloat.dev/adopt=uid-"},
 		"a paused copy of one without a mark": {original: func(c *clusterv1.Cluster) { delete(c.Annotations, capi.AnnotationIncarnation) },
 			change: func(c *clusterv1.Cluster) { c.Spec.Paused = new(true) }, want: "is a copy"},
 		"made by an earlier version": {change: func(c *clusterv1.Cluster) { delete(c.Annotations, capi.AnnotationIncarnation) },
@@ -85,7 +85,7 @@ func TestCopiedCluster(t *testing.T) {
 			if err != nil || (obs.Foreign == nil) != (test.want == "") {
 				t.Errorf("seen as %v, %v", obs.Foreign, err)
 			}
-			err = w.Delete(t.Context(), inc, stamp)
+			err = w.Delete(t.Context(), inc, stamp, nil)
 			if test.want == "" && err != nil || test.want != "" && (err == nil || !strings.Contains(err.Error(), test.want)) {
 				t.Errorf("deletion: %v, want %q", err, test.want)
 			}
@@ -211,7 +211,7 @@ func TestLateCreation(t *testing.T) {
 	if w.Workload(seen.UID) != nil || !*amend(t, w, nil).Spec.Paused {
 		t.Error("Cluster API started the cluster")
 	}
-	if err := errors.Join(w.Delete(t.Context(), seen.Incarnation, capi.Stamp{Run: "run-2", Epoch: 1}), w.Settle(t.Context())); err != nil {
+	if err := errors.Join(w.Delete(t.Context(), seen.Incarnation, capi.Stamp{Run: "run-2", Epoch: 1}, nil), w.Settle(t.Context())); err != nil {
 		t.Fatal(err)
 	}
 	if seen, err = w.Observe(t.Context(), "fleet", "dev"); err != nil || seen.Exists {

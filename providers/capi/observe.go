@@ -35,6 +35,8 @@ type Observation struct {
 	Stamp Stamp
 	// Foreign is the reason why Refloat may not delete the Cluster. It is nil if it may.
 	Foreign *ForeignError
+	// Plan is the plan that the Cluster names, or "".
+	Plan string
 	// Adopted is true if a user allowed Refloat to delete the Cluster.
 	Adopted bool
 	// Owner is the Flux or Argo CD object that the labels of the Cluster name, if any.
@@ -47,8 +49,6 @@ type Observation struct {
 	// Active is true if the Cluster became active in a failover or failback and was not recreated
 	// since.
 	Active bool
-	// Orders is the value of AnnotationOrders.
-	Orders string
 	// Phase is Cluster API's summary for users. Do not base decisions on it.
 	Phase string
 	// Endpoint of the API server, as host:port. It is empty until it is known.
@@ -86,11 +86,11 @@ func (c *Clusters) Observe(ctx context.Context, namespace, name string) (Observa
 		CreatedAt:   cluster.CreationTimestamp.Time,
 		Generation:  cluster.Generation,
 		Stamp:       stamp,
+		Plan:        cluster.Annotations[AnnotationPlan],
 		Adopted:     adopted(cluster),
 		Owner:       owners.Of(cluster),
 		Active:      cluster.Annotations[AnnotationActive] == "true",
 		Paused:      ptr.Deref(cluster.Spec.Paused, false) && (!unstarted(cluster) || cluster.DeletionTimestamp != nil) || hasKey(cluster.Annotations, clusterv1.PausedAnnotation),
-		Orders:      cluster.Annotations[AnnotationOrders],
 		Phase:       cluster.Status.Phase,
 		Conditions:  cluster.Status.Conditions,
 		Initialized: ptr.Deref(cluster.Status.Initialization.InfrastructureProvisioned, false) &&

@@ -18,7 +18,7 @@ import (
 func TestOffered(t *testing.T) {
 	const (
 		header    = `{apiVersion: cluster.x-k8s.io/v1beta2, kind: Cluster, metadata: {name: dev}, spec: {`
-		classless = header + `controlPlaneRef: {apiGroup: a, kind: Any, name: dev}}}`
+		classless = header + `}}`
 		ofClass   = header + `topology: {classRef: {name: small}, version: v1.34.1}}}`
 		elsewhere = header + `topology: {classRef: {name: small, namespace: classes}, version: v1.34.1}}}`
 		versioned = header + `topology: {classRef: {name: small}}}}`

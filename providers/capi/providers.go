@@ -5,6 +5,10 @@ package capi
 type provider struct {
 	// clusterScoped kinds are shared by all clusters. So are the kinds of other API groups in external.
 	clusterScoped, external []string
+	// clusterOwned are resources of other API groups whose controllers make a Cluster their owner.
+	clusterOwned []string
+	// released are external kinds that the provider owns while it uses them, and releases itself.
+	released []string
 	// secretRefs are fields that name a Secret without a kind. refs name other objects without a
 	// kind; fields that end in Ref need no entry.
 	secretRefs, refs []string
@@ -86,6 +90,8 @@ var known = merge([]provider{
 	},
 	{ // Metal3, commit 2f6d76b8 after v1.14.0-rc.0. The other providers for bare metal were not read.
 		external:     []string{"IPPool.ipam.metal3.io", "BareMetalHost.metal3.io"},
+		clusterOwned: []string{"ippools.ipam.metal3.io"}, // with spec.clusterName; ip-address-manager, commit 1f5fa68
+		released:     []string{"BareMetalHost.metal3.io"},
 		refs:         []string{"dataTemplate", "userData", "metaData", "networkData"},
 		needEndpoint: []string{"Metal3Cluster", "NutanixCluster", "TinkerbellCluster", "ByoCluster"},
 	},
@@ -128,6 +134,7 @@ var known = merge([]provider{
 func merge(providers []provider) (all provider) {
 	for _, p := range providers {
 		all.clusterScoped, all.external = append(all.clusterScoped, p.clusterScoped...), append(all.external, p.external...)
+		all.clusterOwned, all.released = append(all.clusterOwned, p.clusterOwned...), append(all.released, p.released...)
 		all.secretRefs, all.refs = append(all.secretRefs, p.secretRefs...), append(all.refs, p.refs...)
 		all.generated, all.existing = append(all.generated, p.generated...), append(all.existing, p.existing...)
 		all.needEndpoint, all.claims = append(all.needEndpoint, p.needEndpoint...), append(all.claims, p.claims...)

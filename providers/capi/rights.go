@@ -61,6 +61,7 @@ func (c *Clusters) needs(kinds []schema.GroupVersionKind, m *Manifests) (planner
 	if m == nil {
 		return planner, applier, destroyer
 	}
+	planner = append(planner, RightTo("resourcequotas", "list"))
 	applier = append(applier, RightTo("clusters.cluster.x-k8s.io", "create"), RightTo("clusters/status.cluster.x-k8s.io", "patch"))
 	for _, src := range m.others {
 		if resource, served := c.resourceOf(src.Object.GroupVersionKind()); served { // otherwise, Preflight reports it

@@ -50,12 +50,14 @@ func (m *Manifests) takeShared(objects []Source) (others []Source, err error) {
 		switch of, _, _ := unstructured.NestedString(src.Object.Object, "spec", "clusterName"); {
 		case of != "" && src.Object.GroupVersionKind().Group == classKind.Group:
 			return nil, fault(src, "belongs to Cluster %s (spec.clusterName), so it cannot be shared; remove the annotation %s", of, AnnotationShared)
+		case m.mayCreate(src.Object) && signingKeyIn(src.Object) == m.Name:
+			return nil, fault(src, "would be a signing key of the cluster, also after this commit is reverted, so it cannot be shared; remove or rename it")
 		case m.mayCreate(src.Object):
 			if err := accept(src, m.Namespace); err != nil {
 				return nil, err
 			}
 		default:
-			m.Notes = append(m.Notes, fault(src, "Refloat neither creates nor deletes it; apply it to the management cluster yourself").Error())
+			m.Notes = append(m.Notes, fault(src, "Refloat does not create it; apply it to the management cluster yourself").Error())
 		}
 		m.shared = append(m.shared, src)
 	}
@@ -96,15 +98,14 @@ func (c *Clusters) sharedStay(ctx context.Context, m *Manifests) error {
 		}
 		if live != nil && live.Labels[LabelCluster] == m.Name {
 			return &RefusedError{Reason: ReasonObjectInUse, Message: fmt.Sprintf("%s (%s) is shared, but would still be deleted with Cluster %s. Release it: %s",
-				describe(live), src.From, m.Name, releaseCommand(src.Object))}
+				describe(live), src.From, m.Name, releaseCommand(strings.ToLower(keyOf(src.Object).GroupKind.String()), m.Namespace, live.Name))}
 		}
 	}
 	return nil
 }
 
-func releaseCommand(u *unstructured.Unstructured) string {
-	return fmt.Sprintf(`kubectl patch %s %s -n %s --type merge -p '{"metadata":{"ownerReferences":null,"labels":{%q:null}}}'`,
-		strings.ToLower(keyOf(u).GroupKind.String()), u.GetName(), u.GetNamespace(), LabelCluster)
+func releaseCommand(resource, namespace, name string) string {
+	return fmt.Sprintf(`kubectl patch %s %s -n %s --type merge -p '{"metadata":{"ownerReferences":null,"labels":{%q:null}}}'`, resource, name, namespace, LabelCluster)
 }
 
 // mayCreate reports whether Refloat creates a shared object if it is missing. Users who can push to
@@ -115,24 +116,24 @@ func (m *Manifests) mayCreate(u *unstructured.Unstructured) bool {
 	return allowed && !clusterScoped(u) && cmp.Or(u.GetNamespace(), m.Namespace) == m.Namespace
 }
 
-// missingShared returns the shared objects that Refloat has to create. A missing cluster-scoped
-// object of a provider is an InputError.
+// missingShared returns the shared objects that Refloat has to create. A missing one that it may not
+// create is an InputError.
 func (c *Clusters) missingShared(ctx context.Context, m *Manifests) (missing []Source, err error) {
 	for _, src := range m.shared {
-		if !m.mayCreate(src.Object) && !slices.Contains(known.clusterScoped, src.Object.GetKind()) {
+		if src.Object.GetKind() == "Namespace" { // the plan is in it
 			continue
 		}
 		mapping, err := c.mapping(src)
 		if err != nil {
 			return nil, err
 		}
-		live, err := c.metadataOf(ctx, src.Object)
+		live, err := c.sharedObject(ctx, m, src)
 		switch {
 		case live != nil || apierrors.IsForbidden(err): // an installation for one namespace cannot check
 		case err != nil:
 			return nil, err
 		case mapping.Scope.Name() != meta.RESTScopeNameNamespace || !m.mayCreate(src.Object):
-			return nil, fault(src, "does not exist on the management cluster, and Refloat creates no cluster-scoped objects; apply it once with kubectl")
+			return nil, fault(src, "does not exist on the management cluster, and Refloat does not create it; apply it once with kubectl")
 		default:
 			missing = append(missing, src)
 		}
@@ -140,15 +141,32 @@ func (c *Clusters) missingShared(ctx context.Context, m *Manifests) (missing []S
 	return missing, nil
 }
 
-// createShared creates missing shared objects without a stamp or an owner, so that they stay.
-func (c *Clusters) createShared(ctx context.Context, m *Manifests) error {
+// createShared creates missing shared objects without a stamp or an owner, so that they stay. It
+// returns the UIDs of all that it could create again: Cluster API deletes a template with the last
+// cluster that uses it.
+func (c *Clusters) createShared(ctx context.Context, m *Manifests) (uids []string, err error) {
 	missing, err := c.missingShared(ctx, m)
+	if err != nil {
+		return nil, err
+	}
 	for _, src := range missing {
 		if err := c.Client.Create(ctx, src.Object.DeepCopy()); client.IgnoreAlreadyExists(err) != nil {
-			return notCreated(src, err)
+			return nil, notCreated(src, err)
 		}
 	}
-	return err
+	for _, src := range m.shared {
+		if !m.mayCreate(src.Object) {
+			continue
+		}
+		live, err := c.sharedObject(ctx, m, src)
+		if err != nil && !apierrors.IsForbidden(err) {
+			return nil, err
+		}
+		if live != nil {
+			uids = append(uids, string(live.UID))
+		}
+	}
+	return uids, nil
 }
 
 // metadataOf reads the metadata of the live object for a manifest; nil if there is none.
@@ -166,17 +184,10 @@ func (c *Clusters) metadataOf(ctx context.Context, u *unstructured.Unstructured)
 	return live, nil
 }
 
-// refersTo reports whether the spec of an object names another one, with its kind or in a field that
-// implies the kind.
-func refersTo(by *unstructured.Unstructured, kind, name string) bool {
-	where, _ := find("spec", by.Object["spec"], func(path, key string, value any) (string, string) {
-		ref, _ := value.(map[string]any)
-		implied := kindOfField(cmp.Or(key, path[strings.LastIndex(path, ".")+1:]))
-		if text(ref["name"]) == name && cmp.Or(text(ref["kind"]), implied) == kind ||
-			text(value) == name && (implied == kind || strings.EqualFold(key, kind+"Name")) {
-			return path, name
-		}
-		return "", ""
-	})
-	return where != ""
+// sharedObject reads the metadata of a shared object, whose manifest may have no namespace; nil if
+// there is none.
+func (c *Clusters) sharedObject(ctx context.Context, m *Manifests, src Source) (*metav1.PartialObjectMetadata, error) {
+	u := src.Object.DeepCopy()
+	u.SetNamespace(cmp.Or(u.GetNamespace(), m.Namespace))
+	return c.metadataOf(ctx, u)
 }

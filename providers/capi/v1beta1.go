@@ -183,7 +183,7 @@ func convertReferences(src Source) (notes []string) {
 	}
 	find("spec", src.Object.Object["spec"], func(path, field string, value any) (string, string) {
 		ref, _ := value.(map[string]any)
-		if slices.Contains(partReferences, field) && strings.Count(text(ref["apiVersion"]), "/") == 1 && !strings.Contains(path, "[") {
+		if slices.Contains(partFields, field) && strings.Count(text(ref["apiVersion"]), "/") == 1 && !strings.Contains(path, "[") {
 			ref["apiGroup"], _ = groupOf(ref)
 			delete(ref, "apiVersion")
 			notes = append(notes, fault(src, "%s has apiVersion, but v1beta2 needs apiGroup. Refloat converts it; kubectl and Flux do not", path).Error())

@@ -59,7 +59,7 @@ func TestOnlyV1beta1IsServed(t *testing.T) {
 	if must(direct.Get(t.Context(), client.ObjectKey{Namespace: "default", Name: "old"}, owned)); owned.OwnerReferences[0].APIVersion != "cluster.x-k8s.io/v1beta1" {
 		t.Errorf("the garbage collector cannot find the owner %+v", owned.OwnerReferences)
 	}
-	must(clusters.Obstacles(t.Context(), m), clusters.Delete(t.Context(), inc, capi.Stamp{Run: "run-2", Epoch: 1}))
+	must(clusters.Obstacles(t.Context(), m), clusters.Delete(t.Context(), inc, capi.Stamp{Run: "run-2", Epoch: 1}, nil))
 	if obs, err = clusters.Observe(t.Context(), "default", "old"); err != nil || obs.Exists {
 		t.Errorf("after the deletion: %+v, %v", obs, err)
 	}
@@ -67,11 +67,12 @@ func TestOnlyV1beta1IsServed(t *testing.T) {
 
 func TestReferencesOfV1beta1AreConverted(t *testing.T) {
 	for version, want := range map[string]string{"v1beta1": "map[apiVersion:example.com/v1 kind", "v1beta2": "map[apiGroup:example.com kind"} {
-		m, err := capi.Parse(decode(t, "{apiVersion: cluster.x-k8s.io/"+version+", kind: Cluster, metadata: {name: a}, spec: {infrastructureRef: {apiVersion: example.com/v1, kind: A, name: a}}}"), "a", "fleet")
+		m, err := capi.Parse(decode(t, "{apiVersion: cluster.x-k8s.io/"+version+", kind: Cluster, metadata: {name: a}, spec: {infrastructureRef: {apiVersion: example.com/v1, kind: A, name: a}}}",
+			"{apiVersion: infrastructure.cluster.x-k8s.io/v1, kind: A, metadata: {name: a}}"), "a", "fleet")
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := fmt.Sprint(m.Sources()[0].Object); !strings.Contains(got, want) {
+		if got := fmt.Sprint(m.Sources()[1].Object); !strings.Contains(got, want) {
 			t.Errorf("%s: %s", version, got)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/failover"
 )
 
@@ -108,6 +109,8 @@ func (c choice) needs(o *object) bool {
 		return c.namespaces[o.GetName()]
 	case kindOf(o) == leaseKind: // locks end with their runs
 		return strings.HasPrefix(o.GetName(), failover.ActiveLeaseName(""))
+	case kindOf(o) == configMapKind && strings.HasPrefix(o.GetName(), recovery.ClusterRecordName("")):
+		return true
 	case o.Object["type"] == string(corev1.SecretTypeServiceAccountToken): // only valid in the old cluster
 		return false
 	case c.kinds[o.GroupVersionKind()], moves(o.GetLabels()), holdsData(o) && (c.named[keyOf(o)] || c.ofCluster(o)):

@@ -56,9 +56,6 @@ func (r *Reconciler) assemble(ctx context.Context, o recovery.Observation) error
 	if err != nil {
 		return err
 	}
-	if manifests, err = r.history.WithOrders(ctx, o.Run, manifests); err != nil {
-		return err
-	}
 	for _, owner := range o.Run.Status.GitOpsOwners {
 		if owner.Cluster == manifests.Name {
 			manifests = manifests.CreatedFor(recovery.OwnerRef(owner))
@@ -123,6 +120,9 @@ func (r *Reconciler) pinSystem(ctx context.Context, o recovery.Observation) erro
 	if err := clusters.Pin(ctx, access.Incarnation(o.Run, o.Run.Status.Target), health.KubeSystemUID); err != nil {
 		return err
 	}
+	if err := rotated(ctx, clusters, o.Run); err != nil {
+		return err
+	}
 	if note := steps.OtherAuthority(o.Run, config.CAData); note != "" {
 		r.event(o.Run, "Warning", "%s", note)
 	}
@@ -130,6 +130,20 @@ func (r *Reconciler) pinSystem(ctx context.Context, o recovery.Observation) erro
 		run.Status.Target.KubeSystemUID = health.KubeSystemUID
 		run.Status.Target.Simulated = health.Simulated
 	})
+}
+
+// rotated fails a run whose new cluster has the CA of the old one, although the plan wants a new one.
+func rotated(ctx context.Context, clusters *capi.Clusters, run *v1alpha1.RecoveryRun) error {
+	previous := run.Status.Previous
+	if previous == nil || previous.CAFingerprint == "" {
+		return nil
+	}
+	certificate, err := clusters.CACertificate(ctx, access.Incarnation(run, run.Status.Target))
+	if err != nil || steps.Fingerprint(certificate) != previous.CAFingerprint {
+		return err
+	}
+	return recovery.Faultf(capi.ReasonNotRotated, "the new Cluster %s/%s has the CA of the old one (SHA-256 %s), so old credentials still work; no workload was applied. Find out what writes Secret %[2]s-ca, or set spec.cluster.ca to Keep",
+		run.Namespace, run.Status.Target.Name, previous.CAFingerprint)
 }
 
 // notAnother refuses the kube-system UID of another known cluster: the previous one, the live one
@@ -195,21 +209,30 @@ func (r *Reconciler) identity(ctx context.Context, run *v1alpha1.RecoveryRun, na
 	return health.KubeSystemUID, nil
 }
 
-// adopt makes sure that the objects of the cluster path are deleted with the Cluster. A failover has
-// only the manifests of the incoming cluster.
-func (r *Reconciler) adopt(ctx context.Context, o recovery.Observation) error {
-	if recovery.CleaningUp(o.Run) || recovery.FailsOver(o.Run) {
-		return nil
+// outgoingManifests returns the cluster path of the cluster that a run deletes; nil for a failover,
+// which has only that of the incoming cluster, and for the cleanup, which must work without Git.
+func (r *Reconciler) outgoingManifests(run *v1alpha1.RecoveryRun) (*capi.Manifests, error) {
+	if recovery.CleaningUp(run) || recovery.FailsOver(run) {
+		return nil, nil
 	}
-	m, err := work.Result[*rendering.Result](r.work, work.RenderKey(o.Run.UID))
+	m, err := work.Result[*rendering.Result](r.work, work.RenderKey(run.UID))
 	if err != nil {
+		return nil, err
+	}
+	return m.Cluster, nil
+}
+
+// adopt makes sure that the objects of the cluster path are deleted with the Cluster.
+func (r *Reconciler) adopt(ctx context.Context, o recovery.Observation) error {
+	m, err := r.outgoingManifests(o.Run)
+	if err != nil || m == nil {
 		return err
 	}
 	clusters, err := r.ClustersOf(ctx, o.Run, o.Cluster.Name)
 	if err != nil {
 		return err
 	}
-	return clusters.Adopt(ctx, m.Cluster, o.Cluster.Observation)
+	return clusters.Adopt(ctx, m, o.Cluster.Observation)
 }
 
 // recordDelete records the deletion before it is sent.
@@ -236,7 +259,11 @@ func (r *Reconciler) delete(ctx context.Context, o recovery.Observation, d recov
 	if d.Action == recovery.Discard {
 		return clusters.Discard(ctx, inc, access.StampOf(o))
 	}
-	return clusters.Delete(ctx, inc, access.StampOf(o))
+	m, err := r.outgoingManifests(o.Run)
+	if err != nil {
+		return err
+	}
+	return clusters.Delete(ctx, inc, access.StampOf(o), m)
 }
 
 // markApplied sets a condition that users can add to the availability gates of a Cluster, so that

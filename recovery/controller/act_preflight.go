@@ -1,6 +1,7 @@
 package controller
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -31,7 +32,6 @@ func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation
 	if err != nil {
 		return err
 	}
-	rendered := f.Manifests.Rendered
 	if f.Target != nil {
 		// The epoch is set before the cluster is touched. No other run works on it, because this
 		// one has the lock.
@@ -42,7 +42,10 @@ func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation
 	if err := r.pinFound(ctx, f); err != nil {
 		return err
 	}
-	frozen, err := r.renderer.Freeze(ctx, o, rendered.Frozen)
+	if err := r.recordPlan(ctx, o.Run); err != nil {
+		return err
+	}
+	frozen, err := r.renderer.Freeze(ctx, o, f.Manifests.Rendered.Frozen)
 	if err != nil {
 		return err
 	}
@@ -53,16 +56,8 @@ func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation
 	}
 	err = r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) {
 		p := run.Status.Pinned
-		p.Commit, p.RenderDigest, p.ClusterDigest = rendered.Commit, rendered.Digest, rendered.ClusterDigest
-		p.RebuildDigest = rendered.RebuildDigest
-		p.Infrastructure, p.FrozenSecret = f.Manifests.Cluster.Infrastructure(), frozen
-		p.Origin, p.ImageTags = rendered.Origin, f.Tags
-		f.Manifests.PinSources(p)
-		p.Objects, p.Waves = int32(len(rendered.State)), int32(rendered.Waves)
-		if !rendered.CommitTime.IsZero() {
-			at := metav1.NewTime(rendered.CommitTime)
-			p.CommitTime = &at
-		}
+		pinRendering(p, f)
+		p.FrozenSecret = frozen
 		p.ManagementUID = f.Located.Status.Pinned.ManagementUID
 		run.Status.Previous, run.Status.CA = f.Previous, f.CA
 		run.Status.Blockers, run.Status.GitOpsOwners = f.Blockers, f.Owners
@@ -89,6 +84,31 @@ func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation
 		r.event(o.Run, "Warning", "%s", note)
 	}
 	return nil
+}
+
+// pinRendering records what the Preflight rendered, so that later phases apply the same objects.
+func pinRendering(p *v1alpha1.PinnedInputs, f *preflight.Findings) {
+	rendered := f.Manifests.Rendered
+	p.Commit, p.RenderDigest, p.ClusterDigest = rendered.Commit, rendered.Digest, rendered.ClusterDigest
+	p.RebuildDigest = rendered.RebuildDigest
+	p.Infrastructure = f.Manifests.Cluster.Infrastructure()
+	p.Origin, p.ImageTags = rendered.Origin, f.Tags
+	f.Manifests.PinSources(p)
+	p.Objects, p.Waves = int32(len(rendered.State)), int32(rendered.Waves)
+	if !rendered.CommitTime.IsZero() {
+		at := metav1.NewTime(rendered.CommitTime)
+		p.CommitTime = &at
+	}
+}
+
+// recordPlan stores whose cluster it is, for the time in which no Cluster says so. A failover does not
+// wait for that.
+func (r *Reconciler) recordPlan(ctx context.Context, run *v1alpha1.RecoveryRun) error {
+	if run.Spec.Operation == v1alpha1.OperationDrill || recovery.FailsOver(run) {
+		return nil
+	}
+	side := recovery.IncomingSide(run)
+	return r.ChangeClusterRecord(ctx, run.Namespace, side.Cluster, func(record *recovery.ClusterRecord) { record.SetPlan(side.Plan) })
 }
 
 // pinFound stores the identity of the cluster that the run deletes, so that later runs know it.
@@ -136,8 +156,8 @@ func (r *Reconciler) recordPreview(ctx context.Context, o recovery.Observation) 
 		if stored {
 			run.Status.ReportRef = &v1alpha1.LocalConfigMapReference{Name: recovery.ReportName(run)}
 		}
-		if p := run.Status.Previous; p != nil && p.KubeSystemUID == "" {
-			p.KubeSystemUID = f.Previous.KubeSystemUID
+		if p := run.Status.Previous; p != nil {
+			p.KubeSystemUID, p.Deletes = cmp.Or(p.KubeSystemUID, f.Previous.KubeSystemUID), f.Previous.Deletes
 		}
 		run.Status.Blockers, run.Status.GitOpsOwners = f.Blockers, f.Owners
 		gates.RecordLossAgain(run, f.Loss, f.LookedAt)

@@ -30,7 +30,7 @@ func (w *world) vanishes(name string) {
 		leases := &coordinationv1.LeaseList{}
 		w.must(w.store.Store.List(w.t.Context(), leases))
 		for _, lease := range leases.Items {
-			if lease.Name != failover.ActiveLeaseName("plan") {
+			if lease.Name != failover.ActiveLeaseName("dev") {
 				w.t.Errorf("Lease %s is held by %s", lease.Name, *lease.Spec.HolderIdentity)
 			}
 		}

@@ -84,7 +84,7 @@ func TestEvaluation(t *testing.T) {
 		}, status: "True"},
 		"another plan serves": {world: func(w *world) {
 			w.must(w.store.Store.Create(w.t.Context(), &coordinationv1.Lease{
-				ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: failover.ActiveLeaseName("plan")},
+				ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: failover.ActiveLeaseName("dev")},
 				Spec:       coordinationv1.LeaseSpec{HolderIdentity: new("other"), LeaseTransitions: new(int32(1))},
 			}))
 			w.writes, w.creates = 0, map[string]int{}
@@ -209,8 +209,8 @@ func TestEvaluationsByTheClock(t *testing.T) {
 	w.plan(nil)
 	evaluations := func(n int, when string) {
 		t.Helper()
-		if w.engine.renderings != 2*n { // each renders twice
-			t.Fatalf("%s: %d renderings, want %d", when, w.engine.renderings, 2*n)
+		if w.engine.renderings != 3*n { // each renders twice, and once for a drill
+			t.Fatalf("%s: %d renderings, want %d", when, w.engine.renderings, 3*n)
 		}
 	}
 	if wait := w.evaluate(); wait <= 0 || wait > 10*time.Second {
@@ -242,7 +242,7 @@ func TestEvaluationsByTheClock(t *testing.T) {
 	w.finish("run")
 	before := w.engine.renderings
 	w.evaluate()
-	if w.engine.renderings != before+2 {
+	if w.engine.renderings != before+3 {
 		t.Error("it is not looked again after a run")
 	}
 	if last := w.planned().Status.LastDrill; last == nil || last.Name != "run" {
@@ -250,7 +250,7 @@ func TestEvaluationsByTheClock(t *testing.T) {
 	}
 	w.clock.Step(time.Second)
 	w.evaluate()
-	if w.engine.renderings != before+2 {
+	if w.engine.renderings != before+3 {
 		t.Error("it is looked again and again after a run")
 	}
 }
@@ -265,7 +265,7 @@ func TestEvaluationDuringApproval(t *testing.T) {
 	w.until("run", "its approval", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Approval != nil })
 	before := w.engine.renderings
 	w.evaluate()
-	if w.engine.renderings != before+2 {
+	if w.engine.renderings != before+3 {
 		t.Error("no evaluation while a run waits for approval")
 	}
 }
@@ -315,7 +315,7 @@ func TestEvaluationOnRequest(t *testing.T) {
 		if wait := w.evaluate(); wait != 0 {
 			t.Errorf("looked again in %s", wait)
 		}
-		if want := []int{0, 2, 2, 4}[i]; w.engine.renderings != want {
+		if want := []int{0, 3, 3, 6}[i]; w.engine.renderings != want {
 			t.Errorf("request %d: %d renderings, want %d", i, w.engine.renderings, want)
 		}
 	}

@@ -75,7 +75,7 @@ func (w *world) calls() []string {
 
 func (w *world) active() *recovery.Active {
 	w.t.Helper()
-	s, err := active.Of(w.t.Context(), w.store.Store, namespace, "plan")
+	s, err := active.Of(w.t.Context(), w.store.Store, &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "plan"}, Spec: v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: "dev"}}})
 	w.must(err)
 	return s
 }

@@ -89,7 +89,7 @@ func TestActiveRecordChangedByAnotherRun(t *testing.T) {
 	w.until("over", "the question", inPhase(v1alpha1.PhaseApproval))
 	holder, epoch := "third", int32(7)
 	w.must(w.store.Store.Create(t.Context(), &coordinationv1.Lease{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: failover.ActiveLeaseName("plan")},
+		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: failover.ActiveLeaseName("dev")},
 		Spec:       coordinationv1.LeaseSpec{HolderIdentity: &holder, LeaseTransitions: &epoch},
 	}))
 	w.approve("grace", w.run("over"), nil)
@@ -151,7 +151,7 @@ func TestRebuildByAnotherPlan(t *testing.T) {
 	w.succeeds("over")
 	w.must(w.store.Store.Create(t.Context(), &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "up"},
 		Spec: v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "twin"}, Operation: v1alpha1.OperationRebuild}}))
-	w.failsWith("up", "NotActive", "plan other has been active for plan plan")
+	w.failsWith("up", "NotActive", "plan other has been active for plan twin")
 }
 
 // TestElsewhere checks that schedules learn why a rebuild would be refused.
@@ -159,7 +159,8 @@ func TestElsewhere(t *testing.T) {
 	w := newWorld(t)
 	ask := func(want ...string) {
 		t.Helper()
-		says, err := active.NewReplaced(w.store.Store, w.store.Store)(t.Context(), &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "plan"}})
+		says, err := active.NewReplaced(w.store.Store)(t.Context(), &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "plan"},
+			Spec: v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: "dev"}}})
 		w.must(err)
 		for _, part := range want {
 			if !strings.Contains(says, part) {
@@ -171,7 +172,7 @@ func TestElsewhere(t *testing.T) {
 		}
 	}
 	ask()
-	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: failover.ActiveLeaseName("plan")}}
+	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: failover.ActiveLeaseName("dev")}}
 	w.must(w.store.Store.Create(t.Context(), lease))
 	ask("probably because it was edited")
 	lease.Spec = coordinationv1.LeaseSpec{HolderIdentity: new("third"), LeaseTransitions: new(int32(1))}

@@ -89,7 +89,7 @@ func TestReportRefused(t *testing.T) {
 			w.order("run", test.operation)
 			w.engine.applyErr = test.applyErr
 			w.fail = func(_ string, o client.Object) error {
-				if _, report := o.(*corev1.ConfigMap); report {
+				if _, held := o.(*corev1.ConfigMap); held && o.GetName() == "run-report" {
 					return errors.New("exceeded quota")
 				}
 				return nil
@@ -120,7 +120,7 @@ func TestNoRoomForDetails(t *testing.T) {
 	w.plan(nil)
 	w.order("run", v1alpha1.OperationRebuild)
 	w.fail = func(_ string, o client.Object) error {
-		if _, report := o.(*corev1.ConfigMap); report {
+		if _, held := o.(*corev1.ConfigMap); held && o.GetName() == "run-report" {
 			return errors.New("exceeded quota")
 		}
 		return nil

@@ -67,7 +67,8 @@ func TestManagementClusterIsNeverDeleted(t *testing.T) {
 			w.plan(nil)
 			inc := w.existing(earlier)
 			test.change(w, inc)
-			_, err := w.r.checker.Previous(t.Context(), &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace}, Status: v1alpha1.RecoveryRunStatus{Pinned: &v1alpha1.PinnedInputs{}}},
+			_, err := w.r.checker.Previous(t.Context(), &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace},
+				Spec: v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "plan"}}, Status: v1alpha1.RecoveryRunStatus{Pinned: &v1alpha1.PinnedInputs{}}},
 				v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: "dev"}})
 			if test.refuse == "" && err != nil || test.refuse != "" && (err == nil || !strings.Contains(err.Error(), test.refuse)) {
 				t.Errorf("got %v, want it to say %q", err, test.refuse)

@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
 
@@ -149,4 +150,11 @@ func TestPlanDeletedBeforeTheChecks(t *testing.T) {
 		return nil
 	}
 	w.turnedDown("run", "PlanNotFound")
+}
+
+func (w *world) clusterRecord(cluster string) recovery.ClusterRecord {
+	w.t.Helper()
+	record, err := w.r.ClusterRecord(w.t.Context(), namespace, cluster)
+	w.must(err)
+	return record
 }

@@ -192,7 +192,7 @@ func drillsInTheWay(cached client.Reader) handler.MapFunc {
 			return nil
 		}
 		return runsWhere(ctx, cached, run.Namespace, func(drill *v1alpha1.RecoveryRun) bool {
-			return drill.Status.StartedAt != nil && drill.Status.FinishedAt == nil && steps.MoreUrgent(drill, []v1alpha1.RecoveryRun{*run}) != ""
+			return drill.Status.StartedAt != nil && drill.Status.FinishedAt == nil && steps.MoreUrgent(drill, []v1alpha1.RecoveryRun{*run}, access.ClusterOf(ctx, cached, run.Namespace)) != ""
 		})
 	}
 }

@@ -321,7 +321,7 @@ func (w *world) existing(stamp capi.Stamp) capi.Incarnation {
 	w.t.Helper()
 	m, err := capi.Parse(fake.Sources("dev"), "dev", namespace)
 	w.must(err)
-	inc, err := w.store.Clusters(w.store.Store).Create(w.t.Context(), m, stamp)
+	inc, err := w.store.Clusters(w.store.Store).For("plan").Create(w.t.Context(), m, stamp)
 	w.must(err)
 	w.must(w.store.Settle(w.t.Context()))
 	return inc

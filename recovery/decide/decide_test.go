@@ -69,7 +69,7 @@ type change = func(*recovery.Observation)
 func unstarted(o *recovery.Observation) {
 	o.Run.Status = v1alpha1.RecoveryRunStatus{}
 	o.Plan = &v1alpha1.RecoveryPlan{Spec: v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: "dev"}}}
-	gates.Remember(o.Plan, o.Run)
+	gates.Remember(&o.Record, o.Run)
 }
 func deleted(o *recovery.Observation) { at := metav1.NewTime(t0); o.Run.DeletionTimestamp = &at }
 func lock(s recovery.LockState) change {

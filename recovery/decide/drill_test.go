@@ -57,7 +57,7 @@ func TestMoreUrgent(t *testing.T) {
 			if test.want {
 				want = "other"
 			}
-			if got := steps.MoreUrgent(drillRun(test.drill), []v1alpha1.RecoveryRun{*drillRun(nil), *other}); got != want {
+			if got := steps.MoreUrgent(drillRun(test.drill), []v1alpha1.RecoveryRun{*drillRun(nil), *other}, noCluster); got != want {
 				t.Errorf("gives way to %q, want %q", got, want)
 			}
 		})
@@ -66,7 +66,7 @@ func TestMoreUrgent(t *testing.T) {
 	first.Name, later.Name = "first", "later"
 	first.Spec.Operation, later.Spec.Operation = v1alpha1.OperationRebuild, v1alpha1.OperationRebuild
 	later.CreationTimestamp = metav1.NewTime(time.Unix(1, 0))
-	if got := steps.MoreUrgent(drillRun(nil), []v1alpha1.RecoveryRun{*later, *first}); got != "first" {
+	if got := steps.MoreUrgent(drillRun(nil), []v1alpha1.RecoveryRun{*later, *first}, noCluster); got != "first" {
 		t.Errorf("gives way to %q first", got)
 	}
 }
@@ -145,3 +145,5 @@ func TestDrillOptions(t *testing.T) {
 		t.Errorf("a CIDR that is none: %v", err)
 	}
 }
+
+func noCluster(string) string { return "" }

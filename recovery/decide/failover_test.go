@@ -113,7 +113,7 @@ func TestBound(t *testing.T) {
 		"others are active for others":     {map[string]*recovery.Active{"c": {Plan: "d", Pending: "c"}, "d": {Plan: "d"}}, false},
 		"it is active itself, as recorded": {map[string]*recovery.Active{"b": {Plan: "b"}}, true},
 	} {
-		if fault := failover.Bound("b", test.records); (fault != nil) != test.bound {
+		if fault := failover.Bound("b", "", test.records); (fault != nil) != test.bound {
 			t.Errorf("%s: %v", name, fault)
 		}
 	}

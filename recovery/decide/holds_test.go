@@ -75,8 +75,8 @@ func TestHoldInTheQueue(t *testing.T) {
 		run := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "run", UID: "run-uid", Finalizers: []string{recovery.Finalizer}, CreationTimestamp: metav1.NewTime(t0)}}
 		run.Spec = v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "plan"}, Operation: c.operation}
 		plan := &v1alpha1.RecoveryPlan{Spec: v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: "dev"}}}
-		gates.Remember(plan, run)
 		o := recovery.Observation{Now: t0, Run: run, Plan: plan, Lock: recovery.Lock{State: recovery.LockFree}}
+		gates.Remember(&o.Record, run)
 		for _, change := range c.changes {
 			change(&o)
 		}

@@ -76,13 +76,13 @@ func whenQueued(o recovery.Observation) *recovery.Decision {
 }
 
 // accept refuses a run that repeats an earlier one or cannot be wanted now, and stores a new one in
-// the plan; nil if neither is needed.
+// the record of its cluster; nil if neither is needed.
 func accept(o recovery.Observation) *recovery.Decision {
 	if fault := gates.Repeated(o); fault != nil {
 		d := recovery.Failed(o, fault)
 		return &d
 	}
-	if o.Plan != nil && !gates.Remembers(o.Plan, o.Run) {
+	if o.Plan != nil && !gates.Remembers(o.Record, o.Run) {
 		return &recovery.Decision{Action: recovery.RememberOrder}
 	}
 	// The name is stored first, so that the run stays refused if a tool creates it again.

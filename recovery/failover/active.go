@@ -26,10 +26,10 @@ func Remembered(s *recovery.Active, to v1alpha1.FailoverSide) *v1alpha1.Recovery
 	return run
 }
 
-// ActiveLeaseName returns the name of the Lease with the active-cluster record of a primary plan. The dots
+// ActiveLeaseName returns the name of the Lease with the active-cluster record of a primary cluster. The dots
 // keep it apart from the locks of clusters.
-func ActiveLeaseName(plan string) string {
-	return recovery.Bounded("refloat.active."+plan, recovery.MaxReportName)
+func ActiveLeaseName(cluster string) string {
+	return recovery.Bounded("refloat.active."+cluster, recovery.MaxReportName)
 }
 
 // Outgoing returns which plan has to be fenced for another one to take over. The next run either
@@ -78,14 +78,14 @@ func Idle(primary *v1alpha1.RecoveryPlan, s *recovery.Active, from string, opene
 // Bound returns why a plan cannot take part in a failover: its cluster is active, or about to be,
 // for another primary plan, whose users a fence would cut off. records are those of the other
 // plans.
-func Bound(side string, records map[string]*recovery.Active) *recovery.Fault {
+func Bound(side, cluster string, records map[string]*recovery.Active) *recovery.Fault {
 	for _, primary := range slices.Sorted(maps.Keys(records)) {
 		s := records[primary]
-		if s == nil || s.Plan != side && s.Pending != side {
+		if s == nil || s.Plan != side && s.Pending != side && (cluster == "" || s.Cluster != cluster && s.PendingCluster != cluster) {
 			continue
 		}
 		return recovery.Faultf("ActiveForAnother", "plan %s is also active for plan %s, or about to be (Lease %s, epoch %d), and a failover here could stop it there. Fail back plan %s first, or delete the Lease if plan %s no longer uses failover",
-			side, primary, ActiveLeaseName(primary), s.Epoch, primary, primary)
+			side, primary, s.Lease, s.Epoch, primary, primary)
 	}
 	return nil
 }

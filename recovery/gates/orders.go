@@ -3,8 +3,6 @@ package gates
 import (
 	"crypto/sha256"
 	"encoding/base64"
-	"encoding/json"
-	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -23,7 +21,7 @@ const AnnotationTaken = "refloat.dev/order-uid"
 const labelRestored = "velero.io/restore-name"
 
 const (
-	// digestSize is the length of a name or a UID in an entry of RecoveryPlanStatus.Orders.
+	// digestSize is the length of a name or a UID in an entry of ClusterRecord.Orders.
 	digestSize = 8
 	entrySize  = 2 * digestSize
 	// rememberedOrders is the limit for each operation. Runs that Refloat deletes are stored again
@@ -49,71 +47,66 @@ func Repeated(o recovery.Observation) *recovery.Fault {
 	if restore := run.Labels[labelRestored]; restore != "" {
 		return recovery.Faultf(ReasonOrderedBefore, "the run was restored from a backup (label %s is %s); %s", labelRestored, restore, again)
 	}
-	if o.Plan != nil && another(o.Plan, run) {
-		return recovery.Faultf(ReasonOrderedBefore, "plan %s already had a run named %s, which was deleted since; %s", o.Plan.Name, run.Name, again)
+	if o.Plan != nil && another(o.Record, run) {
+		return recovery.Faultf(ReasonOrderedBefore, "cluster %s already had a run named %s, which was deleted since; %s", o.Plan.Spec.Cluster.Name, run.Name, again)
 	}
 	return nil
 }
 
-// another reports whether the plan knows another run of the same name.
-func another(plan *v1alpha1.RecoveryPlan, run *v1alpha1.RecoveryRun) bool {
-	for _, last := range []*v1alpha1.LastRun{plan.Status.LastRun, plan.Status.LastDrill} {
-		if last != nil && last.Name == run.Name && last.UID != "" && last.UID != run.UID {
-			return true
-		}
-	}
-	uid, known := orderNamed(plan.Status.Orders, run.Name)
+// another reports whether the record has another run of the same name.
+func another(record recovery.ClusterRecord, run *v1alpha1.RecoveryRun) bool {
+	uid, known := orderNamed(record.Orders, run.Name)
 	return known && uid != digest(string(run.UID))
 }
 
-// Remembers reports whether the plan knows the name of the run.
-func Remembers(plan *v1alpha1.RecoveryPlan, run *v1alpha1.RecoveryRun) bool {
-	_, known := orderNamed(plan.Status.Orders, run.Name)
+// Remembers reports whether the record has the name of the run.
+func Remembers(record recovery.ClusterRecord, run *v1alpha1.RecoveryRun) bool {
+	_, known := orderNamed(record.Orders, run.Name)
 	return known
 }
 
 // orderNamed returns the digest of the UID that a run of this name had.
-func orderNamed(orders map[string]v1alpha1.OrderDigests, name string) (uid string, known bool) {
+func orderNamed(orders map[string]string, name string) (uid string, known bool) {
 	want := digest(name)
 	for _, list := range orders {
 		for ; len(list) >= entrySize; list = list[entrySize:] {
-			if string(list[:digestSize]) == want {
-				return string(list[digestSize:entrySize]), true
+			if list[:digestSize] == want {
+				return list[digestSize:entrySize], true
 			}
 		}
 	}
 	return "", false
 }
 
-// Remember stores the run in its plan, as the newest. A known name keeps the UID of its first run,
+// Remember stores the run in the record, as the newest. A known name keeps the UID of its first run,
 // so that later ones stay refused.
-func Remember(plan *v1alpha1.RecoveryPlan, run *v1alpha1.RecoveryRun) {
+func Remember(record *recovery.ClusterRecord, run *v1alpha1.RecoveryRun) {
 	list, limit := string(run.Spec.Operation), rememberedOrders
 	if run.Spec.Schedule != nil {
 		list, limit = scheduledOrders, rememberedTimes
 	}
-	uid, known := orderNamed(plan.Status.Orders, run.Name)
+	uid, known := orderNamed(record.Orders, run.Name)
 	if !known {
 		uid = digest(string(run.UID))
 	}
-	entry := v1alpha1.OrderDigests(digest(run.Name) + uid)
-	if plan.Status.Orders == nil {
-		plan.Status.Orders = map[string]v1alpha1.OrderDigests{}
+	entry := digest(run.Name) + uid
+	if record.Orders == nil {
+		record.Orders = map[string]string{}
 	}
-	plan.Status.Orders[list] = newest(without(plan.Status.Orders[list], entry)+entry, limit)
+	record.Orders[list] = newest(without(record.Orders[list], entry)+entry, limit)
 }
 
-func without(list, entry v1alpha1.OrderDigests) v1alpha1.OrderDigests {
+func without(list, entry string) string {
 	var kept []byte
 	for ; len(list) >= entrySize; list = list[entrySize:] {
 		if list[:entrySize] != entry {
 			kept = append(kept, list[:entrySize]...)
 		}
 	}
-	return v1alpha1.OrderDigests(kept)
+	return string(kept)
 }
 
-func newest(list v1alpha1.OrderDigests, limit int) v1alpha1.OrderDigests {
+func newest(list string, limit int) string {
 	return list[max(len(list)-limit*entrySize, 0):]
 }
 
@@ -121,34 +114,6 @@ func digest(text string) string {
 	const bytes = digestSize / 4 * 3
 	sum := sha256.Sum256([]byte(text))
 	return base64.RawURLEncoding.EncodeToString(sum[:bytes])
-}
-
-// WriteOrders returns the plan's runs for an annotation on the new Cluster. A plan that is created
-// again, or restored without its status, reads them from there.
-func WriteOrders(plan *v1alpha1.RecoveryPlan) string {
-	raw, err := json.Marshal(plan.Status.Orders)
-	if err != nil || len(plan.Status.Orders) == 0 {
-		return "" // cannot fail: a map of strings
-	}
-	return string(raw)
-}
-
-// LearnOrders reads the plan's runs from its Cluster if the plan knows none. Users can edit the
-// annotation, so only valid entries are taken.
-func LearnOrders(plan *v1alpha1.RecoveryPlan, written string) {
-	found := map[string]v1alpha1.OrderDigests{}
-	if written == "" || len(plan.Status.Orders) > 0 || json.Unmarshal([]byte(written), &found) != nil {
-		return
-	}
-	plan.Status.Orders = map[string]v1alpha1.OrderDigests{}
-	operations := []v1alpha1.Operation{
-		v1alpha1.OperationRebuild, v1alpha1.OperationTeardown, v1alpha1.OperationDrill, v1alpha1.OperationFailover, v1alpha1.OperationFailback, scheduledOrders,
-	}
-	for list, entries := range found {
-		if slices.Contains(operations, v1alpha1.Operation(list)) && len(entries)%entrySize == 0 {
-			plan.Status.Orders[list] = newest(entries, rememberedOrders)
-		}
-	}
 }
 
 // Overtaken refuses to delete a Cluster that is newer than the run: the user meant the previous

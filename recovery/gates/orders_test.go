@@ -22,9 +22,8 @@ func anOrder(name string, uid types.UID, operation v1alpha1.Operation) *v1alpha1
 // nothing else.
 func TestOrderedBefore(t *testing.T) {
 	t.Parallel()
-	plan := &v1alpha1.RecoveryPlan{}
-	Remember(plan, anOrder("march", "1", v1alpha1.OperationRebuild))
-	upgraded := &v1alpha1.RecoveryPlan{Status: v1alpha1.RecoveryPlanStatus{LastRun: &v1alpha1.LastRun{Name: "march", UID: "1"}}}
+	plan, record := &v1alpha1.RecoveryPlan{}, &recovery.ClusterRecord{}
+	Remember(record, anOrder("march", "1", v1alpha1.OperationRebuild))
 	for name, test := range map[string]struct {
 		plan    *v1alpha1.RecoveryPlan
 		run     *v1alpha1.RecoveryRun
@@ -35,8 +34,6 @@ func TestOrderedBefore(t *testing.T) {
 		"another name":                         {plan: plan, run: anOrder("june", "2", v1alpha1.OperationRebuild)},
 		"created again":                        {plan: plan, run: anOrder("march", "2", v1alpha1.OperationRebuild), refused: true},
 		"created again for something else":     {plan: plan, run: anOrder("march", "2", v1alpha1.OperationTeardown), refused: true},
-		"the last run before an upgrade":       {plan: upgraded, run: anOrder("march", "1", v1alpha1.OperationRebuild)},
-		"created again after an upgrade":       {plan: upgraded, run: anOrder("march", "2", v1alpha1.OperationRebuild), refused: true},
 		"taken up before by this controller":   {plan: plan, run: anOrder("june", "2", v1alpha1.OperationRebuild), change: annotated("2")},
 		"copied, and the plan knows nothing":   {plan: &v1alpha1.RecoveryPlan{}, run: anOrder("june", "3", v1alpha1.OperationRebuild), change: annotated("2"), refused: true},
 		"restored before Refloat ever saw it":  {plan: &v1alpha1.RecoveryPlan{}, run: anOrder("june", "3", v1alpha1.OperationRebuild), change: func(r *v1alpha1.RecoveryRun) { r.Labels = map[string]string{labelRestored: "r"} }, refused: true},
@@ -45,7 +42,7 @@ func TestOrderedBefore(t *testing.T) {
 		if test.change != nil {
 			test.change(test.run)
 		}
-		fault := Repeated(recovery.Observation{Run: test.run, Plan: test.plan})
+		fault := Repeated(recovery.Observation{Run: test.run, Plan: test.plan, Record: *record})
 		if (fault != nil) != test.refused || fault != nil && !strings.Contains(fault.Message, "another name") {
 			t.Errorf("%s: %v", name, fault)
 		}
@@ -60,20 +57,20 @@ func annotated(uid string) func(*v1alpha1.RecoveryRun) {
 // scheduled runs push a Rebuild out.
 func TestRememberedOrders(t *testing.T) {
 	t.Parallel()
-	plan := &v1alpha1.RecoveryPlan{}
+	record := &recovery.ClusterRecord{}
 	old := anOrder("march", "1", v1alpha1.OperationRebuild)
-	Remember(plan, old)
+	Remember(record, old)
 	for i := range 3 * rememberedOrders {
-		Remember(plan, anOrder(fmt.Sprint("drill-", i), "d", v1alpha1.OperationDrill))
+		Remember(record, anOrder(fmt.Sprint("drill-", i), "d", v1alpha1.OperationDrill))
 		nightly := anOrder(fmt.Sprint("nightly-", i), "n", v1alpha1.OperationRebuild)
 		nightly.Spec.Schedule = &v1alpha1.ScheduledTime{}
-		Remember(plan, nightly)
+		Remember(record, nightly)
 	}
-	if !another(plan, anOrder("march", "2", v1alpha1.OperationRebuild)) {
+	if !another(*record, anOrder("march", "2", v1alpha1.OperationRebuild)) {
 		t.Error("other runs pushed a rebuild out")
 	}
 	size := 0
-	for _, list := range plan.Status.Orders {
+	for _, list := range record.Orders {
 		size += len(list)
 	}
 	if limit := (rememberedOrders + rememberedTimes + 1) * entrySize; size != limit {
@@ -82,36 +79,14 @@ func TestRememberedOrders(t *testing.T) {
 	// The run stays known while its name keeps coming back, and for as many later runs after its
 	// removal.
 	for i := range rememberedOrders - 1 {
-		Remember(plan, anOrder(fmt.Sprint("manual-", i), "m", v1alpha1.OperationRebuild))
+		Remember(record, anOrder(fmt.Sprint("manual-", i), "m", v1alpha1.OperationRebuild))
 	}
-	Remember(plan, anOrder("march", "2", v1alpha1.OperationRebuild))
+	Remember(record, anOrder("march", "2", v1alpha1.OperationRebuild))
 	for i := range rememberedOrders - 1 {
-		Remember(plan, anOrder(fmt.Sprint("later-", i), "m", v1alpha1.OperationRebuild))
+		Remember(record, anOrder(fmt.Sprint("later-", i), "m", v1alpha1.OperationRebuild))
 	}
-	if another(plan, old) || !another(plan, anOrder("march", "3", v1alpha1.OperationRebuild)) {
+	if another(*record, old) || !another(*record, anOrder("march", "3", v1alpha1.OperationRebuild)) {
 		t.Error("the first run of the name has to stay the one that counts")
-	}
-}
-
-// TestLearnOrders checks that a plan that was created again learns its runs from its Cluster, and
-// takes only valid entries.
-func TestLearnOrders(t *testing.T) {
-	t.Parallel()
-	before, after := &v1alpha1.RecoveryPlan{}, &v1alpha1.RecoveryPlan{}
-	Remember(before, anOrder("march", "1", v1alpha1.OperationRebuild))
-	LearnOrders(after, WriteOrders(before))
-	if !another(after, anOrder("march", "2", v1alpha1.OperationRebuild)) {
-		t.Errorf("it learned %v", after.Status.Orders)
-	}
-	for _, wrong := range []string{"", "{", `{"Rebuild": 3}`, `{"Rebuild": "short"}`, `{"Other": "0123456789abcdef"}`} {
-		plan := &v1alpha1.RecoveryPlan{}
-		if LearnOrders(plan, wrong); len(plan.Status.Orders) > 0 {
-			t.Errorf("%s: it learned %v", wrong, plan.Status.Orders)
-		}
-	}
-	long := &v1alpha1.RecoveryPlan{}
-	if LearnOrders(long, `{"Rebuild": "`+strings.Repeat("0123456789abcdef", 2*rememberedOrders)+`"}`); len(long.Status.Orders["Rebuild"]) != rememberedOrders*entrySize {
-		t.Errorf("%d bytes", len(long.Status.Orders["Rebuild"]))
 	}
 }
 

@@ -2,6 +2,7 @@ package gates
 
 import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -10,7 +11,7 @@ import (
 func SharingPlans(plans []v1alpha1.RecoveryPlan, plan, cluster string) []v1alpha1.RecoveryPlan {
 	var sharing []v1alpha1.RecoveryPlan
 	for i := range plans {
-		if p := &plans[i]; p.Name != plan && p.Spec.Cluster.Name == cluster && p.DeletionTimestamp == nil {
+		if p := &plans[i]; p.Name != plan && p.Spec.Cluster.Name == cluster && p.DeletionTimestamp == nil && !p.Temporary() {
 			sharing = append(sharing, *p)
 		}
 	}
@@ -28,6 +29,22 @@ func JudgeSharingPlans(sharing []v1alpha1.RecoveryPlan, own v1alpha1.TeardownRul
 		case rule == v1alpha1.TeardownNeedsApproval && own != rule:
 			return recovery.Faultf("TeardownForbidden", "plan %s is also for cluster %s and requires approval for its teardown; set spec.teardown.policy of this plan to NeedsApproval, too",
 				other.Name, other.Spec.Cluster.Name)
+		}
+	}
+	return nil
+}
+
+// JudgeUnnamed decides about a cluster that several plans are for, while no Cluster says whose it is.
+// A Cluster that exists has to be handed to one of them. Otherwise, the plan that had it keeps it.
+func JudgeUnnamed(plan string, obs capi.Observation, record recovery.ClusterRecord, sharing []v1alpha1.RecoveryPlan) *recovery.Fault {
+	for i := range sharing {
+		switch other := sharing[i].Name; {
+		case obs.Exists:
+			return recovery.Faultf("ForeignCluster", "Cluster %s names no plan, and plan %s is also for it. If it belongs to plan %s, say so: %s",
+				obs.Incarnation, other, plan, capi.HandOverCommand(obs.Incarnation, plan))
+		case other == record.Plan:
+			return recovery.Faultf("ForeignCluster", "cluster %s is down, and belongs to plan %s. If plan %s is a copy, give it its own spec.cluster.name. If it replaces plan %[2]s, delete that plan",
+				obs.Name, other, plan)
 		}
 	}
 	return nil

@@ -107,7 +107,8 @@ func (i *Importer) WithoutPlan(ctx context.Context) (names []string, err error) 
 // Import drafts the plan for a Cluster. With adopt, it allows Refloat to delete the Cluster if
 // nothing else is missing. A Cluster that does not exist is a capi.NotFoundError.
 func (i *Importer) Import(ctx context.Context, name string, adopt bool) (*Draft, error) {
-	obs, err := i.clusters.Observe(ctx, i.namespace, name)
+	clusters := i.clusters.For(name) // the plan gets the name of the Cluster
+	obs, err := clusters.Observe(ctx, i.namespace, name)
 	if err != nil || !obs.Exists {
 		return nil, cmp.Or[error](err, &capi.NotFoundError{Namespace: i.namespace, Name: name})
 	}
@@ -121,9 +122,9 @@ func (i *Importer) Import(ctx context.Context, name string, adopt bool) (*Draft,
 	i.check(ctx, d, obs)
 	switch {
 	case obs.Foreign == nil:
-	case adopt && len(d.Missing) == 0:
+	case adopt && len(d.Missing) == 0 && obs.Foreign.Plan == "":
 		d.Notes = append(d.Notes, "adopted: runs of the plan may delete this Cluster")
-		return d, i.clusters.AllowDeletion(ctx, obs.Incarnation)
+		return d, clusters.AllowDeletion(ctx, obs.Incarnation)
 	default:
 		d.lacks("Allow Refloat to delete the Cluster: use --adopt when nothing else is missing, or run: %s", obs.Foreign.Adopt)
 	}

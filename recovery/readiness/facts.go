@@ -18,6 +18,7 @@ type Check string
 // The checks, in the order in which they are listed.
 const (
 	CheckActive           Check = "Active"
+	CheckOwnership        Check = "Ownership"
 	CheckGit              Check = "Git"
 	CheckSecrets          Check = "Secrets"
 	CheckBootstrapSecrets Check = "BootstrapSecrets"
@@ -33,10 +34,12 @@ const (
 	CheckClusterAPI       Check = "ClusterAPI"
 	CheckRights           Check = "Rights"
 	CheckVersion          Check = "KubernetesVersion"
+	CheckLeftovers        Check = "Leftovers"
 	CheckExpiry           Check = "Expiry"
 	CheckChanges          Check = "Changes"
 	CheckHubs             Check = "Hubs"
 	CheckApprovals        Check = "Approvals"
+	CheckDrill            Check = "Drill"
 	CheckLastDrill        Check = "LastDrill"
 	CheckRecoveryTime     Check = "RecoveryTime"
 	// CheckItself reports a bug in the evaluation.
@@ -47,8 +50,8 @@ var order = map[Check]int{}
 
 func init() { //nolint:gochecknoinits // a table of the constants above
 	for i, c := range []Check{
-		CheckActive, CheckGit, CheckSecrets, CheckBootstrapSecrets, CheckDecryption, CheckCharts, CheckSources, CheckImages, CheckRendering, CheckLint, CheckValidation, CheckManagement,
-		CheckClusterManifest, CheckRights, CheckClusterAPI, CheckVersion, CheckExpiry, CheckChanges, CheckHubs, CheckApprovals, CheckLastDrill, CheckRecoveryTime, CheckItself,
+		CheckActive, CheckOwnership, CheckGit, CheckSecrets, CheckBootstrapSecrets, CheckDecryption, CheckCharts, CheckSources, CheckImages, CheckRendering, CheckLint, CheckValidation, CheckManagement,
+		CheckClusterManifest, CheckRights, CheckClusterAPI, CheckVersion, CheckLeftovers, CheckExpiry, CheckChanges, CheckHubs, CheckApprovals, CheckDrill, CheckLastDrill, CheckRecoveryTime, CheckItself,
 	} {
 		order[c] = i
 	}
@@ -63,6 +66,8 @@ type Facts struct {
 	Rendered *Rendered
 	// Faults are problems that already have a message.
 	Faults []Fault
+	// Deletes names what a teardown would delete on the management cluster.
+	Deletes []string
 	// Lint is nil when lint did not run.
 	Lint *Lint
 	// Refusals are objects that the API server of a new cluster would refuse, one sentence each.

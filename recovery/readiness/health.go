@@ -25,6 +25,7 @@ type Health struct {
 	Commit      string                           `json:"commit,omitempty"`
 	Blockers    []v1alpha1.RecoverabilityBlocker `json:"blockers,omitempty"`
 	More        int32                            `json:"more,omitempty"`
+	Deletes     []string                         `json:"deletes,omitempty"`
 	Expiries    []v1alpha1.Expiry                `json:"expiries,omitempty"`
 	// History has the oldest change first.
 	History []v1alpha1.RecoverabilityChange `json:"history,omitempty"`
@@ -36,7 +37,7 @@ func HealthOf(plan *v1alpha1.RecoveryPlan, now time.Time) Health {
 	h.Recoverable, h.Why = Standing(plan, now)
 	if r := plan.Status.Recoverability; r != nil {
 		h.EvaluatedAt, h.NextAt, h.Commit, h.Blockers, h.More = r.EvaluatedAt, r.NextAt, r.Commit, r.Blockers, r.More
-		h.Expiries, h.History = r.Expiries, r.History
+		h.Deletes, h.Expiries, h.History = r.Deletes, r.Expiries, r.History
 	}
 	if h.Recoverable == metav1.ConditionTrue {
 		h.Until = nextBlocking(h.Expiries, now)

@@ -30,6 +30,10 @@ func Build(run *v1alpha1.RecoveryRun, earlier *Report) *Report {
 	if r.Waves == nil {
 		r.Waves = []Wave{}
 	}
+	unsure := s.Failure != nil && (s.Failure.Phase == v1alpha1.PhaseTeardown || s.Failure.Phase == v1alpha1.PhaseFence)
+	if p := s.Previous; p != nil && p.DeleteRequestedAt != nil && p.RecalledAt == nil && !unsure {
+		r.Deleted = p.Deletes
+	}
 	r.Hubs = s.Hubs
 	r.outcome(run)
 	r.asked(run)

@@ -21,7 +21,7 @@ var (
 	interruptions = []string{"Interrupted", "Cancelled", "RunDeleted", "OutageOver", "LivesAgain", "Withdrawn", "PutOff"}
 	refusals      = []string{
 		"TeardownForbidden", "Held", "WouldLose", "LossUnknown", "LeftoverCollides", "BudgetExceeded", "BudgetInvalid", "BudgetUnknown",
-		"NotStarted", "PlanChanged", "NameTaken", "DrillRefused", "CannotRetry", "NotActive", "AlreadyActive", "TransitionOpen", "ForeignCluster", "ClusterExists", "ClassInUse", "AddonInUse", "DrainInterrupted",
+		"NotStarted", "PlanChanged", "NameTaken", "DrillRefused", "CannotRetry", "NotActive", "AlreadyActive", "TransitionOpen", "ForeignCluster", "ClusterExists", "ClassInUse", "ObjectInUse", "NotOwned", "DrainInterrupted",
 		"OrderedBefore", "Overtaken", "JustRebuilt",
 	}
 )

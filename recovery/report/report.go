@@ -63,6 +63,8 @@ type Report struct {
 	Verification      *Verification `json:"verification,omitempty"`
 	// Loss is what was, or would have been, lost with the previous cluster.
 	Loss *loss.Preview `json:"loss,omitempty"`
+	// Deleted names the objects on the management cluster that were deleted with the previous cluster.
+	Deleted []string `json:"deleted,omitempty"`
 	// Hubs are the steps of the run on the hubs of the plan.
 	Hubs []v1alpha1.HubRecord `json:"hubs,omitempty"`
 	// Drilled are the changes that the drill profile made to the workload manifests.

@@ -283,6 +283,9 @@ func (r *Report) verification(b *bytes.Buffer) {
 }
 
 func (r *Report) loss(b *bytes.Buffer) {
+	if len(r.Deleted) > 0 {
+		b.WriteString("\ndeleted on the management cluster:\n  " + strings.Join(r.Deleted, "\n  ") + "\n")
+	}
 	if r.LossUnseen != "" {
 		b.WriteString("\ndata loss unknown: " + r.LossUnseen + "\n")
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/internal/username"
 	"github.com/refloat-dev/refloat/schedules"
 	"github.com/refloat-dev/refloat/schedules/cron"
 )
@@ -47,11 +48,19 @@ func Snooze(ctx context.Context, c client.Client, now, until time.Time, reason s
 		}
 	}
 	for i, one := range all {
-		if err := c.Create(ctx, one.Hold); err != nil {
+		if err := Hold(ctx, c, one.Hold); err != nil {
 			return all[:i], fmt.Errorf("create the hold of plan %s: %w", plans[i].Name, err)
 		}
 	}
 	return all, nil
+}
+
+// Hold creates a hold in the name of the user, who may then end it without the right to override holds.
+func Hold(ctx context.Context, c client.Client, hold *v1alpha1.Hold) error {
+	if user, err := username.Ask(ctx, c); err == nil { // otherwise, admission decides
+		metav1.SetMetaDataAnnotation(&hold.ObjectMeta, v1alpha1.AnnotationChangedBy, user)
+	}
+	return c.Create(ctx, hold)
 }
 
 // snooze decides on the snooze of one plan.

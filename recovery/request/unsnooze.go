@@ -1,6 +1,7 @@
 package request
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -20,8 +21,8 @@ type Unsnoozed struct {
 	Message string
 }
 
-// Unsnooze ends the snoozes of plans of one namespace, also those of other users. It leaves all other
-// holds alone. With an error it returns what it did so far. Messages use the time zone of now.
+// Unsnooze ends the snoozes of plans of one namespace, as far as the user may. It leaves all other
+// holds alone. With an error it returns what it did. Messages use the time zone of now.
 func Unsnooze(ctx context.Context, c client.Client, now time.Time, plans ...*v1alpha1.RecoveryPlan) ([]Unsnoozed, error) {
 	if len(plans) == 0 {
 		return nil, nil
@@ -35,20 +36,22 @@ func Unsnooze(ctx context.Context, c client.Client, now time.Time, plans ...*v1a
 		return nil, fmt.Errorf("list the holds: %w", err)
 	}
 	var all []Unsnoozed
+	var failed error
 	for _, plan := range plans {
 		snoozes, others := holdsOf(plan, holds.Items, now)
 		var one Unsnoozed
 		for _, hold := range snoozes {
 			if err := c.Delete(ctx, hold, client.Preconditions{UID: &hold.UID}); client.IgnoreNotFound(err) != nil {
 				one.Message = "cluster " + plan.Spec.Cluster.Name + " is still snoozed"
-				return append(all, one), fmt.Errorf("delete hold %s: %w", hold.Name, err)
+				failed = cmp.Or(failed, fmt.Errorf("delete hold %s: %w", hold.Name, err))
+				continue
 			}
 			one.Deleted = append(one.Deleted, hold.Name)
 		}
-		one.Message = a.afterUnsnooze(plan, len(snoozes) > 0, others, now)
+		one.Message = cmp.Or(one.Message, a.afterUnsnooze(plan, len(snoozes) > 0, others, now))
 		all = append(all, one)
 	}
-	return all, nil
+	return all, failed
 }
 
 // holdsOf returns the holds that apply to a plan now: its snoozes, and the others.

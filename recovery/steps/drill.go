@@ -29,16 +29,16 @@ func DrillOptions(policy v1alpha1.DrillPolicy) (*drill.Options, error) {
 	return o, nil
 }
 
-// MoreUrgent returns the run for the same plan that a drill has to yield to; empty if there is
+// MoreUrgent returns the run for the same cluster that a drill has to yield to; empty if there is
 // none. Failovers, and runs of users and policies, come before every drill. Scheduled runs come
-// only before scheduled drills.
-func MoreUrgent(drill *v1alpha1.RecoveryRun, all []v1alpha1.RecoveryRun) string {
+// only before scheduled drills. clusterOf returns the cluster of a plan; empty if it is unknown.
+func MoreUrgent(drill *v1alpha1.RecoveryRun, all []v1alpha1.RecoveryRun, clusterOf func(plan string) string) string {
 	var first *v1alpha1.RecoveryRun
 	for i := range all {
 		other := &all[i]
 		switch {
 		case drill.Spec.Operation != v1alpha1.OperationDrill || other.Spec.Operation == v1alpha1.OperationDrill:
-		case other.Namespace != drill.Namespace || !concerns(other, drill.Spec.PlanRef):
+		case other.Namespace != drill.Namespace || !concerns(other, drill, clusterOf):
 		case other.Status.FinishedAt != nil || other.Status.Failure != nil || other.DeletionTimestamp != nil:
 		case other.Spec.Cancel != nil || other.Spec.Suspend:
 		case other.Spec.Schedule != nil && !yieldsToSchedules(drill):
@@ -58,9 +58,11 @@ func yieldsToSchedules(drill *v1alpha1.RecoveryRun) bool {
 	return drill.Spec.Schedule != nil || recovery.CleaningUp(drill)
 }
 
-// concerns reports whether a run is for a plan, or fails over to it.
-func concerns(run *v1alpha1.RecoveryRun, plan v1alpha1.PlanReference) bool {
-	return run.Spec.PlanRef == plan || run.Spec.Failover != nil && run.Spec.Failover.To == plan
+// concerns reports whether a run is for the plan or the cluster of a drill, or fails over to it.
+func concerns(run, drill *v1alpha1.RecoveryRun, clusterOf func(plan string) string) bool {
+	own := recovery.IncomingSide(drill)
+	same := func(plan string) bool { return plan == own.Plan || own.Cluster != "" && clusterOf(plan) == own.Cluster }
+	return same(run.Spec.PlanRef.Name) || run.Spec.Failover != nil && same(run.Spec.Failover.To.Name)
 }
 
 func older(a, b *v1alpha1.RecoveryRun) bool {

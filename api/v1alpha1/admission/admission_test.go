@@ -124,6 +124,7 @@ func TestPolicies(t *testing.T) {
 		by       = "metadata: {annotations: {refloat.dev/changed-by: %}}\n"
 		guarded  = "spec: {teardown: {policy: NeedsApproval}}"
 		allowed  = "spec: {teardown: {policy: Allowed}}"
+		adas     = "metadata: {annotations: {refloat.dev/changed-by: ada}}\n"
 		override = "spec: {planRef: {name: dev}, overrides: [Holds], "
 		one, all = "spec: {planRef: {name: dev}, reason: audit}", "spec: {reason: audit}"
 	)
@@ -140,8 +141,11 @@ func TestPolicies(t *testing.T) {
 		"override without a reason":       {"refloat-overrides", "recoveryruns", "adam", "", override + "requestedBy: adam, reason: ' '}", "needs spec.reason"},
 		"override without the right":      {"refloat-overrides", "recoveryruns", "ada", "", override + "requestedBy: ada, reason: late}", "needs the verb override"},
 		"no override":                     {"refloat-overrides", "recoveryruns", "ada", "", "spec: {planRef: {name: dev}}", ""},
-		"hold of a plan":                  {"refloat-holds", "holds", "ada", "", one, ""},
-		"hold of a plan, deleted":         {"refloat-holds", "holds", "ada", one, "", ""},
+		"hold of a plan":                  {"refloat-holds", "holds", "ada", "", adas + one, ""},
+		"hold in another's name":          {"refloat-holds", "holds", "bob", "", adas + one, "must be the user who creates the hold: bob"},
+		"hold of another, deleted":        {"refloat-holds", "holds", "bob", adas + one, "", "the hold of another user"},
+		"hold of another, with right":     {"refloat-holds", "holds", "adam", adas + one, "", ""},
+		"hold of a plan, deleted":         {"refloat-holds", "holds", "ada", adas + one, "", ""},
 		"hold of all plans":               {"refloat-holds", "holds", "ada", "", all, "ada cannot create, change or delete a hold without spec.planRef"},
 		"hold of all plans, with right":   {"refloat-holds", "holds", "adam", "", all, ""},
 		"hold of all plans, narrowed":     {"refloat-holds", "holds", "ada", all, one, "needs the verb override"},

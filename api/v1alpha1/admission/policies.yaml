@@ -132,7 +132,8 @@ spec:
   validationActions: [Deny]
 ---
 # A hold without a plan stops runs of the whole namespace, or of all namespaces. So only users who can
-# override holds can create, change or delete it. The deletion of the namespace deletes it, too.
+# override holds can create, change or delete it. The same goes for the hold of another user. The
+# deletion of the namespace deletes every hold.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -143,14 +144,21 @@ spec:
     resourceRules:
       - {apiGroups: [refloat.dev], apiVersions: ["*"], operations: [CREATE, UPDATE, DELETE], resources: [holds]}
   matchConditions:
-    - name: of-all-plans
-      expression: "[object, oldObject].exists(o, o != null && !has(o.spec.planRef))"
     - name: changed
-      expression: "object == null || oldObject == null || object.spec != oldObject.spec"
+      expression: "object == null || oldObject == null || object.spec != oldObject.spec || object.?metadata.?annotations[?'refloat.dev/changed-by'].orValue('') != oldObject.?metadata.?annotations[?'refloat.dev/changed-by'].orValue('')"
+  variables:
+    - name: overrides
+      expression: "has(namespaceObject.metadata.deletionTimestamp) || authorizer.group('refloat.dev').resource('recoveryplans').namespace(request.namespace).check('override').allowed()"
   validations:
-    - expression: "has(namespaceObject.metadata.deletionTimestamp) || authorizer.group('refloat.dev').resource('recoveryplans').namespace(request.namespace).check('override').allowed()"
+    - expression: "[object, oldObject].all(o, o == null || has(o.spec.planRef)) || variables.overrides"
       messageExpression: "request.userInfo.username + ' cannot create, change or delete a hold without spec.planRef: this needs the verb override on recoveryplans in namespace ' + request.namespace"
       reason: Forbidden
+    # Otherwise, a user who may not override a hold could remove it.
+    - expression: "oldObject == null || oldObject.metadata.?annotations[?'refloat.dev/changed-by'].orValue('') == request.userInfo.username || variables.overrides"
+      messageExpression: "request.userInfo.username + ' cannot change or delete the hold of another user: this needs the verb override on recoveryplans in namespace ' + request.namespace"
+      reason: Forbidden
+    - expression: "object == null || object.metadata.?annotations[?'refloat.dev/changed-by'].orValue('') == request.userInfo.username || variables.overrides"
+      messageExpression: "'the annotation refloat.dev/changed-by must be the user who creates the hold: ' + request.userInfo.username"
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -61,6 +61,12 @@ spec:
             description: HoldSpec sets which plans and runs are held, until when and
               why.
             properties:
+              cluster:
+                description: |-
+                  Cluster is the name of the plan's cluster. If it is set, no run deletes that cluster, even after
+                  it was handed to another plan.
+                maxLength: 63
+                type: string
               planRef:
                 description: |-
                   PlanRef names a plan in the same namespace. Without it, the hold applies to all plans of its

@@ -1874,17 +1874,6 @@ spec:
               observedGeneration:
                 format: int64
                 type: integer
-              orders:
-                additionalProperties:
-                  description: 'OrderDigests has 16 characters for each run, the oldest
-                    first: 8 for its name and 8 for its UID.'
-                  maxLength: 8000
-                  type: string
-                description: |-
-                  Orders lists the runs that the plan has seen, as digests. A run that is created again with
-                  the same name is refused. Each operation has its own list, and so do scheduled runs.
-                maxProperties: 8
-                type: object
               rebuilt:
                 description: Rebuilt is the cluster that a Rebuild of the plan last
                   created and verified.
@@ -1964,6 +1953,16 @@ spec:
                       be rendered.
                     maxLength: 64
                     type: string
+                  deletes:
+                    description: |-
+                      Deletes names the objects on the management cluster that a teardown would delete. It is empty
+                      if there is no cluster, or if not all of them provably belong to the plan.
+                    items:
+                      maxLength: 400
+                      type: string
+                    maxItems: 24
+                    type: array
+                    x-kubernetes-list-type: atomic
                   evaluatedAt:
                     description: EvaluatedAt is when the plan was last evaluated.
                     format: date-time

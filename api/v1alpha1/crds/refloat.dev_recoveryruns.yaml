@@ -1190,6 +1190,11 @@ spec:
                 description: Previous is the cluster that the run deletes, if there
                   was one.
                 properties:
+                  caFingerprint:
+                    description: CAFingerprint is the SHA-256 of the CA certificate
+                      of a cluster whose successor must get another.
+                    maxLength: 64
+                    type: string
                   createdAt:
                     description: CreatedAt is the creation time of the Cluster object.
                     format: date-time
@@ -1199,6 +1204,16 @@ spec:
                       the deletion of the Cluster.
                     format: date-time
                     type: string
+                  deletes:
+                    description: |-
+                      Deletes names the objects on the management cluster that are deleted with the cluster, and why
+                      they belong to the plan.
+                    items:
+                      maxLength: 400
+                      type: string
+                    maxItems: 24
+                    type: array
+                    x-kubernetes-list-type: atomic
                   drain:
                     description: Drain is the record of the drain before the deletion.
                     properties:
@@ -1392,6 +1407,11 @@ spec:
               target:
                 description: Target is the cluster that the run creates.
                 properties:
+                  caFingerprint:
+                    description: CAFingerprint is the SHA-256 of the CA certificate
+                      of a cluster whose successor must get another.
+                    maxLength: 64
+                    type: string
                   createdAt:
                     description: CreatedAt is the creation time of the Cluster object.
                     format: date-time
@@ -1401,6 +1421,16 @@ spec:
                       the deletion of the Cluster.
                     format: date-time
                     type: string
+                  deletes:
+                    description: |-
+                      Deletes names the objects on the management cluster that are deleted with the cluster, and why
+                      they belong to the plan.
+                    items:
+                      maxLength: 400
+                      type: string
+                    maxItems: 24
+                    type: array
+                    x-kubernetes-list-type: atomic
                   drain:
                     description: Drain is the record of the drain before the deletion.
                     properties:

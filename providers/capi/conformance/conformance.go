@@ -54,15 +54,15 @@ func life(t *testing.T, target Target) {
 	var changed *capi.IdentityChangedError
 	imposter := first
 	imposter.UID = "another"
-	if err := target.Clusters.Delete(t.Context(), imposter, stamp); !errors.As(err, &changed) {
+	if err := target.Clusters.Delete(t.Context(), imposter, stamp, nil); !errors.As(err, &changed) {
 		t.Errorf("Delete of another UID: %v, want IdentityChangedError", err)
 	}
 	var deposed *capi.DeposedError
-	if err := target.Clusters.Delete(t.Context(), first, capi.Stamp{Run: "run-1", Epoch: 0}); !errors.As(err, &deposed) {
+	if err := target.Clusters.Delete(t.Context(), first, capi.Stamp{Run: "run-1", Epoch: 0}, nil); !errors.As(err, &deposed) {
 		t.Errorf("Delete of an older epoch: %v, want DeposedError", err)
 	}
 	target.remove(t, first, capi.Stamp{Run: "run-2", Epoch: 1})
-	if err := target.Clusters.Delete(t.Context(), first, stamp); !isNotFound(err) {
+	if err := target.Clusters.Delete(t.Context(), first, stamp, nil); !isNotFound(err) {
 		t.Errorf("Delete of a cluster that is gone: %v, want NotFoundError", err)
 	}
 
@@ -168,7 +168,7 @@ func (target Target) remove(t *testing.T, inc capi.Incarnation, stamp capi.Stamp
 	t.Helper()
 	for range 2 {
 		target.await(t, "Cluster "+inc.String()+" to be deleted", func(ctx context.Context) (bool, error) {
-			err := target.Clusters.Delete(ctx, inc, stamp)
+			err := target.Clusters.Delete(ctx, inc, stamp, nil)
 			if err == nil || isNotFound(err) {
 				return true, nil
 			}

@@ -41,6 +41,12 @@ var (
 	ControlPlaneKind    = schema.GroupVersionKind{Group: "controlplane.cluster.x-k8s.io", Version: "v1beta2", Kind: "FakeControlPlane"}
 )
 
+// otherKinds are served, but a test that wants Refloat to find them has to create their definitions.
+var otherKinds = []schema.GroupVersionKind{
+	{Group: "addons.cluster.x-k8s.io", Version: "v1beta2", Kind: "ClusterResourceSet"},
+	{Group: "ipam.metal3.io", Version: "v1alpha1", Kind: "IPPool"},
+}
+
 // SystemUID is the default UID of the kube-system namespace.
 const SystemUID types.UID = "management-kube-system"
 
@@ -102,6 +108,11 @@ func New(t testing.TB, o Options) *Management {
 		mapper.Add(gvk, meta.RESTScopeNamespace)
 		plural, _ := meta.UnsafeGuessKindToResource(gvk)
 		builder.WithObjects(&apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: plural.Resource + "." + gvk.Group}})
+	}
+	for _, gvk := range otherKinds {
+		o.Scheme.AddKnownTypeWithName(gvk, &unstructured.Unstructured{})
+		o.Scheme.AddKnownTypeWithName(gvk.GroupVersion().WithKind(gvk.Kind+"List"), &unstructured.UnstructuredList{})
+		mapper.Add(gvk, meta.RESTScopeNamespace)
 	}
 	flux := schema.GroupVersion{Group: "kustomize.toolkit.fluxcd.io", Version: "v1"}
 	o.Scheme.AddKnownTypeWithName(flux.WithKind("Kustomization"), &unstructured.Unstructured{})

@@ -1,15 +1,18 @@
 package fake
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net"
+	"slices"
 	"strconv"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
@@ -53,6 +56,11 @@ func (m *Management) provision(ctx context.Context, cluster *clusterv1.Cluster) 
 	reason := m.held[cluster.Name]
 	workload := m.workloads[cluster.UID]
 	m.mu.Unlock()
+	parts, missing, err := m.partsOf(ctx, cluster)
+	if err != nil {
+		return err
+	}
+	reason = cmp.Or(reason, missing)
 	condition := metav1.Condition{Type: clusterv1.ClusterAvailableCondition, Status: metav1.ConditionTrue, Reason: "Available", ObservedGeneration: cluster.Generation}
 	if reason != "" {
 		condition.Status, condition.Reason, condition.Message = metav1.ConditionFalse, "NotAvailable", reason
@@ -60,7 +68,7 @@ func (m *Management) provision(ctx context.Context, cluster *clusterv1.Cluster) 
 		if workload == nil {
 			workload = m.addWorkload(cluster.UID)
 		}
-		if err := m.provider(ctx, cluster, workload); err != nil {
+		if err := m.provider(ctx, cluster, parts, workload); err != nil {
 			return err
 		}
 	}
@@ -95,21 +103,35 @@ func (m *Management) addWorkload(cluster types.UID) *Workload {
 	}
 }
 
-// provider writes what an infrastructure provider and a control plane provider write.
-func (m *Management) provider(ctx context.Context, cluster *clusterv1.Cluster, workload *Workload) error {
+// partsOf returns the objects that a Cluster refers to, or which one is missing.
+func (m *Management) partsOf(ctx context.Context, cluster *clusterv1.Cluster) (parts []*unstructured.Unstructured, missing string, err error) {
 	for gvk, name := range refsOf(cluster) {
 		u := &unstructured.Unstructured{}
 		u.SetGroupVersionKind(gvk)
-		if err := m.Store.Get(ctx, types.NamespacedName{Namespace: cluster.Namespace, Name: name}, u); err != nil {
-			return err
+		err := m.Store.Get(ctx, types.NamespacedName{Namespace: cluster.Namespace, Name: name}, u)
+		if client.IgnoreNotFound(err) != nil {
+			return nil, "", err
 		}
-		if !controllerutil.AddFinalizer(u, infraFinalizer) {
+		if err != nil {
+			return nil, gvk.Kind + " " + name + " does not exist", nil
+		}
+		parts = append(parts, u)
+	}
+	return parts, "", nil
+}
+
+// provider writes what an infrastructure provider and a control plane provider write.
+func (m *Management) provider(ctx context.Context, cluster *clusterv1.Cluster, parts []*unstructured.Unstructured, workload *Workload) error {
+	for _, u := range parts {
+		// Like Cluster API v1.14.2 without a ClusterClass, it does not ask whether another Cluster has the object.
+		owns := slices.ContainsFunc(u.GetOwnerReferences(), func(ref metav1.OwnerReference) bool { return ref.UID == cluster.UID })
+		if !controllerutil.AddFinalizer(u, infraFinalizer) && owns && u.GetLabels()[clusterv1.ClusterNameLabel] == cluster.Name {
 			continue
 		}
-		u.SetOwnerReferences([]metav1.OwnerReference{{APIVersion: clusterv1.GroupVersion.String(), Kind: "Cluster", Name: cluster.Name, UID: cluster.UID}})
-		labels := u.GetLabels()
-		labels[clusterv1.ClusterNameLabel] = cluster.Name
-		u.SetLabels(labels)
+		if !owns {
+			u.SetOwnerReferences(append(u.GetOwnerReferences(), metav1.OwnerReference{APIVersion: clusterv1.GroupVersion.String(), Kind: "Cluster", Name: cluster.Name, UID: cluster.UID}))
+		}
+		u.SetLabels(labels.Merge(u.GetLabels(), labels.Set{clusterv1.ClusterNameLabel: cluster.Name}))
 		if err := m.Store.Update(ctx, u); err != nil {
 			return err
 		}
@@ -222,6 +244,11 @@ func (m *Management) collect(ctx context.Context) error {
 			}
 			if !orphan || u.GetDeletionTimestamp() != nil {
 				continue
+			}
+			if controllerutil.RemoveFinalizer(u, infraFinalizer) { // its Cluster no longer referred to it
+				if err := m.Store.Update(ctx, u); err != nil {
+					return err
+				}
 			}
 			if err := m.Store.Delete(ctx, u); client.IgnoreNotFound(err) != nil {
 				return err

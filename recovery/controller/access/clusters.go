@@ -25,7 +25,10 @@ func (a *Access) ClustersOf(ctx context.Context, run *v1alpha1.RecoveryRun, clus
 			"its management cluster (Secret %s) did not answer when the run started, so its identity is unknown", named.KubeConfig.SecretRef.Name)}
 	}
 	clusters, _, err := a.Managements.Find(ctx, management.Place{Namespace: run.Namespace, Named: named, UID: pinned})
-	return clusters, err
+	if err != nil {
+		return nil, err
+	}
+	return clusters.For(recovery.PlanOf(run, cluster)), nil
 }
 
 // Observe reads a cluster that the run works on, without a cache. It also returns the access to its
@@ -42,7 +45,10 @@ func (a *Access) Observe(ctx context.Context, run *v1alpha1.RecoveryRun, cluster
 // ManagementOf returns access to the current management cluster of a plan's cluster.
 func (a *Access) ManagementOf(ctx context.Context, plan *v1alpha1.RecoveryPlan) (*capi.Clusters, error) {
 	clusters, _, err := a.Managements.Find(ctx, management.PlaceOf(plan))
-	return clusters, err
+	if err != nil {
+		return nil, err
+	}
+	return clusters.For(plan.Name), nil
 }
 
 // Located returns the run with the identities of its management clusters, which are pinned after
@@ -148,7 +154,7 @@ func (a *Access) proven(ctx context.Context, clusters *capi.Clusters, config *re
 	if obs.KubeSystemUID != "" || !obs.Adopted || clusters.Destroyer == nil {
 		return nil
 	}
-	return clusters.Pin(ctx, obs.Incarnation, health.KubeSystemUID)
+	return clusters.For("").Pin(ctx, obs.Incarnation, health.KubeSystemUID) // reading a cluster does not make it the plan's
 }
 
 // Readable returns read-only access to a cluster that is about to be deleted. If a broken cluster

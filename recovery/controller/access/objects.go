@@ -18,13 +18,26 @@ import (
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
 
-// PlanNamesOf returns the names of all plans for a cluster.
+// PlanNamesOf returns the names of all plans for a cluster, and of those that had it and are gone.
 func (a *Access) PlanNamesOf(ctx context.Context, namespace, plan, cluster string) (map[string]bool, error) {
-	sharing, err := a.SharingPlans(ctx, namespace, plan, cluster)
-	names := map[string]bool{plan: true}
-	for i := range sharing {
-		names[sharing[i].Name] = true
+	record, err := a.ClusterRecord(ctx, namespace, cluster)
+	if err != nil {
+		return nil, err
 	}
+	names := map[string]bool{}
+	for _, name := range record.Plans() {
+		names[name] = true
+	}
+	plans := &v1alpha1.RecoveryPlanList{}
+	err = a.Pages(ctx, namespace, plans, func() {
+		for i := range plans.Items {
+			delete(names, plans.Items[i].Name) // it may be for another cluster now
+		}
+		for _, sharing := range gates.SharingPlans(plans.Items, plan, cluster) {
+			names[sharing.Name] = true
+		}
+	})
+	names[plan] = true
 	return names, err
 }
 
@@ -75,6 +88,15 @@ func (a *Access) PlanNamed(ctx context.Context, namespace, name string) (*v1alph
 		return nil, fmt.Errorf("read plan %s: %w", key, err)
 	}
 	return plan, nil
+}
+
+// ClusterOf returns a function that looks up the cluster of a plan in a cache; empty if it has none.
+func ClusterOf(ctx context.Context, cached client.Reader, namespace string) func(plan string) string {
+	return func(name string) string {
+		plan := &v1alpha1.RecoveryPlan{}
+		_ = cached.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, plan, client.UnsafeDisableDeepCopy) // a cache fails only if the plan is missing
+		return plan.Spec.Cluster.Name
+	}
 }
 
 // Incarnation returns the identity of a cluster that the run pinned.

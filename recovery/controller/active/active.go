@@ -4,7 +4,6 @@ package active
 import (
 	"context"
 	"fmt"
-	"slices"
 	"time"
 
 	coordinationv1 "k8s.io/api/coordination/v1"
@@ -18,7 +17,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/failover"
-	"github.com/refloat-dev/refloat/recovery/gates"
 )
 
 // Records reads and writes active-cluster records.
@@ -32,6 +30,7 @@ const (
 	annotationActiveRun     = "refloat.dev/active-run"
 	annotationActiveDone    = "refloat.dev/active-run-uid"
 	annotationPending       = "refloat.dev/pending-plan"
+	annotationPendingOn     = "refloat.dev/pending-cluster"
 	annotationPendingRun    = "refloat.dev/pending-run"
 	annotationPendingUID    = "refloat.dev/pending-run-uid"
 	annotationPendingDigest = "refloat.dev/pending-digest"
@@ -39,10 +38,23 @@ const (
 	annotationPendingIdle   = "refloat.dev/pending-idle"
 )
 
-// lease returns the Lease of a primary plan and its content; nil if there is none.
-func (r *Records) lease(ctx context.Context, namespace, plan string) (*coordinationv1.Lease, *recovery.Active, error) {
-	lease := &coordinationv1.Lease{}
-	key := client.ObjectKey{Namespace: namespace, Name: failover.ActiveLeaseName(plan)}
+// primary is a cluster for which others can take over, and its current plan. The record belongs to the
+// cluster, so that it outlives a plan that is renamed.
+type primary struct{ plan, cluster string }
+
+func primaryOf(plan *v1alpha1.RecoveryPlan) primary {
+	return primary{plan: plan.Name, cluster: plan.Spec.Cluster.Name}
+}
+
+// primaryOfRun returns the primary of a failover that has started.
+func primaryOfRun(run *v1alpha1.RecoveryRun) primary {
+	return primary{plan: run.Spec.PlanRef.Name, cluster: run.Status.Failover.PrimaryCluster}
+}
+
+// lease returns the Lease of a primary and its content; nil if there is none.
+func (r *Records) lease(ctx context.Context, namespace string, of primary) (*coordinationv1.Lease, *recovery.Active, error) {
+	lease, plan := &coordinationv1.Lease{}, of.plan
+	key := client.ObjectKey{Namespace: namespace, Name: failover.ActiveLeaseName(of.cluster)}
 	err := r.Reader.Get(ctx, key, lease)
 	if apierrors.IsNotFound(err) {
 		return nil, nil, nil
@@ -55,10 +67,16 @@ func (r *Records) lease(ctx context.Context, namespace, plan string) (*coordinat
 		return nil, nil, recovery.Faultf("ActiveUnknown", "Lease %s, which records the active cluster of plan %s, has no holder or no transitions, probably because it was edited. Restore both, or delete it if the cluster of plan %s itself is active", key, plan, plan)
 	}
 	s := &recovery.Active{
-		Plan: *lease.Spec.HolderIdentity, Cluster: a[annotationActiveCluster], UID: types.UID(a[annotationActiveUID]),
+		Lease: key.Name, Plan: *lease.Spec.HolderIdentity, Cluster: a[annotationActiveCluster], UID: types.UID(a[annotationActiveUID]),
 		Epoch: int64(*lease.Spec.LeaseTransitions), Run: a[annotationActiveRun], Done: types.UID(a[annotationActiveDone]),
-		Pending: a[annotationPending], PendingName: a[annotationPendingRun], PendingRun: types.UID(a[annotationPendingUID]),
+		Pending: a[annotationPending], PendingCluster: a[annotationPendingOn], PendingName: a[annotationPendingRun], PendingRun: types.UID(a[annotationPendingUID]),
 		PendingDigest: a[annotationPendingDigest], PendingIdle: a[annotationPendingIdle] == "true",
+	}
+	if s.Cluster == of.cluster {
+		s.Plan = of.plan
+	}
+	if s.PendingCluster == of.cluster {
+		s.Pending = of.plan
 	}
 	if since, err := time.Parse(time.RFC3339Nano, a[annotationPendingSince]); err == nil {
 		s.PendingSince = since
@@ -70,11 +88,11 @@ func (r *Records) lease(ctx context.Context, namespace, plan string) (*coordinat
 }
 
 // NewReplaced returns a function that returns why a rebuild of a plan would be refused: another
-// plan's cluster is active in its place, or the record is unreadable. cached reads plans.
-func NewReplaced(reader, cached client.Reader) func(context.Context, *v1alpha1.RecoveryPlan) (string, error) {
+// plan's cluster is active in its place, or the record is unreadable.
+func NewReplaced(reader client.Reader) func(context.Context, *v1alpha1.RecoveryPlan) (string, error) {
 	r := &Records{Access: &access.Access{Reader: reader}}
 	return func(ctx context.Context, plan *v1alpha1.RecoveryPlan) (string, error) {
-		fault, err := r.Replaced(ctx, cached, plan.Namespace, plan.Name, plan.Spec.Cluster.Name)
+		fault, err := r.Replaced(ctx, plan)
 		if err != nil || fault == nil {
 			return "", err
 		}
@@ -82,31 +100,17 @@ func NewReplaced(reader, cached client.Reader) func(context.Context, *v1alpha1.R
 	}
 }
 
-// Replaced returns why a plan's cluster must not be created: another one is active in its place,
-// by the record of the plan or of another plan for the same cluster; nil if it may be. The plans
-// come from a cache, because many waiting runs ask this.
-func (r *Records) Replaced(ctx context.Context, cached client.Reader, namespace, plan, cluster string) (*recovery.Fault, error) {
-	plans := &v1alpha1.RecoveryPlanList{}
-	if err := cached.List(ctx, plans, client.InNamespace(namespace), client.UnsafeDisableDeepCopy); err != nil {
-		return nil, fmt.Errorf("list the plans: %w", err)
-	}
-	names := []string{plan}
-	for _, other := range gates.SharingPlans(plans.Items, plan, cluster) {
-		names = append(names, other.Name)
-	}
-	records, err := r.ofPlans(ctx, namespace, names)
+// Replaced returns why a plan's cluster must not be created: another one is active in its place; nil
+// if it may be.
+func (r *Records) Replaced(ctx context.Context, plan *v1alpha1.RecoveryPlan) (*recovery.Fault, error) {
+	_, record, err := r.lease(ctx, plan.Namespace, primaryOf(plan))
 	if fault := recovery.AsFault(err); fault != nil {
 		return fault, nil
 	}
 	if err != nil {
 		return nil, err
 	}
-	for _, name := range names {
-		if fault := failover.ActiveElsewhere(name, records[name]); fault != nil {
-			return fault, nil
-		}
-	}
-	return nil, nil
+	return failover.ActiveElsewhere(plan.Name, record), nil
 }
 
 // ObserveSides reads what a run needs to know about the active cluster before it starts.
@@ -115,11 +119,11 @@ func (r *Records) ObserveSides(ctx context.Context, o *recovery.Observation) err
 	if !recovery.FailsOver(run) {
 		var err error
 		if run.Spec.Operation == v1alpha1.OperationRebuild {
-			o.Sides.Fault, err = r.Replaced(ctx, r.Client, run.Namespace, o.Plan.Name, o.Plan.Spec.Cluster.Name)
+			o.Sides.Fault, err = r.Replaced(ctx, o.Plan)
 		}
 		return err
 	}
-	_, record, err := r.lease(ctx, run.Namespace, o.Plan.Name)
+	_, record, err := r.lease(ctx, run.Namespace, primaryOf(o.Plan))
 	if fault := recovery.AsFault(err); fault != nil {
 		o.Sides.Fault = fault
 		return nil
@@ -154,15 +158,19 @@ func (r *Records) ObserveSides(ctx context.Context, o *recovery.Observation) err
 // refuseTaken refuses clusters that are active, or about to be, for other plans of the namespace.
 func (r *Records) refuseTaken(ctx context.Context, o *recovery.Observation, to string) error {
 	plans := &v1alpha1.RecoveryPlanList{}
-	var names []string
+	var others []primary
+	clusterOf := map[string]string{}
 	if err := r.Pages(ctx, o.Run.Namespace, plans, func() {
 		for i := range plans.Items {
-			names = append(names, plans.Items[i].Name)
+			clusterOf[plans.Items[i].Name] = plans.Items[i].Spec.Cluster.Name
+			if other := primaryOf(&plans.Items[i]); other.cluster != o.Plan.Spec.Cluster.Name {
+				others = append(others, other)
+			}
 		}
 	}); err != nil {
 		return err
 	}
-	records, err := r.ofPlans(ctx, o.Run.Namespace, slices.DeleteFunc(names, func(name string) bool { return name == o.Plan.Name }))
+	records, err := r.ofPlans(ctx, o.Run.Namespace, others)
 	if o.Sides.Fault = recovery.AsFault(err); o.Sides.Fault != nil {
 		return nil
 	}
@@ -170,7 +178,7 @@ func (r *Records) refuseTaken(ctx context.Context, o *recovery.Observation, to s
 		return err
 	}
 	for _, side := range []string{o.Sides.FromName, to} {
-		if o.Sides.Fault = failover.Bound(side, records); o.Sides.Fault != nil {
+		if o.Sides.Fault = failover.Bound(side, clusterOf[side], records); o.Sides.Fault != nil {
 			return nil
 		}
 	}
@@ -179,7 +187,7 @@ func (r *Records) refuseTaken(ctx context.Context, o *recovery.Observation, to s
 
 // ofPlans reads the active-cluster records of some primary plans; nil for those without one. Listing
 // Leases would need a right to those of others.
-func (r *Records) ofPlans(ctx context.Context, namespace string, plans []string) (map[string]*recovery.Active, error) {
+func (r *Records) ofPlans(ctx context.Context, namespace string, plans []primary) (map[string]*recovery.Active, error) {
 	found := make([]*recovery.Active, len(plans))
 	reads := make([]func() error, len(plans))
 	for i, plan := range plans {
@@ -193,7 +201,7 @@ func (r *Records) ofPlans(ctx context.Context, namespace string, plans []string)
 	}
 	records := make(map[string]*recovery.Active, len(plans))
 	for i, plan := range plans {
-		records[plan] = found[i]
+		records[plan.plan] = found[i]
 	}
 	return records, nil
 }
@@ -205,7 +213,7 @@ func (r *Records) ObserveCommit(ctx context.Context, o *recovery.Observation, ph
 		return nil
 	}
 	run := o.Run
-	_, o.Active, err = r.lease(ctx, run.Namespace, run.Spec.PlanRef.Name)
+	_, o.Active, err = r.lease(ctx, run.Namespace, primaryOfRun(run))
 	if fault := recovery.AsFault(err); fault != nil {
 		o.Sides.Fault, err = fault, nil
 	}
@@ -225,15 +233,15 @@ func (r *Records) old(ctx context.Context, run *v1alpha1.RecoveryRun) (recovery.
 }
 
 // Of reads the active-cluster record of a primary plan; nil if no plan ever took over from it.
-func Of(ctx context.Context, c client.Reader, namespace, plan string) (*recovery.Active, error) {
-	_, s, err := (&Records{Access: &access.Access{Reader: c}}).lease(ctx, namespace, plan)
+func Of(ctx context.Context, c client.Reader, plan *v1alpha1.RecoveryPlan) (*recovery.Active, error) {
+	_, s, err := (&Records{Access: &access.Access{Reader: c}}).lease(ctx, plan.Namespace, primaryOf(plan))
 	return s, err
 }
 
 // OpenedBy returns the run that left the active-cluster record open, from the record if the run was
 // deleted; nil if there is none.
 func (r *Records) OpenedBy(ctx context.Context, run *v1alpha1.RecoveryRun) (*v1alpha1.RecoveryRun, error) {
-	_, s, err := r.lease(ctx, run.Namespace, run.Spec.PlanRef.Name)
+	_, s, err := r.lease(ctx, run.Namespace, primaryOfRun(run))
 	if err != nil || s == nil || s.Pending != run.Spec.Failover.To.Name {
 		return nil, err
 	}

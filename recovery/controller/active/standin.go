@@ -39,13 +39,13 @@ func takesDown(run *v1alpha1.RecoveryRun) bool {
 
 // servedBy returns the plans for which a cluster may be active in place of their own: those whose
 // status names it or, if the Cluster is marked, all others, because a recreated plan has no status.
-func (r *Records) servedBy(ctx context.Context, namespace, cluster string, marked bool) (primaries []string, err error) {
+func (r *Records) servedBy(ctx context.Context, namespace, cluster string, marked bool) (primaries []primary, err error) {
 	plans := &v1alpha1.RecoveryPlanList{}
 	err = r.Pages(ctx, namespace, plans, func() {
 		for i := range plans.Items {
 			p := &plans.Items[i]
 			if s := p.Status.Active; p.Spec.Cluster.Name != cluster && (marked || s != nil && s.Cluster == cluster) {
-				primaries = append(primaries, p.Name)
+				primaries = append(primaries, primaryOf(p))
 			}
 		}
 	})

@@ -25,14 +25,14 @@ func (r *Records) transition(ctx context.Context, o recovery.Observation, change
 	if err := r.OwnsRun(ctx, o); err != nil {
 		return 0, err
 	}
-	lease, s, err := r.lease(ctx, run.Namespace, run.Spec.PlanRef.Name)
+	lease, s, err := r.lease(ctx, run.Namespace, primaryOfRun(run))
 	if err != nil {
 		return 0, err
 	}
 	found := lease != nil
 	if !found {
 		s = &recovery.Active{Plan: run.Spec.PlanRef.Name}
-		lease = &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: run.Namespace, Name: failover.ActiveLeaseName(run.Spec.PlanRef.Name)}}
+		lease = &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: run.Namespace, Name: failover.ActiveLeaseName(primaryOfRun(run).cluster)}}
 	}
 	if lease.Annotations == nil {
 		lease.Annotations = map[string]string{}
@@ -72,7 +72,7 @@ func (r *Records) Begin(ctx context.Context, o recovery.Observation) (int64, err
 		lease.Spec.HolderIdentity, lease.Spec.LeaseTransitions = &f.From.Plan, &next
 		a := lease.Annotations
 		a[annotationPendingIdle] = strconv.FormatBool(idle)
-		a[annotationActiveCluster] = f.From.Cluster
+		a[annotationActiveCluster], a[annotationPendingOn] = f.From.Cluster, f.To.Cluster
 		a[annotationPending], a[annotationPendingRun], a[annotationPendingUID] = f.To.Plan, run.Name, string(run.UID)
 		a[annotationPendingDigest], a[annotationPendingSince] = run.Status.Pinned.ClusterDigest, run.Status.StartedAt.UTC().Format(time.RFC3339Nano)
 		return false, nil
@@ -155,7 +155,7 @@ func (r *Records) endTransition(ctx context.Context, o recovery.Observation, sid
 		a := lease.Annotations
 		a[annotationActiveCluster], a[annotationActiveUID] = side.Cluster, string(uid)
 		a[annotationActiveRun], a[annotationActiveDone] = run.Name, string(run.UID)
-		for _, key := range []string{annotationPending, annotationPendingRun, annotationPendingUID, annotationPendingDigest, annotationPendingSince, annotationPendingIdle} {
+		for _, key := range []string{annotationPending, annotationPendingOn, annotationPendingRun, annotationPendingUID, annotationPendingDigest, annotationPendingSince, annotationPendingIdle} {
 			delete(a, key)
 		}
 		return false, nil

@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
@@ -39,7 +40,6 @@ func (s *Store) expired(ctx context.Context, plan *v1alpha1.RecoveryPlan) []*v1a
 		if place, chain := earlierIn(held).Chain, plan.Status.Reports; place != nil && chain != nil && place.Of(plan) {
 			chain.Expired = max(chain.Expired, place.Sequence)
 		}
-		gates.Remember(plan, run) // its name can be used again from now on
 		going = append(going, run)
 	}
 	return going
@@ -63,7 +63,19 @@ func (s *Store) LabelPast(ctx context.Context, plan *v1alpha1.RecoveryPlan) erro
 
 // removeOld deletes runs with their reports. The end of a run does not depend on that: what fails
 // is tried again when the next one ends.
-func (s *Store) removeOld(ctx context.Context, old []*v1alpha1.RecoveryRun) {
+func (s *Store) removeOld(ctx context.Context, plan *v1alpha1.RecoveryPlan, old []*v1alpha1.RecoveryRun) {
+	if len(old) == 0 {
+		return
+	}
+	// Their names become free, so the record of the cluster has to keep them for as long as it can.
+	if err := s.ChangeClusterRecord(ctx, plan.Namespace, plan.Spec.Cluster.Name, func(record *recovery.ClusterRecord) {
+		for _, run := range old {
+			gates.Remember(record, run)
+		}
+	}); err != nil {
+		ctrl.LoggerFrom(ctx).Error(err, "cannot record old runs; none is deleted")
+		return
+	}
 	for _, run := range old {
 		err := s.Client.Delete(ctx, run, client.PropagationPolicy(metav1.DeletePropagationBackground),
 			client.Preconditions{UID: &run.UID, ResourceVersion: &run.ResourceVersion})

@@ -68,6 +68,6 @@ func (s *Store) InformPlan(ctx context.Context, o recovery.Observation) error {
 	if err != nil && !apierrors.IsNotFound(err) {
 		return fmt.Errorf("record the result in plan %s: %w", plan.Name, err)
 	}
-	s.removeOld(ctx, old)
+	s.removeOld(ctx, plan, old)
 	return nil
 }

@@ -51,7 +51,7 @@ func (r *Observer) consent(ctx context.Context, o *recovery.Observation, phase v
 	}
 	return work.Parallel(ctx,
 		func() error { return r.outage(ctx, o, phase) },
-		func() error { return r.holds(ctx, o, planNames) },
+		func() error { return r.holds(ctx, o, side.Cluster, planNames) },
 		func() error {
 			if a := o.Run.Status.Approval; !asks && (a == nil || a.ApprovedAt == nil) {
 				return nil
@@ -64,12 +64,12 @@ func (r *Observer) consent(ctx context.Context, o *recovery.Observation, phase v
 
 // holds reads the holds for any plan of the cluster that the run deletes, also in the controller's
 // namespace.
-func (r *Observer) holds(ctx context.Context, o *recovery.Observation, planNames map[string]bool) error {
+func (r *Observer) holds(ctx context.Context, o *recovery.Observation, cluster string, planNames map[string]bool) error {
 	for _, in := range slices.Compact([]string{o.Run.Namespace, cmp.Or(r.System, o.Run.Namespace)}) {
 		holds := &v1alpha1.HoldList{}
 		err := r.Pages(ctx, in, holds, func() {
 			for _, hold := range holds.Items {
-				if hold.Covers(o.Run.Namespace, planNames) {
+				if hold.Covers(o.Run.Namespace, planNames) || hold.Namespace == o.Run.Namespace && hold.Spec.Cluster == cluster {
 					o.Holds = append(o.Holds, hold)
 				}
 			}

@@ -116,7 +116,7 @@ func (r *Observer) queued(ctx context.Context, o *recovery.Observation) (err err
 		if err != nil {
 			return err
 		}
-		if err = r.holds(ctx, o, planNames); err != nil {
+		if err = r.holds(ctx, o, o.Plan.Spec.Cluster.Name, planNames); err != nil {
 			return err
 		}
 	}
@@ -139,6 +139,9 @@ func (r *Observer) planAndLocks(ctx context.Context, o *recovery.Observation) (e
 		o.PlanInformed = history.Informed(o.Run, o.Plan)
 	}
 	if !started && o.Plan != nil {
+		if o.Record, err = r.ClusterRecord(ctx, o.Plan.Namespace, o.Plan.Spec.Cluster.Name); err != nil {
+			return err
+		}
 		if err = r.Active.ObserveSides(ctx, o); err != nil {
 			return err
 		}
@@ -165,5 +168,5 @@ func (r *Observer) moreUrgent(ctx context.Context, run *v1alpha1.RecoveryRun) (s
 	if err := r.Client.List(ctx, all, client.InNamespace(run.Namespace), queue.Unfinished(), client.UnsafeDisableDeepCopy); err != nil {
 		return "", fmt.Errorf("list more urgent runs: %w", err)
 	}
-	return steps.MoreUrgent(run, all.Items), nil
+	return steps.MoreUrgent(run, all.Items, access.ClusterOf(ctx, r.Client, run.Namespace)), nil
 }

@@ -44,6 +44,9 @@ func (c *Checker) stillCreatable(ctx context.Context, run *v1alpha1.RecoveryRun,
 	if err := c.all(ctx, run, &Findings{}, (*Checker).findPrevious, (*Checker).secretsExist); err != nil {
 		return err
 	}
+	if err := c.proveOwnership(ctx, run, f); err != nil {
+		return err
+	}
 	if target := run.Status.Target; target != nil && target.UID != "" { // the standby exists
 		return nil
 	}

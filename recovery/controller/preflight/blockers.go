@@ -22,15 +22,11 @@ func (c *Checker) findBlockers(ctx context.Context, run *v1alpha1.RecoveryRun, f
 	if plan == nil {
 		return recovery.Faultf("PlanNotFound", "plan %s was deleted during the preflight; nothing else was deleted. Create the plan, then start another run", recovery.IncomingSide(run).Plan)
 	}
-	e := &evaluation{Checker: c, run: run, facts: objectives(plan, c.Clock.Now()), plan: plan, fetched: forRun(run, f.Previous)}
+	e := &evaluation{Checker: c, run: run, facts: objectives(plan, c.Clock.Now()), plan: plan, fetched: forRun(run, f.Previous), found: f}
 	e.deletes = recovery.DeletesPrevious(run) && f.Previous != nil && f.Previous.UID != ""
 	e.rendered(f.Manifests)
 	e.facts.Rendered.Unsteady = readiness.FoundUnsteady(plan, f.Manifests.Rendered.Commit)
-	e.keptCA(f.caDates)
 	e.take(ctx, commitChecks)
-	if f.again != nil {
-		e.fault(f.again, readiness.CheckClusterAPI)
-	}
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}

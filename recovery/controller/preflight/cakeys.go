@@ -10,12 +10,28 @@ import (
 	"github.com/refloat-dev/refloat/recovery/steps"
 )
 
+// caAsPlanned checks that the next cluster gets the keys that spec.cluster.ca asks for.
+func (c *Checker) caAsPlanned(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+	if steps.KeepsCAKeys(run) {
+		return c.caKeepable(ctx, run, f)
+	}
+	clusters, obs, err := c.Observe(ctx, run, f.Manifests.Cluster.Name)
+	if err != nil {
+		return err
+	}
+	if f.Previous != nil && obs.Exists {
+		certificate, err := clusters.CACertificate(ctx, obs.Incarnation)
+		if err != nil {
+			return err
+		}
+		f.Previous.CAFingerprint = steps.Fingerprint(certificate)
+	}
+	return clusters.Rotates(ctx, obs, f.Manifests.Cluster)
+}
+
 // caKeepable checks in the preflight that the CA keys can be kept. It also finds stored ones,
 // if the new cluster does not get those of the previous cluster.
 func (c *Checker) caKeepable(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
-	if !steps.KeepsCAKeys(run) {
-		return nil
-	}
 	if err := f.Manifests.Cluster.HoldsCAKeys(); err != nil {
 		return err
 	}

@@ -3,10 +3,8 @@ package preflight
 import (
 	"cmp"
 	"context"
-	"fmt"
 
-	"k8s.io/apimachinery/pkg/runtime"
-	"sigs.k8s.io/controller-runtime/pkg/client"
+	"k8s.io/apimachinery/pkg/api/equality"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -17,8 +15,10 @@ import (
 // clusterAccepted is clusterCreatable for a run. If a webhook would not accept an existing object
 // again, that is a blocker and not an error: it protects only a cluster that may work.
 func (c *Checker) clusterAccepted(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
-	err := c.clusterCreatable(ctx, run, f.Manifests.Cluster)
-	if deniedAgain(err) {
+	err := c.clusterCreatable(ctx, run, f)
+	// A teardown may be what relieves a quota, so a user can override that, too.
+	fault := recovery.AsFault(err)
+	if deniedAgain(err) || fault != nil && fault.Reason == capi.ReasonQuota && run.Spec.Operation == v1alpha1.OperationTeardown {
 		f.again = err
 		return nil
 	}
@@ -27,7 +27,8 @@ func (c *Checker) clusterAccepted(ctx context.Context, run *v1alpha1.RecoveryRun
 
 // clusterCreatable checks that the management cluster accepts the manifests, that Refloat has the rights to
 // create and delete the cluster, and that no foreign objects are in its place.
-func (c *Checker) clusterCreatable(ctx context.Context, run *v1alpha1.RecoveryRun, m *capi.Manifests) error {
+func (c *Checker) clusterCreatable(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+	m := f.Manifests.Cluster
 	clusters, err := c.ClustersOf(ctx, run, m.Name)
 	if err != nil {
 		return err
@@ -39,29 +40,15 @@ func (c *Checker) clusterCreatable(ctx context.Context, run *v1alpha1.RecoveryRu
 	if again != nil && !deniedAgain(again) {
 		return again
 	}
-	return cmp.Or(clusters.Obstacles(ctx, m), c.secretsStay(ctx, run, clusters, m), again)
+	return cmp.Or(clusters.Obstacles(ctx, m), c.secretsStay(ctx, run, f), clusters.HasRoom(ctx, m, freed(run, f)), again)
 }
 
-// secretsStay checks that no plan needs a Secret that is deleted with the cluster.
-func (c *Checker) secretsStay(ctx context.Context, run *v1alpha1.RecoveryRun, clusters *capi.Clusters, m *capi.Manifests) error {
-	if run.Status.Pinned.Plan.Cluster.ManagementCluster != nil {
+// freed returns what is deleted before the new cluster is created, on the same management cluster.
+func freed(run *v1alpha1.RecoveryRun, f *Findings) capi.Deletion {
+	if !equality.Semantic.DeepEqual(recovery.OutgoingPlan(run).Cluster.ManagementCluster, run.Status.Pinned.Plan.Cluster.ManagementCluster) {
 		return nil
 	}
-	secrets, err := clusters.SecretsOf(ctx, m)
-	if err != nil || len(secrets) == 0 {
-		return err
-	}
-	plans := &v1alpha1.RecoveryPlanList{}
-	if err := c.Client.List(ctx, plans, client.InNamespace(run.Namespace)); err != nil {
-		return fmt.Errorf("list the plans: %w", err)
-	}
-	for i := range plans.Items {
-		plan, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&plans.Items[i])
-		if err = cmp.Or(err, m.UnusedBy("plan "+plans.Items[i].Name, plan, secrets)); err != nil {
-			return err
-		}
-	}
-	return nil
+	return f.deletion
 }
 
 // records are the rights for what a run writes besides its cluster: its lock, its report and its

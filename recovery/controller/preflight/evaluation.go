@@ -1,9 +1,11 @@
 package preflight
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -45,6 +47,8 @@ type evaluation struct {
 
 	access    engine.Access
 	manifests *rendering.Result
+	// found is what the checks of the preflight found so far.
+	found *Findings
 	// locked is true without credentials for the repository, blind if something is missing for the
 	// rendering, and cutOff without access to the management cluster.
 	locked, blind, cutOff bool
@@ -62,12 +66,15 @@ type evaluation struct {
 func (c *Checker) Evaluate(ctx context.Context, plan *v1alpha1.RecoveryPlan) readiness.Facts {
 	ctx, cancel := context.WithTimeout(ctx, evaluationLimit)
 	defer cancel()
-	e := &evaluation{Checker: c, run: rebuildOf(plan), facts: objectives(plan, c.Clock.Now()), plan: plan, fetched: forPlan(plan)}
-	e.take(ctx, lookUps)
-	e.take(ctx, commitChecks)
+	e := &evaluation{Checker: c, run: rebuildOf(plan), facts: objectives(plan, c.Clock.Now()), plan: plan, fetched: forPlan(plan), found: &Findings{}}
+	e.take(ctx, startChecks)
+	for _, one := range checks {
+		e.take(ctx, one.evaluated)
+	}
 	e.take(ctx, upgradeChecks)
 	e.take(ctx, sourceChecks)
 	e.take(ctx, hubChecks)
+	e.facts.Deletes = e.found.deletion.Summary()
 	return e.facts
 }
 
@@ -78,22 +85,16 @@ type step struct {
 	do    func(*evaluation, context.Context) error
 }
 
-// lookUps are the steps that are also part of a preflight, which stops at the first fault.
-var lookUps = []step{
+// startChecks are for what stops a run before or after its preflight.
+var startChecks = []step{
 	{checkEach, readiness.CheckActive, (*evaluation).serves},
-	{checkEach, readiness.CheckSecrets, (*evaluation).lookUpSecrets},
-	{checkEach, readiness.CheckBootstrapSecrets, (*evaluation).lookUpBootstrapSecrets},
-	{renderLimit, readiness.CheckGit, (*evaluation).probe},
-	{checkEach, readiness.CheckGit, (*evaluation).promoted},
-	{renderLimit, readiness.CheckRendering, (*evaluation).renderTwice},
-	{checkEach, readiness.CheckManagement, (*evaluation).managed},
-	{checkEach, readiness.CheckClusterAPI, (*evaluation).accepted},
 	{checkEach, readiness.CheckApprovals, (*evaluation).approvable},
 }
 
 // commitChecks check a rendered commit. Evaluations and the preflights of runs that delete a cluster
 // share them, so both find the same blockers.
 var commitChecks = []step{
+	{checkEach, readiness.CheckClusterAPI, (*evaluation).earlierFindings},
 	{imagesLimit, readiness.CheckImages, (*evaluation).pullable},
 	{checkEach, readiness.CheckLint, (*evaluation).lint},
 	{checkEach, readiness.CheckExpiry, (*evaluation).expiring},
@@ -148,7 +149,7 @@ func objectives(plan *v1alpha1.RecoveryPlan, now time.Time) readiness.Facts {
 // serves checks the plan itself: a rebuild is refused while another plan's cluster is active in its
 // place.
 func (e *evaluation) serves(ctx context.Context) error {
-	fault, err := e.Active.Replaced(ctx, e.Client, e.run.Namespace, e.run.Spec.PlanRef.Name, e.run.Status.Pinned.Plan.Cluster.Name)
+	fault, err := e.Active.Replaced(ctx, e.plan)
 	if err == nil && fault != nil {
 		return fault
 	}
@@ -211,6 +212,7 @@ func (e *evaluation) renderTwice(ctx context.Context) error {
 		return err
 	}
 	e.rendered(m)
+	e.found.Manifests = m
 	first := m.Rendered
 	pinned := e.run.DeepCopy()
 	m.PinSources(pinned.Status.Pinned)
@@ -279,30 +281,49 @@ func (e *evaluation) managed(ctx context.Context) error {
 	return err
 }
 
-// accepted checks that the management cluster accepts the cluster's manifests and has the CA keys
-// that the cluster has to keep.
-func (e *evaluation) accepted(ctx context.Context) error {
+// previous finds the cluster that a rebuild would delete, if it is the plan's. Whether it answers does
+// not matter, and neither does the plan's teardown policy, which is a decision and not a fault.
+func (e *evaluation) previous(ctx context.Context) error {
+	if e.cutOff {
+		return nil
+	}
+	clusters, obs, err := e.Observe(ctx, e.run, e.run.Status.Pinned.Plan.Cluster.Name)
+	if err != nil {
+		return err
+	}
+	if err := e.hasRights(ctx, clusters, e.run.Namespace, nil); err != nil {
+		e.found.unproven = true
+		return err
+	}
+	if obs.Exists {
+		e.found.Previous = &v1alpha1.Incarnation{Name: obs.Name, UID: obs.UID, CreatedAt: new(metav1.NewTime(obs.CreatedAt))}
+		err = cmp.Or(notPaused(obs), clusters.RefuseHome(ctx, obs.Incarnation))
+	}
+	return cmp.Or(e.ownCluster(ctx, e.run, obs), err)
+}
+
+// drillable warns if a drill would be refused. A rebuild works all the same.
+func (e *evaluation) drillable(ctx context.Context) error {
 	if e.manifests == nil || e.cutOff {
 		return nil
 	}
-	if err := e.clusterCreatable(ctx, e.run, e.manifests.Cluster); err != nil {
-		return err
+	drill := e.run.DeepCopy()
+	drill.Spec.Operation = v1alpha1.OperationDrill
+	e.manifests.PinSources(drill.Status.Pinned)
+	m, err := e.Renderer.RenderFrozen(ctx, drill, e.manifests.Rendered.Commit, nil)
+	if err == nil {
+		err = e.isolated(ctx, drill, &Findings{Manifests: m})
 	}
-	clusters, err := e.ClustersOf(ctx, e.run, e.manifests.Cluster.Name)
-	if err != nil {
-		return err
+	if fault := recovery.AsFault(err); fault != nil {
+		e.facts.Faults = append(e.facts.Faults, readiness.Fault{Check: readiness.CheckDrill, Warning: true, Message: "a drill would be refused: " + fault.Message})
 	}
-	obs, err := clusters.Observe(ctx, e.run.Namespace, e.manifests.Cluster.Name)
-	if err != nil {
-		return err
-	}
-	f := &Findings{Manifests: e.manifests}
-	if obs.Exists {
-		f.Previous = &v1alpha1.Incarnation{Name: obs.Name, UID: obs.UID, CreatedAt: new(metav1.NewTime(obs.CreatedAt))}
-	}
-	err = e.all(ctx, e.run, f, (*Checker).caKeepable, (*Checker).ownersOfPrevious)
-	e.keptCA(f.caDates)
-	return err
+	return nil // other errors say nothing about a rebuild
+}
+
+// earlierFindings takes over what the checks before those of the commit left to them.
+func (e *evaluation) earlierFindings(context.Context) error {
+	e.keptCA(e.found.caDates)
+	return e.found.again
 }
 
 // failing finds a drill of the plan that failed and is still deleting its cluster. The plan's
@@ -370,5 +391,8 @@ func (e *evaluation) fault(err error, otherwise readiness.Check) {
 	if check == readiness.CheckGit && silent && len(e.facts.Remotes) > 0 && !unsure {
 		return
 	}
-	e.facts.Faults = append(e.facts.Faults, readiness.Fault{Check: check, Message: err.Error(), Unsure: unsure})
+	// Several checks can stumble over the same thing.
+	if !slices.ContainsFunc(e.facts.Faults, func(f readiness.Fault) bool { return f.Message == err.Error() }) {
+		e.facts.Faults = append(e.facts.Faults, readiness.Fault{Check: check, Message: err.Error(), Unsure: unsure})
+	}
 }

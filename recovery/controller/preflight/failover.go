@@ -87,14 +87,15 @@ func (c *Checker) findStandby(ctx context.Context, run *v1alpha1.RecoveryRun, f 
 // standby returns the cluster that takes over if it already exists; nil if it has to be created.
 func (c *Checker) standby(ctx context.Context, run *v1alpha1.RecoveryRun, old *v1alpha1.Incarnation) (*v1alpha1.Incarnation, error) {
 	clusters, obs, err := c.Observe(ctx, run, run.Status.Pinned.Plan.Cluster.Name)
+	if err == nil {
+		err = c.ownCluster(ctx, run, obs)
+	}
 	if err != nil || !obs.Exists {
 		return nil, err
 	}
 	switch {
 	case !obs.DeletingSince.IsZero():
 		return nil, recovery.Faultf("StandbyDeleted", "standby Cluster %s is being deleted; start the failover again afterwards", obs.Incarnation)
-	case obs.Foreign != nil:
-		return nil, obs.Foreign
 	case obs.Paused:
 		return nil, recovery.Faultf("ClusterPaused", "standby Cluster %s is paused; unpause it first", obs.Incarnation)
 	}

@@ -68,9 +68,12 @@ type Findings struct {
 	// Blockers are those that refloat check would report.
 	Blockers []v1alpha1.RecoverabilityBlocker
 
+	// deletion is what the proof of ownership found, and unproven is true if it failed.
+	deletion capi.Deletion
+	unproven bool
 	// neverUp is true if the previous cluster never came up.
 	neverUp bool
-	// again is set if a webhook would not accept an existing object again.
+	// again is set if a webhook would not accept an existing object again, or a quota has no room for it.
 	again error
 	// caDates are the dates of the CA keys that the new cluster gets.
 	caDates []readiness.Expiry
@@ -79,48 +82,6 @@ type Findings struct {
 // check is one step of a preflight. It adds to the findings. A Fault ends the run; after any other
 // error, the preflight starts again.
 type check func(*Checker, context.Context, *v1alpha1.RecoveryRun, *Findings) error
-
-// deletionChecks are for rebuilds and teardowns. Refloat deletes no cluster that it cannot rebuild.
-var deletionChecks = []check{
-	(*Checker).findPrevious,    // The cluster may be deleted, and is not a management cluster.
-	(*Checker).secretsExist,    // The Secrets that Git cannot hold are there.
-	(*Checker).render,          // The commit can be fetched and rendered.
-	(*Checker).orderFinishes,   // No workload needs an object that waits for it.
-	(*Checker).notJustRebuilt,  // Another run did not do the same a moment ago.
-	(*Checker).clusterAccepted, // The management cluster accepts the Cluster API manifests.
-	(*Checker).findOwners,      // Flux or Argo CD can be suspended, if it applies them, too.
-	(*Checker).caKeepable,      // The CA keys can be kept, if the plan asks for it.
-	(*Checker).noLeftovers,     // No earlier cluster holds an address or a volume of the new one.
-	(*Checker).findBlockers,    // Collects the blockers of refloat check.
-	(*Checker).checkLoss,       // No data is lost. It is late, to be close to the deletion.
-	(*Checker).notJustRebuilt,  // Again, because the cluster may answer only now.
-	(*Checker).noBlockers,      // It is last, because blockers do not protect a dead cluster.
-}
-
-// drillChecks are for drills, which delete only their own cluster.
-var drillChecks = []check{
-	(*Checker).secretsExist,
-	(*Checker).render,
-	(*Checker).orderFinishes,
-	(*Checker).nameFree, // No Cluster has the temporary name.
-	(*Checker).isolated, // The copy shares no address or cloud resource with the live cluster.
-	(*Checker).clusterAccepted,
-	(*Checker).noLeftovers,
-	(*Checker).pinImages,
-}
-
-// failoverChecks are for failovers and failbacks.
-var failoverChecks = []check{
-	(*Checker).findPrevious,
-	(*Checker).secretsExist,
-	(*Checker).render,
-	(*Checker).hooksUsable, // After the fence, it would be too late to find a broken hook.
-	(*Checker).findStandby, // A standby that exists matches the commit.
-	(*Checker).findOwners,
-	(*Checker).bothClusters, // The new cluster can be created, and no data is lost with the old one.
-	(*Checker).samePromotion,
-	(*Checker).noBlockers,
-}
 
 // Check runs the checks of the run's operation, and stops at the first error. With an error, the
 // findings are nil, unless they list losses for the report.
@@ -135,18 +96,6 @@ func (c *Checker) Check(ctx context.Context, run *v1alpha1.RecoveryRun) (*Findin
 		return nil, err
 	}
 	return f, err
-}
-
-func checksOf(run *v1alpha1.RecoveryRun) []check {
-	switch {
-	case run.Spec.RetryOf != "":
-		return []check{(*Checker).checkRetry, (*Checker).findOwners, (*Checker).pinImages}
-	case recovery.FailsOver(run):
-		return failoverChecks
-	case run.Spec.Operation == v1alpha1.OperationDrill:
-		return drillChecks
-	}
-	return deletionChecks
 }
 
 func (c *Checker) all(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings, checks ...check) error {

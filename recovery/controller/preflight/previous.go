@@ -31,14 +31,15 @@ func (c *Checker) Previous(ctx context.Context, run *v1alpha1.RecoveryRun, plan 
 			return nil, err
 		}
 	}
+	if err := c.ownCluster(ctx, run, obs); err != nil {
+		return nil, err
+	}
 	if !obs.Exists {
 		return remainder(ctx, clusters, obs.Incarnation)
 	}
 	switch {
 	case goes && plan.Teardown.Policy == v1alpha1.TeardownForbidden:
 		return nil, recovery.Faultf("TeardownForbidden", "the plan forbids deleting Cluster %s (spec.teardown.policy)", obs.Incarnation)
-	case obs.Foreign != nil:
-		return nil, obs.Foreign
 	case goes:
 		if err := c.mayDelete(ctx, run, plan, obs); err != nil {
 			return nil, err
@@ -61,8 +62,8 @@ func (c *Checker) Previous(ctx context.Context, run *v1alpha1.RecoveryRun, plan 
 // mayDelete refuses to delete a Cluster that is paused, newer than the run, or protected by another
 // plan.
 func (c *Checker) mayDelete(ctx context.Context, run *v1alpha1.RecoveryRun, plan v1alpha1.RecoveryPlanSpec, obs capi.Observation) error {
-	if obs.Paused && obs.DeletingSince.IsZero() {
-		return recovery.Faultf("ClusterPaused", "Cluster %s is paused, so Cluster API does not delete it; unpause it first", obs.Incarnation)
+	if err := notPaused(obs); err != nil {
+		return err
 	}
 	if fault := gates.Overtaken(run, obs); fault != nil {
 		return fault
@@ -73,6 +74,13 @@ func (c *Checker) mayDelete(ctx context.Context, run *v1alpha1.RecoveryRun, plan
 	}
 	if fault := gates.JudgeSharingPlans(sharing, plan.Teardown.Policy); fault != nil {
 		return fault
+	}
+	return nil
+}
+
+func notPaused(obs capi.Observation) error {
+	if obs.Paused && obs.DeletingSince.IsZero() {
+		return recovery.Faultf("ClusterPaused", "Cluster %s is paused, so Cluster API does not delete it; unpause it first", obs.Incarnation)
 	}
 	return nil
 }
@@ -130,8 +138,22 @@ func (c *Checker) identified(ctx context.Context, clusters *capi.Clusters, confi
 		return answer{}, "", err
 	case access.Denied(err):
 		return answer{alive: err.Error()}, "", nil
+	case recovery.TakenForDead(run) && endpoint != "" && !leadsTo(config, endpoint) && answersAt(ctx, clusters, config, endpoint, lookAtOld(run)):
+		return answer{}, "", recovery.Faultf("StaleKubeconfig", "the cluster is not dead: it answers at its endpoint %s, but its kubeconfig names %s; nothing was deleted. Correct the kubeconfig Secret, or delete it so that Cluster API recreates it",
+			endpoint, config.Host)
 	}
 	return answer{missing: err.Error(), silent: c.Work.Silence(run.UID, true, began)}, "", nil
+}
+
+// answersAt reports whether the cluster of a kubeconfig answers at another endpoint. The certificate of
+// the server must be from the same CA, so the credentials go to no other cluster.
+func answersAt(ctx context.Context, clusters *capi.Clusters, config *rest.Config, endpoint string, limit time.Duration) bool {
+	ctx, cancel := context.WithTimeout(ctx, limit)
+	defer cancel()
+	there := rest.CopyConfig(config)
+	there.Host = "https://" + endpoint
+	_, err := clusters.Identify(ctx, there)
+	return err == nil || access.Denied(err)
 }
 
 // leadsTo reports whether a kubeconfig names the endpoint of a Cluster, which is host:port.

@@ -61,7 +61,11 @@ func (by adviser) ofTakeover(run *v1alpha1.RecoveryRun) []string {
 	case "SwitchFailed", "SwitchInvalid", "RollBackFailed", "HookFailed":
 		return []string{"fix the hook or directory in the message: spec.failover of plan " + run.Spec.PlanRef.Name, order + " (completed steps are not repeated)"}
 	case "ActiveChanged", "ActiveUnknown", "RolledBack", "FailoverUnknown":
-		return []string{"before you start another run, see which plan is active: kubectl get leases " + failover.ActiveLeaseName(run.Spec.PlanRef.Name) + " -n " + run.Namespace + " -o yaml"}
+		cluster := "CLUSTER"
+		if f := run.Status.Failover; f != nil {
+			cluster = f.PrimaryCluster
+		}
+		return []string{"before you start another run, see which plan is active: kubectl get leases " + failover.ActiveLeaseName(cluster) + " -n " + run.Namespace + " -o yaml"}
 	}
 	return nil
 }

@@ -54,12 +54,13 @@ func (by adviser) remedies(run *v1alpha1.RecoveryRun) []string {
 		return []string{"to allow the deletion, set spec.teardown.policy of the plan to Allowed or NeedsApproval", by.again(run)}
 	case "Held":
 		return []string{"wait until the hold in the message ends, or ask its creator", by.again(run) + " (to ignore holds, add --override-holds --reason …)"}
-	case "WouldLose", "LossUnknown", "LeftoverCollides", "ClassInUse", "AddonInUse", "DrainInterrupted", "BudgetExceeded", "BudgetInvalid", "BudgetUnknown":
+	case "WouldLose", "LossUnknown", "LeftoverCollides", "ClassInUse", "DrainInterrupted", "BudgetExceeded", "BudgetInvalid", "BudgetUnknown":
 		return fix(by.beforeDeletion(run)...)
 	case recovery.ReasonUnrecoverable:
 		plan := recovery.IncomingSide(run).Plan
 		return []string{"see all blockers: " + by.refloat("check", plan, "--now"), "fix them, " + by.again(run) + " (to delete the cluster anyway, add --force-unrecoverable --reason …)"}
-	case "ForeignCluster", "ClusterPaused", "IdentityChanged", "ClusterVanished", "ClusterDeleted", "OlderCluster", "StaleKubeconfig":
+	case "ForeignCluster", "ClusterPaused", "IdentityChanged", "ClusterVanished", "ClusterDeleted", "OlderCluster", "StaleKubeconfig",
+		capi.ReasonNotOwned, capi.ReasonNotRotated, capi.ReasonQuota:
 		return fix(by.aboutCluster(run)...)
 	case "ManagementCluster":
 		return []string{"fix the kubeconfig Secret or the endpoint: it leads to the management cluster"}
@@ -76,7 +77,11 @@ func (by adviser) aboutCluster(run *v1alpha1.RecoveryRun) []string {
 	f := run.Status.Failure
 	switch {
 	case f.Reason == "ForeignCluster":
-		return []string{"if Refloat may delete this Cluster, run the command in the message"}
+		return []string{"if this plan may delete the Cluster, do what the message says"}
+	case f.Reason == capi.ReasonNotOwned, f.Reason == capi.ReasonNotRotated, f.Reason == capi.ReasonQuota:
+		return []string{"do what the message says, and check the plan: " + by.refloat("check", run.Spec.PlanRef.Name, "--now")}
+	case f.Reason == "StaleKubeconfig":
+		return []string{"correct the kubeconfig Secret in the message, or delete it; Cluster API recreates it"}
 	case f.Reason == "ClusterPaused":
 		return []string{"unpause the Cluster: spec.paused and the annotation cluster.x-k8s.io/paused"}
 	case f.Reason == "IdentityChanged" && strings.Contains(f.Message, "-kubeconfig") && run.Status.Pinned != nil:
@@ -138,8 +143,6 @@ func (by adviser) beforeDeletion(run *v1alpha1.RecoveryRun) []string {
 	case "ClassInUse":
 		return []string{"move the ClusterClass, its templates and their Secrets out of spec.cluster.path of the plan, and apply them separately",
 			"keep the ClusterClass when the Cluster is deleted: " + releaseClass(run)}
-	case "AddonInUse":
-		return []string{"move the add-on out of spec.cluster.path of the plan, and apply it separately"}
 	case "DrainInterrupted":
 		return []string{"in the cluster, scale up the workloads that have the annotation refloat.dev/replicas-before-teardown: kubectl get deployments,statefulsets -A"}
 	case "BudgetExceeded":

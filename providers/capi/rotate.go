@@ -1,0 +1,77 @@
+package capi
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/cluster-api/util/secret"
+)
+
+// ReasonNotRotated is the reason of a RefusedError if a new cluster would not get new keys.
+const ReasonNotRotated = "CANotRotated"
+
+// signingKeys are the purposes of the Secrets with which their holder can issue credentials for a
+// cluster. Control plane providers use such a Secret if it exists, whoever created it.
+var signingKeys = []secret.Purpose{secret.ClusterCA, secret.ServiceAccount, secret.FrontProxyCA, secret.EtcdCA}
+
+// signingKeyIn returns the cluster for which a manifest has a private signing key, or "". The CA of an
+// external etcd has no key.
+func signingKeyIn(u *unstructured.Unstructured) (cluster string) {
+	if u.GetAPIVersion() != "v1" || u.GetKind() != "Secret" {
+		return ""
+	}
+	cluster, purpose, err := secret.ParseSecretName(u.GetName())
+	hasKey := func(field string) bool {
+		_, found, _ := unstructured.NestedFieldNoCopy(u.Object, field, secret.TLSKeyDataName)
+		return found
+	}
+	if err != nil || !slices.Contains(signingKeys, purpose) || !hasKey("data") && !hasKey("stringData") {
+		return ""
+	}
+	return cluster
+}
+
+// Rotates returns an error unless the next cluster gets new keys: an InputError if the manifests have
+// keys, and a RefusedError if a Secret with keys would outlive the observed cluster.
+func (c *Clusters) Rotates(ctx context.Context, obs Observation, m *Manifests) error {
+	for _, src := range m.others {
+		if signingKeyIn(src.Object) == m.Name {
+			return fault(src, "has a private key of the cluster, but spec.cluster.ca is Rotate. Remove the Secret from the repository; to use your own keys, set the field to Keep and run refloat ca import")
+		}
+	}
+	line := c.lineage(obs.Incarnation)
+	for _, purpose := range signingKeys {
+		live, err := c.identitySecret(ctx, obs.Namespace, obs.Name, string(purpose))
+		if err != nil {
+			return err
+		}
+		if live == nil || len(live.Data[secret.TLSKeyDataName]) == 0 {
+			continue
+		}
+		// Some providers generate the keys through a kind that Refloat may not read, as Kamaji does. If such
+		// a Secret stays all the same, the fingerprint of the new CA shows it.
+		if obs.Exists && len(live.OwnerReferences) > 0 && !live.CreationTimestamp.Time.Before(obs.CreatedAt) {
+			continue
+		}
+		stays, err := line.stays(ctx, live)
+		if err != nil {
+			return err
+		}
+		if stays {
+			return &RefusedError{Reason: ReasonNotRotated, Message: fmt.Sprintf(
+				"Secret %s/%s is not deleted with the Cluster, so the next one would get the same keys, although spec.cluster.ca is Rotate. If you provided these keys, set the field to Keep; otherwise delete the Secret", live.Namespace, live.Name)}
+		}
+	}
+	return nil
+}
+
+// CACertificate returns the CA certificate of a cluster as PEM; nil if its provider has no such Secret.
+func (c *Clusters) CACertificate(ctx context.Context, inc Incarnation) ([]byte, error) {
+	held, err := c.identitySecret(ctx, inc.Namespace, inc.Name, string(secret.ClusterCA))
+	if err != nil || held == nil {
+		return nil, err
+	}
+	return held.Data[secret.TLSCrtDataName], nil
+}

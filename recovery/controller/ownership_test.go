@@ -1,0 +1,288 @@
+package controller
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/client-go/tools/clientcmd"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/fake"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/readiness"
+)
+
+// copyPlan creates a plan with the spec of "plan".
+func (w *world) copyPlan(name string) {
+	w.t.Helper()
+	w.must(w.store.Store.Create(w.t.Context(), &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Spec: w.planNow().Spec}))
+}
+
+// checked returns what refloat check finds for a plan.
+func (w *world) checked(name string) readiness.Verdict {
+	w.t.Helper()
+	plan := &v1alpha1.RecoveryPlan{}
+	w.must(w.store.Store.Get(w.t.Context(), client.ObjectKey{Namespace: namespace, Name: name}, plan))
+	return readiness.Judge(w.r.checker.Evaluate(w.t.Context(), plan))
+}
+
+// refusedBoth checks that refloat check reports what a run then refuses, and that nothing is deleted.
+func (w *world) refusedBoth(plan string, operation v1alpha1.Operation, reason, says string) {
+	w.t.Helper()
+	if v := w.checked(plan); !strings.Contains(fmt.Sprint(v.Blocking()), says) {
+		w.t.Errorf("refloat check %s: %v, want a blocker with %q", plan, v.Blockers, says)
+	}
+	name := fmt.Sprint("refused-", w.writes)
+	w.orderFor(plan, name, operation)
+	if run := w.turnedDown(name, reason); run.Status.Failure == nil || !strings.Contains(run.Status.Failure.Message, says) {
+		w.t.Errorf("the run: %+v, want %q", run.Status.Failure, says)
+	}
+}
+
+// TestCopiedPlan copies a plan without changing the name of its cluster. The copy neither deletes the
+// cluster nor creates it while it is down, until a user hands it over.
+func TestCopiedPlan(t *testing.T) {
+	w := newWorld(t)
+	w.plan(nil)
+	w.order("first", v1alpha1.OperationRebuild)
+	w.succeeds("first")
+	w.copyPlan("copy")
+	w.refusedBoth("copy", v1alpha1.OperationTeardown, "ForeignCluster", "belongs to plan plan")
+
+	w.order("night", v1alpha1.OperationTeardown)
+	deleted := w.report(w.succeeds("night")).Deleted
+	if !slices.Contains(deleted, "FakeControlPlane dev (created)") {
+		t.Errorf("the report lists %v", deleted)
+	}
+	w.refusedBoth("copy", v1alpha1.OperationRebuild, "ForeignCluster", "is down, and belongs to plan plan")
+
+	w.order("morning", v1alpha1.OperationRebuild)
+	w.succeeds("morning")
+	w.edit("dev", func(c *clusterv1.Cluster) { delete(c.Annotations, capi.AnnotationPlan) })
+	w.refusedBoth("plan", v1alpha1.OperationTeardown, "ForeignCluster", "names no plan, and plan copy is also for it")
+
+	w.edit("dev", func(c *clusterv1.Cluster) { c.Annotations[capi.AnnotationPlan] = "copy" })
+	w.refusedBoth("plan", v1alpha1.OperationTeardown, "ForeignCluster", "belongs to plan copy")
+	if listed := w.checked("copy").Deletes; !slices.Equal(listed, deleted) {
+		t.Errorf("refloat check lists %v, and the report listed %v", listed, deleted)
+	}
+	for name, operation := range []v1alpha1.Operation{v1alpha1.OperationTeardown, v1alpha1.OperationRebuild} {
+		w.orderFor("copy", fmt.Sprint("handed-", name), operation)
+		w.succeeds(fmt.Sprint("handed-", name))
+	}
+}
+
+// TestReferenceToAnotherCluster lets first Git and then the live Cluster name the control plane of
+// another cluster, which Cluster API would delete.
+func TestReferenceToAnotherCluster(t *testing.T) {
+	w := newWorld(t)
+	w.plan(nil)
+	w.other()
+	w.existing(earlier)
+	w.verified("prod")
+	w.engine.sources = func(name string) []capi.Source {
+		sources := fake.Sources(name)
+		w.must(unstructured.SetNestedField(sources[0].Object.Object, "prod", "spec", "controlPlaneRef", "name"))
+		return sources
+	}
+	w.refusedBoth("plan", v1alpha1.OperationRebuild, "BadClusterManifests", "FakeControlPlane prod, which is not in the cluster path")
+
+	w.engine.sources = nil
+	w.edit("dev", func(c *clusterv1.Cluster) { c.Spec.ControlPlaneRef.Name = "prod" })
+	w.refusedBoth("plan", v1alpha1.OperationTeardown, capi.ReasonNotOwned, "it belongs to Cluster prod")
+	w.order("over", v1alpha1.OperationFailover)
+	if run := w.turnedDown("over", capi.ReasonNotOwned); run.Status.Failover.Epoch != 0 {
+		t.Error("the failover began")
+	}
+}
+
+// TestProofRightBeforeTheDeletion changes a reference after the preflight.
+func TestProofRightBeforeTheDeletion(t *testing.T) {
+	w := newWorld(t)
+	w.plan(nil)
+	w.existing(earlier)
+	w.verified("spare")
+	w.order("run", v1alpha1.OperationTeardown)
+	w.fail = func(_ string, o client.Object) error {
+		if run, ok := o.(*v1alpha1.RecoveryRun); ok && run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil {
+			w.edit("dev", func(c *clusterv1.Cluster) { c.Spec.ControlPlaneRef.Name = "spare" })
+		}
+		return nil
+	}
+	if deleted := w.report(w.turnedDown("run", capi.ReasonNotOwned)).Deleted; len(deleted) > 0 {
+		t.Errorf("the report lists %v as deleted", deleted)
+	}
+}
+
+// TestRecordsOutliveThePlan deletes a plan and creates it under another name. The cluster still knows
+// its runs, and that another one is active in its place.
+func TestRecordsOutliveThePlan(t *testing.T) {
+	w := newWorld(t)
+	w.plan(nil)
+	w.other()
+	w.existing(earlier)
+	w.hold("plan")
+	w.order("down", v1alpha1.OperationTeardown)
+	w.turnedDown("down", v1alpha1.ReasonHeld)
+	w.must(w.store.Store.DeleteAllOf(t.Context(), &v1alpha1.Hold{}, client.InNamespace(namespace)))
+	w.must(w.store.Store.Delete(t.Context(), w.run("down")))
+	w.must(w.store.Store.Delete(t.Context(), &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "down-report"}}))
+	old := w.planNow()
+	w.must(w.store.Store.Delete(t.Context(), old))
+	w.must(w.store.Store.Create(t.Context(), &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "plan"}, Spec: old.Spec}))
+	w.order("down", v1alpha1.OperationTeardown)
+	w.turnedDown("down", gates.ReasonOrderedBefore)
+
+	w.order("over", v1alpha1.OperationFailover)
+	w.succeeds("over")
+	w.copyPlan("renamed")
+	w.must(w.store.Store.Delete(t.Context(), w.planNow()))
+	w.refusedBoth("renamed", v1alpha1.OperationRebuild, "NotActive", "plan other has been active for plan renamed")
+	w.must(w.store.Store.Create(t.Context(), &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "back"}, Spec: v1alpha1.RecoveryRunSpec{
+		PlanRef: v1alpha1.PlanReference{Name: "renamed"}, Operation: v1alpha1.OperationFailback,
+		Failover: &v1alpha1.FailoverOrder{To: v1alpha1.PlanReference{Name: "renamed"}, Mode: v1alpha1.FailoverUngraceful},
+	}}))
+	w.succeeds("back")
+	if got := w.clusters(); !slices.Equal(got, []string{"dev"}) {
+		t.Errorf("clusters after the failback: %v", got)
+	}
+}
+
+func TestQuotaHasRoomForTheNextCluster(t *testing.T) {
+	w := newWorld(t)
+	w.plan(nil)
+	w.existing(earlier)
+	clusters := func(n int64) corev1.ResourceList {
+		return corev1.ResourceList{"count/clusters.cluster.x-k8s.io": *resource.NewQuantity(n, resource.DecimalSI)}
+	}
+	quota := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "clusters"}, Status: corev1.ResourceQuotaStatus{Hard: clusters(1), Used: clusters(2)}}
+	w.must(w.store.Store.Create(t.Context(), quota))
+	w.refusedBoth("plan", v1alpha1.OperationTeardown, recovery.ReasonUnrecoverable, "raise the quota")
+	w.refusedBoth("plan", v1alpha1.OperationRebuild, capi.ReasonQuota, "allows 1 of count/clusters.cluster.x-k8s.io, and with the new cluster there would be 2")
+
+	quota.Status.Used = clusters(1)
+	w.must(w.store.Store.Update(t.Context(), quota))
+	w.order("drill", v1alpha1.OperationDrill)
+	w.turnedDown("drill", capi.ReasonQuota)
+	w.order("full", v1alpha1.OperationRebuild)
+	w.succeeds("full")
+}
+
+// TestStaleAddress gives the kubeconfig of a healthy cluster a port on which nothing answers.
+func TestStaleAddress(t *testing.T) {
+	w := newWorld(t)
+	w.plan(nil)
+	w.existing(earlier)
+	held := w.secret("dev-kubeconfig")
+	config, err := clientcmd.Load(held.Data["value"])
+	w.must(err)
+	config.Clusters["w"].Server = "https://127.0.0.1:1"
+	held.Data["value"], err = clientcmd.Write(*config)
+	w.must(err)
+	w.must(w.store.Store.Update(t.Context(), held))
+	w.ungraceful("run")
+	w.turnedDown("run", "StaleKubeconfig")
+}
+
+// TestRotate tries the ways in which a key could outlive a rebuild with spec.cluster.ca Rotate.
+func TestRotate(t *testing.T) {
+	key := func(annotations map[string]any) func(string) []capi.Source {
+		return func(name string) []capi.Source {
+			return append(fake.Sources(name), capi.Source{From: "ca.yaml:1", Object: &unstructured.Unstructured{Object: map[string]any{
+				"apiVersion": "v1", "kind": "Secret", "metadata": map[string]any{"name": name + "-ca", "annotations": annotations}, "stringData": map[string]any{"tls.key": "planted"},
+			}}})
+		}
+	}
+	w := newWorld(t)
+	w.plan(nil)
+	old := w.existing(earlier)
+	w.engine.sources = key(map[string]any{capi.AnnotationShared: "true"})
+	w.refusedBoth("plan", v1alpha1.OperationRebuild, "BadClusterManifests", "also after this commit is reverted")
+	w.engine.sources = key(map[string]any{})
+	w.refusedBoth("plan", v1alpha1.OperationRebuild, "BadClusterManifests", "spec.cluster.ca is Rotate")
+	w.engine.sources = nil
+
+	config, err := clientcmd.RESTConfigFromKubeConfig(w.secret("dev-kubeconfig").Data["value"])
+	w.must(err)
+	planted := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "dev-ca"}, Data: map[string][]byte{"tls.crt": config.CAData, "tls.key": []byte("planted")}}
+	held := planted.DeepCopy()
+	w.must(w.store.Store.Create(t.Context(), held))
+	w.refusedBoth("plan", v1alpha1.OperationTeardown, capi.ReasonNotRotated, "Secret fleet/dev-ca is not deleted with the Cluster")
+
+	// Now it goes with the Cluster, but something writes it again.
+	held.OwnerReferences = []metav1.OwnerReference{{APIVersion: clusterv1.GroupVersion.String(), Kind: "Cluster", Name: "dev", UID: old.UID}}
+	w.must(w.store.Store.Update(t.Context(), held))
+	w.clock.Step(time.Minute)
+	w.order("run", v1alpha1.OperationRebuild)
+	w.stopIn("run", v1alpha1.PhaseProvision)
+	w.must(w.store.Store.Create(t.Context(), planted))
+	w.failsWith("run", capi.ReasonNotRotated, "has the CA of the old one")
+}
+
+// TestCheckWarnsOfARefusedDrill has a commit that only the drill profile refuses.
+func TestCheckWarnsOfARefusedDrill(t *testing.T) {
+	w := newWorld(t)
+	w.plan(nil)
+	w.engine.onRender = func(int) error {
+		if w.engine.asked.Drill != nil {
+			return recovery.Faultf("DrillRefused", "Deployment mover has credentials of a cloud")
+		}
+		return nil
+	}
+	w.order("drill", v1alpha1.OperationDrill)
+	refusal := w.finish("drill").Status.Failure
+	if v := w.checked("plan"); refusal == nil || v.Status != metav1.ConditionTrue || !strings.Contains(fmt.Sprint(v.Blockers), "a drill would be refused") {
+		t.Errorf("the drill: %+v; refloat check: %s, %v", refusal, v.Status, v.Blockers)
+	}
+}
+
+// TestDrillOfAnotherPlanYields checks that the drill of a file does not hold up a run of the stored plan.
+func TestDrillOfAnotherPlanYields(t *testing.T) {
+	w := newWorld(t)
+	w.plan(nil)
+	w.copyPlan("from-a-file")
+	w.orderFor("from-a-file", "drill", v1alpha1.OperationDrill)
+	w.stopIn("drill", v1alpha1.PhaseWaves)
+	w.order("urgent", v1alpha1.OperationRebuild)
+	w.failsWith("drill", "Interrupted")
+}
+
+// TestHoldOutlivesItsPlan renames the plan of a held cluster, and hands the cluster over.
+func TestHoldOutlivesItsPlan(t *testing.T) {
+	for name, hold := range map[string]func(*world){
+		"the record has the plan": func(w *world) {
+			w.order("first", v1alpha1.OperationRebuild)
+			w.succeeds("first")
+			w.hold("keep")
+		},
+		"the hold has the cluster": func(w *world) {
+			w.existing(earlier)
+			w.must(w.store.Store.Create(t.Context(), &v1alpha1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "keep"},
+				Spec: v1alpha1.HoldSpec{PlanRef: &v1alpha1.PlanReference{Name: "plan"}, Cluster: "dev", Reason: "a demo"}}))
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t)
+			w.plan(nil)
+			hold(w)
+			w.copyPlan("renamed")
+			w.must(w.store.Store.Delete(t.Context(), w.planNow()))
+			w.edit("dev", func(c *clusterv1.Cluster) { c.Annotations[capi.AnnotationPlan] = "renamed" })
+			for _, name := range []string{"down", "down-again"} {
+				w.orderFor("renamed", name, v1alpha1.OperationTeardown)
+				w.turnedDown(name, v1alpha1.ReasonHeld)
+			}
+		})
+	}
+}

@@ -1,0 +1,113 @@
+package preflight
+
+import (
+	"context"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/readiness"
+)
+
+// operations is a set of kinds of runs.
+type operations int
+
+const (
+	// deletions are rebuilds and teardowns. Refloat deletes no cluster that it cannot rebuild.
+	deletions operations = 1 << iota
+	drills
+	// failovers include failbacks.
+	failovers
+)
+
+// checks is the one list for preflights and for refloat check (design rule 17). A preflight makes those
+// of its operation, and stops at the first fault. An evaluation takes the steps of all that a rebuild
+// or a drill makes, so that it reports what they would refuse.
+var checks = []struct {
+	of        operations
+	preflight check
+	evaluated []step
+}{
+	// The cluster belongs to the plan, may be deleted, and is not a management cluster.
+	{deletions | failovers, (*Checker).findPrevious, []step{
+		{checkEach, readiness.CheckManagement, (*evaluation).managed},
+		{checkEach, readiness.CheckOwnership, (*evaluation).previous},
+	}},
+	// The Secrets that Git cannot hold are there.
+	{deletions | drills | failovers, (*Checker).secretsExist, []step{
+		{checkEach, readiness.CheckSecrets, (*evaluation).lookUpSecrets},
+		{checkEach, readiness.CheckBootstrapSecrets, (*evaluation).lookUpBootstrapSecrets},
+	}},
+	// The commit can be fetched and rendered.
+	{deletions | drills | failovers, (*Checker).render, []step{
+		{renderLimit, readiness.CheckGit, (*evaluation).probe},
+		{checkEach, readiness.CheckGit, (*evaluation).promoted},
+		{renderLimit, readiness.CheckRendering, (*evaluation).renderTwice},
+	}},
+	// No workload needs an object that waits for it. An evaluation gets this from lint.
+	{deletions | drills, (*Checker).orderFinishes, nil},
+	// Another run did not do the same a moment ago.
+	{deletions, (*Checker).notJustRebuilt, aboutTheRequest},
+	// No Cluster has the temporary name.
+	{drills, (*Checker).nameFree, aboutTheRequest},
+	// The copy shares no address or cloud resource with the live cluster.
+	{drills, (*Checker).isolated, []step{{renderLimit, readiness.CheckDrill, (*evaluation).drillable}}},
+	// After the fence, it would be too late to find a broken hook.
+	{failovers, (*Checker).hooksUsable, aboutTheRequest},
+	// A standby that exists matches the commit.
+	{failovers, (*Checker).findStandby, aboutTheRequest},
+	// All that is deleted with the Cluster belongs to the plan, and no other cluster uses it.
+	{deletions | failovers, (*Checker).proveOwnership, same(readiness.CheckOwnership, (*Checker).proveOwnership)},
+	// The management cluster accepts the Cluster API manifests.
+	{deletions | drills, (*Checker).clusterAccepted, same(readiness.CheckClusterAPI, (*Checker).clusterAccepted)},
+	// Flux or Argo CD can be suspended, if it applies them, too.
+	{deletions | failovers, (*Checker).findOwners, same(readiness.CheckClusterAPI, (*Checker).findOwners)},
+	// The CA keys can be kept or replaced, as the plan says.
+	{deletions, (*Checker).caAsPlanned, same(readiness.CheckClusterAPI, (*Checker).caAsPlanned)},
+	// No earlier cluster holds an address or a volume of the new one.
+	{deletions | drills, (*Checker).noLeftovers, same(readiness.CheckLeftovers, (*Checker).noLeftovers)},
+	// Collects the blockers of the commit.
+	{deletions, (*Checker).findBlockers, commitChecks},
+	// No data is lost. It is late, to be close to the deletion. refloat loss shows it beforehand.
+	{deletions, (*Checker).checkLoss, aboutTheRequest},
+	// Again, because the cluster may answer only now.
+	{deletions, (*Checker).notJustRebuilt, aboutTheRequest},
+	// The new cluster can be created, and no data is lost with the old one.
+	{failovers, (*Checker).bothClusters, aboutTheRequest},
+	{failovers, (*Checker).samePromotion, aboutTheRequest},
+	// It is last, because blockers do not protect a dead cluster.
+	{deletions | failovers, (*Checker).noBlockers, aboutTheRequest},
+	{drills, (*Checker).pinImages, aboutTheRequest},
+}
+
+// aboutTheRequest marks a check that an evaluation cannot make, because its answer depends on who
+// requests what, and when.
+var aboutTheRequest []step
+
+// same returns the step that makes a check of a preflight unchanged. Without the proof of ownership it
+// is unknown what remains of the cluster, and the advice of later checks could be harmful.
+func same(as readiness.Check, do check) []step {
+	return []step{{checkEach, as, func(e *evaluation, ctx context.Context) error {
+		if e.found.Manifests == nil || e.cutOff || e.found.unproven {
+			return nil
+		}
+		return do(e.Checker, ctx, e.run, e.found)
+	}}}
+}
+
+func checksOf(run *v1alpha1.RecoveryRun) (chosen []check) {
+	of := deletions
+	switch {
+	case run.Spec.RetryOf != "":
+		return []check{(*Checker).checkRetry, (*Checker).findOwners, (*Checker).pinImages}
+	case recovery.FailsOver(run):
+		of = failovers
+	case run.Spec.Operation == v1alpha1.OperationDrill:
+		of = drills
+	}
+	for _, one := range checks {
+		if one.of&of != 0 {
+			chosen = append(chosen, one.preflight)
+		}
+	}
+	return chosen
+}

@@ -1,0 +1,109 @@
+package request
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/util/rand"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/recovery"
+)
+
+// Change is one field in which two plans differ.
+type Change struct {
+	// Field is its path, such as spec.teardown.policy.
+	Field string
+	// From and To are its values as JSON; empty if it is not set.
+	From, To string
+}
+
+func (c Change) String() string {
+	const width = 100
+	return fmt.Sprintf("%s: %s -> %s", c.Field, text.Line(cmp.Or(c.From, "not set"), width), text.Line(cmp.Or(c.To, "not set"), width))
+}
+
+// protections are the fields that decide whether a cluster may be deleted, and which commits count.
+var protections = []string{"spec.teardown.", "spec.source.verify.", "spec.source.promotedFrom.", "spec.failover."}
+
+// Weakens reports whether a change may weaken a protection. All changes to them do, except a stricter
+// teardown policy.
+func (c Change) Weakens() bool {
+	if c.Field == "spec.teardown.policy" {
+		strictness := func(value string) int {
+			return slices.Index([]v1alpha1.TeardownRule{v1alpha1.TeardownNeedsApproval, v1alpha1.TeardownForbidden}, v1alpha1.TeardownRule(strings.Trim(value, `"`)))
+		}
+		return strictness(c.To) < strictness(c.From)
+	}
+	return slices.ContainsFunc(protections, func(prefix string) bool { return strings.HasPrefix(c.Field, prefix) })
+}
+
+// Changes returns the differences between two plans, by field. A list is one field.
+func Changes(from, to v1alpha1.RecoveryPlanSpec) ([]Change, error) {
+	values := [2]map[string]string{{}, {}}
+	for i, spec := range []v1alpha1.RecoveryPlanSpec{from, to} {
+		fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&spec)
+		if err == nil {
+			err = flatten("spec", fields, values[i])
+		}
+		if err != nil {
+			return nil, fmt.Errorf("compare the plans: %w", err)
+		}
+	}
+	all := maps.Clone(values[0])
+	maps.Copy(all, values[1])
+	var changes []Change
+	for _, field := range slices.Sorted(maps.Keys(all)) {
+		if change := (Change{Field: field, From: values[0][field], To: values[1][field]}); change.From != change.To {
+			changes = append(changes, change)
+		}
+	}
+	return changes, nil
+}
+
+func flatten(path string, value any, into map[string]string) error {
+	fields, nested := value.(map[string]any)
+	if !nested {
+		raw, err := json.Marshal(value)
+		into[path] = string(raw)
+		return err
+	}
+	for name, field := range fields {
+		if err := flatten(path+"."+name, field, into); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// Temporary returns a plan for one drill of a spec. It has a name of its own and none of the labels by
+// which schedules select plans. See v1alpha1.LabelTemporary.
+func Temporary(desired *v1alpha1.RecoveryPlan) *v1alpha1.RecoveryPlan {
+	const longest = 40
+	return &v1alpha1.RecoveryPlan{
+		ObjectMeta: metav1.ObjectMeta{
+			Namespace: desired.Namespace, Name: recovery.Bounded(desired.Name, longest) + "-file-" + rand.String(5),
+			Labels: map[string]string{v1alpha1.LabelTemporary: "true"},
+		},
+		Spec: *desired.Spec.DeepCopy(),
+	}
+}
+
+// DeleteWith makes a run the owner of its temporary plan.
+func DeleteWith(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, run *v1alpha1.RecoveryRun) error {
+	before := plan.DeepCopy()
+	plan.OwnerReferences = []metav1.OwnerReference{{APIVersion: v1alpha1.GroupVersion.String(), Kind: "RecoveryRun", Name: run.Name, UID: run.UID}}
+	if err := c.Patch(ctx, plan, client.MergeFrom(before)); err != nil {
+		return fmt.Errorf("make run %s the owner of plan %s: %w", run.Name, plan.Name, err)
+	}
+	return nil
+}

@@ -1,0 +1,39 @@
+package request
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"sigs.k8s.io/yaml"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+)
+
+func TestChanges(t *testing.T) {
+	for _, test := range []struct {
+		from, to, want string
+		weakens        bool
+	}{
+		{"teardown: {policy: Forbidden}", "teardown: {policy: Forbidden}", "[]", false},
+		{"teardown: {policy: Forbidden}", "teardown: {policy: Allowed}", `[spec.teardown.policy: "Forbidden" -> "Allowed"]`, true},
+		{"teardown: {policy: Forbidden}", "teardown: {policy: NeedsApproval}", `[spec.teardown.policy: "Forbidden" -> "NeedsApproval"]`, true},
+		{"teardown: {policy: NeedsApproval}", "{}", `[spec.teardown.policy: "NeedsApproval" -> not set]`, true},
+		{"teardown: {policy: Allowed}", "teardown: {policy: Forbidden}", `[spec.teardown.policy: "Allowed" -> "Forbidden"]`, false},
+		{"{}", "teardown: {loss: {policy: Accept}}", `[spec.teardown.loss.policy: not set -> "Accept"]`, true},
+		{"source: {verify: {secretRef: {name: keys}}}", "{}", `[spec.source.verify.secretRef.name: "keys" -> not set]`, true},
+		{"source: {ref: {branch: main}}", "source: {ref: {branch: feature}}", `[spec.source.ref.branch: "main" -> "feature"]`, false},
+		{"state: [{path: a}]", "state: [{path: b}]", `[spec.state: [{"path":"a"}] -> [{"path":"b"}]]`, false},
+	} {
+		var specs [2]v1alpha1.RecoveryPlanSpec
+		for i, text := range []string{test.from, test.to} {
+			if err := yaml.UnmarshalStrict([]byte(text), &specs[i]); err != nil {
+				t.Fatal(err)
+			}
+		}
+		changes, err := Changes(specs[0], specs[1])
+		if weakens := slices.ContainsFunc(changes, Change.Weakens); err != nil || fmt.Sprint(changes) != test.want || weakens != test.weakens {
+			t.Errorf("%s to %s: %v, weakens: %t, %v; want %s, %t", test.from, test.to, changes, weakens, err, test.want, test.weakens)
+		}
+	}
+}
