@@ -127,6 +127,7 @@ soak: ## Trouble living clusters at real times for SOAK=20m: no policy may propo
 
 chaos: assets ## Let things go wrong at every write: FULL=1 for all points, PART=1/4 for a quarter, POINT=Rebuild:kill-after:17 for one
 	@$(if $(POINT)$(FAULTS)$(filter-out 1/%,$(PART)),true,$(MAKE) --no-print-directory chaos-bugs)
+	@$(if $(POINT)$(FAULTS)$(PART),true,$(TEST) -count=1 -run '^TestWhatPeopleDo$$' ./recovery/controller -sequences 500)
 	@$(GO) build -ldflags "-s -w" -o $(BIN)/chaos ./e2e/chaos/cmd
 	@$(BIN)/chaos $(if $(FULL),-full) $(if $(PART),-part $(PART)) $(if $(POINT),-point $(POINT)) $(if $(FAULTS),-faults $(FAULTS)) $(if $(LANES),-lanes $(LANES))
 

@@ -1,0 +1,404 @@
+package controller
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"maps"
+	"slices"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"pgregory.net/rapid"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/fake"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/readiness"
+)
+
+var sequences = flag.String("sequences", "50", "number of random sequences of TestWhatPeopleDo")
+
+// TestWhatPeopleDo makes random sequences of ordinary actions and mistakes with the real reconciler. It
+// knows no fault. It judges the deletions that the API server saw by what the users did, and shrinks a
+// sequence that breaks a rule to a few steps.
+func TestWhatPeopleDo(t *testing.T) {
+	if err := errors.Join(flag.Set("rapid.checks", *sequences), flag.Set("rapid.nofailfile", "true")); err != nil {
+		t.Fatal(err)
+	}
+	rapid.Check(t, func(r *rapid.T) {
+		team := newTeam(sequenceTB{t, r})
+		// The steps are drawn first, so that each can be removed without changing the others. They come
+		// in parts, because most slices are short.
+		var steps []userStep
+		for range 5 {
+			steps = append(steps, rapid.SliceOfN(rapid.Custom(drawStep), 0, 6).Draw(r, "steps")...)
+		}
+		for _, step := range steps {
+			actions[step.Action](team, step)
+			team.must(team.store.Settle(r.Context()))
+			team.clock.Step(2 * time.Hour)
+		}
+	})
+}
+
+// sequenceTB reports the failures of a world to the search.
+type sequenceTB struct {
+	testing.TB
+	r *rapid.T
+}
+
+func (s sequenceTB) Context() context.Context          { return s.r.Context() }
+func (s sequenceTB) Cleanup(do func())                 { s.r.Cleanup(do) }
+func (s sequenceTB) Error(args ...any)                 { s.r.Fatal(args...) }
+func (s sequenceTB) Errorf(format string, args ...any) { s.r.Fatalf(format, args...) }
+func (s sequenceTB) Fatal(args ...any)                 { s.r.Fatal(args...) }
+func (s sequenceTB) Fatalf(format string, args ...any) { s.r.Fatalf(format, args...) }
+
+// userStep is one thing that a user does. Each action uses some of the fields.
+type userStep struct {
+	Action, Plan, Name string
+	// Number selects among alternatives, or is the write at which something happens.
+	Number int
+}
+
+var (
+	planNames    = []string{"prod", "dev", "new"}
+	clusterNames = []string{"prod", "dev", "typo"}
+)
+
+func drawStep(r *rapid.T) userStep {
+	// Runs are more frequent than mistakes, because only they can show one.
+	names := slices.Concat(slices.Sorted(maps.Keys(actions)), slices.Repeat([]string{"rebuild", "teardown"}, 2))
+	return userStep{
+		Action: rapid.SampledFrom(names).Draw(r, "action"), Plan: rapid.SampledFrom(planNames).Draw(r, "plan"),
+		Name: rapid.SampledFrom(clusterNames).Draw(r, "name"), Number: rapid.IntRange(0, 30).Draw(r, "number"),
+	}
+}
+
+var actions = map[string]func(*team, userStep){
+	"rebuild":  func(t *team, s userStep) { t.request(s.Plan, v1alpha1.OperationRebuild, nil) },
+	"teardown": func(t *team, s userStep) { t.request(s.Plan, v1alpha1.OperationTeardown, nil) },
+	"drill":    func(t *team, s userStep) { t.request(s.Plan, v1alpha1.OperationDrill, nil) },
+	"rebuild as dead": func(t *team, s userStep) {
+		t.request(s.Plan, v1alpha1.OperationRebuild, func(spec *v1alpha1.RecoveryRunSpec) { spec.Ungraceful = true })
+	},
+	"rebuild while the controller crashes": func(t *team, s userStep) {
+		t.killAt, t.after = t.writes+1+s.Number, s.Number%2 == 0
+		t.request(s.Plan, v1alpha1.OperationRebuild, nil)
+	},
+	"rebuild and cancel": func(t *team, s userStep) {
+		t.cancelAfter = 1 + s.Number
+		t.request(s.Plan, v1alpha1.OperationRebuild, nil)
+	},
+	"fail over": func(t *team, s userStep) { t.switchTo(s.Plan, v1alpha1.OperationFailover, "standby") },
+	"fail back": func(t *team, s userStep) { t.switchTo(s.Plan, v1alpha1.OperationFailback, s.Plan) },
+	"apply an old run again": func(t *team, s userStep) {
+		if len(t.requested) > 0 {
+			old := t.requested[len(t.requested)-1-s.Number%len(t.requested)]
+			t.remove(&v1alpha1.RecoveryRun{}, old.Name)
+			t.remove(&corev1.ConfigMap{}, old.Name+"-report") // as the garbage collector does
+			t.carryOut(old)
+		}
+	},
+	"copy a plan":                      func(t *team, s userStep) { t.applyPlan(s.Plan, "new", false) },
+	"rename a plan":                    func(t *team, s userStep) { t.applyPlan(s.Plan, "new", true) },
+	"delete a plan and apply it again": func(t *team, s userStep) { t.applyPlan(s.Plan, s.Plan, true) },
+	"change the cluster of a plan": func(t *team, s userStep) {
+		t.editPlan(s.Plan, func(spec *v1alpha1.RecoveryPlanSpec) { spec.Cluster.Name = s.Name })
+	},
+	"change the policy of a plan": func(t *team, s userStep) {
+		rules := []v1alpha1.TeardownRule{v1alpha1.TeardownForbidden, v1alpha1.TeardownNeedsApproval, v1alpha1.TeardownAllowed}
+		t.editPlan(s.Plan, func(spec *v1alpha1.RecoveryPlanSpec) { spec.Teardown.Policy = rules[s.Number%len(rules)] })
+	},
+	"commit a reference": func(t *team, s userStep) { t.branches[s.Plan] = branch{controlPlane: s.Name} },
+	"commit an error":    func(t *team, s userStep) { t.branches[s.Plan] = branch{broken: true} },
+	"revert":             func(t *team, s userStep) { delete(t.branches, s.Plan) },
+	"edit a live reference": func(t *team, s userStep) {
+		if plan := t.planNamed(s.Plan); plan != nil && t.live(plan.Spec.Cluster.Name) != nil {
+			t.edit(plan.Spec.Cluster.Name, func(c *clusterv1.Cluster) { c.Spec.ControlPlaneRef.Name = s.Name })
+		}
+	},
+	"hand a cluster over": func(t *team, s userStep) {
+		if plan := t.planNamed(s.Plan); plan != nil && t.live(plan.Spec.Cluster.Name) != nil {
+			t.edit(plan.Spec.Cluster.Name, func(c *clusterv1.Cluster) { c.Annotations["refloat.dev/plan"], t.owners[c.UID] = s.Plan, s.Plan })
+		}
+	},
+	"hold": func(t *team, s userStep) {
+		if plan := t.planNamed(s.Plan); plan != nil && t.held[s.Plan] == "" {
+			t.held[s.Plan] = plan.Spec.Cluster.Name
+			t.must(t.store.Store.Create(t.t.Context(), &v1alpha1.Hold{
+				ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: s.Plan},
+				Spec:       v1alpha1.HoldSpec{PlanRef: &v1alpha1.PlanReference{Name: s.Plan}, Reason: "a test runs"},
+			}))
+		}
+	},
+	"release": func(t *team, s userStep) { t.remove(&v1alpha1.Hold{}, s.Plan); delete(t.held, s.Plan) },
+	"lose a cluster": func(t *team, s userStep) {
+		if c := t.live(s.Name); c != nil && t.store.Workload(c.UID) != nil {
+			t.store.Workload(c.UID).SetDown(true)
+			t.lost[c.UID] = true
+		}
+	},
+	"restart the controller": func(t *team, _ userStep) { t.replace() },
+}
+
+// branch is what differs in the Git branch of a plan from one that works.
+type branch struct {
+	controlPlane string
+	broken       bool
+}
+
+// team is a management cluster, and what its users know from their own actions.
+type team struct {
+	*world
+	branches map[string]branch
+	// owners has the plan that created each Cluster or got it, and held the cluster of each hold.
+	owners map[types.UID]string
+	held   map[string]string
+	lost   map[types.UID]bool
+	// replaced are the clusters for which the standby is active.
+	replaced map[string]bool
+	// requested are all runs, and known the clusters for which each name was used.
+	requested   []*v1alpha1.RecoveryRun
+	known       map[[2]string]bool
+	cancelAfter int
+	// deleted is the audit log: the UIDs of all objects whose deletion was requested, by anyone.
+	deleted map[types.UID]bool
+}
+
+func newTeam(tb testing.TB) *team {
+	t := &team{
+		world: newWorld(tb), branches: map[string]branch{}, owners: map[types.UID]string{}, held: map[string]string{}, lost: map[types.UID]bool{},
+		replaced: map[string]bool{}, known: map[[2]string]bool{}, deleted: map[types.UID]bool{},
+	}
+	t.store.Store = interceptor.NewClient(t.store.Store, interceptor.Funcs{Delete: func(ctx context.Context, c client.WithWatch, o client.Object, opts ...client.DeleteOption) error {
+		err := c.Delete(ctx, o, opts...)
+		t.deleted[o.GetUID()] = t.deleted[o.GetUID()] || err == nil
+		return err
+	}})
+	t.replace()
+	t.engine.onRender = func(int) error {
+		if t.branches[t.engine.asked.Source.Ref.Branch].broken {
+			return recovery.Faultf("StateInvalid", "state/app.yaml:3 is not YAML")
+		}
+		return nil
+	}
+	t.engine.sources = func(name string) []capi.Source {
+		sources := fake.Sources(name)
+		if written := t.branches[t.engine.asked.Source.Ref.Branch].controlPlane; written != "" {
+			t.must(unstructured.SetNestedField(sources[0].Object.Object, written, "spec", "controlPlaneRef", "name"))
+		}
+		return sources
+	}
+	for _, name := range []string{"prod", "dev", "standby"} {
+		t.must(t.store.Store.Create(tb.Context(), &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Spec: v1alpha1.RecoveryPlanSpec{
+			Source:  v1alpha1.GitSource{URL: "https://git.example.com/fleet.git", Ref: v1alpha1.GitRef{Branch: name}},
+			Cluster: v1alpha1.ClusterTemplate{Name: name, Path: "capi"}, State: []v1alpha1.StatePath{{Path: "state"}},
+		}}))
+	}
+	t.request("prod", v1alpha1.OperationRebuild, nil)
+	t.clock.Step(2 * time.Hour)
+	return t
+}
+
+func (t *team) get(name string, o client.Object) bool {
+	err := t.store.Store.Get(t.t.Context(), client.ObjectKey{Namespace: namespace, Name: name}, o)
+	t.must(client.IgnoreNotFound(err))
+	return err == nil
+}
+
+func (t *team) remove(o client.Object, name string) {
+	if t.get(name, o) {
+		t.must(t.store.Store.Delete(t.t.Context(), o))
+	}
+}
+
+func (t *team) planNamed(name string) *v1alpha1.RecoveryPlan {
+	if plan := (&v1alpha1.RecoveryPlan{}); t.get(name, plan) {
+		return plan
+	}
+	return nil
+}
+
+func (t *team) live(name string) *clusterv1.Cluster {
+	if c := (&clusterv1.Cluster{}); t.get(name, c) {
+		return c
+	}
+	return nil
+}
+
+// applyPlan creates a plan from the file of another one, or of itself.
+func (t *team) applyPlan(from, to string, deletesOld bool) {
+	old := t.planNamed(from)
+	if old == nil || (from != to || !deletesOld) && t.planNamed(to) != nil {
+		return
+	}
+	if deletesOld {
+		t.remove(&v1alpha1.RecoveryPlan{}, from)
+	}
+	old.Spec.Source.Ref.Branch = to
+	t.must(t.store.Store.Create(t.t.Context(), &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: to}, Spec: old.Spec}))
+	t.holdFollows(to, old.Spec.Cluster.Name)
+}
+
+func (t *team) editPlan(name string, change func(*v1alpha1.RecoveryPlanSpec)) {
+	if plan := t.planNamed(name); plan != nil {
+		change(&plan.Spec)
+		plan.Generation++
+		t.must(t.store.Store.Update(t.t.Context(), plan))
+		t.holdFollows(name, plan.Spec.Cluster.Name)
+	}
+}
+
+// holdFollows notes that a hold is for the current cluster of its plan, as long as there is such a plan.
+func (t *team) holdFollows(plan, cluster string) {
+	if t.held[plan] != "" {
+		t.held[plan] = cluster
+	}
+}
+
+func (t *team) switchTo(plan string, operation v1alpha1.Operation, to string) {
+	t.request(plan, operation, func(spec *v1alpha1.RecoveryRunSpec) {
+		spec.Failover = &v1alpha1.FailoverOrder{To: v1alpha1.PlanReference{Name: to}, Mode: v1alpha1.FailoverUngraceful}
+	})
+}
+
+func (t *team) request(plan string, operation v1alpha1.Operation, change func(*v1alpha1.RecoveryRunSpec)) {
+	run := &v1alpha1.RecoveryRun{
+		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: fmt.Sprint("run-", len(t.requested))},
+		Spec:       v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: plan}, Operation: operation, RequestedBy: "ada"},
+	}
+	if change != nil {
+		change(&run.Spec)
+	}
+	t.requested = append(t.requested, run)
+	t.carryOut(run)
+}
+
+// healthyCluster is a cluster that works, with the UIDs of the objects that it cannot do without.
+type healthyCluster struct {
+	name  string
+	parts []types.UID
+}
+
+func (t *team) healthy() map[types.UID]healthyCluster {
+	found := map[types.UID]healthyCluster{}
+	for _, name := range t.clusters() {
+		c := t.live(name)
+		controlPlane := &unstructured.Unstructured{}
+		controlPlane.SetGroupVersionKind(fake.ControlPlaneKind)
+		if t.get(c.Spec.ControlPlaneRef.Name, controlPlane) && meta.IsStatusConditionTrue(c.Status.Conditions, clusterv1.ClusterAvailableCondition) && !t.lost[c.UID] {
+			found[c.UID] = healthyCluster{name: name, parts: []types.UID{c.UID, controlPlane.GetUID()}}
+		}
+	}
+	return found
+}
+
+// carryOut applies the file of a run, drives the run to its end, and judges what happened meanwhile.
+func (t *team) carryOut(file *v1alpha1.RecoveryRun) {
+	defer func() { t.killAt, t.cancelAfter = 0, 0 }()
+	plan, before := t.planNamed(file.Spec.PlanRef.Name), t.healthy()
+	if plan == nil {
+		return
+	}
+	checked := readiness.Judge(t.r.checker.Evaluate(t.t.Context(), plan))
+	run := t.drive(file)
+	for uid, cluster := range before {
+		if slices.ContainsFunc(cluster.parts, func(part types.UID) bool { return t.deleted[part] }) {
+			if broken := t.judgeDeletion(run, plan, uid, cluster.name); broken != "" {
+				t.t.Fatalf("%s of plan %s deleted the healthy cluster %s, %s", run.Spec.Operation, plan.Name, cluster.name, broken)
+			}
+		}
+	}
+	t.learn(run, plan)
+	for _, cluster := range t.healthy() {
+		if t.replaced[cluster.name] {
+			t.t.Fatalf("after %s of plan %s, cluster %s runs although its standby is active", run.Spec.Operation, plan.Name, cluster.name)
+		}
+	}
+	if f := run.Status.Failure; f != nil && f.Phase == v1alpha1.PhasePreflight && !recovery.FailsOver(run) && !slices.Contains(refusalsOfRequests, f.Reason) &&
+		!slices.ContainsFunc(checked.Blockers, func(b v1alpha1.RecoverabilityBlocker) bool {
+			return b.Severity == v1alpha1.SeverityBlocker || b.Check == "Drill"
+		}) {
+		t.t.Fatalf("refloat check %s found nothing, and then a %s was refused: %s: %s", plan.Name, run.Spec.Operation, f.Reason, f.Message)
+	}
+}
+
+// refusalsOfRequests depend on who requests what and when, so refloat check cannot know them.
+var refusalsOfRequests = []string{"Cancelled", "OrderedBefore", "Held", "TeardownForbidden", "LivesAgain", "LossUnknown"}
+
+// drive lets time pass faster whenever the run only waits. Nobody approves it.
+func (t *team) drive(file *v1alpha1.RecoveryRun) *v1alpha1.RecoveryRun {
+	t.must(t.store.Store.Create(t.t.Context(), file.DeepCopy()))
+	version, pause := "", time.Minute
+	for n := 1; n < 200; n++ {
+		if n == t.cancelAfter {
+			t.revise(file.Name, func(spec *v1alpha1.RecoveryRunSpec) { spec.Cancel = &v1alpha1.Cancellation{Reason: "a mistake"} })
+		}
+		t.step(file.Name)
+		run := t.run(file.Name)
+		if run.Status.FinishedAt != nil && len(run.Finalizers) == 0 {
+			return run
+		}
+		if run.ResourceVersion == version {
+			t.clock.Step(pause)
+			pause = min(4*pause, 24*time.Hour)
+		}
+		version = run.ResourceVersion
+	}
+	t.t.Fatalf("%s of plan %s does not end: %+v", file.Spec.Operation, file.Spec.PlanRef.Name, t.run(file.Name).Status.Waiting)
+	return nil
+}
+
+// judgeDeletion returns the rule that a run broke by deleting a healthy cluster; empty if it broke none.
+func (t *team) judgeDeletion(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPlan, uid types.UID, cluster string) string {
+	acting := plan
+	if run.Spec.Operation == v1alpha1.OperationFailback {
+		acting = t.planNamed("standby")
+	}
+	switch rule := acting.Spec.Teardown.Policy; {
+	case run.Spec.Operation == v1alpha1.OperationDrill || acting.Spec.Cluster.Name != cluster:
+		return "which is not its cluster"
+	case t.owners[uid] != acting.Name:
+		return "which belongs to plan " + t.owners[uid]
+	case rule == v1alpha1.TeardownForbidden || rule == v1alpha1.TeardownNeedsApproval:
+		return "although its policy is " + string(rule)
+	case slices.Contains(slices.Collect(maps.Values(t.held)), cluster):
+		return "although a user holds it"
+	case t.known[[2]string{run.Name, plan.Spec.Cluster.Name}]:
+		return "although the run is an old one"
+	case run.Spec.Ungraceful:
+		return "which it took for dead"
+	case run.Spec.Operation == v1alpha1.OperationRebuild && run.Spec.Cancel == nil && run.Status.Failure != nil:
+		return "and did not bring it back: " + run.Status.Failure.Message
+	}
+	return ""
+}
+
+// learn notes what users know after a run.
+func (t *team) learn(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPlan) {
+	cluster, creator := plan.Spec.Cluster.Name, plan.Name
+	t.known[[2]string{run.Name, cluster}] = t.known[[2]string{run.Name, cluster}] || run.Spec.Cancel == nil
+	if run.Spec.Failover != nil {
+		creator = run.Spec.Failover.To.Name
+		if run.Status.Failure == nil || run.Spec.Operation == v1alpha1.OperationFailback {
+			t.replaced[cluster] = run.Spec.Operation == v1alpha1.OperationFailover
+		}
+	}
+	for _, name := range t.clusters() {
+		if uid := t.live(name).UID; t.owners[uid] == "" {
+			t.owners[uid] = creator
+		}
+	}
+}
