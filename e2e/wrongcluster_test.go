@@ -130,10 +130,10 @@ func TestExtendedRebuildOfADeadCluster(t *testing.T) {
 	}
 	stop := keepDead(t, name)
 	defer stop()
-	began := time.Now()
 	r := box.run(t, "rebuild", name, "-n", "default", "--confirm", name)
-	if took := time.Since(began); r.code != 1 || !strings.Contains(r.stderr, "--ungraceful") || took > time.Minute {
-		t.Errorf("without the flag: exit code %d after %s\n%s", r.code, took, r.stderr)
+	// A run that waited for the end of its phase would fail with TimedOut.
+	if r.code != 1 || !strings.Contains(r.stderr, "--ungraceful") || !strings.Contains(r.stderr, "LossUnknown in Preflight") {
+		t.Errorf("without the flag: exit code %d\n%s", r.code, r.stderr)
 	}
 	released := stopOnceDeleted(t, name, stop)
 	again := box.run(t, "rebuild", name, "-n", "default", "--confirm", name, "--ungraceful")
