@@ -13,7 +13,7 @@ import (
 const ReasonNotRotated = "CANotRotated"
 
 // signingKeys are the purposes of the Secrets with which their holder can issue credentials for a
-// cluster. Control plane providers use such a Secret if it exists, whoever created it.
+// cluster. If such a Secret exists, control plane providers use it without checking who created it.
 var signingKeys = []secret.Purpose{secret.ClusterCA, secret.ServiceAccount, secret.FrontProxyCA, secret.EtcdCA}
 
 // signingKeyIn returns the cluster for which a manifest has a private signing key, or "". The CA of an

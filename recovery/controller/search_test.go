@@ -338,7 +338,7 @@ func (t *team) carryOut(file *v1alpha1.RecoveryRun) {
 // refusalsOfRequests depend on who requests what and when, so refloat check cannot know them.
 var refusalsOfRequests = []string{"Cancelled", "OrderedBefore", "Held", "TeardownForbidden", "LivesAgain", "LossUnknown"}
 
-// drive lets time pass faster whenever the run only waits. Nobody approves it.
+// drive creates the run and advances the clock while the run waits. It does not approve the run.
 func (t *team) drive(file *v1alpha1.RecoveryRun) *v1alpha1.RecoveryRun {
 	t.must(t.store.Store.Create(t.t.Context(), file.DeepCopy()))
 	version, pause := "", time.Minute
