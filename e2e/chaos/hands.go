@@ -49,7 +49,9 @@ func (t *trial) onFreeze(front *faultproxy.Front) {
 	frozen.freeze()
 	t.pending.Go(func() {
 		limit := t.patience(takeover)
-		if t.point.Fault.Late { // if it is thawed before the run has ended, the point tests another fault
+		// A late controller stays frozen until the run has ended. That needs a shared proxy: any other
+		// holds the requests of the second controller, too.
+		if t.point.Fault.Late && front.Shared() {
 			limit = t.limit(t.point)
 		}
 		ctx, cancel := context.WithTimeout(context.Background(), limit)

@@ -147,6 +147,9 @@ func (f *Front) Down() (up func()) {
 	}
 }
 
+// Shared returns Options.Shared.
+func (f *Front) Shared() bool { return f.options.Shared }
+
 // Freeze holds every request until Thaw.
 func (f *Front) Freeze() { f.ice.close() }
 
