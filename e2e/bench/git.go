@@ -228,7 +228,7 @@ func fetchInChild(ctx context.Context, url string) (fetchResult, error) {
 		return fetchResult{}, err
 	}
 	cmd := exec.CommandContext(ctx, self, "-fetch", url)
-	cmd.Env = append(os.Environ(), "GIT_PROTOCOL=")
+	cmd.Env = append(os.Environ(), "GIT_PROTOCOL=", "REFLOAT_ALLOW_ADDRESSES=127.0.0.1/32")
 	cmd.Stderr = os.Stderr
 	text, err := cmd.Output()
 	if err != nil {
