@@ -1,6 +1,7 @@
 package deploy_test
 
 import (
+	"strings"
 	"testing"
 
 	authenticationv1 "k8s.io/api/authentication/v1"
@@ -18,6 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/e2e/testenv"
+	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/providers/capi"
 )
 
@@ -49,7 +51,9 @@ func workElsewhere(t *testing.T, access *rest.Config) {
 	must(clusterv1.AddToScheme(scheme))
 	here, err := client.New(admin, client.Options{Scheme: scheme})
 	must(err)
-	far, err := (&capi.Clusters{Client: here, Reader: here, Clock: clock.RealClock{}}).Elsewhere(kubeconfig)
+	home := &capi.Clusters{Client: here, Reader: here, Clock: clock.RealClock{}}
+	refusesLoopback(t, home, kubeconfig)
+	far, err := home.Elsewhere(kubeconfig)
 	must(err)
 	if uid, err := far.Management(ctx); err != nil || uid == "" {
 		t.Fatalf("which management cluster: %q, %v", uid, err)
@@ -91,4 +95,17 @@ func workElsewhere(t *testing.T, access *rest.Config) {
 	if err := far.Client.Create(ctx, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "other", Name: "a"}}); err == nil {
 		t.Error("the account writes to another namespace")
 	}
+}
+
+// refusesLoopback checks that the address rules apply, and then allows the address of the test.
+func refusesLoopback(t *testing.T, home *capi.Clusters, kubeconfig []byte) {
+	t.Setenv(httpclient.AllowEnv, "")
+	far, err := home.Elsewhere(kubeconfig)
+	if err == nil {
+		_, err = far.Management(t.Context())
+	}
+	if err == nil || !strings.Contains(err.Error(), httpclient.AllowEnv) {
+		t.Errorf("a management cluster on this machine: %v", err)
+	}
+	t.Setenv(httpclient.AllowEnv, "127.0.0.0/8")
 }

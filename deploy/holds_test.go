@@ -2,9 +2,11 @@ package deploy_test
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -45,4 +47,25 @@ func (u *users) holds() {
 	u.refused("otto shortens it", another, func(ctx context.Context) error { return otto.Update(ctx, ended) })
 	u.refused("otto deletes his own", "", func(ctx context.Context) error { return otto.Delete(ctx, own) })
 	u.refused("adam deletes his", "", func(ctx context.Context) error { return u.as("adam").Delete(ctx, others) })
+}
+
+// hubs checks that the right to edit a plan does not give access to its cluster.
+func (u *users) hubs() {
+	plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "hubbed"}, Spec: v1alpha1.RecoveryPlanSpec{
+		Source: v1alpha1.GitSource{URL: "https://git.example.com/fleet.git"}, Cluster: v1alpha1.ClusterTemplate{Name: "hubbed", Path: "capi"},
+		State: []v1alpha1.StatePath{{Path: "state"}},
+	}}
+	u.must(json.Unmarshal([]byte(`[{"name":"a","kubeConfig":{"secretRef":{"name":"hub"}},"argoCD":{"namespace":"argocd","secretName":"a"}}]`), &plan.Spec.Hubs))
+	const refused = "adam cannot add or change a hub"
+	u.tries("adam", plan, refused)
+	u.must(u.as("").Create(u.t.Context(), plan))
+	for patch, want := range map[string]string{
+		`[{"op":"replace","path":"/spec/hubs/0/kubeConfig/secretRef/name","value":"mine"}]`: refused,
+		`[{"op":"replace","path":"/spec/cluster/path","value":"other"}]`:                    "",
+		`[{"op":"remove","path":"/spec/hubs"}]`:                                             "",
+	} {
+		u.refused(patch, want, func(ctx context.Context) error {
+			return u.as("adam").Patch(ctx, plan.DeepCopy(), client.RawPatch(types.JSONPatchType, []byte(patch)), client.DryRunAll)
+		})
+	}
 }

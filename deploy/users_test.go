@@ -51,6 +51,7 @@ func TestUsers(t *testing.T) {
 	t.Run("roles", func(t *testing.T) { u.on(t).roles() })
 	t.Run("names", func(t *testing.T) { u.on(t).names() })
 	t.Run("holds", func(t *testing.T) { u.on(t).holds() })
+	t.Run("hubs", func(t *testing.T) { u.on(t).hubs() })
 	t.Run("only suspends", func(t *testing.T) { u.on(t).onlySuspends() })
 	t.Run("overrides", func(t *testing.T) { u.on(t).overrides() })
 	t.Run("who changed what", func(t *testing.T) { u.on(t).changes() })

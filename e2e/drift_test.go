@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/kubernetes"
@@ -21,6 +22,12 @@ func TestVerifyFindsDrift(t *testing.T) {
 	box.must(t, "verify", name, "-n", "default")
 
 	kube := kubernetes.NewForConfigOrDie(workload(t, name))
+	disguise(t, kube)
+	disguised := []string{"ClusterRoleBinding.rbac.authorization.k8s.io system:nobody", "Deployment.apps shop/catalogue", "Deployment.apps shop/other"}
+	for _, command := range []string{"verify", "diff", "loss"} {
+		box.run(t, command, name, "-n", "default").says(t, 1, disguised...)
+	}
+
 	if _, err := kube.AppsV1().Deployments("shop").Patch(t.Context(), "catalogue", types.MergePatchType,
 		[]byte(`{"spec":{"replicas":1}}`), metav1.PatchOptions{FieldManager: "manual"}); err != nil {
 		t.Fatal(err)
@@ -52,6 +59,24 @@ func TestVerifyFindsDrift(t *testing.T) {
 	}
 	warnOfLosses(t, name)
 	box.must(t, "teardown", name, "-n", "default", "--confirm", name)
+}
+
+// disguise makes changes under the names of Kubernetes and of its tools.
+func disguise(t *testing.T, kube kubernetes.Interface) {
+	asKubeadm := metav1.CreateOptions{FieldManager: "kubeadm"}
+	_, err := kube.RbacV1().ClusterRoleBindings().Create(t.Context(), &rbacv1.ClusterRoleBinding{
+		ObjectMeta: metav1.ObjectMeta{Name: "system:nobody"}, RoleRef: rbacv1.RoleRef{Kind: "ClusterRole", Name: "view"},
+		Subjects: []rbacv1.Subject{{Kind: rbacv1.UserKind, Name: "nobody"}},
+	}, asKubeadm)
+	check(t, err)
+	deployments := kube.AppsV1().Deployments("shop")
+	patched, err := deployments.Patch(t.Context(), "catalogue", types.StrategicMergePatchType,
+		[]byte(`{"spec":{"template":{"spec":{"containers":[{"name":"added","image":"example.com/added:1"}]}}}}`), metav1.PatchOptions{FieldManager: "kubeadm"})
+	check(t, err)
+	patched.ObjectMeta = metav1.ObjectMeta{Name: "other"}
+	patched.Spec.Selector.MatchLabels["copy"], patched.Spec.Template.Labels["copy"] = "true", "true"
+	_, err = deployments.Create(t.Context(), patched, asKubeadm)
+	check(t, err)
 }
 
 // warnOfLosses makes a plan accept all losses.

@@ -5,6 +5,9 @@ import (
 	"context"
 	"encoding/json"
 	"io"
+	"net/http/httptest"
+	"net/http/httputil"
+	"net/url"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -12,8 +15,10 @@ import (
 	"testing"
 	"time"
 
-	"filippo.io/age"
 	"golang.org/x/sys/unix"
+	"k8s.io/client-go/rest"
+	"k8s.io/client-go/tools/clientcmd"
+	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
 	"github.com/refloat-dev/refloat/recovery/backup"
@@ -23,20 +28,21 @@ import (
 type backupDriller struct {
 	live *sandbox
 	// temp is TMPDIR of the command.
-	temp, backups, keyFile string
+	temp, backups string
+	// keys are the flags that read a backup.
+	keys []string
 }
 
 // TestExtendedManagementDrill drills an outdated and a current backup. It has its own sandbox, because the
 // clusters of other tests would outdate every backup.
 func TestExtendedManagementDrill(t *testing.T) {
 	parallel(t)
-	key, err := age.GenerateX25519Identity()
-	check(t, err)
-	d := &backupDriller{live: anotherBox(t), backups: t.TempDir(), keyFile: filepath.Join(t.TempDir(), "key")}
-	check(t, os.WriteFile(d.keyFile, []byte(key.String()), 0o600))
+	write, read := backupKeys(t)
+	d := &backupDriller{live: anotherBox(t), backups: t.TempDir(), keys: read}
+	var err error
 	d.temp, err = os.MkdirTemp(box.home, "drill") // below the home of the tests, so that it ends with them
 	check(t, err)
-	backUp := func() { d.live.must(t, "management", "backup", "--to", d.backups, "--identity", d.keyFile) }
+	backUp := func() { d.live.must(t, append([]string{"management", "backup", "--to", d.backups}, write...)...) }
 
 	backUp()
 	repo := newRepository(t, map[string]string{"state/a.yaml": oneConfigMap})
@@ -69,14 +75,41 @@ func TestExtendedManagementDrill(t *testing.T) {
 	}
 	d.endEarly(t, os.Kill)
 	eventually(t, "the removal after kill -9", func(context.Context) (bool, error) { return len(d.left()) == 0, nil })
+
+	check(t, unix.Kill(controller, unix.SIGCONT))
+	d.assertNoTakeover(t, write)
+}
+
+// assertNoTakeover restores into another sandbox while the original runs. The backup has an address
+// that no longer answers, so only the cluster can tell.
+func (d *backupDriller) assertNoTakeover(t *testing.T, write []string) {
+	kubeconfig, err := clientcmd.LoadFromFile(filepath.Join(d.live.dir, "kubeconfig"))
+	check(t, err)
+	config, err := clientcmd.NewDefaultClientConfig(*kubeconfig, nil).ClientConfig()
+	check(t, err)
+	server, err := url.Parse(config.Host)
+	check(t, err)
+	proxy := httputil.NewSingleHostReverseProxy(server)
+	proxy.Transport, err = rest.TransportFor(config)
+	check(t, err)
+	front, file := httptest.NewServer(proxy), filepath.Join(t.TempDir(), "kubeconfig")
+	defer front.Close()
+	for name := range kubeconfig.Clusters {
+		kubeconfig.Clusters[name] = &clientcmdapi.Cluster{Server: front.URL}
+	}
+	check(t, clientcmd.WriteToFile(*kubeconfig, file))
+	d.live.must(t, append([]string{"management", "backup", "--to", d.backups, "--kubeconfig", file}, write...)...)
+	front.Close()
+	restore := append([]string{"management", "restore", d.backups, "--unpause"}, d.keys...)
+	anotherBox(t).run(t, restore...).says(t, 1, "default/saved: another management cluster still renews", "nothing was unpaused")
 }
 
 // command acts as its own user, to find its requests in the audit log.
 func (d *backupDriller) command(t *testing.T, flags ...string) *exec.Cmd {
 	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Minute)
 	t.Cleanup(cancel)
-	cmd := exec.CommandContext(ctx, d.live.refloat, append([]string{"drill", "--management", d.backups, "--identity", d.keyFile,
-		"--kubernetes-version", "1.36", "--kubeconfig", filepath.Join(d.live.dir, "kubeconfig"), "--as", "driller", "--as-group", "system:masters"}, flags...)...)
+	cmd := exec.CommandContext(ctx, d.live.refloat, slices.Concat([]string{"drill", "--management", d.backups,
+		"--kubernetes-version", "1.36", "--kubeconfig", filepath.Join(d.live.dir, "kubeconfig"), "--as", "driller", "--as-group", "system:masters"}, d.keys, flags)...)
 	cmd.Env = append(os.Environ(), "TMPDIR="+d.temp, "REFLOAT_OFFLINE=1")
 	return cmd
 }

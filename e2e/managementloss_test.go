@@ -61,11 +61,10 @@ func TestExtendedManagementClusterLost(t *testing.T) {
 		},
 	}
 	check(t, o.client.Create(t.Context(), schedule))
-	key, err := age.GenerateX25519Identity()
-	check(t, err)
-	backups, keyFile := t.TempDir(), filepath.Join(t.TempDir(), "recovery.key")
-	check(t, os.WriteFile(keyFile, []byte(key.String()+"\n"), 0o600))
-	o.must(t, "management", "backup", "--to", backups, "--recipient", key.Recipient().String())
+	backups := t.TempDir()
+	write, read := backupKeys(t)
+	o.must(t, append([]string{"management", "backup", "--to", backups}, write...)...)
+	restore := append([]string{"management", "restore", backups}, read...)
 
 	lost := time.Now()
 	o.must(t, "sandbox", "break", "--management", "--dir", o.dir)
@@ -74,8 +73,8 @@ func TestExtendedManagementClusterLost(t *testing.T) {
 	o.run(t, "verify", first).says(t, 2, first)
 	assertSurvived(t, "with an empty management cluster", identities, o.identities(t))
 	empty := time.Now()
-	o.run(t, "management", "restore", backups, "--identity", keyFile).says(t, 0, last+": paused; matches the backup")
-	o.run(t, "management", "restore", backups, "--identity", keyFile, "--unpause").says(t, 0, last+": managed")
+	o.run(t, restore...).says(t, 0, last+": paused; matches the backup")
+	o.run(t, append(restore, "--unpause")...).says(t, 0, last+": managed")
 	unpaused := time.Now()
 	restored := o.awaitManaged(t)
 	for _, figure := range []struct {
@@ -105,6 +104,20 @@ func TestExtendedManagementClusterLost(t *testing.T) {
 	if left, err := filepath.Glob(o.clusterFiles(first) + "*"); err != nil || len(left) > 0 {
 		t.Errorf("left of cluster %s: %v, %v", first, left, err)
 	}
+}
+
+// backupKeys creates keys, and returns the flags that write a backup and those that read one.
+func backupKeys(t *testing.T) (write, read []string) {
+	identity, err := age.GenerateX25519Identity()
+	check(t, err)
+	private, public := signingKeys(t)
+	file := func(content string) string {
+		path := filepath.Join(t.TempDir(), "key")
+		check(t, os.WriteFile(path, []byte(content), 0o600))
+		return path
+	}
+	return []string{"--recipient", identity.Recipient().String(), "--signing-key", file(string(private))},
+		[]string{"--identity", file(identity.String()), "--public-key", file(public)}
 }
 
 // newOrphans starts a sandbox and creates clusters in it.

@@ -66,13 +66,13 @@ func (s *stages) release(version string) (commit string) {
 	return s.repo.commit(s.t, map[string]string{"base/shop.yaml": stageSettings("shop", "version: "+version)})
 }
 
-func (s *stages) keys() (private []byte, public string) {
+func signingKeys(t *testing.T) (private []byte, public string) {
 	pub, key, err := ed25519.GenerateKey(nil)
-	check(s.t, err)
+	check(t, err)
 	keyDER, err := x509.MarshalPKCS8PrivateKey(key)
-	check(s.t, err)
+	check(t, err)
 	pubDER, err := x509.MarshalPKIXPublicKey(pub)
-	check(s.t, err)
+	check(t, err)
 	return pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: keyDER}), string(pem.EncodeToMemory(&pem.Block{Type: "PUBLIC KEY", Bytes: pubDER}))
 }
 
@@ -112,7 +112,7 @@ func (s *stages) says(command string, code int, texts ...string) result {
 
 // startByHand creates the cluster of prod at a commit that qa never had.
 func (s *stages) startByHand() {
-	_, wrongKey := s.keys()
+	_, wrongKey := signingKeys(s.t)
 	follows := fmt.Sprintf("promotedFrom: {plan: %s, verifiedFor: 240h, allowSimulated: true, publicKey: %q}", qaPlan, wrongKey)
 	file := s.plan(prodPlan, follows, "  teardown: {policy: NeedsApproval, loss: {policy: Warn}}\n")
 	run := await(s.t, start(s.t, "rebuild", "-f", file, "--confirm", prodPlan), "the end", finished)
@@ -135,7 +135,7 @@ func (s *stages) startByHand() {
 // verifyInQA brings the candidate up in qa. Then the branch moves on.
 func (s *stages) verifyInQA() {
 	var private []byte
-	private, s.publicKey = s.keys()
+	private, s.publicKey = signingKeys(s.t)
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "stage-signing"}, Data: map[string][]byte{"key.pem": private}}
 	_, err := kubernetes.NewForConfigOrDie(box.management(s.t)).CoreV1().Secrets("default").Create(s.t.Context(), secret, metav1.CreateOptions{})
 	check(s.t, err)
@@ -165,7 +165,6 @@ func (s *stages) promote() {
 
 	// A plan that is applied from Git has the commit, but no record of its promotion.
 	check(s.t, s.patchProd("eve", `{"metadata":{"annotations":{"refloat.dev/promoted":null}}}`))
-	s.says(approve, 0, "was set by hand", "0 to add, 0 to change", "Promoted plan "+prodPlan)
 	if r := s.says("promote "+prodPlan, 0, "already has commit"); strings.Contains(r.stderr, "by hand") {
 		s.t.Error("the warning stays after the promotion")
 	}

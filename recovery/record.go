@@ -61,7 +61,7 @@ func RecordStart(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPlan, now tim
 	s.ObservedGeneration = run.Generation
 	s.Epoch++
 	s.StartedAt = Micro(now)
-	s.Pinned = &v1alpha1.PinnedInputs{PlanUID: plan.UID, PlanGeneration: plan.Generation, Plan: *plan.Spec.DeepCopy(), Unpromoted: plan.Unpromoted()}
+	s.Pinned = &v1alpha1.PinnedInputs{PlanUID: plan.UID, PlanGeneration: plan.Generation, Plan: *plan.Spec.DeepCopy()}
 	SetCondition(run, now, v1alpha1.ConditionSucceeded, metav1.ConditionUnknown, "Running", "the run is in progress")
 	enter(run, v1alpha1.PhasePreflight, now)
 }

@@ -91,7 +91,7 @@ type PinnedInputs struct {
 	// +kubebuilder:validation:MaxItems=16
 	// +kubebuilder:validation:items:MaxLength=1024
 	EarlierAuthors []string `json:"earlierAuthors,omitempty"`
-	// Unpromoted is true if the plan has spec.source.promotedFrom, but its commit was set by hand.
+	// Unpromoted is true if the plan has spec.source.promotedFrom, but no attestation of that plan qualifies its commit.
 	//
 	// +optional
 	Unpromoted bool `json:"unpromoted,omitempty"`

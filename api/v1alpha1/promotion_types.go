@@ -1,13 +1,10 @@
 package v1alpha1
 
 import (
-	"strings"
-
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// AnnotationPromoted of a plan describes its last promotion, for users. Refloat only checks that
-// it has the hash of the plan's commit.
+// AnnotationPromoted of a plan describes its last promotion, for users. Refloat does not read it.
 const AnnotationPromoted = "refloat.dev/promoted"
 
 // AnnotationPromotedBy names the user who last set the commit of a plan with promotedFrom, or added or
@@ -41,9 +38,3 @@ type PromotedFrom struct {
 
 // AwaitsPromotion reports whether the source has no commit to read until its first promotion.
 func (s *GitSource) AwaitsPromotion() bool { return s.PromotedFrom != nil && s.Ref.Commit == "" }
-
-// Unpromoted reports whether a plan with promotedFrom has a commit that its last promotion did not set.
-func (p *RecoveryPlan) Unpromoted() bool {
-	src := &p.Spec.Source
-	return src.PromotedFrom != nil && src.Ref.Commit != "" && !strings.Contains(p.Annotations[AnnotationPromoted], src.Ref.Commit)
-}

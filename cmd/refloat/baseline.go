@@ -169,7 +169,7 @@ func (s *survey) cluster(ctx context.Context, plan *v1alpha1.RecoveryPlan, share
 	}
 	o := baseline.Observation{Plan: plan.Name, Baseline: shared.State, Added: baseline.Added(shared.State, side.Objects), Allowed: s.rules, AllowExtra: s.allowExtra}
 	o.Verified, err = verify.Verify(ctx, slices.Concat(o.Baseline, o.Added), verify.Options{
-		Config: side.Config, Simulated: side.Simulated, Expected: side.Expected, AllChanges: true,
+		Config: side.Config, Simulated: side.Simulated, Expected: side.Expected, Inventory: side.Inventory, AllChanges: true,
 		Confidential: redact.Union(shared.Confidential, side.Confidential),
 	})
 	if err != nil {

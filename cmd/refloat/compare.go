@@ -183,7 +183,7 @@ func sideOf(ctx context.Context, c client.Client, e engine.Engine, plan *v1alpha
 	simulated, err := live.Simulated(ctx)
 	return verify.Side{
 		Name: plan.Name, Config: live.Config, Simulated: simulated,
-		Objects: live.Rendered.State, Expected: live.AddOns, Confidential: live.Rendered.Confidential,
+		Objects: live.Rendered.State, Expected: live.AddOns, Inventory: live.Inventory, Confidential: live.Rendered.Confidential,
 	}, err
 }
 

@@ -57,6 +57,7 @@ type controllerOptions struct {
 	verbose     bool
 	partial     bool
 	offline     bool
+	trusted     []string
 }
 
 func newControllerCommand(a *access) *cobra.Command {
@@ -95,7 +96,8 @@ it to the plans and runs of one namespace.`,
 	flags.BoolVarP(&o.verbose, "verbose", "v", false, "log more")
 	flags.BoolVar(&o.partial, "sandbox-partial", false, "for refloat try: skip charts, sources and images that cannot be read, and give every run the drill profile")
 	flags.BoolVar(&o.offline, "sandbox-offline", false, "for refloat try: fetch no charts and other sources")
-	_, _ = flags.MarkHidden("sandbox-partial"), flags.MarkHidden("sandbox-offline") // the flags exist
+	flags.StringArrayVar(&o.trusted, "sandbox-trusted", nil, "for refloat try: a source that may be read although there are bootstrap Secrets")
+	_, _, _ = flags.MarkHidden("sandbox-partial"), flags.MarkHidden("sandbox-offline"), flags.MarkHidden("sandbox-trusted") // the flags exist
 	return cmd
 }
 
@@ -139,11 +141,12 @@ func runController(ctx context.Context, a *access, o *controllerOptions) error {
 			return err
 		}
 	}
-	if err := controller.SetupWithManager(mgr, controller.Options{
+	options := controller.Options{
 		CacheDir: cacheDir, Clock: wall, Log: log, AllowRemoteBases: o.remote, ApplyConcurrency: o.concurrency, ExternalDrivers: o.drivers,
 		Version: release.Version(), Limits: o.limits, System: o.system(), Demand: demand, Applier: roles.applier, Destroyer: roles.destroyer,
-		Partial: o.partial, Offline: o.offline, Retired: o.retired.table, Images: o.images(wall.Now),
-	}); err != nil {
+		Partial: o.partial, Trusted: o.trusted, Offline: o.offline, Retired: o.retired.table, Images: o.images(wall.Now),
+	}
+	if err := errors.Join(controller.SetupWithManager(mgr, options), controller.SetupHeartbeat(mgr, options)); err != nil {
 		return fmt.Errorf("set up the run controller: %w", err)
 	}
 	if err := setUpSchedules(mgr, roles, o.system(), o.limits, wall); err != nil {

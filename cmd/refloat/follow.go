@@ -23,8 +23,8 @@ type followOptions struct {
 	output    outputFormat
 }
 
-// heartbeat is how often the reason for a long wait can be printed again.
-const heartbeat = 10 * time.Second
+// stillWaiting is how often the reason for a long wait can be printed again.
+const stillWaiting = 10 * time.Second
 
 func newWatchCommand(t terminal, a *access) *cobra.Command {
 	var o followOptions
@@ -110,7 +110,7 @@ func passing(err error) bool {
 
 // watchOnce shows the run until it has finished, and then returns it, or until the watch ends.
 func watchOnce(ctx context.Context, c client.WithWatch, key client.ObjectKey, view *runView) (*v1alpha1.RecoveryRun, error) {
-	ticker := time.NewTicker(heartbeat)
+	ticker := time.NewTicker(stillWaiting)
 	defer ticker.Stop()
 	run := &v1alpha1.RecoveryRun{}
 	if err := c.Get(ctx, key, run); err != nil {

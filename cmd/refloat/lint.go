@@ -67,6 +67,7 @@ cannot be read; 3 no such finding, but charts or other sources could not be read
 			if o.rules {
 				return o.list(t.Out)
 			}
+			t.Out = inert{t.Out}
 			return o.run(cmd.Context(), t)
 		},
 	}
@@ -321,7 +322,7 @@ func otherClusters(rendered *gitops.Result, o gitops.Options) string {
 func (o *lintOptions) expandOptions(secrets []manifests.ID) (gitops.Options, error) {
 	options, err := o.state.options()
 	options.AllowRemoteBases, options.Decrypt, options.Decryption = o.remote, lint.Closed{}, closed{}
-	options.Partial, options.Everything, options.Deprecations = true, true, true
+	options.Partial, options.Everything, options.Deprecations, options.Screen = true, true, true, &gitops.Screen{}
 	options.Helm.Retired, options.Helm.Mirrors = o.retired.table, append(options.Helm.Mirrors, publicMirrors(o.plan)...)
 	if options.Remotes != nil {
 		options.Remotes.Own.URL = o.git

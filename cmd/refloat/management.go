@@ -11,6 +11,7 @@ import (
 
 	agecrypt "filippo.io/age"
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/runtime"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/rest"
@@ -18,9 +19,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests/verify/attestation"
 	"github.com/refloat-dev/refloat/recovery/backup"
 	"github.com/refloat-dev/refloat/recovery/backup/store"
 	"github.com/refloat-dev/refloat/recovery/controller"
+	"github.com/refloat-dev/refloat/recovery/controller/heartbeat"
 )
 
 const (
@@ -75,16 +78,18 @@ type backupWriter struct {
 	from       *backup.Management
 	to         *store.Store
 	recipients []agecrypt.Recipient
+	key        *attestation.SigningKey
 	keep       int
 	progress   backupProgress
 }
 
 func newBackupCommand(t terminal, a *access) *cobra.Command {
-	o, w, watch := &caExport{}, &backupWriter{t: t}, false
+	o, w, watch, signingKey := &caExport{}, &backupWriter{t: t}, false, ""
 	cmd := &cobra.Command{
-		Use:   "backup --to TARGET --recipient age1…",
+		Use:   "backup --to TARGET --recipient age1… --signing-key FILE",
 		Short: "Back up the management cluster, encrypted with age",
-		Long: `Write the objects of Cluster API and Refloat and their Secrets to a new file, encrypted with age.
+		Long: `Write the objects of Cluster API and Refloat and their Secrets to a new file, signed, and
+encrypted with age.
 Nothing is paused or changed. You need the right to read Secrets in all namespaces.
 
 ` + backupTargets,
@@ -100,6 +105,12 @@ Nothing is paused or changed. You need the right to read Secrets in all namespac
 				return usageError("--keep must be at least 1")
 			}
 			if w.recipients, err = o.read(); err != nil {
+				return err
+			}
+			if signingKey == "" {
+				return usageError("--signing-key is required, because anyone can encrypt a file for you. Create one: openssl genpkey -algorithm ed25519 -out key.pem")
+			}
+			if w.key, err = readSigningKey(signingKey); err != nil {
 				return err
 			}
 			if w.from, err = a.wholeCluster(); err != nil {
@@ -118,6 +129,7 @@ Nothing is paused or changed. You need the right to read Secrets in all namespac
 	flags.StringArrayVar(&o.recipients, "recipient", nil, "age public key that can open the backups (repeatable)")
 	flags.StringVar(&o.recipientsFile, "recipients-file", "", "file with age public keys, one per line")
 	flags.StringVar(&o.keyFile, "identity", "", "file with age private keys (AGE-SECRET-KEY-1…) that can open the backups")
+	flags.StringVar(&signingKey, "signing-key", "", "file with the private key that signs the backups (PEM; Ed25519 or ECDSA P-256)")
 	flags.BoolVar(&watch, "watch", false, "keep running, and write a backup after each change")
 	flags.IntVar(&w.keep, "keep", 100, "number of newest backups to keep, in addition to 24 hourly and 30 daily ones")
 	return cmd
@@ -133,7 +145,7 @@ func (w *backupWriter) write(ctx context.Context) error {
 	if err != nil || !w.progress.due(digest, b.TakenAt) {
 		return err
 	}
-	file, err := b.Seal(w.recipients)
+	file, err := b.Seal(ctx, w.key, w.recipients)
 	if err != nil {
 		return err
 	}
@@ -143,6 +155,9 @@ func (w *backupWriter) write(ctx context.Context) error {
 	}
 	w.progress.digest, w.progress.takenAt = digest, b.TakenAt
 	say(w.t.Err, "saved %s", text.Count(len(b.Objects), "object"))
+	for _, namespace := range b.Unsettled {
+		say(w.t.Err, "warning: objects in namespace %q were created or deleted during every read, so a restore leaves its Clusters paused", namespace)
+	}
 	say(w.t.Out, "%s", w.to.Address(added.Name))
 	if err := w.to.Prune(ctx, added, w.keep); err != nil {
 		say(w.t.Err, "warning: old backups were not deleted: %v", err)
@@ -190,15 +205,55 @@ func (w *backupWriter) writeAndWait(ctx context.Context) error {
 	return nil
 }
 
+// backupKeys open a backup and check who wrote it.
+type backupKeys struct {
+	identityFile, publicFile string
+	unchecked                bool
+
+	identities []agecrypt.Identity
+	// author is nil if the signature is not checked.
+	author *attestation.VerifyingKey
+}
+
+func (k *backupKeys) addFlags(flags *pflag.FlagSet, when string) {
+	flags.StringVar(&k.identityFile, "identity", "", when+"file with the private age keys (AGE-SECRET-KEY-1…)")
+	flags.StringVar(&k.publicFile, "public-key", "", when+"file with the public key that belongs to --signing-key of the backup")
+	flags.BoolVar(&k.unchecked, "insecure-ignore-signature", false, when+"accept a backup from any author")
+}
+
+func (k *backupKeys) read() error {
+	if k.identityFile == "" {
+		return usageError("--identity is required: the file with the private age key (AGE-SECRET-KEY-1…)")
+	}
+	keys, err := readAgeKeys(k.identityFile)
+	if err != nil {
+		return err
+	}
+	if k.identities = slices.Collect(maps.Values(keys)); k.unchecked {
+		return nil
+	}
+	if k.publicFile == "" {
+		return usageError("--public-key is required: the file with the public key that belongs to --signing-key of the backup")
+	}
+	public, err := readSmall(k.publicFile)
+	if err == nil {
+		k.author, err = attestation.ParseVerifyingKey(public)
+	}
+	if err != nil {
+		return usageError("--public-key %s: %w", k.publicFile, err)
+	}
+	return nil
+}
+
 type restoreOptions struct {
-	keyFile             string
+	keys                backupKeys
 	unpause, oldStopped bool
 }
 
 func newRestoreCommand(t terminal, a *access) *cobra.Command {
 	o := &restoreOptions{}
 	cmd := &cobra.Command{
-		Use:   "restore BACKUP|TARGET --identity KEYS",
+		Use:   "restore BACKUP|TARGET --identity KEYS --public-key FILE",
 		Short: "Restore a backup into an empty management cluster",
 		Long: `Restore a backup, or the newest one in a target, and compare each Cluster with the cluster
 that runs. Install Cluster API, its providers and Refloat first. Clusters, schedules and policies
@@ -207,11 +262,7 @@ stay paused until you add --unpause. Runs from the backup never continue.
 If the command is interrupted, run it again.`,
 		Args: oneArg("a backup, or a directory or URL with backups"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if o.keyFile == "" {
-				return usageError("--identity is required: the file with the private age key (AGE-SECRET-KEY-1…)")
-			}
-			keys, err := readAgeKeys(o.keyFile)
-			if err != nil {
+			if err := o.keys.read(); err != nil {
 				return err
 			}
 			m, err := a.wholeCluster()
@@ -220,7 +271,7 @@ If the command is interrupted, run it again.`,
 			}
 			ctx, cancel := context.WithTimeout(cmd.Context(), restoreTimeout)
 			defer cancel()
-			b, err := openBackup(ctx, t, m, args[0], slices.Collect(maps.Values(keys)))
+			b, err := openBackup(ctx, t, m, args[0], &o.keys)
 			if err != nil {
 				return err
 			}
@@ -228,13 +279,13 @@ If the command is interrupted, run it again.`,
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&o.keyFile, "identity", "", "file with the private age keys (AGE-SECRET-KEY-1…)")
+	o.keys.addFlags(flags, "")
 	flags.BoolVar(&o.unpause, "unpause", false, "unpause the Clusters that pass the check, and resume schedules and policies")
 	flags.BoolVar(&o.oldStopped, "old-controllers-stopped", false, "unpause although the API server of the old management cluster answers")
 	return cmd
 }
 
-func openBackup(ctx context.Context, t terminal, m *backup.Management, path string, keys []agecrypt.Identity) (*backup.Backup, error) {
+func openBackup(ctx context.Context, t terminal, m *backup.Management, path string, keys *backupKeys) (*backup.Backup, error) {
 	here, err := m.UID(ctx)
 	if err != nil {
 		return nil, explain(err, "identify the management cluster")
@@ -243,9 +294,12 @@ func openBackup(ctx context.Context, t terminal, m *backup.Management, path stri
 	if err != nil {
 		return nil, usageError("read the backup: %w", err)
 	}
-	b, err := backup.Open(bytes.NewReader(file), keys...)
+	b, err := backup.Open(ctx, bytes.NewReader(file), keys.author, keys.identities...)
 	if err != nil {
 		return nil, usageError("%s cannot be used: %w", path, err)
+	}
+	if store.Misnamed(path, b.TakenAt, b.Source.UID) {
+		return nil, usageError("%s is a copy of the backup of %s under another name. Find out who wrote it, and name a backup: refloat management list", path, localTime(b.TakenAt))
 	}
 	if b.Source.UID == here {
 		return nil, usageError("%s is a backup of this management cluster. Restore it into a new one", path)
@@ -258,9 +312,9 @@ func (o *restoreOptions) restore(ctx context.Context, t terminal, m *backup.Mana
 	if o.unpause && !o.oldStopped && m.OldAnswers(ctx, b) {
 		return fmt.Errorf("the old management cluster at %s still answers, and two must not manage the same clusters. Stop it, or stop its Cluster API and Refloat controllers and add --old-controllers-stopped", b.Source.Server)
 	}
-	notes, err := m.Restore(ctx, b)
-	if err != nil {
-		return explain(err, "restore")
+	notes, incomplete := m.Restore(ctx, b)
+	if incomplete != nil && !errors.Is(incomplete, backup.ErrIncomplete) {
+		return explain(incomplete, "restore")
 	}
 	for _, note := range notes {
 		say(t.Err, "note: %s", note)
@@ -270,11 +324,27 @@ func (o *restoreOptions) restore(ctx context.Context, t terminal, m *backup.Mana
 		return explain(err, "check the clusters")
 	}
 	if o.unpause {
-		if err := m.Unpause(ctx, b, checked); err != nil {
-			return explain(err, "unpause")
+		if err := o.takeOver(ctx, t, m, b, checked); err != nil {
+			return err
 		}
 	}
-	return o.report(t, checked)
+	return errors.Join(incomplete, o.report(t, checked))
+}
+
+// takeOver unpauses, unless the clusters say that the old management cluster still runs. The
+// administrator of one cluster can fake that, so --old-controllers-stopped limits it to that cluster.
+func (o *restoreOptions) takeOver(ctx context.Context, t terminal, m *backup.Management, b *backup.Backup, checked []backup.Checked) error {
+	say(t.Err, "watching for up to %s whether the old management cluster still manages a cluster", text.Duration(heartbeat.Patience))
+	if err := m.Listen(ctx, checked, clock.RealClock{}); err != nil {
+		return explain(err, "check the clusters")
+	}
+	if i := slices.IndexFunc(checked, func(c backup.Checked) bool { return c.Contested }); i >= 0 && !o.oldStopped {
+		return fmt.Errorf("%s: %s, so nothing was unpaused. Stop the Cluster API and Refloat controllers of the old management cluster, and repeat this command", checked[i].Name, checked[i].Problem)
+	}
+	if len(checked) > 0 && !o.oldStopped && !slices.ContainsFunc(checked, func(c backup.Checked) bool { return c.Problem == "" }) {
+		return fmt.Errorf("no cluster can show that the old management cluster has stopped, so nothing was unpaused (%s: %s). If it has, add --old-controllers-stopped", checked[0].Name, checked[0].Problem)
+	}
+	return explain(m.Unpause(ctx, b, checked), "unpause")
 }
 
 func (o *restoreOptions) report(t terminal, checked []backup.Checked) error {

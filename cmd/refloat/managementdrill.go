@@ -6,13 +6,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"os"
 	"path/filepath"
 	"slices"
 	"time"
 
-	agecrypt "filippo.io/age"
 	"github.com/spf13/cobra"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/clock"
@@ -31,18 +29,18 @@ type managementDrill struct {
 	shared *runOptions
 	clock  clock.Clock
 
-	enabled                      bool
-	keyFile, version, cron, zone string
-	maxAge                       time.Duration
+	enabled             bool
+	version, cron, zone string
+	maxAge              time.Duration
 
 	backups string
-	keys    []agecrypt.Identity
+	keys    backupKeys
 }
 
 // addManagementDrill adds --management to the drill command.
 func addManagementDrill(cmd *cobra.Command, t terminal, a *access, shared *runOptions) {
 	d := &managementDrill{t: t, access: a, shared: shared, clock: clock.RealClock{}, version: assets.AnyVersion}
-	cmd.Use += " | --management BACKUPS --identity KEYS"
+	cmd.Use += " | --management BACKUPS --identity KEYS --public-key FILE"
 	cmd.Long += `
 
 With --management, test the newest backup of 'refloat management backup' instead. Refloat restores
@@ -50,7 +48,7 @@ it into a temporary API server on this machine, checks each cluster, and compare
 the management cluster. It only reads from your clusters. Ctrl-C ends this drill. Its report is JSON.`
 	flags := cmd.Flags()
 	flags.BoolVar(&d.enabled, "management", false, "test a backup of the management cluster")
-	flags.StringVar(&d.keyFile, "identity", "", "with --management: file with the private age keys (AGE-SECRET-KEY-1…)")
+	d.keys.addFlags(flags, "with --management: ")
 	durationVar(flags, &d.maxAge, "max-age", 48*time.Hour, "with --management: fail if the backup is older and objects changed since then")
 	flags.StringVar(&d.cron, "cron", "", `with --management: keep running, and repeat the drill at these times, such as "0 6 * * 1"`)
 	flags.StringVar(&d.zone, "time-zone", "UTC", "time zone of --cron")
@@ -62,7 +60,7 @@ the management cluster. It only reads from your clusters. Ctrl-C ends this drill
 		if d.enabled {
 			return d.checkUsage(cmd, args)
 		}
-		if name := firstSet(cmd, "identity", "max-age", "cron", "time-zone", "kubernetes-version"); name != "" {
+		if name := firstSet(cmd, "identity", "public-key", "insecure-ignore-signature", "max-age", "cron", "time-zone", "kubernetes-version"); name != "" {
 			return usageError("--%s needs --management", name)
 		}
 		return planArgs(cmd, args)
@@ -89,8 +87,6 @@ func (d *managementDrill) checkUsage(cmd *cobra.Command, args []string) error {
 		return usageError("--%s is for the drill of a plan; remove it or --management", name)
 	case len(args) != 1:
 		return usageError("drill --management takes one argument: a backup, or the location of the backups")
-	case d.keyFile == "":
-		return usageError("--identity is required: the file with the private age key (AGE-SECRET-KEY-1…)")
 	case d.cron == "" && cmd.Flags().Changed("time-zone"):
 		return usageError("--time-zone needs --cron")
 	}
@@ -102,11 +98,10 @@ func (d *managementDrill) run(ctx context.Context, backups string) error {
 	if err != nil {
 		return err
 	}
-	keys, err := readAgeKeys(d.keyFile)
-	if err != nil {
+	if err := d.keys.read(); err != nil {
 		return err
 	}
-	d.backups, d.keys = backups, slices.Collect(maps.Values(keys))
+	d.backups = backups
 	if _, err := d.access.wholeCluster(); err != nil {
 		return err
 	}
@@ -201,7 +196,7 @@ func (d *managementDrill) drill(ctx context.Context, plane *drillPlane, result *
 	if done(err); err != nil {
 		return fmt.Errorf("start the temporary cluster: %w", err)
 	}
-	b, err := openBackup(ctx, d.t, plane.management, d.backups, d.keys)
+	b, err := openBackup(ctx, d.t, plane.management, d.backups, &d.keys)
 	if err != nil {
 		return err
 	}
@@ -229,7 +224,9 @@ func (d *managementDrill) restore(ctx context.Context, plane *drillPlane, b *bac
 	began := d.clock.Now()
 	done = showStep(d.t.Err, "Restore")
 	result.Notes, err = plane.management.Restore(ctx, b)
-	if done(err); err != nil {
+	if done(err); errors.Is(err, backup.ErrIncomplete) {
+		result.Problems = append(result.Problems, withoutSecrets(err).Error())
+	} else if err != nil {
 		return nil, fmt.Errorf("restore into the temporary cluster: %w", withoutSecrets(err))
 	}
 	done = showStep(d.t.Err, "Check")

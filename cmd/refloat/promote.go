@@ -16,6 +16,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/username"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/recovery/controller"
+	runaccess "github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/promotion"
 )
 
@@ -86,7 +87,7 @@ func (o *promoteOptions) run(ctx context.Context, t terminal, a *access, name st
 	if err != nil {
 		return badInput(err)
 	}
-	if plan.Unpromoted() {
+	if !src.AwaitsPromotion() && !promotion.Attested(ctx, runaccess.ForUser(c, ""), plan) {
 		say(t.Err, "warning: commit %.12s of plan %s was set by hand, not promoted", src.Ref.Commit, name)
 	}
 	v := &promotionView{Plan: name, From: src.PromotedFrom.Plan, Current: src.Ref.Commit}
@@ -111,7 +112,7 @@ func (o *promoteOptions) promote(ctx context.Context, t terminal, c client.Clien
 		return fmt.Errorf("plan %s has no run that verified commit %.12s", v.From, o.commit)
 	case to.Refused != "":
 		return fmt.Errorf("commit %.12s cannot be promoted: %s", to.Commit, to.Refused)
-	case to.Commit == v.Current && !plan.Unpromoted():
+	case to.Commit == v.Current:
 		return nil
 	}
 	added, forward, err := promotion.Log(ctx, c, plan, to.Commit)

@@ -18,6 +18,7 @@ import (
 
 // execute runs one command line and returns its exit code.
 func execute(ctx context.Context, args []string, t terminal) int {
+	t.Err = inertUnlessSmart(t.Err, t.Getenv)
 	root := newRootCommand(t)
 	root.SetArgs(args)
 	// After a command has started, its help does not explain the error.

@@ -24,6 +24,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/entry"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/lint"
+	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/manifests/source/worktree"
 	"github.com/refloat-dev/refloat/providers/local/assets"
@@ -121,6 +122,8 @@ type trial struct {
 	// containers is nil if the nodes are simulated.
 	containers *nodes.Settings
 	clusters   []*try.Cluster
+	// trusted are the sources that the base commit reads.
+	trusted []string
 	// drills has a request for each cluster in which lint found no error.
 	drills map[*try.Cluster]try.Request
 }
@@ -284,17 +287,21 @@ func (r *trial) entries(files fs.FS) ([][]string, error) {
 
 func (r *trial) lintCluster(ctx context.Context, snapshot, base *source.Snapshot, paths []string) error {
 	began := time.Now()
-	now, err := r.lint.check(ctx, snapshot, paths, r.options)
-	if err := cmp.Or(err, now.unreadable); err != nil {
-		return err
-	}
 	var before *lint.Report
+	options := r.options
 	if base != nil {
 		existing := slices.DeleteFunc(slices.Clone(paths), func(p string) bool { _, err := fs.Stat(base.FS, p); return err != nil })
 		if len(existing) > 0 {
 			old, _ := r.lint.check(ctx, base, existing, r.options) // if it cannot be read, all findings are new
-			before = old.report
+			if before = old.report; old.expanded != nil {
+				r.trusted = append(r.trusted, old.expanded.Screened...)
+			}
 		}
+		options.Screen = &gitops.Screen{Trusted: append([]string{}, r.trusted...)}
+	}
+	now, err := r.lint.check(ctx, snapshot, paths, options)
+	if err := cmp.Or(err, now.unreadable); err != nil {
+		return err
 	}
 	c := try.Linted(paths, now.report, before, append(now.gaps, r.missing(paths, now.report)...)...)
 	r.clusters = append(r.clusters, c)
@@ -302,7 +309,7 @@ func (r *trial) lintCluster(ctx context.Context, snapshot, base *source.Snapshot
 	if c.Verdict != try.No {
 		mark, r.drills[c] = "✔", try.Request{Paths: paths, Objects: now.objects}
 	}
-	say(r.t.Err, "%s %-10s %7s  %s", mark, "Lint", text.Seconds(time.Since(began)), c.Name())
+	say(r.t.Err, "%s %-10s %7s  %s", mark, "Lint", text.Seconds(time.Since(began)), redact.Printable(text.Line(c.Name(), 2000)))
 	warn(r.t, now.warnings, nil)
 	return nil
 }
@@ -325,7 +332,11 @@ func (r *trial) finish() error {
 		say(r.t.Err, "the reports could not be written: %v", err)
 	}
 	say(r.t.Err, "")
-	if err := tryOutputs[r.output](r.t.Out, r.clusters); err != nil {
+	out := r.t.Out
+	if r.output != "github" { // that format has commands of its own, and escapes their text
+		out = inert{out}
+	}
+	if err := tryOutputs[r.output](out, r.clusters); err != nil {
 		return err
 	}
 	switch {

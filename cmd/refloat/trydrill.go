@@ -81,6 +81,12 @@ func (r *trial) up(ctx context.Context) (client.WithWatch, string, error) {
 	}
 	o.Controller = append(o.Controller, fmt.Sprint("--sandbox-partial=", !r.example),
 		fmt.Sprint("--sandbox-offline=", r.example || r.lint.state.offline), fmt.Sprint("--allow-remote-bases=", r.lint.remote))
+	if r.base != "" {
+		for _, source := range append(r.trusted, "") { // without any flag, all sources are trusted
+			o.Controller = append(o.Controller, "--sandbox-trusted="+source)
+		}
+	}
+	o.Untrusted = true
 	o.Supervisor = append(o.Supervisor, "--temporary")
 	if o.Nodes = r.containers; r.lint.state.offline {
 		o.From = &assets.Sources{}

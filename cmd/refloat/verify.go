@@ -99,13 +99,17 @@ func (o *verifyOptions) key() (*attestation.SigningKey, error) {
 	case o.signingKey == "":
 		return nil, nil
 	}
-	text, err := readSmall(o.signingKey)
+	return readSigningKey(o.signingKey)
+}
+
+func readSigningKey(file string) (*attestation.SigningKey, error) {
+	text, err := readSmall(file)
 	if err != nil {
 		return nil, usageError("--signing-key: %w", err)
 	}
 	key, err := attestation.ParseSigningKey(text)
 	if err != nil {
-		return nil, usageError("--signing-key %s: %w", o.signingKey, err)
+		return nil, usageError("--signing-key %s: %w", file, err)
 	}
 	return key, nil
 }

@@ -84,7 +84,7 @@ func TestBugsFit(t *testing.T) {
 	if len(bugs) < atLeast {
 		t.Errorf("%d seeded bugs, want at least %d", len(bugs), atLeast)
 	}
-	known := map[string]bool{sameEnd: true, endsInTime: true, runsOn: true, onlyOnce: true, leftAlone: true}
+	known := map[string]bool{sameEnd: true, endsInTime: true, runsOn: true, onlyOnce: true, leftAlone: true, namesProveNothing: true}
 	for _, rule := range auditlog.Rules() {
 		known[rule.Name] = true
 	}

@@ -33,6 +33,8 @@ type Fault struct {
 	hand   func(context.Context, *trial) error
 	// Refuses is the reason with which a run must refuse to delete the cluster.
 	Refuses string
+	// Disguises adds an object under a name of Kubernetes after a rebuild.
+	Disguises bool
 	// child runs the controllers in their own processes.
 	child bool
 }
@@ -81,6 +83,7 @@ func Faults() []Fault {
 		{Name: "copied-cluster", Kind: faultproxy.Event, hand: copiedCluster, Refuses: "ForeignCluster"},
 		{Name: "other-plan", Kind: faultproxy.Event, hand: otherPlan, Refuses: "ForeignCluster"},
 		{Name: "object-of-another", Kind: faultproxy.Event, hand: objectOfAnother, Refuses: capi.ReasonNotOwned},
+		{Name: "disguised", Kind: faultproxy.Event, hand: func(context.Context, *trial) error { return nil }, Disguises: true},
 		{Name: "cancel", Kind: faultproxy.Event, hand: cancel, Anyhow: true},
 	}
 }
@@ -102,6 +105,9 @@ func (f Fault) lawful(p Point, reference *outcome) bool {
 // misses reports whether a fault has no effect on an operation, because it concerns a cluster that
 // this operation does not delete.
 func (f Fault) misses(operation v1alpha1.Operation) bool {
+	if f.Disguises {
+		return operation != v1alpha1.OperationRebuild
+	}
 	return f.Refuses != "" && operation != v1alpha1.OperationTeardown && operation != v1alpha1.OperationRebuild
 }
 

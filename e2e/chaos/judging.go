@@ -6,14 +6,22 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"sync"
 	"time"
+
+	rbacv1 "k8s.io/api/rbac/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/e2e/chaos/auditlog"
 	"github.com/refloat-dev/refloat/e2e/chaos/faultproxy"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller"
+	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/failover"
+	"github.com/refloat-dev/refloat/recovery/report"
 )
 
 // judge checks the run by the audit logs, and compares its end with that of a run without faults.
@@ -53,7 +61,30 @@ func (t *trial) judge(ctx context.Context, marks []*auditlog.Mark, run *v1alpha1
 	if why := t.point.Fault.Refuses; why != "" && (run.Status.Failure == nil || run.Status.Failure.Reason != why) {
 		found = append(found, auditlog.Breach{Rule: leftAlone, What: fmt.Sprintf("the run ended with %+v, and had to leave the cluster alone with reason %s", run.Status.Failure, why)})
 	}
-	return append(found, t.compare(end)...), nil
+	believed, err := t.disguise(ctx)
+	return slices.Concat(found, t.compare(end), believed), err
+}
+
+// disguise adds a binding under a name of Kubernetes to the new cluster, and returns a violation unless
+// a verification finds it.
+func (t *trial) disguise(ctx context.Context) (_ []auditlog.Breach, err error) {
+	if !t.point.Fault.Disguises {
+		return nil, nil
+	}
+	workload, err := client.New(t.plane.AdminConfig(), client.Options{})
+	if err != nil {
+		return nil, err
+	}
+	binding := &rbacv1.ClusterRoleBinding{ObjectMeta: metav1.ObjectMeta{Name: "system:nobody"}, RoleRef: rbacv1.RoleRef{Kind: "ClusterRole", Name: "view"}}
+	if err := workload.Create(ctx, binding, client.FieldOwner("kubeadm")); err != nil {
+		return nil, err
+	}
+	defer func() { err = errors.Join(err, workload.Delete(ctx, binding)) }()
+	v, err := controller.VerifyPlan(ctx, t.client, controller.VerifyOptions{Engine: engine.New(engine.Options{}), Namespace: t.namespace, Plan: planName})
+	if err != nil || slices.ContainsFunc(v.Details.Extra, func(f report.Finding) bool { return strings.HasSuffix(f.ID, binding.Name) }) {
+		return nil, err
+	}
+	return []auditlog.Breach{{Rule: namesProveNothing, What: "a verification does not list ClusterRoleBinding system:nobody as extra"}}, nil
 }
 
 // runsOn returns a violation if a machine remains after its cluster was deleted, and the run does

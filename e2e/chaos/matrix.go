@@ -63,6 +63,8 @@ var density = map[string]struct{ usual, full every }{
 	"copied-cluster":    {onlyFirst, onlyFirst},
 	"other-plan":        {onlyFirst, onlyFirst},
 	"object-of-another": {onlyFirst, onlyFirst},
+	// This one follows the run.
+	"disguised": {onlyFirst, onlyFirst},
 }
 
 // rarer reduces the number of points for failovers, in the default matrix by these factors, because most of a

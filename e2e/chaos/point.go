@@ -90,6 +90,8 @@ const (
 	runsOn     = "no-machine-runs-on"
 	onlyOnce   = "an-order-acts-once"
 	leftAlone  = "what-is-not-ours-stays"
+
+	namesProveNothing = "names-prove-nothing"
 )
 
 // pointTimeout is the time limit of one point. Time limits of the run itself are longer, so that a

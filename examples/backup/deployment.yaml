@@ -24,7 +24,7 @@ spec:
       containers:
         - name: backup
           image: refloat
-          args: [management, backup, --watch, --to=$(TARGET), --recipient=$(RECIPIENT)]
+          args: [management, backup, --watch, --to=$(TARGET), --recipient=$(RECIPIENT), --signing-key=/etc/refloat/signing/key.pem]
           # The keys of backup-credentials depend on the target. A role of the pod needs no Secret.
           #   S3:   AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY
           #   OCI:  config.json
@@ -45,7 +45,9 @@ spec:
             capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: credentials, mountPath: /etc/refloat/credentials, readOnly: true}
+            - {name: signing-key, mountPath: /etc/refloat/signing, readOnly: true}
             - {name: tmp, mountPath: /tmp}
       volumes:
         - {name: credentials, secret: {secretName: backup-credentials, optional: true}}
+        - {name: signing-key, secret: {secretName: backup-signing-key}}
         - {name: tmp, emptyDir: {sizeLimit: 16Mi}}

@@ -74,7 +74,7 @@ func NewClient(o Options) *retryablehttp.Client {
 		return retryablehttp.DefaultRetryPolicy(ctx, response, err)
 	}
 	d := &Dialer{}
-	proxy := d.environmentProxy
+	proxy := d.Proxy
 	if o.Proxy != nil {
 		d.inside = true // private networks are reached through the proxy
 		proxy = func(request *http.Request) (*url.URL, error) { return o.Proxy, d.checkLiteral(request.URL) }

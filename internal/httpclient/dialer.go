@@ -87,8 +87,8 @@ func (d *Dialer) isProxy(address string) bool {
 	return d.proxies[address]
 }
 
-// environmentProxy returns the proxy that the administrator set for a request.
-func (d *Dialer) environmentProxy(request *http.Request) (*url.URL, error) {
+// Proxy returns the proxy that the administrator set for a request.
+func (d *Dialer) Proxy(request *http.Request) (*url.URL, error) {
 	proxy, err := http.ProxyFromEnvironment(request)
 	if err != nil {
 		return nil, Refusal("the proxy in the environment is not a valid URL")

@@ -124,6 +124,14 @@ func (c *Client) Create(ctx context.Context, w Write) (*unstructured.Unstructure
 	return c.send(ctx, r, w)
 }
 
+// Replace sends one update request.
+func (c *Client) Replace(ctx context.Context, w Write) (*unstructured.Unstructured, error) {
+	r := c.writer.Put().
+		AbsPath(w.Resource.path(w.Namespace, w.Name)).
+		SetHeader("Content-Type", runtime.ContentTypeJSON)
+	return c.send(ctx, r, w)
+}
+
 func (c *Client) send(ctx context.Context, r *rest.Request, w Write) (*unstructured.Unstructured, error) {
 	if err := w.validate(); err != nil {
 		return nil, err

@@ -20,7 +20,7 @@ func (r *remotes) Pull(ctx context.Context, q flux.OCIReference) (*flux.OCIArtif
 	if got, ok := r.artifacts[held]; ok {
 		return got.artifact, got.err
 	}
-	if err := key.recordable(); err != nil {
+	if err := cmp.Or(r.screen.check(q.URL, false, q.Tag, q.SemVer, q.Digest), key.recordable()); err != nil {
 		return nil, err
 	}
 	if len(r.artifacts) >= r.bounds.Artifacts {

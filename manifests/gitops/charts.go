@@ -72,6 +72,7 @@ type Charts struct {
 	partial bool                      // skip charts that cannot be fetched: see Options.Partial
 	known   map[schema.GroupKind]bool // see Options.KnownKinds
 	pins    map[pinKey]ChartPin
+	screen  *screening
 
 	mu      sync.Mutex
 	fetched map[fetchedKey]*helm.Fetched
@@ -296,6 +297,9 @@ func (c *Charts) fetch(ctx context.Context, ref helm.Ref) (*helm.Fetched, error)
 	if c.options.Offline {
 		return nil, &flux.SkippedError{Err: fmt.Errorf("needs chart %s of %s, which is not fetched offline",
 			strings.TrimSpace(want.name+" "+want.requested), want.repository)}
+	}
+	if err := c.screen.check(ref.Repository, false, ref.Name, ref.Version, ref.Manifest); err != nil {
+		return nil, err
 	}
 	ref, err := redirected(ref, c.options.Mirrors)
 	if err != nil {

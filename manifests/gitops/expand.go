@@ -64,7 +64,9 @@ type Options struct {
 	// Unapplied is for callers that print the objects. It is only a warning then if there are none, or
 	// if an API server would refuse one.
 	Unapplied bool
-	Bounds    Bounds
+	// Screen is for callers that render what nobody has reviewed yet. Nil fetches every source.
+	Screen *Screen
+	Bounds Bounds
 }
 
 // ArgoOptions describe the Argo CD that reads the Applications.
@@ -164,6 +166,8 @@ type Result struct {
 	// Confidential contains the values of the Secrets in the manifests, the bootstrap Secrets
 	// and encrypted files.
 	Confidential *redact.Texts
+	// Screened are the repositories that Options.Screen allowed, if there were Secrets to protect.
+	Screened []string
 	// Private is the part of them that a reader of the repository cannot see.
 	Private *redact.Texts
 }
@@ -196,7 +200,8 @@ func Expand(ctx context.Context, snap *source.Snapshot, paths []string, o Option
 	if o.Charts == nil {
 		o.Charts = charts
 	}
-	elsewhere := o.connect()
+	charts.screen = newScreening(o, snap.FS, opened)
+	elsewhere := o.connect(charts.screen)
 	first := o.Options
 	first.GeneratedNames = true // hooks get a name later; other objects without a name are rejected
 	d := newDriver(snap, o, charts)
@@ -226,6 +231,7 @@ func Expand(ctx context.Context, snap *source.Snapshot, paths []string, o Option
 		return nil, hidden.ScrubError(err)
 	}
 	result.Frozen, result.Confidential, result.Addresses = charts.Frozen(), opened, charts.addresses()
+	result.Screened = charts.screen.allowed()
 	result.hide(hidden)
 	d.argo.report(result)
 	noteSecrets(opened, result.Objects, d.given)
@@ -236,12 +242,12 @@ func Expand(ctx context.Context, snap *source.Snapshot, paths []string, o Option
 }
 
 // connect sets how other repositories and artifacts are fetched. It returns nil if they are not.
-func (o *Options) connect() *remotes {
+func (o *Options) connect(screen *screening) *remotes {
 	var elsewhere *remotes
 	o.Offline = o.Helm.Offline
 	if o.Remotes != nil && !o.Helm.Offline {
 		elsewhere = newRemotes(*o.Remotes, *o)
-		o.Downloaded = elsewhere.downloaded
+		elsewhere.screen, o.Downloaded = screen, elsewhere.downloaded
 		if o.Git == nil {
 			o.Git = elsewhere
 		}

@@ -69,6 +69,7 @@ type remotes struct {
 	mirrors []Mirror
 	fetcher *helm.Fetcher
 	pins    map[sourceKey]SourcePin
+	screen  *screening
 
 	mu       sync.Mutex
 	taken    map[sourceKey]SourcePin
@@ -164,7 +165,7 @@ func (r *remotes) Fetch(ctx context.Context, q flux.GitRequest) (*source.Snapsho
 	if got, ok := r.repositories[held]; ok {
 		return got.snapshot, got.err
 	}
-	if err := key.recordable(); err != nil {
+	if err := cmp.Or(r.screen.check(q.URL, q.Proxy != nil, q.Branch, q.Tag, q.Name, q.Commit, q.Revision), key.recordable()); err != nil {
 		return nil, err
 	}
 	if held, asked := r.holding(); held >= r.bounds.Repositories || asked >= 4*r.bounds.Repositories {

@@ -21,7 +21,7 @@ func TestReadOnlyAccess(t *testing.T) {
 	applied(t, objects)
 	admin := kubernetes.NewForConfigOrDie(plane.Config).RbacV1()
 	role := &rbacv1.ClusterRole{
-		ObjectMeta: metav1.ObjectMeta{Name: "reader", Labels: map[string]string{"refloat.dev/access": "true"}},
+		ObjectMeta: metav1.ObjectMeta{Name: "reader"},
 		Rules:      []rbacv1.PolicyRule{{APIGroups: []string{"*"}, Resources: []string{"*"}, Verbs: []string{"get", "list", "watch"}}},
 	}
 	binding := &rbacv1.ClusterRoleBinding{
@@ -46,11 +46,6 @@ func TestReadOnlyAccess(t *testing.T) {
 		r, err := verify.Verify(t.Context(), objects, verify.Options{Config: reader, Ask: ask, Simulated: true, Thorough: thorough})
 		if err != nil || !r.Clean() {
 			t.Fatalf("report %+v, error %v", r, err)
-		}
-		for _, f := range r.Extra {
-			if f.ID.Name == "reader" {
-				t.Errorf("the access of Refloat is classified as extra: %+v", f)
-			}
 		}
 	}
 	if int(dry.Load()) < len(objects) || real.Load() != 0 {

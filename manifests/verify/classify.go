@@ -5,10 +5,12 @@ import (
 	"slices"
 	"strings"
 
+	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
 )
@@ -37,18 +39,23 @@ type stray struct {
 	generateName        string
 	managers            []string
 	provisioner         string
-	live                *Live
+	// owned is true if it has owners, which do not explain it.
+	owned bool
+	// digests are those of its guarded fields, and subjects are those of a binding.
+	digests  []string
+	subjects []map[string]any
+	live     *Live
 }
 
 // stray adds a live object of a list. whole is nil if only its metadata was read.
 func (v *verifier) stray(r cluster.Resource, m *metav1.PartialObjectMetadata, whole *unstructured.Unstructured) {
-	provisioner := ""
-	if whole != nil {
-		provisioner, _, _ = unstructured.NestedString(whole.Object, "provisioner")
-	}
 	s := stray{
 		id:     manifests.ID{Group: r.Group, Kind: r.Kind, Namespace: m.Namespace, Name: m.Name},
-		labels: m.Labels, annotations: m.Annotations, generateName: m.GenerateName, provisioner: provisioner,
+		labels: m.Labels, annotations: m.Annotations, generateName: m.GenerateName, owned: len(m.OwnerReferences) > 0,
+	}
+	if whole != nil && controllers[r.Kind] == nil {
+		s.provisioner, s.subjects = nested.String(whole.Object, "provisioner"), nested.Maps(whole.Object, "subjects")
+		s.digests = digests(leavesOf(s.id.GroupKind(), whole.Object))
 	}
 	for _, entry := range m.ManagedFields {
 		if !slices.Contains(s.managers, entry.Manager) {
@@ -57,39 +64,30 @@ func (v *verifier) stray(r cluster.Resource, m *metav1.PartialObjectMetadata, wh
 	}
 	v.mu.Lock()
 	defer v.mu.Unlock()
-	v.identify(s.id, string(m.UID))
 	if _, rendered := v.rendered(s.id); rendered {
-		v.inventoried(r, m, whole, Rendered, "it is in the repository")
+		v.listed(r, m, whole, Rendered, "it is in the repository")
 		return
 	}
-	if len(m.OwnerReferences) > 0 {
+	if v.ownersExplain(s.id, m.OwnerReferences) {
 		// These are most objects, and they can be classified without the others.
 		v.group(Derived, byOwner, s.id)
-		v.inventoried(r, m, whole, Derived, byOwner)
+		v.listed(r, m, whole, Derived, byOwner)
 		return
 	}
-	s.live = v.inventoried(r, m, whole, "", "")
+	s.live = v.listed(r, m, whole, "", "")
 	v.strays = append(v.strays, s)
 }
 
-// rendered returns the index of the rendered object with this ID. In an inventory, objects that
-// are never written do not count, because the inventory shows what comes back. Hooks that do
+// rendered returns the index of the rendered object with this ID. In a listing, objects that
+// are never written do not count, because the listing shows what comes back. Hooks that do
 // not run in a rebuild still count.
 func (v *verifier) rendered(id manifests.ID) (i int, ok bool) {
 	i, ok = v.index[id]
-	if !ok || v.Inventory == nil {
+	if !ok || v.Listing == nil {
 		return i, ok
 	}
 	rules := v.objects[i].Rules
 	return i, rules == nil || rules.Write != manifests.WriteNever || rules.Hook != nil
-}
-
-// identify sets the cluster ID to the UID of the namespace kube-system. The caller must hold
-// the lock.
-func (v *verifier) identify(id manifests.ID, uid string) {
-	if id == (manifests.ID{Kind: "Namespace", Name: "kube-system"}) {
-		v.report.ClusterID = uid
-	}
 }
 
 // group counts an object that is not extra. The caller must hold the lock.
@@ -134,7 +132,7 @@ func (v *verifier) sortOut() {
 	v.addSubscribed(known)
 	installed := installationsOf(v.objects)
 	for _, s := range v.strays {
-		class, reason := classify(s, known, v.expected)
+		class, reason := v.classify(s, known)
 		if class == Extra && v.generated(s.id, s.generateName) {
 			class, reason = Expected, ofNameless
 		}
@@ -164,12 +162,28 @@ func (v *verifier) sortOut() {
 	})
 }
 
+// classify returns the class and reason of a stray. Where they rest on what the object says about
+// itself, the inventory has to agree.
+func (v *verifier) classify(s stray, known map[manifests.ID]bool) (Class, string) {
+	class, reason := classify(s, known, v.expected)
+	if class == Extra && s.owned {
+		class, reason = Derived, byOwner
+	}
+	// The operators of OpenShift create objects all the time.
+	if _, always := ofOpenShift(s, known); reason == byOwner || reason == addOn && len(s.digests) > 0 || class == System && !comesAndGoes(s) && always == "" {
+		if extra := v.inventoried(s); extra != "" {
+			return Extra, extra
+		}
+	}
+	return class, reason
+}
+
 // Reasons that callers compare.
 const (
 	// BootstrapSecretByLabel is the reason for an object that only has the label of a bootstrap
 	// Secret.
 	BootstrapSecretByLabel = "bootstrap Secret of the run"
-	// LeftAlone is the reason in an inventory for an object that is in the repository but is
+	// LeftAlone is the reason in a listing for an object that is in the repository but is
 	// never written.
 	LeftAlone = "the repository says not to apply it, so it is not recreated"
 	// BornWithNamespace is the reason for objects that exist in every namespace.
@@ -178,6 +192,7 @@ const (
 
 const (
 	byOwner     = "owned by another object"
+	addOn       = "a bootstrap Secret or an add-on"
 	ofNameless  = "created from a rendered object with metadata.generateName"
 	ownAccess   = "access of Refloat"
 	operatorCRD = "a CRD that an operator creates"
@@ -185,12 +200,9 @@ const (
 	byTool = "managed by "
 )
 
-// origin returns who wrote an extra object, if this is recorded.
-func origin(s stray) string {
-	if len(s.managers) == 0 {
-		return "it is not in the repository"
-	}
-	return "it is not in the repository; written by " + strings.Join(s.managers, ", ")
+// writtenBy returns the end of a reason, with who wrote the object, if this is recorded.
+func writtenBy(s stray) string {
+	return when(len(s.managers) > 0, "; written by "+strings.Join(s.managers, ", "))
 }
 
 // skipped reports whether a kind is not read. These are short-lived records and measurements,
@@ -214,20 +226,31 @@ func skipped(gk schema.GroupKind) bool {
 
 func servesMetrics(group string) bool { return strings.HasSuffix(group, "metrics.k8s.io") }
 
-// accesses contains the kinds that Refloat creates for its own access.
-var accesses = map[string]bool{
-	"ServiceAccount": true, "ClusterRole.rbac.authorization.k8s.io": true, "ClusterRoleBinding.rbac.authorization.k8s.io": true,
+// accounts are the ServiceAccounts in kube-system that Refloat creates when it first needs them.
+var accounts = []string{"refloat-applier", "refloat-verifier", "refloat-destroyer", "refloat-prober"}
+
+// hubAccount starts the name of the account of a hub. The caller expects those of the plan's hubs.
+const hubAccount = "refloat-hub-"
+
+// ofRefloat reports whether an object is labeled as an account, or as a role or binding only for it.
+func ofRefloat(s stray) bool {
+	other := func(subject map[string]any) bool {
+		return subject["kind"] != "ServiceAccount" || subject["namespace"] != metav1.NamespaceSystem || subject["name"] != s.id.Name
+	}
+	account := s.id == manifests.ID{Kind: "ServiceAccount", Namespace: metav1.NamespaceSystem, Name: s.id.Name}
+	return s.labels[manifests.AccessLabel] != "" && !slices.ContainsFunc(s.subjects, other) &&
+		(account || s.id.Group == rbacv1.GroupName && s.id.Namespace == "")
 }
 
 // classify returns the class and reason of an object that is neither rendered nor owned. known
 // contains all live and rendered objects.
 func classify(s stray, known, wanted map[manifests.ID]bool) (Class, string) {
 	switch {
-	case wanted[s.id]:
-		return Expected, "a bootstrap Secret or an add-on"
-	case s.labels[manifests.BootstrapSecretLabel] != "":
+	case wanted[s.id] && !strings.HasPrefix(s.id.Name, hubAccount):
+		return Expected, addOn
+	case s.labels[manifests.BootstrapSecretLabel] != "" && (s.id.Kind == "Secret" || s.id.Kind == "Namespace" || s.id == manifests.HookRecord()):
 		return Expected, BootstrapSecretByLabel
-	case s.labels[manifests.AccessLabel] != "" && accesses[s.id.GroupKind().String()]:
+	case ofRefloat(s) && (wanted[s.id] || slices.Contains(accounts, s.id.Name)):
 		return Expected, ownAccess
 	case wanted[Klusterlet()] && ofKlusterlet(s), wanted[RancherAgent()] && ofRancher(s):
 		return Expected, "the agent of the hub"
@@ -241,5 +264,5 @@ func classify(s stray, known, wanted map[manifests.ID]bool) (Class, string) {
 	if class, reason := ofOpenShift(s, known); reason != "" {
 		return class, reason
 	}
-	return Extra, origin(s)
+	return Extra, "it is not in the repository" + writtenBy(s)
 }

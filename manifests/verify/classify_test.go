@@ -107,6 +107,12 @@ var corpus = []situation{
 	one("root certificate", "ConfigMap shop/kube-root-ca.crt", System),
 	one("bootstrap role", "ClusterRole"+rbac+"admin", System, label(bootstrapping, "rbac-defaults")),
 	one("system role", "ClusterRole"+rbac+"system:x", System),
+	one("system binding by hand", "ClusterRoleBinding"+rbac+"system:nobody", Extra, by("kubectl-create")),
+	one("label of an access with another name", "ClusterRoleBinding"+rbac+"mine", Extra, label(manifests.AccessLabel, "true")),
+	one("access for somebody else", "ClusterRoleBinding"+rbac+"refloat-prober", Extra, label(manifests.AccessLabel, "true"), func(s *stray) {
+		s.subjects = []map[string]any{{"kind": "User", "name": "nobody"}}
+	}),
+	one("label of a bootstrap Secret on a binding", "ClusterRoleBinding"+rbac+"mine", Extra, label(manifests.BootstrapSecretLabel, "true")),
 	one("role of kubeadm", "ClusterRoleBinding"+rbac+"kubeadm:node-autoapprove-bootstrap", System, by("kubeadm")),
 	one("role by hand", "ClusterRole"+rbac+"mine", Extra, by("kubectl-create")),
 	one("node", "Node n1", System, by("whoever")),
@@ -185,7 +191,7 @@ func TestCopiedFluxLabels(t *testing.T) {
 		Derived: {definition},
 		Extra:   {definition, {Unstructured: labeled("ConfigMap", "web")}},
 	} {
-		Classify([]*unstructured.Unstructured{labeled("Secret", "db-copy")}, objects, nil, Inventory{Each: func(l Live) {
+		Classify([]*unstructured.Unstructured{labeled("Secret", "db-copy")}, objects, nil, Listing{Each: func(l Live) {
 			if l.Class != want {
 				t.Errorf("with %d rendered objects the copy is %s (%s), want %s", len(objects), l.Class, l.Reason, want)
 			}
@@ -221,7 +227,7 @@ func TestCRDsOfOperators(t *testing.T) {
 		"an unrelated group":               {"things.other.example", "manager", Extra},
 	} {
 		var got Class
-		Classify([]*unstructured.Unstructured{crd(test.crd, test.manager)}, rendered, nil, Inventory{Each: func(l Live) { got = l.Class }})
+		Classify([]*unstructured.Unstructured{crd(test.crd, test.manager)}, rendered, nil, Listing{Each: func(l Live) { got = l.Class }})
 		if got != test.want {
 			t.Errorf("%s: %s is %q, want %s", name, test.crd, got, test.want)
 		}

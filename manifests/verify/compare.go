@@ -30,8 +30,12 @@ type comparison struct {
 	secret   bool
 
 	proven bool
+	// additions are differences unless a dry run shows that admission adds them. trusted is true if
+	// there are more, which count as the installer's for lack of an inventory.
+	additions []difference
+	trusted   bool
 	// added are fields that are set on the live object but not rendered. A dry run does not
-	// show them. In an inventory, the other fields are still compared, because changed values
+	// show them. In a listing, the other fields are still compared, because changed values
 	// are also lost.
 	added   []difference
 	whole   bool
@@ -69,12 +73,13 @@ func (v *verifier) comparison(ctx context.Context, i int, live *unstructured.Uns
 		}
 		c.found = slices.Concat(c.added, d.found)
 	}
+	v.findAdditions(c, want, have)
 	return c, nil
 }
 
 // most returns the maximum number of differences to collect for one object.
 func (v *verifier) most() int {
-	if v.Inventory != nil || v.AllChanges {
+	if v.Listing != nil || v.AllChanges {
 		return mostDifferences
 	}
 	return maxDifferences
@@ -124,7 +129,7 @@ func (v *verifier) record(ctx context.Context, c *comparison) error {
 		f.Incomparable = true
 		v.report.Changed = append(v.report.Changed, f)
 		return nil
-	case differs && createdOnly(c.object) && v.Inventory == nil:
+	case differs && createdOnly(c.object) && v.Listing == nil:
 		v.report.Matched++
 		v.exempt(c.item, ruleCreate, describe(c.found, c.secret))
 	case differs:
@@ -133,6 +138,9 @@ func (v *verifier) record(ctx context.Context, c *comparison) error {
 		v.report.Changed = append(v.report.Changed, f)
 	default:
 		v.report.Matched++
+		if c.weak == "" && c.trusted {
+			c.weak = "its pod or rights have more than the repository; without an inventory, that counts as the work of the installer"
+		}
 		if c.weak != "" {
 			v.report.Weak = append(v.report.Weak, v.finding(c.item, c.weak))
 		}
@@ -171,6 +179,9 @@ const rounds = 4
 // but no removed fields. If needed, a second dry run as the manager that applied the object
 // shows those.
 func (v *verifier) ask(ctx context.Context, c *comparison) error {
+	if c.settled() {
+		return nil
+	}
 	ours := managerOf(c.object)
 	if !v.Thorough {
 		return v.askAs(ctx, c, ours)
@@ -192,7 +203,7 @@ func (v *verifier) askAs(ctx context.Context, c *comparison, manager string) err
 	w := cluster.Write{Resource: c.resource, Namespace: c.live.GetNamespace(), Name: c.live.GetName(), Body: body,
 		Manager: manager, DryRun: true, Answer: true}
 	for range rounds {
-		result, err := v.dryRun(ctx, w)
+		result, err := v.dryRun(ctx, (*cluster.Client).Apply, w)
 		if err != nil {
 			return v.unanswered(ctx, c, err)
 		}
@@ -231,15 +242,18 @@ func (v *verifier) compare(ctx context.Context, c *comparison, should map[string
 	return nil
 }
 
+// verb is a method of the client that writes.
+type verb func(*cluster.Client, context.Context, cluster.Write) (*unstructured.Unstructured, error)
+
 // dryRun retries when the server is busy or the connection breaks.
-func (v *verifier) dryRun(ctx context.Context, w cluster.Write) (*unstructured.Unstructured, error) {
+func (v *verifier) dryRun(ctx context.Context, send verb, w cluster.Write) (*unstructured.Unstructured, error) {
 	asker := v.asker
 	if asker == nil {
 		asker = v.client
 	}
 	var last error
 	for attempt := range rounds {
-		result, err := asker.Apply(ctx, w)
+		result, err := send(asker, ctx, w)
 		if err == nil || !passing(err) {
 			return result, err
 		}

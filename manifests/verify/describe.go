@@ -77,7 +77,7 @@ func (f difference) by() string {
 func changes(found []difference, secret bool) []Change {
 	out := make([]Change, 0, len(found))
 	for _, f := range found {
-		c := Change{Path: pathOf(f.path), Manager: f.manager, Time: f.time}
+		c := Change{Path: pathOf(f.path), Manager: f.manager, Time: f.time, Addition: f.addition}
 		told := !secret && !f.hidden
 		if told && !f.wantAbsent {
 			c.Rendered = short(f.want)

@@ -18,12 +18,14 @@ type difference struct {
 	// manager is who set the live value, and time is when, if this is recorded.
 	manager string
 	time    time.Time
+	// addition is true for a value that was added to a guarded field.
+	addition bool
 	// hidden values are not shown.
 	hidden bool
 }
 
 // maxDifferences limits the differences that are shown for one object. mostDifferences limits
-// those that are collected for one object in an inventory.
+// those that are collected for one object in a listing.
 const (
 	maxDifferences  = 5
 	mostDifferences = 200

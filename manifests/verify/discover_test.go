@@ -21,6 +21,8 @@ func withBrokenAPI(t *testing.T, group string) *rest.Config {
 		switch r.URL.Path {
 		case "/api":
 			fmt.Fprint(w, `{"kind":"APIVersions"}`)
+		case "/version", "/api/v1/namespaces/kube-system":
+			fmt.Fprint(w, `{"apiVersion":"v1","kind":"Namespace"}`)
 		case "/apis":
 			fmt.Fprintf(w, `{"kind":"APIGroupList","groups":[{"name":%q,"versions":[{"groupVersion":"%[1]s/v1","version":"v1"}]}]}`, group)
 		default:

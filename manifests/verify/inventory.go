@@ -1,188 +1,164 @@
 package verify
 
 import (
+	"context"
+	"crypto/sha256"
+	"encoding/base64"
+	"fmt"
+	"regexp"
 	"slices"
-	"strings"
-	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
+	"github.com/refloat-dev/refloat/manifests/cluster/builtin"
 )
 
-// Inventory requests all live objects in addition to the report.
+// Inventory is what Kubernetes and the provider had put into a cluster when it was new. Whoever
+// writes an object chooses its name, labels, owners and field manager, so these prove nothing later.
 type Inventory struct {
-	// Whole selects the kinds whose objects are returned with all fields. Nil means none.
-	Whole func(gk schema.GroupKind, categories []string) bool
-	// Keep selects the objects of these kinds whose fields are kept in memory until the end.
-	// Nil means all.
-	Keep func(*unstructured.Unstructured) bool
-	// Each is called for each live object, one after another, when all objects are known.
-	Each func(Live)
+	// ClusterID is the UID of the namespace kube-system, and Version that of the API server. The
+	// inventory applies only while both are the same, because an upgrade changes built-in objects.
+	ClusterID string `json:"clusterID"`
+	Version   string `json:"version"`
+	// Objects has an entry for each object, by ID. It lists the digests of the values in the
+	// object's pod, rules or subjects.
+	Objects map[string][]string `json:"objects"`
 }
 
-// Live is a live object and the reason why it exists.
-type Live struct {
-	ID      manifests.ID
-	UID     types.UID
-	Created time.Time
-	// Deleting is true if the object is being deleted.
-	Deleting bool
-	Class    Class
-	// Reason explains the class.
-	Reason              string
-	Labels, Annotations map[string]string
-	Owners              []metav1.OwnerReference
-	// Categories are the categories of the kind in the API server's discovery.
-	Categories []string
-	// Writers are the entries in managedFields, except those for the status.
-	Writers []Writer
-	// Object contains all fields if Inventory.Whole selects the kind. Otherwise, it is nil.
-	Object *unstructured.Unstructured
+// Reasons of objects that only look as if Kubernetes had created them.
+const (
+	// NotInInventory is the reason for an object that the new cluster did not have.
+	NotInInventory = "it is not in the repository, and the cluster did not have it when it was new"
+	// Altered is the reason for an object whose pods or rights are not those that it had then.
+	Altered = "it is not in the repository, and its pods or rights were changed after the cluster was built"
+)
 
-	hands []metav1.ManagedFieldsEntry
-}
-
-// Writer is an entry in managedFields.
-type Writer struct {
-	Manager   string
-	Operation string
-	Time      time.Time
-}
-
-// ByHand reports whether a user made the change with a tool for manual changes.
-func (w Writer) ByHand() bool { return ByHand(w.Manager) }
-
-// Kubernetes reports whether a Kubernetes component made the change.
-func (w Writer) Kubernetes() bool { return components[w.Manager] }
-
-// HandField is a field that a user set.
-type HandField struct {
-	// Path is the path of the field. List elements are identified by their keys.
-	Path string
-	By   Writer
-}
-
-// mostHandFields limits the fields that are listed for one object.
-const mostHandFields = 50
-
-// HandFields returns the fields that users own according to managedFields, without values.
-func (l Live) HandFields() []HandField {
-	var out []HandField
-	for _, m := range l.hands {
-		fields, ok := fieldsOf(m)
-		if !ok {
-			continue
-		}
-		eachLeaf(nil, fields, func(path []string) bool {
-			out = append(out, HandField{Path: pathOf(path), By: writerOf(m)})
-			return len(out) < mostHandFields
-		})
+// openInventory finds out whether Options.Inventory applies to the cluster.
+func (v *verifier) openInventory(ctx context.Context) (err error) {
+	now := &v.report.Inventory
+	if now.Version, err = v.client.Version(ctx); err != nil {
+		return err
 	}
-	slices.SortFunc(out, func(a, b HandField) int { return strings.Compare(a.Path, b.Path) })
+	namespaces := cluster.Resource{GroupVersionResource: schema.GroupVersionResource{Version: "v1", Resource: "namespaces"}, Kind: "Namespace"}
+	system, err := v.client.Get(ctx, namespaces, "", metav1.NamespaceSystem)
+	if err != nil {
+		return fmt.Errorf("read namespace kube-system: %w", err)
+	}
+	now.ClusterID = string(system.GetUID())
+	v.report.ClusterID = now.ClusterID
+	v.report.ByInventory = v.Inventory != nil && v.Inventory.ClusterID == now.ClusterID && v.Inventory.Version == now.Version
+	return nil
+}
+
+// leaf is a value in a guarded field. Its digest covers the value, and its place without list indexes.
+type leaf struct {
+	path   []string
+	digest string
+}
+
+var listIndexes = regexp.MustCompile(`\[[0-9]+\]`)
+
+// leavesOf returns the values in the guarded fields of a live object.
+func leavesOf(kind schema.GroupKind, live map[string]any) (all []leaf) {
+	var walk func(path []string, place string, value any)
+	walk = func(path []string, place string, value any) {
+		fields, isMap := value.(map[string]any)
+		entries, isList := value.([]any)
+		switch {
+		case isMap && path[0] != "rules": // a rule counts as a whole
+			for _, key := range guardedKeys(fields) {
+				walk(append(slices.Clone(path), key), place+"."+key, fields[key])
+			}
+		case isList:
+			for i, entry := range entries {
+				walk(atIndex(path, i), place+"["+entryKey(entry)+"]", entry)
+			}
+		default:
+			sum := sha256.Sum256(fmt.Appendf(nil, "%s %#v", place, value))
+			all = append(all, leaf{path, base64.RawStdEncoding.EncodeToString(sum[:12])})
+		}
+	}
+	for _, d := range additions(kind, nil, nil, live) {
+		walk(d.path, listIndexes.ReplaceAllString(pathOf(d.path), "")+entryKey(d.have), d.have)
+	}
+	return all
+}
+
+// digests returns the sorted digests of leaves.
+func digests(leaves []leaf) []string {
+	out := make([]string, len(leaves))
+	for i, l := range leaves {
+		out[i] = l.digest
+	}
+	slices.Sort(out)
 	return out
 }
 
-// eachLeaf calls visit for each leaf of the recorded paths until visit returns false.
-func eachLeaf(path []string, fields map[string]any, visit func([]string) bool) bool {
-	for key, below := range fields {
-		name, isField := strings.CutPrefix(key, "f:")
-		switch {
-		case key == "." || slices.Contains(annotationsOfHands, name):
-			continue
-		case !isField:
-			_, rest, _ := strings.Cut(key, ":")
-			name = "[" + rest + "]"
-		}
-		at := append(slices.Clone(path), name)
-		deeper, _ := below.(map[string]any)
-		if onlySelf(deeper) {
-			if !visit(at) {
-				return false
-			}
-		} else if !eachLeaf(at, deeper, visit) {
-			return false
-		}
+// inventoried applies the inventory to an object that is explained only by what it says about itself.
+// It returns the reason if the object is extra. The caller must hold the lock.
+func (v *verifier) inventoried(s stray) (extra string) {
+	v.report.Inventory.Objects[s.id.String()] = s.digests
+	if !v.report.ByInventory {
+		return ""
 	}
-	return true
-}
-
-// onlySelf reports whether a recorded path ends here.
-func onlySelf(fields map[string]any) bool {
-	_, self := fields["."]
-	return len(fields) == 0 || self && len(fields) == 1
-}
-
-func writerOf(m metav1.ManagedFieldsEntry) Writer {
-	w := Writer{Manager: m.Manager, Operation: string(m.Operation)}
-	if m.Time != nil {
-		w.Time = m.Time.Time
+	switch recorded, found := v.Inventory.Objects[s.id.String()]; {
+	case !found && v.expected[s.id]: // an add-on may come late
+	case !found:
+		return NotInInventory + writtenBy(s)
+	case !slices.Equal(recorded, s.digests):
+		return Altered + writtenBy(s)
 	}
-	return w
+	return ""
 }
 
-// inventoried adds a live object to the inventory. It returns nil if there is no inventory. The
-// caller must hold the lock.
-func (v *verifier) inventoried(r cluster.Resource, m *metav1.PartialObjectMetadata, whole *unstructured.Unstructured, class Class, reason string) *Live {
-	if v.Inventory == nil {
+// installed reports whether a rendered object may have come with the cluster. Repositories patch or
+// replace such objects, for example CoreDNS.
+func (v *verifier) installed(id manifests.ID) bool {
+	return id.Namespace == metav1.NamespaceSystem || v.expected[id] || builtInRoleName(id)
+}
+
+// withoutInstalled removes the additions that a rendered object had when the cluster was new.
+func (v *verifier) withoutInstalled(id manifests.ID, live map[string]any, additions []difference) []difference {
+	leaves := leavesOf(id.GroupKind(), live)
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	v.report.Inventory.Objects[id.String()] = digests(leaves)
+	if !v.report.ByInventory {
 		return nil
 	}
-	l := &Live{
-		ID:  manifests.ID{Group: r.Group, Kind: r.Kind, Namespace: m.Namespace, Name: m.Name},
-		UID: m.UID, Created: m.CreationTimestamp.Time, Deleting: m.DeletionTimestamp != nil,
-		Class: class, Reason: reason, Labels: m.Labels, Annotations: m.Annotations, Owners: m.OwnerReferences, Categories: r.Categories,
-	}
-	for _, entry := range m.ManagedFields {
-		if entry.Subresource == "status" {
-			continue
+	later := slices.DeleteFunc(leaves, func(l leaf) bool { return slices.Contains(v.Inventory.Objects[id.String()], l.digest) })
+	return slices.DeleteFunc(additions, func(d difference) bool {
+		return !slices.ContainsFunc(later, func(l leaf) bool { return d.overlaps(difference{path: l.path}) })
+	})
+}
+
+// comesAndGoes reports whether Kubernetes creates such objects during the whole life of a cluster: for
+// nodes, for namespaces, for custom resources, or when a controller starts.
+func comesAndGoes(s stray) bool {
+	kind := s.id.GroupKind().String()
+	return systemKinds[kind] || bornWithNamespace(s.id) || kind == "ClusterTrustBundle.certificates.k8s.io" ||
+		kind == "APIService.apiregistration.k8s.io" && s.labels[autoManaged] != "" || // the API server deletes false ones
+		(kind == "Secret" || kind == "ServiceAccount") && coreOfSystem(s)
+}
+
+// controllers has the kinds with pods that Kubernetes creates for other objects, and the kinds of those.
+var controllers = map[string][]string{
+	"Pod": {"ReplicaSet", "ReplicationController", "DaemonSet", "StatefulSet", "Job", "Node"}, "ReplicaSet": {"Deployment"}, "Job": {"CronJob"},
+}
+
+// ownersExplain reports whether the owners of an object can have created it. Kubernetes creates no other
+// workloads, and no roles or webhooks. What the controller of a custom resource creates is unknown.
+func (v *verifier) ownersExplain(id manifests.ID, owners []metav1.OwnerReference) bool {
+	powerful := len(guarded(id.GroupKind())) > 0 || id.Group == "admissionregistration.k8s.io" || id.Group == "apiregistration.k8s.io"
+	return slices.ContainsFunc(owners, func(o metav1.OwnerReference) bool {
+		if !powerful || o.Controller != nil && *o.Controller && slices.Contains(controllers[id.Kind], o.Kind) {
+			return true
 		}
-		l.Writers = append(l.Writers, writerOf(entry))
-		if ByHand(entry.Manager) {
-			l.hands = append(l.hands, entry)
-		}
-	}
-	if v.wants(r) && (v.Inventory.Keep == nil || v.Inventory.Keep(whole)) {
-		l.Object = whole
-	}
-	v.live[l.ID] = l // a resumed list can contain objects twice
-	return l
-}
-
-// wants reports whether the inventory needs all fields of a kind.
-func (v *verifier) wants(r cluster.Resource) bool {
-	return v.Inventory != nil && v.Inventory.Whole != nil && v.Inventory.Whole(r.GroupVersionKind().GroupKind(), r.Categories)
-}
-
-// tellInventory passes the sorted objects to Inventory.Each.
-func (v *verifier) tellInventory() {
-	if v.Inventory == nil || v.Inventory.Each == nil {
-		return
-	}
-	all := make([]*Live, 0, len(v.live))
-	for _, l := range v.live {
-		all = append(all, l)
-	}
-	slices.SortFunc(all, func(a, b *Live) int { return a.ID.Compare(b.ID) })
-	for _, l := range all {
-		v.Inventory.Each(*l)
-	}
-}
-
-// Classify classifies live objects that the caller has read. It does not compare rendered
-// objects.
-func Classify(live []*unstructured.Unstructured, objects []manifests.Object, expected []manifests.ID, inventory Inventory) {
-	v := newVerifier(objects, Options{Expected: expected, Inventory: &inventory}, nil)
-	for i, o := range objects {
-		v.index[o.ID()] = i
-	}
-	for _, u := range live {
-		gvk := u.GroupVersionKind()
-		v.stray(cluster.Resource{GroupVersionResource: gvk.GroupVersion().WithResource(""), Kind: gvk.Kind}, metadataOf(u), u)
-	}
-	v.sortOut()
-	v.tellInventory()
+		kind := schema.FromAPIVersionAndKind(o.APIVersion, o.Kind)
+		_, served := v.kinds.Lookup(kind)
+		return served && builtin.Lookup(kind.GroupKind()) == nil
+	})
 }

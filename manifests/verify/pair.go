@@ -24,9 +24,10 @@ type Side struct {
 	// Objects are the rendered objects of the cluster, if they are known. They are always compared,
 	// and their rules allow differences.
 	Objects []manifests.Object
-	// Simulated, Expected and Confidential are as in Options.
+	// Simulated, Expected, Inventory and Confidential are as in Options.
 	Simulated    bool
 	Expected     []manifests.ID
+	Inventory    *Inventory
 	Confidential *redact.Texts
 }
 

@@ -37,6 +37,7 @@ func snapshotOf(t *testing.T, name, live string, git []manifests.Object) *snapsh
 		gvk := o.GroupVersionKind()
 		s.add(cluster.Resource{GroupVersionResource: gvk.GroupVersion().WithResource(""), Kind: gvk.Kind}, *o.Unstructured)
 	}
+	s.report.ClusterID = name
 	s.sortOut()
 	return s
 }
@@ -63,7 +64,7 @@ func TestCompareTwoClusters(t *testing.T) {
 		job     = "apiVersion: batch/v1, kind: Job, metadata: {name: x, namespace: ns}, spec: {ttlSecondsAfterFinished: 5}"
 		coredns = "apiVersion: v1, kind: ConfigMap, metadata: {name: coredns, namespace: kube-system, managedFields: [{manager: %s}]}, data: {k: %s}"
 		account = "apiVersion: v1, kind: ServiceAccount, metadata: {name: default, namespace: ns}, "
-		access  = "apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: x, labels: {" + manifests.AccessLabel + ": 'true'}, managedFields: [{manager: %s}]}"
+		access  = "apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: refloat-prober, labels: {" + manifests.AccessLabel + ": 'true'}, managedFields: [{manager: %s}]}"
 		flux    = "apiVersion: kustomize.toolkit.fluxcd.io/v1, kind: Kustomization, metadata: {name: k, namespace: f}\n" +
 			"apiVersion: v1, kind: ConfigMap, metadata: {name: x, namespace: ns, labels: {kustomize.toolkit.fluxcd.io/name: k, kustomize.toolkit.fluxcd.io/namespace: f}}, "
 	)

@@ -45,7 +45,7 @@ func (v *verifier) unserved(gv schema.GroupVersion) bool {
 
 // explainUnhealthy adds the pod and the container to the findings about workloads.
 func (v *verifier) explainUnhealthy(ctx context.Context) {
-	if v.Simulated || v.Inventory != nil {
+	if v.Simulated || v.Listing != nil {
 		return
 	}
 	slices.SortStableFunc(v.report.Unhealthy, func(a, b Finding) int { return a.ID.Compare(b.ID) })

@@ -32,8 +32,8 @@ type snapshot struct {
 
 func newSnapshot(side Side, client *cluster.Client) *snapshot {
 	s := &snapshot{name: side.Name, resources: map[schema.GroupKind]cluster.Resource{}, records: map[manifests.ID][]metav1.ManagedFieldsEntry{}}
-	inventory := &Inventory{Whole: func(schema.GroupKind, []string) bool { return true }, Keep: s.keeps}
-	o := Options{Simulated: side.Simulated, Expected: side.Expected, Confidential: side.Confidential, Inventory: inventory}
+	listing := &Listing{Whole: func(schema.GroupKind, []string) bool { return true }, Keep: s.keeps}
+	o := Options{Simulated: side.Simulated, Expected: side.Expected, Inventory: side.Inventory, Confidential: side.Confidential, Listing: listing}
 	s.verifier = newVerifier(side.Objects, o.withDefaults(), client)
 	return s
 }
@@ -52,10 +52,11 @@ func (s *snapshot) keeps(u *unstructured.Unstructured) bool {
 }
 
 // open finds the version and the kinds of the cluster.
-func (s *snapshot) open(ctx context.Context) (err error) {
-	if s.version, err = s.client.Version(ctx); err != nil {
+func (s *snapshot) open(ctx context.Context) error {
+	if err := s.openInventory(ctx); err != nil {
 		return err
 	}
+	s.version = s.report.Inventory.Version
 	if err := s.discover(ctx); err != nil {
 		return err
 	}

@@ -95,8 +95,14 @@ func named(s stray) string {
 	return ""
 }
 
+// builtInRBAC leaves out what only users wrote, and what "oc adm policy" names after a role.
 func builtInRBAC(s stray) bool {
-	return strings.HasPrefix(s.id.Name, "system:") && !grantedWithOC(s) || strings.HasPrefix(s.id.Name, "kubeadm:")
+	byUsers := len(s.managers) > 0 && !slices.ContainsFunc(s.managers, func(m string) bool { return !ByHand(m) })
+	return builtInRoleName(s.id) && !byUsers && !grantedWithOC(s)
+}
+
+func builtInRoleName(id manifests.ID) bool {
+	return id.Group == "rbac.authorization.k8s.io" && (strings.HasPrefix(id.Name, "system:") || strings.HasPrefix(id.Name, "kubeadm:"))
 }
 
 // bornWithNamespace reports whether every namespace contains the object.

@@ -73,7 +73,7 @@ func newVerifier(objects []manifests.Object, o Options, client *cluster.Client) 
 		groups:   map[Group]Group{},
 		live:     map[manifests.ID]*Live{},
 		prints:   make(map[int][sha256.Size]byte, len(objects)),
-		report:   Report{Rendered: len(objects), Thorough: o.Thorough},
+		report:   Report{Rendered: len(objects), Thorough: o.Thorough, Inventory: Inventory{Objects: map[string][]string{}}},
 	}
 	for _, id := range o.Expected {
 		v.expected[id] = true
@@ -102,6 +102,9 @@ func (v *verifier) run(ctx context.Context) error {
 	if err := v.prepare(ctx); err != nil {
 		return err
 	}
+	if err := v.openInventory(ctx); err != nil {
+		return err
+	}
 	group, inner := errgroup.WithContext(ctx)
 	group.SetLimit(listsAtOnce)
 	for _, p := range v.passes() {
@@ -115,7 +118,7 @@ func (v *verifier) run(ctx context.Context) error {
 	}
 	v.explainUnhealthy(ctx)
 	v.sortOut()
-	v.tellInventory()
+	v.tellListing()
 	return nil
 }
 
@@ -177,14 +180,14 @@ func (v *verifier) key(o manifests.Object) manifests.ID {
 // pass is one list request. Each kind is listed once for extra objects, and once for each
 // version in which it is rendered.
 type pass struct {
-	resource  cluster.Resource
-	compare   bool
-	inventory bool
+	resource cluster.Resource
+	compare  bool
+	extras   bool
 }
 
 func (v *verifier) passes() []pass {
 	var out []pass
-	inventoried := map[schema.GroupKind]bool{}
+	searched := map[schema.GroupKind]bool{}
 	added := map[schema.GroupVersionKind]bool{}
 	for _, o := range v.objects {
 		gvk := o.GroupVersionKind()
@@ -193,22 +196,27 @@ func (v *verifier) passes() []pass {
 			continue
 		}
 		added[gvk] = true
-		out = append(out, pass{resource: r, compare: true, inventory: !inventoried[gvk.GroupKind()]})
-		inventoried[gvk.GroupKind()] = true
+		out = append(out, pass{resource: r, compare: true, extras: !searched[gvk.GroupKind()]})
+		searched[gvk.GroupKind()] = true
 	}
 	for _, r := range v.kinds.Preferred() {
 		gk := r.GroupVersionKind().GroupKind()
-		if r.Listable && !inventoried[gk] && !skipped(gk) {
-			out = append(out, pass{resource: r, inventory: true})
+		if r.Listable && !searched[gk] && !skipped(gk) {
+			out = append(out, pass{resource: r, extras: true})
 		}
 	}
 	return out
 }
 
+// needsFields reports whether the objects of a kind cannot be classified by their metadata.
+func (v *verifier) needsFields(r cluster.Resource) bool {
+	gk := r.GroupVersionKind().GroupKind()
+	return gk == cluster.StorageClassKind.GroupKind() || len(guarded(gk)) > 0 && controllers[gk.Kind] == nil || v.wants(r)
+}
+
 // read reads one list. It reads only metadata if no object needs to be compared.
 func (v *verifier) read(ctx context.Context, p pass) error {
-	gk := p.resource.GroupVersionKind().GroupKind()
-	if !p.compare && gk != cluster.StorageClassKind.GroupKind() && !v.wants(p.resource) {
+	if !p.compare && !v.needsFields(p.resource) {
 		_, err := v.client.ListMetadata(ctx, p.resource, func(m *metav1.PartialObjectMetadata) error {
 			v.stray(p.resource, m, nil)
 			return nil
@@ -219,13 +227,10 @@ func (v *verifier) read(ctx context.Context, p pass) error {
 	_, err := v.client.List(ctx, p.resource, func(u *unstructured.Unstructured) error {
 		i, rendered := v.rendered(manifests.IDOf(u))
 		switch {
-		case rendered && v.Inventory == nil:
-			v.mu.Lock()
-			v.identify(manifests.IDOf(u), string(u.GetUID()))
-			v.mu.Unlock()
+		case rendered && v.Listing == nil:
 		case rendered:
 			v.stray(p.resource, headOf(u), u)
-		case p.inventory:
+		case p.extras:
 			v.stray(p.resource, metadataOf(u), u)
 		}
 		if rendered && v.objects[i].GroupVersionKind() == u.GroupVersionKind() {
@@ -254,7 +259,7 @@ func (v *verifier) check(ctx context.Context, group *errgroup.Group, i int, live
 	if err != nil {
 		return err
 	}
-	if c.settled() {
+	if c.settled() && len(c.additions) == 0 {
 		return v.record(ctx, c)
 	}
 	select {
@@ -265,6 +270,9 @@ func (v *verifier) check(ctx context.Context, group *errgroup.Group, i int, live
 	v.spawn(group, func() error {
 		defer func() { <-v.lane }()
 		if err := v.ask(ctx, c); err != nil {
+			return err
+		}
+		if err := v.askAboutAdditions(ctx, c); err != nil {
 			return err
 		}
 		return v.record(ctx, c)

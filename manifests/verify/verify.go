@@ -42,14 +42,17 @@ type Options struct {
 	// Expected lists objects that are not in the repository but belong to the cluster, for
 	// example bootstrap Secrets.
 	Expected []manifests.ID
+	// Inventory is that of an earlier report about the new cluster. Without one, the objects of
+	// Kubernetes are recognized by their names, labels and field managers.
+	Inventory *Inventory
 	// StableFor is how long the objects must stay healthy after a successful comparison. The
 	// comparison is then repeated. 0 means no wait.
 	StableFor time.Duration
 	// Tell is called with the reason for a wait. Optional.
 	Tell func(Wait)
-	// Inventory requests all live objects and more details about changes. Nil means only the
+	// Listing requests all live objects and more details about changes. Nil means only the
 	// report.
-	Inventory *Inventory
+	Listing *Listing
 	// Confidential texts do not appear in findings, nor do values of Secrets in the cluster and
 	// values that look like credentials. Nil means no texts.
 	Confidential *redact.Texts
@@ -71,7 +74,7 @@ type Finding struct {
 	// Rule is the rule that exempts the object or its fields. Only set for exempt findings.
 	Rule string
 	// Changes are the fields that differ. Only set for changed findings. There are at most
-	// five, or 200 with an inventory.
+	// five, or 200 with a listing.
 	Changes []Change
 	// Incomparable is true if the object could not be compared.
 	Incomparable bool
@@ -89,6 +92,8 @@ type Change struct {
 	// empty if no manager owns the field.
 	Manager string    `json:"manager,omitempty"`
 	Time    time.Time `json:"time,omitzero"`
+	// Addition is true if the value was added to a pod or to a role or binding.
+	Addition bool `json:"-"`
 }
 
 // Group counts live objects that are not in the repository but belong to the cluster.
@@ -141,6 +146,10 @@ type Report struct {
 	LiveDigest string
 	// ClusterID is the UID of the namespace kube-system.
 	ClusterID string
+	// ByInventory is true if Options.Inventory applies to the cluster and was used.
+	ByInventory bool
+	// Inventory is what looks like the objects of Kubernetes now. Keep it if the cluster is new.
+	Inventory Inventory
 	// StableFor is how long the objects stayed healthy after the comparison.
 	StableFor time.Duration
 }

@@ -10,6 +10,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/internal/httpclient"
 )
 
 // elsewhereTimeout is the time limit of one request to another management cluster. API servers
@@ -18,13 +20,14 @@ const elsewhereTimeout = 40 * time.Second
 
 // Elsewhere returns the access to another management cluster from a kubeconfig that a user
 // provides. A kubeconfig that Connect would refuse is a RefusedError, without any quotes from it.
-// Elsewhere sends no request.
+// Connections follow the address rules of httpclient. Elsewhere sends no request.
 func (c *Clusters) Elsewhere(kubeconfig []byte) (*Clusters, error) {
 	config, err := restConfig(kubeconfig)
 	if err != nil {
 		return nil, &RefusedError{Reason: "UnsafeKubeconfig", Message: err.Error()}
 	}
-	config.Timeout = elsewhereTimeout
+	dialer := &httpclient.Dialer{}
+	config.Timeout, config.Dial, config.Proxy = elsewhereTimeout, dialer.DialContext, dialer.Proxy
 	far, err := client.New(config, client.Options{Scheme: c.Client.Scheme()})
 	if err != nil { // the cause may quote a certificate or a key
 		return nil, &RefusedError{Reason: "UnsafeKubeconfig", Message: "the kubeconfig has an invalid certificate or key"}

@@ -21,12 +21,17 @@ const (
 	// RoleDestroyer drains the cluster. Callers of LendWith add rules for the custom resources that
 	// stand for external resources, because they differ by cluster.
 	RoleDestroyer Role = "refloat-destroyer"
-	// RoleProber renews a Lease to check that the API server can write.
+	// RoleProber renews ProbeLease and ManagerLease.
 	RoleProber Role = "refloat-prober"
 )
 
-// ProbeLease is the Lease in kube-system that the prober renews.
-const ProbeLease = "refloat-probe"
+// The prober renews these Leases in kube-system.
+const (
+	// ProbeLease shows a failover policy that the API server can write.
+	ProbeLease = "refloat-probe"
+	// ManagerLease is held by the kube-system UID of the management cluster.
+	ManagerLease = "refloat-manager"
+)
 
 // rights are the rights of a role.
 type rights struct {
@@ -86,7 +91,7 @@ var roles = map[Role]rights{
 		rules: []rbacv1.PolicyRule{
 			own,
 			{APIGroups: []string{"coordination.k8s.io"}, Resources: []string{"leases"}, Verbs: []string{"create"}}, // create cannot be restricted by name
-			{APIGroups: []string{"coordination.k8s.io"}, Resources: []string{"leases"}, ResourceNames: []string{ProbeLease}, Verbs: []string{"patch", "watch"}},
+			{APIGroups: []string{"coordination.k8s.io"}, Resources: []string{"leases"}, ResourceNames: []string{ProbeLease, ManagerLease}, Verbs: []string{"patch", "watch"}},
 		},
 		proof: authorizationv1.ResourceAttributes{
 			Verb: "patch", Group: "coordination.k8s.io", Resource: "leases", Namespace: metav1.NamespaceSystem, Name: ProbeLease,

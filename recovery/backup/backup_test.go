@@ -3,7 +3,11 @@ package backup
 import (
 	"bytes"
 	"context"
+	"crypto/ed25519"
+	"crypto/x509"
+	"encoding/pem"
 	"errors"
+	"fmt"
 	"net/http"
 	"net/http/httptest"
 	"slices"
@@ -26,6 +30,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/api/v1alpha1/admission"
 	"github.com/refloat-dev/refloat/e2e/testenv"
+	"github.com/refloat-dev/refloat/manifests/verify/attestation"
 	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/report"
@@ -224,23 +229,63 @@ func TestMismatch(t *testing.T) {
 	}
 }
 
-// TestFiles checks that only the key opens a backup.
+// TestFiles checks that only the key opens a backup, and that its author is checked.
 func TestFiles(t *testing.T) {
 	key, err := age.GenerateX25519Identity()
 	must(t, err)
 	other, err := age.GenerateX25519Identity()
 	must(t, err)
 	b := &Backup{Format: format, Objects: parse(t, fleet)}
-	file, err := b.Seal([]age.Recipient{key.Recipient()})
+	signer, author := signingKeys(t)
+	forger, _ := signingKeys(t)
+	file, err := b.Seal(t.Context(), signer, []age.Recipient{key.Recipient()})
 	must(t, err)
-	if opened, err := Open(bytes.NewReader(file), key); err != nil || len(opened.Objects) != len(b.Objects) {
-		t.Errorf("open: %v", err)
+	forged, err := b.Seal(t.Context(), forger, []age.Recipient{key.Recipient()})
+	must(t, err)
+	for name, c := range map[string]struct {
+		file   []byte
+		author *attestation.VerifyingKey
+		key    age.Identity
+		says   string
+	}{
+		"the right keys":  {file, author, key, ""},
+		"another age key": {file, author, other, "can decrypt"},
+		"truncated":       {file[:len(file)-1], author, key, "damaged"},
+		"another author":  {forged, author, key, "not signed with the key"},
+		"any author":      {forged, nil, key, ""},
+	} {
+		opened, err := Open(t.Context(), bytes.NewReader(c.file), c.author, c.key)
+		if (err == nil) != (c.says == "") || err != nil && !strings.Contains(err.Error(), c.says) || err == nil && len(opened.Objects) != len(b.Objects) {
+			t.Errorf("%s: %v, want %q", name, err, c.says)
+		}
 	}
-	if _, err := Open(bytes.NewReader(file), other); err == nil {
-		t.Error("another key opened it")
-	}
-	if _, err := Open(bytes.NewReader(file[:len(file)-1]), key); err == nil {
-		t.Error("a truncated file was accepted")
+}
+
+func signingKeys(t *testing.T) (*attestation.SigningKey, *attestation.VerifyingKey) {
+	public, private, err := ed25519.GenerateKey(nil)
+	must(t, err)
+	privateDER, err := x509.MarshalPKCS8PrivateKey(private)
+	must(t, err)
+	publicDER, err := x509.MarshalPKIXPublicKey(public)
+	must(t, err)
+	signer, err := attestation.ParseSigningKey(pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: privateDER}))
+	must(t, err)
+	author, err := attestation.ParseVerifyingKey(pem.EncodeToMemory(&pem.Block{Type: "PUBLIC KEY", Bytes: publicDER}))
+	must(t, err)
+	return signer, author
+}
+
+func TestChurnCostsOnlyItsNamespace(t *testing.T) {
+	reads := 0
+	objects, unsettled, err := settle(func() ([]*object, error) {
+		reads++
+		return parse(t, fmt.Sprintf(`
+{apiVersion: v1, kind: Secret, metadata: {name: a, namespace: calm, uid: "@0"}}
+{apiVersion: v1, kind: Secret, metadata: {name: a, namespace: late, uid: "@%d"}}
+{apiVersion: refloat.dev/v1alpha1, kind: Hold, metadata: {name: a, namespace: busy, uid: "@%d"}}`, min(reads, 3), reads)), nil
+	})
+	if err != nil || len(objects) != 3 || !slices.Equal(unsettled, []string{"busy"}) {
+		t.Errorf("objects %v, unsettled %v, error %v", objects, unsettled, err)
 	}
 }
 

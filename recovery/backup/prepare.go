@@ -32,6 +32,8 @@ const (
 	annotationPaused = "refloat.dev/paused-by-restore"
 	// annotationRequest has the fields of a run that only its requester can set.
 	annotationRequest = "refloat.dev/original-request"
+	// labelRestored marks the Holds that a restore creates.
+	labelRestored = "refloat.dev/held-by-restore"
 	// reasonRestored is the failure of a run that was not finished in the backup.
 	reasonRestored = "Restored"
 )
@@ -78,7 +80,8 @@ func prepare(b *Backup, user string) (objects []*object, notes []string, err err
 		sign(o, user)
 		objects = append(objects, o)
 	}
-	return objects, slices.Concat(notes, neverResumed(b), withoutCluster(b)), nil
+	holds, held := withoutCluster(b, user)
+	return append(objects, holds...), slices.Concat(notes, neverResumed(b), held), nil
 }
 
 // neverResumed returns notes about the objects that an earlier restore had paused when the backup was
@@ -92,9 +95,9 @@ func neverResumed(b *Backup) (notes []string) {
 	return notes
 }
 
-// withoutCluster returns a note about the plans whose cluster was down. Nothing in the backup shows
-// whether it was created afterwards.
-func withoutCluster(b *Backup) []string {
+// withoutCluster returns a Hold for each plan whose cluster was down, and a note. Nothing in the backup
+// shows whether the cluster was created afterwards, so no schedule may create it until a user has looked.
+func withoutCluster(b *Backup, user string) (holds []*object, notes []string) {
 	exists := map[types.NamespacedName]bool{}
 	for _, cluster := range b.ofKind(clusterKind) {
 		exists[keyOf(cluster)] = true
@@ -103,14 +106,28 @@ func withoutCluster(b *Backup) []string {
 	for _, plan := range b.ofKind(planKind) {
 		_, elsewhere, _ := unstructured.NestedFieldNoCopy(plan.Object, "spec", "cluster", "managementCluster")
 		if !elsewhere && !exists[types.NamespacedName{Namespace: plan.GetNamespace(), Name: stringAt(plan, "spec", "cluster", "name")}] {
-			down = append(down, keyOf(plan).String())
+			down, holds = append(down, keyOf(plan).String()), append(holds, holdOf(plan, b, user))
 		}
 	}
 	if len(down) == 0 {
-		return nil
+		return nil, nil
 	}
-	return []string{fmt.Sprintf("the backup has no Cluster for %s (%s). Check at your provider that none was created after the backup, or the next rebuild creates it a second time",
-		text.Count(len(down), "plan"), recovery.Some(down))}
+	return holds, []string{fmt.Sprintf("the backup has no Cluster for %s (%s), so Holds stop their automatic runs. Check at your provider that none was created after the backup, then: kubectl delete holds -A -l %s",
+		text.Count(len(down), "plan"), recovery.Some(down), labelRestored)}
+}
+
+func holdOf(plan *object, b *Backup, user string) *object {
+	hold := &object{Object: map[string]any{"spec": map[string]any{
+		"planRef": map[string]any{"name": plan.GetName()}, "runs": string(v1alpha1.HoldAutomatic),
+		"reason": "its cluster may have been created after the backup of " + b.TakenAt.UTC().Format(time.RFC3339) + "; check that at your provider, then delete this hold",
+	}}}
+	hold.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind("Hold"))
+	hold.SetNamespace(plan.GetNamespace())
+	hold.SetName("restored-" + string(plan.GetUID()))
+	hold.SetUID(types.UID(hold.GetName())) // objects are ordered by UID
+	hold.SetLabels(map[string]string{labelRestored: "true"})
+	annotate(hold, v1alpha1.AnnotationChangedBy, user)
+	return hold
 }
 
 // endRun makes a run a finished record that any administrator can create.

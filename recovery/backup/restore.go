@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"golang.org/x/sync/errgroup"
 	authenticationv1 "k8s.io/api/authentication/v1"
@@ -13,6 +14,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/util/retry"
 	"k8s.io/utils/clock"
@@ -50,7 +52,7 @@ type Management struct {
 
 // Restore writes the objects of a backup to an empty cluster. Clusters, schedules and policies stay
 // paused until Unpause. If Restore is interrupted, call it again with the same backup. It returns
-// notes about objects that need attention.
+// notes about objects that need attention, also with ErrIncomplete.
 func (m *Management) Restore(ctx context.Context, b *Backup) (notes []string, err error) {
 	user, err := m.user(ctx)
 	if err != nil {
@@ -65,27 +67,51 @@ func (m *Management) Restore(ctx context.Context, b *Backup) (notes []string, er
 		return nil, err
 	}
 	if progress.Data[keyPhase] == phaseWritten {
-		return notes, nil
+		left := incomplete(progress)
+		if len(left) == 0 {
+			return notes, nil
+		}
+		// The other namespaces may be in use already.
+		objects = slices.DeleteFunc(objects, func(o *object) bool { return o.GetNamespace() != "" && !slices.Contains(left, o.GetNamespace()) })
 	}
+	refused := &refusals{namespaces: map[string]error{}, runs: map[string]error{}}
+	more, err := m.write(ctx, objects, progress, refused)
+	if err != nil {
+		return nil, err
+	}
+	progress.Data[keyRefused] = strings.Join(slices.Sorted(maps.Keys(refused.namespaces)), " ")
+	if err := m.advance(ctx, progress, phaseWritten); err != nil {
+		return nil, err
+	}
+	leftOut, err := refused.result()
+	return slices.Concat(notes, more, leftOut), err
+}
+
+func (m *Management) write(ctx context.Context, objects []*object, progress *corev1.ConfigMap, refused *refusals) (notes []string, err error) {
 	uids := renamed{}
 	for _, level := range inOrder(objects) {
-		more, err := m.createAll(ctx, level, uids, progress.Data[keyPhase] == phaseWriting)
+		more, err := m.createAll(ctx, level, uids, progress.Data[keyPhase] == phaseWriting, refused)
 		if err != nil {
 			return nil, err
 		}
 		notes = append(notes, more...)
 	}
-	if err := m.advance(ctx, progress, phaseLinking); err != nil {
-		return nil, err
+	if progress.Data[keyPhase] == phaseWriting {
+		if err := m.advance(ctx, progress, phaseLinking); err != nil {
+			return nil, err
+		}
 	}
 	// Objects refer to each other's UIDs in circles, so these are written when all are known. The
 	// status comes first, because link shows runs to the controller.
 	for _, write := range []func(context.Context, *object) error{m.writeStatus, m.link} {
-		if err := each(ctx, objects, func(ctx context.Context, i int) error { return write(ctx, uids.in(objects[i])) }); err != nil {
+		err := each(ctx, objects, func(ctx context.Context, i int) error {
+			return refused.tolerate(objects[i], func() error { return write(ctx, uids.in(objects[i])) })
+		})
+		if err != nil {
 			return nil, err
 		}
 	}
-	return notes, m.advance(ctx, progress, phaseWritten)
+	return notes, nil
 }
 
 func (m *Management) advance(ctx context.Context, progress *corev1.ConfigMap, phase string) error {
@@ -195,17 +221,22 @@ func each(ctx context.Context, objects []*object, do func(ctx context.Context, i
 }
 
 // createAll calls create for the objects, adds their UIDs to uids, and returns the notes.
-func (m *Management) createAll(ctx context.Context, objects []*object, uids renamed, replace bool) ([]string, error) {
-	live, notes := make([]*object, len(objects)), make([]string, len(objects))
-	err := each(ctx, objects, func(ctx context.Context, i int) (err error) {
-		live[i], notes[i], err = m.create(ctx, uids.fresh(objects[i]), replace)
-		return err
+func (m *Management) createAll(ctx context.Context, objects []*object, uids renamed, replace bool, refused *refusals) ([]string, error) {
+	created, notes := make([]types.UID, len(objects)), make([]string, len(objects))
+	err := each(ctx, objects, func(ctx context.Context, i int) error {
+		return refused.tolerate(objects[i], func() error {
+			live, note, err := m.create(ctx, uids.fresh(objects[i]), replace)
+			if err == nil {
+				created[i], notes[i] = live.GetUID(), note
+			}
+			return err
+		})
 	})
 	if err != nil {
 		return nil, err
 	}
 	for i, o := range objects {
-		uids[o.GetUID()] = live[i].GetUID()
+		uids[o.GetUID()] = created[i]
 	}
 	return slices.DeleteFunc(notes, func(note string) bool { return note == "" }), nil
 }

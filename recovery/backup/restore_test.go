@@ -2,11 +2,13 @@ package backup
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"strings"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/validation"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -67,6 +69,12 @@ func TestRestoreClassAndKeptKeys(t *testing.T) {
 		t.Error("the topology controller lost its fields")
 	}
 
+	holds := &v1alpha1.HoldList{}
+	must(t, m.Client.List(ctx, holds))
+	if len(holds.Items) != 1 || holds.Items[0].Spec.PlanRef.Name != "down" || holds.Items[0].Spec.Runs != v1alpha1.HoldAutomatic {
+		t.Errorf("want a hold that keeps schedules from creating the cluster that was down, got %+v", holds.Items)
+	}
+
 	plan := &v1alpha1.RecoveryPlan{}
 	must(t, m.Client.Get(ctx, keyOf(objects[7]), plan))
 	if keys, from, err := cakeys.Export(ctx, m.Client, plan); err != nil || string(keys["sa"]["tls.key"]) != "kept" {
@@ -81,6 +89,29 @@ func TestRestoreClassAndKeptKeys(t *testing.T) {
 			}
 		}
 		must(t, m.Unpause(ctx, b, []Checked{{cluster: objects[2]}}))
+	}
+}
+
+// TestRefusedObjectCostsOnlyItsNamespace has a run and a schedule whose annotations leave no room for
+// those of a restore.
+func TestRefusedObjectCostsOnlyItsNamespace(t *testing.T) {
+	ctx, m := t.Context(), emptyManagement(t)
+	b := &Backup{Format: format, TakenAt: m.Clock.Now(), Objects: parse(t, fleet)[:kept]}
+	b.Objects = append(b.Objects, parse(t, strings.NewReplacer("fleet", "tenant", `"@`, `"00000000-0000-0000-0000-10000000000`).Replace(fleet))[:kept]...)
+	for _, full := range []*object{b.Objects[4], b.Objects[kept+5]} {
+		full.SetAnnotations(map[string]string{"a": strings.Repeat("a", validation.TotalAnnotationSizeLimitB-10)})
+	}
+	for range 2 { // the second attempt must leave alone what is in use
+		notes, err := m.Restore(ctx, b)
+		if !errors.Is(err, ErrIncomplete) || !strings.Contains(err.Error(), "RecoverySchedule tenant/nights") || strings.Contains(err.Error(), "fleet") {
+			t.Fatalf("notes %q, error %v", notes, err)
+		}
+		must(t, m.Unpause(ctx, b, []Checked{{cluster: b.Objects[1]}, {cluster: b.Objects[kept+1]}}))
+		for i, want := range map[int]bool{1: false, 5: false, kept + 1: true} {
+			if live, err := m.get(ctx, b.Objects[i]); err != nil || isPaused(live) != want {
+				t.Errorf("%s: want paused to be %t; error %v", nameOf(b.Objects[i]), want, err)
+			}
+		}
 	}
 }
 

@@ -42,21 +42,63 @@ func (m *Management) Take(ctx context.Context) (*Backup, error) {
 	if err != nil {
 		return nil, err
 	}
-	// Lists of several kinds are not atomic: one could have a Machine and another lack its
-	// infrastructure. So two reads in a row must find the same objects.
-	var last []*object
+	b := &Backup{Format: format, TakenAt: m.Clock.Now().UTC().Truncate(time.Millisecond), Source: Source{UID: uid, Server: m.Server, CA: m.CA}}
+	b.Objects, b.Unsettled, err = settle(func() ([]*object, error) { return m.read(ctx, k) })
+	return b, err
+}
+
+// settle reads until two reads in a row have found the same objects in each namespace. Lists of several
+// kinds are not atomic: one could have a Machine and another lack its infrastructure. A namespace that
+// keeps changing is taken from the last read, so that it does not cost the others their backup.
+func settle(read func() ([]*object, error)) (objects []*object, unsettled []string, err error) {
+	var last map[string][]*object
+	settled := map[string]bool{}
 	for i := range maxReads {
-		at := m.Clock.Now().UTC().Truncate(time.Millisecond)
-		objects, err := m.read(ctx, k)
+		all, err := read()
 		if err != nil {
-			return nil, err
+			return nil, nil, err
 		}
-		if i > 0 && slices.EqualFunc(last, objects, func(a, b *object) bool { return a.GetUID() == b.GetUID() }) {
-			return &Backup{Format: format, TakenAt: at, Source: Source{UID: uid, Server: m.Server, CA: m.CA}, Objects: objects}, nil
+		now := byNamespace(all)
+		unsettled = nil
+		for namespace, found := range now {
+			switch {
+			case settled[namespace]:
+			case slices.EqualFunc(last[namespace], found, func(a, b *object) bool { return a.GetUID() == b.GetUID() }):
+				settled[namespace], objects = true, append(objects, found...)
+			default:
+				unsettled = append(unsettled, namespace)
+			}
 		}
-		last = objects
+		if last = now; i > 0 && len(unsettled) == 0 {
+			break
+		}
 	}
-	return nil, fmt.Errorf("objects were created or deleted during each of %d reads; try again", maxReads)
+	for _, namespace := range unsettled {
+		objects = append(objects, last[namespace]...)
+	}
+	slices.Sort(unsettled)
+	slices.SortFunc(objects, byName)
+	return objects, unsettled, nil
+}
+
+func byNamespace(objects []*object) map[string][]*object {
+	groups := map[string][]*object{}
+	for _, o := range objects {
+		groups[namespaceOf(o)] = append(groups[namespaceOf(o)], o)
+	}
+	return groups
+}
+
+// namespaceOf returns the namespace of an object. A Namespace belongs to itself.
+func namespaceOf(o *object) string {
+	if kindOf(o) == namespaceKind {
+		return o.GetName()
+	}
+	return o.GetNamespace()
+}
+
+func byName(a, b *object) int {
+	return cmp.Or(cmp.Compare(nameOf(a), nameOf(b)), cmp.Compare(a.GetUID(), b.GetUID()))
 }
 
 // UID returns the UID of the kube-system namespace, which identifies the cluster.
@@ -113,9 +155,7 @@ func (m *Management) read(ctx context.Context, k kinds) ([]*object, error) {
 			delete(o.Object, "status") // providers must be able to rebuild it, as after clusterctl move
 		}
 	}
-	slices.SortFunc(chosen, func(a, b *object) int {
-		return cmp.Or(cmp.Compare(nameOf(a), nameOf(b)), cmp.Compare(a.GetUID(), b.GetUID()))
-	})
+	slices.SortFunc(chosen, byName)
 	return chosen, nil
 }
 

@@ -7,17 +7,21 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
+	"k8s.io/utils/clock"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery/controller/heartbeat"
 )
 
 const (
@@ -35,6 +39,8 @@ type Checked struct {
 	Paused bool
 	// Problem says why the Cluster must stay paused. It is empty if there is none.
 	Problem string
+	// Contested is true if the problem is that another management cluster still manages it.
+	Contested bool
 
 	cluster *object
 }
@@ -42,10 +48,18 @@ type Checked struct {
 // Check compares each restored Cluster that is still paused with the cluster that runs. It changes
 // nothing.
 func (m *Management) Check(ctx context.Context, b *Backup) ([]Checked, error) {
+	progress, err := m.progress(ctx)
+	if err != nil {
+		return nil, err
+	}
 	clusters := b.ofKind(clusterKind)
 	results := make([]Checked, len(clusters))
-	err := each(ctx, clusters, func(ctx context.Context, i int) error {
+	err = each(ctx, clusters, func(ctx context.Context, i int) error {
 		results[i] = Checked{Name: keyOf(clusters[i]).String(), cluster: clusters[i]}
+		if slices.Contains(incomplete(progress), clusters[i].GetNamespace()) {
+			results[i].Problem = "its namespace was not restored"
+			return nil
+		}
 		live, err := m.get(ctx, clusters[i])
 		if apierrors.IsNotFound(err) {
 			results[i].Problem = "it was deleted after the restore"
@@ -69,6 +83,8 @@ func (b *Backup) ofKind(kind schema.GroupKind) []*object {
 func (m *Management) problem(ctx context.Context, b *Backup, saved, live *object) string {
 	_, pausedByUser := live.GetAnnotations()[clusterv1.PausedAnnotation]
 	switch {
+	case slices.Contains(b.Unsettled, saved.GetNamespace()):
+		return "objects of its namespace were created or deleted all the time while the backup was taken"
 	case saved.GetDeletionTimestamp() != nil:
 		return "it was being deleted when the backup was taken"
 	case saved.GetAnnotations()[capi.AnnotationUnstarted] != "":
@@ -97,14 +113,60 @@ func (b *Backup) differs(cluster *object, nodes []corev1.Node, simulated bool) s
 	return cmp.Or(mismatch(its(machineKind), nodes, simulated), poolMismatch(its(poolKind), nodes, simulated))
 }
 
+func (m *Management) connect(ctx context.Context, cluster *object) (*capi.Clusters, *rest.Config, error) {
+	c := capi.AnyVersion(m.Client)
+	clusters := &capi.Clusters{Client: c, Reader: c, Clock: m.Clock}
+	config, err := clusters.Connect(ctx, capi.Incarnation{Namespace: cluster.GetNamespace(), Name: cluster.GetName(), UID: cluster.GetUID()})
+	return clusters, config, err
+}
+
+// Listen watches the clusters that passed the check, for heartbeat.Patience, and gives those a
+// problem that another Refloat still manages. It works if the old management cluster cannot be reached.
+func (m *Management) Listen(ctx context.Context, checked []Checked, c clock.Clock) error {
+	self, err := m.UID(ctx)
+	if err != nil {
+		return err
+	}
+	var all sync.WaitGroup
+	for i, one := range checked {
+		if !one.Paused || one.Problem != "" || one.cluster.GetAnnotations()[capi.AnnotationPlan] == "" {
+			continue
+		}
+		all.Go(func() {
+			switch renewed, err := m.renewed(ctx, one.cluster, self, c); {
+			case err != nil:
+				checked[i].Problem = "it cannot be checked: " + err.Error()
+			case renewed:
+				checked[i].Contested, checked[i].Problem = true, "another management cluster still renews its Lease kube-system/"+capi.ManagerLease
+			}
+		})
+	}
+	all.Wait()
+	return ctx.Err()
+}
+
+func (m *Management) renewed(ctx context.Context, saved *object, self types.UID, c clock.Clock) (bool, error) {
+	live, err := m.get(ctx, saved)
+	if err != nil {
+		return false, err
+	}
+	_, config, err := m.connect(ctx, live)
+	if err != nil {
+		return false, err
+	}
+	workload, err := kubernetes.NewForConfig(config)
+	if err != nil {
+		return false, errors.New("the kubeconfig has invalid credentials")
+	}
+	return heartbeat.RenewedByAnother(ctx, workload.CoordinationV1().Leases(metav1.NamespaceSystem), self, c)
+}
+
 // nodes lists the nodes of a workload cluster. It fails if the cluster has another kube-system UID
 // than Refloat recorded on the Cluster.
 func (m *Management) nodes(ctx context.Context, cluster *object) (nodes []corev1.Node, simulated bool, err error) {
 	ctx, cancel := context.WithTimeout(ctx, checkTimeout)
 	defer cancel()
-	c := capi.AnyVersion(m.Client)
-	clusters := &capi.Clusters{Client: c, Reader: c, Clock: m.Clock}
-	config, err := clusters.Connect(ctx, capi.Incarnation{Namespace: cluster.GetNamespace(), Name: cluster.GetName(), UID: cluster.GetUID()})
+	clusters, config, err := m.connect(ctx, cluster)
 	if err != nil {
 		return nil, false, err
 	}
@@ -161,6 +223,10 @@ func (m *Management) Unpause(ctx context.Context, b *Backup, checked []Checked) 
 	if err != nil {
 		return err
 	}
+	progress, err := m.progress(ctx)
+	if err != nil {
+		return err
+	}
 	var clusters []*object
 	for _, c := range checked {
 		if c.Problem == "" {
@@ -168,6 +234,7 @@ func (m *Management) Unpause(ctx context.Context, b *Backup, checked []Checked) 
 		}
 	}
 	for _, objects := range [][]*object{b.ofKind(classKind), b.ofKind(addonsKind), clusters, b.ofKind(scheduleKind), b.ofKind(policyKind)} {
+		objects = slices.DeleteFunc(objects, func(o *object) bool { return slices.Contains(incomplete(progress), o.GetNamespace()) })
 		err := each(ctx, objects, func(ctx context.Context, i int) error {
 			err := m.change(ctx, objects[i], func(live *object) error {
 				if !unpause(live) {

@@ -36,6 +36,11 @@ func (r *Reconciler) verifySettings(ctx context.Context, run *v1alpha1.RecoveryR
 	if settings.Expected, err = m.ExpectedOnTarget(ctx, r.Access, run); err != nil {
 		return settings, "", err
 	}
+	if run.Status.Retried != nil || recovery.FailsOver(run) { // the cluster may be older than the run
+		if settings.Inventory, err = r.Inventory(ctx, run.Namespace, run.Status.Target.Name); err != nil {
+			return settings, "", err
+		}
+	}
 	settings.Key, err = r.SigningKey(ctx, run)
 	if fault := recovery.AsFault(err); fault != nil {
 		return settings, "no attestation was created: " + fault.Message, nil
@@ -167,6 +172,11 @@ func (r *Reconciler) recordVerification(ctx context.Context, o recovery.Observat
 	c, err := work.Result[*comparison](r.work, work.PhaseKey(o.Run.UID, v1alpha1.PhaseVerify))
 	if err != nil {
 		return err
+	}
+	if c.inventory != nil && c.verification.Matches() && o.Run.Spec.Operation != v1alpha1.OperationDrill {
+		if err := r.RecordInventory(ctx, o.Run.Namespace, o.Run.Status.Target.Name, c.inventory); err != nil {
+			return err
+		}
 	}
 	v := c.verification
 	stored, err := r.storeDetails(ctx, o)

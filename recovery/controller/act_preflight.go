@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -19,6 +20,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/promotion"
 )
 
 func (r *Reconciler) beginPreflight(run *v1alpha1.RecoveryRun) {
@@ -42,7 +44,7 @@ func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation
 	if err := r.pinFound(ctx, f); err != nil {
 		return err
 	}
-	if err := r.recordPlan(ctx, o.Run); err != nil {
+	if err := r.recordPlan(ctx, f.Located); err != nil {
 		return err
 	}
 	frozen, err := r.renderer.Freeze(ctx, o, f.Manifests.Rendered.Frozen)
@@ -58,7 +60,7 @@ func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation
 		p := run.Status.Pinned
 		pinRendering(p, f)
 		p.FrozenSecret = frozen
-		p.ManagementUID = f.Located.Status.Pinned.ManagementUID
+		p.ManagementUID, p.Unpromoted = f.Located.Status.Pinned.ManagementUID, f.Located.Status.Pinned.Unpromoted
 		run.Status.Previous, run.Status.CA = f.Previous, f.CA
 		run.Status.Blockers, run.Status.GitOpsOwners = f.Blockers, f.Owners
 		gates.RecordLoss(run, f.Loss)
@@ -101,14 +103,23 @@ func pinRendering(p *v1alpha1.PinnedInputs, f *preflight.Findings) {
 	}
 }
 
-// recordPlan stores whose cluster it is, for the time in which no Cluster says so. A failover does not
-// wait for that.
+// recordPlan stores whose cluster it is, for the time in which no Cluster says so. A failover stores
+// which cluster its standby takes over from.
 func (r *Reconciler) recordPlan(ctx context.Context, run *v1alpha1.RecoveryRun) error {
-	if run.Spec.Operation == v1alpha1.OperationDrill || recovery.FailsOver(run) {
+	if run.Spec.Operation == v1alpha1.OperationDrill {
 		return nil
 	}
-	side := recovery.IncomingSide(run)
-	return r.ChangeClusterRecord(ctx, run.Namespace, side.Cluster, func(record *recovery.ClusterRecord) { record.SetPlan(side.Plan) })
+	side, pinned := recovery.IncomingSide(run), run.Status.Pinned
+	return r.ChangeClusterRecord(ctx, run.Namespace, side.Cluster, func(record *recovery.ClusterRecord) {
+		if f := run.Status.Failover; f == nil {
+			record.SetPlan(side.Plan)
+		} else if f.PrimaryCluster != side.Cluster && !slices.Contains(record.Primaries, f.PrimaryCluster) {
+			record.Primaries = append(record.Primaries, f.PrimaryCluster)
+		}
+		if pinned.Plan.Source.PromotedFrom != nil && !pinned.Unpromoted {
+			record.Attested = promotion.Digest(pinned.Plan.Source)
+		}
+	})
 }
 
 // pinFound stores the identity of the cluster that the run deletes, so that later runs know it.

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/manifests/health"
+	"github.com/refloat-dev/refloat/manifests/verify"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
@@ -24,6 +25,8 @@ type comparison struct {
 	// attestation of a complete match, if the plan asks for one, or a note why there is none.
 	attestation []byte
 	note        string
+	// inventory is to be recorded, unless it is nil.
+	inventory *verify.Inventory
 	// differs is when this process first saw that the cluster does not match.
 	differs time.Time
 }
@@ -32,7 +35,7 @@ type comparison struct {
 // another one, because the cluster may still come to match.
 func compared(before *comparison, found *engine.Verified, note string, pinned int, now time.Time) (*comparison, error) {
 	v := found.Verification
-	c := &comparison{verification: v, attestation: found.Attestation, note: note, differs: now}
+	c := &comparison{verification: v, attestation: found.Attestation, note: note, inventory: found.Inventory, differs: now}
 	if v.Matches() || v.Rendered != pinned {
 		return c, nil
 	}

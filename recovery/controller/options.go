@@ -42,6 +42,8 @@ type Options struct {
 	AllowRemoteBases bool
 	// Partial and Offline are as in engine.Options. With Partial, every run has the drill profile.
 	Partial, Offline bool
+	// Trusted is as in engine.Options.
+	Trusted []string
 	// Retired lists sources that are gone; nil for the built-in table.
 	Retired *retired.Table
 	// Images sets how the images of plans are checked. The zero value asks no registry.
@@ -79,7 +81,7 @@ func (o Options) withDefaults() Options {
 	if o.Engine == nil {
 		o.Engine = engine.New(engine.Options{
 			CacheDir: o.CacheDir, AllowRemoteBases: o.AllowRemoteBases, Partial: o.Partial, Offline: o.Offline, Version: o.Version, Clock: o.Clock, Log: o.Log,
-			Retired: o.Retired,
+			Retired: o.Retired, Trusted: o.Trusted,
 		})
 	}
 	if o.Drainer == nil {

@@ -10,6 +10,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/promotion"
 )
 
 // promotedTo makes the plan take its commits from a plan that does not exist.
@@ -55,7 +58,8 @@ func TestNoDefaultBranchBeforeTheFirstPromotion(t *testing.T) {
 	}
 }
 
-// TestCommitSetByHand checks that a run and an evaluation warn, and that neither fails.
+// TestCommitSetByHand checks that a run and an evaluation warn, and that neither fails. Only the
+// record of the cluster ends the warning, not an annotation.
 func TestCommitSetByHand(t *testing.T) {
 	const warning = "commit aaaaaaaaaaaa was set by hand"
 	commit := strings.Repeat("a", 40)
@@ -63,8 +67,12 @@ func TestCommitSetByHand(t *testing.T) {
 		w := newWorld(t)
 		w.ready(func(p *v1alpha1.RecoveryPlan) {
 			promotedTo(commit)(p)
-			metav1.SetMetaDataAnnotation(&p.ObjectMeta, v1alpha1.AnnotationPromoted, "commit "+promoted)
+			metav1.SetMetaDataAnnotation(&p.ObjectMeta, v1alpha1.AnnotationPromoted, "commit "+commit)
 		})
+		checked := w.planned()
+		checked.Spec.Source.Ref.Commit = promoted
+		w.must(access.ForUser(w.store.Store, "").ChangeClusterRecord(t.Context(), checked.Namespace, checked.Spec.Cluster.Name,
+			func(r *recovery.ClusterRecord) { r.Attested = promotion.Digest(checked.Spec.Source) }))
 		w.existing(earlier)
 		w.evaluate()
 		if s := w.planned().Status; meta.IsStatusConditionFalse(s.Conditions, v1alpha1.ConditionRecoverable) || strings.Contains(fmt.Sprint(s.Recoverability), warning) != warns {

@@ -27,6 +27,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/budget"
 	"github.com/refloat-dev/refloat/recovery/controller/cakeys"
 	"github.com/refloat-dev/refloat/recovery/controller/evaluate"
+	"github.com/refloat-dev/refloat/recovery/controller/heartbeat"
 	"github.com/refloat-dev/refloat/recovery/controller/history"
 	"github.com/refloat-dev/refloat/recovery/controller/hooks"
 	"github.com/refloat-dev/refloat/recovery/controller/lock"
@@ -98,6 +99,15 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 		return err
 	}
 	return r.evaluator.SetupWithManager(mgr)
+}
+
+// SetupHeartbeat adds the controller that records in each cluster who manages it.
+func SetupHeartbeat(mgr ctrl.Manager, o Options) error {
+	clusters, err := NewClusters(mgr, o)
+	if err != nil {
+		return err
+	}
+	return (&heartbeat.Renewer{Cache: mgr.GetClient(), Clusters: clusters}).SetupWithManager(mgr)
 }
 
 // NewClusters returns the access to clusters that runs use, for other controllers that watch them.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/verify"
 	"github.com/refloat-dev/refloat/manifests/verify/attestation"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
@@ -43,7 +44,7 @@ type VerifyOptions struct {
 // It changes nothing. An error means that it is unknown whether the cluster matches.
 func VerifyPlan(ctx context.Context, c client.Client, o VerifyOptions) (*engine.Verified, error) {
 	a := access.ForUser(c, o.Endpoint)
-	run, err := lastApplied(ctx, a, o)
+	plan, run, err := lastApplied(ctx, a, o)
 	if err != nil {
 		return nil, err
 	}
@@ -66,11 +67,19 @@ func VerifyPlan(ctx context.Context, c client.Client, o VerifyOptions) (*engine.
 	if settings.Expected, err = m.ExpectedOnTarget(ctx, a, run); err != nil {
 		return nil, err
 	}
+	settings.Expected = append(settings.Expected, gates.ExpectedOfHubs(plan.Spec)...) // refloat register adds hubs later
+	if settings.Inventory, err = a.Inventory(ctx, run.Namespace, run.Status.Target.Name); err != nil {
+		return nil, err
+	}
 	tell := o.Tell
 	if tell == nil {
 		tell = func(engine.ApplyProgress) {}
 	}
-	return o.Engine.Verify(ctx, m.Rendered, target, settings, tell)
+	v, err := o.Engine.Verify(ctx, m.Rendered, target, settings, tell)
+	if err == nil && v.Inventory != nil && o.Note != nil {
+		o.Note("No inventory was recorded for this cluster and version of Kubernetes, so built-in objects are recognized by name. The next rebuild records one.")
+	}
+	return v, err
 }
 
 // DiffPlan compares the live cluster of a plan with the commit that a rebuild would use now. It changes
@@ -81,7 +90,7 @@ func DiffPlan(ctx context.Context, c client.Client, e engine.Engine, plan *v1alp
 		return nil, nil, err
 	}
 	target := engine.Target{Config: live.Config, Guard: func(context.Context) error { return nil }}
-	v, err := e.Verify(ctx, live.Rendered, target, engine.VerifySettings{Expected: live.AddOns, AllChanges: true}, func(engine.ApplyProgress) {})
+	v, err := e.Verify(ctx, live.Rendered, target, engine.VerifySettings{Expected: live.AddOns, Inventory: live.Inventory, AllChanges: true}, func(engine.ApplyProgress) {})
 	return live.Rendered, v, err
 }
 
@@ -91,6 +100,8 @@ type LivePlan struct {
 	Rendered *engine.Rendered
 	// AddOns are the objects that Cluster API installs in the cluster.
 	AddOns []manifests.ID
+	// Inventory is what the cluster had when it was new; nil if that is unknown.
+	Inventory *verify.Inventory
 	// Simulated asks the cluster whether it runs no containers.
 	Simulated func(context.Context) (bool, error)
 }
@@ -115,7 +126,11 @@ func OpenPlan(ctx context.Context, c client.Client, e engine.Engine, plan *v1alp
 		return nil, err
 	}
 	addOns = append(addOns, gates.ExpectedOfHubs(plan.Spec)...)
-	return &LivePlan{Config: config, Rendered: m.Rendered, AddOns: addOns, Simulated: func(ctx context.Context) (bool, error) {
+	inventory, err := a.Inventory(ctx, plan.Namespace, obs.Name)
+	if err != nil {
+		return nil, err
+	}
+	return &LivePlan{Config: config, Rendered: m.Rendered, AddOns: addOns, Inventory: inventory, Simulated: func(ctx context.Context) (bool, error) {
 		health, err := clusters.Identify(ctx, config)
 		return health.Simulated, err
 	}}, nil
@@ -148,33 +163,33 @@ func runningCluster(ctx context.Context, a *access.Access, plan *v1alpha1.Recove
 	return clusters, obs, err
 }
 
-// lastApplied returns the run that created the plan's present cluster.
-func lastApplied(ctx context.Context, a *access.Access, o VerifyOptions) (*v1alpha1.RecoveryRun, error) {
+// lastApplied returns the plan, and the run that created its present cluster.
+func lastApplied(ctx context.Context, a *access.Access, o VerifyOptions) (*v1alpha1.RecoveryPlan, *v1alpha1.RecoveryRun, error) {
 	plan := &v1alpha1.RecoveryPlan{}
 	if err := a.Reader.Get(ctx, client.ObjectKey{Namespace: o.Namespace, Name: o.Plan}, plan); err != nil {
 		if apierrors.IsNotFound(err) {
-			return nil, fmt.Errorf("plan %q not found in namespace %q. List plans: refloat get plans", o.Plan, o.Namespace)
+			return nil, nil, fmt.Errorf("plan %q not found in namespace %q. List plans: refloat get plans", o.Plan, o.Namespace)
 		}
-		return nil, fmt.Errorf("read the plan: %w", err)
+		return nil, nil, fmt.Errorf("read the plan: %w", err)
 	}
 	_, obs, err := runningCluster(ctx, a, plan)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	runs := &v1alpha1.RecoveryRunList{}
 	if err := a.Reader.List(ctx, runs, client.InNamespace(o.Namespace)); err != nil {
-		return nil, fmt.Errorf("list runs: %w", err)
+		return nil, nil, fmt.Errorf("list runs: %w", err)
 	}
 	run := gates.LastApplied(runs.Items, o.Plan, obs.UID)
 	if run == nil {
-		return nil, fmt.Errorf("no run of this plan created the current Cluster %s, so its commit is unknown. Compare it with a repository: refloat verify --target-kubeconfig FILE --git DIR --path PATH", obs.Incarnation)
+		return nil, nil, fmt.Errorf("no run of this plan created the current Cluster %s, so its commit is unknown. Compare it with a repository: refloat verify --target-kubeconfig FILE --git DIR --path PATH", obs.Incarnation)
 	}
 	note, fault := gates.NotRecovered(run)
 	if fault != nil {
-		return nil, fault
+		return nil, nil, fault
 	}
 	if note != "" && o.Note != nil {
 		o.Note(note)
 	}
-	return run, nil
+	return plan, run, nil
 }

@@ -7,6 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/verify"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/recovery"
 )
@@ -16,6 +17,8 @@ type LossSettings struct {
 	Rules loss.Rules
 	// Expected are objects that runs write.
 	Expected []manifests.ID
+	// Inventory is that of the new cluster; nil if there is none.
+	Inventory *verify.Inventory
 	// ClusterID is the required UID of the kube-system namespace; empty for any.
 	ClusterID types.UID
 }
@@ -25,7 +28,7 @@ func (e *engine) Loss(ctx context.Context, rendered *Rendered, target Target, se
 	settings.Rules.Simulated = target.Simulated
 	p, err := loss.Inspect(ctx, rendered.State, loss.Options{
 		Config: cmp.Or(target.Reads, target.Config), Ask: target.Config, Expected: settings.Expected, Clock: e.Clock, Log: e.Log, Rules: settings.Rules,
-		Confidential: rendered.Confidential,
+		Inventory: settings.Inventory, Confidential: rendered.Confidential,
 	})
 	if err != nil {
 		return nil, err

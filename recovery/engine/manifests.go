@@ -44,6 +44,8 @@ type Options struct {
 	// Offline reads no charts and sources from the network. Clusters are then incomplete, so both are
 	// only for the temporary sandbox of refloat try and refloat demo.
 	Partial, Offline bool
+	// Trusted is as in gitops.Screen, which applies with Partial.
+	Trusted []string
 	// Retired lists sources that are gone; nil for the built-in table.
 	Retired *retired.Table
 	// Version is the version of Refloat, for attestations.
@@ -181,8 +183,12 @@ func (e *engine) expandOptions(request RenderRequest, kubernetes string) gitops.
 		helm.CacheDir = filepath.Join(e.CacheDir, "charts.cache", request.Namespace)
 	}
 	own := fetchOptions(request, e.CacheDir, e.Clock.Now)
+	var screen *gitops.Screen
+	if e.Partial {
+		screen = &gitops.Screen{Trusted: e.Trusted}
+	}
 	return gitops.Options{
-		Helm: helm, Partial: e.Partial,
+		Helm: helm, Partial: e.Partial, Screen: screen,
 		Remotes: &gitops.RemoteOptions{
 			CacheDir: own.CacheDir, Own: own, Pins: request.Sources, AllowStale: own.AllowStale, Confirm: request.Confirm, Now: own.Now,
 		},

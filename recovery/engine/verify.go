@@ -21,6 +21,8 @@ type VerifySettings struct {
 	AllChanges bool
 	// Expected objects are not extra.
 	Expected []manifests.ID
+	// Inventory is that of the new cluster; nil if there is none.
+	Inventory *verify.Inventory
 	// Key signs the attestation; nil for no attestation. Unmatched also creates one for a cluster
 	// that differs from Git.
 	Key       *attestation.SigningKey
@@ -35,6 +37,8 @@ type Verified struct {
 	// Attestation is a DSSE envelope; nil without a key, or without a match unless Unmatched is
 	// set.
 	Attestation []byte
+	// Inventory is what a new cluster would record. It is nil if that of the settings was used.
+	Inventory *verify.Inventory
 }
 
 // Verify implements Engine.
@@ -45,13 +49,17 @@ func (e *engine) Verify(ctx context.Context, rendered *Rendered, target Target, 
 	started := e.Clock.Now()
 	r, err := verify.Verify(ctx, rendered.State, verify.Options{
 		Config: cmp.Or(target.Reads, target.Config), Ask: target.Config, Simulated: target.Simulated, Partial: e.Partial, Log: e.Log, Clock: e.Clock,
-		Thorough: settings.Thorough, AllChanges: settings.AllChanges, StableFor: settings.StableFor, Expected: settings.Expected, Confidential: rendered.Confidential,
+		Thorough: settings.Thorough, AllChanges: settings.AllChanges, StableFor: settings.StableFor,
+		Expected: settings.Expected, Inventory: settings.Inventory, Confidential: rendered.Confidential,
 		Tell: func(w verify.Wait) { tell(ApplyProgress{Waiting: w.For, Since: w.Since, Until: w.Until}) },
 	})
 	if err != nil {
 		return nil, err
 	}
 	out := &Verified{Verification: verificationOf(r)}
+	if !r.ByInventory {
+		out.Inventory = &r.Inventory
+	}
 	if settings.Key == nil || !r.Clean() && !settings.Unmatched {
 		return out, nil
 	}

@@ -103,7 +103,7 @@ func RecordSides(run *v1alpha1.RecoveryRun, primary *v1alpha1.RecoveryPlan, side
 		record.FoundEpoch = s.Epoch
 	}
 	run.Status.Failover = record
-	run.Status.Pinned.Plan, run.Status.Pinned.Unpromoted = *sides.To.Spec.DeepCopy(), sides.To.Unpromoted()
+	run.Status.Pinned.Plan = *sides.To.Spec.DeepCopy()
 	// Only the failover policy of the primary plan counts. It is stored in record.Policy.
 	record.FromPlan.Failover, run.Status.Pinned.Plan.Failover = nil, nil
 }

@@ -1,5 +1,5 @@
 // Package promotion finds the commits that a plan may take from another plan, and writes one into its
-// spec. Runs do not use it: they read only spec.source.ref.commit.
+// spec. A run needs only spec.source.ref.commit, and warns if that commit does not qualify.
 package promotion
 
 import (

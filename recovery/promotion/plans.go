@@ -2,6 +2,8 @@ package promotion
 
 import (
 	"context"
+	"crypto/sha256"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -24,18 +26,43 @@ import (
 )
 
 // Read returns the evidence for a plan with promotedFrom.
-func Read(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan) (e Evidence, err error) {
+func Read(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan) (Evidence, error) {
+	return read(ctx, access.ForUser(c, ""), plan)
+}
+
+// Attested reports whether the commit of a plan with promotedFrom qualifies now, or did in an earlier
+// run of its cluster. It is false if that cannot be found out.
+func Attested(ctx context.Context, a *access.Access, plan *v1alpha1.RecoveryPlan) bool {
+	src := plan.Spec.Source
+	if record, err := a.ClusterRecord(ctx, plan.Namespace, plan.Spec.Cluster.Name); err == nil && record.Attested == Digest(src) {
+		return true
+	}
+	evidence, err := read(ctx, a, plan)
+	if err != nil {
+		return false
+	}
+	candidates, _ := Candidates(ctx, src, evidence, a.Clock.Now()) // an invalid key qualifies none
+	found := Choose(candidates, src.Ref.Commit)
+	return found != nil && found.Refused == ""
+}
+
+// Digest identifies a commit together with the rules that it qualified under.
+func Digest(src v1alpha1.GitSource) string {
+	encoded, _ := json.Marshal([]any{src.Ref.Commit, src.PromotedFrom}) // these types can always be encoded
+	return fmt.Sprintf("%x", sha256.Sum256(encoded))
+}
+
+func read(ctx context.Context, a *access.Access, plan *v1alpha1.RecoveryPlan) (e Evidence, err error) {
 	plans, runs := &v1alpha1.RecoveryPlanList{}, &v1alpha1.RecoveryRunList{}
-	if err := c.List(ctx, plans, client.InNamespace(plan.Namespace)); err != nil {
+	if err := a.Reader.List(ctx, plans, client.InNamespace(plan.Namespace)); err != nil {
 		return e, fmt.Errorf("list plans: %w", err)
 	}
 	if e.Plan, err = origin(plan, plans.Items); err != nil {
 		return e, err
 	}
-	if err := c.List(ctx, runs, client.InNamespace(plan.Namespace)); err != nil {
+	if err := a.Reader.List(ctx, runs, client.InNamespace(plan.Namespace)); err != nil {
 		return e, fmt.Errorf("list runs: %w", err)
 	}
-	a := access.ForUser(c, "")
 	e.Runs, e.Reports = runs.Items, map[types.UID]*report.Report{}
 	for i := range e.Runs {
 		run := &e.Runs[i]

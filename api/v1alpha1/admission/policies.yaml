@@ -242,3 +242,30 @@ metadata:
 spec:
   policyName: refloat-run-from-git
   validationActions: [Warn]
+---
+# A hub gets credentials for the cluster, by default as cluster-admin. So only users who have those
+# already can say which hubs there are.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: refloat-hubs
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - {apiGroups: [refloat.dev], apiVersions: ["*"], operations: [CREATE, UPDATE], resources: [recoveryplans]}
+  matchConditions:
+    - name: adds
+      expression: "object.spec.?hubs.orValue([]).exists(h, oldObject == null || !(h in oldObject.spec.?hubs.orValue([])) || object.spec.cluster.name != oldObject.spec.cluster.name)"
+  validations:
+    - expression: "authorizer.group('').resource('secrets').namespace(request.namespace).name(object.spec.cluster.name + '-kubeconfig').check('get').allowed()"
+      messageExpression: "request.userInfo.username + ' cannot add or change a hub in spec.hubs: a hub gets access to the cluster, so this needs the right to read Secret ' + object.spec.cluster.name + '-kubeconfig'"
+      reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: refloat-hubs
+spec:
+  policyName: refloat-hubs
+  validationActions: [Deny]

@@ -1170,7 +1170,7 @@ spec:
                     x-kubernetes-list-type: atomic
                   unpromoted:
                     description: Unpromoted is true if the plan has spec.source.promotedFrom,
-                      but its commit was set by hand.
+                      but no attestation of that plan qualifies its commit.
                     type: boolean
                   waves:
                     description: Waves is the number of waves of the workloads.

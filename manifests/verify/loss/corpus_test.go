@@ -65,7 +65,7 @@ var corpus = []situation{
 	it("definition by hand", "apiextensions.k8s.io/v1 CustomResourceDefinition widgets.example.com", loss.Lost, by("kubectl-client-side-apply", `{"f:spec":{}}`)),
 	it("instance by hand", "example.com/v1 Widget shop/mine", loss.Lost, by("kubectl", `{"f:spec":{"f:size":{}}}`)),
 	it("role by hand", rbac+"ClusterRole admins", loss.Lost, by("kubectl-create", `{"f:rules":{}}`)),
-	it("binding in the system's name", rbac+"ClusterRoleBinding system:mine", loss.Kubernetes, by("kubectl-create", `{"f:subjects":{}}`)),
+	it("binding in the system's name", rbac+"ClusterRoleBinding system:mine", loss.Lost, by("kubectl-create", `{"f:subjects":{}}`)),
 	it("pod by hand", "v1 Pod shop/debug", loss.Lost, by("kubectl-run", `{"f:spec":{"f:containers":{}}}`)),
 	it("release of Helm by hand", "apps/v1 Deployment shop/by-helm", loss.Lost, by("helm", `{"f:spec":{"f:replicas":{}}}`)),
 	it("record of that release", "v1 Secret shop/sh.helm.release.v1.x.v1", loss.Derived, by("helm", someData), label("owner", "helm")),
@@ -264,7 +264,7 @@ func idOf(u *unstructured.Unstructured) manifests.ID { return manifests.IDOf(u) 
 func contents(live []*unstructured.Unstructured) loss.Contents {
 	c := loss.Contents{ClusterID: "cluster", Managers: []string{"refloat", "kustomize-controller"}}
 	expected := []manifests.ID{{Kind: "Secret", Namespace: "shop", Name: "bootstrap"}, {Kind: "Secret", Namespace: "shop", Name: "bootstrap-2"}}
-	verify.Classify(live, rendered(), expected, verify.Inventory{
+	verify.Classify(live, rendered(), expected, verify.Listing{
 		Whole: func(schema.GroupKind, []string) bool { return true }, Each: func(l verify.Live) { c.Live = append(c.Live, l) },
 	})
 	return c

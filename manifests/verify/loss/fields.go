@@ -43,7 +43,7 @@ func (j *judge) foreign(changes []verify.Change) []Field {
 	var out []Field
 	for _, c := range changes {
 		w := verify.Writer{Manager: c.Manager, Time: c.Time}
-		if c.Manager == "" || j.ours(c.Manager) || w.Kubernetes() || ofThisCluster(c.Path) || slices.Contains(passing, c.Path) {
+		if c.Manager == "" || j.ours(c.Manager) || w.Kubernetes() && !c.Addition || ofThisCluster(c.Path) || slices.Contains(passing, c.Path) {
 			continue
 		}
 		out = append(out, Field{Path: c.Path, InGit: c.Rendered, Live: c.Live, By: writer(w)})
@@ -74,7 +74,7 @@ var passing = []string{
 // which are replaced with the cluster, and short-lived objects.
 func handMade(l *verify.Live) []Field {
 	owned := l.Class == verify.Derived && len(l.Owners) > 0
-	if l.Class != verify.System && l.Class != verify.Expected && !owned || shortLived[l.ID.GroupKind().String()] {
+	if l.Class != verify.System && l.Class != verify.Expected && !owned && !strings.HasPrefix(l.Reason, verify.Altered) || shortLived[l.ID.GroupKind().String()] {
 		return nil
 	}
 	out := unrecorded(l)

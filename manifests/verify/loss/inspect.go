@@ -2,7 +2,6 @@ package loss
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 
@@ -23,6 +22,8 @@ type Options struct {
 	// Expected lists objects that are not in the repository but that a run creates, for example
 	// bootstrap Secrets.
 	Expected []manifests.ID
+	// Inventory is as in verify.Options.
+	Inventory *verify.Inventory
 	// Confidential texts and values of Secrets do not appear in the preview. Nil means no
 	// texts.
 	Confidential *redact.Texts
@@ -42,14 +43,11 @@ const (
 func Inspect(ctx context.Context, objects []manifests.Object, o Options) (*Preview, error) {
 	c := Contents{Managers: managers(objects)}
 	report, err := verify.Verify(ctx, objects, verify.Options{
-		Config: o.Config, Ask: o.Ask, Simulated: o.Simulated, Expected: o.Expected, Confidential: o.Confidential, Clock: o.Clock, Log: o.Log,
-		Inventory: &verify.Inventory{Whole: whole, Keep: needed, Each: func(l verify.Live) { c.Live = append(c.Live, l) }},
+		Config: o.Config, Ask: o.Ask, Simulated: o.Simulated, Expected: o.Expected, Inventory: o.Inventory, Confidential: o.Confidential, Clock: o.Clock, Log: o.Log,
+		Listing: &verify.Listing{Whole: whole, Keep: needed, Each: func(l verify.Live) { c.Live = append(c.Live, l) }},
 	})
 	if err != nil {
 		return nil, fmt.Errorf("check for data loss: %w", err)
-	}
-	if report.ClusterID == "" {
-		return nil, errors.New("check for data loss: the cluster has no namespace kube-system")
 	}
 	c.Changed, c.ClusterID = report.Changed, report.ClusterID
 	return Judge(c, o.Rules).within(mostItems), nil

@@ -154,6 +154,12 @@ func (j *judge) class(l *verify.Live) (Class, string) {
 	case l.Class == verify.Derived && !(len(l.Owners) > 0 && attachedByHand(l)):
 		return Derived, l.Reason
 	}
+	if strings.HasPrefix(l.Reason, verify.Altered) && l.ID.Group == "apps" { // it must not stop a rebuild every night
+		return Kubernetes, "an add-on that its provider may have updated"
+	}
+	if l.Labels[manifests.AccessLabel] != "" && strings.HasPrefix(l.ID.Name, "refloat-hub-") && (l.ID.Kind == "ServiceAccount" || l.ID.Kind == "ClusterRoleBinding") {
+		return InGit, "it is the account of a hub that was removed from the plan"
+	}
 	if l.Reason != verify.LeftAlone && j.takenOut(l) {
 		return InGit, "it was removed from the repository"
 	}
@@ -163,6 +169,9 @@ func (j *judge) class(l *verify.Live) (Class, string) {
 	reason := "it is not in the repository"
 	if l.Reason == verify.LeftAlone {
 		reason = l.Reason
+	}
+	if strings.HasPrefix(l.Reason, verify.Altered) {
+		reason = verify.Altered
 	}
 	if len(l.Owners) > 0 {
 		reason = "created by hand; its owner does not recreate it"

@@ -113,6 +113,7 @@ type settings struct {
 	Controller []string `json:"controller"`
 	Provider   []string `json:"provider"`
 	Audit      bool     `json:"audit,omitempty"`
+	Untrusted  bool     `json:"untrusted,omitempty"`
 	// Nodes is nil unless clusters can run containers.
 	Nodes *nodes.Settings `json:"nodes,omitempty"`
 }

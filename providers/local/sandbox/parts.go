@@ -69,21 +69,21 @@ func (p parts) upstream(ctx context.Context, c clusterapi.Controller) (part, err
 		Args: c.Arguments(clusterapi.Settings{
 			Kubeconfig: p.layout.kubeconfig(), HealthPort: health, WebhookPort: webhook.Port, CertDir: p.layout.upstream(c), Processors: runtime.NumCPU(),
 		}),
-		Env: append(environment(), "POD_IP="+public, assets.EnvListen+"="+private), Inputs: digestOf(p.layout.kubeconfig()),
+		Env: append(p.environment(), "POD_IP="+public, assets.EnvListen+"="+private), Inputs: digestOf(p.layout.kubeconfig()),
 	}}, nil
 }
 
 func (p parts) provider(ctx context.Context) (part, error) {
-	return program(ctx, Provider, p.settings.Provider, p.layout.provider(), digestOf(p.layout.kubeconfig())+digestOf(p.layout.settings()))
+	return p.program(ctx, Provider, p.settings.Provider, p.layout.provider(), digestOf(p.layout.kubeconfig())+digestOf(p.layout.settings()))
 }
 
 func (p parts) controller(ctx context.Context) (part, error) {
-	return program(ctx, Controller, p.settings.Controller, p.layout.controller(), digestOf(p.layout.controllerKubeconfig()))
+	return p.program(ctx, Controller, p.settings.Controller, p.layout.controller(), digestOf(p.layout.controllerKubeconfig()))
 }
 
 // program describes a program of the caller. Its health port is reserved in dir. It is restarted if
 // its file or its inputs change.
-func program(ctx context.Context, name string, command []string, dir, inputs string) (part, error) {
+func (p parts) program(ctx context.Context, name string, command []string, dir, inputs string) (part, error) {
 	if len(command) == 0 {
 		return part{}, fmt.Errorf("the settings of the sandbox have no command for %s; run 'refloat sandbox up'", name)
 	}
@@ -93,7 +93,7 @@ func program(ctx context.Context, name string, command []string, dir, inputs str
 	}
 	argv := append(slices.Clone(command), "--health-addr", net.JoinHostPort("127.0.0.1", strconv.Itoa(health)))
 	return part{health: health, spec: process.Spec{
-		Name: name, Path: argv[0], Args: argv, Env: environment(), Inputs: inputs + programOf(argv[0]),
+		Name: name, Path: argv[0], Args: argv, Env: p.environment(), Inputs: inputs + programOf(argv[0]),
 	}}, nil
 }
 
@@ -110,8 +110,12 @@ var inherited = []string{
 // registries on this machine.
 const thisMachine = "127.0.0.0/8,::1/128"
 
-func environment() []string {
-	env := []string{httpclient.AllowEnv + "=" + cmp.Or(os.Getenv(httpclient.AllowEnv), thisMachine)}
+func (p parts) environment() []string {
+	allowed := os.Getenv(httpclient.AllowEnv)
+	if allowed == "" && !p.settings.Untrusted {
+		allowed = thisMachine
+	}
+	env := []string{httpclient.AllowEnv + "=" + allowed}
 	for _, name := range inherited {
 		if value, ok := os.LookupEnv(name); ok {
 			env = append(env, name+"="+value)

@@ -24,6 +24,7 @@ import (
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/tools/clientcmd"
 
+	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/providers/local/process"
 )
 
@@ -315,7 +316,11 @@ func TestPurgeRefusesOtherDirectories(t *testing.T) {
 func TestEnvironmentHasNoTokens(t *testing.T) {
 	t.Setenv("AWS_SECRET_ACCESS_KEY", "canary")
 	t.Setenv("HOME", "/home/ada")
-	if env := environment(); slices.Contains(env, "AWS_SECRET_ACCESS_KEY=canary") || !slices.Contains(env, "HOME=/home/ada") {
+	t.Setenv(httpclient.AllowEnv, "")
+	if env := (parts{settings: settings{Untrusted: true}}).environment(); !slices.Contains(env, httpclient.AllowEnv+"=") {
+		t.Errorf("the sandbox of refloat try may reach this machine: %v", env)
+	}
+	if env := (parts{}).environment(); slices.Contains(env, "AWS_SECRET_ACCESS_KEY=canary") || !slices.Contains(env, "HOME=/home/ada") {
 		t.Errorf("environment of the parts: %v", env)
 	}
 }

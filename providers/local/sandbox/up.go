@@ -49,6 +49,8 @@ type Options struct {
 	Supervisor []string
 	// Audit enables the audit log of the management cluster.
 	Audit bool
+	// Untrusted keeps the manifests of plans from reaching servers on this machine.
+	Untrusted bool
 	// Kubeadm adds the kubeadm providers and the development provider of the Cluster API project. A
 	// sandbox keeps them, because their webhooks stay registered.
 	Kubeadm bool
@@ -161,7 +163,7 @@ func (u *upper) programs(ctx context.Context) error {
 	if err := u.parts.layout.stop(ctx, Supervisor, stopGrace); err != nil {
 		return err
 	}
-	u.parts.settings = settings{Binaries: binaries, Controller: u.options.Controller, Provider: u.options.Provider, Audit: u.options.Audit, Nodes: containers}
+	u.parts.settings = settings{Binaries: binaries, Controller: u.options.Controller, Provider: u.options.Provider, Audit: u.options.Audit, Untrusted: u.options.Untrusted, Nodes: containers}
 	return u.parts.layout.writeSettings(u.parts.settings)
 }
 
@@ -241,7 +243,7 @@ func (u *upper) controller(ctx context.Context) error {
 func (u *upper) supervisor(ctx context.Context) error {
 	argv := u.options.Supervisor
 	_, _, err := process.Start(ctx, u.parts.layout.dir(), process.Spec{
-		Name: Supervisor, Path: argv[0], Args: argv, Env: environment(), Inputs: digestOf(u.parts.layout.settings()),
+		Name: Supervisor, Path: argv[0], Args: argv, Env: u.parts.environment(), Inputs: digestOf(u.parts.layout.settings()),
 	}, u.options.Clock.Now())
 	return err
 }

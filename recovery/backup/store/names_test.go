@@ -57,3 +57,14 @@ func TestFortyDaysOfBackups(t *testing.T) {
 		t.Errorf("%d stay: %v", len(kept), kept)
 	}
 }
+
+func TestMisnamed(t *testing.T) {
+	at := time.Unix(1e9, 0)
+	for address, want := range map[string]bool{
+		"s3://bucket/" + nameOf(at, "a"): false, "renamed.age": false, "dir/" + nameOf(at.Add(time.Hour), "a"): true, nameOf(at, "b"): true,
+	} {
+		if got := Misnamed(address, at, "a"); got != want {
+			t.Errorf("%s: %t, want %t", address, got, want)
+		}
+	}
+}

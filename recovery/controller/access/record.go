@@ -10,12 +10,18 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/manifests/verify"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/report/pack"
 )
 
-// keyPlans is the key in the ConfigMap of a record that lists its plan, and then the former ones. All
-// other keys are lists of orders.
-const keyPlans = "plans"
+// These are keys in the ConfigMap of a record. All other keys are lists of orders.
+const (
+	// keyPlans lists its plan, and then the former ones.
+	keyPlans     = "plans"
+	keyPrimaries = "primaries"
+	keyAttested  = "attested"
+)
 
 // ClusterRecord reads the record of a cluster without a cache. It is empty if there is none yet.
 func (a *Access) ClusterRecord(ctx context.Context, namespace, cluster string) (recovery.ClusterRecord, error) {
@@ -28,12 +34,14 @@ func (a *Access) readRecord(ctx context.Context, namespace, cluster string) (*co
 	if err := a.Reader.Get(ctx, client.ObjectKeyFromObject(held), held); client.IgnoreNotFound(err) != nil {
 		return nil, recovery.ClusterRecord{}, fmt.Errorf("read ConfigMap %s/%s: %w", namespace, held.Name, err)
 	}
-	record := recovery.ClusterRecord{Orders: map[string]string{}}
+	record := recovery.ClusterRecord{Orders: map[string]string{}, Primaries: strings.Fields(held.Data[keyPrimaries]), Attested: held.Data[keyAttested]}
 	if plans := strings.Fields(held.Data[keyPlans]); len(plans) > 0 {
 		record.Plan, record.FormerPlans = plans[0], plans[1:]
 	}
 	maps.Copy(record.Orders, held.Data)
-	delete(record.Orders, keyPlans)
+	for _, key := range []string{keyPlans, keyPrimaries, keyAttested} {
+		delete(record.Orders, key)
+	}
 	return held, record, nil
 }
 
@@ -46,13 +54,20 @@ func (a *Access) ChangeClusterRecord(ctx context.Context, namespace, cluster str
 	}
 	change(&record)
 	data := record.Orders
-	if record.Plan != "" {
-		data[keyPlans] = strings.Join(record.Plans(), " ")
+	for key, value := range map[string]string{keyPlans: strings.Join(record.Plans(), " "), keyPrimaries: strings.Join(record.Primaries, " "), keyAttested: record.Attested} {
+		if value != "" {
+			data[key] = value
+		}
 	}
 	if maps.Equal(data, held.Data) {
 		return nil
 	}
-	if held.Data = data; held.ResourceVersion == "" {
+	held.Data = data
+	return a.writeRecord(ctx, held, cluster)
+}
+
+func (a *Access) writeRecord(ctx context.Context, held *corev1.ConfigMap, cluster string) (err error) {
+	if held.ResourceVersion == "" {
 		err = a.Client.Create(ctx, held)
 	} else {
 		err = a.Client.Update(ctx, held)
@@ -61,4 +76,37 @@ func (a *Access) ChangeClusterRecord(ctx context.Context, namespace, cluster str
 		return fmt.Errorf("write the record of cluster %s in ConfigMap %s: %w", cluster, held.Name, err)
 	}
 	return nil
+}
+
+// keyInventory is the key of the record's binary data with the inventory of the latest incarnation.
+const keyInventory = "inventory.json.gz"
+
+// Inventory returns what the cluster of a name had when it was new; nil if no run recorded that.
+func (a *Access) Inventory(ctx context.Context, namespace, cluster string) (*verify.Inventory, error) {
+	held, _, err := a.readRecord(ctx, namespace, cluster)
+	if err != nil || held.BinaryData[keyInventory] == nil {
+		return nil, err
+	}
+	inventory := &verify.Inventory{}
+	if err := pack.Unpack(held.BinaryData[keyInventory], inventory); err != nil {
+		return nil, recovery.Faultf("InventoryDamaged", "key %s of ConfigMap %s/%s is damaged; remove the key", keyInventory, namespace, held.Name)
+	}
+	return inventory, nil
+}
+
+// RecordInventory stores the inventory of a new cluster. It never replaces one of the same cluster.
+func (a *Access) RecordInventory(ctx context.Context, namespace, cluster string, inventory *verify.Inventory) error {
+	held, _, err := a.readRecord(ctx, namespace, cluster)
+	if err != nil {
+		return err
+	}
+	if before := (verify.Inventory{}); pack.Unpack(held.BinaryData[keyInventory], &before) == nil && before.ClusterID == inventory.ClusterID {
+		return nil
+	}
+	packed, err := pack.Pack(inventory)
+	if err != nil {
+		return fmt.Errorf("encode the inventory of cluster %s: %w", cluster, err)
+	}
+	held.BinaryData = map[string][]byte{keyInventory: packed}
+	return a.writeRecord(ctx, held, cluster)
 }

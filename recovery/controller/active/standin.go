@@ -8,8 +8,8 @@ import (
 )
 
 // ObserveStandIn checks whether a teardown or a scheduled rebuild would delete a cluster that is active
-// in place of another plan's. Users may rebuild such a cluster. The active-cluster records decide, because
-// a mark is lost when the Cluster is recreated.
+// in place of another. Users may rebuild such a cluster. The records of the clusters decide, because a
+// mark is lost when the Cluster is recreated, and a plan can be deleted.
 func (r *Records) ObserveStandIn(ctx context.Context, o *recovery.Observation, phase v1alpha1.Phase) error {
 	run, previous := o.Run, o.Run.Status.Previous
 	about := previous != nil && previous.DeleteRequestedAt == nil && (phase == v1alpha1.PhaseApproval || phase == v1alpha1.PhaseTeardown)
@@ -17,13 +17,22 @@ func (r *Records) ObserveStandIn(ctx context.Context, o *recovery.Observation, p
 		return nil
 	}
 	cluster := recovery.OutgoingSide(run).Cluster
-	primaries, err := r.servedBy(ctx, run.Namespace, cluster, o.Cluster.Active)
+	record, err := r.ClusterRecord(ctx, run.Namespace, cluster)
 	if err != nil {
 		return err
 	}
+	if o.Cluster.Active && len(record.Primaries) == 0 { // the record was deleted, unless this is a primary after a failback
+		own, _, err := r.lease(ctx, run.Namespace, primary{plan: cluster, cluster: cluster})
+		o.ActiveForAnother = own == nil
+		return err
+	}
+	var primaries []primary
+	for _, name := range record.Primaries {
+		primaries = append(primaries, primary{plan: name, cluster: name}) // its plan may be gone
+	}
 	records, err := r.ofPlans(ctx, run.Namespace, primaries)
 	if recovery.AsFault(err) != nil {
-		o.ActiveForAnother = true // the status of a plan names this cluster
+		o.ActiveForAnother = true // a damaged record may name this cluster
 		return nil
 	}
 	for _, s := range records {
@@ -35,19 +44,4 @@ func (r *Records) ObserveStandIn(ctx context.Context, o *recovery.Observation, p
 // takesDown reports whether a run deletes a cluster for good or on a schedule.
 func takesDown(run *v1alpha1.RecoveryRun) bool {
 	return run.Spec.Operation == v1alpha1.OperationTeardown || run.Spec.Operation == v1alpha1.OperationRebuild && run.Spec.Schedule != nil
-}
-
-// servedBy returns the plans for which a cluster may be active in place of their own: those whose
-// status names it or, if the Cluster is marked, all others, because a recreated plan has no status.
-func (r *Records) servedBy(ctx context.Context, namespace, cluster string, marked bool) (primaries []primary, err error) {
-	plans := &v1alpha1.RecoveryPlanList{}
-	err = r.Pages(ctx, namespace, plans, func() {
-		for i := range plans.Items {
-			p := &plans.Items[i]
-			if s := p.Status.Active; p.Spec.Cluster.Name != cluster && (marked || s != nil && s.Cluster == cluster) {
-				primaries = append(primaries, primaryOf(p))
-			}
-		}
-	})
-	return primaries, err
 }

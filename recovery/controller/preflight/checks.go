@@ -37,10 +37,11 @@ var checks = []struct {
 		{checkEach, readiness.CheckSecrets, (*evaluation).lookUpSecrets},
 		{checkEach, readiness.CheckBootstrapSecrets, (*evaluation).lookUpBootstrapSecrets},
 	}},
+	// A promoted commit has an attestation. If not, the run continues with a warning.
+	{deletions | drills | failovers, (*Checker).attested, []step{{renderLimit, readiness.CheckGit, (*evaluation).promoted}}},
 	// The commit can be fetched and rendered.
 	{deletions | drills | failovers, (*Checker).render, []step{
 		{renderLimit, readiness.CheckGit, (*evaluation).probe},
-		{checkEach, readiness.CheckGit, (*evaluation).promoted},
 		{renderLimit, readiness.CheckRendering, (*evaluation).renderTwice},
 	}},
 	// No workload needs an object that waits for it. An evaluation gets this from lint.
@@ -98,7 +99,7 @@ func checksOf(run *v1alpha1.RecoveryRun) (chosen []check) {
 	of := deletions
 	switch {
 	case run.Spec.RetryOf != "":
-		return []check{(*Checker).checkRetry, (*Checker).findOwners, (*Checker).pinImages}
+		return []check{(*Checker).attested, (*Checker).checkRetry, (*Checker).findOwners, (*Checker).pinImages}
 	case recovery.FailsOver(run):
 		of = failovers
 	case run.Spec.Operation == v1alpha1.OperationDrill:

@@ -14,6 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1/admission"
 	"github.com/refloat-dev/refloat/internal/helper"
 	"github.com/refloat-dev/refloat/manifests/lint"
+	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
@@ -124,7 +125,7 @@ func within(ctx context.Context, limit time.Duration, do func(context.Context) e
 func rebuildOf(plan *v1alpha1.RecoveryPlan) *v1alpha1.RecoveryRun {
 	run := &v1alpha1.RecoveryRun{Spec: v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: plan.Name}, Operation: v1alpha1.OperationRebuild}}
 	run.Namespace, run.Name, run.UID = plan.Namespace, plan.Name, plan.UID
-	run.Status.Pinned = &v1alpha1.PinnedInputs{PlanUID: plan.UID, PlanGeneration: plan.Generation, Plan: *plan.Spec.DeepCopy(), Unpromoted: plan.Unpromoted()}
+	run.Status.Pinned = &v1alpha1.PinnedInputs{PlanUID: plan.UID, PlanGeneration: plan.Generation, Plan: *plan.Spec.DeepCopy()}
 	return run
 }
 
@@ -299,7 +300,27 @@ func (e *evaluation) previous(ctx context.Context) error {
 		e.found.Previous = &v1alpha1.Incarnation{Name: obs.Name, UID: obs.UID, CreatedAt: new(metav1.NewTime(obs.CreatedAt))}
 		err = cmp.Or(notPaused(obs), clusters.RefuseHome(ctx, obs.Incarnation))
 	}
-	return cmp.Or(e.ownCluster(ctx, e.run, obs), err)
+	if err = cmp.Or(e.ownCluster(ctx, e.run, obs), err); err == nil && obs.Exists {
+		e.identity(ctx, clusters, obs)
+	}
+	return err
+}
+
+// identityTimeout keeps a cluster that does not answer from delaying an evaluation.
+const identityTimeout = 3 * time.Second
+
+// identity warns if the kubeconfig is unsafe or leads to another cluster. That is no blocker: a cluster
+// that has lost its data looks the same, and can be rebuilt as a dead one.
+func (e *evaluation) identity(ctx context.Context, clusters *capi.Clusters, obs capi.Observation) {
+	ctx, cancel := context.WithTimeout(ctx, identityTimeout)
+	defer cancel()
+	config, err := clusters.Connect(ctx, obs.Incarnation)
+	if err == nil {
+		_, err = clusters.Identify(ctx, config)
+	}
+	if fault := recovery.AsFault(err); fault != nil {
+		e.facts.Faults = append(e.facts.Faults, readiness.Fault{Check: readiness.CheckOwnership, Warning: true, Message: "a graceful run would be refused: " + fault.Message})
+	}
 }
 
 // drillable warns if a drill would be refused. A rebuild works all the same.

@@ -122,13 +122,16 @@ func (c *Checker) findLoss(ctx context.Context, run *v1alpha1.RecoveryRun, previ
 	if err != nil {
 		return none, err
 	}
+	settings := engine.LossSettings{Rules: gates.LossRules(plan, c.Clock.Now(), accepted), Expected: append(gates.ExpectedOn(plan), addOns...), ClusterID: health.KubeSystemUID}
+	settings.Rules.ExternalDrivers = c.ExternalDrivers
+	if settings.Inventory, err = c.Inventory(ctx, inc.Namespace, inc.Name); err != nil {
+		return none, err
+	}
 	bounded, cancel := context.WithTimeout(ctx, lossTimeout)
 	defer cancel()
 	target, lent := c.Readable(bounded, config, previous)
 	target.Simulated = health.Simulated
-	rules := gates.LossRules(plan, c.Clock.Now(), accepted)
-	rules.ExternalDrivers = c.ExternalDrivers
-	preview, err := c.Engine.Loss(bounded, m.Rendered, target, engine.LossSettings{Rules: rules, Expected: append(gates.ExpectedOn(plan), addOns...), ClusterID: health.KubeSystemUID})
+	preview, err := c.Engine.Loss(bounded, m.Rendered, target, settings)
 	switch {
 	case err == nil:
 		for _, note := range []string{note, lent} {

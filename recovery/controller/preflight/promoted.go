@@ -3,9 +3,11 @@ package preflight
 import (
 	"context"
 	"fmt"
+	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/promotion"
 	"github.com/refloat-dev/refloat/recovery/readiness"
 )
 
@@ -21,8 +23,28 @@ func (*Checker) samePromotion(_ context.Context, run *v1alpha1.RecoveryRun, f *F
 	return nil
 }
 
+// attestationTimeout is short, because the answer is only a warning, and a recovery must not wait for it.
+const attestationTimeout = 10 * time.Second
+
+// attested finds out whether the other plan has verified a promoted commit.
+func (c *Checker) attested(ctx context.Context, run *v1alpha1.RecoveryRun, _ *Findings) error {
+	pinned := run.Status.Pinned
+	if src := pinned.Plan.Source; src.PromotedFrom == nil || src.AwaitsPromotion() {
+		return nil
+	}
+	plan := &v1alpha1.RecoveryPlan{Spec: pinned.Plan}
+	plan.Namespace, plan.Name = run.Namespace, recovery.IncomingSide(run).Plan
+	bounded, cancel := context.WithTimeout(ctx, attestationTimeout)
+	defer cancel()
+	pinned.Unpromoted = !promotion.Attested(bounded, c.Access, plan)
+	return ctx.Err()
+}
+
 // promoted warns about a commit that was set by hand.
-func (e *evaluation) promoted(context.Context) error {
+func (e *evaluation) promoted(ctx context.Context) error {
+	if err := e.attested(ctx, e.run, e.found); err != nil {
+		return err
+	}
 	if warning := recovery.UnpromotedWarning(e.run); warning != "" {
 		e.facts.Faults = append(e.facts.Faults, readiness.Fault{Check: readiness.CheckGit, Warning: true, Message: warning})
 	}

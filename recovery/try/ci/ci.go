@@ -96,7 +96,7 @@ func GitHub(w io.Writer, clusters []*try.Cluster) error {
 		fmt.Fprintf(&b, "::%s %stitle=%s::%s\n", levels[f.Severity], at, f.Rule, data.Replace(message(f)))
 	}
 	for _, c := range clusters {
-		fmt.Fprintf(&b, "%s (%s)\n", c.Answer(), line(c.Name()))
+		fmt.Fprintln(&b, strings.ReplaceAll(line(c.Answer()+" ("+c.Name()+")"), "##", "# #"))
 	}
 	_, err := w.Write(b.Bytes())
 	return err

@@ -1,0 +1,188 @@
+package verify
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/cluster"
+)
+
+// Listing requests all live objects in addition to the report.
+type Listing struct {
+	// Whole selects the kinds whose objects are returned with all fields. Nil means none.
+	Whole func(gk schema.GroupKind, categories []string) bool
+	// Keep selects the objects of these kinds whose fields are kept in memory until the end.
+	// Nil means all.
+	Keep func(*unstructured.Unstructured) bool
+	// Each is called for each live object, one after another, when all objects are known.
+	Each func(Live)
+}
+
+// Live is a live object and the reason why it exists.
+type Live struct {
+	ID      manifests.ID
+	UID     types.UID
+	Created time.Time
+	// Deleting is true if the object is being deleted.
+	Deleting bool
+	Class    Class
+	// Reason explains the class.
+	Reason              string
+	Labels, Annotations map[string]string
+	Owners              []metav1.OwnerReference
+	// Categories are the categories of the kind in the API server's discovery.
+	Categories []string
+	// Writers are the entries in managedFields, except those for the status.
+	Writers []Writer
+	// Object contains all fields if Listing.Whole selects the kind. Otherwise, it is nil.
+	Object *unstructured.Unstructured
+
+	hands []metav1.ManagedFieldsEntry
+}
+
+// Writer is an entry in managedFields.
+type Writer struct {
+	Manager   string
+	Operation string
+	Time      time.Time
+}
+
+// ByHand reports whether a user made the change with a tool for manual changes.
+func (w Writer) ByHand() bool { return ByHand(w.Manager) }
+
+// Kubernetes reports whether a Kubernetes component made the change.
+func (w Writer) Kubernetes() bool { return components[w.Manager] }
+
+// HandField is a field that a user set.
+type HandField struct {
+	// Path is the path of the field. List elements are identified by their keys.
+	Path string
+	By   Writer
+}
+
+// mostHandFields limits the fields that are listed for one object.
+const mostHandFields = 50
+
+// HandFields returns the fields that users own according to managedFields, without values.
+func (l Live) HandFields() []HandField {
+	var out []HandField
+	for _, m := range l.hands {
+		fields, ok := fieldsOf(m)
+		if !ok {
+			continue
+		}
+		eachLeaf(nil, fields, func(path []string) bool {
+			out = append(out, HandField{Path: pathOf(path), By: writerOf(m)})
+			return len(out) < mostHandFields
+		})
+	}
+	slices.SortFunc(out, func(a, b HandField) int { return strings.Compare(a.Path, b.Path) })
+	return out
+}
+
+// eachLeaf calls visit for each leaf of the recorded paths until visit returns false.
+func eachLeaf(path []string, fields map[string]any, visit func([]string) bool) bool {
+	for key, below := range fields {
+		name, isField := strings.CutPrefix(key, "f:")
+		switch {
+		case key == "." || slices.Contains(annotationsOfHands, name):
+			continue
+		case !isField:
+			_, rest, _ := strings.Cut(key, ":")
+			name = "[" + rest + "]"
+		}
+		at := append(slices.Clone(path), name)
+		deeper, _ := below.(map[string]any)
+		if onlySelf(deeper) {
+			if !visit(at) {
+				return false
+			}
+		} else if !eachLeaf(at, deeper, visit) {
+			return false
+		}
+	}
+	return true
+}
+
+// onlySelf reports whether a recorded path ends here.
+func onlySelf(fields map[string]any) bool {
+	_, self := fields["."]
+	return len(fields) == 0 || self && len(fields) == 1
+}
+
+func writerOf(m metav1.ManagedFieldsEntry) Writer {
+	w := Writer{Manager: m.Manager, Operation: string(m.Operation)}
+	if m.Time != nil {
+		w.Time = m.Time.Time
+	}
+	return w
+}
+
+// listed adds a live object to the listing. It returns nil if there is no listing. The
+// caller must hold the lock.
+func (v *verifier) listed(r cluster.Resource, m *metav1.PartialObjectMetadata, whole *unstructured.Unstructured, class Class, reason string) *Live {
+	if v.Listing == nil {
+		return nil
+	}
+	l := &Live{
+		ID:  manifests.ID{Group: r.Group, Kind: r.Kind, Namespace: m.Namespace, Name: m.Name},
+		UID: m.UID, Created: m.CreationTimestamp.Time, Deleting: m.DeletionTimestamp != nil,
+		Class: class, Reason: reason, Labels: m.Labels, Annotations: m.Annotations, Owners: m.OwnerReferences, Categories: r.Categories,
+	}
+	for _, entry := range m.ManagedFields {
+		if entry.Subresource == "status" {
+			continue
+		}
+		l.Writers = append(l.Writers, writerOf(entry))
+		if ByHand(entry.Manager) {
+			l.hands = append(l.hands, entry)
+		}
+	}
+	if v.wants(r) && (v.Listing.Keep == nil || v.Listing.Keep(whole)) {
+		l.Object = whole
+	}
+	v.live[l.ID] = l // a resumed list can contain objects twice
+	return l
+}
+
+// wants reports whether the listing needs all fields of a kind.
+func (v *verifier) wants(r cluster.Resource) bool {
+	return v.Listing != nil && v.Listing.Whole != nil && v.Listing.Whole(r.GroupVersionKind().GroupKind(), r.Categories)
+}
+
+// tellListing passes the sorted objects to Listing.Each.
+func (v *verifier) tellListing() {
+	if v.Listing == nil || v.Listing.Each == nil {
+		return
+	}
+	all := make([]*Live, 0, len(v.live))
+	for _, l := range v.live {
+		all = append(all, l)
+	}
+	slices.SortFunc(all, func(a, b *Live) int { return a.ID.Compare(b.ID) })
+	for _, l := range all {
+		v.Listing.Each(*l)
+	}
+}
+
+// Classify classifies live objects that the caller has read. It does not compare rendered
+// objects.
+func Classify(live []*unstructured.Unstructured, objects []manifests.Object, expected []manifests.ID, listing Listing) {
+	v := newVerifier(objects, Options{Expected: expected, Listing: &listing}, nil)
+	for i, o := range objects {
+		v.index[o.ID()] = i
+	}
+	for _, u := range live {
+		gvk := u.GroupVersionKind()
+		v.stray(cluster.Resource{GroupVersionResource: gvk.GroupVersion().WithResource(""), Kind: gvk.Kind}, metadataOf(u), u)
+	}
+	v.sortOut()
+	v.tellListing()
+}

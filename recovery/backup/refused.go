@@ -1,0 +1,82 @@
+package backup
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"net/http"
+	"slices"
+	"strings"
+	"sync"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+)
+
+// keyRefused is the key in the progress of a restore with the namespaces that are incomplete.
+const keyRefused = "refused"
+
+// ErrIncomplete means that a restore has finished, but the API server refused objects of some
+// namespaces. Nothing in those namespaces is unpaused.
+var ErrIncomplete = errors.New("some namespaces were not restored; fix the cause and repeat this command")
+
+// refusals keeps an object that the API server refuses from stopping the restore of other namespaces.
+type refusals struct {
+	mu         sync.Mutex
+	namespaces map[string]error
+	// runs are only history, so they are left out one by one.
+	runs map[string]error
+}
+
+// tolerate calls write, unless the object or its namespace was refused before.
+func (r *refusals) tolerate(o *object, write func() error) error {
+	r.mu.Lock()
+	skip := r.namespaces[namespaceOf(o)] != nil || r.runs[nameOf(o)] != nil
+	r.mu.Unlock()
+	if skip {
+		return nil
+	}
+	err := write()
+	if namespaceOf(o) == "" || !refused(err) {
+		return err
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if kindOf(o) == runKind && !apierrors.IsForbidden(err) {
+		r.runs[nameOf(o)] = err
+	} else {
+		r.namespaces[namespaceOf(o)] = fmt.Errorf("namespace %s: %s: %w", namespaceOf(o), nameOf(o), err)
+	}
+	return nil
+}
+
+// refused reports whether an error is about the object, so that a retry fails again.
+func refused(err error) bool {
+	status, ok := errors.AsType[*apierrors.StatusError](err)
+	// The API server passes on the size limit of etcd without a reason.
+	return ok && (slices.Contains([]int32{http.StatusBadRequest, http.StatusForbidden, http.StatusRequestEntityTooLarge, http.StatusUnprocessableEntity}, status.ErrStatus.Code) ||
+		strings.Contains(status.ErrStatus.Message, "too large") || strings.Contains(status.ErrStatus.Message, "larger than max"))
+}
+
+// result returns a note for each run that was left out, and ErrIncomplete with its causes, or nil.
+func (r *refusals) result() (notes []string, err error) {
+	for _, name := range slices.Sorted(maps.Keys(r.runs)) {
+		notes = append(notes, fmt.Sprintf("%s is not restored: %v", name, r.runs[name]))
+	}
+	if len(r.namespaces) == 0 {
+		return notes, nil
+	}
+	causes := []error{ErrIncomplete}
+	for _, name := range slices.Sorted(maps.Keys(r.namespaces)) {
+		causes = append(causes, r.namespaces[name])
+	}
+	return notes, errors.Join(causes...)
+}
+
+// incomplete returns the namespaces that the last restore did not finish.
+func incomplete(progress *corev1.ConfigMap) []string {
+	if progress == nil {
+		return nil
+	}
+	return strings.Fields(progress.Data[keyRefused])
+}
