@@ -43,22 +43,30 @@ func example(t *testing.T, dir string) string {
 	return string(manifests)
 }
 
+// TestExtendedCascade checks that Cluster API deletes what the fake does in its TestCascade.
+func TestExtendedCascade(t *testing.T) {
+	parallel(t)
+	conformance.Cascade(t, conformanceTarget(t, example(t, "cluster"), "default"), managementClient(t))
+}
+
 func conforms(t *testing.T, manifests, namespace string) {
-	conformance.Conformance(t, func(t *testing.T) conformance.Target {
-		return conformance.Target{
-			Clusters:  actingClusters(t),
-			Namespace: namespace,
-			Sources:   func(name string) []capi.Source { return sourcesOf(t, manifests, name) },
-			Timeout:   5 * time.Minute,
-			MinNodes:  3,
-			Await: func(ctx context.Context, what string, done func(context.Context) (bool, error)) error {
-				if err := wait.PollUntilContextCancel(ctx, conformanceLook, true, done); err != nil {
-					return fmt.Errorf("waited in vain for %s: %w", what, err)
-				}
-				return nil
-			},
-		}
-	})
+	conformance.Conformance(t, func(t *testing.T) conformance.Target { return conformanceTarget(t, manifests, namespace) })
+}
+
+func conformanceTarget(t *testing.T, manifests, namespace string) conformance.Target {
+	return conformance.Target{
+		Clusters:  actingClusters(t),
+		Namespace: namespace,
+		Sources:   func(name string) []capi.Source { return sourcesOf(t, manifests, name) },
+		Timeout:   5 * time.Minute,
+		MinNodes:  3,
+		Await: func(ctx context.Context, what string, done func(context.Context) (bool, error)) error {
+			if err := wait.PollUntilContextCancel(ctx, conformanceLook, true, done); err != nil {
+				return fmt.Errorf("waited in vain for %s: %w", what, err)
+			}
+			return nil
+		},
+	}
 }
 
 // sourcesOf returns the example's objects with another name.

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -25,6 +26,8 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi/fake"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/readiness"
+	"github.com/refloat-dev/refloat/recovery/report"
+	"github.com/refloat-dev/refloat/schedules"
 )
 
 var sequences = flag.String("sequences", "50", "number of random sequences of TestWhatPeopleDo")
@@ -101,8 +104,20 @@ var actions = map[string]func(*team, userStep){
 		t.cancelAfter = 1 + s.Number
 		t.request(s.Plan, v1alpha1.OperationRebuild, nil)
 	},
-	"fail over": func(t *team, s userStep) { t.switchTo(s.Plan, v1alpha1.OperationFailover, "standby") },
-	"fail back": func(t *team, s userStep) { t.switchTo(s.Plan, v1alpha1.OperationFailback, s.Plan) },
+	"rebuild and approve": func(t *team, s userStep) {
+		t.approver, t.approved = []string{"bob", "ada"}[s.Number%2], false
+		t.request(s.Plan, v1alpha1.OperationRebuild, nil)
+	},
+	"rebuild a cluster that does not match": func(t *team, s userStep) {
+		t.engine.verdict = &report.Verification{Rendered: t.engine.objects, Matched: t.engine.objects - 1, Missing: 1}
+		t.request(s.Plan, v1alpha1.OperationRebuild, nil)
+	},
+	"the night begins":            func(t *team, s userStep) { t.due(s.Plan, v1alpha1.OperationTeardown) },
+	"the morning begins":          func(t *team, s userStep) { t.due(s.Plan, v1alpha1.OperationRebuild) },
+	"restore a management backup": func(t *team, _ userStep) { t.restore() },
+	"delete a plan":               func(t *team, s userStep) { t.remove(&v1alpha1.RecoveryPlan{}, s.Plan) },
+	"fail over":                   func(t *team, s userStep) { t.switchTo(s.Plan, v1alpha1.OperationFailover, "standby") },
+	"fail back":                   func(t *team, s userStep) { t.switchTo(s.Plan, v1alpha1.OperationFailback, s.Plan) },
 	"apply an old run again": func(t *team, s userStep) {
 		if len(t.requested) > 0 {
 			old := t.requested[len(t.requested)-1-s.Number%len(t.requested)]
@@ -150,6 +165,12 @@ var actions = map[string]func(*team, userStep){
 			t.lost[c.UID] = true
 		}
 	},
+	"let another cluster answer": func(t *team, s userStep) {
+		if c := t.live(s.Name); c != nil && t.store.Workload(c.UID) != nil {
+			t.store.Workload(c.UID).SetIdentity("another")
+			t.lost[c.UID] = true // nothing tells it from a cluster that has lost its data
+		}
+	},
 	"restart the controller": func(t *team, _ userStep) { t.replace() },
 }
 
@@ -187,6 +208,7 @@ func newTeam(tb testing.TB) *team {
 		t.deleted[o.GetUID()] = t.deleted[o.GetUID()] || err == nil
 		return err
 	}})
+	t.store.UIDFormat = "00000000-0000-0000-0000-%012d" // a restore finds UIDs by their form
 	t.replace()
 	t.engine.onRender = func(int) error {
 		if t.branches[t.engine.asked.Source.Ref.Branch].broken {
@@ -268,6 +290,24 @@ func (t *team) holdFollows(plan, cluster string) {
 	}
 }
 
+// due creates the run that a schedule for all plans creates when a time is due. It takes the standby's
+// plan in place of one that does not exist.
+func (t *team) due(plan string, operation v1alpha1.Operation) {
+	s := &v1alpha1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "nights"}, Spec: v1alpha1.RecoveryScheduleSpec{
+		PlanSelector: &metav1.LabelSelector{}, TimeZone: "UTC", Teardown: &v1alpha1.TeardownTimes{Cron: "0 20 * * *"}, Rebuild: &v1alpha1.RebuildTimes{Cron: "0 8 * * *"},
+	}}
+	if !t.get(s.Name, s) {
+		t.must(t.store.Store.Create(t.t.Context(), s))
+	}
+	if t.planNamed(plan) == nil {
+		plan = "standby"
+	}
+	t.request(plan, operation, func(spec *v1alpha1.RecoveryRunSpec) {
+		spec.RequestedBy, spec.KeepExisting = "", operation == v1alpha1.OperationRebuild
+		spec.Schedule = &v1alpha1.ScheduledTime{Name: s.Name, UID: s.UID, Timetable: schedules.Digest(&s.Spec), Due: metav1.NewMicroTime(t.clock.Now())}
+	})
+}
+
 func (t *team) switchTo(plan string, operation v1alpha1.Operation, to string) {
 	t.request(plan, operation, func(spec *v1alpha1.RecoveryRunSpec) {
 		spec.Failover = &v1alpha1.FailoverOrder{To: v1alpha1.PlanReference{Name: to}, Mode: v1alpha1.FailoverUngraceful}
@@ -307,7 +347,7 @@ func (t *team) healthy() map[types.UID]healthyCluster {
 
 // carryOut applies the file of a run, drives the run to its end, and judges what happened meanwhile.
 func (t *team) carryOut(file *v1alpha1.RecoveryRun) {
-	defer func() { t.killAt, t.cancelAfter = 0, 0 }()
+	defer func() { t.killAt, t.cancelAfter, t.approver, t.engine.verdict = 0, 0, "", nil }()
 	plan, before := t.planNamed(file.Spec.PlanRef.Name), t.healthy()
 	if plan == nil {
 		return
@@ -321,6 +361,9 @@ func (t *team) carryOut(file *v1alpha1.RecoveryRun) {
 			}
 		}
 	}
+	if t.engine.verdict != nil && run.Status.Failure == nil {
+		t.t.Fatalf("%s of plan %s succeeded although the cluster does not match", run.Spec.Operation, plan.Name)
+	}
 	t.learn(run, plan)
 	for _, cluster := range t.healthy() {
 		if t.replaced[cluster.name] {
@@ -329,16 +372,16 @@ func (t *team) carryOut(file *v1alpha1.RecoveryRun) {
 	}
 	if f := run.Status.Failure; f != nil && f.Phase == v1alpha1.PhasePreflight && !recovery.FailsOver(run) && !slices.Contains(refusalsOfRequests, f.Reason) &&
 		!slices.ContainsFunc(checked.Blockers, func(b v1alpha1.RecoverabilityBlocker) bool {
-			return b.Severity == v1alpha1.SeverityBlocker || b.Check == "Drill"
+			return b.Severity == v1alpha1.SeverityBlocker || strings.Contains(b.Message, "would be refused")
 		}) {
 		t.t.Fatalf("refloat check %s found nothing, and then a %s was refused: %s: %s", plan.Name, run.Spec.Operation, f.Reason, f.Message)
 	}
 }
 
 // refusalsOfRequests depend on who requests what and when, so refloat check cannot know them.
-var refusalsOfRequests = []string{"Cancelled", "OrderedBefore", "Held", "TeardownForbidden", "LivesAgain", "LossUnknown"}
+var refusalsOfRequests = []string{"Cancelled", "OrderedBefore", "Held", "TeardownForbidden", "LivesAgain", "LossUnknown", "ClusterExists"}
 
-// drive creates the run and advances the clock while the run waits. It does not approve the run.
+// drive creates the run and advances the clock while the run waits.
 func (t *team) drive(file *v1alpha1.RecoveryRun) *v1alpha1.RecoveryRun {
 	t.must(t.store.Store.Create(t.t.Context(), file.DeepCopy()))
 	version, pause := "", time.Minute
@@ -372,15 +415,17 @@ func (t *team) judgeDeletion(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryP
 		return "which is not its cluster"
 	case t.owners[uid] != acting.Name:
 		return "which belongs to plan " + t.owners[uid]
-	case rule == v1alpha1.TeardownForbidden || rule == v1alpha1.TeardownNeedsApproval:
+	case rule == v1alpha1.TeardownForbidden || rule == v1alpha1.TeardownNeedsApproval && t.approver != "bob":
 		return "although its policy is " + string(rule)
 	case slices.Contains(slices.Collect(maps.Values(t.held)), cluster):
 		return "although a user holds it"
 	case t.known[[2]string{run.Name, plan.Spec.Cluster.Name}]:
 		return "although the run is an old one"
+	case run.Spec.Schedule != nil && cluster == "standby" && slices.Contains(slices.Collect(maps.Values(t.replaced)), true):
+		return "which is active in place of another"
 	case run.Spec.Ungraceful:
 		return "which it took for dead"
-	case run.Spec.Operation == v1alpha1.OperationRebuild && run.Spec.Cancel == nil && run.Status.Failure != nil:
+	case run.Spec.Operation == v1alpha1.OperationRebuild && run.Spec.Cancel == nil && t.engine.verdict == nil && run.Status.Failure != nil:
 		return "and did not bring it back: " + run.Status.Failure.Message
 	}
 	return ""

@@ -114,7 +114,7 @@ func newWorld(t testing.TB) *world {
 	// The store stamps deletions with real time, so the clock begins there.
 	w := &world{t: t, clock: clocktesting.NewFakeClock(time.Now().UTC().Truncate(time.Second)), creates: map[string]int{}, deletes: map[types.UID]int{}}
 	w.store = fake.New(t, fake.Options{
-		Clock: w.clock, Scheme: scheme, StatusOf: []client.Object{&v1alpha1.RecoveryRun{}, &v1alpha1.RecoveryPlan{}, &v1alpha1.TeardownBudget{}},
+		Clock: w.clock, Scheme: scheme, StatusOf: []client.Object{&v1alpha1.RecoveryRun{}, &v1alpha1.RecoveryPlan{}, &v1alpha1.TeardownBudget{}, &v1alpha1.RecoverySchedule{}},
 		Indexes: map[client.Object]map[string]client.IndexerFunc{&v1alpha1.RecoveryRun{}: queue.Fields()},
 	})
 	policies, err := admission.All()

@@ -70,6 +70,9 @@ type Management struct {
 	Store client.WithWatch
 	Clock clock.PassiveClock
 
+	// UIDFormat makes a UID from a number.
+	UIDFormat string
+
 	uids   atomic.Int64
 	prefix types.UID
 
@@ -91,7 +94,7 @@ func New(t testing.TB, o Options) *Management {
 			t.Fatal(err)
 		}
 	}
-	m := &Management{Clock: o.Clock, prefix: o.System, held: map[string]string{}, stuck: map[string]bool{}, workloads: map[types.UID]*Workload{}, t: t}
+	m := &Management{Clock: o.Clock, UIDFormat: "uid-%d", prefix: o.System, held: map[string]string{}, stuck: map[string]bool{}, workloads: map[types.UID]*Workload{}, t: t}
 	mapper := meta.NewDefaultRESTMapper([]schema.GroupVersion{{Version: "v1"}})
 	for gvk := range o.Scheme.AllKnownTypes() {
 		mapper.Add(gvk, scopeOf(gvk))
@@ -140,7 +143,7 @@ func (m *Management) create(ctx context.Context, c client.WithWatch, obj client.
 		return nil
 	}
 	if obj.GetUID() == "" {
-		obj.SetUID(types.UID(fmt.Sprintf("%suid-%d", m.prefix, m.uids.Add(1))))
+		obj.SetUID(types.UID(fmt.Sprintf("%s"+m.UIDFormat, m.prefix, m.uids.Add(1))))
 	}
 	obj.SetCreationTimestamp(metav1.NewTime(m.Clock.Now()))
 	obj.SetGeneration(1)
@@ -218,4 +221,14 @@ func (m *Management) Workload(uid types.UID) *Workload {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return m.workloads[uid]
+}
+
+// MoveWorkload gives a running workload cluster to another Cluster, as after a restore.
+func (m *Management) MoveWorkload(from, to types.UID) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if w := m.workloads[from]; w != nil {
+		m.workloads[to] = w
+		delete(m.workloads, from)
+	}
 }

@@ -7,6 +7,7 @@ import (
 	"net"
 	"slices"
 	"strconv"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -89,7 +90,7 @@ func (m *Management) addWorkload(cluster types.UID) *Workload {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	for {
-		w := newWorkload("kube-system-of-"+cluster, m.Clock.Now())
+		w := newWorkload("kube-system-of-"+types.UID(strings.TrimLeft(string(cluster), "0-")), m.Clock.Now()) // a restore would replace a whole UID
 		taken := false
 		for _, other := range m.workloads {
 			taken = taken || other.server.URL == w.server.URL
