@@ -59,6 +59,8 @@ func (t *trial) repeat(ctx context.Context, first *v1alpha1.RecoveryRun) ([]audi
 		return breach("run %s was carried out", run.Name), nil
 	case after != before:
 		return breach("Cluster %s is another one", clusterName), nil
+	case t.point.Bug != "" && done.Status.Failure != nil: // it tells why a bug had no effect
+		return []auditlog.Breach{{Rule: "harness", What: "the second run failed: " + done.Status.Failure.Message}}, nil
 	}
 	return nil, nil
 }

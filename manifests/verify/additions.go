@@ -167,9 +167,9 @@ func (v *verifier) findAdditions(c *comparison, want, have map[string]any) {
 }
 
 // overlaps reports whether one of two differences is at or below the other.
-func (d difference) overlaps(other difference) bool {
-	n := min(len(d.path), len(other.path))
-	return slices.Equal(d.path[:n], other.path[:n])
+func (f difference) overlaps(other difference) bool {
+	n := min(len(f.path), len(other.path))
+	return slices.Equal(f.path[:n], other.path[:n])
 }
 
 // askAboutAdditions shows with dry runs what defaults, webhooks and policies add to the rendered object.

@@ -154,10 +154,20 @@ func (j *judge) class(l *verify.Live) (Class, string) {
 	case l.Class == verify.Derived && !(len(l.Owners) > 0 && attachedByHand(l)):
 		return Derived, l.Reason
 	}
+	return j.extraClass(l)
+}
+
+// ofHub reports whether an object is the account of a hub, or its binding.
+func ofHub(l *verify.Live) bool {
+	return l.Labels[manifests.AccessLabel] != "" && strings.HasPrefix(l.ID.Name, "refloat-hub-") && (l.ID.Kind == "ServiceAccount" || l.ID.Kind == "ClusterRoleBinding")
+}
+
+// extraClass returns the class and reason of an object that a rebuild does not bring back as it is.
+func (j *judge) extraClass(l *verify.Live) (Class, string) {
 	if strings.HasPrefix(l.Reason, verify.Altered) && l.ID.Group == "apps" { // it must not stop a rebuild every night
 		return Kubernetes, "an add-on that its provider may have updated"
 	}
-	if l.Labels[manifests.AccessLabel] != "" && strings.HasPrefix(l.ID.Name, "refloat-hub-") && (l.ID.Kind == "ServiceAccount" || l.ID.Kind == "ClusterRoleBinding") {
+	if ofHub(l) {
 		return InGit, "it is the account of a hub that was removed from the plan"
 	}
 	if l.Reason != verify.LeftAlone && j.takenOut(l) {
