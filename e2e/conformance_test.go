@@ -10,6 +10,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/wait"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -46,7 +47,10 @@ func example(t *testing.T, dir string) string {
 // TestExtendedCascade checks that Cluster API deletes what the fake does in its TestCascade.
 func TestExtendedCascade(t *testing.T) {
 	parallel(t)
-	conformance.Cascade(t, conformanceTarget(t, example(t, "cluster"), "default"), managementClient(t))
+	target := conformanceTarget(t, example(t, "cluster"), "default")
+	admin, err := client.New(box.management(t), client.Options{Scheme: target.Clusters.Client.Scheme()})
+	check(t, err)
+	conformance.Cascade(t, target, admin)
 }
 
 func conforms(t *testing.T, manifests, namespace string) {
