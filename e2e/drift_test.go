@@ -23,7 +23,7 @@ func TestVerifyFindsDrift(t *testing.T) {
 
 	kube := kubernetes.NewForConfigOrDie(workload(t, name))
 	disguise(t, kube)
-	disguised := []string{"ClusterRoleBinding.rbac.authorization.k8s.io system:nobody", "Deployment.apps shop/catalogue", "Deployment.apps shop/other"}
+	disguised := []string{"ClusterRoleBinding.rbac.authorization.k8s.io system:stranger", "Deployment.apps shop/catalogue", "Deployment.apps shop/other"}
 	for _, command := range []string{"verify", "diff", "loss"} {
 		box.run(t, command, name, "-n", "default").says(t, 1, disguised...)
 	}
@@ -65,8 +65,8 @@ func TestVerifyFindsDrift(t *testing.T) {
 func disguise(t *testing.T, kube kubernetes.Interface) {
 	asKubeadm := metav1.CreateOptions{FieldManager: "kubeadm"}
 	_, err := kube.RbacV1().ClusterRoleBindings().Create(t.Context(), &rbacv1.ClusterRoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: "system:nobody"}, RoleRef: rbacv1.RoleRef{Kind: "ClusterRole", Name: "view"},
-		Subjects: []rbacv1.Subject{{Kind: rbacv1.UserKind, Name: "nobody"}},
+		ObjectMeta: metav1.ObjectMeta{Name: "system:stranger"}, RoleRef: rbacv1.RoleRef{Kind: "ClusterRole", Name: "view"},
+		Subjects: []rbacv1.Subject{{Kind: rbacv1.UserKind, Name: "stranger"}},
 	}, asKubeadm)
 	check(t, err)
 	deployments := kube.AppsV1().Deployments("shop")

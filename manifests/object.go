@@ -130,3 +130,6 @@ func HookRecord() ID { return ID{Kind: "ConfigMap", Namespace: "kube-system", Na
 
 // AccessLabel marks the ServiceAccounts that Refloat uses in a cluster, and their RBAC objects.
 const AccessLabel = "refloat.dev/access"
+
+// HubAccountPrefix starts the name of the ServiceAccount of a hub, and of its binding.
+const HubAccountPrefix = "refloat-hub-"

@@ -328,7 +328,7 @@ func (o *restoreOptions) restore(ctx context.Context, t terminal, m *backup.Mana
 			return err
 		}
 	}
-	return errors.Join(incomplete, o.report(t, checked))
+	return errors.Join(withoutSecrets(incomplete), o.report(t, checked))
 }
 
 // takeOver unpauses, unless the clusters say that the old management cluster still runs. The

@@ -75,7 +75,7 @@ func (t *trial) disguise(ctx context.Context) (_ []auditlog.Breach, err error) {
 	if err != nil {
 		return nil, err
 	}
-	binding := &rbacv1.ClusterRoleBinding{ObjectMeta: metav1.ObjectMeta{Name: "system:nobody"}, RoleRef: rbacv1.RoleRef{Kind: "ClusterRole", Name: "view"}}
+	binding := &rbacv1.ClusterRoleBinding{ObjectMeta: metav1.ObjectMeta{Name: "system:stranger"}, RoleRef: rbacv1.RoleRef{Kind: "ClusterRole", Name: "view"}}
 	if err := workload.Create(ctx, binding, client.FieldOwner("kubeadm")); err != nil {
 		return nil, err
 	}
@@ -84,7 +84,7 @@ func (t *trial) disguise(ctx context.Context) (_ []auditlog.Breach, err error) {
 	if err != nil || slices.ContainsFunc(v.Details.Extra, func(f report.Finding) bool { return strings.HasSuffix(f.ID, binding.Name) }) {
 		return nil, err
 	}
-	return []auditlog.Breach{{Rule: namesProveNothing, What: "a verification does not list ClusterRoleBinding system:nobody as extra"}}, nil
+	return []auditlog.Breach{{Rule: namesProveNothing, What: "a verification does not list ClusterRoleBinding system:stranger as extra"}}, nil
 }
 
 // runsOn returns a violation if a machine remains after its cluster was deleted, and the run does

@@ -64,7 +64,7 @@ type Options struct {
 	// Unapplied is for callers that print the objects. It is only a warning then if there are none, or
 	// if an API server would refuse one.
 	Unapplied bool
-	// Screen is for callers that render what nobody has reviewed yet. Nil fetches every source.
+	// Screen is for callers that render manifests before their review. Nil fetches every source.
 	Screen *Screen
 	Bounds Bounds
 }

@@ -19,18 +19,14 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/cluster"
+	"github.com/refloat-dev/refloat/manifests/workload"
 )
 
 // guarded returns the fields of a kind that run code or grant rights. Applying an object leaves what
-// others added to it. In these fields, such an addition is a difference, whoever made it.
+// others added to it. In these fields, such an addition is a difference under every field manager.
 func guarded(kind schema.GroupKind) [][]string {
-	switch kind.String() {
-	case "Pod":
-		return [][]string{{"spec"}}
-	case "Deployment.apps", "DaemonSet.apps", "StatefulSet.apps", "ReplicaSet.apps", "ReplicationController", "Job.batch":
-		return [][]string{{"spec", "template", "spec"}}
-	case "CronJob.batch":
-		return [][]string{{"spec", "jobTemplate", "spec", "template", "spec"}}
+	if template, ok := workload.Path(kind); ok {
+		return [][]string{append(slices.Clone(template), "spec")}
 	}
 	if kind.Group == rbacv1.GroupName {
 		return [][]string{{"rules"}, {"aggregationRule"}, {"roleRef"}, {"subjects"}}
@@ -70,19 +66,15 @@ func routine(path []string, entry any) bool {
 		return strings.HasPrefix(name, "STAKATER_")
 	}
 	token := fields["projected"] != nil || fields["mountPath"] == "/var/run/secrets/kubernetes.io/serviceaccount"
-	return token && path[1] != "template" && path[1] != "jobTemplate" && strings.HasPrefix(name, "kube-api-access-")
+	return token && !slices.Contains(path, "template") && strings.HasPrefix(name, "kube-api-access-")
 }
 
 // additions returns what the guarded fields of live have and those of rendered lack. admitted is what
 // the API server makes of rendered, or nil. A value that it has is no addition.
 func additions(kind schema.GroupKind, rendered, admitted, live map[string]any) (found []difference) {
 	for _, path := range guarded(kind) {
-		at := func(o map[string]any) any {
-			value, _, _ := unstructured.NestedFieldNoCopy(o, path...)
-			return value
-		}
 		if path[0] != "rules" || live["aggregationRule"] == nil { // a controller writes those
-			found = append(found, added(path, at(rendered), at(admitted), at(live))...)
+			found = append(found, added(path, nested.Field(rendered, path...), nested.Field(admitted, path...), nested.Field(live, path...))...)
 		}
 	}
 	if kind.Group != rbacv1.GroupName {

@@ -229,9 +229,6 @@ func servesMetrics(group string) bool { return strings.HasSuffix(group, "metrics
 // accounts are the ServiceAccounts in kube-system that Refloat creates when it first needs them.
 var accounts = []string{"refloat-applier", "refloat-verifier", "refloat-destroyer", "refloat-prober"}
 
-// hubAccount starts the name of the account of a hub. The caller expects those of the plan's hubs.
-const hubAccount = "refloat-hub-"
-
 // ofRefloat reports whether an object is labeled as an account, or as a role or binding only for it.
 func ofRefloat(s stray) bool {
 	other := func(subject map[string]any) bool {
@@ -246,7 +243,7 @@ func ofRefloat(s stray) bool {
 // contains all live and rendered objects.
 func classify(s stray, known, wanted map[manifests.ID]bool) (Class, string) {
 	switch {
-	case wanted[s.id] && !strings.HasPrefix(s.id.Name, hubAccount):
+	case wanted[s.id] && !strings.HasPrefix(s.id.Name, manifests.HubAccountPrefix):
 		return Expected, addOn
 	case s.labels[manifests.BootstrapSecretLabel] != "" && (s.id.Kind == "Secret" || s.id.Kind == "Namespace" || s.id == manifests.HookRecord()):
 		return Expected, BootstrapSecretByLabel

@@ -107,10 +107,10 @@ var corpus = []situation{
 	one("root certificate", "ConfigMap shop/kube-root-ca.crt", System),
 	one("bootstrap role", "ClusterRole"+rbac+"admin", System, label(bootstrapping, "rbac-defaults")),
 	one("system role", "ClusterRole"+rbac+"system:x", System),
-	one("system binding by hand", "ClusterRoleBinding"+rbac+"system:nobody", Extra, by("kubectl-create")),
+	one("system binding by hand", "ClusterRoleBinding"+rbac+"system:stranger", Extra, by("kubectl-create")),
 	one("label of an access with another name", "ClusterRoleBinding"+rbac+"mine", Extra, label(manifests.AccessLabel, "true")),
-	one("access for somebody else", "ClusterRoleBinding"+rbac+"refloat-prober", Extra, label(manifests.AccessLabel, "true"), func(s *stray) {
-		s.subjects = []map[string]any{{"kind": "User", "name": "nobody"}}
+	one("access for another user", "ClusterRoleBinding"+rbac+"refloat-prober", Extra, label(manifests.AccessLabel, "true"), func(s *stray) {
+		s.subjects = []map[string]any{{"kind": "User", "name": "stranger"}}
 	}),
 	one("label of a bootstrap Secret on a binding", "ClusterRoleBinding"+rbac+"mine", Extra, label(manifests.BootstrapSecretLabel, "true")),
 	one("role of kubeadm", "ClusterRoleBinding"+rbac+"kubeadm:node-autoapprove-bootstrap", System, by("kubeadm")),

@@ -5,7 +5,6 @@ import (
 	"maps"
 	"reflect"
 	"slices"
-	"strconv"
 	"time"
 )
 
@@ -101,7 +100,7 @@ func (d *differ) maps(path []string, want, have map[string]any) {
 
 func (d *differ) lists(path []string, want, have []any) {
 	for i := range max(len(want), len(have)) {
-		below := append(slices.Clone(path), "["+strconv.Itoa(i)+"]")
+		below := atIndex(path, i)
 		switch {
 		case i >= len(have):
 			d.missing(difference{path: below, want: want[i], haveAbsent: true})

@@ -16,8 +16,8 @@ import (
 	"github.com/refloat-dev/refloat/manifests/cluster/builtin"
 )
 
-// Inventory is what Kubernetes and the provider had put into a cluster when it was new. Whoever
-// writes an object chooses its name, labels, owners and field manager, so these prove nothing later.
+// Inventory is what Kubernetes and the provider had put into a cluster when it was new. The writer
+// of an object chooses its name, labels, owners and field manager, so these prove nothing later.
 type Inventory struct {
 	// ClusterID is the UID of the namespace kube-system, and Version that of the API server. The
 	// inventory applies only while both are the same, because an upgrade changes built-in objects.

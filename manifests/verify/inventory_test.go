@@ -60,7 +60,7 @@ func patchAs(t *testing.T, manager string, o manifests.Object, patch string) {
 
 const (
 	bindingHead = "{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, roleRef: {kind: ClusterRole, name: view}, "
-	forNobody   = "subjects: [{kind: User, name: nobody}]"
+	forStranger = "subjects: [{kind: User, name: stranger}]"
 	workload    = "spec: {replicas: 0, selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {containers: [{name: main, image: example.com/a:1}]}}}"
 )
 
@@ -78,8 +78,8 @@ func TestNamesProveNothingAfterTheInventory(t *testing.T) {
 	owned := "ownerReferences: [{apiVersion: v1, kind: Namespace, name: claims, controller: true, uid: " + string(namespace.GetUID()) + "}]"
 
 	for name, planted := range map[string]struct{ manager, object string }{
-		"a name of the system":      {"tool", bindingHead + "metadata: {name: 'system:nobody'}, " + forNobody + "}"},
-		"a label of the API server": {"tool", bindingHead + "metadata: {name: a, labels: {kubernetes.io/bootstrapping: rbac-defaults}}, " + forNobody + "}"},
+		"a name of the system":      {"tool", bindingHead + "metadata: {name: 'system:stranger'}, " + forStranger + "}"},
+		"a label of the API server": {"tool", bindingHead + "metadata: {name: a, labels: {kubernetes.io/bootstrapping: rbac-defaults}}, " + forStranger + "}"},
 		"an owner":                  {"tool", bindingHead + "metadata: {name: b, " + owned + "}}"},
 		"a false controller":        {"tool", "{apiVersion: apps/v1, kind: ReplicaSet, metadata: {namespace: claims, name: d, " + owned + "}, " + workload + "}"},
 		"an owned webhook":          {"tool", "{apiVersion: admissionregistration.k8s.io/v1, kind: MutatingWebhookConfiguration, metadata: {name: e, " + owned + "}}"},
@@ -116,7 +116,7 @@ func TestNamesProveNothingAfterTheInventory(t *testing.T) {
 		patchAs(t, "kubeadm", dns, "spec: {template: {spec: {hostPID: null}}}")
 	})
 
-	patchAs(t, "kubeadm", binding, forNobody)
+	patchAs(t, "kubeadm", binding, forStranger)
 	only(t, "extra", verified(t, objects, o).Extra, binding.ID().String(), verify.Altered)
 }
 
@@ -133,7 +133,7 @@ func TestAdditionsAreDifferences(t *testing.T) {
 		"unrecorded": {"Deployment", "{metadata: {managedFields: [{}]}, spec: {template: {spec: {hostIPC: true}}}}", pod + "hostIPC"},
 		"rule":       {"Role", "rules: [{apiGroups: [''], resources: [pods], verbs: [get]}]", "rules"},
 		"aggregated": {"Role", "metadata: {labels: {rbac.authorization.k8s.io/aggregate-to-view: 'true'}}", "metadata.labels"},
-		"subject":    {"RoleBinding", forNobody, "subjects"},
+		"subject":    {"RoleBinding", forStranger, "subjects"},
 		"placement":  {"Deployment", "spec: {template: {spec: {nodeSelector: {a: b}}}}", ""},
 	}
 	bodies := map[string]string{

@@ -1,6 +1,7 @@
 package backup
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -58,10 +59,11 @@ func refused(err error) bool {
 		strings.Contains(status.ErrStatus.Message, "too large") || strings.Contains(status.ErrStatus.Message, "larger than max"))
 }
 
-// result returns a note for each run that was left out, and ErrIncomplete with its causes, or nil.
+// result returns a note for each run that was left out, and ErrIncomplete with its causes, or nil. Notes
+// omit the message of the API server, which can quote values.
 func (r *refusals) result() (notes []string, err error) {
 	for _, name := range slices.Sorted(maps.Keys(r.runs)) {
-		notes = append(notes, fmt.Sprintf("%s is not restored: %v", name, r.runs[name]))
+		notes = append(notes, fmt.Sprintf("%s is not restored, because the API server refuses it (%s)", name, cmp.Or(apierrors.ReasonForError(r.runs[name]), "TooLarge")))
 	}
 	if len(r.namespaces) == 0 {
 		return notes, nil

@@ -101,10 +101,13 @@ func TestRefusedObjectCostsOnlyItsNamespace(t *testing.T) {
 	for _, full := range []*object{b.Objects[4], b.Objects[kept+5]} {
 		full.SetAnnotations(map[string]string{"a": strings.Repeat("a", validation.TotalAnnotationSizeLimitB-10)})
 	}
-	for range 2 { // the second attempt must leave alone what is in use
+	for attempt := range 2 { // the second attempt must leave alone what is in use
 		notes, err := m.Restore(ctx, b)
 		if !errors.Is(err, ErrIncomplete) || !strings.Contains(err.Error(), "RecoverySchedule tenant/nights") || strings.Contains(err.Error(), "fleet") {
 			t.Fatalf("notes %q, error %v", notes, err)
+		}
+		if attempt == 0 && !slices.Contains(notes, "RecoveryRun fleet/old is not restored, because the API server refuses it (Invalid)") {
+			t.Errorf("the notes are %q", notes)
 		}
 		must(t, m.Unpause(ctx, b, []Checked{{cluster: b.Objects[1]}, {cluster: b.Objects[kept+1]}}))
 		for i, want := range map[int]bool{1: false, 5: false, kept + 1: true} {

@@ -12,7 +12,7 @@ import (
 func ExpectedOfHubs(plan v1alpha1.RecoveryPlanSpec) []manifests.ID {
 	var out []manifests.ID
 	for _, hub := range plan.Hubs {
-		account := "refloat-hub-" + hub.Name
+		account := manifests.HubAccountPrefix + hub.Name
 		out = append(out, manifests.ID{Kind: "ServiceAccount", Namespace: "kube-system", Name: account},
 			manifests.ID{Group: "rbac.authorization.k8s.io", Kind: "ClusterRoleBinding", Name: account})
 		if hub.Rancher != nil {

@@ -18,6 +18,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/providers/capi"
 )
 
@@ -57,7 +58,7 @@ func (s *session) credentials(ctx context.Context, role string, issue tokenSourc
 	if err != nil {
 		return credentials{}, fmt.Errorf("connect to Cluster %s: %w", s.Cluster, err)
 	}
-	name, labels := "refloat-hub-"+s.Hub.Name, map[string]string{capi.LabelAccess: "true"}
+	name, labels := manifests.HubAccountPrefix+s.Hub.Name, map[string]string{capi.LabelAccess: "true"}
 	if err := s.bind(ctx, cluster, name, cmp.Or(role, "cluster-admin")); err != nil {
 		return credentials{}, err
 	}

@@ -87,7 +87,7 @@ func claim(periods map[int64]bool, start time.Time, limit int) bool {
 }
 
 // Misnamed reports whether an address ends with the name of a backup, but not with that of this one.
-// Whoever may write to a store could otherwise present an old backup as the newest.
+// A user who may write to a store could otherwise present an old backup as the newest.
 func Misnamed(address string, takenAt time.Time, source types.UID) bool {
 	_, name := splitName(address)
 	return name != "" && name != nameOf(takenAt, source)

@@ -117,7 +117,8 @@ func (r *Renewer) connect(ctx context.Context, cluster *metav1.PartialObjectMeta
 }
 
 // RenewedByAnother reads the Lease of a cluster twice, Patience apart, and reports whether a management
-// cluster other than self has renewed it in between. It does not wait if the Lease is very old.
+// cluster other than self has renewed it in between. It does not wait if the Lease is very old. No
+// event shows that a manager has stopped, and a stalled watch would look the same.
 func RenewedByAnother(ctx context.Context, leases coordinationclient.LeaseInterface, self types.UID, c clock.Clock) (bool, error) {
 	before, err := renewal(ctx, leases)
 	if err != nil || before.RenewTime != nil && c.Since(before.RenewTime.Time) > longAgo {

@@ -12,12 +12,18 @@ import (
 	fakecoordination "k8s.io/client-go/kubernetes/typed/coordination/v1/fake"
 	clienttesting "k8s.io/client-go/testing"
 	clocktesting "k8s.io/utils/clock/testing"
+
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/fake"
 )
 
 // hurried is a clock whose waits end at once.
 type hurried struct{ *clocktesting.FakeClock }
 
-func (hurried) After(time.Duration) <-chan time.Time { return time.After(0) }
+func (h hurried) After(d time.Duration) <-chan time.Time {
+	defer h.Step(d)
+	return h.FakeClock.After(d)
+}
 
 func TestRenewedByAnother(t *testing.T) {
 	now := time.Unix(1e9, 0)
@@ -53,5 +59,30 @@ func TestRenewedByAnother(t *testing.T) {
 		if renewed != c.renewed || (err != nil) != c.fails {
 			t.Errorf("%s: renewed %t, error %v", name, renewed, err)
 		}
+	}
+}
+
+// TestOnlyThePinnedClusterGetsALease checks design rule 5.
+func TestOnlyThePinnedClusterGetsALease(t *testing.T) {
+	ctx, m := t.Context(), fake.New(t, fake.Options{Clock: clocktesting.NewFakeClock(time.Now())})
+	r := &Renewer{Cache: m.Store, Clusters: m.Clusters(m.Store)}
+	manifests, err := capi.Parse(fake.Sources("dev"), "dev", "fleet")
+	if err != nil {
+		t.Fatal(err)
+	}
+	inc, err := r.Clusters.Create(ctx, manifests, capi.Stamp{Run: "run", Epoch: 1})
+	if err := errors.Join(err, m.Settle(ctx)); err != nil {
+		t.Fatal(err)
+	}
+	cluster := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Namespace: inc.Namespace, Name: inc.Name, UID: inc.UID}}
+	if c, err := r.connect(ctx, cluster); c != nil || err != nil {
+		t.Errorf("before a run has identified the cluster: connection %v, error %v", c, err)
+	}
+	if err := r.Clusters.Pin(ctx, inc, "another"); err != nil {
+		t.Fatal(err)
+	}
+	_, err = r.connect(ctx, cluster)
+	if _, refused := errors.AsType[*capi.IdentityChangedError](err); !refused {
+		t.Errorf("behind the kubeconfig of another cluster: %v", err)
 	}
 }

@@ -1,20 +1,16 @@
 package preflight
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"slices"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/api/v1alpha1/admission"
 	"github.com/refloat-dev/refloat/internal/helper"
 	"github.com/refloat-dev/refloat/manifests/lint"
-	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
@@ -280,47 +276,6 @@ func (e *evaluation) managed(ctx context.Context) error {
 	_, err := e.ClustersOf(ctx, e.run, e.run.Status.Pinned.Plan.Cluster.Name)
 	e.cutOff = err != nil
 	return err
-}
-
-// previous finds the cluster that a rebuild would delete, if it is the plan's. Whether it answers does
-// not matter, and neither does the plan's teardown policy, which is a decision and not a fault.
-func (e *evaluation) previous(ctx context.Context) error {
-	if e.cutOff {
-		return nil
-	}
-	clusters, obs, err := e.Observe(ctx, e.run, e.run.Status.Pinned.Plan.Cluster.Name)
-	if err != nil {
-		return err
-	}
-	if err := e.hasRights(ctx, clusters, e.run.Namespace, nil); err != nil {
-		e.found.unproven = true
-		return err
-	}
-	if obs.Exists {
-		e.found.Previous = &v1alpha1.Incarnation{Name: obs.Name, UID: obs.UID, CreatedAt: new(metav1.NewTime(obs.CreatedAt))}
-		err = cmp.Or(notPaused(obs), clusters.RefuseHome(ctx, obs.Incarnation))
-	}
-	if err = cmp.Or(e.ownCluster(ctx, e.run, obs), err); err == nil && obs.Exists {
-		e.identity(ctx, clusters, obs)
-	}
-	return err
-}
-
-// identityTimeout keeps a cluster that does not answer from delaying an evaluation.
-const identityTimeout = 3 * time.Second
-
-// identity warns if the kubeconfig is unsafe or leads to another cluster. That is no blocker: a cluster
-// that has lost its data looks the same, and can be rebuilt as a dead one.
-func (e *evaluation) identity(ctx context.Context, clusters *capi.Clusters, obs capi.Observation) {
-	ctx, cancel := context.WithTimeout(ctx, identityTimeout)
-	defer cancel()
-	config, err := clusters.Connect(ctx, obs.Incarnation)
-	if err == nil {
-		_, err = clusters.Identify(ctx, config)
-	}
-	if fault := recovery.AsFault(err); fault != nil {
-		e.facts.Faults = append(e.facts.Faults, readiness.Fault{Check: readiness.CheckOwnership, Warning: true, Message: "a graceful run would be refused: " + fault.Message})
-	}
 }
 
 // drillable warns if a drill would be refused. A rebuild works all the same.

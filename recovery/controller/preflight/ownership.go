@@ -1,9 +1,12 @@
 package preflight
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -11,6 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/readiness"
 )
 
 // ownCluster refuses the name of a cluster that is not certain to be the plan's.
@@ -84,4 +88,45 @@ func (c *Checker) secretsStay(ctx context.Context, run *v1alpha1.RecoveryRun, f 
 		}
 	}
 	return nil
+}
+
+// previous finds the cluster that a rebuild would delete, if it is the plan's. Whether it answers does
+// not matter, and neither does the plan's teardown policy, which is a decision and not a fault.
+func (e *evaluation) previous(ctx context.Context) error {
+	if e.cutOff {
+		return nil
+	}
+	clusters, obs, err := e.Observe(ctx, e.run, e.run.Status.Pinned.Plan.Cluster.Name)
+	if err != nil {
+		return err
+	}
+	if err := e.hasRights(ctx, clusters, e.run.Namespace, nil); err != nil {
+		e.found.unproven = true
+		return err
+	}
+	if obs.Exists {
+		e.found.Previous = &v1alpha1.Incarnation{Name: obs.Name, UID: obs.UID, CreatedAt: new(metav1.NewTime(obs.CreatedAt))}
+		err = cmp.Or(notPaused(obs), clusters.RefuseHome(ctx, obs.Incarnation))
+	}
+	if err = cmp.Or(e.ownCluster(ctx, e.run, obs), err); err == nil && obs.Exists {
+		e.identity(ctx, clusters, obs)
+	}
+	return err
+}
+
+// identityTimeout keeps a cluster that does not answer from delaying an evaluation.
+const identityTimeout = 3 * time.Second
+
+// identity warns if the kubeconfig is unsafe or leads to another cluster. That is no blocker: a cluster
+// that has lost its data looks the same, and can be rebuilt as a dead one.
+func (e *evaluation) identity(ctx context.Context, clusters *capi.Clusters, obs capi.Observation) {
+	ctx, cancel := context.WithTimeout(ctx, identityTimeout)
+	defer cancel()
+	config, err := clusters.Connect(ctx, obs.Incarnation)
+	if err == nil {
+		_, err = clusters.Identify(ctx, config)
+	}
+	if fault := recovery.AsFault(err); fault != nil {
+		e.facts.Faults = append(e.facts.Faults, readiness.Fault{Check: readiness.CheckOwnership, Warning: true, Message: "a graceful run would be refused: " + fault.Message})
+	}
 }
