@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/casetest"
 )
 
 // guides returns the documentation for users.
@@ -134,20 +135,8 @@ func TestSafetyNamesItsProofs(t *testing.T) {
 	}
 	checked := 0
 	for _, row := range regexp.MustCompile("(?m)^\\|.*\\| `([a-z0-9/]+)` (Test[^|;]+).*$").FindAllStringSubmatch(string(page), -1) {
-		files, err := filepath.Glob("../../" + row[1] + "/*_test.go")
-		if err != nil {
-			t.Fatal(err)
-		}
-		var code strings.Builder
-		for _, file := range files {
-			text, err := os.ReadFile(file)
-			if err != nil {
-				t.Fatal(err)
-			}
-			code.Write(text)
-		}
 		for name := range strings.SplitSeq(strings.TrimSpace(row[2]), ", ") {
-			if checked++; !strings.Contains(code.String(), "func "+name+"(t *testing.T)") {
+			if checked++; !casetest.HasTest(t, "../../"+row[1], name) {
 				t.Errorf("package %s has no test %s", row[1], name)
 			}
 		}

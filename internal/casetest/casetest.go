@@ -108,3 +108,22 @@ func Dir(t testing.TB, file string) string {
 	}
 	return dir
 }
+
+// HasTest reports whether the package in a directory has a test with this name.
+func HasTest(t testing.TB, dir, name string) bool {
+	t.Helper()
+	files, err := filepath.Glob(filepath.Join(dir, "*_test.go"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, file := range files {
+		code, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if strings.Contains(string(code), "\nfunc "+name+"(t *testing.T)") {
+			return true
+		}
+	}
+	return false
+}
