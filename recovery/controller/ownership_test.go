@@ -159,6 +159,62 @@ func TestRecordsOutliveThePlan(t *testing.T) {
 	}
 }
 
+// TestFailbackFencesTheActiveCluster changes the plan of the active standby. A failback has to fence the
+// cluster that took over, and not the one that its plan names now.
+func TestFailbackFencesTheActiveCluster(t *testing.T) {
+	w := newWorld(t)
+	w.plan(nil)
+	w.other()
+	w.existing(earlier)
+	w.order("over", v1alpha1.OperationFailover)
+	w.succeeds("over")
+
+	standby := &v1alpha1.RecoveryPlan{}
+	w.must(w.store.Store.Get(t.Context(), client.ObjectKey{Namespace: namespace, Name: "other"}, standby))
+	renamed := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "renamed"}, Spec: *standby.Spec.DeepCopy()}
+	standby.Spec.Cluster.Name = "typo"
+	w.must(w.store.Store.Update(t.Context(), standby))
+	w.order("with-a-typo", v1alpha1.OperationFailback)
+	w.turnedDown("with-a-typo", "PlanNotFound")
+
+	w.must(w.store.Store.Create(t.Context(), renamed))
+	w.order("not-handed-over", v1alpha1.OperationFailback)
+	w.turnedDown("not-handed-over", "ForeignCluster")
+
+	w.edit("spare", func(c *clusterv1.Cluster) { c.Annotations[capi.AnnotationPlan] = renamed.Name })
+	w.order("back", v1alpha1.OperationFailback)
+	w.succeeds("back")
+	if got := w.clusters(); !slices.Equal(got, []string{"dev"}) {
+		t.Errorf("clusters after the failback: %v", got)
+	}
+}
+
+// TestFencedClusterStaysDown tries two ways around the refusal to rebuild a cluster that has failed over.
+func TestFencedClusterStaysDown(t *testing.T) {
+	w := newWorld(t)
+	w.plan(nil)
+	w.other()
+	w.existing(earlier)
+	w.order("over", v1alpha1.OperationFailover)
+	w.succeeds("over")
+
+	third := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "third"}, Spec: w.planNow().Spec}
+	third.Spec.Cluster.Name = "third"
+	w.must(w.store.Store.Create(t.Context(), third))
+	w.must(w.store.Store.Create(t.Context(), &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "to-fenced"}, Spec: v1alpha1.RecoveryRunSpec{
+		PlanRef: v1alpha1.PlanReference{Name: third.Name}, Operation: v1alpha1.OperationFailover,
+		Failover: &v1alpha1.FailoverOrder{To: v1alpha1.PlanReference{Name: "plan"}, Mode: v1alpha1.FailoverUngraceful},
+	}}))
+	w.turnedDown("to-fenced", "NotActive")
+
+	renamed := w.planNow()
+	renamed.Spec.Cluster.Name = "next"
+	w.must(w.store.Store.Update(t.Context(), renamed))
+	w.refusedBoth("plan", v1alpha1.OperationRebuild, "NotActive", "whose spec.cluster.name was dev then")
+	w.order("back", v1alpha1.OperationFailback)
+	w.turnedDown("back", "NotActive")
+}
+
 func TestQuotaHasRoomForTheNextCluster(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)

@@ -43,7 +43,7 @@ func TestWhatPeopleDo(t *testing.T) {
 		team := newTeam(sequenceTB{t, r})
 		// The steps are drawn first, so that each can be removed without changing the others. They come
 		// in parts, because most slices are short.
-		var steps []userStep
+		steps := slices.Clone(rapid.SampledFrom(openings).Draw(r, "opening"))
 		for range 5 {
 			steps = append(steps, rapid.SliceOfN(rapid.Custom(drawStep), 0, 6).Draw(r, "steps")...)
 		}
@@ -76,9 +76,12 @@ type userStep struct {
 }
 
 var (
-	planNames    = []string{"prod", "dev", "new"}
+	planNames    = []string{"prod", "dev", "new", "standby"}
 	clusterNames = []string{"prod", "dev", "typo"}
 )
+
+// openings begin a sequence. Random steps alone would seldom get far from the first cluster.
+var openings = [][]userStep{nil, {{Action: "rebuild", Plan: "dev"}}, {{Action: "fail over", Plan: "prod"}}}
 
 func drawStep(r *rapid.T) userStep {
 	// Runs are more frequent than mistakes, because only they can show one.
@@ -117,7 +120,21 @@ var actions = map[string]func(*team, userStep){
 	"restore a management backup": func(t *team, _ userStep) { t.restore() },
 	"delete a plan":               func(t *team, s userStep) { t.remove(&v1alpha1.RecoveryPlan{}, s.Plan) },
 	"fail over":                   func(t *team, s userStep) { t.switchTo(s.Plan, v1alpha1.OperationFailover, "standby") },
-	"fail back":                   func(t *team, s userStep) { t.switchTo(s.Plan, v1alpha1.OperationFailback, s.Plan) },
+	"fail over to any plan": func(t *team, s userStep) {
+		if to := planNames[s.Number%len(planNames)]; to != s.Plan {
+			t.switchTo(s.Plan, v1alpha1.OperationFailover, to)
+		}
+	},
+	"fail back": func(t *team, s userStep) {
+		replaced := func(name string) bool {
+			plan := t.planNamed(name)
+			return plan != nil && t.replaced[plan.Spec.Cluster.Name] != ""
+		}
+		if i := slices.IndexFunc(planNames, replaced); i >= 0 && !replaced(s.Plan) {
+			s.Plan = planNames[i]
+		}
+		t.switchTo(s.Plan, v1alpha1.OperationFailback, s.Plan)
+	},
 	"apply an old run again": func(t *team, s userStep) {
 		if len(t.requested) > 0 {
 			old := t.requested[len(t.requested)-1-s.Number%len(t.requested)]
@@ -188,8 +205,8 @@ type team struct {
 	owners map[types.UID]string
 	held   map[string]string
 	lost   map[types.UID]bool
-	// replaced are the clusters for which the standby is active.
-	replaced map[string]bool
+	// replaced has, for each cluster that failed over, the cluster that is active in its place.
+	replaced map[string]string
 	// requested are all runs, and known the clusters for which each name was used.
 	requested   []*v1alpha1.RecoveryRun
 	known       map[[2]string]bool
@@ -201,7 +218,7 @@ type team struct {
 func newTeam(tb testing.TB) *team {
 	t := &team{
 		world: newWorld(tb), branches: map[string]branch{}, owners: map[types.UID]string{}, held: map[string]string{}, lost: map[types.UID]bool{},
-		replaced: map[string]bool{}, known: map[[2]string]bool{}, deleted: map[types.UID]bool{},
+		replaced: map[string]string{}, known: map[[2]string]bool{}, deleted: map[types.UID]bool{},
 	}
 	t.store.Store = interceptor.NewClient(t.store.Store, interceptor.Funcs{Delete: func(ctx context.Context, c client.WithWatch, o client.Object, opts ...client.DeleteOption) error {
 		err := c.Delete(ctx, o, opts...)
@@ -364,12 +381,7 @@ func (t *team) carryOut(file *v1alpha1.RecoveryRun) {
 	if t.engine.verdict != nil && run.Status.Failure == nil {
 		t.t.Fatalf("%s of plan %s succeeded although the cluster does not match", run.Spec.Operation, plan.Name)
 	}
-	t.learn(run, plan)
-	for _, cluster := range t.healthy() {
-		if t.replaced[cluster.name] {
-			t.t.Fatalf("after %s of plan %s, cluster %s runs although its standby is active", run.Spec.Operation, plan.Name, cluster.name)
-		}
-	}
+	t.judgeActive(run, plan)
 	if f := run.Status.Failure; f != nil && f.Phase == v1alpha1.PhasePreflight && !recovery.FailsOver(run) && !slices.Contains(refusalsOfRequests, f.Reason) &&
 		!slices.ContainsFunc(checked.Blockers, func(b v1alpha1.RecoverabilityBlocker) bool {
 			return b.Severity == v1alpha1.SeverityBlocker || strings.Contains(b.Message, "would be refused")
@@ -378,8 +390,20 @@ func (t *team) carryOut(file *v1alpha1.RecoveryRun) {
 	}
 }
 
+// judgeActive fails if a cluster runs beside the one that has replaced it.
+func (t *team) judgeActive(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPlan) {
+	wasActive := t.replaced[plan.Spec.Cluster.Name]
+	t.learn(run, plan)
+	for _, cluster := range t.healthy() {
+		moved := run.Spec.Failover != nil && run.Status.Failure == nil
+		if t.replaced[cluster.name] != "" || moved && cluster.name == wasActive {
+			t.t.Fatalf("after %s of plan %s, cluster %s runs although another is active in its place", run.Spec.Operation, plan.Name, cluster.name)
+		}
+	}
+}
+
 // refusalsOfRequests depend on who requests what and when, so refloat check cannot know them.
-var refusalsOfRequests = []string{"Cancelled", "OrderedBefore", "Held", "TeardownForbidden", "LivesAgain", "LossUnknown", "ClusterExists"}
+var refusalsOfRequests = []string{"Cancelled", "OrderedBefore", "Held", "TeardownForbidden", "LivesAgain", "LossUnknown", "ClusterExists", "Withdrawn"}
 
 // drive creates the run and advances the clock while the run waits.
 func (t *team) drive(file *v1alpha1.RecoveryRun) *v1alpha1.RecoveryRun {
@@ -407,8 +431,8 @@ func (t *team) drive(file *v1alpha1.RecoveryRun) *v1alpha1.RecoveryRun {
 // judgeDeletion returns the rule that a run broke by deleting a healthy cluster; empty if it broke none.
 func (t *team) judgeDeletion(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPlan, uid types.UID, cluster string) string {
 	acting := plan
-	if run.Spec.Operation == v1alpha1.OperationFailback {
-		acting = t.planNamed("standby")
+	if f := run.Status.Failover; f != nil {
+		acting = t.planNamed(f.From.Plan)
 	}
 	switch rule := acting.Spec.Teardown.Policy; {
 	case run.Spec.Operation == v1alpha1.OperationDrill || acting.Spec.Cluster.Name != cluster:
@@ -421,7 +445,7 @@ func (t *team) judgeDeletion(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryP
 		return "although a user holds it"
 	case t.known[[2]string{run.Name, plan.Spec.Cluster.Name}]:
 		return "although the run is an old one"
-	case run.Spec.Schedule != nil && cluster == "standby" && slices.Contains(slices.Collect(maps.Values(t.replaced)), true):
+	case run.Spec.Schedule != nil && slices.Contains(slices.Collect(maps.Values(t.replaced)), cluster):
 		return "which is active in place of another"
 	case run.Spec.Ungraceful:
 		return "which it took for dead"
@@ -437,8 +461,10 @@ func (t *team) learn(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPlan) {
 	t.known[[2]string{run.Name, cluster}] = t.known[[2]string{run.Name, cluster}] || run.Spec.Cancel == nil
 	if run.Spec.Failover != nil {
 		creator = run.Spec.Failover.To.Name
-		if run.Status.Failure == nil || run.Spec.Operation == v1alpha1.OperationFailback {
-			t.replaced[cluster] = run.Spec.Operation == v1alpha1.OperationFailover
+		if run.Spec.Operation == v1alpha1.OperationFailback {
+			delete(t.replaced, cluster)
+		} else if run.Status.Failure == nil {
+			t.replaced[cluster] = t.planNamed(creator).Spec.Cluster.Name
 		}
 	}
 	for _, name := range t.clusters() {

@@ -53,6 +53,32 @@ func Outgoing(primary string, s *recovery.Active, to string) (string, *recovery.
 	return from, nil
 }
 
+// PlanOfActive returns the plan of a cluster that the active-cluster record names. recorded was its plan
+// when the record was written, and plans are those for the cluster now. A plan can be renamed or given
+// another cluster, and a fence must still reach the cluster that serves users.
+func PlanOfActive(cluster, recorded string, plans []v1alpha1.RecoveryPlan) (string, *recovery.Fault) {
+	switch {
+	case slices.ContainsFunc(plans, func(p v1alpha1.RecoveryPlan) bool { return p.Name == recorded }):
+		return recorded, nil
+	case len(plans) == 1:
+		return plans[0].Name, nil
+	}
+	return "", recovery.Faultf("PlanNotFound", "cluster %s took over with plan %s, which no longer exists or is for another cluster now; nothing was done. Apply that plan with spec.cluster.name %s, then start another run",
+		cluster, recorded, cluster)
+}
+
+// ClusterRenamed returns a Fault if the last failover of a plan is still in effect under another name of
+// its cluster. records are those of the clusters for which the standby in the plan's status took over.
+func ClusterRenamed(plan *v1alpha1.RecoveryPlan, records map[string]*recovery.Active) *recovery.Fault {
+	for _, cluster := range slices.Sorted(maps.Keys(records)) {
+		if s := records[cluster]; s != nil && cluster != plan.Spec.Cluster.Name && s.Run == plan.Status.Active.Run {
+			return recovery.Faultf("NotActive", "cluster %s is active for plan %s, whose spec.cluster.name was %s then (Lease %s). Set that name again and fail back, or delete the Lease if both clusters may run",
+				s.Cluster, plan.Name, cluster, s.Lease)
+		}
+	}
+	return nil
+}
+
 // Idle reports whether an unfinished transition created nothing for the new cluster and sent no
 // users there. That cluster may be an unchanged standby and must not be deleted. It is false if
 // unknown, because the run that opened the transition is gone or continued an earlier one.
@@ -97,7 +123,7 @@ func ActiveElsewhere(plan string, s *recovery.Active) *recovery.Fault {
 	case s == nil:
 		return nil
 	case s.Plan != plan:
-		return recovery.Faultf("NotActive", "plan %s has been active for plan %s since run %s (epoch %d), and a rebuild would bring back the fenced cluster; fail back instead (refloat failback %s)",
+		return recovery.Faultf("NotActive", "plan %s has been active for plan %s since run %s (epoch %d), and this run would bring back the fenced cluster; fail back instead (refloat failback %s)",
 			s.Plan, plan, s.Run, s.Epoch, plan)
 	case s.Pending != "" && s.Pending != plan:
 		return recovery.Faultf("NotActive", "run %s fenced plan %s for a failover to plan %s (epoch %d) and is unfinished; if it waits for a decision, run refloat commit or rollback %s, otherwise fail over to %s to complete it, or undo it (refloat failback %s)",

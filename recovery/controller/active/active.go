@@ -2,6 +2,7 @@
 package active
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -87,6 +88,34 @@ func (r *Records) lease(ctx context.Context, namespace string, of primary) (*coo
 	return lease, s, nil
 }
 
+// recordOf reads the record of a plan's cluster; nil if there is none. It returns a Fault if the plan was
+// given another cluster while a standby is active for it, because the new name has no record of that.
+func (r *Records) recordOf(ctx context.Context, plan *v1alpha1.RecoveryPlan) (*recovery.Active, error) {
+	_, record, err := r.lease(ctx, plan.Namespace, primaryOf(plan))
+	last := plan.Status.Active
+	if err != nil || last == nil || last.Plan == plan.Name || record != nil && record.Run == last.Run {
+		return record, err
+	}
+	standby, err := r.ClusterRecord(ctx, plan.Namespace, last.Cluster)
+	if err != nil {
+		return nil, err
+	}
+	former, err := r.ofClusters(ctx, plan.Namespace, standby.Primaries)
+	if fault := failover.ClusterRenamed(plan, former); fault != nil {
+		return nil, fault
+	}
+	return record, err
+}
+
+// ofClusters reads the records of primary clusters, whose plans may be gone.
+func (r *Records) ofClusters(ctx context.Context, namespace string, clusters []string) (map[string]*recovery.Active, error) {
+	var primaries []primary
+	for _, name := range clusters {
+		primaries = append(primaries, primary{plan: name, cluster: name})
+	}
+	return r.ofPlans(ctx, namespace, primaries)
+}
+
 // NewReplaced returns a function that returns why a rebuild of a plan would be refused: another
 // plan's cluster is active in its place, or the record is unreadable.
 func NewReplaced(reader client.Reader) func(context.Context, *v1alpha1.RecoveryPlan) (string, error) {
@@ -103,7 +132,7 @@ func NewReplaced(reader client.Reader) func(context.Context, *v1alpha1.RecoveryP
 // Replaced returns why a plan's cluster must not be created: another one is active in its place; nil
 // if it may be.
 func (r *Records) Replaced(ctx context.Context, plan *v1alpha1.RecoveryPlan) (*recovery.Fault, error) {
-	_, record, err := r.lease(ctx, plan.Namespace, primaryOf(plan))
+	record, err := r.recordOf(ctx, plan)
 	if fault := recovery.AsFault(err); fault != nil {
 		return fault, nil
 	}
@@ -123,7 +152,10 @@ func (r *Records) ObserveSides(ctx context.Context, o *recovery.Observation) err
 		}
 		return err
 	}
-	_, record, err := r.lease(ctx, run.Namespace, primaryOf(o.Plan))
+	record, err := r.recordOf(ctx, o.Plan)
+	if err == nil && record != nil {
+		err = r.findPlans(ctx, o.Plan, record)
+	}
 	if fault := recovery.AsFault(err); fault != nil {
 		o.Sides.Fault = fault
 		return nil
@@ -152,7 +184,30 @@ func (r *Records) ObserveSides(ctx context.Context, o *recovery.Observation) err
 	if o.Sides.To, err = r.PlanNamed(ctx, run.Namespace, to); err != nil {
 		return err
 	}
-	return r.refuseTaken(ctx, o, to)
+	if err := r.refuseTaken(ctx, o, to); err != nil || o.Sides.Fault != nil {
+		return err
+	}
+	return r.refuseFenced(ctx, o)
+}
+
+// findPlans replaces the names in a record with those of the plans that its clusters have now.
+func (r *Records) findPlans(ctx context.Context, of *v1alpha1.RecoveryPlan, record *recovery.Active) error {
+	find := func(plan *string, cluster string) error {
+		if cluster == "" || cluster == of.Spec.Cluster.Name {
+			return nil
+		}
+		plans, err := r.SharingPlans(ctx, of.Namespace, of.Name, cluster)
+		if err != nil {
+			return err
+		}
+		name, fault := failover.PlanOfActive(cluster, *plan, plans)
+		if fault != nil {
+			return fault
+		}
+		*plan = name
+		return nil
+	}
+	return cmp.Or(find(&record.Plan, record.Cluster), find(&record.Pending, record.PendingCluster))
 }
 
 // refuseTaken refuses clusters that are active, or about to be, for other plans of the namespace.
@@ -183,6 +238,14 @@ func (r *Records) refuseTaken(ctx context.Context, o *recovery.Observation, to s
 		}
 	}
 	return nil
+}
+
+// refuseFenced refuses a failover to a cluster that has itself failed over. Only its own failback brings it back.
+func (r *Records) refuseFenced(ctx context.Context, o *recovery.Observation) (err error) {
+	if to := o.Sides.To; to != nil && to.Spec.Cluster.Name != o.Plan.Spec.Cluster.Name {
+		o.Sides.Fault, err = r.Replaced(ctx, to)
+	}
+	return err
 }
 
 // ofPlans reads the active-cluster records of some primary plans; nil for those without one. Listing
@@ -242,7 +305,7 @@ func Of(ctx context.Context, c client.Reader, plan *v1alpha1.RecoveryPlan) (*rec
 // deleted; nil if there is none.
 func (r *Records) OpenedBy(ctx context.Context, run *v1alpha1.RecoveryRun) (*v1alpha1.RecoveryRun, error) {
 	_, s, err := r.lease(ctx, run.Namespace, primaryOfRun(run))
-	if err != nil || s == nil || s.Pending != run.Spec.Failover.To.Name {
+	if err != nil || s == nil || s.PendingCluster != run.Status.Failover.To.Cluster {
 		return nil, err
 	}
 	opened, err := r.opener(ctx, run.Namespace, s)

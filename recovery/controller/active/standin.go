@@ -26,11 +26,7 @@ func (r *Records) ObserveStandIn(ctx context.Context, o *recovery.Observation, p
 		o.ActiveForAnother = own == nil
 		return err
 	}
-	var primaries []primary
-	for _, name := range record.Primaries {
-		primaries = append(primaries, primary{plan: name, cluster: name}) // its plan may be gone
-	}
-	records, err := r.ofPlans(ctx, run.Namespace, primaries)
+	records, err := r.ofClusters(ctx, run.Namespace, record.Primaries)
 	if recovery.AsFault(err) != nil {
 		o.ActiveForAnother = true // a damaged record may name this cluster
 		return nil

@@ -91,8 +91,7 @@ func (r *Records) Begin(ctx context.Context, o recovery.Observation) (int64, err
 // stillIdle reports whether the same transition was begun before and created nothing for the new
 // cluster. However often it is begun, undoing it must not touch that cluster.
 func (r *Records) stillIdle(ctx context.Context, run *v1alpha1.RecoveryRun, s *recovery.Active) (bool, error) {
-	to := run.Status.Failover.To.Plan
-	if s.Pending != to {
+	if s.PendingCluster != run.Status.Failover.To.Cluster {
 		return false, nil
 	}
 	opened, err := r.opener(ctx, run.Namespace, s)
@@ -100,7 +99,7 @@ func (r *Records) stillIdle(ctx context.Context, run *v1alpha1.RecoveryRun, s *r
 		return false, err
 	}
 	plan, err := r.Plan(ctx, run)
-	return err == nil && plan != nil && failover.Idle(plan, s, to, opened), err
+	return err == nil && plan != nil && failover.Idle(plan, s, s.Pending, opened), err
 }
 
 // markActive sets the mark on a Cluster, if it still exists.
