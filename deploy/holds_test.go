@@ -45,6 +45,9 @@ func (u *users) holds() {
 	ended := others.DeepCopy()
 	ended.Spec.Until = &ended.CreationTimestamp
 	u.refused("otto shortens it", another, func(ctx context.Context) error { return otto.Update(ctx, ended) })
+	owned := others.DeepCopy()
+	owned.OwnerReferences = []metav1.OwnerReference{{APIVersion: "refloat.dev/v1alpha1", Kind: "Hold", Name: own.Name, UID: own.UID}}
+	u.refused("otto ties it to his own", another, func(ctx context.Context) error { return otto.Update(ctx, owned) })
 	u.refused("otto deletes his own", "", func(ctx context.Context) error { return otto.Delete(ctx, own) })
 	u.refused("adam deletes his", "", func(ctx context.Context) error { return u.as("adam").Delete(ctx, others) })
 }

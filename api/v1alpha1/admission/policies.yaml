@@ -145,7 +145,11 @@ spec:
       - {apiGroups: [refloat.dev], apiVersions: ["*"], operations: [CREATE, UPDATE, DELETE], resources: [holds]}
   matchConditions:
     - name: changed
-      expression: "object == null || oldObject == null || object.spec != oldObject.spec || object.?metadata.?annotations[?'refloat.dev/changed-by'].orValue('') != oldObject.?metadata.?annotations[?'refloat.dev/changed-by'].orValue('')"
+      # A new owner is a change, because the garbage collector deletes a hold whose owner is gone.
+      expression: >-
+        object == null || oldObject == null || object.spec != oldObject.spec ||
+        object.?metadata.?annotations[?'refloat.dev/changed-by'].orValue('') != oldObject.?metadata.?annotations[?'refloat.dev/changed-by'].orValue('') ||
+        object.metadata.?ownerReferences.orValue([]) != oldObject.metadata.?ownerReferences.orValue([])
   variables:
     - name: overrides
       expression: "has(namespaceObject.metadata.deletionTimestamp) || authorizer.group('refloat.dev').resource('recoveryplans').namespace(request.namespace).check('override').allowed()"
