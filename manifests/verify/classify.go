@@ -68,7 +68,7 @@ func (v *verifier) stray(r cluster.Resource, m *metav1.PartialObjectMetadata, wh
 		v.listed(r, m, whole, Rendered, "it is in the repository")
 		return
 	}
-	if v.ownersExplain(s.id, m.OwnerReferences) {
+	if v.ownersExplain(s, m.OwnerReferences) {
 		// These are most objects, and they can be classified without the others.
 		v.group(Derived, byOwner, s.id)
 		v.listed(r, m, whole, Derived, byOwner)

@@ -8,6 +8,7 @@ import (
 	"regexp"
 	"slices"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
@@ -146,15 +147,18 @@ func comesAndGoes(s stray) bool {
 
 // controllers has the kinds with pods that Kubernetes creates for other objects, and the kinds of those.
 var controllers = map[string][]string{
-	"Pod": {"ReplicaSet", "ReplicationController", "DaemonSet", "StatefulSet", "Job", "Node"}, "ReplicaSet": {"Deployment"}, "Job": {"CronJob"},
+	"Pod": {"ReplicaSet", "ReplicationController", "DaemonSet", "StatefulSet", "Job"}, "ReplicaSet": {"Deployment"}, "Job": {"CronJob"},
 }
 
 // ownersExplain reports whether the owners of an object can have created it. Kubernetes creates no other
 // workloads, and no roles or webhooks. What the controller of a custom resource creates is unknown.
-func (v *verifier) ownersExplain(id manifests.ID, owners []metav1.OwnerReference) bool {
+func (v *verifier) ownersExplain(s stray, owners []metav1.OwnerReference) bool {
+	id := s.id
+	// A kubelet never runs a mirror pod: it only stands for a file on its node.
+	mirror := id.GroupKind().String() == "Pod" && s.annotations[corev1.MirrorPodAnnotationKey] != ""
 	powerful := len(guarded(id.GroupKind())) > 0 || id.Group == "admissionregistration.k8s.io" || id.Group == "apiregistration.k8s.io"
 	return slices.ContainsFunc(owners, func(o metav1.OwnerReference) bool {
-		if !powerful || o.Controller != nil && *o.Controller && slices.Contains(controllers[id.Kind], o.Kind) {
+		if !powerful || mirror && o.Kind == "Node" || o.Controller != nil && *o.Controller && slices.Contains(controllers[id.Kind], o.Kind) {
 			return true
 		}
 		kind := schema.FromAPIVersionAndKind(o.APIVersion, o.Kind)

@@ -2,6 +2,7 @@ package verify_test
 
 import (
 	"context"
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -91,6 +92,22 @@ func TestNamesProveNothingAfterTheInventory(t *testing.T) {
 			only(t, "extra", verified(t, objects, o).Extra, id, verify.NotInInventory)
 		})
 	}
+
+	t.Run("only a mirror pod belongs to a node", func(t *testing.T) {
+		nodes, err := client(t).Resource(schema.GroupVersionResource{Version: "v1", Resource: "nodes"}).List(t.Context(), metav1.ListOptions{})
+		if err != nil || len(nodes.Items) == 0 {
+			t.Fatalf("no nodes: %v", err)
+		}
+		pod := func(name, annotations string) string {
+			return fmt.Sprintf(`{apiVersion: v1, kind: Pod, metadata: {namespace: claims, name: %s, annotations: {%s},
+  ownerReferences: [{apiVersion: v1, kind: Node, name: %[3]s, controller: true, uid: %[4]s}]},
+  spec: {nodeName: %[3]s, terminationGracePeriodSeconds: 0, automountServiceAccountToken: false, containers: [{name: main, image: example.com/a:1}]}}`,
+				name, annotations, nodes.Items[0].GetName(), nodes.Items[0].GetUID())
+		}
+		createAs(t, "kubelet", pod("mirror", "kubernetes.io/config.mirror: a"))
+		id := createAs(t, "kubelet", pod("other", "")).ID().String()
+		only(t, "extra", verified(t, objects, o).Extra, id, verify.NotInInventory)
+	})
 
 	t.Run("a new namespace has only objects of Kubernetes", func(t *testing.T) {
 		more := []manifests.Object{testenv.Namespace("claims-later"), testenv.Deployment("claims-later", "web", 1)}

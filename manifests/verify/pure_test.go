@@ -10,6 +10,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/e2e/testenv"
 	"github.com/refloat-dev/refloat/manifests"
@@ -216,5 +217,22 @@ func TestLargeNumbersAreNotRounded(t *testing.T) {
 	}
 	if !equal(int64(3), float64(3)) {
 		t.Error("3 and 3.0 are taken for different")
+	}
+}
+
+// TestAdditionsToCustomWorkloads checks that every kind with a pod template is guarded, not only those
+// of Kubernetes.
+func TestAdditionsToCustomWorkloads(t *testing.T) {
+	pod := func(spec map[string]any) map[string]any {
+		return map[string]any{"spec": map[string]any{"template": map[string]any{"spec": spec}}}
+	}
+	for kind, want := range map[string][]string{"Rollout": {"spec.template.spec.hostPID"}, "Application": nil} {
+		var got []string
+		for _, d := range additions(schema.GroupKind{Group: "argoproj.io", Kind: kind}, pod(map[string]any{}), nil, pod(map[string]any{"hostPID": true})) {
+			got = append(got, pathOf(d.path))
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("the additions to a %s are %q, want %q", kind, got, want)
+		}
 	}
 }
