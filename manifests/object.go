@@ -13,7 +13,6 @@
 //	drill               the objects, for a drill            -> objects that cannot affect production
 //	apply/order         objects and their dependencies      -> a graph
 //	apply               a graph and a cluster               -> applied objects
-//	prefetch            a graph and a cluster               -> images on nodes, before they are needed
 //	health              one live object                     -> its health
 //	verify              the objects and a cluster           -> missing, changed and extra objects
 //	verify/attestation  the result of verify                -> a signed statement

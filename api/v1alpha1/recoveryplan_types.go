@@ -276,24 +276,7 @@ type WavePolicy struct {
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=100000
 	MaxFailures *int32 `json:"maxFailures,omitempty"`
-	// Prefetch sets whether nodes pull the images of later waves while earlier waves are applied.
-	// The default is Never.
-	//
-	// +optional
-	Prefetch PrefetchPolicy `json:"prefetch,omitempty"`
 }
-
-// PrefetchPolicy sets whether a run pulls images before it applies their workloads.
-//
-// +kubebuilder:validation:Enum=Auto;Never
-type PrefetchPolicy string
-
-const (
-	// PrefetchAuto pulls images with temporary pods, unless the cluster is simulated.
-	PrefetchAuto PrefetchPolicy = "Auto"
-	// PrefetchNever creates no such pods.
-	PrefetchNever PrefetchPolicy = "Never"
-)
 
 // ObjectPattern selects objects. An unset field matches everything.
 //

@@ -24,7 +24,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/recovery/engine"
-	"github.com/refloat-dev/refloat/recovery/report"
 )
 
 const (
@@ -88,14 +87,14 @@ func benchContainers(ctx context.Context, out io.Writer, s settings) error {
 }
 
 func printContainers(out io.Writer, seconds map[string][]float64) {
-	for _, name := range []string{"control_plane", "first_node", "prefetch", "no_prefetch", "flux", "flux_tuned"} {
+	for _, name := range []string{"control_plane", "first_node", "refloat", "flux", "flux_tuned"} {
 		if len(seconds[name]) > 0 {
 			figure(out, "containers."+name+"_seconds", median(seconds[name]), "s")
 		}
 	}
-	for _, name := range []string{"no_prefetch", "flux", "flux_tuned"} {
-		if len(seconds[name]) > 0 && len(seconds["prefetch"]) > 0 {
-			figure(out, "containers."+name+"_ratio", median(seconds[name])/median(seconds["prefetch"]), "x")
+	for _, name := range []string{"flux", "flux_tuned"} {
+		if len(seconds[name]) > 0 && len(seconds["refloat"]) > 0 {
+			figure(out, "containers."+name+"_ratio", median(seconds[name])/median(seconds["refloat"]), "x")
 		}
 	}
 }
@@ -105,19 +104,13 @@ func rebuilders(ctx context.Context, s settings) ([]rebuilder, error) {
 	if err != nil {
 		return nil, err
 	}
-	refloat := func(name string, prefetch bool) rebuilder {
-		return rebuilder{name, s.rounds, func(ctx context.Context, c *realnodes.Cluster) (time.Duration, error) {
-			return timeChain(ctx, files, func(state *gitops.Result) error {
-				objects, err := engine.New(engine.Options{}).Apply(ctx, &engine.Rendered{State: state.Objects, Units: state.Units},
-					engine.Target{Config: c.Config}, engine.ApplyLimits{Prefetch: prefetch}, func(engine.ApplyProgress) {})
-				for _, line := range (&report.Report{Waves: report.WavesOf(objects)}).Prefetches() {
-					fmt.Fprintln(os.Stderr, "containers: prefetched", line)
-				}
-				return err
-			})
-		}}
-	}
-	all := []rebuilder{refloat("prefetch", true), refloat("no_prefetch", false)}
+	all := []rebuilder{{"refloat", s.rounds, func(ctx context.Context, c *realnodes.Cluster) (time.Duration, error) {
+		return timeChain(ctx, files, func(state *gitops.Result) error {
+			_, err := engine.New(engine.Options{}).Apply(ctx, &engine.Rendered{State: state.Objects, Units: state.Units},
+				engine.Target{Config: c.Config}, engine.ApplyLimits{}, func(engine.ApplyProgress) {})
+			return err
+		})
+	}}}
 	if s.chainRounds < 1 {
 		return all, nil
 	}

@@ -57,9 +57,6 @@ type Options struct {
 	// Progress is optional. It is called from one goroutine, at most four times a second and
 	// once at the end. It must return quickly, because nothing is sent in the meantime.
 	Progress func(Progress)
-	// Done is optional. It gets the index of each object that the run no longer waits for, possibly
-	// more than once. It must return quickly.
-	Done func(object int)
 	// Guard is optional. It runs before the first write and checks that this is the right
 	// cluster. If it returns an error, the run ends without writing anything.
 	Guard func(context.Context) error
@@ -193,9 +190,6 @@ func (o Options) withDefaults() Options {
 	}
 	if o.Log.GetSink() == nil {
 		o.Log = logr.Discard()
-	}
-	if o.Done == nil {
-		o.Done = func(int) {}
 	}
 	if o.Random == nil {
 		o.Random = random

@@ -102,7 +102,6 @@ func (e *engine) assessed(i int) {
 	switch it.seen.Status {
 	case health.Healthy, health.NotProvable, health.NotReported:
 		it.pods = pods.Finding{}
-		e.Done(i)
 		e.release(i)
 		// A hook without its image has not done its work.
 		if !helps(e.graph.Nodes[i].Object) && (it.seen.Status == health.Healthy || !e.unpulled.Has(i)) {
@@ -175,7 +174,6 @@ func (e *engine) giveUp(i int) {
 	it := &e.items[i]
 	it.given = true
 	e.tally.giveUp(i, true)
-	e.Done(i)
 	e.Log.Info("an optional object failed; the run continues", "object", e.name(i), "reason", it.lastError)
 	for _, d := range e.sched.giveUp(i) {
 		e.fail(d, fmt.Sprintf("it needs %s, which is optional and failed: %s", e.graph.Nodes[i].Object.ID(), it.lastError))

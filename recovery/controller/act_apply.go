@@ -99,7 +99,6 @@ func (r *Reconciler) beginApply(_ context.Context, o recovery.Observation) error
 	}
 	plan := run.Status.Pinned.Plan
 	limits := engine.ApplyLimits{Timeout: recovery.WaveTimeout(plan), Concurrency: r.ApplyConcurrency, Inherited: run.Status.Retried != nil || run.Status.Pinned.ReplacedDigest != ""}
-	limits.Prefetch = plan.Waves.Prefetch == v1alpha1.PrefetchAuto
 	if point := plan.Objective.RecoveryPoint; point != nil {
 		limits.RecoveryPoint = point.Duration
 	}

@@ -17,16 +17,7 @@ func TestSmallestPlan(t *testing.T) {
 	if f := w.finish("run").Status.Failure; f != nil {
 		t.Fatalf("failure %+v", f)
 	}
-	if w.engine.limits.Concurrency != 7 || w.engine.limits.Prefetch {
+	if w.engine.limits.Concurrency != 7 {
 		t.Errorf("applied with %+v", w.engine.limits)
-	}
-}
-
-func TestPlanTurnsPrefetchOn(t *testing.T) {
-	w := newWorld(t)
-	w.plan(func(p *v1alpha1.RecoveryPlan) { p.Spec.Waves.Prefetch = v1alpha1.PrefetchAuto })
-	w.order("run", v1alpha1.OperationRebuild)
-	if f := w.finish("run").Status.Failure; f != nil || !w.engine.limits.Prefetch {
-		t.Errorf("failure %+v, applied with %+v", f, w.engine.limits)
 	}
 }

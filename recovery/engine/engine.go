@@ -126,8 +126,6 @@ type ApplyLimits struct {
 	// Inherited is true when an earlier run has applied manifests to the cluster, possibly
 	// different ones.
 	Inherited bool
-	// Prefetch pulls the images of later waves early, unless the cluster is simulated.
-	Prefetch bool
 }
 
 // ApplyProgress is the progress while waves are applied.

@@ -250,18 +250,14 @@ func (e *engine) Apply(ctx context.Context, rendered *Rendered, target Target, l
 	if err != nil {
 		return nil, InputFault("StateInvalid", err)
 	}
-	done, stop := e.prefetch(ctx, graph, target, limits)
 	result, err := apply.Run(ctx, graph, apply.Options{
 		Config: target.Config, Concurrency: limits.Concurrency, Timeout: limits.Timeout, MaxFailures: limits.MaxFailures, RecoveryPoint: limits.RecoveryPoint,
 		Inherited: limits.Inherited, Simulated: target.Simulated, Partial: e.Partial, Clock: e.Clock, Log: e.Log, Guard: target.Guard, Confidential: rendered.Confidential,
-		Progress: func(p apply.Progress) { tell(progressOf(p)) }, Done: done,
+		Progress: func(p apply.Progress) { tell(progressOf(p)) },
 	})
-	prefetched := stop()
 	objects := make([]report.Object, 0, len(result.Objects))
 	for _, o := range result.Objects {
-		object := objectOf(o)
-		object.Prefetched = imagesOf(prefetched[o.ID], rendered.Confidential)
-		objects = append(objects, object)
+		objects = append(objects, objectOf(o))
 	}
 	var refused *apply.Error
 	if errors.As(err, &refused) {

@@ -219,8 +219,6 @@ type Object struct {
 	Adopted bool `json:"adopted,omitempty"`
 	// Optional is true when the object may fail.
 	Optional bool `json:"optional,omitempty"`
-	// Prefetched are the images that nodes were asked to pull before the object was applied.
-	Prefetched []Prefetched `json:"prefetched,omitempty"`
 	// Wave is only used to build the report.
 	Wave int `json:"-"`
 }

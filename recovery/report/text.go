@@ -28,7 +28,6 @@ func (r *Report) WriteText(w io.Writer) error {
 	r.phases(&b)
 	r.path(&b)
 	r.waves(&b)
-	r.prefetched(&b)
 	r.verification(&b)
 	r.loss(&b)
 	r.drilled(&b)
