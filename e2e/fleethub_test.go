@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/base64"
 	"encoding/json"
-	"encoding/pem"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
@@ -27,12 +26,8 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
-const (
-	ocmAPI     = "cluster.open-cluster-management.io/v1"
-	rancherAPI = "management.cattle.io/v3"
-)
+const ocmAPI = "cluster.open-cluster-management.io/v1"
 
-// hubObjects takes the URL and the CA of Rancher.
 const hubObjects = `
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
@@ -52,15 +47,6 @@ spec: {group: policy.open-cluster-management.io, scope: Namespaced, names: {kind
 ---
 {apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: managed-cluster-lease, namespace: spoke}}
 ---
-{apiVersion: management.cattle.io/v3, kind: Cluster, metadata: {name: spoke, annotations: {refloat.dev/registered-by: default/spoke}}}
----
-{apiVersion: management.cattle.io/v3, kind: ClusterRegistrationToken, metadata: {name: default-token, namespace: spoke},
-  status: {manifestUrl: "%s/v3/import/{token}_spoke.yaml", tokenSecretName: crt-token-default-token}}
----
-{apiVersion: v1, kind: Secret, metadata: {name: crt-token-default-token, namespace: spoke}, stringData: {token: registration}}
----
-{apiVersion: management.cattle.io/v3, kind: Setting, metadata: {name: cacerts}, value: %q}
----
 {apiVersion: v1, kind: ServiceAccount, metadata: {name: hub, namespace: spoke}}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -73,8 +59,6 @@ rules:
   - {apiGroups: [""], resources: [secrets], resourceNames: [auto-import-secret], verbs: [update]}
   - {apiGroups: [coordination.k8s.io], resources: [leases], verbs: [get]}
   - {apiGroups: [policy.open-cluster-management.io], resources: [policies], verbs: [list]}
-  - {apiGroups: [management.cattle.io], resources: [clusterregistrationtokens], resourceNames: [default-token], verbs: [get]}
-  - {apiGroups: [""], resources: [secrets], resourceNames: [crt-token-default-token], verbs: [get]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -82,8 +66,6 @@ metadata: {name: spoke-hub}
 rules:
   - {apiGroups: [cluster.open-cluster-management.io], resources: [managedclusters], resourceNames: [spoke], verbs: [get, update]}
   - {apiGroups: [cluster.open-cluster-management.io], resources: [managedclusters], verbs: [create]}
-  - {apiGroups: [management.cattle.io], resources: [clusters], resourceNames: [spoke], verbs: [get]}
-  - {apiGroups: [management.cattle.io], resources: [settings], resourceNames: [cacerts], verbs: [get]}
 ---
 {apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: hub, namespace: spoke},
   roleRef: {kind: Role, name: hub}, subjects: [{kind: ServiceAccount, name: hub, namespace: spoke}]}
@@ -105,21 +87,15 @@ type fleetHub struct {
 }
 
 func newFleetHub(t *testing.T) *fleetHub {
-	const testdata = "../recovery/hub/testdata/"
 	h := &fleetHub{t: t, client: managementClient(t)}
-	mux := http.NewServeMux()
-	mux.HandleFunc("/v3/import/registration_spoke.yaml", func(w http.ResponseWriter, r *http.Request) { http.ServeFile(w, r, testdata+"rancher-agent.yaml") })
-	rancher, hook := httptest.NewTLSServer(mux), httptest.NewServer(h)
-	t.Cleanup(rancher.Close)
+	hook := httptest.NewServer(h)
 	t.Cleanup(hook.Close)
 	h.hook = hook.URL
 
-	for _, file := range []string{"managedclusters.yaml", "rancher.yaml"} {
-		definitions, err := os.ReadFile(testdata + file)
-		check(t, err)
-		applyByHand(t, "hub", string(definitions), spoke)
-	}
-	applyByHand(t, "hub", fmt.Sprintf(hubObjects, rancher.URL, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: rancher.Certificate().Raw})), spoke)
+	definitions, err := os.ReadFile("../recovery/hub/testdata/managedclusters.yaml")
+	check(t, err)
+	applyByHand(t, "hub", string(definitions), spoke)
+	applyByHand(t, "hub", hubObjects, spoke)
 	token, err := kubernetes.NewForConfigOrDie(box.management(t)).CoreV1().ServiceAccounts(spoke).CreateToken(t.Context(), "hub",
 		&authenticationv1.TokenRequest{Spec: authenticationv1.TokenRequestSpec{ExpirationSeconds: new(int64(86400))}}, metav1.CreateOptions{})
 	check(t, err)
@@ -173,7 +149,6 @@ func (h *fleetHub) rebuild(plan string, flags ...string) result {
 		return finished(r) || slices.ContainsFunc(r.Status.Hubs, func(s v1alpha1.HubRecord) bool { return s.Name == "acm" && s.Step == v1alpha1.HubRegister })
 	})
 	h.importAsACM()
-	h.connectAsRancher()
 	if r := await(t, run, "the end", finished); !succeeded(r) {
 		t.Fatalf("run %s: %+v", run, r.Status.Failure)
 	}
@@ -206,23 +181,6 @@ func (h *fleetHub) importAsACM() {
 	patchByHand(t, h.read("coordination.k8s.io/v1", "Lease", "managed-cluster-lease"), fmt.Sprintf(`{"spec":{"renewTime":"2026-01-01T00:%02d:00.000000Z"}}`, h.imports))
 	// Before the heartbeat, Refloat would repeat the request, and the next import would start too early.
 	patchByHand(t, h.read(ocmAPI, "ManagedCluster", spoke), `{"metadata":{"annotations":{"`+trigger+`":"Completed"}}}`)
-}
-
-// connectAsRancher waits for the agent in the new cluster, and records what the agent would report.
-func (h *fleetHub) connectAsRancher() {
-	t := h.t
-	kube, ca := kubernetes.NewForConfigOrDie(workload(t, spoke)), ""
-	eventually(t, "the agent of Rancher", func(ctx context.Context) (bool, error) {
-		if _, err := kube.AppsV1().Deployments("cattle-system").Get(ctx, "cattle-cluster-agent", metav1.GetOptions{}); err != nil {
-			return false, client.IgnoreNotFound(err)
-		}
-		root, err := kube.CoreV1().ConfigMaps("cattle-system").Get(ctx, "kube-root-ca.crt", metav1.GetOptions{})
-		if err == nil {
-			ca = base64.StdEncoding.EncodeToString([]byte(root.Data["ca.crt"]))
-		}
-		return err == nil, client.IgnoreNotFound(err)
-	})
-	h.setStatus(h.read(rancherAPI, "Cluster", spoke), `{"driver":"imported","caCert":"`+ca+`","conditions":[{"type":"Connected","status":"True"},{"type":"Ready","status":"True"}]}`)
 }
 
 func (h *fleetHub) setStatus(u *unstructured.Unstructured, status string) {

@@ -24,12 +24,11 @@ const hubsOfSpoke = `  hubs:
     - {name: argo, kubeConfig: {secretRef: {name: spoke-hub}}, argoCD: {namespace: spoke, secretName: argo}, timeout: %s}
     - {name: flux, kubeConfig: {secretRef: {name: spoke-hub}}, flux: {namespace: spoke, secretName: flux}}
     - {name: acm, kubeConfig: {secretRef: {name: spoke-hub}}, ocm: {labels: {tier: dev}, clusterSet: europe}}
-    - {name: rancher, kubeConfig: {secretRef: {name: spoke-hub}}, rancher: {clusterID: spoke}}
     - {name: inventory, hook: {url: "%s"}}
 `
 
 // TestExtendedHubs uses the management cluster as every kind of hub, with the rights from the guides. The test
-// plays the controllers and agents of ACM and Rancher.
+// plays the controllers and agents of ACM.
 func TestExtendedHubs(t *testing.T) {
 	parallel(t)
 	hub := newFleetHub(t)
@@ -55,7 +54,7 @@ func TestExtendedHubs(t *testing.T) {
 
 	// The agents are in the first cluster, and must not count as a loss.
 	report := hub.rebuild(plan("10m"), "--again")
-	report.says(t, 0, "policies: 1 compliant, 1 not compliant, 0 pending", "not compliant: quota", "Rancher cluster spoke is connected and ready")
+	report.says(t, 0, "policies: 1 compliant, 1 not compliant, 0 pending", "not compliant: quota")
 	if assertVerified(t, parseReport(t, report.stdout)); strings.Contains(report.stdout, "HubFailed") {
 		t.Errorf("a hub failed:\n%s", report.stdout)
 	}

@@ -10,8 +10,8 @@ const ConditionRegistered = "Registered"
 
 // Hub is a system that manages the cluster from outside.
 //
-// +kubebuilder:validation:XValidation:rule="[has(self.argoCD), has(self.flux), has(self.ocm), has(self.rancher), has(self.hook)].exists_one(x, x)",message="set exactly one of argoCD, flux, ocm, rancher and hook"
-// +kubebuilder:validation:XValidation:rule="has(self.kubeConfig) != has(self.hook)",message="argoCD, flux, ocm and rancher require kubeConfig, also if the hub is the management cluster; a hook does not use it"
+// +kubebuilder:validation:XValidation:rule="[has(self.argoCD), has(self.flux), has(self.ocm), has(self.hook)].exists_one(x, x)",message="set exactly one of argoCD, flux, ocm and hook"
+// +kubebuilder:validation:XValidation:rule="has(self.kubeConfig) != has(self.hook)",message="argoCD, flux and ocm require kubeConfig, also if the hub is the management cluster; a hook does not use it"
 type Hub struct {
 	// Name of the hub, for status and reports.
 	//
@@ -34,10 +34,6 @@ type Hub struct {
 	//
 	// +optional
 	OCM *HubManagedCluster `json:"ocm,omitempty"`
-	// Rancher is an imported cluster in Rancher. The hub is the cluster that Rancher runs on.
-	//
-	// +optional
-	Rancher *HubRancher `json:"rancher,omitempty"`
 	// Hook is an endpoint that registers and detaches the cluster. It gets no credentials.
 	//
 	// +optional
@@ -106,16 +102,6 @@ type HubManagedCluster struct {
 	//
 	// +optional
 	Import HubImport `json:"import,omitempty"`
-}
-
-// HubRancher is an imported cluster in Rancher. It must exist and have the annotation
-// refloat.dev/registered-by: NAMESPACE/PLAN.
-type HubRancher struct {
-	// ClusterID is the name of the object in clusters.management.cattle.io, such as c-x7k2p.
-	//
-	// +kubebuilder:validation:MaxLength=63
-	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
-	ClusterID string `json:"clusterID"`
 }
 
 // HubStep is what a run does on a hub.

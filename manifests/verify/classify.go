@@ -249,7 +249,7 @@ func classify(s stray, known, wanted map[manifests.ID]bool) (Class, string) {
 		return Expected, BootstrapSecretByLabel
 	case ofRefloat(s) && (wanted[s.id] || slices.Contains(accounts, s.id.Name)):
 		return Expected, ownAccess
-	case wanted[Klusterlet()] && ofKlusterlet(s), wanted[RancherAgent()] && ofRancher(s):
+	case wanted[Klusterlet()] && ofKlusterlet(s):
 		return Expected, "the agent of the hub"
 	}
 	if reason := derivedFrom(s, known); reason != "" {

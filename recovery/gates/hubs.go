@@ -8,16 +8,13 @@ import (
 )
 
 // ExpectedOfHubs returns the objects that the hubs of a plan install in its cluster: their accounts,
-// the agents of Rancher and Open Cluster Management, and the namespace with the copies of the policies.
+// the agent of Open Cluster Management, and the namespace with the copies of the policies.
 func ExpectedOfHubs(plan v1alpha1.RecoveryPlanSpec) []manifests.ID {
 	var out []manifests.ID
 	for _, hub := range plan.Hubs {
 		account := manifests.HubAccountPrefix + hub.Name
 		out = append(out, manifests.ID{Kind: "ServiceAccount", Namespace: "kube-system", Name: account},
 			manifests.ID{Group: "rbac.authorization.k8s.io", Kind: "ClusterRoleBinding", Name: account})
-		if hub.Rancher != nil {
-			out = append(out, verify.RancherAgent())
-		}
 		if hub.OCM != nil {
 			out = append(out, verify.Klusterlet(), manifests.ID{Kind: "Namespace", Name: recovery.ManagedClusterName(hub.OCM, plan.Cluster.Name)})
 		}

@@ -36,12 +36,8 @@ func Check(ctx context.Context, r Request) (Checked, error) {
 	}
 	defer s.close()
 	_, err = s.step(ctx)
-	switch {
-	case errors.Is(err, wouldWrite):
+	if errors.Is(err, wouldWrite) {
 		err = s.allowed(ctx, s.update())
-	case err == nil && s.Hub.Rancher != nil:
-		_, noAgent := s.agentManifest(ctx)
-		return Checked{NoRegister: noAgent}, nil
 	}
 	if err != nil {
 		return Checked{}, err

@@ -1,4 +1,4 @@
-// Package hub detaches a cluster from a central Argo CD, Flux, Open Cluster Management or Rancher,
+// Package hub detaches a cluster from a central Argo CD, Flux or Open Cluster Management,
 // and registers the next one. It deletes nothing on a hub and removes no label, because hubs answer
 // that by deleting workloads. Every step can be repeated.
 package hub
@@ -80,10 +80,8 @@ func (s *session) step(ctx context.Context) (Result, error) {
 		return s.flux(ctx)
 	case s.Hub.OCM != nil:
 		return s.ocm(ctx)
-	case s.Hub.Rancher != nil:
-		return s.rancher(ctx)
 	}
-	return Result{}, refused("set one of argoCD, flux, ocm, rancher and hook")
+	return Result{}, refused("set one of argoCD, flux, ocm and hook")
 }
 
 func refused(format string, args ...any) error { return recovery.Faultf("HubRefused", format, args...) }

@@ -13,7 +13,7 @@ func TestHubRules(t *testing.T) {
 	}
 	const access, argo, hook = "kubeConfig: {secretRef: {name: hub}}, ", "argoCD: {namespace: argocd, secretName: dev}, ", "hook: {url: 'https://example.com'}, "
 	for hub, valid := range map[string]bool{
-		access + argo: true, access + "ocm: {}, ": true, hook: true, access + "rancher: {clusterID: c-x7k2p}, ": true,
+		access + argo: true, access + "ocm: {}, ": true, hook: true,
 		argo: false, access: false, access + hook: false, access + argo + "ocm: {}, ": false,
 	} {
 		var spec map[string]any
