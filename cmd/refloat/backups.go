@@ -21,9 +21,7 @@ const (
 const backupTargets = `Targets, and where their credentials come from:
   DIR
   s3://BUCKET/PREFIX      the AWS environment, profile or role; AWS_ENDPOINT_URL for other servers
-  oci://HOST/REPOSITORY   'docker login', or DOCKER_CONFIG
-  a Git URL               https://, ssh://, file:// or user@host:path; ~/.ssh, or a directory in
-                          ` + store.GitCredentialsEnv + ` with the keys of a plan's Git Secret as files`
+  oci://HOST/REPOSITORY   'docker login', or DOCKER_CONFIG`
 
 // backupProgress decides when --watch writes and when it exits.
 type backupProgress struct {

@@ -96,7 +96,7 @@ Nothing is paused or changed. You need the right to read Secrets in all namespac
 		Args: noArgsOr("argument"),
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
 			if o.to == "" {
-				return usageError("--to is required: a directory, or an s3://, oci:// or Git URL")
+				return usageError("--to is required: a directory, or an s3:// or oci:// URL")
 			}
 			if w.to, err = store.Open(o.to); err != nil {
 				return usageError("--to: %w", err)

@@ -28,13 +28,11 @@ spec:
           # The keys of backup-credentials depend on the target. A role of the pod needs no Secret.
           #   S3:   AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY
           #   OCI:  config.json
-          #   Git:  username and password, or identity and known_hosts
           envFrom:
             - configMapRef: {name: backup}
             - secretRef: {name: backup-credentials, optional: true}
           env:
             - {name: DOCKER_CONFIG, value: /etc/refloat/credentials}
-            - {name: REFLOAT_GIT_CREDENTIALS, value: /etc/refloat/credentials}
           terminationMessagePolicy: FallbackToLogsOnError
           resources:
             requests: {cpu: 50m, memory: 128Mi}

@@ -130,29 +130,22 @@ func (s *Server) admit(w http.ResponseWriter, r *http.Request, git http.Handler)
 }
 
 func serveRepo(t testing.TB, mux *http.ServeMux, name, dir string) {
-	run := func(w http.ResponseWriter, r *http.Request, service string, args ...string) {
-		cmd := exec.CommandContext(r.Context(), "git", append([]string{service, "--stateless-rpc"}, append(args, dir)...)...)
+	run := func(w http.ResponseWriter, r *http.Request, args ...string) {
+		cmd := exec.CommandContext(r.Context(), "git", append([]string{"upload-pack", "--stateless-rpc"}, append(args, dir)...)...)
 		cmd.Env, cmd.Stdin, cmd.Stdout = environment(), r.Body, w
 		if err := cmd.Run(); err != nil {
-			t.Logf("git %s: %v", service, err) // git ends with 128 after a rejected request
+			t.Logf("git upload-pack: %v", err) // git ends with 128 after a rejected request
 		}
 	}
 	mux.HandleFunc("GET /"+name+"/info/refs", func(w http.ResponseWriter, r *http.Request) {
-		service := "upload-pack"
-		if r.URL.Query().Get("service") == "git-receive-pack" {
-			service = "receive-pack"
-		}
-		w.Header().Set("Content-Type", "application/x-git-"+service+"-advertisement")
-		line := "# service=git-" + service + "\n"
-		fmt.Fprintf(w, "%04x%s0000", len(line)+4, line)
-		run(w, r, service, "--advertise-refs")
+		w.Header().Set("Content-Type", "application/x-git-upload-pack-advertisement")
+		fmt.Fprint(w, "001e# service=git-upload-pack\n0000")
+		run(w, r, "--advertise-refs")
 	})
-	for _, service := range []string{"upload-pack", "receive-pack"} {
-		mux.HandleFunc("POST /"+name+"/git-"+service, func(w http.ResponseWriter, r *http.Request) {
-			w.Header().Set("Content-Type", "application/x-git-"+service+"-result")
-			run(w, r, service)
-		})
-	}
+	mux.HandleFunc("POST /"+name+"/git-upload-pack", func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("Content-Type", "application/x-git-upload-pack-result")
+		run(w, r)
+	})
 }
 
 // URL returns the URL of a repository.

@@ -56,7 +56,7 @@ func (r *remote) open(ctx context.Context, limits Limits) (transport.UploadPackS
 		err     error
 	)
 	if r.endpoint.Protocol == "ssh" {
-		session, err = r.sshSession(ctx, transport.UploadPackServiceName, limits)
+		session, err = r.sshSession(ctx, limits)
 	} else {
 		session, err = r.httpSession(limits)
 	}

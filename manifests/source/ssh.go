@@ -20,11 +20,10 @@ import (
 	"github.com/refloat-dev/refloat/internal/httpclient"
 )
 
-// sshSession runs git-upload-pack or git-receive-pack on the server. The ssh client of go-git is not
+// sshSession runs git-upload-pack on the server. The ssh client of go-git is not
 // used, because it reads the user's ssh configuration and agent, and because its handshake cannot be
 // canceled.
 type sshSession struct {
-	service string
 	client  *ssh.Client
 	session *ssh.Session
 	in      io.WriteCloser
@@ -33,7 +32,7 @@ type sshSession struct {
 	adv     *packp.AdvRefs
 }
 
-func (r *remote) sshSession(ctx context.Context, service string, limits Limits) (_ *sshSession, err error) {
+func (r *remote) sshSession(ctx context.Context, limits Limits) (_ *sshSession, err error) {
 	if r.auth.Proxy != "" {
 		return nil, denied("a proxy is set, but the URL uses ssh: proxies are supported only for https and http")
 	}
@@ -51,7 +50,7 @@ func (r *remote) sshSession(ctx context.Context, service string, limits Limits) 
 		return nil, err
 	}
 	// The handshake and every later read stop when ctx ends.
-	s := &sshSession{service: service, stop: context.AfterFunc(ctx, func() { _ = conn.Close() })}
+	s := &sshSession{stop: context.AfterFunc(ctx, func() { _ = conn.Close() })}
 	defer func() {
 		if err != nil {
 			s.stop()
@@ -74,7 +73,7 @@ func (r *remote) sshSession(ctx context.Context, service string, limits Limits) 
 		return nil, err
 	}
 	s.out = &boundedReader{ctx: ctx, r: out, left: limits.PackBytes, limit: limits.PackBytes}
-	return s, s.session.Start(service + " " + shellQuote(r.endpoint.Path))
+	return s, s.session.Start(transport.UploadPackServiceName + " " + shellQuote(r.endpoint.Path))
 }
 
 func (r *remote) sshConfig(address string) (*ssh.ClientConfig, error) {
@@ -172,7 +171,7 @@ func (s *sshSession) AdvertisedReferencesContext(context.Context) (*packp.AdvRef
 		}
 		return nil, err
 	}
-	if adv.IsEmpty() && s.service == transport.UploadPackServiceName {
+	if adv.IsEmpty() {
 		return nil, transport.ErrEmptyRemoteRepository
 	}
 	transport.FilterUnsupportedCapabilities(adv.Capabilities)
@@ -196,19 +195,6 @@ func (s *sshSession) UploadPack(_ context.Context, req *packp.UploadPackRequest)
 	}
 	res := packp.NewUploadPackResponse(req)
 	return res, res.Decode(io.NopCloser(s.out))
-}
-
-// ReceivePack changes references. It can be called only once.
-func (s *sshSession) ReceivePack(_ context.Context, req *packp.ReferenceUpdateRequest) (*packp.ReportStatus, error) {
-	if err := req.Encode(s.in); err != nil {
-		return nil, err
-	}
-	_ = s.in.Close() // the server may have answered and closed the channel already
-	report := packp.NewReportStatus()
-	if err := report.Decode(s.out); err != nil {
-		return nil, err
-	}
-	return report, report.Error()
 }
 
 // Close closes the connection and ignores remaining output.

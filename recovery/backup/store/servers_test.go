@@ -19,8 +19,6 @@ import (
 	"testing"
 
 	"github.com/google/go-containerregistry/pkg/registry"
-
-	"github.com/refloat-dev/refloat/internal/gittest"
 )
 
 // canary is the password of all servers.
@@ -39,15 +37,6 @@ func directoryWith(t *testing.T, files map[string]string) string {
 		must(t, os.WriteFile(filepath.Join(dir, name), []byte(content), 0o600))
 	}
 	return dir
-}
-
-// startGit serves an empty repository.
-func startGit(t *testing.T) (string, *gittest.Repo) {
-	repo := gittest.NewRepo(t)
-	server := gittest.NewServer(t, map[string]*gittest.Repo{"backups.git": repo})
-	server.RequireBasic("ana", canary)
-	t.Setenv(GitCredentialsEnv, directoryWith(t, map[string]string{"username": "ana\n", "password": canary + "\n", "ca.crt": string(server.CA())}))
-	return server.URL("backups.git"), repo
 }
 
 // startRegistry serves a registry that lists two tags on a page, and refuses the chosen requests.

@@ -1,5 +1,5 @@
-// Package store keeps the files of backups in a directory, an S3 bucket, an OCI registry or a Git
-// repository. It does not know their content. Its errors and addresses never contain credentials.
+// Package store keeps the files of backups in a directory, an S3 bucket or an OCI registry.
+// It does not know their content. Its errors and addresses never contain credentials.
 package store
 
 import (
@@ -45,8 +45,6 @@ type target interface {
 type Store struct{ target target }
 
 var (
-	// scpLike matches the start of user@host:path.
-	scpLike = regexp.MustCompile(`^[^@/:\s]+@[^/@\s]+:`)
 	// hostLike matches the start of a URL without its scheme.
 	hostLike = regexp.MustCompile(`^([a-z0-9-]+\.)+[a-z]{2,}/[^/]`)
 	// drive matches the start of a path on Windows.
@@ -72,8 +70,6 @@ func targetOf(address string) (target, error) {
 		return newBucket(rest)
 	case isURL && scheme == "oci":
 		return newRegistry(rest)
-	case isURL && slices.Contains([]string{"https", "http", "ssh", "file"}, scheme), !isURL && scpLike.MatchString(address):
-		return newGit(address)
 	}
 	return newDirectory(address)
 }
@@ -82,9 +78,9 @@ func targetOf(address string) (target, error) {
 func newDirectory(address string) (target, error) {
 	switch first, _, _ := strings.Cut(address, "/"); {
 	case strings.Contains(address, "://"), address == "", strings.Contains(first, ":") && !drive.MatchString(address):
-		return nil, errors.New("unknown kind of address; use a directory, s3://, oci://, or a Git URL (https://, ssh://, file://, user@host:path)")
+		return nil, errors.New("unknown kind of address; use a directory, s3:// or oci://")
 	case hostLike.MatchString(address):
-		return nil, errors.New("the address starts with a host name; put https:// or oci:// before it, or ./ for a directory")
+		return nil, errors.New("the address starts with a host name; put oci:// before it, or ./ for a directory")
 	case first == "~":
 		return nil, errors.New("the shell did not replace ~ in the address; write the full path")
 	case strings.HasPrefix(address, "AGE-SECRET-KEY-"):

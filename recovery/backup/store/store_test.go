@@ -8,13 +8,12 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	"golang.org/x/sync/errgroup"
 	"k8s.io/apimachinery/pkg/types"
-
-	"github.com/refloat-dev/refloat/internal/gittest"
 )
 
 // TestTargets checks that all targets behave alike. To test real services too, list empty targets in
@@ -30,8 +29,6 @@ func TestTargets(t *testing.T) {
 		"s3":                    startS3,
 		"oci":                   func(t *testing.T) string { return startRegistry(t, nil) },
 		"oci deletes only tags": func(t *testing.T) string { return startRegistry(t, deletes(true)) },
-		"git over https":        func(t *testing.T) string { url, _ := startGit(t); return url },
-		"git on this machine":   func(t *testing.T) string { return "file://" + gittest.NewRepo(t).Git("rev-parse", "--show-toplevel") },
 	}
 	for address := range strings.FieldsSeq(os.Getenv("REFLOAT_TEST_TARGETS")) {
 		targets[address] = func(*testing.T) string { return address }
@@ -116,13 +113,6 @@ func TestErrorsSayWhatToDoAndHideCredentials(t *testing.T) {
 			return address
 		},
 		"docker login": func(t *testing.T) string { defer t.Setenv("DOCKER_CONFIG", t.TempDir()); return startRegistry(t, nil) },
-		"; check the": func(t *testing.T) string {
-			url, _ := startGit(t)
-			must(t, os.Remove(filepath.Join(os.Getenv(GitCredentialsEnv), "username")))
-			must(t, os.Remove(filepath.Join(os.Getenv(GitCredentialsEnv), "password")))
-			return strings.Replace(url, "://", "://bob:"+canary+"@", 1)
-		},
-		"must name a directory": func(t *testing.T) string { t.Setenv(GitCredentialsEnv, canary); return "git@example.com:a.git" },
 	} {
 		t.Run(want, func(t *testing.T) {
 			address := serve(t)
@@ -143,17 +133,13 @@ func TestIncompleteListingIsAnError(t *testing.T) {
 }
 
 func TestRefusedDeletions(t *testing.T) {
-	first := entry(0, "a")
 	for want, serve := range map[string]func(*testing.T) (address string, left int){
 		"405 Method Not Allowed (UNSUPPORTED). Allow deletions": func(t *testing.T) (string, int) {
 			return startRegistry(t, func(r *http.Request) bool { return r.Method == http.MethodDelete }), 3
 		},
-		"hook declined": func(t *testing.T) (string, int) { // one protected tag does not keep the next
-			url, repo := startGit(t)
-			hooks := t.TempDir()
-			repo.Git("config", "core.hooksPath", hooks)
-			must(t, os.WriteFile(hooks+"/update", []byte("#!/bin/sh\ncase $1-$3 in *"+first.Name+"-00000000*) exit 1; esac\n"), 0o700))
-			return url, 2
+		"405 Method Not Allowed": func(t *testing.T) (string, int) { // one protected backup does not keep the next
+			var deletions atomic.Int32
+			return startRegistry(t, func(r *http.Request) bool { return r.Method == http.MethodDelete && deletions.Add(1) == 1 }), 2
 		},
 	} {
 		t.Run(want, func(t *testing.T) {
@@ -175,17 +161,12 @@ func TestRefusedDeletions(t *testing.T) {
 
 func TestAddresses(t *testing.T) {
 	for address, want := range map[string]string{
-		"backups":                      "backups/N",
-		"./a:b":                        "a:b/N",
-		"./example.com/a":              "example.com/a/N",
-		"S3://bucket":                  "s3://bucket/N",
-		"s3://bucket/a/b/":             "s3://bucket/a/b/N",
-		"oci://example.com:5000/a/b":   "oci://example.com:5000/a/b:N",
-		"git@example.com:a.git":        "git@example.com:a.git/N",
-		"file:///a.git":                "file:///a.git/N",
-		"https://" + canary + "@a/b":   "https://a/b/N",
-		"https://a/b?token=" + canary:  "https://a/b/N",
-		"ssh://git:" + canary + "@a/b": "ssh://git@a/b/N",
+		"backups":                    "backups/N",
+		"./a:b":                      "a:b/N",
+		"./example.com/a":            "example.com/a/N",
+		"S3://bucket":                "s3://bucket/N",
+		"s3://bucket/a/b/":           "s3://bucket/a/b/N",
+		"oci://example.com:5000/a/b": "oci://example.com:5000/a/b:N",
 	} {
 		s, err := Open(address)
 		must(t, err)
@@ -197,7 +178,7 @@ func TestAddresses(t *testing.T) {
 		"":                              "unknown kind",
 		"gs://bucket":                   "unknown kind",
 		"s3:/bucket":                    "unknown kind",
-		"example.com:team/a.git":        "unknown kind",
+		"git@example.com:team/a.git":    "unknown kind",
 		"ana:" + canary + "@a/b":        "unknown kind",
 		"a:" + canary + "@b:c.git":      "unknown kind",
 		"ghcr.io/team/backups":          "starts with a host name",
@@ -209,7 +190,7 @@ func TestAddresses(t *testing.T) {
 		"oci://ana:" + canary + "@a/b":  "cannot have credentials",
 		"oci://example.com":             "oci://HOST/REPOSITORY",
 		"oci://example.com/a:latest":    "without a tag",
-		"https://a:" + canary + " @b/c": "cannot be parsed",
+		"https://a:" + canary + " @b/c": "unknown kind",
 	} {
 		_, err := Open(address)
 		wantError(t, err, want)
