@@ -34,22 +34,22 @@ kind: ConfigMap
 metadata: {name: "${CLUSTER_NAME}-settings"}
 data: {region: here}
 ---
-apiVersion: infrastructure.cluster.x-k8s.io/v1alpha1
-kind: LocalClusterTemplate
+apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+kind: DevClusterTemplate
 metadata: {name: "${CLUSTER_NAME}"}
-spec: {template: {spec: {}}}
+spec: {template: {spec: {backend: {inMemory: {}}}}}
 ---
-apiVersion: controlplane.cluster.x-k8s.io/v1alpha1
-kind: LocalControlPlaneTemplate
+apiVersion: controlplane.cluster.x-k8s.io/v1beta2
+kind: KubeadmControlPlaneTemplate
 metadata: {name: "${CLUSTER_NAME}"}
-spec: {template: {spec: {}}}
+spec: {template: {spec: {kubeadmConfigSpec: {format: cloud-config}}}}
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: ClusterClass
 metadata: {name: "${CLUSTER_NAME}"}
 spec:
-  infrastructure: {templateRef: {apiVersion: infrastructure.cluster.x-k8s.io/v1alpha1, kind: LocalClusterTemplate, name: "${CLUSTER_NAME}"}}
-  controlPlane: {templateRef: {apiVersion: controlplane.cluster.x-k8s.io/v1alpha1, kind: LocalControlPlaneTemplate, name: "${CLUSTER_NAME}"}}
+  infrastructure: {templateRef: {apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: DevClusterTemplate, name: "${CLUSTER_NAME}"}}
+  controlPlane: {templateRef: {apiVersion: controlplane.cluster.x-k8s.io/v1beta2, kind: KubeadmControlPlaneTemplate, name: "${CLUSTER_NAME}"}}
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: MachineHealthCheck
@@ -70,10 +70,10 @@ spec:
 // workers are kinds that Cluster API acts on as soon as they exist.
 const workers = `
 ---
-apiVersion: infrastructure.cluster.x-k8s.io/v1alpha1
-kind: LocalMachineTemplate
+apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+kind: DevMachineTemplate
 metadata: {name: "${CLUSTER_NAME}"}
-spec: {template: {spec: {}}}
+spec: {template: {spec: {backend: {inMemory: {}}}}}
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: MachineDeployment
@@ -88,7 +88,7 @@ spec:
       clusterName: "${CLUSTER_NAME}"
       version: v1.36.3
       bootstrap: {dataSecretName: none}
-      infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: LocalMachineTemplate, name: "${CLUSTER_NAME}"}
+      infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DevMachineTemplate, name: "${CLUSTER_NAME}"}
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: MachineSet
@@ -103,14 +103,14 @@ spec:
       clusterName: "${CLUSTER_NAME}"
       version: v1.36.3
       bootstrap: {dataSecretName: none}
-      infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: LocalMachineTemplate, name: "${CLUSTER_NAME}"}
+      infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DevMachineTemplate, name: "${CLUSTER_NAME}"}
 `
 
 // TestExtendedAccountsMayHandleEveryKindOfAPlan creates and deletes every kind that a cluster path can
 // contain, with the rights of the three accounts. It does so with a complete creation, and with one
 // that ends before the Cluster.
 func TestExtendedAccountsMayHandleEveryKindOfAPlan(t *testing.T) {
-	parallel(t)
+	onUpstream(t)
 	example, err := os.ReadFile("../examples/cluster/cluster.yaml")
 	if err != nil {
 		t.Fatal(err)

@@ -45,10 +45,8 @@ type fakePlanes struct {
 	seen   fleet.Observation
 	want   *fleet.Want
 	pool   *workload.Pool
-	// machine is the machine of the last node request.
-	machine *workload.Machine
 
-	reserveErr, ensureErr, purgeErr, nodeErr error
+	reserveErr, ensureErr, purgeErr error
 }
 
 func (f *fakePlanes) Reserve(_ context.Context, _ types.NamespacedName, wanted int) (controlplane.Endpoint, error) {
@@ -68,17 +66,6 @@ func (f *fakePlanes) Observe(types.NamespacedName) fleet.Observation { return f.
 
 func (f *fakePlanes) SetNodes(_ types.NamespacedName, pool workload.Pool) { f.pool = &pool }
 
-func (f *fakePlanes) EnsureNode(_ context.Context, _ types.NamespacedName, machine workload.Machine) error {
-	*f.events = append(*f.events, "ensure")
-	f.machine = &machine
-	return f.nodeErr
-}
-
-func (f *fakePlanes) RemoveNode(_ context.Context, _ types.NamespacedName, machine workload.Machine) error {
-	*f.events = append(*f.events, "remove node "+machine.Name)
-	return f.nodeErr
-}
-
 func (f *fakePlanes) Purge(context.Context, types.NamespacedName) error {
 	*f.events = append(*f.events, "purge")
 	return f.purgeErr
@@ -94,7 +81,6 @@ type bench struct {
 	clock         *testingclock.FakePassiveClock
 	clusters      *clusterReconciler
 	controlPlanes *controlPlaneReconciler
-	machines      *machineReconciler
 	events        []string
 }
 
@@ -106,10 +92,9 @@ func newBench(t *testing.T, objects ...client.Object) *bench {
 	}
 	b := &bench{t: t, clock: testingclock.NewFakePassiveClock(now)}
 	b.client = interceptor.NewClient(fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).
-		WithStatusSubresource(&infrav1.LocalCluster{}, &infrav1.LocalMachine{}, &controlplanev1.LocalControlPlane{}).Build(), b.recorder())
+		WithStatusSubresource(&infrav1.LocalCluster{}, &controlplanev1.LocalControlPlane{}).Build(), b.recorder())
 	b.planes = &fakePlanes{events: &b.events, seen: fleet.Observation{Phase: fleet.Absent}}
 	b.clusters = &clusterReconciler{client: b.client, direct: b.client, planes: b.planes}
-	b.machines = &machineReconciler{client: b.client, planes: b.planes}
 	b.controlPlanes = &controlPlaneReconciler{
 		client: b.client, direct: b.client, planes: b.planes, clock: b.clock, version: version,
 	}

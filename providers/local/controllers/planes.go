@@ -2,7 +2,7 @@
 // (contract v1beta2) whose clusters are control planes on this machine.
 //
 // LocalCluster owns the address and a pool of nodes. LocalControlPlane owns the processes, the
-// certificates and the kubeconfig. LocalMachine owns one additional node. A LocalCluster reports
+// certificates and the kubeconfig. A LocalCluster reports
 // provisioned only when its control plane answers and the kubeconfig Secret exists, because Cluster
 // API then connects immediately, and retries only after 30 s.
 //
@@ -32,12 +32,6 @@ type Planes interface {
 	Observe(key types.NamespacedName) fleet.Observation
 	// SetNodes sets the nodes of the cluster.
 	SetNodes(key types.NamespacedName, pool workload.Pool)
-	// EnsureNode creates the node of a machine. It returns fleet.ErrNotServing if the API server
-	// does not answer.
-	EnsureNode(ctx context.Context, key types.NamespacedName, machine workload.Machine) error
-	// RemoveNode deletes the node of a machine. It returns fleet.ErrNotServing if the API server
-	// does not answer.
-	RemoveNode(ctx context.Context, key types.NamespacedName, machine workload.Machine) error
 	// Purge deletes a control plane with its data. It can be repeated.
 	Purge(ctx context.Context, key types.NamespacedName) error
 	// Listen registers a function that is called with each control plane whose observation changed.

@@ -50,25 +50,17 @@ var contractFields = map[string][][]string{
 		{"spec", "controlPlaneEndpoint", "host"}, {"spec", "controlPlaneEndpoint", "port"},
 		{"status", "initialization", "provisioned"}, {"status", "failureDomains"}, {"status", "conditions"},
 	},
-	"LocalClusterTemplate": {{"spec", "template", "metadata"}, {"spec", "template", "spec"}},
-	"LocalMachine": {
-		{"spec", "providerID"}, {"status", "initialization", "provisioned"}, {"status", "addresses"},
-		{"status", "failureDomain"}, {"status", "conditions"},
-	},
-	"LocalMachineTemplate": {{"spec", "template", "metadata"}, {"spec", "template", "spec"}},
 	"LocalControlPlane": {
 		{"spec", "version"}, {"status", "initialization", "controlPlaneInitialized"},
 		{"status", "externalManagedControlPlane"}, {"status", "versions"}, {"status", "conditions"},
 	},
-	"LocalControlPlaneTemplate": {{"spec", "template", "metadata"}, {"spec", "template", "spec"}},
 }
 
 func checkFields(t *testing.T, crd *apiextensionsv1.CustomResourceDefinition) {
 	t.Helper()
 	version := crd.Spec.Versions[0]
-	hasStatus := version.Subresources != nil && version.Subresources.Status != nil
-	if wantsStatus := contractFields[crd.Spec.Names.Kind][0][1] != "template"; hasStatus != wantsStatus {
-		t.Errorf("status subresource: %v, want %v", hasStatus, wantsStatus)
+	if version.Subresources == nil || version.Subresources.Status == nil {
+		t.Error("no status subresource")
 	}
 	for _, path := range contractFields[crd.Spec.Names.Kind] {
 		schema := *version.Schema.OpenAPIV3Schema

@@ -103,10 +103,6 @@ type fakeHelpers struct {
 
 func (h *fakeHelpers) Prepare(context.Context) error { return nil }
 
-func (h *fakeHelpers) EnsureNode(context.Context, workload.Machine) error { return errBad }
-
-func (h *fakeHelpers) RemoveNode(context.Context, workload.Machine) error { return errBad }
-
 func (h *fakeHelpers) Run(ctx context.Context) error {
 	<-ctx.Done()
 	return nil

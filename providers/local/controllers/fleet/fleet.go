@@ -30,9 +30,6 @@ var ErrForeignState = errors.New("the data directory belongs to a cluster with a
 // must not replace it unnoticed.
 var ErrDataLost = errors.New("the data of the cluster is missing in its directory; delete the Cluster and create it again")
 
-// ErrNotServing means that the API server of a cluster does not answer now.
-var ErrNotServing = errors.New("the API server of the cluster does not answer")
-
 // Phase is the state of a control plane.
 type Phase string
 
@@ -210,36 +207,6 @@ func (f *Fleet) SetNodes(key types.NamespacedName, pool workload.Pool) {
 	if m != nil {
 		m.setNodes(pool)
 	}
-}
-
-// EnsureNode creates the node of a machine.
-func (f *Fleet) EnsureNode(ctx context.Context, key types.NamespacedName, machine workload.Machine) error {
-	helpers, err := f.serving(key)
-	if err != nil {
-		return err
-	}
-	return helpers.EnsureNode(ctx, machine)
-}
-
-// RemoveNode deletes the node of a machine.
-func (f *Fleet) RemoveNode(ctx context.Context, key types.NamespacedName, machine workload.Machine) error {
-	helpers, err := f.serving(key)
-	if err != nil {
-		return err
-	}
-	return helpers.RemoveNode(ctx, machine)
-}
-
-func (f *Fleet) serving(key types.NamespacedName) (Helpers, error) {
-	f.mu.Lock()
-	m := f.members[key]
-	f.mu.Unlock()
-	if m == nil || !m.observe().Healthy() {
-		return nil, ErrNotServing
-	}
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	return m.helpers, nil
 }
 
 // Reserve reserves a free port for a control plane, or the given port, until Purge. Repeated calls

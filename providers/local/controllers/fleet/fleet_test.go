@@ -148,29 +148,6 @@ func TestNodesRequestedBeforeThePlaneRuns(t *testing.T) {
 	}
 }
 
-// TestMachinesNeedAHealthyPlane checks that node requests fail at once while the control plane
-// does not answer. Otherwise, they would wait for a timeout.
-func TestMachinesNeedAHealthyPlane(t *testing.T) {
-	b := newBench(t, newDriver(), t.TempDir())
-	check := func(want error) {
-		t.Helper()
-		for _, err := range []error{
-			b.fleet.EnsureNode(t.Context(), key, workload.Machine{}), b.fleet.RemoveNode(t.Context(), key, workload.Machine{}),
-		} {
-			if !errors.Is(err, want) {
-				t.Errorf("error %v, want %v", err, want)
-			}
-		}
-	}
-	check(ErrNotServing)
-	b.mustEnsure()
-	b.await("running", Observation.Healthy)
-	check(errBad) // the request reached the helpers
-	b.driver.setHealthy(errBad)
-	b.advance(2*time.Second, "unhealthy", func(o Observation) bool { return o.Problem != nil })
-	check(ErrNotServing)
-}
-
 func TestStoppedPlaneIsNoticed(t *testing.T) {
 	b := newBench(t, newDriver(), t.TempDir())
 	b.mustEnsure()

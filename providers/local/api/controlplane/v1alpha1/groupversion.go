@@ -17,7 +17,6 @@ var AddToScheme = schemeBuilder.AddToScheme
 func addKnownTypes(scheme *runtime.Scheme) error {
 	scheme.AddKnownTypes(GroupVersion,
 		&LocalControlPlane{}, &LocalControlPlaneList{},
-		&LocalControlPlaneTemplate{}, &LocalControlPlaneTemplateList{},
 	)
 	metav1.AddToGroupVersion(scheme, GroupVersion)
 	return nil

@@ -17,9 +17,6 @@ var AddToScheme = schemeBuilder.AddToScheme
 func addKnownTypes(scheme *runtime.Scheme) error {
 	scheme.AddKnownTypes(GroupVersion,
 		&LocalCluster{}, &LocalClusterList{},
-		&LocalClusterTemplate{}, &LocalClusterTemplateList{},
-		&LocalMachine{}, &LocalMachineList{},
-		&LocalMachineTemplate{}, &LocalMachineTemplateList{},
 	)
 	metav1.AddToGroupVersion(scheme, GroupVersion)
 	return nil

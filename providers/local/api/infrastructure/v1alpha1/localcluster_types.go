@@ -84,7 +84,7 @@ type LocalClusterList struct {
 	Items           []LocalCluster `json:"items"`
 }
 
-// LocalClusterSpec is the desired state of a cluster. A LocalClusterTemplate has the same fields.
+// LocalClusterSpec is the desired state of a cluster.
 //
 // +kubebuilder:validation:XValidation:rule="!has(oldSelf.controlPlaneEndpoint) || has(self.controlPlaneEndpoint)",message="controlPlaneEndpoint cannot be removed once set"
 type LocalClusterSpec struct {
@@ -145,7 +145,7 @@ const (
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.runtime) || self.runtime != 'Containers' || self.count <= 250",message="at most 250 nodes can run containers"
 type Nodes struct {
-	// runtime is Simulated or Containers, and cannot change. It also applies to LocalMachines.
+	// runtime is Simulated or Containers, and cannot change.
 	// Containers needs a sandbox that was started with --nodes containers. Its nodes report the
 	// capacity of this machine.
 	//
@@ -154,8 +154,7 @@ type Nodes struct {
 	// +kubebuilder:validation:Enum=Simulated;Containers
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="runtime is immutable"
 	Runtime Runtime `json:"runtime,omitempty"`
-	// count is the number of nodes to create. Set 0 to use only LocalMachines, or nodes that
-	// something else creates.
+	// count is the number of nodes to create. Set 0 if something else creates them.
 	//
 	// +optional
 	// +kubebuilder:default=3
