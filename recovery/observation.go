@@ -253,7 +253,7 @@ type Active struct {
 	// started. They allow to complete the transition even if that run was deleted.
 	PendingDigest string
 	PendingSince  time.Time
-	// PendingIdle is true if earlier runs that left the same transition open had created nothing
-	// for the cluster that takes over.
+	// PendingIdle is true unless an earlier run left a transition open that may have touched the
+	// cluster that takes over.
 	PendingIdle bool
 }

@@ -5,7 +5,6 @@ import (
 	"fmt"
 
 	"github.com/spf13/cobra"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -178,16 +177,10 @@ func seenAlive(ctx context.Context, c client.Reader, plan *v1alpha1.RecoveryPlan
 }
 
 // activePlan returns the plan whose cluster must be fenced, and whether this plan was only about to
-// become active. Users who cannot read the record get this from the status of the plan. The run
-// checks the record itself.
+// become active. The run checks the record itself.
 func activePlan(ctx context.Context, c client.Reader, plan *v1alpha1.RecoveryPlan, to string) (from string, undoes bool, err error) {
 	record, err := active.Of(ctx, c, plan)
-	switch {
-	case apierrors.IsForbidden(err):
-		if s := plan.Status.Active; s != nil {
-			record = &recovery.Active{Plan: s.Plan, Epoch: s.Epoch, Run: s.Run}
-		}
-	case err != nil:
+	if err != nil {
 		return "", false, explain(err, "read which plan is active")
 	}
 	from, fault := failover.Outgoing(plan.Name, record, to)

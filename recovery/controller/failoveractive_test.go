@@ -51,30 +51,25 @@ func TestUndoLeavesTheStandby(t *testing.T) {
 	}
 }
 
-// TestActiveForAnother checks that a cluster that is active for another primary plan is neither fenced
-// nor used for a failover.
+// TestActiveForAnother checks that a cluster that is active for another primary is neither fenced nor
+// used for a failover, also after the plan of that primary was deleted.
 func TestActiveForAnother(t *testing.T) {
-	for _, bound := range []string{"plan", "other"} {
-		t.Run(bound, func(t *testing.T) {
-			w := newWorld(t)
-			w.plan(nil)
-			w.other()
-			old := w.existing(earlier)
-			w.must(w.store.Store.Create(t.Context(), &v1alpha1.RecoveryPlan{
-				ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "third"},
-				Spec:       v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: "third", Path: "capi"}},
-			}))
-			transitions := int32(1)
-			w.must(w.store.Store.Create(t.Context(), &coordinationv1.Lease{
-				ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: failover.ActiveLeaseName("third")},
-				Spec:       coordinationv1.LeaseSpec{HolderIdentity: &bound, LeaseTransitions: &transitions},
-			}))
-			w.order("over", v1alpha1.OperationFailover)
-			w.failsWith("over", "ActiveForAnother", "plan "+bound, "for plan third")
-			if w.uid("dev") != old.UID || w.active() != nil {
-				t.Error("something was touched")
-			}
-		})
+	w := newWorld(t)
+	w.plan(nil)
+	w.other()
+	w.existing(earlier)
+	w.order("over", v1alpha1.OperationFailover)
+	w.succeeds("over")
+	third := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "third"}, Spec: w.planNow().Spec}
+	third.Spec.Cluster.Name = "third"
+	w.must(w.store.Store.Create(t.Context(), third))
+	w.must(w.store.Store.Delete(t.Context(), w.planNow()))
+	for from, to := range map[string]string{"third": "other", "other": "third"} {
+		w.must(w.store.Store.Create(t.Context(), &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: from}, Spec: v1alpha1.RecoveryRunSpec{
+			PlanRef: v1alpha1.PlanReference{Name: from}, Operation: v1alpha1.OperationFailover,
+			Failover: &v1alpha1.FailoverOrder{To: v1alpha1.PlanReference{Name: to}, Mode: v1alpha1.FailoverUngraceful},
+		}}))
+		w.turnedDown(from, "ActiveForAnother")
 	}
 }
 

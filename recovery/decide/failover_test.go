@@ -53,7 +53,7 @@ func TestOutgoing(t *testing.T) {
 // it.
 func TestIdle(t *testing.T) {
 	open := func(change func(*recovery.Active)) *recovery.Active {
-		s := &recovery.Active{Plan: "a", Pending: "b", PendingRun: "run-uid", Epoch: 3}
+		s := &recovery.Active{Plan: "a", Pending: "b", PendingRun: "run-uid", PendingIdle: true}
 		if change != nil {
 			change(s)
 		}
@@ -63,26 +63,24 @@ func TestIdle(t *testing.T) {
 	for name, test := range map[string]struct {
 		record *recovery.Active
 		opened *v1alpha1.RecoveryRun
-		told   int64
 		want   bool
 	}{
-		"in its fence":      {open(nil), in(v1alpha1.PhaseFence), 2, true},
-		"it made a cluster": {open(nil), in(v1alpha1.PhaseWaves), 2, false},
-		"it switched":       {open(nil), in(v1alpha1.PhaseSwitch), 2, false},
+		"in its fence":      {open(nil), in(v1alpha1.PhaseFence), true},
+		"it made a cluster": {open(nil), in(v1alpha1.PhaseWaves), false},
+		"it switched":       {open(nil), in(v1alpha1.PhaseSwitch), false},
 		"it had begun a cluster ahead": {open(nil), func() *v1alpha1.RecoveryRun {
 			run := in(v1alpha1.PhaseFence)
 			failover.RecordAhead(run, t0)
 			return run
-		}(), 2, false},
-		"it waited for its commit":    {open(nil), in(v1alpha1.PhaseCommit), 2, false},
-		"it is gone":                  {open(nil), nil, 2, false},
-		"another run":                 {open(func(s *recovery.Active) { s.PendingRun = "x" }), in(v1alpha1.PhaseFence), 2, false},
-		"another one was open before": {open(nil), in(v1alpha1.PhaseFence), 1, false},
-		"the other way":               {open(func(s *recovery.Active) { s.Pending = "a" }), in(v1alpha1.PhaseFence), 2, false},
-		"nothing is open":             {open(func(s *recovery.Active) { s.Pending = "" }), in(v1alpha1.PhaseFence), 2, false},
+		}(), false},
+		"it waited for its commit":    {open(nil), in(v1alpha1.PhaseCommit), false},
+		"it is gone":                  {open(nil), nil, false},
+		"another run":                 {open(func(s *recovery.Active) { s.PendingRun = "x" }), in(v1alpha1.PhaseFence), false},
+		"another one was open before": {open(func(s *recovery.Active) { s.PendingIdle = false }), in(v1alpha1.PhaseFence), false},
+		"the other way":               {open(func(s *recovery.Active) { s.Pending = "a" }), in(v1alpha1.PhaseFence), false},
+		"nothing is open":             {open(func(s *recovery.Active) { s.Pending = "" }), in(v1alpha1.PhaseFence), false},
 	} {
-		primary := &v1alpha1.RecoveryPlan{Status: v1alpha1.RecoveryPlanStatus{Active: &v1alpha1.ActiveStatus{Epoch: test.told}}}
-		if got := failover.Idle(primary, test.record, "b", test.opened); got != test.want {
+		if got := failover.Idle(test.record, "b", test.opened); got != test.want {
 			t.Errorf("%s: %t, want %t", name, got, test.want)
 		}
 	}

@@ -82,36 +82,29 @@ func ClusterRenamed(plan *v1alpha1.RecoveryPlan, records map[string]*recovery.Ac
 // Idle reports whether an unfinished transition created nothing for the new cluster and sent no
 // users there. That cluster may be an unchanged standby and must not be deleted. It is false if
 // unknown, because the run that opened the transition is gone or continued an earlier one.
-func Idle(primary *v1alpha1.RecoveryPlan, s *recovery.Active, from string, opened *v1alpha1.RecoveryRun) bool {
+func Idle(s *recovery.Active, from string, opened *v1alpha1.RecoveryRun) bool {
 	if s == nil || s.Pending == "" || s.Pending != from || opened == nil || opened.UID != s.PendingRun {
 		return false
 	}
 	if f := opened.Status.Failover; f != nil && f.AheadAt != nil {
 		return false
 	}
-	ended := int64(0)
-	if told := primary.Status.Active; told != nil {
-		ended = told.Epoch
-	}
 	for _, phase := range []v1alpha1.Phase{v1alpha1.PhaseProvision, v1alpha1.PhaseSwitch, v1alpha1.PhaseCommit} {
 		if recovery.Entered(opened, phase) != nil {
 			return false
 		}
 	}
-	return s.Epoch == ended+1 || s.PendingIdle
+	return s.PendingIdle
 }
 
-// Bound returns why a plan cannot take part in a failover: its cluster is active, or about to be,
-// for another primary plan, whose users a fence would cut off. records are those of the other
-// plans.
-func Bound(side, cluster string, records map[string]*recovery.Active) *recovery.Fault {
+// Bound returns why a cluster cannot take part in a failover: it is active, or about to be, for another
+// primary cluster, whose users a fence would cut off. records are those of the other primaries.
+func Bound(cluster string, records map[string]*recovery.Active) *recovery.Fault {
 	for _, primary := range slices.Sorted(maps.Keys(records)) {
-		s := records[primary]
-		if s == nil || s.Plan != side && s.Pending != side && (cluster == "" || s.Cluster != cluster && s.PendingCluster != cluster) {
-			continue
+		if s := records[primary]; s != nil && (s.Cluster == cluster || s.PendingCluster == cluster) {
+			return recovery.Faultf("ActiveForAnother", "cluster %s is active for the users of cluster %s, or about to be (Lease %s, epoch %d), and a failover here could stop it. Fail back to %[2]s first, or delete the Lease if %[2]s no longer uses failover",
+				cluster, primary, s.Lease, s.Epoch)
 		}
-		return recovery.Faultf("ActiveForAnother", "plan %s is also active for plan %s, or about to be (Lease %s, epoch %d), and a failover here could stop it there. Fail back plan %s first, or delete the Lease if plan %s no longer uses failover",
-			side, primary, s.Lease, s.Epoch, primary, primary)
 	}
 	return nil
 }

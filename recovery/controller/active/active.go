@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	coordinationv1 "k8s.io/api/coordination/v1"
@@ -16,7 +17,6 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
-	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/failover"
 )
 
@@ -107,13 +107,15 @@ func (r *Records) recordOf(ctx context.Context, plan *v1alpha1.RecoveryPlan) (*r
 	return record, err
 }
 
-// ofClusters reads the records of primary clusters, whose plans may be gone.
-func (r *Records) ofClusters(ctx context.Context, namespace string, clusters []string) (map[string]*recovery.Active, error) {
-	var primaries []primary
+// ofClusters reads the records of primary clusters, whose plans may be gone; nil for those without one.
+func (r *Records) ofClusters(ctx context.Context, namespace string, clusters []string) (_ map[string]*recovery.Active, err error) {
+	records := map[string]*recovery.Active{}
 	for _, name := range clusters {
-		primaries = append(primaries, primary{plan: name, cluster: name})
+		if _, records[name], err = r.lease(ctx, namespace, primary{plan: name, cluster: name}); err != nil {
+			return nil, err
+		}
 	}
-	return r.ofPlans(ctx, namespace, primaries)
+	return records, nil
 }
 
 // NewReplaced returns a function that returns why a rebuild of a plan would be refused: another
@@ -176,7 +178,7 @@ func (r *Records) ObserveSides(ctx context.Context, o *recovery.Observation) err
 		if err != nil {
 			return err
 		}
-		o.Sides.FromIdle = failover.Idle(o.Plan, record, o.Sides.FromName, opened)
+		o.Sides.FromIdle = failover.Idle(record, o.Sides.FromName, opened)
 	}
 	if o.Sides.From, err = r.PlanNamed(ctx, run.Namespace, o.Sides.FromName); err != nil {
 		return err
@@ -184,7 +186,7 @@ func (r *Records) ObserveSides(ctx context.Context, o *recovery.Observation) err
 	if o.Sides.To, err = r.PlanNamed(ctx, run.Namespace, to); err != nil {
 		return err
 	}
-	if err := r.refuseTaken(ctx, o, to); err != nil || o.Sides.Fault != nil {
+	if err := r.refuseTaken(ctx, o); err != nil || o.Sides.Fault != nil {
 		return err
 	}
 	return r.refuseFenced(ctx, o)
@@ -210,31 +212,24 @@ func (r *Records) findPlans(ctx context.Context, of *v1alpha1.RecoveryPlan, reco
 	return cmp.Or(find(&record.Plan, record.Cluster), find(&record.Pending, record.PendingCluster))
 }
 
-// refuseTaken refuses clusters that are active, or about to be, for other plans of the namespace.
-func (r *Records) refuseTaken(ctx context.Context, o *recovery.Observation, to string) error {
-	plans := &v1alpha1.RecoveryPlanList{}
-	var others []primary
-	clusterOf := map[string]string{}
-	if err := r.Pages(ctx, o.Run.Namespace, plans, func() {
-		for i := range plans.Items {
-			clusterOf[plans.Items[i].Name] = plans.Items[i].Spec.Cluster.Name
-			if other := primaryOf(&plans.Items[i]); other.cluster != o.Plan.Spec.Cluster.Name {
-				others = append(others, other)
-			}
+// refuseTaken refuses clusters that are active, or about to be, for other primary clusters.
+func (r *Records) refuseTaken(ctx context.Context, o *recovery.Observation) error {
+	for _, side := range []*v1alpha1.RecoveryPlan{o.Sides.From, o.Sides.To} {
+		if side == nil {
+			continue
 		}
-	}); err != nil {
-		return err
-	}
-	records, err := r.ofPlans(ctx, o.Run.Namespace, others)
-	if o.Sides.Fault = recovery.AsFault(err); o.Sides.Fault != nil {
-		return nil
-	}
-	if err != nil {
-		return err
-	}
-	for _, side := range []string{o.Sides.FromName, to} {
-		if o.Sides.Fault = failover.Bound(side, clusterOf[side], records); o.Sides.Fault != nil {
+		cluster := side.Spec.Cluster.Name
+		record, err := r.ClusterRecord(ctx, side.Namespace, cluster)
+		if err != nil {
+			return err
+		}
+		others := slices.DeleteFunc(append(record.Primaries, cluster), func(name string) bool { return name == o.Plan.Spec.Cluster.Name })
+		records, err := r.ofClusters(ctx, side.Namespace, others)
+		if o.Sides.Fault = cmp.Or(recovery.AsFault(err), failover.Bound(cluster, records)); o.Sides.Fault != nil {
 			return nil
+		}
+		if err != nil {
+			return err
 		}
 	}
 	return nil
@@ -246,27 +241,6 @@ func (r *Records) refuseFenced(ctx context.Context, o *recovery.Observation) (er
 		o.Sides.Fault, err = r.Replaced(ctx, to)
 	}
 	return err
-}
-
-// ofPlans reads the active-cluster records of some primary plans; nil for those without one. Listing
-// Leases would need a right to those of others.
-func (r *Records) ofPlans(ctx context.Context, namespace string, plans []primary) (map[string]*recovery.Active, error) {
-	found := make([]*recovery.Active, len(plans))
-	reads := make([]func() error, len(plans))
-	for i, plan := range plans {
-		reads[i] = func() (err error) {
-			_, found[i], err = r.lease(ctx, namespace, plan)
-			return err
-		}
-	}
-	if err := work.Parallel(ctx, reads...); err != nil {
-		return nil, err
-	}
-	records := make(map[string]*recovery.Active, len(plans))
-	for i, plan := range plans {
-		records[plan.plan] = found[i]
-	}
-	return records, nil
 }
 
 // ObserveCommit reads the active-cluster record during the Commit phase, and whether the old cluster still
@@ -295,10 +269,21 @@ func (r *Records) old(ctx context.Context, run *v1alpha1.RecoveryRun) (recovery.
 	return recovery.Cluster{Observation: obs}, err
 }
 
-// Of reads the active-cluster record of a primary plan; nil if no plan ever took over from it.
+// Of reads the active-cluster record of a primary plan, with the plans that its clusters have now; nil if
+// no plan ever took over from it. A user who may not read the record gets what the plan's status says.
 func Of(ctx context.Context, c client.Reader, plan *v1alpha1.RecoveryPlan) (*recovery.Active, error) {
-	_, s, err := (&Records{Access: &access.Access{Reader: c}}).lease(ctx, plan.Namespace, primaryOf(plan))
-	return s, err
+	r := &Records{Access: &access.Access{Reader: c}}
+	_, record, err := r.lease(ctx, plan.Namespace, primaryOf(plan))
+	if err != nil && !apierrors.IsForbidden(err) {
+		return nil, err
+	}
+	if s := plan.Status.Active; err != nil && s != nil {
+		record = &recovery.Active{Plan: s.Plan, Cluster: s.Cluster, Epoch: s.Epoch, Run: s.Run}
+	}
+	if record == nil {
+		return nil, nil
+	}
+	return record, r.findPlans(ctx, plan, record)
 }
 
 // OpenedBy returns the run that left the active-cluster record open, from the record if the run was

@@ -32,7 +32,10 @@ func (r *Records) ObserveStandIn(ctx context.Context, o *recovery.Observation, p
 		return nil
 	}
 	for _, s := range records {
-		o.ActiveForAnother = o.ActiveForAnother || s != nil && s.Cluster == cluster
+		// After an unfinished failover, users may be on the new cluster already. Only a person can know.
+		if s != nil && (s.Cluster == cluster || s.PendingCluster == cluster && run.Spec.Schedule != nil) {
+			o.ActiveForAnother = true
+		}
 	}
 	return err
 }

@@ -88,18 +88,14 @@ func (r *Records) Begin(ctx context.Context, o recovery.Observation) (int64, err
 	return epoch, nil
 }
 
-// stillIdle reports whether the same transition was begun before and created nothing for the new
-// cluster. However often it is begun, undoing it must not touch that cluster.
+// stillIdle reports whether earlier runs left the new cluster alone: no transition is open, or the same
+// one is and created nothing. However often it is begun, undoing it must not touch that cluster.
 func (r *Records) stillIdle(ctx context.Context, run *v1alpha1.RecoveryRun, s *recovery.Active) (bool, error) {
 	if s.PendingCluster != run.Status.Failover.To.Cluster {
-		return false, nil
+		return s.Pending == "", nil
 	}
 	opened, err := r.opener(ctx, run.Namespace, s)
-	if err != nil {
-		return false, err
-	}
-	plan, err := r.Plan(ctx, run)
-	return err == nil && plan != nil && failover.Idle(plan, s, s.Pending, opened), err
+	return failover.Idle(s, s.Pending, opened), err
 }
 
 // markActive sets the mark on a Cluster, if it still exists.
