@@ -218,6 +218,23 @@ func TestFencedClusterStaysDown(t *testing.T) {
 	w.turnedDown("back", "NotActive")
 }
 
+// TestPlanHasOneCluster changes spec.cluster.name while the cluster runs. A failover would find nothing
+// to fence, and a teardown nothing to delete.
+func TestPlanHasOneCluster(t *testing.T) {
+	w := newWorld(t)
+	w.plan(nil)
+	w.other()
+	w.order("first", v1alpha1.OperationRebuild)
+	w.succeeds("first")
+	plan := w.planNow()
+	plan.Spec.Cluster.Name = "typo"
+	w.must(w.store.Store.Update(t.Context(), plan))
+	w.refusedBoth("plan", v1alpha1.OperationRebuild, "ClusterRenamed", "Set it to dev again")
+	w.refusedBoth("plan", v1alpha1.OperationTeardown, "ClusterRenamed", "Set it to dev again")
+	w.order("over", v1alpha1.OperationFailover)
+	w.turnedDown("over", "ClusterRenamed")
+}
+
 func TestQuotaHasRoomForTheNextCluster(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)

@@ -26,6 +26,9 @@ func (c *Checker) ownCluster(ctx context.Context, run *v1alpha1.RecoveryRun, obs
 		return nil
 	}
 	plan := recovery.PlanOf(run, obs.Name)
+	if err := c.onlyCluster(ctx, run, plan, obs.Name); err != nil {
+		return err
+	}
 	sharing, err := c.SharingPlans(ctx, run.Namespace, plan, obs.Name)
 	if err != nil || len(sharing) == 0 {
 		return err
@@ -38,6 +41,21 @@ func (c *Checker) ownCluster(ctx context.Context, run *v1alpha1.RecoveryRun, obs
 		return fault
 	}
 	return nil
+}
+
+// onlyCluster refuses a name while the plan has a Cluster under another one. After a typo, a run would
+// otherwise take the plan's cluster for gone, and start a second one beside it.
+func (c *Checker) onlyCluster(ctx context.Context, run *v1alpha1.RecoveryRun, plan, name string) error {
+	clusters, err := c.ClustersOf(ctx, run, name)
+	if err != nil {
+		return err
+	}
+	other, err := clusters.OfPlan(ctx, run.Namespace, plan)
+	if other == nil || other.Name == name {
+		return err
+	}
+	return recovery.Faultf("ClusterRenamed", "plan %s has Cluster %s, but its spec.cluster.name is %s now. Set it to %s again. To change the name, first tear that Cluster down or hand it over: %s",
+		plan, other, name, other.Name, capi.HandOverCommand(*other, "OTHER-PLAN"))
 }
 
 // proveOwnership makes the proof that the deletion makes again, so that a run fails before it drains or
