@@ -114,3 +114,10 @@ func TestRetryDespiteALeftover(t *testing.T) {
 		t.Errorf("%+v", f)
 	}
 }
+
+func TestLeftoversOutliveThePlan(t *testing.T) {
+	w := leaving(t)
+	w.copyPlan("renamed")
+	w.must(w.store.Store.Delete(t.Context(), w.planNow()))
+	w.refusedBoth("renamed", v1alpha1.OperationRebuild, "LeftoverCollides", "LoadBalancer 192.0.2.1")
+}

@@ -59,11 +59,15 @@ func TestCollide(t *testing.T) {
 	}
 }
 
+func pinnedFor(cluster string) *v1alpha1.PinnedInputs {
+	return &v1alpha1.PinnedInputs{Plan: v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: cluster}}}
+}
+
 func TestLeftSince(t *testing.T) {
-	deleting := func(name string, plan types.UID, operation v1alpha1.Operation, at time.Time, ids ...string) v1alpha1.RecoveryRun {
+	deleting := func(name, cluster string, operation v1alpha1.Operation, at time.Time, ids ...string) v1alpha1.RecoveryRun {
 		run := v1alpha1.RecoveryRun{}
 		run.Name, run.UID, run.Spec.Operation = name, types.UID(name), operation
-		run.Status.Pinned = &v1alpha1.PinnedInputs{PlanUID: plan}
+		run.Status.Pinned = pinnedFor(cluster)
 		inc := &v1alpha1.Incarnation{Name: "dev", Drain: &v1alpha1.DrainRecord{}}
 		if !at.IsZero() {
 			inc.DeleteRequestedAt = recovery.Micro(at)
@@ -81,23 +85,23 @@ func TestLeftSince(t *testing.T) {
 		return run
 	}
 	self := &v1alpha1.RecoveryRun{}
-	self.UID, self.Status.Pinned = "self", &v1alpha1.PinnedInputs{PlanUID: "plan"}
+	self.UID, self.Status.Pinned = "self", pinnedFor("dev")
 	for name, test := range map[string]struct {
 		runs []v1alpha1.RecoveryRun
 		want string
 	}{
 		"none":                      {},
-		"a teardown":                {[]v1alpha1.RecoveryRun{deleting("a", "plan", teardown, t0, "x")}, "a"},
-		"of another plan":           {[]v1alpha1.RecoveryRun{deleting("a", "other", teardown, t0, "x")}, ""},
-		"nothing left":              {[]v1alpha1.RecoveryRun{deleting("a", "plan", teardown, t0)}, ""},
-		"never deleted":             {[]v1alpha1.RecoveryRun{deleting("a", "plan", teardown, time.Time{}, "x")}, ""},
-		"itself":                    {[]v1alpha1.RecoveryRun{deleting("self", "plan", rebuild, t0, "x")}, ""},
+		"a teardown":                {[]v1alpha1.RecoveryRun{deleting("a", "dev", teardown, t0, "x")}, "a"},
+		"of another cluster":        {[]v1alpha1.RecoveryRun{deleting("a", "other", teardown, t0, "x")}, ""},
+		"nothing left":              {[]v1alpha1.RecoveryRun{deleting("a", "dev", teardown, t0)}, ""},
+		"never deleted":             {[]v1alpha1.RecoveryRun{deleting("a", "dev", teardown, time.Time{}, "x")}, ""},
+		"itself":                    {[]v1alpha1.RecoveryRun{deleting("self", "dev", rebuild, t0, "x")}, ""},
 		"a run that never started":  {[]v1alpha1.RecoveryRun{{}}, ""},
-		"verified by the same":      {[]v1alpha1.RecoveryRun{verified(deleting("a", "plan", rebuild, t0, "x"), t0.Add(time.Minute))}, ""},
-		"verified by a later one":   {[]v1alpha1.RecoveryRun{deleting("a", "plan", teardown, t0, "x"), verified(deleting("b", "plan", rebuild, time.Time{}), t0.Add(time.Minute))}, ""},
-		"verified before":           {[]v1alpha1.RecoveryRun{deleting("a", "plan", teardown, t0, "x"), verified(deleting("b", "plan", rebuild, time.Time{}), t0.Add(-time.Minute))}, "a"},
-		"a drill, verified before":  {[]v1alpha1.RecoveryRun{verified(deleting("a", "plan", drilling, t0, "x"), t0.Add(-time.Minute))}, "a"},
-		"two, in the order of time": {[]v1alpha1.RecoveryRun{deleting("a", "plan", rebuild, t0, "x"), deleting("b", "plan", teardown, t0.Add(-time.Hour), "y")}, "b a"},
+		"verified by the same":      {[]v1alpha1.RecoveryRun{verified(deleting("a", "dev", rebuild, t0, "x"), t0.Add(time.Minute))}, ""},
+		"verified by a later one":   {[]v1alpha1.RecoveryRun{deleting("a", "dev", teardown, t0, "x"), verified(deleting("b", "dev", rebuild, time.Time{}), t0.Add(time.Minute))}, ""},
+		"verified before":           {[]v1alpha1.RecoveryRun{deleting("a", "dev", teardown, t0, "x"), verified(deleting("b", "dev", rebuild, time.Time{}), t0.Add(-time.Minute))}, "a"},
+		"a drill, verified before":  {[]v1alpha1.RecoveryRun{verified(deleting("a", "dev", drilling, t0, "x"), t0.Add(-time.Minute))}, "a"},
+		"two, in the order of time": {[]v1alpha1.RecoveryRun{deleting("a", "dev", rebuild, t0, "x"), deleting("b", "dev", teardown, t0.Add(-time.Hour), "y")}, "b a"},
 	} {
 		var names []string
 		for _, l := range steps.LeftSince(self, test.runs) {
@@ -112,7 +116,7 @@ func TestLeftSince(t *testing.T) {
 // TestLeftByFailovers checks that a successful failover to the spare cluster proves nothing about
 // what the primary cluster left.
 func TestLeftByFailovers(t *testing.T) {
-	dev, spare := v1alpha1.FailoverSide{Plan: "dev", UID: "dev"}, v1alpha1.FailoverSide{Plan: "spare", UID: "spare"}
+	dev, spare := v1alpha1.FailoverSide{Plan: "dev", Cluster: "dev"}, v1alpha1.FailoverSide{Plan: "spare", Cluster: "spare"}
 	moves := func(from, to v1alpha1.FailoverSide, hour int) v1alpha1.RecoveryRun {
 		run, at := v1alpha1.RecoveryRun{}, t0.Add(time.Duration(hour)*time.Hour)
 		run.Name, run.UID = from.Plan+"-to-"+to.Plan, types.UID(from.Plan+to.Plan)
@@ -124,7 +128,7 @@ func TestLeftByFailovers(t *testing.T) {
 	makes := func(plan v1alpha1.FailoverSide, hour int, verified bool) v1alpha1.RecoveryRun {
 		run := v1alpha1.RecoveryRun{}
 		run.Name, run.UID, run.Spec.PlanRef.Name = "make-"+plan.Plan, types.UID("make-"+plan.Plan), plan.Plan
-		if run.Status.Pinned = (&v1alpha1.PinnedInputs{PlanUID: plan.UID}); verified {
+		if run.Status.Pinned = pinnedFor(plan.Cluster); verified {
 			run.Status.RecoveredAt = recovery.Micro(t0.Add(time.Duration(hour) * time.Hour))
 		}
 		return run

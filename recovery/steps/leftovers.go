@@ -25,30 +25,30 @@ type Left struct {
 	Leftovers []v1alpha1.Leftover
 }
 
-// LeftSince returns what earlier clusters of the run's plans left behind, the oldest first. It
-// omits what was left before one of these plans was last verified on a cluster, because it blocked
-// nothing, and leftovers of plans that skip the drain.
+// LeftSince returns what earlier incarnations of the run's clusters left behind, the oldest first. It
+// omits what was left before one of these clusters was last verified, because it blocked nothing, and
+// leftovers of plans that skip the drain.
 func LeftSince(run *v1alpha1.RecoveryRun, others []v1alpha1.RecoveryRun) []Left {
-	made, outgoing := recovery.IncomingSide(run).UID, recovery.OutgoingSide(run).UID
-	verified := map[types.UID]time.Time{}
-	leftBy := map[types.UID][]Left{}
+	made, outgoing := recovery.IncomingSide(run).Cluster, recovery.OutgoingSide(run).Cluster
+	verified := map[string]time.Time{}
+	leftBy := map[string][]Left{}
 	for i := range others {
 		other := &others[i]
 		if other.UID == run.UID || other.Status.Pinned == nil {
 			continue
 		}
-		if by := recovery.IncomingSide(other).UID; Settles(other) && other.Status.RecoveredAt.After(verified[by]) {
+		if by := recovery.IncomingSide(other).Cluster; Settles(other) && other.Status.RecoveredAt.After(verified[by]) {
 			verified[by] = other.Status.RecoveredAt.Time
 		}
 		if inc := LeftOutside(other); inc != nil && len(inc.Drain.Left) > 0 {
-			by := recovery.OutgoingSide(other).UID
+			by := recovery.OutgoingSide(other).Cluster
 			leftBy[by] = append(leftBy[by], Left{Run: other.Name, At: goneAt(inc).Time, Cluster: inc.Name, Leftovers: inc.Drain.Left})
 		}
 	}
 	var left []Left
-	for _, plan := range slices.Compact([]types.UID{made, outgoing}) {
-		for _, l := range leftBy[plan] {
-			if !l.At.Before(verified[plan]) && !l.At.Before(verified[made]) {
+	for _, cluster := range slices.Compact([]string{made, outgoing}) {
+		for _, l := range leftBy[cluster] {
+			if !l.At.Before(verified[cluster]) && !l.At.Before(verified[made]) {
 				left = append(left, l)
 			}
 		}

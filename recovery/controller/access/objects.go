@@ -9,6 +9,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -104,20 +105,27 @@ func Incarnation(run *v1alpha1.RecoveryRun, pinned *v1alpha1.Incarnation) capi.I
 	return capi.Incarnation{Namespace: run.Namespace, Name: pinned.Name, UID: pinned.UID}
 }
 
-// RunsOfSides returns the runs that created or deleted a cluster of the run's two plans, including
-// failovers of other plans. Runs that may have left something are never labeled as past.
+// RunsOfSides returns the runs that created or deleted one of the run's two clusters, including those of
+// former plans and failovers of other plans. Runs that may have left something are never labeled as past.
 func (a *Access) RunsOfSides(ctx context.Context, run *v1alpha1.RecoveryRun) ([]v1alpha1.RecoveryRun, error) {
-	incoming, outgoing := recovery.IncomingSide(run).Plan, recovery.OutgoingSide(run).Plan
-	selections := []client.ListOption{queue.OfPlan(incoming), queue.Of(v1alpha1.OperationFailover), queue.Of(v1alpha1.OperationFailback)}
-	if outgoing != incoming {
-		selections = append(selections, queue.OfPlan(outgoing))
+	incoming, outgoing := recovery.IncomingSide(run), recovery.OutgoingSide(run)
+	clusters, plans := sets.New(incoming.Cluster, outgoing.Cluster), sets.New(incoming.Plan, outgoing.Plan)
+	for cluster := range clusters {
+		record, err := a.ClusterRecord(ctx, run.Namespace, cluster)
+		if err != nil {
+			return nil, err
+		}
+		plans.Insert(record.Plans()...)
+	}
+	selections := []client.ListOption{queue.Of(v1alpha1.OperationFailover), queue.Of(v1alpha1.OperationFailback)}
+	for plan := range plans {
+		selections = append(selections, queue.OfPlan(plan))
 	}
 	seen := map[types.UID]bool{}
 	var others []v1alpha1.RecoveryRun
 	for _, selected := range selections {
 		found, err := a.RunsThat(ctx, run.Namespace, func(other *v1alpha1.RecoveryRun) bool {
-			m, d := recovery.IncomingSide(other).Plan, recovery.OutgoingSide(other).Plan
-			return !seen[other.UID] && (m == incoming || m == outgoing || d == incoming || d == outgoing)
+			return !seen[other.UID] && clusters.HasAny(recovery.IncomingSide(other).Cluster, recovery.OutgoingSide(other).Cluster)
 		}, selected, queue.Present())
 		if err != nil {
 			return nil, err
