@@ -120,7 +120,7 @@ func (o *verifyOptions) verifyPlan(ctx context.Context, t terminal, a *access, p
 		return nil, err
 	}
 	return controller.VerifyPlan(ctx, c, controller.VerifyOptions{
-		Engine: e, Namespace: namespace, Plan: plan, Thorough: o.thorough, StableFor: o.stableFor, Key: key, Tell: teller(t.Err),
+		Engine: e, Namespace: namespace, Plan: plan, Thorough: o.thorough, StableFor: o.stableFor, Key: key, AllowExtra: o.allowExtra, Tell: teller(t.Err),
 		Note: func(note string) { say(t.Err, "note: %s", note) },
 	})
 }

@@ -81,7 +81,9 @@ func (o *verifyOptions) verifyTarget(ctx context.Context, t terminal, key *attes
 		Config: config, Simulated: o.target.simulated, Guard: func(context.Context) error { return nil },
 	}, engine.VerifySettings{
 		Thorough: o.thorough, StableFor: o.stableFor, Key: key, Unmatched: true,
-		Facts: attestation.Facts{Cluster: attestation.Cluster{Name: config.Host}, Repository: attestation.Repository{URL: repositoryURL(o.target.git)}},
+		Facts: attestation.Facts{
+			Cluster: attestation.Cluster{Name: config.Host}, Repository: attestation.Repository{URL: repositoryURL(o.target.git)}, ExtraDiffers: !o.allowExtra,
+		},
 	}, teller(t.Err))
 }
 

@@ -31,16 +31,11 @@ func (r *Reconciler) ownedTarget(ctx context.Context, o recovery.Observation, re
 // verifySettings returns the settings for a verification. With an unusable signing key there is no
 // attestation, and a note says so, but the run does not fail.
 func (r *Reconciler) verifySettings(ctx context.Context, run *v1alpha1.RecoveryRun, m *rendering.Result) (settings engine.VerifySettings, note string, err error) {
-	plan := run.Status.Pinned.Plan
-	settings = engine.VerifySettings{Thorough: plan.Verify.Thorough, StableFor: recovery.StableFor(plan), Facts: factsOf(run)}
-	if settings.Expected, err = m.ExpectedOnTarget(ctx, r.Access, run); err != nil {
+	isNew := run.Status.Retried == nil && !recovery.FailsOver(run)
+	if settings, err = m.VerifySettings(ctx, r.Access, run, run.Status.Target.Name, isNew); err != nil {
 		return settings, "", err
 	}
-	if run.Status.Retried != nil || recovery.FailsOver(run) { // the cluster may be older than the run
-		if settings.Inventory, err = r.Inventory(ctx, run.Namespace, run.Status.Target.Name); err != nil {
-			return settings, "", err
-		}
-	}
+	settings.StableFor, settings.Facts = recovery.StableFor(run.Status.Pinned.Plan), factsOf(run)
 	settings.Key, err = r.SigningKey(ctx, run)
 	if fault := recovery.AsFault(err); fault != nil {
 		return settings, "no attestation was created: " + fault.Message, nil

@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/manifests/verify"
 	"github.com/refloat-dev/refloat/recovery/controller/active"
 	"github.com/refloat-dev/refloat/recovery/failover"
 )
@@ -176,4 +177,21 @@ func TestElsewhere(t *testing.T) {
 	lease.Spec.HolderIdentity = new("plan")
 	w.must(w.store.Store.Update(t.Context(), lease))
 	ask()
+}
+
+// TestStandbyIsVerifiedWithItsInventory checks that the comparison before the fence is as strict as the
+// one after it, when the old cluster is gone.
+func TestStandbyIsVerifiedWithItsInventory(t *testing.T) {
+	w := newWorld(t)
+	w.plan(needsApproval)
+	w.other()
+	w.existing(earlier)
+	w.orderFor("other", "standby", v1alpha1.OperationRebuild)
+	w.succeeds("standby")
+	w.must(w.r.RecordInventory(t.Context(), namespace, "spare", &verify.Inventory{ClusterID: "spare"}))
+	w.orderBy("ada", "over", v1alpha1.OperationFailover)
+	w.until("over", "the question", inPhase(v1alpha1.PhaseApproval))
+	if w.engine.settings.Inventory == nil {
+		t.Error("the preflight verified the standby without its inventory")
+	}
 }

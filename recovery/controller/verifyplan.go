@@ -34,6 +34,8 @@ type VerifyOptions struct {
 	StableFor time.Duration
 	// Key signs an attestation of the result, whatever it is; nil creates none.
 	Key *attestation.SigningKey
+	// AllowExtra lets the attestation say Matches although the cluster has extra objects.
+	AllowExtra bool
 	// Tell is called with the progress. Optional.
 	Tell func(engine.ApplyProgress)
 	// Note is called with what users should know about the commit of the comparison. Optional.
@@ -60,17 +62,14 @@ func VerifyPlan(ctx context.Context, c client.Client, o VerifyOptions) (*engine.
 	if m.Rendered.Digest != run.Status.Pinned.RenderDigest {
 		return nil, recovery.Faultf("RenderChanged", "commit %s renders differently than when run %s applied it; rebuild with this version of Refloat first", run.Status.Pinned.Commit, run.Name)
 	}
-	settings := engine.VerifySettings{
-		Thorough:  o.Thorough || run.Status.Pinned.Plan.Verify.Thorough,
-		StableFor: o.StableFor, Key: o.Key, Unmatched: true, Facts: factsOf(run),
-	}
-	if settings.Expected, err = m.ExpectedOnTarget(ctx, a, run); err != nil {
+	settings, err := m.VerifySettings(ctx, a, run, run.Status.Target.Name, false)
+	if err != nil {
 		return nil, err
 	}
+	settings.Thorough, settings.StableFor = settings.Thorough || o.Thorough, o.StableFor
+	settings.Key, settings.Unmatched, settings.Facts = o.Key, true, factsOf(run)
+	settings.Facts.ExtraDiffers = !o.AllowExtra
 	settings.Expected = append(settings.Expected, gates.ExpectedOfHubs(plan.Spec)...) // refloat register adds hubs later
-	if settings.Inventory, err = a.Inventory(ctx, run.Namespace, run.Status.Target.Name); err != nil {
-		return nil, err
-	}
 	tell := o.Tell
 	if tell == nil {
 		tell = func(engine.ApplyProgress) {}

@@ -282,6 +282,13 @@ func TestStatement(t *testing.T) {
 	if p := statement(unreported).Predicate; p.Counts.NotReported != 1 || len(p.NotReported) != 1 || p.NotReported[0].Object != "Widget w" {
 		t.Errorf("statement %+v", p)
 	}
+	extra := clean()
+	extra.Extra, extra.ByInventory = []verify.Finding{{ID: manifests.ID{Kind: "ClusterRoleBinding", Name: "system:stranger"}}}, true
+	for extraDiffers, want := range map[bool]Verdict{false: Matches, true: Differs} {
+		if p := New(extra, Facts{ExtraDiffers: extraDiffers}).Predicate; p.Verdict != want || !p.ByInventory {
+			t.Errorf("ExtraDiffers %t: %+v", extraDiffers, p)
+		}
+	}
 	differs := clean()
 	differs.Matched, differs.LiveDigest = 1, ""
 	differs.Missing = []verify.Finding{{ID: manifests.ID{Kind: "ConfigMap", Name: "x"}}}

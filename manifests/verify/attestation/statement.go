@@ -73,6 +73,9 @@ type Predicate struct {
 	LiveDigest string `json:"liveDigest,omitempty"`
 	Mode       Mode   `json:"mode"`
 	Counts     Counts `json:"counts"`
+	// ByInventory is true if built-in objects were compared with those that the cluster had when it was
+	// new. Otherwise they were recognized by name.
+	ByInventory bool `json:"byInventory,omitempty"`
 	// The lists contain only the first objects. Counts contains the total numbers.
 	Exempt      []Item `json:"exempt,omitempty"`
 	Weak        []Item `json:"weak,omitempty"`
@@ -145,12 +148,14 @@ type Facts struct {
 	Plan, Run             string
 	StartedAt, FinishedAt time.Time
 	RefloatVersion        string
+	// ExtraDiffers makes an extra object a difference. A run does not set it: it has just built the cluster.
+	ExtraDiffers bool
 }
 
 // New returns the statement for a report.
 func New(r *verify.Report, f Facts) *Statement {
 	p := Predicate{
-		Verdict: Differs, Cluster: f.Cluster, Repository: f.Repository, Plan: f.Plan, Run: f.Run, Mode: Fast,
+		Verdict: Differs, Cluster: f.Cluster, Repository: f.Repository, Plan: f.Plan, Run: f.Run, Mode: Fast, ByInventory: r.ByInventory,
 		Counts: Counts{
 			Rendered: r.Rendered, Matched: r.Matched, Skipped: r.Skipped, Missing: len(r.Missing), Changed: len(r.Changed),
 			Extra: len(r.Extra), Healthy: r.Healthy, Unhealthy: len(r.Unhealthy), Exempt: len(r.Exempt), Weak: len(r.Weak),
@@ -168,7 +173,7 @@ func New(r *verify.Report, f Facts) *Statement {
 	}
 	digest := f.Repository.RenderDigest
 	subject := "render"
-	if r.Clean() {
+	if r.Clean() && (!f.ExtraDiffers || len(r.Extra) == 0) {
 		p.Verdict, p.LiveDigest = Matches, r.LiveDigest
 		subject, digest = "live state", r.LiveDigest
 	}

@@ -149,7 +149,11 @@ func (c *Checker) verifyStandby(ctx context.Context, run *v1alpha1.RecoveryRun, 
 	if err != nil {
 		return err
 	}
-	v, err := c.Engine.Verify(ctx, f.Manifests.Rendered, target, engine.VerifySettings{}, func(engine.ApplyProgress) {})
+	settings, err := f.Manifests.VerifySettings(ctx, c.Access, run, f.Target.Name, false)
+	if err != nil {
+		return err
+	}
+	v, err := c.Engine.Verify(ctx, f.Manifests.Rendered, target, settings, func(engine.ApplyProgress) {})
 	if err != nil {
 		return err
 	}

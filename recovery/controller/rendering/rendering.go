@@ -148,12 +148,19 @@ func (m *Result) AddOns(ctx context.Context, clusters *capi.Clusters, name strin
 	return ids, err
 }
 
-// ExpectedOnTarget returns the AddOns of the cluster that a run created, and the agents of its hubs.
-func (m *Result) ExpectedOnTarget(ctx context.Context, a *access.Access, run *v1alpha1.RecoveryRun) ([]manifests.ID, error) {
-	clusters, err := a.ClustersOf(ctx, run, run.Status.Target.Name)
+// VerifySettings returns how the cluster that a run creates or switches to is verified. A new cluster
+// has no inventory yet.
+func (m *Result) VerifySettings(ctx context.Context, a *access.Access, run *v1alpha1.RecoveryRun, cluster string, isNew bool) (engine.VerifySettings, error) {
+	plan := run.Status.Pinned.Plan
+	settings := engine.VerifySettings{Thorough: plan.Verify.Thorough}
+	clusters, err := a.ClustersOf(ctx, run, cluster)
 	if err != nil {
-		return nil, err
+		return settings, err
 	}
-	ids, err := m.AddOns(ctx, clusters, run.Status.Target.Name)
-	return append(ids, gates.ExpectedOfHubs(run.Status.Pinned.Plan)...), err
+	addOns, err := m.AddOns(ctx, clusters, cluster)
+	settings.Expected = append(addOns, gates.ExpectedOfHubs(plan)...)
+	if err == nil && !isNew {
+		settings.Inventory, err = a.Inventory(ctx, run.Namespace, cluster)
+	}
+	return settings, err
 }
