@@ -236,3 +236,22 @@ func TestAdditionsToCustomWorkloads(t *testing.T) {
 		}
 	}
 }
+
+func TestUpdatedAddOn(t *testing.T) {
+	labeled := map[string]string{addonLabels[0]: "true"}
+	for name, test := range map[string]struct {
+		live Live
+		want bool
+	}{
+		"a changed workload":          {Live{ID: manifests.ID{Group: "apps"}, Reason: Altered}, true},
+		"a new workload":              {Live{ID: manifests.ID{Group: "apps"}, Reason: NotInInventory}, false},
+		"a changed role":              {Live{Reason: Altered}, false},
+		"a changed role of an add-on": {Live{Reason: Altered, Labels: labeled}, true},
+		"a new part of an add-on":     {Live{Reason: NotInInventory, Labels: labeled}, true},
+		"a user's copy of one":        {Live{Reason: NotInInventory, Labels: labeled, Writers: []Writer{{Manager: "kubectl-create"}}}, false},
+	} {
+		if got := test.live.UpdatedAddOn(); got != test.want {
+			t.Errorf("%s: %t, want %t", name, got, test.want)
+		}
+	}
+}

@@ -65,6 +65,16 @@ func ofSystem(s stray) string {
 	return named(s)
 }
 
+// UpdatedAddOn reports whether an object differs from the inventory, but may be a part of an add-on that
+// its provider has updated: a changed workload, or an object with the label of an add-on that no user wrote.
+func (l *Live) UpdatedAddOn() bool {
+	altered := strings.HasPrefix(l.Reason, Altered)
+	if !altered && !strings.HasPrefix(l.Reason, NotInInventory) {
+		return false
+	}
+	return altered && l.ID.Group == "apps" || addon(stray{id: l.ID, labels: l.Labels}) && !slices.ContainsFunc(l.Writers, Writer.ByHand)
+}
+
 func addon(s stray) bool {
 	for _, label := range addonLabels {
 		if s.labels[label] != "" {

@@ -73,7 +73,15 @@ func (c *cascade) orphaned(o *object) bool {
 		}
 		return !c.kinds[schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind).GroupKind()] // otherwise, it is gone
 	}
-	return len(o.OwnerReferences) > 0 && !slices.ContainsFunc(o.OwnerReferences, stays)
+	owners := lastingOwners(o.kind.Kind, o.OwnerReferences)
+	return len(owners) > 0 && !slices.ContainsFunc(owners, stays)
+}
+
+// lastingOwners leaves out the owners that release an object of this kind before they are gone.
+func lastingOwners(kind string, owners []metav1.OwnerReference) []metav1.OwnerReference {
+	return slices.DeleteFunc(slices.Clone(owners), func(ref metav1.OwnerReference) bool {
+		return kind == "Secret" && slices.Contains(known.borrowers, ref.Kind)
+	})
 }
 
 // classInUse reports whether o is the ClusterClass of another Cluster. Cluster API refuses to delete it.

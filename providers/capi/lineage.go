@@ -38,7 +38,7 @@ func (c *Clusters) lineage(inc Incarnation) *lineage {
 
 // goes reports whether the garbage collector deletes an object.
 func (l *lineage) goes(ctx context.Context, o *metav1.PartialObjectMetadata) (bool, error) {
-	return l.allGo(ctx, o.OwnerReferences, 0)
+	return l.allGo(ctx, lastingOwners(o.Kind, o.OwnerReferences), 0)
 }
 
 func (l *lineage) allGo(ctx context.Context, owners []metav1.OwnerReference, depth int) (bool, error) {

@@ -91,6 +91,10 @@ func TestProve(t *testing.T) {
 			"{" + template + ", metadata: {name: old, uid: old, annotations: {refloat.dev/adopt: old}, " + ofDev + "}}",
 			"{apiVersion: v1, kind: Secret, metadata: {name: below, ownerReferences: [{" + template + ", name: old, uid: old}]}}",
 		}},
+		// The fake has no HetznerCluster, so the reference has the UID of another object that is deleted.
+		"a token that Hetzner's provider releases": {want: "Secret dev-cloud (created), Secret dev-kubeconfig (derived)", before: []string{
+			"{apiVersion: v1, kind: Secret, metadata: {name: dev-hcloud, ownerReferences: [{apiVersion: infrastructure.cluster.x-k8s.io/v1beta1, kind: HetznerCluster, name: dev, uid: DEV}]}}",
+		}},
 		"an address pool":                  {refused: true, after: []string{"{" + pool + ", metadata: {name: nodes, " + ofDev + "}}"}, want: "IPPool fleet/nodes would be deleted"},
 		"a pool of an adopted Cluster":     {refused: true, after: []string{"{" + pool + ", metadata: {name: nodes, " + ofDev + "}}"}, want: "IPPool", patch: `{"metadata":{"annotations":{"refloat.dev/adopt":"DEV"}}}`},
 		"an adopted pool":                  {refused: true, want: "could not create it again", after: []string{"{" + pool + ", metadata: {name: nodes, uid: a, annotations: {refloat.dev/adopt: a}, " + ofDev + "}}"}},

@@ -9,6 +9,8 @@ type provider struct {
 	clusterOwned []string
 	// released are external kinds that the provider owns while it uses them, and releases itself.
 	released []string
+	// borrowers are kinds that own the Secrets that they use, and release them when they are deleted.
+	borrowers []string
 	// secretRefs are fields that name a Secret without a kind. refs name other objects without a
 	// kind; fields that end in Ref need no entry.
 	secretRefs, refs []string
@@ -85,8 +87,9 @@ var known = merge([]provider{
 		claims: []field{{is: address, path: "ipv4Config.addresses"}, {is: address, path: "ipv6Config.addresses"}},
 	},
 	{ // Hetzner, commit 1c4fe745f after v1.1.5
-		existing: []string{"sshKeys", "hcloudSSHKeyName", "hcloudControlPlaneMachineImageName", "hcloudWorkerMachineImageName"},
-		claims:   []field{{is: endpoint, path: "clusterEndpointHost"}, {kind: "HetznerBareMetalHost", path: "serverID"}},
+		borrowers: []string{"HetznerCluster"}, // AcquireSecret and ReleaseSecret
+		existing:  []string{"sshKeys", "hcloudSSHKeyName", "hcloudControlPlaneMachineImageName", "hcloudWorkerMachineImageName"},
+		claims:    []field{{is: endpoint, path: "clusterEndpointHost"}, {kind: "HetznerBareMetalHost", path: "serverID"}},
 	},
 	{ // Metal3, commit 2f6d76b8 after v1.14.0-rc.0. The other providers for bare metal were not read.
 		external:     []string{"IPPool.ipam.metal3.io", "BareMetalHost.metal3.io"},
@@ -135,6 +138,7 @@ func merge(providers []provider) (all provider) {
 	for _, p := range providers {
 		all.clusterScoped, all.external = append(all.clusterScoped, p.clusterScoped...), append(all.external, p.external...)
 		all.clusterOwned, all.released = append(all.clusterOwned, p.clusterOwned...), append(all.released, p.released...)
+		all.borrowers = append(all.borrowers, p.borrowers...)
 		all.secretRefs, all.refs = append(all.secretRefs, p.secretRefs...), append(all.refs, p.refs...)
 		all.generated, all.existing = append(all.generated, p.generated...), append(all.existing, p.existing...)
 		all.needEndpoint, all.claims = append(all.needEndpoint, p.needEndpoint...), append(all.claims, p.claims...)

@@ -164,7 +164,7 @@ func ofHub(l *verify.Live) bool {
 
 // extraClass returns the class and reason of an object that a rebuild does not bring back as it is.
 func (j *judge) extraClass(l *verify.Live) (Class, string) {
-	if strings.HasPrefix(l.Reason, verify.Altered) && l.ID.Group == "apps" { // it must not stop a rebuild every night
+	if l.UpdatedAddOn() { // it must not stop a rebuild every night
 		return Kubernetes, "an add-on that its provider may have updated"
 	}
 	if ofHub(l) {
