@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -36,8 +37,11 @@ func (c Change) String() string {
 var protections = []string{"spec.teardown.", "spec.source.verify.", "spec.source.promotedFrom.", "spec.failover."}
 
 // Weakens reports whether a change may weaken a protection. All changes to them do, except a stricter
-// teardown policy.
+// teardown policy. So does giving up the CA keys, because the next run deletes them.
 func (c Change) Weakens() bool {
+	if c.Field == "spec.cluster.ca" {
+		return c.From == strconv.Quote(string(v1alpha1.CAKeep))
+	}
 	if c.Field == "spec.teardown.policy" {
 		strictness := func(value string) int {
 			return slices.Index([]v1alpha1.TeardownRule{v1alpha1.TeardownNeedsApproval, v1alpha1.TeardownForbidden}, v1alpha1.TeardownRule(strings.Trim(value, `"`)))

@@ -23,6 +23,8 @@ func TestChanges(t *testing.T) {
 		{"{}", "teardown: {loss: {policy: Accept}}", `[spec.teardown.loss.policy: not set -> "Accept"]`, true},
 		{"source: {verify: {secretRef: {name: keys}}}", "{}", `[spec.source.verify.secretRef.name: "keys" -> not set]`, true},
 		{"source: {ref: {branch: main}}", "source: {ref: {branch: feature}}", `[spec.source.ref.branch: "main" -> "feature"]`, false},
+		{"cluster: {ca: Keep}", "{}", `[spec.cluster.ca: "Keep" -> not set]`, true},
+		{"{}", "cluster: {ca: Keep}", `[spec.cluster.ca: not set -> "Keep"]`, false},
 		{"state: [{path: a}]", "state: [{path: b}]", `[spec.state: [{"path":"a"}] -> [{"path":"b"}]]`, false},
 	} {
 		var specs [2]v1alpha1.RecoveryPlanSpec
