@@ -22,6 +22,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/providers/capi/fake"
 	"github.com/refloat-dev/refloat/recovery"
@@ -47,12 +48,29 @@ func TestWhatPeopleDo(t *testing.T) {
 		for range 5 {
 			steps = append(steps, rapid.SliceOfN(rapid.Custom(drawStep), 0, 6).Draw(r, "steps")...)
 		}
-		for _, step := range steps {
-			actions[step.Action](team, step)
-			team.must(team.store.Settle(r.Context()))
-			team.clock.Step(2 * time.Hour)
-		}
+		team.take(steps)
 	})
+}
+
+// TestWhatPeopleDid repeats sequences that once broke a rule.
+func TestWhatPeopleDid(t *testing.T) {
+	for name, steps := range map[string][]userStep{
+		"a night after an unfinished failover": {{Action: "fail over, and the switch fails", Plan: "prod"}, {Action: "the night begins", Plan: "standby"}},
+		"a failover after a typo":              {{Action: "change the cluster of a plan", Plan: "prod", Name: "typo"}, {Action: "fail over", Plan: "prod"}},
+		"two primaries with one standby": {
+			{Action: "fail over", Plan: "prod"}, {Action: "delete a plan", Plan: "prod"}, {Action: "fail over", Plan: "dev"}, {Action: "fail back", Plan: "dev"},
+		},
+	} {
+		t.Run(name, func(t *testing.T) { newTeam(t).take(steps) })
+	}
+}
+
+func (t *team) take(steps []userStep) {
+	for _, step := range steps {
+		actions[step.Action](t, step)
+		t.must(t.store.Settle(t.t.Context()))
+		t.clock.Step(2 * time.Hour)
+	}
 }
 
 // sequenceTB reports the failures of a world to the search.
@@ -120,6 +138,14 @@ var actions = map[string]func(*team, userStep){
 	"restore a management backup": func(t *team, _ userStep) { t.restore() },
 	"delete a plan":               func(t *team, s userStep) { t.remove(&v1alpha1.RecoveryPlan{}, s.Plan) },
 	"fail over":                   func(t *team, s userStep) { t.switchTo(s.Plan, v1alpha1.OperationFailover, "standby") },
+	"fail over, and the switch fails": func(t *team, s userStep) {
+		t.hook = func(httpclient.Message) (string, error) { return "", errors.New("503 Service Unavailable") }
+		t.switchTo(s.Plan, v1alpha1.OperationFailover, "standby")
+	},
+	"fail over and cancel": func(t *team, s userStep) {
+		t.cancelAfter = 1 + s.Number
+		t.switchTo(s.Plan, v1alpha1.OperationFailover, "standby")
+	},
 	"fail over to any plan": func(t *team, s userStep) {
 		if to := planNames[s.Number%len(planNames)]; to != s.Plan {
 			t.switchTo(s.Plan, v1alpha1.OperationFailover, to)
@@ -207,6 +233,8 @@ type team struct {
 	lost   map[types.UID]bool
 	// replaced has, for each cluster that failed over, the cluster that is active in its place.
 	replaced map[string]string
+	// pending has the same for a failover that ended after its fence began.
+	pending map[string]string
 	// requested are all runs, and known the clusters for which each name was used.
 	requested   []*v1alpha1.RecoveryRun
 	known       map[[2]string]bool
@@ -218,7 +246,7 @@ type team struct {
 func newTeam(tb testing.TB) *team {
 	t := &team{
 		world: newWorld(tb), branches: map[string]branch{}, owners: map[types.UID]string{}, held: map[string]string{}, lost: map[types.UID]bool{},
-		replaced: map[string]string{}, known: map[[2]string]bool{}, deleted: map[types.UID]bool{},
+		replaced: map[string]string{}, pending: map[string]string{}, known: map[[2]string]bool{}, deleted: map[types.UID]bool{},
 	}
 	t.store.Store = interceptor.NewClient(t.store.Store, interceptor.Funcs{Delete: func(ctx context.Context, c client.WithWatch, o client.Object, opts ...client.DeleteOption) error {
 		err := c.Delete(ctx, o, opts...)
@@ -244,6 +272,7 @@ func newTeam(tb testing.TB) *team {
 		t.must(t.store.Store.Create(tb.Context(), &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Spec: v1alpha1.RecoveryPlanSpec{
 			Source:  v1alpha1.GitSource{URL: "https://git.example.com/fleet.git", Ref: v1alpha1.GitRef{Branch: name}},
 			Cluster: v1alpha1.ClusterTemplate{Name: name, Path: "capi"}, State: []v1alpha1.StatePath{{Path: "state"}},
+			Failover: &v1alpha1.PlanFailover{Switch: []v1alpha1.SwitchHook{{Name: "dns", URL: "https://dns.example.com"}}},
 		}}))
 	}
 	t.request("prod", v1alpha1.OperationRebuild, nil)
@@ -364,12 +393,13 @@ func (t *team) healthy() map[types.UID]healthyCluster {
 
 // carryOut applies the file of a run, drives the run to its end, and judges what happened meanwhile.
 func (t *team) carryOut(file *v1alpha1.RecoveryRun) {
-	defer func() { t.killAt, t.cancelAfter, t.approver, t.engine.verdict = 0, 0, "", nil }()
+	defer func() { t.killAt, t.cancelAfter, t.approver, t.engine.verdict, t.hook = 0, 0, "", nil, nil }()
 	plan, before := t.planNamed(file.Spec.PlanRef.Name), t.healthy()
 	if plan == nil {
 		return
 	}
 	checked := readiness.Judge(t.r.checker.Evaluate(t.t.Context(), plan))
+	existed := t.live(plan.Spec.Cluster.Name) != nil
 	run := t.drive(file)
 	for uid, cluster := range before {
 		if slices.ContainsFunc(cluster.parts, func(part types.UID) bool { return t.deleted[part] }) {
@@ -381,22 +411,24 @@ func (t *team) carryOut(file *v1alpha1.RecoveryRun) {
 	if t.engine.verdict != nil && run.Status.Failure == nil {
 		t.t.Fatalf("%s of plan %s succeeded although the cluster does not match", run.Spec.Operation, plan.Name)
 	}
-	t.judgeActive(run, plan)
+	t.judgeActive(run, plan, existed)
 	if f := run.Status.Failure; f != nil && f.Phase == v1alpha1.PhasePreflight && !recovery.FailsOver(run) && !slices.Contains(refusalsOfRequests, f.Reason) &&
 		!slices.ContainsFunc(checked.Blockers, func(b v1alpha1.RecoverabilityBlocker) bool {
-			return b.Severity == v1alpha1.SeverityBlocker || strings.Contains(b.Message, "would be refused")
+			return strings.Contains(b.Message, f.Message[:min(len(f.Message), 30)])
 		}) {
-		t.t.Fatalf("refloat check %s found nothing, and then a %s was refused: %s: %s", plan.Name, run.Spec.Operation, f.Reason, f.Message)
+		t.t.Fatalf("refloat check %s found %v, and then a %s was refused: %s: %s", plan.Name, checked.Blockers, run.Spec.Operation, f.Reason, f.Message)
 	}
 }
 
-// judgeActive fails if a cluster runs beside the one that has replaced it.
-func (t *team) judgeActive(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPlan) {
+// judgeActive fails if a cluster runs beside the one that has replaced it. existed is whether the cluster
+// that the plan names existed before the run.
+func (t *team) judgeActive(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPlan, existed bool) {
 	wasActive := t.replaced[plan.Spec.Cluster.Name]
 	t.learn(run, plan)
-	for _, cluster := range t.healthy() {
-		moved := run.Spec.Failover != nil && run.Status.Failure == nil
-		if t.replaced[cluster.name] != "" || moved && cluster.name == wasActive {
+	for uid, cluster := range t.healthy() {
+		left := run.Spec.Failover != nil && run.Status.Failure == nil && run.Status.Failover.To.Cluster != cluster.name
+		missed := wasActive == "" && !existed && t.owners[uid] == plan.Name
+		if t.replaced[cluster.name] != "" || left && (cluster.name == wasActive || missed) {
 			t.t.Fatalf("after %s of plan %s, cluster %s runs although another is active in its place", run.Spec.Operation, plan.Name, cluster.name)
 		}
 	}
@@ -445,7 +477,9 @@ func (t *team) judgeDeletion(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryP
 		return "although a user holds it"
 	case t.known[[2]string{run.Name, plan.Spec.Cluster.Name}]:
 		return "although the run is an old one"
-	case run.Spec.Schedule != nil && slices.Contains(slices.Collect(maps.Values(t.replaced)), cluster):
+	case run.Spec.Schedule != nil && standsIn(t.pending, cluster, ""):
+		return "which is the new cluster of an unfinished failover"
+	case (run.Spec.Schedule != nil || run.Spec.Operation != v1alpha1.OperationRebuild) && standsIn(t.replaced, cluster, plan.Spec.Cluster.Name):
 		return "which is active in place of another"
 	case run.Spec.Ungraceful:
 		return "which it took for dead"
@@ -455,16 +489,32 @@ func (t *team) judgeDeletion(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryP
 	return ""
 }
 
+// standsIn reports whether a cluster has taken over from a primary other than own.
+func standsIn(takenOver map[string]string, cluster, own string) bool {
+	for primary, standby := range takenOver {
+		if standby == cluster && primary != own {
+			return true
+		}
+	}
+	return false
+}
+
 // learn notes what users know after a run.
 func (t *team) learn(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPlan) {
 	cluster, creator := plan.Spec.Cluster.Name, plan.Name
 	t.known[[2]string{run.Name, cluster}] = t.known[[2]string{run.Name, cluster}] || run.Spec.Cancel == nil
 	if run.Spec.Failover != nil {
 		creator = run.Spec.Failover.To.Name
-		if run.Spec.Operation == v1alpha1.OperationFailback {
+	}
+	if recovery.FenceBegan(run) {
+		delete(t.pending, cluster)
+		switch to := run.Status.Failover.To.Cluster; {
+		case to == cluster:
 			delete(t.replaced, cluster)
-		} else if run.Status.Failure == nil {
-			t.replaced[cluster] = t.planNamed(creator).Spec.Cluster.Name
+		case run.Status.Failure == nil:
+			t.replaced[cluster] = to
+		default:
+			t.pending[cluster] = to
 		}
 	}
 	for _, name := range t.clusters() {
