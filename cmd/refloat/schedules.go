@@ -9,7 +9,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/schedules"
 	"github.com/refloat-dev/refloat/schedules/controller"
-	"github.com/refloat-dev/refloat/schedules/tzdb"
 )
 
 // setUpSchedules adds the schedule controller, with functions that check clusters for it.
@@ -26,6 +25,6 @@ func setUpSchedules(mgr ctrl.Manager, access roles, system string, limits queue.
 	return controller.SetupWithManager(mgr, controller.Options{
 		Access: access.scheduler, InUse: inUse, Elsewhere: active.NewReplaced(mgr.GetAPIReader()),
 		Limits: schedules.Limits{Active: limits.Active, Provider: limits.Provider},
-		Exists: exists, Clock: wall, System: system, Zones: new(tzdb.Usual()),
+		Exists: exists, Clock: wall, System: system,
 	})
 }

@@ -49,11 +49,8 @@ spec:
           volumeMounts:
             - {name: cache, mountPath: /var/cache/refloat}
             - {name: tmp, mountPath: /tmp}
-            - {name: tzdata, mountPath: /etc/refloat/tzdata, readOnly: true}
       # The cache holds fetched commits, so that a run survives the loss of its repository.
       # Use a PersistentVolumeClaim to keep them when the pod restarts.
       volumes:
         - {name: cache, emptyDir: {sizeLimit: 10Gi}}
         - {name: tmp, emptyDir: {sizeLimit: 1Gi}}
-        # Newer time zone data than that of the image. See docs/decay.md.
-        - {name: tzdata, configMap: {name: refloat-tzdata, optional: true}}

@@ -14,7 +14,6 @@ import (
 
 	"github.com/refloat-dev/refloat/schedules"
 	"github.com/refloat-dev/refloat/schedules/calendar"
-	"github.com/refloat-dev/refloat/schedules/tzdb"
 )
 
 // tables caches compiled schedules, because schedules are reconciled far more often than edited.
@@ -27,7 +26,6 @@ type compiled struct {
 	uid        types.UID
 	generation int64
 	calendar   string // version of the calendar that was used
-	zones      *tzdb.Set
 	table      *schedules.Timetable
 }
 
@@ -35,7 +33,7 @@ func (t *tables) get(key client.ObjectKey, like compiled) *schedules.Timetable {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	c, ok := t.byKey[key]
-	if !ok || c.uid != like.uid || c.generation != like.generation || c.calendar != like.calendar || c.zones != like.zones {
+	if !ok || c.uid != like.uid || c.generation != like.generation || c.calendar != like.calendar {
 		return nil
 	}
 	return c.table
@@ -62,7 +60,7 @@ func (p *pass) compile(ctx context.Context) (*schedules.Timetable, time.Time, er
 		return nil, again, err
 	}
 	key := client.ObjectKeyFromObject(p.schedule)
-	like := compiled{uid: p.schedule.UID, generation: p.schedule.Generation, calendar: version, zones: p.zones}
+	like := compiled{uid: p.schedule.UID, generation: p.schedule.Generation, calendar: version}
 	if table := p.tables.get(key, like); table != nil {
 		return table, again, nil
 	}

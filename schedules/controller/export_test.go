@@ -1,13 +1,10 @@
 package controller
 
 import (
-	"context"
 	"time"
 
 	"k8s.io/client-go/tools/events"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	"github.com/refloat-dev/refloat/schedules/tzdb"
 )
 
 // NewReconciler returns a Reconciler for tests, which call Reconcile themselves.
@@ -17,14 +14,6 @@ func NewReconciler(c client.Client, recorder events.EventRecorder, o Options, se
 
 // FetchWithin sets the timeout for downloads of calendars.
 func (r *Reconciler) FetchWithin(timeout time.Duration) { r.calendars.timeout = timeout }
-
-// CheckZones does what the leader does every minute: it reads the time zone data, and calls all
-// schedules if that has changed.
-func CheckZones(ctx context.Context, places tzdb.Places, c client.Reader, call func(client.ObjectKey)) {
-	elected := make(chan struct{})
-	close(elected)
-	zoneWatch{places: places, cached: c, elected: elected, call: call}.check(ctx)
-}
 
 // Download exports download for tests.
 var Download = download

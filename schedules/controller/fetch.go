@@ -12,7 +12,6 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/schedules/calendar"
-	"github.com/refloat-dev/refloat/schedules/tzdb"
 )
 
 const (
@@ -45,7 +44,6 @@ type copied struct {
 	version  int // counts the finished downloads
 	err      error
 	next     time.Time // when to download again
-	zones    *tzdb.Set // of the last download, because a calendar keeps the zones that it names
 	under    bool      // in progress
 }
 
@@ -66,8 +64,8 @@ func (f *fetched) get(key client.ObjectKey, spec *v1alpha1.ExceptionCalendar, no
 		c = &copied{address: spec.URL, asked: now}
 		f.byKey[key] = c
 	}
-	if zones := tzdb.Current(); !c.under && (!now.Before(c.next) || c.zones != zones) {
-		c.under, c.zones = true, zones
+	if !c.under && !now.Before(c.next) {
+		c.under = true
 		refresh := defaultRefresh
 		if spec.Refresh != nil {
 			refresh = spec.Refresh.Duration

@@ -17,7 +17,6 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/username"
 	"github.com/refloat-dev/refloat/schedules"
-	"github.com/refloat-dev/refloat/schedules/tzdb"
 )
 
 // Reconciler reconciles schedules.
@@ -66,7 +65,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 	if err != nil {
 		return ctrl.Result{}, fmt.Errorf("read the schedule: %w", err)
 	}
-	next := &pass{Reconciler: r, schedule: schedule.DeepCopy(), now: r.Clock.Now(), zones: tzdb.Current()}
+	next := &pass{Reconciler: r, schedule: schedule.DeepCopy(), now: r.Clock.Now()}
 	schedules.Unpack(&next.schedule.Status, schedule.UID)
 	again, err := next.run(ctx)
 	schedules.Pack(&next.schedule.Status, schedule.UID)
@@ -103,7 +102,6 @@ type pass struct {
 	// schedule is the copy whose status is updated.
 	schedule *v1alpha1.RecoverySchedule
 	table    *schedules.Timetable
-	zones    *tzdb.Set
 	now      time.Time
 	// behind is the number of rounds of rebuilds that come after the current plan.
 	behind int
@@ -130,9 +128,6 @@ func (p *pass) run(ctx context.Context) (time.Time, error) {
 	case err != nil:
 		p.refuse(err)
 		return again, nil
-	}
-	if tzdb.Current() != p.zones {
-		return p.now.Add(time.Second), nil // the timetable may have newer zone data than the status would record
 	}
 	p.schedule.Status.ObservedGeneration = p.schedule.Generation
 	p.table = table

@@ -21,7 +21,6 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/ctrlopts"
 	"github.com/refloat-dev/refloat/schedules"
-	"github.com/refloat-dev/refloat/schedules/tzdb"
 )
 
 const (
@@ -52,8 +51,6 @@ type Options struct {
 	Access *rest.Config
 	// MaxConcurrent is how many schedules are reconciled at the same time.
 	MaxConcurrent int
-	// Zones are the places that are watched for new time zone data; nil for none.
-	Zones *tzdb.Places
 }
 
 // SetupWithManager adds the schedule controller to a manager. The manager's scheme must contain the
@@ -91,11 +88,7 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 		close(done)
 		return nil
 	})
-	runnables := []manager.Runnable{stop, clockwork}
-	if o.Zones != nil {
-		runnables = append(runnables, zoneWatch{places: *o.Zones, cached: mgr.GetCache(), elected: mgr.Elected(), call: call})
-	}
-	for _, runnable := range runnables {
+	for _, runnable := range []manager.Runnable{stop, clockwork} {
 		if err := mgr.Add(runnable); err != nil {
 			return fmt.Errorf("set up the schedule controller: %w", err)
 		}

@@ -8,19 +8,16 @@ import (
 	"testing"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/schedules/controller"
 	"github.com/refloat-dev/refloat/schedules/tzdb"
 )
 
 // rezoned is the time zone whose rules these tests change.
 const rezoned = "Antarctica/Troll"
 
-// rezone provides time zone data in which rezoned has a fixed offset. It reports whether the
-// controller then reconciles the schedule "dev".
-func (w *world) rezone(version string, hours int32) (called bool) {
+// rezone restarts the controller with time zone data in which rezoned has a fixed offset.
+func (w *world) rezone(version string, hours int32) {
 	w.t.Helper()
 	zone := []byte("TZif" + strings.Repeat("\x00", 16))
 	for _, n := range []int32{0, 0, 0, 0, 1, 4, hours * 3600} {
@@ -32,10 +29,8 @@ func (w *world) rezone(version string, hours int32) (called bool) {
 	w.must(os.WriteFile(filepath.Join(dir, "+VERSION"), []byte(version), 0o600))
 	before := tzdb.Current()
 	w.t.Cleanup(func() { tzdb.Use(before) })
-	controller.CheckZones(w.t.Context(), tzdb.Places{Own: []string{dir}, BuiltIn: true}, w.c, func(key client.ObjectKey) {
-		called = called || key == client.ObjectKey{Namespace: w.ns, Name: "dev"}
-	})
-	return called
+	tzdb.Use(tzdb.Read(tzdb.Places{Own: []string{dir}, BuiltIn: true}))
+	w.restart()
 }
 
 // zonedOffice is like office, in rezoned with the offset of UTC and with a short deadline.
@@ -53,9 +48,7 @@ func TestNewZoneDataMovesATeardownIntoThePast(t *testing.T) {
 	w, s := zonedOffice(t)
 	w.at("19:40", s)
 	w.runs(0)
-	if !w.rezone("9000b", 1) {
-		t.Error("new data does not reconcile the schedule")
-	}
+	w.rezone("9000b", 1)
 	w.at("19:41", s)
 	w.runs(0)
 	w.condition(s, "TimeZoneSettled", metav1.ConditionFalse, "ZoneChanged", "time zone data 9000b (UTC+01:00 now)")
@@ -93,7 +86,6 @@ func TestNewZoneDataRepeatsNoTeardown(t *testing.T) {
 func TestNewZoneDataRevivesNoMissedTeardown(t *testing.T) {
 	w, s := zonedOffice(t)
 	w.rezone("9000b", 1)
-	w.restart()
 	w.at("20:30", s)
 	w.runs(0)
 	w.outcome(s, v1alpha1.DirectionTeardown, "20:00", v1alpha1.OutcomeMissed)

@@ -3,7 +3,6 @@ package tzdb
 import (
 	"archive/zip"
 	"bytes"
-	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io"
@@ -11,15 +10,11 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"slices"
-	"strings"
 	"time"
 )
 
 const (
-	// archiveName is the key in the ConfigMap.
-	archiveName = "tzdata.tar.gz"
-	// maxFile limits an archive and each file in it. A ConfigMap cannot be larger.
+	// maxFile limits an archive and each file in it.
 	maxFile = 1 << 20
 )
 
@@ -28,9 +23,7 @@ type release struct {
 	Origin
 	// date is the latest day on which it can have been published.
 	date time.Time
-	// digest identifies the content of an archive; empty for a directory.
-	digest string
-	read   reader
+	read reader
 }
 
 // reader returns a file of a zoneinfo directory.
@@ -45,22 +38,10 @@ var errNoVersion = errors.New("its version is unknown. Add tzdata.zi or +VERSION
 
 // open reads the release at a path. The error is fs.ErrNotExist if nothing is there.
 func open(path string) (*release, error) {
-	entries, err := os.ReadDir(path)
-	if err != nil {
-		return openArchive(path)
+	if info, err := os.Stat(path); err == nil && info.IsDir() {
+		return newRelease(path, readerOf(os.DirFS(path)))
 	}
-	// The volume of a missing ConfigMap only has hidden files.
-	if !slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return !strings.HasPrefix(e.Name(), ".") }) {
-		return nil, fs.ErrNotExist
-	}
-	if r, err := openArchive(filepath.Join(path, archiveName)); !errors.Is(err, fs.ErrNotExist) {
-		return r, err
-	}
-	r, err := newRelease(path, readerOf(os.DirFS(path)))
-	if err != nil {
-		return nil, fmt.Errorf("it has no %s, and %w", archiveName, err)
-	}
-	return r, nil
+	return openArchive(path)
 }
 
 func openArchive(path string) (*release, error) {
@@ -72,12 +53,7 @@ func openArchive(path string) (*release, error) {
 	if err != nil {
 		return nil, fmt.Errorf("it is not a valid archive: %w", err)
 	}
-	r, err := newRelease(path, read)
-	if err != nil {
-		return nil, err
-	}
-	r.digest = fmt.Sprintf("%x", sha256.Sum256(f.data))
-	return r, nil
+	return newRelease(path, read)
 }
 
 func archiveReader(data []byte) (reader, error) {

@@ -19,7 +19,7 @@ func TestChangesOf2026(t *testing.T) {
 	for title, places := range map[string]tzdb.Places{
 		"an image without zone files":    {BuiltIn: true},
 		"a system with old ones":         {BuiltIn: true, System: old},
-		"only old data and a ConfigMap":  {Own: []string{"testdata/2026f.tar.gz"}, System: old},
+		"only old data and $ZONEINFO":    {Own: []string{"testdata/2026f.tar.gz"}, System: old},
 		"only old data and a new system": {System: append(old, "testdata/2026f.tar.gz")},
 		"only old data":                  {System: old},
 	} {

@@ -1,5 +1,5 @@
 // Package tzdb loads time zones from the newest release of the IANA time zone database that is
-// available: in a ConfigMap, on the machine, or built into Refloat. time.LoadLocation takes the
+// available: on the machine or built into Refloat. time.LoadLocation takes the
 // first that it finds instead, however old it is.
 package tzdb
 
@@ -17,11 +17,8 @@ import (
 	_ "time/tzdata" // the last resort of Load, and for $TZ on machines without zone files
 )
 
-// Mounted is where the controller's pod mounts the ConfigMap with time zone data.
-const Mounted = "/etc/refloat/tzdata"
-
-// Places says where to look for data. A path is a zoneinfo directory, a .tar.gz or .zip file of one,
-// or a directory with the file tzdata.tar.gz. Of equal versions, the first in this order wins.
+// Places says where to look for data. A path is a zoneinfo directory, or a .tar.gz or .zip file of one.
+// Of equal versions, the first in this order wins.
 type Places struct {
 	// Own are paths that a user provides. Data there that is not used causes a warning.
 	Own []string
@@ -34,8 +31,8 @@ type Places struct {
 // Usual returns the places of this process.
 func Usual() Places {
 	p := Places{
-		Own: []string{Mounted}, BuiltIn: true,
-		System: []string{"/usr/share/zoneinfo", "/usr/share/lib/zoneinfo", "/usr/lib/locale/TZ", "/etc/zoneinfo"},
+		BuiltIn: true,
+		System:  []string{"/usr/share/zoneinfo", "/usr/share/lib/zoneinfo", "/usr/lib/locale/TZ", "/etc/zoneinfo"},
 	}
 	if path := os.Getenv("ZONEINFO"); path != "" {
 		p.Own = append(p.Own, path)
@@ -74,18 +71,8 @@ func Current() *Set {
 	return current.Load()
 }
 
-// Use makes s the data of this process, unless that has the same content. It reports whether the
-// data changed. Zones that were loaded before keep their rules.
-func Use(s *Set) bool {
-	old := Current()
-	if slices.Equal(old.ignored, s.ignored) && slices.EqualFunc(old.releases, s.releases, func(a, b *release) bool {
-		return a.Origin == b.Origin && a.digest == b.digest
-	}) {
-		return false
-	}
-	current.Store(s)
-	return true
-}
+// Use replaces the data of this process, for tests. Zones that were loaded before keep their rules.
+func Use(s *Set) { current.Store(s) }
 
 // Read finds the releases in the places. It skips data that is invalid or has no version.
 func Read(p Places) *Set {

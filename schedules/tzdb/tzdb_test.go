@@ -94,7 +94,7 @@ func TestTheNewestWins(t *testing.T) {
 	zones := func(version string, hours int32) string {
 		return directory(t, "tzdata.zi", "# version "+version+"\n# more\n", name, fixed(hours))
 	}
-	mounted := func(content string) []string { return []string{directory(t, "..data/x", "", archiveName, content)} }
+	archive := func(content string) []string { return []string{directory(t, "a.tar.gz", content) + "/a.tar.gz"} }
 	good := tarOf(t, "+VERSION", "9000a", "Japan", fixed(1), name, "-> ../Japan")
 	for title, test := range map[string]struct {
 		own, system []string
@@ -102,24 +102,22 @@ func TestTheNewestWins(t *testing.T) {
 		warns       string
 	}{
 		"nothing":             {[]string{"/no/such"}, []string{"/no/such"}, 9, ""},
-		"no ConfigMap":        {[]string{directory(t, "..data/x", "")}, nil, 9, ""},
 		"an old system":       {nil, []string{zones("2025b", 1)}, 9, ""},
 		"a new system":        {nil, []string{zones("2025b", 2), zones("9000a-rearguard", 1)}, 1, "ZoneChanged"},
 		"za follows z":        {nil, []string{zones("9000z", 2), zones("9000za", 1)}, 1, "ZoneChanged"},
 		"without a version":   {nil, []string{zones("unknown", 1), directory(t, name, fixed(1))}, 9, ""},
 		"without the zone":    {nil, []string{directory(t, "+VERSION", "9000a\n")}, 9, ""},
-		"a ConfigMap":         {mounted(good), []string{zones("9000a", 2)}, 1, "ZoneChanged"},
+		"an archive":          {archive(good), []string{zones("9000a", 2)}, 1, "ZoneChanged"},
 		"a zip file":          {[]string{zipOf(t, zones("9000a", 1))}, nil, 1, "ZoneChanged"},
-		"an old ConfigMap":    {mounted(tarOf(t, "+VERSION", "2025b", name, fixed(1))), nil, 9, "is newer. Update or remove it"},
-		"another key":         {[]string{directory(t, "zones.tgz", good)}, nil, 9, "it has no tzdata.tar.gz"},
-		"no version in it":    {mounted(tarOf(t, name, fixed(1))), nil, 9, "its version is unknown"},
-		"not an archive":      {mounted("hello"), nil, 9, "not a valid archive"},
-		"cut off":             {mounted(good[:len(good)-4]), nil, 9, "not a valid archive"},
-		"too large":           {mounted(strings.Repeat("x", maxFile+1)), nil, 9, "larger than 1 MiB"},
-		"too much in it":      {mounted(tarOf(t, "x", strings.Repeat("x", maxUnpacked))), nil, 9, "larger than 16 MiB"},
-		"links in a circle":   {mounted(tarOf(t, "+VERSION", "9000a", "Japan", "-> "+name, name, "-> ../Japan")), nil, 9, ""},
-		"a broken zone":       {mounted(tarOf(t, "+VERSION", "9000a", name, "TZif2")), nil, 9, "ignores Asia/Tokyo in time zone data 9000a"},
-		"an impossible clock": {mounted(tarOf(t, "+VERSION", "9000a", name, fixed(99))), nil, 9, "invalid offset"},
+		"an old archive":      {archive(tarOf(t, "+VERSION", "2025b", name, fixed(1))), nil, 9, "is newer. Update or remove it"},
+		"no version in it":    {archive(tarOf(t, name, fixed(1))), nil, 9, "its version is unknown"},
+		"not an archive":      {archive("hello"), nil, 9, "not a valid archive"},
+		"cut off":             {archive(good[:len(good)-4]), nil, 9, "not a valid archive"},
+		"too large":           {archive(strings.Repeat("x", maxFile+1)), nil, 9, "larger than 1 MiB"},
+		"too much in it":      {archive(tarOf(t, "x", strings.Repeat("x", maxUnpacked))), nil, 9, "larger than 16 MiB"},
+		"links in a circle":   {archive(tarOf(t, "+VERSION", "9000a", "Japan", "-> "+name, name, "-> ../Japan")), nil, 9, ""},
+		"a broken zone":       {archive(tarOf(t, "+VERSION", "9000a", name, "TZif2")), nil, 9, "ignores Asia/Tokyo in time zone data 9000a"},
+		"an impossible clock": {archive(tarOf(t, "+VERSION", "9000a", name, fixed(99))), nil, 9, "invalid offset"},
 	} {
 		s := Read(Places{Own: test.own, BuiltIn: true, System: test.system})
 		zone, err := s.Load(name)
@@ -216,7 +214,7 @@ func TestPack(t *testing.T) {
 	if len(zones) != 4 || string(zones["A/New"].data) != fixed(3) || len(changed) != 2 || string(changed["A/Moved"].data) != fixed(2) {
 		t.Errorf("packed %v and %v", zones, changed)
 	}
-	if again, previous, err := Pack(after, directory(t, archiveName, string(next))); err != nil || !bytes.Equal(again, next) || previous != nil {
+	if again, previous, err := Pack(after, directory(t, "tzdata.tar.gz", string(next))); err != nil || !bytes.Equal(again, next) || previous != nil {
 		t.Errorf("packing the same version again changed a file: %v", err)
 	}
 	if _, _, err := Pack(before, after); err == nil {

@@ -69,7 +69,7 @@ func (s *Set) outdated(version string, now time.Time) []Warning {
 		return nil
 	}
 	return []Warning{{DataOutdated, fmt.Sprintf(
-		"time zone data %s is more than a year old. Upgrade Refloat or the package tzdata, or create the ConfigMap refloat-tzdata for the controller", version)}}
+		"time zone data %s is more than a year old. Upgrade Refloat or the package tzdata", version)}}
 }
 
 // firstDifference returns the first time in a span at which two zones have different offsets.
