@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"strconv"
 	"strings"
 
@@ -14,6 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/release"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
 // execute runs one command line and returns its exit code.
@@ -23,7 +25,13 @@ func execute(ctx context.Context, args []string, t terminal) int {
 	root.SetArgs(args)
 	// After a command has started, its help does not explain the error.
 	began := false
-	root.PersistentPreRun = func(*cobra.Command, []string) { began = true }
+	root.PersistentPreRunE = func(*cobra.Command, []string) error {
+		began = true
+		if err := kinds.Load(os.Getenv(kinds.Env)); err != nil {
+			return usageError("$%s: %w", kinds.Env, err)
+		}
+		return nil
+	}
 	cmd, err := root.ExecuteContextC(ctx)
 	code := exitCode(err)
 	exit, isExit := errors.AsType[*exitError](err)

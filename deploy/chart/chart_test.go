@@ -140,6 +140,7 @@ imagePullSecrets: [{name: pull}]
 env: [{name: HTTPS_PROXY, value: proxy}]
 cacheClaim: commits
 retiredSourcesConfigMap: rows
+kindsConfigMap: operators
 replicas: 0
 resources: {limits: {memory: 8Gi}}
 podAnnotations: {a: b}
@@ -163,6 +164,7 @@ affinity: {nodeAffinity: {}}
 		`{"name":"cache","persistentVolumeClaim":{"claimName":"commits"}}`, `{"name":"tmp","emptyDir"`, `"replicas":0`,
 		`"limits":{"memory":"8Gi"},"requests":{"cpu"`, `"annotations":{"a":"b"}`, `"priorityClassName":"high"`,
 		`"--retired-sources=/etc/refloat/retired/sources.tsv"`, `{"name":"retired","mountPath":"/etc/refloat/retired"}`, `{"name":"retired","configMap":{"name":"rows"}}`,
+		`{"name":"REFLOAT_KINDS","value":"/etc/refloat/kinds"}`, `{"name":"kinds","mountPath":"/etc/refloat/kinds"}`, `{"name":"kinds","configMap":{"name":"operators"}}`,
 		`"nodeSelector":{"pool":"system"}`, `"tolerations":[{"operator":"Exists"}]`, `"affinity":{"nodeAffinity":{}}`,
 	} {
 		if !strings.Contains(string(got), want) {

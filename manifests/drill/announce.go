@@ -17,31 +17,6 @@ const (
 	meshWhy      = "it would connect the drill to the mesh of the real cluster"
 )
 
-// announcing contains kinds that announce addresses to routers or to the local network, by API
-// group.
-var announcing = map[string][]string{
-	"cilium.io":             {"CiliumLoadBalancerIPPool", "CiliumL2AnnouncementPolicy", "CiliumEgressGatewayPolicy"},
-	"projectcalico.org":     {"BGPPeer", "BGPConfiguration", "BGPFilter"},
-	"crd.projectcalico.org": {"BGPPeer", "BGPConfiguration", "BGPFilter"},
-	"metallb.io":            {"BGPPeer", "BGPAdvertisement", "L2Advertisement", "IPAddressPool", "AddressPool"},
-	"frrk8s.metallb.io":     {"FRRConfiguration"},
-}
-
-// meshing contains API groups that connect clusters to each other.
-var meshing = []string{"submariner.io", "multicluster.linkerd.io"}
-
-// announceRule returns the rule that omits a kind that affects the surrounding network or other
-// clusters. It returns nil for all other kinds.
-func announceRule(gk schema.GroupKind) kindRule {
-	switch {
-	case slices.Contains(announcing[gk.Group], gk.Kind), gk.Group == "cilium.io" && strings.HasPrefix(gk.Kind, "CiliumBGP"):
-		return leftOut("Announcement", announcesWhy)
-	case slices.ContainsFunc(meshing, func(group string) bool { return gk.Group == group || strings.HasSuffix(gk.Group, "."+group) }):
-		return leftOut("Announcement", meshWhy)
-	}
-	return nil
-}
-
 // meshSecrets contain the addresses of the other clusters in a Cilium mesh. The pods run
 // without them.
 var meshSecrets = []string{"cilium-clustermesh", "cilium-kvstoremesh"}

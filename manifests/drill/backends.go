@@ -182,7 +182,7 @@ func (q *quarantine) unanswered() {
 func (q *quarantine) unansweredBy(i int, gk schema.GroupKind, name string) {
 	_, defined := q.defined[gk]
 	switch {
-	case !q.still[name].acts(gk) || q.gone[i]:
+	case !q.still[name].Handles.Match(gk) || q.gone[i]:
 	case !defined:
 		q.omit(i, "KnownController", name+" defines its kind and is stopped")
 	default:

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/labels"
+
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster/builtin"
 	workloads "github.com/refloat-dev/refloat/manifests/workload"
@@ -66,7 +68,7 @@ func (q *quarantine) credentials(w *workload) string {
 		}
 	}
 	for _, key := range identities {
-		if has(w.annotations, key) || has(w.podLabels, key) {
+		if labels.Set(w.annotations).Has(key) || labels.Set(w.podLabels).Has(key) {
 			return fmt.Sprintf("has a cloud identity through %s of its pods", key)
 		}
 	}
@@ -174,7 +176,7 @@ func (q *quarantine) armed(i int) string {
 		return ""
 	}
 	for _, p := range q.still {
-		if p.acts(gk) {
+		if p.Handles.Match(gk) {
 			return ""
 		}
 	}

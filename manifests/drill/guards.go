@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/openshift"
 )
 
@@ -138,7 +139,7 @@ func (q *quarantine) egress() []manifests.Object {
 // unrestricted connections need one. So do the others in kube-system, because that namespace
 // has no policy for all pods.
 func (q *quarantine) ownPolicy(w *workload) (name string, rules []any) {
-	open, system := w.fate == serves && w.product != nil && w.product.open, shared(w.id.Namespace)
+	open, system := w.fate == serves && w.product != nil && w.product.Drill == kinds.RunWithEgress, shared(w.id.Namespace)
 	switch {
 	case len(w.podLabels) == 0, w.fate == stopped, q.gone[w.at], open == system:
 		return "", nil

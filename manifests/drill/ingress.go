@@ -6,8 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/runtime/schema"
-
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -109,20 +107,6 @@ func (q *quarantine) cloudGateway(class string) bool {
 		return beginsWith(cloudControllers, str(q.objects[at].Object, "spec", "controllerName"))
 	}
 	return beginsWith(cloudGateways, class)
-}
-
-// balancing contains kinds that connect the cluster to load balancers, which can already exist.
-var balancing = map[string][]string{
-	"elbv2.k8s.aws":     {"TargetGroupBinding"},
-	"eks.amazonaws.com": {"TargetGroupBinding"},
-	"networking.gke.io": {"MultiClusterIngress", "MultiClusterService", "ManagedCertificate", "ServiceAttachment"},
-}
-
-func balancingRule(gk schema.GroupKind) kindRule {
-	if slices.Contains(balancing[gk.Group], gk.Kind) {
-		return leftOut("LoadBalancer", "the cloud would put the drill behind a load balancer, possibly the real one")
-	}
-	return nil
 }
 
 // routes ignores the health of routes whose Gateway has the class unserved, because they are

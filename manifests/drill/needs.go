@@ -39,7 +39,7 @@ func (q *quarantine) missingLabels() (missing func(key string) bool, why string)
 	if q.o.OtherNodes {
 		return func(key string) bool { return key != corev1.LabelOSStable && key != corev1.LabelArchStable }, "the sandbox has other nodes than the cluster"
 	}
-	if q.still["node autoscaler"] == nil {
+	if q.still["Karpenter"] == nil {
 		return nil, ""
 	}
 	labels := map[string]any{}

@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
 // Apply returns the objects for a drill. It does not modify the given objects. The error is a
@@ -70,7 +71,7 @@ type quarantine struct {
 	refusals []Refusal
 	warnings []string
 	// still contains the products with a stopped controller.
-	still map[string]*product
+	still map[string]*kinds.Controller
 	// defined contains the custom kinds and the index of their CustomResourceDefinition.
 	defined map[schema.GroupKind]int
 	// inNamespace contains the workloads of each namespace.
@@ -84,7 +85,7 @@ type quarantine struct {
 func newQuarantine(objects []manifests.Object, o Options) *quarantine {
 	q := &quarantine{
 		o: o, objects: slices.Clone(objects), copied: map[int]bool{}, gone: map[int]bool{}, index: map[manifests.ID]int{},
-		changes: map[int][]Change{}, still: map[string]*product{}, defined: map[schema.GroupKind]int{}, inNamespace: map[string][]*workload{},
+		changes: map[int][]Change{}, still: map[string]*kinds.Controller{}, defined: map[schema.GroupKind]int{}, inNamespace: map[string][]*workload{},
 	}
 	for i, obj := range q.objects {
 		q.index[obj.ID()] = i

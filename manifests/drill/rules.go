@@ -161,12 +161,6 @@ func applicationSet(q *quarantine, i int) {
 	q.rules(i).HealthIgnored = true
 }
 
-func readOnlyLocation(q *quarantine, i int) {
-	if q.set(i, "ReadOnly", "spec", "accessMode") {
-		q.record(i, "Backups", "is read-only", "it would change backups of the real cluster")
-	}
-}
-
 // postgres disables archiving, because it would write to the archive of the real database.
 func postgres(q *quarantine, i int) {
 	const why = "it would write to the archive of the real database"

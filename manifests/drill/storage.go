@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
 // outside contains the volume types whose data is not on the nodes of the cluster. A drill that
@@ -18,10 +20,10 @@ var outside = []string{
 // realData is why such volumes are not mounted.
 const realData = "the drill would change real data, and its cleanup could delete it"
 
-// perPod contains the CSI drivers whose inline volumes are created and deleted with the pod.
-// With other drivers, an inline volume can be an existing share.
-var perPod = []string{
-	"secrets-store.csi.k8s.io", "csi.cert-manager.io", "csi.cert-manager.io/spiffe", "spiffe.csi.cert-manager.io", "csi.spiffe.io",
+// perPod returns the CSI drivers whose inline volumes are created and deleted with the pod. With other
+// drivers, an inline volume can be an existing share.
+func perPod() []string {
+	return kinds.Collect(func(p *kinds.Product) []string { return p.EphemeralDrivers })
 }
 
 // fixed contains parameters of storage classes, in lower case, that set an existing location
@@ -44,7 +46,7 @@ func fixedAt(class map[string]any) string {
 // inPod returns the type of an external volume in a pod, or an empty string.
 func inPod(volume map[string]any) string {
 	kind := ofOutside(volume)
-	if kind == "csi" && slices.Contains(perPod, str(volume, "csi", "driver")) {
+	if kind == "csi" && slices.Contains(perPod(), str(volume, "csi", "driver")) {
 		return ""
 	}
 	return kind

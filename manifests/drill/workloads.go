@@ -3,8 +3,10 @@ package drill
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	workloads "github.com/refloat-dev/refloat/manifests/workload"
 )
 
@@ -17,7 +19,7 @@ type workload struct {
 	annotations       map[string]string
 	pod               map[string]any
 	fate              fate
-	product           *product
+	product           *kinds.Controller
 }
 
 // workloadOf returns the workload of an object, or nil if it creates no pods. Custom resources
@@ -52,13 +54,24 @@ func (q *quarantine) workloads() {
 	}
 }
 
+// productOf returns the known controller that a workload runs; nil if there is none.
+func productOf(w *workload) *kinds.Controller {
+	containers := workloads.Containers(w.pod)
+	for _, c := range kinds.Controllers() {
+		if c.Drill != "" && (c.HasLabels(w.labels) || c.HasLabels(w.podLabels) || slices.ContainsFunc(containers, c.HasContainer)) {
+			return c
+		}
+	}
+	return nil
+}
+
 func (q *quarantine) judge(w *workload) {
 	w.product = productOf(w)
 	switch o := q.override(w.id); {
 	case o == nil:
 	case o.Action == Keep:
 		w.fate = allowed
-		if w.product != nil && w.product.fate != runs || q.credentials(w) != "" {
+		if w.product != nil || q.credentials(w) != "" {
 			q.record(w.at, "Allowed", "runs unchanged", o.why())
 		}
 		return
@@ -70,21 +83,21 @@ func (q *quarantine) judge(w *workload) {
 	case w.id.Kind == "CronJob":
 		w.fate = stopped
 		q.suspend(w, "CronJob", "scheduled jobs do not run in drills")
-	case peers(w) != "" && (p == nil || p.fate != stopped):
+	case peers(w) != "" && (p == nil || p.Drill != kinds.Stop):
 		q.refusals = append(q.refusals, Refusal{Object: w.id, Origin: q.objects[w.at].Origin, Why: "would exchange routes with real routers (" + peers(w) + ")"})
 	case p == nil:
 		if why := q.credentials(w); why != "" {
 			q.refusals = append(q.refusals, Refusal{Object: w.id, Origin: q.objects[w.at].Origin, Why: why, Action: q.stops(w)})
 		}
-	case p.fate == stopped:
-		q.neutralize(w, ScaleToZero, "KnownController", fmt.Sprintf("%s: %s", p.name, p.why))
-		q.still[p.name] = p
-	case p.fate == disarmed:
+	case p.Drill == kinds.Stop:
+		q.neutralize(w, ScaleToZero, "KnownController", fmt.Sprintf("%s: %s", p.Name, p.Why))
+		q.still[p.Name] = p
+	case p.Drill == kinds.RemoveCredentials:
 		w.fate = disarmed
-		q.record(w.at, "KnownController", "runs without cloud credentials", fmt.Sprintf("%s: %s", p.name, p.why))
+		q.record(w.at, "KnownController", "runs without cloud credentials", fmt.Sprintf("%s: %s", p.Name, p.Why))
 	default:
-		w.fate = p.fate
-		q.record(w.at, "KnownController", "runs unchanged", fmt.Sprintf("%s: %s", p.name, p.why))
+		w.fate = serves
+		q.record(w.at, "KnownController", "runs unchanged", fmt.Sprintf("%s: %s", p.Name, p.Why))
 	}
 }
 
@@ -100,8 +113,8 @@ func (q *quarantine) stops(w *workload) Action {
 // neutralize stops a workload in a way that its kind supports.
 func (q *quarantine) neutralize(w *workload, action Action, rule, why string) {
 	w.fate = stopped
-	if w.product != nil && w.product.fate == stopped {
-		q.still[w.product.name] = w.product
+	if w.product != nil && w.product.Drill == kinds.Stop {
+		q.still[w.product.Name] = w.product
 	}
 	_, known := workloads.Path(w.id.GroupKind())
 	switch {

@@ -7,6 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/refloat-dev/refloat/manifests/defect"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
 // fromKstatus returns the assessment of kstatus. For built-in kinds, an unreadable status is a
@@ -58,7 +59,7 @@ func custom(u *unstructured.Unstructured, env Environment) Assessment {
 	if silent(u) {
 		return unreported(u, env)
 	}
-	rule, ok := known[u.GroupVersionKind().GroupKind()]
+	rule, ok := ruleOf(u.GroupVersionKind().GroupKind())
 	r, err := compute(u)
 	switch {
 	case err != nil && ok: // Argo Rollouts writes observedGeneration as a string
@@ -80,18 +81,14 @@ func silent(u *unstructured.Unstructured) bool {
 }
 
 func unreported(u *unstructured.Unstructured, env Environment) Assessment {
-	if u.GroupVersionKind().GroupKind() == restores {
-		// The kind has no status subresource, and the restore has not started.
-		if env.Simulated {
-			return notProvable("Velero does not run on a simulated cluster")
-		}
-		return progressing("Velero has not started the restore yet")
-	}
-	if env.StatusSubresource == nil || !env.StatusSubresource(u.GroupVersionKind()) {
+	h := kinds.Of(u.GroupVersionKind().GroupKind()).Health
+	switch awaited := h != nil && h.WithoutStatus != ""; {
+	case !awaited && (env.StatusSubresource == nil || !env.StatusSubresource(u.GroupVersionKind())):
 		return healthy("")
-	}
-	if env.Simulated {
+	case env.Simulated:
 		return notProvable("its operator does not run on a simulated cluster")
+	case awaited:
+		return progressing("%s", h.WithoutStatus)
 	}
 	return env.settling(u, notReported())
 }

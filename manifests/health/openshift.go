@@ -4,6 +4,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/openshift"
 )
 
@@ -42,14 +43,7 @@ func serviceVersion(u *unstructured.Unstructured, env Environment) Assessment {
 	if env.Simulated && silent(u) {
 		return notProvable("OLM does not run on a simulated cluster")
 	}
-	return phase("Succeeded")(u)
-}
-
-func catalogSource(u *unstructured.Unstructured) Assessment {
-	if state := stringAt(u, "status", "connectionState", "lastObservedState"); state != "READY" {
-		return progressing("the connection to the catalog is %q, not READY%s", state, because(stringAt(u, "status", "message")))
-	}
-	return healthy("")
+	return byProduct(u, &kinds.Health{Phase: "Succeeded"})
 }
 
 func clusterExtension(u *unstructured.Unstructured) Assessment {

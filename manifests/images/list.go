@@ -12,6 +12,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/openshift"
 	"github.com/refloat-dev/refloat/manifests/workload"
 )
@@ -43,16 +44,6 @@ type Use struct {
 
 	// pod is the spec of the pod, and part the container or the source of the volume.
 	pod, part map[string]any
-}
-
-// operated contains the field with the image for kinds that have no pod template. Their specs name
-// pull Secrets as a pod does.
-var operated = map[schema.GroupKind]string{
-	{Group: "monitoring.coreos.com", Kind: "Alertmanager"}:    "image",
-	{Group: "monitoring.coreos.com", Kind: "Prometheus"}:      "image",
-	{Group: "monitoring.coreos.com", Kind: "PrometheusAgent"}: "image",
-	{Group: "monitoring.coreos.com", Kind: "ThanosRuler"}:     "image",
-	{Group: "postgresql.cnpg.io", Kind: "Cluster"}:            "imageName",
 }
 
 // List returns the uses of images in the objects that a run applies, in the order of the objects.
@@ -95,7 +86,7 @@ func Dispensable(o manifests.Object) string {
 }
 
 func usesIn(o *unstructured.Unstructured) (all []Use) {
-	if name, ok := operated[o.GroupVersionKind().GroupKind()]; ok {
+	if name := kinds.Of(o.GroupVersionKind().GroupKind()).Image; name != "" {
 		spec := nested.Map(o.Object, "spec")
 		return append(usesInPod(spec), Use{In: "spec." + name, Image: nested.String(spec, name), pod: spec, part: spec})
 	}

@@ -10,17 +10,14 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 )
-
-// readsSecrets contains API groups whose objects refer to Secrets in the usual form: a map with
-// name and key, or a map with a name in a field that ends with secretRef.
-var readsSecrets = set(certManager, "external-secrets.io", "postgresql.cnpg.io", "barmancloud.cnpg.io", "monitoring.coreos.com", "keda.sh")
 
 // credentialsOf reports whether an object refers to Secrets in this form. It also returns the
 // default namespace of the references. For a cluster-scoped object, this is the namespace of
 // its operator.
 func (s *state) credentialsOf(it *item) (namespace string, reads bool) {
-	if !readsSecrets[it.id.Group] || it.is(certificateKind) || it.is(externalSecretKind) {
+	if !kinds.Of(it.id.GroupKind()).ReadsSecrets || it.is(certificateKind) || it.is(externalSecretKind) {
 		return "", false
 	}
 	if it.id.Namespace != "" {

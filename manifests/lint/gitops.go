@@ -3,12 +3,14 @@ package lint
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
 const (
@@ -71,46 +73,22 @@ func fluxDependencies(it *item) []manifests.ID {
 	return out
 }
 
-// operator is a controller that the objects of some API groups need.
-type operator struct {
-	groups []string
-	// image is a part of the name of its image.
-	image string
-}
-
-var operators = []operator{
-	{[]string{"kustomize.toolkit.fluxcd.io"}, "kustomize-controller"},
-	{[]string{"helm.toolkit.fluxcd.io"}, "helm-controller"},
-	{[]string{sourceGroup}, "source-controller"},
-	{[]string{"bitnami.com"}, "sealed-secrets"},
-	{[]string{certManager, "acme.cert-manager.io"}, "cert-manager"},
-	{[]string{"external-secrets.io"}, "external-secrets"},
-	{[]string{"monitoring.coreos.com"}, "prometheus-operator"},
-}
-
 // controllers reports operators that no workload runs although their kinds are defined and
 // used.
 func (c *checker) controllers() {
-	images := map[string]bool{}
-	for _, w := range c.workloads {
-		for _, x := range w.containers() {
-			images[nested.String(x.raw, "image")] = true
+	for _, op := range kinds.Controllers() {
+		if !op.Required {
+			continue
 		}
-	}
-	for _, op := range operators {
 		var used []*item
 		for _, it := range c.items {
-			if _, defined := c.definitions[it.id.GroupKind()]; defined && contains(op.groups, it.id.Group) {
+			if _, defined := c.definitions[it.id.GroupKind()]; defined && op.Handles.Match(it.id.GroupKind()) {
 				used = append(used, it)
 			}
 		}
-		running := false
-		for image := range images {
-			running = running || strings.Contains(image, op.image)
-		}
-		if len(used) > 0 && !running {
-			c.reportAll(used, finding{rule: "missing-controller", subject: op.image, by: c.brings("", c.waitingFor(used)...),
-				message: fmt.Sprintf("%s is missing, which {} needs", op.image)})
+		if len(used) > 0 && !slices.ContainsFunc(c.workloads, func(w *workload) bool { return w.runs(op) }) {
+			c.reportAll(used, finding{rule: "missing-controller", subject: op.Name, by: c.brings("", c.waitingFor(used)...),
+				message: fmt.Sprintf("%s is missing, which {} needs", op.Name)})
 		}
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/images"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/retired"
 )
 
@@ -74,17 +75,6 @@ func (c *checker) podImages() (all []need) {
 
 const fluxSources = "source.toolkit.fluxcd.io"
 
-// addressFields contains the fields with the address and with the name of the chart, below spec.
-var addressFields = map[schema.GroupKind]struct{ url, chart string }{
-	{Group: fluxSources, Kind: "HelmRepository"}: {"url", ""},
-	{Group: fluxSources, Kind: "OCIRepository"}:  {"url", ""},
-	{Group: fluxSources, Kind: "GitRepository"}:  {"url", ""},
-	helmChartKind: {"repo", "chart"},
-	{Group: "addons.cluster.x-k8s.io", Kind: "HelmChartProxy"}: {"repoURL", "chartName"},
-	{Group: "helm.crossplane.io", Kind: "Release"}:             {"forProvider.chart.repository", "forProvider.chart.name"},
-	{Group: "helm.m.crossplane.io", Kind: "Release"}:           {"forProvider.chart.repository", "forProvider.chart.name"},
-}
-
 // addressesOf returns the repositories that an object of a GitOps tool names.
 func (c *checker) addressesOf(it *item) []need {
 	switch it.id.GroupKind() {
@@ -93,14 +83,14 @@ func (c *checker) addressesOf(it *item) []need {
 	case applicationSetKind:
 		return argoAddresses(it, nested.Map(it.spec, "template", "spec"))
 	}
-	fields, ok := addressFields[it.id.GroupKind()]
-	if !ok {
+	fields := kinds.Of(it.id.GroupKind())
+	if fields.Repository == "" {
 		return nil
 	}
-	read := func(field string) string { return nested.String(it.spec, strings.Split(field, ".")...) }
-	n := need{by: it, kind: retired.URL, name: read(fields.url), in: "spec." + fields.url, charts: []string{read(fields.chart)}}
+	read := func(field kinds.Path) string { return nested.String(it.raw, field.Fields()...) }
+	n := need{by: it, kind: retired.URL, name: read(fields.Repository), in: string(fields.Repository), charts: []string{read(fields.Chart)}}
 	if n.name == "" && strings.Contains(n.charts[0], "://") {
-		n.name, n.in = n.charts[0], "spec."+fields.chart
+		n.name, n.in = n.charts[0], string(fields.Chart)
 	}
 	if it.id.Kind == "HelmRepository" {
 		n.charts = c.chartsFrom(it)

@@ -8,14 +8,9 @@ import (
 	"strings"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/retired"
 )
-
-// imageGroups are API groups in whose specs a field named image or dockerImage is always an image to run.
-var imageGroups = []string{
-	"acid.zalan.do", "ceph.rook.io", "elasticsearch.k8s.elastic.co", "k8s.keycloak.org", "k8s.mariadb.com", "kafka.strimzi.io",
-	"kibana.k8s.elastic.co", "minio.min.io", "opentelemetry.io", "rabbitmq.com", "redis.redis.opstreelabs.in", "tekton.dev",
-}
 
 // operandsOf returns what controllers download for a custom resource.
 func operandsOf(it *item) (all []need) {
@@ -29,7 +24,7 @@ func operandsOf(it *item) (all []need) {
 		all = append(all, need{by: it, kind: retired.URL, name: nested.String(it.spec, "hub"), in: "spec.hub"})
 	case strings.HasSuffix(group, "cluster.x-k8s.io") && !strings.HasPrefix(group, "addons."):
 		return nodeNeeds(it)
-	case slices.Contains(imageGroups, group), group == "argoproj.io" && strings.Contains(it.id.Kind, "Workflow"):
+	case kinds.Of(it.id.GroupKind()).ImagesInSpec:
 		login := it.spec["imagePullSecrets"] != nil || it.spec["imagePullSecret"] != nil
 		walk("spec", it.spec, func(path string, value any) {
 			if name, _ := value.(string); name != "" && (strings.HasSuffix(path, ".image") || strings.HasSuffix(path, ".dockerImage")) {

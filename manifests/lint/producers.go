@@ -10,6 +10,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	known "github.com/refloat-dev/refloat/manifests/products"
 )
 
@@ -40,6 +41,7 @@ func (s *state) findProducts(in Input) *products {
 		}
 	}
 	for _, it := range s.items {
+		p.add(kinds.Of(it.id.GroupKind()).Creates, it.raw, it.id.Namespace)
 		if produce := producers[it.id.GroupKind()]; produce != nil {
 			produce(p, it)
 		}
@@ -53,13 +55,27 @@ func (s *state) findProducts(in Input) *products {
 
 // running adds objects with fixed names that running programs create.
 func (p *products) running(w *workload) {
+	for _, operator := range kinds.Controllers() {
+		if operator.Creates != nil && w.runs(operator) {
+			p.add(operator.Creates, nil, w.id.Namespace)
+		}
+	}
+}
+
+// runs reports whether a workload has an image of a controller.
+func (w *workload) runs(operator *kinds.Controller) bool {
 	for _, c := range w.containers() {
-		switch image := nested.String(c.raw, "image"); {
-		case strings.Contains(image, "/pilot:"), strings.Contains(image, "/pilot@"):
-			p.make(configMapKind, "", "istio-ca-root-cert")
-			p.make(secretKind, w.id.Namespace, "istio-ca-secret")
-		case strings.Contains(image, "/argocd:"), strings.Contains(image, "/argocd@"):
-			p.make(secretKind, w.id.Namespace, "argocd-initial-admin-secret")
+		if operator.HasImage(nested.String(c.raw, "image")) {
+			return true
+		}
+	}
+	return false
+}
+
+func (p *products) add(creations []kinds.Creation, object map[string]any, namespace string) {
+	for _, c := range creations {
+		for _, id := range c.IDs(object, namespace) {
+			p.made[id] = true
 		}
 	}
 }
@@ -81,13 +97,11 @@ func (p *products) has(id manifests.ID) bool {
 	return made || id.Kind == "Secret" && slices.Contains(p.arguments[id.Namespace], id.Name)
 }
 
-// producers contains the documented products of known tools.
+// producers contains the products that depend on more than one field. The others are data in package kinds.
 var producers = map[schema.GroupKind]func(*products, *item){
-	issuerKind: acmeAccount, clusterIssuerKind: acmeAccount,
 	helmReleaseKind: istiodChart, applicationKind: istiodChart,
 	ingressKind: annotatedCertificates, gatewayKind: annotatedCertificates,
 	statefulSetKind: templateClaims, serviceKind: servingCertificate, roleKind: grantedWrites, clusterRoleKind: grantedWrites,
-	{Group: "cdi.kubevirt.io", Kind: "DataVolume"}: func(p *products, it *item) { p.make(claimKind, it.id.Namespace, it.id.Name) },
 	artifactGeneratorKind: func(p *products, it *item) {
 		for _, a := range nested.Maps(it.spec, "artifacts") {
 			p.make(schema.GroupKind{Group: sourceGroup, Kind: "ExternalArtifact"}, it.id.Namespace, nested.String(a, "name"))
@@ -95,11 +109,6 @@ var producers = map[schema.GroupKind]func(*products, *item){
 	},
 	fluxInstanceKind: func(p *products, it *item) {
 		p.make(schema.GroupKind{Group: sourceGroup, Kind: nested.String(it.spec, "sync", "kind")}, it.id.Namespace, cmp.Or(nested.String(it.spec, "sync", "name"), it.id.Namespace))
-	},
-	{Group: "secrets-store.csi.x-k8s.io", Kind: "SecretProviderClass"}: func(p *products, it *item) {
-		for _, o := range nested.Maps(it.spec, "secretObjects") {
-			p.make(secretKind, it.id.Namespace, nested.String(o, "secretName"))
-		}
 	},
 	{Group: "kyverno.io", Kind: "ClusterPolicy"}: func(p *products, it *item) {
 		for _, r := range nested.Maps(it.spec, "rules") {
@@ -118,12 +127,6 @@ func istiodChart(p *products, it *item) {
 	if slices.Contains(charts, "istiod") {
 		p.make(configMapKind, "", "istio-ca-root-cert")
 	}
-}
-
-// acmeAccount adds the account key of cert-manager. For a ClusterIssuer, it is in the namespace
-// of cert-manager.
-func acmeAccount(p *products, it *item) {
-	p.make(secretKind, it.id.Namespace, nested.String(it.spec, "acme", "privateKeySecretRef", "name"))
 }
 
 // annotatedCertificates adds the Secrets that cert-manager creates for annotated Ingresses and

@@ -9,7 +9,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/apply/order"
 	"github.com/refloat-dev/refloat/manifests/cluster/builtin"
-	known "github.com/refloat-dev/refloat/manifests/products"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
 // installer returns the object that installs the CRDs of an API group when the cluster runs, or nil.
@@ -76,18 +76,22 @@ func (c *checker) besideRelease() {
 
 // startChecks reports objects that an operator ignores, because a CRD is missing when it starts.
 func (c *checker) startChecks() {
-	for _, check := range known.StartChecks() {
+	for _, operator := range kinds.Controllers() {
+		check := operator.NeedsAtStart
+		if check == nil {
+			continue
+		}
 		users := slices.DeleteFunc(slices.Clone(c.items), func(it *item) bool { return !check.UsedBy(it.Unstructured) })
-		at := slices.IndexFunc(c.items, func(it *item) bool { return check.RunsIn(it.Unstructured) })
-		if _, exists := c.known[check.Kind]; exists || at < 0 {
+		at := slices.IndexFunc(c.items, func(it *item) bool { return operator.RunsIn(it.Unstructured) })
+		if _, exists := c.known[check.GroupKind()]; exists || at < 0 {
 			continue
 		}
 		f := finding{rule: "crd-needed-at-start", subject: check.CRD}
-		switch crd, defined := c.definitions[check.Kind]; {
+		switch crd, defined := c.definitions[check.GroupKind()]; {
 		case !defined:
-			f.by, f.message = c.definedBy(check.Kind.Group), fmt.Sprintf("%s ignores {}, because the CRD %s is missing", check.Operator, check.CRD)
+			f.by, f.message = c.definedBy(check.GroupKind().Group), fmt.Sprintf("%s ignores {}, because the CRD %s is missing", operator.Name, check.CRD)
 		case !c.precedes(crd.by, c.items[at]):
-			f.severity, f.message = Warning, fmt.Sprintf("%s ignores {} if it starts before the CRD %s exists, and no declared order prevents that", check.Operator, check.CRD)
+			f.severity, f.message = Warning, fmt.Sprintf("%s ignores {} if it starts before the CRD %s exists, and no declared order prevents that", operator.Name, check.CRD)
 		default:
 			continue
 		}

@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
 // Index finds the rendered object that a product comes from.
@@ -38,7 +39,7 @@ func Of(objects []manifests.Object, units []manifests.Unit) *Index {
 				x.makers[made] = id
 			}
 		}
-		if slices.Contains(derivers, id.Group) {
+		if kinds.Of(id.GroupKind()).DerivesSecrets {
 			x.derivers[id.Namespace] = append(x.derivers[id.Namespace], id)
 		}
 		x.addInstaller(id, o.Unstructured)
@@ -64,46 +65,6 @@ func (x *Index) LikelyMaker(id manifests.ID) (manifests.ID, bool) {
 		}
 	}
 	return maker, maker.Name != ""
-}
-
-// secretNames has the fields of spec with the name of the Secret, by kind. The default is the name of
-// the object.
-var secretNames = map[string][]string{
-	"SealedSecret.bitnami.com":                  {"template.metadata.name"},
-	"ExternalSecret.external-secrets.io":        {"target.name"},
-	"ClusterExternalSecret.external-secrets.io": {"externalSecretSpec.target.name", "externalSecretName"},
-	"Certificate.cert-manager.io":               {"secretName"},
-	"VaultStaticSecret.secrets.hashicorp.com":   {"destination.name"},
-	"VaultDynamicSecret.secrets.hashicorp.com":  {"destination.name"},
-	"VaultPKISecret.secrets.hashicorp.com":      {"destination.name"},
-	"InfisicalSecret.secrets.infisical.com":     {"managedSecretReference.secretName"},
-	"DopplerSecret.secrets.doppler.com":         {"managedSecret.name"},
-	"AzureKeyVaultSecret.spv.no":                {"output.secret.name"},
-	"SopsSecret.isindir.github.com":             {"secretTemplates.name"},
-	"OnePasswordItem.onepassword.com":           nil,
-	"KafkaUser.kafka.strimzi.io":                nil,
-	"Password.secretgen.k14s.io":                nil,
-	"Certificate.secretgen.k14s.io":             nil,
-	"RSAKey.secretgen.k14s.io":                  nil,
-	"SSHKey.secretgen.k14s.io":                  nil,
-	"SecretImport.secretgen.carvel.dev":         nil,
-}
-
-// secretSuffixes has what operators append to the name of an object for its Secrets.
-var secretSuffixes = map[string][]string{
-	"Cluster.postgresql.cnpg.io":                 {"-app", "-superuser", "-ca"},
-	"RabbitmqCluster.rabbitmq.com":               {"-default-user"},
-	"Elasticsearch.elasticsearch.k8s.elastic.co": {"-es-elastic-user"},
-}
-
-// derivers contains API groups whose operators create Secrets with names derived from their
-// objects.
-var derivers = []string{
-	"postgresql.cnpg.io", "acid.zalan.do", "rabbitmq.com", "elasticsearch.k8s.elastic.co", "kibana.k8s.elastic.co",
-	"kafka.strimzi.io", "pgv2.percona.com", "pxc.percona.com", "psmdb.percona.com", "mongodbcommunity.mongodb.com",
-	"minio.min.io", "mysql.oracle.com", "k8s.mariadb.com", "databases.spotahome.com", "postgres-operator.crunchydata.com",
-	"mysql.presslabs.org", "opensearch.opster.io", "k8ssandra.io", "cassandra.datastax.com", "dragonflydb.io", "monitoring.coreos.com",
-	"k8s.keycloak.org", "grafana.integreatly.org", "kubedb.com", "clickhouse.altinity.com", "apps.emqx.io", "temporal.io",
 }
 
 // copiedTo returns the namespaces to which annotations copy a Secret or ConfigMap. "" stands for any,
@@ -133,57 +94,15 @@ func copiedTo(annotations map[string]string) (namespaces []string) {
 }
 
 func madeBy(id manifests.ID, u *unstructured.Unstructured) (made []manifests.ID) {
-	add := func(kind, namespace string, names ...string) {
-		for _, name := range names {
-			made = append(made, manifests.ID{Kind: kind, Namespace: namespace, Name: name})
+	for _, c := range kinds.Of(id.GroupKind()).Creates {
+		if !c.Unordered {
+			made = append(made, c.IDs(u.Object, id.Namespace)...)
 		}
 	}
-	spec, kind := u.Object["spec"], id.GroupKind().String()
-	if id.Kind == "ClusterExternalSecret" || id.Kind == "Bundle" {
-		id.Namespace = "" // kustomize sets one on kinds that it does not know
-	}
-	if fields, known := secretNames[kind]; known {
-		names := []string{id.Name}
-		if at := slices.IndexFunc(fields, func(field string) bool { return text(spec, field) != "" }); at >= 0 {
-			names = texts(spec, fields[at])
-		}
-		add("Secret", id.Namespace, names...)
-	}
-	for _, suffix := range secretSuffixes[kind] {
-		add("Secret", id.Namespace, id.Name+suffix)
-	}
-	switch kind {
-	case "Bundle.trust.cert-manager.io", "ObjectBucketClaim.objectbucket.io":
-		add("Secret", id.Namespace, id.Name)
-		add("ConfigMap", id.Namespace, id.Name)
-	case "Secret", "ConfigMap":
+	if id.Group == "" && (id.Kind == "Secret" || id.Kind == "ConfigMap") {
 		for _, namespace := range copiedTo(u.GetAnnotations()) {
-			add(kind, namespace, id.Name)
+			made = append(made, manifests.ID{Kind: id.Kind, Namespace: namespace, Name: id.Name})
 		}
-	}
-	// Crossplane and Terraform write the outputs of the resources that they create.
-	for _, field := range []string{"writeConnectionSecretToRef", "publishConnectionDetailsTo", "writeOutputsToSecret"} {
-		add("Secret", cmp.Or(text(spec, field+".namespace"), id.Namespace), texts(spec, field+".name")...)
 	}
 	return made
 }
-
-// texts returns the strings at a path with dots, from all entries of the lists on the way.
-func texts(in any, path string) (all []string) {
-	switch v := in.(type) {
-	case map[string]any:
-		field, rest, _ := strings.Cut(path, ".")
-		return texts(v[field], rest)
-	case []any:
-		for _, each := range v {
-			all = append(all, texts(each, path)...)
-		}
-	case string:
-		if path == "" {
-			return []string{v}
-		}
-	}
-	return all
-}
-
-func text(in any, path string) string { return cmp.Or(texts(in, path)...) }

@@ -19,6 +19,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/cluster"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/workload"
 )
 
@@ -58,12 +59,13 @@ func entryKey(entry any) string {
 }
 
 // routine reports whether an entry is the token that each pod gets under a random name, or the variable
-// with which Stakater's Reloader restarts pods.
+// with which an operator restarts pods.
 func routine(path []string, entry any) bool {
 	fields, _ := entry.(map[string]any)
 	name, _ := fields["name"].(string)
 	if path[len(path)-1] == "env" {
-		return strings.HasPrefix(name, "STAKATER_")
+		prefixes := kinds.Collect(func(p *kinds.Product) []string { return p.EnvPrefixes })
+		return slices.ContainsFunc(prefixes, func(prefix string) bool { return strings.HasPrefix(name, prefix) })
 	}
 	token := fields["projected"] != nil || fields["mountPath"] == "/var/run/secrets/kubernetes.io/serviceaccount"
 	return token && !slices.Contains(path, "template") && strings.HasPrefix(name, "kube-api-access-")

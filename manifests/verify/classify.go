@@ -13,6 +13,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
 // Class describes why a live object exists. Findings and groups only contain objects that were
@@ -208,11 +209,7 @@ func writtenBy(s stray) string {
 // skipped reports whether a kind is not read. These are short-lived records and measurements,
 // or views of other objects. All other listable kinds are read.
 func skipped(gk schema.GroupKind) bool {
-	if servesMetrics(gk.Group) || viewsOfOpenShift[gk.String()] {
-		return true
-	}
-	switch gk.Group {
-	case "wgpolicyk8s.io", "openreports.io", "reports.kyverno.io": // reports about other objects
+	if servesMetrics(gk.Group) || viewsOfOpenShift[gk.String()] || kinds.Of(gk).Transient {
 		return true
 	}
 	switch gk.String() {

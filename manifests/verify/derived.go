@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
 const (
@@ -24,13 +25,7 @@ func derivedFrom(s stray, known map[manifests.ID]bool) string {
 	if reason := byKind(s, known); reason != "" {
 		return reason
 	}
-	switch gk := s.id.GroupKind().String(); {
-	case kindsOfNetwork[gk]:
-		return "a record of the network plugin"
-	case kindsOfBackups[gk]:
-		return "a record of Velero"
-	}
-	return cmp.Or(ofOLM(s, known), keptByTool(s, known))
+	return cmp.Or(kinds.Of(s.id.GroupKind()).Record, ofOLM(s, known), keptByTool(s, known))
 }
 
 func byKind(s stray, known map[manifests.ID]bool) string {
@@ -86,24 +81,6 @@ func helmRelease(s stray) string {
 }
 
 var snapshotContent = regexp.MustCompile(`^snapcontent-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$`)
-
-// kindsOfNetwork are only written by network plugins when they assign addresses.
-var kindsOfNetwork = map[string]bool{
-	"CiliumIdentity.cilium.io": true, "CiliumNode.cilium.io": true, "CiliumEndpoint.cilium.io": true,
-	"CiliumEndpointSlice.cilium.io":   true,
-	"IPAMBlock.crd.projectcalico.org": true, "IPAMHandle.crd.projectcalico.org": true,
-	"IPAMConfig.crd.projectcalico.org": true, "BlockAffinity.crd.projectcalico.org": true,
-	"ClusterInformation.crd.projectcalico.org": true,
-}
-
-// kindsOfBackups are only written by Velero. It restores the records of backups from the
-// storage, also in a new cluster. The others are logs of past operations.
-var kindsOfBackups = map[string]bool{
-	"Backup.velero.io": true, "PodVolumeBackup.velero.io": true, "DataUpload.velero.io": true,
-	"BackupRepository.velero.io": true, "Restore.velero.io": true, "PodVolumeRestore.velero.io": true,
-	"DataDownload.velero.io": true, "DeleteBackupRequest.velero.io": true, "DownloadRequest.velero.io": true,
-	"ServerStatusRequest.velero.io": true,
-}
 
 // fluxTools are the Flux kinds whose names are in the labels of the objects that they apply.
 var fluxTools = []struct{ group, kind string }{

@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
 // ignore is a path that can differ between the live and the rendered object. "*" matches any
@@ -79,22 +80,16 @@ var always = ignores{
 	{path: []string{"status"}},
 }
 
-// scalers are kinds that control the replicas of another object.
-var scalers = map[schema.GroupKind][]string{
-	{Group: "autoscaling", Kind: "HorizontalPodAutoscaler"}: {"spec", "scaleTargetRef"},
-	{Group: "keda.sh", Kind: "ScaledObject"}:                {"spec", "scaleTargetRef"},
-}
-
 // scaled returns the objects whose replicas another object of the set controls. The value is
 // the scaler.
 func scaled(objects []manifests.Object) map[manifests.ID]manifests.ID {
 	out := map[manifests.ID]manifests.ID{}
 	for _, o := range objects {
-		path, ok := scalers[o.ID().GroupKind()]
-		if !ok {
+		path := kinds.Of(o.ID().GroupKind()).ScaleTarget
+		if path == "" {
 			continue
 		}
-		ref, _, _ := unstructured.NestedMap(o.Object, path...)
+		ref, _, _ := unstructured.NestedMap(o.Object, path.Fields()...)
 		kind, _ := ref["kind"].(string)
 		name, _ := ref["name"].(string)
 		version, _ := ref["apiVersion"].(string)

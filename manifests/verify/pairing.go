@@ -13,6 +13,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/redact"
 )
 
@@ -31,7 +32,7 @@ func newPairing(a, b *snapshot, allowed Allowances) *pairing {
 	p.A, p.B = Member{a.name, a.report.ClusterID, a.version}, Member{b.name, b.report.ClusterID, b.version}
 	var autoscalers []manifests.Object
 	for id, l := range a.live {
-		if _, scales := scalers[id.GroupKind()]; scales && l.Object != nil && b.live[id] != nil {
+		if kinds.Of(id.GroupKind()).ScaleTarget != "" && l.Object != nil && b.live[id] != nil {
 			autoscalers = append(autoscalers, manifests.Object{Unstructured: l.Object})
 		}
 	}

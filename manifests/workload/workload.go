@@ -7,51 +7,44 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
-// plain contains the path of the pod template for each kind that works like a built-in one: its
-// pods are as in the template, and spec.replicas is their number, if the kind has it.
+// plain contains the path of the pod template for each workload of Kubernetes.
 var plain = map[schema.GroupKind][]string{
-	{Kind: "Pod"}:                                          {},
-	{Kind: "ReplicationController"}:                        {"spec", "template"},
-	{Group: "apps", Kind: "Deployment"}:                    {"spec", "template"},
-	{Group: "apps", Kind: "ReplicaSet"}:                    {"spec", "template"},
-	{Group: "apps", Kind: "StatefulSet"}:                   {"spec", "template"},
-	{Group: "apps", Kind: "DaemonSet"}:                     {"spec", "template"},
-	{Group: "batch", Kind: "Job"}:                          {"spec", "template"},
-	{Group: "batch", Kind: "CronJob"}:                      {"spec", "jobTemplate", "spec", "template"},
-	{Group: "argoproj.io", Kind: "Rollout"}:                {"spec", "template"},
-	{Group: "apps.kruise.io", Kind: "CloneSet"}:            {"spec", "template"},
-	{Group: "apps.kruise.io", Kind: "StatefulSet"}:         {"spec", "template"},
-	{Group: "apps.kruise.io", Kind: "DaemonSet"}:           {"spec", "template"},
-	{Group: "apps.openshift.io", Kind: "DeploymentConfig"}: {"spec", "template"},
-}
-
-// special contains the paths of the pod templates for kinds whose controllers complete the
-// templates or choose the number of pods. "*" is each element of a list or map.
-var special = map[schema.GroupKind][][]string{
-	{Kind: "PodTemplate"}:                                     {{"template"}},
-	{Group: "serving.knative.dev", Kind: "Service"}:           {{"spec", "template"}},
-	{Group: "serving.knative.dev", Kind: "Configuration"}:     {{"spec", "template"}},
-	{Group: "keda.sh", Kind: "ScaledJob"}:                     {{"spec", "jobTargetRef", "template"}},
-	{Group: "batch.volcano.sh", Kind: "Job"}:                  {{"spec", "tasks", "*", "template"}},
-	{Group: "kubeflow.org", Kind: "PyTorchJob"}:               {{"spec", "pytorchReplicaSpecs", "*", "template"}},
-	{Group: "kubeflow.org", Kind: "TFJob"}:                    {{"spec", "tfReplicaSpecs", "*", "template"}},
-	{Group: "kubeflow.org", Kind: "MPIJob"}:                   {{"spec", "mpiReplicaSpecs", "*", "template"}},
-	{Group: "sparkoperator.k8s.io", Kind: "SparkApplication"}: {{"spec", "driver", "template"}, {"spec", "executor", "template"}},
+	{Kind: "Pod"}:                        {},
+	{Kind: "ReplicationController"}:      {"spec", "template"},
+	{Group: "apps", Kind: "Deployment"}:  {"spec", "template"},
+	{Group: "apps", Kind: "ReplicaSet"}:  {"spec", "template"},
+	{Group: "apps", Kind: "StatefulSet"}: {"spec", "template"},
+	{Group: "apps", Kind: "DaemonSet"}:   {"spec", "template"},
+	{Group: "batch", Kind: "Job"}:        {"spec", "template"},
+	{Group: "batch", Kind: "CronJob"}:    {"spec", "jobTemplate", "spec", "template"},
 }
 
 // Path returns the path of the pod template for a kind that works like a built-in one, so that a
 // drill can stop it in the same way. It returns false for all other kinds.
 func Path(gk schema.GroupKind) ([]string, bool) {
-	path, ok := plain[gk]
-	return path, ok
+	if path, ok := plain[gk]; ok || !kinds.Of(gk).PlainWorkload {
+		return path, ok
+	}
+	return []string{"spec", "template"}, true
+}
+
+// special returns the paths of the pod templates for a kind whose controller completes the templates or
+// chooses the number of pods.
+func special(gk schema.GroupKind) []kinds.Path {
+	if gk == (schema.GroupKind{Kind: "PodTemplate"}) {
+		return []kinds.Path{"template"}
+	}
+	return kinds.Of(gk).PodTemplates
 }
 
 // Known reports whether the pod templates of a kind are at a known path.
 func Known(gk schema.GroupKind) bool {
-	_, ok := plain[gk]
-	return ok || special[gk] != nil
+	_, ok := Path(gk)
+	return ok || special(gk) != nil
 }
 
 // Templates returns the pod templates of an object, without copying them. A Pod is its own
@@ -59,13 +52,13 @@ func Known(gk schema.GroupKind) bool {
 // tables, spec.template counts if it has containers.
 func Templates(u *unstructured.Unstructured) []map[string]any {
 	gk := u.GroupVersionKind().GroupKind()
-	if path, ok := plain[gk]; ok {
+	if path, ok := Path(gk); ok {
 		return find(u.Object, path...)
 	}
-	if paths, ok := special[gk]; ok {
+	if paths := special(gk); paths != nil {
 		var out []map[string]any
 		for _, path := range paths {
-			out = append(out, find(u.Object, path...)...)
+			out = append(out, find(u.Object, path.Fields()...)...)
 		}
 		return out
 	}

@@ -7,7 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/cluster/outside"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
 // Mandate limits which external resources a drain may delete. The zero value allows all.
@@ -41,14 +41,14 @@ func fates(c Contents, newest time.Time, m Mandate) map[types.UID]fate {
 		// An object that only creates others respects the policy of each.
 		all := f.spared
 		for up := above[t.UID]; up != nil && (f.kept || f.spared); up = above[up.UID] {
-			if all = all || !up.kind.Maker; all {
+			if all = all || !up.kind.Composes; all {
 				held[up.UID] = t.String()
 			}
 		}
 	}
 	for i := range c.things {
 		t := &c.things[i]
-		if _, stays := out[t.UID]; stays || t.kind.Sort == outside.Machine {
+		if _, stays := out[t.UID]; stays || t.kind.Type == kinds.Machine {
 			continue
 		}
 		if content := held[t.UID]; content != "" {
@@ -56,7 +56,7 @@ func fates(c Contents, newest time.Time, m Mandate) map[types.UID]fate {
 			continue
 		}
 		for up := above[t.UID]; up != nil; up = above[up.UID] {
-			if up.kind.Maker && held[up.UID] != "" {
+			if up.kind.Composes && held[up.UID] != "" {
 				out[t.UID] = fate{why: up.String() + " would recreate it, and also created " + held[up.UID] + ", which is kept"}
 			}
 		}
@@ -68,7 +68,7 @@ func fates(c Contents, newest time.Time, m Mandate) map[types.UID]fate {
 func (t *thing) fate(newest time.Time, m Mandate) (fate, bool) {
 	id := manifests.ID{Group: t.kind.Group, Kind: t.kind.GroupKind.Kind, Namespace: t.Namespace, Name: t.Name}
 	switch {
-	case t.kind.Maker:
+	case t.kind.Composes:
 		return fate{}, false
 	case t.stays != "":
 		return fate{why: t.stays, kept: true}, true
@@ -76,7 +76,7 @@ func (t *thing) fate(newest time.Time, m Mandate) (fate, bool) {
 		return fate{}, false
 	case !t.charged:
 		return fate{why: "its object has no finalizer, so no controller would delete it"}, true
-	case t.kind.Sort == outside.Machine:
+	case t.kind.Type == kinds.Machine:
 		return fate{}, false
 	case m.Drill:
 		return fate{why: "the live cluster may use it, too", spared: true}, true
@@ -143,7 +143,7 @@ func resources(c Contents, newest time.Time, m Mandate) Step {
 	}
 	for i := range c.things {
 		t := &c.things[i]
-		if _, stays := stay[t.UID]; stays || t.kind.Maker || t.kind.Sort == outside.Machine {
+		if _, stays := stay[t.UID]; stays || t.kind.Composes || t.kind.Type == kinds.Machine {
 			continue
 		}
 		top := t
@@ -174,7 +174,7 @@ func machines(c Contents, newest time.Time) Step {
 		}
 	}
 	for i := range c.things {
-		if t := &c.things[i]; t.kind.Sort == outside.Machine && t.kind.Maker && !t.created.After(newest) {
+		if t := &c.things[i]; t.kind.Type == kinds.Machine && t.kind.Composes && !t.created.After(newest) {
 			add(t)
 		}
 	}
@@ -184,7 +184,7 @@ func machines(c Contents, newest time.Time) Step {
 	for i := range c.things {
 		t := &c.things[i]
 		switch {
-		case t.kind.Sort != outside.Machine || t.kind.Maker || !t.charged:
+		case t.kind.Type != kinds.Machine || t.kind.Composes || !t.charged:
 		case !t.hurried:
 			step.Hurry = append(step.Hurry, t.Ref)
 		default:
@@ -198,11 +198,11 @@ func entries(c Contents, newest time.Time, m Mandate) []Entry {
 	out, stay := append([]Entry(nil), c.unread...), fates(c, newest, m)
 	for i := range c.things {
 		t := &c.things[i]
-		if t.kind.Maker || m.Drill && !t.charged { // no controller of the drill has touched it
+		if t.kind.Composes || m.Drill && !t.charged { // no controller of the drill has touched it
 			continue
 		}
 		f := stay[t.UID]
-		out = append(out, Entry{Kind: string(t.kind.Sort), ID: cmp.Or(t.id, t.String()), Object: t.String(), Kept: f.kept, Why: f.why})
+		out = append(out, Entry{Kind: string(t.kind.Type), ID: cmp.Or(t.id, t.String()), Object: t.String(), Kept: f.kept, Why: f.why})
 	}
 	return out
 }

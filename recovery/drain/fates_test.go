@@ -14,11 +14,11 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/cluster/outside"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
-// kinds are the tested kinds with the categories in their CRDs.
-var kinds = map[string][]string{
+// categoriesOf are the tested categoriesOf with the categories in their CRDs.
+var categoriesOf = map[string][]string{
 	"NodePool.karpenter.sh": nil, "NodeClaim.karpenter.sh": nil, "Cluster.cluster.x-k8s.io": nil,
 	"Instance.rds.aws.upbound.io": {"managed"}, "Role.iam.aws.upbound.io": {"managed"},
 	"XShop.example.org": {"composite"}, "Shop.example.org": {"claim"}, "Web.kro.run": nil,
@@ -59,11 +59,11 @@ func things(t *testing.T, lines string) Contents {
 			merge(t, o.Object, more)
 		}
 		kind, group, _ := strings.Cut(f[0], ".")
-		categories, known := kinds[f[0]]
+		categories, known := categoriesOf[f[0]]
 		if !known {
 			t.Fatalf("unknown kind %s", f[0])
 		}
-		of := outside.Of(schema.GroupKind{Group: group, Kind: kind}, categories)
+		of := kinds.ExternalOf(schema.GroupKind{Group: group, Kind: kind}, categories)
 		c.things = append(c.things, thingOf(o, served{schema.GroupVersionResource{Group: group, Version: "v1", Resource: strings.ToLower(kind) + "s"}, of}, nil))
 	}
 	return c
@@ -153,7 +153,7 @@ func TestThings(t *testing.T) {
 	}
 }
 
-// TestRights checks that permissions are only requested for kinds that represent external
+// TestRights checks that permissions are only requested for categoriesOf that represent external
 // resources.
 func TestRights(t *testing.T) {
 	got := Rights([]*metav1.APIResourceList{

@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/refloat-dev/refloat/manifests/cluster/outside"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
 // Kinds of entries in the ledger.
@@ -22,7 +22,7 @@ const (
 
 // Entry is one external resource of the cluster.
 type Entry struct {
-	// Kind is LoadBalancer, Volume, DNSName, or a Sort of package outside.
+	// Kind is LoadBalancer, Volume, DNSName, or a kinds.ExternalType.
 	Kind string
 	// ID is the external ID: an address, a volume handle or a name. If the object does not show it,
 	// it is the object's name.
@@ -161,7 +161,7 @@ func Newest(c Contents) time.Time {
 		later(claim)
 	}
 	for i := range c.things {
-		if t := &c.things[i]; t.created.After(newest) && (t.kind.Maker || t.kind.Sort != outside.Machine) {
+		if t := &c.things[i]; t.created.After(newest) && (t.kind.Composes || t.kind.Type != kinds.Machine) {
 			newest = t.created
 		}
 	}

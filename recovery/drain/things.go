@@ -18,14 +18,14 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/manifests/cluster/outside"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 )
 
-// served is a kind of package outside that the API server serves.
+// served is a kind with external resources that the API server serves.
 type served struct {
 	schema.GroupVersionResource
-	*outside.Kind
+	*kinds.ExternalKind
 }
 
 // name returns the kind as used in Ref.Kind.
@@ -35,7 +35,7 @@ func (s served) name() string { return s.GroupKind.Kind + "." + s.Group }
 // these fields are kept, because there may be thousands of objects.
 type thing struct {
 	Ref
-	kind     *outside.Kind
+	kind     *kinds.ExternalKind
 	created  time.Time
 	deleting bool
 	// charged is true when a finalizer lets a controller delete the external resource first.
@@ -74,7 +74,7 @@ func thingsServed(lists []*metav1.APIResourceList) []served {
 			if strings.Contains(r.Name, "/") {
 				continue
 			}
-			if kind := outside.Of(schema.GroupKind{Group: gv.Group, Kind: r.Kind}, r.Categories); kind != nil {
+			if kind := kinds.ExternalOf(schema.GroupKind{Group: gv.Group, Kind: r.Kind}, r.Categories); kind != nil {
 				out = append(out, served{gv.WithResource(r.Name), kind})
 			}
 		}
@@ -84,8 +84,8 @@ func thingsServed(lists []*metav1.APIResourceList) []served {
 
 // readThings lists the objects of the kinds. Kinds that cannot be listed are only recorded, so that
 // a broken conversion webhook does not prevent the rest of the drain.
-func (c Client) readThings(ctx context.Context, out *Contents, kinds []served) error {
-	if len(kinds) == 0 {
+func (c Client) readThings(ctx context.Context, out *Contents, all []served) error {
+	if len(all) == 0 {
 		return nil
 	}
 	namespaces, err := c.annotationsOfNamespaces(ctx)
@@ -95,7 +95,7 @@ func (c Client) readThings(ctx context.Context, out *Contents, kinds []served) e
 	var mu sync.Mutex
 	group := errgroup.Group{}
 	group.SetLimit(sideBySide)
-	for _, kind := range kinds {
+	for _, kind := range all {
 		group.Go(func() error {
 			found, version, err := c.listThings(ctx, kind, namespaces)
 			mu.Lock()
@@ -105,7 +105,7 @@ func (c Client) readThings(ctx context.Context, out *Contents, kinds []served) e
 				out.things = append(out.things, found...)
 				out.versions[kind.name()] = version
 			case apierrors.IsForbidden(err), apierrors.IsMethodNotSupported(err), apierrors.IsInternalError(err):
-				out.unread = append(out.unread, Entry{Kind: string(kind.Sort), ID: "every " + kind.name(), Object: "CustomResourceDefinition " + kind.Resource + "." + kind.Group,
+				out.unread = append(out.unread, Entry{Kind: string(kind.Type), ID: "every " + kind.name(), Object: "CustomResourceDefinition " + kind.Resource + "." + kind.Group,
 					Why: "its objects could not be listed: " + reasonOf(err)})
 			default:
 				return fmt.Errorf("list %s: %w", kind.GroupResource(), err)
@@ -137,9 +137,9 @@ func (c Client) listThings(ctx context.Context, kind served, namespaces map[stri
 
 func thingOf(o *unstructured.Unstructured, kind served, namespace map[string]string) thing {
 	t := thing{
-		Ref: refTo(kind.name(), o), kind: kind.Kind, created: o.GetCreationTimestamp().Time,
+		Ref: refTo(kind.name(), o), kind: kind.ExternalKind, created: o.GetCreationTimestamp().Time,
 		deleting: o.GetDeletionTimestamp() != nil, charged: len(o.GetFinalizers()) > 0,
-		id: kind.ID(o), stays: kind.Stays(o, namespace),
+		id: kind.ID.Text(o.Object), stays: kind.Stays(o, namespace),
 		disposable: strings.TrimSpace(o.GetAnnotations()[loss.AnnotationDisposable]+namespace[loss.AnnotationDisposable]) != "",
 	}
 	if until, err := time.Parse(time.RFC3339, o.GetAnnotations()[annotationHurry]); err == nil {
@@ -152,7 +152,7 @@ func thingOf(o *unstructured.Unstructured, kind served, namespace map[string]str
 	if uid := o.GetLabels()[labelKroOwner]; uid != "" {
 		t.owners = append(t.owners, types.UID(uid))
 	}
-	if made, _, _ := unstructured.NestedStringMap(o.Object, "spec", "resourceRef"); kind.Maker && made["name"] != "" {
+	if made, _, _ := unstructured.NestedStringMap(o.Object, "spec", "resourceRef"); kind.Composes && made["name"] != "" {
 		t.claims = schema.FromAPIVersionAndKind(made["apiVersion"], made["kind"]).GroupKind().String() + " " + made["name"]
 	}
 	return t
@@ -176,7 +176,7 @@ func Rights(lists []*metav1.APIResourceList) []rbacv1.PolicyRule {
 	byGroup, hurried := map[string][]string{}, map[string]bool{}
 	for _, kind := range thingsServed(lists) {
 		byGroup[kind.Group] = append(byGroup[kind.Group], kind.Resource)
-		hurried[kind.Group] = hurried[kind.Group] || kind.Sort == outside.Machine
+		hurried[kind.Group] = hurried[kind.Group] || kind.Type == kinds.Machine
 	}
 	var out []rbacv1.PolicyRule
 	for _, group := range slices.Sorted(maps.Keys(byGroup)) {

@@ -8,6 +8,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
+
+	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
 // Wanted is an external resource that an object requests by its ID.
@@ -17,18 +19,6 @@ type Wanted struct {
 	ID string
 	// Field is the field that requests it.
 	Field string
-}
-
-// fixedAddresses are annotations that request addresses from load-balancer controllers, separated
-// by commas. They are set on Services, and on Gateways for which Services are created.
-var fixedAddresses = []string{
-	"io.cilium/lb-ipam-ips",
-	"kube-vip.io/loadbalancerIPs",
-	"lbipam.cilium.io/ips",
-	"metallb.io/loadBalancerIPs",
-	"metallb.universe.tf/loadBalancerIPs",
-	"service.beta.kubernetes.io/azure-load-balancer-ipv4",
-	"service.beta.kubernetes.io/azure-load-balancer-ipv6",
 }
 
 // Wants returns the external resources that an object in Git requests by ID. DNS names are not
@@ -62,7 +52,7 @@ func Wants(u *unstructured.Unstructured) []Wanted {
 	default:
 		return nil
 	}
-	for _, name := range fixedAddresses {
+	for _, name := range kinds.Collect(func(p *kinds.Product) []string { return p.AddressAnnotations }) {
 		add(LoadBalancer, "the annotation "+name, strings.Split(u.GetAnnotations()[name], ",")...)
 	}
 	return out

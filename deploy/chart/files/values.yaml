@@ -23,6 +23,8 @@ env: []
 cacheClaim: ""
 # A ConfigMap whose key sources.tsv has more rows for the table of images and charts that are gone.
 retiredSourcesConfigMap: ""
+# A ConfigMap with a key NAME.yaml for each operator that you describe to Refloat yourself.
+kindsConfigMap: ""
 
 # One replica is active, and the others take over.
 replicas: 2

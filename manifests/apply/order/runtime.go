@@ -10,8 +10,8 @@ import (
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster/builtin"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/openshift"
-	"github.com/refloat-dev/refloat/manifests/products"
 )
 
 // at returns the index of an object that was found; otherwise -1.
@@ -135,14 +135,18 @@ func (b *builder) startChecks(workloads []workload) {
 	for i, w := range workloads {
 		pods[i] = w.index
 	}
-	for _, check := range products.StartChecks() {
-		at := slices.IndexFunc(pods, func(i int) bool { return check.RunsIn(b.items[i].Unstructured) })
+	for _, operator := range kinds.Controllers() {
+		check := operator.NeedsAtStart
+		if check == nil {
+			continue
+		}
+		at := slices.IndexFunc(pods, func(i int) bool { return operator.RunsIn(b.items[i].Unstructured) })
 		if at < 0 {
 			continue
 		}
 		before := predecessors(b.nodes(), b.strong)
 		for _, gk := range b.definedKinds() {
-			if crd := b.definitions[gk].index; gk.Group == check.Kind.Group && len(among(pods, crd, before)) == 0 {
+			if crd := b.definitions[gk].index; gk.Group == check.GroupKind().Group && len(among(pods, crd, before)) == 0 {
 				b.prefer(pods[at], crd, Served, reference, "checked only at the start")
 			}
 		}

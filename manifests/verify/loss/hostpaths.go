@@ -8,22 +8,16 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/verify"
 )
-
-// keepers are the workloads whose pods may store data in directories of their nodes. DaemonSets
-// are not included, because they usually mount directories of the node's own system.
-var keepers = map[string]bool{
-	"Deployment.apps": true, "StatefulSet.apps": true, "Rollout.argoproj.io": true, "DeploymentConfig.apps.openshift.io": true,
-	"CloneSet.apps.kruise.io": true, "StatefulSet.apps.kruise.io": true,
-}
 
 // hostPaths returns items for data that pods store on their nodes without a claim.
 func (j *judge) hostPaths() []Item {
 	var out []Item
 	for i := range j.Live {
 		l := &j.Live[i]
-		if l.Object == nil || !keepers[l.ID.GroupKind().String()] {
+		if l.Object == nil || !kinds.Of(l.ID.GroupKind()).DataOnNodes {
 			continue
 		}
 		if paths, fields := directories(l.Object); len(paths) > 0 {
@@ -57,14 +51,12 @@ func (j *judge) onNodes(l *verify.Live, paths []string, fields []Field) Item {
 	return item
 }
 
-// ofNodes contains the system directories of nodes, and the directories of storage drivers,
-// whose volumes are checked separately.
+// ofNodes contains the system directories of nodes.
 var ofNodes = []string{
 	"/bin", "/boot", "/dev", "/etc", "/lib", "/lib64", "/proc", "/run", "/sbin", "/sys", "/tmp", "/usr", "/opt/bin", "/opt/cni",
 	"/var/cache", "/var/lock", "/var/log", "/var/run", "/var/tmp",
-	"/var/lib/calico", "/var/lib/cni", "/var/lib/containerd", "/var/lib/containers", "/var/lib/crio", "/var/lib/csi", "/var/lib/docker",
-	"/var/lib/etcd", "/var/lib/kubelet", "/var/lib/rancher",
-	"/opt/local-path-provisioner", "/var/lib/longhorn", "/var/lib/rook", "/var/openebs", "/var/snap/microk8s",
+	"/var/lib/cni", "/var/lib/containerd", "/var/lib/containers", "/var/lib/crio", "/var/lib/csi", "/var/lib/docker",
+	"/var/lib/etcd", "/var/lib/kubelet", "/var/lib/rancher", "/var/snap/microk8s",
 }
 
 // dataPath returns the path of a hostPath volume, or an empty string if it cannot contain data
@@ -80,7 +72,8 @@ func dataPath(volume map[string]any) string {
 	within := func(inner, outer string) bool {
 		return inner == outer || strings.HasPrefix(inner, strings.TrimSuffix(outer, "/")+"/")
 	}
-	if slices.ContainsFunc(ofNodes, func(dir string) bool { return within(at, dir) || within(dir, at) }) {
+	ofProducts := kinds.Collect(func(p *kinds.Product) []string { return p.NodeDirectories })
+	if slices.ContainsFunc(append(ofProducts, ofNodes...), func(dir string) bool { return within(at, dir) || within(dir, at) }) {
 		return ""
 	}
 	return at

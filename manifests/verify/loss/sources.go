@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/verify"
 )
 
@@ -22,13 +23,13 @@ var wholeKinds = map[string]bool{
 }
 
 func whole(gk schema.GroupKind, categories []string) bool {
-	return wholeKinds[gk.String()] || keepers[gk.String()] || holdsOutside(gk, categories) != nil
+	return wholeKinds[gk.String()] || kinds.Of(gk).DataOnNodes || holdsOutside(gk, categories) != nil
 }
 
 // needed reports whether all fields of an object are needed. For workloads, this is only the
 // case if they store data on nodes.
 func needed(o *unstructured.Unstructured) bool {
-	if !keepers[o.GroupVersionKind().GroupKind().String()] {
+	if !kinds.Of(o.GroupVersionKind().GroupKind()).DataOnNodes {
 		return true
 	}
 	paths, _ := directories(o)

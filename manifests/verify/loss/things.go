@@ -4,12 +4,12 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/cluster/outside"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
 // holdsOutside returns the external resource type of a kind if it can contain data, or nil.
-func holdsOutside(gk schema.GroupKind, categories []string) *outside.Kind {
-	if kind := outside.Of(gk, categories); kind != nil && kind.HoldsData() {
+func holdsOutside(gk schema.GroupKind, categories []string) *kinds.ExternalKind {
+	if kind := kinds.ExternalOf(gk, categories); kind != nil && kind.HoldsData() {
 		return kind
 	}
 	return nil
@@ -29,9 +29,9 @@ func (j *judge) things() []Item {
 		if ns := j.byID[manifests.ID{Kind: "Namespace", Name: l.ID.Namespace}]; ns != nil {
 			namespace = ns.Annotations
 		}
-		item := Item{What: Data, ID: l.ID, UID: string(l.UID), By: last(l.Writers), Outside: string(kind.Sort)}
+		item := Item{What: Data, ID: l.ID, UID: string(l.UID), By: last(l.Writers), Outside: string(kind.Type)}
 		stays := kind.Stays(l.Object, namespace)
-		item.Class, item.Reason = j.orDisposable(l, "the drain deletes its external resource with all data (to keep it, set "+kind.Keep()+")")
+		item.Class, item.Reason = j.orDisposable(l, "the drain deletes its external resource with all data (to keep it, set "+kind.Keep+")")
 		switch {
 		case stays != "":
 			item.Class, item.Reason = Retained, stays+": its external resource is kept and may cost money"

@@ -116,6 +116,10 @@ func (p parts) environment() []string {
 		allowed = thisMachine
 	}
 	env := []string{httpclient.AllowEnv + "=" + allowed}
+	if dir := os.Getenv("REFLOAT_KINDS"); dir != "" {
+		absolute, _ := filepath.Abs(dir) // the controller has another working directory
+		env = append(env, "REFLOAT_KINDS="+cmp.Or(absolute, dir))
+	}
 	for _, name := range inherited {
 		if value, ok := os.LookupEnv(name); ok {
 			env = append(env, name+"="+value)

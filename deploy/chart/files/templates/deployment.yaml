@@ -25,6 +25,11 @@
 {{- $_ = set $container "volumeMounts" (append $container.volumeMounts (dict "name" "retired" "mountPath" "/etc/refloat/retired")) }}
 {{- $_ = set $pod "volumes" (append $pod.volumes (dict "name" "retired" "configMap" (dict "name" .))) }}
 {{- end }}
+{{- with .Values.kindsConfigMap }}
+{{- $_ = set $container "env" (append $container.env (dict "name" "REFLOAT_KINDS" "value" "/etc/refloat/kinds")) }}
+{{- $_ = set $container "volumeMounts" (append $container.volumeMounts (dict "name" "kinds" "mountPath" "/etc/refloat/kinds")) }}
+{{- $_ = set $pod "volumes" (append $pod.volumes (dict "name" "kinds" "configMap" (dict "name" .))) }}
+{{- end }}
 {{- $_ = set $container "args" (concat $args (.Values.args | default list)) }}
 {{- $_ = set $container "env" (concat $container.env (.Values.env | default list)) }}
 {{- $_ = mergeOverwrite $container.resources (.Values.resources | default dict) }}

@@ -1,4 +1,4 @@
-package outside
+package kinds
 
 import (
 	"strings"
@@ -9,10 +9,10 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-func TestOf(t *testing.T) {
+func TestExternalOf(t *testing.T) {
 	for kind, test := range map[string]struct {
 		categories []string
-		sort       Sort // empty for kinds without external resources
+		sort       ExternalType // empty for kinds without external resources
 		maker      bool
 		data       bool
 	}{
@@ -20,39 +20,39 @@ func TestOf(t *testing.T) {
 		"NodePool.karpenter.sh":                           {sort: Machine, maker: true},
 		"EC2NodeClass.karpenter.k8s.aws":                  {},
 		"AKSNodeClass.karpenter.azure.com":                {},
-		"Instance.rds.aws.upbound.io":                     {categories: []string{"crossplane", "managed", "aws"}, sort: Resource, data: true},
-		"Bucket.s3.aws.m.upbound.io":                      {sort: Resource, data: true},
-		"Server.storage.example.org":                      {categories: []string{"managed"}, sort: Resource, data: true},
-		"Role.iam.aws.upbound.io":                         {sort: Resource},
+		"Instance.rds.aws.upbound.io":                     {categories: []string{"crossplane", "managed", "aws"}, sort: CloudResource, data: true},
+		"Bucket.s3.aws.m.upbound.io":                      {sort: CloudResource, data: true},
+		"Server.storage.example.org":                      {categories: []string{"managed"}, sort: CloudResource, data: true},
+		"Role.iam.aws.upbound.io":                         {sort: CloudResource},
 		"ProviderConfig.aws.upbound.io":                   {categories: []string{"crossplane", "provider", "aws"}},
 		"Provider.pkg.crossplane.io":                      {categories: []string{"crossplane", "pkg"}},
-		"XPostgres.platform.example.org":                  {categories: []string{"composite"}, sort: Resource, maker: true},
-		"Postgres.platform.example.org":                   {categories: []string{"claim"}, sort: Resource, maker: true},
+		"XPostgres.platform.example.org":                  {categories: []string{"composite"}, sort: CloudResource, maker: true},
+		"Postgres.platform.example.org":                   {categories: []string{"claim"}, sort: CloudResource, maker: true},
 		"Postgres.acid.example.org":                       {},
-		"DBInstance.rds.services.k8s.aws":                 {sort: Resource, data: true},
+		"DBInstance.rds.services.k8s.aws":                 {sort: CloudResource, data: true},
 		"AdoptedResource.services.k8s.aws":                {},
-		"WebShop.kro.run":                                 {sort: Resource, maker: true},
+		"WebShop.kro.run":                                 {sort: CloudResource, maker: true},
 		"ResourceGraphDefinition.kro.run":                 {},
-		"FlexibleServer.dbforpostgresql.azure.com":        {sort: Resource, data: true},
-		"ResourceGroup.resources.azure.com":               {sort: Resource, data: true},
-		"SQLInstance.sql.cnrm.cloud.google.com":           {sort: Resource, data: true},
+		"FlexibleServer.dbforpostgresql.azure.com":        {sort: CloudResource, data: true},
+		"ResourceGroup.resources.azure.com":               {sort: CloudResource, data: true},
+		"SQLInstance.sql.cnrm.cloud.google.com":           {sort: CloudResource, data: true},
 		"ConfigConnector.core.cnrm.cloud.google.com":      {},
-		"ComputeSubnetwork.compute.cnrm.cloud.google.com": {sort: Resource},
+		"ComputeSubnetwork.compute.cnrm.cloud.google.com": {sort: CloudResource},
 		"Cluster.cluster.x-k8s.io":                        {sort: Cluster, data: true},
 		"Machine.cluster.x-k8s.io":                        {},
-		"NodeGroup.eks.aws.upbound.io":                    {sort: Resource, data: true},
+		"NodeGroup.eks.aws.upbound.io":                    {sort: CloudResource, data: true},
 		"Deployment.apps":                                 {categories: []string{"all"}},
 	} {
 		name, group, _ := strings.Cut(kind, ".")
-		got := Of(schema.GroupKind{Group: group, Kind: name}, test.categories)
+		got := ExternalOf(schema.GroupKind{Group: group, Kind: name}, test.categories)
 		if got == nil {
 			if test.sort != "" {
 				t.Errorf("%s has no external resources, want %s", kind, test.sort)
 			}
 			continue
 		}
-		if got.Sort != test.sort || got.Maker != test.maker || got.HoldsData() != test.data {
-			t.Errorf("%s: %s, maker %t, data %t; want %+v", kind, got.Sort, got.Maker, got.HoldsData(), test)
+		if got.Type != test.sort || got.Composes != test.maker || got.HoldsData() != test.data {
+			t.Errorf("%s: %s, maker %t, data %t; want %+v", kind, got.Type, got.Composes, got.HoldsData(), test)
 		}
 	}
 }
@@ -92,7 +92,7 @@ func TestStays(t *testing.T) {
 		}
 		kind, group, _ := strings.Cut(test.kind, ".")
 		o.SetGroupVersionKind(schema.GroupVersionKind{Group: group, Version: "v1", Kind: kind})
-		if why := Of(schema.GroupKind{Group: group, Kind: kind}, nil).Stays(o, namespace); (why != "") != test.stays {
+		if why := ExternalOf(schema.GroupKind{Group: group, Kind: kind}, nil).Stays(o, namespace); (why != "") != test.stays {
 			t.Errorf("%s: stays %q, want %t", name, why, test.stays)
 		}
 	}

@@ -1,0 +1,124 @@
+package kinds_test
+
+import (
+	"cmp"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/yaml"
+
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/drill"
+	"github.com/refloat-dev/refloat/manifests/health"
+	"github.com/refloat-dev/refloat/manifests/images"
+	"github.com/refloat-dev/refloat/manifests/kinds"
+	"github.com/refloat-dev/refloat/manifests/products"
+)
+
+// example is a document of a product's file after the first.
+type example struct {
+	Object kinds.Fields `json:"object"`
+	// Image stands for a Deployment with that image.
+	Image string            `json:"image"`
+	Want  map[string]string `json:"want"`
+}
+
+// answers has a function for each key of want. It asks the package that uses the fact.
+var answers = map[string]func(o manifests.Object, want string) string{
+	"health": func(o manifests.Object, _ string) string {
+		a := health.Assess(o.Unstructured, health.Environment{})
+		return strings.TrimSuffix(fmt.Sprint(a.Status, ": ", a.Message), ": ")
+	},
+	"drill": func(o manifests.Object, _ string) string {
+		result, err := drill.Apply([]manifests.Object{o}, nil, drill.Options{})
+		if err != nil {
+			return err.Error()
+		}
+		if i := slices.IndexFunc(result.Changes, func(c drill.Change) bool { return c.Object == o.ID() }); i >= 0 {
+			return result.Changes[i].Change
+		}
+		return "is unchanged"
+	},
+	"createsSecret": func(o manifests.Object, name string) string {
+		_, found := products.Of([]manifests.Object{o}, nil).LikelyMaker(manifests.ID{Kind: "Secret", Namespace: o.GetNamespace(), Name: name})
+		return map[bool]string{true: name}[found]
+	},
+	"installs": func(o manifests.Object, group string) string {
+		_, found := products.Of([]manifests.Object{o}, nil).Installer(group)
+		return map[bool]string{true: group}[found]
+	},
+	"images": func(o manifests.Object, _ string) string {
+		var names []string
+		for _, use := range images.List(images.Input{Objects: []manifests.Object{o}}) {
+			names = append(names, use.Image)
+		}
+		return strings.Join(names, " ")
+	},
+	"external": func(o manifests.Object, _ string) string {
+		switch k := kinds.ExternalOf(o.ID().GroupKind(), nil); {
+		case k == nil:
+			return "nothing"
+		case k.Composes:
+			return "composes " + string(k.Type)
+		default:
+			return fmt.Sprintf("%s %s: %s", k.Type, cmp.Or(k.ID.Text(o.Object), "without an ID"), cmp.Or(k.Stays(o.Unstructured, nil), "deleted"))
+		}
+	},
+}
+
+// TestExamples checks the examples of the built-in products, or of those in $REFLOAT_KINDS.
+func TestExamples(t *testing.T) {
+	dir := cmp.Or(os.Getenv(kinds.Env), "products")
+	if err := kinds.Load(dir); err != nil {
+		t.Fatal(err)
+	}
+	defer kinds.Load("")
+	files, _ := filepath.Glob(filepath.Join(dir, "*.yaml"))
+	for _, file := range files {
+		t.Run(filepath.Base(file), func(t *testing.T) {
+			content, err := os.ReadFile(file)
+			if err != nil {
+				t.Fatal(err)
+			}
+			documents := strings.Split(string(content), "\n---\n")
+			shown := map[string]bool{}
+			for _, document := range documents[1:] {
+				var e example
+				if err := yaml.UnmarshalStrict([]byte(document), &e); err != nil || len(e.Want) == 0 {
+					t.Fatalf("an example needs want, and object or image: %v\n%s", err, document)
+				}
+				for key, want := range e.Want {
+					if answers[key] == nil {
+						t.Fatalf("unknown key %s in want", key)
+					}
+					if got := answers[key](e.object(), want); got != want {
+						t.Errorf("%s is %q in this example:\n%s", key, got, document)
+					}
+					shown[key] = true
+				}
+			}
+			// These facts decide whether a run succeeds, and what a drill or a teardown can harm.
+			for _, key := range []string{"health", "drill", "external"} {
+				if strings.Contains(documents[0], " "+key+":") && !shown[key] {
+					t.Errorf("no example shows %s", key)
+				}
+			}
+		})
+	}
+}
+
+func (e example) object() manifests.Object {
+	u := &unstructured.Unstructured{Object: e.Object}
+	if e.Image != "" {
+		pod := map[string]any{"containers": []any{map[string]any{"name": "main", "image": e.Image}}}
+		u.Object = map[string]any{"apiVersion": "apps/v1", "kind": "Deployment", "spec": map[string]any{"template": map[string]any{"spec": pod}}}
+	}
+	u.SetName(cmp.Or(u.GetName(), "example"))
+	u.SetNamespace(cmp.Or(u.GetNamespace(), "shop"))
+	return manifests.Object{Unstructured: u}
+}

@@ -1,0 +1,45 @@
+name: Argo CD
+source: github.com/argoproj/argo-cd
+# What an Application renders is code, in manifests/gitops/argocd.
+controllers:
+  - images: [argocd-image-updater, argocd-applicationset, argocd-notifications]
+    names:
+      - argocd-application-controller
+      - argocd-applicationset-controller
+      - argocd-notifications-controller
+      - argocd-image-updater
+    handles: [Application.argoproj.io, ApplicationSet.argoproj.io]
+    drill: Stop
+    why: it would restore what the drill changes, and send notifications
+  - images: [argocd]
+    creates:
+      - {kind: Secret, names: [argocd-initial-admin-secret]}
+kinds:
+  - match: [Application.argoproj.io]
+    drill: {procedure: application}
+    health:
+      rules:
+        - when: status.?health.?status.orValue('') == 'Suspended'
+          status: Healthy
+          message: suspended
+        - when: status.?health.?status.orValue('') != 'Healthy'
+          status: Progressing
+          message: the application is "{status.health.status}", not Healthy
+          details: [status.health.message, status.operationState.message]
+        - when: status.?sync.?status.orValue('') != 'Synced'
+          status: Progressing
+          message: the application is "{status.sync.status}", not Synced
+          details: [status.operationState.message]
+  - match: [ApplicationSet.argoproj.io]
+    drill: {procedure: applicationSet}
+---
+image: example.com/argocd-image-updater:1.0
+want:
+  drill: has 0 replicas
+---
+object:
+  apiVersion: argoproj.io/v1alpha1
+  kind: Application
+  status: {health: {status: Healthy}, sync: {status: OutOfSync}}
+want:
+  health: 'Progressing: the application is "OutOfSync", not Synced'

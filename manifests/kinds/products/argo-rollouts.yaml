@@ -1,0 +1,23 @@
+name: Argo Rollouts
+source: github.com/argoproj/argo-rollouts
+kinds:
+  - match: [Rollout.argoproj.io]
+    plainWorkload: true
+    dataOnNodes: true
+    health:
+      rules:
+        - when: status.?phase.orValue('') == 'Paused'
+          status: Healthy
+          message: paused
+          details: [status.message]
+        - when: status.?phase.orValue('') != 'Healthy'
+          status: Progressing
+          message: the rollout is "{status.phase}", not Healthy
+          details: [status.message]
+---
+object:
+  apiVersion: argoproj.io/v1alpha1
+  kind: Rollout
+  status: {phase: Paused}
+want:
+  health: 'Healthy: paused'

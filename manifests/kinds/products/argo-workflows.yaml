@@ -1,0 +1,15 @@
+name: Argo Workflows
+source: github.com/argoproj/argo-workflows
+kinds:
+  - match: ["*Workflow*.argoproj.io"]
+    imagesInSpec: true
+  - match: [CronWorkflow.argoproj.io]
+    drill:
+      set: {spec: {suspend: true}}
+      change: is suspended
+      rule: CronJob
+      why: scheduled jobs do not run in drills
+---
+object: {apiVersion: argoproj.io/v1alpha1, kind: CronWorkflow}
+want:
+  drill: is suspended

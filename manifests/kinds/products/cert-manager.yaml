@@ -1,0 +1,46 @@
+name: cert-manager
+source: github.com/cert-manager
+ephemeralDrivers: [csi.cert-manager.io, csi.cert-manager.io/spiffe, spiffe.csi.cert-manager.io]
+controllers:
+  - images: [cert-manager-*]
+    names: [cert-manager]
+    drill: RemoveCredentials
+    why: its issuers are self-signed in a drill, so it needs no credentials
+  - name: cert-manager
+    images: ["*cert-manager*", "*cert-manager*/*"]
+    handles: ["*.cert-manager.io", "*.acme.cert-manager.io"]
+    required: true
+kinds:
+  - match: ["*.cert-manager.io"]
+    readsSecrets: true
+  - match: [Certificate.cert-manager.io]
+    creates:
+      - {kind: Secret, names: ["{spec.secretName}", "{metadata.name}"]}
+  - match: [Issuer.cert-manager.io, ClusterIssuer.cert-manager.io]
+    drill: {procedure: issuer}
+    creates:
+      - {kind: Secret, names: ["{spec.acme.privateKeySecretRef.name}"], unordered: true}
+  - match: [Order.acme.cert-manager.io, Challenge.acme.cert-manager.io]
+    drill:
+      omit: true
+      rule: Certificates
+      why: it would request certificates from an external CA
+  - match: [Bundle.trust.cert-manager.io]
+    creates:
+      - {kind: Secret, names: ["{metadata.name}"], namespace: "*"}
+      - {kind: ConfigMap, names: ["{metadata.name}"], namespace: "*"}
+---
+image: example.com/jetstack/cert-manager-controller:1.0
+want:
+  drill: runs without cloud credentials
+---
+object:
+  apiVersion: cert-manager.io/v1
+  kind: Certificate
+  spec: {secretName: tls}
+want:
+  createsSecret: tls
+---
+object: {apiVersion: acme.cert-manager.io/v1, kind: Order}
+want:
+  drill: is omitted

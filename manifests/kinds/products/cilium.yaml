@@ -1,0 +1,43 @@
+name: Cilium
+source: github.com/cilium/cilium
+addressAnnotations: [io.cilium/lb-ipam-ips, lbipam.cilium.io/ips]
+controllers:
+  - images: [cilium/cilium, cilium/operator-*]
+    names: [cilium-operator]
+    fallback: true
+    drill: RunWithEgress
+    why: pods need it for their network or volumes; its volumes are deleted with the drill
+  - images: ["*cilium/operator*"]
+    installsCRDs: [cilium.io]
+    needsAtStart:
+      crd: gatewayclasses.gateway.networking.k8s.io
+      kind: GatewayClass
+      field: spec.gatewayClassName
+      value: cilium
+kinds:
+  - match: [CiliumNetworkPolicy.cilium.io, CiliumClusterwideNetworkPolicy.cilium.io]
+    drill: {procedure: ciliumPolicy}
+  - match:
+      - CiliumLoadBalancerIPPool.cilium.io
+      - CiliumL2AnnouncementPolicy.cilium.io
+      - CiliumEgressGatewayPolicy.cilium.io
+      - CiliumBGP*.cilium.io
+    drill:
+      omit: true
+      rule: Announcement
+      why: it would announce the drill's addresses in the real network
+  - match:
+      - CiliumIdentity.cilium.io
+      - CiliumNode.cilium.io
+      - CiliumEndpoint.cilium.io
+      - CiliumEndpointSlice.cilium.io
+    record: a record of the network plugin
+---
+image: example.com/cilium/operator-generic:1.0
+want:
+  drill: runs unchanged
+  installs: cilium.io
+---
+object: {apiVersion: cilium.io/v2, kind: CiliumBGPClusterConfig}
+want:
+  drill: is omitted

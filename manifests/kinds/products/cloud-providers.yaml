@@ -1,0 +1,77 @@
+name: cloud providers
+source: the documentation of Kubernetes on AWS, Azure, Google Cloud and vSphere
+addressAnnotations:
+  - service.beta.kubernetes.io/azure-load-balancer-ipv4
+  - service.beta.kubernetes.io/azure-load-balancer-ipv6
+controllers:
+  - name: load balancer controller
+    images: [aws-load-balancer-controller, aws-alb-ingress-controller, ingress-azure, ingress-gce]
+    names: [aws-load-balancer-controller, ingress-azure]
+    handles: ["*.elbv2.k8s.aws"]
+    drill: Stop
+    why: it would create load balancers
+  - name: node autoscaler
+    images: [cluster-autoscaler, cluster-autoscaler-*, aws-node-termination-handler]
+    names: [cluster-autoscaler, aws-cluster-autoscaler, aws-node-termination-handler]
+    drill: Stop
+    why: it would create and delete machines
+  - name: cloud node manager
+    images: ["*cloud-node-manager"]
+    names: [cloud-node-manager]
+    drill: RunWithEgress
+    why: it initializes nodes and changes nothing in the cloud
+  - name: cloud controller manager
+    images: ["*cloud-controller-manager", cloud-controller-manager*, cloud-provider-*, cpi*/manager]
+    names: [cloud-controller-manager, vsphere-cpi]
+    flags:
+      - [--configure-cloud-routes, --allocate-node-cidrs, --route-reconciliation-period, --cloud-config]
+      - [--cloud-provider]
+      - [--cluster-name]
+    fallback: true
+    drill: Stop
+    why: 'it uses the name of the real cluster and would delete its routes and load balancers; if nodes wait for it,
+      add it to spec.drill.overrides of the plan with action: Keep, and set flags that do not affect the real cluster'
+  - name: storage or network driver
+    images:
+      - "*-csi-driver"
+      - csi-*
+      - "*-csi"
+      - "*-csi-plugin"
+      - "*csi-driver-*"
+      - "*csi-plugin*"
+      - amazon-k8s-cni*
+      - amazon/aws-network-policy-agent
+    names: [aws-ebs-csi-driver, aws-efs-csi-driver, aws-node, azuredisk-csi-driver, azurefile-csi-driver]
+    fallback: true
+    drill: RunWithEgress
+    why: pods need it for their network or volumes; its volumes are deleted with the drill
+kinds:
+  - match:
+      - TargetGroupBinding.elbv2.k8s.aws
+      - TargetGroupBinding.eks.amazonaws.com
+      - MultiClusterIngress.networking.gke.io
+      - MultiClusterService.networking.gke.io
+      - ManagedCertificate.networking.gke.io
+      - ServiceAttachment.networking.gke.io
+    drill:
+      omit: true
+      rule: LoadBalancer
+      why: the cloud would put the drill behind a load balancer, possibly the real one
+  - match: [FQDNNetworkPolicy.networking.gke.io]
+    drill: {procedure: outsideSet}
+---
+image: example.com/azure-cloud-controller-manager:1.0
+want:
+  drill: has 0 replicas
+---
+image: example.com/azure-cloud-node-manager:1.0
+want:
+  drill: runs unchanged
+---
+image: example.com/aws-ebs-csi-driver:1.0
+want:
+  drill: runs unchanged
+---
+object: {apiVersion: elbv2.k8s.aws/v1beta1, kind: TargetGroupBinding}
+want:
+  drill: is omitted

@@ -1,0 +1,11 @@
+name: cloudflared
+source: github.com/cloudflare/cloudflared
+controllers:
+  - images: [cloudflared]
+    names: [cloudflared]
+    drill: Stop
+    why: it would send real requests to the drill
+---
+image: example.com/cloudflared:1.0
+want:
+  drill: has 0 replicas

@@ -1,0 +1,78 @@
+name: Crossplane
+source: github.com/crossplane/crossplane
+controllers:
+  - images: [crossplane, universal-crossplane, upbound/provider-*, crossplane-contrib/provider-*]
+    names: [crossplane, crossplane-rbac-manager]
+    handles: ["*.crossplane.io", "*.*.crossplane.io", "*.*.upbound.io"]
+    drill: Stop
+    why: it would create or take over cloud resources
+  - images: ["*crossplane/crossplane*"]
+    installsCRDs: [pkg.crossplane.io, apiextensions.crossplane.io]
+kinds:
+  - match: [Provider.pkg.crossplane.io, Function.pkg.crossplane.io, Configuration.pkg.crossplane.io]
+    health: {conditions: [Installed, Healthy]}
+  - match: [Provider.pkg.crossplane.io]
+    package: "{spec.package}"
+  - match: [CompositeResourceDefinition.apiextensions.crossplane.io]
+    health: {conditions: [Established]}
+  - match: [Release.helm.crossplane.io, Release.helm.m.crossplane.io]
+    repository: spec.forProvider.chart.repository
+    chart: spec.forProvider.chart.name
+  # Users choose the API groups of composite resources and claims.
+  - match: ["*.*"]
+    creates:
+      - {kind: Secret, names: ["{spec.writeConnectionSecretToRef.name}"], namespace: "{spec.writeConnectionSecretToRef.namespace}"}
+      - {kind: Secret, names: ["{spec.publishConnectionDetailsTo.name}"], namespace: "{spec.publishConnectionDetailsTo.namespace}"}
+  - external:
+      type: CloudResource
+      categories: [composite, claim]
+      composes: true
+  - match: ["*.*.crossplane.io", "*.*.upbound.io"]
+    except: ["*.pkg.crossplane.io", "*.apiextensions.crossplane.io"]
+    drill:
+      set: {metadata: {annotations: {crossplane.io/paused: "true"}}}
+      ignoreHealth: true
+      refuseCredentials: true
+      procedure: observeOnly
+      rule: CloudResource
+      why: it represents a resource outside the cluster
+  # The patterns are for hand-written definitions, which can lack the category. Of the two policies, the one that is
+  # not the default applies.
+  - match: ["*.*.*.crossplane.io", "*.*.*.upbound.io"]
+    except: [ProviderConfig.*, ClusterProviderConfig.*, ProviderConfigUsage.*, StoreConfig.*, Usage.*, ClusterUsage.*]
+    external:
+      type: CloudResource
+      categories: [managed]
+      id: "{metadata.annotations.crossplane.io/external-name}"
+      keep: 'spec.deletionPolicy: Orphan, or spec.managementPolicies without Delete'
+      keptIf:
+        - when: annotations[?'crossplane.io/paused'].orValue('') == 'true'
+          why: its annotation crossplane.io/paused is true
+        - when: spec.?managementPolicies.orValue(['*']).all(p, p != '*' && p != 'Delete')
+          why: its spec.managementPolicies lack Delete
+        - when: spec.?deletionPolicy.orValue('') == 'Orphan' && '*' in spec.?managementPolicies.orValue(['*'])
+          why: its spec.deletionPolicy is Orphan
+---
+image: example.com/crossplane/crossplane:1.0
+want:
+  drill: has 0 replicas
+  installs: pkg.crossplane.io
+---
+object:
+  apiVersion: pkg.crossplane.io/v1
+  kind: Provider
+  status: {conditions: [{type: Installed, status: "True"}]}
+want:
+  health: 'Progressing: its operator has not reported Healthy yet'
+  drill: is unchanged
+  external: nothing
+---
+object:
+  apiVersion: rds.aws.upbound.io/v1beta1
+  kind: Instance
+  metadata: {annotations: {crossplane.io/external-name: orders}}
+  spec: {deletionPolicy: Orphan, writeConnectionSecretToRef: {name: db}}
+want:
+  external: 'CloudResource orders: its spec.deletionPolicy is Orphan'
+  createsSecret: db
+  drill: is paused

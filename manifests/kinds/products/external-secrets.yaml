@@ -1,0 +1,45 @@
+name: external-secrets
+source: github.com/external-secrets/external-secrets
+controllers:
+  - images: [external-secrets]
+    names: [external-secrets]
+    drill: Run
+    why: it only reads in a drill; add its secret stores to spec.drill.egress of the plan
+  - name: external-secrets
+    images: ["*external-secrets*", "*external-secrets*/*"]
+    handles: ["*.external-secrets.io"]
+    required: true
+kinds:
+  - match: ["*.external-secrets.io"]
+    readsSecrets: true
+  - match: [ExternalSecret.external-secrets.io]
+    drill: {procedure: secretToCome}
+    creates:
+      - {kind: Secret, names: ["{spec.target.name}", "{metadata.name}"]}
+  - match: [ClusterExternalSecret.external-secrets.io]
+    creates:
+      - {kind: Secret, names: ["{spec.externalSecretSpec.target.name}", "{spec.externalSecretName}", "{metadata.name}"], namespace: "*"}
+  - match: [PushSecret.external-secrets.io, ClusterPushSecret.external-secrets.io]
+    drill:
+      omit: true
+      rule: PushSecret
+      why: it would write to an external store
+---
+image: example.com/external-secrets:1.0
+want:
+  drill: runs unchanged
+---
+object: {apiVersion: external-secrets.io/v1, kind: ExternalSecret}
+want:
+  createsSecret: example
+---
+object:
+  apiVersion: external-secrets.io/v1
+  kind: ExternalSecret
+  spec: {target: {name: db}}
+want:
+  createsSecret: db
+---
+object: {apiVersion: external-secrets.io/v1alpha1, kind: PushSecret}
+want:
+  drill: is omitted

@@ -1,0 +1,15 @@
+name: Flux Operator
+source: fluxcd.control-plane.io/operator
+kinds:
+  - match: [FluxInstance.fluxcd.controlplane.io, ResourceSet.fluxcd.controlplane.io]
+    drill:
+      set: {metadata: {annotations: {fluxcd.controlplane.io/reconcile: disabled}}}
+      rule: GitOps
+      why: it would restore what the drill changes
+  - match: [FluxInstance.fluxcd.controlplane.io]
+    installsCRDs: [kustomize.toolkit.fluxcd.io, helm.toolkit.fluxcd.io]
+---
+object: {apiVersion: fluxcd.controlplane.io/v1, kind: FluxInstance}
+want:
+  installs: helm.toolkit.fluxcd.io
+  drill: is paused

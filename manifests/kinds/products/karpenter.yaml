@@ -1,0 +1,28 @@
+name: Karpenter
+source: github.com/kubernetes-sigs/karpenter
+controllers:
+  - images: [karpenter, karpenter/controller]
+    names: [karpenter]
+    handles: ["*.karpenter.sh", "*.karpenter.k8s.aws", "*.karpenter.azure.com"]
+    drill: Stop
+    why: it would create and delete machines
+kinds:
+  - match: [NodeClaim.karpenter.sh]
+    external:
+      type: Machine
+      id: "{status.providerID}"
+  - match: [NodePool.karpenter.sh]
+    external:
+      type: Machine
+      composes: true
+---
+image: example.com/karpenter/controller:1.0
+want:
+  drill: has 0 replicas
+---
+object:
+  apiVersion: karpenter.sh/v1
+  kind: NodeClaim
+  status: {providerID: "aws:///zone/i-1"}
+want:
+  external: 'Machine aws:///zone/i-1: deleted'

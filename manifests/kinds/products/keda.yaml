@@ -1,0 +1,16 @@
+name: KEDA
+source: github.com/kedacore/keda
+kinds:
+  - match: ["*.keda.sh"]
+    readsSecrets: true
+  - match: [ScaledObject.keda.sh]
+    scaleTarget: spec.scaleTargetRef
+  - match: [ScaledJob.keda.sh]
+    podTemplates: [spec.jobTargetRef.template]
+---
+object:
+  apiVersion: keda.sh/v1alpha1
+  kind: ScaledJob
+  spec: {jobTargetRef: {template: {spec: {containers: [{name: main, image: "app:1"}]}}}}
+want:
+  images: app:1

@@ -1,0 +1,8 @@
+name: Kubernetes
+source: github.com/kubernetes/kubernetes
+kinds:
+  - match: [HorizontalPodAutoscaler.autoscaling]
+    scaleTarget: spec.scaleTargetRef
+  # DaemonSets usually mount directories of the node's own system.
+  - match: [Deployment.apps, StatefulSet.apps]
+    dataOnNodes: true

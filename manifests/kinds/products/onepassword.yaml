@@ -1,0 +1,10 @@
+name: 1Password
+source: github.com/1Password/onepassword-operator
+kinds:
+  - match: [OnePasswordItem.onepassword.com]
+    creates:
+      - {kind: Secret, names: ["{metadata.name}"]}
+---
+object: {apiVersion: onepassword.com/v1, kind: OnePasswordItem}
+want:
+  createsSecret: example

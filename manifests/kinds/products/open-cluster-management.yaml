@@ -1,0 +1,27 @@
+name: Open Cluster Management
+source: github.com/open-cluster-management-io
+kinds:
+  - match: [Klusterlet.operator.open-cluster-management.io]
+    drill:
+      omit: true
+      rule: CloudResource
+      why: it would join the hub under the name of the real cluster
+  - match: [ManagedCluster.cluster.open-cluster-management.io, Restore.cluster.open-cluster-management.io]
+    drill:
+      omit: true
+      rule: CloudResource
+      why: it could take over a cluster of the real hub
+  - match: [MultiClusterObservability.observability.open-cluster-management.io]
+    drill:
+      omit: true
+      rule: CloudResource
+      why: it would write to the object storage of the real cluster
+  - match: [BackupSchedule.cluster.open-cluster-management.io]
+    drill:
+      omit: true
+      rule: Backups
+      why: it would write to the backup storage of the real cluster
+---
+object: {apiVersion: operator.open-cluster-management.io/v1, kind: Klusterlet}
+want:
+  drill: is omitted

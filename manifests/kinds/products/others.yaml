@@ -1,0 +1,40 @@
+name: others
+source: the documentation of each product
+# Products that only follow a common convention. Give one its own file when Refloat learns more about it.
+nodeDirectories: [/opt/local-path-provisioner, /var/lib/longhorn, /var/openebs]
+ephemeralDrivers: [csi.spiffe.io]
+kinds:
+  - match:
+      - "*.apps.emqx.io"
+      - "*.cassandra.datastax.com"
+      - "*.clickhouse.altinity.com"
+      - "*.databases.spotahome.com"
+      - "*.dragonflydb.io"
+      - "*.grafana.integreatly.org"
+      - "*.k8s.keycloak.org"
+      - "*.k8s.mariadb.com"
+      - "*.k8ssandra.io"
+      - "*.kubedb.com"
+      - "*.minio.min.io"
+      - "*.mongodbcommunity.mongodb.com"
+      - "*.mysql.oracle.com"
+      - "*.mysql.presslabs.org"
+      - "*.opensearch.opster.io"
+      - "*.pgv2.percona.com"
+      - "*.postgres-operator.crunchydata.com"
+      - "*.psmdb.percona.com"
+      - "*.pxc.percona.com"
+      - "*.temporal.io"
+    derivesSecrets: true
+  - match:
+      - "*.k8s.keycloak.org"
+      - "*.k8s.mariadb.com"
+      - "*.minio.min.io"
+      - "*.opentelemetry.io"
+      - "*.redis.redis.opstreelabs.in"
+      - "*.tekton.dev"
+    imagesInSpec: true
+---
+object: {apiVersion: k8s.keycloak.org/v2alpha1, kind: Keycloak}
+want:
+  createsSecret: example-initial-admin

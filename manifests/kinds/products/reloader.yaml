@@ -1,0 +1,3 @@
+name: Reloader
+source: github.com/stakater/Reloader
+envPrefixes: [STAKATER_]

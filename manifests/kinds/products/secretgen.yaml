@@ -1,0 +1,15 @@
+name: secretgen-controller
+source: github.com/carvel-dev/secretgen-controller
+kinds:
+  - match:
+      - Password.secretgen.k14s.io
+      - Certificate.secretgen.k14s.io
+      - RSAKey.secretgen.k14s.io
+      - SSHKey.secretgen.k14s.io
+      - SecretImport.secretgen.carvel.dev
+    creates:
+      - {kind: Secret, names: ["{metadata.name}"]}
+---
+object: {apiVersion: secretgen.k14s.io/v1alpha1, kind: Password}
+want:
+  createsSecret: example

@@ -1,0 +1,29 @@
+name: tofu-controller
+source: github.com/flux-iac/tofu-controller
+controllers:
+  - images: [tf-controller, tofu-controller]
+    names: [tf-controller, tofu-controller]
+    handles: ["*.infra.contrib.fluxcd.io"]
+    drill: Stop
+    why: it would change resources outside the cluster
+kinds:
+  - match: [Terraform.infra.contrib.fluxcd.io]
+    drill:
+      set: {spec: {suspend: true}}
+      change: is suspended
+      rule: CloudResource
+      why: it would change resources outside the cluster
+    creates:
+      - {kind: Secret, names: ["{spec.writeOutputsToSecret.name}"], namespace: "{spec.writeOutputsToSecret.namespace}"}
+---
+image: example.com/tofu-controller:1.0
+want:
+  drill: has 0 replicas
+---
+object:
+  apiVersion: infra.contrib.fluxcd.io/v1alpha2
+  kind: Terraform
+  spec: {writeOutputsToSecret: {name: outputs}}
+want:
+  createsSecret: outputs
+  drill: is suspended

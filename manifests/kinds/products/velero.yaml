@@ -1,0 +1,87 @@
+name: Velero
+source: velero.io/docs
+# Two things are code: manifests/verify/loss/velero.go finds the backups that cover an object or a volume, and
+# manifests/apply/restore.go handles the Restores of a run.
+controllers:
+  - images: [velero, velero-plugin-*]
+    names: [velero]
+    handles: ["*.velero.io"]
+    drill: Stop
+    why: it would change and delete backups of the real cluster
+kinds:
+  - match: [Schedule.velero.io]
+    drill:
+      set: {spec: {paused: true}}
+      rule: Backups
+      why: its backups could be mistaken for those of the real cluster
+  - match: [Backup.velero.io]
+    drill:
+      omit: true
+      rule: Backups
+      why: it could be mistaken for a backup of the real cluster
+  - match: [DeleteBackupRequest.velero.io]
+    drill:
+      omit: true
+      rule: Backups
+      why: it would delete a backup
+  - match: [BackupStorageLocation.velero.io]
+    health: {phase: Available}
+    drill:
+      set: {spec: {accessMode: ReadOnly}}
+      change: is read-only
+      rule: Backups
+      why: it would change backups of the real cluster
+  # A restore must be complete, because objects that are applied later can write to the data.
+  - match: [Restore.velero.io]
+    health:
+      withoutStatus: Velero has not started the restore yet
+      rules:
+        - when: status.?phase.orValue('') in
+            ['Failed', 'PartiallyFailed', 'FinalizingPartiallyFailed', 'WaitingForPluginOperationsPartiallyFailed', 'FailedValidation']
+          status: Failed
+          message: the restore is {status.phase}
+          details: [status.failureReason, status.validationErrors]
+        - when: status.?phase.orValue('') != 'Completed'
+          status: Progressing
+          message: the restore is "{status.phase}", not Completed
+  # Velero restores the records of backups from the storage, also in a new cluster. The others are logs of past
+  # operations.
+  - match:
+      - Backup.velero.io
+      - PodVolumeBackup.velero.io
+      - DataUpload.velero.io
+      - BackupRepository.velero.io
+      - Restore.velero.io
+      - PodVolumeRestore.velero.io
+      - DataDownload.velero.io
+      - DeleteBackupRequest.velero.io
+      - DownloadRequest.velero.io
+      - ServerStatusRequest.velero.io
+    record: a record of Velero
+---
+image: example.com/velero/velero:1.0
+want:
+  drill: has 0 replicas
+---
+object: {apiVersion: velero.io/v1, kind: Schedule}
+want:
+  drill: is paused
+---
+object:
+  apiVersion: velero.io/v1
+  kind: BackupStorageLocation
+  status: {phase: Available}
+want:
+  health: Healthy
+  drill: is read-only
+---
+object: {apiVersion: velero.io/v1, kind: Restore}
+want:
+  health: 'Progressing: Velero has not started the restore yet'
+---
+object:
+  apiVersion: velero.io/v1
+  kind: Restore
+  status: {phase: FailedValidation, validationErrors: [backup not found]}
+want:
+  health: 'Failed: the restore is FailedValidation: backup not found'

@@ -1,0 +1,19 @@
+name: VolSync
+source: volsync.readthedocs.io
+controllers:
+  - images: ["*/volsync*"]
+    needsAtStart:
+      crd: volumepopulators.populator.storage.k8s.io
+      kind: VolumePopulator
+      field: spec.dataSourceRef.apiGroup
+      value: volsync.backube
+kinds:
+  - match: [ReplicationSource.volsync.backube]
+    drill:
+      set: {spec: {paused: true}}
+      rule: Backups
+      why: its backups could be mistaken for those of the real cluster
+---
+object: {apiVersion: volsync.backube/v1alpha1, kind: ReplicationSource}
+want:
+  drill: is paused

@@ -1,0 +1,194 @@
+package kinds
+
+import (
+	"bufio"
+	"bytes"
+	"cmp"
+	"embed"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path"
+	"reflect"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	utiljson "k8s.io/apimachinery/pkg/util/json"
+	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
+	"k8s.io/utils/lru"
+	"sigs.k8s.io/yaml"
+)
+
+// Env names the directory with the files of a user.
+const Env = "REFLOAT_KINDS"
+
+const (
+	// maxFile limits one file, in bytes. A ConfigMap cannot hold more.
+	maxFile = 1 << 20
+	// maxCached limits the kinds whose facts are kept, because a repository can name any number.
+	maxCached = 4096
+)
+
+//go:embed products/*.yaml
+var embedded embed.FS
+
+// table has all products, in the order in which they apply.
+type table struct {
+	products    []*Product
+	entries     []*Entry
+	controllers []*Controller
+	facts       *lru.Cache
+}
+
+var (
+	builtIn = sync.OnceValue(func() *table {
+		products, _ := readAll(embedded, "products", nil) // TestProducts fails if one is invalid
+		return newTable(nil, products)
+	})
+	// extended is nil unless a user has files. The table belongs to the process, like a scheme: every
+	// step of a run has to see the same one.
+	extended atomic.Pointer[table]
+)
+
+func current() *table { return cmp.Or(extended.Load(), builtIn()) }
+
+// Load adds the files *.yaml of a directory to the built-in products. Their facts come first, and a
+// product replaces the built-in one of the same name. If a file is invalid, nothing changes, and the error
+// names it. An empty dir leaves only the built-in products.
+func Load(dir string) error {
+	if dir == "" {
+		extended.Store(nil)
+		return nil
+	}
+	own, err := readAll(os.DirFS(dir), ".", (*Product).validate)
+	if err != nil {
+		return fmt.Errorf("read the products in %s: %w", dir, err)
+	}
+	others := slices.DeleteFunc(slices.Clone(builtIn().products), func(p *Product) bool {
+		return slices.ContainsFunc(own, func(o *Product) bool { return o.Name == p.Name })
+	})
+	extended.Store(newTable(own, others))
+	return nil
+}
+
+// readAll reads the products in a directory. check is optional.
+func readAll(files fs.FS, dir string, check func(*Product) error) (products []*Product, err error) {
+	names, err := fs.Glob(files, path.Join(dir, "*.yaml"))
+	if err != nil || len(names) == 0 {
+		return nil, errors.New("it is not a directory with files named *.yaml")
+	}
+	for _, name := range names {
+		p, err := read(files, name)
+		if err == nil && check != nil {
+			err = check(p)
+		}
+		if err != nil {
+			return nil, fmt.Errorf("%s: %w", name, err)
+		}
+		for _, c := range p.Controllers {
+			c.Name = cmp.Or(c.Name, p.Name)
+		}
+		products = append(products, p)
+	}
+	return products, nil
+}
+
+func read(files fs.FS, name string) (*Product, error) {
+	if info, err := fs.Stat(files, name); err == nil && (!info.Mode().IsRegular() || info.Size() > maxFile) {
+		return nil, errors.New("it must be a regular file of at most 1 MiB")
+	}
+	content, err := fs.ReadFile(files, name)
+	if err != nil {
+		return nil, err
+	}
+	first, err := utilyaml.NewYAMLReader(bufio.NewReader(bytes.NewReader(content))).Read()
+	if err != nil && !errors.Is(err, io.EOF) {
+		return nil, err
+	}
+	p := &Product{}
+	return p, yaml.UnmarshalStrict(first, p)
+}
+
+func newTable(own, others []*Product) *table {
+	t := &table{products: slices.Concat(own, others), entries: append(entriesOf(own), entriesOf(others)...), facts: lru.New(maxCached)}
+	for _, p := range t.products {
+		t.controllers = append(t.controllers, p.Controllers...)
+	}
+	rank := func(c *Controller) int {
+		if c.Fallback {
+			return len(drillActions) + slices.Index(drillActions, c.Drill)
+		}
+		return slices.Index(drillActions, c.Drill)
+	}
+	slices.SortStableFunc(t.controllers, func(a, b *Controller) int { return rank(a) - rank(b) })
+	return t
+}
+
+// entriesOf returns first the entries that name their kinds, and then those with a wildcard.
+func entriesOf(products []*Product) []*Entry {
+	var named, wide []*Entry
+	for _, p := range products {
+		for _, e := range p.Kinds {
+			if strings.Contains(strings.Join(e.Match, ""), "*") {
+				wide = append(wide, e)
+			} else {
+				named = append(named, e)
+			}
+		}
+	}
+	return append(named, wide...)
+}
+
+// Of returns the facts about a kind; empty ones if it is unknown. Each fact comes from the first entry that
+// matches and has it, and Creates from all of them. Callers must not change the result.
+func Of(gk schema.GroupKind) *Facts {
+	t := current()
+	cached, _ := t.facts.Get(gk)
+	if facts, found := cached.(*Facts); found {
+		return facts
+	}
+	facts := &Facts{}
+	for _, e := range t.entries {
+		if e.matches(gk) {
+			facts.add(e.Facts)
+		}
+	}
+	t.facts.Add(gk, facts)
+	return facts
+}
+
+func (e *Entry) matches(gk schema.GroupKind) bool { return e.Match.Match(gk) && !e.Except.Match(gk) }
+
+func (f *Facts) add(more Facts) {
+	f.Creates = append(f.Creates, more.Creates...)
+	to, from := reflect.ValueOf(f).Elem(), reflect.ValueOf(more)
+	for i := range to.NumField() {
+		if to.Field(i).IsZero() {
+			to.Field(i).Set(from.Field(i))
+		}
+	}
+}
+
+// Controllers returns all controllers: those with the strictest drill action first, and fallbacks last.
+func Controllers() []*Controller { return current().controllers }
+
+// Collect joins one list of all products.
+func Collect(list func(*Product) []string) (all []string) {
+	for _, p := range current().products {
+		all = append(all, list(p)...)
+	}
+	return all
+}
+
+// Fields are a part of an object.
+type Fields map[string]any
+
+// UnmarshalJSON keeps whole numbers as int64, as objects have them.
+func (f *Fields) UnmarshalJSON(raw []byte) error {
+	return utiljson.Unmarshal(raw, (*map[string]any)(f))
+}

@@ -1,0 +1,71 @@
+package kinds
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"k8s.io/apimachinery/pkg/runtime/schema"
+)
+
+func TestProducts(t *testing.T) {
+	products, err := readAll(embedded, "products", (*Product).validate)
+	if err != nil {
+		t.Fatal(err)
+	}
+	names := map[string]bool{}
+	for _, p := range products {
+		if names[p.Name] {
+			t.Errorf("two products are named %s", p.Name)
+		}
+		names[p.Name] = true
+	}
+}
+
+func load(t *testing.T, content string) error {
+	t.Helper()
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "own.yaml"), []byte(content), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { Load("") })
+	return Load(dir)
+}
+
+func TestFilesOfUsersComeFirst(t *testing.T) {
+	for name, replaces := range map[string]bool{"Ours": false, "Velero": true} {
+		if err := load(t, `{name: `+name+`, source: a, kinds: [{match: ["*.velero.io"], record: ours}]}`); err != nil {
+			t.Fatal(err)
+		}
+		if got := Of(schema.GroupKind{Group: "velero.io", Kind: "Backup"}); got.Record != "ours" || (got.Drill == nil) != replaces {
+			t.Errorf("with a product named %s: %+v", name, got)
+		}
+	}
+}
+
+func TestInvalidFiles(t *testing.T) {
+	const kind = "kinds: [{match: [A.example.com], "
+	for fields, want := range map[string]string{
+		"kind: []":                                                     `unknown field "kind"`,
+		"kinds: [null]":                                                "kinds[0]: match is required",
+		"kinds: [{match: [example.com]}]":                              "is not KIND.GROUP",
+		"controllers: [null]":                                          "images is required",
+		"controllers: [{images: ['[']}]":                               "syntax error",
+		"controllers: [{images: [a], drill: stop}]":                    `unknown drill "stop"`,
+		"envPrefixes: ['']":                                            "would match everything",
+		kind + "drill: {rule: A, why: b}}]":                            "needs omit, set or procedure",
+		kind + "creates: [{kind: Secret}]}]":                           "needs kind and names",
+		kind + "external: {type: Database}}]":                          "unknown external.type",
+		kind + "health: {rules: [{status: Failed}]}}]":                 "needs a condition",
+		kind + "health: {rules: [{status: Failed, when: state.up}]}}]": "undeclared reference to 'state'",
+	} {
+		err := load(t, "name: a\nsource: b\n"+fields)
+		if err == nil || !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), "own.yaml") {
+			t.Errorf("%s: %v, want %q", fields, err, want)
+		}
+	}
+	if err := Load(filepath.Join(t.TempDir(), "missing")); err == nil {
+		t.Error("a missing directory was accepted")
+	}
+}

@@ -1,0 +1,125 @@
+package kinds
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+)
+
+// validate returns the first mistake in a file. A rule that silently did nothing could let a drill
+// affect production.
+func (p *Product) validate() error {
+	if p.Name == "" || p.Source == "" {
+		return errors.New("the first document needs name and source")
+	}
+	for i, c := range p.Controllers {
+		if err := c.validate(); err != nil {
+			return fmt.Errorf("controllers[%d]: %w", i, err)
+		}
+	}
+	for i, e := range p.Kinds {
+		if err := e.validate(); err != nil {
+			return fmt.Errorf("kinds[%d]: %w", i, err)
+		}
+	}
+	if slices.Contains(slices.Concat(p.EnvPrefixes, p.NodeDirectories), "") {
+		return errors.New("envPrefixes and nodeDirectories cannot have an empty value, which would match everything")
+	}
+	return nil
+}
+
+func (c *Controller) validate() error {
+	switch {
+	case c == nil || len(c.Images) == 0:
+		return errors.New("images is required")
+	case slices.Contains(c.Names, ""):
+		return errors.New("names cannot have an empty value")
+	case !slices.Contains(drillActions, c.Drill):
+		return fmt.Errorf("unknown drill %q; use Stop, RemoveCredentials, Run or RunWithEgress", c.Drill)
+	case c.Drill != "" && c.Why == "":
+		return errors.New("drill requires why")
+	}
+	return cmp.Or(validGlobs(c.Images), c.Handles.validate(), validCreations(c.Creates))
+}
+
+func (e *Entry) validate() error {
+	if e == nil || len(e.Match) == 0 && (e.External == nil || len(e.External.Categories) == 0) {
+		return errors.New("match is required")
+	}
+	return cmp.Or(e.Match.validate(), e.Except.validate(), e.Health.validate(), e.Drill.validate(), e.External.validate(), validCreations(e.Creates))
+}
+
+func (p Patterns) validate() error {
+	for _, pattern := range p {
+		// A group or a resource name in place of a kind would match nothing. A kind in lower case needs a *.
+		if kind, group, _ := strings.Cut(pattern, "."); group == "" || kind == strings.ToLower(kind) && !strings.Contains(kind, "*") {
+			return fmt.Errorf("%q is not KIND.GROUP; write Backup.velero.io, or *.velero.io for all kinds of a group", pattern)
+		}
+	}
+	return validGlobs(p)
+}
+
+func validGlobs(patterns []string) error {
+	for _, pattern := range patterns {
+		if _, err := path.Match(pattern, ""); err != nil {
+			return fmt.Errorf("%q: %w", pattern, err)
+		}
+	}
+	return nil
+}
+
+func validCreations(all []Creation) error {
+	if slices.ContainsFunc(all, func(c Creation) bool { return c.Kind == "" || len(c.Names) == 0 }) {
+		return errors.New("each entry of creates needs kind and names")
+	}
+	return nil
+}
+
+func (h *Health) validate() error {
+	if h == nil {
+		return nil
+	}
+	for i, r := range h.Rules {
+		if !slices.Contains([]string{"Healthy", "Progressing", "Failed"}, r.Status) {
+			return fmt.Errorf("health.rules[%d]: unknown status %q; use Healthy, Progressing or Failed", i, r.Status)
+		}
+		if err := r.When.validate(); err != nil {
+			return fmt.Errorf("health.rules[%d]: %w", i, err)
+		}
+	}
+	return nil
+}
+
+func (d *Drill) validate() error {
+	if d == nil {
+		return nil
+	}
+	switch changes := d.Omit || len(d.Set) > 0; {
+	case !changes && d.Procedure == "":
+		return errors.New("drill needs omit, set or procedure")
+	case changes && (d.Rule == "" || d.Why == ""):
+		return errors.New("drill needs rule and why")
+	}
+	return nil
+}
+
+func (x *External) validate() error {
+	if x == nil {
+		return nil
+	}
+	if !slices.Contains([]ExternalType{Machine, CloudResource, Cluster}, x.Type) {
+		return fmt.Errorf("unknown external.type %q; use Machine, CloudResource or Cluster", x.Type)
+	}
+	for i, r := range x.KeptIf {
+		if r.Why == "" {
+			return fmt.Errorf("external.keptIf[%d]: why is required", i)
+		}
+		if err := r.When.validate(); err != nil {
+			return fmt.Errorf("external.keptIf[%d]: %w", i, err)
+		}
+	}
+	return nil
+}
