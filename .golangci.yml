@@ -30,172 +30,238 @@ linters:
     - unused
     - usestdlibvars
   settings:
-    # The one-way dependencies of the architecture:
-    #   cmd -> recovery -> {manifests, providers, schedules} -> api
-    # and none of the three knows another.
+    # Each directory lists the packages of Refloat that it may import:
+    #   cmd -> {try, fleet, notifications} -> recovery -> {manifests, providers/capi, schedules} -> api
     depguard:
       rules:
-        api:
-          files: ["**/api/**"]
+        new-directories:
+          files: ["$all", "!${base-path}/{api,cmd,deploy,e2e,fleet,hack,internal,manifests,notifications,providers,recovery,schedules,try}/**", "!$test"]
           list-mode: lax
           deny:
-            - pkg: github.com/refloat-dev/refloat/cmd
-              desc: the API imports nothing of ours
-            - pkg: github.com/refloat-dev/refloat/recovery
-              desc: the API imports nothing of ours
-            - pkg: github.com/refloat-dev/refloat/manifests
-              desc: the API imports nothing of ours
-            - pkg: github.com/refloat-dev/refloat/providers/capi
-              desc: the API imports nothing of ours
-            - pkg: github.com/refloat-dev/refloat/schedules
-              desc: the API imports nothing of ours
-        manifests:
-          files: ["**/manifests/**", "!$test"]
+            - pkg: github.com/refloat-dev/refloat
+              desc: give the new directory a rule in .golangci.yml
+        try:
+          files: ["${base-path}/try/**", "!$test"]
+          list-mode: lax
+          allow:
+            - github.com/refloat-dev/refloat/api
+            - github.com/refloat-dev/refloat/internal
+            - github.com/refloat-dev/refloat/manifests
+            - github.com/refloat-dev/refloat/providers/capi
+            - github.com/refloat-dev/refloat/schedules
+            - github.com/refloat-dev/refloat/examples
+            - github.com/refloat-dev/refloat/providers/local
+            - github.com/refloat-dev/refloat/recovery
+            - github.com/refloat-dev/refloat/try
           deny:
-            - pkg: github.com/refloat-dev/refloat/schedules
-              desc: manifests knows no schedules
-            - pkg: github.com/refloat-dev/refloat/providers
-              desc: manifests knows no Cluster API
-            - pkg: github.com/refloat-dev/refloat/recovery
-              desc: dependencies point from recovery to manifests
-            - pkg: github.com/refloat-dev/refloat/cmd
-              desc: only cmd imports cmd
-            - pkg: sigs.k8s.io/cluster-api
-              desc: manifests knows no Cluster API
-        providers:
-          files: ["**/providers/**"]
+            - pkg: github.com/refloat-dev/refloat
+              desc: try is above runs, and beside fleet
+        fleet:
+          files: ["${base-path}/fleet/**", "!$test"]
+          list-mode: lax
+          allow:
+            - github.com/refloat-dev/refloat/api
+            - github.com/refloat-dev/refloat/internal
+            - github.com/refloat-dev/refloat/manifests
+            - github.com/refloat-dev/refloat/providers/capi
+            - github.com/refloat-dev/refloat/schedules
+            - github.com/refloat-dev/refloat/deploy$
+            - github.com/refloat-dev/refloat/fleet
+            - github.com/refloat-dev/refloat/recovery
           deny:
-            - pkg: github.com/refloat-dev/refloat/schedules
-              desc: providers knows no schedules
-            - pkg: github.com/refloat-dev/refloat/manifests
-              desc: providers knows no Git and no manifests
-            - pkg: github.com/refloat-dev/refloat/recovery
-              desc: dependencies point from recovery to providers
-            - pkg: github.com/refloat-dev/refloat/cmd
-              desc: only cmd imports cmd
-            - pkg: github.com/go-git/go-git
-              desc: providers knows no Git
-        schedules:
-          files: ["**/schedules/**"]
-          deny:
-            - pkg: github.com/refloat-dev/refloat/manifests
-              desc: schedules knows neither clusters nor Git
-            - pkg: github.com/refloat-dev/refloat/providers
-              desc: schedules knows neither clusters nor Git
-            - pkg: github.com/refloat-dev/refloat/recovery
-              desc: dependencies point from recovery to schedules
-            - pkg: github.com/refloat-dev/refloat/cmd
-              desc: only cmd imports cmd
-            - pkg: sigs.k8s.io/cluster-api
-              desc: schedules knows no Cluster API
-            - pkg: github.com/go-git/go-git
-              desc: schedules knows no Git
+            - pkg: github.com/refloat-dev/refloat
+              desc: fleet is above runs, and works with any infrastructure provider
         notifications:
-          files: ["**/recovery/**", "**/schedules/**", "!$test"]
+          files: ["${base-path}/notifications/**", "!$test"]
           list-mode: lax
+          allow:
+            - github.com/refloat-dev/refloat/api
+            - github.com/refloat-dev/refloat/internal
+            - github.com/refloat-dev/refloat/notifications
+            - github.com/refloat-dev/refloat/recovery
+            - github.com/refloat-dev/refloat/schedules
           deny:
-            - pkg: github.com/refloat-dev/refloat/notifications
-              desc: runs and schedules never wait for a notification
-        httpclient:
-          files: ["**/internal/httpclient/**"]
-          deny:
-            - pkg: github.com/refloat-dev/refloat/api
-              desc: httpclient knows no plans
-            - pkg: github.com/refloat-dev/refloat/cmd
-              desc: only cmd imports cmd
-            - pkg: github.com/refloat-dev/refloat/manifests
-              desc: httpclient knows no manifests
-            - pkg: github.com/refloat-dev/refloat/providers
-              desc: httpclient knows no clusters
-            - pkg: github.com/refloat-dev/refloat/recovery
-              desc: dependencies point from recovery to httpclient
-            - pkg: github.com/refloat-dev/refloat/schedules
-              desc: dependencies point from schedules to httpclient
+            - pkg: github.com/refloat-dev/refloat
+              desc: notifications only read what runs and schedules record
         recovery:
-          files: ["**/recovery/**"]
-          deny:
-            - pkg: github.com/refloat-dev/refloat/cmd
-              desc: only cmd imports cmd
-            - pkg: github.com/refloat-dev/refloat/providers/local
-              desc: a run works with any infrastructure provider
-        recovery-run:
-          files: ["**/recovery/*.go", "!$test"]
+          files: ["${base-path}/recovery/**", "!$test"]
           list-mode: lax
+          allow:
+            - github.com/refloat-dev/refloat/api
+            - github.com/refloat-dev/refloat/internal
+            - github.com/refloat-dev/refloat/manifests
+            - github.com/refloat-dev/refloat/providers/capi
+            - github.com/refloat-dev/refloat/schedules
+            - github.com/refloat-dev/refloat/recovery
           deny:
-            - pkg: github.com/refloat-dev/refloat/recovery/controller
-              desc: what a run is knows nothing of how it is decided
-            - pkg: github.com/refloat-dev/refloat/recovery/decide
-              desc: what a run is knows nothing of how it is decided
-            - pkg: github.com/refloat-dev/refloat/recovery/failover
-              desc: what a run is knows nothing of how it is decided
-            - pkg: github.com/refloat-dev/refloat/recovery/steps
-              desc: what a run is knows nothing of how it is decided
-            - pkg: github.com/refloat-dev/refloat/recovery/gates
-              desc: what a run is knows nothing of how it is decided
-            - pkg: github.com/refloat-dev/refloat/recovery/queue
-              desc: what a run is knows nothing of how it is decided
-            - pkg: github.com/refloat-dev/refloat/recovery/engine
-              desc: what a run is knows nothing of how it is decided
-            - pkg: github.com/refloat-dev/refloat/recovery/report
-              desc: what a run is knows nothing of how it is decided
-        recovery-gates:
-          files: ["**/recovery/gates/*.go", "!$test"]
-          list-mode: lax
-          deny:
-            - pkg: github.com/refloat-dev/refloat/recovery/controller
-              desc: gates know only what a run is
-            - pkg: github.com/refloat-dev/refloat/recovery/decide
-              desc: gates know only what a run is
-            - pkg: github.com/refloat-dev/refloat/recovery/failover
-              desc: gates know only what a run is
-            - pkg: github.com/refloat-dev/refloat/recovery/steps
-              desc: gates know only what a run is
-            - pkg: github.com/refloat-dev/refloat/recovery/queue
-              desc: gates know only what a run is
-            - pkg: github.com/refloat-dev/refloat/recovery/engine
-              desc: gates know only what a run is
-            - pkg: github.com/refloat-dev/refloat/recovery/report
-              desc: gates know only what a run is
-        recovery-steps:
-          files: ["**/recovery/steps/*.go", "!$test"]
-          list-mode: lax
-          deny:
-            - pkg: github.com/refloat-dev/refloat/recovery/controller
-              desc: steps know only gates
-            - pkg: github.com/refloat-dev/refloat/recovery/decide
-              desc: steps know only gates
-            - pkg: github.com/refloat-dev/refloat/recovery/failover
-              desc: steps know only gates
-            - pkg: github.com/refloat-dev/refloat/recovery/queue
-              desc: steps know only gates
-            - pkg: github.com/refloat-dev/refloat/recovery/engine
-              desc: steps know only gates
-            - pkg: github.com/refloat-dev/refloat/recovery/report
-              desc: steps know only gates
-        recovery-failover:
-          files: ["**/recovery/failover/*.go", "!$test"]
-          list-mode: lax
-          deny:
-            - pkg: github.com/refloat-dev/refloat/recovery/controller
-              desc: failover knows only steps and gates
-            - pkg: github.com/refloat-dev/refloat/recovery/decide
-              desc: failover knows only steps and gates
-            - pkg: github.com/refloat-dev/refloat/recovery/queue
-              desc: failover knows only steps and gates
-            - pkg: github.com/refloat-dev/refloat/recovery/engine
-              desc: failover knows only steps and gates
-            - pkg: github.com/refloat-dev/refloat/recovery/report
-              desc: failover knows only steps and gates
+            - pkg: github.com/refloat-dev/refloat
+              desc: recovery has only what the controller needs for a run
         recovery-decide:
-          files: ["**/recovery/decide/*.go", "!$test"]
+          files: ["${base-path}/recovery/decide/**", "!$test"]
           list-mode: lax
+          allow:
+            - github.com/refloat-dev/refloat/api
+            - github.com/refloat-dev/refloat/internal
+            - github.com/refloat-dev/refloat/manifests
+            - github.com/refloat-dev/refloat/providers/capi
+            - github.com/refloat-dev/refloat/schedules
+            - github.com/refloat-dev/refloat/recovery$
+            - github.com/refloat-dev/refloat/recovery/drain
+            - github.com/refloat-dev/refloat/recovery/failover
+            - github.com/refloat-dev/refloat/recovery/gates
+            - github.com/refloat-dev/refloat/recovery/queue
+            - github.com/refloat-dev/refloat/recovery/steps
           deny:
-            - pkg: github.com/refloat-dev/refloat/recovery/controller
+            - pkg: github.com/refloat-dev/refloat
               desc: a decision is pure
-            - pkg: github.com/refloat-dev/refloat/recovery/engine
-              desc: a decision is pure
-            - pkg: github.com/refloat-dev/refloat/recovery/report
-              desc: a decision is pure
+        recovery-failover:
+          files: ["${base-path}/recovery/failover/**", "!$test"]
+          list-mode: lax
+          allow:
+            - github.com/refloat-dev/refloat/api
+            - github.com/refloat-dev/refloat/internal
+            - github.com/refloat-dev/refloat/manifests
+            - github.com/refloat-dev/refloat/providers/capi
+            - github.com/refloat-dev/refloat/schedules
+            - github.com/refloat-dev/refloat/recovery$
+            - github.com/refloat-dev/refloat/recovery/drain
+            - github.com/refloat-dev/refloat/recovery/gates
+            - github.com/refloat-dev/refloat/recovery/steps
+          deny:
+            - pkg: github.com/refloat-dev/refloat
+              desc: failover knows only steps and gates
+        recovery-steps:
+          files: ["${base-path}/recovery/steps/**", "!$test"]
+          list-mode: lax
+          allow:
+            - github.com/refloat-dev/refloat/api
+            - github.com/refloat-dev/refloat/internal
+            - github.com/refloat-dev/refloat/manifests
+            - github.com/refloat-dev/refloat/providers/capi
+            - github.com/refloat-dev/refloat/schedules
+            - github.com/refloat-dev/refloat/recovery$
+            - github.com/refloat-dev/refloat/recovery/drain
+            - github.com/refloat-dev/refloat/recovery/gates
+          deny:
+            - pkg: github.com/refloat-dev/refloat
+              desc: steps know only gates
+        recovery-gates:
+          files: ["${base-path}/recovery/gates/*.go", "!$test"]
+          list-mode: lax
+          allow:
+            - github.com/refloat-dev/refloat/api
+            - github.com/refloat-dev/refloat/internal
+            - github.com/refloat-dev/refloat/manifests
+            - github.com/refloat-dev/refloat/providers/capi
+            - github.com/refloat-dev/refloat/schedules
+            - github.com/refloat-dev/refloat/recovery$
+            - github.com/refloat-dev/refloat/recovery/drain
+            - github.com/refloat-dev/refloat/recovery/gates
+          deny:
+            - pkg: github.com/refloat-dev/refloat
+              desc: gates know only what a run is
+        recovery-run:
+          files: ["${base-path}/recovery/*.go", "!$test"]
+          list-mode: lax
+          allow:
+            - github.com/refloat-dev/refloat/api
+            - github.com/refloat-dev/refloat/internal
+            - github.com/refloat-dev/refloat/manifests
+            - github.com/refloat-dev/refloat/providers/capi
+            - github.com/refloat-dev/refloat/schedules
+            - github.com/refloat-dev/refloat/recovery/drain
+          deny:
+            - pkg: github.com/refloat-dev/refloat
+              desc: what a run is does not depend on how it is decided
+        manifests:
+          files: ["${base-path}/manifests/**", "!$test"]
+          list-mode: lax
+          allow:
+            - github.com/refloat-dev/refloat/internal
+            - github.com/refloat-dev/refloat/manifests
+          deny:
+            - pkg: github.com/refloat-dev/refloat
+              desc: manifests knows neither plans nor clusters of Cluster API
+            - pkg: sigs.k8s.io/cluster-api
+              desc: manifests does not know Cluster API
+        manifests-without-lint:
+          files: ["${base-path}/manifests/**", "!${base-path}/manifests/lint/**", "!$test"]
+          deny:
+            - pkg: github.com/refloat-dev/refloat/manifests/lint
+              desc: lint reads the results of the other packages
+        manifests-kinds:
+          files: ["${base-path}/manifests/kinds/**", "!$test"]
+          list-mode: lax
+          allow:
+            - github.com/refloat-dev/refloat/internal
+            - github.com/refloat-dev/refloat/manifests$
+            - github.com/refloat-dev/refloat/manifests/kinds
+          deny:
+            - pkg: github.com/refloat-dev/refloat
+              desc: the other packages of manifests ask kinds
+        providers-capi:
+          files: ["${base-path}/providers/capi/**", "!$test"]
+          list-mode: lax
+          allow:
+            - github.com/refloat-dev/refloat/internal
+            - github.com/refloat-dev/refloat/providers/capi
+          deny:
+            - pkg: github.com/refloat-dev/refloat
+              desc: it knows neither Git nor runs
+            - pkg: github.com/go-git/go-git
+              desc: providers do not know Git
+        providers-local:
+          files: ["${base-path}/providers/local/**", "!$test"]
+          list-mode: lax
+          allow:
+            - github.com/refloat-dev/refloat/internal
+            - github.com/refloat-dev/refloat/providers/local
+          deny:
+            - pkg: github.com/refloat-dev/refloat
+              desc: the sandbox is a provider like any other
+            - pkg: github.com/go-git/go-git
+              desc: providers do not know Git
+        schedules:
+          files: ["${base-path}/schedules/**", "!$test"]
+          list-mode: lax
+          allow:
+            - github.com/refloat-dev/refloat/api
+            - github.com/refloat-dev/refloat/internal
+            - github.com/refloat-dev/refloat/schedules
+          deny:
+            - pkg: github.com/refloat-dev/refloat
+              desc: schedules know neither clusters nor Git
+            - pkg: sigs.k8s.io/cluster-api
+              desc: schedules do not know Cluster API
+            - pkg: github.com/go-git/go-git
+              desc: schedules do not know Git
+        deploy:
+          files: ["${base-path}/deploy/**", "!$test"]
+          list-mode: lax
+          allow:
+            - github.com/refloat-dev/refloat/api
+            - github.com/refloat-dev/refloat/deploy
+            - github.com/refloat-dev/refloat/internal
+          deny:
+            - pkg: github.com/refloat-dev/refloat
+              desc: deploy only installs the API and the controller
+        api:
+          files: ["${base-path}/api/**", "!$test"]
+          list-mode: lax
+          allow:
+            - github.com/refloat-dev/refloat/api
+            - github.com/refloat-dev/refloat/internal
+          deny:
+            - pkg: github.com/refloat-dev/refloat
+              desc: everything else imports the API
+        internal:
+          files: ["${base-path}/internal/**", "!$test"]
+          list-mode: lax
+          allow:
+            - github.com/refloat-dev/refloat/internal
+          deny:
+            - pkg: github.com/refloat-dev/refloat
+              desc: everything else imports internal
     forbidigo:
       forbid:
         - pattern: ^time\.Sleep$

@@ -104,8 +104,8 @@ test-software: build ## Rebuild clusters with cert-manager, metrics-server and F
 
 .PHONY: retired-sources
 retired-sources: ## Check the table of sources that are gone, and its age; after a review, RENEW=1 dates it today
-	$(TEST) ./manifests/retired
-	@sh hack/retired-sources.sh manifests/retired/sources.tsv $(if $(RENEW),renew)
+	$(TEST) ./manifests/decay/retired
+	@sh hack/retired-sources.sh manifests/decay/retired/sources.tsv $(if $(RENEW),renew)
 
 test-alerts: $(BIN)/promtool ## Check and test the alerts that deploy/alerts ships
 	$(BIN)/promtool check rules deploy/alerts/refloat.rules.yaml
@@ -120,7 +120,7 @@ $(BIN)/promtool:
 
 .PHONY: test-browser
 test-browser: assets ## Test the web page in Chromium, which it installs if needed; SCREENSHOTS=docs/images renews the images
-	CHROMIUM=$$(sh hack/browser.sh) && export CHROMIUM && $(TEST) -count=1 -run '^TestExtendedBrowser$$' ./recovery/ui -screenshots "$(abspath $(SCREENSHOTS))"
+	CHROMIUM=$$(sh hack/browser.sh) && export CHROMIUM && $(TEST) -count=1 -run '^TestExtendedBrowser$$' ./fleet/ui -screenshots "$(abspath $(SCREENSHOTS))"
 
 soak: ## Trouble living clusters at real times for SOAK=20m: no policy may propose a run for one
 	$(GO) test -count=1 -v -timeout 0 -parallel 8 -run 'TestExtendedSoak$$' ./recovery/detection/controller -soak $(SOAK)
@@ -148,7 +148,7 @@ compat: ## Compare with the code of Flux and Argo CD: the cases, RANDOM_CASES=10
 bench: build assets ## Print apply, overhead and memory figures, one "name value unit" a line
 	@$(GO) -C e2e/bench run .
 	@$(GO) run ./e2e/compat/cmd -speed $(REFLOAT)
-	@out=$$($(TEST) -run '^$$' -bench Views -benchtime 1x ./recovery/ui) || { echo "$$out"; exit 1; }; echo "$$out" | grep -o 'page\..*'
+	@out=$$($(TEST) -run '^$$' -bench Views -benchtime 1x ./fleet/ui) || { echo "$$out"; exit 1; }; echo "$$out" | grep -o 'page\..*'
 	@out=$$($(TEST) -run '^$$' -bench CheckImages -benchtime 1x ./recovery/controller) || { echo "$$out"; exit 1; }; echo "$$out" | grep -o 'check\..*'
 	@out=$$($(TEST) -run '^$$' -bench Compare -benchtime 1x ./manifests/verify) || { echo "$$out"; exit 1; }; echo "$$out" | grep -o 'compare\..*'
 
@@ -170,7 +170,7 @@ generate: ## Regenerate deepcopy code, CRDs and embedded recipes
 
 .PHONY: removals
 removals: ## Renew the table of what Kubernetes removes, from the releases that hack/removals lists
-	$(GO) run ./hack/removals manifests/lint/removals/generated.tsv
+	$(GO) run ./hack/removals manifests/decay/removals/generated.tsv
 
 .PHONY: tzdata
 tzdata: ## Renew the built-in time zone data from IANA's latest release, or FROM=a release file or zoneinfo directory

@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/e2e/testenv"
-	"github.com/refloat-dev/refloat/recovery/backup"
+	"github.com/refloat-dev/refloat/fleet/backup"
 )
 
 // backsUp applies examples/backup, and checks that its account can take a backup but cannot write,

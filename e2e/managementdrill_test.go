@@ -20,8 +20,8 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 
+	"github.com/refloat-dev/refloat/fleet/backup"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
-	"github.com/refloat-dev/refloat/recovery/backup"
 )
 
 // backupDriller runs refloat drill --management.

@@ -27,7 +27,7 @@ if [ "$(node -p 'parseInt(process.versions.node)')" -lt 20 ]; then
 	exit 1
 fi
 
-cd "$(dirname "$0")/../recovery/ui/browser"
+cd "$(dirname "$0")/../fleet/ui/browser"
 if [ -z "$(find node_modules/.package-lock.json -newer package-lock.json 2>/dev/null)" ]; then
 	npm ci --ignore-scripts --no-audit --no-fund >&2
 fi

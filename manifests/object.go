@@ -7,15 +7,17 @@
 //	source              a commit                            -> a file tree
 //	render              YAML, kustomizations, Helm charts   -> objects
 //	gitops              Flux and Argo CD objects            -> units and their objects
-//	images              the objects and registries          -> images that cannot be pulled
-//	expiry              the objects                         -> dates of certificates and tokens
-//	retired             the name of an image or a chart     -> whether it is known to be gone
+//	decay/images        the objects and registries          -> images that cannot be pulled
+//	decay/expiry        the objects                         -> dates of certificates and tokens
+//	decay/retired       the name of an image or a chart     -> whether it is known to be gone
 //	drill               the objects, for a drill            -> objects that cannot affect production
-//	apply/order         objects and their dependencies      -> a graph
+//	order               objects and their dependencies      -> a graph
 //	apply               a graph and a cluster               -> applied objects
 //	health              one live object                     -> its health
 //	verify              the objects and a cluster           -> missing, changed and extra objects
 //	verify/attestation  the result of verify                -> a signed statement
+//
+// Package kinds is what they all know about the operators of other projects.
 package manifests
 
 import (

@@ -9,7 +9,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/helper"
 
-	_ "github.com/refloat-dev/refloat/internal/helper/all"
+	_ "github.com/refloat-dev/refloat/cmd/refloat-helper/all"
 )
 
 func main() {

@@ -6,7 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/refloat-dev/refloat/recovery/backup/store"
+	"github.com/refloat-dev/refloat/fleet/backup/store"
 )
 
 const (

@@ -15,13 +15,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/fleet/baseline"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/verify"
-	"github.com/refloat-dev/refloat/recovery/baseline"
 	"github.com/refloat-dev/refloat/recovery/controller"
 	"github.com/refloat-dev/refloat/recovery/engine"
-	"github.com/refloat-dev/refloat/recovery/report/html"
 )
 
 // clustersAtOnce limits how many clusters baseline reads at a time.
@@ -81,7 +80,7 @@ func (o *baselineOptions) run(ctx context.Context, t terminal, a *access) error 
 	case "":
 		err = printBaseline(t.Out, r)
 	case "html":
-		err = html.WriteBaseline(t.Out, r, time.Now())
+		err = baseline.WriteHTML(t.Out, r, time.Now())
 	default:
 		err = o.output.write(t.Out, r)
 	}

@@ -16,9 +16,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/fleet/backup/identity"
 	"github.com/refloat-dev/refloat/manifests/render/sops"
 	"github.com/refloat-dev/refloat/recovery/controller/cakeys"
-	"github.com/refloat-dev/refloat/recovery/identity"
 )
 
 func newCACommand(t terminal, a *access) *cobra.Command {

@@ -20,7 +20,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/text"
-	"github.com/refloat-dev/refloat/recovery/readiness"
+	"github.com/refloat-dev/refloat/recovery/recoverability"
 )
 
 // exitUnknown is the exit code of check when the result is unknown.
@@ -161,14 +161,14 @@ func answered(plan *v1alpha1.RecoveryPlan, request string) bool {
 // checkAnswer is the JSON and YAML output of check.
 type checkAnswer struct {
 	Plan string `json:"plan"`
-	readiness.Health
+	recoverability.Health
 	LastDrill *v1alpha1.LastRun `json:"lastDrill,omitempty"`
 
 	now time.Time
 }
 
 func checkAnswerOf(plan *v1alpha1.RecoveryPlan, now time.Time) checkAnswer {
-	return checkAnswer{Plan: plan.Namespace + "/" + plan.Name, Health: readiness.HealthOf(plan, now), LastDrill: plan.Status.LastDrill, now: now}
+	return checkAnswer{Plan: plan.Namespace + "/" + plan.Name, Health: recoverability.HealthOf(plan, now), LastDrill: plan.Status.LastDrill, now: now}
 }
 
 func (a checkAnswer) print(w io.Writer) error {
@@ -220,7 +220,7 @@ func ownership(plan *v1alpha1.RecoveryPlan) string {
 	r := plan.Status.Recoverability
 	when := " (checked " + age(r.EvaluatedAt.Time) + " ago)"
 	for _, b := range r.Blockers {
-		if b.Check == string(readiness.CheckOwnership) {
+		if b.Check == string(recoverability.CheckOwnership) {
 			return "\nA teardown would be refused" + when + ": " + b.Message + "\n"
 		}
 	}
@@ -234,7 +234,7 @@ func (a checkAnswer) dates() string {
 	}
 	out := "\nExpiry dates\n"
 	for _, e := range a.Expiries {
-		out += fmt.Sprintf("  %s  %-14s  %s", readiness.Day(e.At.Time), readiness.Left(a.now, e.At.Time), e.Subject)
+		out += fmt.Sprintf("  %s  %-14s  %s", recoverability.Day(e.At.Time), recoverability.Left(a.now, e.At.Time), e.Subject)
 		if e.Blocks {
 			out += " (a rebuild needs it)"
 		}
@@ -251,14 +251,14 @@ func (a checkAnswer) history() string {
 	}
 	out := "\nHistory\n"
 	for _, c := range slices.Backward(a.History[max(len(a.History)-shown, 0):]) {
-		out += fmt.Sprintf("  %s  %-12.12s  %s\n", c.At.UTC().Format(time.RFC3339), c.Commit, text.Line(readiness.Describe(c), width))
+		out += fmt.Sprintf("  %s  %-12.12s  %s\n", c.At.UTC().Format(time.RFC3339), c.Commit, text.Line(recoverability.Describe(c), width))
 	}
 	return out
 }
 
 // recoverable returns the column RECOVERABLE of refloat get plans.
 func recoverable(plan *v1alpha1.RecoveryPlan, now time.Time) string {
-	h := readiness.HealthOf(plan, now)
+	h := recoverability.HealthOf(plan, now)
 	switch h.Recoverable {
 	case metav1.ConditionTrue:
 		if h.Until != nil {
@@ -266,10 +266,10 @@ func recoverable(plan *v1alpha1.RecoveryPlan, now time.Time) string {
 		}
 		return "yes"
 	case metav1.ConditionFalse:
-		n := readiness.Count(h.Blockers, v1alpha1.SeverityBlocker)
+		n := recoverability.Count(h.Blockers, v1alpha1.SeverityBlocker)
 		return "no (" + text.Count(n, "blocker") + ")"
 	}
 	return "not known"
 }
 
-func yesUntil(e *v1alpha1.Expiry) string { return "yes (until " + readiness.Day(e.At.Time) + ")" }
+func yesUntil(e *v1alpha1.Expiry) string { return "yes (until " + recoverability.Day(e.At.Time) + ")" }

@@ -9,27 +9,27 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/recovery/readiness"
+	"github.com/refloat-dev/refloat/recovery/recoverability"
 )
 
-func evaluatedPlan(change func(*readiness.Facts)) *v1alpha1.RecoveryPlan {
+func evaluatedPlan(change func(*recoverability.Facts)) *v1alpha1.RecoveryPlan {
 	plan := &v1alpha1.RecoveryPlan{}
 	plan.Namespace, plan.Name, plan.UID, plan.Generation = "fleet", "dev", "u", 3
-	facts := readiness.Facts{Now: noon, Rendered: &readiness.Rendered{Commit: strings.Repeat("ab", 20), Objects: 3}}
+	facts := recoverability.Facts{Now: noon, Rendered: &recoverability.Rendered{Commit: strings.Repeat("ab", 20), Objects: 3}}
 	change(&facts)
-	readiness.Record(plan, readiness.Judge(facts), plan.Generation, "", noon)
+	recoverability.Record(plan, recoverability.Judge(facts), plan.Generation, "", noon)
 	return plan
 }
 
 // TestRecoverableColumn checks the column with the number of problems.
 func TestRecoverableColumn(t *testing.T) {
-	well := func(*readiness.Facts) {}
-	two := func(f *readiness.Facts) {
-		f.Faults = []readiness.Fault{{Check: readiness.CheckBootstrapSecrets, Message: "a"}, {Check: readiness.CheckBootstrapSecrets, Message: "b"}}
+	well := func(*recoverability.Facts) {}
+	two := func(f *recoverability.Facts) {
+		f.Faults = []recoverability.Fault{{Check: recoverability.CheckBootstrapSecrets, Message: "a"}, {Check: recoverability.CheckBootstrapSecrets, Message: "b"}}
 		f.MaxDrillAge = time.Hour // a warning does not block
 	}
-	unsure := func(f *readiness.Facts) {
-		f.Faults = []readiness.Fault{{Check: readiness.CheckBootstrapSecrets, Message: "a", Unsure: true}}
+	unsure := func(f *recoverability.Facts) {
+		f.Faults = []recoverability.Fault{{Check: recoverability.CheckBootstrapSecrets, Message: "a", Unsure: true}}
 	}
 	for want, plan := range map[string]*v1alpha1.RecoveryPlan{
 		"yes": evaluatedPlan(well), "no (2 blockers)": evaluatedPlan(two), "not known": evaluatedPlan(unsure),
@@ -50,8 +50,8 @@ func TestRecoverableColumn(t *testing.T) {
 }
 
 func TestCheckPrintsProblems(t *testing.T) {
-	plan := evaluatedPlan(func(f *readiness.Facts) {
-		f.Faults = []readiness.Fault{{Check: readiness.CheckBootstrapSecrets, Message: "Secret fleet/age is gone"}}
+	plan := evaluatedPlan(func(f *recoverability.Facts) {
+		f.Faults = []recoverability.Fault{{Check: recoverability.CheckBootstrapSecrets, Message: "Secret fleet/age is gone"}}
 		f.MaxDrillAge = time.Hour
 	})
 	plan.Status.Recoverability.NextAt = nil
@@ -83,7 +83,7 @@ func TestCheckNamesTheRun(t *testing.T) {
 	for operation, want := range map[v1alpha1.Operation]string{
 		"": "Last drill  dev-1,", v1alpha1.OperationDrill: "Last drill  dev-1,", v1alpha1.OperationRebuild: "Last rebuild  dev-1,", v1alpha1.OperationFailover: "Last failover  dev-1,",
 	} {
-		plan := evaluatedPlan(func(*readiness.Facts) {})
+		plan := evaluatedPlan(func(*recoverability.Facts) {})
 		plan.Status.LastDrill = &v1alpha1.LastRun{Name: "dev-1", Operation: operation}
 		var out bytes.Buffer
 		if err := checkAnswerOf(plan, noon).print(&out); err != nil || !strings.Contains(out.String(), "\n"+want) {
@@ -92,17 +92,17 @@ func TestCheckNamesTheRun(t *testing.T) {
 	}
 }
 
-func expiringCA(f *readiness.Facts) {
-	f.Expiries = []readiness.Expiry{{Subject: "the CA", At: noon.AddDate(0, 0, 100), Blocks: true}, {Subject: "a token", At: noon.AddDate(0, 0, -3)}}
+func expiringCA(f *recoverability.Facts) {
+	f.Expiries = []recoverability.Expiry{{Subject: "the CA", At: noon.AddDate(0, 0, 100), Blocks: true}, {Subject: "a token", At: noon.AddDate(0, 0, -3)}}
 }
 
 func TestCheckPrintsDatesAndHistory(t *testing.T) {
-	plan := evaluatedPlan(func(f *readiness.Facts) {
-		f.Faults = []readiness.Fault{{Check: readiness.CheckImages, Message: "gone"}}
+	plan := evaluatedPlan(func(f *recoverability.Facts) {
+		f.Faults = []recoverability.Fault{{Check: recoverability.CheckImages, Message: "gone"}}
 	})
-	later := readiness.Facts{Now: noon.Add(time.Hour), Rendered: &readiness.Rendered{Commit: strings.Repeat("cd", 20)}}
+	later := recoverability.Facts{Now: noon.Add(time.Hour), Rendered: &recoverability.Rendered{Commit: strings.Repeat("cd", 20)}}
 	expiringCA(&later)
-	readiness.Record(plan, readiness.Judge(later), plan.Generation, "", later.Now)
+	recoverability.Record(plan, recoverability.Judge(later), plan.Generation, "", later.Now)
 	var out bytes.Buffer
 	if err := checkAnswerOf(plan, later.Now).print(&out); err != nil {
 		t.Fatal(err)
@@ -122,8 +122,8 @@ History
 }
 
 func TestCheckSaysWhatItSkipped(t *testing.T) {
-	plan := evaluatedPlan(func(f *readiness.Facts) {
-		f.Rendered, f.Faults = nil, []readiness.Fault{{Check: readiness.CheckCharts, Message: "gone"}}
+	plan := evaluatedPlan(func(f *recoverability.Facts) {
+		f.Rendered, f.Faults = nil, []recoverability.Fault{{Check: recoverability.CheckCharts, Message: "gone"}}
 	})
 	var out bytes.Buffer
 	if err := checkAnswerOf(plan, noon).print(&out); err != nil || !strings.Contains(out.String(), "the checks of their content were skipped") {

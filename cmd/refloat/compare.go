@@ -15,11 +15,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/fleet/baseline"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/verify"
 	"github.com/refloat-dev/refloat/recovery/controller"
 	"github.com/refloat-dev/refloat/recovery/engine"
-	"github.com/refloat-dev/refloat/recovery/report/html"
 )
 
 // comparisonFlags are the flags that compare and baseline share.
@@ -127,7 +127,7 @@ func (o *compareOptions) run(ctx context.Context, t terminal, a *access, names [
 	case "":
 		err = printPair(t.Out, pair)
 	case "html":
-		err = html.WritePair(t.Out, pair, time.Now())
+		err = baseline.WritePairHTML(t.Out, pair, time.Now())
 	default:
 		err = o.output.write(t.Out, pair)
 	}

@@ -25,9 +25,9 @@ import (
 	"github.com/refloat-dev/refloat/providers/local/assets"
 	"github.com/refloat-dev/refloat/providers/local/sandbox"
 	"github.com/refloat-dev/refloat/recovery/detection"
-	"github.com/refloat-dev/refloat/recovery/try"
-	"github.com/refloat-dev/refloat/recovery/try/ci"
-	"github.com/refloat-dev/refloat/recovery/try/demo"
+	"github.com/refloat-dev/refloat/try"
+	"github.com/refloat-dev/refloat/try/ci"
+	"github.com/refloat-dev/refloat/try/demo"
 )
 
 func newDemoCommand(t terminal) *cobra.Command {

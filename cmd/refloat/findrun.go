@@ -8,7 +8,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/recovery/overview"
+	"github.com/refloat-dev/refloat/fleet/status"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
 
@@ -33,7 +33,7 @@ func findRun(ctx context.Context, t terminal, c client.Reader, key client.Object
 	if finished && len(ended) > 0 {
 		runs = ended
 	}
-	if run := overview.Foremost(runs); run != nil {
+	if run := status.Foremost(runs); run != nil {
 		say(t.Err, "run %s of plan %s", run.Name, key.Name)
 		return run, nil
 	}

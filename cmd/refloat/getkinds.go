@@ -13,9 +13,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/fleet/status"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/overview"
 )
 
 // listedKind is a kind that get lists.
@@ -111,11 +111,11 @@ func planRows(ctx context.Context, c client.Reader, namespace string) (func(clie
 		if cluster := all.Find(p.Namespace, p.Name); cluster != nil {
 			return planRow(p, cluster.State)
 		}
-		return planRow(p, overview.Unknown)
+		return planRow(p, status.Unknown)
 	}), nil
 }
 
-func planRow(p *v1alpha1.RecoveryPlan, state overview.State) (columns, wide []string) {
+func planRow(p *v1alpha1.RecoveryPlan, state status.State) (columns, wide []string) {
 	last := v1alpha1.LastRun{Name: none, Result: none, RecoveryTime: none}
 	if p.Status.LastRun != nil {
 		last = *p.Status.LastRun

@@ -12,7 +12,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/deploy"
-	"github.com/refloat-dev/refloat/recovery/request"
+	"github.com/refloat-dev/refloat/fleet/request"
 )
 
 type holdOptions struct {

@@ -14,10 +14,10 @@ import (
 	"github.com/refloat-dev/refloat/internal/imagemirror"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/decay/images"
+	"github.com/refloat-dev/refloat/manifests/decay/retired"
 	"github.com/refloat-dev/refloat/manifests/gitops"
-	"github.com/refloat-dev/refloat/manifests/images"
 	"github.com/refloat-dev/refloat/manifests/lint"
-	"github.com/refloat-dev/refloat/manifests/retired"
 	"github.com/refloat-dev/refloat/providers/local/assets"
 )
 

@@ -16,7 +16,7 @@ import (
 	"github.com/refloat-dev/refloat/deploy/install"
 	"github.com/refloat-dev/refloat/internal/release"
 	"github.com/refloat-dev/refloat/internal/text"
-	"github.com/refloat-dev/refloat/manifests/images"
+	"github.com/refloat-dev/refloat/manifests/decay/images"
 )
 
 // installerOptions are the flags that install, upgrade and uninstall share.

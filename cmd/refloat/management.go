@@ -18,10 +18,10 @@ import (
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/fleet/backup"
+	"github.com/refloat-dev/refloat/fleet/backup/store"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/verify/attestation"
-	"github.com/refloat-dev/refloat/recovery/backup"
-	"github.com/refloat-dev/refloat/recovery/backup/store"
 	"github.com/refloat-dev/refloat/recovery/controller"
 	"github.com/refloat-dev/refloat/recovery/controller/heartbeat"
 )

@@ -15,9 +15,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/clock"
 
+	"github.com/refloat-dev/refloat/fleet/backup"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/providers/local/assets"
-	"github.com/refloat-dev/refloat/recovery/backup"
 	"github.com/refloat-dev/refloat/schedules/cron"
 )
 

@@ -15,12 +15,12 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1/admission"
+	"github.com/refloat-dev/refloat/fleet/backup"
 	"github.com/refloat-dev/refloat/providers/local/assets"
 	"github.com/refloat-dev/refloat/providers/local/clusterapi"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
 	"github.com/refloat-dev/refloat/providers/local/filelock"
 	"github.com/refloat-dev/refloat/providers/local/process"
-	"github.com/refloat-dev/refloat/recovery/backup"
 )
 
 const (

@@ -8,10 +8,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery/controller/access/management"
 	"github.com/refloat-dev/refloat/recovery/detection"
 	"github.com/refloat-dev/refloat/recovery/detection/observer"
 	"github.com/refloat-dev/refloat/recovery/detection/probe"
-	"github.com/refloat-dev/refloat/recovery/management"
 )
 
 func newObserveCommand(t terminal, a *access) *cobra.Command {

@@ -6,9 +6,9 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	recoverycontroller "github.com/refloat-dev/refloat/recovery/controller"
+	"github.com/refloat-dev/refloat/recovery/controller/access/management"
 	"github.com/refloat-dev/refloat/recovery/detection/controller"
 	"github.com/refloat-dev/refloat/recovery/detection/probe"
-	"github.com/refloat-dev/refloat/recovery/management"
 )
 
 // elsewhere returns a function that finds the clusters of plans on other management clusters.

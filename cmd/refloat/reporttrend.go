@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/recovery/readiness"
+	"github.com/refloat-dev/refloat/recovery/recoverability"
 	"github.com/refloat-dev/refloat/recovery/report"
 	"github.com/refloat-dev/refloat/recovery/report/html"
 )
@@ -60,7 +60,7 @@ func (o *reportOptions) trendOf(ctx context.Context, a *access, plan string) (*r
 		return nil, explain(err, "list runs")
 	}
 	trend := report.TrendOf(namespace, plan, report.HistoryOf(runs.Items, plan, time.Now(), maxTrend))
-	trend.Health = new(readiness.HealthOf(found, time.Now()))
+	trend.Health = new(recoverability.HealthOf(found, time.Now()))
 	return trend, nil
 }
 

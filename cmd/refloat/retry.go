@@ -7,8 +7,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/fleet/request"
 	"github.com/refloat-dev/refloat/recovery/queue"
-	"github.com/refloat-dev/refloat/recovery/request"
 )
 
 func newRetryCommand(t terminal, a *access) *cobra.Command {

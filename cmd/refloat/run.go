@@ -18,8 +18,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/fleet/request"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
-	"github.com/refloat-dev/refloat/recovery/request"
 )
 
 // operationCommand has the differences between the commands that create a run.

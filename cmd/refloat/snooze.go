@@ -11,7 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/recovery/request"
+	"github.com/refloat-dev/refloat/fleet/request"
 )
 
 type snoozeOptions struct {

@@ -15,8 +15,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/fleet/status"
 	"github.com/refloat-dev/refloat/internal/text"
-	"github.com/refloat-dev/refloat/recovery/overview"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
@@ -51,12 +51,12 @@ long its last drill or rebuild took, and what needs attention. Times are local.`
 	return cmd
 }
 
-func readOverview(ctx context.Context, c client.Reader, namespace string, now time.Time) (*overview.Overview, error) {
-	objects, err := overview.Read(ctx, c, namespace)
+func readOverview(ctx context.Context, c client.Reader, namespace string, now time.Time) (*status.Overview, error) {
+	objects, err := status.Read(ctx, c, namespace)
 	if err != nil {
 		return nil, explain(err, "read the state of the clusters")
 	}
-	return overview.Build(objects, now), nil
+	return status.Build(objects, now), nil
 }
 
 func showStatus(ctx context.Context, t terminal, c client.Reader, o statusOptions, now time.Time) error {
@@ -66,11 +66,11 @@ func showStatus(ctx context.Context, t terminal, c client.Reader, o statusOption
 	}
 	where := getOptions{namespace: o.namespace, all: o.namespace == ""}.where()
 	for _, plan := range o.plans {
-		if !slices.ContainsFunc(all.Clusters, func(c overview.Cluster) bool { return c.Plan == plan }) {
+		if !slices.ContainsFunc(all.Clusters, func(c status.Cluster) bool { return c.Plan == plan }) {
 			return usageError("plan %q not found in %s. List plans: refloat status", plan, where)
 		}
 	}
-	all.Clusters = slices.DeleteFunc(all.Clusters, func(c overview.Cluster) bool { return len(o.plans) > 0 && !slices.Contains(o.plans, c.Plan) })
+	all.Clusters = slices.DeleteFunc(all.Clusters, func(c status.Cluster) bool { return len(o.plans) > 0 && !slices.Contains(o.plans, c.Plan) })
 	if o.output.structured() {
 		return o.output.write(t.Out, all)
 	}
@@ -84,7 +84,7 @@ func showStatus(ctx context.Context, t terminal, c client.Reader, o statusOption
 	return writeStatus(t.Out, all.Clusters, o.namespace == "", now)
 }
 
-func writeStatus(w io.Writer, clusters []overview.Cluster, namespaces bool, now time.Time) error {
+func writeStatus(w io.Writer, clusters []status.Cluster, namespaces bool, now time.Time) error {
 	var b bytes.Buffer
 	table := tabwriter.NewWriter(&b, 0, 0, 3, ' ', 0)
 	line := func(cells ...string) {
@@ -99,10 +99,10 @@ func writeStatus(w io.Writer, clusters []overview.Cluster, namespaces bool, now 
 		const maxNote = 100
 		c, until, took := &clusters[i], "-", "-"
 		if c.Next != nil {
-			until = overview.When(c.Next.At, now) + c.Next.At.In(now.Location()).Format(" MST")
+			until = status.When(c.Next.At, now) + c.Next.At.In(now.Location()).Format(" MST")
 		}
 		if c.LastDrill != nil {
-			took = fmt.Sprintf("%s (%s)", overview.Took(c.RecoveryTime()), overview.Ago(c.LastDrill.FinishedAt.Time, now))
+			took = fmt.Sprintf("%s (%s)", status.Took(c.RecoveryTime()), status.Ago(c.LastDrill.FinishedAt.Time, now))
 		}
 		rebuilt := cmp.Or(recoverable[c.Recoverable], "not known")
 		if e := c.RecoverableUntil; e != nil {

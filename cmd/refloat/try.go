@@ -21,7 +21,6 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/release"
 	"github.com/refloat-dev/refloat/internal/text"
-	"github.com/refloat-dev/refloat/manifests/entry"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/manifests/redact"
@@ -31,8 +30,9 @@ import (
 	"github.com/refloat-dev/refloat/providers/local/filelock"
 	"github.com/refloat-dev/refloat/providers/local/nodes"
 	"github.com/refloat-dev/refloat/providers/local/sandbox"
-	"github.com/refloat-dev/refloat/recovery/try"
-	"github.com/refloat-dev/refloat/recovery/try/ci"
+	"github.com/refloat-dev/refloat/try"
+	"github.com/refloat-dev/refloat/try/ci"
+	"github.com/refloat-dev/refloat/try/entry"
 )
 
 type tryOptions struct {

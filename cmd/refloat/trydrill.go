@@ -19,7 +19,7 @@ import (
 	"github.com/refloat-dev/refloat/providers/local/filelock"
 	"github.com/refloat-dev/refloat/providers/local/sandbox"
 	"github.com/refloat-dev/refloat/recovery/steps"
-	"github.com/refloat-dev/refloat/recovery/try"
+	"github.com/refloat-dev/refloat/try"
 )
 
 // workPrefix starts the name of the temporary directory.

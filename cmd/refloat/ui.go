@@ -12,7 +12,7 @@ import (
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
 
-	"github.com/refloat-dev/refloat/recovery/ui"
+	"github.com/refloat-dev/refloat/fleet/ui"
 )
 
 func newUICommand(t terminal, a *access) *cobra.Command {

@@ -9,7 +9,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/recovery/request"
+	"github.com/refloat-dev/refloat/fleet/request"
 )
 
 // TestAttach checks that a command watches a run with the same operation, and no other run.

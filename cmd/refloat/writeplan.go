@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/recovery/request"
+	"github.com/refloat-dev/refloat/fleet/request"
 )
 
 // writePlan creates or updates the plan of a file. It shows what changes, and asks if that may weaken

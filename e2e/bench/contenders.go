@@ -22,8 +22,8 @@ import (
 	"github.com/refloat-dev/refloat/e2e/testenv"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/apply"
-	"github.com/refloat-dev/refloat/manifests/apply/order"
 	"github.com/refloat-dev/refloat/manifests/cluster"
+	"github.com/refloat-dev/refloat/manifests/order"
 )
 
 // applyRefloat applies the objects with the complete engine: order, search for earlier work, gates

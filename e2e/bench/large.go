@@ -13,8 +13,8 @@ import (
 
 	"github.com/refloat-dev/refloat/e2e/testenv"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/apply/order"
-	"github.com/refloat-dev/refloat/manifests/apply/order/text"
+	"github.com/refloat-dev/refloat/manifests/order"
+	"github.com/refloat-dev/refloat/manifests/order/text"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/source"
 )

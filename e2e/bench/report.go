@@ -8,8 +8,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/refloat-dev/refloat/internal/reporttest"
 	"github.com/refloat-dev/refloat/recovery/report/html"
+	"github.com/refloat-dev/refloat/recovery/report/reporttest"
 )
 
 // benchReport measures the HTML report of a run with many objects.

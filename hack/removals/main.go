@@ -1,9 +1,9 @@
-// Command removals prints manifests/lint/removals/generated.tsv. It downloads the source of each
+// Command removals prints manifests/decay/removals/generated.tsv. It downloads the source of each
 // Kubernetes release as Go modules, and compares the releases. It compiles none of them.
 //
 // To renew the table, add the new release to releases and run:
 //
-//	go run ./hack/removals manifests/lint/removals/generated.tsv
+//	go run ./hack/removals manifests/decay/removals/generated.tsv
 package main
 
 import (

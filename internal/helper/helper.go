@@ -15,7 +15,7 @@ import (
 	"fmt"
 	"sync"
 
-	"github.com/refloat-dev/refloat/manifests/defect"
+	"github.com/refloat-dev/refloat/internal/defect"
 )
 
 // Name is the file name of the program.

@@ -8,7 +8,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/health"
 	"github.com/refloat-dev/refloat/manifests/health/pods"
-	"github.com/refloat-dev/refloat/manifests/workload"
+	"github.com/refloat-dev/refloat/manifests/kinds/workload"
 )
 
 // Only the pods of a workload and their events show why it is not ready. They are read when it

@@ -8,9 +8,9 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/apply/order"
 	"github.com/refloat-dev/refloat/manifests/health"
 	"github.com/refloat-dev/refloat/manifests/health/pods"
+	"github.com/refloat-dev/refloat/manifests/order"
 )
 
 // waitingFor returns an engine that has applied a Pod with one container.

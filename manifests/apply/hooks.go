@@ -16,8 +16,8 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
-	"github.com/refloat-dev/refloat/manifests/cluster/builtin"
 	"github.com/refloat-dev/refloat/manifests/health"
+	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
 // A hook with a delete policy or a Job with a TTL is deleted after its work is done. So that a

@@ -7,9 +7,9 @@ import (
 	"github.com/prometheus/common/model"
 
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/apply/order"
 	"github.com/refloat-dev/refloat/manifests/health"
 	"github.com/refloat-dev/refloat/manifests/health/pods"
+	"github.com/refloat-dev/refloat/manifests/order"
 )
 
 func (e *engine) accepted(a *answer) {

@@ -18,8 +18,8 @@ import (
 	"github.com/refloat-dev/refloat/e2e/testenv"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/apply"
-	"github.com/refloat-dev/refloat/manifests/apply/order"
 	"github.com/refloat-dev/refloat/manifests/health"
+	"github.com/refloat-dev/refloat/manifests/order"
 )
 
 // These tests reproduce problems of simpler tools when they apply to a new cluster. They use a

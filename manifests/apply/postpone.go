@@ -1,8 +1,8 @@
 package apply
 
 import (
-	"github.com/refloat-dev/refloat/manifests/apply/order"
 	"github.com/refloat-dev/refloat/manifests/health"
+	"github.com/refloat-dev/refloat/manifests/order"
 )
 
 // postpone reports whether an object is applied last, as on a simulated cluster: a webhook or an

@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/apply/order"
 	"github.com/refloat-dev/refloat/manifests/cluster"
 	"github.com/refloat-dev/refloat/manifests/health"
+	"github.com/refloat-dev/refloat/manifests/order"
 )
 
 // probed reports whether the API server serves all versions of a new kind. served is false if

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/refloat-dev/refloat/manifests/apply/order"
 	"github.com/refloat-dev/refloat/manifests/health"
 	"github.com/refloat-dev/refloat/manifests/health/pods"
+	"github.com/refloat-dev/refloat/manifests/order"
 )
 
 // progressEvery is the minimum time between two progress reports.

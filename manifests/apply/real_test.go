@@ -17,8 +17,8 @@ import (
 	"github.com/refloat-dev/refloat/e2e/testenv"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/apply"
-	"github.com/refloat-dev/refloat/manifests/apply/order"
 	"github.com/refloat-dev/refloat/manifests/health"
+	"github.com/refloat-dev/refloat/manifests/order"
 )
 
 func build(t *testing.T, objects []manifests.Object) *order.Graph {

@@ -5,12 +5,12 @@ import (
 	"runtime/debug"
 	"time"
 
+	"github.com/refloat-dev/refloat/internal/defect"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
-	"github.com/refloat-dev/refloat/manifests/cluster/builtin"
-	"github.com/refloat-dev/refloat/manifests/defect"
 	"github.com/refloat-dev/refloat/manifests/health"
-	"github.com/refloat-dev/refloat/manifests/openshift"
+	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
+	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 )
 
 // rebootTimeout is the least time for objects that make OpenShift reboot one node after another.

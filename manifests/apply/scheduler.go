@@ -7,8 +7,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/refloat-dev/refloat/manifests/apply/order"
-	"github.com/refloat-dev/refloat/manifests/cluster/builtin"
+	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
+	"github.com/refloat-dev/refloat/manifests/order"
 )
 
 // scheduler decides which objects can be sent, based on the open gates. It is a pure state

@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/apply/order"
+	"github.com/refloat-dev/refloat/manifests/order"
 )
 
 func node(name string, needs ...order.Edge) order.Node {

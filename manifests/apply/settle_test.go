@@ -7,8 +7,8 @@ import (
 	testingclock "k8s.io/utils/clock/testing"
 
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/apply/order"
 	"github.com/refloat-dev/refloat/manifests/health"
+	"github.com/refloat-dev/refloat/manifests/order"
 )
 
 // If no operator reports on an object, it settles after a timeout, because there is no event.

@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/manifests"
-	workloads "github.com/refloat-dev/refloat/manifests/workload"
+	workloads "github.com/refloat-dev/refloat/manifests/kinds/workload"
 )
 
 const (

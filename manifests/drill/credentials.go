@@ -10,8 +10,8 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/cluster/builtin"
-	workloads "github.com/refloat-dev/refloat/manifests/workload"
+	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
+	workloads "github.com/refloat-dev/refloat/manifests/kinds/workload"
 )
 
 // identities are annotations and labels that give a ServiceAccount or pod a cloud identity.

@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/apply/order"
 	"github.com/refloat-dev/refloat/manifests/drill"
+	"github.com/refloat-dev/refloat/manifests/order"
 )
 
 // TestStoppedBackends checks that webhooks of stopped backends are removed. Otherwise, they

@@ -8,8 +8,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/refloat-dev/refloat/manifests/cluster/builtin"
 	"github.com/refloat-dev/refloat/manifests/kinds"
+	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
 type kindRule func(q *quarantine, i int)

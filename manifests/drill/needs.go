@@ -8,8 +8,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/cluster/builtin"
-	made "github.com/refloat-dev/refloat/manifests/products"
+	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
+	made "github.com/refloat-dev/refloat/manifests/kinds/generated"
 )
 
 // NodesRule is the rule of the changes that let a pod run on nodes that it does not select.

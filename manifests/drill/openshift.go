@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/refloat-dev/refloat/manifests/openshift"
+	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 )
 
 // build omits a build that pushes to a registry outside the cluster.

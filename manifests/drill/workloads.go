@@ -7,7 +7,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
-	workloads "github.com/refloat-dev/refloat/manifests/workload"
+	workloads "github.com/refloat-dev/refloat/manifests/kinds/workload"
 )
 
 // workload is an object that creates pods.

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/decay/retired"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
-	"github.com/refloat-dev/refloat/manifests/retired"
 )
 
 // needs records the address of a chart that a file names, before the chart is fetched.

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/apply/order"
+	"github.com/refloat-dev/refloat/manifests/order"
 )
 
 const (

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/refloat-dev/refloat/manifests/apply/order"
+	"github.com/refloat-dev/refloat/manifests/order"
 )
 
 // selfManaged returns a root directory with an AppProject in an early wave and, in a later one, the

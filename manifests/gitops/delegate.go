@@ -13,7 +13,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
-	"github.com/refloat-dev/refloat/manifests/products"
+	"github.com/refloat-dev/refloat/manifests/kinds/generated"
 	"github.com/refloat-dev/refloat/manifests/render/envsubst"
 )
 
@@ -24,7 +24,7 @@ func (d *driver) delegate(ctx context.Context) error {
 	for _, e := range d.state.objects {
 		objects = append(objects, e.object)
 	}
-	made := products.Of(objects, nil)
+	made := generated.Of(objects, nil)
 	for id, a := range d.attempt {
 		t, byFlux := d.tool(id.GroupKind()).(fluxTool)
 		if !byFlux {
@@ -51,7 +51,7 @@ func (d *driver) delegate(ctx context.Context) error {
 
 // lateInput returns the Secret or ConfigMap that a definition lacks; zero if there is none. An optional
 // one counts only if a controller creates it.
-func lateInput(a *attempt, read *reads, made *products.Index) manifests.ID {
+func lateInput(a *attempt, read *reads, made *generated.Index) manifests.ID {
 	if a.waiting != nil {
 		return a.waiting.Needs
 	}

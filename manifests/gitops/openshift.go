@@ -9,7 +9,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
-	"github.com/refloat-dev/refloat/manifests/openshift"
+	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 	"github.com/refloat-dev/refloat/manifests/source"
 )
 

@@ -6,7 +6,7 @@ import (
 	"github.com/fluxcd/cli-utils/pkg/kstatus/status"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/refloat-dev/refloat/manifests/defect"
+	"github.com/refloat-dev/refloat/internal/defect"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 

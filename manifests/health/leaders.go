@@ -12,7 +12,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/openshift"
+	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 )
 
 // Leader is an object whose health decides that of other objects. See Assessment.Follows.

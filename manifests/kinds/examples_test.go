@@ -13,11 +13,11 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/decay/images"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/health"
-	"github.com/refloat-dev/refloat/manifests/images"
 	"github.com/refloat-dev/refloat/manifests/kinds"
-	"github.com/refloat-dev/refloat/manifests/products"
+	"github.com/refloat-dev/refloat/manifests/kinds/generated"
 )
 
 // example is a document of a product's file after the first.
@@ -45,11 +45,11 @@ var answers = map[string]func(o manifests.Object, want string) string{
 		return "is unchanged"
 	},
 	"createsSecret": func(o manifests.Object, name string) string {
-		_, found := products.Of([]manifests.Object{o}, nil).LikelyMaker(manifests.ID{Kind: "Secret", Namespace: o.GetNamespace(), Name: name})
+		_, found := generated.Of([]manifests.Object{o}, nil).LikelyMaker(manifests.ID{Kind: "Secret", Namespace: o.GetNamespace(), Name: name})
 		return map[bool]string{true: name}[found]
 	},
 	"installs": func(o manifests.Object, group string) string {
-		_, found := products.Of([]manifests.Object{o}, nil).Installer(group)
+		_, found := generated.Of([]manifests.Object{o}, nil).Installer(group)
 		return map[bool]string{true: group}[found]
 	},
 	"images": func(o manifests.Object, _ string) string {

@@ -6,7 +6,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
-	"github.com/refloat-dev/refloat/manifests/cluster/builtin"
+	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
 // backend is a Service and the workloads behind it.

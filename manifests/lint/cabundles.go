@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
-	"github.com/refloat-dev/refloat/manifests/expiry"
+	"github.com/refloat-dev/refloat/manifests/decay/expiry"
 )
 
 // callee is a backend that the API server calls: a webhook, an aggregated API or a conversion.

@@ -6,7 +6,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/apply/order"
+	"github.com/refloat-dev/refloat/manifests/order"
 )
 
 // refusedDefinitions reports CRDs that the admission policy of Gateway API refuses. Refloat creates them

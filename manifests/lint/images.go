@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
-	"github.com/refloat-dev/refloat/manifests/images"
+	"github.com/refloat-dev/refloat/manifests/decay/images"
 )
 
 // registryHost returns the registry host of an image. It is empty for the default registry.

@@ -13,7 +13,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/retired"
+	"github.com/refloat-dev/refloat/manifests/decay/retired"
 )
 
 const (

@@ -9,8 +9,8 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/cluster/builtin"
-	workloads "github.com/refloat-dev/refloat/manifests/workload"
+	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
+	workloads "github.com/refloat-dev/refloat/manifests/kinds/workload"
 )
 
 // expectation defines how a missing object of a kind is reported.

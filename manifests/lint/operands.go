@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests/decay/retired"
 	"github.com/refloat-dev/refloat/manifests/kinds"
-	"github.com/refloat-dev/refloat/manifests/retired"
 )
 
 // operandsOf returns what controllers download for a custom resource.

@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
-	"github.com/refloat-dev/refloat/manifests/lint/removals"
+	"github.com/refloat-dev/refloat/manifests/decay/removals"
 )
 
 var (

@@ -9,8 +9,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/apply/order"
-	workloads "github.com/refloat-dev/refloat/manifests/workload"
+	workloads "github.com/refloat-dev/refloat/manifests/kinds/workload"
+	"github.com/refloat-dev/refloat/manifests/order"
 )
 
 const (

@@ -11,7 +11,7 @@ import (
 	"k8s.io/pod-security-admission/policy"
 
 	"github.com/refloat-dev/refloat/internal/nested"
-	"github.com/refloat-dev/refloat/manifests/openshift"
+	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 )
 
 const enforceLabel = "pod-security.kubernetes.io/enforce"

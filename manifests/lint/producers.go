@@ -11,7 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
-	known "github.com/refloat-dev/refloat/manifests/products"
+	known "github.com/refloat-dev/refloat/manifests/kinds/generated"
 )
 
 // products are objects that controllers create from rendered ones. An empty namespace means all

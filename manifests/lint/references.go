@@ -8,8 +8,8 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/cluster/builtin"
-	workloads "github.com/refloat-dev/refloat/manifests/workload"
+	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
+	workloads "github.com/refloat-dev/refloat/manifests/kinds/workload"
 )
 
 // reference is a dependency of an object on another object.

@@ -5,7 +5,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/refloat-dev/refloat/manifests/lint/removals"
+	"github.com/refloat-dev/refloat/manifests/decay/removals"
 )
 
 // removal describes when Kubernetes removes an API version of a built-in kind.

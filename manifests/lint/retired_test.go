@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/refloat-dev/refloat/manifests/decay/retired"
 	"github.com/refloat-dev/refloat/manifests/lint"
-	"github.com/refloat-dev/refloat/manifests/retired"
 )
 
 func TestAnOldTableSaysSo(t *testing.T) {

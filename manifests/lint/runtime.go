@@ -7,9 +7,9 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/apply/order"
-	"github.com/refloat-dev/refloat/manifests/cluster/builtin"
 	"github.com/refloat-dev/refloat/manifests/kinds"
+	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
+	"github.com/refloat-dev/refloat/manifests/order"
 )
 
 // installer returns the object that installs the CRDs of an API group when the cluster runs, or nil.

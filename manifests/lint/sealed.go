@@ -8,7 +8,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/expiry"
+	"github.com/refloat-dev/refloat/manifests/decay/expiry"
 	"github.com/refloat-dev/refloat/manifests/sealedsecrets"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/lint/removals"
+	"github.com/refloat-dev/refloat/manifests/decay/removals"
 )
 
 // Setting is a flag that an object passes to a component of Kubernetes.

@@ -10,8 +10,8 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/decay/retired"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
-	"github.com/refloat-dev/refloat/manifests/retired"
 )
 
 // anyTag ends the name of an image whose tag is unknown, so that it does not count as latest.

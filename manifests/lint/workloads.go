@@ -6,7 +6,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/refloat-dev/refloat/internal/nested"
-	workloads "github.com/refloat-dev/refloat/manifests/workload"
+	workloads "github.com/refloat-dev/refloat/manifests/kinds/workload"
 )
 
 // workload is an object that creates pods.

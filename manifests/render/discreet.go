@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/refloat-dev/refloat/manifests/defect"
+	"github.com/refloat-dev/refloat/internal/defect"
 )
 
 // The errors of kustomize quote text that it cannot read, which may be the value of a Secret. These

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/refloat-dev/refloat/manifests/defect"
+	"github.com/refloat-dev/refloat/internal/defect"
 )
 
 // InputError describes a problem in a file of the repository.

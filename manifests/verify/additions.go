@@ -20,7 +20,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/cluster"
 	"github.com/refloat-dev/refloat/manifests/kinds"
-	"github.com/refloat-dev/refloat/manifests/workload"
+	"github.com/refloat-dev/refloat/manifests/kinds/workload"
 )
 
 // guarded returns the fields of a kind that run code or grant rights. Applying an object leaves what

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/products"
+	"github.com/refloat-dev/refloat/manifests/kinds/generated"
 )
 
 // deployers are the field managers of tools that apply manifests. A CRD that one of them wrote was
@@ -19,11 +19,11 @@ func deployed(manager string) bool { return ByHand(manager) || slices.Contains(d
 type installations struct {
 	// used are the API groups of the rendered objects, and defined those of the rendered CRDs.
 	used, defined map[string]bool
-	products      *products.Index
+	products      *generated.Index
 }
 
 func installationsOf(rendered []manifests.Object) installations {
-	in := installations{used: map[string]bool{}, defined: map[string]bool{}, products: products.Of(rendered, nil)}
+	in := installations{used: map[string]bool{}, defined: map[string]bool{}, products: generated.Of(rendered, nil)}
 	for _, o := range rendered {
 		id := o.ID()
 		in.used[id.Group] = true

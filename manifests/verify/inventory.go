@@ -14,7 +14,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
-	"github.com/refloat-dev/refloat/manifests/cluster/builtin"
+	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
 // Inventory is what Kubernetes and the provider had put into a cluster when it was new. The writer

@@ -19,7 +19,7 @@ import (
 	"github.com/refloat-dev/refloat/e2e/testenv"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/apply"
-	"github.com/refloat-dev/refloat/manifests/apply/order"
+	"github.com/refloat-dev/refloat/manifests/order"
 	"github.com/refloat-dev/refloat/manifests/verify"
 )
 

@@ -14,7 +14,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
-	"github.com/refloat-dev/refloat/manifests/openshift"
+	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 )
 
 // mostLive limits the objects that are read from one cluster of a comparison.

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/cluster/builtin"
+	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
 // systemKinds are only written by nodes and the control plane.

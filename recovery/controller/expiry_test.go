@@ -10,7 +10,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/certtest"
-	"github.com/refloat-dev/refloat/manifests/expiry"
+	"github.com/refloat-dev/refloat/manifests/decay/expiry"
 	"github.com/refloat-dev/refloat/recovery"
 )
 

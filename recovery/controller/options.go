@@ -16,7 +16,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
-	"github.com/refloat-dev/refloat/manifests/retired"
+	"github.com/refloat-dev/refloat/manifests/decay/retired"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/hooks"
 	"github.com/refloat-dev/refloat/recovery/controller/preflight"

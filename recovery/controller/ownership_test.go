@@ -20,7 +20,7 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi/fake"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
-	"github.com/refloat-dev/refloat/recovery/readiness"
+	"github.com/refloat-dev/refloat/recovery/recoverability"
 )
 
 // copyPlan creates a plan with the spec of "plan".
@@ -30,11 +30,11 @@ func (w *world) copyPlan(name string) {
 }
 
 // checked returns what refloat check finds for a plan.
-func (w *world) checked(name string) readiness.Verdict {
+func (w *world) checked(name string) recoverability.Verdict {
 	w.t.Helper()
 	plan := &v1alpha1.RecoveryPlan{}
 	w.must(w.store.Store.Get(w.t.Context(), client.ObjectKey{Namespace: namespace, Name: name}, plan))
-	return readiness.Judge(w.r.checker.Evaluate(w.t.Context(), plan))
+	return recoverability.Judge(w.r.checker.Evaluate(w.t.Context(), plan))
 }
 
 // refusedBoth checks that refloat check reports what a run then refuses, and that nothing is deleted.

@@ -19,12 +19,12 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/active"
 	"github.com/refloat-dev/refloat/recovery/controller/budget"
 	"github.com/refloat-dev/refloat/recovery/controller/cakeys"
-	"github.com/refloat-dev/refloat/recovery/controller/evaluate"
 	"github.com/refloat-dev/refloat/recovery/controller/history"
 	"github.com/refloat-dev/refloat/recovery/controller/hooks"
 	"github.com/refloat-dev/refloat/recovery/controller/lock"
 	"github.com/refloat-dev/refloat/recovery/controller/observe"
 	"github.com/refloat-dev/refloat/recovery/controller/preflight"
+	"github.com/refloat-dev/refloat/recovery/controller/recoverability"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/decide"
@@ -47,7 +47,7 @@ type Reconciler struct {
 
 	observer  *observe.Observer
 	checker   *preflight.Checker
-	evaluator *evaluate.Evaluator
+	evaluator *recoverability.Evaluator
 	renderer  *rendering.Renderer
 	locks     *lock.Locks
 	budgets   *budget.Budgets

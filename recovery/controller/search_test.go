@@ -26,7 +26,7 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/providers/capi/fake"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/readiness"
+	"github.com/refloat-dev/refloat/recovery/recoverability"
 	"github.com/refloat-dev/refloat/recovery/report"
 	"github.com/refloat-dev/refloat/schedules"
 )
@@ -398,7 +398,7 @@ func (t *team) carryOut(file *v1alpha1.RecoveryRun) {
 	if plan == nil {
 		return
 	}
-	checked := readiness.Judge(t.r.checker.Evaluate(t.t.Context(), plan))
+	checked := recoverability.Judge(t.r.checker.Evaluate(t.t.Context(), plan))
 	existed := t.live(plan.Spec.Cluster.Name) != nil
 	run := t.drive(file)
 	for uid, cluster := range before {

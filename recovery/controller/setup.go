@@ -26,13 +26,13 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/active"
 	"github.com/refloat-dev/refloat/recovery/controller/budget"
 	"github.com/refloat-dev/refloat/recovery/controller/cakeys"
-	"github.com/refloat-dev/refloat/recovery/controller/evaluate"
 	"github.com/refloat-dev/refloat/recovery/controller/heartbeat"
 	"github.com/refloat-dev/refloat/recovery/controller/history"
 	"github.com/refloat-dev/refloat/recovery/controller/hooks"
 	"github.com/refloat-dev/refloat/recovery/controller/lock"
 	"github.com/refloat-dev/refloat/recovery/controller/observe"
 	"github.com/refloat-dev/refloat/recovery/controller/preflight"
+	"github.com/refloat-dev/refloat/recovery/controller/recoverability"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/detection/probe"
@@ -285,7 +285,7 @@ func newReconciler(c client.Client, reader client.Reader, clusters *capi.Cluster
 		Access: a, Engine: o.Engine, Renderer: r.renderer, CAKeys: r.caKeys, Active: r.active, Hooks: r.hooks, Work: pool,
 		Demand: o.Demand, ExternalDrivers: o.ExternalDrivers, Images: o.Images, Retired: o.Retired,
 	}
-	r.evaluator = &evaluate.Evaluator{Access: a, Checker: r.checker, History: r.history, Survey: o.Drainer.Survey}
+	r.evaluator = &recoverability.Evaluator{Access: a, Checker: r.checker, History: r.history, Survey: o.Drainer.Survey}
 	r.actions = r.actionTable()
 	return r
 }

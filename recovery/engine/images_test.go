@@ -8,9 +8,9 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/images"
+	"github.com/refloat-dev/refloat/manifests/decay/images"
+	"github.com/refloat-dev/refloat/manifests/decay/retired"
 	"github.com/refloat-dev/refloat/manifests/lint"
-	"github.com/refloat-dev/refloat/manifests/retired"
 )
 
 func TestTheAnswerOfARegistryOverrulesTheTable(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/recovery/readiness"
+	"github.com/refloat-dev/refloat/recovery/recoverability"
 )
 
 // Past is the summary of a run.
@@ -115,7 +115,7 @@ type Trend struct {
 	// Change compares the last measured run with an earlier one.
 	Change *Shift `json:"change,omitempty"`
 	// Health is absent if the trend is from files.
-	Health *readiness.Health `json:"health,omitempty"`
+	Health *recoverability.Health `json:"health,omitempty"`
 }
 
 // Shift compares a run with the last one before it that has the same operation and is also

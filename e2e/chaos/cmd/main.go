@@ -13,7 +13,7 @@ import (
 
 	"github.com/refloat-dev/refloat/e2e/chaos"
 
-	_ "github.com/refloat-dev/refloat/internal/helper/all" // it needs no refloat-helper
+	_ "github.com/refloat-dev/refloat/cmd/refloat-helper/all" // it needs no refloat-helper
 )
 
 func main() { os.Exit(run()) }

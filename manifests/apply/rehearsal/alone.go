@@ -11,7 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/helper"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
-	"github.com/refloat-dev/refloat/manifests/cluster/builtin"
+	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
 // Function is the name of the function of refloat-helper that validates objects of built-in kinds,

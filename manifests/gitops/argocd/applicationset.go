@@ -11,9 +11,9 @@ import (
 	"k8s.io/apimachinery/pkg/util/strategicpatch"
 	"sigs.k8s.io/yaml"
 
+	"github.com/refloat-dev/refloat/internal/defect"
 	words "github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/defect"
 )
 
 // applicationSet contains the fields of an ApplicationSet that affect its Applications.

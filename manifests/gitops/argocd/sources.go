@@ -13,8 +13,8 @@ import (
 
 	"sigs.k8s.io/yaml"
 
+	"github.com/refloat-dev/refloat/internal/defect"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/defect"
 )
 
 // sources renders all sources of the Application. If two sources render the same object, the later

@@ -16,8 +16,8 @@ import (
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
+	"github.com/refloat-dev/refloat/manifests/kinds/workload"
 	"github.com/refloat-dev/refloat/manifests/redact"
-	"github.com/refloat-dev/refloat/manifests/workload"
 )
 
 const (

@@ -13,8 +13,8 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/cluster"
+	"github.com/refloat-dev/refloat/manifests/kinds/workload"
 	"github.com/refloat-dev/refloat/manifests/redact"
-	"github.com/refloat-dev/refloat/manifests/workload"
 )
 
 // Limits of a log. They leave room for other objects in the failure message of a run.

@@ -12,8 +12,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/products"
-	"github.com/refloat-dev/refloat/manifests/workload"
+	"github.com/refloat-dev/refloat/manifests/kinds/generated"
+	"github.com/refloat-dev/refloat/manifests/kinds/workload"
 )
 
 // template is the pod template of an object.
@@ -41,7 +41,7 @@ func usersOf(objects []manifests.Object) map[int][]int {
 	for i, o := range objects {
 		x.byID[o.ID()] = i
 	}
-	users, made := map[int][]int{}, products.Of(objects, nil)
+	users, made := map[int][]int{}, generated.Of(objects, nil)
 	for i, o := range objects {
 		x.addBinding(o)
 		for _, t := range templatesOf(i, o) {
@@ -72,7 +72,7 @@ func templatesOf(i int, o manifests.Object) (all []template) {
 }
 
 // makers returns the objects from which an operator creates something that the pods require.
-func (x *index) makers(t template, made *products.Index) (all []int) {
+func (x *index) makers(t template, made *generated.Index) (all []int) {
 	for _, r := range workload.References(t.spec) {
 		id := manifests.ID{Group: r.Kind.Group, Kind: r.Kind.Kind, Namespace: t.namespace, Name: r.Name}
 		_, rendered := x.byID[id]

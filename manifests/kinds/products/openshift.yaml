@@ -1,7 +1,7 @@
 name: OpenShift
 source: docs.redhat.com
 # OLM runs the operators of OpenShift, so a drill cannot stop their pods and omits their objects instead.
-# The built-in kinds and the packages of OLM are in manifests/openshift.
+# The built-in kinds and the packages of OLM are in manifests/kinds/openshift.
 kinds:
   - match: [DeploymentConfig.apps.openshift.io]
     plainWorkload: true

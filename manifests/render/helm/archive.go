@@ -17,7 +17,7 @@ import (
 	helmchart "helm.sh/helm/v4/pkg/chart/v2"
 	helmloader "helm.sh/helm/v4/pkg/chart/v2/loader"
 
-	"github.com/refloat-dev/refloat/manifests/defect"
+	"github.com/refloat-dev/refloat/internal/defect"
 )
 
 // Chart contains the files of a chart. It is immutable, so it can be rendered many times and in

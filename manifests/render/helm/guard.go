@@ -11,7 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/refloat-dev/refloat/manifests/defect"
+	"github.com/refloat-dev/refloat/internal/defect"
 )
 
 var (

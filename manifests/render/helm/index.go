@@ -11,7 +11,7 @@ import (
 	ocidigest "github.com/opencontainers/go-digest"
 	sigsyaml "sigs.k8s.io/yaml"
 
-	"github.com/refloat-dev/refloat/manifests/defect"
+	"github.com/refloat-dev/refloat/internal/defect"
 )
 
 // index contains the parts of a chart repository's index that are needed here.

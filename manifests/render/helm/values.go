@@ -8,7 +8,7 @@ import (
 	helmloader "helm.sh/helm/v4/pkg/chart/v2/loader"
 	"helm.sh/helm/v4/pkg/strvals"
 
-	"github.com/refloat-dev/refloat/manifests/defect"
+	"github.com/refloat-dev/refloat/internal/defect"
 )
 
 // mostValues limits the size of a values file.

@@ -1,4 +1,4 @@
 package sops_test
 
 // The tests need no refloat-helper.
-import _ "github.com/refloat-dev/refloat/internal/helper/all"
+import _ "github.com/refloat-dev/refloat/cmd/refloat-helper/all"

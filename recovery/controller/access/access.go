@@ -11,8 +11,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery/controller/access/management"
 	"github.com/refloat-dev/refloat/recovery/detection/probe"
-	"github.com/refloat-dev/refloat/recovery/management"
 )
 
 // Access reaches objects, Secrets and clusters.

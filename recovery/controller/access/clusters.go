@@ -11,9 +11,9 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/access/management"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/failover"
-	"github.com/refloat-dev/refloat/recovery/management"
 )
 
 // ClustersOf returns access to the management cluster of one of the run's clusters, after a check that

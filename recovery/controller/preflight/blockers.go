@@ -9,7 +9,7 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
-	"github.com/refloat-dev/refloat/recovery/readiness"
+	"github.com/refloat-dev/refloat/recovery/recoverability"
 )
 
 // findBlockers checks the commit of a run like refloat check. All other checks of that command are already
@@ -25,7 +25,7 @@ func (c *Checker) findBlockers(ctx context.Context, run *v1alpha1.RecoveryRun, f
 	e := &evaluation{Checker: c, run: run, facts: objectives(plan, c.Clock.Now()), plan: plan, fetched: forRun(run, f.Previous), found: f}
 	e.deletes = recovery.DeletesPrevious(run) && f.Previous != nil && f.Previous.UID != ""
 	e.rendered(f.Manifests)
-	e.facts.Rendered.Unsteady = readiness.FoundUnsteady(plan, f.Manifests.Rendered.Commit)
+	e.facts.Rendered.Unsteady = recoverability.FoundUnsteady(plan, f.Manifests.Rendered.Commit)
 	e.take(ctx, commitChecks)
 	if ctx.Err() != nil {
 		return ctx.Err()
@@ -35,7 +35,7 @@ func (c *Checker) findBlockers(ctx context.Context, run *v1alpha1.RecoveryRun, f
 	if e.unavailable != nil && (recovery.Graceful(run) || run.Spec.Proposal != nil && e.deletes) || errors.Is(e.unavailable, helper.ErrBuilding) {
 		return e.unavailable // the preflight tries again
 	}
-	f.Blockers = readiness.Judge(e.facts).Blocking()
+	f.Blockers = recoverability.Judge(e.facts).Blocking()
 	f.Tags = tagDigests(e.fetched.images)
 	failed := e.facts.Failed
 	// Once Git has changed, the cluster may have been fixed, so that blockers count again.

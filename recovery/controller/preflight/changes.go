@@ -15,37 +15,37 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests/decay/images"
 	"github.com/refloat-dev/refloat/manifests/gitops"
-	"github.com/refloat-dev/refloat/manifests/images"
 	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/readiness"
+	"github.com/refloat-dev/refloat/recovery/recoverability"
 )
 
 // sourceChecks are about what a rebuild would fetch. They only warn, so runs skip them.
 var sourceChecks = []step{
-	{checkEach, readiness.CheckSources, (*evaluation).onlyCached},
-	{checkEach, readiness.CheckChanges, (*evaluation).changed},
+	{checkEach, recoverability.CheckSources, (*evaluation).onlyCached},
+	{checkEach, recoverability.CheckChanges, (*evaluation).changed},
 }
 
 // onlyCached warns of other repositories that only the cache can serve.
 func (e *evaluation) onlyCached(context.Context) error {
 	if e.manifests != nil && len(e.manifests.Rendered.OnlyCached) > 0 {
 		r := e.manifests.Rendered
-		e.facts.Faults = append(e.facts.Faults, readiness.Fault{
-			Check: readiness.CheckSources, Warning: true, Message: r.Scrub(someOf(r.OnlyCached)) + "; fix the address, or add a mirror to spec.mirrors",
+		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{
+			Check: recoverability.CheckSources, Warning: true, Message: r.Scrub(someOf(r.OnlyCached)) + "; fix the address, or add a mirror to spec.mirrors",
 		})
 	}
 	return nil
 }
 
 // staleTable warns if the table of retired sources is too old to block, and lists a source as gone.
-func staleTable(report *lint.Report) (out []readiness.Fault) {
+func staleTable(report *lint.Report) (out []recoverability.Fault) {
 	gone := slices.IndexFunc(report.Findings, func(f lint.Finding) bool { return f.Rule == "source-gone" && f.Severity == lint.Warning })
 	for _, remark := range report.Remarks {
 		if remark.Subject == "table" && gone >= 0 {
-			out = append(out, readiness.Fault{Check: readiness.CheckSources, Warning: true,
+			out = append(out, recoverability.Fault{Check: recoverability.CheckSources, Warning: true,
 				Message: fmt.Sprintf("%s may need a source that is gone; see refloat lint. %s", report.Findings[gone].Object, remark.Message)})
 		}
 	}
@@ -69,7 +69,7 @@ func (e *evaluation) changed(ctx context.Context) error {
 	}
 	warn := func(noun string, changes []string) {
 		if len(changes) > 0 {
-			e.facts.Faults = append(e.facts.Faults, readiness.Fault{Check: readiness.CheckChanges, Warning: true,
+			e.facts.Faults = append(e.facts.Faults, recoverability.Fault{Check: recoverability.CheckChanges, Warning: true,
 				Message: fmt.Sprintf("%s changed since run %s: %s", text.Count(len(changes), noun), run.Name, someOf(changes))})
 		}
 	}

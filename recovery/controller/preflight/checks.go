@@ -5,7 +5,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/readiness"
+	"github.com/refloat-dev/refloat/recovery/recoverability"
 )
 
 // operations is a set of kinds of runs.
@@ -29,20 +29,20 @@ var checks = []struct {
 }{
 	// The cluster belongs to the plan, may be deleted, and is not a management cluster.
 	{deletions | failovers, (*Checker).findPrevious, []step{
-		{checkEach, readiness.CheckManagement, (*evaluation).managed},
-		{checkEach, readiness.CheckOwnership, (*evaluation).previous},
+		{checkEach, recoverability.CheckManagement, (*evaluation).managed},
+		{checkEach, recoverability.CheckOwnership, (*evaluation).previous},
 	}},
 	// The Secrets that Git cannot hold are there.
 	{deletions | drills | failovers, (*Checker).secretsExist, []step{
-		{checkEach, readiness.CheckSecrets, (*evaluation).lookUpSecrets},
-		{checkEach, readiness.CheckBootstrapSecrets, (*evaluation).lookUpBootstrapSecrets},
+		{checkEach, recoverability.CheckSecrets, (*evaluation).lookUpSecrets},
+		{checkEach, recoverability.CheckBootstrapSecrets, (*evaluation).lookUpBootstrapSecrets},
 	}},
 	// A promoted commit has an attestation. If not, the run continues with a warning.
-	{deletions | drills | failovers, (*Checker).attested, []step{{renderLimit, readiness.CheckGit, (*evaluation).promoted}}},
+	{deletions | drills | failovers, (*Checker).attested, []step{{renderLimit, recoverability.CheckGit, (*evaluation).promoted}}},
 	// The commit can be fetched and rendered.
 	{deletions | drills | failovers, (*Checker).render, []step{
-		{renderLimit, readiness.CheckGit, (*evaluation).probe},
-		{renderLimit, readiness.CheckRendering, (*evaluation).renderTwice},
+		{renderLimit, recoverability.CheckGit, (*evaluation).probe},
+		{renderLimit, recoverability.CheckRendering, (*evaluation).renderTwice},
 	}},
 	// No workload needs an object that waits for it. An evaluation gets this from lint.
 	{deletions | drills, (*Checker).orderFinishes, nil},
@@ -51,21 +51,21 @@ var checks = []struct {
 	// No Cluster has the temporary name.
 	{drills, (*Checker).nameFree, aboutTheRequest},
 	// The copy shares no address or cloud resource with the live cluster.
-	{drills, (*Checker).isolated, []step{{renderLimit, readiness.CheckDrill, (*evaluation).drillable}}},
+	{drills, (*Checker).isolated, []step{{renderLimit, recoverability.CheckDrill, (*evaluation).drillable}}},
 	// After the fence, it would be too late to find a broken hook.
 	{failovers, (*Checker).hooksUsable, aboutTheRequest},
 	// A standby that exists matches the commit.
 	{failovers, (*Checker).findStandby, aboutTheRequest},
 	// All that is deleted with the Cluster belongs to the plan, and no other cluster uses it.
-	{deletions | failovers, (*Checker).proveOwnership, same(readiness.CheckOwnership, (*Checker).proveOwnership)},
+	{deletions | failovers, (*Checker).proveOwnership, same(recoverability.CheckOwnership, (*Checker).proveOwnership)},
 	// The management cluster accepts the Cluster API manifests.
-	{deletions | drills, (*Checker).clusterAccepted, same(readiness.CheckClusterAPI, (*Checker).clusterAccepted)},
+	{deletions | drills, (*Checker).clusterAccepted, same(recoverability.CheckClusterAPI, (*Checker).clusterAccepted)},
 	// Flux or Argo CD can be suspended, if it applies them, too.
-	{deletions | failovers, (*Checker).findOwners, same(readiness.CheckClusterAPI, (*Checker).findOwners)},
+	{deletions | failovers, (*Checker).findOwners, same(recoverability.CheckClusterAPI, (*Checker).findOwners)},
 	// The CA keys can be kept or replaced, as the plan says.
-	{deletions, (*Checker).caAsPlanned, same(readiness.CheckClusterAPI, (*Checker).caAsPlanned)},
+	{deletions, (*Checker).caAsPlanned, same(recoverability.CheckClusterAPI, (*Checker).caAsPlanned)},
 	// No earlier cluster holds an address or a volume of the new one.
-	{deletions | drills, (*Checker).noLeftovers, same(readiness.CheckLeftovers, (*Checker).noLeftovers)},
+	{deletions | drills, (*Checker).noLeftovers, same(recoverability.CheckLeftovers, (*Checker).noLeftovers)},
 	// Collects the blockers of the commit.
 	{deletions, (*Checker).findBlockers, commitChecks},
 	// No data is lost. It is late, to be close to the deletion. refloat loss shows it beforehand.
@@ -86,7 +86,7 @@ var aboutTheRequest []step
 
 // same returns the step that makes a check of a preflight unchanged. Without the proof of ownership it
 // is unknown what remains of the cluster, and the advice of later checks could be harmful.
-func same(as readiness.Check, do check) []step {
+func same(as recoverability.Check, do check) []step {
 	return []step{{checkEach, as, func(e *evaluation, ctx context.Context) error {
 		if e.found.Manifests == nil || e.cutOff || e.found.unproven {
 			return nil

@@ -13,53 +13,53 @@ import (
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/readiness"
+	"github.com/refloat-dev/refloat/recovery/recoverability"
 )
 
 // checkOf maps reasons of faults to checks, where the step in which they occur does not tell the
 // check.
-var checkOf = map[string]readiness.Check{
-	"RepositoryUnusable":      readiness.CheckGit,
-	"NotPromoted":             readiness.CheckGit,
-	"SecretNotFound":          readiness.CheckSecrets,
-	"SigningKeyInvalid":       readiness.CheckSecrets,
-	"ProxyInvalid":            readiness.CheckSecrets,
-	"BootstrapSecretEmpty":    readiness.CheckBootstrapSecrets,
-	"ClusterManifestsInvalid": readiness.CheckClusterManifest,
-	capi.ReasonRights:         readiness.CheckRights,
-	"InternalError":           readiness.CheckItself,
+var checkOf = map[string]recoverability.Check{
+	"RepositoryUnusable":      recoverability.CheckGit,
+	"NotPromoted":             recoverability.CheckGit,
+	"SecretNotFound":          recoverability.CheckSecrets,
+	"SigningKeyInvalid":       recoverability.CheckSecrets,
+	"ProxyInvalid":            recoverability.CheckSecrets,
+	"BootstrapSecretEmpty":    recoverability.CheckBootstrapSecrets,
+	"ClusterManifestsInvalid": recoverability.CheckClusterManifest,
+	capi.ReasonRights:         recoverability.CheckRights,
+	"InternalError":           recoverability.CheckItself,
 }
 
 // classify returns which check an error belongs to, and whether the error may pass by itself. For an
 // unreachable remote that is false, because a rebuild would not reach it either.
-func classify(err error, remotes []readiness.Remote, step readiness.Check) (check readiness.Check, unsure bool) {
+func classify(err error, remotes []recoverability.Remote, step recoverability.Check) (check recoverability.Check, unsure bool) {
 	var unreachable *source.UnreachableError
 	fault := recovery.AsFault(err)
 	switch {
 	case ofDecryption(err):
-		return readiness.CheckDecryption, false
+		return recoverability.CheckDecryption, false
 	case ofChart(err):
-		return readiness.CheckCharts, false
+		return recoverability.CheckCharts, false
 	case errors.As(err, &unreachable):
 		for _, r := range remotes {
 			if r.URL == unreachable.URL {
-				return readiness.CheckGit, false
+				return recoverability.CheckGit, false
 			}
 		}
-		return readiness.CheckSources, false
-	case step == readiness.CheckManagement && (fault != nil || capi.Silent(err)):
+		return recoverability.CheckSources, false
+	case step == recoverability.CheckManagement && (fault != nil || capi.Silent(err)):
 		return step, false
 	case webhookDown(err):
-		return readiness.CheckClusterAPI, false
+		return recoverability.CheckClusterAPI, false
 	case fault == nil, errors.Is(err, context.DeadlineExceeded), errors.Is(err, context.Canceled):
 		return step, true
-	case step == readiness.CheckBootstrapSecrets:
+	case step == recoverability.CheckBootstrapSecrets:
 		return step, false
-	case step == readiness.CheckRendering && fault.Reason == "BadClusterManifests":
-		return readiness.CheckClusterManifest, false
+	case step == recoverability.CheckRendering && fault.Reason == "BadClusterManifests":
+		return recoverability.CheckClusterManifest, false
 	}
 	if named, ok := checkOf[fault.Reason]; ok {
-		return named, named == readiness.CheckItself
+		return named, named == recoverability.CheckItself
 	}
 	return step, false
 }

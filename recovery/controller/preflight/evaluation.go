@@ -17,7 +17,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/queue"
-	"github.com/refloat-dev/refloat/recovery/readiness"
+	"github.com/refloat-dev/refloat/recovery/recoverability"
 )
 
 const (
@@ -37,7 +37,7 @@ const (
 type evaluation struct {
 	*Checker
 	run   *v1alpha1.RecoveryRun
-	facts readiness.Facts
+	facts recoverability.Facts
 	// plan is the plan whose cluster is created, with its status.
 	plan    *v1alpha1.RecoveryPlan
 	fetched fetched
@@ -60,7 +60,7 @@ type evaluation struct {
 }
 
 // Evaluate checks whether the cluster of a plan could be rebuilt now. It does not stop at a fault.
-func (c *Checker) Evaluate(ctx context.Context, plan *v1alpha1.RecoveryPlan) readiness.Facts {
+func (c *Checker) Evaluate(ctx context.Context, plan *v1alpha1.RecoveryPlan) recoverability.Facts {
 	ctx, cancel := context.WithTimeout(ctx, evaluationLimit)
 	defer cancel()
 	e := &evaluation{Checker: c, run: rebuildOf(plan), facts: objectives(plan, c.Clock.Now()), plan: plan, fetched: forPlan(plan), found: &Findings{}}
@@ -78,26 +78,26 @@ func (c *Checker) Evaluate(ctx context.Context, plan *v1alpha1.RecoveryPlan) rea
 // step is one check of an evaluation, with its time limit.
 type step struct {
 	limit time.Duration
-	check readiness.Check
+	check recoverability.Check
 	do    func(*evaluation, context.Context) error
 }
 
 // startChecks are for what stops a run before or after its preflight.
 var startChecks = []step{
-	{checkEach, readiness.CheckActive, (*evaluation).serves},
-	{checkEach, readiness.CheckApprovals, (*evaluation).approvable},
+	{checkEach, recoverability.CheckActive, (*evaluation).serves},
+	{checkEach, recoverability.CheckApprovals, (*evaluation).approvable},
 }
 
 // commitChecks check a rendered commit. Evaluations and the preflights of runs that delete a cluster
 // share them, so both find the same blockers.
 var commitChecks = []step{
-	{checkEach, readiness.CheckClusterAPI, (*evaluation).earlierFindings},
-	{imagesLimit, readiness.CheckImages, (*evaluation).pullable},
-	{checkEach, readiness.CheckLint, (*evaluation).lint},
-	{checkEach, readiness.CheckExpiry, (*evaluation).expiring},
-	{rehearsalLimit, readiness.CheckValidation, (*evaluation).creatable},
-	{checkEach, readiness.CheckVersion, (*evaluation).offered},
-	{checkEach, readiness.CheckLastDrill, (*evaluation).failing},
+	{checkEach, recoverability.CheckClusterAPI, (*evaluation).earlierFindings},
+	{imagesLimit, recoverability.CheckImages, (*evaluation).pullable},
+	{checkEach, recoverability.CheckLint, (*evaluation).lint},
+	{checkEach, recoverability.CheckExpiry, (*evaluation).expiring},
+	{rehearsalLimit, recoverability.CheckValidation, (*evaluation).creatable},
+	{checkEach, recoverability.CheckVersion, (*evaluation).offered},
+	{checkEach, recoverability.CheckLastDrill, (*evaluation).failing},
 }
 
 func (e *evaluation) take(ctx context.Context, steps []step) {
@@ -126,8 +126,8 @@ func rebuildOf(plan *v1alpha1.RecoveryPlan) *v1alpha1.RecoveryRun {
 }
 
 // objectives returns the objectives of a plan, and what was measured.
-func objectives(plan *v1alpha1.RecoveryPlan, now time.Time) readiness.Facts {
-	f := readiness.Facts{Now: now, Failed: plan.Status.FailedCommit}
+func objectives(plan *v1alpha1.RecoveryPlan, now time.Time) recoverability.Facts {
+	f := recoverability.Facts{Now: now, Failed: plan.Status.FailedCommit}
 	if age := plan.Spec.Evaluate.MaxDrillAge; age != nil {
 		f.MaxDrillAge = age.Duration
 	}
@@ -158,11 +158,11 @@ func (e *evaluation) lookUpSecrets(ctx context.Context) error {
 	var err error
 	if e.access, err = e.Checker.Source(ctx, e.run, e.run.Status.Pinned.Plan.Source); err != nil {
 		e.blind, e.locked = true, true
-		e.fault(err, readiness.CheckSecrets)
+		e.fault(err, recoverability.CheckSecrets)
 	}
 	if _, err := e.Mirrors(ctx, e.run); err != nil {
 		e.blind = true
-		e.fault(err, readiness.CheckSecrets)
+		e.fault(err, recoverability.CheckSecrets)
 	}
 	_, err = e.SigningKey(ctx, e.run)
 	return err
@@ -172,7 +172,7 @@ func (e *evaluation) lookUpBootstrapSecrets(ctx context.Context) error {
 	for i := range e.run.Status.Pinned.Plan.BootstrapSecrets {
 		if _, err := e.BootstrapSecretAt(ctx, e.run, i); err != nil {
 			e.blind = true
-			e.fault(err, readiness.CheckBootstrapSecrets)
+			e.fault(err, recoverability.CheckBootstrapSecrets)
 		}
 	}
 	return nil
@@ -186,7 +186,7 @@ func (e *evaluation) probe(ctx context.Context) error {
 	}
 	answers, err := e.Engine.Probe(ctx, engine.RequestFor(plan, e.run.Namespace, plan.Cluster.Name, "", e.access), probeEach)
 	for _, a := range answers {
-		remote := readiness.Remote{URL: a.URL, Tip: a.Tip}
+		remote := recoverability.Remote{URL: a.URL, Tip: a.Tip}
 		if a.Err != nil {
 			remote.Fault = a.Err.Error()
 		}
@@ -224,7 +224,7 @@ func (e *evaluation) renderTwice(ctx context.Context) error {
 func (e *evaluation) rendered(m *rendering.Result) {
 	e.manifests = m
 	first := m.Rendered
-	e.facts.Rendered = &readiness.Rendered{Commit: first.Commit, Digest: first.RebuildDigest, Objects: len(first.State), Infrastructure: m.Cluster.Infrastructure()}
+	e.facts.Rendered = &recoverability.Rendered{Commit: first.Commit, Digest: first.RebuildDigest, Objects: len(first.State), Infrastructure: m.Cluster.Infrastructure()}
 	if first.Origin != nil {
 		e.facts.Rendered.Stale = first.Origin.Stale
 		if at := first.Origin.FetchedAt; at != nil {
@@ -241,7 +241,7 @@ func (e *evaluation) lint(context.Context) error {
 	if err != nil {
 		return err
 	}
-	found := &readiness.Lint{}
+	found := &recoverability.Lint{}
 	for _, f := range report.Findings {
 		switch {
 		case f.Severity == lint.Error:
@@ -253,7 +253,7 @@ func (e *evaluation) lint(context.Context) error {
 	e.facts.Lint, e.findings, e.expired = found, report.Findings, expiredInLint(report, e.facts.Now)
 	e.facts.Faults = append(e.facts.Faults, staleTable(report)...)
 	for _, one := range report.Expiries {
-		e.facts.Expiries = append(e.facts.Expiries, readiness.Expiry{Subject: one.Subject, At: one.At, Blocks: one.Severity == lint.Error})
+		e.facts.Expiries = append(e.facts.Expiries, recoverability.Expiry{Subject: one.Subject, At: one.At, Blocks: one.Severity == lint.Error})
 	}
 	return nil
 }
@@ -291,7 +291,7 @@ func (e *evaluation) drillable(ctx context.Context) error {
 		err = e.isolated(ctx, drill, &Findings{Manifests: m})
 	}
 	if fault := recovery.AsFault(err); fault != nil {
-		e.facts.Faults = append(e.facts.Faults, readiness.Fault{Check: readiness.CheckDrill, Warning: true, Message: "a drill would be refused: " + fault.Message})
+		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{Check: recoverability.CheckDrill, Warning: true, Message: "a drill would be refused: " + fault.Message})
 	}
 	return nil // other errors say nothing about a rebuild
 }
@@ -337,7 +337,7 @@ func (e *evaluation) offered(ctx context.Context) error {
 	if err != nil || offer == nil {
 		return err
 	}
-	e.facts.Version = &readiness.Version{Wanted: offer.Wanted, Class: offer.Class, Offered: offer.Versions}
+	e.facts.Version = &recoverability.Version{Wanted: offer.Wanted, Class: offer.Class, Offered: offer.Versions}
 	return nil
 }
 
@@ -348,14 +348,14 @@ func (e *evaluation) approvable(ctx context.Context) error {
 	}
 	why, err := admission.Unproven(ctx, e.Reader, time.Time{})
 	if err == nil {
-		e.facts.Approvals = &readiness.Approvals{Unproven: why}
+		e.facts.Approvals = &recoverability.Approvals{Unproven: why}
 	}
 	return err
 }
 
 // fault records the error of a check. If no remote of the repository has a commit, that is reported
 // only once.
-func (e *evaluation) fault(err error, otherwise readiness.Check) {
+func (e *evaluation) fault(err error, otherwise recoverability.Check) {
 	if _, missing := errors.AsType[*helper.UnavailableError](err); missing {
 		e.unavailable = err
 	}
@@ -364,11 +364,11 @@ func (e *evaluation) fault(err error, otherwise readiness.Check) {
 	for _, r := range e.facts.Remotes {
 		silent = silent && r.Fault != ""
 	}
-	if check == readiness.CheckGit && silent && len(e.facts.Remotes) > 0 && !unsure {
+	if check == recoverability.CheckGit && silent && len(e.facts.Remotes) > 0 && !unsure {
 		return
 	}
 	// Several checks can stumble over the same thing.
-	if !slices.ContainsFunc(e.facts.Faults, func(f readiness.Fault) bool { return f.Message == err.Error() }) {
-		e.facts.Faults = append(e.facts.Faults, readiness.Fault{Check: check, Message: err.Error(), Unsure: unsure})
+	if !slices.ContainsFunc(e.facts.Faults, func(f recoverability.Fault) bool { return f.Message == err.Error() }) {
+		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{Check: check, Message: err.Error(), Unsure: unsure})
 	}
 }

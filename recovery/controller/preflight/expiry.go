@@ -14,12 +14,12 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/text"
-	"github.com/refloat-dev/refloat/manifests/expiry"
+	"github.com/refloat-dev/refloat/manifests/decay/expiry"
 	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/readiness"
+	"github.com/refloat-dev/refloat/recovery/recoverability"
 )
 
 // maxExpired limits the warnings about dates that have passed, so that others fit into the status.
@@ -47,7 +47,7 @@ func (e *evaluation) expiring(ctx context.Context) error {
 	return err
 }
 
-func (e *evaluation) record(one readiness.Expiry) {
+func (e *evaluation) record(one recoverability.Expiry) {
 	if !e.facts.Now.Before(one.At) {
 		one.Blocks = false
 		e.expired = append(e.expired, expiredMessage(one.Subject, one.At, e.facts.Now))
@@ -60,7 +60,7 @@ func expiredMessage(subject string, at, now time.Time) string {
 }
 
 func (e *evaluation) warnExpired(message string) {
-	e.facts.Faults = append(e.facts.Faults, readiness.Fault{Check: readiness.CheckExpiry, Message: message, Warning: true})
+	e.facts.Faults = append(e.facts.Faults, recoverability.Fault{Check: recoverability.CheckExpiry, Message: message, Warning: true})
 }
 
 // expiredInLint returns the lint warnings about dates that have passed. They are listed and not only
@@ -124,7 +124,7 @@ func secretsOf(plan v1alpha1.RecoveryPlanSpec) (all []planSecret) {
 }
 
 // secretDates reads the Secrets of the plan. It skips missing ones, which other steps report.
-func (e *evaluation) secretDates(ctx context.Context) (found []readiness.Expiry, verify *source.Verify, err error) {
+func (e *evaluation) secretDates(ctx context.Context) (found []recoverability.Expiry, verify *source.Verify, err error) {
 	plan := e.run.Status.Pinned.Plan
 	for _, named := range secretsOf(plan) {
 		s, failed := e.Secret(ctx, e.run, named.name, named.field)
@@ -139,7 +139,7 @@ func (e *evaluation) secretDates(ctx context.Context) (found []readiness.Expiry,
 		}
 		for _, d := range lint.Unsuppressed(append(stated, expiry.Data(inUse(s.Data, named.needed))...), s.Annotations) {
 			blocks := slices.Contains(named.needed, d.Field) || d.Kind == expiry.Credential && len(named.needed) > 0
-			found = append(found, readiness.Expiry{Subject: d.In(name), At: d.At, Blocks: blocks})
+			found = append(found, recoverability.Expiry{Subject: d.In(name), At: d.At, Blocks: blocks})
 		}
 	}
 	if v := plan.Source.Verify; v != nil {
@@ -176,29 +176,29 @@ func inUse(data map[string][]byte, needed []string) map[string][]byte {
 
 // signerDates returns the dates of the allowed signers. Only that of an OpenPGP signature on the commit
 // ends rebuilds. Other keys that have expired are retired, and need no warning.
-func signerDates(verify *source.Verify, signedBy []source.Signature, now time.Time) (found []readiness.Expiry) {
+func signerDates(verify *source.Verify, signedBy []source.Signature, now time.Time) (found []recoverability.Expiry) {
 	subject := func(method, key string) string { return fmt.Sprintf("%s key %s in spec.source.verify", method, key) }
 	for _, s := range signedBy {
 		if !s.Expires.IsZero() {
-			found = append(found, readiness.Expiry{Subject: subject(s.Method, s.Key), At: s.Expires, Blocks: true})
+			found = append(found, recoverability.Expiry{Subject: subject(s.Method, s.Key), At: s.Expires, Blocks: true})
 		}
 	}
 	for _, key := range verify.Expiring() {
 		signed := slices.ContainsFunc(signedBy, func(s source.Signature) bool { return s.Key == key.Key })
 		if signed && key.Method == source.MethodSSH || !signed && now.Before(key.Expires) {
-			found = append(found, readiness.Expiry{Subject: subject(key.Method, key.Key), At: key.Expires})
+			found = append(found, recoverability.Expiry{Subject: subject(key.Method, key.Key), At: key.Expires})
 		}
 	}
 	return found
 }
 
 // clusterDates returns the dates in the Cluster API manifests.
-func clusterDates(sources []capi.Source) (found []readiness.Expiry) {
+func clusterDates(sources []capi.Source) (found []recoverability.Expiry) {
 	for _, s := range sources {
 		stated, _ := expiry.Stated(s.Object.GetAnnotations()) // without a date if it is invalid
 		name := fmt.Sprintf("%s %s of the cluster's manifests", s.Object.GetKind(), s.Object.GetName())
 		for _, d := range lint.Unsuppressed(append(stated, expiry.Object(s.Object.Object)...), s.Object.GetAnnotations()) {
-			found = append(found, readiness.Expiry{Subject: d.In(name), At: d.At})
+			found = append(found, recoverability.Expiry{Subject: d.In(name), At: d.At})
 		}
 	}
 	return found
@@ -206,10 +206,10 @@ func clusterDates(sources []capi.Source) (found []readiness.Expiry) {
 
 // caDates returns the dates of the CA keys that the new cluster gets. Its API server works without a valid
 // CA for the front proxy.
-func caDates(cluster string, keys capi.CAKeys) (found []readiness.Expiry) {
+func caDates(cluster string, keys capi.CAKeys) (found []recoverability.Expiry) {
 	for _, purpose := range slices.Sorted(maps.Keys(keys)) {
 		for _, d := range expiry.Value(secret.TLSCrtDataName, string(keys[purpose][secret.TLSCrtDataName])) {
-			found = append(found, readiness.Expiry{
+			found = append(found, recoverability.Expiry{
 				Subject: "kept certificate " + secret.Name(cluster, secret.Purpose(purpose)), At: d.At, Blocks: purpose != string(secret.FrontProxyCA),
 			})
 		}
@@ -218,11 +218,11 @@ func caDates(cluster string, keys capi.CAKeys) (found []readiness.Expiry) {
 }
 
 // keptCA adds the dates of caDates. No other step would notice that one has passed.
-func (e *evaluation) keptCA(dates []readiness.Expiry) {
+func (e *evaluation) keptCA(dates []recoverability.Expiry) {
 	for _, one := range dates {
 		e.facts.Expiries = append(e.facts.Expiries, one)
 		if !e.facts.Now.Before(one.At) {
-			e.facts.Faults = append(e.facts.Faults, readiness.Fault{Check: readiness.CheckExpiry, Warning: !one.Blocks,
+			e.facts.Faults = append(e.facts.Faults, recoverability.Fault{Check: recoverability.CheckExpiry, Warning: !one.Blocks,
 				Message: expiry.Sentence(one.Subject, one.At, e.facts.Now) + "; renew it, or set spec.cluster.ca of the plan to Rotate"})
 		}
 	}

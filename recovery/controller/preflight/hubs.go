@@ -8,14 +8,14 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/hub"
-	"github.com/refloat-dev/refloat/recovery/readiness"
+	"github.com/refloat-dev/refloat/recovery/recoverability"
 )
 
 // checkHub limits the requests to one hub.
 const checkHub = 10 * time.Second
 
 // hubChecks are only for evaluations. A run learns the same when it detaches the cluster.
-var hubChecks = []step{{2 * time.Minute, readiness.CheckHubs, (*evaluation).hubs}}
+var hubChecks = []step{{2 * time.Minute, recoverability.CheckHubs, (*evaluation).hubs}}
 
 // hubs checks that each hub answers and allows what a rebuild needs. It calls no hook.
 func (e *evaluation) hubs(ctx context.Context) error {
@@ -54,10 +54,10 @@ func (e *evaluation) askHub(ctx context.Context, h v1alpha1.Hub) (hub.Checked, e
 }
 
 // hubFaults judges the check of a hub. Only a refusal to detach an existing cluster stops a run.
-func hubFaults(plan string, h v1alpha1.Hub, exists bool, checked hub.Checked, err error) []readiness.Fault {
-	var out []readiness.Fault
+func hubFaults(plan string, h v1alpha1.Hub, exists bool, checked hub.Checked, err error) []recoverability.Fault {
+	var out []recoverability.Fault
 	add := func(warning bool, format string, args ...any) {
-		out = append(out, readiness.Fault{Check: readiness.CheckHubs, Warning: warning, Message: "hub " + h.Name + " " + fmt.Sprintf(format, args...)})
+		out = append(out, recoverability.Fault{Check: recoverability.CheckHubs, Warning: warning, Message: "hub " + h.Name + " " + fmt.Sprintf(format, args...)})
 	}
 	switch {
 	case exists && recovery.AsFault(err) != nil:

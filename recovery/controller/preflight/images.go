@@ -10,13 +10,13 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/text"
-	"github.com/refloat-dev/refloat/manifests/images"
-	"github.com/refloat-dev/refloat/manifests/retired"
+	"github.com/refloat-dev/refloat/manifests/decay/images"
+	"github.com/refloat-dev/refloat/manifests/decay/retired"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/engine"
-	"github.com/refloat-dev/refloat/recovery/readiness"
+	"github.com/refloat-dev/refloat/recovery/recoverability"
 )
 
 const (
@@ -74,7 +74,7 @@ func hurryOf(run *v1alpha1.RecoveryRun, previous *v1alpha1.Incarnation) time.Dur
 
 // forPlan lets refloat check --now see a fix at once.
 func forPlan(plan *v1alpha1.RecoveryPlan) fetched {
-	last, asked := plan.Status.Recoverability, readiness.Asked(plan)
+	last, asked := plan.Status.Recoverability, recoverability.Asked(plan)
 	return fetched{query: images.Query{Retry: asked != "" && (last == nil || last.Asked != asked)}}
 }
 
@@ -143,7 +143,7 @@ func otherNodes(plan *v1alpha1.RecoveryPlan, rebuildDigest string) bool {
 // pinImages records the digests of the tags for a run that does not look for blockers.
 func (c *Checker) pinImages(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
 	e := &evaluation{Checker: c, run: run, manifests: f.Manifests, fetched: forRun(run, nil)}
-	e.take(ctx, []step{{imagesLimit, readiness.CheckImages, (*evaluation).pullable}})
+	e.take(ctx, []step{{imagesLimit, recoverability.CheckImages, (*evaluation).pullable}})
 	f.Tags = tagDigests(e.fetched.images)
 	return ctx.Err()
 }
@@ -153,7 +153,7 @@ type imageRules struct{ warn, otherNodes bool }
 
 // faults returns a blocker for each missing image, one warning for the missing images that do not
 // block, and one for all images that could not be checked. Lint reports invalid names.
-func (r imageRules) faults(all []images.Image) (out []readiness.Fault) {
+func (r imageRules) faults(all []images.Image) (out []recoverability.Fault) {
 	var blocking, tolerated, unknown []string
 	for _, image := range all {
 		use := image.UsedBy[max(slices.IndexFunc(image.UsedBy, func(u images.Use) bool { return u.Dispensable == "" }), 0)]
@@ -171,11 +171,11 @@ func (r imageRules) faults(all []images.Image) (out []readiness.Fault) {
 		blocking = append(blocking[:mostImageBlockers], fmt.Sprintf("%d more images cannot be pulled: see refloat images", more))
 	}
 	for _, message := range blocking {
-		out = append(out, readiness.Fault{Check: readiness.CheckImages, Message: message})
+		out = append(out, recoverability.Fault{Check: recoverability.CheckImages, Message: message})
 	}
 	warn := func(names []string, what string) {
 		if names = slices.Compact(names); len(names) > 0 {
-			out = append(out, readiness.Fault{Check: readiness.CheckImages, Warning: true, Message: text.Count(len(names), "image") + " " + what + ": " + someOf(names)})
+			out = append(out, recoverability.Fault{Check: recoverability.CheckImages, Warning: true, Message: text.Count(len(names), "image") + " " + what + ": " + someOf(names)})
 		}
 	}
 	warn(tolerated, "cannot be pulled")

@@ -14,7 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
-	"github.com/refloat-dev/refloat/recovery/readiness"
+	"github.com/refloat-dev/refloat/recovery/recoverability"
 )
 
 // ownCluster refuses the name of a cluster that is not certain to be the plan's.
@@ -145,6 +145,6 @@ func (e *evaluation) identity(ctx context.Context, clusters *capi.Clusters, obs 
 		_, err = clusters.Identify(ctx, config)
 	}
 	if fault := recovery.AsFault(err); fault != nil {
-		e.facts.Faults = append(e.facts.Faults, readiness.Fault{Check: readiness.CheckOwnership, Warning: true, Message: "a graceful run would be refused: " + fault.Message})
+		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{Check: recoverability.CheckOwnership, Warning: true, Message: "a graceful run would be refused: " + fault.Message})
 	}
 }

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/manifests/retired"
+	"github.com/refloat-dev/refloat/manifests/decay/retired"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
@@ -18,7 +18,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/gates"
-	"github.com/refloat-dev/refloat/recovery/readiness"
+	"github.com/refloat-dev/refloat/recovery/recoverability"
 )
 
 // Checker checks runs and plans. It deletes nothing.
@@ -76,7 +76,7 @@ type Findings struct {
 	// again is set if a webhook would not accept an existing object again, or a quota has no room for it.
 	again error
 	// caDates are the dates of the CA keys that the new cluster gets.
-	caDates []readiness.Expiry
+	caDates []recoverability.Expiry
 }
 
 // check is one step of a preflight. It adds to the findings. A Fault ends the run; after any other

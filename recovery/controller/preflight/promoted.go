@@ -8,7 +8,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/promotion"
-	"github.com/refloat-dev/refloat/recovery/readiness"
+	"github.com/refloat-dev/refloat/recovery/recoverability"
 )
 
 // samePromotion notes a failover that leaves the promoted commit. It does not fail the run, because a
@@ -46,7 +46,7 @@ func (e *evaluation) promoted(ctx context.Context) error {
 		return err
 	}
 	if warning := recovery.UnpromotedWarning(e.run); warning != "" {
-		e.facts.Faults = append(e.facts.Faults, readiness.Fault{Check: readiness.CheckGit, Warning: true, Message: warning})
+		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{Check: recoverability.CheckGit, Warning: true, Message: warning})
 	}
 	return nil
 }

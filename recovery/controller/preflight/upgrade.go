@@ -6,15 +6,15 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/refloat-dev/refloat/manifests/decay/removals"
 	"github.com/refloat-dev/refloat/manifests/lint"
-	"github.com/refloat-dev/refloat/manifests/lint/removals"
 	"github.com/refloat-dev/refloat/providers/capi"
-	"github.com/refloat-dev/refloat/recovery/readiness"
+	"github.com/refloat-dev/refloat/recovery/recoverability"
 )
 
 // upgradeChecks give only warnings, so a run does not need them. Removals that stop a new cluster are
 // errors of lint.
-var upgradeChecks = []step{{checkEach, readiness.CheckVersion, (*evaluation).upgraded}}
+var upgradeChecks = []step{{checkEach, recoverability.CheckVersion, (*evaluation).upgraded}}
 
 // upgraded compares the version that the cluster runs with the one that a rebuild would get.
 func (e *evaluation) upgraded(ctx context.Context) error {
@@ -31,7 +31,7 @@ func (e *evaluation) upgraded(ctx context.Context) error {
 		messages = []string{"the version of the running cluster is unknown: " + err.Error()}
 	}
 	for _, message := range messages {
-		e.facts.Faults = append(e.facts.Faults, readiness.Fault{Check: readiness.CheckVersion, Message: message, Warning: true})
+		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{Check: recoverability.CheckVersion, Message: message, Warning: true})
 	}
 	return nil
 }

@@ -5,11 +5,11 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/recovery/readiness"
+	"github.com/refloat-dev/refloat/recovery/recoverability"
 )
 
 type healthView struct {
-	*readiness.Health
+	*recoverability.Health
 	Class string
 	// Changes has the newest first.
 	Changes []changeRow
@@ -17,13 +17,13 @@ type healthView struct {
 
 type changeRow struct{ At, Commit, Result, Class string }
 
-func healthOf(h *readiness.Health) *healthView {
+func healthOf(h *recoverability.Health) *healthView {
 	if h == nil {
 		return nil
 	}
 	v := &healthView{Health: h, Class: map[metav1.ConditionStatus]string{metav1.ConditionTrue: "good", metav1.ConditionFalse: "bad"}[h.Recoverable]}
 	for _, c := range slices.Backward(h.History) {
-		row := changeRow{At: stamp(c.At.Time), Commit: c.Commit, Result: readiness.Describe(c), Class: "bad"}
+		row := changeRow{At: stamp(c.At.Time), Commit: c.Commit, Result: recoverability.Describe(c), Class: "bad"}
 		if c.Recoverable {
 			row.Class = "good"
 		}

@@ -6,21 +6,21 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/recovery/readiness"
+	"github.com/refloat-dev/refloat/recovery/recoverability"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
 func TestThePageOfAPlanShowsItsHealth(t *testing.T) {
 	plan, now := &v1alpha1.RecoveryPlan{}, time.Date(2027, 2, 20, 0, 0, 0, 0, time.UTC)
-	for _, f := range []readiness.Facts{
-		{Faults: []readiness.Fault{{Check: readiness.CheckImages, Message: "<b>web</b> is gone"}}},
-		{Expiries: []readiness.Expiry{{Subject: "the CA", At: now.AddDate(0, 0, 9), Blocks: true}}},
+	for _, f := range []recoverability.Facts{
+		{Faults: []recoverability.Fault{{Check: recoverability.CheckImages, Message: "<b>web</b> is gone"}}},
+		{Expiries: []recoverability.Expiry{{Subject: "the CA", At: now.AddDate(0, 0, 9), Blocks: true}}},
 	} {
-		f.Now, f.Rendered = now, &readiness.Rendered{Commit: "c0ffee"}
-		readiness.Record(plan, readiness.Judge(f), 0, "", now)
+		f.Now, f.Rendered = now, &recoverability.Rendered{Commit: "c0ffee"}
+		recoverability.Record(plan, recoverability.Judge(f), 0, "", now)
 	}
 	trend := report.TrendOf("fleet", "dev", nil)
-	trend.Health = new(readiness.HealthOf(plan, now))
+	trend.Health = new(recoverability.HealthOf(plan, now))
 	var page strings.Builder
 	if err := WriteTrend(&page, trend); err != nil {
 		t.Fatal(err)

@@ -11,7 +11,7 @@ import (
 	"io"
 	"regexp"
 
-	"github.com/refloat-dev/refloat/recovery/readiness"
+	"github.com/refloat-dev/refloat/recovery/recoverability"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
@@ -21,7 +21,7 @@ var pageText string
 //go:embed page.css
 var style string
 
-var pageFuncs = template.FuncMap{"times": times, "day": readiness.Day, "stamp": stamp}
+var pageFuncs = template.FuncMap{"times": times, "day": recoverability.Day, "stamp": stamp}
 
 var page = template.Must(template.New("page").Funcs(pageFuncs).Parse(pageText))
 
@@ -68,19 +68,24 @@ func WriteTrend(w io.Writer, t *report.Trend) error {
 		Style       template.CSS
 		Trend       *trendView
 		Health      *healthView
-	}{"Plan " + name, name, sheet(), trendOf(t), healthOf(t.Health)})
+	}{"Plan " + name, name, Sheet(), trendOf(t), healthOf(t.Health)})
 	if err != nil {
 		return fmt.Errorf("render the trend of plan %s as HTML: %w", name, err)
 	}
 	return write(w, b.Bytes())
 }
 
-// sheet returns the embedded style sheet, which needs no escaping.
-func sheet() template.CSS { return template.CSS(style) }
+// Sheet returns the embedded style sheet, which needs no escaping.
+func Sheet() template.CSS { return template.CSS(style) }
 
 func write(w io.Writer, content []byte) error {
 	if _, err := w.Write(content); err != nil {
 		return fmt.Errorf("write the page: %w", err)
 	}
 	return nil
+}
+
+// Extend parses the templates of another page. They can use the template "head", which takes Title and Style.
+func Extend(text string, funcs template.FuncMap) (*template.Template, error) {
+	return template.New("page").Funcs(pageFuncs).Funcs(funcs).Parse(pageText + text)
 }

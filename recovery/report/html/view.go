@@ -74,7 +74,7 @@ const (
 
 func viewOf(r *report.Report, digest string, budget int) *view {
 	v := &view{
-		Title: fmt.Sprintf("%s of plan %s/%s: %s", r.Operation, r.Namespace, r.Plan, outcome(r)), Style: sheet(),
+		Title: fmt.Sprintf("%s of plan %s/%s: %s", r.Operation, r.Namespace, r.Plan, outcome(r)), Style: Sheet(),
 		Result: outcome(r), ResultClass: classOf(r), Digest: digest, R: r,
 		Tiles: tiles(r), Asked: asked(r), Origin: origin(r), Inputs: inputs(r), Cleanup: cleanup(r), V: verificationOf(r.Verification),
 		HasLoss: r.Loss != nil || r.LossUnseen != "", Loss: lossOf(r.Loss), Drilled: drilledOf(r), Attestation: attestation(r.Attestation),

@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/internal/reporttest"
 	"github.com/refloat-dev/refloat/recovery/report"
+	"github.com/refloat-dev/refloat/recovery/report/reporttest"
 )
 
 func read(t *testing.T, r *report.Report) (suites, string) {

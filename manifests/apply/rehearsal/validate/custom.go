@@ -24,8 +24,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/version"
 	celconfig "k8s.io/apiserver/pkg/apis/cel"
 
+	"github.com/refloat-dev/refloat/internal/defect"
 	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"
-	"github.com/refloat-dev/refloat/manifests/defect"
 )
 
 // Definition validates a new CustomResourceDefinition like the API server.

@@ -1,0 +1,123 @@
+package status
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/types"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/schedules"
+)
+
+// index finds the objects of a plan without a search through all of them. A key without a name
+// stands for all plans of its namespace.
+type index struct {
+	clusters       map[types.NamespacedName]*clusterv1.Cluster
+	clustersHidden bool
+	// runs, schedules and outages are by plan.
+	runs      map[types.NamespacedName][]*v1alpha1.RecoveryRun
+	schedules map[types.NamespacedName][]*schedule
+	outages   map[types.NamespacedName]*v1alpha1.FailoverPolicy
+	// holds are by cluster, because runs respect the holds on all plans of a cluster.
+	holds    map[types.NamespacedName][]schedules.Hold
+	global   []*v1alpha1.Hold
+	warnings []string
+}
+
+func key(namespace, name string) types.NamespacedName {
+	return types.NamespacedName{Namespace: namespace, Name: name}
+}
+
+func indexOf(in *Objects, now time.Time) *index {
+	x := &index{
+		clusters: map[types.NamespacedName]*clusterv1.Cluster{}, clustersHidden: slices.Contains(in.Hidden, clustersResource),
+		runs: map[types.NamespacedName][]*v1alpha1.RecoveryRun{}, schedules: map[types.NamespacedName][]*schedule{},
+		outages: map[types.NamespacedName]*v1alpha1.FailoverPolicy{}, holds: map[types.NamespacedName][]schedules.Hold{},
+	}
+	for _, resource := range in.Hidden {
+		x.warnings = append(x.warnings, fmt.Sprintf("cannot list %s, so states and times may be missing or wrong. The role refloat-viewer allows it", resource))
+	}
+	for i := range in.Clusters {
+		x.clusters[key(in.Clusters[i].Namespace, in.Clusters[i].Name)] = &in.Clusters[i]
+	}
+	for i := range in.Runs {
+		run := &in.Runs[i]
+		for _, plan := range slices.Compact([]string{run.Spec.PlanRef.Name, incoming(run)}) {
+			x.runs[key(run.Namespace, plan)] = append(x.runs[key(run.Namespace, plan)], run)
+		}
+	}
+	for i := range in.Policies {
+		if p := &in.Policies[i]; p.Status.Outage != nil && meta.IsStatusConditionFalse(p.Status.Conditions, v1alpha1.ConditionClusterHealthy) {
+			x.outages[key(p.Namespace, p.Spec.PlanRef.Name)] = p
+		}
+	}
+	x.addHolds(in, now)
+	for i := range in.Schedules {
+		s := &in.Schedules[i]
+		x.addSchedule(s, in.Calendars[key(s.Namespace, s.Name)])
+	}
+	return x
+}
+
+func (x *index) addHolds(in *Objects, now time.Time) {
+	clusterOf := make(map[types.NamespacedName]string, len(in.Plans))
+	for i := range in.Plans {
+		clusterOf[key(in.Plans[i].Namespace, in.Plans[i].Name)] = in.Plans[i].Spec.Cluster.Name
+	}
+	for i := range in.Holds {
+		h := &in.Holds[i]
+		on, known := key(h.Namespace, ""), true
+		if ref := h.Spec.PlanRef; ref != nil {
+			on.Name, known = clusterOf[key(h.Namespace, ref.Name)]
+		}
+		if known && h.InForce(now) {
+			x.holds[on] = append(x.holds[on], schedules.HoldOf(h))
+		}
+	}
+	for i := range in.GlobalHolds {
+		if h := &in.GlobalHolds[i]; h.Spec.PlanRef == nil && h.InForce(now) {
+			x.global = append(x.global, h)
+		}
+	}
+}
+
+// holdsOf returns the holds in force for a plan, the one that ends last first.
+func (x *index) holdsOf(plan *v1alpha1.RecoveryPlan) []schedules.Hold {
+	holds := slices.Concat(x.holds[key(plan.Namespace, plan.Spec.Cluster.Name)], x.holds[key(plan.Namespace, "")])
+	for _, h := range x.global {
+		if h.Namespace != plan.Namespace {
+			holds = append(holds, schedules.HoldOf(h))
+		}
+	}
+	slices.SortStableFunc(holds, func(a, b schedules.Hold) int { return b.Until.Compare(a.Until) })
+	return holds
+}
+
+func (x *index) addSchedule(object *v1alpha1.RecoverySchedule, calendar schedules.Exceptions) {
+	if object.Spec.Suspend || object.DeletionTimestamp != nil {
+		return
+	}
+	name := key(object.Namespace, object.Name)
+	s, err := compile(object, calendar)
+	if err != nil {
+		x.warnings = append(x.warnings, fmt.Sprintf("schedule %s is invalid: %v", name, err))
+		return
+	}
+	if object.Spec.Calendar != nil && calendar == nil {
+		x.warnings = append(x.warnings, fmt.Sprintf("the times of schedule %s ignore its calendar, which is a URL or cannot be read", name))
+	}
+	on := key(object.Namespace, "")
+	if ref := object.Spec.PlanRef; ref != nil {
+		on.Name = ref.Name
+	}
+	x.schedules[on] = append(x.schedules[on], s)
+}
+
+func (x *index) schedulesOf(plan *v1alpha1.RecoveryPlan) []*schedule {
+	all := slices.Concat(x.schedules[key(plan.Namespace, plan.Name)], x.schedules[key(plan.Namespace, "")])
+	return slices.DeleteFunc(all, func(s *schedule) bool { return !s.selects(plan) })
+}

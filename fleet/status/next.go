@@ -1,0 +1,143 @@
+package status
+
+import (
+	"slices"
+	"time"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/schedules"
+)
+
+// Change is a scheduled teardown or rebuild.
+type Change struct {
+	Operation v1alpha1.Direction `json:"operation"`
+	Schedule  string             `json:"schedule"`
+	// At is when the run starts or, with ReadyBy, when the cluster must be ready.
+	At      time.Time `json:"at"`
+	ReadyBy bool      `json:"readyBy,omitempty"`
+}
+
+// schedule is a compiled schedule.
+type schedule struct {
+	object  *v1alpha1.RecoverySchedule
+	table   *schedules.Timetable
+	selects func(*v1alpha1.RecoveryPlan) bool
+	// known has the status of each plan, by name.
+	known map[string]*v1alpha1.ScheduledPlan
+}
+
+func compile(object *v1alpha1.RecoverySchedule, calendar schedules.Exceptions) (*schedule, error) {
+	table, err := schedules.Compile(&object.Spec, calendar)
+	if err != nil {
+		return nil, err
+	}
+	selects, err := schedules.Selector(&object.Spec)
+	if err != nil {
+		return nil, err
+	}
+	status := object.Status
+	status.Plans = slices.Clone(status.Plans) // Unpack changes them
+	schedules.Unpack(&status, object.UID)
+	s := &schedule{object: object, table: table, selects: selects, known: make(map[string]*v1alpha1.ScheduledPlan, len(status.Plans))}
+	for i := range status.Plans {
+		s.known[status.Plans[i].Name] = &status.Plans[i]
+	}
+	return s, nil
+}
+
+// observe returns what the schedule knows about a cluster. To avoid reading all finished runs, it
+// estimates the duration of a rebuild from the last one only.
+func (s *schedule) observe(c *Cluster, now time.Time) schedules.Observed {
+	seen := schedules.Observed{Now: now, Since: now, Holds: slices.Clone(c.holds), State: schedules.Up}
+	if c.State == Down {
+		seen.State = schedules.Down
+	}
+	if known := s.known[c.Plan]; known != nil && known.UID == c.plan.UID {
+		seen.Since, seen.Postponed = schedules.Counted(&s.object.Status, known), known.Postponed
+		seen.Teardown, seen.Rebuild = known.Teardown, known.Rebuild
+	}
+	seen.Pace, _ = s.table.PaceOf(s.object, c.plan, nil)
+	if took := c.RecoveryTime(); took > 0 {
+		seen.Pace.Expected = took
+	}
+	s.table.Snooze(c.plan, schedules.MaxSnooze(&s.object.Spec), &seen)
+	return seen
+}
+
+// next returns the first scheduled run that ends the state of the cluster.
+func (c *Cluster) next(now time.Time) *Change {
+	if c.State != Up && c.State != Down && c.State != Unhealthy {
+		return nil
+	}
+	var first *Change
+	for _, s := range c.schedules {
+		seen := s.observe(c, now)
+		var changes []*Change
+		if c.State != Down {
+			changes = append(changes, s.teardown(seen))
+		}
+		// Only a failback brings a replaced cluster back. A schedule without teardowns also recreates
+		// a cluster that is up.
+		if c.ActivePlan == "" && (c.State == Down || !s.table.Wakes()) {
+			changes = append(changes, s.rebuild(seen))
+		}
+		for _, change := range changes {
+			if change != nil && (first == nil || change.At.Before(first.At)) {
+				first = change
+			}
+		}
+	}
+	return first
+}
+
+func (s *schedule) teardown(seen schedules.Observed) *Change {
+	at, ok := s.table.NextTeardown(seen)
+	if !ok {
+		return nil
+	}
+	return &Change{Operation: v1alpha1.DirectionTeardown, Schedule: s.object.Name, At: at.UTC()}
+}
+
+func (s *schedule) rebuild(seen schedules.Observed) *Change {
+	const rebuild = v1alpha1.DirectionRebuild
+	at := func(t time.Time, readyBy bool) *Change {
+		return &Change{Operation: rebuild, Schedule: s.object.Name, At: t.UTC(), ReadyBy: readyBy}
+	}
+	readyBy := s.table.ReadyBy() && seen.State == schedules.Down
+	if readyBy {
+		seen.Pace = schedules.Pace{} // the start does not matter, and an estimate of it could be in the past
+	}
+	due, ok := s.table.NextOf(rebuild, seen.Now, seen.Pace)
+	if ok && seen.Rebuild != nil && seen.Rebuild.Nominal == due.Nominal.String() { // it ran early, and failed
+		due, ok = s.table.NextOf(rebuild, due.Start, seen.Pace)
+	}
+	free := heldUntil(seen)
+	waits := seen.Postponed != nil && seen.Postponed.Operation == rebuild
+	if free.Equal(schedules.Forever) {
+		return nil
+	}
+	if free.After(seen.Now) && (waits || ok && free.After(due.Start)) {
+		if wanted, _ := s.table.Holding(free, seen.Since, seen.Pace); wanted == rebuild {
+			return at(free, false)
+		}
+		due, ok = s.table.NextOf(rebuild, free, seen.Pace)
+	}
+	switch {
+	case !ok:
+		return nil
+	case readyBy:
+		return at(due.ReadyBy, true)
+	}
+	return at(due.Start, false)
+}
+
+// heldUntil returns when the last hold that stops a rebuild ends; zero if none does.
+func heldUntil(seen schedules.Observed) time.Time {
+	var last time.Time
+	for _, h := range seen.Holds {
+		if (h.Automatic || seen.State != schedules.Down) && h.Until.After(last) {
+			last = h.Until
+		}
+	}
+	return last
+}

@@ -1,0 +1,108 @@
+package status
+
+import (
+	"cmp"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/recovery"
+)
+
+// State is the state of a cluster in one word.
+type State string
+
+// The states of a cluster.
+const (
+	Up State = "Up"
+	// Down means that the cluster does not exist.
+	Down State = "Down"
+	// Starting means that a run creates the cluster or applies its workloads.
+	Starting State = "Starting"
+	// Stopping means that the cluster is being drained or deleted.
+	Stopping State = "Stopping"
+	// Unhealthy means that the cluster exists, but is not available or its rebuild failed.
+	Unhealthy State = "Unhealthy"
+	Unknown   State = "Unknown"
+)
+
+// maxReason limits messages of Cluster API, in bytes.
+const maxReason = 300
+
+// state returns the state of a plan's cluster, and the reason if it is Unhealthy or Unknown.
+func (x *index) state(plan *v1alpha1.RecoveryPlan, runs []*v1alpha1.RecoveryRun) (State, string) {
+	cluster := x.clusters[key(plan.Namespace, plan.Spec.Cluster.Name)]
+	elsewhere := plan.Spec.Cluster.ManagementCluster != nil
+	deleting := slices.ContainsFunc(runs, func(r *v1alpha1.RecoveryRun) bool { return deletes(r, plan.Name) })
+	policy := x.outages[key(plan.Namespace, plan.Name)]
+	switch {
+	case slices.ContainsFunc(runs, func(r *v1alpha1.RecoveryRun) bool { return creates(r, plan.Name) }):
+		return Starting, ""
+	case cluster == nil && !elsewhere && !x.clustersHidden:
+		return Down, ""
+	case deleting:
+		return Stopping, ""
+	case policy != nil && (elsewhere || cluster == nil || policy.Status.Outage.ClusterUID == cluster.UID):
+		return Unhealthy, "failover policy " + policy.Name + " reports an outage"
+	case elsewhere:
+		return Unknown, "it is on another management cluster"
+	case cluster == nil:
+		return Unknown, "cannot list clusters"
+	}
+	return health(plan, cluster)
+}
+
+// health returns the state of a cluster that exists and that no run changes.
+func health(plan *v1alpha1.RecoveryPlan, cluster *clusterv1.Cluster) (State, string) {
+	failed := plan.Status.FailedCommit
+	available := meta.FindStatusCondition(cluster.Status.Conditions, clusterv1.ClusterAvailableCondition)
+	switch {
+	case cluster.DeletionTimestamp != nil:
+		return Stopping, ""
+	case failed != nil && failed.ClusterUID == cluster.UID:
+		return Unhealthy, "its rebuild " + failed.Run + " failed"
+	case available == nil && ptr.Deref(cluster.Spec.Paused, false): // such as after a restore
+		return Unknown, "the Cluster is paused, so Cluster API has not checked it"
+	case available == nil || available.Status == metav1.ConditionTrue: // old versions of Cluster API do not set it
+		return Up, ""
+	case available.Status == metav1.ConditionFalse:
+		return Unhealthy, "not available: " + text.Line(cmp.Or(available.Message, available.Reason), maxReason)
+	}
+	return Unknown, "Cluster API cannot tell: " + text.Line(cmp.Or(available.Message, available.Reason), maxReason)
+}
+
+// incoming returns the plan whose cluster a run would create.
+func incoming(run *v1alpha1.RecoveryRun) string {
+	if f := run.Spec.Failover; f != nil {
+		return f.To.Name
+	}
+	return run.Spec.PlanRef.Name
+}
+
+func changesCluster(run *v1alpha1.RecoveryRun) bool {
+	return run.Spec.Operation != v1alpha1.OperationDrill
+}
+
+func phaseOf(run *v1alpha1.RecoveryRun) v1alpha1.Phase {
+	if current := recovery.Current(run); current != nil {
+		return current.Name
+	}
+	return ""
+}
+
+// creates reports whether a run is creating the cluster of a plan.
+func creates(run *v1alpha1.RecoveryRun, plan string) bool {
+	phases := []v1alpha1.Phase{v1alpha1.PhaseProvision, v1alpha1.PhaseBootstrap, v1alpha1.PhaseSecrets, v1alpha1.PhaseWaves, v1alpha1.PhaseVerify}
+	return changesCluster(run) && incoming(run) == plan && slices.Contains(phases, phaseOf(run)) &&
+		run.Status.RecoveredAt == nil && run.Status.Failure == nil
+}
+
+// deletes reports whether a run is draining or deleting the cluster of a plan.
+func deletes(run *v1alpha1.RecoveryRun, plan string) bool {
+	return changesCluster(run) && incoming(run) == plan && phaseOf(run) == v1alpha1.PhaseTeardown && run.Status.Failure == nil
+}

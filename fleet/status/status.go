@@ -1,0 +1,186 @@
+// Package status tells for each plan whether its cluster is up, until when, and what needs
+// attention. `refloat status`, `refloat get plans` and the web page all show it.
+//
+// Read lists the objects. Build is a pure function of them.
+package status
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/recoverability"
+	"github.com/refloat-dev/refloat/schedules"
+)
+
+// Objects are the inputs of an overview. Build does not change them.
+type Objects struct {
+	Plans    []v1alpha1.RecoveryPlan
+	Clusters []clusterv1.Cluster
+	// Runs are the unfinished runs.
+	Runs      []v1alpha1.RecoveryRun
+	Schedules []v1alpha1.RecoverySchedule
+	Holds     []v1alpha1.Hold
+	// GlobalHolds are the holds in the namespace of the controller.
+	GlobalHolds []v1alpha1.Hold
+	Policies    []v1alpha1.FailoverPolicy
+	// Calendars has the calendars that could be read, by schedule.
+	Calendars map[types.NamespacedName]schedules.Exceptions
+	// Hidden lists the resources that the user may not list, or that are not installed.
+	Hidden []string
+}
+
+// Overview is the state of all clusters at one time.
+type Overview struct {
+	// Clusters are sorted by namespace and plan.
+	Clusters []Cluster `json:"clusters"`
+	// Warnings say why the overview may be incomplete.
+	Warnings []string `json:"warnings,omitempty"`
+
+	now time.Time
+}
+
+// Cluster is the state of the cluster of one plan.
+type Cluster struct {
+	Namespace string `json:"namespace"`
+	Plan      string `json:"plan"`
+	Name      string `json:"cluster"`
+	State     State  `json:"state"`
+	// Reason explains the states Unhealthy and Unknown.
+	Reason string `json:"reason,omitempty"`
+	// Next is when a schedule ends the state; nil if none does.
+	Next *Change `json:"next,omitempty"`
+	// Run is the unfinished run that matters most.
+	Run   *Run   `json:"run,omitempty"`
+	Holds []Hold `json:"holds,omitempty"`
+	// ActivePlan is the plan whose cluster replaces this one after a failover.
+	ActivePlan  string                 `json:"activePlan,omitempty"`
+	Recoverable metav1.ConditionStatus `json:"recoverable"`
+	// WhyUnknown is why Recoverable is Unknown.
+	WhyUnknown string `json:"whyUnknown,omitempty"`
+	// RecoverableUntil is the next expiry after which a rebuild fails; nil if none is known.
+	RecoverableUntil *v1alpha1.Expiry `json:"recoverableUntil,omitempty"`
+	// Blockers lists blockers first, then warnings.
+	Blockers []v1alpha1.RecoverabilityBlocker `json:"blockers,omitempty"`
+	LastRun  *v1alpha1.LastRun                `json:"lastRun,omitempty"`
+	// LastDrill is the last drill or rebuild that succeeded.
+	LastDrill *v1alpha1.LastRun `json:"lastDrill,omitempty"`
+	Objective *metav1.Duration  `json:"objective,omitempty"`
+
+	plan      *v1alpha1.RecoveryPlan
+	schedules []*schedule
+	holds     []schedules.Hold
+}
+
+// Hold is a hold that is in force.
+type Hold struct {
+	Name   string `json:"name"`
+	Reason string `json:"reason"`
+	// Until is zero if the hold has no end.
+	Until time.Time `json:"until,omitzero"`
+}
+
+// Build returns the overview at a time.
+func Build(in *Objects, now time.Time) *Overview {
+	x := indexOf(in, now)
+	o := &Overview{Clusters: make([]Cluster, 0, len(in.Plans)), Warnings: x.warnings, now: now}
+	for i := range in.Plans {
+		o.Clusters = append(o.Clusters, x.cluster(&in.Plans[i], now))
+	}
+	slices.SortFunc(o.Clusters, func(a, b Cluster) int {
+		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Plan, b.Plan))
+	})
+	return o
+}
+
+// Find returns the cluster of a plan; nil if the plan does not exist.
+func (o *Overview) Find(namespace, plan string) *Cluster {
+	i, ok := slices.BinarySearchFunc(o.Clusters, plan, func(c Cluster, plan string) int {
+		return cmp.Or(cmp.Compare(c.Namespace, namespace), cmp.Compare(c.Plan, plan))
+	})
+	if !ok {
+		return nil
+	}
+	return &o.Clusters[i]
+}
+
+func (x *index) cluster(plan *v1alpha1.RecoveryPlan, now time.Time) Cluster {
+	c := Cluster{
+		Namespace: plan.Namespace, Plan: plan.Name, Name: plan.Spec.Cluster.Name, LastRun: plan.Status.LastRun,
+		LastDrill: recovery.LastDrill(plan), Objective: plan.Spec.Objective.RecoveryTime,
+		plan: plan, schedules: x.schedulesOf(plan), holds: x.holdsOf(plan),
+	}
+	runs := x.runs[key(plan.Namespace, plan.Name)]
+	c.State, c.Reason = x.state(plan, runs)
+	if run := Foremost(runs); run != nil {
+		c.Run = summaryOf(run)
+	}
+	if a := plan.Status.Active; a != nil && a.Plan != plan.Name {
+		c.ActivePlan = a.Plan
+	}
+	health := recoverability.HealthOf(plan, now)
+	c.Recoverable, c.WhyUnknown, c.RecoverableUntil, c.Blockers = health.Recoverable, health.Why, health.Until, health.Blockers
+	for _, h := range c.holds {
+		hold := Hold{Name: h.Name, Reason: h.Reason}
+		if !h.Until.Equal(schedules.Forever) {
+			hold.Until = h.Until.UTC()
+		}
+		c.Holds = append(c.Holds, hold)
+	}
+	if !slices.ContainsFunc(runs, changesCluster) { // otherwise the run decides, not the schedule
+		c.Next = c.next(now)
+	}
+	return c
+}
+
+// Problem returns the most urgent reason why the cluster needs attention; empty if it needs none.
+func (c *Cluster) Problem() string {
+	switch {
+	case c.Run != nil && c.Run.NeedsApproval:
+		return c.Run.String()
+	case c.State == Unhealthy:
+		return c.Reason
+	case c.Recoverable == metav1.ConditionFalse && len(c.Blockers) > 0:
+		return "cannot be rebuilt: " + c.Blockers[0].Message
+	case c.Run == nil && c.LastRun != nil && c.LastRun.Result == v1alpha1.ResultFailed && c.LastRun.Outcome != v1alpha1.DrillInterrupted:
+		return fmt.Sprintf("the last %s failed", strings.ToLower(string(c.LastRun.Operation)))
+	}
+	return ""
+}
+
+// Note returns the most important fact about the cluster besides its state; empty if there is none.
+func (c *Cluster) Note() string {
+	switch {
+	case c.Run != nil:
+		return c.Run.String()
+	case c.Problem() != "":
+		return c.Problem()
+	case c.ActivePlan != "":
+		return "failed over to plan " + c.ActivePlan
+	case len(c.Holds) > 0:
+		return "held: " + c.Holds[0].Reason
+	}
+	return c.Reason
+}
+
+// RecoveryTime returns how long the last successful drill or rebuild took; 0 if there was none.
+func (c *Cluster) RecoveryTime() time.Duration {
+	if c.LastDrill == nil {
+		return 0
+	}
+	took, _ := time.ParseDuration(c.LastDrill.RecoveryTime) // 0 if it was not measured
+	return took
+}
+
+// MissedObjective reports whether that took longer than the objective of the plan.
+func (c *Cluster) MissedObjective() bool {
+	return c.Objective != nil && c.RecoveryTime() > c.Objective.Duration
+}

@@ -1,0 +1,310 @@
+package status_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/fleet/status"
+	"github.com/refloat-dev/refloat/schedules"
+)
+
+// now is a Tuesday, at noon.
+var now = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
+
+type objects = status.Objects
+
+func named(name string) metav1.ObjectMeta {
+	return metav1.ObjectMeta{Namespace: "fleet", Name: name, UID: "uid"}
+}
+
+// office has the plan dev, whose cluster is up, and a schedule for working hours.
+func office(changes ...func(*objects)) *objects {
+	in := &objects{
+		Plans:    []v1alpha1.RecoveryPlan{{ObjectMeta: named("dev"), Spec: v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: "dev-eu"}}}},
+		Clusters: []clusterv1.Cluster{{ObjectMeta: named("dev-eu")}},
+		Schedules: []v1alpha1.RecoverySchedule{{ObjectMeta: named("office"), Spec: v1alpha1.RecoveryScheduleSpec{
+			PlanSelector: &metav1.LabelSelector{},
+			Teardown:     &v1alpha1.TeardownTimes{Cron: "0 20 * * 1-5"}, Rebuild: &v1alpha1.RebuildTimes{ReadyBy: "0 8 * * 1-5"},
+		}}},
+	}
+	for _, change := range changes {
+		change(in)
+	}
+	return in
+}
+
+func down(in *objects) { in.Clusters = nil }
+
+// held adds a hold on a plan, or on all. It has no end if hours is 0.
+func held(plan string, hours int, runs v1alpha1.HeldRuns) func(*objects) {
+	h := v1alpha1.Hold{ObjectMeta: named("h"), Spec: v1alpha1.HoldSpec{Reason: "demo", Runs: runs}}
+	if plan != "" {
+		h.Spec.PlanRef = &v1alpha1.PlanReference{Name: plan}
+	}
+	if hours != 0 {
+		h.Spec.Until = &metav1.Time{Time: now.Add(time.Duration(hours) * time.Hour)}
+	}
+	return func(in *objects) { in.Holds = append(in.Holds, h) }
+}
+
+// running adds a run of dev. It is queued if phase is empty.
+func running(operation v1alpha1.Operation, phase v1alpha1.Phase) func(*objects) {
+	run := v1alpha1.RecoveryRun{ObjectMeta: named("r"), Spec: v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "dev"}, Operation: operation}}
+	if phase != "" {
+		run.Status = v1alpha1.RecoveryRunStatus{
+			StartedAt: &metav1.MicroTime{Time: now}, Phases: []v1alpha1.PhaseRecord{{Name: phase}},
+			Pinned: &v1alpha1.PinnedInputs{Waves: 5}, Progress: &v1alpha1.Progress{Wave: 2},
+		}
+	}
+	if phase == v1alpha1.PhaseApproval {
+		run.Status.Approval = &v1alpha1.ApprovalRecord{}
+	}
+	return func(in *objects) { in.Runs = append(in.Runs, run) }
+}
+
+func outage(of string) func(*objects) {
+	return func(in *objects) {
+		p := v1alpha1.FailoverPolicy{ObjectMeta: named("watch")}
+		p.Spec.PlanRef.Name, p.Status.Outage = "dev", &v1alpha1.Outage{ClusterUID: "uid"}
+		p.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionClusterHealthy, Status: metav1.ConditionFalse}}
+		if in.Policies = append(in.Policies, p); of != "dev-eu" {
+			p.Status.Outage.ClusterUID = "another"
+		}
+	}
+}
+
+func TestBuild(t *testing.T) {
+	type changes = []func(*objects)
+	const all, automatic = v1alpha1.HoldAll, v1alpha1.HoldAutomatic
+	for name, test := range map[string]struct {
+		changes changes
+		want    string // state, until, note; "!" if it needs attention
+	}{
+		"up":   {nil, "Up, today 20:00, "},
+		"down": {changes{down}, "Down, tomorrow 08:00, "},
+		"down although the plan is Ready": {changes{down, func(in *objects) {
+			in.Plans[0].Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionReady, Status: metav1.ConditionTrue}}
+		}}, "Down, tomorrow 08:00, "},
+		"a cluster of another namespace": {changes{func(in *objects) { in.Clusters[0].Namespace = "other" }}, "Down, tomorrow 08:00, "},
+		"a suspended schedule":           {changes{func(in *objects) { in.Schedules[0].Spec.Suspend = true }}, "Up, , "},
+		"not selected": {changes{func(in *objects) {
+			in.Schedules[0].Spec.PlanSelector.MatchLabels = map[string]string{"a": "b"}
+		}}, "Up, , "},
+		"the earlier of two schedules": {changes{func(in *objects) {
+			in.Schedules = append(in.Schedules, v1alpha1.RecoverySchedule{ObjectMeta: named("nightly"), Spec: v1alpha1.RecoveryScheduleSpec{
+				PlanRef: &v1alpha1.PlanReference{Name: "dev"}, Rebuild: &v1alpha1.RebuildTimes{Cron: "0 15 * * *"},
+			}})
+		}}, "Up, today 15:00, "},
+		"the rebuild already ran": {changes{down, func(in *objects) {
+			in.Schedules[0].Status.Plans = []v1alpha1.ScheduledPlan{{Name: "dev", UID: "uid", Record: 1}}
+			in.Schedules[0].Status.Records = []v1alpha1.PlanRecord{{Rebuild: &v1alpha1.HandledTime{Nominal: "2026-12-02T08:00"}}}
+		}}, "Down, Thu 08:00, "},
+		"snoozed":                    {changes{held("dev", 11, all)}, "Up, today 23:00, held: demo"},
+		"held past the next morning": {changes{held("", 22, all)}, "Up, tomorrow 20:00, held: demo"},
+		"held without an end":        {changes{held("dev", 0, all)}, "Up, , held: demo"},
+		"an expired hold":            {changes{held("dev", -1, all)}, "Up, today 20:00, "},
+		"a hold of a deleted plan":   {changes{held("gone", 11, all)}, "Up, today 20:00, "},
+		"a hold of the controller's namespace": {changes{held("", 11, all), func(in *objects) {
+			in.GlobalHolds, in.Holds = in.Holds, nil
+			in.GlobalHolds[0].Namespace = "refloat-system"
+		}}, "Up, today 23:00, held: demo"},
+		"snoozed by annotation": {changes{func(in *objects) {
+			in.Plans[0].Annotations = map[string]string{schedules.AnnotationSnooze: "2026-12-01T22:30:00Z"}
+		}}, "Up, today 22:30, "},
+		"a hold does not keep it down": {changes{down, held("dev", 22, all)}, "Down, tomorrow 08:00, held: demo"},
+		"frozen until the morning":     {changes{down, held("dev", 22, automatic)}, "Down, tomorrow 10:00, held: demo"},
+		"frozen until the night":       {changes{down, held("dev", 34, automatic)}, "Down, Thu 08:00, held: demo"},
+		"frozen without an end":        {changes{down, held("dev", 0, automatic)}, "Down, , held: demo"},
+		"failed over": {changes{down, func(in *objects) {
+			in.Plans[0].Status.Active = &v1alpha1.ActiveStatus{Plan: "spare"}
+		}}, "Down, , failed over to plan spare"},
+		"queued":   {changes{down, running(v1alpha1.OperationRebuild, "")}, "Down, , rebuild is queued"},
+		"starting": {changes{running(v1alpha1.OperationRebuild, v1alpha1.PhaseWaves)}, "Starting, , rebuild: wave 2 of 5"},
+		"draining": {changes{running(v1alpha1.OperationTeardown, v1alpha1.PhaseTeardown)}, "Stopping, , teardown: phase Teardown"},
+		"about to finish": {changes{running(v1alpha1.OperationRebuild, v1alpha1.PhaseVerify), func(in *objects) {
+			in.Runs[0].Status.Phases[0].FinishedAt = in.Runs[0].Status.StartedAt
+		}}, "Up, , rebuild: phase Verify"},
+		"a drill starts nothing": {
+			changes{down, running(v1alpha1.OperationDrill, v1alpha1.PhaseWaves)}, "Down, tomorrow 08:00, drill: wave 2 of 5",
+		},
+		"an approval comes first": {
+			changes{running(v1alpha1.OperationDrill, v1alpha1.PhaseWaves), running(v1alpha1.OperationTeardown, v1alpha1.PhaseApproval), running(v1alpha1.OperationRebuild, "")},
+			"!Up, , teardown waits for approval",
+		},
+		"a failover starts the other cluster": {changes{running(v1alpha1.OperationFailover, v1alpha1.PhaseWaves), func(in *objects) {
+			in.Runs[0].Spec.Failover = &v1alpha1.FailoverOrder{To: v1alpha1.PlanReference{Name: "spare"}}
+		}}, "Up, , failover: wave 2 of 5"},
+		"deleted by hand": {changes{func(in *objects) { in.Clusters[0].DeletionTimestamp = &metav1.Time{Time: now} }}, "Stopping, , "},
+		"not available": {changes{func(in *objects) {
+			in.Clusters[0].Status.Conditions = []metav1.Condition{{Type: "Available", Status: metav1.ConditionFalse, Message: "no\nnodes"}}
+		}}, "!Unhealthy, today 20:00, not available: no nodes"},
+		"its rebuild failed": {changes{func(in *objects) {
+			in.Plans[0].Status.FailedCommit = &v1alpha1.FailedCommit{Run: "r", ClusterUID: "uid"}
+		}}, "!Unhealthy, today 20:00, its rebuild r failed"},
+		"a drill failed": {changes{func(in *objects) {
+			in.Plans[0].Status.FailedCommit = &v1alpha1.FailedCommit{Run: "r", ClusterUID: "copy"}
+			in.Plans[0].Status.LastRun = &v1alpha1.LastRun{Operation: v1alpha1.OperationDrill, Result: v1alpha1.ResultFailed}
+		}}, "!Up, today 20:00, the last drill failed"},
+		"an outage":                    {changes{outage("dev-eu")}, "!Unhealthy, today 20:00, failover policy watch reports an outage"},
+		"an outage of another cluster": {changes{outage("spare")}, "Up, today 20:00, "},
+		"blocked": {changes{func(in *objects) {
+			in.Plans[0].Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionRecoverable, Status: metav1.ConditionFalse}}
+			in.Plans[0].Status.Recoverability = &v1alpha1.Recoverability{EvaluatedAt: &metav1.Time{Time: now}, Blockers: []v1alpha1.RecoverabilityBlocker{{Message: "no key"}}}
+		}}, "!Up, today 20:00, cannot be rebuilt: no key"},
+		"no right to list clusters": {changes{down, func(in *objects) { in.Hidden = []string{"clusters"} }}, "Unknown, , cannot list clusters"},
+		"elsewhere": {changes{down, func(in *objects) {
+			in.Plans[0].Spec.Cluster.ManagementCluster = &v1alpha1.ManagementCluster{}
+		}}, "Unknown, , it is on another management cluster"},
+		"restored and still paused": {changes{func(in *objects) {
+			in.Clusters[0].Spec.Paused = new(true)
+		}}, "Unknown, , the Cluster is paused, so Cluster API has not checked it"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			in := office(test.changes...)
+			schedule := in.Schedules[0].DeepCopy()
+			c, until := status.Build(in, now).Find("fleet", "dev"), ""
+			if c.Next != nil {
+				until = status.When(c.Next.At, now)
+			}
+			got := fmt.Sprintf("%s, %s, %s", c.State, until, c.Note())
+			if c.Problem() != "" {
+				got = "!" + got
+			}
+			if got != test.want {
+				t.Errorf("got %q, want %q", got, test.want)
+			}
+			if diff := cmp.Diff(schedule, &in.Schedules[0]); diff != "" {
+				t.Errorf("Build changed a schedule, which a cache may share:\n%s", diff)
+			}
+		})
+	}
+}
+
+// TestEvents checks that clusters share an event, except for one that is snoozed.
+func TestEvents(t *testing.T) {
+	o := status.Build(office(held("dev", 11, v1alpha1.HoldAll), func(in *objects) {
+		in.Plans = append(in.Plans, v1alpha1.RecoveryPlan{ObjectMeta: named("qa")}, v1alpha1.RecoveryPlan{ObjectMeta: named("test")})
+		in.Plans[1].Spec.Cluster.Name, in.Plans[2].Spec.Cluster.Name = "qa", "test"
+		in.Schedules[0].Spec.Jitter = &metav1.Duration{Duration: 10 * time.Minute}
+		in.Schedules[0].Spec.Blackouts = []v1alpha1.Blackout{{From: metav1.NewTime(now.Add(24 * time.Hour)), Until: metav1.NewTime(now.Add(36 * time.Hour)), Reason: "release"}}
+	}), now)
+	events, err := o.Events([]*status.Cluster{&o.Clusters[0], &o.Clusters[1], &o.Clusters[2]}, now.Add(36*time.Hour))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var got []string
+	for _, e := range events {
+		got = append(got, strings.TrimSpace(fmt.Sprintf("%s %s %d %s", status.When(e.At, now), e.Operation, len(e.Named), e.Skipped)))
+	}
+	want := []string{
+		"today 20:00 Teardown 2", "today 23:00 Teardown 1", "tomorrow 08:00 Rebuild 3", "tomorrow 20:00 Teardown 3 blackout until 2026-12-03 00:00 UTC: release",
+	}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Error(diff)
+	}
+}
+
+// TestEventsAreBounded has a drill of ten clusters in every minute.
+func TestEventsAreBounded(t *testing.T) {
+	o := status.Build(office(func(in *objects) {
+		for i := range 9 {
+			in.Plans = append(in.Plans, v1alpha1.RecoveryPlan{ObjectMeta: named(fmt.Sprint("qa-", i))})
+		}
+		in.Schedules[0].Spec.Drill = &v1alpha1.DrillTimes{Cron: "* * * * *"}
+	}), now)
+	var all []*status.Cluster
+	for i := range o.Clusters {
+		all = append(all, &o.Clusters[i])
+	}
+	events, err := o.Events(all, now.Add(time.Hour))
+	if err != nil || len(events) == 0 || len(events[0].Named) != 4 || events[0].Others != 6 {
+		t.Errorf("%d events, %v; the first is %+v", len(events), err, events[:min(len(events), 1)])
+	}
+	if events, err := o.Events(all, now.AddDate(0, 0, 70)); !errors.Is(err, status.ErrTooManyEvents) {
+		t.Errorf("70 days: %d events, %v", len(events), err)
+	}
+}
+
+func TestWhen(t *testing.T) {
+	zone := time.FixedZone("", 10*3600) // it is 22:00 there
+	for hours, want := range map[int]string{
+		-23: "Nov 30 23:00", 1: "today 23:00", 2: "tomorrow 00:00", 26: "Thu 00:00", 145: "Mon 23:00", 146: "Dec 8 00:00", 800: "Jan 4 2027 06:00",
+	} {
+		if got := status.When(now.Add(time.Duration(hours)*time.Hour), now.In(zone)); got != want {
+			t.Errorf("%d hours: %q, want %q", hours, got, want)
+		}
+	}
+}
+
+// reader serves objects and a calendar, and fails for lists of one type.
+type reader struct {
+	*objects
+	fails string
+	err   error
+}
+
+func (r reader) Get(_ context.Context, _ client.ObjectKey, into client.Object, _ ...client.GetOption) error {
+	if r.fails == "ConfigMap" {
+		return r.err
+	}
+	into.(*corev1.ConfigMap).Data = map[string]string{"days": "BEGIN:VCALENDAR\nVERSION:2.0\nBEGIN:VEVENT\nUID:1\nDTSTART;VALUE=DATE:20261202\nSUMMARY:Holiday\nEND:VEVENT\nEND:VCALENDAR\n"}
+	return nil
+}
+
+func (r reader) List(_ context.Context, list client.ObjectList, _ ...client.ListOption) error {
+	if strings.HasSuffix(fmt.Sprintf("%T", list), "."+r.fails) {
+		return r.err
+	}
+	switch list := list.(type) {
+	case *v1alpha1.RecoveryPlanList:
+		list.Items = r.Plans
+	case *v1alpha1.RecoveryScheduleList:
+		list.Items = r.Schedules
+	}
+	return nil
+}
+
+// TestRead checks that an overview never looks complete when it is not.
+func TestRead(t *testing.T) {
+	forbidden := apierrors.NewForbidden(schema.GroupResource{}, "", errors.New("no"))
+	in := office(func(in *objects) {
+		in.Schedules[0].Spec.Calendar = &v1alpha1.ExceptionCalendar{ExceptConfigMapRef: &v1alpha1.ConfigMapKeyReference{Name: "holidays", Key: "days"}}
+	})
+	for _, test := range []struct {
+		reader
+		want string
+	}{
+		{reader{in, "", nil}, "Down Thu 08:00 []"},
+		{reader{in, "ConfigMap", forbidden}, "Down tomorrow 08:00 [the times of schedule fleet/office ignore its calendar"},
+		{reader{in, "ClusterList", forbidden}, "Unknown  [cannot list clusters"},
+		{reader{in, "HoldList", forbidden}, "Down Thu 08:00 [cannot list holds"},
+		{reader{in, "ClusterList", errors.New("timeout")}, "list clusters: timeout"},
+		{reader{in, "RecoveryPlanList", forbidden}, "list plans: forbidden"},
+	} {
+		read, err := status.Read(t.Context(), test.reader, "fleet")
+		got := fmt.Sprint(err)
+		if err == nil {
+			o, until := status.Build(read, now), ""
+			if next := o.Clusters[0].Next; next != nil {
+				until = status.When(next.At, now)
+			}
+			got = fmt.Sprintf("%s %s %s", o.Clusters[0].State, until, o.Warnings)
+		}
+		if !strings.HasPrefix(got, test.want) {
+			t.Errorf("%s fails: %q, want %q", test.fails, got, test.want)
+		}
+	}
+}

@@ -1,0 +1,77 @@
+package ui
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/fleet/request"
+)
+
+func planPath(namespace, name string) string { return "/plans/" + namespace + "/" + name }
+
+func runPath(run *v1alpha1.RecoveryRun) string { return "/runs/" + run.Namespace + "/" + run.Name }
+
+func (v *visit) reason() string { return strings.TrimSpace(v.r.PostFormValue("reason")) }
+
+func snooze(v *visit) error {
+	until, err := time.Parse(time.RFC3339, v.r.PostFormValue("until"))
+	if err != nil || !until.After(v.now) || v.reason() == "" {
+		return request.RefusedError("a snooze needs a reason and an end in the future")
+	}
+	plan := &v1alpha1.RecoveryPlan{}
+	if err := v.get(plan); err != nil {
+		return err
+	}
+	done, err := request.Snooze(v.ctx, v.viewer.client, v.now, until, v.reason(), plan)
+	if err != nil {
+		return err
+	}
+	return v.redirect(planPath(plan.Namespace, plan.Name), done[0].Message)
+}
+
+func wake(v *visit) error {
+	plan := &v1alpha1.RecoveryPlan{}
+	if err := v.get(plan); err != nil {
+		return err
+	}
+	run, created, err := request.Wake(v.ctx, v.viewer.client, plan, v.reason())
+	switch {
+	case err != nil:
+		return err
+	case run == nil:
+		return v.redirect(planPath(plan.Namespace, plan.Name), fmt.Sprintf("cluster %s is already running", plan.Spec.Cluster.Name))
+	case !created:
+		return v.redirect(runPath(run), "this run is already starting the cluster")
+	}
+	return v.redirect(runPath(run), "")
+}
+
+func drill(v *visit) error {
+	plan := &v1alpha1.RecoveryPlan{}
+	if err := v.get(plan); err != nil {
+		return err
+	}
+	run, err := request.Run(v.ctx, v.viewer.client, plan, "drill", v1alpha1.RecoveryRunSpec{Operation: v1alpha1.OperationDrill, Reason: v.reason()})
+	if err != nil {
+		return err
+	}
+	return v.redirect(runPath(run), "")
+}
+
+func approve(v *visit) error {
+	run := &v1alpha1.RecoveryRun{}
+	if err := v.get(run); err != nil {
+		return err
+	}
+	// The run may have been created again, with another commit, since the viewer read the page.
+	if asked := run.Status.Approval; asked != nil && asked.Digest != v.r.PostFormValue("digest") {
+		return request.RefusedError("the run has changed since you opened it. Review it again")
+	}
+	consent := request.Consent{Reason: v.reason(), Expires: v.now.Add(request.ApprovalLifetime)}
+	if _, err := request.Approve(v.ctx, v.viewer.client, run, consent); err != nil {
+		return err
+	}
+	return v.redirect(runPath(run), "you approved this run")
+}

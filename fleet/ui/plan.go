@@ -1,0 +1,96 @@
+package ui
+
+import (
+	"cmp"
+	"net/http"
+	"slices"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/fleet/status"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/queue"
+	"github.com/refloat-dev/refloat/recovery/report"
+	"github.com/refloat-dev/refloat/recovery/report/why"
+)
+
+const (
+	// maxListed limits the runs in the table of a plan, and maxHolds its holds.
+	maxListed = 10
+	maxHolds  = 5
+)
+
+type planDetails struct {
+	Row   row
+	Holds []status.Hold
+	Days  []day
+	Chart *chart
+	Runs  []pastRun
+}
+
+type pastRun struct {
+	Name, Path, By string
+	Operation      v1alpha1.Operation
+	State          why.State
+	At             time.Time
+	Took           time.Duration
+}
+
+func planView(v *visit) error {
+	key, err := v.key()
+	if err != nil {
+		return err
+	}
+	o, err := v.overview(key.Namespace)
+	if err != nil {
+		return err
+	}
+	c := o.Find(key.Namespace, key.Name)
+	if c == nil {
+		return apierrors.NewNotFound(v1alpha1.GroupVersion.WithResource("recoveryplans").GroupResource(), key.Name)
+	}
+	details := planDetails{Row: row{c, v.now}, Holds: c.Holds[:min(len(c.Holds), maxHolds)]}
+	if details.Days, err = v.days(o, []*status.Cluster{c}); err != nil {
+		return err
+	}
+	runs := &v1alpha1.RecoveryRunList{}
+	err = v.viewer.client.List(v.ctx, runs, client.InNamespace(key.Namespace), queue.OfPlan(key.Name), queue.Present())
+	if err != nil && !apierrors.IsForbidden(err) { // the overview warns about that
+		return err
+	}
+	details.Runs = latest(runs.Items, v.now)
+	recoveries := slices.DeleteFunc(runs.Items, func(r v1alpha1.RecoveryRun) bool { return r.Spec.Operation == v1alpha1.OperationTeardown })
+	history := report.HistoryOf(recoveries, key.Name, v.now.AddDate(0, 0, 1), report.MaxHistory) // clocks can differ
+	details.Chart = chartOf(report.TrendOf(key.Namespace, key.Name, history), c.Objective, v.now)
+	return v.show(http.StatusOK, "plan", page{Title: key.Name, Tab: "clusters", Refresh: refreshEvery, Warnings: some(o.Warnings), Body: details})
+}
+
+// latest returns the last runs, the newest first.
+func latest(runs []v1alpha1.RecoveryRun, now time.Time) []pastRun {
+	all := make([]pastRun, len(runs))
+	for i := range runs {
+		run := &runs[i]
+		all[i] = pastRun{
+			Name: run.Name, Path: runPath(run), By: requester(run), Operation: run.Spec.Operation,
+			State: why.Explain(run, now, run.Namespace).State, At: run.CreationTimestamp.Time, Took: recovery.RecoveryTime(run),
+		}
+		if started := run.Status.StartedAt; started != nil {
+			all[i].At = started.Time
+		}
+	}
+	slices.SortFunc(all, func(a, b pastRun) int { return cmp.Or(b.At.Compare(a.At), cmp.Compare(a.Name, b.Name)) })
+	return all[:min(len(all), maxListed)]
+}
+
+func requester(run *v1alpha1.RecoveryRun) string {
+	switch s := run.Spec; {
+	case s.Schedule != nil:
+		return "schedule " + s.Schedule.Name
+	case s.Proposal != nil:
+		return "policy " + s.Proposal.PolicyRef.Name
+	}
+	return run.Spec.RequestedBy
+}

@@ -1,0 +1,186 @@
+package order
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
+	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
+)
+
+// scope is the scope of a kind, if it is known without a cluster.
+type scope int
+
+const (
+	unknownScope scope = iota
+	clusterScope
+	namespacedScope
+)
+
+// check finds objects that any API server would reject: their kind or version is not defined,
+// or their namespace is missing or not allowed. Objects with the same problem are reported
+// together.
+func (s *set) check(o Options) []error {
+	c := checker{set: s, options: o, items: map[cause][]int{}}
+	for i := range s.items {
+		c.object(i)
+	}
+	return append(c.faults(), s.outlines(o)...)
+}
+
+// cause is a problem that several objects can share. The names of the objects are inserted
+// between before and after.
+type cause struct {
+	before, after string
+	// undefined is true if the kind is not defined.
+	undefined bool
+}
+
+type checker struct {
+	set     *set
+	options Options
+	causes  []cause
+	items   map[cause][]int
+}
+
+func (c *checker) complain(i int, why cause) {
+	if len(c.items[why]) == 0 {
+		c.causes = append(c.causes, why)
+	}
+	c.items[why] = append(c.items[why], i)
+}
+
+func (c *checker) faults() []error {
+	out := make([]error, 0, len(c.causes))
+	for _, why := range c.causes {
+		err := errors.New(why.before + c.set.sample(c.items[why]) + agreeing(why.after, len(c.items[why])))
+		if why.undefined {
+			err = &undefinedError{err}
+		}
+		out = append(out, err)
+	}
+	return out
+}
+
+// agreeing changes the verb of a message to plural if there are several objects.
+func agreeing(wrong string, of int) string {
+	if of == 1 {
+		return wrong
+	}
+	for one, several := range map[string]string{" has ": " have ", " is ": " are "} {
+		if rest, ok := strings.CutPrefix(wrong, one); ok {
+			return several + rest
+		}
+	}
+	return wrong
+}
+
+// sample returns the name of the first object and the number of the others.
+func (s *set) sample(items []int) string {
+	first := s.items[items[0]].where()
+	switch n := len(items) - 1; n {
+	case 0:
+		return first
+	case 1:
+		return first + " and 1 more object"
+	default:
+		return fmt.Sprintf("%s and %d more objects", first, n)
+	}
+}
+
+func (c *checker) object(i int) {
+	it := c.set.items[i]
+	if it.id.Kind == "" || it.GetName() == "" {
+		c.complain(i, cause{after: " has no kind or no metadata.name. Only hooks can have a generateName instead"})
+		return
+	}
+	for _, key := range []string{"annotations", "labels"} {
+		if _, _, err := unstructured.NestedStringMap(it.Unstructured.Object, "metadata", key); err != nil {
+			c.complain(i, cause{after: " has a value in metadata." + key + " that is not a string. Quote it"})
+			return
+		}
+	}
+	sc, problem := c.set.scope(it.gvk, c.options)
+	if gk := it.gvk.GroupKind(); it.id.Namespace == "" && problem == undefined(gk, "") {
+		problem = undefined(gk, ":cluster")
+	}
+	switch {
+	case problem != cause{}:
+		c.complain(i, problem)
+	case sc == clusterScope && it.id.Namespace != "":
+		c.complain(i, cause{after: " is cluster-scoped and cannot have a metadata.namespace. Remove the namespace"})
+	case sc == namespacedScope && it.id.Namespace == "":
+		c.complain(i, cause{after: " has no metadata.namespace. Set it in the file or the kustomization, for the path in the plan (spec.state), or with --default-namespace"})
+	case it.id.Namespace != "" && !c.namespaceExists(it.id.Namespace):
+		c.complain(i, cause{before: "namespace " + it.id.Namespace + " not found in the repository. Add a Namespace. Needed by "})
+	}
+}
+
+func (c *checker) namespaceExists(name string) bool {
+	return builtin.Namespace(name) || c.set.namespace(name) >= 0 || c.set.namespaceMaker(name) >= 0 ||
+		openshift.Namespace(name) && c.options.onOpenShift() ||
+		c.options.ExistingNamespace != nil && c.options.ExistingNamespace(name)
+}
+
+// scope returns the scope of a kind, or the cause why it does not exist.
+func (s *set) scope(gvk schema.GroupVersionKind, o Options) (scope, cause) {
+	gk := gvk.GroupKind()
+	if o.KnownKind != nil {
+		if namespaced, known := o.KnownKind(gvk); known {
+			return scopeOf(namespaced), cause{}
+		}
+	}
+	if k := builtin.Lookup(gk); k != nil {
+		return scopeOf(k.Namespaced), unserved(gvk, k.Versions, "Kubernetes "+builtin.Release)
+	}
+	if d, ok := s.definitions[gk]; ok {
+		return scopeOf(d.namespaced), unserved(gvk, d.served, s.items[d.index].where())
+	}
+	if _, ok := s.aggregated[gvk.GroupVersion()]; ok || s.installer(gk) >= 0 {
+		return unknownScope, cause{}
+	}
+	return unknownScope, undefined(gk, "")
+}
+
+// undefined returns the cause for a kind that is not in the manifests. The message contains the
+// exact flag to add.
+func undefined(gk schema.GroupKind, scope string) cause {
+	if !strings.Contains(gk.Group, ".") { // an API group of Kubernetes itself, which cannot be extended
+		return cause{before: fmt.Sprintf("Kubernetes %s has no kind %s. Fix the apiVersion or kind of ", builtin.Release, kindName(gk))}
+	}
+	if openshift.Own(gk) {
+		return cause{undefined: true, before: fmt.Sprintf("%s is a kind of OpenShift. If the cluster runs OpenShift, pass "+
+			"--known-kind config.openshift.io/ClusterVersion:cluster (in a plan: spec.knownKinds). Needed by ", kindName(gk))}
+	}
+	return cause{undefined: true, before: fmt.Sprintf("CRD for %s not found in the repository. Add it, or pass "+
+		"--known-kind %s/%s%s (in a plan: spec.knownKinds). Needed by ", kindName(gk), gk.Group, gk.Kind, scope)}
+}
+
+func scopeOf(namespaced bool) scope {
+	if namespaced {
+		return namespacedScope
+	}
+	return clusterScope
+}
+
+func unserved(gvk schema.GroupVersionKind, served []string, by string) cause {
+	if slices.Contains(served, gvk.Version) {
+		return cause{}
+	}
+	has := "none"
+	if len(served) > 0 {
+		has = strings.Join(served, ", ")
+	}
+	return cause{before: fmt.Sprintf("version %s of %s is not served: %s has %s. Change the apiVersion of ",
+		gvk.Version, kindName(gvk.GroupKind()), by, has)}
+}
+
+func kindName(gk schema.GroupKind) string {
+	return strings.TrimSpace(manifests.ID{Group: gk.Group, Kind: gk.Kind}.String())
+}

@@ -1,0 +1,80 @@
+package order
+
+import (
+	"cmp"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
+)
+
+// infer adds the soft edges that follow from the fields of the objects.
+func (b *builder) infer() {
+	workloads := b.findWorkloads()
+	for _, w := range workloads {
+		b.podReferences(w)
+	}
+	b.nodePools(workloads)
+	b.startChecks(workloads)
+	b.findDeadlocks(workloads)
+	b.accounts()
+	b.permissions(workloads)
+	b.constraints(workloads)
+	b.operators()
+	b.storage()
+	b.ingresses()
+	x := newLabelIndex(b.set, workloads)
+	b.governance(x)
+	if !b.simulated {
+		b.backends(x)
+		b.conversions(x)
+		b.interceptions(workloads)
+	}
+}
+
+// accounts makes ServiceAccounts wait for their image pull Secrets.
+func (b *builder) accounts() {
+	for _, i := range b.byKind[serviceAccountKind] {
+		it := b.items[i]
+		for _, s := range nested.Maps(it.Unstructured.Object, "imagePullSecrets") {
+			b.prefer(i, b.find(secretKind, it.id.Namespace, nested.String(s, "name")), Applied, reference, "image pull Secret")
+		}
+	}
+}
+
+func (b *builder) storage() {
+	for _, i := range b.byKind[claimKind] {
+		spec, _ := nested.Field(b.items[i].Unstructured.Object, "spec").(map[string]any)
+		if class, _ := builtin.ClaimClass(b.items[i].Unstructured.Object); class != "" {
+			b.prefer(i, b.find(storageClassKind, "", class), Applied, reference, "StorageClass")
+		}
+		for _, from := range []string{"dataSource", "dataSourceRef"} {
+			kind := schema.GroupKind{Group: nested.String(spec, from, "apiGroup"), Kind: nested.String(spec, from, "kind")}
+			b.prefer(i, b.find(kind, cmp.Or(nested.String(spec, from, "namespace"), b.items[i].id.Namespace), nested.String(spec, from, "name")), Applied, reference, "data source")
+		}
+		if volume := nested.String(spec, "volumeName"); volume != "" {
+			b.prefer(i, b.find(volumeKind, "", volume), Applied, reference, "volume")
+		}
+	}
+}
+
+func (b *builder) ingresses() {
+	for _, i := range b.byKind[ingressKind] {
+		it := b.items[i]
+		class := cmp.Or(nested.String(it.Unstructured.Object, "spec", "ingressClassName"), it.GetAnnotations()["kubernetes.io/ingress.class"])
+		if class != "" {
+			b.prefer(i, b.find(ingressClassKind, "", class), Applied, reference, "IngressClass")
+		}
+	}
+}
+
+func sortedKeys[K cmp.Ordered, V any](m map[K]V) []K {
+	keys := make([]K, 0, len(m))
+	for k := range m {
+		keys = append(keys, k)
+	}
+	slices.Sort(keys)
+	return keys
+}

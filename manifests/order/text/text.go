@@ -1,0 +1,235 @@
+// Package text prints a graph in columns, wave by wave. It shows each object with its place in
+// the repository and each edge with its reason.
+package text
+
+import (
+	"bufio"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	words "github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
+	"github.com/refloat-dev/refloat/manifests/order"
+)
+
+// Options of Write.
+type Options struct {
+	// All prints each edge on its own line. Otherwise, several edges with the same reason to
+	// objects of one kind are shortened after a few.
+	All bool
+}
+
+// alike is the number of dependencies that are printed for the same kind and reason.
+const alike = 3
+
+// widest limits the padding of a column, so that one long name does not move the others off the
+// screen.
+const widest = 72
+
+// Write prints the view. It groups objects of a wave that have the same kind and the same
+// dependencies.
+func Write(w io.Writer, v order.View, o Options) error {
+	p := printer{w: bufio.NewWriter(w), options: o}
+	p.legend(v)
+	p.units(v)
+	for _, wave := range v.Waves {
+		p.wave(wave)
+	}
+	for _, b := range v.Barriers {
+		p.barrier(b)
+	}
+	if len(v.Warnings) > 0 {
+		p.line("Warnings")
+		for _, text := range v.Warnings {
+			p.line("  - " + text)
+		}
+	}
+	return p.w.Flush()
+}
+
+type printer struct {
+	w       *bufio.Writer
+	options Options
+}
+
+// line removes trailing spaces, which padding adds. The buffered writer keeps errors until
+// Flush.
+func (p *printer) line(s string) {
+	_, _ = p.w.WriteString(strings.TrimRight(s, " ") + "\n")
+}
+
+func (p *printer) legend(v order.View) {
+	total := 0
+	for _, w := range v.Waves {
+		total += len(w.Objects)
+	}
+	p.line(fmt.Sprintf("%s in %s. Each object is applied after the objects listed below it.", words.Count(total, "object"), words.Count(len(v.Waves), "wave")))
+	p.line("")
+}
+
+// units prints the units if some are declared by objects or have dependencies.
+func (p *printer) units(v order.View) {
+	declared := slices.ContainsFunc(v.Units, func(u order.UnitView) bool { return u.Definition != nil || len(u.After) > 0 })
+	if declared {
+		p.line("Units")
+		rows := make([][2]string, 0, len(v.Units))
+		for _, u := range v.Units {
+			rows = append(rows, [2]string{u.Name, ""})
+		}
+		width := columnWidth(rows)
+		for _, u := range v.Units {
+			content := words.Count(u.Objects, "object")
+			if u.Input.Name != "" {
+				content = "left to Flux (needs " + name(u.Input) + ")"
+			}
+			p.line(fmt.Sprintf("  %-*s  %s  %s", width, u.Name, content, u.Origin))
+			for _, d := range u.After {
+				p.line(fmt.Sprintf("    after %s  %s", d.Unit, d.Reason))
+			}
+		}
+		p.line("")
+	}
+	if len(v.LeftOut) > 0 {
+		p.line("Not applied")
+		for _, o := range v.LeftOut {
+			p.line(fmt.Sprintf("  %s  %s", name(o.ID), o.Origin))
+		}
+		p.line("")
+	}
+}
+
+func (p *printer) wave(w order.WaveView) {
+	p.line(fmt.Sprintf("Wave %d (%s)", w.Number, words.Count(len(w.Objects), "object")))
+	rows := make([][2]string, 0, len(w.Objects))
+	for _, o := range w.Objects {
+		rows = append(rows, [2]string{name(o.ID), ""})
+	}
+	width := columnWidth(rows)
+	for _, b := range group(w.Objects) {
+		for _, o := range b {
+			p.line(fmt.Sprintf("  %-*s  %s", width, name(o.ID), o.Origin))
+		}
+		p.needs(b[0].After, len(b))
+	}
+	p.line("")
+}
+
+// name omits the API group of built-in kinds.
+func name(id manifests.ID) string {
+	if builtin.Lookup(id.GroupKind()) != nil {
+		id.Group = ""
+	}
+	return id.String()
+}
+
+func dependency(n order.NeedView) string {
+	if n.Object != nil {
+		return name(*n.Object)
+	}
+	return n.Barrier
+}
+
+// group combines objects with the same kind and dependencies. The blocks are in the order of
+// their first objects.
+func group(all []order.ObjectView) [][]order.ObjectView {
+	at := map[string]int{}
+	var out [][]order.ObjectView
+	for _, o := range all {
+		key := signature(o)
+		k, ok := at[key]
+		if !ok {
+			k = len(out)
+			at[key] = k
+			out = append(out, nil)
+		}
+		out[k] = append(out[k], o)
+	}
+	return out
+}
+
+func signature(o order.ObjectView) string {
+	var b strings.Builder
+	fmt.Fprintf(&b, "%s\x00%s", o.Kind, o.Group)
+	for _, n := range o.After {
+		fmt.Fprintf(&b, "\x00%s\x00%s\x00%s\x00%s", n.Name(), n.Gate, n.Kind, n.Reason)
+	}
+	return b.String()
+}
+
+func (p *printer) needs(needs []order.NeedView, waiting int) {
+	word := "after"
+	if waiting > 1 {
+		word = "each after"
+	}
+	rows := p.rows(needs)
+	width := columnWidth(rows)
+	for _, r := range rows {
+		p.line(fmt.Sprintf("    %s %-*s  %s", word, width, r[0], r[1]))
+	}
+}
+
+// rows returns the dependencies and reasons. The gate is in parentheses after the reason.
+func (p *printer) rows(needs []order.NeedView) [][2]string {
+	rows := make([][2]string, 0, len(needs))
+	for len(needs) > 0 {
+		n := needs[0]
+		same := 1
+		for same < len(needs) && similar(n, needs[same]) {
+			same++
+		}
+		shown := same
+		if !p.options.All && same > alike+1 {
+			shown = alike
+		}
+		for _, m := range needs[:shown] {
+			rows = append(rows, [2]string{dependency(m), because(m)})
+		}
+		if more := same - shown; more > 0 {
+			rows = append(rows, [2]string{fmt.Sprintf("%d more of kind %s", more, n.Object.Kind), because(n)})
+		}
+		needs = needs[same:]
+	}
+	return rows
+}
+
+// similar reports whether two edges differ only in the name of the dependency.
+func similar(a, b order.NeedView) bool {
+	return a.Object != nil && b.Object != nil && a.Object.GroupKind() == b.Object.GroupKind() &&
+		a.Gate == b.Gate && a.Kind == b.Kind && a.Reason == b.Reason
+}
+
+func because(n order.NeedView) string {
+	return fmt.Sprintf("%s (%s)", n.Reason, gates[n.Gate])
+}
+
+var gates = map[order.Gate]string{
+	order.Applied: "applied",
+	order.Served:  "served",
+	order.Ready:   "ready",
+}
+
+func (p *printer) barrier(b order.BarrierView) {
+	p.line(fmt.Sprintf("Barrier: %s", b.Description))
+	needs := slices.Clone(b.After)
+	slices.SortStableFunc(needs, func(a, c order.NeedView) int { return strings.Compare(kindOf(a), kindOf(c)) })
+	p.needs(needs, 1)
+	p.line("")
+}
+
+func kindOf(n order.NeedView) string {
+	if n.Object == nil {
+		return ""
+	}
+	return n.Object.GroupKind().String()
+}
+
+func columnWidth(rows [][2]string) int {
+	width := 0
+	for _, r := range rows {
+		width = max(width, len(r[0]))
+	}
+	return min(width, widest)
+}

@@ -1,0 +1,217 @@
+// Package recoverability is the controller that checks regularly whether the cluster of each plan could be
+// rebuilt. refloat check shows the result. Package readiness has the rules.
+package recoverability
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/util/workqueue"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/builder"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/ctrlopts"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/controller/history"
+	"github.com/refloat-dev/refloat/recovery/controller/preflight"
+	"github.com/refloat-dev/refloat/recovery/drain"
+	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/failover"
+	"github.com/refloat-dev/refloat/recovery/queue"
+	"github.com/refloat-dev/refloat/recovery/recoverability"
+)
+
+// Evaluator keeps the condition Recoverable of plans current.
+type Evaluator struct {
+	*access.Access
+	Checker *preflight.Checker
+	History *history.Store
+	// Survey lists the external resources of a cluster.
+	Survey func(context.Context, engine.Target, drain.Mandate) (drain.Survey, error)
+}
+
+const (
+	// evaluations is how many run at a time. Each costs as much as a preflight, and no user waits
+	// for them.
+	evaluations = 2
+	// busyEvery is how often to check whether a run of the plan is still working. Its end also
+	// triggers an evaluation.
+	busyEvery = time.Minute
+	// debounce is the delay after a change of a plan. Users often start a run right after it, and the
+	// evaluation waits for that run.
+	debounce = 2 * time.Second
+	// recordings is how often to try a status update when others write the plan at the same time.
+	recordings = 5
+	// firstBackoff and lastBackoff limit the delay after an error.
+	firstBackoff = 100 * time.Millisecond
+	lastBackoff  = 30 * time.Second
+)
+
+// SetupWithManager adds the controller to a manager.
+func (r *Evaluator) SetupWithManager(mgr ctrl.Manager) error {
+	err := ctrl.NewControllerManagedBy(mgr).
+		Named("recoverability").
+		Watches(&v1alpha1.RecoveryPlan{}, settled(itself), builder.WithPredicates(predicate.Or[client.Object](predicate.GenerationChangedPredicate{}, asks))).
+		Watches(&v1alpha1.RecoveryRun{}, settled(planOf), builder.WithPredicates(ends)).
+		WithOptions(ctrlopts.New(evaluations, firstBackoff, lastBackoff)).
+		Complete(r)
+	if err != nil {
+		return fmt.Errorf("set up the controller for plan checks: %w", err)
+	}
+	return nil
+}
+
+// asks selects plans with a new request for an evaluation, or with another last run.
+var asks = predicate.Funcs{
+	UpdateFunc: func(e event.UpdateEvent) bool {
+		was, ok := e.ObjectOld.(*v1alpha1.RecoveryPlan)
+		is, also := e.ObjectNew.(*v1alpha1.RecoveryPlan)
+		return ok && also && (recoverability.Asked(was) != recoverability.Asked(is) || lastRun(was) != lastRun(is))
+	},
+}
+
+func lastRun(plan *v1alpha1.RecoveryPlan) types.UID {
+	if last := plan.Status.LastRun; last != nil {
+		return last.UID
+	}
+	return ""
+}
+
+// ends selects runs that finished or were deleted before. A finished run that leaves the cache does
+// not count.
+var ends = predicate.Funcs{
+	CreateFunc: func(event.CreateEvent) bool { return false },
+	DeleteFunc: func(e event.DeleteEvent) bool { return queue.HasWork(e.Object) },
+	UpdateFunc: func(e event.UpdateEvent) bool {
+		was, ok := e.ObjectOld.(*v1alpha1.RecoveryRun)
+		is, also := e.ObjectNew.(*v1alpha1.RecoveryRun)
+		return ok && also && was.Status.FinishedAt == nil && is.Status.FinishedAt != nil
+	},
+}
+
+// settled triggers an evaluation a moment after the first change, so that it covers the changes
+// that follow at once.
+func settled(plan func(client.Object) client.ObjectKey) handler.EventHandler {
+	type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
+	after := func(q queue, o client.Object) { q.AddAfter(reconcile.Request{NamespacedName: plan(o)}, debounce) }
+	return handler.Funcs{
+		CreateFunc:  func(_ context.Context, e event.CreateEvent, q queue) { after(q, e.Object) },
+		UpdateFunc:  func(_ context.Context, e event.UpdateEvent, q queue) { after(q, e.ObjectNew) },
+		DeleteFunc:  func(_ context.Context, e event.DeleteEvent, q queue) { after(q, e.Object) },
+		GenericFunc: func(_ context.Context, e event.GenericEvent, q queue) { after(q, e.Object) },
+	}
+}
+
+func itself(o client.Object) client.ObjectKey { return client.ObjectKeyFromObject(o) }
+
+func planOf(o client.Object) client.ObjectKey {
+	if run, ok := o.(*v1alpha1.RecoveryRun); ok {
+		return client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.PlanRef.Name}
+	}
+	return itself(o)
+}
+
+// Reconcile evaluates a plan if it is due, and returns when it is due next.
+func (r *Evaluator) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
+	plan := &v1alpha1.RecoveryPlan{}
+	err := r.Reader.Get(ctx, request.NamespacedName, plan)
+	if apierrors.IsNotFound(err) || err == nil && plan.DeletionTimestamp != nil {
+		unobservePlan(request.NamespacedName)
+		return ctrl.Result{}, nil
+	}
+	if err != nil {
+		return ctrl.Result{}, fmt.Errorf("read plan %s: %w", request, err)
+	}
+	observePlan(plan, r.Clock.Now())
+	if err := r.History.LabelPast(ctx, plan); err != nil {
+		return ctrl.Result{}, err
+	}
+	at, due := recoverability.Due(plan, r.Clock.Now())
+	if !due {
+		return ctrl.Result{}, nil
+	}
+	if wait := at.Sub(r.Clock.Now()); wait > 0 {
+		return ctrl.Result{RequeueAfter: wait}, nil
+	}
+	busy, err := r.working(ctx, plan)
+	if err != nil {
+		return ctrl.Result{}, err
+	}
+	if busy {
+		return ctrl.Result{RequeueAfter: busyEvery}, nil
+	}
+	verdict := recoverability.Judge(r.Checker.Evaluate(ctx, plan))
+	if ctx.Err() != nil {
+		return ctrl.Result{}, nil // the process ends; the next one evaluates
+	}
+	return r.recordEvaluation(ctx, plan, verdict, r.ledger(ctx, plan))
+}
+
+// working reports whether a run of the plan is under way, which makes the same checks itself and is
+// an intermediate state. Runs that wait for a user do not count.
+func (r *Evaluator) working(ctx context.Context, plan *v1alpha1.RecoveryPlan) (bool, error) {
+	all := &v1alpha1.RecoveryRunList{}
+	if err := r.Client.List(ctx, all, client.InNamespace(plan.Namespace), queue.Unfinished(), client.UnsafeDisableDeepCopy); err != nil {
+		return false, fmt.Errorf("list the runs of plan %s: %w", plan.Name, err)
+	}
+	for i := range all.Items {
+		run := &all.Items[i]
+		if !failover.Involves(run, plan.Name) || run.Status.FinishedAt != nil || recovery.CleansUpLate(run) {
+			continue
+		}
+		if phase := recovery.Current(run); phase == nil || phase.Name != v1alpha1.PhaseApproval && phase.Name != v1alpha1.PhaseCommit {
+			return true, nil
+		}
+	}
+	return false, nil
+}
+
+// recordEvaluation writes the result into the current status of the plan, with the known external
+// resources of its cluster. It is the only write of an evaluation.
+func (r *Evaluator) recordEvaluation(ctx context.Context, evaluated *v1alpha1.RecoveryPlan, v recoverability.Verdict, held *v1alpha1.OutsideLedger) (ctrl.Result, error) {
+	key := client.ObjectKeyFromObject(evaluated)
+	var err error
+	for range recordings {
+		plan := &v1alpha1.RecoveryPlan{}
+		if err = r.Reader.Get(ctx, key, plan); err != nil {
+			break
+		}
+		if plan.UID != evaluated.UID {
+			return ctrl.Result{RequeueAfter: time.Millisecond}, nil // another plan of that name
+		}
+		now := r.Clock.Now()
+		recoverability.Record(plan, v, evaluated.Generation, recoverability.Asked(evaluated), now)
+		if held != nil {
+			plan.Status.Ledger = held
+		}
+		if err = r.Client.Status().Update(ctx, plan); err == nil {
+			observePlan(plan, now)
+			return again(plan, now), nil
+		}
+		if !apierrors.IsConflict(err) {
+			break
+		}
+	}
+	if client.IgnoreNotFound(err) == nil {
+		return ctrl.Result{}, nil
+	}
+	return ctrl.Result{}, fmt.Errorf("update the status of plan %s: %w", key, err)
+}
+
+func again(plan *v1alpha1.RecoveryPlan, now time.Time) ctrl.Result {
+	at, due := recoverability.Due(plan, now)
+	if !due {
+		return ctrl.Result{}
+	}
+	return ctrl.Result{RequeueAfter: max(at.Sub(now), time.Second)}
+}

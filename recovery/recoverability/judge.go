@@ -1,0 +1,298 @@
+package recoverability
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+	"unicode"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/text"
+)
+
+// Limits for the plan's status.
+const (
+	maxListed  = 16
+	maxMessage = 1024
+	// maxLint is how many lint errors are listed. The rest is counted.
+	maxLint = 4
+	// maxRefusals limits the refused objects, and maxGaps the reasons why a refusal is unknown.
+	maxRefusals, maxGaps = 8, 3
+)
+
+// Verdict is the result of an evaluation.
+type Verdict struct {
+	Status  metav1.ConditionStatus
+	Reason  string
+	Message string
+	// Blockers lists blockers first, then warnings, each in the order of the checks.
+	Blockers []v1alpha1.RecoverabilityBlocker
+	// Commit is the rendered commit, and Infrastructure the kind of infrastructure that it uses.
+	Commit, Infrastructure string
+	// Expiries has the earliest date first, and at most as many as the status can hold.
+	Expiries []v1alpha1.Expiry
+	// Approvals and Deletes are copied from Facts.
+	Approvals *Approvals
+	Deletes   []string
+}
+
+// Blocking returns the blockers without the warnings, at most as many as the status can hold.
+func (v Verdict) Blocking() []v1alpha1.RecoverabilityBlocker {
+	return v.Blockers[:min(Count(v.Blockers, v1alpha1.SeverityBlocker), maxListed)]
+}
+
+type found struct {
+	check    Check
+	severity v1alpha1.BlockerSeverity
+	message  string
+	unsure   bool
+}
+
+// Judge returns the verdict for the facts.
+func Judge(f Facts) Verdict {
+	var all []found
+	for _, part := range []func(Facts) []found{remotes, faults, rendering, lintErrors, refusals, version, nearExpiries, approvals, drill, recoveryTime} {
+		all = append(all, part(f)...)
+	}
+	slices.SortStableFunc(all, func(a, b found) int {
+		return cmp.Or(cmp.Compare(weight(a.severity), weight(b.severity)), cmp.Compare(order[a.check], order[b.check]))
+	})
+	v := Verdict{Status: metav1.ConditionTrue, Approvals: f.Approvals, Deletes: f.Deletes, Expiries: listed(sorted(f.Expiries), f.Now)}
+	if f.Rendered != nil {
+		v.Commit, v.Infrastructure = f.Rendered.Commit, f.Rendered.Infrastructure
+	}
+	unsure := ""
+	for _, one := range all {
+		v.Blockers = append(v.Blockers, v1alpha1.RecoverabilityBlocker{Check: string(one.check), Severity: one.severity, Message: oneLine(one.message)})
+		if one.unsure && unsure == "" {
+			unsure = fmt.Sprintf("%s: %s", one.check, oneLine(one.message))
+		}
+	}
+	blockers := Count(v.Blockers, v1alpha1.SeverityBlocker)
+	switch {
+	case blockers > 0:
+		v.Status, v.Reason = metav1.ConditionFalse, "Blocked"
+		v.Message = fmt.Sprintf("%s: first %s: %s", text.Count(blockers, "blocker"), v.Blockers[0].Check, v.Blockers[0].Message)
+	case unsure != "":
+		v.Status, v.Reason, v.Message = metav1.ConditionUnknown, "CheckFailed", unsure
+	case f.Rendered == nil:
+		v.Status, v.Reason, v.Message = metav1.ConditionUnknown, "CheckFailed", "nothing was rendered"
+	default:
+		v.Reason = "Recoverable"
+		v.Message = fmt.Sprintf("%s at commit %.12s; %s", text.Count(f.Rendered.Objects, "object"), v.Commit, text.Count(len(v.Blockers), "warning"))
+		if next := nextBlocking(v.Expiries, f.Now); next != nil {
+			v.Message += "; " + until(next)
+		}
+	}
+	v.Message = oneLine(v.Message)
+	return v
+}
+
+// remotes checks the repository and its mirrors. An unreachable one is a warning if another one or
+// the cache has the commit.
+func remotes(f Facts) []found {
+	var dead, texts []string
+	served := ""
+	for _, r := range f.Remotes {
+		if r.Fault == "" {
+			served = cmp.Or(served, r.URL)
+			continue
+		}
+		dead, texts = append(dead, r.URL), append(texts, r.Fault)
+	}
+	switch {
+	case len(f.Remotes) == 0:
+		return nil
+	case served == "" && f.Rendered == nil:
+		return []found{{check: CheckGit, severity: v1alpha1.SeverityBlocker, message: "neither the repository nor a mirror can be read, and no earlier commit is cached: " + strings.Join(texts, "; ")}}
+	case served == "":
+		return []found{{check: CheckGit, severity: v1alpha1.SeverityWarning, message: fmt.Sprintf("neither the repository nor a mirror can be read; a rebuild would use commit %.12s, fetched %s: %s",
+			f.Rendered.Commit, ago(f.Now, f.Rendered.FetchedAt), strings.Join(texts, "; "))}}
+	}
+	var out []found
+	for i, url := range dead {
+		out = append(out, found{check: CheckGit, severity: v1alpha1.SeverityWarning, message: fmt.Sprintf("%s; a rebuild would use %s instead of %s", texts[i], served, url)})
+	}
+	return append(out, behind(f.Remotes)...)
+}
+
+// behind returns a warning for each mirror that differs from the first remote that answers.
+func behind(all []Remote) []found {
+	var out []found
+	var first *Remote
+	for i := range all {
+		r := &all[i]
+		switch {
+		case r.Fault != "" || r.Tip == "":
+		case first == nil:
+			first = r
+		case r.Tip != first.Tip:
+			out = append(out, found{check: CheckGit, severity: v1alpha1.SeverityWarning,
+				message: fmt.Sprintf("mirror %s is at %.12s, but %s is at %.12s; update the mirror, or a rebuild from it uses another commit", r.URL, r.Tip, first.URL, first.Tip)})
+		}
+	}
+	return out
+}
+
+func faults(f Facts) []found {
+	var out []found
+	for _, one := range f.Faults {
+		severity, message := v1alpha1.SeverityBlocker, one.Message
+		switch {
+		case one.Unsure:
+			severity, message = v1alpha1.SeverityWarning, "could not be checked; retrying: "+one.Message
+		case one.Warning:
+			severity = v1alpha1.SeverityWarning
+		}
+		out = append(out, found{check: one.Check, severity: severity, message: message, unsure: one.Unsure})
+	}
+	return out
+}
+
+func rendering(f Facts) []found {
+	r := f.Rendered
+	if r == nil {
+		return nil
+	}
+	var out []found
+	if r.Unsteady {
+		out = append(out, found{check: CheckRendering, severity: v1alpha1.SeverityBlocker,
+			message: fmt.Sprintf("commit %.12s renders differently each time, so a run may fail after a restart of the controller; look for a remote base or a chart with random values", r.Commit)})
+	}
+	if r.Stale && slices.ContainsFunc(f.Remotes, func(r Remote) bool { return r.Fault == "" }) {
+		out = append(out, found{check: CheckGit, severity: v1alpha1.SeverityWarning,
+			message: fmt.Sprintf("the repository does not always answer: commit %.12s is from the cache (fetched %s); check the network", r.Commit, ago(f.Now, r.FetchedAt))})
+	}
+	return out
+}
+
+func lintErrors(f Facts) []found {
+	if f.Lint == nil {
+		return nil
+	}
+	var out []found
+	for i, text := range f.Lint.Errors {
+		if i == maxLint && len(f.Lint.Errors) > maxLint+1 {
+			out = append(out, found{check: CheckLint, severity: v1alpha1.SeverityBlocker,
+				message: fmt.Sprintf("%d more errors: see refloat lint", len(f.Lint.Errors)-maxLint)})
+			break
+		}
+		out = append(out, found{check: CheckLint, severity: v1alpha1.SeverityBlocker, message: text})
+	}
+	if n := f.Lint.Warnings; n > 0 {
+		out = append(out, found{check: CheckLint, severity: v1alpha1.SeverityWarning, message: text.Count(n, "lint warning") + ": see refloat lint"})
+	}
+	return out
+}
+
+// refusals returns the objects that the API server would refuse. An unknown result is a warning.
+func refusals(f Facts) []found {
+	var out []found
+	for i, text := range f.Refusals {
+		if i == maxRefusals && len(f.Refusals) > maxRefusals+1 {
+			text = fmt.Sprintf("%d more objects would be refused", len(f.Refusals)-maxRefusals)
+		}
+		if i <= maxRefusals {
+			out = append(out, found{check: CheckValidation, severity: v1alpha1.SeverityBlocker, message: text})
+		}
+	}
+	for _, text := range f.Unrehearsed[:min(len(f.Unrehearsed), maxGaps)] {
+		out = append(out, found{check: CheckValidation, severity: v1alpha1.SeverityWarning, message: text})
+	}
+	return out
+}
+
+func version(f Facts) []found {
+	v := f.Version
+	if v == nil || v.Wanted == "" || len(v.Offered) == 0 || slices.Contains(v.Offered, v.Wanted) {
+		return nil
+	}
+	shown := v.Offered[:min(len(v.Offered), 8)]
+	return []found{{check: CheckVersion, severity: v1alpha1.SeverityBlocker,
+		message: fmt.Sprintf("ClusterClass %s does not offer Kubernetes %s, only %s; choose one of them in the cluster's manifests", v.Class, v.Wanted, strings.Join(shown, ", "))}}
+}
+
+// approvals that do not count are a warning: a lost cluster can be rebuilt without one.
+func approvals(f Facts) []found {
+	if f.Approvals == nil || f.Approvals.Unproven == "" {
+		return nil
+	}
+	return []found{{check: CheckApprovals, severity: v1alpha1.SeverityWarning, message: "no run can delete the cluster, because approvals do not count: " + f.Approvals.Unproven}}
+}
+
+func drill(f Facts) []found {
+	if failed := f.Failed; failed != nil && f.Rendered != nil && failed.Has(f.Rendered.Commit, f.Rendered.Digest) {
+		same := ""
+		if failed.Commit != f.Rendered.Commit {
+			same = ", which has the same manifests"
+		}
+		return []found{{check: CheckLastDrill, severity: v1alpha1.SeverityBlocker,
+			message: fmt.Sprintf("run %s could not bring up commit %.12s%s, %s: %s; fix it, or test it again with refloat drill", failed.Run, failed.Commit, same, ago(f.Now, failed.FinishedAt.Time), failed.Message)}}
+	}
+	switch {
+	case f.MaxDrillAge <= 0:
+		return nil
+	case f.LastDrill.IsZero():
+		return []found{{check: CheckLastDrill, severity: v1alpha1.SeverityWarning, message: "no rebuild or drill has succeeded yet: run refloat drill"}}
+	case f.Now.Sub(f.LastDrill) > f.MaxDrillAge:
+		return []found{{check: CheckLastDrill, severity: v1alpha1.SeverityWarning,
+			message: fmt.Sprintf("the last rebuild or drill that succeeded was %s, and spec.evaluate.maxDrillAge is %s: run refloat drill", ago(f.Now, f.LastDrill), text.Duration(f.MaxDrillAge))}}
+	}
+	return nil
+}
+
+func recoveryTime(f Facts) []found {
+	if f.Objective <= 0 || f.RecoveryTime <= f.Objective {
+		return nil
+	}
+	return []found{{check: CheckRecoveryTime, severity: v1alpha1.SeverityWarning,
+		message: fmt.Sprintf("the last recovery took %s, longer than the objective of %s: see where the time goes with refloat report, or change spec.objective.recoveryTime", text.Duration(f.RecoveryTime), text.Duration(f.Objective))}}
+}
+
+// Count returns how many entries have a severity.
+func Count(all []v1alpha1.RecoverabilityBlocker, severity v1alpha1.BlockerSeverity) int {
+	n := 0
+	for _, b := range all {
+		if b.Severity == severity {
+			n++
+		}
+	}
+	return n
+}
+
+func weight(s v1alpha1.BlockerSeverity) int {
+	if s == v1alpha1.SeverityBlocker {
+		return 0
+	}
+	return 1
+}
+
+// ago formats how long ago something happened, roughly.
+func ago(now, then time.Time) string {
+	if then.IsZero() {
+		return "at an unknown time"
+	}
+	switch d := max(now.Sub(then), 0); {
+	case d < 2*time.Hour:
+		return text.Count(int(d.Minutes()), "minute") + " ago"
+	case d < 48*time.Hour:
+		return text.Count(int(d.Hours()), "hour") + " ago"
+	default:
+		return text.Count(int(d.Hours()/24), "day") + " ago"
+	}
+}
+
+// oneLine removes control characters and limits the length.
+func oneLine(s string) string {
+	s = strings.Map(func(c rune) rune {
+		if unicode.IsControl(c) || c == unicode.ReplacementChar {
+			return ' '
+		}
+		return c
+	}, s)
+	return text.Shorten(s, maxMessage)
+}

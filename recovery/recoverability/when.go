@@ -1,0 +1,179 @@
+package recoverability
+
+import (
+	"hash/fnv"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+)
+
+const (
+	// DefaultEvery is the default interval between two evaluations of a plan.
+	DefaultEvery = 30 * time.Minute
+	// settle is the minimum age of a plan before its first evaluation. Often the command that
+	// creates the plan also starts a run.
+	settle = 10 * time.Second
+	// unsureEvery is the longest time until a check that could not run is retried.
+	unsureEvery = 5 * time.Minute
+	// maxAsked limits how much of a request is stored, in bytes.
+	maxAsked = 64
+)
+
+// Every returns the interval between two evaluations; 0 when evaluations only run on request.
+func Every(plan *v1alpha1.RecoveryPlan) time.Duration {
+	if plan.Temporary() {
+		return 0
+	}
+	if every := plan.Spec.Evaluate.Every; every != nil {
+		return max(every.Duration, 0)
+	}
+	return DefaultEvery
+}
+
+// Asked returns the evaluation request in the plan's annotation; empty for none.
+func Asked(plan *v1alpha1.RecoveryPlan) string {
+	asked := plan.Annotations[v1alpha1.AnnotationEvaluate]
+	return strings.ToValidUTF8(asked[:min(len(asked), maxAsked)], "")
+}
+
+// Due returns when to evaluate a plan next; false when this only happens on request.
+func Due(plan *v1alpha1.RecoveryPlan, now time.Time) (time.Time, bool) {
+	last := plan.Status.Recoverability
+	if asked := Asked(plan); asked != "" && (last == nil || last.Asked != asked) {
+		return now, true
+	}
+	every := Every(plan)
+	switch {
+	case every == 0:
+		return time.Time{}, false
+	case last == nil || last.EvaluatedAt == nil:
+		return latest(now, plan.CreationTimestamp.Add(settle)), true
+	case observed(plan) != plan.Generation, ranSince(plan, last.EvaluatedAt.Time, now), last.NextAt == nil:
+		return now, true
+	case last.NextAt.Sub(now) > 2*every, last.EvaluatedAt.Sub(now) > every:
+		return now, true // the clock was set back
+	}
+	return latest(now, last.NextAt.Time), true
+}
+
+// ranSince reports whether a run of the plan ended after the evaluation. Its result may change the
+// verdict.
+func ranSince(plan *v1alpha1.RecoveryPlan, evaluated, now time.Time) bool {
+	last := plan.Status.LastRun
+	return last != nil && last.FinishedAt.After(evaluated) && !last.FinishedAt.After(now)
+}
+
+// observed returns the generation of the plan that the verdict is about.
+func observed(plan *v1alpha1.RecoveryPlan) int64 {
+	if c := meta.FindStatusCondition(plan.Status.Conditions, v1alpha1.ConditionRecoverable); c != nil {
+		return c.ObservedGeneration
+	}
+	return 0
+}
+
+// Next returns when to evaluate a plan again after an evaluation now; zero if only on request. An
+// unknown result is retried sooner. The time is up to 10% early, to spread plans that were created
+// together.
+func Next(plan *v1alpha1.RecoveryPlan, status metav1.ConditionStatus, now time.Time) time.Time {
+	every := Every(plan)
+	if every == 0 {
+		return time.Time{}
+	}
+	if status == metav1.ConditionUnknown {
+		every = min(every, unsureEvery)
+	}
+	const parts = 1000
+	h := fnv.New32a()
+	_, _ = h.Write([]byte(string(plan.UID) + strconv.FormatInt(now.Unix(), 10))) // never fails
+	return now.Add(every - every/10*time.Duration(h.Sum32()%parts)/parts)
+}
+
+// Record writes an evaluation of the given generation into the plan's status.
+func Record(plan *v1alpha1.RecoveryPlan, v Verdict, generation int64, asked string, now time.Time) {
+	at := metav1.NewTime(now)
+	r := &v1alpha1.Recoverability{EvaluatedAt: &at, Commit: v.Commit, Blockers: v.Blockers, Deletes: v.Deletes, Expiries: v.Expiries, Asked: asked}
+	if last := plan.Status.Recoverability; last != nil {
+		r.History = last.History
+		if v.Commit == "" && len(last.Expiries) > 0 {
+			r.Expiries = last.Expiries // the manifests were not read, and alerts about their dates must stay
+		}
+	}
+	r.History = withChange(r.History, v, now)
+	if n := len(v.Blockers); n > maxListed {
+		r.Blockers, r.More = v.Blockers[:maxListed], int32(n-maxListed)
+	}
+	if next := Next(plan, v.Status, now); !next.IsZero() {
+		if e := nextBlocking(r.Expiries, now); e != nil && e.At.Time.Before(next) {
+			next = e.At.Add(time.Second) // a certificate is still valid in its last second
+		}
+		at := metav1.NewTime(next)
+		r.NextAt = &at
+	}
+	plan.Status.Recoverability = r
+	if v.Infrastructure != "" {
+		plan.Status.Infrastructure = v.Infrastructure
+	}
+	meta.SetStatusCondition(&plan.Status.Conditions, metav1.Condition{
+		Type: v1alpha1.ConditionRecoverable, Status: v.Status, Reason: v.Reason, Message: v.Message,
+		ObservedGeneration: generation, LastTransitionTime: at,
+	})
+	if v.Approvals == nil {
+		meta.RemoveStatusCondition(&plan.Status.Conditions, v1alpha1.ConditionApprovalsTrusted)
+		return
+	}
+	trusted := metav1.Condition{
+		Type: v1alpha1.ConditionApprovalsTrusted, Status: metav1.ConditionTrue, Reason: "PoliciesInPlace", Message: "the API server verifies who approves a run",
+		ObservedGeneration: generation, LastTransitionTime: at,
+	}
+	if v.Approvals.Unproven != "" {
+		trusted.Status, trusted.Reason, trusted.Message = metav1.ConditionFalse, "PoliciesMissing", oneLine("approvals do not count: "+v.Approvals.Unproven)
+	}
+	meta.SetStatusCondition(&plan.Status.Conditions, trusted)
+}
+
+// FoundUnsteady reports whether the last evaluation found that rendering the commit again gives
+// another result. Runs do not render twice to find out.
+func FoundUnsteady(plan *v1alpha1.RecoveryPlan, commit string) bool {
+	last := plan.Status.Recoverability
+	return last != nil && last.Commit == commit && slices.ContainsFunc(last.Blockers, func(b v1alpha1.RecoverabilityBlocker) bool {
+		return b.Check == string(CheckRendering) && b.Severity == v1alpha1.SeverityBlocker
+	})
+}
+
+// overdue is how late an evaluation may be before the last result no longer counts. Evaluations
+// wait while a run of the plan is active.
+const overdue = 2 * time.Hour
+
+// Standing returns the current status of a plan, and why it is Unknown. An evaluation that is too
+// old, of another generation, or from before an expiry does not count.
+func Standing(plan *v1alpha1.RecoveryPlan, now time.Time) (status metav1.ConditionStatus, why string) {
+	c := meta.FindStatusCondition(plan.Status.Conditions, v1alpha1.ConditionRecoverable)
+	r := plan.Status.Recoverability
+	switch {
+	case c == nil || r == nil || r.EvaluatedAt == nil:
+		return metav1.ConditionUnknown, "it has not been evaluated yet"
+	case c.ObservedGeneration != plan.Generation:
+		return metav1.ConditionUnknown, "the plan has changed since its evaluation"
+	case r.NextAt != nil && now.Sub(r.NextAt.Time) > Every(plan)+overdue:
+		return metav1.ConditionUnknown, "its evaluation is overdue: is the controller running?"
+	case c.Status == metav1.ConditionUnknown:
+		return c.Status, c.Message
+	}
+	if e := nextBlocking(r.Expiries, r.EvaluatedAt.Time); c.Status == metav1.ConditionTrue && e != nil && !e.At.After(now) {
+		return metav1.ConditionUnknown, e.Subject + " has expired since the evaluation"
+	}
+	return c.Status, ""
+}
+
+func latest(a, b time.Time) time.Time {
+	if b.After(a) {
+		return b
+	}
+	return a
+}

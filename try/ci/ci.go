@@ -1,0 +1,186 @@
+// Package ci writes the result of refloat try for terminals and CI systems.
+package ci
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"encoding/xml"
+	"fmt"
+	"io"
+	"regexp"
+	"strings"
+
+	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests/lint"
+	"github.com/refloat-dev/refloat/manifests/lint/sarif"
+	linttext "github.com/refloat-dev/refloat/manifests/lint/text"
+	"github.com/refloat-dev/refloat/recovery/report"
+	"github.com/refloat-dev/refloat/try"
+)
+
+// Files returns the result in each format, by file name.
+func Files(clusters []*try.Cluster, version string) (map[string][]byte, error) {
+	files := map[string][]byte{}
+	for name, write := range map[string]func(io.Writer, []*try.Cluster) error{
+		"result.json": JSON, "summary.md": markdown, "junit.xml": junit, "code-quality.json": codeQuality,
+		"findings.sarif": func(w io.Writer, c []*try.Cluster) error { return sarif.Write(w, try.Findings(c), version) },
+	} {
+		var b bytes.Buffer
+		if err := write(&b, clusters); err != nil {
+			return nil, err
+		}
+		files[name] = b.Bytes()
+	}
+	return files, nil
+}
+
+// Text prints the findings, and then the verdict for each cluster.
+func Text(w io.Writer, clusters []*try.Cluster) error {
+	var b bytes.Buffer
+	all := try.Findings(clusters)
+	linttext.Findings(&b, all)
+	linttext.Remarks(&b, all)
+	for i, c := range clusters {
+		if i > 0 {
+			b.WriteByte('\n')
+		}
+		fmt.Fprintf(&b, "%s\n  %s\n", c.Answer(), strings.Join(details(c), "\n  "))
+	}
+	_, err := w.Write(b.Bytes())
+	return err
+}
+
+// details returns the lines below a verdict.
+func details(c *try.Cluster) []string {
+	lines := []string{"paths  " + line(c.Name()), "lint   " + linttext.Counts(c.Report)}
+	if c.Old > 0 {
+		lines[1] += fmt.Sprintf("; %d more at the base commit too", c.Old)
+	}
+	if c.Drill != nil {
+		lines = append(lines, "drill  "+c.Drill.String())
+	}
+	for _, image := range c.Unpulled {
+		lines = append(lines, "image  "+line(image)+" could not be pulled")
+	}
+	return lines
+}
+
+// line makes text from a repository safe for one line.
+func line(s string) string { return string(report.Printable([]byte(text.Line(s, 2000)))) }
+
+func message(f lint.Finding) string { return line(strings.TrimSuffix(f.Message, ".") + ". " + f.Fix) }
+
+// JSON writes the whole result.
+func JSON(w io.Writer, clusters []*try.Cluster) error {
+	return encode(w, map[string]any{"clusters": clusters})
+}
+
+func encode(w io.Writer, v any) error {
+	encoder := json.NewEncoder(w)
+	encoder.SetIndent("", "  ")
+	return encoder.Encode(v)
+}
+
+// GitHub prints workflow commands, which GitHub Actions shows as annotations.
+func GitHub(w io.Writer, clusters []*try.Cluster) error {
+	data := strings.NewReplacer("%", "%25")
+	property := strings.NewReplacer("%", "%25", ":", "%3A", ",", "%2C")
+	levels := map[lint.Severity]string{lint.Error: "error", lint.Warning: "warning", lint.Note: "notice"}
+	var b bytes.Buffer
+	for _, f := range try.Findings(clusters).Findings {
+		at := ""
+		if f.Origin.File != "" {
+			at = fmt.Sprintf("file=%s,line=%d,", property.Replace(line(f.Origin.File)), max(f.Origin.Line, 1))
+		}
+		fmt.Fprintf(&b, "::%s %stitle=%s::%s\n", levels[f.Severity], at, f.Rule, data.Replace(message(f)))
+	}
+	for _, c := range clusters {
+		fmt.Fprintln(&b, strings.ReplaceAll(line(c.Answer()+" ("+c.Name()+")"), "##", "# #"))
+	}
+	_, err := w.Write(b.Bytes())
+	return err
+}
+
+var markup = regexp.MustCompile("[\\\\`*_\\[\\]<>|&~]")
+
+// markdown writes a job summary. GitHub accepts 1 MiB, so it lists only the first findings.
+func markdown(w io.Writer, clusters []*try.Cluster) error {
+	const most = 100
+	plain := func(s string) string { return markup.ReplaceAllString(line(s), `\$0`) }
+	var b bytes.Buffer
+	for _, c := range clusters {
+		fmt.Fprintf(&b, "### %s\n\n", c.Answer())
+		for _, detail := range details(c) {
+			fmt.Fprintf(&b, "- %s\n", plain(strings.Replace(detail, " ", ": ", 1)))
+		}
+		b.WriteByte('\n')
+	}
+	findings := try.Findings(clusters).Findings
+	if len(findings) > 0 {
+		b.WriteString("| severity | place | rule | problem |\n|---|---|---|---|\n")
+	}
+	for _, f := range findings[:min(len(findings), most)] {
+		fmt.Fprintf(&b, "| %s | %s | %s | %s |\n", f.Severity, plain(f.Origin.String()), f.Rule, plain(message(f)))
+	}
+	if len(findings) > most {
+		fmt.Fprintf(&b, "\nresult.json has %d more findings.\n", len(findings)-most)
+	}
+	_, err := w.Write(b.Bytes())
+	return err
+}
+
+// codeQuality writes the Code Quality report of GitLab, which requires a path and a line.
+func codeQuality(w io.Writer, clusters []*try.Cluster) error {
+	levels := map[lint.Severity]string{lint.Error: "critical", lint.Warning: "minor", lint.Note: "info"}
+	issues := []any{}
+	for _, f := range try.Findings(clusters).Findings {
+		issues = append(issues, map[string]any{
+			"check_name": f.Rule, "description": message(f), "fingerprint": f.Fingerprint, "severity": levels[f.Severity],
+			"location": map[string]any{"path": cmp.Or(f.Origin.File, "."), "lines": map[string]int{"begin": max(f.Origin.Line, 1)}},
+		})
+	}
+	return encode(w, issues)
+}
+
+type suite struct {
+	XMLName  xml.Name   `xml:"testsuite"`
+	Name     string     `xml:"name,attr"`
+	Tests    int        `xml:"tests,attr"`
+	Failures int        `xml:"failures,attr"`
+	Skipped  int        `xml:"skipped,attr"`
+	Cases    []testCase `xml:"testcase"`
+}
+
+type testCase struct {
+	Class   string   `xml:"classname,attr"`
+	Name    string   `xml:"name,attr"`
+	Failure *outcome `xml:"failure"`
+	Skipped *outcome `xml:"skipped"`
+}
+
+type outcome struct {
+	Message string `xml:"message,attr"`
+	Text    string `xml:",chardata"`
+}
+
+// junit writes one test for each cluster. It is skipped if the checks were incomplete.
+func junit(w io.Writer, clusters []*try.Cluster) error {
+	s := suite{Name: "refloat try", Tests: len(clusters)}
+	for _, c := range clusters {
+		var findings strings.Builder
+		linttext.Findings(&findings, c.Only(lint.Warning))
+		test, result := testCase{Class: "refloat", Name: c.Name()}, &outcome{c.Answer(), findings.String()}
+		if c.Failed() {
+			test.Failure, s.Failures = result, s.Failures+1
+		} else if c.Incomplete() || c.Verdict == try.No {
+			test.Skipped, s.Skipped = result, s.Skipped+1
+		}
+		s.Cases = append(s.Cases, test)
+	}
+	data, err := xml.MarshalIndent(s, "  ", "  ")
+	if err == nil {
+		_, err = fmt.Fprintf(w, "%s<testsuites>\n%s\n</testsuites>\n", xml.Header, data)
+	}
+	return err
+}

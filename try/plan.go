@@ -1,0 +1,150 @@
+package try
+
+import (
+	"bytes"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
+	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
+)
+
+// Request describes one drill.
+type Request struct {
+	Name, URL string
+	// Cluster has the path and the variables of the Cluster API manifests.
+	Cluster v1alpha1.ClusterTemplate
+	Paths   []string
+	// Options and Objects are the input and the result of the rendering for lint.
+	Options gitops.Options
+	Objects []manifests.Object
+	// Timeout is the time for one object to become ready.
+	Timeout time.Duration
+	// Egress is true if containers run and can connect to other machines.
+	Egress bool
+}
+
+// Plan returns the plan for a drill in a sandbox, and the number of objects that it leaves out.
+func Plan(r Request) (plan *v1alpha1.RecoveryPlan, omitted int) {
+	spec := v1alpha1.RecoveryPlanSpec{
+		Source: v1alpha1.GitSource{URL: r.URL}, Cluster: r.Cluster,
+		Waves:    v1alpha1.WavePolicy{Timeout: metav1.Duration{Duration: r.Timeout}},
+		Evaluate: v1alpha1.EvaluatePolicy{Every: &metav1.Duration{}},
+		// Without egress, the sandbox has no external resources. Its operators may not run, so finalizers would stay.
+		Teardown: v1alpha1.TeardownPolicy{Drain: v1alpha1.DrainPolicy{Policy: v1alpha1.DrainSkip}},
+		// The sandbox does not enforce NetworkPolicies. The profile stays on, because the API server is
+		// real and would call webhooks at URLs.
+		Drill:  v1alpha1.DrillPolicy{Egress: &v1alpha1.DrillEgress{Policy: v1alpha1.EgressAllow}},
+		ArgoCD: &v1alpha1.ArgoCDPolicy{Namespace: r.Options.ArgoCD.Namespace},
+	}
+	spec.Cluster.Name = r.Name
+	spec.Drill.Overrides, omitted = overrides(r.Objects)
+	if r.Egress { // the workloads could harm production, as in any other drill
+		spec.Teardown = v1alpha1.TeardownPolicy{}
+		spec.Drill.Overrides = slices.DeleteFunc(spec.Drill.Overrides, func(o v1alpha1.DrillOverride) bool { return o.Action == v1alpha1.DrillKeep })
+	}
+	for _, p := range r.Paths {
+		spec.State = append(spec.State, v1alpha1.StatePath{Path: p, Namespace: r.Options.PathNamespaces[p]})
+	}
+	for _, s := range r.Options.BootstrapSecrets {
+		if s.Kind == "Secret" {
+			spec.BootstrapSecrets = append(spec.BootstrapSecrets, v1alpha1.BootstrapSecret{SecretRef: v1alpha1.LocalSecretReference{Name: s.Name}, Namespace: s.Namespace})
+		}
+	}
+	for gk, namespaced := range r.Options.KnownKinds {
+		spec.KnownKinds = append(spec.KnownKinds, v1alpha1.KnownKind{Group: gk.Group, Kind: gk.Kind, ClusterScoped: !namespaced})
+	}
+	for _, m := range r.Options.Helm.Mirrors {
+		spec.Mirrors = append(spec.Mirrors, v1alpha1.Mirror{From: m.From, To: m.To})
+	}
+	for _, c := range r.Options.ArgoCD.Clusters {
+		spec.ArgoCD.Clusters = append(spec.ArgoCD.Clusters, v1alpha1.ArgoCDCluster(c))
+	}
+	return &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: r.Name}, Spec: spec}, omitted
+}
+
+// Secrets returns the Secrets that the plans refer to. A plan copies a Secret under its own name, so
+// bootstrap Secrets with one name share one, and must have the same content.
+func Secrets(bootstrap []gitops.BootstrapSecret) (secrets []*corev1.Secret, err error) {
+	byName := map[string]gitops.BootstrapSecret{}
+	for _, s := range bootstrap {
+		switch other := byName[s.Name]; {
+		case s.Kind != "Secret":
+		case len(other.Data) == 0:
+			byName[s.Name] = s
+		case len(s.Data) > 0 && !(maps.EqualFunc(s.Data, other.Data, bytes.Equal) && maps.Equal(s.Labels, other.Labels)):
+			return nil, fmt.Errorf("the bootstrap Secrets %s/%s and %s/%s differ, but a plan can have only one Secret with this name. Rename one, or use --lint-only",
+				other.Namespace, s.Name, s.Namespace, s.Name)
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(byName)) {
+		s := byName[name]
+		if len(s.Data) == 0 { // --bootstrap-secret has only the name, and a run refuses an empty Secret
+			s.Data = map[string][]byte{"placeholder": []byte("refloat try")}
+		}
+		meta := metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: name, Labels: s.Labels, Annotations: s.Annotations}
+		secrets = append(secrets, &corev1.Secret{ObjectMeta: meta, Data: s.Data})
+	}
+	return secrets, nil
+}
+
+var workloads = []string{"Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "Job", "CronJob", "Pod"}
+
+// overrides keeps workloads as they are, and leaves out the kinds that an API server would not know
+// without an operator or a missing chart. Objects of Flux and Argo CD are not counted, because
+// Refloat applies their contents.
+func overrides(objects []manifests.Object) (list []v1alpha1.DrillOverride, omitted int) {
+	defined := map[schema.GroupKind]bool{}
+	for _, o := range objects {
+		if o.GetKind() == "CustomResourceDefinition" {
+			group, _, _ := unstructured.NestedString(o.Object, "spec", "group")
+			kind, _, _ := unstructured.NestedString(o.Object, "spec", "names", "kind")
+			defined[schema.GroupKind{Group: group, Kind: kind}] = true
+		}
+	}
+	for _, o := range objects {
+		gk := o.ID().GroupKind()
+		entry := v1alpha1.DrillOverride{ObjectPattern: v1alpha1.ObjectPattern{Group: gk.Group, Kind: gk.Kind}}
+		switch builtIn := builtin.Lookup(gk) != nil; {
+		case builtIn && slices.Contains(workloads, gk.Kind):
+			entry.Action, entry.Reason = v1alpha1.DrillKeep, "pods in the sandbox cannot connect to other machines"
+		case !builtIn && !defined[gk]:
+			entry.Action, entry.Reason = v1alpha1.DrillOmit, "the sandbox does not have its CRD"
+			if !isDefinition(gk) {
+				omitted++
+			}
+		}
+		if entry.Action != "" && !slices.Contains(list, entry) {
+			list = append(list, entry)
+		}
+	}
+	return list, omitted
+}
+
+func isDefinition(gk schema.GroupKind) bool {
+	return flux.Owns(gk) || gk.Group == argocd.Group && strings.HasPrefix(gk.Kind, "App")
+}
+
+var notInNames = regexp.MustCompile(`[^a-z0-9]+`)
+
+// Name returns a valid name for a cluster that is similar to s.
+func Name(s string) string {
+	if name := strings.Trim(notInNames.ReplaceAllString(strings.ToLower(s), "-"), "-"); name != "" {
+		return text.NamePrefix(name, 30)
+	}
+	return "repository"
+}
