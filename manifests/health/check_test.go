@@ -294,7 +294,7 @@ func TestKnownKinds(t *testing.T) {
 		},
 		"restore without a status": {object: head("velero.io/v1", "Restore"), status: health.Progressing, message: "Velero has not started the restore yet"},
 		"restore in a simulation": {
-			object: head("velero.io/v1", "Restore"), env: simulated, status: health.NotProvable, message: "Velero does not run on a simulated cluster",
+			object: head("velero.io/v1", "Restore"), env: simulated, status: health.NotProvable, message: "its operator does not run on a simulated cluster",
 		},
 		"restore": {object: head("velero.io/v1", "Restore") + "status: {phase: Completed}", status: health.Healthy},
 		"partially failed restore": {

@@ -41,7 +41,11 @@ func (s *state) findProducts(in Input) *products {
 		}
 	}
 	for _, it := range s.items {
-		p.add(kinds.Of(it.id.GroupKind()).Creates, it.raw, it.id.Namespace)
+		for _, c := range kinds.Of(it.id.GroupKind()).Creates {
+			if c.Unordered { // the index has the others
+				p.add(it.raw, it.id.Namespace, c)
+			}
+		}
 		if produce := producers[it.id.GroupKind()]; produce != nil {
 			produce(p, it)
 		}
@@ -57,7 +61,7 @@ func (s *state) findProducts(in Input) *products {
 func (p *products) running(w *workload) {
 	for _, operator := range kinds.Controllers() {
 		if operator.Creates != nil && w.runs(operator) {
-			p.add(operator.Creates, nil, w.id.Namespace)
+			p.add(nil, w.id.Namespace, operator.Creates...)
 		}
 	}
 }
@@ -72,7 +76,7 @@ func (w *workload) runs(operator *kinds.Controller) bool {
 	return false
 }
 
-func (p *products) add(creations []kinds.Creation, object map[string]any, namespace string) {
+func (p *products) add(object map[string]any, namespace string, creations ...kinds.Creation) {
 	for _, c := range creations {
 		for _, id := range c.IDs(object, namespace) {
 			p.made[id] = true

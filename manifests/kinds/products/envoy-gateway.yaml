@@ -9,4 +9,4 @@ object:
   kind: EnvoyProxy
   spec: {provider: {type: Kubernetes, kubernetes: {envoyService: {type: LoadBalancer}}}}
 want:
-  drill: gets no load balancer
+  drill: uses a Service of type ClusterIP
