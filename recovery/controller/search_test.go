@@ -6,6 +6,7 @@ import (
 	"flag"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -413,11 +414,22 @@ func (t *team) carryOut(file *v1alpha1.RecoveryRun) {
 	}
 	t.judgeActive(run, plan, existed)
 	if f := run.Status.Failure; f != nil && f.Phase == v1alpha1.PhasePreflight && !recovery.FailsOver(run) && !slices.Contains(refusalsOfRequests, f.Reason) &&
-		!slices.ContainsFunc(checked.Blockers, func(b v1alpha1.RecoverabilityBlocker) bool {
-			return strings.Contains(b.Message, f.Message[:min(len(f.Message), 30)])
-		}) {
+		!reported(checked, f.Message) {
 		t.t.Fatalf("refloat check %s found %v, and then a %s was refused: %s: %s", plan.Name, checked.Blockers, run.Spec.Operation, f.Reason, f.Message)
 	}
+}
+
+var drillSuffix = regexp.MustCompile(`-drill-[0-9a-f]+`)
+
+// reported reports whether refloat check found what a run refused. One message quotes the start of the
+// other; the advice at their ends can differ.
+func reported(checked recoverability.Verdict, refusal string) bool {
+	quotes := func(outer, inner string) bool {
+		return strings.Contains(drillSuffix.ReplaceAllString(outer, ""), fmt.Sprintf("%.30s", drillSuffix.ReplaceAllString(inner, "")))
+	}
+	return slices.ContainsFunc(checked.Blockers, func(b v1alpha1.RecoverabilityBlocker) bool {
+		return quotes(b.Message, refusal) || quotes(refusal, b.Message)
+	})
 }
 
 // judgeActive fails if a cluster runs beside the one that has replaced it. existed is whether the cluster

@@ -105,13 +105,13 @@ func TestBound(t *testing.T) {
 		bound   bool
 	}{
 		"no failover yet":                  {map[string]*recovery.Active{"c": nil}, false},
-		"it is active for another":         {map[string]*recovery.Active{"c": {Plan: "b"}}, true},
-		"it is about to":                   {map[string]*recovery.Active{"c": {Plan: "c", Pending: "b"}}, true},
-		"it may still be fenced there":     {map[string]*recovery.Active{"c": {Plan: "b", Pending: "c"}}, true},
-		"others are active for others":     {map[string]*recovery.Active{"c": {Plan: "d", Pending: "c"}, "d": {Plan: "d"}}, false},
-		"it is active itself, as recorded": {map[string]*recovery.Active{"b": {Plan: "b"}}, true},
+		"it is active for another":         {map[string]*recovery.Active{"c": {Cluster: "b"}}, true},
+		"it is about to":                   {map[string]*recovery.Active{"c": {Cluster: "c", PendingCluster: "b"}}, true},
+		"it may still be fenced there":     {map[string]*recovery.Active{"c": {Cluster: "b", PendingCluster: "c"}}, true},
+		"others are active for others":     {map[string]*recovery.Active{"c": {Cluster: "d", PendingCluster: "c"}, "d": {Cluster: "d"}}, false},
+		"it is active itself, as recorded": {map[string]*recovery.Active{"b": {Cluster: "b"}}, true},
 	} {
-		if fault := failover.Bound("b", "", test.records); (fault != nil) != test.bound {
+		if fault := failover.Bound("b", test.records); (fault != nil) != test.bound {
 			t.Errorf("%s: %v", name, fault)
 		}
 	}
