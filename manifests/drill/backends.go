@@ -124,7 +124,7 @@ func (q *quarantine) deadServices() map[manifests.ID]string {
 		for _, w := range q.inNamespace[id.Namespace] {
 			switch {
 			case w.id.Kind == "CronJob" || w.id.Kind == "Job" || !selects(selector, w.podLabels):
-			case w.fate == stopped:
+			case w.treatment == stopped:
 				by = w.id.String()
 			default:
 				alive = true
@@ -150,7 +150,7 @@ func selects(selector, labels map[string]string) bool {
 // controller would define. It ignores the health of the others.
 func (q *quarantine) unanswered() {
 	made := map[schema.GroupKind]bool{}
-	if q.still["Crossplane"] != nil {
+	if q.stoppedControllers["Crossplane"] != nil {
 		for _, o := range q.objects {
 			for _, kind := range manifests.KindsMadeFrom(o.Unstructured) {
 				if o.ID().Group == "apiextensions.crossplane.io" {
@@ -159,8 +159,8 @@ func (q *quarantine) unanswered() {
 			}
 		}
 	}
-	names := make([]string, 0, len(q.still))
-	for name := range q.still {
+	names := make([]string, 0, len(q.stoppedControllers))
+	for name := range q.stoppedControllers {
 		names = append(names, name)
 	}
 	slices.Sort(names)
@@ -182,7 +182,7 @@ func (q *quarantine) unanswered() {
 func (q *quarantine) unansweredBy(i int, gk schema.GroupKind, name string) {
 	_, defined := q.defined[gk]
 	switch {
-	case !q.still[name].Handles.Match(gk) || q.gone[i]:
+	case !q.stoppedControllers[name].Handles.Match(gk) || q.gone[i]:
 	case !defined:
 		q.omit(i, "KnownController", name+" defines its kind and is stopped")
 	default:

@@ -175,7 +175,7 @@ func (q *quarantine) armed(i int) string {
 	if builtin.Lookup(gk) != nil || workloadOf(o, i) != nil {
 		return ""
 	}
-	for _, p := range q.still {
+	for _, p := range q.stoppedControllers {
 		if p.Handles.Match(gk) {
 			return ""
 		}
@@ -231,10 +231,10 @@ func armedIn(v any, depth int) string {
 func (q *quarantine) accounts() {
 	needed := map[manifests.ID]bool{}
 	for _, w := range q.pods {
-		if w.fate == disarmed {
+		if w.treatment == disarmed {
 			q.disarm(w)
 		}
-		if w.fate == allowed || w.fate == serves {
+		if w.treatment == allowed || w.treatment == serves {
 			needed[w.account()] = true
 		}
 	}

@@ -139,9 +139,9 @@ func (q *quarantine) egress() []manifests.Object {
 // unrestricted connections need one. So do the others in kube-system, because that namespace
 // has no policy for all pods.
 func (q *quarantine) ownPolicy(w *workload) (name string, rules []any) {
-	open, system := w.fate == serves && w.product != nil && w.product.Drill == kinds.RunWithEgress, shared(w.id.Namespace)
+	open, system := w.treatment == serves && w.product != nil && w.product.Drill == kinds.RunWithEgress, shared(w.id.Namespace)
 	switch {
-	case len(w.podLabels) == 0, w.fate == stopped, q.gone[w.at], open == system:
+	case len(w.podLabels) == 0, w.treatment == stopped, q.gone[w.at], open == system:
 		return "", nil
 	case open:
 		return openName + w.id.Name, []any{map[string]any{}}

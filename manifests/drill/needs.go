@@ -22,7 +22,7 @@ func (q *quarantine) withoutNodePools() {
 		return
 	}
 	for _, w := range q.pods {
-		if w.fate == stopped || w.id.Kind == "DaemonSet" || q.keeps(w.id) && !q.o.OtherNodes {
+		if w.treatment == stopped || w.id.Kind == "DaemonSet" || q.keeps(w.id) && !q.o.OtherNodes {
 			continue
 		}
 		q.edit(w.at)
@@ -39,7 +39,7 @@ func (q *quarantine) missingLabels() (missing func(key string) bool, why string)
 	if q.o.OtherNodes {
 		return func(key string) bool { return key != corev1.LabelOSStable && key != corev1.LabelArchStable }, "the sandbox has other nodes than the cluster"
 	}
-	if q.still["Karpenter"] == nil {
+	if q.stoppedControllers["Karpenter"] == nil {
 		return nil, ""
 	}
 	labels := map[string]any{}

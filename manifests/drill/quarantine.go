@@ -41,12 +41,12 @@ func Apply(objects []manifests.Object, units []manifests.Unit, o Options) (*Resu
 	return q.result(q.unitsOf(units, len(guards) > 0), append(guards, q.egress()...)), nil
 }
 
-// fate is what happens to a workload in the drill.
-type fate int
+// treatment is what happens to a workload in the drill.
+type treatment int
 
 const (
 	// runs: runs unchanged.
-	runs fate = iota
+	runs treatment = iota
 	// allowed: runs unchanged, because the plan keeps it.
 	allowed
 	// serves: runs unchanged, because the cluster needs it.
@@ -70,8 +70,8 @@ type quarantine struct {
 	changes  map[int][]Change
 	refusals []Refusal
 	warnings []string
-	// still contains the products with a stopped controller.
-	still map[string]*kinds.Controller
+	// stoppedControllers contains the products with a stopped controller.
+	stoppedControllers map[string]*kinds.Controller
 	// defined contains the custom kinds and the index of their CustomResourceDefinition.
 	defined map[schema.GroupKind]int
 	// inNamespace contains the workloads of each namespace.
@@ -85,7 +85,7 @@ type quarantine struct {
 func newQuarantine(objects []manifests.Object, o Options) *quarantine {
 	q := &quarantine{
 		o: o, objects: slices.Clone(objects), copied: map[int]bool{}, gone: map[int]bool{}, index: map[manifests.ID]int{},
-		changes: map[int][]Change{}, still: map[string]*kinds.Controller{}, defined: map[schema.GroupKind]int{}, inNamespace: map[string][]*workload{},
+		changes: map[int][]Change{}, stoppedControllers: map[string]*kinds.Controller{}, defined: map[schema.GroupKind]int{}, inNamespace: map[string][]*workload{},
 	}
 	for i, obj := range q.objects {
 		q.index[obj.ID()] = i

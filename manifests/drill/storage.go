@@ -75,7 +75,7 @@ func (q *quarantine) storage() {
 		}
 	}
 	for _, w := range q.pods {
-		if w.fate != allowed && !q.gone[w.at] {
+		if w.treatment != allowed && !q.gone[w.at] {
 			q.mounts(w, left)
 		}
 	}

@@ -18,7 +18,7 @@ type workload struct {
 	labels, podLabels map[string]string
 	annotations       map[string]string
 	pod               map[string]any
-	fate              fate
+	treatment         treatment
 	product           *kinds.Controller
 }
 
@@ -70,7 +70,7 @@ func (q *quarantine) judge(w *workload) {
 	switch o := q.override(w.id); {
 	case o == nil:
 	case o.Action == Keep:
-		w.fate = allowed
+		w.treatment = allowed
 		if w.product != nil || q.credentials(w) != "" {
 			q.record(w.at, "Allowed", "runs unchanged", o.why())
 		}
@@ -81,7 +81,7 @@ func (q *quarantine) judge(w *workload) {
 	}
 	switch p := w.product; {
 	case w.id.Kind == "CronJob":
-		w.fate = stopped
+		w.treatment = stopped
 		q.suspend(w, "CronJob", "scheduled jobs do not run in drills")
 	case peers(w) != "" && (p == nil || p.Drill != kinds.Stop):
 		q.refusals = append(q.refusals, Refusal{Object: w.id, Origin: q.objects[w.at].Origin, Why: "would exchange routes with real routers (" + peers(w) + ")"})
@@ -91,12 +91,12 @@ func (q *quarantine) judge(w *workload) {
 		}
 	case p.Drill == kinds.Stop:
 		q.neutralize(w, ScaleToZero, "KnownController", fmt.Sprintf("%s: %s", p.Name, p.Why))
-		q.still[p.Name] = p
+		q.stoppedControllers[p.Name] = p
 	case p.Drill == kinds.RemoveCredentials:
-		w.fate = disarmed
+		w.treatment = disarmed
 		q.record(w.at, "KnownController", "runs without cloud credentials", fmt.Sprintf("%s: %s", p.Name, p.Why))
 	default:
-		w.fate = serves
+		w.treatment = serves
 		q.record(w.at, "KnownController", "runs unchanged", fmt.Sprintf("%s: %s", p.Name, p.Why))
 	}
 }
@@ -112,9 +112,9 @@ func (q *quarantine) stops(w *workload) Action {
 
 // neutralize stops a workload in a way that its kind supports.
 func (q *quarantine) neutralize(w *workload, action Action, rule, why string) {
-	w.fate = stopped
+	w.treatment = stopped
 	if w.product != nil && w.product.Drill == kinds.Stop {
-		q.still[w.product.Name] = w.product
+		q.stoppedControllers[w.product.Name] = w.product
 	}
 	_, known := workloads.Path(w.id.GroupKind())
 	switch {

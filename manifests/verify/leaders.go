@@ -67,7 +67,7 @@ func (v *verifier) readLeaders(ctx context.Context, r cluster.Resource, id manif
 
 // observeFollowers reports the health of the objects that follow an object. They do not change
 // when it does. It uses the state in the event, so that it also notices a short failure.
-func (v *verifier) observeFollowers(ctx context.Context, events chan<- lookout, u *unstructured.Unstructured, deleted bool) error {
+func (v *verifier) observeFollowers(ctx context.Context, events chan<- watchEvent, u *unstructured.Unstructured, deleted bool) error {
 	leader, ok := health.LeaderOf(u, health.Environment{Simulated: v.Simulated})
 	if !ok {
 		return nil
@@ -88,7 +88,7 @@ func (v *verifier) observeFollowers(ctx context.Context, events chan<- lookout, 
 	return nil
 }
 
-func (v *verifier) observeAgain(ctx context.Context, events chan<- lookout, o manifests.Object, changed []health.Leader) error {
+func (v *verifier) observeAgain(ctx context.Context, events chan<- watchEvent, o manifests.Object, changed []health.Leader) error {
 	r, served := v.kinds.Lookup(o.GroupVersionKind())
 	if !served {
 		return nil

@@ -60,30 +60,30 @@ func (w Writer) ByHand() bool { return ByHand(w.Manager) }
 // Kubernetes reports whether a Kubernetes component made the change.
 func (w Writer) Kubernetes() bool { return components[w.Manager] }
 
-// HandField is a field that a user set.
-type HandField struct {
+// ManualField is a field that a user set.
+type ManualField struct {
 	// Path is the path of the field. List elements are identified by their keys.
 	Path string
 	By   Writer
 }
 
-// mostHandFields limits the fields that are listed for one object.
-const mostHandFields = 50
+// maxManualFields limits the fields that are listed for one object.
+const maxManualFields = 50
 
-// HandFields returns the fields that users own according to managedFields, without values.
-func (l Live) HandFields() []HandField {
-	var out []HandField
+// ManualFields returns the fields that users own according to managedFields, without values.
+func (l Live) ManualFields() []ManualField {
+	var out []ManualField
 	for _, m := range l.hands {
 		fields, ok := fieldsOf(m)
 		if !ok {
 			continue
 		}
 		eachLeaf(nil, fields, func(path []string) bool {
-			out = append(out, HandField{Path: pathOf(path), By: writerOf(m)})
-			return len(out) < mostHandFields
+			out = append(out, ManualField{Path: pathOf(path), By: writerOf(m)})
+			return len(out) < maxManualFields
 		})
 	}
-	slices.SortFunc(out, func(a, b HandField) int { return strings.Compare(a.Path, b.Path) })
+	slices.SortFunc(out, func(a, b ManualField) int { return strings.Compare(a.Path, b.Path) })
 	return out
 }
 

@@ -42,12 +42,12 @@ func (c *scriptedClock) NewTimer(d time.Duration) clock.Timer {
 	return timer
 }
 
-func TestKeepVigil(t *testing.T) {
+func TestAwaitStable(t *testing.T) {
 	object := manifests.Object{Unstructured: managedBy(t, `{"apiVersion":"v1","kind":"Pod","metadata":{"name":"a","namespace":"b"}}`, "", "")}
-	events := make(chan lookout)
-	send := func(e lookout) func() { return func() { events <- e } }
-	listed := send(lookout{source: "pods/v1", whole: true, item: -1})
-	down, up := send(lookout{item: 0, message: "Failed: it crashed"}), send(lookout{item: 0})
+	events := make(chan watchEvent)
+	send := func(e watchEvent) func() { return func() { events <- e } }
+	listed := send(watchEvent{source: "pods/v1", whole: true, item: -1})
+	down, up := send(watchEvent{item: 0, message: "Failed: it crashed"}), send(watchEvent{item: 0})
 	cases := map[string]struct {
 		script []func()
 		took   time.Duration
@@ -64,7 +64,7 @@ func TestKeepVigil(t *testing.T) {
 			start := time.Date(2026, 3, 1, 10, 0, 0, 0, time.UTC)
 			c := &scriptedClock{now: start, script: tc.script}
 			v := newVerifier([]manifests.Object{object}, Options{Clock: c, StableFor: 30 * time.Second}, nil)
-			found, err := v.keepVigil(t.Context(), newVigil(30*time.Second, []string{"pods/v1"}), events)
+			found, err := v.awaitStable(t.Context(), newStabilityCheck(30*time.Second, []string{"pods/v1"}), events)
 			if err != nil {
 				t.Fatal(err)
 			}

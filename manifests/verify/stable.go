@@ -32,8 +32,8 @@ type Wait struct {
 // patience returns the time limit for the whole wait.
 func patience(need time.Duration) time.Duration { return 3*need + time.Minute }
 
-// lookout is a message from a watch to the loop.
-type lookout struct {
+// watchEvent is a message from a watch to the loop.
+type watchEvent struct {
 	source  string
 	whole   bool // the source was listed; false with item < 0 means that the watch ended
 	item    int
@@ -55,14 +55,14 @@ func (v *verifier) settle(ctx context.Context) ([]Finding, error) {
 		cancel()
 		_ = group.Wait() // the errors are caused by the canceled context
 	}()
-	events := make(chan lookout)
+	events := make(chan watchEvent)
 	for _, r := range watched {
 		v.spawn(group, func() error { return v.look(inner, r, events) })
 	}
-	return v.keepVigil(inner, newVigil(v.StableFor, sources), events)
+	return v.awaitStable(inner, newStabilityCheck(v.StableFor, sources), events)
 }
 
-func (v *verifier) keepVigil(ctx context.Context, w *vigil, events <-chan lookout) ([]Finding, error) {
+func (v *verifier) awaitStable(ctx context.Context, w *stabilityCheck, events <-chan watchEvent) ([]Finding, error) {
 	started := v.Clock.Now()
 	until := started.Add(patience(v.StableFor))
 	w.begin(started)
@@ -96,7 +96,7 @@ func (v *verifier) keepVigil(ctx context.Context, w *vigil, events <-chan lookou
 	}
 }
 
-func (v *verifier) tellWait(w *vigil, started, until time.Time) {
+func (v *verifier) tellWait(w *stabilityCheck, started, until time.Time) {
 	if v.Tell == nil {
 		return
 	}
@@ -115,7 +115,7 @@ func (v *verifier) tellWait(w *vigil, started, until time.Time) {
 }
 
 // unstable returns findings about the objects that became unhealthy.
-func (v *verifier) unstable(w *vigil) []Finding {
+func (v *verifier) unstable(w *stabilityCheck) []Finding {
 	var out []Finding
 	for _, item := range w.culprits() {
 		if len(out) == maxDifferences {
@@ -166,13 +166,13 @@ func (v *verifier) canFall(o manifests.Object, r cluster.Resource) bool {
 
 // look lists and watches a resource until ctx ends. When the watch ends, it starts again with a
 // list.
-func (v *verifier) look(ctx context.Context, r cluster.Resource, events chan<- lookout) error {
+func (v *verifier) look(ctx context.Context, r cluster.Resource, events chan<- watchEvent) error {
 	for failures := 0; ctx.Err() == nil; failures++ {
 		version, err := v.client.List(ctx, r, func(u *unstructured.Unstructured) error {
 			return v.observe(ctx, events, u, false)
 		})
 		if err == nil {
-			err = tell(ctx, events, lookout{source: r.String(), whole: true, item: -1})
+			err = tell(ctx, events, watchEvent{source: r.String(), whole: true, item: -1})
 		}
 		if err == nil {
 			failures = 0
@@ -182,7 +182,7 @@ func (v *verifier) look(ctx context.Context, r cluster.Resource, events chan<- l
 			return ctx.Err()
 		}
 		v.Log.V(1).Info("a watch ended; restarting it", "resource", r.String(), "error", fmt.Sprint(err))
-		if err := tell(ctx, events, lookout{source: r.String(), item: -1}); err != nil {
+		if err := tell(ctx, events, watchEvent{source: r.String(), item: -1}); err != nil {
 			return err
 		}
 		select {
@@ -194,7 +194,7 @@ func (v *verifier) look(ctx context.Context, r cluster.Resource, events chan<- l
 }
 
 // follow watches until the watch cannot continue.
-func (v *verifier) follow(ctx context.Context, r cluster.Resource, version string, events chan<- lookout) error {
+func (v *verifier) follow(ctx context.Context, r cluster.Resource, version string, events chan<- watchEvent) error {
 	source := &cache.ListWatch{WatchFuncWithContext: func(ctx context.Context, o metav1.ListOptions) (watch.Interface, error) {
 		return v.client.Watch(ctx, r, o)
 	}}
@@ -220,7 +220,7 @@ func (v *verifier) follow(ctx context.Context, r cluster.Resource, version strin
 }
 
 // observe reports the health of a live object, and of the objects that follow it.
-func (v *verifier) observe(ctx context.Context, events chan<- lookout, u *unstructured.Unstructured, deleted bool) error {
+func (v *verifier) observe(ctx context.Context, events chan<- watchEvent, u *unstructured.Unstructured, deleted bool) error {
 	if err := v.observeFollowers(ctx, events, u, deleted); err != nil {
 		return err
 	}
@@ -230,7 +230,7 @@ func (v *verifier) observe(ctx context.Context, events chan<- lookout, u *unstru
 }
 
 // observeRendered reports the health of a live object if it was rendered and its health is not ignored.
-func (v *verifier) observeRendered(ctx context.Context, events chan<- lookout, u *unstructured.Unstructured, deleted bool, changed ...health.Leader) error {
+func (v *verifier) observeRendered(ctx context.Context, events chan<- watchEvent, u *unstructured.Unstructured, deleted bool, changed ...health.Leader) error {
 	i, ours := v.index[manifests.IDOf(u)]
 	if !ours {
 		return nil
@@ -249,10 +249,10 @@ func (v *verifier) observeRendered(ctx context.Context, events chan<- lookout, u
 	} else if !a.Status.Settled() {
 		message = string(a.Status) + ": " + a.Message
 	}
-	return tell(ctx, events, lookout{item: i, message: message})
+	return tell(ctx, events, watchEvent{item: i, message: message})
 }
 
-func tell(ctx context.Context, events chan<- lookout, e lookout) error {
+func tell(ctx context.Context, events chan<- watchEvent, e watchEvent) error {
 	select {
 	case events <- e:
 		return nil

@@ -18,7 +18,7 @@ const (
 	RoleApplier Role = "refloat-applier"
 	// RoleVerifier reads everything and writes nothing.
 	RoleVerifier Role = "refloat-verifier"
-	// RoleDestroyer drains the cluster. Callers of LendWith add rules for the custom resources that
+	// RoleDestroyer drains the cluster. Callers of AssumeRoleWith add rules for the custom resources that
 	// stand for external resources, because they differ by cluster.
 	RoleDestroyer Role = "refloat-destroyer"
 	// RoleProber renews ProbeLease and ManagerLease.

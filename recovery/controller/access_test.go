@@ -25,7 +25,7 @@ func TestRolesInTheCluster(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	lent := map[capi.Role]int{}
-	w.r.Lend = func(_ context.Context, admin *rest.Config, role capi.Role, _ ...rbacv1.PolicyRule) (*rest.Config, error) {
+	w.r.AssumeRole = func(_ context.Context, admin *rest.Config, role capi.Role, _ ...rbacv1.PolicyRule) (*rest.Config, error) {
 		lent[role]++
 		config := rest.CopyConfig(admin)
 		config.UserAgent = string(role)

@@ -41,7 +41,7 @@ func TestReplacedProcessStartsNoWork(t *testing.T) {
 		w.plan(nil)
 		w.order("run", v1alpha1.OperationRebuild)
 		writes := 0 // when the process was replaced
-		w.r.Lend = func(_ context.Context, admin *rest.Config, _ capi.Role, _ ...rbacv1.PolicyRule) (*rest.Config, error) {
+		w.r.AssumeRole = func(_ context.Context, admin *rest.Config, _ capi.Role, _ ...rbacv1.PolicyRule) (*rest.Config, error) {
 			if run := w.run("run"); writes == 0 && inPhase(phase)(run) {
 				run.Status.Epoch++
 				w.must(w.store.Store.Status().Update(t.Context(), run))

@@ -34,7 +34,7 @@ func TestInUse(t *testing.T) {
 	w.order("first", v1alpha1.OperationRebuild)
 	w.finish("first")
 	var lent []capi.Role
-	w.r.Lend = func(_ context.Context, _ *rest.Config, role capi.Role, _ ...rbacv1.PolicyRule) (*rest.Config, error) {
+	w.r.AssumeRole = func(_ context.Context, _ *rest.Config, role capi.Role, _ ...rbacv1.PolicyRule) (*rest.Config, error) {
 		lent = append(lent, role)
 		return &rest.Config{Host: server.URL}, nil
 	}

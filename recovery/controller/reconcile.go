@@ -83,7 +83,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 		began := r.Clock.Now()
 		if err := r.act(ctx, o, decision); err == nil {
 			r.logAction(ctx, o, decision, began)
-		} else if err := r.setback(ctx, o, decision.Action, err); err != nil {
+		} else if err := r.actionFailed(ctx, o, decision.Action, err); err != nil {
 			return ctrl.Result{}, err
 		}
 	}
@@ -101,8 +101,8 @@ func (r *Reconciler) logAction(ctx context.Context, o recovery.Observation, d re
 		"took", r.Clock.Since(began).Round(time.Millisecond).String())
 }
 
-// setback handles a failed action. It returns nil to observe again at once.
-func (r *Reconciler) setback(ctx context.Context, o recovery.Observation, action recovery.Action, err error) error {
+// actionFailed handles a failed action. It returns nil to observe again at once.
+func (r *Reconciler) actionFailed(ctx context.Context, o recovery.Observation, action recovery.Action, err error) error {
 	var gone *capi.NotFoundError
 	var deposed *capi.DeposedError
 	if errors.As(err, &gone) {
@@ -119,7 +119,7 @@ func (r *Reconciler) setback(ctx context.Context, o recovery.Observation, action
 	if apierrors.IsConflict(err) {
 		return fmt.Errorf("%s: %w", action, err)
 	}
-	if fault := recovery.AsFault(err); fault != nil && recovery.Current(o.Run) != nil && !decide.Owing(o) && action != recovery.MarkApplied {
+	if fault := recovery.AsFault(err); fault != nil && recovery.Current(o.Run) != nil && !decide.CleanupPending(o) && action != recovery.MarkApplied {
 		phase := recovery.Current(o.Run).Name
 		return r.fail(ctx, o, recovery.Decision{Failure: &v1alpha1.Failure{Phase: phase, Reason: fault.Reason, Message: fault.Message}})
 	}

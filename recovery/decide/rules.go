@@ -284,7 +284,7 @@ func WhenLate(o recovery.Observation, d recovery.Decision) *recovery.Decision {
 		waited = o.Run.Status.Waiting.For
 	}
 	fault := recovery.Faultf("TimedOut", "%s did not end within %s; it waited for %s", current.Name, text.Duration(deadline.Sub(current.StartedAt.Time).Round(time.Second)), waited)
-	if !Owing(o) {
+	if !CleanupPending(o) {
 		late := recovery.Failed(o, fault)
 		return &late
 	}
@@ -328,9 +328,9 @@ func answering(o recovery.Observation) bool {
 	return rollingOn(o.Run) && (o.Work.State == recovery.WorkRunning || o.Materials.State == recovery.WorkRunning)
 }
 
-// Owing reports whether the run still has to delete a Cluster that it created and that exists, or
+// CleanupPending reports whether the run still has to delete a Cluster that it created and that exists, or
 // may exist. The run cannot end before, because nothing else would delete it.
-func Owing(o recovery.Observation) bool {
+func CleanupPending(o recovery.Observation) bool {
 	target := o.Run.Status.Target
 	if !recovery.CleaningUp(o.Run) || target == nil {
 		return false

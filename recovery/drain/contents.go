@@ -29,10 +29,10 @@ type Contents struct {
 	Pods        []corev1.Pod
 	ReplicaSets []appsv1.ReplicaSet
 
-	// things are custom objects that represent external resources. unread are kinds of them that
+	// externals are custom objects that represent external resources. unread are kinds of them that
 	// could not be listed.
-	things []thing
-	unread []Entry
+	externals []externalObject
+	unread    []Entry
 
 	// versions are the resource versions of the lists, from which changes are watched.
 	versions map[string]string
@@ -72,7 +72,7 @@ func (c Client) Look(ctx context.Context) (Contents, error) {
 	if err == nil && c.Served != nil {
 		var lists []*metav1.APIResourceList
 		if lists, err = c.Served(ctx); err == nil {
-			err = c.readThings(ctx, &out, thingsServed(lists))
+			err = c.readExternals(ctx, &out, externalKinds(lists))
 		}
 	}
 	if err != nil || len(disposable(out)) == 0 {

@@ -160,8 +160,8 @@ func Newest(c Contents) time.Time {
 	for _, claim := range disposable(c) {
 		later(claim)
 	}
-	for i := range c.things {
-		if t := &c.things[i]; t.created.After(newest) && (t.kind.Composes || t.kind.Type != kinds.Machine) {
+	for i := range c.externals {
+		if t := &c.externals[i]; t.created.After(newest) && (t.kind.Composes || t.kind.Type != kinds.Machine) {
 			newest = t.created
 		}
 	}

@@ -124,7 +124,7 @@ func (p *pass) history(runs []v1alpha1.RecoveryRun, plan string, seen *schedules
 	last := tookOver(runs, plan)
 	for i := range runs {
 		run := &runs[i]
-		p.unbegun(run, seen)
+		p.notStarted(run, seen)
 		late := meta.IsStatusConditionFalse(run.Status.Conditions, v1alpha1.ConditionCleanedUp) // only its cleanup is left, which may never end
 		if run.Spec.Operation == v1alpha1.OperationDrill && run.Status.FinishedAt == nil && !late {
 			p.drilling(run, seen)

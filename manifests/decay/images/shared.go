@@ -167,7 +167,7 @@ func pauseOf(header string, now time.Time) time.Duration {
 // glancer returns an asker that sends one request for an image.
 func (s server) glancer() *asker {
 	config, err := s.tls()
-	a := &asker{http: httpclient.NewClient(httpclient.Options{TLS: config}).HTTPClient, timeout: defaultTimeout, look: glance}
+	a := &asker{http: httpclient.NewClient(httpclient.Options{TLS: config}).HTTPClient, timeout: defaultTimeout, look: headManifest}
 	if transport, ok := a.http.Transport.(*http.Transport); ok { //nolint:forbidigo // the transport of httpclient
 		transport.MaxIdleConnsPerHost = sharedPerRegistry
 	}

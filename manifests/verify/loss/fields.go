@@ -78,7 +78,7 @@ func handMade(l *verify.Live) []Field {
 		return nil
 	}
 	out := unrecorded(l)
-	for _, f := range l.HandFields() {
+	for _, f := range l.ManualFields() {
 		if brought(l) && installs(f.By) || slices.Contains(passing, f.Path) || ofThisCluster(f.Path) {
 			continue
 		}

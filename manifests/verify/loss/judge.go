@@ -73,7 +73,7 @@ func Judge(c Contents, rules Rules) *Preview {
 			j.add(item)
 		}
 	}
-	for _, item := range slices.Concat(j.volumes(), j.hostPaths(), j.things()) {
+	for _, item := range slices.Concat(j.volumes(), j.hostPaths(), j.externalResources()) {
 		j.add(item)
 	}
 	j.preview.Notes = append(j.preview.Notes, j.sources.notes...)

@@ -26,11 +26,11 @@ type Access struct {
 	// of each plan's cluster. To reach a cluster of a run, use ClustersOf.
 	Clusters    *capi.Clusters
 	Managements *management.Finder
-	// Lend exchanges the credentials of Cluster API for those of a role, valid for an hour; nil
+	// AssumeRole exchanges the credentials of Cluster API for those of a role, valid for an hour; nil
 	// uses them unchanged. more are additional rules.
-	Lend func(ctx context.Context, admin *rest.Config, role capi.Role, more ...rbacv1.PolicyRule) (*rest.Config, error)
+	AssumeRole func(ctx context.Context, admin *rest.Config, role capi.Role, more ...rbacv1.PolicyRule) (*rest.Config, error)
 	// DrainRights returns the additional rules of the destroyer role in a cluster. Reach needs it if
-	// Lend is set.
+	// AssumeRole is set.
 	DrainRights func(ctx context.Context, admin *rest.Config) ([]rbacv1.PolicyRule, error)
 }
 

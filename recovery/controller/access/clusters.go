@@ -131,10 +131,10 @@ func (a *Access) Live(ctx context.Context, plan *v1alpha1.RecoveryPlan) (*rest.C
 // ReadOnly returns read-only access. If the cluster does not grant it, it is read with administrator
 // credentials, as before a teardown.
 func (a *Access) ReadOnly(ctx context.Context, admin *rest.Config) *rest.Config {
-	if a.Lend == nil {
+	if a.AssumeRole == nil {
 		return admin
 	}
-	lent, err := a.Lend(ctx, admin, capi.RoleVerifier)
+	lent, err := a.AssumeRole(ctx, admin, capi.RoleVerifier)
 	if err != nil {
 		return admin
 	}
@@ -161,13 +161,13 @@ func (a *Access) proven(ctx context.Context, clusters *capi.Clusters, config *re
 // does not grant it, the credentials of Cluster API are used, and the note says so.
 func (a *Access) Readable(ctx context.Context, admin *rest.Config, previous *v1alpha1.Incarnation) (target engine.Target, note string) {
 	target = engine.Target{Config: admin}
-	if a.Lend == nil || previous.KubeSystemUID == "" {
+	if a.AssumeRole == nil || previous.KubeSystemUID == "" {
 		return target, ""
 	}
-	reads, err := a.Lend(ctx, admin, capi.RoleVerifier)
+	reads, err := a.AssumeRole(ctx, admin, capi.RoleVerifier)
 	var asks *rest.Config
 	if err == nil {
-		asks, err = a.Lend(ctx, admin, capi.RoleApplier)
+		asks, err = a.AssumeRole(ctx, admin, capi.RoleApplier)
 	}
 	if err != nil {
 		return target, fmt.Sprintf("the cluster was read with administrator rights, because the read-only role is unavailable: %v", err)

@@ -46,11 +46,11 @@ func (a *Access) Reach(ctx context.Context, run *v1alpha1.RecoveryRun, pinned v1
 		return engine.Target{}, err
 	}
 	target := engine.Target{Config: config, Guard: guard, Simulated: pinned.Simulated}
-	if a.Lend == nil {
+	if a.AssumeRole == nil {
 		return target, nil
 	}
 	for _, role := range reads {
-		if target.Reads, err = a.Lend(ctx, config, role); err != nil {
+		if target.Reads, err = a.AssumeRole(ctx, config, role); err != nil {
 			return engine.Target{}, err
 		}
 	}
@@ -60,7 +60,7 @@ func (a *Access) Reach(ctx context.Context, run *v1alpha1.RecoveryRun, pinned v1
 			return engine.Target{}, err
 		}
 	}
-	if config, err = a.Lend(ctx, config, role, more...); err != nil { // the guard uses it, too
+	if config, err = a.AssumeRole(ctx, config, role, more...); err != nil { // the guard uses it, too
 		return engine.Target{}, err
 	}
 	target.Config = config

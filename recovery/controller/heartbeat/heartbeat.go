@@ -105,7 +105,7 @@ func (r *Renewer) connect(ctx context.Context, cluster *metav1.PartialObjectMeta
 	if err != nil {
 		return nil, err
 	}
-	if config, err = r.Clusters.Lend(ctx, config, capi.RoleProber); err != nil {
+	if config, err = r.Clusters.AssumeRole(ctx, config, capi.RoleProber); err != nil {
 		return nil, err
 	}
 	config.Timeout = requestTimeout

@@ -67,7 +67,7 @@ func (c *Checker) dryRunCluster(ctx context.Context, run *v1alpha1.RecoveryRun) 
 	plan := &v1alpha1.RecoveryPlan{Spec: recovery.OutgoingPlan(run)}
 	plan.Namespace, plan.Name = run.Namespace, recovery.OutgoingSide(run).Plan
 	config, inc, err := c.Live(ctx, plan)
-	if err != nil || config == nil || c.Lend == nil {
+	if err != nil || config == nil || c.AssumeRole == nil {
 		return config, err
 	}
 	// If no run created the cluster, Refloat creates no account in it unasked. A dry run writes
@@ -75,5 +75,5 @@ func (c *Checker) dryRunCluster(ctx context.Context, run *v1alpha1.RecoveryRun) 
 	if made, err := probe.Identity(ctx, c.Client, inc); err != nil || made == "" {
 		return config, err
 	}
-	return c.Lend(ctx, config, capi.RoleApplier)
+	return c.AssumeRole(ctx, config, capi.RoleApplier)
 }

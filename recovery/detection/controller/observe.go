@@ -41,7 +41,7 @@ func (r *Reconciler) observe(ctx context.Context, policy *v1alpha1.FailoverPolic
 	}
 	o.Doubt = r.doubt(ctx, policy, plan)
 	clusters := r.Elsewhere.Of(plan, r.Clusters)
-	seen, unseen, err := r.lookout.See(ctx, clusters, policy, plan)
+	seen, unseen, err := r.prober.See(ctx, clusters, policy, plan)
 	if err != nil {
 		return o, plan, err
 	}

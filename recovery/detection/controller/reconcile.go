@@ -39,8 +39,8 @@ type Reconciler struct {
 	// System is documented in Options.
 	System string
 
-	board   *board
-	lookout *probe.Lookout
+	board  *board
+	prober *probe.Prober
 	// life ends all probes.
 	life context.Context //nolint:containedctx // probes outlive the reconcile that starts them, and end with the process
 	call func(key client.ObjectKey)

@@ -70,7 +70,7 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 	r := &Reconciler{
 		Client: writer, Reader: mgr.GetAPIReader(), Clusters: o.Clusters, Elsewhere: o.Elsewhere,
 		Recorder: mgr.GetEventRecorder("refloat-failover"), Clock: o.Clock, System: o.System,
-		board: newBoard(), lookout: probe.NewLookout(o.Clock), life: life,
+		board: newBoard(), prober: probe.NewProber(o.Clock), life: life,
 		call: func(key client.ObjectKey) {
 			e := event.GenericEvent{Object: &v1alpha1.FailoverPolicy{}}
 			e.Object.SetNamespace(key.Namespace)

@@ -257,8 +257,8 @@ func (w *world) Connect(_ context.Context, inc capi.Incarnation) (*rest.Config, 
 	return w.clusters[inc.Name].access(), nil
 }
 
-// Lend implements controller.Clusters.
-func (w *world) Lend(_ context.Context, admin *rest.Config, _ capi.Role) (*rest.Config, error) {
+// AssumeRole implements controller.Clusters.
+func (w *world) AssumeRole(_ context.Context, admin *rest.Config, _ capi.Role) (*rest.Config, error) {
 	return rest.CopyConfig(admin), nil
 }
 

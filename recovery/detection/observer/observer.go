@@ -37,7 +37,7 @@ type Observer struct {
 }
 
 type look struct {
-	lookout *probe.Lookout
+	prober *probe.Prober
 
 	mu    sync.Mutex
 	inc   capi.Incarnation
@@ -48,7 +48,7 @@ type look struct {
 // Run observes and reports until the context ends. It returns an error when the policy does not
 // exist or does not list the observer, because its reports would have no effect.
 func (o *Observer) Run(ctx context.Context) error {
-	l := &look{lookout: probe.NewLookout(o.Clock)}
+	l := &look{prober: probe.NewProber(o.Clock)}
 	changed := make(chan struct{}, 1)
 	defer func() { l.end() }()
 	if err := o.listed(ctx); err != nil {
@@ -108,7 +108,7 @@ func (o *Observer) see(ctx context.Context, l *look, changed chan struct{}) (det
 		return detection.Sighting{}, fmt.Errorf("read plan %s: %w", policy.Spec.PlanRef.Name, err)
 	}
 	clusters := o.Elsewhere.Of(plan, o.Clusters)
-	obs, unseen, err := l.lookout.See(ctx, clusters, policy, plan)
+	obs, unseen, err := l.prober.See(ctx, clusters, policy, plan)
 	if err != nil {
 		return detection.Sighting{}, err
 	}

@@ -16,7 +16,7 @@ import (
 type Clusters interface {
 	Observe(ctx context.Context, namespace, name string) (capi.Observation, error)
 	Connect(ctx context.Context, inc capi.Incarnation) (*rest.Config, error)
-	Lend(ctx context.Context, admin *rest.Config, role capi.Role) (*rest.Config, error)
+	AssumeRole(ctx context.Context, admin *rest.Config, role capi.Role) (*rest.Config, error)
 }
 
 // Elsewhere returns the access to the clusters of a plan that names another management cluster.
@@ -44,8 +44,8 @@ func AccessTo(clusters Clusters, runs client.Reader, seen capi.Observation) Acce
 			return config, err
 		},
 		Identity: func(ctx context.Context) (types.UID, error) { return Identity(ctx, runs, inc) },
-		Lend: func(ctx context.Context, admin *rest.Config) (*rest.Config, error) {
-			return clusters.Lend(ctx, admin, capi.RoleProber)
+		AssumeRole: func(ctx context.Context, admin *rest.Config) (*rest.Config, error) {
+			return clusters.AssumeRole(ctx, admin, capi.RoleProber)
 		},
 	}
 }

@@ -32,13 +32,13 @@ const (
 	soonest = 250 * time.Millisecond
 )
 
-// Access is the access to a cluster. Connect returns the administrator's credentials. Lend uses
+// Access is the access to a cluster. Connect returns the administrator's credentials. AssumeRole uses
 // them to create credentials with only the prober's permissions. Both may fail at any time.
 type Access struct {
 	Connect func(context.Context) (*rest.Config, error)
 	// Identity returns the expected UID of namespace kube-system; empty for any.
-	Identity func(context.Context) (types.UID, error)
-	Lend     func(context.Context, *rest.Config) (*rest.Config, error)
+	Identity   func(context.Context) (types.UID, error)
+	AssumeRole func(context.Context, *rest.Config) (*rest.Config, error)
 }
 
 // APIServer probes one API server until its context ends.
@@ -155,7 +155,7 @@ func (a *APIServer) open(ctx context.Context) (detection.Kind, string, bool) {
 			return kind, message, false
 		}
 	}
-	err = within(ctx, func(ctx context.Context) (err error) { lent, err = a.Access.Lend(ctx, admin); return err })
+	err = within(ctx, func(ctx context.Context) (err error) { lent, err = a.Access.AssumeRole(ctx, admin); return err })
 	if changed, lost := errors.AsType[*capi.IdentityChangedError](err); lost {
 		return detection.Dead, dataGone(changed.Got, changed.Want), false
 	}

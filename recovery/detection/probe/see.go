@@ -24,10 +24,10 @@ const (
 	forgotten = time.Hour
 )
 
-// Lookout observes clusters for all policies of a process. Only one policy at a time checks whether
+// Prober observes clusters for all policies of a process. Only one policy at a time checks whether
 // a silent management cluster answers again. Otherwise its policies would use all workers, and the
-// others would wait. Use NewLookout to create one.
-type Lookout struct {
+// others would wait. Use NewProber to create one.
+type Prober struct {
 	clock clock.PassiveClock
 
 	mu     sync.Mutex
@@ -40,15 +40,15 @@ type silence struct {
 	asking bool
 }
 
-// NewLookout returns an empty Lookout.
-func NewLookout(c clock.PassiveClock) *Lookout {
-	return &Lookout{clock: c, silent: map[client.ObjectKey]silence{}}
+// NewProber returns an empty Prober.
+func NewProber(c clock.PassiveClock) *Prober {
+	return &Prober{clock: c, silent: map[client.ObjectKey]silence{}}
 }
 
 // See observes the cluster of a plan that a policy watches. If its management cluster is another
 // one and does not answer, unseen is the reason, and seen comes from the policy's status, because a
 // region can fail with both clusters.
-func (l *Lookout) See(ctx context.Context, clusters Clusters, policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan) (seen capi.Observation, unseen string, err error) {
+func (l *Prober) See(ctx context.Context, clusters Clusters, policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan) (seen capi.Observation, unseen string, err error) {
 	name, managed := plan.Spec.Cluster.Name, plan.Spec.Cluster.ManagementCluster
 	if managed == nil {
 		seen, err = clusters.Observe(ctx, plan.Namespace, name)
@@ -79,7 +79,7 @@ func observe(ctx context.Context, clusters Clusters, namespace, name string) (se
 }
 
 // ask reports whether to ask a management cluster. If it is silent, only one caller at a time asks.
-func (l *Lookout) ask(place client.ObjectKey) bool {
+func (l *Prober) ask(place client.ObjectKey) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	s, known := l.silent[place]
@@ -93,7 +93,7 @@ func (l *Lookout) ask(place client.ObjectKey) bool {
 	return true
 }
 
-func (l *Lookout) told(place client.ObjectKey, silent bool) {
+func (l *Prober) told(place client.ObjectKey, silent bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	delete(l.silent, place)

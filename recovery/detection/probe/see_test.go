@@ -36,7 +36,7 @@ func (r *region) Observe(_ context.Context, namespace, name string) (capi.Observ
 // after the other, each sees the cluster in its status, and all notice when the region is back.
 func TestOneAsksForAll(t *testing.T) {
 	clock := clocktesting.NewFakeClock(time.Date(2026, 7, 1, 0, 0, 0, 0, time.UTC))
-	l, far := NewLookout(clock), &region{silent: true}
+	l, far := NewProber(clock), &region{silent: true}
 	look := func() (unseen int) {
 		for i := range 50 {
 			name := fmt.Sprintf("prod-%d", i)

@@ -39,7 +39,7 @@ func TestMain(m *testing.M) {
 
 // TestFind checks a real cluster with the permissions of a verifier.
 func TestFind(t *testing.T) {
-	lent, err := (&capi.Clusters{Clock: clock.RealClock{}}).Lend(t.Context(), plane.Config, capi.RoleVerifier)
+	lent, err := (&capi.Clusters{Clock: clock.RealClock{}}).AssumeRole(t.Context(), plane.Config, capi.RoleVerifier)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -36,7 +36,7 @@ func (w *Watched) Connect(ctx context.Context, inc capi.Incarnation) (*rest.Conf
 	return clusters.Connect(ctx, inc)
 }
 
-// Lend calls capi.Clusters.Lend. It needs no request to the management cluster.
-func (w *Watched) Lend(ctx context.Context, admin *rest.Config, role capi.Role) (*rest.Config, error) {
-	return w.finder.Here.Lend(ctx, admin, role)
+// AssumeRole calls capi.Clusters.AssumeRole. It needs no request to the management cluster.
+func (w *Watched) AssumeRole(ctx context.Context, admin *rest.Config, role capi.Role) (*rest.Config, error) {
+	return w.finder.Here.AssumeRole(ctx, admin, role)
 }

@@ -19,20 +19,20 @@ type Mandate struct {
 	MayLose func(manifests.ID) bool
 }
 
-type fate struct {
+type retention struct {
 	why string
-	// kept is true when the thing remains by its own policy.
+	// kept is true when the object remains by its own policy.
 	kept bool
-	// spared is true when the objects that created the thing must not be deleted either.
+	// spared is true when the objects that created the object must not be deleted either.
 	spared bool
 }
 
-// fates returns the things that a drain does not delete, by UID. It deletes all others.
-func fates(c Contents, newest time.Time, m Mandate) map[types.UID]fate {
-	above, out, held := parents(c), map[types.UID]fate{}, map[types.UID]string{}
-	for i := range c.things {
-		t := &c.things[i]
-		f, stays := t.fate(newest, m)
+// retentions returns the objects that a drain does not delete, by UID. It deletes all others.
+func retentions(c Contents, newest time.Time, m Mandate) map[types.UID]retention {
+	above, out, held := parents(c), map[types.UID]retention{}, map[types.UID]string{}
+	for i := range c.externals {
+		t := &c.externals[i]
+		f, stays := t.retention(newest, m)
 		if !stays {
 			continue
 		}
@@ -46,63 +46,63 @@ func fates(c Contents, newest time.Time, m Mandate) map[types.UID]fate {
 			}
 		}
 	}
-	for i := range c.things {
-		t := &c.things[i]
+	for i := range c.externals {
+		t := &c.externals[i]
 		if _, stays := out[t.UID]; stays || t.kind.Type == kinds.Machine {
 			continue
 		}
 		if content := held[t.UID]; content != "" {
-			out[t.UID] = fate{why: "deleting it would also delete " + content + ", which is kept"}
+			out[t.UID] = retention{why: "deleting it would also delete " + content + ", which is kept"}
 			continue
 		}
 		for up := above[t.UID]; up != nil; up = above[up.UID] {
 			if up.kind.Composes && held[up.UID] != "" {
-				out[t.UID] = fate{why: up.String() + " would recreate it, and also created " + held[up.UID] + ", which is kept"}
+				out[t.UID] = retention{why: up.String() + " would recreate it, and also created " + held[up.UID] + ", which is kept"}
 			}
 		}
 	}
 	return out
 }
 
-// fate returns why the thing must stay; false when it may be deleted.
-func (t *thing) fate(newest time.Time, m Mandate) (fate, bool) {
+// retention returns why the object must stay; false when it may be deleted.
+func (t *externalObject) retention(newest time.Time, m Mandate) (retention, bool) {
 	id := manifests.ID{Group: t.kind.Group, Kind: t.kind.GroupKind.Kind, Namespace: t.Namespace, Name: t.Name}
 	switch {
 	case t.kind.Composes:
-		return fate{}, false
+		return retention{}, false
 	case t.stays != "":
-		return fate{why: t.stays, kept: true}, true
+		return retention{why: t.stays, kept: true}, true
 	case t.deleting:
-		return fate{}, false
+		return retention{}, false
 	case !t.charged:
-		return fate{why: "its object has no finalizer, so no controller would delete it"}, true
+		return retention{why: "its object has no finalizer, so no controller would delete it"}, true
 	case t.kind.Type == kinds.Machine:
-		return fate{}, false
+		return retention{}, false
 	case m.Drill:
-		return fate{why: "the live cluster may use it, too", spared: true}, true
+		return retention{why: "the live cluster may use it, too", spared: true}, true
 	case t.created.After(newest):
-		return fate{why: "its object was created during the drain"}, true
+		return retention{why: "its object was created during the drain"}, true
 	case t.kind.HoldsData() && !t.disposable && m.MayLose != nil && !m.MayLose(id):
-		return fate{why: "it may hold data, and no waiver in spec.teardown.loss names it", spared: true}, true
+		return retention{why: "it may hold data, and no waiver in spec.teardown.loss names it", spared: true}, true
 	}
-	return fate{}, false
+	return retention{}, false
 }
 
-// deepest limits how deep things may be nested.
+// deepest limits how deep objects may be nested.
 const deepest = 32
 
-// parents maps each thing to the thing that created it or contains it.
-func parents(c Contents) map[types.UID]*thing {
-	byUID, claims := make(map[types.UID]*thing, len(c.things)), map[string]*thing{}
-	for i := range c.things {
-		byUID[c.things[i].UID] = &c.things[i]
-		if made := c.things[i].claims; made != "" {
-			claims[made] = &c.things[i]
+// parents maps each object to the object that created it or contains it.
+func parents(c Contents) map[types.UID]*externalObject {
+	byUID, claims := make(map[types.UID]*externalObject, len(c.externals)), map[string]*externalObject{}
+	for i := range c.externals {
+		byUID[c.externals[i].UID] = &c.externals[i]
+		if made := c.externals[i].claims; made != "" {
+			claims[made] = &c.externals[i]
 		}
 	}
-	out := map[types.UID]*thing{}
-	for i := range c.things {
-		t := &c.things[i]
+	out := map[types.UID]*externalObject{}
+	for i := range c.externals {
+		t := &c.externals[i]
 		for _, owner := range t.owners {
 			if up := byUID[owner]; up != nil && up != t && out[t.UID] == nil {
 				out[t.UID] = up
@@ -112,9 +112,9 @@ func parents(c Contents) map[types.UID]*thing {
 			out[t.UID] = claim
 		}
 	}
-	for i := range c.things {
+	for i := range c.externals {
 		// Ignore cycles, or the drain would not end.
-		uid := c.things[i].UID
+		uid := c.externals[i].UID
 		for up, steps := out[uid], 0; up != nil; up, steps = out[up.UID], steps+1 {
 			if up.UID == uid || steps > deepest {
 				delete(out, uid)
@@ -125,12 +125,12 @@ func parents(c Contents) map[types.UID]*thing {
 	return out
 }
 
-// resources deletes the objects that represent cloud resources and clusters. If a thing was created
-// by another object, that object is deleted instead and deletes the thing.
+// resources deletes the objects that represent cloud resources and clusters. If an object was created
+// by another object, that object is deleted instead and deletes the object.
 func resources(c Contents, newest time.Time, m Mandate) Step {
 	var step Step
-	stay, above, seen := fates(c, newest, m), parents(c), map[types.UID]bool{}
-	add := func(t *thing) {
+	stay, above, seen := retentions(c, newest, m), parents(c), map[types.UID]bool{}
+	add := func(t *externalObject) {
 		switch {
 		case seen[t.UID]:
 			return
@@ -141,8 +141,8 @@ func resources(c Contents, newest time.Time, m Mandate) Step {
 		}
 		seen[t.UID] = true
 	}
-	for i := range c.things {
-		t := &c.things[i]
+	for i := range c.externals {
+		t := &c.externals[i]
 		if _, stays := stay[t.UID]; stays || t.kind.Composes || t.kind.Type == kinds.Machine {
 			continue
 		}
@@ -166,23 +166,23 @@ func resources(c Contents, newest time.Time, m Mandate) Step {
 // is being deleted.
 func machines(c Contents, newest time.Time) Step {
 	var step Step
-	add := func(t *thing) {
+	add := func(t *externalObject) {
 		if t.deleting {
 			step.Awaited = append(step.Awaited, t.Ref)
 		} else {
 			step.Delete = append(step.Delete, t.Ref)
 		}
 	}
-	for i := range c.things {
-		if t := &c.things[i]; t.kind.Type == kinds.Machine && t.kind.Composes && !t.created.After(newest) {
+	for i := range c.externals {
+		if t := &c.externals[i]; t.kind.Type == kinds.Machine && t.kind.Composes && !t.created.After(newest) {
 			add(t)
 		}
 	}
 	if len(step.Delete) > 0 {
 		return step
 	}
-	for i := range c.things {
-		t := &c.things[i]
+	for i := range c.externals {
+		t := &c.externals[i]
 		switch {
 		case t.kind.Type != kinds.Machine || t.kind.Composes || !t.charged:
 		case !t.hurried:
@@ -195,9 +195,9 @@ func machines(c Contents, newest time.Time) Step {
 }
 
 func entries(c Contents, newest time.Time, m Mandate) []Entry {
-	out, stay := append([]Entry(nil), c.unread...), fates(c, newest, m)
-	for i := range c.things {
-		t := &c.things[i]
+	out, stay := append([]Entry(nil), c.unread...), retentions(c, newest, m)
+	for i := range c.externals {
+		t := &c.externals[i]
 		if t.kind.Composes || m.Drill && !t.charged { // no controller of the drill has touched it
 			continue
 		}

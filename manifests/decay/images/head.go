@@ -31,9 +31,9 @@ func (q question) method() string {
 	return http.MethodGet
 }
 
-// glance asks for an image with one request. It does not use the methods of repo, because they send
+// headManifest asks for an image with one request. It does not use the methods of repo, because they send
 // a second request if a response has no length.
-func glance(ctx context.Context, repo *remote.Repository, q question) answer {
+func headManifest(ctx context.Context, repo *remote.Repository, q question) answer {
 	failed := func(err error) answer { return answer{Result: resultOf(err, q, ocispec.Descriptor{})} }
 	at := url.URL{Scheme: "https", Host: repo.Reference.Host(), Path: "/v2/" + q.repository + "/manifests/" + q.version}
 	if q.plainHTTP {

@@ -24,10 +24,10 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi"
 )
 
-func lend(t *testing.T, admin *rest.Config, role capi.Role) kubernetes.Interface {
+func assumeRole(t *testing.T, admin *rest.Config, role capi.Role) kubernetes.Interface {
 	t.Helper()
 	began := time.Now()
-	config, err := (&capi.Clusters{Clock: clock.RealClock{}}).Lend(t.Context(), admin, role)
+	config, err := (&capi.Clusters{Clock: clock.RealClock{}}).AssumeRole(t.Context(), admin, role)
 	if err != nil {
 		t.Fatalf("lend %s: %v", role, err)
 	}
@@ -50,7 +50,7 @@ func TestLentAccess(t *testing.T) {
 	for _, role := range []capi.Role{capi.RoleApplier, capi.RoleVerifier, capi.RoleDestroyer} {
 		t.Run(string(role), func(t *testing.T) {
 			for range 2 { // the second call uses the existing account
-				may(t, lend(t, plane.Config, role), role)
+				may(t, assumeRole(t, plane.Config, role), role)
 			}
 			account, err := admin.CoreV1().ServiceAccounts("kube-system").Get(t.Context(), string(role), metav1.GetOptions{})
 			if err != nil || account.Labels[capi.LabelAccess] != "true" || ptr.Deref(account.AutomountServiceAccountToken, true) {
@@ -60,7 +60,7 @@ func TestLentAccess(t *testing.T) {
 	}
 	t.Run("nothing is written twice", func(t *testing.T) {
 		before := version(t, admin)
-		lend(t, plane.Config, capi.RoleVerifier)
+		assumeRole(t, plane.Config, capi.RoleVerifier)
 		if after := version(t, admin); after != before {
 			t.Errorf("the account changed from %s to %s", before, after)
 		}
@@ -82,10 +82,10 @@ func TestLentAccess(t *testing.T) {
 		if _, err := admin.CoreV1().ServiceAccounts("kube-system").Update(t.Context(), account, metav1.UpdateOptions{}); err != nil {
 			t.Fatal(err)
 		}
-		may(t, lend(t, plane.Config, capi.RoleVerifier), capi.RoleVerifier)
+		may(t, assumeRole(t, plane.Config, capi.RoleVerifier), capi.RoleVerifier)
 	})
 	t.Run("deleting the account ends the access", func(t *testing.T) {
-		lent := lend(t, plane.Config, capi.RoleDestroyer)
+		lent := assumeRole(t, plane.Config, capi.RoleDestroyer)
 		if err := admin.CoreV1().ServiceAccounts("kube-system").Delete(t.Context(), "refloat-destroyer", metav1.DeleteOptions{}); err != nil {
 			t.Fatal(err)
 		}
@@ -93,7 +93,7 @@ func TestLentAccess(t *testing.T) {
 		if err == nil {
 			t.Error("it still works")
 		}
-		may(t, lend(t, plane.Config, capi.RoleDestroyer), capi.RoleDestroyer)
+		may(t, assumeRole(t, plane.Config, capi.RoleDestroyer), capi.RoleDestroyer)
 	})
 }
 
@@ -178,7 +178,7 @@ func TestLentTokensAreRenewed(t *testing.T) {
 	} {
 		tokens, asked = 0, ""
 		clusters := &capi.Clusters{Clock: clocktesting.NewFakePassiveClock(time.Now().Add(-test.ago))}
-		config, err := clusters.Lend(t.Context(), admin, capi.RoleVerifier)
+		config, err := clusters.AssumeRole(t.Context(), admin, capi.RoleVerifier)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -214,7 +214,7 @@ func TestLostTokenRequests(t *testing.T) {
 				}
 				return "token"
 			}, func(string) {})
-			config, err := (&capi.Clusters{Clock: clock.RealClock{}}).Lend(t.Context(), admin, capi.RoleVerifier)
+			config, err := (&capi.Clusters{Clock: clock.RealClock{}}).AssumeRole(t.Context(), admin, capi.RoleVerifier)
 			if err != nil {
 				t.Fatal(err)
 			}

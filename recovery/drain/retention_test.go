@@ -25,9 +25,9 @@ var categoriesOf = map[string][]string{
 	"Bucket.s3.services.k8s.aws": nil, "ResourceGroup.resources.azure.com": nil, "FlexibleServer.dbforpostgresql.azure.com": nil,
 }
 
-// things parses lines such as "Instance.rds.aws.upbound.io orders <XShop.example.org/shop going":
+// externals parses lines such as "Instance.rds.aws.upbound.io orders <XShop.example.org/shop going":
 // the kind and the name, the owner after <, and then other properties. The UID is kind and name.
-func things(t *testing.T, lines string) Contents {
+func externals(t *testing.T, lines string) Contents {
 	t.Helper()
 	var c Contents
 	for line := range strings.Lines(lines) {
@@ -64,7 +64,7 @@ func things(t *testing.T, lines string) Contents {
 			t.Fatalf("unknown kind %s", f[0])
 		}
 		of := kinds.ExternalOf(schema.GroupKind{Group: group, Kind: kind}, categories)
-		c.things = append(c.things, thingOf(o, served{schema.GroupVersionResource{Group: group, Version: "v1", Resource: strings.ToLower(kind) + "s"}, of}, nil))
+		c.externals = append(c.externals, externalObjectOf(o, served{schema.GroupVersionResource{Group: group, Version: "v1", Resource: strings.ToLower(kind) + "s"}, of}, nil))
 	}
 	return c
 }
@@ -90,51 +90,51 @@ func merge(t *testing.T, into map[string]any, text string) {
 func TestThings(t *testing.T) {
 	onlyRoles := Mandate{MayLose: func(id manifests.ID) bool { return id.Kind == "Role" }}
 	for name, test := range map[string]struct {
-		things                string
+		externals             string
 		mandate               Mandate
 		hurry, remove, waited string
 		left                  string // entries of the ledger with a reason
 	}{
-		"a database":                      {things: "Instance.rds.aws.upbound.io orders", remove: "Instance.rds.aws.upbound.io orders"},
-		"a database that goes":            {things: "Instance.rds.aws.upbound.io orders going", waited: "Instance.rds.aws.upbound.io orders"},
-		"a database that stays":           {things: "Instance.rds.aws.upbound.io orders orphan", left: "Instance.rds.aws.upbound.io orders"},
-		"a database without a controller": {things: "Instance.rds.aws.upbound.io orders unmanaged", left: "Instance.rds.aws.upbound.io orders"},
-		"a database made meanwhile":       {things: "Instance.rds.aws.upbound.io orders new", left: "Instance.rds.aws.upbound.io orders"},
-		"data that may not be lost": {things: "Instance.rds.aws.upbound.io orders\nRole.iam.aws.upbound.io reader", mandate: onlyRoles,
+		"a database":                      {externals: "Instance.rds.aws.upbound.io orders", remove: "Instance.rds.aws.upbound.io orders"},
+		"a database that goes":            {externals: "Instance.rds.aws.upbound.io orders going", waited: "Instance.rds.aws.upbound.io orders"},
+		"a database that stays":           {externals: "Instance.rds.aws.upbound.io orders orphan", left: "Instance.rds.aws.upbound.io orders"},
+		"a database without a controller": {externals: "Instance.rds.aws.upbound.io orders unmanaged", left: "Instance.rds.aws.upbound.io orders"},
+		"a database made meanwhile":       {externals: "Instance.rds.aws.upbound.io orders new", left: "Instance.rds.aws.upbound.io orders"},
+		"data that may not be lost": {externals: "Instance.rds.aws.upbound.io orders\nRole.iam.aws.upbound.io reader", mandate: onlyRoles,
 			remove: "Role.iam.aws.upbound.io reader", left: "Instance.rds.aws.upbound.io orders"},
-		"data that is disposable": {things: "Instance.rds.aws.upbound.io orders cheap", mandate: onlyRoles, remove: "Instance.rds.aws.upbound.io orders"},
+		"data that is disposable": {externals: "Instance.rds.aws.upbound.io orders cheap", mandate: onlyRoles, remove: "Instance.rds.aws.upbound.io orders"},
 
-		"its creator is deleted": {things: "XShop.example.org shop\nInstance.rds.aws.upbound.io orders <XShop.example.org/shop",
+		"its creator is deleted": {externals: "XShop.example.org shop\nInstance.rds.aws.upbound.io orders <XShop.example.org/shop",
 			remove: "XShop.example.org shop", waited: "Instance.rds.aws.upbound.io orders"},
-		"the claim goes": {things: "Shop.example.org web >shop\nXShop.example.org shop\nInstance.rds.aws.upbound.io orders <XShop.example.org/shop",
+		"the claim goes": {externals: "Shop.example.org web >shop\nXShop.example.org shop\nInstance.rds.aws.upbound.io orders <XShop.example.org/shop",
 			remove: "Shop.example.org web", waited: "Instance.rds.aws.upbound.io orders"},
-		"its creator is being deleted": {things: "XShop.example.org shop going\nInstance.rds.aws.upbound.io orders <XShop.example.org/shop",
+		"its creator is being deleted": {externals: "XShop.example.org shop going\nInstance.rds.aws.upbound.io orders <XShop.example.org/shop",
 			waited: "XShop.example.org shop,Instance.rds.aws.upbound.io orders"},
-		"its creator is gone":        {things: "Instance.rds.aws.upbound.io orders <XShop.example.org/shop", remove: "Instance.rds.aws.upbound.io orders"},
-		"a creator of nothing stays": {things: "XShop.example.org shop", remove: ""},
-		"one of two stays by its policy": {things: "XShop.example.org shop\nInstance.rds.aws.upbound.io orders orphan <XShop.example.org/shop\nRole.iam.aws.upbound.io reader <XShop.example.org/shop",
+		"its creator is gone":        {externals: "Instance.rds.aws.upbound.io orders <XShop.example.org/shop", remove: "Instance.rds.aws.upbound.io orders"},
+		"a creator of nothing stays": {externals: "XShop.example.org shop", remove: ""},
+		"one of two stays by its policy": {externals: "XShop.example.org shop\nInstance.rds.aws.upbound.io orders orphan <XShop.example.org/shop\nRole.iam.aws.upbound.io reader <XShop.example.org/shop",
 			remove: "XShop.example.org shop", waited: "Role.iam.aws.upbound.io reader", left: "Instance.rds.aws.upbound.io orders"},
-		"one of two may not be lost": {things: "XShop.example.org shop\nInstance.rds.aws.upbound.io orders <XShop.example.org/shop\nRole.iam.aws.upbound.io reader <XShop.example.org/shop", mandate: onlyRoles,
+		"one of two may not be lost": {externals: "XShop.example.org shop\nInstance.rds.aws.upbound.io orders <XShop.example.org/shop\nRole.iam.aws.upbound.io reader <XShop.example.org/shop", mandate: onlyRoles,
 			left: "Instance.rds.aws.upbound.io orders,Role.iam.aws.upbound.io reader"},
-		"a group in a cloud takes all with it": {things: "ResourceGroup.resources.azure.com shop\nFlexibleServer.dbforpostgresql.azure.com orders <ResourceGroup.resources.azure.com/shop",
+		"a group in a cloud takes all with it": {externals: "ResourceGroup.resources.azure.com shop\nFlexibleServer.dbforpostgresql.azure.com orders <ResourceGroup.resources.azure.com/shop",
 			remove: "ResourceGroup.resources.azure.com shop", waited: "FlexibleServer.dbforpostgresql.azure.com orders"},
-		"but not what stays": {things: "ResourceGroup.resources.azure.com shop\nFlexibleServer.dbforpostgresql.azure.com orders detach <ResourceGroup.resources.azure.com/shop\nFlexibleServer.dbforpostgresql.azure.com test <ResourceGroup.resources.azure.com/shop",
+		"but not what stays": {externals: "ResourceGroup.resources.azure.com shop\nFlexibleServer.dbforpostgresql.azure.com orders detach <ResourceGroup.resources.azure.com/shop\nFlexibleServer.dbforpostgresql.azure.com test <ResourceGroup.resources.azure.com/shop",
 			remove: "FlexibleServer.dbforpostgresql.azure.com test", left: "FlexibleServer.dbforpostgresql.azure.com orders,ResourceGroup.resources.azure.com shop"},
-		"objects that own each other": {things: "XShop.example.org a <XShop.example.org/b\nXShop.example.org b <XShop.example.org/a\nInstance.rds.aws.upbound.io orders <XShop.example.org/a",
+		"objects that own each other": {externals: "XShop.example.org a <XShop.example.org/b\nXShop.example.org b <XShop.example.org/a\nInstance.rds.aws.upbound.io orders <XShop.example.org/a",
 			remove: "XShop.example.org a", waited: "Instance.rds.aws.upbound.io orders"},
 
-		"pools before machines":    {things: "NodeClaim.karpenter.sh a <NodePool.karpenter.sh/general\nNodePool.karpenter.sh general unmanaged", remove: "NodePool.karpenter.sh general"},
-		"machines are hurried":     {things: "NodeClaim.karpenter.sh a\nNodeClaim.karpenter.sh b hurried", hurry: "NodeClaim.karpenter.sh a", remove: "NodeClaim.karpenter.sh b"},
-		"a machine goes":           {things: "NodeClaim.karpenter.sh a hurried going", waited: "NodeClaim.karpenter.sh a"},
-		"a machine made meanwhile": {things: "NodeClaim.karpenter.sh a hurried new", remove: "NodeClaim.karpenter.sh a"},
-		"machines last":            {things: "NodeClaim.karpenter.sh a\nRole.iam.aws.upbound.io reader going", waited: "Role.iam.aws.upbound.io reader"},
+		"pools before machines":    {externals: "NodeClaim.karpenter.sh a <NodePool.karpenter.sh/general\nNodePool.karpenter.sh general unmanaged", remove: "NodePool.karpenter.sh general"},
+		"machines are hurried":     {externals: "NodeClaim.karpenter.sh a\nNodeClaim.karpenter.sh b hurried", hurry: "NodeClaim.karpenter.sh a", remove: "NodeClaim.karpenter.sh b"},
+		"a machine goes":           {externals: "NodeClaim.karpenter.sh a hurried going", waited: "NodeClaim.karpenter.sh a"},
+		"a machine made meanwhile": {externals: "NodeClaim.karpenter.sh a hurried new", remove: "NodeClaim.karpenter.sh a"},
+		"machines last":            {externals: "NodeClaim.karpenter.sh a\nRole.iam.aws.upbound.io reader going", waited: "Role.iam.aws.upbound.io reader"},
 
-		"a drill ends its machines": {things: "NodeClaim.karpenter.sh a hurried", mandate: Mandate{Drill: true}, remove: "NodeClaim.karpenter.sh a"},
-		"and nothing that may be the live cluster's": {things: "Instance.rds.aws.upbound.io orders\nRole.iam.aws.upbound.io reader unmanaged", mandate: Mandate{Drill: true},
+		"a drill ends its machines": {externals: "NodeClaim.karpenter.sh a hurried", mandate: Mandate{Drill: true}, remove: "NodeClaim.karpenter.sh a"},
+		"and nothing that may be the live cluster's": {externals: "Instance.rds.aws.upbound.io orders\nRole.iam.aws.upbound.io reader unmanaged", mandate: Mandate{Drill: true},
 			left: "Instance.rds.aws.upbound.io orders"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			c := things(t, test.things)
+			c := externals(t, test.externals)
 			step := Next(c, t0, test.mandate, 0)
 			got := []string{names(step.Hurry), names(step.Delete), names(step.Awaited)}
 			if diff := cmp.Diff([]string{test.hurry, test.remove, test.waited}, got); diff != "" {

@@ -7,9 +7,9 @@ import (
 	"github.com/refloat-dev/refloat/schedules"
 )
 
-// unbegun handles runs of the schedule that ended before they changed anything. After a hold, a
+// notStarted handles runs of the schedule that ended before they changed anything. After a hold, a
 // snooze or a blackout, the run is made up for. If it could not start in time, it was missed.
-func (p *pass) unbegun(run *v1alpha1.RecoveryRun, seen *schedules.Observed) {
+func (p *pass) notStarted(run *v1alpha1.RecoveryRun, seen *schedules.Observed) {
 	by, ended, failure := run.Spec.Schedule, run.Status.FinishedAt, run.Status.Failure
 	if by == nil || by.UID != p.schedule.UID || ended == nil || failure == nil {
 		return

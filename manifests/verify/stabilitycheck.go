@@ -10,10 +10,10 @@ import (
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
-// vigil decides when the objects have been healthy for long enough. The callers pass the time.
+// stabilityCheck decides when the objects have been healthy for long enough. The callers pass the time.
 // The period runs while all sources are observed and all objects are healthy. After an
 // interruption, it starts again.
-type vigil struct {
+type stabilityCheck struct {
 	need time.Duration
 	// since is the start of the period. It is zero while the period does not run.
 	since time.Time
@@ -31,8 +31,8 @@ type relapse struct {
 	at      time.Time
 }
 
-func newVigil(need time.Duration, sources []string) *vigil {
-	v := &vigil{need: need, unseen: map[string]bool{}, ill: map[int]string{}, relapses: map[int]relapse{}}
+func newStabilityCheck(need time.Duration, sources []string) *stabilityCheck {
+	v := &stabilityCheck{need: need, unseen: map[string]bool{}, ill: map[int]string{}, relapses: map[int]relapse{}}
 	for _, s := range sources {
 		v.unseen[s] = true
 	}
@@ -40,7 +40,7 @@ func newVigil(need time.Duration, sources []string) *vigil {
 }
 
 // begin starts the period if all sources are observed and no object is unhealthy.
-func (v *vigil) begin(now time.Time) {
+func (v *stabilityCheck) begin(now time.Time) {
 	switch {
 	case len(v.unseen) > 0 || len(v.ill) > 0:
 		v.since = time.Time{}
@@ -50,7 +50,7 @@ func (v *vigil) begin(now time.Time) {
 }
 
 // observed records that a source was listed completely, or that its watch ended.
-func (v *vigil) observed(source string, whole bool, now time.Time) {
+func (v *stabilityCheck) observed(source string, whole bool, now time.Time) {
 	if whole {
 		delete(v.unseen, source)
 	} else {
@@ -60,7 +60,7 @@ func (v *vigil) observed(source string, whole bool, now time.Time) {
 }
 
 // sick records the health of an object. An empty message means healthy.
-func (v *vigil) sick(item int, message string, now time.Time) {
+func (v *stabilityCheck) sick(item int, message string, now time.Time) {
 	if message == "" {
 		delete(v.ill, item)
 		v.begin(now)
@@ -74,7 +74,7 @@ func (v *vigil) sick(item int, message string, now time.Time) {
 }
 
 // left returns the remaining time. The second result is false if the period does not run.
-func (v *vigil) left(now time.Time) (time.Duration, bool) {
+func (v *stabilityCheck) left(now time.Time) (time.Duration, bool) {
 	if v.since.IsZero() {
 		return 0, false
 	}
@@ -82,7 +82,7 @@ func (v *vigil) left(now time.Time) (time.Duration, bool) {
 }
 
 // culprits returns the objects that interrupted the period, latest first.
-func (v *vigil) culprits() []int {
+func (v *stabilityCheck) culprits() []int {
 	items := slices.Collect(maps.Keys(v.relapses))
 	slices.SortFunc(items, func(a, b int) int {
 		return cmp.Or(v.relapses[b].at.Compare(v.relapses[a].at), cmp.Compare(a, b))
@@ -91,7 +91,7 @@ func (v *vigil) culprits() []int {
 }
 
 // says describes how an object interrupted the period.
-func (v *vigil) says(item int) string {
+func (v *stabilityCheck) says(item int) string {
 	r := v.relapses[item]
 	if now, ill := v.ill[item]; ill {
 		r.message = now

@@ -15,9 +15,9 @@ func holdsOutside(gk schema.GroupKind, categories []string) *kinds.ExternalKind 
 	return nil
 }
 
-// things returns items for the data of external resources. It includes objects in Git, because
+// externalResources returns items for the data of external resources. It includes objects in Git, because
 // a drain deletes a database with its object, and the repository only recreates an empty one.
-func (j *judge) things() []Item {
+func (j *judge) externalResources() []Item {
 	var out []Item
 	for i := range j.Live {
 		l := &j.Live[i]

@@ -25,7 +25,7 @@ import (
 )
 
 const (
-	// LabelAccess marks the accounts and rights that Lend creates in a workload cluster.
+	// LabelAccess marks the accounts and rights that AssumeRole creates in a workload cluster.
 	LabelAccess = "refloat.dev/access"
 	// annotationRights is the digest of the rights that an account was created with.
 	annotationRights = "refloat.dev/rights"
@@ -43,16 +43,16 @@ const (
 	tokenPatience = 3 * time.Second
 )
 
-// Lend returns access to a workload cluster as the service account of a role, which has fewer
+// AssumeRole returns access to a workload cluster as the service account of a role, which has fewer
 // rights than the administrator of Connect. It creates the account if needed. Tokens are valid for
 // an hour and are renewed. The administrator's credentials are used for nothing else. The caller
 // must have checked that this is the right cluster.
-func (c *Clusters) Lend(ctx context.Context, admin *rest.Config, role Role) (*rest.Config, error) {
-	return c.LendWith(ctx, admin, role)
+func (c *Clusters) AssumeRole(ctx context.Context, admin *rest.Config, role Role) (*rest.Config, error) {
+	return c.AssumeRoleWith(ctx, admin, role)
 }
 
-// LendWith adds rules to those of the role.
-func (c *Clusters) LendWith(ctx context.Context, admin *rest.Config, role Role, more ...rbacv1.PolicyRule) (*rest.Config, error) {
+// AssumeRoleWith adds rules to those of the role.
+func (c *Clusters) AssumeRoleWith(ctx context.Context, admin *rest.Config, role Role, more ...rbacv1.PolicyRule) (*rest.Config, error) {
 	rights, ok := roles[role]
 	if !ok {
 		return nil, &RefusedError{Reason: "UnknownRole", Message: fmt.Sprintf("unknown role %q", role)}

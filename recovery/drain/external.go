@@ -31,9 +31,9 @@ type served struct {
 // name returns the kind as used in Ref.Kind.
 func (s served) name() string { return s.GroupKind.Kind + "." + s.Group }
 
-// thing is a custom object that represents an external resource, or that creates such objects. Only
+// externalObject is a custom object that represents an external resource, or that creates such objects. Only
 // these fields are kept, because there may be thousands of objects.
-type thing struct {
+type externalObject struct {
 	Ref
 	kind     *kinds.ExternalKind
 	created  time.Time
@@ -62,8 +62,8 @@ const (
 	sideBySide = 8
 )
 
-// thingsServed returns the served kinds that represent external resources.
-func thingsServed(lists []*metav1.APIResourceList) []served {
+// externalKinds returns the served kinds that represent external resources.
+func externalKinds(lists []*metav1.APIResourceList) []served {
 	var out []served
 	for _, list := range lists {
 		gv, err := schema.ParseGroupVersion(list.GroupVersion)
@@ -82,9 +82,9 @@ func thingsServed(lists []*metav1.APIResourceList) []served {
 	return out
 }
 
-// readThings lists the objects of the kinds. Kinds that cannot be listed are only recorded, so that
+// readExternals lists the objects of the kinds. Kinds that cannot be listed are only recorded, so that
 // a broken conversion webhook does not prevent the rest of the drain.
-func (c Client) readThings(ctx context.Context, out *Contents, all []served) error {
+func (c Client) readExternals(ctx context.Context, out *Contents, all []served) error {
 	if len(all) == 0 {
 		return nil
 	}
@@ -97,12 +97,12 @@ func (c Client) readThings(ctx context.Context, out *Contents, all []served) err
 	group.SetLimit(sideBySide)
 	for _, kind := range all {
 		group.Go(func() error {
-			found, version, err := c.listThings(ctx, kind, namespaces)
+			found, version, err := c.listExternals(ctx, kind, namespaces)
 			mu.Lock()
 			defer mu.Unlock()
 			switch {
 			case err == nil:
-				out.things = append(out.things, found...)
+				out.externals = append(out.externals, found...)
 				out.versions[kind.name()] = version
 			case apierrors.IsForbidden(err), apierrors.IsMethodNotSupported(err), apierrors.IsInternalError(err):
 				out.unread = append(out.unread, Entry{Kind: string(kind.Type), ID: "every " + kind.name(), Object: "CustomResourceDefinition " + kind.Resource + "." + kind.Group,
@@ -116,8 +116,8 @@ func (c Client) readThings(ctx context.Context, out *Contents, all []served) err
 	return group.Wait()
 }
 
-func (c Client) listThings(ctx context.Context, kind served, namespaces map[string]map[string]string) ([]thing, string, error) {
-	var out []thing
+func (c Client) listExternals(ctx context.Context, kind served, namespaces map[string]map[string]string) ([]externalObject, string, error) {
+	var out []externalObject
 	for next := ""; ; {
 		part, err := c.Dynamic.Resource(kind.GroupVersionResource).List(ctx, metav1.ListOptions{Limit: page, Continue: next})
 		if apierrors.IsNotFound(err) {
@@ -127,7 +127,7 @@ func (c Client) listThings(ctx context.Context, kind served, namespaces map[stri
 			return nil, "", err
 		}
 		for i := range part.Items {
-			out = append(out, thingOf(&part.Items[i], kind, namespaces[part.Items[i].GetNamespace()]))
+			out = append(out, externalObjectOf(&part.Items[i], kind, namespaces[part.Items[i].GetNamespace()]))
 		}
 		if next = part.GetContinue(); next == "" || len(out) >= most {
 			return out, part.GetResourceVersion(), nil
@@ -135,8 +135,8 @@ func (c Client) listThings(ctx context.Context, kind served, namespaces map[stri
 	}
 }
 
-func thingOf(o *unstructured.Unstructured, kind served, namespace map[string]string) thing {
-	t := thing{
+func externalObjectOf(o *unstructured.Unstructured, kind served, namespace map[string]string) externalObject {
+	t := externalObject{
 		Ref: refTo(kind.name(), o), kind: kind.ExternalKind, created: o.GetCreationTimestamp().Time,
 		deleting: o.GetDeletionTimestamp() != nil, charged: len(o.GetFinalizers()) > 0,
 		id: kind.ID.Text(o.Object), stays: kind.Stays(o, namespace),
@@ -174,7 +174,7 @@ func (c Client) annotationsOfNamespaces(ctx context.Context) (map[string]map[str
 // Rights returns the permissions that a drain needs for the custom objects that it may delete.
 func Rights(lists []*metav1.APIResourceList) []rbacv1.PolicyRule {
 	byGroup, hurried := map[string][]string{}, map[string]bool{}
-	for _, kind := range thingsServed(lists) {
+	for _, kind := range externalKinds(lists) {
 		byGroup[kind.Group] = append(byGroup[kind.Group], kind.Resource)
 		hurried[kind.Group] = hurried[kind.Group] || kind.Type == kinds.Machine
 	}
