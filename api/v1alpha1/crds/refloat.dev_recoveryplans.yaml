@@ -924,19 +924,6 @@ spec:
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                           type: string
                       type: object
-                    rancher:
-                      description: Rancher is an imported cluster in Rancher. The
-                        hub is the cluster that Rancher runs on.
-                      properties:
-                        clusterID:
-                          description: ClusterID is the name of the object in clusters.management.cattle.io,
-                            such as c-x7k2p.
-                          maxLength: 63
-                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
-                          type: string
-                      required:
-                      - clusterID
-                      type: object
                     timeout:
                       description: |-
                         Timeout is how long a run tries to register the cluster. Then it continues with a warning.
@@ -950,11 +937,11 @@ spec:
                   - name
                   type: object
                   x-kubernetes-validations:
-                  - message: set exactly one of argoCD, flux, ocm, rancher and hook
-                    rule: '[has(self.argoCD), has(self.flux), has(self.ocm), has(self.rancher),
-                      has(self.hook)].exists_one(x, x)'
-                  - message: argoCD, flux, ocm and rancher require kubeConfig, also
-                      if the hub is the management cluster; a hook does not use it
+                  - message: set exactly one of argoCD, flux, ocm and hook
+                    rule: '[has(self.argoCD), has(self.flux), has(self.ocm), has(self.hook)].exists_one(x,
+                      x)'
+                  - message: argoCD, flux and ocm require kubeConfig, also if the
+                      hub is the management cluster; a hook does not use it
                     rule: has(self.kubeConfig) != has(self.hook)
                 maxItems: 8
                 type: array
@@ -1573,14 +1560,6 @@ spec:
                     maxItems: 64
                     type: array
                     x-kubernetes-list-type: atomic
-                  prefetch:
-                    description: |-
-                      Prefetch sets whether nodes pull the images of later waves while earlier waves are applied.
-                      The default is Never.
-                    enum:
-                    - Auto
-                    - Never
-                    type: string
                   timeout:
                     default: 10m
                     description: Timeout for one object to become ready after it is

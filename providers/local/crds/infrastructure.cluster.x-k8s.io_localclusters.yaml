@@ -134,9 +134,8 @@ spec:
                       rule: size(self) <= 16
                   count:
                     default: 3
-                    description: |-
-                      count is the number of nodes to create. Set 0 to use only LocalMachines, or nodes that
-                      something else creates.
+                    description: count is the number of nodes to create. Set 0 if
+                      something else creates them.
                     format: int32
                     maximum: 1000
                     minimum: 0
@@ -153,7 +152,7 @@ spec:
                   runtime:
                     default: Simulated
                     description: |-
-                      runtime is Simulated or Containers, and cannot change. It also applies to LocalMachines.
+                      runtime is Simulated or Containers, and cannot change.
                       Containers needs a sandbox that was started with --nodes containers. Its nodes report the
                       capacity of this machine.
                     enum:

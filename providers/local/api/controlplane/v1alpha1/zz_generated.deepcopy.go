@@ -136,4 +136,3 @@ func (in *LocalControlPlaneStatus) DeepCopy() *LocalControlPlaneStatus {
 	in.DeepCopyInto(out)
 	return out
 }
-
