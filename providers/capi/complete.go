@@ -122,3 +122,46 @@ func (m *Manifests) hasParts(src Source) error {
 	}
 	return nil
 }
+
+// sameGroups returns an InputError if a reference has the kind and name of an object in the cluster path,
+// but another API group. Cluster API would neither start nor delete that cluster.
+func (m *Manifests) sameGroups(src Source) (err error) {
+	find("spec", src.Object.Object["spec"], func(path, _ string, value any) (string, string) {
+		ref, _ := value.(map[string]any)
+		group, _ := groupOf(ref)
+		if group == "" || err != nil {
+			return "", ""
+		}
+		var groups []string
+		for _, other := range slices.Concat(m.others, m.shared) {
+			if key := keyOf(other.Object); key.Kind == text(ref["kind"]) && key.Name == text(ref["name"]) {
+				groups = append(groups, key.Group)
+			}
+		}
+		if len(groups) > 0 && !slices.Contains(groups, group) {
+			err = fault(src, "%s names the API group %s, but %s %s is in %q; correct the reference", path, group, ref["kind"], ref["name"], groups[0])
+		}
+		return "", ""
+	})
+	return err
+}
+
+// UsesParts returns an InputError if the Cluster lacks the reference to a control plane or infrastructure
+// that the cluster path has. Cluster API accepts such a Cluster, and it never starts.
+func (m *Manifests) UsesParts() error {
+	src := m.cluster
+	spec, _ := src.Object.Object["spec"].(map[string]any)
+	if spec["topology"] != nil {
+		return nil
+	}
+	used := partsIn(spec)
+	for _, other := range m.others {
+		key := keyOf(other.Object)
+		for suffix, field := range map[string]string{"ControlPlane": "controlPlaneRef", "Cluster": "infrastructureRef"} {
+			if spec[field] == nil && inClusterAPI(key.Group) && strings.HasSuffix(key.Kind, suffix) && !slices.ContainsFunc(used, func(p partReference) bool { return p.kind == key.Kind }) {
+				return fault(src, "spec.%s is missing, so the cluster would not use %s %s; add the reference", field, key.Kind, key.Name)
+			}
+		}
+	}
+	return nil
+}

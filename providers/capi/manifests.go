@@ -118,7 +118,7 @@ func (m *Manifests) check() error {
 		return fault(m.cluster, "is paused, so Cluster API would not create the cluster; remove spec.paused or the annotation %s", clusterv1.PausedAnnotation)
 	}
 	for _, src := range m.Sources() {
-		if err := cmp.Or(m.ours(src), m.hasParts(src)); err != nil {
+		if err := cmp.Or(m.ours(src), m.hasParts(src), m.sameGroups(src)); err != nil {
 			return err
 		}
 	}

@@ -66,8 +66,8 @@ func TestOnlyV1beta1IsServed(t *testing.T) {
 }
 
 func TestReferencesOfV1beta1AreConverted(t *testing.T) {
-	for version, want := range map[string]string{"v1beta1": "map[apiVersion:example.com/v1 kind", "v1beta2": "map[apiGroup:example.com kind"} {
-		m, err := capi.Parse(decode(t, "{apiVersion: cluster.x-k8s.io/"+version+", kind: Cluster, metadata: {name: a}, spec: {infrastructureRef: {apiVersion: example.com/v1, kind: A, name: a}}}",
+	for version, want := range map[string]string{"v1beta1": "map[apiVersion:infrastructure.cluster.x-k8s.io/v1 kind", "v1beta2": "map[apiGroup:infrastructure.cluster.x-k8s.io kind"} {
+		m, err := capi.Parse(decode(t, "{apiVersion: cluster.x-k8s.io/"+version+", kind: Cluster, metadata: {name: a}, spec: {infrastructureRef: {apiVersion: infrastructure.cluster.x-k8s.io/v1, kind: A, name: a}}}",
 			"{apiVersion: infrastructure.cluster.x-k8s.io/v1, kind: A, metadata: {name: a}}"), "a", "fleet")
 		if err != nil {
 			t.Fatal(err)

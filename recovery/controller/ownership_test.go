@@ -107,6 +107,25 @@ func TestReferenceToAnotherCluster(t *testing.T) {
 	}
 }
 
+// TestBrokenReferences commits Clusters that the API server accepts, and that would never start.
+func TestBrokenReferences(t *testing.T) {
+	for says, edit := range map[string]func(spec map[string]any){
+		"names the API group typo.example.com": func(spec map[string]any) { spec["controlPlaneRef"].(map[string]any)["apiGroup"] = "typo.example.com" },
+		"spec.controlPlaneRef is missing":      func(spec map[string]any) { delete(spec, "controlPlaneRef") },
+		"spec.infrastructureRef is missing":    func(spec map[string]any) { delete(spec, "infrastructureRef") },
+	} {
+		w := newWorld(t)
+		w.plan(nil)
+		w.existing(earlier)
+		w.engine.sources = func(name string) []capi.Source {
+			sources := fake.Sources(name)
+			edit(sources[0].Object.Object["spec"].(map[string]any))
+			return sources
+		}
+		w.refusedBoth("plan", v1alpha1.OperationRebuild, "BadClusterManifests", says)
+	}
+}
+
 // TestProofRightBeforeTheDeletion changes a reference after the preflight.
 func TestProofRightBeforeTheDeletion(t *testing.T) {
 	w := newWorld(t)
