@@ -72,3 +72,10 @@ func TestDrillDefinitions(t *testing.T) {
 		t.Errorf("got %v, want only v2 and the labels", d)
 	}
 }
+
+func TestDrillServesTheHoldsOfARestore(t *testing.T) {
+	live := &Live{definitions: parse(t, `{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, spec: {group: refloat.dev, names: {kind: Hold}}}`)}
+	if got, err := live.Definitions(&Backup{}); len(got) != 1 {
+		t.Errorf("definitions %v: %v", got, err)
+	}
+}
