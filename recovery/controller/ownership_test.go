@@ -287,7 +287,9 @@ func TestStaleAddress(t *testing.T) {
 	w.must(err)
 	w.must(w.store.Store.Update(t.Context(), held))
 	w.ungraceful("run")
-	w.turnedDown("run", "StaleKubeconfig")
+	if refusal, v := w.turnedDown("run", "StaleKubeconfig").Status.Failure, w.checked("plan"); refusal != nil && !reported(v, refusal.Message) {
+		t.Errorf("refloat check found only %v", v.Blockers)
+	}
 }
 
 // TestRotate tries the ways in which a key could outlive a rebuild with spec.cluster.ca Rotate.

@@ -13,6 +13,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/recoverability"
 )
@@ -135,14 +136,16 @@ func (e *evaluation) previous(ctx context.Context) error {
 // identityTimeout keeps a cluster that does not answer from delaying an evaluation.
 const identityTimeout = 3 * time.Second
 
-// identity warns if the kubeconfig is unsafe or leads to another cluster. That is no blocker: a cluster
-// that has lost its data looks the same, and can be rebuilt as a dead one.
+// identity warns if the kubeconfig is unsafe, has an old address or leads to another cluster. That is no
+// blocker: a cluster that has lost its data looks the same, and can be rebuilt as a dead one.
 func (e *evaluation) identity(ctx context.Context, clusters *capi.Clusters, obs capi.Observation) {
-	ctx, cancel := context.WithTimeout(ctx, identityTimeout)
+	bounded, cancel := context.WithTimeout(ctx, identityTimeout)
 	defer cancel()
-	config, err := clusters.Connect(ctx, obs.Incarnation)
+	config, err := clusters.Connect(bounded, obs.Incarnation)
 	if err == nil {
-		_, err = clusters.Identify(ctx, config)
+		if _, err = clusters.Identify(bounded, config); err != nil && recovery.AsFault(err) == nil && !access.Denied(err) {
+			err = staleAddress(ctx, clusters, config, obs.Endpoint, identityTimeout)
+		}
 	}
 	if fault := recovery.AsFault(err); fault != nil {
 		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{Check: recoverability.CheckOwnership, Warning: true, Message: "a graceful run would be refused: " + fault.Message})

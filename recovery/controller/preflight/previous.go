@@ -138,22 +138,29 @@ func (c *Checker) identified(ctx context.Context, clusters *capi.Clusters, confi
 		return answer{}, "", err
 	case access.Denied(err):
 		return answer{alive: err.Error()}, "", nil
-	case recovery.TakenForDead(run) && endpoint != "" && !leadsTo(config, endpoint) && answersAt(ctx, clusters, config, endpoint, lookAtOld(run)):
-		return answer{}, "", recovery.Faultf("StaleKubeconfig", "the cluster is not dead: it answers at its endpoint %s, but its kubeconfig names %s; nothing was deleted. Correct the kubeconfig Secret, or delete it so that Cluster API recreates it",
-			endpoint, config.Host)
+	case recovery.TakenForDead(run):
+		if err := staleAddress(ctx, clusters, config, endpoint, lookAtOld(run)); err != nil {
+			return answer{}, "", err
+		}
 	}
 	return answer{missing: err.Error(), silent: c.Work.Silence(run.UID, true, began)}, "", nil
 }
 
-// answersAt reports whether the cluster of a kubeconfig answers at another endpoint. The certificate of
-// the server must be from the same CA, so the credentials go to no other cluster.
-func answersAt(ctx context.Context, clusters *capi.Clusters, config *rest.Config, endpoint string, limit time.Duration) bool {
+// staleAddress returns a Fault if a cluster that is silent at the address of its kubeconfig answers at its
+// endpoint. The certificate there must be from the same CA, so the credentials go to no other cluster.
+func staleAddress(ctx context.Context, clusters *capi.Clusters, config *rest.Config, endpoint string, limit time.Duration) error {
+	if endpoint == "" || leadsTo(config, endpoint) {
+		return nil
+	}
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
 	there := rest.CopyConfig(config)
 	there.Host = "https://" + endpoint
-	_, err := clusters.Identify(ctx, there)
-	return err == nil || access.Denied(err)
+	if _, err := clusters.Identify(ctx, there); err != nil && !access.Denied(err) {
+		return nil
+	}
+	return recovery.Faultf("StaleKubeconfig", "the cluster is not dead: it answers at its endpoint %s, but its kubeconfig names %s; nothing was deleted. Correct the kubeconfig Secret, or delete it so that Cluster API recreates it",
+		endpoint, config.Host)
 }
 
 // leadsTo reports whether a kubeconfig names the endpoint of a Cluster, which is host:port.
