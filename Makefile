@@ -168,6 +168,10 @@ lint: ## Run golangci-lint with the checks of go vet and the architecture rules
 generate: ## Regenerate deepcopy code, CRDs and embedded recipes
 	$(GO) generate ./...
 
+.PHONY: reference
+reference: ## Regenerate the reference of commands and kinds in docs/reference
+	UPDATE_REFERENCE=1 $(TEST) -count=1 -run '^TestReference$$' ./cmd/refloat
+
 .PHONY: removals
 removals: ## Renew the table of what Kubernetes removes, from the releases that hack/removals lists
 	$(GO) run ./hack/removals manifests/decay/removals/generated.tsv

@@ -22,7 +22,7 @@ import (
 	"github.com/refloat-dev/refloat/e2e/testenv"
 )
 
-// TestInstall follows docs/installing.md with a real API server: first for one namespace, then for
+// TestInstall follows docs/start/installing.md with a real API server: first for one namespace, then for
 // all.
 func TestInstall(t *testing.T) {
 	plane, err := testenv.Start(t.Context(), testenv.Options{Nodes: 1})

@@ -24,18 +24,18 @@ import (
 const sandboxSection = "Try it in the sandbox"
 
 func TestGuideForSchedules(t *testing.T) {
-	followGuide(t, "docs/schedules.md", sandboxSection).hasRuns(t,
+	followGuide(t, "docs/guides/schedules.md", sandboxSection).hasRuns(t,
 		"Rebuild of shop by a user", "Teardown of shop by a schedule", "Rebuild of shop by a schedule")
 }
 
 func TestGuideForFailover(t *testing.T) {
-	s := followGuide(t, "docs/failover.md", sandboxSection)
+	s := followGuide(t, "docs/guides/failover.md", sandboxSection)
 	s.hasRuns(t, "Rebuild of shop-eu by a user", "Failover of shop-eu by a policy")
 	s.must(t, "verify", "shop-us")
 }
 
 func TestGuideForDrills(t *testing.T) {
-	followGuide(t, "docs/drills.md", sandboxSection).hasRuns(t, "Drill of shop by a user")
+	followGuide(t, "docs/guides/drills.md", sandboxSection).hasRuns(t, "Drill of shop by a user")
 }
 
 func TestExtendedReadme(t *testing.T) { followGuide(t, "README.md", "Use it") }

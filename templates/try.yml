@@ -1,4 +1,4 @@
-# A GitLab CI/CD component that runs refloat try. See docs/try.md.
+# A GitLab CI/CD component that runs refloat try. See docs/start/try.md.
 spec:
   inputs:
     job:

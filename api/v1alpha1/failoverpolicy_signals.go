@@ -30,7 +30,7 @@ type Signal struct {
 	//
 	// +optional
 	Heartbeat *HeartbeatSignal `json:"heartbeat,omitempty"`
-	// Webhook takes signed reports from another system. See docs/failover-policies.md.
+	// Webhook takes signed reports from another system. See docs/guides/failover-policies.md.
 	//
 	// +optional
 	Webhook *WebhookSignal `json:"webhook,omitempty"`

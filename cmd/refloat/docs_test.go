@@ -17,14 +17,16 @@ import (
 // guides returns the documentation for users.
 func guides(t *testing.T) map[string]string {
 	t.Helper()
-	files, err := filepath.Glob("../../docs/*.md")
-	if err != nil || len(files) == 0 {
-		t.Fatalf("no guide: %v", err)
+	files := []string{"../../README.md", "../../SCOPE.md", "../../CHANGELOG.md"}
+	for _, dir := range []string{"", "start", "guides", "guides/providers", "reference", "internals"} {
+		pages, err := filepath.Glob(filepath.Join("../../docs", dir, "*.md"))
+		if err != nil || len(pages) == 0 {
+			t.Fatalf("no page in docs/%s: %v", dir, err)
+		}
+		files = append(files, pages...)
 	}
-	providers, _ := filepath.Glob("../../docs/providers/*.md")
-	files = append(files, providers...)
 	out := map[string]string{}
-	for _, file := range append(files, "../../README.md") {
+	for _, file := range files {
 		text, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)

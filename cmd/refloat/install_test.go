@@ -45,7 +45,7 @@ annotations: {api-approved.kubernetes.io: unapproved}}, spec: {group: cluster.x-
 versions: [{name: v1beta2, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}}`
 )
 
-// TestInstallUpgradeUninstall follows docs/installing.md. Each step builds on the one before.
+// TestInstallUpgradeUninstall follows docs/start/installing.md. Each step builds on the one before.
 func TestInstallUpgradeUninstall(t *testing.T) {
 	plane, err := testenv.Start(t.Context(), testenv.Options{Nodes: 1})
 	if err != nil {
@@ -128,9 +128,9 @@ roleRef: {kind: ClusterRole, name: limited}, subjects: [{kind: User, name: limit
 	s.patch(siteController, "{spec: {template: {spec: {nodeSelector: {type: kwok}}}}}")
 }
 
-// servePage follows docs/status-and-ui.md. The pods are simulated, so it compares ports and labels.
+// servePage follows docs/guides/status-and-ui.md. The pods are simulated, so it compares ports and labels.
 func (s site) servePage() {
-	guide := guides(s.T)["../../docs/status-and-ui.md"]
+	guide := guides(s.T)["../../docs/guides/status-and-ui.md"]
 	found := regexp.MustCompile("(?s)refloat (upgrade --arg=(--ui-addr=:(\\d+))).*port-forward deployment/refloat-controller (\\d+).*```yaml\n(.*?)---\n(.*?)```").FindStringSubmatch(guide)
 	if found == nil || found[3] != found[4] {
 		s.Fatalf("the guide does not turn the page on and forward its port: %q", found)

@@ -81,7 +81,7 @@ func (o *promoteOptions) run(ctx context.Context, t terminal, a *access, name st
 	}
 	src := plan.Spec.Source
 	if src.PromotedFrom == nil {
-		return usageError("plan %s has no spec.source.promotedFrom; see docs/promotion.md", name)
+		return usageError("plan %s has no spec.source.promotedFrom; see docs/guides/promotion.md", name)
 	}
 	evidence, err := promotion.Read(ctx, c, plan)
 	if err != nil {

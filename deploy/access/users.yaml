@@ -1,4 +1,4 @@
-# Roles for users. Bind them in the namespaces of their plans. docs/approvals.md describes each one.
+# Roles for users. Bind them in the namespaces of their plans. docs/guides/approvals.md describes each one.
 # Only the first is part of a built-in role: the others can delete clusters or decide who can.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

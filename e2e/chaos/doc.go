@@ -1,6 +1,6 @@
 // Package chaos is the fault harness. It injects faults at every write of a rebuild, a teardown, a
 // drill, a failover and a failback. It checks that the rules of the design hold, and that the
-// result is the same as without faults. See docs/chaos.md.
+// result is the same as without faults. See docs/internals/chaos.md.
 //
 // The API servers, etcd, garbage collection, Refloat's controller with its engine, Git and TLS are
 // real. Processes are killed and frozen by signals. Cluster API and the provider are simulated by

@@ -20,7 +20,7 @@ import (
 // refloat is the program that make builds.
 const refloat = "../../bin/refloat"
 
-// TestTry runs the example of docs/containers.md. Its sandbox runs beside the shared cluster, with the
+// TestTry runs the example of docs/guides/containers.md. Its sandbox runs beside the shared cluster, with the
 // same addresses.
 func TestTry(t *testing.T) {
 	parallel(t)

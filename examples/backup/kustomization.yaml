@@ -1,6 +1,6 @@
 # Runs 'refloat management backup --watch' in the management cluster. Set the image and the two
 # values below, and create the Secrets backup-signing-key and backup-credentials.
-# See docs/backup-targets.md.
+# See docs/reference/backup-targets.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: refloat-backup

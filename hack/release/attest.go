@@ -40,7 +40,7 @@ func (r release) provenance(target string, results []subject, platforms ...platf
 	}
 	return statement{statementType, results, provenanceType, object{
 		"buildDefinition": object{
-			"buildType":            project + "/blob/main/docs/installing.md#building-a-release",
+			"buildType":            project + "/blob/main/docs/start/installing.md#building-a-release",
 			"externalParameters":   object{"target": target, "VERSION": r.version, "IMAGE": r.repository, "PLATFORMS": strings.Join(names, " ")},
 			"internalParameters":   object{"go": platforms[0].programs[0].info.GoVersion},
 			"resolvedDependencies": []object{{"uri": "git+" + project, "digest": object{"gitCommit": r.commit}}},

@@ -1,4 +1,4 @@
-# The targets for images and releases. See docs/installing.md.
+# The targets for images and releases. See docs/start/installing.md.
 
 IMAGE     ?= ghcr.io/refloat-dev/refloat
 PLATFORMS ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64

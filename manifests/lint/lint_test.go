@@ -188,7 +188,7 @@ func TestExampleRepository(t *testing.T) {
 
 // The guide has exactly one row for each rule.
 func TestGuideListsEveryRule(t *testing.T) {
-	guide, err := os.ReadFile("../../docs/lint.md")
+	guide, err := os.ReadFile("../../docs/reference/lint.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -200,10 +200,10 @@ func TestGuideListsEveryRule(t *testing.T) {
 	}
 	for _, r := range lint.Rules() {
 		if row := "| `" + r.ID + "` | " + string(r.Severity) + " | " + r.Title + " | " + r.Why + " | " + r.Fix + " |\n"; !strings.Contains(string(guide), row) {
-			t.Errorf("docs/lint.md lacks\n%s", row)
+			t.Errorf("docs/reference/lint.md lacks\n%s", row)
 		}
 	}
 	if rows != len(lint.Rules()) {
-		t.Errorf("docs/lint.md has %d rows, and there are %d rules", rows, len(lint.Rules()))
+		t.Errorf("docs/reference/lint.md has %d rows, and there are %d rules", rows, len(lint.Rules()))
 	}
 }

@@ -1,7 +1,7 @@
 package capi
 
 // provider lists what the API of a provider names. Each entry was read from the provider's types and
-// controllers; docs/providers.md has the versions, too.
+// controllers; docs/guides/providers.md has the versions, too.
 type provider struct {
 	// clusterScoped kinds are shared by all clusters. So are the kinds of other API groups in external.
 	clusterScoped, external []string

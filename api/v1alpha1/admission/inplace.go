@@ -42,7 +42,7 @@ func Unproven(ctx context.Context, installed client.Reader, created time.Time) (
 			return "", fmt.Errorf("read %s %s: %w", u.GetKind(), u.GetName(), err)
 		}
 		if why != "" {
-			return fmt.Sprintf("%s %s %s; reinstall it, see docs/installing.md", u.GetKind(), u.GetName(), why), nil
+			return fmt.Sprintf("%s %s %s; reinstall it, see docs/start/installing.md", u.GetKind(), u.GetName(), why), nil
 		}
 		if !created.IsZero() && created.Before(since) {
 			return fmt.Sprintf("%s %s was installed after the run was created, so the user of the run was not checked; start another run", u.GetKind(), u.GetName()), nil

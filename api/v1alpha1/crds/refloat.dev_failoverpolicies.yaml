@@ -333,7 +333,7 @@ spec:
                           type: string
                         webhook:
                           description: Webhook takes signed reports from another system.
-                            See docs/failover-policies.md.
+                            See docs/guides/failover-policies.md.
                           properties:
                             secretRef:
                               description: SecretRef names a Secret in the namespace

@@ -55,7 +55,7 @@ type record struct {
 	epoch           int64
 }
 
-// Annotations of the record. See docs/failover.md.
+// Annotations of the record. See docs/guides/failover.md.
 const (
 	pendingPlan = "refloat.dev/pending-plan"
 	pendingRun  = "refloat.dev/pending-run-uid"

@@ -1,4 +1,4 @@
-// Command chaos runs the fault harness. See docs/chaos.md.
+// Command chaos runs the fault harness. See docs/internals/chaos.md.
 package main
 
 import (

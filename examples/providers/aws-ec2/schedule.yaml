@@ -1,5 +1,5 @@
 # The cluster is down at night and on weekends, and ready by eight on workdays. A teardown that would lose
-# data, such as volumes, fails unless the plan allows it: see docs/loss.md.
+# data, such as volumes, fails unless the plan allows it: see docs/guides/loss.md.
 apiVersion: refloat.dev/v1alpha1
 kind: RecoverySchedule
 metadata: {name: dev-nights, namespace: fleet}

@@ -1,4 +1,4 @@
-# Rebuilds the cluster "dev" on Azure. See docs/providers/azure.md.
+# Rebuilds the cluster "dev" on Azure. See docs/guides/providers/azure.md.
 apiVersion: refloat.dev/v1alpha1
 kind: RecoveryPlan
 metadata: {name: dev, namespace: fleet}

@@ -1,4 +1,4 @@
-# Rebuilds the cluster "dev" on Google Cloud. See docs/providers/gcp.md.
+# Rebuilds the cluster "dev" on Google Cloud. See docs/guides/providers/gcp.md.
 apiVersion: refloat.dev/v1alpha1
 kind: RecoveryPlan
 metadata: {name: dev, namespace: fleet}

@@ -1,4 +1,4 @@
-# Rebuilds the cluster "dev" on Hetzner Cloud. See docs/providers/hetzner.md.
+# Rebuilds the cluster "dev" on Hetzner Cloud. See docs/guides/providers/hetzner.md.
 apiVersion: refloat.dev/v1alpha1
 kind: RecoveryPlan
 metadata: {name: dev, namespace: fleet}

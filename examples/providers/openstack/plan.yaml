@@ -1,4 +1,4 @@
-# Rebuilds the cluster "dev" on OpenStack. See docs/providers/openstack.md.
+# Rebuilds the cluster "dev" on OpenStack. See docs/guides/providers/openstack.md.
 apiVersion: refloat.dev/v1alpha1
 kind: RecoveryPlan
 metadata: {name: dev, namespace: fleet}

@@ -1,4 +1,4 @@
-# Rebuilds the cluster "dev" on vSphere. See docs/providers/vsphere.md.
+# Rebuilds the cluster "dev" on vSphere. See docs/guides/providers/vsphere.md.
 apiVersion: refloat.dev/v1alpha1
 kind: RecoveryPlan
 metadata: {name: dev, namespace: fleet}

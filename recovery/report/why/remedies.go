@@ -49,7 +49,7 @@ func (by adviser) remedies(run *v1alpha1.RecoveryRun) []string {
 	case "SecretNotFound", "BootstrapSecretEmpty", "BootstrapSecretInvalid", "SigningKeyInvalid", "ManagementKubeconfig", "SameManagementCluster", "ManagementClusterChanged":
 		return fix("create or fix the Secret in namespace " + run.Namespace)
 	case capi.ReasonGitOpsOwner, capi.ReasonObjectInUse:
-		return fix("suspend the GitOps object or release the shared object that the message names; see docs/providers.md")
+		return fix("suspend the GitOps object or release the shared object that the message names; see docs/guides/providers.md")
 	case "TeardownForbidden":
 		return []string{"to allow the deletion, set spec.teardown.policy of the plan to Allowed or NeedsApproval", by.again(run)}
 	case "Held":
