@@ -27,14 +27,14 @@ func TestReference(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	kinds.WriteString("# Kinds\n\n`make reference` generates this page from the CRDs. For the status of a kind, run `kubectl explain`.\n")
+	kinds.WriteString("# API\n\n`make reference` generates this page from the CRDs. For the status of a kind, run `kubectl explain`.\n")
 	for _, d := range definitions {
 		schema := d.Spec.Versions[0].Schema.OpenAPIV3Schema
 		fmt.Fprintf(&kinds, "\n## %s\n\n%s\n\n| field | type | meaning |\n|---|---|---|\n", d.Spec.Names.Kind, schema.Description)
 		describeFields(&kinds, "spec", schema.Properties["spec"])
 	}
 
-	for page, want := range map[string]string{"commands.md": commands.String(), "kinds.md": kinds.String()} {
+	for page, want := range map[string]string{"commands.md": commands.String(), "api.md": kinds.String()} {
 		file := "../../docs/reference/" + page
 		if os.Getenv("UPDATE_REFERENCE") == "1" {
 			if err := os.WriteFile(file, []byte(want), 0o644); err != nil {

@@ -1,5 +1,5 @@
 // Package recoverability is the controller that checks regularly whether the cluster of each plan could be
-// rebuilt. refloat check shows the result. Package readiness has the rules.
+// rebuilt. refloat check shows the result. Package recovery/recoverability has the rules.
 package recoverability
 
 import (
