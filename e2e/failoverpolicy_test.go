@@ -171,7 +171,7 @@ func TestExtendedPolicyProposes(t *testing.T) {
 	if told := stop(); !strings.Contains(told, "Healthy") || !strings.Contains(told, "Failing") {
 		t.Errorf("the observer told:\n%s", told)
 	}
-	if r := box.run(t, "teardown", spare, "-n", "default", "--confirm", spare); r.code != 1 || !strings.Contains(r.stderr, "has been active for another plan") {
+	if r := box.run(t, "teardown", spare, "-n", "default", "--confirm", spare); r.code != 1 || !strings.Contains(r.stderr, "is active for another plan") {
 		t.Errorf("a teardown of the active cluster: %d\n%s", r.code, r.stderr)
 	}
 	box.must(t, "teardown", spare, "-n", "default", "--confirm", spare, "--override-holds", "--reason", "the test is over")

@@ -248,6 +248,8 @@ func TestUpdatedAddOn(t *testing.T) {
 		"a changed role":              {Live{Reason: Altered}, false},
 		"a changed role of an add-on": {Live{Reason: Altered, Labels: labeled}, true},
 		"a new part of an add-on":     {Live{Reason: NotInInventory, Labels: labeled}, true},
+		"one in another namespace":    {Live{ID: manifests.ID{Namespace: "shop"}, Reason: NotInInventory, Labels: labeled}, false},
+		"one of a chart":              {Live{Reason: NotInInventory, Labels: labeled, Annotations: map[string]string{"meta.helm.sh/release-name": "a"}}, false},
 		"a user's copy of one":        {Live{Reason: NotInInventory, Labels: labeled, Writers: []Writer{{Manager: "kubectl-create"}}}, false},
 	} {
 		if got := test.live.UpdatedAddOn(); got != test.want {

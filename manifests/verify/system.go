@@ -66,13 +66,15 @@ func ofSystem(s stray) string {
 }
 
 // UpdatedAddOn reports whether an object differs from the inventory, but may be a part of an add-on that
-// its provider has updated: a changed workload, or an object with the label of an add-on that no user wrote.
+// its provider has updated: a changed workload, or a system object with the label of an add-on that no user wrote.
 func (l *Live) UpdatedAddOn() bool {
 	altered := strings.HasPrefix(l.Reason, Altered)
 	if !altered && !strings.HasPrefix(l.Reason, NotInInventory) {
 		return false
 	}
-	return altered && l.ID.Group == "apps" || addon(stray{id: l.ID, labels: l.Labels}) && !slices.ContainsFunc(l.Writers, Writer.ByHand)
+	system := (l.ID.Namespace == "" || l.ID.Namespace == "kube-system") && l.ID.Kind != "Secret"
+	ofUser := slices.ContainsFunc(l.Writers, Writer.ByHand) || l.Annotations["meta.helm.sh/release-name"] != ""
+	return altered && l.ID.Group == "apps" || system && !ofUser && addon(stray{id: l.ID, labels: l.Labels})
 }
 
 func addon(s stray) bool {

@@ -73,15 +73,17 @@ func (c *cascade) orphaned(o *object) bool {
 		}
 		return !c.kinds[schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind).GroupKind()] // otherwise, it is gone
 	}
-	owners := lastingOwners(o.kind.Kind, o.OwnerReferences)
+	releases := func(ref metav1.OwnerReference) bool {
+		owner := c.byUID[ref.UID]
+		return borrows(ref, o.kind.Kind) && owner != nil && slices.ContainsFunc(referencesIn(owner.spec), func(r reference) bool { return r.objectName == o.name() })
+	}
+	owners := slices.DeleteFunc(slices.Clone(o.OwnerReferences), releases)
 	return len(owners) > 0 && !slices.ContainsFunc(owners, stays)
 }
 
-// lastingOwners leaves out the owners that release an object of this kind before they are gone.
-func lastingOwners(kind string, owners []metav1.OwnerReference) []metav1.OwnerReference {
-	return slices.DeleteFunc(slices.Clone(owners), func(ref metav1.OwnerReference) bool {
-		return kind == "Secret" && slices.Contains(known.borrowers, ref.Kind)
-	})
+// borrows reports whether an owner releases the objects of a kind that its spec names, before it is gone.
+func borrows(owner metav1.OwnerReference, kind string) bool {
+	return kind == "Secret" && slices.Contains(known.borrowers, owner.Kind)
 }
 
 // classInUse reports whether o is the ClusterClass of another Cluster. Cluster API refuses to delete it.

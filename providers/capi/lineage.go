@@ -3,6 +3,7 @@ package capi
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -38,7 +39,9 @@ func (c *Clusters) lineage(inc Incarnation) *lineage {
 
 // goes reports whether the garbage collector deletes an object.
 func (l *lineage) goes(ctx context.Context, o *metav1.PartialObjectMetadata) (bool, error) {
-	return l.allGo(ctx, lastingOwners(o.Kind, o.OwnerReferences), 0)
+	// Only the proof reads specs. It refuses the deletion if a borrower would not release the object.
+	owners := slices.DeleteFunc(slices.Clone(o.OwnerReferences), func(ref metav1.OwnerReference) bool { return borrows(ref, o.Kind) })
+	return l.allGo(ctx, owners, 0)
 }
 
 func (l *lineage) allGo(ctx context.Context, owners []metav1.OwnerReference, depth int) (bool, error) {

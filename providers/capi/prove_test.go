@@ -48,6 +48,9 @@ func TestProve(t *testing.T) {
 		toProd       = `{"spec":{"controlPlaneRef":{"name":"prod"}}}`
 		prodCluster  = "{" + core + ", kind: Cluster, metadata: {name: prod, uid: prod, labels: {cni: calico}}, spec: {controlPlaneRef: {kind: FakeControlPlane, name: %s}}}"
 		set          = "{apiVersion: addons.cluster.x-k8s.io/v1beta2, kind: ClusterResourceSet, metadata: {name: cni, " + ofDev + "}, spec: {clusterSelector: %s}}"
+		// The fake serves no HetznerCluster, so a template stands for it.
+		hetzner = "{" + template + ", metadata: {name: hetzner, uid: h, " + ofDev + "}, spec: {hetznerSecretRef: {name: %s}}}"
+		token   = "{apiVersion: v1, kind: Secret, metadata: {name: hcloud, ownerReferences: [{apiVersion: infrastructure.cluster.x-k8s.io/v1beta1, kind: HetznerCluster, name: hetzner, uid: h}]}}"
 	)
 	for name, test := range map[string]struct {
 		// before exists an hour before the Cluster, and after is created later. patch changes the Cluster.
@@ -91,15 +94,13 @@ func TestProve(t *testing.T) {
 			"{" + template + ", metadata: {name: old, uid: old, annotations: {refloat.dev/adopt: old}, " + ofDev + "}}",
 			"{apiVersion: v1, kind: Secret, metadata: {name: below, ownerReferences: [{" + template + ", name: old, uid: old}]}}",
 		}},
-		// The fake has no HetznerCluster, so the reference has the UID of another object that is deleted.
-		"a token that Hetzner's provider releases": {want: "Secret dev-cloud (created), Secret dev-kubeconfig (derived)", before: []string{
-			"{apiVersion: v1, kind: Secret, metadata: {name: dev-hcloud, ownerReferences: [{apiVersion: infrastructure.cluster.x-k8s.io/v1beta1, kind: HetznerCluster, name: dev, uid: DEV}]}}",
-		}},
-		"an address pool":                  {refused: true, after: []string{"{" + pool + ", metadata: {name: nodes, " + ofDev + "}}"}, want: "IPPool fleet/nodes would be deleted"},
-		"a pool of an adopted Cluster":     {refused: true, after: []string{"{" + pool + ", metadata: {name: nodes, " + ofDev + "}}"}, want: "IPPool", patch: `{"metadata":{"annotations":{"refloat.dev/adopt":"DEV"}}}`},
-		"an adopted pool":                  {refused: true, want: "could not create it again", after: []string{"{" + pool + ", metadata: {name: nodes, uid: a, annotations: {refloat.dev/adopt: a}, " + ofDev + "}}"}},
-		"a template that Flux applies":     {want: "old (handed over)", before: []string{"{" + template + ", metadata: {name: old, labels: {kustomize.toolkit.fluxcd.io/name: platform}, " + ofDev + "}}"}},
-		"what its add-on made for a drill": {want: "of-drill (derived)", after: []string{"{" + template + ", metadata: {name: of-drill, labels: {cluster.x-k8s.io/cluster-name: dev-drill-0a1b2c}, " + ofDev + "}}"}},
+		"a token that Hetzner's provider releases": {before: []string{token}, after: []string{fmt.Sprintf(hetzner, "hcloud")}, want: "hetzner (derived)"},
+		"a token that it no longer uses":           {refused: true, before: []string{token}, after: []string{fmt.Sprintf(hetzner, "next")}, want: "Secret fleet/hcloud would be deleted"},
+		"an address pool":                          {refused: true, after: []string{"{" + pool + ", metadata: {name: nodes, " + ofDev + "}}"}, want: "IPPool fleet/nodes would be deleted"},
+		"a pool of an adopted Cluster":             {refused: true, after: []string{"{" + pool + ", metadata: {name: nodes, " + ofDev + "}}"}, want: "IPPool", patch: `{"metadata":{"annotations":{"refloat.dev/adopt":"DEV"}}}`},
+		"an adopted pool":                          {refused: true, want: "could not create it again", after: []string{"{" + pool + ", metadata: {name: nodes, uid: a, annotations: {refloat.dev/adopt: a}, " + ofDev + "}}"}},
+		"a template that Flux applies":             {want: "old (handed over)", before: []string{"{" + template + ", metadata: {name: old, labels: {kustomize.toolkit.fluxcd.io/name: platform}, " + ofDev + "}}"}},
+		"what its add-on made for a drill":         {want: "of-drill (derived)", after: []string{"{" + template + ", metadata: {name: of-drill, labels: {cluster.x-k8s.io/cluster-name: dev-drill-0a1b2c}, " + ofDev + "}}"}},
 		"newer credentials with a user": {refused: true, want: "FakeMachineTemplate fleet/a uses it", after: []string{
 			"{apiVersion: v1, kind: Secret, metadata: {name: cloud, " + ofDev + "}}", "{" + template + ", metadata: {name: a}, spec: {secretName: cloud}}",
 		}},

@@ -6,11 +6,13 @@ import (
 	"testing"
 
 	coordinationv1 "k8s.io/api/coordination/v1"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests/verify"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/active"
 	"github.com/refloat-dev/refloat/recovery/failover"
 )
@@ -53,24 +55,29 @@ func TestUndoLeavesTheStandby(t *testing.T) {
 }
 
 // TestActiveForAnother checks that a cluster that is active for another primary is neither fenced nor
-// used for a failover, also after the plan of that primary was deleted.
+// used for a failover, also after the plan of that primary or the record of the cluster was deleted.
 func TestActiveForAnother(t *testing.T) {
-	w := newWorld(t)
-	w.plan(nil)
-	w.other()
-	w.existing(earlier)
-	w.order("over", v1alpha1.OperationFailover)
-	w.succeeds("over")
-	third := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "third"}, Spec: w.planNow().Spec}
-	third.Spec.Cluster.Name = "third"
-	w.must(w.store.Store.Create(t.Context(), third))
-	w.must(w.store.Store.Delete(t.Context(), w.planNow()))
-	for from, to := range map[string]string{"third": "other", "other": "third"} {
-		w.must(w.store.Store.Create(t.Context(), &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: from}, Spec: v1alpha1.RecoveryRunSpec{
-			PlanRef: v1alpha1.PlanReference{Name: from}, Operation: v1alpha1.OperationFailover,
-			Failover: &v1alpha1.FailoverOrder{To: v1alpha1.PlanReference{Name: to}, Mode: v1alpha1.FailoverUngraceful},
-		}}))
-		w.turnedDown(from, "ActiveForAnother")
+	for _, deleted := range []client.Object{
+		&v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "plan"}},
+		&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: recovery.ClusterRecordName("spare")}},
+	} {
+		w := newWorld(t)
+		w.plan(nil)
+		w.other()
+		w.existing(earlier)
+		w.order("over", v1alpha1.OperationFailover)
+		w.succeeds("over")
+		third := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "third"}, Spec: w.planNow().Spec}
+		third.Spec.Cluster.Name = "third"
+		w.must(w.store.Store.Create(t.Context(), third))
+		w.must(w.store.Store.Delete(t.Context(), deleted))
+		for from, to := range map[string]string{"third": "other", "other": "third"} {
+			w.must(w.store.Store.Create(t.Context(), &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: from}, Spec: v1alpha1.RecoveryRunSpec{
+				PlanRef: v1alpha1.PlanReference{Name: from}, Operation: v1alpha1.OperationFailover,
+				Failover: &v1alpha1.FailoverOrder{To: v1alpha1.PlanReference{Name: to}, Mode: v1alpha1.FailoverUngraceful},
+			}}))
+			w.turnedDown(from, "ActiveForAnother")
+		}
 	}
 }
 

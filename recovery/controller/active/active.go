@@ -219,11 +219,11 @@ func (r *Records) refuseTaken(ctx context.Context, o *recovery.Observation) erro
 			continue
 		}
 		cluster := side.Spec.Cluster.Name
-		record, err := r.ClusterRecord(ctx, side.Namespace, cluster)
+		primaries, err := r.primariesOf(ctx, side.Namespace, cluster)
 		if err != nil {
 			return err
 		}
-		others := slices.DeleteFunc(append(record.Primaries, cluster), func(name string) bool { return name == o.Plan.Spec.Cluster.Name })
+		others := slices.DeleteFunc(append(primaries, cluster), func(name string) bool { return name == o.Plan.Spec.Cluster.Name })
 		records, err := r.ofClusters(ctx, side.Namespace, others)
 		if o.Sides.Fault = cmp.Or(recovery.AsFault(err), failover.Bound(cluster, records)); o.Sides.Fault != nil {
 			return nil
@@ -233,6 +233,24 @@ func (r *Records) refuseTaken(ctx context.Context, o *recovery.Observation) erro
 		}
 	}
 	return nil
+}
+
+// primariesOf returns the clusters for which a cluster may have taken over. A user can delete its record,
+// so without one it asks the plans.
+func (r *Records) primariesOf(ctx context.Context, namespace, cluster string) (primaries []string, err error) {
+	record, err := r.ClusterRecord(ctx, namespace, cluster)
+	if err != nil || len(record.Primaries) > 0 {
+		return record.Primaries, err
+	}
+	plans := &v1alpha1.RecoveryPlanList{}
+	err = r.Pages(ctx, namespace, plans, func() {
+		for i := range plans.Items {
+			if s := plans.Items[i].Status.Active; s != nil && s.Cluster == cluster {
+				primaries = append(primaries, plans.Items[i].Spec.Cluster.Name)
+			}
+		}
+	})
+	return primaries, err
 }
 
 // refuseFenced refuses a failover to a cluster that has itself failed over. Only its own failback brings it back.
