@@ -7,9 +7,8 @@ import (
 	"os"
 	"os/signal"
 
-	"github.com/refloat-dev/refloat/internal/helper"
-
 	_ "github.com/refloat-dev/refloat/cmd/refloat-helper/all"
+	"github.com/refloat-dev/refloat/internal/helper"
 )
 
 func main() {

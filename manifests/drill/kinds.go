@@ -64,11 +64,14 @@ func (q *quarantine) byKind() {
 			continue
 		}
 		q.unannounced(i)
-		switch rule, known := builtInRules[id.GroupKind()], kinds.Of(id.GroupKind()).Drill; {
-		case q.meshed(i):
-		case rule != nil:
+		if q.meshed(i) {
+			continue
+		}
+		if rule := builtInRules[id.GroupKind()]; rule != nil {
 			rule(q, i)
-		case (known == nil || known.RefuseCredentials) && q.armed(i) != "":
+		}
+		switch known := kinds.Of(id.GroupKind()).Drill; {
+		case (known == nil || known.Set != nil && !known.AllowCredentials) && q.armed(i) != "":
 			q.refuse(i, q.armed(i)+", and no drill rule covers it", disableOrKeep(id, Omit))
 		case known != nil:
 			q.byProduct(i, known)

@@ -21,8 +21,6 @@ type Controller struct {
 	Names []string   `json:"names"`
 	Label string     `json:"label"`
 	Flags [][]string `json:"flags"`
-	// Fallback is true if the patterns are so wide that all other controllers come first.
-	Fallback bool `json:"fallback"`
 
 	// Handles are the kinds that it reconciles. With Required, lint reports them if it does not run.
 	Handles  Patterns `json:"handles"`

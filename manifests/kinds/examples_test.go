@@ -78,7 +78,7 @@ func TestExamples(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer kinds.Load("")
-	files, _ := filepath.Glob(filepath.Join(dir, "*.yaml"))
+	files, _ := filepath.Glob(filepath.Join(dir, "*.y*ml"))
 	for _, file := range files {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			content, err := os.ReadFile(file)

@@ -28,6 +28,8 @@ type External struct {
 	Categories []string `json:"categories"`
 	// Composes is true if the objects stand for nothing themselves, but create and recreate others that do.
 	Composes bool `json:"composes"`
+	// ByKindName is true if kinds with names such as Role or Subnet hold no data. Otherwise, all kinds do.
+	ByKindName bool `json:"byKindName"`
 	// ID is the ID of the resource.
 	ID Template `json:"id"`
 	// KeptIf are the cases in which the resource outlives its object. Keep tells users how to get one.
@@ -79,7 +81,8 @@ func (x *External) Stays(o *unstructured.Unstructured, namespaceAnnotations map[
 // HoldsData reports whether deleting such a resource can lose something that is not in Git:
 // data, an address that others use, or the nodes of another cluster.
 func (k *ExternalKind) HoldsData() bool {
-	return !k.Composes && k.Type != Machine && !slices.ContainsFunc(plain, func(end string) bool { return strings.HasSuffix(k.Kind, end) })
+	recreated := k.ByKindName && slices.ContainsFunc(plain, func(end string) bool { return strings.HasSuffix(k.Kind, end) })
+	return !k.Composes && k.Type != Machine && !recreated
 }
 
 // plain kinds are permissions, networks and settings, which a controller can recreate from the

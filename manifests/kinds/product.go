@@ -109,6 +109,7 @@ type Drill struct {
 	Procedure string `json:"procedure"`
 	// IgnoreHealth is true if the changed object never becomes healthy.
 	IgnoreHealth bool `json:"ignoreHealth"`
-	// RefuseCredentials is true if the change does not stop pods that have cloud credentials.
-	RefuseCredentials bool `json:"refuseCredentials"`
+	// AllowCredentials is true if the object cannot use cloud credentials or real volumes after Set.
+	// Otherwise, a drill refuses an object that has them.
+	AllowCredentials bool `json:"allowCredentials"`
 }

@@ -48,7 +48,7 @@ type table struct {
 var (
 	builtIn = sync.OnceValue(func() *table {
 		products, _ := readAll(embedded, "products", nil) // TestProducts fails if one is invalid
-		return newTable(nil, products)
+		return newTable(products)
 	})
 	// extended is nil unless a user has files. The table belongs to the process, like a scheme: every
 	// step of a run has to see the same one.
@@ -57,7 +57,7 @@ var (
 
 func current() *table { return cmp.Or(extended.Load(), builtIn()) }
 
-// Load adds the files *.yaml of a directory to the built-in products. Their facts come first, and a
+// Load adds the YAML files of a directory, before the built-in products. A
 // product replaces the built-in one of the same name. If a file is invalid, nothing changes, and the error
 // names it. An empty dir leaves only the built-in products.
 func Load(dir string) error {
@@ -72,13 +72,13 @@ func Load(dir string) error {
 	others := slices.DeleteFunc(slices.Clone(builtIn().products), func(p *Product) bool {
 		return slices.ContainsFunc(own, func(o *Product) bool { return o.Name == p.Name })
 	})
-	extended.Store(newTable(own, others))
+	extended.Store(newTable(append(own, others...)))
 	return nil
 }
 
 // readAll reads the products in a directory. check is optional.
 func readAll(files fs.FS, dir string, check func(*Product) error) (products []*Product, err error) {
-	names, err := fs.Glob(files, path.Join(dir, "*.yaml"))
+	names, err := fs.Glob(files, path.Join(dir, "*.y*ml"))
 	if err != nil || len(names) == 0 {
 		return nil, errors.New("it is not a directory with files named *.yaml")
 	}
@@ -110,22 +110,21 @@ func read(files fs.FS, name string) (*Product, error) {
 	if err != nil && !errors.Is(err, io.EOF) {
 		return nil, err
 	}
+	if bytes.Count(append([]byte("\n"), content...), []byte("\nname:")) > 1 {
+		return nil, errors.New("it has several products; give each its own file")
+	}
 	p := &Product{}
 	return p, yaml.UnmarshalStrict(first, p)
 }
 
-func newTable(own, others []*Product) *table {
-	t := &table{products: slices.Concat(own, others), entries: append(entriesOf(own), entriesOf(others)...), facts: lru.New(maxCached)}
+func newTable(products []*Product) *table {
+	t := &table{products: products, entries: entriesOf(products), facts: lru.New(maxCached)}
 	for _, p := range t.products {
 		t.controllers = append(t.controllers, p.Controllers...)
 	}
-	rank := func(c *Controller) int {
-		if c.Fallback {
-			return len(drillActions) + slices.Index(drillActions, c.Drill)
-		}
-		return slices.Index(drillActions, c.Drill)
-	}
-	slices.SortStableFunc(t.controllers, func(a, b *Controller) int { return rank(a) - rank(b) })
+	slices.SortStableFunc(t.controllers, func(a, b *Controller) int {
+		return slices.Index(drillActions, a.Drill) - slices.Index(drillActions, b.Drill)
+	})
 	return t
 }
 
@@ -174,7 +173,7 @@ func (f *Facts) add(more Facts) {
 	}
 }
 
-// Controllers returns all controllers: those with the strictest drill action first, and fallbacks last.
+// Controllers returns all controllers, those with the strictest drill action first.
 func Controllers() []*Controller { return current().controllers }
 
 // Collect joins one list of all products.

@@ -35,10 +35,10 @@ func load(t *testing.T, content string) error {
 
 func TestFilesOfUsersComeFirst(t *testing.T) {
 	for name, replaces := range map[string]bool{"Ours": false, "Velero": true} {
-		if err := load(t, `{name: `+name+`, source: a, kinds: [{match: ["*.velero.io"], record: ours}]}`); err != nil {
+		if err := load(t, `{name: `+name+`, source: a, kinds: [{match: [Backup.velero.io], record: ours}, {match: ["*.velero.io"], drill: {procedure: build}}]}`); err != nil {
 			t.Fatal(err)
 		}
-		if got := Of(schema.GroupKind{Group: "velero.io", Kind: "Backup"}); got.Record != "ours" || (got.Drill == nil) != replaces {
+		if got := Of(schema.GroupKind{Group: "velero.io", Kind: "Backup"}); got.Record != "ours" || got.Drill.Omit == replaces {
 			t.Errorf("with a product named %s: %+v", name, got)
 		}
 	}
@@ -47,7 +47,9 @@ func TestFilesOfUsersComeFirst(t *testing.T) {
 func TestInvalidFiles(t *testing.T) {
 	const kind = "kinds: [{match: [A.example.com], "
 	for fields, want := range map[string]string{
-		"kind: []":                                                     `unknown field "kind"`,
+		"kind: []":          `unknown field "kind"`,
+		"---\nname: second": "several products",
+		"controllers: [{images: [a], drill: Stop, why: a}, {images: [b], drill: Stop, why: b}]": "its own name",
 		"kinds: [null]":                                                "kinds[0]: match is required",
 		"kinds: [{match: [example.com]}]":                              "is not KIND.GROUP",
 		"controllers: [null]":                                          "images is required",

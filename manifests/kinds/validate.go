@@ -19,6 +19,9 @@ func (p *Product) validate() error {
 		if err := c.validate(); err != nil {
 			return fmt.Errorf("controllers[%d]: %w", i, err)
 		}
+		if c.Drill == Stop && slices.ContainsFunc(p.Controllers[:i], func(other *Controller) bool { return other.Drill == Stop && other.Name == c.Name }) {
+			return fmt.Errorf("controllers[%d]: give each controller that a drill stops its own name", i)
+		}
 	}
 	for i, e := range p.Kinds {
 		if err := e.validate(); err != nil {
@@ -112,6 +115,9 @@ func (x *External) validate() error {
 	}
 	if !slices.Contains([]ExternalType{Machine, CloudResource, Cluster}, x.Type) {
 		return fmt.Errorf("unknown external.type %q; use Machine, CloudResource or Cluster", x.Type)
+	}
+	if x.Keep == "" && x.Type != Machine && !x.Composes {
+		return errors.New("external.keep is required, so that a refused teardown can say what to do")
 	}
 	for i, r := range x.KeptIf {
 		if r.Why == "" {

@@ -11,9 +11,8 @@ import (
 	"runtime/debug"
 	"syscall"
 
-	"github.com/refloat-dev/refloat/e2e/chaos"
-
 	_ "github.com/refloat-dev/refloat/cmd/refloat-helper/all" // it needs no refloat-helper
+	"github.com/refloat-dev/refloat/e2e/chaos"
 )
 
 func main() { os.Exit(run()) }

@@ -18,7 +18,7 @@ const (
 
 // Entry is a backup in a store.
 type Entry struct {
-	// Name is valid as a file name, an S3 key, an OCI tag and a Git tag. Names sort by time.
+	// Name is valid as a file name, an S3 key and an OCI tag. Names sort by time.
 	Name    string
 	TakenAt time.Time
 	// Source is the UID of the management cluster.

@@ -10,11 +10,11 @@ kinds:
     drill:
       set: {metadata: {annotations: {services.k8s.aws/read-only: "true", services.k8s.aws/deletion-policy: retain}}}
       ignoreHealth: true
-      refuseCredentials: true
       rule: CloudResource
       why: it represents a resource outside the cluster
     external:
       type: CloudResource
+      byKindName: true
       id: "{status.ackResourceMetadata.arn}"
       keep: 'the annotation services.k8s.aws/deletion-policy: retain'
       keptIf:

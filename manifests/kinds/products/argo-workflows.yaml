@@ -6,6 +6,7 @@ kinds:
   - match: [CronWorkflow.argoproj.io]
     drill:
       set: {spec: {suspend: true}}
+      allowCredentials: true
       change: is suspended
       rule: CronJob
       why: scheduled jobs do not run in drills

@@ -11,7 +11,6 @@ kinds:
     drill:
       set: {metadata: {annotations: {serviceoperator.azure.com/reconcile-policy: skip}}}
       ignoreHealth: true
-      refuseCredentials: true
       rule: CloudResource
       why: it represents a resource outside the cluster
   - match: ["*.*.azure.com"]
@@ -23,6 +22,7 @@ kinds:
       - "*.arc.azure.com"
     external:
       type: CloudResource
+      byKindName: true
       id: "{metadata.annotations.serviceoperator.azure.com/resource-id}"
       keep: 'the annotation serviceoperator.azure.com/reconcile-policy: detach-on-delete'
       keptIf:

@@ -3,7 +3,6 @@ source: github.com/projectcalico/calico
 nodeDirectories: [/var/lib/calico]
 controllers:
   - images: [calico/*]
-    fallback: true
     drill: RunWithEgress
     why: pods need it for their network or volumes; its volumes are deleted with the drill
   - images: ["*tigera/operator*"]

@@ -4,7 +4,6 @@ addressAnnotations: [io.cilium/lb-ipam-ips, lbipam.cilium.io/ips]
 controllers:
   - images: [cilium/cilium, cilium/operator-*]
     names: [cilium-operator]
-    fallback: true
     drill: RunWithEgress
     why: pods need it for their network or volumes; its volumes are deleted with the drill
   - images: ["*cilium/operator*"]

@@ -27,7 +27,6 @@ controllers:
       - [--configure-cloud-routes, --allocate-node-cidrs, --route-reconciliation-period, --cloud-config]
       - [--cloud-provider]
       - [--cluster-name]
-    fallback: true
     drill: Stop
     why: 'it uses the name of the real cluster and would delete its routes and load balancers; if nodes wait for it,
       add it to spec.drill.overrides of the plan with action: Keep, and set flags that do not affect the real cluster'
@@ -42,7 +41,6 @@ controllers:
       - amazon-k8s-cni*
       - amazon/aws-network-policy-agent
     names: [aws-ebs-csi-driver, aws-efs-csi-driver, aws-node, azuredisk-csi-driver, azurefile-csi-driver]
-    fallback: true
     drill: RunWithEgress
     why: pods need it for their network or volumes; its volumes are deleted with the drill
 kinds:

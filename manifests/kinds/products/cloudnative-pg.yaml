@@ -16,6 +16,7 @@ kinds:
   - match: [ScheduledBackup.postgresql.cnpg.io]
     drill:
       set: {spec: {suspend: true}}
+      allowCredentials: true
       change: is suspended
       rule: Backups
       why: its backups could be mistaken for those of the real cluster

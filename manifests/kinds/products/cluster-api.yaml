@@ -10,6 +10,7 @@ kinds:
   - match: [Cluster.cluster.x-k8s.io]
     drill:
       set: {spec: {paused: true}}
+      allowCredentials: true
       rule: CloudResource
       why: it would create a cluster
     external:

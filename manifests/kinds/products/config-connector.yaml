@@ -10,19 +10,20 @@ kinds:
   - match: [ConfigConnector.core.cnrm.cloud.google.com, ConfigConnectorContext.core.cnrm.cloud.google.com]
     drill:
       set: {spec: {actuationMode: Paused}}
+      allowCredentials: true
       rule: CloudResource
       why: it would create or take over cloud resources
   - match: ["*.*.cnrm.cloud.google.com"]
     drill:
       set: {metadata: {annotations: {cnrm.cloud.google.com/deletion-policy: abandon}}}
       ignoreHealth: true
-      refuseCredentials: true
       rule: CloudResource
       why: it represents a resource outside the cluster
   - match: ["*.*.cnrm.cloud.google.com"]
     except: ["*.core.cnrm.cloud.google.com", "*.customize.core.cnrm.cloud.google.com"]
     external:
       type: CloudResource
+      byKindName: true
       id: "{spec.resourceID}"
       keep: 'the annotation cnrm.cloud.google.com/deletion-policy: abandon'
       keptIf:

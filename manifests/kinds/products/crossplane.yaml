@@ -32,7 +32,6 @@ kinds:
     drill:
       set: {metadata: {annotations: {crossplane.io/paused: "true"}}}
       ignoreHealth: true
-      refuseCredentials: true
       procedure: observeOnly
       rule: CloudResource
       why: it represents a resource outside the cluster
@@ -43,6 +42,7 @@ kinds:
     external:
       type: CloudResource
       categories: [managed]
+      byKindName: true
       id: "{metadata.annotations.crossplane.io/external-name}"
       keep: 'spec.deletionPolicy: Orphan, or spec.managementPolicies without Delete'
       keptIf:

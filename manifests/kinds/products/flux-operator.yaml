@@ -4,6 +4,7 @@ kinds:
   - match: [FluxInstance.fluxcd.controlplane.io, ResourceSet.fluxcd.controlplane.io]
     drill:
       set: {metadata: {annotations: {fluxcd.controlplane.io/reconcile: disabled}}}
+      allowCredentials: true
       rule: GitOps
       why: it would restore what the drill changes
   - match: [FluxInstance.fluxcd.controlplane.io]

@@ -25,6 +25,7 @@ kinds:
       - HelmChart.source.toolkit.fluxcd.io
     drill:
       set: {spec: {suspend: true}}
+      allowCredentials: true
       change: is suspended
       ignoreHealth: true
       rule: GitOps
@@ -32,6 +33,7 @@ kinds:
   - match: [Alert.notification.toolkit.fluxcd.io, Receiver.notification.toolkit.fluxcd.io]
     drill:
       set: {spec: {suspend: true}}
+      allowCredentials: true
       change: is suspended
       ignoreHealth: true
       rule: GitOps
@@ -39,6 +41,7 @@ kinds:
   - match: [ImageRepository.image.toolkit.fluxcd.io, ImageUpdateAutomation.image.toolkit.fluxcd.io]
     drill:
       set: {spec: {suspend: true}}
+      allowCredentials: true
       change: is suspended
       ignoreHealth: true
       rule: GitOps

@@ -10,6 +10,7 @@ kinds:
   - match: [Terraform.infra.contrib.fluxcd.io]
     drill:
       set: {spec: {suspend: true}}
+      allowCredentials: true
       change: is suspended
       rule: CloudResource
       why: it would change resources outside the cluster

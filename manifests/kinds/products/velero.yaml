@@ -12,6 +12,7 @@ kinds:
   - match: [Schedule.velero.io]
     drill:
       set: {spec: {paused: true}}
+      allowCredentials: true
       rule: Backups
       why: its backups could be mistaken for those of the real cluster
   - match: [Backup.velero.io]
@@ -28,6 +29,7 @@ kinds:
     health: {phase: Available}
     drill:
       set: {spec: {accessMode: ReadOnly}}
+      allowCredentials: true
       change: is read-only
       rule: Backups
       why: it would change backups of the real cluster

@@ -11,6 +11,7 @@ kinds:
   - match: [ReplicationSource.volsync.backube]
     drill:
       set: {spec: {paused: true}}
+      allowCredentials: true
       rule: Backups
       why: its backups could be mistaken for those of the real cluster
 ---
