@@ -214,7 +214,7 @@ func TestPack(t *testing.T) {
 	if len(zones) != 4 || string(zones["A/New"].data) != fixed(3) || len(changed) != 2 || string(changed["A/Moved"].data) != fixed(2) {
 		t.Errorf("packed %v and %v", zones, changed)
 	}
-	if again, previous, err := Pack(after, directory(t, "tzdata.tar.gz", string(next))); err != nil || !bytes.Equal(again, next) || previous != nil {
+	if again, previous, err := Pack(after, directory(t, "tzdata.tar.gz", string(next))+"/tzdata.tar.gz"); err != nil || !bytes.Equal(again, next) || previous != nil {
 		t.Errorf("packing the same version again changed a file: %v", err)
 	}
 	if _, _, err := Pack(before, after); err == nil {

@@ -149,7 +149,7 @@ spec:
       expression: >-
         object == null || oldObject == null || object.spec != oldObject.spec ||
         object.?metadata.?annotations[?'refloat.dev/changed-by'].orValue('') != oldObject.?metadata.?annotations[?'refloat.dev/changed-by'].orValue('') ||
-        object.metadata.?ownerReferences.orValue([]) != oldObject.metadata.?ownerReferences.orValue([])
+        object.?metadata.?ownerReferences.orValue([]) != oldObject.?metadata.?ownerReferences.orValue([])
   variables:
     - name: overrides
       expression: "has(namespaceObject.metadata.deletionTimestamp) || authorizer.group('refloat.dev').resource('recoveryplans').namespace(request.namespace).check('override').allowed()"

@@ -19,6 +19,8 @@ import (
 	"testing"
 
 	"github.com/google/go-containerregistry/pkg/registry"
+
+	_ "github.com/refloat-dev/refloat/internal/allowlocal"
 )
 
 // canary is the password of all servers.

@@ -138,8 +138,8 @@ func TestRefusedDeletions(t *testing.T) {
 			return startRegistry(t, func(r *http.Request) bool { return r.Method == http.MethodDelete }), 3
 		},
 		"405 Method Not Allowed": func(t *testing.T) (string, int) { // one protected backup does not keep the next
-			var deletions atomic.Int32
-			return startRegistry(t, func(r *http.Request) bool { return r.Method == http.MethodDelete && deletions.Add(1) == 1 }), 2
+			var deletions atomic.Int32 // a refused one is tried by digest and by tag
+			return startRegistry(t, func(r *http.Request) bool { return r.Method == http.MethodDelete && deletions.Add(1) <= 2 }), 2
 		},
 	} {
 		t.Run(want, func(t *testing.T) {

@@ -13,8 +13,8 @@ func TestContract(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if len(crds) != 6 {
-		t.Fatalf("%d definitions, want 6", len(crds))
+	if len(crds) != 2 {
+		t.Fatalf("%d definitions, want 2", len(crds))
 	}
 	providers := map[string]string{
 		"infrastructure.cluster.x-k8s.io": "infrastructure-local", "controlplane.cluster.x-k8s.io": "control-plane-local",
