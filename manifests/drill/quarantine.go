@@ -41,14 +41,12 @@ func Apply(objects []manifests.Object, units []manifests.Unit, o Options) (*Resu
 	return q.result(q.unitsOf(units, len(guards) > 0), append(guards, q.egress()...)), nil
 }
 
-// treatment is what happens to a workload in the drill.
+// treatment is what happens to a workload in the drill. With the zero value, it runs unchanged.
 type treatment int
 
 const (
-	// runs: runs unchanged.
-	runs treatment = iota
 	// allowed: runs unchanged, because the plan keeps it.
-	allowed
+	allowed treatment = iota + 1
 	// serves: runs unchanged, because the cluster needs it.
 	serves
 	// disarmed: runs without credentials.
@@ -188,8 +186,8 @@ func (q *quarantine) drop(i int, path ...string) bool {
 	return true
 }
 
-func (q *quarantine) annotate(i int, key, value string) bool {
-	return q.set(i, value, "metadata", "annotations", key)
+func (q *quarantine) annotate(i int, key, value string) {
+	q.set(i, value, "metadata", "annotations", key)
 }
 
 // rules returns rules that can be modified. An object with rules ignores its sync-wave

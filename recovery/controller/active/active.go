@@ -169,6 +169,12 @@ func (r *Records) ObserveSides(ctx context.Context, o *recovery.Observation) err
 	if run.Spec.Failover == nil {
 		return nil
 	}
+	return r.observePlans(ctx, o)
+}
+
+// observePlans reads the two plans of a failover, and whether their clusters may take part in it.
+func (r *Records) observePlans(ctx context.Context, o *recovery.Observation) (err error) {
+	run, record := o.Run, o.Active
 	to := run.Spec.Failover.To.Name
 	if o.Sides.FromName, o.Sides.Fault = failover.Outgoing(o.Plan.Name, record, to); o.Sides.Fault != nil {
 		return nil
