@@ -6,6 +6,7 @@ import (
 	"crypto/tls"
 	"encoding/base64"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"net"
@@ -67,7 +68,7 @@ func startPlane(ctx context.Context, binaries assets.Binaries, dir, name string,
 	if p.Plane, err = controlplane.Start(ctx, p.options); err != nil {
 		return nil, err
 	}
-	if p.clean, err = p.keys(ctx); err != nil {
+	if err := p.recordClean(ctx); err != nil {
 		return nil, err
 	}
 	authorities := p.Authorities()
@@ -79,6 +80,22 @@ func startPlane(ctx context.Context, binaries assets.Binaries, dir, name string,
 		return nil, fmt.Errorf("certificate of the proxy before %s: %w", name, err)
 	}
 	return p, nil
+}
+
+// recordClean records the initial objects. The API server creates its own Service only after it is ready.
+// If renew deleted that Service, it would come back seconds later, and count as added by a user.
+func (p *plane) recordClean(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, time.Minute)
+	defer cancel()
+	var last error
+	err := until(ctx, 100*time.Millisecond, func() bool {
+		p.clean, last = p.keys(ctx)
+		return p.clean[registry+"services/specs/default/kubernetes"]
+	})
+	if err != nil {
+		return fmt.Errorf("wait for Service default/kubernetes of %s: %w", p.options.Name, errors.Join(err, last))
+	}
+	return nil
 }
 
 func (p *plane) auditLog() string { return filepath.Join(p.dir, "log", "audit.log") }
