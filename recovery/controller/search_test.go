@@ -64,6 +64,9 @@ func TestWhatPeopleDid(t *testing.T) {
 		"a night after an unfinished failover": {{Action: "fail over, and the switch fails", Plan: "prod"}, {Action: "the night begins", Plan: "standby"}},
 		"a crash while the cluster is dead":    {{Action: "lose a cluster", Name: "prod"}, {Action: "rebuild while the controller crashes", Plan: "prod", Number: 5}},
 		"a failover after a typo":              {{Action: "change the cluster of a plan", Plan: "prod", Name: "typo"}, {Action: "fail over", Plan: "prod"}},
+		"a hold through a copy that is deleted": {
+			{Action: "copy a plan", Plan: "prod"}, {Action: "hold", Plan: "new"}, {Action: "delete a plan", Plan: "new"}, {Action: "teardown", Plan: "prod"},
+		},
 		"two primaries with one standby": {
 			{Action: "fail over", Plan: "prod"}, {Action: "delete a plan", Plan: "prod"}, {Action: "fail over", Plan: "dev"}, {Action: "fail back", Plan: "dev"},
 		},
@@ -202,13 +205,20 @@ var actions = map[string]func(*team, userStep){
 	"hold": func(t *team, s userStep) {
 		if plan := t.planNamed(s.Plan); plan != nil && t.held[s.Plan] == "" {
 			t.held[s.Plan] = plan.Spec.Cluster.Name
+			if s.Number%2 == 0 { // as refloat hold does
+				t.heldByName[s.Plan] = plan.Spec.Cluster.Name
+			}
 			t.must(t.store.Store.Create(t.t.Context(), &v1alpha1.Hold{
 				ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: s.Plan},
-				Spec:       v1alpha1.HoldSpec{PlanRef: &v1alpha1.PlanReference{Name: s.Plan}, Reason: "a test runs"},
+				Spec:       v1alpha1.HoldSpec{PlanRef: &v1alpha1.PlanReference{Name: s.Plan}, Cluster: t.heldByName[s.Plan], Reason: "a test runs"},
 			}))
 		}
 	},
-	"release": func(t *team, s userStep) { t.remove(&v1alpha1.Hold{}, s.Plan); delete(t.held, s.Plan) },
+	"release": func(t *team, s userStep) {
+		t.remove(&v1alpha1.Hold{}, s.Plan)
+		delete(t.held, s.Plan)
+		delete(t.heldByName, s.Plan)
+	},
 	"lose a cluster": func(t *team, s userStep) {
 		if c := t.live(s.Name); c != nil && t.store.Workload(c.UID) != nil {
 			t.store.Workload(c.UID).SetDown(true)
@@ -238,6 +248,9 @@ type team struct {
 	owners map[types.UID]string
 	held   map[string]string
 	lost   map[types.UID]bool
+	// heldByName has the spec.cluster of each hold, and had the plans and clusters of rebuilds and teardowns.
+	heldByName map[string]string
+	had        map[[2]string]bool
 	// replaced has, for each cluster that failed over, the cluster that is active in its place.
 	replaced map[string]string
 	// pending has the same for a failover that ended after its fence began.
@@ -253,6 +266,7 @@ type team struct {
 func newTeam(tb testing.TB) *team {
 	t := &team{
 		world: newWorld(tb), branches: map[string]branch{}, owners: map[types.UID]string{}, held: map[string]string{}, lost: map[types.UID]bool{},
+		heldByName: map[string]string{}, had: map[[2]string]bool{},
 		replaced: map[string]string{}, pending: map[string]string{}, known: map[[2]string]bool{}, deleted: map[types.UID]bool{},
 	}
 	t.store.Store = interceptor.NewClient(t.store.Store, interceptor.Funcs{Delete: func(ctx context.Context, c client.WithWatch, o client.Object, opts ...client.DeleteOption) error {
@@ -334,6 +348,17 @@ func (t *team) editPlan(name string, change func(*v1alpha1.RecoveryPlanSpec)) {
 		t.must(t.store.Store.Update(t.t.Context(), plan))
 		t.holdFollows(name, plan.Spec.Cluster.Name)
 	}
+}
+
+// isHeld reports whether a hold protects a cluster, as docs/guides/approvals.md promises it. A hold
+// without spec.cluster outlives its plan only if that plan has had the cluster.
+func (t *team) isHeld(cluster string) bool {
+	for plan, held := range t.held {
+		if t.heldByName[plan] == cluster || held == cluster && (t.planNamed(plan) != nil || t.had[[2]string{plan, cluster}]) {
+			return true
+		}
+	}
+	return false
 }
 
 // holdFollows notes that a hold is for the current cluster of its plan, as long as there is such a plan.
@@ -497,7 +522,7 @@ func (t *team) judgeDeletion(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryP
 		return "which belongs to plan " + t.owners[uid]
 	case rule == v1alpha1.TeardownForbidden || rule == v1alpha1.TeardownNeedsApproval && t.approver != "bob":
 		return "although its policy is " + string(rule)
-	case slices.Contains(slices.Collect(maps.Values(t.held)), cluster):
+	case t.isHeld(cluster):
 		return "although a user holds it"
 	case t.known[[2]string{run.Name, plan.Spec.Cluster.Name}]:
 		return "although the run is an old one"
@@ -529,6 +554,9 @@ func (t *team) learn(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPlan) {
 	t.known[[2]string{run.Name, cluster}] = t.known[[2]string{run.Name, cluster}] || run.Spec.Cancel == nil
 	if run.Spec.Failover != nil {
 		creator = run.Spec.Failover.To.Name
+	}
+	if run.Spec.Failover == nil && run.Spec.Operation != v1alpha1.OperationDrill && run.Status.Failure == nil {
+		t.had[[2]string{plan.Name, cluster}] = true
 	}
 	if recovery.FenceBegan(run) {
 		delete(t.pending, cluster)
