@@ -83,13 +83,23 @@ func writesBy(events []auditEvent, manager string) map[string]int {
 }
 
 // deletionsOf counts the deletions of Clusters with this name that took effect or may have. If a
-// client is killed during a deletion, the log has a timeout.
+// client is killed during a deletion, the log has a timeout, whether the deletion took effect or not.
+// The next controller may have to repeat it, so the two count as one.
 func deletionsOf(events []auditEvent, cluster string) int {
-	n := 0
+	n, timedOut := 0, false
 	for _, e := range events {
-		if e.Verb == "delete" && e.ObjectRef.Resource == "clusters" && e.ObjectRef.Name == cluster &&
-			(e.ResponseStatus.Code < 300 || e.ResponseStatus.Code == http.StatusGatewayTimeout) {
-			n++
+		code := e.ResponseStatus.Code
+		if e.ObjectRef.Resource != "clusters" || e.ObjectRef.Name != cluster || code >= 300 && code != http.StatusGatewayTimeout {
+			continue
+		}
+		switch {
+		case e.Verb == "delete":
+			if !timedOut {
+				n++
+			}
+			timedOut = code == http.StatusGatewayTimeout
+		case code == http.StatusCreated:
+			timedOut = false
 		}
 	}
 	return n
