@@ -5,12 +5,12 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/json"
-	"encoding/xml"
 	"fmt"
 	"io"
 	"regexp"
 	"strings"
 
+	"github.com/refloat-dev/refloat/internal/junit"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/manifests/lint/sarif"
@@ -23,7 +23,7 @@ import (
 func Files(clusters []*try.Cluster, version string) (map[string][]byte, error) {
 	files := map[string][]byte{}
 	for name, write := range map[string]func(io.Writer, []*try.Cluster) error{
-		"result.json": JSON, "summary.md": markdown, "junit.xml": junit, "code-quality.json": codeQuality,
+		"result.json": JSON, "summary.md": markdown, "junit.xml": testResults, "code-quality.json": codeQuality,
 		"findings.sarif": func(w io.Writer, c []*try.Cluster) error { return sarif.Write(w, try.Findings(c), version) },
 	} {
 		var b bytes.Buffer
@@ -143,44 +143,19 @@ func codeQuality(w io.Writer, clusters []*try.Cluster) error {
 	return encode(w, issues)
 }
 
-type suite struct {
-	XMLName  xml.Name   `xml:"testsuite"`
-	Name     string     `xml:"name,attr"`
-	Tests    int        `xml:"tests,attr"`
-	Failures int        `xml:"failures,attr"`
-	Skipped  int        `xml:"skipped,attr"`
-	Cases    []testCase `xml:"testcase"`
-}
-
-type testCase struct {
-	Class   string   `xml:"classname,attr"`
-	Name    string   `xml:"name,attr"`
-	Failure *outcome `xml:"failure"`
-	Skipped *outcome `xml:"skipped"`
-}
-
-type outcome struct {
-	Message string `xml:"message,attr"`
-	Text    string `xml:",chardata"`
-}
-
-// junit writes one test for each cluster. It is skipped if the checks were incomplete.
-func junit(w io.Writer, clusters []*try.Cluster) error {
-	s := suite{Name: "refloat try", Tests: len(clusters)}
+// testResults writes one JUnit test for each cluster. It is skipped if the checks were incomplete.
+func testResults(w io.Writer, clusters []*try.Cluster) error {
+	s := junit.Suite{Name: "refloat try"}
 	for _, c := range clusters {
 		var findings strings.Builder
 		linttext.Findings(&findings, c.Only(lint.Warning))
-		test, result := testCase{Class: "refloat", Name: c.Name()}, &outcome{c.Answer(), findings.String()}
+		test, result := junit.Case{Class: "refloat", Name: c.Name()}, &junit.Outcome{Message: c.Answer(), Text: findings.String()}
 		if c.Failed() {
-			test.Failure, s.Failures = result, s.Failures+1
+			test.Failure = result
 		} else if c.Incomplete() || c.Verdict == try.No {
-			test.Skipped, s.Skipped = result, s.Skipped+1
+			test.Skipped = result
 		}
 		s.Cases = append(s.Cases, test)
 	}
-	data, err := xml.MarshalIndent(s, "  ", "  ")
-	if err == nil {
-		_, err = fmt.Fprintf(w, "%s<testsuites>\n%s\n</testsuites>\n", xml.Header, data)
-	}
-	return err
+	return junit.Write(w, s.Name, 0, s)
 }

@@ -9,17 +9,18 @@ import (
 	"testing"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/junit"
 	"github.com/refloat-dev/refloat/recovery/report"
 	"github.com/refloat-dev/refloat/recovery/report/reporttest"
 )
 
-func read(t *testing.T, r *report.Report) (suites, string) {
+func read(t *testing.T, r *report.Report) (junit.Suites, string) {
 	t.Helper()
 	var b bytes.Buffer
 	if err := Write(&b, r); err != nil {
 		t.Fatal(err)
 	}
-	var got suites
+	var got junit.Suites
 	if err := xml.Unmarshal(b.Bytes(), &got); err != nil {
 		t.Fatalf("%v:\n%s", err, b.String())
 	}
