@@ -14,6 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/report"
+	"github.com/refloat-dev/refloat/recovery/report/html"
 	"github.com/refloat-dev/refloat/recovery/report/why"
 )
 
@@ -27,7 +28,7 @@ type planDetails struct {
 	Row   row
 	Holds []status.Hold
 	Days  []day
-	Chart *chart
+	Chart *html.Chart
 	Runs  []pastRun
 }
 
@@ -64,7 +65,11 @@ func planView(v *visit) error {
 	details.Runs = latest(runs.Items, v.now)
 	recoveries := slices.DeleteFunc(runs.Items, func(r v1alpha1.RecoveryRun) bool { return r.Spec.Operation == v1alpha1.OperationTeardown })
 	history := report.HistoryOf(recoveries, key.Name, v.now.AddDate(0, 0, 1), report.MaxHistory) // clocks can differ
-	details.Chart = chartOf(report.TrendOf(key.Namespace, key.Name, history), c.Objective, v.now)
+	objective := 0.0
+	if c.Objective != nil {
+		objective = c.Objective.Seconds()
+	}
+	details.Chart = html.ChartOf(report.TrendOf(key.Namespace, key.Name, history), objective, v.now.Location())
 	return v.show(http.StatusOK, "plan", page{Title: key.Name, Tab: "clusters", Refresh: refreshEvery, Warnings: some(o.Warnings), Body: details})
 }
 

@@ -86,90 +86,15 @@ func (r *Report) head(b *bytes.Buffer) {
 			fmt.Fprintf(table, "%s\t%s\n", name, value)
 		}
 	}
-	row("run", r.Run)
-	row("reason", r.Reason)
-	r.orders(row)
-	cluster := r.Cluster
-	if r.Simulated {
-		cluster += " (simulated: no container ran)"
+	for _, fact := range r.Rows() {
+		row(fact.Name, fact.Text())
 	}
-	row("cluster", cluster)
-	row("commit", r.Commit)
-	r.origin(row)
 	r.charts(row)
-	if r.Retried != nil {
-		row("retry of", fmt.Sprintf("%s, which failed in %s; the recovery time includes it", r.Retried.Run, r.Retried.Phase))
-	}
-	if r.StartedAt != nil {
-		row("started", r.StartedAt.Format(time.RFC3339))
-	}
-	if r.RecoveryTimeSeconds != nil {
-		text := Seconds(*r.RecoveryTimeSeconds)
-		if r.Objective != nil {
-			verdict := "missed"
-			if r.Objective.Met {
-				verdict = "met"
-			}
-			text += fmt.Sprintf(" (objective %s: %s)", Seconds(r.Objective.RecoveryTimeSeconds), verdict)
-		}
-		row("recovery time", text)
-	}
-	if c := r.Changed(); c != nil {
-		text := fmt.Sprintf("%+.1fs (%+.0f%%)", c.Seconds, c.Percent)
-		if c.Phase != "" {
-			text += fmt.Sprintf(", most of it in %s: %+.1fs", c.Phase, c.PhaseSeconds)
-		}
-		row("compared with "+c.Against, text)
-	}
-	if r.CleanedUp != nil {
-		row("cleaned up", map[bool]string{true: "yes", false: "NO"}[*r.CleanedUp])
-	}
 	if r.Failure != nil {
 		row("failed in", string(r.Failure.Phase)+" ("+r.Failure.Reason+")")
 		row("message", r.Failure.Message)
 	}
 	_ = table.Flush() // a bytes.Buffer never fails
-}
-
-func (r *Report) origin(row func(name, value string)) {
-	if r.CommitTime != nil {
-		at := r.CommitTime.Format(time.RFC3339)
-		if r.StartedAt != nil {
-			at += fmt.Sprintf(" (%s before the run)", text.Duration(max(0, r.StartedAt.Sub(*r.CommitTime)).Round(time.Second)))
-		}
-		row("commit time", at)
-	}
-	if r.Origin == nil {
-		return
-	}
-	row("from", r.Origin.From)
-	if r.Origin.FetchedAt != nil {
-		fetched := r.Origin.FetchedAt.Format(time.RFC3339)
-		if r.Origin.Stale {
-			fetched += " (REMOTE UNREACHABLE: the run used the last fetched commit)"
-		}
-		row("fetched", fetched)
-	}
-	for _, signature := range r.Origin.SignedBy {
-		row("signature", signature)
-	}
-}
-
-func (r *Report) orders(row func(name, value string)) {
-	row("requested by", r.RequestedBy)
-	if s := r.Schedule; s != nil {
-		row("by schedule", fmt.Sprintf("%s, for %s", s.Name, s.Nominal))
-	}
-	if p := r.Proposal; p != nil {
-		row("by policy", fmt.Sprintf("%s, for an outage since %s", p.Policy, p.OutageSince.Format(time.RFC3339)))
-		for _, e := range p.Evidence {
-			row("evidence", e.String())
-		}
-	}
-	if a := r.Approval; a != nil && a.At != nil {
-		row("approved by", fmt.Sprintf("%s at %s", a.By, a.At.Format(time.RFC3339)))
-		row("approval reason", a.Reason)
-	}
 }
 
 func (r *Report) charts(row func(name, value string)) {

@@ -52,12 +52,12 @@ func TestPageContent(t *testing.T) {
 	}
 	page = strings.NewReplacer("<time>", "", "</time>", "").Replace(page)
 	for _, want := range []string{
-		"Rebuild of plan fleet/shop", "Succeeded", "shop-rebuild-7", "ada@example.com", "by grace@example.com at 2026-11-23T09:00:40Z: seen in the weekly review",
-		"nightly, for 2026-11-23T09:00", "fair (until", "the trade fair", "2h before the run started", "commit signed by ada@example.com", "the repository was unreachable: the run used the last fetched commit",
+		"Rebuild of plan fleet/shop", "Succeeded", "shop-rebuild-7", "ada@example.com", "grace@example.com at 2026-11-23T09:00:40Z", "seen in the weekly review",
+		"nightly, for 2026-11-23T09:00", "fair (until", "the trade fair", "2h before the run", "commit signed by ada@example.com", "REMOTE UNREACHABLE: the run used the last fetched commit",
 		"objective 30m", "recovered 3m36s", "critical path", ">Bootstrap<", "wave 3", "Slowest gates", "1000 objects in 3 waves", "3 attempts",
 		"2 LoadBalancer, 1 CronJob", "shop/bill", "it would send bills",
-		"1000 of 1000", "stable for 15.0s", "application/vnd.in-toto", "the API server did not answer", "Everything that the run had to delete is gone",
-		"Compared with the last runs", "compared with run shop-rebuild-6", "most of it in Approval", "Report number 1 of its plan", "sha256:0000", "Content-Security-Policy",
+		"1000 of 1000", "stable for 15.0s", "application/vnd.in-toto", "the API server did not answer", `cleaned up</span><b class="good">yes`,
+		"Compared with the last runs", `<rect class="met"`, "Median 2m30s", "compared with run shop-rebuild-6", "most of it in Approval", "Report number 1 of its plan", "sha256:0000", "Content-Security-Policy",
 	} {
 		if !strings.Contains(page, want) && !strings.Contains(page, strings.ReplaceAll(want, "+", "&#43;")) {
 			t.Errorf("the page does not say %q", want)
@@ -101,7 +101,7 @@ func TestUntrustedTextIsEscaped(t *testing.T) {
 	if n := strings.Count(page, "alert(1)"); n < 40 {
 		t.Errorf("the texts are shown %d times only", n)
 	}
-	known := regexp.MustCompile(`^/?(html|head|meta|time|title|style|body|header|h1|h2|h3|p|span|b|code|div|strong|table|tr|th|td|details|summary|svg|line|text|rect|ul|li|br|pre|polyline|circle|footer)$`)
+	known := regexp.MustCompile(`^/?(html|head|meta|time|title|style|body|header|h1|h2|h3|p|span|b|code|div|strong|table|tr|th|td|details|summary|svg|line|text|rect|ul|li|br|pre|footer)$`)
 	for _, tag := range regexp.MustCompile(`<(/?[a-zA-Z0-9]+)`).FindAllStringSubmatch(page, -1) {
 		if !known.MatchString(tag[1]) {
 			t.Errorf("element %q is not in the template", tag[1])
@@ -144,7 +144,7 @@ func TestPageIsBounded(t *testing.T) {
 	}
 	begin := time.Now()
 	page := render(t, r)
-	if took := time.Since(begin); took > 20*time.Second { // make bench measures the real duration
+	if took := time.Since(begin); took > 20*time.Second {
 		t.Errorf("it took %s", took)
 	}
 	if len(page) > MaxBytes {

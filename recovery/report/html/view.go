@@ -15,33 +15,27 @@ import (
 )
 
 type view struct {
-	Title, Result, ResultClass, Finished, Digest string
-	Style                                        template.CSS
-	R                                            *report.Report
-	Tiles, Asked, Origin                         []fact
-	Inputs                                       []input
-	Gantt                                        *gantt
-	Parts                                        []partRow
-	PathSum, Shorter                             string
-	HasRecovery                                  bool
-	Steps                                        []stepRow
-	Gates                                        []gateRow
-	Phases                                       []phaseRow
-	Deviations                                   []deviationRow
-	Drilled                                      *drilledView
-	Waves                                        []waveView
-	WavesSum, LeftOut                            string
-	V                                            *verificationView
-	Attestation                                  string
-	HasLoss                                      bool
-	Loss                                         *lossView
-	Cleanup                                      fact
-	Trend                                        *trendView
-}
-
-type fact struct {
-	Name, Value, Note, Class string
-	Code                     bool
+	Title, Result, ResultClass, Digest string
+	Style                              template.CSS
+	R                                  *report.Report
+	Tiles                              []report.Row
+	Inputs                             []input
+	Gantt                              *gantt
+	Parts                              []partRow
+	PathSum, Shorter                   string
+	HasRecovery                        bool
+	Steps                              []stepRow
+	Gates                              []gateRow
+	Phases                             []phaseRow
+	Deviations                         []deviationRow
+	Drilled                            *drilledView
+	Waves                              []waveView
+	WavesSum, LeftOut                  string
+	V                                  *verificationView
+	Attestation                        string
+	HasLoss                            bool
+	Loss                               *lossView
+	Trend                              *trendView
 }
 
 type input struct{ Where, Asked, Came, Digest string }
@@ -76,11 +70,8 @@ func viewOf(r *report.Report, digest string, budget int) *view {
 	v := &view{
 		Title: fmt.Sprintf("%s of plan %s/%s: %s", r.Operation, r.Namespace, r.Plan, outcome(r)), Style: Sheet(),
 		Result: outcome(r), ResultClass: classOf(r), Digest: digest, R: r,
-		Tiles: tiles(r), Asked: asked(r), Origin: origin(r), Inputs: inputs(r), Cleanup: cleanup(r), V: verificationOf(r.Verification),
+		Tiles: tiles(r), Inputs: inputs(r), V: verificationOf(r.Verification),
 		HasLoss: r.Loss != nil || r.LossUnseen != "", Loss: lossOf(r.Loss), Drilled: drilledOf(r), Attestation: attestation(r.Attestation),
-	}
-	if r.FinishedAt != nil {
-		v.Finished = stamp(*r.FinishedAt)
 	}
 	if path := r.Path(); path != nil {
 		v.path(path)
@@ -126,117 +117,21 @@ func took(p report.Phase) string {
 	return report.Seconds(p.Seconds)
 }
 
-func tiles(r *report.Report) []fact {
-	var out []fact
-	if r.RecoveryTimeSeconds != nil {
-		t := fact{Name: "recovery time", Value: report.Seconds(*r.RecoveryTimeSeconds), Note: "no objective"}
-		if o := r.Objective; o != nil {
-			t.Note, t.Class = "objective "+report.Seconds(o.RecoveryTimeSeconds)+": missed", "bad"
-			if o.Met {
-				t.Note, t.Class = "objective "+report.Seconds(o.RecoveryTimeSeconds)+": met", "good"
-			}
-		}
-		out = append(out, t)
-	} else if o := r.Objective; o != nil && r.Operation != v1alpha1.OperationTeardown {
-		out = append(out, fact{Name: "recovery time", Value: "not recovered", Note: "objective " + report.Seconds(o.RecoveryTimeSeconds), Class: "bad"})
-	}
+// tiles returns the figures at the top of the page.
+func tiles(r *report.Report) []report.Row {
+	out := r.ResultRows()
 	if r.CommitAgeSeconds != nil {
-		out = append(out, fact{Name: "age of the commit", Value: report.Seconds(*r.CommitAgeSeconds), Note: "at the start of the run"})
+		out = append(out, report.Row{Name: "age of the commit", Value: report.Seconds(*r.CommitAgeSeconds), Note: "at the start of the run"})
 	}
 	if v := r.Verification; v != nil {
-		t := fact{Name: "objects that match", Value: fmt.Sprintf("%d of %d", v.Matched, v.Rendered), Note: fmt.Sprintf("%d healthy", v.Healthy), Class: "bad"}
+		t := report.Row{Name: "objects that match", Value: fmt.Sprintf("%d of %d", v.Matched, v.Rendered), Note: fmt.Sprintf("%d healthy", v.Healthy), Rating: report.Bad}
 		if v.NotReported > 0 {
 			t.Note += fmt.Sprintf(", %d on weak evidence", v.NotReported)
 		}
 		if v.Matches() {
-			t.Class = "good"
+			t.Rating = report.Good
 		}
 		out = append(out, t)
-	}
-	if c := r.Changed(); c != nil {
-		out = append(out, fact{Name: "compared with the last " + strings.ToLower(string(r.Operation)), Value: signed(c.Seconds), Note: blamed(c)})
-	}
-	return out
-}
-
-func asked(r *report.Report) []fact {
-	var out []fact
-	add := func(name, value string) {
-		if value != "" {
-			out = append(out, fact{Name: name, Value: value})
-		}
-	}
-	add("operation", string(r.Operation))
-	add("requested by", r.RequestedBy)
-	add("reason", r.Reason)
-	if r.OrderedAt != nil {
-		add("requested", stamp(*r.OrderedAt))
-	}
-	if r.StartedAt != nil {
-		add("started", stamp(*r.StartedAt))
-	}
-	if s := r.Schedule; s != nil {
-		add("by schedule", fmt.Sprintf("%s, for %s, due %s", s.Name, s.Nominal, stamp(s.Due)))
-		if s.ReadyBy != nil {
-			add("ready by", stamp(*s.ReadyBy))
-		}
-	}
-	if p := r.Proposal; p != nil {
-		add("by policy", fmt.Sprintf("%s, for an outage since %s", p.Policy, stamp(p.OutageSince)))
-		for _, e := range p.Evidence {
-			add("evidence", e.String())
-		}
-	}
-	if a := r.Approval; a != nil {
-		value := "requested at " + stamp(a.RequestedAt) + ", not given"
-		if a.At != nil {
-			value = fmt.Sprintf("by %s at %s", a.By, stamp(*a.At))
-			if a.Reason != "" {
-				value += ": " + a.Reason
-			}
-		}
-		add("approval", value)
-	}
-	for _, h := range r.HoldsOverridden {
-		add("hold overridden", h.String())
-	}
-	if r.Retried != nil {
-		add("retry of", fmt.Sprintf("%s, which failed in %s", r.Retried.Run, r.Retried.Phase))
-	}
-	return out
-}
-
-func origin(r *report.Report) []fact {
-	var out []fact
-	add := func(f fact) {
-		if f.Value != "" {
-			out = append(out, f)
-		}
-	}
-	add(fact{Name: "commit", Value: r.Commit, Code: true})
-	if r.CommitTime != nil {
-		value := stamp(*r.CommitTime)
-		if r.CommitAgeSeconds != nil {
-			value += ", " + report.Seconds(*r.CommitAgeSeconds) + " before the run started"
-		}
-		add(fact{Name: "commit time", Value: value})
-	}
-	if o := r.Origin; o != nil {
-		add(fact{Name: "from", Value: o.From})
-		add(fact{Name: "ref", Value: o.Ref})
-		if o.FetchedAt != nil {
-			add(fact{Name: "fetched", Value: stamp(*o.FetchedAt)})
-		}
-		if o.Stale {
-			add(fact{Name: "stale", Value: "the repository was unreachable: the run used the last fetched commit", Class: "warn"})
-		}
-		for _, s := range o.SignedBy {
-			add(fact{Name: "signature", Value: s})
-		}
-	}
-	add(fact{Name: "render (SHA-256)", Value: r.RenderDigest, Code: true})
-	if len(out) == 0 {
-		add(fact{Name: "commit", Value: "none"})
 	}
 	return out
 }
@@ -250,16 +145,6 @@ func inputs(r *report.Report) []input {
 		out = append(out, input{Where: s.URL, Asked: s.Requested, Came: s.Revision, Digest: s.Digest})
 	}
 	return out
-}
-
-func cleanup(r *report.Report) fact {
-	switch {
-	case r.CleanedUp == nil:
-		return fact{Value: "The run had nothing to delete.", Class: "soft"}
-	case *r.CleanedUp:
-		return fact{Value: "Everything that the run had to delete is gone.", Class: "good"}
-	}
-	return fact{Value: "Cleanup is incomplete: some resources may still exist.", Class: "bad"}
 }
 
 func (v *view) path(p *report.Path) {

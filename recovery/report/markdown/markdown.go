@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"io"
 	"strings"
-	"time"
 	"unicode"
 
 	"github.com/refloat-dev/refloat/internal/text"
@@ -42,53 +41,15 @@ func Write(w io.Writer, r *report.Report, digest string) error {
 func head(b *bytes.Buffer, r *report.Report) {
 	fmt.Fprintf(b, "## %s of plan %s: %s\n\n", code(string(r.Operation)), code(r.Namespace+"/"+r.Plan), code(cmp.Or(string(r.Result), "not finished")))
 	b.WriteString("| | |\n|---|---|\n")
-	row := func(name, value string) {
-		if value != "" {
-			fmt.Fprintf(b, "| %s | %s |\n", name, value)
+	for _, row := range r.Rows() {
+		name := row.Name
+		if row.Rating == report.Bad || row.Rating == report.Warning {
+			name = "**" + name + "**"
 		}
-	}
-	row("run", code(r.Run))
-	cluster := code(r.Cluster)
-	if r.Simulated {
-		cluster += " (simulated: no container ran)"
-	}
-	row("cluster", cluster)
-	row("requested by", code(r.RequestedBy))
-	row("reason", code(r.Reason))
-	if s := r.Schedule; s != nil {
-		row("by schedule", fmt.Sprintf("%s for %s", code(s.Name), code(s.Nominal)))
-	}
-	if p := r.Proposal; p != nil {
-		row("by policy", fmt.Sprintf("%s, for an outage since %s", code(p.Policy), stamp(p.OutageSince)))
-		for _, e := range p.Evidence {
-			row("evidence", code(e.String()))
-		}
-	}
-	if a := r.Approval; a != nil && a.At != nil {
-		row("approved by", fmt.Sprintf("%s at %s %s", code(a.By), stamp(*a.At), code(a.Reason)))
-	}
-	if r.RecoveryTimeSeconds != nil {
-		value := "**" + report.Seconds(*r.RecoveryTimeSeconds) + "**"
-		if o := r.Objective; o != nil {
-			value += fmt.Sprintf(" (objective %s: %s)", report.Seconds(o.RecoveryTimeSeconds), map[bool]string{true: "met", false: "**missed**"}[o.Met])
-		}
-		row("recovery time", value)
-	}
-	if c := r.Changed(); c != nil {
-		row("compared with run "+code(c.Against), change(c))
-	}
-	row("commit", code(r.Commit))
-	if r.CommitAgeSeconds != nil {
-		row("commit age at the start", report.Seconds(*r.CommitAgeSeconds))
+		fmt.Fprintf(b, "| %s | %s |\n", name, code(row.Text()))
 	}
 	if changed := r.DrilledByRule(); changed != "" {
-		row("changed by the drill", code(changed))
-	}
-	if r.CleanedUp != nil {
-		row("cleaned up", map[bool]string{true: "yes", false: "**no**"}[*r.CleanedUp])
-	}
-	if r.FinishedAt != nil {
-		row("finished", stamp(*r.FinishedAt))
+		fmt.Fprintf(b, "| changed by the drill | %s |\n", code(changed))
 	}
 }
 
@@ -187,22 +148,6 @@ func tail(b *bytes.Buffer, r *report.Report, digest string) {
 	}
 	b.WriteString("\n")
 }
-
-func change(c *report.Shift) string {
-	signed := func(s float64) string {
-		if s < 0 {
-			return "−" + report.Seconds(-s)
-		}
-		return "+" + report.Seconds(s)
-	}
-	text := fmt.Sprintf("%s (%+.0f%%)", signed(c.Seconds), c.Percent)
-	if c.Phase != "" {
-		text += fmt.Sprintf(", most of it in %s: %s", code(string(c.Phase)), signed(c.PhaseSeconds))
-	}
-	return text
-}
-
-func stamp(t time.Time) string { return t.UTC().Format(time.RFC3339) }
 
 // code formats a text as inline code, so that nothing in it is Markdown or HTML. Vertical bars are
 // escaped, because they would still end a table cell.

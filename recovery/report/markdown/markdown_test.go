@@ -21,11 +21,12 @@ func render(t *testing.T, r *report.Report) string {
 
 func TestMarkdownContent(t *testing.T) {
 	r := reporttest.Report(10_000)
+	r.CleanedUp = new(false)
 	r.Notes = slices.Repeat([]string{"ApplicationSet argocd/all generates no Applications"}, maxFindings+2)
 	text := render(t, r)
 	for _, want := range []string{
-		"## `Rebuild` of plan `fleet/shop`: `Succeeded`", "| requested by | `ada@example.com` |", "| approved by | `grace@example.com` at 2026-11-23T09:00:40Z `seen in the weekly review` |",
-		"(objective 30m: met)", "| commit age at the start | 2h |", "| `Gates` |", "| total | 8m4s | 100.0% |", "Slowest gates", "10000 of 10000 objects match", "- `Retried`: 20 `objects needed", "`sha256:0000`",
+		"## `Rebuild` of plan `fleet/shop`: `Succeeded`", "| requested by | `ada@example.com` |", "| approved by | `grace@example.com at 2026-11-23T09:00:40Z` |",
+		"(objective 30m: met)", "`seen in the weekly review`", "(2h before the run)", "| **cleaned up** | `NO", "| `Gates` |", "| total | 8m4s | 100.0% |", "Slowest gates", "10000 of 10000 objects match", "- `Retried`: 20 `objects needed", "`sha256:0000`",
 		"### Notes\n\n- `ApplicationSet argocd/all generates no Applications`\n", "\n- and 2 more\n",
 	} {
 		if !strings.Contains(text, want) {

@@ -1,0 +1,151 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+)
+
+// Row is one fact about a run. Text, Markdown and HTML show the same rows.
+type Row struct {
+	// Name is a fixed text. Value and Note can come from a repository or a cluster, so a format must
+	// escape them.
+	Name, Value, Note string
+	Rating            Rating
+}
+
+// Rating says whether a row is good or bad news; it is empty for a neutral row.
+type Rating string
+
+// The ratings are also classes in the style sheet of the HTML report.
+const (
+	Good    Rating = "good"
+	Warning Rating = "warn"
+	Bad     Rating = "bad"
+)
+
+// Text returns the value, followed by the note in parentheses.
+func (r Row) Text() string {
+	if r.Note == "" {
+		return r.Value
+	}
+	return r.Value + " (" + r.Note + ")"
+}
+
+// filled removes the rows without a value.
+func filled(rows []Row) []Row {
+	return slices.DeleteFunc(rows, func(r Row) bool { return r.Value == "" })
+}
+
+// Rows returns the run and its cluster, followed by RequestRows, SourceRows and ResultRows.
+func (r *Report) Rows() []Row {
+	cluster := Row{Name: "cluster", Value: r.Cluster}
+	if r.Simulated {
+		cluster.Note = "simulated: no container ran"
+	}
+	return slices.Concat(filled([]Row{{Name: "run", Value: r.Run}, cluster}), r.RequestRows(), r.SourceRows(), r.ResultRows())
+}
+
+// RequestRows say who requested and approved the run, why and when.
+func (r *Report) RequestRows() []Row {
+	var rows []Row
+	add := func(name, value string) { rows = append(rows, Row{Name: name, Value: value}) }
+	add("requested by", r.RequestedBy)
+	add("reason", r.Reason)
+	if s := r.Schedule; s != nil {
+		add("by schedule", fmt.Sprintf("%s, for %s, due %s", s.Name, s.Nominal, timestamp(&s.Due)))
+		add("ready by", timestamp(s.ReadyBy))
+	}
+	if p := r.Proposal; p != nil {
+		add("by policy", fmt.Sprintf("%s, for an outage since %s", p.Policy, timestamp(&p.OutageSince)))
+		for _, e := range p.Evidence {
+			add("evidence", e.String())
+		}
+	}
+	if a := r.Approval; a != nil && a.At != nil {
+		add("approved by", fmt.Sprintf("%s at %s", a.By, timestamp(a.At)))
+		add("approval reason", a.Reason)
+	} else if a != nil {
+		add("approval", "requested at "+timestamp(&a.RequestedAt)+", not given")
+	}
+	for _, h := range r.HoldsOverridden {
+		add("hold overridden", h.String())
+	}
+	if r.Retried != nil {
+		add("retry of", fmt.Sprintf("%s, which failed in %s; the recovery time includes it", r.Retried.Run, r.Retried.Phase))
+	}
+	add("requested", timestamp(r.OrderedAt))
+	add("started", timestamp(r.StartedAt))
+	add("finished", timestamp(r.FinishedAt))
+	return filled(rows)
+}
+
+// SourceRows say which commit the run used, and where it came from.
+func (r *Report) SourceRows() []Row {
+	committed := Row{Name: "commit time", Value: timestamp(r.CommitTime)}
+	if r.CommitAgeSeconds != nil {
+		committed.Note = Seconds(*r.CommitAgeSeconds) + " before the run"
+	}
+	rows := []Row{{Name: "commit", Value: r.Commit}, committed}
+	if o := r.Origin; o != nil {
+		rows = append(rows, Row{Name: "from", Value: o.From}, Row{Name: "ref", Value: o.Ref}, Row{Name: "fetched", Value: timestamp(o.FetchedAt)})
+		if o.Stale {
+			rows = append(rows, Row{Name: "stale", Value: "REMOTE UNREACHABLE: the run used the last fetched commit", Rating: Warning})
+		}
+		for _, signature := range o.SignedBy {
+			rows = append(rows, Row{Name: "signature", Value: signature})
+		}
+	}
+	return filled(append(rows, Row{Name: "render digest", Value: r.RenderDigest}))
+}
+
+// ResultRows have the recovery time, its change since the last comparable run, and the cleanup.
+func (r *Report) ResultRows() []Row {
+	rows := []Row{r.recoveryTimeRow()}
+	if c := r.Changed(); c != nil {
+		row := Row{Name: "time difference", Value: fmt.Sprintf("%+.1fs", c.Seconds), Note: fmt.Sprintf("%+.0f%% compared with run %s", c.Percent, c.Against)}
+		if c.Phase != "" {
+			row.Note += fmt.Sprintf(", most of it in %s: %+.1fs", c.Phase, c.PhaseSeconds)
+		}
+		rows = append(rows, row)
+	}
+	if r.CleanedUp != nil {
+		row := Row{Name: "cleaned up", Value: "yes", Rating: Good}
+		if !*r.CleanedUp {
+			row.Value, row.Note, row.Rating = "NO", "some resources may still exist", Bad
+		}
+		rows = append(rows, row)
+	}
+	return filled(rows)
+}
+
+// recoveryTimeRow has no value if there is neither a recovery time nor a missed objective.
+func (r *Report) recoveryTimeRow() Row {
+	row := Row{Name: "recovery time"}
+	if r.RecoveryTimeSeconds != nil {
+		row.Value = Seconds(*r.RecoveryTimeSeconds)
+	}
+	if r.Objective == nil {
+		return row
+	}
+	objective := "objective " + Seconds(r.Objective.RecoveryTimeSeconds)
+	switch {
+	case r.RecoveryTimeSeconds != nil && r.Objective.Met:
+		row.Note, row.Rating = objective+": met", Good
+	case r.RecoveryTimeSeconds != nil:
+		row.Note, row.Rating = objective+": missed", Bad
+	case r.FinishedAt != nil && r.Operation != v1alpha1.OperationTeardown:
+		row.Value, row.Note, row.Rating = "not recovered", objective, Bad
+	}
+	return row
+}
+
+// timestamp returns a time in RFC 3339 and UTC; empty for nil.
+func timestamp(t *time.Time) string {
+	if t == nil {
+		return ""
+	}
+	return t.UTC().Format(time.RFC3339)
+}
