@@ -1,7 +1,6 @@
 package receivers
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"crypto/tls"
@@ -9,16 +8,16 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"mime"
-	"mime/quotedprintable"
 	"net"
 	"net/mail"
-	"net/smtp"
 	"net/textproto"
 	"net/url"
 	"slices"
 	"strings"
 	"time"
+
+	gomail "github.com/wneessen/go-mail"
+	"github.com/wneessen/go-mail/smtp"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
@@ -65,42 +64,25 @@ func newMailbox(addresses *v1alpha1.EmailAddresses, server *url.URL, username, p
 	return m, nil
 }
 
-// message returns an email in plain text (RFC 5322).
-func (m *mailbox) message(events []notifications.Event, now time.Time) ([]byte, error) {
-	var to []string
-	for _, address := range m.to {
-		to = append(to, address.String())
-	}
-	var b bytes.Buffer
-	for _, header := range [][2]string{
-		{"From", m.from.String()},
-		{"To", strings.Join(to, ",\r\n ")},
-		{"Subject", strings.ReplaceAll(mime.QEncoding.Encode("utf-8", "[Refloat] "+subject(events)), "?= =?", "?=\r\n =?")},
-		{"Date", now.UTC().Format(time.RFC1123Z)},
-		{"Message-ID", "<" + keyOf(events) + "@refloat.dev>"},
-		{"Auto-Submitted", "auto-generated"},
-		{"MIME-Version", "1.0"},
-		{"Content-Type", "text/plain; charset=utf-8"},
-		{"Content-Transfer-Encoding", "quoted-printable"},
-	} {
-		fmt.Fprintf(&b, "%s: %s\r\n", header[0], header[1])
-	}
-	b.WriteString("\r\n")
-	body := quotedprintable.NewWriter(&b)
+// message returns an email in plain text.
+func (m *mailbox) message(events []notifications.Event, now time.Time) *gomail.Msg {
+	message := gomail.NewMsg(gomail.WithNoDefaultUserAgent())
+	message.FromMailAddress(m.from)
+	message.ToMailAddress(m.to...)
+	message.Subject("[Refloat] " + subject(events))
+	message.SetDateWithValue(now.UTC())
+	message.SetMessageIDWithValue(keyOf(events) + "@refloat.dev")
+	message.SetGenHeader("Auto-Submitted", "auto-generated")
+	var body strings.Builder
 	shown, more := listed(events)
 	for _, e := range shown {
-		fmt.Fprintf(body, "%s\n\n", strings.TrimSpace(e.Title+"\n"+e.Message+"\n"+e.Command))
+		fmt.Fprintf(&body, "%s\n\n", strings.TrimSpace(e.Title+"\n"+e.Message+"\n"+e.Command))
 	}
-	fmt.Fprint(body, more)
-	err := body.Close()
-	return b.Bytes(), err
+	message.SetBodyString(gomail.TypeTextPlain, body.String()+more)
+	return message
 }
 
 func (r *Receiver) email(ctx context.Context, events []notifications.Event, now time.Time) error {
-	message, err := r.mail.message(events, now)
-	if err != nil {
-		return fmt.Errorf("write the email: %w", err)
-	}
 	config := &tls.Config{ServerName: r.url.Hostname(), MinVersion: tls.VersionTLS12}
 	if ca := r.credentials.CA; len(ca) > 0 {
 		if config.RootCAs = x509.NewCertPool(); !config.RootCAs.AppendCertsFromPEM(ca) {
@@ -116,7 +98,7 @@ func (r *Receiver) email(ctx context.Context, events []notifications.Event, now 
 	hangUp := func() { conn.Close() } //nolint:errcheck // the replies decide the result
 	defer hangUp()
 	defer context.AfterFunc(ctx, hangUp)() // package smtp takes no context
-	if step, err := r.converse(limited{conn, io.LimitReader(conn, maxReplies)}, config, message); err != nil {
+	if step, err := r.converse(limited{conn, io.LimitReader(conn, maxReplies)}, config, r.mail.message(events, now)); err != nil {
 		return mailError(step, cmp.Or(ctx.Err(), err))
 	}
 	return nil
@@ -131,7 +113,8 @@ type limited struct {
 func (l limited) Read(p []byte) (int, error) { return l.from.Read(p) }
 
 // converse hands a message to a mail server. With an error, it returns the step that failed.
-func (r *Receiver) converse(conn net.Conn, config *tls.Config, message []byte) (step string, err error) {
+// It does not use gomail.Client, which sends nothing if one recipient is rejected.
+func (r *Receiver) converse(conn net.Conn, config *tls.Config, message *gomail.Msg) (step string, err error) {
 	if r.url.Scheme == "smtps" {
 		conn = tls.Client(conn, config)
 	}
@@ -147,7 +130,7 @@ func (r *Receiver) converse(conn net.Conn, config *tls.Config, message []byte) (
 	if err := r.mail.logIn(c, config.ServerName); err != nil {
 		return "the login", err
 	}
-	if err := c.Mail(r.mail.from.Address); err != nil {
+	if err := c.Mail(envelope(r.mail.from)); err != nil {
 		return "the sender", err
 	}
 	if step, err := r.nameRecipients(c); err != nil {
@@ -157,7 +140,7 @@ func (r *Receiver) converse(conn net.Conn, config *tls.Config, message []byte) (
 	if err != nil {
 		return "the message", err
 	}
-	_, err = w.Write(message)
+	_, err = message.WriteTo(w)
 	if err := errors.Join(err, w.Close()); err != nil {
 		return "the message", err
 	}
@@ -170,7 +153,7 @@ func (r *Receiver) converse(conn net.Conn, config *tls.Config, message []byte) (
 func (r *Receiver) nameRecipients(c *smtp.Client) (step string, err error) {
 	r.rejected = nil
 	for _, to := range r.mail.to {
-		step, err = "the recipient "+to.Address, c.Rcpt(to.Address)
+		step, err = "the recipient "+to.Address, c.Rcpt(envelope(to))
 		if err == nil {
 			continue
 		}
@@ -187,27 +170,13 @@ func (m *mailbox) logIn(c *smtp.Client, host string) error {
 		return nil
 	}
 	if _, offered := c.Extension("AUTH"); slices.Contains(strings.Fields(offered), "PLAIN") {
-		return c.Auth(smtp.PlainAuth("", m.username, m.password, host))
+		return c.Auth(smtp.PlainAuth("", m.username, m.password, host, false))
 	}
-	return c.Auth(&login{m.username, m.password})
+	return c.Auth(smtp.LoginAuth(m.username, m.password, host, false))
 }
 
-// login has the remaining answers of the mechanism LOGIN, for servers that do not offer PLAIN.
-type login []string
-
-func (*login) Start(*smtp.ServerInfo) (string, []byte, error) { return "LOGIN", nil, nil }
-
-func (l *login) Next(_ []byte, more bool) ([]byte, error) {
-	if !more {
-		return nil, nil
-	}
-	if len(*l) == 0 {
-		return nil, errors.New("too many questions")
-	}
-	answer := (*l)[0]
-	*l = (*l)[1:]
-	return []byte(answer), nil
-}
+// envelope returns an address as SMTP takes it: without the name, and in angle brackets.
+func envelope(a *mail.Address) string { return (&mail.Address{Address: a.Address}).String() }
 
 // mailError describes an error without text from the server, which may repeat credentials.
 func mailError(step string, err error) error {
