@@ -145,12 +145,9 @@ compat: ## Compare with the code of Flux and Argo CD: the cases, RANDOM_CASES=10
 	@$(GO) build -ldflags "-s -w" -o $(BIN)/compat ./e2e/compat/cmd
 	@$(BIN)/compat -tool "$(TOOL)" -random $(or $(RANDOM_CASES),0) -repo "$(abspath $(REPO))" -path "$(or $(ENTRY),.)" -url "$(URL)"
 
-bench: build assets ## Print apply, overhead and memory figures, one "name value unit" a line
+bench: build assets ## Measure applying, the loss check, many runs and the web page, one "name value unit" a line
 	@$(GO) -C e2e/bench run .
-	@$(GO) run ./e2e/compat/cmd -speed $(REFLOAT)
 	@out=$$($(TEST) -run '^$$' -bench Views -benchtime 1x ./fleet/ui) || { echo "$$out"; exit 1; }; echo "$$out" | grep -o 'page\..*'
-	@out=$$($(TEST) -run '^$$' -bench CheckImages -benchtime 1x ./recovery/controller) || { echo "$$out"; exit 1; }; echo "$$out" | grep -o 'check\..*'
-	@out=$$($(TEST) -run '^$$' -bench Compare -benchtime 1x ./manifests/verify) || { echo "$$out"; exit 1; }; echo "$$out" | grep -o 'compare\..*'
 
 .PHONY: bench-restore
 bench-restore: export REFLOAT_OFFLINE = 1

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"os/exec"
 	"slices"
 	"time"
 
@@ -16,71 +15,44 @@ import (
 
 // contender applies objects to a new cluster and returns the time until the last one was accepted.
 type contender struct {
-	name    string
-	objects int
-	rounds  int
-	apply   func(ctx context.Context, p *testenv.Plane, objects []manifests.Object) (time.Duration, error)
+	name  string
+	apply func(ctx context.Context, p *testenv.Plane, objects []manifests.Object) (time.Duration, error)
 }
 
-// afterwards runs further measurements with the applied objects on the same control plane.
-type afterwards func(ctx context.Context, p *testenv.Plane, objects []manifests.Object, took time.Duration) error
-
-func contenders(s settings) []contender {
-	out := []contender{
-		{"roofline", s.objects, s.rounds, applyBare},
-		{"refloat", s.objects, s.rounds, applyRefloat},
-		{"flux", s.objects, s.rounds, applyFlux},
-	}
-	if _, err := exec.LookPath("kubectl"); err == nil {
-		out = append(out, contender{"kubectl", s.kubectlObjects, 1, applyKubectl})
-	}
-	return out
-}
+var contenders = []contender{{"roofline", applyBare}, {"refloat", applyRefloat}, {"flux", applyFlux}}
 
 func benchApply(ctx context.Context, out io.Writer, s settings) error {
 	rates := map[string][]float64{}
-	all := contenders(s)
-	var verified verifications
-	after := map[string]afterwards{"refloat": verified.measure}
 	for round := range s.rounds {
-		for _, c := range all {
-			if round >= c.rounds {
-				continue
-			}
-			rate, err := turn(ctx, c, after[c.name])
+		for _, c := range contenders {
+			rate, err := turn(ctx, c, s.objects)
 			if err != nil {
 				return fmt.Errorf("%s: %w", c.name, err)
 			}
-			fmt.Fprintf(os.Stderr, "round %d: %s applied %d objects at %.0f objects/s\n", round+1, c.name, c.objects, rate)
+			fmt.Fprintf(os.Stderr, "round %d: %s applied %d objects at %.0f objects/s\n", round+1, c.name, s.objects, rate)
 			rates[c.name] = append(rates[c.name], rate)
 		}
 	}
-	for _, c := range all {
+	for _, c := range contenders {
 		figure(out, "apply."+c.name+"_rate", median(rates[c.name]), "objects/s")
 		if c.name != "refloat" {
 			figure(out, "apply."+c.name+"_ratio", median(ratios(rates["refloat"], rates[c.name])), "x")
 		}
 	}
-	verified.print(out)
 	return nil
 }
 
-// turn runs one contender on a new control plane, and then after, if it is set.
-func turn(ctx context.Context, c contender, after afterwards) (rate float64, err error) {
+// turn runs one contender on a new control plane.
+func turn(ctx context.Context, c contender, count int) (rate float64, err error) {
 	plane, err := testenv.Start(ctx, testenv.Options{Nodes: 1})
 	if err != nil {
 		return 0, err
 	}
 	defer func() { err = errors.Join(err, plane.Stop(context.WithoutCancel(ctx))) }()
-	objects := testenv.Mixed(c.objects, "bench")
+	objects := testenv.Mixed(count, "bench")
 	took, err := c.apply(ctx, plane, objects)
 	if err != nil {
 		return 0, err
-	}
-	if after != nil {
-		if err := after(ctx, plane, objects, took); err != nil {
-			return 0, err
-		}
 	}
 	return float64(len(objects)) / took.Seconds(), nil
 }

@@ -37,7 +37,7 @@ func rebuildAtOnce(ctx context.Context, v version, s settings) (took time.Durati
 	}
 	defer func() { err = errors.Join(err, f.stop(context.WithoutCancel(ctx))) }()
 	repository := filepath.Join(f.work, "repository")
-	if err := writeRepository(ctx, repository, "cluster", overheadObjects(10)); err != nil {
+	if err := writeRepository(ctx, repository, workloads(10)); err != nil {
 		return 0, 0, err
 	}
 	if err := addChart(ctx, repository, s.chartObjects); err != nil {

@@ -4,9 +4,6 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"os/exec"
-	"path/filepath"
-	"strings"
 	"time"
 
 	"github.com/fluxcd/cli-utils/pkg/kstatus/polling"
@@ -15,8 +12,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/rest"
-	"k8s.io/client-go/tools/clientcmd"
-	"k8s.io/client-go/tools/clientcmd/api"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/e2e/testenv"
@@ -142,59 +137,4 @@ func applyFlux(ctx context.Context, p *testenv.Plane, objects []manifests.Object
 	started := time.Now()
 	_, err = manager.ApplyAllStaged(ctx, list, ssa.DefaultApplyOptions())
 	return time.Since(started), err
-}
-
-// applyKubectl pipes the objects through kubectl, cluster-scoped ones first.
-func applyKubectl(ctx context.Context, p *testenv.Plane, objects []manifests.Object) (time.Duration, error) {
-	dir, err := os.MkdirTemp("", "bench-kubectl-")
-	if err != nil {
-		return 0, err
-	}
-	defer func() { _ = os.RemoveAll(dir) }()
-	kubeconfig := filepath.Join(dir, "kubeconfig")
-	if err := clientcmd.WriteToFile(kubeconfigOf(p.Config), kubeconfig); err != nil {
-		return 0, err
-	}
-	var first, rest []string
-	for _, o := range objects {
-		b, err := o.MarshalJSON()
-		if err != nil {
-			return 0, err
-		}
-		if o.GetNamespace() == "" {
-			first = append(first, string(b))
-		} else {
-			rest = append(rest, string(b))
-		}
-	}
-	kubectl := func(stdin string, args ...string) error {
-		cmd := exec.CommandContext(ctx, "kubectl", append(args, "--kubeconfig="+kubeconfig, "--cache-dir="+dir)...)
-		cmd.Stdin = strings.NewReader(stdin)
-		if out, err := cmd.CombinedOutput(); err != nil {
-			return fmt.Errorf("kubectl %s: %w: %s", args[0], err, out[:min(len(out), 500)])
-		}
-		return nil
-	}
-	apply := func(documents []string) error {
-		list := `{"apiVersion":"v1","kind":"List","items":[` + strings.Join(documents, ",") + "]}"
-		return kubectl(list, "apply", "--server-side", "-f", "-")
-	}
-	started := time.Now()
-	if err := apply(first); err != nil {
-		return 0, err
-	}
-	if err := kubectl("", "wait", "--for=condition=Established", "crd", "--all"); err != nil {
-		return 0, err
-	}
-	err = apply(rest)
-	return time.Since(started), err
-}
-
-func kubeconfigOf(c *rest.Config) api.Config {
-	out := api.NewConfig()
-	out.Clusters["bench"] = &api.Cluster{Server: c.Host, CertificateAuthorityData: c.CAData}
-	out.AuthInfos["bench"] = &api.AuthInfo{ClientCertificateData: c.CertData, ClientKeyData: c.KeyData, Token: c.BearerToken}
-	out.Contexts["bench"] = &api.Context{Cluster: "bench", AuthInfo: "bench"}
-	out.CurrentContext = "bench"
-	return *out
 }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bufio"
 	"context"
 	"errors"
 	"fmt"
@@ -12,7 +13,6 @@ import (
 	"syscall"
 	"time"
 
-	"k8s.io/client-go/tools/clientcmd"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/e2e/scheduleload"
@@ -39,24 +39,28 @@ func startFleet(ctx context.Context) (f *fleet, err error) {
 		}
 	}()
 	if f.plane, err = testenv.Start(ctx, testenv.Options{}); err != nil {
-		return nil, err
+		return f, err
 	}
 	if f.World, err = scheduleload.New(ctx, f.plane.Config); err != nil {
-		return nil, err
+		return f, err
 	}
 	if err := testenv.InstallClusterAPI(ctx, f.plane.Config); err != nil {
-		return nil, err
+		return f, err
 	}
 	provider, err := local.All()
 	if err != nil {
-		return nil, err
+		return f, err
 	}
 	for _, d := range provider {
 		if err := f.Client.Create(ctx, d); err != nil {
-			return nil, err
+			return f, err
 		}
 	}
-	return f, clientcmd.WriteToFile(kubeconfigOf(f.plane.Config), f.kubeconfig())
+	kubeconfig, err := testenv.Kubeconfig(f.plane.Config)
+	if err != nil {
+		return f, err
+	}
+	return f, os.WriteFile(f.kubeconfig(), kubeconfig, 0o600)
 }
 
 func (f *fleet) kubeconfig() string { return filepath.Join(f.work, "kubeconfig") }
@@ -174,4 +178,21 @@ func buildOf(ctx context.Context, commit, dir string) (string, error) {
 		}
 	}
 	return refloat, nil
+}
+
+// peakOf returns the peak resident memory of a process in MiB.
+func peakOf(pid int) (float64, error) {
+	f, err := os.Open(fmt.Sprintf("/proc/%d/status", pid))
+	if err != nil {
+		return 0, err
+	}
+	defer f.Close()
+	for lines := bufio.NewScanner(f); lines.Scan(); {
+		if value, found := strings.CutPrefix(lines.Text(), "VmHWM:"); found {
+			var kib float64
+			_, err := fmt.Sscan(value, &kib)
+			return kib / 1024, err
+		}
+	}
+	return 0, errors.New("the kernel does not tell the peak memory of the controller")
 }

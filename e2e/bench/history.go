@@ -143,7 +143,7 @@ func rebuildBeside(ctx context.Context, v version, s settings) (took time.Durati
 		return 0, err
 	}
 	repository := filepath.Join(f.work, "repository")
-	if err := writeRepository(ctx, repository, "cluster", overheadObjects(10)); err != nil {
+	if err := writeRepository(ctx, repository, workloads(10)); err != nil {
 		return 0, err
 	}
 	before, err := c.cpu()

@@ -6,7 +6,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 	"time"
 
@@ -272,40 +271,3 @@ func (w *World) nextEvening() time.Time {
 
 // lead is the time between setting the clock and the due time.
 const lead = 6 * time.Second
-
-// Spread spreads n schedules over a period and returns the sorted delays of their runs.
-func (w *World) Spread(ctx context.Context, n int, over time.Duration) ([]time.Duration, error) {
-	due := w.nextEvening()
-	group, create := errgroup.WithContext(ctx)
-	group.SetLimit(parallel)
-	for i := range n {
-		name := fmt.Sprintf("spread-%04d", i)
-		group.Go(func() error {
-			s := Schedule(name, "0 20 * * *")
-			s.Spec.Jitter = &metav1.Duration{Duration: over}
-			return errors.Join(w.Client.Create(create, Plan(name)), w.Client.Create(create, s))
-		})
-	}
-	if err := group.Wait(); err != nil {
-		return nil, fmt.Errorf("create the schedules: %w", err)
-	}
-	running, err := w.Start(ctx)
-	if err != nil {
-		return nil, err
-	}
-	defer func() { _ = running.Kill() }()
-	if err := w.Settled(ctx, n); err != nil {
-		return nil, err
-	}
-	w.Clock.Set(due.Add(-lead))
-	late := map[string]time.Duration{}
-	err = w.each(ctx, n, func(s *v1alpha1.RecoverySchedule) bool {
-		if len(s.Status.Plans) != 1 || s.Status.Plans[0].Teardown == nil || s.Status.Plans[0].Teardown.Late == nil {
-			return false
-		}
-		late[s.Name] = s.Status.Plans[0].Teardown.Late.Duration
-		return true
-	})
-	sorted := slices.Sorted(maps.Values(late))
-	return sorted, err
-}

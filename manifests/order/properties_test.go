@@ -212,19 +212,6 @@ func fleet(n int) []manifests.Object {
 	return objects[:n]
 }
 
-func BenchmarkBuild(b *testing.B) {
-	for _, n := range []int{1000, 5000, 10000} {
-		objects := fleet(n)
-		b.Run(fmt.Sprint(n), func(b *testing.B) {
-			for b.Loop() {
-				if _, err := order.Build(objects, order.Options{}); err != nil {
-					b.Fatal(err)
-				}
-			}
-		})
-	}
-}
-
 // TestEdgesAreLinear checks that the number of edges grows linearly with the number of objects.
 func TestEdgesAreLinear(t *testing.T) {
 	g, err := order.Build(fleet(10000), order.Options{})

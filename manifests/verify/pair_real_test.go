@@ -1,25 +1,19 @@
 package verify_test
 
 import (
-	"context"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
-	"os"
 	"strings"
 	"testing"
-	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
-	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/e2e/testenv"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/apply"
-	"github.com/refloat-dev/refloat/manifests/order"
 	"github.com/refloat-dev/refloat/manifests/verify"
 )
 
@@ -83,49 +77,4 @@ func TestVerifyHidesCredentials(t *testing.T) {
 	if err != nil || len(r.Changed) != 1 || strings.Contains(fmt.Sprint(r.Changed), "verbose") {
 		t.Errorf("report %+v, error %v", r, err)
 	}
-}
-
-// BenchmarkCompare prints how long it takes to read and compare two clusters with 5,000 objects each.
-func BenchmarkCompare(b *testing.B) {
-	other, err := testenv.Start(b.Context(), testenv.Options{})
-	if err != nil {
-		b.Fatal(err)
-	}
-	b.Cleanup(func() { other.Stop(context.Background()) })
-	var objects []manifests.Object
-	for i := range 5000 {
-		text := "apiVersion: v1, kind: ConfigMap, data: {text: " + strings.Repeat("x", 500) + "}"
-		switch {
-		case i%25 == 0:
-			text = "apiVersion: v1, kind: Service, spec: {ports: [{port: 80}]}"
-		case i%25 == 1:
-			text = "apiVersion: apps/v1, kind: Deployment, spec: {replicas: 0, selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {containers: [{name: a, image: a}]}}}"
-		case i%5 == 2:
-			text = fmt.Sprintf("apiVersion: v1, kind: Secret, stringData: {token: Token-%d}", i)
-		}
-		u := &unstructured.Unstructured{}
-		if err := yaml.Unmarshal(fmt.Appendf(nil, "{metadata: {name: o%d, namespace: default}, %s}", i, text), u); err != nil {
-			b.Fatal(err)
-		}
-		objects = append(objects, manifests.Object{Unstructured: u})
-	}
-	sides := []verify.Side{{Name: "a", Config: plane.Config, Objects: objects}, {Name: "b", Config: other.Config, Objects: objects}}
-	for _, side := range sides {
-		g, err := order.Build(objects, order.Options{Simulated: true})
-		if err == nil {
-			_, err = apply.Run(b.Context(), g, apply.Options{Config: side.Config, Simulated: true, Timeout: 5 * time.Minute})
-		}
-		if err != nil {
-			b.Fatal(err)
-		}
-	}
-	start := time.Now()
-	p, err := verify.Compare(b.Context(), sides[0], sides[1], nil)
-	if err != nil {
-		b.Fatal(err)
-	}
-	if !p.Identical || p.Compared < len(objects) {
-		b.Fatalf("%d objects compared: %+v", p.Compared, p.Differences)
-	}
-	fmt.Fprintf(os.Stdout, "compare.5000_objects_ms %d ms\n", time.Since(start).Milliseconds())
 }

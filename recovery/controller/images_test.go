@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
-	"os"
 	"path"
 	"strings"
 	"sync"
@@ -17,12 +16,10 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/internal/gittest"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/decay/images"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/preflight"
-	"github.com/refloat-dev/refloat/recovery/engine"
 )
 
 // imageRegistry serves an index for every tag. Repositories below private/ need a password.
@@ -33,11 +30,10 @@ type imageRegistry struct {
 	platforms sync.Map
 }
 
-func newImageRegistry(t testing.TB, delay time.Duration) *imageRegistry {
+func newImageRegistry(t *testing.T) *imageRegistry {
 	r := &imageRegistry{}
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, request *http.Request) {
 		r.requests.Add(1)
-		<-time.After(delay)
 		architectures, _ := r.platforms.LoadOrStore(path.Base(request.URL.Path), "amd64")
 		_, password, _ := request.BasicAuth()
 		switch {
@@ -94,7 +90,7 @@ func podWith(name, image string) manifests.Object {
 // TestImagesAreAskedFor follows a cluster whose registry changes after a rebuild.
 func TestImagesAreAskedFor(t *testing.T) {
 	const many = 300
-	w, registry := newWorld(t), newImageRegistry(t, 0)
+	w, registry := newWorld(t), newImageRegistry(t)
 	w.askRegistries(nil)
 	w.must(w.store.Store.Create(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "pull"}, Data: map[string][]byte{
 		".dockerconfigjson": fmt.Appendf(nil, `{"auths":{"%s/private":{"username":"me","password":"canary"}}}`, registry.host),
@@ -155,28 +151,4 @@ func TestImagesAreAskedFor(t *testing.T) {
 	expect("Warn", 2, "Warning Images 2 images cannot be pulled", moved)
 	setPolicy(v1alpha1.ImagesSkip)
 	expect("Skip", 0)
-}
-
-// BenchmarkCheckImages prints, in the format of `make bench`, what the evaluation of a repository with
-// 300 images costs if the registry takes 200 ms for each answer.
-func BenchmarkCheckImages(b *testing.B) {
-	w, registry, repo := newWorld(b), newImageRegistry(b, 200*time.Millisecond), gittest.NewRepo(b)
-	var pods strings.Builder
-	for i := range 300 {
-		fmt.Fprintf(&pods, "---\n{apiVersion: v1, kind: Pod, metadata: {name: p%d, namespace: default}, spec: {containers: [{name: a, image: '%s/app%d:1'}]}}\n", i, registry.host, i)
-	}
-	repo.Commit(map[string]string{"state/all.yaml": pods.String(), "capi/cluster.yaml": "apiVersion: cluster.x-k8s.io/v1beta2\nkind: Cluster\nmetadata: {name: dev}\nspec: {}\n"})
-	w.askRegistries(func(o *Options) { o.Engine = engine.New(engine.Options{Clock: w.clock}) })
-	server := gittest.NewServer(b, map[string]*gittest.Repo{"fleet.git": repo})
-	w.must(w.store.Store.Create(b.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "git"}, Data: map[string][]byte{"ca.crt": server.CA()}}))
-	w.ready(func(p *v1alpha1.RecoveryPlan) {
-		p.Spec.Source = v1alpha1.GitSource{URL: server.URL("fleet.git"), SecretRef: &v1alpha1.LocalSecretReference{Name: "git"}}
-	})
-	for _, name := range []string{"300_images", "300_images_again"} {
-		start := time.Now()
-		if found := w.checkNow(); strings.Contains(found, "Blocker") || strings.Contains(found, "Images") {
-			b.Fatal(found)
-		}
-		fmt.Fprintf(os.Stdout, "check.%s_ms %d ms\ncheck.%[1]s_requests %[3]d requests\n", name, time.Since(start).Milliseconds(), registry.requests.Swap(0))
-	}
 }

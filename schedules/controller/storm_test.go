@@ -14,7 +14,7 @@ import (
 // TestStorm has many schedules that are due in the same second, and stops the controller in the
 // middle. Each run must be created exactly once.
 func TestStorm(t *testing.T) {
-	const n = 100 // make bench has more
+	const n = 100
 	ctx, cancel := context.WithTimeout(t.Context(), 4*time.Minute)
 	defer cancel()
 	w, err := scheduleload.New(ctx, plane.Config)

@@ -345,31 +345,3 @@ func TestNeverFires(t *testing.T) {
 		mustParse(t, text)
 	}
 }
-
-func BenchmarkNext(b *testing.B) {
-	for _, bench := range []struct{ name, text, zone, after string }{
-		{"minutely", "* * * * *", "Europe/Rome", "2026-06-01T00:00:00Z"},
-		{"minutely in a fold", "* * * * *", "Europe/Rome", "2026-10-25T01:30:00Z"},
-		{"minutely before a day's gap", "* * * * *", "Pacific/Apia", "2011-12-30T09:59:00Z"},
-		{"leap day", "0 0 29 2 *", "America/New_York", "2097-01-01T00:00:00Z"},
-		{"beyond the tables", "30 2 * * 1-5", "America/New_York", "2090-01-01T00:00:00Z"},
-		{"back-dated", "0 0 29 2 *", "Europe/Rome", "0001-01-01T00:00:00Z"},
-	} {
-		b.Run(bench.name, func(b *testing.B) {
-			e, zone, after := mustParse(b, bench.text), mustZone(b, bench.zone), at(b, bench.after)
-			for b.Loop() {
-				if _, ok := e.Next(zone, after); !ok {
-					b.Fatal("no tick")
-				}
-			}
-		})
-	}
-}
-
-func BenchmarkLast(b *testing.B) {
-	e, zone := mustParse(b, "* * * * *"), mustZone(b, "Europe/Rome")
-	after, until := at(b, "2000-01-01T00:00:00Z"), at(b, "2026-06-01T00:00:00Z")
-	for b.Loop() {
-		e.Last(zone, after, until)
-	}
-}

@@ -22,9 +22,9 @@ import (
 const mostKept = 5
 
 type options struct {
-	tool, kind, speed string
-	repository        compat.Input
-	random, seed      uint64
+	tool, kind   string
+	repository   compat.Input
+	random, seed uint64
 }
 
 // comparison counts the results of all tools.
@@ -46,7 +46,6 @@ func main() {
 	flag.Uint64Var(&c.random, "random", 0, "number of random cases of each kind to compare instead")
 	flag.Uint64Var(&c.seed, "seed", 0, "number of the first random case")
 	flag.StringVar(&c.kind, "kind", "", "only this kind of random cases")
-	flag.StringVar(&c.speed, "speed", "", "program refloat, to compare its speed instead")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	err := c.run(ctx)
@@ -59,9 +58,6 @@ func main() {
 }
 
 func (c *comparison) run(ctx context.Context) (err error) {
-	if c.speed != "" {
-		return compat.Speed(ctx, c.out, c.speed)
-	}
 	compare := c.recordedCases
 	if c.random > 0 {
 		compare = c.randomCases

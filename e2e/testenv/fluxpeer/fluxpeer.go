@@ -1,4 +1,4 @@
-// Package fluxpeer runs Flux's kustomize-controller for tests and benchmarks, and stands in for its
+// Package fluxpeer runs Flux's kustomize-controller for tests, and stands in for its
 // source-controller.
 package fluxpeer
 

@@ -19,7 +19,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/wait"
-	"k8s.io/apimachinery/pkg/watch"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 )
@@ -142,52 +141,4 @@ func listOf(gvk schema.GroupVersionKind) *unstructured.UnstructuredList {
 	list := &unstructured.UnstructuredList{}
 	list.SetGroupVersionKind(gvk.GroupVersion().WithKind(gvk.Kind + "List"))
 	return list
-}
-
-// Await watches until the condition is True for count objects of a kind.
-func Await(ctx context.Context, c client.WithWatch, gvk schema.GroupVersionKind, condition string, count int) error {
-	list := listOf(gvk)
-	if err := c.List(ctx, list); err != nil {
-		return err
-	}
-	met := map[string]bool{}
-	for i := range list.Items {
-		met[list.Items[i].GetName()] = conditionIs(&list.Items[i], condition)
-	}
-	w, err := c.Watch(ctx, listOf(gvk), &client.ListOptions{Raw: &metav1.ListOptions{ResourceVersion: list.GetResourceVersion()}})
-	if err != nil {
-		return err
-	}
-	defer w.Stop()
-	for {
-		for name, is := range met {
-			if !is {
-				delete(met, name)
-			}
-		}
-		if len(met) >= count {
-			return nil
-		}
-		select {
-		case <-ctx.Done():
-			return context.Cause(ctx)
-		case event, open := <-w.ResultChan():
-			if !open || event.Type == watch.Error {
-				return fmt.Errorf("the watch of %s ended", gvk.Kind)
-			}
-			if o, ok := event.Object.(*unstructured.Unstructured); ok {
-				met[o.GetName()] = conditionIs(o, condition)
-			}
-		}
-	}
-}
-
-func conditionIs(o *unstructured.Unstructured, wanted string) bool {
-	conditions, _, _ := unstructured.NestedSlice(o.Object, "status", "conditions")
-	for _, entry := range conditions {
-		if c, ok := entry.(map[string]any); ok && c["type"] == wanted {
-			return c["status"] == "True"
-		}
-	}
-	return false
 }
