@@ -93,7 +93,7 @@ func TestExtendedBlockersKeepTheCluster(t *testing.T) {
 	}
 	refused("the policy", run.Status.Failure.Message)
 
-	out := box.must(t, "teardown", name, "-n", "default", "--confirm", name, "--force-unrecoverable", "--reason", "the shop is closed").stderr
+	out := box.must(t, "teardown", name, "-n", "default", "--confirm", name, "--override=unrecoverable", "--reason", "the shop is closed").stderr
 	assertGone(t, name)
 	forced := box.must(t, "report", runNamed(t, out), "-n", "default").stdout
 	for _, want := range []string{"the shop is closed", "blockers were ignored"} {

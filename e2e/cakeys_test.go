@@ -107,11 +107,11 @@ func TestExtendedIdentityFromAFile(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	said := box.must(t, "ca", "export", k.name, "-n", "default", "--to", file, "--recipient", mine.Recipient().String())
+	said := box.must(t, "cluster", "ca", "export", k.name, "-n", "default", file, "--recipient", mine.Recipient().String())
 	if info, err := os.Stat(file); err != nil || info.Mode().Perm() != 0o600 || strings.TrimSpace(said.stdout) != ca {
 		t.Errorf("exported: %v, %v, %q", info, err, said.stdout)
 	}
-	again := box.run(t, "ca", "export", k.name, "-n", "default", "--to", file, "--identity", keyFile)
+	again := box.run(t, "cluster", "ca", "export", k.name, "-n", "default", file, "--recipient", mine.Recipient().String())
 	if again.code != 2 || !strings.Contains(again.stderr, "use another file name") {
 		t.Errorf("exported over a file: exit code %d, %s", again.code, again.stderr)
 	}
@@ -122,11 +122,11 @@ func TestExtendedIdentityFromAFile(t *testing.T) {
 		t.Error("the teardown kept nothing")
 	}
 	lost := box.run(t, "rebuild", k.name, "-n", "default", "--confirm", k.name)
-	if lost.code != 1 || !strings.Contains(lost.stderr, "refloat ca import "+k.name) {
+	if lost.code != 1 || !strings.Contains(lost.stderr, "refloat cluster ca import "+k.name) {
 		t.Errorf("a rebuild without the keys: exit code %d\n%s", lost.code, lost.stderr)
 	}
 
-	brought := box.must(t, "ca", "import", k.name, file, "-n", "default", "--identity", keyFile)
+	brought := box.must(t, "cluster", "ca", "import", k.name, file, "-n", "default", "--identity", keyFile)
 	up := box.must(t, "rebuild", k.name, "-n", "default", "--confirm", k.name, "-o", "json")
 	assertVerified(t, parseReport(t, up.stdout))
 	if got := k.authority(); got != ca {

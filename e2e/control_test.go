@@ -52,7 +52,7 @@ func TestExtendedSecondPerson(t *testing.T) {
 	run := await(t, id, "the approval", func(r *v1alpha1.RecoveryRun) bool {
 		return inPhase(v1alpha1.PhaseApproval)(r) && r.Status.Waiting != nil
 	})
-	if r := box.run(t, "approve", id, "-n", "default"); r.code != 2 || !strings.Contains(r.stderr, "Ask another user") {
+	if r := box.run(t, "run", "approve", id, "-n", "default"); r.code != 2 || !strings.Contains(r.stderr, "Ask another user") {
 		t.Errorf("approving one's own run: exit code %d, %s", r.code, r.stderr)
 	}
 	own := approvalOf(run, "grace")
@@ -67,7 +67,7 @@ func TestExtendedSecondPerson(t *testing.T) {
 		t.Errorf("ordering under another name: %v", err)
 	}
 	out := box.must(t, "why", id, "-n", "default").stdout
-	for _, want := range []string{"Waiting in Approval", "a user other than", "refloat approve " + id} {
+	for _, want := range []string{"Waiting in Approval", "a user other than", "refloat run approve " + id} {
 		if !strings.Contains(out, want) {
 			t.Errorf("why says nothing of %q:\n%s", want, out)
 		}
@@ -96,27 +96,27 @@ func TestExtendedHoldSuspendAndCancel(t *testing.T) {
 	box.must(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)
 	before := clusterUID(t, name)
 
-	box.must(t, "hold", name, "-n", "default", "--for", "1h", "--reason", "a load test runs")
+	box.must(t, "cluster", "hold", name, "-n", "default", "--for", "1h", "--reason", "a load test runs")
 	if r := box.run(t, "teardown", name, "-n", "default", "--confirm", name); r.code != 1 || !strings.Contains(r.stderr, "a load test runs") {
 		t.Errorf("teardown of a held cluster: exit code %d\n%s", r.code, r.stderr)
 	}
 	if clusterUID(t, name) != before {
 		t.Fatal("the held cluster was replaced")
 	}
-	if r := box.run(t, "hold", name, "-n", "default", "--for", "1h"); r.code != 2 {
+	if r := box.run(t, "cluster", "hold", name, "-n", "default", "--for", "1h"); r.code != 2 {
 		t.Errorf("a hold without reason: exit code %d", r.code)
 	}
 
 	drill := start(t, "drill", "-f", repo.plan(t, name, neverStable, "state"))
 	await(t, drill, "to start", func(r *v1alpha1.RecoveryRun) bool { return r.Status.StartedAt != nil })
-	box.must(t, "suspend", drill, "-n", "default")
+	box.must(t, "run", "suspend", drill, "-n", "default")
 	await(t, drill, "to stand still", func(r *v1alpha1.RecoveryRun) bool { return r.Status.SuspendedAt != nil })
-	if out := box.must(t, "why", drill, "-n", "default").stdout; !strings.Contains(out, "refloat resume "+drill) {
+	if out := box.must(t, "why", drill, "-n", "default").stdout; !strings.Contains(out, "refloat run resume "+drill) {
 		t.Errorf("why of a suspended run:\n%s", out)
 	}
-	box.must(t, "resume", drill, "-n", "default")
+	box.must(t, "run", "resume", drill, "-n", "default")
 	await(t, drill, "to go on", func(r *v1alpha1.RecoveryRun) bool { return r.Status.SuspendedAt == nil })
-	box.must(t, "cancel", drill, "-n", "default", "--reason", "enough seen")
+	box.must(t, "run", "cancel", drill, "-n", "default", "--reason", "enough seen")
 	r := await(t, drill, "the end", finished)
 	if succeeded(r) || r.Status.Failure == nil || r.Status.Failure.Reason != "Cancelled" {
 		t.Errorf("cancelled: %+v", r.Status)
@@ -124,11 +124,11 @@ func TestExtendedHoldSuspendAndCancel(t *testing.T) {
 	if target := r.Status.Target; target != nil {
 		assertGone(t, target.Name)
 	}
-	if r := box.run(t, "cancel", drill, "-n", "default", "--reason", "again"); r.code != 2 {
+	if r := box.run(t, "run", "cancel", drill, "-n", "default", "--reason", "again"); r.code != 2 {
 		t.Errorf("cancelling a finished run: exit code %d", r.code)
 	}
 
-	box.must(t, "teardown", name, "-n", "default", "--confirm", name, "--override-holds", "--reason", "the load test may end")
+	box.must(t, "teardown", name, "-n", "default", "--confirm", name, "--override=holds", "--reason", "the load test may end")
 	assertGone(t, name)
 }
 

@@ -93,7 +93,7 @@ func TestExtendedDrain(t *testing.T) {
 	if why := box.run(t, "why", id, "-n", "default"); !strings.Contains(why.stdout, "PersistentVolumeClaim outside/outside") || !strings.Contains(why.stdout, "drain") {
 		t.Errorf("why:\n%s", why.stdout)
 	}
-	box.must(t, "cancel", id, "-n", "default", "--reason", "wrong cluster")
+	box.must(t, "run", "cancel", id, "-n", "default", "--reason", "wrong cluster")
 	run := await(t, id, "the end", func(r *v1alpha1.RecoveryRun) bool { return r.Status.FinishedAt != nil })
 	if run.Status.Previous.Drain.ResumedAt == nil || stopped(t, kube, "db") {
 		t.Errorf("what was stopped was not started again: %+v", run.Status.Previous.Drain)

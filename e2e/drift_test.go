@@ -24,8 +24,8 @@ func TestVerifyFindsDrift(t *testing.T) {
 	kube := kubernetes.NewForConfigOrDie(workload(t, name))
 	disguise(t, kube)
 	disguised := []string{"ClusterRoleBinding.rbac.authorization.k8s.io system:stranger", "Deployment.apps shop/catalogue", "Deployment.apps shop/other"}
-	for _, command := range []string{"verify", "diff", "loss"} {
-		box.run(t, command, name, "-n", "default").says(t, 1, disguised...)
+	for _, command := range []string{"verify", "verify --latest", "loss"} {
+		box.run(t, append(strings.Fields(command), name, "-n", "default")...).says(t, 1, disguised...)
 	}
 
 	if _, err := kube.AppsV1().Deployments("shop").Patch(t.Context(), "catalogue", types.MergePatchType,

@@ -124,7 +124,7 @@ func TestExtendedFailoverElsewhere(t *testing.T) {
 	far.planeDir(t, spare) // the cluster exists, and it is there
 	box.must(t, "verify", spare, "-n", "default")
 	box.must(t, "loss", spare, "-n", "default")
-	box.must(t, "failback", primary, "-n", "default", "--confirm", spare)
+	box.must(t, "failover", "back", primary, "-n", "default", "--confirm", spare)
 	if left, err := filepath.Glob(far.clusterFiles(spare) + "*"); err != nil || len(left) > 0 {
 		t.Errorf("left of cluster %s: %v, %v", spare, left, err)
 	}

@@ -153,13 +153,13 @@ func TestFailover(t *testing.T) {
 		t.Errorf("the record leads to %s", to)
 	}
 
-	if r := box.run(t, "rebuild", primary, "-n", "default", "--confirm", primary); r.code != 1 || !strings.Contains(r.stdout+r.stderr, "refloat failback "+primary) {
+	if r := box.run(t, "rebuild", primary, "-n", "default", "--confirm", primary); r.code != 1 || !strings.Contains(r.stdout+r.stderr, "refloat failover back "+primary) {
 		t.Errorf("a rebuild of what was fenced: exit code %d\n%s%s", r.code, r.stdout, r.stderr)
 	}
 	assertGone(t, primary)
 
 	box.must(t, "verify", spare, "-n", "default")
-	box.must(t, "failback", primary, "-n", "default", "--confirm", spare)
+	box.must(t, "failover", "back", primary, "-n", "default", "--confirm", spare)
 	box.must(t, "verify", primary, "-n", "default")
 	assertGone(t, spare)
 	if s := served(t, c, primary); s.Plan != primary || s.Epoch != 2 {
@@ -249,16 +249,16 @@ func TestExtendedFailoverSurvives(t *testing.T) {
 		t.Errorf("the Cluster was deleted %d times, want once", n)
 	}
 
-	id = start(t, "failback", primary, "-n", "default", "--confirm", spare)
+	id = start(t, "failover", "back", primary, "-n", "default", "--confirm", spare)
 	await(t, id, "the question", func(run *v1alpha1.RecoveryRun) bool {
 		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "403 Forbidden") && strings.Contains(run.Status.Waiting.For, "--unfenced")
 	})
-	for _, args := range [][]string{{"approve", id}, {"approve", id, "--unfenced"}, {"rollback", id}} {
+	for _, args := range [][]string{{"run", "approve", id}, {"run", "approve", id, "--unfenced"}, {"failover", "rollback", id}} {
 		if r := box.run(t, append(args, "-n", "default")...); r.code != 2 {
 			t.Errorf("%v: exit code %d\n%s", args, r.code, r.stderr)
 		}
 	}
-	box.must(t, "approve", id, "-n", "default", "--unfenced", "--reason", "I pulled the plug")
+	box.must(t, "run", "approve", id, "-n", "default", "--unfenced", "--reason", "I pulled the plug")
 	if run := await(t, id, "the end", finished); !succeeded(run) {
 		t.Fatalf("the failback: %+v", run.Status.Failure)
 	}

@@ -62,7 +62,7 @@ func proposes(p *v1alpha1.FailoverPolicy) bool {
 // output.
 func observe(t *testing.T, policy, name string) (stop func() string) {
 	t.Helper()
-	cmd := exec.CommandContext(t.Context(), box.refloat, "observe", policy, "-n", "default", "--name", name)
+	cmd := exec.CommandContext(t.Context(), box.refloat, "failover", "observe", policy, "-n", "default", "--name", name)
 	cmd.Env = append(os.Environ(), "KUBECONFIG="+filepath.Join(box.dir, "kubeconfig"), "HOME="+box.home)
 	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
 	var told bytes.Buffer
@@ -150,7 +150,7 @@ func TestExtendedPolicyProposes(t *testing.T) {
 	})
 	box.run(t, "get", "policies", primary, "-n", "default").says(t, 0, "Dead", "run is waiting for approval", second)
 	gets("Outage open", "ApprovalWaiting open")
-	box.must(t, "approve", second, "-n", "default", "--reason", "it is dead")
+	box.must(t, "run", "approve", second, "-n", "default", "--reason", "it is dead")
 	r := await(t, second, "the end", finished)
 	revive()
 	if !succeeded(r) {
@@ -174,7 +174,7 @@ func TestExtendedPolicyProposes(t *testing.T) {
 	if r := box.run(t, "teardown", spare, "-n", "default", "--confirm", spare); r.code != 1 || !strings.Contains(r.stderr, "is active for another plan") {
 		t.Errorf("a teardown of the active cluster: %d\n%s", r.code, r.stderr)
 	}
-	box.must(t, "teardown", spare, "-n", "default", "--confirm", spare, "--override-holds", "--reason", "the test is over")
+	box.must(t, "teardown", spare, "-n", "default", "--confirm", spare, "--override=holds", "--reason", "the test is over")
 	if err := c.Delete(t.Context(), policy); err != nil {
 		t.Fatal(err)
 	}

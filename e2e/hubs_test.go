@@ -38,7 +38,7 @@ func TestExtendedHubs(t *testing.T) {
 	}
 
 	// The Secret of Argo CD lacks its annotation, so this hub does not get the first cluster.
-	hub.rebuild(plan("1s")).says(t, 0, "HubFailed", "refloat register spoke")
+	hub.rebuild(plan("1s")).says(t, 0, "HubFailed", "refloat cluster register spoke")
 	var checked result
 	eventually(t, "the blocker of the hub", func(context.Context) (bool, error) { // a slow answer is only a warning
 		checked = box.run(t, "check", spoke, "-n", "default", "--now")
@@ -48,7 +48,7 @@ func TestExtendedHubs(t *testing.T) {
 	patchByHand(t, hub.read("v1", "Secret", "argo"), `{"metadata":{"annotations":{"refloat.dev/registered-by":"default/spoke"}}}`)
 	longer := client.RawPatch(types.JSONPatchType, []byte(`[{"op":"remove","path":"/spec/hubs/0/timeout"}]`))
 	check(t, hub.client.Patch(t.Context(), managed(t, v1alpha1.GroupVersion.String(), "RecoveryPlan", spoke), longer))
-	box.run(t, "register", spoke, "-n", "default", "--hub", "argo").says(t, 0, "hub argo: Secret spoke/argo points to https://")
+	box.run(t, "cluster", "register", spoke, "-n", "default", "--hub", "argo").says(t, 0, "hub argo: Secret spoke/argo points to https://")
 	first := hub.assertReachesSpoke()
 	patchByHand(t, hub.read(ocmAPI, "ManagedCluster", spoke), `{"metadata":{"labels":{"vendor":"Other"}}}`)
 
@@ -69,7 +69,7 @@ func TestExtendedHubs(t *testing.T) {
 
 	box.must(t, "teardown", spoke, "-n", "default", "--confirm", spoke)
 	assertGone(t, spoke)
-	box.run(t, "register", spoke, "-n", "default").says(t, 1, "is not running")
+	box.run(t, "cluster", "register", spoke, "-n", "default").says(t, 1, "is not running")
 	argo, managedCluster := hub.read("v1", "Secret", "argo"), hub.read(ocmAPI, "ManagedCluster", spoke)
 	if argo.GetLabels()["tier"] != "dev" || fieldOf(argo, "data.project") != base64.StdEncoding.EncodeToString([]byte("shop")) ||
 		!maps.Equal(managedCluster.GetLabels(), map[string]string{"tier": "dev", "vendor": "Other", "cluster.open-cluster-management.io/clusterset": "europe"}) {

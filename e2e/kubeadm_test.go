@@ -39,7 +39,7 @@ func TestExtendedKubeadmCluster(t *testing.T) {
 	if finished(run) || !strings.Contains(fieldOf(managed(t, controlPlanes, "KubeadmControlPlane", run.Status.Target.Name), "spec"), "--address 192.0.2.51") {
 		t.Errorf("the drill does not have its own address: %+v", run.Status.Failure)
 	}
-	box.must(t, "watch", id)
+	box.must(t, "run", "watch", id)
 	assertGone(t, run.Status.Target.Name)
 	if clusterUID(t, name) != live {
 		t.Fatal("the drill replaced the live cluster")
@@ -135,11 +135,11 @@ func TestExtendedImportOfAnExistingCluster(t *testing.T) {
 	whole := example(t, "kubeadm") + addons
 	applyByHand(t, "kubectl", whole, name)
 	awaitAvailable(t, name)
-	box.run(t, "import", "cluster", name).says(t, 0, "--git URL --path DIR", "--state DIR", "kubectl annotate cluster "+name)
+	box.run(t, "cluster", "import", name).says(t, 0, "--git URL --cluster-path DIR", "--path DIR", "kubectl annotate cluster "+name)
 
 	documents := strings.Split(whole, "\n---\n")
 	repo := newRepository(t, map[string]string{"cluster/cluster.yaml": strings.Join(documents[:2], "\n---\n"), "state/a.yaml": oneConfigMap})
-	command := []string{"import", "cluster", name, "--git", "file://" + repo.dir, "--path", "cluster", "--state", "state", "--adopt"}
+	command := []string{"cluster", "import", name, "--git", "file://" + repo.dir, "--cluster-path", "cluster", "--path", "state", "--adopt"}
 	box.run(t, command...).says(t, 0, "refers to KubeadmControlPlane imported, which is not in the cluster path", "kubectl annotate")
 
 	withoutWorkers := slices.DeleteFunc(slices.Clone(documents), func(d string) bool { return strings.Contains(d, "\nkind: MachineDeployment\n") })

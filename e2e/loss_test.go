@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"encoding/json"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -83,27 +84,35 @@ func TestExtendedLossIsAdoptedBeforeTeardown(t *testing.T) {
 	if clusterUID(t, name) != before {
 		t.Fatal("the cluster was replaced")
 	}
-	if out := box.must(t, "why", id, "-n", "default").stdout; !strings.Contains(out, "refloat adopt "+name) {
+	if out := box.must(t, "why", id, "-n", "default").stdout; !strings.Contains(out, "refloat cluster export "+name) {
 		t.Errorf("why does not tell what to do:\n%s", out)
 	}
 	if out := box.must(t, "report", id, "-n", "default").stdout; !strings.Contains(out, "Secret shop/payment") || strings.Contains(out, secretCanary) {
 		t.Errorf("the report:\n%s", out)
 	}
 
-	adopted := box.must(t, "adopt", name, "-n", "default", "--git", repo.dir, "--branch", "adopted")
+	// export writes objects into the repository, lists them in its kustomization and commits them.
+	export := func(args ...string) result {
+		const kustomization = "state/kustomization.yaml"
+		r := box.must(t, append([]string{"cluster", "export", name, "-n", "default", "--output-dir", filepath.Join(repo.dir, "state")}, args...)...)
+		for file := range strings.Lines(r.stdout) {
+			files[kustomization] = strings.Replace(files[kustomization], "resources:\n", "resources:\n  - "+filepath.Base(file), 1)
+		}
+		repo.commit(t, files)
+		return r
+	}
+	adopted := export()
 	for _, say := range []string{"not written: Secret shop/payment", "not written: change state/"} {
 		if !strings.Contains(adopted.stderr, say) {
-			t.Errorf("adopt does not say %q:\n%s", say, adopted.stderr)
+			t.Errorf("cluster export does not say %q:\n%s", say, adopted.stderr)
 		}
 	}
-	repo.git(t, "merge", "--quiet", "adopted")
 	left := []string{"Fields Deployment shop/catalogue", "Object Secret shop/payment"}
 	if got := lossOf(t, name); !slices.Equal(got, left) {
-		t.Errorf("after the merge, %q would be lost, want %q", got, left)
+		t.Errorf("after the commit, %q would be lost, want %q", got, left)
 	}
 	// The Secret is written only on request. The label is reverted.
-	box.must(t, "adopt", name, "-n", "default", "--git", repo.dir, "--branch", "adopted-2", "--include-secrets", "Secret/shop/payment")
-	repo.git(t, "merge", "--quiet", "adopted-2")
+	export("--include-secrets", "Secret/shop/payment")
 	if _, err := kube.AppsV1().Deployments("shop").Patch(t.Context(), "catalogue", types.MergePatchType, []byte(`{"metadata":{"labels":{"owner":null}}}`), metav1.PatchOptions{FieldManager: "kubectl-label"}); err != nil {
 		t.Fatal(err)
 	}

@@ -75,7 +75,7 @@ func TestExtendedManagedControlPlane(t *testing.T) {
 	applyByHand(t, "test", cluster, behind)
 	awaitAvailable(t, behind)
 	expired := serveWithTokens(t, name, workload(t, behind))
-	if watched := box.must(t, "watch", id); expired.Load() == 0 || strings.Contains(watched.stderr, "credentials") {
+	if watched := box.must(t, "run", "watch", id); expired.Load() == 0 || strings.Contains(watched.stderr, "credentials") {
 		t.Errorf("%d tokens expired; the run must not notice:\n%s", expired.Load(), watched.stderr)
 	}
 	box.must(t, "teardown", name, "--confirm", name)

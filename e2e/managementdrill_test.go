@@ -24,7 +24,7 @@ import (
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
 )
 
-// backupDriller runs refloat drill --management.
+// backupDriller runs refloat management drill.
 type backupDriller struct {
 	live *sandbox
 	// temp is TMPDIR of the command.
@@ -42,7 +42,7 @@ func TestExtendedManagementDrill(t *testing.T) {
 	var err error
 	d.temp, err = os.MkdirTemp(box.home, "drill") // below the home of the tests, so that it ends with them
 	check(t, err)
-	backUp := func() { d.live.must(t, append([]string{"management", "backup", "--to", d.backups}, write...)...) }
+	backUp := func() { d.live.must(t, append([]string{"management", "backup", d.backups}, write...)...) }
 
 	backUp()
 	repo := newRepository(t, map[string]string{"state/a.yaml": oneConfigMap})
@@ -98,7 +98,7 @@ func (d *backupDriller) assertNoTakeover(t *testing.T, write []string) {
 		kubeconfig.Clusters[name] = &clientcmdapi.Cluster{Server: front.URL}
 	}
 	check(t, clientcmd.WriteToFile(*kubeconfig, file))
-	d.live.must(t, append([]string{"management", "backup", "--to", d.backups, "--kubeconfig", file}, write...)...)
+	d.live.must(t, append([]string{"management", "backup", d.backups, "--kubeconfig", file}, write...)...)
 	front.Close()
 	restore := append([]string{"management", "restore", d.backups, "--unpause"}, d.keys...)
 	anotherBox(t).run(t, restore...).says(t, 1, "default/saved: another management cluster still renews", "nothing was unpaused")
@@ -108,7 +108,7 @@ func (d *backupDriller) assertNoTakeover(t *testing.T, write []string) {
 func (d *backupDriller) command(t *testing.T, flags ...string) *exec.Cmd {
 	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Minute)
 	t.Cleanup(cancel)
-	cmd := exec.CommandContext(ctx, d.live.refloat, slices.Concat([]string{"drill", "--management", d.backups,
+	cmd := exec.CommandContext(ctx, d.live.refloat, slices.Concat([]string{"management", "drill", d.backups,
 		"--kubernetes-version", "1.36", "--kubeconfig", filepath.Join(d.live.dir, "kubeconfig"), "--as", "driller", "--as-group", "system:masters"}, d.keys, flags)...)
 	cmd.Env = append(os.Environ(), "TMPDIR="+d.temp, "REFLOAT_OFFLINE=1")
 	return cmd

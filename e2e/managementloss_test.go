@@ -63,14 +63,14 @@ func TestExtendedManagementClusterLost(t *testing.T) {
 	check(t, o.client.Create(t.Context(), schedule))
 	backups := t.TempDir()
 	write, read := backupKeys(t)
-	o.must(t, append([]string{"management", "backup", "--to", backups}, write...)...)
+	o.must(t, append([]string{"management", "backup", backups}, write...)...)
 	restore := append([]string{"management", "restore", backups}, read...)
 
 	lost := time.Now()
 	o.must(t, "sandbox", "break", "--management", "--dir", o.dir)
 	assertSurvived(t, "without a management cluster", identities, o.identities(t))
 	o.startManagement(t)
-	o.run(t, "verify", first).says(t, 2, first)
+	o.run(t, "verify", first).says(t, 3, first)
 	assertSurvived(t, "with an empty management cluster", identities, o.identities(t))
 	empty := time.Now()
 	o.run(t, restore...).says(t, 0, last+": paused; matches the backup")
@@ -140,7 +140,7 @@ func newOrphans(t *testing.T, count int) *orphans {
 			runs = append(runs, o.detach(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name).Name)
 		}
 		for _, run := range runs {
-			o.must(t, "watch", run)
+			o.must(t, "run", "watch", run)
 		}
 	}
 	secrets := kubernetes.NewForConfigOrDie(o.management(t)).CoreV1().Secrets("default")

@@ -66,7 +66,7 @@ func (o *openShiftActor) install(name, definitions string) {
 		c := managed(t, clusterAPI, "Cluster", name)
 		return c.GetUID() != "" && fieldOf(c, "spec.paused") != "true", nil
 	})
-	box.must(t, "suspend", o.run)
+	box.must(t, "run", "suspend", o.run)
 	await(t, o.run, "to be suspended", func(r *v1alpha1.RecoveryRun) bool { return r.Status.SuspendedAt != nil })
 	patchByHand(t, managed(t, "controlplane.cluster.x-k8s.io/v1alpha1", "LocalControlPlane", name), `{"metadata":{"annotations":{"cluster.x-k8s.io/paused":null}}}`)
 	awaitAvailable(t, name)
@@ -84,7 +84,7 @@ func (o *openShiftActor) install(name, definitions string) {
 	o.create("machine-config-operator", "{apiVersion: "+machineConfigAPI+", kind: MachineConfigPool, metadata: {name: worker}, "+
 		"spec: {machineConfigSelector: {matchLabels: {machineconfiguration.openshift.io/role: worker}}}}")
 	o.report("machine-config-controller", machineConfigAPI, "MachineConfigPool", "", "worker", `{"conditions":[{"type":"Updated","status":"True"}]}`)
-	box.must(t, "resume", o.run)
+	box.must(t, "run", "resume", o.run)
 }
 
 func (o *openShiftActor) rollOut() {

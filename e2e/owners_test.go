@@ -40,7 +40,7 @@ func nightWithFlux(t *testing.T, names []string) {
 	applyWithFlux(t, names)
 	for _, name := range names {
 		awaitAvailable(t, name)
-		imported := box.must(t, "import", "cluster", name, "--state", "state", "--adopt")
+		imported := box.must(t, "cluster", "import", name, "--path", "state", "--adopt")
 		imported.says(t, 0, "✔ "+name, "path: clusters/"+name, "Refloat suspends Kustomization default/fleet")
 		applyByHand(t, "kubectl", strings.TrimPrefix(imported.stdout, "---\n"), name)
 		patchByHand(t, managed(t, "refloat.dev/v1alpha1", "RecoveryPlan", name), `{"metadata":{"labels":{"tier":"fluxed"}}}`)
@@ -57,14 +57,14 @@ func nightWithFlux(t *testing.T, names []string) {
 	var runs []*v1alpha1.RecoveryRun
 	for range names {
 		runs = append(runs, nextOf(t, c, schedule, runs))
-		box.run(t, "watch", runs[len(runs)-1].Name).says(t, 0, "Kustomization default/fleet stays suspended")
+		box.run(t, "run", "watch", runs[len(runs)-1].Name).says(t, 0, "Kustomization default/fleet stays suspended")
 	}
 
 	// The first cluster that wakes up must not bring the other one back.
-	box.run(t, "wake", names[0]).says(t, 0, "stays suspended until Refloat rebuilds default/"+names[1])
+	box.run(t, "schedule", "wake", names[0]).says(t, 0, "stays suspended until Refloat rebuilds default/"+names[1])
 	reconcileFlux(t, "night")
 	assertGone(t, names[1])
-	box.run(t, "wake", names[1]).says(t, 0, "Kustomization default/fleet is active")
+	box.run(t, "schedule", "wake", names[1]).says(t, 0, "Kustomization default/fleet is active")
 
 	// Flux has the objects again, and can remove a field that Refloat created.
 	rebuilt := clusterUID(t, names[0])
@@ -129,13 +129,13 @@ func TestExtendedArgoManagedCluster(t *testing.T) {
   status: {resources: [{group: cluster.x-k8s.io, kind: Cluster, namespace: default, name: argoed}]}}`, "")
 	box.run(t, "check", name, "--now").says(t, 1, "spec.preservedFields.annotations")
 	patchByHand(t, set, `{"spec":{"preservedFields":{"annotations":["`+skip+`","refloat.dev/suspended-for"]}}}`)
-	box.run(t, "import", "cluster", name, "--state", "state").says(t, 0, "✔ "+name, "branch: main")
+	box.run(t, "cluster", "import", name, "--path", "state").says(t, 0, "✔ "+name, "branch: main")
 
 	box.run(t, "teardown", name, "--confirm", name).says(t, 0, "Application default/clusters stays suspended")
 	if got := managed(t, argoAPI, "Application", "clusters").GetAnnotations(); got[skip] != "true" {
 		t.Errorf("the Application is not suspended: %v", got)
 	}
-	box.must(t, "wake", name)
+	box.must(t, "schedule", "wake", name)
 	if got := managed(t, argoAPI, "Application", "clusters").GetAnnotations(); len(got) > 0 {
 		t.Errorf("the Application is not resumed: %v", got)
 	}

@@ -63,7 +63,7 @@ func TestExtendedOneAccountAlone(t *testing.T) {
 	restore()
 	// Without the policy, any user could have ordered and approved this run.
 	await(t, run.Name, "the reason", waitsFor("was installed after the run was created"))
-	box.must(t, "cancel", run.Name, "-n", "default", "--reason", "again")
+	box.must(t, "run", "cancel", run.Name, "-n", "default", "--reason", "again")
 	run = await(t, start(t, "teardown", name, "-n", "default", "--confirm", name), "the approval", inPhase(v1alpha1.PhaseApproval))
 	if err := as(t, "grace").Create(t.Context(), approvalOf(run, "grace")); err != nil {
 		t.Fatal(err)

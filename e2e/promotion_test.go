@@ -142,30 +142,30 @@ func (s *stages) verifyInQA() {
 	box.must(s.t, "rebuild", "-f", s.plan(qaPlan, "ref: {branch: main}", "  verify: {attestation: {secretRef: {name: stage-signing}}}\n"), "--confirm", qaPlan)
 	s.release("v3")
 	eventually(s.t, "the final report of qa", func(context.Context) (bool, error) {
-		return strings.Contains(box.run(s.t, "promote", prodPlan, "-n", "default").stdout, "signature is not valid"), nil
+		return strings.Contains(box.run(s.t, "cluster", "promote", prodPlan, "-n", "default").stdout, "signature is not valid"), nil
 	})
 }
 
 func (s *stages) promote() {
-	approve := "promote " + prodPlan + " --approve --as ada --as-group system:masters --commit " + s.candidate
+	approve := "cluster promote " + prodPlan + " --approve --as ada --as-group system:masters --commit " + s.candidate
 	s.says(approve, 1, "signature is not valid")
 	check(s.t, s.patchProd("eve", fmt.Sprintf(`{"spec":{"source":{"promotedFrom":{"publicKey":%q}}}}`, s.publicKey)))
 	s.says(approve, 1, "cannot be promoted: it was verified for")
 	check(s.t, s.patchProd("eve", `{"spec":{"source":{"promotedFrom":{"verifiedFor":null}}}}`))
-	s.says("promote "+prodPlan, 0, s.first[:12]+" -> "+s.candidate[:12], "~ ConfigMap fine/shop", `data.version: "v1" -> "v2"`, "was set by hand", "Nothing was changed")
+	s.says("cluster promote "+prodPlan, 0, s.first[:12]+" -> "+s.candidate[:12], "~ ConfigMap fine/shop", `data.version: "v1" -> "v2"`, "was set by hand", "Nothing was changed")
 	s.says(approve, 0, "Promoted plan "+prodPlan)
 
 	check(s.t, s.patchProd("eve", `{"metadata":{"annotations":{"refloat.dev/changed-by":"eve"}},"spec":{"teardown":{"serviceAccounts":["ci/bot"]}}}`))
 	name := s.awaitsApproval("rebuild")
-	s.says("approve "+name+" --as eve --as-group system:masters", 2, "eve last changed spec.teardown")
-	s.says("approve "+name+" --as ada --as-group system:masters", 2, "ada last changed the promoted commit")
+	s.says("run approve "+name+" --as eve --as-group system:masters", 2, "eve last changed spec.teardown")
+	s.says("run approve "+name+" --as ada --as-group system:masters", 2, "ada last changed the promoted commit")
 	if pinned := s.approve(name).Status.Pinned; pinned.Commit != s.candidate || pinned.Unpromoted {
 		s.t.Errorf("rebuilt at commit %s (set by hand: %v), want the promoted %s", pinned.Commit, pinned.Unpromoted, s.candidate)
 	}
 
 	// A plan that is applied from Git has the commit, but no record of its promotion.
 	check(s.t, s.patchProd("eve", `{"metadata":{"annotations":{"refloat.dev/promoted":null}}}`))
-	if r := s.says("promote "+prodPlan, 0, "already has commit"); strings.Contains(r.stderr, "by hand") {
+	if r := s.says("cluster promote "+prodPlan, 0, "already has commit"); strings.Contains(r.stderr, "by hand") {
 		s.t.Error("the warning stays after the promotion")
 	}
 }
@@ -177,7 +177,7 @@ func (s *stages) awaitsApproval(operation string) string {
 
 // approve lets a user who neither promoted nor started the run approve it.
 func (s *stages) approve(name string) *v1alpha1.RecoveryRun {
-	s.says("approve "+name+" --as bob --as-group system:masters", 0)
+	s.says("run approve "+name+" --as bob --as-group system:masters", 0)
 	run := await(s.t, name, "the end", finished)
 	if !succeeded(run) {
 		s.t.Fatalf("run %s: %+v", name, run.Status)
@@ -189,13 +189,13 @@ func (s *stages) approve(name string) *v1alpha1.RecoveryRun {
 func (s *stages) compareBoth() string {
 	file := filepath.Join(s.t.TempDir(), "allowed.yaml")
 	check(s.t, os.WriteFile(file, []byte("[{reason: each region has its own name, name: region, fields: [data.name]}]"), 0o600))
-	return fmt.Sprintf("compare %s %s --allowed %s", qaPlan, prodPlan, file)
+	return fmt.Sprintf("verify %s %s --allowed %s", qaPlan, prodPlan, file)
 }
 
 func (s *stages) compare() {
-	s.says("compare "+qaPlan+" "+prodPlan, 1, "differ in 1 of", `data.name: "eu" -> "us"`)
+	s.says("verify "+qaPlan+" "+prodPlan, 1, "differ in 1 of", `data.name: "eu" -> "us"`)
 	s.says(s.compareBoth(), 0, "are identical", "allowed ConfigMap fine/region (each region has its own name)")
-	s.says("baseline -l fleet=stages", 0, "3 objects in base", qaPlan+" Matches 0 0 1 0", prodPlan+" Matches 0 0 1 0")
+	s.says("verify --baseline -l fleet=stages", 0, "3 objects in base", qaPlan+" Matches 0 0 1 0", prodPlan+" Matches 0 0 1 0")
 }
 
 // drift deletes, changes and adds objects in prod. No command may show the credentials among them.
@@ -211,10 +211,10 @@ func (s *stages) drift() {
 
 	s.says(s.compareBoth(), 1, "differ in 3 of", "fine/policy: only in "+qaPlan, "fine/payment: only in "+prodPlan,
 		`data.level: (none) -> "debug"`, "data.copy (values not shown)", "data.db (values not shown)")
-	s.says("baseline -l fleet=stages", 1, qaPlan+" Matches 0 0 1 0", prodPlan+" Differs 1 1 1 1",
+	s.says("verify --baseline -l fleet=stages", 1, qaPlan+" Matches 0 0 1 0", prodPlan+" Differs 1 1 1 1",
 		"lacks ConfigMap fine/policy", "changes ConfigMap fine/shop", "not in Git Secret fine/payment", `"debug" (set by kubectl-edit)`)
-	s.says("baseline -l fleet=stages -o html", 1, "<html", "fine/policy", "fine/shop", "fine/region", "fine/payment", "debug")
-	for _, command := range []string{"verify ", "diff "} {
+	s.says("verify --baseline -l fleet=stages -o html", 1, "<html", "fine/policy", "fine/shop", "fine/region", "fine/payment", "debug")
+	for _, command := range []string{"verify ", "verify --latest "} {
 		s.says(command+prodPlan, 1, "data.copy", "data.db", "debug")
 	}
 }

@@ -212,7 +212,7 @@ func TestExtendedDrillEndedInEveryPhase(t *testing.T) {
 	for _, phase := range []v1alpha1.Phase{v1alpha1.PhasePreflight, v1alpha1.PhaseProvision, v1alpha1.PhaseBootstrap, v1alpha1.PhaseWaves, v1alpha1.PhaseVerify} {
 		id := start(t, "drill", "-f", plan)
 		await(t, id, "to get there", func(r *v1alpha1.RecoveryRun) bool { return entered(r, phase) })
-		box.must(t, "cancel", id, "-n", "default", "--reason", "in "+string(phase))
+		box.must(t, "run", "cancel", id, "-n", "default", "--reason", "in "+string(phase))
 		assertInterrupted(t, id, "Cancelled")
 	}
 	id := start(t, "drill", "-f", plan)

@@ -17,13 +17,13 @@ metadata: {name: broken, namespace: default}
 spec: {ports: [{port: 70000}]}
 `})
 	r := box.run(t, "rebuild", "-f", repo.plan(t, name, "", "state")) // there is no cluster, so nothing to confirm
-	if r.code != 1 || !strings.Contains(r.stderr, "refloat retry "+name) && !strings.Contains(r.stderr, "Service default/broken") {
+	if r.code != 1 || !strings.Contains(r.stderr, "refloat run retry "+name) && !strings.Contains(r.stderr, "Service default/broken") {
 		t.Fatalf("exit code %d\n%s%s", r.code, r.stdout, r.stderr)
 	}
 	failed := box.must(t, "get", "runs", "-n", "default", "-o", "json").stdout
 	id := runOf(t, failed, name)
 	before := clusterUID(t, name)
-	if why := box.run(t, "why", id, "-n", "default").stdout; !strings.Contains(why, "refloat retry "+id) {
+	if why := box.run(t, "why", id, "-n", "default").stdout; !strings.Contains(why, "refloat run retry "+id) {
 		t.Errorf("why does not speak of a retry:\n%s", why)
 	}
 
@@ -34,7 +34,7 @@ metadata: {name: broken, namespace: default}
 spec: {ports: [{port: 7000}]}
 `})
 	out := t.TempDir()
-	again := box.must(t, "retry", id, "-n", "default", "--report-dir", out)
+	again := box.must(t, "run", "retry", id, "-n", "default", "--report-dir", out)
 	if after := clusterUID(t, name); after != before {
 		t.Errorf("the retry made another cluster: %s, then %s", before, after)
 	}
@@ -43,7 +43,7 @@ spec: {ports: [{port: 7000}]}
 	}
 	box.must(t, "verify", name, "-n", "default")
 	box.must(t, "teardown", name, "-n", "default", "--confirm", name)
-	box.run(t, "retry", id, "-n", "default").says(t, 2, "its cluster no longer exists")
+	box.run(t, "run", "retry", id, "-n", "default").says(t, 2, "its cluster no longer exists")
 	box.run(t, "teardown", name, "-n", "default").says(t, 0, "does not exist; nothing was changed")
 }
 
@@ -68,7 +68,7 @@ func TestExtendedRetryFixesAWorkload(t *testing.T) {
 	}
 
 	repo.commit(t, map[string]string{"state/web.yaml": web("")})
-	again := box.must(t, "retry", id, "-n", "default", "-o", "json").stdout
+	again := box.must(t, "run", "retry", id, "-n", "default", "-o", "json").stdout
 	report := parseReport(t, again)
 	assertVerified(t, report)
 	for _, wave := range report.Waves {

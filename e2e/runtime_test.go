@@ -28,7 +28,7 @@ func runTimeRepository(t *testing.T) (*repository, map[string]string) {
 	return newRepository(t, files), files
 }
 
-// TestExtendedUnitThatIsLeftToFlux runs Flux's kustomize-controller on the new cluster. It also shows refloat diff.
+// TestExtendedUnitThatIsLeftToFlux runs Flux's kustomize-controller on the new cluster. It also shows refloat verify --latest.
 func TestExtendedUnitThatIsLeftToFlux(t *testing.T) {
 	flux, err := fluxpeer.Build(t.Context(), "testenv/fluxpeer/controller") // before other tests need the processors
 	if err != nil {
@@ -39,12 +39,12 @@ func TestExtendedUnitThatIsLeftToFlux(t *testing.T) {
 	repo, files := runTimeRepository(t)
 	assertVerified(t, parseReport(t, box.must(t, "rebuild", "-f", repo.plan(t, name, "", "late/entry", "flux"), "--confirm", name, "-o", "json").stdout))
 
-	box.run(t, "diff", name).says(t, 0, "0 to add, 0 to change, 0 to remove")
+	box.run(t, "verify", name, "--latest").says(t, 0, "0 to add, 0 to change, 0 to remove")
 	repo.commit(t, map[string]string{
 		"late/web/a.yaml":   strings.Replace(files["late/web/a.yaml"], "name: web", "name: shop", 1),
 		"late/entry/a.yaml": strings.Replace(files["late/entry/a.yaml"], ", dependsOn: [{name: tunnel}]", "", 1),
 	})
-	box.run(t, "diff", name).says(t, 1, "+ ConfigMap default/shop", "- ConfigMap default/web", "spec.dependsOn")
+	box.run(t, "verify", name, "--latest").says(t, 1, "+ ConfigMap default/shop", "- ConfigMap default/web", "spec.dependsOn")
 	repo.commit(t, files)
 
 	c, err := client.NewWithWatch(workload(t, name), client.Options{})

@@ -137,7 +137,7 @@ func TestExtendedScheduleThroughDST(t *testing.T) {
 	if err := c.Delete(t.Context(), schedule); err != nil {
 		t.Fatal(err)
 	}
-	box.must(t, "teardown", name, "-n", "default", "--confirm", name, "--override-holds", "--reason", "the test is over")
+	box.must(t, "teardown", name, "-n", "default", "--confirm", name, "--override=holds", "--reason", "the test is over")
 }
 
 // daily returns a cron expression for a time of day.
@@ -215,16 +215,16 @@ func checkSchedules(t *testing.T, name string) {
 	if s.NextTeardown == nil || s.NextRebuild == nil || len(s.Plans) != 1 || s.Plans[0].Rebuild == nil || s.Plans[0].Rebuild.Outcome != v1alpha1.OutcomeOrdered {
 		t.Errorf("status %+v", s)
 	}
-	out := box.must(t, "simulate", name, "--days", "2").stdout
+	out := box.must(t, "schedule", "simulate", name, "--days", "2").stdout
 	if !strings.Contains(out, "Teardown") || !strings.Contains(out, "Rebuild") {
 		t.Errorf("simulated: %s", out)
 	}
-	box.must(t, "snooze", name, "--for", "1h", "--reason", "a demo")
-	if r := box.run(t, "snooze", name, "--for", "400h", "--reason", "a demo"); r.code != 2 || !strings.Contains(r.stderr, "12h") {
+	box.must(t, "schedule", "snooze", name, "--for", "1h", "--reason", "a demo")
+	if r := box.run(t, "schedule", "snooze", name, "--for", "400h", "--reason", "a demo"); r.code != 2 || !strings.Contains(r.stderr, "12h") {
 		t.Errorf("a snooze beyond the limit: %d %s", r.code, r.stderr)
 	}
-	box.run(t, "unsnooze", name).says(t, 0, "is no longer snoozed", "hold/"+name+"-snooze-")
-	if r := box.run(t, "wake", name); r.code != 0 || !strings.Contains(r.stderr, "is already running") {
+	box.run(t, "schedule", "unsnooze", name).says(t, 0, "is no longer snoozed", "hold/"+name+"-snooze-")
+	if r := box.run(t, "schedule", "wake", name); r.code != 0 || !strings.Contains(r.stderr, "is already running") {
 		t.Errorf("wake of a cluster that is up: %d %s", r.code, r.stderr)
 	}
 }

@@ -53,13 +53,13 @@ func TestExtendedUpgrade(t *testing.T) {
 		t.Fatal(err)
 	}
 	before := await(t, run, "its status", func(*v1alpha1.RecoveryRun) bool { return true })
-	if r := upgraded.run(t, "uninstall"); r.code != 1 || !strings.Contains(r.stderr, "runs are not finished: default/"+run) {
+	if r := upgraded.run(t, "management", "uninstall"); r.code != 1 || !strings.Contains(r.stderr, "runs are not finished: default/"+run) {
 		t.Errorf("uninstall during a run: %+v", r)
 	}
 	rolledOut := make(chan error, 1)
 	client := kubernetes.NewForConfigOrDie(box.management(t))
 	go func() { rolledOut <- rollOut(t, client, image, programs, old) }()
-	t.Log(upgraded.must(t, "upgrade", "--image", image).stderr)
+	t.Log(upgraded.must(t, "management", "upgrade", "--image", image).stderr)
 	if err := <-rolledOut; err != nil {
 		t.Fatal(err)
 	}
@@ -70,7 +70,7 @@ func TestExtendedUpgrade(t *testing.T) {
 	}
 	assertVerified(t, parseReport(t, upgraded.must(t, "report", run, "-n", "default", "-o", "json").stdout))
 
-	t.Log(upgraded.must(t, "uninstall", "--purge", "--confirm", "refloat.dev").stderr)
+	t.Log(upgraded.must(t, "management", "uninstall", "--purge", "--confirm", "refloat.dev").stderr)
 	if n := deletionsOf(readAudit(t, filepath.Join(box.dir, "management")), name); n != 1 {
 		t.Errorf("the Cluster was deleted %d times, want once, by the rebuild", n)
 	}

@@ -77,7 +77,7 @@ func TestKubeconfigOfAnotherCluster(t *testing.T) {
 			t.Errorf("%s: exit code %d\n%s", command, r.code, r.stderr)
 		}
 	}
-	if r := box.run(t, "loss", dev, "-n", "default"); r.code != 2 {
+	if r := box.run(t, "loss", dev, "-n", "default"); r.code != 3 {
 		t.Errorf("loss of another cluster: exit code %d\n%s%s", r.code, r.stdout, r.stderr)
 	}
 	after, err := services.Get(t.Context(), "web", metav1.GetOptions{})

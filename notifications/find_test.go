@@ -132,7 +132,7 @@ func TestFind(t *testing.T) {
 		"suspected in a rollout":  {objects: unrecorded("Suspected", "Busy")},
 
 		"a run in progress": {objects: run()},
-		"approval":          {objects: run(asks), want: "ApprovalWaiting open: The rebuild of plan fleet/dev waits for approval | Run r1 waits for approval. | refloat approve r1 -n fleet"},
+		"approval":          {objects: run(asks), want: "ApprovalWaiting open: The rebuild of plan fleet/dev waits for approval | Run r1 waits for approval. | refloat run approve r1 -n fleet"},
 		"approved":          {objects: run(asks, approved)},
 		"no fence":          {objects: run(asks, approved, unfenced), want: "could not be fenced and may still run. | refloat why r1"},
 

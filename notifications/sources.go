@@ -61,7 +61,7 @@ func OfRun(run *v1alpha1.RecoveryRun, now time.Time) []Event {
 		if recovery.AskedUnfenced(run) {
 			e.Message += " The old cluster could not be fenced and may still run."
 		} else {
-			e.Command = fmt.Sprintf("refloat approve %s -n %s", run.Name, run.Namespace)
+			e.Command = fmt.Sprintf("refloat run approve %s -n %s", run.Name, run.Namespace)
 		}
 		if run.Spec.Reason != "" {
 			e.Message += " Reason for the run: " + run.Spec.Reason
@@ -169,7 +169,7 @@ func missed(s *v1alpha1.RecoverySchedule, plan *v1alpha1.ScheduledPlan, kind v1a
 	}
 	operation, command := "drill", "drill"
 	if kind == v1alpha1.EventRebuildLate {
-		operation, command = "rebuild", "wake"
+		operation, command = "rebuild", "schedule wake"
 	}
 	return one(Event{
 		ID: idOf(kind, s.UID, plan.UID, h.Nominal), Type: kind, State: Once, Namespace: s.Namespace, Plan: plan.Name, Schedule: s.Name, Time: h.At.Time,
@@ -196,7 +196,7 @@ func near(s *v1alpha1.RecoverySchedule, plan *v1alpha1.ScheduledPlan, zone *time
 			Namespace: s.Namespace, Plan: plan.Name, Schedule: s.Name, Time: at,
 			Title:   fmt.Sprintf("The cluster of plan %s/%s will be deleted at %s", s.Namespace, plan.Name, at.Format("15:04 MST")),
 			Message: fmt.Sprintf("Schedule %s deletes it. To keep it longer, snooze the teardown.", s.Name),
-			Command: fmt.Sprintf("refloat snooze %s -n %s --for 2h --reason WHY", plan.Name, s.Namespace),
+			Command: fmt.Sprintf("refloat schedule snooze %s -n %s --for 2h --reason WHY", plan.Name, s.Namespace),
 		})
 	}
 	return nil

@@ -14,6 +14,6 @@ func UnpromotedWarning(run *v1alpha1.RecoveryRun) string {
 	if !pinned.Unpromoted || src.PromotedFrom == nil {
 		return ""
 	}
-	return fmt.Sprintf("commit %.12s was set by hand, or its attestation from plan %s is gone or cannot be read. To check it: refloat promote %s -n %s --commit %[1]s",
+	return fmt.Sprintf("commit %.12s was set by hand, or its attestation from plan %s is gone or cannot be read. To check it: refloat cluster promote %s -n %s --commit %[1]s",
 		src.Ref.Commit, src.PromotedFrom.Plan, IncomingSide(run).Plan, run.Namespace)
 }

@@ -104,7 +104,7 @@ func FenceBegan(run *v1alpha1.RecoveryRun) bool {
 
 // LeftOpen says how to complete or undo a failover that ended after its fence began.
 func LeftOpen(run *v1alpha1.RecoveryRun) string {
-	f, undo := run.Status.Failover, "refloat failback "+run.Spec.PlanRef.Name
+	f, undo := run.Status.Failover, "refloat failover back "+run.Spec.PlanRef.Name
 	if f.From.Plan != run.Spec.PlanRef.Name {
 		undo = fmt.Sprintf("refloat failover %s --to %s", run.Spec.PlanRef.Name, f.From.Plan)
 	}

@@ -190,7 +190,7 @@ const (
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.policy) || !(self.policy in ['CommitAfter', 'RollBackAfter']) || has(self.after)",message="this policy requires after"
 type CommitRule struct {
-	// Policy is Immediately, Manual (wait up to a week for refloat commit or refloat rollback),
+	// Policy is Immediately, Manual (wait up to a week for refloat failover commit or refloat failover rollback),
 	// CommitAfter (commit after the time in after) or RollBackAfter (roll back after that time,
 	// unless a user commits).
 	//

@@ -70,7 +70,7 @@ type FailoverPolicySpec struct {
 	// +optional
 	// +kubebuilder:default={}
 	Unhealthy UnhealthyRule `json:"unhealthy,omitzero"`
-	// Observers are instances of 'refloat observe' that check the cluster from other locations.
+	// Observers are instances of 'refloat failover observe' that check the cluster from other locations.
 	// While one of them reaches the cluster, it does not count as dead. With Automatic, at least
 	// one of them must report it dead.
 	//
@@ -138,9 +138,9 @@ type UnhealthyRule struct {
 	Signals []Signal `json:"signals,omitempty"`
 }
 
-// Observer is an instance of 'refloat observe' at another location.
+// Observer is an instance of 'refloat failover observe' at another location.
 type Observer struct {
-	// Name of the observer, as in refloat observe POLICY --name NAME.
+	// Name of the observer, as in refloat failover observe POLICY --name NAME.
 	//
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`

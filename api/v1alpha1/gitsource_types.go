@@ -25,7 +25,7 @@ type GitSource struct {
 	//
 	// +optional
 	Ref GitRef `json:"ref,omitempty"`
-	// PromotedFrom takes commits from another plan: refloat promote sets ref.commit to a commit that
+	// PromotedFrom takes commits from another plan: refloat cluster promote sets ref.commit to a commit that
 	// its cluster was verified at. Runs read only ref.commit, so they do not depend on that plan.
 	//
 	// +optional

@@ -11,7 +11,7 @@ const AnnotationPromoted = "refloat.dev/promoted"
 // removed promotedFrom. The API server refuses any name other than that of the user who makes the change.
 const AnnotationPromotedBy = "refloat.dev/promoted-by"
 
-// PromotedFrom sets which commits refloat promote may write to ref.commit.
+// PromotedFrom sets which commits refloat cluster promote may write to ref.commit.
 type PromotedFrom struct {
 	// Plan names the plan in the same namespace whose cluster must have been verified at the commit.
 	// It needs spec.verify.attestation.

@@ -31,7 +31,7 @@ type access struct {
 }
 
 func (a *access) addFlags(flags *pflag.FlagSet) {
-	flags.StringVar(&a.kubeconfig, "kubeconfig", "", "kubeconfig of the management cluster (default: $KUBECONFIG, then ~/.kube/config)")
+	flags.StringVar(&a.kubeconfig, "kubeconfig", "", "kubeconfig file (default: $KUBECONFIG, then ~/.kube/config)")
 	flags.StringVar(&a.context, "context", "", "context of the kubeconfig")
 	flags.StringVarP(&a.namespace, "namespace", "n", "", "namespace of plans and runs (default: that of the context)")
 	flags.StringVar(&a.user, "as", "", "user to impersonate")

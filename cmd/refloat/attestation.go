@@ -16,40 +16,28 @@ import (
 	"github.com/refloat-dev/refloat/manifests/verify/attestation"
 )
 
-func newAttestationCommand(t terminal) *cobra.Command {
-	cmd := &cobra.Command{
-		Use:     "attestation",
-		Aliases: []string{"certificate"},
-		Short:   "Check signed verification results",
-		Args:    noArgsOr("command"),
-		RunE:    func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
-	}
-	cmd.AddCommand(newAttestationCheckCommand(t))
-	return cmd
-}
-
-func newAttestationCheckCommand(t terminal) *cobra.Command {
+func newCheckAttestationCommand(t terminal) *cobra.Command {
 	var output outputFormat
 	var key string
 	cmd := &cobra.Command{
-		Use:   "check FILE --key FILE",
+		Use:   "check-attestation FILE --public-key FILE",
 		Short: "Check a signed verification result",
 		Long: `Check the signature of a verification result and print what it says. No cluster is needed.
 
 Exit codes: 0 the signature is valid and the cluster matched; 1 the signature is not valid, or the
-cluster differed; 2 unknown.`,
+cluster differed; 2 wrong usage, or the file is not an attestation.`,
 		Args: oneArg("the file with the attestation"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if key == "" {
-				return usageError("--key is required: the file with the public key (PEM)")
+				return usageError("--public-key is required: the file with the public key (PEM)")
 			}
 			text, err := readSmall(key)
 			if err != nil {
-				return usageError("--key: %w", err)
+				return usageError("--public-key: %w", err)
 			}
 			public, err := attestation.ParseVerifyingKey(text)
 			if err != nil {
-				return usageError("--key %s: %w", key, err)
+				return usageError("--public-key %s: %w", key, err)
 			}
 			envelope, err := readSmall(args[0])
 			if err != nil {
@@ -57,9 +45,9 @@ cluster differed; 2 unknown.`,
 			}
 			s, err := attestation.Open(cmd.Context(), envelope, public)
 			if err != nil {
-				code := exitCouldNotTell
+				code := exitUsage
 				if errors.Is(err, attestation.ErrSignature) {
-					code = exitDiffers
+					code = exitFailed
 				}
 				return &exitError{code: code, err: err}
 			}
@@ -69,12 +57,12 @@ cluster differed; 2 unknown.`,
 				err = printAttestation(t.Out, s, public.ID())
 			}
 			if err == nil && s.Predicate.Verdict != attestation.Matches {
-				return &exitError{code: exitDiffers}
+				return &exitError{code: exitFailed}
 			}
 			return err
 		},
 	}
-	cmd.Flags().StringVar(&key, "key", "", "file with the public key (PEM)")
+	cmd.Flags().StringVar(&key, "public-key", "", "file with the public key (PEM)")
 	output.addFlag(cmd.Flags())
 	return cmd
 }

@@ -76,19 +76,19 @@ func TestAttestationCheck(t *testing.T) {
 		code     int
 		out, err string
 	}{
-		"match":         {[]string{match, "--key", public}, 0, "the cluster MATCHES the commit", ""},
-		"exemptions":    {[]string{match, "--key", public}, 0, "exempt  Job x: it is gone (by rule: a hook)", ""},
-		"as JSON":       {[]string{match, "--key", public, "-o", "json"}, 0, `"verdict": "Matches"`, ""},
-		"differs":       {[]string{differs, "--key", public}, 1, "the cluster DIFFERS from the commit", ""},
-		"other key":     {[]string{match, "--key", other}, 1, "", "the signature is not valid"},
-		"garbage":       {[]string{garbage, "--key", public}, 2, "", "not a DSSE envelope"},
-		"no such file":  {[]string{filepath.Join(dir, "none"), "--key", public}, 2, "", "no such file"},
-		"no key":        {[]string{match}, 2, "", "--key is required"},
-		"a private key": {[]string{match, "--key", private}, 2, "", "it is a private key"},
+		"match":         {[]string{match, "--public-key", public}, 0, "the cluster MATCHES the commit", ""},
+		"exemptions":    {[]string{match, "--public-key", public}, 0, "exempt  Job x: it is gone (by rule: a hook)", ""},
+		"as JSON":       {[]string{match, "--public-key", public, "-o", "json"}, 0, `"verdict": "Matches"`, ""},
+		"differs":       {[]string{differs, "--public-key", public}, 1, "the cluster DIFFERS from the commit", ""},
+		"other key":     {[]string{match, "--public-key", other}, 1, "", "the signature is not valid"},
+		"garbage":       {[]string{garbage, "--public-key", public}, 2, "", "not a DSSE envelope"},
+		"no such file":  {[]string{filepath.Join(dir, "none"), "--public-key", public}, 2, "", "no such file"},
+		"no key":        {[]string{match}, 2, "", "--public-key is required"},
+		"a private key": {[]string{match, "--public-key", private}, 2, "", "it is a private key"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var out, errs bytes.Buffer
-			code := execute(t.Context(), append([]string{"attestation", "check"}, tc.args...), terminal{In: strings.NewReader(""), Out: &out, Err: &errs})
+			code := execute(t.Context(), append([]string{"run", "check-attestation"}, tc.args...), terminal{In: strings.NewReader(""), Out: &out, Err: &errs})
 			if code != tc.code || !strings.Contains(out.String(), tc.out) || !strings.Contains(errs.String(), tc.err) {
 				t.Errorf("exit %d, want %d\nout: %s\nerr: %s", code, tc.code, &out, &errs)
 			}
@@ -103,10 +103,10 @@ func TestVerifyRefusesBadInput(t *testing.T) {
 		args []string
 		want string
 	}{
-		"nothing":           {nil, "give a plan name"},
-		"both":              {[]string{"plan", "--target-kubeconfig", "x"}, "give a plan name"},
-		"no repository":     {[]string{"--target-kubeconfig", "x"}, "requires --git and --path"},
-		"no such cluster":   {[]string{"--target-kubeconfig", filepath.Join(dir, "none"), "--git", dir, "--path", "."}, "--target-kubeconfig"},
+		"nothing":           {nil, "give one of these"},
+		"both":              {[]string{"plan", "--git", "x"}, "give one of these"},
+		"no repository":     {[]string{"--git", "x"}, "--git requires --path"},
+		"no such cluster":   {[]string{"--kubeconfig", filepath.Join(dir, "none"), "--git", dir, "--path", "."}, "--kubeconfig"},
 		"no such key":       {[]string{"plan", "--signing-key", filepath.Join(dir, "none")}, "no such file"},
 		"a public key":      {[]string{"plan", "--signing-key", public}, "it is a public key"},
 		"nothing to sign":   {[]string{"plan", "--attestation", "x"}, "--attestation requires --signing-key"},
@@ -115,7 +115,7 @@ func TestVerifyRefusesBadInput(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			var out, errs bytes.Buffer
 			code := execute(t.Context(), append([]string{"verify"}, tc.args...), terminal{In: strings.NewReader(""), Out: &out, Err: &errs})
-			if code != exitCouldNotTell || !strings.Contains(errs.String(), tc.want) || out.Len() > 0 {
+			if code != exitUsage || !strings.Contains(errs.String(), tc.want) || out.Len() > 0 {
 				t.Errorf("exit %d\nout: %s\nerr: %s", code, &out, &errs)
 			}
 		})

@@ -9,7 +9,6 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"github.com/spf13/cobra"
 	"golang.org/x/sync/errgroup"
 	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -23,46 +22,11 @@ import (
 	"github.com/refloat-dev/refloat/recovery/engine"
 )
 
-// clustersAtOnce limits how many clusters baseline reads at a time.
+// clustersAtOnce limits how many clusters --baseline reads at a time.
 const clustersAtOnce = 4
 
-type baselineOptions struct {
-	comparisonFlags
-	selector, from string
-	paths          []string
-	allowExtra     bool
-}
-
-func newBaselineCommand(t terminal, a *access) *cobra.Command {
-	o := &baselineOptions{}
-	cmd := &cobra.Command{
-		Use:   "baseline",
-		Short: "Show which clusters lack, change or add to shared manifests",
-		Long: `Compare the live cluster of each plan in the namespace with the baseline. The baseline is the newest
-commit of the paths that more than half of the plans list, or of --path. Refloat changes nothing.
-
-A cluster differs if it lacks or changes an object of the baseline, or has objects that are not in
-Git. The objects that its own plan adds are only listed.
-
-Exit codes: 0 all clusters match; 1 a cluster differs; 2 the result of a cluster is unknown.`,
-		Args: func(_ *cobra.Command, args []string) error {
-			if len(args) > 0 {
-				return usageError("baseline takes no arguments. Select plans with --selector")
-			}
-			return nil
-		},
-		RunE: func(cmd *cobra.Command, _ []string) error { return orUnknown(o.run(cmd.Context(), t, a)) },
-	}
-	flags := cmd.Flags()
-	o.addFlags(flags)
-	flags.StringVarP(&o.selector, "selector", "l", "", "select plans by label, e.g. tier=prod")
-	flags.StringArrayVar(&o.paths, "path", nil, "directory of the repository that belongs to the baseline (repeatable)")
-	flags.StringVar(&o.from, "from", "", "plan whose source renders the baseline (default: the first that lists all its paths)")
-	flags.BoolVar(&o.allowExtra, "allow-extra", false, "do not fail on objects that are not in Git")
-	return cmd
-}
-
-func (o *baselineOptions) run(ctx context.Context, t terminal, a *access) error {
+// compareBaseline compares the clusters of the namespace with the manifests that they share.
+func (o *verifyOptions) compareBaseline(ctx context.Context, t terminal, a *access, names []string) error {
 	allowed, err := o.allowed()
 	if err != nil {
 		return err
@@ -71,7 +35,7 @@ func (o *baselineOptions) run(ctx context.Context, t terminal, a *access) error 
 	if err != nil {
 		return err
 	}
-	s := &survey{baselineOptions: o, client: c, engine: e, rules: allowed}
+	s := &survey{verifyOptions: o, from: append(names, "")[0], client: c, engine: e, rules: allowed}
 	r, err := s.report(ctx, namespace)
 	if err != nil {
 		return err
@@ -88,14 +52,16 @@ func (o *baselineOptions) run(ctx context.Context, t terminal, a *access) error 
 	case err != nil || r.Result == baseline.Matches:
 		return err
 	case r.Result == baseline.Differs:
-		return &exitError{code: exitDiffers}
+		return &exitError{code: exitFailed}
 	}
-	return &exitError{code: exitCouldNotTell}
+	return &exitError{code: exitUnknown}
 }
 
 // survey compares the clusters of plans with their baseline.
 type survey struct {
-	*baselineOptions
+	*verifyOptions
+	// from is the plan whose source renders the baseline; empty for the first that lists all its paths.
+	from   string
 	client client.Client
 	engine engine.Engine
 	rules  verify.Allowances
@@ -108,7 +74,7 @@ func (s *survey) report(ctx context.Context, namespace string) (*baseline.Report
 	if err != nil {
 		return nil, err
 	}
-	from, err := baseline.Choose(plans, s.paths, s.from)
+	from, err := baseline.Choose(plans, s.target.paths, s.from)
 	if err != nil {
 		return nil, usageError("%w", err)
 	}

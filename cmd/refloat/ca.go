@@ -13,6 +13,7 @@ import (
 
 	agecrypt "filippo.io/age"
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -22,36 +23,30 @@ import (
 )
 
 func newCACommand(t terminal, a *access) *cobra.Command {
-	cmd := &cobra.Command{
-		Use:   "ca",
-		Short: "Back up and restore a cluster's CA keys",
-		Long: `The CA keys of a cluster decide which kubeconfigs and certificates are valid for it. With
+	cmd := noun("ca", "Back up and restore a cluster's CA keys", newCAExportCommand(t, a), newCAImportCommand(t, a))
+	cmd.Long = `The CA keys of a cluster decide which kubeconfigs and certificates are valid for it. With
 spec.cluster.ca: Keep, the next cluster of the plan gets the same keys. A backup file keeps them
-even if the management cluster is lost.`,
-		Args: noArgsOr("command"),
-		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
-	}
-	cmd.AddCommand(newCAExportCommand(t, a), newCAImportCommand(t, a))
+even if the management cluster is lost.`
 	return cmd
 }
 
-type caExport struct {
-	to, recipientsFile, keyFile string
-	recipients                  []string
-}
-
 func newCAExportCommand(t terminal, a *access) *cobra.Command {
-	o := &caExport{}
+	var public recipientsFlag
 	cmd := &cobra.Command{
-		Use:   "export PLAN --to FILE --recipient age1…",
+		Use:   "export PLAN FILE --recipient age1…",
 		Short: "Back up a cluster's CA keys, encrypted with age",
 		Long: `Write the CA keys of a cluster to a file, encrypted with age for the given public keys. If the
 cluster is down, the file holds the keys that the next one will get. The header is readable
 without a key: plan, cluster and SHA-256 of the CA certificate. You need the right to read
-Secrets.`,
-		Args: oneArg("the name of a plan. List plans: refloat get plans"),
+Secrets. An existing file is not overwritten.`,
+		Args: func(cmd *cobra.Command, args []string) error {
+			if len(args) != 2 {
+				return usageError("%s takes two arguments: the name of a plan, and the file to write", cmd.CommandPath())
+			}
+			return nil
+		},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			recipients, err := o.read()
+			recipients, err := public.read()
 			if err != nil {
 				return err
 			}
@@ -63,48 +58,32 @@ Secrets.`,
 			if err != nil {
 				return err
 			}
-			return o.export(cmd.Context(), t, c, plan, recipients)
+			return exportCA(cmd.Context(), t, c, plan, args[1], recipients)
 		},
 	}
-	flags := cmd.Flags()
-	flags.StringVar(&o.to, "to", "", "output file (not overwritten)")
-	flags.StringArrayVar(&o.recipients, "recipient", nil, "age public key that can open the file (repeatable)")
-	flags.StringVar(&o.recipientsFile, "recipients-file", "", "file with age public keys, one per line")
-	flags.StringVar(&o.keyFile, "identity", "", "file with age private keys (AGE-SECRET-KEY-1…) that can open the file")
+	public.add(cmd.Flags())
 	return cmd
 }
 
-// read returns the recipients for whom the file is encrypted.
-func (o *caExport) read() ([]agecrypt.Recipient, error) {
-	if o.to == "" {
-		return nil, usageError("--to FILE is required")
+// recipientsFlag has the age public keys for which a file is encrypted.
+type recipientsFlag []string
+
+func (f *recipientsFlag) add(flags *pflag.FlagSet) {
+	flags.StringArrayVar((*[]string)(f), "recipient", nil, "age public key to encrypt for (repeatable)")
+}
+
+func (f *recipientsFlag) read() ([]agecrypt.Recipient, error) {
+	if len(*f) == 0 {
+		return nil, usageError("--recipient age1… is required. To create a key: age-keygen")
 	}
-	texts := slices.Clone(o.recipients)
-	if o.recipientsFile != "" {
-		text, err := readSmall(o.recipientsFile)
-		if err != nil {
-			return nil, usageError("--recipients-file: %w", err)
-		}
-		texts = append(texts, string(text))
-	}
-	if o.keyFile != "" {
-		keys, err := readAgeKeys(o.keyFile)
-		if err != nil {
-			return nil, err
-		}
-		texts = slices.AppendSeq(texts, maps.Keys(keys))
-	}
-	if len(texts) == 0 {
-		return nil, usageError("--recipient age1…, --recipients-file or --identity is required. To create a key: age-keygen")
-	}
-	recipients, err := identity.Recipients(texts)
+	recipients, err := identity.Recipients(*f)
 	if err != nil {
 		return nil, usageError("%w", err)
 	}
 	return recipients, nil
 }
 
-func (o *caExport) export(ctx context.Context, t terminal, c client.Client, plan *v1alpha1.RecoveryPlan, recipients []agecrypt.Recipient) error {
+func exportCA(ctx context.Context, t terminal, c client.Client, plan *v1alpha1.RecoveryPlan, to string, recipients []agecrypt.Recipient) error {
 	id, from, err := cakeys.Export(ctx, c, plan)
 	if err != nil {
 		return explain(err, "read the CA keys")
@@ -117,10 +96,10 @@ func (o *caExport) export(ctx context.Context, t terminal, c client.Client, plan
 	if err != nil {
 		return usageError("%w", err)
 	}
-	if err := writeNew(o.to, file); err != nil {
+	if err := writeNew(to, file); err != nil {
 		return err
 	}
-	say(t.Err, "%s are saved in %s. Store the private age key elsewhere, and test both: refloat ca import", from, o.to)
+	say(t.Err, "%s are saved in %s. Store the private age key elsewhere, and test both: refloat cluster ca import", from, to)
 	_, err = fmt.Fprintln(t.Out, header.Authority)
 	return err
 }

@@ -95,12 +95,11 @@ func newVault(t *testing.T, ca map[string][]byte) *vault {
 
 func (v *vault) export(t *testing.T) error {
 	t.Helper()
-	o := &caExport{to: v.file, recipients: []string{v.key.Recipient().String()}}
-	recipients, err := o.read()
+	recipients, err := (&recipientsFlag{v.key.Recipient().String()}).read()
 	if err != nil {
 		t.Fatal(err)
 	}
-	return o.export(t.Context(), v.terminal(), v.c, v.plan, recipients)
+	return exportCA(t.Context(), v.terminal(), v.c, v.plan, v.file, recipients)
 }
 
 func (v *vault) bring(t *testing.T, plan *v1alpha1.RecoveryPlan, key agecrypt.Identity) error {

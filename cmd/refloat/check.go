@@ -23,9 +23,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery/recoverability"
 )
 
-// exitUnknown is the exit code of check when the result is unknown.
-const exitUnknown = 2
-
 type checkOptions struct {
 	now     bool
 	timeout time.Duration
@@ -40,7 +37,7 @@ func newCheckCommand(t terminal, a *access) *cobra.Command {
 changed. The controller checks each plan every half hour (spec.evaluate). --now asks for another
 check and waits for it.
 
-Exit codes: 0 it can be rebuilt; 1 it cannot; 2 unknown, or wrong usage.`,
+Exit codes: 0 it can be rebuilt; 1 it cannot; 2 wrong usage; 3 unknown.`,
 		Args: oneArg("the name of a plan. List plans: refloat get plans"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, namespace, err := a.connect()

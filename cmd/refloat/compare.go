@@ -3,14 +3,11 @@ package main
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"strings"
 	"time"
 
-	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 	"golang.org/x/sync/errgroup"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -22,21 +19,8 @@ import (
 	"github.com/refloat-dev/refloat/recovery/engine"
 )
 
-// comparisonFlags are the flags that compare and baseline share.
-type comparisonFlags struct {
-	allowedFile string
-	timeout     time.Duration
-	output      pageFormat
-}
-
-func (o *comparisonFlags) addFlags(flags *pflag.FlagSet) {
-	flags.StringVar(&o.allowedFile, "allowed", "", "YAML file with the allowed differences")
-	durationVar(flags, &o.timeout, "timeout", 5*time.Minute, "how long to wait for a cluster and its repository")
-	flags.VarP(&o.output, "output", "o", "output format: text, json, yaml or html")
-}
-
 // allowed checks the flags and returns the allowed differences.
-func (o *comparisonFlags) allowed() (verify.Allowances, error) {
+func (o *verifyOptions) allowed() (verify.Allowances, error) {
 	if o.timeout <= 0 {
 		return nil, usageError("--timeout must be longer than 0s")
 	}
@@ -67,44 +51,11 @@ func (o *pageFormat) Set(s string) error {
 	return nil
 }
 
-// orUnknown gives an error without an exit code the code for an unknown result.
-func orUnknown(err error) error {
-	if _, ok := errors.AsType[*exitError](err); ok || err == nil {
-		return err
+// comparePair compares two live clusters.
+func (o *verifyOptions) comparePair(ctx context.Context, t terminal, a *access, names []string) error {
+	if names[0] == names[1] || names[0] == "" || names[1] == "" {
+		return usageError("give the names of two different plans or contexts. List plans: refloat get plans")
 	}
-	return &exitError{code: exitCouldNotTell, err: fmt.Errorf("unknown: %w", err)}
-}
-
-type compareOptions struct {
-	comparisonFlags
-	contexts bool
-}
-
-func newCompareCommand(t terminal, a *access) *cobra.Command {
-	o := &compareOptions{}
-	cmd := &cobra.Command{
-		Use:   "compare PLAN PLAN",
-		Short: "Compare two live clusters",
-		Long: `Compare the live objects of two clusters, field by field. Refloat lists the differences, and each
-allowed difference with its reason. It never shows values of Secrets, and changes nothing.
-
---contexts compares any two clusters of the kubeconfig, without plans or Git.
-
-Exit codes: 0 identical, except for allowed differences; 1 different; 2 unknown.`,
-		Args: func(_ *cobra.Command, args []string) error {
-			if len(args) != 2 || args[0] == args[1] || args[0] == "" || args[1] == "" {
-				return usageError("compare needs the names of two different plans or contexts. List plans: refloat get plans")
-			}
-			return nil
-		},
-		RunE: func(cmd *cobra.Command, args []string) error { return orUnknown(o.run(cmd.Context(), t, a, args)) },
-	}
-	o.addFlags(cmd.Flags())
-	cmd.Flags().BoolVar(&o.contexts, "contexts", false, "the arguments are contexts of the kubeconfig, not plans")
-	return cmd
-}
-
-func (o *compareOptions) run(ctx context.Context, t terminal, a *access, names []string) error {
 	allowed, err := o.allowed()
 	if err != nil {
 		return err
@@ -132,7 +83,7 @@ func (o *compareOptions) run(ctx context.Context, t terminal, a *access, names [
 		err = o.output.write(t.Out, pair)
 	}
 	if err == nil && !pair.Identical {
-		return &exitError{code: exitDiffers}
+		return &exitError{code: exitFailed}
 	}
 	return err
 }

@@ -18,18 +18,29 @@ func TestComparisonsExitUnknown(t *testing.T) {
 	kubeconfig := filepath.Join(t.TempDir(), "kubeconfig")
 	must(t, os.WriteFile(kubeconfig, []byte(`{current-context: a, clusters: [{name: c, cluster: {server: "`+server.URL+`"}}],
 contexts: [{name: a, context: {cluster: c}}, {name: b, context: {cluster: c}}]}`), 0o600))
-	for line, want := range map[string]string{
-		"compare a a":                         "two different plans",
-		"compare a b -o junit":                "use text, json, yaml or html",
-		"compare a b --allowed " + kubeconfig: "not a list of allowed differences",
-		"compare a b":                         "read the plan",
-		"compare --contexts a b":              "read the version of the API server",
-		"baseline":                            "list plans",
-		"baseline -l ==":                      "--selector",
+	for line, want := range map[string]struct {
+		code int
+		text string
+	}{
+		"a a":                         {exitUsage, "two different plans"},
+		"a b c":                       {exitUsage, "give one of these"},
+		"a b -o junit":                {exitUsage, "use text, json, yaml or html"},
+		"a -o html":                   {exitUsage, "only for two clusters"},
+		"a b --allowed " + kubeconfig: {exitUsage, "not a list of allowed differences"},
+		"a b --thorough":              {exitUsage, "--thorough cannot be combined with two clusters"},
+		"a --allowed x":               {exitUsage, "--allowed cannot be combined with one plan"},
+		"--baseline --latest":         {exitUsage, "--latest cannot be combined with --baseline"},
+		"--baseline -l ==":            {exitUsage, "--selector"},
+		"a":                           {exitUnknown, "unknown: "},
+		"a --latest":                  {exitUnknown, "read the plan"},
+		"a b":                         {exitUnknown, "read the plan"},
+		"--contexts a b":              {exitUnknown, "read the version of the API server"},
+		"--git . --path . --offline":  {exitUnknown, "read the version of the API server"},
+		"--baseline":                  {exitUnknown, "list plans"},
 	} {
 		var out, errs bytes.Buffer
-		code := execute(t.Context(), append(strings.Fields(line), "--kubeconfig", kubeconfig), terminal{In: strings.NewReader(""), Out: &out, Err: &errs})
-		if code != exitCouldNotTell || out.Len() > 0 || !strings.Contains(errs.String(), want) {
+		code := execute(t.Context(), append(strings.Fields("verify "+line), "--kubeconfig", kubeconfig), terminal{In: strings.NewReader(""), Out: &out, Err: &errs})
+		if code != want.code || out.Len() > 0 || !strings.Contains(errs.String(), want.text) {
 			t.Errorf("%s: exit %d\n%s%s", line, code, &out, &errs)
 		}
 	}

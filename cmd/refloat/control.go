@@ -72,7 +72,7 @@ it is stopped: two active clusters destroy data.`,
 				return explain(err, "approve the run")
 			}
 			cluster := recovery.OutgoingSide(run).Cluster
-			say(t.Err, "%s approved the %s of cluster %s at commit %.12s. Watch: refloat watch %s -n %s",
+			say(t.Err, "%s approved the %s of cluster %s at commit %.12s. Watch: refloat run watch %s -n %s",
 				approval.Spec.ApprovedBy, run.Spec.Operation, cluster, run.Status.Pinned.Commit, run.Name, run.Namespace)
 			_, err = fmt.Fprintf(t.Out, "runapproval/%s created\n", approval.Name)
 			return err

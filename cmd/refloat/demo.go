@@ -44,7 +44,7 @@ Without DIR, the demo uses a built-in example. With DIR, it uses one cluster of 
 tree, and disables in every run what a drill disables, so that nothing reaches production.
 
 Exit codes: 0 every run succeeded; 1 a step failed; 2 wrong usage; 3 interrupted before the
-end, or the drill missed its objective.`,
+end; 5 the drill missed its objective.`,
 		Example: `  refloat demo
   refloat demo --keep
   refloat demo ~/fleet --path clusters/dev`,

@@ -7,14 +7,12 @@ import (
 	"io"
 	"strings"
 
-	"github.com/spf13/cobra"
-
 	"github.com/refloat-dev/refloat/recovery/controller"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
-// difference is the output of diff.
+// difference is the output of verify --latest.
 type difference struct {
 	Commit  string           `json:"commit"`
 	Added   []report.Finding `json:"added,omitempty"`
@@ -22,37 +20,16 @@ type difference struct {
 	Removed []report.Finding `json:"removed,omitempty"`
 }
 
-func newDiffCommand(t terminal, a *access) *cobra.Command {
-	var output outputFormat
-	cmd := &cobra.Command{
-		Use:   "diff PLAN",
-		Short: "Show what a rebuild would change on the live cluster",
-		Long: `Compare the live cluster with the newest commit of its plan. Refloat lists the objects that a rebuild
-would add (+), change (~) or remove (-). For the data that it would lose, see refloat loss.
-
-Exit codes: 0 no difference; 1 differences; 2 unknown.`,
-		Args: func(_ *cobra.Command, args []string) error {
-			if len(args) != 1 {
-				return usageError("diff needs the name of one plan. List plans: refloat get plans")
-			}
-			return notFile(args)
-		},
-		RunE: func(cmd *cobra.Command, args []string) error {
-			d, err := diffPlan(cmd.Context(), t, a, args[0])
-			if err == nil {
-				err = d.write(t.Out, output)
-			}
-			switch {
-			case err != nil:
-				return &exitError{code: exitCouldNotTell, err: err}
-			case len(d.Added)+len(d.Changed)+len(d.Removed) > 0:
-				return &exitError{code: exitDiffers}
-			}
-			return nil
-		},
+// compareLatest compares the cluster of a plan with its newest commit.
+func (o *verifyOptions) compareLatest(ctx context.Context, t terminal, a *access, names []string) error {
+	d, err := diffPlan(ctx, t, a, names[0])
+	if err != nil {
+		return err
 	}
-	output.addFlag(cmd.Flags())
-	return cmd
+	if err := d.write(t.Out, o.output.outputFormat); err != nil || len(d.Added)+len(d.Changed)+len(d.Removed) == 0 {
+		return err
+	}
+	return &exitError{code: exitFailed}
 }
 
 func diffPlan(ctx context.Context, t terminal, a *access, name string) (*difference, error) {

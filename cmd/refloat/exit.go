@@ -9,11 +9,11 @@ import (
 // Exit codes, the same for every command. Scripts rely on them.
 const (
 	exitDone            = 0
-	exitFailed          = 1
-	exitUsage           = 2 // bad usage or bad input
-	exitObjectiveMissed = 3 // done, but later than the objective
-	exitIncomplete      = 3 // no error found, but not everything could be checked
+	exitFailed          = 1 // failed, differs, or the answer is no
+	exitUsage           = 2 // wrong usage or input
+	exitUnknown         = 3 // not everything could be checked
 	exitStillRunning    = 4 // timed out waiting; the run continues
+	exitObjectiveMissed = 5 // done, but the objective was missed
 )
 
 // exitError is an error with an exit code. If Err is nil, nothing more is printed.
@@ -34,6 +34,15 @@ func (e *exitError) Unwrap() error { return e.err }
 // usageError returns an error that is caused by the input of the user.
 func usageError(format string, args ...any) error {
 	return &exitError{code: exitUsage, err: fmt.Errorf(format, args...)}
+}
+
+// orUnknown gives an error without an exit code the code for an unknown result. It is for commands
+// that answer a question, where exitFailed would mean no.
+func orUnknown(err error) error {
+	if _, ok := errors.AsType[*exitError](err); ok || err == nil {
+		return err
+	}
+	return &exitError{code: exitUnknown, err: fmt.Errorf("unknown: %w", err)}
 }
 
 // exitCode returns the exit code for the error of a command.

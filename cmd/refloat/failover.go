@@ -2,9 +2,11 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/api/meta"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -26,7 +28,7 @@ type failoverOptions struct {
 func newFailoverCommand(t terminal, a *access) *cobra.Command {
 	o := &failoverOptions{}
 	cmd := &cobra.Command{
-		Use: "failover PLAN --to PLAN", Short: "Switch to a standby cluster",
+		Use: "failover PLAN --to PLAN", Short: "Switch to a standby cluster, or back",
 		Long: `Switch from the active cluster of a plan to a standby, the cluster of another plan.
 
 Refloat first checks that the standby can take over. Then it stops the active cluster, as
@@ -38,14 +40,16 @@ If the API server of the old cluster does not answer, the cluster counts as dead
 drained, and data loss does not block the failover. If it answers, add --graceful to drain it
 first, with all rules of a teardown, or --ungraceful to leave it as it is.
 
-Waits for the run to finish. Press Ctrl-C to stop waiting; the run continues.`,
+If a plan has the name of a subcommand, give it last: refloat failover --to STANDBY -- back
+
+` + waitsForRun,
 		Args: oneArg("the name of the primary plan. List plans: refloat get plans"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if o.to == "" {
 				return usageError("--to is required: the plan whose cluster takes over")
 			}
 			if o.to == args[0] {
-				return usageError("plan %s cannot take over from itself. To return to it: refloat failback %s", o.to, o.to)
+				return usageError("plan %s cannot take over from itself. To return to it: refloat failover back %s", o.to, o.to)
 			}
 			op := operationCommand{operation: v1alpha1.OperationFailover, use: "failover"}
 			return startFailover(cmd.Context(), t, a, op, o, args[0], o.mode())
@@ -56,17 +60,31 @@ Waits for the run to finish. Press Ctrl-C to stop waiting; the run continues.`,
 	cmd.Flags().BoolVar(&o.graceful, "graceful", false, "the active cluster works: drain it first, and do not lose data")
 	cmd.Flags().BoolVar(&o.ungraceful, "ungraceful", false, "take over even if the old cluster answers; do not drain it")
 	cmd.MarkFlagsMutuallyExclusive("graceful", "ungraceful")
+	cmd.AddCommand(newDecideCommand(t, a, v1alpha1.DecideCommit), newDecideCommand(t, a, v1alpha1.DecideRollBack),
+		newFailbackCommand(t, a), newObserveCommand(t, a))
+	cmd.SetFlagErrorFunc(planLikeSubcommand)
 	return cmd
+}
+
+// planLikeSubcommand explains --to after a subcommand of failover: the user means a plan of that name.
+// A failover requires --to and no subcommand has it, so one is never mistaken for the other.
+func planLikeSubcommand(cmd *cobra.Command, err error) error {
+	if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok && unknown.GetSpecifiedName() == "to" {
+		return usageError("%s has no flag --to. To fail over a plan named %s: refloat failover --to STANDBY -- %[2]s", cmd.CommandPath(), cmd.Name())
+	}
+	return wrongFlag(cmd, err)
 }
 
 func newFailbackCommand(t terminal, a *access) *cobra.Command {
 	o := &failoverOptions{}
 	cmd := &cobra.Command{
-		Use: "failback PLAN", Short: "Return to the original cluster after a failover",
+		Use: "back PLAN", Short: "Return to the original cluster after a failover",
 		Long: `Return to the original cluster of a plan after a failover. The steps are those of a failover
 in the other direction. Refloat drains the active cluster first, unless you add --ungraceful.
 
-It also undoes a failover that stopped the plan's cluster and then failed.`,
+It also undoes a failover that stopped the plan's cluster and then failed.
+
+` + waitsForRun,
 		Args: oneArg("the name of the primary plan. List plans: refloat get plans"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o.to = args[0]

@@ -31,7 +31,7 @@ func newWatchCommand(t terminal, a *access) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "watch RUN",
 		Short: "Wait for a run to finish",
-		Long:  "Wait for a run to finish and show its progress. Press Ctrl-C to stop waiting; the run continues.",
+		Long:  "Show the progress of a run.\n\n" + waitsForRun,
 		Args:  oneArg("the name of a run. List runs: refloat get runs"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, namespace, err := a.connect()
@@ -65,10 +65,10 @@ func follow(ctx context.Context, t terminal, c client.WithWatch, key client.Obje
 	case err == nil:
 		return finish(ctx, t, c, run, o)
 	case ctx.Err() != nil:
-		say(t.Err, "stopped waiting; the run continues: refloat watch %s -n %s", key.Name, key.Namespace)
+		say(t.Err, "stopped waiting; the run continues: refloat run watch %s -n %s", key.Name, key.Namespace)
 		return &exitError{code: exitStillRunning}
 	case errors.Is(waitCtx.Err(), context.DeadlineExceeded):
-		say(t.Err, "still running after %s: %s. Continue waiting: refloat watch %s -n %s", text.Duration(o.timeout), view.standing, key.Name, key.Namespace)
+		say(t.Err, "still running after %s: %s. Continue waiting: refloat run watch %s -n %s", text.Duration(o.timeout), view.standing, key.Name, key.Namespace)
 		return &exitError{code: exitStillRunning}
 	default:
 		return err

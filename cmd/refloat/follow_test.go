@@ -121,7 +121,7 @@ func TestInterruptedWatchIsNotAnError(t *testing.T) {
 
 // TestDetachedMessage checks that the message says how to continue.
 func TestDetachedMessage(t *testing.T) {
-	const want = "stopped waiting; the run continues: refloat watch dev-1 -n fleet\n"
+	const want = "stopped waiting; the run continues: refloat run watch dev-1 -n fleet\n"
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	var said bytes.Buffer

@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"github.com/refloat-dev/refloat/internal/imagemirror"
 	"github.com/refloat-dev/refloat/internal/text"
@@ -21,54 +21,35 @@ import (
 	"github.com/refloat-dev/refloat/providers/local/assets"
 )
 
-func newImagesCommand(t terminal, a *access) *cobra.Command {
-	o := &planOptions{unapplied: true, lenient: true}
-	check := images.Options{Platform: images.Platform{OS: "linux", Architecture: "amd64"}, LocalMirrors: true}
-	var gone retiredFlag
-	cmd := &cobra.Command{
-		Use:   "images PLAN | -f FILE | --git URL_OR_DIR --path PATH",
-		Short: "List the images of a repository, and check that they can be pulled",
-		Long: `List the container images that a run needs, with their digests and users, and ask the registries
-whether a node could pull them. Refloat uses the pull Secrets in the manifests and in
---bootstrap-file. It downloads no layers and changes nothing.
+// imageFlags are the flags of render --images.
+type imageFlags struct {
+	enabled bool
+	check   images.Options
+}
 
-Exit codes: 0 all images can be pulled; 1 some cannot; 2 wrong usage, or the repository cannot be
-read; 3 no image failed, but some images, charts or sources could not be checked.`,
-		Example: `  refloat images --git . --path clusters/prod --platform linux/arm64
-  refloat images -f plan.yaml --bootstrap-file secrets.yaml --image-mirror docker.io=mirror.example.com`,
-		Args: func(_ *cobra.Command, args []string) error { return o.checkArgs(args) },
-		RunE: func(cmd *cobra.Command, args []string) error {
-			snapshot, paths, err := o.open(cmd.Context(), a, args)
-			if err != nil {
-				return err
-			}
-			rendered, err := o.render(cmd.Context(), t, snapshot, paths)
-			if err != nil {
-				return err
-			}
-			check.Offline = o.state.offline || assets.Offline()
-			view, err := checkImages(cmd.Context(), t, rendered, check, gone.table)
-			if err != nil {
-				return err
-			}
-			view.Commit = snapshot.Commit
-			return cmp.Or(view.write(t.Out, o.output), view.exit())
-		},
-	}
-	flags := cmd.Flags()
-	o.addFlags(flags)
-	gone.add(flags)
-	flags.Lookup("offline").Usage = "ask only the mirrors of --image-mirror; skip charts and sources that need the network"
-	flags.Func("platform", "`OS/ARCH` of the nodes for pods that do not select one, or any (default linux/amd64)", func(value string) (err error) {
-		check.Platform, err = images.ParsePlatform(value)
+func (f *imageFlags) add(flags *pflag.FlagSet) {
+	f.check = images.Options{Platform: images.Platform{OS: "linux", Architecture: "amd64"}, LocalMirrors: true}
+	flags.BoolVar(&f.enabled, "images", false, "list the images instead, and check that they can be pulled")
+	flags.Func("platform", "with --images, `OS/ARCH` of the nodes for pods that do not select one, or any (default linux/amd64)", func(value string) (err error) {
+		f.check.Platform, err = images.ParsePlatform(value)
 		return err
 	})
-	flags.Func("image-mirror", "ask a mirror instead of a registry, as `REGISTRY=URL`; * means all registries (repeatable)", func(value string) error {
+	flags.Func("image-mirror", "with --images, ask a mirror instead of a registry, as `REGISTRY=URL`; * means all registries (repeatable)", func(value string) error {
 		mirror, err := imagemirror.Parse(value)
-		check.Mirrors = append(check.Mirrors, mirror)
+		f.check.Mirrors = append(f.check.Mirrors, mirror)
 		return err
 	})
-	return cmd
+}
+
+// show checks and prints the images of a rendered commit.
+func (f *imageFlags) show(ctx context.Context, t terminal, o *planOptions, rendered *preview, commit string) error {
+	f.check.Offline = o.state.offline || assets.Offline()
+	view, err := checkImages(ctx, t, rendered, f.check)
+	if err != nil {
+		return err
+	}
+	view.Commit = commit
+	return cmp.Or(view.write(t.Out, o.output), view.exit())
 }
 
 // lenient skips the sources that cannot be read. Without a bootstrap file there are no keys, so
@@ -85,7 +66,7 @@ func lenient(o gitops.Options, secrets []manifests.ID) gitops.Options {
 	return o
 }
 
-// imagesView is the output of images.
+// imagesView is the output of render --images.
 type imagesView struct {
 	Commit string `json:"commit,omitempty"`
 	// Unread is the number of charts and sources whose images are missing from the list.
@@ -94,7 +75,7 @@ type imagesView struct {
 }
 
 // checkImages checks the images and masks private values, which variables can put into any name.
-func checkImages(ctx context.Context, t terminal, rendered *preview, o images.Options, table *retired.Table) (imagesView, error) {
+func checkImages(ctx context.Context, t terminal, rendered *preview, o images.Options) (imagesView, error) {
 	bootstrap := rendered.options.BootstrapSecrets
 	in := images.Input{Objects: rendered.Objects, Units: rendered.Units, Unseen: unseen(bootstrap), Secrets: map[manifests.ID]map[string][]byte{}}
 	for i, id := range idsOf(bootstrap) {
@@ -105,7 +86,7 @@ func checkImages(ctx context.Context, t terminal, rendered *preview, o images.Op
 	}
 	unread := slices.DeleteFunc(slices.Clone(rendered.Skipped), func(s gitops.Skipped) bool { return s.Meant })
 	found, err := images.Check(ctx, in, o)
-	images.Explain(found, cmp.Or(table, retired.Builtin()))
+	images.Explain(found, retired.Builtin())
 	for i := range found {
 		image := &found[i]
 		texts := []*string{&image.Name, &image.Platform, &image.Reason, &image.Retired}
@@ -134,7 +115,7 @@ func (v imagesView) exit() error {
 	case v.count(images.Status.Failed) > 0:
 		return &exitError{code: exitFailed}
 	case v.count(images.Status.Unknown) > 0 || v.Unread > 0:
-		return &exitError{code: exitIncomplete}
+		return &exitError{code: exitUnknown}
 	}
 	return nil
 }

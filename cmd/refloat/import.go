@@ -19,35 +19,29 @@ type importOptions struct {
 
 func newImportCommand(t terminal, a *access) *cobra.Command {
 	o := &importOptions{}
-	cluster := &cobra.Command{
-		Use:     "cluster NAME | --all",
-		Aliases: []string{"clusters"},
-		Short:   "Write a plan for an existing Cluster",
+	cmd := &cobra.Command{
+		Use:   "import NAME | --all",
+		Short: "Write a plan for an existing Cluster",
 		Long: `Write a RecoveryPlan for an existing Cluster to standard output, and list what is missing before
 Refloat can rebuild it. If Flux or Argo CD applies the Cluster, Refloat takes the repository and the
 paths from there. Paths can use ${CLUSTER_NAME}. Nothing is changed without --adopt.`,
-		Example: `  refloat import cluster dev -n fleet > plan.yaml
-  refloat import cluster --all -n fleet --git https://git.example.com/fleet.git --path 'clusters/${CLUSTER_NAME}' --state apps`,
+		Example: `  refloat cluster import dev -n fleet > plan.yaml
+  refloat cluster import --all -n fleet --git https://git.example.com/fleet.git --cluster-path 'clusters/${CLUSTER_NAME}' --path apps`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) > 1 || o.all == (len(args) == 1) {
-				return usageError("import cluster needs the name of one Cluster, or --all")
+				return usageError("cluster import needs the name of one Cluster, or --all")
 			}
 			return nil
 		},
 		RunE: func(cmd *cobra.Command, args []string) error { return o.run(cmd.Context(), t, a, args) },
 	}
-	flags := cluster.Flags()
+	flags := cmd.Flags()
 	flags.BoolVar(&o.all, "all", false, "import every Cluster of the namespace that has no plan")
 	flags.BoolVar(&o.adopt, "adopt", false, "allow Refloat to delete the Cluster and the objects in its cluster path")
 	flags.StringVar(&o.URL, "git", "", "https, ssh or file URL of the repository")
 	flags.StringVar(&o.Branch, "branch", "", "branch of the repository (default: the default branch)")
-	flags.StringVar(&o.Path, "path", "", "directory with the Cluster API manifests")
-	flags.StringArrayVar(&o.State, "state", nil, "directory with workloads (repeatable)")
-	cmd := &cobra.Command{
-		Use: "import", Short: "Write plans for existing clusters", Args: noArgsOr("command"),
-		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
-	}
-	cmd.AddCommand(cluster)
+	flags.StringVar(&o.Path, "cluster-path", "", "directory with the Cluster API manifests")
+	flags.StringArrayVar(&o.State, "path", nil, "directory with workloads (repeatable)")
 	return cmd
 }
 

@@ -90,10 +90,10 @@ func newInstallCommand(t terminal, a *access) *cobra.Command {
 	o := &installOptions{}
 	cmd := o.command(t, a, "install", "Install Refloat on a management cluster",
 		`Install the controller, its accounts, the CRDs and the admission policies, and wait until the
-controller is ready. If Refloat is installed already, this does the same as 'refloat upgrade'.`)
-	cmd.Example = `  refloat install --image registry.example.com/refloat:v1.0.0 --dry-run
-  refloat install --watch-namespace fleet --gitops --arg=--require-approval
-  refloat install --export >refloat.yaml`
+controller is ready. If Refloat is installed already, this does the same as 'refloat management upgrade'.`)
+	cmd.Example = `  refloat management install --image registry.example.com/refloat:v1.0.0 --dry-run
+  refloat management install --watch-namespace fleet --gitops --arg=--require-approval
+  refloat management install --export >refloat.yaml`
 	cmd.Flags().BoolVar(&o.export, "export", false, "print the manifests as YAML; needs no cluster")
 	return cmd
 }
@@ -121,7 +121,7 @@ func (o *installOptions) command(t terminal, a *access, use, short, long string)
 	o.flags.BoolVar(&o.given.AnyProvider, "any-provider", true, "give access to every kind in the API groups of Cluster API providers")
 	o.flags.BoolVar(&o.given.GitOps, "gitops", false, "allow Refloat to suspend the Flux and Argo CD objects that apply your Clusters")
 	o.flags.BoolVar(&o.given.ChangedBy, "changed-by", false, "let the API server record who changed a plan or a schedule (Kubernetes 1.36)")
-	o.flags.StringArrayVar(&o.given.Args, "arg", nil, "flag for 'refloat controller' (repeatable). Replaces the installed ones; --arg= removes them")
+	o.flags.StringArrayVar(&o.given.Args, "arg", nil, "flag for 'refloat management controller' (repeatable). Replaces the installed ones; --arg= removes them")
 	o.flags.BoolVar(&o.downgrade, "allow-downgrade", false, "install over a later version")
 	o.addFlags(o.flags)
 	return cmd
@@ -196,7 +196,7 @@ func (o *installOptions) run(ctx context.Context, t terminal, a *access) error {
 		return err
 	}
 	if current == nil && o.upgrade {
-		return fmt.Errorf("the cluster at %s has no controller of Refloat. To install one: refloat install", o.host)
+		return fmt.Errorf("the cluster at %s has no controller of Refloat. To install one: refloat management install", o.host)
 	}
 	options, err := o.options(current)
 	if err != nil {

@@ -102,7 +102,7 @@ containers: [{name: controller, resources: {limits: {memory: 8Gi}}}], volumes: [
 roleRef: {kind: ClusterRole, name: limited}, subjects: [{kind: User, name: limited}]}`)
 	s.eventually(func() error {
 		var out bytes.Buffer
-		execute(s.Context(), strings.Fields("upgrade --changed-by --image r:2 --as limited --kubeconfig "+s.kubeconfig), terminal{Out: &out, Err: &out})
+		execute(s.Context(), strings.Fields("management upgrade --changed-by --image r:2 --as limited --kubeconfig "+s.kubeconfig), terminal{Out: &out, Err: &out})
 		if !strings.Contains(out.String(), "apply Deployment") || !strings.Contains(out.String(), "nothing was changed") {
 			return errors.New(out.String())
 		}
@@ -170,7 +170,7 @@ func (s site) uninstall() {
 	// A schedule starts a run just before the controller stops.
 	late := strings.Replace(siteRun, "name: run", "name: late", 1)
 	out := &onText{text: "stopping the controller", do: func() { s.create(late) }}
-	code := execute(s.Context(), []string{"uninstall", "--kubeconfig", s.kubeconfig}, terminal{Out: out, Err: out})
+	code := execute(s.Context(), []string{"management", "uninstall", "--kubeconfig", s.kubeconfig}, terminal{Out: out, Err: out})
 	if code != exitFailed || !strings.Contains(out.seen.String(), "runs are not finished: fleet/late") {
 		s.Fatalf("exit code %d\n%s", code, &out.seen)
 	}
@@ -278,11 +278,11 @@ func (o *onText) Write(p []byte) (int, error) {
 	return o.seen.Write(p)
 }
 
-// refloat runs a command, and checks its exit code and that it prints a text.
+// refloat runs a subcommand of management, and checks its exit code and that it prints a text.
 func (s site) refloat(code int, text, args string) {
 	s.Helper()
 	var out bytes.Buffer
-	got := execute(s.Context(), append(strings.Fields(args), "--kubeconfig", s.kubeconfig), terminal{Out: &out, Err: &out})
+	got := execute(s.Context(), append(strings.Fields("management "+args), "--kubeconfig", s.kubeconfig), terminal{Out: &out, Err: &out})
 	if got != code || !strings.Contains(out.String(), text) {
 		s.Fatalf("refloat %s: exit code %d, want %d and %q\n%s", args, got, code, text, &out)
 	}

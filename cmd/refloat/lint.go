@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -32,7 +31,6 @@ type lintOptions struct {
 	file     string
 	remote   bool
 	secrets  []string
-	release  string
 	running  string
 	date     string
 	severity string
@@ -51,7 +49,7 @@ func newLintCommand(t terminal) *cobra.Command {
 	o := &lintOptions{}
 	cmd := &cobra.Command{
 		Use:   "lint --git URL_OR_DIR --path PATH | -f PLANFILE",
-		Short: "Check a repository for problems on a new cluster (offline)",
+		Short: "Check a repository for problems on a new cluster",
 		Long: `Find problems that only show on a new cluster: objects and Secrets that the old cluster has and
 Git does not, and dependencies in the wrong order. Each finding has a place, a reason and a fix.
 
@@ -80,10 +78,8 @@ cannot be read; 3 no such finding, but charts or other sources could not be read
 	flags.StringArrayVar(&o.secrets, "bootstrap-secret", nil, "Secret created outside Git, as NAMESPACE/NAME (repeatable)")
 	o.state.addFlags(flags)
 	o.retired.add(flags)
-	flags.Lookup("kube-version").Usage = "Kubernetes version of the new cluster, for example v1.36.3 (default: that of the plan, or " + builtin.Release + ")"
-	flags.StringVar(&o.running, "from-kube-version", "", "Kubernetes version of the running cluster, to also list the defaults that change")
-	flags.StringVar(&o.release, "kubernetes-version", "", "Kubernetes release of the new cluster, for example 1.34")
-	_ = flags.MarkHidden("kubernetes-version") // the flag exists, and this is its old name
+	flags.StringVar(&o.state.version, "kubernetes-version", "", "Kubernetes version of the new cluster, such as 1.36 or v1.36.3 (default: that of the plan, or "+builtin.Release+")")
+	flags.StringVar(&o.running, "from-kubernetes-version", "", "Kubernetes version of the running cluster, to also list the defaults that change")
 	flags.StringVar(&o.date, "date", "", "check a rebuild on this day, as YYYY-MM-DD (default: today)")
 	flags.StringVar(&o.severity, "severity", string(lint.Note), "minimum severity to show: error, warning or note")
 	flags.StringVar(&o.failOn, "fail-on", string(lint.Error), "exit with 1 at this severity or above: error, warning or note")
@@ -173,7 +169,7 @@ func (o *lintOptions) run(ctx context.Context, t terminal) error {
 	case checked.report.Worst(lint.Severity(o.failOn)):
 		return &exitError{code: exitFailed}
 	case checked.report.Unchecked() != "":
-		return &exitError{code: exitIncomplete, err: fmt.Errorf("exit code %d, because %s; see the not-checked findings", exitIncomplete, checked.report.Unchecked())}
+		return &exitError{code: exitUnknown, err: fmt.Errorf("exit code %d, because %s; see the not-checked findings", exitUnknown, checked.report.Unchecked())}
 	}
 	return nil
 }
@@ -200,7 +196,7 @@ func (o *lintOptions) check(ctx context.Context, snapshot *source.Snapshot, path
 		return linted{}, badInput(err)
 	}
 	o.state.detected(out.expanded)
-	in.BootstrapSecrets, in.Release, in.KnownKinds = idsOf(options.BootstrapSecrets), cmp.Or(o.release, o.state.version), o.state.known
+	in.BootstrapSecrets, in.Release, in.KnownKinds = idsOf(options.BootstrapSecrets), o.state.version, o.state.known
 	in.Now = o.now()
 	cluster, faults, notes := lintCluster(ctx, snapshot, o.plan, options)
 	in.Sources = o.sources(snapshot, cluster, out.expanded, options)

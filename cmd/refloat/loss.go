@@ -40,20 +40,16 @@ func newLossCommand(t terminal, a *access) *cobra.Command {
 of volumes, each with who wrote it last. Refloat checks the same before it deletes a cluster.
 
 --accept stores the list. A plan with spec.teardown.loss.policy: RefuseIfNew then refuses a
-deletion only because of new losses. 'refloat adopt' exports the objects for Git.
+deletion only because of new losses. 'refloat cluster export' exports the objects for Git.
 
 Exit codes: 0 nothing would be lost, or all of it is accepted; 1 something would be lost;
-2 unknown.`,
+2 wrong usage; 3 unknown.`,
 		Args: oneArg("the name of a plan. List plans: refloat get plans"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if err := o.check(); err != nil {
 				return err
 			}
-			err := o.run(cmd.Context(), t, a, args[0])
-			if exit := (*exitError)(nil); err != nil && !errors.As(err, &exit) {
-				return &exitError{code: exitCouldNotTell, err: fmt.Errorf("unknown: %w", err)}
-			}
-			return err
+			return orUnknown(o.run(cmd.Context(), t, a, args[0]))
 		},
 	}
 	flags := cmd.Flags()
@@ -106,13 +102,13 @@ func (o *lossOptions) show(ctx context.Context, t terminal, c client.Client, nam
 		err = printLoss(t, p)
 	}
 	if err != nil {
-		return &exitError{code: exitCouldNotTell, err: fmt.Errorf("print the outcome: %w", err)}
+		return fmt.Errorf("print the outcome: %w", err)
 	}
 	if o.accept {
 		return o.keep(ctx, t, c, p)
 	}
 	if !p.Clean() {
-		return &exitError{code: exitDiffers}
+		return &exitError{code: exitFailed}
 	}
 	return nil
 }
@@ -154,7 +150,7 @@ func printLoss(t terminal, p *preflight.PlanLoss) error {
 // keep stores the list as accepted losses.
 func (o *lossOptions) keep(ctx context.Context, t terminal, c client.Client, p *preflight.PlanLoss) error {
 	if p.LeftOut > 0 {
-		return &exitError{code: exitFailed, err: fmt.Errorf("the list is too long to be accepted: %d losses are missing from it. Export some first: refloat adopt", p.LeftOut)}
+		return &exitError{code: exitFailed, err: fmt.Errorf("the list is too long to be accepted: %d losses are missing from it. Export some first: refloat cluster export", p.LeftOut)}
 	}
 	who, err := username.Ask(ctx, c)
 	if err != nil {

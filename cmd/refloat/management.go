@@ -36,15 +36,12 @@ const (
 )
 
 func newManagementCommand(t terminal, a *access) *cobra.Command {
-	cmd := &cobra.Command{
-		Use:   "management",
-		Short: "Back up and restore the management cluster",
-		Long: `Workload clusters keep running when their management cluster is lost. With a backup, a new
-management cluster takes them over without recreating them.`,
-		Args: noArgsOr("command"),
-		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
-	}
-	cmd.AddCommand(newBackupCommand(t, a), newListBackupsCommand(t), newRestoreCommand(t, a))
+	cmd := noun("management", "Install, back up and restore the management cluster",
+		newInstallCommand(t, a), newUpgradeCommand(t, a), newUninstallCommand(t, a), newControllerCommand(a),
+		newBackupCommand(t, a), newListBackupsCommand(t), newRestoreCommand(t, a), newManagementDrillCommand(t, a))
+	cmd.Long = `The management cluster runs Cluster API and the controller of Refloat. Workload clusters keep
+running when it is lost. With a backup, a new management cluster takes them over without
+recreating them.`
 	return cmd
 }
 
@@ -84,27 +81,24 @@ type backupWriter struct {
 }
 
 func newBackupCommand(t terminal, a *access) *cobra.Command {
-	o, w, watch, signingKey := &caExport{}, &backupWriter{t: t}, false, ""
+	public, w, watch, signingKey := &recipientsFlag{}, &backupWriter{t: t}, false, ""
 	cmd := &cobra.Command{
-		Use:   "backup --to TARGET --recipient age1… --signing-key FILE",
+		Use:   "backup TARGET --recipient age1… --signing-key FILE",
 		Short: "Back up the management cluster, encrypted with age",
 		Long: `Write the objects of Cluster API and Refloat and their Secrets to a new file, signed, and
 encrypted with age.
 Nothing is paused or changed. You need the right to read Secrets in all namespaces.
 
 ` + backupTargets,
-		Args: noArgsOr("argument"),
-		RunE: func(cmd *cobra.Command, _ []string) (err error) {
-			if o.to == "" {
-				return usageError("--to is required: a directory, or an s3:// or oci:// URL")
-			}
-			if w.to, err = store.Open(o.to); err != nil {
-				return usageError("--to: %w", err)
+		Args: oneArg("a directory, or an s3:// or oci:// URL"),
+		RunE: func(cmd *cobra.Command, args []string) (err error) {
+			if w.to, err = store.Open(args[0]); err != nil {
+				return usageError("target: %w", err)
 			}
 			if w.keep < 1 {
-				return usageError("--keep must be at least 1")
+				return usageError("--keep-newest must be at least 1")
 			}
-			if w.recipients, err = o.read(); err != nil {
+			if w.recipients, err = public.read(); err != nil {
 				return err
 			}
 			if signingKey == "" {
@@ -125,13 +119,10 @@ Nothing is paused or changed. You need the right to read Secrets in all namespac
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&o.to, "to", "", "directory or URL for the backups")
-	flags.StringArrayVar(&o.recipients, "recipient", nil, "age public key that can open the backups (repeatable)")
-	flags.StringVar(&o.recipientsFile, "recipients-file", "", "file with age public keys, one per line")
-	flags.StringVar(&o.keyFile, "identity", "", "file with age private keys (AGE-SECRET-KEY-1…) that can open the backups")
+	public.add(flags)
 	flags.StringVar(&signingKey, "signing-key", "", "file with the private key that signs the backups (PEM; Ed25519 or ECDSA P-256)")
-	flags.BoolVar(&watch, "watch", false, "keep running, and write a backup after each change")
-	flags.IntVar(&w.keep, "keep", 100, "number of newest backups to keep, in addition to 24 hourly and 30 daily ones")
+	flags.BoolVarP(&watch, "watch", "w", false, "keep running, and write a backup after each change")
+	flags.IntVar(&w.keep, "keep-newest", 100, "number of newest backups to keep, in addition to 24 hourly and 30 daily ones")
 	return cmd
 }
 
@@ -215,10 +206,10 @@ type backupKeys struct {
 	author *attestation.VerifyingKey
 }
 
-func (k *backupKeys) addFlags(flags *pflag.FlagSet, when string) {
-	flags.StringVar(&k.identityFile, "identity", "", when+"file with the private age keys (AGE-SECRET-KEY-1…)")
-	flags.StringVar(&k.publicFile, "public-key", "", when+"file with the public key that belongs to --signing-key of the backup")
-	flags.BoolVar(&k.unchecked, "insecure-ignore-signature", false, when+"accept a backup from any author")
+func (k *backupKeys) addFlags(flags *pflag.FlagSet) {
+	flags.StringVar(&k.identityFile, "identity", "", "file with the private age keys (AGE-SECRET-KEY-1…)")
+	flags.StringVar(&k.publicFile, "public-key", "", "file with the public key that belongs to --signing-key of the backup")
+	flags.BoolVar(&k.unchecked, "insecure-ignore-signature", false, "accept a backup from any author")
 }
 
 func (k *backupKeys) read() error {
@@ -279,7 +270,7 @@ If the command is interrupted, run it again.`,
 		},
 	}
 	flags := cmd.Flags()
-	o.keys.addFlags(flags, "")
+	o.keys.addFlags(flags)
 	flags.BoolVar(&o.unpause, "unpause", false, "unpause the Clusters that pass the check, and resume schedules and policies")
 	flags.BoolVar(&o.oldStopped, "old-controllers-stopped", false, "unpause although the API server of the old management cluster answers")
 	return cmd

@@ -30,7 +30,7 @@ const (
 	drillPlaneTimeout = 5 * time.Minute
 )
 
-// drillPlane is the temporary cluster of refloat drill --management. It has only etcd and an API
+// drillPlane is the temporary cluster of refloat management drill. It has only etcd and an API
 // server, so nothing acts on the restored objects and credentials.
 type drillPlane struct {
 	// work is the private directory with all files. It has decrypted Secrets.
@@ -174,7 +174,7 @@ func removeAbandonedDrills(ctx context.Context, t terminal) {
 func newSandboxCleanDrill() *cobra.Command {
 	return &cobra.Command{
 		Use:    "clean-drill DIR",
-		Short:  "Remove the temporary cluster if 'drill --management' is killed; started by that command",
+		Short:  "Remove the temporary cluster if 'management drill' is killed; started by that command",
 		Hidden: true,
 		Args:   oneArg("the directory of the drill"),
 		RunE: func(cmd *cobra.Command, args []string) error {

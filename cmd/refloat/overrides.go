@@ -1,40 +1,37 @@
 package main
 
 import (
+	"errors"
+	"slices"
+	"strings"
+
 	"github.com/spf13/pflag"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
-// overrideFlags are the flags to ignore protections of a cluster.
-type overrideFlags struct {
-	holds, unrecoverable bool
-}
-
-func (f overrideFlags) list() []v1alpha1.Override {
-	var list []v1alpha1.Override
-	if f.holds {
-		list = append(list, v1alpha1.OverrideHolds)
-	}
-	if f.unrecoverable {
-		list = append(list, v1alpha1.OverrideUnrecoverable)
-	}
-	return list
-}
-
+// addOverrides adds the flag that ignores protections of a cluster.
 func (o *runOptions) addOverrides(flags *pflag.FlagSet) {
-	flags.BoolVar(&o.overrides.holds, "override-holds", false, "ignore holds (requires --reason)")
-	flags.BoolVar(&o.overrides.unrecoverable, "force-unrecoverable", false, "delete the cluster even if it cannot be rebuilt (requires --reason)")
+	known := map[string]v1alpha1.Override{"holds": v1alpha1.OverrideHolds, "unrecoverable": v1alpha1.OverrideUnrecoverable}
+	const usage = "`protections` to ignore: holds, or unrecoverable to delete a cluster that cannot be rebuilt (requires --reason)"
+	flags.Func("override", usage, func(list string) error {
+		for name := range strings.SplitSeq(list, ",") {
+			override, ok := known[name]
+			if !ok {
+				return errors.New("use holds, unrecoverable, or both with a comma")
+			}
+			o.overrides = append(o.overrides, override)
+		}
+		slices.Sort(o.overrides) // so that a second command recognizes the run
+		o.overrides = slices.Compact(o.overrides)
+		return nil
+	})
 }
 
 // checkOverride requires a reason, which is stored in the report.
 func (o *runOptions) checkOverride() error {
-	switch {
-	case o.reason != "":
-	case o.overrides.holds:
-		return usageError("--override-holds requires --reason")
-	case o.overrides.unrecoverable:
-		return usageError("--force-unrecoverable requires --reason")
+	if len(o.overrides) > 0 && o.reason == "" {
+		return usageError("--override requires --reason")
 	}
 	return nil
 }

@@ -40,7 +40,7 @@ type planOptions struct {
 	kinds     []v1alpha1.KnownKind
 	// unapplied is true for render.
 	unapplied bool
-	// lenient is true for images, which lists as much as it can render.
+	// lenient is true for render --images, which lists as much as it can render.
 	lenient bool
 	// plan is nil with --git.
 	plan *v1alpha1.RecoveryPlan
@@ -89,6 +89,7 @@ func (o *planOptions) addFlags(flags *pflag.FlagSet) {
 	flags.StringVarP(&o.file, "filename", "f", "", "file with a RecoveryPlan to read source and paths from")
 	flags.BoolVar(&o.remote, "allow-remote-bases", false, "allow remote kustomize bases")
 	o.state.addFlags(flags)
+	flags.StringVar(&o.state.version, "kubernetes-version", "", "Kubernetes version for charts, such as 1.36 or v1.36.3; a run uses that of its cluster")
 	o.output.addFlag(flags)
 }
 
@@ -133,7 +134,7 @@ func (o *planOptions) open(ctx context.Context, a *access, args []string) (*sour
 	}
 	src := plan.Spec.Source
 	if src.AwaitsPromotion() {
-		return nil, nil, usageError("plan %s has no promoted commit. Promote one: refloat promote %[1]s", plan.Name)
+		return nil, nil, usageError("plan %s has no promoted commit. Promote one: refloat cluster promote %[1]s", plan.Name)
 	}
 	if secret := secretOf(src); secret != "" && o.file == "" {
 		return nil, nil, usageError("plan %s needs Secret %s to read its repository, and the Secret stays in the cluster. Clone the repository and use --git DIR", plan.Name, secret)

@@ -51,11 +51,12 @@ and show the commits and objects that would change. With --commit and --approve,
 the plan. The next rebuild uses it; the running cluster is not changed. If that rebuild needs approval,
 another user must give it.
 
-Exit codes: 0 the commit can be or was promoted, or the plan already has it; 1 refused; 2 wrong usage or unknown.`,
+Exit codes: 0 the commit can be or was promoted, or the plan already has it; 1 refused;
+2 wrong usage; 3 unknown.`,
 		Args: oneArg("the name of a plan"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if o.approve && o.commit == "" {
-				return usageError("--approve requires --commit. To find the commit: refloat promote %s", args[0])
+				return usageError("--approve requires --commit. To find the commit: refloat cluster promote %s", args[0])
 			}
 			if o.commit != "" && !fullCommit.MatchString(o.commit) {
 				return usageError("--commit must be the full hash of a commit, not %q", o.commit)
@@ -73,11 +74,11 @@ Exit codes: 0 the commit can be or was promoted, or the plan already has it; 1 r
 func (o *promoteOptions) run(ctx context.Context, t terminal, a *access, name string) error {
 	c, namespace, err := a.connect()
 	if err != nil {
-		return badInput(err)
+		return orUnknown(err)
 	}
 	plan, err := findPlan(ctx, c, namespace, name)
 	if err != nil {
-		return badInput(err)
+		return orUnknown(err)
 	}
 	src := plan.Spec.Source
 	if src.PromotedFrom == nil {
@@ -85,14 +86,14 @@ func (o *promoteOptions) run(ctx context.Context, t terminal, a *access, name st
 	}
 	evidence, err := promotion.Read(ctx, c, plan)
 	if err != nil {
-		return badInput(err)
+		return orUnknown(err)
 	}
 	if !src.AwaitsPromotion() && !promotion.Attested(ctx, runaccess.ForUser(c, ""), plan) {
 		say(t.Err, "warning: commit %.12s of plan %s was set by hand, not promoted", src.Ref.Commit, name)
 	}
 	v := &promotionView{Plan: name, From: src.PromotedFrom.Plan, Current: src.Ref.Commit}
 	if v.Candidates, err = promotion.Candidates(ctx, src, evidence, time.Now()); err != nil {
-		return badInput(err)
+		return orUnknown(err)
 	}
 	err = o.promote(ctx, t, c, plan, v)
 	if written := v.write(t.Out, o.output); err != nil || written != nil {
@@ -117,14 +118,14 @@ func (o *promoteOptions) promote(ctx context.Context, t terminal, c client.Clien
 	}
 	added, forward, err := promotion.Log(ctx, c, plan, to.Commit)
 	if err != nil {
-		return badInput(err)
+		return orUnknown(err)
 	}
 	if !forward && !o.rollback {
 		return fmt.Errorf("commit %.12s does not contain commit %.12s of plan %s, or is more than %d commits ahead of it. To promote it anyway, add --rollback",
 			to.Commit, v.Current, v.Plan, source.LogDepth)
 	}
 	if v.Objects, err = previewPromotion(ctx, t, c, promotion.At(plan, to.Commit)); err != nil {
-		return badInput(err)
+		return orUnknown(err)
 	}
 	v.Commit, v.Commits = to.Commit, added
 	if !o.approve {
@@ -132,11 +133,11 @@ func (o *promoteOptions) promote(ctx context.Context, t terminal, c client.Clien
 	}
 	user, err := username.Ask(ctx, c)
 	if err != nil {
-		return badInput(fmt.Errorf("ask the management cluster for your user name: %w", err))
+		return orUnknown(fmt.Errorf("ask the management cluster for your user name: %w", err))
 	}
 	err = promotion.Apply(ctx, c, plan, *to, user, time.Now())
 	v.Promoted = err == nil
-	return badInput(err)
+	return orUnknown(err)
 }
 
 // previewPromotion compares the plan's cluster with its commit. The commit must render, but the
@@ -174,7 +175,7 @@ func (o *promoteOptions) next(v *promotionView, namespace string) string {
 	case v.Promoted:
 		return fmt.Sprintf("Promoted plan %s to commit %.12s. To deploy it: refloat rebuild %[1]s -n %[3]s", v.Plan, v.Commit, namespace)
 	}
-	command := fmt.Sprintf("refloat promote %s -n %s --commit %s --approve", v.Plan, namespace, v.Commit)
+	command := fmt.Sprintf("refloat cluster promote %s -n %s --commit %s --approve", v.Plan, namespace, v.Commit)
 	if o.rollback {
 		command += " --rollback"
 	}

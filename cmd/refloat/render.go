@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/manifests"
@@ -22,14 +21,32 @@ import (
 func newRenderCommand(t terminal, a *access) *cobra.Command {
 	o := &planOptions{unapplied: true}
 	var showSecrets, generated bool
+	var images imageFlags
 	cmd := &cobra.Command{
 		Use:   "render PLAN | -f FILE | --git URL_OR_DIR --path PATH",
-		Short: "Print the objects that a run would apply",
+		Short: "Print the objects that a run would apply, or check their images",
 		Long: `Print the objects that a run would apply to the workload cluster, as YAML documents or as one JSON
-List. Refloat masks the values of Secrets, and decrypted values wherever it recognizes them.`,
-		Example: "  refloat render --git . --path clusters/prod --offline -o json",
-		Args:    func(_ *cobra.Command, args []string) error { return o.checkArgs(args) },
+List. Refloat masks the values of Secrets, and decrypted values wherever it recognizes them.
+
+--images lists the container images with their digests and users, and asks the registries whether a
+node could pull them. Refloat uses the pull Secrets in the manifests and in --bootstrap-file, and
+downloads no layers. With --offline, it asks only the mirrors of --image-mirror.
+
+Exit codes: 0 done; 1 an image cannot be pulled; 2 wrong usage, or the repository cannot be read;
+3 no image failed, but some images, charts or sources could not be checked.`,
+		Example: `  refloat render --git . --path clusters/prod --offline -o json
+  refloat render --images --git . --path clusters/prod --platform linux/arm64`,
+		Args: func(cmd *cobra.Command, args []string) error {
+			if name := firstSet(cmd, "platform", "image-mirror"); name != "" && !images.enabled {
+				return usageError("--%s requires --images", name)
+			}
+			if name := firstSet(cmd, "generated", "show-secrets"); name != "" && images.enabled {
+				return usageError("--%s cannot be combined with --images", name)
+			}
+			return o.checkArgs(args)
+		},
 		RunE: func(cmd *cobra.Command, args []string) error {
+			o.lenient = images.enabled
 			snapshot, paths, err := o.open(cmd.Context(), a, args)
 			if err != nil {
 				return err
@@ -37,6 +54,9 @@ List. Refloat masks the values of Secrets, and decrypted values wherever it reco
 			rendered, err := o.render(cmd.Context(), t, snapshot, paths)
 			if err != nil {
 				return err
+			}
+			if images.enabled {
+				return images.show(cmd.Context(), t, o, rendered, snapshot.Commit)
 			}
 			objects := slices.DeleteFunc(rendered.Objects, neverWritten)
 			if generated {
@@ -50,13 +70,11 @@ List. Refloat masks the values of Secrets, and decrypted values wherever it reco
 	}
 	flags := cmd.Flags()
 	o.addFlags(flags)
-	flags.Lookup("output").Usage = "output format: yaml or json"
+	flags.Lookup("output").Usage = "output format: yaml or json; with --images also text"
+	images.add(flags)
 	flags.BoolVar(&o.drill, "drill", false, "print the objects of a drill")
 	flags.BoolVar(&generated, "generated", false, "print the Applications that ApplicationSets generate instead")
 	flags.BoolVar(&showSecrets, "show-secrets", false, "do not mask values")
-	flags.SetNormalizeFunc(func(_ *pflag.FlagSet, name string) pflag.NormalizedName {
-		return pflag.NormalizedName(strings.Replace(name, "seed-file", "bootstrap-file", 1)) // its former name
-	})
 	return cmd
 }
 

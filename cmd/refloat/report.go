@@ -40,7 +40,7 @@ yaml, it also shows whether the cluster can be rebuilt, what expires, and how th
 
 --chain PLAN checks that no report of a plan was edited or removed. Each report holds the digest
 of the one before it, and the plan's status holds that of the last.
-Exit codes: 0 intact; 1 a report was edited, removed or added; 2 unknown.
+Exit codes: 0 intact; 1 a report was edited, removed or added; 2 wrong usage; 3 unknown.
 
 --file reads reports from JSON files instead of the management cluster. Together with --chain
 PLAN, it checks copies of reports that the management cluster no longer has.`,

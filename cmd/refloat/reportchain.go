@@ -22,7 +22,7 @@ import (
 func reportChain(ctx context.Context, t terminal, a *access, o *reportOptions, name string) error {
 	verdict, err := o.checkChain(ctx, a, name)
 	if err != nil {
-		return &exitError{code: exitCouldNotTell, err: err}
+		return orUnknown(err)
 	}
 	err = o.deliver(t, func(w io.Writer) error {
 		if o.format != "" {
@@ -37,11 +37,11 @@ func reportChain(ctx context.Context, t terminal, a *access, o *reportOptions, n
 	})
 	switch {
 	case err != nil:
-		return &exitError{code: exitCouldNotTell, err: err}
+		return &exitError{code: exitUnknown, err: err}
 	case verdict.State == report.Broken:
-		return &exitError{code: exitDiffers}
+		return &exitError{code: exitFailed}
 	case verdict.State == report.Unknown:
-		return &exitError{code: exitCouldNotTell}
+		return &exitError{code: exitUnknown}
 	}
 	return nil
 }
@@ -51,7 +51,7 @@ func (o *reportOptions) checkChain(ctx context.Context, a *access, name string) 
 	for _, file := range o.files {
 		raw, err := readReport(file)
 		if err != nil {
-			return nil, fmt.Errorf("--file: %w", err)
+			return nil, usageError("--file: %w", err)
 		}
 		copies = append(copies, report.Held{Name: file, Raw: raw})
 	}

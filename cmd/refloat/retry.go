@@ -18,7 +18,9 @@ func newRetryCommand(t terminal, a *access) *cobra.Command {
 		Long: `Continue a failed rebuild with the cluster that it created. Refloat repeats all phases after the
 creation, with the latest commit, and leaves correct objects as they are.
 
-Nothing is deleted. The recovery time counts from the first attempt.`,
+Nothing is deleted. The recovery time counts from the first attempt.
+
+` + waitsForRun,
 		Args: oneArg(whichRun),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, namespace, err := a.connect()

@@ -90,7 +90,7 @@ func TestControllersElectALeader(t *testing.T) {
 	var log bytes.Buffer
 	metrics, page := freeAddress(t), freeAddress(t)
 	go func() {
-		ended <- execute(ctx, []string{"controller", "--kubeconfig", tokenOf(t, plane.Config, deploy.Controller), "--namespace", "fleet",
+		ended <- execute(ctx, []string{"management", "controller", "--kubeconfig", tokenOf(t, plane.Config, deploy.Controller), "--namespace", "fleet",
 			"--act-as-accounts-in", deploy.Namespace, "--leader-elect-namespace", deploy.Namespace, "--cache-dir", t.TempDir(),
 			"--max-active-runs-per-provider", "AWSCluster=1", "--metrics-addr", metrics, "--ui-addr", page}, terminal{Out: &log, Err: &log})
 	}()

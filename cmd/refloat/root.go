@@ -5,14 +5,15 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"iter"
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/release"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/kinds"
@@ -56,8 +57,9 @@ with its workloads. A run rebuilds, tests or deletes the cluster once.
 
 To start, run 'refloat demo', or 'refloat try' in a repository with manifests.
 
-Exit codes: 0 succeeded; 1 failed; 2 wrong usage or input; 3 succeeded, but slower than
-the objective; 4 timed out waiting, the run continues.`,
+Exit codes, the same for every command: 0 done; 1 failed, differs or no; 2 wrong usage or input;
+3 unknown: not everything could be checked; 4 timed out waiting, the run continues; 5 done, but
+the objective was missed.`,
 		SilenceErrors: true,
 		SilenceUsage:  true,
 		Args:          noArgsOr("command"),
@@ -69,16 +71,19 @@ the objective; 4 timed out waiting, the run continues.`,
 	root.SetFlagErrorFunc(wrongFlag)
 	root.Version = release.Version()
 	root.SetVersionTemplate("refloat {{.Version}}\n")
+	root.Flags().Bool("version", false, "print the version") // cobra would add -v, which means --verbose
 	access.addFlags(root.PersistentFlags())
 	for _, g := range commandGroups(t, access) {
 		root.AddGroup(&cobra.Group{ID: g.title, Title: g.title + ":"})
 		for _, cmd := range g.commands {
 			cmd.GroupID = g.title
-			completeName(cmd, access)
 			root.AddCommand(cmd)
 		}
 		root.SetHelpCommandGroupID(g.title) // the last group wins
 		root.SetCompletionCommandGroupID(g.title)
+	}
+	for cmd := range below(root) {
+		completeName(cmd, access)
 	}
 	return root
 }
@@ -91,40 +96,66 @@ type commandGroup struct {
 // commandGroups returns all commands, in the order of the help.
 func commandGroups(t terminal, a *access) []commandGroup {
 	return []commandGroup{
-		{"Check a repository or a cluster", []*cobra.Command{
-			newDemoCommand(t), newTryCommand(t), newImportCommand(t, a), newLintCommand(t), newPlanCommand(t, a), newRenderCommand(t, a),
-			newImagesCommand(t, a), newCheckCommand(t, a), newDiffCommand(t, a), newLossCommand(t, a), newVerifyCommand(t, a),
-			newCompareCommand(t, a), newBaselineCommand(t, a),
+		{"Check a repository", []*cobra.Command{
+			newDemoCommand(t), newTryCommand(t), newLintCommand(t), newPlanCommand(t, a), newRenderCommand(t, a),
 		}},
 		{"Rebuild, test and delete clusters", []*cobra.Command{
 			newRunCommand(t, a, rebuildCommand), newRunCommand(t, a, drillCommand), newRunCommand(t, a, teardownCommand),
-			newRetryCommand(t, a), newRegisterCommand(t, a), newPromoteCommand(t, a),
+			newFailoverCommand(t, a),
+			noun("schedule", "Simulate schedules, and wake or snooze clusters",
+				newSimulateCommand(t, a), newRunCommand(t, a, wakeCommand), newSnoozeCommand(t, a), newUnsnoozeCommand(t, a)),
 		}},
-		{"Schedules", []*cobra.Command{
-			newSimulateCommand(t, a), newRunCommand(t, a, wakeCommand), newSnoozeCommand(t, a), newUnsnoozeCommand(t, a),
-			newHoldCommand(t, a),
+		{"Follow runs", []*cobra.Command{
+			newStatusCommand(t, a), newGetCommand(t, a), newWhyCommand(t, a), newReportCommand(t, a),
+			noun("run", "Approve, cancel, retry, suspend, resume or watch a run",
+				newApproveCommand(t, a), newCancelCommand(t, a), newRetryCommand(t, a), newSuspendCommand(t, a), newResumeCommand(t, a),
+				newWatchCommand(t, a), newCheckAttestationCommand(t)),
 		}},
-		{"Failover", []*cobra.Command{
-			newFailoverCommand(t, a), newFailbackCommand(t, a), newDecideCommand(t, a, v1alpha1.DecideCommit),
-			newDecideCommand(t, a, v1alpha1.DecideRollBack), newObserveCommand(t, a),
+		{"Check and manage clusters", []*cobra.Command{
+			newCheckCommand(t, a), newVerifyCommand(t, a), newLossCommand(t, a),
+			noun("cluster", "Import, hold, promote or register a cluster, or export from it",
+				newImportCommand(t, a), newHoldCommand(t, a), newPromoteCommand(t, a), newRegisterCommand(t, a), newExportCommand(t, a),
+				newCACommand(t, a)),
 		}},
-		{"Runs", []*cobra.Command{
-			newStatusCommand(t, a), newUICommand(t, a),
-			newGetCommand(t, a), newWatchCommand(t, a), newWhyCommand(t, a), newReportCommand(t, a), newApproveCommand(t, a),
-			newSuspendCommand(t, a), newResumeCommand(t, a), newCancelCommand(t, a),
-		}},
-		{"Back up", []*cobra.Command{
-			newAdoptCommand(t, a), newCACommand(t, a), newManagementCommand(t, a), newAttestationCommand(t),
-		}},
-		{"Run Refloat", []*cobra.Command{
-			newInstallCommand(t, a), newUpgradeCommand(t, a), newUninstallCommand(t, a),
-			newSandboxCommand(t), newControllerCommand(a), newVersionCommand(t),
-		}},
+		{"Run Refloat", []*cobra.Command{newManagementCommand(t, a), newSandboxCommand(t), newVersionCommand(t)}},
+	}
+}
+
+// noun returns a command that only groups its subcommands.
+func noun(name, short string, subcommands ...*cobra.Command) *cobra.Command {
+	cmd := &cobra.Command{
+		Use: name, Short: short, Args: noArgsOr("command"),
+		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
+	}
+	cmd.AddCommand(subcommands...)
+	return cmd
+}
+
+// below returns the visible commands below a command, at any depth.
+func below(parent *cobra.Command) iter.Seq[*cobra.Command] {
+	return func(yield func(*cobra.Command) bool) {
+		for _, cmd := range parent.Commands() {
+			if cmd.Hidden {
+				continue
+			}
+			if !yield(cmd) {
+				return
+			}
+			for sub := range below(cmd) {
+				if !yield(sub) {
+					return
+				}
+			}
+		}
 	}
 }
 
 // wrongFlag returns the error for an unknown flag or an invalid value.
 func wrongFlag(cmd *cobra.Command, err error) error {
+	// The flags of an unknown command are unknown too, but the command is the mistake.
+	if args := cmd.Flags().Args(); len(args) > 0 && cmd.HasSubCommands() && cmd.Use == cmd.Name() {
+		return cmd.ValidateArgs(args)
+	}
 	if wrong, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
 		if _, number := errors.AsType[*strconv.NumError](err); number && wrong.GetFlag().Value.Type() != "bool" {
 			return usageError("--%s must be a number, not %q", wrong.GetFlag().Name, wrong.GetValue())
@@ -151,12 +182,37 @@ func noArgsOr(want string) cobra.PositionalArgs {
 			return nil
 		}
 		near := ""
-		cmd.SuggestionsMinimumDistance = 2 // maximum number of wrong letters
-		if names := cmd.SuggestionsFor(args[0]); len(names) > 0 {
+		if names := suggestions(cmd, args[0]); len(names) > 0 {
 			near = "; did you mean " + strings.Join(names, " or ") + "?"
 		}
 		return usageError("unknown %s %q for %s%s", want, args[0], cmd.CommandPath(), near)
 	}
+}
+
+// suggestions returns the commands of this name anywhere in the tree, or else the subcommands of cmd
+// with a similar name.
+func suggestions(cmd *cobra.Command, name string) (names []string) {
+	if !cmd.HasSubCommands() {
+		return nil
+	}
+	for other := range below(cmd.Root()) {
+		if other.Name() == name {
+			names = append(names, "'"+other.CommandPath()+"'")
+		}
+	}
+	if len(names) > 0 {
+		return names
+	}
+	cmd.SuggestionsMinimumDistance = 2 // maximum number of wrong letters
+	return cmd.SuggestionsFor(name)
+}
+
+// firstSet returns the first of these flags that the user set; "" if there is none.
+func firstSet(cmd *cobra.Command, names ...string) string {
+	if i := slices.IndexFunc(names, cmd.Flags().Changed); i >= 0 {
+		return names[i]
+	}
+	return ""
 }
 
 // oneArg requires exactly one argument.

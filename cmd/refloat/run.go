@@ -72,11 +72,17 @@ leaves a cluster that exists alone, so there is nothing to confirm.`,
 	}
 )
 
+// waitsForRun ends the help of each command that waits for a run.
+const waitsForRun = `Waits for the run to finish. Press Ctrl-C to stop waiting; the run continues.
+
+Exit codes: 0 the run succeeded; 1 it failed; 2 wrong usage; 4 stopped waiting, the run continues;
+5 it succeeded, but missed the objective.`
+
 type runOptions struct {
 	file      string
 	reason    string
 	confirmed string
-	overrides overrideFlags
+	overrides []v1alpha1.Override
 	again     bool
 	detach    bool
 	timeout   time.Duration
@@ -91,9 +97,7 @@ func newRunCommand(t terminal, a *access, op operationCommand) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   op.use + " PLAN | -f FILE",
 		Short: op.short,
-		Long: op.long + `
-
-Waits for the run to finish. Press Ctrl-C to stop waiting; the run continues.`,
+		Long:  op.long + "\n\n" + waitsForRun,
 		Args: func(_ *cobra.Command, args []string) error {
 			if (len(args) == 1) == (o.file != "") || len(args) > 1 {
 				return usageError("give a plan name or -f FILE")
@@ -124,9 +128,6 @@ Waits for the run to finish. Press Ctrl-C to stop waiting; the run continues.`,
 	}
 	if op.confirm && op.operation == v1alpha1.OperationRebuild {
 		flags.BoolVar(&o.ungraceful, "ungraceful", false, "the cluster is dead: do not drain it, and accept data loss")
-	}
-	if op.operation == v1alpha1.OperationDrill {
-		addManagementDrill(cmd, t, a, o)
 	}
 	return cmd
 }
@@ -213,7 +214,7 @@ func orderRun(ctx context.Context, t terminal, c client.WithWatch, plan *v1alpha
 		return wake(ctx, t, c, plan, op, o)
 	}
 	spec := v1alpha1.RecoveryRunSpec{
-		Operation: op.operation, Reason: o.reason, Overrides: o.overrides.list(), RetryOf: retryOf, Again: o.again, Ungraceful: o.ungraceful,
+		Operation: op.operation, Reason: o.reason, Overrides: o.overrides, RetryOf: retryOf, Again: o.again, Ungraceful: o.ungraceful,
 	}
 	if op.order != nil {
 		op.order(&spec)

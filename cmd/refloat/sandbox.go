@@ -126,7 +126,7 @@ func sandboxOptions(t terminal, dir, version string) (o sandbox.Options, err err
 		return o, fmt.Errorf("find the program to run as controller: %w", err)
 	}
 	o = sandbox.Options{
-		Controller: []string{program, "controller", "--sandbox-dir", dir},
+		Controller: []string{program, "management", "controller", "--sandbox-dir", dir},
 		Supervisor: []string{program, "sandbox", "supervise", "--dir", dir},
 		Dir:        dir, Version: version, From: assets.Official(), ControllerUser: controllerUser(),
 		Line: func(line string) { say(t.Err, "  %s", line) },

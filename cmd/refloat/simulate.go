@@ -40,8 +40,8 @@ missed times.
 
 A schedule in a file needs no cluster. The file can also contain plans, more schedules and the
 ConfigMap with holidays.`,
-		Example: `  refloat simulate -f office-hours.yaml --from 2026-12-07 --days 7 --skipped
-  refloat simulate -f office-hours.yaml --calendar holidays.ics --plan dev-1 --plan dev-2 -o html >calendar.html`,
+		Example: `  refloat schedule simulate -f office-hours.yaml --from 2026-12-07 --days 7 --skipped
+  refloat schedule simulate -f office-hours.yaml --calendar holidays.ics --plan dev-1 --plan dev-2 -o html >calendar.html`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if (len(args) == 1) == (o.file != "") || len(args) > 1 {
 				return usageError("give a schedule name or -f FILE")

@@ -29,9 +29,9 @@ func newSnoozeCommand(t terminal, a *access) *cobra.Command {
 --for counts from now. spec.teardown.maxSnooze of the schedule limits the delay.
 
 The teardown runs when the snooze ends, unless the next rebuild is due. To end the snooze early:
-refloat unsnooze PLAN`,
-		Example: `  refloat snooze dev-eu --until 23:00 --reason "release night"
-  refloat snooze -l team=shop --for 3h --reason "load test"`,
+refloat schedule unsnooze PLAN`,
+		Example: `  refloat schedule snooze dev-eu --until 23:00 --reason "release night"
+  refloat schedule snooze -l team=shop --for 3h --reason "load test"`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			now := time.Now()
 			until, err := o.end(now)

@@ -10,6 +10,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -45,7 +46,6 @@ type stateFlags struct {
 func (o *stateFlags) addFlags(flags *pflag.FlagSet) {
 	flags.StringArrayVar(&o.bootstrapFiles, "bootstrap-file", nil, "file with Secrets and ConfigMaps created outside Git, for values and keys (repeatable)")
 	flags.StringArrayVar(&o.mirrors, "mirror", nil, "mirror for charts, artifacts and repositories: oci://quay.io=oci://mirror.example.com/quay (repeatable)")
-	flags.StringVar(&o.version, "kube-version", "", "Kubernetes version for charts, for example v1.36.3; a run uses that of its cluster")
 	flags.StringArrayVar(&o.kinds, "known-kind", nil, "custom resource installed by something else: GROUP/KIND, or GROUP/KIND:cluster if cluster-scoped (repeatable)")
 	flags.StringVar(&o.namespace, "default-namespace", "", "namespace for objects that do not set one")
 	flags.StringArrayVar(&o.clusters, "argocd-cluster", nil, "name or URL of the cluster in Argo CD: NAME, https://SERVER or NAME=https://SERVER (repeatable; default: the cluster that Argo CD runs on)")
@@ -69,11 +69,17 @@ func (o *stateFlags) detected(expanded *gitops.Result) {
 	}
 }
 
+// minorVersion matches a version without its patch number.
+var minorVersion = regexp.MustCompile(`^v?\d+\.\d+$`)
+
 // options returns the options for the expansion.
 func (o *stateFlags) options() (gitops.Options, error) {
+	if minorVersion.MatchString(o.version) {
+		o.version = "v" + strings.TrimPrefix(o.version, "v") + ".0"
+	}
 	out := gitops.Options{Helm: gitops.ChartOptions{Offline: o.offline, KubeVersion: cmp.Or(o.version, helm.DefaultKubeVersion)}, Partial: o.offline}
 	if _, err := utilversion.ParseSemantic(o.version); o.version != "" && err != nil {
-		return out, usageError("--kube-version %q: write it as v1.36.3", o.version)
+		return out, usageError("--kubernetes-version %q: write it as 1.36 or v1.36.3", o.version)
 	}
 	o.known = map[schema.GroupKind]bool{}
 	for _, text := range o.kinds {

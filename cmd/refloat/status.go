@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/fleet/status"
+	"github.com/refloat-dev/refloat/fleet/ui"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
@@ -29,13 +30,33 @@ type statusOptions struct {
 
 func newStatusCommand(t terminal, a *access) *cobra.Command {
 	var o statusOptions
-	var all bool
+	var all, web bool
+	var address string
 	cmd := &cobra.Command{
-		Use:   "status [PLAN...]",
+		Use:   "status [PLAN...] | --web",
 		Short: "Show which clusters are up, and until when",
 		Long: `Show one line for each cluster: whether it is up, until when, whether it can be rebuilt, how
-long its last drill or rebuild took, and what needs attention. Times are local.`,
+long its last drill or rebuild took, and what needs attention. Times are local.
+
+--web serves a page with the clusters, their calendar and their runs, until you press Ctrl-C. Its
+buttons snooze, wake, drill and approve with the rights of your kubeconfig. The page is only for
+this machine, and only for a browser that opens the printed address. To serve it to a team:
+refloat management controller --ui-addr`,
+		Args: func(cmd *cobra.Command, args []string) error {
+			switch {
+			case !web && cmd.Flags().Changed("addr"):
+				return usageError("--addr requires --web")
+			case web && (len(args) > 0 || o.output.structured()):
+				return usageError("--web cannot be combined with plan names or --output")
+			case !ui.IsLoopback(address):
+				return usageError("--addr must be on loopback, such as localhost:8080, because the page has your rights. For a team, use refloat management controller --ui-addr")
+			}
+			return nil
+		},
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if web {
+				return serveUI(cmd.Context(), t, a, address, all)
+			}
 			c, namespace, err := a.connect()
 			if err != nil {
 				return err
@@ -47,6 +68,8 @@ long its last drill or rebuild took, and what needs attention. Times are local.`
 		},
 	}
 	cmd.Flags().BoolVarP(&all, "all-namespaces", "A", false, "show all namespaces")
+	cmd.Flags().BoolVar(&web, "web", false, "serve a web page")
+	cmd.Flags().StringVar(&address, "addr", "127.0.0.1:0", "with --web, the loopback address to listen on; port 0 picks a free one")
 	o.output.addFlag(cmd.Flags())
 	return cmd
 }

@@ -99,7 +99,6 @@ func (o *tryOptions) addRepositoryFlags(flags *pflag.FlagSet) {
 	versionVar(flags, &o.version, "the quickest to get")
 	o.lint.state.addFlags(flags)
 	flags.Lookup("default-namespace").Usage += ` (default "default")`
-	_ = flags.MarkHidden("kube-version") // the flag exists; --kubernetes-version also selects the sandbox
 	o.lint.state.offline = assets.Offline()
 }
 
@@ -146,7 +145,7 @@ func (o *tryOptions) inWorkDir(ctx context.Context, t terminal, do func(context.
 	}
 	defer func() { _ = claim.Release() }()
 	if err = do(ctx, r); ctx.Err() != nil && errors.Is(err, context.Canceled) {
-		err = &exitError{code: exitIncomplete, err: errors.New("interrupted")} // 1 would mean "no"
+		err = &exitError{code: exitUnknown, err: errors.New("interrupted")} // 1 would mean "no"
 	}
 	return errors.Join(err, removeWork(ctx, t, r.work))
 }
@@ -193,7 +192,7 @@ func (r *trial) prepare() (err error) {
 	}
 	r.lint.imageMirrors = r.nodes.mirrors
 	state := &r.lint.state
-	state.version, state.namespace = cmp.Or(state.version, version), cmp.Or(state.namespace, "default")
+	state.version, state.namespace = version, cmp.Or(state.namespace, "default")
 	r.options, err = r.lint.expandOptions(r.lint.secretIDs())
 	return err
 }
@@ -344,7 +343,7 @@ func (r *trial) finish() error {
 		r.adviseOnSecrets()
 		return &exitError{code: exitFailed}
 	case slices.ContainsFunc(r.clusters, (*try.Cluster).Incomplete):
-		return &exitError{code: exitIncomplete}
+		return &exitError{code: exitUnknown}
 	}
 	return nil
 }

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"net"
 
-	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 	"k8s.io/client-go/rest"
 	"k8s.io/utils/clock"
@@ -14,30 +13,6 @@ import (
 
 	"github.com/refloat-dev/refloat/fleet/ui"
 )
-
-func newUICommand(t terminal, a *access) *cobra.Command {
-	var address string
-	var all bool
-	cmd := &cobra.Command{
-		Use:   "ui",
-		Short: "Show the clusters in a web page",
-		Long: `Serve a web page with the clusters, their calendar and their runs, until you press Ctrl-C.
-Its buttons snooze, wake, drill and approve with the rights of your kubeconfig.
-
-The page is only for this machine, and only for a browser that opens the printed address.
-To serve it to a team: refloat controller --ui-addr`,
-		Args: noArgsOr("argument"),
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			if !ui.IsLoopback(address) {
-				return usageError("--address must be on loopback, such as localhost:8080, because the page has your rights. For a team, use refloat controller --ui-addr")
-			}
-			return serveUI(cmd.Context(), t, a, address, all)
-		},
-	}
-	cmd.Flags().StringVar(&address, "address", "127.0.0.1:0", "loopback address to listen on; port 0 picks a free one")
-	cmd.Flags().BoolVarP(&all, "all-namespaces", "A", false, "start with all namespaces")
-	return cmd
-}
 
 func serveUI(ctx context.Context, t terminal, a *access, address string, all bool) error {
 	config, err := a.config()

@@ -21,7 +21,7 @@ import (
 func TestUIIsOnlyLocal(t *testing.T) {
 	for _, address := range []string{":8080", "0.0.0.0:8080", "[::]:8080", "example.com:8080"} {
 		var said strings.Builder
-		if code := execute(t.Context(), []string{"ui", "--address", address}, terminal{Out: &said, Err: &said}); code != exitUsage || !strings.Contains(said.String(), "must be on loopback") {
+		if code := execute(t.Context(), []string{"status", "--web", "--addr", address}, terminal{Out: &said, Err: &said}); code != exitUsage || !strings.Contains(said.String(), "must be on loopback") {
 			t.Errorf("%s: exit code %d: %s", address, code, said.String())
 		}
 	}
@@ -56,7 +56,7 @@ func fetchPage(t *testing.T, address, token string) (status int, body string) {
 	return status, body
 }
 
-// pagesAreServed opens the page of a controller, and that of refloat ui.
+// pagesAreServed opens the page of a controller, and that of refloat status --web.
 func pagesAreServed(t *testing.T, config *rest.Config, address string) {
 	t.Helper()
 	kubeconfig := tokenOf(t, config, deploy.Planner)
@@ -75,17 +75,17 @@ func pagesAreServed(t *testing.T, config *rest.Config, address string) {
 	ended := make(chan int, 1)
 	go func() {
 		defer out.Close()
-		ended <- execute(ctx, []string{"ui", "--kubeconfig", kubeconfig, "-n", "fleet"}, terminal{Out: out, Err: t.Output()})
+		ended <- execute(ctx, []string{"status", "--web", "--kubeconfig", kubeconfig, "-n", "fleet"}, terminal{Out: out, Err: t.Output()})
 	}()
 	link, err := bufio.NewReader(printed).ReadString('\n')
 	if err != nil {
 		t.Fatal(err)
 	}
 	if status, body := fetchPage(t, strings.TrimSpace(link), ""); status != http.StatusOK || !strings.Contains(body, deploy.Planner) || !strings.Contains(body, "<h1>Clusters") {
-		t.Errorf("refloat ui: status %d\n%s", status, body)
+		t.Errorf("refloat status --web: status %d\n%s", status, body)
 	}
 	cancel()
 	if code := <-ended; code != 0 {
-		t.Errorf("refloat ui: exit code %d", code)
+		t.Errorf("refloat status --web: exit code %d", code)
 	}
 }

@@ -12,8 +12,8 @@ import (
 
 // attach watches a run that already does what the user requested.
 func attach(ctx context.Context, t terminal, c client.WithWatch, run *v1alpha1.RecoveryRun, op operationCommand, o *runOptions) error {
-	if o.ungraceful != run.Spec.Ungraceful || !slices.Equal(o.overrides.list(), run.Spec.Overrides) {
-		return usageError("run %s is already doing this, with other flags. Cancel it first (refloat cancel %s), or leave out the flags to follow it", run.Name, run.Name)
+	if o.ungraceful != run.Spec.Ungraceful || !slices.Equal(o.overrides, run.Spec.Overrides) {
+		return usageError("run %s is already doing this, with other flags. Cancel it first (refloat run cancel %s), or leave out the flags to follow it", run.Name, run.Name)
 	}
 	say(t.Err, "run %s is already doing this; following it", run.Name)
 	if op.operation == v1alpha1.OperationRebuild && !op.keep {

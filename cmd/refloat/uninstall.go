@@ -40,7 +40,7 @@ reports and kept CA keys stay for the next installation, unless you use --purge.
 				result = "nothing to remove on " + o.host
 			}
 			if !removal.Purge {
-				result += ". To delete plans, runs and CRDs too: refloat uninstall --purge"
+				result += ". To delete plans, runs and CRDs too: refloat management uninstall --purge"
 			}
 			o.finish(t, result)
 			return nil

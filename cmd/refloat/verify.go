@@ -4,14 +4,16 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/internal/release"
@@ -21,12 +23,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
-// Exit codes of verify and attestation check: 0 match, 1 differs, 2 unknown.
-const (
-	exitDiffers      = 1
-	exitCouldNotTell = 2
-)
-
 type verifyOptions struct {
 	thorough    bool
 	stableFor   time.Duration
@@ -34,60 +30,104 @@ type verifyOptions struct {
 	attestation string
 	allowExtra  bool
 	target      targetOptions
-	output      outputFormat
+	output      pageFormat
+
+	latest, contexts, baseline bool
+	selector, allowedFile      string
+	timeout                    time.Duration
 }
+
+// comparison is one choice of the two sides that verify compares.
+type comparison struct {
+	// name is how the user chose it.
+	name string
+	// minArgs and maxArgs limit the number of plan names.
+	minArgs, maxArgs int
+	// flags are those that apply, besides --output.
+	flags string
+	// html is true if the result can be a web page.
+	html bool
+	run  func(ctx context.Context, t terminal, a *access, names []string) error
+}
+
+// comparison returns the sides that the arguments and flags choose.
+func (o *verifyOptions) comparison(args []string) comparison {
+	const verdict = "allow-extra thorough stable-for signing-key attestation"
+	switch {
+	case o.baseline:
+		return comparison{name: "--baseline", maxArgs: 1, flags: "baseline selector path allow-extra allowed timeout", html: true, run: o.compareBaseline}
+	case o.target.git != "":
+		return comparison{name: "--git", flags: verdict + " " + targetFlags, run: o.compareTarget}
+	case o.latest:
+		return comparison{name: "--latest", minArgs: 1, maxArgs: 1, flags: "latest", run: o.compareLatest}
+	case o.contexts || len(args) > 1:
+		return comparison{name: "two clusters", minArgs: 2, maxArgs: 2, flags: "contexts allowed timeout", html: true, run: o.comparePair}
+	}
+	return comparison{name: "one plan", minArgs: 1, maxArgs: 1, flags: verdict, run: o.comparePlan}
+}
+
+// checkArgs refuses what does not apply to the chosen sides, so that no flag is silently ignored.
+func (o *verifyOptions) checkArgs(cmd *cobra.Command, args []string) (err error) {
+	c := o.comparison(args)
+	if len(args) < c.minArgs || len(args) > c.maxArgs {
+		return usageError("give one of these: a plan name, two plan names, --baseline, or --git DIR --path PATH. List plans: refloat get plans")
+	}
+	if o.output.outputFormat == "html" && !c.html {
+		return usageError("-o html is only for two clusters and for --baseline")
+	}
+	cmd.LocalFlags().VisitAll(func(f *pflag.Flag) {
+		if f.Changed && f.Name != "output" && !slices.Contains(strings.Fields(c.flags), f.Name) {
+			err = usageError("--%s cannot be combined with %s", f.Name, c.name)
+		}
+	})
+	if err == nil && o.latest {
+		return notFile(args)
+	}
+	return err
+}
+
+const verifyHelp = `Compare a live cluster with one of these. Refloat changes nothing, and never shows values of Secrets.
+
+  PLAN               the commit that the cluster was created from: lists objects that are missing,
+                     changed, unhealthy or not in Git, and who changed them
+  PLAN --latest      the newest commit of the plan: lists what a rebuild would add (+), change (~)
+                     or remove (-). For the data that it would lose, see refloat loss
+  PLAN PLAN          the cluster of another plan, field by field. With --contexts, the names are
+                     contexts of the kubeconfig
+  --baseline [PLAN]  for each plan of the namespace, the newest commit of the paths that more than
+                     half of the plans list, or of --path. The source of PLAN renders them
+  --git DIR          any repository. The cluster is that of --kubeconfig and --context
+
+With PLAN or --git, --signing-key signs the result. To check it: refloat run check-attestation
+
+Exit codes: 0 they match; 1 they differ, or a cluster has objects that are not in Git;
+2 wrong usage; 3 unknown.`
 
 func newVerifyCommand(t terminal, a *access) *cobra.Command {
 	o := &verifyOptions{}
 	cmd := &cobra.Command{
-		Use:   "verify PLAN | --target-kubeconfig FILE --git DIR --path PATH",
-		Short: "Compare a live cluster with Git",
-		Long: `Compare a live cluster with the commit that it was created from. Refloat lists objects that are
-missing, changed, unhealthy or not in Git, and who changed them.
-
---target-kubeconfig compares any cluster with any repository, without a plan.
-
---signing-key signs the result. To check such a file: refloat attestation check
-
-Exit codes: 0 the cluster matches; 1 it differs, or has objects that are not in Git;
-2 unknown.`,
-		Args: func(_ *cobra.Command, args []string) error {
-			if (len(args) == 1) == (o.target.kubeconfig != "") || len(args) > 1 {
-				return usageError("give a plan name or --target-kubeconfig. List plans: refloat get plans")
-			}
-			return nil
-		},
+		Use:   "verify PLAN [--latest] | PLAN PLAN | --baseline [PLAN] | --git URL_OR_DIR --path PATH",
+		Short: "Compare a live cluster with Git or with other clusters",
+		Long:  verifyHelp,
+		Args:  o.checkArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			key, err := o.key()
-			if err != nil {
-				return err
-			}
-			name := "cluster"
-			var v *engine.Verified
-			if o.target.kubeconfig != "" {
-				v, err = o.verifyTarget(cmd.Context(), t, key)
-			} else {
-				name = args[0]
-				v, err = o.verifyPlan(cmd.Context(), t, a, name, key)
-			}
-			if err != nil {
-				return orUnknown(err)
-			}
-			err = o.tell(t, name, v)
-			if exit := (*exitError)(nil); err != nil && !errors.As(err, &exit) {
-				err = &exitError{code: exitCouldNotTell, err: fmt.Errorf("print the outcome: %w", err)}
-			}
-			return err
+			return orUnknown(o.comparison(args).run(cmd.Context(), t, a, args))
 		},
 	}
 	flags := cmd.Flags()
 	o.target.addFlags(flags)
+	flags.BoolVar(&o.latest, "latest", false, "compare with the newest commit of the plan")
+	flags.BoolVar(&o.contexts, "contexts", false, "the two arguments are contexts of the kubeconfig, not plans")
+	flags.BoolVar(&o.baseline, "baseline", false, "compare all clusters with the manifests that they share")
+	flags.StringVarP(&o.selector, "selector", "l", "", "with --baseline, select plans by label, e.g. tier=prod")
+	flags.StringVar(&o.allowedFile, "allowed", "", "with two clusters or --baseline, a YAML file with the allowed differences")
+	durationVar(flags, &o.timeout, "timeout", 5*time.Minute, "with two clusters or --baseline, how long to wait for a cluster and its repository")
 	flags.BoolVar(&o.allowExtra, "allow-extra", false, "do not fail on objects that are not in Git")
 	flags.BoolVar(&o.thorough, "thorough", false, "also check each object with a server-side dry run")
 	durationVar(flags, &o.stableFor, "stable-for", 0, "how long every object must stay healthy")
 	flags.StringVar(&o.signingKey, "signing-key", "", "file with a private key (PEM, PKCS #8; Ed25519 or ECDSA P-256) to sign an attestation with")
 	flags.StringVar(&o.attestation, "attestation", "", "file to write the attestation to (default PLAN.attestation.json)")
-	o.output.addFlag(flags)
+	flags.VarP(&o.output, "output", "o", "output format: text, json or yaml; with two clusters or --baseline also html")
 	return cmd
 }
 
@@ -114,15 +154,24 @@ func readSigningKey(file string) (*attestation.SigningKey, error) {
 	return key, nil
 }
 
-func (o *verifyOptions) verifyPlan(ctx context.Context, t terminal, a *access, plan string, key *attestation.SigningKey) (*engine.Verified, error) {
+// comparePlan compares the cluster of a plan with the commit that it was created from.
+func (o *verifyOptions) comparePlan(ctx context.Context, t terminal, a *access, names []string) error {
+	key, err := o.key()
+	if err != nil {
+		return err
+	}
 	c, e, namespace, err := connectWithEngine(a)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	return controller.VerifyPlan(ctx, c, controller.VerifyOptions{
-		Engine: e, Namespace: namespace, Plan: plan, Thorough: o.thorough, StableFor: o.stableFor, Key: key, AllowExtra: o.allowExtra, Tell: teller(t.Err),
+	v, err := controller.VerifyPlan(ctx, c, controller.VerifyOptions{
+		Engine: e, Namespace: namespace, Plan: names[0], Thorough: o.thorough, StableFor: o.stableFor, Key: key, AllowExtra: o.allowExtra, Tell: teller(t.Err),
 		Note: func(note string) { say(t.Err, "note: %s", note) },
 	})
+	if err != nil {
+		return err
+	}
+	return o.tell(t, names[0], v)
 }
 
 // teller returns a function that prints each reason for waiting once.
@@ -144,7 +193,7 @@ func (o *verifyOptions) tell(t terminal, name string, v *engine.Verified) error 
 			file = name + ".attestation.json"
 		}
 		if err := writeWhole(file, v.Attestation); err != nil {
-			return &exitError{code: exitCouldNotTell, err: fmt.Errorf("write the attestation: %w", err)}
+			return fmt.Errorf("write the attestation: %w", err)
 		}
 		say(t.Err, "attestation written to %s", file)
 	}
@@ -155,7 +204,7 @@ func (o *verifyOptions) tell(t terminal, name string, v *engine.Verified) error 
 		err = printVerification(t.Out, v.Verification)
 	}
 	if err == nil && (!v.Matches() || v.Extra > 0 && !o.allowExtra) {
-		return &exitError{code: exitDiffers}
+		return &exitError{code: exitFailed}
 	}
 	return err
 }

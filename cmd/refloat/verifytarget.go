@@ -2,10 +2,13 @@ package main
 
 import (
 	"context"
+	"fmt"
 	"strings"
+	"time"
 
 	"github.com/spf13/pflag"
-	"k8s.io/client-go/tools/clientcmd"
+	"k8s.io/client-go/discovery"
+	"k8s.io/client-go/rest"
 
 	"github.com/refloat-dev/refloat/internal/release"
 	"github.com/refloat-dev/refloat/manifests/gitops"
@@ -15,41 +18,63 @@ import (
 
 // targetOptions are the flags for a cluster and a repository to compare without a plan.
 type targetOptions struct {
-	kubeconfig, context string
-	git, ref            string
-	paths               []string
-	simulated           bool
-	state               stateFlags
+	git, ref  string
+	paths     []string
+	simulated bool
+	state     stateFlags
 }
+
+// targetFlags are the names of these flags.
+const targetFlags = "git ref path simulated bootstrap-file mirror known-kind default-namespace argocd-cluster argocd-namespace offline"
 
 func (o *targetOptions) addFlags(flags *pflag.FlagSet) {
-	flags.StringVar(&o.kubeconfig, "target-kubeconfig", "", "kubeconfig of the cluster to compare with --git")
-	flags.StringVar(&o.context, "target-context", "", "context of --target-kubeconfig (default its current one)")
 	flags.StringVar(&o.git, "git", "", "repository to compare with: a directory or URL")
 	flags.StringVar(&o.ref, "ref", "", "branch, tag or full commit of --git")
-	flags.StringArrayVar(&o.paths, "path", nil, "directory of --git with the manifests (repeatable)")
+	flags.StringArrayVar(&o.paths, "path", nil, "directory of the repository, for --git or --baseline (repeatable)")
 	o.state.addFlags(flags)
-	flags.BoolVar(&o.simulated, "target-simulated", false, "the cluster runs no containers, so their health is not provable")
+	flags.BoolVar(&o.simulated, "simulated", false, "with --git, the cluster runs no containers, so their health is not provable")
 }
 
-func (o *targetOptions) check() error {
-	if o.git == "" || len(o.paths) == 0 {
-		return usageError("--target-kubeconfig requires --git and --path")
+// compareTarget compares the cluster of the kubeconfig with a repository.
+func (o *verifyOptions) compareTarget(ctx context.Context, t terminal, a *access, _ []string) error {
+	if len(o.target.paths) == 0 {
+		return usageError("--git requires --path")
 	}
-	return nil
+	key, err := o.key()
+	if err != nil {
+		return err
+	}
+	config, err := a.config()
+	if err != nil {
+		return err
+	}
+	if o.target.state.version, err = serverVersion(config); err != nil {
+		return fmt.Errorf("read the version of the API server: %w", err)
+	}
+	v, err := o.verifyTarget(ctx, t, config, key)
+	if err != nil {
+		return err
+	}
+	return o.tell(t, "cluster", v)
+}
+
+// serverVersion returns the Kubernetes version of a cluster, which its charts were rendered for.
+func serverVersion(config *rest.Config) (string, error) {
+	config = rest.CopyConfig(config)
+	config.Timeout = 30 * time.Second // the request takes no context
+	c, err := discovery.NewDiscoveryClientForConfig(config)
+	if err != nil {
+		return "", err
+	}
+	info, err := c.ServerVersion()
+	if err != nil {
+		return "", err
+	}
+	return info.GitVersion, nil
 }
 
 // verifyTarget renders the repository and compares it with the cluster.
-func (o *verifyOptions) verifyTarget(ctx context.Context, t terminal, key *attestation.SigningKey) (*engine.Verified, error) {
-	if err := o.target.check(); err != nil {
-		return nil, err
-	}
-	config, err := clientcmd.NewNonInteractiveDeferredLoadingClientConfig(
-		&clientcmd.ClientConfigLoadingRules{ExplicitPath: o.target.kubeconfig},
-		&clientcmd.ConfigOverrides{CurrentContext: o.target.context}).ClientConfig()
-	if err != nil {
-		return nil, usageError("--target-kubeconfig: %w", err)
-	}
+func (o *verifyOptions) verifyTarget(ctx context.Context, t terminal, config *rest.Config, key *attestation.SigningKey) (*engine.Verified, error) {
 	snapshot, err := openRepository(ctx, o.target.git, o.target.ref)
 	if err != nil {
 		return nil, err

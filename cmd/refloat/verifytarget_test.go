@@ -90,12 +90,12 @@ func TestVerifyAnyClusterAndCheckItsAttestation(t *testing.T) {
 		code := execute(t.Context(), args, terminal{In: strings.NewReader(""), Out: &out, Err: &errs})
 		return code, out.String(), errs.String()
 	}
-	base := []string{"verify", "--target-kubeconfig", kubeconfig, "--target-simulated", "--git", repository, "--path", "state"}
+	base := []string{"verify", "--kubeconfig", kubeconfig, "--simulated", "--git", repository, "--path", "state"}
 	code, out, errs := run(append(base, "--thorough", "--signing-key", private, "--attestation", file, "--stable-for", "1s")...)
 	if code != 0 || !strings.Contains(out, "3 of 3 objects match") || !strings.Contains(errs, "to stay healthy for 1s") {
 		t.Fatalf("exit %d\nout: %s\nerr: %s", code, out, errs)
 	}
-	if code, out, errs := run("attestation", "check", file, "--key", public); code != 0 || !strings.Contains(out, "thorough") || !strings.Contains(out, "1s") {
+	if code, out, errs := run("run", "check-attestation", file, "--public-key", public); code != 0 || !strings.Contains(out, "thorough") || !strings.Contains(out, "1s") {
 		t.Errorf("exit %d\nout: %s\nerr: %s", code, out, errs)
 	}
 
@@ -139,7 +139,7 @@ func TestVerifyAnyClusterAndCheckItsAttestation(t *testing.T) {
 			t.Errorf("a value of a Secret is shown:\n%s", out)
 		}
 	}
-	if code, out, _ := run("attestation", "check", file, "--key", public); code != 1 || !strings.Contains(out, "DIFFERS") {
+	if code, out, _ := run("run", "check-attestation", file, "--public-key", public); code != 1 || !strings.Contains(out, "DIFFERS") {
 		t.Errorf("exit %d\n%s", code, out)
 	}
 

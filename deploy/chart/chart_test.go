@@ -60,7 +60,7 @@ func text(t *testing.T, all objects) string {
 	return string(data)
 }
 
-// TestAllWaysGiveTheSameObjects compares the objects of refloat install, which are also the plain
+// TestAllWaysGiveTheSameObjects compares the objects of refloat management install, which are also the plain
 // manifests, with those of kustomize and Helm.
 func TestAllWaysGiveTheSameObjects(t *testing.T) {
 	for values, c := range map[string]struct {
@@ -83,7 +83,7 @@ func TestAllWaysGiveTheSameObjects(t *testing.T) {
 			}
 			if c.dirs != nil {
 				if diff := cmp.Diff(text(t, want), text(t, kustomize(t, c.dirs))); diff != "" {
-					t.Errorf("kustomize (+) differs from refloat install (-):\n%s", diff)
+					t.Errorf("kustomize (+) differs from refloat management install (-):\n%s", diff)
 				}
 			}
 			got, err := render(t, deploy.Namespace, values)
@@ -97,7 +97,7 @@ func TestAllWaysGiveTheSameObjects(t *testing.T) {
 				return u.GetKind() == "Namespace" && u.GetName() == deploy.Namespace
 			})
 			if diff := cmp.Diff(text(t, want), text(t, got)); diff != "" {
-				t.Errorf("Helm (+) differs from refloat install (-):\n%s", diff)
+				t.Errorf("Helm (+) differs from refloat management install (-):\n%s", diff)
 			}
 		})
 	}

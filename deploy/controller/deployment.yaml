@@ -24,6 +24,7 @@ spec:
         - name: controller
           image: refloat # set your own with kustomize's images field
           args:
+            - management
             - controller
             - --act-as-accounts-in=refloat-system
             - --cache-dir=/var/cache/refloat

@@ -11,14 +11,14 @@ import (
 )
 
 func TestAddedArgs(t *testing.T) {
-	shipped := []string{"controller", "--cache-dir=/cache"}
+	shipped := []string{"management", "controller", "--cache-dir=/cache"}
 	for live, want := range map[string]string{
-		"controller --cache-dir=/cache":                                 ":",
-		"controller --cache-dir /old --require-approval":                ":--require-approval",
-		"controller --namespace=fleet --max-active-runs 3":              "fleet:--max-active-runs=3",
-		"controller -n fleet -v":                                        "fleet:--verbose",
-		"controller --max-active-runs-per-provider AWSCluster=5 -n=eu":  "eu:--max-active-runs-per-provider=AWSCluster=5",
-		"controller --cache-dir-size=1 --namespace-of-others --leader=": ":--cache-dir-size=1 --namespace-of-others --leader=",
+		"management controller --cache-dir=/cache":                                 ":",
+		"management controller --cache-dir /old --require-approval":                ":--require-approval",
+		"management controller --namespace=fleet --max-active-runs 3":              "fleet:--max-active-runs=3",
+		"management controller -n fleet -v":                                        "fleet:--verbose",
+		"management controller --max-active-runs-per-provider AWSCluster=5 -n=eu":  "eu:--max-active-runs-per-provider=AWSCluster=5",
+		"management controller --cache-dir-size=1 --namespace-of-others --leader=": ":--cache-dir-size=1 --namespace-of-others --leader=",
 	} {
 		namespace, added := addedArgs(strings.Fields(live), shipped)
 		if got := namespace + ":" + strings.Join(added, " "); got != want {

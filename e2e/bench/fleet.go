@@ -103,7 +103,7 @@ func (f *fleet) run(ctx context.Context, v version) (*controller, error) {
 	if err != nil {
 		return nil, err
 	}
-	cmd := exec.CommandContext(ctx, v.refloat, "controller", "--leader-elect=false", "--cache-dir", filepath.Join(f.work, "git"))
+	cmd := exec.CommandContext(ctx, v.refloat, "management", "controller", "--leader-elect=false", "--cache-dir", filepath.Join(f.work, "git"))
 	cmd.Env = []string{"PATH=" + os.Getenv("PATH"), "HOME=" + f.work, "KUBECONFIG=" + f.kubeconfig()}
 	cmd.Stdout, cmd.Stderr = log, log
 	if err := cmd.Start(); err != nil {

@@ -24,7 +24,7 @@ spec:
       containers:
         - name: backup
           image: refloat
-          args: [management, backup, --watch, --to=$(TARGET), --recipient=$(RECIPIENT), --signing-key=/etc/refloat/signing/key.pem]
+          args: [management, backup, $(TARGET), --watch, --recipient=$(RECIPIENT), --signing-key=/etc/refloat/signing/key.pem]
           # The keys of backup-credentials depend on the target. A role of the pod needs no Secret.
           #   S3:   AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY
           #   OCI:  config.json

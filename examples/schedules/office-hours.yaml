@@ -1,5 +1,5 @@
 # Clusters are down at night and on weekends, and ready by eight in the morning, except on
-# holidays. Preview: refloat simulate -f examples/schedules/office-hours.yaml
+# holidays. Preview: refloat schedule simulate -f examples/schedules/office-hours.yaml
 apiVersion: refloat.dev/v1alpha1
 kind: RecoverySchedule
 metadata: {name: office-hours, namespace: default}

@@ -53,7 +53,7 @@ func prepare(b *Backup, user string) (objects []*object, notes []string, err err
 			continue
 		case kindOf(o) == secretKind && imported[keyOf(o)]:
 			// Its creation time decides whether it replaces the keys of the cluster.
-			notes = append(notes, nameOf(o)+" with imported CA keys is not restored. If you still need them: refloat ca import")
+			notes = append(notes, nameOf(o)+" with imported CA keys is not restored. If you still need them: refloat cluster ca import")
 			continue
 		case kindOf(o) == runKind:
 			if stringAt(o, "status", "finishedAt") == "" {

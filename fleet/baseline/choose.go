@@ -17,7 +17,7 @@ import (
 // list. from names the plan to copy. If it is empty, Choose takes the first that lists all paths.
 func Choose(plans []v1alpha1.RecoveryPlan, paths []string, from string) (*v1alpha1.RecoveryPlan, error) {
 	if from != "" && !slices.ContainsFunc(plans, func(p v1alpha1.RecoveryPlan) bool { return p.Name == from }) {
-		return nil, fmt.Errorf("plan %q of --from is not one of the selected plans", from)
+		return nil, fmt.Errorf("plan %q is not one of the selected plans", from)
 	}
 	if len(paths) == 0 {
 		paths = shared(plans)
@@ -39,7 +39,7 @@ func Choose(plans []v1alpha1.RecoveryPlan, paths []string, from string) (*v1alph
 			return withPaths(&plan, paths), nil
 		}
 	}
-	return nil, fmt.Errorf("no plan lists all of %s. Name the plan whose repository has them with --from", strings.Join(paths, ", "))
+	return nil, fmt.Errorf("no plan lists all of %s. Name the plan whose repository has them: refloat verify --baseline PLAN", strings.Join(paths, ", "))
 }
 
 // shared returns the paths that more than half of the plans list, and at least two.

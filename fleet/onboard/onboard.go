@@ -146,7 +146,7 @@ func (i *Importer) fromOptions(spec *v1alpha1.RecoveryPlanSpec) {
 func (i *Importer) check(ctx context.Context, d *Draft, obs capi.Observation) {
 	m := i.render(ctx, d)
 	if len(d.Plan.Spec.State) == 0 {
-		d.lacks("Pass the directories with the workloads: --state DIR")
+		d.lacks("Pass the directories with the workloads: --path DIR")
 	}
 	if obs.Paused {
 		d.lacks("Unpause the Cluster; Cluster API does not delete paused Clusters")
@@ -175,7 +175,7 @@ func (i *Importer) check(ctx context.Context, d *Draft, obs capi.Observation) {
 func (i *Importer) render(ctx context.Context, d *Draft) *capi.Manifests {
 	spec := &d.Plan.Spec
 	if spec.Source.URL == "" || spec.Cluster.Path == "" {
-		d.lacks("Commit the Cluster API manifests of the cluster, and pass their location: --git URL --path DIR")
+		d.lacks("Commit the Cluster API manifests of the cluster, and pass their location: --git URL --cluster-path DIR")
 		return nil
 	}
 	snapshot, err := i.fetch(ctx, spec.Source)
@@ -189,7 +189,7 @@ func (i *Importer) render(ctx context.Context, d *Draft) *capi.Manifests {
 	}
 	for _, state := range spec.State {
 		if !exists(snapshot, state.Path) {
-			d.lacks("The repository has no directory %s; pass the directories with the workloads: --state DIR", state.Path)
+			d.lacks("The repository has no directory %s; pass the directories with the workloads: --path DIR", state.Path)
 		}
 	}
 	request := engine.RequestFor(*spec, i.namespace, spec.Cluster.Name, "", engine.Access{})

@@ -35,7 +35,7 @@ type UnansweredError struct {
 }
 
 func (e *UnansweredError) Error() string {
-	return fmt.Sprintf("the management cluster did not answer, and may have created run %s. Check it before you start another one: refloat watch %[1]s -n %s: %v",
+	return fmt.Sprintf("the management cluster did not answer, and may have created run %s. Check it before you start another one: refloat run watch %[1]s -n %s: %v",
 		e.Run.Name, e.Run.Namespace, e.Err)
 }
 

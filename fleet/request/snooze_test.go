@@ -47,7 +47,7 @@ func TestSnoozeAfterTheStart(t *testing.T) {
 	due := evening.Add(3 * time.Hour)
 	started := metav1.NewMicroTime(due)
 	deleting := func(r *v1alpha1.RecoveryRun) { r.Status.Previous = &v1alpha1.Incarnation{DeleteRequestedAt: &started} }
-	const late = "too late: run first is already deleting cluster dev. To start it again afterward: refloat wake dev"
+	const late = "too late: run first is already deleting cluster dev. To start it again afterward: refloat schedule wake dev"
 	for name, test := range map[string]struct {
 		change func(*v1alpha1.RecoveryRun)
 		says   string

@@ -42,7 +42,7 @@ func (e *Event) add(clusters []*Cluster) {
 }
 
 // Events returns what the schedules will do with some clusters of the overview, from now until a
-// time. It uses the simulation of `refloat simulate`.
+// time. It uses the simulation of `refloat schedule simulate`.
 func (o *Overview) Events(clusters []*Cluster, until time.Time) ([]Event, error) {
 	type same struct {
 		at        int64

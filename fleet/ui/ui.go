@@ -63,7 +63,7 @@ type site struct {
 	Options
 	// life ends the watches of all viewers.
 	life context.Context
-	// local is true for `refloat ui`, and false in the controller.
+	// local is true for `refloat status --web`, and false in the controller.
 	local bool
 	// root is the path under which the page is served; empty in the controller.
 	root      string
@@ -121,7 +121,7 @@ func onlyUnder(root string, page http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		start := r.URL.Path[:min(len(r.URL.Path), len(root)+1)]
 		if subtle.ConstantTimeCompare([]byte(start), []byte(root+"/")) != 1 {
-			http.Error(w, "Open the address that refloat ui printed. It changes with every start.", http.StatusNotFound)
+			http.Error(w, "Open the address that refloat status --web printed. It changes with every start.", http.StatusNotFound)
 			return
 		}
 		page.ServeHTTP(w, r)

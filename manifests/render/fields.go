@@ -115,7 +115,7 @@ func (s *survey) base(ctx context.Context, k *kustomization, dir, name string, n
 }
 
 // allowRemotes is the alternative in messages, for runs and for the command line.
-const allowRemotes = "or use --allow-remote-bases (for runs, set it on refloat controller)"
+const allowRemotes = "or use --allow-remote-bases (for runs, set it on refloat management controller)"
 
 // cloneBase replaces a remote directory by a local copy. It returns false if this is not allowed or
 // fails.

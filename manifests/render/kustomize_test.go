@@ -217,7 +217,7 @@ func TestErrorsContainTheWholeRemote(t *testing.T) {
 		entry   string
 		want    []string
 	}{
-		"file":         {false, "https://u:canary-7f@example.com" + long + "/all.yaml?token=canary-7f", []string{`"https://example.com` + long + `/all.yaml": copy it`, "or use --allow-remote-bases (for runs, set it on refloat controller)"}},
+		"file":         {false, "https://u:canary-7f@example.com" + long + "/all.yaml?token=canary-7f", []string{`"https://example.com` + long + `/all.yaml": copy it`, "or use --allow-remote-bases (for runs, set it on refloat management controller)"}},
 		"directory":    {false, "https://u:canary-7f@github.com" + long + "?ref=v1.2.3&sshkey=canary-7f", []string{`"https://github.com` + long + `?ref=v1.2.3"`, "kustomize would clone", "kustomize build"}},
 		"also allowed": {true, "https://git.example.com/a/b.git//deploy?ref=v1.2.3", []string{`"https://git.example.com/a/b.git//deploy?ref=v1.2.3"`, "kustomize would clone"}},
 		"ssh":          {true, "ssh://canary-7f@example.com" + long, []string{`"ssh://example.com` + long + `"`, "kustomize would clone"}},

@@ -136,7 +136,7 @@ func (c *Clusters) identitySecret(ctx context.Context, namespace, cluster, purpo
 func (m *Manifests) HoldsCAKeys() error {
 	for _, src := range m.others {
 		if purpose := m.authority(src); purpose != "" && purpose != secret.Kubeconfig {
-			return fault(src, "contains the %s of the cluster, but the plan keeps the existing one (spec.cluster.ca). Remove the Secret from the repository; refloat ca import stores keys for a plan", purpose)
+			return fault(src, "contains the %s of the cluster, but the plan keeps the existing one (spec.cluster.ca). Remove the Secret from the repository; refloat cluster ca import stores keys for a plan", purpose)
 		}
 	}
 	return nil

@@ -134,7 +134,7 @@ func (c *Clusters) deniedAgain(ctx context.Context, src Source, denied error) er
 	if src.Object.GetKind() == "Secret" { // the webhook may quote it
 		why = "a webhook denies it"
 	}
-	return &RefusedError{Reason: ReasonDeniedAgain, Message: fmt.Sprintf("%s (%s) exists, but cannot be recreated after a deletion: %s. Change the object or the rule of the webhook. If the rule only limits the number of clusters, use --force-unrecoverable",
+	return &RefusedError{Reason: ReasonDeniedAgain, Message: fmt.Sprintf("%s (%s) exists, but cannot be recreated after a deletion: %s. Change the object or the rule of the webhook. If the rule only limits the number of clusters, use --override unrecoverable",
 		describe(src.Object), src.From, why)}
 }
 

@@ -38,7 +38,7 @@ func signingKeyIn(u *unstructured.Unstructured) (cluster string) {
 func (c *Clusters) Rotates(ctx context.Context, obs Observation, m *Manifests) error {
 	for _, src := range m.others {
 		if signingKeyIn(src.Object) == m.Name {
-			return fault(src, "has a private key of the cluster, but spec.cluster.ca is Rotate. Remove the Secret from the repository; to use your own keys, set the field to Keep and run refloat ca import")
+			return fault(src, "has a private key of the cluster, but spec.cluster.ca is Rotate. Remove the Secret from the repository; to use your own keys, set the field to Keep and run refloat cluster ca import")
 		}
 	}
 	line := c.lineage(obs.Incarnation)

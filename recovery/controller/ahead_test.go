@@ -135,7 +135,7 @@ func TestUndoneAfterCreatedAhead(t *testing.T) {
 	w.until("over", "the new cluster", made)
 	spare := w.uid("spare")
 	w.revise("over", func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{Reason: "false alarm"} })
-	w.failsWith("over", "Cancelled", "refloat failback plan")
+	w.failsWith("over", "Cancelled", "refloat failover back plan")
 	w.store.HoldDeletion("dev", false)
 	w.must(w.store.Settle(t.Context()))
 	w.order("back", v1alpha1.OperationFailback)

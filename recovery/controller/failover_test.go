@@ -158,7 +158,7 @@ func TestFailoverAndBack(t *testing.T) {
 	w.order("again", v1alpha1.OperationFailover)
 	w.failsWith("again", "AlreadyActive")
 	w.order("back-door", v1alpha1.OperationRebuild)
-	w.failsWith("back-door", "NotActive", "refloat failback plan", "epoch 1")
+	w.failsWith("back-door", "NotActive", "refloat failover back plan", "epoch 1")
 
 	w.engine.lossErr = nil
 	w.order("back", v1alpha1.OperationFailback)

@@ -180,7 +180,7 @@ func TestElsewhere(t *testing.T) {
 	ask("probably because it was edited")
 	lease.Spec = coordinationv1.LeaseSpec{HolderIdentity: new("third"), LeaseTransitions: new(int32(1))}
 	w.must(w.store.Store.Update(t.Context(), lease))
-	ask("plan third has been active", "refloat failback plan")
+	ask("plan third has been active", "refloat failover back plan")
 	lease.Spec.HolderIdentity = new("plan")
 	w.must(w.store.Store.Update(t.Context(), lease))
 	ask()

@@ -39,7 +39,7 @@ func TestSwitchFails(t *testing.T) {
 			}
 			w.hook = nil
 			w.order("back-door", v1alpha1.OperationRebuild)
-			w.failsWith("back-door", "NotActive", "refloat failback plan")
+			w.failsWith("back-door", "NotActive", "refloat failover back plan")
 			if undo {
 				w.order("back", v1alpha1.OperationFailback)
 				w.succeeds("back")
@@ -80,7 +80,7 @@ func TestCommitPolicies(t *testing.T) {
 			w.existing(earlier)
 			w.order("over", v1alpha1.OperationFailover)
 			w.until("over", "the decision", func(run *v1alpha1.RecoveryRun) bool {
-				return inPhase(v1alpha1.PhaseCommit)(run) && run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "refloat commit over")
+				return inPhase(v1alpha1.PhaseCommit)(run) && run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "refloat failover commit over")
 			})
 			for range 5 {
 				w.step("over")

@@ -198,7 +198,7 @@ func TestFailbackFencesTheActiveCluster(t *testing.T) {
 
 	w.must(w.store.Store.Create(t.Context(), renamed))
 	if got := w.active().Plan; got != renamed.Name {
-		t.Errorf("refloat failback would ask to confirm the cluster of plan %s", got)
+		t.Errorf("refloat failover back would ask to confirm the cluster of plan %s", got)
 	}
 	w.order("not-handed-over", v1alpha1.OperationFailback)
 	w.turnedDown("not-handed-over", "ForeignCluster")

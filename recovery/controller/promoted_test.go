@@ -51,7 +51,7 @@ func TestNoDefaultBranchBeforeTheFirstPromotion(t *testing.T) {
 	for _, operation := range []v1alpha1.Operation{v1alpha1.OperationRebuild, v1alpha1.OperationTeardown, v1alpha1.OperationDrill} {
 		name := strings.ToLower(string(operation))
 		w.order(name, operation)
-		w.failsWith(name, "NotPromoted", "refloat promote")
+		w.failsWith(name, "NotPromoted", "refloat cluster promote")
 	}
 	if w.engine.renderings > 0 || len(w.deletes) > 0 {
 		t.Errorf("%d renderings, deleted %v", w.engine.renderings, w.deletes)

@@ -124,7 +124,7 @@ func (r *Registrar) guard(ctx context.Context) (cluster capi.Observation, err er
 		return cluster, err
 	}
 	if len(busy) > 0 {
-		return cluster, recovery.Faultf("RunInProgress", "run %s is working on the cluster. Wait for it: refloat watch %[1]s", busy[0].Name)
+		return cluster, recovery.Faultf("RunInProgress", "run %s is working on the cluster. Wait for it: refloat run watch %[1]s", busy[0].Name)
 	}
 	clusters, err := r.access.ManagementOf(ctx, r.plan)
 	if err != nil {

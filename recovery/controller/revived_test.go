@@ -40,7 +40,7 @@ func TestOldSideLivesAgain(t *testing.T) {
 		old.SetDown(false)
 		w.until(name, "it to answer again", gates.HoldsBack)
 		tried = len(w.posts)
-		w.failsWith(name, recovery.ReasonLivesAgain, "its API server answers", "undo it (refloat failback plan)")
+		w.failsWith(name, recovery.ReasonLivesAgain, "its API server answers", "undo it (refloat failover back plan)")
 		if len(w.posts) != tried || len(w.deletes) > 0 {
 			t.Errorf("%d attempts to stop a cluster that lives, deleted %v", len(w.posts)-tried, w.deletes)
 		}

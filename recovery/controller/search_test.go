@@ -205,7 +205,7 @@ var actions = map[string]func(*team, userStep){
 	"hold": func(t *team, s userStep) {
 		if plan := t.planNamed(s.Plan); plan != nil && t.held[s.Plan] == "" {
 			t.held[s.Plan] = plan.Spec.Cluster.Name
-			if s.Number%2 == 0 { // as refloat hold does
+			if s.Number%2 == 0 { // as refloat cluster hold does
 				t.heldByName[s.Plan] = plan.Spec.Cluster.Name
 			}
 			t.must(t.store.Store.Create(t.t.Context(), &v1alpha1.Hold{

@@ -69,7 +69,7 @@ func VerifyPlan(ctx context.Context, c client.Client, o VerifyOptions) (*engine.
 	settings.Thorough, settings.StableFor = settings.Thorough || o.Thorough, o.StableFor
 	settings.Key, settings.Unmatched, settings.Facts = o.Key, true, factsOf(run)
 	settings.Facts.ExtraDiffers = !o.AllowExtra
-	settings.Expected = append(settings.Expected, gates.ExpectedOfHubs(plan.Spec)...) // refloat register adds hubs later
+	settings.Expected = append(settings.Expected, gates.ExpectedOfHubs(plan.Spec)...) // refloat cluster register adds hubs later
 	tell := o.Tell
 	if tell == nil {
 		tell = func(engine.ApplyProgress) {}
@@ -181,7 +181,7 @@ func lastApplied(ctx context.Context, a *access.Access, o VerifyOptions) (*v1alp
 	}
 	run := gates.LastApplied(runs.Items, o.Plan, obs.UID)
 	if run == nil {
-		return nil, nil, fmt.Errorf("no run of this plan created the current Cluster %s, so its commit is unknown. Compare it with a repository: refloat verify --target-kubeconfig FILE --git DIR --path PATH", obs.Incarnation)
+		return nil, nil, fmt.Errorf("no run of this plan created the current Cluster %s, so its commit is unknown. Compare it with a repository: refloat verify --kubeconfig FILE --git DIR --path PATH", obs.Incarnation)
 	}
 	note, fault := gates.NotRecovered(run)
 	if fault != nil {

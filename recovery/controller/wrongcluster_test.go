@@ -174,7 +174,7 @@ func TestRebuildOfADeadCluster(t *testing.T) {
 		w.store.Workload(inc.UID).SetDown(true)
 		w.ungraceful("run")
 		w.until("run", "an approval", func(run *v1alpha1.RecoveryRun) bool {
-			return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "refloat approve")
+			return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "refloat run approve")
 		})
 	})
 	t.Run("that lives again", func(t *testing.T) {

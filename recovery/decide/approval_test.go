@@ -53,7 +53,7 @@ func TestApproval(t *testing.T) {
 		want    recovery.Action
 		says    string
 	}{
-		"no approval":               {nil, recovery.Wait, "a user other than ada to approve the deletion of Cluster dev: refloat approve"},
+		"no approval":               {nil, recovery.Wait, "a user other than ada to approve the deletion of Cluster dev: refloat run approve"},
 		"another user":              {[]change{approvedBy("grace")}, recovery.TakeApproval, ""},
 		"the requester":             {[]change{approvedBy("ada")}, recovery.Wait, "yes-ada does not count: ada requested the run"},
 		"the same in capitals":      {[]change{approvedBy("ADA")}, recovery.Wait, "ADA requested the run"},

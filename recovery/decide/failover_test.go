@@ -257,7 +257,7 @@ func TestDecideFailover(t *testing.T) {
 		says string
 	}{
 		"it may live again":               {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), asked, at(time.Hour), lives(time.Hour-time.Second)), recovery.Wait, "to prove that it is alive again"},
-		"it lives again":                  {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), asked, at(time.Hour), lives(0)), recovery.Fail, "undo it (refloat failback a)"},
+		"it lives again":                  {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), asked, at(time.Hour), lives(0)), recovery.Fail, "undo it (refloat failover back a)"},
 		"it lives, a hook is on its way":  {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), asked, at(time.Hour), lives(0), calling), recovery.Wait, "a decision, because Cluster dev could not be fenced"},
 		"it lives, the hook has answered": {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), asked, at(time.Hour), lives(0), func(o *recovery.Observation) { o.Work = recovery.Work{State: recovery.WorkReady} }), recovery.RecordAnswer, ""},
 		"it only answers":                 {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), asked, at(time.Hour), func(o *recovery.Observation) { o.Revived.Why = "0 of 1 nodes" }), recovery.Wait, "0 of 1 nodes"},
@@ -279,7 +279,7 @@ func TestDecideFailover(t *testing.T) {
 		"and the fence waits for it":    {takingOver(v1alpha1.PhaseFence, epoch, answered("fence"), deleting), recovery.Wait, "Cluster API to delete"},
 		"too long is a question":        {takingOver(v1alpha1.PhaseFence, epoch, answered("fence"), deleting, at(10*time.Minute)), recovery.AskUnfenced, "within 10m"},
 		"an error for too long is one":  {takingOver(v1alpha1.PhaseFence, epoch, answered("fence"), at(11*time.Minute)), recovery.RecordDelete, ""},
-		"the question waits":            {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), refusedHook, asked), recovery.Wait, "refloat approve run -n fleet --unfenced"},
+		"the question waits":            {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), refusedHook, asked), recovery.Wait, "refloat run approve run -n fleet --unfenced"},
 		"the fence continues meanwhile": {takingOver(v1alpha1.PhaseFence, epoch, answered("fence"), asked, at(time.Hour)), recovery.RecordDelete, ""},
 		"and may end it":                {takingOver(v1alpha1.PhaseFence, epoch, answered("fence"), asked, func(o *recovery.Observation) { o.Cluster = recovery.Cluster{} }), recovery.RecordFence, "deleted"},
 		"too long before the epoch": {takingOver(v1alpha1.PhaseFence, at(10*time.Minute), func(o *recovery.Observation) {
@@ -305,7 +305,7 @@ func TestDecideFailover(t *testing.T) {
 		"a budget comes before the epoch":                {takingOver(v1alpha1.PhaseFence, graceful, full), recovery.AwaitSlot, ""},
 		"a loss is not listed again after the hook":      {takingOver(v1alpha1.PhaseFence, graceful, epoch, answered("fence"), patient, at(20*time.Minute)), recovery.RecordDelete, ""},
 		"a loss is listed again before the epoch":        {takingOver(v1alpha1.PhaseFence, graceful, patient, at(20*time.Minute)), recovery.PreviewLoss, ""},
-		"cancelled after the epoch":                      {takingOver(v1alpha1.PhaseFence, epoch, func(o *recovery.Observation) { o.Run.Spec.Cancel = &v1alpha1.Cancellation{Reason: "no"} }), recovery.Fail, "undo it (refloat failback a)"},
+		"cancelled after the epoch":                      {takingOver(v1alpha1.PhaseFence, epoch, func(o *recovery.Observation) { o.Run.Spec.Cancel = &v1alpha1.Cancellation{Reason: "no"} }), recovery.Fail, "undo it (refloat failover back a)"},
 		"another cluster of the name":                    {takingOver(v1alpha1.PhaseFence, epoch, answered("fence"), func(o *recovery.Observation) { o.Cluster = alive("third") }), recovery.Fail, "third"},
 		"the rollback is due long ago":                   {takingOver(v1alpha1.PhaseCommit, byHook, rollBackAfter, oldThere, at(9*24*time.Hour)), recovery.RecordDecided, ""},
 		"the late rollback begins":                       {takingOver(v1alpha1.PhaseCommit, byHook, rollBackAfter, oldThere, at(9*24*time.Hour), decidedAt(9*24*time.Hour)), recovery.RecordCall, ""},
@@ -324,9 +324,9 @@ func TestDecideFailover(t *testing.T) {
 		"all have answered":         {takingOver(v1alpha1.PhaseSwitch, answered("switch-dns", "switch-lb")), recovery.Advance, ""},
 		"the new side is gone":      {takingOver(v1alpha1.PhaseSwitch, func(o *recovery.Observation) { o.Cluster = recovery.Cluster{} }), recovery.Fail, "deleted during the run"},
 		"commit at once":            {takingOver(v1alpha1.PhaseCommit), recovery.CommitActive, ""},
-		"a user decides":            {takingOver(v1alpha1.PhaseCommit, manual), recovery.Wait, "refloat commit run"},
-		"no rollback is offered":    {takingOver(v1alpha1.PhaseCommit, manual), recovery.Wait, "refloat commit run."},
-		"a rollback is offered":     {takingOver(v1alpha1.PhaseCommit, byHook, manual), recovery.Wait, "or refloat rollback run"},
+		"a user decides":            {takingOver(v1alpha1.PhaseCommit, manual), recovery.Wait, "refloat failover commit run"},
+		"no rollback is offered":    {takingOver(v1alpha1.PhaseCommit, manual), recovery.Wait, "refloat failover commit run."},
+		"a rollback is offered":     {takingOver(v1alpha1.PhaseCommit, byHook, manual), recovery.Wait, "or refloat failover rollback run"},
 		"a user commits":            {takingOver(v1alpha1.PhaseCommit, decidedAt(0), manual, func(o *recovery.Observation) { o.Run.Spec.Commit = v1alpha1.DecideCommit }), recovery.CommitActive, ""},
 		"rolled back after the record was committed": {takingOver(v1alpha1.PhaseCommit, epoch, byHook, manual, back, oldThere, func(o *recovery.Observation) {
 			o.Active = &recovery.Active{Plan: "b", Epoch: 1, Done: o.Run.UID}

@@ -89,7 +89,7 @@ func tearing(run *v1alpha1.RecoveryRun) bool {
 	return current.Name == v1alpha1.PhaseTeardown
 }
 
-const suspended = "the suspended run to be resumed (refloat resume)"
+const suspended = "the suspended run to be resumed (refloat run resume)"
 
 // standsStill reports whether the deadline of the current phase is paused because the run is
 // suspended.

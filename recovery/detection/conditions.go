@@ -110,7 +110,7 @@ func spent(o Observation, outage *v1alpha1.Outage) (reason, message string) {
 	case o.Run != nil && o.Run.Finished && (o.Run.Cancelled || o.Run.Gone):
 		return "CalledOff", fmt.Sprintf("run %s was cancelled or deleted, so no more runs are started for this outage", o.Run.Name)
 	case o.Run != nil && !o.Run.Finished && o.Run.AwaitsApproval:
-		return "AwaitingApproval", fmt.Sprintf("run %s is waiting for approval: refloat approve %[1]s", o.Run.Name)
+		return "AwaitingApproval", fmt.Sprintf("run %s is waiting for approval: refloat run approve %[1]s", o.Run.Name)
 	case o.Run != nil && !o.Run.Finished:
 		return "RunInProgress", fmt.Sprintf("run %s is in progress for this outage", o.Run.Name)
 	case outage.Attempts >= attempts:

@@ -116,10 +116,10 @@ func ActiveElsewhere(plan string, s *recovery.Active) *recovery.Fault {
 	case s == nil:
 		return nil
 	case s.Plan != plan:
-		return recovery.Faultf("NotActive", "plan %s has been active for plan %s since run %s (epoch %d), and this run would bring back the fenced cluster; fail back instead (refloat failback %s)",
+		return recovery.Faultf("NotActive", "plan %s has been active for plan %s since run %s (epoch %d), and this run would bring back the fenced cluster; fail back instead (refloat failover back %s)",
 			s.Plan, plan, s.Run, s.Epoch, plan)
 	case s.Pending != "" && s.Pending != plan:
-		return recovery.Faultf("NotActive", "run %s fenced plan %s for a failover to plan %s (epoch %d) and is unfinished; if it waits for a decision, run refloat commit or rollback %s, otherwise fail over to %s to complete it, or undo it (refloat failback %s)",
+		return recovery.Faultf("NotActive", "run %s fenced plan %s for a failover to plan %s (epoch %d) and is unfinished; if it waits for a decision, run refloat failover commit or refloat failover rollback %s, otherwise fail over to %s to complete it, or undo it (refloat failover back %s)",
 			s.PendingName, plan, s.Pending, s.Epoch, s.PendingName, s.Pending, plan)
 	}
 	return nil

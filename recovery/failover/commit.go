@@ -19,9 +19,9 @@ func Commit(o recovery.Observation) recovery.Decision {
 		due = from.Add(rule.After.Duration)
 	}
 	over := !due.IsZero() && !o.Now.Before(due)
-	wait := recovery.Decision{Action: recovery.Wait, Until: due, Waiting: "a decision: refloat commit " + o.Run.Name}
+	wait := recovery.Decision{Action: recovery.Wait, Until: due, Waiting: "a decision: refloat failover commit " + o.Run.Name}
 	if !recovery.DeletesOld(f) {
-		wait.Waiting += ", or refloat rollback " + o.Run.Name
+		wait.Waiting += ", or refloat failover rollback " + o.Run.Name
 	}
 	if !due.IsZero() && !over {
 		wait.Again = max(due.Sub(o.Now), time.Second)
@@ -85,17 +85,17 @@ func rollBack(o recovery.Observation, wait recovery.Decision) recovery.Decision 
 		return recovery.Failed(o, recovery.Faultf("RolledBack", "the failover was rolled back: Cluster %s of plan %s is active again; Cluster %s of plan %s still runs, as a standby", f.From.Cluster, f.From.Plan, f.To.Cluster, f.To.Plan))
 	}
 	if o.Old.Silent != "" {
-		wait.Waiting = fmt.Sprintf("access to Cluster %s of plan %s for the rollback: %s; or for refloat commit %s", f.From.Cluster, f.From.Plan, o.Old.Silent, o.Run.Name)
+		wait.Waiting = fmt.Sprintf("access to Cluster %s of plan %s for the rollback: %s; or for refloat failover commit %s", f.From.Cluster, f.From.Plan, o.Old.Silent, o.Run.Name)
 		wait.Again = lookElsewhere
 		return wait
 	}
 	if p == nil || p.UID == "" || p.DeleteRequestedAt != nil || !o.Old.Exists || o.Old.UID != p.UID || !o.Old.DeletingSince.IsZero() {
-		wait.Waiting = fmt.Sprintf("a commit, because a rollback is impossible: Cluster %s of plan %s no longer exists. Run refloat commit %s, and fail over to plan %s later",
+		wait.Waiting = fmt.Sprintf("a commit, because a rollback is impossible: Cluster %s of plan %s no longer exists. Run refloat failover commit %s, and fail over to plan %s later",
 			f.From.Cluster, f.From.Plan, o.Run.Name, f.From.Plan)
 		return wait
 	}
 	if recovery.DeletesOld(f) {
-		wait.Waiting = fmt.Sprintf("a commit, because a rollback is impossible: fence.method is not Hook, although Cluster %s still exists. Run refloat commit %s, and fail over to plan %s later",
+		wait.Waiting = fmt.Sprintf("a commit, because a rollback is impossible: fence.method is not Hook, although Cluster %s still exists. Run refloat failover commit %s, and fail over to plan %s later",
 			f.From.Cluster, o.Run.Name, f.From.Plan)
 		return wait
 	}

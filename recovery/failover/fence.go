@@ -109,7 +109,7 @@ func unfenced(o recovery.Observation, d recovery.Decision) recovery.Decision {
 		return d
 	}
 	slices.Sort(refused)
-	waiting := fmt.Sprintf("a decision, because Cluster %s could not be fenced: make sure that it is stopped, then run refloat approve %s -n %s --unfenced --reason WHY, or refloat cancel %s -n %s --reason WHY",
+	waiting := fmt.Sprintf("a decision, because Cluster %s could not be fenced: make sure that it is stopped, then run refloat run approve %s -n %s --unfenced --reason WHY, or refloat run cancel %s -n %s --reason WHY",
 		o.Run.Status.Failover.From.Cluster, o.Run.Name, o.Run.Namespace, o.Run.Name, o.Run.Namespace)
 	if c := meta.FindStatusCondition(o.Run.Status.Conditions, v1alpha1.ConditionFenced); c != nil {
 		waiting += " (" + c.Message + ")"

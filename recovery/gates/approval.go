@@ -43,7 +43,7 @@ func awaitApproval(o recovery.Observation, refused []string) recovery.Decision {
 	if _, why := requestedBy(o.Run); why != "" && SecondPerson(o.Run) {
 		return recovery.Failed(o, recovery.Faultf("NotApprovable", "%s cannot be approved: %s; nothing was deleted", what, why))
 	}
-	d := recovery.Decision{Action: recovery.Wait, Waiting: fmt.Sprintf("%s to approve %s: refloat approve %s -n %s", approver(o.Run), what, o.Run.Name, o.Run.Namespace)}
+	d := recovery.Decision{Action: recovery.Wait, Waiting: fmt.Sprintf("%s to approve %s: refloat run approve %s -n %s", approver(o.Run), what, o.Run.Name, o.Run.Namespace)}
 	if o.Run.Status.Pinned.Unpromoted {
 		d.Waiting += fmt.Sprintf(" (commit %.12s was set by hand, not promoted)", o.Run.Status.Pinned.Commit)
 	}

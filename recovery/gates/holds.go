@@ -41,7 +41,7 @@ func HeldBy(o recovery.Observation, cluster string) *recovery.Fault {
 		if !binds(h, o) || overrides(o.Run, h) {
 			continue
 		}
-		do := "Wait, delete the hold, or use --override-holds"
+		do := "Wait, delete the hold, or use --override holds"
 		if h.Namespace != o.Run.Namespace {
 			do = "Wait, or ask an administrator of namespace " + h.Namespace + " to delete the hold"
 		}
@@ -79,7 +79,7 @@ func standsIn(o recovery.Observation) *recovery.Decision {
 	if !o.ActiveForAnother || declaredDead(o.Run) || o.Run.Spec.Ignores(v1alpha1.OverrideHolds) {
 		return nil
 	}
-	d := recovery.Failed(o, recovery.Faultf("Active", "cluster %s is active for another plan, or a failover to it is unfinished; nothing was deleted. Fail back that plan when its own cluster can serve users again, or use --override-holds",
+	d := recovery.Failed(o, recovery.Faultf("Active", "cluster %s is active for another plan, or a failover to it is unfinished; nothing was deleted. Fail back that plan when its own cluster can serve users again, or use --override holds",
 		recovery.OutgoingSide(o.Run).Cluster))
 	return &d
 }

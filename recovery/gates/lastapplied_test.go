@@ -73,7 +73,7 @@ func TestNotRecovered(t *testing.T) {
 		note, says string
 	}{
 		"recovered": {status: v1alpha1.RecoveryRunStatus{RecoveredAt: now}},
-		"under way": {status: v1alpha1.RecoveryRunStatus{Pinned: pinned}, says: "refloat watch run"},
+		"under way": {status: v1alpha1.RecoveryRunStatus{Pinned: pinned}, says: "refloat run watch run"},
 		"failed": {status: v1alpha1.RecoveryRunStatus{Pinned: pinned, FinishedAt: now, Failure: &v1alpha1.Failure{Phase: v1alpha1.PhaseWaves}},
 			note: "commit 0123456789ab of run run, which failed in Waves"},
 	} {

@@ -129,7 +129,7 @@ func registrations(run *v1alpha1.RecoveryRun) (summary string, all bool) {
 	}
 	summary = strings.Join(parts, "; ")
 	if !all {
-		summary += ". To try again: refloat register " + recovery.IncomingSide(run).Plan
+		summary += ". To try again: refloat cluster register " + recovery.IncomingSide(run).Plan
 	}
 	return summary, all
 }

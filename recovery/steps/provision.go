@@ -47,7 +47,7 @@ func rerendered(o recovery.Observation, then func() recovery.Decision) recovery.
 	case phase == v1alpha1.PhaseSwitch || phase == v1alpha1.PhaseCommit:
 		return then() // nothing is applied to the cluster any more
 	case phase == v1alpha1.PhaseVerify:
-		instead = fmt.Sprintf("To continue with the new cluster: refloat retry %s -n %s", o.Run.Name, o.Run.Namespace)
+		instead = fmt.Sprintf("To continue with the new cluster: refloat run retry %s -n %s", o.Run.Name, o.Run.Namespace)
 	case o.Run.Spec.Operation != v1alpha1.OperationDrill && !mayWork(o, phase):
 		return recovery.Decision{Action: recovery.RecordRender}
 	}

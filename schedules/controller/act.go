@@ -46,7 +46,7 @@ func (p *pass) act(ctx context.Context, plan *v1alpha1.RecoveryPlan, known *v1al
 	case schedules.Notify:
 		known.Notified = p.table.NoticeOf(d)
 		seen.Notified = known.Notified
-		d.Message += fmt.Sprintf(". To keep it: refloat snooze %s --for 2h --reason WHY", plan.Name)
+		d.Message += fmt.Sprintf(". To keep it: refloat schedule snooze %s --for 2h --reason WHY", plan.Name)
 		p.news = append(p.news, func() {
 			p.Recorder.Eventf(plan, p.schedule, corev1.EventTypeNormal, "TeardownNear", "Notify", "schedule %s: %s", p.schedule.Name, d.Message)
 		})

@@ -141,15 +141,15 @@ spec:
                 type: string
               observers:
                 description: |-
-                  Observers are instances of 'refloat observe' that check the cluster from other locations.
+                  Observers are instances of 'refloat failover observe' that check the cluster from other locations.
                   While one of them reaches the cluster, it does not count as dead. With Automatic, at least
                   one of them must report it dead.
                 items:
-                  description: Observer is an instance of 'refloat observe' at another
+                  description: Observer is an instance of 'refloat failover observe' at another
                     location.
                   properties:
                     name:
-                      description: Name of the observer, as in refloat observe POLICY
+                      description: Name of the observer, as in refloat failover observe POLICY
                         --name NAME.
                       maxLength: 63
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$

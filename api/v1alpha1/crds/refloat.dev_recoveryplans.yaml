@@ -508,7 +508,7 @@ spec:
                       policy:
                         default: Immediately
                         description: |-
-                          Policy is Immediately, Manual (wait up to a week for refloat commit or refloat rollback),
+                          Policy is Immediately, Manual (wait up to a week for refloat failover commit or refloat failover rollback),
                           CommitAfter (commit after the time in after) or RollBackAfter (roll back after that time,
                           unless a user commits).
                         enum:
@@ -1114,7 +1114,7 @@ spec:
                     x-kubernetes-list-type: atomic
                   promotedFrom:
                     description: |-
-                      PromotedFrom takes commits from another plan: refloat promote sets ref.commit to a commit that
+                      PromotedFrom takes commits from another plan: refloat cluster promote sets ref.commit to a commit that
                       its cluster was verified at. Runs read only ref.commit, so they do not depend on that plan.
                     properties:
                       allowSimulated:

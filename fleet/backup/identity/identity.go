@@ -132,7 +132,7 @@ func read(file []byte) (Header, []byte, error) {
 	found, ours := strings.CutPrefix(strings.TrimRight(first, "\r"), magic)
 	switch {
 	case !ours:
-		return h, nil, errors.New("it was not written by 'refloat ca export'")
+		return h, nil, errors.New("it was not written by 'refloat cluster ca export'")
 	case found != version:
 		return h, nil, fmt.Errorf("it has format %.20q, which this version of Refloat does not know; use a newer version", found)
 	}

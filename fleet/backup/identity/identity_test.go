@@ -107,8 +107,8 @@ func TestOpenRefuses(t *testing.T) {
 		key  age.Identity
 		want string
 	}{
-		"empty":              {"", mine, "was not written by 'refloat ca export'"},
-		"something else":     {"apiVersion: v1\nkind: Secret\n", mine, "was not written by 'refloat ca export'"},
+		"empty":              {"", mine, "was not written by 'refloat cluster ca export'"},
+		"something else":     {"apiVersion: v1\nkind: Secret\n", mine, "was not written by 'refloat cluster ca export'"},
 		"a newer format":     {strings.Replace(file, ": 1\n", ": 2\n", 1), mine, `format "2"`},
 		"for others":         {file, newKey(t), "none of the given age identities can decrypt it"},
 		"header alone":       {file[:strings.Index(file, "-----")], mine, "incomplete or damaged"},

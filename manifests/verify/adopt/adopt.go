@@ -1,7 +1,5 @@
-// Package adopt exports live objects as YAML files for a repository, either to a directory or
-// as a commit on a branch. It removes the fields that the API server and controllers set. It
-// does not overwrite files unless requested, does not change the working tree and does not
-// push.
+// Package adopt exports live objects as YAML files for a repository. It removes the fields that the
+// API server and controllers set. It does not overwrite files unless requested.
 package adopt
 
 import (

@@ -5,7 +5,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/google/go-cmp/cmp"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -152,21 +151,3 @@ func TestWriteToADirectory(t *testing.T) {
 		}
 	}
 }
-
-func TestWithResources(t *testing.T) {
-	for name, test := range map[string]struct{ have, want string }{
-		"some":   {"# ours\nresources:\n- a.yaml # first\nnamespace: x\n", "# ours\nresources:\n- a.yaml # first\n- b.yaml\nnamespace: x\n"},
-		"none":   {"namespace: x\n", "namespace: x\nresources:\n- a.yaml\n- b.yaml\n"},
-		"all":    {"resources:\n- b.yaml\n- a.yaml\n", "resources:\n- b.yaml\n- a.yaml\n"},
-		"no map": {"- a\n", ""},
-		"broken": {"a: [", ""},
-		"other":  {"resources: text\n", ""},
-	} {
-		got, err := adopt.WithResources([]byte(test.have), []string{"a.yaml", "b.yaml"})
-		if string(got) != test.want || (err != nil) != (test.want == "") {
-			t.Errorf("%s: %q, %v", name, got, err)
-		}
-	}
-}
-
-var at = time.Date(2026, 6, 1, 0, 0, 0, 0, time.UTC)

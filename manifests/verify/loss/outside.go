@@ -38,7 +38,7 @@ func (r Rules) doubt(driver string) string {
 	if slices.Contains(outsiders, driver) || slices.Contains(r.ExternalDrivers, driver) {
 		return ""
 	}
-	return "driver " + driver + " may store the data in the cluster (if not, name it in --external-csi-drivers of refloat controller)"
+	return "driver " + driver + " may store the data in the cluster (if not, name it in --external-csi-drivers of refloat management controller)"
 }
 
 // doubtOfCSI does the same for a CSI volume.

@@ -68,7 +68,7 @@ func hubFaults(plan string, h v1alpha1.Hub, exists bool, checked hub.Checked, er
 		add(true, "may not get the next cluster: %v", checked.NoRegister)
 	}
 	if exists && checked.Detached {
-		add(true, "is still detached from the cluster. To fix it: refloat register %s", plan)
+		add(true, "is still detached from the cluster. To fix it: refloat cluster register %s", plan)
 	}
 	return out
 }

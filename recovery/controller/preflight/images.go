@@ -168,7 +168,7 @@ func (r imageRules) faults(all []images.Image) (out []recoverability.Fault) {
 		}
 	}
 	if more := len(blocking) - mostImageBlockers; more > 1 {
-		blocking = append(blocking[:mostImageBlockers], fmt.Sprintf("%d more images cannot be pulled: see refloat images", more))
+		blocking = append(blocking[:mostImageBlockers], fmt.Sprintf("%d more images cannot be pulled: see refloat render --images", more))
 	}
 	for _, message := range blocking {
 		out = append(out, recoverability.Fault{Check: recoverability.CheckImages, Message: message})

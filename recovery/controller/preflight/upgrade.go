@@ -70,5 +70,5 @@ func versionChanges(running, wanted string, findings []lint.Finding) []string {
 	if len(defaults) == 0 {
 		return []string{message}
 	}
-	return []string{message, fmt.Sprintf("check these changes since Kubernetes 1.%d: %s; see refloat lint --from-kube-version %s", from, strings.Join(defaults, "; "), running)}
+	return []string{message, fmt.Sprintf("check these changes since Kubernetes 1.%d: %s; see refloat lint --from-kubernetes-version %s", from, strings.Join(defaults, "; "), running)}
 }

@@ -60,7 +60,7 @@ func (r *Renderer) Render(ctx context.Context, run *v1alpha1.RecoveryRun, commit
 func (r *Renderer) RenderFrozen(ctx context.Context, run *v1alpha1.RecoveryRun, commit string, frozen []gitops.FrozenRelease) (*Result, error) {
 	plan := run.Status.Pinned.Plan
 	if plan.Source.AwaitsPromotion() { // without a ref, the default branch would be read
-		return nil, recovery.Faultf("NotPromoted", "no commit was promoted from plan %s yet (spec.source.promotedFrom). Run refloat promote, or set spec.source.ref.commit", plan.Source.PromotedFrom.Plan)
+		return nil, recovery.Faultf("NotPromoted", "no commit was promoted from plan %s yet (spec.source.promotedFrom). Run refloat cluster promote, or set spec.source.ref.commit", plan.Source.PromotedFrom.Plan)
 	}
 	credentials, err := r.Source(ctx, run, plan.Source)
 	if err != nil {

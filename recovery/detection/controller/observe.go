@@ -275,7 +275,7 @@ func ofCluster(plan *v1alpha1.RecoveryPlan, seen capi.Observation, now time.Time
 	active := plan.Status.Active
 	switch {
 	case active != nil && active.Plan != plan.Name:
-		return bar("NotActive", "the cluster of plan %s is active instead; to return to this one: refloat failback %s", active.Plan, plan.Name)
+		return bar("NotActive", "the cluster of plan %s is active instead; to return to this one: refloat failover back %s", active.Plan, plan.Name)
 	case !seen.DeletingSince.IsZero():
 		return bar("Deleting", "Cluster %s is being deleted", seen.Name)
 	case seen.Paused:

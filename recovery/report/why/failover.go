@@ -16,7 +16,7 @@ import (
 // takeover returns the command that starts the failover again.
 func (by adviser) takeover(run *v1alpha1.RecoveryRun) string {
 	if run.Spec.Operation == v1alpha1.OperationFailback || run.Spec.Failover == nil {
-		return by.refloat("failback", run.Spec.PlanRef.Name)
+		return by.refloat("failover back", run.Spec.PlanRef.Name)
 	}
 	as := "--ungraceful" // otherwise a cluster that looks alive by now would not be taken over
 	if recovery.Graceful(run) {
@@ -30,7 +30,7 @@ func (by adviser) undo(run *v1alpha1.RecoveryRun) string {
 	if f := run.Status.Failover; f != nil && f.From.Plan != run.Spec.PlanRef.Name {
 		return by.refloat("failover", run.Spec.PlanRef.Name, "--to", f.From.Plan)
 	}
-	return by.refloat("failback", run.Spec.PlanRef.Name)
+	return by.refloat("failover back", run.Spec.PlanRef.Name)
 }
 
 // halfway returns advice for a failover that was stopped after it began to take the old cluster out
@@ -49,7 +49,7 @@ func (by adviser) ofTakeover(run *v1alpha1.RecoveryRun) []string {
 	order := "then start the failover again: " + by.takeover(run)
 	switch run.Status.Failure.Reason {
 	case "NotActive":
-		return []string{"to return to the cluster of this plan: " + by.refloat("failback", run.Spec.PlanRef.Name)}
+		return []string{"to return to the cluster of this plan: " + by.refloat("failover back", run.Spec.PlanRef.Name)}
 	case "AlreadyActive", "TransitionOpen", "NoFailover":
 		return []string{"see which plan is active: kubectl get recoveryplan " + run.Spec.PlanRef.Name + " -n " + run.Namespace + " -o yaml (status.active)"}
 	case recovery.ReasonLivesAgain:
@@ -102,14 +102,14 @@ func (by adviser) duringTakeover(run *v1alpha1.RecoveryRun, phase v1alpha1.Phase
 	switch {
 	case gates.HoldsBack(run):
 		return []string{"wait: if the old cluster is alive, the run ends and does not change it",
-			"if the old cluster does not work, stop it manually, then continue: " + by.refloat("approve", run.Name, "--unfenced --reason …"), by.orEnd(run)}
+			"if the old cluster does not work, stop it manually, then continue: " + by.refloat("run approve", run.Name, "--unfenced --reason …"), by.orEnd(run)}
 	case recovery.AskedUnfenced(run):
 		return []string{"stop the old cluster manually: power it off, or disconnect its network",
-			"then continue: " + by.refloat("approve", run.Name, "--unfenced --reason …"), by.orEnd(run)}
+			"then continue: " + by.refloat("run approve", run.Name, "--unfenced --reason …"), by.orEnd(run)}
 	case phase == v1alpha1.PhaseCommit:
-		do := []string{"check that the new cluster works, then make the failover permanent: " + by.refloat("commit", run.Name)}
+		do := []string{"check that the new cluster works, then make the failover permanent: " + by.refloat("failover commit", run.Name)}
 		if !recovery.DeletesPrevious(run) {
-			do = append(do, "or return to the old cluster: "+by.refloat("rollback", run.Name))
+			do = append(do, "or return to the old cluster: "+by.refloat("failover rollback", run.Name))
 		}
 		return do
 	}

@@ -14,7 +14,7 @@ import (
 // again returns the last step of most remedies.
 func (by adviser) again(run *v1alpha1.RecoveryRun) string {
 	if f, target := run.Status.Failure, run.Status.Target; f != nil && target != nil && target.UID != "" && run.Spec.Operation == v1alpha1.OperationRebuild && goesOn(f) {
-		return fmt.Sprintf("then continue with this cluster: %s; or recreate it: %s", by.refloat("retry", run.Name), by.refloat("rebuild", run.Spec.PlanRef.Name))
+		return fmt.Sprintf("then continue with this cluster: %s; or recreate it: %s", by.refloat("run retry", run.Name), by.refloat("rebuild", run.Spec.PlanRef.Name))
 	}
 	if recovery.FailsOver(run) {
 		return "then start the failover again: " + by.takeover(run)
@@ -53,12 +53,12 @@ func (by adviser) remedies(run *v1alpha1.RecoveryRun) []string {
 	case "TeardownForbidden":
 		return []string{"to allow the deletion, set spec.teardown.policy of the plan to Allowed or NeedsApproval", by.again(run)}
 	case "Held":
-		return []string{"wait until the hold in the message ends, or ask its creator", by.again(run) + " (to ignore holds, add --override-holds --reason …)"}
+		return []string{"wait until the hold in the message ends, or ask its creator", by.again(run) + " (to ignore holds, add --override holds --reason …)"}
 	case "WouldLose", "LossUnknown", "LeftoverCollides", "ClassInUse", "DrainInterrupted", "BudgetExceeded", "BudgetInvalid", "BudgetUnknown":
 		return fix(by.beforeDeletion(run)...)
 	case recovery.ReasonUnrecoverable:
 		plan := recovery.IncomingSide(run).Plan
-		return []string{"see all blockers: " + by.refloat("check", plan, "--now"), "fix them, " + by.again(run) + " (to delete the cluster anyway, add --force-unrecoverable --reason …)"}
+		return []string{"see all blockers: " + by.refloat("check", plan, "--now"), "fix them, " + by.again(run) + " (to delete the cluster anyway, add --override unrecoverable --reason …)"}
 	case "ForeignCluster", "ClusterPaused", "IdentityChanged", "ClusterVanished", "ClusterDeleted", "OlderCluster", "StaleKubeconfig",
 		capi.ReasonNotOwned, capi.ReasonNotRotated, capi.ReasonQuota:
 		return fix(by.aboutCluster(run)...)
@@ -166,7 +166,7 @@ func (by adviser) aboutLoss(reason, plan string) []string {
 			"if the cluster is dead, rebuild it: " + by.refloat("rebuild", plan, "--ungraceful")}
 	}
 	return []string{"see what would be lost, and who wrote it: " + by.refloat("loss", plan),
-		"export it to the repository and commit it: " + by.refloat("adopt", plan, "--dir DIR"),
+		"export it to the repository and commit it: " + by.refloat("cluster export", plan, "--output-dir DIR"),
 		"or accept the loss: spec.teardown.loss.waivers of plan " + plan + ", or, with policy RefuseIfNew, " + by.refloat("loss", plan, "--accept --reason …")}
 }
 
@@ -181,7 +181,7 @@ func (by adviser) byPhase(run *v1alpha1.RecoveryRun, f *v1alpha1.Failure) []stri
 	}
 	switch f.Phase {
 	case v1alpha1.PhaseApproval:
-		return []string{strings.TrimPrefix(by.again(run), "then "), "and have it approved in time: " + by.refloat("approve", "RUN")}
+		return []string{strings.TrimPrefix(by.again(run), "then "), "and have it approved in time: " + by.refloat("run approve", "RUN")}
 	case v1alpha1.PhaseTeardown, v1alpha1.PhaseCleanup:
 		if do := stuck(run, f.Message); do != nil {
 			return append(do, by.again(run))
@@ -213,9 +213,9 @@ func (by adviser) advice(run *v1alpha1.RecoveryRun, waiting string) []string {
 	has := func(text string) bool { return strings.Contains(waiting, text) }
 	switch {
 	case phase == v1alpha1.PhaseApproval && run.Spec.Proposal != nil:
-		return []string{"see the evidence for the outage: " + by.refloat("report", run.Name), "approve it: " + by.refloat("approve", run.Name), by.orEnd(run)}
+		return []string{"see the evidence for the outage: " + by.refloat("report", run.Name), "approve it: " + by.refloat("run approve", run.Name), by.orEnd(run)}
 	case phase == v1alpha1.PhaseApproval:
-		return []string{"approve it, but not as the requester: " + by.refloat("approve", run.Name), by.orEnd(run)}
+		return []string{"approve it, but not as the requester: " + by.refloat("run approve", run.Name), by.orEnd(run)}
 	case has("a slot of TeardownBudget"):
 		return []string{"see which runs have the slots: " + by.refloat("get", "budgets"), "or change the budget: spec.maxPerHour, maxDown and waitFor"}
 	case has("is paused"), has("to be unpaused"):

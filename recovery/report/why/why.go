@@ -68,7 +68,7 @@ func (by adviser) refloat(command, about string, more ...string) string {
 }
 
 func (by adviser) orEnd(run *v1alpha1.RecoveryRun) string {
-	return "or cancel the run: " + by.refloat("cancel", run.Name, "--reason …")
+	return "or cancel the run: " + by.refloat("run cancel", run.Name, "--reason …")
 }
 
 // Explain explains the state of a run at a given time. namespace is the user's current namespace.
@@ -193,7 +193,7 @@ func (by adviser) suspended(run *v1alpha1.RecoveryRun, a Answer) Answer {
 	if !run.Spec.Suspend {
 		a.Next = "the run continues"
 	}
-	a.Do = []string{"resume the run: " + by.refloat("resume", run.Name)}
+	a.Do = []string{"resume the run: " + by.refloat("run resume", run.Name)}
 	if decide.Cancellable(run) {
 		a.Do = append(a.Do, by.orEnd(run))
 	}
@@ -210,7 +210,7 @@ func (by adviser) queued(run *v1alpha1.RecoveryRun, a Answer) Answer {
 		if strings.HasPrefix(w.For, "run ") {
 			a.Do = []string{"see what that run is doing: " + by.refloat("why", strings.Fields(w.For)[1])}
 		} else if run.Spec.Suspend {
-			a.Do = []string{"resume the run: " + by.refloat("resume", run.Name)}
+			a.Do = []string{"resume the run: " + by.refloat("run resume", run.Name)}
 		}
 	default:
 		a.Cause = "no controller has started the run"

@@ -107,7 +107,7 @@ func TestExplain(t *testing.T) {
 			run.Spec.Suspend = true
 			decide.RecordSuspend(run, t0)
 			return run
-		}(), why.Suspended, "spec.suspend", "until you resume the run", "refloat resume dev-1"},
+		}(), why.Suspended, "spec.suspend", "until you resume the run", "refloat run resume dev-1"},
 		"no Git server": {waits(in(rebuild, v1alpha1.PhasePreflight), "the preflight checks, retrying: connection refused"), why.Waiting,
 			"connection refused", "fails in 4m", "fix the problem in the message"},
 		"a policy proposes": {waits(func() *v1alpha1.RecoveryRun {
@@ -116,7 +116,7 @@ func TestExplain(t *testing.T) {
 			return run
 		}(), "a user to approve"), why.Waiting, "waiting for a user to approve", "fails in", "refloat report dev-1"},
 		"not approved yet": {waits(in(teardown, v1alpha1.PhaseApproval), "a user other than ada to approve the deletion of Cluster dev"), why.Waiting,
-			"a user other than ada", "fails in 23h59m", "refloat approve dev-1"},
+			"a user other than ada", "fails in 23h59m", "refloat run approve dev-1"},
 		"no slot": {waits(in(teardown, v1alpha1.PhaseTeardown), "a slot of TeardownBudget nightly: 2 clusters were deleted in the last hour or are about to be (limit 2)"), why.Waiting,
 			"limit 2", "fails in", "refloat get budgets"},
 		"no slot in time": {fails(notDeleted(in(teardown, v1alpha1.PhaseTeardown)), "BudgetExceeded", "TeardownBudget nightly had no free slot"), why.Refused,
@@ -171,11 +171,11 @@ func TestExplain(t *testing.T) {
 		"forbidden": {fails(notDeleted(in(teardown, v1alpha1.PhasePreflight)), "TeardownForbidden", "the plan forbids deleting Cluster fleet/dev (spec.teardown.policy)"), why.Refused,
 			"forbids", "was not touched", "spec.teardown.policy"},
 		"something is lost": {fails(notDeleted(in(teardown, v1alpha1.PhasePreflight)), "WouldLose", "1 object would be lost with Cluster dev: ConfigMap shop/mine"), why.Refused,
-			"ConfigMap shop/mine", "was not touched", "refloat adopt dev"},
+			"ConfigMap shop/mine", "was not touched", "refloat cluster export dev"},
 		"unknown loss": {fails(notDeleted(in(rebuild, v1alpha1.PhasePreflight)), "LossUnknown", "data loss unknown for Cluster dev"), why.Refused,
 			"data loss unknown", "was not touched", "refloat rebuild dev --ungraceful"},
 		"held": {fails(notDeleted(in(teardown, v1alpha1.PhaseTeardown)), "Held", "Hold fleet/load-test protects cluster dev"), why.Refused,
-			"load-test", "was not touched", "--override-holds"},
+			"load-test", "was not touched", "--override holds"},
 		"cancelled": {fails(sent(in(teardown, v1alpha1.PhaseTeardown)), "Cancelled", "the run was cancelled: wrong cluster"), why.Interrupted, "wrong cluster", "deletion of Cluster dev was already requested", "refloat teardown dev"},
 		"deletion hangs": {fails(sent(in(teardown, v1alpha1.PhaseTeardown)), "TimedOut", "Teardown did not end within 30m; it waited for Cluster API to delete Cluster dev; blocked by Machine m-1"), why.Failed,
 			"blocked by Machine m-1", "the deletion of Cluster dev was requested and may continue", ""},
@@ -196,14 +196,14 @@ func TestExplain(t *testing.T) {
 		"a defect":      {fails(notDeleted(in(rebuild, v1alpha1.PhasePreflight)), "InternalError", "bug in Refloat (index out of range); the log has details"), why.Failed, "bug in Refloat", "", "this is a bug in Refloat"},
 		"no fence": {waits(takesOver(v1alpha1.PhaseFence, func(run *v1alpha1.RecoveryRun) {
 			run.Status.Failover.Fence = &v1alpha1.FenceRecord{Asked: &v1alpha1.ApprovalRecord{}}
-		}), "a decision, because Cluster dev could not be fenced"), why.Waiting, "could not be fenced", "continues when this is done", "refloat approve dev-1 --unfenced"},
+		}), "a decision, because Cluster dev could not be fenced"), why.Waiting, "could not be fenced", "continues when this is done", "refloat run approve dev-1 --unfenced"},
 		"a fence":                     {waits(takesOver(v1alpha1.PhaseFence, nil), "Cluster API to delete Cluster dev"), why.Waiting, "to delete Cluster dev", "otherwise Refloat asks for your decision in", ""},
-		"not committed yet":           {waits(takesOver(v1alpha1.PhaseCommit, nil), "a decision"), why.Waiting, "a decision", "fails in", "refloat commit dev-1"},
+		"not committed yet":           {waits(takesOver(v1alpha1.PhaseCommit, nil), "a decision"), why.Waiting, "a decision", "fails in", "refloat failover commit dev-1"},
 		"a switch hook":               {fails(takesOver(v1alpha1.PhaseSwitch, nil), "SwitchFailed", "hook switch-dns answers 500"), why.Failed, "500", "Cluster spare of plan other exists but is not active", "refloat failover dev --to other"},
-		"a failover called off":       {fails(takesOver(v1alpha1.PhaseFence, nil), "Cancelled", "the run was cancelled: not today"), why.Interrupted, "not today", "may or may not be fenced", "refloat failback dev"},
+		"a failover called off":       {fails(takesOver(v1alpha1.PhaseFence, nil), "Cancelled", "the run was cancelled: not today"), why.Interrupted, "not today", "may or may not be fenced", "refloat failover back dev"},
 		"a standby":                   {fails(takesOver(v1alpha1.PhasePreflight, func(run *v1alpha1.RecoveryRun) { run.Status.Failover.Epoch = 0 }), "StandbyDiffers", "1 of 9"), why.Failed, "1 of 9", "nothing was fenced", "refloat teardown PLAN"},
 		"a failback from the unknown": {fails(takesOver(v1alpha1.PhasePreflight, func(run *v1alpha1.RecoveryRun) { run.Status.Failover.Epoch = 0 }), "LossUnknown", "data loss unknown"), why.Refused, "data loss unknown", "nothing was fenced", "start this run again with --ungraceful"},
-		"another plan is active":      {fails(in(rebuild), "NotActive", "plan other has been active"), why.Refused, "plan other has been active", "has finished", "refloat failback dev"},
+		"another plan is active":      {fails(in(rebuild), "NotActive", "plan other has been active"), why.Refused, "plan other has been active", "has finished", "refloat failover back dev"},
 		"done": {func() *v1alpha1.RecoveryRun {
 			run := in(teardown, v1alpha1.PhaseTeardown)
 			recovery.RecordFinish(run, t0)
@@ -300,7 +300,7 @@ func TestLossAdviceNamesThePlanOfTheDeletedCluster(t *testing.T) {
 			f.From, f.To, f.Epoch = f.To, f.From, 0
 		}), reason, "1 object would be lost with Cluster spare")
 		do := strings.Join(why.Explain(run, t0, "fleet").Do, "\n")
-		if !strings.Contains(do, "refloat loss other") || strings.Contains(do, "loss dev") || strings.Contains(do, "adopt dev") || !strings.Contains(do, "refloat failback dev") {
+		if !strings.Contains(do, "refloat loss other") || strings.Contains(do, "loss dev") || strings.Contains(do, "adopt dev") || !strings.Contains(do, "refloat failover back dev") {
 			t.Errorf("%s: to do: %s", reason, do)
 		}
 	}
@@ -332,7 +332,7 @@ func TestRollbackAdviceOnlyIfPossible(t *testing.T) {
 	} {
 		run := waits(takesOver(v1alpha1.PhaseCommit, func(run *v1alpha1.RecoveryRun) { run.Status.Failover.Policy.Fence.Method = method }), "a decision")
 		do := strings.Join(why.Explain(run, t0, "fleet").Do, "\n")
-		if strings.Contains(do, "refloat rollback dev-1") != offered {
+		if strings.Contains(do, "refloat failover rollback dev-1") != offered {
 			t.Errorf("fence %q: to do: %q", method, do)
 		}
 	}

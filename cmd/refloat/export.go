@@ -8,7 +8,6 @@ import (
 	"path"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -21,22 +20,19 @@ import (
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
 
-type adoptOptions struct {
-	dir, git, branch, path string
-	force, secrets         bool
-	patterns               []manifests.Pattern
+type exportOptions struct {
+	dir            string
+	force, secrets bool
+	patterns       []manifests.Pattern
 }
 
-func newAdoptCommand(t terminal, a *access) *cobra.Command {
-	o := &adoptOptions{}
+func newExportCommand(t terminal, a *access) *cobra.Command {
+	o := &exportOptions{}
 	cmd := &cobra.Command{
-		Use:   "adopt PLAN (--dir DIR | --git REPO --branch BRANCH) [KIND[.GROUP]/[NAMESPACE/]NAME…]",
+		Use:   "export PLAN --output-dir DIR [KIND[.GROUP]/[NAMESPACE/]NAME…]",
 		Short: "Export live objects that are missing from Git",
 		Long: `Export the objects that 'refloat loss' lists as YAML, without status and fields that the API
 server or controllers set.
-
---dir writes files to a directory. --git commits them to a branch of a local repository and
-adds them to the kustomization there, if any; it changes no working tree and pushes nothing.
 
 Secrets are only listed, unless you add --include-secrets: encrypt them before you commit.
 Manual changes to objects in Git and the data of volumes cannot be exported; they are listed
@@ -50,23 +46,15 @@ with what to do.`,
 		RunE: func(cmd *cobra.Command, args []string) error { return o.run(cmd.Context(), t, a, args[0]) },
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&o.dir, "dir", "", "directory to write to")
-	flags.StringVar(&o.git, "git", "", "local repository to commit to")
-	flags.StringVar(&o.branch, "branch", "", "branch of --git; must not be checked out")
-	flags.StringVar(&o.path, "path", "", "directory within --git (default the plan's first state path)")
+	flags.StringVar(&o.dir, "output-dir", "", "directory to write to")
 	flags.BoolVar(&o.force, "force", false, "overwrite files that exist")
 	flags.BoolVar(&o.secrets, "include-secrets", false, "also write Secrets, in plain text")
 	return cmd
 }
 
-func (o *adoptOptions) check(objects []string) error {
-	switch {
-	case (o.dir == "") == (o.git == ""):
-		return usageError("--dir, or --git with --branch, is required")
-	case (o.git == "") != (o.branch == ""):
-		return usageError("--git and --branch go together")
-	case o.path != "" && o.git == "":
-		return usageError("--path needs --git")
+func (o *exportOptions) check(objects []string) error {
+	if o.dir == "" {
+		return usageError("--output-dir is required")
 	}
 	for _, text := range objects {
 		p, err := adopt.Pattern(text)
@@ -78,7 +66,7 @@ func (o *adoptOptions) check(objects []string) error {
 	return nil
 }
 
-func (o *adoptOptions) run(ctx context.Context, t terminal, a *access, plan string) error {
+func (o *exportOptions) run(ctx context.Context, t terminal, a *access, plan string) error {
 	c, namespace, err := a.connect()
 	if err != nil {
 		return err
@@ -96,9 +84,6 @@ func (o *adoptOptions) run(ctx context.Context, t terminal, a *access, plan stri
 	if err != nil {
 		return err
 	}
-	if o.git != "" {
-		return o.commit(t, p, files)
-	}
 	if err := adopt.Write(o.dir, files, o.force); err != nil {
 		return err
 	}
@@ -113,7 +98,7 @@ func (o *adoptOptions) run(ctx context.Context, t terminal, a *access, plan stri
 }
 
 // sayResources tells the user to add the files to the kustomization, if there is one.
-func (o *adoptOptions) sayResources(t terminal, names []string) {
+func (o *exportOptions) sayResources(t terminal, names []string) {
 	entries, err := os.ReadDir(o.dir)
 	if err != nil {
 		return
@@ -128,7 +113,7 @@ func (o *adoptOptions) sayResources(t terminal, names []string) {
 }
 
 // chosen returns the items to write. It tells the user what to do about the others.
-func (o *adoptOptions) chosen(t terminal, p *preflight.PlanLoss) []loss.Item {
+func (o *exportOptions) chosen(t terminal, p *preflight.PlanLoss) []loss.Item {
 	var out []loss.Item
 	for _, i := range p.Lost {
 		named := slices.ContainsFunc(o.patterns, func(pattern manifests.Pattern) bool { return pattern.Matches(i.ID) })
@@ -183,25 +168,4 @@ func liveFiles(ctx context.Context, p *preflight.PlanLoss, items []loss.Item) ([
 		out = append(out, f)
 	}
 	return out, nil
-}
-
-func (o *adoptOptions) commit(t terminal, p *preflight.PlanLoss, files []adopt.File) error {
-	where := o.path
-	if where == "" {
-		where = p.Plan.Spec.State[0].Path
-	}
-	var list strings.Builder
-	for _, f := range files {
-		list.WriteString("\n" + f.Name)
-	}
-	hash, err := adopt.Commit{
-		Repository: o.git, Branch: o.branch, Base: p.Rendered.Commit, Path: where, At: time.Now(), Force: o.force,
-		Message: fmt.Sprintf("Adopt %d objects of Cluster %s\n%s\n", len(files), p.Plan.Spec.Cluster.Name, list.String()),
-	}.To(files)
-	if err != nil {
-		return err
-	}
-	fmt.Fprintln(t.Out, hash)
-	say(t.Err, "%d objects committed to branch %s in %s. Show the commit: git -C %s show %s", len(files), o.branch, where, o.git, o.branch)
-	return nil
 }
