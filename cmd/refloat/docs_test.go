@@ -2,9 +2,11 @@ package main
 
 import (
 	"bytes"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -171,20 +173,62 @@ func TestGuidesNameFiles(t *testing.T) {
 	}
 }
 
-var relativeLink = regexp.MustCompile(`\]\(([^):#]+)(?:#[^)]*)?\)`)
+var (
+	relativeLink = regexp.MustCompile(`\]\(([^):#]*)(?:#([^)]*))?\)`)
+	pageHeading  = regexp.MustCompile(`(?m)^#+ (.+)$`)
+	notInAnchor  = regexp.MustCompile(`[^a-z0-9_ -]`)
+)
 
-// TestGuidesLinkToFiles checks that the pages and images that the guides link to exist.
+// hasAnchor reports whether a page has a heading with this anchor.
+func hasAnchor(page, anchor string) bool {
+	return slices.ContainsFunc(pageHeading.FindAllStringSubmatch(page, -1), func(heading []string) bool {
+		return strings.ReplaceAll(notInAnchor.ReplaceAllString(strings.ToLower(heading[1]), ""), " ", "-") == anchor
+	})
+}
+
+// TestGuidesLinkToFiles checks that the pages, headings and images that the guides link to exist.
 func TestGuidesLinkToFiles(t *testing.T) {
+	pages := guides(t)
+	for _, file := range []string{"../../CONTRIBUTING.md", "../../SECURITY.md"} {
+		text, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		pages[file] = string(text)
+	}
 	checked := 0
-	for guide, text := range guides(t) {
+	for guide, text := range pages {
 		for _, found := range relativeLink.FindAllStringSubmatch(text, -1) {
 			checked++
-			if _, err := os.Stat(filepath.Join(filepath.Dir(guide), found[1])); err != nil {
+			target := guide
+			if found[1] != "" {
+				target = filepath.Join(filepath.Dir(guide), found[1])
+			}
+			if _, err := os.Stat(target); err != nil {
 				t.Errorf("%s: %v", guide, err)
+			} else if found[2] != "" && !hasAnchor(pages[target], found[2]) {
+				t.Errorf("%s: %s has no heading #%s", guide, target, found[2])
 			}
 		}
 	}
 	if checked < 100 {
 		t.Errorf("only %d links were found", checked)
+	}
+}
+
+// TestGuidesAreInTheContents checks that no page is missing from the site, which has only those in SUMMARY.md.
+func TestGuidesAreInTheContents(t *testing.T) {
+	contents := guides(t)["../../docs/SUMMARY.md"]
+	err := fs.WalkDir(os.DirFS("../../docs"), ".", func(page string, _ fs.DirEntry, err error) error {
+		if page == "decisions" {
+			return fs.SkipDir
+		}
+		if filepath.Ext(page) == ".md" && page != "SUMMARY.md" && !strings.Contains(contents, "]("+page+")") {
+			t.Errorf("docs/SUMMARY.md lacks %s", page)
+		}
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
 	}
 }
