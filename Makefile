@@ -169,6 +169,10 @@ generate: ## Regenerate deepcopy code, CRDs and embedded recipes
 reference: ## Regenerate the reference of commands and kinds in docs/reference
 	UPDATE_REFERENCE=1 $(TEST) -count=1 -run '^TestReference$$' ./cmd/refloat
 
+.PHONY: docs
+docs: ## Build the site in out/docs/site with mdBook, and check its links
+	@sh hack/docs.sh
+
 .PHONY: removals
 removals: ## Renew the table of what Kubernetes removes, from the releases that hack/removals lists
 	$(GO) run ./hack/removals manifests/decay/removals/generated.tsv
