@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/deadline"
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
@@ -47,7 +48,7 @@ func Find(n *v1alpha1.Notifier, o Objects, now time.Time) (events []Event, again
 	for i := range o.Runs {
 		events = append(events, OfRun(&o.Runs[i], now)...)
 		if due := Due(&o.Runs[i]); due.After(now) {
-			again = sooner(again, due)
+			again = deadline.Earlier(again, due)
 		}
 	}
 	events = slices.DeleteFunc(events, func(e Event) bool {
@@ -124,11 +125,4 @@ func (e Event) tidy() Event {
 	e.Title, e.Message, e.Command = text.Line(e.Title, maxTitle), text.Line(e.Message, maxMessage), text.Line(e.Command, maxTitle)
 	e.Time = e.Time.UTC().Truncate(time.Second)
 	return e
-}
-
-func sooner(a, b time.Time) time.Time {
-	if a.IsZero() || !b.IsZero() && b.Before(a) {
-		return b
-	}
-	return a
 }

@@ -30,6 +30,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/api/v1alpha1/admission"
 	"github.com/refloat-dev/refloat/e2e/testenv"
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/verify/attestation"
 	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/queue"
@@ -146,7 +147,7 @@ func TestRestore(t *testing.T) {
 			must(t, err)
 			break
 		}
-		if run, err := m.get(ctx, objects[4]); err == nil && stringAt(run, "status", "finishedAt") == "" && run.GetLabels()[queue.LabelPast] == "" {
+		if run, err := m.get(ctx, objects[4]); err == nil && nested.String(run.Object, "status", "finishedAt") == "" && run.GetLabels()[queue.LabelPast] == "" {
 			t.Fatal("the controller can see the old run as a new one")
 		}
 	}
@@ -158,14 +159,14 @@ func TestRestore(t *testing.T) {
 	for what, is := range map[string][2]string{
 		"mark":                  {cluster.GetAnnotations()["refloat.dev/incarnation"], uid + "/system"},
 		"provider's annotation": {cluster.GetAnnotations()["provider.example/id"], uidPrefix + "1"},
-		"cluster of the plan":   {stringAt(plan, "status", "rebuilt", "clusterUID"), uid},
+		"cluster of the plan":   {nested.String(plan.Object, "status", "rebuilt", "clusterUID"), uid},
 		"earlier UIDs":          {plan.GetAnnotations()[report.AnnotationEarlierUIDs], uidPrefix + "3"},
 		"time of the backup":    {plan.GetAnnotations()[gates.AnnotationRestored], "2001-09-09T01:46:40Z"},
 		"earlier author":        {plan.GetAnnotations()["refloat.dev/earlier-authors"], "ana"},
-		"failure of the run":    {stringAt(run, "status", "failure", "reason"), reasonRestored},
+		"failure of the run":    {nested.String(run.Object, "status", "failure", "reason"), reasonRestored},
 		"first UID of the run":  {run.GetAnnotations()[gates.AnnotationTaken], uidPrefix + "4"},
 		"label of the run":      {run.GetLabels()[queue.LabelPast], ""},
-		"password":              {stringAt(read(6), "data", "password"), "Y2FuYXJ5"},
+		"password":              {nested.String(read(6).Object, "data", "password"), "Y2FuYXJ5"},
 	} {
 		if is[0] != is[1] {
 			t.Errorf("%s is %q, want %q", what, is[0], is[1])

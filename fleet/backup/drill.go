@@ -10,6 +10,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
@@ -81,7 +82,7 @@ func (d *Drill) addChanges(changes []change, ofClusters map[string]string, maxAg
 		case kind == clusterKind && c.how != howChanged:
 			ofClusters[keyOf(c.object).String()] = "it was " + c.how + " after the backup"
 		case kind == machineKind && c.how != howChanged: // the check misses it if it has no real node
-			cluster := c.object.GetNamespace() + "/" + stringAt(c.object, "spec", "clusterName")
+			cluster := c.object.GetNamespace() + "/" + nested.String(c.object.Object, "spec", "clusterName")
 			ofClusters[cluster] = cmp.Or(ofClusters[cluster], fmt.Sprintf("Machine %s was %s after the backup", c.object.GetName(), c.how))
 		case kind == planKind && c.how == howCreated:
 			d.Problems = append(d.Problems, nameOf(c.object)+" is not in the backup")

@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // Live is a copy of a management cluster that runs. It has no client, so a drill cannot write there.
@@ -49,7 +50,7 @@ func (l *Live) Definitions(b *Backup) ([]*apiextensionsv1.CustomResourceDefiniti
 	}
 	var copies []*apiextensionsv1.CustomResourceDefinition
 	for _, o := range l.definitions {
-		kind := schema.GroupKind{Group: stringAt(o, "spec", "group"), Kind: stringAt(o, "spec", "names", "kind")}
+		kind := schema.GroupKind{Group: nested.String(o.Object, "spec", "group"), Kind: nested.String(o.Object, "spec", "names", "kind")}
 		if !used[kind] && kind.Group != clusterKind.Group { // the check also reads kinds without objects
 			continue
 		}

@@ -18,6 +18,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
@@ -56,13 +57,13 @@ func prepare(b *Backup, user string) (objects []*object, notes []string, err err
 			notes = append(notes, nameOf(o)+" with imported CA keys is not restored. If you still need them: refloat cluster ca import")
 			continue
 		case kindOf(o) == runKind:
-			if stringAt(o, "status", "finishedAt") == "" {
+			if nested.String(o.Object, "status", "finishedAt") == "" {
 				notes = append(notes, nameOf(o)+" was not finished and does not continue. Check its cluster")
 			}
 			if err := endRun(o, b.TakenAt); err != nil {
 				return nil, nil, fmt.Errorf("%s of the backup is invalid: %w", nameOf(o), err)
 			}
-			renumber(o, generations[stringAt(o, "status", "pinned", "planUID")], "status", "pinned", "planGeneration")
+			renumber(o, generations[nested.String(o.Object, "status", "pinned", "planUID")], "status", "pinned", "planGeneration")
 		case kindOf(o) == planKind:
 			renumber(o, o.GetGeneration(), "status", "rebuilt", "planGeneration")
 			annotate(o, gates.AnnotationRestored, b.TakenAt.UTC().Format(time.RFC3339))
@@ -105,7 +106,7 @@ func withoutCluster(b *Backup, user string) (holds []*object, notes []string) {
 	var down []string
 	for _, plan := range b.ofKind(planKind) {
 		_, elsewhere, _ := unstructured.NestedFieldNoCopy(plan.Object, "spec", "cluster", "managementCluster")
-		if !elsewhere && !exists[types.NamespacedName{Namespace: plan.GetNamespace(), Name: stringAt(plan, "spec", "cluster", "name")}] {
+		if !elsewhere && !exists[types.NamespacedName{Namespace: plan.GetNamespace(), Name: nested.String(plan.Object, "spec", "cluster", "name")}] {
 			down, holds = append(down, keyOf(plan).String()), append(holds, holdOf(plan, b, user))
 		}
 	}
@@ -188,8 +189,8 @@ func forgetGenerations(status any) {
 // of a plan, where admission requires it.
 func sign(o *object, user string) {
 	_, limited, _ := unstructured.NestedFieldNoCopy(o.Object, "spec", "teardown", "serviceAccounts")
-	guarded := kindOf(o) == planKind && (limited || stringAt(o, "spec", "teardown", "policy") == "NeedsApproval")
-	promoted := stringAt(o, "spec", "source", "promotedFrom", "plan") != "" && stringAt(o, "spec", "source", "ref", "commit") != ""
+	guarded := kindOf(o) == planKind && (limited || nested.String(o.Object, "spec", "teardown", "policy") == "NeedsApproval")
+	promoted := nested.String(o.Object, "spec", "source", "promotedFrom", "plan") != "" && nested.String(o.Object, "spec", "source", "ref", "commit") != ""
 	signIn(o, v1alpha1.AnnotationPromotedBy, user, guarded && promoted)
 	signIn(o, v1alpha1.AnnotationChangedBy, user, guarded)
 }
@@ -380,7 +381,7 @@ func (r renamed) fresh(saved *object) *object {
 	if kindOf(o) == runKind {
 		// Until it has its status, it looks like a new run. The label hides it from the controller,
 		// and the annotation marks it as a copy.
-		set(o, stringAt(o, "spec", "operation"), "metadata", "labels", queue.LabelPast)
+		set(o, nested.String(o.Object, "spec", "operation"), "metadata", "labels", queue.LabelPast)
 		annotate(o, gates.AnnotationTaken, string(saved.GetUID()))
 	}
 	return o

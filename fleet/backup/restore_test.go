@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/recovery/controller/cakeys"
 )
 
@@ -62,7 +63,7 @@ func TestRestoreClassAndKeptKeys(t *testing.T) {
 			t.Errorf("the notes are %q, want three, and one with %q", notes, want)
 		}
 	}
-	if ca := read(5); stringAt(ca, "data", "tls.key") != "b2xk" || len(ca.GetOwnerReferences()) != 1 || stringAt(read(6), "data", "tls.key") == "b2xk" {
+	if ca := read(5); nested.String(ca.Object, "data", "tls.key") != "b2xk" || len(ca.GetOwnerReferences()) != 1 || nested.String(read(6).Object, "data", "tls.key") == "b2xk" {
 		t.Error("want the CA of the backup with its owner, and the new credentials")
 	}
 	if !slices.ContainsFunc(read(3).GetManagedFields(), func(e metav1.ManagedFieldsEntry) bool { return e.Manager == "capi-topology" }) {

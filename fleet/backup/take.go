@@ -15,6 +15,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 const (
@@ -121,7 +123,7 @@ func (m *Management) kinds(ctx context.Context) (kinds, error) {
 		k[builtIn.WithVersion("v1")] = false
 	}
 	for _, d := range definitions {
-		kind := schema.GroupKind{Group: stringAt(d, "spec", "group"), Kind: stringAt(d, "spec", "names", "kind")}
+		kind := schema.GroupKind{Group: nested.String(d.Object, "spec", "group"), Kind: nested.String(d.Object, "spec", "names", "kind")}
 		read, all := wanted(kind, d.GetLabels())
 		if !read {
 			continue
@@ -174,11 +176,6 @@ func (m *Management) list(ctx context.Context, kind schema.GroupVersionKind) ([]
 			return all, nil
 		}
 	}
-}
-
-func stringAt(o *object, path ...string) string {
-	s, _, _ := unstructured.NestedString(o.Object, path...)
-	return s
 }
 
 // Changed returns a channel that receives when an object of a backup may have changed, or when a

@@ -20,6 +20,7 @@ import (
 	"k8s.io/utils/clock"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery/controller/heartbeat"
 )
@@ -107,7 +108,7 @@ func (m *Management) problem(ctx context.Context, b *Backup, saved, live *object
 func (b *Backup) differs(cluster *object, nodes []corev1.Node, simulated bool) string {
 	its := func(kind schema.GroupKind) []*object {
 		return slices.DeleteFunc(b.ofKind(kind), func(o *object) bool {
-			return o.GetNamespace() != cluster.GetNamespace() || stringAt(o, "spec", "clusterName") != cluster.GetName()
+			return o.GetNamespace() != cluster.GetNamespace() || nested.String(o.Object, "spec", "clusterName") != cluster.GetName()
 		})
 	}
 	return cmp.Or(mismatch(its(machineKind), nodes, simulated), poolMismatch(its(poolKind), nodes, simulated))
@@ -197,7 +198,7 @@ func mismatch(machines []*object, nodes []corev1.Node, simulated bool) string {
 		running[nodes[i].Spec.ProviderID] = true
 	}
 	for _, machine := range machines {
-		id := stringAt(machine, "spec", "providerID")
+		id := nested.String(machine.Object, "spec", "providerID")
 		switch {
 		case machine.GetDeletionTimestamp() != nil:
 			return fmt.Sprintf("Machine %s was being deleted when the backup was taken", machine.GetName())

@@ -1,6 +1,9 @@
 package text
 
-import "strings"
+import (
+	"strings"
+	"unicode"
+)
 
 // Shorten returns s, or its first part with "…" at the end, in at most limit bytes. It never cuts a
 // character in two.
@@ -18,6 +21,17 @@ func Shorten(s string, limit int) string {
 
 // Line is like Shorten, but first replaces line breaks and repeated spaces by one space.
 func Line(s string, limit int) string { return Shorten(strings.Join(strings.Fields(s), " "), limit) }
+
+// Printable is like Shorten, but first replaces control characters by spaces, so that untrusted text
+// cannot control a terminal.
+func Printable(s string, limit int) string {
+	return Shorten(strings.Map(func(c rune) rune {
+		if unicode.IsControl(c) {
+			return ' '
+		}
+		return c
+	}, s), limit)
+}
 
 // NamePrefix returns at most limit bytes of an object's name, so that a suffix can follow.
 func NamePrefix(name string, limit int) string {

@@ -24,3 +24,11 @@ func TestShorten(t *testing.T) {
 		}
 	}
 }
+
+func TestPrintable(t *testing.T) {
+	for in, want := range map[string]string{"a\x1b[2J\n": "a [2J ", "\x7fä\u009b": " ä ", "123456789": "12345…"} {
+		if got := Printable(in, 8); got != want {
+			t.Errorf("Printable(%q) = %q, want %q", in, got, want)
+		}
+	}
+}

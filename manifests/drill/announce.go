@@ -8,6 +8,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	workloads "github.com/refloat-dev/refloat/manifests/kinds/workload"
 )
@@ -29,9 +30,9 @@ func (q *quarantine) meshed(i int) bool {
 	id := o.ID()
 	switch id.GroupKind() {
 	case schema.GroupKind{Kind: "Secret"}, schema.GroupKind{Group: "bitnami.com", Kind: "SealedSecret"}, schema.GroupKind{Group: "external-secrets.io", Kind: "ExternalSecret"}:
-		target := str(o.Object, "spec", "target", "name")
-		remote := o.GetLabels()["istio/multiCluster"] == "true" || stringMap(o.Object, "spec", "template", "metadata", "labels")["istio/multiCluster"] == "true" ||
-			stringMap(o.Object, "spec", "target", "template", "metadata", "labels")["istio/multiCluster"] == "true"
+		target := nested.String(o.Object, "spec", "target", "name")
+		remote := o.GetLabels()["istio/multiCluster"] == "true" || nested.StringMap(o.Object, "spec", "template", "metadata", "labels")["istio/multiCluster"] == "true" ||
+			nested.StringMap(o.Object, "spec", "target", "template", "metadata", "labels")["istio/multiCluster"] == "true"
 		if remote || slices.Contains(meshSecrets, id.Name) || slices.Contains(meshSecrets, target) {
 			q.omit(i, "Announcement", meshWhy)
 		}
@@ -62,7 +63,7 @@ var announcements = []string{"kube-router.io/peer.", "kube-router.io/service.adv
 
 // unannounced removes these annotations.
 func (q *quarantine) unannounced(i int) {
-	for _, key := range slices.Sorted(maps.Keys(mapping(q.objects[i].Object, "metadata", "annotations"))) {
+	for _, key := range slices.Sorted(maps.Keys(nested.Map(q.objects[i].Object, "metadata", "annotations"))) {
 		if slices.ContainsFunc(announcements, func(p string) bool { return strings.HasPrefix(key, p) }) && q.drop(i, "metadata", "annotations", key) {
 			q.record(i, "Announcement", "loses "+key, announcesWhy)
 		}
@@ -75,7 +76,7 @@ var peering = []string{"--peer-router-ips", "--peer-router-asns"}
 // peers returns the first such flag of a workload, or an empty string.
 func peers(w *workload) string {
 	for _, c := range workloads.Containers(w.pod) {
-		for _, arg := range append(texts(c, "command"), texts(c, "args")...) {
+		for _, arg := range append(nested.Strings(c, "command"), nested.Strings(c, "args")...) {
 			if name, _, _ := strings.Cut(arg, "="); slices.Contains(peering, name) {
 				return name
 			}

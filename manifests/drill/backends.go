@@ -7,6 +7,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -40,11 +41,11 @@ func (q *quarantine) backends() {
 // conversion disables the conversion webhook of a custom kind if its backend is stopped or
 // outside of the cluster.
 func (q *quarantine) conversion(i int, dead map[manifests.ID]string, away map[manifests.ID]bool) {
-	client := mapping(q.objects[i].Object, "spec", "conversion", "webhook", "clientConfig")
+	client := nested.Map(q.objects[i].Object, "spec", "conversion", "webhook", "clientConfig")
 	service := serviceAt(client, "service")
 	why := ""
 	switch {
-	case str(client, "url") != "" || away[service]:
+	case nested.String(client, "url") != "" || away[service]:
 		why = "its webhook is outside the cluster"
 	case dead[service] != "":
 		why = dead[service] + " serves its webhook and is stopped"
@@ -64,10 +65,10 @@ func (q *quarantine) webhooks(i int, dead map[manifests.ID]string, away map[mani
 		hook, _ := entry.(map[string]any)
 		service := serviceAt(hook, "clientConfig", "service")
 		switch by := dead[service]; {
-		case str(hook, "clientConfig", "url") != "" || away[service]:
-			why = append(why, str(hook, "name")+" is outside the cluster")
+		case nested.String(hook, "clientConfig", "url") != "" || away[service]:
+			why = append(why, nested.String(hook, "name")+" is outside the cluster")
 		case by != "":
-			why = append(why, fmt.Sprintf("%s needs %s, which is stopped", str(hook, "name"), by))
+			why = append(why, fmt.Sprintf("%s needs %s, which is stopped", nested.String(hook, "name"), by))
 		default:
 			kept = append(kept, entry)
 		}
@@ -100,14 +101,14 @@ func (q *quarantine) outsideServices() map[manifests.ID]bool {
 		if id.GroupKind() != (schema.GroupKind{Kind: "Service"}) || q.keeps(id) {
 			continue
 		}
-		away[id] = str(o.Object, "spec", "type") == "ExternalName" || written[id] && len(stringMap(o.Object, "spec", "selector")) == 0
+		away[id] = nested.String(o.Object, "spec", "type") == "ExternalName" || written[id] && len(nested.StringMap(o.Object, "spec", "selector")) == 0
 	}
 	return away
 }
 
 func serviceAt(m map[string]any, path ...string) manifests.ID {
-	ref := mapping(m, path...)
-	return manifests.ID{Kind: "Service", Namespace: str(ref, "namespace"), Name: str(ref, "name")}
+	ref := nested.Map(m, path...)
+	return manifests.ID{Kind: "Service", Namespace: nested.String(ref, "namespace"), Name: nested.String(ref, "name")}
 }
 
 // deadServices returns the Services whose pods all belong to stopped workloads. The value is
@@ -116,7 +117,7 @@ func (q *quarantine) deadServices() map[manifests.ID]string {
 	dead := map[manifests.ID]string{}
 	for _, o := range q.objects {
 		id := o.ID()
-		selector := stringMap(o.Object, "spec", "selector")
+		selector := nested.StringMap(o.Object, "spec", "selector")
 		if id.Kind != "Service" || id.Group != "" || len(selector) == 0 {
 			continue
 		}

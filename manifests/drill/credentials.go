@@ -9,6 +9,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/labels"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	workloads "github.com/refloat-dev/refloat/manifests/kinds/workload"
@@ -77,25 +78,25 @@ func (q *quarantine) credentials(w *workload) string {
 
 // named reports whether an object has an annotation or label with this key.
 func named(object map[string]any, key string) bool {
-	_, annotated := mapping(object, "metadata", "annotations")[key]
-	_, labeled := mapping(object, "metadata", "labels")[key]
+	_, annotated := nested.Map(object, "metadata", "annotations")[key]
+	_, labeled := nested.Map(object, "metadata", "labels")[key]
 	return annotated || labeled
 }
 
 // credentialsInSpec finds variables and projected tokens that give the pods access to a cloud.
 func credentialsInSpec(w *workload) string {
 	for _, c := range workloads.Containers(w.pod) {
-		for _, e := range list(c, "env") {
-			if name := str(e, "name"); telling(name) {
-				return fmt.Sprintf("has cloud credentials in %s of container %s", name, str(c, "name"))
+		for _, e := range nested.Maps(c, "env") {
+			if name := nested.String(e, "name"); telling(name) {
+				return fmt.Sprintf("has cloud credentials in %s of container %s", name, nested.String(c, "name"))
 			}
 		}
 	}
-	for _, v := range list(w.pod, "volumes") {
-		for _, source := range list(v, "projected", "sources") {
-			audience := str(source, "serviceAccountToken", "audience")
+	for _, v := range nested.Maps(w.pod, "volumes") {
+		for _, source := range nested.Maps(v, "projected", "sources") {
+			audience := nested.String(source, "serviceAccountToken", "audience")
 			if slices.ContainsFunc(audiences, func(a string) bool { return strings.Contains(audience, a) }) {
-				return fmt.Sprintf("has a cloud identity through a token for %s in volume %s", audience, str(v, "name"))
+				return fmt.Sprintf("has a cloud identity through a token for %s in volume %s", audience, nested.String(v, "name"))
 			}
 		}
 	}
@@ -124,7 +125,7 @@ func (q *quarantine) keys(id manifests.ID) []string {
 	keys := slices.Clone(q.o.BootstrapSecrets[id])
 	if i, ok := q.index[id]; ok && id.Name != "" {
 		for _, field := range []string{"data", "stringData"} {
-			for key := range mapping(q.objects[i].Object, field) {
+			for key := range nested.Map(q.objects[i].Object, field) {
 				keys = append(keys, key)
 			}
 		}
@@ -133,14 +134,14 @@ func (q *quarantine) keys(id manifests.ID) []string {
 		{Group: "bitnami.com", Kind: "SealedSecret", Namespace: id.Namespace, Name: id.Name},
 	} {
 		if i, ok := q.index[made]; ok && id.Kind == "Secret" {
-			for key := range mapping(q.objects[i].Object, "spec", "encryptedData") {
+			for key := range nested.Map(q.objects[i].Object, "spec", "encryptedData") {
 				keys = append(keys, key)
 			}
 		}
 	}
 	if i, ok := q.index[manifests.ID{Group: "external-secrets.io", Kind: "ExternalSecret", Namespace: id.Namespace, Name: id.Name}]; ok && id.Kind == "Secret" {
-		for _, d := range list(q.objects[i].Object, "spec", "data") {
-			keys = append(keys, str(d, "secretKey"))
+		for _, d := range nested.Maps(q.objects[i].Object, "spec", "data") {
+			keys = append(keys, nested.String(d, "secretKey"))
 		}
 	}
 	slices.Sort(keys)
@@ -155,7 +156,7 @@ func (q *quarantine) disarm(w *workload) {
 		all, _ := c["env"].([]any)
 		kept := slices.DeleteFunc(slices.Clone(all), func(e any) bool {
 			entry, _ := e.(map[string]any)
-			return telling(str(entry, "name"))
+			return telling(nested.String(entry, "name"))
 		})
 		if len(kept) < len(all) {
 			c["env"] = kept
@@ -184,13 +185,13 @@ func (q *quarantine) armed(i int) string {
 		return "has cloud credentials in " + name + " for its pods"
 	}
 	for _, template := range workloads.Templates(o.Unstructured) {
-		w := &workload{at: i, id: o.ID(), podLabels: stringMap(template, "metadata", "labels"), annotations: stringMap(template, "metadata", "annotations"), pod: mapping(template, "spec")}
+		w := &workload{at: i, id: o.ID(), podLabels: nested.StringMap(template, "metadata", "labels"), annotations: nested.StringMap(template, "metadata", "annotations"), pod: nested.Map(template, "spec")}
 		if why := q.credentials(w); why != "" {
 			return why
 		}
-		for _, v := range list(w.pod, "volumes") {
+		for _, v := range nested.Maps(w.pod, "volumes") {
 			if kind := inPod(v); kind != "" {
-				return "mounts real data in volume " + str(v, "name") + " (" + kind + ")"
+				return "mounts real data in volume " + nested.String(v, "name") + " (" + kind + ")"
 			}
 		}
 	}
@@ -205,8 +206,8 @@ func armedIn(v any, depth int) string {
 	case map[string]any:
 		for _, key := range slices.Sorted(maps.Keys(v)) {
 			if key == "env" || key == "extraEnv" || key == "extraEnvs" {
-				for _, e := range list(v, key) {
-					if name := str(e, "name"); telling(name) {
+				for _, e := range nested.Maps(v, key) {
+					if name := nested.String(e, "name"); telling(name) {
 						return name
 					}
 				}

@@ -7,6 +7,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
@@ -61,7 +62,7 @@ func (q *quarantine) guards() []manifests.Object {
 	expression := "!has(object.spec.type) || object.spec.type != 'LoadBalancer'"
 	var names []any
 	for _, o := range q.objects {
-		if id := o.ID(); id.Kind == "Service" && id.Group == "" && q.keeps(id) && str(o.Object, "spec", "type") == "LoadBalancer" {
+		if id := o.ID(); id.Kind == "Service" && id.Group == "" && q.keeps(id) && nested.String(o.Object, "spec", "type") == "LoadBalancer" {
 			names = append(names, fmt.Sprintf("'%s/%s'", id.Namespace, id.Name))
 		}
 	}

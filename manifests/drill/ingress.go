@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -45,7 +46,7 @@ func beginsWith(prefixes []string, s string) bool {
 // uncloud removes these annotations and reports whether there were any.
 func uncloud(q *quarantine, i int) bool {
 	found := false
-	for _, key := range slices.Sorted(maps.Keys(mapping(q.objects[i].Object, "metadata", "annotations"))) {
+	for _, key := range slices.Sorted(maps.Keys(nested.Map(q.objects[i].Object, "metadata", "annotations"))) {
 		if beginsWith(cloudAnnotations, key) && q.drop(i, "metadata", "annotations", key) {
 			q.record(i, "LoadBalancer", "loses "+key, cloudWhy)
 			found = true
@@ -57,7 +58,7 @@ func uncloud(q *quarantine, i int) bool {
 // ingress assigns an Ingress to the class unserved if a cloud provider would serve it.
 func ingress(q *quarantine, i int) {
 	o := q.objects[i].Object
-	annotated, classed := str(o, "metadata", "annotations", classAnnotation), str(o, "spec", "ingressClassName")
+	annotated, classed := nested.String(o, "metadata", "annotations", classAnnotation), nested.String(o, "spec", "ingressClassName")
 	cloudy := uncloud(q, i)
 	switch {
 	case annotated == "" && classed == "":
@@ -78,7 +79,7 @@ func ingress(q *quarantine, i int) {
 // if the class is in the manifests, otherwise the name.
 func (q *quarantine) cloudClass(name string) bool {
 	if at, ok := q.classAt("networking.k8s.io", "IngressClass", name); ok {
-		return beginsWith(cloudControllers, str(q.objects[at].Object, "spec", "controller"))
+		return beginsWith(cloudControllers, nested.String(q.objects[at].Object, "spec", "controller"))
 	}
 	return slices.Contains(cloudClasses, name)
 }
@@ -104,7 +105,7 @@ func (q *quarantine) classAt(group, kind, name string) (int, bool) {
 // cloudGateway reports whether a cloud provider serves a Gateway class.
 func (q *quarantine) cloudGateway(class string) bool {
 	if at, ok := q.classAt("gateway.networking.k8s.io", "GatewayClass", class); ok {
-		return beginsWith(cloudControllers, str(q.objects[at].Object, "spec", "controllerName"))
+		return beginsWith(cloudControllers, nested.String(q.objects[at].Object, "spec", "controllerName"))
 	}
 	return beginsWith(cloudGateways, class)
 }
@@ -117,9 +118,9 @@ func (q *quarantine) routes() {
 		if q.gone[i] || id.Group != "gateway.networking.k8s.io" || !strings.HasSuffix(id.Kind, "Route") {
 			continue
 		}
-		for _, parent := range list(o.Object, "spec", "parentRefs") {
-			gateway := manifests.ID{Group: id.Group, Kind: "Gateway", Namespace: cmp.Or(str(parent, "namespace"), id.Namespace), Name: str(parent, "name")}
-			if at, ok := q.index[gateway]; ok && str(q.objects[at].Object, "spec", "gatewayClassName") == unserved {
+		for _, parent := range nested.Maps(o.Object, "spec", "parentRefs") {
+			gateway := manifests.ID{Group: id.Group, Kind: "Gateway", Namespace: cmp.Or(nested.String(parent, "namespace"), id.Namespace), Name: nested.String(parent, "name")}
+			if at, ok := q.index[gateway]; ok && nested.String(q.objects[at].Object, "spec", "gatewayClassName") == unserved {
 				q.rules(i).HealthIgnored = true
 				q.record(i, "LoadBalancer", "is not checked for health", gateway.String()+" has no controller")
 				break

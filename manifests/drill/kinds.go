@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
@@ -122,7 +123,7 @@ func (q *quarantine) overridden(i int, by *Override) {
 			q.record(i, byPlan, "is suspended", why)
 		}
 		q.rules(i).HealthIgnored = true
-	case by.Action == ScaleToZero && mapping(o.Object, "spec")["replicas"] != nil:
+	case by.Action == ScaleToZero && nested.Map(o.Object, "spec")["replicas"] != nil:
 		q.set(i, int64(0), "spec", "replicas")
 		q.record(i, byPlan, "has 0 replicas", why)
 	default:
@@ -144,9 +145,9 @@ func (q *quarantine) observes(i int) bool {
 	if !defined {
 		return false
 	}
-	for _, v := range list(q.objects[by].Object, "spec", "versions") {
-		spec := mapping(v, "schema", "openAPIV3Schema", "properties", "spec", "properties", "managementPolicies")
-		if str(v, "name") == q.objects[i].GroupVersionKind().Version && spec != nil {
+	for _, v := range nested.Maps(q.objects[by].Object, "spec", "versions") {
+		spec := nested.Map(v, "schema", "openAPIV3Schema", "properties", "spec", "properties", "managementPolicies")
+		if nested.String(v, "name") == q.objects[i].GroupVersionKind().Version && spec != nil {
 			return true
 		}
 	}

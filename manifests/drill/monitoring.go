@@ -8,6 +8,7 @@ import (
 
 	"sigs.k8s.io/yaml"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -35,13 +36,13 @@ func monitoringConfig(q *quarantine, i int) {
 	const key = "config.yaml"
 	const unreadable = "Refloat cannot read its " + key + ", which could send metrics and alerts"
 	var config map[string]any
-	if yaml.Unmarshal([]byte(str(q.objects[i].Object, "data", key)), &config) != nil {
+	if yaml.Unmarshal([]byte(nested.String(q.objects[i].Object, "data", key)), &config) != nil {
 		q.omit(i, "Metrics", unreadable)
 		return
 	}
 	changed := false
 	for _, component := range slices.Sorted(maps.Keys(config)) {
-		settings := mapping(config, component)
+		settings := nested.Map(config, component)
 		for _, o := range outlets {
 			before := len(settings)
 			maps.DeleteFunc(settings, func(field string, _ any) bool { return strings.EqualFold(field, o.field) }) // as encoding/json reads it

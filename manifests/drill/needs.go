@@ -7,6 +7,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	made "github.com/refloat-dev/refloat/manifests/kinds/generated"
@@ -45,7 +46,7 @@ func (q *quarantine) missingLabels() (missing func(key string) bool, why string)
 	labels := map[string]any{}
 	for _, o := range q.objects {
 		if o.ID().Group == "karpenter.sh" {
-			maps.Copy(labels, mapping(o.Object, "spec", "template", "metadata", "labels"))
+			maps.Copy(labels, nested.Map(o.Object, "spec", "template", "metadata", "labels"))
 		}
 	}
 	return func(key string) bool { return strings.HasPrefix(key, "karpenter.") || labels[key] != nil }, "Karpenter is stopped, so no node gets it"
@@ -54,15 +55,15 @@ func (q *quarantine) missingLabels() (missing func(key string) bool, why string)
 // unselect removes the requirements of a pod for some node labels, and returns these labels.
 func unselect(pod map[string]any, matches func(key string) bool) []string {
 	removed := map[string]bool{}
-	for key := range mapping(pod, "nodeSelector") {
+	for key := range nested.Map(pod, "nodeSelector") {
 		if matches(key) {
-			delete(mapping(pod, "nodeSelector"), key)
+			delete(nested.Map(pod, "nodeSelector"), key)
 			removed[key] = true
 		}
 	}
-	for _, term := range list(pod, "affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution", "nodeSelectorTerms") {
-		for _, e := range list(term, "matchExpressions") {
-			if key := str(e, "key"); matches(key) && e["operator"] != "NotIn" && e["operator"] != "DoesNotExist" {
+	for _, term := range nested.Maps(pod, "affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution", "nodeSelectorTerms") {
+		for _, e := range nested.Maps(term, "matchExpressions") {
+			if key := nested.String(e, "key"); matches(key) && e["operator"] != "NotIn" && e["operator"] != "DoesNotExist" {
 				// A term without expressions would match no node, so this one matches all.
 				e["key"], e["operator"], removed[key] = Label, "DoesNotExist", true
 				delete(e, "values")
@@ -77,8 +78,8 @@ func unselect(pod map[string]any, matches func(key string) bool) []string {
 func (q *quarantine) withoutRestores() {
 	const group, why = "volsync.backube", "a drill cannot reach the backup; to restore it, keep the ReplicationDestination in spec.drill.overrides and add the store to spec.drill.egress"
 	for i, o := range q.objects {
-		ref := mapping(o.Object, "spec", "dataSourceRef")
-		from := manifests.ID{Group: str(ref, "apiGroup"), Kind: str(ref, "kind"), Namespace: o.GetNamespace(), Name: str(ref, "name")}
+		ref := nested.Map(o.Object, "spec", "dataSourceRef")
+		from := manifests.ID{Group: nested.String(ref, "apiGroup"), Kind: nested.String(ref, "kind"), Namespace: o.GetNamespace(), Name: nested.String(ref, "name")}
 		if from.Group != group || !q.mine(i) || q.keeps(from) {
 			continue
 		}

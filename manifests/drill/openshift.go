@@ -4,19 +4,20 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 )
 
 // build omits a build that pushes to a registry outside the cluster.
 func build(q *quarantine, i int) {
-	if str(q.objects[i].Object, "spec", "output", "to", "kind") == "DockerImage" {
+	if nested.String(q.objects[i].Object, "spec", "output", "to", "kind") == "DockerImage" {
 		q.omit(i, "CloudResource", "it would push an image to an external registry")
 	}
 }
 
 // imageRegistry removes external storage, because the registry writes and prunes images there.
 func imageRegistry(q *quarantine, i int) {
-	for _, storage := range slices.Sorted(maps.Keys(mapping(q.objects[i].Object, "spec", "storage"))) {
+	for _, storage := range slices.Sorted(maps.Keys(nested.Map(q.objects[i].Object, "spec", "storage"))) {
 		if storage != "emptyDir" && storage != "pvc" && storage != "managementState" {
 			q.dropAll(i, "CloudResource", "it would change the images of the real cluster", []string{"spec", "storage", storage})
 		}
@@ -29,7 +30,7 @@ func clusterVersion(q *quarantine, i int) {
 
 // ingressController omits a router with a domain, because OpenShift creates DNS records for it.
 func ingressController(q *quarantine, i int) {
-	if str(q.objects[i].Object, "spec", "domain") != "" {
+	if nested.String(q.objects[i].Object, "spec", "domain") != "" {
 		q.omit(i, "LoadBalancer", "it would take over the DNS records of its domain")
 	}
 }

@@ -3,6 +3,8 @@ package drill
 import (
 	"slices"
 	"strings"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // undone is why other policies must not allow outgoing connections. Policies of the network
@@ -65,7 +67,7 @@ func ciliumPolicy(q *quarantine, i int) {
 			delete(o, "specs")
 		}
 	}
-	if spec := mapping(o, "spec"); keepEgress(spec, ciliumInside) {
+	if spec := nested.Map(o, "spec"); keepEgress(spec, ciliumInside) {
 		changed = true
 		if ciliumEmpty(spec) {
 			delete(o, "spec")
@@ -117,7 +119,7 @@ func calicoPolicy(q *quarantine, i int) {
 	if q.o.OpenEgress {
 		return
 	}
-	spec := mapping(q.edit(i), "spec")
+	spec := nested.Map(q.edit(i), "spec")
 	if !keepEgress(spec, calicoInside) {
 		return
 	}
@@ -133,15 +135,15 @@ func calicoPolicy(q *quarantine, i int) {
 
 // calicoInside reports whether a rule denies connections or only selects pods.
 func calicoInside(rule map[string]any) bool {
-	if action := strings.ToLower(str(rule, "action")); action == "deny" || action == "log" {
+	if action := strings.ToLower(nested.String(rule, "action")); action == "deny" || action == "log" {
 		return true
 	}
-	to := mapping(rule, "destination")
-	if api := mapping(to, "services"); str(api, "name") == "kubernetes" && str(api, "namespace") == "default" {
+	to := nested.Map(rule, "destination")
+	if api := nested.Map(to, "services"); nested.String(api, "name") == "kubernetes" && nested.String(api, "namespace") == "default" {
 		return only(to, "services")
 	}
 	return only(to, "selector", "namespaceSelector", "serviceAccounts", "ports", "notPorts", "notSelector") &&
-		(str(to, "selector") != "" || str(to, "namespaceSelector") != "" || len(mapping(to, "serviceAccounts")) > 0)
+		(nested.String(to, "selector") != "" || nested.String(to, "namespaceSelector") != "" || len(nested.Map(to, "serviceAccounts")) > 0)
 }
 
 // outsideSet omits objects that only allow connections to external addresses or names: network
@@ -157,7 +159,7 @@ func adminPolicy(q *quarantine, i int) {
 	if q.o.OpenEgress {
 		return
 	}
-	spec := mapping(q.edit(i), "spec")
+	spec := nested.Map(q.edit(i), "spec")
 	if !keepEgress(spec, adminInside) {
 		return
 	}
@@ -171,7 +173,7 @@ func adminPolicy(q *quarantine, i int) {
 // adminInside reports whether a rule denies connections, passes the decision to
 // NetworkPolicies, or only selects pods and nodes.
 func adminInside(rule map[string]any) bool {
-	switch strings.ToLower(str(rule, "action")) {
+	switch strings.ToLower(nested.String(rule, "action")) {
 	case "deny", "drop", "reject", "pass":
 		return true
 	}

@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
@@ -88,7 +89,7 @@ func newQuarantine(objects []manifests.Object, o Options) *quarantine {
 	for i, obj := range q.objects {
 		q.index[obj.ID()] = i
 		if obj.ID().GroupKind() == definitionKind {
-			q.defined[schema.GroupKind{Group: str(obj.Object, "spec", "group"), Kind: str(obj.Object, "spec", "names", "kind")}] = i
+			q.defined[schema.GroupKind{Group: nested.String(obj.Object, "spec", "group"), Kind: nested.String(obj.Object, "spec", "names", "kind")}] = i
 		}
 		if kind := obj.GetKind(); kind == "HorizontalPodAutoscaler" || kind == "ScaledObject" {
 			q.scalers = append(q.scalers, i)
@@ -220,49 +221,4 @@ func (q *quarantine) result(units []manifests.Unit, extra []manifests.Object) *R
 		return cmp.Or(a.ID().Compare(b.ID()), cmp.Compare(a.GetAPIVersion(), b.GetAPIVersion()))
 	})
 	return r
-}
-
-func str(m map[string]any, path ...string) string {
-	s, _, _ := unstructured.NestedString(m, path...)
-	return s
-}
-
-func mapping(m map[string]any, path ...string) map[string]any {
-	v, _, _ := unstructured.NestedFieldNoCopy(m, path...)
-	out, _ := v.(map[string]any)
-	return out
-}
-
-func list(m map[string]any, path ...string) []map[string]any {
-	v, _, _ := unstructured.NestedFieldNoCopy(m, path...)
-	items, _ := v.([]any)
-	var out []map[string]any
-	for _, item := range items {
-		if entry, ok := item.(map[string]any); ok {
-			out = append(out, entry)
-		}
-	}
-	return out
-}
-
-func texts(m map[string]any, path ...string) []string {
-	v, _, _ := unstructured.NestedFieldNoCopy(m, path...)
-	items, _ := v.([]any)
-	var out []string
-	for _, item := range items {
-		if s, ok := item.(string); ok {
-			out = append(out, s)
-		}
-	}
-	return out
-}
-
-func stringMap(m map[string]any, path ...string) map[string]string {
-	out := map[string]string{}
-	for k, v := range mapping(m, path...) {
-		if s, ok := v.(string); ok {
-			out[k] = s
-		}
-	}
-	return out
 }

@@ -9,6 +9,8 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // loadBalancerFields are fields of a Service that are invalid or have no effect without a load
@@ -24,14 +26,14 @@ func service(q *quarantine, i int) {
 	if q.drop(i, "spec", "externalIPs") {
 		q.record(i, "LoadBalancer", "loses spec.externalIPs", "these addresses belong to the real cluster")
 	}
-	if str(q.objects[i].Object, "spec", "type") != "LoadBalancer" {
+	if nested.String(q.objects[i].Object, "spec", "type") != "LoadBalancer" {
 		return
 	}
 	q.set(i, "ClusterIP", "spec", "type")
 	for _, field := range loadBalancerFields {
 		q.drop(i, "spec", field)
 	}
-	for _, port := range list(q.edit(i), "spec", "ports") {
+	for _, port := range nested.Maps(q.edit(i), "spec", "ports") {
 		delete(port, "nodePort")
 	}
 	q.record(i, "LoadBalancer", "is of type ClusterIP instead of LoadBalancer", "a load balancer costs money and could take the address of the real one")
@@ -45,7 +47,7 @@ func gateway(q *quarantine, i int) {
 	if q.drop(i, "spec", "addresses") {
 		q.record(i, "LoadBalancer", "loses spec.addresses", "these addresses belong to the real cluster")
 	}
-	if q.cloudGateway(str(q.objects[i].Object, "spec", "gatewayClassName")) && q.set(i, unserved, "spec", "gatewayClassName") {
+	if q.cloudGateway(nested.String(q.objects[i].Object, "spec", "gatewayClassName")) && q.set(i, unserved, "spec", "gatewayClassName") {
 		q.record(i, "LoadBalancer", "gets a class without a controller", cloudWhy)
 	}
 	q.annotate(i, "networking.istio.io/service-type", "ClusterIP")
@@ -62,7 +64,7 @@ func envoyProxy(q *quarantine, i int) {
 // issuer makes a cert-manager issuer self-signed, so that Certificates become ready without an
 // external CA. Issuers that use a CA key in the cluster are not changed.
 func issuer(q *quarantine, i int) {
-	spec := mapping(q.objects[i].Object, "spec")
+	spec := nested.Map(q.objects[i].Object, "spec")
 	if has, self := spec["ca"], spec["selfSigned"]; has != nil || self != nil {
 		return
 	}
@@ -88,7 +90,7 @@ func alertmanagerFile(q *quarantine, i int) {
 	secret := q.objects[i].GetKind() == "Secret"
 	for _, field := range []string{"data", "stringData", "binaryData"} {
 		for _, key := range alertmanagerFiles {
-			if _, there := mapping(q.objects[i].Object, field)[key]; !there {
+			if _, there := nested.Map(q.objects[i].Object, field)[key]; !there {
 				continue
 			}
 			q.drop(i, field, key)
@@ -106,13 +108,13 @@ func alertmanagerFile(q *quarantine, i int) {
 // secretToCome omits objects that generate an Alertmanager configuration.
 func secretToCome(q *quarantine, i int) {
 	o := q.objects[i].Object
-	keys := slices.Collect(maps.Keys(mapping(o, "spec", "encryptedData")))
-	keys = slices.AppendSeq(keys, maps.Keys(mapping(o, "spec", "target", "template", "data")))
-	for _, d := range list(o, "spec", "data") {
-		keys = append(keys, str(d, "secretKey"))
+	keys := slices.Collect(maps.Keys(nested.Map(o, "spec", "encryptedData")))
+	keys = slices.AppendSeq(keys, maps.Keys(nested.Map(o, "spec", "target", "template", "data")))
+	for _, d := range nested.Maps(o, "spec", "data") {
+		keys = append(keys, nested.String(d, "secretKey"))
 	}
 	id := q.objects[i].ID()
-	target := cmp.Or(str(o, "spec", "target", "name"), id.Name)
+	target := cmp.Or(nested.String(o, "spec", "target", "name"), id.Name)
 	if alertmanagerOfOpenShift(id.Namespace, target) || slices.ContainsFunc(keys, func(key string) bool { return slices.Contains(alertmanagerFiles, key) }) {
 		q.omit(i, "Alerts", alertsWhy)
 	}
@@ -210,6 +212,6 @@ func networkPolicy(q *quarantine, i int) {
 
 // inside reports whether an egress rule only allows connections to pods.
 func inside(rule map[string]any) bool {
-	peers := list(rule, "to")
+	peers := nested.Maps(rule, "to")
 	return len(peers) > 0 && !slices.ContainsFunc(peers, func(p map[string]any) bool { return p["ipBlock"] != nil })
 }

@@ -7,6 +7,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
@@ -35,7 +36,7 @@ var fixed = []string{
 
 // fixedAt returns the first such parameter of a storage class, or an empty string.
 func fixedAt(class map[string]any) string {
-	for _, key := range slices.Sorted(maps.Keys(mapping(class, "parameters"))) {
+	for _, key := range slices.Sorted(maps.Keys(nested.Map(class, "parameters"))) {
 		if slices.Contains(fixed, strings.ToLower(key)) {
 			return key
 		}
@@ -46,7 +47,7 @@ func fixedAt(class map[string]any) string {
 // inPod returns the type of an external volume in a pod, or an empty string.
 func inPod(volume map[string]any) string {
 	kind := ofOutside(volume)
-	if kind == "csi" && slices.Contains(perPod(), str(volume, "csi", "driver")) {
+	if kind == "csi" && slices.Contains(perPod(), nested.String(volume, "csi", "driver")) {
 		return ""
 	}
 	return kind
@@ -70,7 +71,7 @@ type lost struct{ volumes, classes map[string]bool }
 func (q *quarantine) storage() {
 	left := q.realStorage()
 	for i, o := range q.objects {
-		if o.ID().GroupKind() == (schema.GroupKind{Kind: "PersistentVolumeClaim"}) && q.mine(i) && q.freed(mapping(q.edit(i), "spec"), left) {
+		if o.ID().GroupKind() == (schema.GroupKind{Kind: "PersistentVolumeClaim"}) && q.mine(i) && q.freed(nested.Map(q.edit(i), "spec"), left) {
 			q.record(i, "Storage", "gets an empty volume", "the volume that it names is omitted")
 		}
 	}
@@ -87,9 +88,9 @@ func (q *quarantine) realStorage() lost {
 	for i, o := range q.objects {
 		switch o.ID().GroupKind() {
 		case schema.GroupKind{Kind: "PersistentVolume"}:
-			if kind := ofOutside(mapping(o.Object, "spec")); kind != "" && q.mine(i) {
+			if kind := ofOutside(nested.Map(o.Object, "spec")); kind != "" && q.mine(i) {
 				left.volumes[o.GetName()] = true
-				left.classes[str(o.Object, "spec", "storageClassName")] = true
+				left.classes[nested.String(o.Object, "spec", "storageClassName")] = true
 				q.omit(i, "Storage", realData)
 			}
 		case schema.GroupKind{Group: "storage.k8s.io", Kind: "StorageClass"}:
@@ -116,7 +117,7 @@ func (q *quarantine) mine(i int) bool {
 // there was one.
 func (q *quarantine) freed(claim map[string]any, left lost) bool {
 	class, said := claim["storageClassName"].(string)
-	named := left.volumes[str(claim, "volumeName")]
+	named := left.volumes[nested.String(claim, "volumeName")]
 	byClass := said && left.classes[class] && !q.provisions(class)
 	if !named && !byClass {
 		return false
@@ -137,7 +138,7 @@ func (q *quarantine) provisions(class string) bool {
 	}
 	for i, o := range q.objects {
 		if id := o.ID(); id.Kind == "StorageClass" && id.Name == class {
-			return !q.gone[i] && str(o.Object, "provisioner") != "kubernetes.io/no-provisioner"
+			return !q.gone[i] && nested.String(o.Object, "provisioner") != "kubernetes.io/no-provisioner"
 		}
 	}
 	return true
@@ -146,7 +147,7 @@ func (q *quarantine) provisions(class string) bool {
 // mounts replaces external volumes in the pods and claims of a workload.
 func (q *quarantine) mounts(w *workload, left lost) {
 	var kinds []string
-	for _, v := range list(w.pod, "volumes") {
+	for _, v := range nested.Maps(w.pod, "volumes") {
 		if kind := inPod(v); kind != "" {
 			kinds = append(kinds, kind)
 		}
@@ -154,7 +155,7 @@ func (q *quarantine) mounts(w *workload, left lost) {
 	if len(kinds) > 0 {
 		q.edit(w.at)
 		w.pod = workloadOf(q.objects[w.at], w.at).pod
-		for _, v := range list(w.pod, "volumes") {
+		for _, v := range nested.Maps(w.pod, "volumes") {
 			if kind := inPod(v); kind != "" {
 				delete(v, kind)
 				v["emptyDir"] = map[string]any{}
@@ -170,13 +171,13 @@ func (q *quarantine) claims(w *workload, left lost) {
 	if len(left.classes) == 0 {
 		return
 	}
-	claims := list(q.edit(w.at), "spec", "volumeClaimTemplates")
-	for _, v := range list(workloadOf(q.objects[w.at], w.at).pod, "volumes") {
-		claims = append(claims, mapping(v, "ephemeral", "volumeClaimTemplate"))
+	claims := nested.Maps(q.edit(w.at), "spec", "volumeClaimTemplates")
+	for _, v := range nested.Maps(workloadOf(q.objects[w.at], w.at).pod, "volumes") {
+		claims = append(claims, nested.Map(v, "ephemeral", "volumeClaimTemplate"))
 	}
 	freed := false
 	for _, claim := range claims {
-		freed = q.freed(mapping(claim, "spec"), left) || freed
+		freed = q.freed(nested.Map(claim, "spec"), left) || freed
 	}
 	if freed {
 		q.record(w.at, "Storage", "gets empty volumes", "the volumes that it claims are omitted")

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	workloads "github.com/refloat-dev/refloat/manifests/kinds/workload"
@@ -30,17 +31,17 @@ func workloadOf(o manifests.Object, at int) *workload {
 	if !known {
 		where = []string{"spec", "template"}
 	}
-	template := mapping(o.Object, where...)
+	template := nested.Map(o.Object, where...)
 	if len(where) == 0 {
 		template = o.Object
 	}
-	pod := mapping(template, "spec")
-	if !known && len(list(pod, "containers")) == 0 {
+	pod := nested.Map(template, "spec")
+	if !known && len(nested.Maps(pod, "containers")) == 0 {
 		return nil
 	}
 	return &workload{
-		at: at, id: id, labels: o.GetLabels(), podLabels: stringMap(template, "metadata", "labels"),
-		annotations: stringMap(template, "metadata", "annotations"), pod: pod,
+		at: at, id: id, labels: o.GetLabels(), podLabels: nested.StringMap(template, "metadata", "labels"),
+		annotations: nested.StringMap(template, "metadata", "annotations"), pod: pod,
 	}
 }
 
@@ -104,7 +105,7 @@ func (q *quarantine) judge(w *workload) {
 // stops returns the action that stops a workload of this kind.
 func (q *quarantine) stops(w *workload) Action {
 	_, known := workloads.Path(w.id.GroupKind())
-	if known || mapping(q.objects[w.at].Object, "spec")["replicas"] != nil {
+	if known || nested.Map(q.objects[w.at].Object, "spec")["replicas"] != nil {
 		return ScaleToZero
 	}
 	return Omit
@@ -124,7 +125,7 @@ func (q *quarantine) neutralize(w *workload, action Action, rule, why string) {
 		q.suspend(w, rule, why)
 	case action == Suspend:
 		q.refuse(w.at, "has no spec.suspend, so it does not support action: Suspend in spec.drill.overrides of the plan", "use action: ScaleToZero or Omit")
-	case known || mapping(q.objects[w.at].Object, "spec")["replicas"] != nil:
+	case known || nested.Map(q.objects[w.at].Object, "spec")["replicas"] != nil:
 		q.scaleToZero(w, rule, why)
 	case rule == byPlan:
 		q.refuse(w.at, "has no spec.replicas, so it does not support action: ScaleToZero in spec.drill.overrides of the plan", "use action: Omit, or Suspend if its kind has spec.suspend")
@@ -173,10 +174,10 @@ func (q *quarantine) suspend(w *workload, rule, why string) {
 func (q *quarantine) heldDown(w *workload) {
 	for _, i := range q.scalers {
 		o := q.objects[i]
-		if o.GetNamespace() != w.id.Namespace || str(o.Object, "spec", "scaleTargetRef", "name") != w.id.Name {
+		if o.GetNamespace() != w.id.Namespace || nested.String(o.Object, "spec", "scaleTargetRef", "name") != w.id.Name {
 			continue
 		}
-		if kind := cmp.Or(str(o.Object, "spec", "scaleTargetRef", "kind"), "Deployment"); kind == w.id.Kind {
+		if kind := cmp.Or(nested.String(o.Object, "spec", "scaleTargetRef", "kind"), "Deployment"); kind == w.id.Kind {
 			q.omit(i, "KnownController", fmt.Sprintf("it would scale %s, which is stopped", w.id))
 		}
 	}

@@ -5,22 +5,23 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
 func namespace(u *unstructured.Unstructured, _ Environment) Assessment {
-	if phase := stringAt(u, "status", "phase"); phase != "Active" {
+	if phase := nested.String(u.Object, "status", "phase"); phase != "Active" {
 		return progressing("the namespace is %q, not Active", phase)
 	}
 	return healthy("")
 }
 
 func volume(u *unstructured.Unstructured, _ Environment) Assessment {
-	switch phase := stringAt(u, "status", "phase"); phase {
+	switch phase := nested.String(u.Object, "status", "phase"); phase {
 	case "Available", "Bound", "Released":
 		return healthy("")
 	case "Failed":
-		return failed("the volume failed%s", because(stringAt(u, "status", "message")))
+		return failed("the volume failed%s", because(nested.String(u.Object, "status", "message")))
 	default:
 		return progressing("the volume is %q", phase)
 	}
@@ -33,11 +34,11 @@ const selectedNode = "volume.kubernetes.io/selected-node"
 // claim treats an unbound claim as healthy if its class binds it only for the first pod and
 // there is none yet, because that pod may wait for the claim.
 func claim(u *unstructured.Unstructured, env Environment) Assessment {
-	switch phase := stringAt(u, "status", "phase"); phase {
+	switch phase := nested.String(u.Object, "status", "phase"); phase {
 	case "Bound":
 		return healthy("")
 	case "Lost":
-		return failed("the claim lost its volume %q", stringAt(u, "spec", "volumeName"))
+		return failed("the claim lost its volume %q", nested.String(u.Object, "spec", "volumeName"))
 	default:
 		if phase == "" {
 			phase = "new"
@@ -55,7 +56,7 @@ func claim(u *unstructured.Unstructured, env Environment) Assessment {
 }
 
 func service(u *unstructured.Unstructured, _ Environment) Assessment {
-	if stringAt(u, "spec", "type") != "LoadBalancer" {
+	if nested.String(u.Object, "spec", "type") != "LoadBalancer" {
 		return healthy("")
 	}
 	if !hasAddress(u) {

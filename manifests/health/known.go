@@ -4,6 +4,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
@@ -53,8 +54,8 @@ func byProduct(u *unstructured.Unstructured, h *kinds.Health) Assessment {
 			return progressing("it is not %s%s", name, because(c.why()))
 		}
 	}
-	if phase := stringAt(u, "status", "phase"); h.Phase != "" && phase != h.Phase {
-		return progressing("its phase is %q, not %s%s", phase, h.Phase, because(stringAt(u, "status", "message")))
+	if phase := nested.String(u.Object, "status", "phase"); h.Phase != "" && phase != h.Phase {
+		return progressing("its phase is %q, not %s%s", phase, h.Phase, because(nested.String(u.Object, "status", "message")))
 	}
 	return healthy("")
 }

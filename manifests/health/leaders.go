@@ -48,7 +48,7 @@ func LeaderOf(u *unstructured.Unstructured, env Environment) (Leader, bool) {
 	case gk != openshift.MachineConfigPool:
 		return Leader{}, false
 	}
-	l := Leader{ID: manifests.IDOf(u), health: Assess(u, env), selector: configSelector(u), paused: boolAt(u, "spec", "paused")}
+	l := Leader{ID: manifests.IDOf(u), health: Assess(u, env), selector: configSelector(u), paused: nested.Bool(u.Object, "spec", "paused")}
 	for _, source := range nested.Maps(u.Object, "status", "configuration", "source") {
 		l.rolledOut = append(l.rolledOut, text(source["name"]))
 	}

@@ -3,6 +3,7 @@ package health
 import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
@@ -11,7 +12,7 @@ import (
 // subscription defers to the ClusterServiceVersion, because OLM reports it as installed before its
 // operator runs. A pending upgrade does not matter.
 func subscription(u *unstructured.Unstructured, env Environment) Assessment {
-	if name := stringAt(u, "status", "installedCSV"); name != "" {
+	if name := nested.String(u.Object, "status", "installedCSV"); name != "" {
 		kind := openshift.ClusterServiceVersion
 		a := progressing("ClusterServiceVersion %s does not exist yet", name)
 		a.Follows = manifests.ID{Group: kind.Group, Kind: kind.Kind, Namespace: u.GetNamespace(), Name: name}
@@ -24,7 +25,7 @@ func subscription(u *unstructured.Unstructured, env Environment) Assessment {
 		return failed("its InstallPlan failed%s", because(c.why()))
 	}
 	if c := conditionOf(u, "InstallPlanPending"); c.Status == "True" && c.Reason == "RequiresApproval" {
-		name := stringAt(u, "status", "installPlanRef", "name")
+		name := nested.String(u.Object, "status", "installPlanRef", "name")
 		a := progressing(`its InstallPlan needs approval: oc -n %s patch installplan %s --type merge -p '{"spec":{"approved":true}}'`, u.GetNamespace(), name)
 		a.InstallPlan = name
 		return a
@@ -70,7 +71,7 @@ func admitted(u *unstructured.Unstructured) Assessment {
 
 func deploymentConfig(u *unstructured.Unstructured) Assessment {
 	want := intAt(u, 1, "spec", "replicas")
-	if boolAt(u, "spec", "test") { // it is scaled to 0 after each rollout
+	if nested.Bool(u.Object, "spec", "test") { // it is scaled to 0 after each rollout
 		want = 0
 	}
 	if have := min(intAt(u, 0, "status", "availableReplicas"), intAt(u, 0, "status", "updatedReplicas")); have < want {
@@ -87,7 +88,7 @@ func machineConfigPool(u *unstructured.Unstructured) Assessment {
 	switch degraded := conditionOf(u, "Degraded"); {
 	case degraded.Status == "True":
 		return progressing("the pool is degraded%s", because(degraded.why(), conditionOf(u, "NodeDegraded").Message, conditionOf(u, "RenderDegraded").Message))
-	case boolAt(u, "spec", "paused"):
+	case nested.Bool(u.Object, "spec", "paused"):
 		return healthy("paused")
 	case conditionOf(u, "Updated").Status != "True":
 		return progressing("%d of %d machines are updated", intAt(u, 0, "status", "updatedMachineCount"), intAt(u, 0, "status", "machineCount"))

@@ -80,17 +80,6 @@ func text(v any) string {
 	return s
 }
 
-func stringAt(u *unstructured.Unstructured, path ...string) string {
-	v, _, _ := unstructured.NestedFieldNoCopy(u.Object, path...)
-	return text(v)
-}
-
-func boolAt(u *unstructured.Unstructured, path ...string) bool {
-	v, _, _ := unstructured.NestedFieldNoCopy(u.Object, path...)
-	b, _ := v.(bool)
-	return b
-}
-
 // intAt reads an integer in any decoded form.
 func intAt(u *unstructured.Unstructured, or int64, path ...string) int64 {
 	v, _, _ := unstructured.NestedFieldNoCopy(u.Object, path...)

@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 func deployment(u *unstructured.Unstructured, _ Environment) Assessment {
@@ -13,7 +15,7 @@ func deployment(u *unstructured.Unstructured, _ Environment) Assessment {
 	if c := conditionOf(u, "Progressing"); c.Reason == "ProgressDeadlineExceeded" {
 		return progressing("%s", withCause(c.why(), u))
 	}
-	if boolAt(u, "spec", "paused") {
+	if nested.Bool(u.Object, "spec", "paused") {
 		return healthy("paused, so nothing is rolled out")
 	}
 	a := fromKstatus(u)
@@ -33,7 +35,7 @@ func withCause(message string, u *unstructured.Unstructured) string {
 
 // statefulSet requires ready replicas for the update strategy OnDelete. kstatus does not.
 func statefulSet(u *unstructured.Unstructured, _ Environment) Assessment {
-	if stringAt(u, "spec", "updateStrategy", "type") == "OnDelete" {
+	if nested.String(u.Object, "spec", "updateStrategy", "type") == "OnDelete" {
 		return replicas(u)
 	}
 	return fromKstatus(u)
@@ -64,10 +66,10 @@ func job(u *unstructured.Unstructured, _ Environment) Assessment {
 			return failed("the Job failed: %s", c.why())
 		}
 	}
-	if boolAt(u, "spec", "suspend") {
+	if nested.Bool(u.Object, "spec", "suspend") {
 		return healthy("suspended, so it does not run")
 	}
-	if stringAt(u, "status", "startTime") == "" {
+	if nested.String(u.Object, "status", "startTime") == "" {
 		return progressing("the Job has not started")
 	}
 	want := intAt(u, intAt(u, 1, "spec", "parallelism"), "spec", "completions")
@@ -76,7 +78,7 @@ func job(u *unstructured.Unstructured, _ Environment) Assessment {
 }
 
 func cronJob(u *unstructured.Unstructured, _ Environment) Assessment {
-	if boolAt(u, "spec", "suspend") {
+	if nested.Bool(u.Object, "spec", "suspend") {
 		return healthy("suspended, so it does not run")
 	}
 	return healthy("")
@@ -85,12 +87,12 @@ func cronJob(u *unstructured.Unstructured, _ Environment) Assessment {
 // pod differs from kstatus: a failed pod is a failure, and a container that crashes repeatedly
 // is not. In a new cluster, such a container often only waits for another one.
 func pod(u *unstructured.Unstructured, _ Environment) Assessment {
-	phase, trouble := stringAt(u, "status", "phase"), containerTrouble(u)
+	phase, trouble := nested.String(u.Object, "status", "phase"), containerTrouble(u)
 	switch {
 	case phase == "Succeeded":
 		return healthy("")
 	case phase == "Failed":
-		return failed("the pod failed%s", because(stringAt(u, "status", "reason"), stringAt(u, "status", "message"), trouble.message))
+		return failed("the pod failed%s", because(nested.String(u.Object, "status", "reason"), nested.String(u.Object, "status", "message"), trouble.message))
 	case phase == "Running" && conditionOf(u, "Ready").Status == "True":
 		return healthy("")
 	case trouble.terminal:

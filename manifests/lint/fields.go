@@ -1,8 +1,6 @@
 package lint
 
 import (
-	"maps"
-	"slices"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -19,8 +17,6 @@ func parseSelector(raw map[string]any) (labels.Selector, bool) {
 	selector, err := metav1.LabelSelectorAsSelector(&ls)
 	return selector, err == nil
 }
-
-func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }
 
 func some(names []string) string {
 	const shown = 4

@@ -2,6 +2,7 @@ package lint
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -76,7 +77,7 @@ func (c *checker) quotas() {
 			continue
 		}
 		hard := nested.Map(it.spec, "hard")
-		for _, name := range sortedKeys(hard) {
+		for _, name := range slices.Sorted(maps.Keys(hard)) {
 			most, ok := quantity(hard[name])
 			if !ok {
 				continue
@@ -197,7 +198,7 @@ func (c *checker) limitRanges() {
 
 func (c *checker) withinRange(it *item, limit map[string]any, w *workload, x container) {
 	for _, bound := range []string{"max", "min"} {
-		for _, res := range sortedKeys(nested.Map(limit, bound)) {
+		for _, res := range slices.Sorted(maps.Keys(nested.Map(limit, bound))) {
 			most, ok := quantity(nested.Map(limit, bound)[res])
 			if !ok {
 				continue

@@ -2,6 +2,7 @@ package lint
 
 import (
 	"errors"
+	"maps"
 	"slices"
 	"strings"
 
@@ -146,7 +147,7 @@ func (c *checker) unseal(sealed []*item, keys *sealingKeys) {
 	c.reportAll(untried, finding{rule: "sealed-secrets-key", severity: Warning, subject: "not tried",
 		message: "the sealing keys were not tried on {}, because there are too many keys and values",
 		fix:     "Run kubeseal --re-encrypt on the SealedSecrets, and remove the old keys from the backup."})
-	for _, name := range sortedKeys(used) {
+	for _, name := range slices.Sorted(maps.Keys(used)) {
 		c.loaded(keys.secrets[name])
 	}
 }
@@ -159,7 +160,7 @@ func (c *checker) open(it *item, keys *sealingKeys, used map[string]bool) error 
 		return nil // see the rule namespace-required
 	}
 	values, data := nested.StringMap(it.spec, "encryptedData"), map[string][]byte{}
-	for _, name := range sortedKeys(values) {
+	for _, name := range slices.Sorted(maps.Keys(values)) {
 		if unknownValue(values[name]) {
 			continue
 		}

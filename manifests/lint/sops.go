@@ -2,6 +2,7 @@ package lint
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -57,7 +58,7 @@ func (c *checker) sopsKeys() *sops.Keys {
 // moreSOPSKeys reports whether there may be keys besides those of sopsKeys.
 func (c *checker) moreSOPSKeys() bool {
 	return len(c.in.Unseen) > 0 || slices.ContainsFunc(c.byKind[secretKind], func(it *item) bool {
-		names := append(sortedKeys(nested.Map(it.raw, "data")), sortedKeys(nested.Map(it.raw, "stringData"))...)
+		names := append(slices.Sorted(maps.Keys(nested.Map(it.raw, "data"))), slices.Sorted(maps.Keys(nested.Map(it.raw, "stringData")))...)
 		return slices.ContainsFunc(names, func(name string) bool { return strings.HasSuffix(name, ".agekey") || strings.HasSuffix(name, ".asc") })
 	})
 }

@@ -1,6 +1,9 @@
 package order
 
 import (
+	"maps"
+	"slices"
+
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
@@ -36,7 +39,7 @@ func (b *builder) governance(x *labelIndex) {
 			}
 		}
 	}
-	for _, ns := range sortedKeys(rules) {
+	for _, ns := range slices.Sorted(maps.Keys(rules)) {
 		governed := make([]int, 0, len(x.byNamespace[ns]))
 		for _, n := range x.byNamespace[ns] {
 			governed = append(governed, x.workloads[n].index)

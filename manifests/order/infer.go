@@ -2,7 +2,6 @@ package order
 
 import (
 	"cmp"
-	"slices"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
@@ -68,13 +67,4 @@ func (b *builder) ingresses() {
 			b.prefer(i, b.find(ingressClassKind, "", class), Applied, reference, "IngressClass")
 		}
 	}
-}
-
-func sortedKeys[K cmp.Ordered, V any](m map[K]V) []K {
-	keys := make([]K, 0, len(m))
-	for k := range m {
-		keys = append(keys, k)
-	}
-	slices.Sort(keys)
-	return keys
 }

@@ -2,6 +2,7 @@ package order
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -34,7 +35,7 @@ func (b *builder) delegated(u manifests.Unit, start int) int {
 			fmt.Sprintf("%s can never become ready: it needs %s, but %s waits for it", b.name(definition), b.name(maker), b.unit[maker])})
 	}
 	b.prefer(definition, maker, Ready, reference, "creates "+u.Input.String())
-	for _, on := range sortedKeys(b.units.closure(b.units.index[u.Name])) { // Flux waits for their definitions, not for their objects
+	for _, on := range slices.Sorted(maps.Keys(b.units.closure(b.units.index[u.Name]))) { // Flux waits for their definitions, not for their objects
 		b.prefer(definition, b.at(b.units.list[on].Definition, true), Applied, handover, "spec.dependsOn")
 	}
 	b.soft = append(b.soft, link{from: definition, to: done, gate: Ready, kind: Declared, reason: "left to Flux", strength: handover})

@@ -3,6 +3,7 @@ package order
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/refloat-dev/refloat/internal/text"
@@ -50,7 +51,7 @@ func (b *builder) declaredWaves() {
 		}
 		places[unit][b.place[i]] = append(places[unit][b.place[i]], i)
 	}
-	for _, unit := range sortedKeys(places) {
+	for _, unit := range slices.Sorted(maps.Keys(places)) {
 		if len(places[unit]) > 1 {
 			b.waved[unit] = true
 			b.chain(unit, places[unit])
@@ -129,7 +130,7 @@ func (b *builder) pullForward() {
 			}
 		}
 	}
-	for _, dep := range sortedKeys(by) {
+	for _, dep := range slices.Sorted(maps.Keys(by)) {
 		if own := b.items[dep].Origin.Unit; b.unit[dep] != own {
 			b.warn("%s is applied with %s instead of %s, because %s needs it",
 				b.name(dep), b.unit[dep], own, b.name(by[dep]))

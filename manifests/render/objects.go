@@ -6,6 +6,7 @@ import (
 	"maps"
 	"path"
 	"strings"
+	"unicode"
 
 	"go.yaml.in/yaml/v3"
 	"k8s.io/apimachinery/pkg/api/validate/content"
@@ -280,7 +281,7 @@ func (i item) stringMap(kind, name, f string, value any) error {
 
 // printable reports whether a name contains no control characters, which could change the terminal.
 func printable(s string) bool {
-	return strings.IndexFunc(s, func(c rune) bool { return c < ' ' || (c >= 0x7f && c < 0xa0) }) < 0
+	return !strings.ContainsFunc(s, unicode.IsControl)
 }
 
 func kindOfNode(n *yaml.Node) string {

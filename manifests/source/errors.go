@@ -151,16 +151,7 @@ func kindOf(err error) error {
 }
 
 // printable removes control characters from the text of a server and limits its length.
-func printable(s string) string {
-	const longest = 2000
-	s = strings.Map(func(c rune) rune {
-		if c < ' ' || c == 0x7f || (c >= 0x80 && c < 0xa0) {
-			return ' '
-		}
-		return c
-	}, s)
-	return text.Shorten(s, longest)
-}
+func printable(s string) string { return text.Printable(s, 2000) }
 
 // recovered converts panics to errors. go-git can panic on malformed packs and indexes.
 func recovered(f func() error) (err error) {

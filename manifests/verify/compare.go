@@ -254,7 +254,7 @@ func (v *verifier) dryRun(ctx context.Context, send verb, w cluster.Write) (*uns
 	var last error
 	for attempt := range rounds {
 		result, err := send(asker, ctx, w)
-		if err == nil || !passing(err) {
+		if err == nil || !temporary(err) {
 			return result, err
 		}
 		last = err
@@ -267,8 +267,8 @@ func (v *verifier) dryRun(ctx context.Context, send verb, w cluster.Write) (*uns
 	return nil, last
 }
 
-// passing reports whether an error is temporary and independent of the object.
-func passing(err error) bool {
+// temporary reports whether an error is temporary and independent of the object.
+func temporary(err error) bool {
 	var status apierrors.APIStatus
 	if !errors.As(err, &status) {
 		return !errors.Is(err, context.Canceled)

@@ -96,7 +96,7 @@ func (c *Clusters) dryRun(ctx context.Context, src Source) error {
 		return rejected(src, err)
 	case webhookDenies(err):
 		return c.deniedAgain(ctx, src, err)
-	case err == nil || apierrors.IsAlreadyExists(err) || apierrors.IsNotFound(err) || passing(err):
+	case err == nil || apierrors.IsAlreadyExists(err) || apierrors.IsNotFound(err) || exceedsQuota(err):
 		return nil
 	case apierrors.IsForbidden(err):
 		return forbidden(src, err)
@@ -104,9 +104,9 @@ func (c *Clusters) dryRun(ctx context.Context, src Source) error {
 	return fmt.Errorf("dry run of %s (%s): %w", describe(src.Object), src.From, err)
 }
 
-// passing reports whether a quota refuses an object. It may have room when the existing
+// exceedsQuota reports whether a quota refuses an object. It may have room when the existing
 // cluster is deleted; HasRoom decides that. The API server distinguishes the reasons for Forbidden only by their text.
-func passing(err error) bool {
+func exceedsQuota(err error) bool {
 	return apierrors.IsForbidden(err) && strings.Contains(err.Error(), "exceeded quota:")
 }
 

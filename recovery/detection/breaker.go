@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/intstr"
+
+	"github.com/refloat-dev/refloat/internal/deadline"
 )
 
 // DefaultMaxUnhealthy is how many watched clusters may look dead at once by default.
@@ -102,7 +104,7 @@ func (b Breaker) Again(now time.Time) time.Time {
 	case b.Calm.IsZero():
 		return now.Add(lookWhileOpen)
 	}
-	return sooner(b.Calm.Add(thawAfter), now.Add(lookWhileOpen))
+	return deadline.Earlier(b.Calm.Add(thawAfter), now.Add(lookWhileOpen))
 }
 
 // Limit returns how many of the watched clusters may look dead, at least one. An invalid percentage

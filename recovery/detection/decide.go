@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/deadline"
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
@@ -120,12 +121,12 @@ func Decide(o Observation) Decision {
 	verdict := Judge(o.Samples, int(o.Policy.Spec.Unhealthy.Quorum))
 	d := Decision{Action: Rest, Healthy: healthy(o, verdict)}
 	for _, s := range o.Samples {
-		d.Again = sooner(d.Again, s.Changes)
+		d.Again = deadline.Earlier(d.Again, s.Changes)
 	}
-	d.Again = sooner(d.Again, o.Breaker.Again(o.Now))
-	d.Again = sooner(d.Again, o.Barrier.Until)
+	d.Again = deadline.Earlier(d.Again, o.Breaker.Again(o.Now))
+	d.Again = deadline.Earlier(d.Again, o.Barrier.Until)
 	if at := cooledDown(o); o.Now.Before(at) {
-		d.Again = sooner(d.Again, at)
+		d.Again = deadline.Earlier(d.Again, at)
 	}
 	if outage := Current(o.Policy); outage != nil {
 		return during(o, outage, verdict, d)
@@ -145,14 +146,14 @@ func Current(policy *v1alpha1.FailoverPolicy) *v1alpha1.Outage {
 func watching(o Observation, v Verdict, d Decision) Decision {
 	d.Armed = armed(o, nil, v.Dead)
 	if d.Armed.Reason == ReasonSeenAlive {
-		d.Again = sooner(d.Again, o.Now.Add(SightingLook))
+		d.Again = deadline.Earlier(d.Again, o.Now.Add(SightingLook))
 		return d
 	}
 	if !v.Dead || o.Problem != "" || o.Policy.Spec.Suspend || o.Cluster == "" || o.Barrier.Reason != "" || o.Breaker.Open() {
 		return d
 	}
 	if due := confirmable(o, v); o.Now.Before(due) {
-		d.Again = sooner(d.Again, due)
+		d.Again = deadline.Earlier(d.Again, due)
 		return d
 	}
 	d.Action, d.Since = Confirm, v.Since
@@ -164,7 +165,7 @@ func watching(o Observation, v Verdict, d Decision) Decision {
 // ended or the breaker closed does not count.
 func confirmable(o Observation, v Verdict) time.Time {
 	since := later(v.Since, later(o.From, o.Breaker.Thawed))
-	return since.Add(orDefault(o.Policy.Spec.Unhealthy.For, DefaultFor))
+	return since.Add(OrDefault(o.Policy.Spec.Unhealthy.For, DefaultFor))
 }
 
 // during decides during an outage.
@@ -179,12 +180,12 @@ func during(o Observation, outage *v1alpha1.Outage, v Verdict, d Decision) Decis
 	}
 	d.Armed = armed(o, outage, true)
 	if looksOn(o, d.Armed.Reason) {
-		d.Again = sooner(d.Again, o.Now.Add(SightingLook))
+		d.Again = deadline.Earlier(d.Again, o.Now.Add(SightingLook))
 	}
 	// The time starts again after a barrier or an open breaker.
 	due := confirmable(o, v)
 	if v.Dead && o.Now.Before(due) {
-		d.Again = sooner(d.Again, due)
+		d.Again = deadline.Earlier(d.Again, due)
 	}
 	if d.Armed.Status != metav1.ConditionTrue || o.Run != nil && (!o.Run.Finished || o.Run.Succeeded) || !v.Dead || o.Now.Before(due) {
 		return d
@@ -216,9 +217,9 @@ func isOver(o Observation, outage *v1alpha1.Outage, v Verdict, d *Decision) stri
 	case !v.Alive:
 		return ""
 	}
-	at := v.Since.Add(orDefault(o.Policy.Spec.Unhealthy.RecoverFor, DefaultRecoverFor))
+	at := v.Since.Add(OrDefault(o.Policy.Spec.Unhealthy.RecoverFor, DefaultRecoverFor))
 	if o.Now.Before(at) {
-		d.Again = sooner(d.Again, at)
+		d.Again = deadline.Earlier(d.Again, at)
 		return ""
 	}
 	return fmt.Sprintf("the cluster has answered again since %s", v.Since.UTC().Format(time.RFC3339))
@@ -289,7 +290,8 @@ const maxMessage = 1000
 // Clip shortens a text to the length that conditions, events and reasons allow.
 func Clip(s string) string { return text.Shorten(s, maxMessage) }
 
-func orDefault(d *metav1.Duration, fallback time.Duration) time.Duration {
+// OrDefault returns a duration of a policy, or fallback if it is not set or not positive.
+func OrDefault(d *metav1.Duration, fallback time.Duration) time.Duration {
 	if d == nil || d.Duration <= 0 {
 		return fallback
 	}

@@ -143,10 +143,3 @@ func later(a, b time.Time) time.Time {
 	}
 	return b
 }
-
-func sooner(a, b time.Time) time.Time {
-	if a.IsZero() || !b.IsZero() && b.Before(a) {
-		return b
-	}
-	return a
-}

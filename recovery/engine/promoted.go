@@ -9,9 +9,8 @@ import (
 	"strings"
 	"time"
 
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
@@ -68,41 +67,29 @@ func followed(src v1alpha1.GitSource, o manifests.Object) string {
 	spec, _ := o.Object["spec"].(map[string]any)
 	switch id := o.ID(); {
 	case id.Group == "source.toolkit.fluxcd.io" && id.Kind == "GitRepository":
-		own := id.Name == flux.Bootstrap || IsRepository(src, textAt(spec, "url"))
-		if !own || spec["suspend"] == true || textAt(spec, "ref", "commit") != "" {
+		own := id.Name == flux.Bootstrap || IsRepository(src, nested.String(spec, "url"))
+		if !own || spec["suspend"] == true || nested.String(spec, "ref", "commit") != "" {
 			return ""
 		}
-		return cmp.Or(textAt(spec, "ref", "name"), textAt(spec, "ref", "semver"), textAt(spec, "ref", "tag"), textAt(spec, "ref", "branch"), "master")
+		return cmp.Or(nested.String(spec, "ref", "name"), nested.String(spec, "ref", "semver"), nested.String(spec, "ref", "tag"), nested.String(spec, "ref", "branch"), "master")
 	case id.Group == argocd.Group && id.Kind == argocd.KindApplication:
 		return followedByArgo(src, spec)
 	case id.Group == argocd.Group && id.Kind == argocd.KindApplicationSet:
-		return followedByArgo(src, mapAt(spec, "template", "spec"))
+		return followedByArgo(src, nested.Map(spec, "template", "spec"))
 	}
 	return ""
 }
 
 func followedByArgo(src v1alpha1.GitSource, spec map[string]any) string {
-	if automated := mapAt(spec, "syncPolicy", "automated"); automated == nil || automated["enabled"] == false {
+	if automated := nested.Map(spec, "syncPolicy", "automated"); automated == nil || automated["enabled"] == false {
 		return ""
 	}
 	several, _ := spec["sources"].([]any)
 	for _, one := range append([]any{spec["source"]}, several...) {
 		s, _ := one.(map[string]any)
-		if revision := textAt(s, "targetRevision"); IsRepository(src, textAt(s, "repoURL")) && !commitHash.MatchString(revision) {
+		if revision := nested.String(s, "targetRevision"); IsRepository(src, nested.String(s, "repoURL")) && !commitHash.MatchString(revision) {
 			return cmp.Or(revision, "HEAD")
 		}
 	}
 	return ""
-}
-
-func textAt(m map[string]any, path ...string) string {
-	s, _, _ := unstructured.NestedString(m, path...) // a value of another type counts as missing
-	return s
-}
-
-func mapAt(m map[string]any, path ...string) map[string]any {
-	for _, key := range path {
-		m, _ = m[key].(map[string]any)
-	}
-	return m
 }

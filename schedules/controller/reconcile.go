@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/deadline"
 	"github.com/refloat-dev/refloat/internal/username"
 	"github.com/refloat-dev/refloat/schedules"
 )
@@ -73,7 +74,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 		return ctrl.Result{}, recorded
 	}
 	next.tell()
-	r.call(request.NamespacedName, sooner(again, next.now.Add(refresh)))
+	r.call(request.NamespacedName, deadline.Earlier(again, next.now.Add(refresh)))
 	return ctrl.Result{}, err
 }
 
@@ -145,7 +146,7 @@ func (p *pass) run(ctx context.Context) (time.Time, error) {
 		return again, err
 	}
 	earliest, err := p.each(ctx, plans)
-	return sooner(again, earliest), err
+	return deadline.Earlier(again, earliest), err
 }
 
 // each reconciles all plans, even if one of them fails.
@@ -160,7 +161,7 @@ func (p *pass) each(ctx context.Context, plans []*v1alpha1.RecoveryPlan) (time.T
 		if err != nil && first == nil {
 			first = fmt.Errorf("plan %s: %w", plan.Name, err)
 		}
-		again = sooner(again, at)
+		again = deadline.Earlier(again, at)
 		seen.Now, seen.Postponed = p.now, known.Postponed
 		ahead.add(p.table, seen)
 	}
@@ -193,7 +194,7 @@ func (p *pass) plan(ctx context.Context, plan *v1alpha1.RecoveryPlan, known *v1a
 		return time.Time{}, seen, err
 	}
 	again, err := p.upAndDown(ctx, plan, known, &seen)
-	return sooner(again, drill), seen, err
+	return deadline.Earlier(again, drill), seen, err
 }
 
 // drill starts a drill that is due. If a rebuild or teardown starts at the same time, it has
@@ -231,7 +232,7 @@ func (p *pass) upAndDown(ctx context.Context, plan *v1alpha1.RecoveryPlan, known
 		}
 		if d.Action == schedules.Rest || d.Action == schedules.Record || d.Action == schedules.Postpone {
 			p.observePlan(plan, *seen)
-			return sooner(d.Again, p.foresee(plan, seen)), nil
+			return deadline.Earlier(d.Again, p.foresee(plan, seen)), nil
 		}
 		if d.Action == schedules.Order && !p.agreed(*seen, d, p.table.Decide) {
 			return p.now.Add(time.Minute), nil
@@ -252,11 +253,4 @@ func (p *pass) tell() {
 	for _, news := range p.news {
 		news()
 	}
-}
-
-func sooner(a, b time.Time) time.Time {
-	if a.IsZero() || !b.IsZero() && b.Before(a) {
-		return b
-	}
-	return a
 }

@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/deadline"
 	"github.com/refloat-dev/refloat/schedules"
 )
 
@@ -134,11 +135,11 @@ type upcoming map[v1alpha1.Direction]time.Time
 
 func (u upcoming) add(table *schedules.Timetable, seen schedules.Observed) {
 	if at, ok := table.NextTeardown(seen); ok {
-		u[v1alpha1.DirectionTeardown] = sooner(u[v1alpha1.DirectionTeardown], at)
+		u[v1alpha1.DirectionTeardown] = deadline.Earlier(u[v1alpha1.DirectionTeardown], at)
 	}
 	for _, d := range []v1alpha1.Direction{v1alpha1.DirectionRebuild, v1alpha1.DirectionDrill} {
 		if due, ok := table.NextOf(d, seen.Now, seen.Pace); ok {
-			u[d] = sooner(u[d], due.Start)
+			u[d] = deadline.Earlier(u[d], due.Start)
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/refloat-dev/refloat/internal/deadline"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/schedules/tzdb"
 )
@@ -20,7 +21,7 @@ func (p *pass) zoneState() {
 		since := p.now
 		for _, next := range []*metav1.Time{status.NextTeardown, status.NextRebuild, status.NextDrill} {
 			if next != nil {
-				since = sooner(since, next.Time)
+				since = deadline.Earlier(since, next.Time)
 			}
 		}
 		status.TimeZoneDataSince = new(metav1.NewTime(since.UTC().Truncate(time.Second)))

@@ -12,6 +12,7 @@ import (
 	yaml "go.yaml.in/yaml/v3"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
@@ -142,7 +143,7 @@ func configuration(data []byte) bool {
 		return true // JSON that has the key further down, such as a schema
 	}
 	return !bytes.Contains(data, []byte("metadata")) && !slices.ContainsFunc(documents(data), func(d map[string]any) bool {
-		return d["spec"] != nil || builtin.Lookup(schema.FromAPIVersionAndKind(text(d, "apiVersion"), text(d, "kind")).GroupKind()) != nil
+		return d["spec"] != nil || builtin.Lookup(schema.FromAPIVersionAndKind(nested.String(d, "apiVersion"), nested.String(d, "kind")).GroupKind()) != nil
 	})
 }
 
@@ -162,17 +163,17 @@ func (s *scanner) file(name string, inner bool) {
 	}
 	p := &part{path: name, plain: true, inner: inner}
 	for _, d := range documents(data) {
-		kind, version := text(d, "kind"), text(d, "apiVersion")
+		kind, version := nested.String(d, "kind"), nested.String(d, "apiVersion")
 		if kind != "" && kind != "Namespace" { // independent applications often repeat their Namespace
-			p.objects = append(p.objects, kind+"/"+text(d, "metadata", "namespace")+"/"+text(d, "metadata", "name"))
+			p.objects = append(p.objects, kind+"/"+nested.String(d, "metadata", "namespace")+"/"+nested.String(d, "metadata", "name"))
 		}
 		switch {
-		case kind == "FluxInstance" && text(d, "spec", "sync", "path") != "":
-			s.synced = append(s.synced, cleaned(text(d, "spec", "sync", "path")))
+		case kind == "FluxInstance" && nested.String(d, "spec", "sync", "path") != "":
+			s.synced = append(s.synced, cleaned(nested.String(d, "spec", "sync", "path")))
 		case kind == "HelmRelease":
-			p.refer(text(d, "spec", "chart", "spec", "chart"))
+			p.refer(nested.String(d, "spec", "chart", "spec", "chart"))
 		case strings.HasPrefix(version, "kustomize.toolkit.fluxcd.io/"):
-			p.refer(text(d, "spec", "path"))
+			p.refer(nested.String(d, "spec", "path"))
 		case strings.HasPrefix(version, "argoproj.io/") && strings.HasPrefix(kind, "Application"):
 			p.referAll(d["spec"])
 		}
@@ -195,7 +196,7 @@ func (p *part) referAll(value any) {
 			p.referAll(each)
 		}
 	case map[string]any:
-		p.refer(text(v, "path"))
+		p.refer(nested.String(v, "path"))
 		for _, each := range v {
 			p.referAll(each)
 		}
@@ -214,15 +215,6 @@ func documents(data []byte) (all []map[string]any) {
 		}
 		all = append(all, d)
 	}
-}
-
-func text(value any, fields ...string) string {
-	for _, field := range fields {
-		m, _ := value.(map[string]any)
-		value = m[field]
-	}
-	s, _ := value.(string)
-	return s
 }
 
 func cleaned(name string) string { return path.Clean("./" + name) }

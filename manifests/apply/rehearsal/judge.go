@@ -43,7 +43,7 @@ func judge(err error, kind schema.GroupKind, hidden *redact.Texts) verdict {
 	switch {
 	case s.Code == http.StatusUnprocessableEntity, s.Code == http.StatusBadRequest, s.Code == http.StatusRequestEntityTooLarge:
 		return verdict{refusal: said(err, kind, hidden)}
-	case passing(err):
+	case temporary(err):
 		return verdict{gap: errSilent.Error(), passing: true}
 	case s.Code == http.StatusForbidden:
 		return verdict{gap: "the current cluster forbids it, so its fields may be unchecked"}
@@ -81,8 +81,8 @@ func said(err error, kind schema.GroupKind, hidden *redact.Texts) string {
 // empty removes empty parts from messages about custom resources.
 var empty = strings.NewReplacer("<nil>: ", "", `Invalid value: "": `, "")
 
-// passing reports whether an error is temporary and independent of the object.
-func passing(err error) bool {
+// temporary reports whether an error is temporary and independent of the object.
+func temporary(err error) bool {
 	var status apierrors.APIStatus
 	if err == nil || errors.Is(err, errSilent) || errors.Is(err, context.Canceled) {
 		return false

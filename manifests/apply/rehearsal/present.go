@@ -168,7 +168,7 @@ func (s *stage) create(ctx context.Context, o manifests.Object, r cluster.Resour
 		if s.silent.Load() {
 			return errSilent
 		}
-		if _, err = s.client.Create(ctx, w); !passing(err) {
+		if _, err = s.client.Create(ctx, w); !temporary(err) {
 			return err
 		}
 		select {

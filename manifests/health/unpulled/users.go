@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds/generated"
 	"github.com/refloat-dev/refloat/manifests/kinds/workload"
@@ -88,8 +89,8 @@ func (x *index) makers(t template, made *generated.Index) (all []int) {
 func backends(o manifests.Object) (services []manifests.ID) {
 	add := func(from any, path ...string) {
 		fields, _ := from.(map[string]any)
-		if name := text(fields, append(path, "name")...); name != "" {
-			services = append(services, manifests.ID{Kind: "Service", Namespace: text(fields, append(path, "namespace")...), Name: name})
+		if name := nested.String(fields, append(path, "name")...); name != "" {
+			services = append(services, manifests.ID{Kind: "Service", Namespace: nested.String(fields, append(path, "namespace")...), Name: name})
 		}
 	}
 	switch o.ID().Group {
@@ -148,8 +149,8 @@ func (x *index) operators() map[schema.GroupKind][]int {
 		if o.GetKind() != "CustomResourceDefinition" {
 			continue
 		}
-		gk := schema.GroupKind{Group: text(o.Object, "spec", "group"), Kind: text(o.Object, "spec", "names", "kind")}
-		status := text(o.Object, "spec", "names", "plural") + "/status"
+		gk := schema.GroupKind{Group: nested.String(o.Object, "spec", "group"), Kind: nested.String(o.Object, "spec", "names", "kind")}
+		status := nested.String(o.Object, "spec", "names", "plural") + "/status"
 		writes := func(r rbacv1.PolicyRule) bool {
 			return hasAny(r.APIGroups, gk.Group) && hasAny(r.Resources, status, "*", "*/status") && hasAny(r.Verbs, "update", "patch", "*")
 		}
@@ -168,9 +169,4 @@ func hasAny(list []string, wanted ...string) bool {
 
 func convert(o manifests.Object, into any) bool {
 	return runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, into) == nil
-}
-
-func text(fields map[string]any, path ...string) string {
-	s, _, _ := unstructured.NestedString(fields, path...)
-	return s
 }

@@ -5,6 +5,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
@@ -54,7 +55,7 @@ var (
 
 // ServiceAccount returns the name of the account that a pod with this spec runs as.
 func ServiceAccount(pod map[string]any) string {
-	return cmp.Or(text(pod, "serviceAccountName"), text(pod, "serviceAccount"), "default")
+	return cmp.Or(nested.String(pod, "serviceAccountName"), nested.String(pod, "serviceAccount"), "default")
 }
 
 // Containers returns the init containers and the containers in the spec of a pod, without copying them.
@@ -84,9 +85,9 @@ func (all *references) add(like Reference, kind schema.GroupKind, from map[strin
 	last := len(path) - 1
 	for _, source := range find(from, path[:last]...) {
 		r := like
-		r.Kind, r.Name, r.Optional = kind, text(source, path[last]), source["optional"] == true
+		r.Kind, r.Name, r.Optional = kind, nested.String(source, path[last]), source["optional"] == true
 		for _, item := range append(find(source, "items", "*"), source) {
-			if key := text(item, "key"); key != "" {
+			if key := nested.String(item, "key"); key != "" {
 				r.Keys = append(r.Keys, key)
 			}
 		}
@@ -97,7 +98,7 @@ func (all *references) add(like Reference, kind schema.GroupKind, from map[strin
 }
 
 func (all *references) addVolume(volume map[string]any) {
-	mount := Reference{Use: Mount, In: text(volume, "name")}
+	mount := Reference{Use: Mount, In: nested.String(volume, "name")}
 	all.add(mount, secret, volume, "secret", "secretName")
 	all.add(mount, configMap, volume, "configMap", "name")
 	all.add(mount, schema.GroupKind{Kind: "PersistentVolumeClaim"}, volume, "persistentVolumeClaim", "claimName")
@@ -113,18 +114,13 @@ func (all *references) addVolume(volume map[string]any) {
 
 func (all *references) addContainer(container map[string]any) {
 	for _, source := range find(container, "envFrom", "*") {
-		r := Reference{Use: Environment, In: text(container, "name"), Variable: text(source, "prefix")}
+		r := Reference{Use: Environment, In: nested.String(container, "name"), Variable: nested.String(source, "prefix")}
 		all.add(r, secret, source, "secretRef", "name")
 		all.add(r, configMap, source, "configMapRef", "name")
 	}
 	for _, variable := range find(container, "env", "*") {
-		r := Reference{Use: Variable, In: text(container, "name"), Variable: text(variable, "name")}
+		r := Reference{Use: Variable, In: nested.String(container, "name"), Variable: nested.String(variable, "name")}
 		all.add(r, secret, variable, "valueFrom", "secretKeyRef", "name")
 		all.add(r, configMap, variable, "valueFrom", "configMapKeyRef", "name")
 	}
-}
-
-func text(fields map[string]any, name string) string {
-	s, _ := fields[name].(string)
-	return s
 }

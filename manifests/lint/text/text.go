@@ -73,7 +73,7 @@ func sentence(s string) string {
 // terminal.
 func printable(s string) string {
 	return strings.Map(func(r rune) rune {
-		if r < ' ' || r >= 0x7f && r < 0xa0 {
+		if unicode.IsControl(r) {
 			return '?'
 		}
 		return r

@@ -167,13 +167,4 @@ func (s secrets) clean(text string) string {
 }
 
 // printable removes control characters from untrusted text and limits its length.
-func printable(s string) string {
-	const longest = 1000
-	s = strings.Map(func(c rune) rune {
-		if c < ' ' || c == 0x7f || (c >= 0x80 && c < 0xa0) {
-			return ' '
-		}
-		return c
-	}, s)
-	return text.Shorten(s, longest)
-}
+func printable(s string) string { return text.Printable(s, 1000) }

@@ -150,13 +150,4 @@ func (u *unpacker) done() (*Unpacked, error) {
 func damaged(err error) error { return fmt.Errorf("the archive is damaged: %s", shown(err.Error())) }
 
 // shown makes untrusted text safe for a message.
-func shown(s string) string {
-	const longest = 200
-	s = strings.Map(func(c rune) rune {
-		if c < ' ' || c >= 0x7f && c < 0xa0 {
-			return ' '
-		}
-		return c
-	}, s)
-	return text.Shorten(s, longest)
-}
+func shown(s string) string { return text.Printable(s, 200) }

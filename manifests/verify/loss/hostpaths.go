@@ -8,6 +8,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/verify"
 )
@@ -32,7 +33,7 @@ func (j *judge) hostPaths() []Item {
 func directories(workload *unstructured.Unstructured) (paths []string, fields []Field) {
 	spec, _, _ := unstructured.NestedFieldNoCopy(workload.Object, "spec", "template", "spec")
 	pod, _ := spec.(map[string]any)
-	for _, v := range elements(pod, "volumes") {
+	for _, v := range nested.Maps(pod, "volumes") {
 		if at := dataPath(v); at != "" && written(pod, v["name"]) {
 			paths = append(paths, at)
 			fields = append(fields, Field{Path: fmt.Sprintf("spec.template.spec.volumes[%v].hostPath", v["name"])})
@@ -82,25 +83,13 @@ func dataPath(volume map[string]any) string {
 // written reports whether a container can write to a volume. It ignores init containers,
 // because they run again in a new cluster. Sidecars count.
 func written(pod map[string]any, volume any) bool {
-	containers := elements(pod, "containers")
-	for _, c := range elements(pod, "initContainers") {
+	containers := nested.Maps(pod, "containers")
+	for _, c := range nested.Maps(pod, "initContainers") {
 		if c["restartPolicy"] == "Always" {
 			containers = append(containers, c)
 		}
 	}
 	return slices.ContainsFunc(containers, func(c map[string]any) bool {
-		return slices.ContainsFunc(elements(c, "volumeMounts"), func(m map[string]any) bool { return m["name"] == volume && m["readOnly"] != true })
+		return slices.ContainsFunc(nested.Maps(c, "volumeMounts"), func(m map[string]any) bool { return m["name"] == volume && m["readOnly"] != true })
 	})
-}
-
-// elements returns the maps in a list without copying them.
-func elements(o map[string]any, field string) []map[string]any {
-	list, _ := o[field].([]any)
-	var out []map[string]any
-	for _, e := range list {
-		if m, ok := e.(map[string]any); ok {
-			out = append(out, m)
-		}
-	}
-	return out
 }

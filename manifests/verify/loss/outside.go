@@ -6,6 +6,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/verify"
 )
 
@@ -44,7 +45,7 @@ func (r Rules) doubt(driver string) string {
 // doubtOfCSI does the same for a CSI volume.
 func (j *judge) doubtOfCSI(pv *unstructured.Unstructured, driver string) string {
 	if attribute, ok := fileServers[driver]; ok {
-		if server := text(pv, "spec", "csi", "volumeAttributes", attribute); server != "" {
+		if server := nested.String(pv.Object, "spec", "csi", "volumeAttributes", attribute); server != "" {
 			return j.doubtOfServer(server)
 		}
 	}

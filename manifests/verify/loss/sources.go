@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/verify"
@@ -73,7 +74,7 @@ func gather(live []verify.Live, rules Rules) *sources {
 		case "Backup.velero.io":
 			s.backups = append(s.backups, newBackup(l, byID, parts, served))
 		case "VolumeSnapshot.snapshot.storage.k8s.io":
-			claim := manifests.ID{Kind: "PersistentVolumeClaim", Namespace: l.ID.Namespace, Name: text(l.Object, "spec", "source", "persistentVolumeClaimName")}
+			claim := manifests.ID{Kind: "PersistentVolumeClaim", Namespace: l.ID.Namespace, Name: nested.String(l.Object.Object, "spec", "source", "persistentVolumeClaimName")}
 			if claim.Name != "" {
 				s.snapshots[claim] = append(s.snapshots[claim], snapshotOf(l, byID, rules))
 			}
@@ -90,18 +91,18 @@ func gather(live []verify.Live, rules Rules) *sources {
 func snapshotOf(l *verify.Live, byID map[manifests.ID]*verify.Live, rules Rules) snapshot {
 	s := snapshot{name: l.ID.String(), at: at(l.Object, "status", "creationTime")}
 	ready, _, _ := unstructured.NestedBool(l.Object.Object, "status", "readyToUse")
-	content := byID[manifests.ID{Group: l.ID.Group, Kind: "VolumeSnapshotContent", Name: text(l.Object, "status", "boundVolumeSnapshotContentName")}]
+	content := byID[manifests.ID{Group: l.ID.Group, Kind: "VolumeSnapshotContent", Name: nested.String(l.Object.Object, "status", "boundVolumeSnapshotContentName")}]
 	switch {
 	case !ready || s.at.IsZero():
 		s.why = "is not ready to use"
 	case content == nil:
 		s.why = "has no content"
-	case text(content.Object, "status", "snapshotHandle") == "":
+	case nested.String(content.Object.Object, "status", "snapshotHandle") == "":
 		s.why = "has no handle in its storage"
-	case rules.doubt(text(content.Object, "spec", "driver")) != "":
-		s.why = "may be deleted with the cluster: " + rules.doubt(text(content.Object, "spec", "driver"))
+	case rules.doubt(nested.String(content.Object.Object, "spec", "driver")) != "":
+		s.why = "may be deleted with the cluster: " + rules.doubt(nested.String(content.Object.Object, "spec", "driver"))
 	default:
-		s.handle = text(content.Object, "status", "snapshotHandle")
+		s.handle = nested.String(content.Object.Object, "status", "snapshotHandle")
 	}
 	return s
 }
@@ -186,7 +187,7 @@ func (s *sources) data(v volume) (covered bool, why string) {
 
 // at returns a time in an object, or the zero time.
 func at(u *unstructured.Unstructured, path ...string) time.Time {
-	t, err := time.Parse(time.RFC3339, text(u, path...))
+	t, err := time.Parse(time.RFC3339, nested.String(u.Object, path...))
 	if err != nil {
 		return time.Time{}
 	}

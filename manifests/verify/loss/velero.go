@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/verify"
@@ -52,7 +53,7 @@ func partsOf(live []verify.Live) map[part]map[types.UID]bool {
 	out := map[part]map[types.UID]bool{}
 	for _, l := range live {
 		gk := l.ID.GroupKind().String()
-		if l.Object == nil || gk != "PodVolumeBackup.velero.io" && gk != "DataUpload.velero.io" || text(l.Object, "status", "phase") != "Completed" {
+		if l.Object == nil || gk != "PodVolumeBackup.velero.io" && gk != "DataUpload.velero.io" || nested.String(l.Object.Object, "status", "phase") != "Completed" {
 			continue
 		}
 		key := part{l.ID.Namespace, l.Labels[labelBackup]}
@@ -124,16 +125,16 @@ func (b *backup) readSnapshots(o *unstructured.Unstructured) {
 // unfit returns why a backup does not count, or an empty string.
 func unfit(l *verify.Live, byID map[manifests.ID]*verify.Live, served map[string]bool) string {
 	o := l.Object
-	location := text(o, "spec", "storageLocation")
+	location := nested.String(o.Object, "spec", "storageLocation")
 	kept := byID[manifests.ID{Group: "velero.io", Kind: "BackupStorageLocation", Namespace: l.ID.Namespace, Name: location}]
 	switch {
-	case text(o, "status", "phase") != "Completed":
+	case nested.String(o.Object, "status", "phase") != "Completed":
 		return "it is not completed"
 	case kept == nil:
 		return "its storage location does not exist"
-	case text(kept.Object, "status", "phase") == "Unavailable":
+	case nested.String(kept.Object.Object, "status", "phase") == "Unavailable":
 		return "its storage location is unavailable"
-	case ofCluster(text(kept.Object, "spec", "config", "s3Url"), served):
+	case ofCluster(nested.String(kept.Object.Object, "spec", "config", "s3Url"), served):
 		return "it is stored in the cluster itself"
 	}
 	return ""
@@ -218,7 +219,7 @@ func (b *backup) withoutData(claim *verify.Live, all []*verify.Live) string {
 	}
 	want := int64(0)
 	for _, c := range all {
-		if !c.Created.After(b.at) && text(c.Object, "status", "phase") == "Bound" && b.selects(c) && !b.claims[c.UID] {
+		if !c.Created.After(b.at) && nested.String(c.Object.Object, "status", "phase") == "Bound" && b.selects(c) && !b.claims[c.UID] {
 			want++
 		}
 	}

@@ -5,6 +5,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/verify"
 )
@@ -40,9 +41,9 @@ func (j *judge) volumes() []Item {
 	for i := range j.Live {
 		// The claim is bound, but its volume was not found.
 		l := &j.Live[i]
-		if l.ID.GroupKind().String() == "PersistentVolumeClaim" && l.Object != nil && !seen[l.ID] && text(l.Object, "status", "phase") == "Bound" {
+		if l.ID.GroupKind().String() == "PersistentVolumeClaim" && l.Object != nil && !seen[l.ID] && nested.String(l.Object.Object, "status", "phase") == "Bound" {
 			out = append(out, j.data(volume{claim: l, Volume: Volume{
-				Name: text(l.Object, "spec", "volumeName"), Class: text(l.Object, "spec", "storageClassName"), Size: text(l.Object, "status", "capacity", "storage"),
+				Name: nested.String(l.Object.Object, "spec", "volumeName"), Class: nested.String(l.Object.Object, "spec", "storageClassName"), Size: nested.String(l.Object.Object, "status", "capacity", "storage"),
 			}}))
 		}
 	}
@@ -54,19 +55,19 @@ func (j *judge) volumes() []Item {
 func (j *judge) volumeOf(pv *verify.Live) (volume, bool) {
 	o := pv.Object
 	v := volume{pv: pv, Volume: Volume{
-		Name: pv.ID.Name, Class: text(o, "spec", "storageClassName"), Size: text(o, "spec", "capacity", "storage"),
-		Reclaim: text(o, "spec", "persistentVolumeReclaimPolicy"),
+		Name: pv.ID.Name, Class: nested.String(o.Object, "spec", "storageClassName"), Size: nested.String(o.Object, "spec", "capacity", "storage"),
+		Reclaim: nested.String(o.Object, "spec", "persistentVolumeReclaimPolicy"),
 	}}
 	v.Driver, v.Handle, v.doubt = j.storage(o)
-	name := text(o, "spec", "claimRef", "name")
+	name := nested.String(o.Object, "spec", "claimRef", "name")
 	if name == "" {
 		return v, false
 	}
-	id := manifests.ID{Kind: "PersistentVolumeClaim", Namespace: text(o, "spec", "claimRef", "namespace"), Name: name}
-	if claim := j.byID[id]; claim != nil && (text(o, "spec", "claimRef", "uid") == "" || text(o, "spec", "claimRef", "uid") == string(claim.UID)) {
+	id := manifests.ID{Kind: "PersistentVolumeClaim", Namespace: nested.String(o.Object, "spec", "claimRef", "namespace"), Name: name}
+	if claim := j.byID[id]; claim != nil && (nested.String(o.Object, "spec", "claimRef", "uid") == "" || nested.String(o.Object, "spec", "claimRef", "uid") == string(claim.UID)) {
 		v.claim = claim
 	}
-	return v, text(o, "status", "phase") != "Available"
+	return v, nested.String(o.Object, "status", "phase") != "Available"
 }
 
 // data returns the item for the data of a volume.
@@ -128,21 +129,21 @@ func (j *judge) storage(pv *unstructured.Unstructured) (driver, handle, doubt st
 	spec, _, _ := unstructured.NestedMap(pv.Object, "spec")
 	switch {
 	case spec["csi"] != nil:
-		driver = text(pv, "spec", "csi", "driver")
-		return driver, text(pv, "spec", "csi", "volumeHandle"), j.doubtOfCSI(pv, driver)
+		driver = nested.String(pv.Object, "spec", "csi", "driver")
+		return driver, nested.String(pv.Object, "spec", "csi", "volumeHandle"), j.doubtOfCSI(pv, driver)
 	case spec["hostPath"] != nil:
-		return "hostPath", text(pv, "spec", "hostPath", "path"), onNode
+		return "hostPath", nested.String(pv.Object, "spec", "hostPath", "path"), onNode
 	case spec["local"] != nil:
-		return "local", text(pv, "spec", "local", "path"), onNode
+		return "local", nested.String(pv.Object, "spec", "local", "path"), onNode
 	case spec["nfs"] != nil:
-		server := text(pv, "spec", "nfs", "server")
-		return "nfs", server + ":" + text(pv, "spec", "nfs", "path"), j.doubtOfServer(server)
+		server := nested.String(pv.Object, "spec", "nfs", "server")
+		return "nfs", server + ":" + nested.String(pv.Object, "spec", "nfs", "path"), j.doubtOfServer(server)
 	case spec["awsElasticBlockStore"] != nil:
-		return "awsElasticBlockStore", text(pv, "spec", "awsElasticBlockStore", "volumeID"), ""
+		return "awsElasticBlockStore", nested.String(pv.Object, "spec", "awsElasticBlockStore", "volumeID"), ""
 	case spec["gcePersistentDisk"] != nil:
-		return "gcePersistentDisk", text(pv, "spec", "gcePersistentDisk", "pdName"), ""
+		return "gcePersistentDisk", nested.String(pv.Object, "spec", "gcePersistentDisk", "pdName"), ""
 	case spec["azureDisk"] != nil:
-		return "azureDisk", text(pv, "spec", "azureDisk", "diskURI"), ""
+		return "azureDisk", nested.String(pv.Object, "spec", "azureDisk", "diskURI"), ""
 	}
 	return "", "", "" // without a handle, the volume cannot be found
 }
@@ -152,9 +153,4 @@ const onNode = "it is stored on a node, which is deleted with the cluster"
 // ofService reports whether a host name belongs to a Service.
 func ofService(host string) bool {
 	return strings.HasSuffix(host, ".svc") || strings.HasSuffix(host, ".svc.cluster.local")
-}
-
-func text(u *unstructured.Unstructured, path ...string) string {
-	s, _, _ := unstructured.NestedString(u.Object, path...)
-	return s
 }

@@ -7,11 +7,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
 	"runtime"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -73,7 +75,7 @@ func (g *goCommand) toolchain(ctx context.Context, dir string) (string, error) {
 		return "", fmt.Errorf("ask %s for its version: %w", g.path, err)
 	}
 	var b strings.Builder
-	for _, name := range sortedKeys(env) {
+	for _, name := range slices.Sorted(maps.Keys(env)) {
 		fmt.Fprintf(&b, "%s=%s\n", name, env[name])
 	}
 	return b.String(), nil

@@ -7,8 +7,10 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/rogpeppe/go-internal/txtar"
@@ -104,7 +106,7 @@ func (r recipe) sharesPackages() bool {
 // ldflags returns the flags in a fixed order, because they are part of the key.
 func (r recipe) ldflags() string {
 	flags := []string{"-s", "-w"}
-	for _, name := range sortedKeys(r.stamps) {
+	for _, name := range slices.Sorted(maps.Keys(r.stamps)) {
 		flags = append(flags, "-X", name+"="+r.stamps[name])
 	}
 	return strings.Join(flags, " ")
@@ -128,7 +130,7 @@ func (r recipe) key(toolchain string) string {
 		fmt.Fprintf(h, "%d:", len(data))
 		h.Write(data)
 	}
-	for _, name := range sortedKeys(r.files) {
+	for _, name := range slices.Sorted(maps.Keys(r.files)) {
 		part([]byte(name))
 		part(bytes.TrimSpace(r.files[name]))
 	}

@@ -56,16 +56,16 @@ func (r *Reconciler) runner(policy *v1alpha1.FailoverPolicy, signal *v1alpha1.Si
 	case signal.APIServer != nil:
 		return &probe.APIServer{
 			Access:   access,
-			Interval: orDefault(signal.APIServer.Interval, detection.DefaultInterval), Clock: r.Clock, Holder: "refloat-controller", Report: tell,
+			Interval: detection.OrDefault(signal.APIServer.Interval, detection.DefaultInterval), Clock: r.Clock, Holder: "refloat-controller", Report: tell,
 		}
 	case signal.HTTP != nil:
 		return &probe.HTTP{
 			URL: signal.HTTP.URL, Status: int(signal.HTTP.Status), Secret: r.secretOf(policy.Namespace, signal.HTTP.SecretRef),
-			Interval: orDefault(signal.HTTP.Interval, detection.DefaultHTTPInterval), Clock: r.Clock, Report: tell,
+			Interval: detection.OrDefault(signal.HTTP.Interval, detection.DefaultHTTPInterval), Clock: r.Clock, Report: tell,
 		}
 	case signal.Heartbeat != nil:
 		return &heartbeat{r: r, lease: client.ObjectKey{Namespace: policy.Namespace, Name: signal.Heartbeat.LeaseRef.Name},
-			stale: orDefault(signal.Heartbeat.StaleAfter, detection.DefaultStaleAfter), tell: tell}
+			stale: detection.OrDefault(signal.Heartbeat.StaleAfter, detection.DefaultStaleAfter), tell: tell}
 	}
 	return nil
 }
@@ -108,10 +108,10 @@ func askingOf(signal *v1alpha1.Signal) detection.Asking {
 	how := detection.Asking{Every: leaseEvery, Timeout: probe.Timeout, Patience: detection.DefaultUnreachableAfter}
 	if s := signal.APIServer; s != nil {
 		how.Timeout = probe.Longest
-		how.Every, how.Patience = orDefault(s.Interval, detection.DefaultInterval), orDefault(s.UnreachableAfter, how.Patience)
+		how.Every, how.Patience = detection.OrDefault(s.Interval, detection.DefaultInterval), detection.OrDefault(s.UnreachableAfter, how.Patience)
 	}
 	if s := signal.HTTP; s != nil {
-		how.Every, how.Patience = orDefault(s.Interval, detection.DefaultHTTPInterval), orDefault(s.UnreachableAfter, how.Patience)
+		how.Every, how.Patience = detection.OrDefault(s.Interval, detection.DefaultHTTPInterval), detection.OrDefault(s.UnreachableAfter, how.Patience)
 	}
 	return how
 }
@@ -153,7 +153,7 @@ func ofReport(policy *v1alpha1.FailoverPolicy, signal v1alpha1.Signal, now time.
 		if report.Name != signal.Name {
 			continue
 		}
-		until := report.At.Add(orDefault(signal.Webhook.ValidFor, detection.DefaultValidFor))
+		until := report.At.Add(detection.OrDefault(signal.Webhook.ValidFor, detection.DefaultValidFor))
 		if !now.Before(until) {
 			return s
 		}
@@ -164,11 +164,4 @@ func ofReport(policy *v1alpha1.FailoverPolicy, signal v1alpha1.Signal, now time.
 		return s
 	}
 	return s
-}
-
-func orDefault(d *metav1.Duration, fallback time.Duration) time.Duration {
-	if d == nil || d.Duration <= 0 {
-		return fallback
-	}
-	return d.Duration
 }

@@ -132,7 +132,7 @@ var errReplayed = errors.New("a report with the same or a later time was already
 func validUntil(policy *v1alpha1.FailoverPolicy, report *v1alpha1.WebhookReport) time.Time {
 	for _, s := range policy.Spec.Unhealthy.Signals {
 		if s.Name == report.Name && s.Webhook != nil {
-			return report.At.Add(orDefault(s.Webhook.ValidFor, detection.DefaultValidFor))
+			return report.At.Add(detection.OrDefault(s.Webhook.ValidFor, detection.DefaultValidFor))
 		}
 	}
 	return time.Time{}

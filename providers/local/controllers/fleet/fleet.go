@@ -7,6 +7,7 @@
 package fleet
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -92,20 +93,13 @@ type Options struct {
 }
 
 func (o *Options) complete() {
-	orDefault(&o.Concurrency, 2)
-	orDefault(&o.StartTimeout, 2*time.Minute)
-	orDefault(&o.ProbeInterval, 2*time.Second)
-	orDefault(&o.RetryFirst, time.Second)
-	orDefault(&o.RetryLimit, 30*time.Second)
+	o.Concurrency = cmp.Or(o.Concurrency, 2)
+	o.StartTimeout = cmp.Or(o.StartTimeout, 2*time.Minute)
+	o.ProbeInterval = cmp.Or(o.ProbeInterval, 2*time.Second)
+	o.RetryFirst = cmp.Or(o.RetryFirst, time.Second)
+	o.RetryLimit = cmp.Or(o.RetryLimit, 30*time.Second)
 	if o.Clock == nil {
 		o.Clock = clock.RealClock{}
-	}
-}
-
-func orDefault[T comparable](field *T, value T) {
-	var zero T
-	if *field == zero {
-		*field = value
 	}
 }
 
