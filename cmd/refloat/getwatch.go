@@ -2,12 +2,14 @@ package main
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/watch"
+	watchtools "k8s.io/client-go/tools/watch"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -61,27 +63,14 @@ func watchObjectsOnce(ctx context.Context, c client.WithWatch, kind *listedKind,
 	if err != nil {
 		return explain(err, "watch "+kind.plural)
 	}
-	defer events.Stop()
-	return eachChange(ctx, events, func(item client.Object) error { return show(item) })
-}
-
-// eachChange calls changed for each new or changed object, until the watch or ctx ends.
-func eachChange(ctx context.Context, events watch.Interface, changed func(client.Object) error) error {
-	for {
-		select {
-		case <-ctx.Done():
-			return nil
-		case event, open := <-events.ResultChan():
-			if !open {
-				return nil
-			}
-			item, ok := event.Object.(client.Object)
-			if !ok || event.Type != watch.Added && event.Type != watch.Modified {
-				continue
-			}
-			if err := changed(item); err != nil {
-				return err
-			}
+	_, err = watchtools.UntilWithoutRetry(ctx, events, func(event watch.Event) (bool, error) {
+		if item, ok := event.Object.(client.Object); ok && (event.Type == watch.Added || event.Type == watch.Modified) {
+			return false, show(item)
 		}
+		return false, nil
+	})
+	if errors.Is(err, watchtools.ErrWatchClosed) {
+		return nil
 	}
+	return err
 }

@@ -2,16 +2,11 @@ package apply
 
 import (
 	"context"
-	"fmt"
 	"sync"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/apimachinery/pkg/watch"
-	"k8s.io/client-go/tools/cache"
-	watchtools "k8s.io/client-go/tools/watch"
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
@@ -140,33 +135,14 @@ func (w *watcher) list(ctx context.Context, r cluster.Resource) (string, error) 
 
 // follow watches until the watch cannot continue.
 func (w *watcher) follow(ctx context.Context, r cluster.Resource, version string) error {
-	source := &cache.ListWatch{WatchFuncWithContext: func(ctx context.Context, o metav1.ListOptions) (out watch.Interface, err error) {
-		// The library calls this function in its own goroutine.
-		defer func() {
-			if p := recover(); p != nil {
-				err = w.e.fault(p)
-				w.broken(ctx, err)
-			}
-		}()
-		return w.e.client.Watch(ctx, r, o)
-	}}
-	retrying, err := watchtools.NewRetryWatcherWithContext(ctx, version, source)
-	if err != nil {
-		return fmt.Errorf("watch %s: %w", r, err)
-	}
-	defer func() {
-		retrying.Stop()
-		<-retrying.Done()
-	}()
-	for ev := range retrying.ResultChan() {
-		if ev.Type == watch.Error {
-			return fmt.Errorf("watch %s: %w", r, apierrors.FromObject(ev.Object))
-		}
-		if u, ok := ev.Object.(*unstructured.Unstructured); ok {
-			w.take(ctx, u, ev.Type == watch.Deleted)
-		}
-	}
-	return ctx.Err()
+	return w.e.client.Follow(ctx, r, version, func(u *unstructured.Unstructured, deleted bool) error {
+		w.take(ctx, u, deleted)
+		return nil
+	}, func(p any) error {
+		err := w.e.fault(p)
+		w.broken(ctx, err)
+		return err
+	})
 }
 
 func (w *watcher) take(ctx context.Context, u *unstructured.Unstructured, deleted bool) {

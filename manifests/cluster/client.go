@@ -17,7 +17,6 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/serializer"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/version"
-	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/metadata"
 	"k8s.io/client-go/rest"
@@ -206,11 +205,6 @@ func (c *Client) Version(ctx context.Context) (string, error) {
 // Get reads one object without a cache.
 func (c *Client) Get(ctx context.Context, r Resource, namespace, name string) (*unstructured.Unstructured, error) {
 	return c.resource(r, namespace).Get(ctx, name, metav1.GetOptions{})
-}
-
-// Watch watches a resource in all namespaces.
-func (c *Client) Watch(ctx context.Context, r Resource, o metav1.ListOptions) (watch.Interface, error) {
-	return c.objects.Resource(r.GroupVersionResource).Watch(ctx, o)
 }
 
 func (c *Client) resource(r Resource, namespace string) dynamic.ResourceInterface {

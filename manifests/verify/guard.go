@@ -1,6 +1,7 @@
 package verify
 
 import (
+	"errors"
 	"fmt"
 	"runtime/debug"
 
@@ -9,17 +10,24 @@ import (
 	"github.com/refloat-dev/refloat/internal/defect"
 )
 
+var errInternal = errors.New("internal error in Refloat; please report it")
+
 // spawn starts all goroutines of this package. It converts a panic into an error, so that only
 // this verification ends and not the process. The error message contains no data of objects.
 func (v *verifier) spawn(group *errgroup.Group, do func() error) {
 	group.Go(func() (err error) {
 		defer func() {
 			if p := recover(); p != nil {
-				what := defect.Words(p)
-				v.Log.Info("internal error in Refloat; please report it", "error", what, "stack", string(debug.Stack()))
-				err = fmt.Errorf("internal error in Refloat; please report it: %s", what)
+				err = v.fault(p)
 			}
 		}()
 		return do()
 	})
+}
+
+// fault logs a recovered panic and returns it as an error.
+func (v *verifier) fault(p any) error {
+	what := defect.Words(p)
+	v.Log.Info(errInternal.Error(), "error", what, "stack", string(debug.Stack()))
+	return fmt.Errorf("%w: %s", errInternal, what)
 }

@@ -2,16 +2,12 @@ package verify
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
 	"golang.org/x/sync/errgroup"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/watch"
-	"k8s.io/client-go/tools/cache"
-	watchtools "k8s.io/client-go/tools/watch"
 
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
@@ -175,10 +171,15 @@ func (v *verifier) look(ctx context.Context, r cluster.Resource, events chan<- w
 		}
 		if err == nil {
 			failures = 0
-			err = v.follow(ctx, r, version, events)
+			err = v.client.Follow(ctx, r, version, func(u *unstructured.Unstructured, deleted bool) error {
+				return v.observe(ctx, events, u, deleted)
+			}, v.fault)
 		}
 		if ctx.Err() != nil {
 			return ctx.Err()
+		}
+		if errors.Is(err, errInternal) {
+			return err
 		}
 		v.Log.V(1).Info("a watch ended; restarting it", "resource", r.String(), "error", fmt.Sprint(err))
 		if err := tell(ctx, events, watchEvent{source: r.String(), item: -1}); err != nil {
@@ -187,32 +188,6 @@ func (v *verifier) look(ctx context.Context, r cluster.Resource, events chan<- w
 		select {
 		case <-v.Clock.After(100 * time.Millisecond << min(failures, 7)):
 		case <-ctx.Done():
-		}
-	}
-	return ctx.Err()
-}
-
-// follow watches until the watch cannot continue.
-func (v *verifier) follow(ctx context.Context, r cluster.Resource, version string, events chan<- watchEvent) error {
-	source := &cache.ListWatch{WatchFuncWithContext: func(ctx context.Context, o metav1.ListOptions) (watch.Interface, error) {
-		return v.client.Watch(ctx, r, o)
-	}}
-	retrying, err := watchtools.NewRetryWatcherWithContext(ctx, version, source)
-	if err != nil {
-		return fmt.Errorf("watch %s: %w", r, err)
-	}
-	defer func() {
-		retrying.Stop()
-		<-retrying.Done()
-	}()
-	for ev := range retrying.ResultChan() {
-		if ev.Type == watch.Error {
-			return fmt.Errorf("watch %s: %w", r, apierrors.FromObject(ev.Object))
-		}
-		if u, ok := ev.Object.(*unstructured.Unstructured); ok {
-			if err := v.observe(ctx, events, u, ev.Type == watch.Deleted); err != nil {
-				return err
-			}
 		}
 	}
 	return ctx.Err()
