@@ -3,6 +3,7 @@ package httpclient
 import (
 	"context"
 	"crypto/tls"
+	"crypto/x509"
 	"errors"
 	"fmt"
 	"net"
@@ -59,13 +60,32 @@ type Options struct {
 	Proxy *url.URL
 }
 
+// TLSConfig trusts the CAs of the system and those in ca, and presents a client certificate if there
+// is one. The arguments are PEM texts. server names their owner in errors, such as "the mirror".
+func TLSConfig(server string, ca, certificate, key []byte) (*tls.Config, error) {
+	config := &tls.Config{MinVersion: tls.VersionTLS12}
+	if len(ca) > 0 {
+		if config.RootCAs, _ = x509.SystemCertPool(); config.RootCAs == nil {
+			config.RootCAs = x509.NewCertPool()
+		}
+		if !config.RootCAs.AppendCertsFromPEM(ca) {
+			return nil, fmt.Errorf("the CA bundle of %s contains no PEM certificate", server)
+		}
+	}
+	if len(certificate) > 0 {
+		pair, err := tls.X509KeyPair(certificate, key)
+		if err != nil {
+			return nil, fmt.Errorf("the client certificate and key of %s are not a valid PEM pair", server)
+		}
+		config.Certificates = []tls.Certificate{pair}
+	}
+	return config, nil
+}
+
 // NewClient returns a client for one source that Git or users name. It connects like Dialer,
 // retries after temporary errors and logs nothing. Close its idle connections after use.
 func NewClient(o Options) *retryablehttp.Client {
-	c := retryablehttp.NewClient()
-	c.Logger = nil // it would log URLs
-	c.RetryMax, c.RetryWaitMin, c.RetryWaitMax = 2, 100*time.Millisecond, 2*time.Second
-	c.ErrorHandler = retryablehttp.PassthroughErrorHandler // its own errors contain the address
+	c := retrying(NewPlainClient(o))
 	c.CheckRetry = func(ctx context.Context, response *http.Response, err error) (bool, error) {
 		var refused Refusal
 		if errors.As(err, &refused) {
@@ -73,6 +93,12 @@ func NewClient(o Options) *retryablehttp.Client {
 		}
 		return retryablehttp.DefaultRetryPolicy(ctx, response, err)
 	}
+	return c
+}
+
+// NewPlainClient is like NewClient, but does not retry. It is for libraries that have their own
+// retries, and for RetryReads.
+func NewPlainClient(o Options) *http.Client {
 	d := &Dialer{}
 	proxy := d.Proxy
 	if o.Proxy != nil {
@@ -83,7 +109,7 @@ func NewClient(o Options) *retryablehttp.Client {
 	if config == nil {
 		config = &tls.Config{MinVersion: tls.VersionTLS12}
 	}
-	c.HTTPClient = &http.Client{
+	return &http.Client{
 		Transport: &http.Transport{
 			Proxy:                 proxy,
 			DialContext:           d.DialContext,
@@ -100,5 +126,4 @@ func NewClient(o Options) *retryablehttp.Client {
 			return nil
 		},
 	}
-	return c
 }

@@ -2,8 +2,6 @@ package source
 
 import (
 	"context"
-	"crypto/tls"
-	"crypto/x509"
 	"fmt"
 	"io"
 	"net/http"
@@ -37,16 +35,9 @@ func (r *remote) httpSession(limits Limits) (transport.UploadPackSession, error)
 // httpTransport returns a client for smart HTTP. It follows redirects only while it reads the
 // references, and sends credentials only to the origin that they belong to.
 func (r *remote) httpTransport(limits Limits) (_ transport.Transport, closeIdle func(), _ error) {
-	config := &tls.Config{MinVersion: tls.VersionTLS12}
-	if len(r.auth.CABundle) > 0 {
-		pool, err := x509.SystemCertPool()
-		if err != nil {
-			pool = x509.NewCertPool()
-		}
-		if !pool.AppendCertsFromPEM(r.auth.CABundle) {
-			return nil, nil, notTrusted("the CA bundle contains no PEM certificate")
-		}
-		config.RootCAs = pool
+	config, err := httpclient.TLSConfig("the repository", r.auth.CABundle, nil, nil)
+	if err != nil {
+		return nil, nil, notTrusted("%v", err)
 	}
 	proxy, err := r.proxy()
 	if err != nil {

@@ -1,7 +1,6 @@
 package hub
 
 import (
-	"crypto/tls"
 	"errors"
 	"io"
 	"net/http"
@@ -72,7 +71,7 @@ func route(hub, management *rest.Config) (*rest.Config, *http.Client, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	c := restricted(trust)
+	c := httpclient.NewPlainClient(httpclient.Options{TLS: trust}) // client-go retries, and callers repeat the whole step
 	c.Transport, err = rest.HTTPWrappersForConfig(hub, c.Transport)
 	return hub, c, err
 }
@@ -80,12 +79,6 @@ func route(hub, management *rest.Config) (*rest.Config, *http.Client, error) {
 func inCluster(server string) bool {
 	u, err := url.Parse(server)
 	return err == nil && slices.Contains(inClusterNames, u.Hostname())
-}
-
-// restricted returns a client that follows the address rules. It does not retry, because callers
-// repeat the whole step.
-func restricted(trust *tls.Config) *http.Client {
-	return httpclient.NewClient(httpclient.Options{TLS: trust}).HTTPClient
 }
 
 // bound returns a client that reads at most maxAnswers. It follows no redirect, because that would

@@ -13,9 +13,9 @@ import (
 
 const errNotFound problem = "not found. To see the backups: refloat management list TARGET"
 
-// boundedClient returns a client that limits the size of responses and does not retry.
+// boundedClient returns a client that limits the size of responses. minio-go and oras add their retries.
 func boundedClient(config *tls.Config) *http.Client {
-	c := httpclient.NewClient(httpclient.Options{TLS: config}).HTTPClient
+	c := httpclient.NewPlainClient(httpclient.Options{TLS: config})
 	c.Transport = bounded{next: c.Transport, closeIdle: (&http.Client{Transport: c.Transport}).CloseIdleConnections}
 	return c
 }

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/distribution/reference"
-	"golang.org/x/sync/errgroup"
+	"oras.land/oras-go/v2/registry/remote"
 	"oras.land/oras-go/v2/registry/remote/auth"
 
 	"github.com/refloat-dev/refloat/internal/imagemirror"
@@ -95,25 +95,40 @@ const (
 // Check asks the registries for all images, and returns them sorted by name. A name occurs more
 // than once if its platforms or results differ. The only error is that of the context.
 func Check(ctx context.Context, in Input, o Options) ([]Image, error) {
+	r := NewRegistries(time.Now)
+	r.timeout, r.perServer, r.localMirrors = cmp.Or(o.Timeout, defaultTimeout), perRegistry, o.LocalMirrors
+	r.look = func(ctx context.Context, repo *remote.Repository, q question) answer {
+		return answer{Result: inspect(ctx, repo, q)}
+	}
 	v := valuesOf(in)
-	uses := v.uses(in.Objects)
-	asked, results := questions{}, make([]func() Result, len(uses))
-	for i, u := range uses {
-		results[i] = asked.add(u, v.keyring(u, in.Secrets), o)
+	var all []wanted
+	for _, u := range v.uses(in.Objects) {
+		all = append(all, o.wanted(u, v.keyring(u, in.Secrets)))
 	}
-	var group errgroup.Group
-	group.SetLimit(mostRegistries)
-	for at, all := range asked.byServer() {
-		group.Go(func() error { return askAll(ctx, at, all, o) })
-	}
-	if err := group.Wait(); err != nil {
+	found := r.check(ctx, all, Query{})
+	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
-	var all []Image
-	for i, u := range uses {
-		all = append(all, Image{Name: u.Image, Platform: o.platformOf(u).String(), Result: results[i](), UsedBy: []Use{u}})
+	return found, nil
+}
+
+// wanted returns the question for a use. A mirror takes the place of its registry.
+func (o Options) wanted(u Use, keys keyring) wanted {
+	w := wanted{Use: u, unread: keys.unread, nodes: []Platform{o.platformOf(u)}}
+	if result, ok := withoutAsking(u); ok {
+		w.settled = &result
+		return w
 	}
-	return merged(all), nil
+	name, _ := reference.ParseDockerRef(u.Image) // withoutAsking checked the name
+	q := locate(name, o.Mirrors)
+	if o.Offline && !q.mirror {
+		w.settled = &Result{Status: NotChecked, Reason: "offline, and the registry has no mirror"}
+		return w
+	}
+	q.platform = w.nodes[0]
+	copy(q.credentials[:], keys.lookup(name.Name()))
+	w.origin = &q
+	return w
 }
 
 func (o Options) platformOf(u Use) Platform {
@@ -155,38 +170,6 @@ type question struct {
 	registry, repository, version string
 	platform                      Platform
 	credentials                   [mostCredentials]auth.Credential
-}
-
-type questions map[question]*Result
-
-// add adds the question of a use, if it needs one. The returned function gives the result after all
-// questions were asked.
-func (asked questions) add(u Use, keys keyring, o Options) func() Result {
-	if r, ok := withoutAsking(u); ok {
-		return func() Result { return r }
-	}
-	name, _ := reference.ParseDockerRef(u.Image) // withoutAsking checked the name
-	q := locate(name, o.Mirrors)
-	if o.Offline && !q.mirror {
-		return func() Result { return Result{Status: NotChecked, Reason: "offline, and the registry has no mirror"} }
-	}
-	q.platform = o.platformOf(u)
-	copy(q.credentials[:], keys.lookup(name.Name()))
-	if asked[q] == nil {
-		asked[q] = &Result{}
-	}
-	return func() Result { return weighed(*asked[q], q, keys.unread) }
-}
-
-func (asked questions) byServer() map[server]questions {
-	all := map[server]questions{}
-	for q, result := range asked {
-		if all[q.server] == nil {
-			all[q.server] = questions{}
-		}
-		all[q.server][q] = result
-	}
-	return all
 }
 
 // withoutAsking returns the result of a use that needs no registry.

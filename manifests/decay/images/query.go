@@ -68,7 +68,10 @@ type wanted struct {
 // name refers to. It asks a mirror first, and the registry if the mirror does not serve the image. If
 // the context ends, the remaining images have no answer.
 func (r *Registries) Check(ctx context.Context, in Input, query Query) []Image {
-	all := query.wanted(in)
+	return r.check(ctx, query.wanted(in), query)
+}
+
+func (r *Registries) check(ctx context.Context, all []wanted, query Query) []Image {
 	first, second := needs{}, needs{}
 	for _, w := range all {
 		if q := cmp.Or(w.mirror, w.origin); q != nil {

@@ -17,7 +17,6 @@ import (
 	"time"
 
 	ocispec "github.com/opencontainers/image-spec/specs-go/v1"
-	"golang.org/x/sync/errgroup"
 	"oras.land/oras-go/v2/content"
 	"oras.land/oras-go/v2/errdef"
 	"oras.land/oras-go/v2/registry"
@@ -61,28 +60,21 @@ type asker struct {
 	silence atomic.Pointer[Result]
 }
 
-// askAll fills in the results of the questions for one server.
-func askAll(ctx context.Context, at server, all questions, o Options) error {
-	a := &asker{http: httpclient.NewClient(httpclient.Options{}).HTTPClient, timeout: cmp.Or(o.Timeout, defaultTimeout)}
-	a.look = func(ctx context.Context, repo *remote.Repository, q question) answer {
-		return answer{Result: inspect(ctx, repo, q)}
+// newAsker returns an asker for a server. Close the idle connections of its client after use.
+func (r *Registries) newAsker(at server) *asker {
+	config, err := httpclient.TLSConfig("the mirror", []byte(at.ca), []byte(at.certificate), []byte(at.key))
+	a := &asker{http: httpclient.NewPlainClient(httpclient.Options{TLS: config}), timeout: r.timeout, look: r.look}
+	if err != nil {
+		a.silence.Store(&Result{Status: NotChecked, Reason: err.Error()})
 	}
-	defer a.http.CloseIdleConnections()
 	if transport, ok := a.http.Transport.(*http.Transport); ok { //nolint:forbidigo // the transport of httpclient
-		transport.MaxIdleConnsPerHost = perRegistry
-		if at.mirror && o.LocalMirrors {
+		transport.MaxIdleConnsPerHost = r.perServer
+		if at.mirror && r.localMirrors {
 			allowLoopback(transport, at)
 		}
 	}
-	var group errgroup.Group
-	group.SetLimit(perRegistry)
-	for q, result := range all {
-		group.Go(func() error {
-			*result = a.ask(ctx, q).Result
-			return ctx.Err()
-		})
-	}
-	return group.Wait()
+	a.http.Transport = httpclient.RetryReads(a.http.Transport)
+	return a
 }
 
 // allowLoopback exempts the port of a server on loopback from the rules of package httpclient.

@@ -3,9 +3,6 @@ package images
 import (
 	"context"
 	"crypto/sha256"
-	"crypto/tls"
-	"crypto/x509"
-	"errors"
 	"fmt"
 	"net/http"
 	"strconv"
@@ -14,8 +11,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 	"k8s.io/utils/lru"
-
-	"github.com/refloat-dev/refloat/internal/httpclient"
+	"oras.land/oras-go/v2/registry/remote"
 )
 
 const (
@@ -24,7 +20,7 @@ const (
 	keepAnswer, keepFailure = 24 * time.Hour, time.Hour
 	// mostAnswers limits the answers in memory, and mostPauses the servers that limit requests.
 	mostAnswers, mostPauses = 20_000, 1_000
-	// sharedPerRegistry limits the concurrent requests of all callers to one server.
+	// sharedPerRegistry is the default of Registries.perServer.
 	sharedPerRegistry = 8
 	// usualPause follows status 429 without Retry-After. longestPause limits that header.
 	usualPause, longestPause = 10 * time.Minute, 6 * time.Hour
@@ -40,11 +36,22 @@ type Registries struct {
 	// its credentials. The keys are digests, so that no credentials stay in memory.
 	answers, pauses *lru.Cache
 	slots           slots
+
+	// look sends the requests for a question, and timeout limits them.
+	look    func(context.Context, *remote.Repository, question) answer
+	timeout time.Duration
+	// perServer limits the concurrent requests of all callers to one server.
+	perServer int
+	// localMirrors is Options.LocalMirrors.
+	localMirrors bool
 }
 
 // NewRegistries returns Registries without answers.
 func NewRegistries(now func() time.Time) *Registries {
-	return &Registries{now: now, answers: lru.New(mostAnswers), pauses: lru.New(mostPauses), slots: slots{of: map[any]*slot{}}}
+	return &Registries{
+		now: now, answers: lru.New(mostAnswers), pauses: lru.New(mostPauses), slots: slots{of: map[any]*slot{}},
+		look: headManifest, timeout: defaultTimeout, perServer: sharedPerRegistry,
+	}
 }
 
 func (q question) id() [sha256.Size]byte { return sha256.Sum256(fmt.Appendf(nil, "%#v", q)) }
@@ -66,10 +73,10 @@ func (r *Registries) answerAll(ctx context.Context, all needs, query Query) map[
 	servers.SetLimit(mostRegistries)
 	for at, questions := range byServer {
 		servers.Go(func() error {
-			a := at.glancer()
+			a := r.newAsker(at)
 			defer a.http.CloseIdleConnections()
 			var group errgroup.Group
-			group.SetLimit(sharedPerRegistry)
+			group.SetLimit(r.perServer)
 			for _, q := range questions {
 				group.Go(func() error {
 					got := r.answer(ctx, a, q, func(kept *answer) bool { return query.reuses(kept, all[q], r.now()) })
@@ -120,7 +127,7 @@ func (a *answer) outlastsSilence(now time.Time) bool {
 
 // inTurn asks when the server has a free slot.
 func (r *Registries) inTurn(ctx context.Context, a *asker, q question) answer {
-	if free, ok := r.slots.take(ctx, q.host, sharedPerRegistry); ok {
+	if free, ok := r.slots.take(ctx, q.host, r.perServer); ok {
 		defer free()
 		if got := r.unlessPaused(ctx, a, q); got.Status != NoAnswer || ctx.Err() == nil {
 			return got
@@ -162,39 +169,6 @@ func pauseOf(header string, now time.Time) time.Duration {
 		pause = at.Sub(now)
 	}
 	return min(pause, longestPause)
-}
-
-// glancer returns an asker that sends one request for an image.
-func (s server) glancer() *asker {
-	config, err := s.tls()
-	a := &asker{http: httpclient.NewClient(httpclient.Options{TLS: config}).HTTPClient, timeout: defaultTimeout, look: headManifest}
-	if transport, ok := a.http.Transport.(*http.Transport); ok { //nolint:forbidigo // the transport of httpclient
-		transport.MaxIdleConnsPerHost = sharedPerRegistry
-	}
-	if err != nil {
-		a.silence.Store(&Result{Status: NotChecked, Reason: err.Error()})
-	}
-	return a
-}
-
-func (s server) tls() (*tls.Config, error) {
-	config := &tls.Config{MinVersion: tls.VersionTLS12}
-	if s.ca != "" {
-		if config.RootCAs, _ = x509.SystemCertPool(); config.RootCAs == nil {
-			config.RootCAs = x509.NewCertPool()
-		}
-		if !config.RootCAs.AppendCertsFromPEM([]byte(s.ca)) {
-			return nil, errors.New("the CA bundle of the mirror contains no PEM certificate")
-		}
-	}
-	if s.certificate != "" {
-		pair, err := tls.X509KeyPair([]byte(s.certificate), []byte(s.key))
-		if err != nil {
-			return nil, errors.New("the client certificate and key of the mirror are not a valid PEM pair")
-		}
-		config.Certificates = []tls.Certificate{pair}
-	}
-	return config, nil
 }
 
 // slots has a semaphore for each key that is in use.

@@ -54,9 +54,13 @@ func TestOneRequestAnswersForAllPlatforms(t *testing.T) {
 		{"broken:1", "", onNodes(), images.NoAnswer},
 	} {
 		asked[c.name] = true
+		requests := len(asked)
+		if asked["broken:1"] {
+			requests += 2 // status 502 is retried
+		}
 		got := all.Check(t.Context(), images.Input{Objects: objects(t, pod("a", r.Listener.Addr().String()+"/"+c.name, c.more))}, c.query)[0]
-		if got.Status != c.want || strings.Contains(got.Reason, password) || len(r.seen()) != len(asked) {
-			t.Errorf("%s with %q: %+v after %d requests, want %s after %d", c.name, c.more, got.Result, len(r.seen()), c.want, len(asked))
+		if got.Status != c.want || strings.Contains(got.Reason, password) || len(r.seen()) != requests {
+			t.Errorf("%s with %q: %+v after %d requests, want %s after %d", c.name, c.more, got.Result, len(r.seen()), c.want, requests)
 		}
 	}
 }
@@ -110,9 +114,9 @@ func TestWhenARegistryIsAskedAgain(t *testing.T) {
 		{23 * time.Hour, 404, retry, 0, images.Available},
 		{time.Hour, 404, images.Query{}, 1, images.NotFound},
 		{time.Minute, 200, images.Query{}, 0, images.NotFound},
-		{time.Hour, 503, images.Query{}, 1, images.NotFound}, // an outage does not clear a blocker
+		{time.Hour, 503, images.Query{}, 3, images.NotFound}, // an outage does not clear a blocker
 		{0, 200, retry, 1, images.Available},
-		{time.Hour, 503, images.Query{MaxAge: time.Minute}, 1, images.Available}, // and it does not create one
+		{time.Hour, 503, images.Query{MaxAge: time.Minute}, 3, images.Available}, // and it does not create one
 		{0, 503, images.Query{}, 0, images.Available},
 		{25 * time.Hour, 429, images.Query{MaxAge: time.Minute}, 1, images.NoAnswer},
 		{29 * time.Minute, 200, images.Query{MaxAge: time.Minute, Retry: true}, 0, images.NoAnswer},

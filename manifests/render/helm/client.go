@@ -2,8 +2,6 @@ package helm
 
 import (
 	"context"
-	"crypto/tls"
-	"crypto/x509"
 	"errors"
 	"fmt"
 	"io"
@@ -28,23 +26,9 @@ type client struct {
 }
 
 func newClient(auth Auth) (*client, error) {
-	config := &tls.Config{MinVersion: tls.VersionTLS12}
-	if len(auth.CABundle) > 0 {
-		pool, err := x509.SystemCertPool()
-		if err != nil {
-			pool = x509.NewCertPool()
-		}
-		if !pool.AppendCertsFromPEM(auth.CABundle) {
-			return nil, &InvalidError{Message: "the CA bundle of the chart repository contains no PEM certificate"}
-		}
-		config.RootCAs = pool
-	}
-	if len(auth.ClientCert) > 0 {
-		pair, err := tls.X509KeyPair(auth.ClientCert, auth.ClientKey)
-		if err != nil {
-			return nil, &InvalidError{Message: "the client certificate and key of the chart repository are not a valid PEM pair"}
-		}
-		config.Certificates = []tls.Certificate{pair}
+	config, err := httpclient.TLSConfig("the chart repository", auth.CABundle, auth.ClientCert, auth.ClientKey)
+	if err != nil {
+		return nil, &InvalidError{Message: err.Error()}
 	}
 	retrying := httpclient.NewClient(httpclient.Options{TLS: config})
 	// The outer client decides about redirects.

@@ -64,10 +64,10 @@ type bundle struct {
 
 var controlPlane = bundle{"Kubernetes", "kubernetes-server", []Name{"kube-apiserver", "kube-controller-manager", "kube-scheduler"}}
 
-var web = &http.Client{Timeout: downloadTimeout, Transport: &http.Transport{
+var web = &http.Client{Timeout: downloadTimeout, Transport: httpclient.RetryReads(&http.Transport{
 	Proxy: http.ProxyFromEnvironment, DialContext: (&net.Dialer{Timeout: answerTimeout}).DialContext,
 	TLSHandshakeTimeout: answerTimeout, ResponseHeaderTimeout: answerTimeout, DisableKeepAlives: true,
-}}
+})}
 
 // readyMade puts the bundle into the cache and returns its version; "" if no source has one.
 func (f *finder) readyMade(ctx context.Context) string {

@@ -97,7 +97,7 @@ func TestFailedDownloadLeadsToABuild(t *testing.T) {
 		name         Name
 		served, want string
 		requests     int64
-	}{{Kubernetes, "changed", "published checksum", 5}, {Kwok, "changed", "mismatched digest", 3}, {Kubernetes, "", "503", 2}, {Kwok, "", "503", 1}} {
+	}{{Kubernetes, "changed", "published checksum", 5}, {Kwok, "changed", "mismatched digest", 3}, {Kubernetes, "", "503", 6}, {Kwok, "", "503", 3}} {
 		from, requests := publisher(t, test.served)
 		b := &bench{options: Options{Cache: t.TempDir(), From: from, Only: []Name{test.name}}}
 		said := ""
