@@ -217,8 +217,8 @@ func openRepository(ctx context.Context, git, ref string) (*source.Snapshot, err
 // unread returns what to do about a repository that needs credentials. They are in Secrets of the
 // management cluster, or in the Git configuration of this machine.
 func unread(err error, git string) error {
-	at, ok := errors.AsType[*source.UnreachableError](err)
-	if !ok || at.Why != source.Denied && !(at.Why == source.NotTrusted && strings.Contains(at.Reason, "known_hosts")) {
+	at, ok := errors.AsType[*manifests.UnreachableError](err)
+	if !ok || at.Why != manifests.Denied && at.Why != manifests.UnknownHost {
 		return badInput(err)
 	}
 	if u, err := url.Parse(git); err == nil && u.User != nil && u.Scheme != "ssh" {
@@ -229,7 +229,7 @@ func unread(err error, git string) error {
 
 // noSuchRef returns an error that lists what --ref accepts, if the reference does not exist.
 func noSuchRef(err error, ref string, dir fs.FileInfo) error {
-	if absent, ok := errors.AsType[*source.UnreachableError](err); ok && absent.Why == source.Absent && dir != nil {
+	if absent, ok := errors.AsType[*manifests.UnreachableError](err); ok && absent.Why == manifests.Absent && dir != nil {
 		return fmt.Errorf("--ref %s: %s is not a Git repository. Leave out --ref", ref, dir.Name())
 	}
 	missing, ok := errors.AsType[*source.RefNotFoundError](err)

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/source"
 )
 
@@ -16,8 +17,8 @@ func TestNoSuchRef(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	denied := &source.UnreachableError{URL: "https://git.example.com/a.git", Reason: "401", Why: source.Denied}
-	absent := &source.UnreachableError{URL: "file:///srv/a", Reason: "no repository", Why: source.Absent}
+	denied := &manifests.UnreachableError{URL: "https://git.example.com/a.git", Reason: "401", Why: manifests.Denied}
+	absent := &manifests.UnreachableError{URL: "file:///srv/a", Reason: "no repository", Why: manifests.Absent}
 	for name, test := range map[string]struct {
 		err  error
 		dir  os.FileInfo

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/manifests/source/oci"
@@ -27,9 +28,9 @@ func (r *remotes) Pull(ctx context.Context, q flux.OCIReference) (*flux.OCIArtif
 		return nil, fmt.Errorf("more than %d artifacts in one plan: split the plan", r.bounds.Artifacts)
 	}
 	pulled, layer, err := r.pull(ctx, key, q)
-	denied := (*helm.DeniedError)(nil)
-	err = r.forgiven(ctx, err, errors.As(err, &denied), q.Provider)
-	if ctx.Err() != nil || passing(err) {
+	unreachable, ok := errors.AsType[*manifests.UnreachableError](err)
+	err = r.forgiven(ctx, err, ok && unreachable.Why == manifests.Denied, q.Provider)
+	if ctx.Err() != nil || temporary(err) {
 		return nil, err // a retry may succeed
 	}
 	r.artifacts[held] = fetchedArtifact{pulled, err}

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/internal/charttest"
-	"github.com/refloat-dev/refloat/manifests/render/helm"
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 // pushed returns an artifact with one ConfigMap that is named after the version.
@@ -185,7 +185,7 @@ func TestARegistryThatHangs(t *testing.T) {
 	o := registryOptions(server)
 	o.Remotes.Limits.Duration = 2 * time.Second
 	_, err := Expand(context.Background(), fromArtifact(appURL).snapshot(), []string{"s"}, o)
-	var unreachable *helm.UnreachableError
+	var unreachable *manifests.UnreachableError
 	if !errors.As(err, &unreachable) || !strings.Contains(err.Error(), "did not answer in time") || !strings.Contains(err.Error(), "Kustomization flux-system/app") {
 		t.Errorf("error %v", err)
 	}

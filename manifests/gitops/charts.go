@@ -309,7 +309,7 @@ func (c *Charts) fetch(ctx context.Context, ref helm.Ref) (*helm.Fetched, error)
 		ref.Version, ref.Digest, ref.Manifest = pin.Version, pin.Digest, pin.Manifest
 	}
 	got, err := c.fetcher.Fetch(ctx, ref)
-	if err != nil && c.partial && ctx.Err() == nil && passing(err) {
+	if err != nil && c.partial && ctx.Err() == nil && temporary(err) {
 		return nil, &flux.SkippedError{Err: &flux.UnfetchedError{Message: "is skipped: " + err.Error()}}
 	}
 	if err != nil {

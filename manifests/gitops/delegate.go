@@ -40,7 +40,7 @@ func (d *driver) delegate(ctx context.Context) error {
 			// Refloat applies a state path itself, so it needs the variables of that.
 		default:
 			outline, err := t.Outline(ctx, def, d.state)
-			if passing(err) || ctx.Err() != nil {
+			if temporary(err) || ctx.Err() != nil {
 				return cmp.Or(context.Cause(ctx), withMirrors(err))
 			}
 			a.leave(def, input, maker, outline, err)

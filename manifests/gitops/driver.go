@@ -204,7 +204,7 @@ func (d *driver) try(ctx context.Context, id manifests.ID, patient bool) (bool, 
 	case errors.Is(err, context.Canceled), errors.Is(err, context.DeadlineExceeded):
 		return false, err
 	default:
-		if passing(err) {
+		if temporary(err) {
 			return false, withMirrors(err)
 		}
 		a.fault = err
@@ -229,16 +229,13 @@ func (d *driver) replace(id manifests.ID, before, a *attempt) {
 	d.forget(before)
 }
 
-// passing reports whether a retry may succeed.
-func passing(err error) bool {
-	var repository *source.UnreachableError
-	return errors.As(err, &repository) || helm.Temporary(err)
-}
+// temporary reports whether a retry may succeed.
+func temporary(err error) bool { return errors.Is(err, manifests.ErrTemporary) || helm.Temporary(err) }
 
 // withMirrors adds a hint to use a mirror if another repository does not answer.
 func withMirrors(err error) error {
-	var repository *source.UnreachableError
-	if errors.As(err, &repository) && repository.Why == source.NoAnswer {
+	var repository *manifests.UnreachableError
+	if errors.As(err, &repository) && repository.Git() && repository.Why == manifests.NoAnswer {
 		return fmt.Errorf("%w; or use a mirror: spec.mirrors of the plan, or --mirror", err)
 	}
 	return err

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/manifests/source"
@@ -174,7 +175,7 @@ func (r *remotes) Fetch(ctx context.Context, q flux.GitRequest) (*source.Snapsho
 	snapshot, err := r.read(ctx, key, q)
 	unread := (*unreadError)(nil)
 	err = r.forgiven(ctx, err, errors.As(err, &unread), q.Provider)
-	if ctx.Err() != nil || passing(err) {
+	if ctx.Err() != nil || temporary(err) {
 		return nil, err // a retry may succeed
 	}
 	r.repositories[held] = fetchedRepository{snapshot, err}
@@ -236,17 +237,17 @@ func (r *remotes) read(ctx context.Context, key sourceKey, q flux.GitRequest) (*
 // explain adds what the user can do when a remote could not be read. Only a remote that does not
 // answer is worth a retry.
 func (r *remotes) explain(ctx context.Context, o source.Options, err error) error {
-	var unreachable *source.UnreachableError
+	var unreachable *manifests.UnreachableError
 	switch {
 	case ctx.Err() != nil:
 		return err
 	case errors.Is(err, context.DeadlineExceeded):
-		return &source.UnreachableError{URL: flux.Redacted(o.URL), Reason: fmt.Sprintf("it did not answer within %s", text.Duration(o.Limits.Duration)), Why: source.NoAnswer}
+		return &manifests.UnreachableError{URL: flux.Redacted(o.URL), Reason: fmt.Sprintf("it did not answer within %s", text.Duration(o.Limits.Duration)), Why: manifests.NoAnswer}
 	case !errors.As(err, &unreachable) || unreachable.Silent():
 		return err
 	}
 	message := err.Error()
-	if a := o.Auth; unreachable.Why != source.NotTrusted && unreachable.Why != source.Blocked && a.Username == "" && a.Password == "" && a.BearerToken == "" && len(a.SSHIdentity) == 0 {
+	if a := o.Auth; (unreachable.Why == manifests.Denied || unreachable.Why == manifests.Absent) && a.Username == "" && a.Password == "" && a.BearerToken == "" && len(a.SSHIdentity) == 0 {
 		message += "; no credentials were sent: add a Secret with them to spec.bootstrapSecrets of the plan, and name it in the definition of the repository"
 	}
 	return &unreadError{message}
@@ -265,7 +266,7 @@ func (r *remotes) forgiven(ctx context.Context, err error, denied bool, provider
 		return err
 	case denied && tokens:
 		err = fmt.Errorf("needs a %s token that only the tool on the cluster gets: %w", shortened(provider), err)
-	case r.partial && (denied || passing(err)):
+	case r.partial && (denied || temporary(err)):
 		return &flux.SkippedError{Err: &flux.UnfetchedError{Message: "is skipped: " + err.Error()}}
 	default:
 		return err

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/internal/gittest"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/source"
 )
 
@@ -247,7 +248,7 @@ func TestServersThatMisbehave(t *testing.T) {
 		t.Helper()
 		started := time.Now()
 		_, err := Expand(context.Background(), state.snapshot(), []string{"s"}, o)
-		var unreachable *source.UnreachableError
+		var unreachable *manifests.UnreachableError
 		if !errors.As(err, &unreachable) {
 			t.Fatalf("error %v is not one that may pass", err)
 		}

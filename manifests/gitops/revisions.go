@@ -41,7 +41,7 @@ func (r *argoRenderer) otherRevision(ctx context.Context, q argocd.TreeRequest) 
 			return argocd.Tree{}, fmt.Errorf("%w: branch %s does not exist until the hydrator of Argo CD writes it", argocd.ErrUnavailable, shortened(q.Revision))
 		case errors.As(err, &gone) && !onlyRange(q.Revision):
 			continue
-		case r.tool.snapshot.Stale && !certain && passing(err): // it may be a branch, and the remote does not answer
+		case r.tool.snapshot.Stale && !certain && temporary(err): // it may be a branch, and the remote does not answer
 			r.warn(r.revisionWarning(q.Revision))
 			return r.here(), nil
 		}

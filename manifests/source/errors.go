@@ -10,6 +10,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/defect"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 var (
@@ -20,45 +21,6 @@ var (
 	// ErrOutsideRepository is wrapped if a symbolic link leaves the tree.
 	ErrOutsideRepository = errors.New("is outside the repository")
 )
-
-// Why is the reason why a remote could not be read.
-type Why string
-
-const (
-	// NoAnswer means that there is no route, name, connection or timely response, or that the
-	// server is out of order.
-	NoAnswer Why = "NoAnswer"
-	// NotGit means that the server is not a Git server.
-	NotGit Why = "NotGit"
-	// Denied means that the credentials are wrong or missing.
-	Denied Why = "Denied"
-	// Blocked means that Refloat does not connect to the address. See package httpclient.
-	Blocked Why = "Blocked"
-	// NotTrusted means that the TLS certificate or the ssh host key is not valid.
-	NotTrusted Why = "NotTrusted"
-	// Absent means that the repository does not exist or that the credentials have no access to it.
-	Absent Why = "Absent"
-)
-
-// UnreachableError means that a remote could not be read. A mirror may work.
-type UnreachableError struct {
-	URL    string
-	Reason string
-	Why    Why
-}
-
-// Silent reports whether no Git server responded. Only then may an older fetched commit be used.
-func (e *UnreachableError) Silent() bool { return e.Why == NoAnswer || e.Why == NotGit }
-
-func (e *UnreachableError) Error() string {
-	next := map[Why]string{
-		NoAnswer: "; check the address and the network",
-		NotGit:   "; check the address",
-		Denied:   "; check the credentials",
-		Absent:   "; check the address, and whether the credentials can read it",
-	}[e.Why]
-	return fmt.Sprintf("repository %s cannot be read: %s%s", e.URL, e.Reason, next)
-}
 
 // RefNotFoundError means that the remote does not have the branch or tag.
 type RefNotFoundError struct {
@@ -106,9 +68,9 @@ func (r *remote) scrub(ctx context.Context, err error) error {
 	if ctx.Err() != nil {
 		err = fmt.Errorf("repository %s: %w", r.display, context.Cause(ctx))
 	}
-	var unreachable *UnreachableError
+	var unreachable *manifests.UnreachableError
 	if errors.As(err, &unreachable) {
-		clean := &UnreachableError{URL: unreachable.URL, Reason: r.clean(unreachable.Reason), Why: unreachable.Why}
+		clean := &manifests.UnreachableError{URL: unreachable.URL, Reason: r.clean(unreachable.Reason), Why: unreachable.Why}
 		if message := err.Error(); message != unreachable.Error() { // it contains more, such as the name of a submodule
 			return &scrubbedError{message: r.clean(message), kind: clean}
 		}

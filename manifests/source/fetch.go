@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 // maxMirrors limits the mirrors of one fetch.
@@ -233,7 +234,7 @@ func age(now, then time.Time) string {
 // everywhere. A missing branch or tag is a final answer.
 func tryNext(err error) bool {
 	var (
-		unreachable *UnreachableError
+		unreachable *manifests.UnreachableError
 		missing     *CommitNotFoundError
 	)
 	return errors.As(err, &unreachable) || errors.As(err, &missing) || errors.Is(err, context.DeadlineExceeded)
@@ -242,7 +243,7 @@ func tryNext(err error) bool {
 // silent reports whether no remote responded.
 func silent(failures []error) bool {
 	for _, err := range failures {
-		var unreachable *UnreachableError
+		var unreachable *manifests.UnreachableError
 		if errors.Is(err, context.DeadlineExceeded) || (errors.As(err, &unreachable) && unreachable.Silent()) {
 			continue
 		}
@@ -256,12 +257,12 @@ func combined(url string, failures []error) error {
 	if len(failures) == 1 {
 		return failures[0]
 	}
-	all := &UnreachableError{URL: url, Why: NoAnswer}
+	all := &manifests.UnreachableError{URL: url, Why: manifests.NoAnswer}
 	texts := make([]string, len(failures))
 	var final *scrubbedError
 	for i, err := range failures {
 		texts[i] = err.Error()
-		var one *UnreachableError
+		var one *manifests.UnreachableError
 		if errors.As(err, &one) {
 			texts[i] = one.URL + ": " + one.Reason
 			if !one.Silent() {

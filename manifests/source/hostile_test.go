@@ -25,6 +25,8 @@ import (
 	"time"
 
 	"golang.org/x/crypto/ssh"
+
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 // tlsServer starts a server with a certificate for the given time and name.
@@ -74,8 +76,8 @@ func TestInvalidCertificates(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			bad := o
 			bad.URL, bad.Auth.CABundle = test.url, test.bundle
-			err := mustAs[*UnreachableError](t, fetchFails(t, bad, test.says))
-			if err.Why != NotTrusted || err.Silent() {
+			err := mustAs[*manifests.UnreachableError](t, fetchFails(t, bad, test.says))
+			if err.Why != manifests.NotTrusted || err.Silent() {
 				t.Errorf("got %+v", err)
 			}
 			if strings.Count(err.Error(), "certificate") > 3 || strings.Contains(err.Error(), "x509: certificate has expired") {
@@ -206,7 +208,7 @@ func TestGarbageIsOneClearError(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			o.Limits.Duration = 10 * time.Second
-			err := mustAs[*UnreachableError](t, fetchFails(t, o, "cannot be read"))
+			err := mustAs[*manifests.UnreachableError](t, fetchFails(t, o, "cannot be read"))
 			if !err.Silent() || containsAny(err.Error(), "\x1b", "\x07", "\x00") || len(err.Error()) > 2500 {
 				t.Errorf("%+q", err.Error())
 			}

@@ -13,6 +13,7 @@ import (
 	"github.com/hashicorp/go-retryablehttp"
 
 	"github.com/refloat-dev/refloat/internal/httpclient"
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 // errorBodyBytes limits how much of an error response is read for the message.
@@ -37,7 +38,7 @@ func (r *remote) httpSession(limits Limits) (transport.UploadPackSession, error)
 func (r *remote) httpTransport(limits Limits) (_ transport.Transport, closeIdle func(), _ error) {
 	config, err := httpclient.TLSConfig("the repository", r.auth.CABundle, nil, nil)
 	if err != nil {
-		return nil, nil, notTrusted("%v", err)
+		return nil, nil, &reachError{why: manifests.NotTrusted, text: err.Error()}
 	}
 	proxy, err := r.proxy()
 	if err != nil {

@@ -13,6 +13,7 @@ import (
 	gitcache "github.com/go-git/go-git/v5/plumbing/cache"
 	"github.com/go-git/go-git/v5/storage/filesystem"
 
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/source/worktree"
 )
 
@@ -120,16 +121,16 @@ func (r *remote) openLocal() (*git.Repository, error) {
 		if errors.Is(err, fs.ErrNotExist) {
 			reason = "the path does not exist"
 		}
-		return nil, &UnreachableError{URL: r.display, Reason: reason, Why: Absent}
+		return nil, &manifests.UnreachableError{URL: r.display, Reason: reason, Why: manifests.Absent}
 	} else if !info.IsDir() {
-		return nil, &UnreachableError{URL: r.display, Reason: "the path is not a directory", Why: Absent}
+		return nil, &manifests.UnreachableError{URL: r.display, Reason: "the path is not a directory", Why: manifests.Absent}
 	}
 	repo, err := git.PlainOpenWithOptions(path, &git.PlainOpenOptions{EnableDotGitCommonDir: true})
 	if errors.Is(err, git.ErrRepositoryNotExists) {
-		return nil, &UnreachableError{URL: r.display, Reason: "the directory is not a Git repository", Why: Absent}
+		return nil, &manifests.UnreachableError{URL: r.display, Reason: "the directory is not a Git repository", Why: manifests.Absent}
 	}
 	if err != nil {
-		return nil, &UnreachableError{URL: r.display, Reason: err.Error(), Why: Absent}
+		return nil, &manifests.UnreachableError{URL: r.display, Reason: err.Error(), Why: manifests.Absent}
 	}
 	return streaming(repo)
 }

@@ -10,6 +10,8 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
+
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 const noServer = "http://127.0.0.1:1/repo.git"
@@ -83,7 +85,7 @@ func TestMirrorsAreTriedInOrder(t *testing.T) {
 	})
 	t.Run("none", func(t *testing.T) {
 		err := fetchFails(t, Options{URL: noServer, Mirrors: []Mirror{{URL: missing}}}, noServer, missing)
-		if u := mustAs[*UnreachableError](t, err); u.Silent() || u.Why != Absent {
+		if u := mustAs[*manifests.UnreachableError](t, err); u.Silent() || u.Why != manifests.Absent {
 			t.Errorf("got %+v", u)
 		}
 	})
@@ -176,10 +178,10 @@ func TestLastFetchedCommitIsUsed(t *testing.T) {
 
 			careful := o
 			careful.AllowStale = false
-			mustAs[*UnreachableError](t, fetchFails(t, careful))
+			mustAs[*manifests.UnreachableError](t, fetchFails(t, careful))
 			other := o
 			other.Branch = "feature/side" // never fetched
-			mustAs[*UnreachableError](t, fetchFails(t, other))
+			mustAs[*manifests.UnreachableError](t, fetchFails(t, other))
 		})
 	}
 	for name, answer := range map[string]http.Handler{
@@ -187,7 +189,7 @@ func TestLastFetchedCommitIsUsed(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			git.set(answer)
-			if u := mustAs[*UnreachableError](t, fetchFails(t, o)); u.Silent() {
+			if u := mustAs[*manifests.UnreachableError](t, fetchFails(t, o)); u.Silent() {
 				t.Errorf("%+v counts as silence", u)
 			}
 		})
@@ -222,7 +224,7 @@ func TestStaleSurvivesDamage(t *testing.T) {
 			git.set(status(http.StatusNotImplemented, ""))
 			if damage != nil {
 				damage(t, o.CacheDir)
-				mustAs[*UnreachableError](t, fetchFails(t, o))
+				mustAs[*manifests.UnreachableError](t, fetchFails(t, o))
 				return
 			}
 			overwrite(t, o.CacheDir, second+".json", "nonsense")

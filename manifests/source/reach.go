@@ -18,22 +18,23 @@ import (
 	githttp "github.com/go-git/go-git/v5/plumbing/transport/http"
 
 	"github.com/refloat-dev/refloat/internal/httpclient"
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 // reachError is an error whose reason is already known.
 type reachError struct {
-	why  Why
+	why  manifests.Why
 	text string
 }
 
 func (e *reachError) Error() string { return e.text }
 
 func denied(format string, args ...any) error {
-	return &reachError{why: Denied, text: fmt.Sprintf(format, args...)}
+	return &reachError{why: manifests.Denied, text: fmt.Sprintf(format, args...)}
 }
 
-func notTrusted(format string, args ...any) error {
-	return &reachError{why: NotTrusted, text: fmt.Sprintf(format, args...)}
+func unknownHost(format string, args ...any) error {
+	return &reachError{why: manifests.UnknownHost, text: fmt.Sprintf(format, args...)}
 }
 
 // unreachable explains why a remote returned no references.
@@ -45,7 +46,7 @@ func (r *remote) unreachable(err error) error {
 		return fmt.Errorf("repository %s: %w", r.display, err)
 	}
 	why, reason := diagnose(err)
-	return &UnreachableError{URL: r.display, Reason: reason, Why: why}
+	return &manifests.UnreachableError{URL: r.display, Reason: reason, Why: why}
 }
 
 // interrupted distinguishes a broken connection from invalid data.
@@ -53,13 +54,13 @@ func (r *remote) interrupted(err error, doing string) error {
 	var network net.Error
 	if errors.As(err, &network) {
 		why, reason := diagnose(err)
-		return &UnreachableError{URL: r.display, Reason: doing + ": " + reason, Why: why}
+		return &manifests.UnreachableError{URL: r.display, Reason: doing + ": " + reason, Why: why}
 	}
 	return fmt.Errorf("repository %s, %s: %w", r.display, doing, err)
 }
 
 // diagnose returns the reason and a clear sentence for an error of a transport.
-func diagnose(err error) (Why, string) {
+func diagnose(err error) (manifests.Why, string) {
 	// Two error types of go-git do not support errors.As.
 	var (
 		unexpected *plumbing.UnexpectedError
@@ -78,28 +79,28 @@ func diagnose(err error) (Why, string) {
 	case errors.As(err, &known):
 		return known.why, known.text
 	case errors.As(err, &refused):
-		return Blocked, refused.Error()
+		return manifests.Blocked, refused.Error()
 	case errors.Is(err, transport.ErrAuthenticationRequired), errors.Is(err, transport.ErrAuthorizationFailed):
-		return Denied, strings.TrimRight(err.Error(), ": \n")
+		return manifests.Denied, strings.TrimRight(err.Error(), ": \n")
 	case errors.Is(err, transport.ErrRepositoryNotFound):
-		return Absent, strings.TrimRight(err.Error(), ": \n")
+		return manifests.Absent, strings.TrimRight(err.Error(), ": \n")
 	case errors.As(err, &status):
-		why := NoAnswer
+		why := manifests.NoAnswer
 		if code := status.StatusCode(); code >= 400 && code < 500 && code != 408 && code != 429 {
-			why = Denied
+			why = manifests.Denied
 		}
 		return why, fmt.Sprintf("it answered with status %d", status.StatusCode())
 	}
 	if text := badCertificate(err); text != "" {
-		return NotTrusted, text
+		return manifests.NotTrusted, text
 	}
 	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
-		return NoAnswer, "it closed the connection without an answer"
+		return manifests.NoAnswer, "it closed the connection without an answer"
 	}
 	if notGit(err) {
-		return NotGit, fmt.Sprintf("its answer is not from a Git server (%v)", err)
+		return manifests.NotGit, fmt.Sprintf("its answer is not from a Git server (%v)", err)
 	}
-	return NoAnswer, err.Error()
+	return manifests.NoAnswer, err.Error()
 }
 
 // badCertificate explains why a TLS certificate is not valid; "" for other errors.

@@ -22,6 +22,8 @@ import (
 
 	"golang.org/x/crypto/ssh"
 	"golang.org/x/crypto/ssh/knownhosts"
+
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 const canary = "c4n@ry/p%ss w0rd"
@@ -137,7 +139,7 @@ func TestTLS(t *testing.T) {
 	if snap := fetchOK(t, Options{URL: url, Auth: Auth{CABundle: bundle}}); snap.Commit != second || len(snap.Warnings) != 0 {
 		t.Errorf("got %+v", snap)
 	}
-	mustAs[*UnreachableError](t, fetchFails(t, Options{URL: url}, "certificate"))
+	mustAs[*manifests.UnreachableError](t, fetchFails(t, Options{URL: url}, "certificate"))
 	fetchFails(t, Options{URL: url, Auth: Auth{CABundle: []byte("nonsense")}}, "CA bundle")
 }
 
@@ -268,7 +270,7 @@ func TestSSH(t *testing.T) {
 			test.change(&changed)
 			err := fetchFails(t, Options{URL: url, Auth: changed}, test.want)
 			leaks(t, err)
-			mustAs[*UnreachableError](t, err)
+			mustAs[*manifests.UnreachableError](t, err)
 		})
 	}
 }

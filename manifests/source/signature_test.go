@@ -15,6 +15,8 @@ import (
 	"github.com/ProtonMail/go-crypto/openpgp"
 	"github.com/ProtonMail/go-crypto/openpgp/armor"
 	"github.com/ProtonMail/go-crypto/openpgp/packet"
+
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 // sshKey creates a key with ssh-keygen and returns its file and its public line.
@@ -164,7 +166,7 @@ func TestCachedCommitsAreVerifiedAgain(t *testing.T) {
 	}
 	raw, _ := os.ReadFile(names[0])
 	writeFile(t, names[0], strings.Replace(string(raw), "release", "RELEASE", 1))
-	mustAs[*UnreachableError](t, fetchFails(t, o)) // the cached tag is no longer valid
+	mustAs[*manifests.UnreachableError](t, fetchFails(t, o)) // the cached tag is no longer valid
 }
 
 // entity returns an OpenPGP key with the given creation time and lifetime.

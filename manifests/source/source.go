@@ -66,7 +66,7 @@ func (s *Snapshot) Reference() string {
 
 // Fetch reads one commit of a repository.
 //
-// Callers can handle these errors: *UnreachableError, *RefNotFoundError, *CommitNotFoundError,
+// Callers can handle these errors: *manifests.UnreachableError, *RefNotFoundError, *CommitNotFoundError,
 // *SignatureError, ErrEmptyRepository, ErrLimit, and those of ctx.
 func Fetch(ctx context.Context, o Options) (*Snapshot, error) {
 	o.Limits = o.Limits.withDefaults()

@@ -78,7 +78,7 @@ func (r *remote) sshSession(ctx context.Context, limits Limits) (_ *sshSession, 
 
 func (r *remote) sshConfig(address string) (*ssh.ClientConfig, error) {
 	if len(r.auth.SSHKnownHosts) == 0 {
-		return nil, notTrusted("known_hosts is missing: compare the fingerprint, and add the output of `ssh-keyscan %s`", r.endpoint.Host)
+		return nil, unknownHost("known_hosts is missing: compare the fingerprint, and add the output of `ssh-keyscan %s`", r.endpoint.Host)
 	}
 	keys, err := knownHosts(r.auth.SSHKnownHosts)
 	if err != nil {
@@ -133,7 +133,7 @@ func knownHosts(text []byte) (*knownhosts.HostKeyDB, error) {
 	}
 	db, err := knownhosts.NewDB(file)
 	if err != nil {
-		return nil, notTrusted("known_hosts is malformed: %s", strings.ReplaceAll(err.Error(), file, "known_hosts"))
+		return nil, unknownHost("known_hosts is malformed: %s", strings.ReplaceAll(err.Error(), file, "known_hosts"))
 	}
 	return db, nil
 }
@@ -141,9 +141,9 @@ func knownHosts(text []byte) (*knownhosts.HostKeyDB, error) {
 func hostKeyAdvice(err error, address string) error {
 	switch {
 	case knownhosts.IsHostKeyChanged(err):
-		return notTrusted("the host key of %s does not match known_hosts: this can be an attack; if the host has a new key, update known_hosts", address)
+		return unknownHost("the host key of %s does not match known_hosts: this can be an attack; if the host has a new key, update known_hosts", address)
 	case knownhosts.IsHostUnknown(err):
-		return notTrusted("the host key of %s is not in known_hosts: compare the fingerprint, and add it", address)
+		return unknownHost("the host key of %s is not in known_hosts: compare the fingerprint, and add it", address)
 	case strings.Contains(err.Error(), "unable to authenticate"):
 		return denied("%v", err)
 	}

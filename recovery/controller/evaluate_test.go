@@ -104,7 +104,7 @@ func TestEvaluation(t *testing.T) {
 		}, status: "False", found: []string{"Secrets"}, says: "spec.verify.attestation.secretRef"},
 		"Git is dead": {world: func(w *world) {
 			probing(dead)(w)
-			failing(&source.UnreachableError{URL: url, Reason: "no route to host", Why: source.NoAnswer})(w)
+			failing(&manifests.UnreachableError{URL: url, Reason: "no route to host", Why: manifests.NoAnswer})(w)
 		}, status: "False", found: []string{"Git"}, says: "no route to host"},
 		"Git is dead, a commit is kept": {world: func(w *world) {
 			probing(dead)(w)
@@ -114,11 +114,11 @@ func TestEvaluation(t *testing.T) {
 		"a mirror is dead": {world: probing(source.Probed{URL: url, Tip: "1"}, source.Probed{URL: "mirror", Err: errors.New("refused")}),
 			status: "True", found: []string{"wGit"}, says: "refused"},
 		"the branch is gone": {world: failing(engine.InputFault("RepositoryUnusable", errors.New("no branch"))), status: "False", found: []string{"Git"}, says: "no branch"},
-		"another repository is dead": {world: failing(fmt.Errorf("commit x: %w", &source.UnreachableError{URL: "https://elsewhere", Why: source.NoAnswer})),
+		"another repository is dead": {world: failing(fmt.Errorf("commit x: %w", &manifests.UnreachableError{URL: "https://elsewhere", Why: manifests.NoAnswer})),
 			status: "False", found: []string{"Sources"}, says: "elsewhere"},
 		"it does not render": {world: failing(engine.InputFault("StateInvalid", errors.New("a.yaml is no YAML"))), status: "False", found: []string{"Rendering"}, says: "a.yaml"},
 		"a key is missing":   {world: failing(engine.InputFault("StateInvalid", fmt.Errorf("a.yaml: %w", &sops.MissingKeyError{}))), status: "False", found: []string{"Decryption"}, says: "a.yaml"},
-		"a chart repository is dead": {world: failing(engine.InputFault("StateInvalid", fmt.Errorf("a.yaml: %w", &helm.UnreachableError{Repository: "https://charts"}))),
+		"a chart repository is dead": {world: failing(engine.InputFault("StateInvalid", fmt.Errorf("a.yaml: %w", &manifests.UnreachableError{Server: "chart repository", URL: "https://charts", Why: manifests.NoAnswer}))),
 			status: "False", found: []string{"Charts"}, says: "https://charts"},
 		"a chart is gone": {world: failing(engine.InputFault("StateInvalid", fmt.Errorf("a.yaml: %w", &helm.NotFoundError{Name: "podinfo"}))),
 			status: "False", found: []string{"Charts"}, says: "podinfo"},

@@ -14,6 +14,7 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/recovery"
 )
@@ -119,7 +120,7 @@ func TestRenderReportsTheOrigin(t *testing.T) {
 	}
 	// Another namespace has no copy and cannot use this one.
 	request.Namespace = "other"
-	var unreachable *source.UnreachableError
+	var unreachable *manifests.UnreachableError
 	if _, err := engine.Render(t.Context(), request); !errors.As(err, &unreachable) {
 		t.Errorf("another namespace: %v", err)
 	}

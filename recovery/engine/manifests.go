@@ -78,7 +78,7 @@ type engine struct {
 func (e *engine) Render(ctx context.Context, request RenderRequest) (*Rendered, error) {
 	src := request.Source
 	snapshot, err := source.Fetch(ctx, fetchOptions(request, e.CacheDir, e.Clock.Now))
-	var unreachable *source.UnreachableError
+	var unreachable *manifests.UnreachableError
 	if errors.As(err, &unreachable) && strings.HasPrefix(src.URL, "file:") && len(src.Mirrors) == 0 {
 		// A missing local directory does not reappear by itself.
 		return nil, recovery.Faultf("RepositoryUnusable", "%v", err)
@@ -227,9 +227,8 @@ func orderOptions(secretNamespaces []string, kinds KnownKinds, units []manifests
 // InputFault makes an error final, unless the same request may succeed later because a repository
 // was unreachable, refloat-helper was not available, or the context ended. The cause is kept.
 func InputFault(reason string, err error) error {
-	var unreachable *source.UnreachableError
 	var missing *helper.UnavailableError
-	if errors.As(err, &unreachable) || errors.As(err, &missing) || helm.Temporary(err) || errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded) {
+	if errors.Is(err, manifests.ErrTemporary) || errors.As(err, &missing) || helm.Temporary(err) || errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded) {
 		return err
 	}
 	return &inputError{Fault: recovery.Faultf(reason, "%v", err), cause: err}

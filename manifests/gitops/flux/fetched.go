@@ -77,7 +77,7 @@ func (r *reader) gitRequest(field string, id manifests.ID, spec gitSpec) (GitReq
 // notFetched names the source that could not be fetched and the field to check.
 func (r *reader) notFetched(field string, id manifests.ID, spec gitSpec, err error) error {
 	var (
-		unreachable *source.UnreachableError
+		unreachable *manifests.UnreachableError
 		gone        *source.RefNotFoundError
 		skipped     *SkippedError
 	)

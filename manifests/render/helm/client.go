@@ -13,6 +13,7 @@ import (
 	"github.com/hashicorp/go-retryablehttp"
 
 	"github.com/refloat-dev/refloat/internal/httpclient"
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 const mostRedirects = 10
@@ -116,12 +117,14 @@ func (r *address) status(code int, given bool) error {
 	case code >= 200 && code <= 299:
 		return nil
 	case code == http.StatusUnauthorized, code == http.StatusForbidden:
-		a := r.ref.Auth
-		return &DeniedError{what: r.what, Repository: r.display, Status: status, Given: given && (a.Username != "" || a.Password != "" || a.BearerToken != "")}
+		if a := r.ref.Auth; given && (a.Username != "" || a.Password != "" || a.BearerToken != "") {
+			return r.unreachable(manifests.Denied, status+": check the credentials")
+		}
+		return r.unreachable(manifests.Denied, status+": credentials are required: add their Secret to spec.bootstrapSecrets of the plan")
 	case code == http.StatusNotFound, code == http.StatusGone:
 		return errNotThere
 	}
-	return &UnreachableError{what: r.what, Repository: r.display, Reason: "it answered " + status}
+	return r.unreachable(manifests.NoAnswer, "it answered "+status)
 }
 
 // failed explains why there was no response, without the requested address.
@@ -130,11 +133,15 @@ func (r *address) failed(ctx context.Context, err error) error {
 		if cause := context.Cause(ctx); !errors.Is(cause, errFetchTime) {
 			return fmt.Errorf("%s %s: %w", r.what, r.display, cause)
 		}
-		return &UnreachableError{what: r.what, Repository: r.display, Reason: "it did not answer in time"}
+		return r.unreachable(manifests.NoAnswer, "it did not answer in time")
 	}
 	var urlErr *url.Error
 	for errors.As(err, &urlErr) {
 		err = urlErr.Err
 	}
-	return &UnreachableError{what: r.what, Repository: r.display, Reason: r.secrets.clean(err.Error())}
+	return r.unreachable(manifests.NoAnswer, r.secrets.clean(err.Error()))
+}
+
+func (r *address) unreachable(why manifests.Why, reason string) error {
+	return &manifests.UnreachableError{Server: r.what.String(), URL: r.display, Reason: reason, Why: why}
 }

@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	helmchart "helm.sh/helm/v4/pkg/chart/v2"
+
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 // dependencies adds the dependencies in Chart.yaml that the chart's directory does not contain.
@@ -119,6 +121,5 @@ func complete(c *Chart, loaded *helmchart.Chart) error {
 
 // Temporary reports whether a retry may succeed.
 func Temporary(err error) bool {
-	var unreachable *UnreachableError
-	return errors.As(err, &unreachable) || errors.Is(err, errBusy)
+	return errors.Is(err, manifests.ErrTemporary) || errors.Is(err, errBusy)
 }

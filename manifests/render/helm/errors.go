@@ -34,36 +34,6 @@ type InvalidError struct {
 
 func (e *InvalidError) Error() string { return e.Message }
 
-// UnreachableError means that a repository could not be reached. A retry may succeed.
-type UnreachableError struct {
-	Repository string
-	Reason     string
-
-	what noun
-}
-
-func (e *UnreachableError) Error() string {
-	return fmt.Sprintf("%s %s cannot be read: %s; check the address and the network, or use a mirror (spec.mirrors of the plan, or --mirror)", e.what, e.Repository, e.Reason)
-}
-
-// DeniedError means that a repository rejected the credentials.
-type DeniedError struct {
-	Repository string
-	Status     string
-	// Given is true if credentials were sent.
-	Given bool
-
-	what noun
-}
-
-func (e *DeniedError) Error() string {
-	next := "credentials are required: add their Secret to spec.bootstrapSecrets of the plan"
-	if e.Given {
-		next = "check the credentials"
-	}
-	return fmt.Sprintf("%s %s answered %s: %s", e.what, e.Repository, e.Status, next)
-}
-
 // NotFoundError means that a repository does not have the chart or the version.
 type NotFoundError struct {
 	Repository, Name, Version string

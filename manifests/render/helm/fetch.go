@@ -38,7 +38,7 @@ type Fetched struct {
 }
 
 // Fetch returns a chart. If Digest is set and the archive is in the cache, it does not use the
-// network. Errors are *UnreachableError, *DeniedError, *NotFoundError, *DigestError, *InvalidError,
+// network. Errors are *manifests.UnreachableError, *NotFoundError, *DigestError, *InvalidError,
 // or wrap ErrLimit or the cause of ctx.
 func (f *Fetcher) Fetch(ctx context.Context, ref Ref) (*Fetched, error) {
 	r, err := newAddress(ref)

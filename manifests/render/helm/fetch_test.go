@@ -15,6 +15,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/refloat-dev/refloat/internal/charttest"
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 const (
@@ -171,13 +172,13 @@ func TestCredentialsAreUsedAndNotShown(t *testing.T) {
 		versions(s, "1.0.0")
 		s.RequireBasic(username, password)
 		_, err := (&Fetcher{}).Fetch(t.Context(), ref)
-		var denied *DeniedError
-		if !errors.As(err, &denied) || denied.Given {
+		var denied *manifests.UnreachableError
+		if !errors.As(err, &denied) || denied.Why != manifests.Denied || Temporary(err) || !strings.Contains(err.Error(), "credentials are required") {
 			t.Errorf("without credentials: %v", err)
 		}
 		ref.Auth = Auth{Username: username, Password: "canary-wrong"}
 		_, err = (&Fetcher{}).Fetch(t.Context(), ref)
-		if !errors.As(err, &denied) || !denied.Given || strings.Contains(err.Error(), "canary") {
+		if !errors.As(err, &denied) || denied.Why != manifests.Denied || !strings.Contains(err.Error(), "check the credentials") || strings.Contains(err.Error(), "canary") {
 			t.Errorf("with wrong credentials: %v", err)
 		}
 		ref.Auth.Password = password

@@ -7,10 +7,10 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/manifests/render/sops"
-	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/recoverability"
@@ -33,7 +33,7 @@ var checkOf = map[string]recoverability.Check{
 // classify returns which check an error belongs to, and whether the error may pass by itself. For an
 // unreachable remote that is false, because a rebuild would not reach it either.
 func classify(err error, remotes []recoverability.Remote, step recoverability.Check) (check recoverability.Check, unsure bool) {
-	var unreachable *source.UnreachableError
+	var unreachable *manifests.UnreachableError
 	fault := recovery.AsFault(err)
 	switch {
 	case ofDecryption(err):
@@ -72,12 +72,11 @@ func ofDecryption(err error) bool {
 func ofChart(err error) bool {
 	var (
 		invalid     *helm.InvalidError
-		unreachable *helm.UnreachableError
-		denied      *helm.DeniedError
+		unreachable *manifests.UnreachableError
 		missing     *helm.NotFoundError
 		changed     *helm.DigestError
 	)
-	return errors.As(err, &invalid) || errors.As(err, &unreachable) || errors.As(err, &denied) || errors.As(err, &missing) || errors.As(err, &changed)
+	return errors.As(err, &invalid) || errors.As(err, &unreachable) && !unreachable.Git() || errors.As(err, &missing) || errors.As(err, &changed)
 }
 
 // webhookDown reports whether a controller of Cluster API does not answer. The API server calls its

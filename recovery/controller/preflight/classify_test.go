@@ -8,7 +8,7 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
-	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/recoverability"
@@ -26,8 +26,8 @@ func TestSorted(t *testing.T) {
 		"a webhook is down":      {fmt.Errorf("try Cluster dev: %w", apierrors.NewInternalError(errors.New("failed calling webhook \"x\": refused"))), recoverability.CheckClusterAPI, recoverability.CheckClusterAPI, false},
 		"the API server is down": {fmt.Errorf("try Cluster dev: %w", apierrors.NewInternalError(errors.New("etcd"))), recoverability.CheckClusterAPI, recoverability.CheckClusterAPI, true},
 		"it takes too long":      {fmt.Errorf("render: %w", context.DeadlineExceeded), recoverability.CheckRendering, recoverability.CheckRendering, true},
-		"the own repository":     {&source.UnreachableError{URL: "https://own"}, recoverability.CheckRendering, recoverability.CheckGit, false},
-		"another repository":     {&source.UnreachableError{URL: "https://other"}, recoverability.CheckRendering, recoverability.CheckSources, false},
+		"the own repository":     {&manifests.UnreachableError{URL: "https://own"}, recoverability.CheckRendering, recoverability.CheckGit, false},
+		"another repository":     {&manifests.UnreachableError{URL: "https://other"}, recoverability.CheckRendering, recoverability.CheckSources, false},
 		"a bootstrap Secret":     {recovery.Faultf("SecretNotFound", "gone"), recoverability.CheckBootstrapSecrets, recoverability.CheckBootstrapSecrets, false},
 		"another Secret":         {recovery.Faultf("SecretNotFound", "gone"), recoverability.CheckRendering, recoverability.CheckSecrets, false},
 		"a right is missing":     {&capi.RefusedError{Reason: capi.ReasonRights}, recoverability.CheckClusterAPI, recoverability.CheckRights, false},
