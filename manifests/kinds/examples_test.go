@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/decay/images"
 	"github.com/refloat-dev/refloat/manifests/drill"
@@ -43,6 +44,19 @@ var answers = map[string]func(o manifests.Object, want string) string{
 			return result.Changes[i].Change
 		}
 		return "is unchanged"
+	},
+	"egress": func(o manifests.Object, _ string) string {
+		result, err := drill.Apply([]manifests.Object{o}, nil, drill.Options{})
+		if err != nil {
+			return err.Error()
+		}
+		for _, policy := range result.Objects {
+			// A rule without fields allows all destinations.
+			if slices.ContainsFunc(nested.Maps(policy.Object, "spec", "egress"), func(rule map[string]any) bool { return len(rule) == 0 }) {
+				return "open"
+			}
+		}
+		return "restricted"
 	},
 	"createsSecret": func(o manifests.Object, name string) string {
 		_, found := generated.Of([]manifests.Object{o}, nil).LikelyMaker(manifests.ID{Kind: "Secret", Namespace: o.GetNamespace(), Name: name})
@@ -87,11 +101,13 @@ func TestExamples(t *testing.T) {
 			}
 			documents := strings.Split(string(content), "\n---\n")
 			shown := map[string]bool{}
+			var used []string
 			for _, document := range documents[1:] {
 				var e example
 				if err := yaml.UnmarshalStrict([]byte(document), &e); err != nil || len(e.Want) == 0 {
 					t.Fatalf("an example needs want, and object or image: %v\n%s", err, document)
 				}
+				used = append(used, e.Image)
 				for key, want := range e.Want {
 					if answers[key] == nil {
 						t.Fatalf("unknown key %s in want", key)
@@ -102,6 +118,7 @@ func TestExamples(t *testing.T) {
 					shown[key] = true
 				}
 			}
+			checkImages(t, documents[0], used)
 			// These facts decide whether a run succeeds, and what a drill or a teardown can harm.
 			for _, key := range []string{"health", "drill", "external"} {
 				if strings.Contains(documents[0], " "+key+":") && !shown[key] {
@@ -112,11 +129,32 @@ func TestExamples(t *testing.T) {
 	}
 }
 
+// checkImages requires an example for each controller with a drill action. An invented image would match
+// the pattern that it was made from, also if the real image does not.
+func checkImages(t *testing.T, document string, used []string) {
+	t.Helper()
+	var p kinds.Product
+	if err := yaml.Unmarshal([]byte(document), &p); err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range p.Controllers {
+		if c.Drill != "" && !slices.ContainsFunc(used, c.HasImage) {
+			t.Errorf("no example has an image that matches %v", c.Images)
+		}
+	}
+	for _, image := range used {
+		if os.Getenv(kinds.Env) == "" && strings.Contains(image, "example") {
+			t.Errorf("%s is invented; copy the image from the chart or the manifests of the product", image)
+		}
+	}
+}
+
 func (e example) object() manifests.Object {
 	u := &unstructured.Unstructured{Object: e.Object}
 	if e.Image != "" {
 		pod := map[string]any{"containers": []any{map[string]any{"name": "main", "image": e.Image}}}
-		u.Object = map[string]any{"apiVersion": "apps/v1", "kind": "Deployment", "spec": map[string]any{"template": map[string]any{"spec": pod}}}
+		template := map[string]any{"metadata": map[string]any{"labels": map[string]any{"app": "example"}}, "spec": pod}
+		u.Object = map[string]any{"apiVersion": "apps/v1", "kind": "Deployment", "spec": map[string]any{"template": template}}
 	}
 	u.SetName(cmp.Or(u.GetName(), "example"))
 	u.SetNamespace(cmp.Or(u.GetNamespace(), "shop"))

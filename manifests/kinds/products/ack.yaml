@@ -1,5 +1,5 @@
 name: AWS Controllers for Kubernetes
-source: github.com/aws-controllers-k8s/runtime
+source: github.com/aws-controllers-k8s; only the image and kinds of s3-controller were checked, at commit 1051f76 (August 2026)
 controllers:
   - images: [aws-controllers-k8s/*]
     handles: ["*.services.k8s.aws", "*.*.services.k8s.aws"]
@@ -25,7 +25,7 @@ kinds:
         - when: annotations[?'services.k8s.aws/deletion-policy'].or(namespaceAnnotations[?group + '/deletion-policy']).orValue('') == 'retain'
           why: the deletion-policy annotation of its namespace is retain
 ---
-image: example.com/aws-controllers-k8s/s3-controller:1.0
+image: public.ecr.aws/aws-controllers-k8s/s3-controller
 want:
   drill: has 0 replicas
 ---

@@ -33,7 +33,7 @@ kinds:
   - match: [ApplicationSet.argoproj.io]
     drill: {procedure: applicationSet}
 ---
-image: example.com/argocd-image-updater:1.0
+image: quay.io/argoprojlabs/argocd-image-updater
 want:
   drill: has 0 replicas
 ---

@@ -31,7 +31,7 @@ kinds:
         - when: annotations[?'serviceoperator.azure.com/reconcile-policy'].orValue('') == 'detach-on-delete'
           why: its annotation serviceoperator.azure.com/reconcile-policy is detach-on-delete
 ---
-image: example.com/azureserviceoperator:1.0
+image: mcr.microsoft.com/k8s/azureserviceoperator
 want:
   drill: has 0 replicas
 ---

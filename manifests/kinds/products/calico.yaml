@@ -39,10 +39,15 @@ kinds:
       - ClusterInformation.crd.projectcalico.org
     record: a record of the network plugin
 ---
-image: example.com/tigera/operator:1.0
+image: quay.io/tigera/operator
 want:
   installs: operator.tigera.io
 ---
 object: {apiVersion: projectcalico.org/v3, kind: BGPPeer}
 want:
   drill: is omitted
+---
+image: quay.io/calico/node
+want:
+  drill: runs unchanged
+  egress: open

@@ -30,7 +30,7 @@ kinds:
       - {kind: Secret, names: ["{metadata.name}"], namespace: "*"}
       - {kind: ConfigMap, names: ["{metadata.name}"], namespace: "*"}
 ---
-image: example.com/jetstack/cert-manager-controller:1.0
+image: quay.io/jetstack/cert-manager-controller
 want:
   drill: runs without cloud credentials
 ---
@@ -44,3 +44,7 @@ want:
 object: {apiVersion: acme.cert-manager.io/v1, kind: Order}
 want:
   drill: is omitted
+---
+image: quay.io/jetstack/cert-manager-csi-driver
+want:
+  egress: restricted

@@ -32,7 +32,7 @@ kinds:
       - CiliumEndpointSlice.cilium.io
     record: a record of the network plugin
 ---
-image: example.com/cilium/operator-generic:1.0
+image: quay.io/cilium/operator-generic
 want:
   drill: runs unchanged
   installs: cilium.io

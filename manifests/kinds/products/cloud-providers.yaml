@@ -58,18 +58,27 @@ kinds:
   - match: [FQDNNetworkPolicy.networking.gke.io]
     drill: {procedure: outsideSet}
 ---
-image: example.com/azure-cloud-controller-manager:1.0
+image: mcr.microsoft.com/oss/kubernetes/azure-cloud-controller-manager
 want:
   drill: has 0 replicas
 ---
-image: example.com/azure-cloud-node-manager:1.0
+image: mcr.microsoft.com/oss/kubernetes/azure-cloud-node-manager
 want:
   drill: runs unchanged
 ---
-image: example.com/aws-ebs-csi-driver:1.0
+image: public.ecr.aws/ebs-csi-driver/aws-ebs-csi-driver
 want:
   drill: runs unchanged
+  egress: open
 ---
 object: {apiVersion: elbv2.k8s.aws/v1beta1, kind: TargetGroupBinding}
 want:
   drill: is omitted
+---
+image: public.ecr.aws/eks/aws-load-balancer-controller
+want:
+  drill: has 0 replicas
+---
+image: registry.k8s.io/autoscaling/cluster-autoscaler
+want:
+  drill: has 0 replicas

@@ -6,6 +6,6 @@ controllers:
     drill: Stop
     why: it would send real requests to the drill
 ---
-image: example.com/cloudflared:1.0
+image: cloudflare/cloudflared
 want:
   drill: has 0 replicas

@@ -1,5 +1,5 @@
 name: CloudNativePG
-source: github.com/cloudnative-pg/cloudnative-pg
+source: github.com/cloudnative-pg/cloudnative-pg, commit a95a534d (August 2026); only kinds were checked
 kinds:
   - match: ["*.postgresql.cnpg.io"]
     readsSecrets: true
@@ -20,6 +20,19 @@ kinds:
       change: is suspended
       rule: Backups
       why: its backups could be mistaken for those of the real cluster
+  # A Backup writes to the archive, and a Subscription uses a replication slot of another database.
+  - match: ["*.postgresql.cnpg.io"]
+    except:
+      - ClusterImageCatalog.postgresql.cnpg.io
+      - Database.postgresql.cnpg.io
+      - DatabaseRole.postgresql.cnpg.io
+      - ImageCatalog.postgresql.cnpg.io
+      - Pooler.postgresql.cnpg.io
+      - Publication.postgresql.cnpg.io
+    drill:
+      omit: true
+      rule: Backups
+      why: it could change the real database or its archive
 ---
 object:
   apiVersion: postgresql.cnpg.io/v1
@@ -29,3 +42,15 @@ want:
   createsSecret: example-app
   images: postgresql:17
   drill: loses spec.backup
+---
+object: {apiVersion: postgresql.cnpg.io/v1, kind: Backup}
+want:
+  drill: is omitted
+---
+object: {apiVersion: postgresql.cnpg.io/v1, kind: Subscription}
+want:
+  drill: is omitted
+---
+object: {apiVersion: postgresql.cnpg.io/v1, kind: Pooler}
+want:
+  drill: is unchanged

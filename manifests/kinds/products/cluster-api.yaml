@@ -29,3 +29,7 @@ object: {apiVersion: cluster.x-k8s.io/v1beta2, kind: Cluster}
 want:
   external: 'Cluster without an ID: deleted'
   drill: is paused
+---
+image: registry.k8s.io/cluster-api/cluster-api-controller
+want:
+  drill: has 0 replicas

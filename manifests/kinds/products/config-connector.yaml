@@ -30,7 +30,7 @@ kinds:
         - when: annotations[?'cnrm.cloud.google.com/deletion-policy'].orValue('') == 'abandon'
           why: its annotation cnrm.cloud.google.com/deletion-policy is abandon
 ---
-image: example.com/cnrm/controller:1.0
+image: gcr.io/gke-release/cnrm/controller
 want:
   drill: has 0 replicas
 ---

@@ -53,7 +53,7 @@ kinds:
         - when: spec.?deletionPolicy.orValue('') == 'Orphan' && '*' in spec.?managementPolicies.orValue(['*'])
           why: its spec.deletionPolicy is Orphan
 ---
-image: example.com/crossplane/crossplane:1.0
+image: xpkg.crossplane.io/crossplane/crossplane
 want:
   drill: has 0 replicas
   installs: pkg.crossplane.io

@@ -1,5 +1,5 @@
 name: external-dns
-source: github.com/kubernetes-sigs/external-dns
+source: github.com/kubernetes-sigs/external-dns, commit 2bf1bf8a (August 2026); only the image was checked
 controllers:
   - images: [external-dns]
     names: [external-dns]
@@ -8,6 +8,6 @@ controllers:
     drill: Stop
     why: it would point DNS names at the drill
 ---
-image: example.com/external-dns:1.0
+image: registry.k8s.io/external-dns/external-dns
 want:
   drill: has 0 replicas

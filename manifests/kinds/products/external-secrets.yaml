@@ -1,5 +1,5 @@
 name: external-secrets
-source: github.com/external-secrets/external-secrets
+source: github.com/external-secrets/external-secrets, commit cc5bfbc2 (August 2026); only images and kinds were checked
 controllers:
   - images: [external-secrets]
     names: [external-secrets]
@@ -19,13 +19,15 @@ kinds:
   - match: [ClusterExternalSecret.external-secrets.io]
     creates:
       - {kind: Secret, names: ["{spec.externalSecretSpec.target.name}", "{spec.externalSecretName}", "{metadata.name}"], namespace: "*"}
-  - match: [PushSecret.external-secrets.io, ClusterPushSecret.external-secrets.io]
+  # That leaves PushSecret and ClusterPushSecret.
+  - match: ["*.external-secrets.io"]
+    except: ["*ExternalSecret.external-secrets.io", "*SecretStore.external-secrets.io"]
     drill:
       omit: true
       rule: PushSecret
       why: it would write to an external store
 ---
-image: example.com/external-secrets:1.0
+image: ghcr.io/external-secrets/external-secrets
 want:
   drill: runs unchanged
 ---
@@ -43,3 +45,7 @@ want:
 object: {apiVersion: external-secrets.io/v1alpha1, kind: PushSecret}
 want:
   drill: is omitted
+---
+object: {apiVersion: external-secrets.io/v1, kind: ClusterSecretStore}
+want:
+  drill: is unchanged

@@ -6,6 +6,6 @@ controllers:
     drill: Stop
     why: it would run real jobs
 ---
-image: example.com/gitlab-runner:1.0
+image: registry.gitlab.com/gitlab-org/gitlab-runner
 want:
   drill: has 0 replicas

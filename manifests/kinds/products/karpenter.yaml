@@ -16,7 +16,7 @@ kinds:
       type: Machine
       composes: true
 ---
-image: example.com/karpenter/controller:1.0
+image: public.ecr.aws/karpenter/controller
 want:
   drill: has 0 replicas
 ---

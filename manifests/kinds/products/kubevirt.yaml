@@ -10,6 +10,6 @@ kinds:
     creates:
       - {kind: PersistentVolumeClaim, names: ["{metadata.name}"], unordered: true}
 ---
-image: example.com/kubevirt/virt-operator:1.0
+image: quay.io/kubevirt/virt-operator
 want:
   installs: kubevirt.io

@@ -1,19 +1,17 @@
 name: MetalLB
-source: github.com/metallb/metallb
+source: github.com/metallb/metallb, commit 7938d3f8 (July 2026); only the kinds of metallb.io were checked
 addressAnnotations: [metallb.io/loadBalancerIPs, metallb.universe.tf/loadBalancerIPs]
 kinds:
-  - match:
-      - BGPPeer.metallb.io
-      - BGPAdvertisement.metallb.io
-      - L2Advertisement.metallb.io
-      - IPAddressPool.metallb.io
-      - AddressPool.metallb.io
-      - FRRConfiguration.frrk8s.metallb.io
+  - match: ["*.metallb.io", "*.frrk8s.metallb.io"]
     drill:
       omit: true
       rule: Announcement
       why: it would announce the drill's addresses in the real network
 ---
 object: {apiVersion: metallb.io/v1beta1, kind: IPAddressPool}
+want:
+  drill: is omitted
+---
+object: {apiVersion: metallb.io/v1beta1, kind: Unlisted}
 want:
   drill: is omitted

@@ -1,11 +1,22 @@
 name: ngrok
-source: github.com/ngrok/ngrok-operator
+source: github.com/ngrok/ngrok-operator, commit 024dfe18 (August 2026); only images and kinds were checked
 controllers:
   - images: [ngrok, ngrok-*]
     names: [ngrok-operator]
+    handles: ["*.*.k8s.ngrok.com"]
     drill: Stop
     why: it would send real requests to the drill
+kinds:
+  - match: ["*.*.k8s.ngrok.com"]
+    drill:
+      omit: true
+      rule: Announcement
+      why: it would send real requests to the drill
 ---
-image: example.com/ngrok:1.0
+image: ngrok/ngrok-operator
 want:
   drill: has 0 replicas
+---
+object: {apiVersion: ngrok.k8s.ngrok.com/v1alpha1, kind: CloudEndpoint}
+want:
+  drill: is omitted

@@ -3,6 +3,11 @@ source: the documentation of each product
 # Products that only follow a common convention. Give one its own file when Refloat learns more about it.
 nodeDirectories: [/opt/local-path-provisioner, /var/lib/longhorn, /var/openebs]
 ephemeralDrivers: [csi.spiffe.io]
+controllers:
+  - name: SPIFFE CSI driver
+    images: [spiffe-csi-driver]
+    drill: Run
+    why: it only mounts a socket of the node
 kinds:
   - match:
       - "*.apps.emqx.io"
@@ -38,3 +43,8 @@ kinds:
 object: {apiVersion: k8s.keycloak.org/v2alpha1, kind: Keycloak}
 want:
   createsSecret: example-initial-admin
+---
+image: ghcr.io/spiffe/spiffe-csi-driver
+want:
+  drill: runs unchanged
+  egress: restricted

@@ -16,3 +16,7 @@ kinds:
 object: {apiVersion: refloat.dev/v1alpha1, kind: RecoveryRun}
 want:
   drill: is omitted
+---
+image: ghcr.io/refloat-dev/refloat
+want:
+  drill: has 0 replicas

@@ -1,8 +1,8 @@
 name: Secrets Store CSI Driver
-source: github.com/kubernetes-sigs/secrets-store-csi-driver
+source: github.com/kubernetes-sigs/secrets-store-csi-driver, commit 0aad886f (v1.6.0); only images and kinds were checked
 ephemeralDrivers: [secrets-store.csi.k8s.io]
 controllers:
-  - images: [secrets-store-csi-driver*]
+  - images: ["*secrets-store/driver", secrets-store-csi-driver*]
     drill: Run
     why: it only reads in a drill; add its secret stores to spec.drill.egress of the plan
 kinds:
@@ -10,6 +10,26 @@ kinds:
     creates:
       - {kind: Secret, names: ["{spec.secretObjects.secretName}"], unordered: true}
 ---
-image: example.com/secrets-store-csi-driver:1.0
+image: public.ecr.aws/aws-secrets-manager/secrets-store-csi-driver-provider-aws
 want:
   drill: runs unchanged
+---
+# The registrar is also part of storage drivers, which can connect to any address.
+object:
+  apiVersion: apps/v1
+  kind: DaemonSet
+  spec:
+    template:
+      metadata: {labels: {app: csi-secrets-store}}
+      spec:
+        containers:
+          - {name: node-driver-registrar, image: registry.k8s.io/sig-storage/csi-node-driver-registrar}
+          - {name: secrets-store, image: registry.k8s.io/csi-secrets-store/driver}
+want:
+  drill: runs unchanged
+  egress: restricted
+---
+image: mcr.microsoft.com/oss/v2/kubernetes-csi/secrets-store/driver
+want:
+  drill: runs unchanged
+  egress: restricted

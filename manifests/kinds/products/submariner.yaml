@@ -16,3 +16,7 @@ kinds:
 object: {apiVersion: submariner.io/v1alpha1, kind: Broker}
 want:
   drill: is omitted
+---
+image: quay.io/submariner/submariner-operator
+want:
+  drill: has 0 replicas

@@ -6,7 +6,17 @@ controllers:
     handles: ["*.tailscale.com"]
     drill: Stop
     why: it would send real requests to the drill
+kinds:
+  - match: ["*.tailscale.com"]
+    drill:
+      omit: true
+      rule: Announcement
+      why: it would send real requests to the drill
 ---
-image: example.com/tailscale:1.0
+image: tailscale/k8s-operator
 want:
   drill: has 0 replicas
+---
+object: {apiVersion: tailscale.com/v1alpha1, kind: Connector}
+want:
+  drill: is omitted

@@ -1,7 +1,7 @@
 name: tofu-controller
 source: github.com/flux-iac/tofu-controller
 controllers:
-  - images: [tf-controller, tofu-controller]
+  - images: [tf-controller, tofu-controller, flux-iac/branch-planner]
     names: [tf-controller, tofu-controller]
     handles: ["*.infra.contrib.fluxcd.io"]
     drill: Stop
@@ -17,7 +17,7 @@ kinds:
     creates:
       - {kind: Secret, names: ["{spec.writeOutputsToSecret.name}"], namespace: "{spec.writeOutputsToSecret.namespace}"}
 ---
-image: example.com/tofu-controller:1.0
+image: ghcr.io/flux-iac/tofu-controller
 want:
   drill: has 0 replicas
 ---
@@ -28,3 +28,7 @@ object:
 want:
   createsSecret: outputs
   drill: is suspended
+---
+image: ghcr.io/flux-iac/branch-planner
+want:
+  drill: has 0 replicas

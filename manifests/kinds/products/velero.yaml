@@ -1,5 +1,5 @@
 name: Velero
-source: velero.io/docs
+source: github.com/vmware-tanzu/velero, commit d30d389b (May 2026); only kinds were checked
 # Two things are code: manifests/verify/loss/velero.go finds the backups that cover an object or a volume, and
 # manifests/apply/restore.go handles the Restores of a run.
 controllers:
@@ -33,6 +33,12 @@ kinds:
       change: is read-only
       rule: Backups
       why: it would change backups of the real cluster
+  - match: ["*.velero.io"]
+    except: [Restore.velero.io, VolumeSnapshotLocation.velero.io]
+    drill:
+      omit: true
+      rule: Backups
+      why: it could write to the backup storage of the real cluster
   # A restore must be complete, because objects that are applied later can write to the data.
   - match: [Restore.velero.io]
     health:
@@ -61,7 +67,7 @@ kinds:
       - ServerStatusRequest.velero.io
     record: a record of Velero
 ---
-image: example.com/velero/velero:1.0
+image: velero/velero
 want:
   drill: has 0 replicas
 ---
@@ -87,3 +93,7 @@ object:
   status: {phase: FailedValidation, validationErrors: [backup not found]}
 want:
   health: 'Failed: the restore is FailedValidation: backup not found'
+---
+object: {apiVersion: velero.io/v2alpha1, kind: DataUpload}
+want:
+  drill: is omitted
