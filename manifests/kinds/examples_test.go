@@ -58,9 +58,13 @@ var answers = map[string]func(o manifests.Object, want string) string{
 		}
 		return "restricted"
 	},
-	"createsSecret": func(o manifests.Object, name string) string {
-		_, found := generated.Of([]manifests.Object{o}, nil).LikelyMaker(manifests.ID{Kind: "Secret", Namespace: o.GetNamespace(), Name: name})
-		return map[bool]string{true: name}[found]
+	"createsSecret": func(o manifests.Object, want string) string {
+		id := manifests.ID{Kind: "Secret", Namespace: o.GetNamespace(), Name: want}
+		if namespace, name, elsewhere := strings.Cut(want, "/"); elsewhere {
+			id.Namespace, id.Name = namespace, name
+		}
+		_, found := generated.Of([]manifests.Object{o}, nil).LikelyMaker(id)
+		return map[bool]string{true: want}[found]
 	},
 	"installs": func(o manifests.Object, group string) string {
 		_, found := generated.Of([]manifests.Object{o}, nil).Installer(group)

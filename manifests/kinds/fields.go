@@ -88,7 +88,8 @@ type Creation struct {
 	Kind string `json:"kind"`
 	// Names are tried in order, until the object has the path of one.
 	Names []Template `json:"names"`
-	// Namespace is * for all namespaces. The default is that of the object.
+	// Namespace is * for all namespaces. The default is that of the object. If the path passes through the
+	// same list as that of the names, each name gets the namespace of its element.
 	Namespace Template `json:"namespace"`
 	// Unordered is true if the apply order must not depend on it, as when only a running pod causes it.
 	Unordered bool `json:"unordered"`
@@ -99,8 +100,13 @@ func (c Creation) IDs(object map[string]any, namespace string) (ids []manifests.
 	if namespace = cmp.Or(c.Namespace.Text(object), namespace); namespace == "*" {
 		namespace = ""
 	}
+	namespaces := c.Namespace.All(object)
 	for _, template := range c.Names {
-		for _, name := range template.All(object) {
+		names := template.All(object)
+		for i, name := range names {
+			if len(names) > 1 && len(namespaces) == len(names) {
+				namespace = namespaces[i]
+			}
 			ids = append(ids, manifests.ID{Kind: c.Kind, Namespace: namespace, Name: name})
 		}
 		if len(ids) > 0 {

@@ -1,5 +1,6 @@
 name: Crossplane
-source: github.com/crossplane/crossplane
+source: github.com/crossplane, crossplane 2d040d2d and crossplane-runtime 4e7ed235 (August 2026); only the image, the
+  API groups and the deletion policies were checked
 controllers:
   - images: [crossplane, universal-crossplane, upbound/provider-*, crossplane-contrib/provider-*]
     names: [crossplane, crossplane-rbac-manager]
@@ -7,7 +8,7 @@ controllers:
     drill: Stop
     why: it would create or take over cloud resources
   - images: ["*crossplane/crossplane*"]
-    installsCRDs: [pkg.crossplane.io, apiextensions.crossplane.io]
+    installsCRDs: [pkg.crossplane.io, apiextensions.crossplane.io, ops.crossplane.io, protection.crossplane.io]
 kinds:
   - match: [Provider.pkg.crossplane.io, Function.pkg.crossplane.io, Configuration.pkg.crossplane.io]
     health: {conditions: [Installed, Healthy]}
@@ -22,7 +23,7 @@ kinds:
   - match: ["*.*"]
     creates:
       - {kind: Secret, names: ["{spec.writeConnectionSecretToRef.name}"], namespace: "{spec.writeConnectionSecretToRef.namespace}"}
-      - {kind: Secret, names: ["{spec.publishConnectionDetailsTo.name}"], namespace: "{spec.publishConnectionDetailsTo.namespace}"}
+      - {kind: Secret, names: ["{spec.publishConnectionDetailsTo.name}"]}
   - external:
       type: CloudResource
       categories: [composite, claim]
@@ -50,13 +51,13 @@ kinds:
           why: its annotation crossplane.io/paused is true
         - when: spec.?managementPolicies.orValue(['*']).all(p, p != '*' && p != 'Delete')
           why: its spec.managementPolicies lack Delete
-        - when: spec.?deletionPolicy.orValue('') == 'Orphan' && '*' in spec.?managementPolicies.orValue(['*'])
+        - when: spec.?deletionPolicy.orValue('') == 'Orphan' && !('Delete' in spec.?managementPolicies.orValue([]))
           why: its spec.deletionPolicy is Orphan
 ---
 image: xpkg.crossplane.io/crossplane/crossplane
 want:
   drill: has 0 replicas
-  installs: pkg.crossplane.io
+  installs: protection.crossplane.io
 ---
 object:
   apiVersion: pkg.crossplane.io/v1
@@ -76,3 +77,10 @@ want:
   external: 'CloudResource orders: its spec.deletionPolicy is Orphan'
   createsSecret: db
   drill: is paused
+---
+object:
+  apiVersion: rds.aws.upbound.io/v1beta1
+  kind: Instance
+  spec: {deletionPolicy: Orphan, managementPolicies: ["*", Delete]}
+want:
+  external: 'CloudResource without an ID: deleted'

@@ -1,9 +1,9 @@
 name: Doppler
-source: github.com/DopplerHQ/kubernetes-operator
+source: github.com/DopplerHQ/kubernetes-operator, commit bdec485 (after v1.7.1)
 kinds:
   - match: [DopplerSecret.secrets.doppler.com]
     creates:
-      - {kind: Secret, names: ["{spec.managedSecret.name}", "{metadata.name}"]}
+      - {kind: Secret, names: ["{spec.managedSecret.name}"], namespace: "{spec.managedSecret.namespace}"}
 ---
 object:
   apiVersion: secrets.doppler.com/v1alpha1
@@ -11,3 +11,11 @@ object:
   spec: {managedSecret: {name: db}}
 want:
   createsSecret: db
+---
+object:
+  apiVersion: secrets.doppler.com/v1alpha1
+  kind: DopplerSecret
+  metadata: {namespace: doppler-operator-system}
+  spec: {managedSecret: {name: db, namespace: shop}}
+want:
+  createsSecret: shop/db

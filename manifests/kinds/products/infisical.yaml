@@ -1,9 +1,24 @@
 name: Infisical
-source: infisical.com/docs
+source: github.com/Infisical/kubernetes-operator, v0.11.5
 kinds:
+  - match: [InfisicalSecret.secrets.infisical.com, InfisicalDynamicSecret.secrets.infisical.com]
+    creates:
+      - kind: Secret
+        names: ["{spec.managedSecretReference.secretName}"]
+        namespace: "{spec.managedSecretReference.secretNamespace}"
   - match: [InfisicalSecret.secrets.infisical.com]
     creates:
-      - {kind: Secret, names: ["{spec.managedSecretReference.secretName}", "{metadata.name}"]}
+      - kind: Secret
+        names: ["{spec.managedKubeSecretReferences.secretName}"]
+        namespace: "{spec.managedKubeSecretReferences.secretNamespace}"
+      - kind: ConfigMap
+        names: ["{spec.managedKubeConfigMapReferences.configMapName}"]
+        namespace: "{spec.managedKubeConfigMapReferences.configMapNamespace}"
+  # Each target is one of the two kinds. A path cannot select by the field that says which.
+  - match: [InfisicalStaticSecret.secrets.infisical.com]
+    creates:
+      - {kind: Secret, names: ["{spec.targets.name}"], namespace: "{spec.targets.namespace}"}
+      - {kind: ConfigMap, names: ["{spec.targets.name}"], namespace: "{spec.targets.namespace}"}
   # That leaves InfisicalPushSecret.
   - match: ["*.secrets.infisical.com"]
     except:
@@ -34,3 +49,13 @@ want:
 object: {apiVersion: secrets.infisical.com/v1alpha1, kind: InfisicalSecret}
 want:
   drill: is unchanged
+---
+object:
+  apiVersion: secrets.infisical.com/v1alpha1
+  kind: InfisicalSecret
+  spec:
+    managedKubeSecretReferences:
+      - {secretName: db, secretNamespace: shop}
+      - {secretName: token, secretNamespace: billing}
+want:
+  createsSecret: billing/token

@@ -1,8 +1,9 @@
 name: kro
-source: kro.run
+source: github.com/kubernetes-sigs/kro, commit 0302e659 (August 2026); only kinds were checked
 kinds:
+  # A definition can give its instances another API group. Add such a group in a file of your own.
   - match: ["*.kro.run"]
-    except: [ResourceGraphDefinition.kro.run, GraphRevision.kro.run]
+    except: [ResourceGraphDefinition.kro.run]
     external:
       type: CloudResource
       composes: true

@@ -1,5 +1,5 @@
 name: Sealed Secrets
-source: github.com/bitnami-labs/sealed-secrets
+source: github.com/bitnami-labs/sealed-secrets, commit 86671a88 (after v0.36.6); only the image and the name of the Secret were checked
 controllers:
   - name: sealed-secrets
     images: ["*sealed-secrets*", "*sealed-secrets*/*"]
@@ -10,11 +10,12 @@ kinds:
     health: {conditions: [Synced]}
     drill: {procedure: secretToCome}
     creates:
-      - {kind: Secret, names: ["{spec.template.metadata.name}", "{metadata.name}"]}
+      - {kind: Secret, names: ["{metadata.name}"]}
 ---
 object:
   apiVersion: bitnami.com/v1alpha1
   kind: SealedSecret
+  spec: {template: {metadata: {name: ignored}}}
   status: {conditions: [{type: Synced, status: "False"}]}
 want:
   health: 'Progressing: it is not Synced'

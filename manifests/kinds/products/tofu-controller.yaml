@@ -1,5 +1,5 @@
 name: tofu-controller
-source: github.com/flux-iac/tofu-controller
+source: github.com/flux-iac/tofu-controller, v0.16.5
 controllers:
   - images: [tf-controller, tofu-controller, flux-iac/branch-planner]
     names: [tf-controller, tofu-controller]
@@ -15,7 +15,7 @@ kinds:
       rule: CloudResource
       why: it would change resources outside the cluster
     creates:
-      - {kind: Secret, names: ["{spec.writeOutputsToSecret.name}"], namespace: "{spec.writeOutputsToSecret.namespace}"}
+      - {kind: Secret, names: ["{spec.writeOutputsToSecret.name}"]}
 ---
 image: ghcr.io/flux-iac/tofu-controller
 want:
