@@ -150,28 +150,29 @@ func selects(selector, labels map[string]string) bool {
 // unanswered handles the objects of stopped controllers. It omits objects whose kind the
 // controller would define. It ignores the health of the others.
 func (q *quarantine) unanswered() {
-	made := map[schema.GroupKind]bool{}
-	if q.stoppedControllers["Crossplane"] != nil {
-		for _, o := range q.objects {
-			for _, kind := range manifests.KindsMadeFrom(o.Unstructured) {
-				if o.ID().Group == "apiextensions.crossplane.io" {
-					made[kind.GroupKind] = true
-				}
-			}
-		}
-	}
 	names := make([]string, 0, len(q.stoppedControllers))
 	for name := range q.stoppedControllers {
 		names = append(names, name)
 	}
 	slices.Sort(names)
+	// made has the controller that would create the CRD of a kind from another object, as Crossplane does.
+	made := map[schema.GroupKind]string{}
+	for _, o := range q.objects {
+		for _, kind := range manifests.KindsMadeFrom(o.Unstructured) {
+			for _, name := range names {
+				if q.stoppedControllers[name].Handles.Match(o.ID().GroupKind()) {
+					made[kind.GroupKind] = name
+				}
+			}
+		}
+	}
 	for i, o := range q.objects {
 		gk := o.ID().GroupKind()
 		if q.gone[i] || q.keeps(o.ID()) {
 			continue
 		}
-		if made[gk] {
-			q.omit(i, "KnownController", "Crossplane defines its kind and is stopped")
+		if name := made[gk]; name != "" {
+			q.omit(i, "KnownController", name+" defines its kind and is stopped")
 			continue
 		}
 		for _, name := range names {

@@ -35,19 +35,14 @@ var procedures = map[string]kindRule{
 	"build":              build,
 	"calicoPolicy":       calicoPolicy,
 	"ciliumPolicy":       ciliumPolicy,
-	"clusterVersion":     clusterVersion,
-	"envoyProxy":         envoyProxy,
 	"gateway":            gateway,
 	"imageRegistry":      imageRegistry,
 	"ingressController":  ingressController,
 	"issuer":             issuer,
-	"monitoringStack":    monitoringStack,
 	"observeOnly":        observeOnly,
 	"outsideSet":         outsideSet,
 	"postgres":           postgres,
-	"prometheus":         prometheus,
 	"secretToCome":       secretToCome,
-	"thanosRuler":        thanosRuler,
 }
 
 // bringsBack is why GitOps tools do not run in a drill.
@@ -72,7 +67,7 @@ func (q *quarantine) byKind() {
 			rule(q, i)
 		}
 		switch known := kinds.Of(id.GroupKind()).Drill; {
-		case (known == nil || known.Set != nil && !known.AllowCredentials) && q.armed(i) != "":
+		case (known == nil || (known.Set != nil || known.Remove != nil) && !known.AllowCredentials) && q.armed(i) != "":
 			q.refuse(i, q.armed(i)+", and no drill rule covers it", disableOrKeep(id, Omit))
 		case known != nil:
 			q.byProduct(i, known)
@@ -88,6 +83,11 @@ func (q *quarantine) byProduct(i int, d *kinds.Drill) {
 	}
 	if q.merge(i, d.Set) {
 		q.record(i, d.Rule, cmp.Or(d.Change, "is paused"), d.Why)
+	}
+	for _, r := range d.Remove {
+		for _, field := range r.Fields {
+			q.dropField(i, r.Rule, r.Why, field.Fields()...)
+		}
 	}
 	if d.IgnoreHealth {
 		q.rules(i).HealthIgnored = true

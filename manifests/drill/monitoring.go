@@ -63,12 +63,6 @@ func monitoringConfig(q *quarantine, i int) {
 	q.set(i, string(text), "data", key)
 }
 
-func monitoringStack(q *quarantine, i int) {
-	for _, o := range outlets {
-		q.dropAll(i, o.rule, o.why, []string{"spec", "prometheusConfig", o.field})
-	}
-}
-
 // alertmanagerOfOpenShift reports whether a Secret configures an Alertmanager of OpenShift.
 func alertmanagerOfOpenShift(namespace, name string) bool {
 	return namespace == platformMonitoring && name == "alertmanager-main" || namespace == userMonitoring && name == "alertmanager-user-workload"

@@ -19,13 +19,9 @@ func build(q *quarantine, i int) {
 func imageRegistry(q *quarantine, i int) {
 	for _, storage := range slices.Sorted(maps.Keys(nested.Map(q.objects[i].Object, "spec", "storage"))) {
 		if storage != "emptyDir" && storage != "pvc" && storage != "managementState" {
-			q.dropAll(i, "CloudResource", "it would change the images of the real cluster", []string{"spec", "storage", storage})
+			q.dropField(i, "CloudResource", "it would change the images of the real cluster", "spec", "storage", storage)
 		}
 	}
-}
-
-func clusterVersion(q *quarantine, i int) {
-	q.dropAll(i, "Metrics", metricsWhy, []string{"spec", "clusterID"})
 }
 
 // ingressController omits a router with a domain, because OpenShift creates DNS records for it.

@@ -55,12 +55,6 @@ func gateway(q *quarantine, i int) {
 	q.record(i, "LoadBalancer", "is not checked for health", "it gets no address without a load balancer")
 }
 
-func envoyProxy(q *quarantine, i int) {
-	if q.set(i, "ClusterIP", "spec", "provider", "kubernetes", "envoyService", "type") {
-		q.record(i, "LoadBalancer", "uses a Service of type ClusterIP", "a load balancer costs money and could take the address of the real one")
-	}
-}
-
 // issuer makes a cert-manager issuer self-signed, so that Certificates become ready without an
 // external CA. Issuers that use a CA key in the cluster are not changed.
 func issuer(q *quarantine, i int) {
@@ -127,24 +121,10 @@ func alertmanagerConfig(q *quarantine, i int) {
 	}
 }
 
-func prometheus(q *quarantine, i int) {
-	q.dropAll(i, "Metrics", metricsWhy,
-		[]string{"spec", "remoteWrite"}, []string{"spec", "thanos", "objectStorageConfig"}, []string{"spec", "thanos", "objectStorageConfigFile"})
-	q.dropAll(i, "Alerts", alertsWhy, []string{"spec", "additionalAlertManagerConfigs"})
-}
-
-func thanosRuler(q *quarantine, i int) {
-	q.dropAll(i, "Metrics", metricsWhy,
-		[]string{"spec", "remoteWrite"}, []string{"spec", "objectStorageConfig"}, []string{"spec", "objectStorageConfigFile"})
-	q.dropAll(i, "Alerts", alertsWhy, []string{"spec", "alertmanagersConfig"}, []string{"spec", "alertmanagersUrl"})
-}
-
-// dropAll removes fields and records those that existed.
-func (q *quarantine) dropAll(i int, rule, why string, fields ...[]string) {
-	for _, path := range fields {
-		if q.drop(i, path...) {
-			q.record(i, rule, "loses "+strings.Join(path, "."), why)
-		}
+// dropField removes a field, and records that if it existed.
+func (q *quarantine) dropField(i int, rule, why string, path ...string) {
+	if q.drop(i, path...) {
+		q.record(i, rule, "loses "+strings.Join(path, "."), why)
 	}
 }
 
@@ -166,7 +146,7 @@ func applicationSet(q *quarantine, i int) {
 // postgres disables archiving, because it would write to the archive of the real database.
 func postgres(q *quarantine, i int) {
 	const why = "it would write to the archive of the real database"
-	q.dropAll(i, "Backups", why, []string{"spec", "backup"})
+	q.dropField(i, "Backups", why, "spec", "backup")
 	for _, key := range identities {
 		if q.drop(i, "spec", "serviceAccountTemplate", "metadata", "annotations", key) {
 			q.record(i, "CloudIdentity", "loses "+key, why)

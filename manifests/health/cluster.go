@@ -6,6 +6,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
@@ -122,14 +123,6 @@ func apiService(u *unstructured.Unstructured, env Environment) Assessment {
 	return progressing("the API server has not checked it yet")
 }
 
-// injectors are annotations that make a controller fill in the caBundle.
-var injectors = []string{
-	"cert-manager.io/inject-ca-from",
-	"cert-manager.io/inject-ca-from-secret",
-	"cert-manager.io/inject-apiserver-ca",
-	"service.beta.openshift.io/inject-cabundle",
-}
-
 func webhooks(u *unstructured.Unstructured, env Environment) Assessment {
 	list, _, _ := unstructured.NestedFieldNoCopy(u.Object, "webhooks")
 	var backends, bare []string
@@ -146,20 +139,10 @@ func webhooks(u *unstructured.Unstructured, env Environment) Assessment {
 	switch {
 	case env.Simulated && len(backends) > 0:
 		return notProvable("its webhooks are answered by Service %s, which does not run on a simulated cluster", backends[0])
-	case len(bare) > 0 && injected(u):
+	case len(bare) > 0 && kinds.InjectsCA(u.GetAnnotations()):
 		return progressing("webhook %s waits for its caBundle to be injected", bare[0])
 	case len(bare) > 0:
 		return healthy("webhook %s has no caBundle, so calls fail until a controller adds one", bare[0])
 	}
 	return healthy("")
-}
-
-func injected(u *unstructured.Unstructured) bool {
-	annotations := u.GetAnnotations()
-	for _, key := range injectors {
-		if annotations[key] != "" {
-			return true
-		}
-	}
-	return false
 }

@@ -14,10 +14,14 @@ type Product struct {
 
 	// AddressAnnotations request fixed addresses for a Service or Gateway, separated by commas.
 	AddressAnnotations []string `json:"addressAnnotations"`
+	// CAAnnotations ask the product to write a CA into the caBundle of a webhook, API service or CRD.
+	CAAnnotations []string `json:"caAnnotations"`
 	// NodeDirectories are directories of nodes that hold no data besides that of volumes.
 	NodeDirectories []string `json:"nodeDirectories"`
 	// EphemeralDrivers are CSI drivers whose inline volumes are created and deleted with their pod.
 	EphemeralDrivers []string `json:"ephemeralDrivers"`
+	// ExternalDrivers are CSI drivers that always store data outside of the cluster.
+	ExternalDrivers []string `json:"externalDrivers"`
 	// EnvPrefixes start the names of variables that the product adds to workloads to restart them.
 	EnvPrefixes []string `json:"envPrefixes"`
 }
@@ -58,6 +62,8 @@ type Facts struct {
 
 	// PodTemplates are the paths of the pod templates. * is each element of a list or map.
 	PodTemplates []Path `json:"podTemplates"`
+	// NoPods is true if an object causes no pods in its namespace. Lint assumes that other custom resources do.
+	NoPods bool `json:"noPods"`
 	// PlainWorkload is true if the pods are as in spec.template, and spec.replicas is their number.
 	PlainWorkload bool `json:"plainWorkload"`
 	// DataOnNodes is true if a hostPath volume of the pods can hold their data.
@@ -105,11 +111,21 @@ type Drill struct {
 	// Set is merged into the object. Change describes that; the default is "is paused".
 	Set    Fields `json:"set"`
 	Change string `json:"change"`
+	// Remove takes fields out of the object.
+	Remove []Removal `json:"remove"`
 	// Procedure names a function of package drill, for a change that depends on the object.
 	Procedure string `json:"procedure"`
 	// IgnoreHealth is true if the changed object never becomes healthy.
 	IgnoreHealth bool `json:"ignoreHealth"`
-	// AllowCredentials is true if the object cannot use cloud credentials or real volumes after Set.
-	// Otherwise, a drill refuses an object that has them.
+	// AllowCredentials is true if the object cannot use cloud credentials or real volumes after Set
+	// and Remove. Otherwise, a drill refuses an object that has them.
 	AllowCredentials bool `json:"allowCredentials"`
+}
+
+// Removal has fields that a drill removes for one reason. Rule and Why are as in Drill.
+type Removal struct {
+	// Fields cannot pass through lists.
+	Fields []Path `json:"fields"`
+	Rule   string `json:"rule"`
+	Why    string `json:"why"`
 }

@@ -184,6 +184,12 @@ func Collect(list func(*Product) []string) (all []string) {
 	return all
 }
 
+// InjectsCA reports whether the annotations of an object ask a product to fill in its caBundle.
+func InjectsCA(annotations map[string]string) bool {
+	keys := Collect(func(p *Product) []string { return p.CAAnnotations })
+	return slices.ContainsFunc(keys, func(key string) bool { return annotations[key] != "" })
+}
+
 // Fields are a part of an object.
 type Fields map[string]any
 

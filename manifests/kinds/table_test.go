@@ -1,8 +1,10 @@
 package kinds
 
 import (
+	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -20,6 +22,20 @@ func TestProducts(t *testing.T) {
 			t.Errorf("two products are named %s", p.Name)
 		}
 		names[p.Name] = true
+	}
+}
+
+// A file names the code that knows more about its product. Readers rely on these paths.
+func TestProductsNameExistingCode(t *testing.T) {
+	paths := regexp.MustCompile(`\b(manifests|recovery)(/\w+)+(\.go)?`)
+	files, _ := fs.Glob(embedded, "products/*")
+	for _, file := range files {
+		content, _ := embedded.ReadFile(file)
+		for _, path := range paths.FindAllString(string(content), -1) {
+			if _, err := os.Stat(filepath.Join("..", "..", path)); err != nil {
+				t.Errorf("%s: %v", file, err)
+			}
+		}
 	}
 }
 
@@ -56,7 +72,8 @@ func TestInvalidFiles(t *testing.T) {
 		"controllers: [{images: ['[']}]":                               "syntax error",
 		"controllers: [{images: [a], drill: stop}]":                    `unknown drill "stop"`,
 		"envPrefixes: ['']":                                            "would match everything",
-		kind + "drill: {rule: A, why: b}}]":                            "needs omit, set or procedure",
+		kind + "drill: {rule: A, why: b}}]":                            "needs omit, set, remove or procedure",
+		kind + "drill: {remove: [{rule: A, why: b}]}}]":                "needs fields, rule and why",
 		kind + "creates: [{kind: Secret}]}]":                           "needs kind and names",
 		kind + "external: {type: Database}}]":                          "unknown external.type",
 		kind + "health: {rules: [{status: Failed}]}}]":                 "needs a condition",

@@ -101,8 +101,10 @@ func (d *Drill) validate() error {
 		return nil
 	}
 	switch changes := d.Omit || len(d.Set) > 0; {
-	case !changes && d.Procedure == "":
-		return errors.New("drill needs omit, set or procedure")
+	case !changes && d.Procedure == "" && len(d.Remove) == 0:
+		return errors.New("drill needs omit, set, remove or procedure")
+	case slices.ContainsFunc(d.Remove, func(r Removal) bool { return len(r.Fields) == 0 || r.Rule == "" || r.Why == "" }):
+		return errors.New("each entry of drill.remove needs fields, rule and why")
 	case changes && (d.Rule == "" || d.Why == ""):
 		return errors.New("drill needs rule and why")
 	}

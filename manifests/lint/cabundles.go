@@ -9,6 +9,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/decay/expiry"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
 // callee is a backend that the API server calls: a webhook, an aggregated API or a conversion.
@@ -31,7 +32,7 @@ type callee struct {
 func (c *checker) caBundles() (fixed []callee) {
 	for _, to := range c.callees() {
 		dates := expiry.Value(to.field, expiry.Decoded(nested.String(to.config, "caBundle")))
-		if len(dates) == 0 || to.of.injected() {
+		if len(dates) == 0 || kinds.InjectsCA(to.of.annotations) {
 			continue
 		}
 		service := nested.Map(to.config, "service")

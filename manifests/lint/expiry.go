@@ -3,13 +3,13 @@ package lint
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/decay/expiry"
 	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
 const (
@@ -120,7 +120,7 @@ func (c *checker) mounts(b backend, id manifests.ID) bool {
 
 // renewed reports whether a controller replaces the content of a Secret or ConfigMap.
 func (c *checker) renewed(it *item, id manifests.ID) bool {
-	if c.produced.made[id] || c.produced.granted[id] || it.injected() {
+	if c.produced.made[id] || c.produced.granted[id] || kinds.InjectsCA(it.annotations) {
 		return true
 	}
 	// These makers only copy what the repository has.
@@ -130,16 +130,6 @@ func (c *checker) renewed(it *item, id manifests.ID) bool {
 	return id.Kind == "Secret" && slices.ContainsFunc(c.byKind[certificateKind], func(cert *item) bool {
 		return cert.in(secretKind, nested.String(cert.spec, "secretName")) == id
 	})
-}
-
-// injected reports whether the object asks cert-manager or OpenShift to write a CA into it.
-func (it *item) injected() bool {
-	for key := range it.annotations {
-		if strings.HasPrefix(key, certManager+"/inject-") || strings.Contains(key, "inject-cabundle") {
-			return true
-		}
-	}
-	return false
 }
 
 // dated records a date, and reports it if it is near or has passed. after is the severity after the date.

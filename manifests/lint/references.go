@@ -8,6 +8,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	workloads "github.com/refloat-dev/refloat/manifests/kinds/workload"
 )
@@ -83,6 +84,9 @@ func (s *state) readReferences() []reference {
 		if read := readers[it.id.GroupKind()]; read != nil {
 			read(r)
 		}
+		if path := kinds.Of(it.id.GroupKind()).ScaleTarget; path != "" {
+			r.target(nested.Map(it.raw, path.Fields()...))
+		}
 		if namespace, reads := s.credentialsOf(it); reads {
 			r.credentials(it.spec, "spec", namespace)
 		}
@@ -93,16 +97,14 @@ func (s *state) readReferences() []reference {
 
 // readers contains the functions for kinds without pods.
 var readers = map[schema.GroupKind]func(reader){
-	accountKind:                              accountReferences,
-	claimKind:                                func(r reader) { r.storage(r.from.raw, "it claims storage of") },
-	ingressKind:                              ingressReferences,
-	gatewayKind:                              gatewayReferences,
-	roleBindingKind:                          bindingReferences,
-	clusterBindingKind:                       bindingReferences,
-	certificateKind:                          func(r reader) { r.issuer(nested.Map(r.from.spec, "issuerRef"), "it is signed by") },
-	externalSecretKind:                       storeReferences,
-	autoscalerKind:                           func(r reader) { r.target(nested.Map(r.from.spec, "scaleTargetRef")) },
-	{Group: "keda.sh", Kind: "ScaledObject"}: func(r reader) { r.target(nested.Map(r.from.spec, "scaleTargetRef")) },
+	accountKind:        accountReferences,
+	claimKind:          func(r reader) { r.storage(r.from.raw, "it claims storage of") },
+	ingressKind:        ingressReferences,
+	gatewayKind:        gatewayReferences,
+	roleBindingKind:    bindingReferences,
+	clusterBindingKind: bindingReferences,
+	certificateKind:    func(r reader) { r.issuer(nested.Map(r.from.spec, "issuerRef"), "it is signed by") },
+	externalSecretKind: storeReferences,
 	{Group: "autoscaling.k8s.io", Kind: "VerticalPodAutoscaler"}:  func(r reader) { r.target(nested.Map(r.from.spec, "targetRef")) },
 	{Group: "external-secrets.io", Kind: "ClusterExternalSecret"}: storeReferences,
 	mutatingKind:   injectionReferences,

@@ -86,7 +86,6 @@ var (
 	statefulSetKind    = schema.GroupKind{Group: "apps", Kind: "StatefulSet"}
 	jobKind            = schema.GroupKind{Group: "batch", Kind: "Job"}
 	budgetKind         = schema.GroupKind{Group: "policy", Kind: "PodDisruptionBudget"}
-	autoscalerKind     = schema.GroupKind{Group: "autoscaling", Kind: "HorizontalPodAutoscaler"}
 	roleKind           = schema.GroupKind{Group: rbacGroup, Kind: "Role"}
 	clusterRoleKind    = schema.GroupKind{Group: rbacGroup, Kind: "ClusterRole"}
 	roleBindingKind    = schema.GroupKind{Group: rbacGroup, Kind: "RoleBinding"}

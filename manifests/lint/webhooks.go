@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
 // webhooks reports webhooks without a backend and webhooks that block their own backend.
@@ -50,7 +51,7 @@ func (c *checker) uncertified(it *item, w map[string]any) bool {
 	if bundle := nested.String(w, "clientConfig", "caBundle"); bundle != "" && bundle != "Cg==" {
 		return false
 	}
-	return !it.injected() && !c.patched(it)
+	return !kinds.InjectsCA(it.annotations) && !c.patched(it)
 }
 
 // patched reports whether a program may write certificates to webhook configurations. This is

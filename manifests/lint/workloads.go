@@ -6,6 +6,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	workloads "github.com/refloat-dev/refloat/manifests/kinds/workload"
 )
 
@@ -127,7 +128,7 @@ func (s *state) podMaker(namespace string) *item {
 		if _, custom := s.definitions[it.id.GroupKind()]; !custom && builtinGroup(it.id.Group) {
 			continue
 		}
-		if !podless[it.id.Kind] {
+		if !kinds.Of(it.id.GroupKind()).NoPods {
 			return it
 		}
 	}
@@ -136,15 +137,6 @@ func (s *state) podMaker(namespace string) *item {
 	}
 	return nil
 }
-
-// podless contains custom kinds whose controllers create no pods.
-var podless = set("ServiceMonitor", "PodMonitor", "PrometheusRule", "Probe", "AlertmanagerConfig", "ScrapeConfig",
-	"Certificate", "Issuer", "ExternalSecret", "SecretStore", "PushSecret", "SealedSecret",
-	"Gateway", "HTTPRoute", "GRPCRoute", "TCPRoute", "TLSRoute", "UDPRoute", "ReferenceGrant", "BackendTLSPolicy",
-	"GitRepository", "OCIRepository", "HelmRepository", "Bucket", "HelmChart", "ImageRepository", "ImagePolicy",
-	"ScaledObject", "TriggerAuthentication", "VerticalPodAutoscaler", "IngressRoute", "Middleware",
-	"VirtualService", "DestinationRule", "PeerAuthentication", "AuthorizationPolicy", "Sidecar", "ServiceEntry",
-	"VolumeSnapshot", "AppProject", "CiliumNetworkPolicy")
 
 func set(names ...string) map[string]bool {
 	m := make(map[string]bool, len(names))

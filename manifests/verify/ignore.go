@@ -141,12 +141,7 @@ const aggregated = "a controller sets the rules of an aggregated role"
 // injected reports whether a controller fills in the caBundle. This is the case if an
 // annotation requests it or if the rendered caBundle is empty.
 func injected(u *unstructured.Unstructured) bool {
-	for key := range u.GetAnnotations() {
-		if strings.HasPrefix(key, "cert-manager.io/inject-") || strings.HasSuffix(key, "openshift.io/inject-cabundle") {
-			return true
-		}
-	}
-	return !hasBundle(u.Object)
+	return kinds.InjectsCA(u.GetAnnotations()) || !hasBundle(u.Object)
 }
 
 func hasBundle(v any) bool {

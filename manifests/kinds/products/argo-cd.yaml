@@ -32,6 +32,8 @@ kinds:
           details: [status.operationState.message]
   - match: [ApplicationSet.argoproj.io]
     drill: {procedure: applicationSet}
+  - match: [AppProject.argoproj.io]
+    noPods: true
 ---
 image: quay.io/argoprojlabs/argocd-image-updater
 want:

@@ -1,5 +1,11 @@
 name: cert-manager
 source: github.com/cert-manager
+# These parts are code:
+# - manifests/lint/references.go and manifests/lint/credentials.go find the issuers, Certificates and Secrets that an object needs.
+# - manifests/lint/producers.go knows the Secrets of annotated Ingresses and Gateways.
+# - manifests/order/webhooks.go orders the webhooks whose CA is injected.
+# - manifests/verify/derived.go recognizes its Secrets in a cluster.
+caAnnotations: [cert-manager.io/inject-ca-from, cert-manager.io/inject-ca-from-secret, cert-manager.io/inject-apiserver-ca]
 ephemeralDrivers: [csi.cert-manager.io, csi.cert-manager.io/spiffe, spiffe.csi.cert-manager.io]
 controllers:
   - images: [cert-manager-*]
@@ -29,6 +35,8 @@ kinds:
     creates:
       - {kind: Secret, names: ["{metadata.name}"], namespace: "*"}
       - {kind: ConfigMap, names: ["{metadata.name}"], namespace: "*"}
+  - match: [Certificate.cert-manager.io, Issuer.cert-manager.io]
+    noPods: true
 ---
 image: quay.io/jetstack/cert-manager-controller
 want:

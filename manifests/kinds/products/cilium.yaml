@@ -1,5 +1,7 @@
 name: Cilium
 source: github.com/cilium/cilium
+# These parts are code:
+# - manifests/drill/announce.go omits the Secrets of a cluster mesh.
 addressAnnotations: [io.cilium/lb-ipam-ips, lbipam.cilium.io/ips]
 controllers:
   - images: [cilium/cilium, cilium/operator-*]
@@ -31,6 +33,8 @@ kinds:
       - CiliumEndpoint.cilium.io
       - CiliumEndpointSlice.cilium.io
     record: a record of the network plugin
+  - match: [CiliumNetworkPolicy.cilium.io]
+    noPods: true
 ---
 image: quay.io/cilium/operator-generic
 want:

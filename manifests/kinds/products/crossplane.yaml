@@ -1,6 +1,10 @@
 name: Crossplane
 source: github.com/crossplane, crossplane 2d040d2d and crossplane-runtime 4e7ed235 (August 2026); only the image, the
   API groups and the deletion policies were checked
+# These parts are code:
+# - manifests/kinds.go finds the kinds that a CompositeResourceDefinition defines.
+# - manifests/lint/operands.go checks the registries of packages.
+# - recovery/drain/external.go follows a claim to its composite resource.
 controllers:
   - images: [crossplane, universal-crossplane, upbound/provider-*, crossplane-contrib/provider-*]
     names: [crossplane, crossplane-rbac-manager]

@@ -1,5 +1,8 @@
 name: external-secrets
 source: github.com/external-secrets/external-secrets, commit cc5bfbc2 (August 2026); only images and kinds were checked
+# These parts are code:
+# - manifests/lint/references.go finds the stores that an object needs.
+# - manifests/drill/credentials.go and manifests/drill/announce.go look at the keys and labels of the Secret to come.
 controllers:
   - images: [external-secrets]
     names: [external-secrets]
@@ -26,6 +29,8 @@ kinds:
       omit: true
       rule: PushSecret
       why: it would write to an external store
+  - match: [ExternalSecret.external-secrets.io, SecretStore.external-secrets.io, PushSecret.external-secrets.io]
+    noPods: true
 ---
 image: ghcr.io/external-secrets/external-secrets
 want:

@@ -51,6 +51,8 @@ kinds:
       - OCIRepository.source.toolkit.fluxcd.io
       - HelmRepository.source.toolkit.fluxcd.io
     repository: spec.url
+  - match: ["*.source.toolkit.fluxcd.io", ImageRepository.image.toolkit.fluxcd.io, ImagePolicy.image.toolkit.fluxcd.io]
+    noPods: true
 ---
 object: {apiVersion: kustomize.toolkit.fluxcd.io/v1, kind: Kustomization}
 want:

@@ -1,5 +1,7 @@
 name: Gatekeeper
 source: github.com/open-policy-agent/gatekeeper
+# These parts are code:
+# - manifests/kinds.go finds the kind that a ConstraintTemplate defines.
 kinds:
   - match: [ConstraintTemplate.templates.gatekeeper.sh]
     health:

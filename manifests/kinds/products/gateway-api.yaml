@@ -1,12 +1,20 @@
 name: Gateway API
 source: github.com/kubernetes-sigs/gateway-api
-# The health of routes is code, in manifests/health/known.go.
+# These parts are code:
+# - manifests/health/known.go has the health of routes.
+# - manifests/lint/references.go finds the objects that Gateways and routes need.
 kinds:
   - match: [GatewayClass.gateway.networking.k8s.io]
     health: {conditions: [Accepted]}
   - match: [Gateway.gateway.networking.k8s.io]
     health: {conditions: [Accepted, Programmed]}
     drill: {procedure: gateway}
+  - match:
+      - Gateway.gateway.networking.k8s.io
+      - "*Route.gateway.networking.k8s.io"
+      - ReferenceGrant.gateway.networking.k8s.io
+      - BackendTLSPolicy.gateway.networking.k8s.io
+    noPods: true
 ---
 object:
   apiVersion: gateway.networking.k8s.io/v1

@@ -1,5 +1,9 @@
 name: Karpenter
 source: github.com/kubernetes-sigs/karpenter
+# These parts are code:
+# - manifests/order/runtime.go applies a NodePool before the pods that select it.
+# - manifests/drill/needs.go finds the pods that need its nodes.
+# - recovery/drain/external.go limits how long the deletion of a NodeClaim waits for pods.
 controllers:
   - images: [karpenter, karpenter/controller]
     names: [karpenter]

@@ -7,6 +7,8 @@ kinds:
     scaleTarget: spec.scaleTargetRef
   - match: [ScaledJob.keda.sh]
     podTemplates: [spec.jobTargetRef.template]
+  - match: [ScaledObject.keda.sh, TriggerAuthentication.keda.sh]
+    noPods: true
 ---
 object:
   apiVersion: keda.sh/v1alpha1

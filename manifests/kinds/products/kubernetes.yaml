@@ -6,3 +6,5 @@ kinds:
   # DaemonSets usually mount directories of the node's own system.
   - match: [Deployment.apps, StatefulSet.apps]
     dataOnNodes: true
+  - match: [VerticalPodAutoscaler.autoscaling.k8s.io]
+    noPods: true

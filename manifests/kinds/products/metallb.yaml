@@ -1,5 +1,7 @@
 name: MetalLB
 source: github.com/metallb/metallb, commit 7938d3f8 (July 2026); only the kinds of metallb.io were checked
+# These parts are code:
+# - manifests/drill/announce.go omits the ConfigMap of old versions.
 addressAnnotations: [metallb.io/loadBalancerIPs, metallb.universe.tf/loadBalancerIPs]
 kinds:
   - match: ["*.metallb.io", "*.frrk8s.metallb.io"]

@@ -1,5 +1,8 @@
 name: Operator Lifecycle Manager
 source: github.com/operator-framework
+# These parts are code:
+# - manifests/kinds/openshift/olm.go has the API groups of packages.
+# - manifests/lint/operators.go checks Subscriptions, and manifests/verify/openshift.go recognizes what they install.
 kinds:
   - match: [Subscription.operators.coreos.com]
     package: "{spec.name}"

@@ -1,5 +1,8 @@
 name: Open Cluster Management
 source: github.com/open-cluster-management-io
+# These parts are code:
+# - recovery/hub/ocm.go registers a cluster with a hub.
+# - manifests/verify/klusterlet.go recognizes the objects of its agent.
 kinds:
   - match: [Klusterlet.operator.open-cluster-management.io]
     drill:

@@ -2,6 +2,7 @@ name: OpenShift
 source: docs.redhat.com
 # OLM runs the operators of OpenShift, so a drill cannot stop their pods and omits their objects instead.
 # The built-in kinds and the packages of OLM are in manifests/kinds/openshift.
+caAnnotations: [service.beta.openshift.io/inject-cabundle, service.alpha.openshift.io/inject-cabundle]
 kinds:
   - match: [DeploymentConfig.apps.openshift.io]
     plainWorkload: true
@@ -13,9 +14,22 @@ kinds:
   - match: [Config.imageregistry.operator.openshift.io]
     drill: {procedure: imageRegistry}
   - match: [ClusterVersion.config.openshift.io]
-    drill: {procedure: clusterVersion}
+    drill:
+      allowCredentials: true
+      remove:
+        - fields: [spec.clusterID]
+          rule: Metrics
+          why: metrics of the drill could be mistaken for those of the real cluster
   - match: [ClusterMonitoring.config.openshift.io, MonitoringStack.monitoring.rhobs]
-    drill: {procedure: monitoringStack}
+    drill:
+      allowCredentials: true
+      remove:
+        - fields: [spec.prometheusConfig.remoteWrite]
+          rule: Metrics
+          why: metrics of the drill could be mistaken for those of the real cluster
+        - fields: [spec.prometheusConfig.additionalAlertmanagerConfigs]
+          rule: Alerts
+          why: alerts of the drill would reach the on-call team
   - match: [AlertmanagerConfig.monitoring.rhobs]
     drill: {procedure: alertmanagerConfig}
   - match:

@@ -1,5 +1,7 @@
 name: Prometheus Operator
 source: github.com/prometheus-operator/prometheus-operator
+# These parts are code:
+# - manifests/drill/rules.go replaces the configuration of Alertmanager in Secrets and ConfigMaps.
 controllers:
   - name: prometheus-operator
     images: ["*prometheus-operator*", "*prometheus-operator*/*"]
@@ -17,11 +19,35 @@ kinds:
     image: image
     health: {conditions: [Available, Reconciled]}
   - match: [Prometheus.monitoring.coreos.com, PrometheusAgent.monitoring.coreos.com]
-    drill: {procedure: prometheus}
+    drill:
+      allowCredentials: true
+      remove:
+        - fields: [spec.remoteWrite, spec.thanos.objectStorageConfig, spec.thanos.objectStorageConfigFile]
+          rule: Metrics
+          why: metrics of the drill could be mistaken for those of the real cluster
+        - fields: [spec.additionalAlertManagerConfigs]
+          rule: Alerts
+          why: alerts of the drill would reach the on-call team
   - match: [ThanosRuler.monitoring.coreos.com]
-    drill: {procedure: thanosRuler}
+    drill:
+      allowCredentials: true
+      remove:
+        - fields: [spec.remoteWrite, spec.objectStorageConfig, spec.objectStorageConfigFile]
+          rule: Metrics
+          why: metrics of the drill could be mistaken for those of the real cluster
+        - fields: [spec.alertmanagersConfig, spec.alertmanagersUrl]
+          rule: Alerts
+          why: alerts of the drill would reach the on-call team
   - match: [AlertmanagerConfig.monitoring.coreos.com]
     drill: {procedure: alertmanagerConfig}
+  - match:
+      - ServiceMonitor.monitoring.coreos.com
+      - PodMonitor.monitoring.coreos.com
+      - PrometheusRule.monitoring.coreos.com
+      - Probe.monitoring.coreos.com
+      - AlertmanagerConfig.monitoring.coreos.com
+      - ScrapeConfig.monitoring.coreos.com
+    noPods: true
 ---
 object:
   apiVersion: monitoring.coreos.com/v1

@@ -17,6 +17,6 @@ object: {apiVersion: refloat.dev/v1alpha1, kind: RecoveryRun}
 want:
   drill: is omitted
 ---
-image: ghcr.io/refloat-dev/refloat
+image: refloat
 want:
   drill: has 0 replicas

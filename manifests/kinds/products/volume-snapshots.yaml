@@ -1,7 +1,11 @@
 name: CSI snapshots
 source: github.com/kubernetes-csi/external-snapshotter
+# These parts are code:
+# - manifests/verify/loss finds the snapshots that cover a volume.
+# - manifests/verify/derived.go recognizes the content of a snapshot.
 kinds:
   - match: [VolumeSnapshot.snapshot.storage.k8s.io]
+    noPods: true
     health:
       rules:
         - when: status.?readyToUse.orValue(false) != true

@@ -7,27 +7,9 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/verify"
 )
-
-// outsiders are the CSI drivers that always store data outside of the cluster. Drivers that can
-// also store it in the cluster, such as Ceph, are not included, because a volume does not show
-// where the servers run.
-var outsiders = []string{
-	"ebs.csi.aws.com", "ebs.csi.eks.amazonaws.com", "efs.csi.aws.com", "fsx.csi.aws.com", "fsx.openzfs.csi.aws.com", "s3.csi.aws.com",
-	"pd.csi.storage.gke.io", "filestore.csi.storage.gke.io", "com.google.csi.filestore", "gcsfuse.csi.storage.gke.io",
-	"disk.csi.azure.com", "file.csi.azure.com", "blob.csi.azure.com",
-	"csi.vsphere.vmware.com", "csi.nutanix.com", "csi.ovirt.org", "csi.proxmox.sinextra.dev",
-	"cinder.csi.openstack.org", "manila.csi.openstack.org",
-	"dobs.csi.digitalocean.com", "csi.hetzner.cloud", "linodebs.csi.linode.com", "block.csi.vultr.com", "csi.scaleway.com", "csi.exoscale.com",
-	"csi.cloudscale.ch", "csi.civo.com", "storage.csi.upcloud.com",
-	"diskplugin.csi.alibabacloud.com", "nasplugin.csi.alibabacloud.com", "ossplugin.csi.alibabacloud.com",
-	"com.tencent.cloud.csi.cbs", "com.tencent.cloud.csi.cfs", "com.tencent.cloud.csi.cosfs", "disk.csi.everest.io",
-	"vpc.block.csi.ibm.io", "vpc.file.csi.ibm.io", "powervs.csi.ibm.com", "block.csi.ibm.com",
-	"blockvolume.csi.oraclecloud.com", "fss.csi.oraclecloud.com",
-	"csi.trident.netapp.io", "pure-csi", "csi.hpe.com", "csi.huawei.com", "hspc.csi.hitachi.com", "infinibox-csi-driver", "csi.san.synology.com",
-	"csi-powermax.dellemc.com", "csi-isilon.dellemc.com", "csi-powerstore.dellemc.com", "csi-unity.dellemc.com", "csi-vxflexos.dellemc.com",
-}
 
 // fileServers are the CSI drivers that can mount from any server. The value is the volume
 // attribute with the server.
@@ -36,7 +18,8 @@ var fileServers = map[string]string{"nfs.csi.k8s.io": "server", "smb.csi.k8s.io"
 // doubt returns why the data of a CSI driver may be deleted with the cluster. It is empty if
 // the data is kept.
 func (r Rules) doubt(driver string) string {
-	if slices.Contains(outsiders, driver) || slices.Contains(r.ExternalDrivers, driver) {
+	known := kinds.Collect(func(p *kinds.Product) []string { return p.ExternalDrivers })
+	if slices.Contains(known, driver) || slices.Contains(r.ExternalDrivers, driver) {
 		return ""
 	}
 	return "driver " + driver + " may store the data in the cluster (if not, name it in --external-csi-drivers of refloat management controller)"
