@@ -1,5 +1,6 @@
 name: AWS Controllers for Kubernetes
-source: github.com/aws-controllers-k8s; only the image and kinds of s3-controller were checked, at commit 1051f76 (August 2026)
+source: github.com/aws-controllers-k8s, runtime 95428e7 and s3-controller 1051f76 (August 2026); only the image, the kinds
+  and the annotations were checked
 controllers:
   - images: [aws-controllers-k8s/*]
     handles: ["*.services.k8s.aws", "*.*.services.k8s.aws"]
@@ -18,6 +19,7 @@ kinds:
       id: "{status.ackResourceMetadata.arn}"
       keep: 'the annotation services.k8s.aws/deletion-policy: retain'
       keptIf:
+        # The controller ignores this annotation if its feature gate ReadOnlyResources is off.
         - when: annotations[?'services.k8s.aws/read-only'].orValue('') == 'true'
           why: its annotation services.k8s.aws/read-only is true
         - when: annotations[?'services.k8s.aws/deletion-policy'].orValue('') == 'retain'

@@ -1,5 +1,5 @@
 name: Argo CD
-source: github.com/argoproj/argo-cd
+source: github.com/argoproj/argo-cd; only the image and kind of argocd-image-updater were checked, at commit de2cfec6
 # What an Application renders is code, in manifests/gitops/argocd.
 controllers:
   - images: [argocd-image-updater, argocd-applicationset, argocd-notifications]
@@ -34,6 +34,11 @@ kinds:
     drill: {procedure: applicationSet}
   - match: [AppProject.argoproj.io]
     noPods: true
+  - match: ["*.argocd-image-updater.argoproj.io"]
+    drill:
+      omit: true
+      rule: GitOps
+      why: it would write to the Git repository
 ---
 image: quay.io/argoprojlabs/argocd-image-updater
 want:
@@ -45,3 +50,7 @@ object:
   status: {health: {status: Healthy}, sync: {status: OutOfSync}}
 want:
   health: 'Progressing: the application is "OutOfSync", not Synced'
+---
+object: {apiVersion: argocd-image-updater.argoproj.io/v1alpha1, kind: ImageUpdater}
+want:
+  drill: is omitted

@@ -1,5 +1,5 @@
 name: Karpenter
-source: github.com/kubernetes-sigs/karpenter
+source: github.com/kubernetes-sigs/karpenter, commit 22664681 (August 2026); only kinds and fields were checked
 # These parts are code:
 # - manifests/order/runtime.go applies a NodePool before the pods that select it.
 # - manifests/drill/needs.go finds the pods that need its nodes.

@@ -1,5 +1,5 @@
 name: 1Password
-source: github.com/1Password/onepassword-operator
+source: github.com/1Password/onepassword-operator, commit 9c3b1b9 (August 2026)
 kinds:
   - match: [OnePasswordItem.onepassword.com]
     creates:

@@ -1,5 +1,6 @@
 name: Prometheus Operator
-source: github.com/prometheus-operator/prometheus-operator
+source: github.com/prometheus-operator/prometheus-operator, commit 6adcebc5 (August 2026); only kinds and the names of
+  the removed fields were checked
 # These parts are code:
 # - manifests/drill/rules.go replaces the configuration of Alertmanager in Secrets and ConfigMaps.
 controllers:

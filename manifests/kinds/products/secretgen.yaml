@@ -1,5 +1,5 @@
 name: secretgen-controller
-source: github.com/carvel-dev/secretgen-controller
+source: github.com/carvel-dev/secretgen-controller, commit e28a2435 (February 2024); only kinds were checked
 kinds:
   - match:
       - Password.secretgen.k14s.io
