@@ -3,14 +3,13 @@ package main
 import (
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/report/progress"
 )
 
 // runView prints a run line by line: one line for each finished phase, and one for the current
@@ -43,10 +42,10 @@ func (v *runView) show(run *v1alpha1.RecoveryRun) {
 	for ; v.finished < len(phases) && phases[v.finished].FinishedAt != nil; v.finished++ {
 		phase := phases[v.finished]
 		phase.Message = strings.ReplaceAll(phase.Message, v.omitted, "")
-		v.line(phaseLine(phase, run))
+		v.line(progress.Phase(phase, run))
 	}
 	v.begun = max(v.begun, v.finished)
-	v.last, v.standing = currentLine(run), standingOf(run)
+	v.last, v.standing = progress.Current(run), progress.Standing(run)
 	switch {
 	case run.Status.FinishedAt != nil:
 		if !v.ended && !v.phasesOnly {
@@ -54,7 +53,7 @@ func (v *runView) show(run *v1alpha1.RecoveryRun) {
 			for _, owner := range run.Status.GitOpsOwners {
 				v.line(fmt.Sprintf("  %s %s", recovery.OwnerRef(owner), owner.Outcome))
 			}
-			v.line(outcomeLine(run))
+			v.line(progress.Outcome(run))
 		}
 	case v.smart:
 		paint(v.w, v.last)
@@ -104,82 +103,6 @@ func (v *runView) erase() {
 		paint(v.w, "")
 		v.painted = false
 	}
-}
-
-func phaseLine(p v1alpha1.PhaseRecord, run *v1alpha1.RecoveryRun) string {
-	mark := "✔"
-	if f := run.Status.Failure; f != nil && f.Phase == p.Name {
-		mark = "✗"
-	}
-	return strings.TrimRight(fmt.Sprintf("%s %-10s %7s  %s", mark, p.Name, text.Seconds(p.FinishedAt.Sub(p.StartedAt.Time)), p.Message), " ")
-}
-
-// standingOf returns the current state of an unfinished run.
-func standingOf(run *v1alpha1.RecoveryRun) string {
-	where, waits := "queued", ", waiting for the controller"
-	if n := len(run.Status.Phases); n > 0 {
-		where, waits = "in "+string(run.Status.Phases[n-1].Name), ""
-	}
-	if w := run.Status.Waiting; w != nil {
-		waits = ", waiting for " + w.For
-	}
-	return where + waits
-}
-
-func currentLine(run *v1alpha1.RecoveryRun) string {
-	s := run.Status
-	if len(s.Phases) == 0 {
-		if s.Waiting != nil {
-			return "◎ Queued     " + s.Waiting.For
-		}
-		return "◎ Queued     waiting for the controller"
-	}
-	p := s.Phases[len(s.Phases)-1]
-	parts := []string{}
-	if s.Progress != nil && p.Name == v1alpha1.PhaseWaves {
-		parts = append(parts, fmt.Sprintf("wave %d, %d of %d applied, %d healthy", s.Progress.Wave, s.Progress.Applied, s.Progress.Total, s.Progress.Healthy))
-	}
-	if s.Waiting != nil {
-		parts = append(parts, "waiting for "+s.Waiting.For)
-	}
-	return strings.TrimRight(fmt.Sprintf("◎ %-10s %7s  %s", p.Name, "", strings.Join(parts, "; ")), " ")
-}
-
-func outcomeLine(run *v1alpha1.RecoveryRun) string {
-	succeeded := meta.FindStatusCondition(run.Status.Conditions, v1alpha1.ConditionSucceeded)
-	if succeeded == nil || succeeded.Status != "True" {
-		message := "no reason was recorded"
-		if succeeded != nil {
-			message = succeeded.Message
-		}
-		how := "failed"
-		if run.Status.Outcome == v1alpha1.DrillInterrupted {
-			how = "interrupted"
-		}
-		if f := run.Status.Failure; f != nil && told(run, f) {
-			message = fmt.Sprintf("%s in %s. Details: refloat why %s -n %s", f.Reason, f.Phase, run.Name, run.Namespace)
-		}
-		return fmt.Sprintf("✗ %s %s: %s", strings.ToLower(string(run.Spec.Operation)), how, message)
-	}
-	line := fmt.Sprintf("✔ %s succeeded", strings.ToLower(string(run.Spec.Operation)))
-	if took, s := recovery.RecoveryTime(run), run.Status; took > 0 {
-		line += fmt.Sprintf(": recovery time %s", text.Seconds(took))
-		if met := meta.FindStatusCondition(s.Conditions, v1alpha1.ConditionObjectiveMet); met != nil && s.Pinned != nil && s.Pinned.Plan.Objective.RecoveryTime != nil {
-			verdict := "met"
-			if met.Status != "True" {
-				verdict = "missed"
-			}
-			line += fmt.Sprintf(" (objective %s %s)", text.Duration(s.Pinned.Plan.Objective.RecoveryTime.Duration), verdict)
-		}
-	}
-	return line
-}
-
-// told reports whether the line of the failed phase already has the message.
-func told(run *v1alpha1.RecoveryRun, f *v1alpha1.Failure) bool {
-	return slices.ContainsFunc(run.Status.Phases, func(p v1alpha1.PhaseRecord) bool {
-		return p.Name == f.Phase && p.FinishedAt != nil && p.Message == f.Message
-	})
 }
 
 func conditionTrue(run *v1alpha1.RecoveryRun, kind string) bool {

@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery/report/progress"
 )
 
 var noon = time.Date(2026, 11, 23, 12, 0, 0, 0, time.UTC)
@@ -106,7 +107,7 @@ func TestRunViewOfAFinishedRunReturnsAtOnce(t *testing.T) {
 func TestARetryIsTimedFromTheFirstRun(t *testing.T) {
 	run := named(drillAt(3))
 	run.Status.Retried = &v1alpha1.RetriedRun{Name: "first", StartedAt: at(-time.Minute)}
-	if got, want := outcomeLine(run), "✔ drill succeeded: recovery time 1m9s"; got != want {
+	if got, want := progress.Outcome(run), "✔ drill succeeded: recovery time 1m9s"; got != want {
 		t.Errorf("%q, want %q", got, want)
 	}
 	var out bytes.Buffer

@@ -1,0 +1,93 @@
+// Package progress describes a run in single lines, for users who watch it.
+package progress
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/recovery"
+)
+
+// Phase returns the line for a finished phase.
+func Phase(p v1alpha1.PhaseRecord, run *v1alpha1.RecoveryRun) string {
+	mark := "✔"
+	if f := run.Status.Failure; f != nil && f.Phase == p.Name {
+		mark = "✗"
+	}
+	return strings.TrimRight(fmt.Sprintf("%s %-10s %7s  %s", mark, p.Name, text.Seconds(p.FinishedAt.Sub(p.StartedAt.Time)), p.Message), " ")
+}
+
+// Standing returns the current state of an unfinished run.
+func Standing(run *v1alpha1.RecoveryRun) string {
+	where, waits := "queued", ", waiting for the controller"
+	if n := len(run.Status.Phases); n > 0 {
+		where, waits = "in "+string(run.Status.Phases[n-1].Name), ""
+	}
+	if w := run.Status.Waiting; w != nil {
+		waits = ", waiting for " + w.For
+	}
+	return where + waits
+}
+
+// Current returns the line for the phase that a run is in.
+func Current(run *v1alpha1.RecoveryRun) string {
+	s := run.Status
+	if len(s.Phases) == 0 {
+		if s.Waiting != nil {
+			return "◎ Queued     " + s.Waiting.For
+		}
+		return "◎ Queued     waiting for the controller"
+	}
+	p := s.Phases[len(s.Phases)-1]
+	parts := []string{}
+	if s.Progress != nil && p.Name == v1alpha1.PhaseWaves {
+		parts = append(parts, fmt.Sprintf("wave %d, %d of %d applied, %d healthy", s.Progress.Wave, s.Progress.Applied, s.Progress.Total, s.Progress.Healthy))
+	}
+	if s.Waiting != nil {
+		parts = append(parts, "waiting for "+s.Waiting.For)
+	}
+	return strings.TrimRight(fmt.Sprintf("◎ %-10s %7s  %s", p.Name, "", strings.Join(parts, "; ")), " ")
+}
+
+// Outcome returns the line for the result of a finished run.
+func Outcome(run *v1alpha1.RecoveryRun) string {
+	succeeded := meta.FindStatusCondition(run.Status.Conditions, v1alpha1.ConditionSucceeded)
+	if succeeded == nil || succeeded.Status != "True" {
+		message := "no reason was recorded"
+		if succeeded != nil {
+			message = succeeded.Message
+		}
+		how := "failed"
+		if run.Status.Outcome == v1alpha1.DrillInterrupted {
+			how = "interrupted"
+		}
+		if f := run.Status.Failure; f != nil && told(run, f) {
+			message = fmt.Sprintf("%s in %s. Details: refloat why %s -n %s", f.Reason, f.Phase, run.Name, run.Namespace)
+		}
+		return fmt.Sprintf("✗ %s %s: %s", strings.ToLower(string(run.Spec.Operation)), how, message)
+	}
+	line := fmt.Sprintf("✔ %s succeeded", strings.ToLower(string(run.Spec.Operation)))
+	if took, s := recovery.RecoveryTime(run), run.Status; took > 0 {
+		line += fmt.Sprintf(": recovery time %s", text.Seconds(took))
+		if met := meta.FindStatusCondition(s.Conditions, v1alpha1.ConditionObjectiveMet); met != nil && s.Pinned != nil && s.Pinned.Plan.Objective.RecoveryTime != nil {
+			verdict := "met"
+			if met.Status != "True" {
+				verdict = "missed"
+			}
+			line += fmt.Sprintf(" (objective %s %s)", text.Duration(s.Pinned.Plan.Objective.RecoveryTime.Duration), verdict)
+		}
+	}
+	return line
+}
+
+// told reports whether the line of the failed phase already has the message.
+func told(run *v1alpha1.RecoveryRun, f *v1alpha1.Failure) bool {
+	return slices.ContainsFunc(run.Status.Phases, func(p v1alpha1.PhaseRecord) bool {
+		return p.Name == f.Phase && p.FinishedAt != nil && p.Message == f.Message
+	})
+}
