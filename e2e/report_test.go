@@ -80,7 +80,7 @@ func TestExtendedReports(t *testing.T) {
 		t.Fatal(err)
 	}
 	chain(1, "was deleted, but the run still exists")
-	chain(0, "2 found and verified", "--file", filepath.Join(out, first+".json"))
+	chain(0, "2 found and verified", "--filename", filepath.Join(out, first+".json"))
 	if err := admin.Create(t.Context(), back); err != nil { // because other tests read all reports
 		t.Fatal(err)
 	}

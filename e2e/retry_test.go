@@ -33,8 +33,7 @@ kind: Service
 metadata: {name: broken, namespace: default}
 spec: {ports: [{port: 7000}]}
 `})
-	out := t.TempDir()
-	again := box.must(t, "run", "retry", id, "-n", "default", "--report-dir", out)
+	again := box.must(t, "run", "retry", id, "-n", "default")
 	if after := clusterUID(t, name); after != before {
 		t.Errorf("the retry made another cluster: %s, then %s", before, after)
 	}

@@ -50,20 +50,16 @@ func readRun(ctx context.Context, c client.Reader, key client.ObjectKey) (*v1alp
 
 func newApproveCommand(t terminal, a *access) *cobra.Command {
 	var reason string
-	var valid time.Duration
 	var unfenced bool
 	cmd := runCommand(a, "approve", "Approve a run",
 		`Approve a run that waits for a second user.
 
-Valid only for this run and commit. You cannot approve your own run.
+Valid for one hour, and only for this run and commit. You cannot approve your own run.
 
 --unfenced continues a failover that could not stop the old cluster. First make sure that
 it is stopped: two active clusters destroy data.`,
 		func(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun) error {
-			consent := request.Consent{Reason: reason, Unfenced: unfenced}
-			if valid > 0 {
-				consent.Expires = time.Now().Add(valid)
-			}
+			consent := request.Consent{Reason: reason, Unfenced: unfenced, Expires: time.Now().Add(request.ApprovalLifetime)}
 			approval, err := request.Approve(ctx, c, run, consent)
 			if refused, ok := errors.AsType[request.RefusedError](err); ok {
 				return usageError("%w", refused)
@@ -79,7 +75,6 @@ it is stopped: two active clusters destroy data.`,
 		})
 	cmd.Flags().StringVar(&reason, "reason", "", "reason, stored in the report")
 	cmd.Flags().BoolVar(&unfenced, "unfenced", false, "continue a failover although the old cluster could not be stopped")
-	durationVar(cmd.Flags(), &valid, "expires-in", request.ApprovalLifetime, "lifetime of the approval; 0 = no expiry")
 	return cmd
 }
 

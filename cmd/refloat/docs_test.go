@@ -39,14 +39,15 @@ func guides(t *testing.T) map[string]string {
 }
 
 var (
-	inline = regexp.MustCompile("`(refloat [^`\n]+)`")
-	typed  = regexp.MustCompile(`(?m)^(?:\$ )?(refloat [^\n]+)$`)
-	flag   = regexp.MustCompile(`^--[a-z][a-z-]*`)
+	inline     = regexp.MustCompile("`(refloat [^`\n]+)`")
+	typed      = regexp.MustCompile(`(?m)^(?:\$ )?(refloat [^\n]+)$`)
+	subcommand = regexp.MustCompile(`^[a-z][a-z-]*$`)
+	flag       = regexp.MustCompile(`^--[a-z][a-z-]*`)
 )
 
 // TestGuidesNameCommands checks that the commands and flags in the guides exist.
 func TestGuidesNameCommands(t *testing.T) {
-	checked := 0
+	root, checked := commandTree(), 0
 	for file, text := range guides(t) {
 		for _, found := range append(inline.FindAllStringSubmatch(text, -1), typed.FindAllStringSubmatch(text, -1)...) {
 			line, _, _ := strings.Cut(found[1], " #")
@@ -54,8 +55,8 @@ func TestGuidesNameCommands(t *testing.T) {
 			if strings.ToLower(words[0]) != words[0] && !strings.HasPrefix(words[0], "-") {
 				continue // not a command
 			}
-			cmd, _, err := newRootCommand(terminal{In: strings.NewReader(""), Out: &bytes.Buffer{}, Err: &bytes.Buffer{}}).Find(words)
-			if err != nil || !cmd.HasParent() {
+			cmd, rest, err := root.Find(words)
+			if err != nil || !cmd.HasParent() || cmd.HasSubCommands() && cmd.Use == cmd.Name() && len(rest) > 0 && subcommand.MatchString(rest[0]) {
 				t.Errorf("%s: %q is no command", file, found[1])
 				continue
 			}

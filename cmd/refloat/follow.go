@@ -42,7 +42,6 @@ func newWatchCommand(t terminal, a *access) *cobra.Command {
 		},
 	}
 	durationVar(cmd.Flags(), &o.timeout, "timeout", 0, "how long to wait; the run continues (exit code 4)")
-	cmd.Flags().StringVar(&o.reportDir, "report-dir", "", "write the report in every format to this directory")
 	o.output.addFlag(cmd.Flags())
 	return cmd
 }

@@ -90,11 +90,18 @@ func newInstallCommand(t terminal, a *access) *cobra.Command {
 	o := &installOptions{}
 	cmd := o.command(t, a, "install", "Install Refloat on a management cluster",
 		`Install the controller, its accounts, the CRDs and the admission policies, and wait until the
-controller is ready. If Refloat is installed already, this does the same as 'refloat management upgrade'.`)
+controller is ready. If Refloat is installed already, this upgrades it and changes the options
+whose flags you give.`)
 	cmd.Example = `  refloat management install --image registry.example.com/refloat:v1.0.0 --dry-run
   refloat management install --watch-namespace fleet --gitops --arg=--require-approval
   refloat management install --export >refloat.yaml`
-	cmd.Flags().BoolVar(&o.export, "export", false, "print the manifests as YAML; needs no cluster")
+	flags := cmd.Flags()
+	flags.BoolVar(&o.export, "export", false, "print the manifests as YAML; needs no cluster")
+	flags.StringVar(&o.given.WatchNamespace, "watch-namespace", "", "the only namespace with plans; empty for all")
+	flags.BoolVar(&o.given.AnyProvider, "any-provider", true, "give access to every kind in the API groups of Cluster API providers")
+	flags.BoolVar(&o.given.GitOps, "gitops", false, "allow Refloat to suspend the Flux and Argo CD objects that apply your Clusters")
+	flags.BoolVar(&o.given.ChangedBy, "changed-by", false, "let the API server record who changed a plan or a schedule (Kubernetes 1.36)")
+	flags.StringArrayVar(&o.given.Args, "arg", nil, "flag for 'refloat management controller' (repeatable). Replaces the installed ones; --arg= removes them")
 	return cmd
 }
 
@@ -102,7 +109,7 @@ func newUpgradeCommand(t terminal, a *access) *cobra.Command {
 	o := &installOptions{upgrade: true}
 	return o.command(t, a, "upgrade", "Upgrade Refloat on a management cluster",
 		`Upgrade Refloat to the version of this program. The new controller continues unfinished runs.
-Options stay as they are installed, unless you give their flags.`)
+Options stay as they are installed. To change them: refloat management install`)
 }
 
 func (o *installOptions) command(t terminal, a *access, use, short, long string) *cobra.Command {
@@ -117,11 +124,6 @@ func (o *installOptions) command(t terminal, a *access, use, short, long string)
 	}
 	o.flags = cmd.Flags()
 	o.flags.StringVar(&o.given.Image, "image", "", "image of the controller, of the same version as this program (default: that of the release)")
-	o.flags.StringVar(&o.given.WatchNamespace, "watch-namespace", "", "the only namespace with plans; empty for all")
-	o.flags.BoolVar(&o.given.AnyProvider, "any-provider", true, "give access to every kind in the API groups of Cluster API providers")
-	o.flags.BoolVar(&o.given.GitOps, "gitops", false, "allow Refloat to suspend the Flux and Argo CD objects that apply your Clusters")
-	o.flags.BoolVar(&o.given.ChangedBy, "changed-by", false, "let the API server record who changed a plan or a schedule (Kubernetes 1.36)")
-	o.flags.StringArrayVar(&o.given.Args, "arg", nil, "flag for 'refloat management controller' (repeatable). Replaces the installed ones; --arg= removes them")
 	o.flags.BoolVar(&o.downgrade, "allow-downgrade", false, "install over a later version")
 	o.addFlags(o.flags)
 	return cmd

@@ -102,7 +102,7 @@ containers: [{name: controller, resources: {limits: {memory: 8Gi}}}], volumes: [
 roleRef: {kind: ClusterRole, name: limited}, subjects: [{kind: User, name: limited}]}`)
 	s.eventually(func() error {
 		var out bytes.Buffer
-		execute(s.Context(), strings.Fields("management upgrade --changed-by --image r:2 --as limited --kubeconfig "+s.kubeconfig), terminal{Out: &out, Err: &out})
+		execute(s.Context(), strings.Fields("management install --changed-by --image r:2 --as limited --kubeconfig "+s.kubeconfig), terminal{Out: &out, Err: &out})
 		if !strings.Contains(out.String(), "apply Deployment") || !strings.Contains(out.String(), "nothing was changed") {
 			return errors.New(out.String())
 		}
@@ -123,7 +123,7 @@ roleRef: {kind: ClusterRole, name: limited}, subjects: [{kind: User, name: limit
 
 	// No node matches, so the old controller keeps running, and keeps its rights.
 	s.patch(siteController, "{spec: {template: {spec: {nodeSelector: {type: none}}}}}")
-	s.refloat(exitFailed, "timed out after 1s waiting for the controller", "upgrade --gitops=false --timeout 1s")
+	s.refloat(exitFailed, "timed out after 1s waiting for the controller", "install --gitops=false --timeout 1s")
 	s.has(siteRole("refloat-destroyer-gitops"))
 	s.patch(siteController, "{spec: {template: {spec: {nodeSelector: {type: kwok}}}}}")
 }
@@ -131,7 +131,7 @@ roleRef: {kind: ClusterRole, name: limited}, subjects: [{kind: User, name: limit
 // servePage follows docs/guides/status-and-ui.md. The pods are simulated, so it compares ports and labels.
 func (s site) servePage() {
 	guide := guides(s.T)["../../docs/guides/status-and-ui.md"]
-	found := regexp.MustCompile("(?s)refloat (upgrade --arg=(--ui-addr=:(\\d+))).*port-forward deployment/refloat-controller (\\d+).*```yaml\n(.*?)---\n(.*?)```").FindStringSubmatch(guide)
+	found := regexp.MustCompile("(?s)refloat management (install --arg=(--ui-addr=:(\\d+))).*port-forward deployment/refloat-controller (\\d+).*```yaml\n(.*?)---\n(.*?)```").FindStringSubmatch(guide)
 	if found == nil || found[3] != found[4] {
 		s.Fatalf("the guide does not turn the page on and forward its port: %q", found)
 	}
@@ -149,8 +149,8 @@ func (s site) servePage() {
 }
 
 func (s site) limit() {
-	s.refloat(exitFailed, "would abandon runs outside of namespace default: fleet/run", "upgrade --watch-namespace default")
-	s.refloat(0, "removing the controller flag --require-approval", "upgrade --watch-namespace fleet --any-provider=false --gitops=false --arg=")
+	s.refloat(exitFailed, "would abandon runs outside of namespace default: fleet/run", "install --watch-namespace default")
+	s.refloat(0, "removing the controller flag --require-approval", "install --watch-namespace fleet --any-provider=false --gitops=false --arg=")
 	s.has(siteController, "--namespace=fleet")
 	s.has("{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {namespace: fleet, name: refloat-destroyer}}")
 	s.gone("{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: refloat-destroyer}}")
@@ -208,7 +208,7 @@ func (s site) takeOver() {
 	s.refloat(exitFailed, "Helm manages this installation", "uninstall")
 	s.patch(siteController, "{metadata: {annotations: {meta.helm.sh/release-name: null}}}")
 
-	s.refloat(0, "ClusterRoleBinding refloat-destroyer deleted", "upgrade --image r:3 --watch-namespace fleet")
+	s.refloat(0, "ClusterRoleBinding refloat-destroyer deleted", "install --image r:3 --watch-namespace fleet")
 	s.policiesAreIntact()
 	s.refloat(0, "Refloat is removed", "uninstall")
 	s.gone(siteController)

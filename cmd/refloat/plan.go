@@ -28,16 +28,15 @@ import (
 )
 
 type planOptions struct {
-	git       string
-	ref       string
-	paths     []string
-	file      string
-	simulated bool
-	remote    bool
-	all       bool
-	drill     bool
-	state     stateFlags
-	kinds     []v1alpha1.KnownKind
+	git    string
+	ref    string
+	paths  []string
+	file   string
+	remote bool
+	all    bool
+	drill  bool
+	state  stateFlags
+	kinds  []v1alpha1.KnownKind
 	// unapplied is true for render.
 	unapplied bool
 	// lenient is true for render --images, which lists as much as it can render.
@@ -74,7 +73,6 @@ work tree at its HEAD commit.`,
 		},
 	}
 	flags := cmd.Flags()
-	flags.BoolVar(&o.simulated, "simulated", false, "preview for a sandbox cluster, which runs no containers")
 	flags.BoolVar(&o.drill, "drill", false, "show what a drill changes in the manifests, and why")
 	flags.BoolVar(&o.all, "all-edges", false, "print one dependency per line")
 	o.addFlags(flags)
@@ -264,7 +262,7 @@ func (o *planOptions) show(ctx context.Context, t terminal, snapshot *source.Sna
 
 func (o *planOptions) showOrder(t terminal, snapshot *source.Snapshot, rendered *preview) error {
 	options, cluster, changes := rendered.options, rendered.cluster, rendered.changes
-	graph, err := order.Build(rendered.Objects, order.Options{Simulated: o.simulated, Units: rendered.Units, ExistingNamespace: o.hasBootstrapSecret(options), KnownKind: o.state.knownKind})
+	graph, err := order.Build(rendered.Objects, order.Options{Units: rendered.Units, ExistingNamespace: o.hasBootstrapSecret(options), KnownKind: o.state.knownKind})
 	if err == nil {
 		err = graph.Stuck(o.existing(options))
 	}

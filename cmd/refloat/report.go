@@ -23,7 +23,7 @@ import (
 type reportOptions struct {
 	format       reportFormat
 	files        []string
-	to, dir      string
+	dir          string
 	trend, chain bool
 }
 
@@ -42,7 +42,7 @@ yaml, it also shows whether the cluster can be rebuilt, what expires, and how th
 of the one before it, and the plan's status holds that of the last.
 Exit codes: 0 intact; 1 a report was edited, removed or added; 2 wrong usage; 3 unknown.
 
---file reads reports from JSON files instead of the management cluster. Together with --chain
+--filename reads reports from JSON files instead of the management cluster. Together with --chain
 PLAN, it checks copies of reports that the management cluster no longer has.`,
 		Args: func(cmd *cobra.Command, args []string) error { return o.check(cmd, args) },
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -61,8 +61,7 @@ PLAN, it checks copies of reports that the management cluster no longer has.`,
 	}
 	flags := cmd.Flags()
 	flags.VarP(&o.format, "output", "o", "output format: text, json, yaml, html, markdown or junit; of a trend text, json, yaml or html")
-	flags.StringArrayVarP(&o.files, "file", "f", nil, "read the report from this JSON file (repeatable with --trend and --chain)")
-	flags.StringVar(&o.to, "to", "", "write to this file instead of the terminal")
+	flags.StringArrayVarP(&o.files, "filename", "f", nil, "read the report from this JSON file (repeatable with --trend and --chain)")
 	flags.StringVar(&o.dir, "report-dir", "", "also write the report in every format, and its attestation, to this directory")
 	flags.BoolVar(&o.trend, "trend", false, "show the recovery times of a plan's runs")
 	flags.BoolVar(&o.chain, "chain", false, "check that no report of a plan was edited or removed")
@@ -87,11 +86,11 @@ func (o *reportOptions) check(cmd *cobra.Command, args []string) error {
 func (o *reportOptions) source(cmd *cobra.Command, args []string, of bool) error {
 	switch {
 	case len(o.files) > 0 && len(args) > 0 && !o.chain:
-		return usageError("give a name or --file, not both")
+		return usageError("give a name or --filename, not both")
 	case len(o.files) > 1 && !of:
-		return usageError("%s takes one --file; several need --trend or --chain", cmd.CommandPath())
+		return usageError("%s takes one --filename; several need --trend or --chain", cmd.CommandPath())
 	case len(o.files) == 0 && len(args) != 1 && of:
-		return usageError("give a plan name or --file. List plans: refloat get plans")
+		return usageError("give a plan name or --filename. List plans: refloat get plans")
 	case len(o.files) == 0 && len(args) != 1:
 		return usageError("%s needs exactly one argument: %s", cmd.CommandPath(), whichRunOrPlan)
 	}
@@ -177,18 +176,18 @@ func reportRun(ctx context.Context, t terminal, a *access, o *reportOptions, nam
 			say(t.Err, "written: %s", f)
 		}
 	}
-	return o.deliver(t, func(w io.Writer) error { return l.write(w, o.format) })
+	return l.write(t.Out, o.format)
 }
 
 func (o *reportOptions) load(ctx context.Context, t terminal, a *access, name string) (*loaded, error) {
 	if len(o.files) > 0 {
 		raw, err := readReport(o.files[0])
 		if err != nil {
-			return nil, usageError("--file: %w", err)
+			return nil, usageError("--filename: %w", err)
 		}
 		l, err := loadedFrom(raw)
 		if err != nil {
-			return nil, usageError("--file %s: %w", o.files[0], err)
+			return nil, usageError("--filename %s: %w", o.files[0], err)
 		}
 		return l, nil
 	}
@@ -201,22 +200,6 @@ func (o *reportOptions) load(ctx context.Context, t terminal, a *access, name st
 		return nil, err
 	}
 	return loadReport(ctx, c, run)
-}
-
-// deliver writes the report to the file of --to, completely or not at all, or to the terminal.
-func (o *reportOptions) deliver(t terminal, write func(io.Writer) error) error {
-	if o.to == "" {
-		return write(t.Out)
-	}
-	var b bytes.Buffer
-	if err := write(&b); err != nil {
-		return err
-	}
-	if err := writeWhole(o.to, b.Bytes()); err != nil {
-		return fmt.Errorf("write %s: %w", o.to, err)
-	}
-	say(t.Err, "written: %s", o.to)
-	return nil
 }
 
 // write writes the report in a format.

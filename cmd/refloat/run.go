@@ -113,20 +113,24 @@ func newRunCommand(t terminal, a *access, op operationCommand) *cobra.Command {
 		},
 	}
 	flags := cmd.Flags()
-	fileUsage := "apply this plan file first"
-	if op.operation == v1alpha1.OperationDrill {
-		fileUsage = "drill the plans in this file, and change no stored plan"
-	}
-	flags.StringVarP(&o.file, "filename", "f", "", fileUsage)
 	o.addFlags(flags)
-	if op.operation == v1alpha1.OperationRebuild && !op.keep {
-		flags.BoolVar(&o.again, "again", false, "rebuild again, even if the cluster is being rebuilt or was rebuilt within the last hour")
+	switch {
+	case op.keep:
+		cmd.Use, cmd.Args = op.use+" PLAN", oneArg("the name of a plan. List plans: refloat get plans")
+	case op.operation == v1alpha1.OperationDrill:
+		flags.StringVarP(&o.file, "filename", "f", "", "drill the plans in this file, and change no stored plan")
+	default:
+		flags.StringVarP(&o.file, "filename", "f", "", "apply this plan file first")
+	}
+	if op.operation != v1alpha1.OperationTeardown && !op.keep {
+		flags.StringVar(&o.reportDir, "report-dir", "", "write the report in every format to this directory")
 	}
 	if op.confirm {
 		o.addOverrides(flags)
 		flags.StringVar(&o.confirmed, "confirm", "", "skip the prompt; must match the cluster name")
 	}
 	if op.confirm && op.operation == v1alpha1.OperationRebuild {
+		flags.BoolVar(&o.again, "again", false, "rebuild again, even if the cluster is being rebuilt or was rebuilt within the last hour")
 		flags.BoolVar(&o.ungraceful, "ungraceful", false, "the cluster is dead: do not drain it, and accept data loss")
 	}
 	return cmd
@@ -137,7 +141,6 @@ func (o *runOptions) addFlags(flags *pflag.FlagSet) {
 	flags.StringVar(&o.reason, "reason", "", "reason, stored in the report")
 	flags.BoolVar(&o.detach, "detach", false, "do not wait for the run")
 	durationVar(flags, &o.timeout, "timeout", 0, "how long to wait; the run continues (exit code 4)")
-	flags.StringVar(&o.reportDir, "report-dir", "", "write the report in every format to this directory")
 	o.output.addFlag(flags)
 }
 

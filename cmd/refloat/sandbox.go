@@ -83,7 +83,6 @@ type sandboxUpOptions struct {
 	with    withKubeadm
 	nodes   nodeFlags
 	dir     sandboxDir
-	assets  string
 	version string
 	audit   bool
 }
@@ -114,7 +113,6 @@ and kwok. If that fails, or with REFLOAT_OFFLINE=1, it builds them, which takes 
 	o.with.addFlag(cmd.Flags())
 	o.nodes.addFlags(cmd.Flags())
 	versionVar(cmd.Flags(), &o.version, assets.KubernetesVersion)
-	cmd.Flags().StringVar(&o.assets, "assets", "", "directory with prebuilt binaries (default: $"+assets.EnvDir+", else downloaded or built)")
 	cmd.Flags().BoolVar(&o.audit, "audit", false, "keep an audit log of every API server; stays on until --audit=false")
 	return cmd
 }
@@ -150,7 +148,7 @@ func (o *sandboxUpOptions) run(ctx context.Context, t terminal, dir string) erro
 	if options.Nodes, err = o.nodes.settings(assets.Offline()); err != nil {
 		return err
 	}
-	options.Assets, options.Audit, options.Kubeadm = o.assets, o.audit, bool(o.with)
+	options.Audit, options.Kubeadm = o.audit, bool(o.with)
 	options.Progress = func(step string) func(error) { return showStep(t.Err, step) }
 	began := time.Now()
 	err = sandbox.Up(ctx, options)

@@ -19,7 +19,7 @@ type simulateOptions struct {
 	calendar string
 	from     string
 	days     int
-	output   string
+	output   outputFormat
 	plans    []string
 	expected time.Duration
 	down     []string
@@ -41,7 +41,7 @@ missed times.
 A schedule in a file needs no cluster. The file can also contain plans, more schedules and the
 ConfigMap with holidays.`,
 		Example: `  refloat schedule simulate -f office-hours.yaml --from 2026-12-07 --days 7 --skipped
-  refloat schedule simulate -f office-hours.yaml --calendar holidays.ics --plan dev-1 --plan dev-2 -o html >calendar.html`,
+  refloat schedule simulate -f office-hours.yaml --calendar holidays.ics --plan dev-1 --plan dev-2 -o json`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if (len(args) == 1) == (o.file != "") || len(args) > 1 {
 				return usageError("give a schedule name or -f FILE")
@@ -67,7 +67,7 @@ ConfigMap with holidays.`,
 	flags.StringVar(&o.calendar, "calendar", "", ".ics file with holidays")
 	flags.StringVar(&o.from, "from", "", "start date (2026-03-01) or time (2026-03-01T12:00:00Z); default now")
 	flags.IntVar(&o.days, "days", 14, "number of days")
-	flags.StringVarP(&o.output, "output", "o", "table", "output format: table, json, ics or html")
+	o.output.addFlag(flags)
 	flags.StringArrayVar(&o.plans, "plan", nil, "assume that this plan matches the schedule (repeatable)")
 	durationVar(flags, &o.expected, "expected", 0, "assumed duration of a rebuild")
 	flags.StringArrayVar(&o.down, "controller-down", nil, "assume that the controller is down: 2026-03-06T17:00/2026-03-09T06:00 (repeatable)")
@@ -99,38 +99,18 @@ func simulate(t terminal, in *simulated, o *simulateOptions, now time.Time) erro
 	if err != nil {
 		return usageError("%w", err)
 	}
-	if o.output == "json" || o.output == "ics" { // the other formats include them
-		for _, text := range show.Warnings(result) {
-			say(t.Err, "warning: %s", text)
-		}
-	}
-	switch o.output {
-	case "table":
+	if !o.output.structured() {
 		return show.Table(t.Out, result, o.skipped)
-	case "json":
-		return show.JSON(t.Out, result, o.skipped)
-	case "ics":
-		return show.ICS(t.Out, result, now)
-	case "html":
-		return show.HTML(t.Out, result, "Schedule "+in.title())
 	}
-	return usageError("unknown output format %q; use table, json, ics or html", o.output)
-}
-
-func (in *simulated) title() string {
-	var names []string
-	for _, s := range in.schedules {
-		names = append(names, s.Name)
+	for _, text := range show.Warnings(result) { // the table includes them
+		say(t.Err, "warning: %s", text)
 	}
-	return strings.Join(names, ", ")
+	return o.output.write(t.Out, show.Listed(result, o.skipped))
 }
 
 // spans returns the options of the simulation. Times without an offset are in zone.
 func (o *simulateOptions) spans(zone *time.Location, now time.Time) (simulation.Options, error) {
 	out := simulation.Options{Limits: schedules.Limits{Active: o.limits.Active, Provider: o.limits.Provider}}
-	if !slices.Contains([]string{"table", "json", "ics", "html"}, o.output) {
-		return out, usageError("unknown output format %q; use table, json, ics or html", o.output)
-	}
 	if o.days < 1 || o.days > maxDays {
 		return out, usageError("--days must be between 1 and %[2]d, not %[1]d", o.days, maxDays)
 	}

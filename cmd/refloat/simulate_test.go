@@ -95,7 +95,7 @@ func TestSimulateLiveSchedule(t *testing.T) {
 	} {
 		var out, errs strings.Builder
 		term := terminal{Out: &out, Err: &errs}
-		o := &simulateOptions{days: 1, output: "table", plans: test.plans}
+		o := &simulateOptions{days: 1, plans: test.plans}
 		in, err := scheduleOf(t.Context(), term, managementOf(t, interceptor.Funcs{}, test.objects...), client.ObjectKeyFromObject(schedule), o, noon)
 		if err == nil {
 			err = simulate(term, in, o, noon)
@@ -109,7 +109,7 @@ func TestSimulateLiveSchedule(t *testing.T) {
 // TestSimulateFromNow checks that past times are not listed.
 func TestSimulateFromNow(t *testing.T) {
 	now := time.Date(2026, 11, 30, 20, 30, 15, 500, time.UTC)
-	options, err := (&simulateOptions{days: 1, output: "table"}).spans(time.UTC, now)
+	options, err := (&simulateOptions{days: 1}).spans(time.UTC, now)
 	if err != nil || !options.From.Equal(now.Truncate(time.Second)) || !options.Until.Equal(options.From.AddDate(0, 0, 1)) {
 		t.Errorf("%+v, %v", options.Span, err)
 	}

@@ -49,7 +49,6 @@ func (o *stateFlags) addFlags(flags *pflag.FlagSet) {
 	flags.StringArrayVar(&o.kinds, "known-kind", nil, "custom resource installed by something else: GROUP/KIND, or GROUP/KIND:cluster if cluster-scoped (repeatable)")
 	flags.StringVar(&o.namespace, "default-namespace", "", "namespace for objects that do not set one")
 	flags.StringArrayVar(&o.clusters, "argocd-cluster", nil, "name or URL of the cluster in Argo CD: NAME, https://SERVER or NAME=https://SERVER (repeatable; default: the cluster that Argo CD runs on)")
-	flags.StringVar(&o.argo.Namespace, "argocd-namespace", "", "namespace of Argo CD (default: detected)")
 	flags.BoolVar(&o.offline, "offline", false, "do not use the network; skip charts and sources that need it")
 }
 
@@ -148,12 +147,12 @@ func (e *flagError) Error() string { return e.text }
 // Unwrap returns the error without the hint.
 func (e *flagError) Unwrap() error { return e.error }
 
-// planned adds the Argo CD settings of a plan. Flags take precedence.
+// planned adds the Argo CD settings of a plan.
 func (o *stateFlags) planned(a *v1alpha1.ArgoCDPolicy) {
 	if a == nil {
 		return
 	}
-	o.argo.Namespace = cmp.Or(o.argo.Namespace, a.Namespace)
+	o.argo.Namespace = a.Namespace
 	for _, c := range a.Clusters {
 		o.argo.Clusters = append(o.argo.Clusters, argocd.ClusterName(c))
 	}

@@ -23,11 +23,9 @@ func TestClustersOfArgoCD(t *testing.T) {
 			t.Error(err, diff)
 		}
 	}
-	o = &stateFlags{argo: gitops.ArgoOptions{Namespace: "flag"}}
-	o.planned(&v1alpha1.ArgoCDPolicy{Namespace: "gitops"})
 	o.planned(nil)
-	if o.argo.Namespace != "flag" {
-		t.Errorf("namespace %s: the flag goes first", o.argo.Namespace)
+	if o.argo.Namespace != "gitops" {
+		t.Errorf("namespace %s after a plan without settings", o.argo.Namespace)
 	}
 	for _, wrong := range []string{"", "=", "a=", "=https://x", "a=http://x", "http://x", "a b", "a/b"} {
 		o = &stateFlags{clusters: []string{wrong}}

@@ -86,7 +86,6 @@ func (o *tryOptions) addFlags(cmd *cobra.Command) {
 	flags.StringVar(&o.base, "base", "", "show only findings that this commit, branch or tag does not have")
 	flags.StringVarP(&o.output, "output", "o", "text", "output format: text, json or github")
 	o.nodes.addFlags(flags)
-	o.lint.retired.add(flags)
 }
 
 // addRepositoryFlags adds the flags that refloat demo has too.

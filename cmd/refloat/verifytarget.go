@@ -25,7 +25,7 @@ type targetOptions struct {
 }
 
 // targetFlags are the names of these flags.
-const targetFlags = "git ref path simulated bootstrap-file mirror known-kind default-namespace argocd-cluster argocd-namespace offline"
+const targetFlags = "git ref path simulated bootstrap-file mirror known-kind default-namespace argocd-cluster offline"
 
 func (o *targetOptions) addFlags(flags *pflag.FlagSet) {
 	flags.StringVar(&o.git, "git", "", "repository to compare with: a directory or URL")

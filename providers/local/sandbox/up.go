@@ -29,8 +29,6 @@ import (
 type Options struct {
 	// Dir is the directory of the sandbox. It is created with mode 0700.
 	Dir string
-	// Assets is a directory with prebuilt programs. See assets.Options.
-	Assets string
 	// Version and From are as in assets.Options. An existing sandbox keeps its version.
 	Version string
 	From    *assets.Sources
@@ -153,7 +151,7 @@ func (u *upper) programs(ctx context.Context) error {
 		}
 	}
 	binaries, err := assets.Get(ctx, assets.Options{
-		Dir: u.options.Assets, Version: cmp.Or(has, wanted), From: u.options.From, Kubeadm: kubeadm, Containers: containers != nil,
+		Version: cmp.Or(has, wanted), From: u.options.From, Kubeadm: kubeadm, Containers: containers != nil,
 		Progress: u.options.line, Clock: u.options.Clock,
 	})
 	if err != nil {

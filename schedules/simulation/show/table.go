@@ -1,9 +1,8 @@
-// Package show writes the result of a simulation as a table, JSON, iCalendar or HTML page.
+// Package show writes the result of a simulation as a table, and chooses what it lists.
 package show
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"io"
 	"maps"
@@ -127,16 +126,6 @@ func Warnings(r *simulation.Result) []string {
 		all = append(all, fmt.Sprintf("%s will be up to %s too late because of the queue. Raise spec.concurrency, or set an earlier readyBy", words.Count(late, "rebuild"), seconds(most)))
 	}
 	return append(all, r.ZoneWarnings...)
-}
-
-// JSON writes an array with one object for each transition.
-func JSON(w io.Writer, r *simulation.Result, skipped bool) error {
-	data, err := json.MarshalIndent(Listed(r, skipped), "", "  ")
-	if err != nil {
-		return err
-	}
-	_, err = w.Write(append(data, '\n'))
-	return err
 }
 
 // Listed returns the transitions that create a run, and with skipped also the others.

@@ -1,0 +1,56 @@
+package report
+
+import (
+	"bytes"
+	"fmt"
+	"io"
+	"slices"
+	"text/tabwriter"
+	"time"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+)
+
+// WriteText writes the runs as a table, the newest first, and how the recovery time changed.
+func (t *Trend) WriteText(w io.Writer) error {
+	var b bytes.Buffer
+	if err := t.writeText(&b); err != nil {
+		return err
+	}
+	_, err := w.Write(Printable(b.Bytes()))
+	return err
+}
+
+func (t *Trend) writeText(w io.Writer) error {
+	if len(t.Runs) == 0 {
+		_, err := fmt.Fprintf(w, "no run of plan %s has finished yet\n", t.Plan)
+		return err
+	}
+	table := tabwriter.NewWriter(w, 0, 0, 3, ' ', 0)
+	fmt.Fprintln(table, "RUN\tOPERATION\tFINISHED\tRESULT\tRECOVERY TIME\tOBJECTIVE")
+	for _, p := range slices.Backward(t.Runs) {
+		took, objective := "<none>", "<none>"
+		if p.RecoveryTimeSeconds != nil {
+			took = Seconds(*p.RecoveryTimeSeconds)
+		}
+		if p.ObjectiveSeconds > 0 && p.Operation != v1alpha1.OperationTeardown {
+			objective = Seconds(p.ObjectiveSeconds) + map[bool]string{true: " met", false: " missed"}[p.ObjectiveMet]
+		}
+		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\t%s\n", p.Run, p.Operation, p.FinishedAt.UTC().Format(time.RFC3339), p.How(), took, objective)
+	}
+	if err := table.Flush(); err != nil {
+		return err
+	}
+	if t.Measured == 0 {
+		return nil
+	}
+	fmt.Fprintf(w, "\n%d measured: p50 %s, p90 %s\n", t.Measured, Seconds(*t.P50Seconds), Seconds(*t.P90Seconds))
+	if c := t.Change; c != nil {
+		line := fmt.Sprintf("%s took %+.1fs (%+.0f%%) against %s", c.Run, c.Seconds, c.Percent, c.Against)
+		if c.Phase != "" {
+			line += fmt.Sprintf(", most of it in %s: %+.1fs", c.Phase, c.PhaseSeconds)
+		}
+		fmt.Fprintln(w, line)
+	}
+	return nil
+}
