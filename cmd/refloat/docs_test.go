@@ -14,6 +14,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/casetest"
+	"github.com/refloat-dev/refloat/internal/yamldoc"
 )
 
 // guides returns the documentation for users.
@@ -91,7 +92,7 @@ func TestReadmeNeedsNoNetwork(t *testing.T) {
 		t.Fatal(err)
 	}
 	plan := &v1alpha1.RecoveryPlan{}
-	if err := decodeOwn(regexp.MustCompile(string(edit[1])).ReplaceAll(example, []byte("file:///clone")), plan); err != nil {
+	if err := yamldoc.Decode(regexp.MustCompile(string(edit[1])).ReplaceAll(example, []byte("file:///clone")), plan); err != nil {
 		t.Fatal(err)
 	}
 	if plan.Spec.Source.URL != "file:///clone" {
@@ -120,7 +121,7 @@ func TestGuidesNameFields(t *testing.T) {
 				}
 				if made := kinds[head.Kind]; made != nil {
 					checked++
-					if err := decodeOwn([]byte(document), made()); err != nil {
+					if err := yamldoc.Decode([]byte(document), made()); err != nil {
 						t.Errorf("%s: %v\n%s", file, err, document)
 					}
 				}

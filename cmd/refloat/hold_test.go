@@ -6,6 +6,7 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -33,7 +34,7 @@ func TestHold(t *testing.T) {
 			t.Errorf("%s: %v, it says %q", name, err, errs.String())
 		}
 		holds := &v1alpha1.HoldList{}
-		if err := c.List(t.Context(), holds, inNamespace(test.namespace)); err != nil || len(holds.Items) != 1 {
+		if err := c.List(t.Context(), holds, client.InNamespace(test.namespace)); err != nil || len(holds.Items) != 1 {
 			t.Fatalf("%s: %d holds, %v", name, len(holds.Items), err)
 		}
 		hold := &holds.Items[0]

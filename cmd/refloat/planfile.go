@@ -19,6 +19,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/yamldoc"
 )
 
 // maxPlanFile limits the size of a plan file.
@@ -66,8 +67,8 @@ func readPlans(file string) (plans []*v1alpha1.RecoveryPlan, others []string, er
 		}
 		switch {
 		case err != nil:
-			return nil, nil, usageError("read plan: %s: %w", at, decoded(err))
-		case comment(document):
+			return nil, nil, usageError("read plan: %s: %w", at, yamldoc.Explain(err))
+		case yamldoc.OnlyComments(document):
 		case kind.Kind != "" && kind.Kind != "RecoveryPlan":
 			others = append(others, kind.Kind)
 		default:
@@ -90,13 +91,13 @@ func parsePlan(data []byte, kind metav1.TypeMeta) (*v1alpha1.RecoveryPlan, error
 		return nil, fmt.Errorf("expected apiVersion %s and kind RecoveryPlan, got %q and %q", want, kind.APIVersion, kind.Kind)
 	}
 	plan := &v1alpha1.RecoveryPlan{}
-	if err := decodeOwn(data, plan); err != nil {
+	if err := yamldoc.Decode(data, plan); err != nil {
 		return nil, err
 	}
 	if plan.Name == "" {
 		return nil, errors.New("metadata.name is missing")
 	}
-	spec, err := specOf(data)
+	spec, err := yamldoc.Spec(data)
 	if err != nil {
 		return nil, err
 	}

@@ -1,16 +1,25 @@
 package main
 
 import (
+	"context"
+	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/schedules"
+	"github.com/refloat-dev/refloat/schedules/calendar"
 	"github.com/refloat-dev/refloat/schedules/simulation"
+	"github.com/refloat-dev/refloat/schedules/simulation/input"
 	"github.com/refloat-dev/refloat/schedules/simulation/show"
 )
 
@@ -49,13 +58,7 @@ ConfigMap with holidays.`,
 			return notFile(args)
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			var in *simulated
-			var err error
-			if o.file != "" {
-				in, err = readSchedules(cmd.Context(), t, o)
-			} else {
-				in, err = fetchSchedule(cmd.Context(), t, a, args[0], o)
-			}
+			in, err := o.read(cmd.Context(), t, a, args)
 			if err != nil {
 				return err
 			}
@@ -76,26 +79,81 @@ ConfigMap with holidays.`,
 	return cmd
 }
 
-// simulated is the input of a simulation.
-type simulated struct {
-	schedules []simulation.Schedule
-	// zone is the time zone of the first schedule. Dates in flags use it.
-	zone *time.Location
+// read returns the schedules of the file, or the one that args name.
+func (o *simulateOptions) read(ctx context.Context, t terminal, a *access, args []string) ([]simulation.Schedule, error) {
+	options, err := o.inputOptions(t)
+	if err != nil {
+		return nil, err
+	}
+	if o.file == "" {
+		c, namespace, err := a.connect()
+		if err != nil {
+			return nil, err
+		}
+		return scheduleOf(ctx, c, client.ObjectKey{Namespace: namespace, Name: args[0]}, options, time.Now())
+	}
+	content, err := readAll(t, o.file)
+	if err != nil {
+		return nil, badInput(err)
+	}
+	in, err := input.FromFile(ctx, o.file, content, options)
+	return in, badInput(err)
 }
 
-func simulate(t terminal, in *simulated, o *simulateOptions, now time.Time) error {
-	options, err := o.spans(in.zone, now)
+func (o *simulateOptions) inputOptions(t terminal) (input.Options, error) {
+	options := input.Options{Plans: o.plans, Say: t.say}
+	if o.calendar == "" {
+		return options, nil
+	}
+	data, err := readSmall(o.calendar)
+	if err != nil {
+		return options, usageError("--calendar: %w", err)
+	}
+	if options.Calendar, err = calendar.Parse(data); err != nil {
+		return options, usageError("--calendar %s: %w", o.calendar, err)
+	}
+	return options, nil
+}
+
+// maxScheduleFile limits the size of standard input with schedules, plans and calendars.
+const maxScheduleFile = 16 << 20
+
+func readAll(t terminal, name string) ([]byte, error) {
+	if name != "-" {
+		return readSmall(name)
+	}
+	data, err := io.ReadAll(io.LimitReader(t.In, maxScheduleFile+1))
+	if err == nil && len(data) > maxScheduleFile {
+		err = fmt.Errorf("standard input has more than %d bytes", maxScheduleFile)
+	}
+	return data, err
+}
+
+func scheduleOf(ctx context.Context, c client.Reader, key client.ObjectKey, o input.Options, now time.Time) ([]simulation.Schedule, error) {
+	down := func(plan *v1alpha1.RecoveryPlan) bool {
+		return apierrors.IsNotFound(c.Get(ctx, client.ObjectKey{Namespace: plan.Namespace, Name: plan.Spec.Cluster.Name}, &clusterv1.Cluster{}))
+	}
+	in, err := input.FromCluster(ctx, c, key, o, down, now)
+	if _, ok := errors.AsType[input.InvalidError](err); ok {
+		return nil, badInput(err)
+	}
+	return in, explain(err, "simulate "+key.Name)
+}
+
+// simulate runs and prints a simulation. Dates in flags are in the time zone of the first schedule.
+func simulate(t terminal, in []simulation.Schedule, o *simulateOptions, now time.Time) error {
+	options, err := o.spans(in[0].Timetable.Zone(), now)
 	if err != nil {
 		return err
 	}
-	for i := range in.schedules {
-		for j := range in.schedules[i].Plans {
+	for i := range in {
+		for j := range in[i].Plans {
 			if o.expected > 0 {
-				in.schedules[i].Plans[j].Pace.Expected = o.expected
+				in[i].Plans[j].Pace.Expected = o.expected
 			}
 		}
 	}
-	result, err := simulation.Run(in.schedules, options)
+	result, err := simulation.Run(in, options)
 	if err != nil {
 		return usageError("%w", err)
 	}

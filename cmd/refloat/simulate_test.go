@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/schedules/simulation/input"
 )
 
 // TestSimulateExitCodes checks that every error in a schedule is a usage error of one line.
@@ -95,8 +96,8 @@ func TestSimulateLiveSchedule(t *testing.T) {
 	} {
 		var out, errs strings.Builder
 		term := terminal{Out: &out, Err: &errs}
-		o := &simulateOptions{days: 1, plans: test.plans}
-		in, err := scheduleOf(t.Context(), term, managementOf(t, interceptor.Funcs{}, test.objects...), client.ObjectKeyFromObject(schedule), o, noon)
+		o := &simulateOptions{days: 1}
+		in, err := scheduleOf(t.Context(), managementOf(t, interceptor.Funcs{}, test.objects...), client.ObjectKeyFromObject(schedule), input.Options{Plans: test.plans, Say: term.say}, noon)
 		if err == nil {
 			err = simulate(term, in, o, noon)
 		}

@@ -131,7 +131,7 @@ func (p *planChoice) find(ctx context.Context, a *access, args []string) (client
 		return c, []*v1alpha1.RecoveryPlan{plan}, err
 	}
 	list := &v1alpha1.RecoveryPlanList{}
-	if err := c.List(ctx, list, inNamespace(namespace), client.MatchingLabelsSelector{Selector: selector}); err != nil {
+	if err := c.List(ctx, list, client.InNamespace(namespace), client.MatchingLabelsSelector{Selector: selector}); err != nil {
 		return nil, nil, explain(err, "list the plans")
 	}
 	if len(list.Items) == 0 {

@@ -16,6 +16,9 @@ type terminal struct {
 	Getenv func(string) string
 }
 
+// say writes a message for the user. Packages below cmd take it as their way to report progress.
+func (t terminal) say(format string, args ...any) { say(t.Err, format, args...) }
+
 // interactive reports whether the user can answer a question.
 func (t terminal) interactive() bool {
 	in, ok := t.In.(*os.File)

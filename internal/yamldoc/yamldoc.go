@@ -1,38 +1,37 @@
-package main
+// Package yamldoc decodes YAML documents that users wrote, with errors in terms of YAML.
+package yamldoc
 
 import (
 	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"os"
-	"path/filepath"
 	"reflect"
-	"slices"
 	"strings"
 	"time"
 
+	utiljson "k8s.io/apimachinery/pkg/util/json"
 	"sigs.k8s.io/yaml"
 )
 
-// decodeOwn decodes an object of Refloat like an API server. The YAML library alone would accept a
+// Decode decodes an object of Refloat like an API server. The YAML library alone would accept a
 // number for a text, and read the tag 1.10 as 1.1.
-func decodeOwn(document []byte, into any) error {
+func Decode(document []byte, into any) error {
 	text, err := yaml.YAMLToJSONStrict(document)
 	if err != nil {
-		return decoded(err)
+		return Explain(err)
 	}
 	decoder := json.NewDecoder(bytes.NewReader(text))
 	decoder.DisallowUnknownFields()
 	if err := decoder.Decode(into); err != nil {
-		return decoded(err)
+		return Explain(err)
 	}
 	return nil
 }
 
-// decoded returns an error in terms of YAML, because the errors of the libraries mention JSON and
+// Explain returns an error in terms of YAML, because the errors of the libraries mention JSON and
 // Go types.
-func decoded(err error) error {
+func Explain(err error) error {
 	if kind, ok := errors.AsType[*json.UnmarshalTypeError](err); ok && kind.Field != "" {
 		what, _, _ := strings.Cut(kind.Value, " ") // "number 1.5"
 		if is := map[string]string{"number": "a number", "bool": "true or false"}[what]; is != "" && kind.Type.Kind() == reflect.String {
@@ -65,21 +64,27 @@ func yamlType(t reflect.Type) string {
 	return "an integer"
 }
 
-// notFile refuses a path in place of an object name, and suggests the right flag.
-func notFile(args []string) error { return notPath(args, "To preview it: refloat plan") }
+// Spec returns the original spec of an object.
+func Spec(document []byte) (map[string]any, error) {
+	text, err := yaml.YAMLToJSON(document)
+	if err != nil {
+		return nil, Explain(err)
+	}
+	var object struct {
+		Spec map[string]any `json:"spec"`
+	}
+	if err := utiljson.Unmarshal(text, &object); err != nil {
+		return nil, Explain(err)
+	}
+	return object.Spec, nil
+}
 
-// notPath is notFile with the words that come before --git.
-func notPath(args []string, use string) error {
-	for _, arg := range args {
-		info, err := os.Stat(arg)
-		path := strings.ContainsAny(arg, `/\`) || arg == "." || slices.Contains([]string{".yaml", ".yml", ".json"}, filepath.Ext(arg))
-		switch {
-		case err != nil || !path:
-		case info.IsDir():
-			return usageError("%q is a directory, not a plan name. %s --git %s --path .", arg, use, arg)
-		default:
-			return usageError("%q is a file. Use -f %s", arg, arg)
+// OnlyComments reports whether a document only has comments.
+func OnlyComments(document []byte) bool {
+	for line := range strings.Lines(string(document)) {
+		if line = strings.TrimSpace(line); line != "" && !strings.HasPrefix(line, "#") && line != "---" {
+			return false
 		}
 	}
-	return nil
+	return true
 }

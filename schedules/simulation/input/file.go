@@ -1,4 +1,6 @@
-package main
+// Package input reads the schedules and plans of a simulation, from a file or from the management
+// cluster.
+package input
 
 import (
 	"bufio"
@@ -13,16 +15,26 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	utiljson "k8s.io/apimachinery/pkg/util/json"
 	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/helper"
+	"github.com/refloat-dev/refloat/internal/yamldoc"
 	"github.com/refloat-dev/refloat/schedules"
 	"github.com/refloat-dev/refloat/schedules/calendar"
 	"github.com/refloat-dev/refloat/schedules/simulation"
 )
+
+// Options add to a schedule what its source does not have.
+type Options struct {
+	// Plans are the names to simulate if no plan matches a schedule.
+	Plans []string
+	// Calendar replaces the calendar of each schedule, which must have one. It can be nil.
+	Calendar *calendar.Calendar
+	// Say receives warnings for the user, one sentence at a time.
+	Say func(format string, args ...any)
+}
 
 // scheduleFile is the content of a file with schedules.
 type scheduleFile struct {
@@ -38,36 +50,33 @@ type writtenSchedule struct {
 	spec map[string]any
 }
 
-// maxScheduleFile limits the size of a file with schedules, plans and calendars.
-const maxScheduleFile = 16 << 20
-
-// readSchedules reads the input of a simulation from a file.
-func readSchedules(ctx context.Context, t terminal, o *simulateOptions) (*simulated, error) {
-	file, err := readScheduleFile(t, o.file)
+// FromFile returns the schedules in the content of a file, at least one, with the plans and
+// calendars that it has too. name is for messages. Each error is one of the input.
+func FromFile(ctx context.Context, name string, content []byte, o Options) ([]simulation.Schedule, error) {
+	file, err := parseFile(name, content)
 	if err != nil {
-		return nil, usageError("%w", err)
+		return nil, err
 	}
 	validate := helper.Built(ctx, helper.SpecFunction) // a simulation is not worth a build
 	if !validate {
-		say(t.Err, "Not checked whether an API server accepts %s, because %s is not built. To build it: make build", o.file, helper.Name)
+		o.Say("Not checked whether an API server accepts %s, because %s is not built. To build it: make build", name, helper.Name)
 	}
-	in := &simulated{}
+	var all []simulation.Schedule
 	for _, schedule := range file.schedules {
 		one, err := file.compile(schedule.RecoverySchedule, o)
 		if err == nil && validate {
 			err = accepted(ctx, schedule.spec)
 		}
 		if err != nil {
-			return nil, usageError("%s: RecoverySchedule %s: %w", o.file, schedule.Name, err)
+			return nil, fmt.Errorf("%s: RecoverySchedule %s: %w", name, schedule.Name, err)
 		}
-		in.schedules = append(in.schedules, *one)
-		if schedule.Spec.PlanSelector != nil && one.Plans[0].Object == nil && len(o.plans) == 0 {
-			say(t.Err, "warning: no plans in %s match schedule %s%s. Showing one example cluster; add --plan NAME for each cluster",
-				o.file, schedule.Name, inside(schedule.Namespace))
+		all = append(all, *one)
+		if schedule.Spec.PlanSelector != nil && one.Plans[0].Object == nil && len(o.Plans) == 0 {
+			o.Say("warning: no plans in %s match schedule %s%s. Showing one example cluster; add --plan NAME for each cluster",
+				name, schedule.Name, inside(schedule.Namespace))
 		}
 	}
-	in.zone = in.schedules[0].Timetable.Zone()
-	return in, nil
+	return all, nil
 }
 
 // accepted returns the error with which an API server would refuse the schedule.
@@ -94,11 +103,7 @@ func inside(namespace string) string {
 	return " in namespace " + namespace
 }
 
-func readScheduleFile(t terminal, name string) (*scheduleFile, error) {
-	data, err := readAll(t, name)
-	if err != nil {
-		return nil, err
-	}
+func parseFile(name string, data []byte) (*scheduleFile, error) {
 	file := &scheduleFile{name: name}
 	documents := utilyaml.NewYAMLReader(bufio.NewReader(bytes.NewReader(data)))
 	for n := 1; ; n++ {
@@ -119,81 +124,45 @@ func readScheduleFile(t terminal, name string) (*scheduleFile, error) {
 	return file, nil
 }
 
-func readAll(t terminal, name string) ([]byte, error) {
-	if name != "-" {
-		return readSmall(name)
-	}
-	data, err := io.ReadAll(io.LimitReader(t.In, maxScheduleFile+1))
-	if err == nil && len(data) > maxScheduleFile {
-		err = fmt.Errorf("standard input has more than %d bytes", maxScheduleFile)
-	}
-	return data, err
-}
-
 // add adds one document. It ignores kinds that a simulation does not need.
 func (f *scheduleFile) add(document []byte) error {
 	var meta metav1.TypeMeta
 	if err := yaml.Unmarshal(document, &meta); err != nil {
-		return decoded(err)
+		return yamldoc.Explain(err)
 	}
 	switch {
 	case meta.APIVersion == v1alpha1.GroupVersion.String() && meta.Kind == "RecoverySchedule":
 		schedule := &v1alpha1.RecoverySchedule{}
-		if err := decodeOwn(document, schedule); err != nil {
+		if err := yamldoc.Decode(document, schedule); err != nil {
 			return err
 		}
 		if schedule.Name == "" {
 			return errors.New("metadata.name is missing")
 		}
-		spec, err := specOf(document)
+		spec, err := yamldoc.Spec(document)
 		if err != nil {
 			return err
 		}
 		f.schedules = append(f.schedules, writtenSchedule{schedule, spec})
 	case meta.APIVersion == v1alpha1.GroupVersion.String() && meta.Kind == "RecoveryPlan":
 		plan := &v1alpha1.RecoveryPlan{}
-		if err := decodeOwn(document, plan); err != nil {
+		if err := yamldoc.Decode(document, plan); err != nil {
 			return err
 		}
 		f.plans = append(f.plans, plan)
 	case meta.APIVersion == "v1" && meta.Kind == "ConfigMap":
 		held := &corev1.ConfigMap{}
 		if err := yaml.Unmarshal(document, held); err != nil {
-			return decoded(err)
+			return yamldoc.Explain(err)
 		}
 		f.configMaps = append(f.configMaps, held)
-	case meta.Kind == "" && len(bytes.TrimSpace(document)) > 0 && !comment(document):
+	case meta.Kind == "" && len(bytes.TrimSpace(document)) > 0 && !yamldoc.OnlyComments(document):
 		return errors.New("kind is missing")
 	}
 	return nil
 }
 
-// specOf returns the original spec of an object.
-func specOf(document []byte) (map[string]any, error) {
-	text, err := yaml.YAMLToJSON(document)
-	if err != nil {
-		return nil, decoded(err)
-	}
-	var object struct {
-		Spec map[string]any `json:"spec"`
-	}
-	if err := utiljson.Unmarshal(text, &object); err != nil {
-		return nil, decoded(err)
-	}
-	return object.Spec, nil
-}
-
-// comment reports whether a document only has comments.
-func comment(document []byte) bool {
-	for line := range strings.Lines(string(document)) {
-		if line = strings.TrimSpace(line); line != "" && !strings.HasPrefix(line, "#") && line != "---" {
-			return false
-		}
-	}
-	return true
-}
-
-func (f *scheduleFile) compile(schedule *v1alpha1.RecoverySchedule, o *simulateOptions) (*simulation.Schedule, error) {
+func (f *scheduleFile) compile(schedule *v1alpha1.RecoverySchedule, o Options) (*simulation.Schedule, error) {
 	exceptions, err := f.calendar(schedule, o)
 	if err != nil {
 		return nil, err
@@ -220,8 +189,8 @@ func (f *scheduleFile) compile(schedule *v1alpha1.RecoverySchedule, o *simulateO
 }
 
 // named returns plans for a schedule whose own plans are unknown: those of --plan, or one example.
-func (o *simulateOptions) named(table *schedules.Timetable, schedule *v1alpha1.RecoverySchedule) []simulation.Plan {
-	names := o.plans
+func (o Options) named(table *schedules.Timetable, schedule *v1alpha1.RecoverySchedule) []simulation.Plan {
+	names := o.Plans
 	if len(names) == 0 {
 		if ref := schedule.Spec.PlanRef; ref != nil {
 			names = []string{ref.Name}
@@ -239,10 +208,10 @@ func (o *simulateOptions) named(table *schedules.Timetable, schedule *v1alpha1.R
 }
 
 // calendar returns the calendar of a schedule, from the flag or from the file.
-func (f *scheduleFile) calendar(schedule *v1alpha1.RecoverySchedule, o *simulateOptions) (*calendar.Calendar, error) {
+func (f *scheduleFile) calendar(schedule *v1alpha1.RecoverySchedule, o Options) (*calendar.Calendar, error) {
 	spec := schedule.Spec.Calendar
-	if spec == nil || o.calendar != "" {
-		return o.calendarFile(spec)
+	if spec == nil || o.Calendar != nil {
+		return o.replacing(spec)
 	}
 	ref := spec.ExceptConfigMapRef
 	if ref == nil {
@@ -256,22 +225,12 @@ func (f *scheduleFile) calendar(schedule *v1alpha1.RecoverySchedule, o *simulate
 	return nil, fmt.Errorf("ConfigMap %q not found in %s. Add it, or use --calendar FILE", ref.Name, f.name)
 }
 
-func (o *simulateOptions) calendarFile(spec *v1alpha1.ExceptionCalendar) (*calendar.Calendar, error) {
-	if o.calendar == "" {
-		return nil, nil
-	}
-	if spec == nil {
+// replacing returns the calendar of the options in place of that of a schedule; nil if there is none.
+func (o Options) replacing(spec *v1alpha1.ExceptionCalendar) (*calendar.Calendar, error) {
+	if o.Calendar != nil && spec == nil {
 		return nil, errors.New("set spec.calendar in the schedule to use --calendar")
 	}
-	data, err := readSmall(o.calendar)
-	if err != nil {
-		return nil, fmt.Errorf("--calendar: %w", err)
-	}
-	parsed, err := calendar.Parse(data)
-	if err != nil {
-		return nil, fmt.Errorf("--calendar %s: %w", o.calendar, err)
-	}
-	return parsed, nil
+	return o.Calendar, nil
 }
 
 func parseCalendar(held *corev1.ConfigMap, ref *v1alpha1.ConfigMapKeyReference) (*calendar.Calendar, error) {

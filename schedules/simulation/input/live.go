@@ -1,12 +1,12 @@
-package main
+package input
 
 import (
 	"context"
+	"fmt"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -16,17 +16,18 @@ import (
 	"github.com/refloat-dev/refloat/schedules/tzdb"
 )
 
-// fetchSchedule reads a schedule, its plans, their history and their holds from the
-// management cluster.
-func fetchSchedule(ctx context.Context, t terminal, a *access, name string, o *simulateOptions) (*simulated, error) {
-	c, namespace, err := a.connect()
-	if err != nil {
-		return nil, err
-	}
-	return scheduleOf(ctx, t, c, client.ObjectKey{Namespace: namespace, Name: name}, o, time.Now())
-}
+// InvalidError means that a schedule is missing or cannot be simulated as it is.
+type InvalidError struct{ error }
 
-func scheduleOf(ctx context.Context, t terminal, c client.Reader, key client.ObjectKey, o *simulateOptions, now time.Time) (*simulated, error) {
+// Unwrap returns the reason.
+func (e InvalidError) Unwrap() error { return e.error }
+
+func invalid(format string, args ...any) error { return InvalidError{fmt.Errorf(format, args...)} }
+
+// FromCluster reads a schedule, its plans, their history and their holds from the management cluster.
+// down reports whether the cluster of a plan is known not to exist. An error is an InvalidError,
+// or one of the client.
+func FromCluster(ctx context.Context, c client.Reader, key client.ObjectKey, o Options, down func(*v1alpha1.RecoveryPlan) bool, now time.Time) ([]simulation.Schedule, error) {
 	schedule, err := readSchedule(ctx, c, key.Namespace, key.Name)
 	if err != nil {
 		return nil, err
@@ -37,39 +38,39 @@ func scheduleOf(ctx context.Context, t terminal, c client.Reader, key client.Obj
 	}
 	table, err := compileWith(&schedule.Spec, exceptions)
 	if err != nil {
-		return nil, usageError("RecoverySchedule %s: %w", key, err)
+		return nil, invalid("RecoverySchedule %s: %w", key, err)
 	}
-	sayOtherZones(t, schedule, table.Zone())
+	sayOtherZones(o, schedule, table.Zone())
 	plans, err := plansOf(ctx, c, schedule)
 	if err != nil {
 		return nil, err
 	}
 	runs := &v1alpha1.RecoveryRunList{}
-	if err := c.List(ctx, runs, inNamespace(key.Namespace)); err != nil {
-		return nil, explain(err, "list the runs")
+	if err := c.List(ctx, runs, client.InNamespace(key.Namespace)); err != nil {
+		return nil, fmt.Errorf("list the runs: %w", err)
 	}
 	one := simulation.Schedule{Name: key.Name, Spec: &schedule.Spec, Timetable: table}
 	for i := range plans {
 		pace, _ := table.PaceOf(schedule, &plans[i], runs.Items)
 		one.Plans = append(one.Plans, simulation.Plan{Name: plans[i].Name, Pace: pace, Object: &plans[i], Postponed: postponed(schedule, &plans[i])})
 	}
-	if err := addHolds(ctx, c, plans, one.Plans, now); err != nil {
+	if err := addHolds(ctx, c, plans, one.Plans, down, now); err != nil {
 		return nil, err
 	}
 	switch {
-	case len(plans) == 0 && len(o.plans) > 0:
+	case len(plans) == 0 && len(o.Plans) > 0:
 		one.Plans = o.named(table, schedule)
 	case len(plans) == 0:
-		say(t.Err, "warning: schedule %s matches no plan in namespace %s. To preview it: --plan NAME", key.Name, key.Namespace)
+		o.Say("warning: schedule %s matches no plan in namespace %s. To preview it: --plan NAME", key.Name, key.Namespace)
 	}
-	return &simulated{schedules: []simulation.Schedule{one}, zone: table.Zone()}, nil
+	return []simulation.Schedule{one}, nil
 }
 
 // sayOtherZones warns if the controller has other time zone data than this machine.
-func sayOtherZones(t terminal, schedule *v1alpha1.RecoverySchedule, zone *time.Location) {
+func sayOtherZones(o Options, schedule *v1alpha1.RecoverySchedule, zone *time.Location) {
 	there, here := schedule.Status.TimeZoneData, tzdb.Current().OriginOf(zone.String()).Version
 	if zone != time.UTC && there != "" && there != here {
-		say(t.Err, "warning: the controller uses time zone data %s, and this simulation uses %s. The times may differ", there, here)
+		o.Say("warning: the controller uses time zone data %s, and this simulation uses %s. The times may differ", there, here)
 	}
 }
 
@@ -84,13 +85,13 @@ func postponed(schedule *v1alpha1.RecoverySchedule, plan *v1alpha1.RecoveryPlan)
 }
 
 // addHolds adds the current holds of the plans, and whether their clusters exist.
-func addHolds(ctx context.Context, c client.Reader, plans []v1alpha1.RecoveryPlan, simulated []simulation.Plan, now time.Time) error {
+func addHolds(ctx context.Context, c client.Reader, plans []v1alpha1.RecoveryPlan, simulated []simulation.Plan, down func(*v1alpha1.RecoveryPlan) bool, now time.Time) error {
 	if len(plans) == 0 {
 		return nil
 	}
 	holds := &v1alpha1.HoldList{}
-	if err := c.List(ctx, holds, inNamespace(plans[0].Namespace)); err != nil {
-		return explain(err, "list the holds")
+	if err := c.List(ctx, holds, client.InNamespace(plans[0].Namespace)); err != nil {
+		return fmt.Errorf("list the holds: %w", err)
 	}
 	for i := range plans {
 		one := &simulated[i]
@@ -109,8 +110,7 @@ func addHolds(ctx context.Context, c client.Reader, plans []v1alpha1.RecoveryPla
 			continue
 		}
 		one.State = schedules.Up // also if the user cannot read clusters: a hold usually means that there is one
-		err := c.Get(ctx, client.ObjectKey{Namespace: plans[i].Namespace, Name: plans[i].Spec.Cluster.Name}, &clusterv1.Cluster{})
-		if apierrors.IsNotFound(err) {
+		if down(&plans[i]) {
 			one.State = schedules.Down
 		}
 	}
@@ -118,30 +118,30 @@ func addHolds(ctx context.Context, c client.Reader, plans []v1alpha1.RecoveryPla
 }
 
 // fetchCalendar returns the calendar of a schedule from the management cluster.
-func fetchCalendar(ctx context.Context, c client.Reader, schedule *v1alpha1.RecoverySchedule, o *simulateOptions) (*calendar.Calendar, error) {
+func fetchCalendar(ctx context.Context, c client.Reader, schedule *v1alpha1.RecoverySchedule, o Options) (*calendar.Calendar, error) {
 	spec := schedule.Spec.Calendar
-	if spec == nil || o.calendar != "" {
-		parsed, err := o.calendarFile(spec)
+	if spec == nil || o.Calendar != nil {
+		parsed, err := o.replacing(spec)
 		if err != nil {
-			return nil, usageError("%w", err)
+			return nil, invalid("%w", err)
 		}
 		return parsed, nil
 	}
 	ref := spec.ExceptConfigMapRef
 	if ref == nil {
-		return nil, usageError("spec.calendar is a URL. Download it and use --calendar FILE")
+		return nil, invalid("spec.calendar is a URL. Download it and use --calendar FILE")
 	}
 	held := &corev1.ConfigMap{}
 	err := c.Get(ctx, client.ObjectKey{Namespace: schedule.Namespace, Name: ref.Name}, held)
 	if apierrors.IsNotFound(err) {
-		return nil, usageError("ConfigMap %q of spec.calendar not found in namespace %s", ref.Name, schedule.Namespace)
+		return nil, invalid("ConfigMap %q of spec.calendar not found in namespace %s", ref.Name, schedule.Namespace)
 	}
 	if err != nil {
-		return nil, explain(err, "read the calendar")
+		return nil, fmt.Errorf("read the calendar: %w", err)
 	}
 	parsed, err := parseCalendar(held, ref)
 	if err != nil {
-		return nil, usageError("%w", err)
+		return nil, invalid("%w", err)
 	}
 	return parsed, nil
 }
@@ -150,10 +150,10 @@ func readSchedule(ctx context.Context, c client.Reader, namespace, name string) 
 	schedule := &v1alpha1.RecoverySchedule{}
 	err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, schedule)
 	if apierrors.IsNotFound(err) {
-		return nil, usageError("schedule %q not found in namespace %q. List schedules: refloat get schedules", name, namespace)
+		return nil, invalid("schedule %q not found in namespace %q. List schedules: refloat get schedules", name, namespace)
 	}
 	if err != nil {
-		return nil, explain(err, "read the schedule")
+		return nil, fmt.Errorf("read the schedule: %w", err)
 	}
 	return schedule, nil
 }
@@ -162,11 +162,11 @@ func readSchedule(ctx context.Context, c client.Reader, namespace, name string) 
 func plansOf(ctx context.Context, c client.Reader, schedule *v1alpha1.RecoverySchedule) ([]v1alpha1.RecoveryPlan, error) {
 	selects, err := schedules.Selector(&schedule.Spec)
 	if err != nil {
-		return nil, usageError("RecoverySchedule %s: %w", schedule.Name, err)
+		return nil, invalid("RecoverySchedule %s: %w", schedule.Name, err)
 	}
 	list := &v1alpha1.RecoveryPlanList{}
-	if err := c.List(ctx, list, inNamespace(schedule.Namespace)); err != nil {
-		return nil, explain(err, "list the plans")
+	if err := c.List(ctx, list, client.InNamespace(schedule.Namespace)); err != nil {
+		return nil, fmt.Errorf("list the plans: %w", err)
 	}
 	var plans []v1alpha1.RecoveryPlan
 	for i := range list.Items {
@@ -176,5 +176,3 @@ func plansOf(ctx context.Context, c client.Reader, schedule *v1alpha1.RecoverySc
 	}
 	return plans, nil
 }
-
-func inNamespace(namespace string) client.ListOption { return client.InNamespace(namespace) }
