@@ -57,7 +57,7 @@ linters:
             - pkg: github.com/refloat-dev/refloat
               desc: try is above runs, and beside fleet
         fleet:
-          files: ["${base-path}/fleet/**", "!$test"]
+          files: ["${base-path}/fleet/**", "!${base-path}/fleet/backup/drill/**", "!$test"]
           list-mode: lax
           allow:
             - github.com/refloat-dev/refloat/api
@@ -68,6 +68,17 @@ linters:
             - github.com/refloat-dev/refloat/deploy$
             - github.com/refloat-dev/refloat/fleet
             - github.com/refloat-dev/refloat/recovery
+          deny:
+            - pkg: github.com/refloat-dev/refloat
+              desc: fleet is above runs, and works with any infrastructure provider
+        fleet-backup-drill:
+          files: ["${base-path}/fleet/backup/drill/**", "!$test"]
+          list-mode: lax
+          allow:
+            - github.com/refloat-dev/refloat/api
+            - github.com/refloat-dev/refloat/fleet/backup
+            - github.com/refloat-dev/refloat/internal
+            - github.com/refloat-dev/refloat/providers/local
           deny:
             - pkg: github.com/refloat-dev/refloat
               desc: fleet is above runs, and works with any infrastructure provider

@@ -26,14 +26,8 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/heartbeat"
 )
 
-const (
-	// backupSpacing is the least time between two backups with --watch.
-	backupSpacing = 10 * time.Second
-	// backupTimeout limits one backup. It is also the longest time that --watch relies on watches.
-	backupTimeout = 10 * time.Minute
-	// restoreTimeout limits a restore, which continues when it is started again.
-	restoreTimeout = time.Hour
-)
+// restoreTimeout limits a restore, which continues when it is started again.
+const restoreTimeout = time.Hour
 
 func newManagementCommand(t terminal, a *access) *cobra.Command {
 	cmd := noun("management", "Install, back up and restore the management cluster",
@@ -70,18 +64,9 @@ func (a *access) wholeCluster() (*backup.Management, error) {
 	return &backup.Management{Client: c, Server: config.Host, CA: config.CAData, Clock: clock.RealClock{}}, nil
 }
 
-type backupWriter struct {
-	t          terminal
-	from       *backup.Management
-	to         *store.Store
-	recipients []agecrypt.Recipient
-	key        *attestation.SigningKey
-	keep       int
-	progress   backupProgress
-}
-
 func newBackupCommand(t terminal, a *access) *cobra.Command {
-	public, w, watch, signingKey := &recipientsFlag{}, &backupWriter{t: t}, false, ""
+	public, watch, signingKey := &recipientsFlag{}, false, ""
+	w := &backup.Writer{Say: t.say, Explain: explain, Written: func(address string) { say(t.Out, "%s", address) }}
 	cmd := &cobra.Command{
 		Use:   "backup TARGET --recipient age1… --signing-key FILE",
 		Short: "Back up the management cluster, encrypted with age",
@@ -92,108 +77,36 @@ Nothing is paused or changed. You need the right to read Secrets in all namespac
 ` + backupTargets,
 		Args: oneArg("a directory, or an s3:// or oci:// URL"),
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
-			if w.to, err = store.Open(args[0]); err != nil {
+			if w.To, err = store.Open(args[0]); err != nil {
 				return usageError("target: %w", err)
 			}
-			if w.keep < 1 {
+			if w.Keep < 1 {
 				return usageError("--keep-newest must be at least 1")
 			}
-			if w.recipients, err = public.read(); err != nil {
+			if w.Recipients, err = public.read(); err != nil {
 				return err
 			}
 			if signingKey == "" {
 				return usageError("--signing-key is required, because anyone can encrypt a file for you. Create one: openssl genpkey -algorithm ed25519 -out key.pem")
 			}
-			if w.key, err = readSigningKey(signingKey); err != nil {
+			if w.Key, err = readSigningKey(signingKey); err != nil {
 				return err
 			}
-			if w.from, err = a.wholeCluster(); err != nil {
+			if w.From, err = a.wholeCluster(); err != nil {
 				return err
 			}
 			if watch {
-				return w.watch(cmd.Context())
+				return w.Watch(cmd.Context())
 			}
-			ctx, cancel := context.WithTimeout(cmd.Context(), backupTimeout)
-			defer cancel()
-			return w.write(ctx)
+			return w.Once(cmd.Context())
 		},
 	}
 	flags := cmd.Flags()
 	public.add(flags)
 	flags.StringVar(&signingKey, "signing-key", "", "file with the private key that signs the backups (PEM; Ed25519 or ECDSA P-256)")
 	flags.BoolVarP(&watch, "watch", "w", false, "keep running, and write a backup after each change")
-	flags.IntVar(&w.keep, "keep-newest", 100, "number of newest backups to keep, in addition to 24 hourly and 30 daily ones")
+	flags.IntVar(&w.Keep, "keep-newest", 100, "number of newest backups to keep, in addition to 24 hourly and 30 daily ones")
 	return cmd
-}
-
-// write writes a backup, unless it equals the last one and that one is recent.
-func (w *backupWriter) write(ctx context.Context) error {
-	b, err := w.from.Take(ctx)
-	if err != nil {
-		return explain(err, "read the management cluster")
-	}
-	digest, err := b.Digest()
-	if err != nil || !w.progress.due(digest, b.TakenAt) {
-		return err
-	}
-	file, err := b.Seal(ctx, w.key, w.recipients)
-	if err != nil {
-		return err
-	}
-	added, err := w.to.Add(ctx, b.TakenAt, b.Source.UID, file)
-	if err != nil {
-		return fmt.Errorf("write the backup: %w", err)
-	}
-	w.progress.digest, w.progress.takenAt = digest, b.TakenAt
-	say(w.t.Err, "saved %s", text.Count(len(b.Objects), "object"))
-	for _, namespace := range b.Unsettled {
-		say(w.t.Err, "warning: objects in namespace %q were created or deleted during every read, so a restore leaves its Clusters paused", namespace)
-	}
-	say(w.t.Out, "%s", w.to.Address(added.Name))
-	if err := w.to.Prune(ctx, added, w.keep); err != nil {
-		say(w.t.Err, "warning: old backups were not deleted: %v", err)
-	}
-	return nil
-}
-
-// watch writes backups until ctx ends. After the first one, it tries again for a while if one fails.
-func (w *backupWriter) watch(ctx context.Context) error {
-	for {
-		spacing := time.After(backupSpacing)
-		err := w.writeAndWait(ctx)
-		if ctx.Err() != nil {
-			return nil
-		}
-		if w.progress.givesUp(err, w.from.Clock.Now()) {
-			return err
-		}
-		if err != nil {
-			say(w.t.Err, "warning: %v; trying again", err)
-		}
-		select {
-		case <-spacing:
-		case <-ctx.Done():
-			return nil
-		}
-	}
-}
-
-// writeAndWait writes a backup and waits for the next change.
-func (w *backupWriter) writeAndWait(ctx context.Context) error {
-	ctx, cancel := context.WithTimeout(ctx, backupTimeout)
-	defer cancel()
-	changed, err := w.from.Changed(ctx)
-	if err != nil {
-		return explain(err, "watch the management cluster")
-	}
-	if err := w.write(ctx); err != nil {
-		return err
-	}
-	select {
-	case <-changed:
-	case <-ctx.Done():
-	}
-	return nil
 }
 
 // backupKeys open a backup and check who wrote it.

@@ -15,6 +15,7 @@ import (
 	"k8s.io/utils/clock"
 
 	"github.com/refloat-dev/refloat/fleet/backup"
+	"github.com/refloat-dev/refloat/fleet/backup/drill"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/providers/local/assets"
 )
@@ -76,9 +77,9 @@ func (d *managementDrill) once(ctx context.Context) error {
 	result := &backup.Drill{StartedAt: d.clock.Now().UTC().Truncate(time.Millisecond)}
 	limited, cancel := context.WithTimeout(ctx, restoreTimeout)
 	defer cancel()
-	plane := &drillPlane{}
+	plane := &drill.Plane{Connect: func(file string) (*backup.Management, error) { return (&access{kubeconfig: file}).wholeCluster() }}
 	err := d.drill(limited, plane, result)
-	notRemoved := plane.remove(ctx)
+	notRemoved := plane.Remove(ctx)
 	if ctx.Err() != nil {
 		return cmp.Or(notRemoved, errors.New("interrupted"))
 	}
@@ -94,17 +95,17 @@ func (d *managementDrill) once(ctx context.Context) error {
 }
 
 // drill restores the backup into plane and fills in the result. It never unpauses.
-func (d *managementDrill) drill(ctx context.Context, plane *drillPlane, result *backup.Drill) error {
+func (d *managementDrill) drill(ctx context.Context, plane *drill.Plane, result *backup.Drill) error {
 	live, err := d.readLive(ctx)
 	if err != nil {
 		return err
 	}
 	done := showStep(d.t.Err, "Empty cluster")
-	err = plane.start(ctx, d.t, d.version)
+	err = plane.Start(ctx, d.t.say, d.version)
 	if done(err); err != nil {
 		return fmt.Errorf("start the temporary cluster: %w", err)
 	}
-	b, err := openBackup(ctx, d.t, plane.management, d.backups, &d.keys)
+	b, err := openBackup(ctx, d.t, plane.Management, d.backups, &d.keys)
 	if err != nil {
 		return err
 	}
@@ -123,22 +124,22 @@ func (d *managementDrill) readLive(ctx context.Context) (*backup.Live, error) {
 	return live, explain(err, "read the management cluster")
 }
 
-func (d *managementDrill) restore(ctx context.Context, plane *drillPlane, b *backup.Backup, live *backup.Live, result *backup.Drill) ([]backup.Checked, error) {
+func (d *managementDrill) restore(ctx context.Context, plane *drill.Plane, b *backup.Backup, live *backup.Live, result *backup.Drill) ([]backup.Checked, error) {
 	done := showStep(d.t.Err, "Definitions")
-	err := plane.define(ctx, live, b)
+	err := plane.Define(ctx, live, b)
 	if done(err); err != nil {
 		return nil, fmt.Errorf("copy the definitions: %w", err)
 	}
 	began := d.clock.Now()
 	done = showStep(d.t.Err, "Restore")
-	result.Notes, err = plane.management.Restore(ctx, b)
+	result.Notes, err = plane.Management.Restore(ctx, b)
 	if done(err); errors.Is(err, backup.ErrIncomplete) {
 		result.Problems = append(result.Problems, withoutSecrets(err).Error())
 	} else if err != nil {
 		return nil, fmt.Errorf("restore into the temporary cluster: %w", withoutSecrets(err))
 	}
 	done = showStep(d.t.Err, "Check")
-	checked, err := plane.management.Check(ctx, b)
+	checked, err := plane.Management.Check(ctx, b)
 	if done(err); err != nil {
 		return nil, fmt.Errorf("check the clusters: %w", withoutSecrets(err))
 	}
@@ -187,4 +188,14 @@ func (d *managementDrill) save(result *backup.Drill) error {
 	}
 	say(d.t.Err, "report: %s", file)
 	return nil
+}
+
+func newSandboxCleanDrill() *cobra.Command {
+	return &cobra.Command{
+		Use:    "clean-drill DIR",
+		Short:  "Remove the temporary cluster if 'management drill' is killed; started by that command",
+		Hidden: true,
+		Args:   oneArg("the directory of the drill"),
+		RunE:   func(cmd *cobra.Command, args []string) error { return drill.Clean(cmd.Context(), args[0]) },
+	}
 }

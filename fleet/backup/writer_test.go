@@ -1,4 +1,4 @@
-package main
+package backup
 
 import (
 	"errors"
@@ -9,7 +9,7 @@ import (
 func TestBackupProgress(t *testing.T) {
 	start, failure := time.Unix(1e9, 0), errors.New("refused")
 	if !(&backupProgress{}).givesUp(failure, start) {
-		t.Error("--watch continues although its first backup failed")
+		t.Error("Watch continues although its first backup failed")
 	}
 	p := &backupProgress{digest: "a", takenAt: start}
 	if p.due("a", start.Add(59*time.Minute)) || !p.due("b", start) || !p.due("a", start.Add(time.Hour)) {

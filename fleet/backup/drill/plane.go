@@ -1,0 +1,192 @@
+// Package drill runs the temporary cluster into which a backup is restored to test it.
+package drill
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/client-go/rest"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1/admission"
+	"github.com/refloat-dev/refloat/fleet/backup"
+	"github.com/refloat-dev/refloat/providers/local/assets"
+	"github.com/refloat-dev/refloat/providers/local/clusterapi"
+	"github.com/refloat-dev/refloat/providers/local/controlplane"
+	"github.com/refloat-dev/refloat/providers/local/filelock"
+	"github.com/refloat-dev/refloat/providers/local/process"
+)
+
+const (
+	// prefix starts the name of the temporary directory of a Plane.
+	prefix = "refloat-drill-"
+	// planeTimeout limits each wait for a Plane.
+	planeTimeout = 5 * time.Minute
+)
+
+// Plane is the temporary cluster of refloat management drill. It has only etcd and an API
+// server, so nothing acts on the restored objects and credentials.
+type Plane struct {
+	// Connect returns the client for a kubeconfig file. It is required.
+	Connect func(kubeconfig string) (*backup.Management, error)
+	// Management is the temporary cluster, after Start.
+	Management *backup.Management
+
+	// work is the private directory with all files. It has decrypted Secrets.
+	work   string
+	claim  *filelock.Lock
+	config *rest.Config
+}
+
+func planeIn(work string) string { return filepath.Join(work, "plane") }
+
+// Start starts the cluster with Refloat's admission policies. Call Remove, also after an error.
+func (p *Plane) Start(ctx context.Context, say func(string, ...any), version string) error {
+	removeAbandoned(ctx, say)
+	binaries, err := assets.Get(ctx, assets.Options{
+		Version: version, From: assets.Official(), Only: []assets.Name{assets.Kubernetes},
+		Progress: func(line string) { say("  %s", line) },
+	})
+	if err != nil {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(ctx, planeTimeout)
+	defer cancel()
+	if err := p.claimWork(ctx); err != nil {
+		return err
+	}
+	plane, err := controlplane.Start(ctx, controlplane.Options{Dir: planeIn(p.work), Name: "drill", Role: controlplane.Bare, Binaries: binaries})
+	if err != nil {
+		return err
+	}
+	if err := p.connect(plane); err != nil {
+		return err
+	}
+	policies, err := admission.All()
+	if err != nil {
+		return err
+	}
+	if err := clusterapi.InstallRules(ctx, p.config, policies); err != nil {
+		return err
+	}
+	return p.awaitReady(ctx)
+}
+
+// claimWork creates the directory, and starts the process that removes it if this one is killed.
+func (p *Plane) claimWork(ctx context.Context) error {
+	program, err := os.Executable()
+	if err = cmp.Or(err, controlplane.CheckDisk(os.TempDir())); err != nil {
+		return err
+	}
+	temp, err := filepath.Abs(os.TempDir())
+	if err != nil {
+		return err
+	}
+	if p.work, err = os.MkdirTemp(temp, prefix); err != nil {
+		return err
+	}
+	if p.claim, err = filelock.Claim(p.work); err != nil {
+		return err
+	}
+	cleaner := process.Spec{Name: "cleaner", Path: program, Args: []string{program, "sandbox", "clean-drill", p.work}, Env: os.Environ()}
+	_, _, err = process.Start(ctx, p.work, cleaner, time.Now())
+	return err
+}
+
+func (p *Plane) connect(plane *controlplane.Plane) error {
+	kubeconfig, err := plane.Kubeconfig(controlplane.Admin)
+	if err != nil {
+		return err
+	}
+	file := filepath.Join(p.work, "kubeconfig")
+	if err := os.WriteFile(file, kubeconfig, 0o600); err != nil {
+		return err
+	}
+	p.config = plane.AdminConfig()
+	p.config.WarningHandler = rest.NoWarnings{} // they are about the definitions of providers
+	p.Management, err = p.Connect(file)
+	return err
+}
+
+// Define installs the definitions that a backup needs.
+func (p *Plane) Define(ctx context.Context, live *backup.Live, b *backup.Backup) error {
+	definitions, err := live.Definitions(b)
+	if err != nil {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(ctx, planeTimeout)
+	defer cancel()
+	if err := clusterapi.Install(ctx, p.config, definitions); err != nil {
+		return err
+	}
+	return p.awaitReady(ctx)
+}
+
+// awaitReady polls, because there is no event when discovery has a new kind.
+func (p *Plane) awaitReady(ctx context.Context) error {
+	var last error
+	err := wait.PollUntilContextCancel(ctx, 100*time.Millisecond, true, func(ctx context.Context) (bool, error) {
+		last = p.Management.Ready(ctx)
+		return last == nil, nil
+	})
+	if err != nil {
+		return fmt.Errorf("wait for the API server: %w", cmp.Or(last, err))
+	}
+	return nil
+}
+
+// Remove stops all processes and deletes all files, also after an interrupt.
+func (p *Plane) Remove(ctx context.Context) error {
+	if p.work == "" {
+		return nil
+	}
+	if p.claim != nil {
+		defer p.claim.Release()
+	}
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), planeTimeout)
+	defer cancel()
+	err := controlplane.Purge(ctx, planeIn(p.work))
+	if err == nil { // otherwise, the cleaner tries again
+		err = errors.Join(process.StopAll(ctx, p.work, 0), os.RemoveAll(p.work))
+	}
+	if err != nil {
+		return fmt.Errorf("remove %s, which can have decrypted Secrets: %w", p.work, err)
+	}
+	return nil
+}
+
+// removeAbandoned removes the files of drills that ended together with their cleaner, for
+// example in a reboot.
+func removeAbandoned(ctx context.Context, say func(string, ...any)) {
+	found, _ := filepath.Glob(filepath.Join(os.TempDir(), prefix+"*"))
+	for _, work := range found {
+		if claim := filelock.Abandoned(work); claim != nil {
+			say("removing %s, which an earlier drill left", work)
+			if err := (&Plane{work: work, claim: claim}).Remove(ctx); err != nil {
+				say("warning: %v", err)
+			}
+		}
+	}
+}
+
+// Clean waits until the process that claimed the directory of a Plane has ended, and removes the
+// Plane. Start runs it as refloat sandbox clean-drill.
+func Clean(ctx context.Context, work string) error {
+	if !strings.HasPrefix(filepath.Base(work), prefix) {
+		return fmt.Errorf("%s does not belong to a drill", work)
+	}
+	claim, err := filelock.Inherit(ctx, work)
+	if err != nil {
+		return err
+	}
+	defer claim.Release()
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), planeTimeout)
+	defer cancel()
+	return errors.Join(controlplane.Purge(ctx, planeIn(work)), os.RemoveAll(work))
+}
