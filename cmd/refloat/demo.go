@@ -28,6 +28,7 @@ import (
 	"github.com/refloat-dev/refloat/try"
 	"github.com/refloat-dev/refloat/try/ci"
 	"github.com/refloat-dev/refloat/try/demo"
+	"github.com/refloat-dev/refloat/try/workdir"
 )
 
 func newDemoCommand(t terminal) *cobra.Command {
@@ -115,7 +116,7 @@ func (r *trial) demo(ctx context.Context, cluster *try.Cluster, keep bool) error
 		return explain(err, "create the plan")
 	}
 	observing, stop := context.WithCancelCause(ctx)
-	box := &demoSandbox{dir: sandboxIn(r.work), client: c, fail: stop}
+	box := &demoSandbox{dir: workdir.Sandbox(r.work), client: c, fail: stop}
 	defer box.observers.Wait()
 	defer stop(nil)
 	screen := &demoScreen{t: r.t, client: c}

@@ -23,6 +23,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/providers/local/assets"
 	"github.com/refloat-dev/refloat/providers/local/sandbox"
+	"github.com/refloat-dev/refloat/try/workdir"
 )
 
 func newSandboxCommand(t terminal) *cobra.Command {
@@ -334,7 +335,7 @@ func newSandboxSupervise(t terminal) *cobra.Command {
 			}
 			supervise := func(ctx context.Context) error { return sandbox.Supervise(ctx, path, log) }
 			if temporary {
-				return whileClaimed(cmd.Context(), t, filepath.Dir(path), supervise)
+				return workdir.WhileClaimed(cmd.Context(), t.say, filepath.Dir(path), supervise)
 			}
 			return supervise(cmd.Context())
 		},

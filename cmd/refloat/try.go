@@ -9,7 +9,6 @@ import (
 	"io/fs"
 	"os"
 	"os/signal"
-	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -27,12 +26,10 @@ import (
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/manifests/source/worktree"
 	"github.com/refloat-dev/refloat/providers/local/assets"
-	"github.com/refloat-dev/refloat/providers/local/filelock"
 	"github.com/refloat-dev/refloat/providers/local/nodes"
-	"github.com/refloat-dev/refloat/providers/local/sandbox"
 	"github.com/refloat-dev/refloat/try"
 	"github.com/refloat-dev/refloat/try/ci"
-	"github.com/refloat-dev/refloat/try/entry"
+	"github.com/refloat-dev/refloat/try/workdir"
 )
 
 type tryOptions struct {
@@ -101,10 +98,6 @@ func (o *tryOptions) addRepositoryFlags(flags *pflag.FlagSet) {
 	o.lint.state.offline = assets.Offline()
 }
 
-// clusterFile has the manifests of the temporary cluster in the copy of the working tree. Without an
-// extension, no tool takes it for a workload.
-const clusterFile = ".refloat-cluster"
-
 // trial is the state of one call of refloat try or refloat demo.
 type trial struct {
 	*tryOptions
@@ -133,20 +126,15 @@ func (o *tryOptions) inWorkDir(ctx context.Context, t terminal, do func(context.
 	ctx, stop := signal.NotifyContext(ctx, syscall.SIGHUP)
 	defer stop()
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
-	r := &trial{tryOptions: o, t: t, drills: map[*try.Cluster]try.Request{}}
-	removeAbandoned(ctx, t)
-	if r.work, err = os.MkdirTemp("", workPrefix); err != nil {
-		return usageError("create a temporary directory: %w. Check TMPDIR", err)
-	}
-	claim, err := filelock.Claim(r.work)
+	work, remove, err := workdir.Create(ctx, t.say)
 	if err != nil {
-		return badInput(errors.Join(err, os.RemoveAll(r.work)))
+		return badInput(err)
 	}
-	defer func() { _ = claim.Release() }()
+	r := &trial{tryOptions: o, t: t, work: work, drills: map[*try.Cluster]try.Request{}}
 	if err = do(ctx, r); ctx.Err() != nil && errors.Is(err, context.Canceled) {
 		err = &exitError{code: exitUnknown, err: errors.New("interrupted")} // 1 would mean "no"
 	}
-	return errors.Join(err, removeWork(ctx, t, r.work))
+	return errors.Join(err, remove())
 }
 
 // try lints and drills the clusters of a directory.
@@ -216,21 +204,15 @@ func (r *trial) lintAll(ctx context.Context) error {
 	if err := r.prepare(); err != nil {
 		return err
 	}
-	repository := filepath.Join(r.work, "repository")
-	if err := r.tree.Commit(ctx, repository, map[string]string{clusterFile: sandbox.ClusterTemplate}, time.Now()); err != nil {
-		return fmt.Errorf("read the working tree: %w", err)
-	}
-	snapshot, err := source.Fetch(ctx, source.Options{URL: repository})
+	snapshot, err := try.Snapshot(ctx, r.tree, filepath.Join(r.work, "repository"))
 	if err != nil {
 		return err
 	}
-	// Messages must not name a directory or a commit that the user has never seen.
-	snapshot.URL, snapshot.Commit = r.tree.Root, r.head()
-	base, err := r.openBase(ctx, snapshot)
+	base, err := try.Base(ctx, r.tree, r.base, snapshot)
 	if err != nil {
 		return fmt.Errorf("--base %s: %w", r.base, err)
 	}
-	entries, err := r.entries(snapshot.FS)
+	entries, err := try.Entries(r.tree, snapshot.FS, r.lint.paths)
 	if r.firstOnly && len(entries) > 1 {
 		say(r.t.Err, "Using the first of %d clusters. For another one, add --path %s", len(entries), strings.Join(entries[1], " --path "))
 		entries = entries[:1]
@@ -241,46 +223,6 @@ func (r *trial) lintAll(ctx context.Context) error {
 		}
 	}
 	return err
-}
-
-// head returns the commit that is checked out; "" if there is none.
-func (r *trial) head() string {
-	commit, _ := r.tree.Resolve("HEAD")
-	return commit
-}
-
-// openBase returns the base commit, as if it were on the branch of the working tree; nil without --base.
-func (r *trial) openBase(ctx context.Context, current *source.Snapshot) (*source.Snapshot, error) {
-	if r.base == "" {
-		return nil, nil
-	}
-	commit, err := r.tree.Resolve(r.base)
-	if err != nil {
-		return nil, err
-	}
-	base, err := source.Fetch(ctx, source.Options{URL: r.tree.Root, Commit: commit})
-	if err == nil {
-		base.Ref, base.Origin = current.Ref, current.Origin
-	}
-	return base, err
-}
-
-// entries returns the paths of each cluster, relative to the root.
-func (r *trial) entries(files fs.FS) ([][]string, error) {
-	var paths []string
-	for _, p := range r.lint.paths {
-		paths = append(paths, path.Join(r.tree.Dir, p))
-		if filepath.IsAbs(p) || !fs.ValidPath(paths[len(paths)-1]) {
-			return nil, fmt.Errorf("--path %s must be a relative path inside of %s", p, r.tree.Root)
-		}
-	}
-	if len(paths) > 0 {
-		return [][]string{paths}, nil
-	}
-	if found := entry.Find(files, r.tree.Dir); len(found) > 0 {
-		return found, nil
-	}
-	return nil, fmt.Errorf("no Kubernetes manifests found in %s. Name their directory with --path", r.tree.Root)
 }
 
 func (r *trial) lintCluster(ctx context.Context, snapshot, base *source.Snapshot, paths []string) error {
@@ -301,7 +243,7 @@ func (r *trial) lintCluster(ctx context.Context, snapshot, base *source.Snapshot
 	if err := cmp.Or(err, now.unreadable); err != nil {
 		return err
 	}
-	c := try.Linted(paths, now.report, before, append(now.gaps, r.missing(paths, now.report)...)...)
+	c := try.Linted(paths, now.report, before, append(now.gaps, try.Missing(r.tree, len(r.lint.paths) > 0, paths, now.report)...)...)
 	r.clusters = append(r.clusters, c)
 	mark := "✗"
 	if c.Verdict != try.No {
@@ -310,18 +252,6 @@ func (r *trial) lintCluster(ctx context.Context, snapshot, base *source.Snapshot
 	say(r.t.Err, "%s %-10s %7s  %s", mark, "Lint", text.Seconds(time.Since(began)), redact.Printable(text.Line(c.Name(), 2000)))
 	warn(r.t, now.warnings, nil)
 	return nil
-}
-
-// missing returns the gaps for parts of the working tree that may belong to a cluster and were not
-// copied. With --path, those outside of the paths count only as a possible cause of errors.
-func (r *trial) missing(paths []string, found *lint.Report) (gaps []string) {
-	for _, m := range r.tree.Missing {
-		near := func(p string) bool { return p == "." || strings.HasPrefix(m.Path+"/", p+"/") }
-		if len(r.lint.paths) == 0 || slices.ContainsFunc(paths, near) || found.Worst(lint.Error) {
-			gaps = append(gaps, m.Path+" "+m.Reason)
-		}
-	}
-	return gaps
 }
 
 // finish writes the reports, prints the verdicts and returns the exit code.

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"context"
 	"encoding/json"
 	"encoding/xml"
 	"os"
@@ -120,17 +119,5 @@ func TestGitLabComponent(t *testing.T) {
 	err = xml.Unmarshal([]byte(contentOf(t, dir, job.Artifacts.Reports["junit"])), &tests)
 	if err != nil || len(tests.Failures) != 1 || !strings.Contains(tests.Failures[0], "new.yaml:1") {
 		t.Errorf("%+v, %v", tests, err)
-	}
-}
-
-func TestInterruptedTryNamesTheCleanup(t *testing.T) {
-	ctx, cancel := context.WithCancel(t.Context())
-	cancel()
-	work, out := t.TempDir(), &strings.Builder{}
-	if err := os.Mkdir(sandboxIn(work), 0o700); err != nil {
-		t.Fatal(err)
-	}
-	if err := removeWork(ctx, terminal{Err: out}, work); err != nil || !strings.Contains(out.String(), "refloat sandbox down --purge --dir "+sandboxIn(work)) {
-		t.Errorf("%v: %s", err, out)
 	}
 }

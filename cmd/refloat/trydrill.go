@@ -4,9 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
-	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -16,16 +14,11 @@ import (
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/providers/local/assets"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
-	"github.com/refloat-dev/refloat/providers/local/filelock"
 	"github.com/refloat-dev/refloat/providers/local/sandbox"
 	"github.com/refloat-dev/refloat/recovery/steps"
 	"github.com/refloat-dev/refloat/try"
+	"github.com/refloat-dev/refloat/try/workdir"
 )
-
-// workPrefix starts the name of the temporary directory.
-const workPrefix = "refloat-try-"
-
-func sandboxIn(work string) string { return filepath.Join(work, "sandbox") }
 
 // drillAll starts a sandbox and drills the clusters one by one. It returns an error only if it is
 // interrupted: the findings of lint are useful without a drill.
@@ -75,7 +68,7 @@ func (r *trial) up(ctx context.Context) (client.WithWatch, string, error) {
 	if err != nil {
 		return nil, "", err
 	}
-	o, err := sandboxOptions(r.t, sandboxIn(r.work), r.version)
+	o, err := sandboxOptions(r.t, workdir.Sandbox(r.work), r.version)
 	if err != nil {
 		return nil, "", err
 	}
@@ -115,7 +108,7 @@ func (r *trial) up(ctx context.Context) (client.WithWatch, string, error) {
 func (r *trial) plan(request try.Request, version string) (plan *v1alpha1.RecoveryPlan, omitted int) {
 	request.URL, request.Options, request.Timeout = "file://"+filepath.Join(r.work, "repository"), r.options, r.timeout
 	request.Options.PathNamespaces = r.lint.state.namespaces(request.Paths)
-	request.Cluster = v1alpha1.ClusterTemplate{Path: clusterFile, Variables: map[string]string{"KUBERNETES_VERSION": version, "NODE_RUNTIME": string(r.nodes.runtime())}}
+	request.Cluster = v1alpha1.ClusterTemplate{Path: try.ClusterFile, Variables: map[string]string{"KUBERNETES_VERSION": version, "NODE_RUNTIME": string(r.nodes.runtime())}}
 	request.Egress = r.nodes.egress
 	return try.Plan(request)
 }
@@ -161,57 +154,4 @@ func (r *trial) drill(ctx context.Context, c client.WithWatch, cluster *try.Clus
 		}
 	}
 	return nil
-}
-
-// removeWork stops the sandbox and deletes the temporary directory, also after an interrupt.
-func removeWork(ctx context.Context, t terminal, work string) error {
-	dir := sandboxIn(work)
-	if _, err := os.Stat(dir); err == nil {
-		byHand := fmt.Sprintf("refloat sandbox down --purge --dir %s && rm -r %s", dir, work)
-		if ctx.Err() != nil {
-			say(t.Err, "removing the sandbox. If you interrupt this, run refloat try or refloat demo again, or: %s", byHand)
-		}
-		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 2*time.Minute)
-		defer cancel()
-		if err := sandbox.Down(ctx, dir, true); err != nil && !errors.Is(err, sandbox.ErrNone) {
-			return fmt.Errorf("%w. To remove the sandbox: %s", err, byHand)
-		}
-	}
-	return os.RemoveAll(work)
-}
-
-// whileClaimed calls supervise. If the refloat try that claimed work ends meanwhile, it was killed, and
-// whileClaimed removes its sandbox, so that no container keeps running.
-func whileClaimed(ctx context.Context, t terminal, work string, supervise func(context.Context) error) error {
-	if !strings.HasPrefix(filepath.Base(work), workPrefix) {
-		return usageError("%s does not belong to refloat try", work)
-	}
-	supervising, stop := context.WithCancel(ctx)
-	inherited := make(chan *filelock.Lock)
-	go func() {
-		claim, _ := filelock.Inherit(supervising, work) // nil if the supervisor ends first
-		if claim != nil {
-			stop()
-		}
-		inherited <- claim
-	}()
-	err := supervise(supervising)
-	stop()
-	if claim := <-inherited; claim != nil {
-		return errors.Join(removeWork(ctx, t, work), claim.Release())
-	}
-	return err
-}
-
-// removeAbandoned removes the sandboxes and the bootstrap Secrets of calls that were killed.
-func removeAbandoned(ctx context.Context, t terminal) {
-	found, _ := filepath.Glob(filepath.Join(os.TempDir(), workPrefix+"*"))
-	for _, work := range found {
-		if claim := filelock.Abandoned(work); claim != nil {
-			say(t.Err, "removing %s, which an earlier refloat try or refloat demo left", work)
-			if err := errors.Join(removeWork(ctx, t, work), claim.Release()); err != nil {
-				say(t.Err, "warning: %v", err)
-			}
-		}
-	}
 }

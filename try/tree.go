@@ -1,0 +1,84 @@
+package try
+
+import (
+	"context"
+	"fmt"
+	"io/fs"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/refloat-dev/refloat/manifests/lint"
+	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/worktree"
+	"github.com/refloat-dev/refloat/providers/local/sandbox"
+	"github.com/refloat-dev/refloat/try/entry"
+)
+
+// ClusterFile has the manifests of the temporary cluster in the copy of the working tree. Without an
+// extension, no tool takes it for a workload.
+const ClusterFile = ".refloat-cluster"
+
+// Snapshot commits the working tree and ClusterFile to a new repository in a directory, and reads it.
+func Snapshot(ctx context.Context, tree *worktree.Tree, repository string) (*source.Snapshot, error) {
+	if err := tree.Commit(ctx, repository, map[string]string{ClusterFile: sandbox.ClusterTemplate}, time.Now()); err != nil {
+		return nil, fmt.Errorf("read the working tree: %w", err)
+	}
+	snapshot, err := source.Fetch(ctx, source.Options{URL: repository})
+	if err != nil {
+		return nil, err
+	}
+	// Messages must not name a directory or a commit that the user has never seen.
+	head, _ := tree.Resolve("HEAD") // "" if no commit is checked out
+	snapshot.URL, snapshot.Commit = tree.Root, head
+	return snapshot, nil
+}
+
+// Base returns a commit, branch or tag, as if it were on the branch of the working tree; nil if ref is empty.
+func Base(ctx context.Context, tree *worktree.Tree, ref string, current *source.Snapshot) (*source.Snapshot, error) {
+	if ref == "" {
+		return nil, nil
+	}
+	commit, err := tree.Resolve(ref)
+	if err != nil {
+		return nil, err
+	}
+	base, err := source.Fetch(ctx, source.Options{URL: tree.Root, Commit: commit})
+	if err == nil {
+		base.Ref, base.Origin = current.Ref, current.Origin
+	}
+	return base, err
+}
+
+// Entries returns the paths of each cluster, relative to the root. given are the paths of one cluster,
+// relative to the directory of the tree. Without any, the clusters are detected in files.
+func Entries(tree *worktree.Tree, files fs.FS, given []string) ([][]string, error) {
+	var paths []string
+	for _, p := range given {
+		paths = append(paths, path.Join(tree.Dir, p))
+		if filepath.IsAbs(p) || !fs.ValidPath(paths[len(paths)-1]) {
+			return nil, fmt.Errorf("--path %s must be a relative path inside of %s", p, tree.Root)
+		}
+	}
+	if len(paths) > 0 {
+		return [][]string{paths}, nil
+	}
+	if found := entry.Find(files, tree.Dir); len(found) > 0 {
+		return found, nil
+	}
+	return nil, fmt.Errorf("no Kubernetes manifests found in %s. Name their directory with --path", tree.Root)
+}
+
+// Missing returns the gaps for parts of the working tree that may belong to a cluster and were not
+// copied. If the user gave the paths, those outside of them count only as a possible cause of errors.
+func Missing(tree *worktree.Tree, given bool, paths []string, found *lint.Report) (gaps []string) {
+	for _, m := range tree.Missing {
+		near := func(p string) bool { return p == "." || strings.HasPrefix(m.Path+"/", p+"/") }
+		if !given || slices.ContainsFunc(paths, near) || found.Worst(lint.Error) {
+			gaps = append(gaps, m.Path+" "+m.Reason)
+		}
+	}
+	return gaps
+}
