@@ -3,10 +3,8 @@ package main
 import (
 	"context"
 	"fmt"
-	"io"
 	"slices"
 	"strings"
-	"text/tabwriter"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -15,7 +13,6 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/fleet/baseline"
-	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/verify"
 	"github.com/refloat-dev/refloat/recovery/controller"
@@ -42,7 +39,7 @@ func (o *verifyOptions) compareBaseline(ctx context.Context, t terminal, a *acce
 	}
 	switch o.output.outputFormat {
 	case "":
-		err = printBaseline(t.Out, r)
+		err = baseline.WriteText(t.Out, r)
 	case "html":
 		err = baseline.WriteHTML(t.Out, r, time.Now())
 	default:
@@ -141,58 +138,4 @@ func (s *survey) cluster(ctx context.Context, plan *v1alpha1.RecoveryPlan, share
 		return baseline.Cluster{}, err
 	}
 	return baseline.Judge(o), nil
-}
-
-func printBaseline(w io.Writer, r *baseline.Report) error {
-	var b strings.Builder
-	say(&b, "baseline: %s in %s (commit %.12s of plan %s)\n", text.Count(r.Objects, "object"), strings.Join(r.Paths, ", "), r.Commit, r.From)
-	table := tabwriter.NewWriter(&b, 0, 0, 3, ' ', 0)
-	say(table, "PLAN\tRESULT\tLACKS\tCHANGES\tADDS\tNOT IN GIT\tALLOWED")
-	for _, c := range r.Clusters {
-		if c.Result == baseline.Unknown {
-			say(table, "%s\t%s\t-\t-\t-\t-\t-", c.Plan, c.Result)
-		} else {
-			say(table, "%s\t%s\t%d\t%d\t%d\t%d\t%d", c.Plan, c.Result, len(c.Lacks), len(c.Changes), len(c.Adds), len(c.Extra), len(c.Allowed))
-		}
-	}
-	if err := table.Flush(); err != nil {
-		return err
-	}
-	for _, c := range r.Clusters {
-		var details strings.Builder
-		if c.Error != "" {
-			say(&details, "  unknown     %s", c.Error)
-		}
-		printDeviations(&details, "lacks", c.Lacks)
-		printDeviations(&details, "changes", c.Changes)
-		printDeviations(&details, "not in Git", c.Extra)
-		printDeviations(&details, "allowed", c.Allowed)
-		if details.Len() > 0 {
-			fmt.Fprintf(&b, "\n%s:\n%s", c.Plan, &details)
-		}
-	}
-	_, err := io.WriteString(w, b.String())
-	return err
-}
-
-func printDeviations(w io.Writer, word string, all []baseline.Deviation) {
-	for _, d := range all {
-		line := d.ID
-		if d.Detail != "" {
-			line += ": " + d.Detail
-		}
-		if d.Reason != "" {
-			line += " (" + d.Reason + ")"
-		} else if d.Origin != "" {
-			line += " (" + d.Origin + ")"
-		}
-		say(w, "  %-10s  %s", word, line)
-		for _, f := range d.Fields {
-			line := fieldChange(f.Path, f.Rendered, f.Live)
-			if f.Manager != "" {
-				line += " (set by " + f.Manager + ")"
-			}
-			say(w, "                %s", line)
-		}
-	}
 }

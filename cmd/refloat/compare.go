@@ -1,11 +1,8 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"fmt"
-	"io"
-	"strings"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -13,7 +10,6 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/fleet/baseline"
-	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/verify"
 	"github.com/refloat-dev/refloat/recovery/controller"
 	"github.com/refloat-dev/refloat/recovery/engine"
@@ -76,7 +72,7 @@ func (o *verifyOptions) comparePair(ctx context.Context, t terminal, a *access, 
 	}
 	switch o.output.outputFormat {
 	case "":
-		err = printPair(t.Out, pair)
+		err = baseline.WritePairText(t.Out, pair)
 	case "html":
 		err = baseline.WritePairHTML(t.Out, pair, time.Now())
 	default:
@@ -136,54 +132,4 @@ func sideOf(ctx context.Context, c client.Client, e engine.Engine, plan *v1alpha
 		Name: plan.Name, Config: live.Config, Simulated: simulated,
 		Objects: live.Rendered.State, Expected: live.AddOns, Inventory: live.Inventory, Confidential: live.Rendered.Confidential,
 	}, err
-}
-
-func printPair(w io.Writer, p *verify.Pair) error {
-	var b strings.Builder
-	if p.Identical {
-		say(&b, "%s and %s are identical: %s compared, %s", p.A.Name, p.B.Name, text.Count(p.Compared, "object"), text.Count(len(p.Allowed), "allowed difference"))
-	} else {
-		say(&b, "%s and %s differ in %d of %s", p.A.Name, p.B.Name, len(p.Differences), text.Count(p.Compared, "object"))
-	}
-	if p.A.Version != p.B.Version {
-		say(&b, "note: %s runs Kubernetes %s, and %s runs %s", p.A.Name, p.A.Version, p.B.Name, p.B.Version)
-	}
-	for _, d := range p.Differences {
-		printDifference(&b, "differs", d)
-	}
-	for _, d := range p.Allowed {
-		printDifference(&b, "allowed", d)
-	}
-	var inA, inB int
-	for _, others := range p.NotCompared {
-		inA, inB = inA+others.A, inB+others.B
-	}
-	say(&b, "not compared: %s in %s and %d in %s that Kubernetes or a controller creates", text.Count(inA, "object"), p.A.Name, inB, p.B.Name)
-	_, err := io.WriteString(w, b.String())
-	return err
-}
-
-func printDifference(w io.Writer, word string, d verify.Difference) {
-	line := word + "  " + d.ID
-	if d.OnlyIn != "" {
-		line += ": only in " + d.OnlyIn
-	}
-	if d.Reason != "" {
-		line += " (" + d.Reason + ")"
-	}
-	say(w, "%s", line)
-	for _, f := range d.Fields {
-		say(w, "           %s", fieldChange(f.Path, f.A, f.B))
-	}
-	if d.More > 0 {
-		say(w, "           and %d more", d.More)
-	}
-}
-
-// fieldChange describes two values of a field. Both are empty if they are confidential.
-func fieldChange(path, from, to string) string {
-	if from == "" && to == "" {
-		return path + " (values not shown)"
-	}
-	return fmt.Sprintf("%s: %s -> %s", path, cmp.Or(from, "(none)"), cmp.Or(to, "(none)"))
 }
