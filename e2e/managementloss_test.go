@@ -70,7 +70,7 @@ func TestExtendedManagementClusterLost(t *testing.T) {
 	o.must(t, "sandbox", "break", "--management", "--dir", o.dir)
 	assertSurvived(t, "without a management cluster", identities, o.identities(t))
 	o.startManagement(t)
-	o.run(t, "verify", first).says(t, 3, first)
+	o.run(t, "verify", first).says(t, 2, first)
 	assertSurvived(t, "with an empty management cluster", identities, o.identities(t))
 	empty := time.Now()
 	o.run(t, restore...).says(t, 0, last+": paused; matches the backup")

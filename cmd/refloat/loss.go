@@ -123,6 +123,9 @@ type lossOutput struct {
 }
 
 func previewPlan(ctx context.Context, c client.Client, namespace, plan string, drivers []string) (*preflight.PlanLoss, error) {
+	if _, err := findPlan(ctx, c, namespace, plan); err != nil { // a wrong name is wrong usage, not unknown
+		return nil, err
+	}
 	cache, err := userCache()
 	if err != nil {
 		return nil, err

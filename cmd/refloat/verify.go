@@ -164,6 +164,9 @@ func (o *verifyOptions) comparePlan(ctx context.Context, t terminal, a *access, 
 	if err != nil {
 		return err
 	}
+	if _, err := findPlan(ctx, c, namespace, names[0]); err != nil { // a wrong name is wrong usage, not unknown
+		return err
+	}
 	v, err := controller.VerifyPlan(ctx, c, controller.VerifyOptions{
 		Engine: e, Namespace: namespace, Plan: names[0], Thorough: o.thorough, StableFor: o.stableFor, Key: key, AllowExtra: o.allowExtra, Tell: teller(t.Err),
 		Note: func(note string) { say(t.Err, "note: %s", note) },
