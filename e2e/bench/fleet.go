@@ -103,7 +103,11 @@ func (f *fleet) run(ctx context.Context, v version) (*controller, error) {
 	if err != nil {
 		return nil, err
 	}
-	cmd := exec.CommandContext(ctx, v.refloat, "management", "controller", "--leader-elect=false", "--cache-dir", filepath.Join(f.work, "git"))
+	args := []string{"management", "controller", "--leader-elect=false", "--cache-dir", filepath.Join(f.work, "git")}
+	if exec.CommandContext(ctx, v.refloat, "management", "controller", "--leader-elect=false", "--help").Run() != nil {
+		args = args[1:] // an older build has the controller at the top
+	}
+	cmd := exec.CommandContext(ctx, v.refloat, args...)
 	cmd.Env = []string{"PATH=" + os.Getenv("PATH"), "HOME=" + f.work, "KUBECONFIG=" + f.kubeconfig()}
 	cmd.Stdout, cmd.Stderr = log, log
 	if err := cmd.Start(); err != nil {
