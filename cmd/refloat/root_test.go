@@ -142,6 +142,9 @@ func TestTextsNameCommands(t *testing.T) {
 		for _, found := range namedCommand.FindAllStringSubmatch(strings.Join(texts, "\n"), -1) {
 			line, _, _ := strings.Cut(found[1], " refloat ")
 			words := strings.Fields(line)
+			if slices.Contains([]string{"and", "has", "is"}, words[0]) {
+				continue // a sentence about the program
+			}
 			cmd, rest, err := root.Find(words)
 			isNoun := cmd.HasSubCommands() && cmd.Use == cmd.Name()
 			if checked++; err != nil || isNoun && len(rest) > 0 {
