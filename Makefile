@@ -203,4 +203,4 @@ vuln: ## Check for known vulnerabilities; with VULN_MAY_SKIP=1, skip if the data
 clean: ## Remove what was built here (the cache of built binaries stays)
 	rm -rf $(BIN) out
 
-include hack/release/release.mk
+include hack/release.mk

@@ -1,0 +1,56 @@
+# The targets for images and releases. See docs/start/installing.md.
+
+IMAGE      ?= ghcr.io/refloat-dev/refloat
+# It must have CA certificates and /tmp. Add a digest to get the same image again.
+BASE_IMAGE ?= gcr.io/distroless/static-debian13:nonroot
+PLATFORMS  ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64
+# The version before: the last tag, or the last commit without refloat install.
+FROM       ?= $(shell git describe --tags --abbrev=0 HEAD^ 2>/dev/null || echo 13a308cc)
+
+# A tool that is not in PATH is compiled into bin/, which takes some minutes.
+TOOL_goreleaser := github.com/goreleaser/goreleaser/v2@v2.11.2
+TOOL_ko         := github.com/google/ko@v0.18.1
+TOOL_syft       := github.com/anchore/syft/cmd/syft@v1.44.0
+missing = $(foreach tool,$(1),$(if $(shell command -v $(tool)),,$(BIN)/$(tool)))
+
+$(BIN)/goreleaser $(BIN)/ko $(BIN)/syft:
+	GOBIN="$(abspath $(BIN))" $(GO) install $(TOOL_$(@F))
+
+# What .goreleaser.yaml and .ko.yaml read.
+RELEASE_ENV = PATH="$$PATH:$(abspath $(BIN))" VERSION="$(VERSION)" \
+	COMMIT_DATE=$$(git log -1 --format=%cI) SOURCE_DATE_EPOCH=$$(git log -1 --format=%ct) RELEASE_LDFLAGS="-s -w \
+	-X github.com/refloat-dev/refloat/internal/release.version=$(VERSION) \
+	-X github.com/refloat-dev/refloat/deploy/install.repository=$(IMAGE)"
+
+KO_BUILD = $(RELEASE_ENV) KO_DOCKER_REPO="$(IMAGE)" \
+	ko build --bare --image-user 65532:65532 $(addprefix --platform=,$(filter linux/%,$(PLATFORMS)))
+LABEL = --image-label org.opencontainers.image
+
+.PHONY: image chart release test-upgrade
+
+# ko puts one program into an image, so the image of each program is the base of the next one.
+image: $(call missing,ko) ## Build the image IMAGE:VERSION and push it, without Docker
+	@base="$(BASE_IMAGE)"; for program in refloat-sandbox refloat-helper; do \
+		base=$$(KO_DEFAULTBASEIMAGE=$$base $(KO_BUILD) --tags "$(VERSION)-$$program" ./cmd/$$program) || exit; \
+	done; \
+	KO_DEFAULTBASEIMAGE=$$base $(KO_BUILD) --tags "$(VERSION)" $(LABEL).version="$(VERSION)" $(LABEL).revision=$$(git rev-parse HEAD) \
+		$(LABEL).source=https://github.com/refloat-dev/refloat $(LABEL).licenses=Apache-2.0 ./cmd/refloat
+
+chart: ## Package the Helm chart into out/; needs a VERSION like v1.2.3
+	@$(GO) run ./hack/chart "$(VERSION)" "$(IMAGE)" out
+
+# A snapshot needs no tag and publishes nothing. GoReleaser cannot read its targets from a variable, so
+# it gets a copy of its configuration.
+release: $(call missing,goreleaser syft) ## Build the archives, SBOMs, checksums, chart and manifests in out/release, for PLATFORMS
+	@rm -rf out/generated && mkdir -p out/generated/completions
+	@$(GO) run ./hack/chart "$(VERSION)" "$(IMAGE)" out/generated
+	@$(GO) build -ldflags "-s -w" -o out/generated/refloat ./cmd/refloat
+	@out/generated/refloat install --export --image "$(IMAGE):$(VERSION)" >out/generated/install.yaml
+	@for shell in bash fish zsh; do out/generated/refloat completion $$shell >out/generated/completions/refloat.$$shell || exit; done
+	@sed "s/targets: .*/targets: [$$(echo $(PLATFORMS) | tr '/ ' '_,')]/" .goreleaser.yaml >out/generated/goreleaser.yaml
+	@$(RELEASE_ENV) goreleaser release --config out/generated/goreleaser.yaml --snapshot --clean --timeout 2h
+	@cp out/generated/*.tgz out/generated/install.yaml out/release
+
+test-upgrade: ## Upgrade from the commit FROM while a run is under way, then uninstall
+	@before=$$(mktemp -d) && trap 'rm -rf "$$before"' EXIT && git archive $(FROM) | tar -x -C "$$before" && \
+		$(TEST) -timeout 45m -count=1 -v -run '^TestExtendedUpgrade$$' ./e2e -upgrade-from "$$before"
