@@ -18,17 +18,17 @@ import (
 
 // assemble decodes the output of the engine to objects.
 func (j *job) assemble(ctx context.Context, out *output) (*Result, error) {
-	result := &Result{Warnings: out.warnings}
+	result := &Result{Warnings: out.Warnings}
 	definitions, err := j.definitions(out, result)
 	if err != nil {
 		return nil, err
 	}
 	var all []manifests.Object
-	for _, name := range sortedKeys(out.templates) {
+	for _, name := range sortedKeys(out.Templates) {
 		if ctx.Err() != nil {
-			return nil, j.stopped(context.Cause(ctx), nil)
+			return nil, j.stopped(context.Cause(ctx))
 		}
-		text := out.templates[name]
+		text := out.Templates[name]
 		if strings.HasSuffix(name, "NOTES.txt") || strings.TrimSpace(text) == "" {
 			continue
 		}
@@ -73,7 +73,7 @@ func (j *job) assemble(ctx context.Context, out *output) (*Result, error) {
 func (j *job) definitions(out *output, result *Result) ([]manifests.Object, error) {
 	var all []manifests.Object
 	seen := map[manifests.ID]bool{}
-	for _, crd := range out.crds {
+	for _, crd := range out.CRDs {
 		objects, warnings, err := render.Documents(j.Unit, j.where(crd.Filename), crd.File.Data, render.DocumentOptions{LastKeyWins: true, Limits: j.limits.Documents})
 		if err != nil {
 			return nil, err

@@ -8,6 +8,7 @@ import (
 
 	helmchart "helm.sh/helm/v4/pkg/chart/v2"
 
+	"github.com/refloat-dev/refloat/internal/subprocess"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -121,5 +122,5 @@ func complete(c *Chart, loaded *helmchart.Chart) error {
 
 // Temporary reports whether a retry may succeed.
 func Temporary(err error) bool {
-	return errors.Is(err, manifests.ErrTemporary) || errors.Is(err, errBusy)
+	return errors.Is(err, manifests.ErrTemporary) || errors.Is(err, subprocess.ErrUnavailable)
 }

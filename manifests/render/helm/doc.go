@@ -1,9 +1,9 @@
 // Package helm renders Helm charts from the repository and from chart repositories (HTTP or OCI) to
 // Kubernetes objects.
 //
-// Helm's own engine renders the templates inside this process. Nothing is executed and no cluster
-// is contacted: lookup returns nothing, and the caller sets the capabilities. If a chart needs
-// something that is unknown here, there is a warning. A chart can read only its own files.
+// Helm's own engine renders the templates in a child process. No other program is executed and no
+// cluster is contacted: lookup returns nothing, and the caller sets the capabilities. If a chart
+// needs something that is unknown here, there is a warning. A chart can read only its own files.
 // References from a schema or a template to other locations load nothing.
 //
 // Charts are untrusted code. Limits bound the time, memory, recursion and output of a rendering,

@@ -89,7 +89,7 @@ type TemplateError struct {
 	cause error
 }
 
-// Unwrap returns ErrLimit or the cause of a context if the rendering was stopped.
+// Unwrap returns why the rendering was stopped, such as ErrLimit or the cause of a context.
 func (e *TemplateError) Unwrap() error { return e.cause }
 
 func (e *TemplateError) Error() string {

@@ -1,7 +1,6 @@
 package helm
 
 import (
-	"errors"
 	"regexp"
 	"strconv"
 	"strings"
@@ -19,20 +18,25 @@ var (
 	calling = regexp.MustCompile(`(?s)error calling (\w+): `)
 )
 
+const (
+	// recursion ends the engine's error for a template that includes itself a thousand times. That
+	// error has no type.
+	recursion = "unable to execute template"
+	tooDeep   = "templates include each other too deeply"
+)
+
 // failed converts an error of the engine to one with a file and a line. It uses the innermost
 // location, because that is where the author has to look.
 func (j *job) failed(c *helmchart.Chart, err error) error {
-	var already *TemplateError
-	if errors.As(err, &already) {
-		return err
-	}
 	text := err.Error()
 	const most = 64 << 10 // recursion creates messages of unlimited length
 	if len(text) > most {
 		text = strings.ToValidUTF8(text[:most], "")
 	}
-	text = unmarked(text)
 	fault := &TemplateError{Chart: j.Chart.String(), Message: printable(core(text))}
+	if strings.HasSuffix(err.Error(), recursion) {
+		fault.Message, fault.cause = tooDeep+": "+ErrLimit.Error(), ErrLimit
+	}
 	places := position.FindAllStringSubmatch(text, -1)
 	if len(places) == 0 {
 		return fault

@@ -6,10 +6,11 @@ import (
 	"errors"
 	"fmt"
 	"log"
-	"runtime"
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/refloat-dev/refloat/internal/subprocess"
 )
 
 const configMap = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n"
@@ -94,7 +95,7 @@ func TestErrorsNameTheLocation(t *testing.T) {
 				t.Fatal("it rendered")
 			}
 			contains(t, err.Error(), test.want...)
-			if strings.Contains(err.Error(), "canary") || strings.Contains(err.Error(), tick) || strings.Contains(err.Error(), "\n") {
+			if strings.Contains(err.Error(), "canary") || strings.Contains(err.Error(), "\n") {
 				t.Errorf("the message shows too much: %v", err)
 			}
 		})
@@ -206,7 +207,7 @@ func TestBombsEndInAnError(t *testing.T) {
 			if took := time.Since(start); took > 20*time.Second {
 				t.Errorf("it took %v", took)
 			}
-			if strings.Contains(err.Error(), tick) || len(err.Error()) > 500 {
+			if len(err.Error()) > 500 {
 				t.Errorf("the message does not help: %v", err)
 			}
 			contains(t, err.Error(), "chart demo 1.0.0")
@@ -215,21 +216,19 @@ func TestBombsEndInAnError(t *testing.T) {
 }
 
 func TestMemoryIsLimited(t *testing.T) {
-	runtime.GC() // the limit starts at the last live heap, which earlier tests have made large
 	req := request(chartOf(t, map[string]string{
 		"templates/a.yaml": "\n" + `{{ $s := "0123456789abcdef" }}{{ range until 60 }}{{ $s = printf "%s%s" $s $s }}{{ end }}{{ $s }}`,
 	}))
-	req.Limits = Limits{RenderTime: time.Minute, Memory: 64 << 20}
+	req.Limits = Limits{RenderTime: time.Minute, Memory: 128 << 20}
 	_, err := Render(t.Context(), req)
 	if !errors.Is(err, ErrLimit) {
 		t.Fatalf("got %v", err)
 	}
-	contains(t, err.Error(), "templates/a.yaml:2: cannot be rendered: it needs more than 64 MiB of memory")
+	contains(t, err.Error(), "chart demo 1.0.0: needs more than 128 MiB of memory")
 }
 
-// Deep or wide recursion of templates or of tpl ends soon, uses little memory, and the error names
-// the location.
-func TestRecursionEndsSoon(t *testing.T) {
+// Deep or wide recursion of templates or of tpl ends at a limit, and the error names the chart.
+func TestRecursionEnds(t *testing.T) {
 	wide := func(next string) string {
 		var b strings.Builder
 		for i := range 40 {
@@ -238,60 +237,35 @@ func TestRecursionEndsSoon(t *testing.T) {
 		return b.String() + `{{ define "t40" }}{{ end }}`
 	}
 	for name, test := range map[string]struct {
-		template, value, want string
+		template, value string
 	}{
-		"include":         {"{{ define \"a\" }}\n{{ include \"a\" . }}{{ end }}\n{{ include \"a\" . }}", "", "templates/a.yaml:1: "},
-		"tpl":             {"\n{{ tpl .Values.x . }}", "{{ tpl .Values.x . }}", "templates/a.yaml:2: "},
-		"tpl twice":       {"\n{{ tpl .Values.x . }}", "{{ tpl .Values.x . }}{{ tpl .Values.x . }}", "templates/a.yaml:2: "},
-		"tpl and include": {"{{ define \"a\" }}\n{{ tpl .Values.x . }}{{ end }}\n{{ include \"a\" . }}", `"{{ include "a" . }}"`, "templates/a.yaml:"},
-		"tpl in a loop":   {"\n{{ tpl .Values.x . }}", "{{ range 9000000000000000000 }}{{ tpl $.Values.x $ }}{{ end }}", "templates/a.yaml:2: "},
-		"growing text":    {"\n{{ tpl .Values.x . }}", "{{ $_ := set .Values \"x\" (printf \"%s%s\" .Values.x .Values.x) }}{{ tpl .Values.x . }}", "templates/a.yaml:2: "},
-		"wide include":    {wide(`{{ include "t%d" . }}{{ include "t%d" . }}`) + `{{ include "t0" . }}`, "", "templates/a.yaml:"},
-		"wide template":   {wide(`{{ template "t%d" . }}{{ template "t%d" . }}`) + `{{ template "t0" . }}`, "", "templates/a.yaml:"},
+		"include":         {"{{ define \"a\" }}\n{{ include \"a\" . }}{{ end }}\n{{ include \"a\" . }}", ""},
+		"tpl":             {"\n{{ tpl .Values.x . }}", "{{ tpl .Values.x . }}"},
+		"tpl twice":       {"\n{{ tpl .Values.x . }}", "{{ tpl .Values.x . }}{{ tpl .Values.x . }}"},
+		"tpl and include": {"{{ define \"a\" }}\n{{ tpl .Values.x . }}{{ end }}\n{{ include \"a\" . }}", `"{{ include "a" . }}"`},
+		"tpl in a loop":   {"\n{{ tpl .Values.x . }}", "{{ range 9000000000000000000 }}{{ tpl $.Values.x $ }}{{ end }}"},
+		"growing text":    {"\n{{ tpl .Values.x . }}", "{{ $_ := set .Values \"x\" (printf \"%s%s\" .Values.x .Values.x) }}{{ tpl .Values.x . }}"},
+		"wide include":    {wide(`{{ include "t%d" . }}{{ include "t%d" . }}`) + `{{ include "t0" . }}`, ""},
+		"wide template":   {wide(`{{ template "t%d" . }}{{ template "t%d" . }}`) + `{{ template "t0" . }}`, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			req := request(chartOf(t, map[string]string{"templates/a.yaml": test.template}))
 			req.Values = map[string]any{"x": test.value}
-			peak := watchHeap()
-			start := time.Now()
+			req.Limits = Limits{RenderTime: time.Second, Memory: 128 << 20}
 			_, err := Render(t.Context(), req)
-			took, most := time.Since(start), peak()
-			if !errors.Is(err, ErrLimit) {
+			if !errors.Is(err, ErrLimit) || Temporary(err) {
 				t.Fatalf("got %v", err)
 			}
-			contains(t, err.Error(), test.want)
-			t.Logf("%v, %d MiB: %v", took, most>>20, err)
-			if took > time.Minute || most > 200<<20 {
-				t.Errorf("it took %v and %d MiB", took, most>>20)
-			}
+			contains(t, err.Error(), "chart demo 1.0.0: ")
 		})
 	}
 }
 
-// watchHeap returns a function that returns how much the heap has grown.
-func watchHeap() func() uint64 {
-	runtime.GC()
-	start, most := heap(wholeHeap), uint64(0)
-	done, ended := make(chan struct{}), make(chan struct{})
-	go func() {
-		defer close(ended)
-		ticker := time.NewTicker(time.Millisecond)
-		defer ticker.Stop()
-		for {
-			if now := heap(wholeHeap); now > start {
-				most = max(most, now-start)
-			}
-			select {
-			case <-ticker.C:
-			case <-done:
-				return
-			}
-		}
-	}()
-	return func() uint64 {
-		close(done)
-		<-ended
-		return most
+// A rendering whose child process was killed or got no CPU time is worth a retry.
+func TestLostChildIsTemporary(t *testing.T) {
+	j := &job{Request: Request{Chart: &Chart{Name: "web"}}}
+	if err := j.stopped(subprocess.ErrUnavailable); !Temporary(err) || errors.Is(err, ErrLimit) {
+		t.Errorf("got %v", err)
 	}
 }
 

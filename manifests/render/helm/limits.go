@@ -21,7 +21,7 @@ type Limits struct {
 	FetchTime time.Duration
 	// RenderTime limits the CPU time of one rendering. Default 60 seconds.
 	RenderTime time.Duration
-	// Memory limits how much the memory of the process may grow during a rendering. Default 1 GiB.
+	// Memory limits the memory of one rendering. Default 1 GiB.
 	Memory int64
 	// OutputBytes limits the output of all templates. Default 64 MiB.
 	OutputBytes int64

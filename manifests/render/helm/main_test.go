@@ -2,7 +2,6 @@ package helm
 
 import (
 	"path/filepath"
-	"runtime/debug"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -15,10 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 )
 
-func TestMain(m *testing.M) {
-	debug.SetGCPercent(100) // some tests measure the heap, and the Makefile sets GOGC
-	goleak.VerifyTestMain(m)
-}
+func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 // fixture reads a chart from testdata.
 func fixture(t *testing.T, name string) map[string]string {

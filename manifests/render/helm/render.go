@@ -5,12 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"path"
-	"runtime"
 	"slices"
 	"strings"
 	"time"
 
-	"golang.org/x/sync/semaphore"
 	"helm.sh/helm/v4/pkg/chart/common"
 	commonutil "helm.sh/helm/v4/pkg/chart/common/util"
 	helmchart "helm.sh/helm/v4/pkg/chart/v2"
@@ -19,7 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/validate/content"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/internal/subprocess"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -75,7 +73,7 @@ type Request struct {
 	// Twice renders a second time, with a later time for the templates, and records the
 	// differences. The objects are those of the first rendering.
 	Twice bool
-	// Now returns the time that templates see; nil for the system clock.
+	// Now returns the time that templates see during one rendering; nil for the system clock.
 	Now func() time.Time
 	// Limits are the limits of the rendering. If all are 0, those with which the chart was read
 	// apply.
@@ -180,71 +178,25 @@ func (j *job) shown(err error) error {
 	return &InvalidError{Message: text}
 }
 
-// Renderings run on at most this many cores. More parallel renderings would only slow each other
-// down and use more memory.
-var (
-	cores = int64(runtime.GOMAXPROCS(0))
-	turns = semaphore.NewWeighted(cores)
-)
-
-// once renders the chart. If it uses too much memory while others run, it is tried again alone.
+// once renders the chart.
 func (j *job) once(ctx context.Context) (*Result, error) {
-	out, err := j.inTurn(ctx, 1)
-	if errors.Is(err, errMemory) {
-		out, err = j.inTurn(ctx, cores)
-	}
+	out, err := j.inChild(ctx)
 	if err != nil {
 		return nil, err
 	}
 	return j.assemble(ctx, out)
 }
 
-// inTurn waits for the number of free cores and runs the templates.
-func (j *job) inTurn(ctx context.Context, places int64) (*output, error) {
-	if err := turns.Acquire(ctx, places); err != nil {
-		return nil, fmt.Errorf("%s waited for other charts to be rendered: %w", j.Chart, context.Cause(ctx))
-	}
-	defer turns.Release(places)
-	g := newGuard(ctx, j.limits)
-	out := &output{}
-	err := g.run(func() (err error) {
-		*out, err = j.templates(g)
-		return err
-	})
-	if cause := g.stopped(); cause != nil {
-		return nil, j.stopped(cause, g.at.Load())
-	}
-	return out, err
-}
-
-// stopped returns the error for a stopped rendering, with the reason and the last location.
-func (j *job) stopped(cause error, last *mark) error {
-	message := "cannot be rendered: " + printable(cause.Error())
-	switch {
-	case errors.Is(cause, errRenderTime):
-		cause = ErrLimit
-		message = fmt.Sprintf("was not rendered within %s of CPU time: a template may have an endless loop: %v", text.Duration(j.limits.RenderTime), ErrLimit)
-	case errors.Is(cause, errBusy):
-		message = fmt.Sprintf("was not rendered within %s, because the CPU was busy; try again", text.Duration(patience*j.limits.RenderTime))
-	}
-	fault := &TemplateError{Chart: j.Chart.String(), Message: message, cause: cause}
-	if last != nil {
-		fault.File, fault.Line = last.file, last.line
-	}
-	return fault
-}
-
 // output is the output of the engine.
 type output struct {
-	// templates are keyed by their full path: chart/templates/x.yaml, chart/charts/sub/….
-	templates map[string]string
-	crds      []helmchart.CRD
-	warnings  []string
+	// Templates are keyed by their full path: chart/templates/x.yaml, chart/charts/sub/….
+	Templates map[string]string
+	CRDs      []helmchart.CRD
+	Warnings  []string
 }
 
-// templates runs the engine. It runs in its own goroutine, which may continue after the caller has
-// returned, so it must not share data with the caller.
-func (j *job) templates(g *guard) (output, error) {
+// templates runs the engine. It has no limits of time and memory, so only the child process calls it.
+func (j *job) templates(now time.Time) (output, error) {
 	none := output{}
 	c, err := j.Chart.load()
 	if err != nil {
@@ -265,36 +217,33 @@ func (j *job) templates(g *guard) (output, error) {
 	if err := helmutil.ProcessDependencies(c, values); err != nil {
 		return none, &InvalidError{Message: fmt.Sprintf("%s: its dependencies cannot be processed: %s", j.Chart, printable(err.Error()))}
 	}
-	var said observations
-	out := output{crds: c.CRDObjects()}
+	var observed observations
+	out := output{CRDs: c.CRDObjects()}
 	merged, err := j.merged(c, values, &out)
 	if err != nil {
 		return none, err
 	}
-	out.warnings = append(out.warnings, j.idleNulls(own, merged)...)
-	if err := j.instrument(g, c); err != nil {
-		return none, err
-	}
-	e := engine.Engine{CustomTemplateFuncs: g.functions(&said, j.Now)}
-	out.templates, err = e.Render(c, merged)
+	out.Warnings = append(out.Warnings, j.idleNulls(own, merged)...)
+	e := engine.Engine{CustomTemplateFuncs: observed.functions(now)}
+	out.Templates, err = e.Render(c, merged)
 	if err != nil {
 		return none, j.failed(c, err)
 	}
 	size := int64(0)
-	for _, text := range out.templates {
+	for _, text := range out.Templates {
 		size += int64(len(text))
 	}
 	if size > j.limits.OutputBytes {
-		return none, fmt.Errorf("%s renders %d bytes, more than %d: %w", j.Chart, size, j.limits.OutputBytes, ErrLimit)
+		return none, j.stopped(subprocess.ErrAnswer)
 	}
-	out.warnings = append(out.warnings, said.warnings(j.Chart.String())...)
+	out.Warnings = append(out.Warnings, observed.warnings(j.Chart.String())...)
 	return out, nil
 }
 
 // merged returns what templates see: the values merged over those of the chart, the release and the
 // capabilities.
 func (j *job) merged(c *helmchart.Chart, values map[string]any, out *output) (common.Values, error) {
-	caps, err := j.capabilities(out.crds)
+	caps, err := j.capabilities(out.CRDs)
 	if err != nil {
 		return nil, err
 	}
@@ -315,7 +264,7 @@ func (j *job) merged(c *helmchart.Chart, values map[string]any, out *output) (co
 		return all, nil
 	}
 	merged, _ := all["Values"].(common.Values)
-	warn := func(text string) { out.warnings = append(out.warnings, text) }
+	warn := func(text string) { out.Warnings = append(out.Warnings, text) }
 	if faults := checkValues(c, merged, warn); len(faults) > 0 {
 		return nil, &ValuesError{Chart: j.Chart.String(), Faults: faults}
 	}

@@ -1,0 +1,103 @@
+package helm
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/refloat-dev/refloat/internal/subprocess"
+	"github.com/refloat-dev/refloat/internal/text"
+)
+
+// child runs the engine, which cannot be interrupted and has no limits.
+var child subprocess.Function[task, answer]
+
+func init() { child.Register("helm", task.run) }
+
+// task is a job in the form that can be sent to the child process.
+type task struct {
+	// Request lacks its functions, its values and the files of its chart.
+	Request Request
+	Files   []struct{ Name, Data string }
+	Values  subprocess.Value
+	Now     time.Time
+}
+
+// answer has the output of the engine or one error.
+type answer struct {
+	Output output
+
+	Template *TemplateError
+	Values   *ValuesError
+	Invalid  *InvalidError
+	// Limit is true if Template wraps ErrLimit.
+	Limit bool
+}
+
+// inChild runs the templates in a child process.
+func (j *job) inChild(ctx context.Context) (*output, error) {
+	values, err := subprocess.Pack(j.Values)
+	if err != nil {
+		return nil, j.stopped(err)
+	}
+	t := task{Request: j.Request, Values: values, Now: j.Now()}
+	t.Request.Values, t.Request.Redact, t.Request.Limits = nil, nil, j.limits
+	for _, f := range j.Chart.files {
+		t.Files = append(t.Files, struct{ Name, Data string }{f.name, string(f.data)})
+	}
+	// The answer also has the files of the crds directories.
+	limits := subprocess.Limits{CPU: j.limits.RenderTime, Memory: j.limits.Memory, Answer: j.limits.OutputBytes + j.limits.ExpandedBytes}
+	a, _, err := child.Call(ctx, limits, t)
+	switch {
+	case err != nil:
+		return nil, j.stopped(err)
+	case a.Template != nil:
+		if a.Limit {
+			a.Template.cause = ErrLimit
+		}
+		return nil, a.Template
+	case a.Values != nil:
+		return nil, a.Values
+	case a.Invalid != nil:
+		return nil, a.Invalid
+	}
+	return &a.Output, nil
+}
+
+// run is the side of the child process.
+func (t task) run() answer {
+	j := &job{Request: t.Request, limits: t.Request.Limits}
+	j.Values, _ = t.Values.Unpack().(map[string]any)
+	for _, f := range t.Files {
+		j.Chart.files = append(j.Chart.files, file{f.Name, []byte(f.Data)})
+	}
+	var a answer
+	var err error
+	switch a.Output, err = j.templates(t.Now); {
+	case err == nil, errors.As(err, &a.Values):
+	case errors.As(err, &a.Template):
+		a.Limit = errors.Is(err, ErrLimit)
+	default:
+		a.Invalid = &InvalidError{Message: err.Error()}
+	}
+	return a
+}
+
+// stopped returns the error for a rendering that did not finish.
+func (j *job) stopped(cause error) error {
+	exceeded := func(format string, args ...any) error {
+		return &TemplateError{Chart: j.Chart.String(), Message: fmt.Sprintf(format, args...) + ": " + ErrLimit.Error(), cause: ErrLimit}
+	}
+	switch {
+	case errors.Is(cause, subprocess.ErrCPU):
+		return exceeded("was not rendered within %s of CPU time: a template may have an endless loop", text.Duration(j.limits.RenderTime))
+	case errors.Is(cause, subprocess.ErrMemory):
+		return exceeded("needs more than %d MiB of memory: a template may build a huge text or list", j.limits.Memory>>20)
+	case errors.Is(cause, subprocess.ErrStack):
+		return exceeded("%s, or a value contains itself", tooDeep)
+	case errors.Is(cause, subprocess.ErrAnswer):
+		return exceeded("renders more than %d bytes", j.limits.OutputBytes)
+	}
+	return &TemplateError{Chart: j.Chart.String(), Message: "cannot be rendered: " + printable(cause.Error()), cause: cause}
+}
