@@ -158,7 +158,7 @@ func TestInputsOfResourceSets(t *testing.T) {
 		}
 	}
 	refused(t, files{"s/a.yaml": kinds + set("inputs: [{other: x}]")}, Options{}, "s", "ResourceSet flux-system/s: spec.resources[0] with spec.inputs[0]: template", "env")
-	refused(t, files{"s/a.yaml": kinds + set("inputs: [{env: x}]\n  resourcesTemplate: '<< range $i := until 9000000 >>x<< end >>'")}, Options{}, "s", "until would exceed the limits")
+	refused(t, files{"s/a.yaml": kinds + set("inputs: [{env: x}]\n  resourcesTemplate: '<< range $i := until 9000000 >>x<< end >>'")}, Options{}, "s", "the output is too large")
 }
 
 // The API server rejects an empty Secret of this type. Other types may be empty there, but their

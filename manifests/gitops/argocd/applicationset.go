@@ -52,17 +52,22 @@ type Generated struct {
 
 // ApplicationSet expands one ApplicationSet.
 func (e *Expander) ApplicationSet(ctx context.Context, o manifests.Object) (*Generated, error) {
-	ctx, cancel := context.WithTimeoutCause(ctx, e.options.Limits.Time,
-		fmt.Errorf("takes longer than %s: generate fewer Applications or simplify the templates", words.Duration(e.options.Limits.Time)))
-	defer cancel()
+	ctx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	limit := newDeadline(e.options.Limits.Time, func() {
+		cancel(fmt.Errorf("takes longer than %s: generate fewer Applications", words.Duration(e.options.Limits.Time)))
+	})
+	defer limit.timer.Stop()
 	s := &set{Expander: e, ctx: ctx, object: o, out: &Generated{After: map[manifests.ID][]manifests.Dependency{}}, names: map[string]bool{}}
 	if err := decode(o, &s.definition); err != nil {
 		return nil, err
 	}
-	var err error
-	if s.templates, err = newTemplater(ctx, s.definition.Spec.GoTemplate, s.definition.Spec.GoTemplateOptions, e.options.Limits); err != nil {
+	d, err := dialectOf(s.definition.Spec.GoTemplateOptions)
+	if err != nil {
 		return nil, fmt.Errorf("%s: %w", where(o), err)
 	}
+	s.templates = newTemplater(ctx, s.definition.Spec.GoTemplate, d, e.options.Limits)
+	s.templates.deadline = limit
 	for i, g := range s.definition.Spec.Generators {
 		if err := s.generator(i, g); err != nil {
 			return nil, fmt.Errorf("%s: spec.generators[%d]: %w", where(o), i, err)
@@ -138,7 +143,11 @@ func templateOf(g map[string]any) map[string]any {
 
 // application fills one set of parameters into the template.
 func (s *set) application(template map[string]any, p params) (manifests.Object, error) {
-	tree, err := s.templates.tree(template, p)
+	fill, err := s.templates.prepare(p, template, s.definition.Spec.TemplatePatch)
+	if err != nil {
+		return manifests.Object{}, err
+	}
+	tree, err := mapTexts(template, fill)
 	if err != nil {
 		return manifests.Object{}, fmt.Errorf("spec.template: %w", err)
 	}
@@ -147,7 +156,7 @@ func (s *set) application(template map[string]any, p params) (manifests.Object, 
 		metadata["finalizers"] = []any{"resources-finalizer.argocd.argoproj.io"}
 	}
 	if patch := s.definition.Spec.TemplatePatch; patch != "" {
-		if app, err = s.patch(app, patch, p); err != nil {
+		if app, err = applyPatch(app, patch, fill); err != nil {
 			return manifests.Object{}, fmt.Errorf("spec.templatePatch: %w", err)
 		}
 	}
@@ -185,9 +194,9 @@ func (s *set) finished(app, metadata map[string]any) (manifests.Object, error) {
 	}, nil
 }
 
-// patch merges spec.templatePatch into an Application. It cannot change the project.
-func (s *set) patch(app map[string]any, patch string, p params) (map[string]any, error) {
-	text, err := s.templates.text(patch, p)
+// applyPatch merges spec.templatePatch into an Application. It cannot change the project.
+func applyPatch(app map[string]any, patch string, fill filler) (map[string]any, error) {
+	text, err := fill(patch)
 	if err != nil {
 		return nil, err
 	}

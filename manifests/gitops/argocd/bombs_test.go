@@ -9,20 +9,18 @@ import (
 )
 
 // explode expands a malicious definition and checks that it ends with a clear error and uses little
-// memory. The step limit is low and the time limit is high, so that a busy machine does not change
-// the result.
-func explode(t *testing.T, spec, want string) {
+// memory in this process.
+func explode(t *testing.T, limits Limits, spec, want string) {
 	t.Helper()
 	var before, after runtime.MemStats
 	runtime.GC()
 	runtime.ReadMemStats(&before)
-	limits := Limits{Steps: 200_000, Time: time.Hour}
 	g, err := NewExpander(tree(), nil, Options{Limits: limits}).ApplicationSet(context.Background(), appSet(t, spec))
 	runtime.ReadMemStats(&after)
 	if err == nil {
 		t.Fatalf("made %d Applications", len(g.Applications))
 	}
-	if !strings.Contains(err.Error(), want) || len(err.Error()) > 1000 {
+	if !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), "ApplicationSet") || len(err.Error()) > 1000 {
 		t.Errorf("error %.1000s, want %q", err, want)
 	}
 	if used := (after.TotalAlloc - before.TotalAlloc) >> 20; used > 1500 {
@@ -39,7 +37,7 @@ func TestExplosions(t *testing.T) {
 		"many generators":  "generators: [" + strings.Repeat("{"+elementsOf(100, "a")+"},", 101) + "]\n",
 	} {
 		t.Run(name, func(t *testing.T) {
-			explode(t, goTemplate("{{.a}}", "")+spec, map[bool]string{true: "two Applications get the name", false: "generates more than 10000 Applications"}[name == "many generators"])
+			explode(t, Limits{Time: time.Hour}, goTemplate("{{.a}}", "")+spec, map[bool]string{true: "two Applications get the name", false: "generates more than 10000 Applications"}[name == "many generators"])
 		})
 	}
 }
@@ -53,37 +51,23 @@ func TestManyApplicationsAreFine(t *testing.T) {
 
 func TestTemplateBombs(t *testing.T) {
 	const big = `{{$x := repeat 100000 "aaaaaaaa"}}`
+	const cpu, memory, either, stack = "of CPU time", "more than 128 MiB of memory", "its templates need more than", "too deeply"
 	for name, test := range map[string]struct{ template, want string }{
-		"loops":              {`{{range until 1000}}{{range until 1000}}{{range until 1000}}{{end}}{{end}}{{end}}`, "take more than 200000 steps"},
-		"loop over a number": {`{{range 1000000000}}{{end}}`, "take more than"},
-		"nested number":      {`{{range 1000000000}}{{if .}}{{else}}{{end}}{{end}}`, "take more than"},
-		"until":              {`{{until 999999999}}`, "until would exceed the limits"},
-		"untilStep":          {`{{untilStep 0 999999999 1}}`, "untilStep would exceed the limits"},
-		"untilStep by none":  {`{{untilStep 0 9 0}}`, "untilStep would exceed the limits"},
-		"seq":                {`{{seq 1 999999999}}`, "seq would exceed the limits"},
-		"seq down":           {`{{seq 999999999 -1 0}}`, "seq would exceed the limits"},
-		"repeat":             {`{{repeat 999999999 "a"}}`, "repeat would exceed the limits"},
-		"indent":             {`{{indent 999999999 "a"}}`, "indent would exceed the limits"},
-		"indent below zero":  {`{{indent -1 "a"}}`, "indent would exceed the limits"},
+		"loops":              {`{{range until 1000}}{{range until 1000}}{{range until 1000}}{{end}}{{end}}{{end}}`, cpu},
+		"loop over a number": {`{{range 1000000000}}{{end}}`, cpu},
+		"until":              {`{{until 999999999}}`, memory},
+		"repeat":             {`{{repeat 999999999 "a"}}`, memory},
+		"indent below zero":  {`{{indent -1 "a"}}`, "error calling indent"},
 		"output":             {`{{range until 1000}}{{repeat 10000 "a"}}{{end}}`, "the output is too large"},
-		"doubling":           {`{{$x := "aaaaaaaa"}}{{range until 60}}{{$x = print $x $x}}{{end}}`, "becomes too large"},
-		"doubling by cat":    {`{{$x := "aaaaaaaa"}}{{range until 60}}{{$x = cat $x $x}}{{end}}`, "becomes too large"},
-		"doubling by printf": {`{{$x := "aaaaaaaa"}}{{range until 60}}{{$x = printf "%s%s" $x $x}}{{end}}`, "printf would exceed the limits"},
-		"nested lists":       {`{{$x := list "a"}}{{range until 50}}{{$x = list $x $x}}{{end}}{{toJson $x}}`, "becomes too large"},
-		"nested dicts":       {`{{$x := dict}}{{range until 50}}{{$x = dict "a" $x "b" $x}}{{end}}{{$x}}`, "becomes too large"},
-		"concat":             {`{{$x := list 1 2 3}}{{range until 60}}{{$x = concat $x $x}}{{end}}`, "becomes too large"},
-		"within itself":      {`{{$x := dict}}{{set $x "a" $x}}{{$x}}`, "becomes too large"},
-		"replace":            {big + `{{replace "a" $x $x}}`, "replace would exceed the limits"},
-		"regexReplaceAll":    {`{{$x := repeat 60000 "a"}}{{regexReplaceAll "a" $x "$0$0$0$0$0$0$0$0"}}`, "regexReplaceAll would exceed the limits"},
-		"slow pattern":       {big + `{{regexMatch "a" $x}}`, "regexMatch would exceed the limits"},
-		"join":               {big + `{{join $x (until 1000)}}`, "join would exceed the limits"},
-		"wrapWith":           {big + `{{wrapWith 1 $x $x}}`, "wrapWith would exceed the limits"},
-		"uniq":               {`{{uniq (until 100000)}}`, "uniq would exceed the limits"},
-		"printf width":       {`{{printf "%999999d" 1}}`, "printf would exceed the limits"},
-		"printf star":        {`{{printf "%*d" 999999 1}}`, "printf would exceed the limits"},
-		"printf again":       {big + `{{printf (repeat 1000 "%[1]s") $x}}`, "printf would exceed the limits"},
-		"recursion":          {`{{define "a"}}{{template "b" .}}{{end}}{{define "b"}}{{template "a" .}}{{end}}{{template "a" .}}`, "includes itself"},
-		"tpl of itself":      {`{{tpl .self .}}`, "tpl calls itself too deeply"},
+		"doubling":           {`{{$x := "aaaaaaaa"}}{{range until 60}}{{$x = print $x $x}}{{end}}`, memory},
+		"nested lists":       {`{{$x := list "a"}}{{range until 50}}{{$x = list $x $x}}{{end}}{{toJson $x}}`, either},
+		"concat":             {`{{$x := list 1 2 3}}{{range until 60}}{{$x = concat $x $x}}{{end}}`, memory},
+		"within itself":      {`{{$x := dict}}{{set $x "a" $x}}{{$x}}`, stack},
+		"replace":            {big + `{{replace "a" $x $x}}`, memory},
+		"uniq":               {`{{uniq (until 100000)}}`, cpu},
+		"printf again":       {big + `{{printf (repeat 1000 "%[1]s") $x}}`, memory},
+		"recursion":          {`{{define "a"}}{{template "b" .}}{{end}}{{define "b"}}{{template "a" .}}{{end}}{{template "a" .}}`, stack},
+		"tpl of itself":      {`{{tpl .self .}}`, stack},
 		"deep template":      {strings.Repeat("{{if true}}", 9000) + strings.Repeat("{{end}}", 9000), ""},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -94,15 +78,45 @@ func TestTemplateBombs(t *testing.T) {
 				}
 				return
 			}
-			explode(t, spec, test.want)
+			limits := Limits{Time: time.Minute, Memory: 128 << 20}
+			if test.want == cpu || test.want == either {
+				limits.Time = time.Second
+			}
+			explode(t, limits, spec, test.want)
 		})
 	}
 }
 
+// A template can pass a value to a later field and to the patch, but not to another ApplicationSet.
+func TestTemplatesShareOnlyTheirParameters(t *testing.T) {
+	const spec = `goTemplate: true
+generators: [{list: {elements: [{a: x}]}}]
+template: {metadata: {name: '{{.a}}{{$_ := set . "a" "y"}}', namespace: n}, spec: {project: '{{.a}}'}}
+templatePatch: 'metadata: {labels: {a: "{{.a}}"}}'
+`
+	for range 2 {
+		app := generate(t, tree(), nil, spec).Applications[0]
+		if project := asParams(app.Object["spec"])["project"]; app.GetName() != "x" || project != "y" || app.GetLabels()["a"] != "y" {
+			t.Errorf("got %v", app.Object)
+		}
+	}
+}
+
+func TestCopiesOfTheTemplateAreLimited(t *testing.T) {
+	spec := "generators: [{" + elementsOf(1000, "a") + "}]\ntemplate: {metadata: {name: '{{a}}'}, spec: {x: [" + strings.Repeat("a,", 2500) + "]}}\n"
+	explode(t, Limits{Time: time.Hour}, spec, "more than 2000000 keys and values")
+}
+
 func TestTimeIsLimited(t *testing.T) {
-	o := appSet(t, "goTemplate: true\ngenerators: [{"+elementsOf(1000, "a")+"}]\ntemplate: {metadata: {name: '{{range 100000}}{{end}}{{.a}}'}}\n")
-	_, err := NewExpander(tree(), nil, Options{Limits: Limits{Time: time.Millisecond, Steps: 1 << 40}}).ApplicationSet(context.Background(), o)
-	if err == nil || !strings.Contains(err.Error(), "takes longer than 1ms") {
+	// No single Application uses up the CPU time.
+	o := appSet(t, "goTemplate: true\ngenerators: [{"+elementsOf(1000, "a")+"}]\ntemplate: {metadata: {name: '{{range 1000000}}{{end}}{{.a}}'}}\n")
+	_, err := NewExpander(tree(), nil, Options{Limits: Limits{Time: time.Second}}).ApplicationSet(context.Background(), o)
+	if err == nil || !strings.Contains(err.Error(), "more than 1s of CPU time") {
+		t.Errorf("error %v", err)
+	}
+	many := "template: {metadata: {name: '{{a}}-{{b}}'}}\ngenerators: [{matrix: {generators: [{" + elementsOf(100, "a") + "}, {" + elementsOf(100, "b") + "}]}}]\n"
+	_, err = NewExpander(tree(), nil, Options{Limits: Limits{Time: time.Nanosecond}}).ApplicationSet(context.Background(), appSet(t, many))
+	if err == nil || !strings.Contains(err.Error(), "takes longer than") {
 		t.Errorf("error %v", err)
 	}
 	ctx, cancel := context.WithCancel(context.Background())

@@ -8,8 +8,8 @@
 //	Gates         the waves of one unit                    -> what the units below it wait for
 //
 // The package renders nothing itself. The caller passes a Renderer, which turns files,
-// kustomizations and charts into objects. The package runs no code from the repository, and it
-// limits the cost of templates.
+// kustomizations and charts into objects. The package runs no program from the repository. Go
+// templates run in a child process with limits of CPU time and memory.
 //
 // It does not import the types of Argo CD, because they depend on half of Kubernetes. It decodes
 // only the fields that matter on a new cluster.

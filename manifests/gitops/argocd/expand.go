@@ -41,14 +41,15 @@ type Limits struct {
 	// Applications limits the Applications of one ApplicationSet, and its parameter sets. Default
 	// 10,000.
 	Applications int
-	// TemplateBytes limits the output of a template and of each function in it. Default 1 MiB.
+	// TemplateBytes limits the output of a template. Default 1 MiB.
 	TemplateBytes int
 	// OutputBytes limits the output of all templates of one ApplicationSet together. Default 64
 	// MiB.
 	OutputBytes int
-	// Steps limits the loop iterations in the templates of one ApplicationSet. Default 2,000,000.
-	Steps int
-	// Time limits the time for one ApplicationSet. Default 30 s.
+	// Memory limits the memory of Go templates, in bytes. Default 1 GiB.
+	Memory int64
+	// Time limits the CPU time of the Go templates of one ApplicationSet, and separately the
+	// wall-clock time of all else, such as reading repositories. Default 30 s.
 	Time time.Duration
 	// FileBytes limits the size of files with values or parameters. Default 10 MiB.
 	FileBytes int64
@@ -62,7 +63,7 @@ func (l Limits) withDefaults() Limits {
 		fallback int
 	}{
 		{&l.Applications, 10_000}, {&l.TemplateBytes, 1 << 20}, {&l.OutputBytes, 64 << 20},
-		{&l.Steps, 2_000_000}, {&l.Files, 100_000},
+		{&l.Files, 100_000},
 	} {
 		if *d.value <= 0 {
 			*d.value = d.fallback
@@ -70,6 +71,9 @@ func (l Limits) withDefaults() Limits {
 	}
 	if l.Time <= 0 {
 		l.Time = 30 * time.Second
+	}
+	if l.Memory <= 0 {
+		l.Memory = 1 << 30
 	}
 	if l.FileBytes <= 0 {
 		l.FileBytes = 10 << 20

@@ -4,72 +4,69 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"regexp"
 	"slices"
 	"strings"
-	"text/template"
-	"text/template/parse"
+	"time"
+
+	"github.com/refloat-dev/refloat/internal/subprocess"
+	words "github.com/refloat-dev/refloat/internal/text"
 )
 
-const (
-	// mostTemplateText limits the size of a template.
-	mostTemplateText = 256 << 10
-	// mostCached limits the number of cached templates.
-	mostCached = 2_000
-	// mostTpl limits the recursion of the function tpl.
-	mostTpl = 10
-	// tick is called at the start of every loop iteration and named template.
-	tick = "refloatTick"
-)
+// mostTexts limits the texts that one ApplicationSet fills in, with or without parameters. Each
+// Application has its own copy of the template, which takes memory in this process.
+const mostTexts = 2_000_000
 
-// errOutput stops a template that writes too much.
-var errOutput = errors.New("the output is too large: shorten the loops")
+// missingKeyError is the option that makes an absent key an error.
+const missingKeyError = "missingkey=error"
 
-// templater fills in templates and enforces the limits of one ApplicationSet.
-//
-// Go templates have no limits. The templater therefore adds a call to each loop that counts the
-// iterations. Every function checks the size of its arguments and its result, and the output is
-// counted.
+// templater fills in templates and enforces the limits of one ApplicationSet. Go templates run in a
+// child process.
 type templater struct {
 	ctx     context.Context
 	limits  Limits
 	goMode  bool
-	options []string
-	// left and right are the delimiters of actions; "" means the default.
-	left, right string
-	funcs       template.FuncMap
-	cache       map[string]*template.Template
-	strictCache map[string]*template.Template // for ifKnown
-	steps       int
-	written     int
-	nested      int
+	dialect dialect
+	// deadline is paused while the child process works; nil if there is none.
+	deadline *deadline
+
+	texts  int
+	cpu    time.Duration
+	output outputLimit
 }
 
-func newTemplater(ctx context.Context, goMode bool, options []string, limits Limits) (*templater, error) {
+func newTemplater(ctx context.Context, goMode bool, d dialect, limits Limits) *templater {
+	return &templater{ctx: ctx, limits: limits, goMode: goMode, dialect: d, output: outputLimit{Each: limits.TemplateBytes, Total: limits.OutputBytes}}
+}
+
+// dialectOf returns the dialect for spec.goTemplateOptions. The last option wins.
+func dialectOf(options []string) (dialect, error) {
+	d := dialect{MissingKey: "missingkey=default", Left: "{{", Right: "}}"}
 	for _, o := range options {
-		if !slices.Contains([]string{"missingkey=default", "missingkey=invalid", "missingkey=zero", "missingkey=error"}, o) {
-			return nil, fmt.Errorf("spec.goTemplateOptions: unknown option %q; use missingkey=error, default, invalid or zero", cut(o))
+		if !slices.Contains([]string{"missingkey=default", "missingkey=invalid", "missingkey=zero", missingKeyError}, o) {
+			return d, fmt.Errorf("spec.goTemplateOptions: unknown option %q; use missingkey=error, default, invalid or zero", cut(o))
 		}
+		d.MissingKey = o
 	}
-	t := &templater{ctx: ctx, limits: limits, goMode: goMode, options: options, cache: map[string]*template.Template{}}
-	if goMode {
-		t.funcs, t.strictCache = t.functions(), map[string]*template.Template{}
-	}
-	return t, nil
+	return d, nil
 }
 
-// tree fills parameters into all texts of a tree, including keys. Like Argo CD, it drops keys
+// filler returns a text with its parameters filled in.
+type filler func(text string) (string, error)
+
+// mapTexts replaces all texts of a tree, including keys, in a fixed order. Like Argo CD, it drops keys
 // whose value is null.
-func (t *templater) tree(value any, p params) (any, error) {
+func mapTexts(value any, fill filler) (any, error) {
 	switch v := value.(type) {
 	case string:
-		return t.text(v, p)
+		return fill(v)
 	case []any:
 		out := make([]any, len(v))
 		for i := range v {
 			var err error
-			if out[i], err = t.tree(v[i], p); err != nil {
+			if out[i], err = mapTexts(v[i], fill); err != nil {
 				return nil, fmt.Errorf("[%d]: %w", i, err)
 			}
 		}
@@ -80,11 +77,11 @@ func (t *templater) tree(value any, p params) (any, error) {
 			if v[key] == nil {
 				continue
 			}
-			name, err := t.text(key, p)
+			name, err := fill(key)
 			if err != nil {
 				return nil, err
 			}
-			if out[name], err = t.tree(v[key], p); err != nil {
+			if out[name], err = mapTexts(v[key], fill); err != nil {
 				return nil, fmt.Errorf("%s: %w", cut(key), err)
 			}
 		}
@@ -93,26 +90,91 @@ func (t *templater) tree(value any, p params) (any, error) {
 	return value, nil
 }
 
+// tree fills parameters into all texts of a tree.
+func (t *templater) tree(value any, p params) (any, error) {
+	fill, err := t.prepare(p, value)
+	if err != nil {
+		return nil, err
+	}
+	return mapTexts(value, fill)
+}
+
 // text fills parameters into one text.
 func (t *templater) text(text string, p params) (string, error) {
-	if err := t.step(1); err != nil {
+	fill, err := t.prepare(p, text)
+	if err != nil {
 		return "", err
 	}
-	if !strings.Contains(text, "{{") {
+	return fill(text)
+}
+
+// prepare runs the Go templates of the trees with one call of the child process. The filler must get
+// the texts of these trees in the order of mapTexts, up to its first error.
+func (t *templater) prepare(p params, trees ...any) (filler, error) {
+	var templates []string
+	_, _ = mapTexts(trees, func(text string) (string, error) {
+		if t.texts++; t.goMode && strings.Contains(text, t.dialect.Left) {
+			templates = append(templates, text)
+		}
 		return text, nil
+	})
+	result, err := t.execute(templates, p)
+	if err != nil {
+		return nil, err
 	}
-	out := &boundedText{most: t.limits.TemplateBytes, total: &t.written, mostTotal: t.limits.OutputBytes}
-	if !t.goMode {
-		return simple(text, p, out)
+	return func(text string) (string, error) {
+		switch {
+		case !strings.Contains(text, t.dialect.Left):
+			return text, nil
+		case !t.goMode:
+			return simple(text, p, &boundedText{limit: &t.output})
+		case len(result.Texts) == 0:
+			return "", errors.New(result.Error)
+		}
+		text, result.Texts = result.Texts[0], result.Texts[1:]
+		return text, nil
+	}, nil
+}
+
+// execute checks the limits and runs Go templates in the child process.
+func (t *templater) execute(templates []string, p params) (result batchResult, err error) {
+	switch {
+	case t.ctx.Err() != nil:
+		return result, context.Cause(t.ctx)
+	case t.texts > mostTexts:
+		return result, fmt.Errorf("its templates have more than %d keys and values in all: generate fewer Applications", mostTexts)
+	case len(templates) == 0:
+		return result, nil
 	}
-	return t.execute(text, p, out)
+	values, err := subprocess.Pack(p)
+	if err != nil {
+		return result, err
+	}
+	if t.deadline != nil {
+		defer t.deadline.pause()()
+	}
+	// The answer also has the lengths of the texts, and an error.
+	limits := subprocess.Limits{CPU: t.limits.Time - t.cpu, Memory: t.limits.Memory, Answer: int64(t.limits.OutputBytes + t.limits.TemplateBytes)}
+	result, cpu, err := child.Call(t.ctx, limits, batch{Dialect: t.dialect, Texts: templates, Values: values, Output: t.output})
+	switch t.cpu += cpu; {
+	case errors.Is(err, subprocess.ErrCPU), t.cpu > t.limits.Time:
+		return result, fmt.Errorf("its templates need more than %s of CPU time: shorten their loops", words.Duration(t.limits.Time))
+	case errors.Is(err, subprocess.ErrMemory):
+		return result, fmt.Errorf("its templates need more than %d MiB of memory: build smaller texts and lists", t.limits.Memory>>20)
+	case errors.Is(err, subprocess.ErrStack):
+		return result, errors.New("its templates call each other too deeply, or a value contains itself")
+	case err != nil:
+		return result, fmt.Errorf("its templates cannot be run: %w", err)
+	}
+	t.output.Written = result.Written
+	return result, nil
 }
 
 // ifKnown fills parameters into a text, but keeps the whole text if a Go template needs other ones.
 func (t *templater) ifKnown(text string, p params) (string, error) {
-	options, cache := t.options, t.cache
-	t.options, t.cache = []string{"missingkey=error"}, t.strictCache
-	defer func() { t.options, t.cache = options, cache }()
+	usual := t.dialect.MissingKey
+	t.dialect.MissingKey = missingKeyError
+	defer func() { t.dialect.MissingKey = usual }()
 	out, err := t.text(text, p)
 	if err != nil && unknownParameter.MatchString(err.Error()) {
 		return text, nil
@@ -129,169 +191,57 @@ func simple(text string, p params, out *boundedText) (string, error) {
 		before, rest, open := strings.Cut(text, "{{")
 		tag, after, closed := strings.Cut(rest, "}}")
 		if !open || !closed {
-			_, err := out.WriteString(text)
+			_, err := io.WriteString(out, text)
 			return out.String(), err
 		}
 		value, ok := p[strings.TrimSpace(tag)].(string)
 		if !ok {
 			value = "{{" + tag + "}}"
 		}
-		if _, err := out.WriteString(before + value); err != nil {
+		if _, err := io.WriteString(out, before+value); err != nil {
 			return "", err
 		}
 		text = after
 	}
 }
 
-func (t *templater) execute(text string, p params, out *boundedText) (result string, err error) {
-	defer func() {
-		if r := recover(); r != nil {
-			err = fmt.Errorf("template %q cannot be executed", cut(text))
-		}
-	}()
-	parsed, err := t.parsed(text)
-	if err != nil {
-		return "", err
-	}
-	if err := parsed.Execute(out, p); err != nil {
-		if t.ctx.Err() != nil {
-			return "", context.Cause(t.ctx)
-		}
-		return "", fmt.Errorf("template %q: %w", cut(text), err)
-	}
-	return out.String(), nil
+// deadline calls a function after a wall-clock time. Unlike the timeout of a context, it can be paused.
+type deadline struct {
+	timer *time.Timer
+	at    time.Time
 }
 
-// parsed returns the parsed template with a tick in each loop.
-func (t *templater) parsed(text string) (*template.Template, error) {
-	if known := t.cache[text]; known != nil {
-		return known, nil
-	}
-	if len(text) > mostTemplateText {
-		return nil, fmt.Errorf("a template is larger than %d bytes", mostTemplateText)
-	}
-	parsed, err := template.New("").Delims(t.left, t.right).Option(t.options...).Funcs(t.funcs).Parse(text)
-	if err != nil {
-		return nil, fmt.Errorf("template %q: %w", cut(text), err)
-	}
-	calls := map[string][]string{}
-	for _, named := range parsed.Templates() {
-		if named.Tree == nil || named.Root == nil {
-			continue
-		}
-		named.Root.Nodes = slices.Insert(named.Root.Nodes, 0, ticking())
-		instrument(named.Root, func(name string) { calls[named.Name()] = append(calls[named.Name()], name) })
-	}
-	if recursive(calls) {
-		return nil, fmt.Errorf("template %q includes itself", cut(text))
-	}
-	if len(t.cache) < mostCached {
-		t.cache[text] = parsed
-	}
-	return parsed, nil
+func newDeadline(after time.Duration, expired func()) *deadline {
+	return &deadline{timer: time.AfterFunc(after, expired), at: time.Now().Add(after)}
 }
 
-// ticking returns a template action that calls tick.
-func ticking() parse.Node {
-	tree, err := parse.Parse("", "{{"+tick+"}}", "", "", map[string]any{tick: func() string { return "" }})
-	if err != nil || len(tree[""].Root.Nodes) != 1 {
-		return &parse.TextNode{NodeType: parse.NodeText}
-	}
-	return tree[""].Root.Nodes[0]
-}
-
-// instrument adds a tick to each loop below a node and reports the templates that the node calls.
-func instrument(node parse.Node, called func(string)) {
-	branch := func(b *parse.BranchNode) {
-		instrument(b.List, called)
-		if b.ElseList != nil {
-			instrument(b.ElseList, called)
-		}
-	}
-	switch n := node.(type) {
-	case *parse.ListNode:
-		if n != nil {
-			for _, below := range n.Nodes {
-				instrument(below, called)
-			}
-		}
-	case *parse.IfNode:
-		branch(&n.BranchNode)
-	case *parse.WithNode:
-		branch(&n.BranchNode)
-	case *parse.RangeNode:
-		branch(&n.BranchNode)
-		n.List.Nodes = slices.Insert(n.List.Nodes, 0, ticking())
-	case *parse.TemplateNode:
-		called(n.Name)
+func (d *deadline) pause() (resume func()) {
+	d.timer.Stop()
+	left := time.Until(d.at)
+	return func() {
+		d.at = time.Now().Add(left)
+		d.timer.Reset(left)
 	}
 }
 
-// recursive reports whether a template can call itself, directly or through others.
-func recursive(calls map[string][]string) bool {
-	const open, done = 1, 2
-	state := map[string]int{}
-	var visit func(string) bool
-	visit = func(name string) bool {
-		if state[name] != 0 {
-			return state[name] == open
-		}
-		state[name] = open
-		for _, next := range calls[name] {
-			if visit(next) {
-				return true
-			}
-		}
-		state[name] = done
-		return false
-	}
-	for name := range calls {
-		if visit(name) {
-			return true
-		}
-	}
-	return false
-}
+// errOutput stops a template that writes too much.
+var errOutput = errors.New("the output is too large: shorten the loops")
 
-// step counts work and returns an error when the limit is exceeded.
-func (t *templater) step(n int) error {
-	if t.steps += n; t.steps > t.limits.Steps {
-		return fmt.Errorf("its templates take more than %d steps: shorten their loops", t.limits.Steps)
-	}
-	if t.ctx.Err() != nil {
-		return context.Cause(t.ctx)
-	}
-	return nil
-}
+// outputLimit limits the bytes that each template writes, and that all write together.
+type outputLimit struct{ Each, Total, Written int }
 
 // boundedText collects the output of a template up to a limit.
 type boundedText struct {
-	strings.Builder
-	most      int
-	total     *int
-	mostTotal int
-}
-
-func (b *boundedText) count(n int) error {
-	*b.total += n
-	if b.Len()+n > b.most || *b.total > b.mostTotal {
-		return errOutput
-	}
-	return nil
+	text  strings.Builder
+	limit *outputLimit
 }
 
 // Write implements io.Writer.
 func (b *boundedText) Write(p []byte) (int, error) {
-	if err := b.count(len(p)); err != nil {
-		return 0, err
+	if b.limit.Written += len(p); b.text.Len()+len(p) > b.limit.Each || b.limit.Written > b.limit.Total {
+		return 0, errOutput
 	}
-	return b.Builder.Write(p)
+	return b.text.Write(p)
 }
 
-// WriteString implements io.StringWriter.
-func (b *boundedText) WriteString(s string) (int, error) {
-	if err := b.count(len(s)); err != nil {
-		return 0, err
-	}
-	return b.Builder.WriteString(s)
-}
+func (b *boundedText) String() string { return b.text.String() }
