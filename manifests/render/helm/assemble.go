@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -24,7 +25,7 @@ func (j *job) assemble(ctx context.Context, out *output) (*Result, error) {
 		return nil, err
 	}
 	var all []manifests.Object
-	for _, name := range sortedKeys(out.Templates) {
+	for _, name := range slices.Sorted(maps.Keys(out.Templates)) {
 		if ctx.Err() != nil {
 			return nil, j.stopped(context.Cause(ctx))
 		}

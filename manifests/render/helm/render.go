@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"path"
-	"slices"
 	"strings"
 	"time"
 
@@ -279,14 +278,4 @@ func (j *job) where(full string) string {
 		return path.Join(j.Chart.Dir, inside)
 	}
 	return fmt.Sprintf("chart %s-%s: %s", j.Chart.Name, j.Chart.Version, inside)
-}
-
-// sortedKeys returns the names of the templates in a fixed order.
-func sortedKeys(templates map[string]string) []string {
-	keys := make([]string, 0, len(templates))
-	for k := range templates {
-		keys = append(keys, k)
-	}
-	slices.Sort(keys)
-	return keys
 }
