@@ -137,6 +137,12 @@ func TestSchemaReferencesAreNotRead(t *testing.T) {
 	contains(t, strings.Join(rendered(t, req).Warnings, "\n"), "refers to file:///etc/passwd, which is not read", "refers to http://127.0.0.1:1/schema.json")
 }
 
+// The child process could reach the network, so the functions must not.
+func TestHostNamesAreNotResolved(t *testing.T) {
+	result := rendered(t, request(chartOf(t, map[string]string{"templates/a.yaml": configMap + `data: {x: "<{{ getHostByName "localhost" }}>"}`})))
+	contains(t, fmt.Sprint(result.Objects[0].Object["data"], result.Warnings), "x:<>", "looks up the address of a host name")
+}
+
 // Values from Secrets can get into error messages through templates.
 func TestSecretsStayOutOfMessagesAndLogs(t *testing.T) {
 	const canary = "canary-5e1f"
