@@ -59,11 +59,11 @@ func TestExtendedSecondPerson(t *testing.T) {
 	if err := managementClient(t).Create(t.Context(), own); err == nil || !strings.Contains(err.Error(), "must be the user who creates the approval") {
 		t.Errorf("approving under another name: %v", err)
 	}
-	ordered := &v1alpha1.RecoveryRun{
+	requested := &v1alpha1.RecoveryRun{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "forged"},
 		Spec:       v1alpha1.RecoveryRunSpec{PlanRef: run.Spec.PlanRef, Operation: v1alpha1.OperationTeardown, RequestedBy: "grace"},
 	}
-	if err := managementClient(t).Create(t.Context(), ordered); err == nil || !strings.Contains(err.Error(), "must be the user who creates the run") {
+	if err := managementClient(t).Create(t.Context(), requested); err == nil || !strings.Contains(err.Error(), "must be the user who creates the run") {
 		t.Errorf("ordering under another name: %v", err)
 	}
 	out := box.must(t, "why", id, "-n", "default").stdout

@@ -54,11 +54,11 @@ spec: {bytes: 4294967296}
 			t.Errorf("check does not say %q", want)
 		}
 	}
-	for _, order := range []string{"rebuild", "teardown"} {
-		answer := box.run(t, order, name, "-n", "default", "--confirm", name)
+	for _, request := range []string{"rebuild", "teardown"} {
+		answer := box.run(t, request, name, "-n", "default", "--confirm", name)
 		t.Log(answer.stdout + answer.stderr)
 		if answer.code != 1 || !strings.Contains(answer.stdout+answer.stderr, "(state/office.yaml:") {
-			t.Errorf("%s: exit code %d", order, answer.code)
+			t.Errorf("%s: exit code %d", request, answer.code)
 		}
 	}
 	if now := clusterUID(t, name); now != uid {

@@ -104,10 +104,10 @@ func opensInBrowser(t *testing.T, page string) {
 	picture := filepath.Join(t.TempDir(), "page.png")
 	profile := t.TempDir()
 	chromium := func(what string) string {
-		var said, log bytes.Buffer
+		var output, log bytes.Buffer
 		cmd := exec.CommandContext(ctx, browser, "--headless", "--no-sandbox", "--disable-gpu", "--no-first-run", "--user-data-dir="+profile,
 			"--host-resolver-rules=MAP * ~NOTFOUND", "--disable-background-networking", "--enable-logging=stderr", what, "file://"+page)
-		cmd.Stdout, cmd.Stderr, cmd.WaitDelay = &said, &log, time.Second
+		cmd.Stdout, cmd.Stderr, cmd.WaitDelay = &output, &log, time.Second
 		if err := cmd.Run(); err != nil {
 			t.Fatalf("%s: %v\n%s", what, err, log.String())
 		}
@@ -116,7 +116,7 @@ func opensInBrowser(t *testing.T, page string) {
 				t.Errorf("the browser complains:\n%s", log.String())
 			}
 		}
-		return said.String()
+		return output.String()
 	}
 	dom := chromium("--dump-dom")
 	for _, want := range []string{"<svg", "recovered ", "Critical path", `&lt;script&gt;alert("monthly")&lt;/script&gt;`} {

@@ -119,8 +119,8 @@ func TestExtendedScheduleThroughDST(t *testing.T) {
 	}
 	var runs []*v1alpha1.RecoveryRun
 	for i, want := range []v1alpha1.Operation{"Teardown", "Rebuild", "Teardown", "Rebuild"} {
-		ordered := nextOf(t, c, schedule, runs)
-		run := await(t, ordered.Name, "its end", finished)
+		requested := nextOf(t, c, schedule, runs)
+		run := await(t, requested.Name, "its end", finished)
 		runs = append(runs, run)
 		if run.Spec.Operation != want || run.Status.Failure != nil {
 			t.Fatalf("run %d of the schedule: %s, %+v; want %s", i, run.Spec.Operation, run.Status.Failure, want)
@@ -212,7 +212,7 @@ func checkSchedules(t *testing.T, name string) {
 		t.Fatal(err)
 	}
 	s := listed.Status
-	if s.NextTeardown == nil || s.NextRebuild == nil || len(s.Plans) != 1 || s.Plans[0].Rebuild == nil || s.Plans[0].Rebuild.Outcome != v1alpha1.OutcomeOrdered {
+	if s.NextTeardown == nil || s.NextRebuild == nil || len(s.Plans) != 1 || s.Plans[0].Rebuild == nil || s.Plans[0].Rebuild.Outcome != v1alpha1.OutcomeRequested {
 		t.Errorf("status %+v", s)
 	}
 	out := box.must(t, "schedule", "simulate", name, "--days", "2").stdout

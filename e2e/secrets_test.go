@@ -37,8 +37,8 @@ func TestSecretsStaySecret(t *testing.T) {
 	}
 	const extra = "  bootstrapSecrets: [{secretRef: {name: bootstrap}, namespace: secrets}]\n"
 	repo := newRepository(t, good)
-	said := box.must(t, "rebuild", "-f", repo.plan(t, name, extra, "state"), "--confirm", name, "-o", "json")
-	assertVerified(t, parseReport(t, said.stdout))
+	message := box.must(t, "rebuild", "-f", repo.plan(t, name, extra, "state"), "--confirm", name, "-o", "json")
+	assertVerified(t, parseReport(t, message.stdout))
 
 	// The bootstrap Secret exists in the new cluster. A changed Secret is reported without its values.
 	inner := kubernetes.NewForConfigOrDie(workload(t, name)).CoreV1().Secrets("secrets")
@@ -77,7 +77,7 @@ func TestSecretsStaySecret(t *testing.T) {
 	}
 
 	written := everythingWritten(t, name)
-	written["output"] = []byte(said.stdout + said.stderr + verified.stdout + verified.stderr + refused.stdout + refused.stderr +
+	written["output"] = []byte(message.stdout + message.stderr + verified.stdout + verified.stderr + refused.stdout + refused.stderr +
 		lost.stdout + lost.stderr + kept.stdout + kept.stderr)
 	for place, data := range written {
 		for what, canary := range canaries {

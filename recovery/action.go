@@ -17,9 +17,9 @@ const (
 	// Rest means that this process has nothing more to do for the run.
 	Rest Action = "Rest"
 
-	// RememberOrder stores the run in the record of its cluster, so that it is not carried out a second
+	// RememberRequest stores the run in the record of its cluster, so that it is not carried out a second
 	// time.
-	RememberOrder   Action = "RememberOrder"
+	RememberRequest Action = "RememberRequest"
 	AddFinalizer    Action = "AddFinalizer"
 	RemoveFinalizer Action = "RemoveFinalizer"
 	TakeLock        Action = "TakeLock"

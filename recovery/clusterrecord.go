@@ -14,9 +14,9 @@ type ClusterRecord struct {
 	// Attested identifies the last promoted commit whose attestation a run has checked. The reports
 	// with the attestations expire.
 	Attested string
-	// Orders lists the runs that were requested, the oldest first. Each operation has its own list,
+	// Requests lists the runs that were requested, the oldest first. Each operation has its own list,
 	// and so do scheduled runs. A run has 16 characters: 8 for its name and 8 for its UID.
-	Orders map[string]string
+	Requests map[string]string
 }
 
 // maxFormerPlans limits ClusterRecord.FormerPlans.

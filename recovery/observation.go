@@ -64,9 +64,9 @@ type Observation struct {
 	// Untended is how long this process has seen no change of the run since another process took it
 	// over; 0 if none did.
 	Untended time.Duration
-	// Unseen is how long this process could not read what the run needs; 0 if it could.
-	Unseen time.Duration
-	Lock   Lock
+	// UnobservedFor is how long this process could not read what the run needs; 0 if it could.
+	UnobservedFor time.Duration
+	Lock          Lock
 	// Behind is what keeps a run from starting; empty if it is its turn.
 	Behind string
 	// Unwanted is why the schedule no longer wants the run, and PutOff what keeps it from starting
@@ -151,7 +151,7 @@ type Lock struct {
 type Cluster struct {
 	capi.Observation
 	// Silent is why the management cluster did not answer; nothing else is known then. It is set
-	// for the old cluster of a failover, an unconfirmed deletion, and in Unseen.
+	// for the old cluster of a failover, an unconfirmed deletion, and in decide.Unobserved.
 	Silent string
 	// Blocker describes what blocks a deletion.
 	Blocker string

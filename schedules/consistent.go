@@ -12,7 +12,7 @@ import (
 // Digest covers the fields that determine the scheduled times. When it changes, earlier times no
 // longer count.
 func Digest(spec *v1alpha1.RecoveryScheduleSpec) string {
-	var said struct {
+	var times struct {
 		Zone              string
 		Teardown, Rebuild v1alpha1.CronExpression
 		ReadyBy           v1alpha1.CronExpression
@@ -20,17 +20,17 @@ func Digest(spec *v1alpha1.RecoveryScheduleSpec) string {
 		Mode              v1alpha1.ScheduleMode
 		Drill             v1alpha1.CronExpression `json:",omitempty"`
 	}
-	said.Zone, said.Once, said.Mode = spec.TimeZone, spec.Once, spec.Mode
+	times.Zone, times.Once, times.Mode = spec.TimeZone, spec.Once, spec.Mode
 	if spec.Teardown != nil {
-		said.Teardown = spec.Teardown.Cron
+		times.Teardown = spec.Teardown.Cron
 	}
 	if spec.Drill != nil {
-		said.Drill = spec.Drill.Cron
+		times.Drill = spec.Drill.Cron
 	}
 	if spec.Rebuild != nil {
-		said.Rebuild, said.ReadyBy = spec.Rebuild.Cron, spec.Rebuild.ReadyBy
+		times.Rebuild, times.ReadyBy = spec.Rebuild.Cron, spec.Rebuild.ReadyBy
 	}
-	text, err := json.Marshal(said)
+	text, err := json.Marshal(times)
 	if err != nil {
 		return "unknown" // a time after the year 9999
 	}

@@ -96,8 +96,8 @@ type Action string
 const (
 	// Rest does nothing, because nothing is due.
 	Rest Action = "Rest"
-	// Order creates the run for a scheduled time.
-	Order Action = "Order"
+	// Request creates the run for a scheduled time.
+	Request Action = "Request"
 	// Withdraw cancels a queued run whose time has passed.
 	Withdraw Action = "Withdraw"
 	// Locate finds out whether another plan's cluster is active instead.
@@ -119,12 +119,12 @@ type Decision struct {
 	Due Due
 	// Attempt is the number of the attempt, from 1.
 	Attempt int32
-	// StartBy is when the run of an Order is given up if it has not started; zero for never.
+	// StartBy is when the run of a Request is given up if it has not started; zero for never.
 	StartBy time.Time
 	// Run is the run to withdraw.
 	Run string
-	// Dealt are the results of scheduled times, by operation.
-	Dealt map[v1alpha1.Direction]Dealt
+	// Handled are the results of scheduled times, by operation.
+	Handled map[v1alpha1.Direction]Handled
 	// Postponed is the time that waits; nil when none does.
 	Postponed *v1alpha1.Postponement
 	// Retract is true when the announced teardown no longer starts at that time, as after a snooze.
@@ -150,12 +150,12 @@ const (
 
 // Decide returns what to do about a plan. If several times are due, only the latest counts.
 func (t *Timetable) Decide(o Observed) Decision {
-	d := Decision{Action: Rest, Dealt: map[v1alpha1.Direction]Dealt{}}
+	d := Decision{Action: Rest, Handled: map[v1alpha1.Direction]Handled{}}
 	due, ok := t.latest(o, &d)
 	if ok {
 		t.act(o, due, &d)
 	}
-	if d.Action == Rest && len(d.Dealt) > 0 {
+	if d.Action == Rest && len(d.Handled) > 0 {
 		d.Action = Record
 	}
 	if d.Action == Rest || d.Action == Record || d.Action == Postpone {
@@ -171,19 +171,19 @@ func (t *Timetable) Decide(o Observed) Decision {
 func (t *Timetable) latest(o Observed, d *Decision) (Due, bool) {
 	if t.mode == v1alpha1.ModeLevel {
 		due, ok := t.holding(Observed{Now: o.Now, Since: o.Now.Add(-lookBack), Pace: o.Pace})
-		return due, ok && !t.setBack(o, due)
+		return due, ok && !t.clockWentBack(o, due)
 	}
 	var chosen *Due
 	for _, name := range []v1alpha1.Direction{v1alpha1.DirectionRebuild, v1alpha1.DirectionTeardown} {
 		last := o.handled(name)
 		due, ok := t.LastOf(name, o.Since, o.Now, o.Pace)
 		if ok && o.open(due, last) && t.overtaken(o, due) {
-			d.Dealt[name] = due.dealt(v1alpha1.OutcomeSuperseded, fmt.Sprintf("a later %s replaces it", opposite(name)))
+			d.Handled[name] = due.result(v1alpha1.OutcomeSuperseded, fmt.Sprintf("a later %s replaces it", opposite(name)))
 			continue
 		}
 		if !ok || !o.open(due, last) {
 			if raw, ok := t.lastAny(name, o.Since, o.Now, o.Pace); ok && raw.Skipped != "" && o.newer(raw, last) {
-				d.Dealt[name] = raw.dealt(v1alpha1.OutcomeSkipped, raw.Skipped)
+				d.Handled[name] = raw.result(v1alpha1.OutcomeSkipped, raw.Skipped)
 			}
 			continue
 		}
@@ -230,7 +230,7 @@ func (t *Timetable) Holding(now, since time.Time, p Pace) (v1alpha1.Direction, b
 }
 
 func (d *Decision) supersede(old, by Due) {
-	d.Dealt[old.Operation] = old.dealt(v1alpha1.OutcomeSuperseded, fmt.Sprintf("the %s of %s replaces it", by.Operation, by.Nominal))
+	d.Handled[old.Operation] = old.result(v1alpha1.OutcomeSuperseded, fmt.Sprintf("the %s of %s replaces it", by.Operation, by.Nominal))
 }
 
 func (t *Timetable) act(o Observed, due Due, d *Decision) {
@@ -238,26 +238,26 @@ func (t *Timetable) act(o Observed, due Due, d *Decision) {
 	again := last != nil && last.Nominal == due.Nominal.String() && !o.gaveWay(due, last)
 	switch {
 	case d.outdated(o, due):
-	case o.Busy != nil && (t.ordered(o, due) || !t.late(o, due)):
+	case o.Busy != nil && (t.requested(o, due) || !t.late(o, due)):
 		t.behind(o, due, d)
 	case t.satisfied(due, o.State):
 		if !again {
-			d.Dealt[due.Operation] = due.dealt(v1alpha1.OutcomeAlreadySo, fmt.Sprintf("the cluster was already %s", strings.ToLower(string(o.State))))
+			d.Handled[due.Operation] = due.result(v1alpha1.OutcomeUnchanged, fmt.Sprintf("the cluster was already %s", strings.ToLower(string(o.State))))
 		}
 	case again && (last.Attempts >= maxAttempts || o.Now.Before(o.Finished.Add(attemptPause))):
 		if last.Attempts < maxAttempts {
 			d.Again = o.Finished.Add(attemptPause)
 		}
 	case t.late(o, due):
-		d.Dealt[due.Operation] = due.missed(t.directions[due.Operation].deadline)
+		d.Handled[due.Operation] = due.missed(t.directions[due.Operation].deadline)
 	case t.kept(o, due, d):
 	default:
-		d.order(t, o, due)
+		d.requestRun(t, o, due)
 	}
 }
 
-func (d *Decision) order(t *Timetable, o Observed, due Due) {
-	d.Action, d.Due, d.Attempt, d.StartBy = Order, due, o.attempts(due)+1, t.startBy(o, due)
+func (d *Decision) requestRun(t *Timetable, o Observed, due Due) {
+	d.Action, d.Due, d.Attempt, d.StartBy = Request, due, o.attempts(due)+1, t.startBy(o, due)
 }
 
 func (o Observed) attempts(due Due) int32 {
@@ -273,7 +273,7 @@ func (t *Timetable) kept(o Observed, due Due, d *Decision) bool {
 	return t.held(o, due, d) || t.barred(o, due, d) || t.elsewhere(o, due, d) || t.unannounced(o, due, d) || t.used(o, due, d) || paused(o, due, d)
 }
 
-func (t *Timetable) ordered(o Observed, due Due) bool {
+func (t *Timetable) requested(o Observed, due Due) bool {
 	b := o.Busy
 	return b != nil && b.Ours && b.Operation == due.Operation && b.Nominal == due.Nominal.String()
 }
@@ -283,11 +283,11 @@ func (t *Timetable) ordered(o Observed, due Due) bool {
 func (t *Timetable) behind(o Observed, due Due, d *Decision) {
 	busy := o.Busy
 	switch {
-	case t.ordered(o, due):
+	case t.requested(o, due):
 		if last := o.handled(due.Operation); last == nil || last.Nominal != busy.Nominal || last.Run != busy.Run {
-			h := due.dealt(v1alpha1.OutcomeOrdered, "")
+			h := due.result(v1alpha1.OutcomeRequested, "")
 			h.Run, h.Attempt = busy.Run, o.attempts(due)+1
-			d.Dealt[due.Operation] = h
+			d.Handled[due.Operation] = h
 		}
 	case busy.Ours && !busy.Started && !busy.Cancelled:
 		d.withdraw(busy.Run, due)

@@ -57,10 +57,10 @@ type decideCase struct {
 	want Action
 	// due is the operation and the nominal time of the action.
 	due string
-	// dealt are the results by operation: "Teardown Missed".
-	dealt []string
-	again string
-	says  string
+	// results are the results by operation: "Teardown Missed".
+	results []string
+	again   string
+	says    string
 }
 
 func decideCases(t *testing.T) map[string]decideCase {
@@ -80,71 +80,71 @@ func decideCases(t *testing.T) map[string]decideCase {
 	level := func(s *v1alpha1.RecoveryScheduleSpec) { s.Mode = v1alpha1.ModeLevel }
 	return map[string]decideCase{
 		"nothing is due":    {now: "2026-11-30 12:00", want: Rest, again: "2026-11-30 20:00", seen: func(o *Observed) { o.Since = at(t, "2026-11-30 09:00") }},
-		"a teardown is due": {now: "2026-11-30 20:00", want: Order, due: "Teardown 2026-11-30T20:00", dealt: []string{"Rebuild Superseded"}},
-		"once":              {now: "2026-11-30 20:01", want: Record, dealt: []string{"Rebuild Superseded"}, seen: func(o *Observed) { o.Teardown = done(t, "2026-11-30 20:00", "Ordered") }, again: "2026-12-01 08:00"},
+		"a teardown is due": {now: "2026-11-30 20:00", want: Request, due: "Teardown 2026-11-30T20:00", results: []string{"Rebuild Superseded"}},
+		"once":              {now: "2026-11-30 20:01", want: Record, results: []string{"Rebuild Superseded"}, seen: func(o *Observed) { o.Teardown = done(t, "2026-11-30 20:00", "Requested") }, again: "2026-12-01 08:00"},
 		"a clock that was set back": {now: "2026-11-30 20:30", want: Rest, again: "2026-12-01 08:00", seen: func(o *Observed) {
-			o.Teardown = done(t, "2026-12-01 20:00", "Ordered")
-			o.Rebuild = done(t, "2026-12-01 08:00", "Ordered")
+			o.Teardown = done(t, "2026-12-01 20:00", "Requested")
+			o.Rebuild = done(t, "2026-12-01 08:00", "Requested")
 		}},
-		"late, within the deadline":         {now: "2026-11-30 20:59", want: Order, due: "Teardown 2026-11-30T20:00"},
-		"late, beyond the deadline":         {now: "2026-11-30 21:01", want: Record, dealt: []string{"Teardown Missed"}, again: "2026-12-01 08:00"},
-		"off for a weekend":                 {now: "2026-12-07 06:00", want: Record, dealt: []string{"Teardown Missed", "Rebuild Superseded"}, seen: func(o *Observed) { o.Since = at(t, "2026-12-04 07:00") }},
-		"a rebuild until the next teardown": {now: "2026-12-07 19:59", want: Order, due: "Rebuild 2026-12-07T08:00", dealt: []string{"Teardown Superseded"}, seen: func(o *Observed) { o.Since = at(t, "2026-12-04 12:00") }},
-		"a rebuild with a deadline": {now: "2026-12-07 11:00", want: Record, dealt: []string{"Rebuild Missed", "Teardown Superseded"}, seen: func(o *Observed) { o.Since = at(t, "2026-12-04 12:00") },
+		"late, within the deadline":         {now: "2026-11-30 20:59", want: Request, due: "Teardown 2026-11-30T20:00"},
+		"late, beyond the deadline":         {now: "2026-11-30 21:01", want: Record, results: []string{"Teardown Missed"}, again: "2026-12-01 08:00"},
+		"off for a weekend":                 {now: "2026-12-07 06:00", want: Record, results: []string{"Teardown Missed", "Rebuild Superseded"}, seen: func(o *Observed) { o.Since = at(t, "2026-12-04 07:00") }},
+		"a rebuild until the next teardown": {now: "2026-12-07 19:59", want: Request, due: "Rebuild 2026-12-07T08:00", results: []string{"Teardown Superseded"}, seen: func(o *Observed) { o.Since = at(t, "2026-12-04 12:00") }},
+		"a rebuild with a deadline": {now: "2026-12-07 11:00", want: Record, results: []string{"Rebuild Missed", "Teardown Superseded"}, seen: func(o *Observed) { o.Since = at(t, "2026-12-04 12:00") },
 			spec: func(s *v1alpha1.RecoveryScheduleSpec) { s.Rebuild.Missed = &v1alpha1.MissedPolicy{Deadline: "2h"} }},
 		"before the plan came":   {now: "2026-11-30 20:30", want: Rest, again: "2026-12-01 08:00", seen: func(o *Observed) { o.Since = at(t, "2026-11-30 20:10") }},
-		"both at once":           {now: "2026-11-30 20:00", want: Order, due: "Rebuild 2026-11-30T20:00", dealt: []string{"Teardown Superseded"}, spec: func(s *v1alpha1.RecoveryScheduleSpec) { s.Rebuild.Cron = "0 20 * * 1" }},
+		"both at once":           {now: "2026-11-30 20:00", want: Request, due: "Rebuild 2026-11-30T20:00", results: []string{"Teardown Superseded"}, spec: func(s *v1alpha1.RecoveryScheduleSpec) { s.Rebuild.Cron = "0 20 * * 1" }},
 		"held":                   {now: "2026-11-30 20:00", want: Postpone, due: "Teardown 2026-11-30T20:00", seen: hold("2026-11-30 22:00"), again: "2026-11-30 22:00", says: "hold demo: a demo"},
-		"held into the next day": {now: "2026-11-30 20:00", want: Record, dealt: []string{"Teardown Skipped", "Rebuild Superseded"}, seen: hold("2026-12-01 09:00"), again: "2026-12-01 08:00"},
-		"after a hold":           {now: "2026-11-30 22:30", want: Order, due: "Teardown 2026-11-30T20:00", seen: hold("2026-11-30 22:00")},
-		"after a hold that was deleted": {now: "2026-11-30 21:30", want: Order, due: "Teardown 2026-11-30T20:00", seen: func(o *Observed) {
+		"held into the next day": {now: "2026-11-30 20:00", want: Record, results: []string{"Teardown Skipped", "Rebuild Superseded"}, seen: hold("2026-12-01 09:00"), again: "2026-12-01 08:00"},
+		"after a hold":           {now: "2026-11-30 22:30", want: Request, due: "Teardown 2026-11-30T20:00", seen: hold("2026-11-30 22:00")},
+		"after a hold that was deleted": {now: "2026-11-30 21:30", want: Request, due: "Teardown 2026-11-30T20:00", seen: func(o *Observed) {
 			o.Postponed = &v1alpha1.Postponement{Operation: "Teardown", Nominal: "2026-11-30T20:00", Until: micro(at(t, "2026-11-30 23:00"))}
 		}},
-		"a hold in the past":                     {now: "2026-11-30 20:00", want: Order, due: "Teardown 2026-11-30T20:00", seen: hold("2026-11-30 19:00")},
+		"a hold in the past":                     {now: "2026-11-30 20:00", want: Request, due: "Teardown 2026-11-30T20:00", seen: hold("2026-11-30 19:00")},
 		"held without an end":                    {now: "2026-11-30 20:00", want: Postpone, due: "Teardown 2026-11-30T20:00", again: "2026-12-01 08:00", says: "hold demo: a demo", seen: forever(false)},
-		"held without an end, until the rebuild": {now: "2026-12-01 08:00", want: Record, dealt: []string{"Rebuild AlreadySo", "Teardown Superseded"}, seen: func(o *Observed) { forever(false)(o); o.State = Up }},
-		"held without an end, and down":          {now: "2026-12-01 08:00", want: Order, due: "Rebuild 2026-12-01T08:00", seen: func(o *Observed) { forever(false)(o); o.State = Down }},
+		"held without an end, until the rebuild": {now: "2026-12-01 08:00", want: Record, results: []string{"Rebuild Unchanged", "Teardown Superseded"}, seen: func(o *Observed) { forever(false)(o); o.State = Up }},
+		"held without an end, and down":          {now: "2026-12-01 08:00", want: Request, due: "Rebuild 2026-12-01T08:00", seen: func(o *Observed) { forever(false)(o); o.State = Down }},
 		"all automatic runs held, and down":      {now: "2026-12-01 08:00", want: Postpone, due: "Rebuild 2026-12-01T08:00", again: "2026-12-01 20:00", says: "hold demo: a demo", seen: func(o *Observed) { forever(true)(o); o.State = Down }},
-		"a hold of what is down":                 {now: "2026-12-01 08:00", want: Order, due: "Rebuild 2026-12-01T08:00", seen: func(o *Observed) { hold("2026-12-01 12:00")(o); o.State = Down }},
+		"a hold of what is down":                 {now: "2026-12-01 08:00", want: Request, due: "Rebuild 2026-12-01T08:00", seen: func(o *Observed) { hold("2026-12-01 12:00")(o); o.State = Down }},
 		"behind another run":                     {now: "2026-11-30 20:00", want: Postpone, due: "Teardown 2026-11-30T20:00", seen: func(o *Observed) { o.Busy = &Busy{Run: "by-hand", Started: true} }, says: "run by-hand is active"},
-		"after another run": {now: "2026-11-30 23:00", want: Order, due: "Teardown 2026-11-30T20:00", seen: func(o *Observed) {
+		"after another run": {now: "2026-11-30 23:00", want: Request, due: "Teardown 2026-11-30T20:00", seen: func(o *Observed) {
 			o.Finished = at(t, "2026-11-30 22:59")
 			o.Postponed = &v1alpha1.Postponement{Operation: "Teardown", Nominal: "2026-11-30T20:00", Until: micro(at(t, "2026-11-30 23:10"))}
 		}},
-		"missed, then a run by hand":          {now: "2026-12-01 07:30", want: Record, dealt: []string{"Teardown Missed"}, seen: func(o *Observed) { o.Busy = &Busy{Run: "by-hand"} }},
-		"missed, then a run was done by hand": {now: "2026-12-01 07:50", want: Record, dealt: []string{"Teardown Missed"}, seen: func(o *Observed) { o.Finished = at(t, "2026-12-01 07:49") }},
-		"missed, then held": {now: "2026-12-01 07:30", want: Record, dealt: []string{"Teardown Missed"}, seen: func(o *Observed) {
+		"missed, then a run by hand":          {now: "2026-12-01 07:30", want: Record, results: []string{"Teardown Missed"}, seen: func(o *Observed) { o.Busy = &Busy{Run: "by-hand"} }},
+		"missed, then a run was done by hand": {now: "2026-12-01 07:50", want: Record, results: []string{"Teardown Missed"}, seen: func(o *Observed) { o.Finished = at(t, "2026-12-01 07:49") }},
+		"missed, then held": {now: "2026-12-01 07:30", want: Record, results: []string{"Teardown Missed"}, seen: func(o *Observed) {
 			o.Holds = []Hold{{Name: "demo", Since: at(t, "2026-12-01 07:20"), Until: at(t, "2026-12-01 07:45")}}
 		}},
-		"missed, then held and let go": {now: "2026-12-01 07:50", want: Record, dealt: []string{"Teardown Missed"}, seen: func(o *Observed) {
+		"missed, then held and let go": {now: "2026-12-01 07:50", want: Record, results: []string{"Teardown Missed"}, seen: func(o *Observed) {
 			o.Holds = []Hold{{Name: "demo", Since: at(t, "2026-12-01 07:20"), Until: at(t, "2026-12-01 07:45")}}
 		}},
-		"held by two, one after the other": {now: "2026-11-30 23:50", want: Order, due: "Teardown 2026-11-30T20:00", seen: func(o *Observed) {
+		"held by two, one after the other": {now: "2026-11-30 23:50", want: Request, due: "Teardown 2026-11-30T20:00", seen: func(o *Observed) {
 			o.Holds = []Hold{{Name: "b", Since: at(t, "2026-11-30 21:50"), Until: at(t, "2026-11-30 23:30")}, {Name: "a", Since: at(t, "2026-11-30 19:00"), Until: at(t, "2026-11-30 22:00")}}
 		}},
-		"its own run, after a crash": {now: "2026-11-30 20:01", want: Record, dealt: []string{"Teardown Ordered", "Rebuild Superseded"}, seen: func(o *Observed) {
+		"its own run, after a crash": {now: "2026-11-30 20:01", want: Record, results: []string{"Teardown Requested", "Rebuild Superseded"}, seen: func(o *Observed) {
 			o.Busy = &Busy{Run: "x", Ours: true, Operation: "Teardown", Nominal: "2026-11-30T20:00"}
 		}},
 		"a run whose time is over": {now: "2026-12-01 08:00", want: Withdraw, due: "Rebuild 2026-12-01T08:00", seen: func(o *Observed) {
 			o.Busy = &Busy{Run: "x", Ours: true, Operation: "Teardown", Nominal: "2026-11-30T20:00"}
-			o.Teardown = done(t, "2026-11-30 20:00", "Ordered")
+			o.Teardown = done(t, "2026-11-30 20:00", "Requested")
 		}},
-		"down already":               {now: "2026-11-30 20:00", want: Record, dealt: []string{"Teardown AlreadySo", "Rebuild Superseded"}, seen: state(Down)},
-		"up already":                 {now: "2026-11-30 08:00", want: Record, dealt: []string{"Rebuild AlreadySo"}, seen: state(Up)},
-		"broken":                     {now: "2026-11-30 08:00", want: Order, due: "Rebuild 2026-11-30T08:00", seen: state(Broken)},
-		"the clock was a year ahead": {now: "2026-11-30 20:00", want: Order, due: "Teardown 2026-11-30T20:00", seen: func(o *Observed) { o.Teardown = done(t, "2027-11-30 20:00", "Ordered") }},
+		"down already":               {now: "2026-11-30 20:00", want: Record, results: []string{"Teardown Unchanged", "Rebuild Superseded"}, seen: state(Down)},
+		"up already":                 {now: "2026-11-30 08:00", want: Record, results: []string{"Rebuild Unchanged"}, seen: state(Up)},
+		"broken":                     {now: "2026-11-30 08:00", want: Request, due: "Rebuild 2026-11-30T08:00", seen: state(Broken)},
+		"the clock was a year ahead": {now: "2026-11-30 20:00", want: Request, due: "Teardown 2026-11-30T20:00", seen: func(o *Observed) { o.Teardown = done(t, "2027-11-30 20:00", "Requested") }},
 		"the clock was an hour ahead": {now: "2026-11-30 20:00", want: Rest, again: "2026-12-01 08:00", seen: func(o *Observed) {
-			o.Teardown, o.Rebuild = done(t, "2026-11-30 20:30", "Ordered"), done(t, "2026-11-30 08:00", "Ordered")
+			o.Teardown, o.Rebuild = done(t, "2026-11-30 20:30", "Requested"), done(t, "2026-11-30 08:00", "Requested")
 		}},
 		"perhaps elsewhere":    {now: "2026-11-30 08:00", want: Locate, due: "Rebuild 2026-11-30T08:00", seen: func(o *Observed) { o.State, o.Unlocated = Down, true }},
-		"elsewhere":            {now: "2026-11-30 08:00", want: Record, dealt: []string{"Rebuild Skipped"}, seen: func(o *Observed) { o.State, o.Elsewhere = Down, "plan b serves" }},
+		"elsewhere":            {now: "2026-11-30 08:00", want: Record, results: []string{"Rebuild Skipped"}, seen: func(o *Observed) { o.State, o.Elsewhere = Down, "plan b serves" }},
 		"elsewhere, by level":  {now: "2026-11-30 08:00", want: Postpone, due: "Rebuild 2026-11-30T08:00", again: "2026-11-30 08:10", says: "plan b serves", spec: level, seen: func(o *Observed) { o.State, o.Elsewhere = Down, "plan b serves" }},
-		"elsewhere, torn down": {now: "2026-11-30 20:00", want: Order, due: "Teardown 2026-11-30T20:00", seen: func(o *Observed) { o.Unlocated = true }},
-		"rebuilt every night":  {now: "2026-11-30 08:00", want: Order, due: "Rebuild 2026-11-30T08:00", seen: state(Up), spec: func(s *v1alpha1.RecoveryScheduleSpec) { s.Teardown = nil }},
+		"elsewhere, torn down": {now: "2026-11-30 20:00", want: Request, due: "Teardown 2026-11-30T20:00", seen: func(o *Observed) { o.Unlocated = true }},
+		"rebuilt every night":  {now: "2026-11-30 08:00", want: Request, due: "Rebuild 2026-11-30T08:00", seen: state(Up), spec: func(s *v1alpha1.RecoveryScheduleSpec) { s.Teardown = nil }},
 		"perhaps in use":       {now: "2026-11-30 20:00", want: Look, due: "Teardown 2026-11-30T20:00", spec: inUse},
 		"in use":               {now: "2026-11-30 20:00", want: Postpone, due: "Teardown 2026-11-30T20:00", spec: inUse, seen: func(o *Observed) { o.Use = &Use{"Job ci/build runs"} }, again: "2026-11-30 20:15", says: "in use: Job ci/build runs"},
-		"not in use":           {now: "2026-11-30 20:00", want: Order, due: "Teardown 2026-11-30T20:00", spec: inUse, seen: func(o *Observed) { o.Use = &Use{} }},
-		"in use for too long": {now: "2026-11-30 23:00", want: Order, due: "Teardown 2026-11-30T20:00", spec: inUse, seen: func(o *Observed) {
+		"not in use":           {now: "2026-11-30 20:00", want: Request, due: "Teardown 2026-11-30T20:00", spec: inUse, seen: func(o *Observed) { o.Use = &Use{} }},
+		"in use for too long": {now: "2026-11-30 23:00", want: Request, due: "Teardown 2026-11-30T20:00", spec: inUse, seen: func(o *Observed) {
 			o.Use = &Use{"Job ci/build runs"}
 			o.Postponed = &v1alpha1.Postponement{Operation: "Teardown", Nominal: "2026-11-30T20:00", Until: micro(at(t, "2026-11-30 23:00"))}
 		}},
@@ -153,7 +153,7 @@ func decideCases(t *testing.T) map[string]decideCase {
 			waited(o)
 			o.Use = &Use{"Job ci/build runs"}
 		}},
-		"not in use any more": {now: "2026-11-30 21:30", want: Order, due: "Teardown 2026-11-30T20:00", spec: inUse, seen: func(o *Observed) {
+		"not in use any more": {now: "2026-11-30 21:30", want: Request, due: "Teardown 2026-11-30T20:00", spec: inUse, seen: func(o *Observed) {
 			waited(o)
 			o.Use = &Use{}
 		}},
@@ -165,27 +165,27 @@ func decideCases(t *testing.T) map[string]decideCase {
 		"notice":            {now: "2026-11-30 19:50", want: Notify, due: "Teardown 2026-11-30T20:00", again: "2026-11-30 20:00", says: "(in 10m)", spec: noticed, seen: func(o *Observed) { o.Since = at(t, "2026-11-30 09:00") }},
 		"notice, given":     {now: "2026-11-30 19:50", want: Rest, again: "2026-11-30 20:00", spec: noticed, seen: func(o *Observed) { o.Notified, o.Since = "2026-11-30T20:00", at(t, "2026-11-30 09:00") }},
 		"notice, not yet":   {now: "2026-11-30 12:00", want: Rest, again: "2026-11-30 19:45", spec: noticed, seen: func(o *Observed) { o.Since = at(t, "2026-11-30 09:00") }},
-		"level, long after": {now: "2026-12-05 12:00", want: Order, due: "Teardown 2026-12-04T20:00", spec: level, seen: state(Up)},
-		"level, as it is":   {now: "2026-12-05 12:00", want: Rest, spec: level, seen: func(o *Observed) { o.State, o.Teardown = Down, done(t, "2026-12-04 20:00", "Ordered") }, again: "2026-12-07 08:00"},
-		"level, by hand":    {now: "2026-12-05 12:00", want: Order, due: "Teardown 2026-12-04T20:00", spec: level, seen: func(o *Observed) { o.State, o.Teardown = Up, done(t, "2026-12-04 20:00", "Ordered") }},
+		"level, long after": {now: "2026-12-05 12:00", want: Request, due: "Teardown 2026-12-04T20:00", spec: level, seen: state(Up)},
+		"level, as it is":   {now: "2026-12-05 12:00", want: Rest, spec: level, seen: func(o *Observed) { o.State, o.Teardown = Down, done(t, "2026-12-04 20:00", "Requested") }, again: "2026-12-07 08:00"},
+		"level, by hand":    {now: "2026-12-05 12:00", want: Request, due: "Teardown 2026-12-04T20:00", spec: level, seen: func(o *Observed) { o.State, o.Teardown = Up, done(t, "2026-12-04 20:00", "Requested") }},
 		"level, given up": {now: "2026-12-05 12:00", want: Rest, spec: level, again: "2026-12-07 08:00", seen: func(o *Observed) {
-			o.State, o.Teardown = Up, done(t, "2026-12-04 20:00", "Ordered")
+			o.State, o.Teardown = Up, done(t, "2026-12-04 20:00", "Requested")
 			o.Teardown.Attempts = maxAttempts
 		}},
-		"blackout": {now: "2026-11-30 20:00", want: Record, dealt: []string{"Teardown Skipped"}, seen: func(o *Observed) { o.Rebuild = done(t, "2026-11-30 08:00", "Ordered") }, spec: func(s *v1alpha1.RecoveryScheduleSpec) {
+		"blackout": {now: "2026-11-30 20:00", want: Record, results: []string{"Teardown Skipped"}, seen: func(o *Observed) { o.Rebuild = done(t, "2026-11-30 08:00", "Requested") }, spec: func(s *v1alpha1.RecoveryScheduleSpec) {
 			s.Blackouts = []v1alpha1.Blackout{{From: metav1.NewTime(at(t, "2026-11-30 18:00")), Until: metav1.NewTime(at(t, "2026-12-02 00:00")), Reason: "audit"}}
 		}, again: "2026-12-02 08:00"},
-		"one-off": {now: "2026-11-30 13:00", want: Order, due: "Teardown 2026-11-30T13:00", dealt: []string{"Rebuild Superseded"}, spec: func(s *v1alpha1.RecoveryScheduleSpec) {
+		"one-off": {now: "2026-11-30 13:00", want: Request, due: "Teardown 2026-11-30T13:00", results: []string{"Rebuild Superseded"}, spec: func(s *v1alpha1.RecoveryScheduleSpec) {
 			s.Once = []v1alpha1.OneOff{{At: metav1.NewTime(at(t, "2026-11-30 13:00")), Operation: "Teardown"}}
 		}},
-		"ready by": {now: "2026-11-30 07:25", want: Order, due: "Rebuild 2026-11-30T08:00", spec: func(s *v1alpha1.RecoveryScheduleSpec) {
+		"ready by": {now: "2026-11-30 07:25", want: Request, due: "Rebuild 2026-11-30T08:00", spec: func(s *v1alpha1.RecoveryScheduleSpec) {
 			s.Rebuild = &v1alpha1.RebuildTimes{ReadyBy: "0 8 * * 1-5", Margin: within(5 * time.Minute)}
 		}, seen: func(o *Observed) { o.Pace.Expected, o.State = 30*time.Minute, Down }},
 		"ready by, once": {now: "2026-11-30 07:40", want: Rest, again: "2026-11-30 20:00", spec: func(s *v1alpha1.RecoveryScheduleSpec) {
 			s.Rebuild = &v1alpha1.RebuildTimes{ReadyBy: "0 8 * * 1-5"}
 		}, seen: func(o *Observed) {
-			o.Pace.Expected, o.Rebuild = 15*time.Minute, done(t, "2026-11-30 08:00", "Ordered")
-			o.Teardown = done(t, "2026-11-27 20:00", "Ordered")
+			o.Pace.Expected, o.Rebuild = 15*time.Minute, done(t, "2026-11-30 08:00", "Requested")
+			o.Teardown = done(t, "2026-11-27 20:00", "Requested")
 		}},
 	}
 }
@@ -210,33 +210,33 @@ func TestDecide(t *testing.T) {
 			if got := string(d.Due.Operation) + " " + d.Due.Nominal.String(); test.due != "" && got != test.due {
 				t.Errorf("due %s, want %s", got, test.due)
 			}
-			if test.dealt != nil {
-				sameDealt(t, d.Dealt, test.dealt)
+			if test.results != nil {
+				sameResults(t, d.Handled, test.results)
 			}
 			if test.again != "" && !d.Again.Equal(at(t, test.again)) {
 				t.Errorf("again at %s, want %s", d.Again, test.again)
 			}
-			said := d.Message
+			message := d.Message
 			if d.Postponed != nil {
-				said += d.Postponed.Reason
+				message += d.Postponed.Reason
 			}
-			if !strings.Contains(said, test.says) {
-				t.Errorf("says %q, want %q", said, test.says)
+			if !strings.Contains(message, test.says) {
+				t.Errorf("says %q, want %q", message, test.says)
 			}
 		})
 	}
 }
 
-func sameDealt(t *testing.T, got map[v1alpha1.Direction]Dealt, want []string) {
+func sameResults(t *testing.T, got map[v1alpha1.Direction]Handled, want []string) {
 	t.Helper()
 	left := map[string]bool{}
 	for _, w := range want {
 		left[w] = true
 	}
-	for direction, dealt := range got {
-		key := string(direction) + " " + string(dealt.Outcome)
+	for direction, results := range got {
+		key := string(direction) + " " + string(results.Outcome)
 		if !left[key] {
-			t.Errorf("%s: %s (%s)", direction, dealt.Outcome, dealt.Message)
+			t.Errorf("%s: %s (%s)", direction, results.Outcome, results.Message)
 		}
 		delete(left, key)
 	}
@@ -259,18 +259,18 @@ func TestHolidays(t *testing.T) {
 	spec.Calendar = &v1alpha1.ExceptionCalendar{ExceptConfigMapRef: &v1alpha1.ConfigMapKeyReference{Name: "x", Key: "y"}}
 	table := compiled(t, spec, holidays)
 	d := table.Decide(Observed{Now: at(t, "2026-12-08 08:00"), Since: at(t, "2026-12-08 07:00")})
-	if d.Action != Record || d.Dealt["Rebuild"].Outcome != v1alpha1.OutcomeSkipped || d.Dealt["Rebuild"].Message != "calendar: Immacolata" {
-		t.Errorf("%s %+v", d.Action, d.Dealt)
+	if d.Action != Record || d.Handled["Rebuild"].Outcome != v1alpha1.OutcomeSkipped || d.Handled["Rebuild"].Message != "calendar: Immacolata" {
+		t.Errorf("%s %+v", d.Action, d.Handled)
 	}
-	if d = table.Decide(Observed{Now: at(t, "2026-12-08 20:00"), Since: at(t, "2026-12-08 19:00")}); d.Action != Order {
+	if d = table.Decide(Observed{Now: at(t, "2026-12-08 20:00"), Since: at(t, "2026-12-08 19:00")}); d.Action != Request {
 		t.Errorf("the teardown on a holiday: %s", d.Action)
 	}
 	spec.Calendar.Skips = []v1alpha1.Direction{"Teardown"}
 	table = compiled(t, spec, silent{})
-	if d = table.Decide(Observed{Now: at(t, "2026-12-08 20:00"), Since: at(t, "2026-12-08 19:00")}); d.Action != Record || d.Dealt["Teardown"].Outcome != v1alpha1.OutcomeSkipped {
+	if d = table.Decide(Observed{Now: at(t, "2026-12-08 20:00"), Since: at(t, "2026-12-08 19:00")}); d.Action != Record || d.Handled["Teardown"].Outcome != v1alpha1.OutcomeSkipped {
 		t.Errorf("a teardown with a calendar that cannot be read: %s", d.Action)
 	}
-	if d = table.Decide(Observed{Now: at(t, "2026-12-08 08:00"), Since: at(t, "2026-12-08 07:00")}); d.Action != Order {
+	if d = table.Decide(Observed{Now: at(t, "2026-12-08 08:00"), Since: at(t, "2026-12-08 07:00")}); d.Action != Request {
 		t.Errorf("a rebuild with a calendar that cannot be read: %s", d.Action)
 	}
 }

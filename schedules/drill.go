@@ -33,7 +33,7 @@ func (t *Timetable) addDrill(spec *v1alpha1.DrillTimes) error {
 // is up or not. Until their deadline, they wait for other runs of the plan, and for holds that stop
 // all automatic runs.
 func (t *Timetable) DecideDrill(o Observed) Decision {
-	d := Decision{Action: Rest, Dealt: map[v1alpha1.Direction]Dealt{}}
+	d := Decision{Action: Rest, Handled: map[v1alpha1.Direction]Handled{}}
 	if !t.Has(v1alpha1.DirectionDrill) {
 		return d
 	}
@@ -41,12 +41,12 @@ func (t *Timetable) DecideDrill(o Observed) Decision {
 	if ok && o.open(due, o.Drill) {
 		t.drill(o, due, &d)
 	} else if raw, ok := t.lastAny(v1alpha1.DirectionDrill, o.Since, o.Now, o.Pace); ok && raw.Skipped != "" && o.newer(raw, o.Drill) {
-		d.Dealt[v1alpha1.DirectionDrill] = raw.dealt(v1alpha1.OutcomeSkipped, raw.Skipped)
+		d.Handled[v1alpha1.DirectionDrill] = raw.result(v1alpha1.OutcomeSkipped, raw.Skipped)
 	}
-	if d.Action == Rest && len(d.Dealt) > 0 {
+	if d.Action == Rest && len(d.Handled) > 0 {
 		d.Action = Record
 	}
-	if next, ok := t.NextOf(v1alpha1.DirectionDrill, o.Now, o.Pace); ok && d.Action != Order {
+	if next, ok := t.NextOf(v1alpha1.DirectionDrill, o.Now, o.Pace); ok && d.Action != Request {
 		d.sooner(next.Start)
 	}
 	return d
@@ -56,17 +56,17 @@ func (t *Timetable) drill(o Observed, due Due, d *Decision) {
 	limit := t.directions[due.Operation].deadline
 	switch b := o.Drilling; {
 	case b != nil && b.Ours && b.Nominal == due.Nominal.String():
-		h := due.dealt(v1alpha1.OutcomeOrdered, "")
+		h := due.result(v1alpha1.OutcomeRequested, "")
 		h.Run, h.Attempt = b.Run, 1
-		d.Dealt[due.Operation] = h
+		d.Handled[due.Operation] = h
 	case o.Now.Sub(o.known(due)) > limit:
-		d.Dealt[due.Operation] = due.missed(limit)
+		d.Handled[due.Operation] = due.missed(limit)
 	case b != nil || o.Busy != nil || blackout(t.blackouts, due.Operation, o.Now) != nil || o.holding(due.Operation) != nil:
 		d.Again = o.Now.Add(busyPause)
 		if end := o.known(due).Add(limit + time.Second); end.Before(d.Again) {
 			d.Again = end
 		}
 	default:
-		d.order(t, o, due)
+		d.requestRun(t, o, due)
 	}
 }

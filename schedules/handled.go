@@ -33,8 +33,8 @@ func (o Observed) open(due Due, last *v1alpha1.HandledTime) bool {
 	return o.newer(due, last) || o.gaveWay(due, last)
 }
 
-// Dealt reports whether a time needs no further action.
-func (o Observed) Dealt(due Due) bool { return !o.open(due, o.handled(due.Operation)) }
+// Handled reports whether a time needs no further action.
+func (o Observed) Handled(due Due) bool { return !o.open(due, o.handled(due.Operation)) }
 
 func (o Observed) gaveWay(due Due, last *v1alpha1.HandledTime) bool {
 	return last != nil && last.Nominal == due.Nominal.String() && !o.GaveWay[last.Run].IsZero()

@@ -108,7 +108,7 @@ func keyOf(schedule types.UID, plan *v1alpha1.ScheduledPlan) recordKey {
 // runOf returns the name of the run for a handled time; empty without one.
 func runOf(schedule types.UID, plan string, d v1alpha1.Direction, h *v1alpha1.HandledTime) string {
 	nominal, err := cron.ParseNominal(h.Nominal)
-	if err != nil || h.Outcome != v1alpha1.OutcomeOrdered {
+	if err != nil || h.Outcome != v1alpha1.OutcomeRequested {
 		return ""
 	}
 	return RunName(schedule, plan, Due{Operation: d, Nominal: nominal}, h.Attempts)

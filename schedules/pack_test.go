@@ -23,13 +23,13 @@ func statusOf(t *testing.T, n int) *v1alpha1.RecoveryScheduleStatus {
 	t.Helper()
 	since := micro(at(t, "2026-11-01 00:00"))
 	status := &v1alpha1.RecoveryScheduleStatus{Since: &since}
-	ordered := func(plan string, d v1alpha1.Direction, when string, late int) *v1alpha1.HandledTime {
+	requested := func(plan string, d v1alpha1.Direction, when string, late int) *v1alpha1.HandledTime {
 		due := Due{Operation: d, Nominal: cron.NominalOf(at(t, when)), Tick: at(t, when), Start: at(t, when)}
-		return Decision{Due: due, Attempt: 1}.Ordered(RunName(scheduleUID, plan, due, 1), due.Start.Add(time.Duration(late)*time.Millisecond)).Record()
+		return Decision{Due: due, Attempt: 1}.Requested(RunName(scheduleUID, plan, due, 1), due.Start.Add(time.Duration(late)*time.Millisecond)).Record()
 	}
 	for i, name := range planNames(n) {
 		plan := v1alpha1.ScheduledPlan{Name: name, UID: types.UID(fmt.Sprintf("%08x-6f0e-4d3a-9a39-1c2d3e4f5a6b", i))}
-		plan.Teardown, plan.Rebuild = ordered(name, "Teardown", "2026-11-30 20:00", 10+i%7), ordered(name, "Rebuild", "2026-11-30 08:00", 20)
+		plan.Teardown, plan.Rebuild = requested(name, "Teardown", "2026-11-30 20:00", 10+i%7), requested(name, "Rebuild", "2026-11-30 08:00", 20)
 		plan.Notified = "2026-11-30T20:00"
 		if i%20 == 0 {
 			plan.Postponed = &v1alpha1.Postponement{Operation: "Teardown", Nominal: "2026-11-30T20:00", Until: since, Reason: "hold " + name + ": " + strings.Repeat("a demo ", 20)}

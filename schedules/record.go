@@ -14,8 +14,8 @@ import (
 // maxMessage limits messages in the status, in bytes.
 const maxMessage = 256
 
-// Dealt is the result of a scheduled time.
-type Dealt struct {
+// Handled is the result of a scheduled time.
+type Handled struct {
 	Due     Due
 	Outcome v1alpha1.HandledOutcome
 	Message string
@@ -26,21 +26,21 @@ type Dealt struct {
 	At time.Time
 }
 
-func (due Due) dealt(outcome v1alpha1.HandledOutcome, message string) Dealt {
-	return Dealt{Due: due, Outcome: outcome, Message: text.Shorten(message, maxMessage)}
+func (due Due) result(outcome v1alpha1.HandledOutcome, message string) Handled {
+	return Handled{Due: due, Outcome: outcome, Message: text.Shorten(message, maxMessage)}
 }
 
-func (due Due) missed(deadline time.Duration) Dealt {
-	return due.dealt(v1alpha1.OutcomeMissed, fmt.Sprintf("more than %s late (missed.deadline)", model.Duration(deadline)))
+func (due Due) missed(deadline time.Duration) Handled {
+	return due.result(v1alpha1.OutcomeMissed, fmt.Sprintf("more than %s late (missed.deadline)", model.Duration(deadline)))
 }
 
-// Ordered returns the result of an Order whose run was created.
-func (d Decision) Ordered(run string, now time.Time) Dealt {
-	return Dealt{Due: d.Due, Outcome: v1alpha1.OutcomeOrdered, Run: run, Attempt: d.Attempt, At: now}
+// Requested returns the result of a Request whose run was created.
+func (d Decision) Requested(run string, now time.Time) Handled {
+	return Handled{Due: d.Due, Outcome: v1alpha1.OutcomeRequested, Run: run, Attempt: d.Attempt, At: now}
 }
 
 // Record returns the result in the format of the status.
-func (d Dealt) Record() *v1alpha1.HandledTime {
+func (d Handled) Record() *v1alpha1.HandledTime {
 	h := &v1alpha1.HandledTime{
 		Nominal: d.Due.Nominal.String(), At: micro(d.Due.Tick), Outcome: d.Outcome, Message: d.Message, Run: d.Run, Attempts: d.Attempt,
 	}

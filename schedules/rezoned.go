@@ -29,8 +29,8 @@ func (t *Timetable) unannounced(o Observed, due Due, d *Decision) bool {
 	return true
 }
 
-// setBack reports whether new time zone data set the clock back to before a later time that was
+// clockWentBack reports whether new time zone data set the clock back to before a later time that was
 // already handled. Mode Level would otherwise delete a cluster that it has just rebuilt.
-func (t *Timetable) setBack(o Observed, due Due) bool {
+func (t *Timetable) clockWentBack(o Observed, due Due) bool {
 	return o.Now.Sub(o.Rezoned) <= maxMoved && t.overtaken(o, due)
 }

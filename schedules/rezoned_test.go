@@ -16,11 +16,11 @@ func TestNewZoneDataDelaysATeardownForItsNotice(t *testing.T) {
 	}{
 		"moved into the past":      {15 * time.Minute, "20:40", "20:40", Notify, "20:55"},
 		"moved into its notice":    {15 * time.Minute, "19:58", "20:00", Notify, "20:13"},
-		"after the notice":         {15 * time.Minute, "20:40", "20:55", Order, ""},
-		"earlier data":             {15 * time.Minute, "19:45", "20:00", Order, ""},
+		"after the notice":         {15 * time.Minute, "20:40", "20:55", Request, ""},
+		"earlier data":             {15 * time.Minute, "19:45", "20:00", Request, ""},
 		"a long notice":            {12 * time.Hour, "20:40", "20:40", Notify, "20:55"},
-		"no notice":                {0, "20:40", "20:40", Order, ""},
-		"recorded by a fast clock": {15 * time.Minute, "23:30", "20:00", Order, ""},
+		"no notice":                {0, "20:40", "20:40", Request, ""},
+		"recorded by a fast clock": {15 * time.Minute, "23:30", "20:00", Request, ""},
 	} {
 		spec := office()
 		spec.Teardown.Notice.Before = within(test.notice)
@@ -47,15 +47,15 @@ func TestNewZoneDataUndoesNoRebuildInModeLevel(t *testing.T) {
 	spec.Mode = v1alpha1.ModeLevel
 	now := at(t, "2026-12-01 07:30")
 	seen := Observed{Now: now, Since: now.AddDate(0, 0, -7), Rezoned: now, State: Up,
-		Teardown: done(t, "2026-11-30 20:00", "Ordered"), Rebuild: done(t, "2026-12-01 08:00", "Ordered")}
+		Teardown: done(t, "2026-11-30 20:00", "Requested"), Rebuild: done(t, "2026-12-01 08:00", "Requested")}
 	seen.Rebuild.At = micro(at(t, "2026-12-01 07:00"))
 	table := compiled(t, spec, nil)
 	if d := table.Decide(seen); d.Action != Rest {
 		t.Errorf("%s the %s of %s", d.Action, d.Due.Operation, d.Due.Nominal)
 	}
 	// Without that rebuild, the cluster must still be down.
-	seen.Rebuild = done(t, "2026-11-30 08:00", "Ordered")
-	if d := table.Decide(seen); d.Action != Order {
-		t.Errorf("%s, want %s", d.Action, Order)
+	seen.Rebuild = done(t, "2026-11-30 08:00", "Requested")
+	if d := table.Decide(seen); d.Action != Request {
+		t.Errorf("%s, want %s", d.Action, Request)
 	}
 }

@@ -9,8 +9,8 @@ import (
 
 var (
 	outcomeWords = map[v1alpha1.HandledOutcome]string{
-		v1alpha1.OutcomeOrdered: "started", v1alpha1.OutcomeSkipped: "skipped", v1alpha1.OutcomeMissed: "missed",
-		v1alpha1.OutcomeSuperseded: "replaced", v1alpha1.OutcomeAlreadySo: "unchanged",
+		v1alpha1.OutcomeRequested: "started", v1alpha1.OutcomeSkipped: "skipped", v1alpha1.OutcomeMissed: "missed",
+		v1alpha1.OutcomeSuperseded: "replaced", v1alpha1.OutcomeUnchanged: "unchanged",
 	}
 	successWords = map[v1alpha1.Direction]string{
 		v1alpha1.DirectionTeardown: "deleted", v1alpha1.DirectionRebuild: "rebuilt", v1alpha1.DirectionDrill: "passed",

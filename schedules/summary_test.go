@@ -11,7 +11,7 @@ import (
 func TestSummaryOfDrills(t *testing.T) {
 	plans := make([]v1alpha1.ScheduledPlan, 2)
 	for i, outcome := range []v1alpha1.DrillOutcome{v1alpha1.DrillMissed, v1alpha1.DrillSucceeded} {
-		plans[i].Drill = &v1alpha1.HandledTime{Nominal: "2026-11-30T08:00", Outcome: v1alpha1.OutcomeOrdered, Run: string(outcome)}
+		plans[i].Drill = &v1alpha1.HandledTime{Nominal: "2026-11-30T08:00", Outcome: v1alpha1.OutcomeRequested, Run: string(outcome)}
 	}
 	got := Summary(plans, func(outcome string) *v1alpha1.RecoveryRun {
 		return &v1alpha1.RecoveryRun{Status: v1alpha1.RecoveryRunStatus{FinishedAt: &metav1.MicroTime{}, Outcome: v1alpha1.DrillOutcome(outcome)}}
@@ -42,7 +42,7 @@ func TestSummary(t *testing.T) {
 			if runs[state] == nil {
 				plans[i].Postponed = &v1alpha1.Postponement{Operation: v1alpha1.DirectionTeardown, Nominal: at, Reason: state}
 			} else {
-				plans[i].Teardown = &v1alpha1.HandledTime{Nominal: at, Outcome: v1alpha1.OutcomeOrdered, Run: state}
+				plans[i].Teardown = &v1alpha1.HandledTime{Nominal: at, Outcome: v1alpha1.OutcomeRequested, Run: state}
 			}
 		}
 		if got := Summary(plans, func(name string) *v1alpha1.RecoveryRun { return runs[name] }); got != "Teardown "+at+": "+want {

@@ -126,15 +126,15 @@ func TestFoldRunsOnce(t *testing.T) {
 	spec.Teardown.Cron, spec.Rebuild = "30 2 * * *", nil
 	table := compiled(t, spec, nil)
 	seen := Observed{Since: at(t, "2026-10-24 12:00")}
-	var orders []string
+	var requests []string
 	for now := seen.Since; now.Before(at(t, "2026-10-26 12:00")); now = now.Add(time.Minute) {
 		seen.Now = now
-		for d := table.Decide(seen); d.Action == Order; d = table.Decide(seen) {
-			orders = append(orders, d.Due.Nominal.String())
-			seen.Record(d.Due.Operation, d.Ordered("x", now).Record())
+		for d := table.Decide(seen); d.Action == Request; d = table.Decide(seen) {
+			requests = append(requests, d.Due.Nominal.String())
+			seen.Record(d.Due.Operation, d.Requested("x", now).Record())
 		}
 	}
-	if got := strings.Join(orders, " "); got != "2026-10-25T02:30 2026-10-26T02:30" {
+	if got := strings.Join(requests, " "); got != "2026-10-25T02:30 2026-10-26T02:30" {
 		t.Error(got)
 	}
 }

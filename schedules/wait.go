@@ -79,7 +79,7 @@ func paused(o Observed, due Due, d *Decision) bool {
 // putOff postpones a time, or skips it when the opposite operation is due by then.
 func (t *Timetable) putOff(o Observed, due Due, until time.Time, reason string, d *Decision) {
 	if next, ok := t.turnsAfter(due, o.Pace); ok && !until.Before(next) && t.mode != v1alpha1.ModeLevel {
-		d.Dealt[due.Operation] = due.dealt(v1alpha1.OutcomeSkipped, reason)
+		d.Handled[due.Operation] = due.result(v1alpha1.OutcomeSkipped, reason)
 		return
 	}
 	d.postpone(due, until, reason, o)
@@ -153,7 +153,7 @@ func (t *Timetable) elsewhere(o Observed, due Due, d *Decision) bool {
 	case t.mode == v1alpha1.ModeLevel:
 		d.postpone(due, o.Now.Add(elsewherePause), o.Elsewhere, o)
 	default:
-		d.Dealt[due.Operation] = due.dealt(v1alpha1.OutcomeSkipped, o.Elsewhere)
+		d.Handled[due.Operation] = due.result(v1alpha1.OutcomeSkipped, o.Elsewhere)
 	}
 	return true
 }

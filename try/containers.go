@@ -46,7 +46,7 @@ var networkError = regexp.MustCompile(`(?i)dial (tcp|udp)|no such host|unreachab
 // outputShown matches a message that would contain a network error, if there was one.
 var outputShown = regexp.MustCompile(`; its log (ends with|is empty)| cannot start: `)
 
-const placeholderDoubt = "--bootstrap-secret creates Secrets without their content; use --bootstrap-file"
+const placeholderCaveat = "--bootstrap-secret creates Secrets without their content; use --bootstrap-file"
 
 // broken describes a workload that fails because of its image or its program; otherwise it returns "".
 // certain is false if the sandbox may be the reason. complete is false if the cluster lacks something.
@@ -54,30 +54,30 @@ func (s Sandbox) broken(o report.Object, complete bool) (message string, certain
 	message = o.ID + " does not come up: " + o.Message
 	cause := pods.Cause(o.Cause)
 	badImage := cause == pods.ImageNotFound || cause == pods.ImageInvalid && strings.Contains(o.Message, "InvalidImageName")
-	doubt := ""
+	caveat := ""
 	switch {
 	case !s.Containers:
 		return "", false
 	case badImage && s.Placeholders: // a pull Secret, or a variable in the name
-		doubt = placeholderDoubt
+		caveat = placeholderCaveat
 	case badImage:
 		return message, true
 	case cause == pods.NodeAgentCrash:
-		doubt = "it uses its node, which differs from a real one"
+		caveat = "it uses its node, which differs from a real one"
 	case !crashed(o):
 		return "", false
 	case !complete:
-		doubt = "it may need a chart, a CRD or an image that the drill does not have"
+		caveat = "it may need a chart, a CRD or an image that the drill does not have"
 	case s.Placeholders:
-		doubt = placeholderDoubt
+		caveat = placeholderCaveat
 	case s.Egress:
 	case networkError.MatchString(o.Message) || !outputShown.MatchString(o.Message):
-		doubt = "containers cannot reach other machines without --egress"
+		caveat = "containers cannot reach other machines without --egress"
 	default:
 		message += ". If it needs other machines, add --egress"
 	}
-	if doubt != "" {
-		return fmt.Sprintf("%s. The sandbox may be the reason: %s", message, doubt), false
+	if caveat != "" {
+		return fmt.Sprintf("%s. The sandbox may be the reason: %s", message, caveat), false
 	}
 	return message, true
 }

@@ -101,12 +101,12 @@ type OutsideLedger struct {
 	SeenAt metav1.Time `json:"seenAt"`
 	// Count is the total number of external resources.
 	Count int32 `json:"count"`
-	// Things lists the first of them.
+	// Resources lists the first of them.
 	//
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=64
-	Things []Leftover `json:"things,omitempty"`
+	Resources []Leftover `json:"resources,omitempty"`
 }
 
 // Leftover is an external resource that may remain after its cluster is deleted.

@@ -218,8 +218,8 @@ const (
 	FailoverGraceful FailoverMode = "Graceful"
 )
 
-// FailoverOrder names the plan whose cluster takes over.
-type FailoverOrder struct {
+// FailoverRequest names the plan whose cluster takes over.
+type FailoverRequest struct {
 	// To names the plan whose cluster takes over. For a Failback, it is planRef.
 	To PlanReference `json:"to"`
 	// Mode is Graceful (drain the active cluster and check for data loss first) or Ungraceful (the

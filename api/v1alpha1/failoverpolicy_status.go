@@ -54,10 +54,10 @@ type FailoverPolicyStatus struct {
 	//
 	// +optional
 	Outage *Outage `json:"outage,omitempty"`
-	// LastOrderedAt is when the policy last created a run.
+	// LastRequestedAt is when the policy last created a run.
 	//
 	// +optional
-	LastOrderedAt *metav1.MicroTime `json:"lastOrderedAt,omitempty"`
+	LastRequestedAt *metav1.MicroTime `json:"lastRequestedAt,omitempty"`
 }
 
 // WatchedCluster identifies a cluster and its API server.

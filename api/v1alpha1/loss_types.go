@@ -114,11 +114,11 @@ type LossSummary struct {
 	//
 	// +optional
 	Excused int32 `json:"excused,omitempty"`
-	// Unseen is why the cluster could not be read. It is empty if it was read.
+	// Unreadable is why the cluster could not be read. It is empty if it was read.
 	//
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
-	Unseen string `json:"unseen,omitempty"`
+	Unreadable string `json:"unreadable,omitempty"`
 	// Going is true if that did not matter because the Cluster was already being deleted. If it
 	// still exists later, Refloat checks it again.
 	//

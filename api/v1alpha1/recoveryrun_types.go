@@ -130,7 +130,7 @@ type RecoveryRunSpec struct {
 	// Failover names the plan whose cluster takes over. It is required for Failover and Failback.
 	//
 	// +optional
-	Failover *FailoverOrder `json:"failover,omitempty"`
+	Failover *FailoverRequest `json:"failover,omitempty"`
 	// Commit makes a waiting failover permanent, or reverts it with RollBack.
 	//
 	// +optional

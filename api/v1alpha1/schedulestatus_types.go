@@ -122,21 +122,21 @@ type PlanRecord struct {
 
 // HandledOutcome is the result of one time of a schedule.
 //
-// +kubebuilder:validation:Enum=Ordered;Missed;Skipped;Superseded;AlreadySo
+// +kubebuilder:validation:Enum=Requested;Missed;Skipped;Superseded;Unchanged
 type HandledOutcome string
 
 // Results of one time of a schedule.
 const (
-	// OutcomeOrdered means that a run was created.
-	OutcomeOrdered HandledOutcome = "Ordered"
+	// OutcomeRequested means that a run was created.
+	OutcomeRequested HandledOutcome = "Requested"
 	// OutcomeMissed means that the run could not be created before its deadline.
 	OutcomeMissed HandledOutcome = "Missed"
 	// OutcomeSkipped means that a calendar, a blackout or a hold prevented the run.
 	OutcomeSkipped HandledOutcome = "Skipped"
 	// OutcomeSuperseded means that a later time was due first.
 	OutcomeSuperseded HandledOutcome = "Superseded"
-	// OutcomeAlreadySo means that the cluster was already up or down as required.
-	OutcomeAlreadySo HandledOutcome = "AlreadySo"
+	// OutcomeUnchanged means that the cluster was already up or down as required.
+	OutcomeUnchanged HandledOutcome = "Unchanged"
 )
 
 // HandledTime is a time of the schedule and its result.

@@ -52,14 +52,14 @@ func authorityUntil(t *testing.T, expires time.Time) map[string][]byte {
 
 // vault is a management cluster with a plan and its cluster.
 type vault struct {
-	c    client.Client
-	plan *v1alpha1.RecoveryPlan
-	file string
-	key  *agecrypt.X25519Identity
-	said bytes.Buffer
+	c      client.Client
+	plan   *v1alpha1.RecoveryPlan
+	file   string
+	key    *agecrypt.X25519Identity
+	output bytes.Buffer
 }
 
-func (v *vault) terminal() terminal { return terminal{Out: &v.said, Err: &v.said} }
+func (v *vault) terminal() terminal { return terminal{Out: &v.output, Err: &v.output} }
 
 func newVault(t *testing.T, ca map[string][]byte) *vault {
 	t.Helper()
@@ -134,14 +134,14 @@ func TestCAKeysGoThroughAFile(t *testing.T) {
 	if !metav1.IsControlledBy(held, v.plan) || !bytes.Equal(held.Data["ca.tls.key"], ca["tls.key"]) || string(held.Data["sa.tls.key"]) != "canary" {
 		t.Errorf("imported %v with owners %+v", held.Name, held.OwnerReferences)
 	}
-	if !strings.Contains(v.said.String(), "spec.cluster.ca of plan plan is not Keep") {
-		t.Errorf("the output does not say that it is not active yet:\n%s", &v.said)
+	if !strings.Contains(v.output.String(), "spec.cluster.ca of plan plan is not Keep") {
+		t.Errorf("the output does not say that it is not active yet:\n%s", &v.output)
 	}
 	file, err := os.ReadFile(v.file)
 	if err != nil {
 		t.Fatal(err)
 	}
-	for place, text := range map[string]string{"output": v.said.String(), "file": string(file)} {
+	for place, text := range map[string]string{"output": v.output.String(), "file": string(file)} {
 		if strings.Contains(text, "canary") || strings.Contains(text, strings.Split(string(ca["tls.key"]), "\n")[1]) {
 			t.Errorf("the %s holds a key", place)
 		}

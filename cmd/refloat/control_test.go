@@ -32,12 +32,12 @@ func TestCancel(t *testing.T) {
 			c := managementOf(t, interceptor.Funcs{}, run)
 			var out bytes.Buffer
 			err := cancel(t.Context(), terminal{Out: &out}, c, run, test.reason)
-			said := out.String()
+			message := out.String()
 			if err != nil {
-				said = err.Error()
+				message = err.Error()
 			}
-			if !strings.Contains(said, test.want) || (err == nil) != (name == "under way") || err != nil && exitCode(err) != exitUsage {
-				t.Errorf("%v: it says %q, want %q", err, said, test.want)
+			if !strings.Contains(message, test.want) || (err == nil) != (name == "under way") || err != nil && exitCode(err) != exitUsage {
+				t.Errorf("%v: it says %q, want %q", err, message, test.want)
 			}
 		})
 	}

@@ -153,7 +153,7 @@ func startFailover(ctx context.Context, t terminal, a *access, op operationComma
 	}
 	op.order = func(s *v1alpha1.RecoveryRunSpec) {
 		s.Cluster = from.Spec.Cluster.Name
-		s.Failover = &v1alpha1.FailoverOrder{To: v1alpha1.PlanReference{Name: o.to}, Mode: mode}
+		s.Failover = &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: o.to}, Mode: mode}
 	}
 	return orderRun(ctx, t, c, plan, op, &o.runOptions, "")
 }

@@ -59,10 +59,10 @@ func TestSandboxTrouble(t *testing.T) {
 		"full, supervised":   {sandbox.Status{Disk: "full", Components: []sandbox.Component{part("etcd", false), part(sandbox.Supervisor, true)}}, "full; then the sandbox continues", true},
 		"full, and it works": {sandbox.Status{Disk: "full", Components: []sandbox.Component{part("etcd", true), part(sandbox.Supervisor, true)}}, "full; ", false},
 	} {
-		var said bytes.Buffer
-		err := sandboxTrouble(terminal{Err: &said}, c.status)
-		if (err != nil) != c.fails || !strings.Contains(said.String(), c.says) || c.says == "" && said.Len() > 0 {
-			t.Errorf("%s: %v, %q", name, err, said.String())
+		var output bytes.Buffer
+		err := sandboxTrouble(terminal{Err: &output}, c.status)
+		if (err != nil) != c.fails || !strings.Contains(output.String(), c.says) || c.says == "" && output.Len() > 0 {
+			t.Errorf("%s: %v, %q", name, err, output.String())
 		}
 	}
 }

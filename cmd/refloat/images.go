@@ -77,7 +77,7 @@ type imagesView struct {
 // checkImages checks the images and masks private values, which variables can put into any name.
 func checkImages(ctx context.Context, t terminal, rendered *preview, o images.Options) (imagesView, error) {
 	bootstrap := rendered.options.BootstrapSecrets
-	in := images.Input{Objects: rendered.Objects, Units: rendered.Units, Unseen: unseen(bootstrap), Secrets: map[manifests.ID]map[string][]byte{}}
+	in := images.Input{Objects: rendered.Objects, Units: rendered.Units, OpaqueSecrets: opaqueSecrets(bootstrap), Secrets: map[manifests.ID]map[string][]byte{}}
 	for i, id := range idsOf(bootstrap) {
 		in.Secrets[id] = bootstrap[i].Data
 	}

@@ -266,7 +266,7 @@ func (l *linted) input(ctx context.Context, snapshot *source.Snapshot, paths []s
 		return lint.Input{Faults: faults}, nil
 	}
 	pitfalls, warnings := lint.Pitfalls(rendered.Warnings)
-	in := lint.Input{Objects: rendered.Objects, Units: rendered.Units, Faults: pitfalls, Unseen: unseen(o.BootstrapSecrets), Private: rendered.Private}
+	in := lint.Input{Objects: rendered.Objects, Units: rendered.Units, Faults: pitfalls, OpaqueSecrets: opaqueSecrets(o.BootstrapSecrets), Private: rendered.Private}
 	in.Given = o.BootstrapSecrets
 	for _, s := range rendered.Skipped {
 		if s.Meant {
@@ -339,8 +339,8 @@ func idsOf(secrets []gitops.BootstrapSecret) []manifests.ID {
 	return ids
 }
 
-// unseen returns the bootstrap Secrets of which only the name is known.
-func unseen(secrets []gitops.BootstrapSecret) []manifests.ID {
+// opaqueSecrets returns the bootstrap Secrets of which only the name is known.
+func opaqueSecrets(secrets []gitops.BootstrapSecret) []manifests.ID {
 	return idsOf(slices.DeleteFunc(slices.Clone(secrets), func(s gitops.BootstrapSecret) bool { return s.Data != nil }))
 }
 

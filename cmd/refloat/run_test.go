@@ -71,13 +71,13 @@ func TestConfirmOnlyADeletion(t *testing.T) {
 		if test.elsewhere {
 			plan.Spec.Cluster.ManagementCluster = &v1alpha1.ManagementCluster{}
 		}
-		var said strings.Builder
-		err := startPlan(t.Context(), terminal{Out: io.Discard, Err: &said}, c, plan, test.op, &runOptions{detach: true, confirmed: test.confirmed})
+		var output strings.Builder
+		err := startPlan(t.Context(), terminal{Out: io.Discard, Err: &output}, c, plan, test.op, &runOptions{detach: true, confirmed: test.confirmed})
 		runs := ""
 		for _, spec := range newRuns(t, c) {
 			runs += map[bool]string{true: "keeps", false: "deletes"}[spec.KeepExisting]
 		}
-		if got := fmt.Sprint(said.String(), err); !strings.Contains(got, test.says) || runs != test.runs {
+		if got := fmt.Sprint(output.String(), err); !strings.Contains(got, test.says) || runs != test.runs {
 			t.Errorf("%s: %q, runs %q", name, got, runs)
 		}
 	}
@@ -132,9 +132,9 @@ func TestFileWithThreePlans(t *testing.T) {
 				return errRefused
 			},
 		})
-		var said strings.Builder
-		err := startFile(t.Context(), terminal{Out: io.Discard, Err: &said}, c, "fleet", test.op, &runOptions{detach: true, file: file})
-		if got := fmt.Sprint(said.String(), err); !strings.Contains(got, test.says) || len(newRuns(t, c)) != test.runs || exitCode(err) != test.code {
+		var output strings.Builder
+		err := startFile(t.Context(), terminal{Out: io.Discard, Err: &output}, c, "fleet", test.op, &runOptions{detach: true, file: file})
+		if got := fmt.Sprint(output.String(), err); !strings.Contains(got, test.says) || len(newRuns(t, c)) != test.runs || exitCode(err) != test.code {
 			t.Errorf("%s: %q, %d runs, exit code %d", name, got, len(newRuns(t, c)), exitCode(err))
 		}
 	}

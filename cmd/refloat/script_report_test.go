@@ -27,7 +27,7 @@ func writeReports(dir string) error {
 		took, started := *r.RecoveryTimeSeconds+slower, r.StartedAt.Add(later)
 		finished := started.Add(time.Duration(took * float64(time.Second)))
 		r.RecoveryTimeSeconds, r.FinishedAt = &took, &finished
-		r.StartedAt, r.OrderedAt = &started, &started
+		r.StartedAt, r.RequestedAt = &started, &started
 		r.Phases = []report.Phase{{Name: v1alpha1.PhaseProvision, StartedAt: started, FinishedAt: &finished, Seconds: took}}
 		r.CriticalPath, r.Chain = nil, report.NextIn(plan)
 		raw, err := json.Marshal(r)

@@ -39,11 +39,11 @@ func TestAttach(t *testing.T) {
 	if found == nil || found.Name != "b-works" {
 		t.Fatalf("found %+v", found)
 	}
-	var out, said strings.Builder
-	if err := attach(t.Context(), terminal{Out: &out, Err: &said}, c, found, rebuildCommand, &runOptions{detach: true}); err != nil {
+	var out, output strings.Builder
+	if err := attach(t.Context(), terminal{Out: &out, Err: &output}, c, found, rebuildCommand, &runOptions{detach: true}); err != nil {
 		t.Fatal(err)
 	}
-	if out.String() != "recoveryrun/b-works is running\n" || !strings.Contains(said.String(), "--again") {
-		t.Errorf("it says %q and %q", out.String(), said.String())
+	if out.String() != "recoveryrun/b-works is running\n" || !strings.Contains(output.String(), "--again") {
+		t.Errorf("it says %q and %q", out.String(), output.String())
 	}
 }

@@ -25,14 +25,14 @@ func TestWakeOfARunningCluster(t *testing.T) {
 		"down": {nil, 1},
 	} {
 		c := managementOf(t, interceptor.Funcs{}, test.objects...)
-		var out, said strings.Builder
-		err := orderRun(t.Context(), terminal{Out: &out, Err: &said}, c, plan, wakeCommand, &runOptions{detach: true}, "")
+		var out, output strings.Builder
+		err := orderRun(t.Context(), terminal{Out: &out, Err: &output}, c, plan, wakeCommand, &runOptions{detach: true}, "")
 		runs := &v1alpha1.RecoveryRunList{}
 		if listed := c.List(t.Context(), runs); err != nil || listed != nil || len(runs.Items) != test.runs {
 			t.Errorf("%s: %v, %v, %d runs", name, err, listed, len(runs.Items))
 		}
-		if strings.Contains(said.String(), "dev-eu is already running") != (test.runs == 0) {
-			t.Errorf("%s: said %q", name, said.String())
+		if strings.Contains(output.String(), "dev-eu is already running") != (test.runs == 0) {
+			t.Errorf("%s: said %q", name, output.String())
 		}
 	}
 }

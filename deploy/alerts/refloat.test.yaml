@@ -109,7 +109,7 @@ tests:
     interval: 1m
     input_series:
       - {series: 'refloat_schedule_times_total{namespace="fleet",schedule="night",operation="Teardown",outcome="Missed"}', values: "0x10 1x120"}
-      - {series: 'refloat_schedule_times_total{namespace="fleet",schedule="night",operation="Teardown",outcome="Ordered"}', values: "0x10 5x120"}
+      - {series: 'refloat_schedule_times_total{namespace="fleet",schedule="night",operation="Teardown",outcome="Requested"}', values: "0x10 5x120"}
     alert_rule_test:
       - {eval_time: 9m, alertname: RefloatTimeMissed, exp_alerts: []}
       - eval_time: 15m

@@ -84,8 +84,8 @@ func benchStart(ctx context.Context, out io.Writer, s settings, compared []versi
 				return err
 			}
 		}
-		run := ordered(name, v1alpha1.OperationFailover)
-		run.Spec.Failover = &v1alpha1.FailoverOrder{To: v1alpha1.PlanReference{Name: name + "-spare"}, Mode: v1alpha1.FailoverUngraceful}
+		run := requested(name, v1alpha1.OperationFailover)
+		run.Spec.Failover = &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: name + "-spare"}, Mode: v1alpha1.FailoverUngraceful}
 		if err := f.Client.Create(ctx, run); err != nil {
 			return err
 		}
@@ -176,8 +176,8 @@ func (c *controller) quiet(ctx context.Context) error {
 	})
 }
 
-// ordered returns a new run. Its plan has the same name.
-func ordered(name string, operation v1alpha1.Operation) *v1alpha1.RecoveryRun {
+// requested returns a new run. Its plan has the same name.
+func requested(name string, operation v1alpha1.Operation) *v1alpha1.RecoveryRun {
 	return &v1alpha1.RecoveryRun{
 		ObjectMeta: metav1.ObjectMeta{Namespace: scheduleload.Namespace, Name: name},
 		Spec:       v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: name}, Operation: operation},
@@ -192,7 +192,7 @@ func (f *fleet) rebuilds(ctx context.Context, repository string, n int) ([]*v1al
 		plan := scheduleload.Plan(fmt.Sprintf("web-%03d", i))
 		plan.Spec.Source.URL, plan.Spec.Cluster.Path = "file://"+repository, "cluster"
 		plan.Spec.Evaluate.Every = &metav1.Duration{}
-		run := ordered(plan.Name, v1alpha1.OperationRebuild)
+		run := requested(plan.Name, v1alpha1.OperationRebuild)
 		if err := errors.Join(f.Client.Create(ctx, plan), f.Client.Create(ctx, run)); err != nil {
 			return nil, err
 		}
@@ -288,7 +288,7 @@ func (f *fleet) caughtUp(ctx context.Context, run *v1alpha1.RecoveryRun, revisio
 func finishedRun(plan, nth int) *v1alpha1.RecoveryRun {
 	at := metav1.NewMicroTime(time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC).Add(time.Duration(nth) * 12 * time.Hour))
 	name := fmt.Sprintf("dev-%04d", plan)
-	run := ordered(fmt.Sprintf("%s-%03d", name, nth), v1alpha1.OperationRebuild)
+	run := requested(fmt.Sprintf("%s-%03d", name, nth), v1alpha1.OperationRebuild)
 	run.TypeMeta = metav1.TypeMeta{APIVersion: v1alpha1.GroupVersion.String(), Kind: "RecoveryRun"}
 	run.UID, run.Generation, run.CreationTimestamp = types.UID("run "+run.Name), 1, metav1.NewTime(at.Time)
 	run.Spec.PlanRef.Name = name

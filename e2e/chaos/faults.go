@@ -30,7 +30,7 @@ type Fault struct {
 	Anyhow bool
 	// Repeat starts the same run again after it has succeeded.
 	Repeat bool
-	hand   func(context.Context, *trial) error
+	action func(context.Context, *trial) error
 	// Refuses is the reason with which a run must refuse to delete the cluster.
 	Refuses string
 	// Disguises adds an object under a name of Kubernetes after a rebuild.
@@ -69,22 +69,22 @@ func Faults() []Fault {
 		{Name: "freeze-late", Kind: faultproxy.Freeze, Late: true},
 		{Name: "freeze-leader", Kind: faultproxy.Freeze, Elect: true},
 		{Name: "storm", Kind: faultproxy.Storm},
-		{Name: "workload-gone", Kind: faultproxy.Event, hand: workloadGone},
-		{Name: "api-restart", Kind: faultproxy.Event, hand: managementRestarts, Alone: true},
-		{Name: "git-gone", Kind: faultproxy.Event, hand: gitGone, OwnSource: true, AfterPreflight: true, child: true},
-		{Name: "git-forced", Kind: faultproxy.Event, hand: gitForced, OwnSource: true, AfterPreflight: true, child: true},
-		{Name: "git-corrupt", Kind: faultproxy.Event, hand: gitCorrupt, OwnSource: true, AfterPreflight: true, child: true},
-		{Name: "clock+1m", Kind: faultproxy.Event, hand: clockJumps(time.Minute)},
-		{Name: "clock-1m", Kind: faultproxy.Event, hand: clockJumps(-time.Minute)},
-		{Name: "clock+1d", Kind: faultproxy.Event, hand: clockJumps(24 * time.Hour), Anyhow: true},
-		{Name: "second-order", Kind: faultproxy.Event, hand: secondOrder, Repeat: true, Anyhow: true},
+		{Name: "workload-gone", Kind: faultproxy.Event, action: workloadGone},
+		{Name: "api-restart", Kind: faultproxy.Event, action: managementRestarts, Alone: true},
+		{Name: "git-gone", Kind: faultproxy.Event, action: gitGone, OwnSource: true, AfterPreflight: true, child: true},
+		{Name: "git-forced", Kind: faultproxy.Event, action: gitForced, OwnSource: true, AfterPreflight: true, child: true},
+		{Name: "git-corrupt", Kind: faultproxy.Event, action: gitCorrupt, OwnSource: true, AfterPreflight: true, child: true},
+		{Name: "clock+1m", Kind: faultproxy.Event, action: clockJumps(time.Minute)},
+		{Name: "clock-1m", Kind: faultproxy.Event, action: clockJumps(-time.Minute)},
+		{Name: "clock+1d", Kind: faultproxy.Event, action: clockJumps(24 * time.Hour), Anyhow: true},
+		{Name: "second-order", Kind: faultproxy.Event, action: secondRequest, Repeat: true, Anyhow: true},
 		{Name: "applied-again", Kind: faultproxy.KillAfter, Repeat: true},
-		{Name: "wrong-kubeconfig", Kind: faultproxy.Event, hand: wrongKubeconfig, Refuses: capi.ReasonIdentityChanged},
-		{Name: "copied-cluster", Kind: faultproxy.Event, hand: copiedCluster, Refuses: "ForeignCluster"},
-		{Name: "other-plan", Kind: faultproxy.Event, hand: otherPlan, Refuses: "ForeignCluster"},
-		{Name: "object-of-another", Kind: faultproxy.Event, hand: objectOfAnother, Refuses: capi.ReasonNotOwned},
-		{Name: "disguised", Kind: faultproxy.Event, hand: func(context.Context, *trial) error { return nil }, Disguises: true},
-		{Name: "cancel", Kind: faultproxy.Event, hand: cancel, Anyhow: true},
+		{Name: "wrong-kubeconfig", Kind: faultproxy.Event, action: wrongKubeconfig, Refuses: capi.ReasonIdentityChanged},
+		{Name: "copied-cluster", Kind: faultproxy.Event, action: copiedCluster, Refuses: "ForeignCluster"},
+		{Name: "other-plan", Kind: faultproxy.Event, action: otherPlan, Refuses: "ForeignCluster"},
+		{Name: "object-of-another", Kind: faultproxy.Event, action: objectOfAnother, Refuses: capi.ReasonNotOwned},
+		{Name: "disguised", Kind: faultproxy.Event, action: func(context.Context, *trial) error { return nil }, Disguises: true},
+		{Name: "cancel", Kind: faultproxy.Event, action: cancel, Anyhow: true},
 	}
 }
 

@@ -270,7 +270,7 @@ func (t *trial) prepare(ctx context.Context, played *sync.WaitGroup) (*v1alpha1.
 	if err := clusters.Pin(ctx, inc, system); err != nil { // as the run that creates a cluster does
 		return nil, err
 	}
-	return t.order(ctx, clusters)
+	return t.requestRun(ctx, clusters)
 }
 
 // startProcess starts another controller with its own proxy.

@@ -165,26 +165,26 @@ func planOf(namespace, repository string) *v1alpha1.RecoveryPlan {
 	}
 }
 
-func orderOf(namespace, name string, operation v1alpha1.Operation) *v1alpha1.RecoveryRun {
+func newRequest(namespace, name string, operation v1alpha1.Operation) *v1alpha1.RecoveryRun {
 	run := &v1alpha1.RecoveryRun{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
 		Spec:       v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: planName}, Operation: operation, Reason: "chaos"},
 	}
 	if takesOver(operation) {
-		run.Spec.Failover = &v1alpha1.FailoverOrder{To: v1alpha1.PlanReference{Name: sidesOf(operation).toPlan}, Mode: v1alpha1.FailoverUngraceful}
+		run.Spec.Failover = &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: sidesOf(operation).toPlan}, Mode: v1alpha1.FailoverUngraceful}
 	}
 	return run
 }
 
-// order creates the plans, the bootstrap Secret and the run.
-func (t *trial) order(ctx context.Context, clusters *capi.Clusters) (*v1alpha1.RecoveryRun, error) {
+// requestRun creates the plans, the bootstrap Secret and the run.
+func (t *trial) requestRun(ctx context.Context, clusters *capi.Clusters) (*v1alpha1.RecoveryRun, error) {
 	c, namespace := t.client, t.namespace
 	plan := planOf(namespace, t.source)
 	if err := t.prepareSides(ctx, clusters, plan); err != nil {
 		return nil, err
 	}
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: bootstrapSecretName}, StringData: map[string]string{"age.key": bootstrapSecretCanary}}
-	run := orderOf(namespace, runName, t.point.Operation)
+	run := newRequest(namespace, runName, t.point.Operation)
 	for _, o := range []client.Object{plan, secret} {
 		if err := c.Create(ctx, o); err != nil {
 			return nil, fmt.Errorf("create %T: %w", o, err)

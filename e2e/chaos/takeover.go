@@ -130,7 +130,7 @@ func (t *trial) again(ctx context.Context, failed *v1alpha1.RecoveryRun) ([]audi
 		return nil, err
 	}
 	defer t.stopAll()
-	run := orderOf(t.namespace, runName+"-again", t.point.Operation)
+	run := newRequest(t.namespace, runName+"-again", t.point.Operation)
 	if err := t.client.Create(ctx, run); err != nil {
 		return nil, fmt.Errorf("order the failover again: %w", err)
 	}

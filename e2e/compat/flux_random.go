@@ -118,8 +118,8 @@ func fluxValues(r *rand.Rand) Files {
 }
 
 func (d fluxDice) patch() string {
-	const thing = "apiVersion: example.com/v1\nkind: Thing\nmetadata: {name: a}\n"
-	return fmt.Sprintf("{target: {kind: Thing}, patch: %q}", d.one(thing+"$patch: delete", thing+"spec:\n  a: "+d.scalar(), thing+"spec:\n  z: "+d.scalar(),
+	const resource = "apiVersion: example.com/v1\nkind: Thing\nmetadata: {name: a}\n"
+	return fmt.Sprintf("{target: {kind: Thing}, patch: %q}", d.one(resource+"$patch: delete", resource+"spec:\n  a: "+d.scalar(), resource+"spec:\n  z: "+d.scalar(),
 		"- op: add\n  path: /spec/a\n  value: "+d.scalar(), "- {op: add, path: /metadata/annotations, value: {k: v}}", "- {op: add, path: /metadata/annotations/k, value: v}"))
 }
 

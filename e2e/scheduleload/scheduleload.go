@@ -177,10 +177,10 @@ func (w *World) Settled(ctx context.Context, n int) error {
 	return w.each(ctx, n, func(s *v1alpha1.RecoverySchedule) bool { return s.Status.NextTeardown != nil })
 }
 
-// Ordered waits until n schedules have recorded their run.
-func (w *World) Ordered(ctx context.Context, n int) error {
+// Requested waits until n schedules have recorded their run.
+func (w *World) Requested(ctx context.Context, n int) error {
 	return w.each(ctx, n, func(s *v1alpha1.RecoverySchedule) bool {
-		return len(s.Status.Plans) == 1 && s.Status.Plans[0].Teardown != nil && s.Status.Plans[0].Teardown.Outcome == v1alpha1.OutcomeOrdered
+		return len(s.Status.Plans) == 1 && s.Status.Plans[0].Teardown != nil && s.Status.Plans[0].Teardown.Outcome == v1alpha1.OutcomeRequested
 	})
 }
 
@@ -253,7 +253,7 @@ func (w *World) Run(ctx context.Context, n int, kill bool) (*Result, error) {
 		return len(result.Lateness) >= n
 	})
 	if err == nil {
-		err = w.Ordered(ctx, n)
+		err = w.Requested(ctx, n)
 	}
 	slices.Sort(result.Lateness)
 	return result, errors.Join(err, stopped)

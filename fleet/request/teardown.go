@@ -51,7 +51,7 @@ func (a *agenda) teardowns(plan *v1alpha1.RecoveryPlan, now time.Time) (first, s
 		if err != nil || s.Spec.Teardown == nil || s.Spec.Suspend || !selects(plan) {
 			continue
 		}
-		due, ok := a.orderedTeardown(s, plan)
+		due, ok := a.requestedTeardown(s, plan)
 		if !ok {
 			due, ok = teardownOf(s, plan, now)
 		}
@@ -77,8 +77,8 @@ func (a *agenda) unfinished(plan *v1alpha1.RecoveryPlan) (runs []*v1alpha1.Recov
 	return runs
 }
 
-// orderedTeardown returns the scheduled time of an unfinished teardown, if the schedule has one.
-func (a *agenda) orderedTeardown(s *v1alpha1.RecoverySchedule, plan *v1alpha1.RecoveryPlan) (time.Time, bool) {
+// requestedTeardown returns the scheduled time of an unfinished teardown, if the schedule has one.
+func (a *agenda) requestedTeardown(s *v1alpha1.RecoverySchedule, plan *v1alpha1.RecoveryPlan) (time.Time, bool) {
 	for _, run := range a.unfinished(plan) {
 		if by := run.Spec.Schedule; by != nil && by.UID == s.UID {
 			return by.Due.Time, true

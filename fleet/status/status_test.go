@@ -145,7 +145,7 @@ func TestBuild(t *testing.T) {
 			"!Up, , teardown waits for approval",
 		},
 		"a failover starts the other cluster": {changes{running(v1alpha1.OperationFailover, v1alpha1.PhaseWaves), func(in *objects) {
-			in.Runs[0].Spec.Failover = &v1alpha1.FailoverOrder{To: v1alpha1.PlanReference{Name: "spare"}}
+			in.Runs[0].Spec.Failover = &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: "spare"}}
 		}}, "Up, , failover: wave 2 of 5"},
 		"deleted by hand": {changes{func(in *objects) { in.Clusters[0].DeletionTimestamp = &metav1.Time{Time: now} }}, "Stopping, , "},
 		"not available": {changes{func(in *objects) {

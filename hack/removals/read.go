@@ -19,19 +19,19 @@ import (
 // tree has the files of each module of a release.
 type tree map[string]fs.FS
 
-// thing is something that a release can remove. The fields are columns of the table.
-type thing struct{ kind, scope, name string }
+// feature is something that a release can remove. The fields are columns of the table.
+type feature struct{ kind, scope, name string }
 
 // release is what one version of Kubernetes has.
 type release struct {
 	version string
 	// has contains the file that defines each thing, as module/path.
-	has map[thing]string
+	has map[feature]string
 	// locked contains the value of each locked feature gate.
 	locked map[string]string
 	// mentioned contains every string next to the flags of a component. A flag that is defined in a
 	// way that this program does not understand is still among them.
-	mentioned map[thing]bool
+	mentioned map[feature]bool
 }
 
 // gateDirs define the feature gates. All components but kubeadm know the same ones.
@@ -50,7 +50,7 @@ var flagDirs = map[string][]string{
 }
 
 func read(version string, source tree) (release, error) {
-	r := release{version: version, has: map[thing]string{}, locked: map[string]string{}, mentioned: map[thing]bool{}}
+	r := release{version: version, has: map[feature]string{}, locked: map[string]string{}, mentioned: map[feature]bool{}}
 	errs := []error{
 		r.readKinds(source),
 		r.readGates(source, "", gateDirs),
@@ -113,7 +113,7 @@ func (r release) readKinds(source tree) error {
 	}
 	for _, p := range spec.Paths {
 		if of := p.Delete.Of; of.Kind != "" {
-			r.has[thing{"api", path.Join(of.Group, of.Version), of.Kind}] = "kubernetes/" + file
+			r.has[feature{"api", path.Join(of.Group, of.Version), of.Kind}] = "kubernetes/" + file
 		}
 	}
 	return nil
@@ -136,7 +136,7 @@ func (r release) readGates(source tree, scope string, dirs []string) error {
 	})
 	for key, file := range files {
 		name := cmp.Or(constants[key], key)
-		r.has[thing{"gate", scope, name}] = file
+		r.has[feature{"gate", scope, name}] = file
 		if value := lockedTo(specs[key]); value != "" && scope == "" {
 			r.locked[name] = value
 		}
@@ -180,7 +180,7 @@ func lockedTo(spec ast.Expr) string {
 
 func (r release) readPlugin(file string, n ast.Node) {
 	if name, value := constant(n); name == "PluginName" && value != "" {
-		r.has[thing{"admission", "kube-apiserver", value}] = file
+		r.has[feature{"admission", "kube-apiserver", value}] = file
 	}
 }
 
@@ -190,7 +190,7 @@ var (
 )
 
 func (r release) readFlag(component, file string, n ast.Node) {
-	flag := func(n ast.Node) thing { return thing{"flag", component, strings.ReplaceAll(literal(n), "_", "-")} }
+	flag := func(n ast.Node) feature { return feature{"flag", component, strings.ReplaceAll(literal(n), "_", "-")} }
 	r.mentioned[flag(n)] = true
 	call, ok := n.(*ast.CallExpr)
 	if !ok || len(call.Args) < 3 || !definesFlag.MatchString(types.ExprString(call.Fun)) {

@@ -24,7 +24,7 @@ func table(all []release) string {
 				rows = append(rows, row(t, all[i+1], all[i+1].successor(t), r.source(file)))
 			}
 			if t.kind == "gate" && t.scope == "" && locks(all, i, t) {
-				rows = append(rows, row(thing{"locked", "", t.name}, r, r.locked[t.name], r.source(file)))
+				rows = append(rows, row(feature{"locked", "", t.name}, r, r.locked[t.name], r.source(file)))
 			}
 		}
 	}
@@ -33,13 +33,13 @@ func table(all []release) string {
 	if strings.Contains(newest.version, "-") {
 		newest = all[len(all)-2]
 	}
-	return header + row(thing{"newest", "", "Kubernetes"}, newest, "", newest.source("kubernetes/go.mod")) + strings.Join(rows, "")
+	return header + row(feature{"newest", "", "Kubernetes"}, newest, "", newest.source("kubernetes/go.mod")) + strings.Join(rows, "")
 }
 
-func (r release) knows(t thing) bool { return r.has[t] != "" || r.mentioned[t] }
+func (r release) knows(t feature) bool { return r.has[t] != "" || r.mentioned[t] }
 
 // locks reports whether release i is the first of those that keep a gate locked until its removal.
-func locks(all []release, i int, gate thing) bool {
+func locks(all []release, i int, gate feature) bool {
 	value := all[i].locked[gate.name]
 	if value == "" || i > 0 && all[i-1].locked[gate.name] == value {
 		return false
@@ -48,7 +48,7 @@ func locks(all []release, i int, gate thing) bool {
 }
 
 // successor returns the most stable apiVersion that the release has of a removed kind, or "".
-func (r release) successor(t thing) string {
+func (r release) successor(t feature) string {
 	best := ""
 	for other := range r.has {
 		same := t.kind == "api" && other.kind == t.kind && other.name == t.name && path.Dir(other.scope) == path.Dir(t.scope)
@@ -68,7 +68,7 @@ func (r release) source(file string) string {
 	return "k8s.io/" + module + "@v0" + strings.TrimPrefix(r.version, "1") + "/" + name
 }
 
-func row(t thing, in release, detail, source string) string {
+func row(t feature, in release, detail, source string) string {
 	minor := strings.Join(strings.Split(in.version, ".")[:2], ".")
 	return fmt.Sprintf("%s\t%s\t%s\t%s\t%s\t%s\n", t.kind, minor, cmp.Or(t.scope, "-"), t.name, cmp.Or(detail, "-"), source)
 }

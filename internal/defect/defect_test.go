@@ -24,14 +24,14 @@ func TestWordsQuoteNothing(t *testing.T) {
 		"error":     {func() { panic(errors.New(canary)) }, "*errors.errorString"},                                     //nolint:forbidigo // as above
 		"wrapped":   {func() { panic(fmt.Errorf("%s: %w", canary, index())) }, "index out of range [0] with length 0"}, //nolint:forbidigo // as above
 	} {
-		got := said(test.fails)
+		got := panicMessage(test.fails)
 		if strings.Contains(got, canary) || !strings.Contains(got, test.want) {
 			t.Errorf("%s: said %q, want %q", name, got, test.want)
 		}
 	}
 }
 
-func said(f func()) (words string) {
+func panicMessage(f func()) (words string) {
 	defer func() { words = defect.Words(recover()) }()
 	f()
 	return ""

@@ -148,8 +148,8 @@ func runMake(clone string, progress io.Writer) error {
 	} else if ctx.Err() != nil {
 		return context.Cause(ctx)
 	}
-	if said, _, _ := strings.Cut(complaint.String(), "\nmake"); said != "" {
-		return errors.New(text.Line(said, 400))
+	if message, _, _ := strings.Cut(complaint.String(), "\nmake"); message != "" {
+		return errors.New(text.Line(message, 400))
 	}
 	return err
 }

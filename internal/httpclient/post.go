@@ -69,7 +69,7 @@ func Post(ctx context.Context, m Message) (answer string, err error) {
 	case err != nil && bounded.Err() != nil:
 		return "", Refusal(fmt.Sprintf("%s did not answer within %s", host, text.Duration(m.Timeout)))
 	case err != nil:
-		return "", Refusal(fmt.Sprintf("%s: %v", host, said(err)))
+		return "", Refusal(fmt.Sprintf("%s: %v", host, describeError(err)))
 	}
 	defer response.Body.Close()
 	io.Copy(io.Discard, io.LimitReader(response.Body, maxAnswer)) //nolint:errcheck // the status says it all
@@ -100,7 +100,7 @@ func hookClient(m Message, last *error) (*retryablehttp.Client, error) {
 		case errors.Is(err, http.ErrSchemeMismatch):
 			return false, err
 		case err != nil:
-			*last = said(err)
+			*last = describeError(err)
 		default:
 			*last = errors.New(StatusOf(response))
 		}
@@ -117,9 +117,9 @@ func hookClient(m Message, last *error) (*retryablehttp.Client, error) {
 	return c, nil
 }
 
-// said describes problems with certificates, which users can fix. For all other errors it returns
+// describeError describes problems with certificates, which users can fix. For all other errors it returns
 // the same as Unaddressed.
-func said(err error) error {
+func describeError(err error) error {
 	var (
 		authority x509.UnknownAuthorityError
 		name      x509.HostnameError

@@ -139,8 +139,8 @@ var transient = []string{
 	"resource quota evaluation", // the evaluation timed out
 }
 
-// doubtful errors can end without a change, but rarely do.
-var doubtful = []string{
+// ambiguous errors can end without a change, but rarely do.
+var ambiguous = []string{
 	"exceeded quota",          // the usage is too high until the quota controller recounts
 	"denied the request",      // a policy that may wait for data
 	"no PriorityClass with",   // not created yet, and the graph has no edge for it
@@ -156,7 +156,7 @@ func judgeForbidden(s metav1.Status) verdict {
 	if terminating(s) || containsAny(s.Message, transient) {
 		return verdict{action: retry}
 	}
-	if containsAny(s.Message, doubtful) {
+	if containsAny(s.Message, ambiguous) {
 		return verdict{action: retry, within: briefly}
 	}
 	return verdict{action: fail}

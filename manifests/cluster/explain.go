@@ -37,9 +37,9 @@ func withoutValues(err error, kind schema.GroupKind) string {
 		return err.Error()
 	}
 	s := status.Status()
-	said := "the API server refused the " + kind.Kind + " (" + reasonOf(s) + ")"
+	message := "the API server refused the " + kind.Kind + " (" + reasonOf(s) + ")"
 	if s.Details == nil {
-		return said + "; details are hidden, because they may contain a secret"
+		return message + "; details are hidden, because they may contain a secret"
 	}
 	var fields []string
 	for _, c := range s.Details.Causes {
@@ -48,9 +48,9 @@ func withoutValues(err error, kind schema.GroupKind) string {
 		}
 	}
 	if len(fields) > 0 {
-		said += ": " + strings.Join(fields, ", ")
+		message += ": " + strings.Join(fields, ", ")
 	}
-	return said
+	return message
 }
 
 func reasonOf(s metav1.Status) string {

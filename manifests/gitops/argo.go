@@ -31,8 +31,8 @@ type argoTool struct {
 	settings *argocd.Settings
 	expander *argocd.Expander
 	// version is the content of the settings.
-	version string
-	said    []string // warnings about settings
+	version         string
+	settingWarnings []string
 	// adopted maps the canonical form of an address to the address. adopt decided that it means
 	// this repository, although it is not among the known addresses.
 	adopted map[string]string
@@ -103,7 +103,7 @@ func (t *argoTool) begin(s *state) {
 	}
 	t.version = version
 	settings, warnings := argocd.ReadSettings(objects)
-	t.said, settings.Namespace, settings.Release = warnings, home, release
+	t.settingWarnings, settings.Namespace, settings.Release = warnings, home, release
 	if !release.Has(releases.ArgoTracksByAnnotation) {
 		settings.TrackingMethod = cmp.Or(settings.TrackingMethod, "label")
 	}
@@ -231,7 +231,7 @@ func (t *argoTool) stale(id manifests.ID, s *state) string {
 }
 
 func (t *argoTool) warnings() []string {
-	all := append(slices.Clone(t.said), t.noneHere()...)
+	all := append(slices.Clone(t.settingWarnings), t.noneHere()...)
 	for _, url := range t.adopted {
 		all = append(all, fmt.Sprintf("%s is treated as this repository, because it is the only one that the Applications name; "+
 			"if it is another one, set the address of this one with git remote add origin URL", flux.Redacted(url)))

@@ -40,10 +40,10 @@ func TestAddressesOfTheRepository(t *testing.T) {
 				t.Fatal(err)
 			}
 			object(t, r, "ConfigMap shop/ui")
-			said := slices.ContainsFunc(r.Warnings, func(w string) bool {
+			warnings := slices.ContainsFunc(r.Warnings, func(w string) bool {
 				return strings.Contains(w, "is treated as this repository, because it is the only one that the Applications name")
 			})
-			if said != (c.warning != "") {
+			if warnings != (c.warning != "") {
 				t.Errorf("warnings %q", r.Warnings)
 			}
 		})

@@ -103,14 +103,14 @@ func (d *driver) heed() {
 
 // nothing returns the error for manifests that leave no object to apply.
 func (d *driver) nothing(skipped []Skipped) error {
-	said := "all objects in it are for a tool that the manifests do not install"
+	message := "all objects in it are for a tool that the manifests do not install"
 	if len(skipped) > 0 {
-		said = skipped[0].Reason
+		message = skipped[0].Reason
 	}
 	if warned := slices.Sorted(maps.Keys(d.warnings)); len(warned) > 0 { // they explain why definitions declare nothing
-		said += "; " + strings.Join(warned[:min(len(warned), shownErrors)], "; ")
+		message += "; " + strings.Join(warned[:min(len(warned), shownErrors)], "; ")
 	}
-	return fmt.Errorf("path %q has no objects to apply: %s", d.paths[0].Name, said)
+	return fmt.Errorf("path %q has no objects to apply: %s", d.paths[0].Name, message)
 }
 
 // claim is the rendering of an object by one unit.

@@ -98,7 +98,7 @@ func digestOf(objects []manifests.Object) string {
 			}
 		}
 		if flux.Defines(o.ID().GroupKind()) {
-			content["metadata"] = flux.Said(o)
+			content["metadata"] = flux.ReadableMetadata(o)
 		}
 		text, err := json.Marshal(content)
 		if err != nil {

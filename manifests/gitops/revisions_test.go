@@ -56,7 +56,7 @@ func TestOtherRevisionsOfTheRepositoryForArgoCD(t *testing.T) {
 				t.Errorf("sources %+v, from %s", r.Sources, made.Origin)
 			}
 			branch := strings.Contains(revision, "staging") || revision == "gone"
-			if said := strings.Contains(strings.Join(r.Warnings, " "), "but is rendered from commit"); said != branch {
+			if warned := strings.Contains(strings.Join(r.Warnings, " "), "but is rendered from commit"); warned != branch {
 				t.Errorf("warnings %q", r.Warnings)
 			}
 		})
@@ -111,7 +111,7 @@ func TestTheCheckedOutBranchIsNotAnotherRevision(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if said := strings.Contains(strings.Join(r.Warnings, " "), `names revision "main"`); said != want {
+		if warned := strings.Contains(strings.Join(r.Warnings, " "), `names revision "main"`); warned != want {
 			t.Errorf("%s: warnings %q", ref, r.Warnings)
 		}
 	}

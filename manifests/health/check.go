@@ -51,7 +51,7 @@ func checked(u *unstructured.Unstructured, env Environment, c *manifests.HealthC
 	if invalid := (*invalidCheckError)(nil); errors.As(err, &invalid) {
 		return failed("health check%s is not valid: %v", from(c), err)
 	}
-	return progressing("health check%s could not be evaluated%s", from(c), said(gk, err.Error()))
+	return progressing("health check%s could not be evaluated%s", from(c), checkMessage(gk, err.Error()))
 }
 
 // Validate compiles a check, so that an invalid check is found before the run waits for an
@@ -98,9 +98,9 @@ func from(c *manifests.HealthCheck) string {
 	return " (" + c.From + ")"
 }
 
-// said formats a message of a check. It omits messages about Secrets, because they can contain
+// checkMessage formats a message of a check. It omits messages about Secrets, because they can contain
 // values.
-func said(gk schema.GroupKind, message string) string {
+func checkMessage(gk schema.GroupKind, message string) string {
 	if message == "" || gk == (schema.GroupKind{Kind: "Secret"}) {
 		return ""
 	}

@@ -55,7 +55,7 @@ func byLua(u *unstructured.Unstructured, env Environment, c *manifests.HealthChe
 	if err != nil {
 		return Assessment{}, err
 	}
-	message = said(u.GroupVersionKind().GroupKind(), message)
+	message = checkMessage(u.GroupVersionKind().GroupKind(), message)
 	switch status {
 	case "Healthy":
 		return healthy(""), nil

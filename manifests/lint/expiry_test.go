@@ -235,7 +235,7 @@ func TestSOPSRecipients(t *testing.T) {
 		if _, got := keyFindings(t, in); !matchesLines(got, want) {
 			t.Errorf("%s: got %q, want %q", metadata, got, want)
 		}
-		in.Unseen = []manifests.ID{{Kind: "Secret", Namespace: "a", Name: "other"}}
+		in.OpaqueSecrets = []manifests.ID{{Kind: "Secret", Namespace: "a", Name: "other"}}
 		if _, got := keyFindings(t, in); !matchesLines(got, strings.Replace(want, "error", "warning", 1)) {
 			t.Errorf("%s, with an unknown Secret: got %q", metadata, got)
 		}

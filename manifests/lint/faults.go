@@ -62,7 +62,7 @@ const cipher = "ENC[AES256_GCM,"
 // Object changes nothing. It omits an object if its kind is encrypted.
 func (Closed) Object(u *unstructured.Unstructured) (bool, error) {
 	if strings.HasPrefix(u.GetKind(), cipher) || strings.HasPrefix(u.GetAPIVersion(), cipher) {
-		return false, render.ErrUnseen
+		return false, render.ErrFullyEncrypted
 	}
 	return false, nil
 }

@@ -81,7 +81,7 @@ func (c *checker) hosts() map[string]*item {
 
 // imageNames finds images whose name the kubelet refuses.
 func (c *checker) imageNames() {
-	for _, u := range images.List(images.Input{Objects: c.in.Objects, Units: c.in.Units, Unseen: c.in.Unseen}) {
+	for _, u := range images.List(images.Input{Objects: c.in.Objects, Units: c.in.Units, OpaqueSecrets: c.in.OpaqueSecrets}) {
 		it, err := c.byID[u.Object], images.CheckName(u.Image)
 		if it == nil || err == nil || u.Replaced != "" || strings.HasPrefix(u.Image, cipher) {
 			continue
@@ -89,8 +89,8 @@ func (c *checker) imageNames() {
 		// A finding would take {} for the names of its objects.
 		quoted := strings.ReplaceAll(strconv.Quote(c.in.Private.Scrub(u.Image)), "{}", "{ }")
 		f := finding{rule: "invalid-image", subject: u.In, message: fmt.Sprintf("image %s of %s %v", quoted, u.In, err)}
-		if doubt := cmp.Or(u.Doubt, it.dispensable()); doubt != "" {
-			f.severity, f.message = Warning, f.message+"; "+doubt
+		if caveat := cmp.Or(u.Caveat, it.dispensable()); caveat != "" {
+			f.severity, f.message = Warning, f.message+"; "+caveat
 		}
 		c.report(it, f)
 	}

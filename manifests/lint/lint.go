@@ -27,8 +27,8 @@ type Input struct {
 	Units []manifests.Unit
 	// BootstrapSecrets exist on the new cluster before the first object.
 	BootstrapSecrets []manifests.ID
-	// Unseen are the bootstrap Secrets whose values the rendering did not have.
-	Unseen []manifests.ID
+	// OpaqueSecrets are the bootstrap Secrets whose values the rendering did not have.
+	OpaqueSecrets []manifests.ID
 	// Given are the bootstrap Secrets with their values, as far as they are known.
 	Given []gitops.BootstrapSecret
 	// Private are the values that no finding may quote; it may be nil.

@@ -21,9 +21,9 @@ type expectation struct {
 	soft Severity
 	// given reports whether every cluster has the object.
 	given func(manifests.ID) bool
-	// doubt reports whether some providers install an object with this name. This lowers the
+	// caveat reports whether some providers install an object with this name. This lowers the
 	// severity.
-	doubt func(manifests.ID) bool
+	caveat func(manifests.ID) bool
 }
 
 func named(names ...string) func(manifests.ID) bool {
@@ -47,8 +47,8 @@ var expectations = map[schema.GroupKind]expectation{
 			return prefixed("system:", "kubeadm:")(id) || named("cluster-admin", "admin", "edit", "view")(id)
 		}},
 	priorityClassKind: {rule: "missing-priority-class", given: named("system-cluster-critical", "system-node-critical")},
-	runtimeClassKind:  {rule: "missing-runtime-class", doubt: named("gvisor", "nvidia", "kata", "kata-containers", "runsc")},
-	storageClassKind: {rule: "missing-storage-class", doubt: named("standard", "standard-rwo", "premium-rwo", "gp2", "gp3", "default",
+	runtimeClassKind:  {rule: "missing-runtime-class", caveat: named("gvisor", "nvidia", "kata", "kata-containers", "runsc")},
+	storageClassKind: {rule: "missing-storage-class", caveat: named("standard", "standard-rwo", "premium-rwo", "gp2", "gp3", "default",
 		"managed", "managed-csi", "managed-csi-premium", "managed-premium", "azurefile", "azurefile-csi", "azurefile-premium",
 		"do-block-storage", "linode-block-storage", "hcloud-volumes", "civo-volume", "vultr-block-storage", "scw-bssd", "cinder-csi",
 		"oci-bv", "local-path", "hostpath", "microk8s-hostpath", "auto-ebs-sc")},
@@ -105,9 +105,9 @@ func (c *checker) references() {
 		if r.guessed && f.severity == "" {
 			f.severity = Warning
 		}
-		if doubt := c.doubt(e, r.to); doubt != "" {
+		if caveat := c.caveat(e, r.to); caveat != "" {
 			f.severity = Warning
-			f.message += "; " + doubt
+			f.message += "; " + caveat
 		}
 		if r.to.Kind == "Secret" {
 			f.fix = fmt.Sprintf("Add %s/%s to spec.bootstrapSecrets of the plan, or add a SealedSecret, ExternalSecret or Certificate that creates it.", r.to.Namespace, r.to.Name)
@@ -116,10 +116,10 @@ func (c *checker) references() {
 	}
 }
 
-// doubt returns why a missing object may exist anyway, or an empty string.
-func (c *checker) doubt(e expectation, id manifests.ID) string {
+// caveat returns why a missing object may exist anyway, or an empty string.
+func (c *checker) caveat(e expectation, id manifests.ID) string {
 	switch {
-	case e.doubt != nil && e.doubt(id):
+	case e.caveat != nil && e.caveat(id):
 		return "some providers install it"
 	case c.mayComeWithOpenShift(id):
 		return "OpenShift or an operator may create it"

@@ -53,15 +53,15 @@ func (c *checker) other(o manifests.Object) *item {
 }
 
 func (c *checker) podImages() (all []need) {
-	for _, u := range images.List(images.Input{Objects: c.in.Objects, Units: c.in.Units, Unseen: c.in.Unseen}) {
+	for _, u := range images.List(images.Input{Objects: c.in.Objects, Units: c.in.Units, OpaqueSecrets: c.in.OpaqueSecrets}) {
 		it := c.byID[u.Object]
 		if it == nil || u.Replaced != "" || u.Preloaded() || u.Image == "" || strings.HasPrefix(u.Image, cipher) {
 			continue
 		}
-		n := need{by: it, kind: retired.Image, name: u.Image, in: u.In, doubt: u.Doubt}
+		n := need{by: it, kind: retired.Image, name: u.Image, in: u.In, caveat: u.Caveat}
 		// A run does not wait for a CronJob, but its Jobs fail on the new cluster.
 		if it.id.Kind != "CronJob" || nested.Bool(it.spec, "suspend") || it.Rules != nil && it.Rules.Optional {
-			n.doubt = cmp.Or(n.doubt, it.dispensable())
+			n.caveat = cmp.Or(n.caveat, it.dispensable())
 		}
 		var account string
 		n.login, account = u.Login()
@@ -96,7 +96,7 @@ func (c *checker) addressesOf(it *item) []need {
 		n.charts = c.chartsFrom(it)
 	}
 	if n.login = nested.Field(it.spec, "secretRef") != nil; nested.Bool(it.spec, "suspend") {
-		n.doubt = "it is suspended now"
+		n.caveat = "it is suspended now"
 	}
 	return []need{n}
 }

@@ -71,7 +71,7 @@ func nodeNeeds(it *item) (all []need) {
 		}
 		for line := range strings.Lines(content) {
 			if m := staticPodImage.FindStringSubmatch(line); m != nil {
-				all = append(all, need{by: it, kind: retired.Image, name: m[1], in: path, doubt: "the node may not use this file"})
+				all = append(all, need{by: it, kind: retired.Image, name: m[1], in: path, caveat: "the node may not use this file"})
 			}
 			line, _, _ = strings.Cut(" "+line, " #")
 			for command := range strings.SplitSeq(line, "&&") {
@@ -92,12 +92,12 @@ func commandNeeds(n need, mayFail bool) (all []need) {
 	if pulls.MatchString(n.command) {
 		for _, word := range words {
 			all = append(all, need{by: n.by, kind: retired.Image, name: word, in: n.in, login: true, // the node may have credentials
-				doubt: "the node may not need this image"})
+				caveat: "the node may not need this image"})
 		}
 		return slices.DeleteFunc(all, func(n need) bool { return !imageWord.MatchString(n.name) })
 	}
 	if mayFail || !downloads.MatchString(n.command) || removes.MatchString(n.command) {
-		n.doubt = "the node may not need this address"
+		n.caveat = "the node may not need this address"
 	}
 	for _, address := range urlInText.FindAllString(n.command, -1) {
 		n.kind, n.name, n.charts = retired.URL, address, words

@@ -53,8 +53,8 @@ func (c *checker) removedIn(in minor, f finding, what, how string) finding {
 	return f
 }
 
-// doubted returns the finding as a warning if there is a reason why a new cluster may work.
-func (f finding) doubted(reason string) finding {
+// withCaveat returns the finding as a warning if there is a reason why a new cluster may work.
+func (f finding) withCaveat(reason string) finding {
 	if reason != "" {
 		f.severity, f.message = Warning, "; "+reason
 	}
@@ -88,7 +88,7 @@ func (c *checker) nextAPIs() {
 func (c *checker) removedFields() {
 	for _, w := range c.workloads {
 		for _, volume := range nested.Maps(w.pod, "volumes") {
-			c.removedVolumes(w.item, volume, func() string { return c.volumeDoubt(w) })
+			c.removedVolumes(w.item, volume, func() string { return c.volumeCaveat(w) })
 		}
 		for name := range nested.Map(w.template, "metadata", "annotations") {
 			c.removedAnnotation(w, name)
@@ -108,16 +108,16 @@ func (c *checker) removedFields() {
 }
 
 // removedVolumes checks the type of a volume. Helm values and patches leave a replaced type as null.
-func (c *checker) removedVolumes(it *item, volume map[string]any, doubt func() string) {
+func (c *checker) removedVolumes(it *item, volume map[string]any, caveat func() string) {
 	for source, content := range volume {
 		if content != nil {
-			c.removedVolume(it, source, doubt)
+			c.removedVolume(it, source, caveat)
 		}
 	}
 }
 
-// volumeDoubt returns why a cluster may come up although a volume of a workload cannot be mounted.
-func (c *checker) volumeDoubt(w *workload) string {
+// volumeCaveat returns why a cluster may come up although a volume of a workload cannot be mounted.
+func (c *checker) volumeCaveat(w *workload) string {
 	if !slices.Contains(c.inNamespace[w.id.Namespace], w) {
 		return "its controller may replace the volume"
 	}
@@ -127,15 +127,15 @@ func (c *checker) volumeDoubt(w *workload) string {
 // gitRepoGate enables gitRepo volumes again until it is locked.
 const gitRepoGate = "GitRepoVolumeDriver"
 
-func (c *checker) removedVolume(it *item, source string, doubt func() string) {
+func (c *checker) removedVolume(it *item, source string, caveat func() string) {
 	r, ok := removals.Find(removals.Volume, "", source)
 	if !ok || minor(r.In) > c.release+1 {
 		return
 	}
-	f, in, how := finding{rule: "removed-field", subject: source, fix: r.Detail}.doubted(doubt()), minor(r.In), "removed"
+	f, in, how := finding{rule: "removed-field", subject: source, fix: r.Detail}.withCaveat(caveat()), minor(r.In), "removed"
 	if lock, _ := removals.Find(removals.Locked, "", gitRepoGate); source == "gitRepo" {
 		if how = "disabled"; c.release < minor(lock.In) {
-			f = f.doubted("it works only with the feature gate " + gitRepoGate)
+			f = f.withCaveat("it works only with the feature gate " + gitRepoGate)
 		} else {
 			in = minor(lock.In)
 		}

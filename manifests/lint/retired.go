@@ -88,8 +88,8 @@ type need struct {
 	files []string
 	// command is the line of a script that has the address.
 	command string
-	// doubt says why a new cluster may not need it.
-	doubt string
+	// caveat says why a new cluster may not need it.
+	caveat string
 	// login is true if credentials are configured.
 	login bool
 	// failure is the message of a fetch that showed that the address is gone.
@@ -148,7 +148,7 @@ func (c *checker) retiredSources() {
 			continue
 		}
 		if c.in.Sources.Served[n.name] {
-			n.doubt = "the registry still serves this image"
+			n.caveat = "the registry still serves this image"
 		}
 		at := *n.by
 		at.Origin = places.find(n)
@@ -204,8 +204,8 @@ func judge(n need, row retired.Row, now, today time.Time) (finding, bool) {
 		}
 	case row.Status == retired.Gone:
 		f.rule = sourceGone
-		if doubt := doubtOf(n, row, today); doubt != "" {
-			f.severity, f.message = Warning, f.message+"; "+doubt
+		if caveat := caveatOf(n, row, today); caveat != "" {
+			f.severity, f.message = Warning, f.message+"; "+caveat
 		}
 	case row.Status == retired.Announced:
 		f.rule = sourceEnding
@@ -238,11 +238,11 @@ func (n need) describe() string {
 // buildDate matches the date in tags such as v20261201-abcdef.
 var buildDate = regexp.MustCompile(`:v?(20\d{6})\b[^/]*$`)
 
-// doubtOf returns why a row that says gone is not enough for an error; empty if it is.
-func doubtOf(n need, row retired.Row, now time.Time) string {
+// caveatOf returns why a row that says gone is not enough for an error; empty if it is.
+func caveatOf(n need, row retired.Row, now time.Time) string {
 	switch {
-	case n.doubt != "":
-		return n.doubt
+	case n.caveat != "":
+		return n.caveat
 	case len(row.Sources) < 2:
 		return "fewer than two reports confirm this"
 	case row.Stale(now):

@@ -189,7 +189,7 @@ func (c *checker) unopened(items []*item, keys *sealingKeys, severity Severity) 
 	if len(names) > 1 {
 		f.message += " (" + some(names) + ")"
 	}
-	if keys.hidden || len(c.in.Unseen) > 0 {
+	if keys.hidden || len(c.in.OpaqueSecrets) > 0 {
 		f.severity, f.message = Warning, f.message+"; the key may be in a Secret that lint cannot read"
 	}
 	return f

@@ -18,8 +18,8 @@ type Setting struct {
 	Flag, Value string
 	// Release is the version of the component. Empty means Input.Release.
 	Release string
-	// Doubt is why a new cluster may come up even if the component refuses the flag, or empty.
-	Doubt string
+	// Caveat is why a new cluster may come up even if the component refuses the flag, or empty.
+	Caveat string
 }
 
 // settings finds flags and values that keep a component from starting.
@@ -36,7 +36,7 @@ func (c *checker) settings() {
 			}
 			what, how, fix := describeSetting(r)
 			what += " of " + s.Component
-			f := finding{rule: "removed-setting", subject: what, fix: fix}.doubted(s.Doubt)
+			f := finding{rule: "removed-setting", subject: what, fix: fix}.withCaveat(s.Caveat)
 			c.report(it, at.removedIn(minor(r.In), f, what, how))
 		}
 	}

@@ -57,7 +57,7 @@ func (c *checker) sopsKeys() *sops.Keys {
 
 // moreSOPSKeys reports whether there may be keys besides those of sopsKeys.
 func (c *checker) moreSOPSKeys() bool {
-	return len(c.in.Unseen) > 0 || slices.ContainsFunc(c.byKind[secretKind], func(it *item) bool {
+	return len(c.in.OpaqueSecrets) > 0 || slices.ContainsFunc(c.byKind[secretKind], func(it *item) bool {
 		names := append(slices.Sorted(maps.Keys(nested.Map(it.raw, "data"))), slices.Sorted(maps.Keys(nested.Map(it.raw, "stringData")))...)
 		return slices.ContainsFunc(names, func(name string) bool { return strings.HasSuffix(name, ".agekey") || strings.HasSuffix(name, ".asc") })
 	})

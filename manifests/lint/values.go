@@ -147,7 +147,7 @@ func imagesInValues(it *item, charts []chartValues) (all []need) {
 		walk("values", v.tree, func(field string, value any) {
 			if name := imageInValue(field, value); name != "" {
 				all = append(all, need{by: it, kind: retired.Image, name: name, in: field, files: v.files, login: true, // the chart may add a pull Secret
-					doubt: "the chart was not rendered, so it may not use this image"})
+					caveat: "the chart was not rendered, so it may not use this image"})
 			}
 		})
 	}

@@ -44,12 +44,12 @@ func (r *renderer) deduplicate(all []manifests.Object) ([]manifests.Object, erro
 		}
 		if !same {
 			fault := inputErrorf(k.obj.Origin.File, k.obj.Origin.Line,
-				"%s is defined twice with different content, at %s and at %s: keep one, or use a path that contains only one", k.id, r.said(first), r.said(k.obj))
+				"%s is defined twice with different content, at %s and at %s: keep one, or use a path that contains only one", k.id, r.location(first), r.location(k.obj))
 			fault.Err = ErrDuplicate
 			faults = append(faults, fault)
 			continue
 		}
-		r.warnings.add(fmt.Sprintf("%s is defined twice, identically, at %s and at %s", k.id, r.said(first), r.said(k.obj)))
+		r.warnings.add(fmt.Sprintf("%s is defined twice, identically, at %s and at %s", k.id, r.location(first), r.location(k.obj)))
 	}
 	return kept, joined(faults)
 }

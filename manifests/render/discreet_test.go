@@ -93,16 +93,16 @@ func TestKustomizeErrorsQuoteNoValue(t *testing.T) {
 func quotesNothing(t *testing.T, f files, where string) {
 	t.Helper()
 	result, err := Render(context.Background(), f.snapshot(), nil, Options{})
-	said := fmt.Sprint(err)
+	message := fmt.Sprint(err)
 	if err == nil {
-		said = strings.Join(result.Warnings, "\n")
-	} else if !strings.Contains(said, where) {
-		t.Errorf("the error names no place: %s", said)
+		message = strings.Join(result.Warnings, "\n")
+	} else if !strings.Contains(message, where) {
+		t.Errorf("the error names no place: %s", message)
 	}
-	if strings.Contains(said, secretly) || strings.Contains(said, "99 97 110 97 114 121") || strings.Contains(said, base64.StdEncoding.EncodeToString([]byte(secretly))) {
-		t.Errorf("the value is quoted: %s", said)
+	if strings.Contains(message, secretly) || strings.Contains(message, "99 97 110 97 114 121") || strings.Contains(message, base64.StdEncoding.EncodeToString([]byte(secretly))) {
+		t.Errorf("the value is quoted: %s", message)
 	}
-	t.Log(said)
+	t.Log(message)
 }
 
 func TestBaseErrorsAreOneSentence(t *testing.T) {

@@ -58,19 +58,19 @@ func (r *renderer) finished(objects []manifests.Object) ([]manifests.Object, err
 	return kept, nil
 }
 
-// doubts are faults that kustomize may get over. They explain a build that fails.
-type doubts struct {
+// suspectedFaults are faults that kustomize may get over. They explain a build that fails.
+type suspectedFaults struct {
 	mu     sync.Mutex
 	faults []error
 }
 
-func (d *doubts) add(fault error) {
+func (d *suspectedFaults) add(fault error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.faults = append(d.faults, fault)
 }
 
-func (d *doubts) explain(err error) error {
+func (d *suspectedFaults) explain(err error) error {
 	if err == nil || len(d.faults) == 0 {
 		return err
 	}
@@ -285,7 +285,7 @@ func (s *survey) earlyNamespace(k *kustomization) {
 		if from := field(field(resolved(each), "source"), "fieldPath"); from != nil && from.Value == "metadata.namespace" {
 			const early = "the component copies metadata.namespace before %s sets it: move the replacement there"
 			s.r.warnings.add(manifests.ComponentNamespace.Warningf(manifests.Origin{File: k.file, Line: k.doc.at(from)}, early, s.namespacedBy))
-			s.r.doubts.add(inputErrorf(k.file, k.doc.at(from), early, s.namespacedBy))
+			s.r.suspectedFaults.add(inputErrorf(k.file, k.doc.at(from), early, s.namespacedBy))
 		}
 	}
 }

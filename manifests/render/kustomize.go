@@ -45,7 +45,7 @@ func (r *renderer) kustomize(ctx context.Context, unit, dir string) ([]manifests
 	}
 	built, err := r.build(ctx, pre, dir)
 	if err != nil {
-		return nil, r.doubts.explain(err)
+		return nil, r.suspectedFaults.explain(err)
 	}
 	resources := built.Resources()
 	if len(resources) > r.limits.Objects {
@@ -68,7 +68,7 @@ func (r *renderer) kustomize(ctx context.Context, unit, dir string) ([]manifests
 	for _, o := range objects {
 		r.builtBy[o.Unstructured] = pre.root
 	}
-	return objects, r.doubts.explain(joined(faults))
+	return objects, r.suspectedFaults.explain(joined(faults))
 }
 
 // build runs kustomize. kustomize cannot be interrupted. When ctx ends, build returns, but the
@@ -172,16 +172,16 @@ func (s *survey) origin(res *resource.Resource, content map[string]any) manifest
 			delete(metadata, "annotations")
 		}
 	}
-	var said struct {
+	var annotation struct {
 		Path         string `json:"path"`
 		ConfiguredIn string `json:"configuredIn"`
 	}
-	if text == "" || sigsyaml.Unmarshal([]byte(text), &said) != nil {
+	if text == "" || sigsyaml.Unmarshal([]byte(text), &annotation) != nil {
 		return origin
 	}
 	switch {
-	case said.Path != "":
-		origin.File = path.Join(s.dir, said.Path)
+	case annotation.Path != "":
+		origin.File = path.Join(s.dir, annotation.Path)
 		if url, ok := s.fetched[origin.File]; ok {
 			origin.File = url
 			return origin
@@ -193,8 +193,8 @@ func (s *survey) origin(res *resource.Resource, content map[string]any) manifest
 			origin.File = canonical
 		}
 		origin.Line = s.lines[origin.File].find(res.GetKind(), res.GetName())
-	case said.ConfiguredIn != "":
-		origin.File = path.Join(s.dir, said.ConfiguredIn)
+	case annotation.ConfiguredIn != "":
+		origin.File = path.Join(s.dir, annotation.ConfiguredIn)
 	}
 	return origin
 }

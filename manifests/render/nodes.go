@@ -39,7 +39,7 @@ func (r *renderer) parse(file string, d document) (*yaml.Node, error) {
 		c.twice = func(fault error) { r.warnings.add(fault.Error() + "; the last one is used") }
 	}
 	if r.flux != nil {
-		c.twice = r.doubts.add
+		c.twice = r.suspectedFaults.add
 	}
 	if _, err := c.check(root, 1); err != nil {
 		return nil, err

@@ -165,16 +165,16 @@ func TestBadInput(t *testing.T) {
 	for i := 1; i < 200; i++ {
 		chain += fmt.Sprintf("a%d: &a%d [*a%d]\n", i, i, i-1)
 	}
-	thing := "apiVersion: v1\nkind: Secret\nmetadata: {name: s}\n"
+	resource := "apiVersion: v1\nkind: Secret\nmetadata: {name: s}\n"
 	for name, test := range map[string]struct {
 		text  string
 		wants []string
 	}{
 		"syntax":               {cm("a") + "---\nkind: [\n", []string{"f.yaml:", "not valid YAML"}},
-		"unclosed quote":       {thing + "x: \"abc\n", []string{"f.yaml:4", "not valid YAML"}},
+		"unclosed quote":       {resource + "x: \"abc\n", []string{"f.yaml:4", "not valid YAML"}},
 		"tab":                  {cm("a") + "data:\n\ta: b\n", []string{"f.yaml:7", "tab"}},
-		"duplicate key":        {thing + "kind: ConfigMap\n", []string{"f.yaml:4", `"kind" twice`, "line 2"}},
-		"nested duplicate":     {thing + "data:\n  a: 1\n  b: 2\n  a: 3\n", []string{"f.yaml:7", `"a" twice`}},
+		"duplicate key":        {resource + "kind: ConfigMap\n", []string{"f.yaml:4", `"kind" twice`, "line 2"}},
+		"nested duplicate":     {resource + "data:\n  a: 1\n  b: 2\n  a: 3\n", []string{"f.yaml:7", `"a" twice`}},
 		"second document":      {cm("a") + "---\nkind: X\n", []string{"f.yaml:7", "no apiVersion"}},
 		"values file":          {"replicas: 3\nimage: x\n", []string{"f.yaml:1", "neither apiVersion nor kind", "kustomization.yaml"}},
 		"no kind":              {"apiVersion: v1\nmetadata: {name: x}\n", []string{"f.yaml:1", "no kind"}},
@@ -190,12 +190,12 @@ func TestBadInput(t *testing.T) {
 		"a scalar":             {"just text\n", []string{"f.yaml:1", "a single value"}},
 		"item not an object":   {"apiVersion: v1\nkind: List\nitems:\n- 1\n", []string{"f.yaml:4", "item 0"}},
 		"items not a list":     {"apiVersion: v1\nkind: List\nitems: {}\n", []string{"not a list"}},
-		"sops":                 {thing + "sops:\n  mac: ENC[x]\n", []string{"f.yaml:1", "is encrypted with SOPS, and the key is missing"}},
+		"sops":                 {resource + "sops:\n  mac: ENC[x]\n", []string{"f.yaml:1", "is encrypted with SOPS, and the key is missing"}},
 		"lfs":                  {"version https://git-lfs.github.com/spec/v1\noid sha256:abc\nsize 1\n", []string{"LFS pointer"}},
-		"nul byte":             {thing + "a: \"\x00\"\n", []string{"f.yaml:4", "NUL"}},
-		"not utf-8":            {thing + "a: \"\xff\xfa\"\n", []string{"f.yaml:4", "UTF-8"}},
+		"nul byte":             {resource + "a: \"\x00\"\n", []string{"f.yaml:4", "NUL"}},
+		"not utf-8":            {resource + "a: \"\xff\xfa\"\n", []string{"f.yaml:4", "UTF-8"}},
 		"utf-16":               {"\xff\xfea\x00", []string{"UTF-16"}},
-		"not a number":         {thing + "a: .nan\n", []string{"f.yaml:"}},
+		"not a number":         {resource + "a: .nan\n", []string{"f.yaml:"}},
 		"billion laughs":       {laughs, []string{"f.yaml:", "aliases are expanded"}},
 		"quadratic":            {"a: &a " + strings.Repeat("x", 200_000) + "\nb: [" + strings.Repeat("*a,", 199) + "*a]\n", []string{"f.yaml:2", "aliases are expanded"}},
 		"self alias":           {"a: &a [*a]\n", []string{"f.yaml:1"}},
@@ -209,9 +209,9 @@ func TestBadInput(t *testing.T) {
 		"very deep json":       {strings.Repeat(`{"a":`, 1_000_000), []string{"f.yaml:"}},
 		"json duplicate key":   {"{\n\"kind\": \"A\",\n\"kind\": \"B\"}", []string{"f.yaml:3", "twice"}},
 		"json then garbage":    {`{"apiVersion":"v1","kind":"Secret","metadata":{"name":"s"}} garbage`, []string{"f.yaml:1"}},
-		"documents":            {strings.Repeat(thing+"---\n", 10_002), []string{"more than 10000 documents"}},
+		"documents":            {strings.Repeat(resource+"---\n", 10_002), []string{"more than 10000 documents"}},
 		"only comments":        {"# nothing\n---\n", []string{"no Kubernetes object"}},
-		"complex key":          {thing + "? [a]\n: b\n", []string{"f.yaml:4", "key"}},
+		"complex key":          {resource + "? [a]\n: b\n", []string{"f.yaml:4", "key"}},
 		"duplicate, different": {cm("a") + "---\n" + cm("a") + "data: {a: b}\n", []string{"f.yaml:7", "ConfigMap x/a is defined twice", "f.yaml:1"}},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -194,9 +194,9 @@ type renderer struct {
 	// lastKeyWins accepts duplicate keys with a warning.
 	lastKeyWins bool
 	// changes apply to the kustomization of the rendered directory; nil for none.
-	changes *Changes
-	flux    *Flux
-	doubts  doubts
+	changes         *Changes
+	flux            *Flux
+	suspectedFaults suspectedFaults
 	// besideFlux is true while a plain directory with a Kustomization of Flux is read.
 	besideFlux bool
 	// builtBy maps an object to the kustomization that built it. If two overlays build the same
@@ -206,8 +206,8 @@ type renderer struct {
 	cloned map[string]bool
 }
 
-// said returns the location of an object, with the kustomization that built it.
-func (r *renderer) said(o manifests.Object) string {
+// location returns the location of an object, with the kustomization that built it.
+func (r *renderer) location(o manifests.Object) string {
 	if k, ok := r.builtBy[o.Unstructured]; ok {
 		return fmt.Sprintf("%s (built by %s)", o.Origin, k)
 	}

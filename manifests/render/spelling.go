@@ -21,7 +21,7 @@ func (s *survey) plainlyWritten(k *kustomization) {
 			key.Value, k.changed = name, true
 		}
 	}
-	if name := unseenKey(k.root); name != "" {
+	if name := overlookedKey(k.root); name != "" {
 		s.fault(k.at(k.root, name), "must be written once, and not through an anchor")
 	}
 	for _, name := range []string{"patches", "patchesJson6902", "replacements", "openapi", "configMapGenerator", "secretGenerator"} {
@@ -30,7 +30,7 @@ func (s *survey) plainlyWritten(k *kustomization) {
 			continue
 		}
 		for _, entry := range append([]*yaml.Node{value}, value.Content...) {
-			if unseenKey(resolved(entry)) == "" {
+			if overlookedKey(resolved(entry)) == "" {
 				continue
 			}
 			if err := remoteInside(k.file, k.doc, resolved(entry), ""); err != nil {
@@ -40,8 +40,8 @@ func (s *survey) plainlyWritten(k *kustomization) {
 	}
 }
 
-// unseenKey returns a surveyed key that a mapping has, but that field does not find; "" if there is none.
-func unseenKey(n *yaml.Node) string {
+// overlookedKey returns a surveyed key that a mapping has, but that field does not find; "" if there is none.
+func overlookedKey(n *yaml.Node) string {
 	var decoded map[string]yaml.Node
 	if n.Kind == yaml.MappingNode {
 		_ = n.Decode(&decoded) // kustomize reports invalid mappings

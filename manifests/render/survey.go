@@ -295,7 +295,7 @@ func (s *survey) outline(file string) (outline, error) {
 			}
 		}
 		if err := o.add(file, d, d.root); err != nil && s.r.flux != nil {
-			s.r.doubts.add(err)
+			s.r.suspectedFaults.add(err)
 		} else if err != nil {
 			return o, err
 		}

@@ -39,16 +39,16 @@ func indexPack(ctx context.Context, pack []byte, limits Limits) (*idxfile.Memory
 
 // verifyChecksum compares the pack with the hash at its end.
 func verifyChecksum(pack []byte) (plumbing.Hash, error) {
-	var said plumbing.Hash
-	if len(pack) < len(said)+12 {
-		return said, errors.New("the pack is malformed: it is too short")
+	var checksum plumbing.Hash
+	if len(pack) < len(checksum)+12 {
+		return checksum, errors.New("the pack is malformed: it is too short")
 	}
-	body := pack[:len(pack)-len(said)]
-	copy(said[:], pack[len(body):])
-	if plumbing.Hash(sha1.Sum(body)) != said { //nolint:gosec // see the import
-		return said, errors.New("the pack is damaged: its checksum does not match")
+	body := pack[:len(pack)-len(checksum)]
+	copy(checksum[:], pack[len(body):])
+	if plumbing.Hash(sha1.Sum(body)) != checksum { //nolint:gosec // see the import
+		return checksum, errors.New("the pack is damaged: its checksum does not match")
 	}
-	return said, nil
+	return checksum, nil
 }
 
 // delta is an object that is stored as the difference from another object.

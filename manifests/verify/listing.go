@@ -44,7 +44,7 @@ type Live struct {
 	// Object contains all fields if Listing.Whole selects the kind. Otherwise, it is nil.
 	Object *unstructured.Unstructured
 
-	hands []metav1.ManagedFieldsEntry
+	manualManagers []metav1.ManagedFieldsEntry
 }
 
 // Writer is an entry in managedFields.
@@ -73,7 +73,7 @@ const maxManualFields = 50
 // ManualFields returns the fields that users own according to managedFields, without values.
 func (l Live) ManualFields() []ManualField {
 	var out []ManualField
-	for _, m := range l.hands {
+	for _, m := range l.manualManagers {
 		fields, ok := fieldsOf(m)
 		if !ok {
 			continue
@@ -92,7 +92,7 @@ func eachLeaf(path []string, fields map[string]any, visit func([]string) bool) b
 	for key, below := range fields {
 		name, isField := strings.CutPrefix(key, "f:")
 		switch {
-		case key == "." || slices.Contains(annotationsOfHands, name):
+		case key == "." || slices.Contains(manualAnnotations, name):
 			continue
 		case !isField:
 			_, rest, _ := strings.Cut(key, ":")
@@ -142,7 +142,7 @@ func (v *verifier) listed(r cluster.Resource, m *metav1.PartialObjectMetadata, w
 		}
 		l.Writers = append(l.Writers, writerOf(entry))
 		if ByHand(entry.Manager) {
-			l.hands = append(l.hands, entry)
+			l.manualManagers = append(l.manualManagers, entry)
 		}
 	}
 	if v.wants(r) && (v.Listing.Keep == nil || v.Listing.Keep(whole)) {

@@ -11,14 +11,14 @@ import (
 	utiljson "k8s.io/apimachinery/pkg/util/json"
 )
 
-// hands are the field managers of tools for manual changes. Applying the repository does not
+// manualManagers are the field managers of tools for manual changes. Applying the repository does not
 // reset fields that are not rendered, for example a manual replica count.
-var hands = []string{"kubectl", "k9s", "Mozilla", "node-fetch", "dashboard", "oc", "curl"}
+var manualManagers = []string{"kubectl", "k9s", "Mozilla", "node-fetch", "dashboard", "oc", "curl"}
 
 // ByHand reports whether a field manager belongs to a tool for manual changes. Web consoles
 // write as the browser or as its library.
 func ByHand(manager string) bool {
-	for _, h := range hands {
+	for _, h := range manualManagers {
 		if manager == h || manager == h+".exe" || strings.HasPrefix(manager, h+"-") {
 			return true
 		}
@@ -26,8 +26,8 @@ func ByHand(manager string) bool {
 	return false
 }
 
-// annotationsOfHands are annotations that kubectl writes for itself.
-var annotationsOfHands = []string{lastAppliedAnnotation}
+// manualAnnotations are annotations that kubectl writes for itself.
+var manualAnnotations = []string{lastAppliedAnnotation}
 
 // setByHand returns the fields that a user set and that desired does not contain, at most this
 // many.
@@ -54,7 +54,7 @@ func sentBy(manager string, live map[string]any) map[string]any {
 		return live
 	}
 	var sent map[string]any
-	text, _, _ := unstructured.NestedString(live, "metadata", "annotations", annotationsOfHands[0])
+	text, _, _ := unstructured.NestedString(live, "metadata", "annotations", manualAnnotations[0])
 	if utiljson.Unmarshal([]byte(text), &sent) != nil || sent["apiVersion"] == nil || sent["apiVersion"] != live["apiVersion"] {
 		return live
 	}
@@ -110,7 +110,7 @@ type hand struct {
 func (h *hand) walk(path []string, fields map[string]any, desired, live, sent any) {
 	for key, below := range fields {
 		at := append(slices.Clone(path), placeOf(key, live))
-		if key == "." || slices.Contains(annotationsOfHands, at[len(at)-1]) || onlyName(key, below) {
+		if key == "." || slices.Contains(manualAnnotations, at[len(at)-1]) || onlyName(key, below) {
 			continue
 		}
 		have, exists := step(key, live, true)

@@ -59,8 +59,8 @@ func TestVerifyHidesCredentials(t *testing.T) {
 		t.Fatal(err)
 	}
 	r := verified(t, objects, verify.Options{})
-	if said := fmt.Sprint(r.Changed); len(r.Changed) != 1 || len(r.Changed[0].Changes) != 3 || strings.Contains(said, "Canary") || !strings.Contains(said, "verbose") {
-		t.Errorf("changed: %s", said)
+	if message := fmt.Sprint(r.Changed); len(r.Changed) != 1 || len(r.Changed[0].Changes) != 3 || strings.Contains(message, "Canary") || !strings.Contains(message, "verbose") {
+		t.Errorf("changed: %s", message)
 	}
 
 	// Without the values of the Secrets, any value may be one of them.

@@ -247,11 +247,11 @@ func TestHealthMustLast(t *testing.T) {
 	objects := []manifests.Object{testenv.Namespace("stable"), testenv.Deployment("stable", "web", 1)}
 	applied(t, objects)
 	disturbed := false
-	var said []string
+	var messages []string
 	started := time.Now()
 	r := verified(t, objects, verify.Options{StableFor: 3 * time.Second, Tell: func(w verify.Wait) {
-		said = append(said, w.For)
-		if !disturbed && len(said) > 1 {
+		messages = append(messages, w.For)
+		if !disturbed && len(messages) > 1 {
 			disturbed = true
 			// Its controller corrects this. The loss of a pod might reach the status only after the
 			// three seconds.
@@ -264,7 +264,7 @@ func TestHealthMustLast(t *testing.T) {
 	if !r.Clean() || r.StableFor != 3*time.Second || time.Since(started) < 3*time.Second {
 		t.Errorf("report %+v after %s", r, time.Since(started))
 	}
-	all := strings.Join(said, "\n")
+	all := strings.Join(messages, "\n")
 	if !strings.Contains(all, "2 objects to stay healthy for 3s") || !strings.Contains(all, "Deployment.apps stable/web is not") {
 		t.Errorf("waited for:\n%s", all)
 	}

@@ -168,11 +168,11 @@ func describesOperator(l *Live) bool {
 func declared(l *Live) bool {
 	switch l.Class {
 	case Expected:
-		return (l.Reason != ownAccess || len(l.hands) > 0) && l.Reason != ofNameless && l.ID != manifests.HookRecord()
+		return (l.Reason != ownAccess || len(l.manualManagers) > 0) && l.Reason != ofNameless && l.ID != manifests.HookRecord()
 	case Derived:
 		return strings.HasPrefix(l.Reason, byTool) || l.Reason == operatorCRD || l.Reason == projectNamespace || describesOperator(l)
 	case System:
-		return len(l.hands) > 0 && !systemKinds[l.ID.GroupKind().String()] || editedAccount(l)
+		return len(l.manualManagers) > 0 && !systemKinds[l.ID.GroupKind().String()] || editedAccount(l)
 	}
 	return l.ID != manifests.HookRecord()
 }

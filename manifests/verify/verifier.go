@@ -113,7 +113,7 @@ func (v *verifier) run(ctx context.Context) error {
 	if err := group.Wait(); err != nil {
 		return err
 	}
-	if err := v.unseen(ctx); err != nil {
+	if err := v.readUnlisted(ctx); err != nil {
 		return err
 	}
 	v.explainUnhealthy(ctx)
@@ -280,8 +280,8 @@ func (v *verifier) check(ctx context.Context, group *errgroup.Group, i int, live
 	return nil
 }
 
-// unseen reads the objects that were not in any list. Most of them are missing.
-func (v *verifier) unseen(ctx context.Context) error {
+// readUnlisted reads the objects that were not in any list. Most of them are missing.
+func (v *verifier) readUnlisted(ctx context.Context) error {
 	group, ctx := errgroup.WithContext(ctx)
 	for i, o := range v.objects {
 		if v.seen[i] {

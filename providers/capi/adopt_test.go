@@ -46,9 +46,9 @@ func TestAdoption(t *testing.T) {
 		if test.adopted {
 			err = errors.Join(err, w.AllowDeletion(t.Context(), inc))
 		}
-		obs, unseen := w.Observe(t.Context(), "fleet", "dev")
-		if err != nil || unseen != nil {
-			t.Fatal(err, unseen)
+		obs, observeErr := w.Observe(t.Context(), "fleet", "dev")
+		if err != nil || observeErr != nil {
+			t.Fatal(err, observeErr)
 		}
 		err = errors.Join(w.refusal(t, m), w.Adopt(t.Context(), m, obs), w.Store.Get(t.Context(), client.ObjectKeyFromObject(live), live))
 		got := fmt.Sprint("owners: ", len(live.GetOwnerReferences()))

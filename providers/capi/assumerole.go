@@ -29,8 +29,8 @@ const (
 	LabelAccess = "refloat.dev/access"
 	// annotationRights is the digest of the rights that an account was created with.
 	annotationRights = "refloat.dev/rights"
-	// lenderManager is the field manager of the accounts.
-	lenderManager = "refloat-access"
+	// accessFieldManager is the field manager of the accounts.
+	accessFieldManager = "refloat-access"
 
 	// tokenLife is the lifetime of a token. It is renewed after four fifths of it.
 	tokenLife = time.Hour
@@ -64,32 +64,32 @@ func (c *Clusters) AssumeRoleWith(ctx context.Context, admin *rest.Config, role 
 	if err != nil {
 		return nil, &NotReadyError{Reason: "BadCredentials", Message: "the kubeconfig has invalid credentials"}
 	}
-	l := &lender{access: access, role: role, rights: rights, now: c.Clock.Now}
+	l := &tokenIssuer{access: access, role: role, rights: rights, now: c.Clock.Now}
 	made, err := l.ensure(ctx)
 	if err != nil {
 		return nil, l.failed(admin, "create", err)
 	}
-	lent := rest.AnonymousClientConfig(admin)
-	lent.QPS, lent.UserAgent = -1, "refloat"
-	lent.WrapTransport = transport.Wrappers(limitAnswers(), transport.ResettableTokenSourceWrapTransport(transport.NewCachedTokenSource(l)))
+	limited := rest.AnonymousClientConfig(admin)
+	limited.QPS, limited.UserAgent = -1, "refloat"
+	limited.WrapTransport = transport.Wrappers(limitAnswers(), transport.ResettableTokenSourceWrapTransport(transport.NewCachedTokenSource(l)))
 	if !made {
-		return lent, nil
+		return limited, nil
 	}
-	if err := l.await(ctx, lent); err != nil {
+	if err := l.await(ctx, limited); err != nil {
 		return nil, l.failed(admin, "use", err)
 	}
-	return lent, nil
+	return limited, nil
 }
 
-// lender creates one account and its tokens.
-type lender struct {
+// tokenIssuer creates one account and its tokens.
+type tokenIssuer struct {
 	access kubernetes.Interface
 	role   Role
 	rights rights
 	now    func() time.Time
 }
 
-func (l *lender) failed(admin *rest.Config, verb string, err error) error {
+func (l *tokenIssuer) failed(admin *rest.Config, verb string, err error) error {
 	if wrong := unproven(err); wrong != nil {
 		return wrong
 	}
@@ -98,7 +98,7 @@ func (l *lender) failed(admin *rest.Config, verb string, err error) error {
 
 // ensure creates the account with the rights of this version of Refloat, if needed. The account is
 // written last, so if it exists, its rights exist, too.
-func (l *lender) ensure(ctx context.Context) (made bool, err error) {
+func (l *tokenIssuer) ensure(ctx context.Context) (made bool, err error) {
 	digest := l.rights.digest()
 	accounts := l.access.CoreV1().ServiceAccounts(metav1.NamespaceSystem)
 	found, err := accounts.Get(ctx, string(l.role), metav1.GetOptions{})
@@ -108,7 +108,7 @@ func (l *lender) ensure(ctx context.Context) (made bool, err error) {
 	if err != nil && !apierrors.IsNotFound(err) {
 		return false, err
 	}
-	o := metav1.ApplyOptions{FieldManager: lenderManager, Force: true}
+	o := metav1.ApplyOptions{FieldManager: accessFieldManager, Force: true}
 	labels := map[string]string{LabelAccess: "true"}
 	rbac := l.access.RbacV1()
 	if len(l.rights.rules) > 0 {
@@ -134,8 +134,8 @@ func (l *lender) ensure(ctx context.Context) (made bool, err error) {
 }
 
 // await waits until the API server applies new rights.
-func (l *lender) await(ctx context.Context, lent *rest.Config) error {
-	bounded := rest.CopyConfig(lent)
+func (l *tokenIssuer) await(ctx context.Context, limited *rest.Config) error {
+	bounded := rest.CopyConfig(limited)
 	bounded.Timeout = probeTimeout
 	account, err := kubernetes.NewForConfig(bounded)
 	if err != nil {
@@ -152,7 +152,7 @@ func (l *lender) await(ctx context.Context, lent *rest.Config) error {
 }
 
 // Token implements oauth2.TokenSource.
-func (l *lender) Token() (*oauth2.Token, error) {
+func (l *tokenIssuer) Token() (*oauth2.Token, error) {
 	ctx, cancel := context.WithTimeout(context.Background(), probeTimeout)
 	defer cancel()
 	request := &authenticationv1.TokenRequest{Spec: authenticationv1.TokenRequestSpec{ExpirationSeconds: ptr.To(int64(tokenLife / time.Second))}}

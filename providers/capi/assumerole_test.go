@@ -85,11 +85,11 @@ func TestLentAccess(t *testing.T) {
 		may(t, assumeRole(t, plane.Config, capi.RoleVerifier), capi.RoleVerifier)
 	})
 	t.Run("deleting the account ends the access", func(t *testing.T) {
-		lent := assumeRole(t, plane.Config, capi.RoleDestroyer)
+		limited := assumeRole(t, plane.Config, capi.RoleDestroyer)
 		if err := admin.CoreV1().ServiceAccounts("kube-system").Delete(t.Context(), "refloat-destroyer", metav1.DeleteOptions{}); err != nil {
 			t.Fatal(err)
 		}
-		_, err := lent.CoreV1().Services("").List(t.Context(), metav1.ListOptions{})
+		_, err := limited.CoreV1().Services("").List(t.Context(), metav1.ListOptions{})
 		if err == nil {
 			t.Error("it still works")
 		}
@@ -107,7 +107,7 @@ func version(t *testing.T, admin kubernetes.Interface) string {
 }
 
 // may tries what each role needs, and what it must not do.
-func may(t *testing.T, lent kubernetes.Interface, role capi.Role) {
+func may(t *testing.T, limited kubernetes.Interface, role capi.Role) {
 	t.Helper()
 	try := func(what string, allowed bool, err error) {
 		t.Helper()
@@ -116,22 +116,22 @@ func may(t *testing.T, lent kubernetes.Interface, role capi.Role) {
 		}
 	}
 	ctx := t.Context()
-	_, err := lent.CoreV1().Namespaces().Get(ctx, "kube-system", metav1.GetOptions{})
+	_, err := limited.CoreV1().Namespaces().Get(ctx, "kube-system", metav1.GetOptions{})
 	try("read kube-system", true, err)
-	try("read /readyz", true, lent.Discovery().RESTClient().Get().AbsPath("/readyz").Do(ctx).Error())
-	_, err = lent.CoreV1().Secrets("kube-system").List(ctx, metav1.ListOptions{})
+	try("read /readyz", true, limited.Discovery().RESTClient().Get().AbsPath("/readyz").Do(ctx).Error())
+	_, err = limited.CoreV1().Secrets("kube-system").List(ctx, metav1.ListOptions{})
 	try("list Secrets", role != capi.RoleDestroyer, err)
-	_, err = lent.CoreV1().ConfigMaps("default").Create(ctx, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{GenerateName: "a-"}}, metav1.CreateOptions{})
+	_, err = limited.CoreV1().ConfigMaps("default").Create(ctx, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{GenerateName: "a-"}}, metav1.CreateOptions{})
 	try("create a ConfigMap", role == capi.RoleApplier, err)
-	try("delete a Service", role != capi.RoleVerifier, lent.CoreV1().Services("default").Delete(ctx, "none", metav1.DeleteOptions{}))
-	try("delete a Namespace", role == capi.RoleApplier, lent.CoreV1().Namespaces().Delete(ctx, "none", metav1.DeleteOptions{}))
-	_, err = lent.RbacV1().ClusterRoles().List(ctx, metav1.ListOptions{})
+	try("delete a Service", role != capi.RoleVerifier, limited.CoreV1().Services("default").Delete(ctx, "none", metav1.DeleteOptions{}))
+	try("delete a Namespace", role == capi.RoleApplier, limited.CoreV1().Namespaces().Delete(ctx, "none", metav1.DeleteOptions{}))
+	_, err = limited.RbacV1().ClusterRoles().List(ctx, metav1.ListOptions{})
 	try("list ClusterRoles", role != capi.RoleDestroyer, err)
 }
 
-// lending starts an API server that has the verifier's account. give returns a token, or writes
+// issuingServer starts an API server that has the verifier's account. give returns a token, or writes
 // another answer. asked gets the credentials of every other request.
-func lending(t *testing.T, give func(http.ResponseWriter) string, asked func(credentials string)) *rest.Config {
+func issuingServer(t *testing.T, give func(http.ResponseWriter) string, asked func(credentials string)) *rest.Config {
 	t.Helper()
 	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "application/json")
@@ -165,7 +165,7 @@ func lending(t *testing.T, give func(http.ResponseWriter) string, asked func(cre
 // that the administrator's credentials are used only for tokens.
 func TestLentTokensAreRenewed(t *testing.T) {
 	tokens, asked := 0, ""
-	admin := lending(t, func(http.ResponseWriter) string {
+	admin := issuingServer(t, func(http.ResponseWriter) string {
 		tokens++
 		return fmt.Sprintf("token-%d", tokens)
 	}, func(credentials string) { asked = credentials })
@@ -207,7 +207,7 @@ func TestLostTokenRequests(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			asks := 0
-			admin := lending(t, func(w http.ResponseWriter) string {
+			admin := issuingServer(t, func(w http.ResponseWriter) string {
 				if asks++; asks == 1 {
 					test.fail(w)
 					return ""

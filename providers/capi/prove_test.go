@@ -159,9 +159,9 @@ func TestProve(t *testing.T) {
 				t.Errorf("got %s\nwant %s, refused: %t", got, test.want, test.refused)
 			}
 			err = w.Delete(t.Context(), inc, stamp, m)
-			obs, unseen := w.Observe(t.Context(), "fleet", "dev")
+			obs, observeErr := w.Observe(t.Context(), "fleet", "dev")
 			if (err != nil) != test.refused || obs.DeletingSince.IsZero() != test.refused {
-				t.Errorf("the deletion: %v, since %s", errors.Join(err, unseen), obs.DeletingSince)
+				t.Errorf("the deletion: %v, since %s", errors.Join(err, observeErr), obs.DeletingSince)
 			}
 		})
 	}

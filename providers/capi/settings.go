@@ -23,8 +23,8 @@ type Setting struct {
 	Flag, Value string
 	// Version is set for workers that have another minor version than the control plane.
 	Version string
-	// Doubt is why a new cluster may come up even if the component refuses the flag, or empty.
-	Doubt string
+	// Caveat is why a new cluster may come up even if the component refuses the flag, or empty.
+	Caveat string
 
 	// field is the JSON pointer of the field that has the flag.
 	field string
@@ -47,7 +47,7 @@ func Settings(sources []Source) (out []Setting) {
 		}
 	}
 	if wanted == "" {
-		doubt(out, "the manifests name no Kubernetes version")
+		addCaveat(out, "the manifests name no Kubernetes version")
 	}
 	return out
 }
@@ -61,7 +61,7 @@ func workerSettings(sources []Source, spec map[string]any, wanted string) []Sett
 		}
 	}
 	if nested.Int(spec, 1, "replicas") == 0 {
-		doubt(out, "no machine uses it now")
+		addCaveat(out, "no machine uses it now")
 	}
 	return out
 }
@@ -75,9 +75,9 @@ func MinorOf(text string) int {
 	return int(v.Minor())
 }
 
-func doubt(settings []Setting, reason string) {
+func addCaveat(settings []Setting, reason string) {
 	for i := range settings {
-		settings[i].Doubt = cmp.Or(settings[i].Doubt, reason)
+		settings[i].Caveat = cmp.Or(settings[i].Caveat, reason)
 	}
 }
 
@@ -137,7 +137,7 @@ func settingsIn(src Source, kind string, content map[string]any) (out []Setting)
 		for _, arg := range args {
 			s := Setting{Source: src, Component: f.component, Flag: arg[0], Value: arg[1], field: root + f.field}
 			if f.field == joinArgs && kind == "KubeadmControlPlane" && nested.Int(content, 1, "spec", "replicas") <= 1 {
-				s.Doubt = "only further machines of the control plane use it"
+				s.Caveat = "only further machines of the control plane use it"
 			}
 			out = append(out, s)
 		}
@@ -147,7 +147,7 @@ func settingsIn(src Source, kind string, content map[string]any) (out []Setting)
 		for _, arg := range gateArguments(gates) {
 			s := Setting{Source: src, Component: "kubelet", Flag: arg[0], Value: arg[1], field: root + "/files"}
 			if !used {
-				s.Doubt = "the kubelet may not read " + nested.String(file, "path")
+				s.Caveat = "the kubelet may not read " + nested.String(file, "path")
 			}
 			out = append(out, s)
 		}

@@ -32,10 +32,10 @@ func classSettings(sources []Source, topology map[string]any) []Setting {
 		}
 	}
 	patches, external := patchesOf(spec, workers)
-	doubtPatched(out, patches, external)
+	addPatchCaveats(out, patches, external)
 	for i, p := range patches {
 		added := p.settings(class)
-		doubtPatched(added, patches[i+1:], external)
+		addPatchCaveats(added, patches[i+1:], external)
 		out = append(out, added...)
 	}
 	return out
@@ -99,16 +99,16 @@ func (p classPatch) settings(class Source) []Setting {
 	content, _ := value.(map[string]any)
 	out := settingsIn(class, p.kind, content)
 	if p.enabledIf != "" {
-		doubt(out, "its patch may be disabled")
+		addCaveat(out, "its patch may be disabled")
 	}
 	return out
 }
 
-// doubtPatched marks the flags that one of the patches may replace or remove.
-func doubtPatched(settings []Setting, patches []classPatch, external bool) {
+// addPatchCaveats marks the flags that one of the patches may replace or remove.
+func addPatchCaveats(settings []Setting, patches []classPatch, external bool) {
 	for i, s := range settings {
 		if external || slices.ContainsFunc(patches, func(p classPatch) bool { return p.mayReplace(s) }) {
-			doubt(settings[i:i+1], "a patch of the ClusterClass may replace it")
+			addCaveat(settings[i:i+1], "a patch of the ClusterClass may replace it")
 		}
 	}
 }

@@ -75,7 +75,7 @@ func TestSettings(t *testing.T) {
 		var got []string
 		for _, s := range capi.Settings(c.sources) {
 			line := strings.TrimSpace(fmt.Sprintf("%s %s=%s %s", s.Component, s.Flag, s.Value, s.Version))
-			if s.Doubt != "" {
+			if s.Caveat != "" {
 				line += "?"
 			}
 			got = append(got, line)

@@ -24,22 +24,22 @@ func TestLabelOfAccess(t *testing.T) {
 func TestRolesInTheCluster(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	lent := map[capi.Role]int{}
+	limited := map[capi.Role]int{}
 	w.r.AssumeRole = func(_ context.Context, admin *rest.Config, role capi.Role, _ ...rbacv1.PolicyRule) (*rest.Config, error) {
-		lent[role]++
+		limited[role]++
 		config := rest.CopyConfig(admin)
 		config.UserAgent = string(role)
 		return config, nil
 	}
-	w.order("first", v1alpha1.OperationRebuild)
+	w.requestRun("first", v1alpha1.OperationRebuild)
 	w.finish("first")
-	if lent[capi.RoleApplier] == 0 || lent[capi.RoleVerifier] == 0 || lent[capi.RoleDestroyer] != 0 {
-		t.Errorf("lent for a rebuild: %v", lent)
+	if limited[capi.RoleApplier] == 0 || limited[capi.RoleVerifier] == 0 || limited[capi.RoleDestroyer] != 0 {
+		t.Errorf("lent for a rebuild: %v", limited)
 	}
-	before := lent[capi.RoleVerifier]
-	w.order("second", v1alpha1.OperationTeardown)
+	before := limited[capi.RoleVerifier]
+	w.requestRun("second", v1alpha1.OperationTeardown)
 	w.finish("second")
-	if lent[capi.RoleDestroyer] == 0 || lent[capi.RoleVerifier] == before {
-		t.Errorf("lent for a teardown: %v", lent)
+	if limited[capi.RoleDestroyer] == 0 || limited[capi.RoleVerifier] == before {
+		t.Errorf("lent for a teardown: %v", limited)
 	}
 }

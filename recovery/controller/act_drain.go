@@ -169,7 +169,7 @@ func (r *Reconciler) giveBack(ctx context.Context, o recovery.Observation, tell 
 	until := record.StartedAt.Add(limit)
 	left := until.Sub(r.Clock.Now())
 	if left <= 0 {
-		return drain.Outcome{Unseen: true, Waiting: "a running controller"}, nil
+		return drain.Outcome{Unreadable: true, Waiting: "a running controller"}, nil
 	}
 	target, err := r.outgoing(ctx, o)
 	if err != nil {

@@ -18,7 +18,7 @@ type action func(context.Context, recovery.Observation, recovery.Decision) error
 func (r *Reconciler) actionTable() map[recovery.Action]action { //nolint:funlen // one table is easier to read
 	return map[recovery.Action]action{
 		// Start and stop.
-		recovery.RememberOrder:   plain(r.history.RememberOrder),
+		recovery.RememberRequest: plain(r.history.RememberRequest),
 		recovery.AddFinalizer:    plain(r.addFinalizer),
 		recovery.TakeLock:        plain(r.locks.Take),
 		recovery.Start:           plain(r.start),

@@ -36,7 +36,7 @@ func TestAdvice(t *testing.T) {
 			w.plan(nil)
 			w.existing(earlier)
 			test.world(w)
-			w.order("run", v1alpha1.OperationTeardown)
+			w.requestRun("run", v1alpha1.OperationTeardown)
 			if test.meanwhile != nil {
 				test.meanwhile(w)
 			}

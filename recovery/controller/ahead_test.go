@@ -49,7 +49,7 @@ func made(run *v1alpha1.RecoveryRun) bool {
 // nothing is applied to it before the old one is gone.
 func TestCreatedAhead(t *testing.T) {
 	w := overlapping(t, nil)
-	w.order("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1alpha1.OperationFailover)
 	w.until("over", "the new cluster", made)
 	w.many("over")
 	if got := w.clusters(); !slices.Equal(got, []string{"dev", "spare"}) || !inPhase(v1alpha1.PhaseFence)(w.run("over")) {
@@ -90,7 +90,7 @@ func TestNotCreatedAhead(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			w := overlapping(t, test.plan)
 			w.engine.sources = test.sources
-			w.order("over", v1alpha1.OperationFailover)
+			w.requestRun("over", v1alpha1.OperationFailover)
 			w.until("over", "the deletion", func(run *v1alpha1.RecoveryRun) bool {
 				return run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil
 			})
@@ -114,7 +114,7 @@ func TestCreatedAheadFails(t *testing.T) {
 		}
 		return nil
 	}
-	w.order("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1alpha1.OperationFailover)
 	w.until("over", "the attempt", func(run *v1alpha1.RecoveryRun) bool {
 		return run.Status.Failover != nil && run.Status.Failover.AheadAt != nil
 	})
@@ -131,14 +131,14 @@ func TestCreatedAheadFails(t *testing.T) {
 // the old one comes back.
 func TestUndoneAfterCreatedAhead(t *testing.T) {
 	w := overlapping(t, nil)
-	w.order("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1alpha1.OperationFailover)
 	w.until("over", "the new cluster", made)
 	spare := w.uid("spare")
 	w.revise("over", func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{Reason: "false alarm"} })
 	w.failsWith("over", "Cancelled", "refloat failover back plan")
 	w.store.HoldDeletion("dev", false)
 	w.must(w.store.Settle(t.Context()))
-	w.order("back", v1alpha1.OperationFailback)
+	w.requestRun("back", v1alpha1.OperationFailback)
 	w.succeeds("back")
 	if got := w.clusters(); !slices.Equal(got, []string{"dev"}) || w.deletes[spare] != 1 || !w.serves("plan", 2) {
 		t.Errorf("clusters %v, deleted %v, %+v serves", got, w.deletes, w.active())
@@ -149,14 +149,14 @@ func TestUndoneAfterCreatedAhead(t *testing.T) {
 // The failover can be requested again, and continues with the cluster that was created early.
 func TestOldSideCameBack(t *testing.T) {
 	w := overlapping(t, nil)
-	w.order("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1alpha1.OperationFailover)
 	w.until("over", "the new cluster", made)
 	spare := w.uid("spare")
 	w.store.HoldDeletion("dev", false)
 	w.must(w.store.Settle(t.Context()))
 	w.existing(capi.Stamp{Run: "gitops", Epoch: 1})
 	w.failsWith("over", "IdentityChanged")
-	w.order("again", v1alpha1.OperationFailover)
+	w.requestRun("again", v1alpha1.OperationFailover)
 	w.succeeds("again")
 	if w.uid("spare") != spare || !w.serves("other", 2) {
 		t.Errorf("clusters %v, %+v serves", w.clusters(), w.active())
@@ -168,7 +168,7 @@ func TestKillAhead(t *testing.T) {
 	begin := func(t *testing.T) *world {
 		w := overlapping(t, nil)
 		w.writes = 0
-		w.order("run", v1alpha1.OperationFailover)
+		w.requestRun("run", v1alpha1.OperationFailover)
 		return w
 	}
 	drive := func(w *world) *v1alpha1.RecoveryRun {

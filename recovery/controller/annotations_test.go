@@ -26,7 +26,7 @@ func TestMalformedAnnotations(t *testing.T) {
 						w = newWorld(t)
 						w.plan(nil)
 						w.existing(earlier)
-						w.order("run", v1alpha1.OperationTeardown)
+						w.requestRun("run", v1alpha1.OperationTeardown)
 					}
 					w.edit("dev", func(c *clusterv1.Cluster) { c.Annotations[key] = value })
 					w.succeeds("run")

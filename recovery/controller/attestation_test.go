@@ -46,7 +46,7 @@ func certifying(t *testing.T, w *world) *attestation.VerifyingKey {
 func TestVerifiedRunIsCertified(t *testing.T) {
 	w := newWorld(t)
 	key := certifying(t, w)
-	w.order("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1alpha1.OperationRebuild)
 	run := w.finish("run")
 	if s := w.engine.settings; !s.Thorough || s.StableFor != 30*time.Second {
 		t.Errorf("settings %+v", s)
@@ -75,7 +75,7 @@ func TestNoAttestationOfADifference(t *testing.T) {
 	w := newWorld(t)
 	certifying(t, w)
 	w.engine.verdict = &report.Verification{Rendered: 3, Matched: 2, Changed: 1}
-	w.order("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1alpha1.OperationRebuild)
 	run := w.finish("run")
 	if run.Status.Failure == nil || len(w.report(run).Attestation) > 0 || run.Status.Verification.AttestationKeyID != "" {
 		t.Errorf("failure %+v, attestation %s", run.Status.Failure, w.report(run).Attestation)
@@ -103,7 +103,7 @@ func TestSigningKeyIsCheckedBeforeAnythingIsDestroyed(t *testing.T) {
 				test.change(held)
 				w.must(w.store.Store.Update(t.Context(), held))
 			}
-			w.order("run", v1alpha1.OperationRebuild)
+			w.requestRun("run", v1alpha1.OperationRebuild)
 			f := w.finish("run").Status.Failure
 			if f == nil || f.Phase != v1alpha1.PhasePreflight || !strings.Contains(f.Message, test.want) || strings.Contains(f.Message, "canary") {
 				t.Errorf("failure %+v, want one in Preflight with %q", f, test.want)
@@ -118,7 +118,7 @@ func TestSigningKeyIsCheckedBeforeAnythingIsDestroyed(t *testing.T) {
 func TestLostSigningKeyCostsOnlyTheAttestation(t *testing.T) {
 	w := newWorld(t)
 	certifying(t, w)
-	w.order("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1alpha1.OperationRebuild)
 	w.until("run", "the cluster", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
 	w.must(w.store.Store.Delete(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "signing"}}))
 	run := w.finish("run")

@@ -75,7 +75,7 @@ func (w *world) verified(name string) {
 	w.must(clusters.MarkApplied(w.t.Context(), inc, metav1.Condition{Type: v1alpha1.ConditionGitStateApplied, Status: metav1.ConditionTrue, Reason: "Verified"}))
 }
 
-func (w *world) orderFor(plan, name string, operation v1alpha1.Operation) {
+func (w *world) requestFor(plan, name string, operation v1alpha1.Operation) {
 	w.t.Helper()
 	w.must(w.store.Store.Create(w.t.Context(), &v1alpha1.RecoveryRun{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
@@ -117,7 +117,7 @@ func TestBudget(t *testing.T) {
 			if test.world != nil {
 				test.world(w)
 			}
-			w.order("run", test.operation)
+			w.requestRun("run", test.operation)
 			if test.reason == "BudgetExceeded" && !strings.Contains(test.says, "0s") {
 				run := w.until("run", "its wait", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Waiting != nil && run.Status.Budget != nil })
 				if s := run.Status.Waiting; !strings.HasPrefix(s.For, "a slot of TeardownBudget nightly: ") || s.Until == nil || s.Until.Sub(s.Since.Time) != time.Hour {
@@ -151,11 +151,11 @@ func TestTurnByTurn(t *testing.T) {
 	w.verified("dev")
 	w.sibling("other", true)
 	w.budget(perHour(1), waitFor(2*time.Hour))
-	w.orderFor("other", "first", v1alpha1.OperationTeardown)
+	w.requestFor("other", "first", v1alpha1.OperationTeardown)
 	if f := w.finish("first").Status.Failure; f != nil {
 		t.Fatalf("%+v", f)
 	}
-	w.order("second", v1alpha1.OperationTeardown)
+	w.requestRun("second", v1alpha1.OperationTeardown)
 	run := w.until("second", "its wait", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Waiting != nil && run.Status.Budget != nil })
 	free := w.run("first").Status.Previous.DeleteRequestedAt.Add(time.Hour)
 	if want := "1 clusters were deleted in the last hour or are about to be (limit 1); the next slot is free at " + free.UTC().Format(time.RFC3339); !strings.Contains(run.Status.Waiting.For, want) {
@@ -183,7 +183,7 @@ func TestTwoRunsWantTheLastSlot(t *testing.T) {
 	w.verified("dev")
 	w.sibling("other", true)
 	w.budget(mostDown("1"))
-	w.orderFor("other", "rival", v1alpha1.OperationTeardown)
+	w.requestFor("other", "rival", v1alpha1.OperationTeardown)
 	raced := false
 	w.fail = func(verb string, o client.Object) error {
 		if _, budget := o.(*v1alpha1.TeardownBudget); !budget || raced || verb != "update status" {
@@ -195,7 +195,7 @@ func TestTwoRunsWantTheLastSlot(t *testing.T) {
 		w.must(w.store.Store.Status().Update(t.Context(), b))
 		return nil
 	}
-	w.order("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1alpha1.OperationTeardown)
 	run := w.until("run", "its wait", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Waiting != nil && run.Status.Budget != nil })
 	if !raced || !strings.Contains(run.Status.Waiting.For, "down or about to be: other") || len(w.deletes) != 0 {
 		t.Errorf("raced %t, waits for %q", raced, run.Status.Waiting.For)
@@ -215,7 +215,7 @@ func TestFreezeDuringApproval(t *testing.T) {
 	w := newWorld(t)
 	w.plan(func(p *v1alpha1.RecoveryPlan) { labeled(p); needsApproval(p) })
 	w.verified("dev")
-	w.orderBy("ada", "run", v1alpha1.OperationTeardown)
+	w.requestBy("ada", "run", v1alpha1.OperationTeardown)
 	run := w.until("run", "the approval", inPhase(v1alpha1.PhaseApproval))
 	w.budget(perHour(0), waitFor(0))
 	w.approve("grace", run, nil)
@@ -231,7 +231,7 @@ func TestBudgetOfAPlanThatIsGone(t *testing.T) {
 	w.plan(func(p *v1alpha1.RecoveryPlan) { labeled(p); needsApproval(p) })
 	w.verified("dev")
 	w.budget(perHour(9))
-	w.orderBy("ada", "run", v1alpha1.OperationTeardown)
+	w.requestBy("ada", "run", v1alpha1.OperationTeardown)
 	run := w.until("run", "the approval", inPhase(v1alpha1.PhaseApproval))
 	w.must(w.store.Store.Delete(t.Context(), &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "plan"}}))
 	w.approve("grace", run, nil)
@@ -249,7 +249,7 @@ func TestKillUnderABudget(t *testing.T) {
 		w.verified("dev")
 		w.sibling("other", false)
 		w.budget(perHour(1), mostDown("1"))
-		w.order("run", v1alpha1.OperationRebuild)
+		w.requestRun("run", v1alpha1.OperationRebuild)
 		return w
 	}
 	// The sibling comes up once the run waits for it.

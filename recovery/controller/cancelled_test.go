@@ -22,7 +22,7 @@ func TestCancelledFailoverContinues(t *testing.T) {
 		w.plan(switches)
 		w.other()
 		old := w.existing(earlier)
-		w.order("over", v1alpha1.OperationFailover)
+		w.requestRun("over", v1alpha1.OperationFailover)
 		return w, old
 	}
 	w, _ := begin(t)
@@ -44,7 +44,7 @@ func TestCancelledFailoverContinues(t *testing.T) {
 					return // it was too late to cancel
 				}
 				w.engine.wrote = map[string]int{}
-				w.order("again", v1alpha1.OperationFailover)
+				w.requestRun("again", v1alpha1.OperationFailover)
 				w.succeeds("again")
 				s := w.active()
 				if s.Plan != "other" || s.Pending != "" || w.deletes[old.UID] != 1 || len(w.deletes) != 1 {
@@ -75,7 +75,7 @@ func TestLateSwitchChangesNothingNewer(t *testing.T) {
 			w.must(w.store.Store.Status().Update(t.Context(), run))
 		}
 	}
-	w.order("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1alpha1.OperationFailover)
 	w.until("over", "the switch", func(*v1alpha1.RecoveryRun) bool { return overtaken })
 	for range 5 {
 		w.step("over")
@@ -107,7 +107,7 @@ func TestSwitchMeetsAConflict(t *testing.T) {
 			w.must(w.store.Store.Update(t.Context(), record))
 		}
 	}
-	w.order("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1alpha1.OperationFailover)
 	w.succeeds("over")
 	w.must(w.store.Store.Get(t.Context(), client.ObjectKeyFromObject(record), record))
 	if record.Data["to"] != "spare" || w.applies != 2 {
@@ -122,7 +122,7 @@ func TestCompletesByTheMark(t *testing.T) {
 	w.plan(switches)
 	w.other()
 	w.existing(earlier)
-	w.order("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1alpha1.OperationFailover)
 	w.until("over", "the new Cluster", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
 	failed := w.run("over")
 	found, err := w.r.Clusters.Observe(t.Context(), namespace, "spare")

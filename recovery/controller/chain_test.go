@@ -63,9 +63,9 @@ func (w *world) refused(name string) {
 func TestReportsAreChained(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.order("one", v1alpha1.OperationDrill)
+	w.requestRun("one", v1alpha1.OperationDrill)
 	w.finish("one")
-	w.order("two", v1alpha1.OperationRebuild)
+	w.requestRun("two", v1alpha1.OperationRebuild)
 	w.finish("two")
 	w.refused("three")
 	w.finish("three")
@@ -100,9 +100,9 @@ func TestChainSurvivesKillAtEveryWrite(t *testing.T) {
 	begin := func(t *testing.T) *world {
 		w := newWorld(t)
 		w.plan(nil)
-		w.order("one", v1alpha1.OperationDrill)
+		w.requestRun("one", v1alpha1.OperationDrill)
 		w.finish("one")
-		w.order("two", v1alpha1.OperationDrill)
+		w.requestRun("two", v1alpha1.OperationDrill)
 		return w
 	}
 	finish := func(w *world) *v1alpha1.RecoveryRun { return w.finish("two") }
@@ -117,7 +117,7 @@ func TestRunsThatFinishAtOnce(t *testing.T) {
 			t.Run(fmt.Sprintf("%s crash=%t", step, crash), func(t *testing.T) {
 				w := newWorld(t)
 				w.plan(nil)
-				w.order("one", v1alpha1.OperationDrill)
+				w.requestRun("one", v1alpha1.OperationDrill)
 				between := false
 				w.fail = func(verb string, o client.Object) error {
 					if between || !atStep(step, verb, o) {
@@ -159,7 +159,7 @@ func atStep(step, verb string, o client.Object) bool {
 func TestLinkThatIsRefused(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.order("one", v1alpha1.OperationDrill)
+	w.requestRun("one", v1alpha1.OperationDrill)
 	w.fail = func(verb string, o client.Object) error {
 		if plan, ok := o.(*v1alpha1.RecoveryPlan); ok && verb == "update status" && plan.Status.Reports != nil && plan.Status.LastRun == nil {
 			return errors.New("the status is read-only today")
@@ -178,11 +178,11 @@ func TestLinkThatIsRefused(t *testing.T) {
 	}
 	w.fail = nil
 	run = w.finish("one")
-	if said := run.Status.Conditions; !strings.Contains(fmt.Sprint(said), "could not be linked") || run.Status.ReportRef == nil {
-		t.Errorf("the conditions do not say so: %+v", said)
+	if message := run.Status.Conditions; !strings.Contains(fmt.Sprint(message), "could not be linked") || run.Status.ReportRef == nil {
+		t.Errorf("the conditions do not say so: %+v", message)
 	}
 	// The next run takes the place, and the report that was not linked is still reported.
-	w.order("two", v1alpha1.OperationDrill)
+	w.requestRun("two", v1alpha1.OperationDrill)
 	w.finish("two")
 	if v := w.verdict(); v.State != report.Broken || len(v.Problems) != 1 || v.Problems[0].Kind != report.Stray || v.Problems[0].Run != "one" {
 		t.Errorf("%+v", v)
@@ -193,7 +193,7 @@ func TestLinkThatIsRefused(t *testing.T) {
 func TestPlanThatIsGone(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.order("one", v1alpha1.OperationDrill)
+	w.requestRun("one", v1alpha1.OperationDrill)
 	w.until("one", "its waves", func(run *v1alpha1.RecoveryRun) bool {
 		current := recovery.Current(run)
 		return current != nil && current.Name == v1alpha1.PhaseCleanup
@@ -208,7 +208,7 @@ func TestPlanThatIsGone(t *testing.T) {
 func TestFinalReportIsNotOverwritten(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.order("one", v1alpha1.OperationDrill)
+	w.requestRun("one", v1alpha1.OperationDrill)
 	run := w.finish("one")
 	if err := w.r.history.StoreInterim(t.Context(), run, func(*report.Report) {}); err == nil {
 		t.Error("an interim report took the place of the final one")
@@ -224,7 +224,7 @@ func TestFinalReportIsNotOverwritten(t *testing.T) {
 func TestStaleLinkIsNotMade(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.order("one", v1alpha1.OperationDrill)
+	w.requestRun("one", v1alpha1.OperationDrill)
 	var late recovery.Observation
 	w.fail = func(verb string, o client.Object) error {
 		if plan, ok := o.(*v1alpha1.RecoveryPlan); ok && verb == "update status" && plan.Status.Reports != nil {

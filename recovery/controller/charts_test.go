@@ -32,7 +32,7 @@ func TestChartsArePinned(t *testing.T) {
 	w.plan(func(p *v1alpha1.RecoveryPlan) {
 		p.Spec.Mirrors = []v1alpha1.Mirror{{From: "oci://quay.io", To: "oci://mirror.example.com/quay", SecretRef: &v1alpha1.LocalSecretReference{Name: "mirror"}}}
 	})
-	w.order("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1alpha1.OperationRebuild)
 	w.store.HoldProvisioning("dev", "wait")
 	w.until("run", "the cluster", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
 	if asked := w.engine.asked; len(asked.Charts)+len(asked.Sources) != 0 || len(asked.BootstrapSecrets) != 1 || string(asked.BootstrapSecrets[0].Data["age.key"]) != "canary" || asked.BootstrapSecrets[0].Namespace != "flux-system" {
@@ -78,7 +78,7 @@ func TestMissingMirrorCredentialsAreFoundInPreflight(t *testing.T) {
 	w.plan(func(p *v1alpha1.RecoveryPlan) {
 		p.Spec.Mirrors = []v1alpha1.Mirror{{From: "oci://quay.io", To: "oci://mirror.example.com", SecretRef: &v1alpha1.LocalSecretReference{Name: "lost"}}}
 	})
-	w.order("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1alpha1.OperationRebuild)
 	if f := w.finish("run").Status.Failure; f == nil || f.Phase != v1alpha1.PhasePreflight || !strings.Contains(f.Message, "spec.mirrors[0].secretRef") {
 		t.Errorf("failure %+v", f)
 	}

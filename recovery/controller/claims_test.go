@@ -17,7 +17,7 @@ import (
 func TestLeaderThatWakes(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.order("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1alpha1.OperationRebuild)
 	w.store.HoldProvisioning("dev", "wait")
 	run := w.until("run", "the cluster", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
 	w.store.HoldProvisioning("dev", "")
@@ -39,7 +39,7 @@ func TestReplacedProcessStartsNoWork(t *testing.T) {
 	for _, phase := range []v1alpha1.Phase{v1alpha1.PhaseSecrets, v1alpha1.PhaseWaves, v1alpha1.PhaseVerify} {
 		w := newWorld(t)
 		w.plan(nil)
-		w.order("run", v1alpha1.OperationRebuild)
+		w.requestRun("run", v1alpha1.OperationRebuild)
 		writes := 0 // when the process was replaced
 		w.r.AssumeRole = func(_ context.Context, admin *rest.Config, _ capi.Role, _ ...rbacv1.PolicyRule) (*rest.Config, error) {
 			if run := w.run("run"); writes == 0 && inPhase(phase)(run) {

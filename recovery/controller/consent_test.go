@@ -22,7 +22,7 @@ func TestDemandForEveryPlan(t *testing.T) {
 	w.replace()
 	w.plan(nil)
 	inc := w.existing(capi.Stamp{Run: "earlier", Epoch: 1})
-	w.orderBy("ada", "run", v1alpha1.OperationTeardown)
+	w.requestBy("ada", "run", v1alpha1.OperationTeardown)
 	run := w.until("run", "approval", inPhase(v1alpha1.PhaseApproval))
 	w.approve("ada", run, nil)
 	for range 5 {
@@ -46,7 +46,7 @@ func TestApprovalsWithoutPolicies(t *testing.T) {
 	binding := &admissionv1.ValidatingAdmissionPolicyBinding{ObjectMeta: metav1.ObjectMeta{Name: "refloat-approver"}}
 	w.must(w.store.Store.Get(t.Context(), client.ObjectKeyFromObject(binding), binding))
 	w.must(w.store.Store.Delete(t.Context(), binding))
-	w.orderBy("ada", "run", v1alpha1.OperationTeardown)
+	w.requestBy("ada", "run", v1alpha1.OperationTeardown)
 	run := w.until("run", "approval", inPhase(v1alpha1.PhaseApproval))
 	w.approve("grace", run, nil)
 	w.until("run", "the reason", func(run *v1alpha1.RecoveryRun) bool {
@@ -76,7 +76,7 @@ func TestApprovalsWithoutPolicies(t *testing.T) {
 	})
 	w.revise("run", func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{Reason: "again"} })
 	w.finish("run")
-	w.orderBy("ada", "second", v1alpha1.OperationTeardown)
+	w.requestBy("ada", "second", v1alpha1.OperationTeardown)
 	w.approve("grace", w.until("second", "approval", inPhase(v1alpha1.PhaseApproval)), nil)
 	if done := w.finish("second"); done.Status.Failure != nil || w.deletes[inc.UID] != 1 {
 		t.Errorf("failure %+v, deletions %v", done.Status.Failure, w.deletes)
@@ -101,7 +101,7 @@ func TestCheckedAgainAfterApproval(t *testing.T) {
 			w := newWorld(t)
 			w.plan(needsApproval)
 			w.existing(earlier)
-			w.orderBy("ada", "run", v1alpha1.OperationRebuild)
+			w.requestBy("ada", "run", v1alpha1.OperationRebuild)
 			run := w.until("run", "approval", inPhase(v1alpha1.PhaseApproval))
 			test.change(w)
 			w.approve("grace", run, nil)

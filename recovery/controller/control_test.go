@@ -13,8 +13,8 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 )
 
-// orderBy creates a run that a user requested.
-func (w *world) orderBy(user, name string, operation v1alpha1.Operation) {
+// requestBy creates a run that a user requested.
+func (w *world) requestBy(user, name string, operation v1alpha1.Operation) {
 	w.t.Helper()
 	w.must(w.store.Store.Create(w.t.Context(), &v1alpha1.RecoveryRun{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
@@ -60,7 +60,7 @@ func TestNothingIsDeletedBeforeApproval(t *testing.T) {
 			w := newWorld(t)
 			w.plan(needsApproval)
 			inc := w.existing(capi.Stamp{Run: "earlier", Epoch: 1})
-			w.orderBy("ada", "run", operation)
+			w.requestBy("ada", "run", operation)
 			run := w.until("run", "approval", inPhase(v1alpha1.PhaseApproval))
 			w.approve("ada", run, nil)
 			w.approve("eve", run, func(a *v1alpha1.RunApproval) { a.Spec.Digest = "sha256:0" })
@@ -90,9 +90,9 @@ func TestNothingIsDeletedBeforeApproval(t *testing.T) {
 func TestNoApprovalWithoutCluster(t *testing.T) {
 	w := newWorld(t)
 	w.plan(needsApproval)
-	w.orderBy("ada", "run", v1alpha1.OperationRebuild)
+	w.requestBy("ada", "run", v1alpha1.OperationRebuild)
 	w.finish("run")
-	w.orderBy("ada", "drill", v1alpha1.OperationDrill)
+	w.requestBy("ada", "drill", v1alpha1.OperationDrill)
 	for _, name := range []string{"run", "drill"} {
 		if done := w.finish(name); done.Status.Failure != nil || done.Status.Approval != nil {
 			t.Errorf("%s: failure %+v, approval %+v", name, done.Status.Failure, done.Status.Approval)
@@ -108,13 +108,13 @@ func TestHeldClusterIsLeftAlone(t *testing.T) {
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "load-test"},
 		Spec:       v1alpha1.HoldSpec{PlanRef: &v1alpha1.PlanReference{Name: "plan"}, Reason: "a load test runs", Until: new(metav1.NewTime(w.clock.Now().Add(time.Hour)))},
 	}))
-	w.order("refused", v1alpha1.OperationTeardown)
+	w.requestRun("refused", v1alpha1.OperationTeardown)
 	f := w.finish("refused").Status.Failure
 	if f == nil || f.Reason != "Held" || !strings.Contains(f.Message, "a load test runs") || len(w.deletes) > 0 {
 		t.Fatalf("failure %+v, deletions %v", f, w.deletes)
 	}
 	w.clock.Step(time.Hour)
-	w.order("later", v1alpha1.OperationTeardown)
+	w.requestRun("later", v1alpha1.OperationTeardown)
 	if f := w.finish("later").Status.Failure; f != nil {
 		t.Errorf("after the hold: %+v", f)
 	}
@@ -124,7 +124,7 @@ func TestSuspendedRunPausesAndContinues(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	inc := w.existing(capi.Stamp{Run: "earlier", Epoch: 1})
-	w.order("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1alpha1.OperationRebuild)
 	w.revise("run", func(s *v1alpha1.RecoveryRunSpec) { s.Suspend = true })
 	w.step("run")
 	w.revise("run", func(s *v1alpha1.RecoveryRunSpec) { s.Suspend = false })
@@ -152,7 +152,7 @@ func TestSuspendedRunPausesAndContinues(t *testing.T) {
 func TestCancelledDrillCleansUp(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.order("run", v1alpha1.OperationDrill)
+	w.requestRun("run", v1alpha1.OperationDrill)
 	w.store.HoldProvisioning(recovery.TargetName(w.run("run"), "dev"), "no quota")
 	w.until("run", "the cluster", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
 	w.revise("run", func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{Reason: "wrong cluster"} })
@@ -181,7 +181,7 @@ func TestApprovalThatIsWithdrawn(t *testing.T) {
 			w.plan(func(p *v1alpha1.RecoveryPlan) { needsApproval(p); labeled(p) })
 			w.existing(earlier)
 			w.budget(perHour(0))
-			w.orderBy("ada", "run", v1alpha1.OperationTeardown)
+			w.requestBy("ada", "run", v1alpha1.OperationTeardown)
 			run := w.until("run", "approval", inPhase(v1alpha1.PhaseApproval))
 			approval := &v1alpha1.RunApproval{}
 			w.approve("grace", run, func(a *v1alpha1.RunApproval) {

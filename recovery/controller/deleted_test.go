@@ -55,10 +55,10 @@ func TestRunIsDeletedAtEveryWrite(t *testing.T) {
 				w := newWorld(t)
 				w.plan(switches)
 				w.other()
-				w.order("first", v1alpha1.OperationRebuild) // the active cluster matches the repository
+				w.requestRun("first", v1alpha1.OperationRebuild) // the active cluster matches the repository
 				w.succeeds("first")
 				w.clock.Step(2 * time.Hour)
-				w.order("run", test.operation)
+				w.requestRun("run", test.operation)
 				return w
 			}, func(_ *testing.T, w *world) { w.again(test.then) })
 		})
@@ -82,7 +82,7 @@ func (w *world) again(operation v1alpha1.Operation) {
 	if operation == v1alpha1.OperationRebuild {
 		w.insist("again")
 	} else {
-		w.order("again", operation)
+		w.requestRun("again", operation)
 	}
 	w.succeeds("again")
 	if s := w.active(); s != nil && (s.Plan != want || s.Pending != "") {

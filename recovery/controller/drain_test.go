@@ -79,7 +79,7 @@ func TestDrainBeforeDeletion(t *testing.T) {
 			at := time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC)
 			w.drains.survey.Newest = at
 			w.drains.survey.Ledger = []drain.Entry{{Kind: drain.LoadBalancer, ID: "192.0.2.1", Object: "Service shop/web"}}
-			w.order("run", operation)
+			w.requestRun("run", operation)
 			run := w.finish("run")
 			inc := run.Status.Previous
 			if operation == v1alpha1.OperationDrill {
@@ -104,7 +104,7 @@ func TestClusterThatDoesNotAnswer(t *testing.T) {
 	w.plan(nil)
 	w.existing(earlier)
 	w.drains.surveyErr = errors.New("connection refused")
-	w.order("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1alpha1.OperationTeardown)
 	run := w.until("run", "the drain to be given up", func(run *v1alpha1.RecoveryRun) bool {
 		return run.Status.Previous != nil && run.Status.Previous.Drain != nil
 	})
@@ -130,17 +130,17 @@ func TestLedgerOfADeadCluster(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
 			w.ready(func(p *v1alpha1.RecoveryPlan) { p.Spec.Teardown.Loss.Policy = v1alpha1.LossWarn })
-			w.order("maker", v1alpha1.OperationRebuild)
+			w.requestRun("maker", v1alpha1.OperationRebuild)
 			inc := access.Incarnation(w.run("maker"), w.succeeds("maker").Status.Target)
 			w.clock.Step(time.Hour)
 			w.drains.survey.Ledger = []drain.Entry{{Kind: drain.LoadBalancer, ID: "192.0.2.1", Object: "Service shop/web"}}
 			w.evaluate()
-			if l := w.planned().Status.Ledger; l == nil || l.ClusterUID != inc.UID || l.Count != 1 || l.Things[0].ID != "192.0.2.1" {
+			if l := w.planned().Status.Ledger; l == nil || l.ClusterUID != inc.UID || l.Count != 1 || l.Resources[0].ID != "192.0.2.1" {
 				t.Fatalf("ledger %+v", l)
 			}
 			dies(w, inc)
 			w.evaluate()
-			w.order("run", v1alpha1.OperationTeardown)
+			w.requestRun("run", v1alpha1.OperationTeardown)
 			run := w.succeeds("run")
 			d := run.Status.Previous.Drain
 			if d == nil || d.Outcome != v1alpha1.DrainUnreachable || d.LeftCount != 1 || d.Left[0].Object != "Service shop/web" || !strings.Contains(d.Message, "last listed at") {
@@ -161,7 +161,7 @@ func TestSurveyMissesOneAnswer(t *testing.T) {
 	w.existing(earlier)
 	w.budget(perHour(0))
 	w.drains.surveyErr = errors.New("connection refused")
-	w.order("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1alpha1.OperationTeardown)
 	w.until("run", "a slot", func(run *v1alpha1.RecoveryRun) bool {
 		return run.Status.Budget != nil && run.Status.Budget.Since != nil
 	})
@@ -181,7 +181,7 @@ func TestDrainOutOfTime(t *testing.T) {
 	w.plan(nil)
 	w.existing(earlier)
 	w.drains.drainErr = errors.New("overloaded")
-	w.order("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1alpha1.OperationTeardown)
 	w.until("run", "the drain", func(run *v1alpha1.RecoveryRun) bool {
 		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "overloaded")
 	})
@@ -199,7 +199,7 @@ func TestDrainThenCancel(t *testing.T) {
 	w.plan(nil)
 	inc := w.existing(earlier)
 	w.drains.drainErr = errors.New("overloaded")
-	w.order("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1alpha1.OperationTeardown)
 	run := w.until("run", "the drain", func(*v1alpha1.RecoveryRun) bool { return len(w.drains.stopped) == 1 })
 	run.Spec.Cancel = &v1alpha1.Cancellation{Reason: "wrong cluster"}
 	w.must(w.store.Store.Update(t.Context(), run))
@@ -220,7 +220,7 @@ func TestDeposedDrain(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	w.existing(earlier)
-	w.order("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1alpha1.OperationTeardown)
 	steps := 0
 	w.fail = func(verb string, _ client.Object) error {
 		if verb != "drain" {
@@ -266,7 +266,7 @@ func TestDrainOfAnotherCluster(t *testing.T) {
 		w.plan(nil)
 		inc := w.existing(earlier)
 		swapped(w, v1alpha1.PhaseTeardown)
-		w.order("run", v1alpha1.OperationTeardown)
+		w.requestRun("run", v1alpha1.OperationTeardown)
 		run := w.finish("run")
 		if f := run.Status.Failure; f == nil || f.Reason != "IdentityChanged" {
 			t.Errorf("failure %+v", f)
@@ -279,7 +279,7 @@ func TestDrainOfAnotherCluster(t *testing.T) {
 		w := newWorld(t)
 		w.plan(nil)
 		swapped(w, v1alpha1.PhaseCleanup)
-		w.order("run", v1alpha1.OperationDrill)
+		w.requestRun("run", v1alpha1.OperationDrill)
 		run := w.finish("run")
 		if d := run.Status.Target.Drain; d == nil || d.Outcome != v1alpha1.DrainSkipped {
 			t.Errorf("drain %+v", d)
@@ -298,7 +298,7 @@ func TestResumeIsTriedAgain(t *testing.T) {
 		w.plan(nil)
 		w.existing(earlier)
 		w.drains.drainErr = errors.New("overloaded")
-		w.order("run", v1alpha1.OperationTeardown)
+		w.requestRun("run", v1alpha1.OperationTeardown)
 		w.until("run", "the drain", func(run *v1alpha1.RecoveryRun) bool {
 			return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "overloaded")
 		})
@@ -328,7 +328,7 @@ func TestHeldInTheMiddleOfADrain(t *testing.T) {
 	w.plan(nil)
 	w.existing(earlier)
 	w.drains.drainErr = errors.New("overloaded")
-	w.order("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1alpha1.OperationTeardown)
 	w.until("run", "the drain", func(run *v1alpha1.RecoveryRun) bool {
 		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "overloaded")
 	})
@@ -346,7 +346,7 @@ func TestSuspendedDrain(t *testing.T) {
 	w.plan(nil)
 	w.existing(earlier)
 	w.drains.drainErr = errors.New("overloaded")
-	w.order("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1alpha1.OperationTeardown)
 	w.until("run", "the drain", func(run *v1alpha1.RecoveryRun) bool {
 		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "overloaded")
 	})

@@ -52,8 +52,8 @@ func TestDrillEndedInAnyPhaseCleansUp(t *testing.T) {
 		"cancelled": {func(w *world) {
 			w.revise("run", func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{Reason: "enough"} })
 		}, v1alpha1.DrillInterrupted, "Cancelled"},
-		"interrupted":   {func(w *world) { w.order("urgent", v1alpha1.OperationRebuild) }, v1alpha1.DrillInterrupted, "Interrupted"},
-		"by a failover": {func(w *world) { w.order("urgent", "Failover") }, v1alpha1.DrillInterrupted, "Interrupted"},
+		"interrupted":   {func(w *world) { w.requestRun("urgent", v1alpha1.OperationRebuild) }, v1alpha1.DrillInterrupted, "Interrupted"},
+		"by a failover": {func(w *world) { w.requestRun("urgent", "Failover") }, v1alpha1.DrillInterrupted, "Interrupted"},
 		"deleted":       {func(w *world) { w.must(w.store.Store.Delete(w.t.Context(), w.run("run"))) }, v1alpha1.DrillInterrupted, "RunDeleted"},
 	}
 	for name, way := range ways {
@@ -64,7 +64,7 @@ func TestDrillEndedInAnyPhaseCleansUp(t *testing.T) {
 					w := newWorld(t)
 					w.plan(nil)
 					inc := w.existing(earlier)
-					w.order("run", v1alpha1.OperationDrill)
+					w.requestRun("run", v1alpha1.OperationDrill)
 					drill := recovery.TargetName(w.stopIn("run", phase), "dev")
 					if replaced {
 						w.replace()
@@ -107,9 +107,9 @@ func TestInterruptedDrillKilledAtEveryWrite(t *testing.T) {
 		w := newWorld(t)
 		w.plan(nil)
 		w.existing(earlier)
-		w.order("run", v1alpha1.OperationDrill)
+		w.requestRun("run", v1alpha1.OperationDrill)
 		w.stopIn("run", v1alpha1.PhaseWaves)
-		w.order("urgent", v1alpha1.OperationRebuild)
+		w.requestRun("urgent", v1alpha1.OperationRebuild)
 		return w
 	}
 	killing{begin: begin, right: func(t *testing.T, w *world, run *v1alpha1.RecoveryRun) {
@@ -128,10 +128,10 @@ func TestUrgentRunNeedNotWaitForCleanup(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	w.existing(earlier)
-	w.order("drill", v1alpha1.OperationDrill)
+	w.requestRun("drill", v1alpha1.OperationDrill)
 	drill := w.stopIn("drill", v1alpha1.PhaseWaves)
 	w.store.HoldDeletion(drill.Status.Target.Name, true)
-	w.order("urgent", v1alpha1.OperationRebuild)
+	w.requestRun("urgent", v1alpha1.OperationRebuild)
 	w.step("urgent")
 	w.until("drill", "cleanup", inPhase(v1alpha1.PhaseCleanup))
 	for range 5 {
@@ -156,9 +156,9 @@ func TestUrgentRunNeedNotWaitForCleanup(t *testing.T) {
 func TestVerifiedDrillIsNotInterrupted(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.order("drill", v1alpha1.OperationDrill)
+	w.requestRun("drill", v1alpha1.OperationDrill)
 	w.stopIn("drill", v1alpha1.PhaseCleanup)
-	w.order("urgent", v1alpha1.OperationRebuild)
+	w.requestRun("urgent", v1alpha1.OperationRebuild)
 	if run := w.finish("drill"); run.Status.Outcome != v1alpha1.DrillSucceeded {
 		t.Errorf("outcome %q: %+v", run.Status.Outcome, run.Status.Failure)
 	}
@@ -170,7 +170,7 @@ func TestDrillWhoseNameIsTaken(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
 			w.plan(nil)
-			w.order("run", v1alpha1.OperationDrill)
+			w.requestRun("run", v1alpha1.OperationDrill)
 			taken := recovery.TargetName(w.run("run"), "dev")
 			m, err := capi.Parse(fake.Sources(taken), taken, namespace)
 			w.must(err)
@@ -193,7 +193,7 @@ func TestDrillWhoseNameIsTaken(t *testing.T) {
 func TestDrillThatMissesItsObjective(t *testing.T) {
 	w := newWorld(t)
 	w.plan(func(p *v1alpha1.RecoveryPlan) { p.Spec.Objective.RecoveryTime = &metav1.Duration{Duration: 1} })
-	w.order("drill", v1alpha1.OperationDrill)
+	w.requestRun("drill", v1alpha1.OperationDrill)
 	if run := w.finish("drill"); run.Status.Outcome != v1alpha1.DrillMissed || run.Status.Failure != nil {
 		t.Errorf("outcome %q, failure %+v", run.Status.Outcome, run.Status.Failure)
 	}
@@ -216,7 +216,7 @@ func TestProfileIsAskedFor(t *testing.T) {
 			w := newWorld(t)
 			w.plan(func(p *v1alpha1.RecoveryPlan) { p.Spec.Drill = test.policy })
 			w.engine.drilled = []drill.Change{{Rule: "LoadBalancer", Change: "is of type ClusterIP"}}
-			w.order("run", test.operation)
+			w.requestRun("run", test.operation)
 			run := w.finish("run")
 			if got := w.engine.asked.Drill != nil; got != test.want {
 				t.Errorf("asked for the profile: %t", got)

@@ -69,7 +69,7 @@ func TestExists(t *testing.T) {
 	if there, err := exists(t.Context(), plan); there || err != nil {
 		t.Errorf("before it was made: %t, %v", there, err)
 	}
-	w.order("up", v1alpha1.OperationRebuild)
+	w.requestRun("up", v1alpha1.OperationRebuild)
 	w.succeeds("up")
 	if there, err := exists(t.Context(), plan); !there || err != nil {
 		t.Errorf("afterwards: %t, %v", there, err)
@@ -129,7 +129,7 @@ func TestFailoverElsewhere(t *testing.T) {
 	w.plan(switches)
 	w.otherElsewhere()
 	w.existing(earlier)
-	w.order("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1alpha1.OperationFailover)
 	run := w.succeeds("over")
 	w.at("", "spare")
 	if p, f := run.Status.Pinned.ManagementUID, run.Status.Failover.FromManagementUID; p != farSystem || f != "" {
@@ -140,7 +140,7 @@ func TestFailoverElsewhere(t *testing.T) {
 	if held.Annotations[capi.AnnotationRun] != string(run.UID) || held.Annotations[capi.AnnotationActive] != "true" {
 		t.Errorf("the Cluster is marked %v", held.Annotations)
 	}
-	w.order("back", v1alpha1.OperationFailback)
+	w.requestRun("back", v1alpha1.OperationFailback)
 	run = w.succeeds("back")
 	w.at("dev", "")
 	if p, f := run.Status.Pinned.ManagementUID, run.Status.Failover.FromManagementUID; p != "" || f != farSystem {
@@ -167,7 +167,7 @@ func TestKillElsewhere(t *testing.T) {
 					w.existingElsewhere()
 				}
 				w.writes = 0
-				w.order("run", operation)
+				w.requestRun("run", operation)
 				return w
 			}
 			there := "dev"
@@ -204,7 +204,7 @@ func TestManagementClusterChanged(t *testing.T) {
 	w.plan(madeElsewhere)
 	w.existingElsewhere()
 	w.far.HoldDeletion("dev", true)
-	w.order("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1alpha1.OperationRebuild)
 	w.until("run", "the deletion", func(run *v1alpha1.RecoveryRun) bool {
 		return run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil && len(w.deletes) == 1
 	})
@@ -242,7 +242,7 @@ func TestLostManagementCluster(t *testing.T) {
 			w.existingElsewhere()
 			w.far.HoldDeletion("dev", true)
 			w.lost = when == nil
-			w.order("over", v1alpha1.OperationFailover)
+			w.requestRun("over", v1alpha1.OperationFailover)
 			if when != nil {
 				w.until("over", "the fence", when)
 				w.lost = true
@@ -282,7 +282,7 @@ func TestNeverAnotherManagementCluster(t *testing.T) {
 	w.plan(nil)
 	inc := w.existing(earlier)
 	w.store.Workload(inc.UID).SetIdentity(farSystem)
-	w.order("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1alpha1.OperationTeardown)
 	w.failsWith("run", "ManagementCluster", "plan other creates its cluster through this one")
 	if !slices.Equal(w.clusters(), []string{"dev"}) {
 		t.Errorf("left are %v", w.clusters())

@@ -47,7 +47,7 @@ func TestPlanMetrics(t *testing.T) {
 	plan := w.planned()
 	plan.Status.Conditions = nil
 	w.must(w.store.Store.Status().Update(t.Context(), plan))
-	w.order("run", v1alpha1.OperationDrill) // no evaluation starts during a run
+	w.requestRun("run", v1alpha1.OperationDrill) // no evaluation starts during a run
 	w.evaluate()
 	if is := w.shown("refloat_plan_recoverable"); len(is) != 0 {
 		t.Errorf("what is not known is shown as %v", is)

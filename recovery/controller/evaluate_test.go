@@ -233,7 +233,7 @@ func TestEvaluationsByTheClock(t *testing.T) {
 	w.evaluate()
 	evaluations(2, "in time")
 
-	w.order("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1alpha1.OperationRebuild)
 	w.clock.Step(time.Hour)
 	if wait := w.evaluate(); wait != time.Minute {
 		t.Errorf("while a run waits: again in %s", wait)
@@ -261,7 +261,7 @@ func TestEvaluationDuringApproval(t *testing.T) {
 	w := newWorld(t)
 	w.ready(func(p *v1alpha1.RecoveryPlan) { p.Spec.Teardown.Policy = v1alpha1.TeardownNeedsApproval })
 	w.verified("dev")
-	w.order("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1alpha1.OperationRebuild)
 	w.until("run", "its approval", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Approval != nil })
 	before := w.engine.renderings
 	w.evaluate()

@@ -46,7 +46,7 @@ func TestExpiredSecretsOfPlan(t *testing.T) {
 		}
 	}
 
-	w.order("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1alpha1.OperationTeardown)
 	if f := w.finish("run").Status.Failure; f == nil || f.Reason != recovery.ReasonUnrecoverable || !strings.Contains(f.Message, "dev-ca expired") || w.uid("dev") != inc.UID {
 		t.Errorf("failure %+v", f)
 	}

@@ -49,12 +49,12 @@ func byHook(p *v1alpha1.RecoveryPlan) {
 	}
 }
 
-func takesOver(operation v1alpha1.Operation) *v1alpha1.FailoverOrder {
+func takesOver(operation v1alpha1.Operation) *v1alpha1.FailoverRequest {
 	switch operation {
 	case v1alpha1.OperationFailover:
-		return &v1alpha1.FailoverOrder{To: v1alpha1.PlanReference{Name: "other"}, Mode: v1alpha1.FailoverUngraceful}
+		return &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: "other"}, Mode: v1alpha1.FailoverUngraceful}
 	case v1alpha1.OperationFailback:
-		return &v1alpha1.FailoverOrder{To: v1alpha1.PlanReference{Name: "plan"}, Mode: v1alpha1.FailoverUngraceful}
+		return &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: "plan"}, Mode: v1alpha1.FailoverUngraceful}
 	}
 	return nil
 }
@@ -128,7 +128,7 @@ func TestFailoverAndBack(t *testing.T) {
 	old := w.existing(earlier)
 	w.engine.lossErr = fmt.Errorf("the cluster does not answer") // the losses are unknown
 
-	w.order("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1alpha1.OperationFailover)
 	run := w.succeeds("over")
 	if got, want := w.phases(run), "Preflight Fence Provision Bootstrap Waves Verify Switch Commit"; got != want {
 		t.Errorf("phases %s, want %s", got, want)
@@ -151,24 +151,24 @@ func TestFailoverAndBack(t *testing.T) {
 	if s := plan.Status.Active; s == nil || s.Plan != "other" || s.Cluster != "spare" || s.UID != w.uid("spare") || s.Epoch != 1 || s.Run != "over" {
 		t.Errorf("the plan says %+v", plan.Status.Active)
 	}
-	if run.Status.Loss == nil || run.Status.Loss.Unseen == "" {
+	if run.Status.Loss == nil || run.Status.Loss.Unreadable == "" {
 		t.Errorf("the unknown loss is not told: %+v", run.Status.Loss)
 	}
 
-	w.order("again", v1alpha1.OperationFailover)
+	w.requestRun("again", v1alpha1.OperationFailover)
 	w.failsWith("again", "AlreadyActive")
-	w.order("back-door", v1alpha1.OperationRebuild)
+	w.requestRun("back-door", v1alpha1.OperationRebuild)
 	w.failsWith("back-door", "NotActive", "refloat failover back plan", "epoch 1")
 
 	w.engine.lossErr = nil
-	w.order("back", v1alpha1.OperationFailback)
+	w.requestRun("back", v1alpha1.OperationFailback)
 	w.succeeds("back")
 	if got := w.clusters(); !slices.Equal(got, []string{"dev"}) || !w.serves("plan", 2) || len(w.posts) != 4 {
 		t.Errorf("clusters %v, %+v serves, %d messages", got, w.active(), len(w.posts))
 	}
-	w.order("rebuild", v1alpha1.OperationRebuild)
+	w.requestRun("rebuild", v1alpha1.OperationRebuild)
 	w.succeeds("rebuild")
-	w.order("nothing", v1alpha1.OperationFailback)
+	w.requestRun("nothing", v1alpha1.OperationFailback)
 	w.failsWith("nothing", "AlreadyActive")
 }
 
@@ -177,14 +177,14 @@ func TestFailoverToItself(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	inc := w.existing(earlier)
-	w.order("lonely", v1alpha1.OperationFailover)
+	w.requestRun("lonely", v1alpha1.OperationFailover)
 	w.failsWith("lonely", "PlanNotFound", "other")
 	w.other()
 	other := &v1alpha1.RecoveryPlan{}
 	w.must(w.store.Store.Get(t.Context(), types.NamespacedName{Namespace: namespace, Name: "other"}, other))
 	other.Spec.Cluster.Name = "dev"
 	w.must(w.store.Store.Update(t.Context(), other))
-	w.order("same", v1alpha1.OperationFailover)
+	w.requestRun("same", v1alpha1.OperationFailover)
 	w.failsWith("same", "SameCluster", "are for the same cluster")
 	if w.uid("dev") != inc.UID || len(w.deletes) > 0 {
 		t.Error("the cluster was touched")
@@ -197,20 +197,20 @@ func TestFailoverToStandby(t *testing.T) {
 	w.plan(switches)
 	w.other()
 	old := w.existing(earlier)
-	w.orderFor("other", "standby", v1alpha1.OperationRebuild)
+	w.requestFor("other", "standby", v1alpha1.OperationRebuild)
 	w.succeeds("standby")
 	spare := w.uid("spare")
 
 	live := w.engine.live
 	w.engine.live = map[string]map[string]bool{}
-	w.order("differs", v1alpha1.OperationFailover)
+	w.requestRun("differs", v1alpha1.OperationFailover)
 	w.failsWith("differs", "StandbyDiffers", "nothing was fenced", "refloat teardown other")
 	w.engine.live = live
 	if w.uid("dev") != old.UID || len(w.deletes) > 0 || w.active() != nil || len(w.posts) > 0 {
 		t.Fatalf("something was touched: deleted %v, %+v serves", w.deletes, w.active())
 	}
 
-	w.order("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1alpha1.OperationFailover)
 	run := w.succeeds("over")
 	if got, want := w.phases(run), "Preflight Fence Verify Switch Commit"; got != want {
 		t.Errorf("phases %s, want %s", got, want)
@@ -231,7 +231,7 @@ func TestGracefulFailover(t *testing.T) {
 		w.must(w.store.Store.Create(t.Context(), &v1alpha1.RecoveryRun{
 			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
 			Spec: v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "plan"}, Operation: v1alpha1.OperationFailover,
-				Failover: &v1alpha1.FailoverOrder{To: v1alpha1.PlanReference{Name: "other"}, Mode: v1alpha1.FailoverGraceful}},
+				Failover: &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: "other"}, Mode: v1alpha1.FailoverGraceful}},
 		}))
 	}
 	graceful("precious")
@@ -278,7 +278,7 @@ func TestDrainedBeforeItIsStopped(t *testing.T) {
 			w.must(w.store.Store.Create(t.Context(), &v1alpha1.RecoveryRun{
 				ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "over"},
 				Spec: v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "plan"}, Operation: v1alpha1.OperationFailover,
-					Failover: &v1alpha1.FailoverOrder{To: v1alpha1.PlanReference{Name: "other"}, Mode: v1alpha1.FailoverGraceful}},
+					Failover: &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: "other"}, Mode: v1alpha1.FailoverGraceful}},
 			}))
 			w.succeeds("over")
 			if outcome() != want {
@@ -294,14 +294,14 @@ func TestCancelBeforeTheFence(t *testing.T) {
 	w.plan(needsApproval)
 	w.other()
 	old := w.existing(earlier)
-	w.orderBy("ada", "over", v1alpha1.OperationFailover)
+	w.requestBy("ada", "over", v1alpha1.OperationFailover)
 	w.until("over", "the question", inPhase(v1alpha1.PhaseApproval))
 	w.revise("over", func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{Reason: "false alarm"} })
 	w.failsWith("over", "Cancelled")
 	if w.uid("dev") != old.UID || w.active() != nil {
 		t.Error("something was touched")
 	}
-	w.orderBy("ada", "rebuild", v1alpha1.OperationTeardown)
+	w.requestBy("ada", "rebuild", v1alpha1.OperationTeardown)
 	w.until("rebuild", "its turn", inPhase(v1alpha1.PhaseApproval))
 }
 
@@ -313,7 +313,7 @@ func TestFailoverContinues(t *testing.T) {
 	w.other()
 	old := w.existing(earlier)
 	w.engine.applyErr = recovery.Faultf("WavesFailed", "Deployment a did not become ready")
-	w.order("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1alpha1.OperationFailover)
 	w.failsWith("over", "WavesFailed")
 	spare := w.uid("spare")
 	w.engine.applyErr = nil
@@ -321,7 +321,7 @@ func TestFailoverContinues(t *testing.T) {
 	for _, live := range w.engine.live {
 		delete(live, "o1") // the last wave was not applied
 	}
-	w.order("go-on", v1alpha1.OperationFailover)
+	w.requestRun("go-on", v1alpha1.OperationFailover)
 	run := w.succeeds("go-on")
 	if got, want := w.phases(run), "Preflight Fence Provision Bootstrap Waves Verify Switch Commit"; got != want {
 		t.Errorf("phases %s, want %s", got, want)
@@ -367,15 +367,15 @@ func TestKillFailover(t *testing.T) {
 				w.other()
 				w.existing(earlier)
 				if test.standby {
-					w.orderFor("other", "standby", v1alpha1.OperationRebuild)
+					w.requestFor("other", "standby", v1alpha1.OperationRebuild)
 					w.succeeds("standby")
 				}
 				if test.before != "" {
-					w.order("before", test.before)
+					w.requestRun("before", test.before)
 					w.succeeds("before")
 				}
 				w.writes = 0
-				w.order("run", test.operation)
+				w.requestRun("run", test.operation)
 				return w
 			}
 			killing{begin: begin, right: func(t *testing.T, w *world, run *v1alpha1.RecoveryRun) {
@@ -395,8 +395,8 @@ func TestDeadClusterIsAskedOnce(t *testing.T) {
 	w.other()
 	w.store.Workload(w.existing(earlier).UID).Stop()
 	w.engine.lossErr = fmt.Errorf("the losses of a dead cluster were checked")
-	w.order("over", v1alpha1.OperationFailover)
-	if loss := w.succeeds("over").Status.Loss; loss == nil || !strings.Contains(loss.Unseen, "it does not answer") {
+	w.requestRun("over", v1alpha1.OperationFailover)
+	if loss := w.succeeds("over").Status.Loss; loss == nil || !strings.Contains(loss.Unreadable, "it does not answer") {
 		t.Errorf("loss %+v", loss)
 	}
 }

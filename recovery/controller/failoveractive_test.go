@@ -25,13 +25,13 @@ func TestUndoLeavesTheStandby(t *testing.T) {
 			w := newWorld(t)
 			w.plan(change)
 			w.other()
-			w.order("first", v1alpha1.OperationRebuild)
+			w.requestRun("first", v1alpha1.OperationRebuild)
 			w.succeeds("first")
 			dev := w.uid("dev")
-			w.orderFor("other", "standby", v1alpha1.OperationRebuild)
+			w.requestFor("other", "standby", v1alpha1.OperationRebuild)
 			w.succeeds("standby")
 			spare := w.uid("spare")
-			w.order("over", v1alpha1.OperationFailover)
+			w.requestRun("over", v1alpha1.OperationFailover)
 			w.fail = func(_ string, o client.Object) error {
 				if o != nil && o.GetName() == "dev" {
 					return errKilled // the Cluster cannot be marked
@@ -42,7 +42,7 @@ func TestUndoLeavesTheStandby(t *testing.T) {
 			w.fail = nil
 			w.revise("over", func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{Reason: "false alarm"} })
 			w.failsWith("over", "Cancelled")
-			w.order("back", v1alpha1.OperationFailback)
+			w.requestRun("back", v1alpha1.OperationFailback)
 			run := w.succeeds("back")
 			if w.uid("spare") != spare || w.uid("dev") != dev || len(w.deletes) > 0 || slices.Contains(w.calls(), "fence") || !w.serves("plan", 2) {
 				t.Errorf("deleted %v, calls %v, %+v serves", w.deletes, w.calls(), w.active())
@@ -65,7 +65,7 @@ func TestActiveForAnother(t *testing.T) {
 		w.plan(nil)
 		w.other()
 		w.existing(earlier)
-		w.order("over", v1alpha1.OperationFailover)
+		w.requestRun("over", v1alpha1.OperationFailover)
 		w.succeeds("over")
 		third := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "third"}, Spec: w.planNow().Spec}
 		third.Spec.Cluster.Name = "third"
@@ -74,7 +74,7 @@ func TestActiveForAnother(t *testing.T) {
 		for from, to := range map[string]string{"third": "other", "other": "third"} {
 			w.must(w.store.Store.Create(t.Context(), &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: from}, Spec: v1alpha1.RecoveryRunSpec{
 				PlanRef: v1alpha1.PlanReference{Name: from}, Operation: v1alpha1.OperationFailover,
-				Failover: &v1alpha1.FailoverOrder{To: v1alpha1.PlanReference{Name: to}, Mode: v1alpha1.FailoverUngraceful},
+				Failover: &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: to}, Mode: v1alpha1.FailoverUngraceful},
 			}}))
 			w.turnedDown(from, "ActiveForAnother")
 		}
@@ -88,7 +88,7 @@ func TestActiveRecordChangedByAnotherRun(t *testing.T) {
 	w.plan(needsApproval)
 	w.other()
 	old := w.existing(earlier)
-	w.orderBy("ada", "over", v1alpha1.OperationFailover)
+	w.requestBy("ada", "over", v1alpha1.OperationFailover)
 	w.until("over", "the question", inPhase(v1alpha1.PhaseApproval))
 	holder, epoch := "third", int32(7)
 	w.must(w.store.Store.Create(t.Context(), &coordinationv1.Lease{
@@ -110,7 +110,7 @@ func TestTeardownOfActiveCluster(t *testing.T) {
 	w.plan(nil)
 	w.other()
 	w.existing(earlier)
-	w.order("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1alpha1.OperationFailover)
 	w.succeeds("over")
 	spare := w.uid("spare")
 	down := func(name, plan, cluster string, change func(*v1alpha1.RecoveryRun)) {
@@ -134,7 +134,7 @@ func TestTeardownOfActiveCluster(t *testing.T) {
 	w.succeeds("again") // a user fixed it, and it is active as before
 	down("down-again", "other", "spare", nil)
 	w.failsWith("down-again", "Active", "cluster spare", "Fail back")
-	w.order("back", v1alpha1.OperationFailback)
+	w.requestRun("back", v1alpha1.OperationFailback)
 	w.succeeds("back")
 	down("primary", "plan", "dev", nil)
 	w.succeeds("primary")
@@ -150,7 +150,7 @@ func TestRebuildByAnotherPlan(t *testing.T) {
 	twin.ResourceVersion, twin.UID, twin.Name = "", "", "twin"
 	w.must(w.store.Store.Create(t.Context(), twin))
 	w.existing(earlier)
-	w.order("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1alpha1.OperationFailover)
 	w.succeeds("over")
 	w.must(w.store.Store.Create(t.Context(), &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "up"},
 		Spec: v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "twin"}, Operation: v1alpha1.OperationRebuild}}))
@@ -193,10 +193,10 @@ func TestStandbyIsVerifiedWithItsInventory(t *testing.T) {
 	w.plan(needsApproval)
 	w.other()
 	w.existing(earlier)
-	w.orderFor("other", "standby", v1alpha1.OperationRebuild)
+	w.requestFor("other", "standby", v1alpha1.OperationRebuild)
 	w.succeeds("standby")
 	w.must(w.r.RecordInventory(t.Context(), namespace, "spare", &verify.Inventory{ClusterID: "spare"}))
-	w.orderBy("ada", "over", v1alpha1.OperationFailover)
+	w.requestBy("ada", "over", v1alpha1.OperationFailover)
 	w.until("over", "the question", inPhase(v1alpha1.PhaseApproval))
 	if w.engine.settings.Inventory == nil {
 		t.Error("the preflight verified the standby without its inventory")

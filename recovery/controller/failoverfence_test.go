@@ -30,7 +30,7 @@ func TestCouldNotFence(t *testing.T) {
 		}
 		return "200 OK", nil
 	}
-	w.order("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1alpha1.OperationFailover)
 	couldNot := func(run *v1alpha1.RecoveryRun) bool {
 		return recovery.AskedUnfenced(run) && run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "--unfenced")
 	}
@@ -88,7 +88,7 @@ func TestFenceHookIsFixed(t *testing.T) {
 	w.hook = func(httpclient.Message) (string, error) {
 		return "", httpclient.Refusal("power.example.com answers 403 Forbidden")
 	}
-	w.order("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1alpha1.OperationFailover)
 	w.until("over", "the question", recovery.AskedUnfenced)
 	for range 10 {
 		w.step("over")
@@ -122,7 +122,7 @@ func TestFenceHookWithoutItsSecret(t *testing.T) {
 		w.hook = nil
 		return "", httpclient.Refusal("power.example.com answers 403 Forbidden")
 	}
-	w.order("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1alpha1.OperationFailover)
 	w.until("over", "the question", recovery.AskedUnfenced)
 	for range 10 {
 		w.step("over")
@@ -155,7 +155,7 @@ func TestWaivedFenceIsTriedAgain(t *testing.T) {
 				late = late || switched > 0
 				return "200 OK", nil
 			}
-			w.order("over", v1alpha1.OperationFailover)
+			w.requestRun("over", v1alpha1.OperationFailover)
 			run := w.until("over", "the question", recovery.AskedUnfenced)
 			asked := run.Status.Failover.Fence.Asked
 			w.must(w.store.Store.Create(t.Context(), &v1alpha1.RunApproval{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "yes"}, Spec: v1alpha1.RunApprovalSpec{
@@ -188,7 +188,7 @@ func TestFenceTakesTooLong(t *testing.T) {
 	w.other()
 	w.existing(earlier)
 	w.edit("dev", func(c *clusterv1.Cluster) { c.Finalizers = append(c.Finalizers, "example.com/stuck") })
-	w.order("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1alpha1.OperationFailover)
 	w.until("over", "the question", recovery.AskedUnfenced)
 	if c := meta.FindStatusCondition(w.run("over").Status.Conditions, v1alpha1.ConditionFenced); c == nil || !strings.Contains(c.Message, "within 1m") {
 		t.Errorf("condition %+v", c)

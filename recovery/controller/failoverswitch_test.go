@@ -32,23 +32,23 @@ func TestSwitchFails(t *testing.T) {
 				}
 				return "200 OK", nil
 			}
-			w.order("over", v1alpha1.OperationFailover)
+			w.requestRun("over", v1alpha1.OperationFailover)
 			w.failsWith("over", "SwitchFailed", "hook switch-pager", "500")
 			if s := w.active(); s.Plan != "plan" || s.Pending != "other" || s.Epoch != 1 {
 				t.Fatalf("%+v serves", s)
 			}
 			w.hook = nil
-			w.order("back-door", v1alpha1.OperationRebuild)
+			w.requestRun("back-door", v1alpha1.OperationRebuild)
 			w.failsWith("back-door", "NotActive", "refloat failover back plan")
 			if undo {
-				w.order("back", v1alpha1.OperationFailback)
+				w.requestRun("back", v1alpha1.OperationFailback)
 				w.succeeds("back")
 				if got := w.clusters(); !slices.Equal(got, []string{"dev"}) || !w.serves("plan", 2) {
 					t.Errorf("clusters %v, %+v serves", got, w.active())
 				}
 				return
 			}
-			w.order("go-on", v1alpha1.OperationFailover)
+			w.requestRun("go-on", v1alpha1.OperationFailover)
 			run := w.succeeds("go-on")
 			if !run.Status.Failover.Standby || !w.serves("other", 2) || w.deletes[old.UID] != 1 || len(w.deletes) != 1 {
 				t.Errorf("%+v serves, deleted %v", w.active(), w.deletes)
@@ -78,7 +78,7 @@ func TestCommitPolicies(t *testing.T) {
 			w.plan(func(p *v1alpha1.RecoveryPlan) { byHook(p); p.Spec.Failover.Commit = test.rule })
 			w.other()
 			w.existing(earlier)
-			w.order("over", v1alpha1.OperationFailover)
+			w.requestRun("over", v1alpha1.OperationFailover)
 			w.until("over", "the decision", func(run *v1alpha1.RecoveryRun) bool {
 				return inPhase(v1alpha1.PhaseCommit)(run) && run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "refloat failover commit over")
 			})
@@ -120,7 +120,7 @@ func TestCommittedRecordIsNotRolledBack(t *testing.T) {
 	})
 	w.other()
 	w.existing(earlier)
-	w.order("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1alpha1.OperationFailover)
 	w.until("over", "the decision", inPhase(v1alpha1.PhaseCommit))
 	w.fail = func(_ string, o client.Object) error {
 		if _, ok := o.(*v1alpha1.RecoveryPlan); ok {
@@ -148,7 +148,7 @@ func TestRollBackToDeletedCluster(t *testing.T) {
 	})
 	w.other()
 	w.existing(earlier)
-	w.order("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1alpha1.OperationFailover)
 	w.until("over", "the decision", inPhase(v1alpha1.PhaseCommit))
 	w.revise("over", func(s *v1alpha1.RecoveryRunSpec) { s.Commit = v1alpha1.DecideRollBack })
 	w.until("over", "the refusal", func(run *v1alpha1.RecoveryRun) bool {
@@ -178,7 +178,7 @@ func TestSwitchByDirectory(t *testing.T) {
 		w.must(w.store.Store.Get(t.Context(), types.NamespacedName{Namespace: namespace, Name: "record"}, held))
 		return held.Data["to"]
 	}
-	w.order("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1alpha1.OperationFailover)
 	run := w.until("over", "the decision", inPhase(v1alpha1.PhaseCommit))
 	if record() != "spare" || w.applies != 1 {
 		t.Errorf("the record leads to %s after %d requests", record(), w.applies)
@@ -215,7 +215,7 @@ func TestSwitchDirectoryRefused(t *testing.T) {
 			w.other()
 			old := w.existing(earlier)
 			w.engine.record = test.record
-			w.order("over", v1alpha1.OperationFailover)
+			w.requestRun("over", v1alpha1.OperationFailover)
 			run := w.failsWith("over", "SwitchInvalid", "record.yaml", test.says)
 			if run.Status.Failure.Phase != v1alpha1.PhasePreflight || w.uid("dev") != old.UID || w.active() != nil || len(w.posts) > 0 || w.applies > 0 {
 				t.Errorf("something was touched in %s", run.Status.Failure.Phase)

@@ -38,7 +38,7 @@ func frozenDeletion(t *testing.T, begin func(*world) (*fake.Management, capi.Inc
 	for frozenAt := 1; ; frozenAt++ {
 		w := newWorld(t)
 		place, inc := begin(w)
-		w.order("run", v1alpha1.OperationTeardown)
+		w.requestRun("run", v1alpha1.OperationTeardown)
 		newer, reads, cancelled := w.r, 0, false
 		deletes := 0
 		slow := interceptor.NewClient(place.Store, interceptor.Funcs{
@@ -123,7 +123,7 @@ func TestDeposedProcessMakesNoCluster(t *testing.T) {
 	for _, operation := range []v1alpha1.Operation{v1alpha1.OperationRebuild, v1alpha1.OperationDrill} {
 		w := newWorld(t)
 		w.plan(nil)
-		w.order("run", operation)
+		w.requestRun("run", operation)
 		deposed, made, others := false, 0, 0
 		slow := interceptor.NewClient(w.store.Store, interceptor.Funcs{
 			Create: func(ctx context.Context, c client.WithWatch, o client.Object, opts ...client.CreateOption) error {

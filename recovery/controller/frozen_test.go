@@ -24,7 +24,7 @@ func madeUpRun(t *testing.T) (*world, *v1alpha1.RecoveryRun) {
 	w := newWorld(t)
 	w.engine.frozen = madeUp()
 	w.plan(func(*v1alpha1.RecoveryPlan) {})
-	w.order("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1alpha1.OperationRebuild)
 	w.store.HoldProvisioning("dev", "wait")
 	return w, w.until("run", "the cluster", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
 }

@@ -47,7 +47,7 @@ func TestIdentityOutlivesItsRun(t *testing.T) {
 		w := newWorld(t)
 		w.plan(keep)
 		w.identity(w.existing(earlier), "ca", "sa")
-		w.order("run", v1alpha1.OperationRebuild)
+		w.requestRun("run", v1alpha1.OperationRebuild)
 		return w
 	}, func(t *testing.T, w *world) {
 		own := &corev1.Secret{}
@@ -72,12 +72,12 @@ func TestIdentityOfAClusterThatGoes(t *testing.T) {
 	})
 	w.identity(w.existing(earlier), "ca", "sa")
 	w.store.HoldDeletion("dev", true)
-	w.order("first", v1alpha1.OperationRebuild)
+	w.requestRun("first", v1alpha1.OperationRebuild)
 	w.until("first", "the deletion", func(*v1alpha1.RecoveryRun) bool { return len(w.deletes) > 0 })
 	w.revise("first", func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{Reason: "no"} })
 	w.failsWith("first", "Cancelled")
 	w.must(w.store.Store.Delete(t.Context(), w.secret("dev-ca")))
-	w.order("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1alpha1.OperationRebuild)
 	w.until("run", "the teardown", inPhase(v1alpha1.PhaseTeardown))
 	w.store.HoldDeletion("dev", false)
 	w.succeeds("run")
@@ -99,10 +99,10 @@ func TestIdentityElsewhere(t *testing.T) {
 		}
 	}
 	exported("of Cluster fleet/dev")
-	w.order("down", v1alpha1.OperationTeardown)
+	w.requestRun("down", v1alpha1.OperationTeardown)
 	w.succeeds("down")
 	exported("the CA keys saved by run down")
-	w.order("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1alpha1.OperationRebuild)
 	w.succeeds("run")
 	w.at("", "dev")
 	w.sameKeys(w.far)

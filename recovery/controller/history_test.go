@@ -18,11 +18,11 @@ func TestOldRunsGo(t *testing.T) {
 	w := newWorld(t)
 	one := int32(1)
 	w.plan(func(p *v1alpha1.RecoveryPlan) { p.Spec.RunHistoryLimit = &one })
-	w.order("maker", v1alpha1.OperationRebuild)
+	w.requestRun("maker", v1alpha1.OperationRebuild)
 	w.succeeds("maker")
 	for _, name := range []string{"first", "second", "third"} {
 		w.clock.Step(48 * time.Hour)
-		w.order(name, v1alpha1.OperationDrill)
+		w.requestRun(name, v1alpha1.OperationDrill)
 		w.succeeds(name)
 	}
 	stored := w.run("third").Status.ReportRef

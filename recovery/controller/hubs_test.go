@@ -39,7 +39,7 @@ func hubWorld(t *testing.T, operation v1alpha1.Operation, hubs ...v1alpha1.Hub) 
 			},
 		}))
 	}
-	w.order("run", operation)
+	w.requestRun("run", operation)
 	return w
 }
 

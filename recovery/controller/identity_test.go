@@ -26,7 +26,7 @@ func TestDrillNeverTakesAnotherClusterForItsOwn(t *testing.T) {
 			drill.SetCreated(w.clock.Now().Add(-time.Hour))
 		}, "OlderCluster"},
 		"the one of another run": {func(w *world, _ capi.Incarnation, drill *fake.Workload) {
-			w.order("other", v1alpha1.OperationDrill)
+			w.requestRun("other", v1alpha1.OperationDrill)
 			other := w.run("other")
 			other.Status.Target = &v1alpha1.Incarnation{Name: "x", KubeSystemUID: "of-other"}
 			w.must(w.store.Store.Status().Update(w.t.Context(), other))
@@ -37,7 +37,7 @@ func TestDrillNeverTakesAnotherClusterForItsOwn(t *testing.T) {
 			w := newWorld(t)
 			w.plan(nil)
 			live := w.existing(earlier)
-			w.order("run", v1alpha1.OperationDrill)
+			w.requestRun("run", v1alpha1.OperationDrill)
 			for range 20 {
 				_ = w.reconcile("run") // waits for the cluster
 				if target := w.run("run").Status.Target; target != nil && target.UID != "" {
@@ -57,7 +57,7 @@ func TestDrillNeverTakesAnotherClusterForItsOwn(t *testing.T) {
 			if got := w.clusters(); len(got) != 2 || len(w.deletes) != 0 {
 				t.Errorf("clusters %v, deleted %v", got, w.deletes)
 			}
-			w.order("next", v1alpha1.OperationDrill)
+			w.requestRun("next", v1alpha1.OperationDrill)
 			w.failsWith("next", "DrillRefused", "of drill run still exists")
 		})
 	}
@@ -77,7 +77,7 @@ func TestDrillMustNotHoldTheLiveAddress(t *testing.T) {
 		sources[1].Object.Object["spec"] = map[string]any{"script": "curl https://api.example.com:6443"}
 		return sources
 	}
-	w.order("run", v1alpha1.OperationDrill)
+	w.requestRun("run", v1alpha1.OperationDrill)
 	run := w.finish("run")
 	if f := run.Status.Failure; f == nil || f.Reason != "BadClusterManifests" || f.Phase != v1alpha1.PhasePreflight {
 		t.Errorf("failure %+v", f)
@@ -88,7 +88,7 @@ func TestRebuildRecordsTheIdentityBefore(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	live := w.existing(earlier)
-	w.order("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1alpha1.OperationRebuild)
 	run := w.finish("run")
 	if got := run.Status.Previous.KubeSystemUID; got != "kube-system-of-"+live.UID {
 		t.Errorf("recorded %q", got)

@@ -124,13 +124,13 @@ func TestImagesAreAskedFor(t *testing.T) {
 	expect("the same day", 0)
 
 	w.engine.state = append(w.engine.state[:3], podWith("db", registry.host+"/private/db:db"), podWith("cache", "bitnami/redis:redis"), podWith("far", "example.com/far:1"), podWith("proxy", "bitnami/nginx:nginx"))
-	w.order("first", v1alpha1.OperationRebuild)
+	w.requestRun("first", v1alpha1.OperationRebuild)
 	w.succeeds("first")
 	expect("after a rebuild", 0)
 
 	registry.platforms.Store("0", "")
 	w.clock.Step(time.Hour)
-	w.order("second", v1alpha1.OperationTeardown)
+	w.requestRun("second", v1alpha1.OperationTeardown)
 	w.failsWith("second", recovery.ReasonUnrecoverable, "Images", "/web:0")
 	registry.platforms.Store("0", "amd64")
 	expect("after the fix", 1)

@@ -31,16 +31,16 @@ func TestInUse(t *testing.T) {
 	if use, err := inUse(t.Context(), w.r.Access, plan, policy); use != "" || err != nil {
 		t.Errorf("without a cluster: %q, %v", use, err)
 	}
-	w.order("first", v1alpha1.OperationRebuild)
+	w.requestRun("first", v1alpha1.OperationRebuild)
 	w.finish("first")
-	var lent []capi.Role
+	var limited []capi.Role
 	w.r.AssumeRole = func(_ context.Context, _ *rest.Config, role capi.Role, _ ...rbacv1.PolicyRule) (*rest.Config, error) {
-		lent = append(lent, role)
+		limited = append(limited, role)
 		return &rest.Config{Host: server.URL}, nil
 	}
 	use, err := inUse(t.Context(), w.r.Access, plan, policy)
-	if !strings.HasPrefix(use, "Job ci/build has run for") || err != nil || len(lent) != 1 || lent[0] != capi.RoleVerifier {
-		t.Errorf("%q, %v, as %v", use, err, lent)
+	if !strings.HasPrefix(use, "Job ci/build has run for") || err != nil || len(limited) != 1 || limited[0] != capi.RoleVerifier {
+		t.Errorf("%q, %v, as %v", use, err, limited)
 	}
 	workload := w.store.Workload(w.uid("dev"))
 	workload.SetIdentity("another")
@@ -51,7 +51,7 @@ func TestInUse(t *testing.T) {
 	if use, err := inUse(t.Context(), w.r.Access, plan, policy); use != "" || err == nil {
 		t.Errorf("a dead cluster: %q, %v", use, err)
 	}
-	if len(lent) != 1 {
-		t.Errorf("lent by a cluster that is not the one: %v", lent)
+	if len(limited) != 1 {
+		t.Errorf("lent by a cluster that is not the one: %v", limited)
 	}
 }

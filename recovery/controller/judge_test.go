@@ -24,10 +24,10 @@ func brokenState(w *world) {
 // TestBlockersKeepTheCluster checks that a blocker of refloat check stops every run that would
 // delete a working cluster, before the cluster is touched.
 func TestBlockersKeepTheCluster(t *testing.T) {
-	ordered := func(change func(*v1alpha1.RecoveryRunSpec)) func(*v1alpha1.RecoveryRunSpec) { return change }
+	requested := func(change func(*v1alpha1.RecoveryRunSpec)) func(*v1alpha1.RecoveryRunSpec) { return change }
 	for name, test := range map[string]struct {
 		operation v1alpha1.Operation
-		order     func(*v1alpha1.RecoveryRunSpec)
+		request   func(*v1alpha1.RecoveryRunSpec)
 		world     func(*world)
 		refused   bool
 	}{
@@ -35,10 +35,10 @@ func TestBlockersKeepTheCluster(t *testing.T) {
 		"teardown": {operation: v1alpha1.OperationTeardown, refused: true},
 		"failover": {operation: v1alpha1.OperationFailover, refused: true},
 		"drill":    {operation: v1alpha1.OperationDrill},
-		"forced": {operation: v1alpha1.OperationRebuild, order: ordered(func(s *v1alpha1.RecoveryRunSpec) {
+		"forced": {operation: v1alpha1.OperationRebuild, request: requested(func(s *v1alpha1.RecoveryRunSpec) {
 			s.RequestedBy, s.Reason, s.Overrides = "ada", "the job is not needed", []v1alpha1.Override{v1alpha1.OverrideUnrecoverable}
 		})},
-		"only holds overridden": {operation: v1alpha1.OperationTeardown, order: ordered(func(s *v1alpha1.RecoveryRunSpec) {
+		"only holds overridden": {operation: v1alpha1.OperationTeardown, request: requested(func(s *v1alpha1.RecoveryRunSpec) {
 			s.RequestedBy, s.Reason, s.Overrides = "ada", "the fair is over", []v1alpha1.Override{v1alpha1.OverrideHolds}
 		}), refused: true},
 		"what could not be looked at": {operation: v1alpha1.OperationRebuild, world: func(w *world) { w.engine.panicsOnLint = true }},
@@ -54,8 +54,8 @@ func TestBlockersKeepTheCluster(t *testing.T) {
 			}
 			run := &v1alpha1.RecoveryRun{Spec: v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "plan"}, Operation: test.operation, Failover: takesOver(test.operation)}}
 			run.Namespace, run.Name = namespace, "run"
-			if test.order != nil {
-				test.order(&run.Spec)
+			if test.request != nil {
+				test.request(&run.Spec)
 			}
 			w.must(w.store.Store.Create(t.Context(), run))
 			run = w.finish("run")
@@ -64,7 +64,7 @@ func TestBlockersKeepTheCluster(t *testing.T) {
 				if f != nil {
 					t.Fatalf("failure %+v", f)
 				}
-				if forced := test.order != nil; forced != (len(run.Status.Blockers) == 1) || forced != strings.Contains(kindsOf(w.report(run).Deviations), "BlockersOverridden") {
+				if forced := test.request != nil; forced != (len(run.Status.Blockers) == 1) || forced != strings.Contains(kindsOf(w.report(run).Deviations), "BlockersOverridden") {
 					t.Errorf("blockers %+v, deviations %+v", run.Status.Blockers, w.report(run).Deviations)
 				}
 				return
@@ -85,7 +85,7 @@ func TestBlockersDoNotKeepUsersFromACluster(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	brokenState(w)
-	w.order("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1alpha1.OperationRebuild)
 	run := w.finish("run")
 	if run.Status.Failure != nil || len(run.Status.Blockers) != 1 || !strings.Contains(kindsOf(w.report(run).Deviations), "BlockersFound") {
 		t.Errorf("failure %+v, blockers %+v", run.Status.Failure, run.Status.Blockers)
@@ -99,16 +99,16 @@ func TestFailedDrillKeepsTheCluster(t *testing.T) {
 	w.plan(nil)
 	w.existing(earlier)
 	w.engine.applyErr = recovery.Faultf("WavesFailed", "Deployment web never became ready")
-	w.order("drill", v1alpha1.OperationDrill)
+	w.requestRun("drill", v1alpha1.OperationDrill)
 	w.finish("drill")
 	w.engine.applyErr, w.engine.commit = nil, strings.Repeat("b", 40)
-	w.order("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1alpha1.OperationRebuild)
 	if f := w.finish("run").Status.Failure; f == nil || f.Reason != recovery.ReasonUnrecoverable || !strings.Contains(f.Message, "run drill could not bring up commit aaaaaaaaaaaa") || !strings.Contains(f.Message, "never became ready") {
 		t.Errorf("failure %+v", f)
 	}
-	w.order("again", v1alpha1.OperationDrill)
+	w.requestRun("again", v1alpha1.OperationDrill)
 	w.finish("again")
-	w.order("last", v1alpha1.OperationRebuild)
+	w.requestRun("last", v1alpha1.OperationRebuild)
 	if f := w.finish("last").Status.Failure; f != nil {
 		t.Errorf("after a drill that succeeded: %+v", f)
 	}
@@ -121,11 +121,11 @@ func TestFailingDrillKeepsTheCluster(t *testing.T) {
 	w.plan(nil)
 	w.existing(earlier)
 	w.engine.applyErr = recovery.Faultf("WavesFailed", "Deployment web never became ready")
-	w.order("drill", v1alpha1.OperationDrill)
+	w.requestRun("drill", v1alpha1.OperationDrill)
 	drill := w.until("drill", "the cleanup", inPhase(v1alpha1.PhaseCleanup))
 	w.store.HoldDeletion(drill.Status.Target.Name, true)
 	w.engine.applyErr = nil
-	w.order("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1alpha1.OperationRebuild)
 	w.until("drill", "the lock", func(_ *v1alpha1.RecoveryRun) bool {
 		w.step("run")
 		return w.run("run").Status.FinishedAt != nil
@@ -146,7 +146,7 @@ func TestFailoverProvesTheOtherCommit(t *testing.T) {
 	w.must(w.store.Store.Get(t.Context(), key, plan))
 	plan.Status.FailedCommit = &v1alpha1.FailedCommit{Commit: strings.Repeat("a", 40), Run: "drill", Message: "it never became ready"}
 	w.must(w.store.Store.Status().Update(t.Context(), plan))
-	w.order("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1alpha1.OperationFailover)
 	w.succeeds("over")
 	w.must(w.store.Store.Get(t.Context(), key, plan))
 	if plan.Status.FailedCommit != nil {
@@ -170,7 +170,7 @@ func TestTeardownNeedsTheSigningKey(t *testing.T) {
 		p.Spec.Verify.Attestation = &v1alpha1.AttestationPolicy{SecretRef: v1alpha1.LocalSecretReference{Name: "key"}}
 	})
 	w.existing(earlier)
-	w.order("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1alpha1.OperationTeardown)
 	if f := w.finish("run").Status.Failure; f == nil || f.Reason != "SecretNotFound" || len(w.deletes) > 0 {
 		t.Errorf("failure %+v", f)
 	}

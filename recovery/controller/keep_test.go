@@ -78,7 +78,7 @@ func TestKeepCAKeys(t *testing.T) {
 		w := newWorld(t)
 		w.plan(keep)
 		w.identity(w.existing(earlier), "ca", "etcd", "proxy", "sa")
-		w.order("run", v1alpha1.OperationRebuild)
+		w.requestRun("run", v1alpha1.OperationRebuild)
 		return w
 	}
 	killing{begin: begin, right: func(t *testing.T, w *world, run *v1alpha1.RecoveryRun) {
@@ -106,7 +106,7 @@ func TestIdentityIsRotated(t *testing.T) {
 			if test.exists {
 				w.identity(w.existing(earlier), "ca", "proxy", "sa")
 			}
-			w.order("run", test.operation)
+			w.requestRun("run", test.operation)
 			run := w.finish("run")
 			if run.Status.Failure != nil || run.Status.CA != nil {
 				t.Errorf("failure %+v, CA keys %+v", run.Status.Failure, run.Status.CA)
@@ -150,7 +150,7 @@ func TestIdentityThatCannotBeKept(t *testing.T) {
 			w := newWorld(t)
 			w.plan(keep)
 			test.world(w, w.existing(earlier))
-			w.order("run", v1alpha1.OperationRebuild)
+			w.requestRun("run", v1alpha1.OperationRebuild)
 			f := w.finish("run").Status.Failure
 			if f == nil || f.Reason != test.reason || f.Phase != v1alpha1.PhasePreflight || !strings.Contains(f.Message, test.says) || strings.Contains(f.Message, "key of") {
 				t.Errorf("failure %+v, want %s that says %q", f, test.reason, test.says)
@@ -173,7 +173,7 @@ func TestIdentityProvidedByUser(t *testing.T) {
 	theirs.ObjectMeta = metav1.ObjectMeta{Namespace: namespace, Name: "dev-ca"}
 	theirs.Type = corev1.SecretTypeOpaque
 	w.must(w.store.Store.Create(t.Context(), theirs))
-	w.order("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1alpha1.OperationRebuild)
 	run := w.finish("run")
 	if run.Status.Failure != nil {
 		t.Fatalf("%+v", run.Status.Failure)
@@ -200,7 +200,7 @@ func TestIdentityThatIsLost(t *testing.T) {
 			w := newWorld(t)
 			w.plan(keep)
 			w.identity(w.existing(earlier), "ca", "sa")
-			w.order("run", v1alpha1.OperationRebuild)
+			w.requestRun("run", v1alpha1.OperationRebuild)
 			w.until("run", "the deletion", func(*v1alpha1.RecoveryRun) bool { return len(w.deletes) > 0 })
 			spoil(w)
 			if f := w.finish("run").Status.Failure; f == nil || f.Reason != "CAKeysLost" || f.Phase != v1alpha1.PhaseProvision {
@@ -231,7 +231,7 @@ func TestIdentityOfAFailedRun(t *testing.T) {
 				}
 				return nil
 			}
-			w.order("first", v1alpha1.OperationRebuild)
+			w.requestRun("first", v1alpha1.OperationRebuild)
 			w.until("first", "the provision", func(run *v1alpha1.RecoveryRun) bool {
 				current := recovery.Current(run)
 				return current != nil && current.Name == v1alpha1.PhaseProvision && current.StartedAt.Add(5*time.Second).Before(w.clock.Now())
@@ -241,7 +241,7 @@ func TestIdentityOfAFailedRun(t *testing.T) {
 				t.Fatalf("failure %+v", f)
 			}
 			w.fail = nil
-			w.order("run", v1alpha1.OperationRebuild)
+			w.requestRun("run", v1alpha1.OperationRebuild)
 			run := w.finish("run")
 			if run.Status.Failure != nil {
 				t.Fatalf("%+v", run.Status.Failure)
@@ -266,7 +266,7 @@ func TestIdentityOutlivesTheCluster(t *testing.T) {
 	}
 	torn := func(w *world) {
 		w.identity(w.existing(earlier), "ca", "sa")
-		w.order("down", v1alpha1.OperationTeardown)
+		w.requestRun("down", v1alpha1.OperationTeardown)
 		if run := w.finish("down"); run.Status.Failure != nil || run.Status.CA == nil {
 			t.Fatalf("teardown: %+v", run.Status)
 		}
@@ -298,7 +298,7 @@ func TestIdentityOutlivesTheCluster(t *testing.T) {
 				step(w)
 				w.clock.Step(2 * time.Second)
 			}
-			w.order("run", v1alpha1.OperationRebuild)
+			w.requestRun("run", v1alpha1.OperationRebuild)
 			run := w.finish("run")
 			if f := run.Status.Failure; f != nil || test.reason != "" {
 				if f == nil || f.Reason != test.reason || f.Phase != v1alpha1.PhasePreflight {

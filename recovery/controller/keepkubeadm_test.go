@@ -24,7 +24,7 @@ func TestKubeadmTakesTheKeptKeys(t *testing.T) {
 			w := newWorld(t)
 			w.plan(test.plan)
 			w.identity(w.existing(earlier), "ca", "etcd", "proxy", "sa")
-			w.order("run", v1alpha1.OperationRebuild)
+			w.requestRun("run", v1alpha1.OperationRebuild)
 			looked := 0
 			w.fail = func(verb string, o client.Object) error {
 				if verb != "create" || o == nil || o.GetObjectKind().GroupVersionKind().Kind != "Cluster" {

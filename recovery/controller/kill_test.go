@@ -22,7 +22,7 @@ func TestKillAtEveryWrite(t *testing.T) {
 				w.other()
 				w.engine.frozen = madeUp()
 				w.existing(capi.Stamp{Run: "earlier", Epoch: 1})
-				w.orderBy("ada", "run", operation)
+				w.requestBy("ada", "run", operation)
 				w.approver = "grace"
 				return w
 			}
@@ -50,7 +50,7 @@ func TestErrorAtEveryWrite(t *testing.T) {
 				w.plan(switches)
 				w.other()
 				w.existing(capi.Stamp{Run: "earlier", Epoch: 1})
-				w.order("run", operation)
+				w.requestRun("run", operation)
 				return w
 			}
 			w := begin(t)

@@ -34,7 +34,7 @@ func leaving(t *testing.T) *world {
 	w.engine.state = []manifests.Object{asking("192.0.2.1")}
 	lb := []drain.Entry{{Kind: drain.LoadBalancer, ID: "192.0.2.1", Object: "Service shop/web"}}
 	w.drains.survey.Ledger, w.drains.out = lb, drain.Outcome{Left: lb, Waiting: "Service shop/web"}
-	w.order("down", v1alpha1.OperationTeardown)
+	w.requestRun("down", v1alpha1.OperationTeardown)
 	if f := w.finish("down").Status.Failure; f != nil {
 		t.Fatalf("the teardown failed: %+v", f)
 	}
@@ -62,14 +62,14 @@ func TestLeftoverCollides(t *testing.T) {
 		"another address":     {change: func(w *world) { w.engine.state = []manifests.Object{asking("192.0.2.2")} }, operation: v1alpha1.OperationRebuild},
 		"waived":              {change: func(w *world) { w.waive(w.clock.Now().Add(time.Hour)) }, operation: v1alpha1.OperationRebuild},
 		"waived, but no more": {change: func(w *world) { w.waive(w.clock.Now()) }, operation: v1alpha1.OperationRebuild, collides: true},
-		"refused once before": {change: func(w *world) { w.order("first", v1alpha1.OperationRebuild); w.finish("first") }, operation: v1alpha1.OperationRebuild, collides: true},
+		"refused once before": {change: func(w *world) { w.requestRun("first", v1alpha1.OperationRebuild); w.finish("first") }, operation: v1alpha1.OperationRebuild, collides: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := leaving(t)
 			if test.change != nil {
 				test.change(w)
 			}
-			w.order("run", test.operation)
+			w.requestRun("run", test.operation)
 			f := w.finish("run").Status.Failure
 			if !test.collides && f != nil || test.collides && (f == nil || f.Reason != "LeftoverCollides" || f.Phase != v1alpha1.PhasePreflight) {
 				t.Fatalf("failure %+v, want a collision: %t", f, test.collides)
@@ -89,7 +89,7 @@ func TestLeftoverCollides(t *testing.T) {
 func TestVerifiedAfterALeftover(t *testing.T) {
 	w := leaving(t)
 	w.waive(w.clock.Now().Add(time.Hour))
-	w.order("up", v1alpha1.OperationRebuild)
+	w.requestRun("up", v1alpha1.OperationRebuild)
 	if f := w.finish("up").Status.Failure; f != nil {
 		t.Fatalf("%+v", f)
 	}
@@ -105,7 +105,7 @@ func TestRetryDespiteALeftover(t *testing.T) {
 	w := leaving(t)
 	w.waive(w.clock.Now().Add(time.Hour))
 	w.engine.applyErr = recovery.Faultf("NotApplied", "Service shop/web failed")
-	w.order("first", v1alpha1.OperationRebuild)
+	w.requestRun("first", v1alpha1.OperationRebuild)
 	w.finish("first")
 	w.engine.applyErr = nil
 	w.waive(w.clock.Now().Add(-time.Hour))

@@ -50,7 +50,7 @@ func TestLateCleanupContinues(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
 			w.plan(nil)
-			w.order("run", v1alpha1.OperationDrill)
+			w.requestRun("run", v1alpha1.OperationDrill)
 			release := hold(w, recovery.TargetName(w.run("run"), "dev"))
 			w.until("run", "the cleanup", func(run *v1alpha1.RecoveryRun) bool {
 				current := recovery.Current(run)
@@ -86,7 +86,7 @@ func TestReportRefused(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
 			w.plan(nil)
-			w.order("run", test.operation)
+			w.requestRun("run", test.operation)
 			w.engine.applyErr = test.applyErr
 			w.fail = func(_ string, o client.Object) error {
 				if _, held := o.(*corev1.ConfigMap); held && o.GetName() == "run-report" {
@@ -118,7 +118,7 @@ func TestReportRefused(t *testing.T) {
 func TestNoRoomForDetails(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.order("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1alpha1.OperationRebuild)
 	w.fail = func(_ string, o client.Object) error {
 		if _, held := o.(*corev1.ConfigMap); held && o.GetName() == "run-report" {
 			return errors.New("exceeded quota")
@@ -141,7 +141,7 @@ func TestNoRoomForDetails(t *testing.T) {
 func TestLateActionThatFails(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.order("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1alpha1.OperationRebuild)
 	w.engine.secretsErr = errors.New("no answer")
 	w.until("run", "the bootstrap Secrets", func(run *v1alpha1.RecoveryRun) bool {
 		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "no answer")
@@ -160,7 +160,7 @@ func TestMarkRefused(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
 			w.plan(nil)
-			w.order("run", v1alpha1.OperationRebuild)
+			w.requestRun("run", v1alpha1.OperationRebuild)
 			w.fail = func(verb string, o client.Object) error {
 				if _, cluster := o.(*clusterv1.Cluster); cluster && strings.HasSuffix(verb, " status") {
 					return refusal
@@ -202,7 +202,7 @@ func TestClusterThatSettles(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
 			w.plan(nil)
-			w.order("run", v1alpha1.OperationRebuild)
+			w.requestRun("run", v1alpha1.OperationRebuild)
 			w.engine.verdicts, w.engine.verdict = test.verdicts, test.last
 			run := w.until("run", "the mismatch to be told", func(run *v1alpha1.RecoveryRun) bool {
 				return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "retrying: the cluster does not match Git") &&
@@ -241,7 +241,7 @@ func TestLimitAfterDeletion(t *testing.T) {
 	w := newWorld(t)
 	w.plan(func(*v1alpha1.RecoveryPlan) {})
 	w.existing(capi.Stamp{Run: "earlier", Epoch: 1})
-	w.order("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1alpha1.OperationRebuild)
 	w.store.HoldProvisioning("dev", "wait")
 	w.until("run", "the new cluster", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
 	w.replace()

@@ -76,7 +76,7 @@ func TestLossBeforeDeletion(t *testing.T) {
 			if test.world != nil {
 				test.world(w)
 			}
-			w.order("run", test.operation)
+			w.requestRun("run", test.operation)
 			run := w.finish("run")
 			if f := run.Status.Failure; test.reason == "" && f != nil || test.reason != "" && (f == nil || f.Reason != test.reason || f.Phase != v1alpha1.PhasePreflight || !strings.Contains(f.Message, test.says)) {
 				t.Fatalf("failure %+v, want %q that says %q", f, test.reason, test.says)
@@ -100,7 +100,7 @@ func TestOneMissedAnswerIsNotDead(t *testing.T) {
 	w.plan(policy(func(l *v1alpha1.LossPolicy) { l.Unreachable = v1alpha1.UnreachableAllowRebuild }))
 	w.existing(earlier)
 	w.engine.lossErr = errors.New("connection refused")
-	w.order("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1alpha1.OperationRebuild)
 	w.until("run", "another try", func(run *v1alpha1.RecoveryRun) bool {
 		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "connection refused")
 	})
@@ -118,7 +118,7 @@ func TestSilenceCountsFromItsBeginning(t *testing.T) {
 	w.existing(earlier)
 	w.engine.onRender = func(int) error { w.clock.Step(recovery.SilentPatience + time.Second); return nil }
 	w.engine.lossErr = errors.New("connection refused")
-	w.order("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1alpha1.OperationTeardown)
 	w.until("run", "another try", func(run *v1alpha1.RecoveryRun) bool {
 		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "connection refused")
 	})
@@ -165,7 +165,7 @@ func TestAcceptedLoss(t *testing.T) {
 					w.must(w.store.Store.Update(t.Context(), held))
 				}
 			}
-			w.order("run", v1alpha1.OperationTeardown)
+			w.requestRun("run", v1alpha1.OperationTeardown)
 			run := w.finish("run")
 			accepted := w.engine.asksFor.Rules.Accepted
 			if (accepted != nil) != test.counts || test.counts && (accepted.Reason != "known" || len(accepted.Items) != 2) {
@@ -190,7 +190,7 @@ func TestRulesOfAPlan(t *testing.T) {
 		}
 	}))
 	w.existing(earlier)
-	w.order("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1alpha1.OperationTeardown)
 	w.finish("run")
 	got := w.engine.asksFor
 	if got.Rules.MaxBackupAge != time.Hour || got.Rules.DisposableData != "nothing but caches" || len(got.Rules.Waivers) != 1 ||

@@ -20,7 +20,7 @@ func decided(t *testing.T, operation v1alpha1.Operation, after time.Duration, pl
 		}
 	})
 	w.existing(earlier)
-	w.orderBy("ada", "run", operation)
+	w.requestBy("ada", "run", operation)
 	run := w.until("run", "the approval", inPhase(v1alpha1.PhaseApproval))
 	if meanwhile != nil {
 		meanwhile(w)
@@ -110,7 +110,7 @@ func TestRevivedDuringApproval(t *testing.T) {
 	w.existing(earlier)
 	cluster := w.store.Workload(w.uid("dev"))
 	cluster.SetDown(true)
-	w.orderBy("ada", "run", v1alpha1.OperationRebuild)
+	w.requestBy("ada", "run", v1alpha1.OperationRebuild)
 	run := w.until("run", "the approval", inPhase(v1alpha1.PhaseApproval))
 	w.engine.loss = losing()
 	w.clock.Step(20 * time.Hour)
@@ -133,7 +133,7 @@ func TestMissedInThePreflight(t *testing.T) {
 	cluster := w.store.Workload(w.uid("dev"))
 	cluster.SetDown(true)
 	w.engine.onRender = func(int) error { cluster.SetDown(false); return nil }
-	w.order("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1alpha1.OperationTeardown)
 	run := w.finish("run")
 	if p := run.Status.Previous; run.Status.Failure != nil || p.KubeSystemUID == "" || p.Drain == nil || p.Drain.Outcome != v1alpha1.DrainComplete {
 		t.Errorf("failure %+v, previous %+v", run.Status.Failure, p)
@@ -146,7 +146,7 @@ func TestLargeCluster(t *testing.T) {
 	w.plan(nil)
 	w.existing(earlier)
 	w.engine.onLook = func() { w.clock.Step(150 * time.Second) }
-	w.order("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1alpha1.OperationTeardown)
 	if f := w.finish("run").Status.Failure; f != nil || w.engine.looks != 2 {
 		t.Errorf("failure %+v after %d looks", f, w.engine.looks)
 	}

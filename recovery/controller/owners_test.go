@@ -49,7 +49,7 @@ func (w *world) owner() *owners.Owner {
 func TestOwnerIsResumedAfterEveryKill(t *testing.T) {
 	begin := func(t *testing.T) *world {
 		w := fluxWorld(t, "{}")
-		w.order("run", v1alpha1.OperationRebuild)
+		w.requestRun("run", v1alpha1.OperationRebuild)
 		return w
 	}
 	killing{begin: begin, right: func(t *testing.T, w *world, run *v1alpha1.RecoveryRun) {
@@ -66,7 +66,7 @@ func TestOwnerIsResumedAfterEveryKill(t *testing.T) {
 
 func TestOwnerThatAUserSuspendedStaysSuspended(t *testing.T) {
 	w := fluxWorld(t, "{suspend: true}")
-	w.order("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1alpha1.OperationRebuild)
 	if w.succeeds("run"); w.owner().GetResourceVersion() != "1" {
 		t.Errorf("the Kustomization was changed: %v", w.owner())
 	}
@@ -88,7 +88,7 @@ func TestOwnerThatCannotBeSuspendedStopsTheRun(t *testing.T) {
 	} {
 		w := fluxWorld(t, "{}")
 		change(w)
-		w.order("run", v1alpha1.OperationTeardown)
+		w.requestRun("run", v1alpha1.OperationTeardown)
 		if f := w.finish("run").Status.Failure; f == nil || f.Phase != v1alpha1.PhasePreflight || !strings.Contains(f.Message, want) || len(w.deletes) > 0 || w.owner().Suspended() {
 			t.Errorf("%+v, want %q", f, want)
 		}
@@ -98,7 +98,7 @@ func TestOwnerThatCannotBeSuspendedStopsTheRun(t *testing.T) {
 func TestDeletionWaitsForABusyOwner(t *testing.T) {
 	w := fluxWorld(t, "{}")
 	w.must(w.store.Store.Patch(t.Context(), w.owner().Unstructured, client.RawPatch(types.MergePatchType, []byte(`{"status":{"lastHandledReconcileAt":null}}`))))
-	w.order("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1alpha1.OperationTeardown)
 	w.succeeds("run")
 	if s := w.run("run").Status; s.Previous.DeleteRequestedAt.Sub(s.StartedAt.Time) < busyPatience {
 		t.Errorf("the run started at %v and deleted at %v", s.StartedAt, s.Previous.DeleteRequestedAt)

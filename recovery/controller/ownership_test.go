@@ -44,7 +44,7 @@ func (w *world) refusedBoth(plan string, operation v1alpha1.Operation, reason, s
 		w.t.Errorf("refloat check %s: %v, want a blocker with %q", plan, v.Blockers, says)
 	}
 	name := fmt.Sprint("refused-", w.writes)
-	w.orderFor(plan, name, operation)
+	w.requestFor(plan, name, operation)
 	if run := w.turnedDown(name, reason); run.Status.Failure == nil || !strings.Contains(run.Status.Failure.Message, says) {
 		w.t.Errorf("the run: %+v, want %q", run.Status.Failure, says)
 	}
@@ -55,19 +55,19 @@ func (w *world) refusedBoth(plan string, operation v1alpha1.Operation, reason, s
 func TestCopiedPlan(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.order("first", v1alpha1.OperationRebuild)
+	w.requestRun("first", v1alpha1.OperationRebuild)
 	w.succeeds("first")
 	w.copyPlan("copy")
 	w.refusedBoth("copy", v1alpha1.OperationTeardown, "ForeignCluster", "belongs to plan plan")
 
-	w.order("night", v1alpha1.OperationTeardown)
+	w.requestRun("night", v1alpha1.OperationTeardown)
 	deleted := w.report(w.succeeds("night")).Deleted
 	if !slices.Contains(deleted, "FakeControlPlane dev (created)") {
 		t.Errorf("the report lists %v", deleted)
 	}
 	w.refusedBoth("copy", v1alpha1.OperationRebuild, "ForeignCluster", "is down, and belongs to plan plan")
 
-	w.order("morning", v1alpha1.OperationRebuild)
+	w.requestRun("morning", v1alpha1.OperationRebuild)
 	w.succeeds("morning")
 	w.edit("dev", func(c *clusterv1.Cluster) { delete(c.Annotations, capi.AnnotationPlan) })
 	w.refusedBoth("plan", v1alpha1.OperationTeardown, "ForeignCluster", "names no plan, and plan copy is also for it")
@@ -78,7 +78,7 @@ func TestCopiedPlan(t *testing.T) {
 		t.Errorf("refloat check lists %v, and the report listed %v", listed, deleted)
 	}
 	for name, operation := range []v1alpha1.Operation{v1alpha1.OperationTeardown, v1alpha1.OperationRebuild} {
-		w.orderFor("copy", fmt.Sprint("handed-", name), operation)
+		w.requestFor("copy", fmt.Sprint("handed-", name), operation)
 		w.succeeds(fmt.Sprint("handed-", name))
 	}
 }
@@ -101,7 +101,7 @@ func TestReferenceToAnotherCluster(t *testing.T) {
 	w.engine.sources = nil
 	w.edit("dev", func(c *clusterv1.Cluster) { c.Spec.ControlPlaneRef.Name = "prod" })
 	w.refusedBoth("plan", v1alpha1.OperationTeardown, capi.ReasonNotOwned, "it belongs to Cluster prod")
-	w.order("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1alpha1.OperationFailover)
 	if run := w.turnedDown("over", capi.ReasonNotOwned); run.Status.Failover.Epoch != 0 {
 		t.Error("the failover began")
 	}
@@ -132,7 +132,7 @@ func TestProofRightBeforeTheDeletion(t *testing.T) {
 	w.plan(nil)
 	w.existing(earlier)
 	w.verified("spare")
-	w.order("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1alpha1.OperationTeardown)
 	w.fail = func(_ string, o client.Object) error {
 		if run, ok := o.(*v1alpha1.RecoveryRun); ok && run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil {
 			w.edit("dev", func(c *clusterv1.Cluster) { c.Spec.ControlPlaneRef.Name = "spare" })
@@ -152,7 +152,7 @@ func TestRecordsOutliveThePlan(t *testing.T) {
 	w.other()
 	w.existing(earlier)
 	w.hold("plan")
-	w.order("down", v1alpha1.OperationTeardown)
+	w.requestRun("down", v1alpha1.OperationTeardown)
 	w.turnedDown("down", v1alpha1.ReasonHeld)
 	w.must(w.store.Store.DeleteAllOf(t.Context(), &v1alpha1.Hold{}, client.InNamespace(namespace)))
 	w.must(w.store.Store.Delete(t.Context(), w.run("down")))
@@ -160,17 +160,17 @@ func TestRecordsOutliveThePlan(t *testing.T) {
 	old := w.planNow()
 	w.must(w.store.Store.Delete(t.Context(), old))
 	w.must(w.store.Store.Create(t.Context(), &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "plan"}, Spec: old.Spec}))
-	w.order("down", v1alpha1.OperationTeardown)
-	w.turnedDown("down", gates.ReasonOrderedBefore)
+	w.requestRun("down", v1alpha1.OperationTeardown)
+	w.turnedDown("down", gates.ReasonDuplicateRun)
 
-	w.order("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1alpha1.OperationFailover)
 	w.succeeds("over")
 	w.copyPlan("renamed")
 	w.must(w.store.Store.Delete(t.Context(), w.planNow()))
 	w.refusedBoth("renamed", v1alpha1.OperationRebuild, "NotActive", "plan other has been active for plan renamed")
 	w.must(w.store.Store.Create(t.Context(), &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "back"}, Spec: v1alpha1.RecoveryRunSpec{
 		PlanRef: v1alpha1.PlanReference{Name: "renamed"}, Operation: v1alpha1.OperationFailback,
-		Failover: &v1alpha1.FailoverOrder{To: v1alpha1.PlanReference{Name: "renamed"}, Mode: v1alpha1.FailoverUngraceful},
+		Failover: &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: "renamed"}, Mode: v1alpha1.FailoverUngraceful},
 	}}))
 	w.succeeds("back")
 	if got := w.clusters(); !slices.Equal(got, []string{"dev"}) {
@@ -185,7 +185,7 @@ func TestFailbackFencesTheActiveCluster(t *testing.T) {
 	w.plan(nil)
 	w.other()
 	w.existing(earlier)
-	w.order("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1alpha1.OperationFailover)
 	w.succeeds("over")
 
 	standby := &v1alpha1.RecoveryPlan{}
@@ -193,18 +193,18 @@ func TestFailbackFencesTheActiveCluster(t *testing.T) {
 	renamed := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "renamed"}, Spec: *standby.Spec.DeepCopy()}
 	standby.Spec.Cluster.Name = "typo"
 	w.must(w.store.Store.Update(t.Context(), standby))
-	w.order("with-a-typo", v1alpha1.OperationFailback)
+	w.requestRun("with-a-typo", v1alpha1.OperationFailback)
 	w.turnedDown("with-a-typo", "PlanNotFound")
 
 	w.must(w.store.Store.Create(t.Context(), renamed))
 	if got := w.active().Plan; got != renamed.Name {
 		t.Errorf("refloat failover back would ask to confirm the cluster of plan %s", got)
 	}
-	w.order("not-handed-over", v1alpha1.OperationFailback)
+	w.requestRun("not-handed-over", v1alpha1.OperationFailback)
 	w.turnedDown("not-handed-over", "ForeignCluster")
 
 	w.edit("spare", func(c *clusterv1.Cluster) { c.Annotations[capi.AnnotationPlan] = renamed.Name })
-	w.order("back", v1alpha1.OperationFailback)
+	w.requestRun("back", v1alpha1.OperationFailback)
 	w.succeeds("back")
 	if got := w.clusters(); !slices.Equal(got, []string{"dev"}) {
 		t.Errorf("clusters after the failback: %v", got)
@@ -217,7 +217,7 @@ func TestFencedClusterStaysDown(t *testing.T) {
 	w.plan(nil)
 	w.other()
 	w.existing(earlier)
-	w.order("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1alpha1.OperationFailover)
 	w.succeeds("over")
 
 	third := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "third"}, Spec: w.planNow().Spec}
@@ -225,7 +225,7 @@ func TestFencedClusterStaysDown(t *testing.T) {
 	w.must(w.store.Store.Create(t.Context(), third))
 	w.must(w.store.Store.Create(t.Context(), &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "to-fenced"}, Spec: v1alpha1.RecoveryRunSpec{
 		PlanRef: v1alpha1.PlanReference{Name: third.Name}, Operation: v1alpha1.OperationFailover,
-		Failover: &v1alpha1.FailoverOrder{To: v1alpha1.PlanReference{Name: "plan"}, Mode: v1alpha1.FailoverUngraceful},
+		Failover: &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: "plan"}, Mode: v1alpha1.FailoverUngraceful},
 	}}))
 	w.turnedDown("to-fenced", "NotActive")
 
@@ -233,7 +233,7 @@ func TestFencedClusterStaysDown(t *testing.T) {
 	renamed.Spec.Cluster.Name = "next"
 	w.must(w.store.Store.Update(t.Context(), renamed))
 	w.refusedBoth("plan", v1alpha1.OperationRebuild, "NotActive", "whose spec.cluster.name was dev then")
-	w.order("back", v1alpha1.OperationFailback)
+	w.requestRun("back", v1alpha1.OperationFailback)
 	w.turnedDown("back", "NotActive")
 }
 
@@ -243,14 +243,14 @@ func TestPlanHasOneCluster(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	w.other()
-	w.order("first", v1alpha1.OperationRebuild)
+	w.requestRun("first", v1alpha1.OperationRebuild)
 	w.succeeds("first")
 	plan := w.planNow()
 	plan.Spec.Cluster.Name = "typo"
 	w.must(w.store.Store.Update(t.Context(), plan))
 	w.refusedBoth("plan", v1alpha1.OperationRebuild, "ClusterRenamed", "Set it to dev again")
 	w.refusedBoth("plan", v1alpha1.OperationTeardown, "ClusterRenamed", "Set it to dev again")
-	w.order("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1alpha1.OperationFailover)
 	w.turnedDown("over", "ClusterRenamed")
 }
 
@@ -268,9 +268,9 @@ func TestQuotaHasRoomForTheNextCluster(t *testing.T) {
 
 	quota.Status.Used = clusters(1)
 	w.must(w.store.Store.Update(t.Context(), quota))
-	w.order("drill", v1alpha1.OperationDrill)
+	w.requestRun("drill", v1alpha1.OperationDrill)
 	w.turnedDown("drill", capi.ReasonQuota)
-	w.order("full", v1alpha1.OperationRebuild)
+	w.requestRun("full", v1alpha1.OperationRebuild)
 	w.succeeds("full")
 }
 
@@ -321,7 +321,7 @@ func TestRotate(t *testing.T) {
 	held.OwnerReferences = []metav1.OwnerReference{{APIVersion: clusterv1.GroupVersion.String(), Kind: "Cluster", Name: "dev", UID: old.UID}}
 	w.must(w.store.Store.Update(t.Context(), held))
 	w.clock.Step(time.Minute)
-	w.order("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1alpha1.OperationRebuild)
 	w.stopIn("run", v1alpha1.PhaseProvision)
 	w.must(w.store.Store.Create(t.Context(), planted))
 	w.failsWith("run", capi.ReasonNotRotated, "has the CA of the old one")
@@ -337,7 +337,7 @@ func TestCheckWarnsOfARefusedDrill(t *testing.T) {
 		}
 		return nil
 	}
-	w.order("drill", v1alpha1.OperationDrill)
+	w.requestRun("drill", v1alpha1.OperationDrill)
 	refusal := w.finish("drill").Status.Failure
 	if v := w.checked("plan"); refusal == nil || v.Status != metav1.ConditionTrue || !strings.Contains(fmt.Sprint(v.Blockers), "a drill would be refused") {
 		t.Errorf("the drill: %+v; refloat check: %s, %v", refusal, v.Status, v.Blockers)
@@ -349,9 +349,9 @@ func TestDrillOfAnotherPlanYields(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	w.copyPlan("from-a-file")
-	w.orderFor("from-a-file", "drill", v1alpha1.OperationDrill)
+	w.requestFor("from-a-file", "drill", v1alpha1.OperationDrill)
 	w.stopIn("drill", v1alpha1.PhaseWaves)
-	w.order("urgent", v1alpha1.OperationRebuild)
+	w.requestRun("urgent", v1alpha1.OperationRebuild)
 	w.failsWith("drill", "Interrupted")
 }
 
@@ -359,7 +359,7 @@ func TestDrillOfAnotherPlanYields(t *testing.T) {
 func TestHoldOutlivesItsPlan(t *testing.T) {
 	for name, hold := range map[string]func(*world){
 		"the record has the plan": func(w *world) {
-			w.order("first", v1alpha1.OperationRebuild)
+			w.requestRun("first", v1alpha1.OperationRebuild)
 			w.succeeds("first")
 			w.hold("keep")
 		},
@@ -377,7 +377,7 @@ func TestHoldOutlivesItsPlan(t *testing.T) {
 			w.must(w.store.Store.Delete(t.Context(), w.planNow()))
 			w.edit("dev", func(c *clusterv1.Cluster) { c.Annotations[capi.AnnotationPlan] = "renamed" })
 			for _, name := range []string{"down", "down-again"} {
-				w.orderFor("renamed", name, v1alpha1.OperationTeardown)
+				w.requestFor("renamed", name, v1alpha1.OperationTeardown)
 				w.turnedDown(name, v1alpha1.ReasonHeld)
 			}
 		})

@@ -28,7 +28,7 @@ func TestRecoveryNeedsOnlyThePromotedCommit(t *testing.T) {
 	w, commit := newWorld(t), strings.Repeat("a", 40)
 	w.plan(promotedTo(commit))
 	w.existing(earlier)
-	w.order("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1alpha1.OperationRebuild)
 	w.until("run", "the cluster", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
 	plan := w.planned()
 	promotedTo(strings.Repeat("b", 40))(plan)
@@ -50,7 +50,7 @@ func TestNoDefaultBranchBeforeTheFirstPromotion(t *testing.T) {
 	}
 	for _, operation := range []v1alpha1.Operation{v1alpha1.OperationRebuild, v1alpha1.OperationTeardown, v1alpha1.OperationDrill} {
 		name := strings.ToLower(string(operation))
-		w.order(name, operation)
+		w.requestRun(name, operation)
 		w.failsWith(name, "NotPromoted", "refloat cluster promote")
 	}
 	if w.engine.renderings > 0 || len(w.deletes) > 0 {
@@ -78,7 +78,7 @@ func TestCommitSetByHand(t *testing.T) {
 		if s := w.planned().Status; meta.IsStatusConditionFalse(s.Conditions, v1alpha1.ConditionRecoverable) || strings.Contains(fmt.Sprint(s.Recoverability), warning) != warns {
 			t.Errorf("promoted %.4s: %+v", promoted, s.Recoverability)
 		}
-		w.order("run", v1alpha1.OperationRebuild)
+		w.requestRun("run", v1alpha1.OperationRebuild)
 		if notes := fmt.Sprint(w.report(w.succeeds("run")).Notes); strings.Contains(notes, warning) != warns {
 			t.Errorf("promoted %.4s: the run says %s", promoted, notes)
 		}
@@ -91,7 +91,7 @@ func TestFailoverNotesAnotherCommit(t *testing.T) {
 	w.other()
 	w.existing(earlier)
 	w.engine.lossErr = errors.New("the cluster does not answer")
-	w.order("run", v1alpha1.OperationFailover)
+	w.requestRun("run", v1alpha1.OperationFailover)
 	run := w.succeeds("run")
 	const want = "promoted to commit bbbbbbbbbbbb, but plan other takes over at commit aaaaaaaaaaaa"
 	if said := fmt.Sprint(w.report(run).Notes); !strings.Contains(said, want) {

@@ -25,7 +25,7 @@ func recorded(t *testing.T, change func(*v1alpha1.RecoveryRunSpec)) *world {
 	w.nightly()
 	w.verified("dev")
 	w.sibling("other", false)
-	w.order("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1alpha1.OperationTeardown)
 	if change != nil {
 		w.revise("run", change)
 	}
@@ -121,7 +121,7 @@ func TestClusterFailsAfterTheSlot(t *testing.T) {
 	w.verified("dev")
 	w.sibling("other", true)
 	w.budget(mostDown("1"), waitFor(0))
-	w.order("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1alpha1.OperationTeardown)
 	w.fail = func(verb string, o client.Object) error {
 		if _, ok := o.(*clusterv1.Cluster); ok && verb == "delete" {
 			return errors.New("overloaded")
@@ -169,7 +169,7 @@ func TestLateRequestAfterARecall(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	w.existing(earlier)
-	w.order("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1alpha1.OperationTeardown)
 	var late func() error
 	slow := interceptor.NewClient(w.store.Store, interceptor.Funcs{
 		Delete: func(ctx context.Context, c client.WithWatch, o client.Object, opts ...client.DeleteOption) error {

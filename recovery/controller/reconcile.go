@@ -69,7 +69,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 			return ctrl.Result{}, nil
 		}
 		if err != nil {
-			return ctrl.Result{}, r.unseen(ctx, o, err)
+			return ctrl.Result{}, r.unobserved(ctx, o, err)
 		}
 		r.claims.Saw(o.Run.UID, true, o.Now)
 		decision := decide.Next(o)
@@ -130,18 +130,18 @@ func (r *Reconciler) actionFailed(ctx context.Context, o recovery.Observation, a
 	return r.instead(ctx, o, recovery.Decision{Action: recovery.Wait, Waiting: waiting}, fmt.Errorf("%s: %w", action, err))
 }
 
-// unseen handles a run of which something cannot be read. Requests to end it and its deadlines
+// unobserved handles a run of which something cannot be read. Requests to end it and its deadlines
 // still apply, and its status shows why it waits.
-func (r *Reconciler) unseen(ctx context.Context, o recovery.Observation, err error) error {
+func (r *Reconciler) unobserved(ctx context.Context, o recovery.Observation, err error) error {
 	s := o.Run.Status
 	if ctx.Err() != nil || s.StartedAt == nil || s.FinishedAt != nil || recovery.Current(o.Run) == nil {
 		return err
 	}
-	o.Unseen = r.claims.Saw(o.Run.UID, false, o.Now)
+	o.UnobservedFor = r.claims.Saw(o.Run.UID, false, o.Now)
 	if o.Cluster.Name == "" {
 		o.Cluster.Silent = err.Error()
 	}
-	return r.instead(ctx, o, decide.Unseen(o, fmt.Sprintf("a read to succeed, retrying: %v", err)), err)
+	return r.instead(ctx, o, decide.Unobserved(o, fmt.Sprintf("a read to succeed, retrying: %v", err)), err)
 }
 
 // instead does what is possible after an error. It can wait until the deadline of the phase.

@@ -46,7 +46,7 @@ func TestRegistrarCallsHook(t *testing.T) {
 			t.Errorf("error %v after %d calls, want %s and none", err, len(calls), reason)
 		}
 	}
-	w.order("down", v1alpha1.OperationTeardown)
+	w.requestRun("down", v1alpha1.OperationTeardown)
 	stops("RunInProgress")
 	w.succeeds("down")
 	stops("ClusterDeleted")

@@ -25,7 +25,7 @@ func TestRefusedObjectsKeepTheCluster(t *testing.T) {
 			w.engine.rehearsal.Refusals = []rehearsal.Refusal{{
 				ID: manifests.ID{Kind: "Pod", Namespace: "shop", Name: "web"}, Origin: manifests.Origin{File: "state/a.yaml", Line: 3}, Message: "spec.hostname: too long",
 			}}
-			w.order("run", operation)
+			w.requestRun("run", operation)
 			f := w.finish("run").Status.Failure
 			if f == nil || f.Reason != recovery.ReasonUnrecoverable || !strings.Contains(f.Message, "Pod shop/web (state/a.yaml:3) cannot be created") {
 				t.Errorf("failure %+v", f)
@@ -34,7 +34,7 @@ func TestRefusedObjectsKeepTheCluster(t *testing.T) {
 				t.Error("the cluster was deleted")
 			}
 			w.engine.rehearsal = rehearsal.Result{Gaps: []rehearsal.Gap{{Reason: "no answer", Count: 1}}}
-			w.order("again", operation)
+			w.requestRun("again", operation)
 			if f := w.finish("again").Status.Failure; f != nil {
 				t.Errorf("what is not known stops a run: %+v", f)
 			}
@@ -49,7 +49,7 @@ func TestRunWaitsForTheHelper(t *testing.T) {
 	w.plan(nil)
 	inc := w.existing(earlier)
 	w.engine.rehearseErr = fmt.Errorf("no helper: %w", &helper.UnavailableError{})
-	w.order("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1alpha1.OperationRebuild)
 	w.until("run", "the helper", func(run *v1alpha1.RecoveryRun) bool {
 		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "no helper")
 	})
@@ -102,7 +102,7 @@ func TestOnlyADeletionBuildsTheHelper(t *testing.T) {
 		if test.exists {
 			w.existing(earlier)
 		}
-		w.order("run", test.operation)
+		w.requestRun("run", test.operation)
 		if f := w.finish("run").Status.Failure; f != nil || w.engine.rehearsalRequired != test.required {
 			t.Errorf("%+v: required is %t, failure %+v", test, w.engine.rehearsalRequired, f)
 		}

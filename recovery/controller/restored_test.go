@@ -30,7 +30,7 @@ func TestRunFromGitAfterRestore(t *testing.T) {
 	}
 
 	apply("march", nil)
-	if run := w.turnedDown("march", gates.ReasonOrderedBefore); !gates.Remembers(w.clusterRecord("dev"), run) {
+	if run := w.turnedDown("march", gates.ReasonDuplicateRun); !gates.Remembers(w.clusterRecord("dev"), run) {
 		t.Error("the run can come back when the annotation of the restore is removed")
 	}
 	apply("june", map[string]string{gates.AnnotationAfterRestore: string(w.planNow().UID)})
@@ -42,7 +42,7 @@ func TestEarlierAuthorsArePinned(t *testing.T) {
 	w.plan(func(plan *v1alpha1.RecoveryPlan) {
 		plan.Annotations = map[string]string{v1alpha1.AnnotationEarlierAuthors: "CN=Ada Lovelace,O=Example\n\nbob\nbob"}
 	})
-	w.order("march", v1alpha1.OperationRebuild)
+	w.requestRun("march", v1alpha1.OperationRebuild)
 	w.until("march", "the start", func(run *v1alpha1.RecoveryRun) bool {
 		return run.Status.Pinned != nil && run.Status.Pinned.Commit != ""
 	})

@@ -16,7 +16,7 @@ func failedRebuild(t *testing.T) *world {
 	w := newWorld(t)
 	w.plan(nil)
 	w.engine.frozen = madeUp()
-	w.order("first", v1alpha1.OperationRebuild)
+	w.requestRun("first", v1alpha1.OperationRebuild)
 	w.engine.applyErr = recovery.Faultf("NotApplied", "Deployment shop/cart failed")
 	if f := w.finish("first").Status.Failure; f == nil {
 		t.Fatal("the first run did not fail")
@@ -70,8 +70,8 @@ func TestRetryRefused(t *testing.T) {
 		refuse string
 	}{
 		"other manifests of the cluster": {func(w *world) { w.engine.clusterDigest = "another" }, "changed since it created Cluster dev"},
-		"the cluster is gone":            {func(w *world) { w.order("gone", v1alpha1.OperationTeardown); w.finish("gone") }, "was deleted or is being deleted"},
-		"the cluster was recreated":      {func(w *world) { w.order("again", v1alpha1.OperationRebuild); w.finish("again") }, "UID"},
+		"the cluster is gone":            {func(w *world) { w.requestRun("gone", v1alpha1.OperationTeardown); w.finish("gone") }, "was deleted or is being deleted"},
+		"the cluster was recreated":      {func(w *world) { w.requestRun("again", v1alpha1.OperationRebuild); w.finish("again") }, "UID"},
 		"it came up since":               {func(w *world) { w.retry("up", "first"); w.succeeds("up") }, "run up has since recovered Cluster dev"},
 		"an unknown run":                 {func(w *world) { w.must(w.store.Store.Delete(w.t.Context(), w.run("first"))) }, "does not exist"},
 		"bootstrap Secrets are gone": {func(w *world) {
@@ -108,9 +108,9 @@ func TestVerifyPlan(t *testing.T) {
 		})
 		return notes, err
 	}
-	w.order("first", v1alpha1.OperationRebuild)
+	w.requestRun("first", v1alpha1.OperationRebuild)
 	w.succeeds("first")
-	w.order("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1alpha1.OperationFailover)
 	w.succeeds("over")
 	if _, err := verify("other"); err != nil {
 		t.Errorf("after a failover: %v", err)
@@ -118,13 +118,13 @@ func TestVerifyPlan(t *testing.T) {
 	if _, err := verify("plan"); err == nil || !strings.Contains(err.Error(), "cluster dev is not running") {
 		t.Errorf("of the cluster that is gone: %v", err)
 	}
-	w.order("back", v1alpha1.OperationFailback)
+	w.requestRun("back", v1alpha1.OperationFailback)
 	w.succeeds("back")
 	if _, err := verify("plan"); err != nil {
 		t.Errorf("after a failback: %v", err)
 	}
 	w.engine.applyErr = recovery.Faultf("NotApplied", "Deployment shop/cart failed")
-	w.order("again", v1alpha1.OperationRebuild)
+	w.requestRun("again", v1alpha1.OperationRebuild)
 	w.finish("again")
 	if notes, err := verify("plan"); err != nil || len(notes) != 1 || !strings.Contains(notes[0], "run again, which failed in Waves") {
 		t.Errorf("after a rebuild that failed: %v, notes %v", err, notes)

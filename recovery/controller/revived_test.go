@@ -22,15 +22,15 @@ func TestOldSideLivesAgain(t *testing.T) {
 	w := newWorld(t)
 	w.plan(byHook)
 	w.other()
-	w.order("first", v1alpha1.OperationRebuild)
+	w.requestRun("first", v1alpha1.OperationRebuild)
 	w.succeeds("first")
-	w.orderFor("other", "standby", v1alpha1.OperationRebuild)
+	w.requestFor("other", "standby", v1alpha1.OperationRebuild)
 	w.succeeds("standby")
 	spare, old := w.uid("spare"), w.store.Workload(w.uid("dev"))
 	for _, name := range []string{"over", "over-again"} {
 		old.SetDown(true)
 		w.hook = refusedByPower
-		w.order(name, v1alpha1.OperationFailover)
+		w.requestRun(name, v1alpha1.OperationFailover)
 		w.until(name, "the question", recovery.AskedUnfenced)
 		old.SetDown(false)
 		w.until(name, "a moment in which it answers", gates.HoldsBack)
@@ -47,7 +47,7 @@ func TestOldSideLivesAgain(t *testing.T) {
 	}
 	w.hook = nil
 	began := len(w.calls())
-	w.order("back", v1alpha1.OperationFailback)
+	w.requestRun("back", v1alpha1.OperationFailback)
 	w.succeeds("back")
 	if !w.serves("plan", 3) || w.uid("spare") != spare || len(w.deletes) > 0 || slices.Contains(w.calls()[began:], "fence") {
 		t.Errorf("%+v serves, deleted %v, calls %v", w.active(), w.deletes, w.calls())
@@ -63,7 +63,7 @@ func TestAnswersWithoutNodes(t *testing.T) {
 	old := w.store.Workload(w.existing(earlier).UID)
 	old.SetDown(true)
 	w.hook = refusedByPower
-	w.order("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1alpha1.OperationFailover)
 	w.until("over", "the question", recovery.AskedUnfenced)
 	old.SetNodes(0)
 	old.SetDown(false)
@@ -95,7 +95,7 @@ func TestRegionReturns(t *testing.T) {
 	w.existingElsewhere()
 	w.lost = true
 	w.hook = refusedByPower
-	w.order("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1alpha1.OperationFailover)
 	w.until("over", "the question", recovery.AskedUnfenced)
 	w.lost = false
 	w.until("over", "an answer", gates.HoldsBack)

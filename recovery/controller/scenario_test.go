@@ -76,7 +76,7 @@ func TestPreflightDestroysNothing(t *testing.T) {
 			if operation == "" {
 				operation = v1alpha1.OperationRebuild
 			}
-			w.order("run", operation)
+			w.requestRun("run", operation)
 			run := w.finish("run")
 			f := run.Status.Failure
 			if f == nil || f.Phase != v1alpha1.PhasePreflight || !strings.Contains(f.Message, test.want) {
@@ -107,7 +107,7 @@ func foreignSecret(w *world, name string) capi.Source {
 
 func TestPlanThatIsNotThere(t *testing.T) {
 	w := newWorld(t)
-	w.order("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1alpha1.OperationRebuild)
 	run := w.finish("run")
 	if f := run.Status.Failure; f == nil || f.Reason != "PlanNotFound" {
 		t.Errorf("failure %+v", f)
@@ -117,7 +117,7 @@ func TestPlanThatIsNotThere(t *testing.T) {
 func TestRebuildWithoutPredecessor(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.order("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1alpha1.OperationRebuild)
 	run := w.finish("run")
 	if run.Status.Failure != nil || run.Status.Previous != nil || len(w.clusters()) != 1 {
 		t.Errorf("failure %+v, previous %+v, clusters %v", run.Status.Failure, run.Status.Previous, w.clusters())
@@ -135,12 +135,12 @@ func TestRebuildWithoutPredecessor(t *testing.T) {
 func TestSecondRunWaits(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.order("first", v1alpha1.OperationRebuild)
+	w.requestRun("first", v1alpha1.OperationRebuild)
 	w.store.HoldProvisioning("dev", "no machines")
 	w.until("first", "provision", func(run *v1alpha1.RecoveryRun) bool {
 		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "no machines")
 	})
-	w.order("second", v1alpha1.OperationDrill)
+	w.requestRun("second", v1alpha1.OperationDrill)
 	for range 3 {
 		w.step("second")
 	}
@@ -158,14 +158,14 @@ func TestSecondRunWaits(t *testing.T) {
 func TestLockOfADeadRunIsTakenOver(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.order("first", v1alpha1.OperationRebuild)
+	w.requestRun("first", v1alpha1.OperationRebuild)
 	w.store.HoldProvisioning("dev", "no machines")
 	first := w.until("first", "provision", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
 	first.Finalizers = nil
 	w.must(w.store.Store.Update(t.Context(), first))
 	w.must(w.store.Store.Delete(t.Context(), first))
 	w.store.HoldProvisioning("dev", "")
-	w.order("second", v1alpha1.OperationRebuild)
+	w.requestRun("second", v1alpha1.OperationRebuild)
 	if run := w.finish("second"); run.Status.Failure != nil || run.Status.Previous == nil {
 		t.Errorf("the second run: %+v", run.Status)
 	}
@@ -180,7 +180,7 @@ func TestLockWithoutName(t *testing.T) {
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: recovery.LockName("dev")},
 		Spec:       coordinationv1.LeaseSpec{HolderIdentity: &holder},
 	}))
-	w.order("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1alpha1.OperationRebuild)
 	f := w.finish("run").Status.Failure
 	if f == nil || f.Reason != "LockUnreadable" || !strings.Contains(f.Message, "Lease fleet/refloat-dev") {
 		t.Errorf("failure %+v", f)
@@ -200,7 +200,7 @@ func TestPlanEditedMidway(t *testing.T) {
 			w := newWorld(t)
 			w.plan(nil)
 			w.existing(earlier)
-			w.order("run", v1alpha1.OperationRebuild)
+			w.requestRun("run", v1alpha1.OperationRebuild)
 			w.until("run", "the pin", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Previous != nil })
 			plan := &v1alpha1.RecoveryPlan{}
 			w.must(w.store.Store.Get(t.Context(), types.NamespacedName{Namespace: namespace, Name: "plan"}, plan))
@@ -217,7 +217,7 @@ func TestClusterReplacedBeforeDelete(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	w.existing(earlier)
-	w.order("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1alpha1.OperationRebuild)
 	replaced := false
 	w.fail = func(verb string, o client.Object) error {
 		run, ok := o.(*v1alpha1.RecoveryRun)
@@ -257,7 +257,7 @@ func TestTargetDisturbed(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
 			w.plan(nil)
-			w.order("run", v1alpha1.OperationRebuild)
+			w.requestRun("run", v1alpha1.OperationRebuild)
 			w.engine.secretsErr = errors.New("not yet")
 			w.until("run", "the bootstrap Secrets", func(run *v1alpha1.RecoveryRun) bool {
 				return run.Status.Target != nil && run.Status.Target.KubeSystemUID != ""
@@ -278,7 +278,7 @@ func TestTargetDisturbed(t *testing.T) {
 func TestManagementClusterIsNeverATarget(t *testing.T) {
 	w := newWorld(t)
 	w.plan(func(p *v1alpha1.RecoveryPlan) { nodes := int32(2); p.Spec.Cluster.Ready.MinReadyNodes = &nodes })
-	w.order("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1alpha1.OperationRebuild)
 	w.store.HoldProvisioning("dev", "later")
 	w.until("run", "the cluster", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
 	w.store.HoldProvisioning("dev", "")
@@ -315,7 +315,7 @@ func TestFailedDrillCleansUp(t *testing.T) {
 			w := newWorld(t)
 			w.plan(func(p *v1alpha1.RecoveryPlan) { p.Spec.Cluster.Ready.Timeout.Duration = 20 * time.Second })
 			inc := w.existing(earlier)
-			w.order("run", v1alpha1.OperationDrill)
+			w.requestRun("run", v1alpha1.OperationDrill)
 			test.spoil(w)
 			w.until("run", "failure", func(run *v1alpha1.RecoveryRun) bool {
 				if len(run.Status.Phases) > 4 {
@@ -344,13 +344,13 @@ func TestFailedDrillCleansUp(t *testing.T) {
 func TestFailedRebuildLeavesTheClusterAndTheNextOneReplacesIt(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.order("first", v1alpha1.OperationRebuild)
+	w.requestRun("first", v1alpha1.OperationRebuild)
 	w.engine.applyErr = recovery.Faultf("NotApplied", "Deployment shop/cart failed")
 	if run := w.finish("first"); run.Status.Failure == nil || len(w.clusters()) != 1 {
 		t.Fatalf("failure %+v, clusters %v", run.Status.Failure, w.clusters())
 	}
 	w.engine.applyErr = nil
-	w.order("second", v1alpha1.OperationRebuild)
+	w.requestRun("second", v1alpha1.OperationRebuild)
 	if run := w.finish("second"); run.Status.Failure != nil || run.Status.Previous == nil {
 		t.Errorf("%+v", run.Status)
 	}
@@ -360,7 +360,7 @@ func TestFailedRebuildLeavesTheClusterAndTheNextOneReplacesIt(t *testing.T) {
 func TestHalfCreatedClusterIsReplaced(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.order("first", v1alpha1.OperationRebuild)
+	w.requestRun("first", v1alpha1.OperationRebuild)
 	w.fail = func(verb string, o client.Object) error {
 		if verb == "create" && o != nil && o.GetObjectKind().GroupVersionKind().Kind == "Cluster" {
 			return &capi.RefusedError{Reason: "Test", Message: "no"}
@@ -371,7 +371,7 @@ func TestHalfCreatedClusterIsReplaced(t *testing.T) {
 		t.Fatalf("failure %+v, clusters %v", run.Status.Failure, w.clusters())
 	}
 	w.fail = nil
-	w.order("second", v1alpha1.OperationRebuild)
+	w.requestRun("second", v1alpha1.OperationRebuild)
 	if run := w.finish("second"); run.Status.Failure != nil {
 		t.Errorf("%+v", run.Status.Failure)
 	}
@@ -383,7 +383,7 @@ func TestRunDeletedMidway(t *testing.T) {
 		t.Run(string(operation), func(t *testing.T) {
 			w := newWorld(t)
 			w.plan(nil)
-			w.order("run", operation)
+			w.requestRun("run", operation)
 			w.engine.secretsErr = errors.New("not yet")
 			run := w.until("run", "the bootstrap Secrets", func(run *v1alpha1.RecoveryRun) bool {
 				return run.Status.Target != nil && run.Status.Target.KubeSystemUID != ""
@@ -418,7 +418,7 @@ func TestRunDeletedMidway(t *testing.T) {
 func TestRenderChangedAfterCrash(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.order("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1alpha1.OperationRebuild)
 	w.store.HoldProvisioning("dev", "wait")
 	w.until("run", "the cluster", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
 	w.replace()
@@ -438,7 +438,7 @@ func TestRenderChangedBeforeDelete(t *testing.T) {
 			w := newWorld(t)
 			w.plan(nil)
 			inc := w.existing(earlier)
-			w.order("run", operation)
+			w.requestRun("run", operation)
 			w.fail = func(verb string, o client.Object) error {
 				if run, ok := o.(*v1alpha1.RecoveryRun); ok && verb == "update status" && run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil {
 					return errors.New("overloaded")
@@ -463,7 +463,7 @@ func TestBootstrapSecretGoneAfterDelete(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	w.existing(earlier)
-	w.order("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1alpha1.OperationRebuild)
 	w.store.HoldProvisioning("dev", "wait")
 	w.until("run", "the cluster", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
 	secret := &corev1.Secret{}
@@ -486,7 +486,7 @@ func TestDeposedControllerStops(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	w.existing(earlier)
-	w.order("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1alpha1.OperationRebuild)
 	w.store.HoldDeletion("dev", true)
 	w.until("run", "the deletion", func(run *v1alpha1.RecoveryRun) bool {
 		return run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil
@@ -512,7 +512,7 @@ func TestDeposedControllerStops(t *testing.T) {
 func TestObjectiveMissed(t *testing.T) {
 	w := newWorld(t)
 	w.plan(func(p *v1alpha1.RecoveryPlan) { p.Spec.Objective.RecoveryTime.Duration = time.Millisecond })
-	w.order("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1alpha1.OperationRebuild)
 	run := w.finish("run")
 	if run.Status.Failure != nil || !meta.IsStatusConditionFalse(run.Status.Conditions, v1alpha1.ConditionObjectiveMet) {
 		t.Errorf("%+v", run.Status.Conditions)
@@ -523,7 +523,7 @@ func TestObjectiveMissed(t *testing.T) {
 func TestSecretsStaySecret(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.order("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1alpha1.OperationRebuild)
 	run := w.finish("run")
 	text, err := w.report(run).JSON()
 	if err != nil {
@@ -558,7 +558,7 @@ func (w *world) holdDrill(reason string) {
 func TestLockOfAFinishedRunIsTakenOver(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.order("first", v1alpha1.OperationRebuild)
+	w.requestRun("first", v1alpha1.OperationRebuild)
 	// The first controller crashes between the result and the release, and the run is not resumed.
 	w.until("first", "its result", func(run *v1alpha1.RecoveryRun) bool {
 		w.fail = func(verb string, o client.Object) error {
@@ -570,7 +570,7 @@ func TestLockOfAFinishedRunIsTakenOver(t *testing.T) {
 		return run.Status.FinishedAt != nil
 	})
 	w.fail = nil
-	w.order("second", v1alpha1.OperationTeardown)
+	w.requestRun("second", v1alpha1.OperationTeardown)
 	if run := w.finish("second"); run.Status.Failure != nil {
 		t.Errorf("the second run: %+v", run.Status.Failure)
 	}

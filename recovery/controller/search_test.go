@@ -388,7 +388,7 @@ func (t *team) due(plan string, operation v1alpha1.Operation) {
 
 func (t *team) switchTo(plan string, operation v1alpha1.Operation, to string) {
 	t.request(plan, operation, func(spec *v1alpha1.RecoveryRunSpec) {
-		spec.Failover = &v1alpha1.FailoverOrder{To: v1alpha1.PlanReference{Name: to}, Mode: v1alpha1.FailoverUngraceful}
+		spec.Failover = &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: to}, Mode: v1alpha1.FailoverUngraceful}
 	})
 }
 
@@ -477,7 +477,7 @@ func (t *team) judgeActive(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPla
 }
 
 // refusalsOfRequests depend on who requests what and when, so refloat check cannot know them.
-var refusalsOfRequests = []string{"Cancelled", "OrderedBefore", "Held", "TeardownForbidden", "LivesAgain", "LossUnknown", "ClusterExists", "Withdrawn"}
+var refusalsOfRequests = []string{"Cancelled", "DuplicateRun", "Held", "TeardownForbidden", "LivesAgain", "LossUnknown", "ClusterExists", "Withdrawn"}
 
 // aboutTheRequest also counts the time limit of a graceful run for a dead cluster. It can pass before
 // LossUnknown does, because a new controller starts to wait for the cluster again.

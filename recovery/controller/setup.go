@@ -87,7 +87,7 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 		Watches(&v1alpha1.RecoveryRun{}, handler.EnqueueRequestsFromMapFunc(drillsInTheWay(cached)), builder.WithPredicates(predicate.NewPredicateFuncs(queue.HasWork))).
 		Watches(&v1alpha1.RunApproval{}, handler.EnqueueRequestsFromMapFunc(approvedRun)).
 		Watches(&v1alpha1.TeardownBudget{}, handler.EnqueueRequestsFromMapFunc(waitingForTurn(cached)), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		Watches(&v1alpha1.RecoverySchedule{}, handler.EnqueueRequestsFromMapFunc(orderedBy(cached)), builder.WithPredicates(editedOrGone)).
+		Watches(&v1alpha1.RecoverySchedule{}, handler.EnqueueRequestsFromMapFunc(requestedBy(cached)), builder.WithPredicates(editedOrGone)).
 		Watches(capi.ClusterMetadata(mgr.GetRESTMapper()), handler.EnqueueRequestsFromMapFunc(workingOn(cached))).
 		WatchesRawSource(source.Channel(reported, &handler.EnqueueRequestForObject{})).
 		WithOptions(ctrlopts.New(o.MaxConcurrent, firstBackoff, lastBackoff)).
@@ -251,8 +251,8 @@ func runsWhere(ctx context.Context, cached client.Reader, namespace string, matc
 // start, a controller checks every unfinished run anyway.
 var editedOrGone = predicate.And(predicate.GenerationChangedPredicate{}, predicate.Funcs{CreateFunc: func(event.CreateEvent) bool { return false }})
 
-// orderedBy maps a changed or deleted schedule to its runs that have not started.
-func orderedBy(cached client.Reader) handler.MapFunc {
+// requestedBy maps a changed or deleted schedule to its runs that have not started.
+func requestedBy(cached client.Reader) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
 		return runsWhere(ctx, cached, o.GetNamespace(), func(run *v1alpha1.RecoveryRun) bool {
 			by := run.Spec.Schedule

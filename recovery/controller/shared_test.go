@@ -44,7 +44,7 @@ func TestSharedClassProtectsItsCluster(t *testing.T) {
 		w.plan(nil)
 		w.classOf(w.existing(earlier))
 		w.neighbour()
-		w.order("run", operation)
+		w.requestRun("run", operation)
 		f := w.finish("run").Status.Failure
 		if f == nil || f.Reason != "ClassInUse" || f.Phase != v1alpha1.PhasePreflight || len(w.deletes) > 0 {
 			t.Errorf("%s: failure %+v, deletions %v", operation, f, w.deletes)
@@ -58,7 +58,7 @@ func TestLeftoverInUse(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	w.classOf(w.existing(earlier))
-	w.order("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1alpha1.OperationTeardown)
 	w.until("run", "the deletion", func(*v1alpha1.RecoveryRun) bool { return len(w.deletes) > 0 })
 	w.neighbour()
 	w.until("run", "the class", func(run *v1alpha1.RecoveryRun) bool {

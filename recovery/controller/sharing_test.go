@@ -53,7 +53,7 @@ func TestAnotherPlanOfTheCluster(t *testing.T) {
 				}))
 			}
 			w.existing(capi.Stamp{Run: "earlier", Epoch: 1})
-			w.order("run", v1alpha1.OperationTeardown)
+			w.requestRun("run", v1alpha1.OperationTeardown)
 			if test.wants == "" {
 				w.succeeds("run")
 				return

@@ -13,7 +13,7 @@ func TestSmallestPlan(t *testing.T) {
 	w.plan(func(p *v1alpha1.RecoveryPlan) {
 		p.Spec = v1alpha1.RecoveryPlanSpec{Source: p.Spec.Source, Cluster: p.Spec.Cluster, State: p.Spec.State}
 	})
-	w.order("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1alpha1.OperationRebuild)
 	if f := w.finish("run").Status.Failure; f != nil {
 		t.Fatalf("failure %+v", f)
 	}

@@ -22,7 +22,7 @@ func TestStuckDeletion(t *testing.T) {
 	w.store.HoldDeletion("dev", true)
 	told := events.NewFakeRecorder(100)
 	w.r.Events = told
-	w.order("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1alpha1.OperationTeardown)
 	w.until("run", "the blocker", func(run *v1alpha1.RecoveryRun) bool {
 		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "FakeCluster dev (finalizer fake.infrastructure")
 	})
@@ -55,7 +55,7 @@ func TestStuckDeletionByUser(t *testing.T) {
 	w.must(w.store.Store.Delete(t.Context(), cluster))
 	w.must(w.store.Settle(t.Context()))
 	began := w.clock.Now()
-	w.order("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1alpha1.OperationTeardown)
 	w.until("run", "the blocker", func(run *v1alpha1.RecoveryRun) bool {
 		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "FakeCluster dev (finalizer fake.infrastructure")
 	})
@@ -67,7 +67,7 @@ func TestStuckDeletionByUser(t *testing.T) {
 	if f := run.Status.Failure; f != nil || len(w.deletes) > 0 {
 		t.Errorf("failure %+v, deletions %v; want the end of the deletion that was there", f, w.deletes)
 	}
-	if l := run.Status.Loss; l == nil || l.Unseen == "" {
+	if l := run.Status.Loss; l == nil || l.Unreadable == "" {
 		t.Errorf("loss %+v does not say that it is unknown", l)
 	}
 }
@@ -83,11 +83,11 @@ func TestStuckCleanup(t *testing.T) {
 			w := newWorld(t)
 			w.plan(nil)
 			live := w.existing(earlier)
-			w.order("stuck", v1alpha1.OperationDrill)
+			w.requestRun("stuck", v1alpha1.OperationDrill)
 			made := recovery.TargetName(w.run("stuck"), "dev")
 			w.store.HoldDeletion(made, true)
 			w.until("stuck", "the deletion", func(*v1alpha1.RecoveryRun) bool { return len(w.deletes) == 1 })
-			w.order("next", test.operation)
+			w.requestRun("next", test.operation)
 			if !test.waits {
 				w.nightly()
 				w.revise("next", func(s *v1alpha1.RecoveryRunSpec) {

@@ -99,7 +99,7 @@ func TestUnsentDeletionElsewhere(t *testing.T) {
 					w.abroad()
 					w.plan(madeElsewhere)
 					w.existingElsewhere()
-					w.order("run", operation)
+					w.requestRun("run", operation)
 					w.fail = func(verb string, o client.Object) error {
 						if _, ok := o.(*clusterv1.Cluster); ok && verb == "delete" {
 							return errors.New("overloaded")

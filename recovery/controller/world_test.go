@@ -308,7 +308,7 @@ func (w *world) plan(change func(*v1alpha1.RecoveryPlan)) {
 	w.must(w.store.Store.Create(w.t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "age"}, Data: map[string][]byte{"age.key": []byte("canary")}}))
 }
 
-func (w *world) order(name string, operation v1alpha1.Operation) {
+func (w *world) requestRun(name string, operation v1alpha1.Operation) {
 	w.t.Helper()
 	w.must(w.store.Store.Create(w.t.Context(), &v1alpha1.RecoveryRun{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},

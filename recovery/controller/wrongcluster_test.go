@@ -51,7 +51,7 @@ func TestKubeconfigOfAnotherCluster(t *testing.T) {
 			} else {
 				w.kubeconfigOf("prod")
 			}
-			w.order("run", operation)
+			w.requestRun("run", operation)
 			w.failsWith("run", "IdentityChanged", "dev-kubeconfig")
 			if len(w.drains.stopped) != 0 || w.drains.drained != 0 || len(w.deletes) != 0 || len(w.clusters()) != 2 {
 				t.Errorf("%s, swapped during the run %t: stopped %v, %d deletions", operation, during, w.drains.stopped, len(w.deletes))
@@ -72,7 +72,7 @@ func TestCopiedClusterStays(t *testing.T) {
 	original.Name, original.UID, original.ResourceVersion, original.Finalizers = "copy", "", "", nil
 	w.must(w.store.Store.Create(t.Context(), original))
 	for _, operation := range []v1alpha1.Operation{v1alpha1.OperationTeardown, v1alpha1.OperationRebuild} {
-		w.orderFor("copy", strings.ToLower(string(operation)), operation)
+		w.requestFor("copy", strings.ToLower(string(operation)), operation)
 		w.failsWith(strings.ToLower(string(operation)), "ForeignCluster", "refloat.dev/adopt="+string(w.uid("copy")))
 	}
 	if len(w.deletes) != 0 {
@@ -95,7 +95,7 @@ func TestRebuildOfADeadCluster(t *testing.T) {
 		w := newWorld(t)
 		w.plan(nil)
 		w.store.Workload(w.known().UID).Stop()
-		w.order("run", v1alpha1.OperationRebuild)
+		w.requestRun("run", v1alpha1.OperationRebuild)
 		run := w.failsWith("run", "LossUnknown", "--ungraceful")
 		if took := run.Status.FinishedAt.Sub(run.Status.StartedAt.Time); took > 10*time.Second {
 			t.Errorf("refused after %s", took)
@@ -118,7 +118,7 @@ func TestRebuildOfADeadCluster(t *testing.T) {
 		w := newWorld(t)
 		w.plan(nil)
 		w.store.Workload(w.known().UID).SetIdentity("restored-empty")
-		w.order("first", v1alpha1.OperationRebuild)
+		w.requestRun("first", v1alpha1.OperationRebuild)
 		w.failsWith("first", "IdentityChanged")
 		w.ungraceful("run")
 		w.succeeds("run")
@@ -154,7 +154,7 @@ func TestRebuildOfADeadCluster(t *testing.T) {
 		w.must(w.store.Store.Update(t.Context(), lost))
 		w.ungraceful("run")
 		w.failsWith("run", recovery.ReasonLivesAgain, "answers")
-		w.order("plain", v1alpha1.OperationRebuild) // it answers, so what it holds counts
+		w.requestRun("plain", v1alpha1.OperationRebuild) // it answers, so what it holds counts
 		w.failsWith("plain", "LossUnknown", "answers")
 		if len(w.deletes) != 0 {
 			t.Errorf("%d deletions", len(w.deletes))

@@ -141,7 +141,7 @@ func TestHeldBack(t *testing.T) {
 func TestHoldInAFailover(t *testing.T) {
 	for _, answered := range []bool{false, true} {
 		o := in(teardown, v1alpha1.PhaseApproval, hold(t0.Add(time.Hour)))
-		o.Run.Spec.Operation, o.Run.Spec.Failover = v1alpha1.OperationFailover, &v1alpha1.FailoverOrder{Mode: v1alpha1.FailoverUngraceful}
+		o.Run.Spec.Operation, o.Run.Spec.Failover = v1alpha1.OperationFailover, &v1alpha1.FailoverRequest{Mode: v1alpha1.FailoverUngraceful}
 		o.Run.Status.Failover = &v1alpha1.FailoverRecord{Answered: answered}
 		if d := gates.HeldBack(o); (d != nil) != answered || d != nil && d.Failure.Reason != v1alpha1.ReasonHeld {
 			t.Errorf("answered %t: %+v", answered, d)

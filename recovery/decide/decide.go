@@ -33,7 +33,7 @@ func decide(o recovery.Observation) recovery.Decision {
 }
 
 // aroundPhase returns a decision that takes precedence over the current phase; nil if there is
-// none. It must not depend on the cluster of the phase, which may be unreadable: see Unseen.
+// none. It must not depend on the cluster of the phase, which may be unreadable: see Unobserved.
 func aroundPhase(o recovery.Observation) *recovery.Decision {
 	for _, rule := range []func(recovery.Observation) *recovery.Decision{
 		whenFinished,        // Inform the plan, release the lock, remove the finalizer.

@@ -119,7 +119,7 @@ func TestRecordDrain(t *testing.T) {
 
 	steps.RecordSurvey(o.Run, steps.Surveyed{Survey: drain.Survey{Needed: true, Ledger: entries}}, t0)
 	record = o.Run.Status.Previous.Drain
-	steps.RecordDrain(o.Run, drain.Outcome{Unseen: true, Waiting: "the cluster to answer"}, t0)
+	steps.RecordDrain(o.Run, drain.Outcome{Unreadable: true, Waiting: "the cluster to answer"}, t0)
 	if record.Outcome != v1alpha1.DrainTimedOut || record.LeftCount != 2 || !strings.HasPrefix(record.Message, "0 of 2 ") {
 		t.Errorf("never seen again: %+v", record)
 	}

@@ -89,9 +89,9 @@ func TestIdle(t *testing.T) {
 // TestInvolves checks that a failover works with both of its plans from the start.
 func TestInvolves(t *testing.T) {
 	started := takingOver(v1alpha1.PhaseFence).Run
-	ordered := &v1alpha1.RecoveryRun{Spec: started.Spec}
+	requested := &v1alpha1.RecoveryRun{Spec: started.Spec}
 	for plan, want := range map[string]bool{"a": true, "b": true, "c": false} {
-		if failover.Involves(started, plan) != want || failover.Involves(ordered, plan) != want {
+		if failover.Involves(started, plan) != want || failover.Involves(requested, plan) != want {
 			t.Errorf("plan %s: want %t", plan, want)
 		}
 	}
@@ -148,7 +148,7 @@ func TestAllLocks(t *testing.T) {
 // cluster spare.
 func takingOver(phase v1alpha1.Phase, changes ...func(*recovery.Observation)) recovery.Observation {
 	run := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "run", UID: "run-uid", Generation: 1, Finalizers: []string{recovery.Finalizer}}}
-	run.Spec = v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "a"}, Operation: v1alpha1.OperationFailover, Failover: &v1alpha1.FailoverOrder{To: v1alpha1.PlanReference{Name: "b"}}}
+	run.Spec = v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "a"}, Operation: v1alpha1.OperationFailover, Failover: &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: "b"}}}
 	plan := func(name, cluster string) *v1alpha1.RecoveryPlan {
 		return &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Name: name, UID: types.UID(name)}, Spec: v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: cluster}}}
 	}

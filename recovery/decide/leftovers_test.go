@@ -157,7 +157,7 @@ func TestLeftByFailovers(t *testing.T) {
 // TestNotHeld checks that resources which the cluster to be deleted uses by now block nothing.
 func TestNotHeld(t *testing.T) {
 	left := []steps.Left{{Run: "r", Leftovers: []v1alpha1.Leftover{{Kind: "LoadBalancer", ID: "192.0.2.1"}, {Kind: "LoadBalancer", ID: "192.0.2.2"}}}}
-	ledger := &v1alpha1.OutsideLedger{ClusterUID: "spare", Things: []v1alpha1.Leftover{{Kind: "LoadBalancer", ID: "192.0.2.1"}, {Kind: "Volume", ID: "192.0.2.2"}}}
+	ledger := &v1alpha1.OutsideLedger{ClusterUID: "spare", Resources: []v1alpha1.Leftover{{Kind: "LoadBalancer", ID: "192.0.2.1"}, {Kind: "Volume", ID: "192.0.2.2"}}}
 	for _, test := range []struct {
 		ledger  *v1alpha1.OutsideLedger
 		cluster types.UID

@@ -96,7 +96,7 @@ func TestProposalsWait(t *testing.T) {
 	if gates.Patience(o.Run, gates.LossFound{}) != 0 {
 		t.Error("a proposal waits to see that its cluster is silent")
 	}
-	found := gates.LossFound{Unseen: "no answer", Silent: true}
+	found := gates.LossFound{Unreadable: "no answer", Silent: true}
 	if fault, note := gates.JudgeLoss(o.Run, "dev", found); fault != nil || note == "" {
 		t.Errorf("%v, %q", fault, note)
 	}

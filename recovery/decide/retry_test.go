@@ -11,9 +11,9 @@ import (
 )
 
 func TestRetry(t *testing.T) {
-	order := in(rebuild, v1alpha1.PhasePreflight).Run
-	order.Status.Pinned.PlanUID = "plan"
-	order.Spec.RetryOf = "first"
+	request := in(rebuild, v1alpha1.PhasePreflight).Run
+	request.Status.Pinned.PlanUID = "plan"
+	request.Spec.RetryOf = "first"
 	failing := func(phase v1alpha1.Phase, changes ...func(*v1alpha1.RecoveryRun)) *v1alpha1.RecoveryRun {
 		run := in(rebuild, phase).Run
 		run.Name, run.UID, run.Status.Pinned.PlanUID = "first", "first-uid", "plan"
@@ -40,7 +40,7 @@ func TestRetry(t *testing.T) {
 		"nothing was made":    {failing(v1alpha1.PhaseTeardown, func(r *v1alpha1.RecoveryRun) { r.Status.Target.UID = "" }), "before it created a cluster"},
 		"another cluster":     {failing(v1alpha1.PhaseWaves, func(r *v1alpha1.RecoveryRun) { r.Status.Failure.Reason = "IdentityChanged" }), "its cluster was replaced or deleted"},
 	} {
-		target, retried, fault := queue.Retry(order, test.failed)
+		target, retried, fault := queue.Retry(request, test.failed)
 		switch {
 		case test.refuse == "" && (fault != nil || target.UID != "new" || target.KubeSystemUID != "system" || retried.UID != "first-uid" || !retried.StartedAt.Equal(recovery.Micro(t0))):
 			t.Errorf("%s: %+v, %+v, %v", name, target, retried, fault)
@@ -50,9 +50,9 @@ func TestRetry(t *testing.T) {
 	}
 	again := failing(v1alpha1.PhaseWaves)
 	again.Status.Retried = &v1alpha1.RetriedRun{StartedAt: *recovery.Micro(t0.Add(-time.Hour))}
-	_, retried, _ := queue.Retry(order, again)
-	order.Status.Retried, order.Status.RecoveredAt = retried, recovery.Micro(t0.Add(time.Minute))
-	if took := recovery.RecoveryTime(order); took != time.Hour+time.Minute {
+	_, retried, _ := queue.Retry(request, again)
+	request.Status.Retried, request.Status.RecoveredAt = retried, recovery.Micro(t0.Add(time.Minute))
+	if took := recovery.RecoveryTime(request); took != time.Hour+time.Minute {
 		t.Errorf("recovery took %s from the first attempt on", took)
 	}
 }

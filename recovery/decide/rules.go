@@ -23,7 +23,7 @@ func whenFinished(o recovery.Observation) *recovery.Decision {
 	switch {
 	case !o.PlanInformed:
 		return &recovery.Decision{Action: recovery.InformPlan}
-	case steps.HandsOn(o): // before the lock is released and the next run looks for it
+	case steps.MustLeaveCAKeys(o): // before the lock is released and the next run looks for it
 		return &recovery.Decision{Action: recovery.HandCAOn}
 	case o.Lock.State == recovery.LockMine || o.Lock.Held:
 		return &recovery.Decision{Action: recovery.ReleaseLock}
@@ -83,7 +83,7 @@ func accept(o recovery.Observation) *recovery.Decision {
 		return &d
 	}
 	if o.Plan != nil && !gates.Remembers(o.Record, o.Run) {
-		return &recovery.Decision{Action: recovery.RememberOrder}
+		return &recovery.Decision{Action: recovery.RememberRequest}
 	}
 	// The name is stored first, so that the run stays refused if a tool creates it again.
 	if fault := cmp.Or(gates.RepeatedAfterRestore(o), pointless(o)); fault != nil {

@@ -130,7 +130,7 @@ func TestWaitingForASlotDoesNotCount(t *testing.T) {
 // TestLossOfADeletedCluster checks that unknown losses of a cluster that is already being deleted
 // end only failovers.
 func TestLossOfADeletedCluster(t *testing.T) {
-	found := gates.LossFound{Unseen: "no answer", Silent: true, Going: true}
+	found := gates.LossFound{Unreadable: "no answer", Silent: true, Going: true}
 	graceful := func(o *recovery.Observation) { o.Run.Spec.Failover.Mode = v1alpha1.FailoverGraceful }
 	for name, test := range map[string]struct {
 		o    recovery.Observation
@@ -161,10 +161,12 @@ func TestOldPreviews(t *testing.T) {
 	}
 	preview := func(w recovery.Work) change { return func(o *recovery.Observation) { o.Preview = w } }
 	looked := func(o *recovery.Observation) { gates.RecordLossAgain(o.Run, gates.LossFound{}, t0.Add(time.Minute)) }
-	unseen := func(o *recovery.Observation) {
-		gates.RecordLossAgain(o.Run, gates.LossFound{Unseen: "silent"}, t0.Add(time.Minute))
+	unreadable := func(o *recovery.Observation) {
+		gates.RecordLossAgain(o.Run, gates.LossFound{Unreadable: "silent"}, t0.Add(time.Minute))
 	}
-	going := func(o *recovery.Observation) { gates.RecordLoss(o.Run, gates.LossFound{Unseen: "silent", Going: true}) }
+	going := func(o *recovery.Observation) {
+		gates.RecordLoss(o.Run, gates.LossFound{Unreadable: "silent", Going: true})
+	}
 	approved := func(o *recovery.Observation) { gates.RecordApproval(o.Run, &o.Approvals[0], t0.Add(time.Second)) }
 	draining := func(o *recovery.Observation) {
 		o.Run.Status.Previous.Drain = &v1alpha1.DrainRecord{StartedAt: *recovery.Micro(t0), FinishedAt: recovery.Micro(t0), Outcome: v1alpha1.DrainNothing}
@@ -184,7 +186,7 @@ func TestOldPreviews(t *testing.T) {
 		"found nothing":        {in(teardown, v1alpha1.PhaseTeardown, old, preview(recovery.Work{State: recovery.WorkReady})), recovery.RecordPreview},
 		"found something":      {in(teardown, v1alpha1.PhaseTeardown, old, preview(recovery.Work{State: recovery.WorkFailed, Fault: recovery.Faultf("WouldLose", "1 object")})), recovery.Fail},
 		"looked again":         {in(teardown, v1alpha1.PhaseTeardown, old, looked), recovery.RecordDelete},
-		"looked again in vain": {in(teardown, v1alpha1.PhaseTeardown, old, unseen), recovery.RecordDelete},
+		"looked again in vain": {in(teardown, v1alpha1.PhaseTeardown, old, unreadable), recovery.RecordDelete},
 		"nothing to drain":     {in(teardown, v1alpha1.PhaseTeardown, old, draining), recovery.PreviewLoss},
 		"drained":              {in(teardown, v1alpha1.PhaseTeardown, old, ended(v1alpha1.DrainComplete)), recovery.RecordDelete},
 		"deletion recorded":    {in(teardown, v1alpha1.PhaseTeardown, old, requested), recovery.PreviewLoss},

@@ -21,7 +21,7 @@ func whenCancelled(o recovery.Observation) *recovery.Decision {
 	}
 	fault := recovery.Faultf("Cancelled", "the run was cancelled: %s", text.Shorten(run.Spec.Cancel.Reason, recovery.MaxWaiting))
 	if p := run.Status.Previous; p != nil && p.DeleteRequestedAt != nil {
-		fault.Message += "; " + fateOf(o, p)
+		fault.Message += "; " + describePrevious(o, p)
 	}
 	if f := run.Status.Failover; f != nil && f.Epoch > 0 {
 		fault.Message += "; " + recovery.LeftOpen(run)
@@ -36,8 +36,8 @@ func Cancellable(run *v1alpha1.RecoveryRun) bool {
 	return run.Status.Failure == nil && run.Status.RecoveredAt == nil && !recovery.CleaningUp(run)
 }
 
-// fateOf says what happened to the previous cluster. The new one may have the same name.
-func fateOf(o recovery.Observation, previous *v1alpha1.Incarnation) string {
+// describePrevious says what happened to the previous cluster. The new one may have the same name.
+func describePrevious(o recovery.Observation, previous *v1alpha1.Incarnation) string {
 	torn := recovery.Entered(o.Run, v1alpha1.PhaseTeardown)
 	switch {
 	case torn != nil && torn.FinishedAt != nil || meta.IsStatusConditionTrue(o.Run.Status.Conditions, v1alpha1.ConditionFenced):

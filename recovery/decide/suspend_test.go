@@ -51,7 +51,7 @@ func TestCancelled(t *testing.T) {
 
 // TestRequestsExpire makes a run wait for its turn for a day, and changes its plan in that time.
 func TestRequestsExpire(t *testing.T) {
-	ordered := func(ago time.Duration) change {
+	requested := func(ago time.Duration) change {
 		return func(o *recovery.Observation) { o.Run.CreationTimestamp = metav1.NewTime(o.Now.Add(-ago)) }
 	}
 	meant := func(cluster string) change { return func(o *recovery.Observation) { o.Run.Spec.Cluster = cluster } }
@@ -59,12 +59,12 @@ func TestRequestsExpire(t *testing.T) {
 		o    recovery.Observation
 		want string
 	}{
-		"in time":                      {in(teardown, "", unstarted, ordered(23*time.Hour), lock(recovery.LockTaken)), ""},
-		"too old":                      {in(teardown, "", unstarted, ordered(24*time.Hour), lock(recovery.LockTaken)), "NotStarted"},
-		"too old, lock free":           {in(teardown, "", unstarted, ordered(48*time.Hour), lock(recovery.LockFree)), "NotStarted"},
-		"took the lock, then was idle": {in(teardown, "", unstarted, ordered(48*time.Hour), lock(recovery.LockMine)), "NotStarted"},
-		"as confirmed":                 {in(teardown, "", unstarted, ordered(time.Hour), meant("dev")), ""},
-		"another cluster":              {in(teardown, "", unstarted, ordered(time.Hour), meant("dev-eu")), "PlanChanged"},
+		"in time":                      {in(teardown, "", unstarted, requested(23*time.Hour), lock(recovery.LockTaken)), ""},
+		"too old":                      {in(teardown, "", unstarted, requested(24*time.Hour), lock(recovery.LockTaken)), "NotStarted"},
+		"too old, lock free":           {in(teardown, "", unstarted, requested(48*time.Hour), lock(recovery.LockFree)), "NotStarted"},
+		"took the lock, then was idle": {in(teardown, "", unstarted, requested(48*time.Hour), lock(recovery.LockMine)), "NotStarted"},
+		"as confirmed":                 {in(teardown, "", unstarted, requested(time.Hour), meant("dev")), ""},
+		"another cluster":              {in(teardown, "", unstarted, requested(time.Hour), meant("dev-eu")), "PlanChanged"},
 	} {
 		got := ""
 		if d := Next(test.o); d.Failure != nil {

@@ -12,11 +12,11 @@ import (
 
 // Reasons of conditions that other code checks.
 const (
-	ReasonBreakerOpen = "BreakerOpen"
-	ReasonSeenAlive   = "SeenAlive"
-	noSecondOpinion   = "NoSecondOpinion"
-	reasonUnseen      = "ManagementSilent"
-	reasonSuspected   = "Suspected"
+	ReasonBreakerOpen      = "BreakerOpen"
+	ReasonSeenAlive        = "SeenAlive"
+	noSecondOpinion        = "NoSecondOpinion"
+	reasonManagementSilent = "ManagementSilent"
+	reasonSuspected        = "Suspected"
 )
 
 // BehindBreaker reports whether the signals of a policy fail while its breaker is open. The policy
@@ -36,8 +36,8 @@ func healthy(o Observation, v Verdict) metav1.Condition {
 		c.Reason, c.Message = o.ProblemReason, o.Problem
 	case o.Policy.Spec.Suspend:
 		c.Reason, c.Message = "Suspended", "the policy is suspended; nothing is probed"
-	case o.Unseen != "":
-		c.Reason, c.Message = reasonUnseen, o.Unseen
+	case o.Unreadable != "":
+		c.Reason, c.Message = reasonManagementSilent, o.Unreadable
 	case o.Cluster == "":
 		c.Reason, c.Message = "NoCluster", "the cluster does not exist"
 	case Current(o.Policy) != nil:
@@ -82,8 +82,8 @@ func disarmed(o Observation, sick bool) (reason, message string) {
 		return o.ProblemReason, o.Problem
 	case o.Policy.Spec.Suspend:
 		return "Suspended", "the policy is suspended"
-	case o.Unseen != "":
-		return reasonUnseen, o.Unseen
+	case o.Unreadable != "":
+		return reasonManagementSilent, o.Unreadable
 	case o.Cluster == "":
 		return "NoCluster", "the cluster does not exist"
 	case !o.Breaker.Since.IsZero():

@@ -34,12 +34,12 @@ type Observation struct {
 	Policy *v1alpha1.FailoverPolicy
 	// Problem is why the policy cannot watch anything. ProblemReason is one word.
 	Problem, ProblemReason string
-	// Doubt is why a run would fail if it started now. The policy stays active.
-	Doubt string
+	// WouldFail is why a run would fail if it started now. The policy stays active.
+	WouldFail string
 	// Cluster is the UID of the watched cluster; empty when there is none.
 	Cluster types.UID
-	// Unseen is why it is unknown whether the cluster exists. Cluster is empty then.
-	Unseen string
+	// Unreadable is why it is unknown whether the cluster exists. Cluster is empty then.
+	Unreadable string
 	// Barrier is why an outage would not count now: for example provisioning, a rollout, a hold or
 	// another run. Empty when there is none.
 	Barrier Barrier
@@ -96,8 +96,8 @@ const (
 	Rest Action = "Rest"
 	// Confirm records an outage.
 	Confirm Action = "Confirm"
-	// Order creates the run.
-	Order Action = "Order"
+	// Request creates the run.
+	Request Action = "Request"
 	// Withdraw cancels the run, because the outage is over.
 	Withdraw Action = "Withdraw"
 	// End records that the outage is over.
@@ -190,7 +190,7 @@ func during(o Observation, outage *v1alpha1.Outage, v Verdict, d Decision) Decis
 	if d.Armed.Status != metav1.ConditionTrue || o.Run != nil && (!o.Run.Finished || o.Run.Succeeded) || !v.Dead || o.Now.Before(due) {
 		return d
 	}
-	d.Action = Order
+	d.Action = Request
 	d.Message = fmt.Sprintf("dead since %s: %s", outage.Since.UTC().Format(time.RFC3339), Told(o.Samples))
 	return d
 }
@@ -208,7 +208,7 @@ func isOver(o Observation, outage *v1alpha1.Outage, v Verdict, d *Decision) stri
 		return "the policy no longer works: " + o.Problem
 	case o.Policy.Spec.Suspend:
 		return "the policy is suspended"
-	case o.Unseen != "":
+	case o.Unreadable != "":
 		return ""
 	case o.Cluster == "":
 		return "the cluster no longer exists"
@@ -254,7 +254,7 @@ const untouchedCooldown = 5 * time.Minute
 
 // cooledDown returns when the next run may start.
 func cooledDown(o Observation) time.Time {
-	last := o.Policy.Status.LastOrderedAt
+	last := o.Policy.Status.LastRequestedAt
 	if last == nil {
 		return time.Time{}
 	}

@@ -31,9 +31,9 @@ func outage(o detection.Observation, attempts int32) detection.Observation {
 	return o
 }
 
-func orderedAt(o detection.Observation, second int, run detection.Run) detection.Observation {
+func requestedAt(o detection.Observation, second int, run detection.Run) detection.Observation {
 	last := metav1.NewMicroTime(at(second))
-	o.Policy.Status.LastOrderedAt, o.Run = &last, &run
+	o.Policy.Status.LastRequestedAt, o.Run = &last, &run
 	return o
 }
 
@@ -78,18 +78,18 @@ func TestDecide(t *testing.T) {
 		"no cluster":                          {with(dead(100), func(o *detection.Observation) { o.Cluster = "" }), detection.Rest, "NoCluster", metav1.ConditionUnknown, 0},
 		"no plan":                             {with(dead(100), func(o *detection.Observation) { o.Problem, o.ProblemReason = "none", "PlanNotFound" }), detection.Rest, "PlanNotFound", metav1.ConditionUnknown, 0},
 		"all signals unknown":                 {with(dead(100), func(o *detection.Observation) { o.Samples = []detection.Sample{sample(v1alpha1.SignalUnknown, 0)} }), detection.Rest, "Watching", metav1.ConditionUnknown, 0},
-		"cooling down, confirmed":             {orderedAt(dead(100), 50, failed), detection.Confirm, "CoolingDown", metav1.ConditionUnknown, 0},
-		"cooling down, its run did nothing":   {orderedAt(before(dead(200), true), 50, detection.Run{}), detection.Confirm, "CoolingDown", metav1.ConditionUnknown, 0},
-		"cooled down, its run did nothing":    {orderedAt(before(dead(350), true), 50, detection.Run{}), detection.Confirm, "Watching", metav1.ConditionUnknown, 0},
-		"cooling down, its run did something": {orderedAt(before(dead(350), false), 50, detection.Run{}), detection.Confirm, "CoolingDown", metav1.ConditionUnknown, 0},
-		"an outage starts a run":              {outage(dead(12), 0), detection.Order, "Watching", metav1.ConditionFalse, 0},
+		"cooling down, confirmed":             {requestedAt(dead(100), 50, failed), detection.Confirm, "CoolingDown", metav1.ConditionUnknown, 0},
+		"cooling down, its run did nothing":   {requestedAt(before(dead(200), true), 50, detection.Run{}), detection.Confirm, "CoolingDown", metav1.ConditionUnknown, 0},
+		"cooled down, its run did nothing":    {requestedAt(before(dead(350), true), 50, detection.Run{}), detection.Confirm, "Watching", metav1.ConditionUnknown, 0},
+		"cooling down, its run did something": {requestedAt(before(dead(350), false), 50, detection.Run{}), detection.Confirm, "CoolingDown", metav1.ConditionUnknown, 0},
+		"an outage starts a run":              {outage(dead(12), 0), detection.Request, "Watching", metav1.ConditionFalse, 0},
 		"an outage behind a barrier": {with(outage(dead(12), 0), func(o *detection.Observation) { o.Barrier = detection.Barrier{Reason: "RunUnderWay"} }),
 			detection.Rest, "RunUnderWay", metav1.ConditionFalse, 0},
-		"seen alive, and another run waits": {with(orderedAt(outage(dead(20), 1), 12, untouched), func(o *detection.Observation) {
+		"seen alive, and another run waits": {with(requestedAt(outage(dead(20), 1), 12, untouched), func(o *detection.Observation) {
 			o.Barrier = detection.Barrier{Reason: "RunUnderWay"}
 			o.Sightings = []detection.Sighting{{Observer: "b", State: v1alpha1.SignalHealthy}}
 		}), detection.Rest, "SeenAlive", metav1.ConditionFalse, 22},
-		"the breaker opens, and another run waits": {with(orderedAt(outage(dead(20), 1), 12, untouched), func(o *detection.Observation) {
+		"the breaker opens, and another run waits": {with(requestedAt(outage(dead(20), 1), 12, untouched), func(o *detection.Observation) {
 			o.Barrier = detection.Barrier{Reason: "RunUnderWay"}
 			o.Breaker.Since = at(15)
 		}), detection.Rest, "BreakerOpen", metav1.ConditionFalse, 22},
@@ -99,7 +99,7 @@ func TestDecide(t *testing.T) {
 		}), detection.Rest, "SeenAlive", metav1.ConditionFalse, 14},
 		"a silent observer, with approval": {with(outage(dead(12), 0), func(o *detection.Observation) {
 			o.Sightings = []detection.Sighting{{Observer: "b", State: v1alpha1.SignalUnknown}}
-		}), detection.Order, "Watching", metav1.ConditionFalse, 0},
+		}), detection.Request, "Watching", metav1.ConditionFalse, 0},
 		"a silent observer, without approval": {with(outage(dead(12), 0), func(o *detection.Observation) {
 			o.Policy.Spec.Mode = v1alpha1.FailoverAutomatic
 			o.Sightings = []detection.Sighting{{Observer: "b", State: v1alpha1.SignalUnknown}}
@@ -107,33 +107,33 @@ func TestDecide(t *testing.T) {
 		"two see it dead, without approval": {with(outage(dead(12), 0), func(o *detection.Observation) {
 			o.Policy.Spec.Mode = v1alpha1.FailoverAutomatic
 			o.Sightings = []detection.Sighting{{Observer: "b", State: v1alpha1.SignalFailing}}
-		}), detection.Order, "Watching", metav1.ConditionFalse, 0},
-		"the run waits":                      {orderedAt(outage(dead(20), 1), 12, untouched), detection.Rest, "RunInProgress", metav1.ConditionFalse, 22},
-		"the proposal waits":                 {orderedAt(outage(dead(20), 1), 12, proposed), detection.Rest, "AwaitingApproval", metav1.ConditionFalse, 22},
-		"the last proposal waits for hours":  {orderedAt(outage(dead(9999), 2), 12, proposed), detection.Rest, "AwaitingApproval", metav1.ConditionFalse, 10001},
-		"the run works":                      {orderedAt(outage(dead(20), 1), 12, working), detection.Rest, "RunInProgress", metav1.ConditionFalse, 22},
-		"it failed; not again at once":       {orderedAt(outage(dead(3611), 1), 12, failed), detection.Rest, "CoolingDown", metav1.ConditionFalse, 3612},
-		"it failed; again":                   {orderedAt(outage(dead(3612), 1), 12, failed), detection.Order, "Watching", metav1.ConditionFalse, 0},
-		"attempts are used up":               {orderedAt(outage(dead(9999), 2), 12, failed), detection.Rest, "AttemptsUsedUp", metav1.ConditionFalse, 0},
-		"it succeeded, and yet":              {orderedAt(outage(dead(9999), 1), 12, succeeded), detection.Rest, "Watching", metav1.ConditionFalse, 0},
-		"alive again, not for long":          {orderedAt(outage(alive(59, 30), 1), 12, untouched), detection.Rest, "RunInProgress", metav1.ConditionFalse, 60},
-		"alive again: withdraw":              {orderedAt(outage(alive(60, 30), 1), 12, untouched), detection.Withdraw, "", metav1.ConditionFalse, 0},
-		"withdrawn: over":                    {orderedAt(outage(alive(60, 30), 1), 12, detection.Run{Untouched: true, Cancelled: true}), detection.End, "", metav1.ConditionFalse, 0},
+		}), detection.Request, "Watching", metav1.ConditionFalse, 0},
+		"the run waits":                      {requestedAt(outage(dead(20), 1), 12, untouched), detection.Rest, "RunInProgress", metav1.ConditionFalse, 22},
+		"the proposal waits":                 {requestedAt(outage(dead(20), 1), 12, proposed), detection.Rest, "AwaitingApproval", metav1.ConditionFalse, 22},
+		"the last proposal waits for hours":  {requestedAt(outage(dead(9999), 2), 12, proposed), detection.Rest, "AwaitingApproval", metav1.ConditionFalse, 10001},
+		"the run works":                      {requestedAt(outage(dead(20), 1), 12, working), detection.Rest, "RunInProgress", metav1.ConditionFalse, 22},
+		"it failed; not again at once":       {requestedAt(outage(dead(3611), 1), 12, failed), detection.Rest, "CoolingDown", metav1.ConditionFalse, 3612},
+		"it failed; again":                   {requestedAt(outage(dead(3612), 1), 12, failed), detection.Request, "Watching", metav1.ConditionFalse, 0},
+		"attempts are used up":               {requestedAt(outage(dead(9999), 2), 12, failed), detection.Rest, "AttemptsUsedUp", metav1.ConditionFalse, 0},
+		"it succeeded, and yet":              {requestedAt(outage(dead(9999), 1), 12, succeeded), detection.Rest, "Watching", metav1.ConditionFalse, 0},
+		"alive again, not for long":          {requestedAt(outage(alive(59, 30), 1), 12, untouched), detection.Rest, "RunInProgress", metav1.ConditionFalse, 60},
+		"alive again: withdraw":              {requestedAt(outage(alive(60, 30), 1), 12, untouched), detection.Withdraw, "", metav1.ConditionFalse, 0},
+		"withdrawn: over":                    {requestedAt(outage(alive(60, 30), 1), 12, detection.Run{Untouched: true, Cancelled: true}), detection.End, "", metav1.ConditionFalse, 0},
 		"alive again, no run started":        {outage(alive(60, 30), 0), detection.End, "", metav1.ConditionFalse, 0},
-		"alive again, the run has started":   {orderedAt(outage(alive(60, 30), 1), 12, working), detection.End, "", metav1.ConditionFalse, 0},
+		"alive again, the run has started":   {requestedAt(outage(alive(60, 30), 1), 12, working), detection.End, "", metav1.ConditionFalse, 0},
 		"not dead, not alive: no run":        {with(outage(dead(60), 0), func(o *detection.Observation) { o.Samples = []detection.Sample{sample(v1alpha1.SignalSilent, 50)} }), detection.Rest, "Watching", metav1.ConditionFalse, 0},
 		"a barrier that went a moment ago":   {with(outage(dead(100), 0), func(o *detection.Observation) { o.From = at(95) }), detection.Rest, "Watching", metav1.ConditionFalse, 107},
 		"a breaker that closed a moment ago": {with(outage(dead(100), 0), func(o *detection.Observation) { o.Breaker.Thawed = at(95) }), detection.Rest, "Watching", metav1.ConditionFalse, 107},
 		"a barrier that ends by itself": {with(dead(100), func(o *detection.Observation) {
 			o.Barrier = detection.Barrier{Reason: "Held", Message: "m", Until: at(200)}
 		}), detection.Rest, "Held", metav1.ConditionUnknown, 200},
-		"the run was cancelled":             {orderedAt(outage(dead(9999), 1), 12, detection.Run{Name: "r", Finished: true, Cancelled: true}), detection.Rest, "CalledOff", metav1.ConditionFalse, 0},
-		"the run was deleted":               {orderedAt(outage(dead(9999), 1), 12, detection.Run{Name: "r", Finished: true, Gone: true}), detection.Rest, "CalledOff", metav1.ConditionFalse, 0},
-		"suspended with an open proposal":   {with(orderedAt(outage(dead(20), 1), 12, untouched), func(o *detection.Observation) { o.Policy.Spec.Suspend = true }), detection.Withdraw, "", metav1.ConditionUnknown, 0},
-		"a problem with an open proposal":   {with(orderedAt(outage(dead(20), 1), 12, untouched), func(o *detection.Observation) { o.Problem, o.ProblemReason = "none", "PlanNotFound" }), detection.Withdraw, "", metav1.ConditionUnknown, 0},
+		"the run was cancelled":             {requestedAt(outage(dead(9999), 1), 12, detection.Run{Name: "r", Finished: true, Cancelled: true}), detection.Rest, "CalledOff", metav1.ConditionFalse, 0},
+		"the run was deleted":               {requestedAt(outage(dead(9999), 1), 12, detection.Run{Name: "r", Finished: true, Gone: true}), detection.Rest, "CalledOff", metav1.ConditionFalse, 0},
+		"suspended with an open proposal":   {with(requestedAt(outage(dead(20), 1), 12, untouched), func(o *detection.Observation) { o.Policy.Spec.Suspend = true }), detection.Withdraw, "", metav1.ConditionUnknown, 0},
+		"a problem with an open proposal":   {with(requestedAt(outage(dead(20), 1), 12, untouched), func(o *detection.Observation) { o.Problem, o.ProblemReason = "none", "PlanNotFound" }), detection.Withdraw, "", metav1.ConditionUnknown, 0},
 		"the cluster was replaced":          {with(outage(dead(60), 1), func(o *detection.Observation) { o.Cluster = "other" }), detection.End, "", metav1.ConditionFalse, 0},
-		"unknown whether it exists, outage": {with(outage(dead(60), 1), func(o *detection.Observation) { o.Cluster, o.Samples, o.Unseen = "", nil, "silent" }), detection.Rest, "ManagementSilent", metav1.ConditionUnknown, 0},
-		"unknown whether it exists":         {with(dead(60), func(o *detection.Observation) { o.Cluster, o.Samples, o.Unseen = "", nil, "silent" }), detection.Rest, "ManagementSilent", metav1.ConditionUnknown, 0},
+		"unknown whether it exists, outage": {with(outage(dead(60), 1), func(o *detection.Observation) { o.Cluster, o.Samples, o.Unreadable = "", nil, "silent" }), detection.Rest, "ManagementSilent", metav1.ConditionUnknown, 0},
+		"unknown whether it exists":         {with(dead(60), func(o *detection.Observation) { o.Cluster, o.Samples, o.Unreadable = "", nil, "silent" }), detection.Rest, "ManagementSilent", metav1.ConditionUnknown, 0},
 		"the cluster was deleted":           {with(outage(dead(60), 1), func(o *detection.Observation) { o.Cluster = "" }), detection.End, "", metav1.ConditionUnknown, 0},
 	} {
 		t.Run(name, func(t *testing.T) {

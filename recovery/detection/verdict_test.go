@@ -23,7 +23,7 @@ func read(readings ...detection.Reading) detection.Track {
 	return t
 }
 
-func said(seconds int, kind detection.Kind) detection.Reading {
+func readingAt(seconds int, kind detection.Kind) detection.Reading {
 	return detection.Reading{At: at(seconds), Kind: kind, Message: "m"}
 }
 
@@ -32,7 +32,7 @@ func TestTrack(t *testing.T) {
 	const alive, dead, no, unknown = detection.Alive, detection.Dead, detection.NoAnswer, detection.Unknown
 	every := func(from, to, step int, kinds ...detection.Kind) (all []detection.Reading) {
 		for at, i := from, 0; at <= to; at, i = at+step, i+1 {
-			all = append(all, said(at, kinds[i%len(kinds)]))
+			all = append(all, readingAt(at, kinds[i%len(kinds)]))
 		}
 		return all
 	}
@@ -45,19 +45,19 @@ func TestTrack(t *testing.T) {
 	}{
 		"alive":                               {every(0, 2, 2, alive), 3, v1alpha1.SignalHealthy, 0, 0},
 		"refused":                             {append(every(0, 0, 1, alive), every(2, 4, 2, dead)...), 5, v1alpha1.SignalFailing, 2, 0},
-		"refused once":                        {append(every(0, 0, 1, alive), said(2, dead)), 3, v1alpha1.SignalSilent, 2, 0},
-		"one success resets it":               {[]detection.Reading{said(0, dead), said(2, alive), said(4, dead), said(6, dead)}, 7, v1alpha1.SignalFailing, 4, 0},
+		"refused once":                        {append(every(0, 0, 1, alive), readingAt(2, dead)), 3, v1alpha1.SignalSilent, 2, 0},
+		"one success resets it":               {[]detection.Reading{readingAt(0, dead), readingAt(2, alive), readingAt(4, dead), readingAt(6, dead)}, 7, v1alpha1.SignalFailing, 4, 0},
 		"refused, and now it takes its time":  {every(0, 6, 2, dead), 11, v1alpha1.SignalSilent, 0, 45},
 		"silent":                              {every(10, 20, 10, no), 21, v1alpha1.SignalSilent, 10, 55},
 		"silent for too long":                 {every(10, 60, 10, no), 61, v1alpha1.SignalFailing, 55, 0},
 		"just not long enough":                {every(10, 50, 10, no), 54, v1alpha1.SignalSilent, 10, 55},
-		"refused, then silent, is silent":     {[]detection.Reading{said(0, dead), said(2, no)}, 10, v1alpha1.SignalSilent, 0, 45},
-		"refused long ago, silent since":      {append(every(0, 98, 2, dead), said(100, no)), 101, v1alpha1.SignalFailing, 45, 0},
+		"refused, then silent, is silent":     {[]detection.Reading{readingAt(0, dead), readingAt(2, no)}, 10, v1alpha1.SignalSilent, 0, 45},
+		"refused long ago, silent since":      {append(every(0, 98, 2, dead), readingAt(100, no)), 101, v1alpha1.SignalFailing, 45, 0},
 		"refused and silent by turns":         {every(0, 3600, 8, dead, no), 3601, v1alpha1.SignalFailing, 45, 0},
-		"silence is broken by an unknown":     {[]detection.Reading{said(0, no), said(40, unknown), said(42, no)}, 50, v1alpha1.SignalSilent, 42, 87},
-		"unknown":                             {[]detection.Reading{said(0, dead), said(2, unknown)}, 3, v1alpha1.SignalUnknown, 2, 0},
-		"a slow server's silence does end":    {[]detection.Reading{said(0, no), said(30, alive), said(40, no)}, 50, v1alpha1.SignalSilent, 40, 85},
-		"silent, then refused, fails at once": {[]detection.Reading{said(0, no), said(3, dead)}, 4, v1alpha1.SignalFailing, 3, 0},
+		"silence is broken by an unknown":     {[]detection.Reading{readingAt(0, no), readingAt(40, unknown), readingAt(42, no)}, 50, v1alpha1.SignalSilent, 42, 87},
+		"unknown":                             {[]detection.Reading{readingAt(0, dead), readingAt(2, unknown)}, 3, v1alpha1.SignalUnknown, 2, 0},
+		"a slow server's silence does end":    {[]detection.Reading{readingAt(0, no), readingAt(30, alive), readingAt(40, no)}, 50, v1alpha1.SignalSilent, 40, 85},
+		"silent, then refused, fails at once": {[]detection.Reading{readingAt(0, no), readingAt(3, dead)}, 4, v1alpha1.SignalFailing, 3, 0},
 		"not probed since it was refused":     {every(0, 2, 2, dead), 20, v1alpha1.SignalUnknown, 19, 0},
 		"not probed since it was silent":      {every(0, 10, 10, no), 60, v1alpha1.SignalUnknown, 27, 0},
 		"not probed since it was alive":       {every(0, 2, 2, alive), 20, v1alpha1.SignalUnknown, 19, 0},
@@ -75,7 +75,7 @@ func TestTrack(t *testing.T) {
 	if s := (detection.Track{}).Sample("s", how, t0); s.State != v1alpha1.SignalUnknown || !s.Pending {
 		t.Errorf("without a reading: %+v", s)
 	}
-	if track := read(said(0, alive)); how.Late(track, at(3)) || !how.Late(track, at(4)) || how.Late(detection.Track{}, at(4)) {
+	if track := read(readingAt(0, alive)); how.Late(track, at(3)) || !how.Late(track, at(4)) || how.Late(detection.Track{}, at(4)) {
 		t.Error("an answer is late at the wrong time")
 	}
 }

@@ -67,8 +67,8 @@ type Outcome struct {
 	Complete bool
 	// Waiting is what an incomplete drain was waiting for.
 	Waiting string
-	// Unseen is true when the cluster could not be read in time. Only the survey is known then.
-	Unseen bool
+	// Unreadable is true when the cluster could not be read in time. Only the survey is known then.
+	Unreadable bool
 	// Left are the external resources that remain, as far as the cluster shows.
 	Left []Entry
 	// Refused names the objects that the cluster refused to change or delete, with the reason.
@@ -83,13 +83,13 @@ const lookAgain = 10 * time.Second
 // passed, which is not an error. A failed guard is one, and so is a context that ends for another
 // reason.
 func (c Client) Drain(ctx context.Context, o Options) (Outcome, error) {
-	out := Outcome{Unseen: true, Waiting: "the cluster to answer"}
+	out := Outcome{Unreadable: true, Waiting: "the cluster to answer"}
 	for {
 		contents, err := c.Look(ctx)
 		if err != nil {
 			return out, unlessLate(ctx, err)
 		}
-		out.Unseen, out.Left = false, o.left(contents)
+		out.Unreadable, out.Left = false, o.left(contents)
 		step := Next(contents, o.Newest, o.Mandate, o.late(ctx))
 		if step.Done() {
 			// A refused deletion can have worked all the same, for example if only its answer was lost.

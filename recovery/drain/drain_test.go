@@ -192,14 +192,14 @@ func TestLate(t *testing.T) {
 	}
 }
 
-// TestSilentCluster checks that a cluster that does not answer is reported as unseen, not as empty.
+// TestSilentCluster checks that a cluster that does not answer is reported as unreadable, not as empty.
 func TestSilentCluster(t *testing.T) {
 	c, kube := cluster()
 	ctx, cancel := context.WithDeadline(t.Context(), time.Now().Add(-time.Second))
 	defer cancel()
 	kube.PrependReactor("list", "*", func(clienttesting.Action) (bool, runtime.Object, error) { return true, nil, ctx.Err() })
 	out, err := c.Drain(ctx, quietly(t0))
-	if err != nil || out.Complete || !out.Unseen || out.Waiting == "" {
+	if err != nil || out.Complete || !out.Unreadable || out.Waiting == "" {
 		t.Errorf("%+v, %v", out, err)
 	}
 }

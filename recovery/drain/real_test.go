@@ -177,7 +177,7 @@ func TestMachinesAndDatabases(t *testing.T) {
 		late, stop := context.WithTimeout(t.Context(), limit)
 		out, err = c.Drain(late, o)
 		stop()
-		if err != nil || !out.Unseen {
+		if err != nil || !out.Unreadable {
 			break
 		}
 	}

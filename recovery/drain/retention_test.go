@@ -86,8 +86,8 @@ func merge(t *testing.T, into map[string]any, text string) {
 	}
 }
 
-// TestThings checks which objects are deleted, which are deleted by their owner, and which remain.
-func TestThings(t *testing.T) {
+// TestWhatIsDeleted checks which objects are deleted, which are deleted by their owner, and which remain.
+func TestWhatIsDeleted(t *testing.T) {
 	onlyRoles := Mandate{MayLose: func(id manifests.ID) bool { return id.Kind == "Role" }}
 	for name, test := range map[string]struct {
 		externals             string

@@ -20,7 +20,7 @@ func LintSettings(settings []capi.Setting) (out []lint.Setting) {
 		}
 		out = append(out, lint.Setting{
 			Object:    manifests.Object{Unstructured: s.Object, Origin: origin},
-			Component: s.Component, Flag: s.Flag, Value: s.Value, Release: s.Version, Doubt: s.Doubt,
+			Component: s.Component, Flag: s.Flag, Value: s.Value, Release: s.Version, Caveat: s.Caveat,
 		})
 	}
 	return out

@@ -12,7 +12,7 @@ import (
 
 // Commit makes the new cluster the active one, or rolls back.
 func Commit(o recovery.Observation) recovery.Decision {
-	f, order := o.Run.Status.Failover, o.Run.Spec.Commit
+	f, request := o.Run.Status.Failover, o.Run.Spec.Commit
 	rule, from := f.Policy.Commit, recovery.Current(o.Run).StartedAt.Add(recovery.Paused(o.Run, v1alpha1.PhaseCommit))
 	var due time.Time
 	if rule.After != nil {
@@ -31,11 +31,11 @@ func Commit(o recovery.Observation) recovery.Decision {
 		return recovery.Failed(o, o.Sides.Fault) // the active cluster is unknown
 	case committed(o), f.FromIdle: // the old cluster was never active, so there is nothing to choose
 		return recovery.Decision{Action: recovery.CommitActive}
-	case rollingBack(f), order == v1alpha1.DecideRollBack, order == "" && over && rule.Policy == v1alpha1.CommitRollBackAfter:
+	case rollingBack(f), request == v1alpha1.DecideRollBack, request == "" && over && rule.Policy == v1alpha1.CommitRollBackAfter:
 		return decided(f, rollBack(o, wait))
 	case rule.Policy == "", rule.Policy == v1alpha1.CommitImmediately:
 		return recovery.Decision{Action: recovery.CommitActive}
-	case order == v1alpha1.DecideCommit, rule.Policy == v1alpha1.CommitAfter && over:
+	case request == v1alpha1.DecideCommit, rule.Policy == v1alpha1.CommitAfter && over:
 		return decided(f, recovery.Decision{Action: recovery.CommitActive})
 	case rule.Policy == v1alpha1.CommitAfter:
 		wait.Waiting = "the automatic commit, or " + wait.Waiting

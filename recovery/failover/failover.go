@@ -14,8 +14,8 @@ import (
 
 // Involves reports whether a run works with a plan. A failover works with two.
 func Involves(run *v1alpha1.RecoveryRun, plan string) bool {
-	order, f := run.Spec.Failover, run.Status.Failover
-	return run.Spec.PlanRef.Name == plan || order != nil && order.To.Name == plan || f != nil && f.From.Plan == plan
+	request, f := run.Spec.Failover, run.Status.Failover
+	return run.Spec.PlanRef.Name == plan || request != nil && request.To.Name == plan || f != nil && f.From.Plan == plan
 }
 
 // LockedClusters returns the names of all clusters that the run works on, sorted, so that all runs

@@ -77,8 +77,8 @@ func (l *linter) outcome() {
 	l.check(recovery.Current(l.run) == nil, "a finished run is still in a phase")
 	l.check(s.Waiting == nil, "a finished run waits for %v", s.Waiting)
 	l.check(s.Budget == nil || s.Budget.Since == nil, "a finished run waits for a slot")
-	said := succeeded != nil && strings.HasSuffix(succeeded.Message, recovery.NoReport)
-	l.check(s.ReportRef != nil || l.run.DeletionTimestamp != nil || said, "a finished run has no report")
+	reported := succeeded != nil && strings.HasSuffix(succeeded.Message, recovery.NoReport)
+	l.check(s.ReportRef != nil || l.run.DeletionTimestamp != nil || reported, "a finished run has no report")
 	l.check((s.Failure == nil) == l.holds(v1alpha1.ConditionSucceeded), "Succeeded and failure contradict each other")
 	if s.StartedAt != nil {
 		l.check(!s.FinishedAt.Time.Before(s.StartedAt.Time), "it finished before it started")

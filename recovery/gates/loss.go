@@ -39,8 +39,8 @@ func Patience(run *v1alpha1.RecoveryRun, found LossFound) time.Duration {
 type LossFound struct {
 	// Preview is nil if the losses are unknown.
 	Preview *loss.Preview
-	// Unseen is why they are unknown.
-	Unseen string
+	// Unreadable is why they are unknown.
+	Unreadable string
 	// Silent is true if the cluster did not answer at all, false if it answered in part.
 	Silent bool
 	// Going is true if the Cluster is already being deleted.
@@ -138,16 +138,16 @@ func JudgeLoss(run *v1alpha1.RecoveryRun, cluster string, found LossFound) (*rec
 	// The data of a dead cluster is already lost, and often it is unknown what it was.
 	warn := policy.Policy == v1alpha1.LossWarn || !recovery.Graceful(run)
 	if found.moot(run) {
-		return nil, fmt.Sprintf("Cluster %s is already being deleted; data loss unknown: %s", cluster, found.Unseen)
+		return nil, fmt.Sprintf("Cluster %s is already being deleted; data loss unknown: %s", cluster, found.Unreadable)
 	}
 	if found.Preview == nil {
 		// A schedule cannot know whether a silent cluster is dead or behind a broken network.
 		allowed := found.Silent && run.Spec.Operation == v1alpha1.OperationRebuild && run.Spec.Schedule == nil &&
 			(policy.Unreachable == v1alpha1.UnreachableAllowRebuild || recovery.Proposed(run)) // the approver sees that the losses are unknown
 		if warn || allowed {
-			return nil, fmt.Sprintf("data loss unknown for Cluster %s: %s", cluster, found.Unseen)
+			return nil, fmt.Sprintf("data loss unknown for Cluster %s: %s", cluster, found.Unreadable)
 		}
-		return recovery.Faultf("LossUnknown", "data loss unknown for Cluster %s, so it was not deleted: %s; %s", cluster, found.Unseen, wayOut(run.Spec.Operation, found.Silent)), ""
+		return recovery.Faultf("LossUnknown", "data loss unknown for Cluster %s, so it was not deleted: %s; %s", cluster, found.Unreadable, wayOut(run.Spec.Operation, found.Silent)), ""
 	}
 	if found.Preview.Clean() {
 		return nil, ""
@@ -248,8 +248,8 @@ func LossLine(i loss.Item) string {
 // RecordLoss stores how many losses were found.
 func RecordLoss(run *v1alpha1.RecoveryRun, found LossFound) {
 	if found.Preview == nil {
-		if found.Unseen != "" {
-			run.Status.Loss = &v1alpha1.LossSummary{Unseen: text.Shorten(found.Unseen, recovery.MaxWaiting), Going: found.moot(run)}
+		if found.Unreadable != "" {
+			run.Status.Loss = &v1alpha1.LossSummary{Unreadable: text.Shorten(found.Unreadable, recovery.MaxWaiting), Going: found.moot(run)}
 		}
 		return
 	}

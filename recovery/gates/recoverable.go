@@ -45,7 +45,7 @@ func (d AtStake) protected(run *v1alpha1.RecoveryRun) bool {
 	switch {
 	case inc == nil || inc.UID == "" || !recovery.DeletesPrevious(run):
 		return false
-	case d.Loss.Preview == nil && d.Loss.Unseen == "": // it never became a cluster
+	case d.Loss.Preview == nil && d.Loss.Unreadable == "": // it never became a cluster
 		return false
 	case d.Loss.moot(run):
 		return false

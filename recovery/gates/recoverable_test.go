@@ -16,7 +16,7 @@ import (
 func TestJudgeBlockers(t *testing.T) {
 	lives := func(*v1alpha1.RecoveryRun, *AtStake) {}
 	dead := func(_ *v1alpha1.RecoveryRun, s *AtStake) {
-		s.Incarnation.KubeSystemUID, s.Loss = "", LossFound{Unseen: "no answer", Silent: true}
+		s.Incarnation.KubeSystemUID, s.Loss = "", LossFound{Unreadable: "no answer", Silent: true}
 	}
 	and := func(changes ...func(*v1alpha1.RecoveryRun, *AtStake)) func(*v1alpha1.RecoveryRun, *AtStake) {
 		return func(run *v1alpha1.RecoveryRun, s *AtStake) {

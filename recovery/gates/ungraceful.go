@@ -51,7 +51,7 @@ func JudgeAnswer(run *v1alpha1.RecoveryRun, cluster, answer string, found LossFo
 		patience = min(patience, refusalPatience)
 	}
 	if silent < patience {
-		return fmt.Errorf("the API server of Cluster %s does not answer; if the cluster is dead, cancel this run and add --ungraceful (%s)", cluster, found.Unseen)
+		return fmt.Errorf("the API server of Cluster %s does not answer; if the cluster is dead, cancel this run and add --ungraceful (%s)", cluster, found.Unreadable)
 	}
 	if fault != nil {
 		return fault

@@ -20,7 +20,7 @@ func TestJudgeAnswer(t *testing.T) {
 	policy := func(r *v1alpha1.RecoveryRun) { r.Spec.Proposal = &v1alpha1.Proposal{} }
 	failsOver := func(mode v1alpha1.FailoverMode) change {
 		return func(r *v1alpha1.RecoveryRun) {
-			r.Spec.Operation, r.Spec.Failover = v1alpha1.OperationFailover, &v1alpha1.FailoverOrder{Mode: mode}
+			r.Spec.Operation, r.Spec.Failover = v1alpha1.OperationFailover, &v1alpha1.FailoverRequest{Mode: mode}
 			r.Status.Failover = &v1alpha1.FailoverRecord{}
 		}
 	}
@@ -53,7 +53,7 @@ func TestJudgeAnswer(t *testing.T) {
 			if test.change != nil {
 				test.change(run)
 			}
-			err := JudgeAnswer(run, "dev", test.answer, LossFound{Unseen: "connection refused", Silent: true}, test.silent)
+			err := JudgeAnswer(run, "dev", test.answer, LossFound{Unreadable: "connection refused", Silent: true}, test.silent)
 			got := ""
 			if fault := recovery.AsFault(err); fault != nil {
 				got = fault.Reason
@@ -79,7 +79,7 @@ func TestMustStayDead(t *testing.T) {
 		"ungraceful":         {mode: v1alpha1.FailoverUngraceful},
 		"graceful, answered": {mode: v1alpha1.FailoverGraceful},
 	} {
-		run := &v1alpha1.RecoveryRun{Spec: v1alpha1.RecoveryRunSpec{Operation: v1alpha1.OperationFailover, Failover: &v1alpha1.FailoverOrder{Mode: test.mode}}}
+		run := &v1alpha1.RecoveryRun{Spec: v1alpha1.RecoveryRunSpec{Operation: v1alpha1.OperationFailover, Failover: &v1alpha1.FailoverRequest{Mode: test.mode}}}
 		run.Status.Failover = &v1alpha1.FailoverRecord{Epoch: test.epoch}
 		d := calledOff(recovery.Observation{Run: run, OutageOver: "its API server answers"})
 		if (d != nil) != test.kept || d != nil && d.Failure.Reason != recovery.ReasonLivesAgain {
@@ -90,7 +90,7 @@ func TestMustStayDead(t *testing.T) {
 
 // TestApprovalOfAFailover: a second user is also asked before a cluster is fenced that cannot be seen.
 func TestApprovalOfAFailover(t *testing.T) {
-	run := &v1alpha1.RecoveryRun{Spec: v1alpha1.RecoveryRunSpec{Operation: v1alpha1.OperationFailover, Failover: &v1alpha1.FailoverOrder{}}}
+	run := &v1alpha1.RecoveryRun{Spec: v1alpha1.RecoveryRunSpec{Operation: v1alpha1.OperationFailover, Failover: &v1alpha1.FailoverRequest{}}}
 	run.Status.Pinned, run.Status.Failover = &v1alpha1.PinnedInputs{}, &v1alpha1.FailoverRecord{}
 	run.Status.Failover.FromPlan.Teardown.Policy = v1alpha1.TeardownNeedsApproval
 	if recovery.NeedsApproval(run) {

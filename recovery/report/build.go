@@ -25,7 +25,7 @@ func Build(run *v1alpha1.RecoveryRun, earlier *Report) *Report {
 		r.History, r.Chain = earlier.History, earlier.Chain
 	}
 	if s.Loss != nil {
-		r.LossUnseen = s.Loss.Unseen
+		r.LossUnknown = s.Loss.Unreadable
 	}
 	if r.Waves == nil {
 		r.Waves = []Wave{}
@@ -62,7 +62,7 @@ func (r *Report) asked(run *v1alpha1.RecoveryRun) {
 	r.RequestedBy, r.Overrides = run.Spec.RequestedBy, run.Spec.Overrides
 	if !run.CreationTimestamp.IsZero() {
 		at := run.CreationTimestamp.UTC()
-		r.OrderedAt = &at
+		r.RequestedAt = &at
 	}
 	if by := run.Spec.Schedule; by != nil {
 		r.Schedule = &Schedule{Name: by.Name, Nominal: by.Nominal, Due: by.Due.UTC()}
@@ -74,7 +74,7 @@ func (r *Report) asked(run *v1alpha1.RecoveryRun) {
 	if p := run.Spec.Proposal; p != nil {
 		r.Proposal = &Proposal{Policy: p.PolicyRef.Name, OutageSince: p.OutageSince.UTC()}
 		for _, e := range p.Evidence {
-			r.Proposal.Evidence = append(r.Proposal.Evidence, Said{Signal: e.Name, State: string(e.State), Since: e.Since.UTC(), Message: e.Message})
+			r.Proposal.Evidence = append(r.Proposal.Evidence, Signal{Signal: e.Name, State: string(e.State), Since: e.Since.UTC(), Message: e.Message})
 		}
 	}
 	if a := run.Status.Approval; a != nil {

@@ -70,7 +70,7 @@ type Verdict struct {
 // CheckChain checks the reports of one plan against each other and, if plan is set, against the
 // plan's status. runs are the UIDs of the existing runs; nil when they are unknown.
 func CheckChain(plan *v1alpha1.RecoveryPlan, held []Held, runs map[types.UID]bool) *Verdict {
-	c := &checking{verdict: &Verdict{}, runs: runs, want: map[int64]Link{}, at: map[int64][]checked{}, doubted: map[int64]bool{}}
+	c := &checking{verdict: &Verdict{}, runs: runs, want: map[int64]Link{}, at: map[int64][]checked{}, unconfirmed: map[int64]bool{}}
 	c.read(plan, held)
 	c.compare()
 	v := c.verdict
@@ -100,8 +100,8 @@ type checking struct {
 	// want is the expected report at each position, and at the reports found there.
 	want map[int64]Link
 	at   map[int64][]checked
-	// doubted are positions that are only known from an edited report.
-	doubted map[int64]bool
+	// unconfirmed are positions that are only known from an edited report.
+	unconfirmed map[int64]bool
 }
 
 func (c *checking) problem(kind string, sequence int64, run, what string, args ...any) {
@@ -243,19 +243,19 @@ func (c *checking) judge(n int64) bool {
 		return true
 	}
 	switch {
-	case known && !c.doubted[n]:
+	case known && !c.unconfirmed[n]:
 		c.verdict.Proven++
 	case known:
 		c.remark(Unproven, n, genuine.run, "the report of run %s is not proven: only an edited report contains its digest", genuine.run)
 	default:
 		c.remark(Unproven, n, genuine.run, "the report of run %s is not proven: no other report contains its digest. To check it later, keep %s", genuine.run, genuine.digest)
 	}
-	c.before(n, genuine, c.doubted[n])
+	c.before(n, genuine, c.unconfirmed[n])
 	return true
 }
 
 // before checks or learns the digest of the previous report.
-func (c *checking) before(n int64, one *checked, doubted bool) {
+func (c *checking) before(n int64, one *checked, unconfirmed bool) {
 	previous := one.chain.Previous
 	if previous == nil {
 		return
@@ -263,8 +263,8 @@ func (c *checking) before(n int64, one *checked, doubted bool) {
 	recorded, known := c.want[n-1]
 	switch {
 	case !known:
-		c.want[n-1], c.doubted[n-1] = *previous, doubted
-	case doubted:
+		c.want[n-1], c.unconfirmed[n-1] = *previous, unconfirmed
+	case unconfirmed:
 		// trust the plan, not the edited report
 	case recorded.Digest != previous.Digest:
 		c.problem(Edited, n-1, recorded.Run, "the plan's status and the report of run %s contain different digests of number %d: one of them was edited", one.run, n-1)

@@ -39,8 +39,8 @@ func DeviationsOf(r *Report) []Deviation {
 	d.orders(r)
 	d.objects(r)
 	d.verification(r.Verification)
-	if r.LossUnseen != "" {
-		d.add("LossUnseen", "data loss unknown: "+r.LossUnseen)
+	if r.LossUnknown != "" {
+		d.add("LossUnknown", "data loss unknown: "+r.LossUnknown)
 	}
 	if r.Loss != nil && r.Loss.Total > 0 {
 		d.add("Lost", fmt.Sprintf("%d objects, fields or volumes of the previous cluster may be lost", r.Loss.Total))

@@ -22,7 +22,7 @@ var (
 	refusals      = []string{
 		"TeardownForbidden", "Held", "WouldLose", "LossUnknown", "LeftoverCollides", "BudgetExceeded", "BudgetInvalid", "BudgetUnknown",
 		"NotStarted", "PlanChanged", "NameTaken", "DrillRefused", "CannotRetry", "NotActive", "AlreadyActive", "TransitionOpen", "ForeignCluster", "ClusterExists", "ClassInUse", "ObjectInUse", "NotOwned", "DrainInterrupted",
-		"OrderedBefore", "Overtaken", "JustRebuilt",
+		"DuplicateRun", "Overtaken", "JustRebuilt",
 	}
 )
 

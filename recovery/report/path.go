@@ -151,10 +151,10 @@ func (r *Report) span() (from, to time.Time) {
 // ordered returns the latest time at which the run may have been requested. The API server
 // truncates the time to seconds, and the difference must not count as waiting.
 func (r *Report) ordered() *time.Time {
-	if r.OrderedAt == nil {
+	if r.RequestedAt == nil {
 		return nil
 	}
-	t := r.OrderedAt.Add(time.Second)
+	t := r.RequestedAt.Add(time.Second)
 	return &t
 }
 

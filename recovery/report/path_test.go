@@ -34,7 +34,7 @@ func TestPathOf(t *testing.T) {
 	whole := func(change func(*Report)) *Report {
 		took := 90.0
 		r := &Report{
-			OrderedAt: psec(-10), StartedAt: psec(0), FinishedAt: psec(100), RecoveryTimeSeconds: &took,
+			RequestedAt: psec(-10), StartedAt: psec(0), FinishedAt: psec(100), RecoveryTimeSeconds: &took,
 			Phases: []Phase{
 				phaseOf(v1alpha1.PhasePreflight, 0, 5), phaseOf(v1alpha1.PhaseApproval, 5, 15), phaseOf(v1alpha1.PhaseTeardown, 15, 30),
 				phaseOf(v1alpha1.PhaseProvision, 30, 50), phaseOf(v1alpha1.PhaseBootstrap, 50, 55), phaseOf(v1alpha1.PhaseSecrets, 55, 56),
@@ -107,7 +107,7 @@ func TestPathAddsUp(t *testing.T) {
 	names := []v1alpha1.Phase{v1alpha1.PhasePreflight, v1alpha1.PhaseWaves, v1alpha1.PhaseVerify, "Fence"}
 	for range 500 {
 		took := 100 * random.Float64()
-		r := &Report{OrderedAt: psec(-10 * random.Float64()), StartedAt: psec(10 * random.Float64()), FinishedAt: psec(20 + 100*random.Float64()), RecoveryTimeSeconds: &took}
+		r := &Report{RequestedAt: psec(-10 * random.Float64()), StartedAt: psec(10 * random.Float64()), FinishedAt: psec(20 + 100*random.Float64()), RecoveryTimeSeconds: &took}
 		for range random.IntN(8) {
 			from := 120 * random.Float64()
 			p := phaseOf(names[random.IntN(len(names))], from, from+40*random.Float64()-5)

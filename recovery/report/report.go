@@ -29,9 +29,9 @@ type Report struct {
 	RequestedBy string    `json:"requestedBy,omitempty"`
 	Schedule    *Schedule `json:"schedule,omitempty"`
 	// Proposal is set when a failover policy started the run because of an outage.
-	Proposal  *Proposal  `json:"proposal,omitempty"`
-	Approval  *Approval  `json:"approval,omitempty"`
-	OrderedAt *time.Time `json:"orderedAt,omitempty"`
+	Proposal    *Proposal  `json:"proposal,omitempty"`
+	Approval    *Approval  `json:"approval,omitempty"`
+	RequestedAt *time.Time `json:"requestedAt,omitempty"`
 	// Overrides are the protections that the run was allowed to ignore. HoldsOverridden were
 	// active.
 	Overrides       []v1alpha1.Override `json:"overrides,omitempty"`
@@ -69,8 +69,8 @@ type Report struct {
 	Hubs []v1alpha1.HubRecord `json:"hubs,omitempty"`
 	// Drilled are the changes that the drill profile made to the workload manifests.
 	Drilled []drill.Change `json:"drilled,omitempty"`
-	// LossUnseen is why the loss is unknown; empty when it is known.
-	LossUnseen string `json:"lossUnseen,omitempty"`
+	// LossUnknown is why the loss is unknown; empty when it is known.
+	LossUnknown string `json:"lossUnknown,omitempty"`
 	// Attestation is a DSSE envelope about the verification; absent without one.
 	Attestation json.RawMessage `json:"attestation,omitempty"`
 	Failure     *Failure        `json:"failure,omitempty"`
@@ -157,18 +157,18 @@ type Approval struct {
 type Proposal struct {
 	Policy      string    `json:"policy"`
 	OutageSince time.Time `json:"outageSince"`
-	Evidence    []Said    `json:"evidence,omitempty"`
+	Evidence    []Signal  `json:"evidence,omitempty"`
 }
 
-// Said is the state of one signal.
-type Said struct {
+// Signal is the state of one signal.
+type Signal struct {
 	Signal  string    `json:"signal"`
 	State   string    `json:"state"`
 	Since   time.Time `json:"since"`
 	Message string    `json:"message,omitempty"`
 }
 
-func (s Said) String() string {
+func (s Signal) String() string {
 	text := fmt.Sprintf("%s was %s since %s", s.Signal, s.State, s.Since.Format(time.RFC3339))
 	if s.Message != "" {
 		text += ": " + s.Message

@@ -221,7 +221,7 @@ func TestRequestInReport(t *testing.T) {
 	s.Pinned.CommitTime = &made
 	r := Build(run, nil)
 	if r.RequestedBy != "ada" || r.Schedule.Name != "nightly" || !r.Schedule.ReadyBy.Equal(t0.Add(time.Hour)) || r.Approval.By != "grace" || r.Approval.Reason != "seen" ||
-		len(r.Overrides) != 1 || r.HoldsOverridden[0].Reason != "trade fair" || r.BudgetWaitSeconds != 7 || r.Phases[0].StoodStillSeconds != 9 || *r.CommitAgeSeconds != 26*3600 || !r.OrderedAt.Equal(t0.Add(-time.Minute)) {
+		len(r.Overrides) != 1 || r.HoldsOverridden[0].Reason != "trade fair" || r.BudgetWaitSeconds != 7 || r.Phases[0].StoodStillSeconds != 9 || *r.CommitAgeSeconds != 26*3600 || !r.RequestedAt.Equal(t0.Add(-time.Minute)) {
 		t.Errorf("%+v", r)
 	}
 	kinds := ""

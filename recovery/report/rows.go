@@ -76,7 +76,7 @@ func (r *Report) RequestRows() []Row {
 	if r.Retried != nil {
 		add("retry of", fmt.Sprintf("%s, which failed in %s; the recovery time includes it", r.Retried.Run, r.Retried.Phase))
 	}
-	add("requested", timestamp(r.OrderedAt))
+	add("requested", timestamp(r.RequestedAt))
 	add("started", timestamp(r.StartedAt))
 	add("finished", timestamp(r.FinishedAt))
 	return filled(rows)

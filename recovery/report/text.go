@@ -138,7 +138,7 @@ func (r *Report) path(b *bytes.Buffer) {
 // told are the deviations that other parts of the text already show.
 var told = map[string]bool{
 	"Simulated": true, "Retry": true, "OptionalFailed": true, "Missing": true, "Changed": true, "Unhealthy": true, "Exempt": true,
-	"Extra": true, "NotProvable": true, "NotReported": true, "Weak": true, "LossUnseen": true, "Lost": true, "Adopted": true, "ObjectiveMissed": true,
+	"Extra": true, "NotProvable": true, "NotReported": true, "Weak": true, "LossUnknown": true, "Lost": true, "Adopted": true, "ObjectiveMissed": true,
 }
 
 func (r *Report) deviations(b *bytes.Buffer) {
@@ -210,8 +210,8 @@ func (r *Report) loss(b *bytes.Buffer) {
 	if len(r.Deleted) > 0 {
 		b.WriteString("\ndeleted on the management cluster:\n  " + strings.Join(r.Deleted, "\n  ") + "\n")
 	}
-	if r.LossUnseen != "" {
-		b.WriteString("\ndata loss unknown: " + r.LossUnseen + "\n")
+	if r.LossUnknown != "" {
+		b.WriteString("\ndata loss unknown: " + r.LossUnknown + "\n")
 	}
 	if r.Loss != nil {
 		fmt.Fprintf(b, "\ndata loss with the previous cluster: %d objects, fields or volumes\n", r.Loss.Total)

@@ -134,9 +134,9 @@ func RecordCAKeys(run *v1alpha1.RecoveryRun, kept v1alpha1.KeptCA) {
 	run.Status.CA = &kept
 }
 
-// HandsOn reports whether a deleted run has to leave its CA keys to the plan: no cluster has the
+// MustLeaveCAKeys reports whether a deleted run has to leave its CA keys to the plan: no cluster has the
 // keys, and the run's Secret is deleted with it. It gives up after ReportPatience.
-func HandsOn(o recovery.Observation) bool {
+func MustLeaveCAKeys(o recovery.Observation) bool {
 	s, plan := o.Run.Status, o.Plan
 	if o.Run.DeletionTimestamp == nil || s.CA == nil || s.CA.SecretName != recovery.CAKeysName(o.Run) {
 		return false

@@ -54,9 +54,9 @@ func Draining(o recovery.Observation, inc *v1alpha1.Incarnation) *recovery.Decis
 	return &d
 }
 
-// InDoubt reports whether a run failed with a recorded deletion that it could neither confirm nor
+// DeletionUnconfirmed reports whether a run failed with a recorded deletion that it could neither confirm nor
 // withdraw, after a drain stopped controllers in the cluster.
-func InDoubt(run *v1alpha1.RecoveryRun) bool {
+func DeletionUnconfirmed(run *v1alpha1.RecoveryRun) bool {
 	f := run.Status.Failure
 	return f != nil && (f.Phase == v1alpha1.PhaseTeardown || f.Phase == v1alpha1.PhaseFence) && recovery.Current(run) == nil && run.Status.FinishedAt == nil &&
 		gates.LeftStopped(run) && run.Status.Previous.DeleteRequestedAt != nil
@@ -64,7 +64,7 @@ func InDoubt(run *v1alpha1.RecoveryRun) bool {
 
 // LivesOn reports whether to assume that a cluster with an unconfirmed deletion will stay.
 func LivesOn(o recovery.Observation) bool {
-	return InDoubt(o.Run) && (o.Cluster.Silent != "" || o.Cluster.Exists && o.Cluster.UID == o.Run.Status.Previous.UID && o.Cluster.DeletingSince.IsZero())
+	return DeletionUnconfirmed(o.Run) && (o.Cluster.Silent != "" || o.Cluster.Exists && o.Cluster.UID == o.Run.Status.Previous.UID && o.Cluster.DeletingSince.IsZero())
 }
 
 // DrainMandate returns what a drain may delete outside of the cluster. Data needs a waiver in the
@@ -117,7 +117,7 @@ func RecordSurvey(run *v1alpha1.RecoveryRun, found Surveyed, now time.Time) {
 // RecordDrain stores how a drain ended.
 func RecordDrain(run *v1alpha1.RecoveryRun, out drain.Outcome, now time.Time) {
 	record := recovery.Outgoing(run).Drain
-	if !out.Unseen {
+	if !out.Unreadable {
 		left(record, out.Left)
 	}
 	outcome, message := v1alpha1.DrainComplete, fmt.Sprintf("%d of %d external resources were released", max(record.Found-record.LeftCount, 0), record.Found)

@@ -15,7 +15,7 @@ import (
 
 // NewLedger lists the external resources of a running cluster.
 func NewLedger(cluster types.UID, entries []drain.Entry, now time.Time) *v1alpha1.OutsideLedger {
-	return &v1alpha1.OutsideLedger{ClusterUID: cluster, SeenAt: metav1.NewTime(now), Count: int32(len(entries)), Things: listed(entries, func(drain.Entry) string { return "" })}
+	return &v1alpha1.OutsideLedger{ClusterUID: cluster, SeenAt: metav1.NewTime(now), Count: int32(len(entries)), Resources: listed(entries, func(drain.Entry) string { return "" })}
 }
 
 // Ledgerless reports whether the external resources of a deleted cluster are unknown.
@@ -38,9 +38,9 @@ func RecordLedger(run *v1alpha1.RecoveryRun, seen *v1alpha1.OutsideLedger, now t
 	}
 	at := seen.SeenAt.UTC().Format(time.RFC3339)
 	record.Found, record.LeftCount, record.Left = seen.Count, seen.Count, nil
-	for _, thing := range seen.Things {
-		thing.Why = "the cluster was not drained, and still used it at " + at
-		record.Left = append(record.Left, thing)
+	for _, resource := range seen.Resources {
+		resource.Why = "the cluster was not drained, and still used it at " + at
+		record.Left = append(record.Left, resource)
 	}
 	record.Message = text.Shorten(fmt.Sprintf("%s; its external resources were last listed at %s", record.Message, at), recovery.MaxMessage)
 }

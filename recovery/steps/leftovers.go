@@ -66,7 +66,7 @@ func NotHeld(left []Left, ledger *v1alpha1.OutsideLedger, cluster types.UID) []L
 	out := slices.Clone(left)
 	for i := range out {
 		out[i].Leftovers = slices.DeleteFunc(slices.Clone(out[i].Leftovers), func(l v1alpha1.Leftover) bool {
-			return slices.ContainsFunc(ledger.Things, func(t v1alpha1.Leftover) bool { return t.Kind == l.Kind && drain.Same(l.Kind, t.ID, l.ID) })
+			return slices.ContainsFunc(ledger.Resources, func(t v1alpha1.Leftover) bool { return t.Kind == l.Kind && drain.Same(l.Kind, t.ID, l.ID) })
 		})
 	}
 	return out
@@ -115,14 +115,14 @@ func Collide(left []Left, state []manifests.Object, waivers []v1alpha1.LossWaive
 	}
 	var out []string
 	for _, l := range left {
-		for _, thing := range l.Leftovers {
-			if !collides(thing) || waived(thing, waivers, now) {
+		for _, resource := range l.Leftovers {
+			if !collides(resource) || waived(resource, waivers, now) {
 				continue
 			}
 			for _, i := range asking {
-				if w := drain.Asks(wants[i], thing.Kind, thing.ID); w != nil {
+				if w := drain.Asks(wants[i], resource.Kind, resource.ID); w != nil {
 					out = append(out, fmt.Sprintf("%s %s may still be in use by %s of the deleted Cluster %s (run %s, %s), but %s (%s) requests it in %s",
-						thing.Kind, thing.ID, thing.Object, l.Cluster, l.Run, l.At.UTC().Format(time.RFC3339), state[i].ID(), state[i].Origin, w.Field))
+						resource.Kind, resource.ID, resource.Object, l.Cluster, l.Run, l.At.UTC().Format(time.RFC3339), state[i].ID(), state[i].Origin, w.Field))
 				}
 			}
 		}

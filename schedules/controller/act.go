@@ -23,8 +23,8 @@ const LabelSchedule = "refloat.dev/schedule"
 // act carries out a decision. It has one effect.
 func (p *pass) act(ctx context.Context, plan *v1alpha1.RecoveryPlan, known *v1alpha1.ScheduledPlan, seen *schedules.Observed, d schedules.Decision) error {
 	switch d.Action {
-	case schedules.Order:
-		return p.order(ctx, plan, known, seen, d)
+	case schedules.Request:
+		return p.requestRun(ctx, plan, known, seen, d)
 	case schedules.Withdraw:
 		if err := p.cancel(ctx, p.schedule.Namespace, d.Run, "schedule "+p.schedule.Name+": "+d.Message); err != nil {
 			return err
@@ -55,8 +55,8 @@ func (p *pass) act(ctx context.Context, plan *v1alpha1.RecoveryPlan, known *v1al
 	return fmt.Errorf("unknown action %s", d.Action)
 }
 
-// order creates the run for a scheduled time. Its name ensures that there is only one.
-func (p *pass) order(ctx context.Context, plan *v1alpha1.RecoveryPlan, known *v1alpha1.ScheduledPlan, seen *schedules.Observed, d schedules.Decision) error {
+// requestRun creates the run for a scheduled time. Its name ensures that there is only one.
+func (p *pass) requestRun(ctx context.Context, plan *v1alpha1.RecoveryPlan, known *v1alpha1.ScheduledPlan, seen *schedules.Observed, d schedules.Decision) error {
 	me, err := p.me.Ask(ctx, p.Client)
 	if err != nil {
 		return err
@@ -73,7 +73,7 @@ func (p *pass) order(ctx context.Context, plan *v1alpha1.RecoveryPlan, known *v1
 	if down := seen.DownSince; !down.IsZero() && seen.State == schedules.Down && d.Due.Operation == v1alpha1.DirectionRebuild {
 		p.saved(p.now.Sub(down))
 	}
-	p.dealt(plan, known, seen, d.Due.Operation, d.Ordered(run.Name, p.now))
+	p.result(plan, known, seen, d.Due.Operation, d.Requested(run.Name, p.now))
 	if d.Due.Operation == v1alpha1.DirectionDrill {
 		seen.Drilling = &schedules.Busy{Run: run.Name, Ours: true, Operation: d.Due.Operation, Nominal: d.Due.Nominal.String()}
 		return nil
@@ -96,18 +96,18 @@ func (p *pass) saved(down time.Duration) {
 // teardown keeps a cluster that was created since. A broken one is recreated.
 func (p *pass) runFor(plan *v1alpha1.RecoveryPlan, state schedules.State, d schedules.Decision) *v1alpha1.RecoveryRun {
 	due, schedule := d.Due, p.schedule
-	ordered := &v1alpha1.ScheduledTime{
+	requested := &v1alpha1.ScheduledTime{
 		Name: schedule.Name, UID: schedule.UID, ChangedBy: schedule.Annotations[v1alpha1.AnnotationChangedBy], Nominal: due.Nominal.String(), Due: metav1.NewMicroTime(due.Start),
 		Concurrency: schedules.Concurrency(&schedule.Spec), Priority: schedule.Spec.Priority,
 		Infrastructure: plan.Status.Infrastructure, Timetable: schedule.Status.Timetable, EarlierAuthors: v1alpha1.EarlierAuthors(schedule.Annotations),
 	}
 	if !d.StartBy.IsZero() {
 		by := metav1.NewMicroTime(d.StartBy.UTC().Truncate(time.Microsecond))
-		ordered.StartBy = &by
+		requested.StartBy = &by
 	}
 	if !due.ReadyBy.IsZero() {
 		by := metav1.NewTime(due.ReadyBy)
-		ordered.ReadyBy = &by
+		requested.ReadyBy = &by
 	}
 	return &v1alpha1.RecoveryRun{
 		ObjectMeta: metav1.ObjectMeta{
@@ -117,7 +117,7 @@ func (p *pass) runFor(plan *v1alpha1.RecoveryPlan, state schedules.State, d sche
 		Spec: v1alpha1.RecoveryRunSpec{
 			PlanRef: v1alpha1.PlanReference{Name: plan.Name}, Operation: v1alpha1.Operation(due.Operation), Cluster: plan.Spec.Cluster.Name,
 			Reason:       fmt.Sprintf("schedule %s, %s %s", schedule.Name, due.Nominal, p.table.Zone()),
-			Schedule:     ordered,
+			Schedule:     requested,
 			KeepExisting: due.Operation == v1alpha1.DirectionRebuild && p.table.Wakes() && state == schedules.Down,
 		},
 	}
@@ -174,9 +174,9 @@ func (p *pass) look(plan *v1alpha1.RecoveryPlan, seen *schedules.Observed, d sch
 	return nil
 }
 
-// dealt records the result of a scheduled time, with an event if it is unusual.
-func (p *pass) dealt(plan *v1alpha1.RecoveryPlan, known *v1alpha1.ScheduledPlan, seen *schedules.Observed, direction v1alpha1.Direction, dealt schedules.Dealt) {
-	record := dealt.Record()
+// result records the result of a scheduled time, with an event if it is unusual.
+func (p *pass) result(plan *v1alpha1.RecoveryPlan, known *v1alpha1.ScheduledPlan, seen *schedules.Observed, direction v1alpha1.Direction, handledTime schedules.Handled) {
+	record := handledTime.Record()
 	seen.Record(direction, record)
 	switch direction {
 	case v1alpha1.DirectionTeardown:
@@ -186,12 +186,12 @@ func (p *pass) dealt(plan *v1alpha1.RecoveryPlan, known *v1alpha1.ScheduledPlan,
 	default:
 		known.Rebuild = record
 	}
-	observeDealt(p.schedule, dealt)
-	switch dealt.Outcome {
+	observeHandled(p.schedule, handledTime)
+	switch handledTime.Outcome {
 	case v1alpha1.OutcomeMissed:
-		p.warn(plan, "TimeMissed", "%s of %s missed: %s", direction, record.Nominal, dealt.Message)
+		p.warn(plan, "TimeMissed", "%s of %s missed: %s", direction, record.Nominal, handledTime.Message)
 	case v1alpha1.OutcomeSkipped, v1alpha1.OutcomeSuperseded:
-		p.say(plan, "Time"+string(dealt.Outcome), "%s of %s skipped: %s", direction, record.Nominal, dealt.Message)
+		p.say(plan, "Time"+string(handledTime.Outcome), "%s of %s skipped: %s", direction, record.Nominal, handledTime.Message)
 	}
 }
 

@@ -90,10 +90,10 @@ func (a *alarm) due() ([]client.ObjectKey, time.Duration) {
 	defer a.mu.Unlock()
 	now := a.clock.Now()
 	// Trigger all schedules when the clock was set back. Their times may come from the wrong clock.
-	setBack := now.Before(a.last.Add(-maxNap))
+	clockWentBack := now.Before(a.last.Add(-maxNap))
 	a.last = now
 	var keys []client.ObjectKey
-	for len(a.times) > 0 && (setBack || !a.times[0].at.After(now)) {
+	for len(a.times) > 0 && (clockWentBack || !a.times[0].at.After(now)) {
 		e, _ := heap.Pop(&a.times).(*entry)
 		delete(a.byKey, e.key)
 		keys = append(keys, e.key)

@@ -13,17 +13,17 @@ import (
 
 // agreed reports whether a run is due by the clocks of both this machine and the API server. If
 // they differ, it is unknown which one is wrong, and a teardown for the evening might run at noon.
-func (p *pass) agreed(seen schedules.Observed, order schedules.Decision, decide func(schedules.Observed) schedules.Decision) bool {
+func (p *pass) agreed(seen schedules.Observed, request schedules.Decision, decide func(schedules.Observed) schedules.Decision) bool {
 	apart := serverclock.Difference(p.Clock)
 	if apart == 0 {
 		return true
 	}
 	seen.Now = seen.Now.Add(apart)
 	later := decide(seen)
-	if later.Action == schedules.Order && later.Due.Operation == order.Due.Operation && later.Due.Nominal == order.Due.Nominal {
+	if later.Action == schedules.Request && later.Due.Operation == request.Due.Operation && later.Due.Nominal == request.Due.Nominal {
 		return true
 	}
 	p.condition(v1alpha1.ConditionReady, false, "ClocksDiffer", fmt.Sprintf("the clocks of the controller and of the API server differ by %s, and the %s of %s is due by only one of them. Correct the wrong clock",
-		model.Duration(apart.Round(time.Second)), order.Due.Operation, order.Due.Nominal))
+		model.Duration(apart.Round(time.Second)), request.Due.Operation, request.Due.Nominal))
 	return false
 }

@@ -41,7 +41,7 @@ func TestADay(t *testing.T) {
 	if run.Spec.RequestedBy == "" {
 		t.Error("spec.requestedBy is empty, so the run cannot be approved")
 	}
-	w.outcome(s, teardown, "20:00", v1alpha1.OutcomeOrdered)
+	w.outcome(s, teardown, "20:00", v1alpha1.OutcomeRequested)
 	version = s.ResourceVersion
 	w.at("20:01", s)
 	if s.ResourceVersion != version {
@@ -55,7 +55,7 @@ func TestADay(t *testing.T) {
 		t.Error("written although nothing happened since the run ended")
 	}
 	w.at("1 8:00", s)
-	w.outcome(s, rebuild, "1 8:00", v1alpha1.OutcomeOrdered)
+	w.outcome(s, rebuild, "1 8:00", v1alpha1.OutcomeRequested)
 	w.runs(2)
 	w.tells("")
 }
@@ -236,7 +236,7 @@ func TestGoodAfterAFailover(t *testing.T) {
 		r.Status.Failure = &v1alpha1.Failure{Phase: v1alpha1.PhaseWaves, Reason: "TimedOut", Message: "too late"}
 	})
 	ended("over", v1alpha1.OperationFailover, "13:00", func(r *v1alpha1.RecoveryRun) {
-		r.Spec.PlanRef.Name, r.Spec.Failover = "primary", &v1alpha1.FailoverOrder{To: *s.Spec.PlanRef}
+		r.Spec.PlanRef.Name, r.Spec.Failover = "primary", &v1alpha1.FailoverRequest{To: *s.Spec.PlanRef}
 		r.Status.Failover = &v1alpha1.FailoverRecord{From: v1alpha1.FailoverSide{Plan: "primary"}, To: v1alpha1.FailoverSide{Plan: s.Spec.PlanRef.Name},
 			FromPlan: v1alpha1.RecoveryPlanSpec{
 				Source: v1alpha1.GitSource{URL: "https://git.example.com/fleet.git"}, Cluster: v1alpha1.ClusterTemplate{Name: "primary", Path: "capi"}, State: []v1alpha1.StatePath{{Path: "state"}},
@@ -272,7 +272,7 @@ func TestRefusedIsNotBroken(t *testing.T) {
 				w.must(w.c.Status().Update(t.Context(), run))
 			}
 			w.at("1 8:00", s)
-			w.outcome(s, rebuild, "1 8:00", v1alpha1.OutcomeAlreadySo)
+			w.outcome(s, rebuild, "1 8:00", v1alpha1.OutcomeUnchanged)
 			w.runs(len(runs))
 		})
 	}
@@ -296,7 +296,7 @@ func TestScheduledDrill(t *testing.T) {
 	if run.Spec.Operation != v1alpha1.OperationDrill || run.Spec.Schedule.UID != s.UID || run.Spec.KeepExisting {
 		t.Errorf("run %+v", run.Spec)
 	}
-	if known := s.Status.Plans[0].Drill; known == nil || known.Outcome != v1alpha1.OutcomeOrdered || known.Run != run.Name {
+	if known := s.Status.Plans[0].Drill; known == nil || known.Outcome != v1alpha1.OutcomeRequested || known.Run != run.Name {
 		t.Errorf("recorded %+v", known)
 	}
 	w.at("20:00", s) // the active drill blocks nothing

@@ -13,18 +13,18 @@ import (
 // foresee warns once when a cluster is not expected to be ready in time. It returns when that will
 // be the case unless the run starts before.
 func (p *pass) foresee(plan *v1alpha1.RecoveryPlan, seen *schedules.Observed) time.Time {
-	run, ordered := seen.Busy, seen.Rebuild
+	run, requested := seen.Busy, seen.Rebuild
 	if run == nil || !run.Ours || run.Started || run.Cancelled || run.Operation != v1alpha1.DirectionRebuild ||
-		!p.table.ReadyBy() || ordered == nil || ordered.Run != run.Run || ordered.Message != "" {
+		!p.table.ReadyBy() || requested == nil || requested.Run != run.Run || requested.Message != "" {
 		return time.Time{}
 	}
-	by := ordered.At.Time
+	by := requested.At.Time
 	start := by.Add(-seen.Pace.Expected)
 	if !p.now.After(start) {
 		return start.Add(time.Second)
 	}
 	over := model.Duration(max(p.now.Sub(start).Round(time.Minute), time.Minute))
-	ordered.Message = fmt.Sprintf("expected to be %s late", over)
+	requested.Message = fmt.Sprintf("expected to be %s late", over)
 	p.warn(plan, "ReadyByAtRisk", "run %s has not started and takes about %s. The cluster will be ready about %s after %s",
 		run.Run, model.Duration(seen.Pace.Expected.Round(time.Second)), over, by.In(p.table.Zone()).Format("2006-01-02 15:04 MST"))
 	return time.Time{}

@@ -19,9 +19,9 @@ func TestLateForReadyBy(t *testing.T) {
 		times []string
 		tells []string
 	}{
-		"in time":      {[]string{"1 7:25", "1 7:26"}, []string{"", ""}},
-		"waits":        {[]string{"1 7:25", "1 7:40", "1 7:50"}, []string{"", "ready about 10m after", ""}},
-		"ordered late": {[]string{"1 7:50", "1 7:55"}, []string{"ready about 20m after", ""}},
+		"in time":        {[]string{"1 7:25", "1 7:26"}, []string{"", ""}},
+		"waits":          {[]string{"1 7:25", "1 7:40", "1 7:50"}, []string{"", "ready about 10m after", ""}},
+		"requested late": {[]string{"1 7:50", "1 7:55"}, []string{"ready about 20m after", ""}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)

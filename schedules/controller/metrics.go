@@ -38,10 +38,10 @@ func init() {
 	metrics.Registry.MustRegister(timesTotal, lateness, wanted, found, held, next, savedSeconds)
 }
 
-func observeDealt(s *v1alpha1.RecoverySchedule, dealt schedules.Dealt) {
-	timesTotal.WithLabelValues(s.Namespace, s.Name, string(dealt.Due.Operation), string(dealt.Outcome)).Inc()
-	if !dealt.At.IsZero() {
-		lateness.Observe(dealt.At.Sub(dealt.Due.Start).Seconds())
+func observeHandled(s *v1alpha1.RecoverySchedule, handledTime schedules.Handled) {
+	timesTotal.WithLabelValues(s.Namespace, s.Name, string(handledTime.Due.Operation), string(handledTime.Outcome)).Inc()
+	if !handledTime.At.IsZero() {
+		lateness.Observe(handledTime.At.Sub(handledTime.Due.Start).Seconds())
 	}
 }
 

@@ -25,9 +25,9 @@ func (w *world) refuse(runs []v1alpha1.RecoveryRun, reason string) {
 	}
 }
 
-// TestSnoozeAfterTheOrder snoozes a cluster while its teardown is queued. The teardown is made up
+// TestSnoozeAfterTheRequest snoozes a cluster while its teardown is queued. The teardown is made up
 // for once, after the snooze.
-func TestSnoozeAfterTheOrder(t *testing.T) {
+func TestSnoozeAfterTheRequest(t *testing.T) {
 	for name, snooze := range snoozes {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
@@ -35,7 +35,7 @@ func TestSnoozeAfterTheOrder(t *testing.T) {
 			w.at("20:00", s)
 			first := w.runs(1)[0]
 			if by := first.Spec.Schedule; by.StartBy == nil || !by.StartBy.Time.Equal(w.time("1 8:00")) || by.Timetable != schedules.Digest(&s.Spec) {
-				t.Errorf("ordered %+v", by)
+				t.Errorf("requested %+v", by)
 			}
 			w.at("20:30", s)
 			w.refuse([]v1alpha1.RecoveryRun{first}, snooze(w))
@@ -45,7 +45,7 @@ func TestSnoozeAfterTheOrder(t *testing.T) {
 			w.at("22:59", s)
 			w.runs(1)
 			w.at("23:00", s)
-			w.outcome(s, teardown, "20:00", v1alpha1.OutcomeOrdered)
+			w.outcome(s, teardown, "20:00", v1alpha1.OutcomeRequested)
 			w.runs(2)
 			w.finish()
 			w.down["dev"] = false // the cluster was rebuilt manually

@@ -202,10 +202,10 @@ func (p *pass) plan(ctx context.Context, plan *v1alpha1.RecoveryPlan, known *v1a
 func (p *pass) drill(ctx context.Context, plan *v1alpha1.RecoveryPlan, known *v1alpha1.ScheduledPlan, seen *schedules.Observed) (time.Time, error) {
 	for range maxRounds {
 		d := p.table.DecideDrill(*seen)
-		for direction, dealt := range d.Dealt {
-			p.dealt(plan, known, seen, direction, dealt)
+		for direction, handledTime := range d.Handled {
+			p.result(plan, known, seen, direction, handledTime)
 		}
-		if d.Action != schedules.Order {
+		if d.Action != schedules.Request {
 			return d.Again, nil
 		}
 		if !p.agreed(*seen, d, p.table.DecideDrill) {
@@ -222,8 +222,8 @@ func (p *pass) drill(ctx context.Context, plan *v1alpha1.RecoveryPlan, known *v1
 func (p *pass) upAndDown(ctx context.Context, plan *v1alpha1.RecoveryPlan, known *v1alpha1.ScheduledPlan, seen *schedules.Observed) (time.Time, error) {
 	for range maxRounds {
 		d := p.table.Decide(*seen)
-		for direction, dealt := range d.Dealt {
-			p.dealt(plan, known, seen, direction, dealt)
+		for direction, handledTime := range d.Handled {
+			p.result(plan, known, seen, direction, handledTime)
 		}
 		known.Postponed = d.Postponed
 		seen.Postponed = d.Postponed
@@ -234,7 +234,7 @@ func (p *pass) upAndDown(ctx context.Context, plan *v1alpha1.RecoveryPlan, known
 			p.observePlan(plan, *seen)
 			return deadline.Earlier(d.Again, p.foresee(plan, seen)), nil
 		}
-		if d.Action == schedules.Order && !p.agreed(*seen, d, p.table.Decide) {
+		if d.Action == schedules.Request && !p.agreed(*seen, d, p.table.Decide) {
 			return p.now.Add(time.Minute), nil
 		}
 		err := p.act(ctx, plan, known, seen, d)

@@ -90,7 +90,7 @@ func TestCalendarInConfigMap(t *testing.T) {
 	w.tells("cannot read the calendar")
 	w.down["dev"] = true
 	w.at("1 8:00", s)
-	w.outcome(s, rebuild, "1 8:00", v1alpha1.OutcomeOrdered)
+	w.outcome(s, rebuild, "1 8:00", v1alpha1.OutcomeRequested)
 	w.runs(1)
 	w.finish()
 
@@ -129,7 +129,7 @@ func TestRunWhoseTimeIsOver(t *testing.T) {
 	}
 	w.finish()
 	w.at("1 8:01", s)
-	w.outcome(s, rebuild, "1 8:00", v1alpha1.OutcomeAlreadySo)
+	w.outcome(s, rebuild, "1 8:00", v1alpha1.OutcomeUnchanged)
 	w.runs(1)
 }
 
@@ -175,7 +175,7 @@ func TestBehindARun(t *testing.T) {
 	w.postponed(s, "22:00", "run by-hand is active")
 	w.finish()
 	w.at("21:41", s)
-	w.outcome(s, teardown, "20:00", v1alpha1.OutcomeOrdered)
+	w.outcome(s, teardown, "20:00", v1alpha1.OutcomeRequested)
 	w.runs(2)
 }
 
@@ -223,7 +223,7 @@ func TestOffForAWeekend(t *testing.T) {
 	w.down["dev"] = true
 	w.restart()
 	w.at("5 13:00", s)
-	w.outcome(s, rebuild, "5 8:00", v1alpha1.OutcomeOrdered)
+	w.outcome(s, rebuild, "5 8:00", v1alpha1.OutcomeRequested)
 	w.outcome(s, teardown, "4 20:00", v1alpha1.OutcomeSuperseded)
 	w.tells("Normal TimeSuperseded")
 	w.runs(1)
@@ -256,7 +256,7 @@ func TestClockThatWasAhead(t *testing.T) {
 	w.clock.SetTime(now)
 	w.must(w.reconcile(s))
 	w.at("21:00", s)
-	w.outcome(s, teardown, "21:00", v1alpha1.OutcomeOrdered)
+	w.outcome(s, teardown, "21:00", v1alpha1.OutcomeRequested)
 	w.runs(1)
 }
 

@@ -215,7 +215,7 @@ func TestCalendarThatHangs(t *testing.T) {
 	w.looking()
 	w.must(w.reconcile(s))
 	w.condition(s, "CalendarRead", metav1.ConditionFalse, "Unreadable", "did not answer in time")
-	w.outcome(s, rebuild, "8:00", v1alpha1.OutcomeOrdered)
+	w.outcome(s, rebuild, "8:00", v1alpha1.OutcomeRequested)
 }
 
 // TestQueueOfCalendars checks that the same limit applies to a download that is queued.

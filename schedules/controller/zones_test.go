@@ -57,7 +57,7 @@ func TestNewZoneDataMovesATeardownIntoThePast(t *testing.T) {
 	}
 	w.at("19:56", s)
 	w.runs(1)
-	w.outcome(s, v1alpha1.DirectionTeardown, "20:00", v1alpha1.OutcomeOrdered)
+	w.outcome(s, v1alpha1.DirectionTeardown, "20:00", v1alpha1.OutcomeRequested)
 	if s.Status.TimeZoneData != "9000b" || !s.Status.NextRebuild.Time.Equal(w.time("1 07:00")) {
 		t.Errorf("status %+v", s.Status)
 	}

@@ -227,15 +227,15 @@ func (s Schedule) drills(table *schedules.Timetable, plan Plan, o Options) []Tra
 		}
 		seen.Now = now
 		d := table.DecideDrill(seen)
-		if dealt, ok := d.Dealt[v1alpha1.DirectionDrill]; ok && dealt.Outcome != v1alpha1.OutcomeSkipped {
-			seen.Record(v1alpha1.DirectionDrill, dealt.Record())
-			list = append(list, s.transition(dealt.Due, dealt.Due.Start, strings.ToLower(string(dealt.Outcome))+": "+dealt.Message))
+		if handledTime, ok := d.Handled[v1alpha1.DirectionDrill]; ok && handledTime.Outcome != v1alpha1.OutcomeSkipped {
+			seen.Record(v1alpha1.DirectionDrill, handledTime.Record())
+			list = append(list, s.transition(handledTime.Due, handledTime.Due.Start, strings.ToLower(string(handledTime.Outcome))+": "+handledTime.Message))
 		}
-		if d.Action == schedules.Order {
-			seen.Record(v1alpha1.DirectionDrill, d.Ordered("", now).Record())
-			ordered := s.transition(d.Due, now, "")
-			ordered.startBy = d.StartBy
-			list = append(list, ordered)
+		if d.Action == schedules.Request {
+			seen.Record(v1alpha1.DirectionDrill, d.Requested("", now).Record())
+			requested := s.transition(d.Due, now, "")
+			requested.startBy = d.StartBy
+			list = append(list, requested)
 			next, _ = table.NextOf(v1alpha1.DirectionDrill, now, plan.Pace)
 			at = next.Start
 			continue
@@ -251,47 +251,47 @@ func (s Schedule) at(table *schedules.Timetable, object *v1alpha1.RecoveryPlan, 
 	for range maxRounds {
 		d := table.Decide(snoozed(table, s.Spec, object, *seen))
 		for _, direction := range []v1alpha1.Direction{v1alpha1.DirectionTeardown, v1alpha1.DirectionRebuild} {
-			dealt, ok := d.Dealt[direction]
+			handledTime, ok := d.Handled[direction]
 			if !ok {
 				continue
 			}
-			seen.Record(direction, dealt.Record())
-			if dealt.Due.Skipped != "" { // skipped times are already listed
+			seen.Record(direction, handledTime.Record())
+			if handledTime.Due.Skipped != "" { // skipped times are already listed
 				continue
 			}
-			why := strings.ToLower(string(dealt.Outcome)) + ": " + dealt.Message
-			switch dealt.Outcome {
-			case v1alpha1.OutcomeAlreadySo:
-				why = dealt.Message
+			why := strings.ToLower(string(handledTime.Outcome)) + ": " + handledTime.Message
+			switch handledTime.Outcome {
+			case v1alpha1.OutcomeUnchanged:
+				why = handledTime.Message
 			case v1alpha1.OutcomeSkipped:
-				why = dealt.Message
+				why = handledTime.Message
 				if direction == v1alpha1.DirectionTeardown {
 					seen.State = schedules.Up // a cluster that is kept exists
 				}
 			}
-			list = append(list, s.transition(dealt.Due, dealt.Due.Start, why))
+			list = append(list, s.transition(handledTime.Due, handledTime.Due.Start, why))
 		}
 		switch d.Action {
 		case schedules.Postpone:
 			seen.Postponed = d.Postponed
 			return list, d.Postponed.Until.Time
-		case schedules.Order:
+		case schedules.Request:
 		default:
 			return list, time.Time{}
 		}
-		seen.Record(d.Due.Operation, d.Ordered("", seen.Now).Record())
+		seen.Record(d.Due.Operation, d.Requested("", seen.Now).Record())
 		seen.Finished = seen.Now // simulated runs succeed, so no retry is needed
-		ordered := s.ordered(d.Due, seen)
-		ordered.startBy = d.StartBy
-		list = append(list, ordered)
+		requested := s.requested(d.Due, seen)
+		requested.startBy = d.StartBy
+		list = append(list, requested)
 		// Without a hold, each operation is assumed to find the cluster in the opposite state.
 		seen.Postponed, seen.State = nil, schedules.Unknown
 	}
 	return list, time.Time{}
 }
 
-// ordered returns the transition of a run, which may have waited for a hold.
-func (s Schedule) ordered(due schedules.Due, seen *schedules.Observed) Transition {
+// requested returns the transition of a run, which may have waited for a hold.
+func (s Schedule) requested(due schedules.Due, seen *schedules.Observed) Transition {
 	p := seen.Postponed
 	if p == nil || p.Operation != due.Operation || p.Nominal != due.Nominal.String() {
 		return s.transition(due, seen.Now, "")

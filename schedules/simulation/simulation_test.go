@@ -340,17 +340,17 @@ func TestBlackoutInTheQueue(t *testing.T) {
 		}
 		s := compiled(t, "office", spec, "a", "b", "c", "d")
 		r := run(t, Options{Span: Span{From: at(1, 12, 0).Time, Until: at(2, 0, 0).Time}}, s)
-		missed, said := 0, 0
+		missed, explained := 0, 0
 		for _, one := range r.Transitions {
 			if one.Skipped != "" {
 				missed++
 			}
 			if strings.Contains(one.Skipped+one.Reason, test.says) {
-				said++
+				explained++
 			}
 		}
-		if missed != test.missed || said != 2 || r.Longest != test.longest {
-			t.Errorf("%s: %d missed, %d say why, the longest wait %s: %+v", name, missed, said, r.Longest, r.Transitions)
+		if missed != test.missed || explained != 2 || r.Longest != test.longest {
+			t.Errorf("%s: %d missed, %d say why, the longest wait %s: %+v", name, missed, explained, r.Longest, r.Transitions)
 		}
 	}
 }

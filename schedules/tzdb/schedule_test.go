@@ -57,7 +57,7 @@ func startsAt(t *testing.T, zone string, want time.Time) bool {
 		t.Fatal(err)
 	}
 	starts := func(now time.Time) bool {
-		return table.Decide(schedules.Observed{Now: now, Since: want.Add(-12 * time.Hour), State: schedules.Up}).Action == schedules.Order
+		return table.Decide(schedules.Observed{Now: now, Since: want.Add(-12 * time.Hour), State: schedules.Up}).Action == schedules.Request
 	}
 	return !starts(want.Add(-time.Second)) && starts(want)
 }

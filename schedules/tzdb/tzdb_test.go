@@ -81,7 +81,7 @@ func zipOf(t *testing.T, dir string) string {
 	return filepath.Join(directory(t, "zoneinfo.zip", b.String()), "zoneinfo.zip")
 }
 
-func said(all []Warning) string {
+func messagesOf(all []Warning) string {
 	var text string
 	for _, w := range all {
 		text += w.Reason + ": " + w.Message + "\n"
@@ -124,7 +124,7 @@ func TestTheNewestWins(t *testing.T) {
 		must(t, err)
 		now := day(t, "2026-12-24")
 		_, offset := now.In(zone).Zone()
-		if got := said(s.WarningsOf(name, now)); offset != test.hours*3600 || !strings.Contains(got, test.warns) || (got == "") != (test.warns == "") {
+		if got := messagesOf(s.WarningsOf(name, now)); offset != test.hours*3600 || !strings.Contains(got, test.warns) || (got == "") != (test.warns == "") {
 			t.Errorf("%s: offset %d from %s, want %dh; warnings %q, want %q", title, offset, s.OriginOf(name), test.hours, got, test.warns)
 		}
 	}
@@ -157,7 +157,7 @@ func TestWarnings(t *testing.T) {
 		{"America/Havana", "2028-12-31", "DataOutdated"},
 		{"UTC", "2030-01-01", ""},
 	} {
-		if got := said(s.WarningsOf(test.zone, day(t, test.now))); !strings.Contains(got, test.want) || (got == "") != (test.want == "") {
+		if got := messagesOf(s.WarningsOf(test.zone, day(t, test.now))); !strings.Contains(got, test.want) || (got == "") != (test.want == "") {
 			t.Errorf("%s on %s: %q, want %q", test.zone, test.now, got, test.want)
 		}
 	}

@@ -109,13 +109,13 @@ func refusal(t *testing.T, policy, resource, name, before, after string) string 
 	}
 	a := admission.NewAttributesRecord(is, was, schema.GroupVersionKind{}, "fleet", "it", gvr, "", operation, nil, false, &user.DefaultInfo{Name: name})
 	result := compiled(t, policy).Validate(t.Context(), gvr, &admission.VersionedAttributes{Attributes: a, VersionedObject: is, VersionedOldObject: was}, nil, namespace, 1e9, authorizer.AuthorizerFunc(rights))
-	said := ""
+	message := ""
 	for _, d := range result.Decisions {
 		if d.Action != validating.ActionAdmit {
-			said += d.Message + "; "
+			message += d.Message + "; "
 		}
 	}
-	return said
+	return message
 }
 
 // TestPolicies evaluates the policies as an API server does.
@@ -171,9 +171,9 @@ func TestPolicies(t *testing.T) {
 		"plan weakened in another's name": {"refloat-changed-by", "recoveryplans", "ada", named("bob") + guarded, named("bob") + allowed, "must be the user"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			said := refusal(t, c.policy, c.resource, c.user, c.was, c.is)
-			if !strings.Contains(said, c.says) || c.says == "" && said != "" {
-				t.Errorf("it says %q, want %q", said, c.says)
+			message := refusal(t, c.policy, c.resource, c.user, c.was, c.is)
+			if !strings.Contains(message, c.says) || c.says == "" && message != "" {
+				t.Errorf("it says %q, want %q", message, c.says)
 			}
 		})
 	}
@@ -217,8 +217,8 @@ func TestPromotedBy(t *testing.T) {
 		"no approval, no name":        {plan("ada", "", allowed, a), plan("ada", "", allowed, b), ""},
 		"commit without promotedFrom": {plan("ada", "", guarded, "ref: {commit: a}"), plan("ada", "", guarded, "ref: {commit: b}"), ""},
 	} {
-		if said := refusal(t, "refloat-changed-by", "recoveryplans", "bob", c.was, c.is); !strings.Contains(said, c.says) || c.says == "" && said != "" {
-			t.Errorf("%s: it says %q, want %q", name, said, c.says)
+		if message := refusal(t, "refloat-changed-by", "recoveryplans", "bob", c.was, c.is); !strings.Contains(message, c.says) || c.says == "" && message != "" {
+			t.Errorf("%s: it says %q, want %q", name, message, c.says)
 		}
 	}
 }

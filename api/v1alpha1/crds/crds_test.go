@@ -169,32 +169,32 @@ func TestDefinitionsAreAccepted(t *testing.T) {
 // may change.
 func TestRunIsImmutable(t *testing.T) {
 	refused := rulesOf(t, "RecoveryRun")
-	ordered := func() v1alpha1.RecoveryRunSpec {
+	requested := func() v1alpha1.RecoveryRunSpec {
 		return v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "dev"}, Operation: "Drill", Reason: "monthly", RequestedBy: "ada", Cluster: "dev"}
 	}
-	cancelled := ordered()
+	cancelled := requested()
 	cancelled.Cancel = &v1alpha1.Cancellation{Reason: "wrong cluster"}
 	for name, test := range map[string]struct {
 		from    v1alpha1.RecoveryRunSpec
 		change  func(*v1alpha1.RecoveryRunSpec)
 		refused bool
 	}{
-		"nothing":               {ordered(), func(*v1alpha1.RecoveryRunSpec) {}, false},
-		"suspended":             {ordered(), func(s *v1alpha1.RecoveryRunSpec) { s.Suspend = true }, false},
-		"cancelled":             {ordered(), func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = cancelled.Cancel }, false},
+		"nothing":               {requested(), func(*v1alpha1.RecoveryRunSpec) {}, false},
+		"suspended":             {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.Suspend = true }, false},
+		"cancelled":             {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = cancelled.Cancel }, false},
 		"cancelled and stopped": {cancelled, func(s *v1alpha1.RecoveryRunSpec) { s.Suspend = true }, false},
-		"plan":                  {ordered(), func(s *v1alpha1.RecoveryRunSpec) { s.PlanRef.Name = "prod" }, true},
-		"operation":             {ordered(), func(s *v1alpha1.RecoveryRunSpec) { s.Operation = "Teardown" }, true},
-		"reason":                {ordered(), func(s *v1alpha1.RecoveryRunSpec) { s.Reason = "" }, true},
-		"requester":             {ordered(), func(s *v1alpha1.RecoveryRunSpec) { s.RequestedBy = "grace" }, true},
-		"requester taken away":  {ordered(), func(s *v1alpha1.RecoveryRunSpec) { s.RequestedBy = "" }, true},
-		"cluster":               {ordered(), func(s *v1alpha1.RecoveryRunSpec) { s.Cluster = "prod" }, true},
-		"what is retried":       {ordered(), func(s *v1alpha1.RecoveryRunSpec) { s.Operation, s.RetryOf = "Rebuild", "dev-1" }, true},
-		"holds overridden":      {ordered(), func(s *v1alpha1.RecoveryRunSpec) { s.Overrides = []v1alpha1.Override{"Holds"} }, true},
-		"overrides, no name":    {ordered(), func(s *v1alpha1.RecoveryRunSpec) { s.Overrides, s.RequestedBy = []v1alpha1.Override{"Holds"}, "" }, true},
+		"plan":                  {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.PlanRef.Name = "prod" }, true},
+		"operation":             {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.Operation = "Teardown" }, true},
+		"reason":                {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.Reason = "" }, true},
+		"requester":             {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.RequestedBy = "grace" }, true},
+		"requester taken away":  {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.RequestedBy = "" }, true},
+		"cluster":               {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.Cluster = "prod" }, true},
+		"what is retried":       {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.Operation, s.RetryOf = "Rebuild", "dev-1" }, true},
+		"holds overridden":      {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.Overrides = []v1alpha1.Override{"Holds"} }, true},
+		"overrides, no name":    {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.Overrides, s.RequestedBy = []v1alpha1.Override{"Holds"}, "" }, true},
 		"cancelled no more":     {cancelled, func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = nil }, true},
 		"cancelled otherwise":   {cancelled, func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{Reason: "done"} }, true},
-		"cancelled, no reason":  {ordered(), func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{} }, true},
+		"cancelled, no reason":  {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{} }, true},
 	} {
 		to := test.from
 		test.change(&to)

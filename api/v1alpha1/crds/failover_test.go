@@ -89,38 +89,38 @@ func TestRecoveryPointValidation(t *testing.T) {
 	}
 }
 
-// TestFailoverOrderValidation checks that only failovers and failbacks name the plan that takes
+// TestFailoverRequestValidation checks that only failovers and failbacks name the plan that takes
 // over, and that only their commit can change later.
-func TestFailoverOrderValidation(t *testing.T) {
+func TestFailoverRequestValidation(t *testing.T) {
 	refused := rulesOf(t, "RecoveryRun")
-	to := func(plan string) *v1alpha1.FailoverOrder {
-		return &v1alpha1.FailoverOrder{To: v1alpha1.PlanReference{Name: plan}}
+	to := func(plan string) *v1alpha1.FailoverRequest {
+		return &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: plan}}
 	}
-	order := func(operation v1alpha1.Operation, failover *v1alpha1.FailoverOrder) v1alpha1.RecoveryRunSpec {
+	request := func(operation v1alpha1.Operation, failover *v1alpha1.FailoverRequest) v1alpha1.RecoveryRunSpec {
 		return v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "dev"}, Operation: operation, Failover: failover}
 	}
 	decided := func(s v1alpha1.RecoveryRunSpec, d v1alpha1.CommitDecision) v1alpha1.RecoveryRunSpec {
 		s.Commit = d
 		return s
 	}
-	graceful := order("Failover", to("other"))
+	graceful := request("Failover", to("other"))
 	graceful.Failover.Mode = v1alpha1.FailoverGraceful
 	for name, test := range map[string]struct {
 		is, was v1alpha1.RecoveryRunSpec // was equals is, but has no operation if it is empty
 		refused bool
 	}{
-		"failover":                {is: order("Failover", to("other"))},
-		"failback":                {is: order("Failback", to("dev"))},
-		"failover without a plan": {is: order("Failover", nil), refused: true},
-		"failover to itself":      {is: order("Failover", to("dev")), refused: true},
-		"failback to another":     {is: order("Failback", to("other")), refused: true},
-		"rebuild that fails over": {is: order("Rebuild", to("other")), refused: true},
-		"committed":               {is: decided(order("Failover", to("other")), "Commit"), was: order("Failover", to("other"))},
-		"rolled back":             {is: decided(order("Failover", to("other")), "RollBack"), was: order("Failover", to("other"))},
-		"decided otherwise":       {is: decided(order("Failover", to("other")), "Maybe"), refused: true},
-		"a rebuild committed":     {is: decided(order("Rebuild", nil), "Commit"), refused: true},
-		"to another one":          {is: order("Failover", to("third")), was: order("Failover", to("other")), refused: true},
-		"another mode":            {is: graceful, was: order("Failover", to("other")), refused: true},
+		"failover":                {is: request("Failover", to("other"))},
+		"failback":                {is: request("Failback", to("dev"))},
+		"failover without a plan": {is: request("Failover", nil), refused: true},
+		"failover to itself":      {is: request("Failover", to("dev")), refused: true},
+		"failback to another":     {is: request("Failback", to("other")), refused: true},
+		"rebuild that fails over": {is: request("Rebuild", to("other")), refused: true},
+		"committed":               {is: decided(request("Failover", to("other")), "Commit"), was: request("Failover", to("other"))},
+		"rolled back":             {is: decided(request("Failover", to("other")), "RollBack"), was: request("Failover", to("other"))},
+		"decided otherwise":       {is: decided(request("Failover", to("other")), "Maybe"), refused: true},
+		"a rebuild committed":     {is: decided(request("Rebuild", nil), "Commit"), refused: true},
+		"to another one":          {is: request("Failover", to("third")), was: request("Failover", to("other")), refused: true},
+		"another mode":            {is: graceful, was: request("Failover", to("other")), refused: true},
 	} {
 		was := test.was
 		if was.Operation == "" {

@@ -472,8 +472,8 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
-              lastOrderedAt:
-                description: LastOrderedAt is when the policy last created a run.
+              lastRequestedAt:
+                description: LastRequestedAt is when the policy last created a run.
                 format: date-time
                 type: string
               observedGeneration:

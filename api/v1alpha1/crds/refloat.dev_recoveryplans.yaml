@@ -1804,13 +1804,8 @@ spec:
                     description: Count is the total number of external resources.
                     format: int32
                     type: integer
-                  seenAt:
-                    description: SeenAt is when Refloat last read the list from the
-                      cluster.
-                    format: date-time
-                    type: string
-                  things:
-                    description: Things lists the first of them.
+                  resources:
+                    description: Resources lists the first of them.
                     items:
                       description: Leftover is an external resource that may remain
                         after its cluster is deleted.
@@ -1845,6 +1840,11 @@ spec:
                     maxItems: 64
                     type: array
                     x-kubernetes-list-type: atomic
+                  seenAt:
+                    description: SeenAt is when Refloat last read the list from the
+                      cluster.
+                    format: date-time
+                    type: string
                 required:
                 - clusterUID
                 - count

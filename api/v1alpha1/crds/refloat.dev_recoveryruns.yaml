@@ -894,9 +894,9 @@ spec:
                       the numbers of losses.
                     format: int32
                     type: integer
-                  unseen:
-                    description: Unseen is why the cluster could not be read. It is
-                      empty if it was read.
+                  unreadable:
+                    description: Unreadable is why the cluster could not be read.
+                      It is empty if it was read.
                     maxLength: 1024
                     type: string
                   volumes:

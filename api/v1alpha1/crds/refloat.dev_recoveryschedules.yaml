@@ -801,11 +801,11 @@ spec:
                         outcome:
                           description: Outcome is the result.
                           enum:
-                          - Ordered
+                          - Requested
                           - Missed
                           - Skipped
                           - Superseded
-                          - AlreadySo
+                          - Unchanged
                           type: string
                         run:
                           description: Run that was created. It is empty in entries
@@ -882,11 +882,11 @@ spec:
                         outcome:
                           description: Outcome is the result.
                           enum:
-                          - Ordered
+                          - Requested
                           - Missed
                           - Skipped
                           - Superseded
-                          - AlreadySo
+                          - Unchanged
                           type: string
                         run:
                           description: Run that was created. It is empty in entries
@@ -940,11 +940,11 @@ spec:
                         outcome:
                           description: Outcome is the result.
                           enum:
-                          - Ordered
+                          - Requested
                           - Missed
                           - Skipped
                           - Superseded
-                          - AlreadySo
+                          - Unchanged
                           type: string
                         run:
                           description: Run that was created. It is empty in entries
@@ -1003,11 +1003,11 @@ spec:
                         outcome:
                           description: Outcome is the result.
                           enum:
-                          - Ordered
+                          - Requested
                           - Missed
                           - Skipped
                           - Superseded
-                          - AlreadySo
+                          - Unchanged
                           type: string
                         run:
                           description: Run that was created. It is empty in entries
@@ -1053,11 +1053,11 @@ spec:
                         outcome:
                           description: Outcome is the result.
                           enum:
-                          - Ordered
+                          - Requested
                           - Missed
                           - Skipped
                           - Superseded
-                          - AlreadySo
+                          - Unchanged
                           type: string
                         run:
                           description: Run that was created. It is empty in entries
@@ -1099,11 +1099,11 @@ spec:
                         outcome:
                           description: Outcome is the result.
                           enum:
-                          - Ordered
+                          - Requested
                           - Missed
                           - Skipped
                           - Superseded
-                          - AlreadySo
+                          - Unchanged
                           type: string
                         run:
                           description: Run that was created. It is empty in entries

@@ -10,14 +10,14 @@ import (
 type Sequence struct {
 	plan Plan
 
-	mu   sync.Mutex
-	k    int
-	hits []Hit
-	seen []Request
-	at   []time.Time
-	hand func()
-	kill func(from *Front)
-	icy  func(from *Front)
+	mu     sync.Mutex
+	k      int
+	hits   []Hit
+	seen   []Request
+	at     []time.Time
+	action func()
+	kill   func(from *Front)
+	icy    func(from *Front)
 }
 
 // Hit is a write with a fault.
@@ -35,10 +35,10 @@ func NewSequence(plan Plan) *Sequence {
 // a proxy. When it returns, none of the client's requests may reach a server any more. freeze must
 // freeze the client. hand is called for an Event, before the write continues. The functions must
 // not wait for other requests.
-func (s *Sequence) Do(kill, freeze func(from *Front), hand func()) {
+func (s *Sequence) Do(kill, freeze func(from *Front), action func()) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.kill, s.icy, s.hand = kill, freeze, hand
+	s.kill, s.icy, s.action = kill, freeze, action
 }
 
 // next returns the number and the verdict of a write.
@@ -100,10 +100,10 @@ func (s *Sequence) frozen(from *Front) {
 
 func (s *Sequence) called() {
 	s.mu.Lock()
-	hand := s.hand
+	action := s.action
 	s.mu.Unlock()
-	if hand != nil {
-		hand()
+	if action != nil {
+		action()
 	}
 }
 

@@ -72,8 +72,8 @@ func goIn(ctx context.Context, dir string, args ...string) (string, error) {
 		return "", fmt.Errorf("go %s: %w", args[0], context.Cause(ctx))
 	}
 	if err != nil {
-		said := complaint.Bytes()
-		return "", fmt.Errorf("go %s: %w: %s", args[0], err, said[max(0, len(said)-1000):])
+		output := complaint.Bytes()
+		return "", fmt.Errorf("go %s: %w: %s", args[0], err, output[max(0, len(output)-1000):])
 	}
 	return strings.TrimSpace(string(text)), nil
 }
@@ -91,8 +91,8 @@ func (p *Controller) Run(ctx context.Context, kubeconfig string, use func(contex
 	cmd.Args = append(cmd.Args, p.Flags...)
 	cmd.Env = []string{"KUBECONFIG=" + kubeconfig, "RUNTIME_NAMESPACE=" + Namespace, "HOME=" + dir, "TMPDIR=" + dir}
 	cmd.Dir = dir
-	said := &controllerLog{working: make(chan struct{})}
-	cmd.Stdout, cmd.Stderr = said, said
+	output := &controllerLog{working: make(chan struct{})}
+	cmd.Stdout, cmd.Stderr = output, output
 	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGTERM) }
 	cmd.WaitDelay = stopDelay
 	if err := cmd.Start(); err != nil {
@@ -110,12 +110,12 @@ func (p *Controller) Run(ctx context.Context, kubeconfig string, use func(contex
 		<-ended
 	}()
 	select {
-	case <-said.working:
+	case <-output.working:
 		err = use(ctx)
 	case <-ctx.Done():
 	}
 	if ctx.Err() != nil {
-		return fmt.Errorf("%w; kustomize-controller said last: %s", context.Cause(ctx), said.last())
+		return fmt.Errorf("%w; kustomize-controller said last: %s", context.Cause(ctx), output.last())
 	}
 	return err
 }

@@ -90,7 +90,7 @@ func (l local) checkBuiltin(ctx context.Context, o manifests.Object, release str
 	r := cluster.Resource{GroupVersionResource: gvk.GroupVersion().WithResource(kind.Resource), Kind: gvk.Kind, Namespaced: kind.Namespaced}
 	body, err := cluster.Body(o.Unstructured, r)
 	if err != nil {
-		return verdict{refusal: said(err, gvk.GroupKind(), l.Confidential)}, true, nil
+		return verdict{refusal: serverMessage(err, gvk.GroupKind(), l.Confidential)}, true, nil
 	}
 	a, err := l.Memory.validate(body, func() (a Answer, err error) {
 		err = l.ask(ctx, Function, Request{Of: r, Body: body}, &a)
@@ -101,7 +101,7 @@ func (l local) checkBuiltin(ctx context.Context, o manifests.Object, release str
 		return v, true, err
 	}
 	if a.Status != nil {
-		v.refusal = said(&apierrors.StatusError{ErrStatus: *a.Status}, gvk.GroupKind(), l.Confidential)
+		v.refusal = serverMessage(&apierrors.StatusError{ErrStatus: *a.Status}, gvk.GroupKind(), l.Confidential)
 	}
 	return v, a.Supported, nil
 }

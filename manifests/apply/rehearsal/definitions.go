@@ -166,7 +166,7 @@ func (l local) judgeCustom(k *customKind, a CustomAnswer) verdict {
 	if a.Status == nil {
 		return verdict{gap: a.Gap}
 	}
-	refusal := said(&apierrors.StatusError{ErrStatus: *a.Status}, k.GroupKind(), l.Confidential)
+	refusal := serverMessage(&apierrors.StatusError{ErrStatus: *a.Status}, k.GroupKind(), l.Confidential)
 	if k.completed {
 		return verdict{gap: "refused, unless a webhook in the manifests completes it first: " + refusal}
 	}
@@ -178,7 +178,7 @@ func (l local) checkDefinition(ctx context.Context, o manifests.Object) (verdict
 	var a Answer
 	v, err := l.call(ctx, DefinitionFunction, l.definitionRequest(o), &a)
 	if a.Status != nil {
-		v.refusal = said(&apierrors.StatusError{ErrStatus: *a.Status}, definitionKind, l.Confidential)
+		v.refusal = serverMessage(&apierrors.StatusError{ErrStatus: *a.Status}, definitionKind, l.Confidential)
 	}
 	return v, err
 }

@@ -42,7 +42,7 @@ func judge(err error, kind schema.GroupKind, hidden *redact.Texts) verdict {
 	}
 	switch {
 	case s.Code == http.StatusUnprocessableEntity, s.Code == http.StatusBadRequest, s.Code == http.StatusRequestEntityTooLarge:
-		return verdict{refusal: said(err, kind, hidden)}
+		return verdict{refusal: serverMessage(err, kind, hidden)}
 	case temporary(err):
 		return verdict{gap: errSilent.Error(), passing: true}
 	case s.Code == http.StatusForbidden:
@@ -69,8 +69,8 @@ func admission(s metav1.Status) string {
 	return ""
 }
 
-// said returns the message of the API server without the name of the object.
-func said(err error, kind schema.GroupKind, hidden *redact.Texts) string {
+// serverMessage returns the message of the API server without the name of the object.
+func serverMessage(err error, kind schema.GroupKind, hidden *redact.Texts) string {
 	message := cluster.Explain(err, kind, hidden)
 	if _, fields, ok := strings.Cut(message, " is invalid: "); ok {
 		message = fields

@@ -79,11 +79,11 @@ func check(by managedfields.TypeConverter, object map[string]any, fields bool) s
 		return strings.HasPrefix(e.ErrorMessage, noSchema) || !fields && e.ErrorMessage == noField
 	})
 	const enough = 3
-	var said []string
+	var messages []string
 	for _, one := range all[:min(len(all), enough)] {
-		said = append(said, words(one))
+		messages = append(messages, words(one))
 	}
-	return strings.Join(said, "; ")
+	return strings.Join(messages, "; ")
 }
 
 const (

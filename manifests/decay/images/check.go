@@ -178,8 +178,8 @@ func withoutAsking(u Use) (Result, bool) {
 	switch {
 	case u.Replaced != "":
 		return Result{Status: Skipped, Reason: u.Replaced}, true
-	case u.Doubt != "":
-		return Result{Status: NotChecked, Reason: u.Doubt}, true
+	case u.Caveat != "":
+		return Result{Status: NotChecked, Reason: u.Caveat}, true
 	case err != nil:
 		return Result{Status: InvalidName, Reason: fmt.Sprintf("the name %v", err)}, true
 	case nested.String(u.part, "imagePullPolicy") == "Never" || nested.String(u.part, "pullPolicy") == "Never":

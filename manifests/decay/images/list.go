@@ -21,8 +21,8 @@ import (
 type Input struct {
 	Objects []manifests.Object
 	Units   []manifests.Unit
-	// Unseen are the bootstrap Secrets whose values the rendering did not have.
-	Unseen []manifests.ID
+	// OpaqueSecrets are the bootstrap Secrets whose values the rendering did not have.
+	OpaqueSecrets []manifests.ID
 	// Secrets contains the data of the other bootstrap Secrets. Only Check needs it.
 	Secrets map[manifests.ID]map[string][]byte
 }
@@ -37,8 +37,8 @@ type Use struct {
 	Image string `json:"-"`
 	// Replaced says what sets the real image in the cluster. Image is then only a placeholder.
 	Replaced string `json:"-"`
-	// Doubt says why a node may get another name than Image.
-	Doubt string `json:"-"`
+	// Caveat says why a node may get another name than Image.
+	Caveat string `json:"-"`
 	// Dispensable says why a cluster comes up without the image.
 	Dispensable string `json:"-"`
 
@@ -60,7 +60,7 @@ func (v values) uses(objects []manifests.Object) (all []Use) {
 				continue // the controller has a default
 			}
 			u.Object, u.Origin, u.Dispensable = o.ID(), o.Origin, Dispensable(o)
-			u.Replaced, u.Doubt = replaced(o.Unstructured, u), v.doubt(u)
+			u.Replaced, u.Caveat = replaced(o.Unstructured, u), v.caveat(u)
 			all = append(all, u)
 		}
 	}
@@ -124,9 +124,9 @@ func replaced(o *unstructured.Unstructured, u Use) string {
 
 // values contains the objects by ID, and knows which inputs of the rendering were not read.
 type values struct {
-	objects     map[manifests.ID]manifests.Object
-	definitions map[string]manifests.ID
-	unseen      []manifests.ID
+	objects       map[manifests.ID]manifests.Object
+	definitions   map[string]manifests.ID
+	opaqueSecrets []manifests.ID
 	// substitutes is true if a Flux Kustomization replaces variables.
 	substitutes bool
 }
@@ -134,7 +134,7 @@ type values struct {
 var fluxKind = schema.GroupKind{Group: "kustomize.toolkit.fluxcd.io", Kind: "Kustomization"}
 
 func valuesOf(in Input) values {
-	v := values{objects: map[manifests.ID]manifests.Object{}, definitions: map[string]manifests.ID{}, unseen: in.Unseen}
+	v := values{objects: map[manifests.ID]manifests.Object{}, definitions: map[string]manifests.ID{}, opaqueSecrets: in.OpaqueSecrets}
 	for _, o := range in.Objects {
 		if o.Unstructured != nil {
 			id := o.ID()
@@ -148,9 +148,9 @@ func valuesOf(in Input) values {
 	return v
 }
 
-// doubt returns why a node may get another name; empty if the name is final. A rendering without
+// caveat returns why a node may get another name; empty if the name is final. A rendering without
 // keys leaves encrypted values out, or puts the word "encrypted" in their place.
-func (v values) doubt(u Use) string {
+func (v values) caveat(u Use) string {
 	if strings.HasPrefix(u.Image, "ENC[") {
 		return "the name is encrypted"
 	}
@@ -183,7 +183,7 @@ func (v values) unreadInput(unit string) (manifests.ID, bool) {
 			inputs = append(inputs, manifests.ID{Kind: cmp.Or(nested.String(from, "kind"), "ConfigMap"), Namespace: definition.GetNamespace(), Name: nested.String(from, "name")})
 		}
 		for _, id := range inputs {
-			if o, ok := v.objects[id]; ok && encrypted(o) || !ok && slices.Contains(v.unseen, id) {
+			if o, ok := v.objects[id]; ok && encrypted(o) || !ok && slices.Contains(v.opaqueSecrets, id) {
 				return id, true
 			}
 		}

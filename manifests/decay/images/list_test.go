@@ -81,7 +81,7 @@ func TestList(t *testing.T) {
 	}
 }
 
-func TestNamesFromUnreadValuesAreInDoubt(t *testing.T) {
+func TestNamesFromUnreadValuesHaveACaveat(t *testing.T) {
 	const (
 		sealed = `apiVersion: v1, kind: Secret, metadata: {name: vars}, sops: {mac: x}`
 		open   = `apiVersion: v1, kind: Secret, metadata: {name: vars}`
@@ -90,7 +90,7 @@ func TestNamesFromUnreadValuesAreInDoubt(t *testing.T) {
 	vars := []manifests.ID{{Kind: "Secret", Namespace: "shop", Name: "vars"}}
 	for _, c := range []struct {
 		image, unit, secret string
-		unseen              []manifests.ID
+		opaqueSecrets       []manifests.ID
 		want                string
 	}{
 		{"web@encrypted", "apps", sealed, nil, "Secret shop/vars"},
@@ -106,7 +106,7 @@ func TestNamesFromUnreadValuesAreInDoubt(t *testing.T) {
 			`apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease, metadata: {name: chart}`)
 		all[0].Origin.Unit, all[2].Origin.Unit, all[3].Origin.Unit = c.unit, "apps", "apps"
 		units := []manifests.Unit{{Name: "path"}, {Name: "apps", Definition: all[2].ID()}, {Name: "chart", Definition: all[3].ID()}}
-		got := images.List(images.Input{Objects: all, Units: units, Unseen: c.unseen})[0].Doubt
+		got := images.List(images.Input{Objects: all, Units: units, OpaqueSecrets: c.opaqueSecrets})[0].Caveat
 		if (got == "") != (c.want == "") || !strings.Contains(got, c.want) {
 			t.Errorf("%+v: doubt %q", c, got)
 		}

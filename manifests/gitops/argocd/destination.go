@@ -17,13 +17,13 @@ func (x *expansion) checkDestination() error {
 	case d.Server == "" && d.Name == "":
 		return errors.New("spec.destination has neither a server nor a name")
 	case !x.isThisCluster(d):
-		return &leftOut{meant: true, elsewhere: d.said(), reason: fmt.Sprintf("deploys to another cluster, %s; "+
-			"if this is the rebuilt cluster, add it to spec.argoCD.clusters of the plan or use --argocd-cluster", d.said())}
+		return &leftOut{meant: true, elsewhere: d.describe(), reason: fmt.Sprintf("deploys to another cluster, %s; "+
+			"if this is the rebuilt cluster, add it to spec.argoCD.clusters of the plan or use --argocd-cluster", d.describe())}
 	}
 	return nil
 }
 
-func (d destination) said() string {
+func (d destination) describe() string {
 	if d.Name != "" {
 		return d.Name
 	}
@@ -79,7 +79,7 @@ func (x *expansion) checkProject() {
 		}
 	}
 	if d := x.app.Spec.Destination; !p.allowsDestination(d, x.settings.Clusters) {
-		x.warn("AppProject %s does not allow namespace %q of cluster %s: Argo CD will refuse it", name, d.Namespace, d.said())
+		x.warn("AppProject %s does not allow namespace %q of cluster %s: Argo CD will refuse it", name, d.Namespace, d.describe())
 	}
 	for _, w := range p.windows(x.app) {
 		x.warn("AppProject %s has a sync window (%s), which can delay later syncs, but not this rebuild", name, w)

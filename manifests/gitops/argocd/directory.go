@@ -23,7 +23,7 @@ func (j *sourceJob) directory(ctx context.Context) (Rendered, error) {
 		o = &directoryOptions{}
 	}
 	if j.linked() {
-		j.warn("%s is a symbolic link, in which Argo CD finds no manifests: use the directory itself", j.source.said())
+		j.warn("%s is a symbolic link, in which Argo CD finds no manifests: use the directory itself", j.source.describe())
 		return Rendered{}, nil
 	}
 	files, err := j.manifests(o)
@@ -31,7 +31,7 @@ func (j *sourceJob) directory(ctx context.Context) (Rendered, error) {
 		return Rendered{}, err
 	}
 	if len(files) == 0 {
-		j.warn("%s has no manifests", j.source.said())
+		j.warn("%s has no manifests", j.source.describe())
 		return Rendered{}, nil
 	}
 	return j.renderer.Files(ctx, FilesRequest{Tree: j.tree, Files: files})

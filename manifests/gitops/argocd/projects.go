@@ -68,10 +68,10 @@ func (x *expansion) checkObjects() {
 	if p == nil {
 		return
 	}
-	said := map[string]bool{}
+	reported := map[string]bool{}
 	refuse := func(key, format string, args ...any) {
-		if !said[key] {
-			said[key] = true
+		if !reported[key] {
+			reported[key] = true
 			x.warn("AppProject %s does not allow %s: Argo CD will refuse to sync", name, fmt.Sprintf(format, args...))
 		}
 	}

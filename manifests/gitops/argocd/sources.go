@@ -38,7 +38,7 @@ func (x *expansion) sources(ctx context.Context) error {
 		job := &sourceJob{expansion: x, refs: refs, source: withoutEmptyTools(all[i])}
 		rendered, err := job.run(ctx)
 		if err != nil {
-			return fmt.Errorf("source %d, %s: %w", i+1, all[i].said(), err)
+			return fmt.Errorf("source %d, %s: %w", i+1, all[i].describe(), err)
 		}
 		if x.revision == "" {
 			x.revision = job.revision
@@ -111,8 +111,8 @@ func (x *expansion) add(rendered []manifests.Object, at map[manifests.ID]int) {
 	}
 }
 
-// said describes a source for messages.
-func (s source) said() string {
+// describe describes a source for messages.
+func (s source) describe() string {
 	switch {
 	case s.Chart != "":
 		return fmt.Sprintf("chart %s of %s", s.Chart, withoutUser(s.RepoURL))
@@ -202,20 +202,20 @@ func inside(dir, p string) (string, error) {
 // kind returns the type that the source sets. If it sets none, the files in the directory determine
 // the type.
 func (j *sourceJob) kind() (string, error) {
-	var said []string
+	var messages []string
 	for name, is := range map[string]bool{
 		"helm": j.source.Helm != nil, "kustomize": j.source.Kustomize != nil,
 		"directory": j.source.Directory != nil, "plugin": j.source.Plugin != nil,
 	} {
 		if is {
-			said = append(said, name)
+			messages = append(messages, name)
 		}
 	}
-	if len(said) > 1 {
+	if len(messages) > 1 {
 		return "", errors.New("has several types: keep one of helm, kustomize, directory and plugin")
 	}
-	if len(said) == 1 {
-		return said[0], nil
+	if len(messages) == 1 {
+		return messages[0], nil
 	}
 	return j.detected()
 }

@@ -28,7 +28,7 @@ func (r *reader) data(field, kind, name string, optional bool) (map[string][]byt
 	switch {
 	case ok && sealed(o.Object) && r.closed:
 		r.warnf("%s uses values from %s, which is encrypted, so their effect is not checked", field, id)
-		return unseen(o), nil
+		return placeholders(o), nil
 	case ok && sealed(o.Object):
 		return nil, r.notYetf(field, "needs %s, which is still encrypted at %s: add it to spec.bootstrapSecrets of the plan", id, o.Origin)
 	case ok:
@@ -47,8 +47,8 @@ func (r *reader) data(field, kind, name string, optional bool) (map[string][]byt
 // anything replaces an encrypted value.
 const anything = "encrypted"
 
-// unseen returns the keys of an encrypted object, with a placeholder for each value.
-func unseen(o manifests.Object) map[string][]byte {
+// placeholders returns the keys of an encrypted object, with a placeholder for each value.
+func placeholders(o manifests.Object) map[string][]byte {
 	data := map[string][]byte{}
 	for _, field := range []string{"data", "stringData"} {
 		entries, _ := o.Object[field].(map[string]any)

@@ -128,15 +128,15 @@ func Content(def manifests.Object) any {
 	list, _ := depends.([]any)
 	for _, d := range list {
 		if entry, ok := d.(map[string]any); ok && entry["readyExpr"] != nil {
-			return []any{def.Object["spec"], Said(def)}
+			return []any{def.Object["spec"], ReadableMetadata(def)}
 		}
 	}
 	return def.Object["spec"]
 }
 
-// Said returns what expressions in other definitions may read besides the spec: labels and
+// ReadableMetadata returns what expressions in other definitions may read besides the spec: labels and
 // annotations, without the owner labels.
-func Said(def manifests.Object) any {
+func ReadableMetadata(def manifests.Object) any {
 	labels := def.GetLabels()
 	for _, key := range ownership(kustomizeGroup) {
 		delete(labels, key)

@@ -29,7 +29,7 @@ func metadataSays(object map[string]any, key, value string) bool {
 	metadata, _ := object["metadata"].(map[string]any)
 	for _, field := range []string{"labels", "annotations"} {
 		entries, _ := metadata[field].(map[string]any)
-		if said, ok := entries[key].(string); ok && strings.EqualFold(said, value) {
+		if message, ok := entries[key].(string); ok && strings.EqualFold(message, value) {
 			return true
 		}
 	}

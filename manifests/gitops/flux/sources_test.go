@@ -10,7 +10,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/source"
 )
 
-const thing = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: %s}\n"
+const resource = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: %s}\n"
 
 func git(name string, spec ...string) string {
 	return "---\napiVersion: source.toolkit.fluxcd.io/v1\nkind: GitRepository\nmetadata: {name: " + name + ", namespace: flux-system}\nspec:\n  " +
@@ -42,7 +42,7 @@ func TestGitRepositoryForThisRepository(t *testing.T) {
 			git("x", "url: https://git.example.com/acme/fleet"), "", false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			e := expander(files{"app/a.yaml": fmt.Sprintf(thing, "a")})
+			e := expander(files{"app/a.yaml": fmt.Sprintf(resource, "a")})
 			e.Repository.URLs = []string{"https://mirror.example.com/f.git"}
 			if c.ref != "" {
 				e.Snapshot.Ref = c.ref
@@ -73,7 +73,7 @@ func (f fetcher) Fetch(_ context.Context, r GitRequest) (*source.Snapshot, error
 func TestAnotherRepositoryIsFetched(t *testing.T) {
 	e := expander(files{"mine.yaml": "x"})
 	asked := GitRequest{}
-	e.Git = fetcher{files{"app/a.yaml": fmt.Sprintf(thing, "a")}, &asked}
+	e.Git = fetcher{files{"app/a.yaml": fmt.Sprintf(resource, "a")}, &asked}
 	secret := "---\napiVersion: v1\nkind: Secret\nmetadata: {name: token, namespace: flux-system}\nstringData: {password: " + canary + "}\n"
 	definition := from("x") + git("x", "url: https://user:"+canary+"@other.example.com/x", "ref: {semver: '>=1'}", "secretRef: {name: token}")
 	x := expands(t, e, definition+secret)
@@ -89,8 +89,8 @@ func TestAnotherRepositoryIsFetched(t *testing.T) {
 
 func TestFilesThatASourceExcludes(t *testing.T) {
 	repo := files{
-		"app/a.yaml": fmt.Sprintf(thing, "a"), "app/.sops.yaml": "creation_rules: []\n", "app/x/skip.yaml": "not: one\n", "other/b.yaml": fmt.Sprintf(thing, "b"),
-		"app/kept.yaml": fmt.Sprintf(thing, "kept"), ".github/workflow.yaml": "on: push\n",
+		"app/a.yaml": fmt.Sprintf(resource, "a"), "app/.sops.yaml": "creation_rules: []\n", "app/x/skip.yaml": "not: one\n", "other/b.yaml": fmt.Sprintf(resource, "b"),
+		"app/kept.yaml": fmt.Sprintf(resource, "kept"), ".github/workflow.yaml": "on: push\n",
 	}
 	if w := expands(t, expander(repo), from("flux-system")).Warnings; len(w) != 1 || !strings.HasPrefix(w[0], "app/x/skip.yaml") {
 		t.Errorf("warnings %q", w)
@@ -111,19 +111,19 @@ func TestFilesThatASourceExcludes(t *testing.T) {
 
 func TestSignaturesOfThisRepositoryAreSetInThePlan(t *testing.T) {
 	text := from("flux-system") + git("flux-system", "url: https://git.example.com/acme/fleet", "verify: {mode: HEAD, secretRef: {name: keys}}")
-	e := expander(files{"app/a.yaml": fmt.Sprintf(thing, "a")})
-	const said = "requires signatures of this repository (spec.verify), but Refloat did not check any: set spec.source.verify of the plan"
-	if x := expands(t, e, text); !strings.Contains(strings.Join(x.Warnings, " "), said) {
+	e := expander(files{"app/a.yaml": fmt.Sprintf(resource, "a")})
+	const message = "requires signatures of this repository (spec.verify), but Refloat did not check any: set spec.source.verify of the plan"
+	if x := expands(t, e, text); !strings.Contains(strings.Join(x.Warnings, " "), message) {
 		t.Errorf("warnings %q", x.Warnings)
 	}
 	e.Snapshot.SignedBy = []source.Signature{{}}
-	if x := expands(t, e, text); strings.Contains(strings.Join(x.Warnings, " "), said) {
+	if x := expands(t, e, text); strings.Contains(strings.Join(x.Warnings, " "), message) {
 		t.Errorf("warnings %q although the plan had it checked", x.Warnings)
 	}
 }
 
 func TestIncludedRepositories(t *testing.T) {
-	e := expander(files{"lib/l.yaml": fmt.Sprintf(thing, "l"), "app/a.yaml": fmt.Sprintf(thing, "a")})
+	e := expander(files{"lib/l.yaml": fmt.Sprintf(resource, "l"), "app/a.yaml": fmt.Sprintf(resource, "a")})
 	url := "url: https://git.example.com/acme/fleet"
 	x := expands(t, e, from("x")+git("x", url, "include: [{repository: {name: lib}, fromPath: lib, toPath: app/lib}]")+git("lib", url))
 	if got := strings.Join(names(x), " "); got != "ConfigMap a ConfigMap l" {

@@ -12,9 +12,9 @@ import (
 
 // TestChangedFields checks which fields of a rendered object would be lost.
 func TestChangedFields(t *testing.T) {
-	live := thing("v1 ConfigMap shop/in-git")
-	disposable := thing("v1 ConfigMap shop/in-git", annotation("refloat.dev/disposable", "a try"))
-	going := thing("v1 ConfigMap shop/in-git", content(`metadata: {deletionTimestamp: "2026-06-02T11:59:00Z"}`))
+	live := resource("v1 ConfigMap shop/in-git")
+	disposable := resource("v1 ConfigMap shop/in-git", annotation("refloat.dev/disposable", "a try"))
+	going := resource("v1 ConfigMap shop/in-git", content(`metadata: {deletionTimestamp: "2026-06-02T11:59:00Z"}`))
 	set := func(path, manager string) verify.Change {
 		return verify.Change{Path: path, Rendered: "1", Live: "2", Manager: manager}
 	}

@@ -34,7 +34,7 @@ type situation struct {
 }
 
 func it(name, object string, want loss.Class, details ...func(*unstructured.Unstructured)) situation {
-	u := thing(object, details...)
+	u := resource(object, details...)
 	return situation{name: name, live: u, want: want}
 }
 
@@ -249,13 +249,13 @@ func rendered() []manifests.Object {
 	for _, o := range []string{"v1 Namespace shop", "v1 ConfigMap shop/in-git", "apps/v1 Deployment shop/web", "apps/v1 StatefulSet shop/db", pvc + "shop/data", "v1 Service shop/files",
 		"apps/v1 StatefulSet shop/pg", "apps/v1 Deployment shop/reads", "apps/v1 Deployment shop/socket", "apps/v1 Deployment shop/device", "apps/v1 Deployment shop/logs",
 		"apps/v1 Deployment shop/root", "apps/v1 Deployment shop/above", "apps/v1 Deployment shop/scratch", "apps/v1 DaemonSet shop/agent", "apps/v1 Deployment shop/cache"} {
-		out = append(out, manifests.Object{Unstructured: thing(o)})
+		out = append(out, manifests.Object{Unstructured: resource(o)})
 	}
 	never := &manifests.Rules{Write: manifests.WriteNever}
 	hook := &manifests.Rules{Write: manifests.WriteNever, Hook: &manifests.Hook{}}
-	return append(out, manifests.Object{Unstructured: thing("v1 Secret shop/left-alone"), Rules: never}, manifests.Object{Unstructured: thing("v1 ConfigMap shop/left-alone-since"), Rules: never},
-		manifests.Object{Unstructured: thing("argoproj.io/v1alpha1 Application argocd/generated"), Rules: never},
-		manifests.Object{Unstructured: thing("batch/v1 Job shop/alarm"), Rules: hook})
+	return append(out, manifests.Object{Unstructured: resource("v1 Secret shop/left-alone"), Rules: never}, manifests.Object{Unstructured: resource("v1 ConfigMap shop/left-alone-since"), Rules: never},
+		manifests.Object{Unstructured: resource("argoproj.io/v1alpha1 Application argocd/generated"), Rules: never},
+		manifests.Object{Unstructured: resource("batch/v1 Job shop/alarm"), Rules: hook})
 }
 
 func idOf(u *unstructured.Unstructured) manifests.ID { return manifests.IDOf(u) }

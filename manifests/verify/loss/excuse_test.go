@@ -14,9 +14,9 @@ import (
 // precious returns an object, fields and data that would be lost.
 func precious() []*unstructured.Unstructured {
 	return []*unstructured.Unstructured{
-		thing("v1 ConfigMap shop/mine", kubectl),
-		thing("v1 ServiceAccount shop/default", by("kubectl-patch", `{"f:imagePullSecrets":{}}`)),
-		thing(pvc+"shop/data", bound), volumeOf("shop/data", deleted),
+		resource("v1 ConfigMap shop/mine", kubectl),
+		resource("v1 ServiceAccount shop/default", by("kubectl-patch", `{"f:imagePullSecrets":{}}`)),
+		resource(pvc+"shop/data", bound), volumeOf("shop/data", deleted),
 	}
 }
 
@@ -76,7 +76,7 @@ func TestExcuses(t *testing.T) {
 
 // TestExcusesOfDataOnNodes checks that data on nodes is excused in the same way as volumes.
 func TestExcusesOfDataOnNodes(t *testing.T) {
-	live := []*unstructured.Unstructured{thing("apps/v1 StatefulSet shop/pg", podWith("{path: /data/pg}", ""))}
+	live := []*unstructured.Unstructured{resource("apps/v1 StatefulSet shop/pg", podWith("{path: /data/pg}", ""))}
 	later := now.Add(time.Hour)
 	accepted := loss.Accept(loss.Judge(contents(live), loss.Rules{Now: now}), "ada", "known", later)
 	fewer := *accepted

@@ -13,7 +13,7 @@ import (
 const broken = "broken"
 
 // thing parses an object from "group/version Kind namespace/name" and YAML.
-func thing(object string, details ...func(*unstructured.Unstructured)) *unstructured.Unstructured {
+func resource(object string, details ...func(*unstructured.Unstructured)) *unstructured.Unstructured {
 	f := strings.Fields(object)
 	u := &unstructured.Unstructured{Object: map[string]any{}}
 	u.SetAPIVersion(f[0])
@@ -114,7 +114,7 @@ func bound(u *unstructured.Unstructured) {
 
 func volumeOf(claim, spec string, details ...func(*unstructured.Unstructured)) *unstructured.Unstructured {
 	namespace, name, _ := strings.Cut(claim, "/")
-	u := thing("v1 PersistentVolume pv-"+namespace+"-"+name, append([]func(*unstructured.Unstructured){
+	u := resource("v1 PersistentVolume pv-"+namespace+"-"+name, append([]func(*unstructured.Unstructured){
 		by("kube-controller-manager", `{"f:spec":{"f:claimRef":{}}}`), annotation("pv.kubernetes.io/provisioned-by", "csi.example.com"),
 		content("spec: " + spec), content(fmt.Sprintf("spec: {capacity: {storage: 1Gi}, claimRef: {namespace: %s, name: %s}}\nstatus: {phase: Bound}", namespace, name)),
 	}, details...)...)

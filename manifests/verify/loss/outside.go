@@ -15,9 +15,9 @@ import (
 // attribute with the server.
 var fileServers = map[string]string{"nfs.csi.k8s.io": "server", "smb.csi.k8s.io": "source"}
 
-// doubt returns why the data of a CSI driver may be deleted with the cluster. It is empty if
+// caveat returns why the data of a CSI driver may be deleted with the cluster. It is empty if
 // the data is kept.
-func (r Rules) doubt(driver string) string {
+func (r Rules) caveat(driver string) string {
 	known := kinds.Collect(func(p *kinds.Product) []string { return p.ExternalDrivers })
 	if slices.Contains(known, driver) || slices.Contains(r.ExternalDrivers, driver) {
 		return ""
@@ -25,19 +25,19 @@ func (r Rules) doubt(driver string) string {
 	return "driver " + driver + " may store the data in the cluster (if not, name it in --external-csi-drivers of refloat management controller)"
 }
 
-// doubtOfCSI does the same for a CSI volume.
-func (j *judge) doubtOfCSI(pv *unstructured.Unstructured, driver string) string {
+// caveatOfCSI does the same for a CSI volume.
+func (j *judge) caveatOfCSI(pv *unstructured.Unstructured, driver string) string {
 	if attribute, ok := fileServers[driver]; ok {
 		if server := nested.String(pv.Object, "spec", "csi", "volumeAttributes", attribute); server != "" {
-			return j.doubtOfServer(server)
+			return j.caveatOfServer(server)
 		}
 	}
-	return j.doubt(driver)
+	return j.caveat(driver)
 }
 
-// doubtOfServer returns a reason if a Service of the cluster serves the volume. SMB addresses
+// caveatOfServer returns a reason if a Service of the cluster serves the volume. SMB addresses
 // have the form //server/share.
-func (j *judge) doubtOfServer(address string) string {
+func (j *judge) caveatOfServer(address string) string {
 	host, _, _ := strings.Cut(strings.TrimLeft(address, "/"), "/")
 	name, _, _ := strings.Cut(host, ".svc")
 	if ofService(host) || j.served[name] {

@@ -114,8 +114,8 @@ func await(t *testing.T, gvr schema.GroupVersionResource, name string, path []st
 	}
 }
 
-// byHands makes typical manual changes and returns the expected losses.
-func byHands(t *testing.T) []string {
+// changeManually makes typical manual changes and returns the expected losses.
+func changeManually(t *testing.T) []string {
 	t.Helper()
 	create(t, core("configmaps"), "kubectl-client-side-apply", `{apiVersion: v1, kind: ConfigMap, metadata: {namespace: real, name: mine, annotations: {kubectl.kubernetes.io/last-applied-configuration: "{}"}}, data: {a: b}}`)
 	create(t, core("secrets"), "kubectl-create", `{apiVersion: v1, kind: Secret, metadata: {namespace: real, name: key}, stringData: {password: `+canary+`}}`)
@@ -173,7 +173,7 @@ func TestRealCluster(t *testing.T) {
 	if p := inspected(t, objects, false); !p.Clean() || p.Live < len(objects) || p.ClusterID == "" {
 		t.Fatalf("of a cluster that was just applied, this would be lost: %v (%d live)", lostOf(p), p.Live)
 	}
-	want := byHands(t)
+	want := changeManually(t)
 	slices.Sort(want)
 	p := inspected(t, objects, false)
 	if got := lostOf(p); !slices.Equal(got, want) {

@@ -99,8 +99,8 @@ func snapshotOf(l *verify.Live, byID map[manifests.ID]*verify.Live, rules Rules)
 		s.why = "has no content"
 	case nested.String(content.Object.Object, "status", "snapshotHandle") == "":
 		s.why = "has no handle in its storage"
-	case rules.doubt(nested.String(content.Object.Object, "spec", "driver")) != "":
-		s.why = "may be deleted with the cluster: " + rules.doubt(nested.String(content.Object.Object, "spec", "driver"))
+	case rules.caveat(nested.String(content.Object.Object, "spec", "driver")) != "":
+		s.why = "may be deleted with the cluster: " + rules.caveat(nested.String(content.Object.Object, "spec", "driver"))
 	default:
 		s.handle = nested.String(content.Object.Object, "status", "snapshotHandle")
 	}
@@ -171,8 +171,8 @@ func (s *sources) data(v volume) (covered bool, why string) {
 			continue
 		}
 		reason := b.withoutData(v.claim, s.volumes)
-		if reason == "" && v.doubt != "" && !b.claims[v.claim.UID] {
-			reason = b.name + " has only a snapshot of it; " + v.doubt // the snapshot is in the same storage as the volume
+		if reason == "" && v.caveat != "" && !b.claims[v.claim.UID] {
+			reason = b.name + " has only a snapshot of it; " + v.caveat // the snapshot is in the same storage as the volume
 		}
 		if reason == "" {
 			reason = s.stale(b.name, b.at)

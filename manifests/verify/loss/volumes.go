@@ -15,8 +15,8 @@ type volume struct {
 	Volume
 	pv    *verify.Live
 	claim *verify.Live
-	// doubt is why the data may be deleted with the cluster. It is empty if the data is kept.
-	doubt string
+	// caveat is why the data may be deleted with the cluster. It is empty if the data is kept.
+	caveat string
 }
 
 // volumes returns items for the data of all volumes that were ever bound. This includes volumes
@@ -58,7 +58,7 @@ func (j *judge) volumeOf(pv *verify.Live) (volume, bool) {
 		Name: pv.ID.Name, Class: nested.String(o.Object, "spec", "storageClassName"), Size: nested.String(o.Object, "spec", "capacity", "storage"),
 		Reclaim: nested.String(o.Object, "spec", "persistentVolumeReclaimPolicy"),
 	}}
-	v.Driver, v.Handle, v.doubt = j.storage(o)
+	v.Driver, v.Handle, v.caveat = j.storage(o)
 	name := nested.String(o.Object, "spec", "claimRef", "name")
 	if name == "" {
 		return v, false
@@ -86,13 +86,13 @@ func (j *judge) data(v volume) Item {
 	switch {
 	case covered:
 		item.Class, item.Reason = Covered, why
-	case v.Reclaim == "Retain" && v.doubt == "" && v.Handle != "":
+	case v.Reclaim == "Retain" && v.caveat == "" && v.Handle != "":
 		item.Class, item.Reason = Retained, "reclaim policy Retain keeps the volume, but the repository has no PersistentVolume for it"
 		if v.pv != nil && v.pv.Class == verify.Rendered {
 			item.Reason = "reclaim policy Retain keeps the volume, and the repository has its PersistentVolume"
 		}
-	case v.Reclaim == "Retain" && v.doubt != "":
-		item.Reason += "; " + v.doubt
+	case v.Reclaim == "Retain" && v.caveat != "":
+		item.Reason += "; " + v.caveat
 	case why != "":
 		item.Reason += "; " + why
 	}
@@ -125,19 +125,19 @@ func (j *judge) harmless(v volume, subject *verify.Live) (Class, string, bool) {
 
 // storage returns the driver and handle of a PersistentVolume, and why the data may be deleted
 // with the cluster.
-func (j *judge) storage(pv *unstructured.Unstructured) (driver, handle, doubt string) {
+func (j *judge) storage(pv *unstructured.Unstructured) (driver, handle, caveat string) {
 	spec, _, _ := unstructured.NestedMap(pv.Object, "spec")
 	switch {
 	case spec["csi"] != nil:
 		driver = nested.String(pv.Object, "spec", "csi", "driver")
-		return driver, nested.String(pv.Object, "spec", "csi", "volumeHandle"), j.doubtOfCSI(pv, driver)
+		return driver, nested.String(pv.Object, "spec", "csi", "volumeHandle"), j.caveatOfCSI(pv, driver)
 	case spec["hostPath"] != nil:
 		return "hostPath", nested.String(pv.Object, "spec", "hostPath", "path"), onNode
 	case spec["local"] != nil:
 		return "local", nested.String(pv.Object, "spec", "local", "path"), onNode
 	case spec["nfs"] != nil:
 		server := nested.String(pv.Object, "spec", "nfs", "server")
-		return "nfs", server + ":" + nested.String(pv.Object, "spec", "nfs", "path"), j.doubtOfServer(server)
+		return "nfs", server + ":" + nested.String(pv.Object, "spec", "nfs", "path"), j.caveatOfServer(server)
 	case spec["awsElasticBlockStore"] != nil:
 		return "awsElasticBlockStore", nested.String(pv.Object, "spec", "awsElasticBlockStore", "volumeID"), ""
 	case spec["gcePersistentDisk"] != nil:

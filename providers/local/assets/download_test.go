@@ -100,11 +100,11 @@ func TestFailedDownloadLeadsToABuild(t *testing.T) {
 	}{{Kubernetes, "changed", "published checksum", 5}, {Kwok, "changed", "mismatched digest", 3}, {Kubernetes, "", "503", 6}, {Kwok, "", "503", 3}} {
 		from, requests := publisher(t, test.served)
 		b := &bench{options: Options{Cache: t.TempDir(), From: from, Only: []Name{test.name}}}
-		said := ""
-		b.options.Progress = func(line string) { said += line }
+		message := ""
+		b.options.Progress = func(line string) { message += line }
 		_, err := Get(t.Context(), b.options)
-		if !errors.Is(err, exec.ErrNotFound) || !strings.Contains(said, test.want) || requests.Load() != test.requests || len(b.left(t)) > 0 {
-			t.Errorf("%+v: %v after %d requests, left %v: %s", test, err, requests.Load(), b.left(t), said)
+		if !errors.Is(err, exec.ErrNotFound) || !strings.Contains(message, test.want) || requests.Load() != test.requests || len(b.left(t)) > 0 {
+			t.Errorf("%+v: %v after %d requests, left %v: %s", test, err, requests.Load(), b.left(t), message)
 		}
 	}
 }
@@ -154,9 +154,9 @@ chmod +x kube-*`))
 			}
 		}
 	}
-	said := ""
-	_, err := Get(t.Context(), Options{Cache: t.TempDir(), From: conda("exit 1"), Version: AnyVersion, Only: []Name{Kubernetes}, Progress: func(line string) { said += line }})
-	if !errors.Is(err, exec.ErrNotFound) || !strings.Contains(said, "Downloaded Kubernetes v1.34.3") {
-		t.Errorf("without a package of etcd, it must be built: %v: %s", err, said)
+	message := ""
+	_, err := Get(t.Context(), Options{Cache: t.TempDir(), From: conda("exit 1"), Version: AnyVersion, Only: []Name{Kubernetes}, Progress: func(line string) { message += line }})
+	if !errors.Is(err, exec.ErrNotFound) || !strings.Contains(message, "Downloaded Kubernetes v1.34.3") {
+		t.Errorf("without a package of etcd, it must be built: %v: %s", err, message)
 	}
 }

@@ -134,11 +134,11 @@ func (a *Access) ReadOnly(ctx context.Context, admin *rest.Config) *rest.Config 
 	if a.AssumeRole == nil {
 		return admin
 	}
-	lent, err := a.AssumeRole(ctx, admin, capi.RoleVerifier)
+	limited, err := a.AssumeRole(ctx, admin, capi.RoleVerifier)
 	if err != nil {
 		return admin
 	}
-	return lent
+	return limited
 }
 
 // proven refuses a management cluster. The access itself already refuses any cluster other than the

@@ -34,13 +34,13 @@ func (a *Access) readRecord(ctx context.Context, namespace, cluster string) (*co
 	if err := a.Reader.Get(ctx, client.ObjectKeyFromObject(held), held); client.IgnoreNotFound(err) != nil {
 		return nil, recovery.ClusterRecord{}, fmt.Errorf("read ConfigMap %s/%s: %w", namespace, held.Name, err)
 	}
-	record := recovery.ClusterRecord{Orders: map[string]string{}, Primaries: strings.Fields(held.Data[keyPrimaries]), Attested: held.Data[keyAttested]}
+	record := recovery.ClusterRecord{Requests: map[string]string{}, Primaries: strings.Fields(held.Data[keyPrimaries]), Attested: held.Data[keyAttested]}
 	if plans := strings.Fields(held.Data[keyPlans]); len(plans) > 0 {
 		record.Plan, record.FormerPlans = plans[0], plans[1:]
 	}
-	maps.Copy(record.Orders, held.Data)
+	maps.Copy(record.Requests, held.Data)
 	for _, key := range []string{keyPlans, keyPrimaries, keyAttested} {
-		delete(record.Orders, key)
+		delete(record.Requests, key)
 	}
 	return held, record, nil
 }
@@ -53,7 +53,7 @@ func (a *Access) ChangeClusterRecord(ctx context.Context, namespace, cluster str
 		return err
 	}
 	change(&record)
-	data := record.Orders
+	data := record.Requests
 	for key, value := range map[string]string{keyPlans: strings.Join(record.Plans(), " "), keyPrimaries: strings.Join(record.Primaries, " "), keyAttested: record.Attested} {
 		if value != "" {
 			data[key] = value

@@ -99,7 +99,7 @@ func (r *Observer) ending(ctx context.Context, o *recovery.Observation) {
 		// Storing the report reads it as well, and that is given up after a while.
 		ctrl.LoggerFrom(ctx).Error(err, "cannot read the report; it counts as missing")
 	}
-	if !steps.InDoubt(o.Run) {
+	if !steps.DeletionUnconfirmed(o.Run) {
 		return
 	}
 	if _, o.Cluster.Observation, err = r.Observe(ctx, o.Run, o.Run.Status.Previous.Name); err != nil {

@@ -45,7 +45,7 @@ var checks = []struct {
 		{renderLimit, recoverability.CheckRendering, (*evaluation).renderTwice},
 	}},
 	// No workload needs an object that waits for it. An evaluation gets this from lint.
-	{deletions | drills, (*Checker).orderFinishes, nil},
+	{deletions | drills, (*Checker).applyOrderFinishes, nil},
 	// Another run did not do the same a moment ago.
 	{deletions, (*Checker).notJustRebuilt, aboutTheRequest},
 	// No Cluster has the temporary name.

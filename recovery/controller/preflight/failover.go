@@ -216,8 +216,8 @@ func (c *Checker) lossOfOld(ctx context.Context, run *v1alpha1.RecoveryRun, f *F
 		return err
 	}
 	note := fmt.Sprintf("data loss unknown for Cluster %s: %v", f.Previous.Name, err)
-	if f.Loss.Preview == nil && f.Loss.Unseen == "" {
-		f.Loss.Unseen = note
+	if f.Loss.Preview == nil && f.Loss.Unreadable == "" {
+		f.Loss.Unreadable = note
 	}
 	f.Notes = append(f.Notes, note)
 	return nil

@@ -49,7 +49,7 @@ func (c *Checker) checkLoss(ctx context.Context, run *v1alpha1.RecoveryRun, f *F
 	if err != nil {
 		return err
 	}
-	if found.Preview == nil && found.Unseen == "" {
+	if found.Preview == nil && found.Unreadable == "" {
 		return nil
 	}
 	silent := c.Work.Silence(run.UID, found.Preview == nil, began)
@@ -57,7 +57,7 @@ func (c *Checker) checkLoss(ctx context.Context, run *v1alpha1.RecoveryRun, f *F
 		silent = max(silent, c.Clock.Since(began))
 	}
 	if found.Preview == nil && recovery.Graceful(run) && silent < gates.Patience(run, found) {
-		return fmt.Errorf("check Cluster %s for data loss: %s", f.Previous.Name, found.Unseen)
+		return fmt.Errorf("check Cluster %s for data loss: %s", f.Previous.Name, found.Unreadable)
 	}
 	fault, note := gates.JudgeLoss(run, f.Previous.Name, found)
 	f.Loss = found
@@ -75,8 +75,8 @@ func (f *Findings) skipsLoss(run *v1alpha1.RecoveryRun) bool {
 	if recovery.Graceful(run) || f.Previous.KubeSystemUID != "" {
 		return false
 	}
-	f.Loss.Unseen = "it does not answer"
-	f.Notes = append(f.Notes, fmt.Sprintf("data loss unknown for Cluster %s: %s", f.Previous.Name, f.Loss.Unseen))
+	f.Loss.Unreadable = "it does not answer"
+	f.Notes = append(f.Notes, fmt.Sprintf("data loss unknown for Cluster %s: %s", f.Previous.Name, f.Loss.Unreadable))
 	return true
 }
 
@@ -106,9 +106,9 @@ func (c *Checker) findLoss(ctx context.Context, run *v1alpha1.RecoveryRun, previ
 	if err != nil {
 		return none, err
 	}
-	config, health, unseen, err := reached(ctx, run, clusters, obs)
+	config, health, unreadable, err := reached(ctx, run, clusters, obs)
 	if err != nil || config == nil {
-		return unseen, err
+		return unreadable, err
 	}
 	if pinned := previous.KubeSystemUID; pinned != "" && health.KubeSystemUID != pinned {
 		return none, recovery.Faultf("IdentityChanged", "the kubeconfig of Cluster %s connects to a different cluster than before (kube-system UID %s, not %s)", inc, health.KubeSystemUID, pinned)
@@ -129,12 +129,12 @@ func (c *Checker) findLoss(ctx context.Context, run *v1alpha1.RecoveryRun, previ
 	}
 	bounded, cancel := context.WithTimeout(ctx, lossTimeout)
 	defer cancel()
-	target, lent := c.Readable(bounded, config, previous)
+	target, limited := c.Readable(bounded, config, previous)
 	target.Simulated = health.Simulated
 	preview, err := c.Engine.Loss(bounded, m.Rendered, target, settings)
 	switch {
 	case err == nil:
-		for _, note := range []string{note, lent} {
+		for _, note := range []string{note, limited} {
 			if note != "" {
 				preview.Notes = append(preview.Notes, note)
 			}
@@ -143,33 +143,33 @@ func (c *Checker) findLoss(ctx context.Context, run *v1alpha1.RecoveryRun, previ
 	case recovery.AsFault(err) != nil || ctx.Err() != nil:
 		return none, err
 	}
-	return gates.LossFound{Unseen: err.Error(), Going: !obs.DeletingSince.IsZero()}, nil
+	return gates.LossFound{Unreadable: err.Error(), Going: !obs.DeletingSince.IsZero()}, nil
 }
 
 // reached connects to a cluster that is about to be deleted. If config is nil, the cluster cannot
-// be read for the reason in unseen, or there is nothing to lose.
-func reached(ctx context.Context, run *v1alpha1.RecoveryRun, clusters *capi.Clusters, obs capi.Observation) (config *rest.Config, health capi.Health, unseen gates.LossFound, err error) {
+// be read for the reason in unreadable, or there is nothing to lose.
+func reached(ctx context.Context, run *v1alpha1.RecoveryRun, clusters *capi.Clusters, obs capi.Observation) (config *rest.Config, health capi.Health, unreadable gates.LossFound, err error) {
 	config, err = access.ConnectAnyway(ctx, clusters, obs)
 	going := !obs.DeletingSince.IsZero()
 	var notReady *capi.NotReadyError
 	switch {
 	case errors.As(err, &notReady) && notReady.Reason == "NoKubeconfig" && !obs.Initialized:
-		return nil, health, unseen, nil // it never became a cluster
+		return nil, health, unreadable, nil // it never became a cluster
 	case errors.As(err, &notReady):
-		return nil, health, gates.LossFound{Unseen: notReady.Error(), Silent: true, Going: going}, nil
+		return nil, health, gates.LossFound{Unreadable: notReady.Error(), Silent: true, Going: going}, nil
 	case err != nil:
-		return nil, health, unseen, err
+		return nil, health, unreadable, err
 	}
 	health, err = clusters.Identify(ctx, config)
 	_, lost := errors.AsType[*capi.IdentityChangedError](err)
 	if recovery.AsFault(err) != nil && !(lost && recovery.TakenForDead(run)) {
-		return nil, health, unseen, err
+		return nil, health, unreadable, err
 	}
 	if err != nil {
 		// A cluster that denies access is alive.
-		return nil, health, gates.LossFound{Unseen: err.Error(), Silent: !access.Denied(err), Going: going}, ctx.Err()
+		return nil, health, gates.LossFound{Unreadable: err.Error(), Silent: !access.Denied(err), Going: going}, ctx.Err()
 	}
-	return config, health, unseen, nil
+	return config, health, unreadable, nil
 }
 
 // acceptedLoss returns the last accepted list of the plan; nil if there is none or it is invalid,

@@ -77,10 +77,10 @@ func PreviewPlan(ctx context.Context, c client.Client, o LossOptions) (*PlanLoss
 		return nil, err
 	}
 	if found.Preview == nil {
-		if found.Unseen == "" {
-			found.Unseen = "it never started"
+		if found.Unreadable == "" {
+			found.Unreadable = "it never started"
 		}
-		return nil, fmt.Errorf("Cluster %s: %s", obs.Incarnation, found.Unseen)
+		return nil, fmt.Errorf("Cluster %s: %s", obs.Incarnation, found.Unreadable)
 	}
 	config, err := clusters.Connect(ctx, obs.Incarnation)
 	if err != nil {

@@ -135,9 +135,9 @@ func (c *Checker) render(ctx context.Context, run *v1alpha1.RecoveryRun, f *Find
 	return err
 }
 
-// orderFinishes refuses to create a cluster that can never become ready. If there is a cluster to
+// applyOrderFinishes refuses to create a cluster that can never become ready. If there is a cluster to
 // delete, noBlockers decides.
-func (*Checker) orderFinishes(_ context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+func (*Checker) applyOrderFinishes(_ context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
 	stuck, replaces := f.Manifests.Rendered.Stuck, f.Previous != nil && f.Previous.UID != ""
 	if stuck == nil || replaces || run.Spec.Operation == v1alpha1.OperationTeardown || run.Spec.Ignores(v1alpha1.OverrideUnrecoverable) {
 		return nil

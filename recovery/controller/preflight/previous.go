@@ -55,7 +55,7 @@ func (c *Checker) Previous(ctx context.Context, run *v1alpha1.RecoveryRun, plan 
 	if err != nil || !goes && !recovery.FailsOver(run) || answer.never || run.Spec.KeepExisting {
 		return inc, err
 	}
-	found := gates.LossFound{Unseen: answer.missing, Silent: true, Going: !obs.DeletingSince.IsZero()}
+	found := gates.LossFound{Unreadable: answer.missing, Silent: true, Going: !obs.DeletingSince.IsZero()}
 	return inc, gates.JudgeAnswer(run, obs.Name, answer.alive, found, answer.silent)
 }
 

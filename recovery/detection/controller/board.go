@@ -149,9 +149,9 @@ func (b *board) remade(key client.ObjectKey, at time.Time) {
 type judgment struct {
 	verdict detection.Verdict
 	barrier detection.Barrier
-	// doubted is true when an observer sees the cluster alive. The time that it must be dead
+	// seenAlive is true when an observer sees the cluster alive. The time that it must be dead
 	// restarts then.
-	doubted bool
+	seenAlive bool
 	// open is true when the breaker was open when the previous process ended.
 	open bool
 	rule v1alpha1.BreakerRule
@@ -181,7 +181,7 @@ func (b *board) judge(key client.ObjectKey, j judgment, now time.Time) (detectio
 		w.verdict, w.judged = j.verdict, true
 		w.barred = j.barrier.Reason != "" && j.barrier.Reason != reasonAllHeld
 		switch {
-		case j.barrier.Reason != "" || j.doubted:
+		case j.barrier.Reason != "" || j.seenAlive:
 			w.from = time.Time{}
 		case w.from.IsZero():
 			w.from = now

@@ -28,7 +28,7 @@ func TestSuspend(t *testing.T) {
 	p := w.policy("prod", nil)
 	w.until(p, "healthy", lives)
 	w.set("prod", refused)
-	w.until(p, "ordered", ordered)
+	w.until(p, "requested", requested)
 	w.edit(p, func(s *v1alpha1.FailoverPolicySpec) { s.Suspend = true })
 	w.until(p, "over", func(p *v1alpha1.FailoverPolicy) bool { return p.Status.Outage.OverAt != nil })
 	if run := w.runs(1)[0]; run.Spec.Cancel == nil {
@@ -51,7 +51,7 @@ func TestHoldRunsOut(t *testing.T) {
 	}))
 	w.until(p, "held", has(v1alpha1.ConditionArmed, "Held"))
 	w.set("prod", refused)
-	w.until(p, "ordered", ordered)
+	w.until(p, "requested", requested)
 	if at := p.Status.Outage.ConfirmedAt; at.Before(&metav1.MicroTime{Time: until.Add(time.Second).Truncate(time.Second)}) {
 		t.Errorf("it was confirmed at %s, the hold ended at %s", at, until)
 	}
@@ -80,7 +80,7 @@ func TestCancelled(t *testing.T) {
 	p := w.policy("prod", nil)
 	w.until(p, "healthy", lives)
 	w.set("prod", refused)
-	w.until(p, "ordered", ordered)
+	w.until(p, "requested", requested)
 	run := &w.runs(1)[0]
 	before := client.MergeFrom(run.DeepCopy())
 	run.Spec.Cancel = &v1alpha1.Cancellation{Reason: "I see to it"}
@@ -104,7 +104,7 @@ func TestRunOfAnotherPlan(t *testing.T) {
 	w.until(p, "healthy", lives)
 	run := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: w.ns, Name: "by-hand"}, Spec: v1alpha1.RecoveryRunSpec{
 		PlanRef: v1alpha1.PlanReference{Name: "other"}, Operation: v1alpha1.OperationFailover,
-		Failover: &v1alpha1.FailoverOrder{To: v1alpha1.PlanReference{Name: "prod"}},
+		Failover: &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: "prod"}},
 	}}
 	w.must(w.c.Create(t.Context(), run))
 	w.until(p, "left to the run", has(v1alpha1.ConditionArmed, "RunUnderWay"))

@@ -67,7 +67,7 @@ func TestRegionLost(t *testing.T) {
 			if restart {
 				w.start(there)
 			}
-			w.until(p, "ordered", ordered)
+			w.until(p, "requested", requested)
 			region.silent.Store(false)
 			w.until(late, "healthy", lives)
 		})

@@ -33,7 +33,7 @@ func lives(p *v1alpha1.FailoverPolicy) bool {
 	return meta.IsStatusConditionTrue(p.Status.Conditions, v1alpha1.ConditionClusterHealthy)
 }
 
-func ordered(p *v1alpha1.FailoverPolicy) bool {
+func requested(p *v1alpha1.FailoverPolicy) bool {
 	return p.Status.Outage != nil && p.Status.Outage.Run != ""
 }
 
@@ -46,7 +46,7 @@ func TestPropose(t *testing.T) {
 	p := w.policy("prod", nil)
 	w.until(p, "healthy", lives)
 	w.set("prod", refused)
-	w.until(p, "ordered", ordered)
+	w.until(p, "requested", requested)
 	run := w.runs(1)[0]
 	spec := run.Spec
 	switch {
@@ -113,7 +113,7 @@ func TestSilence(t *testing.T) {
 	p := w.policy("prod", nil)
 	w.until(p, "healthy", lives)
 	w.set("prod", cut)
-	w.until(p, "ordered", ordered)
+	w.until(p, "requested", requested)
 	if e := w.runs(1)[0].Spec.Proposal.Evidence[0]; e.State != v1alpha1.SignalFailing || strings.Contains(e.Message, "127.0.0.1") {
 		t.Errorf("the evidence is %+v", e)
 	}
@@ -135,22 +135,22 @@ func TestSecondOpinion(t *testing.T) {
 	plan.Spec.Teardown.Loss.Unreachable = v1alpha1.UnreachableAllowRebuild
 	w.must(w.c.Update(t.Context(), plan))
 	w.until(p, "healthy", lives)
-	said := func(state v1alpha1.SignalState) func(*v1alpha1.FailoverPolicy) bool {
+	reported := func(state v1alpha1.SignalState) func(*v1alpha1.FailoverPolicy) bool {
 		return func(p *v1alpha1.FailoverPolicy) bool {
 			return len(p.Status.Signals) == 2 && p.Status.Signals[1].Name == "observer/b" && p.Status.Signals[1].State == state
 		}
 	}
-	w.until(p, "without a word of the observer", said(v1alpha1.SignalUnknown))
+	w.until(p, "without a word of the observer", reported(v1alpha1.SignalUnknown))
 	w.see(p, v1alpha1.SignalHealthy)
 	w.set("prod", refused)
 	w.until(p, "held back", has(v1alpha1.ConditionArmed, "SeenAlive"))
-	w.until(p, "told what the observer sees", said(v1alpha1.SignalHealthy))
+	w.until(p, "told what the observer sees", reported(v1alpha1.SignalHealthy))
 	w.noRunFor(2 * time.Second)
 	w.see(p, v1alpha1.SignalUnknown)
 	w.until(p, "held back", has(v1alpha1.ConditionArmed, "NoSecondOpinion"))
 	w.noRunFor(2 * time.Second)
 	w.see(p, v1alpha1.SignalFailing)
-	w.until(p, "ordered", ordered)
+	w.until(p, "requested", requested)
 	spec := w.runs(1)[0].Spec.Proposal
 	if spec.NeedsApproval || len(spec.Evidence) != 2 || spec.Evidence[1].Name != "observer/b" || spec.Evidence[1].State != v1alpha1.SignalFailing {
 		t.Errorf("the proposal is %+v", spec)
@@ -195,7 +195,7 @@ func TestBarriers(t *testing.T) {
 	w.must(w.c.Delete(t.Context(), hold))
 	w.until(p, "left to the other run", has(v1alpha1.ConditionArmed, "RunUnderWay"))
 	w.must(w.c.Delete(t.Context(), run))
-	w.until(p, "ordered", ordered)
+	w.until(p, "requested", requested)
 }
 
 // TestHoldOfAllPlans checks that a hold without a plan stops the policies of its namespace.
@@ -213,7 +213,7 @@ func TestHoldOfAllPlans(t *testing.T) {
 	w.until(p, "suspected", has(v1alpha1.ConditionClusterHealthy, "Suspected"))
 	w.noRunFor(2 * time.Second)
 	w.must(w.c.Delete(t.Context(), hold))
-	w.until(p, "ordered", ordered)
+	w.until(p, "requested", requested)
 }
 
 // TestHoldOfAllNamespaces checks that a hold without a plan in the controller's namespace stops all
@@ -245,7 +245,7 @@ func TestFailoverToStandby(t *testing.T) {
 	})
 	w.until(p, "healthy", lives)
 	w.set("prod", refused)
-	w.until(p, "ordered", ordered)
+	w.until(p, "requested", requested)
 	spec := w.runs(1)[0].Spec
 	if spec.Operation != v1alpha1.OperationFailover || spec.Failover == nil || spec.Failover.To.Name != "standby" ||
 		spec.Failover.Mode != v1alpha1.FailoverUngraceful || !spec.Proposal.NeedsApproval {
@@ -357,7 +357,7 @@ func TestReports(t *testing.T) {
 	if code := send("told", bad, "2", sign("2", bad, now.Add(time.Millisecond))); code != http.StatusNoContent {
 		t.Fatalf("a bad report: %d", code)
 	}
-	w.until(p, "ordered", ordered)
+	w.until(p, "requested", requested)
 	w.start(nil)
 	raw := fmt.Sprintf("%+v %+v", p.Status, w.runs(1)[0].Spec)
 	if strings.Contains(raw, "canary") || !strings.Contains(raw, "smoke") {

@@ -16,19 +16,19 @@ var (
 	policyArmed = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "refloat_failover_armed", Help: "1 while an outage would start a run.",
 	}, []string{"namespace", "policy"})
-	runsOrdered = prometheus.NewCounterVec(prometheus.CounterOpts{
+	runsRequested = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: "refloat_failover_runs_total", Help: "Number of runs that the policy proposed or started.",
 	}, []string{"namespace", "policy"})
 )
 
 func init() { //nolint:gochecknoinits // the registry of controller-runtime is global
-	metrics.Registry.MustRegister(clusterDead, policyArmed, runsOrdered)
+	metrics.Registry.MustRegister(clusterDead, policyArmed, runsRequested)
 }
 
 func unobserve(namespace, name string) {
 	clusterDead.DeleteLabelValues(namespace, name)
 	policyArmed.DeleteLabelValues(namespace, name)
-	runsOrdered.DeleteLabelValues(namespace, name)
+	runsRequested.DeleteLabelValues(namespace, name)
 }
 
 func observe(policy *v1alpha1.FailoverPolicy, d detection.Decision) {
@@ -41,7 +41,7 @@ func observe(policy *v1alpha1.FailoverPolicy, d detection.Decision) {
 	}
 	set(clusterDead, detection.Current(policy) != nil || detection.BehindBreaker(policy))
 	set(policyArmed, meta.IsStatusConditionTrue(policy.Status.Conditions, v1alpha1.ConditionArmed))
-	if d.Action == detection.Order {
-		runsOrdered.WithLabelValues(policy.Namespace, policy.Name).Inc()
+	if d.Action == detection.Request {
+		runsRequested.WithLabelValues(policy.Namespace, policy.Name).Inc()
 	}
 }

@@ -39,18 +39,18 @@ func (r *Reconciler) observe(ctx context.Context, policy *v1alpha1.FailoverPolic
 		r.board.rest(key)
 		return o, plan, nil
 	}
-	o.Doubt = r.doubt(ctx, policy, plan)
+	o.WouldFail = r.whyRunWouldFail(ctx, policy, plan)
 	clusters := r.Elsewhere.Of(plan, r.Clusters)
-	seen, unseen, err := r.prober.See(ctx, clusters, policy, plan)
+	seen, unreadable, err := r.prober.See(ctx, clusters, policy, plan)
 	if err != nil {
 		return o, plan, err
 	}
-	if unseen == "" {
+	if unreadable == "" {
 		r.remade(policy, seen)
 		policy.Status.Cluster = remembered(plan, seen, o.Now)
 	}
 	if !seen.Exists {
-		o.Unseen = unseen
+		o.Unreadable = unreadable
 		r.board.rest(key)
 		return o, plan, nil
 	}
@@ -68,7 +68,7 @@ func (r *Reconciler) observe(ctx context.Context, policy *v1alpha1.FailoverPolic
 	o.Samples = r.samples(policy, seen, o.Now)
 	armed := meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionArmed)
 	o.Breaker, o.From = r.board.judge(key, judgment{
-		verdict: detection.Judge(o.Samples, int(policy.Spec.Unhealthy.Quorum)), barrier: o.Barrier, doubted: detection.SeenAlive(o.Sightings),
+		verdict: detection.Judge(o.Samples, int(policy.Spec.Unhealthy.Quorum)), barrier: o.Barrier, seenAlive: detection.SeenAlive(o.Sightings),
 		open: armed != nil && armed.Reason == detection.ReasonBreakerOpen, rule: policy.Spec.Breaker,
 		automatic: policy.Spec.Mode == v1alpha1.FailoverAutomatic,
 	}, o.Now)
@@ -89,9 +89,9 @@ func remembered(plan *v1alpha1.RecoveryPlan, seen capi.Observation, now time.Tim
 
 // remade tells the board when a run of the policy replaced a dead cluster.
 func (r *Reconciler) remade(policy *v1alpha1.FailoverPolicy, seen capi.Observation) {
-	outage, ordered := policy.Status.Outage, policy.Status.LastOrderedAt
-	if outage != nil && outage.Run != "" && ordered != nil && seen.UID != outage.ClusterUID {
-		r.board.remade(client.ObjectKeyFromObject(policy), ordered.Time)
+	outage, requested := policy.Status.Outage, policy.Status.LastRequestedAt
+	if outage != nil && outage.Run != "" && requested != nil && seen.UID != outage.ClusterUID {
+		r.board.remade(client.ObjectKeyFromObject(policy), requested.Time)
 	}
 }
 
@@ -309,15 +309,15 @@ func inTheWay(policy *v1alpha1.FailoverPolicy, run *v1alpha1.RecoveryRun) bool {
 		return false
 	}
 	outage := detection.Current(policy)
-	if outage != nil && (outage.Run == run.Name || orderedFor(policy, outage, run)) {
+	if outage != nil && (outage.Run == run.Name || requestedFor(policy, outage, run)) {
 		return false
 	}
 	return run.Spec.PlanRef == policy.Spec.PlanRef || run.Spec.Failover != nil && run.Spec.Failover.To == policy.Spec.PlanRef
 }
 
-// orderedFor reports whether a run was started for an outage, even if the policy's status does not
+// requestedFor reports whether a run was started for an outage, even if the policy's status does not
 // name it.
-func orderedFor(policy *v1alpha1.FailoverPolicy, outage *v1alpha1.Outage, run *v1alpha1.RecoveryRun) bool {
+func requestedFor(policy *v1alpha1.FailoverPolicy, outage *v1alpha1.Outage, run *v1alpha1.RecoveryRun) bool {
 	p := run.Spec.Proposal
 	return p != nil && p.UID == policy.UID && p.OutageSince.Equal(&outage.Since)
 }

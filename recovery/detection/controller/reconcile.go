@@ -126,14 +126,14 @@ func (r *Reconciler) act(ctx context.Context, o detection.Observation, plan *v1a
 	case detection.Confirm:
 		s.Outage = &v1alpha1.Outage{ClusterUID: o.Cluster, Since: micros(d.Since), ConfirmedAt: now}
 		return policy, &news{corev1.EventTypeWarning, "ClusterDead", d.Message}, nil
-	case detection.Order:
-		name, err := r.order(ctx, policy, plan, o, d)
+	case detection.Request:
+		name, err := r.requestRun(ctx, policy, plan, o, d)
 		if err != nil {
 			return nil, nil, err
 		}
 		s.Outage.Attempts++
-		s.Outage.Run, s.LastOrderedAt = name, &now
-		return policy, &news{corev1.EventTypeWarning, "RunOrdered", fmt.Sprintf("%s run %s: %s", verb(policy), name, d.Message)}, nil
+		s.Outage.Run, s.LastRequestedAt = name, &now
+		return policy, &news{corev1.EventTypeWarning, "RunRequested", fmt.Sprintf("%s run %s: %s", verb(policy), name, d.Message)}, nil
 	case detection.Withdraw:
 		if err := r.withdraw(ctx, policy.Namespace, o.Run.Name, d.Message); err != nil {
 			return nil, nil, err
@@ -167,8 +167,8 @@ func setConditions(o detection.Observation, policy *v1alpha1.FailoverPolicy, d d
 	ready := metav1.Condition{Type: v1alpha1.ConditionReady, Status: metav1.ConditionTrue, Reason: "Watching", Message: "the policy is valid"}
 	if o.Problem != "" {
 		ready.Status, ready.Reason, ready.Message = metav1.ConditionFalse, o.ProblemReason, o.Problem
-	} else if o.Doubt != "" {
-		ready.Status, ready.Reason, ready.Message = metav1.ConditionFalse, "WouldFail", detection.Clip("a run of this policy would fail now: "+o.Doubt)
+	} else if o.WouldFail != "" {
+		ready.Status, ready.Reason, ready.Message = metav1.ConditionFalse, "WouldFail", detection.Clip("a run of this policy would fail now: "+o.WouldFail)
 	}
 	for _, c := range []metav1.Condition{ready, d.Healthy, d.Armed} {
 		if c.Type == "" {
@@ -200,8 +200,8 @@ func micros(at time.Time) metav1.MicroTime {
 	return metav1.NewMicroTime(at.Truncate(time.Microsecond))
 }
 
-// order creates the run for an attempt. Its name ensures that there is only one.
-func (r *Reconciler) order(ctx context.Context, policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan, o detection.Observation, d detection.Decision) (string, error) {
+// requestRun creates the run for an attempt. Its name ensures that there is only one.
+func (r *Reconciler) requestRun(ctx context.Context, policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan, o detection.Observation, d detection.Decision) (string, error) {
 	me, err := r.me.Ask(ctx, r.Client)
 	if err != nil {
 		return "", err

@@ -82,7 +82,7 @@ func TestExtendedSoak(t *testing.T) {
 				}
 			}
 			w.set("prod", refused)
-			w.until(p, "ordered", ordered)
+			w.until(p, "requested", requested)
 		})
 	}
 }

@@ -108,16 +108,16 @@ func (o *Observer) see(ctx context.Context, l *look, changed chan struct{}) (det
 		return detection.Sighting{}, fmt.Errorf("read plan %s: %w", policy.Spec.PlanRef.Name, err)
 	}
 	clusters := o.Elsewhere.Of(plan, o.Clusters)
-	obs, unseen, err := l.prober.See(ctx, clusters, policy, plan)
+	obs, unreadable, err := l.prober.See(ctx, clusters, policy, plan)
 	if err != nil {
 		return detection.Sighting{}, err
 	}
 	if !obs.Exists {
 		l.end()
-		if unseen == "" {
-			unseen = "the cluster does not exist"
+		if unreadable == "" {
+			unreadable = "the cluster does not exist"
 		}
-		return detection.Sighting{Observer: o.Name, State: v1alpha1.SignalUnknown, Since: o.Clock.Now(), Message: unseen}, nil
+		return detection.Sighting{Observer: o.Name, State: v1alpha1.SignalUnknown, Since: o.Clock.Now(), Message: unreadable}, nil
 	}
 	l.begin(o, clusters, obs, changed)
 	seen, pending := l.sighting(o)

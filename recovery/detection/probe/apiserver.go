@@ -51,7 +51,7 @@ type APIServer struct {
 	// Report receives every reading. It must not block.
 	Report func(detection.Reading)
 
-	lent *kubernetes.Clientset
+	limited *kubernetes.Clientset
 	// broken signals that the watch ended. The next probe then starts at once.
 	broken chan struct{}
 }
@@ -64,15 +64,15 @@ func (a *APIServer) Run(ctx context.Context) {
 	last := detection.Unknown
 	for {
 		asked := a.Clock.Now()
-		access := a.lent
+		access := a.limited
 		kind, message := a.ask(ctx)
 		if ctx.Err() != nil {
 			return
 		}
 		a.Report(detection.Reading{At: a.Clock.Now(), Kind: kind, Message: message})
-		if a.lent != nil && a.lent != access {
+		if a.limited != nil && a.limited != access {
 			watching()
-			watching = a.watch(ctx, a.lent)
+			watching = a.watch(ctx, a.limited)
 		}
 		wait := a.Interval
 		if last == detection.Alive && kind != detection.Alive {
@@ -110,18 +110,18 @@ func (a *APIServer) pause(ctx context.Context, asked time.Time, wait time.Durati
 // ask probes once. Without credentials, the first request is anonymous: a dead server can be
 // recognized without them.
 func (a *APIServer) ask(ctx context.Context) (detection.Kind, string) {
-	if a.lent == nil {
+	if a.limited == nil {
 		if kind, message, ok := a.open(ctx); !ok {
 			return kind, message
 		}
 	}
-	err := readyz(ctx, a.lent)
+	err := readyz(ctx, a.limited)
 	if err == nil {
 		err = within(ctx, a.keepLease)
 	}
 	kind, message := Classify(err)
 	if kind == detection.Unknown {
-		a.lent = nil // the cluster may be another incarnation, or the token expired or lost its permissions
+		a.limited = nil // the cluster may be another incarnation, or the token expired or lost its permissions
 	}
 	return kind, message
 }
@@ -141,7 +141,7 @@ func readyz(ctx context.Context, access kubernetes.Interface) error {
 // open gets the prober's credentials. If that fails, it returns what the failure shows about the
 // cluster.
 func (a *APIServer) open(ctx context.Context) (detection.Kind, string, bool) {
-	var admin, lent *rest.Config
+	var admin, limited *rest.Config
 	err := within(ctx, func(ctx context.Context) (err error) { admin, err = a.Access.Connect(ctx); return err })
 	if err != nil {
 		return detection.Unknown, "no access to it: " + line(err.Error()), false
@@ -155,14 +155,14 @@ func (a *APIServer) open(ctx context.Context) (detection.Kind, string, bool) {
 			return kind, message, false
 		}
 	}
-	err = within(ctx, func(ctx context.Context) (err error) { lent, err = a.Access.AssumeRole(ctx, admin); return err })
+	err = within(ctx, func(ctx context.Context) (err error) { limited, err = a.Access.AssumeRole(ctx, admin); return err })
 	if changed, lost := errors.AsType[*capi.IdentityChangedError](err); lost {
 		return detection.Dead, dataGone(changed.Got, changed.Want), false
 	}
 	if err != nil {
 		return detection.Unknown, "it issues no credentials for the probe: " + line(err.Error()), false
 	}
-	access, err := kubernetes.NewForConfig(unlimited(lent))
+	access, err := kubernetes.NewForConfig(unlimited(limited))
 	if err != nil {
 		return detection.Unknown, "the credentials for the probe are invalid", false
 	}
@@ -173,7 +173,7 @@ func (a *APIServer) open(ctx context.Context) (detection.Kind, string, bool) {
 	case detection.Unknown, detection.Dead, detection.Blind:
 		return kind, message, false
 	}
-	a.lent = access
+	a.limited = access
 	return detection.Alive, "", true
 }
 
@@ -209,7 +209,7 @@ func unlimited(config *rest.Config) *rest.Config {
 
 // keepLease renews a Lease, because an API server without etcd still answers some reads.
 func (a *APIServer) keepLease(ctx context.Context) error {
-	leases := a.lent.CoordinationV1().Leases(metav1.NamespaceSystem)
+	leases := a.limited.CoordinationV1().Leases(metav1.NamespaceSystem)
 	renewed := ptr.To(metav1.NewMicroTime(a.Clock.Now()))
 	patch := fmt.Appendf(nil, `{"spec":{"renewTime":%q,"holderIdentity":%q}}`, renewed.UTC().Format(metav1.RFC3339Micro), a.Holder)
 	_, err := leases.Patch(ctx, capi.ProbeLease, types.MergePatchType, patch, metav1.PatchOptions{})

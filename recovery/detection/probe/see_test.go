@@ -37,7 +37,7 @@ func (r *region) Observe(_ context.Context, namespace, name string) (capi.Observ
 func TestOneAsksForAll(t *testing.T) {
 	clock := clocktesting.NewFakeClock(time.Date(2026, 7, 1, 0, 0, 0, 0, time.UTC))
 	l, far := NewProber(clock), &region{silent: true}
-	look := func() (unseen int) {
+	look := func() (unreadable int) {
 		for i := range 50 {
 			name := fmt.Sprintf("prod-%d", i)
 			plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name}}
@@ -49,13 +49,13 @@ func TestOneAsksForAll(t *testing.T) {
 				t.Fatalf("%s: %+v, %q, %v", name, seen, why, err)
 			}
 			if why != "" {
-				unseen++
+				unreadable++
 			}
 		}
-		return unseen
+		return unreadable
 	}
-	if unseen := look(); unseen != 50 || far.asked != 1 {
-		t.Errorf("%d of 50 clusters are not seen after %d questions, want one for all", unseen, far.asked)
+	if unreadable := look(); unreadable != 50 || far.asked != 1 {
+		t.Errorf("%d of 50 clusters are not seen after %d questions, want one for all", unreadable, far.asked)
 	}
 	clock.Step(silentFor)
 	far.during = func() { // another policy asks while the first one waits for the answer
@@ -68,7 +68,7 @@ func TestOneAsksForAll(t *testing.T) {
 	}
 	clock.Step(silentFor)
 	far.silent = false
-	if unseen := look(); unseen != 0 || far.asked != 52 {
-		t.Errorf("%d of 50 clusters are not seen after %d questions, although the region is back", unseen, far.asked)
+	if unreadable := look(); unreadable != 0 || far.asked != 52 {
+		t.Errorf("%d of 50 clusters are not seen after %d questions, although the region is back", unreadable, far.asked)
 	}
 }

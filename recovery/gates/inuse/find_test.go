@@ -39,11 +39,11 @@ func TestMain(m *testing.M) {
 
 // TestFind checks a real cluster with the permissions of a verifier.
 func TestFind(t *testing.T) {
-	lent, err := (&capi.Clusters{Clock: clock.RealClock{}}).AssumeRole(t.Context(), plane.Config, capi.RoleVerifier)
+	limited, err := (&capi.Clusters{Clock: clock.RealClock{}}).AssumeRole(t.Context(), plane.Config, capi.RoleVerifier)
 	if err != nil {
 		t.Fatal(err)
 	}
-	cluster := open(t, lent)
+	cluster := open(t, limited)
 	kube := kubernetes.NewForConfigOrDie(plane.Config)
 	find := func(policy v1alpha1.InUsePolicy, now time.Time) string {
 		t.Helper()

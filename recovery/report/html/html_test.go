@@ -37,7 +37,7 @@ func TestPageContent(t *testing.T) {
 	r.History = []report.Past{past("shop-rebuild-5", 150), past("shop-rebuild-6", 140)}
 	r.HoldsOverridden = []report.Hold{{Name: "fair", Reason: "the trade fair", Until: reporttest.T0}}
 	r.Schedule = &report.Schedule{Name: "nightly", Nominal: "2026-11-23T09:00", Due: reporttest.T0}
-	r.Origin.Stale, r.LossUnseen = true, "the API server did not answer"
+	r.Origin.Stale, r.LossUnknown = true, "the API server did not answer"
 	r.Attestation = json.RawMessage(`{"payloadType":"application/vnd.in-toto+json"}`)
 	r.Deviations = nil
 	r.Drilled = []drill.Change{
@@ -88,7 +88,7 @@ func TestUntrustedTextIsEscaped(t *testing.T) {
 	finding := []report.Finding{{ID: evil, Origin: evil, Detail: evil, Rule: evil, Changes: []report.Change{{Path: evil, Rendered: evil, Live: evil, Manager: evil}}}}
 	r.Verification.Details = report.Details{Missing: finding, Changed: finding, Extra: finding, Unhealthy: finding, NotProvable: finding, NotReported: finding, Weak: finding, Exempt: finding}
 	r.Verification.Others = []report.Group{{Class: evil, Reason: evil, Example: evil}}
-	r.Loss, r.LossUnseen = &loss.Preview{Total: 1, Lost: []loss.Item{{What: evil, Class: evil, Reason: evil, Excuse: evil}}}, evil
+	r.Loss, r.LossUnknown = &loss.Preview{Total: 1, Lost: []loss.Item{{What: evil, Class: evil, Reason: evil, Excuse: evil}}}, evil
 	r.Attestation, r.Notes, r.Truncated = json.RawMessage(evil), []string{evil}, evil
 	r.Drilled = []drill.Change{{Object: manifests.ID{Kind: evil, Name: evil}, Origin: evil, Rule: evil, Change: evil, Why: evil}}
 	r.History = []report.Past{{Run: evil, Operation: evil, Result: evil, RecoveryTimeSeconds: &took, Phases: []report.PhaseTime{{Name: evil, Seconds: 9}}}, {Run: evil, Operation: evil, Result: v1alpha1.ResultSucceeded, RecoveryTimeSeconds: &took}}

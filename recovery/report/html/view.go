@@ -71,7 +71,7 @@ func viewOf(r *report.Report, digest string, budget int) *view {
 		Title: fmt.Sprintf("%s of plan %s/%s: %s", r.Operation, r.Namespace, r.Plan, outcome(r)), Style: Sheet(),
 		Result: outcome(r), ResultClass: classOf(r), Digest: digest, R: r,
 		Tiles: tiles(r), Inputs: inputs(r), V: verificationOf(r.Verification),
-		HasLoss: r.Loss != nil || r.LossUnseen != "", Loss: lossOf(r.Loss), Drilled: drilledOf(r), Attestation: attestation(r.Attestation),
+		HasLoss: r.Loss != nil || r.LossUnknown != "", Loss: lossOf(r.Loss), Drilled: drilledOf(r), Attestation: attestation(r.Attestation),
 	}
 	if path := r.Path(); path != nil {
 		v.path(path)

@@ -28,7 +28,7 @@ func Report(objects int) *report.Report {
 	end := 160 + float64(waves)*12
 	r := &report.Report{
 		Result: v1alpha1.ResultSucceeded, Operation: v1alpha1.OperationRebuild, Plan: "shop", Namespace: "fleet", Run: "shop-rebuild-7", Cluster: "shop-eu",
-		Reason: "the nodes' image was replaced", RequestedBy: "ada@example.com", OrderedAt: to(at(-4)), StartedAt: to(T0), FinishedAt: to(at(end + 21)),
+		Reason: "the nodes' image was replaced", RequestedBy: "ada@example.com", RequestedAt: to(at(-4)), StartedAt: to(T0), FinishedAt: to(at(end + 21)),
 		Approval: &report.Approval{RequestedAt: at(3), By: "grace@example.com", At: to(at(40)), Reason: "seen in the weekly review"},
 		Commit:   strings.Repeat("4f2a", 10), CommitTime: to(at(-7200)), RenderDigest: strings.Repeat("9c", 32),
 		Origin: &report.Origin{From: "https://git.example.com/fleet.git", Ref: "refs/heads/main", FetchedAt: to(at(1)), SignedBy: []string{"commit signed by ada@example.com (SSH)"}},

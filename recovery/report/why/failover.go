@@ -46,7 +46,7 @@ func (by adviser) halfway(run *v1alpha1.RecoveryRun) []string {
 
 // ofTakeover returns the remedies for failures that only occur in failovers; nil for other reasons.
 func (by adviser) ofTakeover(run *v1alpha1.RecoveryRun) []string {
-	order := "then start the failover again: " + by.takeover(run)
+	request := "then start the failover again: " + by.takeover(run)
 	switch run.Status.Failure.Reason {
 	case "NotActive":
 		return []string{"to return to the cluster of this plan: " + by.refloat("failover back", run.Spec.PlanRef.Name)}
@@ -55,11 +55,11 @@ func (by adviser) ofTakeover(run *v1alpha1.RecoveryRun) []string {
 	case recovery.ReasonLivesAgain:
 		return []string{"to keep the old cluster active: " + by.undo(run), "to fail over anyway: " + by.takeover(run)}
 	case "SameCluster":
-		return []string{"set a different spec.cluster.name in the other plan", order}
+		return []string{"set a different spec.cluster.name in the other plan", request}
 	case "StandbyDiffers", "StandbyNotReady", "StandbyDeleted":
-		return []string{"see what differs: " + by.refloat("verify", "PLAN"), "or delete the standby: " + by.refloat("teardown", "PLAN"), order}
+		return []string{"see what differs: " + by.refloat("verify", "PLAN"), "or delete the standby: " + by.refloat("teardown", "PLAN"), request}
 	case "SwitchFailed", "SwitchInvalid", "RollBackFailed", "HookFailed":
-		return []string{"fix the hook or directory in the message: spec.failover of plan " + run.Spec.PlanRef.Name, order + " (completed steps are not repeated)"}
+		return []string{"fix the hook or directory in the message: spec.failover of plan " + run.Spec.PlanRef.Name, request + " (completed steps are not repeated)"}
 	case "ActiveChanged", "ActiveUnknown", "RolledBack", "FailoverUnknown":
 		cluster := "CLUSTER"
 		if f := run.Status.Failover; f != nil {

@@ -33,7 +33,7 @@ func goesOn(f *v1alpha1.Failure) bool {
 
 func (by adviser) remedies(run *v1alpha1.RecoveryRun) []string {
 	f := run.Status.Failure
-	if do := by.orderAgain(run); do != nil {
+	if do := by.requestAgain(run); do != nil {
 		return do
 	}
 	fix := func(what ...string) []string { return append(what, by.again(run)) }
@@ -94,8 +94,8 @@ func (by adviser) aboutCluster(run *v1alpha1.RecoveryRun) []string {
 	return []string{"find out who else changes this cluster; Refloat did not change it"}
 }
 
-// orderAgain returns advice for runs that can be started again without fixing anything first.
-func (by adviser) orderAgain(run *v1alpha1.RecoveryRun) []string {
+// requestAgain returns advice for runs that can be started again without fixing anything first.
+func (by adviser) requestAgain(run *v1alpha1.RecoveryRun) []string {
 	if do := by.halfway(run); do != nil {
 		return do
 	}
@@ -116,7 +116,7 @@ func (by adviser) orderAgain(run *v1alpha1.RecoveryRun) []string {
 	switch run.Status.Failure.Reason {
 	case "PutOff":
 		return []string{"nothing: the schedule starts the run again later"}
-	case "RunDeleted", "Cancelled", "Interrupted", "Withdrawn", "OrderedBefore", "Overtaken":
+	case "RunDeleted", "Cancelled", "Interrupted", "Withdrawn", "DuplicateRun", "Overtaken":
 		return []string{"if you still need it, " + again}
 	case "NotStarted", "PlanChanged", "RenderChanged", "FrozenStateLost", "NameTaken", "UnknownPhase", "CannotRetry":
 		return []string{again}

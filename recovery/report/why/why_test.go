@@ -63,7 +63,7 @@ func fails(run *v1alpha1.RecoveryRun, reason, message string) *v1alpha1.Recovery
 // takesOver returns a failover from plan dev to plan other, in the given phase.
 func takesOver(phase v1alpha1.Phase, change func(*v1alpha1.RecoveryRun)) *v1alpha1.RecoveryRun {
 	run := in(v1alpha1.OperationFailover, phase)
-	run.Spec.Failover = &v1alpha1.FailoverOrder{To: v1alpha1.PlanReference{Name: "other"}}
+	run.Spec.Failover = &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: "other"}}
 	run.Status.Failover = &v1alpha1.FailoverRecord{
 		From: v1alpha1.FailoverSide{Plan: "dev", Cluster: "dev"}, To: v1alpha1.FailoverSide{Plan: "other", Cluster: "spare"}, Epoch: 1,
 	}

@@ -98,7 +98,7 @@ func (t *trial) epoch(ctx context.Context) int64 {
 // onEvent returns the function that injects the fault of an Event.
 func (t *trial) onEvent(ctx context.Context) func() {
 	return func() {
-		if err := t.point.Fault.hand(ctx, t); err != nil {
+		if err := t.point.Fault.action(ctx, t); err != nil {
 			t.fail(fmt.Errorf("%s: %w", t.point.Fault.Name, err))
 		}
 	}
@@ -209,8 +209,8 @@ func objectOfAnother(ctx context.Context, t *trial) error {
 // cancel cancels the run, as a user does.
 func cancel(ctx context.Context, t *trial) error {
 	run := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: t.namespace, Name: runName}}
-	order := `{"spec":{"cancel":{"reason":"chaos"}}}`
-	return t.client.Patch(ctx, run, client.RawPatch(types.MergePatchType, []byte(order)))
+	request := `{"spec":{"cancel":{"reason":"chaos"}}}`
+	return t.client.Patch(ctx, run, client.RawPatch(types.MergePatchType, []byte(request)))
 }
 
 // prepareSource creates a separate repository for points that damage it.

@@ -11,9 +11,9 @@ import (
 	"github.com/refloat-dev/refloat/e2e/scheduleload"
 )
 
-// TestDoubts checks that a policy reports in advance why its run would be refused. It still acts
+// TestRunWouldFail checks that a policy reports in advance why its run would be refused. It still acts
 // when the cluster dies, because the cause may be fixed by then.
-func TestDoubts(t *testing.T) {
+func TestRunWouldFail(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	standby := scheduleload.Plan("standby")
@@ -48,5 +48,5 @@ func TestDoubts(t *testing.T) {
 	recoverable(metav1.ConditionFalse)
 	w.until(p, "the branch", has(v1alpha1.ConditionReady, "WouldFail"))
 	w.set("prod", refused)
-	w.until(p, "ordered", ordered)
+	w.until(p, "requested", requested)
 }

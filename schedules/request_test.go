@@ -19,7 +19,7 @@ func TestStartBy(t *testing.T) {
 		return func(s *v1alpha1.RecoveryScheduleSpec) { s.Teardown.Missed = &v1alpha1.MissedPolicy{Deadline: deadline} }
 	}
 	gaveWay := func(o *Observed) {
-		o.Teardown = done(t, "2026-11-30 20:00", "Ordered")
+		o.Teardown = done(t, "2026-11-30 20:00", "Requested")
 		o.Teardown.Run, o.GaveWay = "first", map[string]time.Time{"first": at(t, "2026-11-30 20:30")}
 		o.Postponed = &v1alpha1.Postponement{Operation: "Teardown", Nominal: "2026-11-30T20:00", Until: micro(at(t, "2026-11-30 23:00"))}
 	}
@@ -48,7 +48,7 @@ func TestStartBy(t *testing.T) {
 			test.seen(&seen)
 		}
 		d := compiled(t, spec, nil).Decide(seen)
-		if d.Action != Order || test.want == "" && !d.StartBy.IsZero() || test.want != "" && !d.StartBy.Equal(at(t, test.want)) {
+		if d.Action != Request || test.want == "" && !d.StartBy.IsZero() || test.want != "" && !d.StartBy.Equal(at(t, test.want)) {
 			t.Errorf("%s: %s by %s, want %s", name, d.Action, d.StartBy, test.want)
 		}
 	}
@@ -59,34 +59,34 @@ func TestStartBy(t *testing.T) {
 func TestGaveWay(t *testing.T) {
 	hold := func(o *Observed) { o.Holds = []Hold{{Name: "demo", Until: at(t, "2026-11-30 23:00")}} }
 	for name, test := range map[string]struct {
-		now   string
-		seen  func(*Observed)
-		want  Action
-		dealt []string
+		now     string
+		seen    func(*Observed)
+		want    Action
+		results []string
 	}{
 		"while it is held":             {now: "2026-11-30 21:40", seen: hold, want: Postpone},
 		"a moment after":               {now: "2026-11-30 21:30", want: Postpone},
-		"when it is not held any more": {now: "2026-11-30 21:40", want: Order},
-		"more than an hour later":      {now: "2026-11-30 22:40", want: Record, dealt: []string{"Teardown Missed"}},
-		"held into the next day":       {now: "2026-11-30 21:40", want: Record, dealt: []string{"Teardown Skipped"}, seen: func(o *Observed) { o.Holds = []Hold{{Until: at(t, "2026-12-01 09:00")}} }},
-		"torn down by a user":          {now: "2026-11-30 21:40", want: Record, dealt: []string{"Teardown AlreadySo"}, seen: func(o *Observed) { o.State = Down }},
+		"when it is not held any more": {now: "2026-11-30 21:40", want: Request},
+		"more than an hour later":      {now: "2026-11-30 22:40", want: Record, results: []string{"Teardown Missed"}},
+		"held into the next day":       {now: "2026-11-30 21:40", want: Record, results: []string{"Teardown Skipped"}, seen: func(o *Observed) { o.Holds = []Hold{{Until: at(t, "2026-12-01 09:00")}} }},
+		"torn down by a user":          {now: "2026-11-30 21:40", want: Record, results: []string{"Teardown Unchanged"}, seen: func(o *Observed) { o.State = Down }},
 		"its second run":               {now: "2026-11-30 21:40", want: Rest, seen: func(o *Observed) { o.Teardown.Run = "second" }},
-		"its second run, not recorded": {now: "2026-11-30 21:40", want: Record, dealt: []string{"Teardown Ordered"}, seen: func(o *Observed) {
+		"its second run, not recorded": {now: "2026-11-30 21:40", want: Record, results: []string{"Teardown Requested"}, seen: func(o *Observed) {
 			o.Busy = &Busy{Run: "second", Ours: true, Operation: "Teardown", Nominal: "2026-11-30T20:00"}
 		}},
-		"the next rebuild was dealt with": {now: "2026-12-01 08:10", want: Record, dealt: []string{"Teardown Superseded"}, seen: func(o *Observed) { o.Rebuild = done(t, "2026-12-01 08:00", "Ordered") }},
+		"the next rebuild was dealt with": {now: "2026-12-01 08:10", want: Record, results: []string{"Teardown Superseded"}, seen: func(o *Observed) { o.Rebuild = done(t, "2026-12-01 08:00", "Requested") }},
 	} {
 		t.Run(name, func(t *testing.T) {
-			o := Observed{Now: at(t, test.now), Since: at(t, "2026-11-30 12:00"), State: Up, Teardown: done(t, "2026-11-30 20:00", "Ordered")}
+			o := Observed{Now: at(t, test.now), Since: at(t, "2026-11-30 12:00"), State: Up, Teardown: done(t, "2026-11-30 20:00", "Requested")}
 			o.Teardown.Run, o.GaveWay = "first", map[string]time.Time{"first": at(t, "2026-11-30 21:30")}
 			if test.seen != nil {
 				test.seen(&o)
 			}
 			d := compiled(t, office(), nil).Decide(o)
-			if d.Action != test.want || d.Action == Order && (d.Attempt != 2 || d.Due.Nominal.String() != "2026-11-30T20:00") {
+			if d.Action != test.want || d.Action == Request && (d.Attempt != 2 || d.Due.Nominal.String() != "2026-11-30T20:00") {
 				t.Errorf("%s %+v, want %s", d.Action, d, test.want)
 			}
-			sameDealt(t, d.Dealt, test.dealt)
+			sameResults(t, d.Handled, test.results)
 		})
 	}
 }
@@ -99,7 +99,7 @@ func TestBlackoutSinceDue(t *testing.T) {
 	}{
 		"made up for":   {"2026-11-30 23:00", Postpone},
 		"for the night": {"2026-12-01 09:00", Record},
-		"over":          {"2026-11-30 20:20", Order},
+		"over":          {"2026-11-30 20:20", Request},
 	} {
 		spec := office()
 		spec.Drill = &v1alpha1.DrillTimes{Cron: "0 20 * * 1-5"}
@@ -109,7 +109,7 @@ func TestBlackoutSinceDue(t *testing.T) {
 		if d := table.Decide(seen); d.Action != test.want || d.Action == Postpone && !strings.Contains(d.Postponed.Reason, "audit") {
 			t.Errorf("%s: %s %+v, want %s", name, d.Action, d.Postponed, test.want)
 		}
-		if d := table.DecideDrill(seen); (d.Action == Order) != (test.want == Order) {
+		if d := table.DecideDrill(seen); (d.Action == Request) != (test.want == Request) {
 			t.Errorf("%s: a drill: %s", name, d.Action)
 		}
 	}
@@ -128,7 +128,7 @@ func TestNoticeAndHolds(t *testing.T) {
 		"before the hold ends":     {now: "2026-11-30 22:45", want: Notify, again: "2026-11-30 23:00"},
 		"before it ends, once":     {now: "2026-11-30 22:50", notified: "2026-11-30T23:00", want: Postpone, again: "2026-11-30 23:00"},
 		"notified before the hold": {now: "2026-11-30 22:50", notified: "2026-11-30T20:00", want: Notify, again: "2026-11-30 23:00"},
-		"after the hold":           {now: "2026-11-30 23:00", notified: "2026-11-30T23:00", want: Order},
+		"after the hold":           {now: "2026-11-30 23:00", notified: "2026-11-30T23:00", want: Request},
 	} {
 		spec := office()
 		noticed(spec)

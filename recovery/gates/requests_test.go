@@ -14,30 +14,30 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 )
 
-func anOrder(name string, uid types.UID, operation v1alpha1.Operation) *v1alpha1.RecoveryRun {
+func aRequest(name string, uid types.UID, operation v1alpha1.Operation) *v1alpha1.RecoveryRun {
 	return &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Name: name, UID: uid}, Spec: v1alpha1.RecoveryRunSpec{Operation: operation}}
 }
 
-// TestOrderedBefore checks that every way in which an earlier run can come back is refused, and
+// TestDuplicateRun checks that every way in which an earlier run can come back is refused, and
 // nothing else.
-func TestOrderedBefore(t *testing.T) {
+func TestDuplicateRun(t *testing.T) {
 	t.Parallel()
 	plan, record := &v1alpha1.RecoveryPlan{}, &recovery.ClusterRecord{}
-	Remember(record, anOrder("march", "1", v1alpha1.OperationRebuild))
+	Remember(record, aRequest("march", "1", v1alpha1.OperationRebuild))
 	for name, test := range map[string]struct {
 		plan    *v1alpha1.RecoveryPlan
 		run     *v1alpha1.RecoveryRun
 		change  func(*v1alpha1.RecoveryRun)
 		refused bool
 	}{
-		"the same run":                         {plan: plan, run: anOrder("march", "1", v1alpha1.OperationRebuild)},
-		"another name":                         {plan: plan, run: anOrder("june", "2", v1alpha1.OperationRebuild)},
-		"created again":                        {plan: plan, run: anOrder("march", "2", v1alpha1.OperationRebuild), refused: true},
-		"created again for something else":     {plan: plan, run: anOrder("march", "2", v1alpha1.OperationTeardown), refused: true},
-		"taken up before by this controller":   {plan: plan, run: anOrder("june", "2", v1alpha1.OperationRebuild), change: annotated("2")},
-		"copied, and the plan knows nothing":   {plan: &v1alpha1.RecoveryPlan{}, run: anOrder("june", "3", v1alpha1.OperationRebuild), change: annotated("2"), refused: true},
-		"restored before Refloat ever saw it":  {plan: &v1alpha1.RecoveryPlan{}, run: anOrder("june", "3", v1alpha1.OperationRebuild), change: func(r *v1alpha1.RecoveryRun) { r.Labels = map[string]string{labelRestored: "r"} }, refused: true},
-		"copied to where there is no plan yet": {run: anOrder("june", "3", v1alpha1.OperationRebuild), change: annotated("2"), refused: true},
+		"the same run":                         {plan: plan, run: aRequest("march", "1", v1alpha1.OperationRebuild)},
+		"another name":                         {plan: plan, run: aRequest("june", "2", v1alpha1.OperationRebuild)},
+		"created again":                        {plan: plan, run: aRequest("march", "2", v1alpha1.OperationRebuild), refused: true},
+		"created again for something else":     {plan: plan, run: aRequest("march", "2", v1alpha1.OperationTeardown), refused: true},
+		"taken up before by this controller":   {plan: plan, run: aRequest("june", "2", v1alpha1.OperationRebuild), change: annotated("2")},
+		"copied, and the plan knows nothing":   {plan: &v1alpha1.RecoveryPlan{}, run: aRequest("june", "3", v1alpha1.OperationRebuild), change: annotated("2"), refused: true},
+		"restored before Refloat ever saw it":  {plan: &v1alpha1.RecoveryPlan{}, run: aRequest("june", "3", v1alpha1.OperationRebuild), change: func(r *v1alpha1.RecoveryRun) { r.Labels = map[string]string{labelRestored: "r"} }, refused: true},
+		"copied to where there is no plan yet": {run: aRequest("june", "3", v1alpha1.OperationRebuild), change: annotated("2"), refused: true},
 	} {
 		if test.change != nil {
 			test.change(test.run)
@@ -53,39 +53,39 @@ func annotated(uid string) func(*v1alpha1.RecoveryRun) {
 	return func(r *v1alpha1.RecoveryRun) { r.Annotations = map[string]string{AnnotationTaken: uid} }
 }
 
-// TestRememberedOrders checks that the list stays within its limits, and that neither drills nor
+// TestRememberedRequests checks that the list stays within its limits, and that neither drills nor
 // scheduled runs push a Rebuild out.
-func TestRememberedOrders(t *testing.T) {
+func TestRememberedRequests(t *testing.T) {
 	t.Parallel()
 	record := &recovery.ClusterRecord{}
-	old := anOrder("march", "1", v1alpha1.OperationRebuild)
+	old := aRequest("march", "1", v1alpha1.OperationRebuild)
 	Remember(record, old)
-	for i := range 3 * rememberedOrders {
-		Remember(record, anOrder(fmt.Sprint("drill-", i), "d", v1alpha1.OperationDrill))
-		nightly := anOrder(fmt.Sprint("nightly-", i), "n", v1alpha1.OperationRebuild)
+	for i := range 3 * rememberedRequests {
+		Remember(record, aRequest(fmt.Sprint("drill-", i), "d", v1alpha1.OperationDrill))
+		nightly := aRequest(fmt.Sprint("nightly-", i), "n", v1alpha1.OperationRebuild)
 		nightly.Spec.Schedule = &v1alpha1.ScheduledTime{}
 		Remember(record, nightly)
 	}
-	if !another(*record, anOrder("march", "2", v1alpha1.OperationRebuild)) {
+	if !another(*record, aRequest("march", "2", v1alpha1.OperationRebuild)) {
 		t.Error("other runs pushed a rebuild out")
 	}
 	size := 0
-	for _, list := range record.Orders {
+	for _, list := range record.Requests {
 		size += len(list)
 	}
-	if limit := (rememberedOrders + rememberedTimes + 1) * entrySize; size != limit {
+	if limit := (rememberedRequests + rememberedTimes + 1) * entrySize; size != limit {
 		t.Errorf("%d bytes, want %d", size, limit)
 	}
 	// The run stays known while its name keeps coming back, and for as many later runs after its
 	// removal.
-	for i := range rememberedOrders - 1 {
-		Remember(record, anOrder(fmt.Sprint("manual-", i), "m", v1alpha1.OperationRebuild))
+	for i := range rememberedRequests - 1 {
+		Remember(record, aRequest(fmt.Sprint("manual-", i), "m", v1alpha1.OperationRebuild))
 	}
-	Remember(record, anOrder("march", "2", v1alpha1.OperationRebuild))
-	for i := range rememberedOrders - 1 {
-		Remember(record, anOrder(fmt.Sprint("later-", i), "m", v1alpha1.OperationRebuild))
+	Remember(record, aRequest("march", "2", v1alpha1.OperationRebuild))
+	for i := range rememberedRequests - 1 {
+		Remember(record, aRequest(fmt.Sprint("later-", i), "m", v1alpha1.OperationRebuild))
 	}
-	if another(*record, old) || !another(*record, anOrder("march", "3", v1alpha1.OperationRebuild)) {
+	if another(*record, old) || !another(*record, aRequest("march", "3", v1alpha1.OperationRebuild)) {
 		t.Error("the first run of the name has to stay the one that counts")
 	}
 }
@@ -121,7 +121,7 @@ func TestJustRebuilt(t *testing.T) {
 		"a timetable that rebuilds every hour": {change: func(g *given) { g.run.Spec.Schedule, g.last.Scheduled = &v1alpha1.ScheduledTime{}, true }},
 	} {
 		g := given{
-			run:      anOrder("second", "2", v1alpha1.OperationRebuild),
+			run:      aRequest("second", "2", v1alpha1.OperationRebuild),
 			last:     &v1alpha1.RebuiltCluster{Run: "first", ClusterUID: "c", Commit: "a", Digest: "old", PlanGeneration: 1, At: metav1.NewTime(now.Add(-time.Minute))},
 			previous: &v1alpha1.Incarnation{Name: "dev", UID: "c", KubeSystemUID: "k"}, commit: "a", digest: "old",
 		}
@@ -137,11 +137,11 @@ func TestJustRebuilt(t *testing.T) {
 // TestOvertaken checks that a run deletes only a cluster that existed when the run was created.
 func TestOvertaken(t *testing.T) {
 	t.Parallel()
-	ordered := time.Now()
+	requested := time.Now()
 	for made, refused := range map[time.Duration]bool{-time.Hour: false, 0: false, time.Second: true} {
-		run := anOrder("run", "1", v1alpha1.OperationTeardown)
-		run.CreationTimestamp = metav1.NewTime(ordered)
-		obs := capi.Observation{CreatedAt: ordered.Add(made)}
+		run := aRequest("run", "1", v1alpha1.OperationTeardown)
+		run.CreationTimestamp = metav1.NewTime(requested)
+		obs := capi.Observation{CreatedAt: requested.Add(made)}
 		if fault := Overtaken(run, obs); (fault != nil) != refused {
 			t.Errorf("made %s after the order: %v", made, fault)
 		}

@@ -19,9 +19,9 @@ import (
 // secondName is the name of a run that another user creates while the first one is in progress.
 const secondName = runName + "-second"
 
-// secondOrder creates the same run as another user. It is suspended until the first run is checked.
-func secondOrder(ctx context.Context, t *trial) error {
-	run := orderOf(t.namespace, secondName, t.point.Operation)
+// secondRequest creates the same run as another user. It is suspended until the first run is checked.
+func secondRequest(ctx context.Context, t *trial) error {
+	run := newRequest(t.namespace, secondName, t.point.Operation)
 	run.Spec.Suspend = true
 	return t.client.Create(ctx, run)
 }
@@ -55,7 +55,7 @@ func (t *trial) repeat(ctx context.Context, first *v1alpha1.RecoveryRun) ([]audi
 	switch {
 	case err != nil:
 		return nil, err
-	case t.point.Fault.hand == nil && done.Status.Failure == nil:
+	case t.point.Fault.action == nil && done.Status.Failure == nil:
 		return breach("run %s was carried out", run.Name), nil
 	case after != before:
 		return breach("Cluster %s is another one", clusterName), nil
@@ -67,8 +67,8 @@ func (t *trial) repeat(ctx context.Context, first *v1alpha1.RecoveryRun) ([]audi
 
 // secondRun resumes the run of the other user, or creates the first one again, with its plan.
 func (t *trial) secondRun(ctx context.Context, first *v1alpha1.RecoveryRun) (*v1alpha1.RecoveryRun, error) {
-	if t.point.Fault.hand != nil {
-		second := orderOf(t.namespace, secondName, t.point.Operation)
+	if t.point.Fault.action != nil {
+		second := newRequest(t.namespace, secondName, t.point.Operation)
 		return second, t.client.Patch(ctx, second, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"suspend":false}}`)))
 	}
 	if err := t.client.Delete(ctx, first); err != nil {
@@ -82,7 +82,7 @@ func (t *trial) secondRun(ctx context.Context, first *v1alpha1.RecoveryRun) (*v1
 	if err := errors.Join(t.client.Delete(ctx, old), t.client.Create(ctx, plan)); err != nil {
 		return nil, err
 	}
-	again := orderOf(t.namespace, runName, t.point.Operation)
+	again := newRequest(t.namespace, runName, t.point.Operation)
 	var last error
 	err := until(ctx, 20*time.Millisecond, func() bool {
 		last = t.client.Create(ctx, again)

@@ -12,15 +12,15 @@ import (
 // cannot be cancelled, so the run would otherwise keep its lock forever.
 const registerPatience = 10 * time.Minute
 
-// Unseen decides if a run cannot read something, usually its cluster. That may or may not exist, so
+// Unobserved decides if a run cannot read something, usually its cluster. That may or may not exist, so
 // nothing is created or deleted because of it. The run can still be ended, or unblock others;
 // everything else waits.
-func Unseen(o recovery.Observation, waiting string) recovery.Decision {
+func Unobserved(o recovery.Observation, waiting string) recovery.Decision {
 	o.Run = Unrecorded(o)
 	if d := aroundPhase(o); d != nil && (d.Action != recovery.Fail || !mayArrive(o)) {
 		return *d
 	}
-	if current := recovery.Current(o.Run); current != nil && current.Name == v1alpha1.PhaseRegister && o.Unseen >= registerPatience {
+	if current := recovery.Current(o.Run); current != nil && current.Name == v1alpha1.PhaseRegister && o.UnobservedFor >= registerPatience {
 		return recovery.Failed(o, recovery.Faultf("TimedOut", "Register waited %s for %s", text.Duration(registerPatience), waiting))
 	}
 	return recovery.Decision{Action: recovery.Wait, Waiting: waiting}
@@ -29,7 +29,7 @@ func Unseen(o recovery.Observation, waiting string) recovery.Decision {
 // mayArrive reports whether a deletion may still be on its way to a cluster that does not answer,
 // so that the run must not end. After SilentPatience it cannot: no request takes that long.
 func mayArrive(o recovery.Observation) bool {
-	return o.Cluster.Silent != "" && deletionRecorded(o.Run) && o.Unseen < recovery.SilentPatience
+	return o.Cluster.Silent != "" && deletionRecorded(o.Run) && o.UnobservedFor < recovery.SilentPatience
 }
 
 // deletionRecorded reports whether the current phase deletes a cluster that the run did not create,

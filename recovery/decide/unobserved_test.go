@@ -11,13 +11,13 @@ import (
 
 func blind(lasts time.Duration) change {
 	return func(o *recovery.Observation) {
-		o.Cluster, o.Unseen = recovery.Cluster{Silent: "no route to host"}, lasts
+		o.Cluster, o.UnobservedFor = recovery.Cluster{Silent: "no route to host"}, lasts
 	}
 }
 
 func outranked(o *recovery.Observation) { o.MoreUrgent = "failover" }
 
-func TestUnseen(t *testing.T) {
+func TestUnobserved(t *testing.T) {
 	recorded := func(o *recovery.Observation) { o.Run.Status.Previous.DeleteRequestedAt = recovery.Micro(t0) }
 	registering := func(o *recovery.Observation) { recovery.Current(o.Run).Name = v1alpha1.PhaseRegister }
 	for name, test := range map[string]struct {
@@ -43,20 +43,20 @@ func TestUnseen(t *testing.T) {
 		"not taken over yet":     {in(rebuild, v1alpha1.PhaseWaves, blind(0), cancelled, func(o *recovery.Observation) { o.Claimed = 0 }), recovery.Claim, ""},
 		"taken over":             {in(rebuild, v1alpha1.PhaseWaves, blind(0), cancelled, func(o *recovery.Observation) { o.Run.Status.Epoch = 9 }), recovery.Rest, ""},
 	} {
-		d := Unseen(test.o, "an answer")
-		said := d.Waiting
+		d := Unobserved(test.o, "an answer")
+		message := d.Waiting
 		if d.Failure != nil {
-			said = d.Failure.Message
+			message = d.Failure.Message
 		}
-		if d.Action != test.want || !strings.Contains(said, test.says) {
-			t.Errorf("%s: %+v says %q, want %s and %q", name, d, said, test.want, test.says)
+		if d.Action != test.want || !strings.Contains(message, test.says) {
+			t.Errorf("%s: %+v says %q, want %s and %q", name, d, message, test.want, test.says)
 		}
 	}
 }
 
-// TestUnseenClusterIsNotTouched checks every phase, in time and late, while its cluster cannot be
+// TestUnobservedClusterIsNotTouched checks every phase, in time and late, while its cluster cannot be
 // read.
-func TestUnseenClusterIsNotTouched(t *testing.T) {
+func TestUnobservedClusterIsNotTouched(t *testing.T) {
 	harmless := map[recovery.Action]bool{recovery.Wait: true, recovery.Fail: true, recovery.MarkLate: true, recovery.ReleaseLock: true}
 	for _, operation := range []v1alpha1.Operation{rebuild, teardown, drilling} {
 		for _, phase := range recovery.Sequence(in(operation, "").Run) {
@@ -64,7 +64,7 @@ func TestUnseenClusterIsNotTouched(t *testing.T) {
 				for _, change := range []change{func(*recovery.Observation) {}, requested, cancelled, deleted, outranked} {
 					o := in(operation, phase, change, blind(age))
 					o.Now = o.Now.Add(age)
-					d := Unseen(o, "an answer")
+					d := Unobserved(o, "an answer")
 					if late := WhenLate(o, d); late != nil {
 						d = *late
 					}

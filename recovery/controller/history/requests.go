@@ -7,7 +7,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
 
-// RememberOrder stores the run in the record of its cluster before anything else.
-func (s *Store) RememberOrder(ctx context.Context, o recovery.Observation) error {
+// RememberRequest stores the run in the record of its cluster before anything else.
+func (s *Store) RememberRequest(ctx context.Context, o recovery.Observation) error {
 	return s.ChangeClusterRecord(ctx, o.Plan.Namespace, o.Plan.Spec.Cluster.Name, func(record *recovery.ClusterRecord) { gates.Remember(record, o.Run) })
 }

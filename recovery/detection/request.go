@@ -32,7 +32,7 @@ func RunFor(policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan, o Obse
 	}
 	if to := policy.Spec.Action.To; policy.Spec.Action.Operation == v1alpha1.FailoverToStandby && to != nil {
 		run.Spec.Operation = v1alpha1.OperationFailover
-		run.Spec.Failover = &v1alpha1.FailoverOrder{To: *to, Mode: v1alpha1.FailoverUngraceful}
+		run.Spec.Failover = &v1alpha1.FailoverRequest{To: *to, Mode: v1alpha1.FailoverUngraceful}
 	}
 	return run
 }
@@ -41,16 +41,16 @@ func RunFor(policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan, o Obse
 func Evidence(o Observation) []v1alpha1.SignalStatus {
 	var out []v1alpha1.SignalStatus
 	for _, s := range o.Samples {
-		out = append(out, Said(s.Name, s.State, s.Since, o.Now, s.Message))
+		out = append(out, SignalStatus(s.Name, s.State, s.Since, o.Now, s.Message))
 	}
 	for _, s := range o.Sightings {
-		out = append(out, Said("observer/"+s.Observer, s.State, s.Since, o.Now, s.Message))
+		out = append(out, SignalStatus("observer/"+s.Observer, s.State, s.Since, o.Now, s.Message))
 	}
 	return out
 }
 
-// Said returns the status of a signal as it is stored. An unknown since becomes now.
-func Said(name string, state v1alpha1.SignalState, since, now time.Time, message string) v1alpha1.SignalStatus {
+// SignalStatus returns the status of a signal as it is stored. An unknown since becomes now.
+func SignalStatus(name string, state v1alpha1.SignalState, since, now time.Time, message string) v1alpha1.SignalStatus {
 	if since.IsZero() {
 		since = now
 	}

@@ -41,15 +41,15 @@ func (w *world) insist(name string) {
 func TestCreatedAgain(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.order("march", v1alpha1.OperationRebuild)
+	w.requestRun("march", v1alpha1.OperationRebuild)
 	w.succeeds("march")
 	again := func() {
 		t.Helper()
 		w.must(w.store.Store.Delete(t.Context(), w.run("march")))
 		w.must(w.store.Store.Delete(t.Context(), &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "march-report"}})) // as the garbage collector does
 		w.clock.Step(48 * time.Hour)
-		w.order("march", v1alpha1.OperationRebuild)
-		if run := w.turnedDown("march", gates.ReasonOrderedBefore); !strings.Contains(run.Status.Failure.Message, "another name") {
+		w.requestRun("march", v1alpha1.OperationRebuild)
+		if run := w.turnedDown("march", gates.ReasonDuplicateRun); !strings.Contains(run.Status.Failure.Message, "another name") {
 			t.Errorf("it does not say what to do: %s", run.Status.Failure.Message)
 		}
 	}
@@ -63,7 +63,7 @@ func TestCreatedAgain(t *testing.T) {
 	w.must(w.store.Store.Create(t.Context(), created))
 	again()
 
-	w.order("june", v1alpha1.OperationRebuild)
+	w.requestRun("june", v1alpha1.OperationRebuild)
 	w.succeeds("june")
 	again()
 }
@@ -74,13 +74,13 @@ func TestRestoredRun(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	w.existing(earlier)
-	w.order("queued", v1alpha1.OperationTeardown)
+	w.requestRun("queued", v1alpha1.OperationTeardown)
 	w.until("queued", "the finalizer", func(run *v1alpha1.RecoveryRun) bool { return len(run.Finalizers) > 0 })
 	restored := w.run("queued").DeepCopy()
 	restored.Name, restored.UID, restored.ResourceVersion, restored.Finalizers = "restored", "", "", nil
 	restored.Status = v1alpha1.RecoveryRunStatus{}
 	w.must(w.store.Store.Create(t.Context(), restored))
-	w.turnedDown("restored", gates.ReasonOrderedBefore)
+	w.turnedDown("restored", gates.ReasonDuplicateRun)
 }
 
 // TestSecondRebuild requests a rebuild twice: while the first one is running, and when it has just
@@ -90,23 +90,23 @@ func TestSecondRebuild(t *testing.T) {
 	w.plan(nil)
 	w.existing(earlier)
 	w.clock.Step(time.Minute)
-	w.order("first", v1alpha1.OperationRebuild)
+	w.requestRun("first", v1alpha1.OperationRebuild)
 	w.until("first", "its start", func(run *v1alpha1.RecoveryRun) bool { return run.Status.StartedAt != nil })
-	w.order("second", v1alpha1.OperationRebuild)
-	w.order("third", v1alpha1.OperationTeardown)
+	w.requestRun("second", v1alpha1.OperationRebuild)
+	w.requestRun("third", v1alpha1.OperationTeardown)
 	w.step("second")
 	w.succeeds("first")
 	w.turnedDown("second", "Overtaken")
 	w.turnedDown("third", "Overtaken")
 
 	w.clock.Step(time.Minute)
-	w.order("fourth", v1alpha1.OperationRebuild)
+	w.requestRun("fourth", v1alpha1.OperationRebuild)
 	w.turnedDown("fourth", "JustRebuilt")
 	w.insist("fifth")
 	w.succeeds("fifth")
 
 	w.clock.Step(2 * time.Hour)
-	w.order("nightly", v1alpha1.OperationRebuild)
+	w.requestRun("nightly", v1alpha1.OperationRebuild)
 	w.succeeds("nightly")
 }
 
@@ -116,7 +116,7 @@ func TestCreatedAgainFarAway(t *testing.T) {
 	w := newWorld(t)
 	w.abroad()
 	w.plan(madeElsewhere)
-	w.order("march", v1alpha1.OperationRebuild)
+	w.requestRun("march", v1alpha1.OperationRebuild)
 	w.succeeds("march")
 	w.must(w.store.Store.Delete(t.Context(), w.run("march")))
 	w.must(w.store.Store.Delete(t.Context(), &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "march-report"}}))
@@ -127,12 +127,12 @@ func TestCreatedAgainFarAway(t *testing.T) {
 	w.must(w.store.Store.Create(t.Context(), created))
 	w.clock.Step(48 * time.Hour)
 	w.lost = true
-	w.order("march", v1alpha1.OperationRebuild)
+	w.requestRun("march", v1alpha1.OperationRebuild)
 	for range 3 {
 		_ = w.reconcile("march") // the message says that the management cluster does not answer
 	}
 	w.lost = false
-	w.turnedDown("march", gates.ReasonOrderedBefore)
+	w.turnedDown("march", gates.ReasonDuplicateRun)
 }
 
 // TestPlanDeletedBeforeTheChecks checks that a run fails if its plan is gone, because it is then
@@ -141,7 +141,7 @@ func TestPlanDeletedBeforeTheChecks(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	w.existing(earlier)
-	w.order("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1alpha1.OperationTeardown)
 	w.engine.onRender = func(int) error {
 		if plan := w.planNow(); plan != nil {
 			w.must(w.store.Store.Delete(t.Context(), plan))

@@ -15,15 +15,15 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
-// doubt returns why the preflight would refuse a run of the policy now; empty when no reason is
+// whyRunWouldFail returns why the preflight would refuse a run of the policy now; empty when no reason is
 // known. The policy stays active, because the cause may be fixed before an outage. For the same
 // reason, read errors are ignored.
-func (r *Reconciler) doubt(ctx context.Context, policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan) string {
+func (r *Reconciler) whyRunWouldFail(ctx context.Context, policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan) string {
 	plans := &v1alpha1.RecoveryPlanList{}
 	if err := r.Client.List(ctx, plans, client.InNamespace(policy.Namespace)); err != nil {
 		return ""
 	}
-	why := doubted(policy, plan, plans.Items)
+	why := planProblem(policy, plan, plans.Items)
 	if why != "" || policy.Spec.Action.Operation != v1alpha1.FailoverToStandby || plan.Spec.Failover == nil {
 		return why
 	}
@@ -36,8 +36,8 @@ func (r *Reconciler) doubt(ctx context.Context, policy *v1alpha1.FailoverPolicy,
 	return ""
 }
 
-// doubted checks the conditions and the active clusters of the plans.
-func doubted(policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan, plans []v1alpha1.RecoveryPlan) string {
+// planProblem checks the conditions and the active clusters of the plans.
+func planProblem(policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan, plans []v1alpha1.RecoveryPlan) string {
 	makes := plan.Name
 	if policy.Spec.Action.To != nil {
 		makes = policy.Spec.Action.To.Name
@@ -80,7 +80,7 @@ var judged = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 	if !ok || !also {
 		return false
 	}
-	said := func(p *v1alpha1.RecoveryPlan) string {
+	message := func(p *v1alpha1.RecoveryPlan) string {
 		c, active := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionRecoverable), ""
 		if p.Status.Active != nil {
 			active = p.Status.Active.Plan
@@ -90,5 +90,5 @@ var judged = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		}
 		return active + " " + string(c.Status) + c.Message
 	}
-	return said(before) != said(after)
+	return message(before) != message(after)
 }}

@@ -41,7 +41,7 @@ func TestUnreadableLeftoversHaveALimit(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	w.existing(capi.Stamp{Run: "earlier", Epoch: 1})
-	w.order("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1alpha1.OperationTeardown)
 	w.until("run", "the deletion", func(run *v1alpha1.RecoveryRun) bool {
 		return run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil
 	})
@@ -61,7 +61,7 @@ func TestMissingKindIsNotAMissingRun(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	w.existing(earlier)
-	w.order("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1alpha1.OperationTeardown)
 	funcs := w.faults()
 	funcs.List = func(ctx context.Context, c client.WithWatch, o client.ObjectList, opts ...client.ListOption) error {
 		if _, ok := o.(*v1alpha1.HoldList); ok {
@@ -119,12 +119,12 @@ func TestLiveClusterThatMissesOneAnswer(t *testing.T) {
 	}
 }
 
-// TestUnseenDrillIsNotForgotten checks that a cleanup that cannot read its cluster becomes late,
+// TestUnobservedDrillIsNotForgotten checks that a cleanup that cannot read its cluster becomes late,
 // and continues.
-func TestUnseenDrillIsNotForgotten(t *testing.T) {
+func TestUnobservedDrillIsNotForgotten(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.order("run", v1alpha1.OperationDrill)
+	w.requestRun("run", v1alpha1.OperationDrill)
 	w.until("run", "the cleanup", inPhase(v1alpha1.PhaseCleanup))
 	w.blind(true)
 	w.step("run")
@@ -143,7 +143,7 @@ func TestSuspendedRunThatCannotBeRead(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	w.existing(earlier)
-	w.order("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1alpha1.OperationTeardown)
 	w.until("run", "the deletion", func(*v1alpha1.RecoveryRun) bool { return len(w.deletes) > 0 })
 	w.revise("run", func(s *v1alpha1.RecoveryRunSpec) { s.Suspend = true })
 	w.until("run", "to stand still", func(run *v1alpha1.RecoveryRun) bool { return run.Status.SuspendedAt != nil })
@@ -166,11 +166,11 @@ func TestDrillWhoseManagementClusterDied(t *testing.T) {
 			w.plan(madeElsewhere)
 			w.other()
 			w.existingElsewhere()
-			w.order("drill", v1alpha1.OperationDrill)
+			w.requestRun("drill", v1alpha1.OperationDrill)
 			w.stopIn("drill", phase)
 			w.lost = true
 			w.step("drill")
-			w.order("over", v1alpha1.OperationFailover)
+			w.requestRun("over", v1alpha1.OperationFailover)
 			for range 10 {
 				w.step("drill")
 			}
@@ -215,7 +215,7 @@ func TestEndedWithoutManagementCluster(t *testing.T) {
 					}
 				})
 				w.existingElsewhere()
-				w.order("run", v1alpha1.OperationRebuild)
+				w.requestRun("run", v1alpha1.OperationRebuild)
 				w.fail = func(string, client.Object) error { // one step at a time
 					if run := w.run("run"); reached(run) {
 						return errors.New("overloaded")

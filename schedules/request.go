@@ -90,7 +90,7 @@ func (t *Timetable) Snooze(plan *v1alpha1.RecoveryPlan, limit time.Duration, see
 		return
 	}
 	due, ok := t.LastOf(v1alpha1.DirectionTeardown, seen.Since, seen.Now, seen.Pace)
-	if ok && !seen.Dealt(due) {
+	if ok && !seen.Handled(due) {
 		if hold, ok := Snoozed(plan, due.Start, limit); ok {
 			seen.Holds = append(seen.Holds, hold)
 		}

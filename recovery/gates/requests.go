@@ -24,17 +24,17 @@ const (
 	// digestSize is the length of a name or a UID in an entry of ClusterRecord.Orders.
 	digestSize = 8
 	entrySize  = 2 * digestSize
-	// rememberedOrders is the limit for each operation. Runs that Refloat deletes are stored again
+	// rememberedRequests is the limit for each operation. Runs that Refloat deletes are stored again
 	// as the newest, so only those that users deleted can be dropped.
-	rememberedOrders = 500
+	rememberedRequests = 500
 	// rememberedTimes is the limit for scheduled runs. Their names are unique, so only a copy can
 	// bring one back, and copies have an annotation.
-	rememberedTimes = 100
-	scheduledOrders = "Scheduled"
+	rememberedTimes   = 100
+	scheduledRequests = "Scheduled"
 )
 
-// ReasonOrderedBefore is the failure of a run that repeats an earlier one.
-const ReasonOrderedBefore = "OrderedBefore"
+// ReasonDuplicateRun is the failure of a run that repeats an earlier one.
+const ReasonDuplicateRun = "DuplicateRun"
 
 // Repeated refuses a run that repeats an earlier one: it was created again under its name,
 // restored or copied.
@@ -42,33 +42,33 @@ func Repeated(o recovery.Observation) *recovery.Fault {
 	run := o.Run
 	const again = "nothing was done. To do it again, create a run with another name"
 	if taken := run.Annotations[AnnotationTaken]; taken != "" && taken != string(run.UID) {
-		return recovery.Faultf(ReasonOrderedBefore, "the run is a copy of an earlier one (annotation %s is %s, not its own UID); %s and without that annotation", AnnotationTaken, text.Shorten(taken, 64), again)
+		return recovery.Faultf(ReasonDuplicateRun, "the run is a copy of an earlier one (annotation %s is %s, not its own UID); %s and without that annotation", AnnotationTaken, text.Shorten(taken, 64), again)
 	}
 	if restore := run.Labels[labelRestored]; restore != "" {
-		return recovery.Faultf(ReasonOrderedBefore, "the run was restored from a backup (label %s is %s); %s", labelRestored, restore, again)
+		return recovery.Faultf(ReasonDuplicateRun, "the run was restored from a backup (label %s is %s); %s", labelRestored, restore, again)
 	}
 	if o.Plan != nil && another(o.Record, run) {
-		return recovery.Faultf(ReasonOrderedBefore, "cluster %s already had a run named %s, which was deleted since; %s", o.Plan.Spec.Cluster.Name, run.Name, again)
+		return recovery.Faultf(ReasonDuplicateRun, "cluster %s already had a run named %s, which was deleted since; %s", o.Plan.Spec.Cluster.Name, run.Name, again)
 	}
 	return nil
 }
 
 // another reports whether the record has another run of the same name.
 func another(record recovery.ClusterRecord, run *v1alpha1.RecoveryRun) bool {
-	uid, known := orderNamed(record.Orders, run.Name)
+	uid, known := requestNamed(record.Requests, run.Name)
 	return known && uid != digest(string(run.UID))
 }
 
 // Remembers reports whether the record has the name of the run.
 func Remembers(record recovery.ClusterRecord, run *v1alpha1.RecoveryRun) bool {
-	_, known := orderNamed(record.Orders, run.Name)
+	_, known := requestNamed(record.Requests, run.Name)
 	return known
 }
 
-// orderNamed returns the digest of the UID that a run of this name had.
-func orderNamed(orders map[string]string, name string) (uid string, known bool) {
+// requestNamed returns the digest of the UID that a run of this name had.
+func requestNamed(requests map[string]string, name string) (uid string, known bool) {
 	want := digest(name)
-	for _, list := range orders {
+	for _, list := range requests {
 		for ; len(list) >= entrySize; list = list[entrySize:] {
 			if list[:digestSize] == want {
 				return list[digestSize:entrySize], true
@@ -81,19 +81,19 @@ func orderNamed(orders map[string]string, name string) (uid string, known bool) 
 // Remember stores the run in the record, as the newest. A known name keeps the UID of its first run,
 // so that later ones stay refused.
 func Remember(record *recovery.ClusterRecord, run *v1alpha1.RecoveryRun) {
-	list, limit := string(run.Spec.Operation), rememberedOrders
+	list, limit := string(run.Spec.Operation), rememberedRequests
 	if run.Spec.Schedule != nil {
-		list, limit = scheduledOrders, rememberedTimes
+		list, limit = scheduledRequests, rememberedTimes
 	}
-	uid, known := orderNamed(record.Orders, run.Name)
+	uid, known := requestNamed(record.Requests, run.Name)
 	if !known {
 		uid = digest(string(run.UID))
 	}
 	entry := digest(run.Name) + uid
-	if record.Orders == nil {
-		record.Orders = map[string]string{}
+	if record.Requests == nil {
+		record.Requests = map[string]string{}
 	}
-	record.Orders[list] = newest(without(record.Orders[list], entry)+entry, limit)
+	record.Requests[list] = newest(without(record.Requests[list], entry)+entry, limit)
 }
 
 func without(list, entry string) string {

@@ -25,9 +25,9 @@ func (w *world) nightly() *v1alpha1.RecoverySchedule {
 	return schedule
 }
 
-// TestOrderThatIsOutOfDate checks that a scheduled run starts only if the schedule still wants it
+// TestRequestThatIsOutOfDate checks that a scheduled run starts only if the schedule still wants it
 // now. The controller finds the run in the queue after a restart.
-func TestOrderThatIsOutOfDate(t *testing.T) {
+func TestRequestThatIsOutOfDate(t *testing.T) {
 	edit := func(change func(*world, *v1alpha1.RecoverySchedule)) func(*world, *v1alpha1.RecoverySchedule) {
 		return func(w *world, s *v1alpha1.RecoverySchedule) {
 			change(w, s)
@@ -93,9 +93,9 @@ func TestOrderThatIsOutOfDate(t *testing.T) {
 	}
 }
 
-// TestOrderedBy checks that a change of a schedule wakes those of its runs that have not started,
+// TestRequestedBy checks that a change of a schedule wakes those of its runs that have not started,
 // and no others.
-func TestOrderedBy(t *testing.T) {
+func TestRequestedBy(t *testing.T) {
 	w := newWorld(t)
 	started := metav1.NewMicroTime(w.clock.Now())
 	for name, by := range map[string]string{"waits": "nightly", "works": "nightly", "another": "weekly"} {
@@ -107,7 +107,7 @@ func TestOrderedBy(t *testing.T) {
 			w.must(w.store.Store.Status().Update(t.Context(), run))
 		}
 	}
-	if got := orderedBy(w.store.Store)(t.Context(), w.nightly()); len(got) != 1 || got[0].Name != "waits" {
+	if got := requestedBy(w.store.Store)(t.Context(), w.nightly()); len(got) != 1 || got[0].Name != "waits" {
 		t.Errorf("woken: %v", got)
 	}
 }
