@@ -23,7 +23,7 @@ const spoke = "spoke"
 const hubsOfSpoke = `  hubs:
     - {name: argo, kubeConfig: {secretRef: {name: spoke-hub}}, argoCD: {namespace: spoke, secretName: argo}, timeout: %s}
     - {name: flux, kubeConfig: {secretRef: {name: spoke-hub}}, flux: {namespace: spoke, secretName: flux}}
-    - {name: acm, kubeConfig: {secretRef: {name: spoke-hub}}, ocm: {labels: {tier: dev}, clusterSet: europe}}
+    - {name: acm, kubeConfig: {secretRef: {name: spoke-hub}}, ocm: {labels: {tier: dev, cluster.open-cluster-management.io/clusterset: europe}}}
     - {name: inventory, hook: {url: "%s"}}
 `
 

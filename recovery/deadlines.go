@@ -8,8 +8,8 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
-// DefaultApprovalTimeout is how long a run waits for an approval.
-const DefaultApprovalTimeout = 24 * time.Hour
+// approvalTimeout is how long a run waits for an approval.
+const approvalTimeout = 24 * time.Hour
 
 // lastStep returns the time of the last step of a commit or rollback; zero before the decision.
 func lastStep(f *v1alpha1.FailoverRecord) time.Time {

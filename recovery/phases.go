@@ -127,7 +127,7 @@ func Deadline(run *v1alpha1.RecoveryRun) time.Time {
 	case v1alpha1.PhasePreflight:
 		return from.Add(preflightTimeout)
 	case v1alpha1.PhaseApproval:
-		return from.Add(orDefault(OutgoingPlan(run).Teardown.ApprovalTimeout.Duration, DefaultApprovalTimeout))
+		return from.Add(approvalTimeout)
 	case v1alpha1.PhaseTeardown, v1alpha1.PhaseCleanup:
 		limit := orDefault(plan.Teardown.Timeout.Duration, DefaultTeardownTimeout)
 		if plan.Teardown.Drain.Policy != v1alpha1.DrainSkip {

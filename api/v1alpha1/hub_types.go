@@ -87,16 +87,12 @@ type HubManagedCluster struct {
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Name string `json:"name,omitempty"`
-	// Labels to set on the ManagedCluster. Its other labels stay.
+	// Labels to set on the ManagedCluster. Its other labels stay. The label
+	// cluster.open-cluster-management.io/clusterset selects its ManagedClusterSet.
 	//
 	// +optional
 	// +kubebuilder:validation:MaxProperties=64
 	Labels map[string]string `json:"labels,omitempty"`
-	// ClusterSet is the ManagedClusterSet of the cluster.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxLength=63
-	ClusterSet string `json:"clusterSet,omitempty"`
 	// Import is Auto (the default: ACM installs its agent with a kubeconfig from Refloat) or None
 	// (Git or another tool installs the agent).
 	//

@@ -269,13 +269,6 @@ type WavePolicy struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=64
 	Optional []ObjectPattern `json:"optional,omitempty"`
-	// MaxFailures is the maximum number of optional objects that may fail. If more fail, the run
-	// fails. The default is no limit.
-	//
-	// +optional
-	// +kubebuilder:validation:Minimum=1
-	// +kubebuilder:validation:Maximum=100000
-	MaxFailures *int32 `json:"maxFailures,omitempty"`
 }
 
 // ObjectPattern selects objects. An unset field matches everything.

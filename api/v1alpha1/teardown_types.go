@@ -26,11 +26,6 @@ type TeardownPolicy struct {
 	// +optional
 	// +kubebuilder:default=Allowed
 	Policy TeardownRule `json:"policy,omitempty"`
-	// ApprovalTimeout is how long a run waits for approval. The default is 24h.
-	//
-	// +optional
-	// +kubebuilder:validation:XValidation:rule="duration(self) > duration('0s') && duration(self) <= duration('168h')",message="must be longer than 0s and at most 168h"
-	ApprovalTimeout metav1.Duration `json:"approvalTimeout,omitzero"`
 	// ServiceAccounts that may request and approve runs that need approval, as NAMESPACE/NAME.
 	// Other service accounts may not, because several users can act as the same account.
 	//

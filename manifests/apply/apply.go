@@ -62,9 +62,6 @@ type Options struct {
 	Guard func(context.Context) error
 	// Random returns a number in [0,1) that spreads retries. Nil means math/rand.
 	Random func() float64
-	// MaxFailures is how many optional objects can fail without ending the run. 0 means no
-	// limit.
-	MaxFailures int
 }
 
 // Progress describes a run in progress. The counts are numbers of objects.

@@ -48,7 +48,6 @@ type engine struct {
 	// queued are tasks that run in parallel to the writes. underway counts the running ones.
 	queued   []task
 	underway int
-	givenUp  int
 	stopping bool // an object failed, so nothing more is sent
 	tally    tally
 	reported time.Time

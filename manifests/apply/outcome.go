@@ -158,11 +158,8 @@ func (e *engine) fail(i int, message string) {
 			it.given = true // something else ended the run
 			return
 		}
-		if e.givenUp++; e.MaxFailures == 0 || e.givenUp <= e.MaxFailures {
-			e.giveUp(i)
-			return
-		}
-		it.lastError += fmt.Sprintf(" (more than %d optional objects failed)", e.MaxFailures)
+		e.giveUp(i)
+		return
 	}
 	e.stopping = true
 	e.Log.Info("an object failed; no more objects are applied", "object", e.name(i), "reason", message)
@@ -186,7 +183,6 @@ func (e *engine) recovered(i int) {
 	it.failed, it.given = false, false
 	it.note = "healthy, but late: " + it.lastError
 	it.lastError = ""
-	e.givenUp--
 	e.tally.giveUp(i, false)
 }
 

@@ -1,7 +1,6 @@
 package apply_test
 
 import (
-	"errors"
 	"net/http"
 	"strings"
 	"testing"
@@ -151,12 +150,6 @@ func TestOptionalObjectsMayFail(t *testing.T) {
 	}
 	if last.GivenUp != 2 || last.Healthy != 2 || last.Wave != 0 {
 		t.Errorf("progress %+v", last)
-	}
-	o.MaxFailures = 1
-	var failed *apply.Error
-	_, err = apply.Run(t.Context(), build(t, objects()), o)
-	if !errors.As(err, &failed) || len(failed.Failed) != 1 || !strings.Contains(err.Error(), "more than 1 optional objects failed") {
-		t.Errorf("error %v", err)
 	}
 }
 

@@ -97,9 +97,6 @@ func (r *Reconciler) beginApply(_ context.Context, o recovery.Observation) error
 	if point := plan.Objective.RecoveryPoint; point != nil {
 		limits.RecoveryPoint = point.Duration
 	}
-	if most := plan.Waves.MaxFailures; most != nil {
-		limits.MaxFailures = int(*most)
-	}
 	r.work.Begin(work.PhaseKey(run.UID, v1alpha1.PhaseWaves), client.ObjectKeyFromObject(run), func(ctx context.Context, tell func(work.Progress)) (any, error) {
 		target, err := r.ownedTarget(ctx, o)
 		if err != nil {

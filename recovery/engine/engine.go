@@ -119,8 +119,6 @@ type ApplyLimits struct {
 	// Timeout is per object. Concurrency limits parallel requests; 0 for the default.
 	Timeout     time.Duration
 	Concurrency int
-	// MaxFailures limits failed optional objects; 0 for any number.
-	MaxFailures int
 	// RecoveryPoint is the maximum age of a backup that is restored; 0 for any age.
 	RecoveryPoint time.Duration
 	// Inherited is true when an earlier run has applied manifests to the cluster, possibly

@@ -80,7 +80,7 @@ func (s *session) registerRights() []right {
 		accept := right{Verb: "update", Group: "register.open-cluster-management.io", Resource: managedClusters.Resource, Subresource: "accept", Name: name}
 		rights = append(rights, rightTo("create", managedClusters, "", ""), accept)
 	}
-	rights = append(rights, joinRights(s.found, s.Hub.OCM.ClusterSet)...)
+	rights = append(rights, joinRights(s.found, s.Hub.OCM.Labels[ocmClusterSet])...)
 	if s.Hub.OCM.Import != v1alpha1.HubImportNone {
 		rights = append(rights, rightTo("create", secretsResource, name, ""), rightTo("update", secretsResource, name, ocmImportSecret))
 	}

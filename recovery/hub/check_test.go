@@ -40,7 +40,7 @@ func TestCheckFindsMissingRights(t *testing.T) {
 	must(t, err)
 	reader := rest.AnonymousClientConfig(plane.Config)
 	reader.BearerToken = token.Status.Token
-	secret, managed := argo(t, "read-only"), request(t, v1alpha1.Hub{Name: "acm", OCM: &v1alpha1.HubManagedCluster{Name: "new", ClusterSet: "europe"}})
+	secret, managed := argo(t, "read-only"), request(t, v1alpha1.Hub{Name: "acm", OCM: &v1alpha1.HubManagedCluster{Name: "new", Labels: map[string]string{ocmClusterSet: "europe"}}})
 	secret.Kubeconfig, managed.Kubeconfig = kubeconfigOf(t, reader), kubeconfigOf(t, reader)
 
 	eventually(t, func() error { // until the role is in force

@@ -213,7 +213,7 @@ func TestOCM(t *testing.T) {
 	fails(t, manual, v1alpha1.HubRegister, "HubAcceptedManagedCluster")
 
 	// The first cluster.
-	r := ocm(v1alpha1.HubManagedCluster{Labels: map[string]string{"tier": "dev"}, ClusterSet: "europe"})
+	r := ocm(v1alpha1.HubManagedCluster{Labels: map[string]string{"tier": "dev", ocmClusterSet: "europe"}})
 	succeeds(t, r, v1alpha1.HubDetach)
 	fails(t, r, v1alpha1.HubRegister, "the hub has not created namespace dev")
 	apply(t, `{apiVersion: v1, kind: Namespace, metadata: {name: dev}}`, policy("a.audit", "Compliant"), policy("a.quota", "NonCompliant"), policy("a.new", "Pending"))

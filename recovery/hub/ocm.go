@@ -86,9 +86,6 @@ func (s *session) label(cluster *unstructured.Unstructured) {
 	labels := map[string]string{}
 	maps.Copy(labels, cluster.GetLabels())
 	maps.Copy(labels, s.Hub.OCM.Labels)
-	if set := s.Hub.OCM.ClusterSet; set != "" {
-		labels[ocmClusterSet] = set
-	}
 	if len(labels) > 0 {
 		cluster.SetLabels(labels)
 	}

@@ -145,12 +145,12 @@ spec:
                   While one of them reaches the cluster, it does not count as dead. With Automatic, at least
                   one of them must report it dead.
                 items:
-                  description: Observer is an instance of 'refloat failover observe' at another
-                    location.
+                  description: Observer is an instance of 'refloat failover observe'
+                    at another location.
                   properties:
                     name:
-                      description: Name of the observer, as in refloat failover observe POLICY
-                        --name NAME.
+                      description: Name of the observer, as in refloat failover observe
+                        POLICY --name NAME.
                       maxLength: 63
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                       type: string

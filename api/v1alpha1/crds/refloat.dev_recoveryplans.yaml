@@ -897,11 +897,6 @@ spec:
                       description: OCM is the ManagedCluster in Open Cluster Management
                         or Red Hat ACM.
                       properties:
-                        clusterSet:
-                          description: ClusterSet is the ManagedClusterSet of the
-                            cluster.
-                          maxLength: 63
-                          type: string
                         import:
                           description: |-
                             Import is Auto (the default: ACM installs its agent with a kubeconfig from Refloat) or None
@@ -913,8 +908,9 @@ spec:
                         labels:
                           additionalProperties:
                             type: string
-                          description: Labels to set on the ManagedCluster. Its other
-                            labels stay.
+                          description: |-
+                            Labels to set on the ManagedCluster. Its other labels stay. The label
+                            cluster.open-cluster-management.io/clusterset selects its ManagedClusterSet.
                           maxProperties: 64
                           type: object
                         name:
@@ -1297,13 +1293,6 @@ spec:
                 description: Teardown sets whether runs may delete the cluster, and
                   what they do before that.
                 properties:
-                  approvalTimeout:
-                    description: ApprovalTimeout is how long a run waits for approval.
-                      The default is 24h.
-                    type: string
-                    x-kubernetes-validations:
-                    - message: must be longer than 0s and at most 168h
-                      rule: duration(self) > duration('0s') && duration(self) <= duration('168h')
                   drain:
                     description: |-
                       Drain sets how Refloat deletes load balancers, volumes and other external resources before it
@@ -1514,14 +1503,6 @@ spec:
                 default: {}
                 description: Waves limits how the workloads are applied.
                 properties:
-                  maxFailures:
-                    description: |-
-                      MaxFailures is the maximum number of optional objects that may fail. If more fail, the run
-                      fails. The default is no limit.
-                    format: int32
-                    maximum: 100000
-                    minimum: 1
-                    type: integer
                   optional:
                     description: |-
                       Optional selects objects that may fail. The report lists their failures. They block only
