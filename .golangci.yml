@@ -215,6 +215,7 @@ linters:
           files: ["${base-path}/providers/capi/**", "!$test"]
           list-mode: lax
           allow:
+            - github.com/refloat-dev/refloat/api
             - github.com/refloat-dev/refloat/internal
             - github.com/refloat-dev/refloat/providers/capi
           deny:

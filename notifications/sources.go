@@ -32,7 +32,7 @@ func ofPolicy(policy *v1alpha1.FailoverPolicy) []Event {
 		e.Message = fmt.Sprintf("The signals of policy %s have failed since %s.", policy.Name, stamp(e.Time))
 	case detection.BehindBreaker(policy):
 		e.Time = meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionClusterHealthy).LastTransitionTime.Time
-		e.ID = idOf(e.Type, policy.UID, detection.ReasonBreakerOpen, e.Time.Unix())
+		e.ID = idOf(e.Type, policy.UID, v1alpha1.ReasonBreakerOpen, e.Time.Unix())
 		e.Title = fmt.Sprintf("The cluster of plan %s/%s looks dead", e.Namespace, e.Plan)
 		e.Message = fmt.Sprintf("The signals of policy %s fail.", policy.Name)
 	default:
@@ -119,7 +119,7 @@ func ofResult(run *v1alpha1.RecoveryRun) []Event {
 func expected(run *v1alpha1.RecoveryRun) bool {
 	failure, scheduled := run.Status.Failure, run.Spec.Schedule != nil
 	switch failure.Reason {
-	case "Overtaken", "JustRebuilt", "RolledBack":
+	case v1alpha1.ReasonOvertaken, v1alpha1.ReasonJustRebuilt, v1alpha1.ReasonRolledBack:
 		return true
 	case v1alpha1.ReasonHeld:
 		return scheduled

@@ -3,6 +3,7 @@ package recovery
 import (
 	"errors"
 
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/capi"
 )
 
@@ -22,11 +23,11 @@ func AsFault(err error) *Fault {
 	)
 	switch {
 	case errors.As(err, &input), errors.As(err, &name):
-		return &Fault{Reason: "BadClusterManifests", Message: err.Error()}
+		return &Fault{Reason: v1alpha1.ReasonBadClusterManifests, Message: err.Error()}
 	case errors.As(err, &foreign):
-		return &Fault{Reason: "ForeignCluster", Message: err.Error()}
+		return &Fault{Reason: v1alpha1.ReasonForeignCluster, Message: err.Error()}
 	case errors.As(err, &identity):
-		return &Fault{Reason: "IdentityChanged", Message: err.Error()}
+		return &Fault{Reason: v1alpha1.ReasonIdentityChanged, Message: err.Error()}
 	case errors.As(err, &refused):
 		return &Fault{Reason: refused.Reason, Message: err.Error()}
 	}

@@ -12,9 +12,6 @@ import (
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
-// ReasonInterrupted is the failure of a drill that a more urgent run ended.
-const ReasonInterrupted = "Interrupted"
-
 // OutcomeOf returns the outcome of a finished drill; empty for other runs.
 func OutcomeOf(run *v1alpha1.RecoveryRun) v1alpha1.DrillOutcome {
 	if run.Spec.Operation != v1alpha1.OperationDrill || run.Status.FinishedAt == nil {
@@ -22,7 +19,7 @@ func OutcomeOf(run *v1alpha1.RecoveryRun) v1alpha1.DrillOutcome {
 	}
 	if f := run.Status.Failure; f != nil {
 		switch f.Reason {
-		case ReasonInterrupted, "Cancelled", "RunDeleted":
+		case v1alpha1.ReasonInterrupted, v1alpha1.ReasonCancelled, v1alpha1.ReasonRunDeleted:
 			return v1alpha1.DrillInterrupted
 		}
 		return v1alpha1.DrillFailed
@@ -104,8 +101,11 @@ func ResultOf(run *v1alpha1.RecoveryRun) v1alpha1.Result {
 // impossible, or a cluster was protected.
 func saysNothing(reason string) bool {
 	switch reason {
-	case ReasonInterrupted, "Cancelled", "RunDeleted", "NameTaken", "DrillRefused", "DrillProfileInvalid",
-		"TeardownForbidden", "Held", "WouldLose", "LossUnknown", "LeftoverCollides", "Overtaken", "JustRebuilt", "DrainInterrupted", "OutageOver", ReasonLivesAgain, "NotActive", ReasonUnrecoverable:
+	case v1alpha1.ReasonInterrupted, v1alpha1.ReasonCancelled, v1alpha1.ReasonRunDeleted, v1alpha1.ReasonNameTaken,
+		v1alpha1.ReasonDrillRefused, v1alpha1.ReasonDrillProfileInvalid,
+		v1alpha1.ReasonTeardownForbidden, v1alpha1.ReasonHeld, v1alpha1.ReasonWouldLose, v1alpha1.ReasonLossUnknown,
+		v1alpha1.ReasonLeftoverCollides, v1alpha1.ReasonOvertaken, v1alpha1.ReasonJustRebuilt, v1alpha1.ReasonDrainInterrupted,
+		v1alpha1.ReasonOutageOver, v1alpha1.ReasonLivesAgain, v1alpha1.ReasonNotActive, v1alpha1.ReasonUnrecoverable:
 		return true
 	}
 	return false
@@ -127,7 +127,7 @@ func RecordPlanReady(plan *v1alpha1.RecoveryPlan, run *v1alpha1.RecoveryRun, now
 		return // the run says nothing about the plan in its current version
 	}
 	ready := metav1.Condition{
-		Type: v1alpha1.ConditionReady, Status: metav1.ConditionTrue, Reason: "Rendered",
+		Type: v1alpha1.ConditionReady, Status: metav1.ConditionTrue, Reason: v1alpha1.ReasonRendered,
 		Message:            fmt.Sprintf("%s at commit %s", Extent(pinned), pinned.Commit),
 		ObservedGeneration: plan.Generation, LastTransitionTime: metav1.NewTime(now),
 	}
@@ -145,10 +145,3 @@ func RecordPlanReady(plan *v1alpha1.RecoveryPlan, run *v1alpha1.RecoveryRun, now
 func Extent(pinned *v1alpha1.PinnedInputs) string {
 	return text.Count(int(pinned.Objects), "object") + " in " + text.Count(int(pinned.Waves), "wave")
 }
-
-// ReasonUnrecoverable is the failure of a run that did not delete a cluster because it cannot be
-// rebuilt.
-const ReasonUnrecoverable = "Unrecoverable"
-
-// ReasonLivesAgain is the failure of a run whose cluster was declared dead but is alive.
-const ReasonLivesAgain = "LivesAgain"

@@ -62,7 +62,7 @@ func RecordStart(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPlan, now tim
 	s.Epoch++
 	s.StartedAt = Micro(now)
 	s.Pinned = &v1alpha1.PinnedInputs{PlanUID: plan.UID, PlanGeneration: plan.Generation, Plan: *plan.Spec.DeepCopy()}
-	SetCondition(run, now, v1alpha1.ConditionSucceeded, metav1.ConditionUnknown, "Running", "the run is in progress")
+	SetCondition(run, now, v1alpha1.ConditionSucceeded, metav1.ConditionUnknown, v1alpha1.ReasonRunning, "the run is in progress")
 	enter(run, v1alpha1.PhasePreflight, now)
 }
 
@@ -76,14 +76,14 @@ func RecordAdvance(run *v1alpha1.RecoveryRun, message string, now time.Time) {
 	leave(run, message, now)
 	switch name {
 	case v1alpha1.PhaseBootstrap:
-		SetCondition(run, now, v1alpha1.ConditionClusterProvisioned, metav1.ConditionTrue, "Usable", message)
+		SetCondition(run, now, v1alpha1.ConditionClusterProvisioned, metav1.ConditionTrue, v1alpha1.ReasonUsable, message)
 	case v1alpha1.PhaseTeardown, v1alpha1.PhaseCleanup:
-		SetCondition(run, now, v1alpha1.ConditionCleanedUp, metav1.ConditionTrue, "Deleted", message)
+		SetCondition(run, now, v1alpha1.ConditionCleanedUp, metav1.ConditionTrue, v1alpha1.ReasonDeleted, message)
 	case v1alpha1.PhaseWaves:
-		SetCondition(run, now, v1alpha1.ConditionStateApplied, metav1.ConditionTrue, "Applied", message)
+		SetCondition(run, now, v1alpha1.ConditionStateApplied, metav1.ConditionTrue, v1alpha1.ReasonApplied, message)
 	case v1alpha1.PhaseSwitch:
 		run.Status.Failover.SwitchedAt = Micro(onward(run, now))
-		SetCondition(run, now, v1alpha1.ConditionSwitched, metav1.ConditionTrue, "Switched", message)
+		SetCondition(run, now, v1alpha1.ConditionSwitched, metav1.ConditionTrue, v1alpha1.ReasonSwitched, message)
 		recordObjective(run, now)
 	}
 	following := next(run, name)
@@ -101,7 +101,7 @@ func RecordFailure(run *v1alpha1.RecoveryRun, failure v1alpha1.Failure, now time
 	failure.Message = text.Shorten(failure.Message, MaxFailure)
 	if first := run.Status.Failure; first != nil && failure.Phase == v1alpha1.PhaseCleanup {
 		failure.Message = text.Shorten(first.Message+"; then the cleanup failed: "+failure.Message, MaxFailure)
-		failure.Reason = "CleanupFailed"
+		failure.Reason = v1alpha1.ReasonCleanupFailed
 	}
 	run.Status.ObservedGeneration = run.Generation
 	run.Status.Failure = &failure
@@ -110,7 +110,7 @@ func RecordFailure(run *v1alpha1.RecoveryRun, failure v1alpha1.Failure, now time
 	}
 	objective := run.Status.Pinned != nil && run.Status.Pinned.Plan.Objective.RecoveryTime != nil
 	if objective && run.Spec.Operation != v1alpha1.OperationTeardown && RecoveredAt(run) == nil {
-		SetCondition(run, now, v1alpha1.ConditionObjectiveMet, metav1.ConditionFalse, "NotRecovered", "the cluster was not recovered")
+		SetCondition(run, now, v1alpha1.ConditionObjectiveMet, metav1.ConditionFalse, v1alpha1.ReasonNotRecovered, "the cluster was not recovered")
 	}
 	leave(run, failure.Message, now)
 }
@@ -123,7 +123,7 @@ func RecordCleanup(run *v1alpha1.RecoveryRun, now time.Time) {
 
 // RecordLate records that the cluster of a drill still exists after the limit.
 func RecordLate(run *v1alpha1.RecoveryRun, message string, now time.Time) {
-	SetCondition(run, now, v1alpha1.ConditionCleanedUp, metav1.ConditionFalse, "TimedOut", message)
+	SetCondition(run, now, v1alpha1.ConditionCleanedUp, metav1.ConditionFalse, v1alpha1.ReasonTimedOut, message)
 }
 
 // RecordVerified records a complete match. It also records the recovery time, unless users still
@@ -132,7 +132,7 @@ func RecordVerified(run *v1alpha1.RecoveryRun, now time.Time) {
 	s := &run.Status
 	now = onward(run, now)
 	s.RecoveredAt, s.Waiting = Micro(now), nil
-	SetCondition(run, now, v1alpha1.ConditionVerified, metav1.ConditionTrue, "Matches", Verdict(s.Verification))
+	SetCondition(run, now, v1alpha1.ConditionVerified, metav1.ConditionTrue, v1alpha1.ReasonMatches, Verdict(s.Verification))
 	recordObjective(run, now)
 }
 
@@ -142,9 +142,9 @@ func recordObjective(run *v1alpha1.RecoveryRun, now time.Time) {
 		return
 	}
 	took := RecoveryTime(run)
-	status, reason := metav1.ConditionTrue, "InTime"
+	status, reason := metav1.ConditionTrue, v1alpha1.ReasonInTime
 	if took > limit.Duration {
-		status, reason = metav1.ConditionFalse, "TooLate"
+		status, reason = metav1.ConditionFalse, v1alpha1.ReasonTooLate
 	}
 	SetCondition(run, now, v1alpha1.ConditionObjectiveMet, status, reason, fmt.Sprintf("recovered in %s, the objective is %s", text.Duration(took.Round(time.Millisecond)), text.Duration(limit.Duration)))
 }
@@ -178,7 +178,7 @@ func RecordFinish(run *v1alpha1.RecoveryRun, at time.Time) {
 	if s.Failover != nil {
 		message = verdictOf(run)
 	}
-	SetCondition(run, at, v1alpha1.ConditionSucceeded, metav1.ConditionTrue, "Done", message)
+	SetCondition(run, at, v1alpha1.ConditionSucceeded, metav1.ConditionTrue, v1alpha1.ReasonDone, message)
 	setPhase(run, string(v1alpha1.ResultSucceeded))
 }
 

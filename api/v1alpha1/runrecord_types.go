@@ -119,16 +119,6 @@ type Failure struct {
 	Message string `json:"message"`
 }
 
-// Reasons of failures that schedules handle.
-const (
-	// ReasonHeld means that a Hold protects the cluster.
-	ReasonHeld = "Held"
-	// ReasonPutOff means that a blackout or snooze started before the run did.
-	ReasonPutOff = "PutOff"
-	// ReasonNotStarted means that the run could not start in time.
-	ReasonNotStarted = "NotStarted"
-)
-
 // Progress counts the objects of a run.
 type Progress struct {
 	Total       int32 `json:"total"`

@@ -14,7 +14,6 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/active"
-	outages "github.com/refloat-dev/refloat/recovery/detection"
 	"github.com/refloat-dev/refloat/recovery/failover"
 )
 
@@ -187,7 +186,7 @@ func seenAlive(ctx context.Context, c client.Reader, plan *v1alpha1.RecoveryPlan
 	for i := range policies.Items {
 		p := &policies.Items[i]
 		armed := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionArmed)
-		if p.Spec.PlanRef.Name == plan.Name && armed != nil && armed.Reason == outages.ReasonSeenAlive {
+		if p.Spec.PlanRef.Name == plan.Name && armed != nil && armed.Reason == v1alpha1.ReasonSeenAlive {
 			return fmt.Sprintf("FailoverPolicy %s: %s", p.Name, armed.Message)
 		}
 	}

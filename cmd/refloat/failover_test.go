@@ -13,7 +13,6 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery/controller"
-	outages "github.com/refloat-dev/refloat/recovery/detection"
 )
 
 // TestMeant checks that a failover without a mode asks about a cluster that an observer reaches.
@@ -37,9 +36,9 @@ func TestMeant(t *testing.T) {
 		"dead":                         {world: []client.Object{cluster("False"), policy("eu", "Watching")}},
 		"gone":                         {},
 		"available":                    {world: []client.Object{cluster("True")}, says: "prod-eu is available"},
-		"cut off, an observer sees it": {world: []client.Object{cluster("False"), policy("eu", outages.ReasonSeenAlive)}, says: "site-b reaches it"},
-		"another one is seen":          {world: []client.Object{cluster("False"), policy("us", outages.ReasonSeenAlive)}},
-		"said so":                      {world: []client.Object{cluster("True"), policy("eu", outages.ReasonSeenAlive)}, ungraceful: true},
+		"cut off, an observer sees it": {world: []client.Object{cluster("False"), policy("eu", v1alpha1.ReasonSeenAlive)}, says: "site-b reaches it"},
+		"another one is seen":          {world: []client.Object{cluster("False"), policy("us", v1alpha1.ReasonSeenAlive)}},
+		"said so":                      {world: []client.Object{cluster("True"), policy("eu", v1alpha1.ReasonSeenAlive)}, ungraceful: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			scheme := runtime.NewScheme()

@@ -8,7 +8,6 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/e2e/chaos/auditlog"
 	"github.com/refloat-dev/refloat/e2e/chaos/faultproxy"
-	"github.com/refloat-dev/refloat/providers/capi"
 )
 
 // Fault is one kind of fault.
@@ -79,10 +78,10 @@ func Faults() []Fault {
 		{Name: "clock+1d", Kind: faultproxy.Event, action: clockJumps(24 * time.Hour), Anyhow: true},
 		{Name: "second-order", Kind: faultproxy.Event, action: secondRequest, Repeat: true, Anyhow: true},
 		{Name: "applied-again", Kind: faultproxy.KillAfter, Repeat: true},
-		{Name: "wrong-kubeconfig", Kind: faultproxy.Event, action: wrongKubeconfig, Refuses: capi.ReasonIdentityChanged},
+		{Name: "wrong-kubeconfig", Kind: faultproxy.Event, action: wrongKubeconfig, Refuses: v1alpha1.ReasonIdentityChanged},
 		{Name: "copied-cluster", Kind: faultproxy.Event, action: copiedCluster, Refuses: "ForeignCluster"},
 		{Name: "other-plan", Kind: faultproxy.Event, action: otherPlan, Refuses: "ForeignCluster"},
-		{Name: "object-of-another", Kind: faultproxy.Event, action: objectOfAnother, Refuses: capi.ReasonNotOwned},
+		{Name: "object-of-another", Kind: faultproxy.Event, action: objectOfAnother, Refuses: v1alpha1.ReasonNotOwned},
 		{Name: "disguised", Kind: faultproxy.Event, action: func(context.Context, *trial) error { return nil }, Disguises: true},
 		{Name: "cancel", Kind: faultproxy.Event, action: cancel, Anyhow: true},
 	}

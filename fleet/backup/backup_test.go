@@ -163,7 +163,7 @@ func TestRestore(t *testing.T) {
 		"earlier UIDs":          {plan.GetAnnotations()[report.AnnotationEarlierUIDs], uidPrefix + "3"},
 		"time of the backup":    {plan.GetAnnotations()[gates.AnnotationRestored], "2001-09-09T01:46:40Z"},
 		"earlier author":        {plan.GetAnnotations()["refloat.dev/earlier-authors"], "ana"},
-		"failure of the run":    {nested.String(run.Object, "status", "failure", "reason"), reasonRestored},
+		"failure of the run":    {nested.String(run.Object, "status", "failure", "reason"), v1alpha1.ReasonRestored},
 		"first UID of the run":  {run.GetAnnotations()[gates.AnnotationTaken], uidPrefix + "4"},
 		"label of the run":      {run.GetLabels()[queue.LabelPast], ""},
 		"password":              {nested.String(read(6).Object, "data", "password"), "Y2FuYXJ5"},

@@ -35,8 +35,6 @@ const (
 	annotationRequest = "refloat.dev/original-request"
 	// labelRestored marks the Holds that a restore creates.
 	labelRestored = "refloat.dev/held-by-restore"
-	// reasonRestored is the failure of a run that was not finished in the backup.
-	reasonRestored = "Restored"
 )
 
 // prepare returns the objects to write, still with their old UIDs, and notes for the user who
@@ -138,7 +136,7 @@ func endRun(o *object, at time.Time) error {
 		return err
 	}
 	if run.Status.FinishedAt == nil {
-		failure := v1alpha1.Failure{Phase: v1alpha1.PhasePreflight, Reason: reasonRestored,
+		failure := v1alpha1.Failure{Phase: v1alpha1.PhasePreflight, Reason: v1alpha1.ReasonRestored,
 			Message: "the run was not finished when the management cluster was backed up, and a restored run never continues"}
 		if current := recovery.Current(run); current != nil {
 			failure.Phase = current.Name

@@ -36,15 +36,6 @@ const (
 	maxDetails = 100
 )
 
-// Reasons of the Ready condition.
-const (
-	reasonConfigured = "Configured"
-	reasonDelivered  = "Delivered"
-	reasonPartly     = "PartlyDelivered"
-	reasonInvalid    = "Invalid"
-	reasonFailed     = "DeliveryFailed"
-)
-
 // Reconciler reconciles Notifiers.
 type Reconciler struct {
 	// Client reads from a cache.
@@ -85,7 +76,7 @@ func (r *Reconciler) reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 	notifications.RepeatOpen(n)
 	current, late, err := notifications.Find(n, objects, now)
 	if err != nil {
-		notifications.RecordFailure(n, reasonInvalid, err, now)
+		notifications.RecordFailure(n, v1alpha1.ReasonInvalid, err, now)
 		return r.at(n.Status.RetryAt.Time), r.record(ctx, n, before)
 	}
 	if d := notifications.Decide(n, current, now); len(d.Send) > 0 {
@@ -130,14 +121,14 @@ func (r *Reconciler) objects(ctx context.Context, n *v1alpha1.Notifier) (notific
 // check reports mistakes in a new or invalid Notifier before it has anything to send.
 func (r *Reconciler) check(ctx context.Context, n *v1alpha1.Notifier) {
 	ready := meta.FindStatusCondition(n.Status.Conditions, v1alpha1.ConditionReady)
-	if ready != nil && ready.ObservedGeneration == n.Generation && ready.Reason != reasonInvalid {
+	if ready != nil && ready.ObservedGeneration == n.Generation && ready.Reason != v1alpha1.ReasonInvalid {
 		return
 	}
 	if _, err := r.receiver(ctx, n); err != nil {
-		notifications.RecordFailure(n, reasonInvalid, err, r.Clock.Now())
+		notifications.RecordFailure(n, v1alpha1.ReasonInvalid, err, r.Clock.Now())
 		return
 	}
-	notifications.RecordReady(n, reasonConfigured, "the notifier is valid", r.Clock.Now())
+	notifications.RecordReady(n, v1alpha1.ReasonConfigured, "the notifier is valid", r.Clock.Now())
 }
 
 func (r *Reconciler) receiver(ctx context.Context, n *v1alpha1.Notifier) (*receivers.Receiver, error) {
@@ -153,7 +144,7 @@ func (r *Reconciler) receiver(ctx context.Context, n *v1alpha1.Notifier) (*recei
 func (r *Reconciler) attempt(ctx context.Context, n *v1alpha1.Notifier, current, events []notifications.Event) error {
 	to, err := r.receiver(ctx, n)
 	if err != nil {
-		notifications.RecordFailure(n, reasonInvalid, err, r.Clock.Now())
+		notifications.RecordFailure(n, v1alpha1.ReasonInvalid, err, r.Clock.Now())
 		return nil
 	}
 	r.addDetails(ctx, events)
@@ -172,14 +163,14 @@ func (r *Reconciler) attempt(ctx context.Context, n *v1alpha1.Notifier, current,
 	notifications.Record(&n.Status, current, events[:sent], r.Clock.Now())
 	switch {
 	case err == nil && to.Rejected() != nil:
-		notifications.RecordReady(n, reasonPartly, "the last email did not reach all recipients: "+to.Rejected().Error(), r.Clock.Now())
+		notifications.RecordReady(n, v1alpha1.ReasonPartlyDelivered, "the last email did not reach all recipients: "+to.Rejected().Error(), r.Clock.Now())
 	case err == nil:
-		notifications.RecordReady(n, reasonDelivered, "the receiver accepted the last notification", r.Clock.Now())
+		notifications.RecordReady(n, v1alpha1.ReasonDelivered, "the receiver accepted the last notification", r.Clock.Now())
 	case ctx.Err() != nil: // this process is stopping, and the next one continues at once
 		n.Status.RetryAt = nil
 	default:
 		ctrl.LoggerFrom(ctx).Error(err, "cannot send a notification", "waiting", len(events)-sent)
-		notifications.RecordFailure(n, reasonFailed, err, r.Clock.Now())
+		notifications.RecordFailure(n, v1alpha1.ReasonDeliveryFailed, err, r.Clock.Now())
 	}
 	return nil
 }

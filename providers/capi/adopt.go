@@ -10,12 +10,9 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/capi/owners"
 )
-
-// ReasonObjectInUse is the reason of a RefusedError if an object that has to stay would be deleted
-// with the Cluster.
-const ReasonObjectInUse = "ObjectInUse"
 
 // Adopt makes a Cluster the owner of the objects in its cluster path that a user or a GitOps tool
 // created, so that they are deleted with it. Call it right before the deletion. Its errors are those
@@ -84,7 +81,7 @@ func adoptable(ctx context.Context, src Source, live *metav1.PartialObjectMetada
 	case appliedByAnother(live, obs):
 		return inUse(src, obs.Name, owners.Of(live).String()+" applies it")
 	case owners.Protected(live) && src.Object.GetAnnotations()[AnnotationShared] != "false":
-		return &RefusedError{Reason: ReasonObjectInUse, Message: fmt.Sprintf(`%s (%s) is protected from pruning. To keep it, %s; to delete it with the Cluster, use "false"`,
+		return &RefusedError{Reason: v1alpha1.ReasonObjectInUse, Message: fmt.Sprintf(`%s (%s) is protected from pruning. To keep it, %s; to delete it with the Cluster, use "false"`,
 			describe(live), src.From, markShared)}
 	}
 	return nil
@@ -126,14 +123,14 @@ func (m *Manifests) UnusedBy(user string, object map[string]any, secrets []strin
 		if at := m.indexOf("Secret", name); at >= 0 {
 			return inUse(m.others[at], m.Name, user+" uses it")
 		}
-		return &RefusedError{Reason: ReasonObjectInUse, Message: fmt.Sprintf("Secret %s/%s would be deleted with Cluster %s, but %s uses it; release it: %s",
+		return &RefusedError{Reason: v1alpha1.ReasonObjectInUse, Message: fmt.Sprintf("Secret %s/%s would be deleted with Cluster %s, but %s uses it; release it: %s",
 			m.Namespace, name, m.Name, user, releaseCommand("secret", m.Namespace, name))}
 	}
 	return nil
 }
 
 func inUse(src Source, cluster, because string) error {
-	return &RefusedError{Reason: ReasonObjectInUse, Message: fmt.Sprintf("%s (%s) would be deleted with Cluster %s, but %s; %s", describe(src.Object), src.From, cluster, because, markShared)}
+	return &RefusedError{Reason: v1alpha1.ReasonObjectInUse, Message: fmt.Sprintf("%s (%s) would be deleted with Cluster %s, but %s; %s", describe(src.Object), src.From, cluster, because, markShared)}
 }
 
 // comesWith reports whether the permission to delete a Cluster includes an object of its cluster

@@ -22,6 +22,8 @@ import (
 	"k8s.io/client-go/transport"
 	"k8s.io/client-go/util/retry"
 	"k8s.io/utils/ptr"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
 const (
@@ -55,14 +57,14 @@ func (c *Clusters) AssumeRole(ctx context.Context, admin *rest.Config, role Role
 func (c *Clusters) AssumeRoleWith(ctx context.Context, admin *rest.Config, role Role, more ...rbacv1.PolicyRule) (*rest.Config, error) {
 	rights, ok := roles[role]
 	if !ok {
-		return nil, &RefusedError{Reason: "UnknownRole", Message: fmt.Sprintf("unknown role %q", role)}
+		return nil, &RefusedError{Reason: v1alpha1.ReasonUnknownRole, Message: fmt.Sprintf("unknown role %q", role)}
 	}
 	rights = rights.with(more)
 	bounded := rest.CopyConfig(admin)
 	bounded.Timeout = probeTimeout
 	access, err := kubernetes.NewForConfig(bounded)
 	if err != nil {
-		return nil, &NotReadyError{Reason: "BadCredentials", Message: "the kubeconfig has invalid credentials"}
+		return nil, &NotReadyError{Reason: v1alpha1.ReasonBadCredentials, Message: "the kubeconfig has invalid credentials"}
 	}
 	l := &tokenIssuer{access: access, role: role, rights: rights, now: c.Clock.Now}
 	made, err := l.ensure(ctx)
@@ -93,7 +95,7 @@ func (l *tokenIssuer) failed(admin *rest.Config, verb string, err error) error {
 	if wrong := unproven(err); wrong != nil {
 		return wrong
 	}
-	return &NotReadyError{Reason: "NoAccess", Message: fmt.Sprintf("cannot %s the service account kube-system/%s at %s: %s", verb, l.role, admin.Host, oneLine(err.Error()))}
+	return &NotReadyError{Reason: v1alpha1.ReasonNoAccess, Message: fmt.Sprintf("cannot %s the service account kube-system/%s at %s: %s", verb, l.role, admin.Host, oneLine(err.Error()))}
 }
 
 // ensure creates the account with the rights of this version of Refloat, if needed. The account is

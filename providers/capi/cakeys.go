@@ -17,6 +17,8 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/secret"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
 // CAKeys has the CA keys and other keys of a cluster, by purpose (ca, etcd, proxy, sa), each with
@@ -61,10 +63,10 @@ func (c *Clusters) caKeys(ctx context.Context, inc Incarnation, wanted func(*cor
 		needs := needed(p.purpose, etcdElsewhere)
 		switch {
 		case held == nil || !complete(held.Data, needs):
-			return nil, &RefusedError{Reason: "CAKeysUnknown", Message: fmt.Sprintf("cannot keep the CA keys of Cluster %s: Secret %s/%s is missing, or has no %s. Fix the Secret, or set spec.cluster.ca of the plan to Rotate",
+			return nil, &RefusedError{Reason: v1alpha1.ReasonCAKeysUnknown, Message: fmt.Sprintf("cannot keep the CA keys of Cluster %s: Secret %s/%s is missing, or has no %s. Fix the Secret, or set spec.cluster.ca of the plan to Rotate",
 				inc, inc.Namespace, secret.Name(inc.Name, p.purpose), strings.Join(needs, " and "))}
 		case sizeOf(held.Data) > maxIdentity:
-			return nil, &RefusedError{Reason: "CAKeysUnknown", Message: fmt.Sprintf("Secret %s/%s has more than %d KiB, the maximum for CA keys", held.Namespace, held.Name, maxIdentity>>10)}
+			return nil, &RefusedError{Reason: v1alpha1.ReasonCAKeysUnknown, Message: fmt.Sprintf("Secret %s/%s has more than %d KiB, the maximum for CA keys", held.Namespace, held.Name, maxIdentity>>10)}
 		case wanted(held):
 			found[string(p.purpose)] = held.Data
 		}
@@ -174,7 +176,7 @@ func (l *lineage) stays(ctx context.Context, live *corev1.Secret) (stays bool, e
 }
 
 func conflict(s *corev1.Secret) error {
-	return &RefusedError{Reason: "CAKeysConflict", Message: fmt.Sprintf("Secret %s/%s exists with other keys than the kept ones; delete it", s.Namespace, s.Name)}
+	return &RefusedError{Reason: v1alpha1.ReasonCAKeysConflict, Message: fmt.Sprintf("Secret %s/%s exists with other keys than the kept ones; delete it", s.Namespace, s.Name)}
 }
 
 // WithCAKeys returns the manifests with the Secrets of the CA keys. They are created before the
@@ -211,7 +213,7 @@ func standsFor(live *corev1.Secret, part map[string][]byte, stamp Stamp) (mine b
 	case live == nil:
 		return false, nil
 	case live.DeletionTimestamp != nil:
-		return false, &NotReadyError{Reason: "StillDeleting", Message: fmt.Sprintf("Secret %s/%s is being deleted", live.Namespace, live.Name)}
+		return false, &NotReadyError{Reason: v1alpha1.ReasonStillDeleting, Message: fmt.Sprintf("Secret %s/%s is being deleted", live.Namespace, live.Name)}
 	case !maps.EqualFunc(live.Data, part, bytes.Equal):
 		return false, conflict(live)
 	}

@@ -20,6 +20,8 @@ import (
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/secret"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
 const (
@@ -60,7 +62,7 @@ func (c *Clusters) kubeconfig(ctx context.Context, inc Incarnation) (*rest.Confi
 	holder := &corev1.Secret{}
 	err := c.Client.Get(ctx, key, holder)
 	if apierrors.IsNotFound(err) {
-		return nil, &NotReadyError{Reason: "NoKubeconfig", Message: fmt.Sprintf("Secret %s does not exist yet", key)}
+		return nil, &NotReadyError{Reason: v1alpha1.ReasonNoKubeconfig, Message: fmt.Sprintf("Secret %s does not exist yet", key)}
 	}
 	if err != nil {
 		return nil, fmt.Errorf("read Secret %s: %w", key, err)
@@ -69,11 +71,11 @@ func (c *Clusters) kubeconfig(ctx context.Context, inc Incarnation) (*rest.Confi
 		return nil, err
 	}
 	if len(holder.Data[secret.KubeconfigDataName]) == 0 {
-		return nil, &NotReadyError{Reason: "NoKubeconfig", Message: fmt.Sprintf("Secret %s has no key %s yet", key, secret.KubeconfigDataName)}
+		return nil, &NotReadyError{Reason: v1alpha1.ReasonNoKubeconfig, Message: fmt.Sprintf("Secret %s has no key %s yet", key, secret.KubeconfigDataName)}
 	}
 	config, err := restConfig(holder.Data[secret.KubeconfigDataName])
 	if err != nil {
-		return nil, &RefusedError{Reason: "UnsafeKubeconfig", Message: fmt.Sprintf("Secret %s: %v", key, err)}
+		return nil, &RefusedError{Reason: v1alpha1.ReasonUnsafeKubeconfig, Message: fmt.Sprintf("Secret %s: %v", key, err)}
 	}
 	return config, nil
 }
@@ -81,7 +83,7 @@ func (c *Clusters) kubeconfig(ctx context.Context, inc Incarnation) (*rest.Confi
 // checkHolder returns an error unless the Secret belongs to this incarnation.
 func checkHolder(holder *corev1.Secret, inc Incarnation) error {
 	stale := func(format string, args ...any) error {
-		return &NotReadyError{Reason: "StaleKubeconfig", Message: fmt.Sprintf("Secret %s/%s: ", holder.Namespace, holder.Name) + fmt.Sprintf(format, args...)}
+		return &NotReadyError{Reason: v1alpha1.ReasonStaleKubeconfig, Message: fmt.Sprintf("Secret %s/%s: ", holder.Namespace, holder.Name) + fmt.Sprintf(format, args...)}
 	}
 	if label := holder.Labels[clusterv1.ClusterNameLabel]; label != inc.Name {
 		return stale("label %s is %q, not %q", clusterv1.ClusterNameLabel, label, inc.Name)
@@ -166,7 +168,7 @@ type Health struct {
 
 // Probe asks a workload cluster for /readyz, the kube-system namespace and its nodes, until
 // minNodes of them are Ready. If the API server is not healthy, Probe returns a NotReadyError, with
-// ReasonDenied if it refuses the credentials. Too few nodes are not an error.
+// v1alpha1.ReasonDenied if it refuses the credentials. Too few nodes are not an error.
 func (c *Clusters) Probe(ctx context.Context, config *rest.Config, minNodes int) (Health, error) {
 	access, err := hurriedAccess(config)
 	if err != nil {
@@ -201,7 +203,7 @@ func hurriedAccess(config *rest.Config) (kubernetes.Interface, error) {
 	bounded.Timeout = probeTimeout
 	access, err := kubernetes.NewForConfig(bounded)
 	if err != nil {
-		return nil, &NotReadyError{Reason: "BadCredentials", Message: "the kubeconfig has invalid credentials"}
+		return nil, &NotReadyError{Reason: v1alpha1.ReasonBadCredentials, Message: "the kubeconfig has invalid credentials"}
 	}
 	return access, nil
 }
@@ -214,21 +216,17 @@ func identify(ctx context.Context, config *rest.Config, access kubernetes.Interf
 	return Health{KubeSystemUID: system.UID, CreatedAt: system.CreationTimestamp.Time, Simulated: system.Labels[LabelSimulated] == "true"}, nil
 }
 
-// ReasonDenied is the reason of a NotReadyError if an API server with a certificate of the
-// cluster's CA does not accept the credentials. Such a cluster is alive.
-const ReasonDenied = "Denied"
-
 func unready(config *rest.Config, what string, err error) error {
 	if wrong := unproven(err); wrong != nil {
 		return wrong
 	}
 	if apierrors.IsUnauthorized(err) || apierrors.IsForbidden(err) {
-		return &NotReadyError{Reason: ReasonDenied, Message: fmt.Sprintf("%s answers, but the credentials of its kubeconfig may not read %s: %s", config.Host, what, oneLine(err.Error()))}
+		return &NotReadyError{Reason: v1alpha1.ReasonDenied, Message: fmt.Sprintf("%s answers, but the credentials of its kubeconfig may not read %s: %s", config.Host, what, oneLine(err.Error()))}
 	}
 	if failing := failedCheck.FindAllString(err.Error(), -1); len(failing) > 0 {
-		return &NotReadyError{Reason: "NoAnswer", Message: fmt.Sprintf("%s is not ready yet: %s", config.Host, strings.Join(failing, " "))}
+		return &NotReadyError{Reason: v1alpha1.ReasonNoAnswer, Message: fmt.Sprintf("%s is not ready yet: %s", config.Host, strings.Join(failing, " "))}
 	}
-	return &NotReadyError{Reason: "NoAnswer", Message: fmt.Sprintf("%s does not answer the request for %s: %s", config.Host, what, oneLine(err.Error()))}
+	return &NotReadyError{Reason: v1alpha1.ReasonNoAnswer, Message: fmt.Sprintf("%s does not answer the request for %s: %s", config.Host, what, oneLine(err.Error()))}
 }
 
 // failedCheck matches one failed check in the answer of /readyz.

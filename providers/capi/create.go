@@ -18,6 +18,8 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
 // attempts is the maximum number of updates after conflicts. Cluster API writes the status of a
@@ -29,7 +31,7 @@ const attempts = 10
 // endpoint is not that of the management cluster. It changes nothing.
 //
 // If a webhook refuses to create an object that already exists, Preflight finishes all other checks
-// first. Then it returns a RefusedError with ReasonDeniedAgain.
+// first. Then it returns a RefusedError with v1alpha1.ReasonDeniedAgain.
 func (c *Clusters) Preflight(ctx context.Context, m *Manifests) error {
 	shared, err := c.missingShared(ctx, m)
 	if err != nil {
@@ -48,7 +50,7 @@ func (c *Clusters) Preflight(ctx context.Context, m *Manifests) error {
 			return err
 		}
 		err = c.dryRun(ctx, src)
-		if refused, ok := errors.AsType[*RefusedError](err); ok && refused.Reason == ReasonDeniedAgain {
+		if refused, ok := errors.AsType[*RefusedError](err); ok && refused.Reason == v1alpha1.ReasonDeniedAgain {
 			again = cmp.Or(again, err)
 		} else if err != nil {
 			return err
@@ -114,10 +116,6 @@ func webhookDenies(err error) bool {
 	return apierrors.IsForbidden(err) && strings.Contains(err.Error(), "admission webhook ") && strings.Contains(err.Error(), " denied the request")
 }
 
-// ReasonDeniedAgain is the reason of a RefusedError if a webhook denies an object that exists.
-// Refloat could not recreate it after a deletion.
-const ReasonDeniedAgain = "DeniedAgain"
-
 // deniedAgain handles an object that a webhook denies. If the object exists, the other objects
 // exist, too, so the webhook would deny it again after the deletion.
 func (c *Clusters) deniedAgain(ctx context.Context, src Source, denied error) error {
@@ -134,7 +132,7 @@ func (c *Clusters) deniedAgain(ctx context.Context, src Source, denied error) er
 	if src.Object.GetKind() == "Secret" { // the webhook may quote it
 		why = "a webhook denies it"
 	}
-	return &RefusedError{Reason: ReasonDeniedAgain, Message: fmt.Sprintf("%s (%s) exists, but cannot be recreated after a deletion: %s. Change the object or the rule of the webhook. If the rule only limits the number of clusters, use --override unrecoverable",
+	return &RefusedError{Reason: v1alpha1.ReasonDeniedAgain, Message: fmt.Sprintf("%s (%s) exists, but cannot be recreated after a deletion: %s. Change the object or the rule of the webhook. If the rule only limits the number of clusters, use --override unrecoverable",
 		describe(src.Object), src.From, why)}
 }
 
@@ -145,7 +143,7 @@ func forbidden(src Source, err error) error {
 	if src.Object.GetKind() == "Secret" && !strings.Contains(why, "cannot create resource") {
 		why = "a policy forbids it"
 	}
-	return &RefusedError{Reason: "Forbidden", Message: fmt.Sprintf("Refloat cannot create %s (%s): %s. Grant Refloat the rights to get, create, patch and delete it, or fix the policy",
+	return &RefusedError{Reason: v1alpha1.ReasonForbidden, Message: fmt.Sprintf("Refloat cannot create %s (%s): %s. Grant Refloat the rights to get, create, patch and delete it, or fix the policy",
 		describe(src.Object), src.From, why)}
 }
 
@@ -272,7 +270,7 @@ func (c *Clusters) createOne(ctx context.Context, m *Manifests, src Source, stam
 	live.SetGroupVersionKind(u.GroupVersionKind())
 	if err := c.Reader.Get(ctx, client.ObjectKeyFromObject(u), live); err != nil {
 		if apierrors.IsNotFound(err) {
-			return nil, &NotReadyError{Reason: "Vanished", Message: describe(u) + " was deleted during its creation"}
+			return nil, &NotReadyError{Reason: v1alpha1.ReasonVanished, Message: describe(u) + " was deleted during its creation"}
 		}
 		return nil, fmt.Errorf("read %s: %w", describe(u), err)
 	}
@@ -280,7 +278,7 @@ func (c *Clusters) createOne(ctx context.Context, m *Manifests, src Source, stam
 		return nil, &ForeignError{Object: describe(live), Run: found.Run}
 	}
 	if live.GetDeletionTimestamp() != nil {
-		return nil, &NotReadyError{Reason: "StillDeleting", Message: describe(live) + " is being deleted"}
+		return nil, &NotReadyError{Reason: v1alpha1.ReasonStillDeleting, Message: describe(live) + " is being deleted"}
 	}
 	return live, nil
 }
@@ -324,7 +322,7 @@ func (c *Clusters) own(ctx context.Context, src Source, inc Incarnation) error {
 			return fmt.Errorf("set the owner of %s: %w", describe(src.Object), err)
 		}
 	}
-	return &NotReadyError{Reason: "Conflict", Message: fmt.Sprintf("%s changed %d times while its owner was being set", describe(src.Object), attempts)}
+	return &NotReadyError{Reason: v1alpha1.ReasonConflict, Message: fmt.Sprintf("%s changed %d times while its owner was being set", describe(src.Object), attempts)}
 }
 
 func mark(u *unstructured.Unstructured, cluster string, stamp Stamp) {

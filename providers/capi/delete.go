@@ -12,6 +12,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
 // Delete deletes one incarnation through Cluster API. It first proves that all that goes with it
@@ -32,7 +34,7 @@ func (c *Clusters) Delete(ctx context.Context, inc Incarnation, stamp Stamp, m *
 		return errHarmless(inc)
 	}
 	if inc.UID == "" || stamp.Run == "" {
-		return &RefusedError{Reason: "NotPinned", Message: fmt.Sprintf("Cluster %s: a deletion needs the UID of the cluster and of the run", inc)}
+		return &RefusedError{Reason: v1alpha1.ReasonNotPinned, Message: fmt.Sprintf("Cluster %s: a deletion needs the UID of the cluster and of the run", inc)}
 	}
 	cluster, err := c.deletable(ctx, inc, stamp)
 	if err == nil && cluster != nil && unstarted(cluster) { // Cluster API does not delete paused Clusters
@@ -125,7 +127,7 @@ func (c *Clusters) proven(ctx context.Context, before *clusterv1.Cluster, stamp 
 	}
 	cluster, err := c.deletable(ctx, inc, stamp)
 	if cluster != nil && cluster.Generation != before.Generation {
-		return nil, &NotReadyError{Reason: "Conflict", Message: fmt.Sprintf("Cluster %s changed before Refloat could delete it", inc)}
+		return nil, &NotReadyError{Reason: v1alpha1.ReasonConflict, Message: fmt.Sprintf("Cluster %s changed before Refloat could delete it", inc)}
 	}
 	return cluster, err
 }
@@ -146,7 +148,7 @@ func (c *Clusters) claim(ctx context.Context, cluster *clusterv1.Cluster, stamp 
 
 // errHarmless returns the error of a client without the right to delete.
 func errHarmless(inc Incarnation) error {
-	return &RefusedError{Reason: "NoDestroyer", Message: fmt.Sprintf("Cluster %s: this client of the management cluster has no right to delete it", inc)}
+	return &RefusedError{Reason: v1alpha1.ReasonNoDestroyer, Message: fmt.Sprintf("Cluster %s: this client of the management cluster has no right to delete it", inc)}
 }
 
 // unlessChanged turns a conflict into a NotReadyError.
@@ -155,7 +157,7 @@ func unlessChanged(err error, inc Incarnation, verb string) error {
 	case err == nil:
 		return nil
 	case apierrors.IsConflict(err):
-		return &NotReadyError{Reason: "Conflict", Message: fmt.Sprintf("Cluster %s changed before Refloat could %s it", inc, verb)}
+		return &NotReadyError{Reason: v1alpha1.ReasonConflict, Message: fmt.Sprintf("Cluster %s changed before Refloat could %s it", inc, verb)}
 	}
 	return ifGone(err, inc, verb)
 }
@@ -181,7 +183,7 @@ func (c *Clusters) Discard(ctx context.Context, inc Incarnation, stamp Stamp) er
 		return err
 	}
 	if obs.Exists {
-		return &RefusedError{Reason: "ClusterExists", Message: fmt.Sprintf("Cluster %s exists; its objects are deleted together with it", inc)}
+		return &RefusedError{Reason: v1alpha1.ReasonClusterExists, Message: fmt.Sprintf("Cluster %s exists; its objects are deleted together with it", inc)}
 	}
 	return c.discard(ctx, inc, "", stamp)
 }

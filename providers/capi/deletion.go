@@ -12,12 +12,9 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/capi/owners"
 )
-
-// ReasonNotOwned is the reason of a RefusedError if an object would be deleted with a Cluster, and
-// nothing shows that it belongs to the plan.
-const ReasonNotOwned = "NotOwned"
 
 // Ownership is why a plan may delete an object.
 type Ownership string
@@ -85,18 +82,18 @@ func (s *snapshot) prove(name string, m *Manifests) (Deletion, error) {
 	var deletion Deletion
 	for _, o := range c.sorted() {
 		if other := c.otherCluster(o); other != "" {
-			return nil, c.refusal(o, ReasonNotOwned, "it belongs to Cluster "+other, c.release(o))
+			return nil, c.refusal(o, v1alpha1.ReasonNotOwned, "it belongs to Cluster "+other, c.release(o))
 		}
 		if other := c.otherOwner(o); other != nil {
-			return nil, c.refusal(o, ReasonObjectInUse, other.String()+" owns it, too", fmt.Sprintf(
+			return nil, c.refusal(o, v1alpha1.ReasonObjectInUse, other.String()+" owns it, too", fmt.Sprintf(
 				"two clusters cannot share it, so correct the wrong reference, and remove that Cluster from metadata.ownerReferences (kubectl edit %s %s -n %s)", o.resource(), o.Name, o.Namespace))
 		}
 		if o.external() {
-			return nil, c.refusal(o, ReasonNotOwned, "Refloat could not create it again", "remove what ties it to the Cluster, such as spec.clusterName, and "+c.release(o))
+			return nil, c.refusal(o, v1alpha1.ReasonNotOwned, "Refloat could not create it again", "remove what ties it to the Cluster, such as spec.clusterName, and "+c.release(o))
 		}
 		ownership := c.ownership(o)
 		if ownership == "" {
-			return nil, c.refusal(o, ReasonNotOwned, "the plan did not create it and could not create it again",
+			return nil, c.refusal(o, v1alpha1.ReasonNotOwned, "the plan did not create it and could not create it again",
 				fmt.Sprintf("%s; or allow its deletion: %s", c.release(o), adoptCommand(o.resource(), o.Namespace, o.Name, o.UID)))
 		}
 		user, err := c.userOf(o, ownership, users)
@@ -104,7 +101,7 @@ func (s *snapshot) prove(name string, m *Manifests) (Deletion, error) {
 			return nil, err
 		}
 		if user != nil {
-			return nil, c.refusal(o, ReasonObjectInUse, user.String()+" uses it", c.share(o))
+			return nil, c.refusal(o, v1alpha1.ReasonObjectInUse, user.String()+" uses it", c.share(o))
 		}
 		deletion = append(deletion, DeletedObject{Kind: o.kind.Kind, Name: o.Name, Ownership: ownership})
 	}
@@ -219,7 +216,7 @@ func (c *cascade) selectedBy(addOn *object) (*object, error) {
 		selector, err = metav1.LabelSelectorAsSelector(written)
 	}
 	if err != nil {
-		return nil, c.refusal(addOn, ReasonObjectInUse, "its spec.clusterSelector is invalid, so other Clusters may use it", "correct the selector")
+		return nil, c.refusal(addOn, v1alpha1.ReasonObjectInUse, "its spec.clusterSelector is invalid, so other Clusters may use it", "correct the selector")
 	}
 	if selector.Empty() && addOn.kind.Kind == resourceSetKind { // for other add-ons, it selects all
 		return nil, nil

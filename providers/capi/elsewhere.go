@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
 )
 
@@ -24,13 +25,13 @@ const elsewhereTimeout = 40 * time.Second
 func (c *Clusters) Elsewhere(kubeconfig []byte) (*Clusters, error) {
 	config, err := restConfig(kubeconfig)
 	if err != nil {
-		return nil, &RefusedError{Reason: "UnsafeKubeconfig", Message: err.Error()}
+		return nil, &RefusedError{Reason: v1alpha1.ReasonUnsafeKubeconfig, Message: err.Error()}
 	}
 	dialer := &httpclient.Dialer{}
 	config.Timeout, config.Dial, config.Proxy = elsewhereTimeout, dialer.DialContext, dialer.Proxy
 	far, err := client.New(config, client.Options{Scheme: c.Client.Scheme()})
 	if err != nil { // the cause may quote a certificate or a key
-		return nil, &RefusedError{Reason: "UnsafeKubeconfig", Message: "the kubeconfig has an invalid certificate or key"}
+		return nil, &RefusedError{Reason: v1alpha1.ReasonUnsafeKubeconfig, Message: "the kubeconfig has an invalid certificate or key"}
 	}
 	far = AnyVersion(far)
 	return &Clusters{
@@ -39,7 +40,7 @@ func (c *Clusters) Elsewhere(kubeconfig []byte) (*Clusters, error) {
 }
 
 // Management returns the identity of this management cluster: the UID of its kube-system namespace,
-// read now. If there is no answer, it returns a NotReadyError with ReasonSilent.
+// read now. If there is no answer, it returns a NotReadyError with v1alpha1.ReasonManagementSilent.
 func (c *Clusters) Management(ctx context.Context) (types.UID, error) {
 	bounded, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
@@ -49,16 +50,13 @@ func (c *Clusters) Management(ctx context.Context) (types.UID, error) {
 		return "", ctx.Err()
 	}
 	if err != nil {
-		return "", &NotReadyError{Reason: ReasonSilent, Message: fmt.Sprintf("cannot read the identity of the management cluster at %s: %s", c.Endpoint, oneLine(err.Error()))}
+		return "", &NotReadyError{Reason: v1alpha1.ReasonManagementSilent, Message: fmt.Sprintf("cannot read the identity of the management cluster at %s: %s", c.Endpoint, oneLine(err.Error()))}
 	}
 	return system.UID, nil
 }
 
-// ReasonSilent is the reason of a NotReadyError if a management cluster gave no usable answer.
-const ReasonSilent = "ManagementSilent"
-
-// Silent reports whether an error has ReasonSilent.
+// Silent reports whether an error has v1alpha1.ReasonManagementSilent.
 func Silent(err error) bool {
 	notReady, ok := errors.AsType[*NotReadyError](err)
-	return ok && notReady.Reason == ReasonSilent
+	return ok && notReady.Reason == v1alpha1.ReasonManagementSilent
 }

@@ -15,13 +15,10 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 	words "github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/providers/capi/owners"
 )
-
-// ReasonGitOpsOwner is the reason of a RefusedError if Flux or Argo CD would recreate a cluster
-// during its deletion.
-const ReasonGitOpsOwner = "GitOpsOwner"
 
 func (c *Clusters) owners() owners.Client {
 	return owners.Client{Reader: c.Reader, Writer: c.Destroyer}
@@ -97,7 +94,7 @@ func (c *Clusters) suspendable(ctx context.Context, inc Incarnation, live *metav
 }
 
 func ownerRefusal(ref owners.Ref, inc Incarnation, format string, args ...any) *RefusedError {
-	return &RefusedError{Reason: ReasonGitOpsOwner, Message: fmt.Sprintf("%s would recreate Cluster %s during its deletion, and ", ref, inc) + fmt.Sprintf(format, args...)}
+	return &RefusedError{Reason: v1alpha1.ReasonGitOpsOwner, Message: fmt.Sprintf("%s would recreate Cluster %s during its deletion, and ", ref, inc) + fmt.Sprintf(format, args...)}
 }
 
 func ifForbidden(err error, ref owners.Ref, inc Incarnation) error {

@@ -12,6 +12,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
 var classKind = clusterv1.GroupVersion.WithKind("ClusterClass")
@@ -40,7 +42,7 @@ func (c *Clusters) classesFree(ctx context.Context, line *lineage) error {
 			return err
 		}
 		if item.Goes() || item.Abandoned() {
-			return &RefusedError{Reason: "ClassInUse", Message: fmt.Sprintf("ClusterClass %s/%s would be deleted with Cluster %s, but Cluster %s uses it. Move the class out of the plan's cluster path, and release it from this Cluster",
+			return &RefusedError{Reason: v1alpha1.ReasonClassInUse, Message: fmt.Sprintf("ClusterClass %s/%s would be deleted with Cluster %s, but Cluster %s uses it. Move the class out of the plan's cluster path, and release it from this Cluster",
 				inc.Namespace, name, inc, users[name])}
 		}
 	}

@@ -10,6 +10,8 @@ import (
 
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/secret"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
 // skew is the accepted difference between the clocks of two API servers.
@@ -21,7 +23,7 @@ func RefuseOlder(cluster Observation, health Health) error {
 	if !health.CreatedAt.Before(cluster.CreatedAt.Add(-skew)) {
 		return nil
 	}
-	return &RefusedError{Reason: "OlderCluster", Message: fmt.Sprintf(
+	return &RefusedError{Reason: v1alpha1.ReasonOlderCluster, Message: fmt.Sprintf(
 		"the kubeconfig of Cluster %s leads to another, older cluster (its kube-system namespace is from %s, the Cluster from %s); nothing was changed there. Check the manifests for an address or CA of that cluster",
 		cluster.Incarnation, health.CreatedAt.UTC().Format(time.RFC3339), cluster.CreatedAt.UTC().Format(time.RFC3339))}
 }

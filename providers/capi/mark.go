@@ -11,6 +11,8 @@ import (
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
 // kubectl, clusterctl move and restored backups copy annotations together with the object. So the
@@ -168,7 +170,7 @@ func (c *Clusters) Pin(ctx context.Context, inc Incarnation, kubeSystem types.UI
 			return unlessChanged(err, inc, "mark")
 		}
 	}
-	return &NotReadyError{Reason: "Conflict", Message: fmt.Sprintf("Cluster %s changed %d times while it was being marked", inc, attempts)}
+	return &NotReadyError{Reason: v1alpha1.ReasonConflict, Message: fmt.Sprintf("Cluster %s changed %d times while it was being marked", inc, attempts)}
 }
 
 // AllowDeletion hands a Cluster to the plan, as a user does with kubectl. It fails if the Cluster was

@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/secret"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/capi/owners"
 )
 
@@ -264,7 +265,7 @@ func (c *Clusters) MarkApplied(ctx context.Context, inc Incarnation, condition m
 			return ifGone(err, inc, "mark")
 		}
 	}
-	return &NotReadyError{Reason: "Conflict", Message: fmt.Sprintf("Cluster %s changed %d times while its condition was being set", inc, attempts)}
+	return &NotReadyError{Reason: v1alpha1.ReasonConflict, Message: fmt.Sprintf("Cluster %s changed %d times while its condition was being set", inc, attempts)}
 }
 
 func hasKey(m map[string]string, key string) bool {

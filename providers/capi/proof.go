@@ -18,6 +18,8 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/secret"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
 // maxNamespace is the maximum size of the answer with the kube-system namespace.
@@ -47,7 +49,7 @@ func (c *Clusters) prove(ctx context.Context, config *rest.Config, obs Observati
 	}
 	server, err := url.Parse(config.Host)
 	if err != nil {
-		return &RefusedError{Reason: "UnsafeKubeconfig", Message: fmt.Sprintf("%s has an invalid server URL", kubeconfigOf(obs.Incarnation))}
+		return &RefusedError{Reason: v1alpha1.ReasonUnsafeKubeconfig, Message: fmt.Sprintf("%s has an invalid server URL", kubeconfigOf(obs.Incarnation))}
 	}
 	config.Wrap(func(next http.RoundTripper) http.RoundTripper {
 		return &proof{clusters: c, inc: obs.Incarnation, want: obs.KubeSystemUID, strange: strange, base: strings.TrimSuffix(server.Path, "/"), next: next}
@@ -131,12 +133,9 @@ func (p *proof) check(ctx context.Context, got types.UID) error {
 }
 
 func (p *proof) wrong(format string, args ...any) error {
-	return &RefusedError{Reason: ReasonIdentityChanged, Message: fmt.Sprintf("%s %s; nothing was changed there. Restore the Secret, or delete it so that Cluster API recreates it",
+	return &RefusedError{Reason: v1alpha1.ReasonIdentityChanged, Message: fmt.Sprintf("%s %s; nothing was changed there. Restore the Secret, or delete it so that Cluster API recreates it",
 		kubeconfigOf(p.inc), fmt.Sprintf(format, args...))}
 }
-
-// ReasonIdentityChanged is the reason of a RefusedError if a kubeconfig leads to the wrong cluster.
-const ReasonIdentityChanged = "IdentityChanged"
 
 // misled returns the error for a cluster with another kube-system UID than before.
 func misled(inc Incarnation, want, got types.UID) error {

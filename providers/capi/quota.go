@@ -7,10 +7,9 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-)
 
-// ReasonQuota is the reason of a RefusedError if a ResourceQuota has no room for a cluster.
-const ReasonQuota = "QuotaExceeded"
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+)
 
 // HasRoom returns a RefusedError if the objects of the manifests would exceed a ResourceQuota, even
 // after a deletion. It checks the counts of objects; nothing else of a quota applies to them.
@@ -29,7 +28,7 @@ func (c *Clusters) HasRoom(ctx context.Context, m *Manifests, deletion Deletion)
 			for _, name := range []corev1.ResourceName{corev1.ResourceName("count/" + resource.String()), corev1.ResourceName(resource.String())} {
 				hard, limited := quota.Status.Hard[name]
 				if used := quota.Status.Used[name]; limited && used.Value()+more > hard.Value() {
-					return &RefusedError{Reason: ReasonQuota, Message: fmt.Sprintf("ResourceQuota %s/%s allows %d of %s, and with the new cluster there would be %d; raise the quota",
+					return &RefusedError{Reason: v1alpha1.ReasonQuotaExceeded, Message: fmt.Sprintf("ResourceQuota %s/%s allows %d of %s, and with the new cluster there would be %d; raise the quota",
 						m.Namespace, quota.Name, hard.Value(), name, used.Value()+more)}
 				}
 			}

@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/username"
 )
 
@@ -25,9 +26,6 @@ type Right struct {
 func RightTo(resource string, verbs ...string) Right {
 	return Right{schema.ParseGroupResource(resource), verbs}
 }
-
-// ReasonRights is the reason of a RefusedError if an account lacks a right that the run needs.
-const ReasonRights = "MissingRights"
 
 // Entitled returns a RefusedError if an account of Refloat on this management cluster lacks a right
 // to delete a cluster, or to create the manifests. Without manifests, it checks only the deletion.
@@ -163,5 +161,5 @@ func lacks(ctx context.Context, account client.Reader, missing []string, namespa
 	if more := len(missing) - most; more > 0 {
 		missing = append(missing[:most:most], fmt.Sprintf("%d more", more))
 	}
-	return &RefusedError{Reason: ReasonRights, Message: fmt.Sprintf("%s may not %s%s, which a run needs. Nothing was deleted. %s", name, strings.Join(missing, ", "), where, how)}
+	return &RefusedError{Reason: v1alpha1.ReasonMissingRights, Message: fmt.Sprintf("%s may not %s%s, which a run needs. Nothing was deleted. %s", name, strings.Join(missing, ", "), where, how)}
 }

@@ -7,10 +7,9 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/cluster-api/util/secret"
-)
 
-// ReasonNotRotated is the reason of a RefusedError if a new cluster would not get new keys.
-const ReasonNotRotated = "CANotRotated"
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+)
 
 // signingKeys are the purposes of the Secrets with which their holder can issue credentials for a
 // cluster. If such a Secret exists, control plane providers use it without checking who created it.
@@ -60,7 +59,7 @@ func (c *Clusters) Rotates(ctx context.Context, obs Observation, m *Manifests) e
 			return err
 		}
 		if stays {
-			return &RefusedError{Reason: ReasonNotRotated, Message: fmt.Sprintf(
+			return &RefusedError{Reason: v1alpha1.ReasonCANotRotated, Message: fmt.Sprintf(
 				"Secret %s/%s is not deleted with the Cluster, so the next one would get the same keys, although spec.cluster.ca is Rotate. If you provided these keys, set the field to Keep; otherwise delete the Secret", live.Namespace, live.Name)}
 		}
 	}

@@ -12,6 +12,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
 // markShared is the advice for an object that does not belong to one cluster.
@@ -97,7 +99,7 @@ func (c *Clusters) sharedStay(ctx context.Context, m *Manifests) error {
 			return err
 		}
 		if live != nil && live.Labels[LabelCluster] == m.Name {
-			return &RefusedError{Reason: ReasonObjectInUse, Message: fmt.Sprintf("%s (%s) is shared, but would still be deleted with Cluster %s. Release it: %s",
+			return &RefusedError{Reason: v1alpha1.ReasonObjectInUse, Message: fmt.Sprintf("%s (%s) is shared, but would still be deleted with Cluster %s. Release it: %s",
 				describe(live), src.From, m.Name, releaseCommand(strings.ToLower(keyOf(src.Object).GroupKind.String()), m.Namespace, live.Name))}
 		}
 	}

@@ -116,14 +116,14 @@ func (r *Reconciler) fail(ctx context.Context, o recovery.Observation, d recover
 		return err
 	}
 	r.work.Drop(o.Run.UID)
-	r.event(o.Run, "Failed", "%s: %s", failure.Phase, failure.Message)
+	r.event(o.Run, v1alpha1.ReasonFailed, "%s: %s", failure.Phase, failure.Message)
 	return nil
 }
 
 func (r *Reconciler) markLate(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
 	err := r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { recovery.RecordLate(run, d.Message, now) })
 	if err == nil {
-		r.event(o.Run, "CleanupLate", "%s", d.Message)
+		r.event(o.Run, v1alpha1.ReasonCleanupLate, "%s", d.Message)
 	}
 	return err
 }
@@ -151,7 +151,7 @@ func (r *Reconciler) finish(ctx context.Context, o recovery.Observation) error {
 		finished = run
 	})
 	if err == nil && recovery.ResultOf(finished) == v1alpha1.ResultSucceeded {
-		r.event(o.Run, "Succeeded", "%s of plan %s", o.Run.Spec.Operation, o.Run.Spec.PlanRef.Name)
+		r.event(o.Run, v1alpha1.ReasonSucceeded, "%s of plan %s", o.Run.Spec.Operation, o.Run.Spec.PlanRef.Name)
 	}
 	return err
 }

@@ -192,11 +192,11 @@ func (r *Reconciler) recordVerification(ctx context.Context, o recovery.Observat
 			recovery.RecordVerified(run, now)
 			return
 		}
-		failure = &v1alpha1.Failure{Phase: v1alpha1.PhaseVerify, Reason: "NotMatching", Message: report.Mismatch(v, int(run.Status.Pinned.Objects))}
+		failure = &v1alpha1.Failure{Phase: v1alpha1.PhaseVerify, Reason: v1alpha1.ReasonNotMatching, Message: report.Mismatch(v, int(run.Status.Pinned.Objects))}
 		recovery.RecordFailure(run, *failure, now)
 	})
 	if err == nil && failure != nil {
-		r.event(o.Run, "Failed", "%s: %s", failure.Phase, failure.Message)
+		r.event(o.Run, v1alpha1.ReasonFailed, "%s: %s", failure.Phase, failure.Message)
 	}
 	return err
 }

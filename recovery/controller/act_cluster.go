@@ -124,7 +124,7 @@ func (r *Reconciler) pinSystem(ctx context.Context, o recovery.Observation) erro
 		return err
 	}
 	if note := steps.OtherAuthority(o.Run, config.CAData); note != "" {
-		r.event(o.Run, "Warning", "%s", note)
+		r.event(o.Run, v1alpha1.ReasonWarning, "%s", note)
 	}
 	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, _ time.Time) {
 		run.Status.Target.KubeSystemUID = health.KubeSystemUID
@@ -142,7 +142,7 @@ func rotated(ctx context.Context, clusters *capi.Clusters, run *v1alpha1.Recover
 	if err != nil || steps.Fingerprint(certificate) != previous.CAFingerprint {
 		return err
 	}
-	return recovery.Faultf(capi.ReasonNotRotated, "the new Cluster %s/%s has the CA of the old one (SHA-256 %s), so old credentials still work; no workload was applied. Find out what writes Secret %[2]s-ca, or set spec.cluster.ca to Keep",
+	return recovery.Faultf(v1alpha1.ReasonCANotRotated, "the new Cluster %s/%s has the CA of the old one (SHA-256 %s), so old credentials still work; no workload was applied. Find out what writes Secret %[2]s-ca, or set spec.cluster.ca to Keep",
 		run.Namespace, run.Status.Target.Name, previous.CAFingerprint)
 }
 
@@ -150,7 +150,7 @@ func rotated(ctx context.Context, clusters *capi.Clusters, run *v1alpha1.Recover
 // in a drill, or one that another run created.
 func (r *Reconciler) notAnother(ctx context.Context, run *v1alpha1.RecoveryRun, system types.UID) error {
 	taken := func(whose string) error {
-		return recovery.Faultf("IdentityChanged", "the kubeconfig of Cluster %s/%s connects to %s (kube-system UID %s); nothing was written",
+		return recovery.Faultf(v1alpha1.ReasonIdentityChanged, "the kubeconfig of Cluster %s/%s connects to %s (kube-system UID %s); nothing was written",
 			run.Namespace, run.Status.Target.Name, whose, system)
 	}
 	if p := run.Status.Previous; p != nil && p.KubeSystemUID == system {
@@ -274,7 +274,7 @@ func (r *Reconciler) markApplied(ctx context.Context, o recovery.Observation) er
 		return err
 	}
 	return clusters.MarkApplied(ctx, access.Incarnation(o.Run, o.Run.Status.Target), metav1.Condition{
-		Type: v1alpha1.ConditionGitStateApplied, Status: metav1.ConditionTrue, Reason: "Verified",
+		Type: v1alpha1.ConditionGitStateApplied, Status: metav1.ConditionTrue, Reason: v1alpha1.ReasonVerified,
 		Message: fmt.Sprintf("run %s applied and verified commit %s", o.Run.Name, o.Run.Status.Pinned.Commit),
 	})
 }
@@ -308,7 +308,7 @@ func (r *Reconciler) keepCA(ctx context.Context, o recovery.Observation) error {
 func (r *Reconciler) handOverCA(ctx context.Context, o recovery.Observation) error {
 	keys, err := r.caKeys.Read(ctx, o.Run, o.Run.Status.CA)
 	if recovery.AsFault(err) != nil {
-		r.event(o.Run, "Warning", "%v", err)
+		r.event(o.Run, v1alpha1.ReasonWarning, "%v", err)
 	} else if err != nil {
 		return err
 	} else if err := r.caKeys.HandOver(ctx, o.Run, o.Plan, keys); err != nil {

@@ -127,7 +127,7 @@ func (r *Reconciler) drain(ctx context.Context, o recovery.Observation, d recove
 			return err
 		}
 		if !out.Complete {
-			r.event(o.Run, "Warning", "the drain of Cluster %s timed out while waiting for %s", recovery.Outgoing(o.Run).Name, out.Waiting)
+			r.event(o.Run, v1alpha1.ReasonWarning, "the drain of Cluster %s timed out while waiting for %s", recovery.Outgoing(o.Run).Name, out.Waiting)
 		}
 		return nil
 	}
@@ -237,7 +237,7 @@ func (r *Reconciler) resumeDrained(ctx context.Context, o recovery.Observation) 
 		return fmt.Errorf("restart the stopped workloads of Cluster %s: %w", o.Run.Status.Previous.Name, err)
 	}
 	if err != nil {
-		r.event(o.Run, "Warning", "cannot restart the stopped workloads of Cluster %s: %v", o.Run.Status.Previous.Name, err)
+		r.event(o.Run, v1alpha1.ReasonWarning, "cannot restart the stopped workloads of Cluster %s: %v", o.Run.Status.Previous.Name, err)
 	}
 	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { steps.RecordResumed(run, err, now) })
 }

@@ -25,7 +25,7 @@ func (r *Reconciler) askUnfenced(ctx context.Context, o recovery.Observation, d 
 	if err != nil {
 		return err
 	}
-	r.event(o.Run, "CouldNotFence", "%s", d.Message)
+	r.event(o.Run, v1alpha1.ReasonCouldNotFence, "%s", d.Message)
 	if call := failover.PendingCall(o.Run); call != nil {
 		r.work.Forget(work.CallKey(o.Run.UID, call)) // it is tried again while the user decides
 	}
@@ -52,7 +52,7 @@ func (r *Reconciler) createAhead(ctx context.Context, o recovery.Observation) er
 	if err == nil || errors.As(err, &deposed) || apierrors.IsConflict(err) || ctx.Err() != nil {
 		return err
 	}
-	r.event(run, "Warning", "Cluster %s is created after the old one is deleted, because it cannot be created now: %v", run.Status.Target.Name, err)
+	r.event(run, v1alpha1.ReasonWarning, "Cluster %s is created after the old one is deleted, because it cannot be created now: %v", run.Status.Target.Name, err)
 	return nil
 }
 

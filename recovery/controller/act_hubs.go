@@ -74,7 +74,7 @@ func (r *Reconciler) recordHubOutcome(ctx context.Context, o recovery.Observatio
 		return err
 	}
 	if h := d.Hub.Record(run); h.Outcome != v1alpha1.HubDone {
-		r.event(run, "Warning", "%s on hub %s did not succeed: %s", h.Step, h.Name, h.Message)
+		r.event(run, v1alpha1.ReasonWarning, "%s on hub %s did not succeed: %s", h.Step, h.Name, h.Message)
 	}
 	return nil
 }

@@ -37,10 +37,10 @@ func (r *Reconciler) suspendOwners(ctx context.Context, o recovery.Observation) 
 			return err
 		}
 		if busy && r.Clock.Since(r.work.Since(work.Key{Run: o.Run.UID, What: ref.String()})) < busyPatience {
-			return &capi.NotReadyError{Reason: "OwnerBusy", Message: ref.String() + " is suspended, but may still be applying objects"}
+			return &capi.NotReadyError{Reason: v1alpha1.ReasonOwnerBusy, Message: ref.String() + " is suspended, but may still be applying objects"}
 		}
 		all[i].Suspended = true
-		r.event(o.Run, "OwnerSuspended", "%s is suspended, so that it does not recreate Cluster %s", ref, inc.Name)
+		r.event(o.Run, v1alpha1.ReasonOwnerSuspended, "%s is suspended, so that it does not recreate Cluster %s", ref, inc.Name)
 	}
 	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, _ time.Time) { run.Status.GitOpsOwners = all })
 }
@@ -49,7 +49,7 @@ func (r *Reconciler) suspendOwners(ctx context.Context, o recovery.Observation) 
 func (r *Reconciler) resumeOwners(ctx context.Context, o recovery.Observation) error {
 	all := slices.Clone(o.Run.Status.GitOpsOwners)
 	for i, owner := range all {
-		ref, reason := recovery.OwnerRef(owner), "GitOpsOwner"
+		ref, reason := recovery.OwnerRef(owner), v1alpha1.ReasonGitOpsOwner
 		clusters, err := r.ClustersOf(ctx, o.Run, owner.Cluster)
 		if err == nil {
 			inc := capi.Incarnation{Namespace: o.Run.Namespace, Name: owner.Cluster}

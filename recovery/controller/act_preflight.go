@@ -83,7 +83,7 @@ func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation
 	}
 	r.work.Silence(o.Run.UID, false, o.Now) // an approval may take a day, and a dead cluster may come back in that time
 	for _, note := range append(f.Manifests.Notes(), f.Notes...) {
-		r.event(o.Run, "Warning", "%s", note)
+		r.event(o.Run, v1alpha1.ReasonWarning, "%s", note)
 	}
 	return nil
 }
@@ -178,7 +178,7 @@ func (r *Reconciler) recordPreview(ctx context.Context, o recovery.Observation) 
 	}
 	r.work.Forget(key)
 	for _, note := range f.Notes {
-		r.event(o.Run, "Warning", "%s", note)
+		r.event(o.Run, v1alpha1.ReasonWarning, "%s", note)
 	}
 	return nil
 }
@@ -236,7 +236,7 @@ func (r *Reconciler) recordRender(ctx context.Context, o recovery.Observation) e
 	if err != nil {
 		return err
 	}
-	r.event(o.Run, "Warning", "commit %s renders differently since Refloat restarted; the run continues with the new manifests", short(rendered.Commit))
+	r.event(o.Run, v1alpha1.ReasonWarning, "commit %s renders differently since Refloat restarted; the run continues with the new manifests", short(rendered.Commit))
 	return nil
 }
 

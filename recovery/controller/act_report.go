@@ -3,6 +3,7 @@ package controller
 import (
 	"context"
 
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/preflight"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
@@ -55,7 +56,7 @@ func (r *Reconciler) storeDetails(ctx context.Context, o recovery.Observation) (
 	}
 	r.work.Forget(key)
 	if err != nil {
-		r.event(o.Run, "Warning", "the run continues, but its report has no details of each object: %v", err)
+		r.event(o.Run, v1alpha1.ReasonWarning, "the run continues, but its report has no details of each object: %v", err)
 		return false, nil
 	}
 	return stored, nil

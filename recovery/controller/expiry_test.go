@@ -11,7 +11,6 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/certtest"
 	"github.com/refloat-dev/refloat/manifests/decay/expiry"
-	"github.com/refloat-dev/refloat/recovery"
 )
 
 // TestExpiredSecretsOfPlan checks that an expired credential of the plan is a warning, and that an expired
@@ -47,7 +46,7 @@ func TestExpiredSecretsOfPlan(t *testing.T) {
 	}
 
 	w.requestRun("run", v1alpha1.OperationTeardown)
-	if f := w.finish("run").Status.Failure; f == nil || f.Reason != recovery.ReasonUnrecoverable || !strings.Contains(f.Message, "dev-ca expired") || w.uid("dev") != inc.UID {
+	if f := w.finish("run").Status.Failure; f == nil || f.Reason != v1alpha1.ReasonUnrecoverable || !strings.Contains(f.Message, "dev-ca expired") || w.uid("dev") != inc.UID {
 		t.Errorf("failure %+v", f)
 	}
 }

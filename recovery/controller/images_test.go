@@ -18,7 +18,6 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/decay/images"
-	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/preflight"
 )
 
@@ -131,7 +130,7 @@ func TestImagesAreAskedFor(t *testing.T) {
 	registry.platforms.Store("0", "")
 	w.clock.Step(time.Hour)
 	w.requestRun("second", v1alpha1.OperationTeardown)
-	w.failsWith("second", recovery.ReasonUnrecoverable, "Images", "/web:0")
+	w.failsWith("second", v1alpha1.ReasonUnrecoverable, "Images", "/web:0")
 	registry.platforms.Store("0", "amd64")
 	expect("after the fix", 1)
 

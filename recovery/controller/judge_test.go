@@ -69,7 +69,7 @@ func TestBlockersKeepTheCluster(t *testing.T) {
 				}
 				return
 			}
-			if f == nil || f.Reason != recovery.ReasonUnrecoverable || f.Phase != v1alpha1.PhasePreflight || !strings.Contains(f.Message, "it comes too early") || !strings.Contains(f.Message, "refloat check ") {
+			if f == nil || f.Reason != v1alpha1.ReasonUnrecoverable || f.Phase != v1alpha1.PhasePreflight || !strings.Contains(f.Message, "it comes too early") || !strings.Contains(f.Message, "refloat check ") {
 				t.Errorf("failure %+v", f)
 			}
 			if w.uid("dev") != inc.UID || len(w.deletes) > 0 || len(w.drains.stopped) > 0 {
@@ -103,7 +103,7 @@ func TestFailedDrillKeepsTheCluster(t *testing.T) {
 	w.finish("drill")
 	w.engine.applyErr, w.engine.commit = nil, strings.Repeat("b", 40)
 	w.requestRun("run", v1alpha1.OperationRebuild)
-	if f := w.finish("run").Status.Failure; f == nil || f.Reason != recovery.ReasonUnrecoverable || !strings.Contains(f.Message, "run drill could not bring up commit aaaaaaaaaaaa") || !strings.Contains(f.Message, "never became ready") {
+	if f := w.finish("run").Status.Failure; f == nil || f.Reason != v1alpha1.ReasonUnrecoverable || !strings.Contains(f.Message, "run drill could not bring up commit aaaaaaaaaaaa") || !strings.Contains(f.Message, "never became ready") {
 		t.Errorf("failure %+v", f)
 	}
 	w.requestRun("again", v1alpha1.OperationDrill)
@@ -130,7 +130,7 @@ func TestFailingDrillKeepsTheCluster(t *testing.T) {
 		w.step("run")
 		return w.run("run").Status.FinishedAt != nil
 	})
-	if f := w.run("run").Status.Failure; f == nil || f.Reason != recovery.ReasonUnrecoverable || !strings.Contains(f.Message, "run drill could not bring up commit") {
+	if f := w.run("run").Status.Failure; f == nil || f.Reason != v1alpha1.ReasonUnrecoverable || !strings.Contains(f.Message, "run drill could not bring up commit") {
 		t.Errorf("failure %+v", f)
 	}
 }

@@ -19,7 +19,6 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/providers/capi/fake"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/recoverability"
 )
 
@@ -100,9 +99,9 @@ func TestReferenceToAnotherCluster(t *testing.T) {
 
 	w.engine.sources = nil
 	w.edit("dev", func(c *clusterv1.Cluster) { c.Spec.ControlPlaneRef.Name = "prod" })
-	w.refusedBoth("plan", v1alpha1.OperationTeardown, capi.ReasonNotOwned, "it belongs to Cluster prod")
+	w.refusedBoth("plan", v1alpha1.OperationTeardown, v1alpha1.ReasonNotOwned, "it belongs to Cluster prod")
 	w.requestRun("over", v1alpha1.OperationFailover)
-	if run := w.turnedDown("over", capi.ReasonNotOwned); run.Status.Failover.Epoch != 0 {
+	if run := w.turnedDown("over", v1alpha1.ReasonNotOwned); run.Status.Failover.Epoch != 0 {
 		t.Error("the failover began")
 	}
 }
@@ -139,7 +138,7 @@ func TestProofRightBeforeTheDeletion(t *testing.T) {
 		}
 		return nil
 	}
-	if deleted := w.report(w.turnedDown("run", capi.ReasonNotOwned)).Deleted; len(deleted) > 0 {
+	if deleted := w.report(w.turnedDown("run", v1alpha1.ReasonNotOwned)).Deleted; len(deleted) > 0 {
 		t.Errorf("the report lists %v as deleted", deleted)
 	}
 }
@@ -161,7 +160,7 @@ func TestRecordsOutliveThePlan(t *testing.T) {
 	w.must(w.store.Store.Delete(t.Context(), old))
 	w.must(w.store.Store.Create(t.Context(), &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "plan"}, Spec: old.Spec}))
 	w.requestRun("down", v1alpha1.OperationTeardown)
-	w.turnedDown("down", gates.ReasonDuplicateRun)
+	w.turnedDown("down", v1alpha1.ReasonDuplicateRun)
 
 	w.requestRun("over", v1alpha1.OperationFailover)
 	w.succeeds("over")
@@ -263,13 +262,13 @@ func TestQuotaHasRoomForTheNextCluster(t *testing.T) {
 	}
 	quota := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "clusters"}, Status: corev1.ResourceQuotaStatus{Hard: clusters(1), Used: clusters(2)}}
 	w.must(w.store.Store.Create(t.Context(), quota))
-	w.refusedBoth("plan", v1alpha1.OperationTeardown, recovery.ReasonUnrecoverable, "raise the quota")
-	w.refusedBoth("plan", v1alpha1.OperationRebuild, capi.ReasonQuota, "allows 1 of count/clusters.cluster.x-k8s.io, and with the new cluster there would be 2")
+	w.refusedBoth("plan", v1alpha1.OperationTeardown, v1alpha1.ReasonUnrecoverable, "raise the quota")
+	w.refusedBoth("plan", v1alpha1.OperationRebuild, v1alpha1.ReasonQuotaExceeded, "allows 1 of count/clusters.cluster.x-k8s.io, and with the new cluster there would be 2")
 
 	quota.Status.Used = clusters(1)
 	w.must(w.store.Store.Update(t.Context(), quota))
 	w.requestRun("drill", v1alpha1.OperationDrill)
-	w.turnedDown("drill", capi.ReasonQuota)
+	w.turnedDown("drill", v1alpha1.ReasonQuotaExceeded)
 	w.requestRun("full", v1alpha1.OperationRebuild)
 	w.succeeds("full")
 }
@@ -315,7 +314,7 @@ func TestRotate(t *testing.T) {
 	planted := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "dev-ca"}, Data: map[string][]byte{"tls.crt": config.CAData, "tls.key": []byte("planted")}}
 	held := planted.DeepCopy()
 	w.must(w.store.Store.Create(t.Context(), held))
-	w.refusedBoth("plan", v1alpha1.OperationTeardown, capi.ReasonNotRotated, "Secret fleet/dev-ca is not deleted with the Cluster")
+	w.refusedBoth("plan", v1alpha1.OperationTeardown, v1alpha1.ReasonCANotRotated, "Secret fleet/dev-ca is not deleted with the Cluster")
 
 	// Now it goes with the Cluster, but something writes it again.
 	held.OwnerReferences = []metav1.OwnerReference{{APIVersion: clusterv1.GroupVersion.String(), Kind: "Cluster", Name: "dev", UID: old.UID}}
@@ -324,7 +323,7 @@ func TestRotate(t *testing.T) {
 	w.requestRun("run", v1alpha1.OperationRebuild)
 	w.stopIn("run", v1alpha1.PhaseProvision)
 	w.must(w.store.Store.Create(t.Context(), planted))
-	w.failsWith("run", capi.ReasonNotRotated, "has the CA of the old one")
+	w.failsWith("run", v1alpha1.ReasonCANotRotated, "has the CA of the old one")
 }
 
 // TestCheckWarnsOfARefusedDrill has a commit that only the drill profile refuses.

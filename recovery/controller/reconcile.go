@@ -190,7 +190,7 @@ func (r *Reconciler) wait(ctx context.Context, o recovery.Observation, d recover
 		return ctrl.Result{}, fmt.Errorf("update the status of run %s: %w", run.Name, err)
 	}
 	if told := o.Run.Status.Waiting; o.Cluster.Blocker != "" && (told == nil || !strings.Contains(told.For, o.Cluster.Blocker)) {
-		r.event(run, "DeletionBlocked", "the deletion of Cluster %s is blocked by %s", o.Cluster.Name, o.Cluster.Blocker)
+		r.event(run, v1alpha1.ReasonDeletionBlocked, "the deletion of Cluster %s is blocked by %s", o.Cluster.Name, o.Cluster.Blocker)
 	}
 	return ctrl.Result{RequeueAfter: again}, nil
 }
@@ -234,19 +234,19 @@ func (r *Reconciler) announce(before, after *v1alpha1.RecoveryRun) {
 	switch {
 	case was != nil && (is == nil || is.Name != was.Name):
 		ended := after.Status.Phases[len(before.Status.Phases)-1]
-		r.event(after, "PhaseFinished", "%s: %s", ended.Name, ended.Message)
+		r.event(after, v1alpha1.ReasonPhaseFinished, "%s: %s", ended.Name, ended.Message)
 	case was == nil && is == nil:
 		return
 	}
 	if is != nil && (was == nil || is.Name != was.Name) {
-		r.event(after, "PhaseStarted", "%s", is.Name)
+		r.event(after, v1alpha1.ReasonPhaseStarted, "%s", is.Name)
 	}
 }
 
 func (r *Reconciler) event(run *v1alpha1.RecoveryRun, reason, format string, args ...any) {
 	kind := corev1.EventTypeNormal
 	switch reason {
-	case "Failed", "CouldNotFence", "Warning", "CleanupLate", "DeletionBlocked":
+	case v1alpha1.ReasonFailed, v1alpha1.ReasonCouldNotFence, v1alpha1.ReasonWarning, v1alpha1.ReasonCleanupLate, v1alpha1.ReasonDeletionBlocked:
 		kind = corev1.EventTypeWarning
 	}
 	note := fmt.Sprintf(format, args...)

@@ -124,7 +124,7 @@ func (r *Registrar) guard(ctx context.Context) (cluster capi.Observation, err er
 		return cluster, err
 	}
 	if len(busy) > 0 {
-		return cluster, recovery.Faultf("RunInProgress", "run %s is working on the cluster. Wait for it: refloat run watch %[1]s", busy[0].Name)
+		return cluster, recovery.Faultf(v1alpha1.ReasonRunInProgress, "run %s is working on the cluster. Wait for it: refloat run watch %[1]s", busy[0].Name)
 	}
 	clusters, err := r.access.ManagementOf(ctx, r.plan)
 	if err != nil {
@@ -132,7 +132,7 @@ func (r *Registrar) guard(ctx context.Context) (cluster capi.Observation, err er
 	}
 	cluster, err = clusters.Observe(ctx, r.plan.Namespace, r.plan.Spec.Cluster.Name)
 	if err == nil && (!cluster.Exists || cluster.UID != r.cluster.UID || !cluster.DeletingSince.IsZero()) {
-		err = recovery.Faultf("ClusterDeleted", "Cluster %s was deleted or replaced in the meantime", r.cluster)
+		err = recovery.Faultf(v1alpha1.ReasonClusterDeleted, "Cluster %s was deleted or replaced in the meantime", r.cluster)
 	}
 	return cluster, err
 }

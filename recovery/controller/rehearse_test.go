@@ -11,7 +11,6 @@ import (
 	"github.com/refloat-dev/refloat/internal/helper"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"
-	"github.com/refloat-dev/refloat/recovery"
 )
 
 // TestRefusedObjectsKeepTheCluster checks that a run does not delete a cluster if the API server of
@@ -27,7 +26,7 @@ func TestRefusedObjectsKeepTheCluster(t *testing.T) {
 			}}
 			w.requestRun("run", operation)
 			f := w.finish("run").Status.Failure
-			if f == nil || f.Reason != recovery.ReasonUnrecoverable || !strings.Contains(f.Message, "Pod shop/web (state/a.yaml:3) cannot be created") {
+			if f == nil || f.Reason != v1alpha1.ReasonUnrecoverable || !strings.Contains(f.Message, "Pod shop/web (state/a.yaml:3) cannot be created") {
 				t.Errorf("failure %+v", f)
 			}
 			if w.uid("dev") != inc.UID || len(w.deletes) > 0 {

@@ -10,7 +10,6 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/gates"
 )
 
 // turnedDown drives a run to its end and checks that it failed before it touched anything.
@@ -49,7 +48,7 @@ func TestCreatedAgain(t *testing.T) {
 		w.must(w.store.Store.Delete(t.Context(), &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "march-report"}})) // as the garbage collector does
 		w.clock.Step(48 * time.Hour)
 		w.requestRun("march", v1alpha1.OperationRebuild)
-		if run := w.turnedDown("march", gates.ReasonDuplicateRun); !strings.Contains(run.Status.Failure.Message, "another name") {
+		if run := w.turnedDown("march", v1alpha1.ReasonDuplicateRun); !strings.Contains(run.Status.Failure.Message, "another name") {
 			t.Errorf("it does not say what to do: %s", run.Status.Failure.Message)
 		}
 	}
@@ -80,7 +79,7 @@ func TestRestoredRun(t *testing.T) {
 	restored.Name, restored.UID, restored.ResourceVersion, restored.Finalizers = "restored", "", "", nil
 	restored.Status = v1alpha1.RecoveryRunStatus{}
 	w.must(w.store.Store.Create(t.Context(), restored))
-	w.turnedDown("restored", gates.ReasonDuplicateRun)
+	w.turnedDown("restored", v1alpha1.ReasonDuplicateRun)
 }
 
 // TestSecondRebuild requests a rebuild twice: while the first one is running, and when it has just
@@ -132,7 +131,7 @@ func TestCreatedAgainFarAway(t *testing.T) {
 		_ = w.reconcile("march") // the message says that the management cluster does not answer
 	}
 	w.lost = false
-	w.turnedDown("march", gates.ReasonDuplicateRun)
+	w.turnedDown("march", v1alpha1.ReasonDuplicateRun)
 }
 
 // TestPlanDeletedBeforeTheChecks checks that a run fails if its plan is gone, because it is then

@@ -30,7 +30,7 @@ func TestRunFromGitAfterRestore(t *testing.T) {
 	}
 
 	apply("march", nil)
-	if run := w.turnedDown("march", gates.ReasonDuplicateRun); !gates.Remembers(w.clusterRecord("dev"), run) {
+	if run := w.turnedDown("march", v1alpha1.ReasonDuplicateRun); !gates.Remembers(w.clusterRecord("dev"), run) {
 		t.Error("the run can come back when the annotation of the restore is removed")
 	}
 	apply("june", map[string]string{gates.AnnotationAfterRestore: string(w.planNow().UID)})

@@ -40,7 +40,7 @@ func TestOldSideLivesAgain(t *testing.T) {
 		old.SetDown(false)
 		w.until(name, "it to answer again", gates.HoldsBack)
 		tried = len(w.posts)
-		w.failsWith(name, recovery.ReasonLivesAgain, "its API server answers", "undo it (refloat failover back plan)")
+		w.failsWith(name, v1alpha1.ReasonLivesAgain, "its API server answers", "undo it (refloat failover back plan)")
 		if len(w.posts) != tried || len(w.deletes) > 0 {
 			t.Errorf("%d attempts to stop a cluster that lives, deleted %v", len(w.posts)-tried, w.deletes)
 		}
@@ -79,7 +79,7 @@ func TestAnswersWithoutNodes(t *testing.T) {
 		t.Errorf("after two minutes: %+v, %d attempts", run.Status.Failure, len(w.posts)-tried)
 	}
 	old.SetNodes(1)
-	w.failsWith("over", recovery.ReasonLivesAgain)
+	w.failsWith("over", v1alpha1.ReasonLivesAgain)
 }
 
 // TestRegionReturns checks that a lost region, including its management cluster, is not powered off
@@ -100,6 +100,6 @@ func TestRegionReturns(t *testing.T) {
 	w.lost = false
 	w.until("over", "an answer", gates.HoldsBack)
 	w.hook = nil
-	w.failsWith("over", recovery.ReasonLivesAgain)
+	w.failsWith("over", v1alpha1.ReasonLivesAgain)
 	w.at("", "dev")
 }

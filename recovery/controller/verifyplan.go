@@ -60,7 +60,7 @@ func VerifyPlan(ctx context.Context, c client.Client, o VerifyOptions) (*engine.
 		return nil, err
 	}
 	if m.Rendered.Digest != run.Status.Pinned.RenderDigest {
-		return nil, recovery.Faultf("RenderChanged", "commit %s renders differently than when run %s applied it; rebuild with this version of Refloat first", run.Status.Pinned.Commit, run.Name)
+		return nil, recovery.Faultf(v1alpha1.ReasonRenderChanged, "commit %s renders differently than when run %s applied it; rebuild with this version of Refloat first", run.Status.Pinned.Commit, run.Name)
 	}
 	settings, err := m.VerifySettings(ctx, a, run, run.Status.Target.Name, false)
 	if err != nil {

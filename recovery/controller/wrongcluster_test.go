@@ -140,7 +140,7 @@ func TestRebuildOfADeadCluster(t *testing.T) {
 		w.plan(nil)
 		w.known()
 		w.ungraceful("run")
-		w.failsWith("run", recovery.ReasonLivesAgain, "its API server answers")
+		w.failsWith("run", v1alpha1.ReasonLivesAgain, "its API server answers")
 		if len(w.deletes) != 0 {
 			t.Errorf("%d deletions", len(w.deletes))
 		}
@@ -153,7 +153,7 @@ func TestRebuildOfADeadCluster(t *testing.T) {
 		lost.Data = nil // the fake would create a deleted Secret again
 		w.must(w.store.Store.Update(t.Context(), lost))
 		w.ungraceful("run")
-		w.failsWith("run", recovery.ReasonLivesAgain, "answers")
+		w.failsWith("run", v1alpha1.ReasonLivesAgain, "answers")
 		w.requestRun("plain", v1alpha1.OperationRebuild) // it answers, so what it holds counts
 		w.failsWith("plain", "LossUnknown", "answers")
 		if len(w.deletes) != 0 {
@@ -189,7 +189,7 @@ func TestRebuildOfADeadCluster(t *testing.T) {
 			return nil
 		}
 		w.ungraceful("run")
-		w.failsWith("run", recovery.ReasonLivesAgain, "its API server answers")
+		w.failsWith("run", v1alpha1.ReasonLivesAgain, "its API server answers")
 		if len(w.deletes) != 0 {
 			t.Errorf("%d deletions", len(w.deletes))
 		}

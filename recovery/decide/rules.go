@@ -114,9 +114,9 @@ func pointless(o recovery.Observation) *recovery.Fault {
 	run := o.Run
 	switch {
 	case o.Plan == nil:
-		return recovery.Faultf("PlanNotFound", "RecoveryPlan %s/%s does not exist; create it, then start another run", run.Namespace, run.Spec.PlanRef.Name)
+		return recovery.Faultf(v1alpha1.ReasonPlanNotFound, "RecoveryPlan %s/%s does not exist; create it, then start another run", run.Namespace, run.Spec.PlanRef.Name)
 	case o.Unwanted != "":
-		return recovery.Faultf("Withdrawn", "schedule %s, which requested the run, %s; nothing was done", run.Spec.Schedule.Name, o.Unwanted)
+		return recovery.Faultf(v1alpha1.ReasonWithdrawn, "schedule %s, which requested the run, %s; nothing was done", run.Spec.Schedule.Name, o.Unwanted)
 	case !run.CreationTimestamp.IsZero() && !o.Now.Add(o.ClocksDiffer).Before(latestStart(run)):
 		return notStarted(o)
 	case o.PutOff != "":
@@ -128,7 +128,7 @@ func pointless(o recovery.Observation) *recovery.Fault {
 		}
 	}
 	if plan, cluster := failover.ConfirmedCluster(o); run.Spec.Cluster != "" && run.Spec.Cluster != cluster {
-		return recovery.Faultf("PlanChanged", "plan %s is now for cluster %s, but the run was requested for %s; nothing was deleted. Start another run",
+		return recovery.Faultf(v1alpha1.ReasonPlanChanged, "plan %s is now for cluster %s, but the run was requested for %s; nothing was deleted. Start another run",
 			plan, cluster, run.Spec.Cluster)
 	}
 	return failover.Pointless(o)
@@ -195,7 +195,7 @@ func markedAhead(o recovery.Observation) int64 {
 func NextEpoch(o recovery.Observation) int64 { return max(o.Run.Status.Epoch, markedAhead(o)) + 1 }
 
 func lockUnreadable(o recovery.Observation) *recovery.Fault {
-	return recovery.Faultf("LockUnreadable", "Lease %s has a holder but no annotation that names its run, probably because it was edited; delete it when no run works on the cluster, then start another run", o.Lock.Holder)
+	return recovery.Faultf(v1alpha1.ReasonLockUnreadable, "Lease %s has a holder but no annotation that names its run, probably because it was edited; delete it when no run works on the cluster, then start another run", o.Lock.Holder)
 }
 
 func whenLockLost(o recovery.Observation) *recovery.Decision {
@@ -209,7 +209,7 @@ func whenLockLost(o recovery.Observation) *recovery.Decision {
 		d := recovery.Failed(o, lockUnreadable(o))
 		return &d
 	case recovery.LockTaken:
-		d := recovery.Failed(o, recovery.Faultf("LockLost", "run %s took the lock of cluster %s, probably because the Lease was edited or deleted", o.Lock.Holder, o.Run.Status.Pinned.Plan.Cluster.Name))
+		d := recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonLockLost, "run %s took the lock of cluster %s, probably because the Lease was edited or deleted", o.Lock.Holder, o.Run.Status.Pinned.Plan.Cluster.Name))
 		return &d
 	}
 	return nil
@@ -219,7 +219,7 @@ func whenDeleted(o recovery.Observation) *recovery.Decision {
 	if o.Run.DeletionTimestamp == nil || o.Run.Status.Failure != nil || recovery.CleaningUp(o.Run) {
 		return nil
 	}
-	d := recovery.Failed(o, recovery.Faultf("RunDeleted", "the run was deleted"))
+	d := recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonRunDeleted, "the run was deleted"))
 	return &d
 }
 
@@ -227,7 +227,7 @@ func whenDeleted(o recovery.Observation) *recovery.Decision {
 // confused a drill's cluster with the live one and would delete that, so a user has to check first.
 func Mistaken(f *v1alpha1.Failure) bool {
 	switch f.Reason {
-	case "OlderCluster", "IdentityChanged", "ManagementCluster":
+	case v1alpha1.ReasonOlderCluster, v1alpha1.ReasonIdentityChanged, v1alpha1.ReasonManagementCluster:
 		return f.Phase != v1alpha1.PhasePreflight
 	}
 	return false
@@ -283,7 +283,7 @@ func WhenLate(o recovery.Observation, d recovery.Decision) *recovery.Decision {
 	if o.Run.Status.Waiting != nil {
 		waited = o.Run.Status.Waiting.For
 	}
-	fault := recovery.Faultf("TimedOut", "%s did not end within %s; it waited for %s", current.Name, text.Duration(deadline.Sub(current.StartedAt.Time).Round(time.Second)), waited)
+	fault := recovery.Faultf(v1alpha1.ReasonTimedOut, "%s did not end within %s; it waited for %s", current.Name, text.Duration(deadline.Sub(current.StartedAt.Time).Round(time.Second)), waited)
 	if !CleanupPending(o) {
 		late := recovery.Failed(o, fault)
 		return &late

@@ -19,7 +19,7 @@ func whenCancelled(o recovery.Observation) *recovery.Decision {
 	if run.Spec.Cancel == nil || !Cancellable(run) {
 		return nil
 	}
-	fault := recovery.Faultf("Cancelled", "the run was cancelled: %s", text.Shorten(run.Spec.Cancel.Reason, recovery.MaxWaiting))
+	fault := recovery.Faultf(v1alpha1.ReasonCancelled, "the run was cancelled: %s", text.Shorten(run.Spec.Cancel.Reason, recovery.MaxWaiting))
 	if p := run.Status.Previous; p != nil && p.DeleteRequestedAt != nil {
 		fault.Message += "; " + describePrevious(o, p)
 	}
@@ -60,7 +60,7 @@ func whenSuspended(o recovery.Observation) *recovery.Decision {
 	case tearing(run) && gates.DrainInterrupted(run):
 		return &recovery.Decision{Action: recovery.ResumeDrained} // users may keep working there for days
 	case !run.Spec.Suspend && tearing(run) && leftDown(o):
-		d := recovery.Failed(o, recovery.Faultf("DrainInterrupted", "the run was suspended after the drain of Cluster %s began, so data loss is unknown; nothing was deleted. %s",
+		d := recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonDrainInterrupted, "the run was suspended after the drain of Cluster %s began, so data loss is unknown; nothing was deleted. %s",
 			run.Status.Previous.Name, run.Status.Previous.Drain.Message))
 		return &d
 	case !run.Spec.Suspend || over:

@@ -21,7 +21,7 @@ func Unobserved(o recovery.Observation, waiting string) recovery.Decision {
 		return *d
 	}
 	if current := recovery.Current(o.Run); current != nil && current.Name == v1alpha1.PhaseRegister && o.UnobservedFor >= registerPatience {
-		return recovery.Failed(o, recovery.Faultf("TimedOut", "Register waited %s for %s", text.Duration(registerPatience), waiting))
+		return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonTimedOut, "Register waited %s for %s", text.Duration(registerPatience), waiting))
 	}
 	return recovery.Decision{Action: recovery.Wait, Waiting: waiting}
 }

@@ -10,22 +10,13 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
-// Reasons of conditions that other code checks.
-const (
-	ReasonBreakerOpen      = "BreakerOpen"
-	ReasonSeenAlive        = "SeenAlive"
-	noSecondOpinion        = "NoSecondOpinion"
-	reasonManagementSilent = "ManagementSilent"
-	reasonSuspected        = "Suspected"
-)
-
 // BehindBreaker reports whether the signals of a policy fail while its breaker is open. The policy
 // records no outage then, although many clusters may be dead. It is false while a hold or another
 // barrier applies, because an outage would not count with a closed breaker either.
 func BehindBreaker(policy *v1alpha1.FailoverPolicy) bool {
 	cluster := meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionClusterHealthy)
 	armed := meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionArmed)
-	return cluster != nil && cluster.Reason == reasonSuspected && armed != nil && armed.Reason == ReasonBreakerOpen
+	return cluster != nil && cluster.Reason == v1alpha1.ReasonSuspected && armed != nil && armed.Reason == v1alpha1.ReasonBreakerOpen
 }
 
 // healthy returns the ClusterHealthy condition.
@@ -35,22 +26,22 @@ func healthy(o Observation, v Verdict) metav1.Condition {
 	case o.Problem != "":
 		c.Reason, c.Message = o.ProblemReason, o.Problem
 	case o.Policy.Spec.Suspend:
-		c.Reason, c.Message = "Suspended", "the policy is suspended; nothing is probed"
+		c.Reason, c.Message = v1alpha1.ReasonSuspended, "the policy is suspended; nothing is probed"
 	case o.Unreadable != "":
-		c.Reason, c.Message = reasonManagementSilent, o.Unreadable
+		c.Reason, c.Message = v1alpha1.ReasonManagementSilent, o.Unreadable
 	case o.Cluster == "":
-		c.Reason, c.Message = "NoCluster", "the cluster does not exist"
+		c.Reason, c.Message = v1alpha1.ReasonNoCluster, "the cluster does not exist"
 	case Current(o.Policy) != nil:
-		c.Status, c.Reason, c.Message = metav1.ConditionFalse, "Dead", Told(o.Samples)
+		c.Status, c.Reason, c.Message = metav1.ConditionFalse, v1alpha1.ReasonDead, Told(o.Samples)
 	case v.Alive:
-		c.Status, c.Reason, c.Message = metav1.ConditionTrue, "Alive", "enough signals are healthy"
+		c.Status, c.Reason, c.Message = metav1.ConditionTrue, v1alpha1.ReasonAlive, "enough signals are healthy"
 	case v.Dead && o.Barrier.Reason != "" && !o.Breaker.Since.IsZero():
 		// Armed names only the breaker then, and a suspected cluster behind it would page.
 		c.Reason, c.Message = o.Barrier.Reason, o.Barrier.Message
 	case v.Dead:
-		c.Reason, c.Message = reasonSuspected, Told(o.Samples)
+		c.Reason, c.Message = v1alpha1.ReasonSuspected, Told(o.Samples)
 	default:
-		c.Reason, c.Message = "Unknown", Told(o.Samples)
+		c.Reason, c.Message = v1alpha1.ReasonUnknown, Told(o.Samples)
 	}
 	return c
 }
@@ -66,9 +57,9 @@ func armed(o Observation, outage *v1alpha1.Outage, sick bool) metav1.Condition {
 	switch {
 	case c.Reason != "":
 	case o.Now.Before(cooledDown(o)):
-		c.Reason, c.Message = "CoolingDown", fmt.Sprintf("the policy started a run recently; the next one can start at %s", cooledDown(o).UTC().Format(time.RFC3339))
+		c.Reason, c.Message = v1alpha1.ReasonCoolingDown, fmt.Sprintf("the policy started a run recently; the next one can start at %s", cooledDown(o).UTC().Format(time.RFC3339))
 	default:
-		c.Status, c.Reason, c.Message = metav1.ConditionTrue, "Watching", "an outage starts a run"
+		c.Status, c.Reason, c.Message = metav1.ConditionTrue, v1alpha1.ReasonWatching, "an outage starts a run"
 	}
 	return c
 }
@@ -81,19 +72,19 @@ func disarmed(o Observation, sick bool) (reason, message string) {
 	case o.Problem != "":
 		return o.ProblemReason, o.Problem
 	case o.Policy.Spec.Suspend:
-		return "Suspended", "the policy is suspended"
+		return v1alpha1.ReasonSuspended, "the policy is suspended"
 	case o.Unreadable != "":
-		return reasonManagementSilent, o.Unreadable
+		return v1alpha1.ReasonManagementSilent, o.Unreadable
 	case o.Cluster == "":
-		return "NoCluster", "the cluster does not exist"
+		return v1alpha1.ReasonNoCluster, "the cluster does not exist"
 	case !o.Breaker.Since.IsZero():
-		return ReasonBreakerOpen, o.Breaker.Why
+		return v1alpha1.ReasonBreakerOpen, o.Breaker.Why
 	case sick && alive != "":
-		return ReasonSeenAlive, fmt.Sprintf("%s reports that the cluster is alive, so only the connection from this controller is broken", alive)
+		return v1alpha1.ReasonSeenAlive, fmt.Sprintf("%s reports that the cluster is alive, so only the connection from this controller is broken", alive)
 	case o.Barrier.Reason != "":
 		return o.Barrier.Reason, o.Barrier.Message
 	case sick && o.Breaker.Unsure:
-		return "FleetUnknown", o.Breaker.Why
+		return v1alpha1.ReasonFleetUnknown, o.Breaker.Why
 	}
 	return "", ""
 }
@@ -108,15 +99,15 @@ func spent(o Observation, outage *v1alpha1.Outage) (reason, message string) {
 	_, dead := sightings(o.Sightings)
 	switch {
 	case o.Run != nil && o.Run.Finished && (o.Run.Cancelled || o.Run.Gone):
-		return "CalledOff", fmt.Sprintf("run %s was cancelled or deleted, so no more runs are started for this outage", o.Run.Name)
+		return v1alpha1.ReasonCalledOff, fmt.Sprintf("run %s was cancelled or deleted, so no more runs are started for this outage", o.Run.Name)
 	case o.Run != nil && !o.Run.Finished && o.Run.AwaitsApproval:
-		return "AwaitingApproval", fmt.Sprintf("run %s is waiting for approval: refloat run approve %[1]s", o.Run.Name)
+		return v1alpha1.ReasonAwaitingApproval, fmt.Sprintf("run %s is waiting for approval: refloat run approve %[1]s", o.Run.Name)
 	case o.Run != nil && !o.Run.Finished:
-		return "RunInProgress", fmt.Sprintf("run %s is in progress for this outage", o.Run.Name)
+		return v1alpha1.ReasonRunInProgress, fmt.Sprintf("run %s is in progress for this outage", o.Run.Name)
 	case outage.Attempts >= attempts:
-		return "AttemptsUsedUp", fmt.Sprintf("%d runs were started for this outage, which is the maximum (spec.maxAttempts); continue manually", outage.Attempts)
+		return v1alpha1.ReasonAttemptsUsedUp, fmt.Sprintf("%d runs were started for this outage, which is the maximum (spec.maxAttempts); continue manually", outage.Attempts)
 	case o.Policy.Spec.Mode == v1alpha1.FailoverAutomatic && len(o.Sightings) > 0 && dead == "":
-		return noSecondOpinion, "no observer reports that the cluster is dead, which spec.mode Automatic requires"
+		return v1alpha1.ReasonNoSecondOpinion, "no observer reports that the cluster is dead, which spec.mode Automatic requires"
 	}
 	return "", ""
 }

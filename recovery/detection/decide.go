@@ -145,7 +145,7 @@ func Current(policy *v1alpha1.FailoverPolicy) *v1alpha1.Outage {
 // watching decides when there is no outage.
 func watching(o Observation, v Verdict, d Decision) Decision {
 	d.Armed = armed(o, nil, v.Dead)
-	if d.Armed.Reason == ReasonSeenAlive {
+	if d.Armed.Reason == v1alpha1.ReasonSeenAlive {
 		d.Again = deadline.Earlier(d.Again, o.Now.Add(SightingLook))
 		return d
 	}
@@ -198,7 +198,7 @@ func during(o Observation, outage *v1alpha1.Outage, v Verdict, d Decision) Decis
 // looksOn reports whether observers and the breaker must be checked again soon: while an observer
 // blocks the run, and during a run, which reads their result right before it deletes the cluster.
 func looksOn(o Observation, armed string) bool {
-	return armed == ReasonSeenAlive || armed == noSecondOpinion || o.Run != nil && !o.Run.Finished
+	return armed == v1alpha1.ReasonSeenAlive || armed == v1alpha1.ReasonNoSecondOpinion || o.Run != nil && !o.Run.Finished
 }
 
 // isOver returns why an outage is over; empty when it is not.

@@ -183,7 +183,7 @@ func TestBehindBreaker(t *testing.T) {
 				t.Errorf("%v with cluster %s; want %v, %s", got, d.Healthy.Reason, c.want, c.cluster)
 			}
 			// Runs and a restarted controller read the state of the breaker there.
-			if open := d.Armed.Reason == detection.ReasonBreakerOpen; open != c.open {
+			if open := d.Armed.Reason == v1alpha1.ReasonBreakerOpen; open != c.open {
 				t.Errorf("armed: %s", d.Armed.Reason)
 			}
 		})

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/gitops"
@@ -37,7 +38,7 @@ func Drilled(state *gitops.Result, request RenderRequest, cluster []capi.Source)
 	result, err := drill.Apply(state.Objects, state.Units, o)
 	var refused *drill.RefusedError
 	if errors.As(err, &refused) {
-		return nil, recovery.Faultf("DrillRefused", "%v", refused)
+		return nil, recovery.Faultf(v1alpha1.ReasonDrillRefused, "%v", refused)
 	}
 	if err != nil {
 		return nil, err

@@ -81,24 +81,24 @@ func (e *engine) Render(ctx context.Context, request RenderRequest) (*Rendered, 
 	var unreachable *manifests.UnreachableError
 	if errors.As(err, &unreachable) && strings.HasPrefix(src.URL, "file:") && len(src.Mirrors) == 0 {
 		// A missing local directory does not reappear by itself.
-		return nil, recovery.Faultf("RepositoryUnusable", "%v", err)
+		return nil, recovery.Faultf(v1alpha1.ReasonRepositoryUnusable, "%v", err)
 	}
 	if err != nil {
-		return nil, InputFault("RepositoryUnusable", err)
+		return nil, InputFault(v1alpha1.ReasonRepositoryUnusable, err)
 	}
 	at := fmt.Sprintf("commit %.12s: ", snapshot.Commit)
 	cluster, err := RenderCluster(ctx, snapshot, request, e.expandOptions(request, ""))
 	if err != nil {
-		return nil, InputFault("ClusterManifestsInvalid", fmt.Errorf("%s%w", at, err))
+		return nil, InputFault(v1alpha1.ReasonClusterManifestsInvalid, fmt.Errorf("%s%w", at, err))
 	}
 	made := cluster.Objects
 	directories, digest, err := e.directories(ctx, snapshot, request, cluster.digest)
 	if err != nil {
-		return nil, InputFault("SwitchInvalid", fmt.Errorf("%s%w", at, err))
+		return nil, InputFault(v1alpha1.ReasonSwitchInvalid, fmt.Errorf("%s%w", at, err))
 	}
 	expanded, err := e.expand(ctx, snapshot, request, capi.KubernetesVersion(made))
 	if err != nil {
-		return nil, InputFault("StateInvalid", fmt.Errorf("%s%w", at, err))
+		return nil, InputFault(v1alpha1.ReasonStateInvalid, fmt.Errorf("%s%w", at, err))
 	}
 	state := new(*expanded) // other runs may share expanded, so only the copy may change
 	state.Warnings = slices.Clip(state.Warnings)
@@ -113,7 +113,7 @@ func (e *engine) Render(ctx context.Context, request RenderRequest) (*Rendered, 
 	state.Objects = manifests.Optional(state.Objects, request.Optional)
 	graph, err := order.Build(state.Objects, orderOptions(request.BootstrapSecretNamespaces, request.KnownKinds, state.Units, false))
 	if err != nil {
-		return nil, InputFault("StateInvalid", fmt.Errorf("%s%w", at, state.Private.ScrubError(err)))
+		return nil, InputFault(v1alpha1.ReasonStateInvalid, fmt.Errorf("%s%w", at, state.Private.ScrubError(err)))
 	}
 	for i, warning := range graph.Warnings {
 		graph.Warnings[i] = state.Private.Scrub(warning)
@@ -247,7 +247,7 @@ func (e *inputError) Unwrap() []error { return []error{e.Fault, e.cause} }
 func (e *engine) Apply(ctx context.Context, rendered *Rendered, target Target, limits ApplyLimits, tell func(ApplyProgress)) ([]report.Object, error) {
 	graph, err := order.Build(rendered.State, orderOptions(rendered.BootstrapSecretNamespaces, rendered.KnownKinds, rendered.Units, target.Simulated))
 	if err != nil {
-		return nil, InputFault("StateInvalid", err)
+		return nil, InputFault(v1alpha1.ReasonStateInvalid, err)
 	}
 	result, err := apply.Run(ctx, graph, apply.Options{
 		Config: target.Config, Concurrency: limits.Concurrency, Timeout: limits.Timeout, RecoveryPoint: limits.RecoveryPoint,
@@ -260,7 +260,7 @@ func (e *engine) Apply(ctx context.Context, rendered *Rendered, target Target, l
 	}
 	var refused *apply.Error
 	if errors.As(err, &refused) {
-		err = recovery.Faultf("NotApplied", "%v", refused)
+		err = recovery.Faultf(v1alpha1.ReasonNotApplied, "%v", refused)
 	}
 	return objects, err
 }

@@ -16,7 +16,7 @@ import (
 func (e *engine) Probe(ctx context.Context, request RenderRequest, each time.Duration) ([]source.Probed, error) {
 	answers, err := source.Probe(ctx, fetchOptions(request, "", e.Clock.Now), each)
 	if err != nil {
-		return nil, InputFault("RepositoryUnusable", err)
+		return nil, InputFault(v1alpha1.ReasonRepositoryUnusable, err)
 	}
 	return answers, nil
 }

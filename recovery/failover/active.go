@@ -18,7 +18,7 @@ func Remembered(s *recovery.Active, to v1alpha1.FailoverSide) *v1alpha1.Recovery
 	run.Name, run.UID = s.PendingName, s.PendingRun
 	run.Status = v1alpha1.RecoveryRunStatus{
 		StartedAt: recovery.Micro(s.PendingSince), FinishedAt: recovery.Micro(s.PendingSince),
-		Failure:  &v1alpha1.Failure{Phase: v1alpha1.PhaseProvision, Reason: "RunDeleted"},
+		Failure:  &v1alpha1.Failure{Phase: v1alpha1.PhaseProvision, Reason: v1alpha1.ReasonRunDeleted},
 		Failover: &v1alpha1.FailoverRecord{To: to},
 		Pinned:   &v1alpha1.PinnedInputs{ClusterDigest: s.PendingDigest},
 		Target:   &v1alpha1.Incarnation{Name: to.Cluster}, // the mark on the Cluster shows whether the run created it
@@ -44,11 +44,11 @@ func Outgoing(primary string, s *recovery.Active, to string) (string, *recovery.
 	case to == s.Plan:
 		from = s.Pending
 	default:
-		return "", recovery.Faultf("TransitionOpen", "the failover of run %s from plan %s to plan %s is unfinished: first fail over to %s to complete it, or to %s to undo it",
+		return "", recovery.Faultf(v1alpha1.ReasonTransitionOpen, "the failover of run %s from plan %s to plan %s is unfinished: first fail over to %s to complete it, or to %s to undo it",
 			s.PendingName, s.Plan, s.Pending, s.Pending, s.Plan)
 	}
 	if from == to {
-		return "", recovery.Faultf("AlreadyActive", "the cluster of plan %s is already active; nothing was done", to)
+		return "", recovery.Faultf(v1alpha1.ReasonAlreadyActive, "the cluster of plan %s is already active; nothing was done", to)
 	}
 	return from, nil
 }
@@ -63,7 +63,7 @@ func PlanOfActive(cluster, recorded string, plans []v1alpha1.RecoveryPlan) (stri
 	case len(plans) == 1:
 		return plans[0].Name, nil
 	}
-	return "", recovery.Faultf("PlanNotFound", "cluster %s took over with plan %s, which no longer exists or is for another cluster now; nothing was done. Apply that plan with spec.cluster.name %s, then start another run",
+	return "", recovery.Faultf(v1alpha1.ReasonPlanNotFound, "cluster %s took over with plan %s, which no longer exists or is for another cluster now; nothing was done. Apply that plan with spec.cluster.name %s, then start another run",
 		cluster, recorded, cluster)
 }
 
@@ -72,7 +72,7 @@ func PlanOfActive(cluster, recorded string, plans []v1alpha1.RecoveryPlan) (stri
 func ClusterRenamed(plan *v1alpha1.RecoveryPlan, records map[string]*recovery.Active) *recovery.Fault {
 	for _, cluster := range slices.Sorted(maps.Keys(records)) {
 		if s := records[cluster]; s != nil && cluster != plan.Spec.Cluster.Name && s.Run == plan.Status.Active.Run {
-			return recovery.Faultf("NotActive", "cluster %s is active for plan %s, whose spec.cluster.name was %s then (Lease %s). Set that name again and fail back, or delete the Lease if both clusters may run",
+			return recovery.Faultf(v1alpha1.ReasonNotActive, "cluster %s is active for plan %s, whose spec.cluster.name was %s then (Lease %s). Set that name again and fail back, or delete the Lease if both clusters may run",
 				s.Cluster, plan.Name, cluster, s.Lease)
 		}
 	}
@@ -102,7 +102,7 @@ func Idle(s *recovery.Active, from string, opened *v1alpha1.RecoveryRun) bool {
 func Bound(cluster string, records map[string]*recovery.Active) *recovery.Fault {
 	for _, primary := range slices.Sorted(maps.Keys(records)) {
 		if s := records[primary]; s != nil && (s.Cluster == cluster || s.PendingCluster == cluster) {
-			return recovery.Faultf("ActiveForAnother", "cluster %s is active for the users of cluster %s, or about to be (Lease %s, epoch %d), and a failover here could stop it. Fail back to %[2]s first, or delete the Lease if %[2]s no longer uses failover",
+			return recovery.Faultf(v1alpha1.ReasonActiveForAnother, "cluster %s is active for the users of cluster %s, or about to be (Lease %s, epoch %d), and a failover here could stop it. Fail back to %[2]s first, or delete the Lease if %[2]s no longer uses failover",
 				cluster, primary, s.Lease, s.Epoch)
 		}
 	}
@@ -116,10 +116,10 @@ func ActiveElsewhere(plan string, s *recovery.Active) *recovery.Fault {
 	case s == nil:
 		return nil
 	case s.Plan != plan:
-		return recovery.Faultf("NotActive", "plan %s has been active for plan %s since run %s (epoch %d), and this run would bring back the fenced cluster; fail back instead (refloat failover back %s)",
+		return recovery.Faultf(v1alpha1.ReasonNotActive, "plan %s has been active for plan %s since run %s (epoch %d), and this run would bring back the fenced cluster; fail back instead (refloat failover back %s)",
 			s.Plan, plan, s.Run, s.Epoch, plan)
 	case s.Pending != "" && s.Pending != plan:
-		return recovery.Faultf("NotActive", "run %s fenced plan %s for a failover to plan %s (epoch %d) and is unfinished; if it waits for a decision, run refloat failover commit or refloat failover rollback %s, otherwise fail over to %s to complete it, or undo it (refloat failover back %s)",
+		return recovery.Faultf(v1alpha1.ReasonNotActive, "run %s fenced plan %s for a failover to plan %s (epoch %d) and is unfinished; if it waits for a decision, run refloat failover commit or refloat failover rollback %s, otherwise fail over to %s to complete it, or undo it (refloat failover back %s)",
 			s.PendingName, plan, s.Pending, s.Epoch, s.PendingName, s.Pending, plan)
 	}
 	return nil

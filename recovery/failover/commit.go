@@ -82,7 +82,7 @@ func rollingBack(f *v1alpha1.FailoverRecord) bool {
 func rollBack(o recovery.Observation, wait recovery.Decision) recovery.Decision {
 	f, p := o.Run.Status.Failover, o.Run.Status.Previous
 	if f.RolledBackAt != nil {
-		return recovery.Failed(o, recovery.Faultf("RolledBack", "the failover was rolled back: Cluster %s of plan %s is active again; Cluster %s of plan %s still runs, as a standby", f.From.Cluster, f.From.Plan, f.To.Cluster, f.To.Plan))
+		return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonRolledBack, "the failover was rolled back: Cluster %s of plan %s is active again; Cluster %s of plan %s still runs, as a standby", f.From.Cluster, f.From.Plan, f.To.Cluster, f.To.Plan))
 	}
 	if o.Old.Silent != "" {
 		wait.Waiting = fmt.Sprintf("access to Cluster %s of plan %s for the rollback: %s; or for refloat failover commit %s", f.From.Cluster, f.From.Plan, o.Old.Silent, o.Run.Name)
@@ -101,7 +101,7 @@ func rollBack(o recovery.Observation, wait recovery.Decision) recovery.Decision 
 	}
 	if call := unanswered(f, recovery.RollbackCalls(f)); call != nil {
 		return calling(o, call, func(fault *recovery.Fault) recovery.Decision {
-			return recovery.Failed(o, recovery.Faultf("RollBackFailed", "%s; the active cluster is undecided. Fix the hook, then start a failover to the plan that should be active, %s or %s", fault.Message, f.From.Plan, f.To.Plan))
+			return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonRollBackFailed, "%s; the active cluster is undecided. Fix the hook, then start a failover to the plan that should be active, %s or %s", fault.Message, f.From.Plan, f.To.Plan))
 		})
 	}
 	return recovery.Decision{Action: recovery.GiveBack}
@@ -117,5 +117,5 @@ func RecordCommitted(run *v1alpha1.RecoveryRun, now time.Time) {
 // RecordGivenBack records that the old cluster is active again.
 func RecordGivenBack(run *v1alpha1.RecoveryRun, now time.Time) {
 	run.Status.Failover.RolledBackAt = recovery.Micro(now)
-	recovery.SetCondition(run, now, v1alpha1.ConditionSwitched, metav1.ConditionFalse, "RolledBack", "the failover was rolled back")
+	recovery.SetCondition(run, now, v1alpha1.ConditionSwitched, metav1.ConditionFalse, v1alpha1.ReasonRolledBack, "the failover was rolled back")
 }

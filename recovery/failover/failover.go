@@ -63,11 +63,11 @@ func Pointless(o recovery.Observation) *recovery.Fault {
 		return sides.Fault // only a failback brings back a fenced cluster
 	}
 	missing := func(plan string) *recovery.Fault {
-		return recovery.Faultf("PlanNotFound", "RecoveryPlan %s/%s does not exist; create it, then start another run", run.Namespace, plan)
+		return recovery.Faultf(v1alpha1.ReasonPlanNotFound, "RecoveryPlan %s/%s does not exist; create it, then start another run", run.Namespace, plan)
 	}
 	switch {
 	case run.Spec.Failover == nil:
-		return recovery.Faultf("NoFailover", "spec.failover of run %s is not set: it names the plan that takes over", run.Name)
+		return recovery.Faultf(v1alpha1.ReasonNoFailover, "spec.failover of run %s is not set: it names the plan that takes over", run.Name)
 	case sides.Fault != nil:
 		return sides.Fault
 	case sides.To == nil:
@@ -75,7 +75,7 @@ func Pointless(o recovery.Observation) *recovery.Fault {
 	case sides.From == nil:
 		return missing(sides.FromName)
 	case sides.From.Spec.Cluster.Name == sides.To.Spec.Cluster.Name:
-		return recovery.Faultf("SameCluster", "plans %s and %s are for the same cluster, %s; set another spec.cluster.name in plan %s",
+		return recovery.Faultf(v1alpha1.ReasonSameCluster, "plans %s and %s are for the same cluster, %s; set another spec.cluster.name in plan %s",
 			sides.From.Name, sides.To.Name, sides.To.Spec.Cluster.Name, sides.To.Name)
 	}
 	return nil
@@ -118,9 +118,9 @@ func RecordEpoch(run *v1alpha1.RecoveryRun, epoch int64) { run.Status.Failover.E
 // RecordFenced records the result of the fence and ends the phase.
 func RecordFenced(run *v1alpha1.RecoveryRun, message string, now time.Time) {
 	f := run.Status.Failover
-	outcome, reason := v1alpha1.FenceDone, "Fenced"
+	outcome, reason := v1alpha1.FenceDone, v1alpha1.ReasonFenced
 	if f.FromIdle || run.Status.Previous == nil && recovery.FenceHook(f) == nil {
-		outcome, reason = v1alpha1.FenceNothing, "NothingToFence"
+		outcome, reason = v1alpha1.FenceNothing, v1alpha1.ReasonNothingToFence
 	}
 	f.Fence = &v1alpha1.FenceRecord{Outcome: outcome}
 	recovery.SetCondition(run, now, v1alpha1.ConditionFenced, metav1.ConditionTrue, reason, message)

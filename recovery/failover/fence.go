@@ -136,7 +136,7 @@ func RecordAskUnfenced(run *v1alpha1.RecoveryRun, message string, now time.Time)
 	run.Status.Failover.Fence = &v1alpha1.FenceRecord{Asked: &v1alpha1.ApprovalRecord{
 		Digest: "sha256:" + hex.EncodeToString(sum[:]), TargetUID: target.UID, RequestedAt: *recovery.Micro(now),
 	}}
-	recovery.SetCondition(run, now, v1alpha1.ConditionFenced, metav1.ConditionFalse, "CouldNotFence", message)
+	recovery.SetCondition(run, now, v1alpha1.ConditionFenced, metav1.ConditionFalse, v1alpha1.ReasonCouldNotFence, message)
 }
 
 // RecordUnfenced lets the run continue without a fence after a user approved that.
@@ -145,6 +145,6 @@ func RecordUnfenced(run *v1alpha1.RecoveryRun, a *v1alpha1.RunApproval, now time
 	record.Outcome, record.Reason = v1alpha1.FenceWaived, a.Spec.Reason
 	record.Asked.Name, record.Asked.ApprovedBy, record.Asked.ApprovedAt = a.Name, a.Spec.ApprovedBy, recovery.Micro(now)
 	message := fmt.Sprintf("NOT fenced; %s let the run continue: %s", a.Spec.ApprovedBy, a.Spec.Reason)
-	recovery.SetCondition(run, now, v1alpha1.ConditionFenced, metav1.ConditionFalse, "Unfenced", message)
+	recovery.SetCondition(run, now, v1alpha1.ConditionFenced, metav1.ConditionFalse, v1alpha1.ReasonUnfenced, message)
 	recovery.RecordAdvance(run, message, now)
 }

@@ -17,7 +17,7 @@ func Approval(o recovery.Observation) recovery.Decision {
 	}
 	asked, previous := o.Run.Status.Approval, recovery.OutgoingTarget(o.Run)
 	if asked == nil {
-		return recovery.Failed(o, recovery.Faultf("ApprovalUnknown", "status.approval of the run is missing, probably because its status was edited; start another run"))
+		return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonApprovalUnknown, "status.approval of the run is missing, probably because its status was edited; start another run"))
 	}
 	if o.Cluster.Exists && o.Cluster.UID != previous.UID {
 		return recovery.Failed(o, IdentityChanged(o, &previous))
@@ -41,7 +41,7 @@ func awaitApproval(o recovery.Observation, refused []string) recovery.Decision {
 		what = fmt.Sprintf("the failover from Cluster %s to Cluster %s", f.From.Cluster, f.To.Cluster)
 	}
 	if _, why := requestedBy(o.Run); why != "" && SecondPerson(o.Run) {
-		return recovery.Failed(o, recovery.Faultf("NotApprovable", "%s cannot be approved: %s; nothing was deleted", what, why))
+		return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonNotApprovable, "%s cannot be approved: %s; nothing was deleted", what, why))
 	}
 	d := recovery.Decision{Action: recovery.Wait, Waiting: fmt.Sprintf("%s to approve %s: refloat run approve %s -n %s", approver(o.Run), what, o.Run.Name, o.Run.Namespace)}
 	if o.Run.Status.Pinned.Unpromoted {
@@ -110,7 +110,7 @@ func withdrawn(o recovery.Observation) *recovery.Decision {
 			why = no
 		}
 	}
-	d := recovery.Failed(o, recovery.Faultf("ApprovalWithdrawn", "approval %s by %s no longer counts: %s; nothing was deleted. Start another run and have it approved",
+	d := recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonApprovalWithdrawn, "approval %s by %s no longer counts: %s; nothing was deleted. Start another run and have it approved",
 		asked.Name, asked.ApprovedBy, why))
 	return &d
 }

@@ -49,6 +49,6 @@ func sayDrained(o recovery.Observation, d *recovery.Decision) *recovery.Decision
 
 // IdentityChanged returns the Fault for a Cluster that is not the pinned one.
 func IdentityChanged(o recovery.Observation, pinned *v1alpha1.Incarnation) *recovery.Fault {
-	return recovery.Faultf("IdentityChanged", "Cluster %s/%s is not the one that the run recorded (UID %s, not %s); it was not changed",
+	return recovery.Faultf(v1alpha1.ReasonIdentityChanged, "Cluster %s/%s is not the one that the run recorded (UID %s, not %s); it was not changed",
 		o.Run.Namespace, pinned.Name, o.Cluster.UID, pinned.UID)
 }

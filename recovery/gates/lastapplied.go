@@ -50,7 +50,7 @@ func NotRecovered(run *v1alpha1.RecoveryRun) (note string, fault *recovery.Fault
 	case run.Status.RecoveredAt != nil:
 		return "", nil
 	case run.Status.FinishedAt == nil:
-		return "", recovery.Faultf("UnderWay", "run %s is changing the cluster; try again when it has ended (refloat run watch %s)", run.Name, run.Name)
+		return "", recovery.Faultf(v1alpha1.ReasonUnderWay, "run %s is changing the cluster; try again when it has ended (refloat run watch %s)", run.Name, run.Name)
 	}
 	phase := "before its end"
 	if f := run.Status.Failure; f != nil {

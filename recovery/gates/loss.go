@@ -147,7 +147,7 @@ func JudgeLoss(run *v1alpha1.RecoveryRun, cluster string, found LossFound) (*rec
 		if warn || allowed {
 			return nil, fmt.Sprintf("data loss unknown for Cluster %s: %s", cluster, found.Unreadable)
 		}
-		return recovery.Faultf("LossUnknown", "data loss unknown for Cluster %s, so it was not deleted: %s; %s", cluster, found.Unreadable, wayOut(run.Spec.Operation, found.Silent)), ""
+		return recovery.Faultf(v1alpha1.ReasonLossUnknown, "data loss unknown for Cluster %s, so it was not deleted: %s; %s", cluster, found.Unreadable, wayOut(run.Spec.Operation, found.Silent)), ""
 	}
 	if found.Preview.Clean() {
 		return nil, ""
@@ -156,7 +156,7 @@ func JudgeLoss(run *v1alpha1.RecoveryRun, cluster string, found LossFound) (*rec
 	if warn {
 		return nil, what
 	}
-	return recovery.Faultf("WouldLose", "%s; it was not deleted. 'refloat loss %s' lists everything, 'refloat cluster export %s --output-dir DIR' exports it for Git%s", what, plan, plan, keepOutside(found.Preview)), ""
+	return recovery.Faultf(v1alpha1.ReasonWouldLose, "%s; it was not deleted. 'refloat loss %s' lists everything, 'refloat cluster export %s --output-dir DIR' exports it for Git%s", what, plan, plan, keepOutside(found.Preview)), ""
 }
 
 // keepOutside says what to do about data outside of the cluster, which no repository can hold.

@@ -8,7 +8,6 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
-	outages "github.com/refloat-dev/refloat/recovery/detection"
 )
 
 // OutageOver returns why the outage that caused a run is over; empty if it is not. policy is nil if
@@ -27,7 +26,7 @@ func OutageOver(p *v1alpha1.Proposal, policy *v1alpha1.FailoverPolicy) string {
 	// This may have changed since the run was requested. An approver can override the circuit
 	// breaker, but not a policy that sees the cluster alive.
 	armed := meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionArmed)
-	if armed != nil && (armed.Reason == outages.ReasonSeenAlive || armed.Reason == outages.ReasonBreakerOpen && !p.NeedsApproval) {
+	if armed != nil && (armed.Reason == v1alpha1.ReasonSeenAlive || armed.Reason == v1alpha1.ReasonBreakerOpen && !p.NeedsApproval) {
 		return armed.Message
 	}
 	return ""
@@ -54,7 +53,7 @@ func calledOff(o recovery.Observation) *recovery.Decision {
 	if why == "" {
 		return nil
 	}
-	d := recovery.Failed(o, recovery.Faultf("OutageOver", "the run was requested because cluster %s was dead, which no longer applies: %s; nothing was deleted",
+	d := recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonOutageOver, "the run was requested because cluster %s was dead, which no longer applies: %s; nothing was deleted",
 		recovery.OutgoingSide(o.Run).Cluster, why))
 	return &d
 }

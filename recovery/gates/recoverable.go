@@ -33,7 +33,7 @@ func JudgeBlockers(run *v1alpha1.RecoveryRun, d AtStake, blockers []v1alpha1.Rec
 	if !d.protected(run) || run.Spec.Ignores(v1alpha1.OverrideUnrecoverable) {
 		return nil, "a rebuild may fail: " + first
 	}
-	return recovery.Faultf(recovery.ReasonUnrecoverable, "Cluster %s was not deleted, because it cannot be rebuilt (see refloat check %s): %s",
+	return recovery.Faultf(v1alpha1.ReasonUnrecoverable, "Cluster %s was not deleted, because it cannot be rebuilt (see refloat check %s): %s",
 		d.Incarnation.Name, recovery.IncomingSide(run).Plan, first), ""
 }
 
@@ -97,7 +97,7 @@ func FailedCommitOf(run *v1alpha1.RecoveryRun, at time.Time) *v1alpha1.FailedCom
 func notUp(run *v1alpha1.RecoveryRun) string {
 	for _, kind := range []string{v1alpha1.ConditionClusterProvisioned, v1alpha1.ConditionStateApplied, v1alpha1.ConditionVerified} {
 		c := meta.FindStatusCondition(run.Status.Conditions, kind)
-		if c != nil && c.Status == metav1.ConditionFalse && slices.Contains([]string{"TimedOut", "WavesFailed", "NotApplied", "NotMatching"}, c.Reason) {
+		if c != nil && c.Status == metav1.ConditionFalse && slices.Contains([]string{v1alpha1.ReasonTimedOut, v1alpha1.ReasonWavesFailed, v1alpha1.ReasonNotApplied, v1alpha1.ReasonNotMatching}, c.Reason) {
 			return c.Message
 		}
 	}

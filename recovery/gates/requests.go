@@ -33,22 +33,19 @@ const (
 	scheduledRequests = "Scheduled"
 )
 
-// ReasonDuplicateRun is the failure of a run that repeats an earlier one.
-const ReasonDuplicateRun = "DuplicateRun"
-
 // Repeated refuses a run that repeats an earlier one: it was created again under its name,
 // restored or copied.
 func Repeated(o recovery.Observation) *recovery.Fault {
 	run := o.Run
 	const again = "nothing was done. To do it again, create a run with another name"
 	if taken := run.Annotations[AnnotationTaken]; taken != "" && taken != string(run.UID) {
-		return recovery.Faultf(ReasonDuplicateRun, "the run is a copy of an earlier one (annotation %s is %s, not its own UID); %s and without that annotation", AnnotationTaken, text.Shorten(taken, 64), again)
+		return recovery.Faultf(v1alpha1.ReasonDuplicateRun, "the run is a copy of an earlier one (annotation %s is %s, not its own UID); %s and without that annotation", AnnotationTaken, text.Shorten(taken, 64), again)
 	}
 	if restore := run.Labels[labelRestored]; restore != "" {
-		return recovery.Faultf(ReasonDuplicateRun, "the run was restored from a backup (label %s is %s); %s", labelRestored, restore, again)
+		return recovery.Faultf(v1alpha1.ReasonDuplicateRun, "the run was restored from a backup (label %s is %s); %s", labelRestored, restore, again)
 	}
 	if o.Plan != nil && another(o.Record, run) {
-		return recovery.Faultf(ReasonDuplicateRun, "cluster %s already had a run named %s, which was deleted since; %s", o.Plan.Spec.Cluster.Name, run.Name, again)
+		return recovery.Faultf(v1alpha1.ReasonDuplicateRun, "cluster %s already had a run named %s, which was deleted since; %s", o.Plan.Spec.Cluster.Name, run.Name, again)
 	}
 	return nil
 }
@@ -122,7 +119,7 @@ func Overtaken(run *v1alpha1.RecoveryRun, obs capi.Observation) *recovery.Fault 
 	if run.Spec.Again || run.CreationTimestamp.IsZero() || !obs.CreatedAt.After(run.CreationTimestamp.Time) {
 		return nil
 	}
-	return recovery.Faultf("Overtaken", "Cluster %s was created %s after this %s was requested, so the request was for an older cluster; nothing was deleted. If you mean the new one, start the %s again",
+	return recovery.Faultf(v1alpha1.ReasonOvertaken, "Cluster %s was created %s after this %s was requested, so the request was for an older cluster; nothing was deleted. If you mean the new one, start the %s again",
 		obs.Incarnation, text.Duration(obs.CreatedAt.Sub(run.CreationTimestamp.Time).Round(time.Second)), run.Spec.Operation, run.Spec.Operation)
 }
 
@@ -142,7 +139,7 @@ func JustRebuilt(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPlan, previou
 		last.Scheduled && run.Spec.Schedule != nil || now.Sub(last.At.Time) >= momentAgo {
 		return nil
 	}
-	return recovery.Faultf("JustRebuilt", "run %s rebuilt Cluster %s/%s from the same manifests %s ago, and the cluster answers; nothing was deleted. To rebuild it anyway, use --again (spec.again: true)",
+	return recovery.Faultf(v1alpha1.ReasonJustRebuilt, "run %s rebuilt Cluster %s/%s from the same manifests %s ago, and the cluster answers; nothing was deleted. To rebuild it anyway, use --again (spec.again: true)",
 		last.Run, run.Namespace, previous.Name, text.Duration(max(now.Sub(last.At.Time), 0).Round(time.Second)))
 }
 

@@ -8,7 +8,6 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
-	outages "github.com/refloat-dev/refloat/recovery/detection"
 )
 
 // MayRevive reports whether the old cluster was declared dead and all attempts to stop it failed.
@@ -42,7 +41,7 @@ func EndRevived(o recovery.Observation) *recovery.Decision {
 	if since := o.Revived.Since; since.IsZero() || o.Now.Before(since.Add(recovery.SilentPatience)) {
 		return &recovery.Decision{Action: recovery.Wait, Again: 5 * recovery.LookAgain, Waiting: fmt.Sprintf("Cluster %s%s: %s", f.From.Cluster, showsLife, o.Revived.Why)}
 	}
-	d := recovery.Failed(o, recovery.Faultf(recovery.ReasonLivesAgain, "Cluster %s could not be fenced and is alive again: %s; it was not deleted. %s", f.From.Cluster, o.Revived.Why, recovery.LeftOpen(o.Run)))
+	d := recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonLivesAgain, "Cluster %s could not be fenced and is alive again: %s; it was not deleted. %s", f.From.Cluster, o.Revived.Why, recovery.LeftOpen(o.Run)))
 	return &d
 }
 
@@ -53,7 +52,7 @@ func SeenAlive(p *v1alpha1.Proposal, policy *v1alpha1.FailoverPolicy) string {
 		return ""
 	}
 	armed := meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionArmed)
-	if armed != nil && armed.Reason == outages.ReasonSeenAlive {
+	if armed != nil && armed.Reason == v1alpha1.ReasonSeenAlive {
 		return armed.Message
 	}
 	outage := policy.Status.Outage

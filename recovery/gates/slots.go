@@ -69,7 +69,7 @@ func awaitTurn(o recovery.Observation, full []recovery.Budget) recovery.Decision
 	}
 	until := since.Add(SlotWait(first.Budget) - waited).Truncate(time.Microsecond)
 	if !o.Now.Before(until) {
-		return recovery.Failed(o, recovery.Faultf("BudgetExceeded", "TeardownBudget %s had no free slot within %s: %s; Cluster %s was not deleted. Start the run again later, or change the budget",
+		return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonBudgetExceeded, "TeardownBudget %s had no free slot within %s: %s; Cluster %s was not deleted. Start the run again later, or change the budget",
 			first.Budget.Name, text.Duration(SlotWait(first.Budget)), turnOf(first), o.Run.Status.Previous.Name))
 	}
 	if w := o.Run.Status.Budget; w == nil || w.Since == nil || w.Until == nil || !w.Until.Time.Equal(until) {

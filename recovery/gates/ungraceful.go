@@ -26,9 +26,9 @@ func MustBeDead(run *v1alpha1.RecoveryRun) bool {
 // notDead refuses a run because its cluster answers.
 func notDead(run *v1alpha1.RecoveryRun, cluster, why string) *recovery.Fault {
 	if recovery.FailsOver(run) {
-		return recovery.Faultf(recovery.ReasonLivesAgain, "Cluster %s is active and not dead: %s; nothing was changed. Start the failover with --graceful to drain the cluster first, or with --ungraceful to take over without that (spec.failover.mode)", cluster, why)
+		return recovery.Faultf(v1alpha1.ReasonLivesAgain, "Cluster %s is active and not dead: %s; nothing was changed. Start the failover with --graceful to drain the cluster first, or with --ungraceful to take over without that (spec.failover.mode)", cluster, why)
 	}
-	return recovery.Faultf(recovery.ReasonLivesAgain, "Cluster %s is not dead: %s; nothing was deleted. Start the rebuild without --ungraceful (spec.ungraceful)", cluster, why)
+	return recovery.Faultf(v1alpha1.ReasonLivesAgain, "Cluster %s is not dead: %s; nothing was deleted. Start the rebuild without --ungraceful (spec.ungraceful)", cluster, why)
 }
 
 // JudgeAnswer decides whether a run may continue with the cluster that it has to delete. answer is

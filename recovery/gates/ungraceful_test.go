@@ -32,7 +32,7 @@ func TestJudgeAnswer(t *testing.T) {
 		says   string
 	}{
 		"alive":                          {answer: "it answers"},
-		"alive, with the flag":           {change: flag, answer: "it answers", reason: recovery.ReasonLivesAgain, says: "without --ungraceful"},
+		"alive, with the flag":           {change: flag, answer: "it answers", reason: v1alpha1.ReasonLivesAgain, says: "without --ungraceful"},
 		"dead, with the flag":            {change: flag},
 		"silent once":                    {reason: "again", says: "--ungraceful"},
 		"silent for a while":             {silent: refusalPatience, reason: "LossUnknown", says: "--ungraceful"},
@@ -41,7 +41,7 @@ func TestJudgeAnswer(t *testing.T) {
 		"silent for a while, scheduled":  {change: scheduled, silent: refusalPatience, reason: "again"},
 		"silent for a minute, scheduled": {change: scheduled, silent: recovery.SilentPatience, reason: "LossUnknown"},
 		"allowed, but by a schedule":     {change: func(r *v1alpha1.RecoveryRun) { scheduled(r); allowed(r) }, silent: recovery.SilentPatience, reason: "LossUnknown"},
-		"failover, alive":                {change: failsOver(""), answer: "it answers", reason: recovery.ReasonLivesAgain, says: "--graceful"},
+		"failover, alive":                {change: failsOver(""), answer: "it answers", reason: v1alpha1.ReasonLivesAgain, says: "--graceful"},
 		"failover, silent":               {change: failsOver("")},
 		"ungraceful failover, alive":     {change: failsOver(v1alpha1.FailoverUngraceful), answer: "it answers"},
 		"graceful failover, alive":       {change: failsOver(v1alpha1.FailoverGraceful), answer: "it answers"},
@@ -82,7 +82,7 @@ func TestMustStayDead(t *testing.T) {
 		run := &v1alpha1.RecoveryRun{Spec: v1alpha1.RecoveryRunSpec{Operation: v1alpha1.OperationFailover, Failover: &v1alpha1.FailoverRequest{Mode: test.mode}}}
 		run.Status.Failover = &v1alpha1.FailoverRecord{Epoch: test.epoch}
 		d := calledOff(recovery.Observation{Run: run, OutageOver: "its API server answers"})
-		if (d != nil) != test.kept || d != nil && d.Failure.Reason != recovery.ReasonLivesAgain {
+		if (d != nil) != test.kept || d != nil && d.Failure.Reason != v1alpha1.ReasonLivesAgain {
 			t.Errorf("%s: %+v", name, d)
 		}
 	}

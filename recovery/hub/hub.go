@@ -84,7 +84,9 @@ func (s *session) step(ctx context.Context) (Result, error) {
 	return Result{}, refused("set one of argoCD, flux, ocm and hook")
 }
 
-func refused(format string, args ...any) error { return recovery.Faultf("HubRefused", format, args...) }
+func refused(format string, args ...any) error {
+	return recovery.Faultf(v1alpha1.ReasonHubRefused, format, args...)
+}
 
 // failed describes the error of a request to the hub. It leaves out the text of an answer, because
 // a webhook may quote the credentials that it was sent.

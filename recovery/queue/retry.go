@@ -13,7 +13,7 @@ import (
 // checks whether the cluster still exists.
 func Retry(run, failed *v1alpha1.RecoveryRun) (*v1alpha1.Incarnation, *v1alpha1.RetriedRun, *recovery.Fault) {
 	no := func(why string) (*v1alpha1.Incarnation, *v1alpha1.RetriedRun, *recovery.Fault) {
-		return nil, nil, recovery.Faultf("CannotRetry", "run %s cannot be retried: %s; start a rebuild instead", run.Spec.RetryOf, why)
+		return nil, nil, recovery.Faultf(v1alpha1.ReasonCannotRetry, "run %s cannot be retried: %s; start a rebuild instead", run.Spec.RetryOf, why)
 	}
 	if failed == nil {
 		return no("it does not exist in namespace " + run.Namespace)
@@ -41,7 +41,7 @@ func WhyNoRetry(failed *v1alpha1.RecoveryRun, plan types.UID) string {
 		return "it is a run of another plan"
 	case target == nil || target.UID == "":
 		return "it failed in " + string(f.Phase) + ", before it created a cluster"
-	case f.Reason == "IdentityChanged", f.Reason == "ClusterVanished", f.Reason == "ClusterDeleted", f.Reason == "ManagementCluster":
+	case f.Reason == v1alpha1.ReasonIdentityChanged, f.Reason == v1alpha1.ReasonClusterVanished, f.Reason == v1alpha1.ReasonClusterDeleted, f.Reason == v1alpha1.ReasonManagementCluster:
 		return "its cluster was replaced or deleted (" + f.Reason + ")"
 	}
 	return ""
@@ -67,7 +67,7 @@ func Completes(run, failed *v1alpha1.RecoveryRun, clusterDigest string, found ca
 	}
 	target, pinned := failed.Status.Target, failed.Status.Pinned
 	switch f := failed.Status.Failure; f.Reason {
-	case "IdentityChanged", "ClusterVanished", "ClusterDeleted", "ManagementCluster":
+	case v1alpha1.ReasonIdentityChanged, v1alpha1.ReasonClusterVanished, v1alpha1.ReasonClusterDeleted, v1alpha1.ReasonManagementCluster:
 		if f.Phase != v1alpha1.PhaseFence { // there it was the old cluster
 			return nil, nil
 		}

@@ -75,14 +75,14 @@ func Judge(f Facts) Verdict {
 	blockers := Count(v.Blockers, v1alpha1.SeverityBlocker)
 	switch {
 	case blockers > 0:
-		v.Status, v.Reason = metav1.ConditionFalse, "Blocked"
+		v.Status, v.Reason = metav1.ConditionFalse, v1alpha1.ReasonBlocked
 		v.Message = fmt.Sprintf("%s: first %s: %s", text.Count(blockers, "blocker"), v.Blockers[0].Check, v.Blockers[0].Message)
 	case unsure != "":
-		v.Status, v.Reason, v.Message = metav1.ConditionUnknown, "CheckFailed", unsure
+		v.Status, v.Reason, v.Message = metav1.ConditionUnknown, v1alpha1.ReasonCheckFailed, unsure
 	case f.Rendered == nil:
-		v.Status, v.Reason, v.Message = metav1.ConditionUnknown, "CheckFailed", "nothing was rendered"
+		v.Status, v.Reason, v.Message = metav1.ConditionUnknown, v1alpha1.ReasonCheckFailed, "nothing was rendered"
 	default:
-		v.Reason = "Recoverable"
+		v.Reason = v1alpha1.ReasonRecoverable
 		v.Message = fmt.Sprintf("%s at commit %.12s; %s", text.Count(f.Rendered.Objects, "object"), v.Commit, text.Count(len(v.Blockers), "warning"))
 		if next := nextBlocking(v.Expiries, f.Now); next != nil {
 			v.Message += "; " + until(next)

@@ -128,11 +128,11 @@ func Record(plan *v1alpha1.RecoveryPlan, v Verdict, generation int64, asked stri
 		return
 	}
 	trusted := metav1.Condition{
-		Type: v1alpha1.ConditionApprovalsTrusted, Status: metav1.ConditionTrue, Reason: "PoliciesInPlace", Message: "the API server verifies who approves a run",
+		Type: v1alpha1.ConditionApprovalsTrusted, Status: metav1.ConditionTrue, Reason: v1alpha1.ReasonPoliciesInPlace, Message: "the API server verifies who approves a run",
 		ObservedGeneration: generation, LastTransitionTime: at,
 	}
 	if v.Approvals.Unproven != "" {
-		trusted.Status, trusted.Reason, trusted.Message = metav1.ConditionFalse, "PoliciesMissing", oneLine("approvals do not count: "+v.Approvals.Unproven)
+		trusted.Status, trusted.Reason, trusted.Message = metav1.ConditionFalse, v1alpha1.ReasonPoliciesMissing, oneLine("approvals do not count: "+v.Approvals.Unproven)
 	}
 	meta.SetStatusCondition(&plan.Status.Conditions, trusted)
 }

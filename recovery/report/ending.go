@@ -18,11 +18,15 @@ const (
 )
 
 var (
-	interruptions = []string{"Interrupted", "Cancelled", "RunDeleted", "OutageOver", "LivesAgain", "Withdrawn", "PutOff"}
+	interruptions = []string{v1alpha1.ReasonInterrupted, v1alpha1.ReasonCancelled, v1alpha1.ReasonRunDeleted, v1alpha1.ReasonOutageOver, v1alpha1.ReasonLivesAgain, v1alpha1.ReasonWithdrawn, v1alpha1.ReasonPutOff}
 	refusals      = []string{
-		"TeardownForbidden", "Held", "WouldLose", "LossUnknown", "LeftoverCollides", "BudgetExceeded", "BudgetInvalid", "BudgetUnknown",
-		"NotStarted", "PlanChanged", "NameTaken", "DrillRefused", "CannotRetry", "NotActive", "AlreadyActive", "TransitionOpen", "ForeignCluster", "ClusterExists", "ClassInUse", "ObjectInUse", "NotOwned", "DrainInterrupted",
-		"DuplicateRun", "Overtaken", "JustRebuilt",
+		v1alpha1.ReasonTeardownForbidden, v1alpha1.ReasonHeld, v1alpha1.ReasonWouldLose, v1alpha1.ReasonLossUnknown,
+		v1alpha1.ReasonLeftoverCollides, v1alpha1.ReasonBudgetExceeded, v1alpha1.ReasonBudgetInvalid, v1alpha1.ReasonBudgetUnknown,
+		v1alpha1.ReasonNotStarted, v1alpha1.ReasonPlanChanged, v1alpha1.ReasonNameTaken, v1alpha1.ReasonDrillRefused,
+		v1alpha1.ReasonCannotRetry, v1alpha1.ReasonNotActive, v1alpha1.ReasonAlreadyActive, v1alpha1.ReasonTransitionOpen,
+		v1alpha1.ReasonForeignCluster, v1alpha1.ReasonClusterExists, v1alpha1.ReasonClassInUse, v1alpha1.ReasonObjectInUse,
+		v1alpha1.ReasonNotOwned, v1alpha1.ReasonDrainInterrupted,
+		v1alpha1.ReasonDuplicateRun, v1alpha1.ReasonOvertaken, v1alpha1.ReasonJustRebuilt,
 	}
 )
 

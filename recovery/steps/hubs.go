@@ -28,7 +28,7 @@ func detachFirst(o recovery.Observation) *recovery.Decision {
 			return d
 		}
 		if h := task.Record(o.Run); h.Outcome == v1alpha1.HubRefused && !recovery.TakenForDead(o.Run) && !recovery.FailsOver(o.Run) {
-			d := recovery.Failed(o, recovery.Faultf("HubRefused", "hub %s: %s. Nothing was deleted", hub.Name, h.Message))
+			d := recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonHubRefused, "hub %s: %s. Nothing was deleted", hub.Name, h.Message))
 			return &d
 		}
 	}
@@ -105,9 +105,9 @@ func RecordHubOutcome(run *v1alpha1.RecoveryRun, task recovery.HubTask, work rec
 		return
 	}
 	if summary, all := registrations(run); all {
-		recovery.SetCondition(run, now, v1alpha1.ConditionRegistered, metav1.ConditionTrue, "Registered", summary)
+		recovery.SetCondition(run, now, v1alpha1.ConditionRegistered, metav1.ConditionTrue, v1alpha1.ReasonRegistered, summary)
 	} else {
-		recovery.SetCondition(run, now, v1alpha1.ConditionRegistered, metav1.ConditionFalse, "TimedOut", summary)
+		recovery.SetCondition(run, now, v1alpha1.ConditionRegistered, metav1.ConditionFalse, v1alpha1.ReasonTimedOut, summary)
 	}
 }
 

@@ -155,6 +155,6 @@ func JudgeLeftovers(run *v1alpha1.RecoveryRun, collisions []string) *recovery.Fa
 	if len(collisions) == 0 {
 		return nil
 	}
-	return recovery.Faultf("LeftoverCollides", "%s; nothing was deleted. Release it by hand, then add its ID as leftover to spec.teardown.loss.waivers of plan %s",
+	return recovery.Faultf(v1alpha1.ReasonLeftoverCollides, "%s; nothing was deleted. Release it by hand, then add its ID as leftover to spec.teardown.loss.waivers of plan %s",
 		recovery.SomeOf(collisions, "; "), recovery.IncomingSide(run).Plan)
 }

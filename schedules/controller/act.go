@@ -48,7 +48,7 @@ func (p *pass) act(ctx context.Context, plan *v1alpha1.RecoveryPlan, known *v1al
 		seen.Notified = known.Notified
 		d.Message += fmt.Sprintf(". To keep it: refloat schedule snooze %s --for 2h --reason WHY", plan.Name)
 		p.news = append(p.news, func() {
-			p.Recorder.Eventf(plan, p.schedule, corev1.EventTypeNormal, "TeardownNear", "Notify", "schedule %s: %s", p.schedule.Name, d.Message)
+			p.Recorder.Eventf(plan, p.schedule, corev1.EventTypeNormal, v1alpha1.ReasonTeardownNear, "Notify", "schedule %s: %s", p.schedule.Name, d.Message)
 		})
 		return nil
 	}
@@ -168,7 +168,7 @@ func (p *pass) look(plan *v1alpha1.RecoveryPlan, seen *schedules.Observed, d sch
 		return err
 	}
 	if err != nil {
-		p.warn(plan, "UseUnknown", "cannot check whether the cluster is in use, so it counts as not in use: %v", err)
+		p.warn(plan, v1alpha1.ReasonUseUnknown, "cannot check whether the cluster is in use, so it counts as not in use: %v", err)
 	}
 	seen.Use = &schedules.Use{Reason: reason}
 	return nil
@@ -189,9 +189,11 @@ func (p *pass) result(plan *v1alpha1.RecoveryPlan, known *v1alpha1.ScheduledPlan
 	observeHandled(p.schedule, handledTime)
 	switch handledTime.Outcome {
 	case v1alpha1.OutcomeMissed:
-		p.warn(plan, "TimeMissed", "%s of %s missed: %s", direction, record.Nominal, handledTime.Message)
-	case v1alpha1.OutcomeSkipped, v1alpha1.OutcomeSuperseded:
-		p.say(plan, "Time"+string(handledTime.Outcome), "%s of %s skipped: %s", direction, record.Nominal, handledTime.Message)
+		p.warn(plan, v1alpha1.ReasonTimeMissed, "%s of %s missed: %s", direction, record.Nominal, handledTime.Message)
+	case v1alpha1.OutcomeSkipped:
+		p.say(plan, v1alpha1.ReasonTimeSkipped, "%s of %s skipped: %s", direction, record.Nominal, handledTime.Message)
+	case v1alpha1.OutcomeSuperseded:
+		p.say(plan, v1alpha1.ReasonTimeSuperseded, "%s of %s skipped: %s", direction, record.Nominal, handledTime.Message)
 	}
 }
 

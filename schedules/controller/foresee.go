@@ -25,7 +25,7 @@ func (p *pass) foresee(plan *v1alpha1.RecoveryPlan, seen *schedules.Observed) ti
 	}
 	over := model.Duration(max(p.now.Sub(start).Round(time.Minute), time.Minute))
 	requested.Message = fmt.Sprintf("expected to be %s late", over)
-	p.warn(plan, "ReadyByAtRisk", "run %s has not started and takes about %s. The cluster will be ready about %s after %s",
+	p.warn(plan, v1alpha1.ReasonReadyByAtRisk, "run %s has not started and takes about %s. The cluster will be ready about %s after %s",
 		run.Run, model.Duration(seen.Pace.Expected.Round(time.Second)), over, by.In(p.table.Zone()).Format("2006-01-02 15:04 MST"))
 	return time.Time{}
 }

@@ -44,7 +44,7 @@ func (p *pass) refuse(err error) {
 	meta.RemoveStatusCondition(&p.schedule.Status.Conditions, conditionConsistent)
 	meta.RemoveStatusCondition(&p.schedule.Status.Conditions, conditionZone)
 	unobserve(p.schedule.Namespace, p.schedule.Name)
-	p.condition(v1alpha1.ConditionReady, false, "Invalid", err.Error())
+	p.condition(v1alpha1.ConditionReady, false, v1alpha1.ReasonInvalid, err.Error())
 	upcoming{}.into(&p.schedule.Status)
 }
 
@@ -53,7 +53,7 @@ func (p *pass) refuse(err error) {
 func (p *pass) suspended() {
 	meta.RemoveStatusCondition(&p.schedule.Status.Conditions, conditionConsistent)
 	unobserve(p.schedule.Namespace, p.schedule.Name)
-	p.condition(v1alpha1.ConditionReady, false, "Suspended", "the schedule is suspended. Times that pass meanwhile are skipped")
+	p.condition(v1alpha1.ConditionReady, false, v1alpha1.ReasonSuspended, "the schedule is suspended. Times that pass meanwhile are skipped")
 	upcoming{}.into(&p.schedule.Status)
 	for i := range p.schedule.Status.Plans {
 		p.schedule.Status.Plans[i].Postponed = nil
@@ -62,13 +62,13 @@ func (p *pass) suspended() {
 
 func (p *pass) ready(ctx context.Context, plans []*v1alpha1.RecoveryPlan) error {
 	if len(plans) == 0 {
-		p.condition(v1alpha1.ConditionReady, false, "NoPlan", "no plan matches the schedule")
+		p.condition(v1alpha1.ConditionReady, false, v1alpha1.ReasonNoPlan, "no plan matches the schedule")
 	} else {
 		of := fmt.Sprintf("%d plans", len(plans))
 		if len(plans) == 1 {
 			of = "1 plan"
 		}
-		p.condition(v1alpha1.ConditionReady, true, "Scheduled", "the schedule applies to "+of)
+		p.condition(v1alpha1.ConditionReady, true, v1alpha1.ReasonScheduled, "the schedule applies to "+of)
 	}
 	return p.consistent(ctx, plans)
 }
@@ -79,22 +79,22 @@ func (p *pass) consistent(ctx context.Context, plans []*v1alpha1.RecoveryPlan) e
 		return err
 	}
 	if plan != "" {
-		p.condition(conditionConsistent, false, "Overlap", fmt.Sprintf("plan %s is also in schedule %s; both apply", plan, other))
+		p.condition(conditionConsistent, false, v1alpha1.ReasonOverlap, fmt.Sprintf("plan %s is also in schedule %s; both apply", plan, other))
 		return nil
 	}
 	if p.table.Has(v1alpha1.DirectionTeardown) && !p.table.Has(v1alpha1.DirectionRebuild) {
-		p.condition(conditionConsistent, false, "NoRebuild", "the schedule deletes clusters and never rebuilds them. Is spec.rebuild missing?")
+		p.condition(conditionConsistent, false, v1alpha1.ReasonNoRebuild, "the schedule deletes clusters and never rebuilds them. Is spec.rebuild missing?")
 		return nil
 	}
 	if clash := p.table.Clash(p.now); clash != "" {
-		p.condition(conditionConsistent, false, "SameMinute", clash)
+		p.condition(conditionConsistent, false, v1alpha1.ReasonSameMinute, clash)
 		return nil
 	}
 	if p.beyond > 0 {
-		p.condition(conditionConsistent, false, "TooManyPlans", fmt.Sprintf("the schedule selects %d plans too many (maximum: %d). It ignores the last ones by name; add another schedule for them", p.beyond, schedules.MaxPlans))
+		p.condition(conditionConsistent, false, v1alpha1.ReasonTooManyPlans, fmt.Sprintf("the schedule selects %d plans too many (maximum: %d). It ignores the last ones by name; add another schedule for them", p.beyond, schedules.MaxPlans))
 		return nil
 	}
-	p.condition(conditionConsistent, true, "Consistent", "no problems found")
+	p.condition(conditionConsistent, true, v1alpha1.ReasonConsistent, "no problems found")
 	return nil
 }
 
@@ -124,10 +124,10 @@ func (p *pass) calendarState(err error) {
 		return
 	}
 	if err != nil {
-		p.condition(conditionCalendar, false, "Unreadable", err.Error())
+		p.condition(conditionCalendar, false, v1alpha1.ReasonUnreadable, err.Error())
 		return
 	}
-	p.condition(conditionCalendar, true, "Read", "the calendar was read")
+	p.condition(conditionCalendar, true, v1alpha1.ReasonRead, "the calendar was read")
 }
 
 // upcoming is when the next teardown, rebuild and drill of any plan is due.

@@ -7,6 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/deadline"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/schedules/tzdb"
@@ -29,7 +30,7 @@ func (p *pass) zoneState() {
 	status.TimeZoneData = version
 	warnings := tzdb.Current().WarningsOf(name, p.now)
 	if len(warnings) == 0 {
-		p.condition(conditionZone, true, "Settled", "no changes of "+name+" are known")
+		p.condition(conditionZone, true, v1alpha1.ReasonSettled, "no changes of "+name+" are known")
 		return
 	}
 	var messages []string

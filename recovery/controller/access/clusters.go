@@ -21,7 +21,7 @@ import (
 func (a *Access) ClustersOf(ctx context.Context, run *v1alpha1.RecoveryRun, cluster string) (*capi.Clusters, error) {
 	named, pinned := failover.ManagedBy(run, cluster)
 	if named != nil && pinned == "" && run.Status.Pinned.Commit != "" {
-		return nil, &capi.NotReadyError{Reason: capi.ReasonSilent, Message: fmt.Sprintf(
+		return nil, &capi.NotReadyError{Reason: v1alpha1.ReasonManagementSilent, Message: fmt.Sprintf(
 			"its management cluster (Secret %s) did not answer when the run started, so its identity is unknown", named.KubeConfig.SecretRef.Name)}
 	}
 	clusters, _, err := a.Managements.Find(ctx, management.Place{Namespace: run.Namespace, Named: named, UID: pinned})
@@ -116,7 +116,7 @@ func (a *Access) Live(ctx context.Context, plan *v1alpha1.RecoveryPlan) (*rest.C
 	}
 	config, err := clusters.Connect(ctx, obs.Incarnation)
 	var notReady *capi.NotReadyError
-	if errors.As(err, &notReady) && notReady.Reason == "NoKubeconfig" && !obs.Initialized {
+	if errors.As(err, &notReady) && notReady.Reason == v1alpha1.ReasonNoKubeconfig && !obs.Initialized {
 		return nil, capi.Incarnation{}, nil // it never became a cluster
 	}
 	if err != nil {

@@ -12,7 +12,7 @@ import (
 // the controller, a plan could change the registrations of other teams.
 func (a *Access) HubKubeconfig(ctx context.Context, run *v1alpha1.RecoveryRun, hub v1alpha1.Hub) ([]byte, error) {
 	if hub.KubeConfig == nil {
-		return nil, recovery.Faultf("HubRefused", "kubeConfig is required")
+		return nil, recovery.Faultf(v1alpha1.ReasonHubRefused, "kubeConfig is required")
 	}
 	ref := hub.KubeConfig.SecretRef
 	secret, err := a.Secret(ctx, run, ref.Name, "spec.hubs")
@@ -21,7 +21,7 @@ func (a *Access) HubKubeconfig(ctx context.Context, run *v1alpha1.RecoveryRun, h
 	}
 	key := cmp.Or(ref.Key, "value")
 	if len(secret.Data[key]) == 0 {
-		return nil, recovery.Faultf("HubRefused", "Secret %s/%s (spec.hubs) has no kubeconfig in key %s", run.Namespace, ref.Name, key)
+		return nil, recovery.Faultf(v1alpha1.ReasonHubRefused, "Secret %s/%s (spec.hubs) has no kubeconfig in key %s", run.Namespace, ref.Name, key)
 	}
 	return secret.Data[key], nil
 }

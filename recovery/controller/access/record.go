@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests/verify"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/report/pack"
@@ -89,7 +90,7 @@ func (a *Access) Inventory(ctx context.Context, namespace, cluster string) (*ver
 	}
 	inventory := &verify.Inventory{}
 	if err := pack.Unpack(held.BinaryData[keyInventory], inventory); err != nil {
-		return nil, recovery.Faultf("InventoryDamaged", "key %s of ConfigMap %s/%s is damaged; remove the key", keyInventory, namespace, held.Name)
+		return nil, recovery.Faultf(v1alpha1.ReasonInventoryDamaged, "key %s of ConfigMap %s/%s is damaged; remove the key", keyInventory, namespace, held.Name)
 	}
 	return inventory, nil
 }

@@ -22,7 +22,7 @@ func (a *Access) Secret(ctx context.Context, run *v1alpha1.RecoveryRun, name, fi
 	namespace, found := run.Namespace, &corev1.Secret{}
 	err := a.Reader.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, found)
 	if apierrors.IsNotFound(err) {
-		return nil, unlessDestroyed(run, recovery.Faultf("SecretNotFound", "Secret %s/%s (%s) does not exist", namespace, name, field))
+		return nil, unlessDestroyed(run, recovery.Faultf(v1alpha1.ReasonSecretNotFound, "Secret %s/%s (%s) does not exist", namespace, name, field))
 	}
 	if err != nil {
 		return nil, fmt.Errorf("read Secret %s/%s: %w", namespace, name, err)
@@ -60,7 +60,7 @@ func (a *Access) BootstrapSecretAt(ctx context.Context, run *v1alpha1.RecoveryRu
 		return engine.BootstrapSecret{}, err
 	}
 	if len(s.Data) == 0 {
-		return engine.BootstrapSecret{}, unlessDestroyed(run, recovery.Faultf("BootstrapSecretEmpty", "Secret %s/%s (%s) is empty", run.Namespace, s.Name, field))
+		return engine.BootstrapSecret{}, unlessDestroyed(run, recovery.Faultf(v1alpha1.ReasonBootstrapSecretEmpty, "Secret %s/%s (%s) is empty", run.Namespace, s.Name, field))
 	}
 	return engine.BootstrapSecret{Namespace: entry.Namespace, Secret: s}, nil
 }
@@ -82,11 +82,11 @@ func (a *Access) SigningKey(ctx context.Context, run *v1alpha1.RecoveryRun) (*at
 	}
 	text, ok := s.Data[SigningKeyField]
 	if !ok {
-		return nil, recovery.Faultf("SigningKeyInvalid", "Secret %s/%s (%s) has no key %s", run.Namespace, s.Name, field, SigningKeyField)
+		return nil, recovery.Faultf(v1alpha1.ReasonSigningKeyInvalid, "Secret %s/%s (%s) has no key %s", run.Namespace, s.Name, field, SigningKeyField)
 	}
 	key, err := attestation.ParseSigningKey(text)
 	if err != nil {
-		return nil, recovery.Faultf("SigningKeyInvalid", "Secret %s/%s (%s) has an invalid %s: %v", run.Namespace, s.Name, field, SigningKeyField, err)
+		return nil, recovery.Faultf(v1alpha1.ReasonSigningKeyInvalid, "Secret %s/%s (%s) has an invalid %s: %v", run.Namespace, s.Name, field, SigningKeyField, err)
 	}
 	return key, nil
 }

@@ -63,7 +63,7 @@ func (a *Access) proxy(ctx context.Context, run *v1alpha1.RecoveryRun, src v1alp
 	}
 	address, ok := source.ProxyFrom(s.Data)
 	if !ok {
-		return unlessDestroyed(run, recovery.Faultf("ProxyInvalid", "Secret %s/%s (%s) has no http, https or socks5 proxy URL in key address", run.Namespace, s.Name, field))
+		return unlessDestroyed(run, recovery.Faultf(v1alpha1.ReasonProxyInvalid, "Secret %s/%s (%s) has no http, https or socks5 proxy URL in key address", run.Namespace, s.Name, field))
 	}
 	if overHTTP(src.URL) {
 		found.Auth.Proxy = address

@@ -37,7 +37,7 @@ func (a *Access) Reach(ctx context.Context, run *v1alpha1.RecoveryRun, pinned v1
 			return err
 		}
 		if pinned.KubeSystemUID == "" || health.KubeSystemUID != pinned.KubeSystemUID {
-			return recovery.Faultf("IdentityChanged", "the kubeconfig of Cluster %s connects to a different cluster than before (kube-system UID %s, not %s); nothing was written",
+			return recovery.Faultf(v1alpha1.ReasonIdentityChanged, "the kubeconfig of Cluster %s connects to a different cluster than before (kube-system UID %s, not %s); nothing was written",
 				inc, health.KubeSystemUID, pinned.KubeSystemUID)
 		}
 		return nil
@@ -80,11 +80,11 @@ func ConnectAnyway(ctx context.Context, clusters *capi.Clusters, obs capi.Observ
 // LacksKubeconfig reports whether err means that a Cluster has no kubeconfig Secret.
 func LacksKubeconfig(err error) bool {
 	notReady, ok := errors.AsType[*capi.NotReadyError](err)
-	return ok && notReady.Reason == "NoKubeconfig"
+	return ok && notReady.Reason == v1alpha1.ReasonNoKubeconfig
 }
 
 // Denied reports whether a cluster answered but refused the credentials.
 func Denied(err error) bool {
 	var notReady *capi.NotReadyError
-	return errors.As(err, &notReady) && notReady.Reason == capi.ReasonDenied
+	return errors.As(err, &notReady) && notReady.Reason == v1alpha1.ReasonDenied
 }

@@ -62,7 +62,7 @@ func (r *Records) Begin(ctx context.Context, o recovery.Observation) (int64, err
 			return true, nil
 		}
 		if s.Epoch != f.FoundEpoch {
-			return false, recovery.Faultf("ActiveChanged", "the active cluster of plan %s changed during the preflight (epoch %d, not %d); start another run", run.Spec.PlanRef.Name, s.Epoch, f.FoundEpoch)
+			return false, recovery.Faultf(v1alpha1.ReasonActiveChanged, "the active cluster of plan %s changed during the preflight (epoch %d, not %d); start another run", run.Spec.PlanRef.Name, s.Epoch, f.FoundEpoch)
 		}
 		idle, err := r.stillIdle(ctx, run, s)
 		if err != nil {
@@ -143,7 +143,7 @@ func (r *Records) endTransition(ctx context.Context, o recovery.Observation, sid
 			return true, nil
 		}
 		if s.PendingRun != run.UID || s.Epoch != run.Status.Failover.Epoch {
-			return false, recovery.Faultf("ActiveChanged", "another run changed the active cluster of plan %s (epoch %d, run %s), so this run ends", run.Spec.PlanRef.Name, s.Epoch, s.PendingName)
+			return false, recovery.Faultf(v1alpha1.ReasonActiveChanged, "another run changed the active cluster of plan %s (epoch %d, run %s), so this run ends", run.Spec.PlanRef.Name, s.Epoch, s.PendingName)
 		}
 		next := int32(epoch)
 		lease.Spec.HolderIdentity, lease.Spec.LeaseTransitions, lease.Spec.AcquireTime = &side.Plan, &next, &at

@@ -62,7 +62,7 @@ func (s *Store) handedOver(ctx context.Context, run *v1alpha1.RecoveryRun) ([]v1
 	plan, a := run.Status.Pinned.PlanUID, held.Annotations
 	at, err := time.Parse(time.RFC3339Nano, a[annotationKeptAt])
 	if owner := metav1.GetControllerOf(held); err != nil || held.Type != SecretType || owner == nil || owner.UID != plan {
-		return nil, recovery.Faultf("CAKeysUnknown", "Secret %s does not contain CA keys that a run of this plan saved; delete it", key)
+		return nil, recovery.Faultf(v1alpha1.ReasonCAKeysUnknown, "Secret %s does not contain CA keys that a run of this plan saved; delete it", key)
 	}
 	kept := describe(held.Name, partsOf(held.Data), at)
 	return []v1alpha1.RecoveryRun{steps.HandedOn(a[annotationKeptBy], held.UID, plan, types.UID(a[annotationKeptOf]), kept)}, nil

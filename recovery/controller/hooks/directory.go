@@ -24,7 +24,7 @@ const switchManager = "refloat-switch"
 func (c *Caller) CheckDirectories(ctx context.Context, namespace string, directories map[string][]capi.Source) error {
 	for name, objects := range directories {
 		if len(objects) == 0 {
-			return recovery.Faultf("SwitchInvalid", "the directory of switch %s has no objects (spec.failover.switch)", name)
+			return recovery.Faultf(v1alpha1.ReasonSwitchInvalid, "the directory of switch %s has no objects (spec.failover.switch)", name)
 		}
 		if err := c.applyAll(ctx, namespace, objects, client.DryRunAll); err != nil {
 			return err
@@ -86,11 +86,11 @@ func (c *Caller) applyOne(ctx context.Context, namespace string, src capi.Source
 	case err == nil:
 		return u.GetResourceVersion(), nil
 	case apierrors.IsConflict(err) && apierrors.HasStatusCause(err, metav1.CauseTypeFieldManagerConflict):
-		return "", recovery.Faultf("SwitchInvalid", "%s has fields of another field manager: %s; leave them to field manager %s", what, oneLine(err), switchManager)
+		return "", recovery.Faultf(v1alpha1.ReasonSwitchInvalid, "%s has fields of another field manager: %s; leave them to field manager %s", what, oneLine(err), switchManager)
 	case apierrors.IsForbidden(err):
-		return "", recovery.Faultf("SwitchInvalid", "cannot write %s: %s; allow refloat-applier to create and patch it", what, oneLine(err))
+		return "", recovery.Faultf(v1alpha1.ReasonSwitchInvalid, "cannot write %s: %s; allow refloat-applier to create and patch it", what, oneLine(err))
 	case apierrors.IsInvalid(err), apierrors.IsBadRequest(err):
-		return "", recovery.Faultf("SwitchInvalid", "the management cluster rejects %s: %s", what, oneLine(err))
+		return "", recovery.Faultf(v1alpha1.ReasonSwitchInvalid, "the management cluster rejects %s: %s", what, oneLine(err))
 	}
 	return "", fmt.Errorf("apply %s: %w", what, err)
 }
@@ -101,7 +101,7 @@ func (c *Caller) checkAllowed(src capi.Source, namespace string) error {
 	u := src.Object
 	gvk := u.GroupVersionKind()
 	no := func(format string, args ...any) error {
-		return recovery.Faultf("SwitchInvalid", "%s: %s %s %s", src.From, gvk.Kind, u.GetName(), fmt.Sprintf(format, args...))
+		return recovery.Faultf(v1alpha1.ReasonSwitchInvalid, "%s: %s %s %s", src.From, gvk.Kind, u.GetName(), fmt.Sprintf(format, args...))
 	}
 	mapping, err := c.Clusters.Client.RESTMapper().RESTMapping(gvk.GroupKind(), gvk.Version)
 	switch {

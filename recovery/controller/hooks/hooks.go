@@ -79,7 +79,7 @@ func (c *Caller) Call(ctx context.Context, o recovery.Observation, call *recover
 	}
 	answer, err := c.Post(ctx, m)
 	if refused, ok := errors.AsType[httpclient.Refusal](err); ok && !recovery.AskedUnfenced(o.Run) {
-		return "", recovery.Faultf("HookFailed", "hook %s: %s", call.Name, refused)
+		return "", recovery.Faultf(v1alpha1.ReasonHookFailed, "hook %s: %s", call.Name, refused)
 	}
 	return answer, err
 }

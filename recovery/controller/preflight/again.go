@@ -39,7 +39,7 @@ func (c *Checker) stillCreatable(ctx context.Context, run *v1alpha1.RecoveryRun,
 		return err
 	}
 	if plan != nil && recovery.DeletesPrevious(run) && plan.Spec.Teardown.Policy == v1alpha1.TeardownForbidden {
-		return recovery.Faultf("TeardownForbidden", "plan %s now forbids deleting Cluster %s (spec.teardown.policy); nothing was deleted", plan.Name, f.Previous.Name)
+		return recovery.Faultf(v1alpha1.ReasonTeardownForbidden, "plan %s now forbids deleting Cluster %s (spec.teardown.policy); nothing was deleted", plan.Name, f.Previous.Name)
 	}
 	if err := c.all(ctx, run, &Findings{}, (*Checker).findPrevious, (*Checker).secretsExist); err != nil {
 		return err

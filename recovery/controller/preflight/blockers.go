@@ -20,7 +20,7 @@ func (c *Checker) findBlockers(ctx context.Context, run *v1alpha1.RecoveryRun, f
 		return err
 	}
 	if plan == nil {
-		return recovery.Faultf("PlanNotFound", "plan %s was deleted during the preflight; nothing else was deleted. Create the plan, then start another run", recovery.IncomingSide(run).Plan)
+		return recovery.Faultf(v1alpha1.ReasonPlanNotFound, "plan %s was deleted during the preflight; nothing else was deleted. Create the plan, then start another run", recovery.IncomingSide(run).Plan)
 	}
 	e := &evaluation{Checker: c, run: run, facts: objectives(plan, c.Clock.Now()), plan: plan, fetched: forRun(run, f.Previous), found: f}
 	e.deletes = recovery.DeletesPrevious(run) && f.Previous != nil && f.Previous.UID != ""
@@ -45,7 +45,7 @@ func (c *Checker) findBlockers(ctx context.Context, run *v1alpha1.RecoveryRun, f
 
 func deniedAgain(err error) bool {
 	refused, ok := errors.AsType[*capi.RefusedError](err)
-	return ok && refused.Reason == capi.ReasonDeniedAgain
+	return ok && refused.Reason == v1alpha1.ReasonDeniedAgain
 }
 
 // noBlockers refuses to delete a cluster that may work if there are blockers.

@@ -18,7 +18,7 @@ func (c *Checker) clusterAccepted(ctx context.Context, run *v1alpha1.RecoveryRun
 	err := c.clusterCreatable(ctx, run, f)
 	// A teardown may be what relieves a quota, so a user can override that, too.
 	fault := recovery.AsFault(err)
-	if deniedAgain(err) || fault != nil && fault.Reason == capi.ReasonQuota && run.Spec.Operation == v1alpha1.OperationTeardown {
+	if deniedAgain(err) || fault != nil && fault.Reason == v1alpha1.ReasonQuotaExceeded && run.Spec.Operation == v1alpha1.OperationTeardown {
 		f.again = err
 		return nil
 	}

@@ -59,7 +59,7 @@ func (c *Checker) findStandby(ctx context.Context, run *v1alpha1.RecoveryRun, f 
 		f.Standby = true
 		return nil
 	}
-	if fault := recovery.AsFault(err); fault == nil || fault.Reason != "StandbyDiffers" && fault.Reason != "StandbyNotReady" {
+	if fault := recovery.AsFault(err); fault == nil || fault.Reason != v1alpha1.ReasonStandbyDiffers && fault.Reason != v1alpha1.ReasonStandbyNotReady {
 		return err
 	}
 	failed, readErr := c.Active.OpenedBy(ctx, run)
@@ -95,9 +95,9 @@ func (c *Checker) standby(ctx context.Context, run *v1alpha1.RecoveryRun, old *v
 	}
 	switch {
 	case !obs.DeletingSince.IsZero():
-		return nil, recovery.Faultf("StandbyDeleted", "standby Cluster %s is being deleted; start the failover again afterwards", obs.Incarnation)
+		return nil, recovery.Faultf(v1alpha1.ReasonStandbyDeleted, "standby Cluster %s is being deleted; start the failover again afterwards", obs.Incarnation)
 	case obs.Paused:
-		return nil, recovery.Faultf("ClusterPaused", "standby Cluster %s is paused; unpause it first", obs.Incarnation)
+		return nil, recovery.Faultf(v1alpha1.ReasonClusterPaused, "standby Cluster %s is paused; unpause it first", obs.Incarnation)
 	}
 	return c.usable(ctx, clusters, run, obs, old)
 }
@@ -105,7 +105,7 @@ func (c *Checker) standby(ctx context.Context, run *v1alpha1.RecoveryRun, old *v
 // usable checks the identity of a standby, and that it answers.
 func (c *Checker) usable(ctx context.Context, clusters *capi.Clusters, run *v1alpha1.RecoveryRun, obs capi.Observation, old *v1alpha1.Incarnation) (*v1alpha1.Incarnation, error) {
 	unusable := func(err error) error {
-		return recovery.Faultf("StandbyNotReady", "standby Cluster %s cannot take over: %v; nothing was fenced. %s", obs.Incarnation, err, remedy(run))
+		return recovery.Faultf(v1alpha1.ReasonStandbyNotReady, "standby Cluster %s cannot take over: %v; nothing was fenced. %s", obs.Incarnation, err, remedy(run))
 	}
 	if ok, why := obs.Reachable(); !ok {
 		return nil, unusable(fmt.Errorf("waiting for %s", why))
@@ -126,7 +126,7 @@ func (c *Checker) usable(ctx context.Context, clusters *capi.Clusters, run *v1al
 	}
 	switch {
 	case old != nil && old.KubeSystemUID == health.KubeSystemUID:
-		return nil, recovery.Faultf("SameCluster", "the kubeconfigs of Clusters %s and %s connect to the same cluster (kube-system UID %s)", old.Name, obs.Name, health.KubeSystemUID)
+		return nil, recovery.Faultf(v1alpha1.ReasonSameCluster, "the kubeconfigs of Clusters %s and %s connect to the same cluster (kube-system UID %s)", old.Name, obs.Name, health.KubeSystemUID)
 	case health.ReadyNodes < recovery.MinReadyNodes(run.Status.Pinned.Plan):
 		return nil, unusable(fmt.Errorf("%d of %d required nodes are Ready", health.ReadyNodes, recovery.MinReadyNodes(run.Status.Pinned.Plan)))
 	}
@@ -158,7 +158,7 @@ func (c *Checker) verifyStandby(ctx context.Context, run *v1alpha1.RecoveryRun, 
 		return err
 	}
 	if n := len(f.Manifests.Rendered.State); v.Rendered != n || !v.Matches() {
-		return recovery.Faultf("StandbyDiffers", "standby Cluster %s cannot take over: %s; nothing was fenced. %s",
+		return recovery.Faultf(v1alpha1.ReasonStandbyDiffers, "standby Cluster %s cannot take over: %s; nothing was fenced. %s",
 			f.Target.Name, report.Mismatch(v.Verification, n), remedy(run))
 	}
 	return nil
@@ -212,7 +212,7 @@ func (c *Checker) lossOfOld(ctx context.Context, run *v1alpha1.RecoveryRun, f *F
 	f.Loss, f.Notes = old.Loss, append(f.Notes, old.Notes...)
 	fault := recovery.AsFault(err)
 	switch {
-	case err == nil, recovery.Graceful(run), ctx.Err() != nil, fault != nil && fault.Reason == "IdentityChanged":
+	case err == nil, recovery.Graceful(run), ctx.Err() != nil, fault != nil && fault.Reason == v1alpha1.ReasonIdentityChanged:
 		return err
 	}
 	note := fmt.Sprintf("data loss unknown for Cluster %s: %v", f.Previous.Name, err)

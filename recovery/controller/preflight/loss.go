@@ -111,7 +111,7 @@ func (c *Checker) findLoss(ctx context.Context, run *v1alpha1.RecoveryRun, previ
 		return unreadable, err
 	}
 	if pinned := previous.KubeSystemUID; pinned != "" && health.KubeSystemUID != pinned {
-		return none, recovery.Faultf("IdentityChanged", "the kubeconfig of Cluster %s connects to a different cluster than before (kube-system UID %s, not %s)", inc, health.KubeSystemUID, pinned)
+		return none, recovery.Faultf(v1alpha1.ReasonIdentityChanged, "the kubeconfig of Cluster %s connects to a different cluster than before (kube-system UID %s, not %s)", inc, health.KubeSystemUID, pinned)
 	}
 	accepted, note, err := c.acceptedLoss(ctx, run)
 	if err != nil {
@@ -153,7 +153,7 @@ func reached(ctx context.Context, run *v1alpha1.RecoveryRun, clusters *capi.Clus
 	going := !obs.DeletingSince.IsZero()
 	var notReady *capi.NotReadyError
 	switch {
-	case errors.As(err, &notReady) && notReady.Reason == "NoKubeconfig" && !obs.Initialized:
+	case errors.As(err, &notReady) && notReady.Reason == v1alpha1.ReasonNoKubeconfig && !obs.Initialized:
 		return nil, health, unreadable, nil // it never became a cluster
 	case errors.As(err, &notReady):
 		return nil, health, gates.LossFound{Unreadable: notReady.Error(), Silent: true, Going: going}, nil

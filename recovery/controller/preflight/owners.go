@@ -62,7 +62,7 @@ func (f *Findings) addOwners(cluster string, found []owners.Ref) error {
 		}
 	}
 	if len(f.Owners) > mostOwners {
-		return recovery.Faultf(capi.ReasonGitOpsOwner, "%d Flux or Argo CD objects apply the manifests of Cluster %s (limit %d); use one for each cluster", len(f.Owners), cluster, mostOwners)
+		return recovery.Faultf(v1alpha1.ReasonGitOpsOwner, "%d Flux or Argo CD objects apply the manifests of Cluster %s (limit %d); use one for each cluster", len(f.Owners), cluster, mostOwners)
 	}
 	return nil
 }

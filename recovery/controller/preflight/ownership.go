@@ -55,7 +55,7 @@ func (c *Checker) onlyCluster(ctx context.Context, run *v1alpha1.RecoveryRun, pl
 	if other == nil || other.Name == name {
 		return err
 	}
-	return recovery.Faultf("ClusterRenamed", "plan %s has Cluster %s, but its spec.cluster.name is %s now. Set it to %s again. To change the name, first tear that Cluster down or hand it over: %s",
+	return recovery.Faultf(v1alpha1.ReasonClusterRenamed, "plan %s has Cluster %s, but its spec.cluster.name is %s now. Set it to %s again. To change the name, first tear that Cluster down or hand it over: %s",
 		plan, other, name, other.Name, capi.HandOverCommand(*other, "OTHER-PLAN"))
 }
 

@@ -116,7 +116,7 @@ func (c *Checker) findPrevious(ctx context.Context, run *v1alpha1.RecoveryRun, f
 		return err
 	}
 	if run.Spec.KeepExisting && f.Previous != nil && f.Previous.UID != "" {
-		return recovery.Faultf("ClusterExists", "Cluster %s/%s already exists, and the run must keep it (spec.keepExisting); nothing was deleted. To replace it: refloat rebuild %s",
+		return recovery.Faultf(v1alpha1.ReasonClusterExists, "Cluster %s/%s already exists, and the run must keep it (spec.keepExisting); nothing was deleted. To replace it: refloat rebuild %s",
 			run.Namespace, plan.Cluster.Name, run.Spec.PlanRef.Name)
 	}
 	return nil
@@ -142,7 +142,7 @@ func (*Checker) applyOrderFinishes(_ context.Context, run *v1alpha1.RecoveryRun,
 	if stuck == nil || replaces || run.Spec.Operation == v1alpha1.OperationTeardown || run.Spec.Ignores(v1alpha1.OverrideUnrecoverable) {
 		return nil
 	}
-	return recovery.Faultf("StateInvalid", "%v", stuck)
+	return recovery.Faultf(v1alpha1.ReasonStateInvalid, "%v", stuck)
 }
 
 func (c *Checker) notJustRebuilt(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {

@@ -39,7 +39,7 @@ func (c *Checker) Previous(ctx context.Context, run *v1alpha1.RecoveryRun, plan 
 	}
 	switch {
 	case goes && plan.Teardown.Policy == v1alpha1.TeardownForbidden:
-		return nil, recovery.Faultf("TeardownForbidden", "the plan forbids deleting Cluster %s (spec.teardown.policy)", obs.Incarnation)
+		return nil, recovery.Faultf(v1alpha1.ReasonTeardownForbidden, "the plan forbids deleting Cluster %s (spec.teardown.policy)", obs.Incarnation)
 	case goes:
 		if err := c.mayDelete(ctx, run, plan, obs); err != nil {
 			return nil, err
@@ -80,7 +80,7 @@ func (c *Checker) mayDelete(ctx context.Context, run *v1alpha1.RecoveryRun, plan
 
 func notPaused(obs capi.Observation) error {
 	if obs.Paused && obs.DeletingSince.IsZero() {
-		return recovery.Faultf("ClusterPaused", "Cluster %s is paused, so Cluster API does not delete it; unpause it first", obs.Incarnation)
+		return recovery.Faultf(v1alpha1.ReasonClusterPaused, "Cluster %s is paused, so Cluster API does not delete it; unpause it first", obs.Incarnation)
 	}
 	return nil
 }
@@ -159,7 +159,7 @@ func staleAddress(ctx context.Context, clusters *capi.Clusters, config *rest.Con
 	if _, err := clusters.Identify(ctx, there); err != nil && !access.Denied(err) {
 		return nil
 	}
-	return recovery.Faultf("StaleKubeconfig", "the cluster is not dead: it answers at its endpoint %s, but its kubeconfig names %s; nothing was deleted. Correct the kubeconfig Secret, or delete it so that Cluster API recreates it",
+	return recovery.Faultf(v1alpha1.ReasonStaleKubeconfig, "the cluster is not dead: it answers at its endpoint %s, but its kubeconfig names %s; nothing was deleted. Correct the kubeconfig Secret, or delete it so that Cluster API recreates it",
 		endpoint, config.Host)
 }
 

@@ -40,7 +40,7 @@ func (c *Checker) checkRetry(ctx context.Context, run *v1alpha1.RecoveryRun, f *
 		}
 	}
 	if f.Manifests.Rendered.ClusterDigest != failed.Status.Pinned.ClusterDigest {
-		return recovery.Faultf("CannotRetry", "run %s cannot be retried: the Cluster API manifests in %s changed since it created Cluster %s; start a rebuild instead",
+		return recovery.Faultf(v1alpha1.ReasonCannotRetry, "run %s cannot be retried: the Cluster API manifests in %s changed since it created Cluster %s; start a rebuild instead",
 			failed.Name, run.Status.Pinned.Plan.Cluster.Path, f.Target.Name)
 	}
 	return c.noLeftovers(ctx, run, f)
@@ -68,7 +68,7 @@ func (c *Checker) notYetUp(ctx context.Context, run *v1alpha1.RecoveryRun, targe
 	if err != nil || len(up) == 0 {
 		return err
 	}
-	return recovery.Faultf("CannotRetry", "run %s cannot be retried: run %s has since recovered Cluster %s. To check the cluster: refloat verify %s",
+	return recovery.Faultf(v1alpha1.ReasonCannotRetry, "run %s cannot be retried: run %s has since recovered Cluster %s. To check the cluster: refloat verify %s",
 		run.Spec.RetryOf, up[0].Name, target.Name, run.Spec.PlanRef.Name)
 }
 
@@ -81,11 +81,11 @@ func (c *Checker) stillThere(ctx context.Context, run *v1alpha1.RecoveryRun, tar
 	inc := access.Incarnation(run, target)
 	switch {
 	case !obs.Exists || !obs.DeletingSince.IsZero():
-		return recovery.Faultf("CannotRetry", "run %s cannot be retried: its Cluster %s was deleted or is being deleted; start a rebuild instead", run.Spec.RetryOf, inc)
+		return recovery.Faultf(v1alpha1.ReasonCannotRetry, "run %s cannot be retried: its Cluster %s was deleted or is being deleted; start a rebuild instead", run.Spec.RetryOf, inc)
 	case obs.UID != target.UID:
 		return &capi.IdentityChangedError{Object: "Cluster " + inc.String(), Want: target.UID, Got: obs.UID}
 	case obs.Paused:
-		return recovery.Faultf("ClusterPaused", "Cluster %s is paused; unpause it first", inc)
+		return recovery.Faultf(v1alpha1.ReasonClusterPaused, "Cluster %s is paused; unpause it first", inc)
 	}
 	return nil
 }

@@ -60,7 +60,7 @@ func (r *Renderer) Render(ctx context.Context, run *v1alpha1.RecoveryRun, commit
 func (r *Renderer) RenderFrozen(ctx context.Context, run *v1alpha1.RecoveryRun, commit string, frozen []gitops.FrozenRelease) (*Result, error) {
 	plan := run.Status.Pinned.Plan
 	if plan.Source.AwaitsPromotion() { // without a ref, the default branch would be read
-		return nil, recovery.Faultf("NotPromoted", "no commit was promoted from plan %s yet (spec.source.promotedFrom). Run refloat cluster promote, or set spec.source.ref.commit", plan.Source.PromotedFrom.Plan)
+		return nil, recovery.Faultf(v1alpha1.ReasonNotPromoted, "no commit was promoted from plan %s yet (spec.source.promotedFrom). Run refloat cluster promote, or set spec.source.ref.commit", plan.Source.PromotedFrom.Plan)
 	}
 	credentials, err := r.Source(ctx, run, plan.Source)
 	if err != nil {
@@ -88,10 +88,10 @@ func (r *Renderer) RenderFrozen(ctx context.Context, run *v1alpha1.RecoveryRun, 
 		return nil, err
 	}
 	if len(rendered.Charts) > mostCharts {
-		return nil, recovery.Faultf("TooManyCharts", "commit %s needs %d charts (limit %d); split the plan, or commit charts to the repository", rendered.Commit, len(rendered.Charts), mostCharts)
+		return nil, recovery.Faultf(v1alpha1.ReasonTooManyCharts, "commit %s needs %d charts (limit %d); split the plan, or commit charts to the repository", rendered.Commit, len(rendered.Charts), mostCharts)
 	}
 	if len(rendered.State) == 0 {
-		return nil, recovery.Faultf("NothingToApply", "commit %s has no objects in the paths of spec.state", rendered.Commit)
+		return nil, recovery.Faultf(v1alpha1.ReasonNothingToApply, "commit %s has no objects in the paths of spec.state", rendered.Commit)
 	}
 	cluster, err := (&engine.ClusterPath{Objects: rendered.Cluster, Live: rendered.Live}).Parse(request)
 	if err != nil {

@@ -179,7 +179,7 @@ func (b *board) judge(key client.ObjectKey, j judgment, now time.Time) (detectio
 	from := now
 	if w := b.known[key]; w != nil {
 		w.verdict, w.judged = j.verdict, true
-		w.barred = j.barrier.Reason != "" && j.barrier.Reason != reasonAllHeld
+		w.barred = j.barrier.Reason != "" && j.barrier.Reason != v1alpha1.ReasonAllHeld
 		switch {
 		case j.barrier.Reason != "" || j.seenAlive:
 			w.from = time.Time{}

@@ -21,7 +21,7 @@ type far struct {
 
 func (f *far) answer() error {
 	if f.silent.Load() {
-		return &capi.NotReadyError{Reason: capi.ReasonSilent, Message: "no answer"}
+		return &capi.NotReadyError{Reason: v1alpha1.ReasonManagementSilent, Message: "no answer"}
 	}
 	return nil
 }

@@ -14,7 +14,7 @@ import (
 func TestMetricBehindBreaker(t *testing.T) {
 	policy := &v1alpha1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "metrics", Name: "prod"}}
 	defer unobserve(policy.Namespace, policy.Name)
-	for armed, want := range map[string]float64{detection.ReasonBreakerOpen: 1, "Watching": 0} {
+	for armed, want := range map[string]float64{v1alpha1.ReasonBreakerOpen: 1, "Watching": 0} {
 		policy.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionClusterHealthy, Reason: "Suspected"}, {Type: v1alpha1.ConditionArmed, Reason: armed}}
 		observe(policy, detection.Decision{})
 		registry := prometheus.NewRegistry()

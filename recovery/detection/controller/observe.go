@@ -69,7 +69,7 @@ func (r *Reconciler) observe(ctx context.Context, policy *v1alpha1.FailoverPolic
 	armed := meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionArmed)
 	o.Breaker, o.From = r.board.judge(key, judgment{
 		verdict: detection.Judge(o.Samples, int(policy.Spec.Unhealthy.Quorum)), barrier: o.Barrier, seenAlive: detection.SeenAlive(o.Sightings),
-		open: armed != nil && armed.Reason == detection.ReasonBreakerOpen, rule: policy.Spec.Breaker,
+		open: armed != nil && armed.Reason == v1alpha1.ReasonBreakerOpen, rule: policy.Spec.Breaker,
 		automatic: policy.Spec.Mode == v1alpha1.FailoverAutomatic,
 	}, o.Now)
 	return o, plan, nil
@@ -81,7 +81,7 @@ func remembered(plan *v1alpha1.RecoveryPlan, seen capi.Observation, now time.Tim
 	if plan.Spec.Cluster.ManagementCluster == nil || !seen.Exists {
 		return nil
 	}
-	if b := ofCluster(plan, seen, now); b.Reason != "" && b.Reason != reasonBusy {
+	if b := ofCluster(plan, seen, now); b.Reason != "" && b.Reason != v1alpha1.ReasonBusy {
 		return nil
 	}
 	return &v1alpha1.WatchedCluster{UID: seen.UID, Endpoint: seen.Endpoint}
@@ -105,7 +105,7 @@ func (r *Reconciler) plan(ctx context.Context, o *detection.Observation) (*v1alp
 	plan := &v1alpha1.RecoveryPlan{}
 	err := r.Client.Get(ctx, client.ObjectKey{Namespace: policy.Namespace, Name: policy.Spec.PlanRef.Name}, plan)
 	if apierrors.IsNotFound(err) {
-		return problem("PlanNotFound", "spec.planRef: RecoveryPlan %s not found in namespace %s", policy.Spec.PlanRef.Name, policy.Namespace)
+		return problem(v1alpha1.ReasonPlanNotFound, "spec.planRef: RecoveryPlan %s not found in namespace %s", policy.Spec.PlanRef.Name, policy.Namespace)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("read plan %s: %w", policy.Spec.PlanRef.Name, err)
@@ -116,22 +116,22 @@ func (r *Reconciler) plan(ctx context.Context, o *detection.Observation) (*v1alp
 	}
 	for i := range policies.Items {
 		if other := &policies.Items[i]; other.UID != policy.UID && other.Spec.PlanRef == policy.Spec.PlanRef && before(other, policy) {
-			return problem("AnotherPolicy", "FailoverPolicy %s already watches this plan; delete one of the two", other.Name)
+			return problem(v1alpha1.ReasonAnotherPolicy, "FailoverPolicy %s already watches this plan; delete one of the two", other.Name)
 		}
 	}
 	if why := refusedLater(policy, plan); why != "" {
-		return problem("CannotAct", "%s", why)
+		return problem(v1alpha1.ReasonCannotAct, "%s", why)
 	}
 	if to := policy.Spec.Action.To; to != nil {
 		standby := &v1alpha1.RecoveryPlan{}
 		err := r.Client.Get(ctx, client.ObjectKey{Namespace: policy.Namespace, Name: to.Name}, standby)
 		switch {
 		case apierrors.IsNotFound(err):
-			return problem("StandbyNotFound", "spec.action.to: RecoveryPlan %s not found in namespace %s", to.Name, policy.Namespace)
+			return problem(v1alpha1.ReasonStandbyNotFound, "spec.action.to: RecoveryPlan %s not found in namespace %s", to.Name, policy.Namespace)
 		case err != nil:
 			return nil, fmt.Errorf("read plan %s: %w", to.Name, err)
 		case standby.Spec.Cluster.Name == plan.Spec.Cluster.Name:
-			return problem("SameCluster", "spec.action.to: RecoveryPlan %s is for the watched cluster %s; use a plan for another cluster", to.Name, plan.Spec.Cluster.Name)
+			return problem(v1alpha1.ReasonSameCluster, "spec.action.to: RecoveryPlan %s is for the watched cluster %s; use a plan for another cluster", to.Name, plan.Spec.Cluster.Name)
 		}
 	}
 	return plan, nil
@@ -196,9 +196,6 @@ var busy = []string{
 }
 
 const (
-	reasonBusy = "Busy"
-	// reasonAllHeld is the only barrier that is not about the cluster.
-	reasonAllHeld = "AllHeld"
 	// busyFor limits how long the conditions in busy block a run: Cluster API remediates a dead
 	// cluster forever.
 	busyFor = time.Hour
@@ -218,7 +215,7 @@ func (r *Reconciler) barrier(ctx context.Context, policy *v1alpha1.FailoverPolic
 	}
 	for i := range holds {
 		if holds[i].Spec.PlanRef != nil {
-			return heldBy(&holds[i], "Held"), nil
+			return heldBy(&holds[i], v1alpha1.ReasonHeld), nil
 		}
 	}
 	all := &v1alpha1.RecoveryRunList{}
@@ -227,11 +224,11 @@ func (r *Reconciler) barrier(ctx context.Context, policy *v1alpha1.FailoverPolic
 	}
 	for i := range all.Items {
 		if run := &all.Items[i]; inTheWay(policy, run) {
-			return bar("RunUnderWay", "%s run %s is in progress", run.Spec.Operation, run.Name), nil
+			return bar(v1alpha1.ReasonRunUnderWay, "%s run %s is in progress", run.Spec.Operation, run.Name), nil
 		}
 	}
 	if len(holds) > 0 {
-		return heldBy(&holds[0], reasonAllHeld), nil
+		return heldBy(&holds[0], v1alpha1.ReasonAllHeld), nil
 	}
 	return detection.Barrier{}, nil
 }
@@ -275,20 +272,20 @@ func ofCluster(plan *v1alpha1.RecoveryPlan, seen capi.Observation, now time.Time
 	active := plan.Status.Active
 	switch {
 	case active != nil && active.Plan != plan.Name:
-		return bar("NotActive", "the cluster of plan %s is active instead; to return to this one: refloat failover back %s", active.Plan, plan.Name)
+		return bar(v1alpha1.ReasonNotActive, "the cluster of plan %s is active instead; to return to this one: refloat failover back %s", active.Plan, plan.Name)
 	case !seen.DeletingSince.IsZero():
-		return bar("Deleting", "Cluster %s is being deleted", seen.Name)
+		return bar(v1alpha1.ReasonDeleting, "Cluster %s is being deleted", seen.Name)
 	case seen.Paused:
-		return bar("Paused", "Cluster %s is paused", seen.Name)
+		return bar(v1alpha1.ReasonPaused, "Cluster %s is paused", seen.Name)
 	case !seen.Initialized:
-		return bar("Provisioning", "Cluster %s is still being created", seen.Name)
+		return bar(v1alpha1.ReasonProvisioning, "Cluster %s is still being created", seen.Name)
 	}
 	for _, kind := range busy {
 		c := meta.FindStatusCondition(seen.Conditions, kind)
 		if c == nil || c.Status != metav1.ConditionTrue || now.Sub(c.LastTransitionTime.Time) > busyFor || rollingSinceCreation(c, seen) {
 			continue
 		}
-		b := bar(reasonBusy, "Cluster API is changing Cluster %s (%s is True)", seen.Name, kind)
+		b := bar(v1alpha1.ReasonBusy, "Cluster API is changing Cluster %s (%s is True)", seen.Name, kind)
 		b.Until = c.LastTransitionTime.Add(busyFor + time.Second)
 		return b
 	}

@@ -125,7 +125,7 @@ func (r *Reconciler) act(ctx context.Context, o detection.Observation, plan *v1a
 	switch d.Action {
 	case detection.Confirm:
 		s.Outage = &v1alpha1.Outage{ClusterUID: o.Cluster, Since: micros(d.Since), ConfirmedAt: now}
-		return policy, &news{corev1.EventTypeWarning, "ClusterDead", d.Message}, nil
+		return policy, &news{corev1.EventTypeWarning, v1alpha1.ReasonClusterDead, d.Message}, nil
 	case detection.Request:
 		name, err := r.requestRun(ctx, policy, plan, o, d)
 		if err != nil {
@@ -133,15 +133,15 @@ func (r *Reconciler) act(ctx context.Context, o detection.Observation, plan *v1a
 		}
 		s.Outage.Attempts++
 		s.Outage.Run, s.LastRequestedAt = name, &now
-		return policy, &news{corev1.EventTypeWarning, "RunRequested", fmt.Sprintf("%s run %s: %s", verb(policy), name, d.Message)}, nil
+		return policy, &news{corev1.EventTypeWarning, v1alpha1.ReasonRunRequested, fmt.Sprintf("%s run %s: %s", verb(policy), name, d.Message)}, nil
 	case detection.Withdraw:
 		if err := r.withdraw(ctx, policy.Namespace, o.Run.Name, d.Message); err != nil {
 			return nil, nil, err
 		}
-		return policy, &news{corev1.EventTypeNormal, "RunWithdrawn", fmt.Sprintf("run %s: %s", o.Run.Name, d.Message)}, nil
+		return policy, &news{corev1.EventTypeNormal, v1alpha1.ReasonRunWithdrawn, fmt.Sprintf("run %s: %s", o.Run.Name, d.Message)}, nil
 	case detection.End:
 		s.Outage.OverAt, s.Outage.Untouched = &now, o.Run.Harmless()
-		return policy, &news{corev1.EventTypeNormal, "OutageOver", d.Message}, nil
+		return policy, &news{corev1.EventTypeNormal, v1alpha1.ReasonOutageOver, d.Message}, nil
 	case detection.Rest:
 	}
 	return policy, opened(o, policy), nil
@@ -150,7 +150,7 @@ func (r *Reconciler) act(ctx context.Context, o detection.Observation, plan *v1a
 func opened(o detection.Observation, policy *v1alpha1.FailoverPolicy) *news {
 	was := meta.FindStatusCondition(o.Policy.Status.Conditions, v1alpha1.ConditionArmed)
 	is := meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionArmed)
-	if is.Reason != detection.ReasonBreakerOpen || was != nil && was.Reason == is.Reason {
+	if is.Reason != v1alpha1.ReasonBreakerOpen || was != nil && was.Reason == is.Reason {
 		return nil
 	}
 	return &news{corev1.EventTypeWarning, is.Reason, is.Message}
@@ -164,11 +164,11 @@ func verb(policy *v1alpha1.FailoverPolicy) string {
 }
 
 func setConditions(o detection.Observation, policy *v1alpha1.FailoverPolicy, d detection.Decision) {
-	ready := metav1.Condition{Type: v1alpha1.ConditionReady, Status: metav1.ConditionTrue, Reason: "Watching", Message: "the policy is valid"}
+	ready := metav1.Condition{Type: v1alpha1.ConditionReady, Status: metav1.ConditionTrue, Reason: v1alpha1.ReasonWatching, Message: "the policy is valid"}
 	if o.Problem != "" {
 		ready.Status, ready.Reason, ready.Message = metav1.ConditionFalse, o.ProblemReason, o.Problem
 	} else if o.WouldFail != "" {
-		ready.Status, ready.Reason, ready.Message = metav1.ConditionFalse, "WouldFail", detection.Clip("a run of this policy would fail now: "+o.WouldFail)
+		ready.Status, ready.Reason, ready.Message = metav1.ConditionFalse, v1alpha1.ReasonWouldFail, detection.Clip("a run of this policy would fail now: "+o.WouldFail)
 	}
 	for _, c := range []metav1.Condition{ready, d.Healthy, d.Armed} {
 		if c.Type == "" {

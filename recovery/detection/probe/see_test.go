@@ -27,7 +27,7 @@ func (r *region) Observe(_ context.Context, namespace, name string) (capi.Observ
 		r.during()
 	}
 	if r.silent {
-		return capi.Observation{}, &capi.NotReadyError{Reason: capi.ReasonSilent, Message: "no answer"}
+		return capi.Observation{}, &capi.NotReadyError{Reason: v1alpha1.ReasonManagementSilent, Message: "no answer"}
 	}
 	return capi.Observation{Exists: true, Incarnation: capi.Incarnation{Namespace: namespace, Name: name, UID: "live"}}, nil
 }

@@ -38,7 +38,7 @@ func (by adviser) undo(run *v1alpha1.RecoveryRun) string {
 func (by adviser) halfway(run *v1alpha1.RecoveryRun) []string {
 	f := run.Status.Failover
 	if f == nil || f.Epoch == 0 || f.RolledBackAt != nil ||
-		!slices.Contains([]string{"Cancelled", "RunDeleted", "OutageOver"}, run.Status.Failure.Reason) {
+		!slices.Contains([]string{v1alpha1.ReasonCancelled, v1alpha1.ReasonRunDeleted, v1alpha1.ReasonOutageOver}, run.Status.Failure.Reason) {
 		return nil
 	}
 	return []string{"to complete the failover, start it again: " + by.takeover(run), "or return to the old cluster, which is recreated if it is gone: " + by.undo(run)}
@@ -48,19 +48,19 @@ func (by adviser) halfway(run *v1alpha1.RecoveryRun) []string {
 func (by adviser) ofTakeover(run *v1alpha1.RecoveryRun) []string {
 	request := "then start the failover again: " + by.takeover(run)
 	switch run.Status.Failure.Reason {
-	case "NotActive":
+	case v1alpha1.ReasonNotActive:
 		return []string{"to return to the cluster of this plan: " + by.refloat("failover back", run.Spec.PlanRef.Name)}
-	case "AlreadyActive", "TransitionOpen", "NoFailover":
+	case v1alpha1.ReasonAlreadyActive, v1alpha1.ReasonTransitionOpen, v1alpha1.ReasonNoFailover:
 		return []string{"see which plan is active: kubectl get recoveryplan " + run.Spec.PlanRef.Name + " -n " + run.Namespace + " -o yaml (status.active)"}
-	case recovery.ReasonLivesAgain:
+	case v1alpha1.ReasonLivesAgain:
 		return []string{"to keep the old cluster active: " + by.undo(run), "to fail over anyway: " + by.takeover(run)}
-	case "SameCluster":
+	case v1alpha1.ReasonSameCluster:
 		return []string{"set a different spec.cluster.name in the other plan", request}
-	case "StandbyDiffers", "StandbyNotReady", "StandbyDeleted":
+	case v1alpha1.ReasonStandbyDiffers, v1alpha1.ReasonStandbyNotReady, v1alpha1.ReasonStandbyDeleted:
 		return []string{"see what differs: " + by.refloat("verify", "PLAN"), "or delete the standby: " + by.refloat("teardown", "PLAN"), request}
-	case "SwitchFailed", "SwitchInvalid", "RollBackFailed", "HookFailed":
+	case v1alpha1.ReasonSwitchFailed, v1alpha1.ReasonSwitchInvalid, v1alpha1.ReasonRollBackFailed, v1alpha1.ReasonHookFailed:
 		return []string{"fix the hook or directory in the message: spec.failover of plan " + run.Spec.PlanRef.Name, request + " (completed steps are not repeated)"}
-	case "ActiveChanged", "ActiveUnknown", "RolledBack", "FailoverUnknown":
+	case v1alpha1.ReasonActiveChanged, v1alpha1.ReasonActiveUnknown, v1alpha1.ReasonRolledBack, v1alpha1.ReasonFailoverUnknown:
 		cluster := "CLUSTER"
 		if f := run.Status.Failover; f != nil {
 			cluster = f.PrimaryCluster

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/decide"
 )
@@ -26,7 +25,7 @@ func (by adviser) again(run *v1alpha1.RecoveryRun) string {
 func goesOn(f *v1alpha1.Failure) bool {
 	switch f.Phase {
 	case v1alpha1.PhaseBootstrap, v1alpha1.PhaseSecrets, v1alpha1.PhaseWaves, v1alpha1.PhaseVerify:
-		return !slices.Contains([]string{"IdentityChanged", "ClusterVanished", "ClusterDeleted", "ManagementCluster", "OlderCluster", "StaleKubeconfig"}, f.Reason)
+		return !slices.Contains([]string{v1alpha1.ReasonIdentityChanged, v1alpha1.ReasonClusterVanished, v1alpha1.ReasonClusterDeleted, v1alpha1.ReasonManagementCluster, v1alpha1.ReasonOlderCluster, v1alpha1.ReasonStaleKubeconfig}, f.Reason)
 	}
 	return false
 }
@@ -38,35 +37,39 @@ func (by adviser) remedies(run *v1alpha1.RecoveryRun) []string {
 	}
 	fix := func(what ...string) []string { return append(what, by.again(run)) }
 	switch f.Reason {
-	case "PlanNotFound":
+	case v1alpha1.ReasonPlanNotFound:
 		return fix("create the plan: kubectl apply -f PLAN.yaml")
-	case "RepositoryUnusable":
+	case v1alpha1.ReasonRepositoryUnusable:
 		return fix("fix access to the repository: spec.source.url, ref and secretRef of the plan")
-	case "StateInvalid", "NothingToApply":
+	case v1alpha1.ReasonStateInvalid, v1alpha1.ReasonNothingToApply:
 		return fix("fix the repository (see the message), and check it offline: refloat lint --git . --path DIR")
-	case "ClusterManifestsInvalid", "BadClusterManifests":
+	case v1alpha1.ReasonClusterManifestsInvalid, v1alpha1.ReasonBadClusterManifests:
 		return fix("fix the Cluster API manifests in spec.cluster.path of the plan (see the message)")
-	case "SecretNotFound", "BootstrapSecretEmpty", "BootstrapSecretInvalid", "SigningKeyInvalid", "ManagementKubeconfig", "SameManagementCluster", "ManagementClusterChanged":
+	case v1alpha1.ReasonSecretNotFound, v1alpha1.ReasonBootstrapSecretEmpty, v1alpha1.ReasonBootstrapSecretInvalid,
+		v1alpha1.ReasonSigningKeyInvalid, v1alpha1.ReasonManagementKubeconfig, v1alpha1.ReasonSameManagementCluster,
+		v1alpha1.ReasonManagementClusterChanged:
 		return fix("create or fix the Secret in namespace " + run.Namespace)
-	case capi.ReasonGitOpsOwner, capi.ReasonObjectInUse:
+	case v1alpha1.ReasonGitOpsOwner, v1alpha1.ReasonObjectInUse:
 		return fix("suspend the GitOps object or release the shared object that the message names; see docs/guides/providers.md")
-	case "TeardownForbidden":
+	case v1alpha1.ReasonTeardownForbidden:
 		return []string{"to allow the deletion, set spec.teardown.policy of the plan to Allowed or NeedsApproval", by.again(run)}
-	case "Held":
+	case v1alpha1.ReasonHeld:
 		return []string{"wait until the hold in the message ends, or ask its creator", by.again(run) + " (to ignore holds, add --override holds --reason …)"}
-	case "WouldLose", "LossUnknown", "LeftoverCollides", "ClassInUse", "DrainInterrupted", "BudgetExceeded", "BudgetInvalid", "BudgetUnknown":
+	case v1alpha1.ReasonWouldLose, v1alpha1.ReasonLossUnknown, v1alpha1.ReasonLeftoverCollides, v1alpha1.ReasonClassInUse,
+		v1alpha1.ReasonDrainInterrupted, v1alpha1.ReasonBudgetExceeded, v1alpha1.ReasonBudgetInvalid, v1alpha1.ReasonBudgetUnknown:
 		return fix(by.beforeDeletion(run)...)
-	case recovery.ReasonUnrecoverable:
+	case v1alpha1.ReasonUnrecoverable:
 		plan := recovery.IncomingSide(run).Plan
 		return []string{"see all blockers: " + by.refloat("check", plan, "--now"), "fix them, " + by.again(run) + " (to delete the cluster anyway, add --override unrecoverable --reason …)"}
-	case "ForeignCluster", "ClusterPaused", "IdentityChanged", "ClusterVanished", "ClusterDeleted", "OlderCluster", "StaleKubeconfig",
-		capi.ReasonNotOwned, capi.ReasonNotRotated, capi.ReasonQuota:
+	case v1alpha1.ReasonForeignCluster, v1alpha1.ReasonClusterPaused, v1alpha1.ReasonIdentityChanged,
+		v1alpha1.ReasonClusterVanished, v1alpha1.ReasonClusterDeleted, v1alpha1.ReasonOlderCluster, v1alpha1.ReasonStaleKubeconfig,
+		v1alpha1.ReasonNotOwned, v1alpha1.ReasonCANotRotated, v1alpha1.ReasonQuotaExceeded:
 		return fix(by.aboutCluster(run)...)
-	case "ManagementCluster":
+	case v1alpha1.ReasonManagementCluster:
 		return []string{"fix the kubeconfig Secret or the endpoint: it leads to the management cluster"}
-	case "LockLost", "LockUnreadable":
+	case v1alpha1.ReasonLockLost, v1alpha1.ReasonLockUnreadable:
 		return fix("do not change the Leases refloat-…: they keep two runs from changing the same cluster")
-	case "InternalError":
+	case v1alpha1.ReasonInternalError:
 		return []string{"this is a bug in Refloat. Report it with the message above and the output of: " + by.refloat("report", run.Name)}
 	}
 	return by.byPhase(run, f)
@@ -76,15 +79,15 @@ func (by adviser) remedies(run *v1alpha1.RecoveryRun) []string {
 func (by adviser) aboutCluster(run *v1alpha1.RecoveryRun) []string {
 	f := run.Status.Failure
 	switch {
-	case f.Reason == "ForeignCluster":
+	case f.Reason == v1alpha1.ReasonForeignCluster:
 		return []string{"if this plan may delete the Cluster, do what the message says"}
-	case f.Reason == capi.ReasonNotOwned, f.Reason == capi.ReasonNotRotated, f.Reason == capi.ReasonQuota:
+	case f.Reason == v1alpha1.ReasonNotOwned, f.Reason == v1alpha1.ReasonCANotRotated, f.Reason == v1alpha1.ReasonQuotaExceeded:
 		return []string{"do what the message says, and check the plan: " + by.refloat("check", run.Spec.PlanRef.Name, "--now")}
-	case f.Reason == "StaleKubeconfig":
+	case f.Reason == v1alpha1.ReasonStaleKubeconfig:
 		return []string{"correct the kubeconfig Secret in the message, or delete it; Cluster API recreates it"}
-	case f.Reason == "ClusterPaused":
+	case f.Reason == v1alpha1.ReasonClusterPaused:
 		return []string{"unpause the Cluster: spec.paused and the annotation cluster.x-k8s.io/paused"}
-	case f.Reason == "IdentityChanged" && strings.Contains(f.Message, "-kubeconfig") && run.Status.Pinned != nil:
+	case f.Reason == v1alpha1.ReasonIdentityChanged && strings.Contains(f.Message, "-kubeconfig") && run.Status.Pinned != nil:
 		outgoing := recovery.OutgoingSide(run)
 		return []string{
 			"if the kubeconfig Secret is wrong, delete it; Cluster API recreates it: kubectl delete secret " + outgoing.Cluster + "-kubeconfig -n " + run.Namespace,
@@ -104,9 +107,9 @@ func (by adviser) requestAgain(run *v1alpha1.RecoveryRun) []string {
 			"then " + strings.TrimPrefix(by.again(run), "then ")}
 	}
 	switch stays := "nothing, if you keep the cluster. To compare it with the repository: " + by.refloat("verify", run.Spec.PlanRef.Name); run.Status.Failure.Reason {
-	case "ClusterExists": // an existing cluster was to be kept
+	case v1alpha1.ReasonClusterExists: // an existing cluster was to be kept
 		return []string{stays}
-	case "JustRebuilt":
+	case v1alpha1.ReasonJustRebuilt:
 		return []string{stays, "to rebuild it anyway: " + by.refloat("rebuild", run.Spec.PlanRef.Name, "--again")}
 	}
 	if do := by.withdrawn(run); do != nil {
@@ -114,11 +117,13 @@ func (by adviser) requestAgain(run *v1alpha1.RecoveryRun) []string {
 	}
 	again := strings.TrimPrefix(by.again(run), "then ")
 	switch run.Status.Failure.Reason {
-	case "PutOff":
+	case v1alpha1.ReasonPutOff:
 		return []string{"nothing: the schedule starts the run again later"}
-	case "RunDeleted", "Cancelled", "Interrupted", "Withdrawn", "DuplicateRun", "Overtaken":
+	case v1alpha1.ReasonRunDeleted, v1alpha1.ReasonCancelled, v1alpha1.ReasonInterrupted, v1alpha1.ReasonWithdrawn,
+		v1alpha1.ReasonDuplicateRun, v1alpha1.ReasonOvertaken:
 		return []string{"if you still need it, " + again}
-	case "NotStarted", "PlanChanged", "RenderChanged", "FrozenStateLost", "NameTaken", "UnknownPhase", "CannotRetry":
+	case v1alpha1.ReasonNotStarted, v1alpha1.ReasonPlanChanged, v1alpha1.ReasonRenderChanged, v1alpha1.ReasonFrozenStateLost,
+		v1alpha1.ReasonNameTaken, v1alpha1.ReasonUnknownPhase, v1alpha1.ReasonCannotRetry:
 		return []string{again}
 	}
 	return nil
@@ -128,7 +133,7 @@ func (by adviser) requestAgain(run *v1alpha1.RecoveryRun) []string {
 // cluster recovered or the run was stopped. Another run could delete a healthy cluster.
 func (by adviser) withdrawn(run *v1alpha1.RecoveryRun) []string {
 	p := run.Spec.Proposal
-	if p == nil || !slices.Contains([]string{"Cancelled", "OutageOver", "RunDeleted", v1alpha1.ReasonHeld}, run.Status.Failure.Reason) {
+	if p == nil || !slices.Contains([]string{v1alpha1.ReasonCancelled, v1alpha1.ReasonOutageOver, v1alpha1.ReasonRunDeleted, v1alpha1.ReasonHeld}, run.Status.Failure.Reason) {
 		return nil
 	}
 	return []string{"nothing, if the cluster answers", "see the current state of the policy that started the run: " + by.refloat("get", "policies "+p.PolicyRef.Name)}
@@ -138,22 +143,22 @@ func (by adviser) withdrawn(run *v1alpha1.RecoveryRun) []string {
 func (by adviser) beforeDeletion(run *v1alpha1.RecoveryRun) []string {
 	plan := run.Spec.PlanRef.Name
 	switch reason := run.Status.Failure.Reason; reason {
-	case "LeftoverCollides":
+	case v1alpha1.ReasonLeftoverCollides:
 		return []string{"release the resource in the message manually, and add its ID as leftover to spec.teardown.loss.waivers of plan " + recovery.IncomingSide(run).Plan}
-	case "ClassInUse":
+	case v1alpha1.ReasonClassInUse:
 		return []string{"move the ClusterClass, its templates and their Secrets out of spec.cluster.path of the plan, and apply them separately",
 			"keep the ClusterClass when the Cluster is deleted: " + releaseClass(run)}
-	case "DrainInterrupted":
+	case v1alpha1.ReasonDrainInterrupted:
 		return []string{"in the cluster, scale up the workloads that have the annotation refloat.dev/replicas-before-teardown: kubectl get deployments,statefulsets -A"}
-	case "BudgetExceeded":
+	case v1alpha1.ReasonBudgetExceeded:
 		return []string{"see which runs have the slots: " + by.refloat("get", "budgets"), "wait for a slot, or change the budget: spec.maxPerHour, maxDown and waitFor"}
-	case "BudgetInvalid", "BudgetUnknown":
+	case v1alpha1.ReasonBudgetInvalid, v1alpha1.ReasonBudgetUnknown:
 		return []string{"fix or delete the budget in the message: kubectl get teardownbudgets -n " + run.Namespace}
 	default:
 		if run.Status.Pinned != nil {
 			plan = recovery.OutgoingSide(run).Plan // a failback deletes the cluster of another plan
 		}
-		if reason == "LossUnknown" && recovery.FailsOver(run) {
+		if reason == v1alpha1.ReasonLossUnknown && recovery.FailsOver(run) {
 			return []string{"if the cluster works, fix access to it and check again: " + by.refloat("loss", plan), "if the cluster is dead, start this run again with --ungraceful"}
 		}
 		return by.aboutLoss(reason, plan)
@@ -161,7 +166,7 @@ func (by adviser) beforeDeletion(run *v1alpha1.RecoveryRun) []string {
 }
 
 func (by adviser) aboutLoss(reason, plan string) []string {
-	if reason == "LossUnknown" {
+	if reason == v1alpha1.ReasonLossUnknown {
 		return []string{"if the cluster works, fix access to it and check again: " + by.refloat("loss", plan),
 			"if the cluster is dead, rebuild it: " + by.refloat("rebuild", plan, "--ungraceful")}
 	}
@@ -194,7 +199,7 @@ func (by adviser) byPhase(run *v1alpha1.RecoveryRun, f *v1alpha1.Failure) []stri
 	case v1alpha1.PhaseVerify:
 		return []string{"see what differs: " + by.refloat("report", run.Name), "fix the repository, or exempt the fields that another controller writes", by.again(run)}
 	case v1alpha1.PhasePreflight:
-		if f.Reason == "DrillRefused" || f.Reason == "DrillProfileInvalid" {
+		if f.Reason == v1alpha1.ReasonDrillRefused || f.Reason == v1alpha1.ReasonDrillProfileInvalid {
 			return []string{"see what a drill changes: " + by.refloat("plan", run.Spec.PlanRef.Name, "--drill"),
 				"set in spec.drill of the plan how to treat the objects in the message", by.again(run)}
 		}

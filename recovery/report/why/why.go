@@ -165,7 +165,7 @@ func ofPrevious(run *v1alpha1.RecoveryRun, p *v1alpha1.Incarnation) string {
 		return fmt.Sprintf("; Cluster %s was not touched", p.Name)
 	case meta.IsStatusConditionTrue(run.Status.Conditions, v1alpha1.ConditionCleanedUp):
 		return fmt.Sprintf("; Cluster %s is deleted", p.Name)
-	case run.Status.Failure.Reason == "TimedOut":
+	case run.Status.Failure.Reason == v1alpha1.ReasonTimedOut:
 		return fmt.Sprintf("; the deletion of Cluster %s was requested and may continue", p.Name)
 	}
 	return fmt.Sprintf("; the deletion of Cluster %s was already requested", p.Name)

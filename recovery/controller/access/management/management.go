@@ -59,7 +59,7 @@ func PlaceOf(plan *v1alpha1.RecoveryPlan) Place {
 
 // Find returns the access to a management cluster and its UID, which is empty for the one that
 // holds the plan. The UID of another one is read each time. If it does not answer, the error is a
-// capi.NotReadyError with capi.ReasonSilent. A problem with the Secret, or an unexpected UID, is a
+// capi.NotReadyError with v1alpha1.ReasonManagementSilent. A problem with the Secret, or an unexpected UID, is a
 // Fault.
 func (f *Finder) Find(ctx context.Context, at Place) (*capi.Clusters, types.UID, error) {
 	if at.Named == nil {
@@ -74,7 +74,7 @@ func (f *Finder) Find(ctx context.Context, at Place) (*capi.Clusters, types.UID,
 		return nil, "", err
 	}
 	if at.UID != "" && uid != at.UID {
-		return nil, "", recovery.Faultf("ManagementClusterChanged", "the kubeconfig in %s connects to a different management cluster than before (kube-system UID %s, not %s); nothing was changed there. Restore the Secret",
+		return nil, "", recovery.Faultf(v1alpha1.ReasonManagementClusterChanged, "the kubeconfig in %s connects to a different management cluster than before (kube-system UID %s, not %s); nothing was changed there. Restore the Secret",
 			secretOf(at), uid, at.UID)
 	}
 	own, err := f.Here.Management(ctx)
@@ -82,7 +82,7 @@ func (f *Finder) Find(ctx context.Context, at Place) (*capi.Clusters, types.UID,
 		return nil, "", err
 	}
 	if uid == own {
-		return nil, "", recovery.Faultf("SameManagementCluster", "the kubeconfig in %s connects to the management cluster of the plan itself; use the kubeconfig of another one, or recreate the plan without spec.cluster.managementCluster", secretOf(at))
+		return nil, "", recovery.Faultf(v1alpha1.ReasonSameManagementCluster, "the kubeconfig in %s connects to the management cluster of the plan itself; use the kubeconfig of another one, or recreate the plan without spec.cluster.managementCluster", secretOf(at))
 	}
 	return clusters, uid, nil
 }
@@ -96,7 +96,7 @@ func (f *Finder) open(ctx context.Context, at Place) (*capi.Clusters, error) {
 	ref, held := at.Named.KubeConfig.SecretRef, &corev1.Secret{}
 	err := f.Reader.Get(ctx, client.ObjectKey{Namespace: at.Namespace, Name: ref.Name}, held)
 	if apierrors.IsNotFound(err) {
-		return nil, recovery.Faultf("SecretNotFound", "%s does not exist; create it with the kubeconfig of the other management cluster", secretOf(at))
+		return nil, recovery.Faultf(v1alpha1.ReasonSecretNotFound, "%s does not exist; create it with the kubeconfig of the other management cluster", secretOf(at))
 	}
 	if err != nil {
 		return nil, fmt.Errorf("read %s: %w", secretOf(at), err)
@@ -107,11 +107,11 @@ func (f *Finder) open(ctx context.Context, at Place) (*capi.Clusters, error) {
 	}
 	kubeconfig := held.Data[key]
 	if len(kubeconfig) == 0 {
-		return nil, recovery.Faultf("ManagementKubeconfig", "%s has no kubeconfig in key %s", secretOf(at), key)
+		return nil, recovery.Faultf(v1alpha1.ReasonManagementKubeconfig, "%s has no kubeconfig in key %s", secretOf(at), key)
 	}
 	clusters, err := f.dial(kubeconfig)
 	if refused, ok := errors.AsType[*capi.RefusedError](err); ok {
-		return nil, recovery.Faultf("ManagementKubeconfig", "%s: %s; nothing was changed", secretOf(at), refused.Message)
+		return nil, recovery.Faultf(v1alpha1.ReasonManagementKubeconfig, "%s: %s; nothing was changed", secretOf(at), refused.Message)
 	}
 	return clusters, err
 }

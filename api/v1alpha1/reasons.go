@@ -1,0 +1,259 @@
+package v1alpha1
+
+// This file has every reason that Refloat writes to a condition, an event or a failure. Programs
+// can rely on reasons. The messages beside them are for people, and may change.
+
+// Reasons of the conditions of runs, plans and budgets. A failed run also uses the reason of its
+// failure.
+const (
+	ReasonActive          = "Active"
+	ReasonApplied         = "Applied"
+	ReasonBlocked         = "Blocked"
+	ReasonCheckFailed     = "CheckFailed"
+	ReasonCouldNotFence   = "CouldNotFence"
+	ReasonCounted         = "Counted"
+	ReasonDeleted         = "Deleted"
+	ReasonDone            = "Done"
+	ReasonFenced          = "Fenced"
+	ReasonFencedLate      = "FencedLate"
+	ReasonInTime          = "InTime"
+	ReasonInvalid         = "Invalid"
+	ReasonMatches         = "Matches"
+	ReasonNotRecovered    = "NotRecovered"
+	ReasonNothingToFence  = "NothingToFence"
+	ReasonPoliciesInPlace = "PoliciesInPlace"
+	ReasonPoliciesMissing = "PoliciesMissing"
+	ReasonRecoverable     = "Recoverable"
+	ReasonRegistered      = "Registered"
+	ReasonRendered        = "Rendered"
+	// ReasonRestored is the failure of a run that was not finished in the backup.
+	ReasonRestored = "Restored"
+	ReasonRunning  = "Running"
+	ReasonSwitched = "Switched"
+	ReasonTooLate  = "TooLate"
+	ReasonUnfenced = "Unfenced"
+	ReasonUsable   = "Usable"
+	ReasonVerified = "Verified"
+)
+
+// Reasons of the events of runs.
+const (
+	ReasonCleanupLate     = "CleanupLate"
+	ReasonDeletionBlocked = "DeletionBlocked"
+	ReasonFailed          = "Failed"
+	ReasonOwnerSuspended  = "OwnerSuspended"
+	ReasonPhaseFinished   = "PhaseFinished"
+	ReasonPhaseStarted    = "PhaseStarted"
+	ReasonSucceeded       = "Succeeded"
+	ReasonWarning         = "Warning"
+)
+
+// Reasons why a run is refused or fails: see Failure. An evaluation reports the same reasons for
+// its plan.
+const (
+	ReasonActiveChanged           = "ActiveChanged"
+	ReasonActiveForAnother        = "ActiveForAnother"
+	ReasonActiveUnknown           = "ActiveUnknown"
+	ReasonAlreadyActive           = "AlreadyActive"
+	ReasonApprovalDemanded        = "ApprovalDemanded"
+	ReasonApprovalUnknown         = "ApprovalUnknown"
+	ReasonApprovalWithdrawn       = "ApprovalWithdrawn"
+	ReasonBadClusterManifests     = "BadClusterManifests"
+	ReasonBootstrapSecretEmpty    = "BootstrapSecretEmpty"
+	ReasonBootstrapSecretInvalid  = "BootstrapSecretInvalid"
+	ReasonBudgetExceeded          = "BudgetExceeded"
+	ReasonBudgetInvalid           = "BudgetInvalid"
+	ReasonBudgetUnknown           = "BudgetUnknown"
+	ReasonCAKeysLost              = "CAKeysLost"
+	ReasonCancelled               = "Cancelled"
+	ReasonCannotRetry             = "CannotRetry"
+	ReasonCleanupFailed           = "CleanupFailed"
+	ReasonClusterDeleted          = "ClusterDeleted"
+	ReasonClusterManifestsInvalid = "ClusterManifestsInvalid"
+	ReasonClusterPaused           = "ClusterPaused"
+	ReasonClusterRenamed          = "ClusterRenamed"
+	ReasonClusterVanished         = "ClusterVanished"
+	ReasonDrainInterrupted        = "DrainInterrupted"
+	ReasonDrillProfileInvalid     = "DrillProfileInvalid"
+	ReasonDrillRefused            = "DrillRefused"
+	// ReasonDuplicateRun means that the run was created again, copied, or restored from a backup.
+	ReasonDuplicateRun    = "DuplicateRun"
+	ReasonFailoverUnknown = "FailoverUnknown"
+	ReasonForeignCluster  = "ForeignCluster"
+	ReasonFrozenStateLost = "FrozenStateLost"
+	// ReasonHeld means that a Hold protects the cluster.
+	ReasonHeld          = "Held"
+	ReasonHookFailed    = "HookFailed"
+	ReasonHubRefused    = "HubRefused"
+	ReasonInternalError = "InternalError"
+	// ReasonInterrupted is the failure of a drill that a more urgent run ended.
+	ReasonInterrupted      = "Interrupted"
+	ReasonInventoryDamaged = "InventoryDamaged"
+	ReasonJustRebuilt      = "JustRebuilt"
+	ReasonLeftoverCollides = "LeftoverCollides"
+	// ReasonLivesAgain is the failure of a run whose cluster was declared dead but is alive.
+	ReasonLivesAgain               = "LivesAgain"
+	ReasonLockLost                 = "LockLost"
+	ReasonLockUnreadable           = "LockUnreadable"
+	ReasonLossUnknown              = "LossUnknown"
+	ReasonManagementClusterChanged = "ManagementClusterChanged"
+	ReasonManagementKubeconfig     = "ManagementKubeconfig"
+	ReasonNameTaken                = "NameTaken"
+	ReasonNoFailover               = "NoFailover"
+	ReasonNotActive                = "NotActive"
+	ReasonNotApplied               = "NotApplied"
+	ReasonNotApprovable            = "NotApprovable"
+	ReasonNotMatching              = "NotMatching"
+	ReasonNotPromoted              = "NotPromoted"
+	// ReasonNotStarted means that the run could not start in time.
+	ReasonNotStarted       = "NotStarted"
+	ReasonNothingToApply   = "NothingToApply"
+	ReasonOutageOver       = "OutageOver"
+	ReasonOverrideUnproven = "OverrideUnproven"
+	ReasonOvertaken        = "Overtaken"
+	ReasonOwnerBusy        = "OwnerBusy"
+	ReasonPlanChanged      = "PlanChanged"
+	ReasonPlanNotFound     = "PlanNotFound"
+	ReasonProxyInvalid     = "ProxyInvalid"
+	// ReasonPutOff means that a blackout or snooze started before the run did.
+	ReasonPutOff                = "PutOff"
+	ReasonRenderChanged         = "RenderChanged"
+	ReasonRepositoryUnusable    = "RepositoryUnusable"
+	ReasonRollBackFailed        = "RollBackFailed"
+	ReasonRolledBack            = "RolledBack"
+	ReasonRunDeleted            = "RunDeleted"
+	ReasonRunInProgress         = "RunInProgress"
+	ReasonSameCluster           = "SameCluster"
+	ReasonSameManagementCluster = "SameManagementCluster"
+	ReasonSecretNotFound        = "SecretNotFound"
+	ReasonSigningKeyInvalid     = "SigningKeyInvalid"
+	ReasonStandbyDeleted        = "StandbyDeleted"
+	ReasonStandbyDiffers        = "StandbyDiffers"
+	ReasonStandbyNotReady       = "StandbyNotReady"
+	ReasonStateInvalid          = "StateInvalid"
+	ReasonSwitchFailed          = "SwitchFailed"
+	ReasonSwitchInvalid         = "SwitchInvalid"
+	ReasonTeardownForbidden     = "TeardownForbidden"
+	ReasonTimedOut              = "TimedOut"
+	ReasonTooManyCharts         = "TooManyCharts"
+	ReasonTransitionOpen        = "TransitionOpen"
+	ReasonUnderWay              = "UnderWay"
+	ReasonUnknownPhase          = "UnknownPhase"
+	// ReasonUnrecoverable is the failure of a run that did not delete a cluster because it cannot be
+	// rebuilt.
+	ReasonUnrecoverable = "Unrecoverable"
+	ReasonWavesFailed   = "WavesFailed"
+	ReasonWithdrawn     = "Withdrawn"
+	ReasonWouldLose     = "WouldLose"
+)
+
+// Reasons why a run cannot read, create or delete a cluster through Cluster API. It waits or
+// fails.
+const (
+	ReasonBadCredentials = "BadCredentials"
+	ReasonCAKeysConflict = "CAKeysConflict"
+	ReasonCAKeysUnknown  = "CAKeysUnknown"
+	// ReasonCANotRotated is set if a new cluster would not get new keys.
+	ReasonCANotRotated  = "CANotRotated"
+	ReasonClassInUse    = "ClassInUse"
+	ReasonClusterExists = "ClusterExists"
+	ReasonConflict      = "Conflict"
+	// ReasonDenied is set if an API server with a certificate of the
+	// cluster's CA does not accept the credentials. Such a cluster is alive.
+	ReasonDenied = "Denied"
+	// ReasonDeniedAgain is set if a webhook denies an object that exists.
+	// Refloat could not recreate it after a deletion.
+	ReasonDeniedAgain = "DeniedAgain"
+	ReasonForbidden   = "Forbidden"
+	// ReasonGitOpsOwner is set if Flux or Argo CD would recreate a cluster
+	// during its deletion.
+	ReasonGitOpsOwner = "GitOpsOwner"
+	// ReasonIdentityChanged is set if a kubeconfig leads to the wrong cluster.
+	ReasonIdentityChanged   = "IdentityChanged"
+	ReasonManagementCluster = "ManagementCluster"
+	// ReasonManagementSilent is set if a management cluster gave no usable answer.
+	ReasonManagementSilent = "ManagementSilent"
+	// ReasonMissingRights is set if an account lacks a right that the run needs.
+	ReasonMissingRights = "MissingRights"
+	ReasonNoAccess      = "NoAccess"
+	ReasonNoAnswer      = "NoAnswer"
+	ReasonNoDestroyer   = "NoDestroyer"
+	ReasonNoKubeconfig  = "NoKubeconfig"
+	// ReasonNotOwned is set if an object would be deleted with a Cluster, and
+	// nothing shows that it belongs to the plan.
+	ReasonNotOwned  = "NotOwned"
+	ReasonNotPinned = "NotPinned"
+	// ReasonObjectInUse is set if an object that has to stay would be deleted
+	// with the Cluster.
+	ReasonObjectInUse  = "ObjectInUse"
+	ReasonOlderCluster = "OlderCluster"
+	// ReasonQuotaExceeded is set if a ResourceQuota has no room for a cluster.
+	ReasonQuotaExceeded    = "QuotaExceeded"
+	ReasonStaleKubeconfig  = "StaleKubeconfig"
+	ReasonStillDeleting    = "StillDeleting"
+	ReasonUnknownRole      = "UnknownRole"
+	ReasonUnsafeKubeconfig = "UnsafeKubeconfig"
+	ReasonVanished         = "Vanished"
+)
+
+// Reasons of the conditions and events of failover policies.
+const (
+	ReasonAlive = "Alive"
+	// ReasonAllHeld means that a Hold stops all plans, not only this one.
+	ReasonAllHeld          = "AllHeld"
+	ReasonAnotherPolicy    = "AnotherPolicy"
+	ReasonAttemptsUsedUp   = "AttemptsUsedUp"
+	ReasonAwaitingApproval = "AwaitingApproval"
+	ReasonBreakerOpen      = "BreakerOpen"
+	ReasonBusy             = "Busy"
+	ReasonCalledOff        = "CalledOff"
+	ReasonCannotAct        = "CannotAct"
+	ReasonClusterDead      = "ClusterDead"
+	ReasonCoolingDown      = "CoolingDown"
+	ReasonDead             = "Dead"
+	ReasonDeleting         = "Deleting"
+	ReasonFleetUnknown     = "FleetUnknown"
+	ReasonNoCluster        = "NoCluster"
+	ReasonNoSecondOpinion  = "NoSecondOpinion"
+	ReasonPaused           = "Paused"
+	ReasonProvisioning     = "Provisioning"
+	ReasonRunRequested     = "RunRequested"
+	ReasonRunUnderWay      = "RunUnderWay"
+	ReasonRunWithdrawn     = "RunWithdrawn"
+	ReasonSeenAlive        = "SeenAlive"
+	ReasonStandbyNotFound  = "StandbyNotFound"
+	ReasonSuspected        = "Suspected"
+	ReasonSuspended        = "Suspended"
+	ReasonUnknown          = "Unknown"
+	ReasonWatching         = "Watching"
+	ReasonWouldFail        = "WouldFail"
+)
+
+// Reasons of the conditions and events of schedules.
+const (
+	ReasonClocksDiffer   = "ClocksDiffer"
+	ReasonConsistent     = "Consistent"
+	ReasonNoPlan         = "NoPlan"
+	ReasonNoRebuild      = "NoRebuild"
+	ReasonOverlap        = "Overlap"
+	ReasonRead           = "Read"
+	ReasonReadyByAtRisk  = "ReadyByAtRisk"
+	ReasonSameMinute     = "SameMinute"
+	ReasonScheduled      = "Scheduled"
+	ReasonSettled        = "Settled"
+	ReasonTeardownNear   = "TeardownNear"
+	ReasonTimeMissed     = "TimeMissed"
+	ReasonTimeSkipped    = "TimeSkipped"
+	ReasonTimeSuperseded = "TimeSuperseded"
+	ReasonTooManyPlans   = "TooManyPlans"
+	ReasonUnreadable     = "Unreadable"
+	ReasonUseUnknown     = "UseUnknown"
+)
+
+// Reasons of the conditions of notifiers.
+const (
+	ReasonConfigured      = "Configured"
+	ReasonDelivered       = "Delivered"
+	ReasonDeliveryFailed  = "DeliveryFailed"
+	ReasonPartlyDelivered = "PartlyDelivered"
+)
