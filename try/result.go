@@ -12,6 +12,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/apply"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/recovery/report"
@@ -160,10 +161,18 @@ func (c *Cluster) Undrilled(reason string) {
 // refused reports whether a real cluster would refuse the object too. A webhook counts only if it
 // runs and denies the object. If parts of the repository are missing, only invalid values count.
 func (s Sandbox) refused(o report.Object, complete bool) bool {
-	says := func(part string) bool { return strings.Contains(o.Message, part) }
-	invalid := says(" is invalid") || says(" (Invalid)") // the second form hides values from Secrets
-	denied := s.Containers && says("denied the request") && (s.Egress || !networkError.MatchString(o.Message))
-	return o.Attempts > 0 && o.AppliedAt == nil && (invalid && !says("admission webhook") || complete && (denied || !says("webhook")))
+	if o.Attempts == 0 || o.AppliedAt != nil {
+		return false
+	}
+	switch apply.Rejection(o.Rejection) {
+	case apply.RejectionInvalid:
+		return true
+	case apply.RejectionDenied:
+		return complete && s.Containers && (s.Egress || !networkError.MatchString(o.Message))
+	case apply.RejectionWebhookFailed:
+		return false
+	}
+	return complete
 }
 
 func originOf(o report.Object) manifests.Origin {

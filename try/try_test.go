@@ -9,11 +9,19 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/apply"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
+
+// rejected changes the last object of a report to one that the API server did not accept.
+func rejected(why apply.Rejection, r *report.Report) *report.Report {
+	o := &r.Waves[0].Objects[len(r.Waves[0].Objects)-1]
+	o.AppliedAt, o.Rejection = nil, string(why)
+	return r
+}
 
 func TestVerdict(t *testing.T) {
 	verified := &report.Report{Verification: &report.Verification{Rendered: 1, Matched: 1}, RecoveryTimeSeconds: new(1.0)}
@@ -44,10 +52,10 @@ func TestVerdict(t *testing.T) {
 		"both skip":                 {1, 0, noted("a.yaml:3: no chart [not-checked]"), "yes, but 1 chart could not be checked"},
 		"refused":                   {0, 0, failed(nil, "forbidden"), "no"},
 		"refused, without a chart":  {1, 0, failed(nil, "namespace a not found"), unknown},
-		"invalid, without a chart":  {1, 0, failed(nil, `Pod "b" is invalid`), "no; also, 1 chart could not be checked"},
-		"invalid, values hidden":    {1, 0, failed(nil, "the API server refused the Pod (Invalid): spec"), "no; also, 1 chart could not be checked"},
-		"invalid, named webhook":    {0, 0, failed(nil, `Pod "webhook" is invalid`), "no"},
-		"a webhook does not answer": {0, 0, failed(nil, "conversion webhook failed"), unknown},
+		"invalid, without a chart":  {1, 0, rejected(apply.RejectionInvalid, failed(nil, `Pod "b" is invalid`)), "no; also, 1 chart could not be checked"},
+		"invalid, values hidden":    {1, 0, rejected(apply.RejectionInvalid, failed(nil, "the API server refused the Pod (Invalid): spec")), "no; also, 1 chart could not be checked"},
+		"invalid, named webhook":    {0, 0, rejected(apply.RejectionInvalid, failed(nil, `Pod "webhook" is invalid`)), "no"},
+		"a webhook does not answer": {0, 0, rejected(apply.RejectionWebhookFailed, failed(nil, "conversion webhook failed")), unknown},
 		"not healthy in time":       {0, 0, failed(&time.Time{}, "no node has a GPU"), unknown},
 		"no result":                 {0, 0, &report.Report{}, unknown},
 	} {
@@ -67,9 +75,6 @@ func TestVerdictWithContainers(t *testing.T) {
 	const crash = "pod b: container c ended with exit code 1; its log ends with: "
 	failed := func(cause, message string, others ...report.Object) *report.Report {
 		o := report.Object{ID: "Job a/b", Attempts: 1, AppliedAt: &time.Time{}, Cause: cause, Message: message}
-		if strings.Contains(message, "webhook") {
-			o.AppliedAt = nil
-		}
 		return &report.Report{Failure: &report.Failure{Message: "Job a/b: " + message}, Waves: []report.Wave{{Objects: append(others, o)}}}
 	}
 	hook := report.Object{ID: "Job a/hook", Status: report.StatusNotProvable, Message: "images x:1, y:1 cannot be pulled here; pod"}
@@ -95,9 +100,9 @@ func TestVerdictWithContainers(t *testing.T) {
 		"bad name, placeholder":    {Sandbox{Placeholders: true}, failed("ImageInvalid", "InvalidImageName"), "unknown", "--bootstrap-file"},
 		"image must be on nodes":   {Sandbox{}, failed("ImageInvalid", "ErrImageNeverPull"), "unknown", "the drill stopped"},
 		"probe":                    {Sandbox{}, failed("Probe", "readiness probe failed"), "unknown", "readiness probe failed"},
-		"a webhook denies":         {Sandbox{}, failed("", `admission webhook "w" denied the request`), "no", "refuses Job a/b"},
-		"a webhook has no network": {Sandbox{}, failed("", `admission webhook "w" denied the request: dial tcp`), "unknown", "the drill stopped"},
-		"a webhook is down":        {Sandbox{}, failed("", "failed calling webhook"), "unknown", "the drill stopped"},
+		"a webhook denies":         {Sandbox{}, rejected(apply.RejectionDenied, failed("", `admission webhook "w" denied the request`)), "no", "refuses Job a/b"},
+		"a webhook has no network": {Sandbox{}, rejected(apply.RejectionDenied, failed("", `admission webhook "w" denied the request: dial tcp`)), "unknown", "the drill stopped"},
+		"a webhook is down":        {Sandbox{}, rejected(apply.RejectionWebhookFailed, failed("", "failed calling webhook")), "unknown", "the drill stopped"},
 	} {
 		c := Linted([]string{"."}, &lint.Report{}, nil)
 		c.Sandbox = test.in

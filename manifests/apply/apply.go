@@ -90,6 +90,8 @@ type ObjectResult struct {
 	Message string
 	// Cause classifies the problem of its pods, if it is not ready.
 	Cause pods.Cause
+	// Rejection classifies the last answer of the API server, if it did not accept the object.
+	Rejection Rejection
 	// Failed is true if the object was rejected, failed or timed out. This ended the run unless
 	// the object is Optional.
 	Failed bool

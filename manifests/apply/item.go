@@ -73,6 +73,7 @@ type item struct {
 	note string
 	// lastError is the error of the last write, without secret values.
 	lastError string
+	rejection Rejection
 }
 
 // observation is the latest known health of an object.

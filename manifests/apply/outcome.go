@@ -15,7 +15,7 @@ import (
 func (e *engine) accepted(a *answer) {
 	it := &e.items[a.item]
 	now := e.Clock.Now()
-	it.phase, it.appliedAt, it.lastError = applied, now, ""
+	it.phase, it.appliedAt, it.lastError, it.rejection = applied, now, "", ""
 	it.resource, it.mapped, it.watched = a.resource, true, a.watched
 	it.doomed, it.deadline, it.note = a.doomed, now.Add(e.timeout(a.item)), a.note
 	e.timers.add(it.deadline, a.item)
@@ -31,7 +31,7 @@ func (e *engine) accepted(a *answer) {
 func (e *engine) refused(a *answer) {
 	it := &e.items[a.item]
 	now := e.Clock.Now()
-	it.lastError = a.message
+	it.lastError, it.rejection = a.message, rejectionOf(a.err)
 	if a.verdict.action == fallBack && !it.create && e.rules(a.item).Write == manifests.WriteApply {
 		it.create, it.refusal = true, a.message
 		e.Log.Info("server-side apply refused an object; using create instead", "object", e.name(a.item), "reason", a.message)

@@ -169,7 +169,7 @@ func (e *engine) resultOf(i int) ObjectResult {
 		ID: n.Object.ID(), Origin: n.Object.Origin, Wave: n.Wave,
 		Status: it.seen.Status, Message: it.seen.Message, Cause: it.pods.Cause, Failed: it.failed, Optional: e.rules(i).Optional,
 		ReleasedAt: it.releasedAt, StartedAt: it.startedAt, AppliedAt: it.appliedAt, ReadyAt: it.readyAt,
-		Attempts: it.attempts, Adopted: it.adopted, Created: it.refusal != "" && it.phase == applied,
+		Attempts: it.attempts, Rejection: it.rejection, Adopted: it.adopted, Created: it.refusal != "" && it.phase == applied,
 	}
 	switch {
 	case it.failed:

@@ -279,7 +279,7 @@ func objectOf(o apply.ObjectResult) report.Object {
 	out := report.Object{
 		ID: o.ID.String(), Origin: o.Origin.String(), Status: string(o.Status), Message: o.Message, Cause: string(o.Cause),
 		StartedAt: known(o.StartedAt), AppliedAt: known(o.AppliedAt), ReadyAt: known(o.ReadyAt),
-		Attempts: o.Attempts, Adopted: o.Adopted, Optional: o.Optional, Wave: o.Wave,
+		Attempts: o.Attempts, Rejection: string(o.Rejection), Adopted: o.Adopted, Optional: o.Optional, Wave: o.Wave,
 	}
 	if out.StartedAt != nil && out.ReadyAt != nil {
 		out.Seconds = out.ReadyAt.Sub(*out.StartedAt).Seconds()

@@ -206,6 +206,9 @@ type Object struct {
 	Message string `json:"message,omitempty"`
 	// Cause classifies why the pods of a workload are not ready, for example Crash.
 	Cause string `json:"cause,omitempty"`
+	// Rejection is why the API server did not accept the object: Invalid, Denied or WebhookFailed.
+	// It is empty for other reasons.
+	Rejection string `json:"rejection,omitempty"`
 	// StartedAt is when the first attempt started. For an adopted object, AppliedAt is the creation
 	// time of the live object, and the other times are unknown.
 	StartedAt *time.Time `json:"startedAt,omitempty"`
