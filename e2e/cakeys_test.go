@@ -107,9 +107,9 @@ func TestExtendedIdentityFromAFile(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	said := box.must(t, "cluster", "ca", "export", k.name, "-n", "default", file, "--recipient", mine.Recipient().String())
-	if info, err := os.Stat(file); err != nil || info.Mode().Perm() != 0o600 || strings.TrimSpace(said.stdout) != ca {
-		t.Errorf("exported: %v, %v, %q", info, err, said.stdout)
+	message := box.must(t, "cluster", "ca", "export", k.name, "-n", "default", file, "--recipient", mine.Recipient().String())
+	if info, err := os.Stat(file); err != nil || info.Mode().Perm() != 0o600 || strings.TrimSpace(message.stdout) != ca {
+		t.Errorf("exported: %v, %v, %q", info, err, message.stdout)
 	}
 	again := box.run(t, "cluster", "ca", "export", k.name, "-n", "default", file, "--recipient", mine.Recipient().String())
 	if again.code != 2 || !strings.Contains(again.stderr, "use another file name") {
@@ -134,7 +134,7 @@ func TestExtendedIdentityFromAFile(t *testing.T) {
 	}
 
 	written := everythingWritten(t, k.name)
-	for what, r := range map[string]result{"export": said, "second export": again, "teardown": down, "failed rebuild": lost, "import": brought, "rebuild": up} {
+	for what, r := range map[string]result{"export": message, "second export": again, "teardown": down, "failed rebuild": lost, "import": brought, "rebuild": up} {
 		written["output of the "+what] = []byte(r.stdout + r.stderr)
 	}
 	if written["file"], err = os.ReadFile(file); err != nil {

@@ -95,17 +95,17 @@ func (s *stages) patchProd(user, patch string) error {
 func (s *stages) says(command string, code int, texts ...string) result {
 	s.t.Helper()
 	r := box.run(s.t, append(strings.Fields(command), "-n", "default")...)
-	said := r.stdout + r.stderr
+	message := r.stdout + r.stderr
 	if r.code != code {
-		s.t.Fatalf("refloat %s: exit code %d, want %d\n%s", command, r.code, code, said)
+		s.t.Fatalf("refloat %s: exit code %d, want %d\n%s", command, r.code, code, message)
 	}
 	for _, text := range texts {
-		if !regexp.MustCompile(strings.ReplaceAll(regexp.QuoteMeta(text), " ", " +")).MatchString(said) {
-			s.t.Errorf("refloat %s does not say %q:\n%s", command, text, said)
+		if !regexp.MustCompile(strings.ReplaceAll(regexp.QuoteMeta(text), " ", " +")).MatchString(message) {
+			s.t.Errorf("refloat %s does not say %q:\n%s", command, text, message)
 		}
 	}
-	if strings.Contains(said, "Canary") {
-		s.t.Errorf("refloat %s shows a credential:\n%s", command, said)
+	if strings.Contains(message, "Canary") {
+		s.t.Errorf("refloat %s shows a credential:\n%s", command, message)
 	}
 	return r
 }

@@ -124,10 +124,10 @@ func TestDetachedMessage(t *testing.T) {
 	const want = "stopped waiting; the run continues: refloat run watch dev-1 -n fleet\n"
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	var said bytes.Buffer
-	err := follow(ctx, terminal{Out: &bytes.Buffer{}, Err: &said}, managementOf(t, interceptor.Funcs{}, named(drillAt(1))), client.ObjectKey{Namespace: "fleet", Name: "dev-1"}, followOptions{})
-	if exitCode(err) != exitStillRunning || !strings.HasSuffix(said.String(), want) {
-		t.Errorf("%v: %q, want %q", err, said.String(), want)
+	var output bytes.Buffer
+	err := follow(ctx, terminal{Out: &bytes.Buffer{}, Err: &output}, managementOf(t, interceptor.Funcs{}, named(drillAt(1))), client.ObjectKey{Namespace: "fleet", Name: "dev-1"}, followOptions{})
+	if exitCode(err) != exitStillRunning || !strings.HasSuffix(output.String(), want) {
+		t.Errorf("%v: %q, want %q", err, output.String(), want)
 	}
 }
 
@@ -142,13 +142,13 @@ func TestTheEndNamesWarnings(t *testing.T) {
 		t.Fatal(err)
 	}
 	held := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev-1-report"}, BinaryData: map[string][]byte{report.ConfigMapKey: raw}}
-	var said bytes.Buffer
-	err = follow(t.Context(), terminal{Out: &bytes.Buffer{}, Err: &said}, managementOf(t, interceptor.Funcs{}, run, held), client.ObjectKeyFromObject(run), followOptions{})
+	var output bytes.Buffer
+	err = follow(t.Context(), terminal{Out: &bytes.Buffer{}, Err: &output}, managementOf(t, interceptor.Funcs{}, run, held), client.ObjectKeyFromObject(run), followOptions{})
 	want := "✔ drill succeeded: recovery time 9.0s\n" +
 		"note: apps.yaml:1: ApplicationSet argocd/all generates no Applications\ufffd[2J\nnote: 2\nnote: 3\nnote: 4\nnote: 5\n" +
 		"and 2 more notes in the report: refloat report dev-1 -n fleet\n"
-	if err != nil || !strings.HasSuffix(said.String(), want) {
-		t.Errorf("%v, it says:\n%s", err, said.String())
+	if err != nil || !strings.HasSuffix(output.String(), want) {
+		t.Errorf("%v, it says:\n%s", err, output.String())
 	}
 }
 

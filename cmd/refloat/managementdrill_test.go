@@ -13,10 +13,10 @@ func TestManagementDrillUsage(t *testing.T) {
 		"backups":                "--identity is required",
 		"backups --identity key": "--identity: ",
 	} {
-		var said bytes.Buffer
-		code := execute(t.Context(), strings.Fields("management drill "+args), terminal{Out: io.Discard, Err: &said})
-		if code != exitUsage || !strings.Contains(said.String(), want) {
-			t.Errorf("%s: exit code %d, %q; want %q", args, code, &said, want)
+		var output bytes.Buffer
+		code := execute(t.Context(), strings.Fields("management drill "+args), terminal{Out: io.Discard, Err: &output})
+		if code != exitUsage || !strings.Contains(output.String(), want) {
+			t.Errorf("%s: exit code %d, %q; want %q", args, code, &output, want)
 		}
 	}
 }

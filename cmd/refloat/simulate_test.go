@@ -55,9 +55,9 @@ func TestSimulateExitCodes(t *testing.T) {
 		var out, errs strings.Builder
 		args := append([]string{"schedule", "simulate", "-f", "-"}, test.args...)
 		code := execute(t.Context(), args, terminal{In: strings.NewReader(test.input), Out: &out, Err: &errs})
-		said := strings.TrimSuffix(errs.String(), "See 'refloat schedule simulate --help'.\n")
-		if code != test.code || (code == exitDone) != (said == "") || strings.Count(said, "\n") > 1 || (code == exitDone) == (out.String() == "") {
-			t.Errorf("%s: exit code %d, want %d, and said %q", name, code, test.code, said)
+		message := strings.TrimSuffix(errs.String(), "See 'refloat schedule simulate --help'.\n")
+		if code != test.code || (code == exitDone) != (message == "") || strings.Count(message, "\n") > 1 || (code == exitDone) == (out.String() == "") {
+			t.Errorf("%s: exit code %d, want %d, and said %q", name, code, test.code, message)
 		}
 	}
 }

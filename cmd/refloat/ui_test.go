@@ -20,9 +20,9 @@ import (
 
 func TestUIIsOnlyLocal(t *testing.T) {
 	for _, address := range []string{":8080", "0.0.0.0:8080", "[::]:8080", "example.com:8080"} {
-		var said strings.Builder
-		if code := execute(t.Context(), []string{"status", "--web", "--addr", address}, terminal{Out: &said, Err: &said}); code != exitUsage || !strings.Contains(said.String(), "must be on loopback") {
-			t.Errorf("%s: exit code %d: %s", address, code, said.String())
+		var output strings.Builder
+		if code := execute(t.Context(), []string{"status", "--web", "--addr", address}, terminal{Out: &output, Err: &output}); code != exitUsage || !strings.Contains(output.String(), "must be on loopback") {
+			t.Errorf("%s: exit code %d: %s", address, code, output.String())
 		}
 	}
 }

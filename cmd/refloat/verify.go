@@ -179,10 +179,10 @@ func (o *verifyOptions) comparePlan(ctx context.Context, t terminal, a *access, 
 
 // teller returns a function that prints each reason for waiting once.
 func teller(w io.Writer) func(engine.ApplyProgress) {
-	said := ""
+	message := ""
 	return func(p engine.ApplyProgress) {
-		if p.Waiting != said {
-			said = p.Waiting
+		if p.Waiting != message {
+			message = p.Waiting
 			say(w, "waiting for %s", p.Waiting)
 		}
 	}

@@ -123,12 +123,12 @@ func TestSnooze(t *testing.T) {
 			done, err = Snooze(t.Context(), c, evening, until, "release", planNamed("unscheduled"), planNamed("dev"))
 		}
 		refused, _ := errors.AsType[RefusedError](err)
-		said := string(refused)
+		message := string(refused)
 		if err == nil {
-			said = done[1].Message
+			message = done[1].Message
 		}
-		if holds := countHolds(t, c); !strings.Contains(said, test.says) || holds != test.holds {
-			t.Errorf("until %s: %q, %v, %d holds", text, said, err, holds)
+		if holds := countHolds(t, c); !strings.Contains(message, test.says) || holds != test.holds {
+			t.Errorf("until %s: %q, %v, %d holds", text, message, err, holds)
 		}
 	}
 }

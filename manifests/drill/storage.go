@@ -116,15 +116,15 @@ func (q *quarantine) mine(i int) bool {
 // freed removes the reference to an omitted volume or class from a claim. It reports whether
 // there was one.
 func (q *quarantine) freed(claim map[string]any, left lost) bool {
-	class, said := claim["storageClassName"].(string)
+	class, hasClass := claim["storageClassName"].(string)
 	named := left.volumes[nested.String(claim, "volumeName")]
-	byClass := said && left.classes[class] && !q.provisions(class)
+	byClass := hasClass && left.classes[class] && !q.provisions(class)
 	if !named && !byClass {
 		return false
 	}
 	delete(claim, "volumeName")
 	delete(claim, "selector")
-	if said && !q.provisions(class) {
+	if hasClass && !q.provisions(class) {
 		delete(claim, "storageClassName")
 	}
 	return true

@@ -110,16 +110,16 @@ func pod(u *unstructured.Unstructured, _ Environment) Assessment {
 }
 
 func because(parts ...string) string {
-	var said []string
+	var messages []string
 	for _, p := range parts {
 		if p != "" {
-			said = append(said, p)
+			messages = append(messages, p)
 		}
 	}
-	if len(said) == 0 {
+	if len(messages) == 0 {
 		return ""
 	}
-	return ": " + strings.Join(said, ", ")
+	return ": " + strings.Join(messages, ", ")
 }
 
 type trouble struct {

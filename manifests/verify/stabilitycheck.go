@@ -17,8 +17,8 @@ type stabilityCheck struct {
 	need time.Duration
 	// since is the start of the period. It is zero while the period does not run.
 	since time.Time
-	// unseen contains the sources that are not observed at the moment.
-	unseen map[string]bool
+	// unobserved contains the sources that are not observed at the moment.
+	unobserved map[string]bool
 	// ill contains the unhealthy objects with their messages.
 	ill map[int]string
 	// relapses contains how often each object became unhealthy, with the last message.
@@ -32,9 +32,9 @@ type relapse struct {
 }
 
 func newStabilityCheck(need time.Duration, sources []string) *stabilityCheck {
-	v := &stabilityCheck{need: need, unseen: map[string]bool{}, ill: map[int]string{}, relapses: map[int]relapse{}}
+	v := &stabilityCheck{need: need, unobserved: map[string]bool{}, ill: map[int]string{}, relapses: map[int]relapse{}}
 	for _, s := range sources {
-		v.unseen[s] = true
+		v.unobserved[s] = true
 	}
 	return v
 }
@@ -42,7 +42,7 @@ func newStabilityCheck(need time.Duration, sources []string) *stabilityCheck {
 // begin starts the period if all sources are observed and no object is unhealthy.
 func (v *stabilityCheck) begin(now time.Time) {
 	switch {
-	case len(v.unseen) > 0 || len(v.ill) > 0:
+	case len(v.unobserved) > 0 || len(v.ill) > 0:
 		v.since = time.Time{}
 	case v.since.IsZero():
 		v.since = now
@@ -52,9 +52,9 @@ func (v *stabilityCheck) begin(now time.Time) {
 // observed records that a source was listed completely, or that its watch ended.
 func (v *stabilityCheck) observed(source string, whole bool, now time.Time) {
 	if whole {
-		delete(v.unseen, source)
+		delete(v.unobserved, source)
 	} else {
-		v.unseen[source] = true
+		v.unobserved[source] = true
 	}
 	v.begin(now)
 }

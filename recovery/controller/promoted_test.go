@@ -94,7 +94,7 @@ func TestFailoverNotesAnotherCommit(t *testing.T) {
 	w.requestRun("run", v1alpha1.OperationFailover)
 	run := w.succeeds("run")
 	const want = "promoted to commit bbbbbbbbbbbb, but plan other takes over at commit aaaaaaaaaaaa"
-	if said := fmt.Sprint(w.report(run).Notes); !strings.Contains(said, want) {
-		t.Errorf("the run says %s", said)
+	if message := fmt.Sprint(w.report(run).Notes); !strings.Contains(message, want) {
+		t.Errorf("the run says %s", message)
 	}
 }
