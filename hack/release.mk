@@ -45,7 +45,7 @@ release: $(call missing,goreleaser syft) ## Build the archives, SBOMs, checksums
 	@rm -rf out/generated && mkdir -p out/generated/completions
 	@$(GO) run ./hack/chart "$(VERSION)" "$(IMAGE)" out/generated
 	@$(GO) build -ldflags "-s -w" -o out/generated/refloat ./cmd/refloat
-	@out/generated/refloat install --export --image "$(IMAGE):$(VERSION)" >out/generated/install.yaml
+	@out/generated/refloat management install --export --image "$(IMAGE):$(VERSION)" >out/generated/install.yaml
 	@for shell in bash fish zsh; do out/generated/refloat completion $$shell >out/generated/completions/refloat.$$shell || exit; done
 	@sed "s/targets: .*/targets: [$$(echo $(PLATFORMS) | tr '/ ' '_,')]/" .goreleaser.yaml >out/generated/goreleaser.yaml
 	@$(RELEASE_ENV) goreleaser release --config out/generated/goreleaser.yaml --snapshot --clean --timeout 2h
