@@ -53,7 +53,7 @@ const placeholderCaveat = "--bootstrap-secret creates Secrets without their cont
 func (s Sandbox) broken(o report.Object, complete bool) (message string, certain bool) {
 	message = o.ID + " does not come up: " + o.Message
 	cause := pods.Cause(o.Cause)
-	badImage := cause == pods.ImageNotFound || cause == pods.ImageInvalid && strings.Contains(o.Message, "InvalidImageName")
+	badImage := cause == pods.ImageNotFound || cause == pods.ImageInvalid
 	caveat := ""
 	switch {
 	case !s.Containers:

@@ -98,7 +98,7 @@ func TestVerdictWithContainers(t *testing.T) {
 		"no such image":            {Sandbox{}, failed("ImageNotFound", "not found", hook), "no; also, 2 images could not be pulled", "not found"},
 		"no image, placeholder":    {Sandbox{Placeholders: true}, failed("ImageNotFound", "not found"), "unknown", "--bootstrap-file"},
 		"bad name, placeholder":    {Sandbox{Placeholders: true}, failed("ImageInvalid", "InvalidImageName"), "unknown", "--bootstrap-file"},
-		"image must be on nodes":   {Sandbox{}, failed("ImageInvalid", "ErrImageNeverPull"), "unknown", "the drill stopped"},
+		"image must be on nodes":   {Sandbox{}, failed("ImageNotOnNode", "ErrImageNeverPull"), "unknown", "the drill stopped"},
 		"probe":                    {Sandbox{}, failed("Probe", "readiness probe failed"), "unknown", "readiness probe failed"},
 		"a webhook denies":         {Sandbox{}, rejected(apply.RejectionDenied, failed("", `admission webhook "w" denied the request`)), "no", "refuses Job a/b"},
 		"a webhook has no network": {Sandbox{}, rejected(apply.RejectionDenied, failed("", `admission webhook "w" denied the request: dial tcp`)), "unknown", "the drill stopped"},

@@ -125,15 +125,16 @@ func (e *engine) explainedNow(x *explained) {
 // may be pushed later, a container may wait for another one, and a missing Secret may come from an
 // operator that is still starting.
 func (e *engine) hopeless(i int, f pods.Finding) bool {
+	neverPulled := f.Cause == pods.ImageInvalid || f.Cause == pods.ImageNotOnNode
 	switch {
 	case !f.OwnImage:
 		return false
 	case e.Partial:
-		return f.Cause == pods.ImageInvalid || f.Cause == pods.ImageNotFound
+		return neverPulled || f.Cause == pods.ImageNotFound
 	}
 	// A DaemonSet may still be loading the image onto the node.
 	waitingSince := e.items[i].deadline.Add(-e.timeout(i))
-	return f.Cause == pods.ImageInvalid && e.Clock.Since(waitingSince) >= e.grace(i)
+	return neverPulled && e.Clock.Since(waitingSince) >= e.grace(i)
 }
 
 // needless returns the number of checks in flight whose workload is done.

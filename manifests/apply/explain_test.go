@@ -36,6 +36,7 @@ func TestImagesThatFailBeforeTheTimeout(t *testing.T) {
 		{cause: pods.ImageInvalid, after: firstSuspicion, own: true},
 		{cause: pods.ImageInvalid, after: suspicion, own: true, failed: true},
 		{cause: pods.ImageInvalid, after: suspicion},
+		{cause: pods.ImageNotOnNode, after: suspicion, own: true, failed: true},
 		{cause: pods.ImageNotFound, after: suspicion, own: true},
 		{cause: pods.ImageNotFound, after: firstSuspicion, own: true, partial: true, failed: true},
 		{cause: pods.ImageNotFound, after: firstSuspicion, partial: true},

@@ -341,7 +341,9 @@ func (v *verifier) assess(i int, a health.Assessment) {
 			v.exempt(i, rule, message)
 			return
 		}
-		v.report.Unhealthy = append(v.report.Unhealthy, v.finding(i, message))
+		f := v.finding(i, message)
+		f.Progressing = a.Status == health.Progressing
+		v.report.Unhealthy = append(v.report.Unhealthy, f)
 	}
 }
 

@@ -71,6 +71,8 @@ type Finding struct {
 	Origin manifests.Origin
 	// Detail describes the result with field paths and values. Values of Secrets are omitted.
 	Detail string
+	// Progressing is true for an unhealthy object that may still become healthy by itself.
+	Progressing bool
 	// Rule is the rule that exempts the object or its fields. Only set for exempt findings.
 	Rule string
 	// Changes are the fields that differ. Only set for changed findings. There are at most

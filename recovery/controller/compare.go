@@ -3,10 +3,8 @@ package controller
 import (
 	"errors"
 	"maps"
-	"strings"
 	"time"
 
-	"github.com/refloat-dev/refloat/manifests/health"
 	"github.com/refloat-dev/refloat/manifests/verify"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/report"
@@ -51,7 +49,7 @@ func compared(before *comparison, found *engine.Verified, note string, pinned in
 
 func progressing(v *report.Verification) bool {
 	for _, f := range v.Details.Unhealthy {
-		if strings.HasPrefix(f.Detail, string(health.Progressing)) {
+		if f.Progressing {
 			return true
 		}
 	}

@@ -185,7 +185,7 @@ func TestClusterThatSettles(t *testing.T) {
 		return &report.Verification{Rendered: 3, Matched: 2, Changed: 1, Details: report.Details{Changed: []report.Finding{{ID: id, Detail: detail}}}}
 	}
 	moving := func(detail string) *report.Verification {
-		return &report.Verification{Rendered: 3, Matched: 3, Unhealthy: 1, Details: report.Details{Unhealthy: []report.Finding{{ID: "a", Detail: detail}}}}
+		return &report.Verification{Rendered: 3, Matched: 3, Unhealthy: 1, Details: report.Details{Unhealthy: []report.Finding{{ID: "a", Detail: detail, Progressing: strings.HasPrefix(detail, "Progressing")}}}}
 	}
 	for name, test := range map[string]struct {
 		verdicts []*report.Verification

@@ -301,6 +301,8 @@ type Finding struct {
 	ID     string `json:"id"`
 	Origin string `json:"origin,omitempty"`
 	Detail string `json:"detail,omitempty"`
+	// Progressing is true for an unhealthy object that may still become healthy by itself.
+	Progressing bool `json:"progressing,omitempty"`
 	// Rule exempts the object, for exempt findings.
 	Rule string `json:"rule,omitempty"`
 	// Changes are the fields that differ, for changed findings.

@@ -100,6 +100,7 @@ func TestCauses(t *testing.T) {
 			"container c was stopped because its liveness probe failed: 404"},
 		"deadline":   {status("state: {terminated: {exitCode: 143}}"), event("Killing", "Stopping container c"), Evicted, "container c was stopped"},
 		"config":     {waits("CreateContainerConfigError", "no key From-Git-1"), "", NotStarted, "container c waits: CreateContainerConfigError: no key ***"},
+		"never pull": {waits("ErrImageNeverPull", ""), "", ImageNotOnNode, "container c waits: ErrImageNeverPull"},
 		"image name": {waits("InvalidImageName", ""), "", ImageInvalid, "container c waits: InvalidImageName"},
 		"no image":   {waits("ErrImagePull", `code = NotFound desc = resolve "r/i:1": r/i:1: not found`), "", ImageNotFound, "container c cannot pull image r/i:1: r/i:1: not found"},
 		"no registry": {waits("ImagePullBackOff", backOff+`: ErrImagePull: Head "https://r": no such host`), "", ImageNotPulled,

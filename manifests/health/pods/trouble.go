@@ -18,8 +18,10 @@ type Cause string
 
 // These are the causes.
 const (
-	// ImageInvalid means that the kubelet never pulls the image.
+	// ImageInvalid means that the name of the image is malformed.
 	ImageInvalid Cause = "ImageInvalid"
+	// ImageNotOnNode means that the node does not have an image whose pull policy is Never.
+	ImageNotOnNode Cause = "ImageNotOnNode"
 	// ImageNotFound means that the registry does not have the image.
 	ImageNotFound Cause = "ImageNotFound"
 	// ImageNotPulled means that the pull failed for another reason, such as the network or the
@@ -42,7 +44,7 @@ const (
 )
 
 // ranking has the most serious cause last. A container often crashes because another has no image.
-var ranking = []Cause{Starting, Unschedulable, Evicted, Probe, NotStarted, NodeAgentCrash, Crash, ImageNotPulled, ImageNotFound, ImageInvalid}
+var ranking = []Cause{Starting, Unschedulable, Evicted, Probe, NotStarted, NodeAgentCrash, Crash, ImageNotPulled, ImageNotFound, ImageNotOnNode, ImageInvalid}
 
 // trouble is the problem of a pod or of one of its containers.
 type trouble struct {
@@ -211,8 +213,10 @@ func (c container) waiting(w *corev1.ContainerStateWaiting) trouble {
 			return trouble{cause: Starting, why: c.title + " waits for the pull of image " + c.Image}
 		}
 		return trouble{}
-	case "InvalidImageName", "ErrImageNeverPull":
+	case "InvalidImageName":
 		t.cause = ImageInvalid
+	case "ErrImageNeverPull":
+		t.cause = ImageNotOnNode
 	case "ErrImagePull", "ImagePullBackOff", "RegistryUnavailable":
 		return c.notPulled(w)
 	case "CreateContainerConfigError":
