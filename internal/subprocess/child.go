@@ -60,15 +60,22 @@ func (f *Function[Q, A]) serveIfChild() {
 		}
 	}()
 	c := <-calls
-	ceiling := memoryInUse() + c.Limits.Memory
+	initial := memoryInUse()
+	ceiling := initial + c.Limits.Memory
 	debug.SetMemoryLimit(ceiling - c.Limits.Memory/4) // garbage must not count
 	if limitGrowth(c.Limits.Memory) != nil {
 		exit(exitBroken)
 	}
-	for replies.Encode(f.answer(c, ceiling)) == nil {
-		c = <-calls
+	for ; ; c = <-calls {
+		r := f.answer(c, ceiling)
+		// Idle children have no share of the memory, and nothing else makes them collect their garbage.
+		if memoryInUse() > initial+c.Limits.Memory/4 {
+			debug.FreeOSMemory()
+		}
+		if replies.Encode(r) != nil {
+			exit(exitBroken)
+		}
 	}
-	exit(exitBroken)
 }
 
 // answer runs the function. It ends the process if that exceeds its CPU time, or if the memory in use

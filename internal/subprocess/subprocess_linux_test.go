@@ -2,6 +2,7 @@ package subprocess
 
 import (
 	"bufio"
+	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
@@ -67,6 +68,9 @@ func obey(o order) outcome {
 		for range 1000 {
 			held = [][]byte{make([]byte, 1<<20)}
 		}
+	case "use":
+		held = [][]byte{bytes.Repeat([]byte("x"), o.Bytes)}
+		held = nil
 	case "answer":
 		out.Text = strings.Repeat("x", o.Bytes)
 	case "print":
@@ -131,6 +135,20 @@ func TestLargeCallRunsAgainAlone(t *testing.T) {
 	large := ask(t, l, order{Do: "allocate", Bytes: 330 << 20}).PID
 	if syscall.Kill(other, 0) == nil || syscall.Kill(large, 0) == nil {
 		t.Error("a child still holds memory")
+	}
+}
+
+func TestIdleChildReturnsItsMemory(t *testing.T) {
+	const used = 100 << 20
+	l := limits
+	l.Memory = 1 << 30
+	statm, err := os.ReadFile(fmt.Sprintf("/proc/%d/statm", ask(t, l, order{Do: "use", Bytes: used}).PID))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var size, resident int
+	if _, err := fmt.Sscan(string(statm), &size, &resident); err != nil || resident*os.Getpagesize() >= used {
+		t.Errorf("the child holds %d pages: %v", resident, err)
 	}
 }
 
