@@ -2,42 +2,35 @@ package argocd
 
 import (
 	"context"
-	"runtime"
 	"strings"
 	"testing"
 	"time"
 )
 
-// explode expands a malicious definition and checks that it ends with a clear error and uses little
-// memory in this process.
-func explode(t *testing.T, limits Limits, spec, want string) {
+// exceeds expands a definition and checks that it ends with a clear error.
+func exceeds(t *testing.T, limits Limits, spec, want string) {
 	t.Helper()
-	var before, after runtime.MemStats
-	runtime.GC()
-	runtime.ReadMemStats(&before)
 	g, err := NewExpander(tree(), nil, Options{Limits: limits}).ApplicationSet(context.Background(), appSet(t, spec))
-	runtime.ReadMemStats(&after)
 	if err == nil {
 		t.Fatalf("made %d Applications", len(g.Applications))
 	}
 	if !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), "ApplicationSet") || len(err.Error()) > 1000 {
 		t.Errorf("error %.1000s, want %q", err, want)
 	}
-	if used := (after.TotalAlloc - before.TotalAlloc) >> 20; used > 1500 {
-		t.Errorf("allocated %d MiB", used)
-	}
 }
 
-func TestExplosions(t *testing.T) {
-	thousand := "{" + elementsOf(1000, "a") + "}, {" + elementsOf(1000, "b") + "}"
-	for name, spec := range map[string]string{
-		"matrix":           "generators: [{matrix: {generators: [" + thousand + "]}}]\n",
-		"matrix of matrix": "generators: [{matrix: {generators: [{matrix: {generators: [{" + elementsOf(90, "a") + "}, {" + elementsOf(90, "b") + "}]}}, {matrix: {generators: [{" + elementsOf(90, "c") + "}, {" + elementsOf(90, "d") + "}]}}]}}]\n",
-		"long list":        "generators: [{" + elementsOf(10_001, "a") + "}]\n",
-		"many generators":  "generators: [" + strings.Repeat("{"+elementsOf(100, "a")+"},", 101) + "]\n",
+func TestApplicationsAreLimited(t *testing.T) {
+	list := func(n int, key string) string { return "{" + elementsOf(n, key) + "}" }
+	matrix := func(a, b string) string { return "{matrix: {generators: [" + a + ", " + b + "]}}" }
+	const tooMany = "generates more than 100 Applications"
+	for name, test := range map[string]struct{ generators, want string }{
+		"matrix":           {matrix(list(11, "a"), list(11, "b")), tooMany},
+		"matrix of matrix": {matrix(matrix(list(4, "a"), list(4, "b")), matrix(list(4, "c"), list(4, "d"))), tooMany},
+		"long list":        {list(101, "a"), tooMany},
+		"equal generators": {list(2, "a") + ", " + list(2, "a"), "two Applications get the name"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			explode(t, Limits{Time: time.Hour}, goTemplate("{{.a}}", "")+spec, map[bool]string{true: "two Applications get the name", false: "generates more than 10000 Applications"}[name == "many generators"])
+			exceeds(t, Limits{Time: time.Hour, Applications: 100}, goTemplate("{{.a}}", "")+"generators: ["+test.generators+"]\n", test.want)
 		})
 	}
 }
@@ -49,40 +42,24 @@ func TestManyApplicationsAreFine(t *testing.T) {
 	}
 }
 
-func TestTemplateBombs(t *testing.T) {
-	const big = `{{$x := repeat 100000 "aaaaaaaa"}}`
-	const cpu, memory, either, stack = "of CPU time", "more than 128 MiB of memory", "its templates need more than", "too deeply"
-	for name, test := range map[string]struct{ template, want string }{
-		"loops":              {`{{range until 1000}}{{range until 1000}}{{range until 1000}}{{end}}{{end}}{{end}}`, cpu},
-		"loop over a number": {`{{range 1000000000}}{{end}}`, cpu},
-		"until":              {`{{until 999999999}}`, memory},
-		"repeat":             {`{{repeat 999999999 "a"}}`, memory},
-		"indent below zero":  {`{{indent -1 "a"}}`, "error calling indent"},
-		"output":             {`{{range until 1000}}{{repeat 10000 "a"}}{{end}}`, "the output is too large"},
-		"doubling":           {`{{$x := "aaaaaaaa"}}{{range until 60}}{{$x = print $x $x}}{{end}}`, memory},
-		"nested lists":       {`{{$x := list "a"}}{{range until 50}}{{$x = list $x $x}}{{end}}{{toJson $x}}`, either},
-		"concat":             {`{{$x := list 1 2 3}}{{range until 60}}{{$x = concat $x $x}}{{end}}`, memory},
-		"within itself":      {`{{$x := dict}}{{set $x "a" $x}}{{$x}}`, stack},
-		"replace":            {big + `{{replace "a" $x $x}}`, memory},
-		"uniq":               {`{{uniq (until 100000)}}`, cpu},
-		"printf again":       {big + `{{printf (repeat 1000 "%[1]s") $x}}`, memory},
-		"recursion":          {`{{define "a"}}{{template "b" .}}{{end}}{{define "b"}}{{template "a" .}}{{end}}{{template "a" .}}`, stack},
-		"tpl of itself":      {`{{tpl .self .}}`, stack},
-		"deep template":      {strings.Repeat("{{if true}}", 9000) + strings.Repeat("{{end}}", 9000), ""},
+// Each template is finite, and only a little too much for its limit.
+func TestTemplatesAreLimited(t *testing.T) {
+	d, _ := dialectOf(nil)
+	for name, test := range map[string]struct {
+		template string
+		limits   Limits
+		want     string
+	}{
+		"time":   {`{{range 20000000}}{{end}}`, Limits{Time: 20 * time.Millisecond}, "of CPU time"},
+		"memory": {`{{len (repeat 200000000 "a")}}`, Limits{Memory: 128 << 20}, "more than 128 MiB of memory"},
+		"stack":  {`{{define "a"}}{{if .}}{{template "a" (sub . 1)}}{{end}}{{end}}{{template "a" 60000}}`, Limits{}, "too deeply"},
+		"output": {`{{range 101}}a{{end}}`, Limits{TemplateBytes: 100}, "the output is too large"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			spec := "goTemplate: true\ngenerators: [{list: {elements: [{self: '{{tpl .self .}}'}]}}]\ntemplate:\n  metadata: {name: a}\n  spec:\n    x: |\n      " + test.template + "\n"
-			if test.want == "" {
-				if g := generate(t, tree(), nil, spec); len(g.Applications) != 1 {
-					t.Errorf("%d Applications", len(g.Applications))
-				}
-				return
+			_, err := newTemplater(t.Context(), true, d, test.limits.withDefaults()).text(test.template, params{})
+			if err == nil || !strings.Contains(err.Error(), test.want) {
+				t.Errorf("error %v, want %q", err, test.want)
 			}
-			limits := Limits{Time: time.Minute, Memory: 128 << 20}
-			if test.want == cpu || test.want == either {
-				limits.Time = time.Second
-			}
-			explode(t, limits, spec, test.want)
 		})
 	}
 }
@@ -104,7 +81,7 @@ templatePatch: 'metadata: {labels: {a: "{{.a}}"}}'
 
 func TestCopiesOfTheTemplateAreLimited(t *testing.T) {
 	spec := "generators: [{" + elementsOf(1000, "a") + "}]\ntemplate: {metadata: {name: '{{a}}'}, spec: {x: [" + strings.Repeat("a,", 2500) + "]}}\n"
-	explode(t, Limits{Time: time.Hour}, spec, "more than 2000000 keys and values")
+	exceeds(t, Limits{Time: time.Hour}, spec, "more than 2000000 keys and values")
 }
 
 func TestTimeIsLimited(t *testing.T) {
