@@ -53,7 +53,7 @@ func (c *Clusters) Connect(ctx context.Context, inc Incarnation) (*rest.Config, 
 		return nil, err
 	}
 	c.renewToken(config, inc)
-	return config, c.prove(ctx, config, obs)
+	return config, c.addIdentityCheck(ctx, config, obs)
 }
 
 // kubeconfig reads the kubeconfig Secret of an incarnation.

@@ -2,6 +2,7 @@ package capi
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -15,6 +16,24 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/capi/owners"
 )
+
+// Prove returns everything on the management cluster that is deleted with an observed cluster, if
+// all of it belongs to the plan and no other cluster uses it. Otherwise it returns a RefusedError for
+// the first object of which that is not certain, or a ForeignError for the Cluster. m is the cluster
+// path; nil if it is unknown. Prove changes nothing. Delete and Discard make the same proof.
+//
+// It reads the kinds of Cluster API and its providers, Secrets, ConfigMaps, and the objects of m.
+func (c *Clusters) Prove(ctx context.Context, obs Observation, m *Manifests) (Deletion, error) {
+	s, err := c.snapshot(ctx, obs.Namespace, m)
+	if err != nil {
+		return nil, err
+	}
+	deletion, err := s.prove(obs.Name, m)
+	if err == nil && obs.Foreign != nil {
+		return nil, obs.Foreign
+	}
+	return deletion, err
+}
 
 // Ownership is why a plan may delete an object.
 type Ownership string

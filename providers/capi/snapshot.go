@@ -17,24 +17,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Prove returns everything on the management cluster that is deleted with an observed cluster, if
-// all of it belongs to the plan and no other cluster uses it. Otherwise it returns a RefusedError for
-// the first object of which that is not certain, or a ForeignError for the Cluster. m is the cluster
-// path; nil if it is unknown. Prove changes nothing. Delete and Discard make the same proof.
-//
-// It reads the kinds of Cluster API and its providers, Secrets, ConfigMaps, and the objects of m.
-func (c *Clusters) Prove(ctx context.Context, obs Observation, m *Manifests) (Deletion, error) {
-	s, err := c.snapshot(ctx, obs.Namespace, m)
-	if err != nil {
-		return nil, err
-	}
-	deletion, err := s.prove(obs.Name, m)
-	if err == nil && obs.Foreign != nil {
-		return nil, obs.Foreign
-	}
-	return deletion, err
-}
-
 var clusterKind = clusterv1.GroupVersion.WithKind(clusterv1.ClusterKind).GroupKind()
 
 // object is a live object on the management cluster.

@@ -25,10 +25,10 @@ import (
 // maxNamespace is the maximum size of the answer with the kube-system namespace.
 const maxNamespace = 1 << 20
 
-// proof checks the identity of a cluster before other requests are sent to it. Otherwise, a user
+// identityCheck checks the identity of a cluster before other requests are sent to it. Otherwise, a user
 // who can write the kubeconfig Secret, or swaps two of them by mistake, could make a drain change
 // another cluster.
-type proof struct {
+type identityCheck struct {
 	clusters *Clusters
 	inc      Incarnation
 	// want is the UID of kube-system. It is empty if Refloat has never read it.
@@ -41,8 +41,8 @@ type proof struct {
 	done    atomic.Bool
 }
 
-// prove adds the identity check to an access.
-func (c *Clusters) prove(ctx context.Context, config *rest.Config, obs Observation) error {
+// addIdentityCheck adds the identity check to an access.
+func (c *Clusters) addIdentityCheck(ctx context.Context, config *rest.Config, obs Observation) error {
 	strange, err := c.strange(ctx, config, obs)
 	if err != nil {
 		return err
@@ -52,7 +52,7 @@ func (c *Clusters) prove(ctx context.Context, config *rest.Config, obs Observati
 		return &RefusedError{Reason: v1alpha1.ReasonUnsafeKubeconfig, Message: fmt.Sprintf("%s has an invalid server URL", kubeconfigOf(obs.Incarnation))}
 	}
 	config.Wrap(func(next http.RoundTripper) http.RoundTripper {
-		return &proof{clusters: c, inc: obs.Incarnation, want: obs.KubeSystemUID, strange: strange, base: strings.TrimSuffix(server.Path, "/"), next: next}
+		return &identityCheck{clusters: c, inc: obs.Incarnation, want: obs.KubeSystemUID, strange: strange, base: strings.TrimSuffix(server.Path, "/"), next: next}
 	})
 	return nil
 }
@@ -72,7 +72,7 @@ func (c *Clusters) strange(ctx context.Context, config *rest.Config, obs Observa
 }
 
 // RoundTrip sends the request if the right cluster answers.
-func (p *proof) RoundTrip(request *http.Request) (*http.Response, error) {
+func (p *identityCheck) RoundTrip(request *http.Request) (*http.Response, error) {
 	asks := strings.HasPrefix(request.URL.Path, p.base+"/api") // /readyz and /version do not identify a cluster
 	if asks && !p.done.Load() {
 		answer, err := p.ask(request)
@@ -89,7 +89,7 @@ func (p *proof) RoundTrip(request *http.Request) (*http.Response, error) {
 
 // ask requests the kube-system namespace with the credentials of the original request. If it gets
 // an error, that is also the answer to the original request.
-func (p *proof) ask(request *http.Request) (*http.Response, error) {
+func (p *identityCheck) ask(request *http.Request) (*http.Response, error) {
 	question := request.Clone(request.Context())
 	question.Method, question.Body, question.GetBody, question.ContentLength = http.MethodGet, nil, nil, 0
 	question.URL.Path, question.URL.RawPath, question.URL.RawQuery = p.base+"/api/v1/namespaces/"+metav1.NamespaceSystem, "", ""
@@ -114,7 +114,7 @@ func (p *proof) ask(request *http.Request) (*http.Response, error) {
 }
 
 // check returns an error if the wrong cluster answered.
-func (p *proof) check(ctx context.Context, got types.UID) error {
+func (p *identityCheck) check(ctx context.Context, got types.UID) error {
 	if p.want != "" && got == p.want {
 		return nil
 	}
@@ -132,7 +132,7 @@ func (p *proof) check(ctx context.Context, got types.UID) error {
 	return nil
 }
 
-func (p *proof) wrong(format string, args ...any) error {
+func (p *identityCheck) wrong(format string, args ...any) error {
 	return &RefusedError{Reason: v1alpha1.ReasonIdentityChanged, Message: fmt.Sprintf("%s %s; nothing was changed there. Restore the Secret, or delete it so that Cluster API recreates it",
 		kubeconfigOf(p.inc), fmt.Sprintf(format, args...))}
 }
