@@ -80,10 +80,17 @@ func (o *verifyOptions) checkArgs(cmd *cobra.Command, args []string) (err error)
 			err = usageError("--%s cannot be combined with %s", f.Name, c.name)
 		}
 	})
-	if err == nil && o.latest {
-		return notFile(args)
+	switch {
+	case err != nil:
+		return err
+	case o.contexts && cmd.Flags().Changed("context"):
+		return usageError("--context cannot be combined with --contexts")
+	case (o.contexts || o.target.git != "") && cmd.Flags().Changed("namespace"):
+		return usageError("--namespace is for plans; --git and --contexts compare all namespaces")
+	case !o.contexts && notFile(args) != nil:
+		return usageError("give the name of a plan, not a file or directory. For a repository: refloat verify --git DIR --path PATH")
 	}
-	return err
+	return nil
 }
 
 const verifyHelp = `Compare a live cluster with one of these. Refloat changes nothing, and never shows values of Secrets.
