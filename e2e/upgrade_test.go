@@ -104,11 +104,8 @@ func rollOut(t *testing.T, client kubernetes.Interface, image, programs string, 
 	if !ok {
 		return errors.New("the Deployment did not get the new image")
 	}
-	for _, name := range []string{"refloat", "refloat-helper"} {
-		path := filepath.Join(filepath.Dir(box.refloat), name)
-		if err := errors.Join(os.Remove(path), os.Link(filepath.Join(programs, name), path)); err != nil {
-			return err
-		}
+	if err := replacePrograms(programs); err != nil {
+		return err
 	}
 	if err := syscall.Kill(old, syscall.SIGKILL); err != nil {
 		return err
@@ -117,4 +114,21 @@ func rollOut(t *testing.T, client kubernetes.Interface, image, programs string, 
 	d.Status = appsv1.DeploymentStatus{ObservedGeneration: d.Generation, Replicas: n, UpdatedReplicas: n, ReadyReplicas: n, AvailableReplicas: n}
 	_, err = deployments.UpdateStatus(t.Context(), d, metav1.UpdateOptions{})
 	return err
+}
+
+// withNewArgs starts the new program. A pod gets its arguments from the new Deployment, but the old
+// sandbox keeps its own, which may have the controller at the top.
+const withNewArgs = `#!/bin/sh
+if [ "$1" = controller ]; then set -- management "$@"; fi
+exec "$0-new" "$@"
+`
+
+// replacePrograms puts the new programs in the place of those of the sandbox.
+func replacePrograms(programs string) error {
+	helper := filepath.Join(filepath.Dir(box.refloat), "refloat-helper")
+	return errors.Join(
+		os.Remove(helper), os.Link(filepath.Join(programs, "refloat-helper"), helper),
+		os.Link(filepath.Join(programs, "refloat"), box.refloat+"-new"),
+		os.Remove(box.refloat), os.WriteFile(box.refloat, []byte(withNewArgs), 0o700),
+	)
 }
