@@ -76,7 +76,7 @@ func obey(o order) outcome {
 	case "print":
 		fmt.Fprint(os.Stdout, "noise")
 	case "panic":
-		panic("canary") //nolint:forbidigo // the test is about it
+		panic("canary")
 	case "environment":
 		out.Text = strings.Join(os.Environ(), " ")
 	case "echo":

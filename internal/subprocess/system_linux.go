@@ -7,7 +7,7 @@ import (
 )
 
 // executable returns the running program, even if its file was replaced or deleted since.
-func executable() (string, error) { return "/proc/self/exe", nil } //nolint:unparam // other systems can fail
+func executable() (string, error) { return "/proc/self/exe", nil }
 
 // limitGrowth makes the kernel refuse more than that many bytes of new address space. This also stops
 // a single large allocation. RLIMIT_DATA would not: it lets Go map any space that it has reserved.
