@@ -98,8 +98,13 @@ func (o *verifyOptions) verifyTarget(ctx context.Context, t terminal, config *re
 		say(t.Err, "warning: %s", warning)
 	}
 	for _, s := range rendered.Skipped {
+		// A match with a part of the repository must not be reported, or signed, as a match.
+		if options.Partial && !s.Meant {
+			return nil, fmt.Errorf("%s. Run the command without --offline", s.Reason)
+		}
 		say(t.Err, "skipped: %s", s.Reason)
 	}
+	say(t.Err, "comparing with the cluster at %s", config.Host)
 	state := &engine.Rendered{Commit: snapshot.Commit, CommitTime: snapshot.CommitTime, Digest: rendered.Digest, State: rendered.Objects, Confidential: rendered.Confidential}
 	e := engine.New(engine.Options{Version: release.Version()})
 	return e.Verify(ctx, state, engine.Target{

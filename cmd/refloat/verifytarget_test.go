@@ -39,6 +39,19 @@ metadata: {name: key, namespace: shop}
 stringData: {password: canary-one}
 `
 
+const remoteChart = `apiVersion: source.toolkit.fluxcd.io/v1
+kind: HelmRepository
+metadata: {name: charts, namespace: shop}
+spec: {url: "https://charts.example.com"}
+---
+apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: web, namespace: shop}
+spec:
+  chart:
+    spec: {chart: web, version: 1.0.0, sourceRef: {kind: HelmRepository, name: charts}}
+`
+
 // plane returns a control plane with the manifests applied, its kubeconfig and the repository.
 func plane(t *testing.T) (client kubernetes.Interface, kubeconfig, repository string) {
 	t.Helper()
@@ -152,5 +165,11 @@ func TestVerifyAnyClusterAndCheckItsAttestation(t *testing.T) {
 	}
 	if code, out, _ := run(append(base, "--allow-extra")...); code != 0 {
 		t.Errorf("exit %d\n%s", code, out)
+	}
+
+	must(t, os.WriteFile(filepath.Join(repository, "state", "chart.yaml"), []byte(remoteChart), 0o600))
+	code, out, errs = run(append(base, "--allow-extra", "--offline")...)
+	if code != exitUnknown || out != "" || !strings.Contains(errs, "without --offline") {
+		t.Errorf("with a chart that was not rendered: exit %d\nout: %s\nerr: %s", code, out, errs)
 	}
 }
