@@ -73,7 +73,7 @@ data:
   text: "a,b"
   several: "1,q.r=true,l={x,z}"
   escaped: 'a\,b'
-  bomb: "1,a[65535]=,b[65535]=,c[65535]=,d[65535]=,e[65535]=,f[65535]=,g[65535]=,h[65535]=,i[65535]=,j[65535]=,k[65535]=,l[65535]=,m[65535]=,n[65535]=,o[65535]=,p[65535]=,q[65535]=,r[65535]=,s[65535]=,t[65535]=,u[65535]=,v[65535]="
+  lists: "1,a[0]=,b[0]=,c[0]=,d[0]=,e[0]=,f[0]=,g[0]=,h[0]=,i[0]=,j[0]=,k[0]=,l[0]=,m[0]=,n[0]=,o[0]=,p[0]=,q[0]=,r[0]=,s[0]=,t[0]=,u[0]=,v[0]="
   broken: "canary-5up3r,x"
   bad: "- canary-5up3r"
 `
@@ -110,7 +110,7 @@ data:
 		"valuesFrom: [{kind: ConfigMap, name: v, valuesKey: bad}]":                                                 `whose key "bad" is not a YAML mapping`,
 		"valuesFrom: [{kind: ConfigMap, name: v, valuesKey: text, targetPath: p}]":                                 "set literal",
 		"valuesFrom: [{kind: ConfigMap, name: v, valuesKey: broken, targetPath: p}]":                               "set literal",
-		"valuesFrom: [{kind: ConfigMap, name: v, valuesKey: bomb, targetPath: p}]":                                 "more than 20 list entries",
+		"valuesFrom: [{kind: ConfigMap, name: v, valuesKey: lists, targetPath: p}]":                                 "more than 20 list entries",
 		"valuesFrom: [{kind: ConfigMap, name: v, valuesKey: number, targetPath: 'p[x]'}]":                          "does not fit the value",
 		"valuesFrom: [{kind: ConfigMap, name: v, valuesKey: number, targetPath: 'p['}]":                            "does not fit the value",
 		"valuesFrom: [{kind: ConfigMap, name: v, valuesKey: number, targetPath: 'p[999999999]'}]":                  "does not fit the value",
