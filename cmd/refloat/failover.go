@@ -150,11 +150,11 @@ func startFailover(ctx context.Context, t terminal, a *access, op operationComma
 	if err := confirm(t, op, from, o.confirmed); err != nil {
 		return err
 	}
-	op.order = func(s *v1alpha1.RecoveryRunSpec) {
+	op.customize = func(s *v1alpha1.RecoveryRunSpec) {
 		s.Cluster = from.Spec.Cluster.Name
 		s.Failover = &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: o.to}, Mode: mode}
 	}
-	return orderRun(ctx, t, c, plan, op, &o.runOptions, "")
+	return requestRun(ctx, t, c, plan, op, &o.runOptions, "")
 }
 
 // meant asks for --graceful or --ungraceful if the active cluster looks alive to Cluster API or to

@@ -56,5 +56,5 @@ func retryRun(ctx context.Context, t terminal, c client.WithWatch, key client.Ob
 	}
 	op := rebuildCommand
 	op.use = "retry"
-	return orderRun(ctx, t, c, plan, op, o, failed.Name)
+	return requestRun(ctx, t, c, plan, op, o, failed.Name)
 }

@@ -34,8 +34,8 @@ type operationCommand struct {
 	keep bool
 	// does is what happens to the cluster, in one word; the default is deletes.
 	does string
-	// order changes the spec of the run for this command; it can be nil.
-	order func(*v1alpha1.RecoveryRunSpec)
+	// customize changes the spec of the run for this command; it can be nil.
+	customize func(*v1alpha1.RecoveryRunSpec)
 }
 
 var (
@@ -175,7 +175,7 @@ func startPlan(ctx context.Context, t terminal, c client.WithWatch, plan *v1alph
 		return nothingToDelete(t, plan, o.file)
 	case unconfirmed:
 		// The user confirmed no deletion, so the run must fail if the cluster appears before it starts.
-		op.order = func(s *v1alpha1.RecoveryRunSpec) { s.KeepExisting = true }
+		op.customize = func(s *v1alpha1.RecoveryRunSpec) { s.KeepExisting = true }
 		say(t.Err, "cluster %s does not exist; creating it", plan.Spec.Cluster.Name)
 	case op.confirm:
 		if err := confirm(t, op, plan, o.confirmed); err != nil {
@@ -186,13 +186,13 @@ func startPlan(ctx context.Context, t terminal, c client.WithWatch, plan *v1alph
 		}
 	}
 	if o.file != "" {
-		return orderFromFile(ctx, t, c, plan, op, o)
+		return requestFromFile(ctx, t, c, plan, op, o)
 	}
-	return orderRun(ctx, t, c, plan, op, o, "")
+	return requestRun(ctx, t, c, plan, op, o, "")
 }
 
-// orderFromFile orders a run of a plan that was read from a file. A drill leaves the stored plan as it is.
-func orderFromFile(ctx context.Context, t terminal, c client.WithWatch, plan *v1alpha1.RecoveryPlan, op operationCommand, o *runOptions) error {
+// requestFromFile requests a run of a plan that was read from a file. A drill leaves the stored plan as it is.
+func requestFromFile(ctx context.Context, t terminal, c client.WithWatch, plan *v1alpha1.RecoveryPlan, op operationCommand, o *runOptions) error {
 	if op.operation == v1alpha1.OperationDrill {
 		return drillFile(ctx, t, c, plan, op, o)
 	}
@@ -200,7 +200,7 @@ func orderFromFile(ctx context.Context, t terminal, c client.WithWatch, plan *v1
 	if err != nil {
 		return err
 	}
-	return orderRun(ctx, t, c, stored, op, o, "")
+	return requestRun(ctx, t, c, stored, op, o, "")
 }
 
 func nothingToDelete(t terminal, plan *v1alpha1.RecoveryPlan, file string) error {
@@ -211,16 +211,16 @@ func nothingToDelete(t terminal, plan *v1alpha1.RecoveryPlan, file string) error
 	return nil
 }
 
-// orderRun creates the run and watches it.
-func orderRun(ctx context.Context, t terminal, c client.WithWatch, plan *v1alpha1.RecoveryPlan, op operationCommand, o *runOptions, retryOf string) error {
+// requestRun creates the run and watches it.
+func requestRun(ctx context.Context, t terminal, c client.WithWatch, plan *v1alpha1.RecoveryPlan, op operationCommand, o *runOptions, retryOf string) error {
 	if op.keep {
 		return wake(ctx, t, c, plan, op, o)
 	}
 	spec := v1alpha1.RecoveryRunSpec{
 		Operation: op.operation, Reason: o.reason, Overrides: o.overrides, RetryOf: retryOf, Again: o.again, Ungraceful: o.ungraceful,
 	}
-	if op.order != nil {
-		op.order(&spec)
+	if op.customize != nil {
+		op.customize(&spec)
 	}
 	run, err := request.Run(ctx, c, plan, op.use, spec)
 	if err != nil {

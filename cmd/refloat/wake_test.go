@@ -26,7 +26,7 @@ func TestWakeOfARunningCluster(t *testing.T) {
 	} {
 		c := managementOf(t, interceptor.Funcs{}, test.objects...)
 		var out, output strings.Builder
-		err := orderRun(t.Context(), terminal{Out: &out, Err: &output}, c, plan, wakeCommand, &runOptions{detach: true}, "")
+		err := requestRun(t.Context(), terminal{Out: &out, Err: &output}, c, plan, wakeCommand, &runOptions{detach: true}, "")
 		runs := &v1alpha1.RecoveryRunList{}
 		if listed := c.List(t.Context(), runs); err != nil || listed != nil || len(runs.Items) != test.runs {
 			t.Errorf("%s: %v, %v, %d runs", name, err, listed, len(runs.Items))

@@ -93,7 +93,7 @@ func confirmWeaker(t terminal, plan, file string) error {
 func drillFile(ctx context.Context, t terminal, c client.WithWatch, desired *v1alpha1.RecoveryPlan, op operationCommand, o *runOptions) error {
 	// If the file cannot replace the stored plan, it differs.
 	if stored, changes, err := compareStored(ctx, c, desired); err == nil && stored != nil && len(changes) == 0 {
-		return orderRun(ctx, t, c, stored, op, o, "")
+		return requestRun(ctx, t, c, stored, op, o, "")
 	}
 	plan := request.Temporary(desired)
 	if err := createPlan(ctx, c, plan); err != nil {

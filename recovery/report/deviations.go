@@ -36,7 +36,7 @@ func DeviationsOf(r *Report) []Deviation {
 	d := &deviations{}
 	d.outcome(r)
 	d.hubs(r)
-	d.orders(r)
+	d.requests(r)
 	d.objects(r)
 	d.verification(r.Verification)
 	if r.LossUnknown != "" {
@@ -91,7 +91,7 @@ func (d *deviations) hubs(r *Report) {
 	}
 }
 
-func (d *deviations) orders(r *Report) {
+func (d *deviations) requests(r *Report) {
 	if o := r.Origin; o != nil && o.Stale {
 		what := "the repository was unreachable: the run used the last fetched commit"
 		if o.FetchedAt != nil {

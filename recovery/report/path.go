@@ -98,8 +98,8 @@ func PathOf(r *Report) *Path {
 		if r.StartedAt != nil {
 			until = *r.StartedAt
 		}
-		if ordered := r.ordered(); ordered != nil && ordered.Before(until) {
-			until = *ordered
+		if requested := r.requested(); requested != nil && requested.Before(until) {
+			until = *requested
 		}
 		w.until(until, PartEarlier, "", fmt.Sprintf("run %s, which failed in %s", r.Retried.Run, r.Retried.Phase))
 	}
@@ -128,7 +128,7 @@ func PathOf(r *Report) *Path {
 
 // span returns the time from the request or the first attempt to the last known time of the run.
 func (r *Report) span() (from, to time.Time) {
-	for _, t := range []*time.Time{r.ordered(), r.StartedAt} {
+	for _, t := range []*time.Time{r.requested(), r.StartedAt} {
 		if t != nil && (from.IsZero() || t.Before(from)) {
 			from = *t
 		}
@@ -148,9 +148,9 @@ func (r *Report) span() (from, to time.Time) {
 	return from, to
 }
 
-// ordered returns the latest time at which the run may have been requested. The API server
+// requested returns the latest time at which the run may have been requested. The API server
 // truncates the time to seconds, and the difference must not count as waiting.
-func (r *Report) ordered() *time.Time {
+func (r *Report) requested() *time.Time {
 	if r.RequestedAt == nil {
 		return nil
 	}
