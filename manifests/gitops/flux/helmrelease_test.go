@@ -110,7 +110,7 @@ data:
 		"valuesFrom: [{kind: ConfigMap, name: v, valuesKey: bad}]":                                                 `whose key "bad" is not a YAML mapping`,
 		"valuesFrom: [{kind: ConfigMap, name: v, valuesKey: text, targetPath: p}]":                                 "set literal",
 		"valuesFrom: [{kind: ConfigMap, name: v, valuesKey: broken, targetPath: p}]":                               "set literal",
-		"valuesFrom: [{kind: ConfigMap, name: v, valuesKey: lists, targetPath: p}]":                                 "more than 20 list entries",
+		"valuesFrom: [{kind: ConfigMap, name: v, valuesKey: lists, targetPath: p}]":                                "more than 20 list entries",
 		"valuesFrom: [{kind: ConfigMap, name: v, valuesKey: number, targetPath: 'p[x]'}]":                          "does not fit the value",
 		"valuesFrom: [{kind: ConfigMap, name: v, valuesKey: number, targetPath: 'p['}]":                            "does not fit the value",
 		"valuesFrom: [{kind: ConfigMap, name: v, valuesKey: number, targetPath: 'p[999999999]'}]":                  "does not fit the value",
