@@ -55,16 +55,13 @@ func TestExtendedManagementDrill(t *testing.T) {
 		"problem: RecoveryPlan default/saved is not in the backup", "drill failed: 0 of 1 cluster")
 
 	backUp()
-	began, reports := time.Now(), t.TempDir()
-	passed := d.run(t, "-o", "json", "--report-dir", reports)
+	began := time.Now()
+	passed := d.run(t, "-o", "json")
 	passed.says(t, 0)
 	var got backup.Drill
 	check(t, json.Unmarshal([]byte(passed.stdout), &got))
 	if !got.Passed || got.RestoreTime == nil || !slices.Equal(got.Clusters, []backup.DrilledCluster{{Name: "default/saved"}}) {
 		t.Errorf("the drill of the current backup: %s", passed.stdout)
-	}
-	if files, _ := filepath.Glob(filepath.Join(reports, "management-drill-*.json")); len(files) != 1 {
-		t.Errorf("reports: %v", files)
 	}
 	d.assertNoWrites(t, filepath.Join(d.live.dir, "management"), began, func(e auditEvent) bool { return e.As.Username == "driller" })
 	d.assertNoWrites(t, d.live.planeDir(t, "saved"), began, func(e auditEvent) bool { return e.UserAgent == "refloat" })

@@ -59,7 +59,7 @@ func TestExtendedUpgrade(t *testing.T) {
 	rolledOut := make(chan error, 1)
 	client := kubernetes.NewForConfigOrDie(box.management(t))
 	go func() { rolledOut <- rollOut(t, client, image, programs, old) }()
-	t.Log(upgraded.must(t, "management", "upgrade", "--image", image).stderr)
+	t.Log(upgraded.must(t, "management", "install", "--image", image).stderr)
 	if err := <-rolledOut; err != nil {
 		t.Fatal(err)
 	}

@@ -103,14 +103,12 @@ func TestVerifyRefusesBadInput(t *testing.T) {
 		args []string
 		want string
 	}{
-		"nothing":           {nil, "give one of these"},
-		"both":              {[]string{"plan", "--git", "x"}, "give one of these"},
-		"no repository":     {[]string{"--git", "x"}, "--git requires --path"},
-		"no such cluster":   {[]string{"--kubeconfig", filepath.Join(dir, "none"), "--git", dir, "--path", "."}, "--kubeconfig"},
-		"no such key":       {[]string{"plan", "--signing-key", filepath.Join(dir, "none")}, "no such file"},
-		"a public key":      {[]string{"plan", "--signing-key", public}, "it is a public key"},
-		"nothing to sign":   {[]string{"plan", "--attestation", "x"}, "--attestation requires --signing-key"},
-		"negative duration": {[]string{"plan", "--stable-for", "-1s"}, "--stable-for: not a valid duration"},
+		"nothing":         {nil, "give one of these"},
+		"both":            {[]string{"plan", "--git", "x"}, "give one of these"},
+		"no repository":   {[]string{"--git", "x"}, "--git requires --path"},
+		"no such cluster": {[]string{"--kubeconfig", filepath.Join(dir, "none"), "--git", dir, "--path", "."}, "--kubeconfig"},
+		"no such key":     {[]string{"plan", "--signing-key", filepath.Join(dir, "none")}, "no such file"},
+		"a public key":    {[]string{"plan", "--signing-key", public}, "it is a public key"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var out, errs bytes.Buffer

@@ -65,7 +65,7 @@ type survey struct {
 }
 
 func (s *survey) report(ctx context.Context, namespace string) (*baseline.Report, error) {
-	limited, cancel := context.WithTimeout(ctx, s.timeout)
+	limited, cancel := context.WithTimeout(ctx, compareTimeout)
 	defer cancel()
 	plans, err := s.plans(limited, namespace)
 	if err != nil {
@@ -123,7 +123,7 @@ func (s *survey) plans(ctx context.Context, namespace string) ([]v1alpha1.Recove
 // cluster verifies a cluster against the baseline together with the other objects of its plan, so
 // that these and what they create do not count as extra.
 func (s *survey) cluster(ctx context.Context, plan *v1alpha1.RecoveryPlan, shared *engine.Rendered) (baseline.Cluster, error) {
-	ctx, cancel := context.WithTimeout(ctx, s.timeout)
+	ctx, cancel := context.WithTimeout(ctx, compareTimeout)
 	defer cancel()
 	side, err := sideOf(ctx, s.client, s.engine, plan)
 	if err != nil {

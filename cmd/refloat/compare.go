@@ -15,11 +15,11 @@ import (
 	"github.com/refloat-dev/refloat/recovery/engine"
 )
 
-// allowed checks the flags and returns the allowed differences.
+// compareTimeout limits the wait for a cluster and its repository.
+const compareTimeout = 5 * time.Minute
+
+// allowed returns the allowed differences.
 func (o *verifyOptions) allowed() (verify.Allowances, error) {
-	if o.timeout <= 0 {
-		return nil, usageError("--timeout must be longer than 0s")
-	}
 	if o.allowedFile == "" {
 		return nil, nil
 	}
@@ -50,19 +50,15 @@ func (o *pageFormat) Set(s string) error {
 // comparePair compares two live clusters.
 func (o *verifyOptions) comparePair(ctx context.Context, t terminal, a *access, names []string) error {
 	if names[0] == names[1] || names[0] == "" || names[1] == "" {
-		return usageError("give the names of two different plans or contexts. List plans: refloat get plans")
+		return usageError("give the names of two different plans. List plans: refloat get plans")
 	}
 	allowed, err := o.allowed()
 	if err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(ctx, o.timeout)
+	ctx, cancel := context.WithTimeout(ctx, compareTimeout)
 	defer cancel()
-	open := planSides
-	if o.contexts {
-		open = contextSides
-	}
-	sides, err := open(ctx, a, names)
+	sides, err := planSides(ctx, a, names)
 	if err != nil {
 		return err
 	}
@@ -82,20 +78,6 @@ func (o *verifyOptions) comparePair(ctx context.Context, t terminal, a *access, 
 		return &exitError{code: exitFailed}
 	}
 	return err
-}
-
-func contextSides(_ context.Context, a *access, names []string) ([]verify.Side, error) {
-	var sides []verify.Side
-	for _, name := range names {
-		one := *a
-		one.context = name
-		config, err := one.config()
-		if err != nil {
-			return nil, err
-		}
-		sides = append(sides, verify.Side{Name: name, Config: config})
-	}
-	return sides, nil
 }
 
 func planSides(ctx context.Context, a *access, names []string) ([]verify.Side, error) {

@@ -17,7 +17,7 @@ func TestComparisonsExitUnknown(t *testing.T) {
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	kubeconfig := filepath.Join(t.TempDir(), "kubeconfig")
 	must(t, os.WriteFile(kubeconfig, []byte(`{current-context: a, clusters: [{name: c, cluster: {server: "`+server.URL+`"}}],
-contexts: [{name: a, context: {cluster: c}}, {name: b, context: {cluster: c}}]}`), 0o600))
+contexts: [{name: a, context: {cluster: c}}]}`), 0o600))
 	for line, want := range map[string]struct {
 		code int
 		text string
@@ -30,16 +30,13 @@ contexts: [{name: a, context: {cluster: c}}, {name: b, context: {cluster: c}}]}`
 		"a b --thorough":              {exitUsage, "--thorough cannot be combined with two clusters"},
 		"a --allowed x":               {exitUsage, "--allowed cannot be combined with one plan"},
 		"--baseline --latest":         {exitUsage, "--latest cannot be combined with --baseline"},
-		"--contexts a b --context a":  {exitUsage, "--context cannot be combined with --contexts"},
-		"--contexts a b -n shop":      {exitUsage, "compare all namespaces"},
-		"--git . --path . -n shop":    {exitUsage, "compare all namespaces"},
+		"--git . --path . -n shop":    {exitUsage, "compares all namespaces"},
 		".":                           {exitUsage, "not a file or directory"},
 		"--baseline -l ==":            {exitUsage, "--selector"},
 		"a":                           {exitUnknown, "unknown: "},
 		"a --latest":                  {exitUnknown, "read the plan"},
 		"a b":                         {exitUnknown, "read the plan"},
-		"--contexts a b":              {exitUnknown, "read the version of the API server"},
-		"--git . --path . --offline":  {exitUnknown, "read the version of the API server"},
+		"--git . --path .":            {exitUnknown, "read the version of the API server"},
 		"--baseline":                  {exitUnknown, "list plans"},
 	} {
 		var out, errs bytes.Buffer

@@ -48,7 +48,6 @@ type controllerOptions struct {
 	remote      bool
 	drivers     []string
 	retired     retiredFlag
-	concurrency int
 	accountsIn  string
 	limits      queue.Limits
 	approval    approvalOptions
@@ -83,7 +82,6 @@ it to the plans and runs of one namespace.`,
 	flags.StringVar(&o.metricsAddr, "metrics-addr", "0", "address of /metrics, served with TLS to users who may get it; 0 for none")
 	flags.StringVar(&o.reportsAddr, "reports-addr", "", "address for signed webhook signals of failover policies; empty for none")
 	flags.BoolVar(&o.elect, "leader-elect", true, "elect a leader, so that only one of several controllers is active")
-	flags.StringVar(&o.electIn, "leader-elect-namespace", "", "namespace of the lease (default: the controller's own, else that of the context)")
 	flags.StringVar(&o.accountsIn, "act-as-accounts-in", "", "namespace of the service accounts "+deploy.Planner+", "+deploy.Applier+", "+deploy.Destroyer+" and "+deploy.Scheduler+
 		" to impersonate (default: the user of the kubeconfig)")
 	addLimits(flags, &o.limits)
@@ -92,7 +90,6 @@ it to the plans and runs of one namespace.`,
 	flags.BoolVar(&o.remote, "allow-remote-bases", false, "allow remote kustomize bases")
 	addDrivers(flags, &o.drivers)
 	o.retired.add(flags)
-	flags.IntVar(&o.concurrency, "apply-concurrency", 0, "maximum parallel requests of a run while it applies manifests; 0 = 32")
 	flags.BoolVarP(&o.verbose, "verbose", "v", false, "log more")
 	flags.BoolVar(&o.partial, "sandbox-partial", false, "for refloat try: skip charts, sources and images that cannot be read, and give every run the drill profile")
 	flags.BoolVar(&o.offline, "sandbox-offline", false, "for refloat try: fetch no charts and other sources")
@@ -142,7 +139,7 @@ func runController(ctx context.Context, a *access, o *controllerOptions) error {
 		}
 	}
 	options := controller.Options{
-		CacheDir: cacheDir, Clock: wall, Log: log, AllowRemoteBases: o.remote, ApplyConcurrency: o.concurrency, ExternalDrivers: o.drivers,
+		CacheDir: cacheDir, Clock: wall, Log: log, AllowRemoteBases: o.remote, ExternalDrivers: o.drivers,
 		Version: release.Version(), Limits: o.limits, System: o.system(), Demand: demand, Applier: roles.applier, Destroyer: roles.destroyer,
 		Partial: o.partial, Trusted: o.trusted, Offline: o.offline, Retired: o.retired.table, Images: o.images(wall.Now),
 	}
@@ -209,10 +206,10 @@ func sandboxAccess(path string) (*rest.Config, error) {
 // ownNamespace is the file with the name of the pod's namespace.
 const ownNamespace = "/var/run/secrets/kubernetes.io/serviceaccount/namespace"
 
-// election sets the namespace for the Lease of the leader election. Without the Lease, two
-// controllers would take over each other's runs.
+// election sets the namespace for the Lease of the leader election: that of the accounts, of the pod or
+// of the context. Without the Lease, two controllers would take over each other's runs.
 func (o *controllerOptions) election(a *access) error {
-	o.elect = o.elect && o.sandboxDir == ""
+	o.elect, o.electIn = o.elect && o.sandboxDir == "", o.accountsIn
 	if !o.elect || o.electIn != "" {
 		return nil
 	}

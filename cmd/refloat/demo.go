@@ -69,6 +69,7 @@ end; 5 the drill missed its objective.`,
 		},
 	}
 	o.addRepositoryFlags(cmd.Flags())
+	o.lint.state.addOutsideGit(cmd.Flags())
 	cmd.Flags().BoolVar(&keep, "keep", false, "at the end, serve the web page and keep the sandbox until Ctrl-C")
 	return cmd
 }
@@ -139,7 +140,7 @@ func (r *trial) demo(ctx context.Context, cluster *try.Cluster, keep bool) error
 	}
 	kubeconfig := sandbox.Kubeconfig(box.dir)
 	say(r.t.Err, "\nThe sandbox runs until you press Ctrl-C. To use it in another terminal: export KUBECONFIG=%s", kubeconfig)
-	return cmp.Or(serveUI(ctx, r.t, &access{kubeconfig: kubeconfig}, "127.0.0.1:0", false), failure)
+	return cmp.Or(serveUI(ctx, r.t, &access{kubeconfig: kubeconfig}, false), failure)
 }
 
 // prepareHelper spares a run the wait for refloat-helper, which the time limit of its preflight would end.

@@ -21,9 +21,9 @@ import (
 )
 
 type exportOptions struct {
-	dir            string
-	force, secrets bool
-	patterns       []manifests.Pattern
+	dir      string
+	secrets  bool
+	patterns []manifests.Pattern
 }
 
 func newExportCommand(t terminal, a *access) *cobra.Command {
@@ -47,7 +47,6 @@ with what to do.`,
 	}
 	flags := cmd.Flags()
 	flags.StringVar(&o.dir, "output-dir", "", "directory to write to")
-	flags.BoolVar(&o.force, "force", false, "overwrite files that exist")
 	flags.BoolVar(&o.secrets, "include-secrets", false, "also write Secrets, in plain text")
 	return cmd
 }
@@ -84,7 +83,7 @@ func (o *exportOptions) run(ctx context.Context, t terminal, a *access, plan str
 	if err != nil {
 		return err
 	}
-	if err := adopt.Write(o.dir, files, o.force); err != nil {
+	if err := adopt.Write(o.dir, files); err != nil {
 		return err
 	}
 	var names []string

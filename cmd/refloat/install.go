@@ -19,7 +19,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/decay/images"
 )
 
-// installerOptions are the flags that install, upgrade and uninstall share.
+// installerOptions are the flags that install and uninstall share.
 type installerOptions struct {
 	dryRun  bool
 	timeout time.Duration
@@ -83,38 +83,22 @@ type installOptions struct {
 	flags     *pflag.FlagSet
 	downgrade bool
 	export    bool
-	upgrade   bool
 }
 
 func newInstallCommand(t terminal, a *access) *cobra.Command {
 	o := &installOptions{}
-	cmd := o.command(t, a, "install", "Install Refloat on a management cluster",
-		`Install the controller, its accounts, the CRDs and the admission policies, and wait until the
-controller is ready. If Refloat is installed already, this upgrades it and changes the options
-whose flags you give.`)
-	cmd.Example = `  refloat management install --image registry.example.com/refloat:v1.0.0 --dry-run
-  refloat management install --watch-namespace fleet --gitops --arg=--require-approval
-  refloat management install --export >refloat.yaml`
-	flags := cmd.Flags()
-	flags.BoolVar(&o.export, "export", false, "print the manifests as YAML; needs no cluster")
-	flags.StringVar(&o.given.WatchNamespace, "watch-namespace", "", "the only namespace with plans; empty for all")
-	flags.BoolVar(&o.given.AnyProvider, "any-provider", true, "give access to every kind in the API groups of Cluster API providers")
-	flags.BoolVar(&o.given.GitOps, "gitops", false, "allow Refloat to suspend the Flux and Argo CD objects that apply your Clusters")
-	flags.BoolVar(&o.given.ChangedBy, "changed-by", false, "let the API server record who changed a plan or a schedule (Kubernetes 1.36)")
-	flags.StringArrayVar(&o.given.Args, "arg", nil, "flag for 'refloat management controller' (repeatable). Replaces the installed ones; --arg= removes them")
-	return cmd
-}
-
-func newUpgradeCommand(t terminal, a *access) *cobra.Command {
-	o := &installOptions{upgrade: true}
-	return o.command(t, a, "upgrade", "Upgrade Refloat on a management cluster",
-		`Upgrade Refloat to the version of this program. The new controller continues unfinished runs.
-Options stay as they are installed. To change them: refloat management install`)
-}
-
-func (o *installOptions) command(t terminal, a *access, use, short, long string) *cobra.Command {
 	cmd := &cobra.Command{
-		Use: use, Short: short, Long: long, Args: systemNamespace(a),
+		Use:   "install",
+		Short: "Install or upgrade Refloat on a management cluster",
+		Long: `Install the controller, its accounts, the CRDs and the admission policies, and wait until the
+controller is ready.
+
+If Refloat is installed already, this upgrades it to the version of this program, and changes only the
+options whose flags you give. The new controller continues unfinished runs.`,
+		Example: `  refloat management install --image registry.example.com/refloat:v1.0.0 --dry-run
+  refloat management install --watch-namespace fleet --gitops --arg=--require-approval
+  refloat management install --export >refloat.yaml`,
+		Args: systemNamespace(a),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if o.export {
 				return o.print(t)
@@ -122,10 +106,17 @@ func (o *installOptions) command(t terminal, a *access, use, short, long string)
 			return o.run(cmd.Context(), t, a)
 		},
 	}
-	o.flags = cmd.Flags()
-	o.flags.StringVar(&o.given.Image, "image", "", "image of the controller, of the same version as this program (default: that of the release)")
-	o.flags.BoolVar(&o.downgrade, "allow-downgrade", false, "install over a later version")
-	o.addFlags(o.flags)
+	flags := cmd.Flags()
+	o.flags = flags
+	o.addFlags(flags)
+	flags.StringVar(&o.given.Image, "image", "", "image of the controller, of the same version as this program (default: that of the release)")
+	flags.BoolVar(&o.downgrade, "allow-downgrade", false, "install over a later version")
+	flags.BoolVar(&o.export, "export", false, "print the manifests as YAML; needs no cluster")
+	flags.StringVar(&o.given.WatchNamespace, "watch-namespace", "", "the only namespace with plans; empty for all")
+	flags.BoolVar(&o.given.AnyProvider, "any-provider", true, "give access to every kind in the API groups of Cluster API providers")
+	flags.BoolVar(&o.given.GitOps, "gitops", false, "allow Refloat to suspend the Flux and Argo CD objects that apply your Clusters")
+	flags.BoolVar(&o.given.ChangedBy, "changed-by", false, "let the API server record who changed a plan or a schedule (Kubernetes 1.36)")
+	flags.StringArrayVar(&o.given.Args, "arg", nil, "flag for 'refloat management controller' (repeatable). Replaces the installed ones; --arg= removes them")
 	return cmd
 }
 
@@ -196,9 +187,6 @@ func (o *installOptions) run(ctx context.Context, t terminal, a *access) error {
 	current, err := installer.Current(ctx)
 	if err != nil {
 		return err
-	}
-	if current == nil && o.upgrade {
-		return fmt.Errorf("the cluster at %s has no controller of Refloat. To install one: refloat management install", o.host)
 	}
 	options, err := o.options(current)
 	if err != nil {

@@ -71,7 +71,6 @@ func TestInstallUpgradeUninstall(t *testing.T) {
 }
 
 func (s site) install() {
-	s.refloat(exitFailed, "has no controller of Refloat", "upgrade --image r:1")
 	s.refloat(exitFailed, "namespace fleet does not exist", "install --image r:1 --watch-namespace fleet")
 	s.refloat(0, "Deployment refloat-system/refloat-controller would be created", "install --image r:1 --dry-run")
 	s.gone("{apiVersion: v1, kind: Namespace, metadata: {name: refloat-system}}")
@@ -110,11 +109,11 @@ roleRef: {kind: ClusterRole, name: limited}, subjects: [{kind: User, name: limit
 	})
 	s.gone("{apiVersion: admissionregistration.k8s.io/v1, kind: MutatingAdmissionPolicy, metadata: {name: refloat-changed-by}}")
 
-	s.refloat(0, "ClusterRole refloat-former would be deleted", "upgrade --image r:2 --dry-run")
+	s.refloat(0, "ClusterRole refloat-former would be deleted", "install --image r:2 --dry-run")
 	s.has(siteController, "image: r:1")
 	s.has(siteRole("refloat-former"))
 
-	s.refloat(0, "Deployment refloat-system/refloat-controller configured", "upgrade --image r:2")
+	s.refloat(0, "Deployment refloat-system/refloat-controller configured", "install --image r:2")
 	s.has(siteController, "image: r:2", "--require-approval", "updatedReplicas: 1", "type: kwok", "memory: 8Gi", "sizeLimit: 99Gi")
 	s.has(siteRole("refloat-destroyer-gitops"))
 	s.has(siteRole("refloat-copy"))
@@ -204,7 +203,7 @@ func (s site) takeOver() {
 		s.check(client.IgnoreAlreadyExists(s.client.Create(s.Context(), u, client.FieldOwner("kubectl-client-side-apply"))))
 	}
 	s.patch(siteController, "{metadata: {annotations: {meta.helm.sh/release-name: refloat}}}")
-	s.refloat(exitFailed, "Helm manages this installation", "upgrade --image r:3")
+	s.refloat(exitFailed, "Helm manages this installation", "install --image r:3")
 	s.refloat(exitFailed, "Helm manages this installation", "uninstall")
 	s.patch(siteController, "{metadata: {annotations: {meta.helm.sh/release-name: null}}}")
 

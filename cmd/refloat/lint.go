@@ -25,20 +25,19 @@ import (
 )
 
 type lintOptions struct {
-	git      string
-	ref      string
-	paths    []string
-	file     string
-	remote   bool
-	secrets  []string
-	running  string
-	date     string
-	severity string
-	failOn   string
-	rules    bool
-	output   string
-	state    stateFlags
-	retired  retiredFlag
+	git     string
+	ref     string
+	paths   []string
+	file    string
+	remote  bool
+	secrets []string
+	running string
+	date    string
+	failOn  string
+	rules   bool
+	output  string
+	state   stateFlags
+	retired retiredFlag
 	// imageMirrors are those of the nodes of refloat try.
 	imageMirrors []imagemirror.Mirror
 	// plan is nil with --git.
@@ -77,11 +76,11 @@ cannot be read; 3 no such finding, but charts or other sources could not be read
 	flags.BoolVar(&o.remote, "allow-remote-bases", false, "allow remote kustomize bases")
 	flags.StringArrayVar(&o.secrets, "bootstrap-secret", nil, "Secret created outside Git, as NAMESPACE/NAME (repeatable)")
 	o.state.addFlags(flags)
+	o.state.addOffline(flags)
 	o.retired.add(flags)
 	flags.StringVar(&o.state.version, "kubernetes-version", "", "Kubernetes version of the new cluster, such as 1.36 or v1.36.3 (default: that of the plan, or "+builtin.Release+")")
 	flags.StringVar(&o.running, "from-kubernetes-version", "", "Kubernetes version of the running cluster, to also list the defaults that change")
 	flags.StringVar(&o.date, "date", "", "check a rebuild on this day, as YYYY-MM-DD (default: today)")
-	flags.StringVar(&o.severity, "severity", string(lint.Note), "minimum severity to show: error, warning or note")
 	flags.StringVar(&o.failOn, "fail-on", string(lint.Error), "exit with 1 at this severity or above: error, warning or note")
 	flags.BoolVar(&o.rules, "rules", false, "list the rules")
 	flags.StringVarP(&o.output, "output", "o", "text", "output format: text, json or sarif")
@@ -108,10 +107,8 @@ func (o *lintOptions) checkArgs(args []string) error {
 
 // checkValues checks the values of repeatable flags and of flags with a fixed set of values.
 func (o *lintOptions) checkValues() error {
-	for _, s := range []string{o.severity, o.failOn} {
-		if _, err := lint.ParseSeverity(s); err != nil {
-			return usageError("%w", err)
-		}
+	if _, err := lint.ParseSeverity(o.failOn); err != nil {
+		return usageError("%w", err)
 	}
 	if _, err := time.Parse(time.DateOnly, o.date); err != nil && o.date != "" {
 		return usageError("--date %q: write it as YYYY-MM-DD", o.date)
@@ -361,14 +358,13 @@ type lintView struct {
 }
 
 func (o *lintOptions) print(w io.Writer, snapshot *source.Snapshot, report *lint.Report) error {
-	shown := report.Only(lint.Severity(o.severity))
 	switch o.output {
 	case "json":
-		return outputFormat("json").write(w, lintView{Commit: snapshot.Commit, Complete: report.Unchecked() == "", Report: shown})
+		return outputFormat("json").write(w, lintView{Commit: snapshot.Commit, Complete: report.Unchecked() == "", Report: report})
 	case "sarif":
-		return sarif.Write(w, shown, release.Version())
+		return sarif.Write(w, report, release.Version())
 	}
-	if err := text.Write(w, shown); err != nil {
+	if err := text.Write(w, report); err != nil {
 		return fmt.Errorf("print the findings: %w", err)
 	}
 	return nil

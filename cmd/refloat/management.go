@@ -31,7 +31,7 @@ const restoreTimeout = time.Hour
 
 func newManagementCommand(t terminal, a *access) *cobra.Command {
 	cmd := noun("management", "Install, back up and restore the management cluster",
-		newInstallCommand(t, a), newUpgradeCommand(t, a), newUninstallCommand(t, a), newControllerCommand(a),
+		newInstallCommand(t, a), newUninstallCommand(t, a), newControllerCommand(a),
 		newBackupCommand(t, a), newListBackupsCommand(t), newRestoreCommand(t, a), newManagementDrillCommand(t, a))
 	cmd.Long = `The management cluster runs Cluster API and the controller of Refloat. Workload clusters keep
 running when it is lost. With a backup, a new management cluster takes them over without

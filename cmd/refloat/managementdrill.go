@@ -1,13 +1,10 @@
 package main
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"os"
-	"path/filepath"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -20,15 +17,17 @@ import (
 	"github.com/refloat-dev/refloat/providers/local/assets"
 )
 
+// maxBackupAge is the age from which a backup fails a drill if objects changed since then.
+const maxBackupAge = 48 * time.Hour
+
 // managementDrill is refloat management drill.
 type managementDrill struct {
 	t      terminal
 	access *access
 	clock  clock.Clock
 
-	version, reportDir string
-	maxAge             time.Duration
-	output             outputFormat
+	version string
+	output  outputFormat
 
 	backups string
 	keys    backupKeys
@@ -49,9 +48,7 @@ Exit codes: 0 the drill succeeded; 1 it failed; 2 wrong usage.`,
 	}
 	flags := cmd.Flags()
 	d.keys.addFlags(flags)
-	durationVar(flags, &d.maxAge, "max-age", 48*time.Hour, "fail if the backup is older and objects changed since then")
 	versionVar(flags, &d.version, "the quickest to get")
-	flags.StringVar(&d.reportDir, "report-dir", "", "write the report as JSON to this directory")
 	d.output.addFlag(flags)
 	return cmd
 }
@@ -63,11 +60,6 @@ func (d *managementDrill) run(ctx context.Context, backups string) error {
 	d.backups = backups
 	if _, err := d.access.wholeCluster(); err != nil {
 		return err
-	}
-	if d.reportDir != "" {
-		if err := os.MkdirAll(d.reportDir, 0o700); err != nil {
-			return usageError("--report-dir: %w", err)
-		}
 	}
 	return d.once(ctx)
 }
@@ -88,7 +80,7 @@ func (d *managementDrill) once(ctx context.Context) error {
 			result.Passed, result.Problems = false, append(result.Problems, err.Error())
 		}
 	}
-	if err := errors.Join(d.print(result), d.save(result)); err != nil || result.Passed {
+	if err := d.print(result); err != nil || result.Passed {
 		return err
 	}
 	return &exitError{code: exitFailed} // the result has the reasons
@@ -110,7 +102,7 @@ func (d *managementDrill) drill(ctx context.Context, plane *drill.Plane, result 
 		return err
 	}
 	checked, err := d.restore(ctx, plane, b, live, result)
-	result.Compare(b, live, checked, d.maxAge)
+	result.Compare(b, live, checked, maxBackupAge)
 	return err
 }
 
@@ -173,20 +165,6 @@ func (d *managementDrill) print(result *backup.Drill) error {
 			text.Count(len(result.Clusters), "cluster"), text.Seconds(result.RestoreTime.Duration), localTime(result.Backup.TakenAt))
 	}
 	say(d.t.Out, "%s", verdict)
-	return nil
-}
-
-// save writes the result to --report-dir.
-func (d *managementDrill) save(result *backup.Drill) error {
-	if d.reportDir == "" {
-		return nil
-	}
-	var content bytes.Buffer
-	file := filepath.Join(d.reportDir, "management-drill-"+result.StartedAt.Format("20060102T150405Z")+".json")
-	if err := cmp.Or(outputFormat("json").write(&content, result), writeWhole(file, content.Bytes())); err != nil {
-		return fmt.Errorf("write %s: %w", file, err)
-	}
-	say(d.t.Err, "report: %s", file)
 	return nil
 }
 

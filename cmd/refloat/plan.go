@@ -33,7 +33,6 @@ type planOptions struct {
 	paths  []string
 	file   string
 	remote bool
-	all    bool
 	drill  bool
 	state  stateFlags
 	kinds  []v1alpha1.KnownKind
@@ -74,7 +73,6 @@ work tree at its HEAD commit.`,
 	}
 	flags := cmd.Flags()
 	flags.BoolVar(&o.drill, "drill", false, "show what a drill changes in the manifests, and why")
-	flags.BoolVar(&o.all, "all-edges", false, "print one dependency per line")
 	o.addFlags(flags)
 	return cmd
 }
@@ -87,6 +85,7 @@ func (o *planOptions) addFlags(flags *pflag.FlagSet) {
 	flags.StringVarP(&o.file, "filename", "f", "", "file with a RecoveryPlan to read source and paths from")
 	flags.BoolVar(&o.remote, "allow-remote-bases", false, "allow remote kustomize bases")
 	o.state.addFlags(flags)
+	o.state.addOffline(flags)
 	flags.StringVar(&o.state.version, "kubernetes-version", "", "Kubernetes version for charts, such as 1.36 or v1.36.3; a run uses that of its cluster")
 	o.output.addFlag(flags)
 }
@@ -283,7 +282,7 @@ func (o *planOptions) showOrder(t terminal, snapshot *source.Snapshot, rendered 
 	if _, err := fmt.Fprintf(t.Out, "read from %s%s\n%s\n%s", from, addedBy(changes), followsText(rendered.Follows), clusterText(cluster)); err != nil {
 		return err
 	}
-	return text.Write(t.Out, view, text.Options{All: o.all})
+	return text.Write(t.Out, view)
 }
 
 // withSkipped adds to an error about missing CRDs that the skipped charts may have them.

@@ -6,7 +6,6 @@ import (
 	"context"
 	"io"
 	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
 	"sigs.k8s.io/yaml"
@@ -20,7 +19,7 @@ import (
 
 func newRenderCommand(t terminal, a *access) *cobra.Command {
 	o := &planOptions{unapplied: true}
-	var showSecrets, generated bool
+	var showSecrets bool
 	var images imageFlags
 	cmd := &cobra.Command{
 		Use:   "render PLAN | -f FILE | --git URL_OR_DIR --path PATH",
@@ -40,8 +39,8 @@ Exit codes: 0 done; 1 an image cannot be pulled; 2 wrong usage, or the repositor
 			if name := firstSet(cmd, "platform", "image-mirror"); name != "" && !images.enabled {
 				return usageError("--%s requires --images", name)
 			}
-			if name := firstSet(cmd, "generated", "show-secrets"); name != "" && images.enabled {
-				return usageError("--%s cannot be combined with --images", name)
+			if showSecrets && images.enabled {
+				return usageError("--show-secrets cannot be combined with --images")
 			}
 			return o.checkArgs(args)
 		},
@@ -59,12 +58,6 @@ Exit codes: 0 done; 1 an image cannot be pulled; 2 wrong usage, or the repositor
 				return images.show(cmd.Context(), t, o, rendered, snapshot.Commit)
 			}
 			objects := slices.DeleteFunc(rendered.Objects, neverWritten)
-			if generated {
-				objects = rendered.Generated
-			}
-			if generated && len(objects) == 0 {
-				say(t.Err, "no ApplicationSet in %s generates an Application. To print the objects of a run, leave out --generated", strings.Join(paths, ", "))
-			}
 			return writeManifests(t.Out, o.output, rendered.printable(objects, showSecrets))
 		},
 	}
@@ -73,7 +66,6 @@ Exit codes: 0 done; 1 an image cannot be pulled; 2 wrong usage, or the repositor
 	flags.Lookup("output").Usage = "output format: yaml or json; with --images also text"
 	images.add(flags)
 	flags.BoolVar(&o.drill, "drill", false, "print the objects of a drill")
-	flags.BoolVar(&generated, "generated", false, "print the Applications that ApplicationSets generate instead")
 	flags.BoolVar(&showSecrets, "show-secrets", false, "do not mask values")
 	return cmd
 }

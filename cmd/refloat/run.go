@@ -115,15 +115,13 @@ func newRunCommand(t terminal, a *access, op operationCommand) *cobra.Command {
 	flags := cmd.Flags()
 	o.addFlags(flags)
 	switch {
-	case op.keep:
+	case op.keep || op.operation == v1alpha1.OperationTeardown:
 		cmd.Use, cmd.Args = op.use+" PLAN", oneArg("the name of a plan. List plans: refloat get plans")
 	case op.operation == v1alpha1.OperationDrill:
 		flags.StringVarP(&o.file, "filename", "f", "", "drill the plans in this file, and change no stored plan")
+		flags.StringVar(&o.reportDir, "report-dir", "", "write the report in every format to this directory")
 	default:
 		flags.StringVarP(&o.file, "filename", "f", "", "apply this plan file first")
-	}
-	if op.operation != v1alpha1.OperationTeardown && !op.keep {
-		flags.StringVar(&o.reportDir, "report-dir", "", "write the report in every format to this directory")
 	}
 	if op.confirm {
 		o.addOverrides(flags)
@@ -172,7 +170,8 @@ func startPlan(ctx context.Context, t terminal, c client.WithWatch, plan *v1alph
 	down := op.confirm && request.Down(ctx, c, plan)
 	switch unconfirmed := down && o.confirmed == ""; {
 	case unconfirmed && op.operation == v1alpha1.OperationTeardown:
-		return nothingToDelete(t, plan, o.file)
+		say(t.Err, "cluster %s does not exist; nothing was changed. To delete objects that it left behind, add --confirm %[1]s", plan.Spec.Cluster.Name)
+		return nil
 	case unconfirmed:
 		// The user confirmed no deletion, so the run must fail if the cluster appears before it starts.
 		op.customize = func(s *v1alpha1.RecoveryRunSpec) { s.KeepExisting = true }
@@ -201,14 +200,6 @@ func requestFromFile(ctx context.Context, t terminal, c client.WithWatch, plan *
 		return err
 	}
 	return requestRun(ctx, t, c, stored, op, o, "")
-}
-
-func nothingToDelete(t terminal, plan *v1alpha1.RecoveryPlan, file string) error {
-	say(t.Err, "cluster %s does not exist; nothing was changed. To delete objects that it left behind, add --confirm %[1]s", plan.Spec.Cluster.Name)
-	if file != "" {
-		say(t.Err, "%s was not applied", file)
-	}
-	return nil
 }
 
 // requestRun creates the run and watches it.

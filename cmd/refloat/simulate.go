@@ -5,8 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"slices"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -30,8 +28,6 @@ type simulateOptions struct {
 	days     int
 	output   outputFormat
 	plans    []string
-	expected time.Duration
-	down     []string
 	skipped  bool
 	limits   queue.Limits
 }
@@ -44,8 +40,7 @@ func newSimulateCommand(t terminal, a *access) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "simulate SCHEDULE | -f FILE",
 		Short: "Show what a schedule will do",
-		Long: `Show when a schedule deletes and rebuilds clusters, with daylight saving time, holidays and
-missed times.
+		Long: `Show when a schedule deletes and rebuilds clusters, with daylight saving time and holidays.
 
 A schedule in a file needs no cluster. The file can also contain plans, more schedules and the
 ConfigMap with holidays.`,
@@ -72,8 +67,6 @@ ConfigMap with holidays.`,
 	flags.IntVar(&o.days, "days", 14, "number of days")
 	o.output.addFlag(flags)
 	flags.StringArrayVar(&o.plans, "plan", nil, "assume that this plan matches the schedule (repeatable)")
-	durationVar(flags, &o.expected, "expected", 0, "assumed duration of a rebuild")
-	flags.StringArrayVar(&o.down, "controller-down", nil, "assume that the controller is down: 2026-03-06T17:00/2026-03-09T06:00 (repeatable)")
 	flags.BoolVar(&o.skipped, "skipped", false, "also show skipped times")
 	addLimits(flags, &o.limits)
 	return cmd
@@ -146,13 +139,6 @@ func simulate(t terminal, in []simulation.Schedule, o *simulateOptions, now time
 	if err != nil {
 		return err
 	}
-	for i := range in {
-		for j := range in[i].Plans {
-			if o.expected > 0 {
-				in[i].Plans[j].Pace.Expected = o.expected
-			}
-		}
-	}
 	result, err := simulation.Run(in, options)
 	if err != nil {
 		return usageError("%w", err)
@@ -177,24 +163,6 @@ func (o *simulateOptions) spans(zone *time.Location, now time.Time) (simulation.
 		return out, usageError("--from %w", err)
 	}
 	out.From, out.Until = from, from.AddDate(0, 0, o.days)
-	for _, text := range o.down {
-		begin, end, ok := strings.Cut(text, "/")
-		if !ok {
-			return out, usageError("--controller-down %q: write it as FROM/UNTIL", text)
-		}
-		var down simulation.Span
-		if down.From, err = instant(begin, zone, now); err == nil {
-			down.Until, err = instant(end, zone, now)
-		}
-		if err != nil {
-			return out, usageError("--controller-down %w", err)
-		}
-		if !down.Until.After(down.From) {
-			return out, usageError("--controller-down %q: the end must be after the start", text)
-		}
-		out.Outages = append(out.Outages, down)
-	}
-	slices.SortFunc(out.Outages, func(a, b simulation.Span) int { return a.From.Compare(b.From) })
 	return out, nil
 }
 

@@ -47,8 +47,6 @@ func TestSimulateExitCodes(t *testing.T) {
 		"bad day":            {good, []string{"--from", "yesterday"}, exitUsage},
 		"unknown output":     {good, []string{"-o", "pdf"}, exitUsage},
 		"unknown flag":       {good, []string{"--until", "2027"}, exitUsage},
-		"bad outage":         {good, []string{"--controller-down", "now"}, exitUsage},
-		"outage backwards":   {good, []string{"--controller-down", "2026-03-02/2026-03-01"}, exitUsage},
 		"a name and a file":  {good, []string{"a"}, exitUsage},
 		"more than one name": {good, []string{"a", "b"}, exitUsage},
 	} {

@@ -43,12 +43,21 @@ type stateFlags struct {
 	argo           gitops.ArgoOptions
 }
 
-func (o *stateFlags) addFlags(flags *pflag.FlagSet) {
+// addOutsideGit adds the flags for what a new cluster has without Git.
+func (o *stateFlags) addOutsideGit(flags *pflag.FlagSet) {
 	flags.StringArrayVar(&o.bootstrapFiles, "bootstrap-file", nil, "file with Secrets and ConfigMaps created outside Git, for values and keys (repeatable)")
-	flags.StringArrayVar(&o.mirrors, "mirror", nil, "mirror for charts, artifacts and repositories: oci://quay.io=oci://mirror.example.com/quay (repeatable)")
 	flags.StringArrayVar(&o.kinds, "known-kind", nil, "custom resource installed by something else: GROUP/KIND, or GROUP/KIND:cluster if cluster-scoped (repeatable)")
+}
+
+func (o *stateFlags) addFlags(flags *pflag.FlagSet) {
+	o.addOutsideGit(flags)
+	flags.StringArrayVar(&o.mirrors, "mirror", nil, "mirror for charts, artifacts and repositories: oci://quay.io=oci://mirror.example.com/quay (repeatable)")
 	flags.StringVar(&o.namespace, "default-namespace", "", "namespace for objects that do not set one")
 	flags.StringArrayVar(&o.clusters, "argocd-cluster", nil, "name or URL of the cluster in Argo CD: NAME, https://SERVER or NAME=https://SERVER (repeatable; default: the cluster that Argo CD runs on)")
+}
+
+// addOffline adds the flag for commands whose answer can say that it is incomplete.
+func (o *stateFlags) addOffline(flags *pflag.FlagSet) {
 	flags.BoolVar(&o.offline, "offline", false, "do not use the network; skip charts and sources that need it")
 }
 

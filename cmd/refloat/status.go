@@ -16,7 +16,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/fleet/status"
-	"github.com/refloat-dev/refloat/fleet/ui"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
@@ -31,7 +30,6 @@ type statusOptions struct {
 func newStatusCommand(t terminal, a *access) *cobra.Command {
 	var o statusOptions
 	var all, web bool
-	var address string
 	cmd := &cobra.Command{
 		Use:   "status [PLAN...] | --web",
 		Short: "Show which clusters are up, and until when",
@@ -42,20 +40,15 @@ long its last drill or rebuild took, and what needs attention. Times are local.
 buttons snooze, wake, drill and approve with the rights of your kubeconfig. The page is only for
 this machine, and only for a browser that opens the printed address. To serve it to a team:
 refloat management controller --ui-addr`,
-		Args: func(cmd *cobra.Command, args []string) error {
-			switch {
-			case !web && cmd.Flags().Changed("addr"):
-				return usageError("--addr requires --web")
-			case web && (len(args) > 0 || o.output.structured()):
+		Args: func(_ *cobra.Command, args []string) error {
+			if web && (len(args) > 0 || o.output.structured()) {
 				return usageError("--web cannot be combined with plan names or --output")
-			case !ui.IsLoopback(address):
-				return usageError("--addr must be on loopback, such as localhost:8080, because the page has your rights. For a team, use refloat management controller --ui-addr")
 			}
 			return nil
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if web {
-				return serveUI(cmd.Context(), t, a, address, all)
+				return serveUI(cmd.Context(), t, a, all)
 			}
 			c, namespace, err := a.connect()
 			if err != nil {
@@ -69,7 +62,6 @@ refloat management controller --ui-addr`,
 	}
 	cmd.Flags().BoolVarP(&all, "all-namespaces", "A", false, "show all namespaces")
 	cmd.Flags().BoolVar(&web, "web", false, "serve a web page")
-	cmd.Flags().StringVar(&address, "addr", "127.0.0.1:0", "with --web, the loopback address to listen on; port 0 picks a free one")
 	o.output.addFlag(cmd.Flags())
 	return cmd
 }

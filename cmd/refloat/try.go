@@ -78,6 +78,10 @@ not everything could be checked.`,
 
 func (o *tryOptions) addFlags(cmd *cobra.Command) {
 	flags := cmd.Flags()
+	o.lint.state.addFlags(flags)
+	o.lint.state.addOffline(flags)
+	flags.Lookup("default-namespace").Usage += ` (default "default")`
+	flags.BoolVar(&o.lint.remote, "allow-remote-bases", false, "allow remote kustomize bases")
 	o.addRepositoryFlags(flags)
 	flags.BoolVar(&o.lintOnly, "lint-only", false, "skip the drill")
 	flags.StringVar(&o.base, "base", "", "show only findings that this commit, branch or tag does not have")
@@ -90,11 +94,8 @@ func (o *tryOptions) addRepositoryFlags(flags *pflag.FlagSet) {
 	flags.StringArrayVar(&o.lint.paths, "path", nil, "entry point of one cluster, relative to DIR (repeatable; default: detected)")
 	flags.StringVar(&o.reportDir, "report-dir", "", "directory for the reports (default: in the user's cache directory)")
 	flags.StringArrayVar(&o.lint.secrets, "bootstrap-secret", nil, "Secret created outside Git, as NAMESPACE/NAME (repeatable)")
-	flags.BoolVar(&o.lint.remote, "allow-remote-bases", false, "allow remote kustomize bases")
 	durationVar(flags, &o.timeout, "timeout", 2*time.Minute, "time for each object to become ready")
 	versionVar(flags, &o.version, "the quickest to get")
-	o.lint.state.addFlags(flags)
-	flags.Lookup("default-namespace").Usage += ` (default "default")`
 	o.lint.state.offline = assets.Offline()
 }
 

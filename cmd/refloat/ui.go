@@ -14,7 +14,8 @@ import (
 	"github.com/refloat-dev/refloat/fleet/ui"
 )
 
-func serveUI(ctx context.Context, t terminal, a *access, address string, all bool) error {
+// serveUI listens only on loopback, because the page has the rights of the user.
+func serveUI(ctx context.Context, t terminal, a *access, all bool) error {
 	config, err := a.config()
 	if err != nil {
 		return err
@@ -25,7 +26,7 @@ func serveUI(ctx context.Context, t terminal, a *access, address string, all boo
 			return usageError("read kubeconfig: %w", err)
 		}
 	}
-	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", address)
+	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", "127.0.0.1:0")
 	if err != nil {
 		return fmt.Errorf("serve the web page: %w", err)
 	}

@@ -18,15 +18,6 @@ import (
 	"github.com/refloat-dev/refloat/deploy"
 )
 
-func TestUIIsOnlyLocal(t *testing.T) {
-	for _, address := range []string{":8080", "0.0.0.0:8080", "[::]:8080", "example.com:8080"} {
-		var output strings.Builder
-		if code := execute(t.Context(), []string{"status", "--web", "--addr", address}, terminal{Out: &output, Err: &output}); code != exitUsage || !strings.Contains(output.String(), "must be on loopback") {
-			t.Errorf("%s: exit code %d: %s", address, code, output.String())
-		}
-	}
-}
-
 // fetchPage returns the status and the body of a page, once its server listens.
 func fetchPage(t *testing.T, address, token string) (status int, body string) {
 	t.Helper()

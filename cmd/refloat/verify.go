@@ -10,7 +10,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -24,17 +23,14 @@ import (
 )
 
 type verifyOptions struct {
-	thorough    bool
-	stableFor   time.Duration
-	signingKey  string
-	attestation string
-	allowExtra  bool
-	target      targetOptions
-	output      pageFormat
+	thorough   bool
+	signingKey string
+	allowExtra bool
+	target     targetOptions
+	output     pageFormat
 
-	latest, contexts, baseline bool
-	selector, allowedFile      string
-	timeout                    time.Duration
+	latest, baseline      bool
+	selector, allowedFile string
 }
 
 // comparison is one choice of the two sides that verify compares.
@@ -52,16 +48,16 @@ type comparison struct {
 
 // comparison returns the sides that the arguments and flags choose.
 func (o *verifyOptions) comparison(args []string) comparison {
-	const verdict = "allow-extra thorough stable-for signing-key attestation"
+	const verdict = "allow-extra thorough signing-key"
 	switch {
 	case o.baseline:
-		return comparison{name: "--baseline", maxArgs: 1, flags: "baseline selector path allow-extra allowed timeout", html: true, run: o.compareBaseline}
+		return comparison{name: "--baseline", maxArgs: 1, flags: "baseline selector path allow-extra allowed", html: true, run: o.compareBaseline}
 	case o.target.git != "":
 		return comparison{name: "--git", flags: verdict + " " + targetFlags, run: o.compareTarget}
 	case o.latest:
 		return comparison{name: "--latest", minArgs: 1, maxArgs: 1, flags: "latest", run: o.compareLatest}
-	case o.contexts || len(args) > 1:
-		return comparison{name: "two clusters", minArgs: 2, maxArgs: 2, flags: "contexts allowed timeout", html: true, run: o.comparePair}
+	case len(args) > 1:
+		return comparison{name: "two clusters", minArgs: 2, maxArgs: 2, flags: "allowed", html: true, run: o.comparePair}
 	}
 	return comparison{name: "one plan", minArgs: 1, maxArgs: 1, flags: verdict, run: o.comparePlan}
 }
@@ -83,11 +79,9 @@ func (o *verifyOptions) checkArgs(cmd *cobra.Command, args []string) (err error)
 	switch {
 	case err != nil:
 		return err
-	case o.contexts && cmd.Flags().Changed("context"):
-		return usageError("--context cannot be combined with --contexts")
-	case (o.contexts || o.target.git != "") && cmd.Flags().Changed("namespace"):
-		return usageError("--namespace is for plans; --git and --contexts compare all namespaces")
-	case !o.contexts && notFile(args) != nil:
+	case o.target.git != "" && cmd.Flags().Changed("namespace"):
+		return usageError("--namespace is for plans; --git compares all namespaces")
+	case notFile(args) != nil:
 		return usageError("give the name of a plan, not a file or directory. For a repository: refloat verify --git DIR --path PATH")
 	}
 	return nil
@@ -99,13 +93,13 @@ const verifyHelp = `Compare a live cluster with one of these. Refloat changes no
                      changed, unhealthy or not in Git, and who changed them
   PLAN --latest      the newest commit of the plan: lists what a rebuild would add (+), change (~)
                      or remove (-). For the data that it would lose, see refloat loss
-  PLAN PLAN          the cluster of another plan, field by field. With --contexts, the names are
-                     contexts of the kubeconfig
+  PLAN PLAN          the cluster of another plan, field by field
   --baseline [PLAN]  for each plan of the namespace, the newest commit of the paths that more than
                      half of the plans list, or of --path. The source of PLAN renders them
   --git DIR          any repository. The cluster is that of --kubeconfig and --context
 
-With PLAN or --git, --signing-key signs the result. To check it: refloat run check-attestation
+With PLAN or --git, --signing-key writes the signed result to PLAN.attestation.json or
+cluster.attestation.json. To check it: refloat run check-attestation
 
 Exit codes: 0 they match; 1 they differ, or a cluster has objects that are not in Git;
 2 wrong usage; 3 unknown.`
@@ -124,26 +118,19 @@ func newVerifyCommand(t terminal, a *access) *cobra.Command {
 	flags := cmd.Flags()
 	o.target.addFlags(flags)
 	flags.BoolVar(&o.latest, "latest", false, "compare with the newest commit of the plan")
-	flags.BoolVar(&o.contexts, "contexts", false, "the two arguments are contexts of the kubeconfig, not plans")
 	flags.BoolVar(&o.baseline, "baseline", false, "compare all clusters with the manifests that they share")
 	flags.StringVarP(&o.selector, "selector", "l", "", "with --baseline, select plans by label, e.g. tier=prod")
 	flags.StringVar(&o.allowedFile, "allowed", "", "with two clusters or --baseline, a YAML file with the allowed differences")
-	durationVar(flags, &o.timeout, "timeout", 5*time.Minute, "with two clusters or --baseline, how long to wait for a cluster and its repository")
 	flags.BoolVar(&o.allowExtra, "allow-extra", false, "do not fail on objects that are not in Git")
 	flags.BoolVar(&o.thorough, "thorough", false, "also check each object with a server-side dry run")
-	durationVar(flags, &o.stableFor, "stable-for", 0, "how long every object must stay healthy")
 	flags.StringVar(&o.signingKey, "signing-key", "", "file with a private key (PEM, PKCS #8; Ed25519 or ECDSA P-256) to sign an attestation with")
-	flags.StringVar(&o.attestation, "attestation", "", "file to write the attestation to (default PLAN.attestation.json)")
 	flags.VarP(&o.output, "output", "o", "output format: text, json or yaml; with two clusters or --baseline also html")
 	return cmd
 }
 
 // key returns the signing key; nil if no attestation is requested.
 func (o *verifyOptions) key() (*attestation.SigningKey, error) {
-	switch {
-	case o.attestation != "" && o.signingKey == "":
-		return nil, usageError("--attestation requires --signing-key")
-	case o.signingKey == "":
+	if o.signingKey == "" {
 		return nil, nil
 	}
 	return readSigningKey(o.signingKey)
@@ -175,7 +162,7 @@ func (o *verifyOptions) comparePlan(ctx context.Context, t terminal, a *access, 
 		return err
 	}
 	v, err := controller.VerifyPlan(ctx, c, controller.VerifyOptions{
-		Engine: e, Namespace: namespace, Plan: names[0], Thorough: o.thorough, StableFor: o.stableFor, Key: key, AllowExtra: o.allowExtra, Tell: teller(t.Err),
+		Engine: e, Namespace: namespace, Plan: names[0], Thorough: o.thorough, Key: key, AllowExtra: o.allowExtra, Tell: teller(t.Err),
 		Note: func(note string) { say(t.Err, "note: %s", note) },
 	})
 	if err != nil {
@@ -198,10 +185,7 @@ func teller(w io.Writer) func(engine.ApplyProgress) {
 // tell prints the result and returns the exit code.
 func (o *verifyOptions) tell(t terminal, name string, v *engine.Verified) error {
 	if len(v.Attestation) > 0 {
-		file := o.attestation
-		if file == "" {
-			file = name + ".attestation.json"
-		}
+		file := name + ".attestation.json"
 		if err := writeWhole(file, v.Attestation); err != nil {
 			return fmt.Errorf("write the attestation: %w", err)
 		}

@@ -25,7 +25,7 @@ type targetOptions struct {
 }
 
 // targetFlags are the names of these flags.
-const targetFlags = "git ref path simulated bootstrap-file mirror known-kind default-namespace argocd-cluster offline"
+const targetFlags = "git ref path simulated bootstrap-file mirror known-kind default-namespace argocd-cluster"
 
 func (o *targetOptions) addFlags(flags *pflag.FlagSet) {
 	flags.StringVar(&o.git, "git", "", "repository to compare with: a directory or URL")
@@ -83,9 +83,7 @@ func (o *verifyOptions) verifyTarget(ctx context.Context, t terminal, config *re
 	if err != nil {
 		return nil, err
 	}
-	if options.Remotes != nil {
-		options.Remotes.Own.URL = o.target.git
-	}
+	options.Remotes.Own.URL = o.target.git
 	options.PathNamespaces = o.target.state.namespaces(o.target.paths)
 	rendered, err := gitops.Expand(ctx, snapshot, o.target.paths, options)
 	if err != nil {
@@ -98,10 +96,6 @@ func (o *verifyOptions) verifyTarget(ctx context.Context, t terminal, config *re
 		say(t.Err, "warning: %s", warning)
 	}
 	for _, s := range rendered.Skipped {
-		// A match with a part of the repository must not be reported, or signed, as a match.
-		if options.Partial && !s.Meant {
-			return nil, fmt.Errorf("%s. Run the command without --offline", s.Reason)
-		}
 		say(t.Err, "skipped: %s", s.Reason)
 	}
 	say(t.Err, "comparing with the cluster at %s", config.Host)
@@ -110,7 +104,7 @@ func (o *verifyOptions) verifyTarget(ctx context.Context, t terminal, config *re
 	return e.Verify(ctx, state, engine.Target{
 		Config: config, Simulated: o.target.simulated, Guard: func(context.Context) error { return nil },
 	}, engine.VerifySettings{
-		Thorough: o.thorough, StableFor: o.stableFor, Key: key, Unmatched: true,
+		Thorough: o.thorough, Key: key, Unmatched: true,
 		Facts: attestation.Facts{
 			Cluster: attestation.Cluster{Name: config.Host}, Repository: attestation.Repository{URL: repositoryURL(o.target.git)}, ExtraDiffers: !o.allowExtra,
 		},

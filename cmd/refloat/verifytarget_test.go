@@ -39,19 +39,6 @@ metadata: {name: key, namespace: shop}
 stringData: {password: canary-one}
 `
 
-const remoteChart = `apiVersion: source.toolkit.fluxcd.io/v1
-kind: HelmRepository
-metadata: {name: charts, namespace: shop}
-spec: {url: "https://charts.example.com"}
----
-apiVersion: helm.toolkit.fluxcd.io/v2
-kind: HelmRelease
-metadata: {name: web, namespace: shop}
-spec:
-  chart:
-    spec: {chart: web, version: 1.0.0, sourceRef: {kind: HelmRepository, name: charts}}
-`
-
 // plane returns a control plane with the manifests applied, its kubeconfig and the repository.
 func plane(t *testing.T) (client kubernetes.Interface, kubeconfig, repository string) {
 	t.Helper()
@@ -97,18 +84,19 @@ func TestVerifyAnyClusterAndCheckItsAttestation(t *testing.T) {
 	client, kubeconfig, repository := plane(t)
 	dir := t.TempDir()
 	private, public := keyPair(t, dir, "key")
-	file := filepath.Join(dir, "it.attestation.json")
+	t.Chdir(dir)
+	const file = "cluster.attestation.json"
 	run := func(args ...string) (int, string, string) {
 		var out, errs bytes.Buffer
 		code := execute(t.Context(), args, terminal{In: strings.NewReader(""), Out: &out, Err: &errs})
 		return code, out.String(), errs.String()
 	}
 	base := []string{"verify", "--kubeconfig", kubeconfig, "--simulated", "--git", repository, "--path", "state"}
-	code, out, errs := run(append(base, "--thorough", "--signing-key", private, "--attestation", file, "--stable-for", "1s")...)
-	if code != 0 || !strings.Contains(out, "3 of 3 objects match") || !strings.Contains(errs, "to stay healthy for 1s") {
+	code, out, errs := run(append(base, "--thorough", "--signing-key", private)...)
+	if code != 0 || !strings.Contains(out, "3 of 3 objects match") {
 		t.Fatalf("exit %d\nout: %s\nerr: %s", code, out, errs)
 	}
-	if code, out, errs := run("run", "check-attestation", file, "--public-key", public); code != 0 || !strings.Contains(out, "thorough") || !strings.Contains(out, "1s") {
+	if code, out, errs := run("run", "check-attestation", file, "--public-key", public); code != 0 || !strings.Contains(out, "thorough") {
 		t.Errorf("exit %d\nout: %s\nerr: %s", code, out, errs)
 	}
 
@@ -125,7 +113,7 @@ func TestVerifyAnyClusterAndCheckItsAttestation(t *testing.T) {
 	}
 	patch("configmaps", `{"data":{"color":"red"}}`)
 	patch("secrets", `{"stringData":{"password":"canary-two"}}`)
-	code, out, _ = run(append(base, "-o", "json", "--signing-key", private, "--attestation", file)...)
+	code, out, _ = run(append(base, "-o", "json", "--signing-key", private)...)
 	var v struct {
 		Matches                    bool
 		Rendered, Matched, Changed int
@@ -165,11 +153,5 @@ func TestVerifyAnyClusterAndCheckItsAttestation(t *testing.T) {
 	}
 	if code, out, _ := run(append(base, "--allow-extra")...); code != 0 {
 		t.Errorf("exit %d\n%s", code, out)
-	}
-
-	must(t, os.WriteFile(filepath.Join(repository, "state", "chart.yaml"), []byte(remoteChart), 0o600))
-	code, out, errs = run(append(base, "--allow-extra", "--offline")...)
-	if code != exitUnknown || out != "" || !strings.Contains(errs, "without --offline") {
-		t.Errorf("with a chart that was not rendered: exit %d\nout: %s\nerr: %s", code, out, errs)
 	}
 }

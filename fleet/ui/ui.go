@@ -192,7 +192,7 @@ func withHeaders(next http.Handler) http.Handler {
 // machine, and the browser then treats the page as a part of that site.
 func onlyLoopback(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if !IsLoopback(r.Host) {
+		if !isLoopback(r.Host) {
 			http.Error(w, "This page only answers for localhost.", http.StatusMisdirectedRequest)
 			return
 		}
@@ -200,8 +200,8 @@ func onlyLoopback(next http.Handler) http.Handler {
 	})
 }
 
-// IsLoopback reports whether HOST or HOST:PORT names this machine without the help of DNS.
-func IsLoopback(address string) bool {
+// isLoopback reports whether HOST or HOST:PORT names this machine without the help of DNS.
+func isLoopback(address string) bool {
 	host := (&url.URL{Host: address}).Hostname()
 	ip, err := netip.ParseAddr(host)
 	return host == "localhost" || err == nil && ip.IsLoopback()

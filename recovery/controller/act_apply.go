@@ -93,7 +93,7 @@ func (r *Reconciler) beginApply(_ context.Context, o recovery.Observation) error
 		return err
 	}
 	plan := run.Status.Pinned.Plan
-	limits := engine.ApplyLimits{Timeout: recovery.WaveTimeout(plan), Concurrency: r.ApplyConcurrency, Inherited: run.Status.Retried != nil || run.Status.Pinned.ReplacedDigest != ""}
+	limits := engine.ApplyLimits{Timeout: recovery.WaveTimeout(plan), Inherited: run.Status.Retried != nil || run.Status.Pinned.ReplacedDigest != ""}
 	if point := plan.Objective.RecoveryPoint; point != nil {
 		limits.RecoveryPoint = point.Duration
 	}

@@ -48,8 +48,6 @@ type Options struct {
 	Retired *retired.Table
 	// Images sets how the images of plans are checked. The zero value asks no registry.
 	Images preflight.ImageOptions
-	// ApplyConcurrency limits the parallel requests of a run while it applies manifests; 0 means 32.
-	ApplyConcurrency int
 	// ExternalDrivers are additional CSI drivers that store data outside of every cluster.
 	ExternalDrivers []string
 	// Version of Refloat, for attestations.

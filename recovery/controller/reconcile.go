@@ -38,8 +38,6 @@ type Reconciler struct {
 	Engine  engine.Engine
 	Drainer Drainer
 	Events  events.EventRecorder
-	// ApplyConcurrency is the same as in Options.
-	ApplyConcurrency int
 
 	actions map[recovery.Action]action
 	work    *work.Pool

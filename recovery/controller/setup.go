@@ -266,7 +266,7 @@ func newReconciler(c client.Client, reader client.Reader, clusters *capi.Cluster
 	a, pool := access.New(c, reader, clusters), work.NewPool(o.Clock, spawn, notify)
 	a.DrainRights = o.Drainer.Rights
 	r := &Reconciler{
-		Access: a, Engine: o.Engine, Drainer: o.Drainer, Events: recorder, ApplyConcurrency: o.ApplyConcurrency,
+		Access: a, Engine: o.Engine, Drainer: o.Drainer, Events: recorder,
 		work:     pool,
 		claims:   work.NewClaims(),
 		renderer: &rendering.Renderer{Access: a, Engine: o.Engine, AlwaysDrill: o.Partial},

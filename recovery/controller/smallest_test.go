@@ -6,8 +6,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
-// TestSmallestPlan rebuilds a cluster from a plan with only the required fields, and applies the
-// manifests with the concurrency that is set for the controller.
+// TestSmallestPlan rebuilds a cluster from a plan with only the required fields.
 func TestSmallestPlan(t *testing.T) {
 	w := newWorld(t)
 	w.plan(func(p *v1alpha1.RecoveryPlan) {
@@ -16,8 +15,5 @@ func TestSmallestPlan(t *testing.T) {
 	w.requestRun("run", v1alpha1.OperationRebuild)
 	if f := w.finish("run").Status.Failure; f != nil {
 		t.Fatalf("failure %+v", f)
-	}
-	if w.engine.limits.Concurrency != 7 {
-		t.Errorf("applied with %+v", w.engine.limits)
 	}
 }

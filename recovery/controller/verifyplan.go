@@ -3,7 +3,6 @@ package controller
 import (
 	"context"
 	"fmt"
-	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/rest"
@@ -30,8 +29,6 @@ type VerifyOptions struct {
 	Endpoint string
 	// Thorough compares every object with a dry run, even if the plan does not ask for it.
 	Thorough bool
-	// StableFor is how long objects have to stay healthy; 0 does not wait.
-	StableFor time.Duration
 	// Key signs an attestation of the result, whatever it is; nil creates none.
 	Key *attestation.SigningKey
 	// AllowExtra lets the attestation say Matches although the cluster has extra objects.
@@ -66,7 +63,7 @@ func VerifyPlan(ctx context.Context, c client.Client, o VerifyOptions) (*engine.
 	if err != nil {
 		return nil, err
 	}
-	settings.Thorough, settings.StableFor = settings.Thorough || o.Thorough, o.StableFor
+	settings.Thorough = settings.Thorough || o.Thorough
 	settings.Key, settings.Unmatched, settings.Facts = o.Key, true, factsOf(run)
 	settings.Facts.ExtraDiffers = !o.AllowExtra
 	settings.Expected = append(settings.Expected, gates.ExpectedOfHubs(plan.Spec)...) // refloat cluster register adds hubs later

@@ -116,9 +116,8 @@ type BootstrapSecret struct {
 
 // ApplyLimits limits Apply.
 type ApplyLimits struct {
-	// Timeout is per object. Concurrency limits parallel requests; 0 for the default.
-	Timeout     time.Duration
-	Concurrency int
+	// Timeout is per object.
+	Timeout time.Duration
 	// RecoveryPoint is the maximum age of a backup that is restored; 0 for any age.
 	RecoveryPoint time.Duration
 	// Inherited is true when an earlier run has applied manifests to the cluster, possibly

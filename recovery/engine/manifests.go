@@ -250,7 +250,7 @@ func (e *engine) Apply(ctx context.Context, rendered *Rendered, target Target, l
 		return nil, InputFault(v1alpha1.ReasonStateInvalid, err)
 	}
 	result, err := apply.Run(ctx, graph, apply.Options{
-		Config: target.Config, Concurrency: limits.Concurrency, Timeout: limits.Timeout, RecoveryPoint: limits.RecoveryPoint,
+		Config: target.Config, Timeout: limits.Timeout, RecoveryPoint: limits.RecoveryPoint,
 		Inherited: limits.Inherited, Simulated: target.Simulated, Partial: e.Partial, Clock: e.Clock, Log: e.Log, Guard: target.Guard, Confidential: rendered.Confidential,
 		Progress: func(p apply.Progress) { tell(progressOf(p)) },
 	})

@@ -2,10 +2,8 @@ package simulation
 
 import (
 	"slices"
-	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/schedules"
 )
 
 // markIdle marks times at which the cluster is already in the wanted state, such as the evening of
@@ -32,18 +30,4 @@ func (s Schedule) markIdle(list []Transition) {
 var already = map[v1alpha1.Direction]string{
 	v1alpha1.DirectionTeardown: "; already down",
 	v1alpha1.DirectionRebuild:  "; already up",
-}
-
-// unattended returns the times in a span in which the controller is down until after the end.
-func (s Schedule) unattended(direction v1alpha1.Direction, pace schedules.Pace, in Span, back time.Time) []Transition {
-	var list []Transition
-	why := "the controller is down until " + back.In(s.Timetable.Zone()).Format("2006-01-02 15:04")
-	for after := in.From.Add(-1); len(list) < MaxTransitions; {
-		due, ok := s.Timetable.NextOf(direction, after, pace)
-		if !ok || !due.Start.Before(in.Until) {
-			break
-		}
-		list, after = append(list, s.transition(due, due.Start, why)), due.Start
-	}
-	return list
 }

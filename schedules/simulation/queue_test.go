@@ -131,16 +131,3 @@ func TestDuration(t *testing.T) {
 		t.Errorf("a teardown takes %s", d)
 	}
 }
-
-func TestAwake(t *testing.T) {
-	minute := func(n int) time.Time { return eight.Add(time.Duration(n) * time.Minute) }
-	outages := []Span{{minute(10), minute(20)}, {minute(20), minute(30)}, {minute(40), minute(50)}}
-	for at, want := range map[int]int{0: 0, 9: 9, 10: 30, 15: 30, 20: 30, 30: 30, 45: 50, 50: 50} {
-		if got := awake(minute(at), outages); !got.Equal(minute(want)) {
-			t.Errorf("due at minute %d: %s, want minute %d", at, got, want)
-		}
-	}
-	if got := awake(eight, nil); !got.Equal(eight) {
-		t.Errorf("without an outage: %s", got)
-	}
-}

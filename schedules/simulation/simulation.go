@@ -34,8 +34,6 @@ type Span struct{ From, Until time.Time }
 // Options configures a simulation.
 type Options struct {
 	Span
-	// Outages are when the controller is down.
-	Outages []Span
 	// Limits are the controller's limits for concurrent runs.
 	Limits schedules.Limits
 }
@@ -202,10 +200,7 @@ func (s Schedule) timetable(plan Plan, o Options) []Transition {
 		if !ok || !at.Before(o.Until) {
 			return list
 		}
-		if now = awake(at, o.Outages); !now.Before(o.Until) {
-			return slices.Concat(list, s.unattended(v1alpha1.DirectionTeardown, pace, Span{at, o.Until}, now), s.unattended(v1alpha1.DirectionRebuild, pace, Span{at, o.Until}, now))
-		}
-		seen.Now = now
+		now, seen.Now = at, at
 		var made []Transition
 		made, postponed = s.at(table, plan.Object, &seen)
 		list = append(list, made...)
@@ -221,22 +216,18 @@ func (s Schedule) drills(table *schedules.Timetable, plan Plan, o Options) []Tra
 		if at.IsZero() || !at.Before(o.Until) {
 			return list
 		}
-		now := awake(at, o.Outages)
-		if !now.Before(o.Until) {
-			return append(list, s.unattended(v1alpha1.DirectionDrill, plan.Pace, Span{at, o.Until}, now)...)
-		}
-		seen.Now = now
+		seen.Now = at
 		d := table.DecideDrill(seen)
 		if handledTime, ok := d.Handled[v1alpha1.DirectionDrill]; ok && handledTime.Outcome != v1alpha1.OutcomeSkipped {
 			seen.Record(v1alpha1.DirectionDrill, handledTime.Record())
 			list = append(list, s.transition(handledTime.Due, handledTime.Due.Start, strings.ToLower(string(handledTime.Outcome))+": "+handledTime.Message))
 		}
 		if d.Action == schedules.Request {
-			seen.Record(v1alpha1.DirectionDrill, d.Requested("", now).Record())
-			requested := s.transition(d.Due, now, "")
+			seen.Record(v1alpha1.DirectionDrill, d.Requested("", at).Record())
+			requested := s.transition(d.Due, at, "")
 			requested.startBy = d.StartBy
 			list = append(list, requested)
-			next, _ = table.NextOf(v1alpha1.DirectionDrill, now, plan.Pace)
+			next, _ = table.NextOf(v1alpha1.DirectionDrill, at, plan.Pace)
 			at = next.Start
 			continue
 		}
@@ -317,16 +308,6 @@ func (s Schedule) skipped(direction v1alpha1.Direction, pace schedules.Pace, o S
 	return list
 }
 
-// awake returns when the controller is running again if it is down at the given time.
-func awake(at time.Time, outages []Span) time.Time {
-	for _, o := range outages {
-		if !at.Before(o.From) && at.Before(o.Until) {
-			at = o.Until
-		}
-	}
-	return at
-}
-
 func (s Schedule) transition(due schedules.Due, at time.Time, skipped string) Transition {
 	t := Transition{
 		Time: at.In(s.Timetable.Zone()), Operation: due.Operation, Reason: s.reason(due, at), Schedule: s.Name,
@@ -348,7 +329,7 @@ func (s Schedule) reason(due schedules.Due, at time.Time) string {
 		text += fmt.Sprintf("; %s exists twice in %s, so it runs the first time", due.Nominal, s.Timetable.Zone())
 	}
 	if late := at.Sub(due.Start); late > 0 {
-		text += fmt.Sprintf("; %s late, because the controller was down", model.Duration(late.Round(time.Second)))
+		text += fmt.Sprintf("; %s late", model.Duration(late.Round(time.Second)))
 	}
 	return text
 }

@@ -102,31 +102,6 @@ func TestReasonsOfClockChanges(t *testing.T) {
 	}
 }
 
-// TestOutage checks that after an outage only the latest missed time counts, and none when it is
-// too late.
-func TestOutage(t *testing.T) {
-	s := compiled(t, "office", office("UTC"), "dev")
-	span := days(time.UTC, 2026, 12, 4, 4) // Friday to Monday
-	at := func(day, hour, minute int) time.Time { return time.Date(2026, 12, day, hour, minute, 0, 0, time.UTC) }
-	for name, test := range map[string]struct {
-		outages []Span
-		want    string
-	}{
-		"none":                     {nil, "04T08:00 dev Rebuild\n04T20:00 dev Teardown\n07T08:00 dev Rebuild\n07T20:00 dev Teardown"},
-		"between two times":        {[]Span{{at(4, 9, 0), at(4, 19, 59)}}, "04T08:00 dev Rebuild\n04T20:00 dev Teardown\n07T08:00 dev Rebuild\n07T20:00 dev Teardown"},
-		"a teardown in time":       {[]Span{{at(4, 19, 0), at(4, 20, 30)}}, "04T08:00 dev Rebuild\n04T20:30 dev Teardown\n07T08:00 dev Rebuild\n07T20:00 dev Teardown"},
-		"a teardown missed":        {[]Span{{at(4, 19, 0), at(4, 22, 0)}}, "04T08:00 dev Rebuild\n(04T20:00 dev Teardown)\n07T08:00 dev Rebuild\n07T20:00 dev Teardown"},
-		"a rebuild, hours late":    {[]Span{{at(7, 7, 0), at(7, 15, 0)}}, "04T08:00 dev Rebuild\n04T20:00 dev Teardown\n07T15:00 dev Rebuild\n07T20:00 dev Teardown"},
-		"a weekend":                {[]Span{{at(4, 17, 0), at(7, 6, 0)}}, "04T08:00 dev Rebuild\n(04T20:00 dev Teardown)\n07T08:00 dev Rebuild\n07T20:00 dev Teardown"},
-		"until the end":            {[]Span{{at(4, 9, 0), at(20, 0, 0)}}, "04T08:00 dev Rebuild\n(04T20:00 dev Teardown)\n(07T08:00 dev Rebuild)\n(07T20:00 dev Teardown)"},
-		"over a teardown and back": {[]Span{{at(4, 17, 0), at(7, 11, 0)}}, "04T08:00 dev Rebuild\n(04T20:00 dev Teardown)\n07T11:00 dev Rebuild\n07T20:00 dev Teardown"},
-	} {
-		if got := listed(run(t, Options{Span: span, Outages: test.outages}, s)); got != test.want {
-			t.Errorf("%s:\n%s\nwant\n%s", name, got, test.want)
-		}
-	}
-}
-
 // TestNoTimeToBeDown checks that a teardown is skipped when the cluster could not be back in time.
 func TestNoTimeToBeDown(t *testing.T) {
 	spec := office("UTC")

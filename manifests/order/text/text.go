@@ -15,13 +15,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests/order"
 )
 
-// Options of Write.
-type Options struct {
-	// All prints each edge on its own line. Otherwise, several edges with the same reason to
-	// objects of one kind are shortened after a few.
-	All bool
-}
-
 // alike is the number of dependencies that are printed for the same kind and reason.
 const alike = 3
 
@@ -30,9 +23,9 @@ const alike = 3
 const widest = 72
 
 // Write prints the view. It groups objects of a wave that have the same kind and the same
-// dependencies.
-func Write(w io.Writer, v order.View, o Options) error {
-	p := printer{w: bufio.NewWriter(w), options: o}
+// dependencies. Many dependencies of one kind with the same reason are shortened.
+func Write(w io.Writer, v order.View) error {
+	p := printer{w: bufio.NewWriter(w)}
 	p.legend(v)
 	p.units(v)
 	for _, wave := range v.Waves {
@@ -51,8 +44,7 @@ func Write(w io.Writer, v order.View, o Options) error {
 }
 
 type printer struct {
-	w       *bufio.Writer
-	options Options
+	w *bufio.Writer
 }
 
 // line removes trailing spaces, which padding adds. The buffered writer keeps errors until
@@ -181,7 +173,7 @@ func (p *printer) rows(needs []order.NeedView) [][2]string {
 			same++
 		}
 		shown := same
-		if !p.options.All && same > alike+1 {
+		if same > alike+1 {
 			shown = alike
 		}
 		for _, m := range needs[:shown] {

@@ -41,9 +41,8 @@ func configMap(name string) string {
 
 func TestWrite(t *testing.T) {
 	tests := map[string]struct {
-		docs    []string
-		options text.Options
-		want    string
+		docs []string
+		want string
 	}{
 		"one kind with the same needs is one block": {
 			docs: []string{namespace, configMap("a"), configMap("longer")},
@@ -107,7 +106,7 @@ Warnings
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
 			var b bytes.Buffer
-			if err := text.Write(&b, graph(t, tt.docs...).View(), tt.options); err != nil {
+			if err := text.Write(&b, graph(t, tt.docs...).View()); err != nil {
 				t.Fatal(err)
 			}
 			if diff := cmp.Diff(tt.want, b.String()); diff != "" {
@@ -127,16 +126,6 @@ func mounting(n int) []string {
 	}
 	docs[1] = "apiVersion: v1\nkind: Pod\nmetadata: {name: p, namespace: shop}\nspec: {volumes: [" + volumes + "]}"
 	return docs
-}
-
-func TestAllPrintsEveryEdge(t *testing.T) {
-	var b bytes.Buffer
-	if err := text.Write(&b, graph(t, mounting(6)...).View(), text.Options{All: true}); err != nil {
-		t.Fatal(err)
-	}
-	if n := bytes.Count(b.Bytes(), []byte("  volume (applied)")); n != 6 {
-		t.Errorf("%d of 6 edges printed", n)
-	}
 }
 
 func TestViewIsData(t *testing.T) {
@@ -159,7 +148,7 @@ var errClosed = errors.New("closed")
 func (closed) Write([]byte) (int, error) { return 0, errClosed }
 
 func TestWriteReportsAClosedPipe(t *testing.T) {
-	if err := text.Write(closed{}, graph(t, namespace).View(), text.Options{}); !errors.Is(err, errClosed) {
+	if err := text.Write(closed{}, graph(t, namespace).View()); !errors.Is(err, errClosed) {
 		t.Errorf("got %v", err)
 	}
 }

@@ -118,7 +118,7 @@ func TestPattern(t *testing.T) {
 func TestWriteToADirectory(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "new")
 	files := []adopt.File{{Name: "a.yaml", Content: []byte("one")}, {Name: "b.yaml", Content: []byte("key"), Secret: true}}
-	if err := adopt.Write(dir, files, false); err != nil {
+	if err := adopt.Write(dir, files); err != nil {
 		t.Fatal(err)
 	}
 	for name, mode := range map[string]os.FileMode{"a.yaml": 0o644, "b.yaml": 0o600} {
@@ -126,27 +126,20 @@ func TestWriteToADirectory(t *testing.T) {
 			t.Errorf("%s: %v, %v", name, info.Mode(), err)
 		}
 	}
-	files[0].Content = []byte("two")
 	files = append([]adopt.File{{Name: "c.yaml", Content: []byte("new")}}, files...)
-	if err := adopt.Write(dir, files, false); err == nil || !strings.Contains(err.Error(), "--force") {
+	if err := adopt.Write(dir, files); err == nil || !strings.Contains(err.Error(), "already exists") {
 		t.Errorf("overwriting: %v", err)
 	}
 	if _, err := os.Stat(filepath.Join(dir, "c.yaml")); err == nil {
 		t.Error("some were written all the same")
-	}
-	if err := adopt.Write(dir, files, true); err != nil {
-		t.Fatal(err)
-	}
-	if text, _ := os.ReadFile(filepath.Join(dir, "a.yaml")); string(text) != "two" {
-		t.Errorf("forced: %q", text)
 	}
 	outside := filepath.Join(t.TempDir(), "outside")
 	if err := os.Symlink(outside, filepath.Join(dir, "link.yaml")); err != nil {
 		t.Fatal(err)
 	}
 	for _, f := range []adopt.File{{Name: "../escaped.yaml"}, {Name: "link.yaml", Content: []byte("x")}} {
-		err := adopt.Write(dir, []adopt.File{f}, f.Name == "link.yaml")
-		if _, missing := os.Stat(outside); missing == nil || err == nil && f.Name != "link.yaml" {
+		err := adopt.Write(dir, []adopt.File{f})
+		if _, missing := os.Stat(outside); missing == nil || err == nil {
 			t.Errorf("%s was written outside (%v)", f.Name, err)
 		}
 	}

@@ -7,9 +7,9 @@ import (
 	"os"
 )
 
-// Write writes the files to a directory and creates it if needed. If a file exists and force is
-// not set, it writes nothing. Symbolic links cannot lead out of the directory.
-func Write(dir string, files []File, force bool) (err error) {
+// Write writes the files to a directory and creates it if needed. If a file exists, it writes
+// nothing. Symbolic links cannot lead out of the directory.
+func Write(dir string, files []File) (err error) {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return fmt.Errorf("create the output directory: %w", err)
 	}
@@ -18,30 +18,23 @@ func Write(dir string, files []File, force bool) (err error) {
 		return fmt.Errorf("open the output directory: %w", err)
 	}
 	defer func() { err = errors.Join(err, root.Close()) }()
-	if !force {
-		for _, f := range files {
-			if _, err := root.Lstat(f.Name); !errors.Is(err, fs.ErrNotExist) {
-				return fmt.Errorf("%s already exists in %s. Nothing was written. Use --force to overwrite it", f.Name, dir)
-			}
+	for _, f := range files {
+		if _, err := root.Lstat(f.Name); !errors.Is(err, fs.ErrNotExist) {
+			return fmt.Errorf("%s already exists in %s. Nothing was written. Remove it, or use another directory", f.Name, dir)
 		}
 	}
 	for _, f := range files {
-		if err := write(root, f, force); err != nil {
+		if err := write(root, f); err != nil {
 			return fmt.Errorf("write %s: %w", f.Name, err)
 		}
 	}
 	return nil
 }
 
-func write(root *os.Root, f File, force bool) (err error) {
+func write(root *os.Root, f File) (err error) {
 	flags, mode := os.O_WRONLY|os.O_CREATE|os.O_EXCL, fs.FileMode(0o644)
 	if f.Secret {
 		mode = 0o600
-	}
-	if force {
-		if err := root.Remove(f.Name); err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return err
-		}
 	}
 	file, err := root.OpenFile(f.Name, flags, mode)
 	if err != nil {
