@@ -1,5 +1,5 @@
-// Package try has the decisions of refloat try: the plan that drills a repository in a sandbox, and
-// the verdict from the findings of lint and the report of the drill.
+// Package try lints the clusters of a working tree, drills them in a sandbox and gives the verdict. Start
+// at Trial.
 package try
 
 import (

@@ -21,8 +21,8 @@ import (
 // extension, no tool takes it for a workload.
 const ClusterFile = ".refloat-cluster"
 
-// Snapshot commits the working tree and ClusterFile to a new repository in a directory, and reads it.
-func Snapshot(ctx context.Context, tree *worktree.Tree, repository string) (*source.Snapshot, error) {
+// commitTree commits the working tree and ClusterFile to a new repository in a directory, and reads it.
+func commitTree(ctx context.Context, tree *worktree.Tree, repository string) (*source.Snapshot, error) {
 	if err := tree.Commit(ctx, repository, map[string]string{ClusterFile: sandbox.ClusterTemplate}, time.Now()); err != nil {
 		return nil, fmt.Errorf("read the working tree: %w", err)
 	}
@@ -36,8 +36,8 @@ func Snapshot(ctx context.Context, tree *worktree.Tree, repository string) (*sou
 	return snapshot, nil
 }
 
-// Base returns a commit, branch or tag, as if it were on the branch of the working tree; nil if ref is empty.
-func Base(ctx context.Context, tree *worktree.Tree, ref string, current *source.Snapshot) (*source.Snapshot, error) {
+// baseCommit returns a commit, branch or tag, as if it were on the branch of the working tree; nil if ref is empty.
+func baseCommit(ctx context.Context, tree *worktree.Tree, ref string, current *source.Snapshot) (*source.Snapshot, error) {
 	if ref == "" {
 		return nil, nil
 	}
@@ -52,9 +52,9 @@ func Base(ctx context.Context, tree *worktree.Tree, ref string, current *source.
 	return base, err
 }
 
-// Entries returns the paths of each cluster, relative to the root. given are the paths of one cluster,
+// entryPoints returns the paths of each cluster, relative to the root. given are the paths of one cluster,
 // relative to the directory of the tree. Without any, the clusters are detected in files.
-func Entries(tree *worktree.Tree, files fs.FS, given []string) ([][]string, error) {
+func entryPoints(tree *worktree.Tree, files fs.FS, given []string) ([][]string, error) {
 	var paths []string
 	for _, p := range given {
 		paths = append(paths, path.Join(tree.Dir, p))
@@ -71,9 +71,9 @@ func Entries(tree *worktree.Tree, files fs.FS, given []string) ([][]string, erro
 	return nil, fmt.Errorf("no Kubernetes manifests found in %s. Name their directory with --path", tree.Root)
 }
 
-// Missing returns the gaps for parts of the working tree that may belong to a cluster and were not
+// notCopied returns the gaps for parts of the working tree that may belong to a cluster and were not
 // copied. If the user gave the paths, those outside of them count only as a possible cause of errors.
-func Missing(tree *worktree.Tree, given bool, paths []string, found *lint.Report) (gaps []string) {
+func notCopied(tree *worktree.Tree, given bool, paths []string, found *lint.Report) (gaps []string) {
 	for _, m := range tree.Missing {
 		near := func(p string) bool { return p == "." || strings.HasPrefix(m.Path+"/", p+"/") }
 		if !given || slices.ContainsFunc(paths, near) || found.Worst(lint.Error) {

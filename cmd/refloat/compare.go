@@ -6,17 +6,10 @@ import (
 	"time"
 
 	"golang.org/x/sync/errgroup"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/fleet/baseline"
 	"github.com/refloat-dev/refloat/manifests/verify"
-	"github.com/refloat-dev/refloat/recovery/controller"
-	"github.com/refloat-dev/refloat/recovery/engine"
 )
-
-// compareTimeout limits the wait for a cluster and its repository.
-const compareTimeout = 5 * time.Minute
 
 // allowed returns the allowed differences.
 func (o *verifyOptions) allowed() (verify.Allowances, error) {
@@ -56,7 +49,7 @@ func (o *verifyOptions) comparePair(ctx context.Context, t terminal, a *access, 
 	if err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(ctx, compareTimeout)
+	ctx, cancel := context.WithTimeout(ctx, baseline.Timeout)
 	defer cancel()
 	sides, err := planSides(ctx, a, names)
 	if err != nil {
@@ -93,7 +86,7 @@ func planSides(ctx context.Context, a *access, names []string) ([]verify.Side, e
 			if err != nil {
 				return err
 			}
-			if sides[i], err = sideOf(ctx, c, e, plan); err != nil {
+			if sides[i], err = baseline.SideOf(ctx, c, e, plan); err != nil {
 				return fmt.Errorf("plan %s: %w", name, err)
 			}
 			return nil
@@ -101,17 +94,4 @@ func planSides(ctx context.Context, a *access, names []string) ([]verify.Side, e
 	}
 	err = group.Wait()
 	return sides, err
-}
-
-// sideOf returns the running cluster of a plan with the objects of its newest commit.
-func sideOf(ctx context.Context, c client.Client, e engine.Engine, plan *v1alpha1.RecoveryPlan) (verify.Side, error) {
-	live, err := controller.OpenPlan(ctx, c, e, plan)
-	if err != nil {
-		return verify.Side{}, err
-	}
-	simulated, err := live.Simulated(ctx)
-	return verify.Side{
-		Name: plan.Name, Config: live.Config, Simulated: simulated,
-		Objects: live.Rendered.State, Expected: live.AddOns, Inventory: live.Inventory, Confidential: live.Rendered.Confidential,
-	}, err
 }

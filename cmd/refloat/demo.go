@@ -59,7 +59,7 @@ end; 5 the drill missed its objective.`,
 			return o.lint.checkSecrets()
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return o.inWorkDir(cmd.Context(), t, func(ctx context.Context, r *trial) error {
+			return o.inWorkDir(cmd.Context(), t, func(ctx context.Context, r *tryCall) error {
 				cluster, err := r.lintForDemo(ctx, args)
 				if err != nil {
 					return err
@@ -75,25 +75,25 @@ end; 5 the drill missed its objective.`,
 }
 
 // lintForDemo returns the cluster for the demo: the first one of the directory in args, or that of the example.
-func (r *trial) lintForDemo(ctx context.Context, args []string) (_ *try.Cluster, err error) {
+func (r *tryCall) lintForDemo(ctx context.Context, args []string) (_ *try.Cluster, err error) {
 	if r.example = len(args) == 0; r.example {
-		r.tree = &worktree.Tree{Root: filepath.Join(r.work, "demo"), Dir: "."}
+		r.trial.Tree = &worktree.Tree{Root: filepath.Join(r.trial.Work, "demo"), Dir: "."}
 		r.lint.paths = []string{examples.ShopDev}
-		err = os.CopyFS(filepath.Join(r.tree.Root, examples.Dir), examples.Files)
+		err = os.CopyFS(filepath.Join(r.trial.Tree.Root, examples.Dir), examples.Files)
 	} else {
-		r.tree, err = worktree.Open(args[0])
+		r.trial.Tree, err = worktree.Open(args[0])
 	}
 	if err != nil {
 		return nil, badInput(err)
 	}
-	r.firstOnly = true
+	r.trial.FirstOnly = true
 	if err := r.lintAll(ctx); err != nil {
-		return nil, badInput(err)
+		return nil, err
 	}
-	if cluster := r.clusters[0]; cluster.Verdict != try.No {
+	if cluster := r.trial.Clusters[0]; cluster.Verdict != try.No {
 		return cluster, nil
 	}
-	if err := ci.Text(r.t.Err, r.clusters); err != nil {
+	if err := ci.Text(r.t.Err, r.trial.Clusters); err != nil {
 		return nil, err
 	}
 	r.adviseOnSecrets()
@@ -101,23 +101,22 @@ func (r *trial) lintForDemo(ctx context.Context, args []string) (_ *try.Cluster,
 }
 
 // demo starts the sandbox, carries out the demo and prints its results.
-func (r *trial) demo(ctx context.Context, cluster *try.Cluster, keep bool) error {
+func (r *tryCall) demo(ctx context.Context, cluster *try.Cluster, keep bool) error {
 	if err := r.prepareHelper(ctx); err != nil {
 		return cmp.Or(ctx.Err(), err)
 	}
-	c, version, err := r.up(ctx)
+	version, err := r.Start(ctx)
 	if err != nil {
 		return cmp.Or(ctx.Err(), err)
 	}
-	request := r.drills[cluster]
-	request.Name = r.name(cluster.Paths[0])
-	plan, _ := r.plan(request, version)
+	c := r.client
+	plan, _ := r.trial.Plan(cluster, version)
 	demo.Prepare(plan)
 	if err := createPlan(ctx, c, plan); err != nil {
 		return explain(err, "create the plan")
 	}
 	observing, stop := context.WithCancelCause(ctx)
-	box := &demoSandbox{dir: workdir.Sandbox(r.work), client: c, fail: stop}
+	box := &demoSandbox{dir: workdir.Sandbox(r.trial.Work), client: c, fail: stop}
 	defer box.observers.Wait()
 	defer stop(nil)
 	screen := &demoScreen{t: r.t, client: c}
@@ -145,7 +144,7 @@ func (r *trial) demo(ctx context.Context, cluster *try.Cluster, keep bool) error
 
 // prepareHelper spares a run the wait for refloat-helper, which the time limit of its preflight would end.
 // In a clone that has not built the helper, the example does without it.
-func (r *trial) prepareHelper(ctx context.Context) error {
+func (r *tryCall) prepareHelper(ctx context.Context) error {
 	switch {
 	case helper.Built(ctx, rehearsal.Function): // outside of a clone, it may still be missing
 		_, err := helper.Find(helper.Name)
@@ -157,7 +156,7 @@ func (r *trial) prepareHelper(ctx context.Context) error {
 }
 
 // showResults prints the table, and writes the report of the last run: the drill, or the run that failed.
-func (r *trial) showResults(ctx context.Context, c client.Client, cluster *try.Cluster, results []demo.Result) error {
+func (r *tryCall) showResults(ctx context.Context, c client.Client, cluster *try.Cluster, results []demo.Result) error {
 	if len(results) == 0 {
 		return nil
 	}

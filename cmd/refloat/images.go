@@ -19,6 +19,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/providers/local/assets"
+	"github.com/refloat-dev/refloat/try/linter"
 )
 
 // imageFlags are the flags of render --images.
@@ -77,8 +78,8 @@ type imagesView struct {
 // checkImages checks the images and masks private values, which variables can put into any name.
 func checkImages(ctx context.Context, t terminal, rendered *preview, o images.Options) (imagesView, error) {
 	bootstrap := rendered.options.BootstrapSecrets
-	in := images.Input{Objects: rendered.Objects, Units: rendered.Units, OpaqueSecrets: opaqueSecrets(bootstrap), Secrets: map[manifests.ID]map[string][]byte{}}
-	for i, id := range idsOf(bootstrap) {
+	in := images.Input{Objects: rendered.Objects, Units: rendered.Units, OpaqueSecrets: linter.OpaqueSecrets(bootstrap), Secrets: map[manifests.ID]map[string][]byte{}}
+	for i, id := range gitops.IDs(bootstrap) {
 		in.Secrets[id] = bootstrap[i].Data
 	}
 	for _, fault := range rendered.Faults {

@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -12,7 +11,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/internal/imagemirror"
 	"github.com/refloat-dev/refloat/internal/release"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
@@ -22,6 +20,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/lint/text"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/try/linter"
 )
 
 type lintOptions struct {
@@ -38,8 +37,6 @@ type lintOptions struct {
 	output  string
 	state   stateFlags
 	retired retiredFlag
-	// imageMirrors are those of the nodes of refloat try.
-	imageMirrors []imagemirror.Mirror
 	// plan is nil with --git.
 	plan *v1alpha1.RecoveryPlan
 }
@@ -153,55 +150,28 @@ func (o *lintOptions) run(ctx context.Context, t terminal) error {
 	if err != nil {
 		return err
 	}
-	options.DetectOpenShift = o.plan == nil
-	checked, err := o.check(ctx, snapshot, paths, options)
-	if err != nil {
-		return err
+	options.DetectOpenShift, options.PathNamespaces = o.plan == nil, o.state.namespaces(paths)
+	l := linter.Linter{Release: o.state.version, Running: o.running, Now: o.now()}
+	if o.plan != nil {
+		l.Mirrors = o.plan.Spec.Mirrors
 	}
-	warn(t, append(slices.Clone(snapshot.Warnings), checked.warnings...), nil)
-	if err := o.print(t.Out, snapshot, checked.report); err != nil {
+	var notes []string
+	l.Cluster, l.ClusterFaults, notes = lintCluster(ctx, snapshot, o.plan, options)
+	checked, err := l.Check(ctx, snapshot, paths, options)
+	if err != nil {
+		return badInput(err)
+	}
+	warn(t, slices.Concat(snapshot.Warnings, checked.Warnings, notes), nil)
+	if err := o.print(t.Out, snapshot, checked.Report); err != nil {
 		return err
 	}
 	switch {
-	case checked.report.Worst(lint.Severity(o.failOn)):
+	case checked.Report.Worst(lint.Severity(o.failOn)):
 		return &exitError{code: exitFailed}
-	case checked.report.Unchecked() != "":
-		return &exitError{code: exitUnknown, err: fmt.Errorf("exit code %d, because %s; see the not-checked findings", exitUnknown, checked.report.Unchecked())}
+	case checked.Report.Unchecked() != "":
+		return &exitError{code: exitUnknown, err: fmt.Errorf("exit code %d, because %s; see the not-checked findings", exitUnknown, checked.Report.Unchecked())}
 	}
 	return nil
-}
-
-// linted is the result of a check.
-type linted struct {
-	objects  []manifests.Object
-	expanded *gitops.Result
-	report   *lint.Report
-	warnings []string
-	// gaps describe the unchecked parts that no finding of the rule not-checked names.
-	gaps []string
-	// unreadable is an error among the findings that is a limit of Refloat, such as a remote base.
-	// It fails a run, but does not show that the repository is broken.
-	unreadable error
-}
-
-// check renders the paths and applies the rules.
-func (o *lintOptions) check(ctx context.Context, snapshot *source.Snapshot, paths []string, options gitops.Options) (linted, error) {
-	options.PathNamespaces = o.state.namespaces(paths)
-	var out linted
-	in, err := out.input(ctx, snapshot, paths, options)
-	if err != nil {
-		return linted{}, badInput(err)
-	}
-	o.state.detected(out.expanded)
-	in.BootstrapSecrets, in.Release, in.KnownKinds = idsOf(options.BootstrapSecrets), o.state.version, o.state.known
-	in.Now = o.now()
-	cluster, faults, notes := lintCluster(ctx, snapshot, o.plan, options)
-	in.Sources = o.sources(snapshot, cluster, out.expanded, options)
-	o.addVersions(&in, cluster)
-	in.Faults = append(in.Faults, faults...)
-	out.objects, out.warnings = in.Objects, append(out.warnings, notes...)
-	out.report, err = lint.Run(in)
-	return out, badInput(err)
 }
 
 // secretIDs returns the values of --bootstrap-secret.
@@ -241,75 +211,6 @@ func (o *lintOptions) open(ctx context.Context) (*source.Snapshot, []string, []m
 	return snapshot, paths, secrets, err
 }
 
-// unfinished is the gap for errors that stop a rendering. They can hide other errors.
-const unfinished = "errors kept some manifests from being checked"
-
-// input renders the manifests and records warnings and gaps. Errors in single files become findings.
-// Other errors are returned.
-func (l *linted) input(ctx context.Context, snapshot *source.Snapshot, paths []string, o gitops.Options) (lint.Input, error) {
-	rendered, err := gitops.Expand(ctx, snapshot, paths, o)
-	if err != nil {
-		faults := lint.FaultsOf(err)
-		if len(faults) == 0 {
-			return lint.Input{}, err
-		}
-		if errors.Is(err, render.ErrRemote) || errors.Is(err, render.ErrProgram) {
-			l.unreadable = err
-		}
-		l.warnings, l.gaps = []string{"Fix these errors first; other checks were skipped."}, []string{unfinished}
-		if !slices.ContainsFunc(faults, func(f lint.Fault) bool { return f.Rule != string(manifests.NotChecked) }) {
-			l.warnings, l.gaps = []string{"Nothing was checked, because a remote base was not read."}, []string{"nothing was rendered"}
-		}
-		return lint.Input{Faults: faults}, nil
-	}
-	pitfalls, warnings := lint.Pitfalls(rendered.Warnings)
-	in := lint.Input{Objects: rendered.Objects, Units: rendered.Units, Faults: pitfalls, OpaqueSecrets: opaqueSecrets(o.BootstrapSecrets), Private: rendered.Private}
-	in.Given = o.BootstrapSecrets
-	for _, s := range rendered.Skipped {
-		if s.Meant {
-			warnings = append(warnings, "skipped: "+s.Reason)
-		} else {
-			in.Unread = append(in.Unread, lint.Unread{Definition: s.Definition, Origin: s.Origin, Reason: s.Reason})
-		}
-	}
-	if closed := lint.Encrypted(rendered.Objects); closed != "" {
-		warnings = append(warnings, closed)
-	}
-	for _, fault := range rendered.Faults {
-		found := lint.FaultsOf(fault)
-		if in.Faults = append(in.Faults, found...); len(found) == 0 {
-			in.Faults = append(in.Faults, lint.Fault{Rule: string(manifests.NotChecked), Message: fault.Error()})
-		}
-	}
-	if rendered.Unfinished {
-		l.gaps = append(l.gaps, unfinished)
-	}
-	if gap := otherClusters(rendered, o); gap != "" {
-		l.gaps = append(l.gaps, gap)
-	}
-	if i := slices.IndexFunc(rendered.Faults, func(fault error) bool { return errors.Is(fault, render.ErrRemote) }); i >= 0 {
-		l.unreadable = rendered.Faults[i]
-	}
-	l.warnings, l.expanded = warnings, rendered
-	return in, nil
-}
-
-// otherClusters returns the gap for Applications that deploy to other clusters. If the user named
-// this cluster and it has Applications, the others are left out on purpose.
-func otherClusters(rendered *gitops.Result, o gitops.Options) string {
-	const shown = 3
-	switch names := rendered.Elsewhere; {
-	case rendered.AllElsewhere:
-		return "no Application deploys to this cluster (name it with --argocd-cluster)"
-	case len(names) == 0 || len(o.ArgoCD.Clusters) > 0:
-		return ""
-	case len(names) > shown:
-		return fmt.Sprintf("the Applications for %d other clusters were not checked (choose a cluster with --argocd-cluster)", len(names))
-	default:
-		return "the Applications for " + strings.Join(names, ", ") + " were not checked (choose a cluster with --argocd-cluster)"
-	}
-}
-
 // expandOptions includes everything and decrypts nothing. Sources that cannot be expanded are
 // skipped and reported.
 func (o *lintOptions) expandOptions(secrets []manifests.ID) (gitops.Options, error) {
@@ -321,24 +222,11 @@ func (o *lintOptions) expandOptions(secrets []manifests.ID) (gitops.Options, err
 		options.Remotes.Own.URL = o.git
 	}
 	for _, id := range secrets {
-		if !slices.Contains(idsOf(options.BootstrapSecrets), id) {
+		if !slices.Contains(gitops.IDs(options.BootstrapSecrets), id) {
 			options.BootstrapSecrets = append(options.BootstrapSecrets, gitops.BootstrapSecret{Kind: id.Kind, Namespace: id.Namespace, Name: id.Name})
 		}
 	}
 	return options, err
-}
-
-func idsOf(secrets []gitops.BootstrapSecret) []manifests.ID {
-	ids := make([]manifests.ID, len(secrets))
-	for i, s := range secrets {
-		ids[i] = manifests.ID{Kind: s.Kind, Namespace: s.Namespace, Name: s.Name}
-	}
-	return ids
-}
-
-// opaqueSecrets returns the bootstrap Secrets of which only the name is known.
-func opaqueSecrets(secrets []gitops.BootstrapSecret) []manifests.ID {
-	return idsOf(slices.DeleteFunc(slices.Clone(secrets), func(s gitops.BootstrapSecret) bool { return s.Data != nil }))
 }
 
 // closed is a Decryption without keys.

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -23,11 +22,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/verify/attestation"
 	"github.com/refloat-dev/refloat/recovery/controller"
-	"github.com/refloat-dev/refloat/recovery/controller/heartbeat"
 )
-
-// restoreTimeout limits a restore, which continues when it is started again.
-const restoreTimeout = time.Hour
 
 func newManagementCommand(t terminal, a *access) *cobra.Command {
 	cmd := noun("management", "Install, back up and restore the management cluster",
@@ -173,7 +168,7 @@ If the command is interrupted, run it again.`,
 			if err != nil {
 				return err
 			}
-			ctx, cancel := context.WithTimeout(cmd.Context(), restoreTimeout)
+			ctx, cancel := context.WithTimeout(cmd.Context(), backup.RestoreTimeout)
 			defer cancel()
 			b, err := openBackup(ctx, t, m, args[0], &o.keys)
 			if err != nil {
@@ -194,61 +189,20 @@ func openBackup(ctx context.Context, t terminal, m *backup.Management, path stri
 	if err != nil {
 		return nil, explain(err, "identify the management cluster")
 	}
-	file, path, err := store.Read(ctx, path, here, time.Now())
+	b, path, err := backup.Load(ctx, path, here, keys.author, keys.identities...)
 	if err != nil {
-		return nil, usageError("read the backup: %w", err)
-	}
-	b, err := backup.Open(ctx, bytes.NewReader(file), keys.author, keys.identities...)
-	if err != nil {
-		return nil, usageError("%s cannot be used: %w", path, err)
-	}
-	if store.Misnamed(path, b.TakenAt, b.Source.UID) {
-		return nil, usageError("%s is a copy of the backup of %s under another name. Find out who wrote it, and name a backup: refloat management list", path, localTime(b.TakenAt))
-	}
-	if b.Source.UID == here {
-		return nil, usageError("%s is a backup of this management cluster. Restore it into a new one", path)
+		return nil, usageError("%w", err)
 	}
 	say(t.Err, "%s has %s of %s, taken %s ago", path, text.Count(len(b.Objects), "object"), b.Source.Server, text.Duration(max(m.Clock.Since(b.TakenAt), 0).Round(time.Second)))
 	return b, nil
 }
 
 func (o *restoreOptions) restore(ctx context.Context, t terminal, m *backup.Management, b *backup.Backup) error {
-	if o.unpause && !o.oldStopped && m.OldAnswers(ctx, b) {
-		return fmt.Errorf("the old management cluster at %s still answers, and two must not manage the same clusters. Stop it, or stop its Cluster API and Refloat controllers and add --old-controllers-stopped", b.Source.Server)
-	}
-	notes, incomplete := m.Restore(ctx, b)
-	if incomplete != nil && !errors.Is(incomplete, backup.ErrIncomplete) {
-		return explain(incomplete, "restore")
-	}
-	for _, note := range notes {
-		say(t.Err, "note: %s", note)
-	}
-	checked, err := m.Check(ctx, b)
+	restored, err := (&backup.Restorer{Into: m, Unpause: o.unpause, OldStopped: o.oldStopped, Say: t.say, Explain: explain}).Run(ctx, b)
 	if err != nil {
-		return explain(err, "check the clusters")
+		return err
 	}
-	if o.unpause {
-		if err := o.takeOver(ctx, t, m, b, checked); err != nil {
-			return err
-		}
-	}
-	return errors.Join(withoutSecrets(incomplete), o.report(t, checked))
-}
-
-// takeOver unpauses, unless the clusters say that the old management cluster still runs. The
-// administrator of one cluster can fake that, so --old-controllers-stopped limits it to that cluster.
-func (o *restoreOptions) takeOver(ctx context.Context, t terminal, m *backup.Management, b *backup.Backup, checked []backup.Checked) error {
-	say(t.Err, "watching for up to %s whether the old management cluster still manages a cluster", text.Duration(heartbeat.Patience))
-	if err := m.Listen(ctx, checked, clock.RealClock{}); err != nil {
-		return explain(err, "check the clusters")
-	}
-	if i := slices.IndexFunc(checked, func(c backup.Checked) bool { return c.Contested }); i >= 0 && !o.oldStopped {
-		return fmt.Errorf("%s: %s, so nothing was unpaused. Stop the Cluster API and Refloat controllers of the old management cluster, and repeat this command", checked[i].Name, checked[i].Problem)
-	}
-	if len(checked) > 0 && !o.oldStopped && !slices.ContainsFunc(checked, func(c backup.Checked) bool { return c.Problem == "" }) {
-		return fmt.Errorf("no cluster can show that the old management cluster has stopped, so nothing was unpaused (%s: %s). If it has, add --old-controllers-stopped", checked[0].Name, checked[0].Problem)
-	}
-	return explain(m.Unpause(ctx, b, checked), "unpause")
+	return errors.Join(withoutSecrets(restored.Incomplete), o.report(t, restored.Clusters))
 }
 
 func (o *restoreOptions) report(t terminal, checked []backup.Checked) error {

@@ -1,15 +1,10 @@
 package main
 
 import (
-	"cmp"
 	"context"
-	"errors"
 	"fmt"
-	"time"
 
 	"github.com/spf13/cobra"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/clock"
 
 	"github.com/refloat-dev/refloat/fleet/backup"
 	"github.com/refloat-dev/refloat/fleet/backup/drill"
@@ -17,24 +12,19 @@ import (
 	"github.com/refloat-dev/refloat/providers/local/assets"
 )
 
-// maxBackupAge is the age from which a backup fails a drill if objects changed since then.
-const maxBackupAge = 48 * time.Hour
-
 // managementDrill is refloat management drill.
 type managementDrill struct {
 	t      terminal
 	access *access
-	clock  clock.Clock
 
 	version string
 	output  outputFormat
 
-	backups string
-	keys    backupKeys
+	keys backupKeys
 }
 
 func newManagementDrillCommand(t terminal, a *access) *cobra.Command {
-	d := &managementDrill{t: t, access: a, clock: clock.RealClock{}, version: assets.AnyVersion}
+	d := &managementDrill{t: t, access: a, version: assets.AnyVersion}
 	cmd := &cobra.Command{
 		Use:   "drill BACKUP|TARGET --identity KEYS --public-key FILE",
 		Short: "Test a backup of the management cluster",
@@ -57,86 +47,25 @@ func (d *managementDrill) run(ctx context.Context, backups string) error {
 	if err := d.keys.read(); err != nil {
 		return err
 	}
-	d.backups = backups
-	if _, err := d.access.wholeCluster(); err != nil {
+	live, err := d.access.wholeCluster()
+	if err != nil {
 		return err
 	}
-	return d.once(ctx)
-}
-
-// once carries out one drill and prints its result.
-func (d *managementDrill) once(ctx context.Context) error {
-	result := &backup.Drill{StartedAt: d.clock.Now().UTC().Truncate(time.Millisecond)}
-	limited, cancel := context.WithTimeout(ctx, restoreTimeout)
-	defer cancel()
-	plane := &drill.Plane{Connect: func(file string) (*backup.Management, error) { return (&access{kubeconfig: file}).wholeCluster() }}
-	err := d.drill(limited, plane, result)
-	notRemoved := plane.Remove(ctx)
-	if ctx.Err() != nil {
-		return cmp.Or(notRemoved, errors.New("interrupted"))
-	}
-	for _, err := range []error{err, notRemoved} {
-		if err != nil {
-			result.Passed, result.Problems = false, append(result.Problems, err.Error())
-		}
+	result, err := (&drill.Drill{
+		Live: live, Version: d.version, Say: d.t.say, Explain: explain, Mask: withoutSecrets,
+		Connect: func(file string) (*backup.Management, error) { return (&access{kubeconfig: file}).wholeCluster() },
+		Open: func(ctx context.Context, m *backup.Management) (*backup.Backup, error) {
+			return openBackup(ctx, d.t, m, backups, &d.keys)
+		},
+		Step: func(name string) func(error) { return showStep(d.t.Err, name) },
+	}).Run(ctx)
+	if err != nil {
+		return err
 	}
 	if err := d.print(result); err != nil || result.Passed {
 		return err
 	}
 	return &exitError{code: exitFailed} // the result has the reasons
-}
-
-// drill restores the backup into plane and fills in the result. It never unpauses.
-func (d *managementDrill) drill(ctx context.Context, plane *drill.Plane, result *backup.Drill) error {
-	live, err := d.readLive(ctx)
-	if err != nil {
-		return err
-	}
-	done := showStep(d.t.Err, "Empty cluster")
-	err = plane.Start(ctx, d.t.say, d.version)
-	if done(err); err != nil {
-		return fmt.Errorf("start the temporary cluster: %w", err)
-	}
-	b, err := openBackup(ctx, d.t, plane.Management, d.backups, &d.keys)
-	if err != nil {
-		return err
-	}
-	checked, err := d.restore(ctx, plane, b, live, result)
-	result.Compare(b, live, checked, maxBackupAge)
-	return err
-}
-
-// readLive is the only use of the user's management cluster.
-func (d *managementDrill) readLive(ctx context.Context) (*backup.Live, error) {
-	m, err := d.access.wholeCluster()
-	if err != nil {
-		return nil, err
-	}
-	live, err := m.ReadLive(ctx)
-	return live, explain(err, "read the management cluster")
-}
-
-func (d *managementDrill) restore(ctx context.Context, plane *drill.Plane, b *backup.Backup, live *backup.Live, result *backup.Drill) ([]backup.Checked, error) {
-	done := showStep(d.t.Err, "Definitions")
-	err := plane.Define(ctx, live, b)
-	if done(err); err != nil {
-		return nil, fmt.Errorf("copy the definitions: %w", err)
-	}
-	began := d.clock.Now()
-	done = showStep(d.t.Err, "Restore")
-	result.Notes, err = plane.Management.Restore(ctx, b)
-	if done(err); errors.Is(err, backup.ErrIncomplete) {
-		result.Problems = append(result.Problems, withoutSecrets(err).Error())
-	} else if err != nil {
-		return nil, fmt.Errorf("restore into the temporary cluster: %w", withoutSecrets(err))
-	}
-	done = showStep(d.t.Err, "Check")
-	checked, err := plane.Management.Check(ctx, b)
-	if done(err); err != nil {
-		return nil, fmt.Errorf("check the clusters: %w", withoutSecrets(err))
-	}
-	result.RestoreTime = &metav1.Duration{Duration: d.clock.Since(began).Round(time.Millisecond)}
-	return checked, nil
 }
 
 func (d *managementDrill) print(result *backup.Drill) error {

@@ -87,15 +87,6 @@ func clusterText(sources []capi.Source) string {
 	return b.String() + "\n"
 }
 
-// addVersions adds the Kubernetes versions and the flags of the components. The cluster may be nil.
-func (o *lintOptions) addVersions(in *lint.Input, cluster *capi.Manifests) {
-	in.Running = o.running
-	if cluster != nil {
-		in.Release = cmp.Or(in.Release, capi.KubernetesVersion(cluster.Sources()))
-		in.Settings = engine.LintSettings(cluster.Settings())
-	}
-}
-
 // lintCluster returns the manifests in the cluster path of a plan, or their errors. Errors that affect
 // only drills are warnings.
 func lintCluster(ctx context.Context, snapshot *source.Snapshot, plan *v1alpha1.RecoveryPlan, o gitops.Options) (m *capi.Manifests, faults []lint.Fault, warnings []string) {

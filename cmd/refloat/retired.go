@@ -1,17 +1,11 @@
 package main
 
 import (
-	"time"
-
 	"github.com/spf13/pflag"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests/decay/retired"
 	"github.com/refloat-dev/refloat/manifests/gitops"
-	"github.com/refloat-dev/refloat/manifests/lint"
-	"github.com/refloat-dev/refloat/manifests/source"
-	"github.com/refloat-dev/refloat/providers/capi"
-	"github.com/refloat-dev/refloat/recovery/engine"
 )
 
 // retiredFlag is the flag --retired-sources. Without it, the table is nil.
@@ -22,27 +16,6 @@ func (f *retiredFlag) add(flags *pflag.FlagSet) {
 		f.table, err = retired.Load(file)
 		return err
 	})
-}
-
-// sources returns what lint needs to find sources that are gone. expanded may be nil.
-func (o *lintOptions) sources(snapshot *source.Snapshot, cluster *capi.Manifests, expanded *gitops.Result, options gitops.Options) lint.Sources {
-	var planned []v1alpha1.Mirror
-	if o.plan != nil {
-		planned = o.plan.Spec.Mirrors
-	}
-	var objects []capi.Source
-	if cluster != nil {
-		objects = cluster.Sources()
-	}
-	out := engine.LintSources(o.retired.table, planned, objects, expanded)
-	out.Files, out.Today = snapshot.FS, time.Now()
-	for _, m := range options.Helm.Mirrors {
-		out.Mirrors = append(out.Mirrors, m.From)
-	}
-	for _, m := range o.imageMirrors {
-		out.Mirrors = append(out.Mirrors, "oci://"+m.From)
-	}
-	return out
 }
 
 // publicMirrors returns the mirrors of a plan that need no Secret, because lint cannot read one.

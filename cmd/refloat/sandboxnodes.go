@@ -8,7 +8,6 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/refloat-dev/refloat/internal/imagemirror"
-	infrav1 "github.com/refloat-dev/refloat/providers/local/api/infrastructure/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/local/nodes"
 	"github.com/refloat-dev/refloat/providers/local/registry"
 )
@@ -47,13 +46,6 @@ func (f *nodeFlags) settings(offline bool) (*nodes.Settings, error) {
 		return nil, usageError("--image-mirror and --egress require --nodes containers")
 	}
 	return nil, nil
-}
-
-func (f *nodeFlags) runtime() infrav1.Runtime {
-	if f.containers {
-		return infrav1.RuntimeContainers
-	}
-	return infrav1.RuntimeSimulated
 }
 
 func newSandboxRegistry(t terminal) *cobra.Command {

@@ -6,29 +6,25 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"os"
 	"os/signal"
 	"path/filepath"
 	"slices"
-	"strings"
 	"syscall"
 	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/internal/release"
-	"github.com/refloat-dev/refloat/internal/text"
-	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/lint"
-	"github.com/refloat-dev/refloat/manifests/redact"
-	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/manifests/source/worktree"
 	"github.com/refloat-dev/refloat/providers/local/assets"
 	"github.com/refloat-dev/refloat/providers/local/nodes"
 	"github.com/refloat-dev/refloat/try"
 	"github.com/refloat-dev/refloat/try/ci"
+	"github.com/refloat-dev/refloat/try/linter"
 	"github.com/refloat-dev/refloat/try/workdir"
 )
 
@@ -69,7 +65,7 @@ not everything could be checked.`,
 			return o.lint.checkSecrets()
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return o.inWorkDir(cmd.Context(), t, func(ctx context.Context, r *trial) error { return r.try(ctx, append(args, ".")[0]) })
+			return o.inWorkDir(cmd.Context(), t, func(ctx context.Context, r *tryCall) error { return r.try(ctx, append(args, ".")[0]) })
 		},
 	}
 	o.addFlags(cmd)
@@ -99,30 +95,22 @@ func (o *tryOptions) addRepositoryFlags(flags *pflag.FlagSet) {
 	o.lint.state.offline = assets.Offline()
 }
 
-// trial is the state of one call of refloat try or refloat demo.
-type trial struct {
+// tryCall connects one call of refloat try or refloat demo with its trial and its sandbox.
+type tryCall struct {
 	*tryOptions
-	t    terminal
-	tree *worktree.Tree
+	t     terminal
+	trial try.Trial
 	// example is true if the tree is the built-in example, which needs nothing that the sandbox lacks.
 	example bool
-	// firstOnly ignores all clusters of the tree but the first.
-	firstOnly bool
-	// work is the temporary directory for the copy of the working tree and the sandbox.
-	work    string
-	options gitops.Options
 	// containers is nil if the nodes are simulated.
 	containers *nodes.Settings
-	clusters   []*try.Cluster
-	// trusted are the sources that the base commit reads.
-	trusted []string
-	// drills has a request for each cluster in which lint found no error.
-	drills map[*try.Cluster]try.Request
+	// client is that of the sandbox, after Start.
+	client client.WithWatch
 }
 
 // inWorkDir calls do with a temporary directory. It removes the directory and its sandbox afterwards,
 // also after an interrupt.
-func (o *tryOptions) inWorkDir(ctx context.Context, t terminal, do func(context.Context, *trial) error) (err error) {
+func (o *tryOptions) inWorkDir(ctx context.Context, t terminal, do func(context.Context, *tryCall) error) (err error) {
 	// A closed terminal or pipe must not end the process while its sandbox runs.
 	ctx, stop := signal.NotifyContext(ctx, syscall.SIGHUP)
 	defer stop()
@@ -131,7 +119,7 @@ func (o *tryOptions) inWorkDir(ctx context.Context, t terminal, do func(context.
 	if err != nil {
 		return badInput(err)
 	}
-	r := &trial{tryOptions: o, t: t, work: work, drills: map[*try.Cluster]try.Request{}}
+	r := &tryCall{tryOptions: o, t: t, trial: try.Trial{Work: work, Base: o.base, Timeout: o.timeout, Say: t.say}}
 	if err = do(ctx, r); ctx.Err() != nil && errors.Is(err, context.Canceled) {
 		err = &exitError{code: exitUnknown, err: errors.New("interrupted")} // 1 would mean "no"
 	}
@@ -139,32 +127,32 @@ func (o *tryOptions) inWorkDir(ctx context.Context, t terminal, do func(context.
 }
 
 // try lints and drills the clusters of a directory.
-func (r *trial) try(ctx context.Context, dir string) (err error) {
-	if r.tree, err = worktree.Open(dir); err != nil {
+func (r *tryCall) try(ctx context.Context, dir string) (err error) {
+	if r.trial.Tree, err = worktree.Open(dir); err != nil {
 		return badInput(err)
 	}
 	if err := r.lintAll(ctx); err != nil {
-		return badInput(err)
+		return err
 	}
-	if !r.lintOnly && len(r.drills) > 0 {
-		if err := r.drillAll(ctx); err != nil {
+	if !r.lintOnly {
+		if err := r.trial.Drill(ctx, r); err != nil {
 			return err
 		}
 	}
 	return r.finish()
 }
 
-// prepare checks the flags and completes their defaults.
-func (r *trial) prepare() (err error) {
-	if r.tree.IsRepository() {
-		r.lint.git = r.tree.Root // for definitions that use a tag of the repository
+// prepare checks the flags, completes their defaults and configures the trial.
+func (r *tryCall) prepare() (err error) {
+	if r.trial.Tree.IsRepository() {
+		r.lint.git = r.trial.Tree.Root // for definitions that use a tag of the repository
 	}
 	if r.reportDir != "" { // CI jobs depend on the reports, so fail before the drill
 		if err := makeWritable(r.reportDir); err != nil {
 			return fmt.Errorf("--report-dir: %w", err)
 		}
 	} else if cache, err := os.UserCacheDir(); err == nil {
-		r.reportDir = filepath.Join(cache, "refloat", "reports", r.name("."))
+		r.reportDir = filepath.Join(cache, "refloat", "reports", r.trial.Name("."))
 	}
 	if r.containers, err = r.nodes.settings(r.lint.state.offline); err != nil {
 		return err
@@ -178,10 +166,11 @@ func (r *trial) prepare() (err error) {
 	if err != nil {
 		return err
 	}
-	r.lint.imageMirrors = r.nodes.mirrors
-	state := &r.lint.state
-	state.version, state.namespace = version, cmp.Or(state.namespace, "default")
-	r.options, err = r.lint.expandOptions(r.lint.secretIDs())
+	r.lint.state.version = version
+	r.trial.Paths, r.trial.Namespace = r.lint.paths, cmp.Or(r.lint.state.namespace, "default")
+	r.trial.Sandbox = try.Sandbox{Containers: r.containers != nil, Egress: r.nodes.egress, Placeholders: len(r.lint.secrets) > 0}
+	r.trial.Options, err = r.lint.expandOptions(r.lint.secretIDs())
+	r.trial.Linter = linter.Linter{Release: r.lint.state.version, Now: time.Now(), ImageMirrors: r.nodes.mirrors}
 	return err
 }
 
@@ -197,66 +186,16 @@ func makeWritable(dir string) error {
 	return errors.Join(probe.Close(), os.Remove(probe.Name()))
 }
 
-// name returns a name for the cluster with this path.
-func (r *trial) name(p string) string { return try.Name(filepath.Base(filepath.Join(r.tree.Root, p))) }
-
-// lintAll commits the working tree, finds its clusters and lints them.
-func (r *trial) lintAll(ctx context.Context) error {
+// lintAll lints the clusters of the tree.
+func (r *tryCall) lintAll(ctx context.Context) error {
 	if err := r.prepare(); err != nil {
-		return err
+		return badInput(err)
 	}
-	snapshot, err := try.Snapshot(ctx, r.tree, filepath.Join(r.work, "repository"))
-	if err != nil {
-		return err
-	}
-	base, err := try.Base(ctx, r.tree, r.base, snapshot)
-	if err != nil {
-		return fmt.Errorf("--base %s: %w", r.base, err)
-	}
-	entries, err := try.Entries(r.tree, snapshot.FS, r.lint.paths)
-	if r.firstOnly && len(entries) > 1 {
-		say(r.t.Err, "Using the first of %d clusters. For another one, add --path %s", len(entries), strings.Join(entries[1], " --path "))
-		entries = entries[:1]
-	}
-	for _, paths := range entries {
-		if err := r.lintCluster(ctx, snapshot, base, paths); err != nil {
-			return err
-		}
-	}
-	return err
-}
-
-func (r *trial) lintCluster(ctx context.Context, snapshot, base *source.Snapshot, paths []string) error {
-	began := time.Now()
-	var before *lint.Report
-	options := r.options
-	if base != nil {
-		existing := slices.DeleteFunc(slices.Clone(paths), func(p string) bool { _, err := fs.Stat(base.FS, p); return err != nil })
-		if len(existing) > 0 {
-			old, _ := r.lint.check(ctx, base, existing, r.options) // if it cannot be read, all findings are new
-			if before = old.report; old.expanded != nil {
-				r.trusted = append(r.trusted, old.expanded.Screened...)
-			}
-		}
-		options.Screen = &gitops.Screen{Trusted: append([]string{}, r.trusted...)}
-	}
-	now, err := r.lint.check(ctx, snapshot, paths, options)
-	if err := cmp.Or(err, now.unreadable); err != nil {
-		return err
-	}
-	c := try.Linted(paths, now.report, before, append(now.gaps, try.Missing(r.tree, len(r.lint.paths) > 0, paths, now.report)...)...)
-	r.clusters = append(r.clusters, c)
-	mark := "✗"
-	if c.Verdict != try.No {
-		mark, r.drills[c] = "✔", try.Request{Paths: paths, Objects: now.objects}
-	}
-	say(r.t.Err, "%s %-10s %7s  %s", mark, "Lint", text.Seconds(time.Since(began)), redact.Printable(text.Line(c.Name(), 2000)))
-	warn(r.t, now.warnings, nil)
-	return nil
+	return badInput(r.trial.Lint(ctx))
 }
 
 // finish writes the reports, prints the verdicts and returns the exit code.
-func (r *trial) finish() error {
+func (r *tryCall) finish() error {
 	if err := r.writeReports(); err != nil {
 		say(r.t.Err, "the reports could not be written: %v", err)
 	}
@@ -265,21 +204,21 @@ func (r *trial) finish() error {
 	if r.output != "github" { // that format has commands of its own, and escapes their text
 		out = inert{out}
 	}
-	if err := tryOutputs[r.output](out, r.clusters); err != nil {
+	if err := tryOutputs[r.output](out, r.trial.Clusters); err != nil {
 		return err
 	}
 	switch {
-	case slices.ContainsFunc(r.clusters, (*try.Cluster).Failed):
+	case slices.ContainsFunc(r.trial.Clusters, (*try.Cluster).Failed):
 		r.adviseOnSecrets()
 		return &exitError{code: exitFailed}
-	case slices.ContainsFunc(r.clusters, (*try.Cluster).Incomplete):
+	case slices.ContainsFunc(r.trial.Clusters, (*try.Cluster).Incomplete):
 		return &exitError{code: exitUnknown}
 	}
 	return nil
 }
 
-func (r *trial) adviseOnSecrets() {
-	if slices.ContainsFunc(try.Findings(r.clusters).Findings, aboutSecrets) {
+func (r *tryCall) adviseOnSecrets() {
+	if slices.ContainsFunc(try.Findings(r.trial.Clusters).Findings, aboutSecrets) {
 		say(r.t.Err, "\nIf you create a Secret outside Git, add --bootstrap-secret NAMESPACE/NAME or --bootstrap-file FILE.")
 	}
 }
@@ -288,11 +227,11 @@ func aboutSecrets(f lint.Finding) bool {
 	return slices.Contains([]string{"missing-secret", "sops-key", "sealed-secrets-key"}, f.Rule)
 }
 
-func (r *trial) writeReports() error {
+func (r *tryCall) writeReports() error {
 	if r.reportDir == "" {
 		return nil
 	}
-	files, err := ci.Files(r.clusters, release.Version())
+	files, err := ci.Files(r.trial.Clusters, release.Version())
 	err = cmp.Or(err, os.MkdirAll(r.reportDir, 0o700))
 	for name, content := range files {
 		err = cmp.Or(err, writeWhole(filepath.Join(r.reportDir, name), content))

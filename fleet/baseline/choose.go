@@ -1,5 +1,5 @@
 // Package baseline finds the paths that many plans share, and tells how a cluster deviates from the
-// objects in them. Its functions are pure.
+// objects in them. Only survey.go reads clusters and repositories.
 package baseline
 
 import (

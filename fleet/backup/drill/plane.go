@@ -1,4 +1,4 @@
-// Package drill runs the temporary cluster into which a backup is restored to test it.
+// Package drill tests a backup by restoring it into a temporary cluster.
 package drill
 
 import (

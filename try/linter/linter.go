@@ -1,0 +1,166 @@
+// Package linter renders a repository as far as that is possible, and applies the rules of lint to it.
+// refloat lint and refloat try share it.
+package linter
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/imagemirror"
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/manifests/lint"
+	"github.com/refloat-dev/refloat/manifests/render"
+	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery/engine"
+)
+
+// Linter has what the rules need to know besides the repository.
+type Linter struct {
+	// Release and Running are the Kubernetes versions of the new and of the running cluster. Both are optional.
+	Release, Running string
+	// Now is the time of the rebuild to check.
+	Now time.Time
+	// ImageMirrors are those of the nodes.
+	ImageMirrors []imagemirror.Mirror
+	// Mirrors are those of the plan, if there is one.
+	Mirrors []v1alpha1.Mirror
+	// Cluster has the Cluster API manifests of the plan; nil if there is none, or if they have ClusterFaults.
+	Cluster       *capi.Manifests
+	ClusterFaults []lint.Fault
+}
+
+// Result is the result of a check.
+type Result struct {
+	Objects []manifests.Object
+	// Expanded is nil if errors stopped the rendering.
+	Expanded *gitops.Result
+	Report   *lint.Report
+	Warnings []string
+	// Gaps describe the unchecked parts that no finding of the rule not-checked names.
+	Gaps []string
+	// Unreadable is an error among the findings that is a limit of Refloat, such as a remote base.
+	// It fails a run, but does not show that the repository is broken.
+	Unreadable error
+}
+
+// Check renders the paths and applies the rules.
+func (l Linter) Check(ctx context.Context, snapshot *source.Snapshot, paths []string, options gitops.Options) (Result, error) {
+	var out Result
+	in, err := out.input(ctx, snapshot, paths, options)
+	if err != nil {
+		return Result{}, err
+	}
+	in.BootstrapSecrets, in.KnownKinds = gitops.IDs(options.BootstrapSecrets), options.KnownKinds
+	if out.Expanded != nil && out.Expanded.Detected != nil {
+		in.KnownKinds = out.Expanded.Detected
+	}
+	in.Release, in.Running, in.Now = l.Release, l.Running, l.Now
+	if l.Cluster != nil {
+		in.Release = cmp.Or(in.Release, capi.KubernetesVersion(l.Cluster.Sources()))
+		in.Settings = engine.LintSettings(l.Cluster.Settings())
+	}
+	in.Sources = l.sources(snapshot, out.Expanded, options)
+	in.Faults = append(in.Faults, l.ClusterFaults...)
+	out.Objects = in.Objects
+	out.Report, err = lint.Run(in)
+	return out, err
+}
+
+// sources returns what lint needs to find sources that are gone. expanded may be nil.
+func (l Linter) sources(snapshot *source.Snapshot, expanded *gitops.Result, options gitops.Options) lint.Sources {
+	var objects []capi.Source
+	if l.Cluster != nil {
+		objects = l.Cluster.Sources()
+	}
+	out := engine.LintSources(options.Helm.Retired, l.Mirrors, objects, expanded)
+	out.Files, out.Today = snapshot.FS, time.Now()
+	for _, m := range options.Helm.Mirrors {
+		out.Mirrors = append(out.Mirrors, m.From)
+	}
+	for _, m := range l.ImageMirrors {
+		out.Mirrors = append(out.Mirrors, "oci://"+m.From)
+	}
+	return out
+}
+
+// unfinished is the gap for errors that stop a rendering. They can hide other errors.
+const unfinished = "errors kept some manifests from being checked"
+
+// input renders the manifests and records warnings and gaps. Errors in single files become findings.
+// Other errors are returned.
+func (r *Result) input(ctx context.Context, snapshot *source.Snapshot, paths []string, o gitops.Options) (lint.Input, error) {
+	rendered, err := gitops.Expand(ctx, snapshot, paths, o)
+	if err != nil {
+		faults := lint.FaultsOf(err)
+		if len(faults) == 0 {
+			return lint.Input{}, err
+		}
+		if errors.Is(err, render.ErrRemote) || errors.Is(err, render.ErrProgram) {
+			r.Unreadable = err
+		}
+		r.Warnings, r.Gaps = []string{"Fix these errors first; other checks were skipped."}, []string{unfinished}
+		if !slices.ContainsFunc(faults, func(f lint.Fault) bool { return f.Rule != string(manifests.NotChecked) }) {
+			r.Warnings, r.Gaps = []string{"Nothing was checked, because a remote base was not read."}, []string{"nothing was rendered"}
+		}
+		return lint.Input{Faults: faults}, nil
+	}
+	pitfalls, warnings := lint.Pitfalls(rendered.Warnings)
+	in := lint.Input{Objects: rendered.Objects, Units: rendered.Units, Faults: pitfalls, OpaqueSecrets: OpaqueSecrets(o.BootstrapSecrets), Private: rendered.Private}
+	in.Given = o.BootstrapSecrets
+	for _, s := range rendered.Skipped {
+		if s.Meant {
+			warnings = append(warnings, "skipped: "+s.Reason)
+		} else {
+			in.Unread = append(in.Unread, lint.Unread{Definition: s.Definition, Origin: s.Origin, Reason: s.Reason})
+		}
+	}
+	if closed := lint.Encrypted(rendered.Objects); closed != "" {
+		warnings = append(warnings, closed)
+	}
+	for _, fault := range rendered.Faults {
+		found := lint.FaultsOf(fault)
+		if in.Faults = append(in.Faults, found...); len(found) == 0 {
+			in.Faults = append(in.Faults, lint.Fault{Rule: string(manifests.NotChecked), Message: fault.Error()})
+		}
+	}
+	if rendered.Unfinished {
+		r.Gaps = append(r.Gaps, unfinished)
+	}
+	if gap := otherClusters(rendered, o); gap != "" {
+		r.Gaps = append(r.Gaps, gap)
+	}
+	if i := slices.IndexFunc(rendered.Faults, func(fault error) bool { return errors.Is(fault, render.ErrRemote) }); i >= 0 {
+		r.Unreadable = rendered.Faults[i]
+	}
+	r.Warnings, r.Expanded = warnings, rendered
+	return in, nil
+}
+
+// otherClusters returns the gap for Applications that deploy to other clusters. If the user named
+// this cluster and it has Applications, the others are left out on purpose.
+func otherClusters(rendered *gitops.Result, o gitops.Options) string {
+	const shown = 3
+	switch names := rendered.Elsewhere; {
+	case rendered.AllElsewhere:
+		return "no Application deploys to this cluster (name it with --argocd-cluster)"
+	case len(names) == 0 || len(o.ArgoCD.Clusters) > 0:
+		return ""
+	case len(names) > shown:
+		return fmt.Sprintf("the Applications for %d other clusters were not checked (choose a cluster with --argocd-cluster)", len(names))
+	default:
+		return "the Applications for " + strings.Join(names, ", ") + " were not checked (choose a cluster with --argocd-cluster)"
+	}
+}
+
+// OpaqueSecrets returns the bootstrap Secrets of which only the name is known.
+func OpaqueSecrets(secrets []gitops.BootstrapSecret) []manifests.ID {
+	return gitops.IDs(slices.DeleteFunc(slices.Clone(secrets), func(s gitops.BootstrapSecret) bool { return s.Data != nil }))
+}
