@@ -107,7 +107,7 @@ func TestExtendedFailoverElsewhere(t *testing.T) {
 	}
 	other := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: spare}, Spec: plan.Spec}
 	other.Spec.Cluster.Name = spare
-	other.Spec.Cluster.ManagementCluster = &v1alpha1.ManagementCluster{KubeConfig: v1alpha1.KubeConfigReference{SecretRef: v1alpha1.SecretKeyReference{Name: "far"}}}
+	other.Spec.Cluster.ManagementCluster = &v1alpha1.ManagementCluster{KubeConfig: v1alpha1.KubeConfigReference{SecretRef: v1alpha1.LocalSecretReference{Name: "far"}}}
 	if err := c.Create(t.Context(), other); err != nil {
 		t.Fatal(err)
 	}

@@ -67,11 +67,7 @@ func failoverDeadline(run *v1alpha1.RecoveryRun, phase v1alpha1.Phase, from time
 		if last := lastStep(f); !last.IsZero() {
 			return last.Add(Paused(run, phase) + hookSlack + hooksTimeout(RollbackCalls(f)))
 		}
-		limit := LongestLimit // Manual: a user has this long to decide
-		if after := f.Policy.Commit.After; after != nil && f.Policy.Commit.Policy != v1alpha1.CommitManual {
-			limit = orDefault(after.Duration, LongestLimit)
-		}
-		return from.Add(limit + hookSlack + hooksTimeout(RollbackCalls(f)))
+		return from.Add(LongestLimit + hookSlack + hooksTimeout(RollbackCalls(f))) // a user has this long to decide
 	}
 	return time.Time{}
 }

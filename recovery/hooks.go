@@ -56,15 +56,13 @@ func SwitchCalls(f *v1alpha1.FailoverRecord) []Call {
 // RollbackCalls first release the old cluster, then send users back in reverse order.
 func RollbackCalls(f *v1alpha1.FailoverRecord) []Call {
 	var calls []Call
-	if release := f.Policy.Fence.Release; release != nil && FenceHook(f) != nil {
-		calls = append(calls, Call{Name: "release", Kind: "Release", Hook: *release})
+	if fence, release := FenceHook(f), f.Policy.Fence.ReleaseURL; fence != nil && release != "" {
+		calls = append(calls, Call{Name: "release", Kind: "Release", Hook: v1alpha1.Hook{URL: release, SecretRef: fence.SecretRef, Timeout: fence.Timeout}})
 	}
 	for _, s := range slices.Backward(f.Policy.Switch) {
-		if s.Apply != nil {
-			calls = append(calls, Call{Name: "rollback-" + s.Name, Kind: "Rollback", Hook: v1alpha1.Hook{Timeout: s.Timeout}, Apply: directory(s, f.From)})
-		}
-		if s.Rollback != nil {
-			calls = append(calls, Call{Name: "rollback-" + s.Name, Kind: "Rollback", Hook: *s.Rollback})
+		if s.Apply != nil || s.RollbackURL != "" {
+			hook := v1alpha1.Hook{URL: s.RollbackURL, SecretRef: s.SecretRef, Timeout: s.Timeout}
+			calls = append(calls, Call{Name: "rollback-" + s.Name, Kind: "Rollback", Hook: hook, Apply: directory(s, f.From)})
 		}
 	}
 	return calls

@@ -7,10 +7,6 @@ import (
 
 // PlanFailover sets how the cluster of another plan replaces this one. It applies to failovers and
 // failbacks.
-//
-// +kubebuilder:validation:XValidation:rule="!has(self.commit) || !has(self.commit.policy) || self.commit.policy != 'RollBackAfter' || has(self.fence) && has(self.fence.method) && self.fence.method == 'Hook'",message="commit.policy RollBackAfter requires fence.method Hook, because a deleted cluster cannot become active again"
-// +kubebuilder:validation:XValidation:rule="!has(self.commit) || !has(self.commit.policy) || self.commit.policy != 'RollBackAfter' || has(self.fence) && has(self.fence.release)",message="commit.policy RollBackAfter requires fence.release, which undoes the fence hook"
-// +kubebuilder:validation:XValidation:rule="!has(self.commit) || !has(self.commit.policy) || self.commit.policy != 'RollBackAfter' || !has(self.switch) || self.switch.all(s, has(s.apply) || has(s.rollback))",message="commit.policy RollBackAfter requires a rollback for each switch hook with a url"
 type PlanFailover struct {
 	// Fence sets how Refloat stops the active cluster before another one takes over.
 	//
@@ -32,10 +28,12 @@ type PlanFailover struct {
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=16
 	Switch []SwitchHook `json:"switch,omitempty"`
-	// Commit sets when a failover becomes permanent.
+	// Commit sets when a failover becomes permanent: Immediately, or Manual (wait up to a week for
+	// refloat failover commit or refloat failover rollback).
 	//
 	// +optional
-	Commit CommitRule `json:"commit,omitzero"`
+	// +kubebuilder:default=Immediately
+	Commit CommitWhen `json:"commit,omitempty"`
 }
 
 // CreateTime sets when the new cluster of a failover is created.
@@ -70,6 +68,7 @@ const (
 // FencePolicy sets how the active cluster is stopped.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.method) || self.method == 'Delete' || has(self.hook)",message="this method requires a hook"
+// +kubebuilder:validation:XValidation:rule="!has(self.hook) || !has(self.hook.secretRef) || !has(self.releaseURL) || self.releaseURL.startsWith('https://')",message="a hook with a secretRef requires an https releaseURL, which protects the token"
 type FencePolicy struct {
 	// Method is Delete (delete the Cluster), Hook (call hook and keep the Cluster) or
 	// DeleteAfterHook (call hook, then delete the Cluster). Only Hook allows a rollback.
@@ -82,10 +81,13 @@ type FencePolicy struct {
 	//
 	// +optional
 	Hook *Hook `json:"hook,omitempty"`
-	// Release reverts the effect of hook when a failover is rolled back.
+	// ReleaseURL reverts the effect of hook when a failover is rolled back. It is called with the
+	// Secret and the timeout of hook.
 	//
 	// +optional
-	Release *Hook `json:"release,omitempty"`
+	// +kubebuilder:validation:MaxLength=2048
+	// +kubebuilder:validation:Pattern=`^https?://[^\s@/?#\\]+([/?#][^\s]*)?$`
+	ReleaseURL string `json:"releaseURL,omitempty"`
 	// Timeout of the whole fence. Then the run waits until a user approves it without the fence or
 	// cancels it. The default is the time that the hook, the drain and the deletion may take.
 	//
@@ -122,8 +124,9 @@ type Hook struct {
 // SwitchHook sends users to the new cluster. It calls a URL or applies a directory.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.secretRef) || !has(self.url) || self.url.startsWith('https://')",message="a hook with a secretRef requires an https URL, which protects the token"
+// +kubebuilder:validation:XValidation:rule="!has(self.secretRef) || !has(self.rollbackURL) || self.rollbackURL.startsWith('https://')",message="a hook with a secretRef requires an https rollbackURL, which protects the token"
 // +kubebuilder:validation:XValidation:rule="has(self.url) != has(self.apply)",message="set either url or apply"
-// +kubebuilder:validation:XValidation:rule="!has(self.apply) || !has(self.secretRef) && !has(self.rollback)",message="remove secretRef and rollback; apply does not use them. To roll back, Refloat applies the directory again for the old cluster"
+// +kubebuilder:validation:XValidation:rule="!has(self.apply) || !has(self.secretRef) && !has(self.rollbackURL)",message="remove secretRef and rollbackURL; apply does not use them. To roll back, Refloat applies the directory again for the old cluster"
 type SwitchHook struct {
 	// Name of the hook, for status and reports.
 	//
@@ -152,10 +155,13 @@ type SwitchHook struct {
 	//
 	// +optional
 	Apply *SwitchDirectory `json:"apply,omitempty"`
-	// Rollback is the endpoint to call when the failover is rolled back.
+	// RollbackURL is the endpoint to call when the failover is rolled back, with the same Secret
+	// and timeout.
 	//
 	// +optional
-	Rollback *Hook `json:"rollback,omitempty"`
+	// +kubebuilder:validation:MaxLength=2048
+	// +kubebuilder:validation:Pattern=`^https?://[^\s@/?#\\]+([/?#][^\s]*)?$`
+	RollbackURL string `json:"rollbackURL,omitempty"`
 }
 
 // SwitchDirectory is a directory with manifests to apply to the management cluster, such as
@@ -172,7 +178,7 @@ type SwitchDirectory struct {
 
 // CommitWhen sets when a failover becomes permanent.
 //
-// +kubebuilder:validation:Enum=Immediately;Manual;CommitAfter;RollBackAfter
+// +kubebuilder:validation:Enum=Immediately;Manual
 type CommitWhen string
 
 const (
@@ -180,29 +186,7 @@ const (
 	CommitImmediately CommitWhen = "Immediately"
 	// CommitManual waits for a user.
 	CommitManual CommitWhen = "Manual"
-	// CommitAfter commits after a time, unless a user decides earlier.
-	CommitAfter CommitWhen = "CommitAfter"
-	// CommitRollBackAfter rolls back after a time, unless a user commits earlier.
-	CommitRollBackAfter CommitWhen = "RollBackAfter"
 )
-
-// CommitRule sets when a failover becomes permanent.
-//
-// +kubebuilder:validation:XValidation:rule="!has(self.policy) || !(self.policy in ['CommitAfter', 'RollBackAfter']) || has(self.after)",message="this policy requires after"
-type CommitRule struct {
-	// Policy is Immediately, Manual (wait up to a week for refloat failover commit or refloat failover rollback),
-	// CommitAfter (commit after the time in after) or RollBackAfter (roll back after that time,
-	// unless a user commits).
-	//
-	// +optional
-	// +kubebuilder:default=Immediately
-	Policy CommitWhen `json:"policy,omitempty"`
-	// After is the time from the end of the switch until CommitAfter or RollBackAfter acts.
-	//
-	// +optional
-	// +kubebuilder:validation:XValidation:rule="duration(self) > duration('0s') && duration(self) <= duration('168h')",message="must be longer than 0s and at most 168h"
-	After *metav1.Duration `json:"after,omitempty"`
-}
 
 // FailoverMode sets how a failover treats the active cluster.
 //
@@ -310,8 +294,8 @@ type FailoverRecord struct {
 	//
 	// +optional
 	SwitchedAt *metav1.MicroTime `json:"switchedAt,omitempty"`
-	// DecidedAt is when the run started to commit or roll back, after a user's decision or a
-	// timeout. The time limit of the phase counts from then.
+	// DecidedAt is when the run started to commit or roll back, after a user's decision.
+	// The time limit of the phase counts from then.
 	//
 	// +optional
 	DecidedAt *metav1.MicroTime `json:"decidedAt,omitempty"`

@@ -36,12 +36,6 @@ type GitSource struct {
 	//
 	// +optional
 	SecretRef *LocalSecretReference `json:"secretRef,omitempty"`
-	// ProxySecretRef names a Secret in the namespace of the plan with the address of an http, https
-	// or socks5 proxy, and optionally its username and password. The proxy is used for https and
-	// http.
-	//
-	// +optional
-	ProxySecretRef *LocalSecretReference `json:"proxySecretRef,omitempty"`
 	// Verify requires signed commits or tags.
 	//
 	// +optional

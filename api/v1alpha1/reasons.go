@@ -114,7 +114,6 @@ const (
 	ReasonOwnerBusy        = "OwnerBusy"
 	ReasonPlanChanged      = "PlanChanged"
 	ReasonPlanNotFound     = "PlanNotFound"
-	ReasonProxyInvalid     = "ProxyInvalid"
 	// ReasonPutOff means that a blackout or snooze started before the run did.
 	ReasonPutOff                = "PutOff"
 	ReasonRenderChanged         = "RenderChanged"

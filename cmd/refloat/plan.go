@@ -152,7 +152,7 @@ func (o *planOptions) open(ctx context.Context, a *access, args []string) (*sour
 
 // secretOf returns the name of the first Secret that a source needs; empty if it needs none.
 func secretOf(src v1alpha1.GitSource) string {
-	refs := []*v1alpha1.LocalSecretReference{src.SecretRef, src.ProxySecretRef}
+	refs := []*v1alpha1.LocalSecretReference{src.SecretRef}
 	for _, m := range src.Mirrors {
 		refs = append(refs, m.SecretRef)
 	}

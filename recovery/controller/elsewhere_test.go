@@ -35,7 +35,7 @@ func (w *world) abroad() {
 // madeElsewhere puts the cluster of a plan there.
 func madeElsewhere(p *v1alpha1.RecoveryPlan) {
 	p.Spec.Cluster.ManagementCluster = &v1alpha1.ManagementCluster{
-		KubeConfig: v1alpha1.KubeConfigReference{SecretRef: v1alpha1.SecretKeyReference{Name: "far"}},
+		KubeConfig: v1alpha1.KubeConfigReference{SecretRef: v1alpha1.LocalSecretReference{Name: "far"}},
 	}
 }
 

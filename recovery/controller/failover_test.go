@@ -36,7 +36,7 @@ func (w *world) other() {
 // switches adds two switch hooks to a plan.
 func switches(p *v1alpha1.RecoveryPlan) {
 	p.Spec.Failover = &v1alpha1.PlanFailover{Switch: []v1alpha1.SwitchHook{
-		{Name: "dns", URL: "https://dns.example.com", Rollback: &v1alpha1.Hook{URL: "https://dns.example.com/back"}},
+		{Name: "dns", URL: "https://dns.example.com", RollbackURL: "https://dns.example.com/back"},
 		{Name: "pager", URL: "https://pager.example.com"},
 	}}
 }
@@ -45,7 +45,7 @@ func switches(p *v1alpha1.RecoveryPlan) {
 func byHook(p *v1alpha1.RecoveryPlan) {
 	switches(p)
 	p.Spec.Failover.Fence = v1alpha1.FencePolicy{
-		Method: v1alpha1.FenceHook, Hook: &v1alpha1.Hook{URL: "https://power.example.com/off"}, Release: &v1alpha1.Hook{URL: "https://power.example.com/on"},
+		Method: v1alpha1.FenceHook, Hook: &v1alpha1.Hook{URL: "https://power.example.com/off"}, ReleaseURL: "https://power.example.com/on",
 	}
 }
 
@@ -340,6 +340,7 @@ func TestKillFailover(t *testing.T) {
 		plan      func(*v1alpha1.RecoveryPlan)
 		operation v1alpha1.Operation
 		before    v1alpha1.Operation // requested first, undisturbed
+		decision  v1alpha1.CommitDecision
 		standby   bool
 		result    string
 		serves    string
@@ -350,9 +351,9 @@ func TestKillFailover(t *testing.T) {
 		"to a standby": {plan: byHook, standby: true, operation: v1alpha1.OperationFailover, result: "Succeeded", serves: "other", epoch: 1, calls: 3},
 		"and rolled back": {plan: func(p *v1alpha1.RecoveryPlan) {
 			byHook(p)
-			p.Spec.Failover.Commit = v1alpha1.CommitRule{Policy: v1alpha1.CommitRollBackAfter, After: &metav1.Duration{Duration: 5 * time.Second}}
-		}, standby: true, operation: v1alpha1.OperationFailover, result: "Failed", serves: "plan", epoch: 2, calls: 5},
-		"by a directory": {plan: func(p *v1alpha1.RecoveryPlan) { byDirectory(p); p.Spec.Failover.Commit = v1alpha1.CommitRule{} },
+			p.Spec.Failover.Commit = v1alpha1.CommitManual
+		}, decision: v1alpha1.DecideRollBack, standby: true, operation: v1alpha1.OperationFailover, result: "Failed", serves: "plan", epoch: 2, calls: 5},
+		"by a directory": {plan: func(p *v1alpha1.RecoveryPlan) { byDirectory(p); p.Spec.Failover.Commit = v1alpha1.CommitImmediately },
 			standby: true, operation: v1alpha1.OperationFailover, result: "Succeeded", serves: "other", epoch: 1, calls: 1},
 		"by both": {plan: func(p *v1alpha1.RecoveryPlan) {
 			byHook(p)
@@ -376,6 +377,9 @@ func TestKillFailover(t *testing.T) {
 				}
 				w.writes = 0
 				w.requestRun("run", test.operation)
+				if test.decision != "" {
+					w.revise("run", func(s *v1alpha1.RecoveryRunSpec) { s.Commit = test.decision })
+				}
 				return w
 			}
 			killing{begin: begin, right: func(t *testing.T, w *world, run *v1alpha1.RecoveryRun) {

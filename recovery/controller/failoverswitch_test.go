@@ -4,10 +4,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -57,25 +55,18 @@ func TestSwitchFails(t *testing.T) {
 	}
 }
 
-// TestCommitPolicies checks the decisions of users and those by time.
-func TestCommitPolicies(t *testing.T) {
-	hour := &metav1.Duration{Duration: time.Hour}
+// TestManualCommit checks the decisions of users.
+func TestManualCommit(t *testing.T) {
 	for name, test := range map[string]struct {
-		rule   v1alpha1.CommitRule
 		decide v1alpha1.CommitDecision
-		wait   time.Duration
 		back   bool
 	}{
-		"a user commits":                    {rule: v1alpha1.CommitRule{Policy: v1alpha1.CommitManual}, decide: v1alpha1.DecideCommit},
-		"a user rolls back":                 {rule: v1alpha1.CommitRule{Policy: v1alpha1.CommitManual}, decide: v1alpha1.DecideRollBack, back: true},
-		"time commits":                      {rule: v1alpha1.CommitRule{Policy: v1alpha1.CommitAfter, After: hour}, wait: time.Hour},
-		"a user rolls back before the time": {rule: v1alpha1.CommitRule{Policy: v1alpha1.CommitAfter, After: hour}, decide: v1alpha1.DecideRollBack, back: true},
-		"time rolls back":                   {rule: v1alpha1.CommitRule{Policy: v1alpha1.CommitRollBackAfter, After: hour}, wait: time.Hour, back: true},
-		"a user commits before the time":    {rule: v1alpha1.CommitRule{Policy: v1alpha1.CommitRollBackAfter, After: hour}, decide: v1alpha1.DecideCommit},
+		"a user commits":    {decide: v1alpha1.DecideCommit},
+		"a user rolls back": {decide: v1alpha1.DecideRollBack, back: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
-			w.plan(func(p *v1alpha1.RecoveryPlan) { byHook(p); p.Spec.Failover.Commit = test.rule })
+			w.plan(func(p *v1alpha1.RecoveryPlan) { byHook(p); p.Spec.Failover.Commit = v1alpha1.CommitManual })
 			w.other()
 			w.existing(earlier)
 			w.requestRun("over", v1alpha1.OperationFailover)
@@ -88,10 +79,7 @@ func TestCommitPolicies(t *testing.T) {
 			if s := w.active(); s.Plan != "plan" || s.Pending != "other" {
 				t.Fatalf("%+v serves before the decision", s)
 			}
-			if test.decide != "" {
-				w.revise("over", func(s *v1alpha1.RecoveryRunSpec) { s.Commit = test.decide })
-			}
-			w.clock.Step(test.wait)
+			w.revise("over", func(s *v1alpha1.RecoveryRunSpec) { s.Commit = test.decide })
 			if !test.back {
 				w.succeeds("over")
 				if !w.serves("other", 1) || len(w.calls()) != 3 {
@@ -116,7 +104,7 @@ func TestCommittedRecordIsNotRolledBack(t *testing.T) {
 	w := newWorld(t)
 	w.plan(func(p *v1alpha1.RecoveryPlan) {
 		byHook(p)
-		p.Spec.Failover.Commit = v1alpha1.CommitRule{Policy: v1alpha1.CommitManual}
+		p.Spec.Failover.Commit = v1alpha1.CommitManual
 	})
 	w.other()
 	w.existing(earlier)
@@ -144,7 +132,7 @@ func TestCommittedRecordIsNotRolledBack(t *testing.T) {
 func TestRollBackToDeletedCluster(t *testing.T) {
 	w := newWorld(t)
 	w.plan(func(p *v1alpha1.RecoveryPlan) {
-		p.Spec.Failover = &v1alpha1.PlanFailover{Commit: v1alpha1.CommitRule{Policy: v1alpha1.CommitManual}}
+		p.Spec.Failover = &v1alpha1.PlanFailover{Commit: v1alpha1.CommitManual}
 	})
 	w.other()
 	w.existing(earlier)
@@ -163,7 +151,7 @@ func byDirectory(p *v1alpha1.RecoveryPlan) {
 	p.Spec.Failover = &v1alpha1.PlanFailover{
 		Fence:  v1alpha1.FencePolicy{Method: v1alpha1.FenceHook, Hook: &v1alpha1.Hook{URL: "https://power.example.com/off"}},
 		Switch: []v1alpha1.SwitchHook{{Name: "dns", Apply: &v1alpha1.SwitchDirectory{Path: "dns/${CLUSTER_NAME}"}}},
-		Commit: v1alpha1.CommitRule{Policy: v1alpha1.CommitManual},
+		Commit: v1alpha1.CommitManual,
 	}
 }
 

@@ -22,7 +22,7 @@ var (
 	// brokenHub has no kubeconfig Secret.
 	brokenHub = v1alpha1.Hub{
 		Name: "argo", ArgoCD: &v1alpha1.HubSecret{Namespace: "argocd", SecretName: "dev"}, Timeout: hookHub.Timeout,
-		KubeConfig: &v1alpha1.KubeConfigReference{SecretRef: v1alpha1.SecretKeyReference{Name: "missing"}},
+		KubeConfig: &v1alpha1.KubeConfigReference{SecretRef: v1alpha1.LocalSecretReference{Name: "missing"}},
 	}
 )
 

@@ -155,7 +155,7 @@ func takingOver(phase v1alpha1.Phase, changes ...func(*recovery.Observation)) re
 	primary := plan("a", "dev")
 	primary.Spec.Failover = &v1alpha1.PlanFailover{
 		Fence:  v1alpha1.FencePolicy{Method: v1alpha1.FenceDeleteAfterHook, Hook: &v1alpha1.Hook{URL: "https://off"}, Timeout: metav1.Duration{Duration: 10 * time.Minute}},
-		Switch: []v1alpha1.SwitchHook{{Name: "dns"}, {Name: "lb", Rollback: &v1alpha1.Hook{}}},
+		Switch: []v1alpha1.SwitchHook{{Name: "dns"}, {Name: "lb", RollbackURL: "https://back"}},
 	}
 	recovery.RecordStart(run, primary, t0)
 	failover.RecordSides(run, primary, recovery.Sides{From: primary, To: plan("b", "spare")}, nil)
@@ -236,14 +236,11 @@ func TestDecideFailover(t *testing.T) {
 		o.Budgets = []recovery.Budget{{Budget: &v1alpha1.TeardownBudget{ObjectMeta: metav1.ObjectMeta{Name: "b"}}, Full: "1 of 1 is taken"}}
 	}
 	patient := record(func(f *v1alpha1.FailoverRecord) { f.Policy.Fence.Timeout.Duration = time.Hour })
-	manual := record(func(f *v1alpha1.FailoverRecord) { f.Policy.Commit.Policy = v1alpha1.CommitManual })
+	manual := record(func(f *v1alpha1.FailoverRecord) { f.Policy.Commit = v1alpha1.CommitManual })
 	byHook := record(func(f *v1alpha1.FailoverRecord) { f.Policy.Fence.Method = v1alpha1.FenceHook })
 	back := func(o *recovery.Observation) { o.Run.Spec.Commit = v1alpha1.DecideRollBack }
 	oldThere := func(o *recovery.Observation) { o.Old = alive("old") }
 	commit := func(o *recovery.Observation) { o.Run.Spec.Commit = v1alpha1.DecideCommit }
-	rollBackAfter := record(func(f *v1alpha1.FailoverRecord) {
-		f.Policy.Commit = v1alpha1.CommitRule{Policy: v1alpha1.CommitRollBackAfter, After: &metav1.Duration{Duration: time.Hour}}
-	})
 	decidedAt := func(d time.Duration) func(*recovery.Observation) {
 		return record(func(f *v1alpha1.FailoverRecord) { f.DecidedAt = recovery.Micro(t0.Add(d)) })
 	}
@@ -307,12 +304,12 @@ func TestDecideFailover(t *testing.T) {
 		"a loss is listed again before the epoch":        {takingOver(v1alpha1.PhaseFence, graceful, patient, at(20*time.Minute)), recovery.PreviewLoss, ""},
 		"cancelled after the epoch":                      {takingOver(v1alpha1.PhaseFence, epoch, func(o *recovery.Observation) { o.Run.Spec.Cancel = &v1alpha1.Cancellation{Reason: "no"} }), recovery.Fail, "undo it (refloat failover back a)"},
 		"another cluster of the name":                    {takingOver(v1alpha1.PhaseFence, epoch, answered("fence"), func(o *recovery.Observation) { o.Cluster = alive("third") }), recovery.Fail, "third"},
-		"the rollback is due long ago":                   {takingOver(v1alpha1.PhaseCommit, byHook, rollBackAfter, oldThere, at(9*24*time.Hour)), recovery.RecordDecided, ""},
-		"the late rollback begins":                       {takingOver(v1alpha1.PhaseCommit, byHook, rollBackAfter, oldThere, at(9*24*time.Hour), decidedAt(9*24*time.Hour)), recovery.RecordCall, ""},
-		"the late rollback continues":                    {takingOver(v1alpha1.PhaseCommit, byHook, rollBackAfter, oldThere, at(10*24*time.Hour), decidedAt(9*24*time.Hour), sent("rollback-lb")), recovery.CallHook, ""},
-		"the late hook is waited for":                    {takingOver(v1alpha1.PhaseCommit, byHook, rollBackAfter, oldThere, at(10*24*time.Hour), decidedAt(9*24*time.Hour), sent("rollback-lb"), calling), recovery.Wait, "hook rollback-lb"},
-		"the late rollback ends":                         {takingOver(v1alpha1.PhaseCommit, byHook, rollBackAfter, oldThere, at(10*24*time.Hour), decidedAt(9*24*time.Hour), answered("rollback-lb")), recovery.GiveBack, ""},
-		"a late rollback that fails": {takingOver(v1alpha1.PhaseCommit, byHook, rollBackAfter, oldThere, at(10*24*time.Hour), decidedAt(9*24*time.Hour), sent("rollback-lb"), func(o *recovery.Observation) {
+		"a rollback of long ago":                         {takingOver(v1alpha1.PhaseCommit, byHook, manual, back, oldThere, at(9*24*time.Hour)), recovery.RecordDecided, ""},
+		"the late rollback begins":                       {takingOver(v1alpha1.PhaseCommit, byHook, manual, back, oldThere, at(9*24*time.Hour), decidedAt(9*24*time.Hour)), recovery.RecordCall, ""},
+		"the late rollback continues":                    {takingOver(v1alpha1.PhaseCommit, byHook, manual, back, oldThere, at(10*24*time.Hour), decidedAt(9*24*time.Hour), sent("rollback-lb")), recovery.CallHook, ""},
+		"the late hook is waited for":                    {takingOver(v1alpha1.PhaseCommit, byHook, manual, back, oldThere, at(10*24*time.Hour), decidedAt(9*24*time.Hour), sent("rollback-lb"), calling), recovery.Wait, "hook rollback-lb"},
+		"the late rollback ends":                         {takingOver(v1alpha1.PhaseCommit, byHook, manual, back, oldThere, at(10*24*time.Hour), decidedAt(9*24*time.Hour), answered("rollback-lb")), recovery.GiveBack, ""},
+		"a late rollback that fails": {takingOver(v1alpha1.PhaseCommit, byHook, manual, back, oldThere, at(10*24*time.Hour), decidedAt(9*24*time.Hour), sent("rollback-lb"), func(o *recovery.Observation) {
 			o.Work = recovery.Work{State: recovery.WorkBackoff, RetryAt: o.Now}
 		}), recovery.Fail, "did not end"},
 		"a rollback requested late": {takingOver(v1alpha1.PhaseCommit, byHook, manual, back, oldThere, at(9*24*time.Hour)), recovery.RecordDecided, ""},

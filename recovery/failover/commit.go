@@ -13,34 +13,21 @@ import (
 // Commit makes the new cluster the active one, or rolls back.
 func Commit(o recovery.Observation) recovery.Decision {
 	f, request := o.Run.Status.Failover, o.Run.Spec.Commit
-	rule, from := f.Policy.Commit, recovery.Current(o.Run).StartedAt.Add(recovery.Paused(o.Run, v1alpha1.PhaseCommit))
-	var due time.Time
-	if rule.After != nil {
-		due = from.Add(rule.After.Duration)
-	}
-	over := !due.IsZero() && !o.Now.Before(due)
-	wait := recovery.Decision{Action: recovery.Wait, Until: due, Waiting: "a decision: refloat failover commit " + o.Run.Name}
+	wait := recovery.Decision{Action: recovery.Wait, Waiting: "a decision: refloat failover commit " + o.Run.Name}
 	if !recovery.DeletesOld(f) {
 		wait.Waiting += ", or refloat failover rollback " + o.Run.Name
-	}
-	if !due.IsZero() && !over {
-		wait.Again = max(due.Sub(o.Now), time.Second)
 	}
 	switch {
 	case o.Sides.Fault != nil:
 		return recovery.Failed(o, o.Sides.Fault) // the active cluster is unknown
 	case committed(o), f.FromIdle: // the old cluster was never active, so there is nothing to choose
 		return recovery.Decision{Action: recovery.CommitActive}
-	case rollingBack(f), request == v1alpha1.DecideRollBack, request == "" && over && rule.Policy == v1alpha1.CommitRollBackAfter:
+	case rollingBack(f), request == v1alpha1.DecideRollBack:
 		return decided(f, rollBack(o, wait))
-	case rule.Policy == "", rule.Policy == v1alpha1.CommitImmediately:
+	case f.Policy.Commit == "", f.Policy.Commit == v1alpha1.CommitImmediately:
 		return recovery.Decision{Action: recovery.CommitActive}
-	case request == v1alpha1.DecideCommit, rule.Policy == v1alpha1.CommitAfter && over:
+	case request == v1alpha1.DecideCommit:
 		return decided(f, recovery.Decision{Action: recovery.CommitActive})
-	case rule.Policy == v1alpha1.CommitAfter:
-		wait.Waiting = "the automatic commit, or " + wait.Waiting
-	case rule.Policy == v1alpha1.CommitRollBackAfter:
-		wait.Waiting = "the automatic rollback, or " + wait.Waiting
 	}
 	return wait
 }

@@ -65,7 +65,7 @@ spec: {group: ` + group + `, scope: Namespaced, names: {kind: ` + kind + `, plur
 func request(t *testing.T, hub v1alpha1.Hub) Request {
 	kubeconfig, err := testenv.Kubeconfig(plane.Config)
 	must(t, err)
-	hub.KubeConfig = &v1alpha1.KubeConfigReference{SecretRef: v1alpha1.SecretKeyReference{Name: "hub"}}
+	hub.KubeConfig = &v1alpha1.KubeConfigReference{SecretRef: v1alpha1.LocalSecretReference{Name: "hub"}}
 	return Request{
 		HubTask: recovery.HubTask{Hub: hub}, Kubeconfig: kubeconfig, Plan: "fleet/dev", Cluster: "dev", UID: "first",
 		Guard:    func(context.Context) error { return nil },

@@ -167,20 +167,12 @@ spec:
                           cluster.
                         properties:
                           secretRef:
-                            description: SecretRef names a Secret in the namespace
-                              of the plan.
+                            description: |-
+                              SecretRef names a Secret in the namespace of the plan, with the kubeconfig in the key value, as
+                              in Cluster API. The kubeconfig must be self-contained: it includes the CA of the API server,
+                              and uses no exec plugin, no files and no proxy.
                             properties:
-                              key:
-                                description: |-
-                                  Key of the Secret with the kubeconfig. The default is value. The kubeconfig must be
-                                  self-contained: it includes the CA of the API server, and uses no exec plugin, no files and
-                                  no proxy.
-                                maxLength: 253
-                                minLength: 1
-                                pattern: ^[-._a-zA-Z0-9]+$
-                                type: string
                               name:
-                                description: Name of the Secret.
                                 maxLength: 253
                                 minLength: 1
                                 type: string
@@ -495,33 +487,14 @@ spec:
                   this one.
                 properties:
                   commit:
-                    description: Commit sets when a failover becomes permanent.
-                    properties:
-                      after:
-                        description: After is the time from the end of the switch
-                          until CommitAfter or RollBackAfter acts.
-                        type: string
-                        x-kubernetes-validations:
-                        - message: must be longer than 0s and at most 168h
-                          rule: duration(self) > duration('0s') && duration(self)
-                            <= duration('168h')
-                      policy:
-                        default: Immediately
-                        description: |-
-                          Policy is Immediately, Manual (wait up to a week for refloat failover commit or refloat failover rollback),
-                          CommitAfter (commit after the time in after) or RollBackAfter (roll back after that time,
-                          unless a user commits).
-                        enum:
-                        - Immediately
-                        - Manual
-                        - CommitAfter
-                        - RollBackAfter
-                        type: string
-                    type: object
-                    x-kubernetes-validations:
-                    - message: this policy requires after
-                      rule: '!has(self.policy) || !(self.policy in [''CommitAfter'',
-                        ''RollBackAfter'']) || has(self.after)'
+                    default: Immediately
+                    description: |-
+                      Commit sets when a failover becomes permanent: Immediately, or Manual (wait up to a week for
+                      refloat failover commit or refloat failover rollback).
+                    enum:
+                    - Immediately
+                    - Manual
+                    type: string
                   create:
                     default: AfterFence
                     description: |-
@@ -587,45 +560,13 @@ spec:
                         - Hook
                         - DeleteAfterHook
                         type: string
-                      release:
-                        description: Release reverts the effect of hook when a failover
-                          is rolled back.
-                        properties:
-                          secretRef:
-                            description: |-
-                              SecretRef names a Secret in the namespace of the plan. All entries are optional: key signs
-                              the body (header Refloat-Signature: t=<unix time>,v1=<HMAC-SHA256 of "<t>.<body>" in hex>),
-                              token is sent as bearer token, and ca.crt is the CA of the endpoint.
-                            properties:
-                              name:
-                                maxLength: 253
-                                minLength: 1
-                                type: string
-                            required:
-                            - name
-                            type: object
-                          timeout:
-                            description: Timeout of the request with all retries.
-                              The default is 30s.
-                            type: string
-                            x-kubernetes-validations:
-                            - message: must be longer than 0s and at most 1h
-                              rule: duration(self) > duration('0s') && duration(self)
-                                <= duration('1h')
-                          url:
-                            description: URL of the endpoint, without user and password.
-                              Put credentials into the Secret.
-                            maxLength: 2048
-                            minLength: 1
-                            pattern: ^https?://[^\s@/?#\\]+([/?#][^\s]*)?$
-                            type: string
-                        required:
-                        - url
-                        type: object
-                        x-kubernetes-validations:
-                        - message: a hook with a secretRef requires an https URL,
-                            which protects the token
-                          rule: '!has(self.secretRef) || self.url.startsWith(''https://'')'
+                      releaseURL:
+                        description: |-
+                          ReleaseURL reverts the effect of hook when a failover is rolled back. It is called with the
+                          Secret and the timeout of hook.
+                        maxLength: 2048
+                        pattern: ^https?://[^\s@/?#\\]+([/?#][^\s]*)?$
+                        type: string
                       timeout:
                         description: |-
                           Timeout of the whole fence. Then the run waits until a user approves it without the fence or
@@ -639,6 +580,10 @@ spec:
                     x-kubernetes-validations:
                     - message: this method requires a hook
                       rule: '!has(self.method) || self.method == ''Delete'' || has(self.hook)'
+                    - message: a hook with a secretRef requires an https releaseURL,
+                        which protects the token
+                      rule: '!has(self.hook) || !has(self.hook.secretRef) || !has(self.releaseURL)
+                        || self.releaseURL.startsWith(''https://'')'
                   switch:
                     description: |-
                       Switch lists hooks that send users to the new cluster, such as DNS or load balancer updates.
@@ -668,45 +613,13 @@ spec:
                           minLength: 1
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                           type: string
-                        rollback:
-                          description: Rollback is the endpoint to call when the failover
-                            is rolled back.
-                          properties:
-                            secretRef:
-                              description: |-
-                                SecretRef names a Secret in the namespace of the plan. All entries are optional: key signs
-                                the body (header Refloat-Signature: t=<unix time>,v1=<HMAC-SHA256 of "<t>.<body>" in hex>),
-                                token is sent as bearer token, and ca.crt is the CA of the endpoint.
-                              properties:
-                                name:
-                                  maxLength: 253
-                                  minLength: 1
-                                  type: string
-                              required:
-                              - name
-                              type: object
-                            timeout:
-                              description: Timeout of the request with all retries.
-                                The default is 30s.
-                              type: string
-                              x-kubernetes-validations:
-                              - message: must be longer than 0s and at most 1h
-                                rule: duration(self) > duration('0s') && duration(self)
-                                  <= duration('1h')
-                            url:
-                              description: URL of the endpoint, without user and password.
-                                Put credentials into the Secret.
-                              maxLength: 2048
-                              minLength: 1
-                              pattern: ^https?://[^\s@/?#\\]+([/?#][^\s]*)?$
-                              type: string
-                          required:
-                          - url
-                          type: object
-                          x-kubernetes-validations:
-                          - message: a hook with a secretRef requires an https URL,
-                              which protects the token
-                            rule: '!has(self.secretRef) || self.url.startsWith(''https://'')'
+                        rollbackURL:
+                          description: |-
+                            RollbackURL is the endpoint to call when the failover is rolled back, with the same Secret
+                            and timeout.
+                          maxLength: 2048
+                          pattern: ^https?://[^\s@/?#\\]+([/?#][^\s]*)?$
+                          type: string
                         secretRef:
                           description: |-
                             SecretRef names a Secret in the namespace of the plan with key, token and ca.crt, as for the
@@ -741,33 +654,21 @@ spec:
                       - message: a hook with a secretRef requires an https URL, which
                           protects the token
                         rule: '!has(self.secretRef) || !has(self.url) || self.url.startsWith(''https://'')'
+                      - message: a hook with a secretRef requires an https rollbackURL,
+                          which protects the token
+                        rule: '!has(self.secretRef) || !has(self.rollbackURL) || self.rollbackURL.startsWith(''https://'')'
                       - message: set either url or apply
                         rule: has(self.url) != has(self.apply)
-                      - message: remove secretRef and rollback; apply does not use
-                          them. To roll back, Refloat applies the directory again
+                      - message: remove secretRef and rollbackURL; apply does not
+                          use them. To roll back, Refloat applies the directory again
                           for the old cluster
-                        rule: '!has(self.apply) || !has(self.secretRef) && !has(self.rollback)'
+                        rule: '!has(self.apply) || !has(self.secretRef) && !has(self.rollbackURL)'
                     maxItems: 16
                     type: array
                     x-kubernetes-list-map-keys:
                     - name
                     x-kubernetes-list-type: map
                 type: object
-                x-kubernetes-validations:
-                - message: commit.policy RollBackAfter requires fence.method Hook,
-                    because a deleted cluster cannot become active again
-                  rule: '!has(self.commit) || !has(self.commit.policy) || self.commit.policy
-                    != ''RollBackAfter'' || has(self.fence) && has(self.fence.method)
-                    && self.fence.method == ''Hook'''
-                - message: commit.policy RollBackAfter requires fence.release, which
-                    undoes the fence hook
-                  rule: '!has(self.commit) || !has(self.commit.policy) || self.commit.policy
-                    != ''RollBackAfter'' || has(self.fence) && has(self.fence.release)'
-                - message: commit.policy RollBackAfter requires a rollback for each
-                    switch hook with a url
-                  rule: '!has(self.commit) || !has(self.commit.policy) || self.commit.policy
-                    != ''RollBackAfter'' || !has(self.switch) || self.switch.all(s,
-                    has(s.apply) || has(s.rollback))'
               hubs:
                 description: |-
                   Hubs manage the cluster from outside. A run detaches the cluster from them before it deletes it,
@@ -865,20 +766,12 @@ spec:
                         uses its own rights there.
                       properties:
                         secretRef:
-                          description: SecretRef names a Secret in the namespace of
-                            the plan.
+                          description: |-
+                            SecretRef names a Secret in the namespace of the plan, with the kubeconfig in the key value, as
+                            in Cluster API. The kubeconfig must be self-contained: it includes the CA of the API server,
+                            and uses no exec plugin, no files and no proxy.
                           properties:
-                            key:
-                              description: |-
-                                Key of the Secret with the kubeconfig. The default is value. The kubeconfig must be
-                                self-contained: it includes the CA of the API server, and uses no exec plugin, no files and
-                                no proxy.
-                              maxLength: 253
-                              minLength: 1
-                              pattern: ^[-._a-zA-Z0-9]+$
-                              type: string
                             name:
-                              description: Name of the Secret.
                               maxLength: 253
                               minLength: 1
                               type: string
@@ -1145,19 +1038,6 @@ spec:
                     required:
                     - plan
                     - publicKey
-                    type: object
-                  proxySecretRef:
-                    description: |-
-                      ProxySecretRef names a Secret in the namespace of the plan with the address of an http, https
-                      or socks5 proxy, and optionally its username and password. The proxy is used for https and
-                      http.
-                    properties:
-                      name:
-                        maxLength: 253
-                        minLength: 1
-                        type: string
-                    required:
-                    - name
                     type: object
                   ref:
                     description: Ref is the revision to read. The default is the default

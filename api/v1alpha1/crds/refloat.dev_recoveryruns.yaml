@@ -579,8 +579,8 @@ spec:
                     type: string
                   decidedAt:
                     description: |-
-                      DecidedAt is when the run started to commit or roll back, after a user's decision or a
-                      timeout. The time limit of the phase counts from then.
+                      DecidedAt is when the run started to commit or roll back, after a user's decision.
+                      The time limit of the phase counts from then.
                     format: date-time
                     type: string
                   epoch:

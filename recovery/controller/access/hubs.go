@@ -1,7 +1,6 @@
 package access
 
 import (
-	"cmp"
 	"context"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -19,7 +18,7 @@ func (a *Access) HubKubeconfig(ctx context.Context, run *v1alpha1.RecoveryRun, h
 	if err != nil {
 		return nil, err
 	}
-	key := cmp.Or(ref.Key, "value")
+	const key = "value"
 	if len(secret.Data[key]) == 0 {
 		return nil, recovery.Faultf(v1alpha1.ReasonHubRefused, "Secret %s/%s (spec.hubs) has no kubeconfig in key %s", run.Namespace, ref.Name, key)
 	}

@@ -3,11 +3,9 @@ package access
 import (
 	"context"
 	"fmt"
-	"strings"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests/source"
-	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/engine"
 )
 
@@ -26,9 +24,6 @@ func (a *Access) Source(ctx context.Context, run *v1alpha1.RecoveryRun, src v1al
 			return engine.Access{}, err
 		}
 		found.Mirrors = append(found.Mirrors, auth)
-	}
-	if err := a.proxy(ctx, run, src, &found); err != nil {
-		return engine.Access{}, err
 	}
 	if src.Verify == nil {
 		return found, nil
@@ -50,32 +45,4 @@ func (a *Access) credentials(ctx context.Context, run *v1alpha1.RecoveryRun, ref
 		return source.Auth{}, err
 	}
 	return source.AuthFrom(s.Data), nil
-}
-
-func (a *Access) proxy(ctx context.Context, run *v1alpha1.RecoveryRun, src v1alpha1.GitSource, found *engine.Access) error {
-	if src.ProxySecretRef == nil {
-		return nil
-	}
-	const field = "spec.source.proxySecretRef"
-	s, err := a.Secret(ctx, run, src.ProxySecretRef.Name, field)
-	if err != nil {
-		return err
-	}
-	address, ok := source.ProxyFrom(s.Data)
-	if !ok {
-		return unlessDestroyed(run, recovery.Faultf(v1alpha1.ReasonProxyInvalid, "Secret %s/%s (%s) has no http, https or socks5 proxy URL in key address", run.Namespace, s.Name, field))
-	}
-	if overHTTP(src.URL) {
-		found.Auth.Proxy = address
-	}
-	for i, m := range src.Mirrors {
-		if overHTTP(m.URL) {
-			found.Mirrors[i].Proxy = address
-		}
-	}
-	return nil
-}
-
-func overHTTP(address string) bool {
-	return strings.HasPrefix(address, "https://") || strings.HasPrefix(address, "http://")
 }

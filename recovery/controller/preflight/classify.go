@@ -24,7 +24,6 @@ var checkOf = map[string]recoverability.Check{
 	v1alpha1.ReasonNotPromoted:             recoverability.CheckGit,
 	v1alpha1.ReasonSecretNotFound:          recoverability.CheckSecrets,
 	v1alpha1.ReasonSigningKeyInvalid:       recoverability.CheckSecrets,
-	v1alpha1.ReasonProxyInvalid:            recoverability.CheckSecrets,
 	v1alpha1.ReasonBootstrapSecretEmpty:    recoverability.CheckBootstrapSecrets,
 	v1alpha1.ReasonClusterManifestsInvalid: recoverability.CheckClusterManifest,
 	v1alpha1.ReasonMissingRights:           recoverability.CheckRights,

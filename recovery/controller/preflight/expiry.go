@@ -88,15 +88,9 @@ func secretsOf(plan v1alpha1.RecoveryPlanSpec) (all []planSecret) {
 			all = append(all, planSecret{ref.Name, field, needed})
 		}
 	}
-	hook := func(h *v1alpha1.Hook) {
-		if h != nil {
-			add(h.SecretRef, "spec.failover")
-		}
-	}
 	login := []string{"password", "bearerToken", "ca.crt", "caFile"}
 	if m := plan.Cluster.ManagementCluster; m != nil {
-		ref := m.KubeConfig.SecretRef
-		add(&v1alpha1.LocalSecretReference{Name: ref.Name}, "spec.cluster.managementCluster", cmp.Or(ref.Key, secret.KubeconfigDataName))
+		add(&m.KubeConfig.SecretRef, "spec.cluster.managementCluster", secret.KubeconfigDataName)
 	}
 	for _, m := range plan.Mirrors {
 		add(m.SecretRef, "spec.mirrors", login...)
@@ -105,7 +99,6 @@ func secretsOf(plan v1alpha1.RecoveryPlanSpec) (all []planSecret) {
 		login = nil // another remote may still answer
 	}
 	add(plan.Source.SecretRef, "spec.source", login...)
-	add(plan.Source.ProxySecretRef, "spec.source", login...)
 	for _, m := range plan.Source.Mirrors {
 		add(m.SecretRef, "spec.source.mirrors")
 	}
@@ -113,11 +106,11 @@ func secretsOf(plan v1alpha1.RecoveryPlanSpec) (all []planSecret) {
 		add(&a.SecretRef, "spec.verify.attestation")
 	}
 	if f := plan.Failover; f != nil {
-		hook(f.Fence.Hook)
-		hook(f.Fence.Release)
+		if f.Fence.Hook != nil {
+			add(f.Fence.Hook.SecretRef, "spec.failover")
+		}
 		for _, s := range f.Switch {
 			add(s.SecretRef, "spec.failover")
-			hook(s.Rollback)
 		}
 	}
 	return all

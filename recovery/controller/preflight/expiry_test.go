@@ -44,9 +44,10 @@ func TestExpiring(t *testing.T) {
 		secret("signers", "allowed", fmt.Sprintf(signer+signer, "20200301", strings.Repeat("A", 43), "20340301", strings.Repeat("B", 43))),
 	).Build()
 	plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet"}}
-	plan.Spec.Source.SecretRef, plan.Spec.Source.ProxySecretRef = &v1alpha1.LocalSecretReference{Name: "git"}, &v1alpha1.LocalSecretReference{Name: "missing"}
+	plan.Spec.Source.SecretRef = &v1alpha1.LocalSecretReference{Name: "git"}
+	plan.Spec.Mirrors = []v1alpha1.Mirror{{SecretRef: &v1alpha1.LocalSecretReference{Name: "missing"}}}
 	plan.Spec.Source.Verify = &v1alpha1.GitVerification{SecretRef: v1alpha1.LocalSecretReference{Name: "signers"}}
-	plan.Spec.Cluster.ManagementCluster = &v1alpha1.ManagementCluster{KubeConfig: v1alpha1.KubeConfigReference{SecretRef: v1alpha1.SecretKeyReference{Name: "far"}}}
+	plan.Spec.Cluster.ManagementCluster = &v1alpha1.ManagementCluster{KubeConfig: v1alpha1.KubeConfigReference{SecretRef: v1alpha1.LocalSecretReference{Name: "far"}}}
 	plan.Spec.Failover = &v1alpha1.PlanFailover{Switch: []v1alpha1.SwitchHook{{SecretRef: &v1alpha1.LocalSecretReference{Name: "hook"}}, {SecretRef: &v1alpha1.LocalSecretReference{Name: "rotated"}}}}
 	e := &evaluation{Checker: &Checker{Access: &access.Access{Reader: reader}}, run: rebuildOf(plan), facts: objectives(plan, march(2030))}
 	e.manifests = &rendering.Result{Rendered: &engine.Rendered{

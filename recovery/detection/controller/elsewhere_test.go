@@ -48,7 +48,7 @@ func TestRegionLost(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			w := newWorld(t)
-			w.managed = &v1alpha1.ManagementCluster{KubeConfig: v1alpha1.KubeConfigReference{SecretRef: v1alpha1.SecretKeyReference{Name: "far"}}}
+			w.managed = &v1alpha1.ManagementCluster{KubeConfig: v1alpha1.KubeConfigReference{SecretRef: v1alpha1.LocalSecretReference{Name: "far"}}}
 			region := &far{world: w}
 			there := func(o *controller.Options) {
 				o.Elsewhere = func(*v1alpha1.RecoveryPlan) probe.Clusters { return region }

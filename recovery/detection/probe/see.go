@@ -54,7 +54,7 @@ func (l *Prober) See(ctx context.Context, clusters Clusters, policy *v1alpha1.Fa
 		seen, err = clusters.Observe(ctx, plan.Namespace, name)
 		return seen, "", err
 	}
-	place := client.ObjectKey{Namespace: plan.Namespace, Name: managed.KubeConfig.SecretRef.Name + "/" + managed.KubeConfig.SecretRef.Key}
+	place := client.ObjectKey{Namespace: plan.Namespace, Name: managed.KubeConfig.SecretRef.Name}
 	if l.ask(place) {
 		late := false
 		seen, late, err = observe(ctx, clusters, plan.Namespace, name)

@@ -41,7 +41,7 @@ func TestOneAsksForAll(t *testing.T) {
 		for i := range 50 {
 			name := fmt.Sprintf("prod-%d", i)
 			plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name}}
-			plan.Spec.Cluster = v1alpha1.ClusterTemplate{Name: name, ManagementCluster: &v1alpha1.ManagementCluster{KubeConfig: v1alpha1.KubeConfigReference{SecretRef: v1alpha1.SecretKeyReference{Name: "far"}}}}
+			plan.Spec.Cluster = v1alpha1.ClusterTemplate{Name: name, ManagementCluster: &v1alpha1.ManagementCluster{KubeConfig: v1alpha1.KubeConfigReference{SecretRef: v1alpha1.LocalSecretReference{Name: "far"}}}}
 			policy := &v1alpha1.FailoverPolicy{}
 			policy.Status.Cluster = &v1alpha1.WatchedCluster{UID: "remembered"}
 			seen, why, err := l.See(t.Context(), far, policy, plan)

@@ -22,8 +22,8 @@ import (
 )
 
 const (
-	// defaultKey is the default key in a kubeconfig Secret.
-	defaultKey = "value"
+	// kubeconfigKey is the key in a kubeconfig Secret.
+	kubeconfigKey = "value"
 	// mostKnown limits how many connections are kept.
 	mostKnown = 64
 )
@@ -101,13 +101,9 @@ func (f *Finder) open(ctx context.Context, at Place) (*capi.Clusters, error) {
 	if err != nil {
 		return nil, fmt.Errorf("read %s: %w", secretOf(at), err)
 	}
-	key := ref.Key
-	if key == "" {
-		key = defaultKey
-	}
-	kubeconfig := held.Data[key]
+	kubeconfig := held.Data[kubeconfigKey]
 	if len(kubeconfig) == 0 {
-		return nil, recovery.Faultf(v1alpha1.ReasonManagementKubeconfig, "%s has no kubeconfig in key %s", secretOf(at), key)
+		return nil, recovery.Faultf(v1alpha1.ReasonManagementKubeconfig, "%s has no kubeconfig in key %s", secretOf(at), kubeconfigKey)
 	}
 	clusters, err := f.dial(kubeconfig)
 	if refused, ok := errors.AsType[*capi.RefusedError](err); ok {

@@ -48,7 +48,7 @@ func TestUnsafeKubeconfigs(t *testing.T) {
 			if err := m.Store.Create(t.Context(), held); err != nil {
 				t.Fatal(err)
 			}
-			_, _, err := (&management.Finder{Here: m.Clusters(m.Store), Reader: m.Store}).Find(t.Context(), far(""))
+			_, _, err := (&management.Finder{Here: m.Clusters(m.Store), Reader: m.Store}).Find(t.Context(), far())
 			if recovery.AsFault(err) == nil || !strings.Contains(err.Error(), test.says) || !strings.Contains(err.Error(), "Secret fleet/far") {
 				t.Errorf("got %v, want a fault of Secret fleet/far that says %q", err, test.says)
 			}
@@ -59,9 +59,9 @@ func TestUnsafeKubeconfigs(t *testing.T) {
 	}
 }
 
-func far(key string) management.Place {
+func far() management.Place {
 	return management.Place{Namespace: "fleet", Named: &v1alpha1.ManagementCluster{
-		KubeConfig: v1alpha1.KubeConfigReference{SecretRef: v1alpha1.SecretKeyReference{Name: "far", Key: key}},
+		KubeConfig: v1alpha1.KubeConfigReference{SecretRef: v1alpha1.LocalSecretReference{Name: "far"}},
 	}}
 }
 
@@ -76,11 +76,11 @@ func TestFind(t *testing.T) {
 	if found, uid, err := f.Find(t.Context(), management.Place{Namespace: "fleet"}); found != f.Here || uid != "" || err != nil {
 		t.Errorf("a plan without: %v, %q, %v", found, uid, err)
 	}
-	at := far("config")
+	at := far()
 	if _, _, err := f.Find(t.Context(), at); err == nil || !strings.Contains(err.Error(), "does not exist") {
 		t.Errorf("without the Secret: %v", err)
 	}
-	held := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "far"}, Data: map[string][]byte{"config": []byte("a")}}
+	held := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "far"}, Data: map[string][]byte{"value": []byte("a")}}
 	if err := here.Store.Create(t.Context(), held); err != nil {
 		t.Fatal(err)
 	}
@@ -97,7 +97,7 @@ func TestFind(t *testing.T) {
 		t.Errorf("one that is not the pinned one: %v", err)
 	}
 	at.UID, leads = "", here
-	held.Data["config"] = []byte("b")
+	held.Data["value"] = []byte("b")
 	if err := here.Store.Update(t.Context(), held); err != nil {
 		t.Fatal(err)
 	}
