@@ -104,6 +104,12 @@ func joined(names []any) string {
 // systemNamespace contains pods that the cluster needs but that are not in the manifests.
 const systemNamespace = "kube-system"
 
+// shared reports whether a namespace has pods that the cluster needs but that are not in the
+// manifests. openshift-operators has only operators that the manifests subscribe to.
+func shared(namespace string) bool {
+	return namespace == systemNamespace || openshift.Namespace(namespace) && namespace != openshift.Operators
+}
+
 // egress returns network policies that deny outgoing connections in all namespaces of the
 // manifests.
 func (q *quarantine) egress() []manifests.Object {

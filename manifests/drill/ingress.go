@@ -8,6 +8,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
 // unserved is a class that no controller serves. Removing the class is not enough, because a
@@ -16,34 +17,19 @@ const unserved = "refloat-drill-none"
 
 const cloudWhy = "the cloud would create a load balancer for it, or use the address of the real one"
 
-// cloudClasses are Ingress classes of cloud providers. cloudControllers are prefixes of the
-// controllers in IngressClasses and GatewayClasses.
-var (
-	cloudClasses = []string{
-		"alb", "gce", "gce-internal", "azure-application-gateway", "azure/application-gateway", "azure-alb-external", "azure-alb-internal",
-		"native-ic-ingress-class", "openstack", "qcloud", "nsx", "avi-lb", "tailscale", "ngrok", "cloudflare-tunnel",
-	}
-	cloudControllers = []string{
-		"ingress.k8s.aws/", "eks.amazonaws.com/", "gateway.k8s.aws/", "application-networking.k8s.aws/", "networking.gke.io/", "k8s.io/ingress-gce",
-		"azure/application-gateway", "alb.networking.azure.io/", "oci.oraclecloud.com/", "ingress.k8s.alibabacloud/", "gateway.k8s.alibabacloud/",
-		"ako.vmware.com/", "tailscale.com/", "k8s.ngrok.com/",
-	}
-	// cloudGateways are prefixes of the Gateway classes that managed control planes provide.
-	cloudGateways = []string{"gke-", "amazon-vpc-lattice", "aws-alb", "aws-nlb", "azure-alb-"}
-	// cloudAnnotations are prefixes of annotations that configure cloud resources or addresses.
-	cloudAnnotations = []string{
-		"kubernetes.io/ingress.global-static-ip-name", "kubernetes.io/ingress.regional-static-ip-name", "networking.gke.io/", "ingress.gcp.kubernetes.io/",
-		"alb.ingress.kubernetes.io/", "appgw.ingress.kubernetes.io/", "alb.networking.azure.io/", "cloud.google.com/neg",
-	}
-)
+// These lists are in the files of the products.
+func cloudClasses(p *kinds.Product) []string     { return p.LoadBalancers.IngressClasses }
+func cloudGateways(p *kinds.Product) []string    { return p.LoadBalancers.GatewayClasses }
+func cloudControllers(p *kinds.Product) []string { return p.LoadBalancers.Controllers }
+func cloudAnnotations(p *kinds.Product) []string { return p.LoadBalancers.Annotations }
 
 const classAnnotation = "kubernetes.io/ingress.class"
 
-func beginsWith(prefixes []string, s string) bool {
-	return slices.ContainsFunc(prefixes, func(p string) bool { return strings.HasPrefix(s, p) })
+func beginsWith(prefixes func(*kinds.Product) []string, s string) bool {
+	return slices.ContainsFunc(kinds.Collect(prefixes), func(p string) bool { return strings.HasPrefix(s, p) })
 }
 
-// uncloud removes these annotations and reports whether there were any.
+// uncloud removes the annotations of cloud load balancers and reports whether there were any.
 func uncloud(q *quarantine, i int) bool {
 	found := false
 	for _, key := range slices.Sorted(maps.Keys(nested.Map(q.objects[i].Object, "metadata", "annotations"))) {
@@ -81,7 +67,7 @@ func (q *quarantine) cloudClass(name string) bool {
 	if at, ok := q.classAt("networking.k8s.io", "IngressClass", name); ok {
 		return beginsWith(cloudControllers, nested.String(q.objects[at].Object, "spec", "controller"))
 	}
-	return slices.Contains(cloudClasses, name)
+	return slices.Contains(kinds.Collect(cloudClasses), name)
 }
 
 // defaultClass reports whether the manifests have a default IngressClass that no cloud provider
@@ -100,6 +86,14 @@ func (q *quarantine) classAt(group, kind, name string) (int, bool) {
 		}
 	}
 	return 0, false
+}
+
+// gateway assigns a Gateway to the class unserved if a cloud provider would serve it.
+func gateway(q *quarantine, i int) {
+	uncloud(q, i)
+	if q.cloudGateway(nested.String(q.objects[i].Object, "spec", "gatewayClassName")) && q.set(i, unserved, "spec", "gatewayClassName") {
+		q.record(i, "LoadBalancer", "gets a class without a controller", cloudWhy)
+	}
 }
 
 // cloudGateway reports whether a cloud provider serves a Gateway class.

@@ -3,36 +3,57 @@ package drill
 import (
 	"maps"
 	"slices"
+	"strings"
+
+	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/internal/nested"
-	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 )
 
-// build omits a build that pushes to a registry outside the cluster.
-func build(q *quarantine, i int) {
-	if nested.String(q.objects[i].Object, "spec", "output", "to", "kind") == "DockerImage" {
-		q.omit(i, "CloudResource", "it would push an image to an external registry")
-	}
+// monitoringConfigs has the name of the ConfigMap with the settings of OpenShift's monitoring, by namespace.
+// A drill does not restrict the connections of these namespaces, so it must change the settings.
+var monitoringConfigs = map[string]string{
+	"openshift-monitoring":               "cluster-monitoring-config",
+	"openshift-user-workload-monitoring": "user-workload-monitoring-config",
 }
 
-// imageRegistry removes external storage, because the registry writes and prunes images there.
-func imageRegistry(q *quarantine, i int) {
-	for _, storage := range slices.Sorted(maps.Keys(nested.Map(q.objects[i].Object, "spec", "storage"))) {
-		if storage != "emptyDir" && storage != "pvc" && storage != "managementState" {
-			q.dropField(i, "CloudResource", "it would change the images of the real cluster", "spec", "storage", storage)
+// outlets are the settings of a monitoring component that send data to other systems.
+var outlets = []struct{ field, rule, why string }{
+	{"remoteWrite", "Metrics", "metrics of the drill could be mistaken for those of the real cluster"},
+	{"additionalAlertmanagerConfigs", "Alerts", "alerts of the drill would reach the on-call team"},
+}
+
+// monitoringConfig removes the outlets of all components and keeps the other settings, such as storage.
+func monitoringConfig(q *quarantine, i int) {
+	if id := q.objects[i].ID(); monitoringConfigs[id.Namespace] != id.Name {
+		return
+	}
+	const key = "config.yaml"
+	const unreadable = "Refloat cannot read its " + key + ", which could send metrics and alerts"
+	var config map[string]any
+	if yaml.Unmarshal([]byte(nested.String(q.objects[i].Object, "data", key)), &config) != nil {
+		q.omit(i, "Metrics", unreadable)
+		return
+	}
+	changed := false
+	for _, component := range slices.Sorted(maps.Keys(config)) {
+		settings := nested.Map(config, component)
+		for _, o := range outlets {
+			before := len(settings)
+			maps.DeleteFunc(settings, func(field string, _ any) bool { return strings.EqualFold(field, o.field) }) // as encoding/json reads it
+			if len(settings) < before {
+				changed = true
+				q.record(i, o.rule, "loses "+component+"."+o.field, o.why)
+			}
 		}
 	}
-}
-
-// ingressController omits a router with a domain, because OpenShift creates DNS records for it.
-func ingressController(q *quarantine, i int) {
-	if nested.String(q.objects[i].Object, "spec", "domain") != "" {
-		q.omit(i, "LoadBalancer", "it would take over the DNS records of its domain")
+	if !changed {
+		return
 	}
-}
-
-// shared reports whether a namespace has pods that the cluster needs but that are not in the
-// manifests. openshift-operators has only operators that the manifests subscribe to.
-func shared(namespace string) bool {
-	return namespace == systemNamespace || openshift.Namespace(namespace) && namespace != openshift.Operators
+	text, err := yaml.Marshal(config)
+	if err != nil {
+		q.omit(i, "Metrics", unreadable)
+		return
+	}
+	q.set(i, string(text), "data", key)
 }

@@ -20,8 +20,7 @@ import (
 func Apply(objects []manifests.Object, units []manifests.Unit, o Options) (*Result, error) {
 	q := newQuarantine(objects, o)
 	q.workloads()
-	q.meshBootstrapSecrets()
-	q.alertingBootstrapSecrets()
+	q.bootstrapSecrets()
 	if len(q.refusals) > 0 {
 		return nil, &RefusedError{Refusals: q.refusals}
 	}

@@ -98,10 +98,6 @@ func (q *quarantine) realStorage() lost {
 				left.classes[o.GetName()] = true
 				q.omit(i, "Storage", "its parameter "+at+" names existing storage: "+realData)
 			}
-		case schema.GroupKind{Group: "snapshot.storage.k8s.io", Kind: "VolumeSnapshotContent"}:
-			if q.mine(i) && q.set(i, "Retain", "spec", "deletionPolicy") {
-				q.record(i, "Storage", "is retained", "the cleanup of the drill would delete the real snapshot")
-			}
 		}
 	}
 	return left

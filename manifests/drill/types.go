@@ -13,7 +13,7 @@ const Label = "refloat.dev/drill"
 
 // Version is the version of the rules. It is part of the digest of a drill, because another
 // version can return other objects for the same commit.
-const Version = 4
+const Version = 5
 
 // Action is how a drill treats an object.
 type Action string

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
@@ -100,6 +101,19 @@ func (q *quarantine) judge(w *workload) {
 		w.treatment = serves
 		q.record(w.at, "KnownController", "runs unchanged", fmt.Sprintf("%s: %s", p.Name, p.Why))
 	}
+}
+
+// peers returns the first flag of a workload that names real routers, or an empty string.
+func peers(w *workload) string {
+	peering := kinds.Collect(func(p *kinds.Product) []string { return p.PeeringFlags })
+	for _, c := range workloads.Containers(w.pod) {
+		for _, arg := range append(nested.Strings(c, "command"), nested.Strings(c, "args")...) {
+			if name, _, _ := strings.Cut(arg, "="); slices.Contains(peering, name) {
+				return name
+			}
+		}
+	}
+	return ""
 }
 
 // stops returns the action that stops a workload of this kind.

@@ -28,8 +28,11 @@ var environment = sync.OnceValues(func() (*cel.Env, error) {
 		cel.Variable("annotations", texts), cel.Variable("namespaceAnnotations", texts))
 })
 
-// UnmarshalJSON reads the expression. It is compiled at its first use, because most commands use none.
-func (c *Condition) UnmarshalJSON(raw []byte) error {
+// UnmarshalJSON reads the expression.
+func (c *Condition) UnmarshalJSON(raw []byte) error { return c.read(raw, environment) }
+
+// read compiles the expression at its first use, because most commands use none.
+func (c *Condition) read(raw []byte, environment func() (*cel.Env, error)) error {
 	var text string
 	c.program = sync.OnceValues(func() (cel.Program, error) {
 		env, err := environment()
@@ -55,14 +58,18 @@ func (c Condition) validate() error {
 
 // Holds evaluates the condition. It fails if the condition reads a field that is missing or has another type.
 func (c Condition) Holds(u *unstructured.Unstructured, namespaceAnnotations map[string]string) (bool, error) {
+	return c.evaluate(map[string]any{
+		"spec": nested.Map(u.Object, "spec"), "status": nested.Map(u.Object, "status"), "group": u.GroupVersionKind().Group,
+		"annotations": u.GetAnnotations(), "namespaceAnnotations": namespaceAnnotations,
+	})
+}
+
+func (c Condition) evaluate(variables map[string]any) (bool, error) {
 	program, err := c.program()
 	if err != nil {
 		return false, err
 	}
-	result, _, err := program.Eval(map[string]any{
-		"spec": nested.Map(u.Object, "spec"), "status": nested.Map(u.Object, "status"), "group": u.GroupVersionKind().Group,
-		"annotations": u.GetAnnotations(), "namespaceAnnotations": namespaceAnnotations,
-	})
+	result, _, err := program.Eval(variables)
 	if err != nil {
 		return false, err
 	}

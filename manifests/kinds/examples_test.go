@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -44,6 +45,24 @@ var answers = map[string]func(o manifests.Object, want string) string{
 			return result.Changes[i].Change
 		}
 		return "is unchanged"
+	},
+	// The wanted text has top-level fields of the object in the drill, with null for one that is missing.
+	"drilled": func(o manifests.Object, want string) string {
+		var fields kinds.Fields
+		result, err := drill.Apply([]manifests.Object{o}, nil, drill.Options{})
+		if err = cmp.Or(err, yaml.Unmarshal([]byte(want), &fields)); err != nil {
+			return err.Error()
+		}
+		i := slices.IndexFunc(result.Objects, func(other manifests.Object) bool { return other.ID() == o.ID() })
+		if i < 0 || len(fields) == 0 {
+			return "omitted, or not described"
+		}
+		for name, value := range fields {
+			if got := result.Objects[i].Object; !reflect.DeepEqual(got[name], value) {
+				return fmt.Sprint(got)
+			}
+		}
+		return want
 	},
 	"egress": func(o manifests.Object, _ string) string {
 		result, err := drill.Apply([]manifests.Object{o}, nil, drill.Options{})
@@ -123,6 +142,12 @@ func TestExamples(t *testing.T) {
 				}
 			}
 			checkImages(t, documents[0], used)
+			if strings.Contains(documents[0], "\ndrillSteps:") && !shown["drill"] {
+				t.Error("no example shows drillSteps")
+			}
+			if strings.Contains(documents[0], " filter:") && !shown["drilled"] {
+				t.Error("no example shows with drilled what the filter keeps")
+			}
 			// These facts decide whether a run succeeds, and what a drill or a teardown can harm.
 			for _, key := range []string{"health", "drill", "external"} {
 				if strings.Contains(documents[0], " "+key+":") && !shown[key] {

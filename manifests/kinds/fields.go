@@ -12,7 +12,8 @@ import (
 )
 
 // Patterns select kinds. Each is KIND.GROUP, and both parts can contain *. So *.velero.io is every kind
-// of that API group, and *.*.upbound.io is every kind of the groups that end in .upbound.io.
+// of that API group, and *.*.upbound.io is every kind of the groups that end in .upbound.io. A kind of
+// the core group, such as Secret, has no dot.
 type Patterns []string
 
 // Match reports whether one of the patterns matches a kind.

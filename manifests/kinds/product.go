@@ -12,6 +12,14 @@ type Product struct {
 	Controllers []*Controller `json:"controllers"`
 	Kinds       []*Entry      `json:"kinds"`
 
+	// DrillSteps change objects of kinds that belong to Kubernetes or to other products. The steps of all
+	// products apply, before the drill of the kind.
+	DrillSteps []SharedStep `json:"drillSteps"`
+	// LoadBalancers tells a drill which Ingresses and Gateways the product serves from outside of the cluster.
+	LoadBalancers LoadBalancers `json:"loadBalancers"`
+	// PeeringFlags name real routers to exchange routes with. A drill refuses a workload that has one.
+	PeeringFlags []string `json:"peeringFlags"`
+
 	// AddressAnnotations request fixed addresses for a Service or Gateway, separated by commas.
 	AddressAnnotations []string `json:"addressAnnotations"`
 	// CAAnnotations ask the product to write a CA into the caBundle of a webhook, API service or CRD.
@@ -98,34 +106,4 @@ type HealthRule struct {
 	Message Template `json:"message"`
 	// Details are the paths of texts that follow the message, as far as the object has them.
 	Details []Path `json:"details"`
-}
-
-// Drill says how a drill keeps an object from affecting production.
-type Drill struct {
-	// Rule is the topic under which reports list the change, such as Backups.
-	Rule string `json:"rule"`
-	// Why says what the object would do otherwise.
-	Why string `json:"why"`
-	// Omit leaves the object out.
-	Omit bool `json:"omit"`
-	// Set is merged into the object. Change describes that; the default is "is paused".
-	Set    Fields `json:"set"`
-	Change string `json:"change"`
-	// Remove takes fields out of the object.
-	Remove []Removal `json:"remove"`
-	// Procedure names a function of package drill, for a change that depends on the object.
-	Procedure string `json:"procedure"`
-	// IgnoreHealth is true if the changed object never becomes healthy.
-	IgnoreHealth bool `json:"ignoreHealth"`
-	// AllowCredentials is true if the object cannot use cloud credentials or real volumes after Set
-	// and Remove. Otherwise, a drill refuses an object that has them.
-	AllowCredentials bool `json:"allowCredentials"`
-}
-
-// Removal has fields that a drill removes for one reason. Rule and Why are as in Drill.
-type Removal struct {
-	// Fields cannot pass through lists.
-	Fields []Path `json:"fields"`
-	Rule   string `json:"rule"`
-	Why    string `json:"why"`
 }

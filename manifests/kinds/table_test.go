@@ -51,7 +51,7 @@ func load(t *testing.T, content string) error {
 
 func TestFilesOfUsersComeFirst(t *testing.T) {
 	for name, replaces := range map[string]bool{"Ours": false, "Velero": true} {
-		if err := load(t, `{name: `+name+`, source: a, kinds: [{match: [Backup.velero.io], record: ours}, {match: ["*.velero.io"], drill: {procedure: build}}]}`); err != nil {
+		if err := load(t, `{name: `+name+`, source: a, kinds: [{match: [Backup.velero.io], record: ours}, {match: ["*.velero.io"], drill: {remove: [spec], rule: A, why: b}}]}`); err != nil {
 			t.Fatal(err)
 		}
 		if got := Of(schema.GroupKind{Group: "velero.io", Kind: "Backup"}); got.Record != "ours" || got.Drill.Omit == replaces {
@@ -72,8 +72,14 @@ func TestInvalidFiles(t *testing.T) {
 		"controllers: [{images: ['[']}]":                               "syntax error",
 		"controllers: [{images: [a], drill: stop}]":                    `unknown drill "stop"`,
 		"envPrefixes: ['']":                                            "would match everything",
-		kind + "drill: {rule: A, why: b}}]":                            "needs omit, set, remove or procedure",
-		kind + "drill: {remove: [{rule: A, why: b}]}}]":                "needs fields, rule and why",
+		kind + "drill: {rule: A, why: b}}]":                            "a step needs omit, remove",
+		kind + "drill: {rule: A, steps: [{omit: true}]}}]":             "drill: steps[0]: a step needs rule and why",
+		kind + "drill: {then: [{omit: true}]}}]":                       "then requires",
+		kind + "drill: {rule: A, why: b, remove: ['a[0].b']}}]":        "is not a path",
+		kind + "drill: {rule: A, why: b, filter: {fields: [a]}}}]":     "needs fields and keep",
+		kind + "drill: {rule: A, why: b, omit: true, when: x}}]":       "undeclared reference to 'x'",
+		"drillSteps: [{match: [Backup]}]":                              "is not KIND.GROUP",
+		"drillSteps: [{omit: true}]":                                   "drillSteps[0]: match is required",
 		kind + "creates: [{kind: Secret}]}]":                           "needs kind and names",
 		kind + "external: {type: Database}}]":                          "unknown external.type",
 		kind + "health: {rules: [{status: Failed}]}}]":                 "needs a condition",

@@ -7,6 +7,10 @@ import (
 	"path"
 	"slices"
 	"strings"
+
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
 // validate returns the first mistake in a file. A rule that silently did nothing could let a drill
@@ -28,8 +32,14 @@ func (p *Product) validate() error {
 			return fmt.Errorf("kinds[%d]: %w", i, err)
 		}
 	}
-	if slices.Contains(slices.Concat(p.EnvPrefixes, p.NodeDirectories), "") {
-		return errors.New("envPrefixes and nodeDirectories cannot have an empty value, which would match everything")
+	for i, s := range p.DrillSteps {
+		if err := s.validate(); err != nil {
+			return fmt.Errorf("drillSteps[%d]: %w", i, err)
+		}
+	}
+	balancers := slices.Concat(p.LoadBalancers.Controllers, p.LoadBalancers.IngressClasses, p.LoadBalancers.GatewayClasses, p.LoadBalancers.Annotations)
+	if slices.Contains(slices.Concat(p.EnvPrefixes, p.NodeDirectories, balancers), "") {
+		return errors.New("envPrefixes, nodeDirectories and loadBalancers cannot have an empty value, which would match everything")
 	}
 	return nil
 }
@@ -57,6 +67,9 @@ func (e *Entry) validate() error {
 
 func (p Patterns) validate() error {
 	for _, pattern := range p {
+		if builtin.Lookup(schema.GroupKind{Kind: pattern}) != nil {
+			continue
+		}
 		// A group or a resource name in place of a kind would match nothing. A kind in lower case needs a *.
 		if kind, group, _ := strings.Cut(pattern, "."); group == "" || kind == strings.ToLower(kind) && !strings.Contains(kind, "*") {
 			return fmt.Errorf("%q is not KIND.GROUP; write Backup.velero.io, or *.velero.io for all kinds of a group", pattern)
@@ -92,21 +105,6 @@ func (h *Health) validate() error {
 		if err := r.When.validate(); err != nil {
 			return fmt.Errorf("health.rules[%d]: %w", i, err)
 		}
-	}
-	return nil
-}
-
-func (d *Drill) validate() error {
-	if d == nil {
-		return nil
-	}
-	switch changes := d.Omit || len(d.Set) > 0; {
-	case !changes && d.Procedure == "" && len(d.Remove) == 0:
-		return errors.New("drill needs omit, set, remove or procedure")
-	case slices.ContainsFunc(d.Remove, func(r Removal) bool { return len(r.Fields) == 0 || r.Rule == "" || r.Why == "" }):
-		return errors.New("each entry of drill.remove needs fields, rule and why")
-	case changes && (d.Rule == "" || d.Why == ""):
-		return errors.New("drill needs rule and why")
 	}
 	return nil
 }

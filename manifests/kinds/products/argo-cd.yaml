@@ -16,7 +16,14 @@ controllers:
       - {kind: Secret, names: [argocd-initial-admin-secret]}
 kinds:
   - match: [Application.argoproj.io]
-    drill: {procedure: application}
+    drill:
+      remove: [operation, spec.syncPolicy.automated]
+      set: {metadata: {annotations: {argocd.argoproj.io/skip-reconcile: "true"}}}
+      ignoreHealth: true
+      allowCredentials: true
+      change: does not sync
+      rule: GitOps
+      why: it would restore what the drill changes
     health:
       rules:
         - when: status.?health.?status.orValue('') == 'Suspended'
@@ -31,7 +38,13 @@ kinds:
           message: the application is "{status.sync.status}", not Synced
           details: [status.operationState.message]
   - match: [ApplicationSet.argoproj.io]
-    drill: {procedure: applicationSet}
+    drill:
+      remove: [spec.template.spec.syncPolicy.automated, spec.templatePatch]
+      ignoreHealth: true
+      allowCredentials: true
+      change: creates Applications that do not sync
+      rule: GitOps
+      why: it would restore what the drill changes
   - match: [AppProject.argoproj.io]
     noPods: true
   - match: ["*.argocd-image-updater.argoproj.io"]
@@ -54,3 +67,16 @@ want:
 object: {apiVersion: argocd-image-updater.argoproj.io/v1alpha1, kind: ImageUpdater}
 want:
   drill: is omitted
+---
+object: {apiVersion: argoproj.io/v1alpha1, kind: Application, operation: {sync: {}}, spec: {syncPolicy: {automated: {}}}}
+want:
+  drill: does not sync
+  drilled: '{operation: null, spec: {syncPolicy: {}}}'
+---
+object:
+  apiVersion: argoproj.io/v1alpha1
+  kind: ApplicationSet
+  spec: {template: {spec: {syncPolicy: {automated: {}}}}, templatePatch: "spec: {syncPolicy: {automated: {}}}"}
+want:
+  drill: creates Applications that do not sync
+  drilled: 'spec: {template: {spec: {syncPolicy: {}}}}'

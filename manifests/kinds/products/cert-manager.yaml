@@ -23,7 +23,14 @@ kinds:
     creates:
       - {kind: Secret, names: ["{spec.secretName}", "{metadata.name}"]}
   - match: [Issuer.cert-manager.io, ClusterIssuer.cert-manager.io]
-    drill: {procedure: issuer}
+    drill:
+      # Certificates still become ready. An issuer with a key in the cluster needs no change.
+      when: "!has(spec.ca) && !has(spec.selfSigned)"
+      remove: [spec]
+      set: {spec: {selfSigned: {}}}
+      change: is self-signed
+      rule: Certificates
+      why: it could use up the limits of an external CA, or get certificates for real names
     creates:
       - {kind: Secret, names: ["{spec.acme.privateKeySecretRef.name}"], unordered: true}
   - match: [Order.acme.cert-manager.io, Challenge.acme.cert-manager.io]
@@ -56,3 +63,8 @@ want:
 image: quay.io/jetstack/cert-manager-csi-driver
 want:
   egress: restricted
+---
+object: {apiVersion: cert-manager.io/v1, kind: Issuer, spec: {vault: {path: pki}, ca: null}}
+want:
+  drill: is self-signed
+  drilled: 'spec: {selfSigned: {}}'

@@ -3,6 +3,32 @@ source: the documentation of Kubernetes on AWS, Azure, Google Cloud and vSphere
 addressAnnotations:
   - service.beta.kubernetes.io/azure-load-balancer-ipv4
   - service.beta.kubernetes.io/azure-load-balancer-ipv6
+loadBalancers:
+  controllers:
+    - ingress.k8s.aws/
+    - eks.amazonaws.com/
+    - gateway.k8s.aws/
+    - application-networking.k8s.aws/
+    - networking.gke.io/
+    - k8s.io/ingress-gce
+    - azure/application-gateway
+    - alb.networking.azure.io/
+    - oci.oraclecloud.com/
+    - ingress.k8s.alibabacloud/
+    - gateway.k8s.alibabacloud/
+    - ako.vmware.com/
+  ingressClasses: [alb, gce, gce-internal, azure-application-gateway, azure/application-gateway, azure-alb-external,
+    azure-alb-internal, native-ic-ingress-class, openstack, qcloud, nsx, avi-lb]
+  gatewayClasses: [gke-, amazon-vpc-lattice, aws-alb, aws-nlb, azure-alb-]
+  annotations:
+    - kubernetes.io/ingress.global-static-ip-name
+    - kubernetes.io/ingress.regional-static-ip-name
+    - networking.gke.io/
+    - ingress.gcp.kubernetes.io/
+    - alb.ingress.kubernetes.io/
+    - appgw.ingress.kubernetes.io/
+    - alb.networking.azure.io/
+    - cloud.google.com/neg
 controllers:
   - name: load balancer controller
     images: [aws-load-balancer-controller, aws-alb-ingress-controller, ingress-azure, ingress-gce]
@@ -56,7 +82,11 @@ kinds:
       rule: LoadBalancer
       why: the cloud would put the drill behind a load balancer, possibly the real one
   - match: [FQDNNetworkPolicy.networking.gke.io]
-    drill: {procedure: outsideSet}
+    drill:
+      when: "!openEgress"
+      omit: true
+      rule: Egress
+      why: "it allows addresses outside the cluster: it would override the drill's own policies"
 ---
 image: mcr.microsoft.com/oss/kubernetes/azure-cloud-controller-manager
 want:
@@ -82,3 +112,7 @@ want:
 image: registry.k8s.io/autoscaling/cluster-autoscaler
 want:
   drill: has 0 replicas
+---
+object: {apiVersion: networking.k8s.io/v1, kind: Ingress, spec: {ingressClassName: alb}}
+want:
+  drill: gets a class without a controller

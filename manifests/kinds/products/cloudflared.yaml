@@ -1,5 +1,6 @@
 name: cloudflared
 source: github.com/cloudflare/cloudflared
+loadBalancers: {ingressClasses: [cloudflare-tunnel]}
 controllers:
   - images: [cloudflared]
     names: [cloudflared]
@@ -9,3 +10,7 @@ controllers:
 image: cloudflare/cloudflared
 want:
   drill: has 0 replicas
+---
+object: {apiVersion: networking.k8s.io/v1, kind: Ingress, spec: {ingressClassName: cloudflare-tunnel}}
+want:
+  drill: gets a class without a controller

@@ -8,7 +8,21 @@ kinds:
     readsSecrets: true
   - match: [Cluster.postgresql.cnpg.io]
     image: imageName
-    drill: {procedure: postgres}
+    drill:
+      # The variables in spec.env often configure the archive, which is removed.
+      allowCredentials: true
+      rule: Backups
+      why: it would write to the archive of the real database
+      steps:
+        - remove: [spec.backup]
+        - filter:
+            fields: [spec.serviceAccountTemplate.metadata.annotations]
+            keep: "!(key in cloudIdentities)"
+          rule: CloudIdentity
+        - filter:
+            fields: [spec.plugins]
+            keep: value.?isWALArchiver.orValue(false) != true
+          change: loses its archiving plugin
     creates:
       - {kind: Secret, names: ["{metadata.name}-app"]}
       - {kind: Secret, names: ["{metadata.name}-superuser"]}
@@ -54,3 +68,13 @@ want:
 object: {apiVersion: postgresql.cnpg.io/v1, kind: Pooler}
 want:
   drill: is unchanged
+---
+object:
+  apiVersion: postgresql.cnpg.io/v1
+  kind: Cluster
+  spec:
+    serviceAccountTemplate: {metadata: {annotations: {eks.amazonaws.com/role-arn: archive, team: shop}}}
+    plugins: [{name: barman-cloud.cloudnative-pg.io, isWALArchiver: true}]
+want:
+  drill: loses eks.amazonaws.com/role-arn
+  drilled: 'spec: {serviceAccountTemplate: {metadata: {annotations: {team: shop}}}}'

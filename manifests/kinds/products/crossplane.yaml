@@ -37,7 +37,11 @@ kinds:
     drill:
       set: {metadata: {annotations: {crossplane.io/paused: "true"}}}
       ignoreHealth: true
-      procedure: observeOnly
+      steps:
+        # This still protects the resource if a user ends the pause. Older providers lack the field.
+        - when: schema.?properties.?spec.?properties.?managementPolicies.hasValue()
+          set: {spec: {managementPolicies: [Observe]}}
+      change: is paused
       rule: CloudResource
       why: it represents a resource outside the cluster
   # The patterns are for hand-written definitions, which can lack the category. Of the two policies, the one that is

@@ -2,7 +2,7 @@ name: external-secrets
 source: github.com/external-secrets/external-secrets, commit cc5bfbc2 (August 2026); only images and kinds were checked
 # These parts are code:
 # - manifests/lint/references.go finds the stores that an object needs.
-# - manifests/drill/credentials.go and manifests/drill/announce.go look at the keys and labels of the Secret to come.
+# - manifests/drill/credentials.go looks at the keys of the Secret to come.
 controllers:
   - images: [external-secrets]
     names: [external-secrets]
@@ -16,7 +16,6 @@ kinds:
   - match: ["*.external-secrets.io"]
     readsSecrets: true
   - match: [ExternalSecret.external-secrets.io]
-    drill: {procedure: secretToCome}
     creates:
       - {kind: Secret, names: ["{spec.target.name}", "{metadata.name}"]}
   - match: [ClusterExternalSecret.external-secrets.io]

@@ -1,6 +1,7 @@
 name: Gateway API
 source: github.com/kubernetes-sigs/gateway-api
 # These parts are code:
+# - manifests/drill/ingress.go finds the Gateways that a cloud provider would serve, and their routes.
 # - manifests/health/known.go has the health of routes.
 # - manifests/lint/references.go finds the objects that Gateways and routes need.
 kinds:
@@ -8,7 +9,16 @@ kinds:
     health: {conditions: [Accepted]}
   - match: [Gateway.gateway.networking.k8s.io]
     health: {conditions: [Accepted, Programmed]}
-    drill: {procedure: gateway}
+    drill:
+      rule: LoadBalancer
+      steps:
+        - remove: [spec.addresses]
+          why: these addresses belong to the real cluster
+        # Istio can use an internal Service. For other controllers, the drill's admission policy rejects the load balancer.
+        - set: {metadata: {annotations: {networking.istio.io/service-type: ClusterIP}}}
+          ignoreHealth: true
+          change: is not checked for health
+          why: it gets no address without a load balancer
   - match:
       - Gateway.gateway.networking.k8s.io
       - "*Route.gateway.networking.k8s.io"

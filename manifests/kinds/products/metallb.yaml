@@ -1,7 +1,5 @@
 name: MetalLB
 source: github.com/metallb/metallb, commit 7938d3f8 (July 2026); only the kinds of metallb.io were checked
-# These parts are code:
-# - manifests/drill/announce.go omits the ConfigMap of old versions.
 addressAnnotations: [metallb.io/loadBalancerIPs, metallb.universe.tf/loadBalancerIPs]
 kinds:
   - match: ["*.metallb.io", "*.frrk8s.metallb.io"]
@@ -9,11 +7,22 @@ kinds:
       omit: true
       rule: Announcement
       why: it would announce the drill's addresses in the real network
+drillSteps:
+  # Old versions read their addresses and peers from this ConfigMap.
+  - match: [ConfigMap]
+    when: object.?metadata.?namespace.orValue('') == 'metallb-system' && object.?metadata.?name.orValue('') == 'config'
+    omit: true
+    rule: Announcement
+    why: it would announce the drill's addresses in the real network
 ---
 object: {apiVersion: metallb.io/v1beta1, kind: IPAddressPool}
 want:
   drill: is omitted
 ---
 object: {apiVersion: metallb.io/v1beta1, kind: Unlisted}
+want:
+  drill: is omitted
+---
+object: {apiVersion: v1, kind: ConfigMap, metadata: {namespace: metallb-system, name: config}}
 want:
   drill: is omitted

@@ -19,14 +19,14 @@ kinds:
       conditions: [ReconcileSuccess, Healthy]
     # spec.restore stays, because it only reads from the bucket.
     drill:
-      remove:
-        - fields: [spec.backupPolicyName]
+      steps:
+        - remove: [spec.backupPolicyName]
           rule: Backups
           why: its backups could be mistaken for those of the real database
-        - fields: [spec.replicationSourceSecretName]
+        - remove: [spec.replicationSourceSecretName]
           rule: CloudResource
           why: it would clone a real database and replicate from it
-        - fields: [spec.primaryServiceTemplate, spec.replicaServiceTemplate]
+        - remove: [spec.primaryServiceTemplate, spec.replicaServiceTemplate]
           rule: LoadBalancer
           why: it could request a load balancer or the address of the real database
   # That leaves BackupPolicy.

@@ -1,5 +1,6 @@
 name: ngrok
 source: github.com/ngrok/ngrok-operator, commit 024dfe18 (August 2026); only images and kinds were checked
+loadBalancers: {controllers: [k8s.ngrok.com/], ingressClasses: [ngrok]}
 controllers:
   - images: [ngrok, ngrok-*]
     names: [ngrok-operator]
@@ -20,3 +21,7 @@ want:
 object: {apiVersion: ngrok.k8s.ngrok.com/v1alpha1, kind: CloudEndpoint}
 want:
   drill: is omitted
+---
+object: {apiVersion: networking.k8s.io/v1, kind: Ingress, spec: {ingressClassName: ngrok}}
+want:
+  drill: gets a class without a controller

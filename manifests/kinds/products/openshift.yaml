@@ -2,36 +2,56 @@ name: OpenShift
 source: docs.redhat.com
 # OLM runs the operators of OpenShift, so a drill cannot stop their pods and omits their objects instead.
 # The built-in kinds and the packages of OLM are in manifests/kinds/openshift.
+# manifests/drill/openshift.go changes the settings of monitoring, which are YAML inside of a ConfigMap.
 caAnnotations: [service.beta.openshift.io/inject-cabundle, service.alpha.openshift.io/inject-cabundle]
 kinds:
   - match: [DeploymentConfig.apps.openshift.io]
     plainWorkload: true
     dataOnNodes: true
   - match: [BuildConfig.build.openshift.io, Build.build.openshift.io]
-    drill: {procedure: build}
+    drill:
+      when: spec.?output.?to.?kind.orValue('') == 'DockerImage'
+      omit: true
+      allowCredentials: true
+      rule: CloudResource
+      why: it would push an image to an external registry
   - match: [IngressController.operator.openshift.io]
-    drill: {procedure: ingressController}
+    drill:
+      when: spec.?domain.orValue('') != ''
+      omit: true
+      rule: LoadBalancer
+      why: it would take over the DNS records of its domain
   - match: [Config.imageregistry.operator.openshift.io]
-    drill: {procedure: imageRegistry}
+    drill:
+      # The registry writes and prunes images in its storage.
+      filter:
+        fields: [spec.storage]
+        keep: key in ['emptyDir', 'pvc', 'managementState']
+      rule: CloudResource
+      why: it would change the images of the real cluster
   - match: [ClusterVersion.config.openshift.io]
     drill:
       allowCredentials: true
-      remove:
-        - fields: [spec.clusterID]
-          rule: Metrics
-          why: metrics of the drill could be mistaken for those of the real cluster
+      remove: [spec.clusterID]
+      rule: Metrics
+      why: metrics of the drill could be mistaken for those of the real cluster
   - match: [ClusterMonitoring.config.openshift.io, MonitoringStack.monitoring.rhobs]
     drill:
       allowCredentials: true
-      remove:
-        - fields: [spec.prometheusConfig.remoteWrite]
+      steps:
+        - remove: [spec.prometheusConfig.remoteWrite]
           rule: Metrics
           why: metrics of the drill could be mistaken for those of the real cluster
-        - fields: [spec.prometheusConfig.additionalAlertmanagerConfigs]
+        - remove: [spec.prometheusConfig.additionalAlertmanagerConfigs]
           rule: Alerts
           why: alerts of the drill would reach the on-call team
   - match: [AlertmanagerConfig.monitoring.rhobs]
-    drill: {procedure: alertmanagerConfig}
+    drill:
+      remove: [spec]
+      set: {spec: {route: {receiver: "null"}, receivers: [{name: "null"}]}}
+      change: sends nothing
+      rule: Alerts
+      why: alerts of the drill would reach the on-call team
   - match:
       - Machine.machine.openshift.io
       - MachineSet.machine.openshift.io
@@ -85,7 +105,44 @@ kinds:
       omit: true
       rule: Announcement
       why: it could use addresses of the real cluster
+drillSteps:
+  # A drill does not restrict the connections of these Alertmanagers. It can replace their configuration only
+  # in a Secret whose data is in the manifests.
+  - match: [Secret, SealedSecret.bitnami.com, ExternalSecret.external-secrets.io]
+    when: >-
+      !has(object.data) && !has(object.stringData) &&
+      [object.?metadata.?namespace.orValue(''),
+        spec.?target.?name.orValue('') != '' ? spec.target.name : object.?metadata.?name.orValue('')] in
+      [['openshift-monitoring', 'alertmanager-main'], ['openshift-user-workload-monitoring', 'alertmanager-user-workload']]
+    omit: true
+    rule: Alerts
+    why: alerts of the drill would reach the on-call team
 ---
 object: {apiVersion: machine.openshift.io/v1beta1, kind: MachineSet}
+want:
+  drill: is omitted
+---
+object: {apiVersion: build.openshift.io/v1, kind: BuildConfig, spec: {output: {to: {kind: DockerImage}}}}
+want:
+  drill: is omitted
+---
+object: {apiVersion: build.openshift.io/v1, kind: BuildConfig, spec: {output: {to: {kind: ImageStreamTag}}}}
+want:
+  drill: is unchanged
+---
+object: {apiVersion: operator.openshift.io/v1, kind: IngressController, spec: {domain: apps.example.com}}
+want:
+  drill: is omitted
+---
+object: {apiVersion: imageregistry.operator.openshift.io/v1, kind: Config, spec: {storage: {s3: {}, managementState: Managed}}}
+want:
+  drill: loses spec.storage.s3
+  drilled: 'spec: {storage: {managementState: Managed}}'
+---
+object: {apiVersion: monitoring.rhobs/v1alpha1, kind: AlertmanagerConfig, spec: {receivers: [{name: pager}]}}
+want:
+  drill: sends nothing
+---
+object: {apiVersion: bitnami.com/v1alpha1, kind: SealedSecret, metadata: {namespace: openshift-monitoring, name: alertmanager-main}}
 want:
   drill: is omitted

@@ -1,8 +1,6 @@
 name: Prometheus Operator
 source: github.com/prometheus-operator/prometheus-operator, commit 6adcebc5 (August 2026); only kinds and the names of
   the removed fields were checked
-# These parts are code:
-# - manifests/drill/rules.go replaces the configuration of Alertmanager in Secrets and ConfigMaps.
 controllers:
   - name: prometheus-operator
     images: ["*prometheus-operator*", "*prometheus-operator*/*"]
@@ -22,25 +20,30 @@ kinds:
   - match: [Prometheus.monitoring.coreos.com, PrometheusAgent.monitoring.coreos.com]
     drill:
       allowCredentials: true
-      remove:
-        - fields: [spec.remoteWrite, spec.thanos.objectStorageConfig, spec.thanos.objectStorageConfigFile]
+      steps:
+        - remove: [spec.remoteWrite, spec.thanos.objectStorageConfig, spec.thanos.objectStorageConfigFile]
           rule: Metrics
           why: metrics of the drill could be mistaken for those of the real cluster
-        - fields: [spec.additionalAlertManagerConfigs]
+        - remove: [spec.additionalAlertManagerConfigs]
           rule: Alerts
           why: alerts of the drill would reach the on-call team
   - match: [ThanosRuler.monitoring.coreos.com]
     drill:
       allowCredentials: true
-      remove:
-        - fields: [spec.remoteWrite, spec.objectStorageConfig, spec.objectStorageConfigFile]
+      steps:
+        - remove: [spec.remoteWrite, spec.objectStorageConfig, spec.objectStorageConfigFile]
           rule: Metrics
           why: metrics of the drill could be mistaken for those of the real cluster
-        - fields: [spec.alertmanagersConfig, spec.alertmanagersUrl]
+        - remove: [spec.alertmanagersConfig, spec.alertmanagersUrl]
           rule: Alerts
           why: alerts of the drill would reach the on-call team
   - match: [AlertmanagerConfig.monitoring.coreos.com]
-    drill: {procedure: alertmanagerConfig}
+    drill:
+      remove: [spec]
+      set: {spec: {route: {receiver: "null"}, receivers: [{name: "null"}]}}
+      change: sends nothing
+      rule: Alerts
+      why: alerts of the drill would reach the on-call team
   - match:
       - ServiceMonitor.monitoring.coreos.com
       - PodMonitor.monitoring.coreos.com
@@ -59,3 +62,11 @@ want:
   health: Healthy
   images: prometheus:3
   drill: loses spec.remoteWrite
+---
+object:
+  apiVersion: monitoring.coreos.com/v1alpha1
+  kind: AlertmanagerConfig
+  spec: {route: {receiver: pager, routes: [{receiver: chat}]}, receivers: [{name: pager}, {name: chat}]}
+want:
+  drill: sends nothing
+  drilled: 'spec: {route: {receiver: "null"}, receivers: [{name: "null"}]}'

@@ -3,7 +3,7 @@ source: github.com/bitnami-labs/sealed-secrets, commit 86671a88 (after v0.36.6);
 # These parts are code:
 # - manifests/sealedsecrets and manifests/lint/sealed.go check that the keys of a plan open each SealedSecret.
 # - recovery/engine/bootstrapmarks.go keeps the label of a key that is a bootstrap Secret.
-# - manifests/drill/credentials.go and manifests/drill/announce.go look at the keys and labels of the Secret to come.
+# - manifests/drill/credentials.go looks at the keys of the Secret to come.
 controllers:
   - name: sealed-secrets
     images: ["*sealed-secrets*", "*sealed-secrets*/*"]
@@ -13,7 +13,6 @@ kinds:
   - match: [SealedSecret.bitnami.com]
     noPods: true
     health: {conditions: [Synced]}
-    drill: {procedure: secretToCome}
     creates:
       - {kind: Secret, names: ["{metadata.name}"]}
 ---

@@ -1,5 +1,6 @@
 name: Tailscale
 source: github.com/tailscale/tailscale
+loadBalancers: {controllers: [tailscale.com/], ingressClasses: [tailscale]}
 controllers:
   - images: [tailscale, tailscale/*]
     names: [tailscale-operator]
@@ -20,3 +21,7 @@ want:
 object: {apiVersion: tailscale.com/v1alpha1, kind: Connector}
 want:
   drill: is omitted
+---
+object: {apiVersion: networking.k8s.io/v1, kind: Ingress, spec: {ingressClassName: tailscale}}
+want:
+  drill: gets a class without a controller

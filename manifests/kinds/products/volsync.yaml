@@ -1,5 +1,6 @@
 name: VolSync
 source: volsync.readthedocs.io
+# manifests/drill/needs.go gives empty volumes to the claims that a ReplicationDestination would fill.
 controllers:
   - images: ["*/volsync*"]
     needsAtStart:

@@ -12,6 +12,12 @@ kinds:
           status: Progressing
           message: the snapshot is not ready to use
           details: [status.error.message]
+  - match: [VolumeSnapshotContent.snapshot.storage.k8s.io]
+    drill:
+      set: {spec: {deletionPolicy: Retain}}
+      change: is retained
+      rule: Storage
+      why: the cleanup of the drill would delete the real snapshot
 ---
 object:
   apiVersion: snapshot.storage.k8s.io/v1
@@ -19,3 +25,8 @@ object:
   status: {readyToUse: false, error: {message: no space}}
 want:
   health: 'Progressing: the snapshot is not ready to use: no space'
+---
+object: {apiVersion: snapshot.storage.k8s.io/v1, kind: VolumeSnapshotContent, spec: {deletionPolicy: Delete}}
+want:
+  drill: is retained
+  drilled: 'spec: {deletionPolicy: Retain}'
