@@ -46,7 +46,6 @@ type controllerOptions struct {
 	elect       bool
 	electIn     string
 	remote      bool
-	drivers     []string
 	retired     retiredFlag
 	accountsIn  string
 	limits      queue.Limits
@@ -88,7 +87,6 @@ it to the plans and runs of one namespace.`,
 	o.approval.add(flags)
 	o.ui.add(flags)
 	flags.BoolVar(&o.remote, "allow-remote-bases", false, "allow remote kustomize bases")
-	addDrivers(flags, &o.drivers)
 	o.retired.add(flags)
 	flags.BoolVarP(&o.verbose, "verbose", "v", false, "log more")
 	flags.BoolVar(&o.partial, "sandbox-partial", false, "for refloat try: skip charts, sources and images that cannot be read, and give every run the drill profile")
@@ -96,11 +94,6 @@ it to the plans and runs of one namespace.`,
 	flags.StringArrayVar(&o.trusted, "sandbox-trusted", nil, "for refloat try: a source that may be read although there are bootstrap Secrets")
 	_, _, _ = flags.MarkHidden("sandbox-partial"), flags.MarkHidden("sandbox-offline"), flags.MarkHidden("sandbox-trusted") // the flags exist
 	return cmd
-}
-
-// addDrivers adds the flag for CSI drivers whose data survives the deletion of a cluster.
-func addDrivers(flags *pflag.FlagSet, drivers *[]string) {
-	flags.StringSliceVar(drivers, "external-csi-drivers", nil, "additional CSI drivers that always store data outside of the clusters, for example rbd.csi.ceph.com")
 }
 
 // addLimits adds the flags that limit how many runs are active at the same time.
@@ -139,7 +132,7 @@ func runController(ctx context.Context, a *access, o *controllerOptions) error {
 		}
 	}
 	options := controller.Options{
-		CacheDir: cacheDir, Clock: wall, Log: log, AllowRemoteBases: o.remote, ExternalDrivers: o.drivers,
+		CacheDir: cacheDir, Clock: wall, Log: log, AllowRemoteBases: o.remote,
 		Version: release.Version(), Limits: o.limits, System: o.system(), Demand: demand, Applier: roles.applier, Destroyer: roles.destroyer,
 		Partial: o.partial, Trusted: o.trusted, Offline: o.offline, Retired: o.retired.table, Images: o.images(wall.Now),
 	}

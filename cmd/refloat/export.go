@@ -70,7 +70,7 @@ func (o *exportOptions) run(ctx context.Context, t terminal, a *access, plan str
 	if err != nil {
 		return err
 	}
-	p, err := previewPlan(ctx, c, namespace, plan, nil)
+	p, err := previewPlan(ctx, c, namespace, plan)
 	if err != nil {
 		return err
 	}

@@ -24,11 +24,10 @@ import (
 const longestAcceptance = 90 * 24 * time.Hour
 
 type lossOptions struct {
-	accept  bool
-	reason  string
-	valid   time.Duration
-	drivers []string
-	output  outputFormat
+	accept bool
+	reason string
+	valid  time.Duration
+	output outputFormat
 }
 
 func newLossCommand(t terminal, a *access) *cobra.Command {
@@ -56,7 +55,6 @@ Exit codes: 0 nothing would be lost, or all of it is accepted; 1 something would
 	flags.BoolVar(&o.accept, "accept", false, "accept the listed losses, for plans with policy RefuseIfNew")
 	flags.StringVar(&o.reason, "reason", "", "reason for --accept")
 	durationVar(flags, &o.valid, "for", 7*24*time.Hour, "how long --accept is valid; at most 90d")
-	addDrivers(flags, &o.drivers)
 	o.output.addFlag(flags)
 	return cmd
 }
@@ -82,7 +80,7 @@ func (o *lossOptions) run(ctx context.Context, t terminal, a *access, plan strin
 }
 
 func (o *lossOptions) show(ctx context.Context, t terminal, c client.Client, namespace, plan string) error {
-	p, err := previewPlan(ctx, c, namespace, plan, o.drivers)
+	p, err := previewPlan(ctx, c, namespace, plan)
 	if errors.Is(err, preflight.ErrNothingToLose) && !o.accept {
 		if o.output.structured() {
 			return o.output.write(t.Out, lossOutput{Plan: plan, Clean: true})
@@ -122,7 +120,7 @@ type lossOutput struct {
 	*loss.Preview
 }
 
-func previewPlan(ctx context.Context, c client.Client, namespace, plan string, drivers []string) (*preflight.PlanLoss, error) {
+func previewPlan(ctx context.Context, c client.Client, namespace, plan string) (*preflight.PlanLoss, error) {
 	if _, err := findPlan(ctx, c, namespace, plan); err != nil { // a wrong name is wrong usage, not unknown
 		return nil, err
 	}
@@ -132,7 +130,7 @@ func previewPlan(ctx context.Context, c client.Client, namespace, plan string, d
 	}
 	return preflight.PreviewPlan(ctx, c, preflight.LossOptions{
 		Engine:    engine.New(engine.Options{CacheDir: cache, Version: release.Version()}),
-		Namespace: namespace, Plan: plan, ExternalDrivers: drivers,
+		Namespace: namespace, Plan: plan,
 	})
 }
 

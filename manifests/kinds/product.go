@@ -30,6 +30,8 @@ type Product struct {
 	EphemeralDrivers []string `json:"ephemeralDrivers"`
 	// ExternalDrivers are CSI drivers that always store data outside of the cluster.
 	ExternalDrivers []string `json:"externalDrivers"`
+	// FileServerDrivers are CSI drivers that can mount from any server, with the volume attribute that names it.
+	FileServerDrivers map[string]string `json:"fileServerDrivers"`
 	// EnvPrefixes start the names of variables that the product adds to workloads to restart them.
 	EnvPrefixes []string `json:"envPrefixes"`
 }

@@ -184,6 +184,15 @@ func Collect(list func(*Product) []string) (all []string) {
 	return all
 }
 
+// Find returns the first product that meets a condition, or nil.
+func Find(condition func(*Product) bool) *Product {
+	products := current().products
+	if i := slices.IndexFunc(products, condition); i >= 0 {
+		return products[i]
+	}
+	return nil
+}
+
 // InjectsCA reports whether the annotations of an object ask a product to fill in its caBundle.
 func InjectsCA(annotations map[string]string) bool {
 	keys := Collect(func(p *Product) []string { return p.CAAnnotations })

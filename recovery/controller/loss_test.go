@@ -2,7 +2,6 @@ package controller
 
 import (
 	"errors"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -194,7 +193,6 @@ func TestRulesOfAPlan(t *testing.T) {
 	w.finish("run")
 	got := w.engine.asksFor
 	if got.Rules.MaxBackupAge != time.Hour || got.Rules.DisposableData != "nothing but caches" || len(got.Rules.Waivers) != 1 ||
-		!slices.Equal(got.Rules.ExternalDrivers, []string{"rbd.csi.ceph.com"}) ||
 		got.Rules.Waivers[0].Pattern != (manifests.Pattern{Kind: "Job", Name: "x-*"}) || !got.Rules.Waivers[0].Until.Equal(until.Time) {
 		t.Errorf("rules %+v", got.Rules)
 	}

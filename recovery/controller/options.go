@@ -48,8 +48,6 @@ type Options struct {
 	Retired *retired.Table
 	// Images sets how the images of plans are checked. The zero value asks no registry.
 	Images preflight.ImageOptions
-	// ExternalDrivers are additional CSI drivers that store data outside of every cluster.
-	ExternalDrivers []string
 	// Version of Refloat, for attestations.
 	Version string
 	// MaxConcurrent is how many runs are reconciled at a time; 0 means 16. Most of them wait for an

@@ -283,7 +283,7 @@ func newReconciler(c client.Client, reader client.Reader, clusters *capi.Cluster
 	}
 	r.checker = &preflight.Checker{
 		Access: a, Engine: o.Engine, Renderer: r.renderer, CAKeys: r.caKeys, Active: r.active, Hooks: r.hooks, Work: pool,
-		Demand: o.Demand, ExternalDrivers: o.ExternalDrivers, Images: o.Images, Retired: o.Retired,
+		Demand: o.Demand, Images: o.Images, Retired: o.Retired,
 	}
 	r.evaluator = &recoverability.Evaluator{Access: a, Checker: r.checker, History: r.history, Survey: o.Drainer.Survey}
 	r.actions = r.actionTable()

@@ -134,7 +134,7 @@ func (w *world) replace() {
 	w.dead, w.killAt = false, 0
 	w.mu.Unlock()
 	c := interceptor.NewClient(w.store.Store, w.faults())
-	o := Options{Clock: w.clock, Engine: w.engine, Drainer: w.drains, Post: w.post, ExternalDrivers: []string{"rbd.csi.ceph.com"}}.withDefaults()
+	o := Options{Clock: w.clock, Engine: w.engine, Drainer: w.drains, Post: w.post}.withDefaults()
 	if w.configure != nil {
 		w.configure(&o)
 	}

@@ -1,7 +1,8 @@
 name: storage drivers
 source: the documentation of each driver
 # Drivers that can also store data in the cluster, such as Ceph, are not listed, because a volume does not show where the
-# servers run. The drivers for NFS and SMB are code, in manifests/verify/loss/outside.go.
+# servers run.
+fileServerDrivers: {nfs.csi.k8s.io: server, smb.csi.k8s.io: source}
 externalDrivers:
   - ebs.csi.aws.com
   - ebs.csi.eks.amazonaws.com

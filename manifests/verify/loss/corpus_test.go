@@ -13,7 +13,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 )
 
-var rules = loss.Rules{Now: now, MaxBackupAge: 12 * time.Hour, ExternalDrivers: []string{"csi.example.com"}}
+var rules = loss.Rules{Now: now, MaxBackupAge: 12 * time.Hour}
 
 // now is the time of the evaluation. Most objects were created the day before.
 var now = time.Date(2026, 6, 2, 12, 0, 0, 0, time.UTC)
@@ -223,7 +223,7 @@ var corpus = []situation{
 		content(`{spec: {source: {persistentVolumeClaimName: data-db-9}}, status: {readyToUse: false}}`)),
 	it("unused volume created by hand", "v1 PersistentVolume spare", loss.Lost, by("kubectl-create", `{"f:spec":{}}`), content("{spec: "+deleted+", status: {phase: Available}}")),
 	it("volume whose claim is gone", "v1 PersistentVolume released", loss.Derived, by("kube-controller-manager", `{"f:spec":{}}`),
-		annotation("pv.kubernetes.io/provisioned-by", "csi.example.com"),
+		annotation("pv.kubernetes.io/provisioned-by", "ebs.csi.aws.com"),
 		content("{spec: {claimRef: {namespace: shop, name: gone, uid: z}}, status: {phase: Released}}"), content("spec: "+retained)).holding(loss.Retained),
 }
 

@@ -115,7 +115,7 @@ func bound(u *unstructured.Unstructured) {
 func volumeOf(claim, spec string, details ...func(*unstructured.Unstructured)) *unstructured.Unstructured {
 	namespace, name, _ := strings.Cut(claim, "/")
 	u := resource("v1 PersistentVolume pv-"+namespace+"-"+name, append([]func(*unstructured.Unstructured){
-		by("kube-controller-manager", `{"f:spec":{"f:claimRef":{}}}`), annotation("pv.kubernetes.io/provisioned-by", "csi.example.com"),
+		by("kube-controller-manager", `{"f:spec":{"f:claimRef":{}}}`), annotation("pv.kubernetes.io/provisioned-by", "ebs.csi.aws.com"),
 		content("spec: " + spec), content(fmt.Sprintf("spec: {capacity: {storage: 1Gi}, claimRef: {namespace: %s, name: %s}}\nstatus: {phase: Bound}", namespace, name)),
 	}, details...)...)
 	return u
@@ -131,7 +131,7 @@ const (
 	retained = "{persistentVolumeReclaimPolicy: Retain, csi: {driver: ebs.csi.aws.com, volumeHandle: vol-2}}"
 	onNode   = "{persistentVolumeReclaimPolicy: Retain, hostPath: {path: /data}}"
 	unknown  = "{persistentVolumeReclaimPolicy: Retain, csi: {driver: directpv-min-io, volumeHandle: vol-4}}"
-	named    = "{persistentVolumeReclaimPolicy: Retain, csi: {driver: csi.example.com, volumeHandle: vol-5}}"
+	named    = "{persistentVolumeReclaimPolicy: Retain, csi: {driver: ebs.csi.aws.com, volumeHandle: vol-5}}"
 	rook     = "{persistentVolumeReclaimPolicy: Retain, csi: {driver: storage.rbd.csi.ceph.com, volumeHandle: vol-6, volumeAttributes: {clusterID: storage}}}"
 	nfs      = "{persistentVolumeReclaimPolicy: Retain, csi: {driver: nfs.csi.k8s.io, volumeHandle: vol-7, volumeAttributes: {server: %q, share: /}}}"
 	smb      = "{persistentVolumeReclaimPolicy: Retain, csi: {driver: smb.csi.k8s.io, volumeHandle: vol-8, volumeAttributes: {source: %q}}}"

@@ -23,8 +23,6 @@ type Rules struct {
 	// DisposableData is the reason why the data of all volumes is disposable. It is empty if
 	// the data is not disposable.
 	DisposableData string
-	// ExternalDrivers are additional CSI drivers that store data outside of the cluster.
-	ExternalDrivers []string
 	// Simulated is true if the cluster runs no containers, so that no data was written.
 	Simulated bool
 	// Undrained is true if the cluster is deleted without a drain, so that external resources

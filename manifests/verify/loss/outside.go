@@ -11,28 +11,23 @@ import (
 	"github.com/refloat-dev/refloat/manifests/verify"
 )
 
-// fileServers are the CSI drivers that can mount from any server. The value is the volume
-// attribute with the server.
-var fileServers = map[string]string{"nfs.csi.k8s.io": "server", "smb.csi.k8s.io": "source"}
-
-// caveat returns why the data of a CSI driver may be deleted with the cluster. It is empty if
+// caveatOfDriver returns why the data of a CSI driver may be deleted with the cluster. It is empty if
 // the data is kept.
-func (r Rules) caveat(driver string) string {
-	known := kinds.Collect(func(p *kinds.Product) []string { return p.ExternalDrivers })
-	if slices.Contains(known, driver) || slices.Contains(r.ExternalDrivers, driver) {
+func caveatOfDriver(driver string) string {
+	if slices.Contains(kinds.Collect(func(p *kinds.Product) []string { return p.ExternalDrivers }), driver) {
 		return ""
 	}
-	return "driver " + driver + " may store the data in the cluster (if not, name it in --external-csi-drivers of refloat management controller)"
+	return "driver " + driver + " may store the data in the cluster (if not, add it to externalDrivers in a file of " + kinds.Env + ")"
 }
 
 // caveatOfCSI does the same for a CSI volume.
 func (j *judge) caveatOfCSI(pv *unstructured.Unstructured, driver string) string {
-	if attribute, ok := fileServers[driver]; ok {
-		if server := nested.String(pv.Object, "spec", "csi", "volumeAttributes", attribute); server != "" {
+	if p := kinds.Find(func(p *kinds.Product) bool { return p.FileServerDrivers[driver] != "" }); p != nil {
+		if server := nested.String(pv.Object, "spec", "csi", "volumeAttributes", p.FileServerDrivers[driver]); server != "" {
 			return j.caveatOfServer(server)
 		}
 	}
-	return j.caveat(driver)
+	return caveatOfDriver(driver)
 }
 
 // caveatOfServer returns a reason if a Service of the cluster serves the volume. SMB addresses

@@ -126,7 +126,7 @@ func changeManually(t *testing.T) []string {
 		template: {metadata: {labels: {app: hand}}, spec: {containers: [{name: main, image: registry.example/x:1}]}}}}`)
 	create(t, jobs, "kubectl-create", `{apiVersion: batch/v1, kind: Job, metadata: {namespace: real, name: once}, spec: {suspend: true, template: {spec: {restartPolicy: Never, containers: [{name: main, image: registry.example/x:1}]}}}}`)
 	create(t, core("persistentvolumes"), "kubectl-create", `{apiVersion: v1, kind: PersistentVolume, metadata: {name: disk}, spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], persistentVolumeReclaimPolicy: Delete,
-		storageClassName: manual, csi: {driver: csi.example.com, volumeHandle: vol-1}, claimRef: {namespace: real, name: data}}}`)
+		storageClassName: manual, csi: {driver: ebs.csi.aws.com, volumeHandle: vol-1}, claimRef: {namespace: real, name: data}}}`)
 	create(t, core("persistentvolumeclaims"), "kubectl-create", `{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {namespace: real, name: data}, spec: {accessModes: [ReadWriteOnce], storageClassName: manual, volumeName: disk, resources: {requests: {storage: 1Gi}}}}`)
 	await(t, core("persistentvolumeclaims"), "data", []string{"status", "phase"}, "Bound")
 

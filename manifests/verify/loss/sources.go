@@ -76,7 +76,7 @@ func gather(live []verify.Live, rules Rules) *sources {
 		case "VolumeSnapshot.snapshot.storage.k8s.io":
 			claim := manifests.ID{Kind: "PersistentVolumeClaim", Namespace: l.ID.Namespace, Name: nested.String(l.Object.Object, "spec", "source", "persistentVolumeClaimName")}
 			if claim.Name != "" {
-				s.snapshots[claim] = append(s.snapshots[claim], snapshotOf(l, byID, rules))
+				s.snapshots[claim] = append(s.snapshots[claim], snapshotOf(l, byID))
 			}
 		case "PersistentVolumeClaim":
 			s.volumes = append(s.volumes, l)
@@ -88,7 +88,7 @@ func gather(live []verify.Live, rules Rules) *sources {
 	return s
 }
 
-func snapshotOf(l *verify.Live, byID map[manifests.ID]*verify.Live, rules Rules) snapshot {
+func snapshotOf(l *verify.Live, byID map[manifests.ID]*verify.Live) snapshot {
 	s := snapshot{name: l.ID.String(), at: at(l.Object, "status", "creationTime")}
 	ready, _, _ := unstructured.NestedBool(l.Object.Object, "status", "readyToUse")
 	content := byID[manifests.ID{Group: l.ID.Group, Kind: "VolumeSnapshotContent", Name: nested.String(l.Object.Object, "status", "boundVolumeSnapshotContentName")}]
@@ -99,8 +99,8 @@ func snapshotOf(l *verify.Live, byID map[manifests.ID]*verify.Live, rules Rules)
 		s.why = "has no content"
 	case nested.String(content.Object.Object, "status", "snapshotHandle") == "":
 		s.why = "has no handle in its storage"
-	case rules.caveat(nested.String(content.Object.Object, "spec", "driver")) != "":
-		s.why = "may be deleted with the cluster: " + rules.caveat(nested.String(content.Object.Object, "spec", "driver"))
+	case caveatOfDriver(nested.String(content.Object.Object, "spec", "driver")) != "":
+		s.why = "may be deleted with the cluster: " + caveatOfDriver(nested.String(content.Object.Object, "spec", "driver"))
 	default:
 		s.handle = nested.String(content.Object.Object, "status", "snapshotHandle")
 	}

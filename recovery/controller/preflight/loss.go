@@ -123,7 +123,6 @@ func (c *Checker) findLoss(ctx context.Context, run *v1alpha1.RecoveryRun, previ
 		return none, err
 	}
 	settings := engine.LossSettings{Rules: gates.LossRules(plan, c.Clock.Now(), accepted), Expected: append(gates.ExpectedOn(plan), addOns...), ClusterID: health.KubeSystemUID}
-	settings.Rules.ExternalDrivers = c.ExternalDrivers
 	if settings.Inventory, err = c.Inventory(ctx, inc.Namespace, inc.Name); err != nil {
 		return none, err
 	}

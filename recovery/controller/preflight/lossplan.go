@@ -26,8 +26,6 @@ type LossOptions struct {
 	Namespace, Plan string
 	// Endpoint of the management cluster, which is never read as the plan's cluster.
 	Endpoint string
-	// ExternalDrivers are the same as in Checker.
-	ExternalDrivers []string
 }
 
 // PlanLoss is what would be lost with a plan's cluster now.
@@ -51,7 +49,7 @@ func PreviewPlan(ctx context.Context, c client.Client, o LossOptions) (*PlanLoss
 		return nil, fmt.Errorf("read the plan: %w", err)
 	}
 	a := access.ForUser(c, o.Endpoint)
-	r := &Checker{Access: a, Engine: o.Engine, Renderer: &rendering.Renderer{Access: a, Engine: o.Engine}, ExternalDrivers: o.ExternalDrivers}
+	r := &Checker{Access: a, Engine: o.Engine, Renderer: &rendering.Renderer{Access: a, Engine: o.Engine}}
 	clusters, err := r.ManagementOf(ctx, plan)
 	if err != nil {
 		return nil, err

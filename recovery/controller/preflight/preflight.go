@@ -33,9 +33,7 @@ type Checker struct {
 	Work *work.Pool
 	// Demand is the approval that every deletion needs; nil if the plans decide.
 	Demand *recovery.Demand
-	// ExternalDrivers are additional CSI drivers that store data outside of every cluster.
-	ExternalDrivers []string
-	Images          ImageOptions
+	Images ImageOptions
 	// Retired explains images that are gone; nil for the built-in table.
 	Retired *retired.Table
 }
