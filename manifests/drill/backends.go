@@ -9,6 +9,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
 // backends removes webhooks and APIServices whose backend is stopped, because they would block
@@ -158,7 +159,7 @@ func (q *quarantine) unanswered() {
 	// made has the controller that would create the CRD of a kind from another object, as Crossplane does.
 	made := map[schema.GroupKind]string{}
 	for _, o := range q.objects {
-		for _, kind := range manifests.KindsMadeFrom(o.Unstructured) {
+		for _, kind := range kinds.DefinedBy(o.Unstructured) {
 			for _, name := range names {
 				if q.stoppedControllers[name].Handles.Match(o.ID().GroupKind()) {
 					made[kind.GroupKind] = name

@@ -3,19 +3,19 @@ package gitops
 import (
 	"context"
 	"fmt"
-	"slices"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 	"github.com/refloat-dev/refloat/manifests/source"
 )
 
 // subscribe records the kinds of Argo CD if an object makes OLM install it.
 func (s *state) subscribe(o manifests.Object) {
-	if !slices.Contains(openshift.PackageOf(o.Unstructured).Groups, argocd.Group) {
+	if !kinds.PackageOf(o.Unstructured).Has(argocd.Group) {
 		return
 	}
 	for _, kind := range []string{argocd.KindApplication, argocd.KindApplicationSet, argocd.KindAppProject, "ArgoCD"} {

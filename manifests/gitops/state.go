@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 )
@@ -69,7 +70,7 @@ var crdKind = schema.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResou
 
 // define records the scope of the kinds that an object defines.
 func (s *state) define(o manifests.Object) {
-	for _, k := range manifests.KindsMadeFrom(o.Unstructured) {
+	for _, k := range kinds.DefinedBy(o.Unstructured) {
 		s.scopes[k.GroupKind] = k.Namespaced
 	}
 	s.subscribe(o)

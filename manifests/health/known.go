@@ -6,6 +6,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/kinds"
+	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 )
 
 // known has the rules that compare entries of a list or numbers of replicas. All other rules for custom
@@ -17,10 +18,10 @@ var known = map[schema.GroupKind]func(*unstructured.Unstructured) Assessment{
 	{Group: "gateway.networking.k8s.io", Kind: "TCPRoute"}:  route,
 	{Group: "gateway.networking.k8s.io", Kind: "UDPRoute"}:  route,
 
-	{Group: "route.openshift.io", Kind: "Route"}:                            admitted,
-	{Group: "apps.openshift.io", Kind: "DeploymentConfig"}:                  deploymentConfig,
-	{Group: "machineconfiguration.openshift.io", Kind: "MachineConfigPool"}: machineConfigPool,
-	{Group: "olm.operatorframework.io", Kind: "ClusterExtension"}:           clusterExtension,
+	openshift.Route:             admitted,
+	openshift.DeploymentConfig:  deploymentConfig,
+	openshift.MachineConfigPool: machineConfigPool,
+	openshift.ClusterExtension:  clusterExtension,
 }
 
 // ruleOf returns the rule for a custom kind, and whether there is one.

@@ -15,8 +15,9 @@ import (
 // time limit, because what a teardown deletes must not depend on the load of the machine.
 const maxCost = 1_000_000
 
-// Condition is a CEL expression. Its variables are spec, status, annotations and group of an object, and
-// namespaceAnnotations. A map that the object lacks is empty.
+// Condition is a CEL expression. Its variables are metadata, spec, status, labels, annotations, group and
+// version of an object, namespaceAnnotations, and the item of Related.Each. A map that the object lacks
+// is empty.
 type Condition struct {
 	program func() (cel.Program, error)
 }
@@ -24,8 +25,9 @@ type Condition struct {
 var environment = sync.OnceValues(func() (*cel.Env, error) {
 	fields, texts := cel.MapType(cel.StringType, cel.DynType), cel.MapType(cel.StringType, cel.StringType)
 	return cel.NewEnv(cel.OptionalTypes(), cel.CrossTypeNumericComparisons(true),
-		cel.Variable("spec", fields), cel.Variable("status", fields), cel.Variable("group", cel.StringType),
-		cel.Variable("annotations", texts), cel.Variable("namespaceAnnotations", texts))
+		cel.Variable("metadata", fields), cel.Variable("spec", fields), cel.Variable("status", fields), cel.Variable("item", fields),
+		cel.Variable("group", cel.StringType), cel.Variable("version", cel.StringType),
+		cel.Variable("labels", texts), cel.Variable("annotations", texts), cel.Variable("namespaceAnnotations", texts))
 })
 
 // UnmarshalJSON reads the expression.
@@ -48,9 +50,18 @@ func (c *Condition) read(raw []byte, environment func() (*cel.Env, error)) error
 	return json.Unmarshal(raw, &text)
 }
 
+func (c Condition) given() bool { return c.program != nil }
+
 func (c Condition) validate() error {
-	if c.program == nil {
+	if !c.given() {
 		return errors.New("a rule needs a condition in the field when")
+	}
+	return c.validateOptional()
+}
+
+func (c Condition) validateOptional() error {
+	if !c.given() {
+		return nil
 	}
 	_, err := c.program()
 	return err
@@ -58,10 +69,25 @@ func (c Condition) validate() error {
 
 // Holds evaluates the condition. It fails if the condition reads a field that is missing or has another type.
 func (c Condition) Holds(u *unstructured.Unstructured, namespaceAnnotations map[string]string) (bool, error) {
-	return c.evaluate(map[string]any{
-		"spec": nested.Map(u.Object, "spec"), "status": nested.Map(u.Object, "status"), "group": u.GroupVersionKind().Group,
-		"annotations": u.GetAnnotations(), "namespaceAnnotations": namespaceAnnotations,
-	})
+	return c.evaluate(variablesOf(u, nil, namespaceAnnotations))
+}
+
+// allows reports whether an optional condition is absent or holds. One that fails does not hold.
+func (c Condition) allows(object, item map[string]any) bool {
+	if !c.given() {
+		return true
+	}
+	holds, _ := c.evaluate(variablesOf(&unstructured.Unstructured{Object: object}, item, nil))
+	return holds
+}
+
+func variablesOf(u *unstructured.Unstructured, item map[string]any, namespaceAnnotations map[string]string) map[string]any {
+	gvk := u.GroupVersionKind()
+	return map[string]any{
+		"metadata": nested.Map(u.Object, "metadata"), "spec": nested.Map(u.Object, "spec"), "status": nested.Map(u.Object, "status"),
+		"item": item, "group": gvk.Group, "version": gvk.Version,
+		"labels": u.GetLabels(), "annotations": u.GetAnnotations(), "namespaceAnnotations": namespaceAnnotations,
+	}
 }
 
 func (c Condition) evaluate(variables map[string]any) (bool, error) {

@@ -85,6 +85,33 @@ var answers = map[string]func(o manifests.Object, want string) string{
 		_, found := generated.Of([]manifests.Object{o}, nil).LikelyMaker(id)
 		return map[bool]string{true: want}[found]
 	},
+	"creates": func(o manifests.Object, _ string) string {
+		return list(kinds.Of(o.ID().GroupKind()).Creates, func(c kinds.Creation) []string { return named(c.Related, o) })
+	},
+	"needs": func(o manifests.Object, _ string) string {
+		return list(kinds.Of(o.ID().GroupKind()).Needs, func(n kinds.Need) []string { return named(n.Related, o) })
+	},
+	"defines": func(o manifests.Object, _ string) string {
+		return list(kinds.DefinedBy(o.Unstructured), func(k kinds.DefinedKind) []string {
+			scope := map[bool]string{true: "namespaced"}[k.Namespaced]
+			return []string{strings.TrimSpace(fmt.Sprintln(scope, k.GroupKind, k.Versions, k.Plural))}
+		})
+	},
+	"derived": func(o manifests.Object, _ string) string {
+		return list(kinds.Of(o.ID().GroupKind()).Derived, func(d kinds.Derivation) []string {
+			if d.Applies(o.Unstructured, nil) {
+				return []string{d.Why}
+			}
+			if d.From != nil {
+				for _, id := range d.From.IDs(o.Object, o.GetNamespace()) {
+					if d.Applies(o.Unstructured, map[manifests.ID]bool{id: true}) {
+						return []string{fmt.Sprintf("%s, if %s exists", d.Why, id)}
+					}
+				}
+			}
+			return nil
+		})
+	},
 	"installs": func(o manifests.Object, group string) string {
 		_, found := generated.Of([]manifests.Object{o}, nil).Installer(group)
 		return map[bool]string{true: group}[found]
@@ -106,6 +133,22 @@ var answers = map[string]func(o manifests.Object, want string) string{
 			return fmt.Sprintf("%s %s: %s", k.Type, cmp.Or(k.ID.Text(o.Object), "without an ID"), cmp.Or(k.Stays(o.Unstructured, nil), "deleted"))
 		}
 	},
+}
+
+// list joins the texts for all facts.
+func list[T any](facts []T, texts func(T) []string) string {
+	var all []string
+	for _, fact := range facts {
+		all = append(all, texts(fact)...)
+	}
+	return strings.Join(all, ", ")
+}
+
+func named(r kinds.Related, o manifests.Object) (names []string) {
+	for _, id := range r.IDs(o.Object, o.GetNamespace()) {
+		names = append(names, id.String())
+	}
+	return names
 }
 
 // TestExamples checks the examples of the built-in products, or of those in $REFLOAT_KINDS.
@@ -149,7 +192,7 @@ func TestExamples(t *testing.T) {
 				t.Error("no example shows with drilled what the filter keeps")
 			}
 			// These facts decide whether a run succeeds, and what a drill or a teardown can harm.
-			for _, key := range []string{"health", "drill", "external"} {
+			for _, key := range []string{"health", "drill", "external", "derived", "needs", "defines"} {
 				if strings.Contains(documents[0], " "+key+":") && !shown[key] {
 					t.Errorf("no example shows %s", key)
 				}

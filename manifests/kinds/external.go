@@ -28,6 +28,10 @@ type External struct {
 	Categories []string `json:"categories"`
 	// Composes is true if the objects stand for nothing themselves, but create and recreate others that do.
 	Composes bool `json:"composes"`
+	// Child is the path of a reference to the object that it creates, if that has no owner reference.
+	Child Path `json:"child"`
+	// DeadlineAnnotation takes the time after which the controller of a Machine no longer waits for its pods.
+	DeadlineAnnotation string `json:"deadlineAnnotation"`
 	// ByKindName is true if kinds with names such as Role or Subnet hold no data. Otherwise, all kinds do.
 	ByKindName bool `json:"byKindName"`
 	// ID is the ID of the resource.

@@ -7,8 +7,6 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
-
-	"github.com/refloat-dev/refloat/manifests"
 )
 
 // Patterns select kinds. Each is KIND.GROUP, and both parts can contain *. So *.velero.io is every kind
@@ -36,21 +34,27 @@ type Path string
 func (p Path) Fields() []string { return strings.Split(string(p), ".") }
 
 // Strings returns the strings at the path that are not empty, from all elements of the lists on the way.
-func (p Path) Strings(value any) (all []string) {
+func (p Path) Strings(value any) []string {
+	return slices.DeleteFunc(valuesAt[string](p, value), func(s string) bool { return s == "" })
+}
+
+// Maps returns the maps at the path, from all elements of the lists on the way.
+func (p Path) Maps(value any) []map[string]any { return valuesAt[map[string]any](p, value) }
+
+func valuesAt[T any](p Path, value any) (all []T) {
+	if found, isT := value.(T); isT && p == "" {
+		return []T{found}
+	}
 	switch v := value.(type) {
 	case map[string]any:
 		if whole, found := v[string(p)]; found { // the keys of annotations contain dots
-			return Path("").Strings(whole)
+			return valuesAt[T]("", whole)
 		}
 		field, rest, _ := strings.Cut(string(p), ".")
-		return Path(rest).Strings(v[field])
+		return valuesAt[T](Path(rest), v[field])
 	case []any:
 		for _, element := range v {
-			all = append(all, p.Strings(element)...)
-		}
-	case string:
-		if p == "" && v != "" {
-			return []string{v}
+			all = append(all, valuesAt[T](p, element)...)
 		}
 	}
 	return all
@@ -82,37 +86,4 @@ func (t Template) split() (before string, field Path, after string) {
 	before, rest, _ := strings.Cut(string(t), "{")
 	inside, after, _ := strings.Cut(rest, "}")
 	return before, Path(inside), after
-}
-
-// Creation describes objects of the core API group that a controller creates.
-type Creation struct {
-	Kind string `json:"kind"`
-	// Names are tried in order, until the object has the path of one.
-	Names []Template `json:"names"`
-	// Namespace is * for all namespaces. The default is that of the object. If the path passes through the
-	// same list as that of the names, each name gets the namespace of its element.
-	Namespace Template `json:"namespace"`
-	// Unordered is true if the apply order must not depend on it, as when only a running pod causes it.
-	Unordered bool `json:"unordered"`
-}
-
-// IDs returns what is created for an object in a namespace. An ID without a namespace can be in any.
-func (c Creation) IDs(object map[string]any, namespace string) (ids []manifests.ID) {
-	if namespace = cmp.Or(c.Namespace.Text(object), namespace); namespace == "*" {
-		namespace = ""
-	}
-	namespaces := c.Namespace.All(object)
-	for _, template := range c.Names {
-		names := template.All(object)
-		for i, name := range names {
-			if len(names) > 1 && len(namespaces) == len(names) {
-				namespace = namespaces[i]
-			}
-			ids = append(ids, manifests.ID{Kind: c.Kind, Namespace: namespace, Name: name})
-		}
-		if len(ids) > 0 {
-			break
-		}
-	}
-	return ids
 }

@@ -24,6 +24,24 @@ type Product struct {
 	AddressAnnotations []string `json:"addressAnnotations"`
 	// CAAnnotations ask the product to write a CA into the caBundle of a webhook, API service or CRD.
 	CAAnnotations []string `json:"caAnnotations"`
+	// CAGroup is the API group of the objects that issue such a CA. Leave it out if the product comes with
+	// the cluster. With it, the apply order keeps the product from waiting for the webhooks that need it.
+	CAGroup string `json:"caGroup"`
+	// HostAnnotations request DNS names for an object, separated by commas.
+	HostAnnotations []string `json:"hostAnnotations"`
+	// AddOnLabels mark the objects that a distribution installs in every cluster.
+	AddOnLabels []string `json:"addOnLabels"`
+	// OwnerLabels have the UID of the object from which the product created another, in place of an owner reference.
+	OwnerLabels []string `json:"ownerLabels"`
+	// RestoreLabels mark the objects that the product restored from a backup. Such a run is not carried out.
+	RestoreLabels []string `json:"restoreLabels"`
+	// Domains are those of the labels and annotations with which the product marks its Secrets. The copy of a
+	// bootstrap Secret never has them, because the product could delete it on the new cluster.
+	Domains []string `json:"domains"`
+	// CreatesGatewayClasses start the names of the GatewayClasses that the product creates.
+	CreatesGatewayClasses []string `json:"createsGatewayClasses"`
+	// ImagePlaceholders are names of images that a webhook of the product replaces.
+	ImagePlaceholders []string `json:"imagePlaceholders"`
 	// NodeDirectories are directories of nodes that hold no data besides that of volumes.
 	NodeDirectories []string `json:"nodeDirectories"`
 	// EphemeralDrivers are CSI drivers whose inline volumes are created and deleted with their pod.
@@ -52,23 +70,45 @@ type Facts struct {
 
 	// Creates are the objects that the controller creates for an object.
 	Creates []Creation `json:"creates"`
+	// CopiesContent is true if their content is in the repository, encrypted or not, so that nothing renews it.
+	CopiesContent bool `json:"copiesContent"`
+	// SecretLabels is the path of the labels of the Secret that it creates.
+	SecretLabels Path `json:"secretLabels"`
 	// DerivesSecrets is true if it also creates Secrets whose names contain the object's name.
 	DerivesSecrets bool `json:"derivesSecrets"`
+	// Needs are the objects that an object refers to.
+	Needs []Need `json:"needs"`
 	// ReadsSecrets is true if the spec refers to Secrets in the usual forms: a map with name and key, or a
 	// map with a name in a field that ends with secretRef.
 	ReadsSecrets bool `json:"readsSecrets"`
+	// SecretsBeside are the images of the controller in whose namespace a cluster-scoped object has these Secrets.
+	SecretsBeside []string `json:"secretsBeside"`
 	// Package is the name of the package that an object installs, with its CRDs.
 	Package Template `json:"package"`
+	// Packages has those whose name does not tell their API groups.
+	Packages map[string]Package `json:"packages"`
+	// Defines are the kinds whose CRDs the controller generates from an object.
+	Defines []Definition `json:"defines"`
+	// Deploys is set if the controller applies manifests that Refloat does not render. It completes a warning.
+	Deploys string `json:"deploys"`
+	// Release is set if these are a chart that it installs in the same cluster.
+	Release *Release `json:"release"`
 	// InstallsCRDs are the API groups that an object installs in any case.
 	InstallsCRDs []string `json:"installsCRDs"`
 
 	// Record is set if only the controller writes such objects, so that they are neither extra nor lost.
 	// It is the reason that reports give.
 	Record string `json:"record"`
+	// Derived are the cases in which that is true for only some objects of a kind.
+	Derived []Derivation `json:"derived"`
 	// Transient objects are reports about others. A verification does not read them.
 	Transient bool `json:"transient"`
 	// ScaleTarget is the path of the reference to a workload whose replicas an object controls.
 	ScaleTarget Path `json:"scaleTarget"`
+	// NodeLabel is the label that has the name of an object on the nodes that it creates.
+	NodeLabel string `json:"nodeLabel"`
+	// Hosts is the path of the host names that an object serves.
+	Hosts Path `json:"hosts"`
 
 	// PodTemplates are the paths of the pod templates. * is each element of a list or map.
 	PodTemplates []Path `json:"podTemplates"`
@@ -86,6 +126,19 @@ type Facts struct {
 	// Repository and Chart are the paths of the address and the chart that the controller downloads.
 	Repository Path `json:"repository"`
 	Chart      Path `json:"chart"`
+	// Registry is the path of the registry from which the controller takes its images.
+	Registry Path `json:"registry"`
+	// Artifact is the path of a package that the controller pulls from a registry, and PullSecrets that of
+	// its credentials.
+	Artifact    Path `json:"artifact"`
+	PullSecrets Path `json:"pullSecrets"`
+}
+
+// Release has the paths of the settings with which an object installs Facts.Chart.
+type Release struct {
+	Version         Path `json:"version"`
+	Namespace       Path `json:"namespace"`
+	CreateNamespace Path `json:"createNamespace"`
 }
 
 // Health says when an object is healthy, in addition to what kstatus checks.

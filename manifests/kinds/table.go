@@ -144,7 +144,7 @@ func entriesOf(products []*Product) []*Entry {
 }
 
 // Of returns the facts about a kind; empty ones if it is unknown. Each fact comes from the first entry that
-// matches and has it, and Creates from all of them. Callers must not change the result.
+// matches and has it, and Creates, Needs and Derived from all of them. Callers must not change the result.
 func Of(gk schema.GroupKind) *Facts {
 	t := current()
 	cached, _ := t.facts.Get(gk)
@@ -164,7 +164,8 @@ func Of(gk schema.GroupKind) *Facts {
 func (e *Entry) matches(gk schema.GroupKind) bool { return e.Match.Match(gk) && !e.Except.Match(gk) }
 
 func (f *Facts) add(more Facts) {
-	f.Creates = append(f.Creates, more.Creates...)
+	f.Creates, f.Needs = append(f.Creates, more.Creates...), append(f.Needs, more.Needs...)
+	f.Derived = append(f.Derived, more.Derived...)
 	to, from := reflect.ValueOf(f).Elem(), reflect.ValueOf(more)
 	for i := range to.NumField() {
 		if to.Field(i).IsZero() {
@@ -193,10 +194,29 @@ func Find(condition func(*Product) bool) *Product {
 	return nil
 }
 
-// InjectsCA reports whether the annotations of an object ask a product to fill in its caBundle.
-func InjectsCA(annotations map[string]string) bool {
-	keys := Collect(func(p *Product) []string { return p.CAAnnotations })
-	return slices.ContainsFunc(keys, func(key string) bool { return annotations[key] != "" })
+// CAInjector returns the product that the annotations of an object ask to fill in its caBundle, or nil.
+func CAInjector(annotations map[string]string) *Product {
+	return Find(func(p *Product) bool {
+		return slices.ContainsFunc(p.CAAnnotations, func(key string) bool { return annotations[key] != "" })
+	})
+}
+
+// InjectsCA reports whether there is such a product.
+func InjectsCA(annotations map[string]string) bool { return CAInjector(annotations) != nil }
+
+// ImageInjector returns the product whose webhook replaces the name of an image, or nil.
+func ImageInjector(image string) *Product {
+	return Find(func(p *Product) bool { return slices.Contains(p.ImagePlaceholders, image) })
+}
+
+// AnnotatedHosts returns the DNS names that the annotations of an object request.
+func AnnotatedHosts(annotations map[string]string) (names []string) {
+	for _, key := range Collect(func(p *Product) []string { return p.HostAnnotations }) {
+		for name := range strings.SplitSeq(annotations[key], ",") {
+			names = append(names, strings.TrimSpace(name))
+		}
+	}
+	return names
 }
 
 // Fields are a part of an object.

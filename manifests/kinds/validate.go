@@ -38,8 +38,8 @@ func (p *Product) validate() error {
 		}
 	}
 	balancers := slices.Concat(p.LoadBalancers.Controllers, p.LoadBalancers.IngressClasses, p.LoadBalancers.GatewayClasses, p.LoadBalancers.Annotations)
-	if slices.Contains(slices.Concat(p.EnvPrefixes, p.NodeDirectories, balancers), "") {
-		return errors.New("envPrefixes, nodeDirectories and loadBalancers cannot have an empty value, which would match everything")
+	if slices.Contains(slices.Concat(p.EnvPrefixes, p.NodeDirectories, p.CreatesGatewayClasses, balancers), "") {
+		return errors.New("envPrefixes, nodeDirectories, createsGatewayClasses and loadBalancers cannot have an empty value, which would match everything")
 	}
 	return nil
 }
@@ -55,14 +55,15 @@ func (c *Controller) validate() error {
 	case c.Drill != "" && c.Why == "":
 		return errors.New("drill requires why")
 	}
-	return cmp.Or(validGlobs(c.Images), c.Handles.validate(), validCreations(c.Creates))
+	return cmp.Or(validGlobs(c.Images), c.Handles.validate(), validateAll("creates", c.Creates))
 }
 
 func (e *Entry) validate() error {
 	if e == nil || len(e.Match) == 0 && (e.External == nil || len(e.External.Categories) == 0) {
 		return errors.New("match is required")
 	}
-	return cmp.Or(e.Match.validate(), e.Except.validate(), e.Health.validate(), e.Drill.validate(), e.External.validate(), validCreations(e.Creates))
+	return cmp.Or(e.Match.validate(), e.Except.validate(), e.Health.validate(), e.Drill.validate(), e.External.validate(),
+		validateAll("creates", e.Creates), validateAll("needs", e.Needs), validateAll("derived", e.Derived), validateAll("defines", e.Defines))
 }
 
 func (p Patterns) validate() error {
@@ -72,7 +73,7 @@ func (p Patterns) validate() error {
 		}
 		// A group or a resource name in place of a kind would match nothing. A kind in lower case needs a *.
 		if kind, group, _ := strings.Cut(pattern, "."); group == "" || kind == strings.ToLower(kind) && !strings.Contains(kind, "*") {
-			return fmt.Errorf("%q is not KIND.GROUP; write Backup.velero.io, or *.velero.io for all kinds of a group", pattern)
+			return fmt.Errorf("%q is not KIND.GROUP; write Backup.example.com, or *.example.com for all kinds of a group", pattern)
 		}
 	}
 	return validGlobs(p)
@@ -87,11 +88,44 @@ func validGlobs(patterns []string) error {
 	return nil
 }
 
-func validCreations(all []Creation) error {
-	if slices.ContainsFunc(all, func(c Creation) bool { return c.Kind == "" || len(c.Names) == 0 }) {
-		return errors.New("each entry of creates needs kind and names")
+func validateAll[T interface{ validate() error }](field string, all []T) error {
+	for i, one := range all {
+		if err := one.validate(); err != nil {
+			return fmt.Errorf("%s[%d]: %w", field, i, err)
+		}
 	}
 	return nil
+}
+
+func (r Related) validate() error {
+	if r.Kind == "" || len(r.Names) == 0 {
+		return errors.New("it needs kind and names")
+	}
+	return r.When.validateOptional()
+}
+
+func (n Need) validate() error {
+	if n.How == "" {
+		return errors.New("how is required")
+	}
+	return n.Related.validate()
+}
+
+func (d Derivation) validate() error {
+	switch {
+	case d.Why == "":
+		return errors.New("why is required")
+	case d.From == nil:
+		return d.When.validate()
+	}
+	return cmp.Or(d.When.validateOptional(), d.From.validate())
+}
+
+func (d Definition) validate() error {
+	if d.Group == "" || d.Kind == "" {
+		return errors.New("it needs group and kind")
+	}
+	return d.Namespaced.validateOptional()
 }
 
 func (h *Health) validate() error {

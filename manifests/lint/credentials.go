@@ -17,20 +17,19 @@ import (
 // default namespace of the references. For a cluster-scoped object, this is the namespace of
 // its operator.
 func (s *state) credentialsOf(it *item) (namespace string, reads bool) {
-	if !kinds.Of(it.id.GroupKind()).ReadsSecrets || it.is(certificateKind) || it.is(externalSecretKind) {
+	facts := it.facts()
+	if !facts.ReadsSecrets {
 		return "", false
 	}
 	if it.id.Namespace != "" {
 		return it.id.Namespace, true
 	}
-	if !it.is(clusterIssuerKind) {
+	if facts.SecretsBeside == nil {
 		return "", true // the references contain the namespace
 	}
 	for _, w := range s.workloads {
-		for _, c := range w.containers() {
-			if strings.Contains(nested.String(c.raw, "image"), "cert-manager-controller") {
-				return w.id.Namespace, true
-			}
+		if w.runs(&kinds.Controller{Images: facts.SecretsBeside}) {
+			return w.id.Namespace, true
 		}
 	}
 	return "", false

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/decay/expiry"
 	"github.com/refloat-dev/refloat/manifests/gitops"
@@ -123,13 +122,8 @@ func (c *checker) renewed(it *item, id manifests.ID) bool {
 	if c.produced.made[id] || c.produced.granted[id] || kinds.InjectsCA(it.annotations) {
 		return true
 	}
-	// These makers only copy what the repository has.
-	if maker, made := c.produced.Maker(id); made && !slices.Contains([]string{"Secret", "ConfigMap", "SealedSecret", "SopsSecret"}, maker.Kind) {
-		return true
-	}
-	return id.Kind == "Secret" && slices.ContainsFunc(c.byKind[certificateKind], func(cert *item) bool {
-		return cert.in(secretKind, nested.String(cert.spec, "secretName")) == id
-	})
+	maker, made := c.produced.Maker(id)
+	return made && !kinds.Of(maker.GroupKind()).CopiesContent
 }
 
 // dated records a date, and reports it if it is near or has passed. after is the severity after the date.

@@ -6,10 +6,9 @@ import (
 	"strconv"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/runtime/schema"
-
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/decay/images"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
 // registryHost returns the registry host of an image. It is empty for the default registry.
@@ -63,18 +62,13 @@ func (c *checker) hosts() map[string]*item {
 			add(it, nested.String(r, "host"))
 		}
 	}
-	for _, gk := range []schema.GroupKind{httpRouteKind, {Group: "gateway.networking.k8s.io", Kind: "TLSRoute"}} {
-		for _, it := range c.byKind[gk] {
-			add(it, nested.Strings(it.spec, "hostnames")...)
-		}
-	}
-	for _, it := range c.byKind[schema.GroupKind{Group: "networking.istio.io", Kind: "VirtualService"}] {
-		add(it, nested.Strings(it.spec, "hosts")...)
+	for _, it := range c.items {
+		add(it, it.facts().Hosts.Strings(it.raw)...)
 	}
 	for _, it := range c.byKind[serviceKind] {
 		short := it.id.Name + "." + it.id.Namespace
 		add(it, short, short+".svc", short+".svc.cluster.local")
-		add(it, strings.Split(it.annotations["external-dns.alpha.kubernetes.io/hostname"], ",")...)
+		add(it, kinds.AnnotatedHosts(it.annotations)...)
 	}
 	return out
 }
@@ -99,9 +93,6 @@ func (c *checker) imageNames() {
 // dispensable returns why a cluster comes up without the pods of an object; empty if it needs them.
 func (it *item) dispensable() string { return images.Dispensable(it.Object) }
 
-// injected is the placeholder that Istio's webhook replaces with its own image.
-const injected = "auto"
-
 // mutableImages finds images without a fixed version. A new cluster can then pull an untested
 // version.
 func (c *checker) mutableImages() {
@@ -111,7 +102,7 @@ func (c *checker) mutableImages() {
 		}
 		for _, x := range w.containers() {
 			image := nested.String(x.raw, "image")
-			if strings.Contains(image, "@") || image == injected || images.CheckName(image) != nil {
+			if strings.Contains(image, "@") || kinds.ImageInjector(image) != nil || images.CheckName(image) != nil {
 				continue
 			}
 			_, tag, tagged := strings.Cut(image[strings.LastIndex(image, "/")+1:], ":")

@@ -123,7 +123,7 @@ func (c *checker) undefined(it *item) (finding, bool) {
 	}
 	if openshift.Own(it.id.GroupKind()) {
 		return finding{rule: "missing-definition", by: c.definedBy(it.id.Group), message: "the kind of {} exists only on OpenShift",
-			fix: "If the cluster runs OpenShift, add config.openshift.io/ClusterVersion (cluster-scoped) to spec.knownKinds of the plan."}, true
+			fix: "If the cluster runs OpenShift, add " + openshift.ClusterVersion.Group + "/ClusterVersion (cluster-scoped) to spec.knownKinds of the plan."}, true
 	}
 	// If a chart probably has the CRD, one finding for the kind is enough.
 	by := c.definedBy(it.id.Group)
@@ -194,9 +194,9 @@ func (c *checker) madeNamespaces() map[string]bool {
 			made[nested.String(it.spec, "targetNamespace")] = true
 		}
 	}
-	for _, it := range c.byKind[helmChartKind] {
-		if nested.Bool(it.spec, "createNamespace") {
-			made[nested.String(it.spec, "targetNamespace")] = true
+	for _, it := range c.items {
+		if r := it.facts().Release; r != nil && nested.Bool(it.raw, r.CreateNamespace.Fields()...) {
+			made[it.text(r.Namespace)] = true
 		}
 	}
 	return made

@@ -9,6 +9,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	workloads "github.com/refloat-dev/refloat/manifests/kinds/workload"
 )
@@ -53,10 +54,12 @@ var expectations = map[schema.GroupKind]expectation{
 		"do-block-storage", "linode-block-storage", "hcloud-volumes", "civo-volume", "vultr-block-storage", "scw-bssd", "cinder-csi",
 		"oci-bv", "local-path", "hostpath", "microk8s-hostpath", "auto-ebs-sc")},
 	ingressClassKind: {rule: "missing-ingress-class"},
-	gatewayClassKind: {rule: "missing-gateway-class", given: prefixed("gke-l7-", "istio", "cilium")},
-	certificateKind:  {rule: "missing-certificate"},
-	issuerKind:       {rule: "missing-issuer"}, clusterIssuerKind: {rule: "missing-issuer"},
-	secretStoreKind: {rule: "missing-secret-store"}, clusterStoreKind: {rule: "missing-secret-store"},
+	gatewayClassKind: {rule: "missing-gateway-class", given: givenGatewayClass},
+}
+
+// givenGatewayClass reports whether a product creates the GatewayClass.
+func givenGatewayClass(id manifests.ID) bool {
+	return prefixed(kinds.Collect(func(p *kinds.Product) []string { return p.CreatesGatewayClasses })...)(id)
 }
 
 // givenRole reports whether every cluster has the Role.
@@ -65,19 +68,19 @@ func givenRole(id manifests.ID) bool {
 		(prefixed("system:", "kubeadm:")(id) || id.Name == "extension-apiserver-authentication-reader")
 }
 
-// expect returns the expectation for a kind, or false if references to the kind are not
-// checked.
-func expect(gk schema.GroupKind) (expectation, bool) {
+// expect returns the expectation for the target of a reference, or false if it is not checked.
+func expect(r reference) (expectation, bool) {
+	gk := r.to.GroupKind()
 	if e, ok := expectations[gk]; ok {
 		return e, true
 	}
 	if gk.Group == sourceGroup {
 		return expectation{rule: "missing-source"}, true
 	}
-	if _, workload := workloads.Path(gk); workload {
+	if _, workload := workloads.Path(gk); workload && !r.declared {
 		return expectation{rule: "missing-scale-target"}, true
 	}
-	return expectation{}, false
+	return expectation{rule: "missing-reference"}, r.declared
 }
 
 // present reports whether the object will exist on the cluster. It comes from the repository,
@@ -93,7 +96,7 @@ func (c *checker) references() {
 		needing[r.to] = append(needing[r.to], r.from)
 	}
 	for _, r := range c.refs {
-		e, ok := expect(r.to.GroupKind())
+		e, ok := expect(r)
 		if !ok || r.optional || r.key != "" || c.unasked(r) || c.present(r.to) || e.given != nil && e.given(r.to) {
 			continue
 		}

@@ -9,22 +9,22 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/decay/retired"
-	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
 // operandsOf returns what controllers download for a custom resource.
 func operandsOf(it *item) (all []need) {
-	switch group := it.id.Group; {
-	case group == "pkg.crossplane.io":
-		// Without a host, the registry depends on the version of Crossplane.
-		if name := nested.String(it.spec, "package"); retired.HasRegistry(name) {
-			all = append(all, need{by: it, kind: retired.Package, name: name, in: "spec.package", login: it.spec["packagePullSecrets"] != nil})
+	switch group, facts := it.id.Group, it.facts(); {
+	case facts.Artifact != "":
+		// Without a host, the registry depends on the version of the controller.
+		if name := it.text(facts.Artifact); retired.HasRegistry(name) {
+			login := nested.Field(it.raw, facts.PullSecrets.Fields()...) != nil
+			all = append(all, need{by: it, kind: retired.Package, name: name, in: string(facts.Artifact), login: login})
 		}
-	case group == "install.istio.io" && nested.String(it.spec, "hub") != "":
-		all = append(all, need{by: it, kind: retired.URL, name: nested.String(it.spec, "hub"), in: "spec.hub"})
+	case it.text(facts.Registry) != "":
+		all = append(all, need{by: it, kind: retired.URL, name: it.text(facts.Registry), in: string(facts.Registry)})
 	case strings.HasSuffix(group, "cluster.x-k8s.io") && !strings.HasPrefix(group, "addons."):
 		return nodeNeeds(it)
-	case kinds.Of(it.id.GroupKind()).ImagesInSpec:
+	case facts.ImagesInSpec:
 		login := it.spec["imagePullSecrets"] != nil || it.spec["imagePullSecret"] != nil
 		walk("spec", it.spec, func(path string, value any) {
 			if name, _ := value.(string); name != "" && (strings.HasSuffix(path, ".image") || strings.HasSuffix(path, ".dockerImage")) {

@@ -12,12 +12,10 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/decay/removals"
+	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 )
 
-var (
-	coreProviderKind = schema.GroupKind{Group: "operator.cluster.x-k8s.io", Kind: "CoreProvider"}
-	subscriptionKind = schema.GroupKind{Group: "operators.coreos.com", Kind: "Subscription"}
-)
+var coreProviderKind = schema.GroupKind{Group: "operator.cluster.x-k8s.io", Kind: "CoreProvider"}
 
 // pin is the version of an operator that an object asks for.
 type pin struct {
@@ -107,7 +105,7 @@ func (c *checker) pins() map[string][]pin {
 	for _, it := range c.byKind[coreProviderKind] {
 		out["kind:"+it.id.Kind] = append(out["kind:"+it.id.Kind], pin{by: it, version: nested.String(it.spec, "version")})
 	}
-	for _, it := range c.byKind[subscriptionKind] {
+	for _, it := range c.byKind[openshift.Subscription] {
 		// Without this field, the channel decides, which only the catalog knows.
 		if name, version, ok := strings.Cut(nested.String(it.spec, "startingCSV"), "."); ok {
 			out["olm:"+name] = append(out["olm:"+name], pin{by: it, version: version, indirect: true})
@@ -144,8 +142,9 @@ func (c *checker) chartsOf(it *item) map[string]string {
 				charts[path.Base(chart)] = nested.String(source, "targetRevision")
 			}
 		}
-	case helmChartKind:
-		charts[path.Base(nested.String(it.spec, "chart"))] = nested.String(it.spec, "version")
+	}
+	if facts := it.facts(); facts.Release != nil {
+		charts[path.Base(it.text(facts.Chart))] = it.text(facts.Release.Version)
 	}
 	return charts
 }

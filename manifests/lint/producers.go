@@ -41,7 +41,7 @@ func (s *state) findProducts(in Input) *products {
 		}
 	}
 	for _, it := range s.items {
-		for _, c := range kinds.Of(it.id.GroupKind()).Creates {
+		for _, c := range it.facts().Creates {
 			if c.Unordered { // the index has the others
 				p.add(it.raw, it.id.Namespace, c)
 			}
@@ -101,11 +101,9 @@ func (p *products) has(id manifests.ID) bool {
 	return made || id.Kind == "Secret" && slices.Contains(p.arguments[id.Namespace], id.Name)
 }
 
-// producers contains the products that depend on more than one field. The others are data in package kinds.
+// producers contains what Kubernetes and Flux create. The others are data in package kinds.
 var producers = map[schema.GroupKind]func(*products, *item){
-	helmReleaseKind: istiodChart, applicationKind: istiodChart,
-	ingressKind: annotatedCertificates, gatewayKind: annotatedCertificates,
-	statefulSetKind: templateClaims, serviceKind: servingCertificate, roleKind: grantedWrites, clusterRoleKind: grantedWrites,
+	statefulSetKind: templateClaims, roleKind: grantedWrites, clusterRoleKind: grantedWrites,
 	artifactGeneratorKind: func(p *products, it *item) {
 		for _, a := range nested.Maps(it.spec, "artifacts") {
 			p.make(schema.GroupKind{Group: sourceGroup, Kind: "ExternalArtifact"}, it.id.Namespace, nested.String(a, "name"))
@@ -114,40 +112,6 @@ var producers = map[schema.GroupKind]func(*products, *item){
 	fluxInstanceKind: func(p *products, it *item) {
 		p.make(schema.GroupKind{Group: sourceGroup, Kind: nested.String(it.spec, "sync", "kind")}, it.id.Namespace, cmp.Or(nested.String(it.spec, "sync", "name"), it.id.Namespace))
 	},
-	{Group: "kyverno.io", Kind: "ClusterPolicy"}: func(p *products, it *item) {
-		for _, r := range nested.Maps(it.spec, "rules") {
-			p.make(schema.GroupKind{Kind: nested.String(r, "generate", "kind")}, "", nested.String(r, "generate", "name"))
-		}
-	},
-}
-
-// istiodChart adds the ConfigMap that istiod creates in every namespace. If the chart cannot be read,
-// no container shows that istiod runs.
-func istiodChart(p *products, it *item) {
-	charts := []string{nested.String(it.spec, "chart", "spec", "chart"), nested.String(it.spec, "chartRef", "name"), nested.String(it.spec, "source", "chart")}
-	for _, source := range nested.Maps(it.spec, "sources") {
-		charts = append(charts, nested.String(source, "chart"))
-	}
-	if slices.Contains(charts, "istiod") {
-		p.make(configMapKind, "", "istio-ca-root-cert")
-	}
-}
-
-// annotatedCertificates adds the Secrets that cert-manager creates for annotated Ingresses and
-// Gateways.
-func annotatedCertificates(p *products, it *item) {
-	a := it.annotations
-	if a["cert-manager.io/issuer"] == "" && a["cert-manager.io/cluster-issuer"] == "" && a["kubernetes.io/tls-acme"] != "true" {
-		return
-	}
-	for _, t := range nested.Maps(it.spec, "tls") {
-		p.make(secretKind, it.id.Namespace, nested.String(t, "secretName"))
-	}
-	for _, l := range nested.Maps(it.spec, "listeners") {
-		for _, c := range nested.Maps(l, "tls", "certificateRefs") {
-			p.make(secretKind, cmp.Or(nested.String(c, "namespace"), it.id.Namespace), nested.String(c, "name"))
-		}
-	}
 }
 
 // templateClaims adds the claims for the pods of a StatefulSet.
@@ -157,13 +121,6 @@ func templateClaims(p *products, it *item) {
 		for n := range min(nested.Int(it.spec, 1, "replicas"), most) {
 			p.make(claimKind, it.id.Namespace, fmt.Sprintf("%s-%s-%d", nested.String(t, "metadata", "name"), it.id.Name, n))
 		}
-	}
-}
-
-// servingCertificate adds the Secret that OpenShift creates for a Service.
-func servingCertificate(p *products, it *item) {
-	for _, a := range []string{"service.beta.openshift.io/serving-cert-secret-name", "service.alpha.openshift.io/serving-cert-secret-name"} {
-		p.make(secretKind, it.id.Namespace, it.annotations[a])
 	}
 }
 

@@ -8,7 +8,6 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	workloads "github.com/refloat-dev/refloat/manifests/kinds/workload"
 )
@@ -31,6 +30,8 @@ type reference struct {
 	running bool
 	// guessed is true if the controller of the object may create what it refers to.
 	guessed bool
+	// declared is true if the file of a product describes the reference. It can be to any kind.
+	declared bool
 }
 
 func (r reference) subject() string { return r.to.String() }
@@ -84,7 +85,12 @@ func (s *state) readReferences() []reference {
 		if read := readers[it.id.GroupKind()]; read != nil {
 			read(r)
 		}
-		if path := kinds.Of(it.id.GroupKind()).ScaleTarget; path != "" {
+		for _, need := range it.facts().Needs {
+			for _, id := range need.IDs(it.raw, it.id.Namespace) {
+				r.add(id.GroupKind(), id.Namespace, id.Name, need.How, func(added *reference) { added.declared = true })
+			}
+		}
+		if path := it.facts().ScaleTarget; path != "" {
 			r.target(nested.Map(it.raw, path.Fields()...))
 		}
 		if namespace, reads := s.credentialsOf(it); reads {
@@ -95,7 +101,7 @@ func (s *state) readReferences() []reference {
 	return out
 }
 
-// readers contains the functions for kinds without pods.
+// readers contains the functions for the kinds of Kubernetes without pods.
 var readers = map[schema.GroupKind]func(reader){
 	accountKind:        accountReferences,
 	claimKind:          func(r reader) { r.storage(r.from.raw, "it claims storage of") },
@@ -103,14 +109,7 @@ var readers = map[schema.GroupKind]func(reader){
 	gatewayKind:        gatewayReferences,
 	roleBindingKind:    bindingReferences,
 	clusterBindingKind: bindingReferences,
-	certificateKind:    func(r reader) { r.issuer(nested.Map(r.from.spec, "issuerRef"), "it is signed by") },
-	externalSecretKind: storeReferences,
-	{Group: "autoscaling.k8s.io", Kind: "VerticalPodAutoscaler"}:  func(r reader) { r.target(nested.Map(r.from.spec, "targetRef")) },
-	{Group: "external-secrets.io", Kind: "ClusterExternalSecret"}: storeReferences,
-	mutatingKind:   injectionReferences,
-	validatingKind: injectionReferences,
-	apiServiceKind: injectionReferences,
-	definitionKind: injectionReferences,
+	{Group: "autoscaling.k8s.io", Kind: "VerticalPodAutoscaler"}: func(r reader) { r.target(nested.Map(r.from.spec, "targetRef")) },
 }
 
 func (w *workload) references(r reader) {
@@ -171,17 +170,6 @@ func ingressReferences(r reader) {
 	for _, t := range nested.Maps(r.from.spec, "tls") {
 		r.local(secretKind, nested.String(t, "secretName"), "it answers TLS with", soft)
 	}
-	r.annotatedIssuer()
-}
-
-// annotatedIssuer adds the issuer in the annotations of an Ingress or Gateway.
-func (r reader) annotatedIssuer() {
-	a := r.from.annotations
-	if group := a["cert-manager.io/issuer-group"]; group != "" && group != certManager {
-		return
-	}
-	r.global(clusterIssuerKind, a["cert-manager.io/cluster-issuer"], "its certificates are signed by")
-	r.local(issuerKind, a["cert-manager.io/issuer"], "its certificates are signed by")
 }
 
 func gatewayReferences(r reader) {
@@ -194,7 +182,6 @@ func gatewayReferences(r reader) {
 			}
 		}
 	}
-	r.annotatedIssuer()
 }
 
 func bindingReferences(r reader) {
@@ -206,44 +193,6 @@ func bindingReferences(r reader) {
 	}
 }
 
-func (r reader) issuer(ref map[string]any, how string) {
-	if group := cmp.Or(nested.String(ref, "group"), certManager); group != certManager {
-		return // an external issuer, which can have any kind
-	}
-	switch cmp.Or(nested.String(ref, "kind"), "Issuer") {
-	case "Issuer":
-		r.local(issuerKind, nested.String(ref, "name"), how)
-	case "ClusterIssuer":
-		r.global(clusterIssuerKind, nested.String(ref, "name"), how)
-	}
-}
-
-func storeReferences(r reader) {
-	spec := r.from.spec
-	if inner := nested.Map(spec, "externalSecretSpec"); inner != nil {
-		spec = inner
-	}
-	refs := []map[string]any{nested.Map(spec, "secretStoreRef")}
-	for _, d := range append(nested.Maps(spec, "data"), nested.Maps(spec, "dataFrom")...) {
-		refs = append(refs, nested.Map(d, "sourceRef", "storeRef"))
-	}
-	for _, ref := range refs {
-		switch cmp.Or(nested.String(ref, "kind"), "SecretStore") {
-		case "SecretStore":
-			if r.from.id.Namespace != "" {
-				r.local(secretStoreKind, nested.String(ref, "name"), "it reads from")
-			}
-		case "ClusterSecretStore":
-			r.global(clusterStoreKind, nested.String(ref, "name"), "it reads from")
-		}
-	}
-}
-
-var (
-	secretStoreKind  = schema.GroupKind{Group: "external-secrets.io", Kind: "SecretStore"}
-	clusterStoreKind = schema.GroupKind{Group: "external-secrets.io", Kind: "ClusterSecretStore"}
-)
-
 // target adds the target of an autoscaler if it is a workload with replicas.
 func (r reader) target(ref map[string]any) {
 	kind := cmp.Or(nested.String(ref, "kind"), "Deployment")
@@ -254,15 +203,5 @@ func (r reader) target(ref map[string]any) {
 	}
 	if _, ok := workloads.Path(gk); ok {
 		r.local(gk, nested.String(ref, "name"), "it scales")
-	}
-}
-
-// injectionReferences adds the objects from which cert-manager injects CA certificates.
-func injectionReferences(r reader) {
-	for key, gk := range map[string]schema.GroupKind{"inject-ca-from": certificateKind, "inject-ca-from-secret": secretKind} {
-		namespace, name, ok := strings.Cut(r.from.annotations[certManager+"/"+key], "/")
-		if ok {
-			r.add(gk, namespace, name, "its CA comes from")
-		}
 	}
 }

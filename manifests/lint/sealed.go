@@ -6,12 +6,16 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/decay/expiry"
 	"github.com/refloat-dev/refloat/manifests/sealedsecrets"
 )
+
+var sealedSecretKind = schema.GroupKind{Group: "bitnami.com", Kind: "SealedSecret"}
 
 // sealedAttempts limits the RSA operations of one run. Each takes a few milliseconds.
 const sealedAttempts = 3000
@@ -89,8 +93,10 @@ func (c *checker) findSealingKeys() *sealingKeys {
 			k.add(it, key)
 		}
 	}
-	for _, it := range c.byKind[externalSecretKind] {
-		k.hidden = k.hidden || nested.String(it.spec, "target", "template", "metadata", "labels", sealedsecrets.KeyLabel) != ""
+	for _, it := range c.items {
+		if labels := it.facts().SecretLabels; labels != "" && it.text(labels+"."+sealedsecrets.KeyLabel) != "" {
+			k.hidden = true
+		}
 	}
 	return k
 }

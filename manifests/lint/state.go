@@ -12,6 +12,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
 // item is an object with fields that are read repeatedly.
@@ -26,6 +27,12 @@ type item struct {
 
 // is reports whether the object has this kind, in any version.
 func (it *item) is(gk schema.GroupKind) bool { return it.id.GroupKind() == gk }
+
+// facts returns what the files of products say about the kind.
+func (it *item) facts() *kinds.Facts { return kinds.Of(it.id.GroupKind()) }
+
+// text returns the first string at a path; empty if there is none.
+func (it *item) text(p kinds.Path) string { return cmp.Or(p.Strings(it.raw)...) }
 
 // in returns the ID of an object in the same namespace.
 func (it *item) in(gk schema.GroupKind, name string) manifests.ID {
@@ -80,7 +87,6 @@ var (
 	ingressClassKind   = schema.GroupKind{Group: "networking.k8s.io", Kind: "IngressClass"}
 	gatewayClassKind   = schema.GroupKind{Group: "gateway.networking.k8s.io", Kind: "GatewayClass"}
 	gatewayKind        = schema.GroupKind{Group: "gateway.networking.k8s.io", Kind: "Gateway"}
-	httpRouteKind      = schema.GroupKind{Group: "gateway.networking.k8s.io", Kind: "HTTPRoute"}
 	ingressKind        = schema.GroupKind{Group: "networking.k8s.io", Kind: "Ingress"}
 	networkPolicyKind  = schema.GroupKind{Group: "networking.k8s.io", Kind: "NetworkPolicy"}
 	statefulSetKind    = schema.GroupKind{Group: "apps", Kind: "StatefulSet"}
@@ -90,24 +96,15 @@ var (
 	clusterRoleKind    = schema.GroupKind{Group: rbacGroup, Kind: "ClusterRole"}
 	roleBindingKind    = schema.GroupKind{Group: rbacGroup, Kind: "RoleBinding"}
 	clusterBindingKind = schema.GroupKind{Group: rbacGroup, Kind: "ClusterRoleBinding"}
-	certificateKind    = schema.GroupKind{Group: certManager, Kind: "Certificate"}
-	issuerKind         = schema.GroupKind{Group: certManager, Kind: "Issuer"}
-	clusterIssuerKind  = schema.GroupKind{Group: certManager, Kind: "ClusterIssuer"}
-	sealedSecretKind   = schema.GroupKind{Group: "bitnami.com", Kind: "SealedSecret"}
-	externalSecretKind = schema.GroupKind{Group: "external-secrets.io", Kind: "ExternalSecret"}
 	helmReleaseKind    = schema.GroupKind{Group: "helm.toolkit.fluxcd.io", Kind: "HelmRelease"}
 	fluxKind           = schema.GroupKind{Group: "kustomize.toolkit.fluxcd.io", Kind: "Kustomization"}
 	fluxInstanceKind   = schema.GroupKind{Group: "fluxcd.controlplane.io", Kind: "FluxInstance"}
 	applicationKind    = schema.GroupKind{Group: "argoproj.io", Kind: "Application"}
 	applicationSetKind = schema.GroupKind{Group: "argoproj.io", Kind: "ApplicationSet"}
 	projectKind        = schema.GroupKind{Group: "argoproj.io", Kind: "AppProject"}
-	helmChartKind      = schema.GroupKind{Group: "helm.cattle.io", Kind: "HelmChart"}
 )
 
-const (
-	rbacGroup   = "rbac.authorization.k8s.io"
-	certManager = "cert-manager.io"
-)
+const rbacGroup = "rbac.authorization.k8s.io"
 
 // index sorts the objects, so that the result does not depend on the input order.
 func index(in Input) *state {
@@ -149,7 +146,7 @@ func (s *state) add(it *item) bool {
 	}
 	s.byID[it.id] = it
 	s.byKind[it.id.GroupKind()] = append(s.byKind[it.id.GroupKind()], it)
-	for _, k := range manifests.KindsMadeFrom(it.Unstructured) {
+	for _, k := range kinds.DefinedBy(it.Unstructured) {
 		if _, taken := s.definitions[k.GroupKind]; taken {
 			continue
 		}
@@ -204,11 +201,16 @@ func (s *state) findOpaque(units []manifests.Unit, faults []Fault) {
 	for _, u := range units {
 		expanded[u.Definition], s.definedAt[u.Name] = !u.Delegated(), u.Origin
 	}
-	for _, gk := range []schema.GroupKind{helmReleaseKind, fluxKind, applicationKind, applicationSetKind, helmChartKind} {
+	for _, gk := range []schema.GroupKind{helmReleaseKind, fluxKind, applicationKind, applicationSetKind} {
 		for _, it := range s.byKind[gk] {
 			if !expanded[it.id] {
 				s.opaque = append(s.opaque, it)
 			}
+		}
+	}
+	for _, it := range s.items {
+		if it.facts().Release != nil {
+			s.opaque = append(s.opaque, it)
 		}
 	}
 	for _, f := range faults {
@@ -258,23 +260,20 @@ func (s *state) strangers(to manifests.ID) []*item {
 // targets returns the namespaces that the object can install to. An empty list means all
 // namespaces.
 func (it *item) targets() []string {
-	switch it.id.GroupKind() {
-	case helmReleaseKind:
+	if it.is(helmReleaseKind) {
 		return []string{cmp.Or(nested.String(it.spec, "targetNamespace"), it.id.Namespace)}
-	case helmChartKind:
-		return []string{cmp.Or(nested.String(it.spec, "targetNamespace"), it.id.Namespace)}
+	}
+	if r := it.facts().Release; r != nil {
+		return []string{cmp.Or(it.text(r.Namespace), it.id.Namespace)}
 	}
 	return nil
 }
 
-// tool returns the GitOps tool of an API group, or an empty string.
+// tool returns the domain of an API group, which the groups of one tool share: fluxcd.io for
+// helm.toolkit.fluxcd.io.
 func tool(group string) string {
-	for _, t := range []string{"fluxcd.io", "argoproj.io", "cattle.io"} {
-		if group == t || strings.HasSuffix(group, "."+t) {
-			return t
-		}
-	}
-	return ""
+	parts := strings.Split(group, ".")
+	return strings.Join(parts[max(0, len(parts)-2):], ".")
 }
 
 // definedBy returns the objects that were not rendered and could define the kinds of an API group.

@@ -58,9 +58,6 @@ func (w *workload) containers() []container {
 // lasting reports whether the workload runs permanently. Jobs and CronJobs do not.
 func (w *workload) lasting() bool { return w.id.Group != "batch" }
 
-// onOpenShift reports whether the kind exists only on OpenShift.
-func (w *workload) onOpenShift() bool { return w.id.Group == "apps.openshift.io" }
-
 // replicas returns the minimum number of pods. It is 1 for a DaemonSet, because the number of
 // nodes is unknown.
 func (s *state) replicas(w *workload) int64 {

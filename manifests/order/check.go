@@ -156,7 +156,7 @@ func undefined(gk schema.GroupKind, scope string) cause {
 	}
 	if openshift.Own(gk) {
 		return cause{undefined: true, before: fmt.Sprintf("%s is a kind of OpenShift. If the cluster runs OpenShift, pass "+
-			"--known-kind config.openshift.io/ClusterVersion:cluster (in a plan: spec.knownKinds). Needed by ", kindName(gk))}
+			"--known-kind %s/ClusterVersion:cluster (in a plan: spec.knownKinds). Needed by ", kindName(gk), openshift.ClusterVersion.Group)}
 	}
 	return cause{undefined: true, before: fmt.Sprintf("CRD for %s not found in the repository. Add it, or pass "+
 		"--known-kind %s/%s%s (in a plan: spec.knownKinds). Needed by ", kindName(gk), gk.Group, gk.Kind, scope)}

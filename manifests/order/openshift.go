@@ -7,6 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 	podspec "github.com/refloat-dev/refloat/manifests/kinds/workload"
 )
@@ -48,7 +49,7 @@ func (b *builder) approvedLater(i int) bool {
 // sharedGroup makes an item wait for all operators that are known to have kinds in its API group.
 func (b *builder) sharedGroup(i, first int) {
 	for _, by := range b.byKind[openshift.Subscription] {
-		if by != first && b.declaredBetween(i, by) == "" && openshift.PackageOf(b.items[by].Unstructured).Has(b.items[i].id.Group) {
+		if by != first && b.declaredBetween(i, by) == "" && kinds.PackageOf(b.items[by].Unstructured).Has(b.items[i].id.Group) {
 			b.prefer(i, by, Ready, reference, "may install the CRD")
 		}
 	}

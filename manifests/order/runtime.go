@@ -154,7 +154,7 @@ func (b *builder) startChecks(workloads []workload) {
 	}
 }
 
-// nodePools makes workloads wait for the Karpenter NodePool that they must run on.
+// nodePools makes workloads wait for the node pool that they must run on.
 func (b *builder) nodePools(workloads []workload) {
 	for _, w := range workloads {
 		b.prefer(w.index, b.nodePoolOf(w), Applied, reference, "nodes")
@@ -162,7 +162,19 @@ func (b *builder) nodePools(workloads []workload) {
 }
 
 func (s *set) nodePoolOf(w workload) int {
-	const label = "karpenter.sh/nodepool"
+	if s.items[w.index].id.Kind == "DaemonSet" { // it is ready without nodes
+		return -1
+	}
+	for _, gk := range s.poolKinds {
+		if pool := s.find(gk, "", requiredValue(w, kinds.Of(gk).NodeLabel)); pool >= 0 {
+			return pool
+		}
+	}
+	return -1
+}
+
+// requiredValue returns the one value that a label must have on the nodes of a workload; empty if there is none.
+func requiredValue(w workload, label string) string {
 	name := nested.String(w.spec, "nodeSelector", label)
 	if terms := nested.Maps(w.spec, "affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution", "nodeSelectorTerms"); len(terms) == 1 {
 		for _, e := range nested.Maps(terms[0], "matchExpressions") {
@@ -171,8 +183,5 @@ func (s *set) nodePoolOf(w workload) int {
 			}
 		}
 	}
-	if s.items[w.index].id.Kind == "DaemonSet" { // it is ready without nodes
-		return -1
-	}
-	return s.find(schema.GroupKind{Group: "karpenter.sh", Kind: "NodePool"}, "", name)
+	return name
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/kinds/generated"
 )
@@ -45,6 +46,8 @@ type set struct {
 	// leftOut objects are never written.
 	leftOut  []manifests.Object
 	warnings []string
+	// poolKinds are the kinds of the items that create nodes.
+	poolKinds []schema.GroupKind
 }
 
 // definition describes a kind that an object of the set defines.
@@ -101,8 +104,11 @@ func index(objects []manifests.Object, known *units) (*set, []error) {
 	for _, i := range s.byKind[definitionKind] {
 		s.define(i)
 	}
-	for i := range s.items {
-		for _, k := range manifests.KindsMadeFrom(s.items[i].Unstructured) {
+	for i, it := range s.items {
+		if gk := it.id.GroupKind(); s.byKind[gk][0] == i && kinds.Of(gk).NodeLabel != "" {
+			s.poolKinds = append(s.poolKinds, gk)
+		}
+		for _, k := range kinds.DefinedBy(it.Unstructured) {
 			if _, taken := s.definitions[k.GroupKind]; !taken {
 				s.definitions[k.GroupKind] = definition{index: i, plural: k.Plural, namespaced: k.Namespaced, served: k.Versions, made: true}
 			}

@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
-	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
@@ -53,13 +53,13 @@ func (b *builder) interceptions(workloads []workload) {
 	}
 }
 
-// canWait reports whether an item can wait for a webhook of configuration c. If cert-manager injects
-// the CA, the webhook needs objects that no field refers to, such as the pods of cert-manager, and an
+// canWait reports whether an item can wait for a webhook of configuration c. If an operator injects
+// the CA, the webhook needs objects that no field refers to, such as the pods of that operator, and an
 // edge could cause a deadlock. Then only the custom resources of groups that the webhook names wait.
 // Without the edge, they would be applied before the webhook can set defaults or reject them.
 func (b *builder) canWait(i, c int, in interceptor) bool {
-	annotations := b.items[c].Unstructured.GetAnnotations()
-	if !injected(annotations) {
+	injector := kinds.CAInjector(b.items[c].Unstructured.GetAnnotations())
+	if injector == nil || injector.CAGroup == "" {
 		return true
 	}
 	gk := b.items[i].id.GroupKind()
@@ -67,22 +67,17 @@ func (b *builder) canWait(i, c int, in interceptor) bool {
 	if !named || builtin.Lookup(gk) != nil {
 		return false
 	}
-	return gk.Group != "cert-manager.io" || !b.issued(annotations)
+	return gk.Group != injector.CAGroup || !b.issued(b.items[c], injector.CAGroup)
 }
 
-// issued reports whether the CA of a webhook comes from a Certificate. The webhook of cert-manager
-// itself creates its own.
-func (b *builder) issued(annotations map[string]string) bool {
-	namespace, name, _ := strings.Cut(annotations["cert-manager.io/inject-ca-from-secret"], "/")
-	_, made := b.products.Maker(manifests.ID{Kind: "Secret", Namespace: namespace, Name: name})
-	return made || annotations["cert-manager.io/inject-ca-from"] != ""
-}
-
-// injected reports whether cert-manager injects the certificate of a webhook configuration.
-func injected(annotations map[string]string) bool {
-	for key := range annotations {
-		if strings.HasPrefix(key, "cert-manager.io/inject-") {
-			return true
+// issued reports whether the CA of a webhook configuration comes from an object of a group, such as a
+// Certificate, or from a Secret that an object creates. The webhook of cert-manager itself creates its own.
+func (b *builder) issued(configuration item, group string) bool {
+	for _, need := range kinds.Of(configuration.id.GroupKind()).Needs {
+		for _, id := range need.IDs(configuration.Unstructured.Object, "") {
+			if _, made := b.products.Maker(id); made || id.Group == group {
+				return true
+			}
 		}
 	}
 	return false

@@ -209,7 +209,7 @@ func writtenBy(s stray) string {
 // skipped reports whether a kind is not read. These are short-lived records and measurements,
 // or views of other objects. All other listable kinds are read.
 func skipped(gk schema.GroupKind) bool {
-	if servesMetrics(gk.Group) || viewsOfOpenShift[gk.String()] || kinds.Of(gk).Transient {
+	if servesMetrics(gk.Group) || kinds.Of(gk).Transient {
 		return true
 	}
 	switch gk.String() {

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
@@ -14,7 +16,6 @@ const (
 	provisionedBy     = "pv.kubernetes.io/provisioned-by"
 	boundByController = "pv.kubernetes.io/bound-by-controller"
 	serviceOfSlice    = "kubernetes.io/service-name"
-	certificateName   = "cert-manager.io/certificate-name"
 	trackingID        = "argocd.argoproj.io/tracking-id"
 	helmRecord        = "sh.helm.release.v1."
 )
@@ -22,10 +23,30 @@ const (
 // derivedFrom returns the reason if another object explains why this one exists. It returns an
 // empty string otherwise.
 func derivedFrom(s stray, known map[manifests.ID]bool) string {
-	if reason := byKind(s, known); reason != "" {
+	if reason := cmp.Or(byKind(s, known), byProduct(s, known)); reason != "" {
 		return reason
 	}
-	return cmp.Or(kinds.Of(s.id.GroupKind()).Record, ofOLM(s, known), keptByTool(s, known))
+	return cmp.Or(ofOLM(s, known), keptByTool(s, known))
+}
+
+// byProduct returns the reason that the file of a product gives.
+func byProduct(s stray, known map[manifests.ID]bool) string {
+	facts := kinds.Of(s.id.GroupKind())
+	if len(facts.Derived) == 0 {
+		return facts.Record
+	}
+	u := &unstructured.Unstructured{}
+	u.SetNamespace(s.id.Namespace)
+	u.SetName(s.id.Name)
+	u.SetLabels(s.labels)
+	u.SetAnnotations(s.annotations)
+	edited := slices.ContainsFunc(s.managers, ByHand)
+	for _, d := range facts.Derived {
+		if (!d.UnlessEdited || !edited) && d.Applies(u, known) {
+			return d.Why
+		}
+	}
+	return facts.Record
 }
 
 func byKind(s stray, known map[manifests.ID]bool) string {
@@ -41,14 +62,9 @@ func byKind(s stray, known map[manifests.ID]bool) string {
 		return when(s.annotations[provisionedBy] != "" || s.annotations[boundByController] != "", "the volume of a claim")
 	case "PersistentVolumeClaim":
 		return when(ofStatefulSet(s.id, known), "the claim of a StatefulSet")
-	case "VolumeSnapshotContent.snapshot.storage.k8s.io":
-		return when(snapshotContent.MatchString(s.id.Name), "the content of a VolumeSnapshot")
 	case "Secret":
-		return secretOf(s, in)
+		return secretOf(s)
 	case "ConfigMap":
-		if s.id.Name == "istio-ca-root-cert" && s.labels["istio.io/config"] == "true" {
-			return "the CA certificate of Istio"
-		}
 		return helmRelease(s)
 	}
 	return ""
@@ -61,16 +77,11 @@ func when(holds bool, reason string) string {
 	return ""
 }
 
-// secretOf returns the reason for Secrets of certificates and Helm releases. It does not
+// secretOf returns the reason for Secrets of Argo CD and Helm releases. It does not
 // include tokens of ServiceAccounts. Kubernetes only recreates the tokens that it created
 // itself, and those have no other manager.
-func secretOf(s stray, in func(group, kind, name string) bool) string {
-	switch {
-	case in("cert-manager.io", "Certificate", s.annotations[certificateName]):
-		return "the Secret of a Certificate"
-	case s.labels["app.kubernetes.io/managed-by"] == "cert-manager-webhook" && !slices.ContainsFunc(s.managers, ByHand):
-		return "the CA that the webhook of cert-manager creates for itself"
-	case s.id.Name == "argocd-initial-admin-secret" && slices.Equal(s.managers, []string{argoServer}):
+func secretOf(s stray) string {
+	if s.id.Name == "argocd-initial-admin-secret" && slices.Equal(s.managers, []string{argoServer}) {
 		return "the initial password of Argo CD"
 	}
 	return helmRelease(s)
@@ -79,8 +90,6 @@ func secretOf(s stray, in func(group, kind, name string) bool) string {
 func helmRelease(s stray) string {
 	return when(s.labels["owner"] == "helm" && strings.HasPrefix(s.id.Name, helmRecord), "the record of a Helm release")
 }
-
-var snapshotContent = regexp.MustCompile(`^snapcontent-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$`)
 
 // fluxTools are the Flux kinds whose names are in the labels of the objects that they apply.
 var fluxTools = []struct{ group, kind string }{

@@ -10,6 +10,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
+	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 )
 
 // ignore is a path that can differ between the live and the rendered object. "*" matches any
@@ -126,7 +127,7 @@ func ignoredIn(o manifests.Object, scaled map[manifests.ID]manifests.ID) ignores
 		if injected(o.Unstructured) {
 			out = append(out, ignore{[]string{"spec", "caBundle"}, bundle})
 		}
-	case "apps.openshift.io":
+	case openshift.DeploymentConfig.Group:
 		out = append(out, setByTriggers(o)...)
 	case "rbac.authorization.k8s.io":
 		if o.Object["aggregationRule"] != nil {

@@ -32,16 +32,6 @@ func setByTriggers(o manifests.Object) ignores {
 	return out
 }
 
-// viewsOfOpenShift are kinds that show other objects again, or that record requests and logins.
-var viewsOfOpenShift = map[string]bool{
-	"Project.project.openshift.io": true, "PackageManifest.packages.operators.coreos.com": true, "Operator.operators.coreos.com": true,
-	"ImageStreamTag.image.openshift.io": true, "ImageTag.image.openshift.io": true, "AppliedClusterResourceQuota.quota.openshift.io": true,
-	"Role.authorization.openshift.io": true, "RoleBinding.authorization.openshift.io": true,
-	"ClusterRole.authorization.openshift.io": true, "ClusterRoleBinding.authorization.openshift.io": true,
-	"APIRequestCount.apiserver.openshift.io": true, "OAuthAccessToken.oauth.openshift.io": true,
-	"OAuthAuthorizeToken.oauth.openshift.io": true, "UserOAuthAccessToken.oauth.openshift.io": true,
-}
-
 // ofProject reports whether an object is the Namespace of a rendered Project.
 func (v *verifier) ofProject(id manifests.ID) bool {
 	_, rendered := v.rendered(manifests.ID{Group: openshift.Project.Group, Kind: openshift.Project.Kind, Name: id.Name})
@@ -127,8 +117,6 @@ func ofOpenShift(s stray, known map[manifests.ID]bool) (Class, string) {
 		return Extra, ""
 	}
 	switch kind := s.id.GroupKind().String(); {
-	case viewsOfOpenShift[kind]:
-		return Derived, "a view of another object"
 	case kind == "ServiceAccount" && (s.id.Name == "builder" || s.id.Name == "deployer"),
 		kind == "ConfigMap" && s.id.Name == "openshift-service-ca.crt":
 		return System, BornWithNamespace

@@ -238,7 +238,7 @@ func TestAdditionsToCustomWorkloads(t *testing.T) {
 }
 
 func TestUpdatedAddOn(t *testing.T) {
-	labeled := map[string]string{addonLabels[0]: "true"}
+	labeled := map[string]string{"addonmanager.kubernetes.io/mode": "true"}
 	for name, test := range map[string]struct {
 		live Live
 		want bool

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
@@ -29,9 +30,6 @@ const (
 	autoUpdated          = "apf.kubernetes.io/autoupdate-spec"
 	mirrorPod            = "kubernetes.io/config.mirror"
 )
-
-// addonLabels are labels of objects that a distribution installs in every cluster.
-var addonLabels = []string{"addonmanager.kubernetes.io/mode", "eks.amazonaws.com/component"}
 
 // addons are the add-ons of kubeadm by kind. They are matched by name, because cluster upgrades
 // with other tools also write them.
@@ -78,7 +76,7 @@ func (l *Live) UpdatedAddOn() bool {
 }
 
 func addon(s stray) bool {
-	for _, label := range addonLabels {
+	for _, label := range kinds.Collect(func(p *kinds.Product) []string { return p.AddOnLabels }) {
 		if s.labels[label] != "" {
 			return true
 		}

@@ -47,20 +47,16 @@ type externalObject struct {
 	stays string
 	// disposable is true when an annotation marks the data as disposable.
 	disposable bool
-	// hurried is true when the machine no longer waits for its pods.
+	// hurried is true when the machine no longer waits for its pods, or cannot be told so.
 	hurried bool
 	// owners are the UIDs of the objects that created it.
 	owners []types.UID
-	// claims is the kind and name of the composite that a Crossplane claim created.
+	// claims is the kind and name of the object that it created, if that has no owner reference.
 	claims string
 }
 
-const (
-	annotationHurry = "karpenter.sh/nodeclaim-termination-timestamp"
-	labelKroOwner   = "kro.run/instance-id"
-	// sideBySide limits how many kinds are read at the same time.
-	sideBySide = 8
-)
+// sideBySide limits how many kinds are read at the same time.
+const sideBySide = 8
 
 // externalKinds returns the served kinds that represent external resources.
 func externalKinds(lists []*metav1.APIResourceList) []served {
@@ -142,17 +138,19 @@ func externalObjectOf(o *unstructured.Unstructured, kind served, namespace map[s
 		id: kind.ID.Text(o.Object), stays: kind.Stays(o, namespace),
 		disposable: strings.TrimSpace(o.GetAnnotations()[loss.AnnotationDisposable]+namespace[loss.AnnotationDisposable]) != "",
 	}
-	if until, err := time.Parse(time.RFC3339, o.GetAnnotations()[annotationHurry]); err == nil {
-		t.hurried = time.Until(until) <= hurryWithin
-	}
-	t.Resource = kind.GroupVersionResource
+	t.Resource, t.DeadlineAnnotation = kind.GroupVersionResource, kind.DeadlineAnnotation
+	until, err := time.Parse(time.RFC3339, o.GetAnnotations()[t.DeadlineAnnotation])
+	t.hurried = t.DeadlineAnnotation == "" || err == nil && time.Until(until) <= hurryWithin
 	for _, owner := range o.GetOwnerReferences() {
 		t.owners = append(t.owners, owner.UID)
 	}
-	if uid := o.GetLabels()[labelKroOwner]; uid != "" {
-		t.owners = append(t.owners, types.UID(uid))
+	labels := o.GetLabels()
+	for _, key := range kinds.Collect(func(p *kinds.Product) []string { return p.OwnerLabels }) {
+		if uid := labels[key]; uid != "" {
+			t.owners = append(t.owners, types.UID(uid))
+		}
 	}
-	if made, _, _ := unstructured.NestedStringMap(o.Object, "spec", "resourceRef"); kind.Composes && made["name"] != "" {
+	if made, _, _ := unstructured.NestedStringMap(o.Object, kind.Child.Fields()...); made["name"] != "" {
 		t.claims = schema.FromAPIVersionAndKind(made["apiVersion"], made["kind"]).GroupKind().String() + " " + made["name"]
 	}
 	return t
@@ -176,7 +174,7 @@ func Rights(lists []*metav1.APIResourceList) []rbacv1.PolicyRule {
 	byGroup, hurried := map[string][]string{}, map[string]bool{}
 	for _, kind := range externalKinds(lists) {
 		byGroup[kind.Group] = append(byGroup[kind.Group], kind.Resource)
-		hurried[kind.Group] = hurried[kind.Group] || kind.Type == kinds.Machine
+		hurried[kind.Group] = hurried[kind.Group] || kind.DeadlineAnnotation != ""
 	}
 	var out []rbacv1.PolicyRule
 	for _, group := range slices.Sorted(maps.Keys(byGroup)) {

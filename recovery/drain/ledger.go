@@ -3,7 +3,6 @@ package drain
 import (
 	"cmp"
 	"slices"
-	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -43,8 +42,6 @@ type held struct {
 	names     []string
 }
 
-const annotationHostname = "external-dns.alpha.kubernetes.io/hostname"
-
 // addresses returns the Services of type LoadBalancer, the Ingresses and the Gateways.
 func addresses(c Contents) []held {
 	var out []held
@@ -53,7 +50,7 @@ func addresses(c Contents) []held {
 		if s.Spec.Type != corev1.ServiceTypeLoadBalancer {
 			continue
 		}
-		h := held{Ref: refTo(kindService, s), meta: s, names: hostnames(s)}
+		h := held{Ref: refTo(kindService, s), meta: s, names: kinds.AnnotatedHosts(s.GetAnnotations())}
 		for _, at := range s.Status.LoadBalancer.Ingress {
 			h.addresses = append(h.addresses, cmp.Or(at.Hostname, at.IP))
 		}
@@ -61,7 +58,7 @@ func addresses(c Contents) []held {
 	}
 	for i := range c.Ingresses {
 		s := &c.Ingresses[i]
-		h := held{Ref: refTo(kindIngress, s), meta: s, names: hostnames(s)}
+		h := held{Ref: refTo(kindIngress, s), meta: s, names: kinds.AnnotatedHosts(s.GetAnnotations())}
 		for _, at := range s.Status.LoadBalancer.Ingress {
 			h.addresses = append(h.addresses, cmp.Or(at.Hostname, at.IP))
 		}
@@ -73,7 +70,7 @@ func addresses(c Contents) []held {
 	for i := range c.Gateways {
 		s := &c.Gateways[i]
 		out = append(out, held{Ref: refTo(kindGateway, s), meta: s, addresses: values(s, "status", "addresses", "value"),
-			names: append(hostnames(s), values(s, "spec", "listeners", "hostname")...)})
+			names: append(kinds.AnnotatedHosts(s.GetAnnotations()), values(s, "spec", "listeners", "hostname")...)})
 	}
 	return out
 }
@@ -87,14 +84,6 @@ func values(u *unstructured.Unstructured, section, list, field string) []string 
 				out = append(out, s)
 			}
 		}
-	}
-	return out
-}
-
-func hostnames(o metav1.Object) []string {
-	var out []string
-	for name := range strings.SplitSeq(o.GetAnnotations()[annotationHostname], ",") {
-		out = append(out, strings.TrimSpace(name))
 	}
 	return out
 }

@@ -35,6 +35,8 @@ type Ref struct {
 	Replicas int32
 	// Resource is only set for custom objects.
 	Resource schema.GroupVersionResource
+	// DeadlineAnnotation is only set for machines that can be hurried.
+	DeadlineAnnotation string
 }
 
 func (r Ref) String() string {

@@ -184,7 +184,7 @@ func names(refs []Ref) string {
 
 func TestLedger(t *testing.T) {
 	web := service(about("a", "web", func(m *metav1.ObjectMeta) {
-		m.Annotations = map[string]string{annotationHostname: "shop.example.com, www.example.com"}
+		m.Annotations = map[string]string{"external-dns.alpha.kubernetes.io/hostname": "shop.example.com, www.example.com"}
 	}), lb)
 	web.Status.LoadBalancer.Ingress = []corev1.LoadBalancerIngress{{IP: "192.0.2.1"}, {Hostname: "lb.example.net", IP: "192.0.2.2"}}
 	ing := networkingv1.Ingress{ObjectMeta: about("a", "ing"), Spec: networkingv1.IngressSpec{Rules: []networkingv1.IngressRule{{Host: "api.example.com"}, {}}}}

@@ -9,7 +9,9 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/decay/expiry"
 	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/lint"
+	"github.com/refloat-dev/refloat/manifests/sealedsecrets"
 )
 
 // secretType is the label by which Argo CD finds its Secrets. clusterSecret is its value for
@@ -29,17 +31,15 @@ var recognized = []string{
 	"argocd.argoproj.io/skip-reconcile",
 	"managed-by", // Argo CD: whether the Secret was created through its UI or API
 	"reconcile.fluxcd.io/watch",
-	"sealedsecrets.bitnami.com/sealed-secrets-key",
+	sealedsecrets.KeyLabel,
 	expiry.Annotation, lint.IgnoreAnnotation, // for lint, which reads the Secret as it will exist
 }
 
 // ofTools are the domains of keys that tools write. Cluster Secrets of Argo CD are an exception to
 // the list above: ApplicationSets select clusters by any label and use annotations in templates, so
 // the user's keys are copied too. Without them Argo CD would create other Applications than those
-// that were just applied.
-var ofTools = []string{
-	"argoproj.io", "cattle.io", "crossplane.io", "external-secrets.io", "fluxcd.io", "helm.sh", "k8s.io", "kubernetes.io", "refloat.dev", "x-k8s.io",
-}
+// that were just applied. The files of products have more domains.
+var ofTools = []string{"argoproj.io", "fluxcd.io", "helm.sh", "k8s.io", "kubernetes.io", "refloat.dev", "x-k8s.io"}
 
 // Expandable returns the Secret as it will exist on the cluster, for HelmReleases and similar
 // definitions that take values or keys from it.
@@ -74,5 +74,6 @@ func kept(source *corev1.Secret, from map[string]string) map[string]string {
 // byTool reports whether a key is in the domain of a tool.
 func byTool(key string) bool {
 	domain, _, ok := strings.Cut(key, "/")
-	return ok && slices.ContainsFunc(ofTools, func(tool string) bool { return domain == tool || strings.HasSuffix(domain, "."+tool) })
+	tools := append(kinds.Collect(func(p *kinds.Product) []string { return p.Domains }), ofTools...)
+	return ok && slices.ContainsFunc(tools, func(tool string) bool { return domain == tool || strings.HasSuffix(domain, "."+tool) })
 }

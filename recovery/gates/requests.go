@@ -9,6 +9,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 )
@@ -16,9 +17,6 @@ import (
 // AnnotationTaken holds the UID that a run had when Refloat first saw it. Backups, moves and
 // exported files keep annotations and drop the status, so a run with another UID is a copy.
 const AnnotationTaken = "refloat.dev/order-uid"
-
-// labelRestored is the label that Velero sets on each object that it restores.
-const labelRestored = "velero.io/restore-name"
 
 const (
 	// digestSize is the length of a name or a UID in an entry of ClusterRecord.Orders.
@@ -41,8 +39,10 @@ func Repeated(o recovery.Observation) *recovery.Fault {
 	if taken := run.Annotations[AnnotationTaken]; taken != "" && taken != string(run.UID) {
 		return recovery.Faultf(v1alpha1.ReasonDuplicateRun, "the run is a copy of an earlier one (annotation %s is %s, not its own UID); %s and without that annotation", AnnotationTaken, text.Shorten(taken, 64), again)
 	}
-	if restore := run.Labels[labelRestored]; restore != "" {
-		return recovery.Faultf(v1alpha1.ReasonDuplicateRun, "the run was restored from a backup (label %s is %s); %s", labelRestored, restore, again)
+	for _, label := range kinds.Collect(func(p *kinds.Product) []string { return p.RestoreLabels }) {
+		if restore := run.Labels[label]; restore != "" {
+			return recovery.Faultf(v1alpha1.ReasonDuplicateRun, "the run was restored from a backup (label %s is %s); %s", label, restore, again)
+		}
 	}
 	if o.Plan != nil && another(o.Record, run) {
 		return recovery.Faultf(v1alpha1.ReasonDuplicateRun, "cluster %s already had a run named %s, which was deleted since; %s", o.Plan.Spec.Cluster.Name, run.Name, again)

@@ -36,7 +36,7 @@ func TestDuplicateRun(t *testing.T) {
 		"created again for something else":     {plan: plan, run: aRequest("march", "2", v1alpha1.OperationTeardown), refused: true},
 		"taken up before by this controller":   {plan: plan, run: aRequest("june", "2", v1alpha1.OperationRebuild), change: annotated("2")},
 		"copied, and the plan knows nothing":   {plan: &v1alpha1.RecoveryPlan{}, run: aRequest("june", "3", v1alpha1.OperationRebuild), change: annotated("2"), refused: true},
-		"restored before Refloat ever saw it":  {plan: &v1alpha1.RecoveryPlan{}, run: aRequest("june", "3", v1alpha1.OperationRebuild), change: func(r *v1alpha1.RecoveryRun) { r.Labels = map[string]string{labelRestored: "r"} }, refused: true},
+		"restored before Refloat ever saw it":  {plan: &v1alpha1.RecoveryPlan{}, run: aRequest("june", "3", v1alpha1.OperationRebuild), change: func(r *v1alpha1.RecoveryRun) { r.Labels = map[string]string{"velero.io/restore-name": "r"} }, refused: true},
 		"copied to where there is no plan yet": {run: aRequest("june", "3", v1alpha1.OperationRebuild), change: annotated("2"), refused: true},
 	} {
 		if test.change != nil {

@@ -113,9 +113,9 @@ func usesInPod(pod map[string]any) (all []Use) {
 
 // replaced returns what sets the image of a use in the cluster; empty if nothing is known to.
 func replaced(o *unstructured.Unstructured, u Use) string {
-	switch {
-	case u.Image == "auto":
-		return "Istio's webhook sets the image"
+	switch injector := kinds.ImageInjector(u.Image); {
+	case injector != nil:
+		return injector.Name + "'s webhook sets the image"
 	case openshift.Triggered(o, nested.String(u.part, "name")):
 		return "an OpenShift trigger sets the image"
 	}

@@ -9,7 +9,6 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
-	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 )
 
 // installer is an object that installs CRDs when the cluster runs.
@@ -29,7 +28,7 @@ func (x *Index) addInstaller(id manifests.ID, u *unstructured.Unstructured) {
 	facts := kinds.Of(id.GroupKind())
 	if facts.Package != "" {
 		name, _, _ := strings.Cut(path.Base(facts.Package.Text(u.Object)), ":")
-		known := openshift.PackageOf(u)
+		known := kinds.PackageOf(u)
 		x.installers = append(x.installers, installer{id: id, name: name, groups: known.Groups, namespaces: known.Namespaces})
 	}
 	if facts.InstallsCRDs != nil {
@@ -60,7 +59,7 @@ func (x *Index) addOutline(u manifests.Unit) {
 func (x *Index) Installer(group string) (found manifests.ID, ok bool) {
 	most := 0
 	for _, i := range x.installers {
-		if (openshift.Package{Groups: i.groups}).Has(group) {
+		if (kinds.Package{Groups: i.groups}).Has(group) {
 			return i.id, true
 		}
 		words := slices.DeleteFunc(strings.Split(group, "."), func(word string) bool {

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/api/validate/content"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/refloat-dev/refloat/manifests"
@@ -67,41 +66,10 @@ func (x *Index) LikelyMaker(id manifests.ID) (manifests.ID, bool) {
 	return maker, maker.Name != ""
 }
 
-// copiedTo returns the namespaces to which annotations copy a Secret or ConfigMap. "" stands for any,
-// also if a selector or a regular expression limits them.
-func copiedTo(annotations map[string]string) (namespaces []string) {
-	const reflector, replicator = "reflector.v1.k8s.emberstack.com/reflection-", "replicator.v1.mittwald.de/"
-	add := func(list string) {
-		for name := range strings.SplitSeq(list, ",") {
-			if name = strings.TrimSpace(name); len(content.IsDNS1123Label(name)) > 0 {
-				name = ""
-			}
-			namespaces = append(namespaces, name)
-		}
-	}
-	if strings.EqualFold(annotations[reflector+"allowed"], "true") && strings.EqualFold(annotations[reflector+"auto-enabled"], "true") {
-		add(cmp.Or(annotations[reflector+"auto-namespaces"], annotations[reflector+"allowed-namespaces"]))
-	}
-	if list := annotations[replicator+"replicate-to"]; list != "" {
-		add(list)
-	}
-	for _, selector := range []string{replicator + "replicate-to-matching", "kubed.appscode.com/sync", "config.syncer.appscode.com/sync"} {
-		if _, set := annotations[selector]; set {
-			add("")
-		}
-	}
-	return namespaces
-}
-
 func madeBy(id manifests.ID, u *unstructured.Unstructured) (made []manifests.ID) {
 	for _, c := range kinds.Of(id.GroupKind()).Creates {
 		if !c.Unordered {
 			made = append(made, c.IDs(u.Object, id.Namespace)...)
-		}
-	}
-	if id.Group == "" && (id.Kind == "Secret" || id.Kind == "ConfigMap") {
-		for _, namespace := range copiedTo(u.GetAnnotations()) {
-			made = append(made, manifests.ID{Kind: id.Kind, Namespace: namespace, Name: id.Name})
 		}
 	}
 	return made

@@ -1,11 +1,7 @@
 name: cert-manager
 source: github.com/cert-manager
-# These parts are code:
-# - manifests/lint/references.go and manifests/lint/credentials.go find the issuers, Certificates and Secrets that an object needs.
-# - manifests/lint/producers.go knows the Secrets of annotated Ingresses and Gateways.
-# - manifests/order/webhooks.go orders the webhooks whose CA is injected.
-# - manifests/verify/derived.go recognizes its Secrets in a cluster.
 caAnnotations: [cert-manager.io/inject-ca-from, cert-manager.io/inject-ca-from-secret, cert-manager.io/inject-apiserver-ca]
+caGroup: cert-manager.io
 ephemeralDrivers: [csi.cert-manager.io, csi.cert-manager.io/spiffe, spiffe.csi.cert-manager.io]
 controllers:
   - images: [cert-manager-*]
@@ -18,10 +14,26 @@ controllers:
     required: true
 kinds:
   - match: ["*.cert-manager.io"]
+    except: [Certificate.cert-manager.io]
     readsSecrets: true
+  - match: [ClusterIssuer.cert-manager.io]
+    secretsBeside: ["*cert-manager-controller*"]
   - match: [Certificate.cert-manager.io]
     creates:
       - {kind: Secret, names: ["{spec.secretName}", "{metadata.name}"]}
+    # An issuer of another API group can have any kind.
+    needs:
+      - kind: Issuer.cert-manager.io
+        each: [spec.issuerRef]
+        when: item.?group.orValue('') in ['', 'cert-manager.io'] && item.?kind.orValue('') in ['', 'Issuer']
+        names: ["{name}"]
+        how: it is signed by
+      - kind: ClusterIssuer.cert-manager.io
+        each: [spec.issuerRef]
+        when: item.?group.orValue('') in ['', 'cert-manager.io'] && item.?kind.orValue('') == 'ClusterIssuer'
+        names: ["{name}"]
+        namespaces: ["*"]
+        how: it is signed by
   - match: [Issuer.cert-manager.io, ClusterIssuer.cert-manager.io]
     drill:
       # Certificates still become ready. An issuer with a key in the cluster needs no change.
@@ -40,10 +52,45 @@ kinds:
       why: it would request certificates from an external CA
   - match: [Bundle.trust.cert-manager.io]
     creates:
-      - {kind: Secret, names: ["{metadata.name}"], namespace: "*"}
-      - {kind: ConfigMap, names: ["{metadata.name}"], namespace: "*"}
+      - {kind: Secret, names: ["{metadata.name}"], namespaces: ["*"]}
+      - {kind: ConfigMap, names: ["{metadata.name}"], namespaces: ["*"]}
   - match: [Certificate.cert-manager.io, Issuer.cert-manager.io]
     noPods: true
+  - match: [Ingress.networking.k8s.io, Gateway.gateway.networking.k8s.io]
+    needs:
+      - kind: ClusterIssuer.cert-manager.io
+        when: &ownIssuer annotations[?'cert-manager.io/issuer-group'].orValue('') in ['', 'cert-manager.io']
+        names: ["{metadata.annotations.cert-manager.io/cluster-issuer}"]
+        namespaces: ["*"]
+        how: its certificates are signed by
+      - kind: Issuer.cert-manager.io
+        when: *ownIssuer
+        names: ["{metadata.annotations.cert-manager.io/issuer}"]
+        how: its certificates are signed by
+    creates:
+      - kind: Secret
+        each: [spec.tls, spec.listeners.tls.certificateRefs]
+        when: >-
+          annotations[?'cert-manager.io/issuer'].orValue('') != '' || annotations[?'cert-manager.io/cluster-issuer'].orValue('') != '' ||
+          annotations[?'kubernetes.io/tls-acme'].orValue('') == 'true'
+        names: ["{secretName}", "{name}"]
+        namespaces: ["{namespace}"]
+        unordered: true
+  - match:
+      - MutatingWebhookConfiguration.admissionregistration.k8s.io
+      - ValidatingWebhookConfiguration.admissionregistration.k8s.io
+      - APIService.apiregistration.k8s.io
+      - CustomResourceDefinition.apiextensions.k8s.io
+    needs:
+      - {kind: Certificate.cert-manager.io, names: ["{metadata.annotations.cert-manager.io/inject-ca-from}"], how: its CA comes from}
+      - {kind: Secret, names: ["{metadata.annotations.cert-manager.io/inject-ca-from-secret}"], how: its CA comes from}
+  - match: [Secret]
+    derived:
+      - from: {kind: Certificate.cert-manager.io, names: ["{metadata.annotations.cert-manager.io/certificate-name}"]}
+        why: the Secret of a Certificate
+      - when: labels[?'app.kubernetes.io/managed-by'].orValue('') == 'cert-manager-webhook'
+        unlessEdited: true
+        why: the CA that the webhook of cert-manager creates for itself
 ---
 image: quay.io/jetstack/cert-manager-controller
 want:
@@ -68,3 +115,47 @@ object: {apiVersion: cert-manager.io/v1, kind: Issuer, spec: {vault: {path: pki}
 want:
   drill: is self-signed
   drilled: 'spec: {selfSigned: {}}'
+---
+object:
+  apiVersion: cert-manager.io/v1
+  kind: Certificate
+  spec: {issuerRef: {name: ca}}
+want:
+  needs: Issuer.cert-manager.io shop/ca
+---
+object:
+  apiVersion: cert-manager.io/v1
+  kind: Certificate
+  spec: {issuerRef: {group: awspca.cert-manager.io, kind: ClusterIssuer, name: ca}}
+want:
+  needs: ""
+---
+object:
+  apiVersion: networking.k8s.io/v1
+  kind: Ingress
+  metadata: {annotations: {cert-manager.io/cluster-issuer: acme}}
+  spec: {tls: [{secretName: web}, {secretName: api}]}
+want:
+  needs: ClusterIssuer.cert-manager.io acme
+  creates: Secret shop/web, Secret shop/api
+---
+object:
+  apiVersion: networking.k8s.io/v1
+  kind: Ingress
+  spec: {tls: [{secretName: web}]}
+want:
+  creates: ""
+---
+object:
+  apiVersion: apiregistration.k8s.io/v1
+  kind: APIService
+  metadata: {annotations: {cert-manager.io/inject-ca-from: metrics/serving}}
+want:
+  needs: Certificate.cert-manager.io metrics/serving
+---
+object:
+  apiVersion: v1
+  kind: Secret
+  metadata: {annotations: {cert-manager.io/certificate-name: web}}
+want:
+  derived: the Secret of a Certificate, if Certificate.cert-manager.io shop/web exists

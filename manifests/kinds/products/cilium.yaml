@@ -1,6 +1,7 @@
 name: Cilium
 source: github.com/cilium/cilium
 addressAnnotations: [io.cilium/lb-ipam-ips, lbipam.cilium.io/ips]
+createsGatewayClasses: [cilium]
 controllers:
   - images: [cilium/cilium, cilium/operator-*]
     names: [cilium-operator]

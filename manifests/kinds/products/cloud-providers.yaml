@@ -29,6 +29,8 @@ loadBalancers:
     - appgw.ingress.kubernetes.io/
     - alb.networking.azure.io/
     - cloud.google.com/neg
+createsGatewayClasses: [gke-l7-]
+addOnLabels: [eks.amazonaws.com/component]
 controllers:
   - name: load balancer controller
     images: [aws-load-balancer-controller, aws-alb-ingress-controller, ingress-azure, ingress-gce]

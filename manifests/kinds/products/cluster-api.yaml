@@ -24,6 +24,7 @@ kinds:
   - match: [HelmChartProxy.addons.cluster.x-k8s.io]
     repository: spec.repoURL
     chart: spec.chartName
+    deploys: its controller installs the chart on other clusters
 ---
 object: {apiVersion: cluster.x-k8s.io/v1beta2, kind: Cluster}
 want:

@@ -1,10 +1,7 @@
 name: Crossplane
 source: github.com/crossplane, crossplane 2d040d2d and crossplane-runtime 4e7ed235 (August 2026); only the image, the
   API groups and the deletion policies were checked
-# These parts are code:
-# - manifests/kinds.go finds the kinds that a CompositeResourceDefinition defines.
-# - manifests/lint/operands.go checks the registries of packages.
-# - recovery/drain/external.go follows a claim to its composite resource.
+domains: [crossplane.io]
 controllers:
   - images: [crossplane, universal-crossplane, upbound/provider-*, crossplane-contrib/provider-*]
     names: [crossplane, crossplane-rbac-manager]
@@ -20,18 +17,31 @@ kinds:
     package: "{spec.package}"
   - match: [CompositeResourceDefinition.apiextensions.crossplane.io]
     health: {conditions: [Established]}
+    defines:
+      - group: "{spec.group}"
+        kind: "{spec.names.kind}"
+        plural: "{spec.names.plural}"
+        namespaced: spec.?scope.orValue('') == 'Namespaced' || spec.?scope.orValue('') == '' && version == 'v2'
+      - group: "{spec.group}"
+        kind: "{spec.claimNames.kind}"
+        plural: "{spec.claimNames.plural}"
+        namespaced: "true"
+  - match: ["*.pkg.crossplane.io"]
+    artifact: spec.package
+    pullSecrets: spec.packagePullSecrets
   - match: [Release.helm.crossplane.io, Release.helm.m.crossplane.io]
     repository: spec.forProvider.chart.repository
     chart: spec.forProvider.chart.name
   # Users choose the API groups of composite resources and claims.
   - match: ["*.*"]
     creates:
-      - {kind: Secret, names: ["{spec.writeConnectionSecretToRef.name}"], namespace: "{spec.writeConnectionSecretToRef.namespace}"}
+      - {kind: Secret, names: ["{spec.writeConnectionSecretToRef.name}"], namespaces: ["{spec.writeConnectionSecretToRef.namespace}"]}
       - {kind: Secret, names: ["{spec.publishConnectionDetailsTo.name}"]}
   - external:
       type: CloudResource
       categories: [composite, claim]
       composes: true
+      child: spec.resourceRef
   - match: ["*.*.crossplane.io", "*.*.upbound.io"]
     except: ["*.pkg.crossplane.io", "*.apiextensions.crossplane.io"]
     drill:
@@ -92,3 +102,33 @@ object:
   spec: {deletionPolicy: Orphan, managementPolicies: ["*", Delete]}
 want:
   external: 'CloudResource without an ID: deleted'
+---
+object:
+  apiVersion: apiextensions.crossplane.io/v1
+  kind: CompositeResourceDefinition
+  spec:
+    group: db.example.com
+    names: {kind: XDatabase, plural: xdatabases}
+    claimNames: {kind: Database, plural: databases}
+    versions: [{name: v1alpha1, served: true}, {name: v0, served: false}]
+want:
+  defines: XDatabase.db.example.com [v1alpha1] xdatabases, namespaced Database.db.example.com [v1alpha1] databases
+---
+object:
+  apiVersion: apiextensions.crossplane.io/v2
+  kind: CompositeResourceDefinition
+  spec:
+    group: db.example.com
+    names: {kind: Database}
+want:
+  defines: namespaced Database.db.example.com []
+---
+object:
+  apiVersion: apiextensions.crossplane.io/v2
+  kind: CompositeResourceDefinition
+  spec:
+    group: db.example.com
+    names: {kind: Database}
+    scope: Cluster
+want:
+  defines: Database.db.example.com []

@@ -3,7 +3,7 @@ source: github.com/DopplerHQ/kubernetes-operator, commit bdec485 (after v1.7.1)
 kinds:
   - match: [DopplerSecret.secrets.doppler.com]
     creates:
-      - {kind: Secret, names: ["{spec.managedSecret.name}"], namespace: "{spec.managedSecret.namespace}"}
+      - {kind: Secret, names: ["{spec.managedSecret.name}"], namespaces: ["{spec.managedSecret.namespace}"]}
 ---
 object:
   apiVersion: secrets.doppler.com/v1alpha1

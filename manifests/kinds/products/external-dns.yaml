@@ -1,7 +1,6 @@
 name: external-dns
 source: github.com/kubernetes-sigs/external-dns, commit 2bf1bf8a (August 2026); only the image was checked
-# These parts are code:
-# - recovery/drain/ledger.go and manifests/lint/images.go read the host names in its annotation.
+hostAnnotations: [external-dns.alpha.kubernetes.io/hostname]
 controllers:
   - images: [external-dns]
     names: [external-dns]

@@ -1,8 +1,8 @@
 name: external-secrets
 source: github.com/external-secrets/external-secrets, commit cc5bfbc2 (August 2026); only images and kinds were checked
 # These parts are code:
-# - manifests/lint/references.go finds the stores that an object needs.
 # - manifests/drill/credentials.go looks at the keys of the Secret to come.
+domains: [external-secrets.io]
 controllers:
   - images: [external-secrets]
     names: [external-secrets]
@@ -14,13 +14,14 @@ controllers:
     required: true
 kinds:
   - match: ["*.external-secrets.io"]
+    except: [ExternalSecret.external-secrets.io]
     readsSecrets: true
   - match: [ExternalSecret.external-secrets.io]
     creates:
       - {kind: Secret, names: ["{spec.target.name}", "{metadata.name}"]}
   - match: [ClusterExternalSecret.external-secrets.io]
     creates:
-      - {kind: Secret, names: ["{spec.externalSecretSpec.target.name}", "{spec.externalSecretName}", "{metadata.name}"], namespace: "*"}
+      - {kind: Secret, names: ["{spec.externalSecretSpec.target.name}", "{spec.externalSecretName}", "{metadata.name}"], namespaces: ["*"]}
   # That leaves PushSecret and ClusterPushSecret.
   - match: ["*.external-secrets.io"]
     except: ["*ExternalSecret.external-secrets.io", "*SecretStore.external-secrets.io"]
@@ -30,6 +31,32 @@ kinds:
       why: it would write to an external store
   - match: [ExternalSecret.external-secrets.io, SecretStore.external-secrets.io, PushSecret.external-secrets.io]
     noPods: true
+  - match: [ExternalSecret.external-secrets.io]
+    secretLabels: spec.target.template.metadata.labels
+    needs:
+      - kind: SecretStore.external-secrets.io
+        each: &stores [spec.secretStoreRef, spec.data.sourceRef.storeRef, spec.dataFrom.sourceRef.storeRef]
+        when: item.?kind.orValue('') in ['', 'SecretStore'] && 'namespace' in metadata
+        names: ["{name}"]
+        how: it reads from
+      - kind: ClusterSecretStore.external-secrets.io
+        each: *stores
+        when: item.?kind.orValue('') == 'ClusterSecretStore'
+        names: ["{name}"]
+        namespaces: ["*"]
+        how: it reads from
+  # A selector decides in which namespaces it would need a SecretStore.
+  - match: [ClusterExternalSecret.external-secrets.io]
+    needs:
+      - kind: ClusterSecretStore.external-secrets.io
+        each:
+          - spec.externalSecretSpec.secretStoreRef
+          - spec.externalSecretSpec.data.sourceRef.storeRef
+          - spec.externalSecretSpec.dataFrom.sourceRef.storeRef
+        when: item.?kind.orValue('') == 'ClusterSecretStore'
+        names: ["{name}"]
+        namespaces: ["*"]
+        how: it reads from
 ---
 image: ghcr.io/external-secrets/external-secrets
 want:
@@ -53,3 +80,19 @@ want:
 object: {apiVersion: external-secrets.io/v1, kind: ClusterSecretStore}
 want:
   drill: is unchanged
+---
+object:
+  apiVersion: external-secrets.io/v1
+  kind: ExternalSecret
+  spec:
+    secretStoreRef: {name: team}
+    dataFrom: [{sourceRef: {storeRef: {kind: ClusterSecretStore, name: vault}}}]
+want:
+  needs: SecretStore.external-secrets.io shop/team, ClusterSecretStore.external-secrets.io vault
+---
+object:
+  apiVersion: external-secrets.io/v1
+  kind: ClusterExternalSecret
+  spec: {externalSecretSpec: {secretStoreRef: {kind: ClusterSecretStore, name: vault}}}
+want:
+  needs: ClusterSecretStore.external-secrets.io vault

@@ -1,7 +1,5 @@
 name: Gatekeeper
 source: github.com/open-policy-agent/gatekeeper
-# These parts are code:
-# - manifests/kinds.go finds the kind that a ConstraintTemplate defines.
 kinds:
   - match: [ConstraintTemplate.templates.gatekeeper.sh]
     health:
@@ -9,6 +7,9 @@ kinds:
         - when: status.?created.orValue(false) != true
           status: Progressing
           message: its operator has not created the CRD of its constraints yet
+    # The resource name of a constraint is its kind in lower case.
+    defines:
+      - {group: constraints.gatekeeper.sh, kind: "{spec.crd.spec.names.kind}", versions: [v1, v1beta1, v1alpha1]}
 ---
 object:
   apiVersion: templates.gatekeeper.sh/v1
@@ -16,3 +17,14 @@ object:
   status: {created: false}
 want:
   health: 'Progressing: its operator has not created the CRD of its constraints yet'
+---
+object:
+  apiVersion: templates.gatekeeper.sh/v1
+  kind: ConstraintTemplate
+  spec: {crd: {spec: {names: {kind: Owned}}}}
+want:
+  defines: Owned.constraints.gatekeeper.sh [v1 v1beta1 v1alpha1]
+---
+object: {apiVersion: templates.gatekeeper.sh/v1, kind: ConstraintTemplate, spec: {crd: 1}}
+want:
+  defines: ""

@@ -25,6 +25,8 @@ kinds:
       - ReferenceGrant.gateway.networking.k8s.io
       - BackendTLSPolicy.gateway.networking.k8s.io
     noPods: true
+  - match: [HTTPRoute.gateway.networking.k8s.io, TLSRoute.gateway.networking.k8s.io]
+    hosts: spec.hostnames
 ---
 object:
   apiVersion: gateway.networking.k8s.io/v1

@@ -5,20 +5,22 @@ kinds:
     creates:
       - kind: Secret
         names: ["{spec.managedSecretReference.secretName}"]
-        namespace: "{spec.managedSecretReference.secretNamespace}"
+        namespaces: ["{spec.managedSecretReference.secretNamespace}"]
   - match: [InfisicalSecret.secrets.infisical.com]
     creates:
       - kind: Secret
-        names: ["{spec.managedKubeSecretReferences.secretName}"]
-        namespace: "{spec.managedKubeSecretReferences.secretNamespace}"
+        each: [spec.managedKubeSecretReferences]
+        names: ["{secretName}"]
+        namespaces: ["{secretNamespace}"]
       - kind: ConfigMap
-        names: ["{spec.managedKubeConfigMapReferences.configMapName}"]
-        namespace: "{spec.managedKubeConfigMapReferences.configMapNamespace}"
-  # Each target is one of the two kinds. A path cannot select by the field that says which.
+        each: [spec.managedKubeConfigMapReferences]
+        names: ["{configMapName}"]
+        namespaces: ["{configMapNamespace}"]
+  # Each target is one of the two kinds.
   - match: [InfisicalStaticSecret.secrets.infisical.com]
     creates:
-      - {kind: Secret, names: ["{spec.targets.name}"], namespace: "{spec.targets.namespace}"}
-      - {kind: ConfigMap, names: ["{spec.targets.name}"], namespace: "{spec.targets.namespace}"}
+      - {kind: Secret, each: [spec.targets], names: ["{name}"], namespaces: ["{namespace}"]}
+      - {kind: ConfigMap, each: [spec.targets], names: ["{name}"], namespaces: ["{namespace}"]}
   # That leaves InfisicalPushSecret.
   - match: ["*.secrets.infisical.com"]
     except:

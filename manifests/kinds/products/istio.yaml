@@ -1,13 +1,11 @@
 name: Istio
 source: github.com/istio/istio
-# These parts are code:
-# - manifests/lint/producers.go and manifests/verify/derived.go recognize the ConfigMap with its CA.
-# - manifests/lint/operands.go, manifests/lint/images.go and manifests/decay/images/list.go know its registry, hosts and
-#   injected images.
+createsGatewayClasses: [istio]
+imagePlaceholders: [auto]
 controllers:
   - images: [pilot]
     creates:
-      - {kind: ConfigMap, names: [istio-ca-root-cert], namespace: "*"}
+      - {kind: ConfigMap, names: [istio-ca-root-cert], namespaces: ["*"]}
       - {kind: Secret, names: [istio-ca-secret]}
 kinds:
   - match:
@@ -19,6 +17,23 @@ kinds:
       - PeerAuthentication.security.istio.io
       - AuthorizationPolicy.security.istio.io
     noPods: true
+  - match: [VirtualService.networking.istio.io]
+    hosts: spec.hosts
+  - match: ["*.install.istio.io"]
+    registry: spec.hub
+  # If the chart cannot be read, no container shows that istiod runs.
+  - match: [HelmRelease.helm.toolkit.fluxcd.io, Application.argoproj.io]
+    creates:
+      - kind: ConfigMap
+        each: [spec.chart.spec, spec.chartRef, spec.source, spec.sources]
+        when: item.?chart.orValue('') == 'istiod' || has(spec.chartRef) && item.?name.orValue('') == 'istiod'
+        names: [istio-ca-root-cert]
+        namespaces: ["*"]
+        unordered: true
+  - match: [ConfigMap]
+    derived:
+      - when: metadata.name == 'istio-ca-root-cert' && labels[?'istio.io/config'].orValue('') == 'true'
+        why: the CA certificate of Istio
 drillSteps:
   # Such a Secret gives access to another cluster of the mesh.
   - match: [Secret, SealedSecret.bitnami.com, ExternalSecret.external-secrets.io]
@@ -39,3 +54,21 @@ object:
   spec: {target: {template: {metadata: {labels: {istio/multiCluster: "true"}}}}}
 want:
   drill: is omitted
+---
+object:
+  apiVersion: argoproj.io/v1alpha1
+  kind: Application
+  spec: {sources: [{chart: base}, {chart: istiod}]}
+want:
+  creates: ConfigMap istio-ca-root-cert
+---
+object:
+  apiVersion: v1
+  kind: ConfigMap
+  metadata: {name: istio-ca-root-cert, labels: {istio.io/config: "true"}}
+want:
+  derived: the CA certificate of Istio
+---
+object: {apiVersion: v1, kind: ConfigMap, metadata: {name: istio-ca-root-cert}}
+want:
+  derived: ""

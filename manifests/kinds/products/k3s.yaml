@@ -5,6 +5,8 @@ kinds:
     package: "{spec.chart}"
     repository: spec.repo
     chart: spec.chart
+    deploys: the Helm controller of k3s and RKE2 installs the chart
+    release: {version: spec.version, namespace: spec.targetNamespace, createNamespace: spec.createNamespace}
 ---
 object:
   apiVersion: helm.cattle.io/v1

@@ -1,9 +1,7 @@
 name: Karpenter
 source: github.com/kubernetes-sigs/karpenter, commit 22664681 (August 2026); only kinds and fields were checked
 # These parts are code:
-# - manifests/order/runtime.go applies a NodePool before the pods that select it.
 # - manifests/drill/needs.go finds the pods that need its nodes.
-# - recovery/drain/external.go limits how long the deletion of a NodeClaim waits for pods.
 controllers:
   - images: [karpenter, karpenter/controller]
     names: [karpenter]
@@ -15,7 +13,9 @@ kinds:
     external:
       type: Machine
       id: "{status.providerID}"
+      deadlineAnnotation: karpenter.sh/nodeclaim-termination-timestamp
   - match: [NodePool.karpenter.sh]
+    nodeLabel: karpenter.sh/nodepool
     external:
       type: Machine
       composes: true

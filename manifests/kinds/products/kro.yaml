@@ -1,6 +1,6 @@
 name: kro
 source: github.com/kubernetes-sigs/kro, commit 0302e659 (August 2026); only kinds were checked
-# recovery/drain/external.go finds the objects of an instance by their label.
+ownerLabels: [kro.run/instance-id]
 kinds:
   # A definition can give its instances another API group. Add such a group in a file of your own.
   - match: ["*.kro.run"]

@@ -1,5 +1,6 @@
 name: Kubernetes
 source: github.com/kubernetes/kubernetes
+addOnLabels: [addonmanager.kubernetes.io/mode]
 kinds:
   - match: [HorizontalPodAutoscaler.autoscaling]
     scaleTarget: spec.scaleTargetRef
@@ -8,3 +9,6 @@ kinds:
     dataOnNodes: true
   - match: [VerticalPodAutoscaler.autoscaling.k8s.io]
     noPods: true
+  # Other products copy them to more namespaces.
+  - match: [Secret, ConfigMap]
+    copiesContent: true

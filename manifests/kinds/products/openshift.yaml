@@ -1,7 +1,7 @@
 name: OpenShift
 source: docs.redhat.com
 # OLM runs the operators of OpenShift, so a drill cannot stop their pods and omits their objects instead.
-# The built-in kinds and the packages of OLM are in manifests/kinds/openshift.
+# What a new cluster has is code, in manifests/kinds/openshift and in the files named openshift.go.
 # manifests/drill/openshift.go changes the settings of monitoring, which are YAML inside of a ConfigMap.
 caAnnotations: [service.beta.openshift.io/inject-cabundle, service.alpha.openshift.io/inject-cabundle]
 kinds:
@@ -105,6 +105,30 @@ kinds:
       omit: true
       rule: Announcement
       why: it could use addresses of the real cluster
+  - match: [Service]
+    creates:
+      - {kind: Secret, names: ["{metadata.annotations.service.beta.openshift.io/serving-cert-secret-name}"], unordered: true}
+      - {kind: Secret, names: ["{metadata.annotations.service.alpha.openshift.io/serving-cert-secret-name}"], unordered: true}
+  # These kinds show other objects again, or record requests and logins.
+  - match:
+      - Project.project.openshift.io
+      - PackageManifest.packages.operators.coreos.com
+      - Operator.operators.coreos.com
+      - ImageStreamTag.image.openshift.io
+      - ImageTag.image.openshift.io
+      - AppliedClusterResourceQuota.quota.openshift.io
+      - Role.authorization.openshift.io
+      - RoleBinding.authorization.openshift.io
+      - ClusterRole.authorization.openshift.io
+      - ClusterRoleBinding.authorization.openshift.io
+      - APIRequestCount.apiserver.openshift.io
+      - OAuthAccessToken.oauth.openshift.io
+      - OAuthAuthorizeToken.oauth.openshift.io
+      - UserOAuthAccessToken.oauth.openshift.io
+    transient: true
+    derived:
+      - from: {kind: ClusterVersion.config.openshift.io, names: [version], namespaces: ["*"]}
+        why: a view of another object
 drillSteps:
   # A drill does not restrict the connections of these Alertmanagers. It can replace their configuration only
   # in a Secret whose data is in the manifests.
@@ -146,3 +170,14 @@ want:
 object: {apiVersion: bitnami.com/v1alpha1, kind: SealedSecret, metadata: {namespace: openshift-monitoring, name: alertmanager-main}}
 want:
   drill: is omitted
+---
+object:
+  apiVersion: v1
+  kind: Service
+  metadata: {annotations: {service.beta.openshift.io/serving-cert-secret-name: tls}}
+want:
+  creates: Secret shop/tls
+---
+object: {apiVersion: project.openshift.io/v1, kind: Project}
+want:
+  derived: a view of another object, if ClusterVersion.config.openshift.io version exists

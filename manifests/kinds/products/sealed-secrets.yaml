@@ -2,7 +2,6 @@ name: Sealed Secrets
 source: github.com/bitnami-labs/sealed-secrets, commit 86671a88 (after v0.36.6); only the image and the name of the Secret were checked
 # These parts are code:
 # - manifests/sealedsecrets and manifests/lint/sealed.go check that the keys of a plan open each SealedSecret.
-# - recovery/engine/bootstrapmarks.go keeps the label of a key that is a bootstrap Secret.
 # - manifests/drill/credentials.go looks at the keys of the Secret to come.
 controllers:
   - name: sealed-secrets
@@ -12,6 +11,7 @@ controllers:
 kinds:
   - match: [SealedSecret.bitnami.com]
     noPods: true
+    copiesContent: true
     health: {conditions: [Synced]}
     creates:
       - {kind: Secret, names: ["{metadata.name}"]}

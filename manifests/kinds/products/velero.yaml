@@ -4,7 +4,7 @@ source: github.com/vmware-tanzu/velero, commit d30d389b (May 2026); only kinds w
 # - manifests/verify/loss/velero.go finds the backups that cover an object or a volume. manifests/verify/loss/sources.go
 #   lists the kinds that it reads.
 # - manifests/apply/restore.go checks the age of the backup that a Restore uses.
-# - recovery/gates/requests.go recognizes the runs that Velero restored, so that they are not carried out again.
+restoreLabels: [velero.io/restore-name]
 controllers:
   - images: [velero, velero-plugin-*]
     names: [velero]

@@ -2,7 +2,6 @@ name: CSI snapshots
 source: github.com/kubernetes-csi/external-snapshotter
 # These parts are code:
 # - manifests/verify/loss finds the snapshots that cover a volume.
-# - manifests/verify/derived.go recognizes the content of a snapshot.
 kinds:
   - match: [VolumeSnapshot.snapshot.storage.k8s.io]
     noPods: true
@@ -18,6 +17,9 @@ kinds:
       change: is retained
       rule: Storage
       why: the cleanup of the drill would delete the real snapshot
+    derived:
+      - when: metadata.name.matches('^snapcontent-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$')
+        why: the content of a VolumeSnapshot
 ---
 object:
   apiVersion: snapshot.storage.k8s.io/v1
@@ -30,3 +32,10 @@ object: {apiVersion: snapshot.storage.k8s.io/v1, kind: VolumeSnapshotContent, sp
 want:
   drill: is retained
   drilled: 'spec: {deletionPolicy: Retain}'
+---
+object:
+  apiVersion: snapshot.storage.k8s.io/v1
+  kind: VolumeSnapshotContent
+  metadata: {name: snapcontent-01234567-89ab-cdef-0123-456789abcdef}
+want:
+  derived: the content of a VolumeSnapshot

@@ -1,0 +1,5 @@
+name: kapp-controller
+source: github.com/carvel-dev/kapp-controller
+kinds:
+  - match: [App.kappctrl.k14s.io]
+    deploys: kapp-controller deploys the app

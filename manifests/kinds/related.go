@@ -1,0 +1,178 @@
+package kinds
+
+import (
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/api/validate/content"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests"
+)
+
+// Related describes other objects that an object names.
+type Related struct {
+	// Each are the paths of maps that name one object each. The other paths then start at such a map,
+	// and the condition has it as item.
+	Each []Path `json:"each"`
+	// When is optional. A condition that cannot be evaluated does not hold.
+	When Condition `json:"when"`
+	// Kind is KIND.GROUP, or KIND for the core API group.
+	Kind Template `json:"kind"`
+	// Names are tried in order, until the object has the path of one. A name can be NAMESPACE/NAME.
+	Names []Template `json:"names"`
+	// Namespaces are tried in the same way. The default is the namespace of the object. A value can list
+	// several, with commas. What is not the name of a namespace, such as *, stands for any or none.
+	Namespaces []Template `json:"namespaces"`
+}
+
+// IDs returns the objects that an object in a namespace names. An ID without a namespace can be in any.
+func (r Related) IDs(object map[string]any, namespace string) (ids []manifests.ID) {
+	items := []map[string]any{object}
+	if len(r.Each) > 0 {
+		items = nil
+		for _, path := range r.Each {
+			items = append(items, path.Maps(object)...)
+		}
+	}
+	for _, item := range items {
+		names := firstOf(r.Names, item)
+		if len(names) == 0 || !r.When.allows(object, item) {
+			continue
+		}
+		gk := schema.ParseGroupKind(r.Kind.Text(item))
+		for _, in := range r.namespaces(item, namespace) {
+			for _, name := range names {
+				id := manifests.ID{Group: gk.Group, Kind: gk.Kind, Namespace: in, Name: name}
+				if before, after, qualified := strings.Cut(name, "/"); qualified {
+					id.Namespace, id.Name = before, after
+				}
+				ids = append(ids, id)
+			}
+		}
+	}
+	return ids
+}
+
+func (r Related) namespaces(item map[string]any, own string) (all []string) {
+	lists := firstOf(r.Namespaces, item)
+	if len(lists) == 0 {
+		return []string{own}
+	}
+	for name := range strings.SplitSeq(strings.Join(lists, ","), ",") {
+		if name = strings.TrimSpace(name); len(content.IsDNS1123Label(name)) > 0 {
+			name = ""
+		}
+		all = append(all, name)
+	}
+	return all
+}
+
+// firstOf returns the texts of the first template whose path an object has.
+func firstOf(templates []Template, object map[string]any) []string {
+	for _, t := range templates {
+		if texts := t.All(object); len(texts) > 0 {
+			return texts
+		}
+	}
+	return nil
+}
+
+// Creation describes objects that a controller creates.
+type Creation struct {
+	Related
+	// Unordered is true if the apply order must not depend on it, as when only a running pod causes it.
+	Unordered bool `json:"unordered"`
+}
+
+// Need describes objects without which an object does not work. Lint reports them if they are missing.
+type Need struct {
+	Related
+	// How starts a sentence that ends with the needed object, such as "it is signed by".
+	How string `json:"how"`
+}
+
+// Derivation is a case in which a controller creates a live object again, so that it is neither extra nor
+// lost. Only the metadata of the object is read.
+type Derivation struct {
+	When Condition `json:"when"`
+	// From is an object that must exist.
+	From *Related `json:"from"`
+	// UnlessEdited is true if the case does not apply after a user wrote the object by hand.
+	UnlessEdited bool `json:"unlessEdited"`
+	// Why is the reason that reports give.
+	Why string `json:"why"`
+}
+
+// Applies reports whether the case applies to an object. existing has the objects of the cluster.
+func (d Derivation) Applies(u *unstructured.Unstructured, existing map[manifests.ID]bool) bool {
+	exists := func(id manifests.ID) bool { return existing[id] }
+	return (d.From == nil || slices.ContainsFunc(d.From.IDs(u.Object, u.GetNamespace()), exists)) && d.When.allows(u.Object, nil)
+}
+
+// Definition describes a kind whose CRD a controller generates from an object.
+type Definition struct {
+	Group  Template `json:"group"`
+	Kind   Template `json:"kind"`
+	Plural Template `json:"plural"`
+	// Namespaced is a condition. Without one, the kind is cluster-scoped.
+	Namespaced Condition `json:"namespaced"`
+	// Versions are the served versions. The default is to read spec.versions as in a CRD.
+	Versions []string `json:"versions"`
+}
+
+// DefinedKind is a kind that has no CRD in the repository, because a controller generates it.
+type DefinedKind struct {
+	schema.GroupKind
+	Plural     string
+	Namespaced bool
+	// Versions are the served versions.
+	Versions []string
+}
+
+// DefinedBy returns the kinds whose CRDs a controller generates from an object.
+func DefinedBy(u *unstructured.Unstructured) (all []DefinedKind) {
+	for _, d := range Of(u.GroupVersionKind().GroupKind()).Defines {
+		k := DefinedKind{
+			GroupKind: schema.GroupKind{Group: d.Group.Text(u.Object), Kind: d.Kind.Text(u.Object)}, Plural: d.Plural.Text(u.Object),
+			Namespaced: d.Namespaced.given() && d.Namespaced.allows(u.Object, nil), Versions: d.Versions,
+		}
+		if len(d.Versions) == 0 {
+			k.Versions = servedVersions(u)
+		}
+		if k.Group != "" && k.Kind != "" {
+			all = append(all, k)
+		}
+	}
+	return all
+}
+
+func servedVersions(u *unstructured.Unstructured) (names []string) {
+	for _, v := range nested.Maps(u.Object, "spec", "versions") {
+		if name := nested.String(v, "name"); name != "" && nested.Bool(v, "served") {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// Package is what an operator adds to the cluster.
+type Package struct {
+	// Groups are the API groups of its CRDs, and can contain *.
+	Groups []string `json:"groups"`
+	// Namespaces are those that it creates.
+	Namespaces []string `json:"namespaces"`
+}
+
+// Has reports whether the operator has kinds in an API group.
+func (p Package) Has(group string) bool {
+	return slices.ContainsFunc(p.Groups, func(pattern string) bool { return glob(pattern, group) })
+}
+
+// PackageOf returns what is known about the package that an object installs.
+func PackageOf(u *unstructured.Unstructured) Package {
+	facts := Of(u.GroupVersionKind().GroupKind())
+	return facts.Packages[facts.Package.Text(u.Object)]
+}
