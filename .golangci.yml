@@ -275,6 +275,11 @@ linters:
           deny:
             - pkg: github.com/refloat-dev/refloat
               desc: everything else imports internal
+        libraries:
+          list-mode: lax
+          deny:
+            - pkg: github.com/google/go-containerregistry/pkg/v1/remote
+              desc: oras is the client for registries
     forbidigo:
       forbid:
         - pattern: ^time\.Sleep$

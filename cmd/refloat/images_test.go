@@ -2,6 +2,7 @@ package main
 
 import (
 	"net/http"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -9,7 +10,7 @@ import (
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 	"github.com/google/go-containerregistry/pkg/v1/empty"
 	"github.com/google/go-containerregistry/pkg/v1/mutate"
-	"github.com/google/go-containerregistry/pkg/v1/remote"
+	"github.com/google/go-containerregistry/pkg/v1/tarball"
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"github.com/refloat-dev/refloat/providers/local/registry"
@@ -39,11 +40,10 @@ func TestImages(t *testing.T) {
 	must(err)
 	digest, err := image.Digest()
 	must(err)
-	for _, repository := range []string{"web", "private/db"} {
-		tag, err := name.NewTag(r.Address + "/" + repository + ":1")
-		must(err)
-		must(remote.Write(tag, image, remote.WithContext(t.Context()), remote.WithTransport(&http.Transport{DisableKeepAlives: true})))
-	}
+	file := filepath.Join(t.TempDir(), "image.tar")
+	must(tarball.WriteToFile(file, name.MustParseReference("example.com/web:1"), image))
+	must(r.Add(t.Context(), "example.com/web:1", file))
+	must(r.Add(t.Context(), "example.com/private/db:1", file))
 	testscript.Run(t, testscript.Params{
 		Dir:                 "testdata/images",
 		RequireExplicitExec: true,

@@ -25,8 +25,12 @@ import (
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 	"github.com/google/go-containerregistry/pkg/v1/empty"
 	"github.com/google/go-containerregistry/pkg/v1/mutate"
-	"github.com/google/go-containerregistry/pkg/v1/remote"
 	"github.com/google/go-containerregistry/pkg/v1/tarball"
+	"github.com/opencontainers/go-digest"
+	ocispec "github.com/opencontainers/image-spec/specs-go/v1"
+	"oras.land/oras-go/v2"
+	"oras.land/oras-go/v2/registry/remote"
+	"oras.land/oras-go/v2/registry/remote/auth"
 )
 
 // Registry is a running registry.
@@ -90,15 +94,53 @@ func (r *Registry) Add(ctx context.Context, tag, file string) error {
 	if err != nil {
 		return fmt.Errorf("%q is not the name of an image with a tag", tag)
 	}
-	here, err := name.NewTag(r.Address+"/"+original.RepositoryStr()+":"+original.TagStr(), name.Insecure)
+	repository, err := remote.NewRepository(r.Address + "/" + original.RepositoryStr())
 	if err != nil {
 		return err
 	}
+	client := &auth.Client{Client: &http.Client{Transport: &http.Transport{DisableKeepAlives: true}}}
+	client.SetUserAgent(loader)
+	repository.Client, repository.PlainHTTP = client, true
 	image, err := Load(file)
 	if err != nil {
 		return err
 	}
-	return remote.Write(here, image, remote.WithContext(ctx), remote.WithUserAgent(loader), remote.WithTransport(&http.Transport{DisableKeepAlives: true}))
+	return push(ctx, repository, image, original.TagStr())
+}
+
+// push writes the manifest last, so that the tag never names an incomplete image.
+func push(ctx context.Context, to *remote.Repository, image v1.Image, tag string) error {
+	layers, errLayers := image.Layers()
+	config, errConfig := image.RawConfigFile()
+	manifest, errManifest := image.RawManifest()
+	mediaType, errType := image.MediaType()
+	if err := errors.Join(errLayers, errConfig, errManifest, errType); err != nil {
+		return err
+	}
+	for _, layer := range layers {
+		if err := pushLayer(ctx, to, layer); err != nil {
+			return err
+		}
+	}
+	if _, err := oras.PushBytes(ctx, to.Blobs(), "", config); err != nil {
+		return err
+	}
+	_, err := oras.TagBytes(ctx, to, string(mediaType), manifest, tag)
+	return err
+}
+
+func pushLayer(ctx context.Context, to *remote.Repository, layer v1.Layer) error {
+	hash, errHash := layer.Digest()
+	size, errSize := layer.Size()
+	if err := errors.Join(errHash, errSize); err != nil {
+		return err
+	}
+	content, err := layer.Compressed()
+	if err != nil {
+		return err
+	}
+	defer func() { _ = content.Close() }()
+	return to.Blobs().Push(ctx, ocispec.Descriptor{Digest: digest.Digest(hash.String()), Size: size}, io.NopCloser(content))
 }
 
 // Load returns the image in a file. The file is an archive of docker save or podman save, or a
