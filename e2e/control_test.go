@@ -64,7 +64,7 @@ func TestExtendedSecondPerson(t *testing.T) {
 		Spec:       v1alpha1.RecoveryRunSpec{PlanRef: run.Spec.PlanRef, Operation: v1alpha1.OperationTeardown, RequestedBy: "grace"},
 	}
 	if err := managementClient(t).Create(t.Context(), requested); err == nil || !strings.Contains(err.Error(), "must be the user who creates the run") {
-		t.Errorf("ordering under another name: %v", err)
+		t.Errorf("requesting under another name: %v", err)
 	}
 	out := box.must(t, "why", id, "-n", "default").stdout
 	for _, want := range []string{"Waiting in Approval", "a user other than", "refloat run approve " + id} {

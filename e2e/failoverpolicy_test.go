@@ -110,7 +110,7 @@ func TestExtendedPolicyProposes(t *testing.T) {
 	awaitPolicy(t, primary, "a healthy cluster", reason(v1alpha1.ConditionClusterHealthy, "Alive"))
 
 	kill(box.planeDir(t, primary)) // its supervisor restarts it
-	awaitPolicy(t, primary, "a doubt", func(p *v1alpha1.FailoverPolicy) bool {
+	awaitPolicy(t, primary, "a suspected outage", func(p *v1alpha1.FailoverPolicy) bool {
 		return !meta.IsStatusConditionTrue(p.Status.Conditions, v1alpha1.ConditionClusterHealthy)
 	})
 	if p := awaitPolicy(t, primary, "its end", reason(v1alpha1.ConditionClusterHealthy, "Alive")); p.Status.Outage != nil {

@@ -76,7 +76,7 @@ func postponedFor(t *testing.T, c client.WithWatch, schedule *v1alpha1.RecoveryS
 	for e := range events.ResultChan() {
 		s, ok := e.Object.(*v1alpha1.RecoverySchedule)
 		if ok && s.UID == schedule.UID && len(s.Status.Plans) == 1 && s.Status.Plans[0].Postponed != nil {
-			return s.Status.Plans[0].Postponed.Reason
+			return s.Status.Plans[0].Postponed.Message
 		}
 	}
 	t.Fatal("nothing was postponed")

@@ -61,7 +61,7 @@ func TestExtendedOneAccountAlone(t *testing.T) {
 		t.Errorf("the plan says of approvals that do not count: %+v", c)
 	}
 	restore()
-	// Without the policy, any user could have ordered and approved this run.
+	// Without the policy, any user could have requested and approved this run.
 	await(t, run.Name, "the reason", waitsFor("was installed after the run was created"))
 	box.must(t, "run", "cancel", run.Name, "-n", "default", "--reason", "again")
 	run = await(t, start(t, "teardown", name, "-n", "default", "--confirm", name), "the approval", inPhase(v1alpha1.PhaseApproval))

@@ -126,7 +126,7 @@ func TestExtendedScheduleThroughDST(t *testing.T) {
 			t.Fatalf("run %d of the schedule: %s, %+v; want %s", i, run.Spec.Operation, run.Status.Failure, want)
 		}
 		if late := run.CreationTimestamp.Sub(run.Spec.Schedule.Due.Time); i == 0 && late > stride/2 {
-			t.Errorf("run %s was ordered %s late", run.Name, late)
+			t.Errorf("run %s was requested %s late", run.Name, late)
 		}
 		if want == "Rebuild" && run.Status.Verification == nil {
 			t.Errorf("run %s is not verified", run.Name)
@@ -179,7 +179,7 @@ func nextOf(t *testing.T, c client.WithWatch, schedule *v1alpha1.RecoverySchedul
 	}
 	now := &v1alpha1.RecoverySchedule{}
 	_ = c.Get(t.Context(), client.ObjectKeyFromObject(schedule), now)
-	t.Fatalf("the schedule ordered no run after %d; status: %+v", len(known), now.Status)
+	t.Fatalf("the schedule requested no run after %d; status: %+v", len(known), now.Status)
 	return nil
 }
 

@@ -22,6 +22,7 @@ package manifests
 
 import (
 	"fmt"
+	"strconv"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -82,6 +83,16 @@ func (o Origin) String() string {
 		return o.File
 	}
 	return fmt.Sprintf("%s:%d", o.File, o.Line)
+}
+
+// ParseOrigin reverses Origin.String.
+func ParseOrigin(text string) Origin {
+	if i := strings.LastIndex(text, ":"); i >= 0 {
+		if line, err := strconv.Atoi(text[i+1:]); err == nil {
+			return Origin{File: text[:i], Line: line}
+		}
+	}
+	return Origin{File: text}
 }
 
 // Object is a rendered Kubernetes object with its origin.

@@ -3,11 +3,11 @@ package manifests
 import (
 	"fmt"
 	"regexp"
-	"strconv"
 )
 
 // Pitfall is a lint rule about valid input that a tool treats in a surprising way. Only the
-// rendering sees such input. It reports it as a warning that ends with the name of the rule.
+// rendering sees such input. It reports it as a warning in a fixed format, "file:line: text [rule]",
+// because warnings pass as lines through child processes, caches and reports.
 type Pitfall string
 
 // These are the pitfalls. Package lint describes them.
@@ -27,7 +27,7 @@ func (p Pitfall) Warningf(at Origin, format string, args ...any) string {
 	return fmt.Sprintf("%s: %s [%s]", at, fmt.Sprintf(format, args...), p)
 }
 
-var pitfallWarning = regexp.MustCompile(`^(.+?)(?::(\d+))?: (.+) \[([a-z-]+)\]$`)
+var pitfallWarning = regexp.MustCompile(`^(.+?): (.+) \[([a-z-]+)\]$`)
 
 // PitfallOf reverses Warningf. The pitfall is empty for other warnings.
 func PitfallOf(warning string) (p Pitfall, at Origin, message string) {
@@ -35,6 +35,5 @@ func PitfallOf(warning string) (p Pitfall, at Origin, message string) {
 	if m == nil {
 		return "", at, warning
 	}
-	line, _ := strconv.Atoi(m[2]) // 0 if there is none
-	return Pitfall(m[4]), Origin{File: m[1], Line: line}, m[3]
+	return Pitfall(m[3]), ParseOrigin(m[1]), m[2]
 }

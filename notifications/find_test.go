@@ -194,7 +194,7 @@ func TestSeverity(t *testing.T) {
 // deleted the cluster, and that it is sent before warnings.
 func TestFailedRunOfAPolicy(t *testing.T) {
 	o := run(failed("TimedOut"), func(r *v1alpha1.RecoveryRun) {
-		r.UID, r.Spec.Proposal = "ordered", &v1alpha1.Proposal{}
+		r.UID, r.Spec.Proposal = "requested", &v1alpha1.Proposal{}
 		r.Spec.Proposal.PolicyRef.Name = "watch"
 	})
 	o.Runs = append(o.Runs, run(failed("TimedOut")).Runs[0], run(asks, readyIn(time.Hour)).Runs[0])

@@ -145,6 +145,8 @@ type Decision struct {
 	// times of the phase apply. AwaitSlot sets Until, too.
 	Waiting      string
 	Since, Until time.Time
+	// Reason and Holder, with Wait, are Reason and Run of v1alpha1.Waiting.
+	Reason, Holder string
 	// Again, with Wait, is when to check again without an event. It is 0 if a watch reports every
 	// change or the deadline is enough.
 	Again time.Duration
@@ -168,7 +170,7 @@ func Failed(o Observation, fault *Fault) Decision {
 	if current := Current(o.Run); current != nil {
 		phase = current.Name
 	}
-	return Decision{Action: Fail, Failure: &v1alpha1.Failure{Phase: phase, Reason: fault.Reason, Message: fault.Message}}
+	return Decision{Action: Fail, Failure: &v1alpha1.Failure{Phase: phase, Reason: fault.Reason, Cause: fault.Cause, Message: fault.Message}}
 }
 
 // During decides by the state of background work: begin starts the work, and ready follows when it
@@ -176,13 +178,13 @@ func Failed(o Observation, fault *Fault) Decision {
 func During(o Observation, work Work, begin, ready Action, what string) Decision {
 	switch work.State {
 	case WorkRunning:
-		d := Decision{Action: Wait, Waiting: what, Since: work.Since, Until: work.Until}
+		d := Decision{Action: Wait, Reason: work.Reason, Waiting: what, Since: work.Since, Until: work.Until}
 		if work.Waiting != "" {
 			d.Waiting = work.Waiting
 		}
 		return d
 	case WorkBackoff:
-		return Decision{Action: Wait, Waiting: fmt.Sprintf("%s, retrying: %s", what, work.Waiting), Again: max(work.RetryAt.Sub(o.Now), time.Millisecond)}
+		return Decision{Action: Wait, Reason: v1alpha1.ReasonRetrying, Waiting: fmt.Sprintf("%s, retrying: %s", what, work.Waiting), Again: max(work.RetryAt.Sub(o.Now), time.Millisecond)}
 	case WorkFailed:
 		return Failed(o, work.Fault)
 	case WorkReady:

@@ -29,6 +29,8 @@ const Finalizer = "refloat.dev/run"
 type Fault struct {
 	// Reason is one CamelCase word.
 	Reason string
+	// Cause narrows the reason down. It is usually empty.
+	Cause string
 	// Message is one sentence: what, where, what next.
 	Message string
 }

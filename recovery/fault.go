@@ -26,6 +26,8 @@ func AsFault(err error) *Fault {
 		return &Fault{Reason: v1alpha1.ReasonBadClusterManifests, Message: err.Error()}
 	case errors.As(err, &foreign):
 		return &Fault{Reason: v1alpha1.ReasonForeignCluster, Message: err.Error()}
+	case errors.As(err, &identity) && identity.Kubeconfig, errors.As(err, &refused) && refused.Reason == v1alpha1.ReasonIdentityChanged:
+		return &Fault{Reason: v1alpha1.ReasonIdentityChanged, Cause: v1alpha1.ReasonWrongKubeconfig, Message: err.Error()}
 	case errors.As(err, &identity):
 		return &Fault{Reason: v1alpha1.ReasonIdentityChanged, Message: err.Error()}
 	case errors.As(err, &refused):

@@ -153,8 +153,8 @@ type Cluster struct {
 	// Silent is why the management cluster did not answer; nothing else is known then. It is set
 	// for the old cluster of a failover, an unconfirmed deletion, and in decide.Unobserved.
 	Silent string
-	// Blocker describes what blocks a deletion.
-	Blocker string
+	// Blocker is what blocks a deletion; nil if nothing is known to.
+	Blocker *capi.Item
 	// Leftovers are the objects that remain once the Cluster is gone.
 	Leftovers []capi.Item
 	// Ledger lists the external resources of a cluster that is gone and was not drained.
@@ -186,10 +186,10 @@ type Work struct {
 	State WorkState
 	// Fault is why the work failed.
 	Fault *Fault
-	// Waiting is what the work waits for, or why it will start again.
-	Waiting      string
-	Since, Until time.Time
-	RetryAt      time.Time
+	// Waiting is what the work waits for, or why it will start again. Reason classifies the wait.
+	Waiting, Reason string
+	Since, Until    time.Time
+	RetryAt         time.Time
 	// Matched is the result of a verification.
 	Matched bool
 }

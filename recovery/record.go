@@ -182,21 +182,17 @@ func RecordFinish(run *v1alpha1.RecoveryRun, at time.Time) {
 	setPhase(run, string(v1alpha1.ResultSucceeded))
 }
 
-// Notes about the report at the end of a finished run's message.
-const (
-	NoReport = "; the report could not be stored"
-	noLink   = "; the report could not be linked to the plan's earlier ones"
-)
-
-// RecordNoReport notes in the message of a finished run that its report is missing.
+// RecordNoReport records that a finished run has no report.
 func RecordNoReport(run *v1alpha1.RecoveryRun, at time.Time) {
-	addToVerdict(run, at, NoReport)
+	const message = "the report could not be stored"
+	SetCondition(run, at, v1alpha1.ConditionReportStored, metav1.ConditionFalse, v1alpha1.ReasonNotStored, message)
+	addToVerdict(run, at, "; "+message)
 }
 
 // RecordUnlinked notes in the message of a finished run that its report is not in the chain of its
 // plan, so nothing proves the report.
 func RecordUnlinked(run *v1alpha1.RecoveryRun, at time.Time) {
-	addToVerdict(run, at, noLink)
+	addToVerdict(run, at, "; the report could not be linked to the plan's earlier ones")
 }
 
 func addToVerdict(run *v1alpha1.RecoveryRun, at time.Time, remark string) {
@@ -212,7 +208,7 @@ func RecordWaiting(run *v1alpha1.RecoveryRun, d Decision, now time.Time) bool {
 	if len(s.Phases) == 0 && s.Phase == "" {
 		setPhase(run, "Queued")
 	}
-	if s.Waiting != nil && s.Waiting.For == waiting {
+	if s.Waiting != nil && s.Waiting.For == waiting && s.Waiting.Reason == d.Reason {
 		return false
 	}
 	since, until := d.Since, d.Until
@@ -222,7 +218,7 @@ func RecordWaiting(run *v1alpha1.RecoveryRun, d Decision, now time.Time) bool {
 	if until.IsZero() && !AskedUnfenced(run) { // a user has no time limit
 		until = Deadline(run)
 	}
-	s.Waiting = &v1alpha1.Waiting{For: waiting, Since: *Micro(since)}
+	s.Waiting = &v1alpha1.Waiting{Reason: d.Reason, Run: d.Holder, For: waiting, Since: *Micro(since)}
 	if !until.IsZero() {
 		s.Waiting.Until = Micro(until)
 	}

@@ -81,6 +81,8 @@ type Hold struct {
 	Since, Until time.Time
 	// Automatic is true if the hold stops all runs of schedules, even if they delete nothing.
 	Automatic bool
+	// Snooze is true for a hold of refloat snooze, and for the snooze annotation.
+	Snooze bool
 }
 
 // Forever is the end of a hold that has none.

@@ -75,7 +75,7 @@ func decideCases(t *testing.T) map[string]decideCase {
 	state := func(s State) func(*Observed) { return func(o *Observed) { o.State = s } }
 	inUse := func(s *v1alpha1.RecoveryScheduleSpec) { s.Teardown.InUse = &v1alpha1.InUsePolicy{Jobs: true} }
 	waited := func(o *Observed) {
-		o.Postponed = &v1alpha1.Postponement{Operation: "Teardown", Nominal: "2026-11-30T20:00", Reason: "in use", Until: micro(at(t, "2026-11-30 21:30"))}
+		o.Postponed = &v1alpha1.Postponement{Operation: "Teardown", Nominal: "2026-11-30T20:00", Message: "in use", Until: micro(at(t, "2026-11-30 21:30"))}
 	}
 	level := func(s *v1alpha1.RecoveryScheduleSpec) { s.Mode = v1alpha1.ModeLevel }
 	return map[string]decideCase{
@@ -218,7 +218,7 @@ func TestDecide(t *testing.T) {
 			}
 			message := d.Message
 			if d.Postponed != nil {
-				message += d.Postponed.Reason
+				message += d.Postponed.Message
 			}
 			if !strings.Contains(message, test.says) {
 				t.Errorf("says %q, want %q", message, test.says)

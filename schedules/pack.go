@@ -88,6 +88,7 @@ type handledKey struct {
 	outcome v1alpha1.HandledOutcome
 	run     string // empty if it follows from the other fields
 	tries   int32
+	reason  string
 	message string
 }
 
@@ -96,7 +97,7 @@ func keyOf(schedule types.UID, plan *v1alpha1.ScheduledPlan) recordKey {
 		if h == nil {
 			return handledKey{}
 		}
-		k := handledKey{h.Nominal, h.At.UnixMicro(), h.Outcome, h.Run, h.Attempts, h.Message}
+		k := handledKey{h.Nominal, h.At.UnixMicro(), h.Outcome, h.Run, h.Attempts, h.Reason, h.Message}
 		if h.Run == runOf(schedule, plan.Name, d, h) {
 			k.run = ""
 		}
@@ -145,7 +146,7 @@ func shorten(plan *v1alpha1.ScheduledPlan) {
 		}
 	}
 	if p := plan.Postponed; p != nil {
-		p.Reason = text.Shorten(p.Reason, briefly)
+		p.Message = text.Shorten(p.Message, briefly)
 	}
 }
 

@@ -32,7 +32,7 @@ func statusOf(t *testing.T, n int) *v1alpha1.RecoveryScheduleStatus {
 		plan.Teardown, plan.Rebuild = requested(name, "Teardown", "2026-11-30 20:00", 10+i%7), requested(name, "Rebuild", "2026-11-30 08:00", 20)
 		plan.Notified = "2026-11-30T20:00"
 		if i%20 == 0 {
-			plan.Postponed = &v1alpha1.Postponement{Operation: "Teardown", Nominal: "2026-11-30T20:00", Until: since, Reason: "hold " + name + ": " + strings.Repeat("a demo ", 20)}
+			plan.Postponed = &v1alpha1.Postponement{Operation: "Teardown", Nominal: "2026-11-30T20:00", Until: since, Reason: v1alpha1.ReasonSnoozed, Message: "hold " + name + ": " + strings.Repeat("a demo ", 20)}
 			plan.Teardown = done(t, "2026-11-27 20:00", "Skipped")
 			plan.Teardown.Message = "hold " + name + ": " + strings.Repeat("a demo ", 20)
 		}

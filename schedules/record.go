@@ -18,7 +18,8 @@ const maxMessage = 256
 type Handled struct {
 	Due     Due
 	Outcome v1alpha1.HandledOutcome
-	Message string
+	// Reason and Message are those of v1alpha1.HandledTime.
+	Reason, Message string
 	// Run is the run that was created, and Attempt its number.
 	Run     string
 	Attempt int32
@@ -42,7 +43,7 @@ func (d Decision) Requested(run string, now time.Time) Handled {
 // Record returns the result in the format of the status.
 func (d Handled) Record() *v1alpha1.HandledTime {
 	h := &v1alpha1.HandledTime{
-		Nominal: d.Due.Nominal.String(), At: micro(d.Due.Tick), Outcome: d.Outcome, Message: d.Message, Run: d.Run, Attempts: d.Attempt,
+		Nominal: d.Due.Nominal.String(), At: micro(d.Due.Tick), Outcome: d.Outcome, Reason: d.Reason, Message: d.Message, Run: d.Run, Attempts: d.Attempt,
 	}
 	if !d.At.IsZero() {
 		h.Late = &metav1.Duration{Duration: d.At.Sub(d.Due.Start).Truncate(time.Millisecond)}

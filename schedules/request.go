@@ -56,6 +56,8 @@ func HoldOf(h *v1alpha1.Hold) Hold {
 	}
 	if h.Spec.PlanRef == nil { // it may be in the controller's namespace
 		hold.Name = h.Namespace + "/" + h.Name
+	} else {
+		hold.Snooze = h.GenerateName == SnoozePrefix(h.Spec.PlanRef.Name)
 	}
 	if h.Spec.Until != nil {
 		hold.Until = h.Spec.Until.Time
@@ -80,7 +82,7 @@ func Snoozed(plan *v1alpha1.RecoveryPlan, due time.Time, limit time.Duration) (H
 	if until.After(latest) {
 		until, reason = latest, reason+", limited by maxSnooze"
 	}
-	return Hold{Reason: reason, Until: until}, true
+	return Hold{Reason: reason, Until: until, Snooze: true}, true
 }
 
 // Snooze adds the plan's snooze annotation to seen. It applies to the last teardown or, if that was

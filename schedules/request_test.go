@@ -106,7 +106,7 @@ func TestBlackoutSinceDue(t *testing.T) {
 		spec.Blackouts = []v1alpha1.Blackout{{From: metav1.NewTime(at(t, "2026-11-30 20:10")), Until: metav1.NewTime(at(t, test.until)), Reason: "audit"}}
 		table := compiled(t, spec, nil)
 		seen := Observed{Now: at(t, "2026-11-30 20:30"), Since: at(t, "2026-11-30 12:00"), State: Up}
-		if d := table.Decide(seen); d.Action != test.want || d.Action == Postpone && !strings.Contains(d.Postponed.Reason, "audit") {
+		if d := table.Decide(seen); d.Action != test.want || d.Action == Postpone && !strings.Contains(d.Postponed.Message, "audit") {
 			t.Errorf("%s: %s %+v, want %s", name, d.Action, d.Postponed, test.want)
 		}
 		if d := table.DecideDrill(seen); (d.Action == Request) != (test.want == Request) {

@@ -25,7 +25,7 @@ func (t *Timetable) unannounced(o Observed, due Due, d *Decision) bool {
 	if due.Operation != v1alpha1.DirectionTeardown || !o.Now.Before(until) || o.Now.Before(o.Rezoned) {
 		return false
 	}
-	t.putOff(o, due, until, "the time zone data changed", d)
+	t.putOff(o, due, until, "", "the time zone data changed", d)
 	return true
 }
 

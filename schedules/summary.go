@@ -73,12 +73,12 @@ func outcomeAt(plan *v1alpha1.ScheduledPlan, operation v1alpha1.Direction, nomin
 	if p := plan.Postponed; p != nil && p.Operation == operation && p.Nominal == nominal {
 		word, reason = "delayed", p.Reason
 	} else if h := handledOf(plan, operation); h != nil && h.Nominal == nominal {
-		word, reason, run = outcomeWords[h.Outcome], h.Message, h.Run
+		word, reason, run = outcomeWords[h.Outcome], h.Reason, h.Run
 	}
-	switch {
-	case strings.HasPrefix(reason, bySnooze), strings.HasPrefix(reason, byHold+SnoozePrefix(plan.Name)):
+	switch reason {
+	case v1alpha1.ReasonSnoozed:
 		word = "snoozed"
-	case strings.HasPrefix(reason, byHold):
+	case v1alpha1.ReasonHeld:
 		word = "held"
 	}
 	return word, run

@@ -29,11 +29,10 @@ func TestSummary(t *testing.T) {
 		"busy":   {},
 	}
 	for want, states := range map[string][]string{
-		"2 deleted, 1 snoozed":           {"done", "hold dev-snooze-x7k2p: release", "done"},
-		"1 held":                         {"hold audit: the audit"},
-		"1 deleted, 1 failed, 1 delayed": {"failed", "in use: a Job", "done"},
+		"2 deleted, 1 snoozed":           {"done", "Snoozed", "done"},
+		"1 held":                         {"Held"},
+		"1 deleted, 1 failed, 1 delayed": {"failed", "", "done"},
 		"1 started, 1 deleted":           {"done", "busy"},
-		"1 snoozed":                      {"snoozed: release"},
 	} {
 		plans := make([]v1alpha1.ScheduledPlan, len(states))
 		for i, state := range states {
@@ -47,6 +46,28 @@ func TestSummary(t *testing.T) {
 		}
 		if got := Summary(plans, func(name string) *v1alpha1.RecoveryRun { return runs[name] }); got != "Teardown "+at+": "+want {
 			t.Errorf("got %q, want %s", got, want)
+		}
+	}
+}
+
+// TestSummaryTellsHoldsFromSnoozes follows a hold to the summary, when it delays a teardown and when it
+// skips one.
+func TestSummaryTellsHoldsFromSnoozes(t *testing.T) {
+	table := compiled(t, office(), nil)
+	for generateName, want := range map[string]string{SnoozePrefix("dev"): "1 snoozed", "": "1 held"} {
+		for _, until := range []string{"2026-11-30 23:00", "2026-12-01 09:00"} {
+			hold := HoldOf(&v1alpha1.Hold{
+				ObjectMeta: metav1.ObjectMeta{Name: "release", GenerateName: generateName},
+				Spec:       v1alpha1.HoldSpec{PlanRef: &v1alpha1.PlanReference{Name: "dev"}, Until: &metav1.Time{Time: at(t, until)}},
+			})
+			d := table.Decide(Observed{Now: at(t, "2026-11-30 20:00"), Since: at(t, "2026-11-30 12:00"), State: Up, Holds: []Hold{hold}})
+			plan := v1alpha1.ScheduledPlan{Name: "dev", Postponed: d.Postponed}
+			if skipped, ok := d.Handled[v1alpha1.DirectionTeardown]; ok {
+				plan.Teardown = skipped.Record()
+			}
+			if got := Summary([]v1alpha1.ScheduledPlan{plan}, nil); got != "Teardown 2026-11-30T20:00: "+want {
+				t.Errorf("until %s: got %q, want %s", until, got, want)
+			}
 		}
 	}
 }

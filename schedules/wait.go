@@ -24,24 +24,25 @@ func (o Observed) holding(operation v1alpha1.Direction) *Hold {
 	return longest
 }
 
-// These start the reason of a time that a user delayed.
-const bySnooze, byHold = "snoozed: ", "hold "
-
 // held postpones a time because of a hold.
 func (t *Timetable) held(o Observed, due Due, d *Decision) bool {
 	longest := o.holding(due.Operation)
 	if longest == nil {
 		return false
 	}
-	reason := bySnooze + longest.Reason
+	reason, message := v1alpha1.ReasonHeld, "snoozed: "+longest.Reason
+	if longest.Snooze {
+		reason = v1alpha1.ReasonSnoozed
+	}
 	if longest.Name != "" {
-		reason = byHold + longest.Name + ": " + longest.Reason
+		message = "hold " + longest.Name + ": " + longest.Reason
 	}
 	if longest.Until.Equal(Forever) {
-		d.postpone(due, t.lookAgain(o, due), reason, o)
+		d.postpone(due, t.lookAgain(o, due), message, o)
+		d.Postponed.Reason = reason
 		return true
 	}
-	t.putOff(o, due, longest.Until, reason, d)
+	t.putOff(o, due, longest.Until, reason, message, d)
 	return true
 }
 
@@ -60,7 +61,7 @@ func (t *Timetable) barred(o Observed, due Due, d *Decision) bool {
 	if b == nil {
 		return false
 	}
-	t.putOff(o, due, b.Until.Time, sayBlackout(b, t.zone), d)
+	t.putOff(o, due, b.Until.Time, "", sayBlackout(b, t.zone), d)
 	return true
 }
 
@@ -77,12 +78,15 @@ func paused(o Observed, due Due, d *Decision) bool {
 }
 
 // putOff postpones a time, or skips it when the opposite operation is due by then.
-func (t *Timetable) putOff(o Observed, due Due, until time.Time, reason string, d *Decision) {
+func (t *Timetable) putOff(o Observed, due Due, until time.Time, reason, message string, d *Decision) {
 	if next, ok := t.turnsAfter(due, o.Pace); ok && !until.Before(next) && t.mode != v1alpha1.ModeLevel {
-		d.Handled[due.Operation] = due.result(v1alpha1.OutcomeSkipped, reason)
+		skipped := due.result(v1alpha1.OutcomeSkipped, message)
+		skipped.Reason = reason
+		d.Handled[due.Operation] = skipped
 		return
 	}
-	d.postpone(due, until, reason, o)
+	d.postpone(due, until, message, o)
+	d.Postponed.Reason = reason
 	d.Postponed.Until, d.Again = micro(until), until // until may have changed since it was recorded
 	if due.Operation == v1alpha1.DirectionTeardown {
 		d.goes = until
@@ -169,7 +173,7 @@ func (t *Timetable) used(o Observed, due Due, d *Decision) bool {
 		return false
 	}
 	if p := o.Postponed; o.Use == nil && p != nil && p.Nominal == due.Nominal.String() && p.Until.After(o.Now) {
-		d.postpone(due, p.Until.Time, p.Reason, o)
+		d.postpone(due, p.Until.Time, p.Message, o)
 		return true
 	}
 	if o.Use == nil {
@@ -188,12 +192,12 @@ func (t *Timetable) used(o Observed, due Due, d *Decision) bool {
 	return true
 }
 
-// postpone postpones a time. It keeps the recorded postponement if the reason is the same.
-func (d *Decision) postpone(due Due, until time.Time, reason string, o Observed) {
-	reason = text.Shorten(reason, maxMessage)
+// postpone postpones a time. It keeps the recorded postponement if the message is the same.
+func (d *Decision) postpone(due Due, until time.Time, message string, o Observed) {
+	message = text.Shorten(message, maxMessage)
 	d.Action, d.Due = Postpone, due
-	d.Postponed = &v1alpha1.Postponement{Operation: due.Operation, Nominal: due.Nominal.String(), Reason: reason, Until: micro(until)}
-	if p := o.Postponed; p != nil && p.Nominal == d.Postponed.Nominal && p.Operation == due.Operation && (p.Reason == reason || p.Reason == text.Shorten(reason, briefly)) && p.Until.After(o.Now) {
+	d.Postponed = &v1alpha1.Postponement{Operation: due.Operation, Nominal: due.Nominal.String(), Message: message, Until: micro(until)}
+	if p := o.Postponed; p != nil && p.Nominal == d.Postponed.Nominal && p.Operation == due.Operation && (p.Message == message || p.Message == text.Shorten(message, briefly)) && p.Until.After(o.Now) {
 		d.Postponed = p.DeepCopy()
 	}
 	d.Again = d.Postponed.Until.Time

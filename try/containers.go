@@ -3,11 +3,10 @@ package try
 import (
 	"fmt"
 	"regexp"
-	"strings"
+	"slices"
 
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/health/pods"
-	"github.com/refloat-dev/refloat/manifests/health/unpulled"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
@@ -21,20 +20,18 @@ type Sandbox struct {
 
 // addUnpulled records the images that could not be pulled. Hooks are only in the waves of a report.
 func (c *Cluster) addUnpulled(r *report.Report) {
-	var messages []string
 	for _, wave := range r.Waves {
 		for _, o := range wave.Objects {
-			if o.Status == report.StatusNotProvable {
-				messages = append(messages, o.Message)
-			}
+			c.Unpulled = append(c.Unpulled, o.Unpulled...)
 		}
 	}
 	if v := r.Verification; v != nil {
 		for _, f := range v.Details.NotProvable {
-			messages = append(messages, f.Detail)
+			c.Unpulled = append(c.Unpulled, f.Unpulled...)
 		}
 	}
-	if c.Unpulled = unpulled.Images(messages...); len(c.Unpulled) > 0 {
+	slices.Sort(c.Unpulled)
+	if c.Unpulled = slices.Compact(c.Unpulled); len(c.Unpulled) > 0 {
 		c.Gaps = append(c.Gaps, text.Count(len(c.Unpulled), "image")+" could not be pulled")
 	}
 }
@@ -43,13 +40,12 @@ func (c *Cluster) addUnpulled(r *report.Report) {
 var networkError = regexp.MustCompile(`(?i)dial (tcp|udp)|no such host|unreachable|no route to host|timed out|timeout|deadline exceeded|server misbehaving|` +
 	`name resolution|(not|unable to|n't) (resolve|connect)|unknownhost|getaddrinfo|ENOTFOUND|EAI_AGAIN|bad address|name or service not known`)
 
-// outputShown matches a message that would contain a network error, if there was one.
-var outputShown = regexp.MustCompile(`; its log (ends with|is empty)| cannot start: `)
-
 const placeholderCaveat = "--bootstrap-secret creates Secrets without their content; use --bootstrap-file"
 
 // broken describes a workload that fails because of its image or its program; otherwise it returns "".
 // certain is false if the sandbox may be the reason. complete is false if the cluster lacks something.
+//
+// Foreign text: only the output of the container's program shows a network error.
 func (s Sandbox) broken(o report.Object, complete bool) (message string, certain bool) {
 	message = o.ID + " does not come up: " + o.Message
 	cause := pods.Cause(o.Cause)
@@ -64,14 +60,14 @@ func (s Sandbox) broken(o report.Object, complete bool) (message string, certain
 		return message, true
 	case cause == pods.NodeAgentCrash:
 		caveat = "it uses its node, which differs from a real one"
-	case !crashed(o):
+	case cause != pods.Crash:
 		return "", false
 	case !complete:
 		caveat = "it may need a chart, a CRD or an image that the drill does not have"
 	case s.Placeholders:
 		caveat = placeholderCaveat
 	case s.Egress:
-	case networkError.MatchString(o.Message) || !outputShown.MatchString(o.Message):
+	case networkError.MatchString(o.Message) || !o.OutputShown:
 		caveat = "containers cannot reach other machines without --egress"
 	default:
 		message += ". If it needs other machines, add --egress"
@@ -80,10 +76,4 @@ func (s Sandbox) broken(o report.Object, complete bool) (message string, certain
 		return fmt.Sprintf("%s. The sandbox may be the reason: %s", message, caveat), false
 	}
 	return message, true
-}
-
-// crashed reports whether a program of the object has failed. A failed Job may have deleted its pods.
-func crashed(o report.Object) bool {
-	cause := pods.Cause(o.Cause)
-	return cause == pods.Crash || strings.HasPrefix(o.Message, "the Job failed: BackoffLimitExceeded") && (cause == "" || cause == pods.Starting)
 }

@@ -5,7 +5,6 @@ package try
 import (
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -100,7 +99,7 @@ func (c *Cluster) Drilled(r *report.Report, kubernetes string, omitted int) {
 	explained := false
 	for _, wave := range r.Waves {
 		for _, o := range wave.Objects {
-			if strings.Contains(failure.Message, o.ID+" ") || strings.Contains(failure.Message, o.ID+":") {
+			if o.Failed && !o.Optional {
 				explained = c.addFailed(o, kubernetes, len(c.Gaps)+omitted == 0) || explained
 			}
 		}
@@ -129,9 +128,9 @@ func (c *Cluster) addFailed(o report.Object, kubernetes string, complete bool) b
 	switch {
 	case certain:
 		c.Verdict = No
-		c.Add(lint.DrillFailed, lint.Error, originOf(o), message)
+		c.Add(lint.DrillFailed, lint.Error, manifests.ParseOrigin(o.Origin), message)
 	case message != "":
-		c.Add(lint.DrillFailed, lint.Warning, originOf(o), message)
+		c.Add(lint.DrillFailed, lint.Warning, manifests.ParseOrigin(o.Origin), message)
 	}
 	return message != ""
 }
@@ -160,6 +159,8 @@ func (c *Cluster) Undrilled(reason string) {
 
 // refused reports whether a real cluster would refuse the object too. A webhook counts only if it
 // runs and denies the object. If parts of the repository are missing, only invalid values count.
+//
+// Foreign text: only the answer of the webhook shows a network error.
 func (s Sandbox) refused(o report.Object, complete bool) bool {
 	if o.Attempts == 0 || o.AppliedAt != nil {
 		return false
@@ -173,15 +174,6 @@ func (s Sandbox) refused(o report.Object, complete bool) bool {
 		return false
 	}
 	return complete
-}
-
-func originOf(o report.Object) manifests.Origin {
-	if i := strings.LastIndex(o.Origin, ":"); i >= 0 {
-		if line, err := strconv.Atoi(o.Origin[i+1:]); err == nil {
-			return manifests.Origin{File: o.Origin[:i], Line: line}
-		}
-	}
-	return manifests.Origin{File: o.Origin}
 }
 
 // Name returns the paths for a heading.

@@ -28,7 +28,7 @@ func TestVerdict(t *testing.T) {
 	failed := func(applied *time.Time, message string) *report.Report {
 		return &report.Report{
 			Failure: &report.Failure{Phase: "Waves", Message: "Pod a/b: " + message},
-			Waves:   []report.Wave{{Objects: []report.Object{{ID: "Pod a/b", Origin: "a.yaml:3", Attempts: 1, AppliedAt: applied, Message: message}}}},
+			Waves:   []report.Wave{{Objects: []report.Object{{ID: "Pod a/b", Origin: "a.yaml:3", Failed: true, Attempts: 1, AppliedAt: applied, Message: message}}}},
 		}
 	}
 	noted := func(note string) *report.Report {
@@ -62,6 +62,7 @@ func TestVerdict(t *testing.T) {
 		found := &lint.Report{}
 		for range test.unread {
 			found.Add(string(manifests.NotChecked), lint.Warning, manifests.Origin{File: "a.yaml", Line: 3}, "a chart is skipped")
+			found.Findings[0].Object.Kind = "HelmRelease"
 		}
 		c := Linted([]string{"."}, found, nil)
 		c.Drilled(test.drill, "v1.36.3", test.omitted)
@@ -74,12 +75,12 @@ func TestVerdict(t *testing.T) {
 func TestVerdictWithContainers(t *testing.T) {
 	const crash = "pod b: container c ended with exit code 1; its log ends with: "
 	failed := func(cause, message string, others ...report.Object) *report.Report {
-		o := report.Object{ID: "Job a/b", Attempts: 1, AppliedAt: &time.Time{}, Cause: cause, Message: message}
+		o := report.Object{ID: "Job a/b", Failed: true, Attempts: 1, AppliedAt: &time.Time{}, Cause: cause, Message: message, OutputShown: strings.HasPrefix(message, crash)}
 		return &report.Report{Failure: &report.Failure{Message: "Job a/b: " + message}, Waves: []report.Wave{{Objects: append(others, o)}}}
 	}
-	hook := report.Object{ID: "Job a/hook", Status: report.StatusNotProvable, Message: "images x:1, y:1 cannot be pulled here; pod"}
+	hook := report.Object{ID: "Job a/hook", Status: report.StatusNotProvable, Unpulled: []string{"x:1", "y:1"}}
 	verified := &report.Report{RecoveryTimeSeconds: new(1.0), Waves: []report.Wave{{Objects: []report.Object{hook}}}, Verification: &report.Verification{
-		Rendered: 1, Matched: 1, Details: report.Details{NotProvable: []report.Finding{{Detail: "it needs Pod a/c, whose images y:1, z:1 cannot be pulled here"}}},
+		Rendered: 1, Matched: 1, Details: report.Details{NotProvable: []report.Finding{{Unpulled: []string{"y:1", "z:1"}}}},
 	}}
 	for name, test := range map[string]struct {
 		in            Sandbox
@@ -94,7 +95,7 @@ func TestVerdictWithContainers(t *testing.T) {
 		"crash, placeholder":       {Sandbox{Placeholders: true}, failed("Crash", crash), "unknown", "--bootstrap-file"},
 		"crash, image not pulled":  {Sandbox{}, failed("Crash", crash, hook), "unknown", "that the drill does not have"},
 		"crash of a node agent":    {Sandbox{}, failed("NodeAgentCrash", crash), "unknown", "uses its node"},
-		"Job without pods":         {Sandbox{Egress: true}, failed("", "the Job failed: BackoffLimitExceeded"), "no", "Job a/b does not come up"},
+		"Job without pods":         {Sandbox{Egress: true}, failed("Crash", "the Job failed: BackoffLimitExceeded"), "no", "Job a/b does not come up"},
 		"no such image":            {Sandbox{}, failed("ImageNotFound", "not found", hook), "no; also, 2 images could not be pulled", "not found"},
 		"no image, placeholder":    {Sandbox{Placeholders: true}, failed("ImageNotFound", "not found"), "unknown", "--bootstrap-file"},
 		"bad name, placeholder":    {Sandbox{Placeholders: true}, failed("ImageInvalid", "InvalidImageName"), "unknown", "--bootstrap-file"},

@@ -20,6 +20,7 @@ const (
 	ReasonInvalid         = "Invalid"
 	ReasonMatches         = "Matches"
 	ReasonNotRecovered    = "NotRecovered"
+	ReasonNotStored       = "NotStored"
 	ReasonNothingToFence  = "NothingToFence"
 	ReasonPoliciesInPlace = "PoliciesInPlace"
 	ReasonPoliciesMissing = "PoliciesMissing"
@@ -146,6 +147,10 @@ const (
 	ReasonWouldLose     = "WouldLose"
 )
 
+// ReasonWrongKubeconfig is the cause of the failure IdentityChanged if the kubeconfig Secret leads to
+// another cluster.
+const ReasonWrongKubeconfig = "WrongKubeconfig"
+
 // Reasons why a run cannot read, create or delete a cluster through Cluster API. It waits or
 // fails.
 const (
@@ -195,6 +200,32 @@ const (
 	ReasonVanished         = "Vanished"
 )
 
+// Reasons why a run waits: see Waiting. ClassInUse, ClusterPaused and DeletionBlocked are used too.
+const (
+	// ReasonClusterHook means that a BeforeClusterDelete hook blocks a deletion.
+	ReasonClusterHook = "ClusterHook"
+	// ReasonClusterDeleting means that Cluster API deletes a Cluster, and nothing is known to block it.
+	ReasonClusterDeleting = "ClusterDeleting"
+	// ReasonLeftovers means that objects remain after their Cluster is gone.
+	ReasonLeftovers = "Leftovers"
+	// ReasonLocked means that another run has the lock of the cluster.
+	ReasonLocked = "Locked"
+	// ReasonMachineHook means that a deletion hook of a Machine blocks a deletion.
+	ReasonMachineHook = "MachineHook"
+	// ReasonMayBeAlive means that a cluster that could not be fenced answers again.
+	ReasonMayBeAlive = "MayBeAlive"
+	// ReasonNoSlot means that a TeardownBudget has no free slot.
+	ReasonNoSlot = "NoSlot"
+	// ReasonNodesLate means that nodes take unusually long to become Ready.
+	ReasonNodesLate = "NodesLate"
+	// ReasonReleasing means that a drain waits for the release of external resources.
+	ReasonReleasing = "Releasing"
+	// ReasonRetrying means that a step failed and is tried again.
+	ReasonRetrying = "Retrying"
+	// ReasonStopping means that a drain waits only for workloads to stop.
+	ReasonStopping = "Stopping"
+)
+
 // Reasons of the conditions and events of failover policies.
 const (
 	ReasonAlive = "Alive"
@@ -240,6 +271,7 @@ const (
 	ReasonSameMinute     = "SameMinute"
 	ReasonScheduled      = "Scheduled"
 	ReasonSettled        = "Settled"
+	ReasonSnoozed        = "Snoozed"
 	ReasonTeardownNear   = "TeardownNear"
 	ReasonTimeMissed     = "TimeMissed"
 	ReasonTimeSkipped    = "TimeSkipped"

@@ -230,6 +230,8 @@ const (
 	ConditionObjectiveMet = "ObjectiveMet"
 	// ConditionCleanedUp is True when everything that the run had to delete is gone.
 	ConditionCleanedUp = "CleanedUp"
+	// ConditionReportStored is False if a run finished without its report. Otherwise it is not set.
+	ConditionReportStored = "ReportStored"
 	// ConditionFenced of a failover is True when the old cluster is stopped.
 	ConditionFenced = "Fenced"
 	// ConditionSwitched is True when every switch hook has answered.

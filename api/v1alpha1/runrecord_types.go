@@ -113,6 +113,12 @@ type Failure struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=64
 	Reason string `json:"reason"`
+	// Cause is one CamelCase word that narrows the reason down. For TimedOut, it is the reason why
+	// the run waited.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	Cause string `json:"cause,omitempty"`
 	// Message is one sentence that names the object, and the file and line or field.
 	//
 	// +kubebuilder:validation:MaxLength=8192
@@ -137,6 +143,16 @@ type Progress struct {
 
 // Waiting is what a run is waiting for.
 type Waiting struct {
+	// Reason is one CamelCase word for programs. It is empty for the ordinary wait of a phase.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	Reason string `json:"reason,omitempty"`
+	// Run is the run that has the lock, with the reason Locked.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	Run string `json:"run,omitempty"`
 	// For is one sentence that names the object.
 	//
 	// +kubebuilder:validation:MaxLength=1024

@@ -163,7 +163,12 @@ type HandledTime struct {
 	//
 	// +optional
 	Late *metav1.Duration `json:"late,omitempty"`
-	// Message is the reason for the result, if any.
+	// Reason is Held or Snoozed if a user caused the result.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	Reason string `json:"reason,omitempty"`
+	// Message explains the result, if needed.
 	//
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
@@ -177,10 +182,15 @@ type Postponement struct {
 	Nominal string `json:"nominal"`
 	// Until is when Refloat checks again, at the latest.
 	Until metav1.MicroTime `json:"until"`
-	// Reason is what the run waits for.
+	// Reason is Held or Snoozed if a user delayed the run.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	Reason string `json:"reason,omitempty"`
+	// Message is what the run waits for.
 	//
 	// +kubebuilder:validation:MaxLength=256
-	Reason string `json:"reason"`
+	Message string `json:"message"`
 }
 
 // ScheduledTime identifies the schedule, and the time in it, that a run is for.

@@ -3,13 +3,13 @@ package main
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
-	"regexp"
-	"strconv"
 	"strings"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/manifests/source"
@@ -103,13 +103,12 @@ func lintCluster(ctx context.Context, snapshot *source.Snapshot, plan *v1alpha1.
 	if faults = lint.FaultsOf(err); len(faults) > 0 {
 		return nil, faults, nil
 	}
-	fault := lint.Fault{File: plan.Spec.Cluster.Path, Message: err.Error()}
-	if at := position.FindStringSubmatch(fault.Message); at != nil {
-		fault.File, fault.Message = at[1], fault.Message[len(at[0]):]
-		fault.Line, _ = strconv.Atoi(at[2]) // it has only digits
+	from := ""
+	if input, ok := errors.AsType[*capi.InputError](err); ok {
+		from = input.From
+	} else if name, ok := errors.AsType[*capi.NameError](err); ok {
+		from = name.From
 	}
-	return nil, []lint.Fault{fault}, nil
+	at := manifests.ParseOrigin(cmp.Or(from, plan.Spec.Cluster.Path))
+	return nil, []lint.Fault{{File: at.File, Line: at.Line, Message: strings.TrimPrefix(err.Error(), from+": ")}}, nil
 }
-
-// position matches the file and line at the start of an error.
-var position = regexp.MustCompile(`^(\S+):(\d+): `)

@@ -70,7 +70,7 @@ func TestControllersElectALeader(t *testing.T) {
 	})
 	installForFleet(t, plane.Config)
 	c := served(t, plane.Config)
-	order := func(namespace string) *v1alpha1.RecoveryRun {
+	request := func(namespace string) *v1alpha1.RecoveryRun {
 		run := &v1alpha1.RecoveryRun{
 			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "run"},
 			Spec:       v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "none"}, Operation: v1alpha1.OperationRebuild},
@@ -81,8 +81,8 @@ func TestControllersElectALeader(t *testing.T) {
 		return run
 	}
 	sent := notifier(t, c)
-	elsewhere := order("default")
-	ours := order("fleet")
+	elsewhere := request("default")
+	ours := request("fleet")
 
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()

@@ -294,6 +294,8 @@ func confirm(t terminal, op operationCommand, plan *v1alpha1.RecoveryPlan, given
 }
 
 // explain adds to an error of the management cluster what to do about it.
+//
+// Foreign text: the API server answers NotFound both for a missing object and for a missing kind.
 func explain(err error, doing string) error {
 	full, isFull := errors.AsType[*controlplane.FullDiskError](err)
 	err = withoutSecrets(err)

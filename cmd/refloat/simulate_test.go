@@ -76,7 +76,7 @@ func TestSimulateLiveSchedule(t *testing.T) {
 	waits := schedule.DeepCopy()
 	waits.Spec.Teardown.Cron = "0 11 * * *"
 	waits.Status.Plans = []v1alpha1.ScheduledPlan{{Name: "dev", Postponed: &v1alpha1.Postponement{
-		Operation: v1alpha1.DirectionTeardown, Nominal: noon.Format("2006-01-02") + "T11:00", Until: metav1.NewMicroTime(noon.Add(time.Hour)), Reason: "in use: Job ci/build",
+		Operation: v1alpha1.DirectionTeardown, Nominal: noon.Format("2006-01-02") + "T11:00", Until: metav1.NewMicroTime(noon.Add(time.Hour)), Message: "in use: Job ci/build",
 	}}}
 	for name, test := range map[string]struct {
 		objects    []client.Object

@@ -76,7 +76,7 @@ func Faults() []Fault {
 		{Name: "clock+1m", Kind: faultproxy.Event, action: clockJumps(time.Minute)},
 		{Name: "clock-1m", Kind: faultproxy.Event, action: clockJumps(-time.Minute)},
 		{Name: "clock+1d", Kind: faultproxy.Event, action: clockJumps(24 * time.Hour), Anyhow: true},
-		{Name: "second-order", Kind: faultproxy.Event, action: secondRequest, Repeat: true, Anyhow: true},
+		{Name: "second-request", Kind: faultproxy.Event, action: secondRequest, Repeat: true, Anyhow: true},
 		{Name: "applied-again", Kind: faultproxy.KillAfter, Repeat: true},
 		{Name: "wrong-kubeconfig", Kind: faultproxy.Event, action: wrongKubeconfig, Refuses: v1alpha1.ReasonIdentityChanged},
 		{Name: "copied-cluster", Kind: faultproxy.Event, action: copiedCluster, Refuses: "ForeignCluster"},

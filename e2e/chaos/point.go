@@ -88,7 +88,7 @@ const (
 	sameEnd    = "same-end"
 	completes  = "failed-can-be-completed"
 	runsOn     = "no-machine-runs-on"
-	onlyOnce   = "an-order-acts-once"
+	onlyOnce   = "a-request-acts-once"
 	leftAlone  = "what-is-not-ours-stays"
 
 	namesProveNothing = "names-prove-nothing"

@@ -38,14 +38,14 @@ func (t *trial) repeat(ctx context.Context, first *v1alpha1.RecoveryRun) ([]audi
 	}
 	run, err := t.secondRun(ctx, first)
 	if err != nil {
-		return nil, fmt.Errorf("repeat the order: %w", err)
+		return nil, fmt.Errorf("repeat the request: %w", err)
 	}
 	if err := t.startProcess(ctx); err != nil {
 		return nil, err
 	}
 	defer t.stopAll()
 	breach := func(format string, args ...any) []auditlog.Breach {
-		return []auditlog.Breach{{Rule: onlyOnce, What: "the order was repeated: " + fmt.Sprintf(format, args...)}}
+		return []auditlog.Breach{{Rule: onlyOnce, What: "the request was repeated: " + fmt.Sprintf(format, args...)}}
 	}
 	done, err := t.await(ctx, run)
 	if err != nil {

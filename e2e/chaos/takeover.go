@@ -132,10 +132,10 @@ func (t *trial) again(ctx context.Context, failed *v1alpha1.RecoveryRun) ([]audi
 	defer t.stopAll()
 	run := newRequest(t.namespace, runName+"-again", t.point.Operation)
 	if err := t.client.Create(ctx, run); err != nil {
-		return nil, fmt.Errorf("order the failover again: %w", err)
+		return nil, fmt.Errorf("request the failover again: %w", err)
 	}
 	breach := func(format string, args ...any) []auditlog.Breach {
-		what := fmt.Sprintf("the run failed (%s: %s) and was ordered again: ", failed.Status.Failure.Reason, failed.Status.Failure.Message)
+		what := fmt.Sprintf("the run failed (%s: %s) and was requested again: ", failed.Status.Failure.Reason, failed.Status.Failure.Message)
 		return []auditlog.Breach{{Rule: completes, What: what + fmt.Sprintf(format, args...)}}
 	}
 	done, err := t.await(ctx, run)

@@ -18,7 +18,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests/apply"
 	"github.com/refloat-dev/refloat/manifests/health"
 	"github.com/refloat-dev/refloat/manifests/health/pods"
-	"github.com/refloat-dev/refloat/manifests/health/unpulled"
 	"github.com/refloat-dev/refloat/manifests/order"
 	"github.com/refloat-dev/refloat/manifests/verify"
 )
@@ -141,11 +140,11 @@ func TestImagesThatTryCannotPull(t *testing.T) {
 	var applied, verified []string
 	for _, o := range result.Objects {
 		if o.Status != health.Healthy {
-			applied = append(applied, fmt.Sprint(o.ID.Kind, " ", o.Status, unpulled.Images(o.Message)))
+			applied = append(applied, fmt.Sprint(o.ID.Kind, " ", o.Status, o.Unpulled))
 		}
 	}
 	for _, f := range report.NotProvable {
-		verified = append(verified, fmt.Sprint(f.ID.Kind, " NotProvable", unpulled.Images(f.Detail)))
+		verified = append(verified, fmt.Sprint(f.ID.Kind, " NotProvable", f.Unpulled))
 	}
 	const image = " NotProvable[unreachable.example/operator:1]"
 	want := []string{"Deployment" + image, "ValidatingWebhookConfiguration" + image, "Widget" + image}

@@ -164,7 +164,7 @@ func TestRestore(t *testing.T) {
 		"time of the backup":    {plan.GetAnnotations()[gates.AnnotationRestored], "2001-09-09T01:46:40Z"},
 		"earlier author":        {plan.GetAnnotations()["refloat.dev/earlier-authors"], "ana"},
 		"failure of the run":    {nested.String(run.Object, "status", "failure", "reason"), v1alpha1.ReasonRestored},
-		"first UID of the run":  {run.GetAnnotations()[gates.AnnotationTaken], uidPrefix + "4"},
+		"first UID of the run":  {run.GetAnnotations()[gates.AnnotationRequestUID], uidPrefix + "4"},
 		"label of the run":      {run.GetLabels()[queue.LabelPast], ""},
 		"password":              {nested.String(read(6).Object, "data", "password"), "Y2FuYXJ5"},
 	} {

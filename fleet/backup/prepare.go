@@ -380,7 +380,7 @@ func (r renamed) fresh(saved *object) *object {
 		// Until it has its status, it looks like a new run. The label hides it from the controller,
 		// and the annotation marks it as a copy.
 		set(o, nested.String(o.Object, "spec", "operation"), "metadata", "labels", queue.LabelPast)
-		annotate(o, gates.AnnotationTaken, string(saved.GetUID()))
+		annotate(o, gates.AnnotationRequestUID, string(saved.GetUID()))
 	}
 	return o
 }

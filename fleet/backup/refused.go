@@ -52,6 +52,8 @@ func (r *refusals) tolerate(o *object, write func() error) error {
 }
 
 // refused reports whether an error is about the object, so that a retry fails again.
+//
+// Foreign text: the API server passes on the size limits of etcd and gRPC as internal errors.
 func refused(err error) bool {
 	status, ok := errors.AsType[*apierrors.StatusError](err)
 	// The API server passes on the size limit of etcd without a reason.

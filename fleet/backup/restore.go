@@ -287,7 +287,7 @@ func (m *Management) link(ctx context.Context, want *object) error {
 		maps.Copy(annotations, want.GetAnnotations())
 		if kindOf(want) == runKind {
 			// It keeps the old UID, so that the run is refused as a copy if it ever loses its status.
-			annotations[gates.AnnotationTaken] = live.GetAnnotations()[gates.AnnotationTaken]
+			annotations[gates.AnnotationRequestUID] = live.GetAnnotations()[gates.AnnotationRequestUID]
 			if labels := live.GetLabels(); want.GetLabels()[queue.LabelPast] == "" {
 				delete(labels, queue.LabelPast)
 				live.SetLabels(labels)

@@ -32,8 +32,8 @@ func TestSnoozeInTheQueue(t *testing.T) {
 		objects []client.Object
 		want    time.Time
 	}{
-		"in the queue": {[]client.Object{schedule, queued}, due},
-		"not ordered":  {[]client.Object{schedule}, due.AddDate(0, 0, 1)},
+		"in the queue":  {[]client.Object{schedule, queued}, due},
+		"not requested": {[]client.Object{schedule}, due.AddDate(0, 0, 1)},
 	} {
 		done, err := Snooze(t.Context(), management(t, test.objects...), due.Add(time.Hour), due.Add(2*time.Hour), "release", plan)
 		if err != nil || !done[0].Teardown.Due.Equal(test.want) {

@@ -13,6 +13,8 @@ var (
 
 // YAML returns the message of a YAML parser without the text that it quotes, which can be the
 // value of a Secret. The line number in the message is enough to find the error.
+//
+// Foreign text: the errors of go-yaml have no types.
 func YAML(message string) string {
 	message = strings.TrimPrefix(strings.TrimPrefix(message, "error converting YAML to JSON: "), "yaml: ")
 	switch {

@@ -2,6 +2,7 @@ package httpclient
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
@@ -29,6 +30,8 @@ const (
 type Message struct {
 	URL         string
 	Credentials Credentials
+	// Name stands for the receiver in errors. The default is the host of the URL.
+	Name string
 	// Key is sent as Idempotency-Key, so that the receiver can ignore a repeated message.
 	Key  string
 	Body any
@@ -54,7 +57,7 @@ func Post(ctx context.Context, m Message) (answer string, err error) {
 	request.Header.Set("Content-Type", "application/json")
 	request.Header.Set("Idempotency-Key", m.Key)
 	m.Credentials.Sign(request.Header, body, m.Now)
-	host, last := request.URL.Host, error(nil)
+	host, last := cmp.Or(m.Name, request.URL.Host), error(nil)
 	c, err := hookClient(m, &last)
 	if err != nil {
 		return "", err

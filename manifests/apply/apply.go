@@ -90,6 +90,10 @@ type ObjectResult struct {
 	Message string
 	// Cause classifies the problem of its pods, if it is not ready.
 	Cause pods.Cause
+	// OutputShown is true if Message has the output of the container that failed.
+	OutputShown bool
+	// Unpulled are the images without which the object is not provable.
+	Unpulled []string
 	// Rejection classifies the last answer of the API server, if it did not accept the object.
 	Rejection Rejection
 	// Failed is true if the object was rejected, failed or timed out. This ended the run unless

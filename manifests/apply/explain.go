@@ -187,3 +187,11 @@ func unprobed(object manifests.Object) bool {
 		})
 	})
 }
+
+// cause classifies the problem of an object's pods. A failed Job may have deleted the pods that crashed.
+func (it *item) cause() pods.Cause {
+	if it.crashed && (it.pods.Cause == "" || it.pods.Cause == pods.Starting) {
+		return pods.Crash
+	}
+	return it.pods.Cause
+}

@@ -50,6 +50,19 @@ func TestImagesThatFailBeforeTheTimeout(t *testing.T) {
 	}
 }
 
+// TestFailedJobCrashed checks the cause of a Job whose pods are gone when Refloat looks at them.
+func TestFailedJobCrashed(t *testing.T) {
+	for found, want := range map[pods.Cause]pods.Cause{"": pods.Crash, pods.Starting: pods.Crash, pods.Evicted: pods.Evicted} {
+		e, _ := waitingFor(t, nil, true)
+		e.items[0].seen.Assessment = health.Assessment{Status: health.Failed, Crashed: true}
+		e.assessed(0)
+		e.explainedNow(&explained{verdict: "the Job failed", pods: pods.Finding{Cause: found}})
+		if got := e.resultOf(0); got.Cause != want || !got.Failed {
+			t.Errorf("with pods that show %q: %+v", found, got)
+		}
+	}
+}
+
 func TestCheckOfReadyWorkloadDoesNotDelayTheEnd(t *testing.T) {
 	e, _ := waitingFor(t, nil, false)
 	e.look(0, "")

@@ -59,6 +59,8 @@ type item struct {
 	doom       string
 	// pods is the result of the last check of the pods.
 	pods pods.Finding
+	// crashed is true if the object is a Job that failed because its pods did.
+	crashed bool
 	// readySince is when the workload last became ready. fell is true if it was ready and then not.
 	readySince time.Time
 	fell       bool

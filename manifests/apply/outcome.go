@@ -109,6 +109,7 @@ func (e *engine) assessed(i int) {
 		}
 	case health.Failed:
 		if !it.failed {
+			it.crashed = it.seen.Crashed
 			e.explain(i, e.reason(it))
 		}
 	default:

@@ -167,13 +167,16 @@ func (e *engine) resultOf(i int) ObjectResult {
 	it, n := &e.items[i], e.graph.Nodes[i]
 	r := ObjectResult{
 		ID: n.Object.ID(), Origin: n.Object.Origin, Wave: n.Wave,
-		Status: it.seen.Status, Message: it.seen.Message, Cause: it.pods.Cause, Failed: it.failed, Optional: e.rules(i).Optional,
+		Status: it.seen.Status, Message: it.seen.Message, Cause: it.cause(), Failed: it.failed, Optional: e.rules(i).Optional,
 		ReleasedAt: it.releasedAt, StartedAt: it.startedAt, AppliedAt: it.appliedAt, ReadyAt: it.readyAt,
 		Attempts: it.attempts, Rejection: it.rejection, Adopted: it.adopted, Created: it.refusal != "" && it.phase == applied,
 	}
+	if r.Status == health.NotProvable {
+		r.Unpulled = e.unpulled.Images(i)
+	}
 	switch {
 	case it.failed:
-		r.Message = it.lastError
+		r.Message, r.OutputShown = it.lastError, it.pods.OutputShown
 	case it.pods.Cause != "":
 		r.Message = e.stateOf(i)
 	case it.note != "" && it.phase == applied:

@@ -16,8 +16,10 @@ const (
 	RejectionWebhookFailed Rejection = "WebhookFailed"
 )
 
-// rejectionOf classifies the error of a write. It searches the API server's text, because a webhook
-// or a policy can return any code and reason, including those of the built-in validation.
+// rejectionOf classifies the error of a write.
+//
+// Foreign text: only the API server's message tells, because a webhook or a policy can return any code
+// and reason, including those of the built-in validation.
 func rejectionOf(err error) Rejection {
 	if err == nil {
 		return ""

@@ -105,6 +105,8 @@ func judgeStatus(s metav1.Status) verdict {
 	return v
 }
 
+// Foreign text: the API server names a denying webhook or a missing namespace in its message, and a
+// webhook can return any code and details.
 func judgeCode(s metav1.Status) verdict {
 	switch code := int(s.Code); {
 	case code == http.StatusForbidden:
@@ -178,6 +180,8 @@ func terminating(s metav1.Status) bool {
 // The API server returns them as internal errors.
 var schemaRefusals = []string{"failed to create typed patch object", "failed to convert new object", "field not declared in schema"}
 
+// Foreign text: the API server reports errors of webhooks, etcd and server-side apply all as internal
+// errors.
 func judgeServerError(s metav1.Status) verdict {
 	switch {
 	case strings.Contains(s.Message, "duplicate entries for key"), strings.Contains(s.Message, "request is too large"),

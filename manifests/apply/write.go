@@ -150,6 +150,7 @@ func (e *engine) lookup(ctx context.Context, gvk schema.GroupVersionKind) (clust
 	return cluster.Resource{}, &noMatchError{kind: gvk.String()}
 }
 
+// Foreign text: the API server has no cause of its own for an immutable field.
 func (e *engine) judged(a *answer, object manifests.Object) *answer {
 	a.verdict = judge(a.err)
 	a.message = cluster.Explain(a.err, object.GroupVersionKind().GroupKind(), e.Confidential)

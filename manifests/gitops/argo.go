@@ -289,7 +289,7 @@ func (t *argoTool) application(ctx context.Context, def manifests.Object) (*decl
 		if unfetched := (*flux.UnfetchedError)(nil); errors.As(x.Cause, &unfetched) {
 			err = &flux.UnfetchedError{Message: err.Error()}
 		}
-		return nil, &skippedError{Meant: x.Meant, Err: err}
+		return nil, &skippedError{Meant: x.Meant, Err: err, Cause: x.Cause}
 	}
 	d := &declaration{waved: true, apart: !t.settings.ApplicationHealth}
 	d.Unit, d.Objects = *x.Unit, x.Objects
@@ -321,11 +321,11 @@ func (t *argoTool) applicationSet(ctx context.Context, def manifests.Object) (*d
 			t.after[app.ID()] = after
 		}
 	}
-	d := &declaration{generator: true, leftOut: g.LeftOut}
+	d := &declaration{generator: true, leftOut: g.LeftOut, leftOutCause: g.Cause}
 	d.Objects = g.Applications
 	d.Warnings = slices.Concat(g.Warnings, t.renderer.warnings)
 	if len(g.Applications) == 0 && len(g.LeftOut) > 0 {
-		return nil, &skippedError{Err: errors.New(strings.Join(g.LeftOut, "; "))}
+		return nil, &skippedError{Err: errors.New(strings.Join(g.LeftOut, "; ")), Cause: g.Cause}
 	}
 	return d, nil
 }

@@ -295,8 +295,8 @@ func (c *Charts) fetch(ctx context.Context, ref helm.Ref) (*helm.Fetched, error)
 		return found, nil
 	}
 	if c.options.Offline {
-		return nil, &flux.SkippedError{Err: fmt.Errorf("needs chart %s of %s, which is not fetched offline",
-			strings.TrimSpace(want.name+" "+want.requested), want.repository)}
+		return nil, &flux.SkippedError{Err: fmt.Errorf("needs chart %s of %s, which is %w",
+			strings.TrimSpace(want.name+" "+want.requested), want.repository, manifests.Offline)}
 	}
 	if err := c.screen.check(ref.Repository, false, ref.Name, ref.Version, ref.Manifest); err != nil {
 		return nil, err

@@ -96,6 +96,7 @@ func (r *Result) hide(private *redact.Texts) {
 		r.Warnings[i] = private.Scrub(r.Warnings[i])
 	}
 	for i := range r.Skipped {
-		r.Skipped[i].Reason = private.Scrub(r.Skipped[i].Reason)
+		s := &r.Skipped[i]
+		s.Reason, s.URL = private.Scrub(s.Reason), private.Scrub(s.URL)
 	}
 }

@@ -200,7 +200,7 @@ func (d *driver) try(ctx context.Context, id manifests.ID, patient bool) (bool, 
 		d.forget(before)
 		return false, nil
 	case errors.As(err, &a.skipped):
-		a.skipped = &skippedError{Err: err, Meant: a.skipped.Meant} // adds the location
+		a.skipped = &skippedError{Err: err, Meant: a.skipped.Meant, Cause: a.skipped.Cause} // adds the location
 	case errors.Is(err, context.Canceled), errors.Is(err, context.DeadlineExceeded):
 		return false, err
 	default:

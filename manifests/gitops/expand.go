@@ -178,6 +178,10 @@ type Skipped struct {
 	Origin     manifests.Origin
 	// Reason is a sentence that names file, line and field.
 	Reason string
+	// Obstacle classifies the reason, if possible.
+	Obstacle manifests.Obstacle
+	// URL is the remote file that was not read, if that is the reason.
+	URL string
 	// Meant is true if the definition itself disables its expansion.
 	Meant bool
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/refloat-dev/refloat/internal/charttest"
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 func helmEnabled() string {
@@ -63,7 +64,7 @@ func TestInflatedChartsComeFromRepositories(t *testing.T) {
 		t.Errorf("charts %+v", r.Charts)
 	}
 	o.Helm.Offline = true
-	if r = expanded(t, repo, o, "s"); len(r.Skipped) != 1 || !strings.Contains(r.Skipped[0].Reason, "base/kustomization.yaml:2: helmCharts cannot be rendered: it needs chart web 1.0.0 of https://charts.example.com, which is not fetched offline") {
+	if r = expanded(t, repo, o, "s"); len(r.Skipped) != 1 || r.Skipped[0].Obstacle != manifests.Offline || !strings.Contains(r.Skipped[0].Reason, "base/kustomization.yaml:2: helmCharts cannot be rendered: it needs chart web 1.0.0 of https://charts.example.com, which is not fetched offline") {
 		t.Errorf("skipped %+v", r.Skipped)
 	}
 }

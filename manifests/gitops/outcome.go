@@ -1,6 +1,7 @@
 package gitops
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -18,7 +19,7 @@ func (d *driver) outcome() ([]Skipped, error) {
 	var faults []error
 	for _, id := range slices.SortedFunc(maps.Keys(d.attempt), manifests.ID.Compare) {
 		a := d.attempt[id]
-		var reason error
+		var reason, cause error
 		meant, theirs := false, true
 		switch {
 		case a.fault != nil:
@@ -26,9 +27,9 @@ func (d *driver) outcome() ([]Skipped, error) {
 		case a.waiting != nil:
 			reason, theirs = a.waiting, a.waiting.Theirs || d.options.Partial
 		case a.skipped != nil:
-			reason, meant = a.skipped, a.skipped.Meant
+			reason, cause, meant = a.skipped, a.skipped.Cause, a.skipped.Meant
 		case len(a.declared.leftOut) > 0:
-			reason = errors.New(strings.Join(a.declared.leftOut, "; "))
+			reason, cause = errors.New(strings.Join(a.declared.leftOut, "; ")), a.declared.leftOutCause
 		default:
 			continue
 		}
@@ -39,7 +40,10 @@ func (d *driver) outcome() ([]Skipped, error) {
 			faults = append(faults, reason)
 			continue
 		}
-		skipped = append(skipped, Skipped{Definition: id, Origin: a.origin, Reason: reason.Error(), Meant: meant})
+		cause = cmp.Or(cause, reason)
+		skipped = append(skipped, Skipped{
+			Definition: id, Origin: a.origin, Reason: reason.Error(), Obstacle: manifests.ObstacleOf(cause), URL: render.UnreadURL(cause), Meant: meant,
+		})
 	}
 	return skipped, d.tolerated(causes(faults))
 }

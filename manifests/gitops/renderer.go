@@ -60,7 +60,7 @@ func (r *argoRenderer) Tree(ctx context.Context, q argocd.TreeRequest) (argocd.T
 	case strings.HasPrefix(q.RepoURL, "oci://"):
 		return argocd.Tree{}, fmt.Errorf("%w: only Argo CD reads manifests in an OCI registry (%s)", argocd.ErrUnavailable, shown)
 	case r.options.Git == nil:
-		return argocd.Tree{}, fmt.Errorf("%w: %s is another repository, which is not fetched offline", argocd.ErrUnavailable, shown)
+		return argocd.Tree{}, fmt.Errorf("%w: %s is another repository, which is %w", argocd.ErrUnavailable, shown, manifests.Offline)
 	}
 	return r.fetch(ctx, q.RepoURL, q.Revision, tagsOf(q))
 }

@@ -146,10 +146,10 @@ func stepGates(unit manifests.Unit, objects []manifests.Object) argocd.GateSet {
 // ResourceSet is skipped and left to the operator.
 func (spec resourceSetSpec) inputs(def manifests.Object, where string, s flux.State) ([]map[string]any, error) {
 	leave := func(format string, args ...any) error {
-		return &skippedError{Err: fmt.Errorf("%s: %s", where, fmt.Sprintf(format, args...))}
+		return &skippedError{Err: fmt.Errorf("%s: %w", where, fmt.Errorf(format, args...))}
 	}
 	if spec.InputStrategy != nil && spec.InputStrategy.Name != "" && spec.InputStrategy.Name != "Flatten" {
-		return nil, leave("spec.inputStrategy %q is not supported; use Flatten", spec.InputStrategy.Name)
+		return nil, leave("spec.inputStrategy %q is %w; use Flatten", spec.InputStrategy.Name, manifests.Unsupported)
 	}
 	var all []map[string]any
 	for _, values := range spec.Inputs {
@@ -165,7 +165,7 @@ func (spec resourceSetSpec) inputs(def manifests.Object, where string, s flux.St
 		}
 		switch {
 		case name == "":
-			return nil, leave("spec.inputsFrom[%d] selects its providers by label, which is not supported: write the inputs to spec.inputs", i)
+			return nil, leave("spec.inputsFrom[%d] selects its providers by label, which is %w: write the inputs to spec.inputs", i, manifests.Unsupported)
 		case !known:
 			return nil, &notYetError{Theirs: true, Err: fmt.Errorf("%s: spec.inputsFrom[%d] names %s, which is not in the repository", where, i, id)}
 		case content["type"] != "Static":

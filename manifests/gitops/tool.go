@@ -48,8 +48,10 @@ type declaration struct {
 	waved bool
 	// apart is true if the readiness of the unit does not depend on the definitions in it.
 	apart bool
-	// leftOut lists the parts of the definition that were not expanded, with reasons.
-	leftOut []string
+	// leftOut lists the parts of the definition that were not expanded, with reasons. leftOutCause is
+	// the error of the first.
+	leftOut      []string
+	leftOutCause error
 	// read contains the lookups of a unit of Flux; nil for other tools.
 	read *reads
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/google/cel-go/cel"
 	"github.com/google/cel-go/ext"
+	"github.com/google/cel-go/interpreter"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/refloat-dev/refloat/manifests"
@@ -120,10 +121,11 @@ func evaluate(text string, object map[string]any) (bool, error) {
 	ctx, cancel := context.WithTimeout(context.Background(), checkTime)
 	defer cancel()
 	out, _, err := program.ContextEval(ctx, object)
+	var cancelled interpreter.EvalCancelledError
 	switch {
 	case err != nil && ctx.Err() != nil:
 		return false, errTime
-	case err != nil && strings.Contains(err.Error(), "cost limit"):
+	case errors.As(err, &cancelled) && cancelled.Cause == interpreter.CostLimitExceeded:
 		return false, errSteps
 	case err != nil:
 		return false, err

@@ -55,6 +55,8 @@ type Assessment struct {
 	// Follows is the object whose health decides, or empty. Without a name, it stands for all objects
 	// of its kind. The caller must read them and call Following.
 	Follows manifests.ID
+	// Crashed is true for a Job that failed because its pods did. They may be deleted already.
+	Crashed bool
 	// InstallPlan is the name of the InstallPlan whose approval a Subscription waits for.
 	InstallPlan string
 	// Config is set for a MachineConfig.

@@ -31,6 +31,7 @@ type sample struct {
 	env     health.Environment
 	status  health.Status
 	message string
+	crashed bool
 }
 
 func check(t *testing.T, samples map[string]sample) {
@@ -38,7 +39,7 @@ func check(t *testing.T, samples map[string]sample) {
 	for name, s := range samples {
 		t.Run(name, func(t *testing.T) {
 			got := health.Assess(live(t, s.object), s.env)
-			if diff := cmp.Diff(health.Assessment{Status: s.status, Message: s.message}, got); diff != "" {
+			if diff := cmp.Diff(health.Assessment{Status: s.status, Message: s.message, Crashed: s.crashed}, got); diff != "" {
 				t.Errorf("assessment (-want +got):\n%s", diff)
 			}
 		})
@@ -130,7 +131,7 @@ func TestJobs(t *testing.T) {
 		"not started": {object: j, status: health.Progressing, message: "the Job has not started"},
 		"failed": {
 			object: j + "status: {failed: 7, conditions: [{type: Failed, status: 'True', reason: BackoffLimitExceeded, message: Job has reached the specified backoff limit}]}",
-			status: health.Failed, message: "the Job failed: BackoffLimitExceeded: Job has reached the specified backoff limit",
+			status: health.Failed, message: "the Job failed: BackoffLimitExceeded: Job has reached the specified backoff limit", crashed: true,
 		},
 		"about to fail": {
 			object: j + "status: {conditions: [{type: FailureTarget, status: 'True', reason: DeadlineExceeded}]}",

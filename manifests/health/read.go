@@ -43,6 +43,7 @@ type condition struct {
 	Status, Reason, Message string
 }
 
+// Foreign text: some controllers repeat the reason in the message of a condition.
 func (c condition) why() string {
 	switch {
 	case c.Message == "":

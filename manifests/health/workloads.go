@@ -63,7 +63,9 @@ func job(u *unstructured.Unstructured, _ Environment) Assessment {
 	// FailureTarget is set before Failed while the pods terminate. It is final.
 	for _, kind := range []string{"Failed", "FailureTarget"} {
 		if c := conditionOf(u, kind); c.Status == "True" {
-			return failed("the Job failed: %s", c.why())
+			a := failed("the Job failed: %s", c.why())
+			a.Crashed = c.Reason == "BackoffLimitExceeded"
+			return a
 		}
 	}
 	if nested.Bool(u.Object, "spec", "suspend") {

@@ -39,7 +39,7 @@ func FaultsOf(err error) []Fault {
 	default:
 		return nil
 	}
-	f := Fault{File: input.File, Line: input.Line, Message: input.Message, Fetch: fetch}
+	f := Fault{File: input.File, Line: input.Line, Message: input.Message, Fetch: fetch, Obstacle: manifests.ObstacleOf(err), URL: render.UnreadURL(err)}
 	switch {
 	case errors.Is(err, render.ErrDuplicate):
 		f.Rule = "duplicate-object"
@@ -142,7 +142,7 @@ func (c *checker) faults() {
 		case name == sourceGone:
 			continue // retiredSources reports it at the line of the address
 		case name == notChecked:
-			r.Fix = uncheckedFix(f.Message)
+			r.Fix = uncheckedFix(f.Obstacle)
 		case f.Fetch != nil:
 			r.Fix = "Check the address, name and version of the chart, and its credentials."
 		}

@@ -74,6 +74,9 @@ type Fault struct {
 	Message string
 	// Fetch is set if a chart could not be fetched.
 	Fetch *manifests.FetchError
+	// Obstacle and URL are as in Unread.
+	Obstacle manifests.Obstacle
+	URL      string
 }
 
 // checks run in this order. Only expiring depends on another one: it reads what sealedSecrets opened.

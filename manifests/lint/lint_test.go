@@ -119,13 +119,13 @@ func TestFindingsNameOnlyALikelySource(t *testing.T) {
 }
 
 func TestTheFixOfAnUnreadSourceFitsTheReason(t *testing.T) {
-	for reason, want := range map[string]string{
-		"needs chart a, which is not fetched offline":                 "without --offline",
-		"it needs a config management plugin, which is not supported": "another tool",
-		"needs Secret a/b: add it to spec.bootstrapSecrets":           "missing object",
-		"connection refused": "--mirror",
+	for reason, want := range map[manifests.Obstacle]string{
+		manifests.Offline:           "without --offline",
+		manifests.Unsupported:       "another tool",
+		manifests.NoBootstrapSecret: "missing object",
+		"":                          "--mirror",
 	} {
-		report, err := lint.Run(lint.Input{Unread: []lint.Unread{{Reason: reason}}})
+		report, err := lint.Run(lint.Input{Unread: []lint.Unread{{Reason: "not read", Obstacle: reason}}})
 		if err != nil || len(report.Findings) != 1 || !strings.Contains(report.Findings[0].Fix, want) {
 			t.Errorf("%s: %+v, %v", reason, report, err)
 		}

@@ -3,7 +3,6 @@ package lint
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -146,20 +145,18 @@ func chartInFile(a manifests.Address, otherwise manifests.Origin) need {
 	return need{by: inFile(otherwise), kind: retired.URL, name: a.URL, in: strings.TrimSpace("the entry for chart " + a.Chart), charts: []string{a.Chart}}
 }
 
-// remoteFile matches the URL in the message about a remote resource that was not read.
-var remoteFile = regexp.MustCompile(`refers to "(https?://[^"]+)"`)
-
+// unreadFiles returns the remote resources of kustomizations that were not read.
 func (c *checker) unreadFiles() (all []need) {
-	add := func(at manifests.Origin, message string) {
-		if m := remoteFile.FindStringSubmatch(message); m != nil {
-			all = append(all, need{by: inFile(at), kind: retired.URL, name: m[1], in: "resources"})
+	add := func(at manifests.Origin, url string) {
+		if url != "" {
+			all = append(all, need{by: inFile(at), kind: retired.URL, name: url, in: "resources"})
 		}
 	}
 	for _, f := range c.in.Faults {
-		add(manifests.Origin{File: f.File, Line: f.Line}, f.Message)
+		add(manifests.Origin{File: f.File, Line: f.Line}, f.URL)
 	}
 	for _, u := range c.in.Unread {
-		add(u.Origin, u.Reason)
+		add(u.Origin, u.URL)
 	}
 	return all
 }

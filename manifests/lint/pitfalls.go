@@ -27,10 +27,15 @@ var pitfallRules = []Rule{
 }
 
 // Pitfalls splits the warnings of a rendering into those that name a rule and the rest.
-func Pitfalls(warnings []string) (faults []Fault, rest []string) {
+// If the rendering was offline, that is why it skipped a chart.
+func Pitfalls(warnings []string, offline bool) (faults []Fault, rest []string) {
 	for _, w := range warnings {
 		if p, at, message := manifests.PitfallOf(w); Known(string(p)) {
-			faults = append(faults, Fault{Rule: string(p), File: at.File, Line: at.Line, Message: message})
+			f := Fault{Rule: string(p), File: at.File, Line: at.Line, Message: message}
+			if offline && p == manifests.NotChecked {
+				f.Obstacle = manifests.Offline
+			}
+			faults = append(faults, f)
 		} else {
 			rest = append(rest, w)
 		}

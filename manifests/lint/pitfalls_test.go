@@ -43,11 +43,11 @@ spec: {path: app, sourceRef: {kind: GitRepository, name: flux-system}, postBuild
 		if err != nil {
 			t.Fatal(c.rule, err)
 		}
-		faults, _ := lint.Pitfalls(result.Warnings)
+		faults, _ := lint.Pitfalls(result.Warnings, false)
 		report, _ := lint.Run(lint.Input{Faults: faults})
 		found := slices.ContainsFunc(report.Findings, func(f lint.Finding) bool { return f.Rule == string(c.rule) && f.Origin.String() == c.at })
 		if !found && (c.rule != "" || len(faults) > 0) {
-			t.Errorf("want %q at %s, got %q", c.rule, c.at, result.Warnings)
+			t.Errorf("want %q at %s, got %q", c.rule, c.at, result.Warnings, false)
 		}
 	}
 }

@@ -69,7 +69,7 @@ func TestRemovedSettings(t *testing.T) {
 		"unknown gate":       {"1.36", "", []lint.Setting{gates("OfAVendor=true")}, ""},
 		"gate of kubeadm":    {"1.36", "", []lint.Setting{{Component: "kubeadm", Flag: "feature-gates", Value: "EtcdLearnerMode=true"}}, "error: "},
 		"older workers":      {"1.36", "", []lint.Setting{{Component: "kubelet", Flag: "pod-infra-container-image", Release: "v1.33.2"}}, ""},
-		"doubt":              {"1.36", "", []lint.Setting{{Component: "kubelet", Flag: "container_runtime", Caveat: "unused"}}, "warning: flag --container-runtime of kubelet was removed in Kubernetes 1.27; unused"},
+		"caveat":             {"1.36", "", []lint.Setting{{Component: "kubelet", Flag: "container_runtime", Caveat: "unused"}}, "warning: flag --container-runtime of kubelet was removed in Kubernetes 1.27; unused"},
 		"flag":               {"1.33", "", []lint.Setting{{Component: "kube-apiserver", Flag: "cloud-provider", Value: canary}}, "error: flag --cloud-provider of kube-apiserver was removed"},
 		"flag of another":    {"1.36", "", []lint.Setting{{Component: "kubelet", Flag: "cloud-provider", Value: "external"}}, ""},
 		"value":              {"1.36", "", []lint.Setting{{Component: "kubelet", Flag: "cloud-provider", Value: "aws"}}, "error: flag --cloud-provider of kubelet was limited to the value external"},

@@ -27,6 +27,10 @@ type Unread struct {
 	Definition manifests.ID
 	Origin     manifests.Origin
 	Reason     string
+	// Obstacle classifies the reason, if possible.
+	Obstacle manifests.Obstacle
+	// URL is the remote file that was not read, if that is the reason.
+	URL string
 }
 
 // unread reports the definitions in Input.Unread.
@@ -36,20 +40,20 @@ func (c *checker) unread() {
 		if it == nil {
 			it = &item{id: u.Definition, Object: manifests.Object{Origin: u.Origin}}
 		}
-		c.report(it, finding{rule: notChecked, fix: uncheckedFix(u.Reason), message: strings.TrimPrefix(u.Reason, u.Origin.String()+": ")})
+		c.report(it, finding{rule: notChecked, fix: uncheckedFix(u.Obstacle), message: strings.TrimPrefix(u.Reason, u.Origin.String()+": ")})
 	}
 }
 
 // uncheckedFix returns the fix for the reason why something was not read.
-func uncheckedFix(reason string) string {
-	switch {
-	case strings.Contains(reason, "not fetched offline"):
+func uncheckedFix(obstacle manifests.Obstacle) string {
+	switch obstacle {
+	case manifests.Offline:
 		return "Run without --offline (and, for refloat try, without REFLOAT_OFFLINE)."
-	case strings.Contains(reason, "--allow-remote-bases"):
+	case manifests.RemoteBase:
 		return "Add --allow-remote-bases."
-	case strings.Contains(reason, "not supported"):
+	case manifests.Unsupported:
 		return "Refloat cannot render it. Check it with another tool."
-	case strings.Contains(reason, "spec.bootstrapSecrets"):
+	case manifests.NoBootstrapSecret:
 		return "Pass the missing object with --bootstrap-file."
 	}
 	return rule(notChecked).Fix
@@ -65,7 +69,7 @@ func (r *Report) Unchecked() string {
 		if !f.Unchecked() {
 			continue
 		}
-		if n++; f.Object.Kind != "HelmRelease" && !strings.Contains(f.Message, "chart") {
+		if n++; f.Object.Kind != "HelmRelease" {
 			noun = "source"
 		}
 	}

@@ -18,6 +18,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/refloat-dev/refloat/internal/httpclient"
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 // fetchTimeout limits the download of one remote file.
@@ -26,13 +27,14 @@ const fetchTimeout = 30 * time.Second
 // fetch downloads a remote resource file and replaces its URL. kustomize never sees the URL,
 // because its client has no timeout and no size limit, and falls back to running git.
 func (s *survey) fetch(ctx context.Context, k *kustomization, dir string, n *yaml.Node) {
+	unread := &unreadFileError{url: redacted(n.Value)}
 	if s.r.options.Offline {
-		s.faultBy(ErrRemote, k.at(n, "resources"), "refers to %q, which is not fetched offline", redacted(n.Value))
+		s.faultBy(errors.Join(unread, manifests.Offline), k.at(n, "resources"), "refers to %q, which is %s", unread.url, manifests.Offline)
 		return
 	}
 	content, err := download(ctx, n.Value, s.r.limits.FileBytes)
 	if err != nil {
-		s.faultBy(ErrRemote, k.at(n, "resources"), "refers to %q, which cannot be fetched: %v; copy it into the repository", redacted(n.Value), err)
+		s.faultBy(unread, k.at(n, "resources"), "refers to %q, which cannot be fetched: %v; copy it into the repository", unread.url, err)
 		return
 	}
 	if tell := s.r.options.Downloaded; tell != nil {

@@ -2,6 +2,7 @@ package render
 
 import (
 	"context"
+	"errors"
 	"io/fs"
 	"net/url"
 	"path"
@@ -11,6 +12,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 // field checks one field of a kustomization. Fields without file names are left to kustomize.
@@ -114,8 +116,8 @@ func (s *survey) base(ctx context.Context, k *kustomization, dir, name string, n
 	}
 }
 
-// allowRemotes is the alternative in messages, for runs and for the command line.
-const allowRemotes = "or use --allow-remote-bases (for runs, set it on refloat management controller)"
+// errNotAllowed is the ErrRemote of a base that --allow-remote-bases would read.
+var errNotAllowed = errors.Join(ErrRemote, manifests.RemoteBase)
 
 // cloneBase replaces a remote directory by a local copy. It returns false if this is not allowed or
 // fails.
@@ -126,7 +128,7 @@ func (s *survey) cloneBase(ctx context.Context, k *kustomization, dir string, n 
 		s.remote(at, n.Value)
 		return false
 	case !s.r.options.AllowRemoteBases:
-		s.faultBy(ErrRemote, at, "refers to the remote %q: copy the directory into the repository, "+allowRemotes, redacted(n.Value))
+		s.faultBy(errNotAllowed, at, "refers to the remote %q: copy the directory into the repository, %s", redacted(n.Value), manifests.RemoteBase)
 		return false
 	}
 	local, ok := s.clone(ctx, at, dir, b)
@@ -178,7 +180,7 @@ func (s *survey) remote(at place, value string) {
 		s.faultBy(ErrRemote, at, "refers to the remote %q, which kustomize would clone: "+
 			"copy the directory, or the output of \"kustomize build\", into the repository", redacted(value))
 	default:
-		s.faultBy(ErrRemote, at, "refers to the remote %q: copy it into the repository, "+allowRemotes, redacted(value))
+		s.faultBy(errNotAllowed, at, "refers to the remote %q: copy it into the repository, %s", redacted(value), manifests.RemoteBase)
 	}
 }
 

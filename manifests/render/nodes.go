@@ -55,6 +55,8 @@ var structural = regexp.MustCompile(`^did not find expected (key|node content|'-
 
 // syntaxError converts the message of the parser, which counts lines from the start of the
 // document.
+//
+// Foreign text: go-yaml has the line only in its message.
 func syntaxError(file string, d document, err error) error {
 	message := strings.TrimPrefix(err.Error(), "yaml: ")
 	line := 0

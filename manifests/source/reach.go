@@ -127,6 +127,8 @@ func badCertificate(err error) string {
 }
 
 // notGit reports whether the response cannot come from a Git server.
+//
+// Foreign text: net/http, go-git and x/crypto/ssh give these errors no types, or do not wrap them.
 func notGit(err error) bool {
 	var (
 		data   *packp.ErrUnexpectedData

@@ -138,6 +138,7 @@ func knownHosts(text []byte) (*knownhosts.HostKeyDB, error) {
 	return db, nil
 }
 
+// Foreign text: x/crypto/ssh has no type for a failed authentication of a client.
 func hostKeyAdvice(err error, address string) error {
 	switch {
 	case knownhosts.IsHostKeyChanged(err):

@@ -147,10 +147,10 @@ func (v *verifier) sortOut() {
 			reason = LeftAlone
 		}
 		if s.live != nil {
-			s.live.Class, s.live.Reason = class, reason
+			s.live.Class, s.live.Reason, s.live.byTool = class, reason, reason == keptByTool(s, known)
 		}
 		if class == Extra {
-			v.report.Extra = append(v.report.Extra, Finding{ID: s.id, Detail: reason})
+			v.report.Extra = append(v.report.Extra, Finding{ID: s.id, Detail: reason + when(reason != LeftAlone, writtenBy(s))})
 			continue
 		}
 		v.group(class, reason, s.id)
@@ -197,11 +197,9 @@ const (
 	ofNameless  = "created from a rendered object with metadata.generateName"
 	ownAccess   = "access of Refloat"
 	operatorCRD = "a CRD that an operator creates"
-	// byTool is followed by the object of Flux or Argo CD.
-	byTool = "managed by "
 )
 
-// writtenBy returns the end of a reason, with who wrote the object, if this is recorded.
+// writtenBy returns the end of a finding, with who wrote the object, if this is recorded.
 func writtenBy(s stray) string {
 	return when(len(s.managers) > 0, "; written by "+strings.Join(s.managers, ", "))
 }
@@ -258,5 +256,5 @@ func classify(s stray, known, wanted map[manifests.ID]bool) (Class, string) {
 	if class, reason := ofOpenShift(s, known); reason != "" {
 		return class, reason
 	}
-	return Extra, "it is not in the repository" + writtenBy(s)
+	return Extra, "it is not in the repository"
 }

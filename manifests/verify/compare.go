@@ -268,6 +268,8 @@ func (v *verifier) dryRun(ctx context.Context, send verb, w cluster.Write) (*uns
 }
 
 // temporary reports whether an error is temporary and independent of the object.
+//
+// Foreign text: the API server has no reason of its own for a webhook that does not answer.
 func temporary(err error) bool {
 	var status apierrors.APIStatus
 	if !errors.As(err, &status) {
@@ -300,6 +302,8 @@ func (v *verifier) unanswered(ctx context.Context, c *comparison, err error) err
 
 // refusesDryRun reports whether the server can never answer a dry run for this object. This
 // happens if a webhook has side effects, or if server-side apply rejects the object.
+//
+// Foreign text: the API server has no reasons of their own for these.
 func refusesDryRun(message string, code int) bool {
 	return strings.Contains(message, "does not support dry run") ||
 		strings.Contains(message, "duplicate entries for key") ||

@@ -117,7 +117,7 @@ func forgetExpanded(known map[manifests.ID]bool, rendered []manifests.Object) {
 func keptByTool(s stray, known map[manifests.ID]bool) string {
 	for _, tool := range fluxTools {
 		if by := madeBy(s.labels, tool.group, tool.kind); known[by] {
-			return byTool + by.String()
+			return "managed by " + by.String()
 		}
 	}
 	app, rest, ok := strings.Cut(s.annotations[trackingID], ":")
@@ -127,7 +127,7 @@ func keptByTool(s stray, known map[manifests.ID]bool) string {
 	}
 	for id := range known {
 		if id.Group == "argoproj.io" && id.Kind == "Application" && (id.Name == app || id.Namespace+"_"+id.Name == app) {
-			return byTool + id.String()
+			return "managed by " + id.String()
 		}
 	}
 	return ""

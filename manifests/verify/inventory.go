@@ -108,9 +108,9 @@ func (v *verifier) inventoried(s stray) (extra string) {
 	switch recorded, found := v.Inventory.Objects[s.id.String()]; {
 	case !found && v.expected[s.id]: // an add-on may come late
 	case !found:
-		return NotInInventory + writtenBy(s)
+		return NotInInventory
 	case !slices.Equal(recorded, s.digests):
-		return Altered + writtenBy(s)
+		return Altered
 	}
 	return ""
 }

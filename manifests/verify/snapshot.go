@@ -170,7 +170,7 @@ func declared(l *Live) bool {
 	case Expected:
 		return (l.Reason != ownAccess || len(l.manualManagers) > 0) && l.Reason != ofNameless && l.ID != manifests.HookRecord()
 	case Derived:
-		return strings.HasPrefix(l.Reason, byTool) || l.Reason == operatorCRD || l.Reason == projectNamespace || describesOperator(l)
+		return l.byTool || l.Reason == operatorCRD || l.Reason == projectNamespace || describesOperator(l)
 	case System:
 		return len(l.manualManagers) > 0 && !systemKinds[l.ID.GroupKind().String()] || editedAccount(l)
 	}

@@ -66,8 +66,8 @@ func ofSystem(s stray) string {
 // UpdatedAddOn reports whether an object differs from the inventory, but may be a part of an add-on that
 // its provider has updated: a changed workload, or a system object with the label of an add-on that no user wrote.
 func (l *Live) UpdatedAddOn() bool {
-	altered := strings.HasPrefix(l.Reason, Altered)
-	if !altered && !strings.HasPrefix(l.Reason, NotInInventory) {
+	altered := l.Reason == Altered
+	if !altered && l.Reason != NotInInventory {
 		return false
 	}
 	system := (l.ID.Namespace == "" || l.ID.Namespace == "kube-system") && l.ID.Kind != "Secret"

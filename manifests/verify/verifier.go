@@ -333,7 +333,9 @@ func (v *verifier) assess(i int, a health.Assessment) {
 	case health.Healthy:
 		v.report.Healthy++
 	case health.NotProvable:
-		v.report.NotProvable = append(v.report.NotProvable, v.finding(i, a.Message))
+		f := v.finding(i, a.Message)
+		f.Unpulled = v.unpulled.Images(i)
+		v.report.NotProvable = append(v.report.NotProvable, f)
 	case health.NotReported:
 		v.report.NotReported = append(v.report.NotReported, v.finding(i, a.Message))
 	default:

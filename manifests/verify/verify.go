@@ -73,6 +73,8 @@ type Finding struct {
 	Detail string
 	// Progressing is true for an unhealthy object that may still become healthy by itself.
 	Progressing bool
+	// Unpulled are the images without which the object is not provable.
+	Unpulled []string
 	// Rule is the rule that exempts the object or its fields. Only set for exempt findings.
 	Rule string
 	// Changes are the fields that differ. Only set for changed findings. There are at most

@@ -111,13 +111,10 @@ func (r *Receiver) Send(ctx context.Context, events []notifications.Event, now t
 func (r *Receiver) Rejected() error { return errors.Join(r.rejected...) }
 
 func (r *Receiver) post(ctx context.Context, events []notifications.Event, body any, now time.Time) error {
-	_, err := httpclient.Post(ctx, httpclient.Message{URL: r.url.String(), Credentials: r.credentials, Key: keyOf(events), Body: body, Timeout: timeout, Now: now})
-	if err != nil {
-		// With some services, the host name is the secret part of the URL.
-		if rest, ok := strings.CutPrefix(err.Error(), r.url.Host); ok {
-			return errors.New("the receiver" + rest)
-		}
-	}
+	_, err := httpclient.Post(ctx, httpclient.Message{
+		Name: "the receiver", // with some services, the host name is the secret part of the URL
+		URL:  r.url.String(), Credentials: r.credentials, Key: keyOf(events), Body: body, Timeout: timeout, Now: now,
+	})
 	return err
 }
 

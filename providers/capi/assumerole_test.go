@@ -29,7 +29,7 @@ func assumeRole(t *testing.T, admin *rest.Config, role capi.Role) kubernetes.Int
 	began := time.Now()
 	config, err := (&capi.Clusters{Clock: clock.RealClock{}}).AssumeRole(t.Context(), admin, role)
 	if err != nil {
-		t.Fatalf("lend %s: %v", role, err)
+		t.Fatalf("assume %s: %v", role, err)
 	}
 	t.Logf("lent %s within %s", role, time.Since(began).Round(time.Microsecond))
 	return kubernetes.NewForConfigOrDie(config)

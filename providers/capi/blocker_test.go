@@ -41,6 +41,7 @@ func TestBlocker(t *testing.T) {
 		cluster []metav1.Condition
 		foreign bool // Cluster API is done with the Cluster, but another finalizer is left
 		want    string
+		reason  string
 	}{
 		"a hook of a Machine": {held: []held{pool, machine("Waiting for pre-terminate hooks to succeed (hooks: " + hook + ")"), infra("no")},
 			want: "Machine m-1 (finalizer example.com/held): Waiting for pre-terminate hooks to succeed (hooks: " + hook + ")"},
@@ -53,11 +54,11 @@ func TestBlocker(t *testing.T) {
 		"a finalizer of another controller": {held: []held{machine("Deletion completed")}, want: "Machine m-1 (finalizer example.com/held)"},
 		"a hook of the Cluster": {cluster: []metav1.Condition{
 			{Type: "Deleting", Status: "True", Reason: clusterv1.ClusterDeletingWaitingForBeforeDeleteHookReason, Message: "Waiting for BeforeClusterDelete hook"},
-		}, want: "Cluster dev (finalizer cluster.cluster.x-k8s.io): Waiting for BeforeClusterDelete hook"},
+		}, reason: "ClusterHook", want: "Cluster dev (finalizer cluster.cluster.x-k8s.io): Waiting for BeforeClusterDelete hook"},
 		"a hook of the Cluster with a reason": {cluster: []metav1.Condition{
 			{Type: "Deleting", Status: "True", Reason: clusterv1.ClusterDeletingWaitingForBeforeDeleteHookReason, Message: "Waiting for BeforeClusterDelete hook"},
 			{Type: "TopologyReconciled", Status: "False", Reason: "Deleting", Message: "Cluster is deleting. Following hooks are blocking delete: BeforeClusterDelete: a backup runs"},
-		}, want: "Cluster dev (finalizer cluster.cluster.x-k8s.io): Waiting for BeforeClusterDelete hook: Cluster is deleting. Following hooks are blocking delete: BeforeClusterDelete: a backup runs"},
+		}, reason: "ClusterHook", want: "Cluster dev (finalizer cluster.cluster.x-k8s.io): Waiting for BeforeClusterDelete hook: Cluster is deleting. Following hooks are blocking delete: BeforeClusterDelete: a backup runs"},
 		"a finalizer of another controller on the Cluster": {foreign: true, cluster: []metav1.Condition{
 			{Type: "Deleting", Status: "True", Reason: clusterv1.DeletionCompletedReason, Message: "Deletion completed"},
 		}, want: "Cluster dev (finalizer example.com/held)"},
@@ -100,6 +101,9 @@ func TestBlocker(t *testing.T) {
 			}
 			if got != test.want {
 				t.Errorf("blocker %q, want %q", got, test.want)
+			}
+			if blocker != nil && blocker.Reason != test.reason {
+				t.Errorf("reason %q, want %q", blocker.Reason, test.reason)
 			}
 		})
 	}

@@ -216,6 +216,7 @@ func identify(ctx context.Context, config *rest.Config, access kubernetes.Interf
 	return Health{KubeSystemUID: system.UID, CreatedAt: system.CreationTimestamp.Time, Simulated: system.Labels[LabelSimulated] == "true"}, nil
 }
 
+// Foreign text: /readyz of the API server answers with a list in plain text.
 func unready(config *rest.Config, what string, err error) error {
 	if wrong := unproven(err); wrong != nil {
 		return wrong

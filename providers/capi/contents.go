@@ -20,6 +20,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	words "github.com/refloat-dev/refloat/internal/text"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
 // Item is an object on the management cluster that belongs to a workload cluster.
@@ -38,6 +40,8 @@ type Item struct {
 	InUse bool
 	// Message is the condition that explains why the deletion is blocked, if any.
 	Message string
+	// Reason classifies Message, if there is a reason of v1alpha1.Waiting for it.
+	Reason string
 
 	gvk     schema.GroupVersionKind
 	version string
@@ -226,6 +230,7 @@ func (c *Clusters) Blocker(ctx context.Context, inc Incarnation) (*Item, error) 
 		return nil, fmt.Errorf("read %s %s: %w", blocker.Kind, blocker.Name, err)
 	}
 	blocker.Finalizers, blocker.Deleting, blocker.Message = live.GetFinalizers(), live.GetDeletionTimestamp() != nil, deletionMessage(live)
+	blocker.Reason = deletionReason(live)
 	if blocker.UID == inc.UID && blocker.Message == "" && (len(blocker.Finalizers) == 0 || slices.Contains(blocker.Finalizers, clusterv1.ClusterFinalizer)) {
 		return nil, nil // Cluster API works on it
 	}
@@ -286,6 +291,17 @@ func deletionMessage(live *unstructured.Unstructured) string {
 		return "paused by annotation " + clusterv1.PausedAnnotation
 	}
 	return cmp.Or(says(clusterv1.PausedCondition, true), deleting, says("Ready", false))
+}
+
+// deletionReason returns the reason for a deletion that waits for a hook; otherwise "".
+func deletionReason(live *unstructured.Unstructured) string {
+	switch conditionsOf(live)[clusterv1.DeletingCondition].Reason {
+	case clusterv1.ClusterDeletingWaitingForBeforeDeleteHookReason:
+		return v1alpha1.ReasonClusterHook
+	case clusterv1.MachineDeletingWaitingForPreDrainHookReason, clusterv1.MachineDeletingWaitingForPreTerminateHookReason:
+		return v1alpha1.ReasonMachineHook
+	}
+	return ""
 }
 
 // conditionsOf returns the conditions of an object of any kind, by type.

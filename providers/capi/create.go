@@ -107,11 +107,14 @@ func (c *Clusters) dryRun(ctx context.Context, src Source) error {
 }
 
 // exceedsQuota reports whether a quota refuses an object. It may have room when the existing
-// cluster is deleted; HasRoom decides that. The API server distinguishes the reasons for Forbidden only by their text.
+// cluster is deleted; HasRoom decides that.
+//
+// Foreign text: the API server tells the causes of Forbidden apart only by their message.
 func exceedsQuota(err error) bool {
 	return apierrors.IsForbidden(err) && strings.Contains(err.Error(), "exceeded quota:")
 }
 
+// Foreign text: the API server tells the causes of Forbidden apart only by their message.
 func webhookDenies(err error) bool {
 	return apierrors.IsForbidden(err) && strings.Contains(err.Error(), "admission webhook ") && strings.Contains(err.Error(), " denied the request")
 }
@@ -138,6 +141,8 @@ func (c *Clusters) deniedAgain(ctx context.Context, src Source, denied error) er
 
 // forbidden returns an error that a retry cannot fix. It does not quote the refusal of a Secret,
 // because that may contain the object.
+//
+// Foreign text: the API server tells the causes of Forbidden apart only by their message.
 func forbidden(src Source, err error) error {
 	why := oneLine(err.Error())
 	if src.Object.GetKind() == "Secret" && !strings.Contains(why, "cannot create resource") {

@@ -81,6 +81,8 @@ func (e *ForeignError) Error() string {
 type IdentityChangedError struct {
 	Object    string
 	Want, Got types.UID
+	// Kubeconfig is true if the kubeconfig Secret leads to another cluster.
+	Kubeconfig bool
 }
 
 func (e *IdentityChangedError) Error() string {

@@ -139,7 +139,7 @@ func (p *identityCheck) wrong(format string, args ...any) error {
 
 // misled returns the error for a cluster with another kube-system UID than before.
 func misled(inc Incarnation, want, got types.UID) error {
-	return &IdentityChangedError{Object: "the cluster behind " + kubeconfigOf(inc), Want: want, Got: got}
+	return &IdentityChangedError{Object: "the cluster behind " + kubeconfigOf(inc), Want: want, Got: got, Kubeconfig: true}
 }
 
 // unproven returns the error of a failed identity check, without the wrapping of the client. It

@@ -56,7 +56,7 @@ func TestSettings(t *testing.T) {
 	}
 	for name, c := range map[string]struct {
 		sources []capi.Source
-		want    []string // a question mark stands for a doubt
+		want    []string // a question mark stands for a caveat
 	}{
 		"map and gates":     {plain(`clusterConfiguration: {scheduler: {extraArgs: {a: b}}, featureGates: {G: true}}`), []string{"kube-scheduler a=b", "kubeadm feature-gates=G=true"}},
 		"no machine joins":  {plain(join), []string{"kubelet a=b?"}},

@@ -57,7 +57,7 @@ func (r *Reconciler) finalizer(ctx context.Context, o recovery.Observation, add 
 	change := controllerutil.RemoveFinalizer
 	if add {
 		change = controllerutil.AddFinalizer
-		metav1.SetMetaDataAnnotation(&run.ObjectMeta, gates.AnnotationTaken, string(run.UID))
+		metav1.SetMetaDataAnnotation(&run.ObjectMeta, gates.AnnotationRequestUID, string(run.UID))
 	}
 	change(run, recovery.Finalizer)
 	patch := client.MergeFromWithOptions(o.Run, client.MergeFromWithOptimisticLock{})

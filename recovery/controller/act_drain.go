@@ -191,7 +191,9 @@ func (r *Reconciler) giveBack(ctx context.Context, o recovery.Observation, tell 
 			}
 			return target.Guard(ctx)
 		},
-		Tell: func(waiting string) { tell(work.Progress{Waiting: waiting, Since: since, Until: until}) },
+		Tell: func(reason, waiting string) {
+			tell(work.Progress{Reason: reason, Waiting: waiting, Since: since, Until: until})
+		},
 	})
 }
 

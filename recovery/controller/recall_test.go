@@ -83,13 +83,13 @@ func TestRecalledDeletion(t *testing.T) {
 		s.Schedule = &v1alpha1.ScheduledTime{Name: "nightly", UID: "nightly"}
 	}
 	for name, test := range map[string]struct {
-		order   func(*v1alpha1.RecoveryRunSpec)
+		request func(*v1alpha1.RecoveryRunSpec)
 		between func(*world)
 		reason  string
 		says    string
 	}{
 		"a hold":              {between: func(w *world) { w.hold("demo") }, reason: "Held", says: "its drain had begun"},
-		"a hold of all plans": {order: byTimetable, between: (*world).holdAll, reason: "Held", says: "its drain had begun"},
+		"a hold of all plans": {request: byTimetable, between: (*world).holdAll, reason: "Held", says: "its drain had begun"},
 		"a cancel": {between: func(w *world) {
 			w.revise("run", func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{Reason: "wrong cluster"} })
 		}, reason: "Cancelled", says: "wrong cluster"},
@@ -98,7 +98,7 @@ func TestRecalledDeletion(t *testing.T) {
 		for _, restarted := range []bool{true, false} {
 			t.Run(fmt.Sprintf("%s restarted=%t", name, restarted), func(t *testing.T) {
 				t.Parallel()
-				w := recorded(t, test.order)
+				w := recorded(t, test.request)
 				if restarted {
 					w.replace()
 				}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -118,14 +117,13 @@ func (r *Reconciler) actionFailed(ctx context.Context, o recovery.Observation, a
 		return fmt.Errorf("%s: %w", action, err)
 	}
 	if fault := recovery.AsFault(err); fault != nil && recovery.Current(o.Run) != nil && !decide.CleanupPending(o) && action != recovery.MarkApplied {
-		phase := recovery.Current(o.Run).Name
-		return r.fail(ctx, o, recovery.Decision{Failure: &v1alpha1.Failure{Phase: phase, Reason: fault.Reason, Message: fault.Message}})
+		return r.fail(ctx, o, recovery.Failed(o, fault))
 	}
 	if o.Run.Status.FinishedAt != nil {
 		return fmt.Errorf("%s: %w", action, err) // a finished run is not changed any more
 	}
 	waiting := fmt.Sprintf("%s to succeed, retrying: %v", action, err)
-	return r.instead(ctx, o, recovery.Decision{Action: recovery.Wait, Waiting: waiting}, fmt.Errorf("%s: %w", action, err))
+	return r.instead(ctx, o, recovery.Decision{Action: recovery.Wait, Reason: v1alpha1.ReasonRetrying, Waiting: waiting}, fmt.Errorf("%s: %w", action, err))
 }
 
 // unobserved handles a run of which something cannot be read. Requests to end it and its deadlines
@@ -187,7 +185,7 @@ func (r *Reconciler) wait(ctx context.Context, o recovery.Observation, d recover
 	if err := r.Client.Status().Update(ctx, run); err != nil {
 		return ctrl.Result{}, fmt.Errorf("update the status of run %s: %w", run.Name, err)
 	}
-	if told := o.Run.Status.Waiting; o.Cluster.Blocker != "" && (told == nil || !strings.Contains(told.For, o.Cluster.Blocker)) {
+	if told := o.Run.Status.Waiting; o.Cluster.Blocker != nil && (told == nil || told.For != run.Status.Waiting.For) {
 		r.event(run, v1alpha1.ReasonDeletionBlocked, "the deletion of Cluster %s is blocked by %s", o.Cluster.Name, o.Cluster.Blocker)
 	}
 	return ctrl.Result{RequeueAfter: again}, nil

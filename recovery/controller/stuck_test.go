@@ -28,7 +28,7 @@ func TestStuckDeletion(t *testing.T) {
 	})
 	w.clock.Step(time.Hour)
 	f := w.finish("run").Status.Failure
-	if f == nil || f.Reason != "TimedOut" || !strings.Contains(f.Message, "FakeCluster dev (finalizer") {
+	if f == nil || f.Reason != "TimedOut" || f.Cause != "DeletionBlocked" || !strings.Contains(f.Message, "FakeCluster dev (finalizer") {
 		t.Errorf("failure %+v", f)
 	}
 	close(told.Events)

@@ -52,7 +52,7 @@ func TestKubeconfigOfAnotherCluster(t *testing.T) {
 				w.kubeconfigOf("prod")
 			}
 			w.requestRun("run", operation)
-			w.failsWith("run", "IdentityChanged", "dev-kubeconfig")
+			advises(t, w.failsWith("run", "IdentityChanged", "dev-kubeconfig"), w.clock.Now(), "kubectl delete secret dev-kubeconfig")
 			if len(w.drains.stopped) != 0 || w.drains.drained != 0 || len(w.deletes) != 0 || len(w.clusters()) != 2 {
 				t.Errorf("%s, swapped during the run %t: stopped %v, %d deletions", operation, during, w.drains.stopped, len(w.deletes))
 			}

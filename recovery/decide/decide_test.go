@@ -182,7 +182,7 @@ func TestDecide(t *testing.T) {
 		"teardown: leftovers, inputs lost": {in(rebuild, v1alpha1.PhaseTeardown, requested, materials(recovery.Work{}), gone(capi.Item{Kind: "Secret", Name: "s", Made: true})), recovery.Discard, ""},
 		"cleanup: inputs lost":             {in(drilling, v1alpha1.PhaseCleanup, materials(recovery.Work{})), recovery.RecordDelete, ""},
 		"teardown: recorded":               {in(teardown, v1alpha1.PhaseTeardown, requested), recovery.Delete, ""},
-		"teardown: deletion sent":          {in(teardown, v1alpha1.PhaseTeardown, requested, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0; c.Blocker = "Machine m" })), recovery.Wait, "blocked by Machine m"},
+		"teardown: deletion sent":          {in(teardown, v1alpha1.PhaseTeardown, requested, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0; c.Blocker = &capi.Item{Kind: "Machine", Name: "m"} })), recovery.Wait, "blocked by Machine m"},
 		"teardown: paused":                 {in(teardown, v1alpha1.PhaseTeardown, requested, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0; c.Paused = true })), recovery.Wait, "unpaused"},
 		"teardown: replaced":               {in(teardown, v1alpha1.PhaseTeardown, cluster(func(c *recovery.Cluster) { c.UID = "third" })), recovery.Fail, "is not the one that the run recorded"},
 		"teardown: gone":                   {in(teardown, v1alpha1.PhaseTeardown, requested, gone()), recovery.Advance, ""},
@@ -263,6 +263,38 @@ func TestDecide(t *testing.T) {
 				t.Errorf("decided %s the second time", again.Action)
 			}
 		})
+	}
+}
+
+// TestReasonsToWait checks the reasons that the advice of refloat why depends on.
+func TestReasonsToWait(t *testing.T) {
+	deleting := func(blocker *capi.Item, paused bool) recovery.Observation {
+		return in(teardown, v1alpha1.PhaseTeardown, requested, cluster(func(c *recovery.Cluster) { c.DeletingSince, c.Blocker, c.Paused = t0, blocker, paused }))
+	}
+	left := func(item capi.Item) recovery.Observation {
+		return in(teardown, v1alpha1.PhaseTeardown, requested, gone(item))
+	}
+	later := func(o *recovery.Observation) { o.Now = o.Now.Add(time.Minute) }
+	for _, test := range []struct {
+		o    recovery.Observation
+		want string
+	}{
+		{in(rebuild, "", unstarted, lock(recovery.LockTaken)), v1alpha1.ReasonLocked},
+		{in(rebuild, v1alpha1.PhaseWaves, work(recovery.Work{State: recovery.WorkBackoff})), v1alpha1.ReasonRetrying},
+		{in(rebuild, v1alpha1.PhaseProvision, cluster(func(c *recovery.Cluster) { c.Paused = true })), v1alpha1.ReasonClusterPaused},
+		{in(rebuild, v1alpha1.PhaseBootstrap, health(0, "system")), ""},
+		{in(rebuild, v1alpha1.PhaseBootstrap, health(0, "system"), later), v1alpha1.ReasonNodesLate},
+		{deleting(nil, false), v1alpha1.ReasonClusterDeleting},
+		{deleting(nil, true), v1alpha1.ReasonClusterPaused},
+		{deleting(&capi.Item{}, false), v1alpha1.ReasonDeletionBlocked},
+		{deleting(&capi.Item{Reason: v1alpha1.ReasonMachineHook}, false), v1alpha1.ReasonMachineHook},
+		{left(capi.Item{Owned: true}), v1alpha1.ReasonLeftovers},
+		{left(capi.Item{Owned: true, InUse: true}), v1alpha1.ReasonClassInUse},
+		{left(capi.Item{Deleting: true, Finalizers: []string{"example.com/held"}}), v1alpha1.ReasonDeletionBlocked},
+	} {
+		if got := Next(test.o); got.Action != recovery.Wait || got.Reason != test.want {
+			t.Errorf("decided %+v, want to wait with reason %q", got, test.want)
+		}
 	}
 }
 

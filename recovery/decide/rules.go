@@ -68,7 +68,7 @@ func whenQueued(o recovery.Observation) *recovery.Decision {
 	case o.Lock.State == recovery.LockTaken:
 		until := latestStart(o.Run)
 		return &recovery.Decision{
-			Action: recovery.Wait, Waiting: fmt.Sprintf("run %s on cluster %s", o.Lock.Holder, o.Lock.Cluster),
+			Action: recovery.Wait, Reason: v1alpha1.ReasonLocked, Holder: o.Lock.Holder, Waiting: fmt.Sprintf("run %s on cluster %s", o.Lock.Holder, o.Lock.Cluster),
 			Until: until, Again: max(until.Sub(o.Now), time.Second),
 		}
 	}
@@ -279,11 +279,9 @@ func WhenLate(o recovery.Observation, d recovery.Decision) *recovery.Decision {
 	if o.Run.Status.RecoveredAt != nil && current.Name == v1alpha1.PhaseVerify {
 		return nil
 	}
-	waited := "its result"
-	if o.Run.Status.Waiting != nil {
-		waited = o.Run.Status.Waiting.For
-	}
-	fault := recovery.Faultf(v1alpha1.ReasonTimedOut, "%s did not end within %s; it waited for %s", current.Name, text.Duration(deadline.Sub(current.StartedAt.Time).Round(time.Second)), waited)
+	waited := cmp.Or(o.Run.Status.Waiting, &v1alpha1.Waiting{For: "its result"})
+	fault := recovery.Faultf(v1alpha1.ReasonTimedOut, "%s did not end within %s; it waited for %s", current.Name, text.Duration(deadline.Sub(current.StartedAt.Time).Round(time.Second)), waited.For)
+	fault.Cause = waited.Reason
 	if !CleanupPending(o) {
 		late := recovery.Failed(o, fault)
 		return &late

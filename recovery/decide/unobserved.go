@@ -23,7 +23,7 @@ func Unobserved(o recovery.Observation, waiting string) recovery.Decision {
 	if current := recovery.Current(o.Run); current != nil && current.Name == v1alpha1.PhaseRegister && o.UnobservedFor >= registerPatience {
 		return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonTimedOut, "Register waited %s for %s", text.Duration(registerPatience), waiting))
 	}
-	return recovery.Decision{Action: recovery.Wait, Waiting: waiting}
+	return recovery.Decision{Action: recovery.Wait, Reason: v1alpha1.ReasonRetrying, Waiting: waiting}
 }
 
 // mayArrive reports whether a deletion may still be on its way to a cluster that does not answer,

@@ -57,8 +57,8 @@ type Options struct {
 	// Guard checks before each step that this is the right cluster and that the caller is still in
 	// charge.
 	Guard func(context.Context) error
-	// Tell reports what the drain waits for.
-	Tell func(waiting string)
+	// Tell reports what the drain waits for, with the reason for v1alpha1.Waiting.
+	Tell func(reason, waiting string)
 }
 
 // Outcome is the result of a drain.
@@ -96,8 +96,9 @@ func (c Client) Drain(ctx context.Context, o Options) (Outcome, error) {
 			out.Complete, out.Waiting, out.Refused = true, "", nil
 			return out, nil
 		}
-		out.Waiting = step.waiting()
-		o.Tell(out.Waiting)
+		reason, waiting := step.waiting()
+		out.Waiting = waiting
+		o.Tell(reason, waiting)
 		if len(step.Stop)+len(step.Hurry)+len(step.Delete) > 0 {
 			if err := o.Guard(ctx); err != nil {
 				return out, unlessLate(ctx, err)

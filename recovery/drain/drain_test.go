@@ -28,7 +28,7 @@ func cluster(objects ...runtime.Object) (Client, *fake.Clientset) {
 }
 
 func quietly(newest time.Time) Options {
-	return Options{Newest: newest, Guard: func(context.Context) error { return nil }, Tell: func(string) {}}
+	return Options{Newest: newest, Guard: func(context.Context) error { return nil }, Tell: func(_, _ string) {}}
 }
 
 // TestDrainReleases runs a complete drain, with simulated workload controllers.
@@ -118,12 +118,12 @@ func TestDrainEnds(t *testing.T) {
 		})
 		told := ""
 		o := quietly(t0)
-		o.Tell = func(waiting string) { told = waiting }
+		o.Tell = func(reason, waiting string) { told = reason + ": " + waiting }
 		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 		defer cancel()
 		out, err := c.Drain(ctx, o)
 		want := "Service a/refused to be released, Service a/stuck to be released"
-		if err != nil || out.Complete || out.Waiting != want || told != want {
+		if err != nil || out.Complete || out.Waiting != want || told != "Releasing: "+want {
 			t.Errorf("%+v, %v, told %q", out, err, told)
 		}
 		if len(out.Left) != 1 || out.Left[0].ID != "192.0.2.1" || len(out.Refused) != 1 || out.Refused[0] != "Service a/refused: Forbidden" {

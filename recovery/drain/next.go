@@ -11,6 +11,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
 const (
@@ -253,20 +255,21 @@ func disposable(c Contents) []*corev1.PersistentVolumeClaim {
 	return out
 }
 
-func (s Step) waiting() string {
+func (s Step) waiting() (reason, what string) {
 	awaited := slices.Concat(s.Awaited, s.Delete, s.Hurry, s.Stop)
 	slices.SortFunc(awaited, func(a, b Ref) int { return cmp.Compare(a.String(), b.String()) })
 	const enough = 3
+	reason = v1alpha1.ReasonStopping
 	var names []string
 	for _, ref := range awaited[:min(len(awaited), enough)] {
 		if ref.Kind == kindDeployment || ref.Kind == kindStatefulSet {
 			names = append(names, ref.String()+" to stop")
 		} else {
-			names = append(names, ref.String()+" to be released")
+			reason, names = v1alpha1.ReasonReleasing, append(names, ref.String()+" to be released")
 		}
 	}
 	if len(awaited) > enough {
 		names = append(names, fmt.Sprintf("%d more", len(awaited)-enough))
 	}
-	return strings.Join(names, ", ")
+	return reason, strings.Join(names, ", ")
 }

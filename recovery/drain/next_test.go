@@ -167,7 +167,7 @@ func TestNext(t *testing.T) {
 			if diff := cmp.Diff([]string{test.stop, test.remove, test.awaited}, got); diff != "" {
 				t.Errorf("stop, delete, await (-want +got):\n%s", diff)
 			}
-			if !step.Done() && step.waiting() == "" {
+			if _, what := step.waiting(); !step.Done() && what == "" {
 				t.Error("it waits without a reason")
 			}
 		})

@@ -278,6 +278,7 @@ func progressOf(p apply.Progress) ApplyProgress {
 func objectOf(o apply.ObjectResult) report.Object {
 	out := report.Object{
 		ID: o.ID.String(), Origin: o.Origin.String(), Status: string(o.Status), Message: o.Message, Cause: string(o.Cause),
+		Failed: o.Failed, OutputShown: o.OutputShown, Unpulled: o.Unpulled,
 		StartedAt: known(o.StartedAt), AppliedAt: known(o.AppliedAt), ReadyAt: known(o.ReadyAt),
 		Attempts: o.Attempts, Rejection: string(o.Rejection), Adopted: o.Adopted, Optional: o.Optional, Wave: o.Wave,
 	}

@@ -92,7 +92,7 @@ func verificationOf(r *verify.Report) *report.Verification {
 func findingsOf(list []verify.Finding) []report.Finding {
 	var out []report.Finding
 	for _, f := range list {
-		finding := report.Finding{ID: f.ID.String(), Detail: f.Detail, Progressing: f.Progressing, Rule: f.Rule}
+		finding := report.Finding{ID: f.ID.String(), Detail: f.Detail, Progressing: f.Progressing, Unpulled: f.Unpulled, Rule: f.Rule}
 		if f.Origin != (manifests.Origin{}) {
 			finding.Origin = f.Origin.String()
 		}

@@ -110,7 +110,7 @@ func withdrawn(o recovery.Observation) *recovery.Decision {
 			why = no
 		}
 	}
-	d := recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonApprovalWithdrawn, "approval %s by %s no longer counts: %s; nothing was deleted. Start another run and have it approved",
-		asked.Name, asked.ApprovedBy, why))
+	d := recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonApprovalWithdrawn, "approval %s by %s no longer counts: %s; %s. Start another run and have it approved",
+		asked.Name, asked.ApprovedBy, why, notDeleted(o.Run)))
 	return &d
 }

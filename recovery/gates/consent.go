@@ -31,7 +31,7 @@ func demanded(o recovery.Observation) *recovery.Decision {
 	if o.Demand == nil || o.Run.Spec.Operation == v1alpha1.OperationDrill || !recovery.DeletesPrevious(o.Run) || previous == nil || previous.UID == "" || recovery.OutgoingPlan(o.Run).Teardown.Policy == v1alpha1.TeardownNeedsApproval {
 		return nil
 	}
-	d := recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonApprovalDemanded, "the controller requires approval for every deletion (--require-approval), but the run started without it; nothing was deleted. Start another run and have it approved"))
+	d := recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonApprovalDemanded, "the controller requires approval for every deletion (--require-approval), but the run started without it; %s. Start another run and have it approved", notDeleted(o.Run)))
 	return &d
 }
 
@@ -41,7 +41,7 @@ func unprovenOverride(o recovery.Observation) *recovery.Decision {
 	if o.Unproven == "" || len(o.Run.Spec.Overrides) == 0 {
 		return nil
 	}
-	d := recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonOverrideUnproven, "spec.overrides does not count: %s; nothing was deleted", o.Unproven))
+	d := recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonOverrideUnproven, "spec.overrides does not count: %s; %s", o.Unproven, notDeleted(o.Run)))
 	return &d
 }
 

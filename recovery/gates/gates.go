@@ -5,7 +5,6 @@ package gates
 
 import (
 	"fmt"
-	"strings"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
@@ -32,19 +31,18 @@ func HeldBack(o recovery.Observation) *recovery.Decision {
 	}
 	for _, rule := range refusals {
 		if d := rule(o); d != nil {
-			return sayDrained(o, d)
+			return d
 		}
 	}
 	return nil
 }
 
-// sayDrained corrects the message "nothing was deleted" if the drain had begun.
-func sayDrained(o recovery.Observation, d *recovery.Decision) *recovery.Decision {
-	if p := o.Run.Status.Previous; d.Failure != nil && p != nil && p.Drain != nil && DrainInterrupted(o.Run) {
-		d.Failure.Message = strings.Replace(d.Failure.Message, "nothing was deleted",
-			fmt.Sprintf("Cluster %s was not deleted, but its drain had begun and may have released load balancers and volumes", p.Name), 1)
+// notDeleted says for the message of a refusal what has happened to the cluster.
+func notDeleted(run *v1alpha1.RecoveryRun) string {
+	if p := run.Status.Previous; p != nil && p.Drain != nil && DrainInterrupted(run) {
+		return fmt.Sprintf("Cluster %s was not deleted, but its drain had begun and may have released load balancers and volumes", p.Name)
 	}
-	return d
+	return "nothing was deleted"
 }
 
 // IdentityChanged returns the Fault for a Cluster that is not the pinned one.

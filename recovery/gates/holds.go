@@ -45,7 +45,7 @@ func HeldBy(o recovery.Observation, cluster string) *recovery.Fault {
 		if h.Namespace != o.Run.Namespace {
 			do = "Wait, or ask an administrator of namespace " + h.Namespace + " to delete the hold"
 		}
-		return recovery.Faultf(v1alpha1.ReasonHeld, "%s; nothing was deleted. %s", SayHold(h, "protects cluster "+cluster), do)
+		return recovery.Faultf(v1alpha1.ReasonHeld, "%s; %s. %s", SayHold(h, "protects cluster "+cluster), notDeleted(o.Run), do)
 	}
 	return nil
 }
@@ -79,8 +79,8 @@ func standsIn(o recovery.Observation) *recovery.Decision {
 	if !o.ActiveForAnother || declaredDead(o.Run) || o.Run.Spec.Ignores(v1alpha1.OverrideHolds) {
 		return nil
 	}
-	d := recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonActive, "cluster %s is active for another plan, or a failover to it is unfinished; nothing was deleted. Fail back that plan when its own cluster can serve users again, or use --override holds",
-		recovery.OutgoingSide(o.Run).Cluster))
+	d := recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonActive, "cluster %s is active for another plan, or a failover to it is unfinished; %s. Fail back that plan when its own cluster can serve users again, or use --override holds",
+		recovery.OutgoingSide(o.Run).Cluster, notDeleted(o.Run)))
 	return &d
 }
 

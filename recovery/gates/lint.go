@@ -3,7 +3,6 @@ package gates
 import (
 	"fmt"
 	"regexp"
-	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -77,7 +76,7 @@ func (l *linter) outcome() {
 	l.check(recovery.Current(l.run) == nil, "a finished run is still in a phase")
 	l.check(s.Waiting == nil, "a finished run waits for %v", s.Waiting)
 	l.check(s.Budget == nil || s.Budget.Since == nil, "a finished run waits for a slot")
-	reported := succeeded != nil && strings.HasSuffix(succeeded.Message, recovery.NoReport)
+	reported := meta.IsStatusConditionFalse(s.Conditions, v1alpha1.ConditionReportStored)
 	l.check(s.ReportRef != nil || l.run.DeletionTimestamp != nil || reported, "a finished run has no report")
 	l.check((s.Failure == nil) == l.holds(v1alpha1.ConditionSucceeded), "Succeeded and failure contradict each other")
 	if s.StartedAt != nil {

@@ -14,12 +14,12 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 )
 
-// AnnotationTaken holds the UID that a run had when Refloat first saw it. Backups, moves and
+// AnnotationRequestUID holds the UID that a run had when Refloat first saw it. Backups, moves and
 // exported files keep annotations and drop the status, so a run with another UID is a copy.
-const AnnotationTaken = "refloat.dev/order-uid"
+const AnnotationRequestUID = "refloat.dev/request-uid"
 
 const (
-	// digestSize is the length of a name or a UID in an entry of ClusterRecord.Orders.
+	// digestSize is the length of a name or a UID in an entry of ClusterRecord.Requests.
 	digestSize = 8
 	entrySize  = 2 * digestSize
 	// rememberedRequests is the limit for each operation. Runs that Refloat deletes are stored again
@@ -36,8 +36,8 @@ const (
 func Repeated(o recovery.Observation) *recovery.Fault {
 	run := o.Run
 	const again = "nothing was done. To do it again, create a run with another name"
-	if taken := run.Annotations[AnnotationTaken]; taken != "" && taken != string(run.UID) {
-		return recovery.Faultf(v1alpha1.ReasonDuplicateRun, "the run is a copy of an earlier one (annotation %s is %s, not its own UID); %s and without that annotation", AnnotationTaken, text.Shorten(taken, 64), again)
+	if taken := run.Annotations[AnnotationRequestUID]; taken != "" && taken != string(run.UID) {
+		return recovery.Faultf(v1alpha1.ReasonDuplicateRun, "the run is a copy of an earlier one (annotation %s is %s, not its own UID); %s and without that annotation", AnnotationRequestUID, text.Shorten(taken, 64), again)
 	}
 	for _, label := range kinds.Collect(func(p *kinds.Product) []string { return p.RestoreLabels }) {
 		if restore := run.Labels[label]; restore != "" {

@@ -50,7 +50,7 @@ func TestDuplicateRun(t *testing.T) {
 }
 
 func annotated(uid string) func(*v1alpha1.RecoveryRun) {
-	return func(r *v1alpha1.RecoveryRun) { r.Annotations = map[string]string{AnnotationTaken: uid} }
+	return func(r *v1alpha1.RecoveryRun) { r.Annotations = map[string]string{AnnotationRequestUID: uid} }
 }
 
 // TestRememberedRequests checks that the list stays within its limits, and that neither drills nor
@@ -143,7 +143,7 @@ func TestOvertaken(t *testing.T) {
 		run.CreationTimestamp = metav1.NewTime(requested)
 		obs := capi.Observation{CreatedAt: requested.Add(made)}
 		if fault := Overtaken(run, obs); (fault != nil) != refused {
-			t.Errorf("made %s after the order: %v", made, fault)
+			t.Errorf("made %s after the request: %v", made, fault)
 		}
 		run.Spec.Again = true
 		if fault := Overtaken(run, obs); fault != nil {

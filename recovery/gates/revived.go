@@ -2,7 +2,6 @@ package gates
 
 import (
 	"fmt"
-	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
@@ -23,12 +22,9 @@ func MayRevive(run *v1alpha1.RecoveryRun) bool {
 	return run.Spec.Proposal != nil || p.KubeSystemUID == ""
 }
 
-// showsLife is part of the message of a run that pauses its fence. HoldsBack looks for it.
-const showsLife = " to prove that it is alive again; it is not fenced meanwhile"
-
 // HoldsBack reports whether a run waits to see if the cluster that it could not fence is alive.
 func HoldsBack(run *v1alpha1.RecoveryRun) bool {
-	return MayRevive(run) && run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, showsLife)
+	return MayRevive(run) && run.Status.Waiting != nil && run.Status.Waiting.Reason == v1alpha1.ReasonMayBeAlive
 }
 
 // EndRevived ends a failover whose old cluster has been alive for SilentPatience, because a single
@@ -39,7 +35,8 @@ func EndRevived(o recovery.Observation) *recovery.Decision {
 		return nil
 	}
 	if since := o.Revived.Since; since.IsZero() || o.Now.Before(since.Add(recovery.SilentPatience)) {
-		return &recovery.Decision{Action: recovery.Wait, Again: 5 * recovery.LookAgain, Waiting: fmt.Sprintf("Cluster %s%s: %s", f.From.Cluster, showsLife, o.Revived.Why)}
+		waiting := fmt.Sprintf("Cluster %s to prove that it is alive again; it is not fenced meanwhile: %s", f.From.Cluster, o.Revived.Why)
+		return &recovery.Decision{Action: recovery.Wait, Reason: v1alpha1.ReasonMayBeAlive, Waiting: waiting, Again: 5 * recovery.LookAgain}
 	}
 	d := recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonLivesAgain, "Cluster %s could not be fenced and is alive again: %s; it was not deleted. %s", f.From.Cluster, o.Revived.Why, recovery.LeftOpen(o.Run)))
 	return &d

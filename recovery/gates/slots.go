@@ -83,7 +83,7 @@ func awaitTurn(o recovery.Observation, full []recovery.Budget) recovery.Decision
 		again = min(again, max(last.FreeAt.Sub(o.Now), time.Second))
 	}
 	return recovery.Decision{
-		Action: recovery.Wait, Waiting: fmt.Sprintf("a slot of TeardownBudget %s: %s", last.Budget.Name, turnOf(last)), Since: since, Until: until, Again: again,
+		Action: recovery.Wait, Reason: v1alpha1.ReasonNoSlot, Waiting: fmt.Sprintf("a slot of TeardownBudget %s: %s", last.Budget.Name, turnOf(last)), Since: since, Until: until, Again: again,
 	}
 }
 

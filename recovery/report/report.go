@@ -204,6 +204,13 @@ type Object struct {
 	Origin  string `json:"origin,omitempty"`
 	Status  string `json:"status"`
 	Message string `json:"message,omitempty"`
+	// Failed is true if the object was rejected, failed or timed out. Unless it is Optional, this ended
+	// the run.
+	Failed bool `json:"failed,omitempty"`
+	// OutputShown is true if Message has the output of the container that failed.
+	OutputShown bool `json:"outputShown,omitempty"`
+	// Unpulled are the images without which the object is not provable.
+	Unpulled []string `json:"unpulledImages,omitempty"`
 	// Cause classifies why the pods of a workload are not ready, for example Crash.
 	Cause string `json:"cause,omitempty"`
 	// Rejection is why the API server did not accept the object: Invalid, Denied or WebhookFailed.
@@ -303,6 +310,8 @@ type Finding struct {
 	Detail string `json:"detail,omitempty"`
 	// Progressing is true for an unhealthy object that may still become healthy by itself.
 	Progressing bool `json:"progressing,omitempty"`
+	// Unpulled are the images without which the object is not provable.
+	Unpulled []string `json:"unpulledImages,omitempty"`
 	// Rule exempts the object, for exempt findings.
 	Rule string `json:"rule,omitempty"`
 	// Changes are the fields that differ, for changed findings.

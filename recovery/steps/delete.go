@@ -1,10 +1,12 @@
 package steps
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
@@ -33,13 +35,13 @@ func DeleteCluster(o recovery.Observation, inc *v1alpha1.Incarnation) recovery.D
 	case cluster.DeletingSince.IsZero():
 		return CheckFirst(o, recovery.Decision{Action: recovery.Delete})
 	}
-	waiting := fmt.Sprintf("Cluster API to delete Cluster %s", inc.Name)
+	reason, waiting := v1alpha1.ReasonClusterDeleting, fmt.Sprintf("Cluster API to delete Cluster %s", inc.Name)
 	if cluster.Paused {
-		waiting = fmt.Sprintf("Cluster %s to be unpaused; Cluster API does not delete it while it is paused", inc.Name)
-	} else if cluster.Blocker != "" {
-		waiting += "; blocked by " + cluster.Blocker
+		reason, waiting = v1alpha1.ReasonClusterPaused, fmt.Sprintf("Cluster %s to be unpaused; Cluster API does not delete it while it is paused", inc.Name)
+	} else if b := cluster.Blocker; b != nil {
+		reason, waiting = cmp.Or(b.Reason, v1alpha1.ReasonDeletionBlocked), waiting+"; blocked by "+b.String()
 	}
-	return recovery.Decision{Action: recovery.Wait, Waiting: waiting, Again: 5 * recovery.LookAgain}
+	return recovery.Decision{Action: recovery.Wait, Reason: reason, Waiting: waiting, Again: 5 * recovery.LookAgain}
 }
 
 // lastChecks are the gates that let a run wait or act before a drain, a fence or a deletion.
@@ -99,11 +101,26 @@ func leftovers(o recovery.Observation) recovery.Decision {
 	case discard:
 		return recovery.Decision{Action: recovery.Discard}
 	case len(going) > 0:
-		return recovery.Decision{Action: recovery.Wait, Waiting: "leftovers to be deleted: " + recovery.Some(going), Again: recovery.LookAgain}
+		return recovery.Decision{Action: recovery.Wait, Reason: leftoversReason(o.Cluster.Leftovers), Waiting: "leftovers to be deleted: " + recovery.Some(going), Again: recovery.LookAgain}
 	case len(staying) > 0:
 		// Nothing will ever delete these objects, because none of their owners is being deleted.
 		// Refloat must not delete them either, because it did not create them.
 		return recovery.Decision{Action: recovery.Advance, Message: "deleted; kept, because they belong neither to the Cluster nor to Refloat: " + recovery.Some(staying) + outside}
 	}
 	return recovery.Decision{Action: recovery.Advance, Message: deletedMessage(o.Run) + outside}
+}
+
+// leftoversReason returns why leftovers that should be deleted remain.
+func leftoversReason(items []capi.Item) string {
+	reason := v1alpha1.ReasonLeftovers
+	for _, item := range items {
+		switch {
+		case !item.Goes():
+		case item.InUse:
+			return v1alpha1.ReasonClassInUse
+		case len(item.Finalizers) > 0:
+			reason = v1alpha1.ReasonDeletionBlocked
+		}
+	}
+	return reason
 }

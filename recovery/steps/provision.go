@@ -78,10 +78,19 @@ func Provision(o recovery.Observation) recovery.Decision {
 	}
 	return OnTarget(o, func() recovery.Decision {
 		if ok, why := o.Cluster.Reachable(); !ok {
-			return recovery.Decision{Action: recovery.Wait, Waiting: why, Again: forSecret(o)}
+			return awaitCluster(o, why)
 		}
 		return recovery.Decision{Action: recovery.Advance, Message: fmt.Sprintf("Cluster %s has a control plane", o.Cluster.Name)}
 	})
+}
+
+// awaitCluster waits for Cluster API to work on the Cluster.
+func awaitCluster(o recovery.Observation, what string) recovery.Decision {
+	d := recovery.Decision{Action: recovery.Wait, Waiting: what, Again: forSecret(o)}
+	if o.Cluster.Paused {
+		d.Reason = v1alpha1.ReasonClusterPaused
+	}
+	return d
 }
 
 // forSecret returns when to check again for the kubeconfig, because its Secret is not watched. All
@@ -123,7 +132,7 @@ func Bootstrap(o recovery.Observation) recovery.Decision {
 			return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonIdentityChanged, "the kubeconfig of Cluster %s/%s connects to a different cluster than before (kube-system UID %s, not %s)",
 				o.Run.Namespace, target.Name, health.KubeSystemUID, target.KubeSystemUID))
 		case health.ReadyNodes < want:
-			return recovery.Decision{Action: recovery.Wait, Waiting: nodesWanted(o, want), Again: lookSoon(o)}
+			return awaitNodes(o, want)
 		}
 		return recovery.Decision{Action: recovery.Advance, Message: "the API server answers, " + nodesReady(health.ReadyNodes)}
 	})
@@ -139,15 +148,17 @@ func nodesReady(n int) string {
 // nodesPatience is how long nodes may take before the message names a common cause.
 const nodesPatience = time.Minute
 
-func nodesWanted(o recovery.Observation, want int) string {
-	s := fmt.Sprintf("%s of %s to be Ready, %d are", text.Count(want, "node"), o.Run.Status.Target.Name, o.Cluster.Health.ReadyNodes)
+func awaitNodes(o recovery.Observation, want int) recovery.Decision {
+	d := recovery.Decision{Action: recovery.Wait, Again: lookSoon(o)}
+	d.Waiting = fmt.Sprintf("%s of %s to be Ready, %d are", text.Count(want, "node"), o.Run.Status.Target.Name, o.Cluster.Health.ReadyNodes)
 	if why := o.Cluster.Health.NotReady; why != "" {
-		s += "; " + why
+		d.Waiting += "; " + why
 	}
 	if o.Now.Sub(recovery.Current(o.Run).StartedAt.Time) > nodesPatience {
-		s += "; if the pod network is installed from Git, set spec.cluster.ready.minReadyNodes of the plan to 0"
+		d.Reason = v1alpha1.ReasonNodesLate
+		d.Waiting += "; if the pod network is installed from Git, set spec.cluster.ready.minReadyNodes of the plan to 0"
 	}
-	return s
+	return d
 }
 
 func waitOrFail(o recovery.Observation, err error) recovery.Decision {
@@ -191,7 +202,7 @@ func Verification(o recovery.Observation) recovery.Decision {
 		// Manifests can be applied before all nodes exist, but a cluster is not recovered until
 		// Cluster API calls it available.
 		if ok, why := o.Cluster.Available(); !ok {
-			return recovery.Decision{Action: recovery.Wait, Waiting: why, Again: forSecret(o)}
+			return awaitCluster(o, why)
 		}
 		return WithMaterials(o, func() recovery.Decision { return recovery.Decision{Action: recovery.Verify} })
 	}

@@ -119,7 +119,7 @@ func (w *world) hold(until string) *v1alpha1.Hold {
 func (w *world) postponed(s *v1alpha1.RecoverySchedule, until, says string) {
 	w.t.Helper()
 	p := s.Status.Plans[0].Postponed
-	if p == nil || !p.Until.Time.Equal(w.time(until)) || !strings.Contains(p.Reason, says) {
+	if p == nil || !p.Until.Time.Equal(w.time(until)) || !strings.Contains(p.Message, says) {
 		w.t.Errorf("postponed: %+v, want until %s, %q", p, w.time(until), says)
 	}
 }

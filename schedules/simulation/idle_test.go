@@ -88,7 +88,7 @@ func TestPostponedBeforeTheStart(t *testing.T) {
 	} {
 		s := compiled(t, "office", office("UTC"), "dev")
 		s.Plans[0].Postponed = &v1alpha1.Postponement{
-			Operation: v1alpha1.DirectionTeardown, Nominal: test.nominal, Until: metav1.NewMicroTime(test.until), Reason: "in use: Job ci/build",
+			Operation: v1alpha1.DirectionTeardown, Nominal: test.nominal, Until: metav1.NewMicroTime(test.until), Message: "in use: Job ci/build",
 		}
 		r := run(t, Options{Span: Span{From: at(1, 21, 0), Until: at(2, 12, 0)}}, s)
 		if got := listed(r); got != test.want {

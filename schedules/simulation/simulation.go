@@ -289,7 +289,7 @@ func (s Schedule) requested(due schedules.Due, seen *schedules.Observed) Transit
 	}
 	t := s.transition(due, due.Start, "")
 	t.Time = seen.Now.In(s.Timetable.Zone())
-	t.Reason += fmt.Sprintf("; delayed until %s (%s)", t.Time.Format("15:04"), p.Reason)
+	t.Reason += fmt.Sprintf("; delayed until %s (%s)", t.Time.Format("15:04"), p.Message)
 	return t
 }
 

@@ -112,14 +112,14 @@ func (r *Result) input(ctx context.Context, snapshot *source.Snapshot, paths []s
 		}
 		return lint.Input{Faults: faults}, nil
 	}
-	pitfalls, warnings := lint.Pitfalls(rendered.Warnings)
+	pitfalls, warnings := lint.Pitfalls(rendered.Warnings, o.Helm.Offline)
 	in := lint.Input{Objects: rendered.Objects, Units: rendered.Units, Faults: pitfalls, OpaqueSecrets: OpaqueSecrets(o.BootstrapSecrets), Private: rendered.Private}
 	in.Given = o.BootstrapSecrets
 	for _, s := range rendered.Skipped {
 		if s.Meant {
 			warnings = append(warnings, "skipped: "+s.Reason)
 		} else {
-			in.Unread = append(in.Unread, lint.Unread{Definition: s.Definition, Origin: s.Origin, Reason: s.Reason})
+			in.Unread = append(in.Unread, lint.Unread{Definition: s.Definition, Origin: s.Origin, Reason: s.Reason, Obstacle: s.Obstacle, URL: s.URL})
 		}
 	}
 	if closed := lint.Encrypted(rendered.Objects); closed != "" {
@@ -128,7 +128,7 @@ func (r *Result) input(ctx context.Context, snapshot *source.Snapshot, paths []s
 	for _, fault := range rendered.Faults {
 		found := lint.FaultsOf(fault)
 		if in.Faults = append(in.Faults, found...); len(found) == 0 {
-			in.Faults = append(in.Faults, lint.Fault{Rule: string(manifests.NotChecked), Message: fault.Error()})
+			in.Faults = append(in.Faults, lint.Fault{Rule: string(manifests.NotChecked), Message: fault.Error(), Obstacle: manifests.ObstacleOf(fault)})
 		}
 	}
 	if rendered.Unfinished {

@@ -768,6 +768,12 @@ spec:
                   Failure is why the run fails. A drill records it before it deletes its cluster, so that the
                   result survives a restart.
                 properties:
+                  cause:
+                    description: |-
+                      Cause is one CamelCase word that narrows the reason down. For TimedOut, it is the reason why
+                      the run waited.
+                    maxLength: 64
+                    type: string
                   message:
                     description: Message is one sentence that names the object, and
                       the file and line or field.
@@ -1608,6 +1614,16 @@ spec:
                   for:
                     description: For is one sentence that names the object.
                     maxLength: 1024
+                    type: string
+                  reason:
+                    description: Reason is one CamelCase word for programs. It is
+                      empty for the ordinary wait of a phase.
+                    maxLength: 64
+                    type: string
+                  run:
+                    description: Run is the run that has the lock, with the reason
+                      Locked.
+                    maxLength: 253
                     type: string
                   since:
                     format: date-time

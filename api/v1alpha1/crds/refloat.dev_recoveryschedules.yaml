@@ -790,7 +790,7 @@ spec:
                             longest delay.
                           type: string
                         message:
-                          description: Message is the reason for the result, if any.
+                          description: Message explains the result, if needed.
                           maxLength: 256
                           type: string
                         nominal:
@@ -806,6 +806,11 @@ spec:
                           - Skipped
                           - Superseded
                           - Unchanged
+                          type: string
+                        reason:
+                          description: Reason is Held or Snoozed if a user caused
+                            the result.
+                          maxLength: 64
                           type: string
                         run:
                           description: Run that was created. It is empty in entries
@@ -827,6 +832,10 @@ spec:
                     postponed:
                       description: Postponed is a run that is delayed.
                       properties:
+                        message:
+                          description: Message is what the run waits for.
+                          maxLength: 256
+                          type: string
                         nominal:
                           maxLength: 16
                           type: string
@@ -839,8 +848,9 @@ spec:
                           - Drill
                           type: string
                         reason:
-                          description: Reason is what the run waits for.
-                          maxLength: 256
+                          description: Reason is Held or Snoozed if a user delayed
+                            the run.
+                          maxLength: 64
                           type: string
                         until:
                           description: Until is when Refloat checks again, at the
@@ -848,9 +858,9 @@ spec:
                           format: date-time
                           type: string
                       required:
+                      - message
                       - nominal
                       - operation
-                      - reason
                       - until
                       type: object
                     rebuild:
@@ -871,7 +881,7 @@ spec:
                             longest delay.
                           type: string
                         message:
-                          description: Message is the reason for the result, if any.
+                          description: Message explains the result, if needed.
                           maxLength: 256
                           type: string
                         nominal:
@@ -887,6 +897,11 @@ spec:
                           - Skipped
                           - Superseded
                           - Unchanged
+                          type: string
+                        reason:
+                          description: Reason is Held or Snoozed if a user caused
+                            the result.
+                          maxLength: 64
                           type: string
                         run:
                           description: Run that was created. It is empty in entries
@@ -929,7 +944,7 @@ spec:
                             longest delay.
                           type: string
                         message:
-                          description: Message is the reason for the result, if any.
+                          description: Message explains the result, if needed.
                           maxLength: 256
                           type: string
                         nominal:
@@ -945,6 +960,11 @@ spec:
                           - Skipped
                           - Superseded
                           - Unchanged
+                          type: string
+                        reason:
+                          description: Reason is Held or Snoozed if a user caused
+                            the result.
+                          maxLength: 64
                           type: string
                         run:
                           description: Run that was created. It is empty in entries
@@ -992,7 +1012,7 @@ spec:
                             longest delay.
                           type: string
                         message:
-                          description: Message is the reason for the result, if any.
+                          description: Message explains the result, if needed.
                           maxLength: 256
                           type: string
                         nominal:
@@ -1008,6 +1028,11 @@ spec:
                           - Skipped
                           - Superseded
                           - Unchanged
+                          type: string
+                        reason:
+                          description: Reason is Held or Snoozed if a user caused
+                            the result.
+                          maxLength: 64
                           type: string
                         run:
                           description: Run that was created. It is empty in entries
@@ -1042,7 +1067,7 @@ spec:
                             longest delay.
                           type: string
                         message:
-                          description: Message is the reason for the result, if any.
+                          description: Message explains the result, if needed.
                           maxLength: 256
                           type: string
                         nominal:
@@ -1058,6 +1083,11 @@ spec:
                           - Skipped
                           - Superseded
                           - Unchanged
+                          type: string
+                        reason:
+                          description: Reason is Held or Snoozed if a user caused
+                            the result.
+                          maxLength: 64
                           type: string
                         run:
                           description: Run that was created. It is empty in entries
@@ -1088,7 +1118,7 @@ spec:
                             longest delay.
                           type: string
                         message:
-                          description: Message is the reason for the result, if any.
+                          description: Message explains the result, if needed.
                           maxLength: 256
                           type: string
                         nominal:
@@ -1104,6 +1134,11 @@ spec:
                           - Skipped
                           - Superseded
                           - Unchanged
+                          type: string
+                        reason:
+                          description: Reason is Held or Snoozed if a user caused
+                            the result.
+                          maxLength: 64
                           type: string
                         run:
                           description: Run that was created. It is empty in entries

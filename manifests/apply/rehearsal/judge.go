@@ -22,6 +22,8 @@ var errSilent = errors.New("the current cluster did not answer in time")
 // judge interprets the response to a dry run for the new cluster. Only validation by the API
 // server itself counts as a refusal, because the new cluster can have other quotas, policies
 // and webhooks.
+//
+// Foreign text: the API server has no reason of its own for a webhook that does not answer.
 func judge(err error, kind schema.GroupKind, hidden *redact.Texts) verdict {
 	var status apierrors.APIStatus
 	switch {
@@ -58,6 +60,8 @@ var (
 
 // admission returns the webhook or policy that rejected the request. It is empty if there is
 // none.
+//
+// Foreign text: the API server names the webhook or policy only in its message.
 func admission(s metav1.Status) string {
 	beginning, _, _ := strings.Cut(s.Message, " is invalid: ") // ignore the rest, because it can contain any value
 	if m := policy.FindStringSubmatch(beginning); m != nil {
@@ -70,6 +74,8 @@ func admission(s metav1.Status) string {
 }
 
 // serverMessage returns the message of the API server without the name of the object.
+//
+// Foreign text: the API server puts the name before " is invalid: ".
 func serverMessage(err error, kind schema.GroupKind, hidden *redact.Texts) string {
 	message := cluster.Explain(err, kind, hidden)
 	if _, fields, ok := strings.Cut(message, " is invalid: "); ok {
@@ -101,6 +107,8 @@ func temporary(err error) bool {
 // given reports whether a Service was rejected for an address or port that another Service of
 // the present cluster uses, or for an address range that this cluster does not have. The new
 // cluster assigns its own.
+//
+// Foreign text: the allocators of the API server report these as invalid values like any other.
 func given(err error, kind schema.GroupKind) bool {
 	if !answered(err) || kind != (schema.GroupKind{Kind: "Service"}) {
 		return false

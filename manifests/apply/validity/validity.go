@@ -65,6 +65,8 @@ func known(release string) bool {
 }
 
 // check returns what is wrong with an object, or an empty string if it is valid.
+//
+// Foreign text: the validation errors of structured-merge-diff have only a path and a message.
 func check(by managedfields.TypeConverter, object map[string]any, fields bool) string {
 	sent := maps.Clone(object)
 	delete(sent, "status") // the status is not sent
@@ -94,6 +96,8 @@ const (
 )
 
 // words returns the message of an error without the value.
+//
+// Foreign text: structured-merge-diff puts the value into its message.
 func words(e typed.ValidationError) string {
 	message, _, _ := strings.Cut(e.ErrorMessage, ", got")
 	switch message {

@@ -108,7 +108,7 @@ func TestNamesFromUnreadValuesHaveACaveat(t *testing.T) {
 		units := []manifests.Unit{{Name: "path"}, {Name: "apps", Definition: all[2].ID()}, {Name: "chart", Definition: all[3].ID()}}
 		got := images.List(images.Input{Objects: all, Units: units, OpaqueSecrets: c.opaqueSecrets})[0].Caveat
 		if (got == "") != (c.want == "") || !strings.Contains(got, c.want) {
-			t.Errorf("%+v: doubt %q", c, got)
+			t.Errorf("%+v: caveat %q", c, got)
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package argocd
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -46,7 +47,9 @@ type Generated struct {
 	// After lists the dependencies of Applications that wait for others.
 	After map[manifests.ID][]manifests.Dependency
 	// LeftOut lists the generators that were not expanded, with reasons.
-	LeftOut  []string
+	LeftOut []string
+	// Cause is the error of the first of them.
+	Cause    error
 	Warnings []string
 }
 
@@ -103,6 +106,7 @@ func (s *set) generator(i int, g map[string]any) error {
 	all, err := s.generate(g, 0)
 	if reason := reasonOf(err); reason != "" {
 		s.out.LeftOut = append(s.out.LeftOut, fmt.Sprintf("%s: spec.generators[%d]: %s", where(s.object), i, reason))
+		s.out.Cause = cmp.Or(s.out.Cause, err)
 		return nil
 	}
 	if err != nil {

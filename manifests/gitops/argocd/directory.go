@@ -10,6 +10,7 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/render"
 )
 
@@ -79,7 +80,7 @@ func isManifest(file string) bool {
 // wanted reports whether the file is a manifest and does not contain skipMarker.
 func (j *sourceJob) wanted(file string) (bool, error) {
 	if path.Ext(file) == ".jsonnet" {
-		return false, leaveOut("%s is Jsonnet, which is not supported: commit the rendered manifests", file)
+		return false, leaveOut("%s is Jsonnet, which is %w: commit the rendered manifests", file, manifests.Unsupported)
 	}
 	if info, err := fs.Stat(j.tree.FS, file); errors.Is(err, fs.ErrNotExist) || err == nil && info.IsDir() {
 		j.warn("%s is skipped, as in Argo CD, because it is a symbolic link that does not lead to a file", file)

@@ -130,12 +130,15 @@ type leftOut struct {
 	reason    string
 	meant     bool
 	elsewhere string
+	err       error
 }
 
 func (l *leftOut) Error() string { return l.reason }
+func (l *leftOut) Unwrap() error { return l.err }
 
 func leaveOut(format string, args ...any) error {
-	return &leftOut{reason: fmt.Sprintf(format, args...)}
+	err := fmt.Errorf(format, args...)
+	return &leftOut{reason: err.Error(), err: err}
 }
 
 // leaveAlone returns the error for a definition that disables itself or targets another cluster.

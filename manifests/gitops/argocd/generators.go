@@ -11,6 +11,8 @@ import (
 	"strings"
 
 	"sigs.k8s.io/yaml"
+
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 // outside lists generators that need data from outside the repository, with the reason why they are
@@ -36,7 +38,7 @@ func (s *set) generate(g map[string]any, depth int) ([]params, error) {
 	var all []params
 	switch {
 	case outside[kind] != "":
-		return nil, leaveOut("generator %s is not supported: %s", kind, outside[kind])
+		return nil, leaveOut("generator %s is %w: %s", kind, manifests.Unsupported, outside[kind])
 	case kind == "matrix" || kind == "merge":
 		if depth >= 2 {
 			return nil, fmt.Errorf("%s is nested too deeply: at most one matrix or merge within another", kind)

@@ -12,6 +12,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/version"
 	"sigs.k8s.io/yaml"
+
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 // helm renders a chart from the Git repository or from a chart repository.
@@ -93,7 +95,7 @@ func (j *sourceJob) expanded(file string) string {
 func (j *sourceJob) locate(ctx context.Context, file string) (place, error) {
 	file = unwrapped(file)
 	if scheme, _, ok := strings.Cut(file, "://"); ok {
-		return place{}, leaveOut("values from %s URLs are not supported: copy them into the repository", scheme)
+		return place{}, leaveOut("values from %s URLs are %w: copy them into the repository", scheme, manifests.Unsupported)
 	}
 	if strings.HasPrefix(file, "$") {
 		name, rest, _ := strings.Cut(file, "/")

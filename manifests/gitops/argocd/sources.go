@@ -182,7 +182,7 @@ func (j *sourceJob) run(ctx context.Context) (Rendered, error) {
 	case "kustomize":
 		return j.kustomize(ctx)
 	case "plugin":
-		return Rendered{}, leaveOut("it needs a config management plugin, which is not supported")
+		return Rendered{}, leaveOut("it needs a config management plugin, which is %w", manifests.Unsupported)
 	}
 	return j.directory(ctx)
 }

@@ -171,6 +171,8 @@ func (t *templater) execute(templates []string, p params) (result batchResult, e
 }
 
 // ifKnown fills parameters into a text, but keeps the whole text if a Go template needs other ones.
+//
+// Foreign text: text/template has no type for a missing key.
 func (t *templater) ifKnown(text string, p params) (string, error) {
 	usual := t.dialect.MissingKey
 	t.dialect.MissingKey = missingKeyError

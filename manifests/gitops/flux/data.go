@@ -30,7 +30,7 @@ func (r *reader) data(field, kind, name string, optional bool) (map[string][]byt
 		r.warnf("%s uses values from %s, which is encrypted, so their effect is not checked", field, id)
 		return placeholders(o), nil
 	case ok && sealed(o.Object):
-		return nil, r.notYetf(field, "needs %s, which is still encrypted at %s: add it to spec.bootstrapSecrets of the plan", id, o.Origin)
+		return nil, r.notYetf(field, "needs %s, which is still encrypted at %s: %w", id, o.Origin, manifests.NoBootstrapSecret)
 	case ok:
 		data, err := dataOf(o)
 		if err != nil {
@@ -41,7 +41,7 @@ func (r *reader) data(field, kind, name string, optional bool) (map[string][]byt
 		return nil, nil
 	}
 	return nil, &NotYetError{Optional: optional, Needs: id, Err: r.faultf(field,
-		"needs %s, which is not in the repository: add it to spec.bootstrapSecrets of the plan", id)}
+		"needs %s, which is not in the repository: %w", id, manifests.NoBootstrapSecret)}
 }
 
 // anything replaces an encrypted value.

@@ -16,7 +16,7 @@ const unnamedBranch = "master"
 func (e *Expander) other(ctx context.Context, r *reader, field string, id manifests.ID, spec gitSpec) (*sourceTree, error) {
 	url := Redacted(spec.URL)
 	if e.Git == nil {
-		return nil, r.unsupportedf(field, "names %s, which is another repository or revision (%s) and is not fetched offline", id, url)
+		return nil, r.unsupportedf(field, "names %s, which is another repository or revision (%s) and is %w", id, url, manifests.Offline)
 	}
 	request, err := r.gitRequest(field, id, spec)
 	if err != nil {
@@ -102,7 +102,7 @@ func (e *Expander) ociRepository(ctx context.Context, r *reader, field string, i
 	url := Redacted(ref.URL)
 	switch {
 	case e.OCI == nil:
-		return nil, r.unsupportedf(field, "names %s, which is an OCI artifact (%s) and is not fetched offline", id, url)
+		return nil, r.unsupportedf(field, "names %s, which is an OCI artifact (%s) and is %w", id, url, manifests.Offline)
 	}
 	got, err := e.OCI.Pull(ctx, ref)
 	if err != nil {

@@ -242,6 +242,9 @@ type SkippedError struct {
 	// Meant is true if the definition disables itself. Otherwise its objects are missing until Flux
 	// creates them.
 	Meant bool
+	// Cause is the error that Err only quotes, if any. It is not wrapped, because it no longer ends the
+	// rendering.
+	Cause error
 }
 
 func (e *SkippedError) Error() string { return e.Err.Error() }

@@ -105,6 +105,8 @@ var later = regexp.MustCompile(`\b(history|inventory|last[A-Z]\w*|observed\w+Dig
 var missingKey = regexp.MustCompile(`no such key: (.+)`)
 
 // lacksForGood reports whether an expression needs a field that no definition has.
+//
+// Foreign text: cel-go does not export its error for a missing key.
 func lacksForGood(err error) bool {
 	found := missingKey.FindStringSubmatch(err.Error())
 	if found == nil {

@@ -74,7 +74,7 @@ func (e *Expander) sourceWithin(ctx context.Context, r *reader, field string, re
 	case "Bucket":
 		return nil, r.unsupportedf(field, "names %s, but only Flux reads buckets: use a Git repository or an OCI registry", id)
 	}
-	return nil, r.unsupportedf(field, "names %s, whose kind is not supported", id)
+	return nil, r.unsupportedf(field, "names %s, whose kind is %w", id, manifests.Unsupported)
 }
 
 // missing returns the error for a source that no unit has rendered so far.
@@ -197,10 +197,10 @@ func (r *reader) credentials(source manifests.ID, ref *local) (map[string][]byte
 	id := manifests.ID{Kind: "Secret", Namespace: source.Namespace, Name: ref.Name}
 	o, ok := r.state.Get(id)
 	if !ok {
-		return nil, r.notYetf("", "%s needs the credentials in %s, which is not in the repository: add it to spec.bootstrapSecrets of the plan", source, id)
+		return nil, r.notYetf("", "%s needs the credentials in %s, which is not in the repository: %w", source, id, manifests.NoBootstrapSecret)
 	}
 	if sealed(o.Object) { // another unit may still decrypt it
-		return nil, r.notYetf("", "%s needs the credentials in %s, which is still encrypted at %s: add it to spec.bootstrapSecrets of the plan", source, id, o.Origin)
+		return nil, r.notYetf("", "%s needs the credentials in %s, which is still encrypted at %s: %w", source, id, o.Origin, manifests.NoBootstrapSecret)
 	}
 	data, err := dataOf(o)
 	if err != nil {

@@ -204,6 +204,8 @@ func (r *reader) spec(into any) error {
 }
 
 // decode reads the spec of an object and returns the names of unknown fields.
+//
+// Foreign text: sigs.k8s.io/json has one type for unknown and duplicate fields.
 func decode(o manifests.Object, into any) ([]string, error) {
 	text, err := json.Marshal(o.Object["spec"])
 	if err != nil {

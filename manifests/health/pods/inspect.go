@@ -51,6 +51,8 @@ type Finding struct {
 	Why string
 	// Log has the last lines of the container's log, or says why it is not shown.
 	Log string
+	// OutputShown is true if Why or Log has the output of the container, even if that is empty.
+	OutputShown bool
 	// Unpulled are the images of the pod with the cause ImageNotPulled, sorted.
 	Unpulled []string
 	// OwnImage is true if the container waits and the object names its image. Otherwise the pod may be
@@ -151,8 +153,11 @@ func (in Inspector) describe(ctx context.Context, pod *corev1.Pod, t trouble, wi
 		secrets, err := in.secretsOf(ctx, pod)
 		if err != nil {
 			f.Log = "its output is not shown, because " + err.Error()
-		} else if why = join(why, redact.Output(t.output, in.Confidential, secrets)); withLog {
-			f.Log = in.log(ctx, pod, t, secrets)
+		} else {
+			why, f.OutputShown = join(why, redact.Output(t.output, in.Confidential, secrets)), true
+			if withLog {
+				f.Log, f.OutputShown = in.log(ctx, pod, t, secrets)
+			}
 		}
 	}
 	f.Why = "pod " + pod.Name + ": " + text.Line(redact.Printable(why), maxWhy)

@@ -75,7 +75,7 @@ func (in Inspector) inline(pod *corev1.Pod, secrets *redact.Texts) error {
 	return nil
 }
 
-func (in Inspector) log(ctx context.Context, pod *corev1.Pod, t trouble, secrets *redact.Texts) string {
+func (in Inspector) log(ctx context.Context, pod *corev1.Pod, t trouble, secrets *redact.Texts) (message string, read bool) {
 	o := cluster.LogOptions{Container: t.container, Previous: t.previous, Lines: maxLines, Bytes: maxReadBytes}
 	raw, err := in.Client.Log(ctx, pod.Namespace, pod.Name, o)
 	if gone := strings.HasPrefix(string(raw), "unable to retrieve container logs"); gone || err != nil {
@@ -83,13 +83,13 @@ func (in Inspector) log(ctx context.Context, pod *corev1.Pod, t trouble, secrets
 		raw, err = in.Client.Log(ctx, pod.Namespace, pod.Name, o)
 	}
 	if err != nil {
-		return "its log cannot be read: " + text.Line(in.Confidential.Scrub(err.Error()), maxLineBytes)
+		return "its log cannot be read: " + text.Line(in.Confidential.Scrub(err.Error()), maxLineBytes), false
 	}
 	log := string(raw)
 	if len(log) >= maxReadBytes { // the limit may have cut a secret in two
 		log = log[:strings.LastIndexByte(log, '\n')+1] + "…"
 	}
-	return tail(redact.Output(log, in.Confidential, secrets))
+	return tail(redact.Output(log, in.Confidential, secrets)), true
 }
 
 // tail returns the last lines that fit, on one line.

@@ -156,8 +156,8 @@ func TestLogs(t *testing.T) {
 		"cut in a secret":   {from("name: db"), "a\n" + strings.Repeat(" ", maxReadBytes-8) + "hunter2", shown + "a | …"},
 		"shortened in one":  {from("name: db"), strings.Repeat(".", 294) + "hunter2", shown + strings.Repeat(".", 294) + "***"},
 	} {
-		if got := inspect(t, fake{pod: "spec: {" + tt.spec + "}, " + status(crashed+"state: {running: {}}"), log: tt.log}, AnyLog); got.Log != tt.want {
-			t.Errorf("%s: %q", name, got.Log)
+		if got := inspect(t, fake{pod: "spec: {" + tt.spec + "}, " + status(crashed+"state: {running: {}}"), log: tt.log}, AnyLog); got.Log != tt.want || got.OutputShown == strings.HasPrefix(tt.want, hidden) {
+			t.Errorf("%s: %+v", name, got)
 		}
 	}
 	probe := fake{pod: "spec: {" + from("name: absent") + "}, " + status("state: {running: {}}"), events: event("Unhealthy", "Readiness probe failed: hunter2")}

@@ -143,6 +143,8 @@ func containersOf(pod *corev1.Pod, events []corev1.Event) (all []container) {
 }
 
 // trouble returns no cause if the container is ready, has finished or waits for its turn.
+//
+// Foreign text: the kubelet has the probe and its output only in the event's message.
 func (c container) trouble() trouble {
 	state, before := c.State, c.LastTerminationState.Terminated
 	switch {
@@ -168,6 +170,7 @@ func (c container) trouble() trouble {
 	return trouble{cause: Starting, why: c.title + " is running, but is not ready or finished", container: c.Name}
 }
 
+// Foreign text: the kubelet has the output of a probe only in the event's message.
 func (c container) ended(end *corev1.ContainerStateTerminated, previous bool) trouble {
 	t := trouble{cause: Crash, why: fmt.Sprintf("%s ended with exit code %d", c.title, end.ExitCode), container: c.Name, previous: previous}
 	switch probe := c.killedBy(); {
@@ -188,6 +191,8 @@ func (c container) ended(end *corev1.ContainerStateTerminated, previous bool) tr
 }
 
 // killedBy returns the probe because of which the kubelet stopped the container, if any.
+//
+// Foreign text: the kubelet names the probe only in the event's message.
 func (c container) killedBy() string {
 	for _, probe := range []string{"Liveness", "Startup"} {
 		if c.last("Killing", "failed "+strings.ToLower(probe)+" probe").Reason != "" {
@@ -226,6 +231,7 @@ func (c container) waiting(w *corev1.ContainerStateWaiting) trouble {
 	return t
 }
 
+// Foreign text: the kubelet passes on the error of the container runtime as a message.
 func (c container) notPulled(w *corev1.ContainerStateWaiting) trouble {
 	reason := w.Message
 	if w.Reason == "ImagePullBackOff" && afterQuotes(reason) == reason { // older kubelets have the error only in an event
@@ -246,6 +252,8 @@ func (c container) notPulled(w *corev1.ContainerStateWaiting) trouble {
 }
 
 // afterQuotes drops the start of a pull error, which repeats the image and its URL.
+//
+// Foreign text: the error is that of containerd.
 func afterQuotes(message string) string {
 	if at := strings.LastIndex(message, `": `); at >= 0 {
 		return message[at+3:]
@@ -253,6 +261,7 @@ func afterQuotes(message string) string {
 	return message
 }
 
+// Foreign text: the kubelet uses one reason for different events.
 func (c container) last(reason, part string) corev1.Event {
 	return last(c.events, func(e corev1.Event) bool { return e.Reason == reason && strings.Contains(e.Message, part) })
 }

@@ -5,8 +5,6 @@ package unpulled
 
 import (
 	"fmt"
-	"regexp"
-	"slices"
 	"strings"
 
 	"github.com/refloat-dev/refloat/manifests"
@@ -21,11 +19,13 @@ type Set struct {
 	users map[int][]int
 	// why has the message for each object in the set.
 	why map[int]string
+	// images has the images that the message names.
+	images map[int][]string
 }
 
 // New returns an empty set. Its methods take indexes into objects.
 func New(objects []manifests.Object) *Set {
-	return &Set{objects: objects, users: usersOf(objects), why: map[int]string{}}
+	return &Set{objects: objects, users: usersOf(objects), why: map[int]string{}, images: map[int][]string{}}
 }
 
 // Add adds a workload if its pods lack an image, and the objects that need it. It returns the objects
@@ -42,10 +42,12 @@ func (s *Set) Add(workload int, f pods.Finding) (added []int) {
 		added = []int{workload}
 	}
 	s.why[workload] = fmt.Sprintf("%s cannot be pulled here; %s", images, f.Why)
+	s.images[workload] = f.Unpulled
 	for n := 0; n < len(added); n++ {
 		for _, user := range s.users[added[n]] {
 			if !s.Has(user) {
 				s.why[user] = fmt.Sprintf("it needs %s, whose %s cannot be pulled here", s.objects[workload].ID(), images)
+				s.images[user] = f.Unpulled
 				added = append(added, user)
 			}
 		}
@@ -67,15 +69,10 @@ func (s *Set) Assess(i int, live health.Assessment) health.Assessment {
 	return health.Assessment{Status: health.NotProvable, Message: s.why[i]}
 }
 
-var named = regexp.MustCompile(`(?:^|, whose )images? (\S+(?:, \S+)*) cannot be pulled here`)
-
-// Images returns the images that messages from Assess name, sorted and each once.
-func Images(messages ...string) (images []string) {
-	for _, message := range messages {
-		if m := named.FindStringSubmatch(message); m != nil {
-			images = append(images, strings.Split(m[1], ", ")...)
-		}
+// Images returns the images that an object lacks, itself or in a workload that it needs.
+func (s *Set) Images(i int) []string {
+	if s == nil {
+		return nil
 	}
-	slices.Sort(images)
-	return slices.Compact(images)
+	return s.images[i]
 }

@@ -56,7 +56,7 @@ func TestSet(t *testing.T) {
 			health.Progressing: needs, health.NotReported: needs, health.Healthy: o.GetName() == "needs-backend", health.Failed: false, health.Missing: false,
 		} {
 			a := s.Assess(i, health.Assessment{Status: live})
-			if (a.Status == health.NotProvable) != excused || slices.Equal(Images(a.Message), images) != excused {
+			if (a.Status == health.NotProvable) != excused || slices.Equal(s.Images(i), images) != needs {
 				t.Errorf("%s, %s: %+v", o.ID(), live, a)
 			}
 		}

@@ -27,6 +27,8 @@ const (
 
 // failed converts an error of the engine to one with a file and a line. It uses the innermost
 // location, because that is where the author has to look.
+//
+// Foreign text: Helm's engine flattens the errors of text/template into a message.
 func (j *job) failed(c *helmchart.Chart, err error) error {
 	text := err.Error()
 	const most = 64 << 10 // recursion creates messages of unlimited length
@@ -55,6 +57,8 @@ func (j *job) failed(c *helmchart.Chart, err error) error {
 }
 
 // core returns the actual problem without the call path.
+//
+// Foreign text: the call path is in the format of Helm's engine and text/template.
 func core(text string) string {
 	if m := marked.FindStringSubmatch(text); m != nil {
 		return strings.TrimSpace(m[1])

@@ -96,6 +96,8 @@ func ParseValues(name string, data []byte) (values map[string]any, err error) {
 }
 
 // yamlReason keeps the location in an error and removes the quoted content, which may be secret.
+//
+// Foreign text: the errors of go-yaml have no types.
 func yamlReason(err error) string {
 	text := err.Error()
 	if i := strings.Index(text, "yaml: "); i >= 0 && !strings.Contains(text, "`") {

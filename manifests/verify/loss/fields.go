@@ -74,7 +74,7 @@ var passing = []string{
 // which are replaced with the cluster, and short-lived objects.
 func handMade(l *verify.Live) []Field {
 	owned := l.Class == verify.Derived && len(l.Owners) > 0
-	if l.Class != verify.System && l.Class != verify.Expected && !owned && !strings.HasPrefix(l.Reason, verify.Altered) || shortLived[l.ID.GroupKind().String()] {
+	if l.Class != verify.System && l.Class != verify.Expected && !owned && l.Reason != verify.Altered || shortLived[l.ID.GroupKind().String()] {
 		return nil
 	}
 	out := unrecorded(l)

@@ -175,11 +175,8 @@ func (j *judge) extraClass(l *verify.Live) (Class, string) {
 		return class, reason
 	}
 	reason := "it is not in the repository"
-	if l.Reason == verify.LeftAlone {
+	if l.Reason == verify.LeftAlone || l.Reason == verify.Altered {
 		reason = l.Reason
-	}
-	if strings.HasPrefix(l.Reason, verify.Altered) {
-		reason = verify.Altered
 	}
 	if len(l.Owners) > 0 {
 		reason = "created by hand; its owner does not recreate it"

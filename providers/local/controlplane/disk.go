@@ -85,6 +85,8 @@ func UntilDiskIsFull(ctx context.Context, dir string, f func(context.Context) er
 
 // Ended returns the error for a component that ended unexpectedly. It also checks for a full disk,
 // because the log is on the same disk and may not contain the reason.
+//
+// Foreign text: the log is that of etcd or a component of Kubernetes.
 func Ended(r process.Record) error {
 	e := &ComponentError{Component: r.Name, LogPath: r.LogPath(), Tail: process.Tail(r.LogPath())}
 	if e.Disk = CheckDisk(r.Dir); e.Disk == nil && strings.Contains(e.Tail, syscall.ENOSPC.Error()) {

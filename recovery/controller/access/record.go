@@ -16,7 +16,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/report/pack"
 )
 
-// These are keys in the ConfigMap of a record. All other keys are lists of orders.
+// These are keys in the ConfigMap of a record. All other keys are lists of requests.
 const (
 	// keyPlans lists its plan, and then the former ones.
 	keyPlans     = "plans"

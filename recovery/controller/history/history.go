@@ -1,4 +1,4 @@
-// Package history stores what remains of runs: their reports, the chain of reports, and the orders and
+// Package history stores what remains of runs: their reports, the chain of reports, and the requests and
 // results in the status of their plan. It deletes runs beyond the plan's limit.
 package history
 

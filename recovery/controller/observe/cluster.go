@@ -100,9 +100,7 @@ func (r *Observer) remains(ctx context.Context, clusters *capi.Clusters, cluster
 	if err != nil { // the deletion does not depend on the explanation
 		ctrl.LoggerFrom(ctx).Error(err, "cannot find what blocks the deletion")
 	}
-	if blocker != nil {
-		cluster.Blocker = blocker.String()
-	}
+	cluster.Blocker = blocker
 	return nil
 }
 

@@ -81,6 +81,8 @@ func ofChart(err error) bool {
 
 // webhookDown reports whether a controller of Cluster API does not answer. The API server calls its
 // webhook before it accepts an object.
+//
+// Foreign text: the API server has no reason of its own for a webhook that does not answer.
 func webhookDown(err error) bool {
 	return apierrors.IsInternalError(err) && strings.Contains(err.Error(), "failed calling webhook")
 }

@@ -18,9 +18,9 @@ import (
 
 // Progress is what running work reports about itself.
 type Progress struct {
-	Progress     v1alpha1.Progress
-	Waiting      string
-	Since, Until time.Time
+	Progress        v1alpha1.Progress
+	Waiting, Reason string
+	Since, Until    time.Time
 }
 
 type job struct {
@@ -119,7 +119,7 @@ func (w *Pool) end(j *job, result any, err error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	j.cancel()
-	j.result, j.advance.Waiting = result, ""
+	j.result, j.advance.Waiting, j.advance.Reason = result, "", ""
 	if err == nil {
 		j.state = recovery.WorkReady
 		return
@@ -146,7 +146,7 @@ func (w *Pool) State(key Key) recovery.Work {
 	case j.state == recovery.WorkBackoff:
 		return recovery.Work{State: j.state, Waiting: j.lastErr, RetryAt: j.retryAt}
 	}
-	return recovery.Work{State: j.state, Fault: j.fault, Waiting: j.advance.Waiting, Since: j.advance.Since, Until: j.advance.Until}
+	return recovery.Work{State: j.state, Fault: j.fault, Waiting: j.advance.Waiting, Reason: j.advance.Reason, Since: j.advance.Since, Until: j.advance.Until}
 }
 
 // Progress returns the progress of running work; nil if it reports none.

@@ -230,7 +230,7 @@ func (w *world) noRunFor(d time.Duration) {
 				w.t.Fatal("the watch ended before the time was up")
 			}
 			if run, ok := e.Object.(*v1alpha1.RecoveryRun); ok {
-				w.t.Fatalf("run %s was ordered: %s", run.Name, run.Spec.Reason)
+				w.t.Fatalf("run %s was requested: %s", run.Name, run.Spec.Reason)
 			}
 		}
 	}

@@ -33,6 +33,7 @@ func Classify(err error) (detection.Kind, string) {
 	return unanswered(err)
 }
 
+// Foreign text: the API server has no reason of its own for a webhook that does not answer.
 func answered(code int, message string) (detection.Kind, string) {
 	switch {
 	case code == http.StatusTooManyRequests:
@@ -53,6 +54,8 @@ var failedCheck = regexp.MustCompile(`\[-\]([\w./-]+)`)
 
 // starting reports whether an API server is not ready only because it is starting or shutting down:
 // etcd works, but the post-start hooks have not finished. A restart may take long.
+//
+// Foreign text: /readyz of the API server answers with a list in plain text.
 func starting(message string) bool {
 	failed := failedCheck.FindAllStringSubmatch(message, -1)
 	for _, check := range failed {

@@ -2,44 +2,46 @@ package why
 
 import (
 	"fmt"
-	"strings"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
-// stuck returns what to do about a deletion that does not finish, based on what the run waits or
-// waited for; nil when there is no advice.
-func stuck(run *v1alpha1.RecoveryRun, waiting string) []string {
-	var advice []string
-	for _, owner := range run.Status.GitOpsOwners {
-		if ref := recovery.OwnerRef(owner); owner.Suspended && strings.Contains(waiting, "Cluster API to delete") {
-			advice = append(advice, fmt.Sprintf("if %s was resumed, it recreates the machines; suspend it again: %s", ref, ref.SuspendCommand()))
-		}
-	}
-	return append(advice, blocked(run, waiting)...)
-}
+const unpause = "unpause the Cluster: spec.paused and the annotation cluster.x-k8s.io/paused"
 
-func blocked(run *v1alpha1.RecoveryRun, waiting string) []string {
-	has := func(text string) bool { return strings.Contains(waiting, text) }
-	switch {
-	case has("to be unpaused"), has("is paused"):
-		return []string{"unpause the Cluster: spec.paused and the annotation cluster.x-k8s.io/paused"}
-	case has("BeforeClusterDelete"):
-		return []string{"fix the runtime extension that blocks the deletion with the hook BeforeClusterDelete: kubectl get extensionconfigs"}
-	case has(".delete.hook.machine.cluster.x-k8s.io"):
-		return []string{"wait until the owner of the hook removes its annotation from the Machine. Remove it yourself only if the Machine is no longer needed"}
-	case has("ClusterClass ") && has(" uses it"):
+// stuck returns what to do about a deletion that does not finish, based on the reason why the run waits
+// or waited; nil when there is no advice.
+func stuck(run *v1alpha1.RecoveryRun, reason string) []string {
+	switch reason {
+	case v1alpha1.ReasonClusterPaused:
+		return []string{unpause}
+	case v1alpha1.ReasonClusterDeleting:
+		return resumedOwners(run)
+	case v1alpha1.ReasonClusterHook:
+		return append(resumedOwners(run), "fix the runtime extension that blocks the deletion with the hook BeforeClusterDelete: kubectl get extensionconfigs")
+	case v1alpha1.ReasonMachineHook:
+		return append(resumedOwners(run), "wait until the owner of the hook removes its annotation from the Machine. Remove it yourself only if the Machine is no longer needed")
+	case v1alpha1.ReasonDeletionBlocked:
+		return append(resumedOwners(run), "fix the controller that owns the finalizer. Remove the finalizer only if no external resources are left")
+	case v1alpha1.ReasonClassInUse:
 		return []string{"keep the ClusterClass for the other clusters: " + releaseClass(run)}
-	case has(" to stop"):
+	case v1alpha1.ReasonStopping:
 		return []string{"see in the cluster why its pods do not stop: kubectl get pods",
 			"or wait: after a third of spec.teardown.drain.timeout, the drain continues anyway"}
-	case has("blocked by"), has("for finalizer "), has("(finalizer "):
-		return []string{"fix the controller that owns the finalizer. Remove the finalizer only if no external resources are left"}
-	case has("leftovers to be deleted"):
+	case v1alpha1.ReasonLeftovers:
 		return []string{"if they remain, see what rejects their deletion: kubectl delete KIND NAME --dry-run=server -n " + run.Namespace}
 	}
 	return nil
+}
+
+// resumedOwners returns advice about the GitOps objects that the run suspended.
+func resumedOwners(run *v1alpha1.RecoveryRun) (advice []string) {
+	for _, owner := range run.Status.GitOpsOwners {
+		if ref := recovery.OwnerRef(owner); owner.Suspended {
+			advice = append(advice, fmt.Sprintf("if %s was resumed, it recreates the machines; suspend it again: %s", ref, ref.SuspendCommand()))
+		}
+	}
+	return advice
 }
 
 // releaseClass returns the command that keeps a ClusterClass when its Cluster is deleted.

@@ -86,8 +86,8 @@ func (by adviser) aboutCluster(run *v1alpha1.RecoveryRun) []string {
 	case f.Reason == v1alpha1.ReasonStaleKubeconfig:
 		return []string{"correct the kubeconfig Secret in the message, or delete it; Cluster API recreates it"}
 	case f.Reason == v1alpha1.ReasonClusterPaused:
-		return []string{"unpause the Cluster: spec.paused and the annotation cluster.x-k8s.io/paused"}
-	case f.Reason == v1alpha1.ReasonIdentityChanged && strings.Contains(f.Message, "-kubeconfig") && run.Status.Pinned != nil:
+		return []string{unpause}
+	case f.Cause == v1alpha1.ReasonWrongKubeconfig && run.Status.Pinned != nil:
 		outgoing := recovery.OutgoingSide(run)
 		return []string{
 			"if the kubeconfig Secret is wrong, delete it; Cluster API recreates it: kubectl delete secret " + outgoing.Cluster + "-kubeconfig -n " + run.Namespace,
@@ -188,7 +188,7 @@ func (by adviser) byPhase(run *v1alpha1.RecoveryRun, f *v1alpha1.Failure) []stri
 	case v1alpha1.PhaseApproval:
 		return []string{strings.TrimPrefix(by.again(run), "then "), "and have it approved in time: " + by.refloat("run approve", "RUN")}
 	case v1alpha1.PhaseTeardown, v1alpha1.PhaseCleanup:
-		if do := stuck(run, f.Message); do != nil {
+		if do := stuck(run, f.Cause); do != nil {
 			return append(do, by.again(run))
 		}
 		return []string{"see what blocks the deletion: kubectl get clusters,machines -n " + run.Namespace + " and the finalizers in the message", by.again(run)}
@@ -207,7 +207,7 @@ func (by adviser) byPhase(run *v1alpha1.RecoveryRun, f *v1alpha1.Failure) []stri
 	return []string{"fix the problem in the message", by.again(run)}
 }
 
-func (by adviser) advice(run *v1alpha1.RecoveryRun, waiting string) []string {
+func (by adviser) advice(run *v1alpha1.RecoveryRun, reason string) []string {
 	phase := v1alpha1.Phase("")
 	if n := len(run.Status.Phases); n > 0 {
 		phase = run.Status.Phases[n-1].Name
@@ -215,31 +215,40 @@ func (by adviser) advice(run *v1alpha1.RecoveryRun, waiting string) []string {
 	if do := by.duringTakeover(run, phase); do != nil {
 		return do
 	}
-	has := func(text string) bool { return strings.Contains(waiting, text) }
-	switch {
-	case phase == v1alpha1.PhaseApproval && run.Spec.Proposal != nil:
-		return []string{"see the evidence for the outage: " + by.refloat("report", run.Name), "approve it: " + by.refloat("run approve", run.Name), by.orEnd(run)}
-	case phase == v1alpha1.PhaseApproval:
+	if phase == v1alpha1.PhaseApproval {
+		if run.Spec.Proposal != nil {
+			return []string{"see the evidence for the outage: " + by.refloat("report", run.Name), "approve it: " + by.refloat("run approve", run.Name), by.orEnd(run)}
+		}
 		return []string{"approve it, but not as the requester: " + by.refloat("run approve", run.Name), by.orEnd(run)}
-	case has("a slot of TeardownBudget"):
-		return []string{"see which runs have the slots: " + by.refloat("get", "budgets"), "or change the budget: spec.maxPerHour, maxDown and waitFor"}
-	case has("is paused"), has("to be unpaused"):
-		return []string{"unpause the Cluster: spec.paused and the annotation cluster.x-k8s.io/paused"}
-	case has(" to be released"):
-		return []string{"fix the controller of the object, or remove its finalizer if no external resources are left",
-			"or wait: after spec.teardown.drain.timeout, the cluster is deleted anyway, and the run lists what is left"}
-	case has("blocked by"), has("for finalizer "), has("leftovers to be deleted"), has(" to stop"):
-		return stuck(run, waiting)
-	case has("minReadyNodes"):
-		return []string{"if the repository installs the pod network, set spec.cluster.ready.minReadyNodes of the plan to 0 and start a new run"}
-	case has(", retrying: "):
-		return []string{"fix the problem in the message; Refloat retries automatically"}
-	case phase == v1alpha1.PhaseProvision, phase == v1alpha1.PhaseBootstrap:
+	}
+	if do := by.aboutWait(run, reason); do != nil {
+		return do
+	}
+	switch phase {
+	case v1alpha1.PhaseProvision, v1alpha1.PhaseBootstrap:
 		return []string{"see what Cluster API reports: clusterctl describe cluster " + run.Status.Target.Name + " -n " + run.Namespace}
-	case phase == v1alpha1.PhaseTeardown, phase == v1alpha1.PhaseCleanup:
+	case v1alpha1.PhaseTeardown, v1alpha1.PhaseCleanup:
 		return []string{"see what is left: kubectl get clusters,machines -n " + run.Namespace}
-	case phase == v1alpha1.PhaseWaves:
+	case v1alpha1.PhaseWaves:
 		return []string{"check the object in the cluster; the run waits until it is ready or times out"}
 	}
 	return nil
+}
+
+// aboutWait returns advice for the reason why a run waits; nil if the wait is ordinary.
+func (by adviser) aboutWait(run *v1alpha1.RecoveryRun, reason string) []string {
+	switch reason {
+	case v1alpha1.ReasonClusterDeleting:
+		return nil
+	case v1alpha1.ReasonNoSlot:
+		return []string{"see which runs have the slots: " + by.refloat("get", "budgets"), "or change the budget: spec.maxPerHour, maxDown and waitFor"}
+	case v1alpha1.ReasonReleasing:
+		return []string{"fix the controller of the object, or remove its finalizer if no external resources are left",
+			"or wait: after spec.teardown.drain.timeout, the cluster is deleted anyway, and the run lists what is left"}
+	case v1alpha1.ReasonNodesLate:
+		return []string{"if the repository installs the pod network, set spec.cluster.ready.minReadyNodes of the plan to 0 and start a new run"}
+	case v1alpha1.ReasonRetrying:
+		return []string{"fix the problem in the message; Refloat retries automatically"}
+	}
+	return stuck(run, reason)
 }

@@ -207,8 +207,8 @@ func (by adviser) queued(run *v1alpha1.RecoveryRun, a Answer) Answer {
 	switch {
 	case w != nil:
 		a.Cause = "waiting for " + w.For
-		if strings.HasPrefix(w.For, "run ") {
-			a.Do = []string{"see what that run is doing: " + by.refloat("why", strings.Fields(w.For)[1])}
+		if w.Run != "" {
+			a.Do = []string{"see what that run is doing: " + by.refloat("why", w.Run)}
 		} else if run.Spec.Suspend {
 			a.Do = []string{"resume the run: " + by.refloat("run resume", run.Name)}
 		}
@@ -239,7 +239,7 @@ func (by adviser) underWay(run *v1alpha1.RecoveryRun, a Answer, now time.Time) A
 	if a.Until != nil && a.Phase != v1alpha1.PhaseCleanup {
 		a.Next += otherwise(a.Phase, a.Until.Sub(now).Round(time.Second))
 	}
-	a.Do = by.advice(run, w.For)
+	a.Do = by.advice(run, w.Reason)
 	return a
 }
 

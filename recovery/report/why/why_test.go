@@ -44,7 +44,23 @@ func in(operation v1alpha1.Operation, phases ...v1alpha1.Phase) *v1alpha1.Recove
 
 // waits records what the run waits for since one minute after t0.
 func waits(run *v1alpha1.RecoveryRun, what string) *v1alpha1.RecoveryRun {
-	recovery.RecordWaiting(run, recovery.Decision{Waiting: what}, t0.Add(time.Minute))
+	return waitsBecause(run, "", what)
+}
+
+func waitsBecause(run *v1alpha1.RecoveryRun, reason, what string) *v1alpha1.RecoveryRun {
+	recovery.RecordWaiting(run, recovery.Decision{Reason: reason, Waiting: what}, t0.Add(time.Minute))
+	return run
+}
+
+// behind returns a run that waits for the lock of another run.
+func behind(holder string) *v1alpha1.RecoveryRun {
+	run := in(rebuild)
+	recovery.RecordWaiting(run, recovery.Decision{Reason: "Locked", Holder: holder, Waiting: "run " + holder + " on cluster dev"}, t0)
+	return run
+}
+
+func timesOut(run *v1alpha1.RecoveryRun, cause, message string) *v1alpha1.RecoveryRun {
+	fails(run, "TimedOut", message).Status.Failure.Cause = cause
 	return run
 }
 
@@ -100,7 +116,7 @@ func TestExplain(t *testing.T) {
 		do    string
 	}{
 		"no controller": {in(rebuild), why.Queued, "no controller has started the run", "within seconds", "check that a controller is running"},
-		"behind another run": {waits(in(rebuild), "run dev-0 on cluster dev"), why.Queued,
+		"behind another run": {behind("dev-0"), why.Queued,
 			"waiting for run dev-0 on cluster dev", "starts when this is done", "refloat why dev-0"},
 		"suspended": {func() *v1alpha1.RecoveryRun {
 			run := in(rebuild, v1alpha1.PhaseWaves)
@@ -108,7 +124,7 @@ func TestExplain(t *testing.T) {
 			decide.RecordSuspend(run, t0)
 			return run
 		}(), why.Suspended, "spec.suspend", "until you resume the run", "refloat run resume dev-1"},
-		"no Git server": {waits(in(rebuild, v1alpha1.PhasePreflight), "the preflight checks, retrying: connection refused"), why.Waiting,
+		"no Git server": {waitsBecause(in(rebuild, v1alpha1.PhasePreflight), "Retrying", "the preflight checks, retrying: connection refused"), why.Waiting,
 			"connection refused", "fails in 4m", "fix the problem in the message"},
 		"a policy proposes": {waits(func() *v1alpha1.RecoveryRun {
 			run := in(rebuild, v1alpha1.PhaseApproval)
@@ -117,7 +133,7 @@ func TestExplain(t *testing.T) {
 		}(), "a user to approve"), why.Waiting, "waiting for a user to approve", "fails in", "refloat report dev-1"},
 		"not approved yet": {waits(in(teardown, v1alpha1.PhaseApproval), "a user other than ada to approve the deletion of Cluster dev"), why.Waiting,
 			"a user other than ada", "fails in 23h59m", "refloat run approve dev-1"},
-		"no slot": {waits(in(teardown, v1alpha1.PhaseTeardown), "a slot of TeardownBudget nightly: 2 clusters were deleted in the last hour or are about to be (limit 2)"), why.Waiting,
+		"no slot": {waitsBecause(in(teardown, v1alpha1.PhaseTeardown), "NoSlot", "a slot of TeardownBudget nightly: 2 clusters were deleted in the last hour or are about to be (limit 2)"), why.Waiting,
 			"limit 2", "fails in", "refloat get budgets"},
 		"no slot in time": {fails(notDeleted(in(teardown, v1alpha1.PhaseTeardown)), "BudgetExceeded", "TeardownBudget nightly had no free slot"), why.Refused,
 			"no free slot", "was not touched", "maxPerHour"},
@@ -129,38 +145,40 @@ func TestExplain(t *testing.T) {
 			"older", "", "before you delete Cluster dev"},
 		"the cluster exists": {fails(notDeleted(in(rebuild, v1alpha1.PhasePreflight)), "ClusterExists", "Cluster fleet/dev already exists, and the run must keep it (spec.keepExisting)"), why.Refused,
 			"exists", "was not touched", "nothing, if you keep the cluster"},
-		"paused for too long": {fails(sent(in(teardown, v1alpha1.PhaseTeardown)), "TimedOut", "after 30m it still waited for Cluster dev to be unpaused"), why.Failed,
+		"paused for too long": {timesOut(sent(in(teardown, v1alpha1.PhaseTeardown)), "ClusterPaused", "after 30m it still waited for Cluster dev to be unpaused"), why.Failed,
 			"unpaused", "", "spec.paused and the annotation"},
-		"a finalizer": {waits(sent(in(teardown, v1alpha1.PhaseTeardown)), "Cluster API to delete Cluster dev; blocked by Machine m-1 (finalizer machine.example.com): the cloud does not answer"), why.Waiting,
+		"a finalizer": {waitsBecause(sent(in(teardown, v1alpha1.PhaseTeardown)), "DeletionBlocked", "Cluster API to delete Cluster dev; blocked by Machine m-1 (finalizer machine.example.com): the cloud does not answer"), why.Waiting,
 			"finalizer machine.example.com", "fails in", "fix the controller that owns the finalizer"},
-		"a hook of a Machine": {waits(sent(in(teardown, v1alpha1.PhaseTeardown)), "Cluster API to delete Cluster dev; blocked by Machine m-1 (finalizer machine.cluster.x-k8s.io): Waiting for pre-terminate hooks to succeed (hooks: pre-terminate.delete.hook.machine.cluster.x-k8s.io/backup)"), why.Waiting,
+		"a hook of a Machine": {waitsBecause(sent(in(teardown, v1alpha1.PhaseTeardown)), "MachineHook", "Cluster API to delete Cluster dev; blocked by Machine m-1 (finalizer machine.cluster.x-k8s.io): Waiting for pre-terminate hooks to succeed (hooks: pre-terminate.delete.hook.machine.cluster.x-k8s.io/backup)"), why.Waiting,
 			"hook.machine.cluster.x-k8s.io/backup", "fails in", "removes its annotation from the Machine"},
-		"a hook of the Cluster": {waits(sent(in(teardown, v1alpha1.PhaseTeardown)), "Cluster API to delete Cluster dev; blocked by Cluster dev (finalizer cluster.cluster.x-k8s.io): Waiting for BeforeClusterDelete hook"), why.Waiting,
+		"a hook of the Cluster": {waitsBecause(sent(in(teardown, v1alpha1.PhaseTeardown)), "ClusterHook", "Cluster API to delete Cluster dev; blocked by Cluster dev (finalizer cluster.cluster.x-k8s.io): Waiting for BeforeClusterDelete hook"), why.Waiting,
 			"BeforeClusterDelete", "fails in", "kubectl get extensionconfigs"},
-		"a hook that never ends": {fails(sent(in(teardown, v1alpha1.PhaseTeardown)), "TimedOut", "Teardown did not end within 30m; it waited for Cluster API to delete Cluster dev; blocked by Cluster dev: Waiting for BeforeClusterDelete hook"), why.Failed,
+		"a hook that never ends": {timesOut(sent(in(teardown, v1alpha1.PhaseTeardown)), "ClusterHook", "Teardown did not end within 30m; it waited for Cluster API to delete Cluster dev; blocked by Cluster dev: Waiting for BeforeClusterDelete hook"), why.Failed,
 			"BeforeClusterDelete", "may continue", "kubectl get extensionconfigs"},
-		"a leftover": {waits(sent(in(teardown, v1alpha1.PhaseTeardown)), "leftovers to be deleted: Secret dev-cloud"), why.Waiting, "Secret dev-cloud", "fails in", "--dry-run=server -n fleet"},
-		"a leftover that others need": {waits(sent(in(teardown, v1alpha1.PhaseTeardown)), "leftovers to be deleted: ClusterClass std: Cluster fleet/b uses it"), why.Waiting,
+		"a leftover": {waitsBecause(sent(in(teardown, v1alpha1.PhaseTeardown)), "Leftovers", "leftovers to be deleted: Secret dev-cloud"), why.Waiting, "Secret dev-cloud", "fails in", "--dry-run=server -n fleet"},
+		"a leftover that others need": {waitsBecause(sent(in(teardown, v1alpha1.PhaseTeardown)), "ClassInUse", "leftovers to be deleted: ClusterClass std: Cluster fleet/b uses it"), why.Waiting,
 			"Cluster fleet/b", "fails in", "kubectl patch clusterclass NAME -n fleet"},
 		"a class that others need": {fails(notDeleted(in(teardown, v1alpha1.PhasePreflight)), "ClassInUse", "Cluster fleet/b uses it"), why.Refused,
 			"Cluster fleet/b", "was not touched", "kubectl patch clusterclass NAME -n fleet"},
-		"a volume": {waits(in(teardown, v1alpha1.PhaseTeardown), "PersistentVolumeClaim shop/db to be released"), why.Waiting,
+		"a volume": {waitsBecause(in(teardown, v1alpha1.PhaseTeardown), "Releasing", "PersistentVolumeClaim shop/db to be released"), why.Waiting,
 			"PersistentVolumeClaim shop/db", "fails in", "spec.teardown.drain.timeout"},
-		"Flux does not stop": {waits(in(teardown, v1alpha1.PhaseTeardown), "Deployment flux-system/kustomize-controller to stop"), why.Waiting,
+		"Flux does not stop": {waitsBecause(in(teardown, v1alpha1.PhaseTeardown), "Stopping", "Deployment flux-system/kustomize-controller to stop"), why.Waiting,
 			"kustomize-controller", "fails in", "kubectl get pods"},
 		"suspended in the drain": {fails(notDeleted(in(teardown, v1alpha1.PhaseTeardown)), "DrainInterrupted", "the run was suspended after the drain of Cluster dev began"), why.Refused,
 			"suspended after the drain", "was not touched", "replicas-before-teardown"},
-		"a paused Cluster": {waits(sent(in(teardown, v1alpha1.PhaseTeardown)), "Cluster dev to be unpaused; Cluster API does not delete it while it is paused"), why.Waiting,
+		"a paused Cluster": {waitsBecause(sent(in(teardown, v1alpha1.PhaseTeardown)), "ClusterPaused", "Cluster dev to be unpaused; Cluster API does not delete it while it is paused"), why.Waiting,
 			"paused", "fails in", "unpause the Cluster"},
 		"no quota": {waits(in(rebuild, v1alpha1.PhaseProvision), "the control plane of dev to start (InfrastructureReady: no quota)"), why.Waiting,
 			"no quota", "fails in 19m", "clusterctl describe cluster dev"},
-		"no pod network": {waits(in(rebuild, v1alpha1.PhaseProvision, v1alpha1.PhaseBootstrap), "1 node of dev to be Ready, 0 are; if the pod network is installed from Git, set spec.cluster.ready.minReadyNodes of the plan to 0"), why.Waiting,
+		"no pod network": {waitsBecause(in(rebuild, v1alpha1.PhaseProvision, v1alpha1.PhaseBootstrap), "NodesLate", "1 node of dev to be Ready, 0 are; if the pod network is installed from Git, set spec.cluster.ready.minReadyNodes of the plan to 0"), why.Waiting,
 			"0 are", "fails in", "minReadyNodes of the plan to 0"},
+		"words of a reason in a message": {waits(in(rebuild, v1alpha1.PhaseWaves), "Deployment.apps shop/web: the rollout is paused"), why.Waiting,
+			"is paused", "", "check the object in the cluster"},
 		"an image": {waits(in(rebuild, v1alpha1.PhaseWaves), "Deployment.apps shop/web: pod web-1: ImagePullBackOff"), why.Waiting,
 			"ImagePullBackOff", "continues when this is done", "check the object in the cluster"},
 		"workers missing": {waits(in(rebuild, v1alpha1.PhaseProvision, v1alpha1.PhaseVerify), "Cluster fleet/dev to be Available (WorkersNotAvailable: 1 of 3)"), why.Waiting,
 			"WorkersNotAvailable", "fails in", ""},
-		"a write that fails": {waits(in(rebuild, v1alpha1.PhaseWaves), "RecordWaves to succeed, retrying: disk full"), why.Waiting,
+		"a write that fails": {waitsBecause(in(rebuild, v1alpha1.PhaseWaves), "Retrying", "RecordWaves to succeed, retrying: disk full"), why.Waiting,
 			"disk full", "continues", "retries automatically"},
 		"nothing to wait for": {in(rebuild, v1alpha1.PhaseWaves), why.Running, "Waves is running", "the phase continues", ""},
 		"no plan":             {fails(in(rebuild), "PlanNotFound", "RecoveryPlan fleet/dev does not exist"), why.Failed, "does not exist", "has finished", "create the plan"},
@@ -261,8 +279,8 @@ func TestCommandsNameTheNamespace(t *testing.T) {
 	untouched.Status.Target = nil
 	for name, run := range map[string]*v1alpha1.RecoveryRun{
 		"approval":   waits(in(teardown, v1alpha1.PhaseApproval), "a user other than ada to approve"),
-		"budget":     waits(in(teardown, v1alpha1.PhaseTeardown), "a slot of TeardownBudget nightly"),
-		"other run":  waits(in(rebuild), "run dev-0 on cluster dev"),
+		"budget":     waitsBecause(in(teardown, v1alpha1.PhaseTeardown), "NoSlot", "a slot of TeardownBudget nightly"),
+		"other run":  behind("dev-0"),
 		"waves":      fails(in(rebuild, v1alpha1.PhaseWaves), "NotApplied", "Deployment shop/web failed"),
 		"loss":       fails(untouched, "WouldLose", "1 object"),
 		"failover":   fails(takesOver(v1alpha1.PhaseSwitch, nil), "SwitchFailed", "500"),

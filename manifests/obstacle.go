@@ -1,0 +1,25 @@
+package manifests
+
+import "errors"
+
+// Obstacle is a known reason why a part of a repository cannot be rendered. Errors wrap it with %w,
+// so its text is a part of their sentence, and lint chooses the fix by it.
+type Obstacle string
+
+// These are the obstacles.
+const (
+	Offline     Obstacle = "not fetched offline"
+	Unsupported Obstacle = "not supported"
+	// NoBootstrapSecret follows the name of the missing object.
+	NoBootstrapSecret Obstacle = "add it to spec.bootstrapSecrets of the plan"
+	// RemoteBase follows another way to fix the problem. It is for runs and for the command line.
+	RemoteBase Obstacle = "or use --allow-remote-bases (for runs, set it on refloat management controller)"
+)
+
+func (o Obstacle) Error() string { return string(o) }
+
+// ObstacleOf returns the obstacle that an error wraps, or "".
+func ObstacleOf(err error) Obstacle {
+	o, _ := errors.AsType[Obstacle](err)
+	return o
+}
