@@ -42,33 +42,37 @@ type renewing struct {
 	next http.RoundTripper
 }
 
-// RoundTrip repeats a request at most once. An API server does not carry out a request that it
-// answers with 401.
+// mostRenewals limits the repetitions of one request. The provider can replace a token again between
+// the read of the Secret and the repetition.
+const mostRenewals = 3
+
+// RoundTrip repeats a refused request while the Secret has another token. An API server does not carry
+// out a request that it answers with 401.
 func (r *renewing) RoundTrip(request *http.Request) (*http.Response, error) {
 	if request.Header.Get("Authorization") != r.first {
 		return r.next.RoundTrip(request)
 	}
-	used := *r.current.Load()
-	answer, err := r.send(request, used, request.Body)
-	if err != nil || answer.StatusCode != http.StatusUnauthorized {
-		return answer, err
-	}
-	renewed := r.read(request.Context())
-	if renewed == "" || renewed == used {
-		return answer, nil
-	}
-	r.current.Store(&renewed)
-	if request.Body != nil && request.GetBody == nil {
-		return answer, nil
-	}
-	_ = answer.Body.Close() // it is not needed
-	var body io.ReadCloser
-	if request.Body != nil {
-		if body, err = request.GetBody(); err != nil {
-			return nil, err
+	used, body := *r.current.Load(), request.Body
+	for renewals := 0; ; renewals++ {
+		answer, err := r.send(request, used, body)
+		if err != nil || answer.StatusCode != http.StatusUnauthorized || renewals == mostRenewals {
+			return answer, err
+		}
+		renewed := r.read(request.Context())
+		if renewed == "" || renewed == used {
+			return answer, nil
+		}
+		r.current.Store(&renewed)
+		if request.Body != nil && request.GetBody == nil {
+			return answer, nil
+		}
+		_ = answer.Body.Close() // it is not needed
+		if used = renewed; request.Body != nil {
+			if body, err = request.GetBody(); err != nil {
+				return nil, err
+			}
 		}
 	}
-	return r.send(request, renewed, body)
 }
 
 func (r *renewing) send(request *http.Request, authorization string, body io.ReadCloser) (*http.Response, error) {

@@ -18,6 +18,8 @@ func TestExpiredTokenIsRenewed(t *testing.T) {
 		"renewed":         {"old", "new", []string{"old body", "new body", "new body"}},
 		"not renewed yet": {"old", "old", []string{"old body", "old body"}},
 		"unreadable":      {"old", "", []string{"old body", "old body"}},
+		"renewed twice":   {"old", "expired new", []string{"old body", "expired body", "new body", "new body"}},
+		"never accepted":  {"old", "a b c d", []string{"old body", "a body", "b body", "c body", "c body", "d body"}},
 		"another account": {"other", "new", []string{"other body", "other body"}},
 	} {
 		got := make(chan string, 8)
@@ -27,7 +29,13 @@ func TestExpiredTokenIsRenewed(t *testing.T) {
 				w.WriteHeader(http.StatusUnauthorized)
 			}
 		}))
-		transport := &renewing{&token{first: "old", read: func(context.Context) string { return test.inSecret }}, server.Client().Transport}
+		tokens := strings.Split(test.inSecret, " ") // one for each read; the last one stays
+		read := func(context.Context) string {
+			now := tokens[0]
+			tokens = tokens[min(1, len(tokens)-1):]
+			return now
+		}
+		transport := &renewing{&token{first: "old", read: read}, server.Client().Transport}
 		transport.current.Store(&transport.first)
 		for range 2 {
 			request, _ := http.NewRequestWithContext(t.Context(), http.MethodPost, server.URL, strings.NewReader("body"))
