@@ -48,7 +48,7 @@ func TestExtendedHubs(t *testing.T) {
 	patchByHand(t, hub.read("v1", "Secret", "argo"), `{"metadata":{"annotations":{"refloat.dev/registered-by":"default/spoke"}}}`)
 	longer := client.RawPatch(types.JSONPatchType, []byte(`[{"op":"remove","path":"/spec/hubs/0/timeout"}]`))
 	check(t, hub.client.Patch(t.Context(), managed(t, v1alpha1.GroupVersion.String(), "RecoveryPlan", spoke), longer))
-	box.run(t, "cluster", "register", spoke, "-n", "default").says(t, 0, "hub argo: Secret spoke/argo points to https://")
+	box.run(t, "cluster", "register", spoke, "-n", "default", "--hub", "argo").says(t, 0, "hub argo: Secret spoke/argo points to https://")
 	first := hub.assertReachesSpoke()
 	patchByHand(t, hub.read(ocmAPI, "ManagedCluster", spoke), `{"metadata":{"labels":{"vendor":"Other"}}}`)
 

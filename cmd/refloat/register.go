@@ -3,14 +3,17 @@ package main
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery/controller"
 )
 
 func newRegisterCommand(t terminal, a *access) *cobra.Command {
+	var only string
 	cmd := &cobra.Command{
 		Use: "register PLAN", Short: "Register a running cluster with the hubs of its plan",
 		Long: `Register the running cluster of a plan with the hubs in spec.hubs, as a rebuild does after Verify. Use it
@@ -20,12 +23,13 @@ The command runs on this machine. It must reach the cluster and the hubs, and re
 
 Exit codes: 0 all hubs have the cluster; 1 one does not; 2 wrong usage.`,
 		Args: oneArg("the name of a plan"),
-		RunE: func(cmd *cobra.Command, args []string) error { return register(cmd.Context(), t, a, args[0]) },
+		RunE: func(cmd *cobra.Command, args []string) error { return register(cmd.Context(), t, a, args[0], only) },
 	}
+	cmd.Flags().StringVar(&only, "hub", "", "name of one hub (default: all)")
 	return cmd
 }
 
-func register(ctx context.Context, t terminal, a *access, name string) error {
+func register(ctx context.Context, t terminal, a *access, name, only string) error {
 	c, namespace, err := a.connect()
 	if err != nil {
 		return err
@@ -34,8 +38,9 @@ func register(ctx context.Context, t terminal, a *access, name string) error {
 	if err != nil {
 		return err
 	}
-	if len(plan.Spec.Hubs) == 0 {
-		return usageError("plan %s has no hub in spec.hubs", name)
+	hubs := slices.DeleteFunc(slices.Clone(plan.Spec.Hubs), func(h v1alpha1.Hub) bool { return only != "" && h.Name != only })
+	if len(hubs) == 0 {
+		return usageError("plan %s has no %s in spec.hubs", name, strings.TrimSpace("hub "+only))
 	}
 	management, err := a.config()
 	if err != nil {
@@ -46,7 +51,7 @@ func register(ctx context.Context, t terminal, a *access, name string) error {
 		return err
 	}
 	var failed []string
-	for _, h := range plan.Spec.Hubs {
+	for _, h := range hubs {
 		result, err := registrar.Register(ctx, h, func(reason string) { say(t.Err, "hub %s: waiting: %s", h.Name, reason) })
 		if err != nil {
 			say(t.Err, "hub %s: %v", h.Name, err)
