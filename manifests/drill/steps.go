@@ -239,12 +239,8 @@ func (q *quarantine) bootstrapSecrets() {
 		trial.run(0, kinds.SharedSteps(id.GroupKind())...)
 		q.refusals = append(q.refusals, trial.refusals...)
 		for _, c := range trial.changes[0] {
-			why, aboutIt := strings.CutPrefix(c.Why, "it ")
-			if !aboutIt {
-				why = "is copied unchanged, so " + c.Why
-			}
 			q.refusals = append(q.refusals, Refusal{
-				Object: id, Why: why,
+				Object: id, Why: "would be copied unchanged, and " + c.Why,
 				Instead: fmt.Sprintf("remove it from spec.bootstrapSecrets of the plan or move it to the repository, or add %s with a reason to spec.drill.overrides", entryFor(id, Keep)),
 			})
 		}
