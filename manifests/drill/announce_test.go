@@ -56,7 +56,7 @@ func TestMeshes(t *testing.T) {
 		})
 	}
 	secrets := map[manifests.ID][]string{{Kind: "Secret", Namespace: "kube-system", Name: "cilium-clustermesh"}: {"prod"}}
-	if _, err := drill.Apply(nil, nil, drill.Options{BootstrapSecrets: secrets}); err == nil || !strings.Contains(err.Error(), "cilium-clustermesh would connect the drill to the mesh of the real cluster: remove it from spec.bootstrapSecrets") {
+	if _, err := drill.Apply(nil, nil, drill.Options{BootstrapSecrets: secrets}); err == nil || !strings.Contains(err.Error(), "cilium-clustermesh would be copied unchanged, and it would connect the drill to the mesh of the real cluster: remove it from spec.bootstrapSecrets") {
 		t.Errorf("a bootstrap Secret connects the drill to the mesh: %v", err)
 	}
 }
