@@ -47,7 +47,7 @@ spec: {path: app, sourceRef: {kind: GitRepository, name: flux-system}, postBuild
 		report, _ := lint.Run(lint.Input{Faults: faults})
 		found := slices.ContainsFunc(report.Findings, func(f lint.Finding) bool { return f.Rule == string(c.rule) && f.Origin.String() == c.at })
 		if !found && (c.rule != "" || len(faults) > 0) {
-			t.Errorf("want %q at %s, got %q", c.rule, c.at, result.Warnings, false)
+			t.Errorf("want %q at %s, got %q", c.rule, c.at, result.Warnings)
 		}
 	}
 }
