@@ -396,16 +396,17 @@ func TestLargeObject(t *testing.T) {
 	}
 }
 
+// TestExtendedFiveThousandObjects sets no deadline of its own, because beside the end-to-end tests it
+// takes ten times as long as alone. make bench measures the speed.
 func TestExtendedFiveThousandObjects(t *testing.T) {
-	ctx, cancel := context.WithTimeout(t.Context(), 4*time.Minute)
-	defer cancel()
 	objects := testenv.Mixed(5000, "many")
 	o := options()
-	o.Timeout = 4 * time.Minute
-	started := time.Now()
-	r, err := apply.Run(ctx, build(t, objects), o)
+	o.Timeout = 30 * time.Minute
+	r, err := apply.Run(t.Context(), build(t, objects), o)
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Logf("%d objects in %s", len(r.Objects), time.Since(started))
+	if len(r.Objects) != len(objects) {
+		t.Errorf("the result has %d objects, want %d", len(r.Objects), len(objects))
+	}
 }
