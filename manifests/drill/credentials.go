@@ -130,14 +130,8 @@ func (q *quarantine) keys(id manifests.ID) []string {
 			}
 		}
 	}
-	for _, made := range []manifests.ID{
-		{Group: "bitnami.com", Kind: "SealedSecret", Namespace: id.Namespace, Name: id.Name},
-	} {
-		if i, ok := q.index[made]; ok && id.Kind == "Secret" {
-			for key := range nested.Map(q.objects[i].Object, "spec", "encryptedData") {
-				keys = append(keys, key)
-			}
-		}
+	if i, ok := q.index[manifests.ID{Group: "bitnami.com", Kind: "SealedSecret", Namespace: id.Namespace, Name: id.Name}]; ok && id.Kind == "Secret" {
+		keys = slices.AppendSeq(keys, maps.Keys(nested.Map(q.objects[i].Object, "spec", "encryptedData")))
 	}
 	if i, ok := q.index[manifests.ID{Group: "external-secrets.io", Kind: "ExternalSecret", Namespace: id.Namespace, Name: id.Name}]; ok && id.Kind == "Secret" {
 		for _, d := range nested.Maps(q.objects[i].Object, "spec", "data") {

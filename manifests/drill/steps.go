@@ -2,6 +2,7 @@ package drill
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -84,7 +85,7 @@ func (q *quarantine) operate(i int, s kinds.Step) (done []string, err error) {
 		for _, path := range s.Filter.Fields {
 			lost, err := q.filter(i, path, s.Filter.Keep)
 			if err != nil {
-				return nil, fmt.Errorf("evaluate keep of drill rule %s for %s: %w", s.Rule, path, err)
+				return nil, fmt.Errorf("drill rule %s: filter %s: %w", s.Rule, path, err)
 			}
 			done = append(done, lost...)
 		}
@@ -141,6 +142,9 @@ func (q *quarantine) filter(i int, path kinds.Path, keep *kinds.DrillCondition) 
 				return nil, len(entries) > 0
 			}
 			return kept, len(kept) < len(entries)
+		case nil:
+		default:
+			failed = errors.New("it is not a list or a map")
 		}
 		return field, false
 	})

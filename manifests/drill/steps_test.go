@@ -15,11 +15,11 @@ import (
 const database = `{apiVersion: example.com/v1, kind: Database, metadata: {name: o, namespace: a},
   spec: {password: geheim, repos: [{name: local, schedule: daily}, {name: cloud, schedule: daily, s3: {}}]}}`
 
-// ownFile gives the kind Database a drill, as the file of a user does.
+// ownFile gives the kinds Database and Secret a drill, as the file of a user does.
 func ownFile(t *testing.T, step string) {
 	t.Helper()
 	dir := t.TempDir()
-	content := `{name: own, source: a, kinds: [{match: [Database.example.com], drill: {rule: Backups, why: it would write, ` + step + `}}]}`
+	content := `{name: own, source: a, kinds: [{match: [Database.example.com, Secret], drill: {rule: Backups, why: it would write, ` + step + `}}]}`
 	if err := errors.Join(os.WriteFile(filepath.Join(dir, "own.yaml"), []byte(content), 0o600), kinds.Load(dir)); err != nil {
 		t.Fatal(err)
 	}
@@ -52,7 +52,8 @@ func TestFailedStepsRefuse(t *testing.T) {
 		`when: spec.backup.enabled, omit: true`:                    "no such key: backup",
 		`when: spec.password, omit: true`:                          "must return true or false",
 		`steps: [{when: value == 1, omit: true}]`:                  "evaluate when of drill rule Backups",
-		`filter: {fields: [spec.repos], keep: size(value.s3) > 0}`: "for spec.repos: no such key: s3",
+		`filter: {fields: [spec.repos], keep: size(value.s3) > 0}`: "filter spec.repos: no such key: s3",
+		`filter: {fields: [spec.password], keep: "false"}`:         "filter spec.password: it is not a list or a map",
 		`set: {spec: {repos: {paused: true}}}`:                     "spec.repos is not a map",
 		`set: {spec: {password: {from: none}}}`:                    "spec.password is not a map",
 	} {
@@ -65,6 +66,14 @@ func TestFailedStepsRefuse(t *testing.T) {
 			}
 			drilled(t, database, drill.Options{Overrides: []drill.Override{{Pattern: manifests.Pattern{Kind: "Database"}, Action: drill.Omit}}})
 		})
+	}
+}
+
+func TestFailedStepsHideSecrets(t *testing.T) {
+	ownFile(t, `filter: {fields: [stringData], keep: "{'local': true}[value]"}`)
+	_, err := drill.Apply(parse(t, `{apiVersion: v1, kind: Secret, metadata: {name: o, namespace: a}, stringData: {store: geheim}}`), nil, drill.Options{})
+	if err == nil || strings.Contains(err.Error(), "geheim") {
+		t.Errorf("got %v, want a refusal without the value", err)
 	}
 }
 

@@ -51,7 +51,8 @@ type Step struct {
 	Change string `json:"change"`
 }
 
-// Filter says which entries of some lists or maps stay. A list that loses all entries is removed.
+// Filter says which entries of some lists or maps stay. A list that loses all entries is removed. It fails
+// for a field of another type.
 type Filter struct {
 	Fields []Path `json:"fields"`
 	// Keep is evaluated for each entry.
@@ -130,7 +131,11 @@ func (c *DrillCondition) Holds(in DrillInput) (bool, error) {
 	if in.Key != nil {
 		variables["key"], variables["value"] = in.Key, withoutNulls(in.Value)
 	}
-	return c.condition.evaluate(variables)
+	holds, err := c.condition.evaluate(variables)
+	if err != nil && in.Object["kind"] == "Secret" { // CEL quotes keys and values in its errors
+		return false, errors.New("the condition failed; details are hidden, because they may contain a secret")
+	}
+	return holds, err
 }
 
 // withoutNulls returns a copy without the fields that are null. Charts often render them, and the API
