@@ -33,7 +33,7 @@ var environment = sync.OnceValues(func() (*cel.Env, error) {
 // UnmarshalJSON reads the expression.
 func (c *Condition) UnmarshalJSON(raw []byte) error { return c.read(raw, environment) }
 
-// read compiles the expression at its first use, because most commands use none.
+// read compiles the expression at its first use, because a command needs few of them.
 func (c *Condition) read(raw []byte, environment func() (*cel.Env, error)) error {
 	var text string
 	c.program = sync.OnceValues(func() (cel.Program, error) {
@@ -69,23 +69,32 @@ func (c Condition) validateOptional() error {
 
 // Holds evaluates the condition. It fails if the condition reads a field that is missing or has another type.
 func (c Condition) Holds(u *unstructured.Unstructured, namespaceAnnotations map[string]string) (bool, error) {
-	return c.evaluate(variablesOf(u, nil, namespaceAnnotations))
+	return c.evaluate(variablesOf(u, namespaceAnnotations))
 }
 
-// allows reports whether an optional condition is absent or holds. One that fails does not hold.
-func (c Condition) allows(object, item map[string]any) bool {
+// allows reports whether an optional condition is absent or holds for a manifest, in which fields that are
+// null count as missing. ifFailed is the answer for a condition that cannot be evaluated.
+func (c Condition) allows(object, item map[string]any, ifFailed bool) bool {
 	if !c.given() {
 		return true
 	}
-	holds, _ := c.evaluate(variablesOf(&unstructured.Unstructured{Object: object}, item, nil))
+	variables := variablesOf(&unstructured.Unstructured{Object: object}, nil)
+	variables["item"] = withoutNulls(item)
+	for _, name := range []string{"metadata", "spec"} {
+		variables[name] = func() any { return withoutNulls(nested.Map(object, name)) }
+	}
+	holds, err := c.evaluate(variables)
+	if err != nil {
+		return ifFailed
+	}
 	return holds
 }
 
-func variablesOf(u *unstructured.Unstructured, item map[string]any, namespaceAnnotations map[string]string) map[string]any {
+func variablesOf(u *unstructured.Unstructured, namespaceAnnotations map[string]string) map[string]any {
 	gvk := u.GroupVersionKind()
 	return map[string]any{
 		"metadata": nested.Map(u.Object, "metadata"), "spec": nested.Map(u.Object, "spec"), "status": nested.Map(u.Object, "status"),
-		"item": item, "group": gvk.Group, "version": gvk.Version,
+		"group": gvk.Group, "version": gvk.Version,
 		"labels": u.GetLabels(), "annotations": u.GetAnnotations(), "namespaceAnnotations": namespaceAnnotations,
 	}
 }
@@ -104,4 +113,18 @@ func (c Condition) evaluate(variables map[string]any) (bool, error) {
 		return false, errors.New("the condition must return true or false")
 	}
 	return holds, nil
+}
+
+// MetadataCondition is a CEL expression with the variables name, labels and annotations. It has no others,
+// because a verification reads only the metadata of most objects, so that !has(spec.a) would always hold.
+type MetadataCondition struct{ condition Condition }
+
+var metadataEnvironment = sync.OnceValues(func() (*cel.Env, error) {
+	texts := cel.MapType(cel.StringType, cel.StringType)
+	return cel.NewEnv(cel.OptionalTypes(), cel.Variable("name", cel.StringType), cel.Variable("labels", texts), cel.Variable("annotations", texts))
+})
+
+// UnmarshalJSON reads the expression.
+func (c *MetadataCondition) UnmarshalJSON(raw []byte) error {
+	return c.condition.read(raw, metadataEnvironment)
 }

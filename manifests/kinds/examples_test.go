@@ -86,10 +86,10 @@ var answers = map[string]func(o manifests.Object, want string) string{
 		return map[bool]string{true: want}[found]
 	},
 	"creates": func(o manifests.Object, _ string) string {
-		return list(kinds.Of(o.ID().GroupKind()).Creates, func(c kinds.Creation) []string { return named(c.Related, o) })
+		return list(kinds.Of(o.ID().GroupKind()).Creates, func(c kinds.Creation) []string { return named(c.IDs(o.Object, o.GetNamespace())) })
 	},
 	"needs": func(o manifests.Object, _ string) string {
-		return list(kinds.Of(o.ID().GroupKind()).Needs, func(n kinds.Need) []string { return named(n.Related, o) })
+		return list(kinds.Of(o.ID().GroupKind()).Needs, func(n kinds.Need) []string { return named(n.IDs(o.Object, o.GetNamespace())) })
 	},
 	"defines": func(o manifests.Object, _ string) string {
 		return list(kinds.DefinedBy(o.Unstructured), func(k kinds.DefinedKind) []string {
@@ -99,15 +99,13 @@ var answers = map[string]func(o manifests.Object, want string) string{
 	},
 	"derived": func(o manifests.Object, _ string) string {
 		return list(kinds.Of(o.ID().GroupKind()).Derived, func(d kinds.Derivation) []string {
-			if d.Applies(o.Unstructured, nil) {
-				return []string{d.Why}
+			why := d.Why
+			exists := func(id manifests.ID) bool {
+				why += fmt.Sprintf(", if %s exists", id)
+				return true
 			}
-			if d.From != nil {
-				for _, id := range d.From.IDs(o.Object, o.GetNamespace()) {
-					if d.Applies(o.Unstructured, map[manifests.ID]bool{id: true}) {
-						return []string{fmt.Sprintf("%s, if %s exists", d.Why, id)}
-					}
-				}
+			if d.Applies(o.ID(), o.GetLabels(), o.GetAnnotations(), exists) {
+				return []string{why}
 			}
 			return nil
 		})
@@ -144,8 +142,8 @@ func list[T any](facts []T, texts func(T) []string) string {
 	return strings.Join(all, ", ")
 }
 
-func named(r kinds.Related, o manifests.Object) (names []string) {
-	for _, id := range r.IDs(o.Object, o.GetNamespace()) {
+func named(ids []manifests.ID) (names []string) {
+	for _, id := range ids {
 		names = append(names, id.String())
 	}
 	return names

@@ -17,7 +17,7 @@ type Related struct {
 	// Each are the paths of maps that name one object each. The other paths then start at such a map,
 	// and the condition has it as item.
 	Each []Path `json:"each"`
-	// When is optional. A condition that cannot be evaluated does not hold.
+	// When is optional. If it cannot be evaluated, the object counts as needed, but not as created.
 	When Condition `json:"when"`
 	// Kind is KIND.GROUP, or KIND for the core API group.
 	Kind Template `json:"kind"`
@@ -28,8 +28,9 @@ type Related struct {
 	Namespaces []Template `json:"namespaces"`
 }
 
-// IDs returns the objects that an object in a namespace names. An ID without a namespace can be in any.
-func (r Related) IDs(object map[string]any, namespace string) (ids []manifests.ID) {
+// ids returns the objects that an object in a namespace names. ifFailed is the value of a condition that
+// cannot be evaluated.
+func (r Related) ids(object map[string]any, namespace string, ifFailed bool) (ids []manifests.ID) {
 	items := []map[string]any{object}
 	if len(r.Each) > 0 {
 		items = nil
@@ -39,7 +40,7 @@ func (r Related) IDs(object map[string]any, namespace string) (ids []manifests.I
 	}
 	for _, item := range items {
 		names := firstOf(r.Names, item)
-		if len(names) == 0 || !r.When.allows(object, item) {
+		if len(names) == 0 || !r.When.allows(object, item, ifFailed) {
 			continue
 		}
 		gk := schema.ParseGroupKind(r.Kind.Text(item))
@@ -87,6 +88,11 @@ type Creation struct {
 	Unordered bool `json:"unordered"`
 }
 
+// IDs returns what is created for an object in a namespace. An ID without a namespace can be in any.
+func (c Creation) IDs(object map[string]any, namespace string) []manifests.ID {
+	return c.ids(object, namespace, false)
+}
+
 // Need describes objects without which an object does not work. Lint reports them if they are missing.
 type Need struct {
 	Related
@@ -94,11 +100,17 @@ type Need struct {
 	How string `json:"how"`
 }
 
+// IDs returns what an object in a namespace needs.
+func (n Need) IDs(object map[string]any, namespace string) []manifests.ID {
+	return n.ids(object, namespace, true)
+}
+
 // Derivation is a case in which a controller creates a live object again, so that it is neither extra nor
 // lost. Only the metadata of the object is read.
 type Derivation struct {
-	When Condition `json:"when"`
-	// From is an object that must exist.
+	// When does not hold if it cannot be evaluated.
+	When MetadataCondition `json:"when"`
+	// From is an object that must exist. It cannot have a condition of its own.
 	From *Related `json:"from"`
 	// UnlessEdited is true if the case does not apply after a user wrote the object by hand.
 	UnlessEdited bool `json:"unlessEdited"`
@@ -106,10 +118,23 @@ type Derivation struct {
 	Why string `json:"why"`
 }
 
-// Applies reports whether the case applies to an object. existing has the objects of the cluster.
-func (d Derivation) Applies(u *unstructured.Unstructured, existing map[manifests.ID]bool) bool {
-	exists := func(id manifests.ID) bool { return existing[id] }
-	return (d.From == nil || slices.ContainsFunc(d.From.IDs(u.Object, u.GetNamespace()), exists)) && d.When.allows(u.Object, nil)
+// Applies reports whether the case applies to an object. exists tells which objects the cluster has.
+func (d Derivation) Applies(id manifests.ID, labels, annotations map[string]string, exists func(manifests.ID) bool) bool {
+	if d.From != nil {
+		u := &unstructured.Unstructured{}
+		u.SetNamespace(id.Namespace)
+		u.SetName(id.Name)
+		u.SetLabels(labels)
+		u.SetAnnotations(annotations)
+		if !slices.ContainsFunc(d.From.ids(u.Object, id.Namespace, false), exists) {
+			return false
+		}
+	}
+	if !d.When.condition.given() {
+		return true
+	}
+	holds, _ := d.When.condition.evaluate(map[string]any{"name": id.Name, "labels": labels, "annotations": annotations})
+	return holds
 }
 
 // Definition describes a kind whose CRD a controller generates from an object.
@@ -137,7 +162,7 @@ func DefinedBy(u *unstructured.Unstructured) (all []DefinedKind) {
 	for _, d := range Of(u.GroupVersionKind().GroupKind()).Defines {
 		k := DefinedKind{
 			GroupKind: schema.GroupKind{Group: d.Group.Text(u.Object), Kind: d.Kind.Text(u.Object)}, Plural: d.Plural.Text(u.Object),
-			Namespaced: d.Namespaced.given() && d.Namespaced.allows(u.Object, nil), Versions: d.Versions,
+			Namespaced: d.Namespaced.given() && d.Namespaced.allows(u.Object, nil, false), Versions: d.Versions,
 		}
 		if len(d.Versions) == 0 {
 			k.Versions = servedVersions(u)

@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 func TestProducts(t *testing.T) {
@@ -60,6 +62,25 @@ func TestFilesOfUsersComeFirst(t *testing.T) {
 	}
 }
 
+// A condition that fails must not hide a missing or a lost object.
+func TestFailedConditionsAreNotGoodNews(t *testing.T) {
+	const related = `kind: Secret, names: [a], when: spec.missing`
+	if err := load(t, `{name: a, source: b, kinds: [{match: [A.example.com], creates: [{`+related+`}], needs: [{`+related+`, how: c}],
+  derived: [{when: "labels.missing != 'a'", why: d}]}]}`); err != nil {
+		t.Fatal(err)
+	}
+	facts := Of(schema.GroupKind{Group: "example.com", Kind: "A"})
+	if ids := facts.Needs[0].IDs(nil, "shop"); len(ids) != 1 {
+		t.Errorf("it needs %v, want the Secret", ids)
+	}
+	if ids := facts.Creates[0].IDs(nil, "shop"); len(ids) != 0 {
+		t.Errorf("it creates %v, want nothing", ids)
+	}
+	if facts.Derived[0].Applies(manifests.ID{Name: "a"}, nil, nil, nil) {
+		t.Error("it is derived")
+	}
+}
+
 func TestInvalidFiles(t *testing.T) {
 	const kind = "kinds: [{match: [A.example.com], "
 	for fields, want := range map[string]string{
@@ -84,6 +105,10 @@ func TestInvalidFiles(t *testing.T) {
 		"kinds: [{match: [Backup]}]":                                   "is not KIND.GROUP",
 		kind + "needs: [{kind: Secret, names: [a]}]}]":                 "needs[0]: how is required",
 		kind + "derived: [{why: a}]}]":                                 "needs a condition",
+		kind + "derived: [{why: a, when: '!has(spec.a)'}]}]":           "undeclared reference to 'spec'",
+		kind + "derived: [{why: a, from: {when: 'true'}}]}]":           "from cannot have when",
+		kind + "packages: {a: {groups: ['[']}}}]":                      "syntax error",
+		kind + "secretsBeside: ['[']}]":                                "syntax error",
 		kind + "defines: [{kind: A}]}]":                                "needs group and kind",
 		kind + "creates: [{kind: A, names: [a], when: state}]}]":       "undeclared reference to 'state'",
 		kind + "external: {type: Database}}]":                          "unknown external.type",

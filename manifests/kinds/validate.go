@@ -62,7 +62,11 @@ func (e *Entry) validate() error {
 	if e == nil || len(e.Match) == 0 && (e.External == nil || len(e.External.Categories) == 0) {
 		return errors.New("match is required")
 	}
-	return cmp.Or(e.Match.validate(), e.Except.validate(), e.Health.validate(), e.Drill.validate(), e.External.validate(),
+	globs := slices.Clone(e.SecretsBeside)
+	for _, p := range e.Packages {
+		globs = append(globs, p.Groups...)
+	}
+	return cmp.Or(e.Match.validate(), e.Except.validate(), validGlobs(globs), e.Health.validate(), e.Drill.validate(), e.External.validate(),
 		validateAll("creates", e.Creates), validateAll("needs", e.Needs), validateAll("derived", e.Derived), validateAll("defines", e.Defines))
 }
 
@@ -116,9 +120,11 @@ func (d Derivation) validate() error {
 	case d.Why == "":
 		return errors.New("why is required")
 	case d.From == nil:
-		return d.When.validate()
+		return d.When.condition.validate()
+	case d.From.When.given():
+		return errors.New("from cannot have when; write the condition next to from")
 	}
-	return cmp.Or(d.When.validateOptional(), d.From.validate())
+	return cmp.Or(d.When.condition.validateOptional(), d.From.validate())
 }
 
 func (d Definition) validate() error {

@@ -6,8 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
@@ -32,17 +30,10 @@ func derivedFrom(s stray, known map[manifests.ID]bool) string {
 // byProduct returns the reason that the file of a product gives.
 func byProduct(s stray, known map[manifests.ID]bool) string {
 	facts := kinds.Of(s.id.GroupKind())
-	if len(facts.Derived) == 0 {
-		return facts.Record
-	}
-	u := &unstructured.Unstructured{}
-	u.SetNamespace(s.id.Namespace)
-	u.SetName(s.id.Name)
-	u.SetLabels(s.labels)
-	u.SetAnnotations(s.annotations)
+	exists := func(id manifests.ID) bool { return known[id] }
 	edited := slices.ContainsFunc(s.managers, ByHand)
 	for _, d := range facts.Derived {
-		if (!d.UnlessEdited || !edited) && d.Applies(u, known) {
+		if (!d.UnlessEdited || !edited) && d.Applies(s.id, s.labels, s.annotations, exists) {
 			return d.Why
 		}
 	}

@@ -123,6 +123,14 @@ object:
 want:
   needs: Issuer.cert-manager.io shop/ca
 ---
+# A chart renders null for a value that is not set.
+object:
+  apiVersion: cert-manager.io/v1
+  kind: Certificate
+  spec: {issuerRef: {group: null, kind: null, name: ca}}
+want:
+  needs: Issuer.cert-manager.io shop/ca
+---
 object:
   apiVersion: cert-manager.io/v1
   kind: Certificate

@@ -16,11 +16,9 @@ kinds:
         each: [spec.managedKubeConfigMapReferences]
         names: ["{configMapName}"]
         namespaces: ["{configMapNamespace}"]
-  # Each target is one of the two kinds.
   - match: [InfisicalStaticSecret.secrets.infisical.com]
     creates:
-      - {kind: Secret, each: [spec.targets], names: ["{name}"], namespaces: ["{namespace}"]}
-      - {kind: ConfigMap, each: [spec.targets], names: ["{name}"], namespaces: ["{namespace}"]}
+      - {each: [spec.targets], kind: "{kind}", names: ["{name}"], namespaces: ["{namespace}"]}
   # That leaves InfisicalPushSecret.
   - match: ["*.secrets.infisical.com"]
     except:
@@ -61,3 +59,10 @@ object:
       - {secretName: token, secretNamespace: billing}
 want:
   createsSecret: billing/token
+---
+object:
+  apiVersion: secrets.infisical.com/v1beta1
+  kind: InfisicalStaticSecret
+  spec: {targets: [{kind: Secret, name: db}, {kind: ConfigMap, name: settings, namespace: billing}]}
+want:
+  creates: Secret shop/db, ConfigMap billing/settings

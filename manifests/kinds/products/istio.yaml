@@ -32,7 +32,7 @@ kinds:
         unordered: true
   - match: [ConfigMap]
     derived:
-      - when: metadata.name == 'istio-ca-root-cert' && labels[?'istio.io/config'].orValue('') == 'true'
+      - when: name == 'istio-ca-root-cert' && labels[?'istio.io/config'].orValue('') == 'true'
         why: the CA certificate of Istio
 drillSteps:
   # Such a Secret gives access to another cluster of the mesh.

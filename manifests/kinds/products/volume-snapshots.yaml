@@ -18,7 +18,7 @@ kinds:
       rule: Storage
       why: the cleanup of the drill would delete the real snapshot
     derived:
-      - when: metadata.name.matches('^snapcontent-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$')
+      - when: name.matches('^snapcontent-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$')
         why: the content of a VolumeSnapshot
 ---
 object:
