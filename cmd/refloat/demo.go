@@ -43,6 +43,7 @@ and a policy rebuilds it. A drill proves the recovery time. It needs no Docker a
 
 Without DIR, the demo uses a built-in example. With DIR, it uses one cluster of that working
 tree, and disables in every run what a drill disables, so that nothing reaches production.
+If a finding names a flag that demo does not have, use refloat try.
 
 Exit codes: 0 every run succeeded; 1 a step failed; 2 wrong usage; 3 interrupted before the
 end; 5 the drill missed its objective.`,

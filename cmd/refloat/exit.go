@@ -3,7 +3,6 @@ package main
 import (
 	"errors"
 	"fmt"
-	"strings"
 )
 
 // Exit codes, the same for every command. Scripts rely on them.
@@ -16,7 +15,7 @@ const (
 	exitObjectiveMissed = 5 // done, but the objective was missed
 )
 
-// exitError is an error with an exit code. If Err is nil, nothing more is printed.
+// exitError is an error with an exit code. If err is nil, nothing more is printed.
 type exitError struct {
 	code int
 	err  error
@@ -52,11 +51,6 @@ func exitCode(err error) int {
 	}
 	if exit, ok := errors.AsType[*exitError](err); ok {
 		return exit.code
-	}
-	// cobra has no typed error for an unknown command or too many arguments.
-	if s := err.Error(); strings.HasPrefix(s, "unknown command") || strings.HasPrefix(s, "accepts ") ||
-		strings.HasPrefix(s, "requires ") || strings.HasPrefix(s, "required flag") {
-		return exitUsage
 	}
 	return exitFailed
 }

@@ -47,6 +47,9 @@ If a plan has the name of a subcommand, give it last: refloat failover --to STAN
 			if o.to == "" {
 				return usageError("--to is required: the plan whose cluster takes over")
 			}
+			if o.graceful && o.ungraceful {
+				return usageError("--graceful cannot be combined with --ungraceful")
+			}
 			if o.to == args[0] {
 				return usageError("plan %s cannot take over from itself. To return to it: refloat failover back %s", o.to, o.to)
 			}
@@ -58,7 +61,6 @@ If a plan has the name of a subcommand, give it last: refloat failover --to STAN
 	cmd.Flags().StringVar(&o.to, "to", "", "plan whose cluster takes over")
 	cmd.Flags().BoolVar(&o.graceful, "graceful", false, "the active cluster works: drain it first, and do not lose data")
 	cmd.Flags().BoolVar(&o.ungraceful, "ungraceful", false, "take over even if the old cluster answers; do not drain it")
-	cmd.MarkFlagsMutuallyExclusive("graceful", "ungraceful")
 	cmd.AddCommand(newDecideCommand(t, a, v1alpha1.DecideCommit), newDecideCommand(t, a, v1alpha1.DecideRollBack),
 		newFailbackCommand(t, a), newObserveCommand(t, a))
 	cmd.SetFlagErrorFunc(planLikeSubcommand)

@@ -35,6 +35,9 @@ func execute(ctx context.Context, args []string, t terminal) int {
 	}
 	cmd, err := root.ExecuteContextC(ctx)
 	code := exitCode(err)
+	if code == exitFailed && !began { // cobra's own errors about the command line have no type
+		code = exitUsage
+	}
 	exit, isExit := errors.AsType[*exitError](err)
 	if err != nil && (!isExit || exit.err != nil) {
 		fmt.Fprintf(t.Err, "refloat: %v\n", err)

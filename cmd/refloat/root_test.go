@@ -17,6 +17,21 @@ import (
 	"github.com/spf13/pflag"
 )
 
+// TestWrongUsageIsNoFailure checks mistakes that cobra could report by itself. Exit code 1 would tell a
+// script that a run failed.
+func TestWrongUsageIsNoFailure(t *testing.T) {
+	for line, want := range map[string]string{
+		"failover eu --to us --graceful --ungraceful": "--graceful cannot be combined",
+		"completion bash more":                        `"more"`,
+	} {
+		var out strings.Builder
+		code := execute(t.Context(), strings.Fields(line), terminal{In: strings.NewReader(""), Out: &out, Err: &out, Getenv: os.Getenv})
+		if code != exitUsage || !strings.Contains(out.String(), want) {
+			t.Errorf("%s: exit code %d, %q", line, code, out.String())
+		}
+	}
+}
+
 // commandTree returns the root with help and completion, which cobra adds when it starts.
 func commandTree() *cobra.Command {
 	root := newRootCommand(terminal{In: strings.NewReader(""), Out: io.Discard, Err: io.Discard})
