@@ -1,6 +1,7 @@
 package capi_test
 
 import (
+	"cmp"
 	"testing"
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
@@ -21,6 +22,7 @@ type held struct {
 	name     string
 	owner    string // name of another owner; the Cluster's when empty
 	deleting string // message of its Deleting condition; "no" if it is not being deleted
+	reason   string // of that condition; one without meaning when empty
 	free     bool   // has no finalizers
 }
 
@@ -33,6 +35,11 @@ func TestBlocker(t *testing.T) {
 	machine := func(deleting string) held {
 		return held{kind: core.WithKind("Machine"), name: "m-1", owner: "pool", deleting: deleting}
 	}
+	hooked := func(reason string) held {
+		m := machine("Waiting for hooks to succeed (hooks: " + hook + ")")
+		m.reason = reason
+		return m
+	}
 	infra := func(deleting string) held {
 		return held{kind: fake.MachineTemplateKind, name: "vm-1", owner: "m-1", deleting: deleting}
 	}
@@ -43,8 +50,10 @@ func TestBlocker(t *testing.T) {
 		want    string
 		reason  string
 	}{
-		"a hook of a Machine": {held: []held{pool, machine("Waiting for pre-terminate hooks to succeed (hooks: " + hook + ")"), infra("no")},
-			want: "Machine m-1 (finalizer example.com/held): Waiting for pre-terminate hooks to succeed (hooks: " + hook + ")"},
+		"a pre-terminate hook of a Machine": {held: []held{pool, hooked(clusterv1.MachineDeletingWaitingForPreTerminateHookReason), infra("no")},
+			reason: "MachineHook", want: "Machine m-1 (finalizer example.com/held): Waiting for hooks to succeed (hooks: " + hook + ")"},
+		"a pre-drain hook of a Machine": {held: []held{pool, hooked(clusterv1.MachineDeletingWaitingForPreDrainHookReason), infra("no")},
+			reason: "MachineHook", want: "Machine m-1 (finalizer example.com/held): Waiting for hooks to succeed (hooks: " + hook + ")"},
 		"volumes of a Machine": {held: []held{pool, machine("Waiting for Node volumes to be detached\n* pv-1"), infra("no")},
 			want: "Machine m-1 (finalizer example.com/held): Waiting for Node volumes to be detached * pv-1"},
 		"the cloud": {held: []held{pool, machine("Waiting for FakeMachine to be deleted"), infra("the quota is used up")},
@@ -125,7 +134,7 @@ func (h held) object(cluster types.UID) client.Object {
 		u.SetFinalizers([]string{"example.com/held"})
 	}
 	if h.deleting != "" && h.deleting != "no" {
-		reason := "SomeReason"
+		reason := cmp.Or(h.reason, "SomeReason")
 		if h.deleting == "Deletion completed" {
 			reason = clusterv1.DeletionCompletedReason
 		}

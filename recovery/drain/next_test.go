@@ -168,9 +168,19 @@ func TestNext(t *testing.T) {
 				t.Errorf("stop, delete, await (-want +got):\n%s", diff)
 			}
 			if _, what := step.waiting(); !step.Done() && what == "" {
-				t.Error("it waits without a reason")
+				t.Error("it does not say what it waits for")
 			}
 		})
+	}
+}
+
+// TestReasonToWait checks the reasons that the advice of refloat why depends on.
+func TestReasonToWait(t *testing.T) {
+	flux, service := Ref{Kind: kindDeployment, Name: "flux"}, Ref{Kind: kindService, Name: "web"}
+	for want, step := range map[string]Step{"Stopping": {Stop: []Ref{flux}}, "Releasing": {Awaited: []Ref{flux}, Delete: []Ref{service}}} {
+		if got, _ := step.waiting(); got != want {
+			t.Errorf("reason %q, want %q", got, want)
+		}
 	}
 }
 

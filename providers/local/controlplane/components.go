@@ -28,7 +28,6 @@ const ServiceRange = "10.96.0.0/16"
 const (
 	loopback  = "127.0.0.1"
 	serviceIP = "10.96.0.1"
-	podRange  = "10.244.0.1/16"
 
 	// etcdSocket is relative to the directory of the control plane, in which etcd and the API
 	// server run. The path of a socket can have at most 107 bytes. etcd requires the format
