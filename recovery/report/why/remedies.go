@@ -83,7 +83,8 @@ func (by adviser) aboutCluster(run *v1alpha1.RecoveryRun) []string {
 		return []string{"if this plan may delete the Cluster, do what the message says"}
 	case f.Reason == v1alpha1.ReasonNotOwned, f.Reason == v1alpha1.ReasonCANotRotated, f.Reason == v1alpha1.ReasonQuotaExceeded:
 		return []string{"do what the message says, and check the plan: " + by.refloat("check", run.Spec.PlanRef.Name, "--now")}
-	case f.Reason == v1alpha1.ReasonStaleKubeconfig:
+	// A failover has two clusters. Advice that names one of them could destroy the healthy one.
+	case f.Reason == v1alpha1.ReasonStaleKubeconfig, f.Cause == v1alpha1.ReasonWrongKubeconfig && recovery.FailsOver(run):
 		return []string{"correct the kubeconfig Secret in the message, or delete it; Cluster API recreates it"}
 	case f.Reason == v1alpha1.ReasonClusterPaused:
 		return []string{unpause}

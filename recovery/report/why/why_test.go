@@ -243,6 +243,17 @@ func TestExplain(t *testing.T) {
 	}
 }
 
+// TestWrongKubeconfigOfAStandby checks that a fault of a standby does not lead a user to rebuild the
+// cluster that serves.
+func TestWrongKubeconfigOfAStandby(t *testing.T) {
+	run := takesOver(v1alpha1.PhasePreflight, func(run *v1alpha1.RecoveryRun) { run.Status.Failover.Epoch = 0 })
+	fails(run, "IdentityChanged", "Secret fleet/spare-kubeconfig leads to another cluster").Status.Failure.Cause = v1alpha1.ReasonWrongKubeconfig
+	do := strings.Join(why.Explain(run, t0.Add(time.Minute), "fleet").Do, "\n")
+	if !strings.Contains(do, "Secret in the message") || strings.Contains(do, "dev-kubeconfig") || strings.Contains(do, "refloat rebuild") {
+		t.Errorf("the advice is %q", do)
+	}
+}
+
 // withdrawnProposal returns a run that a failover policy started and that ended because the cluster
 // was healthy.
 func withdrawnProposal(reason string) *v1alpha1.RecoveryRun {
