@@ -65,7 +65,7 @@ func Load(dir string) error {
 		extended.Store(nil)
 		return nil
 	}
-	own, err := readAll(os.DirFS(dir), ".", (*Product).validate)
+	own, err := readAll(os.DirFS(dir), ".", func(p *Product) error { return cmp.Or(p.validate(), p.validateReplacement()) })
 	if err != nil {
 		return fmt.Errorf("read the products in %s: %w", dir, err)
 	}

@@ -53,7 +53,7 @@ func load(t *testing.T, content string) error {
 
 func TestFilesOfUsersComeFirst(t *testing.T) {
 	for name, replaces := range map[string]bool{"Ours": false, "Velero": true} {
-		if err := load(t, `{name: `+name+`, source: a, kinds: [{match: [Backup.velero.io], record: ours}, {match: ["*.velero.io"], drill: {remove: [spec], rule: A, why: b}}]}`); err != nil {
+		if err := load(t, `{name: `+name+`, source: a, controllers: [], restoreLabels: [], kinds: [{match: [Backup.velero.io], record: ours}, {match: ["*.velero.io"], drill: {remove: [spec], rule: A, why: b}}]}`); err != nil {
 			t.Fatal(err)
 		}
 		if got := Of(schema.GroupKind{Group: "velero.io", Kind: "Backup"}); got.Record != "ours" || got.Drill.Omit == replaces {
@@ -78,6 +78,13 @@ func TestFailedConditionsAreNotGoodNews(t *testing.T) {
 	}
 	if facts.Derived[0].Applies(manifests.ID{Name: "a"}, nil, nil, nil) {
 		t.Error("it is derived")
+	}
+}
+
+func TestReplacementMustNotOmitFields(t *testing.T) {
+	err := load(t, `{name: Velero, source: a, controllers: [], kinds: []}`)
+	if err == nil || !strings.Contains(err.Error(), "omits restoreLabels") {
+		t.Errorf("got %v", err)
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"path"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -40,6 +41,24 @@ func (p *Product) validate() error {
 	balancers := slices.Concat(p.LoadBalancers.Controllers, p.LoadBalancers.IngressClasses, p.LoadBalancers.GatewayClasses, p.LoadBalancers.Annotations)
 	if slices.Contains(slices.Concat(p.EnvPrefixes, p.NodeDirectories, p.CreatesGatewayClasses, balancers), "") {
 		return errors.New("envPrefixes, nodeDirectories, createsGatewayClasses and loadBalancers cannot have an empty value, which would match everything")
+	}
+	return nil
+}
+
+// validateReplacement refuses a file that has the name of a built-in product and omits one of its fields.
+// The protection that the field gives would be lost unnoticed, also when an upgrade adds the field.
+func (p *Product) validateReplacement() error {
+	for _, other := range builtIn().products {
+		if other.Name != p.Name {
+			continue
+		}
+		own, replaced := reflect.ValueOf(*p), reflect.ValueOf(*other)
+		for i := range own.NumField() {
+			if own.Field(i).IsZero() && !replaced.Field(i).IsZero() {
+				return fmt.Errorf("it replaces the built-in file of %s, but omits %s; copy that field, or choose another name to add to the product",
+					p.Name, own.Type().Field(i).Tag.Get("json"))
+			}
+		}
 	}
 	return nil
 }
