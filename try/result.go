@@ -99,7 +99,9 @@ func (c *Cluster) Drilled(r *report.Report, kubernetes string, omitted int) {
 	explained := false
 	for _, wave := range r.Waves {
 		for _, o := range wave.Objects {
-			if o.Failed && !o.Optional {
+			// The phase can time out before a workload whose pods have a problem does.
+			late := failure.Reason == v1alpha1.ReasonTimedOut && failure.Phase == v1alpha1.PhaseWaves && o.Cause != "" && o.ReadyAt == nil
+			if (o.Failed || late) && !o.Optional {
 				explained = c.addFailed(o, kubernetes, len(c.Gaps)+omitted == 0) || explained
 			}
 		}
