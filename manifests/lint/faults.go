@@ -148,7 +148,7 @@ func (c *checker) faults() {
 		}
 		c.found = append(c.found, Finding{
 			Rule: name, Severity: r.Severity, Origin: manifests.Origin{File: f.File, Line: f.Line},
-			Message: strings.ReplaceAll(f.Message, "\n", " "), Why: r.Why, Fix: r.Fix,
+			Message: strings.ReplaceAll(f.Message, "\n", " "), Why: r.Why, Fix: r.Fix, chart: f.Chart,
 		})
 	}
 }

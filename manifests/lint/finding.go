@@ -65,6 +65,9 @@ type Finding struct {
 	// Fingerprint depends only on rule, object and subject. It does not change when the object
 	// moves to another file.
 	Fingerprint string `json:"fingerprint"`
+
+	// chart is true if the finding is about a skipped chart that no object names.
+	chart bool
 }
 
 func (f Finding) fingerprint() string {

@@ -74,6 +74,8 @@ type Fault struct {
 	Message string
 	// Fetch is set if a chart could not be fetched.
 	Fetch *manifests.FetchError
+	// Chart is true if a chart was skipped.
+	Chart bool
 	// Obstacle and URL are as in Unread.
 	Obstacle manifests.Obstacle
 	URL      string

@@ -31,8 +31,8 @@ var pitfallRules = []Rule{
 func Pitfalls(warnings []string, offline bool) (faults []Fault, rest []string) {
 	for _, w := range warnings {
 		if p, at, message := manifests.PitfallOf(w); Known(string(p)) {
-			f := Fault{Rule: string(p), File: at.File, Line: at.Line, Message: message}
-			if offline && p == manifests.NotChecked {
+			f := Fault{Rule: string(p), File: at.File, Line: at.Line, Message: message, Chart: p == manifests.NotChecked}
+			if offline && f.Chart {
 				f.Obstacle = manifests.Offline
 			}
 			faults = append(faults, f)

@@ -69,7 +69,7 @@ func (r *Report) Unchecked() string {
 		if !f.Unchecked() {
 			continue
 		}
-		if n++; f.Object.Kind != "HelmRelease" {
+		if n++; f.Object.Kind != "HelmRelease" && !f.chart {
 			noun = "source"
 		}
 	}
