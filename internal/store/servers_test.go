@@ -129,14 +129,14 @@ func (f *fakeS3) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		delete(f.objects, key)
 		w.WriteHeader(http.StatusNoContent)
 	default:
-		w.Header().Set("Last-Modified", start.UTC().Format(http.TimeFormat))
+		w.Header().Set("Last-Modified", "Wed, 01 Jan 2020 00:00:00 GMT")
 		w.Write(f.objects[key])
 	}
 }
 
 func startS3(t *testing.T) string {
-	// The newer backups under other prefixes are not part of the store.
-	other := entry(1e15, "a").Name
+	// Files under other prefixes are not part of the store.
+	const other = "a-9"
 	server := httptest.NewUnstartedServer(&fakeS3{objects: map[string][]byte{"eu-2/" + other: {1}, "eu/below/" + other: {1}}})
 	server.Config.ErrorLog = log.New(io.Discard, "", 0)
 	server.StartTLS()

@@ -65,7 +65,7 @@ func bucketAnswer(err error) error {
 	switch {
 	case code == minio.NoSuchKey:
 		return errNotFound
-	case status == 0 && code == minio.NotImplemented: // the newest backups would be missing
+	case status == 0 && code == minio.NotImplemented: // the newest files would be missing
 		return problem("the server sent only a part of the listing; it must support ListObjectsV2")
 	case status < http.StatusMultipleChoices:
 		return problem("the server does not answer like S3. Check AWS_ENDPOINT_URL")
@@ -79,19 +79,19 @@ func bucketAnswer(err error) error {
 	return answered(status, code, advice)
 }
 
-func (b bucket) put(ctx context.Context, e Entry, file []byte) error {
+func (b bucket) put(ctx context.Context, name string, file []byte) error {
 	sum := md5.Sum(file)
 	return b.with(ctx, "", func(c minio.Core) error {
 		// Not all other servers know signed chunks or the newer checksums. age detects damage, too.
-		_, err := c.PutObject(ctx, b.name, b.prefix+e.Name, bytes.NewReader(file), int64(len(file)),
+		_, err := c.PutObject(ctx, b.name, b.prefix+name, bytes.NewReader(file), int64(len(file)),
 			base64.StdEncoding.EncodeToString(sum[:]), "", minio.PutObjectOptions{DisableContentSha256: true})
 		return err
 	})
 }
 
-func (b bucket) list(ctx context.Context) (names []string, err error) {
+func (b bucket) list(ctx context.Context, prefix string) (names []string, err error) {
 	err = b.with(ctx, "", func(c minio.Core) error {
-		for o := range c.ListObjectsIter(ctx, b.name, minio.ListObjectsOptions{Prefix: b.prefix}) {
+		for o := range c.ListObjectsIter(ctx, b.name, minio.ListObjectsOptions{Prefix: b.prefix + prefix}) {
 			if o.Err != nil {
 				return o.Err
 			}

@@ -7,7 +7,6 @@ import (
 	"net/http"
 	"net/url"
 	"strings"
-	"time"
 
 	ocispec "github.com/opencontainers/image-spec/specs-go/v1"
 	"oras.land/oras-go/v2"
@@ -24,12 +23,15 @@ import (
 )
 
 const (
-	artifactType = "application/vnd.refloat.management-backup.v1"
+	artifactType = "application/vnd.refloat.file.v1"
 	layerType    = artifactType + ".age"
+	// epoch replaces the time of creation, so that the same file always has the same manifest.
+	epoch = "1970-01-01T00:00:00Z"
 	// maxTagPage limits a page of tags, in bytes. Some registries send all tags in one page.
 	maxTagPage = 64 << 20
 
-	errOtherArtifact problem = "it is not a backup of a management cluster"
+	errOtherArtifact problem = "it is not an artifact of Refloat"
+	errDigest        problem = "the content does not match its digest"
 	errDockerConfig  problem = "the Docker configuration cannot be read, or its credential helper failed. Check config.json in DOCKER_CONFIG or ~/.docker"
 )
 
@@ -67,7 +69,7 @@ func (o ociRepository) with(name string, f func(*remote.Repository) error) error
 	case errors.Is(err, auth.ErrBasicCredentialNotFound):
 		err = registryAnswer(&errcode.ErrorResponse{StatusCode: http.StatusUnauthorized})
 	case errors.Is(err, content.ErrMismatchedDigest):
-		err = problem("the content does not match its digest")
+		err = errDigest
 	}
 	return failed(o.address(name), err)
 }
@@ -90,6 +92,8 @@ func registryAnswer(response *errcode.ErrorResponse) error {
 		code = response.Errors[0].Code
 	}
 	switch {
+	case code == errcode.ErrorCodeNameUnknown && response.Method == http.MethodGet:
+		return errNotFound
 	case response.StatusCode == http.StatusUnauthorized, response.StatusCode == http.StatusForbidden:
 		advice = "Check the credentials of 'docker login' or DOCKER_CONFIG, and their rights"
 	case response.Method == http.MethodDelete:
@@ -98,27 +102,27 @@ func registryAnswer(response *errcode.ErrorResponse) error {
 	return answered(response.StatusCode, code, advice)
 }
 
-func (o ociRepository) put(ctx context.Context, e Entry, file []byte) error {
+func (o ociRepository) put(ctx context.Context, name string, file []byte) error {
 	return o.with("", func(repository *remote.Repository) error {
 		layer, err := oras.PushBytes(ctx, repository, layerType, file)
 		if err != nil {
 			return err
 		}
 		// The title is the file name for 'oras pull'. It also gives each tag a manifest of its own.
-		layer.Annotations = map[string]string{ocispec.AnnotationTitle: e.Name}
+		layer.Annotations = map[string]string{ocispec.AnnotationTitle: name}
 		// Registries accept the manifest of OCI 1.0 more widely than that of 1.1.
 		manifest, err := oras.PackManifest(ctx, repository, oras.PackManifestVersion1_0, artifactType, oras.PackManifestOptions{
 			Layers:              []ocispec.Descriptor{layer},
-			ManifestAnnotations: map[string]string{ocispec.AnnotationCreated: e.TakenAt.Format(time.RFC3339)},
+			ManifestAnnotations: map[string]string{ocispec.AnnotationCreated: epoch},
 		})
 		if err != nil {
 			return err
 		}
-		return repository.Tag(ctx, manifest, e.Name)
+		return repository.Tag(ctx, manifest, name)
 	})
 }
 
-func (o ociRepository) list(ctx context.Context) (names []string, err error) {
+func (o ociRepository) list(ctx context.Context, _ string) (names []string, err error) {
 	err = o.with("", func(repository *remote.Repository) error {
 		// No page size is requested: a registry may cut the list without a link to the next page.
 		return repository.Tags(ctx, "", func(page []string) error {

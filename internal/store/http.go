@@ -11,8 +11,6 @@ import (
 	"github.com/refloat-dev/refloat/internal/httpclient"
 )
 
-const errNotFound problem = "not found. To see the backups: refloat management list TARGET"
-
 // boundedClient returns a client that limits the size of responses. minio-go and oras add their retries.
 func boundedClient(config *tls.Config) *http.Client {
 	c := httpclient.NewPlainClient(httpclient.Options{TLS: config})

@@ -79,7 +79,7 @@ func readAWSSettings(ctx context.Context) (s awsSettings, err error) {
 }
 
 // endpoint returns the URL of the server; "" for AWS. Settings that choose a server in another way are an
-// error, because the backup would otherwise go to the wrong one.
+// error, because the files would otherwise go to the wrong one.
 func (p awsProfile) endpoint() (string, error) {
 	if endpoint := cmp.Or(os.Getenv("AWS_ENDPOINT_URL_S3"), os.Getenv("AWS_ENDPOINT_URL")); endpoint != "" {
 		return endpoint, nil

@@ -63,7 +63,7 @@ func TestSourcesOfAWSCredentials(t *testing.T) {
 			for variable, value := range test.env {
 				t.Setenv("AWS_"+variable, value)
 			}
-			if _, err = s.Add(t.Context(), start, "a", []byte("file")); test.want == "" {
+			if err = s.Put(t.Context(), "a", []byte("file")); test.want == "" {
 				must(t, err)
 			} else {
 				wantError(t, err, test.want)

@@ -1,0 +1,98 @@
+package store
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+)
+
+// directory is a target on this machine.
+type directory string
+
+func (d directory) address(name string) string { return filepath.Join(string(d), name) }
+
+// abandonable returns when ctx ends, even if do still waits for a network file system.
+func abandonable[T any](ctx context.Context, d directory, do func() (T, error)) (T, error) {
+	type result struct {
+		value T
+		err   error
+	}
+	done := make(chan result, 1)
+	if ctx.Err() == nil {
+		go func() {
+			value, err := do()
+			done <- result{value, err}
+		}()
+	}
+	select {
+	case r := <-done:
+		return r.value, r.err
+	case <-ctx.Done():
+		return *new(T), fmt.Errorf("%s: %w", d, ctx.Err())
+	}
+}
+
+func (d directory) put(ctx context.Context, name string, file []byte) error {
+	_, err := abandonable(ctx, d, func() (any, error) { return nil, d.write(name, file) })
+	return err
+}
+
+func (d directory) write(name string, file []byte) error {
+	if err := os.MkdirAll(string(d), 0o700); err != nil {
+		return err
+	}
+	next, err := os.CreateTemp(string(d), ".next-")
+	if err != nil {
+		return err
+	}
+	defer os.Remove(next.Name())
+	_, err = next.Write(file)
+	if err = errors.Join(err, next.Sync(), next.Close()); err != nil {
+		return err
+	}
+	if err := os.Rename(next.Name(), d.address(name)); err != nil {
+		return err
+	}
+	// The new name has to survive a power failure, too. Not all systems can sync a directory.
+	if dir, err := os.Open(string(d)); err == nil {
+		_, _ = dir.Sync(), dir.Close()
+	}
+	return nil
+}
+
+func (d directory) list(ctx context.Context, _ string) ([]string, error) {
+	entries, err := abandonable(ctx, d, func() ([]os.DirEntry, error) { return os.ReadDir(string(d)) })
+	var names []string
+	for _, entry := range entries {
+		names = append(names, entry.Name())
+	}
+	return names, err
+}
+
+func (d directory) get(ctx context.Context, name string) ([]byte, error) {
+	return abandonable(ctx, d, func() ([]byte, error) { return ReadFile(d.address(name)) })
+}
+
+func (d directory) delete(ctx context.Context, name string) error {
+	if _, err := abandonable(ctx, d, func() (any, error) { return nil, os.Remove(d.address(name)) }); !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	return nil
+}
+
+// ReadFile reads a file of this machine, with the limit of a store.
+func ReadFile(path string) ([]byte, error) {
+	f, err := os.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	defer f.Close()
+	file, err := readAll(f)
+	if errors.Is(err, errTooLarge) {
+		return nil, fmt.Errorf("%s: %w", path, err)
+	}
+	return file, err
+}

@@ -1,0 +1,150 @@
+// Package store keeps files by name in a directory, an S3 bucket or an OCI registry. It does not know
+// their content: recovery points and backups of management clusters can share one store. Its errors and
+// addresses never contain credentials.
+package store
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+)
+
+const (
+	// maxBytes limits a file.
+	maxBytes = 512 << 20
+	// maxNames limits a listing.
+	maxNames = 1_000_000
+	// timeout limits one operation.
+	timeout = 5 * time.Minute
+)
+
+// target is one kind of storage. Its methods are those of Store.
+type target interface {
+	put(ctx context.Context, name string, file []byte) error
+	// list may also return names without the prefix, in any order.
+	list(ctx context.Context, prefix string) ([]string, error)
+	get(ctx context.Context, name string) ([]byte, error)
+	delete(ctx context.Context, name string) error
+	address(name string) string
+}
+
+// Store holds files. A name must be valid as a file name, an S3 key and an OCI tag: at most 128 letters,
+// digits, dots and hyphens. It is safe for concurrent use.
+type Store struct{ target target }
+
+var (
+	// hostLike matches the start of a URL without its scheme.
+	hostLike = regexp.MustCompile(`^([a-z0-9-]+\.)+[a-z]{2,}/[^/]`)
+	// drive matches the start of a path on Windows.
+	drive = regexp.MustCompile(`^[A-Za-z]:([/\\]|$)`)
+)
+
+// Open checks the address of a store. It does not connect. Credentials come from the environment,
+// and are read again when they change or expire.
+func Open(address string) (*Store, error) {
+	t, err := targetOf(address)
+	if err != nil {
+		return nil, err
+	}
+	return &Store{target: t}, nil
+}
+
+func targetOf(address string) (target, error) {
+	scheme, rest, isURL := strings.Cut(address, "://")
+	switch scheme = strings.ToLower(scheme); {
+	case isURL && (scheme == "s3" || scheme == "oci") && strings.ContainsAny(rest, "@?#"):
+		return nil, fmt.Errorf("an %s:// URL cannot have credentials, a digest or parameters. Set credentials in the environment", scheme)
+	case isURL && scheme == "s3":
+		return newBucket(rest)
+	case isURL && scheme == "oci":
+		return newRegistry(rest)
+	}
+	return newDirectory(address)
+}
+
+// newDirectory refuses a mistyped URL, which would otherwise become a local directory.
+func newDirectory(address string) (target, error) {
+	switch first, _, _ := strings.Cut(address, "/"); {
+	case strings.Contains(address, "://"), address == "", strings.Contains(first, ":") && !drive.MatchString(address):
+		return nil, errors.New("unknown kind of address; use a directory, s3:// or oci://")
+	case hostLike.MatchString(address):
+		return nil, errors.New("the address starts with a host name; put oci:// before it, or ./ for a directory")
+	case first == "~":
+		return nil, errors.New("the shell did not replace ~ in the address; write the full path")
+	case strings.HasPrefix(address, "AGE-SECRET-KEY-"):
+		return nil, errors.New("the address is a private key; name a directory or a URL")
+	}
+	return directory(address), nil
+}
+
+// Address names a file for users, or the store if name is empty.
+func (s *Store) Address(name string) string { return s.target.address(name) }
+
+// Put writes a file completely or not at all. It replaces one with the same name.
+func (s *Store) Put(ctx context.Context, name string, file []byte) error {
+	if len(file) > maxBytes {
+		return fmt.Errorf("%s: %w", s.Address(name), errTooLarge)
+	}
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	return s.target.put(ctx, name, file)
+}
+
+// Get reads a file. If it does not exist, the error is fs.ErrNotExist. If Put cannot have written it, the error
+// is fs.ErrInvalid.
+func (s *Store) Get(ctx context.Context, name string) ([]byte, error) {
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	return s.target.get(ctx, name)
+}
+
+// List returns the names with a prefix, sorted. If the directory or the repository does not exist yet,
+// the error is fs.ErrNotExist.
+func (s *Store) List(ctx context.Context, prefix string) ([]string, error) {
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	names, err := s.target.list(ctx, prefix)
+	if err != nil {
+		return nil, err
+	}
+	names = slices.DeleteFunc(names, func(name string) bool { return !strings.HasPrefix(name, prefix) })
+	slices.Sort(names)
+	return slices.Compact(names), nil
+}
+
+// Delete deletes a file. It succeeds if the file does not exist.
+func (s *Store) Delete(ctx context.Context, name string) error {
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	return s.target.delete(ctx, name)
+}
+
+// problem is an error whose text has no credentials and nothing from a server.
+type problem string
+
+func (p problem) Error() string { return string(p) }
+
+// Is gives a missing file and a damaged one the same errors in all kinds of storage.
+func (p problem) Is(target error) bool {
+	return p == errNotFound && target == fs.ErrNotExist || (p == errTooLarge || p == errOtherArtifact || p == errDigest) && target == fs.ErrInvalid
+}
+
+const (
+	errNotFound problem = "not found"
+	errTooLarge problem = "it has more than 512 MiB"
+	errTooMany  problem = "the listing is too long; delete old files"
+)
+
+func readAll(r io.Reader) ([]byte, error) {
+	file, err := io.ReadAll(io.LimitReader(r, maxBytes+1))
+	if len(file) > maxBytes {
+		return nil, errTooLarge
+	}
+	return file, err
+}

@@ -1,0 +1,172 @@
+package store
+
+import (
+	"bytes"
+	"crypto/rand"
+	"errors"
+	"io/fs"
+	"net/http"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"golang.org/x/sync/errgroup"
+)
+
+// TestTargets checks that all targets behave alike. To test real services too, list empty targets in
+// REFLOAT_TEST_TARGETS, separated by spaces.
+func TestTargets(t *testing.T) {
+	deletes := func(digest bool) func(*http.Request) bool {
+		return func(r *http.Request) bool {
+			return r.Method == http.MethodDelete && strings.Contains(r.URL.Path, "sha256:") == digest
+		}
+	}
+	targets := map[string]func(*testing.T) string{
+		"directory":             func(t *testing.T) string { return filepath.Join(t.TempDir(), "new") },
+		"s3":                    startS3,
+		"oci":                   func(t *testing.T) string { return startRegistry(t, nil) },
+		"oci deletes only tags": func(t *testing.T) string { return startRegistry(t, deletes(true)) },
+	}
+	for address := range strings.FieldsSeq(os.Getenv("REFLOAT_TEST_TARGETS")) {
+		targets[address] = func(*testing.T) string { return address }
+	}
+	for name, serve := range targets {
+		t.Run(name, func(t *testing.T) { contract(t, serve(t)) })
+	}
+}
+
+func contract(t *testing.T, address string) {
+	ctx, random := t.Context(), make([]byte, 100<<10)
+	rand.Read(random)
+	fileOf := func(name string) []byte { return append([]byte(name), random...) }
+	s, err := Open(address)
+	must(t, err)
+	if got, err := s.List(ctx, "a-"); len(got) > 0 || err != nil && !errors.Is(err, fs.ErrNotExist) {
+		t.Fatalf("a new store has %v: %v", got, err)
+	}
+	must(t, s.Put(ctx, "other", []byte("first"))) // creates the repository
+	all := []string{"a-0", "a-1", "a-2", "a-3", "a-4"}
+	var writers errgroup.Group
+	writers.SetLimit(2)
+	for _, name := range all {
+		writers.Go(func() error { return s.Put(ctx, name, fileOf(name)) })
+	}
+	must(t, writers.Wait())
+	must(t, s.Put(ctx, "other", fileOf("other")))
+
+	must(t, s.Delete(ctx, all[0]))
+	must(t, s.Delete(ctx, all[0]))
+	if got, err := s.List(ctx, "a-"); err != nil || !slices.Equal(got, all[1:]) {
+		t.Fatalf("the files are %v, want %v: %v", got, all[1:], err)
+	}
+	for _, name := range []string{all[1], all[4], "other"} {
+		if file, err := s.Get(ctx, name); err != nil || !bytes.Equal(file, fileOf(name)) {
+			t.Errorf("%s has %d bytes: %v", name, len(file), err)
+		}
+	}
+	if _, err := s.Get(ctx, all[0]); !errors.Is(err, fs.ErrNotExist) {
+		t.Errorf("a deleted file gave %v", err)
+	}
+}
+
+func TestLargeFileInRegistry(t *testing.T) {
+	large := make([]byte, 33<<20)
+	s, err := Open(startRegistry(t, nil))
+	must(t, err)
+	must(t, s.Put(t.Context(), "large", large))
+	if file, err := s.Get(t.Context(), "large"); err != nil || len(file) != len(large) {
+		t.Errorf("got %d bytes: %v", len(file), err)
+	}
+}
+
+func wantError(t *testing.T, err error, want string) {
+	t.Helper()
+	if err == nil || !strings.Contains(err.Error(), want) || strings.Contains(err.Error(), canary) {
+		t.Errorf("got %v, want %q and no password", err, want)
+	}
+}
+
+func TestErrorsSayWhatToDoAndHideCredentials(t *testing.T) {
+	s3With := func(name, value string) func(*testing.T) string {
+		return func(t *testing.T) string { defer t.Setenv(name, value); return startS3(t) }
+	}
+	for want, serve := range map[string]func(*testing.T) string{
+		"403 Forbidden (InvalidAccessKeyId). Check": s3With("AWS_ACCESS_KEY_ID", "bob"),
+		"no AWS credentials":                        s3With("AWS_ACCESS_KEY_ID", ""),
+		"Check AWS_PROFILE":                         s3With("AWS_PROFILE", "none"),
+		"must start with https://":                  s3With("AWS_ENDPOINT_URL", "example.com:9000"),
+		"is not trusted":                            s3With("AWS_CA_BUNDLE", ""),
+		"Create the bucket":                         func(t *testing.T) string { startS3(t); return "s3://other" },
+		"Set AWS_REGION":                            func(t *testing.T) string { startS3(t); return "s3://moved" },
+		"401 Unauthorized (UNAUTHORIZED). Check": func(t *testing.T) string {
+			address := startRegistry(t, nil)
+			dockerLogin(t, strings.Split(address, "/")[2], canary+"x")
+			return address
+		},
+		"docker login": func(t *testing.T) string { defer t.Setenv("DOCKER_CONFIG", t.TempDir()); return startRegistry(t, nil) },
+	} {
+		t.Run(want, func(t *testing.T) {
+			address := serve(t)
+			s, err := Open(address)
+			must(t, err)
+			wantError(t, s.Put(t.Context(), "a", []byte("file")), want)
+			_, err = s.List(t.Context(), "")
+			wantError(t, err, want)
+		})
+	}
+}
+
+func TestIncompleteListingIsAnError(t *testing.T) {
+	startS3(t)
+	s, err := Open("s3://cut")
+	must(t, err)
+	_, err = s.List(t.Context(), "")
+	wantError(t, err, "only a part of the listing")
+}
+
+func TestRefusedDeletion(t *testing.T) {
+	s, err := Open(startRegistry(t, func(r *http.Request) bool { return r.Method == http.MethodDelete }))
+	must(t, err)
+	must(t, s.Put(t.Context(), "a", []byte("file")))
+	wantError(t, s.Delete(t.Context(), "a"), "405 Method Not Allowed (UNSUPPORTED). Allow deletions")
+}
+
+func TestAddresses(t *testing.T) {
+	for address, want := range map[string]string{
+		"backups":                    "backups/N",
+		"./a:b":                      "a:b/N",
+		"./example.com/a":            "example.com/a/N",
+		"S3://bucket":                "s3://bucket/N",
+		"s3://bucket/a/b/":           "s3://bucket/a/b/N",
+		"oci://example.com:5000/a/b": "oci://example.com:5000/a/b:N",
+	} {
+		s, err := Open(address)
+		must(t, err)
+		if got := s.Address("N"); got != want {
+			t.Errorf("%s names a file %s, want %s", address, got, want)
+		}
+	}
+	for address, want := range map[string]string{
+		"":                              "unknown kind",
+		"gs://bucket":                   "unknown kind",
+		"s3:/bucket":                    "unknown kind",
+		"git@example.com:team/a.git":    "unknown kind",
+		"ana:" + canary + "@a/b":        "unknown kind",
+		"a:" + canary + "@b:c.git":      "unknown kind",
+		"ghcr.io/team/backups":          "starts with a host name",
+		"~/backups":                     "write the full path",
+		"AGE-SECRET-KEY-1" + canary:     "is a private key",
+		"s3://":                         "s3://BUCKET",
+		"s3://example.com:9000/bucket":  "AWS_ENDPOINT_URL",
+		"s3://ana:" + canary + "/x@a":   "cannot have credentials",
+		"oci://ana:" + canary + "@a/b":  "cannot have credentials",
+		"oci://example.com":             "oci://HOST/REPOSITORY",
+		"oci://example.com/a:latest":    "without a tag",
+		"https://a:" + canary + " @b/c": "unknown kind",
+	} {
+		_, err := Open(address)
+		wantError(t, err, want)
+	}
+}
