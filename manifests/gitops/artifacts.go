@@ -29,7 +29,7 @@ func (r *remotes) Pull(ctx context.Context, q flux.OCIReference) (*flux.OCIArtif
 	}
 	pulled, layer, err := r.pull(ctx, key, q)
 	unreachable, ok := errors.AsType[*manifests.UnreachableError](err)
-	err = r.forgiven(ctx, err, ok && unreachable.Why == manifests.Denied, q.Provider)
+	err = r.remembered(key, r.forgiven(ctx, err, ok && unreachable.Why == manifests.Denied, q.Provider))
 	if ctx.Err() != nil || temporary(err) {
 		return nil, err // a retry may succeed
 	}
@@ -70,6 +70,7 @@ func (r *remotes) pull(ctx context.Context, key sourceKey, q flux.OCIReference) 
 	want := helm.LayerRef{
 		Repository: ref.Repository, PlainHTTP: ref.PlainHTTP, Auth: ref.Auth, MediaType: q.MediaType,
 		Manifest: q.Digest, SemVer: q.SemVer, Filter: q.SemverFilter, Tag: q.Tag,
+		InputName: fmt.Sprintf("artifact %s, %s", key.url, key.requested),
 	}
 	if pin, ok := r.pinned(key); ok {
 		want.Manifest, want.Digest = pin.Revision, pin.Digest

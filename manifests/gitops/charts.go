@@ -308,6 +308,7 @@ func (c *Charts) fetch(ctx context.Context, ref helm.Ref) (*helm.Fetched, error)
 	if pin, ok := c.pins[want]; ok {
 		ref.Version, ref.Digest, ref.Manifest = pin.Version, pin.Digest, pin.Manifest
 	}
+	ref.InputName = fmt.Sprintf("chart %s of %s", strings.TrimSpace(want.name+" "+want.requested), want.repository)
 	got, err := c.fetcher.Fetch(ctx, ref)
 	if err != nil && c.partial && ctx.Err() == nil && temporary(err) {
 		return nil, &flux.SkippedError{Err: &flux.UnfetchedError{Message: "is skipped: " + err.Error()}}

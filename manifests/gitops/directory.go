@@ -22,6 +22,7 @@ func RenderDirectory(ctx context.Context, snap *source.Snapshot, path, release s
 	}
 	o.Decrypt = onlySecrets{o.Decrypt}
 	charts := NewCharts(o.Helm)
+	charts.fetcher.Inputs = o.Inputs
 	o.Inflate = newDriver(snap, o, charts).inflate
 	var result *render.Result
 	var err error

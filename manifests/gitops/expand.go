@@ -18,6 +18,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/inputs"
 	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/sops"
@@ -158,6 +159,8 @@ type Result struct {
 	// for other repositories and artifacts.
 	Charts  []ChartPin
 	Sources []SourcePin
+	// Inputs is Options.Inputs.
+	Inputs *inputs.Set
 	// Addresses are the chart repositories in kustomizations and in Chart.yaml files, fetched or not.
 	Addresses []manifests.Address
 	// OnlyCached has a sentence for each other repository that only the cache could serve. It is set
@@ -200,7 +203,7 @@ func Expand(ctx context.Context, snap *source.Snapshot, paths []string, o Option
 	opened := &redact.Texts{}
 	o.Decrypt, o.Decryption = noting{o.Decrypt, opened}, notingFlux{o.Decryption, opened}
 	charts := NewCharts(o.Helm)
-	charts.partial, charts.known = o.Partial, o.KnownKinds
+	charts.partial, charts.known, charts.fetcher.Inputs = o.Partial, o.KnownKinds, o.Inputs
 	if o.Charts == nil {
 		o.Charts = charts
 	}
@@ -235,7 +238,7 @@ func Expand(ctx context.Context, snap *source.Snapshot, paths []string, o Option
 		return nil, hidden.ScrubError(err)
 	}
 	result.Frozen, result.Confidential, result.Addresses = charts.Frozen(), opened, charts.addresses()
-	result.Screened = charts.screen.allowed()
+	result.Screened, result.Inputs = charts.screen.allowed(), o.Inputs
 	result.hide(hidden)
 	d.argo.report(result)
 	noteSecrets(opened, result.Objects, d.given)

@@ -113,7 +113,7 @@ func newRemotes(o RemoteOptions, all Options) *remotes {
 	}
 	r := &remotes{
 		options: o, bounds: all.Bounds, partial: all.Partial, mirrors: charts.Mirrors,
-		fetcher: &helm.Fetcher{CacheDir: charts.CacheDir, Limits: helm.Limits{FetchTime: o.Limits.Duration}},
+		fetcher: &helm.Fetcher{CacheDir: charts.CacheDir, Inputs: all.Inputs, Limits: helm.Limits{FetchTime: o.Limits.Duration}},
 		pins:    map[sourceKey]SourcePin{}, taken: map[sourceKey]SourcePin{},
 		repositories: map[string]fetchedRepository{}, artifacts: map[string]fetchedArtifact{},
 		packed: 4 * o.Limits.PackBytes, unpacked: mostUnpacked,
@@ -174,7 +174,7 @@ func (r *remotes) Fetch(ctx context.Context, q flux.GitRequest) (*source.Snapsho
 	}
 	snapshot, err := r.read(ctx, key, q)
 	unread := (*unreadError)(nil)
-	err = r.forgiven(ctx, err, errors.As(err, &unread), q.Provider)
+	err = r.remembered(key, r.forgiven(ctx, err, errors.As(err, &unread), q.Provider))
 	if ctx.Err() != nil || temporary(err) {
 		return nil, err // a retry may succeed
 	}

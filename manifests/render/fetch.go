@@ -32,7 +32,9 @@ func (s *survey) fetch(ctx context.Context, k *kustomization, dir string, n *yam
 		s.faultBy(errors.Join(unread, manifests.Offline), k.at(n, "resources"), "refers to %q, which is %s", unread.url, manifests.Offline)
 		return
 	}
-	content, err := download(ctx, n.Value, s.r.limits.FileBytes)
+	// Two URLs can differ only in a query, which is left out of messages.
+	sum := sha256.Sum256([]byte(n.Value))
+	content, err := s.r.options.Inputs.File(fmt.Sprintf("file %x", sum), func() ([]byte, error) { return download(ctx, n.Value, s.r.limits.FileBytes) })
 	if err != nil {
 		s.faultBy(unread, k.at(n, "resources"), "refers to %q, which cannot be fetched: %v; copy it into the repository", unread.url, err)
 		return
@@ -40,7 +42,6 @@ func (s *survey) fetch(ctx context.Context, k *kustomization, dir string, n *yam
 	if tell := s.r.options.Downloaded; tell != nil {
 		tell(redacted(n.Value), fmt.Sprintf("sha256:%x", sha256.Sum256(content)))
 	}
-	sum := sha256.Sum256([]byte(n.Value))
 	name := "remote-" + hex.EncodeToString(sum[:8]) + ".yaml"
 	file := path.Join(dir, name)
 	s.overlay[file] = content

@@ -21,6 +21,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/inputs"
 	"github.com/refloat-dev/refloat/manifests/source"
 )
 
@@ -44,6 +45,8 @@ type Options struct {
 	// Downloaded is called with the URL, without credentials, and the digest of each remote file. It
 	// may be nil.
 	Downloaded func(address, digest string)
+	// Inputs records what is read from the network, or replays it; it may be nil.
+	Inputs *inputs.Set
 	// DefaultNamespace is set on objects without a namespace, unless their kind is known to be
 	// cluster-scoped. "" changes nothing.
 	DefaultNamespace string

@@ -83,7 +83,7 @@ func (f *fetch) run(ctx context.Context) (*Snapshot, error) {
 	if err != nil {
 		return nil, fmt.Errorf("repository %s, commit %s: %w", f.main().display, got.commit, err)
 	}
-	snap.FS, snap.CommitTime = tree, tree.time
+	snap.FS, snap.CommitTime, snap.Author = tree, tree.time, tree.author
 	snap.PackBytes = f.Limits.PackBytes - f.budget.bytes
 	snap.Warnings = append(snap.Warnings, tree.warnings...)
 	if notes.stale {
@@ -99,9 +99,9 @@ type notes struct {
 	cause    error
 }
 
-// find returns a pinned commit from the cache, else asks the remotes in order. If allowed, it then
-// falls back to the last fetched commit.
-func (f *fetch) find(ctx context.Context) (fetched, notes, error) {
+// findRemote returns a pinned commit from the cache, else asks the remotes in order. If allowed, it
+// then falls back to the last fetched commit.
+func (f *fetch) findRemote(ctx context.Context) (fetched, notes, error) {
 	if got, ok := f.pinned(ctx); ok {
 		return got, notes{}, nil
 	}

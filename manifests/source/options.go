@@ -1,6 +1,10 @@
 package source
 
-import "time"
+import (
+	"time"
+
+	"github.com/refloat-dev/refloat/manifests/inputs"
+)
 
 // Options configure a fetch.
 type Options struct {
@@ -27,6 +31,8 @@ type Options struct {
 	// snapshot reports this. Any response, such as rejected credentials or a missing branch, still
 	// causes an error.
 	AllowStale bool
+	// Inputs records the commit and its submodules, or replays them; it may be nil. A replay needs Commit.
+	Inputs *inputs.Set
 	// Verify sets the signature check; nil for none.
 	Verify *Verify
 	// Submodules includes submodules in the tree. If false, there is a warning for each submodule.

@@ -39,6 +39,8 @@ type Snapshot struct {
 	// Commit has 40 hexadecimal digits; "" for a plain directory.
 	Commit     string
 	CommitTime time.Time
+	// Author is the name in the commit. Git does not check it.
+	Author string
 	// From is the URL, without credentials, of the remote that the commit came from: the repository
 	// or a mirror.
 	From string

@@ -128,11 +128,29 @@ func (s *store) peel(hash plumbing.Hash) (plumbing.Hash, [][]byte, error) {
 
 // extract packs one commit without its history.
 func (s *store) extract(ctx context.Context, commit plumbing.Hash, limits Limits) ([]byte, error) {
+	objects, err := s.reachable(ctx, commit, limits)
+	if err != nil {
+		return nil, err
+	}
+	hashes := make([]plumbing.Hash, len(objects))
+	for i, o := range objects {
+		hashes[i] = o.hash
+	}
+	return s.encode(ctx, hashes, limits)
+}
+
+type objectID struct {
+	kind plumbing.ObjectType
+	hash plumbing.Hash
+}
+
+// reachable lists a commit with its trees and files, without its history.
+func (s *store) reachable(ctx context.Context, commit plumbing.Hash, limits Limits) ([]objectID, error) {
 	c, err := s.commit(commit)
 	if err != nil {
 		return nil, err
 	}
-	hashes := []plumbing.Hash{commit}
+	objects := []objectID{{plumbing.CommitObject, commit}}
 	seen := map[plumbing.Hash]bool{}
 	queue := []plumbing.Hash{c.TreeHash}
 	for len(queue) > 0 {
@@ -145,8 +163,8 @@ func (s *store) extract(ctx context.Context, commit plumbing.Hash, limits Limits
 			continue
 		}
 		seen[hash] = true
-		hashes = append(hashes, hash)
-		if len(hashes) > limits.Objects {
+		objects = append(objects, objectID{plumbing.TreeObject, hash})
+		if len(objects) > limits.Objects {
 			return nil, fmt.Errorf("more than %d objects: %w", limits.Objects, ErrLimit)
 		}
 		t, err := s.tree(hash)
@@ -159,11 +177,11 @@ func (s *store) extract(ctx context.Context, commit plumbing.Hash, limits Limits
 				queue = append(queue, e.Hash)
 			case e.Mode != filemode.Submodule && !seen[e.Hash]:
 				seen[e.Hash] = true
-				hashes = append(hashes, e.Hash)
+				objects = append(objects, objectID{plumbing.BlobObject, e.Hash})
 			}
 		}
 	}
-	return s.encode(ctx, hashes, limits)
+	return objects, nil
 }
 
 // encode writes objects to a pack without deltas.

@@ -26,6 +26,7 @@ type tree struct {
 	store  *store
 	limits Limits
 	time   time.Time
+	author string
 	root   node
 	// modules are the submodules in the tree; nil if they were not requested.
 	modules *modules
@@ -56,7 +57,7 @@ func newTree(st *store, commit plumbing.Hash, below *modules, limits Limits) (*t
 		st = union(below.stores)
 	}
 	t := &tree{
-		store: st, limits: limits, time: c.Committer.When.UTC(),
+		store: st, limits: limits, time: c.Committer.When.UTC(), author: c.Author.Name,
 		root:    node{name: ".", mode: filemode.Dir, hash: c.TreeHash},
 		folders: map[plumbing.Hash][]node{}, modules: below,
 	}

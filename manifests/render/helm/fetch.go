@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"sync"
+
+	"github.com/refloat-dev/refloat/manifests/inputs"
 )
 
 // Fetcher downloads charts from repositories. It reads each index once. Create a new Fetcher for
@@ -18,6 +20,8 @@ type Fetcher struct {
 	Limits     Limits
 	// Seen avoids downloads of files that are in CacheDir; it may be nil.
 	Seen *Seen
+	// Inputs records the archives and layers, or replays them; it may be nil.
+	Inputs *inputs.Set
 
 	mu      sync.Mutex
 	indexes map[string]*indexSlot
@@ -39,7 +43,7 @@ type Fetched struct {
 
 // Fetch returns a chart. If Digest is set and the archive is in the cache, it does not use the
 // network. Errors are *manifests.UnreachableError, *NotFoundError, *DigestError, *InvalidError,
-// or wrap ErrLimit or the cause of ctx.
+// or wrap ErrLimit, inputs.ErrMissing or the cause of ctx.
 func (f *Fetcher) Fetch(ctx context.Context, ref Ref) (*Fetched, error) {
 	r, err := newAddress(ref)
 	if err != nil {
@@ -48,23 +52,17 @@ func (f *Fetcher) Fetch(ctx context.Context, ref Ref) (*Fetched, error) {
 	limits := f.Limits.withDefaults()
 	ctx, cancel := context.WithTimeoutCause(ctx, limits.FetchTime, errFetchTime)
 	defer cancel()
-	if ref.Digest != "" {
-		if data, ok := f.cache().get(ref.Digest, limits.ArchiveBytes); ok {
-			return r.fetched(data, ref.Manifest, limits)
+	manifest, downloaded := ref.Manifest, false
+	data, err := f.Inputs.File(ref.InputName, func() (data []byte, err error) {
+		if ref.Digest != "" {
+			if data, ok := f.cache().get(ref.Digest, limits.ArchiveBytes); ok {
+				return data, nil
+			}
 		}
-	}
-	c, err := newClient(r.ref.Auth)
-	if err != nil {
-		return nil, err
-	}
-	defer c.close()
-	var data []byte
-	manifest := ""
-	if r.url.Scheme == "oci" {
-		data, manifest, err = f.fetchOCI(ctx, r, c, limits)
-	} else {
-		data, err = f.fetchHTTP(ctx, r, c, limits)
-	}
+		downloaded = true
+		data, manifest, err = f.download(ctx, r, limits)
+		return data, err
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -72,11 +70,24 @@ func (f *Fetcher) Fetch(ctx context.Context, ref Ref) (*Fetched, error) {
 		return nil, &DigestError{Repository: r.display, Name: ref.Name, Version: ref.Version, Want: ref.Digest, Got: got}
 	}
 	fetched, err := r.fetched(data, manifest, limits)
-	if err != nil {
-		return nil, err
+	if err == nil && downloaded {
+		_ = f.cache().put(fetched.Pinned.Digest, data) // a full disk must not fail a rebuild
 	}
-	_ = f.cache().put(fetched.Pinned.Digest, data) // a full disk must not fail a rebuild
-	return fetched, nil
+	return fetched, err
+}
+
+// download returns an archive, and the digest of its manifest if it is from a registry.
+func (f *Fetcher) download(ctx context.Context, r *address, limits Limits) (data []byte, manifest string, err error) {
+	c, err := newClient(r.ref.Auth)
+	if err != nil {
+		return nil, "", err
+	}
+	defer c.close()
+	if r.url.Scheme == "oci" {
+		return f.fetchOCI(ctx, r, c, limits)
+	}
+	data, err = f.fetchHTTP(ctx, r, c, limits)
+	return data, "", err
 }
 
 // fetched reads an archive. The version is that of its Chart.yaml.

@@ -35,6 +35,8 @@ type LayerRef struct {
 	PlainHTTP bool
 	// Auth is sent only to the registry.
 	Auth Auth
+	// InputName is as in Ref.
+	InputName string
 }
 
 // Layer is a layer of an artifact.
@@ -47,6 +49,21 @@ type Layer struct {
 // FetchLayer returns one layer. If both digests are set and the layer is in the cache, it does not
 // use the network. It returns the same errors as Fetch.
 func (f *Fetcher) FetchLayer(ctx context.Context, ref LayerRef) (*Layer, error) {
+	layer := &Layer{Manifest: ref.Manifest, Digest: ref.Digest} // a replay is pinned
+	data, err := f.Inputs.File(ref.InputName, func() (_ []byte, err error) {
+		if layer, err = f.cachedLayer(ctx, ref); err != nil {
+			return nil, err
+		}
+		return layer.Data, nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	layer.Data = data
+	return layer, nil
+}
+
+func (f *Fetcher) cachedLayer(ctx context.Context, ref LayerRef) (*Layer, error) {
 	r, err := newAddress(Ref{Repository: ref.Repository, Digest: ref.Digest, Manifest: ref.Manifest, PlainHTTP: ref.PlainHTTP, Auth: ref.Auth})
 	if err != nil {
 		return nil, err

@@ -36,6 +36,8 @@ type Ref struct {
 	// PassCredentials sends Auth also to the address of the archive if the index names another one.
 	// Redirects never pass it on.
 	PassCredentials bool
+	// InputName describes the request in Fetcher.Inputs. It is the same with a mirror or a pin.
+	InputName string
 }
 
 // Auth contains the credentials for a repository. The zero value is anonymous.
