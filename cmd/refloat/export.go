@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
 	"github.com/refloat-dev/refloat/manifests/verify/adopt"
@@ -92,7 +93,7 @@ func (o *exportOptions) run(ctx context.Context, t terminal, a *access, plan str
 		fmt.Fprintln(t.Out, path.Join(o.dir, f.Name))
 	}
 	o.sayResources(t, names)
-	say(t.Err, "%d objects written. Commit them, then check again: refloat loss %s", len(files), plan)
+	say(t.Err, "%s written. Commit the files, then check again: refloat loss %s", text.Count(len(files), "object"), plan)
 	return nil
 }
 

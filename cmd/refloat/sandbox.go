@@ -45,7 +45,7 @@ pods are simulated, unless you set --nodes containers. The API servers listen on
 type sandboxDir string
 
 func (d *sandboxDir) addFlag(flags *pflag.FlagSet) {
-	flags.StringVar((*string)(d), "dir", "", "directory of the sandbox (default: ~/.local/state/refloat/sandbox)")
+	flags.StringVar((*string)(d), "dir", "", "directory of the sandbox (default: refloat/sandbox in $XDG_STATE_HOME or ~/.local/state)")
 }
 
 func (d sandboxDir) resolve() (string, error) {

@@ -31,8 +31,9 @@ func newStatusCommand(t terminal, a *access) *cobra.Command {
 	var o statusOptions
 	var all, web bool
 	cmd := &cobra.Command{
-		Use:   "status [PLAN...] | --web",
-		Short: "Show which clusters are up, and until when",
+		Use:        "status [PLAN...] | --web",
+		SuggestFor: []string{"ui"},
+		Short:      "Show which clusters are up, and until when",
 		Long: `Show one line for each cluster: whether it is up, until when, whether it can be rebuilt, how
 long its last drill or rebuild took, and what needs attention. Times are local.
 

@@ -107,10 +107,11 @@ Exit codes: 0 they match; 1 they differ, or a cluster has objects that are not i
 func newVerifyCommand(t terminal, a *access) *cobra.Command {
 	o := &verifyOptions{}
 	cmd := &cobra.Command{
-		Use:   "verify PLAN [--latest] | PLAN PLAN | --baseline [PLAN] | --git URL_OR_DIR --path PATH",
-		Short: "Compare a live cluster with Git or with other clusters",
-		Long:  verifyHelp,
-		Args:  o.checkArgs,
+		Use:        "verify PLAN [--latest] | PLAN PLAN | --baseline [PLAN] | --git URL_OR_DIR --path PATH",
+		SuggestFor: []string{"diff", "compare"},
+		Short:      "Compare a live cluster with Git or with other clusters",
+		Long:       verifyHelp,
+		Args:       o.checkArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return orUnknown(o.comparison(args).run(cmd.Context(), t, a, args))
 		},
