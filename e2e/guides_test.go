@@ -38,6 +38,10 @@ func TestGuideForDrills(t *testing.T) {
 	followGuide(t, "docs/guides/drills.md", sandboxSection).hasRuns(t, "Drill of shop by a user")
 }
 
+func TestExtendedGuideForRecoveryPoints(t *testing.T) {
+	followGuide(t, "docs/guides/recovery-points.md", sandboxSection).hasRuns(t, "Rebuild of shop by a user", "Teardown of shop by a user", "Rebuild of shop by a user")
+}
+
 func TestExtendedReadme(t *testing.T) { followGuide(t, "README.md", "Use it") }
 
 var shellBlock = regexp.MustCompile("(?ms)^```sh\n(.*?)^```$")

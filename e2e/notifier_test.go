@@ -35,6 +35,8 @@ func notified(t *testing.T, plan string) func(want ...string) {
 	secret := &corev1.Secret{ObjectMeta: name, StringData: map[string]string{"url": server.URL, "key": "the-key"}}
 	n := &v1alpha1.Notifier{ObjectMeta: name, Spec: v1alpha1.NotifierSpec{
 		Type: v1alpha1.ReceiverWebhook, SecretRef: v1alpha1.LocalSecretReference{Name: name.Name}, PlanRef: &v1alpha1.PlanReference{Name: plan},
+		// Whether a check of the plan falls into an outage depends on timing, so Unrecoverable is left out.
+		Events: []v1alpha1.EventType{v1alpha1.EventOutage, v1alpha1.EventApprovalWaiting, v1alpha1.EventRunFailed, v1alpha1.EventFellBack, v1alpha1.EventRebuildLate},
 	}}
 	_, err := kubernetes.NewForConfigOrDie(box.management(t)).CoreV1().Secrets(name.Namespace).Create(t.Context(), secret, metav1.CreateOptions{})
 	if err := errors.Join(err, managementClient(t).Create(t.Context(), n)); err != nil {

@@ -91,6 +91,9 @@ func closing(namespace string, open v1alpha1.OpenEvent) Event {
 	case v1alpha1.EventApprovalWaiting:
 		e.Title = "Closed: request for approval of plan " + plan
 		e.Message = fmt.Sprintf("The run that asked at %s was approved or has ended.", since)
+	case v1alpha1.EventUnrecoverable:
+		e.Title = "Closed: blockers of plan " + plan
+		e.Message = fmt.Sprintf("They were found at %s. The last check found none or had no result, or the plan was deleted.", since)
 	default:
 		e.Title = "Closed: late rebuild of plan " + plan
 		e.Message = fmt.Sprintf("The rebuild that was due at %s has ended.", since)

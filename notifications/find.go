@@ -20,7 +20,7 @@ const maxEvents = 20000
 
 // byUrgency is the order in which events are sent, after the critical ones.
 var byUrgency = []v1alpha1.EventType{
-	v1alpha1.EventOutage, v1alpha1.EventApprovalWaiting, EventTest, v1alpha1.EventRunFailed,
+	v1alpha1.EventOutage, v1alpha1.EventApprovalWaiting, EventTest, v1alpha1.EventRunFailed, v1alpha1.EventFellBack, v1alpha1.EventUnrecoverable,
 	v1alpha1.EventRebuildLate, v1alpha1.EventDrillMissed, v1alpha1.EventTeardownNear,
 }
 
@@ -38,6 +38,9 @@ func Find(n *v1alpha1.Notifier, o Objects, now time.Time) (events []Event, again
 	selects, err := selector(&n.Spec, o)
 	if err != nil {
 		return nil, time.Time{}, err
+	}
+	for i := range o.Plans {
+		events = append(events, OfPlan(&o.Plans[i])...)
 	}
 	for i := range o.Policies {
 		events = append(events, ofPolicy(&o.Policies[i])...)

@@ -46,15 +46,40 @@ func ofPolicy(policy *v1alpha1.FailoverPolicy) []Event {
 	return one(e)
 }
 
+// OfPlan returns the current events of a plan.
+func OfPlan(plan *v1alpha1.RecoveryPlan) []Event {
+	c := meta.FindStatusCondition(plan.Status.Conditions, v1alpha1.ConditionRecoverable)
+	if c == nil || c.Status != metav1.ConditionFalse {
+		return nil
+	}
+	return one(Event{
+		ID: idOf(v1alpha1.EventUnrecoverable, plan.UID, c.LastTransitionTime.Unix()), Type: v1alpha1.EventUnrecoverable, State: Open,
+		Namespace: plan.Namespace, Plan: plan.Name, Time: c.LastTransitionTime.Time,
+		Title:   fmt.Sprintf("The cluster of plan %s/%s cannot be rebuilt from Git", plan.Namespace, plan.Name),
+		Message: c.Message, Command: fmt.Sprintf("refloat check %s -n %s", plan.Name, plan.Namespace),
+	})
+}
+
+func ofFallback(run *v1alpha1.RecoveryRun) []Event {
+	c := meta.FindStatusCondition(run.Status.Conditions, v1alpha1.ConditionFromPoint)
+	if c == nil || c.Reason != v1alpha1.ReasonFellBack {
+		return nil
+	}
+	e := about(run, v1alpha1.EventFellBack, Once, c.LastTransitionTime.Time, "uses a recovery point")
+	e.Message = fmt.Sprintf("Run %s does not use the current commit: %s", run.Name, c.Message)
+	e.Command = fmt.Sprintf("refloat check %s -n %s", recovery.IncomingSide(run).Plan, run.Namespace)
+	return one(e)
+}
+
 // OfRun returns the current events of a run.
 func OfRun(run *v1alpha1.RecoveryRun, now time.Time) []Event {
 	if ended := run.Status.FinishedAt; ended != nil {
 		if now.Sub(ended.Time) > keepResults {
 			return nil
 		}
-		return ofResult(run)
+		return append(ofFallback(run), ofResult(run)...)
 	}
-	var events []Event
+	events := ofFallback(run)
 	if asked := recovery.AwaitedApproval(run); asked != nil {
 		e := about(run, v1alpha1.EventApprovalWaiting, Open, asked.RequestedAt.Time, "waits for approval")
 		e.ID = idOf(e.Type, run.UID, asked.Digest) // a failover can ask twice

@@ -129,6 +129,9 @@ const (
 	StoreReport Action = "StoreReport"
 	// LinkReport makes the final report the head of its plan's chain.
 	LinkReport Action = "LinkReport"
+	// StorePoint starts to store the recovery point of a verified run. RecordStoredPoint records the result.
+	StorePoint        Action = "StorePoint"
+	RecordStoredPoint Action = "RecordStoredPoint"
 	// Finish records the result.
 	Finish Action = "Finish"
 	// InformPlan writes the result into the plan's status.

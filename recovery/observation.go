@@ -114,6 +114,9 @@ type Observation struct {
 	Work Work
 	// Hub is the work for the step on a hub that is in progress.
 	Hub Work
+	// HasStore is true if the controller keeps recovery points. Point is the work that stores one.
+	HasStore bool
+	Point    Work
 	// Report as stored.
 	Report StoredReport
 	// PlanInformed is true if the plan's status has this run's result, or the plan is gone.

@@ -123,7 +123,7 @@ func LastDrill(plan *v1alpha1.RecoveryPlan) *v1alpha1.LastRun {
 // RecordPlanReady records in the plan's status whether its last preflight found a fault.
 func RecordPlanReady(plan *v1alpha1.RecoveryPlan, run *v1alpha1.RecoveryRun, now time.Time) {
 	pinned := run.Status.Pinned
-	if pinned == nil || pinned.PlanGeneration != plan.Generation || run.Status.Failover != nil {
+	if pinned == nil || pinned.PlanGeneration != plan.Generation || run.Status.Failover != nil || run.Spec.Point != nil || pinned.Point != nil {
 		return // the run says nothing about the plan in its current version
 	}
 	ready := metav1.Condition{

@@ -56,10 +56,19 @@ type Observed struct {
 	// Use is nil before the cluster was checked for use.
 	Use *Use
 	// GaveWay are runs of the schedule that ended before they changed anything, because of a hold,
-	// a snooze or a blackout, and when they ended. Their times are made up for.
+	// a snooze or a blackout, or that left the work to a recovery point, and when they ended. Their
+	// times are made up for.
 	GaveWay map[string]time.Time
+	// Skipped are the commits that rebuilds of the schedule could not bring up.
+	Skipped []Skipped
 	// GivenUp are runs of the schedule that could not start in time.
 	GivenUp []string
+}
+
+// Skipped is a commit that a recovery point replaces for one scheduled time.
+type Skipped struct {
+	Nominal string
+	Commit  *v1alpha1.SkippedCommit
 }
 
 // Busy is an unfinished run.

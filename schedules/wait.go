@@ -73,7 +73,7 @@ func paused(o Observed, due Due, d *Decision) bool {
 	if !o.gaveWay(due, last) || !o.Now.Before(o.GaveWay[last.Run].Add(wayPause)) {
 		return false
 	}
-	d.postpone(due, o.GaveWay[last.Run].Add(wayPause), "run "+last.Run+" was just postponed", o)
+	d.postpone(due, o.GaveWay[last.Run].Add(wayPause), "run "+last.Run+" has just ended and is repeated", o)
 	return true
 }
 

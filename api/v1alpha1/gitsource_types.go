@@ -40,6 +40,12 @@ type GitSource struct {
 	//
 	// +optional
 	Verify *GitVerification `json:"verify,omitempty"`
+	// Fallback is for rebuilds and failovers of schedules and policies. With LastVerified, the default, they use
+	// the last verified recovery point if the commit cannot be fetched, does not render or has blockers. With
+	// Never, they do not.
+	//
+	// +optional
+	Fallback Fallback `json:"fallback,omitempty"`
 	// Submodules includes the submodules of the repository. The credentials of secretRef are used
 	// only for submodules on the same host.
 	//

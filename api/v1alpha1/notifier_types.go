@@ -113,7 +113,7 @@ type EmailAddresses struct {
 
 // EventType is a kind of event that a Notifier sends.
 //
-// +kubebuilder:validation:Enum=Outage;ApprovalWaiting;RunFailed;RebuildLate;DrillMissed;TeardownNear
+// +kubebuilder:validation:Enum=Outage;ApprovalWaiting;RunFailed;FellBack;Unrecoverable;RebuildLate;DrillMissed;TeardownNear
 type EventType string
 
 const (
@@ -123,6 +123,10 @@ const (
 	EventApprovalWaiting EventType = "ApprovalWaiting"
 	// EventRunFailed means that a run failed or was refused.
 	EventRunFailed EventType = "RunFailed"
+	// EventFellBack means that a run uses a recovery point, because it cannot use the current commit.
+	EventFellBack EventType = "FellBack"
+	// EventUnrecoverable means that the cluster of a plan could not be rebuilt from its current commit.
+	EventUnrecoverable EventType = "Unrecoverable"
 	// EventRebuildLate means that a cluster is not ready in time, or a schedule missed its rebuild.
 	EventRebuildLate EventType = "RebuildLate"
 	// EventDrillMissed means that a scheduled drill did not start, or a drill missed its objective.

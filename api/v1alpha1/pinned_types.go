@@ -13,10 +13,27 @@ type PinnedInputs struct {
 	//
 	// +optional
 	CommitTime *metav1.Time `json:"commitTime,omitempty"`
+	// Author is the name in the commit. Git does not check it.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=256
+	Author string `json:"author,omitempty"`
 	// Origin is the source of the commit and its signatures.
 	//
 	// +optional
 	Origin *CommitOrigin `json:"origin,omitempty"`
+	// Point is the recovery point that the commit, the charts and the paths of the plan come from.
+	//
+	// +optional
+	Point *RecoveryPoint `json:"point,omitempty"`
+	// Skipped is set if the run fell back to Point.
+	//
+	// +optional
+	Skipped *SkippedCommit `json:"skipped,omitempty"`
+	// HasFallback is true if the last verified recovery point can replace the commit, should that not come up.
+	//
+	// +optional
+	HasFallback bool `json:"hasFallback,omitempty"`
 	// RenderDigest is the SHA-256 of the rendered workloads.
 	RenderDigest string `json:"renderDigest"`
 	// ClusterDigest is the SHA-256 of the rendered Cluster API manifests.

@@ -18,6 +18,12 @@ type RecoveryPlanStatus struct {
 	//
 	// +optional
 	LastRun *LastRun `json:"lastRun,omitempty"`
+	// Points are the newest recovery points in the store, the newest first. Runs can also use older ones.
+	//
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=32
+	Points []RecoveryPoint `json:"points,omitempty"`
 	// Reports is the head of the chain of this plan's reports.
 	//
 	// +optional
@@ -125,6 +131,11 @@ type LastRun struct {
 	//
 	// +optional
 	Outcome DrillOutcome `json:"outcome,omitempty"`
+	// Point is the recovery point that the run used instead of Git.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=25
+	Point string `json:"point,omitempty"`
 	// RecoveryTime of a rebuild or drill. It is empty for other operations.
 	//
 	// +optional

@@ -14,6 +14,7 @@ const (
 	ReasonCounted         = "Counted"
 	ReasonDeleted         = "Deleted"
 	ReasonDone            = "Done"
+	ReasonFellBack        = "FellBack"
 	ReasonFenced          = "Fenced"
 	ReasonFencedLate      = "FencedLate"
 	ReasonInTime          = "InTime"
@@ -22,6 +23,7 @@ const (
 	ReasonNotRecovered    = "NotRecovered"
 	ReasonNotStored       = "NotStored"
 	ReasonNothingToFence  = "NothingToFence"
+	ReasonPointRequested  = "PointRequested"
 	ReasonPoliciesInPlace = "PoliciesInPlace"
 	ReasonPoliciesMissing = "PoliciesMissing"
 	ReasonRecoverable     = "Recoverable"
@@ -30,6 +32,7 @@ const (
 	// ReasonRestored is the failure of a run that was not finished in the backup.
 	ReasonRestored = "Restored"
 	ReasonRunning  = "Running"
+	ReasonStored   = "Stored"
 	ReasonSwitched = "Switched"
 	ReasonTooLate  = "TooLate"
 	ReasonUnfenced = "Unfenced"
@@ -118,6 +121,7 @@ const (
 	// ReasonPutOff means that a blackout or snooze started before the run did.
 	ReasonPutOff                = "PutOff"
 	ReasonRenderChanged         = "RenderChanged"
+	ReasonPointUnusable         = "PointUnusable"
 	ReasonRepositoryUnusable    = "RepositoryUnusable"
 	ReasonRollBackFailed        = "RollBackFailed"
 	ReasonRolledBack            = "RolledBack"
@@ -148,7 +152,7 @@ const (
 )
 
 // ReasonWrongKubeconfig is the cause of the failure IdentityChanged if the kubeconfig Secret leads to
-// another cluster.
+// another cluster when a run connects.
 const ReasonWrongKubeconfig = "WrongKubeconfig"
 
 // Reasons why a run cannot read, create or delete a cluster through Cluster API. It waits or

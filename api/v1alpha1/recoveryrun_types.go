@@ -63,9 +63,10 @@ const (
 
 // RecoveryRunSpec is the operation to carry out. Only suspend, cancel and commit can be changed.
 //
-// +kubebuilder:validation:XValidation:rule="self.planRef == oldSelf.planRef && self.operation == oldSelf.operation && (has(self.reason) ? self.reason : \"\") == (has(oldSelf.reason) ? oldSelf.reason : \"\") && (has(self.requestedBy) ? self.requestedBy : \"\") == (has(oldSelf.requestedBy) ? oldSelf.requestedBy : \"\") && (has(self.cluster) ? self.cluster : \"\") == (has(oldSelf.cluster) ? oldSelf.cluster : \"\") && (has(self.retryOf) ? self.retryOf : \"\") == (has(oldSelf.retryOf) ? oldSelf.retryOf : \"\") && (has(self.overrides) ? self.overrides : []) == (has(oldSelf.overrides) ? oldSelf.overrides : []) && (has(self.keepExisting) && self.keepExisting) == (has(oldSelf.keepExisting) && oldSelf.keepExisting) && (has(self.again) && self.again) == (has(oldSelf.again) && oldSelf.again) && (has(self.ungraceful) && self.ungraceful) == (has(oldSelf.ungraceful) && oldSelf.ungraceful) && has(self.proposal) == has(oldSelf.proposal) && (!has(self.proposal) || self.proposal == oldSelf.proposal) && has(self.schedule) == has(oldSelf.schedule) && (!has(self.schedule) || self.schedule == oldSelf.schedule) && has(self.failover) == has(oldSelf.failover) && (!has(self.failover) || self.failover == oldSelf.failover)",message="only suspend, cancel and commit of a run can change; create another run"
+// +kubebuilder:validation:XValidation:rule="self.planRef == oldSelf.planRef && self.operation == oldSelf.operation && (has(self.reason) ? self.reason : \"\") == (has(oldSelf.reason) ? oldSelf.reason : \"\") && (has(self.requestedBy) ? self.requestedBy : \"\") == (has(oldSelf.requestedBy) ? oldSelf.requestedBy : \"\") && (has(self.cluster) ? self.cluster : \"\") == (has(oldSelf.cluster) ? oldSelf.cluster : \"\") && (has(self.retryOf) ? self.retryOf : \"\") == (has(oldSelf.retryOf) ? oldSelf.retryOf : \"\") && (has(self.overrides) ? self.overrides : []) == (has(oldSelf.overrides) ? oldSelf.overrides : []) && (has(self.keepExisting) && self.keepExisting) == (has(oldSelf.keepExisting) && oldSelf.keepExisting) && (has(self.again) && self.again) == (has(oldSelf.again) && oldSelf.again) && (has(self.ungraceful) && self.ungraceful) == (has(oldSelf.ungraceful) && oldSelf.ungraceful) && has(self.point) == has(oldSelf.point) && (!has(self.point) || self.point == oldSelf.point) && has(self.proposal) == has(oldSelf.proposal) && (!has(self.proposal) || self.proposal == oldSelf.proposal) && has(self.schedule) == has(oldSelf.schedule) && (!has(self.schedule) || self.schedule == oldSelf.schedule) && has(self.failover) == has(oldSelf.failover) && (!has(self.failover) || self.failover == oldSelf.failover)",message="only suspend, cancel and commit of a run can change; create another run"
 // +kubebuilder:validation:XValidation:rule="!has(oldSelf.cancel) || has(self.cancel) && self.cancel == oldSelf.cancel",message="a cancellation cannot be changed or removed"
 // +kubebuilder:validation:XValidation:rule="!has(self.retryOf) || self.operation == 'Rebuild'",message="only a Rebuild can be a retry"
+// +kubebuilder:validation:XValidation:rule="!has(self.point) || self.operation != 'Teardown' && !has(self.retryOf)",message="a Teardown and a retry cannot have point"
 // +kubebuilder:validation:XValidation:rule="!has(self.again) || !self.again || self.operation == 'Rebuild'",message="only a Rebuild can have again"
 // +kubebuilder:validation:XValidation:rule="!has(self.ungraceful) || !self.ungraceful || self.operation == 'Rebuild' && !has(self.retryOf)",message="only a Rebuild without retryOf can have ungraceful; for a failover, use failover.mode"
 // +kubebuilder:validation:XValidation:rule="(self.operation in ['Failover', 'Failback']) == has(self.failover)",message="a Failover or Failback requires failover; other operations do not allow it"
@@ -100,6 +101,11 @@ type RecoveryRunSpec struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	RetryOf string `json:"retryOf,omitempty"`
+	// Point makes the run use a recovery point instead of Git and chart servers. An empty object chooses
+	// the last verified point.
+	//
+	// +optional
+	Point *PointSelector `json:"point,omitempty"`
 	// Schedule is set if a schedule created the run.
 	//
 	// +optional
@@ -232,6 +238,10 @@ const (
 	ConditionCleanedUp = "CleanedUp"
 	// ConditionReportStored is False if a run finished without its report. Otherwise it is not set.
 	ConditionReportStored = "ReportStored"
+	// ConditionFromPoint is True if the run uses a recovery point instead of Git. Otherwise it is not set.
+	ConditionFromPoint = "FromRecoveryPoint"
+	// ConditionPointStored of a verified run says whether it stored a recovery point.
+	ConditionPointStored = "RecoveryPointStored"
 	// ConditionFenced of a failover is True when the old cluster is stopped.
 	ConditionFenced = "Fenced"
 	// ConditionSwitched is True when every switch hook has answered.
@@ -368,6 +378,11 @@ type RecoveryRunStatus struct {
 	//
 	// +optional
 	Failure *Failure `json:"failure,omitempty"`
+	// FallbackDue is the commit that did not come up, if the schedule is to rebuild the cluster from the last
+	// verified recovery point.
+	//
+	// +optional
+	FallbackDue *SkippedCommit `json:"fallbackDue,omitempty"`
 	// Verification is the summary of the comparison with the rendering.
 	//
 	// +optional

@@ -8,6 +8,7 @@ import (
 	"os"
 	"time"
 
+	"github.com/go-logr/logr"
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -34,6 +35,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller"
 	"github.com/refloat-dev/refloat/recovery/controller/preflight"
 	"github.com/refloat-dev/refloat/recovery/controller/runmetrics"
+	"github.com/refloat-dev/refloat/recovery/point"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
 
@@ -50,6 +52,7 @@ type controllerOptions struct {
 	accountsIn  string
 	limits      queue.Limits
 	approval    approvalOptions
+	store       storeOptions
 	ui          uiOptions
 	only        string // the namespace to reconcile; empty for all
 	verbose     bool
@@ -85,6 +88,7 @@ it to the plans and runs of one namespace.`,
 		" to impersonate (default: the user of the kubeconfig)")
 	addLimits(flags, &o.limits)
 	o.approval.add(flags)
+	o.store.add(flags)
 	o.ui.add(flags)
 	flags.BoolVar(&o.remote, "allow-remote-bases", false, "allow remote kustomize bases")
 	o.retired.add(flags)
@@ -111,6 +115,10 @@ func runController(ctx context.Context, a *access, o *controllerOptions) error {
 	if err != nil {
 		return err
 	}
+	points, err := o.points(log)
+	if err != nil {
+		return err
+	}
 	own, err := o.config(a)
 	if err != nil {
 		return err
@@ -125,14 +133,12 @@ func runController(ctx context.Context, a *access, o *controllerOptions) error {
 	if err != nil {
 		return err
 	}
-	cacheDir := o.cacheDir
-	if cacheDir == "" {
-		if cacheDir, err = o.defaultCache(); err != nil {
-			return err
-		}
+	cacheDir, err := o.cache()
+	if err != nil {
+		return err
 	}
 	options := controller.Options{
-		CacheDir: cacheDir, Clock: wall, Log: log, AllowRemoteBases: o.remote,
+		CacheDir: cacheDir, Points: points, Retention: o.store.retention, Clock: wall, Log: log, AllowRemoteBases: o.remote,
 		Version: release.Version(), Limits: o.limits, System: o.system(), Demand: demand, Applier: roles.applier, Destroyer: roles.destroyer,
 		Partial: o.partial, Trusted: o.trusted, Offline: o.offline, Retired: o.retired.table, Images: o.images(wall.Now),
 	}
@@ -156,6 +162,18 @@ func runController(ctx context.Context, a *access, o *controllerOptions) error {
 		return fmt.Errorf("run the controller: %w", err)
 	}
 	return nil
+}
+
+// points opens the store. The incomplete clusters of refloat try need none.
+func (o *controllerOptions) points(log logr.Logger) (*point.Library, error) {
+	if o.partial || o.offline {
+		return nil, nil
+	}
+	points, err := o.store.open(o.sandboxDir)
+	if points == nil && err == nil {
+		log.Info("no recovery points are stored, so clusters come back only while Git and the chart servers work; set --store and --store-key")
+	}
+	return points, err
 }
 
 // images returns how images are checked. refloat try reports the pulls of its nodes instead.
@@ -217,7 +235,10 @@ func (o *controllerOptions) election(a *access) error {
 	return nil
 }
 
-func (o *controllerOptions) defaultCache() (string, error) {
+func (o *controllerOptions) cache() (string, error) {
+	if o.cacheDir != "" {
+		return o.cacheDir, nil
+	}
 	if o.sandboxDir != "" {
 		return sandbox.ControllerCache(o.sandboxDir), nil
 	}

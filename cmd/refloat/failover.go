@@ -58,6 +58,7 @@ If a plan has the name of a subcommand, give it last: refloat failover --to STAN
 		},
 	}
 	o.addFailoverFlags(cmd)
+	o.pointFlags.add(cmd)
 	cmd.Flags().StringVar(&o.to, "to", "", "plan whose cluster takes over")
 	cmd.Flags().BoolVar(&o.graceful, "graceful", false, "the active cluster works: drain it first, and do not lose data")
 	cmd.Flags().BoolVar(&o.ungraceful, "ungraceful", false, "take over even if the old cluster answers; do not drain it")
@@ -117,8 +118,11 @@ func (o *failoverOptions) addFailoverFlags(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&o.confirmed, "confirm", "", "skip the prompt; must match the name of the active cluster")
 }
 
-func startFailover(ctx context.Context, t terminal, a *access, op operationCommand, o *failoverOptions, name string, mode v1alpha1.FailoverMode) error {
+func startFailover(ctx context.Context, t terminal, a *access, op operationCommand, o *failoverOptions, name string, mode v1alpha1.FailoverMode) (err error) {
 	if err := o.checkOverride(); err != nil {
+		return err
+	}
+	if o.point, err = o.pointFlags.selector(); err != nil {
 		return err
 	}
 	c, namespace, err := a.connect()

@@ -25,16 +25,22 @@ type getOptions struct {
 func newGetCommand(t terminal, a *access) *cobra.Command {
 	var o getOptions
 	cmd := &cobra.Command{
-		Use:       "get plans|runs|schedules|holds|budgets|policies|notifiers [NAME]",
+		Use:       "get plans|runs|points|schedules|holds|budgets|policies|notifiers [NAME]",
 		Short:     "List plans, runs, schedules and other resources",
-		ValidArgs: []string{"plans", "runs", "schedules", "holds", "budgets", "policies", "notifiers"},
+		ValidArgs: []string{"plans", "runs", "points", "schedules", "holds", "budgets", "policies", "notifiers"},
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) == 0 || len(args) > 2 {
-				return usageError("give a resource: plans, runs, schedules, holds, budgets, policies or notifiers, and optionally a name")
+				return usageError("give a resource: plans, runs, points, schedules, holds, budgets, policies or notifiers, and optionally a name")
 			}
 			return nil
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if len(args) == 2 {
+				o.name = args[1]
+			}
+			if args[0] == "points" || args[0] == "point" {
+				return getPoints(cmd.Context(), t, a, o)
+			}
 			kind, err := listedKindOf(args[0])
 			if err != nil {
 				return err
@@ -45,9 +51,6 @@ func newGetCommand(t terminal, a *access) *cobra.Command {
 			}
 			if !o.all {
 				o.namespace = namespace
-			}
-			if len(args) == 2 {
-				o.name = args[1]
 			}
 			if o.watch {
 				return watchObjects(cmd.Context(), t, c, kind, o)

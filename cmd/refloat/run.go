@@ -90,6 +90,9 @@ type runOptions struct {
 	output    outputFormat
 	// ungraceful rebuilds a cluster that is dead.
 	ungraceful bool
+	// point is what pointFlags select; nil for Git.
+	pointFlags pointFlags
+	point      *v1alpha1.PointSelector
 }
 
 func newRunCommand(t terminal, a *access, op operationCommand) *cobra.Command {
@@ -123,6 +126,9 @@ func newRunCommand(t terminal, a *access, op operationCommand) *cobra.Command {
 	default:
 		flags.StringVarP(&o.file, "filename", "f", "", "apply this plan file first")
 	}
+	if op.operation != v1alpha1.OperationTeardown {
+		o.pointFlags.add(cmd)
+	}
 	if op.confirm {
 		o.addOverrides(flags)
 		flags.StringVar(&o.confirmed, "confirm", "", "skip the prompt; must match the cluster name")
@@ -142,9 +148,15 @@ func (o *runOptions) addFlags(flags *pflag.FlagSet) {
 	o.output.addFlag(flags)
 }
 
-func startRun(ctx context.Context, t terminal, a *access, op operationCommand, o *runOptions, planName string) error {
+func startRun(ctx context.Context, t terminal, a *access, op operationCommand, o *runOptions, planName string) (err error) {
 	if err := o.checkOverride(); err != nil {
 		return err
+	}
+	if o.point, err = o.pointFlags.selector(); err != nil {
+		return err
+	}
+	if o.point != nil && o.file != "" && op.operation == v1alpha1.OperationDrill {
+		return usageError("the plans of -f are temporary and have no recovery points; name a stored plan")
 	}
 	c, namespace, err := a.connect()
 	if err != nil {
@@ -208,7 +220,7 @@ func requestRun(ctx context.Context, t terminal, c client.WithWatch, plan *v1alp
 		return wake(ctx, t, c, plan, op, o)
 	}
 	spec := v1alpha1.RecoveryRunSpec{
-		Operation: op.operation, Reason: o.reason, Overrides: o.overrides, RetryOf: retryOf, Again: o.again, Ungraceful: o.ungraceful,
+		Operation: op.operation, Reason: o.reason, Overrides: o.overrides, RetryOf: retryOf, Again: o.again, Ungraceful: o.ungraceful, Point: o.point,
 	}
 	if op.customize != nil {
 		op.customize(&spec)
@@ -221,7 +233,7 @@ func requestRun(ctx context.Context, t terminal, c client.WithWatch, plan *v1alp
 }
 
 func wake(ctx context.Context, t terminal, c client.WithWatch, plan *v1alpha1.RecoveryPlan, op operationCommand, o *runOptions) error {
-	run, created, err := request.Wake(ctx, c, plan, o.reason)
+	run, created, err := request.Wake(ctx, c, plan, o.reason, o.point)
 	switch {
 	case err != nil:
 		return notCreated(err)

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/api/equality"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -12,7 +13,7 @@ import (
 
 // attach watches a run that already does what the user requested.
 func attach(ctx context.Context, t terminal, c client.WithWatch, run *v1alpha1.RecoveryRun, op operationCommand, o *runOptions) error {
-	if o.ungraceful != run.Spec.Ungraceful || !slices.Equal(o.overrides, run.Spec.Overrides) {
+	if o.ungraceful != run.Spec.Ungraceful || !slices.Equal(o.overrides, run.Spec.Overrides) || o.point != nil && !equality.Semantic.DeepEqual(o.point, run.Spec.Point) {
 		return usageError("run %s is already doing this, with other flags. Cancel it first (refloat run cancel %s), or leave out the flags to follow it", run.Name, run.Name)
 	}
 	say(t.Err, "run %s is already doing this; following it", run.Name)

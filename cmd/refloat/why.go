@@ -34,6 +34,10 @@ For a plan, it explains the current run, or else the last one.`,
 				return err
 			}
 			answer := why.Explain(run, time.Now(), home)
+			// A user who cannot read the plan gets the answer without its recovery points.
+			if plan, err := findPlan(cmd.Context(), c, run.Namespace, run.Spec.PlanRef.Name); err == nil {
+				answer.OfferPoint(run, plan, home)
+			}
 			if output.structured() {
 				return output.write(t.Out, answer)
 			}

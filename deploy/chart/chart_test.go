@@ -139,6 +139,7 @@ image: {repository: mirror.example.com/refloat, tag: mine, digest: "`+digest+`"}
 imagePullSecrets: [{name: pull}]
 env: [{name: HTTPS_PROXY, value: proxy}]
 cacheClaim: commits
+store: {keySecret: the-key, claim: points}
 retiredSourcesConfigMap: rows
 kindsConfigMap: operators
 replicas: 0
@@ -165,6 +166,7 @@ affinity: {nodeAffinity: {}}
 		`"limits":{"memory":"8Gi"},"requests":{"cpu"`, `"annotations":{"a":"b"}`, `"priorityClassName":"high"`,
 		`"--retired-sources=/etc/refloat/retired/sources.tsv"`, `{"name":"retired","mountPath":"/etc/refloat/retired"}`, `{"name":"retired","configMap":{"name":"rows"}}`,
 		`{"name":"REFLOAT_KINDS","value":"/etc/refloat/kinds"}`, `{"name":"kinds","mountPath":"/etc/refloat/kinds"}`, `{"name":"kinds","configMap":{"name":"operators"}}`,
+		`"--store=/var/lib/refloat","--store-key=/etc/refloat/store/key"`, `{"name":"store-key","secret":{"secretName":"the-key"}}`, `{"claimName":"points"}`,
 		`"nodeSelector":{"pool":"system"}`, `"tolerations":[{"operator":"Exists"}]`, `"affinity":{"nodeAffinity":{}}`,
 	} {
 		if !strings.Contains(string(got), want) {
@@ -176,6 +178,7 @@ affinity: {nodeAffinity: {}}
 func TestWrongValues(t *testing.T) {
 	for values, want := range map[string]string{
 		"{gitOps: true}":                    "gitOps",
+		"{store: {url: 's3://a'}}":          "set store.keySecret",
 		"{replicas: two}":                   "replicas",
 		"{watchNamespace: 'a,b'}":           "watchNamespace",
 		"{image: {digest: latest}}":         "digest",

@@ -148,6 +148,8 @@ func (c *Cluster) Problem() string {
 		return c.Run.String()
 	case c.State == Unhealthy:
 		return c.Reason
+	case c.State == Up && c.LastRun != nil && c.LastRun.Point != "" && c.LastRun.Operation == v1alpha1.OperationRebuild && c.LastRun.Result == v1alpha1.ResultSucceeded:
+		return "rebuilt from recovery point " + c.LastRun.Point + ", not from Git"
 	case c.Recoverable == metav1.ConditionFalse && len(c.Blockers) > 0:
 		return "cannot be rebuilt: " + c.Blockers[0].Message
 	case c.Run == nil && c.LastRun != nil && c.LastRun.Result == v1alpha1.ResultFailed && c.LastRun.Outcome != v1alpha1.DrillInterrupted:

@@ -36,7 +36,7 @@ func wake(v *visit) error {
 	if err := v.get(plan); err != nil {
 		return err
 	}
-	run, created, err := request.Wake(v.ctx, v.viewer.client, plan, v.reason())
+	run, created, err := request.Wake(v.ctx, v.viewer.client, plan, v.reason(), nil)
 	switch {
 	case err != nil:
 		return err

@@ -2,6 +2,7 @@ package controller
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"k8s.io/client-go/util/workqueue"
@@ -37,7 +38,7 @@ func SetupWithManager(mgr ctrl.Manager, wall clock.PassiveClock) error {
 	return ctrl.NewControllerManagedBy(mgr).
 		Named("notifier").
 		For(&v1alpha1.Notifier{}, builder.WithPredicates(predicate.Or[client.Object](predicate.GenerationChangedPredicate{}, predicate.AnnotationChangedPredicate{}))).
-		Watches(&v1alpha1.RecoveryPlan{}, all, builder.WithPredicates(predicate.LabelChangedPredicate{})).
+		Watches(&v1alpha1.RecoveryPlan{}, all, builder.WithPredicates(predicate.Or[client.Object](predicate.LabelChangedPredicate{}, predicate.Funcs{UpdateFunc: planChanged}))).
 		Watches(&v1alpha1.RecoveryRun{}, all, builder.WithPredicates(predicate.Funcs{UpdateFunc: runChanged})).
 		Watches(&v1alpha1.RecoverySchedule{}, all).
 		Watches(&v1alpha1.FailoverPolicy{}, all).
@@ -58,7 +59,19 @@ func runChanged(e event.UpdateEvent) bool {
 		}
 		return ""
 	}
-	return !was.Status.FinishedAt.Equal(is.Status.FinishedAt) || awaited(was) != awaited(is) || !notifications.Due(was).Equal(notifications.Due(is))
+	return !was.Status.FinishedAt.Equal(is.Status.FinishedAt) || awaited(was) != awaited(is) || !notifications.Due(was).Equal(notifications.Due(is)) ||
+		fromPoint(was) != fromPoint(is)
+}
+
+func fromPoint(run *v1alpha1.RecoveryRun) bool {
+	return run.Status.Pinned != nil && run.Status.Pinned.Point != nil
+}
+
+// planChanged reports whether an update changes the events of a plan.
+func planChanged(e event.UpdateEvent) bool {
+	was, ok := e.ObjectOld.(*v1alpha1.RecoveryPlan)
+	is, isPlan := e.ObjectNew.(*v1alpha1.RecoveryPlan)
+	return !ok || !isPlan || !slices.Equal(notifications.OfPlan(was), notifications.OfPlan(is))
 }
 
 // notifiersOfNamespace returns a handler that queues all Notifiers in the namespace of an object.

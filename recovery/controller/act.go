@@ -141,6 +141,7 @@ func (r *Reconciler) finish(ctx context.Context, o recovery.Observation) error {
 			run.Status.ReportRef = &v1alpha1.LocalConfigMapReference{Name: recovery.ReportName(run), Bytes: o.Report.Bytes}
 		}
 		recovery.RecordFinish(run, at)
+		run.Status.FallbackDue = gates.FallbackDue(run)
 		switch {
 		case run.DeletionTimestamp != nil:
 		case !o.Report.Final:

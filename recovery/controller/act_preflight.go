@@ -61,6 +61,10 @@ func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation
 		pinRendering(p, f)
 		p.FrozenSecret = frozen
 		p.ManagementUID, p.Unpromoted = f.Located.Status.Pinned.ManagementUID, f.Located.Status.Pinned.Unpromoted
+		if found := f.Located.Status.Pinned; found.Point != nil {
+			p.Plan, p.Point, p.Skipped = found.Plan, found.Point, found.Skipped
+			recovery.RecordPointUsed(run, now)
+		}
 		run.Status.Previous, run.Status.CA = f.Previous, f.CA
 		run.Status.Blockers, run.Status.GitOpsOwners = f.Blockers, f.Owners
 		gates.RecordLoss(run, f.Loss)
@@ -92,9 +96,9 @@ func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation
 func pinRendering(p *v1alpha1.PinnedInputs, f *preflight.Findings) {
 	rendered := f.Manifests.Rendered
 	p.Commit, p.RenderDigest, p.ClusterDigest = rendered.Commit, rendered.Digest, rendered.ClusterDigest
-	p.RebuildDigest = rendered.RebuildDigest
+	p.RebuildDigest, p.Author = rendered.RebuildDigest, rendered.Author
 	p.Infrastructure = f.Manifests.Cluster.Infrastructure()
-	p.Origin, p.ImageTags = rendered.Origin, f.Tags
+	p.Origin, p.ImageTags, p.HasFallback = rendered.Origin, f.Tags, f.HasFallback
 	f.Manifests.PinSources(p)
 	p.Objects, p.Waves = int32(len(rendered.State)), int32(rendered.Waves)
 	if !rendered.CommitTime.IsZero() {

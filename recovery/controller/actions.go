@@ -81,17 +81,19 @@ func (r *Reconciler) actionTable() map[recovery.Action]action { //nolint:funlen 
 		recovery.GiveBack:      plain(r.rollBack),
 
 		// End.
-		recovery.Fail:            r.fail,
-		recovery.CleanUp:         plain(r.cleanUp),
-		recovery.MarkLate:        r.markLate,
-		recovery.ResumeOwners:    plain(r.resumeOwners),
-		recovery.StoreReport:     plain(r.history.StoreFinal),
-		recovery.LinkReport:      plain(r.history.LinkReport),
-		recovery.Finish:          plain(r.finish),
-		recovery.InformPlan:      plain(r.history.InformPlan),
-		recovery.HandCAOn:        plain(r.handOverCA),
-		recovery.ReleaseLock:     plain(r.locks.Release),
-		recovery.RemoveFinalizer: plain(r.removeFinalizer),
+		recovery.Fail:              r.fail,
+		recovery.CleanUp:           plain(r.cleanUp),
+		recovery.MarkLate:          r.markLate,
+		recovery.ResumeOwners:      plain(r.resumeOwners),
+		recovery.StoreReport:       plain(r.history.StoreFinal),
+		recovery.LinkReport:        plain(r.history.LinkReport),
+		recovery.StorePoint:        begin(r.beginPoint),
+		recovery.RecordStoredPoint: plain(r.recordPoint),
+		recovery.Finish:            plain(r.finish),
+		recovery.InformPlan:        plain(r.history.InformPlan),
+		recovery.HandCAOn:          plain(r.handOverCA),
+		recovery.ReleaseLock:       plain(r.locks.Release),
+		recovery.RemoveFinalizer:   plain(r.removeFinalizer),
 	}
 }
 

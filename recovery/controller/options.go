@@ -21,6 +21,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/hooks"
 	"github.com/refloat-dev/refloat/recovery/controller/preflight"
 	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/point"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
 
@@ -29,6 +30,9 @@ type Options struct {
 	// CacheDir keeps the packs of fetched commits, so that a run can continue without its remote.
 	// Empty keeps none.
 	CacheDir string
+	// Points keeps recovery points for as long as Retention says; nil keeps none.
+	Points    *point.Library
+	Retention point.Retention
 	// Clock for limits and times; nil means real time.
 	Clock clock.WithTicker
 	Log   logr.Logger

@@ -79,6 +79,11 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 	if err := mgr.Add(stop); err != nil {
 		return fmt.Errorf("set up the shutdown of background work: %w", err)
 	}
+	if o.Points != nil {
+		if err := mgr.Add(manager.RunnableFunc(func(ctx context.Context) error { return prunePoints(ctx, o) })); err != nil {
+			return fmt.Errorf("set up the retention of recovery points: %w", err)
+		}
+	}
 	cached := mgr.GetCache()
 	err = ctrl.NewControllerManagedBy(mgr).
 		Named("recoveryrun").
@@ -269,13 +274,13 @@ func newReconciler(c client.Client, reader client.Reader, clusters *capi.Cluster
 		Access: a, Engine: o.Engine, Drainer: o.Drainer, Events: recorder,
 		work:     pool,
 		claims:   work.NewClaims(),
-		renderer: &rendering.Renderer{Access: a, Engine: o.Engine, AlwaysDrill: o.Partial},
+		renderer: &rendering.Renderer{Access: a, Engine: o.Engine, AlwaysDrill: o.Partial, Points: o.Points},
 		locks:    &lock.Locks{Access: a, Notify: notify},
 		budgets:  &budget.Budgets{Access: a},
 		caKeys:   &cakeys.Store{Access: a},
 		active:   &active.Records{Access: a},
 		hooks:    &hooks.Caller{Access: a, Post: o.Post, Work: pool},
-		history:  &history.Store{Access: a},
+		history:  &history.Store{Access: a, Points: o.Points},
 	}
 	r.observer = &observe.Observer{
 		Access: a, Work: pool, Claims: r.claims, Locks: r.locks, Budgets: r.budgets, Active: r.active, History: r.history,

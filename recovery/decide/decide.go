@@ -113,6 +113,8 @@ func finishing(o recovery.Observation) recovery.Decision {
 		return recovery.Decision{Action: recovery.StoreReport}
 	case r.Link == recovery.LinkFits:
 		return recovery.Decision{Action: recovery.LinkReport}
+	case o.HasStore && recovery.NeedsPoint(o.Run): // it contains the report
+		return recovery.During(o, o.Point, recovery.StorePoint, recovery.RecordStoredPoint, "the recovery point to be stored")
 	}
 	return recovery.Decision{Action: recovery.Finish}
 }

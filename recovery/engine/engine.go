@@ -4,6 +4,7 @@ package engine
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -14,6 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/manifests/inputs"
 	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/source"
@@ -53,6 +55,8 @@ type Engine interface {
 type Rendered struct {
 	Commit     string
 	CommitTime time.Time
+	// Author is as in source.Snapshot.
+	Author string
 	// Origin is where the commit came from and who signed it.
 	Origin *v1alpha1.CommitOrigin
 	// SignedBy are the verified signatures.
@@ -91,11 +95,30 @@ type Rendered struct {
 	Confidential *redact.Texts
 	// expanded keeps the rendering in memory, so that other runs can share it.
 	expanded *gitops.Result
+	// read has what was read besides the inputs of expanded.
+	read *inputs.Set
 	// given are the bootstrap Secrets, for Lint.
 	given []gitops.BootstrapSecret
 	// served is set by Checked.
 	served map[string]bool
 }
+
+// Inputs returns what a rendering with RenderRequest.Record has read, up to limit bytes.
+func (r *Rendered) Inputs(ctx context.Context, limit int) (*inputs.Content, error) {
+	if r.read == nil {
+		return nil, errors.New("the rendering did not record its inputs")
+	}
+	return inputs.Collect(ctx, limit, r.read, r.expanded.Inputs)
+}
+
+// CommitError is an error of Render after the commit was fetched.
+type CommitError struct {
+	Commit, Author string
+	Err            error
+}
+
+func (e *CommitError) Error() string { return e.Err.Error() }
+func (e *CommitError) Unwrap() error { return e.Err }
 
 // Target is the cluster to write to.
 type Target struct {

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
@@ -24,6 +25,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/decay/retired"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/inputs"
 	"github.com/refloat-dev/refloat/manifests/order"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
@@ -74,10 +76,15 @@ type engine struct {
 	seen   *helm.Seen
 }
 
+// maxAuthor limits the name of an author, in bytes.
+const maxAuthor = 200
+
 // Render implements Engine.
 func (e *engine) Render(ctx context.Context, request RenderRequest) (*Rendered, error) {
 	src := request.Source
-	snapshot, err := source.Fetch(ctx, fetchOptions(request, e.CacheDir, e.Clock.Now))
+	o := fetchOptions(request, e.CacheDir, e.Clock.Now)
+	o.Inputs = request.newInputs()
+	snapshot, err := source.Fetch(ctx, o)
 	var unreachable *manifests.UnreachableError
 	if errors.As(err, &unreachable) && strings.HasPrefix(src.URL, "file:") && len(src.Mirrors) == 0 {
 		// A missing local directory does not reappear by itself.
@@ -86,13 +93,23 @@ func (e *engine) Render(ctx context.Context, request RenderRequest) (*Rendered, 
 	if err != nil {
 		return nil, InputFault(v1alpha1.ReasonRepositoryUnusable, err)
 	}
-	at := fmt.Sprintf("commit %.12s: ", snapshot.Commit)
-	cluster, err := RenderCluster(ctx, snapshot, request, e.expandOptions(request, ""))
+	snapshot.Ref, snapshot.Author = cmp.Or(request.Ref, snapshot.Ref), text.Line(snapshot.Author, maxAuthor)
+	r, err := e.render(ctx, snapshot, request, o.Inputs)
+	if err != nil {
+		return nil, &CommitError{Commit: snapshot.Commit, Author: snapshot.Author, Err: err}
+	}
+	return r, nil
+}
+
+func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request RenderRequest, read *inputs.Set) (*Rendered, error) {
+	src, at := request.Source, fmt.Sprintf("commit %.12s: ", snapshot.Commit)
+	options := e.expandOptions(request, "", read)
+	cluster, err := RenderCluster(ctx, snapshot, request, options)
 	if err != nil {
 		return nil, InputFault(v1alpha1.ReasonClusterManifestsInvalid, fmt.Errorf("%s%w", at, err))
 	}
 	made := cluster.Objects
-	directories, digest, err := e.directories(ctx, snapshot, request, cluster.digest)
+	directories, digest, err := renderDirectories(ctx, snapshot, request, options, cluster.digest)
 	if err != nil {
 		return nil, InputFault(v1alpha1.ReasonSwitchInvalid, fmt.Errorf("%s%w", at, err))
 	}
@@ -119,7 +136,8 @@ func (e *engine) Render(ctx context.Context, request RenderRequest) (*Rendered, 
 		graph.Warnings[i] = state.Private.Scrub(warning)
 	}
 	r := &Rendered{
-		Commit: snapshot.Commit, CommitTime: snapshot.CommitTime, Origin: originOf(snapshot), SignedBy: snapshot.SignedBy, given: request.BootstrapSecrets,
+		Commit: snapshot.Commit, CommitTime: snapshot.CommitTime, Author: snapshot.Author, read: read,
+		Origin: originOf(snapshot), SignedBy: snapshot.SignedBy, given: request.BootstrapSecrets,
 		Digest: state.Digest, ClusterDigest: digest, RebuildDigest: expanded.Digest + "/" + cluster.liveDigest,
 		Cluster: made, Live: cluster.Live, Directories: directories, State: state.Objects, Units: state.Units, Charts: state.Charts, Frozen: state.Frozen, Sources: state.Sources,
 		Waves: len(graph.Waves), BootstrapSecretNamespaces: request.BootstrapSecretNamespaces, KnownKinds: request.KnownKinds,
@@ -152,20 +170,20 @@ func (e *engine) expand(ctx context.Context, snapshot *source.Snapshot, request 
 		return nil, err
 	}
 	return e.shared.expand(ctx, of, request.Commit != "", func() (*gitops.Result, error) {
-		return gitops.Expand(ctx, snapshot, request.StatePaths, e.expandOptions(request, kubernetes))
+		return gitops.Expand(ctx, snapshot, request.StatePaths, e.expandOptions(request, kubernetes, request.newInputs()))
 	})
 }
 
-// directories renders the directories of a failover's switch. The digest also covers the cluster's
+// renderDirectories renders the directories of a failover's switch. The digest also covers the cluster's
 // manifests.
-func (e *engine) directories(ctx context.Context, snapshot *source.Snapshot, request RenderRequest, digest string) (map[string][]capi.Source, string, error) {
+func renderDirectories(ctx context.Context, snapshot *source.Snapshot, request RenderRequest, o gitops.Options, digest string) (map[string][]capi.Source, string, error) {
 	if len(request.Directories) == 0 {
 		return nil, digest, nil
 	}
 	out, sum := map[string][]capi.Source{}, sha256.New()
 	fmt.Fprintln(sum, digest)
 	for _, d := range request.Directories {
-		objects, digest, err := renderDirectory(ctx, snapshot, d.Path, request.variables(d.Cluster), e.expandOptions(request, ""))
+		objects, digest, err := renderDirectory(ctx, snapshot, d.Path, request.variables(d.Cluster), o)
 		if err != nil {
 			return nil, "", fmt.Errorf("spec.failover.switch, %s: %w", d.Call, err)
 		}
@@ -176,7 +194,7 @@ func (e *engine) directories(ctx context.Context, snapshot *source.Snapshot, req
 }
 
 // expandOptions returns what is known about the cluster before the workloads are applied.
-func (e *engine) expandOptions(request RenderRequest, kubernetes string) gitops.Options {
+func (e *engine) expandOptions(request RenderRequest, kubernetes string, read *inputs.Set) gitops.Options {
 	helm := gitops.ChartOptions{Mirrors: request.Mirrors, Pins: request.Charts, Frozen: request.Frozen, KubeVersion: kubernetes, Offline: e.Offline, Retired: e.Retired, Seen: e.seen}
 	if e.CacheDir != "" {
 		// Namespace names contain no dot, so this path is not a namespace's commit cache.
@@ -192,7 +210,7 @@ func (e *engine) expandOptions(request RenderRequest, kubernetes string) gitops.
 		Remotes: &gitops.RemoteOptions{
 			CacheDir: own.CacheDir, Own: own, Pins: request.Sources, AllowStale: own.AllowStale, Confirm: request.Confirm, Now: own.Now,
 		},
-		Options:          render.Options{AllowRemoteBases: e.AllowRemoteBases, PathNamespaces: request.PathNamespaces},
+		Options:          render.Options{AllowRemoteBases: e.AllowRemoteBases, PathNamespaces: request.PathNamespaces, Inputs: read},
 		Repository:       flux.Repository{URLs: knownAs(request.Source)},
 		BootstrapSecrets: request.BootstrapSecrets,
 		Optional:         request.Optional,

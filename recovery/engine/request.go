@@ -8,6 +8,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
+	"github.com/refloat-dev/refloat/manifests/inputs"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 	"github.com/refloat-dev/refloat/recovery/failover"
 )
@@ -18,6 +19,8 @@ type RenderRequest struct {
 	Access Access
 	// Commit is the pinned commit; empty for the current commit of Source.
 	Commit string
+	// Ref is the reference that led to Commit, if known. Definitions that name it get that commit.
+	Ref string
 	// ClusterPath is rendered with the variables ${CLUSTER_NAME} and ${NAMESPACE}.
 	ClusterPath, ClusterName, Namespace string
 	// PlannedName is the cluster's name in the plan. The cluster of a drill has another one.
@@ -48,6 +51,11 @@ type RenderRequest struct {
 	Sources []gitops.SourcePin
 	// Confirm also asks the other repositories whose commit is in the cache.
 	Confirm bool
+	// Record keeps what the rendering reads, for Rendered.Inputs.
+	Record bool
+	// Replay replaces the network. It needs Commit, Charts and Sources. ReplayName identifies it.
+	Replay     *inputs.Content
+	ReplayName string
 	// Drill is the drill profile to apply; nil for none.
 	Drill *drill.Options
 	// Directories are those of a failover's switch. They are rendered like ClusterPath.
@@ -89,4 +97,11 @@ func RequestFor(plan v1alpha1.RecoveryPlanSpec, namespace, cluster, commit strin
 		request.Optional = append(request.Optional, manifests.Pattern{Group: p.Group, Kind: p.Kind, Namespace: p.Namespace, Name: p.Name})
 	}
 	return request
+}
+
+func (r RenderRequest) newInputs() *inputs.Set {
+	if !r.Record && r.Replay == nil {
+		return nil
+	}
+	return inputs.New(r.Replay)
 }

@@ -16,13 +16,13 @@ import (
 // commit. A rendering is kept only while a run uses it, and must not be changed.
 type sharing struct {
 	mu     sync.Mutex
-	coming map[inputs]*coming
-	kept   map[inputs]weak.Pointer[gitops.Result]
+	coming map[sharedKey]*coming
+	kept   map[sharedKey]weak.Pointer[gitops.Result]
 }
 
-// inputs identifies a rendering. It is a digest, because the inputs include Secrets and
+// sharedKey identifies a rendering. It is a digest, because the inputs include Secrets and
 // credentials.
-type inputs [sha256.Size]byte
+type sharedKey [sha256.Size]byte
 
 // coming is a rendering in progress that other runs wait for.
 type coming struct {
@@ -34,10 +34,10 @@ type coming struct {
 var errOwn = errors.New("the manifests have values that are generated for each cluster")
 
 func newSharing() *sharing {
-	return &sharing{coming: map[inputs]*coming{}, kept: map[inputs]weak.Pointer[gitops.Result]{}}
+	return &sharing{coming: map[sharedKey]*coming{}, kept: map[sharedKey]weak.Pointer[gitops.Result]{}}
 }
 
-func inputsOf(request RenderRequest, commit, kubernetes string) (inputs, error) {
+func inputsOf(request RenderRequest, commit, kubernetes string) (sharedKey, error) {
 	kinds := map[string]bool{}
 	for kind, namespaced := range request.KnownKinds {
 		kinds[kind.String()] = namespaced
@@ -45,16 +45,17 @@ func inputsOf(request RenderRequest, commit, kubernetes string) (inputs, error) 
 	text, err := json.Marshal([]any{
 		commit, kubernetes, request.Namespace, request.Source, request.Access, request.StatePaths, request.PathNamespaces, kinds,
 		request.ArgoCD, request.Optional, request.BootstrapSecrets, request.Mirrors, request.Charts, request.Frozen, request.Sources, request.Confirm,
+		request.Ref, request.Record, request.ReplayName,
 	})
 	if err != nil {
-		return inputs{}, fmt.Errorf("digest of the rendering inputs: %w", err)
+		return sharedKey{}, fmt.Errorf("digest of the rendering inputs: %w", err)
 	}
 	return sha256.Sum256(text), nil
 }
 
 // expand renders once for all callers with the same inputs. pinned is true when the result will be
 // the same later.
-func (s *sharing) expand(ctx context.Context, of inputs, pinned bool, do func() (*gitops.Result, error)) (*gitops.Result, error) {
+func (s *sharing) expand(ctx context.Context, of sharedKey, pinned bool, do func() (*gitops.Result, error)) (*gitops.Result, error) {
 	for {
 		kept, other, own := s.enter(of)
 		switch {
@@ -80,7 +81,7 @@ func (s *sharing) expand(ctx context.Context, of inputs, pinned bool, do func() 
 
 // enter returns a finished rendering or one in progress. Otherwise own is a new one that the caller
 // must render.
-func (s *sharing) enter(of inputs) (kept *gitops.Result, other, own *coming) {
+func (s *sharing) enter(of sharedKey) (kept *gitops.Result, other, own *coming) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if kept = s.kept[of].Value(); kept != nil {
@@ -94,7 +95,7 @@ func (s *sharing) enter(of inputs) (kept *gitops.Result, other, own *coming) {
 	return nil, nil, own
 }
 
-func (s *sharing) lead(of inputs, own *coming, pinned bool, do func() (*gitops.Result, error)) (*gitops.Result, error) {
+func (s *sharing) lead(of sharedKey, own *coming, pinned bool, do func() (*gitops.Result, error)) (*gitops.Result, error) {
 	defer func() {
 		s.mu.Lock()
 		defer s.mu.Unlock()

@@ -32,7 +32,7 @@ func TestSharedState(t *testing.T) {
 				var runs sync.WaitGroup
 				for range 10 {
 					runs.Go(func() {
-						result, err := s.expand(t.Context(), inputs{}, true, func() (*gitops.Result, error) {
+						result, err := s.expand(t.Context(), sharedKey{}, true, func() (*gitops.Result, error) {
 							times.Add(1)
 							<-ready
 							return test.result, test.err
@@ -60,14 +60,14 @@ func TestSharedStateOutlivesItsFirstRun(t *testing.T) {
 		ctx, cancel := context.WithCancel(t.Context())
 		var runs sync.WaitGroup
 		runs.Go(func() {
-			_, _ = s.expand(ctx, inputs{}, true, func() (*gitops.Result, error) {
+			_, _ = s.expand(ctx, sharedKey{}, true, func() (*gitops.Result, error) {
 				<-ctx.Done()
 				return nil, ctx.Err()
 			})
 		})
 		synctest.Wait()
 		runs.Go(func() {
-			result, err := s.expand(t.Context(), inputs{}, true, func() (*gitops.Result, error) { return &gitops.Result{Digest: "second"}, nil })
+			result, err := s.expand(t.Context(), sharedKey{}, true, func() (*gitops.Result, error) { return &gitops.Result{Digest: "second"}, nil })
 			if err != nil || result.Digest != "second" {
 				t.Errorf("got %v, %v", result, err)
 			}
@@ -82,7 +82,7 @@ func TestSharedStateOutlivesItsFirstRun(t *testing.T) {
 func TestStateIsForgotten(t *testing.T) {
 	s, times := newSharing(), 0
 	get := func() *gitops.Result {
-		result, err := s.expand(t.Context(), inputs{}, true, func() (*gitops.Result, error) {
+		result, err := s.expand(t.Context(), sharedKey{}, true, func() (*gitops.Result, error) {
 			times++
 			return &gitops.Result{Digest: "a"}, nil
 		})
@@ -105,7 +105,7 @@ func TestStateIsForgotten(t *testing.T) {
 
 // TestInputs checks that every input that can change the rendering changes the key.
 func TestInputs(t *testing.T) {
-	of := func(change func(*RenderRequest)) inputs {
+	of := func(change func(*RenderRequest)) sharedKey {
 		request := RenderRequest{Namespace: "fleet", StatePaths: []string{"state"}, BootstrapSecrets: []gitops.BootstrapSecret{{Name: "age", Data: map[string][]byte{"key": []byte("a")}}}}
 		change(&request)
 		got, err := inputsOf(request, "abc", "v1.36.3")

@@ -30,17 +30,17 @@ func JudgeBlockers(run *v1alpha1.RecoveryRun, d AtStake, blockers []v1alpha1.Rec
 		return nil, ""
 	}
 	first := fmt.Sprintf("%s: %s", blockers[0].Check, blockers[0].Message)
-	if !d.protected(run) || run.Spec.Ignores(v1alpha1.OverrideUnrecoverable) {
+	if !d.Protected(run) || run.Spec.Ignores(v1alpha1.OverrideUnrecoverable) {
 		return nil, "a rebuild may fail: " + first
 	}
 	return recovery.Faultf(v1alpha1.ReasonUnrecoverable, "Cluster %s was not deleted, because it cannot be rebuilt (see refloat check %s): %s",
 		d.Incarnation.Name, recovery.IncomingSide(run).Plan, first), ""
 }
 
-// protected reports whether blockers prevent the deletion. They do not if the cluster is gone,
+// Protected reports whether blockers prevent the deletion. They do not if the cluster is gone,
 // being deleted, left by a failed run, or dead and rebuilt by a user: refusing would save nothing.
 // A silent cluster may still work, so it is protected from schedules and policies.
-func (d AtStake) protected(run *v1alpha1.RecoveryRun) bool {
+func (d AtStake) Protected(run *v1alpha1.RecoveryRun) bool {
 	inc := d.Incarnation
 	switch {
 	case inc == nil || inc.UID == "" || !recovery.DeletesPrevious(run):
@@ -90,6 +90,16 @@ func FailedCommitOf(run *v1alpha1.RecoveryRun, at time.Time) *v1alpha1.FailedCom
 		failed.ClusterUID = s.Target.UID
 	}
 	return failed
+}
+
+// FallbackDue returns the commit of a finished run if its schedule is to start another one from a recovery point;
+// otherwise nil. That run has no fallback of its own, so there is only one repetition.
+func FallbackDue(run *v1alpha1.RecoveryRun) *v1alpha1.SkippedCommit {
+	pinned, failure, why := run.Status.Pinned, run.Status.Failure, notUp(run)
+	if pinned == nil || !pinned.HasFallback || failure == nil || why == "" || failure.Phase != v1alpha1.PhaseWaves && failure.Phase != v1alpha1.PhaseVerify {
+		return nil
+	}
+	return &v1alpha1.SkippedCommit{Commit: pinned.Commit, Author: pinned.Author, Message: text.Shorten(why, recovery.MaxWaiting)}
 }
 
 // notUp returns why the commit of a run does not come up; empty if the run proves nothing. A

@@ -35,6 +35,7 @@ const (
 	CheckRights           Check = "Rights"
 	CheckVersion          Check = "KubernetesVersion"
 	CheckLeftovers        Check = "Leftovers"
+	CheckRecoveryPoint    Check = "RecoveryPoint"
 	CheckExpiry           Check = "Expiry"
 	CheckChanges          Check = "Changes"
 	CheckHubs             Check = "Hubs"
@@ -51,7 +52,7 @@ var order = map[Check]int{}
 func init() { //nolint:gochecknoinits // a table of the constants above
 	for i, c := range []Check{
 		CheckActive, CheckOwnership, CheckGit, CheckSecrets, CheckBootstrapSecrets, CheckDecryption, CheckCharts, CheckSources, CheckImages, CheckRendering, CheckLint, CheckValidation, CheckManagement,
-		CheckClusterManifest, CheckRights, CheckClusterAPI, CheckVersion, CheckLeftovers, CheckExpiry, CheckChanges, CheckHubs, CheckApprovals, CheckDrill, CheckLastDrill, CheckRecoveryTime, CheckItself,
+		CheckClusterManifest, CheckRights, CheckClusterAPI, CheckVersion, CheckLeftovers, CheckRecoveryPoint, CheckExpiry, CheckChanges, CheckHubs, CheckApprovals, CheckDrill, CheckLastDrill, CheckRecoveryTime, CheckItself,
 	} {
 		order[c] = i
 	}

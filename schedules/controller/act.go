@@ -62,6 +62,11 @@ func (p *pass) requestRun(ctx context.Context, plan *v1alpha1.RecoveryPlan, know
 		return err
 	}
 	run := p.runFor(plan, seen.State, d)
+	for _, skipped := range seen.Skipped {
+		if d.Due.Operation == v1alpha1.DirectionRebuild && skipped.Nominal == run.Spec.Schedule.Nominal {
+			run.Spec.Schedule.Skipped = skipped.Commit.DeepCopy()
+		}
+	}
 	run.Spec.RequestedBy = me // approvals only count from another user
 	err = p.Client.Create(ctx, run)
 	if apierrors.IsAlreadyExists(err) {

@@ -9,18 +9,22 @@ import (
 
 // notStarted handles runs of the schedule that ended before they changed anything. After a hold, a
 // snooze or a blackout, the run is made up for. If it could not start in time, it was missed.
+// A rebuild whose commit did not come up is made up for, too: the next one uses a recovery point.
 func (p *pass) notStarted(run *v1alpha1.RecoveryRun, seen *schedules.Observed) {
 	by, ended, failure := run.Spec.Schedule, run.Status.FinishedAt, run.Status.Failure
 	if by == nil || by.UID != p.schedule.UID || ended == nil || failure == nil {
 		return
 	}
-	switch failure.Reason {
-	case v1alpha1.ReasonHeld, v1alpha1.ReasonPutOff:
+	switch {
+	case failure.Reason == v1alpha1.ReasonHeld, failure.Reason == v1alpha1.ReasonPutOff, run.Status.FallbackDue != nil:
 		if seen.GaveWay == nil {
 			seen.GaveWay = map[string]time.Time{}
 		}
 		seen.GaveWay[run.Name] = ended.Time
-	case v1alpha1.ReasonNotStarted:
+		if skipped := run.Status.FallbackDue; skipped != nil {
+			seen.Skipped = append(seen.Skipped, schedules.Skipped{Nominal: by.Nominal, Commit: skipped})
+		}
+	case failure.Reason == v1alpha1.ReasonNotStarted:
 		seen.GivenUp = append(seen.GivenUp, run.Name)
 	}
 }

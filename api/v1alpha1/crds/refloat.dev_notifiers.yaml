@@ -90,6 +90,8 @@ spec:
                   - Outage
                   - ApprovalWaiting
                   - RunFailed
+                  - FellBack
+                  - Unrecoverable
                   - RebuildLate
                   - DrillMissed
                   - TeardownNear
@@ -296,6 +298,8 @@ spec:
                       - Outage
                       - ApprovalWaiting
                       - RunFailed
+                      - FellBack
+                      - Unrecoverable
                       - RebuildLate
                       - DrillMissed
                       - TeardownNear

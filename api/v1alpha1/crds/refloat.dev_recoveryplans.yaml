@@ -960,6 +960,15 @@ spec:
                 description: Source is the Git repository with the Cluster API manifests
                   and the workloads of the cluster.
                 properties:
+                  fallback:
+                    description: |-
+                      Fallback is for rebuilds and failovers of schedules and policies. With LastVerified, the default, they use
+                      the last verified recovery point if the commit cannot be fetched, does not render or has blockers. With
+                      Never, they do not.
+                    enum:
+                    - LastVerified
+                    - Never
+                    type: string
                   mirrors:
                     description: |-
                       Mirrors are copies of the repository. Refloat tries them in order, but only if it cannot read
@@ -1595,6 +1604,11 @@ spec:
                     - Failed
                     - Interrupted
                     type: string
+                  point:
+                    description: Point is the recovery point that the run used instead
+                      of Git.
+                    maxLength: 25
+                    type: string
                   recoveryTime:
                     description: RecoveryTime of a rebuild or drill. It is empty for
                       other operations.
@@ -1635,6 +1649,11 @@ spec:
                     - Missed
                     - Failed
                     - Interrupted
+                    type: string
+                  point:
+                    description: Point is the recovery point that the run used instead
+                      of Git.
+                    maxLength: 25
                     type: string
                   recoveryTime:
                     description: RecoveryTime of a rebuild or drill. It is empty for
@@ -1714,6 +1733,44 @@ spec:
               observedGeneration:
                 format: int64
                 type: integer
+              points:
+                description: Points are the newest recovery points in the store, the
+                  newest first. Runs can also use older ones.
+                items:
+                  description: RecoveryPoint is a stored copy of the commits, charts
+                    and artifacts that a cluster was made from.
+                  properties:
+                    commit:
+                      maxLength: 64
+                      type: string
+                    name:
+                      maxLength: 25
+                      type: string
+                    problem:
+                      description: Problem is why the point cannot be used. Only its
+                        name is known then.
+                      maxLength: 1024
+                      type: string
+                    run:
+                      description: Run that stored the point.
+                      maxLength: 253
+                      type: string
+                    time:
+                      description: Time is when the cluster was verified, or when
+                        the run started that stored a point without that.
+                      format: date-time
+                      type: string
+                    verified:
+                      description: |-
+                        Verified is true if a cluster was made from the point and matched it. Otherwise the point was stored
+                        before a deletion, and has only passed the preflight.
+                      type: boolean
+                  required:
+                  - name
+                  type: object
+                maxItems: 32
+                type: array
+                x-kubernetes-list-type: atomic
               rebuilt:
                 description: Rebuilt is the cluster that a Rebuild of the plan last
                   created and verified.

@@ -170,6 +170,27 @@ spec:
                 required:
                 - name
                 type: object
+              point:
+                description: |-
+                  Point makes the run use a recovery point instead of Git and chart servers. An empty object chooses
+                  the last verified point.
+                properties:
+                  before:
+                    description: Before excludes the points of this time and later.
+                    format: date-time
+                    type: string
+                  commit:
+                    description: Commit is the hash of the point's commit, or at least
+                      its first 7 digits.
+                    maxLength: 40
+                    pattern: ^[0-9a-f]{7,40}$
+                    type: string
+                  name:
+                    description: Name of the point, as refloat get points shows it.
+                    maxLength: 25
+                    pattern: ^[0-9]{8}T[0-9]{6}Z-[0-9a-f]{8}$
+                    type: string
+                type: object
               proposal:
                 description: Proposal is set if a FailoverPolicy created the run.
                 properties:
@@ -306,6 +327,26 @@ spec:
                     description: ReadyBy is when the cluster must be verified.
                     format: date-time
                     type: string
+                  skipped:
+                    description: Skipped is set if the run repeats one whose commit
+                      did not come up. It uses the last verified recovery point.
+                    properties:
+                      author:
+                        description: Author is the name in the commit. Git does not
+                          check it.
+                        maxLength: 256
+                        type: string
+                      commit:
+                        description: Commit is empty if it could not be fetched.
+                        maxLength: 64
+                        type: string
+                      message:
+                        description: Message is the error.
+                        maxLength: 1024
+                        type: string
+                    required:
+                    - message
+                    type: object
                   startBy:
                     description: StartBy is the latest start. The default is one day
                       after the run's creation.
@@ -351,9 +392,10 @@ spec:
                 : []) && (has(self.keepExisting) && self.keepExisting) == (has(oldSelf.keepExisting)
                 && oldSelf.keepExisting) && (has(self.again) && self.again) == (has(oldSelf.again)
                 && oldSelf.again) && (has(self.ungraceful) && self.ungraceful) ==
-                (has(oldSelf.ungraceful) && oldSelf.ungraceful) && has(self.proposal)
-                == has(oldSelf.proposal) && (!has(self.proposal) || self.proposal
-                == oldSelf.proposal) && has(self.schedule) == has(oldSelf.schedule)
+                (has(oldSelf.ungraceful) && oldSelf.ungraceful) && has(self.point)
+                == has(oldSelf.point) && (!has(self.point) || self.point == oldSelf.point)
+                && has(self.proposal) == has(oldSelf.proposal) && (!has(self.proposal)
+                || self.proposal == oldSelf.proposal) && has(self.schedule) == has(oldSelf.schedule)
                 && (!has(self.schedule) || self.schedule == oldSelf.schedule) && has(self.failover)
                 == has(oldSelf.failover) && (!has(self.failover) || self.failover
                 == oldSelf.failover)'
@@ -361,6 +403,8 @@ spec:
               rule: '!has(oldSelf.cancel) || has(self.cancel) && self.cancel == oldSelf.cancel'
             - message: only a Rebuild can be a retry
               rule: '!has(self.retryOf) || self.operation == ''Rebuild'''
+            - message: a Teardown and a retry cannot have point
+              rule: '!has(self.point) || self.operation != ''Teardown'' && !has(self.retryOf)'
             - message: only a Rebuild can have again
               rule: '!has(self.again) || !self.again || self.operation == ''Rebuild'''
             - message: only a Rebuild without retryOf can have ungraceful; for a failover,
@@ -792,6 +836,27 @@ spec:
                 - phase
                 - reason
                 type: object
+              fallbackDue:
+                description: |-
+                  FallbackDue is the commit that did not come up, if the schedule is to rebuild the cluster from the last
+                  verified recovery point.
+                properties:
+                  author:
+                    description: Author is the name in the commit. Git does not check
+                      it.
+                    maxLength: 256
+                    type: string
+                  commit:
+                    description: Commit is empty if it could not be fetched.
+                    maxLength: 64
+                    type: string
+                  message:
+                    description: Message is the error.
+                    maxLength: 1024
+                    type: string
+                required:
+                - message
+                type: object
               finishedAt:
                 description: FinishedAt is when the run ended.
                 format: date-time
@@ -983,6 +1048,11 @@ spec:
                 description: Pinned are the inputs of the run. Later changes in Git
                   or in the plan do not affect them.
                 properties:
+                  author:
+                    description: Author is the name in the commit. Git does not check
+                      it.
+                    maxLength: 256
+                    type: string
                   changedBy:
                     description: |-
                       ChangedBy is the user who last changed spec.teardown of the plan whose cluster the run
@@ -1056,6 +1126,10 @@ spec:
                       passwords. With it, they stay the same after a restart. It is empty if there are none.
                     maxLength: 253
                     type: string
+                  hasFallback:
+                    description: HasFallback is true if the last verified recovery
+                      point can replace the commit, should that not come up.
+                    type: boolean
                   imageTags:
                     description: |-
                       ImageTags records what the tags of images referred to, so that evaluations can report tags that
@@ -1118,6 +1192,38 @@ spec:
                     description: PlanUID and PlanGeneration identify the version of
                       the plan that was copied.
                     type: string
+                  point:
+                    description: Point is the recovery point that the commit, the
+                      charts and the paths of the plan come from.
+                    properties:
+                      commit:
+                        maxLength: 64
+                        type: string
+                      name:
+                        maxLength: 25
+                        type: string
+                      problem:
+                        description: Problem is why the point cannot be used. Only
+                          its name is known then.
+                        maxLength: 1024
+                        type: string
+                      run:
+                        description: Run that stored the point.
+                        maxLength: 253
+                        type: string
+                      time:
+                        description: Time is when the cluster was verified, or when
+                          the run started that stored a point without that.
+                        format: date-time
+                        type: string
+                      verified:
+                        description: |-
+                          Verified is true if a cluster was made from the point and matched it. Otherwise the point was stored
+                          before a deletion, and has only passed the preflight.
+                        type: boolean
+                    required:
+                    - name
+                    type: object
                   promotedBy:
                     description: |-
                       PromotedBy is the user who last changed the promoted commit of the plan whose cluster the run
@@ -1139,6 +1245,25 @@ spec:
                       of Refloat, for example after an upgrade, and the run continued with the new manifests.
                     maxLength: 64
                     type: string
+                  skipped:
+                    description: Skipped is set if the run fell back to Point.
+                    properties:
+                      author:
+                        description: Author is the name in the commit. Git does not
+                          check it.
+                        maxLength: 256
+                        type: string
+                      commit:
+                        description: Commit is empty if it could not be fetched.
+                        maxLength: 64
+                        type: string
+                      message:
+                        description: Message is the error.
+                        maxLength: 1024
+                        type: string
+                    required:
+                    - message
+                    type: object
                   sources:
                     description: |-
                       Sources are other Git repositories and OCI artifacts that were fetched. After a restart, the

@@ -19,6 +19,14 @@ changedBy: false
 args: []
 # Additional environment variables, such as HTTPS_PROXY.
 env: []
+# Where recovery points are kept. Without it, clusters come back only while Git and the chart servers work.
+store:
+  # A Secret whose entry "key" is a private age key. Keep a copy outside of this cluster.
+  keySecret: ""
+  # s3://BUCKET/PREFIX or oci://HOST/REPOSITORY. Set the credentials in env.
+  url: ""
+  # Instead of url: a PersistentVolumeClaim that all replicas can mount.
+  claim: ""
 # A PersistentVolumeClaim for fetched commits. All replicas mount it. Empty means an emptyDir.
 cacheClaim: ""
 # A ConfigMap whose key sources.tsv has more rows for the table of images and charts that are gone.

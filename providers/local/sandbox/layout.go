@@ -77,6 +77,12 @@ func ControllerKubeconfig(dir string) string { return layout(dir).controllerKube
 // fetched.
 func ControllerCache(dir string) string { return filepath.Join(dir, "git") }
 
+// ControllerStore returns the directory with the recovery points of the sandbox in dir, and the file with their
+// key. Both outlive its management cluster.
+func ControllerStore(dir string) (store, key string) {
+	return filepath.Join(dir, "store"), filepath.Join(dir, "store.key")
+}
+
 // claim marks an empty directory as a sandbox. A purge removes everything in a marked directory, so
 // claim refuses a directory with other files.
 func (l layout) claim() error {

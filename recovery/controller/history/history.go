@@ -2,7 +2,14 @@
 // results in the status of their plan. It deletes runs beyond the plan's limit.
 package history
 
-import "github.com/refloat-dev/refloat/recovery/controller/access"
+import (
+	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/point"
+)
 
 // Store reads and writes the history of plans.
-type Store struct{ *access.Access }
+type Store struct {
+	*access.Access
+	// Points is nil without a store for recovery points.
+	Points *point.Library
+}

@@ -48,6 +48,9 @@ func (s *Store) InformPlan(ctx context.Context, o recovery.Observation) error {
 	plan.Status.LastRun = &v1alpha1.LastRun{
 		Name: o.Run.Name, UID: o.Run.UID, Operation: o.Run.Spec.Operation, Result: recovery.ResultOf(o.Run), Outcome: status.Outcome, FinishedAt: metav1.NewTime(status.FinishedAt.Time),
 	}
+	if used := status.Pinned.Point; used != nil {
+		plan.Status.LastRun.Point = used.Name
+	}
 	if took := recovery.RecoveryTime(o.Run); took > 0 {
 		plan.Status.LastRun.RecoveryTime = text.Duration(took.Round(100 * time.Millisecond))
 	}
@@ -60,6 +63,7 @@ func (s *Store) InformPlan(ctx context.Context, o recovery.Observation) error {
 	gates.RecordFailedCommit(plan, o.Run)
 	recovery.RecordPlanReady(plan, o.Run, o.Now)
 	gates.RecordRebuilt(plan, o.Run)
+	s.ListPoints(ctx, plan)
 	if err := s.informStandby(ctx, o.Run); err != nil {
 		return err
 	}

@@ -28,7 +28,7 @@ func TestRecoveryTimeOfAPlan(t *testing.T) {
 		Spec:   v1alpha1.RecoveryRunSpec{Operation: v1alpha1.OperationRebuild},
 		Status: v1alpha1.RecoveryRunStatus{StartedAt: recovery.Micro(start), RecoveredAt: end, FinishedAt: end, Pinned: &v1alpha1.PinnedInputs{}},
 	}
-	store := &Store{&access.Access{Client: c, Reader: c}}
+	store := &Store{Access: &access.Access{Client: c, Reader: c}}
 	if err := store.InformPlan(t.Context(), recovery.Observation{Plan: plan, Run: run, Now: end.Time}); err != nil {
 		t.Fatal(err)
 	}

@@ -94,6 +94,7 @@ func (r *Observer) underWay(ctx context.Context, o *recovery.Observation, phase 
 // ending reads what is needed after the last phase. Read errors are not returned, because they must
 // not keep a run from ending.
 func (r *Observer) ending(ctx context.Context, o *recovery.Observation) {
+	o.HasStore, o.Point = r.History.Points != nil, r.Work.State(work.PointKey(o.Run.UID))
 	var err error
 	if o.Report, err = r.History.StoredReport(ctx, o.Run); err != nil {
 		// Storing the report reads it as well, and that is given up after a while.

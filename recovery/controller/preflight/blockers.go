@@ -50,7 +50,7 @@ func deniedAgain(err error) bool {
 
 // noBlockers refuses to delete a cluster that may work if there are blockers.
 func (*Checker) noBlockers(_ context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
-	fault, note := gates.JudgeBlockers(run, gates.AtStake{Incarnation: f.Previous, Loss: f.Loss, NeverUp: f.neverUp}, f.Blockers)
+	fault, note := gates.JudgeBlockers(run, f.atStake(), f.Blockers)
 	if fault != nil {
 		return fault
 	}
@@ -58,4 +58,8 @@ func (*Checker) noBlockers(_ context.Context, run *v1alpha1.RecoveryRun, f *Find
 		f.Notes = append(f.Notes, note)
 	}
 	return nil
+}
+
+func (f *Findings) atStake() gates.AtStake {
+	return gates.AtStake{Incarnation: f.Previous, Loss: f.Loss, NeverUp: f.neverUp}
 }

@@ -45,7 +45,7 @@ var checks = []struct {
 		{renderLimit, recoverability.CheckRendering, (*evaluation).renderTwice},
 	}},
 	// No workload needs an object that waits for it. An evaluation gets this from lint.
-	{deletions | drills, (*Checker).applyOrderFinishes, nil},
+	{deletions | drills, ofCommit((*Checker).applyOrderFinishes), nil},
 	// Another run did not do the same a moment ago.
 	{deletions, (*Checker).notJustRebuilt, aboutTheRequest},
 	// No Cluster has the temporary name.
@@ -59,7 +59,7 @@ var checks = []struct {
 	// All that is deleted with the Cluster belongs to the plan, and no other cluster uses it.
 	{deletions | failovers, (*Checker).proveOwnership, same(recoverability.CheckOwnership, (*Checker).proveOwnership)},
 	// The management cluster accepts the Cluster API manifests.
-	{deletions | drills, (*Checker).clusterAccepted, same(recoverability.CheckClusterAPI, (*Checker).clusterAccepted)},
+	{deletions | drills, ofCommit((*Checker).clusterAccepted), same(recoverability.CheckClusterAPI, (*Checker).clusterAccepted)},
 	// Flux or Argo CD can be suspended, if it applies them, too.
 	{deletions | failovers, (*Checker).findOwners, same(recoverability.CheckClusterAPI, (*Checker).findOwners)},
 	// The CA keys can be kept or replaced, as the plan says.
@@ -75,6 +75,8 @@ var checks = []struct {
 	// The new cluster can be created, and no data is lost with the old one.
 	{failovers, (*Checker).bothClusters, aboutTheRequest},
 	{failovers, (*Checker).samePromotion, aboutTheRequest},
+	// A recovery point can bring the cluster back.
+	{deletions, (*Checker).pointStored, []step{{storeLimit, recoverability.CheckRecoveryPoint, (*evaluation).pointReadable}}},
 	// It is last, because blockers do not protect a dead cluster.
 	{deletions | failovers, (*Checker).noBlockers, aboutTheRequest},
 	{drills, (*Checker).pinImages, aboutTheRequest},

@@ -203,7 +203,7 @@ func (c *Checker) lossOfOld(ctx context.Context, run *v1alpha1.RecoveryRun, f *F
 	var err error
 	if !sameState(run.Status.Pinned.Plan, run.Status.Failover.FromPlan, f.Manifests.Rendered) {
 		as := run.DeepCopy()
-		as.Status.Pinned.Plan, as.Status.Failover = run.Status.Failover.FromPlan, nil
+		as.Status.Pinned.Plan, as.Status.Pinned.Point, as.Status.Failover = run.Status.Failover.FromPlan, nil, nil
 		old.Manifests, err = c.Renderer.Render(bounded, as, "")
 	}
 	if err == nil {

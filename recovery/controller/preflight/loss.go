@@ -43,6 +43,9 @@ func (c *Checker) checkLoss(ctx context.Context, run *v1alpha1.RecoveryRun, f *F
 	}
 	began := c.Clock.Now()
 	found, err := c.findLoss(ctx, run, f.Previous, f.Manifests)
+	if err == nil && found.Preview != nil && run.Status.Pinned.Point != nil {
+		found = c.lossBesideGit(ctx, run, f.Previous, found)
+	}
 	if err == nil && found.Preview != nil && f.Previous.KubeSystemUID == "" {
 		err = c.identifiedSince(ctx, run, f.Previous)
 	}

@@ -4,10 +4,13 @@ package preflight
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/decay/retired"
+	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
@@ -18,6 +21,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/point"
 	"github.com/refloat-dev/refloat/recovery/recoverability"
 )
 
@@ -61,6 +65,8 @@ type Findings struct {
 	Owners []v1alpha1.GitOpsOwner
 	// Tags is the value of PinnedInputs.ImageTags.
 	Tags string
+	// HasFallback is as in PinnedInputs.
+	HasFallback bool
 	// Notes are warnings for users.
 	Notes []string
 	// Blockers are those that refloat check would report.
@@ -69,6 +75,9 @@ type Findings struct {
 	// deletion is what the proof of ownership found, and unproven is true if it failed.
 	deletion capi.Deletion
 	unproven bool
+	// point replaces Git; nil if it does not. badCommit is true if the error of the preflight is that of the commit.
+	point     *point.Point
+	badCommit bool
 	// neverUp is true if the previous cluster never came up.
 	neverUp bool
 	// again is set if a webhook would not accept an existing object again, or a quota has no room for it.
@@ -88,8 +97,7 @@ func (c *Checker) Check(ctx context.Context, run *v1alpha1.RecoveryRun) (*Findin
 	if err != nil {
 		return nil, err
 	}
-	f := &Findings{Located: run}
-	err = c.all(ctx, run, f, checksOf(run)...)
+	f, err := c.checkSource(ctx, run)
 	if err != nil && f.Loss == (gates.LossFound{}) {
 		return nil, err
 	}
@@ -129,7 +137,10 @@ func (c *Checker) secretsExist(ctx context.Context, run *v1alpha1.RecoveryRun, _
 }
 
 func (c *Checker) render(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) (err error) {
-	f.Manifests, err = c.Renderer.Render(ctx, run, "")
+	f.Manifests, err = c.Renderer.With(f.point).Render(ctx, run, "")
+	// Errors of the management cluster say nothing about the commit, and a server gets time to come back.
+	silent := errors.Is(err, manifests.ErrTemporary) || helm.Temporary(err) || errors.Is(err, context.DeadlineExceeded)
+	f.badCommit = recovery.AsFault(err) != nil || silent && run.Status.StartedAt != nil && c.Clock.Since(run.Status.StartedAt.Time) >= fetchPatience
 	return err
 }
 

@@ -24,6 +24,9 @@ func (c *Checker) checkRetry(ctx context.Context, run *v1alpha1.RecoveryRun, f *
 	if f.Target, f.Retried, fault = queue.Retry(run, failed); fault != nil {
 		return fault
 	}
+	if used := failed.Status.Pinned.Point; used != nil { // a retry would apply the commit that the point replaced
+		return recovery.Faultf(v1alpha1.ReasonCannotRetry, "run %s cannot be retried, because it used a recovery point. Start another one: refloat rebuild %s --point %s", failed.Name, run.Spec.PlanRef.Name, used.Name)
+	}
 	if err := c.stillThere(ctx, run, f.Target); err != nil {
 		return err
 	}

@@ -191,6 +191,7 @@ func (r *Evaluator) recordEvaluation(ctx context.Context, evaluated *v1alpha1.Re
 		}
 		now := r.Clock.Now()
 		recoverability.Record(plan, v, evaluated.Generation, recoverability.Asked(evaluated), now)
+		r.History.ListPoints(ctx, plan)
 		if held != nil {
 			plan.Status.Ledger = held
 		}

@@ -1,6 +1,7 @@
 package rendering
 
 import (
+	"cmp"
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 )
@@ -22,7 +23,16 @@ func chartPin(c v1alpha1.PinnedChart) gitops.ChartPin       { return gitops.Char
 func pinnedSource(s gitops.SourcePin) v1alpha1.PinnedSource { return v1alpha1.PinnedSource(s) }
 func sourcePin(s v1alpha1.PinnedSource) gitops.SourcePin    { return gitops.SourcePin(s) }
 
-// PinSources records the versions of the charts and of the other sources in p.
+func refOf(origin *v1alpha1.CommitOrigin) string {
+	if origin == nil {
+		return ""
+	}
+	return origin.Ref
+}
+
+// PinSources records the versions of the charts and of the other sources in p. It keeps the first origin
+// of the commit.
 func (m *Result) PinSources(p *v1alpha1.PinnedInputs) {
+	p.Origin = cmp.Or(p.Origin, m.Rendered.Origin)
 	p.Charts, p.Sources = each(m.Rendered.Charts, pinnedChart), each(m.Rendered.Sources, pinnedSource)
 }

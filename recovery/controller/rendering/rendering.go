@@ -3,6 +3,7 @@
 package rendering
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -15,6 +16,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/failover"
 	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/point"
 	"github.com/refloat-dev/refloat/recovery/steps"
 )
 
@@ -27,6 +29,10 @@ type Renderer struct {
 	// AlwaysDrill gives every run the drill profile. It is for a temporary sandbox with a user's
 	// repository, where no cluster is the real one.
 	AlwaysDrill bool
+	// Points is nil without a store.
+	Points *point.Library
+
+	loaded *point.Point
 }
 
 // DrillOptions returns the drill profile of a run; nil if its manifests are applied unchanged.
@@ -62,23 +68,34 @@ func (r *Renderer) RenderFrozen(ctx context.Context, run *v1alpha1.RecoveryRun, 
 	if plan.Source.AwaitsPromotion() { // without a ref, the default branch would be read
 		return nil, recovery.Faultf(v1alpha1.ReasonNotPromoted, "no commit was promoted from plan %s yet (spec.source.promotedFrom). Run refloat cluster promote, or set spec.source.ref.commit", plan.Source.PromotedFrom.Plan)
 	}
-	credentials, err := r.Source(ctx, run, plan.Source)
+	from, err := r.pinnedPoint(ctx, run)
+	if err != nil {
+		return nil, err
+	}
+	src := plan.Source
+	if from != nil { // only the keys for signatures are needed
+		src.SecretRef, src.Mirrors = nil, nil
+	}
+	credentials, err := r.Source(ctx, run, src)
 	if err != nil {
 		return nil, err
 	}
 	name := recovery.TargetName(run, plan.Cluster.Name)
 	request := engine.RequestFor(plan, run.Namespace, name, commit, credentials)
-	request.Directories, request.Confirm = failover.Directories(run), r.Confirm
+	request.Directories, request.Confirm, request.Record = failover.Directories(run), r.Confirm, r.Points != nil && !r.Confirm
 	if request.BootstrapSecrets, err = r.BootstrapSecretData(ctx, run); err != nil {
 		return nil, err
 	}
-	if request.Mirrors, err = r.Mirrors(ctx, run); err != nil {
-		return nil, err
-	}
 	if commit != "" {
-		request.Frozen = frozen
+		request.Frozen, request.Ref = frozen, refOf(run.Status.Pinned.Origin)
 		request.Charts = each(run.Status.Pinned.Charts, chartPin)
 		request.Sources = each(run.Status.Pinned.Sources, sourcePin)
+	}
+	if from != nil {
+		request.Replay, request.ReplayName, request.Commit, request.Ref = from.Inputs, from.Name, from.Commit, from.Ref
+		request.Charts, request.Sources = each(from.Charts, chartPin), each(from.Sources, sourcePin)
+	} else if request.Mirrors, err = r.Mirrors(ctx, run); err != nil {
+		return nil, err
 	}
 	if request.Drill, err = r.DrillOptions(run); err != nil {
 		return nil, err
@@ -87,6 +104,11 @@ func (r *Renderer) RenderFrozen(ctx context.Context, run *v1alpha1.RecoveryRun, 
 	if err != nil {
 		return nil, err
 	}
+	return checked(run, request, rendered)
+}
+
+// checked refuses a rendering that no run can use.
+func checked(run *v1alpha1.RecoveryRun, request engine.RenderRequest, rendered *engine.Rendered) (*Result, error) {
 	if len(rendered.Charts) > mostCharts {
 		return nil, recovery.Faultf(v1alpha1.ReasonTooManyCharts, "commit %s needs %d charts (limit %d); split the plan, or commit charts to the repository", rendered.Commit, len(rendered.Charts), mostCharts)
 	}
@@ -97,7 +119,7 @@ func (r *Renderer) RenderFrozen(ctx context.Context, run *v1alpha1.RecoveryRun, 
 	if err != nil {
 		return nil, err
 	}
-	if warning := recovery.UnpromotedWarning(run); warning != "" {
+	if warning := cmp.Or(recovery.PointNote(run.Status.Pinned), recovery.UnpromotedWarning(run)); warning != "" {
 		rendered.Warnings = append([]string{warning}, rendered.Warnings...)
 	}
 	return &Result{Rendered: rendered, Cluster: cluster}, nil
@@ -129,7 +151,7 @@ func ClusterCreated(run *v1alpha1.RecoveryRun) bool {
 func (r *Renderer) RenderAs(ctx context.Context, run, other *v1alpha1.RecoveryRun) (*Result, error) {
 	as := run.DeepCopy()
 	pinned, from := as.Status.Pinned, other.Status.Pinned
-	pinned.Charts, pinned.Sources, pinned.FrozenSecret = from.Charts, from.Sources, ""
+	pinned.Charts, pinned.Sources, pinned.Origin, pinned.FrozenSecret = from.Charts, from.Sources, from.Origin, ""
 	frozen, err := r.thaw(ctx, other)
 	if err != nil {
 		return nil, err

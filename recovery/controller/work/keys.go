@@ -22,6 +22,9 @@ func PhaseKey(run types.UID, phase v1alpha1.Phase) Key { return Key{run, string(
 // RenderKey is the key of the rendered manifests of a run.
 func RenderKey(run types.UID) Key { return Key{run, "render"} }
 
+// PointKey is the key of the work that stores the recovery point of a run.
+func PointKey(run types.UID) Key { return Key{run, "point"} }
+
 // CurrentDrainKey returns the key of the drain's current work. It returns false in phases that delete
 // nothing.
 func CurrentDrainKey(run *v1alpha1.RecoveryRun) (Key, bool) {

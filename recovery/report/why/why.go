@@ -4,6 +4,7 @@ package why
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -62,6 +63,13 @@ type Answer struct {
 // namespace.
 type adviser struct{ elsewhere string }
 
+func adviserOf(run *v1alpha1.RecoveryRun, namespace string) adviser {
+	if run.Namespace == namespace {
+		return adviser{}
+	}
+	return adviser{elsewhere: " -n " + run.Namespace}
+}
+
 // refloat returns a command for an object in the run's namespace.
 func (by adviser) refloat(command, about string, more ...string) string {
 	return strings.Join(append([]string{"refloat", command, about + by.elsewhere}, more...), " ")
@@ -74,10 +82,7 @@ func (by adviser) orEnd(run *v1alpha1.RecoveryRun) string {
 // Explain explains the state of a run at a given time. namespace is the user's current namespace.
 // The suggested commands name the run's namespace if it is a different one.
 func Explain(run *v1alpha1.RecoveryRun, now time.Time, namespace string) Answer {
-	by := adviser{}
-	if run.Namespace != namespace {
-		by.elsewhere = " -n " + run.Namespace
-	}
+	by := adviserOf(run, namespace)
 	a := Answer{Run: run.Name, Plan: run.Spec.PlanRef.Name, Operation: run.Spec.Operation}
 	if current := recovery.Current(run); current != nil {
 		a.Phase, a.Since = current.Name, when(&current.StartedAt)
@@ -113,6 +118,9 @@ func (by adviser) succeeded(run *v1alpha1.RecoveryRun, a Answer) Answer {
 	if c := meta.FindStatusCondition(run.Status.Conditions, v1alpha1.ConditionObjectiveMet); c != nil && c.Status == metav1.ConditionFalse {
 		a.Cause += "; the objective was missed: " + c.Message
 		a.Do = append(a.Do, "see where the time went: "+by.refloat("report", run.Name))
+	}
+	if note := recovery.PointNote(run.Status.Pinned); note != "" {
+		a.Cause += "; " + note
 	}
 	return a
 }
@@ -252,4 +260,23 @@ func otherwise(phase v1alpha1.Phase, left time.Duration) string {
 		return "; the time limit has passed, so the run fails at the next check"
 	}
 	return fmt.Sprintf("; otherwise the run fails in %s", text.Duration(left))
+}
+
+// OfferPoint adds the last verified recovery point of a plan to the advice for a rebuild that its commit has
+// stopped. namespace is as for Explain.
+func (a *Answer) OfferPoint(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPlan, namespace string) {
+	failure := run.Status.Failure
+	if failure == nil || run.Spec.Operation != v1alpha1.OperationRebuild || !slices.Contains(ofCommit, failure.Reason) {
+		return
+	}
+	i := slices.IndexFunc(plan.Status.Points, func(p v1alpha1.RecoveryPoint) bool { return p.Verified })
+	if i >= 0 && (run.Status.Pinned == nil || run.Status.Pinned.Point == nil) {
+		a.Do = append(a.Do, fmt.Sprintf("or use commit %.12s, which was verified last: %s", plan.Status.Points[i].Commit, adviserOf(run, namespace).refloat("rebuild", plan.Name, "--last-verified")))
+	}
+}
+
+// ofCommit are the reasons of failures that another commit may not have.
+var ofCommit = []string{
+	v1alpha1.ReasonRepositoryUnusable, v1alpha1.ReasonStateInvalid, v1alpha1.ReasonClusterManifestsInvalid, v1alpha1.ReasonBadClusterManifests,
+	v1alpha1.ReasonNothingToApply, v1alpha1.ReasonNotApplied, v1alpha1.ReasonWavesFailed, v1alpha1.ReasonNotMatching, v1alpha1.ReasonTimedOut,
 }

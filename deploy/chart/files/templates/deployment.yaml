@@ -25,6 +25,20 @@
 {{- $_ = set $container "volumeMounts" (append $container.volumeMounts (dict "name" "retired" "mountPath" "/etc/refloat/retired")) }}
 {{- $_ = set $pod "volumes" (append $pod.volumes (dict "name" "retired" "configMap" (dict "name" .))) }}
 {{- end }}
+{{- with .Values.store }}
+{{- if or .keySecret .url .claim }}
+{{- if or (not .keySecret) (eq (empty .url) (empty .claim)) }}
+{{- fail "set store.keySecret, and either store.url or store.claim" }}
+{{- end }}
+{{- $args = concat $args (list (printf "--store=%s" (.url | default "/var/lib/refloat")) "--store-key=/etc/refloat/store/key") }}
+{{- $_ = set $container "volumeMounts" (append $container.volumeMounts (dict "name" "store-key" "mountPath" "/etc/refloat/store")) }}
+{{- $_ = set $pod "volumes" (append $pod.volumes (dict "name" "store-key" "secret" (dict "secretName" .keySecret))) }}
+{{- end }}
+{{- with .claim }}
+{{- $_ = set $container "volumeMounts" (append $container.volumeMounts (dict "name" "store" "mountPath" "/var/lib/refloat")) }}
+{{- $_ = set $pod "volumes" (append $pod.volumes (dict "name" "store" "persistentVolumeClaim" (dict "claimName" .))) }}
+{{- end }}
+{{- end }}
 {{- with .Values.kindsConfigMap }}
 {{- $_ = set $container "env" (append $container.env (dict "name" "REFLOAT_KINDS" "value" "/etc/refloat/kinds")) }}
 {{- $_ = set $container "volumeMounts" (append $container.volumeMounts (dict "name" "kinds" "mountPath" "/etc/refloat/kinds")) }}

@@ -1,0 +1,82 @@
+package v1alpha1
+
+import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+// PointSelector chooses a recovery point of a plan: the newest verified one that matches all fields. A
+// point that was not verified is chosen only if no verified one matches.
+type PointSelector struct {
+	// Name of the point, as refloat get points shows it.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=25
+	// +kubebuilder:validation:Pattern=`^[0-9]{8}T[0-9]{6}Z-[0-9a-f]{8}$`
+	Name string `json:"name,omitempty"`
+	// Commit is the hash of the point's commit, or at least its first 7 digits.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=40
+	// +kubebuilder:validation:Pattern=`^[0-9a-f]{7,40}$`
+	Commit string `json:"commit,omitempty"`
+	// Before excludes the points of this time and later.
+	//
+	// +optional
+	Before *metav1.Time `json:"before,omitempty"`
+}
+
+// RecoveryPoint is a stored copy of the commits, charts and artifacts that a cluster was made from.
+type RecoveryPoint struct {
+	// +kubebuilder:validation:MaxLength=25
+	Name string `json:"name"`
+	// Time is when the cluster was verified, or when the run started that stored a point without that.
+	//
+	// +optional
+	Time *metav1.Time `json:"time,omitempty"`
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	Commit string `json:"commit,omitempty"`
+	// Verified is true if a cluster was made from the point and matched it. Otherwise the point was stored
+	// before a deletion, and has only passed the preflight.
+	//
+	// +optional
+	Verified bool `json:"verified,omitempty"`
+	// Run that stored the point.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	Run string `json:"run,omitempty"`
+	// Problem is why the point cannot be used. Only its name is known then.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	Problem string `json:"problem,omitempty"`
+}
+
+// Fallback sets what a run of a schedule or a policy does if it cannot use the current commit.
+//
+// +kubebuilder:validation:Enum=LastVerified;Never
+type Fallback string
+
+const (
+	// FallbackLastVerified uses the last verified recovery point.
+	FallbackLastVerified Fallback = "LastVerified"
+	// FallbackNever lets the run fail.
+	FallbackNever Fallback = "Never"
+)
+
+// SkippedCommit is the current commit of a plan, which a run could not use.
+type SkippedCommit struct {
+	// Commit is empty if it could not be fetched.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	Commit string `json:"commit,omitempty"`
+	// Author is the name in the commit. Git does not check it.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=256
+	Author string `json:"author,omitempty"`
+	// Message is the error.
+	//
+	// +kubebuilder:validation:MaxLength=1024
+	Message string `json:"message"`
+}

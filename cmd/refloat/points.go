@@ -1,0 +1,94 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"regexp"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/duration"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/text"
+)
+
+// pointFlags choose a recovery point for a run.
+type pointFlags struct {
+	last                 bool
+	name, before, commit string
+}
+
+func (p *pointFlags) add(cmd *cobra.Command) {
+	flags := cmd.Flags()
+	flags.BoolVar(&p.last, "last-verified", false, "use the last verified recovery point instead of Git")
+	flags.StringVar(&p.name, "point", "", "use the recovery point with this name")
+	flags.StringVar(&p.before, "before", "", "use the last recovery point before this time, such as 2026-03-01T18:00:00Z")
+	flags.StringVar(&p.commit, "commit", "", "use the last recovery point of this commit")
+	cmd.MarkFlagsMutuallyExclusive("last-verified", "point", "before", "commit")
+}
+
+var (
+	pointName   = regexp.MustCompile(`^[0-9]{8}T[0-9]{6}Z-[0-9a-f]{8}$`)
+	commitStart = regexp.MustCompile(`^[0-9a-f]{7,40}$`)
+)
+
+// selector returns nil if no flag is set.
+func (p *pointFlags) selector() (*v1alpha1.PointSelector, error) {
+	s := &v1alpha1.PointSelector{Name: p.name, Commit: strings.ToLower(p.commit)}
+	switch {
+	case *p == pointFlags{}:
+		return nil, nil
+	case s.Name != "" && !pointName.MatchString(s.Name):
+		return nil, usageError("--point %q is not the name of a recovery point. List them: refloat get points PLAN", p.name)
+	case s.Commit != "" && !commitStart.MatchString(s.Commit):
+		return nil, usageError("--commit %q must have 7 to 40 hexadecimal digits", p.commit)
+	case p.before != "":
+		at, err := time.Parse(time.RFC3339, p.before)
+		if err != nil {
+			return nil, usageError("--before %q must be a time with a zone, such as 2026-03-01T18:00:00Z", p.before)
+		}
+		s.Before = new(metav1.NewTime(at.Truncate(time.Second)))
+	}
+	return s, nil
+}
+
+// getPoints prints the recovery points that the status of a plan lists.
+func getPoints(ctx context.Context, t terminal, a *access, o getOptions) error {
+	if o.name == "" || o.all || o.watch {
+		return usageError("give the name of one plan, without --all-namespaces and --watch: refloat get points PLAN")
+	}
+	c, namespace, err := a.connect()
+	if err != nil {
+		return err
+	}
+	plan, err := findPlan(ctx, c, namespace, o.name)
+	if err != nil {
+		return err
+	}
+	points := append([]v1alpha1.RecoveryPoint{}, plan.Status.Points...)
+	if o.output.structured() {
+		return o.output.write(t.Out, points)
+	}
+	if len(points) == 0 {
+		say(t.Err, "plan %s has no recovery points. If the controller has a store, each verified rebuild or drill adds one", plan.Name)
+		return nil
+	}
+	rows := [][]string{{"NAME", "COMMIT", "VERIFIED", "RUN", "AGE"}}
+	if o.output.name {
+		rows = nil
+	}
+	for _, p := range points {
+		switch {
+		case o.output.name:
+			rows = append(rows, []string{p.Name})
+		case p.Time == nil:
+			say(t.Err, "%s", text.Line(p.Problem, 1024))
+		default:
+			rows = append(rows, []string{p.Name, fmt.Sprintf("%.12s", p.Commit), fmt.Sprint(p.Verified), p.Run, duration.HumanDuration(time.Since(p.Time.Time))})
+		}
+	}
+	return newTable(t.Out, nil, o).write(rows)
+}

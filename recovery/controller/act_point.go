@@ -1,0 +1,93 @@
+package controller
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/rendering"
+	"github.com/refloat-dev/refloat/recovery/controller/work"
+	"github.com/refloat-dev/refloat/recovery/report"
+)
+
+const (
+	// pointPatience is how long a verified run keeps its lock to store a recovery point.
+	pointPatience = 2 * time.Minute
+	// pruneEvery is the time between two searches for expired points.
+	pruneEvery = time.Hour
+)
+
+// storedPoint is the result of the one attempt to store a recovery point.
+type storedPoint struct {
+	name string
+	err  error
+}
+
+func (r *Reconciler) beginPoint(run *v1alpha1.RecoveryRun) {
+	r.work.Begin(work.PointKey(run.UID), client.ObjectKeyFromObject(run), func(ctx context.Context, _ func(work.Progress)) (any, error) {
+		bounded, cancel := context.WithTimeout(ctx, pointPatience)
+		defer cancel()
+		var s storedPoint
+		s.err = work.Safely(bounded, func() (err error) {
+			s.name, err = r.storePoint(bounded, run)
+			return err
+		})
+		return s, ctx.Err()
+	})
+}
+
+func (r *Reconciler) storePoint(ctx context.Context, run *v1alpha1.RecoveryRun) (string, error) {
+	m, err := work.Result[*rendering.Result](r.work, work.RenderKey(run.UID))
+	if err != nil { // another process verified the cluster
+		if m, err = r.renderer.Render(ctx, run, run.Status.Pinned.Commit); err != nil {
+			return "", fmt.Errorf("render commit %s again: %w", short(run.Status.Pinned.Commit), err)
+		}
+	}
+	if m.Differs(run) {
+		return "", errors.New("since Refloat restarted, the commit no longer renders to what was verified; run a drill")
+	}
+	p, err := m.Point(ctx, run, run.Status.RecoveredAt.Time)
+	if err != nil {
+		return "", err
+	}
+	p.Verified = true
+	if held, err := r.history.Report(ctx, run); err == nil && held != nil { // a point is useful without it
+		p.Report = held.BinaryData[report.ConfigMapKey]
+	}
+	return r.renderer.Points.Add(ctx, p)
+}
+
+func (r *Reconciler) recordPoint(ctx context.Context, o recovery.Observation) error {
+	s, err := work.Result[storedPoint](r.work, work.PointKey(o.Run.UID))
+	if err != nil {
+		return err
+	}
+	err = r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { recovery.RecordPoint(run, s.name, s.err, now) })
+	if err == nil && s.err != nil {
+		r.event(o.Run, v1alpha1.ReasonWarning, "no recovery point was stored: %v", s.err)
+	}
+	return err
+}
+
+// prunePoints deletes expired recovery points until ctx ends.
+func prunePoints(ctx context.Context, o Options) error {
+	ticker := o.Clock.NewTicker(pruneEvery)
+	defer ticker.Stop()
+	for {
+		select {
+		case <-ctx.Done():
+			return nil
+		case <-ticker.C():
+		}
+		bounded, cancel := context.WithTimeout(ctx, pruneEvery/2)
+		if err := o.Points.Prune(bounded, o.Retention, o.Clock.Now()); err != nil && ctx.Err() == nil {
+			o.Log.Error(err, "cannot delete expired recovery points")
+		}
+		cancel()
+	}
+}

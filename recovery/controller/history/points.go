@@ -1,0 +1,46 @@
+package history
+
+import (
+	"context"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/recovery"
+)
+
+const (
+	// listedPoints is the limit of RecoveryPlanStatus.Points.
+	listedPoints = 32
+	// listLimit is short, because a reconciler waits for the list.
+	listLimit = 5 * time.Second
+)
+
+// ListPoints copies the newest recovery points into the status of a plan, because users have no access to
+// the store. If the store does not answer, the list stays as it is.
+func (s *Store) ListPoints(ctx context.Context, plan *v1alpha1.RecoveryPlan) {
+	if s.Points == nil {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, listLimit)
+	defer cancel()
+	entries, err := s.Points.List(ctx, client.ObjectKeyFromObject(plan))
+	if err != nil {
+		ctrl.LoggerFrom(ctx).Error(err, "cannot list the recovery points", "plan", plan.Name)
+		return
+	}
+	plan.Status.Points = nil
+	for _, e := range entries[:min(len(entries), listedPoints)] {
+		p := v1alpha1.RecoveryPoint{Name: e.Name, Commit: e.Commit, Verified: e.Verified, Run: e.Run}
+		if e.Err != nil {
+			p.Problem = text.Shorten(e.Err.Error(), recovery.MaxWaiting)
+		} else {
+			p.Time = new(metav1.NewTime(e.Time).Rfc3339Copy())
+		}
+		plan.Status.Points = append(plan.Status.Points, p)
+	}
+}

@@ -1,0 +1,258 @@
+package controller
+
+import (
+	"context"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/yaml"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/gittest"
+	"github.com/refloat-dev/refloat/internal/store"
+	"github.com/refloat-dev/refloat/providers/capi/fake"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/point"
+)
+
+// storing is a world whose controller renders a real repository without a cache, and has a store.
+type storing struct {
+	*world
+	repo *gittest.Repo
+	git  *gittest.Server
+	dir  string
+	good string
+}
+
+type realRendering struct {
+	*scripted
+	renders engine.Engine
+}
+
+func (e realRendering) Render(ctx context.Context, request engine.RenderRequest) (*engine.Rendered, error) {
+	rendered, err := e.renders.Render(ctx, request)
+	if err == nil {
+		e.objects = len(rendered.State)
+	}
+	return rendered, err
+}
+
+func newStoring(t *testing.T, change func(*v1alpha1.RecoveryPlan)) *storing {
+	w := &storing{world: newWorld(t), repo: gittest.NewRepo(t), dir: filepath.Join(t.TempDir(), "store")}
+	w.git = gittest.NewServer(t, map[string]*gittest.Repo{"fleet.git": w.repo})
+	cluster := ""
+	for _, s := range fake.Sources("dev") {
+		text, err := yaml.Marshal(s.Object)
+		w.must(err)
+		cluster += "---\n" + string(text)
+	}
+	w.good = w.repo.Commit(map[string]string{"state/all.yaml": plainObject, "capi/cluster.yaml": cluster})
+	keyFile, err := point.NewKeyFile()
+	w.must(err)
+	key, err := point.ParseKey(keyFile)
+	w.must(err)
+	files, err := store.Open(w.dir)
+	w.must(err)
+	w.configure = func(o *Options) {
+		o.Engine, o.Points = realRendering{w.engine, engine.New(engine.Options{Clock: w.clock})}, point.New(files, key)
+	}
+	w.replace()
+	w.must(w.store.Store.Create(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "git"}, Data: map[string][]byte{"ca.crt": w.git.CA()}}))
+	w.plan(func(p *v1alpha1.RecoveryPlan) {
+		p.Spec.Source = v1alpha1.GitSource{URL: w.git.URL("fleet.git"), SecretRef: &v1alpha1.LocalSecretReference{Name: "git"}}
+		if change != nil {
+			change(p)
+		}
+	})
+	return w
+}
+
+// start requests a run two hours after the last one, so that it is no repetition.
+func (w *storing) start(name string, operation v1alpha1.Operation, change func(*v1alpha1.RecoveryRunSpec)) string {
+	w.clock.Step(2 * time.Hour)
+	run := &v1alpha1.RecoveryRun{
+		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Spec: v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "plan"}, Operation: operation},
+	}
+	if change != nil {
+		change(&run.Spec)
+	}
+	w.must(w.store.Store.Create(w.t.Context(), run))
+	return name
+}
+
+func (w *storing) scheduled(s *v1alpha1.RecoveryRunSpec) {
+	schedule := w.nightly()
+	s.Schedule = &v1alpha1.ScheduledTime{Name: schedule.Name, UID: schedule.UID}
+}
+
+func lastVerified(s *v1alpha1.RecoveryRunSpec) { s.Point = &v1alpha1.PointSelector{} }
+
+// verifiedAndDown verifies the good commit and deletes the cluster.
+func (w *storing) verifiedAndDown() {
+	w.succeeds(w.start("first", v1alpha1.OperationRebuild, nil))
+	w.succeeds(w.start("night", v1alpha1.OperationTeardown, nil))
+}
+
+func (w *storing) breakCommit() string {
+	return w.repo.Commit(map[string]string{"state/all.yaml": "kind: ["})
+}
+
+func (w *storing) stopGit() {
+	w.git.Instead(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusNotFound) }))
+}
+
+// breakStore puts a file in the place of its directory.
+func (w *storing) breakStore() {
+	w.must(os.RemoveAll(w.dir))
+	w.must(os.WriteFile(w.dir, nil, 0o600))
+}
+
+func TestNoDeletionWithoutAPoint(t *testing.T) {
+	for _, operation := range []v1alpha1.Operation{v1alpha1.OperationTeardown, v1alpha1.OperationRebuild} {
+		w := newStoring(t, nil)
+		w.existing(earlier)
+		w.breakStore()
+		if blockers := w.checked("plan").Blocking(); len(blockers) != 1 || blockers[0].Check != "RecoveryPoint" {
+			t.Errorf("refloat check: %v", blockers)
+		}
+		w.failsWith(w.start("run", operation, nil), v1alpha1.ReasonUnrecoverable, "no recovery point is stored", w.dir)
+		if len(w.deletes) > 0 {
+			t.Errorf("the %s deleted the cluster", operation)
+		}
+	}
+}
+
+func TestStoreIsCheckedAgainAfterApproval(t *testing.T) {
+	w := newStoring(t, needsApproval)
+	w.existing(earlier)
+	w.requestBy("ada", "run", v1alpha1.OperationTeardown)
+	w.stopIn("run", v1alpha1.PhaseApproval)
+	w.breakStore()
+	w.clock.Step(time.Hour)
+	w.approver = "grace"
+	w.failsWith("run", v1alpha1.ReasonUnrecoverable, "no recovery point is stored")
+}
+
+// TestImportedClusterComesBackWithoutGit deletes a cluster that no run has verified.
+func TestImportedClusterComesBackWithoutGit(t *testing.T) {
+	w := newStoring(t, nil)
+	w.existing(earlier)
+	w.succeeds(w.start("night", v1alpha1.OperationTeardown, nil))
+	w.stopGit()
+	w.replace()
+	run := w.succeeds(w.start("morning", v1alpha1.OperationRebuild, lastVerified))
+	if p := run.Status.Pinned.Point; p == nil || p.Verified || run.Status.Pinned.Commit != w.good {
+		t.Errorf("the run used %+v", run.Status.Pinned)
+	}
+	if points := w.planNow().Status.Points; len(points) != 2 || !points[0].Verified || points[0].Run != "morning" {
+		t.Errorf("the points are %+v", points)
+	}
+}
+
+func TestVerifiedRunSucceedsWithoutItsPoint(t *testing.T) {
+	w := newStoring(t, nil)
+	w.breakStore()
+	run := w.succeeds(w.start("run", v1alpha1.OperationRebuild, nil))
+	if !meta.IsStatusConditionFalse(run.Status.Conditions, v1alpha1.ConditionPointStored) {
+		t.Errorf("conditions: %+v", run.Status.Conditions)
+	}
+}
+
+func TestFallback(t *testing.T) {
+	t.Run("a schedule falls back", func(t *testing.T) {
+		w := newStoring(t, nil)
+		w.verifiedAndDown()
+		bad := w.breakCommit()
+		run := w.succeeds(w.start("run", v1alpha1.OperationRebuild, w.scheduled))
+		if p := run.Status.Pinned; p.Commit != w.good || p.Skipped == nil || p.Skipped.Commit != bad || p.Skipped.Author == "" || !strings.Contains(p.Skipped.Message, "state/all.yaml") {
+			t.Errorf("the run pinned %+v and skipped %+v", p, p.Skipped)
+		}
+		if last := w.planNow().Status.LastRun; last.Point != run.Status.Pinned.Point.Name {
+			t.Errorf("the plan has %+v", last)
+		}
+		if notes := w.report(run).Notes; len(notes) == 0 || !strings.Contains(notes[0], bad[:12]) {
+			t.Errorf("the notes of the report are %q", notes)
+		}
+	})
+	t.Run("a server gets a minute", func(t *testing.T) {
+		w := newStoring(t, nil)
+		w.verifiedAndDown()
+		w.git.Instead(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusServiceUnavailable) }))
+		name := w.start("run", v1alpha1.OperationRebuild, w.scheduled)
+		w.until(name, "a retry", func(run *v1alpha1.RecoveryRun) bool {
+			return run.Status.Waiting != nil && run.Status.Waiting.Reason == v1alpha1.ReasonRetrying
+		})
+		w.clock.Step(time.Minute)
+		if p := w.succeeds(name).Status.Pinned; p.Skipped == nil || p.Skipped.Commit != "" || p.Origin.Ref == "commit" {
+			t.Errorf("the run pinned %+v", p)
+		}
+	})
+	t.Run("a commit that fails in Waves is replaced once", func(t *testing.T) {
+		w := newStoring(t, nil)
+		w.verifiedAndDown()
+		bad := w.repo.Commit(map[string]string{"state/more.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: more, namespace: default}\n"})
+		w.engine.applyErr = recovery.Faultf(v1alpha1.ReasonNotApplied, "it crashes")
+		first := w.failsWith(w.start("run", v1alpha1.OperationRebuild, w.scheduled), v1alpha1.ReasonNotApplied)
+		if due := first.Status.FallbackDue; due == nil || due.Commit != bad {
+			t.Fatalf("due is %+v", due)
+		}
+		repeat := func(s *v1alpha1.RecoveryRunSpec) {
+			s.Schedule = first.Spec.Schedule.DeepCopy()
+			s.Schedule.Skipped = first.Status.FallbackDue
+		}
+		if s := w.failsWith(w.start("repeated", v1alpha1.OperationRebuild, repeat), v1alpha1.ReasonNotApplied).Status; s.Pinned.Commit != w.good || s.FallbackDue != nil {
+			t.Errorf("the repetition has %+v", s)
+		}
+		w.engine.applyErr = nil
+		w.succeeds(w.start("by-hand", v1alpha1.OperationRebuild, nil))
+		w.failsWith(w.start("too-late", v1alpha1.OperationRebuild, repeat), v1alpha1.ReasonClusterExists)
+	})
+	t.Run("a user does not", func(t *testing.T) {
+		w := newStoring(t, nil)
+		w.verifiedAndDown()
+		w.breakCommit()
+		w.failsWith(w.start("run", v1alpha1.OperationRebuild, nil), v1alpha1.ReasonStateInvalid)
+	})
+	t.Run("a plan turns it off", func(t *testing.T) {
+		w := newStoring(t, func(p *v1alpha1.RecoveryPlan) { p.Spec.Source.Fallback = v1alpha1.FallbackNever })
+		w.verifiedAndDown()
+		w.breakCommit()
+		w.failsWith(w.start("run", v1alpha1.OperationRebuild, w.scheduled), v1alpha1.ReasonStateInvalid)
+	})
+	t.Run("a working cluster stays", func(t *testing.T) {
+		w := newStoring(t, nil)
+		w.succeeds(w.start("first", v1alpha1.OperationRebuild, nil))
+		w.breakCommit()
+		w.failsWith(w.start("run", v1alpha1.OperationRebuild, w.scheduled), v1alpha1.ReasonStateInvalid)
+	})
+	t.Run("without a point the error is that of the commit", func(t *testing.T) {
+		w := newStoring(t, nil)
+		w.breakCommit()
+		w.failsWith(w.start("run", v1alpha1.OperationRebuild, w.scheduled), v1alpha1.ReasonStateInvalid, "state/all.yaml")
+	})
+}
+
+// TestPointSurvivesKillAtEveryWrite kills a run that reads a point and stores one.
+func TestPointSurvivesKillAtEveryWrite(t *testing.T) {
+	for n, killed := 1, true; killed; n += 3 {
+		w := newStoring(t, nil)
+		w.succeeds(w.start("first", v1alpha1.OperationRebuild, nil))
+		w.stopGit()
+		name := w.start("run", v1alpha1.OperationRebuild, lastVerified)
+		killAt := w.writes + n
+		w.killAt, w.after = killAt, n%2 == 0
+		w.succeeds(name)
+		if points := w.planNow().Status.Points; len(points) != 2 || points[0].Run != name || points[0].Commit != w.good {
+			t.Fatalf("killed at write %d, the points are %+v", n, points)
+		}
+		killed = w.writes >= killAt
+	}
+}

@@ -1,0 +1,243 @@
+package preflight
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/rendering"
+	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/point"
+	"github.com/refloat-dev/refloat/recovery/recoverability"
+)
+
+// storeLimit limits one use of the store, so that a slow one does not take the time of the preflight.
+const storeLimit = 2 * time.Minute
+
+// fetchPatience is how long a run waits for Git or a chart server before it falls back.
+const fetchPatience = time.Minute
+
+// checkSource makes the checks of a run with Git or with a recovery point.
+func (c *Checker) checkSource(ctx context.Context, run *v1alpha1.RecoveryRun) (*Findings, error) {
+	if run.Spec.Point != nil {
+		q := rendering.QueryOf(run)
+		q.PointSelector = *run.Spec.Point
+		return c.checkPoint(ctx, run, q, nil)
+	}
+	if by := run.Spec.Schedule; by != nil && by.Skipped != nil && recovery.MayFallBack(run) {
+		f, err := c.checkLastPoint(ctx, run, by.Skipped)
+		if err == nil {
+			err = c.onlyFailedCluster(ctx, run, f)
+		}
+		return f, err
+	}
+	f := &Findings{Located: run}
+	err := c.all(ctx, run, f, checksOf(run)...)
+	if c.Renderer.Points == nil || !recovery.MayFallBack(run) {
+		return f, err
+	}
+	return c.fallBack(ctx, run, f, err)
+}
+
+// checkPoint makes the checks of a run with a recovery point in place of Git. skipped is the commit that the
+// point replaces; nil if a user asked for the point.
+func (c *Checker) checkPoint(ctx context.Context, run *v1alpha1.RecoveryRun, q point.Query, skipped *v1alpha1.SkippedCommit) (*Findings, error) {
+	bounded, cancel := context.WithTimeout(ctx, storeLimit)
+	defer cancel()
+	p, damaged, err := c.Renderer.ChoosePoint(bounded, q)
+	if err != nil {
+		return &Findings{}, err
+	}
+	run = rendering.PinPoint(run, p)
+	run.Status.Pinned.Skipped = skipped
+	f := &Findings{Located: run, point: p}
+	if err = c.all(ctx, run, f, checksOf(run)...); err == nil && damaged != nil {
+		rendered := f.Manifests.Rendered
+		rendered.Warnings = append([]string{"a recovery point was passed over: " + damaged.Error()}, rendered.Warnings...)
+	}
+	f.point = nil // the findings stay in memory for the whole run
+	return f, err
+}
+
+// checkLastPoint checks the last verified point. If that no longer renders, for example with a rotated key, it
+// checks the newest, which the last deletion has stored for this reason.
+func (c *Checker) checkLastPoint(ctx context.Context, run *v1alpha1.RecoveryRun, skipped *v1alpha1.SkippedCommit) (*Findings, error) {
+	q := rendering.QueryOf(run)
+	f, err := c.checkPoint(ctx, run, q, skipped)
+	if f.badCommit {
+		q.Newest = true
+		return c.checkPoint(ctx, run, q, skipped)
+	}
+	return f, err
+}
+
+// onlyFailedCluster keeps a schedule from replacing a cluster that may work with an older one.
+func (c *Checker) onlyFailedCluster(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+	if run.Spec.Proposal != nil || f.Previous == nil || f.Previous.UID == "" {
+		return nil
+	}
+	plan, err := c.Plan(ctx, run)
+	if err != nil || plan != nil && plan.Status.FailedCommit != nil && plan.Status.FailedCommit.ClusterUID == f.Previous.UID {
+		return err
+	}
+	return recovery.Faultf(v1alpha1.ReasonClusterExists, "Cluster %s/%s was not left by a failed rebuild, so a schedule does not replace it from a recovery point; nothing was deleted", run.Namespace, f.Previous.Name)
+}
+
+// fallBack returns the findings for the last verified recovery point if they are better than those for the
+// current commit. Otherwise it returns those.
+func (c *Checker) fallBack(ctx context.Context, run *v1alpha1.RecoveryRun, current *Findings, failed error) (*Findings, error) {
+	skipped := current.unusableCommit(failed)
+	if skipped == nil {
+		current.HasFallback = failed == nil && run.Spec.Schedule != nil && c.hasVerifiedPoint(ctx, run)
+		return current, failed
+	}
+	if c.onlyFailedCluster(ctx, run, current) != nil {
+		return current, failed
+	}
+	f, err := c.checkLastPoint(ctx, run, skipped)
+	switch {
+	case err == nil && (failed != nil || len(f.Blockers) == 0 || len(f.Blockers) < len(current.Blockers)):
+		return f, nil
+	case err != nil && failed != nil && recovery.AsFault(err) == nil:
+		// The store or the cluster may answer later, so the failure of the commit does not end the run.
+		return current, fmt.Errorf("the last verified recovery point: %w. It is needed because %s", err, recovery.WhySkipped(skipped))
+	case err != nil:
+		current.Notes = append(current.Notes, "the run cannot fall back to a recovery point: "+err.Error())
+	}
+	return current, failed
+}
+
+// unusableCommit returns why the commit of a preflight is a reason to fall back; nil if it is not.
+func (f *Findings) unusableCommit(failed error) *v1alpha1.SkippedCommit {
+	s := &v1alpha1.SkippedCommit{}
+	switch {
+	case f.badCommit:
+		s.Message = failed.Error()
+	case len(f.Blockers) > 0:
+		s.Message = f.Blockers[0].Message
+	case failed == nil && f.Manifests.Rendered.Origin != nil && f.Manifests.Rendered.Origin.Stale:
+		return &v1alpha1.SkippedCommit{Message: "the repository does not answer"}
+	default:
+		return nil
+	}
+	if f.Manifests != nil {
+		s.Commit, s.Author = f.Manifests.Rendered.Commit, f.Manifests.Rendered.Author
+	} else if bad, ok := errors.AsType[*engine.CommitError](failed); ok {
+		s.Commit, s.Author = bad.Commit, bad.Author
+	}
+	s.Message = text.Shorten(s.Message, recovery.MaxWaiting)
+	return s
+}
+
+// ofCommit marks a check whose Fault is that of the commit.
+func ofCommit(do check) check {
+	return func(c *Checker, ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+		err := do(c, ctx, run, f)
+		f.badCommit = recovery.AsFault(err) != nil
+		return err
+	}
+}
+
+// lossBesideGit replaces losses that would stop a run from a recovery point by those of a run from Git, if these
+// would not. The objects of later commits are missing in the point, but Git still has them.
+func (c *Checker) lossBesideGit(ctx context.Context, run *v1alpha1.RecoveryRun, previous *v1alpha1.Incarnation, found gates.LossFound) gates.LossFound {
+	if refused, _ := gates.JudgeLoss(run, previous.Name, found); refused == nil {
+		return found
+	}
+	plan, err := c.PlanNamed(ctx, run.Namespace, recovery.OutgoingSide(run).Plan)
+	if err != nil || plan == nil {
+		return found
+	}
+	bounded, cancel := context.WithTimeout(ctx, time.Minute)
+	defer cancel()
+	current, err := c.Renderer.Render(bounded, rebuildOf(plan), "")
+	if err != nil {
+		return found
+	}
+	fromGit, err := c.findLoss(ctx, run, previous, current)
+	if refused, _ := gates.JudgeLoss(run, previous.Name, fromGit); err != nil || fromGit.Preview == nil || refused != nil {
+		return found
+	}
+	return fromGit
+}
+
+// hasVerifiedPoint has little time, because the answer must not delay the run.
+func (c *Checker) hasVerifiedPoint(ctx context.Context, run *v1alpha1.RecoveryRun) bool {
+	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
+	defer cancel()
+	q := rendering.QueryOf(run)
+	entries, err := c.Renderer.Points.List(ctx, q.Plan)
+	return err == nil && slices.ContainsFunc(entries, func(e point.Entry) bool { return e.Verified && q.Allows(e) })
+}
+
+// maxBlockers is the limit of RecoveryRunStatus.Blockers.
+const maxBlockers = 16
+
+// pointStored adds a blocker unless the store returns a point that brings the cluster back (design rule 18).
+func (c *Checker) pointStored(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+	if c.Renderer.Points == nil || !f.atStake().Protected(run) || len(f.Blockers) > 0 && !run.Spec.Ignores(v1alpha1.OverrideUnrecoverable) {
+		return nil
+	}
+	bounded, cancel := context.WithTimeout(ctx, storeLimit)
+	defer cancel()
+	if err := c.ensurePoint(bounded, run, f.Manifests); err != nil {
+		f.Blockers = slices.Insert(f.Blockers[:min(len(f.Blockers), maxBlockers-1)], 0, v1alpha1.RecoverabilityBlocker{
+			Check: string(recoverability.CheckRecoveryPoint), Severity: v1alpha1.SeverityBlocker,
+			Message: text.Shorten("no recovery point is stored: "+err.Error(), recovery.MaxWaiting),
+		})
+	}
+	return ctx.Err()
+}
+
+// ensurePoint reads the last verified point back and renders it. It does the same with a new point of the run's
+// manifests if that fails, and before a teardown of other manifests, because the cluster may have followed Git
+// for months since it was verified.
+func (c *Checker) ensurePoint(ctx context.Context, run *v1alpha1.RecoveryRun, m *rendering.Result) error {
+	q := rendering.QueryOf(run)
+	last, err := c.replay(ctx, run, q)
+	switch {
+	case err != nil && recovery.AsFault(err) == nil:
+		return err
+	case err == nil && (run.Spec.Operation != v1alpha1.OperationTeardown || last.Rendered.RebuildDigest == m.Rendered.RebuildDigest):
+		return nil
+	}
+	p, err := m.Point(ctx, run, run.Status.StartedAt.Time)
+	if err != nil {
+		return err
+	}
+	if q.Name, err = c.Renderer.Points.Add(ctx, p); err != nil {
+		return err
+	}
+	_, err = c.replay(ctx, run, q)
+	return err
+}
+
+func (c *Checker) replay(ctx context.Context, run *v1alpha1.RecoveryRun, q point.Query) (*rendering.Result, error) {
+	p, _, err := c.Renderer.ChoosePoint(ctx, q)
+	if err != nil {
+		return nil, err
+	}
+	return c.Renderer.With(p).Render(ctx, rendering.PinPoint(run, p), "")
+}
+
+// pointReadable reads the last point back. A deletion would store a new one if it cannot be used, so only a
+// store that does not answer is a blocker.
+func (e *evaluation) pointReadable(ctx context.Context) error {
+	points := e.Renderer.Points
+	if points == nil {
+		return nil
+	}
+	_, damaged, err := points.Choose(ctx, rendering.QueryOf(e.run))
+	err = cmp.Or(err, damaged)
+	if _, none := errors.AsType[*point.NoPointError](err); err != nil && !none {
+		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{Check: recoverability.CheckRecoveryPoint, Message: err.Error(), Warning: errors.Is(err, point.ErrUnusable)})
+	}
+	return nil
+}

@@ -1,0 +1,76 @@
+package rendering
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/point"
+)
+
+// PlanOf names the plan whose recovery points a run uses and stores.
+func PlanOf(run *v1alpha1.RecoveryRun) types.NamespacedName {
+	return types.NamespacedName{Namespace: run.Namespace, Name: recovery.IncomingSide(run).Plan}
+}
+
+// QueryOf returns the query for the last verified recovery point that a run can use.
+func QueryOf(run *v1alpha1.RecoveryRun) point.Query {
+	plan := run.Status.Pinned.Plan
+	return point.Query{Plan: PlanOf(run), Cluster: plan.Cluster.Name, Repository: plan.Source.URL}
+}
+
+// ChoosePoint is point.Library.Choose. If no point can be used, the error is a Fault.
+func (r *Renderer) ChoosePoint(ctx context.Context, q point.Query) (p *point.Point, skipped, err error) {
+	if r.Points == nil {
+		return nil, nil, recovery.Faultf(v1alpha1.ReasonPointUnusable, "the controller has no store for recovery points; start it with --store and --store-key")
+	}
+	p, skipped, err = r.Points.Choose(ctx, q)
+	if errors.Is(err, point.ErrUnusable) {
+		return nil, nil, recovery.Faultf(v1alpha1.ReasonPointUnusable, "%v", err)
+	}
+	return p, skipped, err
+}
+
+// PinPoint returns a copy of a run that uses a recovery point.
+func PinPoint(run *v1alpha1.RecoveryRun, p *point.Point) *v1alpha1.RecoveryRun {
+	run = run.DeepCopy()
+	pinned := run.Status.Pinned
+	pinned.Plan, pinned.Unpromoted = recovery.UsePoint(pinned.Plan, p.Spec), false
+	pinned.Point = &v1alpha1.RecoveryPoint{Name: p.Name, Time: new(metav1.NewTime(p.Time)), Commit: p.Commit, Verified: p.Verified, Run: p.Run}
+	return run
+}
+
+// With returns a Renderer that does not load the pinned recovery point again.
+func (r Renderer) With(loaded *point.Point) *Renderer {
+	r.loaded = loaded
+	return &r
+}
+
+// pinnedPoint returns the recovery point of a run; nil if the run reads Git. Commands have no store, so they
+// read the same commit from Git.
+func (r *Renderer) pinnedPoint(ctx context.Context, run *v1alpha1.RecoveryRun) (*point.Point, error) {
+	used := run.Status.Pinned.Point
+	if used == nil || r.Points == nil || r.loaded != nil {
+		return r.loaded, nil
+	}
+	q := QueryOf(run)
+	q.Name = used.Name
+	p, _, err := r.ChoosePoint(ctx, q)
+	return p, err
+}
+
+// Point returns the manifests of a run as a recovery point that is not verified.
+func (m *Result) Point(ctx context.Context, run *v1alpha1.RecoveryRun, at time.Time) (point.Point, error) {
+	pins := &v1alpha1.PinnedInputs{}
+	m.PinSources(pins)
+	content, err := m.Rendered.Inputs(ctx, point.MaxInputs)
+	return point.Point{
+		Plan: PlanOf(run), Spec: run.Status.Pinned.Plan, Run: run.Name, Time: at.UTC(), Inputs: content,
+		Ref: refOf(m.Rendered.Origin), Commit: m.Rendered.Commit, Charts: pins.Charts, Sources: pins.Sources, ImageTags: run.Status.Pinned.ImageTags,
+	}, err
+}

@@ -1,0 +1,83 @@
+package recovery
+
+import (
+	"fmt"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+)
+
+// MayFallBack reports whether a run may use a recovery point instead of a commit that does not work. A user
+// who starts a run can choose a point, and a drill is there to find such a commit.
+func MayFallBack(run *v1alpha1.RecoveryRun) bool {
+	s := run.Spec
+	return (s.Schedule != nil || s.Proposal != nil) && (s.Operation == v1alpha1.OperationRebuild || FailsOver(run)) &&
+		s.RetryOf == "" && run.Status.Pinned.Plan.Source.Fallback != v1alpha1.FallbackNever
+}
+
+// UsePoint returns a plan that renders like an earlier version with the same repository. All that protects
+// the cluster or names a Secret stays as it is now: an old point must not bring back an old permission.
+func UsePoint(now, then v1alpha1.RecoveryPlanSpec) v1alpha1.RecoveryPlanSpec {
+	plan := now
+	plan.Source.Ref, plan.Source.Submodules, plan.Source.PromotedFrom = then.Source.Ref, then.Source.Submodules, nil
+	plan.Cluster.Path, plan.Cluster.Variables = then.Cluster.Path, then.Cluster.Variables
+	plan.State, plan.KnownKinds, plan.ArgoCD, plan.Waves.Optional = then.State, then.KnownKinds, then.ArgoCD, then.Waves.Optional
+	return plan
+}
+
+// PointNote says which recovery point a run uses, and why; empty if it uses none.
+func PointNote(pinned *v1alpha1.PinnedInputs) string {
+	if pinned == nil || pinned.Point == nil {
+		return ""
+	}
+	note := fmt.Sprintf("the run uses recovery point %s with commit %.12s", pinned.Point.Name, pinned.Point.Commit)
+	if !pinned.Point.Verified {
+		note += ", which was never verified"
+	}
+	if pinned.Skipped != nil {
+		note += ", because " + WhySkipped(pinned.Skipped)
+	}
+	return note
+}
+
+// WhySkipped names the commit that a run could not use, with its author and the error.
+func WhySkipped(s *v1alpha1.SkippedCommit) string {
+	if s.Commit == "" {
+		return "the current commit cannot be fetched: " + s.Message
+	}
+	return fmt.Sprintf("commit %.12s by %s cannot be used: %s", s.Commit, s.Author, s.Message)
+}
+
+// RecordPointUsed sets the condition of a run that uses a recovery point.
+func RecordPointUsed(run *v1alpha1.RecoveryRun, now time.Time) {
+	reason := v1alpha1.ReasonPointRequested
+	if run.Status.Pinned.Skipped != nil {
+		reason = v1alpha1.ReasonFellBack
+	}
+	if note := PointNote(run.Status.Pinned); note != "" {
+		SetCondition(run, now, v1alpha1.ConditionFromPoint, metav1.ConditionTrue, reason, note)
+	}
+}
+
+// NeedsPoint reports whether a run has yet to store a recovery point. The drill of an old point stores none,
+// because that point would become the last verified one while the cluster runs a newer commit.
+func NeedsPoint(run *v1alpha1.RecoveryRun) bool {
+	s := run.Status
+	if s.RecoveredAt == nil || meta.FindStatusCondition(s.Conditions, v1alpha1.ConditionPointStored) != nil {
+		return false
+	}
+	return run.Spec.Operation != v1alpha1.OperationDrill || s.Pinned.Point == nil
+}
+
+// RecordPoint records the name of the stored point, or the error. The run succeeds either way: its cluster
+// works, and the next deletion checks the store again.
+func RecordPoint(run *v1alpha1.RecoveryRun, name string, err error, now time.Time) {
+	if err != nil {
+		SetCondition(run, now, v1alpha1.ConditionPointStored, metav1.ConditionFalse, v1alpha1.ReasonNotStored, "no recovery point was stored: "+err.Error())
+		return
+	}
+	SetCondition(run, now, v1alpha1.ConditionPointStored, metav1.ConditionTrue, v1alpha1.ReasonStored, "recovery point "+name)
+}

@@ -1,0 +1,96 @@
+package point
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+)
+
+// Query says which points a run can use.
+type Query struct {
+	Plan types.NamespacedName
+	// Cluster and Repository are those of the plan now. A plan that names another repository must not get the
+	// content of the earlier one, for which it may have no credentials.
+	Cluster, Repository string
+	v1alpha1.PointSelector
+	// Newest does not prefer verified points.
+	Newest bool
+}
+
+// Allows reports whether an entry that can be read matches.
+func (q Query) Allows(e Entry) bool {
+	return e.Cluster == q.Cluster && e.Repository == q.Repository && strings.HasPrefix(e.Commit, q.Commit) && (q.Before == nil || e.Time.Before(q.Before.Time))
+}
+
+// candidates returns the points that a query allows, the best first: verified ones before the others,
+// then newer ones before older ones. entries has the newest first.
+func candidates(entries []Entry, q Query) []Entry {
+	var verified, others []Entry
+	for _, e := range entries {
+		switch {
+		case q.Name != "" && e.Name != q.Name:
+		case e.Err != nil:
+			verified = append(verified, e) // it may have been the best, so users must learn about it
+		case !q.Allows(e):
+		case e.Verified || q.Newest:
+			verified = append(verified, e)
+		default:
+			others = append(others, e)
+		}
+	}
+	return slices.Concat(verified, others)
+}
+
+// Choose loads the best point that the query allows. skipped is why a better one could not be
+// used; nil if there was none. If no point can be used, the error wraps ErrUnusable. Other errors may pass,
+// so they never lead to an older point.
+func (l *Library) Choose(ctx context.Context, q Query) (p *Point, skipped, err error) {
+	entries, err := l.List(ctx, q.Plan)
+	if err != nil {
+		return nil, nil, err
+	}
+	for _, e := range candidates(entries, q) {
+		if err = e.Err; err == nil {
+			p, err = l.Load(ctx, e)
+		}
+		if !errors.Is(err, ErrUnusable) {
+			return p, skipped, err
+		}
+		skipped = cmp.Or(skipped, err)
+	}
+	if skipped != nil {
+		return nil, nil, skipped
+	}
+	return nil, nil, &NoPointError{Query: q}
+}
+
+// NoPointError means that no point matches. It is an ErrUnusable.
+type NoPointError struct{ Query Query }
+
+func (e *NoPointError) Error() string {
+	q := e.Query
+	return fmt.Sprintf("plan %s has no recovery point%s for its current repository and cluster. To list its points: refloat get points %[1]s -n %[3]s", q.Plan.Name, describe(q.PointSelector), q.Plan.Namespace)
+}
+
+func (*NoPointError) Unwrap() error { return ErrUnusable }
+
+func describe(s v1alpha1.PointSelector) (text string) {
+	if s.Name != "" {
+		text += " " + s.Name
+	}
+	if s.Commit != "" {
+		text += " of commit " + s.Commit
+	}
+	if s.Before != nil {
+		text += " from before " + s.Before.UTC().Format(time.RFC3339)
+	}
+	return text
+}

@@ -1,0 +1,121 @@
+package point
+
+import (
+	"bytes"
+	"crypto/hkdf"
+	"crypto/hmac"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"io"
+
+	"filippo.io/age"
+	"github.com/klauspost/compress/zstd"
+)
+
+// maxFile limits a file of a point, uncompressed.
+const maxFile = 400 << 20
+
+// ErrUnusable means that the store has answered, but a point cannot be used. Trying again does not help.
+var ErrUnusable = errors.New("unusable recovery point")
+
+// unusable is an ErrUnusable that says why.
+type unusable string
+
+func (u unusable) Error() string      { return string(u) }
+func (unusable) Is(target error) bool { return target == ErrUnusable }
+
+const (
+	errOtherKey unusable = "it was written with another key; give the controller that key with --store-key"
+	errDamaged  unusable = "it is damaged, or was not written by Refloat"
+	errMissing  unusable = "it is missing"
+	errNewer    unusable = "it was written by a newer version of Refloat; upgrade the controller"
+)
+
+// Key encrypts and signs the files of a store. The signature is an HMAC-SHA256 with a key that is derived
+// from the private key, because the public one is enough to encrypt a forged file.
+type Key struct {
+	identity *age.X25519Identity
+	signing  []byte
+}
+
+// ParseKey reads a file that age-keygen wrote. Its errors do not quote the file.
+func ParseKey(file []byte) (*Key, error) {
+	invalid := errors.New("it must have exactly one private key of age, which starts with AGE-SECRET-KEY-1. Create one with age-keygen")
+	identities, err := age.ParseIdentities(bytes.NewReader(file))
+	if err != nil || len(identities) != 1 {
+		return nil, invalid
+	}
+	identity, ok := identities[0].(*age.X25519Identity)
+	if !ok {
+		return nil, invalid
+	}
+	signing, err := hkdf.Key(sha256.New, []byte(identity.String()), nil, "refloat.dev/recovery-points", sha256.Size)
+	return &Key{identity: identity, signing: signing}, err
+}
+
+// NewKeyFile returns the content of a file with a new key.
+func NewKeyFile() ([]byte, error) {
+	identity, err := age.GenerateX25519Identity()
+	if err != nil {
+		return nil, fmt.Errorf("generate a key: %w", err)
+	}
+	return []byte(identity.String() + "\n"), nil
+}
+
+// The purposes of signatures. Users decide what is in a blob, so a blob must not pass as a point.
+const (
+	forPoint = "point"
+	forBlob  = "blob"
+	forKey   = "key"
+)
+
+func (k *Key) sign(purpose string, content []byte) string {
+	mac := hmac.New(sha256.New, k.signing)
+	mac.Write([]byte(purpose + "\x00"))
+	mac.Write(content)
+	return hex.EncodeToString(mac.Sum(nil)[:16])
+}
+
+// blobPrefix differs for each key, so that a controller never deletes the blobs of another key.
+func (k *Key) blobPrefix() string { return "blob-" + k.sign(forKey, nil)[:16] + "-" }
+
+// seal compresses and encrypts content.
+func (k *Key) seal(content []byte) ([]byte, error) {
+	var file bytes.Buffer
+	encrypted, err := age.Encrypt(&file, k.identity.Recipient())
+	if err != nil {
+		return nil, err
+	}
+	compressed, err := zstd.NewWriter(encrypted, zstd.WithEncoderConcurrency(1), zstd.WithLowerEncoderMem(true), zstd.WithWindowSize(window))
+	if err != nil {
+		return nil, err
+	}
+	_, err = compressed.Write(content)
+	err = errors.Join(err, compressed.Close(), encrypted.Close())
+	return file.Bytes(), err
+}
+
+// window limits the memory for compression.
+const window = 2 << 20
+
+// open reverses seal, and checks the signature.
+func (k *Key) open(file []byte, purpose, signature string) ([]byte, error) {
+	decrypted, err := age.Decrypt(bytes.NewReader(file), k.identity)
+	if _, other := errors.AsType[*age.NoIdentityMatchError](err); other {
+		return nil, errOtherKey
+	} else if err != nil {
+		return nil, errDamaged
+	}
+	decompressed, err := zstd.NewReader(decrypted, zstd.WithDecoderConcurrency(1), zstd.WithDecoderMaxWindow(window))
+	if err != nil {
+		return nil, err
+	}
+	defer decompressed.Close()
+	content, err := io.ReadAll(io.LimitReader(decompressed, maxFile))
+	if err != nil || !hmac.Equal([]byte(k.sign(purpose, content)), []byte(signature)) {
+		return nil, errDamaged
+	}
+	return content, nil
+}

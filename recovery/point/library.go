@@ -1,0 +1,199 @@
+package point
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/refloat-dev/refloat/manifests/inputs"
+)
+
+// MaxInputs limits the inputs of a point, in bytes. They are in memory while a run uses them.
+const MaxInputs = 1 << 30
+
+// parallel is how many requests one operation sends to the store at a time.
+const parallel = 8
+
+// Files is the store. Package internal/store documents the methods.
+type Files interface {
+	Put(ctx context.Context, name string, file []byte) error
+	Get(ctx context.Context, name string) ([]byte, error)
+	List(ctx context.Context, prefix string) ([]string, error)
+	Delete(ctx context.Context, name string) error
+	Address(name string) string
+}
+
+// Library has the recovery points of all plans. It is safe for concurrent use.
+type Library struct {
+	files Files
+	key   *Key
+	// entries caches an Entry for each fileName. A name never gets another content.
+	entries sync.Map
+	// adding keeps Prune from deleting the blobs of a point that is being written.
+	adding sync.RWMutex
+	// unused are the blobs that no point named during the last Prune.
+	unused map[string]bool
+}
+
+// New returns the library in a store.
+func New(files Files, key *Key) *Library { return &Library{files: files, key: key} }
+
+// Entry is a point in a listing.
+type Entry struct {
+	// These are as in Point. With Err, only Name is set.
+	Name, Run, Commit string
+	// Cluster and Repository are those of the plan at that time.
+	Cluster, Repository string
+	Time                time.Time
+	Verified            bool
+	// Err is why the point cannot be used. It wraps ErrUnusable.
+	Err error
+
+	file      fileName
+	blobs     []string
+	namespace string
+}
+
+// List returns the points of a plan, the newest first. It reads no blobs.
+func (l *Library) List(ctx context.Context, plan types.NamespacedName) ([]Entry, error) {
+	return l.list(ctx, pointPrefix+planID(plan)+"-")
+}
+
+func (l *Library) list(ctx context.Context, prefix string) ([]Entry, error) {
+	names, err := l.files.List(ctx, prefix)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, fmt.Errorf("list the recovery points: %w", err)
+	}
+	var entries []Entry
+	for _, name := range slices.Backward(names) {
+		if file, ok := parseFileName(name); ok {
+			entries = append(entries, Entry{Name: file.short(), file: file})
+		}
+	}
+	return entries, each(ctx, len(entries), func(ctx context.Context, i int) error { return l.describe(ctx, &entries[i]) })
+}
+
+func (l *Library) describe(ctx context.Context, e *Entry) error {
+	if known, ok := l.entries.Load(e.file); ok {
+		*e = known.(Entry)
+		return nil
+	}
+	m, err := l.manifest(ctx, e.file)
+	if errors.Is(err, ErrUnusable) {
+		e.Err = err
+		return nil
+	} else if err != nil {
+		return err
+	}
+	e.Run, e.Commit, e.Time, e.Verified = m.Run, m.Commit, m.Time, m.Verified
+	e.namespace, e.Cluster, e.Repository = m.Plan.Namespace, m.Spec.Cluster.Name, m.Spec.Source.URL
+	e.blobs = slices.Concat(m.Packs, slices.Collect(maps.Values(m.Files)), []string{m.ReportBlob})
+	l.entries.Store(e.file, *e)
+	return nil
+}
+
+// Load reads a point with all its blobs from the store, and checks their signatures.
+func (l *Library) Load(ctx context.Context, e Entry) (*Point, error) {
+	m, err := l.manifest(ctx, e.file)
+	if err != nil {
+		return nil, err
+	}
+	p := &m.Point
+	p.Name, p.Inputs = e.Name, &inputs.Content{Files: map[string][]byte{}, Objects: map[string][]byte{}}
+	names := slices.Collect(maps.Keys(m.Files))
+	files := make([][]byte, len(names))
+	packs, err := l.packs(ctx, m.Packs)
+	if err == nil {
+		err = each(ctx, len(names), func(ctx context.Context, i int) (err error) {
+			files[i], err = l.blob(ctx, m.Files[names[i]])
+			return err
+		})
+	}
+	if err == nil && m.ReportBlob != "" {
+		// A cluster can be made without the report.
+		if p.Report, err = l.blob(ctx, m.ReportBlob); errors.Is(err, ErrUnusable) {
+			err = nil
+		}
+	}
+	if err != nil {
+		return nil, fmt.Errorf("recovery point %s: %w", e.Name, err)
+	}
+	for i, name := range names {
+		p.Inputs.Files[name] = files[i]
+	}
+	for _, one := range packs {
+		maps.Copy(p.Inputs.Objects, one.objects)
+	}
+	return p, nil
+}
+
+func (l *Library) manifest(ctx context.Context, file fileName) (*manifest, error) {
+	content, err := l.read(ctx, file.String(), forPoint, file.signature)
+	if err != nil {
+		return nil, fmt.Errorf("recovery point %s: %w", file.short(), err)
+	}
+	m := &manifest{}
+	switch err := json.Unmarshal(content, m); {
+	case m.Format > format:
+		return nil, fmt.Errorf("recovery point %s: %w", file.short(), errNewer)
+	case err != nil:
+		return nil, fmt.Errorf("recovery point %s: %w", file.short(), errDamaged)
+	case fileNameOf(&m.Point, file.signature) != file:
+		return nil, fmt.Errorf("recovery point %s: %w", file.short(), unusable("it is a renamed copy of a point of another plan or time"))
+	}
+	return m, nil
+}
+
+func (l *Library) packs(ctx context.Context, signatures []string) ([]pack, error) {
+	packs := make([]pack, len(signatures))
+	return packs, each(ctx, len(packs), func(ctx context.Context, i int) error {
+		content, err := l.blob(ctx, signatures[i])
+		if err == nil {
+			packs[i], err = readPack(signatures[i], content)
+		}
+		return err
+	})
+}
+
+func (l *Library) blob(ctx context.Context, signature string) ([]byte, error) {
+	return l.read(ctx, l.key.blobPrefix()+signature, forBlob, signature)
+}
+
+// read returns the content of a file if it has the signature.
+func (l *Library) read(ctx context.Context, name, purpose, signature string) ([]byte, error) {
+	file, err := l.files.Get(ctx, name)
+	if errors.Is(err, fs.ErrNotExist) {
+		err = errMissing
+	} else if errors.Is(err, fs.ErrInvalid) {
+		err = errDamaged
+	} else if err != nil {
+		return nil, err
+	} else if file, err = l.key.open(file, purpose, signature); err == nil {
+		return file, nil
+	}
+	return nil, fmt.Errorf("%s: %w", l.files.Address(name), err)
+}
+
+// each calls do for the numbers below n, several at a time, and returns the first error.
+func each(ctx context.Context, n int, do func(context.Context, int) error) error {
+	group, ctx := errgroup.WithContext(ctx)
+	group.SetLimit(parallel)
+	for i := range n {
+		group.Go(func() error {
+			if ctx.Err() != nil {
+				return context.Cause(ctx)
+			}
+			return do(ctx, i)
+		})
+	}
+	return group.Wait()
+}

@@ -1,0 +1,101 @@
+// Package point keeps recovery points in a store. A recovery point is everything that one cluster was
+// made from, so that a run can make that cluster again without Git or any chart server (design rule 18).
+//
+// A point is one small file that names blobs. Points share blobs, also those of other plans. Each file
+// is compressed, encrypted, and named after a signature of its content: see Key. Blobs are written
+// before the point that names them, so a process that is killed leaves no incomplete point.
+package point
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"regexp"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/manifests/inputs"
+)
+
+// format changes when an older Refloat would misread a point.
+const format = 1
+
+// Point describes what a cluster was made from.
+type Point struct {
+	// Name is the time and the start of the signature. The Library sets it.
+	Name string `json:"-"`
+	// Plan is the namespace and name of the plan, and Spec what that plan was then.
+	Plan types.NamespacedName      `json:"plan"`
+	Spec v1alpha1.RecoveryPlanSpec `json:"spec"`
+	// Run stored the point at Time.
+	Run  string    `json:"run"`
+	Time time.Time `json:"time"`
+	// Verified is true if a cluster was made from the point and matched it. Otherwise the point has only
+	// passed a preflight.
+	Verified bool `json:"verified,omitempty"`
+	// Ref is the reference that led to the commit.
+	Ref string `json:"ref,omitempty"`
+	// These are as in v1alpha1.PinnedInputs.
+	Commit    string                  `json:"commit"`
+	Charts    []v1alpha1.PinnedChart  `json:"charts,omitempty"`
+	Sources   []v1alpha1.PinnedSource `json:"sources,omitempty"`
+	ImageTags string                  `json:"imageTags,omitempty"`
+	// Previous is the signature of the plan's point before this one. The Library sets it.
+	Previous string `json:"previous,omitempty"`
+
+	// Inputs are the commits, charts and artifacts.
+	Inputs *inputs.Content `json:"-"`
+	// Report is the compressed report of the run with its attestation; nil if there is none.
+	Report []byte `json:"-"`
+}
+
+// manifest is the file of a point. It names blobs by their signatures.
+type manifest struct {
+	Format int `json:"format"`
+	Point
+	// Files has a blob for each of Inputs.Files. Packs contain Inputs.Objects, and may contain more.
+	Files      map[string]string `json:"files,omitempty"`
+	Packs      []string          `json:"packs,omitempty"`
+	ReportBlob string            `json:"report,omitempty"`
+}
+
+// fileName is the name of a point in the store. It shows neither the plan nor the commit.
+type fileName struct{ plan, time, signature string }
+
+const (
+	pointPrefix = "point-"
+	timeLayout  = "20060102T150405.000Z"
+	// shortSignature is how much of the signature users see.
+	shortSignature = 8
+)
+
+var pointFile = regexp.MustCompile(`^` + pointPrefix + `([0-9a-f]{32})-(\d{8}T\d{6}\.\d{3}Z)-([0-9a-f]{32})$`)
+
+func parseFileName(s string) (fileName, bool) {
+	match := pointFile.FindStringSubmatch(s)
+	if match == nil {
+		return fileName{}, false
+	}
+	return fileName{plan: match[1], time: match[2], signature: match[3]}, true
+}
+
+func fileNameOf(p *Point, signature string) fileName {
+	return fileName{plan: planID(p.Plan), time: p.Time.UTC().Format(timeLayout), signature: signature}
+}
+
+func (n fileName) String() string {
+	return fmt.Sprintf("%s%s-%s-%s", pointPrefix, n.plan, n.time, n.signature)
+}
+
+// short returns Point.Name.
+func (n fileName) short() string {
+	return n.time[:len("20060102T150405")] + "Z-" + n.signature[:shortSignature]
+}
+
+// planID does not depend on the key, so that a wrong key gives an error instead of an empty list.
+func planID(plan types.NamespacedName) string {
+	sum := sha256.Sum256([]byte(plan.String()))
+	return hex.EncodeToString(sum[:16])
+}

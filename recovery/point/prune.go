@@ -1,0 +1,116 @@
+package point
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"slices"
+	"strings"
+	"time"
+)
+
+// Retention says how long points stay. A point is deleted only if both limits allow it.
+type Retention struct {
+	// Count is how many of the newest points of each plan stay.
+	Count int
+	// Age is how long each point stays.
+	Age time.Duration
+}
+
+// expired returns the points of one plan that may be deleted. entries has the newest first. The last verified
+// point stays. So does each that cannot be read, and it does not count, so forged files push nothing out.
+func (r Retention) expired(entries []Entry, now time.Time) (old []Entry) {
+	count, verified := 0, false
+	for _, e := range entries {
+		if e.Err != nil {
+			continue
+		}
+		last := e.Verified && !verified
+		count, verified = count+1, verified || e.Verified
+		if count > max(r.Count, 1) && now.Sub(e.Time) > r.Age && !last {
+			old = append(old, e)
+		}
+	}
+	return old
+}
+
+// Prune deletes the expired points of all plans. It deletes a blob if no point has named it in this call and in
+// the one before, which leaves another process time to finish a point. It stops at the first error.
+func (l *Library) Prune(ctx context.Context, r Retention, now time.Time) error {
+	all, err := l.list(ctx, pointPrefix)
+	if err != nil {
+		return err
+	}
+	byPlan := map[string][]Entry{}
+	for _, e := range all {
+		byPlan[e.file.plan] = append(byPlan[e.file.plan], e)
+	}
+	for _, entries := range byPlan {
+		if err := l.prunePlan(ctx, entries, r.expired(entries, now)); err != nil {
+			return err
+		}
+	}
+	return l.pruneBlobs(ctx)
+}
+
+// prunePlan deletes old points, unless the best of those that stay is damaged.
+func (l *Library) prunePlan(ctx context.Context, entries, old []Entry) error {
+	if len(old) == 0 {
+		return nil
+	}
+	readable := slices.DeleteFunc(slices.Clone(entries), func(e Entry) bool { return e.Err != nil })
+	best := readable[max(slices.IndexFunc(readable, func(e Entry) bool { return e.Verified }), 0)]
+	if _, err := l.Load(ctx, best); errors.Is(err, ErrUnusable) {
+		return nil
+	} else if err != nil {
+		return err
+	}
+	for _, e := range old {
+		if err := l.files.Delete(ctx, e.file.String()); err != nil {
+			return fmt.Errorf("delete recovery point %s: %w", e.Name, err)
+		}
+		l.entries.Delete(e.file)
+	}
+	return nil
+}
+
+// sweepLimit limits how long runs wait for pruneBlobs. The next call deletes what is left.
+const sweepLimit = 30 * time.Second
+
+func (l *Library) pruneBlobs(ctx context.Context) error {
+	l.adding.Lock()
+	defer l.adding.Unlock()
+	ctx, cancel := context.WithTimeout(ctx, sweepLimit)
+	defer cancel()
+	before := l.unused
+	l.unused = nil
+	names, err := l.files.List(ctx, l.key.blobPrefix())
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return fmt.Errorf("list the blobs: %w", err)
+	}
+	points, err := l.list(ctx, pointPrefix)
+	if err != nil {
+		return err
+	}
+	used := map[string]bool{}
+	for _, e := range points {
+		if e.Err != nil && !errors.Is(e.Err, errOtherKey) {
+			return fmt.Errorf("no blobs are deleted until this point is repaired or deleted, because it may need them: %w", e.Err)
+		}
+		for _, signature := range e.blobs {
+			used[signature] = true
+		}
+	}
+	l.unused = map[string]bool{}
+	unused := slices.DeleteFunc(names, func(name string) bool { return used[strings.TrimPrefix(name, l.key.blobPrefix())] })
+	for _, name := range unused {
+		l.unused[name] = true
+	}
+	return each(ctx, len(unused), func(ctx context.Context, i int) error {
+		if !before[unused[i]] {
+			return nil
+		}
+		return l.files.Delete(ctx, unused[i])
+	})
+}
