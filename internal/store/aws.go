@@ -166,7 +166,7 @@ func (s awsSettings) signIn(ctx context.Context, p awsProfile) (*credentials.Cre
 	if err != nil {
 		return nil, err
 	}
-	//nolint:forbidigo // instances and pods get their credentials from link-local addresses
+	// Package httpclient would refuse the link-local addresses from which instances and pods get credentials.
 	transport := &http.Transport{Proxy: proxyForTLS, TLSClientConfig: s.trusted, DisableKeepAlives: true}
 	got := make(chan credentials.Value, 1)
 	go func() { // minio-go takes no context here

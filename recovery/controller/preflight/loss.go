@@ -43,11 +43,8 @@ func (c *Checker) checkLoss(ctx context.Context, run *v1alpha1.RecoveryRun, f *F
 	}
 	began := c.Clock.Now()
 	found, err := c.findLoss(ctx, run, f.Previous, f.Manifests)
-	if err == nil && found.Preview != nil && run.Status.Pinned.Point != nil {
-		found = c.lossBesideGit(ctx, run, f.Previous, found)
-	}
-	if err == nil && found.Preview != nil && f.Previous.KubeSystemUID == "" {
-		err = c.identifiedSince(ctx, run, f.Previous)
+	if err == nil && found.Preview != nil {
+		found, err = c.lossBesideGit(ctx, run, f.Previous, found), c.identifiedSince(ctx, run, f.Previous)
 	}
 	if err != nil {
 		return err
@@ -86,6 +83,9 @@ func (f *Findings) skipsLoss(run *v1alpha1.RecoveryRun) bool {
 // identifiedSince adds the identity of a cluster that did not answer at first and does now. Only a
 // cluster with a known identity is drained.
 func (c *Checker) identifiedSince(ctx context.Context, run *v1alpha1.RecoveryRun, previous *v1alpha1.Incarnation) error {
+	if previous.KubeSystemUID != "" {
+		return nil
+	}
 	clusters, obs, err := c.Observe(ctx, run, previous.Name)
 	if err != nil {
 		return err

@@ -148,7 +148,7 @@ func ofCommit(do check) check {
 // lossBesideGit replaces losses that would stop a run from a recovery point by those of a run from Git, if these
 // would not. The objects of later commits are missing in the point, but Git still has them.
 func (c *Checker) lossBesideGit(ctx context.Context, run *v1alpha1.RecoveryRun, previous *v1alpha1.Incarnation, found gates.LossFound) gates.LossFound {
-	if refused, _ := gates.JudgeLoss(run, previous.Name, found); refused == nil {
+	if refused, _ := gates.JudgeLoss(run, previous.Name, found); refused == nil || run.Status.Pinned.Point == nil {
 		return found
 	}
 	plan, err := c.PlanNamed(ctx, run.Namespace, recovery.OutgoingSide(run).Plan)

@@ -2,6 +2,7 @@ package rendering
 
 import (
 	"cmp"
+
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 )
