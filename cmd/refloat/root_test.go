@@ -54,6 +54,7 @@ func TestCommandsFitOnOneScreen(t *testing.T) {
 
 // sharedMeanings has the flags whose help differs between commands, with what each help must say.
 var sharedMeanings = map[string]string{
+	"commit":             "of (this|the) commit",
 	"addr":               "address to listen on",
 	"all":                "all plans|every Cluster",
 	"all-namespaces":     "all namespaces",
