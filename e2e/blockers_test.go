@@ -6,6 +6,8 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
@@ -36,6 +38,11 @@ func TestExtendedBlockersKeepTheCluster(t *testing.T) {
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})
 	box.must(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)
 	before, c := clusterUID(t, name), managementClient(t)
+	// Otherwise the policy would propose to rebuild the dead cluster from its recovery point.
+	plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}}
+	if err := c.Patch(t.Context(), plan, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"source":{"fallback":"Never"}}}`))); err != nil {
+		t.Fatal(err)
+	}
 	repo.commit(t, map[string]string{"state/hook.yaml": earlyHook})
 	refused := func(who, text string) {
 		t.Helper()
