@@ -28,8 +28,8 @@ func TestExtendedMorningAlwaysComes(t *testing.T) {
 	repo := newRepository(t, map[string]string{"state/kustomization.yaml": state})
 	good := repo.git(t, "rev-parse", "HEAD")
 	box.must(t, "rebuild", "-f", repo.plan(t, name, "  waves: {timeout: 20s}\n", "state"), "--confirm", name)
+	box.must(t, "teardown", name, "--confirm", name) // it starts after the rebuild has updated the plan
 	var points []v1alpha1.RecoveryPoint
-	becomes(t, managementClient(t), name, metav1.ConditionTrue)
 	if err := json.Unmarshal([]byte(box.must(t, "get", "points", name, "-o", "json").stdout), &points); err != nil || len(points) != 1 || points[0].Commit != good || !points[0].Verified {
 		t.Fatalf("the points are %+v: %v", points, err)
 	}
@@ -44,7 +44,6 @@ func TestExtendedMorningAlwaysComes(t *testing.T) {
 		}
 	}
 
-	box.must(t, "teardown", name, "--confirm", name)
 	charts.Answer(http.StatusServiceUnavailable)
 	gone := repo.dir + "-gone"
 	if err := os.Rename(repo.dir, gone); err != nil {
