@@ -54,7 +54,7 @@ func newStoring(t *testing.T, change func(*v1alpha1.RecoveryPlan)) *storing {
 		w.must(err)
 		cluster += "---\n" + string(text)
 	}
-	w.good = w.repo.Commit(map[string]string{"state/all.yaml": plainObject, "capi/cluster.yaml": cluster})
+	w.good = w.repo.Commit(map[string]string{"state/all.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: one, namespace: default}\n", "capi/cluster.yaml": cluster})
 	keyFile, err := point.NewKeyFile()
 	w.must(err)
 	key, err := point.ParseKey(keyFile)
