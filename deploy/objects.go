@@ -186,6 +186,9 @@ func (o Options) configure(container map[string]any) error {
 		if HasFlag(args, arg) || HasFlag([]string{"--namespace"}, arg) {
 			return fmt.Errorf("the controller flag %s cannot be set, because the manifests depend on it", arg)
 		}
+		if HasFlag([]string{"--store", "--store-key"}, arg) {
+			return errors.New("--store and --store-key cannot be set, because other commands in the pod would not know them. Set REFLOAT_STORE or REFLOAT_STORE_KEY with kubectl set env")
+		}
 	}
 	if o.WatchNamespace != "" {
 		args = append(args, "--namespace="+o.WatchNamespace)
@@ -202,16 +205,21 @@ func HasFlag(args []string, arg string) bool {
 
 // Container returns the controller's container inside a Deployment, not a copy; nil if it has none.
 func Container(deployment *unstructured.Unstructured) map[string]any {
-	return named(deployment, "containers", "controller")
+	return named(deployment.Object, "controller", "spec", "template", "spec", "containers")
 }
 
-// CacheVolume returns the volume for fetched commits inside a Deployment, like Container.
-func CacheVolume(deployment *unstructured.Unstructured) map[string]any {
-	return named(deployment, "volumes", "cache")
+// Volume returns a volume inside a Deployment, like Container.
+func Volume(deployment *unstructured.Unstructured, name string) map[string]any {
+	return named(deployment.Object, name, "spec", "template", "spec", "volumes")
 }
 
-func named(deployment *unstructured.Unstructured, field, name string) map[string]any {
-	value, _, _ := unstructured.NestedFieldNoCopy(deployment.Object, "spec", "template", "spec", field)
+// Variable returns an environment variable of the controller inside a Deployment, like Container.
+func Variable(deployment *unstructured.Unstructured, name string) map[string]any {
+	return named(Container(deployment), name, "env")
+}
+
+func named(object map[string]any, name string, list ...string) map[string]any {
+	value, _, _ := unstructured.NestedFieldNoCopy(object, list...)
 	items, _ := value.([]any)
 	for _, item := range items {
 		if m, ok := item.(map[string]any); ok && m["name"] == name {

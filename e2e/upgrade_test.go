@@ -12,6 +12,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/tools/clientcmd"
@@ -37,6 +38,10 @@ func TestExtendedUpgrade(t *testing.T) {
 	upgraded := &sandbox{refloat: filepath.Join(programs, "refloat"), dir: box.dir, home: box.home}
 	objects, err := testenv.Kustomize(filepath.Join(*upgradeFrom, "deploy", "controller"))
 	if err == nil {
+		objects = append(objects, &unstructured.Unstructured{Object: map[string]any{
+			"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "provisioner": "example.com/disk",
+			"metadata": map[string]any{"name": "for-the-store", "annotations": map[string]any{"storageclass.kubernetes.io/is-default-class": "true"}},
+		}})
 		err = testenv.Apply(t.Context(), box.management(t), objects) // the sandbox has all other objects
 	}
 	if err != nil {

@@ -115,15 +115,15 @@ func runController(ctx context.Context, a *access, o *controllerOptions) error {
 	if err != nil {
 		return err
 	}
-	points, err := o.points(log)
-	if err != nil {
-		return err
-	}
 	own, err := o.config(a)
 	if err != nil {
 		return err
 	}
 	if err := o.election(a); err != nil {
+		return err
+	}
+	points, err := o.points(ctx, log)
+	if err != nil {
 		return err
 	}
 	wall := serverclock.New(clock.RealClock{})
@@ -165,15 +165,11 @@ func runController(ctx context.Context, a *access, o *controllerOptions) error {
 }
 
 // points opens the store. The incomplete clusters of refloat try need none.
-func (o *controllerOptions) points(log logr.Logger) (*point.Library, error) {
+func (o *controllerOptions) points(ctx context.Context, log logr.Logger) (*point.Library, error) {
 	if o.partial || o.offline {
 		return nil, nil
 	}
-	points, err := o.store.open(o.sandboxDir)
-	if points == nil && err == nil {
-		log.Info("no recovery points are stored, so clusters come back only while Git and the chart servers work; set --store and --store-key")
-	}
-	return points, err
+	return o.store.open(ctx, log, o.sandboxDir)
 }
 
 // images returns how images are checked. refloat try reports the pulls of its nodes instead.

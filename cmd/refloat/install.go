@@ -90,8 +90,8 @@ func newInstallCommand(t terminal, a *access) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "install",
 		Short: "Install or upgrade Refloat on a management cluster",
-		Long: `Install the controller, its accounts, the CRDs and the admission policies, and wait until the
-controller is ready.
+		Long: `Install the controller, its accounts, the CRDs, the admission policies and a volume for recovery
+points, and wait until the controller is ready.
 
 If Refloat is installed already, this upgrades it to the version of this program, and changes only the
 options whose flags you give. The new controller continues unfinished runs.`,
@@ -204,5 +204,8 @@ func (o *installOptions) run(ctx context.Context, t terminal, a *access) error {
 		return err
 	}
 	o.finish(t, fmt.Sprintf("Refloat %s is installed on %s with image %s", wanted.Version, o.host, wanted.Image))
+	if current == nil && !o.dryRun {
+		say(t.Err, "Recovery points are on a volume of this cluster, and are lost with it. Prefer a store outside of it, and keep a copy of their key:\n  %s", storeKeyCommand)
+	}
 	return nil
 }

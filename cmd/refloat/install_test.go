@@ -37,6 +37,7 @@ type site struct {
 
 const (
 	siteController = "{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: refloat-system, name: refloat-controller}}"
+	siteClaim      = "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {namespace: refloat-system, name: refloat-store}}"
 	siteRun        = "{apiVersion: refloat.dev/v1alpha1, kind: RecoveryRun, metadata: {namespace: fleet, name: run, finalizers: [refloat.dev/run]}, spec: {planRef: {name: dev}, operation: Rebuild}}"
 	sitePlan       = `{apiVersion: refloat.dev/v1alpha1, kind: RecoveryPlan, metadata: {namespace: fleet, name: dev},
 spec: {source: {url: "https://example.com/r.git", ref: {branch: main}}, cluster: {name: dev, path: c}, state: [{path: s}]}}`
@@ -72,11 +73,15 @@ func TestInstallUpgradeUninstall(t *testing.T) {
 
 func (s site) install() {
 	s.refloat(exitFailed, "namespace fleet does not exist", "install --image r:1 --watch-namespace fleet")
+	s.refloat(exitFailed, "no default StorageClass", "install --image r:1")
+	s.refloat(exitUsage, "Set REFLOAT_STORE", "install --image r:1 --arg=--store=s3://points")
+	s.create(`{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: disk, annotations: {storageclass.kubernetes.io/is-default-class: "true"}}, provisioner: example.com/disk}`)
+	s.create(`{apiVersion: v1, kind: PersistentVolume, metadata: {name: disk}, spec: {storageClassName: disk, accessModes: [ReadWriteOnce], capacity: {storage: 10Gi}, hostPath: {path: /disk}}}`)
 	s.refloat(0, "Deployment refloat-system/refloat-controller would be created", "install --image r:1 --dry-run")
 	s.gone("{apiVersion: v1, kind: Namespace, metadata: {name: refloat-system}}")
 
 	s.refloat(0, "warning: Cluster API is not installed", "install --image r:1 --gitops --arg=--require-approval")
-	s.has(siteController, "availableReplicas: 2")
+	s.has(siteController, "availableReplicas: 1")
 
 	s.create("{apiVersion: v1, kind: Namespace, metadata: {name: fleet}}")
 	s.create(siteClusters)
@@ -87,8 +92,8 @@ func (s site) install() {
 }
 
 func (s site) upgrade() {
-	s.patch(siteController, `{spec: {replicas: 1, template: {spec: {nodeSelector: {type: kwok},
-containers: [{name: controller, resources: {limits: {memory: 8Gi}}}], volumes: [{name: cache, emptyDir: {sizeLimit: 99Gi}}]}}}}`)
+	s.patch(siteController, `{spec: {replicas: 2, template: {spec: {nodeSelector: {type: kwok},
+containers: [{name: controller, env: [{name: REFLOAT_STORE, value: 's3://points'}], resources: {limits: {memory: 8Gi}}}], volumes: [{name: cache, emptyDir: {sizeLimit: 99Gi}}]}}}}`)
 	// An earlier version installed the first role. The second is a user's copy, with the label.
 	const labeled = ", labels: {app.kubernetes.io/managed-by: refloat}"
 	s.create(siteRole("refloat-former"+labeled), client.FieldOwner("refloat-install"))
@@ -114,13 +119,13 @@ roleRef: {kind: ClusterRole, name: limited}, subjects: [{kind: User, name: limit
 	s.has(siteRole("refloat-former"))
 
 	s.refloat(0, "Deployment refloat-system/refloat-controller configured", "install --image r:2")
-	s.has(siteController, "image: r:2", "--require-approval", "updatedReplicas: 1", "type: kwok", "memory: 8Gi", "sizeLimit: 99Gi")
+	s.has(siteController, "image: r:2", "--require-approval", "updatedReplicas: 2", "s3://points", "type: kwok", "memory: 8Gi", "sizeLimit: 99Gi")
 	s.has(siteRole("refloat-destroyer-gitops"))
 	s.has(siteRole("refloat-copy"))
 	s.gone(siteRole("refloat-former"))
 	s.has(siteRun, "refloat.dev/run")
 
-	// No node matches, so the old controller keeps running, and keeps its rights.
+	// No node matches, so one old controller keeps running, and keeps its rights.
 	s.patch(siteController, "{spec: {template: {spec: {nodeSelector: {type: none}}}}}")
 	s.refloat(exitFailed, "timed out after 1s waiting for the controller", "install --gitops=false --timeout 1s")
 	s.has(siteRole("refloat-destroyer-gitops"))
@@ -173,7 +178,7 @@ func (s site) uninstall() {
 	if code != exitFailed || !strings.Contains(out.seen.String(), "runs are not finished: fleet/late") {
 		s.Fatalf("exit code %d\n%s", code, &out.seen)
 	}
-	if replicas, _, _ := unstructured.NestedInt64(s.has(siteController).Object, "spec", "replicas"); replicas != 1 {
+	if replicas, _, _ := unstructured.NestedInt64(s.has(siteController).Object, "spec", "replicas"); replicas != 2 {
 		s.Fatalf("the controller was not restarted: %d replicas", replicas)
 	}
 
@@ -237,15 +242,20 @@ func (s site) policiesAreIntact() {
 	}
 }
 
-// nothingIsLeft checks that only the namespaces and their Clusters remain.
+// nothingIsLeft checks that only the namespaces, their Clusters and the recovery points remain.
 func (s site) nothingIsLeft() {
 	s.Helper()
 	objects, err := deploy.Objects(deploy.Options{AnyProvider: true, GitOps: true, WatchNamespace: "fleet"})
 	s.check(err)
-	for _, u := range slices.DeleteFunc(objects, func(u *unstructured.Unstructured) bool { return u.GetKind() == "Namespace" }) {
+	for _, u := range slices.DeleteFunc(objects, func(u *unstructured.Unstructured) bool {
+		return u.GetKind() == "Namespace" || u.GetKind() == "PersistentVolumeClaim"
+	}) {
 		text, err := yaml.Marshal(u.Object)
 		s.check(err)
 		s.gone(string(text))
+	}
+	if s.has(siteClaim).GetDeletionTimestamp() != nil {
+		s.Error("the claim of the store is being deleted")
 	}
 	for _, namespace := range []string{"fleet", deploy.Namespace} {
 		s.has("{apiVersion: v1, kind: Namespace, metadata: {name: "+namespace+"}}", "phase: Active")

@@ -91,7 +91,7 @@ func TestControllersElectALeader(t *testing.T) {
 	metrics, page := freeAddress(t), freeAddress(t)
 	go func() {
 		ended <- execute(ctx, []string{"management", "controller", "--kubeconfig", tokenOf(t, plane.Config, deploy.Controller), "--namespace", "fleet",
-			"--act-as-accounts-in", deploy.Namespace, "--cache-dir", t.TempDir(),
+			"--act-as-accounts-in", deploy.Namespace, "--cache-dir", t.TempDir(), "--store", t.TempDir(), "--store-key", filepath.Join(t.TempDir(), "key"),
 			"--max-active-runs-per-provider", "AWSCluster=1", "--metrics-addr", metrics, "--ui-addr", page}, terminal{Out: &log, Err: &log})
 	}()
 	ours = finishedRun(t, c, ours, ended)

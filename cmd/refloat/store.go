@@ -2,14 +2,20 @@ package main
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"io/fs"
 	"os"
+	"path/filepath"
+	"strings"
 	"time"
 
+	"github.com/go-logr/logr"
+	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/refloat-dev/refloat/deploy"
 	"github.com/refloat-dev/refloat/internal/store"
 	"github.com/refloat-dev/refloat/providers/local/sandbox"
 	"github.com/refloat-dev/refloat/recovery/point"
@@ -70,40 +76,96 @@ type storeOptions struct {
 
 func (o *storeOptions) add(flags *pflag.FlagSet) {
 	o.storeFlags.add(flags)
+	flags.Lookup("store").Usage = "directory, s3:// or oci:// URL of the store (default: $REFLOAT_STORE, or refloat/store in $XDG_STATE_HOME or ~/.local/state)"
+	flags.Lookup("store-key").Usage = "file with the private age key of the store; created for a new store (default: $REFLOAT_STORE_KEY, or refloat/store.key there)"
 	flags.IntVar(&o.retention.Count, "keep-points", 30, "how many recovery points of each plan stay, whatever their age")
 	durationVar(flags, &o.retention.Age, "keep-points-for", 30*24*time.Hour, "how long each recovery point stays")
 }
 
-// open returns nil if the controller has no store. A sandbox has its own, unless sandboxDir is empty.
-func (o *storeOptions) open(sandboxDir string) (*point.Library, error) {
-	given := o.given()
-	if sandboxDir != "" && given == (storeFlags{}) {
-		given.address, given.keyFile = sandbox.ControllerStore(sandboxDir)
-		if err := createKey(given.keyFile); err != nil {
-			return nil, fmt.Errorf("create the key for recovery points: %w", err)
-		}
-	}
-	switch {
-	case given == (storeFlags{}):
-		return nil, nil
-	case o.retention.Count < 1:
+// open returns the store of a controller, and creates the key of a new one. By default, both are in the
+// directory of the sandbox, or in the user's state directory if sandboxDir is empty.
+func (o *storeOptions) open(ctx context.Context, log logr.Logger, sandboxDir string) (*point.Library, error) {
+	if o.retention.Count < 1 {
 		return nil, usageError("--keep-points must be at least 1")
+	}
+	given, dir := o.given(), sandboxDir
+	if dir == "" && (given.address == "" || given.keyFile == "") {
+		inState, err := sandbox.DefaultDir()
+		if err != nil {
+			return nil, usageError("--store and --store-key are required, because HOME and XDG_STATE_HOME are not set")
+		}
+		dir = filepath.Dir(inState)
+	}
+	address, keyFile := sandbox.ControllerStore(dir)
+	given = storeFlags{cmp.Or(given.address, address), cmp.Or(given.keyFile, keyFile)}
+	// The flag may contain the key itself, which must become neither a file name nor a message.
+	if _, err := os.Stat(given.keyFile); errors.Is(err, fs.ErrNotExist) && !strings.Contains(given.keyFile, "AGE-SECRET-KEY-") {
+		if err := given.createKey(ctx); err != nil {
+			return nil, err
+		}
+		log.Info("created the key of the store; keep a copy in another place, because recovery points cannot be read without it", "file", given.keyFile)
 	}
 	return given.library()
 }
 
-// createKey writes a new key completely or not at all, unless the file exists.
-func createKey(file string) error {
-	if _, err := os.Stat(file); !errors.Is(err, fs.ErrNotExist) {
-		return err
+// createKey refuses a store that has points. A second key would hide that they cannot be used.
+func (f storeFlags) createKey(ctx context.Context) error {
+	files, err := store.Open(f.address)
+	if err != nil {
+		return usageError("--store: %w", err)
+	}
+	switch used, err := point.InUse(ctx, files); {
+	case err != nil:
+		return fmt.Errorf("check that the store is new before its key is created: %w", err)
+	case used:
+		return usageError("the key is lost: %s has recovery points, but %s does not exist. Restore your copy of the key, or use an empty store", files.Address(""), f.keyFile)
 	}
 	content, err := point.NewKeyFile()
+	if err == nil {
+		err = writeOnce(f.keyFile, content)
+	}
+	if err != nil {
+		return fmt.Errorf("create the key of the store: %w", err)
+	}
+	return nil
+}
+
+// writeOnce writes a private file completely or not at all. If another process is faster, its file stays.
+func writeOnce(file string, content []byte) error {
+	if err := os.MkdirAll(filepath.Dir(file), 0o700); err != nil {
+		return err
+	}
+	next, err := os.CreateTemp(filepath.Dir(file), ".next-")
 	if err != nil {
 		return err
 	}
-	next := file + ".next"
-	if err := os.WriteFile(next, content, 0o600); err != nil {
+	defer os.Remove(next.Name())
+	_, err = next.Write(content)
+	if err = errors.Join(err, next.Sync(), next.Close()); err != nil {
 		return err
 	}
-	return os.Rename(next, file)
+	if err := os.Link(next.Name(), file); err == nil || errors.Is(err, fs.ErrExist) {
+		return nil
+	}
+	return os.Rename(next.Name(), file) // some network file systems have no links
+}
+
+// storeKeyCommand copies the key out of the pod. Its image has neither cat nor the tar that kubectl cp needs.
+const storeKeyCommand = "kubectl exec -n " + deploy.Namespace + " deployment/" + deploy.Controller + " -- refloat management store-key >store.key"
+
+func newStoreKeyCommand(t terminal) *cobra.Command {
+	return &cobra.Command{
+		Use: "store-key", Short: "Print the key of the store, in the pod of the controller",
+		Long:    "Print the private key in the file $REFLOAT_STORE_KEY. Recovery points cannot be read without it,\nso keep a copy outside of the management cluster.",
+		Example: "  " + storeKeyCommand,
+		Args:    noArgsOr("argument"),
+		RunE: func(*cobra.Command, []string) error {
+			content, err := os.ReadFile(os.Getenv("REFLOAT_STORE_KEY"))
+			if err != nil {
+				return usageError("$REFLOAT_STORE_KEY does not name a file that can be read. Run this in the pod of the controller: %s", storeKeyCommand)
+			}
+			_, err = t.Out.Write(content)
+			return err
+		},
+	}
 }

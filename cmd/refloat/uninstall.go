@@ -21,8 +21,8 @@ func newUninstallCommand(t terminal, a *access) *cobra.Command {
 		Use: "uninstall", Short: "Remove Refloat from a management cluster",
 		Long: `Remove the controller with its accounts and roles. The command refuses while a run is unfinished.
 
-It deletes no cluster and no namespace. Clusters that are down stay down. Plans, schedules, runs,
-reports and kept CA keys stay for the next installation, unless you use --purge.`,
+It deletes no cluster, no namespace and no recovery point. Clusters that are down stay down. Plans,
+schedules, runs, reports and kept CA keys stay for the next installation, unless you use --purge.`,
 		Args: systemNamespace(a),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			installer, err := o.connect(t, a)
@@ -35,7 +35,7 @@ reports and kept CA keys stay for the next installation, unless you use --purge.
 			if err := installer.Uninstall(cmd.Context(), removal); err != nil {
 				return err
 			}
-			result := "Refloat is removed from " + o.host + ". Clusters and namespaces were not changed"
+			result := "Refloat is removed from " + o.host + ". Clusters, namespaces and recovery points were not changed"
 			if o.changes == 0 {
 				result = "nothing to remove on " + o.host
 			}

@@ -39,25 +39,27 @@ func Files(version, repository string) (map[string][]byte, error) {
 	return chart, nil
 }
 
-// manifests returns a file for each part, and one for the Deployment.
+// manifests returns a file for each part, one for the Deployment, and one for the claim of the store.
 func manifests() (map[string][]byte, error) {
 	parts, err := deploy.Parts()
 	if err != nil {
 		return nil, err
 	}
-	for _, u := range parts[deploy.PartAPI] {
-		// Without this, helm uninstall would delete all plans, runs and reports.
+	own := map[string]deploy.Part{"Deployment": "deployment", "PersistentVolumeClaim": "store"}
+	// Helm creates the namespace of a release itself, and never deletes it.
+	parts[deploy.PartController] = slices.DeleteFunc(parts[deploy.PartController], func(u *unstructured.Unstructured) bool {
+		part, moved := own[u.GetKind()]
+		if moved {
+			parts[part] = append(parts[part], u)
+		}
+		return moved || u.GetKind() == "Namespace"
+	})
+	for _, u := range slices.Concat(parts[deploy.PartAPI], parts["store"]) {
+		// Without this, helm uninstall would delete all plans, runs, reports and recovery points.
 		if err := unstructured.SetNestedField(u.Object, "keep", "metadata", "annotations", "helm.sh/resource-policy"); err != nil {
 			return nil, err
 		}
 	}
-	// Helm creates the namespace of a release itself, and never deletes it.
-	parts[deploy.PartController] = slices.DeleteFunc(parts[deploy.PartController], func(u *unstructured.Unstructured) bool {
-		if u.GetKind() == "Deployment" {
-			parts["deployment"] = append(parts["deployment"], u)
-		}
-		return u.GetKind() == "Deployment" || u.GetKind() == "Namespace"
-	})
 	out := map[string][]byte{}
 	for part, objects := range parts {
 		if out["manifests/"+string(part)+".yaml"], err = deploy.YAML(objects); err != nil {

@@ -118,12 +118,12 @@ func kustomize(t *testing.T, dirs []string) objects {
 	return all
 }
 
-// removeKeep removes the annotation with which an object survives helm uninstall. CRDs must have it.
+// removeKeep removes the annotation with which an object survives helm uninstall. CRDs and claims must have it.
 func removeKeep(t *testing.T, u *unstructured.Unstructured) {
 	t.Helper()
 	const key = "helm.sh/resource-policy"
 	annotations := u.GetAnnotations()
-	if kept := annotations[key] == "keep"; !kept && u.GetKind() == "CustomResourceDefinition" || kept && strings.HasSuffix(u.GetKind(), "RoleBinding") {
+	if kept := annotations[key] == "keep"; !kept && (u.GetKind() == "CustomResourceDefinition" || u.GetKind() == "PersistentVolumeClaim") || kept && strings.HasSuffix(u.GetKind(), "RoleBinding") {
 		t.Errorf("%s %s survives helm uninstall: %v", u.GetKind(), u.GetName(), kept)
 	}
 	if delete(annotations, key); len(annotations) == 0 {
@@ -139,7 +139,6 @@ image: {repository: mirror.example.com/refloat, tag: mine, digest: "`+digest+`"}
 imagePullSecrets: [{name: pull}]
 env: [{name: HTTPS_PROXY, value: proxy}]
 cacheClaim: commits
-store: {keySecret: the-key, claim: points}
 retiredSourcesConfigMap: rows
 kindsConfigMap: operators
 replicas: 0
@@ -166,7 +165,6 @@ affinity: {nodeAffinity: {}}
 		`"limits":{"memory":"8Gi"},"requests":{"cpu"`, `"annotations":{"a":"b"}`, `"priorityClassName":"high"`,
 		`"--retired-sources=/etc/refloat/retired/sources.tsv"`, `{"name":"retired","mountPath":"/etc/refloat/retired"}`, `{"name":"retired","configMap":{"name":"rows"}}`,
 		`{"name":"REFLOAT_KINDS","value":"/etc/refloat/kinds"}`, `{"name":"kinds","mountPath":"/etc/refloat/kinds"}`, `{"name":"kinds","configMap":{"name":"operators"}}`,
-		`"--store=/var/lib/refloat","--store-key=/etc/refloat/store/key"`, `{"name":"store-key","secret":{"secretName":"the-key"}}`, `{"claimName":"points"}`,
 		`"nodeSelector":{"pool":"system"}`, `"tolerations":[{"operator":"Exists"}]`, `"affinity":{"nodeAffinity":{}}`,
 	} {
 		if !strings.Contains(string(got), want) {
@@ -175,10 +173,37 @@ affinity: {nodeAffinity: {}}
 	}
 }
 
+func TestValuesOfTheStore(t *testing.T) {
+	const claim, mount, onePod = `"kind":"PersistentVolumeClaim"`, `"mountPath":"/var/lib/refloat"`, `"maxSurge":0`
+	for values, c := range map[string]struct{ has, lacks []string }{
+		"{store: {storageClass: fast, size: 1Gi}}": {has: []string{claim, `"storageClassName":"fast"`, `"storage":"1Gi"`, `"replicas":1`, onePod}},
+		"{store: {url: 's3://a'}}":                 {has: []string{claim, mount, `"value":"s3://a"`, `"value":"/var/lib/refloat/store.key"`}},
+		"{store: {claim: mine}, replicas: 3}":      {has: []string{`"claimName":"mine"`, mount, `"replicas":3`}, lacks: []string{claim}},
+		"{store: {url: 's3://a', keySecret: k}}": {
+			has:   []string{`"value":"s3://a"`, `"value":"/etc/refloat/store/key"`, `"mountPath":"/etc/refloat/store"`, `"secretName":"k"`, `"replicas":2`},
+			lacks: []string{claim, mount, "claimName", onePod},
+		},
+	} {
+		rendered, err := render(t, deploy.Namespace, values)
+		if err != nil {
+			t.Fatal(err)
+		}
+		got, _ := json.Marshal(slices.DeleteFunc(rendered, func(u *unstructured.Unstructured) bool {
+			return u.GetKind() != "Deployment" && u.GetKind() != "PersistentVolumeClaim"
+		}))
+		for _, text := range slices.Concat(c.has, c.lacks) {
+			if has := strings.Contains(string(got), text); has != slices.Contains(c.has, text) {
+				t.Errorf("%s has %s: %t\n%s", values, text, has, got)
+			}
+		}
+	}
+}
+
 func TestWrongValues(t *testing.T) {
 	for values, want := range map[string]string{
 		"{gitOps: true}":                    "gitOps",
-		"{store: {url: 's3://a'}}":          "set store.keySecret",
+		"{replicas: 2}":                     "only one replica can mount",
+		"{args: ['--store=s3://a']}":        "cannot be set",
 		"{replicas: two}":                   "replicas",
 		"{watchNamespace: 'a,b'}":           "watchNamespace",
 		"{image: {digest: latest}}":         "digest",

@@ -5,7 +5,10 @@ metadata:
   namespace: refloat-system
   labels: {app.kubernetes.io/name: refloat, app.kubernetes.io/component: controller}
 spec:
-  replicas: 2 # one is active, the other takes over
+  # Only one node can mount the volume of the store, so there is one pod, which stops before the next one starts.
+  replicas: 1
+  strategy:
+    rollingUpdate: {maxSurge: 0, maxUnavailable: 1}
   selector:
     matchLabels: {app.kubernetes.io/name: refloat, app.kubernetes.io/component: controller}
   template:
@@ -19,6 +22,7 @@ spec:
         runAsUser: 65532
         runAsGroup: 65532
         fsGroup: 65532
+        fsGroupChangePolicy: OnRootMismatch
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: controller
@@ -32,6 +36,9 @@ spec:
             - --metrics-addr=:8443
           env:
             - {name: HOME, value: /tmp}
+            # Not flags, so that commands that are started with kubectl exec use the same store.
+            - {name: REFLOAT_STORE, value: /var/lib/refloat/store}
+            - {name: REFLOAT_STORE_KEY, value: /var/lib/refloat/store.key}
           ports:
             - {name: metrics, containerPort: 8443}
             - {name: health, containerPort: 8081}
@@ -49,9 +56,11 @@ spec:
             capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: cache, mountPath: /var/cache/refloat}
+            - {name: store, mountPath: /var/lib/refloat}
             - {name: tmp, mountPath: /tmp}
       # The cache holds fetched commits, so that a run survives the loss of its repository.
       # Use a PersistentVolumeClaim to keep them when the pod restarts.
       volumes:
         - {name: cache, emptyDir: {sizeLimit: 10Gi}}
+        - {name: store, persistentVolumeClaim: {claimName: refloat-store}}
         - {name: tmp, emptyDir: {sizeLimit: 1Gi}}

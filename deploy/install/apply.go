@@ -67,6 +67,10 @@ func (i *Installer) prepare(ctx context.Context, current *Installation, r Reques
 	if err := i.checkCluster(ctx, current, r.WatchNamespace); err != nil {
 		return nil, err
 	}
+	objects, err := i.checkClaim(ctx, objects)
+	if err != nil {
+		return nil, err
+	}
 	steps := make([]step, len(objects))
 	for n, u := range objects {
 		live, err := i.get(ctx, u)
@@ -210,12 +214,12 @@ func (i *Installer) awaitController(ctx context.Context, deployment *unstructure
 	}
 	i.Say("waiting for the controller to be ready")
 	if err := i.awaitObject(ctx, deployment, "the controller", rolledOut); err != nil {
-		return fmt.Errorf("%w. Look at its pods, then repeat this command: kubectl -n %s describe pods", err, deploy.Namespace)
+		return fmt.Errorf("%w. Look at its pods and its volume, then repeat this command: kubectl -n %s describe pods,pvc", err, deploy.Namespace)
 	}
 	return nil
 }
 
-const startCommand = "kubectl -n " + deploy.Namespace + " scale deployment " + deploy.Controller + " --replicas=2"
+const startCommand = "kubectl -n " + deploy.Namespace + " scale deployment " + deploy.Controller + " --replicas=1"
 
 func established(definition *unstructured.Unstructured) bool {
 	if definition == nil {

@@ -25,6 +25,7 @@ const (
 	managedByLabel    = "app.kubernetes.io/managed-by"
 	versionAnnotation = "refloat.dev/version"
 
+	kindClaim      = "PersistentVolumeClaim"
 	kindDefinition = "CustomResourceDefinition"
 	kindDeployment = "Deployment"
 	kindNamespace  = "Namespace"
@@ -116,7 +117,7 @@ func (i *Installer) each(ctx context.Context, kind schema.GroupKind, visit func(
 
 // owned returns the live objects that belong to Refloat, in the order in which to delete them: those
 // that this version can install, and those that any version installed. It returns no namespaces,
-// because they can contain Clusters.
+// because they can contain Clusters, and not the claim with the recovery points.
 func (i *Installer) owned(ctx context.Context, current *Installation) ([]*unstructured.Unstructured, error) {
 	shipped, err := everything(current)
 	if err != nil {
@@ -149,7 +150,7 @@ func (i *Installer) owned(ctx context.Context, current *Installation) ([]*unstru
 	return found, nil
 }
 
-// everything returns the objects of all parts, without namespaces.
+// everything returns the objects of all parts, without namespaces and claims.
 func everything(current *Installation) ([]*unstructured.Unstructured, error) {
 	options := deploy.Options{AnyProvider: true, GitOps: true, ChangedBy: true}
 	objects, err := deploy.Objects(options)
@@ -159,7 +160,7 @@ func everything(current *Installation) ([]*unstructured.Unstructured, error) {
 		more, err = deploy.Objects(options)
 		objects = append(objects, without(more, objects)...)
 	}
-	return slices.DeleteFunc(objects, is(kindNamespace)), err
+	return slices.DeleteFunc(slices.DeleteFunc(objects, is(kindNamespace)), is(kindClaim)), err
 }
 
 func is(kind string) func(*unstructured.Unstructured) bool {

@@ -1,5 +1,5 @@
 // Package install installs, upgrades and removes Refloat on a management cluster. It never deletes
-// a namespace or a Cluster.
+// a namespace, a Cluster or the volume with the recovery points.
 package install
 
 import (
@@ -142,10 +142,16 @@ func keepTuning(desired, live *unstructured.Unstructured) error {
 	if resources, ok := deploy.Container(live)["resources"]; ok {
 		deploy.Container(desired)["resources"] = resources
 	}
-	if have, want := deploy.CacheVolume(live), deploy.CacheVolume(desired); have != nil {
-		clear(want)
-		maps.Copy(want, have)
+	keep := func(find func(*unstructured.Unstructured, string) map[string]any, names ...string) {
+		for _, name := range names {
+			if have, want := find(live, name), find(desired, name); have != nil {
+				clear(want)
+				maps.Copy(want, have)
+			}
+		}
 	}
+	keep(deploy.Volume, "cache", "store")
+	keep(deploy.Variable, "REFLOAT_STORE", "REFLOAT_STORE_KEY")
 	return unstructured.SetNestedField(desired.Object, replicasOf(live), "spec", "replicas")
 }
 

@@ -47,6 +47,15 @@ type Library struct {
 // New returns the library in a store.
 func New(files Files, key *Key) *Library { return &Library{files: files, key: key} }
 
+// InUse reports whether a store has points, of any key.
+func InUse(ctx context.Context, files Files) (bool, error) {
+	names, err := files.List(ctx, pointPrefix)
+	if errors.Is(err, fs.ErrNotExist) {
+		return false, nil
+	}
+	return len(names) > 0, err
+}
+
 // Entry is a point in a listing.
 type Entry struct {
 	// These are as in Point. With Err, only Name is set.

@@ -19,13 +19,18 @@ changedBy: false
 args: []
 # Additional environment variables, such as HTTPS_PROXY.
 env: []
-# Where recovery points are kept. Without it, clusters come back only while Git and the chart servers work.
+# Where recovery points are kept. By default, they and their key are on a volume, which is lost with this cluster.
+# Prefer url and keySecret. With both, the controller needs no volume.
 store:
-  # A Secret whose entry "key" is a private age key. Keep a copy outside of this cluster.
-  keySecret: ""
   # s3://BUCKET/PREFIX or oci://HOST/REPOSITORY. Set the credentials in env.
   url: ""
-  # Instead of url: a PersistentVolumeClaim that all replicas can mount.
+  # A Secret whose entry "key" is a private age key. Without it, the controller creates a key on the volume.
+  # Either way, keep a copy outside of this cluster.
+  keySecret: ""
+  # The volume. Empty means the default StorageClass. helm uninstall keeps it.
+  storageClass: ""
+  size: 10Gi
+  # Your own PersistentVolumeClaim instead. All replicas mount it.
   claim: ""
 # A PersistentVolumeClaim for fetched commits. All replicas mount it. Empty means an emptyDir.
 cacheClaim: ""
@@ -34,8 +39,8 @@ retiredSourcesConfigMap: ""
 # A ConfigMap with a key NAME.yaml for each operator that you describe to Refloat yourself.
 kindsConfigMap: ""
 
-# One replica is active, and the others take over.
-replicas: 2
+# One replica is active, and the others take over. Default: 2 with store.url and store.keySecret, otherwise 1.
+# replicas: 2
 # Merged into the default requests and limits.
 resources: {}
 podAnnotations: {}

@@ -1,17 +1,16 @@
 {{- $deployment := .Files.Get "manifests/deployment.yaml" | fromYaml }}
 {{- $pod := $deployment.spec.template.spec }}
 {{- $container := first $pod.containers }}
-{{- $_ := set $deployment.spec "replicas" .Values.replicas }}
 
 {{- $image := printf "%s:%s" .Values.image.repository (.Values.image.tag | default .Chart.AppVersion) }}
 {{- with .Values.image.digest }}
 {{- $image = printf "%s@%s" $image . }}
 {{- end }}
-{{- $_ = set $container "image" $image }}
+{{- $_ := set $container "image" $image }}
 
 {{- $args := $container.args }}
 {{- range $arg := .Values.args }}
-{{- range append $container.args "--namespace" }}
+{{- range concat $container.args (list "--namespace" "--store" "--store-key") }}
 {{- if eq (splitList "=" . | first) (splitList "=" $arg | first) }}
 {{- fail (printf "the controller flag %s cannot be set, because the manifests depend on it" $arg) }}
 {{- end }}
@@ -25,20 +24,46 @@
 {{- $_ = set $container "volumeMounts" (append $container.volumeMounts (dict "name" "retired" "mountPath" "/etc/refloat/retired")) }}
 {{- $_ = set $pod "volumes" (append $pod.volumes (dict "name" "retired" "configMap" (dict "name" .))) }}
 {{- end }}
-{{- with .Values.store }}
-{{- if or .keySecret .url .claim }}
-{{- if or (not .keySecret) (eq (empty .url) (empty .claim)) }}
-{{- fail "set store.keySecret, and either store.url or store.claim" }}
-{{- end }}
-{{- $args = concat $args (list (printf "--store=%s" (.url | default "/var/lib/refloat")) "--store-key=/etc/refloat/store/key") }}
+
+{{- $store := .Values.store }}
+{{- range $variable := $container.env }}
+{{- if and (eq $variable.name "REFLOAT_STORE") $store.url }}
+{{- $_ = set $variable "value" $store.url }}
+{{- else if and (eq $variable.name "REFLOAT_STORE_KEY") $store.keySecret }}
+{{- $_ = set $variable "value" "/etc/refloat/store/key" }}
 {{- $_ = set $container "volumeMounts" (append $container.volumeMounts (dict "name" "store-key" "mountPath" "/etc/refloat/store")) }}
-{{- $_ = set $pod "volumes" (append $pod.volumes (dict "name" "store-key" "secret" (dict "secretName" .keySecret))) }}
-{{- end }}
-{{- with .claim }}
-{{- $_ = set $container "volumeMounts" (append $container.volumeMounts (dict "name" "store" "mountPath" "/var/lib/refloat")) }}
-{{- $_ = set $pod "volumes" (append $pod.volumes (dict "name" "store" "persistentVolumeClaim" (dict "claimName" .))) }}
+{{- $_ = set $pod "volumes" (append $pod.volumes (dict "name" "store-key" "secret" (dict "secretName" $store.keySecret))) }}
 {{- end }}
 {{- end }}
+{{- $outside := and $store.url $store.keySecret }}
+{{- range $volume := $pod.volumes }}
+{{- if and (eq $volume.name "store") $outside }}
+{{- $_ = set $pod "volumes" (without $pod.volumes $volume) }}
+{{- else if and (eq $volume.name "store") $store.claim }}
+{{- $_ = set $volume.persistentVolumeClaim "claimName" $store.claim }}
+{{- end }}
+{{- end }}
+{{- if $outside }}
+{{- $_ = set $container "volumeMounts" (without $container.volumeMounts (dict "name" "store" "mountPath" "/var/lib/refloat")) }}
+{{- $_ = set $deployment.spec "replicas" 2 }}
+{{- $_ = unset $deployment.spec "strategy" }}
+{{- end }}
+{{- if hasKey .Values "replicas" }}
+{{- $_ = set $deployment.spec "replicas" .Values.replicas }}
+{{- end }}
+{{- if not (or $outside $store.claim) }}
+{{- if gt (int $deployment.spec.replicas) 1 }}
+{{- fail "only one replica can mount the volume of the store. For more, set store.url and store.keySecret, or set store.claim to a claim with ReadWriteMany" }}
+{{- end }}
+{{- $claim := .Files.Get "manifests/store.yaml" | fromYaml }}
+{{- with $store.storageClass }}
+{{- $_ = set $claim.spec "storageClassName" . }}
+{{- end }}
+{{- $_ = set $claim.spec.resources.requests "storage" $store.size }}
+{{ toYaml $claim }}
+---
+{{- end }}
+
 {{- with .Values.kindsConfigMap }}
 {{- $_ = set $container "env" (append $container.env (dict "name" "REFLOAT_KINDS" "value" "/etc/refloat/kinds")) }}
 {{- $_ = set $container "volumeMounts" (append $container.volumeMounts (dict "name" "kinds" "mountPath" "/etc/refloat/kinds")) }}

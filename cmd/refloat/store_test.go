@@ -1,0 +1,54 @@
+package main
+
+import (
+	"bytes"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/go-logr/logr"
+
+	"github.com/refloat-dev/refloat/manifests/inputs"
+	"github.com/refloat-dev/refloat/recovery/point"
+)
+
+func TestControllerCreatesOneKeyForItsStore(t *testing.T) {
+	state := t.TempDir()
+	keyFile := filepath.Join(state, "refloat", "store.key")
+	t.Setenv("XDG_STATE_HOME", state)
+	t.Setenv("REFLOAT_STORE", "")
+	t.Setenv("REFLOAT_STORE_KEY", "")
+	o := &storeOptions{retention: point.Retention{Count: 1}}
+	start := func() (*point.Library, error) { return o.open(t.Context(), logr.Discard(), "") }
+
+	for range 2 { // the second process must read the point of the first
+		points, err := start()
+		if err == nil {
+			_, err = points.Add(t.Context(), point.Point{Inputs: &inputs.Content{}})
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		if entries, err := points.List(t.Context(), point.Point{}.Plan); err != nil || len(entries) != 1 || entries[0].Err != nil {
+			t.Fatalf("the points are %+v: %v", entries, err)
+		}
+	}
+	t.Setenv("REFLOAT_STORE_KEY", keyFile)
+	var key bytes.Buffer
+	if code := execute(t.Context(), []string{"management", "store-key"}, terminal{Out: &key, Err: os.Stderr}); code != 0 {
+		t.Fatalf("exit code %d", code)
+	}
+
+	if err := os.Remove(keyFile); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := start(); err == nil || !strings.Contains(err.Error(), "the key is lost") {
+		t.Errorf("without the key: %v", err)
+	}
+	t.Chdir(state)
+	o.address, o.keyFile = t.TempDir(), strings.TrimSpace(key.String())
+	if _, err := start(); err == nil || strings.Contains(err.Error(), o.keyFile) {
+		t.Errorf("with the key in place of its file: %v", err)
+	}
+}
