@@ -114,7 +114,7 @@ type Observation struct {
 	Work Work
 	// Hub is the work for the step on a hub that is in progress.
 	Hub Work
-	// HasStore is true if the controller keeps recovery points. Point is the work that stores one.
+	// HasStore is true if the controller keeps recovery points for the plan. Point is the work that stores one.
 	HasStore bool
 	Point    Work
 	// Report as stored.

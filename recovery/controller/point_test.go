@@ -166,6 +166,16 @@ func TestVerifiedRunSucceedsWithoutItsPoint(t *testing.T) {
 	}
 }
 
+func TestOnlyTheDrillOfAStoredPlanLeavesAPoint(t *testing.T) {
+	for temporary, want := range map[string]bool{"false": true, "true": false} {
+		w := newStoring(t, func(p *v1alpha1.RecoveryPlan) { p.Labels = map[string]string{v1alpha1.LabelTemporary: temporary} })
+		w.succeeds(w.start("drill", v1alpha1.OperationDrill, nil))
+		if points, _ := filepath.Glob(filepath.Join(w.dir, "point-*")); len(points) > 0 != want {
+			t.Errorf("with temporary=%s, the points are %v", temporary, points)
+		}
+	}
+}
+
 func TestFallback(t *testing.T) {
 	t.Run("a schedule falls back", func(t *testing.T) {
 		w := newStoring(t, nil)

@@ -91,10 +91,20 @@ func (r *Observer) underWay(ctx context.Context, o *recovery.Observation, phase 
 	return r.objections(ctx, o, phase)
 }
 
+// drillsFile reports whether a run drills a temporary plan, or one that is gone. No run could use its recovery
+// point, and the last point of a plan is never deleted.
+func (r *Observer) drillsFile(ctx context.Context, run *v1alpha1.RecoveryRun) bool {
+	if run.Spec.Operation != v1alpha1.OperationDrill || !recovery.NeedsPoint(run) {
+		return false
+	}
+	plan, err := r.Plan(ctx, run)
+	return err == nil && (plan == nil || plan.Temporary())
+}
+
 // ending reads what is needed after the last phase. Read errors are not returned, because they must
 // not keep a run from ending.
 func (r *Observer) ending(ctx context.Context, o *recovery.Observation) {
-	o.HasStore, o.Point = r.History.Points != nil, r.Work.State(work.PointKey(o.Run.UID))
+	o.HasStore, o.Point = r.History.Points != nil && !r.drillsFile(ctx, o.Run), r.Work.State(work.PointKey(o.Run.UID))
 	var err error
 	if o.Report, err = r.History.StoredReport(ctx, o.Run); err != nil {
 		// Storing the report reads it as well, and that is given up after a while.
