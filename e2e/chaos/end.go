@@ -61,6 +61,7 @@ func (t *trial) end(ctx context.Context, run *v1alpha1.RecoveryRun) (*outcome, e
 		return nil, err
 	}
 	o.objects["the chain of reports"] = chain
+	o.objects["the recovery points"] = t.storedPoints(ctx)
 	if takesOver(t.point.Operation) {
 		users := &corev1.ConfigMap{}
 		err := t.client.Get(ctx, client.ObjectKey{Namespace: t.namespace, Name: usersName}, users)
@@ -154,6 +155,7 @@ func newMask(run *v1alpha1.RecoveryRun, namespace string) mask {
 	add(regexp.QuoteMeta(namespace), "NAMESPACE")
 	add(`[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}`, "UID")
 	add(`\d{4}-\d\d-\d\dT[0-9:.]+Z`, "TIME")
+	add(`\d{8}T\d{6}Z-[0-9a-f]{8}`, "POINT")
 	add(`127\.0\.0\.1:\d+`, "ADDRESS")
 	// It depends on timing whether a cluster is created before the old one is gone.
 	add(`; Cluster [a-z]+ was created meanwhile`, "")
@@ -176,6 +178,7 @@ func (m mask) of(u *unstructured.Unstructured) (any, error) {
 		{"status", "epoch"}, {"status", "failover", "aheadAt"}, {"status", "pinned", "clusterDigest"}, {"status", "lastRun", "recoveryTime"}, {"status", "lastDrill", "recoveryTime"}, {"status", "phase"}, {"status", "reportRef", "bytes"}, {"status", "rebuilt", "digest"}, {"status", "pinned", "rebuildDigest"}, {"status", "failedCommit", "digest"},
 		{"spec", "controlPlaneEndpoint", "port"}, {"metadata", "annotations", capi.AnnotationEpoch},
 		{"metadata", "annotations", capi.AnnotationObjects}, // it lists UIDs
+		{"status", "points"}, // the store is compared instead
 	} {
 		unstructured.RemoveNestedField(u.Object, path...)
 	}

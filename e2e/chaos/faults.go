@@ -82,6 +82,7 @@ func Faults() []Fault {
 		{Name: "copied-cluster", Kind: faultproxy.Event, action: copiedCluster, Refuses: "ForeignCluster"},
 		{Name: "other-plan", Kind: faultproxy.Event, action: otherPlan, Refuses: "ForeignCluster"},
 		{Name: "object-of-another", Kind: faultproxy.Event, action: objectOfAnother, Refuses: v1alpha1.ReasonNotOwned},
+		{Name: "store-gone", Kind: faultproxy.Event, action: storeGone, Refuses: v1alpha1.ReasonUnrecoverable},
 		{Name: "disguised", Kind: faultproxy.Event, action: func(context.Context, *trial) error { return nil }, Disguises: true},
 		{Name: "cancel", Kind: faultproxy.Event, action: cancel, Anyhow: true},
 	}

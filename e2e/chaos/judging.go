@@ -50,7 +50,7 @@ func (t *trial) judge(ctx context.Context, marks []*auditlog.Mark, run *v1alpha1
 			FoundEpoch: foundEpoch(t.point.Operation), Stopped: stopped, Users: usersName, Calls: t.receiver.received(),
 		}
 	}
-	found := append(auditlog.Judge(c), t.runsOn(run)...)
+	found := slices.Concat(auditlog.Judge(c), t.runsOn(run), t.storedFirst(ctx, events))
 	end, err := t.end(ctx, run)
 	if err != nil {
 		return found, err

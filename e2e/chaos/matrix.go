@@ -63,6 +63,7 @@ var density = map[string]struct{ usual, full every }{
 	"copied-cluster":    {onlyFirst, onlyFirst},
 	"other-plan":        {onlyFirst, onlyFirst},
 	"object-of-another": {onlyFirst, onlyFirst},
+	"store-gone":        {onlyFirst, onlyFirst},
 	// This one follows the run.
 	"disguised": {onlyFirst, onlyFirst},
 }

@@ -292,7 +292,7 @@ func (t *trial) startProcess(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	e := errand{Kubeconfig: kubeconfig, Namespace: t.namespace, CacheDir: t.cacheDir, Elect: t.point.Fault.Elect}
+	e := errand{Kubeconfig: kubeconfig, Namespace: t.namespace, CacheDir: t.cacheDir, Store: t.store(), Elect: t.point.Fault.Elect}
 	var p process
 	if t.point.Fault.outside() || t.point.Bug != "" {
 		if p, err = startChild(e, t.point.Bug, &t.log); err != nil {

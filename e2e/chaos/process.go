@@ -29,6 +29,7 @@ import (
 	"github.com/refloat-dev/refloat/e2e/chaos/faultproxy"
 	"github.com/refloat-dev/refloat/e2e/chaos/seeded"
 	"github.com/refloat-dev/refloat/recovery/controller"
+	"github.com/refloat-dev/refloat/recovery/point"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
 
@@ -39,6 +40,7 @@ type errand struct {
 	// Namespace that the controller watches.
 	Namespace string
 	CacheDir  string
+	Store     pointStore
 	// Elect enables leader election.
 	Elect bool
 }
@@ -81,7 +83,11 @@ func (e errand) run(ctx context.Context, c clock.WithTicker, out io.Writer) erro
 	if err := queue.Index(ctx, mgr.GetFieldIndexer()); err != nil {
 		return err
 	}
-	if err := controller.SetupWithManager(mgr, controller.Options{CacheDir: e.CacheDir, Clock: c, Log: log, Version: "chaos"}); err != nil {
+	points, err := e.Store.open()
+	if err != nil {
+		return err
+	}
+	if err := controller.SetupWithManager(mgr, controller.Options{CacheDir: e.CacheDir, Points: points, Retention: point.Retention{Count: 30}, Clock: c, Log: log, Version: "chaos"}); err != nil {
 		return err
 	}
 	if err := mgr.Start(ctx); err != nil && ctx.Err() == nil {

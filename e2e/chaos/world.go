@@ -24,6 +24,7 @@ import (
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
 	"github.com/refloat-dev/refloat/providers/local/crds"
 	"github.com/refloat-dev/refloat/recovery/controller"
+	"github.com/refloat-dev/refloat/recovery/point"
 )
 
 // World has everything that all points share.
@@ -35,6 +36,7 @@ type World struct {
 	lanes            []*lane
 	client           client.WithWatch
 	repository       string
+	storeKey         []byte
 	points           atomic.Int64
 	references       map[string]*outcome
 	longest          time.Duration // duration of the longest run without faults
@@ -74,6 +76,9 @@ func (w *World) start(ctx context.Context, lanes int) error {
 	var err error
 	if w.binaries, err = assets.Get(ctx, assets.Options{Only: []assets.Name{assets.Kubernetes, assets.Kwok}}); err != nil {
 		return fmt.Errorf("get the Kubernetes binaries: %w", err)
+	}
+	if w.storeKey, err = point.NewKeyFile(); err != nil {
+		return err
 	}
 	if err := makeRepository(ctx, w.repository); err != nil {
 		return err

@@ -25,9 +25,9 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
-	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/providers/capi/fake"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/point"
 	"github.com/refloat-dev/refloat/recovery/recoverability"
 	"github.com/refloat-dev/refloat/recovery/report"
 	"github.com/refloat-dev/refloat/schedules"
@@ -66,6 +66,10 @@ func TestWhatPeopleDid(t *testing.T) {
 		"a failover after a typo":              {{Action: "change the cluster of a plan", Plan: "prod", Name: "typo"}, {Action: "fail over", Plan: "prod"}},
 		"a hold through a copy that is deleted": {
 			{Action: "copy a plan", Plan: "prod"}, {Action: "hold", Plan: "new"}, {Action: "delete a plan", Plan: "new"}, {Action: "teardown", Plan: "prod"},
+		},
+		"a night with a full store and no point": {{Action: "lose all files of the store"}, {Action: "break the store"}, {Action: "the night begins", Plan: "prod"}},
+		"a night with a read-only store and a damaged blob": {
+			{Action: "damage or lose a file of the store"}, {Action: "break the store", Number: 1}, {Action: "the night begins", Plan: "prod"},
 		},
 		"two primaries with one standby": {
 			{Action: "fail over", Plan: "prod"}, {Action: "delete a plan", Plan: "prod"}, {Action: "fail over", Plan: "dev"}, {Action: "fail back", Plan: "dev"},
@@ -189,8 +193,8 @@ var actions = map[string]func(*team, userStep){
 		rules := []v1alpha1.TeardownRule{v1alpha1.TeardownForbidden, v1alpha1.TeardownNeedsApproval, v1alpha1.TeardownAllowed}
 		t.editPlan(s.Plan, func(spec *v1alpha1.RecoveryPlanSpec) { spec.Teardown.Policy = rules[s.Number%len(rules)] })
 	},
-	"commit a reference": func(t *team, s userStep) { t.branches[s.Plan] = branch{controlPlane: s.Name} },
-	"commit an error":    func(t *team, s userStep) { t.branches[s.Plan] = branch{broken: true} },
+	"commit a reference": func(t *team, s userStep) { t.branches[s.Plan] = branch{ControlPlane: s.Name} },
+	"commit an error":    func(t *team, s userStep) { t.branches[s.Plan] = branch{Broken: true} },
 	"revert":             func(t *team, s userStep) { delete(t.branches, s.Plan) },
 	"edit a live reference": func(t *team, s userStep) {
 		if plan := t.planNamed(s.Plan); plan != nil && t.live(plan.Spec.Cluster.Name) != nil {
@@ -231,19 +235,24 @@ var actions = map[string]func(*team, userStep){
 			t.lost[c.UID] = true // nothing tells it from a cluster that has lost its data
 		}
 	},
-	"restart the controller": func(t *team, _ userStep) { t.replace() },
-}
-
-// branch is what differs in the Git branch of a plan from one that works.
-type branch struct {
-	controlPlane string
-	broken       bool
+	"break the store":                    func(t *team, s userStep) { t.files.fault = storeFaults[s.Number%len(storeFaults)] },
+	"fix the store":                      func(t *team, _ userStep) { t.files.fault = nil },
+	"damage or lose a file of the store": func(t *team, s userStep) { t.files.spoil(s.Number) },
+	"lose all files of the store":        func(t *team, _ userStep) { clear(t.files.files) },
+	"rebuild from the last point":        func(t *team, s userStep) { t.request(s.Plan, v1alpha1.OperationRebuild, lastVerified) },
+	"restart the controller":             func(t *team, _ userStep) { t.replace() },
 }
 
 // team is a management cluster, and what its users know from their own actions.
 type team struct {
 	*world
 	branches map[string]branch
+	files    *faultyStore
+	key      *point.Key
+	// noPoint has the Clusters whose plan had no usable recovery point when they were deleted.
+	noPoint map[types.UID]error
+	// leftBy has the run that created each Cluster.
+	leftBy map[types.UID]*v1alpha1.RecoveryRun
 	// owners has the plan that created each Cluster or got it, and held the cluster of each hold.
 	owners map[types.UID]string
 	held   map[string]string
@@ -266,29 +275,20 @@ type team struct {
 func newTeam(tb testing.TB) *team {
 	t := &team{
 		world: newWorld(tb), branches: map[string]branch{}, owners: map[types.UID]string{}, held: map[string]string{}, lost: map[types.UID]bool{},
+		noPoint: map[types.UID]error{}, leftBy: map[types.UID]*v1alpha1.RecoveryRun{},
 		heldByName: map[string]string{}, had: map[[2]string]bool{},
 		replaced: map[string]string{}, pending: map[string]string{}, known: map[[2]string]bool{}, deleted: map[types.UID]bool{},
 	}
 	t.store.Store = interceptor.NewClient(t.store.Store, interceptor.Funcs{Delete: func(ctx context.Context, c client.WithWatch, o client.Object, opts ...client.DeleteOption) error {
+		if plan := t.owners[o.GetUID()]; plan != "" && !t.deleted[o.GetUID()] {
+			t.noPoint[o.GetUID()] = t.loadPoint(plan, o.GetName())
+		}
 		err := c.Delete(ctx, o, opts...)
 		t.deleted[o.GetUID()] = t.deleted[o.GetUID()] || err == nil
 		return err
 	}})
 	t.store.UIDFormat = "00000000-0000-0000-0000-%012d" // a restore finds UIDs by their form
-	t.replace()
-	t.engine.onRender = func(int) error {
-		if t.branches[t.engine.asked.Source.Ref.Branch].broken {
-			return recovery.Faultf("StateInvalid", "state/app.yaml:3 is not YAML")
-		}
-		return nil
-	}
-	t.engine.sources = func(name string) []capi.Source {
-		sources := fake.Sources(name)
-		if written := t.branches[t.engine.asked.Source.Ref.Branch].controlPlane; written != "" {
-			t.must(unstructured.SetNestedField(sources[0].Object.Object, written, "spec", "controlPlaneRef", "name"))
-		}
-		return sources
-	}
+	t.useRepositoryAndStore()
 	for _, name := range []string{"prod", "dev", "standby"} {
 		t.must(t.store.Store.Create(tb.Context(), &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Spec: v1alpha1.RecoveryPlanSpec{
 			Source:  v1alpha1.GitSource{URL: "https://git.example.com/fleet.git", Ref: v1alpha1.GitRef{Branch: name}},
@@ -444,7 +444,7 @@ func (t *team) carryOut(file *v1alpha1.RecoveryRun) {
 		t.t.Fatalf("%s of plan %s succeeded although the cluster does not match", run.Spec.Operation, plan.Name)
 	}
 	t.judgeActive(run, plan, existed)
-	if f := run.Status.Failure; f != nil && f.Phase == v1alpha1.PhasePreflight && !recovery.FailsOver(run) && !t.aboutTheRequest(plan, f.Reason) && !reported(checked, f.Message) {
+	if f := run.Status.Failure; f != nil && f.Phase == v1alpha1.PhasePreflight && !recovery.FailsOver(run) && !t.aboutTheRequest(plan, f.Reason) && !t.unknownToCheck(run) && !reported(checked, f.Message) {
 		t.t.Fatalf("refloat check %s found %v, and then a %s was refused: %s: %s", plan.Name, checked.Blockers, run.Spec.Operation, f.Reason, f.Message)
 	}
 }
@@ -530,6 +530,8 @@ func (t *team) judgeDeletion(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryP
 		return "which is the new cluster of an unfinished failover"
 	case (run.Spec.Schedule != nil || run.Spec.Operation != v1alpha1.OperationRebuild) && standsIn(t.replaced, cluster, plan.Spec.Cluster.Name):
 		return "which is active in place of another"
+	case t.noPoint[uid] != nil && run.Spec.Failover == nil && (t.leftBy[uid] == nil || t.leftBy[uid].Status.RecoveredAt != nil): // otherwise it never worked
+		return "although no recovery point brings it back: " + t.noPoint[uid].Error()
 	case run.Spec.Ungraceful:
 		return "which it took for dead"
 	case run.Spec.Operation == v1alpha1.OperationRebuild && run.Spec.Cancel == nil && t.engine.verdict == nil && run.Status.Failure != nil:
@@ -571,7 +573,7 @@ func (t *team) learn(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPlan) {
 	}
 	for _, name := range t.clusters() {
 		if uid := t.live(name).UID; t.owners[uid] == "" {
-			t.owners[uid] = creator
+			t.owners[uid], t.leftBy[uid] = creator, run
 		}
 	}
 }

@@ -93,10 +93,10 @@ type Rendered struct {
 	Drilled []drill.Change
 	// Confidential are texts of the manifests that no message may quote.
 	Confidential *redact.Texts
+	// Read has what was read besides the inputs of expanded.
+	Read *inputs.Set
 	// expanded keeps the rendering in memory, so that other runs can share it.
 	expanded *gitops.Result
-	// read has what was read besides the inputs of expanded.
-	read *inputs.Set
 	// given are the bootstrap Secrets, for Lint.
 	given []gitops.BootstrapSecret
 	// served is set by Checked.
@@ -105,10 +105,13 @@ type Rendered struct {
 
 // Inputs returns what a rendering with RenderRequest.Record has read, up to limit bytes.
 func (r *Rendered) Inputs(ctx context.Context, limit int) (*inputs.Content, error) {
-	if r.read == nil {
+	if r.Read == nil {
 		return nil, errors.New("the rendering did not record its inputs")
 	}
-	return inputs.Collect(ctx, limit, r.read, r.expanded.Inputs)
+	if r.expanded == nil { // another implementation of Engine
+		return inputs.Collect(ctx, limit, r.Read)
+	}
+	return inputs.Collect(ctx, limit, r.Read, r.expanded.Inputs)
 }
 
 // CommitError is an error of Render after the commit was fetched.

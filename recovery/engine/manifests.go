@@ -136,7 +136,7 @@ func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request 
 		graph.Warnings[i] = state.Private.Scrub(warning)
 	}
 	r := &Rendered{
-		Commit: snapshot.Commit, CommitTime: snapshot.CommitTime, Author: snapshot.Author, read: read,
+		Commit: snapshot.Commit, CommitTime: snapshot.CommitTime, Author: snapshot.Author, Read: read,
 		Origin: originOf(snapshot), SignedBy: snapshot.SignedBy, given: request.BootstrapSecrets,
 		Digest: state.Digest, ClusterDigest: digest, RebuildDigest: expanded.Digest + "/" + cluster.liveDigest,
 		Cluster: made, Live: cluster.Live, Directories: directories, State: state.Objects, Units: state.Units, Charts: state.Charts, Frozen: state.Frozen, Sources: state.Sources,

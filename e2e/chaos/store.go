@@ -1,0 +1,113 @@
+package chaos
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/refloat-dev/refloat/e2e/chaos/auditlog"
+	"github.com/refloat-dev/refloat/internal/store"
+	"github.com/refloat-dev/refloat/recovery/point"
+)
+
+// pointFirst is design rule 18.
+const pointFirst = "point-before-deleted"
+
+// pointStore is the directory with the recovery points of one trial.
+type pointStore struct {
+	Dir string
+	Key []byte
+}
+
+func (t *trial) store() pointStore {
+	return pointStore{Dir: filepath.Join(t.dir, "store-"+t.namespace), Key: t.storeKey}
+}
+
+func (s pointStore) open() (*point.Library, error) {
+	files, err := store.Open(s.Dir)
+	if err != nil {
+		return nil, err
+	}
+	key, err := point.ParseKey(s.Key)
+	return point.New(files, key), err
+}
+
+// load returns the points of a plan that are complete.
+func (s pointStore) load(ctx context.Context, plan types.NamespacedName) (points []*point.Point, err error) {
+	library, err := s.open()
+	if err != nil {
+		return nil, err
+	}
+	entries, err := library.List(ctx, plan)
+	for _, e := range entries {
+		p, failed := library.Load(ctx, e)
+		if err = errors.Join(err, failed); failed == nil {
+			points = append(points, p)
+		}
+	}
+	return points, err
+}
+
+// asOf returns a copy with the files that were written before a time.
+func (s pointStore) asOf(at time.Time) (pointStore, error) {
+	then := pointStore{Dir: s.Dir + "-then", Key: s.Key}
+	err := os.Mkdir(then.Dir, 0o700)
+	files, _ := os.ReadDir(s.Dir) // a store that is gone has none
+	for _, file := range files {
+		if info, gone := file.Info(); gone == nil && info.ModTime().Before(at) {
+			err = errors.Join(err, os.Link(filepath.Join(s.Dir, file.Name()), filepath.Join(then.Dir, file.Name())))
+		}
+	}
+	return then, err
+}
+
+// storedFirst returns a violation unless the store had a point when the API server got the deletion of the old
+// cluster. The failovers of the harness take that cluster for dead.
+func (t *trial) storedFirst(ctx context.Context, events []auditlog.Event) []auditlog.Breach {
+	i := slices.IndexFunc(events, func(e auditlog.Event) bool {
+		return e.Verb == "delete" && e.Wrote() && e.ObjectRef.Resource == "clusters" && e.ObjectRef.Name == clusterName
+	})
+	if i < 0 || takesOver(t.point.Operation) {
+		return nil
+	}
+	var points []*point.Point
+	then, err := t.store().asOf(events[i].Received.Time)
+	if err == nil {
+		points, err = then.load(ctx, types.NamespacedName{Namespace: t.namespace, Name: planName})
+	}
+	if len(points) > 0 {
+		return nil
+	}
+	return []auditlog.Breach{{Rule: pointFirst, What: errors.Join(fmt.Errorf("%s: no recovery point was stored", events[i]), err).Error()}}
+}
+
+// storedPoints describes the points at the end. Equal ones count once, because a deposed controller may
+// store the same as its successor.
+func (t *trial) storedPoints(ctx context.Context) (found []string) {
+	plans := []string{planName}
+	if takesOver(t.point.Operation) {
+		plans = []string{sidesOf(t.point.Operation).fromPlan, sidesOf(t.point.Operation).toPlan}
+	}
+	for _, plan := range plans {
+		points, err := t.store().load(ctx, types.NamespacedName{Namespace: t.namespace, Name: plan})
+		if err != nil {
+			found = append(found, err.Error())
+		}
+		for _, p := range points {
+			found = append(found, fmt.Sprintf("plan %s, commit %s, verified %t", plan, p.Commit, p.Verified))
+		}
+	}
+	slices.Sort(found)
+	return slices.Compact(found)
+}
+
+// storeGone puts a file in the place of the store's directory.
+func storeGone(_ context.Context, t *trial) error {
+	return errors.Join(os.RemoveAll(t.store().Dir), os.WriteFile(t.store().Dir, nil, 0o600))
+}
