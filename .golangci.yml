@@ -2,7 +2,7 @@ version: "2"
 
 run:
   timeout: 30m
-  build-tags: [cases]
+  build-tags: [cases, servers]
 
 linters:
   default: none

@@ -67,7 +67,7 @@ test: ## Test the packages, and rebuild, teardown, schedule, failover and drill 
 
 test-all: test test-extended ## Run make test and make test-extended
 
-test-extended: assets test-alerts test-receivers test-handover test-containers ## Run what make test leaves out; installs Chromium and containerd if needed
+test-extended: assets test-alerts test-receivers test-handover test-containers test-stores ## Run what make test leaves out; installs Chromium and containerd if needed
 	@$(REFLOAT) sandbox assets --with kubeadm
 	@CHROMIUM=$$(sh hack/browser.sh) && export CHROMIUM && RESULTS=out/test-extended.json $(TIER) -timeout 60m -run '$(EXTENDED)' \
 		./e2e $$(grep -rl --include='*_test.go' '^func TestExtended' . | xargs -n 1 dirname | sort -u)
@@ -79,6 +79,10 @@ test-handover: ## Rebuild real repositories and let Flux's own library find noth
 test-containers: build ## Run real containers; installs containerd with apt if needed, and skips without root
 	@sh hack/containers.sh $(REFLOAT)
 	@RESULTS=out/test-containers.json $(TIER) -count=1 -timeout 20m ./e2e/containers
+
+.PHONY: test-stores
+test-stores: ## Test the store with SeaweedFS and Distribution, which it unpacks into bin/ if needed
+	@sh hack/store-servers.sh $(TEST) -tags servers -count=1 -run '^Test(Targets|Real)' ./internal/store ./recovery/point
 
 # The folders of CASES. Their tests have the build tag cases, and names that begin with TestPublished.
 PUBLISHED := kube-prometheus online-boutique flux-example providers/templates new-releases/gateway-api
@@ -145,8 +149,8 @@ compat: ## Compare with the code of Flux and Argo CD: the cases, RANDOM_CASES=10
 	@$(GO) build -ldflags "-s -w" -o $(BIN)/compat ./e2e/compat/cmd
 	@$(BIN)/compat -tool "$(TOOL)" -random $(or $(RANDOM_CASES),0) -repo "$(abspath $(REPO))" -path "$(or $(ENTRY),.)" -url "$(URL)"
 
-bench: build assets ## Measure applying, the loss check, many runs and the web page, one "name value unit" a line
-	@$(GO) -C e2e/bench run .
+bench: build assets ## Measure applying, the loss check, many runs, the web page and, with CASES=DIR, recovery points, one "name value unit" a line
+	@$(GO) -C e2e/bench run . -cases "$(abspath $(CASES))"
 	@out=$$($(TEST) -run '^$$' -bench Views -benchtime 1x ./fleet/ui) || { echo "$$out"; exit 1; }; echo "$$out" | grep -o 'page\..*'
 
 .PHONY: bench-restore

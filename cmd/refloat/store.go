@@ -65,7 +65,7 @@ func (f storeFlags) library() (*point.Library, error) {
 	if err != nil {
 		return nil, usageError("--store-key %s: %w", f.keyFile, err)
 	}
-	return point.New(files, key), nil
+	return point.New(files.Immutable(), key), nil
 }
 
 // storeOptions say where the controller keeps recovery points, and for how long.
@@ -114,7 +114,7 @@ func (f storeFlags) createKey(ctx context.Context) error {
 	if err != nil {
 		return usageError("--store: %w", err)
 	}
-	switch used, err := point.InUse(ctx, files); {
+	switch used, err := point.InUse(ctx, files.Immutable()); {
 	case err != nil:
 		return fmt.Errorf("check that the store is new before its key is created: %w", err)
 	case used:

@@ -1,12 +1,14 @@
 package store
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
+	"syscall"
 )
 
 // directory is a target on this machine.
@@ -29,10 +31,25 @@ func abandonable[T any](ctx context.Context, d directory, do func() (T, error)) 
 	}
 	select {
 	case r := <-done:
-		return r.value, r.err
+		return r.value, d.explain(r.err)
 	case <-ctx.Done():
 		return *new(T), fmt.Errorf("%s: %w", d, ctx.Err())
 	}
+}
+
+// explain says what to do about an error of the file system. It leaves out the name of a temporary file.
+func (d directory) explain(err error) error {
+	switch {
+	case errors.Is(err, syscall.ENOSPC), errors.Is(err, syscall.EDQUOT):
+		return fmt.Errorf("%s is full. Enlarge its volume, or keep fewer files", d)
+	case errors.Is(err, syscall.EROFS):
+		return fmt.Errorf("%s is read-only. Mount it for writing", d)
+	case errors.Is(err, fs.ErrPermission):
+		return fmt.Errorf("%s: %w. Let user %d read and write it", d, fs.ErrPermission, os.Getuid())
+	case errors.Is(err, syscall.ENOTDIR):
+		return fmt.Errorf("%s is not a directory. Check the address and the volume", d)
+	}
+	return err
 }
 
 func (d directory) put(ctx context.Context, name string, file []byte) error {
@@ -50,7 +67,7 @@ func (d directory) write(name string, file []byte) error {
 	}
 	defer os.Remove(next.Name())
 	_, err = next.Write(file)
-	if err = errors.Join(err, next.Sync(), next.Close()); err != nil {
+	if err = cmp.Or(err, next.Sync(), next.Close()); err != nil {
 		return err
 	}
 	if err := os.Rename(next.Name(), d.address(name)); err != nil {

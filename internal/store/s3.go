@@ -106,24 +106,31 @@ func (b bucket) list(ctx context.Context, prefix string) (names []string, err er
 
 func (b bucket) get(ctx context.Context, name string) (file []byte, err error) {
 	err = b.with(ctx, name, func(c minio.Core) error {
-		body, _, _, err := c.GetObject(ctx, b.name, b.prefix+name, minio.GetObjectOptions{})
-		if err != nil {
-			return err
-		}
-		defer body.Close()
-		file, err = readAll(body)
+		file, err = b.getVersion(ctx, c, name, "")
 		return err
 	})
 	return file, err
 }
 
+// getVersion reads the newest version if version is empty.
+func (b bucket) getVersion(ctx context.Context, c minio.Core, name, version string) ([]byte, error) {
+	body, _, _, err := c.GetObject(ctx, b.name, b.prefix+name, minio.GetObjectOptions{VersionID: version})
+	if err != nil {
+		return nil, err
+	}
+	defer body.Close()
+	return readAll(body)
+}
+
 func (b bucket) delete(ctx context.Context, name string) error {
-	return b.with(ctx, name, func(c minio.Core) error {
-		err := c.RemoveObject(ctx, b.name, b.prefix+name, minio.RemoveObjectOptions{})
-		// S3 answers 204, also for a missing key. Other servers answer 200 or NoSuchKey.
-		if answer := minio.ToErrorResponse(err); answer.StatusCode == http.StatusOK || answer.Code == minio.NoSuchKey {
-			return nil
-		}
-		return err
-	})
+	return b.with(ctx, name, func(c minio.Core) error { return b.deleteVersion(ctx, c, name, "") })
+}
+
+func (b bucket) deleteVersion(ctx context.Context, c minio.Core, name, version string) error {
+	err := c.RemoveObject(ctx, b.name, b.prefix+name, minio.RemoveObjectOptions{VersionID: version})
+	// S3 answers 204, also for a missing key. Other servers answer 200 or NoSuchKey.
+	if answer := minio.ToErrorResponse(err); answer.StatusCode == http.StatusOK || answer.Code == minio.NoSuchKey {
+		return nil
+	}
+	return err
 }

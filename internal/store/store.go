@@ -93,7 +93,7 @@ func (s *Store) Put(ctx context.Context, name string, file []byte) error {
 	}
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	return s.target.put(ctx, name, file)
+	return s.late(ctx, s.target.put(ctx, name, file))
 }
 
 // Get reads a file. If it does not exist, the error is fs.ErrNotExist. If Put cannot have written it, the error
@@ -101,7 +101,8 @@ func (s *Store) Put(ctx context.Context, name string, file []byte) error {
 func (s *Store) Get(ctx context.Context, name string) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	return s.target.get(ctx, name)
+	file, err := s.target.get(ctx, name)
+	return file, s.late(ctx, err)
 }
 
 // List returns the names with a prefix, sorted. If the directory or the repository does not exist yet,
@@ -111,7 +112,7 @@ func (s *Store) List(ctx context.Context, prefix string) ([]string, error) {
 	defer cancel()
 	names, err := s.target.list(ctx, prefix)
 	if err != nil {
-		return nil, err
+		return nil, s.late(ctx, err)
 	}
 	names = slices.DeleteFunc(names, func(name string) bool { return !strings.HasPrefix(name, prefix) })
 	slices.Sort(names)
@@ -122,7 +123,15 @@ func (s *Store) List(ctx context.Context, prefix string) ([]string, error) {
 func (s *Store) Delete(ctx context.Context, name string) error {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	return s.target.delete(ctx, name)
+	return s.late(ctx, s.target.delete(ctx, name))
+}
+
+// late replaces the error of an operation whose time is up.
+func (s *Store) late(ctx context.Context, err error) error {
+	if err != nil && errors.Is(ctx.Err(), context.DeadlineExceeded) {
+		return fmt.Errorf("%s: %w", s.Address(""), errSlow)
+	}
+	return err
 }
 
 // problem is an error whose text has no credentials and nothing from a server.
@@ -138,6 +147,7 @@ func (p problem) Is(target error) bool {
 const (
 	errNotFound problem = "not found"
 	errTooLarge problem = "it has more than 512 MiB"
+	errSlow     problem = "it does not answer in time. Check its server or volume, and the network"
 	errTooMany  problem = "the listing is too long; delete old files"
 )
 

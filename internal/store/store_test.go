@@ -2,20 +2,24 @@ package store
 
 import (
 	"bytes"
+	"context"
 	"crypto/rand"
 	"errors"
+	"fmt"
 	"io/fs"
 	"net/http"
+	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
+	"syscall"
 	"testing"
 
 	"golang.org/x/sync/errgroup"
 )
 
-// TestTargets checks that all targets behave alike. To test real services too, list empty targets in
+// TestTargets checks that all targets behave alike. make test-stores lists real servers in
 // REFLOAT_TEST_TARGETS, separated by spaces.
 func TestTargets(t *testing.T) {
 	deletes := func(digest bool) func(*http.Request) bool {
@@ -30,19 +34,21 @@ func TestTargets(t *testing.T) {
 		"oci deletes only tags": func(t *testing.T) string { return startRegistry(t, deletes(true)) },
 	}
 	for address := range strings.FieldsSeq(os.Getenv("REFLOAT_TEST_TARGETS")) {
-		targets[address] = func(*testing.T) string { return address }
+		targets[address] = func(*testing.T) string { return address + "/files" }
 	}
 	for name, serve := range targets {
-		t.Run(name, func(t *testing.T) { contract(t, serve(t)) })
+		t.Run(name, func(t *testing.T) {
+			s, err := Open(serve(t))
+			must(t, err)
+			contract(t, s.Immutable()) // without Object Lock, it is the same
+		})
 	}
 }
 
-func contract(t *testing.T, address string) {
+func contract(t *testing.T, s *Store) {
 	ctx, random := t.Context(), make([]byte, 100<<10)
 	rand.Read(random)
 	fileOf := func(name string) []byte { return append([]byte(name), random...) }
-	s, err := Open(address)
-	must(t, err)
 	if got, err := s.List(ctx, "a-"); len(got) > 0 || err != nil && !errors.Is(err, fs.ErrNotExist) {
 		t.Fatalf("a new store has %v: %v", got, err)
 	}
@@ -115,6 +121,44 @@ func TestErrorsSayWhatToDoAndHideCredentials(t *testing.T) {
 			_, err = s.List(t.Context(), "")
 			wantError(t, err, want)
 		})
+	}
+}
+
+func TestDirectorySaysWhatToDo(t *testing.T) {
+	for cause, want := range map[error]string{
+		syscall.ENOSPC: "dir is full. Enlarge", syscall.EROFS: "dir is read-only. Mount", syscall.EACCES: "dir: permission denied. Let user",
+	} {
+		_, err := abandonable(t.Context(), "dir", func() (any, error) { return nil, &fs.PathError{Op: "write", Path: canary, Err: cause} })
+		wantError(t, err, want)
+	}
+	s, err := Open(filepath.Join(directoryWith(t, map[string]string{"file": ""}), "file"))
+	must(t, err)
+	wantError(t, s.Put(t.Context(), "a", nil), "file is not a directory. Check")
+}
+
+func TestStoreThatIsSlowOrGoneIsNotEmpty(t *testing.T) {
+	late, cancel := context.WithTimeout(t.Context(), 0)
+	defer cancel()
+	closed := httptest.NewServer(nil)
+	closed.Close()
+	for _, test := range []struct {
+		ctx           context.Context
+		address, want string
+	}{
+		{late, t.TempDir(), "does not answer in time"},
+		{late, startS3(t), "does not answer in time"},
+		{late, startRegistry(t, nil), "does not answer in time"},
+		{t.Context(), "oci://" + closed.Listener.Addr().String() + "/gone", "refused"},
+	} {
+		s, err := Open(test.address)
+		must(t, err)
+		_, listErr := s.Immutable().List(test.ctx, "")
+		_, getErr := s.Get(test.ctx, "a")
+		for _, err := range []error{listErr, getErr, s.Put(test.ctx, "a", nil)} {
+			if wantError(t, err, test.want); errors.Is(err, fs.ErrNotExist) || !strings.HasPrefix(fmt.Sprint(err), test.address) {
+				t.Errorf("%s gave %v", test.address, err)
+			}
+		}
 	}
 }
 

@@ -27,12 +27,17 @@ func (l *Library) Add(ctx context.Context, p Point) (string, error) {
 	m := &manifest{Format: format, Point: p}
 	if len(entries) > 0 {
 		m.Previous = entries[0].file.signature
-	} else {
+	}
+	// A point must not carry the objects of a repository that the plan had before.
+	if len(entries) == 0 || entries[0].Repository != p.Spec.Source.URL {
 		entries = l.related(&p)
 	}
 	earlier, err := l.earlierPacks(ctx, entries)
 	if err == nil {
 		err = l.addBlobs(ctx, m, earlier)
+	}
+	if err == nil {
+		err = l.renewLocks(ctx, m.blobs())
 	}
 	if err != nil {
 		return "", err
@@ -42,7 +47,10 @@ func (l *Library) Add(ctx context.Context, p Point) (string, error) {
 		return "", fmt.Errorf("encode the recovery point: %w", err)
 	}
 	file := fileNameOf(&p, l.key.sign(forPoint, content))
-	return file.short(), l.write(ctx, file.String(), forPoint, file.signature, content)
+	if err := l.write(ctx, file.String(), forPoint, file.signature, content); err != nil {
+		return "", err
+	}
+	return file.short(), l.describe(ctx, &Entry{Name: file.short(), file: file}) // so that related finds it
 }
 
 func (p *Point) repeats(e Entry) bool {
@@ -80,8 +88,8 @@ func (l *Library) earlierPacks(ctx context.Context, entries []Entry) ([]pack, er
 
 // addBlobs stores the blobs of a point, and names them in its manifest.
 func (l *Library) addBlobs(ctx context.Context, m *manifest, earlier []pack) error {
-	kept, lacking := reuse(earlier, m.Inputs.Objects)
-	packs, err := writePacks(lacking)
+	kept := reuse(earlier, m.Inputs.Objects)
+	packs, err := writePacks(kept, m.Inputs.Objects)
 	if err != nil {
 		return fmt.Errorf("pack the commits: %w", err)
 	}
@@ -91,7 +99,10 @@ func (l *Library) addBlobs(ctx context.Context, m *manifest, earlier []pack) err
 		blobs[signature] = content
 		return signature
 	}
-	m.Packs, m.Files = kept, map[string]string{}
+	m.Files = map[string]string{}
+	for _, p := range kept {
+		m.Packs = append(m.Packs, p.signature)
+	}
 	for _, content := range packs {
 		m.Packs = append(m.Packs, add(content))
 	}
@@ -104,6 +115,14 @@ func (l *Library) addBlobs(ctx context.Context, m *manifest, earlier []pack) err
 	signatures := slices.Collect(maps.Keys(blobs))
 	return each(ctx, len(signatures), func(ctx context.Context, i int) error {
 		return l.write(ctx, l.key.blobPrefix()+signatures[i], forBlob, signatures[i], blobs[signatures[i]])
+	})
+}
+
+// renewLocks keeps shared blobs under Object Lock for as long as the point that is about to be written.
+func (l *Library) renewLocks(ctx context.Context, signatures []string) error {
+	return each(ctx, len(signatures), func(ctx context.Context, i int) error {
+		_, _, err := l.search(ctx, l.key.blobPrefix()+signatures[i], forBlob, signatures[i], true)
+		return err
 	})
 }
 

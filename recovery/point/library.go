@@ -32,6 +32,11 @@ type Files interface {
 	Address(name string) string
 }
 
+// locking is a store that may have S3 Object Lock.
+type locking interface {
+	Search(ctx context.Context, name string, renew bool, accept func(file []byte) bool) (bool, error)
+}
+
 // Library has the recovery points of all plans. It is safe for concurrent use.
 type Library struct {
 	files Files
@@ -105,7 +110,7 @@ func (l *Library) describe(ctx context.Context, e *Entry) error {
 	}
 	e.Run, e.Commit, e.Time, e.Verified = m.Run, m.Commit, m.Time, m.Verified
 	e.namespace, e.Cluster, e.Repository = m.Plan.Namespace, m.Spec.Cluster.Name, m.Spec.Source.URL
-	e.blobs = slices.Concat(m.Packs, slices.Collect(maps.Values(m.Files)), []string{m.ReportBlob})
+	e.blobs = m.blobs()
 	l.entries.Store(e.file, *e)
 	return nil
 }
@@ -117,7 +122,7 @@ func (l *Library) Load(ctx context.Context, e Entry) (*Point, error) {
 		return nil, err
 	}
 	p := &m.Point
-	p.Name, p.Inputs = e.Name, &inputs.Content{Files: map[string][]byte{}, Objects: map[string][]byte{}}
+	p.Name, p.Inputs = e.Name, &inputs.Content{Files: map[string][]byte{}}
 	names := slices.Collect(maps.Keys(m.Files))
 	files := make([][]byte, len(names))
 	packs, err := l.packs(ctx, m.Packs)
@@ -139,9 +144,7 @@ func (l *Library) Load(ctx context.Context, e Entry) (*Point, error) {
 	for i, name := range names {
 		p.Inputs.Files[name] = files[i]
 	}
-	for _, one := range packs {
-		maps.Copy(p.Inputs.Objects, one.objects)
-	}
+	p.Inputs.Objects = objectsIn(packs)
 	return p, nil
 }
 
@@ -163,14 +166,15 @@ func (l *Library) manifest(ctx context.Context, file fileName) (*manifest, error
 }
 
 func (l *Library) packs(ctx context.Context, signatures []string) ([]pack, error) {
-	packs := make([]pack, len(signatures))
-	return packs, each(ctx, len(packs), func(ctx context.Context, i int) error {
-		content, err := l.blob(ctx, signatures[i])
-		if err == nil {
-			packs[i], err = readPack(signatures[i], content)
-		}
+	contents := make([][]byte, len(signatures))
+	err := each(ctx, len(contents), func(ctx context.Context, i int) (err error) {
+		contents[i], err = l.blob(ctx, signatures[i])
 		return err
 	})
+	if err != nil {
+		return nil, err
+	}
+	return readPacks(signatures, contents)
 }
 
 func (l *Library) blob(ctx context.Context, signature string) ([]byte, error) {
@@ -189,7 +193,23 @@ func (l *Library) read(ctx context.Context, name, purpose, signature string) ([]
 	} else if file, err = l.key.open(file, purpose, signature); err == nil {
 		return file, nil
 	}
+	// Object Lock keeps the version that an attacker has overwritten or deleted.
+	if content, found, failed := l.search(ctx, name, purpose, signature, false); found || failed != nil {
+		return content, failed
+	}
 	return nil, fmt.Errorf("%s: %w", l.files.Address(name), err)
+}
+
+// search returns the content of the locked version of a file that has the signature, and may renew its lock.
+func (l *Library) search(ctx context.Context, name, purpose, signature string, renew bool) (content []byte, found bool, err error) {
+	if files, ok := l.files.(locking); ok {
+		found, err = files.Search(ctx, name, renew, func(file []byte) bool {
+			var wrong error
+			content, wrong = l.key.open(file, purpose, signature)
+			return wrong == nil
+		})
+	}
+	return content, found, err
 }
 
 // each calls do for the numbers below n, several at a time, and returns the first error.

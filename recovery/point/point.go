@@ -10,7 +10,9 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+	"maps"
 	"regexp"
+	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
@@ -59,6 +61,11 @@ type manifest struct {
 	Files      map[string]string `json:"files,omitempty"`
 	Packs      []string          `json:"packs,omitempty"`
 	ReportBlob string            `json:"report,omitempty"`
+}
+
+// blobs returns the signatures of all blobs of the point.
+func (m *manifest) blobs() []string {
+	return slices.DeleteFunc(slices.Concat(m.Packs, slices.Collect(maps.Values(m.Files)), []string{m.ReportBlob}), func(signature string) bool { return signature == "" })
 }
 
 // fileName is the name of a point in the store. It shows neither the plan nor the commit.

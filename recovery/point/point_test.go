@@ -389,8 +389,8 @@ func TestPointsShareBlobs(t *testing.T) {
 				contents[n] = repositoryOf(1, 1000)[0]
 				p.Plan, p.Inputs.Objects = planOf(n), objectsOf(contents...)
 				add(t, l, p)
-				entries, err := l.List(t.Context(), p.Plan)
-				if must(t, err); len(entries[0].blobs) > maxSmallPacks+3 {
+				entries, err := New(files, l.key).List(t.Context(), p.Plan)
+				if must(t, err); len(entries[0].blobs) > maxSmallPacks+4 {
 					t.Fatalf("point %d needs %d blobs", n, len(entries[0].blobs))
 				}
 				if n == 0 {

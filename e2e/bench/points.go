@@ -1,0 +1,151 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/store"
+	"github.com/refloat-dev/refloat/manifests/inputs"
+	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/recovery/point"
+)
+
+// benchPoints stores the recovery points of a repository that changes a little before each. The bytes are
+// those of the files, without the reports of the runs.
+func benchPoints(ctx context.Context, out io.Writer, s settings) error {
+	if s.cases == "" {
+		fmt.Fprintln(os.Stderr, "the figures of recovery points need kube-prometheus: make bench CASES=DIR")
+		return nil
+	}
+	for _, series := range []struct {
+		name   string
+		count  int
+		change func(repository string, n int) (plan string, err error)
+	}{{"days", 365, editOneFile}, {"plans", 100, addOverlay}} {
+		sizes, times, err := storePoints(ctx, filepath.Join(s.cases, "kube-prometheus"), series.count, series.change)
+		if err != nil {
+			return fmt.Errorf("recovery points: %w", err)
+		}
+		name := fmt.Sprintf("points.%d_%s", series.count, series.name)
+		slices.Sort(times)
+		figure(out, name+".first", sizes[0]/1024, "KiB")
+		figure(out, name+".all_to_first", sizes[len(sizes)-1]/sizes[0], "x")
+		figure(out, name+".store_median", times[len(times)/2], "s")
+		figure(out, name+".store_longest", times[len(times)-1], "s")
+	}
+	return nil
+}
+
+// editOneFile adds a line in the middle of a file, and takes the files in turn.
+func editOneFile(repository string, n int) (string, error) {
+	files, err := filepath.Glob(filepath.Join(repository, "manifests", "*.yaml"))
+	if err != nil || len(files) == 0 {
+		return "", errors.Join(errors.New("kube-prometheus has no manifests"), err)
+	}
+	file := files[n%len(files)]
+	content, err := os.ReadFile(file)
+	if err != nil {
+		return "", err
+	}
+	lines := strings.SplitAfter(string(content), "\n")
+	lines = slices.Insert(lines, len(lines)/2, fmt.Sprintf("# reviewed on day %d\n", n))
+	return "monitoring", os.WriteFile(file, []byte(strings.Join(lines, "")), 0o600)
+}
+
+// addOverlay gives another plan its own directory.
+func addOverlay(repository string, n int) (string, error) {
+	plan := fmt.Sprint("cluster-", n)
+	return plan, writeTree(repository, map[string]string{
+		"clusters/" + plan + "/kustomization.yaml": "resources: [../..]\nlabels: [{pairs: {cluster: " + plan + "}}]\n",
+	})
+}
+
+// storePoints returns the size of the store after each point, and the seconds that it took to store it.
+func storePoints(ctx context.Context, base string, count int, change func(string, int) (string, error)) (sizes, times []float64, err error) {
+	work, err := os.MkdirTemp("", "refloat-bench-")
+	if err != nil {
+		return nil, nil, err
+	}
+	defer os.RemoveAll(work)
+	repository, dir := filepath.Join(work, "repository"), filepath.Join(work, "store")
+	library, err := newLibrary(dir)
+	if err = errors.Join(err, os.CopyFS(repository, os.DirFS(base))); err != nil {
+		return nil, nil, err
+	}
+	for n := range count {
+		plan, err := change(repository, n)
+		if err = errors.Join(err, commitAll(ctx, repository)); err != nil {
+			return nil, nil, err
+		}
+		took, err := storePoint(ctx, library, repository, plan, n)
+		if err != nil {
+			return nil, nil, err
+		}
+		size, err := bytesIn(dir)
+		if err != nil {
+			return nil, nil, err
+		}
+		sizes, times = append(sizes, size), append(times, took.Seconds())
+	}
+	return sizes, times, nil
+}
+
+func newLibrary(dir string) (*point.Library, error) {
+	files, err := store.Open(dir)
+	if err != nil {
+		return nil, err
+	}
+	file, err := point.NewKeyFile()
+	if err != nil {
+		return nil, err
+	}
+	key, err := point.ParseKey(file)
+	return point.New(files, key), err
+}
+
+// storePoint does what a run does after its verification. The run has fetched the commit long before.
+func storePoint(ctx context.Context, library *point.Library, repository, plan string, n int) (time.Duration, error) {
+	read := inputs.New(nil)
+	snapshot, err := source.Fetch(ctx, source.Options{URL: "file://" + repository, Branch: "main", Inputs: read})
+	if err != nil {
+		return 0, err
+	}
+	began := time.Now()
+	p := point.Point{
+		Plan: types.NamespacedName{Namespace: "fleet", Name: plan}, Run: fmt.Sprintf("%s-rebuild-%d", plan, n),
+		Time: began.AddDate(0, 0, n), Verified: true, Ref: "branch main", Commit: snapshot.Commit,
+		Spec: v1alpha1.RecoveryPlanSpec{
+			Source:  v1alpha1.GitSource{URL: "https://git.example.com/platform/fleet.git", Ref: v1alpha1.GitRef{Branch: "main"}},
+			Cluster: v1alpha1.ClusterTemplate{Name: plan, Path: "cluster"}, State: []v1alpha1.StatePath{{Path: "clusters/" + plan}},
+		},
+	}
+	if p.Inputs, err = inputs.Collect(ctx, point.MaxInputs, read); err == nil {
+		_, err = library.Add(ctx, p)
+	}
+	return time.Since(began), err
+}
+
+func bytesIn(dir string) (size float64, err error) {
+	err = fs.WalkDir(os.DirFS(dir), ".", func(_ string, d fs.DirEntry, err error) error {
+		if err != nil || d.IsDir() {
+			return err
+		}
+		info, err := d.Info()
+		if err == nil {
+			size += float64(info.Size())
+		}
+		return err
+	})
+	return size, err
+}
