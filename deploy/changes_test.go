@@ -152,7 +152,7 @@ func (u *users) filledIn() {
 	}
 	by(plan, "weaker rules", me)
 	before := client.MergeFrom(plan.DeepCopy())
-	plan.Spec.Source.PromotedFrom = &v1alpha1.PromotedFrom{Plan: "qa", PublicKey: "-----BEGIN PUBLIC KEY-----"}
+	plan.Spec.Source.PromotedFrom = &v1alpha1.PromotedFrom{Plan: "qa"}
 	plan.Spec.Source.Ref = v1alpha1.GitRef{Commit: strings.Repeat("a", 40)}
 	u.must(adam.Patch(ctx, plan, before))
 	by(plan, "a promoted commit", me)

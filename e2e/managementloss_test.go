@@ -2,7 +2,10 @@ package e2e
 
 import (
 	"context"
+	"crypto/ed25519"
+	"crypto/x509"
 	"encoding/json"
+	"encoding/pem"
 	"flag"
 	"fmt"
 	"maps"
@@ -307,4 +310,14 @@ func (o *orphans) assertOnlyRestored(t *testing.T) {
 	if want := machinesPerOrphan * len(o.names); created != want {
 		t.Errorf("%d Machines were created, want the %d of the backup", created, want)
 	}
+}
+
+func signingKeys(t *testing.T) (private []byte, public string) {
+	pub, key, err := ed25519.GenerateKey(nil)
+	check(t, err)
+	keyDER, err := x509.MarshalPKCS8PrivateKey(key)
+	check(t, err)
+	pubDER, err := x509.MarshalPKIXPublicKey(pub)
+	check(t, err)
+	return pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: keyDER}), string(pem.EncodeToMemory(&pem.Block{Type: "PUBLIC KEY", Bytes: pubDER}))
 }

@@ -2,9 +2,6 @@ package e2e
 
 import (
 	"context"
-	"crypto/ed25519"
-	"crypto/x509"
-	"encoding/pem"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -44,7 +41,6 @@ type stages struct {
 	t                *testing.T
 	repo             *repository
 	first, candidate string
-	publicKey        string
 }
 
 func newStages(t *testing.T) *stages {
@@ -64,16 +60,6 @@ func stageSettings(name, data string) string {
 
 func (s *stages) release(version string) (commit string) {
 	return s.repo.commit(s.t, map[string]string{"base/shop.yaml": stageSettings("shop", "version: "+version)})
-}
-
-func signingKeys(t *testing.T) (private []byte, public string) {
-	pub, key, err := ed25519.GenerateKey(nil)
-	check(t, err)
-	keyDER, err := x509.MarshalPKCS8PrivateKey(key)
-	check(t, err)
-	pubDER, err := x509.MarshalPKIXPublicKey(pub)
-	check(t, err)
-	return pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: keyDER}), string(pem.EncodeToMemory(&pem.Block{Type: "PUBLIC KEY", Bytes: pubDER}))
 }
 
 // plan writes the file of a plan. follows says where it gets its commits.
@@ -112,8 +98,7 @@ func (s *stages) says(command string, code int, texts ...string) result {
 
 // startByHand creates the cluster of prod at a commit that qa never had.
 func (s *stages) startByHand() {
-	_, wrongKey := signingKeys(s.t)
-	follows := fmt.Sprintf("promotedFrom: {plan: %s, verifiedFor: 240h, allowSimulated: true, publicKey: %q}", qaPlan, wrongKey)
+	follows := fmt.Sprintf("promotedFrom: {plan: %s, verifiedFor: 240h}", qaPlan)
 	file := s.plan(prodPlan, follows, "  teardown: {policy: NeedsApproval, loss: {policy: Warn}}\n")
 	run := await(s.t, start(s.t, "rebuild", "-f", file, "--confirm", prodPlan), "the end", finished)
 	if f := run.Status.Failure; f == nil || f.Reason != "NotPromoted" {
@@ -134,40 +119,30 @@ func (s *stages) startByHand() {
 
 // verifyInQA brings the candidate up in qa. Then the branch moves on.
 func (s *stages) verifyInQA() {
-	var private []byte
-	private, s.publicKey = signingKeys(s.t)
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "stage-signing"}, Data: map[string][]byte{"key.pem": private}}
-	_, err := kubernetes.NewForConfigOrDie(box.management(s.t)).CoreV1().Secrets("default").Create(s.t.Context(), secret, metav1.CreateOptions{})
-	check(s.t, err)
-	box.must(s.t, "rebuild", "-f", s.plan(qaPlan, "ref: {branch: main}", "  verify: {attestation: {secretRef: {name: stage-signing}}}\n"), "--confirm", qaPlan)
+	box.must(s.t, "rebuild", "-f", s.plan(qaPlan, "ref: {branch: main}", ""), "--confirm", qaPlan)
 	s.release("v3")
-	eventually(s.t, "the final report of qa", func(context.Context) (bool, error) {
-		return strings.Contains(box.run(s.t, "cluster", "promote", prodPlan, "-n", "default").stdout, "signature is not valid"), nil
+	eventually(s.t, "the recovery point of qa", func(context.Context) (bool, error) {
+		return strings.Contains(box.run(s.t, "cluster", "promote", prodPlan, "-n", "default").stdout, "its cluster was simulated"), nil
 	})
 }
 
 func (s *stages) promote() {
 	approve := "cluster promote " + prodPlan + " --approve --as ada --as-group system:masters --commit " + s.candidate
-	s.says(approve, 1, "signature is not valid")
-	check(s.t, s.patchProd("eve", fmt.Sprintf(`{"spec":{"source":{"promotedFrom":{"publicKey":%q}}}}`, s.publicKey)))
+	s.says(approve, 1, "its cluster was simulated")
+	check(s.t, s.patchProd("eve", `{"spec":{"source":{"promotedFrom":{"allowSimulated":true}}}}`))
 	s.says(approve, 1, "cannot be promoted: it was verified for")
 	check(s.t, s.patchProd("eve", `{"spec":{"source":{"promotedFrom":{"verifiedFor":null}}}}`))
-	s.says("cluster promote "+prodPlan, 0, s.first[:12]+" -> "+s.candidate[:12], "~ ConfigMap fine/shop", `data.version: "v1" -> "v2"`, "was set by hand", "Nothing was changed")
+	s.says("cluster promote "+prodPlan, 0, s.first[:12]+" -> "+s.candidate[:12], "~ ConfigMap fine/shop", `data.version: "v1" -> "v2"`, "Nothing was changed")
 	s.says(approve, 0, "Promoted plan "+prodPlan)
 
 	check(s.t, s.patchProd("eve", `{"metadata":{"annotations":{"refloat.dev/changed-by":"eve"}},"spec":{"teardown":{"serviceAccounts":["ci/bot"]}}}`))
 	name := s.awaitsApproval("rebuild")
 	s.says("run approve "+name+" --as eve --as-group system:masters", 2, "eve last changed spec.teardown")
 	s.says("run approve "+name+" --as ada --as-group system:masters", 2, "ada last changed the promoted commit")
-	if pinned := s.approve(name).Status.Pinned; pinned.Commit != s.candidate || pinned.Unpromoted {
-		s.t.Errorf("rebuilt at commit %s (set by hand: %v), want the promoted %s", pinned.Commit, pinned.Unpromoted, s.candidate)
+	if pinned := s.approve(name).Status.Pinned; pinned.Commit != s.candidate || pinned.Unpromoted != "" {
+		s.t.Errorf("rebuilt at commit %s (%s), want the promoted %s", pinned.Commit, pinned.Unpromoted, s.candidate)
 	}
-
-	// A plan that is applied from Git has the commit, but no record of its promotion.
-	check(s.t, s.patchProd("eve", `{"metadata":{"annotations":{"refloat.dev/promoted":null}}}`))
-	if r := s.says("cluster promote "+prodPlan, 0, "already has commit"); strings.Contains(r.stderr, "by hand") {
-		s.t.Error("the warning stays after the promotion")
-	}
+	s.says("cluster promote "+prodPlan, 0, "already has commit")
 }
 
 // awaitsApproval starts a run of prod and returns its name.

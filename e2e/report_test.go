@@ -3,7 +3,6 @@ package e2e
 import (
 	"bytes"
 	"context"
-	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -11,14 +10,14 @@ import (
 	"testing"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	reports "github.com/refloat-dev/refloat/recovery/report"
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	localsandbox "github.com/refloat-dev/refloat/providers/local/sandbox"
 )
 
-// TestExtendedReports checks the reports of two drills: every format, the trend, and that the chain reveals
-// changed and deleted reports.
+// TestExtendedReports checks the reports of two drills: every format, the trend, and that the store has
+// them after a run is deleted.
 func TestExtendedReports(t *testing.T) {
 	parallel(t)
 	const name = "reported"
@@ -43,48 +42,11 @@ func TestExtendedReports(t *testing.T) {
 	if trend := box.must(t, "report", "--trend", name, "-n", "default").stdout; !strings.Contains(trend, "2 measured") || !strings.Contains(trend, "against "+first) {
 		t.Errorf("the trend:\n%s", trend)
 	}
-	chain := func(code int, want string, more ...string) {
-		t.Helper()
-		r := box.run(t, append([]string{"report", "--chain", name, "-n", "default"}, more...)...)
-		if r.code != code || !strings.Contains(r.stdout, want) {
-			t.Errorf("exit code %d, want %d and %q:\n%s%s", r.code, code, want, r.stdout, r.stderr)
-		}
+	check(t, as(t, "ada").Delete(t.Context(), &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: first}}))
+	store, key := localsandbox.ControllerStore(box.dir)
+	if r := box.must(t, "report", "--since", "2020-01-01", name, "-n", "default", "--store", store, "--store-key", key); !strings.Contains(r.stdout, first) || !strings.Contains(r.stderr, "Checked 2 reports") {
+		t.Errorf("the reports in the store:\n%s%s", r.stdout, r.stderr)
 	}
-	chain(0, "intact: 2 reports, 2 found and verified")
-
-	admin, err := client.New(box.management(t), client.Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	held := &corev1.ConfigMap{}
-	if err := admin.Get(t.Context(), client.ObjectKey{Namespace: "default", Name: first + "-report"}, held); err != nil {
-		t.Fatal(err)
-	}
-	back := held.DeepCopy()
-	back.UID, back.ResourceVersion = "", ""
-	edited, err := reports.FromConfigMap(held)
-	if err != nil {
-		t.Fatal(err)
-	}
-	edited.Reason = "nothing happened"
-	raw, err := edited.Compress()
-	if err != nil {
-		t.Fatal(err)
-	}
-	held.BinaryData[reports.ConfigMapKey] = raw
-	if err := admin.Update(t.Context(), held); err != nil {
-		t.Fatal(err)
-	}
-	chain(1, fmt.Sprintf("the report of run %s was edited", first))
-	if err := admin.Delete(t.Context(), held); err != nil {
-		t.Fatal(err)
-	}
-	chain(1, "was deleted, but the run still exists")
-	chain(0, "2 found and verified", "--filename", filepath.Join(out, first+".json"))
-	if err := admin.Create(t.Context(), back); err != nil { // because other tests read all reports
-		t.Fatal(err)
-	}
-	chain(0, "2 found and verified")
 }
 
 // opensInBrowser loads a page in Chromium without network access.

@@ -125,10 +125,10 @@ const (
 	// MarkLate records that the deletion of a drill's cluster takes too long. The deletion
 	// continues.
 	MarkLate Action = "MarkLate"
-	// StoreReport stores the final report.
+	// StoreReport stores the final report in its ConfigMap.
 	StoreReport Action = "StoreReport"
-	// LinkReport makes the final report the head of its plan's chain.
-	LinkReport Action = "LinkReport"
+	// ArchiveReport starts to write the final report to the store. Finish records the result.
+	ArchiveReport Action = "ArchiveReport"
 	// StorePoint starts to store the recovery point of a verified run. RecordStoredPoint records the result.
 	StorePoint        Action = "StorePoint"
 	RecordStoredPoint Action = "RecordStoredPoint"

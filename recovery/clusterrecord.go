@@ -11,9 +11,6 @@ type ClusterRecord struct {
 	FormerPlans []string
 	// Primaries are the clusters for which a failover has made this one active, now or earlier.
 	Primaries []string
-	// Attested identifies the last promoted commit whose attestation a run has checked. The reports
-	// with the attestations expire.
-	Attested string
 	// Requests lists the runs that were requested, the oldest first. Each operation has its own list,
 	// and so do scheduled runs. A run has 16 characters: 8 for its name and 8 for its UID.
 	Requests map[string]string

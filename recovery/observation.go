@@ -114,9 +114,10 @@ type Observation struct {
 	Work Work
 	// Hub is the work for the step on a hub that is in progress.
 	Hub Work
-	// HasStore is true if the controller keeps recovery points for the plan. Point is the work that stores one.
-	HasStore bool
-	Point    Work
+	// HasStore is true if the controller has a store, and KeepsPoints if that is for the recovery points of this plan, too.
+	HasStore, KeepsPoints bool
+	// Point is the work that writes the recovery point of the run to the store, and Archive the one for its report.
+	Point, Archive Work
 	// Report as stored.
 	Report StoredReport
 	// PlanInformed is true if the plan's status has this run's result, or the plan is gone.
@@ -204,24 +205,7 @@ type StoredReport struct {
 	FinishedAt time.Time
 	// Bytes is the size of the report.
 	Bytes int64
-	// Link is the state of a final report in the chain of its plan.
-	Link LinkState
 }
-
-// LinkState is whether a final report is in the chain of its plan.
-type LinkState string
-
-const (
-	// LinkNeedless means that the plan is gone, so there is no chain.
-	LinkNeedless LinkState = ""
-	// LinkMade means that the plan's status names the report. The report is not changed any more.
-	LinkMade LinkState = "Made"
-	// LinkFits means that the report follows the last one that the plan's status names.
-	LinkFits LinkState = "Fits"
-	// LinkStale means that the report has no place in the chain, or that another report took its
-	// place.
-	LinkStale LinkState = "Stale"
-)
 
 // Revived describes a cluster that was declared dead and is alive again.
 type Revived struct {

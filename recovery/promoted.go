@@ -6,14 +6,14 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
-// UnpromotedWarning returns the warning of a run whose commit no attestation
-// qualifies; empty for other runs. Such a run continues, because the commit may be an urgent fix.
+// UnpromotedWarning returns the warning of a run whose commit no recovery point
+// proves; empty for other runs. Such a run continues, because the commit may be an urgent fix.
 func UnpromotedWarning(run *v1alpha1.RecoveryRun) string {
 	pinned := run.Status.Pinned
 	src := pinned.Plan.Source
-	if !pinned.Unpromoted || src.PromotedFrom == nil {
+	if pinned.Unpromoted == "" || src.PromotedFrom == nil {
 		return ""
 	}
-	return fmt.Sprintf("commit %.12s was set by hand, or its attestation from plan %s is gone or cannot be read. To check it: refloat cluster promote %s -n %s --commit %[1]s",
-		src.Ref.Commit, src.PromotedFrom.Plan, IncomingSide(run).Plan, run.Namespace)
+	return fmt.Sprintf("commit %.12s was set by hand, or its promotion cannot be checked: %s. To promote it: refloat cluster promote %s -n %s --commit %[1]s",
+		src.Ref.Commit, pinned.Unpromoted, IncomingSide(run).Plan, run.Namespace)
 }

@@ -189,10 +189,15 @@ func RecordNoReport(run *v1alpha1.RecoveryRun, at time.Time) {
 	addToVerdict(run, at, "; "+message)
 }
 
-// RecordUnlinked notes in the message of a finished run that its report is not in the chain of its
-// plan, so nothing proves the report.
-func RecordUnlinked(run *v1alpha1.RecoveryRun, at time.Time) {
-	addToVerdict(run, at, "; the report could not be linked to the plan's earlier ones")
+// RecordArchived records whether the store has the report of a finished run. The result of the run stays as it is.
+func RecordArchived(run *v1alpha1.RecoveryRun, err error, at time.Time) {
+	if err != nil {
+		SetCondition(run, at, v1alpha1.ConditionReportStored, metav1.ConditionFalse, v1alpha1.ReasonNotStored,
+			text.Shorten("the report is not in the store, so it will be deleted with the run: "+err.Error(), MaxWaiting))
+		addToVerdict(run, at, "; the report could not be written to the store")
+		return
+	}
+	SetCondition(run, at, v1alpha1.ConditionReportStored, metav1.ConditionTrue, v1alpha1.ReasonStored, "the report is in the store")
 }
 
 func addToVerdict(run *v1alpha1.RecoveryRun, at time.Time, remark string) {

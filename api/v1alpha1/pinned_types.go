@@ -108,10 +108,11 @@ type PinnedInputs struct {
 	// +kubebuilder:validation:MaxItems=16
 	// +kubebuilder:validation:items:MaxLength=1024
 	EarlierAuthors []string `json:"earlierAuthors,omitempty"`
-	// Unpromoted is true if the plan has spec.source.promotedFrom, but no attestation of that plan qualifies its commit.
+	// Unpromoted is why no recovery point proves the commit of a plan with spec.source.promotedFrom.
 	//
 	// +optional
-	Unpromoted bool `json:"unpromoted,omitempty"`
+	// +kubebuilder:validation:MaxLength=1024
+	Unpromoted string `json:"unpromoted,omitempty"`
 	// Plan is a copy of the spec of the plan. The run uses it until it ends.
 	//
 	// +kubebuilder:validation:Schemaless

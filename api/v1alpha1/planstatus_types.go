@@ -24,10 +24,6 @@ type RecoveryPlanStatus struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=32
 	Points []RecoveryPoint `json:"points,omitempty"`
-	// Reports is the head of the chain of this plan's reports.
-	//
-	// +optional
-	Reports *ReportChain `json:"reports,omitempty"`
 	// Active is the plan whose cluster is active. It is set after the first failover.
 	//
 	// +optional

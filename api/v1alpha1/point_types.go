@@ -44,6 +44,23 @@ type RecoveryPoint struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	Run string `json:"run,omitempty"`
+	// Operation of that run, if it verified the point.
+	//
+	// +optional
+	Operation Operation `json:"operation,omitempty"`
+	// Simulated is true if the cluster ran no containers.
+	//
+	// +optional
+	Simulated bool `json:"simulated,omitempty"`
+	// DeletedAt is when a run deleted the cluster that was verified, if the plan knows that.
+	//
+	// +optional
+	DeletedAt *metav1.Time `json:"deletedAt,omitempty"`
+	// FailedIn is a later run that failed at the same commit.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	FailedIn string `json:"failedIn,omitempty"`
 	// Problem is why the point cannot be used. Only its name is known then.
 	//
 	// +optional

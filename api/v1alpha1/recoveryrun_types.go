@@ -236,7 +236,8 @@ const (
 	ConditionObjectiveMet = "ObjectiveMet"
 	// ConditionCleanedUp is True when everything that the run had to delete is gone.
 	ConditionCleanedUp = "CleanedUp"
-	// ConditionReportStored is False if a run finished without its report. Otherwise it is not set.
+	// ConditionReportStored is True if the store has the report of the run. It is False if the store lacks it,
+	// or if the run finished without a report. Otherwise it is not set.
 	ConditionReportStored = "ReportStored"
 	// ConditionFromPoint is True if the run uses a recovery point instead of Git. Otherwise it is not set.
 	ConditionFromPoint = "FromRecoveryPoint"

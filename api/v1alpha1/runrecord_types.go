@@ -212,3 +212,14 @@ type LocalConfigMapReference struct {
 	// +optional
 	Bytes int64 `json:"bytes,omitempty"`
 }
+
+// OverriddenHold is a Hold that a run ignored because of spec.overrides.
+type OverriddenHold struct {
+	// +kubebuilder:validation:MaxLength=253
+	Name string `json:"name"`
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	Reason string `json:"reason,omitempty"`
+	// +optional
+	Until *metav1.Time `json:"until,omitempty"`
+}

@@ -35,6 +35,10 @@ func updatePlan(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPla
 	live := plan.DeepCopy()
 	if spec.Source.AwaitsPromotion() { // a file without a commit keeps the promoted one
 		spec.Source.Ref.Commit = live.Spec.Source.Ref.Commit
+		if from := live.Spec.Source.PromotedFrom; from != nil {
+			spec.Source.PromotedFrom = spec.Source.PromotedFrom.DeepCopy()
+			spec.Source.PromotedFrom.Point = from.Point
+		}
 	}
 	plan.Spec = spec
 	if err != nil {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"time"
 
@@ -16,7 +17,6 @@ import (
 	"github.com/refloat-dev/refloat/internal/username"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/recovery/controller"
-	runaccess "github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/promotion"
 )
 
@@ -46,10 +46,10 @@ func newPromoteCommand(t terminal, a *access) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "promote PLAN",
 		Short: "Promote a verified commit, such as from QA to production",
-		Long: `Find the newest commit that the plan in spec.source.promotedFrom was verified at, check its attestation,
-and show the commits and objects that would change. With --commit and --approve, Refloat writes the commit to
-the plan. The next rebuild uses it; the running cluster is not changed. If that rebuild needs approval,
-another user must give it.
+		Long: `Find the newest recovery point of the plan in spec.source.promotedFrom that qualifies, and show the commits
+and objects that would change. With --commit and --approve, Refloat writes the commit and the name of its point
+to the plan. The next rebuild checks that point and uses the commit; the running cluster is not changed. If
+that rebuild needs approval, another user must give it.
 
 Exit codes: 0 the commit can be or was promoted, or the plan already has it; 1 refused;
 2 wrong usage; 3 unknown.`,
@@ -84,17 +84,15 @@ func (o *promoteOptions) run(ctx context.Context, t terminal, a *access, name st
 	if src.PromotedFrom == nil {
 		return usageError("plan %s has no spec.source.promotedFrom; see docs/guides/promotion.md", name)
 	}
-	evidence, err := promotion.Read(ctx, c, plan)
+	origin, err := promotion.Origin(ctx, c, plan)
 	if err != nil {
 		return orUnknown(err)
 	}
-	if !src.AwaitsPromotion() && !promotion.Attested(ctx, runaccess.ForUser(c, ""), plan) {
-		say(t.Err, "warning: commit %.12s of plan %s was set by hand, not promoted", src.Ref.Commit, name)
-	}
-	v := &promotionView{Plan: name, From: src.PromotedFrom.Plan, Current: src.Ref.Commit}
-	if v.Candidates, err = promotion.Candidates(ctx, src, evidence, time.Now()); err != nil {
+	running, err := promotion.Running(ctx, c, origin)
+	if err != nil {
 		return orUnknown(err)
 	}
+	v := &promotionView{Plan: name, From: origin.Name, Current: src.Ref.Commit, Candidates: promotion.Candidates(src, origin, running, time.Now())}
 	err = o.promote(ctx, t, c, plan, v)
 	if written := v.write(t.Out, o.output); err != nil || written != nil {
 		return cmp.Or(err, written)
@@ -108,12 +106,12 @@ func (o *promoteOptions) promote(ctx context.Context, t terminal, c client.Clien
 	to := promotion.Choose(v.Candidates, o.commit)
 	switch {
 	case to == nil && o.commit == "":
-		return fmt.Errorf("no commit of plan %s can be promoted yet. List its runs: refloat get runs", v.From)
+		return fmt.Errorf("no commit of plan %s can be promoted yet. List its recovery points: refloat get points %[1]s", v.From)
 	case to == nil:
-		return fmt.Errorf("plan %s has no run that verified commit %.12s", v.From, o.commit)
+		return fmt.Errorf("plan %s lists no verified recovery point of commit %.12s", v.From, o.commit)
 	case to.Refused != "":
 		return fmt.Errorf("commit %.12s cannot be promoted: %s", to.Commit, to.Refused)
-	case to.Commit == v.Current:
+	case to.Commit == v.Current && slices.Contains(to.Points, plan.Spec.Source.PromotedFrom.Point):
 		return nil
 	}
 	added, forward, err := promotion.Log(ctx, c, plan, to.Commit)
@@ -135,7 +133,7 @@ func (o *promoteOptions) promote(ctx context.Context, t terminal, c client.Clien
 	if err != nil {
 		return orUnknown(fmt.Errorf("ask the management cluster for your user name: %w", err))
 	}
-	err = promotion.Apply(ctx, c, plan, *to, user, time.Now())
+	err = promotion.Apply(ctx, c, plan, *to, user)
 	v.Promoted = err == nil
 	return orUnknown(err)
 }
@@ -195,7 +193,7 @@ func (v *promotionView) write(w io.Writer, format outputFormat) error {
 		if c.Refused != "" {
 			say(&b, "  %.12s  refused: %s", c.Commit, c.Refused)
 		} else {
-			say(&b, "  %.12s  verified for %s, attested by run %s", c.Commit, text.Duration(time.Duration(c.VerifiedSeconds)*time.Second), c.Run)
+			say(&b, "  %.12s  verified for %s, recovery point %s", c.Commit, text.Duration(time.Duration(c.VerifiedSeconds)*time.Second), c.Points[0])
 		}
 	}
 	if v.Commit != "" {

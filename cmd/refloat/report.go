@@ -21,29 +21,30 @@ import (
 )
 
 type reportOptions struct {
-	format       reportFormat
-	files        []string
-	dir          string
-	trend, chain bool
+	format     reportFormat
+	files      []string
+	dir, since string
+	trend, all bool
+	store      storeFlags
 }
 
 func newReportCommand(t terminal, a *access) *cobra.Command {
 	o := reportOptions{}
 	cmd := &cobra.Command{
-		Use:   "report RUN|PLAN | --trend PLAN | --chain PLAN",
-		Short: "Show the report of a run or the recovery times of a plan",
+		Use:   "report RUN|PLAN | --trend PLAN | --since DATE [PLAN]",
+		Short: "Show the reports of runs or the recovery times of a plan",
 		Long: `Print the report of a run: who requested it, its result, how long each phase took, and how the
 live cluster compared with Git. For a plan, it prints the report of the last finished run.
 
 --trend PLAN shows the recovery times of a plan and which phase changed most. With -o html, json or
 yaml, it also shows whether the cluster can be rebuilt, what expires, and how that changed.
 
---chain PLAN checks that no report of a plan was edited or removed. Each report holds the digest
-of the one before it, and the plan's status holds that of the last.
-Exit codes: 0 intact; 1 a report was edited, removed or added; 2 wrong usage; 3 unknown.
+--filename reads reports from JSON files instead of the management cluster.
 
---filename reads reports from JSON files instead of the management cluster. Together with --chain
-PLAN, it checks copies of reports that the management cluster no longer has.`,
+--since DATE lists the reports in the store, of one plan or of all plans in the namespace. It needs
+the store and its key, but no management cluster. It checks the signature of each report and its
+link to the one before. With -o json or yaml, it prints the full reports.
+Exit codes: 0 intact; 1 a report is missing or damaged; 2 wrong usage; 3 unknown.`,
 		Args: func(cmd *cobra.Command, args []string) error { return o.check(cmd, args) },
 		RunE: func(cmd *cobra.Command, args []string) error {
 			name := ""
@@ -51,8 +52,8 @@ PLAN, it checks copies of reports that the management cluster no longer has.`,
 				name = args[0]
 			}
 			switch {
-			case o.chain:
-				return reportChain(cmd.Context(), t, a, &o, name)
+			case o.since != "":
+				return reportSince(cmd.Context(), t, a, &o, name)
 			case o.trend:
 				return reportTrend(cmd.Context(), t, a, &o, name)
 			}
@@ -61,35 +62,50 @@ PLAN, it checks copies of reports that the management cluster no longer has.`,
 	}
 	flags := cmd.Flags()
 	flags.VarP(&o.format, "output", "o", "output format: text, json, yaml, html, markdown or junit; of a trend text, json, yaml or html")
-	flags.StringArrayVarP(&o.files, "filename", "f", nil, "read the report from this JSON file (repeatable with --trend and --chain)")
+	flags.StringArrayVarP(&o.files, "filename", "f", nil, "read the report from this JSON file (repeatable with --trend)")
 	flags.StringVar(&o.dir, "report-dir", "", "also write the report in every format, and its attestation, to this directory")
 	flags.BoolVar(&o.trend, "trend", false, "show the recovery times of a plan's runs")
-	flags.BoolVar(&o.chain, "chain", false, "check that no report of a plan was edited or removed")
+	flags.StringVar(&o.since, "since", "", "list the reports in the store since this date (UTC) or time, such as 2026-03-01")
+	flags.BoolVarP(&o.all, "all-namespaces", "A", false, "with --since, list all namespaces")
+	o.store.add(flags)
 	return cmd
 }
 
 // check checks the combination of arguments and flags.
 func (o *reportOptions) check(cmd *cobra.Command, args []string) error {
-	of := o.trend || o.chain
+	several := o.trend || o.since != ""
 	switch {
-	case o.trend && o.chain:
-		return usageError("use either --trend or --chain")
-	case of && o.dir != "":
+	case several && o.dir != "":
 		return usageError("--report-dir is for the report of one run")
-	case of && (o.format == "markdown" || o.format == "junit"), o.chain && o.format == "html":
+	case several && (o.format == "markdown" || o.format == "junit"), o.since != "" && o.format == "html":
 		return usageError("-o %s is for the report of one run", o.format)
+	case o.since != "":
+		return o.fromStore(args)
+	case o.all || o.store != storeFlags{}:
+		return usageError("--all-namespaces, --store and --store-key require --since")
 	}
-	return o.source(cmd, args, of)
+	return o.source(cmd, args)
+}
+
+// fromStore checks what may go with --since.
+func (o *reportOptions) fromStore(args []string) error {
+	switch {
+	case o.trend || len(o.files) > 0:
+		return usageError("--since reads the store, so it cannot be used with --trend or --filename")
+	case len(args) > 1 || len(args) == 1 && o.all:
+		return usageError("--since takes the name of one plan, or --all-namespaces, or neither")
+	}
+	return nil
 }
 
 // source checks that the reports come either from the management cluster or from files.
-func (o *reportOptions) source(cmd *cobra.Command, args []string, of bool) error {
+func (o *reportOptions) source(cmd *cobra.Command, args []string) error {
 	switch {
-	case len(o.files) > 0 && len(args) > 0 && !o.chain:
+	case len(o.files) > 0 && len(args) > 0:
 		return usageError("give a name or --filename, not both")
-	case len(o.files) > 1 && !of:
-		return usageError("%s takes one --filename; several need --trend or --chain", cmd.CommandPath())
-	case len(o.files) == 0 && len(args) != 1 && of:
+	case len(o.files) > 1 && !o.trend:
+		return usageError("%s takes one --filename; several need --trend", cmd.CommandPath())
+	case len(o.files) == 0 && len(args) != 1 && o.trend:
 		return usageError("give a plan name or --filename. List plans: refloat get plans")
 	case len(o.files) == 0 && len(args) != 1:
 		return usageError("%s needs exactly one argument: %s", cmd.CommandPath(), whichRunOrPlan)
@@ -123,52 +139,26 @@ func (f *reportFormat) Set(s string) error {
 	return nil
 }
 
-// loaded is a report with its stored JSON and the digest of that. Both are empty for a run without
-// a stored report.
-type loaded struct {
-	*report.Report
-	raw    []byte
-	digest string
-}
-
-// loadedFrom parses a report from its JSON.
-func loadedFrom(raw []byte) (*loaded, error) {
-	r, err := report.FromJSON(raw)
-	if err != nil {
-		return nil, err
-	}
-	digest, err := report.Digest(raw)
-	return &loaded{Report: r, raw: raw, digest: digest}, err
-}
-
 // loadReport reads the stored report. Without one, it creates a report from the status of the run.
-func loadReport(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun) (*loaded, error) {
+func loadReport(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun) (*report.Report, error) {
 	if run.Status.ReportRef == nil {
-		return &loaded{Report: report.Build(run, nil)}, nil
+		return report.Build(run, nil), nil
 	}
-	raw, err := storedReport(ctx, c, run.Namespace, run.Status.ReportRef.Name)
-	if err != nil {
-		return nil, err
-	}
-	return loadedFrom(raw)
-}
-
-func storedReport(ctx context.Context, c client.Client, namespace, name string) ([]byte, error) {
 	stored := &corev1.ConfigMap{}
-	key := client.ObjectKey{Namespace: namespace, Name: name}
+	key := client.ObjectKey{Namespace: run.Namespace, Name: run.Status.ReportRef.Name}
 	if err := c.Get(ctx, key, stored); err != nil {
 		return nil, explain(err, fmt.Sprintf("read the report in ConfigMap %s", key))
 	}
-	return report.RawFromConfigMap(stored)
+	return report.FromConfigMap(stored)
 }
 
 func reportRun(ctx context.Context, t terminal, a *access, o *reportOptions, name string) error {
-	l, err := o.load(ctx, t, a, name)
+	r, err := o.load(ctx, t, a, name)
 	if err != nil {
 		return err
 	}
 	if o.dir != "" {
-		files, err := writeForms(l, o.dir)
+		files, err := writeForms(r, o.dir)
 		if err != nil {
 			return fmt.Errorf("write the report: %w", err)
 		}
@@ -176,20 +166,12 @@ func reportRun(ctx context.Context, t terminal, a *access, o *reportOptions, nam
 			say(t.Err, "written: %s", f)
 		}
 	}
-	return l.write(t.Out, o.format)
+	return o.format.write(t.Out, r)
 }
 
-func (o *reportOptions) load(ctx context.Context, t terminal, a *access, name string) (*loaded, error) {
+func (o *reportOptions) load(ctx context.Context, t terminal, a *access, name string) (*report.Report, error) {
 	if len(o.files) > 0 {
-		raw, err := readReport(o.files[0])
-		if err != nil {
-			return nil, usageError("--filename: %w", err)
-		}
-		l, err := loadedFrom(raw)
-		if err != nil {
-			return nil, usageError("--filename %s: %w", o.files[0], err)
-		}
-		return l, nil
+		return readReport(o.files[0])
 	}
 	c, namespace, err := a.connect()
 	if err != nil {
@@ -202,55 +184,47 @@ func (o *reportOptions) load(ctx context.Context, t terminal, a *access, name st
 	return loadReport(ctx, c, run)
 }
 
-// write writes the report in a format.
-func (l *loaded) write(w io.Writer, format reportFormat) error {
-	switch format {
+// write writes a report in the format.
+func (f reportFormat) write(w io.Writer, r *report.Report) error {
+	switch f {
 	case "html":
-		return html.Write(w, l.Report, l.digest)
+		return html.Write(w, r)
 	case "markdown":
-		return markdown.Write(w, l.Report, l.digest)
+		return markdown.Write(w, r)
 	case "junit":
-		return junit.Write(w, l.Report)
+		return junit.Write(w, r)
 	case "yaml":
-		return outputFormat("yaml").write(w, l.Report)
+		return outputFormat("yaml").write(w, r)
 	case "json":
-		raw, err := l.json()
+		raw, err := r.JSON()
 		if err != nil {
 			return err
 		}
 		_, err = w.Write(raw)
 		return err
 	}
-	return l.WriteText(w)
-}
-
-// json returns the JSON as it was stored, so that its digest stays the same.
-func (l *loaded) json() ([]byte, error) {
-	if l.raw == nil {
-		return l.JSON()
-	}
-	return report.Indented(l.raw)
+	return r.WriteText(w)
 }
 
 func printReport(ctx context.Context, t terminal, c client.Client, run *v1alpha1.RecoveryRun, output outputFormat) error {
-	l, err := loadReport(ctx, c, run)
+	r, err := loadReport(ctx, c, run)
 	if err != nil {
 		return err
 	}
-	return l.write(t.Out, reportFormat(output))
+	return reportFormat(output).write(t.Out, r)
 }
 
 // writeReport writes the report of a run in all formats.
 func writeReport(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun, dir string) ([]string, error) {
-	l, err := loadReport(ctx, c, run)
+	r, err := loadReport(ctx, c, run)
 	if err != nil {
 		return nil, err
 	}
-	return writeForms(l, dir)
+	return writeForms(r, dir)
 }
 
 // writeForms writes each format completely or not at all.
-func writeForms(l *loaded, dir string) ([]string, error) {
+func writeForms(r *report.Report, dir string) ([]string, error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, err
 	}
@@ -259,12 +233,12 @@ func writeForms(l *loaded, dir string) ([]string, error) {
 		extension string
 		write     func(io.Writer) error
 	}{
-		{".json", func(w io.Writer) error { return l.write(w, "json") }},
-		{".txt", func(w io.Writer) error { return l.write(w, "") }},
-		{".html", func(w io.Writer) error { return l.write(w, "html") }},
-		{".md", func(w io.Writer) error { return l.write(w, "markdown") }},
-		{".junit.xml", func(w io.Writer) error { return l.write(w, "junit") }},
-		{".attestation.json", func(w io.Writer) error { _, err := w.Write(l.Attestation); return err }},
+		{".json", func(w io.Writer) error { return reportFormat("json").write(w, r) }},
+		{".txt", func(w io.Writer) error { return reportFormat("").write(w, r) }},
+		{".html", func(w io.Writer) error { return reportFormat("html").write(w, r) }},
+		{".md", func(w io.Writer) error { return reportFormat("markdown").write(w, r) }},
+		{".junit.xml", func(w io.Writer) error { return reportFormat("junit").write(w, r) }},
+		{".attestation.json", func(w io.Writer) error { _, err := w.Write(r.Attestation); return err }},
 	} {
 		var b bytes.Buffer
 		if err := f.write(&b); err != nil {
@@ -273,7 +247,7 @@ func writeForms(l *loaded, dir string) ([]string, error) {
 		if b.Len() == 0 {
 			continue
 		}
-		file := filepath.Join(dir, filepath.Base(l.Run)+f.extension)
+		file := filepath.Join(dir, filepath.Base(r.Run)+f.extension)
 		if err := writeWhole(file, b.Bytes()); err != nil {
 			return files, err
 		}
@@ -282,19 +256,23 @@ func writeForms(l *loaded, dir string) ([]string, error) {
 	return files, nil
 }
 
-// readReport reads a report file in JSON.
-func readReport(file string) ([]byte, error) {
+// readReport reads the report in a file of --filename.
+func readReport(file string) (*report.Report, error) {
 	f, err := os.Open(file)
 	if err != nil {
-		return nil, err
+		return nil, usageError("--filename: %w", err)
 	}
 	defer f.Close()
 	raw, err := io.ReadAll(io.LimitReader(f, report.MaxBytes+1))
 	if err != nil {
-		return nil, err
+		return nil, usageError("--filename: %w", err)
 	}
 	if len(raw) > report.MaxBytes {
-		return nil, fmt.Errorf("%s has more than %d bytes", file, report.MaxBytes)
+		return nil, usageError("--filename: %s has more than %d bytes", file, report.MaxBytes)
 	}
-	return raw, nil
+	r, err := report.FromJSON(raw)
+	if err != nil {
+		return nil, usageError("--filename %s: %w", file, err)
+	}
+	return r, nil
 }

@@ -57,13 +57,9 @@ func trendOfFiles(files []string) (*report.Trend, error) {
 	var past []report.Past
 	var namespace, plan string
 	for i, file := range files {
-		raw, err := readReport(file)
+		r, err := readReport(file)
 		if err != nil {
-			return nil, usageError("--filename: %w", err)
-		}
-		r, err := report.FromJSON(raw)
-		if err != nil {
-			return nil, usageError("--filename %s: %w", file, err)
+			return nil, err
 		}
 		if i > 0 && (r.Namespace != namespace || r.Plan != plan) {
 			return nil, usageError("--filename %s is for plan %s/%s, and %s for plan %s/%s. A trend needs reports of one plan", file, r.Namespace, r.Plan, files[0], namespace, plan)

@@ -75,6 +75,8 @@ var sharedMeanings = map[string]string{
 	"report-dir":         "report.* directory|directory for the reports",
 	"selector":           "select plans by label",
 	"signing-key":        "private key.* sign",
+	"store":              "URL of the store",
+	"store-key":          "private age key of the store",
 	"timeout":            "how long to wait|time for each object",
 	"ungraceful":         "do not drain it",
 	"watch":              "change",

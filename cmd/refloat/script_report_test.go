@@ -1,24 +1,32 @@
 package main
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"os"
 	"path/filepath"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery/point"
 	"github.com/refloat-dev/refloat/recovery/report"
 	"github.com/refloat-dev/refloat/recovery/report/reporttest"
 )
 
-// writeReports writes a chain of three reports of one plan to a directory: report-1.json to
-// report-3.json. Each run took longer than the one before.
+// writeReports writes three reports of one plan to a directory: report-1.json to report-3.json, and the same in
+// a store with the key store.key. Each run took longer than the one before.
 func writeReports(dir string) error {
-	plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Name: "shop", UID: "plan-uid"}}
+	flags := storeFlags{filepath.Join(dir, "store"), filepath.Join(dir, "store.key")}
+	if err := flags.createKey(context.Background()); err != nil {
+		return err
+	}
+	library, err := flags.library()
+	if err != nil {
+		return err
+	}
 	for n := 1; n <= 3; n++ {
 		r := reporttest.Report(12)
 		later := time.Duration(n) * 24 * time.Hour
@@ -29,17 +37,15 @@ func writeReports(dir string) error {
 		r.RecoveryTimeSeconds, r.FinishedAt = &took, &finished
 		r.StartedAt, r.RequestedAt = &started, &started
 		r.Phases = []report.Phase{{Name: v1alpha1.PhaseProvision, StartedAt: started, FinishedAt: &finished, Seconds: took}}
-		r.CriticalPath, r.Chain = nil, report.NextIn(plan)
+		r.CriticalPath = nil
 		raw, err := json.Marshal(r)
 		if err != nil {
 			return err
 		}
-		digest, err := report.Digest(raw)
-		if err != nil {
+		stored := point.Report{Plan: types.NamespacedName{Namespace: r.Namespace, Name: r.Plan}, Run: types.UID(r.Run), FinishedAt: finished, Content: raw}
+		if err := library.AddReport(context.Background(), stored); err != nil {
 			return err
 		}
-		run := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Name: r.Run, UID: types.UID(r.Run)}}
-		report.RecordLink(plan, run, r.Chain, digest)
 		if err := os.WriteFile(filepath.Join(dir, fmt.Sprintf("report-%d.json", n)), raw, 0o600); err != nil {
 			return err
 		}

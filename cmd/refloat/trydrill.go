@@ -95,5 +95,5 @@ func (r *tryCall) Drill(ctx context.Context, plan *v1alpha1.RecoveryPlan) (*repo
 			say(r.t.Err, "the report of the drill could not be written: %v", err)
 		}
 	}
-	return l.Report, nil
+	return l, nil
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/e2e/chaos/auditlog"
 	"github.com/refloat-dev/refloat/internal/store"
 	"github.com/refloat-dev/refloat/recovery/point"
+	"github.com/refloat-dev/refloat/recovery/report"
 )
 
 // pointFirst is design rule 18.
@@ -105,6 +106,26 @@ func (t *trial) storedPoints(ctx context.Context) (found []string) {
 	}
 	slices.Sort(found)
 	return slices.Compact(found)
+}
+
+// storedReports describes the reports at the end, and what is wrong with them.
+func (t *trial) storedReports(ctx context.Context) (found []string) {
+	library, err := t.store().open()
+	if err != nil {
+		return []string{err.Error()}
+	}
+	problems, err := library.Reports(ctx, point.ReportQuery{}, func(stored point.Report) error {
+		r, err := report.FromJSON(stored.Content)
+		if err == nil {
+			found = append(found, fmt.Sprintf("%s of plan %s: %s", r.Operation, r.Plan, r.Result))
+		}
+		return err
+	})
+	if err := errors.Join(append(problems, err)...); err != nil {
+		found = append(found, err.Error())
+	}
+	slices.Sort(found)
+	return found
 }
 
 // storeGone puts a file in the place of the store's directory.

@@ -34,7 +34,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests/verify/attestation"
 	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/queue"
-	"github.com/refloat-dev/refloat/recovery/report"
 )
 
 const uidPrefix = "00000000-0000-0000-0000-00000000000"
@@ -160,7 +159,6 @@ func TestRestore(t *testing.T) {
 		"mark":                  {cluster.GetAnnotations()["refloat.dev/incarnation"], uid + "/system"},
 		"provider's annotation": {cluster.GetAnnotations()["provider.example/id"], uidPrefix + "1"},
 		"cluster of the plan":   {nested.String(plan.Object, "status", "rebuilt", "clusterUID"), uid},
-		"earlier UIDs":          {plan.GetAnnotations()[report.AnnotationEarlierUIDs], uidPrefix + "3"},
 		"time of the backup":    {plan.GetAnnotations()[gates.AnnotationRestored], "2001-09-09T01:46:40Z"},
 		"earlier author":        {plan.GetAnnotations()["refloat.dev/earlier-authors"], "ana"},
 		"failure of the run":    {nested.String(run.Object, "status", "failure", "reason"), v1alpha1.ReasonRestored},

@@ -24,7 +24,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/queue"
-	"github.com/refloat-dev/refloat/recovery/report"
 	"github.com/refloat-dev/refloat/recovery/steps"
 )
 
@@ -65,7 +64,6 @@ func prepare(b *Backup, user string) (objects []*object, notes []string, err err
 		case kindOf(o) == planKind:
 			renumber(o, o.GetGeneration(), "status", "rebuilt", "planGeneration")
 			annotate(o, gates.AnnotationRestored, b.TakenAt.UTC().Format(time.RFC3339))
-			annotate(o, report.AnnotationEarlierUIDs, strings.TrimSpace(o.GetAnnotations()[report.AnnotationEarlierUIDs]+" "+string(o.GetUID())))
 		case kindOf(o) == clusterKind:
 			// It may have been started after the backup, and any run may delete an unstarted Cluster.
 			unstructured.RemoveNestedField(o.Object, "metadata", "annotations", capi.AnnotationUnstarted)
@@ -337,7 +335,7 @@ func (r renamed) in(saved *object) *object {
 	for _, field := range []string{"labels", "annotations"} {
 		values, _ := metadata[field].(map[string]any)
 		for key, value := range values {
-			if strings.HasPrefix(key, v1alpha1.GroupVersion.Group+"/") && key != report.AnnotationEarlierUIDs {
+			if strings.HasPrefix(key, v1alpha1.GroupVersion.Group+"/") {
 				values[key] = r.replace(value)
 			}
 		}

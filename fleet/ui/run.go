@@ -132,20 +132,12 @@ func reportView(v *visit) error {
 	if err := v.viewer.client.Get(v.ctx, client.ObjectKey{Namespace: run.Namespace, Name: recovery.ReportName(run)}, stored); err != nil {
 		return err
 	}
-	raw, err := report.RawFromConfigMap(stored)
-	if err != nil {
-		return err
-	}
-	parsed, err := report.FromJSON(raw)
-	if err != nil {
-		return err
-	}
-	digest, err := report.Digest(raw)
+	parsed, err := report.FromConfigMap(stored)
 	if err != nil {
 		return err
 	}
 	var b bytes.Buffer
-	if err := html.Write(&b, parsed, digest); err != nil {
+	if err := html.Write(&b, parsed); err != nil {
 		return err
 	}
 	v.w.Header().Set("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'; sandbox")

@@ -142,12 +142,10 @@ func (r *Reconciler) finish(ctx context.Context, o recovery.Observation) error {
 		}
 		recovery.RecordFinish(run, at)
 		run.Status.FallbackDue = gates.FallbackDue(run)
-		switch {
-		case run.DeletionTimestamp != nil:
-		case !o.Report.Final:
+		if archive, none := work.Result[archived](r.work, work.ArchiveKey(run.UID)); none == nil {
+			recovery.RecordArchived(run, archive.err, at)
+		} else if run.DeletionTimestamp == nil && !o.Report.Final {
 			recovery.RecordNoReport(run, at)
-		case o.Report.Link == recovery.LinkFits || o.Report.Link == recovery.LinkStale:
-			recovery.RecordUnlinked(run, at)
 		}
 		finished = run
 	})

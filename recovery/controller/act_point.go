@@ -12,7 +12,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
-	"github.com/refloat-dev/refloat/recovery/report"
 )
 
 const (
@@ -55,9 +54,9 @@ func (r *Reconciler) storePoint(ctx context.Context, run *v1alpha1.RecoveryRun) 
 	if err != nil {
 		return "", err
 	}
-	p.Verified = true
-	if held, err := r.history.Report(ctx, run); err == nil && held != nil { // a point is useful without it
-		p.Report = held.BinaryData[report.ConfigMapKey]
+	p.Verified, p.Operation, p.Simulated = true, run.Spec.Operation, run.Status.Target != nil && run.Status.Target.Simulated
+	if from := p.Spec.Source.PromotedFrom; from != nil && run.Status.Pinned.Unpromoted == "" {
+		p.Promoted = from.Point
 	}
 	return r.renderer.Points.Add(ctx, p)
 }

@@ -20,7 +20,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/gates"
-	"github.com/refloat-dev/refloat/recovery/promotion"
 )
 
 func (r *Reconciler) beginPreflight(run *v1alpha1.RecoveryRun) {
@@ -113,15 +112,12 @@ func (r *Reconciler) recordPlan(ctx context.Context, run *v1alpha1.RecoveryRun) 
 	if run.Spec.Operation == v1alpha1.OperationDrill {
 		return nil
 	}
-	side, pinned := recovery.IncomingSide(run), run.Status.Pinned
+	side := recovery.IncomingSide(run)
 	return r.ChangeClusterRecord(ctx, run.Namespace, side.Cluster, func(record *recovery.ClusterRecord) {
 		if f := run.Status.Failover; f == nil {
 			record.SetPlan(side.Plan)
 		} else if f.PrimaryCluster != side.Cluster && !slices.Contains(record.Primaries, f.PrimaryCluster) {
 			record.Primaries = append(record.Primaries, f.PrimaryCluster)
-		}
-		if pinned.Plan.Source.PromotedFrom != nil && !pinned.Unpromoted {
-			record.Attested = promotion.Digest(pinned.Plan.Source)
 		}
 	})
 }

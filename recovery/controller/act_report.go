@@ -2,6 +2,9 @@ package controller
 
 import (
 	"context"
+	"time"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
@@ -60,4 +63,18 @@ func (r *Reconciler) storeDetails(ctx context.Context, o recovery.Observation) (
 		return false, nil
 	}
 	return stored, nil
+}
+
+// archivePatience is how long a run keeps its lock to write its report to the store.
+const archivePatience = 20 * time.Second
+
+// archived is the result of the one attempt to write a report to the store.
+type archived struct{ err error }
+
+func (r *Reconciler) beginArchive(run *v1alpha1.RecoveryRun) {
+	r.work.Begin(work.ArchiveKey(run.UID), client.ObjectKeyFromObject(run), func(ctx context.Context, _ func(work.Progress)) (any, error) {
+		bounded, cancel := context.WithTimeout(ctx, archivePatience)
+		defer cancel()
+		return archived{work.Safely(bounded, func() error { return r.history.Archive(bounded, run) })}, ctx.Err()
+	})
 }

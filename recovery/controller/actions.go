@@ -86,7 +86,7 @@ func (r *Reconciler) actionTable() map[recovery.Action]action { //nolint:funlen 
 		recovery.MarkLate:          r.markLate,
 		recovery.ResumeOwners:      plain(r.resumeOwners),
 		recovery.StoreReport:       plain(r.history.StoreFinal),
-		recovery.LinkReport:        plain(r.history.LinkReport),
+		recovery.ArchiveReport:     begin(r.beginArchive),
 		recovery.StorePoint:        begin(r.beginPoint),
 		recovery.RecordStoredPoint: plain(r.recordPoint),
 		recovery.Finish:            plain(r.finish),

@@ -13,7 +13,7 @@ import (
 )
 
 // TestOldRunsGo runs a drill every other day with a plan that keeps one run of each operation. The
-// run that created the cluster is kept, and the chain of reports stays valid.
+// run that created the cluster is kept.
 func TestOldRunsGo(t *testing.T) {
 	w := newWorld(t)
 	one := int32(1)
@@ -39,13 +39,5 @@ func TestOldRunsGo(t *testing.T) {
 	}
 	if slices.Sort(names); !slices.Equal(names, []string{"maker", "third"}) {
 		t.Errorf("runs %v", names)
-	}
-	if v := w.verdict(); v.State != report.Intact || v.Length != 4 || v.Proven != 2 || len(v.Remarks) != 2 {
-		t.Errorf("the chain is %s: %+v", v.State, v)
-	}
-	// A report that a user removes is still reported as missing.
-	w.must(w.store.Store.Delete(t.Context(), w.run("third")))
-	if v := w.verdict(); v.State != report.Broken {
-		t.Errorf("the chain is %s: %+v", v.State, v)
 	}
 }

@@ -30,7 +30,6 @@ type killing struct {
 func samplers() map[string]func(*testing.T) {
 	return map[string]func(*testing.T){
 		"TestCancelledFailoverContinues":         TestCancelledFailoverContinues,
-		"TestChainSurvivesKillAtEveryWrite":      TestChainSurvivesKillAtEveryWrite,
 		"TestErrorAtEveryWrite":                  TestErrorAtEveryWrite,
 		"TestHubIsToldAfterEveryKill":            TestHubIsToldAfterEveryKill,
 		"TestIdentityOutlivesItsRun":             TestIdentityOutlivesItsRun,

@@ -3,16 +3,19 @@ package controller
 import (
 	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/manifests/inputs"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/controller/access"
-	"github.com/refloat-dev/refloat/recovery/promotion"
+	"github.com/refloat-dev/refloat/recovery/point"
 )
 
 // promotedTo makes the plan take its commits from a plan that does not exist.
@@ -58,30 +61,48 @@ func TestNoDefaultBranchBeforeTheFirstPromotion(t *testing.T) {
 	}
 }
 
-// TestCommitSetByHand checks that a run and an evaluation warn, and that neither fails. Only the
-// record of the cluster ends the warning, not an annotation.
+// TestCommitSetByHand checks that a run and an evaluation warn, and that neither fails. Only a point of the other
+// plan ends the warning, also after that point is deleted.
 func TestCommitSetByHand(t *testing.T) {
-	const warning = "commit aaaaaaaaaaaa was set by hand"
-	commit := strings.Repeat("a", 40)
-	for promoted, warns := range map[string]bool{commit: false, strings.Repeat("b", 40): true} {
-		w := newWorld(t)
-		w.ready(func(p *v1alpha1.RecoveryPlan) {
-			promotedTo(commit)(p)
-			metav1.SetMetaDataAnnotation(&p.ObjectMeta, v1alpha1.AnnotationPromoted, "commit "+commit)
-		})
-		checked := w.planned()
-		checked.Spec.Source.Ref.Commit = promoted
-		w.must(access.ForUser(w.store.Store, "").ChangeClusterRecord(t.Context(), checked.Namespace, checked.Spec.Cluster.Name,
-			func(r *recovery.ClusterRecord) { r.Attested = promotion.Digest(checked.Spec.Source) }))
-		w.existing(earlier)
-		w.evaluate()
-		if s := w.planned().Status; meta.IsStatusConditionFalse(s.Conditions, v1alpha1.ConditionRecoverable) || strings.Contains(fmt.Sprint(s.Recoverability), warning) != warns {
-			t.Errorf("promoted %.4s: %+v", promoted, s.Recoverability)
+	w := newStoring(t, nil)
+	qa := point.Point{
+		Plan: client.ObjectKey{Namespace: namespace, Name: "qa"}, Spec: w.planned().Spec, Time: w.clock.Now(),
+		Commit: w.good, Verified: true, Operation: v1alpha1.OperationRebuild, Inputs: &inputs.Content{},
+	}
+	rebuild := func(name, proof string, warns bool) {
+		t.Helper()
+		plan := w.planned()
+		promotedTo(w.good)(plan)
+		plan.Spec.Source.PromotedFrom.Point = proof
+		w.must(w.store.Store.Update(t.Context(), plan))
+		warning := "commit " + w.good[:12] + " was set by hand"
+		if v := w.checked("plan"); len(v.Blocking()) > 0 || strings.Contains(fmt.Sprint(v.Blockers), warning) != warns {
+			t.Errorf("%s: refloat check says %v", name, v.Blockers)
 		}
-		w.requestRun("run", v1alpha1.OperationRebuild)
-		if notes := fmt.Sprint(w.report(w.succeeds("run")).Notes); strings.Contains(notes, warning) != warns {
-			t.Errorf("promoted %.4s: the run says %s", promoted, notes)
+		if notes := fmt.Sprint(w.report(w.succeeds(w.start(name, v1alpha1.OperationRebuild, nil))).Notes); strings.Contains(notes, warning) != warns {
+			t.Errorf("%s: the run says %s", name, notes)
 		}
+	}
+	rebuild("invented", "20260301T060000Z-00000000", true)
+	rebuild("invented-again", "20260301T060000Z-00000000", true)
+	name, err := w.r.history.Points.Add(t.Context(), qa)
+	w.must(err)
+	rebuild("promoted", name, false)
+	files, err := filepath.Glob(filepath.Join(w.dir, "point-*"+name[len(name)-8:]+"*"))
+	w.must(err)
+	w.must(os.Remove(files[0]))
+	rebuild("after-retention", name, false)
+}
+
+// TestStatusSaysWhatBecameOfAPoint checks what refloat cluster promote reads.
+func TestStatusSaysWhatBecameOfAPoint(t *testing.T) {
+	w := newStoring(t, nil)
+	w.verifiedAndDown()
+	w.engine.applyErr = recovery.Faultf(v1alpha1.ReasonNotApplied, "it crashes")
+	w.failsWith(w.start("drill", v1alpha1.OperationDrill, nil), v1alpha1.ReasonNotApplied)
+	p := w.planned().Status.Points[0]
+	if p.Operation != v1alpha1.OperationRebuild || p.FailedIn != "drill" || p.DeletedAt == nil || p.DeletedAt.Sub(p.Time.Time).Round(time.Hour) != 2*time.Hour {
+		t.Errorf("the point is %+v", p)
 	}
 }
 

@@ -109,8 +109,8 @@ func (r *Reconciler) actionFailed(ctx context.Context, o recovery.Observation, a
 		r.work.Drop(o.Run.UID)
 		return fmt.Errorf("%s: %w", action, err)
 	}
-	if (action == recovery.StoreReport || action == recovery.LinkReport) && decide.ReportGivenUp(o) {
-		ctrl.LoggerFrom(ctx).Error(err, "cannot store or link the report; the run finishes without it")
+	if action == recovery.StoreReport && decide.ReportGivenUp(o) {
+		ctrl.LoggerFrom(ctx).Error(err, "cannot store the report; the run finishes without it")
 		return r.finish(ctx, o)
 	}
 	if apierrors.IsConflict(err) {

@@ -27,7 +27,7 @@ func requestedAs(user string) change {
 
 // promotedFromQA gives the plan promotedFrom and a commit that was set by hand.
 func promotedFromQA(o *recovery.Observation) {
-	o.Run.Status.Pinned.Plan.Source.PromotedFrom, o.Run.Status.Pinned.Unpromoted = &v1alpha1.PromotedFrom{Plan: "qa"}, true
+	o.Run.Status.Pinned.Plan.Source.PromotedFrom, o.Run.Status.Pinned.Unpromoted = &v1alpha1.PromotedFrom{Plan: "qa"}, "it names no point"
 }
 
 func planChangedBy(user string) change {

@@ -105,16 +105,15 @@ func finishing(o recovery.Observation) recovery.Decision {
 	if d := steps.Reattach(o); d != nil {
 		return *d
 	}
-	// The report is deleted with its run, and a namespace that is being deleted accepts no new one.
-	switch r := o.Report; {
-	case o.Run.DeletionTimestamp != nil:
-		return recovery.Decision{Action: recovery.Finish}
-	case !r.Final || r.Link == recovery.LinkStale:
+	// The ConfigMap is deleted with its run, and a namespace that is being deleted accepts no new one. The store
+	// still gets the report, or a user could hide a run by deleting it.
+	switch deleted := o.Run.DeletionTimestamp != nil; {
+	case !deleted && !o.Report.Final:
 		return recovery.Decision{Action: recovery.StoreReport}
-	case r.Link == recovery.LinkFits:
-		return recovery.Decision{Action: recovery.LinkReport}
-	case o.HasStore && recovery.NeedsPoint(o.Run): // it contains the report
+	case !deleted && o.KeepsPoints && recovery.NeedsPoint(o.Run):
 		return recovery.During(o, o.Point, recovery.StorePoint, recovery.RecordStoredPoint, "the recovery point to be stored")
+	case o.HasStore:
+		return recovery.During(o, o.Archive, recovery.ArchiveReport, recovery.Finish, "the report to be stored")
 	}
 	return recovery.Decision{Action: recovery.Finish}
 }

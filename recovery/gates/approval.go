@@ -44,7 +44,7 @@ func awaitApproval(o recovery.Observation, refused []string) recovery.Decision {
 		return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonNotApprovable, "%s cannot be approved: %s; nothing was deleted", what, why))
 	}
 	d := recovery.Decision{Action: recovery.Wait, Waiting: fmt.Sprintf("%s to approve %s: refloat run approve %s -n %s", approver(o.Run), what, o.Run.Name, o.Run.Namespace)}
-	if o.Run.Status.Pinned.Unpromoted {
+	if o.Run.Status.Pinned.Unpromoted != "" {
 		d.Waiting += fmt.Sprintf(" (commit %.12s was set by hand, not promoted)", o.Run.Status.Pinned.Commit)
 	}
 	if o.Unproven != "" {

@@ -109,9 +109,6 @@ func (l *Library) addBlobs(ctx context.Context, m *manifest, earlier []pack) err
 	for name, content := range m.Inputs.Files {
 		m.Files[name] = add(content)
 	}
-	if m.Report != nil {
-		m.ReportBlob = add(m.Report)
-	}
 	signatures := slices.Collect(maps.Keys(blobs))
 	return each(ctx, len(signatures), func(ctx context.Context, i int) error {
 		return l.write(ctx, l.key.blobPrefix()+signatures[i], forBlob, signatures[i], blobs[signatures[i]])

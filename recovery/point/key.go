@@ -66,9 +66,10 @@ func NewKeyFile() ([]byte, error) {
 
 // The purposes of signatures. Users decide what is in a blob, so a blob must not pass as a point.
 const (
-	forPoint = "point"
-	forBlob  = "blob"
-	forKey   = "key"
+	forPoint  = "point"
+	forBlob   = "blob"
+	forReport = "report"
+	forKey    = "key"
 )
 
 func (k *Key) sign(purpose string, content []byte) string {

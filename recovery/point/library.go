@@ -12,8 +12,10 @@ import (
 	"time"
 
 	"golang.org/x/sync/errgroup"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests/inputs"
 )
 
@@ -37,7 +39,7 @@ type locking interface {
 	Search(ctx context.Context, name string, renew bool, accept func(file []byte) bool) (bool, error)
 }
 
-// Library has the recovery points of all plans. It is safe for concurrent use.
+// Library has the recovery points and reports of all plans. It is safe for concurrent use.
 type Library struct {
 	files Files
 	key   *Key
@@ -45,6 +47,8 @@ type Library struct {
 	entries sync.Map
 	// adding keeps Prune from deleting the blobs of a point that is being written.
 	adding sync.RWMutex
+	// reporting has a sync.Mutex for each plan, so that no two reports follow the same one.
+	reporting sync.Map
 	// unused are the blobs that no point named during the last Prune.
 	unused map[string]bool
 }
@@ -69,12 +73,24 @@ type Entry struct {
 	Cluster, Repository string
 	Time                time.Time
 	Verified            bool
+	Operation           v1alpha1.Operation
+	Simulated           bool
+	Promoted            string
 	// Err is why the point cannot be used. It wraps ErrUnusable.
 	Err error
 
 	file      fileName
 	blobs     []string
 	namespace string
+}
+
+// Listed returns the entry as the status of a plan has it, without Err.
+func (e Entry) Listed() v1alpha1.RecoveryPoint {
+	p := v1alpha1.RecoveryPoint{Name: e.Name, Commit: e.Commit, Verified: e.Verified, Run: e.Run, Operation: e.Operation, Simulated: e.Simulated}
+	if e.Err == nil {
+		p.Time = new(metav1.NewTime(e.Time).Rfc3339Copy())
+	}
+	return p
 }
 
 // List returns the points of a plan, the newest first. It reads no blobs.
@@ -89,7 +105,7 @@ func (l *Library) list(ctx context.Context, prefix string) ([]Entry, error) {
 	}
 	var entries []Entry
 	for _, name := range slices.Backward(names) {
-		if file, ok := parseFileName(name); ok {
+		if file, ok := parseFileName(pointPrefix, name); ok {
 			entries = append(entries, Entry{Name: file.short(), file: file})
 		}
 	}
@@ -109,6 +125,7 @@ func (l *Library) describe(ctx context.Context, e *Entry) error {
 		return err
 	}
 	e.Run, e.Commit, e.Time, e.Verified = m.Run, m.Commit, m.Time, m.Verified
+	e.Operation, e.Simulated, e.Promoted = m.Operation, m.Simulated, m.Promoted
 	e.namespace, e.Cluster, e.Repository = m.Plan.Namespace, m.Spec.Cluster.Name, m.Spec.Source.URL
 	e.blobs = m.blobs()
 	l.entries.Store(e.file, *e)
@@ -131,12 +148,6 @@ func (l *Library) Load(ctx context.Context, e Entry) (*Point, error) {
 			files[i], err = l.blob(ctx, m.Files[names[i]])
 			return err
 		})
-	}
-	if err == nil && m.ReportBlob != "" {
-		// A cluster can be made without the report.
-		if p.Report, err = l.blob(ctx, m.ReportBlob); errors.Is(err, ErrUnusable) {
-			err = nil
-		}
 	}
 	if err != nil {
 		return nil, fmt.Errorf("recovery point %s: %w", e.Name, err)

@@ -4,6 +4,8 @@
 // A point is one small file that names blobs. Points share blobs, also those of other plans. Each file
 // is compressed, encrypted, and named after a signature of its content: see Key. Blobs are written
 // before the point that names them, so a process that is killed leaves no incomplete point.
+//
+// The same store keeps the final reports of all runs: see Report.
 package point
 
 import (
@@ -31,12 +33,17 @@ type Point struct {
 	// Plan is the namespace and name of the plan, and Spec what that plan was then.
 	Plan types.NamespacedName      `json:"plan"`
 	Spec v1alpha1.RecoveryPlanSpec `json:"spec"`
-	// Run stored the point at Time.
+	// Run stored the point at Time. Its report has the attestation, and is a file of its own.
 	Run  string    `json:"run"`
 	Time time.Time `json:"time"`
 	// Verified is true if a cluster was made from the point and matched it. Otherwise the point has only
 	// passed a preflight.
 	Verified bool `json:"verified,omitempty"`
+	// Operation is that of the Run that verified the point. Simulated is true if its cluster ran no containers.
+	Operation v1alpha1.Operation `json:"operation,omitempty"`
+	Simulated bool               `json:"simulated,omitempty"`
+	// Promoted is the point of another plan that Run found to prove the commit; empty if there was none.
+	Promoted string `json:"promoted,omitempty"`
 	// Ref is the reference that led to the commit.
 	Ref string `json:"ref,omitempty"`
 	// These are as in v1alpha1.PinnedInputs.
@@ -49,8 +56,6 @@ type Point struct {
 
 	// Inputs are the commits, charts and artifacts.
 	Inputs *inputs.Content `json:"-"`
-	// Report is the compressed report of the run with its attestation; nil if there is none.
-	Report []byte `json:"-"`
 }
 
 // manifest is the file of a point. It names blobs by their signatures.
@@ -58,42 +63,45 @@ type manifest struct {
 	Format int `json:"format"`
 	Point
 	// Files has a blob for each of Inputs.Files. Packs contain Inputs.Objects, and may contain more.
-	Files      map[string]string `json:"files,omitempty"`
-	Packs      []string          `json:"packs,omitempty"`
-	ReportBlob string            `json:"report,omitempty"`
+	Files map[string]string `json:"files,omitempty"`
+	Packs []string          `json:"packs,omitempty"`
 }
 
 // blobs returns the signatures of all blobs of the point.
 func (m *manifest) blobs() []string {
-	return slices.DeleteFunc(slices.Concat(m.Packs, slices.Collect(maps.Values(m.Files)), []string{m.ReportBlob}), func(signature string) bool { return signature == "" })
+	return slices.Concat(m.Packs, slices.Collect(maps.Values(m.Files)))
 }
 
-// fileName is the name of a point in the store. It shows neither the plan nor the commit.
-type fileName struct{ plan, time, signature string }
+// fileName is the name of a point or a report in the store. It shows neither the plan nor the commit.
+type fileName struct{ prefix, plan, time, signature string }
 
 const (
-	pointPrefix = "point-"
-	timeLayout  = "20060102T150405.000Z"
+	pointPrefix  = "point-"
+	reportPrefix = "report-"
+	timeLayout   = "20060102T150405.000Z"
 	// shortSignature is how much of the signature users see.
 	shortSignature = 8
 )
 
-var pointFile = regexp.MustCompile(`^` + pointPrefix + `([0-9a-f]{32})-(\d{8}T\d{6}\.\d{3}Z)-([0-9a-f]{32})$`)
+var filePattern = regexp.MustCompile(`^([a-z]+-)([0-9a-f]{32})-(\d{8}T\d{6}\.\d{3}Z)-([0-9a-f]{32})$`)
 
-func parseFileName(s string) (fileName, bool) {
-	match := pointFile.FindStringSubmatch(s)
-	if match == nil {
+func parseFileName(prefix, s string) (fileName, bool) {
+	match := filePattern.FindStringSubmatch(s)
+	if match == nil || match[1] != prefix {
 		return fileName{}, false
 	}
-	return fileName{plan: match[1], time: match[2], signature: match[3]}, true
+	return fileName{prefix: prefix, plan: match[2], time: match[3], signature: match[4]}, true
 }
 
 func fileNameOf(p *Point, signature string) fileName {
-	return fileName{plan: planID(p.Plan), time: p.Time.UTC().Format(timeLayout), signature: signature}
+	return fileName{prefix: pointPrefix, plan: planID(p.Plan), time: stamp(p.Time), signature: signature}
 }
 
+// stamp returns a time for a name. Stamps sort like their times.
+func stamp(t time.Time) string { return t.UTC().Format(timeLayout) }
+
 func (n fileName) String() string {
-	return fmt.Sprintf("%s%s-%s-%s", pointPrefix, n.plan, n.time, n.signature)
+	return fmt.Sprintf("%s%s-%s-%s", n.prefix, n.plan, n.time, n.signature)
 }
 
 // short returns Point.Name.

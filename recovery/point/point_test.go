@@ -116,7 +116,7 @@ func objectsOf(contents ...string) map[string][]byte {
 // pointOn returns the verified point of a day. All days have one object and one chart in common.
 func pointOn(n int) Point {
 	return Point{
-		Plan: shop, Run: fmt.Sprint("run-", n), Time: start.Add(time.Duration(n) * day), Verified: true, Commit: strings.Repeat(fmt.Sprint(n%10), 40), Report: fmt.Append(nil, "report ", n),
+		Plan: shop, Run: fmt.Sprint("run-", n), Time: start.Add(time.Duration(n) * day), Verified: true, Commit: strings.Repeat(fmt.Sprint(n%10), 40),
 		Inputs: &inputs.Content{Objects: objectsOf("password: canary, in every commit", fmt.Sprint("commit ", n)), Files: map[string][]byte{"chart web": []byte("canary chart")}},
 	}
 }
@@ -181,7 +181,7 @@ func TestAddAndChoose(t *testing.T) {
 		}
 	}
 	second, _, err := l.Choose(t.Context(), Query{Plan: shop, PointSelector: v1alpha1.PointSelector{Commit: "1111111"}})
-	if err != nil || !strings.HasSuffix(first, second.Previous[:shortSignature]) || string(second.Report) != "report 1" {
+	if err != nil || !strings.HasSuffix(first, second.Previous[:shortSignature]) {
 		t.Errorf("the point after %s is %+v: %v", first, second, err)
 	}
 	for name, file := range files.files {
@@ -193,7 +193,7 @@ func TestAddAndChoose(t *testing.T) {
 
 func TestUnusablePointIsPassedOverAndNamed(t *testing.T) {
 	replace := func(l *Library, files *memory, last string, signedBy *Key, change func(*manifest)) {
-		name, _ := parseFileName(last)
+		name, _ := parseFileName(pointPrefix, last)
 		m, err := l.manifest(t.Context(), name)
 		must(t, err)
 		change(m)
@@ -230,7 +230,7 @@ func TestUnusablePointIsPassedOverAndNamed(t *testing.T) {
 			l, files := newLibrary(t)
 			add(t, l, pointOn(0), pointOn(1))
 			last := files.named(pointPrefix)[1]
-			file, _ := parseFileName(last)
+			file, _ := parseFileName(pointPrefix, last)
 			m, err := l.manifest(t.Context(), file)
 			must(t, err)
 			test.spoil(l, files, last, l.key.blobPrefix()+m.Packs[len(m.Packs)-1])

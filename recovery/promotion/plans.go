@@ -2,13 +2,10 @@ package promotion
 
 import (
 	"context"
-	"crypto/sha256"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -19,89 +16,37 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests/source"
-	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/engine"
-	"github.com/refloat-dev/refloat/recovery/report"
+	"github.com/refloat-dev/refloat/recovery/gates"
 )
 
-// Read returns the evidence for a plan with promotedFrom.
-func Read(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan) (Evidence, error) {
-	return read(ctx, access.ForUser(c, ""), plan)
+// Origin returns the plan that a plan with promotedFrom takes its commits from.
+func Origin(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan) (*v1alpha1.RecoveryPlan, error) {
+	plans := &v1alpha1.RecoveryPlanList{}
+	if err := c.List(ctx, plans, client.InNamespace(plan.Namespace)); err != nil {
+		return nil, fmt.Errorf("list plans: %w", err)
+	}
+	return origin(plan, plans.Items)
 }
 
-// Attested reports whether the commit of a plan with promotedFrom qualifies now, or did in an earlier
-// run of its cluster. It is false if that cannot be found out.
-func Attested(ctx context.Context, a *access.Access, plan *v1alpha1.RecoveryPlan) bool {
-	src := plan.Spec.Source
-	if record, err := a.ClusterRecord(ctx, plan.Namespace, plan.Spec.Cluster.Name); err == nil && record.Attested == Digest(src) {
-		return true
-	}
-	evidence, err := read(ctx, a, plan)
+// Running returns the UID of the plan's Cluster; empty if its cluster may be gone. A restored Cluster
+// stays paused until the restore has found its cluster.
+func Running(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan) (types.UID, error) {
+	clusters, err := access.ForUser(c, "").ManagementOf(ctx, plan)
 	if err != nil {
-		return false
+		return "", err
 	}
-	candidates, _ := Candidates(ctx, src, evidence, a.Clock.Now()) // an invalid key qualifies none
-	found := Choose(candidates, src.Ref.Commit)
-	return found != nil && found.Refused == ""
-}
-
-// Digest identifies a commit together with the rules that it qualified under.
-func Digest(src v1alpha1.GitSource) string {
-	encoded, _ := json.Marshal([]any{src.Ref.Commit, src.PromotedFrom}) // these types can always be encoded
-	return fmt.Sprintf("%x", sha256.Sum256(encoded))
-}
-
-func read(ctx context.Context, a *access.Access, plan *v1alpha1.RecoveryPlan) (e Evidence, err error) {
-	plans, runs := &v1alpha1.RecoveryPlanList{}, &v1alpha1.RecoveryRunList{}
-	if err := a.Reader.List(ctx, plans, client.InNamespace(plan.Namespace)); err != nil {
-		return e, fmt.Errorf("list plans: %w", err)
-	}
-	if e.Plan, err = origin(plan, plans.Items); err != nil {
-		return e, err
-	}
-	if err := a.Reader.List(ctx, runs, client.InNamespace(plan.Namespace)); err != nil {
-		return e, fmt.Errorf("list runs: %w", err)
-	}
-	e.Runs, e.Reports = runs.Items, map[types.UID]*report.Report{}
-	for i := range e.Runs {
-		run := &e.Runs[i]
-		if run.Spec.PlanRef.Name != e.Plan.Name {
-			continue
-		}
-		held, err := a.Report(ctx, run)
-		if err != nil {
-			return e, err
-		}
-		if held == nil {
-			continue
-		}
-		if r, err := report.FromConfigMap(held); err == nil { // a damaged report counts as missing
-			e.Reports[run.UID] = r
-		}
-	}
-	clusters, err := a.ManagementOf(ctx, e.Plan)
-	if err != nil {
-		return e, err
-	}
-	obs, err := clusters.Observe(ctx, plan.Namespace, e.Plan.Spec.Cluster.Name)
+	obs, err := clusters.Observe(ctx, plan.Namespace, plan.Spec.Cluster.Name)
 	if obs.Exists && apierrors.IsForbidden(err) {
 		err = nil // only the kubeconfig Secret is unknown, and a promotion does not need it
 	}
-	e.Live = live(e.Plan, obs)
-	return e, err
-}
-
-// live returns the UID of the plan's Cluster; empty if its cluster may be gone. A restored Cluster
-// stays paused until the restore has found its cluster.
-func live(plan *v1alpha1.RecoveryPlan, obs capi.Observation) types.UID {
-	if !obs.Exists || !obs.DeletingSince.IsZero() || obs.Paused && plan.Annotations[report.AnnotationEarlierUIDs] != "" {
-		return ""
+	if !obs.Exists || !obs.DeletingSince.IsZero() || obs.Paused && plan.Annotations[gates.AnnotationRestored] != "" {
+		return "", err
 	}
-	return obs.UID
+	return obs.UID, err
 }
 
-// origin returns the plan that a plan takes its commits from.
 func origin(plan *v1alpha1.RecoveryPlan, plans []v1alpha1.RecoveryPlan) (*v1alpha1.RecoveryPlan, error) {
 	named := map[string]*v1alpha1.RecoveryPlan{}
 	for i := range plans {
@@ -169,9 +114,9 @@ func Standbys(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan,
 	return behind, nil
 }
 
-// Apply writes the commit into the plan, in one request. It fails if the spec changed since the plan
+// Apply writes the commit and its point into the plan, in one request. It fails if the spec changed since the plan
 // was read. A user who changes the commit can no longer approve the plan's runs.
-func Apply(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, to Candidate, user string, now time.Time) error {
+func Apply(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, to Candidate, user string) error {
 	// The controller can update the status of the plan at any time.
 	err := retry.RetryOnConflict(retry.DefaultBackoff, func() error {
 		live := &v1alpha1.RecoveryPlan{}
@@ -182,10 +127,9 @@ func Apply(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, to
 			return errors.New("it changed in the meantime; nothing was promoted. Run the command again")
 		}
 		promoted := At(live, to.Commit)
-		metav1.SetMetaDataAnnotation(&promoted.ObjectMeta, v1alpha1.AnnotationPromoted,
-			fmt.Sprintf("commit %s, verified by run %s, approved by %s at %s", to.Commit, to.Run, user, now.UTC().Format(time.RFC3339)))
+		promoted.Spec.Source.PromotedFrom.Point = to.Points[0]
 		if to.Commit != live.Spec.Source.Ref.Commit {
-			promoted.Annotations[v1alpha1.AnnotationPromotedBy] = user
+			metav1.SetMetaDataAnnotation(&promoted.ObjectMeta, v1alpha1.AnnotationPromotedBy, user)
 		}
 		return c.Patch(ctx, promoted, client.MergeFromWithOptions(live, client.MergeFromWithOptimisticLock{}), client.FieldOwner("refloat-promote"))
 	})

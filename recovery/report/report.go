@@ -80,10 +80,8 @@ type Report struct {
 	CriticalPath *Path       `json:"criticalPath,omitempty"`
 	Deviations   []Deviation `json:"deviations,omitempty"`
 	// History are the plan's earlier runs, the oldest first.
-	History []Past `json:"history,omitempty"`
-	// Chain is the position of a final report in the chain of its plan.
-	Chain *Chain   `json:"chain,omitempty"`
-	Notes []string `json:"notes,omitempty"`
+	History []Past   `json:"history,omitempty"`
+	Notes   []string `json:"notes,omitempty"`
 	// Truncated describes what was left out to limit the size of the report.
 	Truncated string `json:"truncated,omitempty"`
 }

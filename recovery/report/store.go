@@ -1,7 +1,6 @@
 package report
 
 import (
-	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -16,6 +15,8 @@ import (
 const (
 	// ConfigMapKey is the key in binaryData with the compressed JSON.
 	ConfigMapKey = "report.json.gz"
+	// MaxBytes limits the size of a report's JSON that is read.
+	MaxBytes = 64 << 20
 	// The limits when a report is too large. keptMessage is in bytes.
 	keptDetails = 200
 	keptMessage = 200
@@ -105,19 +106,6 @@ func dropUneventful(r *Report) {
 
 // FromConfigMap decodes the report that a run's status.reportRef names.
 func FromConfigMap(cm *corev1.ConfigMap) (*Report, error) {
-	raw, err := RawFromConfigMap(cm)
-	if err != nil {
-		return nil, err
-	}
-	r, err := FromJSON(raw)
-	if err != nil {
-		return nil, fmt.Errorf("ConfigMap %s/%s: %w", cm.Namespace, cm.Name, err)
-	}
-	return r, nil
-}
-
-// RawFromConfigMap returns the JSON as it was stored. Its digest is the one in the chain.
-func RawFromConfigMap(cm *corev1.ConfigMap) ([]byte, error) {
 	packed, ok := cm.BinaryData[ConfigMapKey]
 	if !ok {
 		return nil, fmt.Errorf("ConfigMap %s/%s has no report: key %s is missing", cm.Namespace, cm.Name, ConfigMapKey)
@@ -126,7 +114,11 @@ func RawFromConfigMap(cm *corev1.ConfigMap) ([]byte, error) {
 	if err := pack.Unpack(packed, &raw); err != nil {
 		return nil, fmt.Errorf("ConfigMap %s/%s: read the report: %w", cm.Namespace, cm.Name, err)
 	}
-	return raw, nil
+	r, err := FromJSON(raw)
+	if err != nil {
+		return nil, fmt.Errorf("ConfigMap %s/%s: %w", cm.Namespace, cm.Name, err)
+	}
+	return r, nil
 }
 
 // FromJSON decodes a report from JSON.
@@ -139,14 +131,4 @@ func FromJSON(raw []byte) (*Report, error) {
 		return nil, errors.New("read the report: not a report of Refloat: the field run is missing")
 	}
 	return r, nil
-}
-
-// Indented formats stored JSON for display. The digest stays the same.
-func Indented(raw []byte) ([]byte, error) {
-	var out bytes.Buffer
-	if err := json.Indent(&out, bytes.TrimSpace(raw), "", "  "); err != nil {
-		return nil, fmt.Errorf("format the report: %w", err)
-	}
-	out.WriteByte('\n')
-	return out.Bytes(), nil
 }

@@ -1020,21 +1020,17 @@ spec:
                           no containers, such as those of the sandbox.
                         type: boolean
                       plan:
-                        description: |-
-                          Plan names the plan in the same namespace whose cluster must have been verified at the commit.
-                          It needs spec.verify.attestation.
+                        description: Plan names the plan in the same namespace whose
+                          cluster must have been verified at the commit.
                         maxLength: 253
                         minLength: 1
                         type: string
-                      publicKey:
-                        description: 'PublicKey checks the attestations of that plan.
-                          It is in PEM: Ed25519 or ECDSA P-256.'
-                        maxLength: 1024
+                      point:
+                        description: |-
+                          Point names the recovery point of that plan that proves ref.commit. refloat cluster promote sets it, and the
+                          controller checks it in the store.
+                        maxLength: 25
                         type: string
-                        x-kubernetes-validations:
-                        - message: must be a public key in PEM
-                          rule: self.contains('BEGIN PUBLIC KEY') && !self.contains('PRIVATE
-                            KEY')
                       verifiedFor:
                         description: |-
                           VerifiedFor is how long verified clusters of that plan must have run the commit, in total. A
@@ -1046,7 +1042,6 @@ spec:
                             <= duration('2160h')
                     required:
                     - plan
-                    - publicKey
                     type: object
                   ref:
                     description: Ref is the revision to read. The default is the default
@@ -1743,8 +1738,27 @@ spec:
                     commit:
                       maxLength: 64
                       type: string
+                    deletedAt:
+                      description: DeletedAt is when a run deleted the cluster that
+                        was verified, if the plan knows that.
+                      format: date-time
+                      type: string
+                    failedIn:
+                      description: FailedIn is a later run that failed at the same
+                        commit.
+                      maxLength: 253
+                      type: string
                     name:
                       maxLength: 25
+                      type: string
+                    operation:
+                      description: Operation of that run, if it verified the point.
+                      enum:
+                      - Rebuild
+                      - Teardown
+                      - Drill
+                      - Failover
+                      - Failback
                       type: string
                     problem:
                       description: Problem is why the point cannot be used. Only its
@@ -1755,6 +1769,9 @@ spec:
                       description: Run that stored the point.
                       maxLength: 253
                       type: string
+                    simulated:
+                      description: Simulated is true if the cluster ran no containers.
+                      type: boolean
                     time:
                       description: Time is when the cluster was verified, or when
                         the run started that stored a point without that.
@@ -1940,55 +1957,6 @@ spec:
                       request.
                     format: date-time
                     type: string
-                type: object
-              reports:
-                description: Reports is the head of the chain of this plan's reports.
-                properties:
-                  expired:
-                    description: |-
-                      Expired is the number of the last report that may have been deleted because of
-                      runHistoryLimit.
-                    format: int64
-                    type: integer
-                  recent:
-                    description: |-
-                      Recent lists the last reports, the newest first. The list remains when a report is deleted
-                      with its run.
-                    items:
-                      description: ReportLink is one report in the chain.
-                      properties:
-                        digest:
-                          description: Digest of the canonical JSON of the report,
-                            as sha256:….
-                          maxLength: 128
-                          type: string
-                        run:
-                          description: Run is the name of the run of this report,
-                            and UID its UID.
-                          maxLength: 253
-                          type: string
-                        sequence:
-                          format: int64
-                          type: integer
-                        uid:
-                          description: UID of the run.
-                          type: string
-                      required:
-                      - digest
-                      - run
-                      - sequence
-                      - uid
-                      type: object
-                    maxItems: 32
-                    type: array
-                    x-kubernetes-list-type: atomic
-                  sequence:
-                    description: Sequence is the number of the last report, starting
-                      with 1.
-                    format: int64
-                    type: integer
-                required:
-                - sequence
                 type: object
             type: object
         required:

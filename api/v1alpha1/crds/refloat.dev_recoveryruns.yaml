@@ -1199,8 +1199,27 @@ spec:
                       commit:
                         maxLength: 64
                         type: string
+                      deletedAt:
+                        description: DeletedAt is when a run deleted the cluster that
+                          was verified, if the plan knows that.
+                        format: date-time
+                        type: string
+                      failedIn:
+                        description: FailedIn is a later run that failed at the same
+                          commit.
+                        maxLength: 253
+                        type: string
                       name:
                         maxLength: 25
+                        type: string
+                      operation:
+                        description: Operation of that run, if it verified the point.
+                        enum:
+                        - Rebuild
+                        - Teardown
+                        - Drill
+                        - Failover
+                        - Failback
                         type: string
                       problem:
                         description: Problem is why the point cannot be used. Only
@@ -1211,6 +1230,9 @@ spec:
                         description: Run that stored the point.
                         maxLength: 253
                         type: string
+                      simulated:
+                        description: Simulated is true if the cluster ran no containers.
+                        type: boolean
                       time:
                         description: Time is when the cluster was verified, or when
                           the run started that stored a point without that.
@@ -1300,9 +1322,10 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   unpromoted:
-                    description: Unpromoted is true if the plan has spec.source.promotedFrom,
-                      but no attestation of that plan qualifies its commit.
-                    type: boolean
+                    description: Unpromoted is why no recovery point proves the commit
+                      of a plan with spec.source.promotedFrom.
+                    maxLength: 1024
+                    type: string
                   waves:
                     description: Waves is the number of waves of the workloads.
                     format: int32

@@ -21,7 +21,6 @@ const (
 	// keyPlans lists its plan, and then the former ones.
 	keyPlans     = "plans"
 	keyPrimaries = "primaries"
-	keyAttested  = "attested"
 )
 
 // ClusterRecord reads the record of a cluster without a cache. It is empty if there is none yet.
@@ -35,12 +34,12 @@ func (a *Access) readRecord(ctx context.Context, namespace, cluster string) (*co
 	if err := a.Reader.Get(ctx, client.ObjectKeyFromObject(held), held); client.IgnoreNotFound(err) != nil {
 		return nil, recovery.ClusterRecord{}, fmt.Errorf("read ConfigMap %s/%s: %w", namespace, held.Name, err)
 	}
-	record := recovery.ClusterRecord{Requests: map[string]string{}, Primaries: strings.Fields(held.Data[keyPrimaries]), Attested: held.Data[keyAttested]}
+	record := recovery.ClusterRecord{Requests: map[string]string{}, Primaries: strings.Fields(held.Data[keyPrimaries])}
 	if plans := strings.Fields(held.Data[keyPlans]); len(plans) > 0 {
 		record.Plan, record.FormerPlans = plans[0], plans[1:]
 	}
 	maps.Copy(record.Requests, held.Data)
-	for _, key := range []string{keyPlans, keyPrimaries, keyAttested} {
+	for _, key := range []string{keyPlans, keyPrimaries} {
 		delete(record.Requests, key)
 	}
 	return held, record, nil
@@ -55,7 +54,7 @@ func (a *Access) ChangeClusterRecord(ctx context.Context, namespace, cluster str
 	}
 	change(&record)
 	data := record.Requests
-	for key, value := range map[string]string{keyPlans: strings.Join(record.Plans(), " "), keyPrimaries: strings.Join(record.Primaries, " "), keyAttested: record.Attested} {
+	for key, value := range map[string]string{keyPlans: strings.Join(record.Plans(), " "), keyPrimaries: strings.Join(record.Primaries, " ")} {
 		if value != "" {
 			data[key] = value
 		}

@@ -19,30 +19,15 @@ import (
 // on a long history.
 const expireAtOnce = 50
 
-// expired returns the old runs to delete. The plan's chain of reports first records how far they
-// reach, to tell them from reports that a user removed. Runs with an unreadable report are kept.
+// expired returns the old runs to delete.
 func (s *Store) expired(ctx context.Context, plan *v1alpha1.RecoveryPlan) []*v1alpha1.RecoveryRun {
 	all, err := s.RunsThat(ctx, plan.Namespace, func(run *v1alpha1.RecoveryRun) bool { return run.Status.FinishedAt != nil }, queue.OfPlan(plan.Name))
 	if err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "cannot list old runs; none is deleted")
 		return nil
 	}
-	var going []*v1alpha1.RecoveryRun
-	for _, run := range queue.Expired(plan, all, s.Clock.Now()) {
-		if len(going) == expireAtOnce {
-			break
-		}
-		held, err := s.Report(ctx, run)
-		if err != nil {
-			ctrl.LoggerFrom(ctx).Error(err, "cannot delete an old run", "old", run.Name)
-			continue
-		}
-		if place, chain := earlierIn(held).Chain, plan.Status.Reports; place != nil && chain != nil && place.Of(plan) {
-			chain.Expired = max(chain.Expired, place.Sequence)
-		}
-		going = append(going, run)
-	}
-	return going
+	old := queue.Expired(plan, all, s.Clock.Now())
+	return old[:min(len(old), expireAtOnce)]
 }
 
 // LabelPast labels the runs that no controller needs any more, so that the caches omit them.

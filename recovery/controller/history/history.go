@@ -1,5 +1,5 @@
-// Package history stores what remains of runs: their reports, the chain of reports, and the requests and
-// results in the status of their plan. It deletes runs beyond the plan's limit.
+// Package history stores what remains of runs: their reports, and the requests and results in the status of
+// their plan. It deletes runs beyond the plan's limit.
 package history
 
 import (
@@ -10,6 +10,6 @@ import (
 // Store reads and writes the history of plans.
 type Store struct {
 	*access.Access
-	// Points is nil without a store for recovery points.
+	// Points is nil without a store for recovery points and reports.
 	Points *point.Library
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/promotion"
 )
 
 // Informed reports whether the plan's status has the result of this run, or of a later one.
@@ -62,16 +63,16 @@ func (s *Store) InformPlan(ctx context.Context, o recovery.Observation) error {
 	}
 	gates.RecordFailedCommit(plan, o.Run)
 	recovery.RecordPlanReady(plan, o.Run, o.Now)
-	gates.RecordRebuilt(plan, o.Run)
 	s.ListPoints(ctx, plan)
+	promotion.Record(plan, o.Run)
+	gates.RecordRebuilt(plan, o.Run)
 	if err := s.informStandby(ctx, o.Run); err != nil {
 		return err
 	}
-	old := s.expired(ctx, plan)
 	err := s.Client.Status().Update(ctx, plan)
 	if err != nil && !apierrors.IsNotFound(err) {
 		return fmt.Errorf("record the result in plan %s: %w", plan.Name, err)
 	}
-	s.removeOld(ctx, plan, old)
+	s.removeOld(ctx, plan, s.expired(ctx, plan))
 	return nil
 }

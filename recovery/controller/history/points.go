@@ -2,9 +2,9 @@ package history
 
 import (
 	"context"
+	"slices"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -33,13 +33,16 @@ func (s *Store) ListPoints(ctx context.Context, plan *v1alpha1.RecoveryPlan) {
 		ctrl.LoggerFrom(ctx).Error(err, "cannot list the recovery points", "plan", plan.Name)
 		return
 	}
+	before := plan.Status.Points
 	plan.Status.Points = nil
 	for _, e := range entries[:min(len(entries), listedPoints)] {
-		p := v1alpha1.RecoveryPoint{Name: e.Name, Commit: e.Commit, Verified: e.Verified, Run: e.Run}
+		p := e.Listed()
 		if e.Err != nil {
 			p.Problem = text.Shorten(e.Err.Error(), recovery.MaxWaiting)
-		} else {
-			p.Time = new(metav1.NewTime(e.Time).Rfc3339Copy())
+		}
+		// The store does not know what became of a point.
+		if i := slices.IndexFunc(before, func(known v1alpha1.RecoveryPoint) bool { return known.Name == p.Name }); i >= 0 {
+			p.DeletedAt, p.FailedIn = before[i].DeletedAt, before[i].FailedIn
 		}
 		plan.Status.Points = append(plan.Status.Points, p)
 	}

@@ -2,61 +2,88 @@ package history
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/point"
+	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
 // annotationFinishedAt marks a final report. Its value is when the run finished.
 const annotationFinishedAt = "refloat.dev/finished-at"
 
-// StoreFinal stores the final report with its place in the plan's chain. If it is already stored,
-// only its place can change, because another report may have taken it.
+// StoredReport returns the state of the report in its ConfigMap.
+func (s *Store) StoredReport(ctx context.Context, run *v1alpha1.RecoveryRun) (recovery.StoredReport, error) {
+	held, err := s.Report(ctx, run)
+	if err != nil || held == nil {
+		return recovery.StoredReport{}, err
+	}
+	at, err := time.Parse(time.RFC3339Nano, finalSince(held))
+	if err != nil {
+		return recovery.StoredReport{}, nil // an interim report
+	}
+	return recovery.StoredReport{Final: true, FinishedAt: at, Bytes: int64(len(held.BinaryData[report.ConfigMapKey]))}, nil
+}
+
+// StoreFinal writes the final report to its ConfigMap, unless that has one.
 func (s *Store) StoreFinal(ctx context.Context, o recovery.Observation) error {
 	held, err := s.Report(ctx, o.Run)
-	if err != nil {
+	if err != nil || held != nil && finalSince(held) != "" {
 		return err
 	}
-	// The plan is read after the report, so that a run that changed the plan before had seen that
-	// report.
-	plan, err := s.chainOf(ctx, o.Run)
-	if err != nil {
-		return err
-	}
-	var place *report.Chain
-	if plan != nil {
-		if report.LinkOf(plan, o.Run.UID) != nil {
-			if held != nil && finalSince(held) != "" {
-				return nil // a linked report is not changed any more
-			}
-			return fmt.Errorf("the report of run %s is linked in plan %s, but its ConfigMap %s no longer exists", o.Run.Name, plan.Name, recovery.ReportName(o.Run))
-		}
-		place = report.NextIn(plan)
-	}
-	if held != nil && finalSince(held) != "" {
-		final, err := report.FromConfigMap(held)
-		if err != nil {
-			return err
-		}
-		if plan == nil && final.Chain == nil || plan != nil && final.Chain.Follows(plan) {
-			return nil
-		}
-		final.Chain = place
-		return s.write(ctx, o.Run, held, final, finalSince(held))
-	}
-	run := o.Run.DeepCopy()
-	recovery.RecordFinish(run, o.Now)
+	final := s.final(ctx, o.Run, held, o.Now)
+	return s.write(ctx, o.Run, held, final, final.FinishedAt.Format(time.RFC3339Nano))
+}
+
+// final returns the report of a run that finishes at a time.
+func (s *Store) final(ctx context.Context, run *v1alpha1.RecoveryRun, held *corev1.ConfigMap, at time.Time) *report.Report {
+	run = run.DeepCopy()
+	recovery.RecordFinish(run, at)
 	earlier := earlierIn(held)
-	earlier.History, earlier.Chain = s.earlierRuns(ctx, run), place
-	return s.write(ctx, run, held, report.Build(run, earlier), run.Status.FinishedAt.Format(time.RFC3339Nano))
+	earlier.History = s.earlierRuns(ctx, run)
+	return report.Build(run, earlier)
+}
+
+// earlierRuns returns the earlier runs of the plan, from the cache. If they cannot be read, the report
+// has no history.
+func (s *Store) earlierRuns(ctx context.Context, run *v1alpha1.RecoveryRun) []report.Past {
+	all := &v1alpha1.RecoveryRunList{}
+	if err := s.Client.List(ctx, all, client.InNamespace(run.Namespace), queue.OfPlan(run.Spec.PlanRef.Name), client.UnsafeDisableDeepCopy); err != nil {
+		ctrl.LoggerFrom(ctx).Error(err, "cannot list earlier runs; the report has no comparison with them")
+		return nil
+	}
+	return report.HistoryOf(all.Items, run.Spec.PlanRef.Name, run.Status.FinishedAt.Time, report.MaxHistory)
+}
+
+// Archive writes the final report of a run to the store, where it outlives the run.
+func (s *Store) Archive(ctx context.Context, run *v1alpha1.RecoveryRun) error {
+	held, err := s.Report(ctx, run)
+	if err != nil {
+		return err
+	}
+	final := earlierIn(held)
+	if final.FinishedAt == nil {
+		if run.DeletionTimestamp == nil {
+			return fmt.Errorf("ConfigMap %s no longer has the final report", recovery.ReportName(run))
+		}
+		final = s.final(ctx, run, held, run.DeletionTimestamp.Time) // this time is the same after a crash
+	}
+	content, err := json.Marshal(final)
+	if err != nil {
+		return fmt.Errorf("encode the report: %w", err)
+	}
+	plan := client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.PlanRef.Name}
+	return s.Points.AddReport(ctx, point.Report{Plan: plan, Run: run.UID, FinishedAt: *final.FinishedAt, Content: content})
 }
 
 // StoreInterim adds details to the report of a run that has not finished.

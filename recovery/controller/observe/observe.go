@@ -104,7 +104,9 @@ func (r *Observer) drillsFile(ctx context.Context, run *v1alpha1.RecoveryRun) bo
 // ending reads what is needed after the last phase. Read errors are not returned, because they must
 // not keep a run from ending.
 func (r *Observer) ending(ctx context.Context, o *recovery.Observation) {
-	o.HasStore, o.Point = r.History.Points != nil && !r.drillsFile(ctx, o.Run), r.Work.State(work.PointKey(o.Run.UID))
+	o.HasStore = r.History.Points != nil
+	o.KeepsPoints = o.HasStore && !r.drillsFile(ctx, o.Run)
+	o.Point, o.Archive = r.Work.State(work.PointKey(o.Run.UID)), r.Work.State(work.ArchiveKey(o.Run.UID))
 	var err error
 	if o.Report, err = r.History.StoredReport(ctx, o.Run); err != nil {
 		// Storing the report reads it as well, and that is given up after a while.

@@ -37,8 +37,8 @@ var checks = []struct {
 		{checkEach, recoverability.CheckSecrets, (*evaluation).lookUpSecrets},
 		{checkEach, recoverability.CheckBootstrapSecrets, (*evaluation).lookUpBootstrapSecrets},
 	}},
-	// A promoted commit has an attestation. If not, the run continues with a warning.
-	{deletions | drills | failovers, (*Checker).attested, []step{{renderLimit, recoverability.CheckGit, (*evaluation).promoted}}},
+	// A recovery point of the other plan proves a promoted commit. If not, the run continues with a warning.
+	{deletions | drills | failovers, (*Checker).provePromotion, []step{{renderLimit, recoverability.CheckGit, (*evaluation).promoted}}},
 	// The commit can be fetched and rendered.
 	{deletions | drills | failovers, (*Checker).render, []step{
 		{renderLimit, recoverability.CheckGit, (*evaluation).probe},
@@ -101,7 +101,7 @@ func checksOf(run *v1alpha1.RecoveryRun) (chosen []check) {
 	of := deletions
 	switch {
 	case run.Spec.RetryOf != "":
-		return []check{(*Checker).attested, (*Checker).checkRetry, (*Checker).findOwners, (*Checker).pinImages}
+		return []check{(*Checker).provePromotion, (*Checker).checkRetry, (*Checker).findOwners, (*Checker).pinImages}
 	case recovery.FailsOver(run):
 		of = failovers
 	case run.Spec.Operation == v1alpha1.OperationDrill:

@@ -6,7 +6,9 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/promotion"
 	"github.com/refloat-dev/refloat/recovery/recoverability"
 )
@@ -23,26 +25,27 @@ func (*Checker) samePromotion(_ context.Context, run *v1alpha1.RecoveryRun, f *F
 	return nil
 }
 
-// attestationTimeout is short, because the answer is only a warning, and a recovery must not wait for it.
-const attestationTimeout = 10 * time.Second
+// promotionTimeout is short, because the answer is only a warning, and a recovery must not wait for it.
+const promotionTimeout = 10 * time.Second
 
-// attested finds out whether the other plan has verified a promoted commit.
-func (c *Checker) attested(ctx context.Context, run *v1alpha1.RecoveryRun, _ *Findings) error {
+// provePromotion finds out whether the other plan has verified a promoted commit.
+func (c *Checker) provePromotion(ctx context.Context, run *v1alpha1.RecoveryRun, _ *Findings) error {
 	pinned := run.Status.Pinned
 	if src := pinned.Plan.Source; src.PromotedFrom == nil || src.AwaitsPromotion() {
 		return nil
 	}
-	plan := &v1alpha1.RecoveryPlan{Spec: pinned.Plan}
-	plan.Namespace, plan.Name = run.Namespace, recovery.IncomingSide(run).Plan
-	bounded, cancel := context.WithTimeout(ctx, attestationTimeout)
+	bounded, cancel := context.WithTimeout(ctx, promotionTimeout)
 	defer cancel()
-	pinned.Unpromoted = !promotion.Attested(bounded, c.Access, plan)
+	pinned.Unpromoted = ""
+	if err := promotion.Prove(bounded, c.Renderer.Points, rendering.PlanOf(run), pinned.Plan.Source); err != nil {
+		pinned.Unpromoted = text.Shorten(err.Error(), recovery.MaxWaiting)
+	}
 	return ctx.Err()
 }
 
 // promoted warns about a commit that was set by hand.
 func (e *evaluation) promoted(ctx context.Context) error {
-	if err := e.attested(ctx, e.run, e.found); err != nil {
+	if err := e.provePromotion(ctx, e.run, e.found); err != nil {
 		return err
 	}
 	if warning := recovery.UnpromotedWarning(e.run); warning != "" {

@@ -40,7 +40,7 @@ func (r *Renderer) ChoosePoint(ctx context.Context, q point.Query) (p *point.Poi
 func PinPoint(run *v1alpha1.RecoveryRun, p *point.Point) *v1alpha1.RecoveryRun {
 	run = run.DeepCopy()
 	pinned := run.Status.Pinned
-	pinned.Plan, pinned.Unpromoted = recovery.UsePoint(pinned.Plan, p.Spec), false
+	pinned.Plan, pinned.Unpromoted = recovery.UsePoint(pinned.Plan, p.Spec), ""
 	pinned.Point = &v1alpha1.RecoveryPoint{Name: p.Name, Time: new(metav1.NewTime(p.Time)), Commit: p.Commit, Verified: p.Verified, Run: p.Run}
 	return run
 }

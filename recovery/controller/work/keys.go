@@ -25,6 +25,9 @@ func RenderKey(run types.UID) Key { return Key{run, "render"} }
 // PointKey is the key of the work that stores the recovery point of a run.
 func PointKey(run types.UID) Key { return Key{run, "point"} }
 
+// ArchiveKey is the key of the work that writes the report of a run to the store.
+func ArchiveKey(run types.UID) Key { return Key{run, "archive"} }
+
 // CurrentDrainKey returns the key of the drain's current work. It returns false in phases that delete
 // nothing.
 func CurrentDrainKey(run *v1alpha1.RecoveryRun) (Key, bool) {

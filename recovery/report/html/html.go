@@ -42,11 +42,11 @@ const (
 	leastBudget = 10_000
 )
 
-// Write writes a report as a page. digest is the digest of its canonical JSON; empty when unknown.
-func Write(w io.Writer, r *report.Report, digest string) error {
+// Write writes a report as a page.
+func Write(w io.Writer, r *report.Report) error {
 	for budget := firstBudget; budget >= leastBudget; budget /= 2 {
 		var b bytes.Buffer
-		if err := page.ExecuteTemplate(&b, "run", viewOf(r, digest, budget)); err != nil {
+		if err := page.ExecuteTemplate(&b, "run", viewOf(r, budget)); err != nil {
 			return fmt.Errorf("render the report of run %s as HTML: %w", r.Run, err)
 		}
 		if b.Len() <= MaxBytes {

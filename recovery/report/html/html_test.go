@@ -20,7 +20,7 @@ import (
 func render(t *testing.T, r *report.Report) string {
 	t.Helper()
 	var b bytes.Buffer
-	if err := Write(&b, r, "sha256:0000"); err != nil {
+	if err := Write(&b, r); err != nil {
 		t.Fatal(err)
 	}
 	return b.String()
@@ -57,7 +57,7 @@ func TestPageContent(t *testing.T) {
 		"objective 30m", "recovered 3m36s", "critical path", ">Bootstrap<", "wave 3", "Slowest gates", "1000 objects in 3 waves", "3 attempts",
 		"2 LoadBalancer, 1 CronJob", "shop/bill", "it would send bills",
 		"1000 of 1000", "stable for 15.0s", "application/vnd.in-toto", "the API server did not answer", `cleaned up</span><b class="good">yes`,
-		"Compared with the last runs", `<rect class="met"`, "Median 2m30s", "compared with run shop-rebuild-6", "most of it in Approval", "Report number 1 of its plan", "sha256:0000", "Content-Security-Policy",
+		"Compared with the last runs", `<rect class="met"`, "Median 2m30s", "compared with run shop-rebuild-6", "most of it in Approval", "Content-Security-Policy",
 	} {
 		if !strings.Contains(page, want) && !strings.Contains(page, strings.ReplaceAll(want, "+", "&#43;")) {
 			t.Errorf("the page does not say %q", want)
@@ -92,7 +92,6 @@ func TestUntrustedTextIsEscaped(t *testing.T) {
 	r.Attestation, r.Notes, r.Truncated = json.RawMessage(evil), []string{evil}, evil
 	r.Drilled = []drill.Change{{Object: manifests.ID{Kind: evil, Name: evil}, Origin: evil, Rule: evil, Change: evil, Why: evil}}
 	r.History = []report.Past{{Run: evil, Operation: evil, Result: evil, RecoveryTimeSeconds: &took, Phases: []report.PhaseTime{{Name: evil, Seconds: 9}}}, {Run: evil, Operation: evil, Result: v1alpha1.ResultSucceeded, RecoveryTimeSeconds: &took}}
-	r.Chain = &report.Chain{Sequence: 2, Previous: &report.Link{Run: evil, Digest: evil}}
 	r.CriticalPath, r.Deviations = nil, nil
 	page := render(t, r)
 	for _, bad := range regexp.MustCompile(`(?i)<(script|img|iframe|object|embed|link|base|form)\b|\son[a-z]+\s*=\s*[^&\s]*alert\(2\)>|javascript:|https?://[^ <]*["')]`).FindAllString(page, -1) {

@@ -15,27 +15,27 @@ import (
 )
 
 type view struct {
-	Title, Result, ResultClass, Digest string
-	Style                              template.CSS
-	R                                  *report.Report
-	Tiles                              []report.Row
-	Inputs                             []input
-	Gantt                              *gantt
-	Parts                              []partRow
-	PathSum, Shorter                   string
-	HasRecovery                        bool
-	Steps                              []stepRow
-	Gates                              []gateRow
-	Phases                             []phaseRow
-	Deviations                         []deviationRow
-	Drilled                            *drilledView
-	Waves                              []waveView
-	WavesSum, LeftOut                  string
-	V                                  *verificationView
-	Attestation                        string
-	HasLoss                            bool
-	Loss                               *lossView
-	Trend                              *trendView
+	Title, Result, ResultClass string
+	Style                      template.CSS
+	R                          *report.Report
+	Tiles                      []report.Row
+	Inputs                     []input
+	Gantt                      *gantt
+	Parts                      []partRow
+	PathSum, Shorter           string
+	HasRecovery                bool
+	Steps                      []stepRow
+	Gates                      []gateRow
+	Phases                     []phaseRow
+	Deviations                 []deviationRow
+	Drilled                    *drilledView
+	Waves                      []waveView
+	WavesSum, LeftOut          string
+	V                          *verificationView
+	Attestation                string
+	HasLoss                    bool
+	Loss                       *lossView
+	Trend                      *trendView
 }
 
 type input struct{ Where, Asked, Came, Digest string }
@@ -66,10 +66,10 @@ const (
 	maxGates = 10
 )
 
-func viewOf(r *report.Report, digest string, budget int) *view {
+func viewOf(r *report.Report, budget int) *view {
 	v := &view{
 		Title: fmt.Sprintf("%s of plan %s/%s: %s", r.Operation, r.Namespace, r.Plan, outcome(r)), Style: Sheet(),
-		Result: outcome(r), ResultClass: classOf(r), Digest: digest, R: r,
+		Result: outcome(r), ResultClass: classOf(r), R: r,
 		Tiles: tiles(r), Inputs: inputs(r), V: verificationOf(r.Verification),
 		HasLoss: r.Loss != nil || r.LossUnknown != "", Loss: lossOf(r.Loss), Drilled: drilledOf(r), Attestation: attestation(r.Attestation),
 	}

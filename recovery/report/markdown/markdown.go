@@ -21,9 +21,8 @@ const (
 	maxExamples = 5
 )
 
-// Write writes a report as Markdown. digest is the digest of its canonical JSON; empty when
-// unknown.
-func Write(w io.Writer, r *report.Report, digest string) error {
+// Write writes a report as Markdown.
+func Write(w io.Writer, r *report.Report) error {
 	b := &bytes.Buffer{}
 	head(b, r)
 	failure(b, r)
@@ -31,7 +30,6 @@ func Write(w io.Writer, r *report.Report, digest string) error {
 	verification(b, r.Verification)
 	deviations(b, r.Notable())
 	notes(b, r.Notes)
-	tail(b, r, digest)
 	if _, err := w.Write(b.Bytes()); err != nil {
 		return fmt.Errorf("write the report: %w", err)
 	}
@@ -130,23 +128,6 @@ func notes(b *bytes.Buffer, all []string) {
 	if left := len(all) - maxFindings; left > 0 {
 		fmt.Fprintf(b, "- and %d more\n", left)
 	}
-}
-
-func tail(b *bytes.Buffer, r *report.Report, digest string) {
-	if r.Chain == nil && digest == "" {
-		return
-	}
-	b.WriteString("\n---\n\n")
-	if c := r.Chain; c != nil {
-		fmt.Fprintf(b, "Report number %d of its plan. ", c.Sequence)
-		if c.Previous != nil {
-			fmt.Fprintf(b, "Previous report: run %s, %s. ", code(c.Previous.Run), code(c.Previous.Digest))
-		}
-	}
-	if digest != "" {
-		fmt.Fprintf(b, "Digest of the canonical JSON: %s", code(digest))
-	}
-	b.WriteString("\n")
 }
 
 // code formats a text as inline code, so that nothing in it is Markdown or HTML. Vertical bars are

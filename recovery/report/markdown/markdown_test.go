@@ -13,7 +13,7 @@ import (
 func render(t *testing.T, r *report.Report) string {
 	t.Helper()
 	var b bytes.Buffer
-	if err := Write(&b, r, "sha256:0000"); err != nil {
+	if err := Write(&b, r); err != nil {
 		t.Fatal(err)
 	}
 	return b.String()
@@ -26,7 +26,7 @@ func TestMarkdownContent(t *testing.T) {
 	text := render(t, r)
 	for _, want := range []string{
 		"## `Rebuild` of plan `fleet/shop`: `Succeeded`", "| requested by | `ada@example.com` |", "| approved by | `grace@example.com at 2026-11-23T09:00:40Z` |",
-		"(objective 30m: met)", "`seen in the weekly review`", "(2h before the run)", "| **cleaned up** | `NO", "| `Gates` |", "| total | 8m4s | 100.0% |", "Slowest gates", "10000 of 10000 objects match", "- `Retried`: 20 `objects needed", "`sha256:0000`",
+		"(objective 30m: met)", "`seen in the weekly review`", "(2h before the run)", "| **cleaned up** | `NO", "| `Gates` |", "| total | 8m4s | 100.0% |", "Slowest gates", "10000 of 10000 objects match", "- `Retried`: 20 `objects needed",
 		"### Notes\n\n- `ApplicationSet argocd/all generates no Applications`\n", "\n- and 2 more\n",
 	} {
 		if !strings.Contains(text, want) {

@@ -40,7 +40,6 @@ func Report(objects int) *report.Report {
 			phase(v1alpha1.PhaseWaves, 160, end, "applied and settled", at), phase(v1alpha1.PhaseVerify, end, end+20, "all objects match, stable for 15s", at),
 		},
 		Verification: &report.Verification{Rendered: objects, Matched: objects, Healthy: objects, StableSeconds: 15},
-		Chain:        &report.Chain{PlanUID: "plan-uid", Sequence: 1},
 	}
 	took, age, cleaned := end+20, 7200.0, true
 	r.RecoveryTimeSeconds, r.CommitAgeSeconds, r.CleanedUp = &took, &age, &cleaned

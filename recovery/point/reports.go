@@ -1,0 +1,180 @@
+package point
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+)
+
+// Report is the final report of a run. Each is one file that names the plan's report before it, so that a
+// gap shows. Prune deletes none.
+type Report struct {
+	Plan types.NamespacedName `json:"plan"`
+	// Run is a UID, because the names of runs are used again.
+	Run        types.UID       `json:"run"`
+	FinishedAt time.Time       `json:"finishedAt"`
+	Content    json.RawMessage `json:"content"`
+}
+
+// reportFile is the file of a report.
+type reportFile struct {
+	Format int `json:"format"`
+	Report
+	// Time is in the name of the file. It is FinishedAt, or later if the names would otherwise not be in the
+	// order of the links.
+	Time time.Time `json:"time"`
+	// Previous is the name of the file before this one, which contains its signature.
+	Previous string `json:"previous,omitempty"`
+}
+
+func (f *reportFile) name(signature string) fileName {
+	return fileName{prefix: reportPrefix, plan: planID(f.Plan), time: stamp(f.Time), signature: signature}
+}
+
+// AddReport stores a report and reads it back, unless the store has it. So a process can repeat the call
+// after a crash.
+func (l *Library) AddReport(ctx context.Context, r Report) error {
+	turn, _ := l.reporting.LoadOrStore(r.Plan, &sync.Mutex{})
+	turn.(*sync.Mutex).Lock()
+	defer turn.(*sync.Mutex).Unlock()
+	files, err := l.reportFiles(ctx, reportPrefix+planID(r.Plan)+"-")
+	if err != nil {
+		return err
+	}
+	next := &reportFile{Format: format, Report: r, Time: r.FinishedAt}
+	for _, file := range slices.Backward(files) {
+		held, err := l.report(ctx, file)
+		if errors.Is(err, ErrUnusable) { // a link to a forged file would prove nothing
+			continue
+		}
+		if err != nil || held.Run == r.Run {
+			return err
+		}
+		if next.Previous == "" {
+			next.Previous = file.String()
+		}
+		if file.time < stamp(r.FinishedAt) {
+			break
+		}
+		if after := held.Time.Add(time.Millisecond); after.After(next.Time) {
+			next.Time = after
+		}
+	}
+	content, err := json.Marshal(next)
+	if err != nil {
+		return fmt.Errorf("encode the report: %w", err)
+	}
+	file := next.name(l.key.sign(forReport, content))
+	return l.write(ctx, file.String(), forReport, file.signature, content)
+}
+
+// ReportQuery chooses reports.
+type ReportQuery struct {
+	// Plan has no name for all plans of a namespace, and no namespace either for all plans.
+	Plan  types.NamespacedName
+	Since time.Time
+}
+
+// Reports calls visit with each report that matches and has a valid signature, plan by plan. problems are the
+// reports of that period which are missing or unusable. Nothing shows that the newest ones of a plan are missing.
+func (l *Library) Reports(ctx context.Context, q ReportQuery, visit func(Report) error) (problems []error, err error) {
+	prefix := reportPrefix
+	if q.Plan.Name != "" {
+		prefix += planID(q.Plan) + "-"
+	}
+	files, err := l.reportFiles(ctx, prefix)
+	if err != nil {
+		return nil, err
+	}
+	byPlan := map[string][]fileName{}
+	for _, file := range files {
+		if file.time >= stamp(q.Since) {
+			byPlan[file.plan] = append(byPlan[file.plan], file)
+		}
+	}
+	for _, plan := range slices.Sorted(maps.Keys(byPlan)) {
+		reports, found, err := l.reportsOfPlan(ctx, byPlan[plan], q)
+		if err != nil {
+			return nil, err
+		}
+		problems = append(problems, found...)
+		for _, r := range reports {
+			if err := visit(r); err != nil {
+				return nil, err
+			}
+		}
+	}
+	return problems, nil
+}
+
+// reportsOfPlan checks the files that one plan has in the period of a query. Names do not show the namespace, so
+// if no file can be read, the problems count for every namespace.
+func (l *Library) reportsOfPlan(ctx context.Context, files []fileName, q ReportQuery) (reports []Report, problems []error, err error) {
+	held, unusable := make([]*reportFile, len(files)), make([]error, len(files))
+	if err := each(ctx, len(files), func(ctx context.Context, i int) (err error) {
+		if held[i], err = l.report(ctx, files[i]); errors.Is(err, ErrUnusable) {
+			unusable[i], err = err, nil
+		}
+		return err
+	}); err != nil {
+		return nil, nil, err
+	}
+	for i, r := range held {
+		if r == nil {
+			problems = append(problems, unusable[i])
+			continue
+		}
+		if q.Plan.Namespace != "" && r.Plan.Namespace != q.Plan.Namespace {
+			return nil, nil, nil
+		}
+		if previous, ok := parseFileName(reportPrefix, r.Previous); ok && previous.time >= stamp(q.Since) && !slices.Contains(files, previous) {
+			problems = append(problems, fmt.Errorf("%s: %w. It is the report of plan %s before the one of %s",
+				l.files.Address(r.Previous), errMissing, r.Plan, r.FinishedAt.UTC().Format(time.RFC3339)))
+		}
+		if !r.FinishedAt.Before(q.Since) {
+			reports = append(reports, r.Report)
+		}
+	}
+	return reports, problems, nil
+}
+
+// reportFiles lists files of reports. Those of a plan are in order, the oldest first.
+func (l *Library) reportFiles(ctx context.Context, prefix string) (files []fileName, err error) {
+	names, err := l.files.List(ctx, prefix)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, fmt.Errorf("list the reports: %w", err)
+	}
+	for _, name := range names {
+		if file, ok := parseFileName(reportPrefix, name); ok {
+			files = append(files, file)
+		}
+	}
+	return files, nil
+}
+
+func (l *Library) report(ctx context.Context, file fileName) (*reportFile, error) {
+	content, err := l.read(ctx, file.String(), forReport, file.signature)
+	if err != nil {
+		return nil, err
+	}
+	f := &reportFile{}
+	switch err = json.Unmarshal(content, f); {
+	case f.Format > format:
+		err = errNewer
+	case err != nil:
+		err = errDamaged
+	case f.name(file.signature) != file:
+		err = unusable("it is a renamed copy of a report of another plan or time")
+	default:
+		return f, nil
+	}
+	return nil, fmt.Errorf("%s: %w", l.files.Address(file.String()), err)
+}

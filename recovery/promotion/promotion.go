@@ -1,0 +1,169 @@
+// Package promotion finds the commits that a plan may take from the recovery points of another plan, writes
+// one into its spec, and checks it in the store. A run needs only spec.source.ref.commit, and warns if no
+// point proves that commit.
+package promotion
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/point"
+)
+
+// Candidate is a commit that the other plan was verified at.
+type Candidate struct {
+	Commit string `json:"commit"`
+	// Points are the recovery points that count, the newest first.
+	Points []string `json:"points,omitempty"`
+	// VerifiedSeconds is how long the clusters of these points have existed since their verification.
+	VerifiedSeconds int64 `json:"verifiedSeconds"`
+	// Refused is why the commit cannot be promoted; empty if it can.
+	Refused string `json:"refused,omitempty"`
+}
+
+// Candidates judges the commits in the status of the other plan, for a source with promotedFrom. running is the
+// UID of that plan's Cluster. The commit whose point is the newest comes first; a drill does not move it up.
+func Candidates(src v1alpha1.GitSource, origin *v1alpha1.RecoveryPlan, running types.UID, now time.Time) []Candidate {
+	var all, uncounted []Candidate
+	for _, p := range origin.Status.Points {
+		if !p.Verified || p.Time == nil {
+			continue
+		}
+		if err := counts(p, src, origin.Spec.Source.URL); err != nil {
+			uncounted = append(uncounted, Candidate{Commit: p.Commit, Refused: err.Error()})
+			continue
+		}
+		c := Choose(all, p.Commit)
+		if c == nil {
+			all = append(all, Candidate{Commit: p.Commit})
+			c = &all[len(all)-1]
+		}
+		c.Points = append(c.Points, p.Name)
+		c.VerifiedSeconds += int64(lived(p, origin, running, now) / time.Second)
+	}
+	for i := range all {
+		all[i].Refused = refusal(all[i], src.PromotedFrom.VerifiedFor, origin.Status.FailedCommit)
+	}
+	for _, c := range uncounted {
+		if Choose(all, c.Commit) == nil {
+			all = append(all, c)
+		}
+	}
+	return all
+}
+
+// counts returns why a point of a repository does not count for a promotion; nil if it does.
+func counts(p v1alpha1.RecoveryPoint, src v1alpha1.GitSource, repository string) error {
+	switch {
+	case !engine.IsRepository(src, repository):
+		return fmt.Errorf("recovery point %s is of another repository", p.Name)
+	case !p.Verified || p.Operation != v1alpha1.OperationRebuild: // a drill changes the manifests
+		return fmt.Errorf("recovery point %s is not of a verified rebuild", p.Name)
+	case p.FailedIn != "":
+		return errors.New("it failed in run " + p.FailedIn)
+	case p.Simulated && !src.PromotedFrom.AllowSimulated:
+		return errors.New("its cluster was simulated; to accept that, set spec.source.promotedFrom.allowSimulated")
+	}
+	return nil
+}
+
+// lived returns how long the cluster of a point has existed since its verification; 0 if no run of the plan
+// deleted it and it is gone, because its end is then unknown.
+func lived(p v1alpha1.RecoveryPoint, origin *v1alpha1.RecoveryPlan, running types.UID, now time.Time) time.Duration {
+	switch {
+	case p.DeletedAt != nil:
+		return max(p.DeletedAt.Sub(p.Time.Time), 0)
+	case isOf(p, origin, running):
+		return max(now.Sub(p.Time.Time), 0)
+	}
+	return 0
+}
+
+// isOf reports whether a point is that of the plan's last rebuild, and that rebuild created the cluster.
+func isOf(p v1alpha1.RecoveryPoint, plan *v1alpha1.RecoveryPlan, cluster types.UID) bool {
+	last := plan.Status.Rebuilt
+	return last != nil && last.ClusterUID == cluster && last.Run == p.Run && p.Time != nil && last.At.Unix() == p.Time.Unix()
+}
+
+func refusal(c Candidate, need *metav1.Duration, failed *v1alpha1.FailedCommit) string {
+	switch has := time.Duration(c.VerifiedSeconds) * time.Second; {
+	case failed != nil && failed.Commit == c.Commit:
+		return "it failed in run " + failed.Run
+	case need != nil && has < need.Duration:
+		return fmt.Sprintf("it was verified for %s of %s", text.Duration(has), text.Duration(need.Duration))
+	}
+	return ""
+}
+
+// Choose returns the candidate with a commit, or without one the first that can be promoted; nil if
+// there is none.
+func Choose(all []Candidate, commit string) *Candidate {
+	i := slices.IndexFunc(all, func(c Candidate) bool { return c.Commit == commit || commit == "" && c.Refused == "" })
+	if i < 0 {
+		return nil
+	}
+	return &all[i]
+}
+
+// Record notes at the points in a plan's status that a finished run deleted their cluster, or failed at their
+// commit. Call it before the run changes status.rebuilt.
+func Record(plan *v1alpha1.RecoveryPlan, run *v1alpha1.RecoveryRun) {
+	previous, failed := run.Status.Previous, gates.FailedCommitOf(run, run.Status.FinishedAt.Time)
+	for i := range plan.Status.Points {
+		p := &plan.Status.Points[i]
+		if previous != nil && previous.DeleteRequestedAt != nil && previous.RecalledAt == nil && p.DeletedAt == nil && isOf(*p, plan, previous.UID) {
+			p.DeletedAt = new(metav1.NewTime(previous.DeleteRequestedAt.Time).Rfc3339Copy())
+		}
+		if failed != nil && failed.Commit == p.Commit && !recovery.FailsOver(run) { // that brings up the commit of another plan
+			p.FailedIn = run.Name
+		}
+	}
+}
+
+// Prove returns why the store does not prove the promoted commit of a plan; nil if it does. The store returns
+// only points with a valid signature, and each only for its own plan. points is nil without a store.
+func Prove(ctx context.Context, points *point.Library, plan types.NamespacedName, src v1alpha1.GitSource) error {
+	from := src.PromotedFrom
+	switch {
+	case from.Point == "":
+		return errors.New("spec.source.promotedFrom names no recovery point")
+	case points == nil:
+		return errors.New("the controller has no store")
+	}
+	theirs, err := points.List(ctx, types.NamespacedName{Namespace: plan.Namespace, Name: from.Plan})
+	if err != nil {
+		return err
+	}
+	if i := slices.IndexFunc(theirs, func(e point.Entry) bool { return e.Name == from.Point }); i >= 0 {
+		return proves(theirs[i], src)
+	}
+	// Retention deletes the points of the other plan. Then one of this plan vouches for the check that its run made.
+	own, err := points.List(ctx, plan)
+	if err != nil || slices.ContainsFunc(own, func(e point.Entry) bool {
+		return e.Promoted == from.Point && e.Commit == src.Ref.Commit && engine.IsRepository(src, e.Repository)
+	}) {
+		return err
+	}
+	return fmt.Errorf("plan %s has no recovery point %s", from.Plan, from.Point)
+}
+
+func proves(e point.Entry, src v1alpha1.GitSource) error {
+	switch {
+	case e.Err != nil:
+		return e.Err
+	case e.Commit != src.Ref.Commit:
+		return fmt.Errorf("recovery point %s is of commit %.12s", e.Name, e.Commit)
+	}
+	return counts(e.Listed(), src, e.Repository)
+}
