@@ -11,11 +11,14 @@ import (
 )
 
 // MayFallBack reports whether a run may use a recovery point instead of a commit that does not work. A user
-// who starts a run can choose a point, and a drill is there to find such a commit.
+// who wants a cluster can choose a point, and a drill is there to find such a commit. A teardown creates
+// nothing from the point, so it does not matter who starts it.
 func MayFallBack(run *v1alpha1.RecoveryRun) bool {
 	s := run.Spec
-	return (s.Schedule != nil || s.Proposal != nil) && (s.Operation == v1alpha1.OperationRebuild || FailsOver(run)) &&
-		s.RetryOf == "" && run.Status.Pinned.Plan.Source.Fallback != v1alpha1.FallbackNever
+	if s.Operation == v1alpha1.OperationDrill || s.RetryOf != "" || run.Status.Pinned.Plan.Source.Fallback == v1alpha1.FallbackNever {
+		return false
+	}
+	return s.Schedule != nil || s.Proposal != nil || s.Operation == v1alpha1.OperationTeardown
 }
 
 // UsePoint returns a plan that renders like an earlier version with the same repository. All that protects

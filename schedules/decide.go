@@ -61,6 +61,8 @@ type Observed struct {
 	GaveWay map[string]time.Time
 	// Skipped are the commits that rebuilds of the schedule could not bring up.
 	Skipped []Skipped
+	// Mended is when the run of Rebuild failed, if the plan has become recoverable since; otherwise zero.
+	Mended time.Time
 	// GivenUp are runs of the schedule that could not start in time.
 	GivenUp []string
 }
@@ -162,6 +164,7 @@ const (
 // Decide returns what to do about a plan. If several times are due, only the latest counts.
 func (t *Timetable) Decide(o Observed) Decision {
 	d := Decision{Action: Rest, Handled: map[v1alpha1.Direction]Handled{}}
+	o = t.reopened(o)
 	due, ok := t.latest(o, &d)
 	if ok {
 		t.act(o, due, &d)

@@ -1,6 +1,7 @@
 package schedules
 
 import (
+	"maps"
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -38,6 +39,25 @@ func (o Observed) Handled(due Due) bool { return !o.open(due, o.handled(due.Oper
 
 func (o Observed) gaveWay(due Due, last *v1alpha1.HandledTime) bool {
 	return last != nil && last.Nominal == due.Nominal.String() && !o.GaveWay[last.Run].IsZero()
+}
+
+// maxMended limits the attempts for one time, however often the plan becomes recoverable. It leaves some
+// after those of mode Level.
+const maxMended = 2 * maxAttempts
+
+// reopened treats a rebuild that failed like one that gave way, once the plan is recoverable again. It does
+// so only before the deadline, and never for a cluster that may work.
+func (t *Timetable) reopened(o Observed) Observed {
+	if o.Mended.IsZero() || o.Rebuild == nil || o.Rebuild.Attempts >= maxMended || o.State != Down && o.State != Broken {
+		return o
+	}
+	if due, ok := t.holding(Observed{Now: o.Now, Since: o.Now.Add(-lookBack), Pace: o.Pace}); !ok || due.Operation != v1alpha1.DirectionRebuild || t.late(o, due) {
+		return o
+	}
+	gaveWay := map[string]time.Time{o.Rebuild.Run: o.Mended}
+	maps.Copy(gaveWay, o.GaveWay)
+	o.GaveWay = gaveWay
+	return o
 }
 
 // clockSlack is how far in the future a recorded time may be. If it is later, the clock was wrong

@@ -195,10 +195,6 @@ type CommitOrigin struct {
 	//
 	// +optional
 	FetchedAt *metav1.Time `json:"fetchedAt,omitempty"`
-	// Stale is true if no remote answered and the last fetched commit was used.
-	//
-	// +optional
-	Stale bool `json:"stale,omitempty"`
 	// SignedBy lists the signatures that were verified.
 	//
 	// +optional

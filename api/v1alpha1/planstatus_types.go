@@ -110,6 +110,10 @@ type RebuiltCluster struct {
 	//
 	// +optional
 	Scheduled bool `json:"scheduled,omitempty"`
+	// FromPoint is true if the cluster was created from a recovery point instead of Git.
+	//
+	// +optional
+	FromPoint bool `json:"fromPoint,omitempty"`
 	// At is when the cluster was verified.
 	At metav1.Time `json:"at"`
 }

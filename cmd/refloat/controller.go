@@ -79,7 +79,7 @@ it to the plans and runs of one namespace.`,
 	}
 	flags := cmd.Flags()
 	flags.StringVar(&o.sandboxDir, "sandbox-dir", "", "run for the sandbox in this directory")
-	flags.StringVar(&o.cacheDir, "cache-dir", "", "cache of fetched commits, used when the repository is not available (default: the user's cache directory)")
+	flags.StringVar(&o.cacheDir, "cache-dir", "", "cache of fetched commits and charts (default: the user's cache directory)")
 	flags.StringVar(&o.healthAddr, "health-addr", "0", "address of /healthz and /readyz, 0 for none")
 	flags.StringVar(&o.metricsAddr, "metrics-addr", "0", "address of /metrics, served with TLS to users who may get it; 0 for none")
 	flags.StringVar(&o.reportsAddr, "reports-addr", "", "address for signed webhook signals of failover policies; empty for none")

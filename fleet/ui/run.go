@@ -64,6 +64,11 @@ func runView(v *visit) error {
 		Run: run, Path: runPath(run), PlanPath: planPath(run.Namespace, run.Spec.PlanRef.Name), By: requester(run),
 		Answer: why.Explain(run, v.now, ""), RecoveryTime: recovery.RecoveryTime(run), Phases: phasesOf(run, v.now),
 	}
+	// A user who cannot read the plan gets the page without its recovery points.
+	plan := &v1alpha1.RecoveryPlan{}
+	if run.Status.Failure != nil && v.viewer.client.Get(v.ctx, client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.PlanRef.Name}, plan) == nil {
+		details.Answer.OfferPoint(run, plan, "")
+	}
 	p := page{Title: run.Name, Tab: "clusters"}
 	if run.Status.FinishedAt == nil {
 		p.Refresh = 1

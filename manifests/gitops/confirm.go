@@ -26,20 +26,12 @@ const (
 // comes from the cache without a request, so confirm asks the repository. It skips the pins of an
 // earlier expansion.
 func (r *remotes) confirm(ctx context.Context, key sourceKey, o source.Options, got *source.Snapshot) {
-	if _, again := r.pins[key]; again || !r.options.Confirm {
+	if _, again := r.pins[key]; again || !r.options.Confirm || o.Commit == "" || o.CacheDir == "" || len(r.onlyCached) >= mostOnlyCached {
 		return
 	}
-	why := ""
-	if got.Stale {
-		why = "it does not answer"
-	} else if o.Commit != "" && o.CacheDir != "" && len(r.onlyCached) < mostOnlyCached {
-		answers, _ := source.Probe(ctx, o, confirmTime) // the fetch accepted the same options
-		if len(answers) > 0 && !slices.ContainsFunc(answers, func(a source.Probed) bool { return a.Err == nil }) {
-			why = answers[0].Err.Error()
-		}
-	}
-	if why != "" {
-		r.onlyCached = append(r.onlyCached, fmt.Sprintf("commit %.12s of %s is only in the cache of Refloat: %s", got.Commit, key.url, why))
+	answers, _ := source.Probe(ctx, o, confirmTime) // the fetch accepted the same options
+	if len(answers) > 0 && !slices.ContainsFunc(answers, func(a source.Probed) bool { return a.Err == nil }) {
+		r.onlyCached = append(r.onlyCached, fmt.Sprintf("commit %.12s of %s is only in the cache of Refloat: %v", got.Commit, key.url, answers[0].Err))
 	}
 }
 

@@ -100,7 +100,7 @@ func named(name string) source.Options {
 // access returns the address and the credentials for a repository.
 func (r *remotes) access(q flux.GitRequest) (source.Options, error) {
 	o := source.Options{
-		URL: q.URL, CacheDir: r.options.CacheDir, AllowStale: r.options.AllowStale, Submodules: q.Submodules,
+		URL: q.URL, CacheDir: r.options.CacheDir, Submodules: q.Submodules,
 		Limits: r.options.Limits, Now: r.options.Now, Inputs: r.fetcher.Inputs,
 	}
 	var err error

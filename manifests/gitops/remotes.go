@@ -30,8 +30,6 @@ type RemoteOptions struct {
 	// Pins are the sources of an earlier expansion. Refloat uses the same commits and artifacts
 	// again, even if branches and tags have moved.
 	Pins []SourcePin
-	// AllowStale uses the last fetched commit when a remote does not answer.
-	AllowStale bool
 	// Confirm also asks the repositories whose commit is in the cache: see Result.OnlyCached.
 	Confirm bool
 	// Now is the clock; nil means time.Now.

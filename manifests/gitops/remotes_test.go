@@ -318,19 +318,6 @@ func TestOtherRevisionsOfTheRepository(t *testing.T) {
 	refused(t, state, o, "s", "is not signed")
 }
 
-func TestTheLastFetchedCommitIsUsedWithoutAnAnswer(t *testing.T) {
-	server, _, _, second := serveLib(t)
-	state, o := fromLib(server.URL("team/lib.git"), "ref: {branch: main}"), access(server, nil)
-	o.Remotes.CacheDir, o.Remotes.AllowStale, o.Remotes.Limits.Duration = t.TempDir(), true, 2*time.Second
-	expanded(t, state, o, "s")
-	server.Hang()
-	r := expanded(t, state, o, "s")
-	if len(r.Sources) != 1 || r.Sources[0].Revision != second {
-		t.Errorf("sources %+v", r.Sources)
-	}
-	warned(t, r, "remote unreachable: using commit "+second[:12])
-}
-
 func TestTokensOfProvidersAreLeftToFlux(t *testing.T) {
 	server, _, _, second := serveLib(t)
 	state := fromLib(server.URL("team/lib.git"), "ref: {branch: main}", "provider: github").with(files{"s/flux.yaml": installFlux()})

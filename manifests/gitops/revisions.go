@@ -27,9 +27,9 @@ func (r *argoRenderer) otherRevision(ctx context.Context, q argocd.TreeRequest) 
 		r.warn(r.revisionWarning(q.Revision))
 		return r.here(), nil
 	}
-	asked, certain := fixed(q.Revision)
+	asked := fixed(q.Revision)
 	if q.Hydrated {
-		asked, certain = []flux.GitRequest{{Branch: q.Revision}}, true
+		asked = []flux.GitRequest{{Branch: q.Revision}}
 	}
 	for _, request := range asked {
 		request.URL, request.Tags = remotes.Own.URL, tagsOf(q)
@@ -41,9 +41,6 @@ func (r *argoRenderer) otherRevision(ctx context.Context, q argocd.TreeRequest) 
 			return argocd.Tree{}, fmt.Errorf("%w: branch %s does not exist until the hydrator of Argo CD writes it", argocd.ErrUnavailable, shortened(q.Revision))
 		case errors.As(err, &gone) && !onlyRange(q.Revision):
 			continue
-		case r.tool.snapshot.Stale && !certain && temporary(err): // it may be a branch, and the remote does not answer
-			r.warn(r.revisionWarning(q.Revision))
-			return r.here(), nil
 		}
 		return argocd.Tree{}, unfetchedTree(request.URL, q.Revision, err)
 	}
@@ -61,19 +58,18 @@ func (r *argoRenderer) at(snap *source.Snapshot) argocd.Tree {
 }
 
 // fixed returns the ways to read a revision as a commit or a tag; none if it can only be a branch.
-// certain reports that it cannot be a branch.
-func fixed(revision string) (asked []flux.GitRequest, certain bool) {
+func fixed(revision string) []flux.GitRequest {
 	switch {
 	case fullCommit.MatchString(revision):
-		return []flux.GitRequest{{Commit: revision}}, true
+		return []flux.GitRequest{{Commit: revision}}
 	case strings.HasPrefix(revision, "refs/tags/"):
-		return []flux.GitRequest{{Name: revision}}, true
+		return []flux.GitRequest{{Name: revision}}
 	case strings.HasPrefix(revision, "refs/"):
-		return nil, false
+		return nil
 	case isRange(revision):
-		return []flux.GitRequest{{SemVer: revision}, {Tag: revision}}, true
+		return []flux.GitRequest{{SemVer: revision}, {Tag: revision}}
 	}
-	return []flux.GitRequest{{Tag: revision}}, isVersion(revision)
+	return []flux.GitRequest{{Tag: revision}}
 }
 
 func tagsOf(q argocd.TreeRequest) source.Tags { return source.Tags{Prefix: q.TagPrefix, Short: true} }

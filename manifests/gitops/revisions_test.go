@@ -96,11 +96,6 @@ func TestOtherRevisionsOfTheRepositoryForArgoCD(t *testing.T) {
 	if _, err := expand(at("v1.0.0"), o); err == nil || !strings.Contains(err.Error(), `"v1.0.0" cannot be fetched`) {
 		t.Errorf("without an answer: %v", err)
 	}
-	snap.Stale = true
-	if r, err = expand(at("staging"), o); err != nil {
-		t.Fatal(err)
-	}
-	object(t, r, "ConfigMap shop/new")
 }
 
 func TestTheCheckedOutBranchIsNotAnotherRevision(t *testing.T) {

@@ -64,12 +64,12 @@ func (f *fetch) scrub(ctx context.Context, err error) error {
 
 // run finds and verifies the commit and returns the snapshot.
 func (f *fetch) run(ctx context.Context) (*Snapshot, error) {
-	got, notes, err := f.find(ctx)
+	got, warnings, err := f.find(ctx)
 	if err != nil {
 		return nil, err
 	}
 	snap := &Snapshot{
-		URL: f.main().display, Ref: got.ref, Commit: got.commit.String(), From: got.from, FetchedAt: got.at, Warnings: notes.warnings, Stale: notes.stale,
+		URL: f.main().display, Ref: got.ref, Commit: got.commit.String(), From: got.from, FetchedAt: got.at, Warnings: warnings,
 		Origin: f.main().clonedFrom(),
 	}
 	if snap.SignedBy, err = f.verifier.check(got, f.main().display); err != nil {
@@ -86,46 +86,30 @@ func (f *fetch) run(ctx context.Context) (*Snapshot, error) {
 	snap.FS, snap.CommitTime, snap.Author = tree, tree.time, tree.author
 	snap.PackBytes = f.Limits.PackBytes - f.budget.bytes
 	snap.Warnings = append(snap.Warnings, tree.warnings...)
-	if notes.stale {
-		snap.Warnings = append([]string{f.staleWarning(snap, notes.cause)}, snap.Warnings...)
-	}
 	return snap, nil
 }
 
-// notes describe how a commit was found.
-type notes struct {
-	warnings []string
-	stale    bool
-	cause    error
-}
-
-// findRemote returns a pinned commit from the cache, else asks the remotes in order. If allowed, it
-// then falls back to the last fetched commit.
-func (f *fetch) findRemote(ctx context.Context) (fetched, notes, error) {
+// findRemote returns a pinned commit from the cache, else asks the remotes in order. The strings
+// are warnings.
+func (f *fetch) findRemote(ctx context.Context) (fetched, []string, error) {
 	if got, ok := f.pinned(ctx); ok {
-		return got, notes{}, nil
+		return got, nil, nil
 	}
 	var failures []error
 	for i, r := range f.remotes {
 		got, err := f.from(ctx, r)
 		if err == nil {
-			return got, notes{warnings: f.skipped(failures, r)}, nil
+			return got, f.skipped(failures, r), nil
 		}
 		failures = append(failures, f.scrub(ctx, err))
 		if !tryNext(err) || ctx.Err() != nil {
 			if i == 0 {
-				return fetched{}, notes{}, err
+				return fetched{}, nil, err
 			}
 			break
 		}
 	}
-	cause := combined(f.main().display, failures)
-	if f.AllowStale && silent(failures) {
-		if got, ok := f.lastFetched(ctx); ok {
-			return got, notes{stale: true, cause: cause}, nil
-		}
-	}
-	return fetched{}, notes{}, cause
+	return fetched{}, nil, combined(f.main().display, failures)
 }
 
 // pinned returns a commit from the cache if it was requested by its hash.
@@ -144,17 +128,6 @@ func (f *fetch) pinned(ctx context.Context) (fetched, bool) {
 		got.from, got.at = rec.From, rec.FetchedAt
 	}
 	return got, true
-}
-
-// lastFetched returns the commit that the reference pointed to when it was last read.
-func (f *fetch) lastFetched(ctx context.Context) (fetched, bool) {
-	rec, ok := f.packs.refRecord(f.want)
-	if !ok {
-		return fetched{}, false
-	}
-	got := fetched{commit: rec.hash(), ref: rec.Ref, from: rec.From, at: rec.FetchedAt, tags: f.packs.loadTags(rec.hash())}
-	got.store = f.packs.load(ctx, got.commit, f.budget)
-	return got, got.store != nil
 }
 
 // from reads one remote within its share of the time.
@@ -193,7 +166,7 @@ func (f *fetch) read(ctx context.Context, r *remote) (fetched, error) {
 func (f *fetch) keep(got fetched, r *remote) (fetched, error) {
 	got.from, got.at = r.display, f.Now().UTC()
 	f.budget.bytes -= int64(len(got.pack))
-	if err := f.packs.save(got, f.want); err != nil {
+	if err := f.packs.save(got); err != nil {
 		return fetched{}, fmt.Errorf("store commit %s in the cache: %w", got.commit, err)
 	}
 	return got, nil
@@ -208,28 +181,6 @@ func (f *fetch) skipped(failures []error, served *remote) []string {
 	return warnings
 }
 
-func (f *fetch) staleWarning(snap *Snapshot, cause error) string {
-	now := f.Now()
-	return fmt.Sprintf("remote unreachable: using commit %.12s of %s, fetched %s ago (%s) and created %s ago; newer commits are missing (%v)",
-		snap.Commit, snap.Ref, age(now, snap.FetchedAt), snap.FetchedAt.Format(time.RFC3339), age(now, snap.CommitTime), cause)
-}
-
-// age returns a duration in words, precise enough for a decision.
-func age(now, then time.Time) string {
-	switch d := now.Sub(then); {
-	case d < 0:
-		return "0 seconds"
-	case d < 2*time.Minute:
-		return fmt.Sprintf("%d seconds", int(d.Seconds()))
-	case d < 2*time.Hour:
-		return fmt.Sprintf("%d minutes", int(d.Minutes()))
-	case d < 48*time.Hour:
-		return fmt.Sprintf("%d hours", int(d.Hours()))
-	default:
-		return fmt.Sprintf("%d days", int(d.Hours()/24))
-	}
-}
-
 // tryNext reports whether another remote may have the requested commit. Commits are the same
 // everywhere. A missing branch or tag is a final answer.
 func tryNext(err error) bool {
@@ -238,18 +189,6 @@ func tryNext(err error) bool {
 		missing     *CommitNotFoundError
 	)
 	return errors.As(err, &unreachable) || errors.As(err, &missing) || errors.Is(err, context.DeadlineExceeded)
-}
-
-// silent reports whether no remote responded.
-func silent(failures []error) bool {
-	for _, err := range failures {
-		var unreachable *manifests.UnreachableError
-		if errors.Is(err, context.DeadlineExceeded) || (errors.As(err, &unreachable) && unreachable.Silent()) {
-			continue
-		}
-		return false
-	}
-	return true
 }
 
 // combined returns one error for several failed remotes.

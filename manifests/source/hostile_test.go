@@ -56,7 +56,7 @@ func TestInvalidCertificates(t *testing.T) {
 	r, _, second, _ := history(t)
 	now, loopback := time.Now(), net.IPv4(127, 0, 0, 1)
 	url, bundle := tlsServer(t, gitHandler(t, r.dir), now.Add(-time.Hour), now.Add(time.Hour), loopback)
-	o := Options{URL: url, Auth: Auth{CABundle: bundle}, CacheDir: t.TempDir(), AllowStale: true}
+	o := Options{URL: url, Auth: Auth{CABundle: bundle}, CacheDir: t.TempDir()}
 	if fetchOK(t, o).Commit != second {
 		t.Error("wrong commit")
 	}

@@ -1,7 +1,6 @@
 package source
 
 import (
-	"errors"
 	"io/fs"
 	"net/http"
 	"os"
@@ -54,7 +53,7 @@ func TestMirrorsAreTriedInOrder(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			snap := fetchOK(t, Options{URL: test.main, Mirrors: []Mirror{{URL: missing}, {URL: good}}})
-			if snap.Commit != second || snap.From != good || snap.URL != test.main || snap.Stale {
+			if snap.Commit != second || snap.From != good || snap.URL != test.main {
 				t.Errorf("got %+v", snap)
 			}
 			if !warned(snap, test.main, test.why, "mirror "+good) || !warned(snap, missing) {
@@ -147,93 +146,41 @@ func breakOff(w http.ResponseWriter, _ *http.Request) {
 	}
 }
 
-func TestLastFetchedCommitIsUsed(t *testing.T) {
-	r, first, second, _ := history(t)
+// TestCacheServesOnlyPinnedCommits shows that a run continues after a restart while Git is down, and that no
+// new run takes an old commit for the tip of its branch.
+func TestCacheServesOnlyPinnedCommits(t *testing.T) {
+	r, _, second, _ := history(t)
 	git := &switched{}
 	git.set(gitHandler(t, r.dir))
 	at := time.Date(2026, 5, 1, 12, 0, 0, 0, time.UTC)
-	now := at
-	o := Options{
-		URL: serve(t, git) + "/repo.git", CacheDir: t.TempDir(), AllowStale: true, Branch: "main",
-		Auth: Auth{Username: "user", Password: canary}, Now: func() time.Time { return now },
-	}
-	if snap := fetchOK(t, o); snap.Stale || !snap.FetchedAt.Equal(at) || snap.Commit != second {
-		t.Fatalf("got %+v", snap)
-	}
-	now = at.Add(75 * time.Hour)
+	o := Options{URL: serve(t, git) + "/repo.git", CacheDir: t.TempDir(), Branch: "main", Now: func() time.Time { return at }}
+	fetchOK(t, o)
+	pinned := o
+	pinned.Commit = second
 	for name, down := range map[string]http.Handler{
 		"out of order": status(http.StatusNotImplemented, ""), "garbage": status(http.StatusOK, "\x00\x01garbage"), "empty": status(http.StatusOK, ""),
 		"breaks off": http.HandlerFunc(breakOff),
 	} {
-		t.Run(name, func(t *testing.T) {
-			git.set(down)
-			snap := fetchOK(t, o)
-			if !snap.Stale || snap.Commit != second || snap.Ref != "refs/heads/main" || !snap.FetchedAt.Equal(at) || content(t, snap, "a.yaml") != "two" {
-				t.Errorf("got %+v", snap)
-			}
-			if !warned(snap, "remote unreachable", second[:12], "refs/heads/main", "fetched 3 days ago (2026-05-01T12:00:00Z)", "and created") {
-				t.Errorf("warnings %q", snap.Warnings)
-			}
-			leaks(t, errors.New(strings.Join(snap.Warnings, "\n")))
-
-			careful := o
-			careful.AllowStale = false
-			mustAs[*manifests.UnreachableError](t, fetchFails(t, careful))
-			other := o
-			other.Branch = "feature/side" // never fetched
-			mustAs[*manifests.UnreachableError](t, fetchFails(t, other))
-		})
-	}
-	for name, answer := range map[string]http.Handler{
-		"denied": status(http.StatusUnauthorized, ""), "forbidden": status(http.StatusForbidden, ""), "gone": status(http.StatusNotFound, ""),
-	} {
-		t.Run(name, func(t *testing.T) {
-			git.set(answer)
-			if u := mustAs[*manifests.UnreachableError](t, fetchFails(t, o)); u.Silent() {
-				t.Errorf("%+v counts as silence", u)
-			}
-		})
-	}
-	t.Run("rewritten", func(t *testing.T) {
-		git.set(gitHandler(t, r.dir))
-		r.git("reset", "-q", "--hard", first)
-		if snap := fetchOK(t, o); snap.Commit != first || snap.Stale {
-			t.Errorf("got %+v", snap)
+		git.set(down)
+		if u := mustAs[*manifests.UnreachableError](t, fetchFails(t, o)); !u.Silent() {
+			t.Errorf("%s: %+v counts as an answer", name, u)
 		}
-	})
-	t.Run("deleted", func(t *testing.T) {
-		r.git("branch", "-m", "main", "trunk")
-		mustAs[*RefNotFoundError](t, fetchFails(t, o))
-	})
-}
-
-func TestStaleSurvivesDamage(t *testing.T) {
-	r, _, second, _ := history(t)
-	git := &switched{}
-	for name, damage := range map[string]func(t *testing.T, dir string){
-		"record":      func(t *testing.T, dir string) { overwrite(t, dir, "ref-*.json", "{") },
-		"other":       func(t *testing.T, dir string) { overwrite(t, dir, "ref-*.json", `{"commit":"../../x"}`) },
-		"pack":        func(t *testing.T, dir string) { overwrite(t, dir, "*.pack", "PACK") },
-		"large":       func(t *testing.T, dir string) { overwrite(t, dir, "ref-*.json", strings.Repeat(" ", maxRecordBytes+1)) },
-		"commit info": nil,
-	} {
-		t.Run(name, func(t *testing.T) {
-			git.set(gitHandler(t, r.dir))
-			o := Options{URL: serve(t, git) + "/repo.git", CacheDir: t.TempDir(), AllowStale: true}
-			fetchOK(t, o)
-			git.set(status(http.StatusNotImplemented, ""))
-			if damage != nil {
-				damage(t, o.CacheDir)
-				mustAs[*manifests.UnreachableError](t, fetchFails(t, o))
-				return
-			}
-			overwrite(t, o.CacheDir, second+".json", "nonsense")
-			o.Commit = second
-			if snap := fetchOK(t, o); snap.Stale || !snap.FetchedAt.IsZero() {
-				t.Errorf("got %+v", snap)
-			}
-		})
+		if snap := fetchOK(t, pinned); !snap.FetchedAt.Equal(at) || content(t, snap, "a.yaml") != "two" {
+			t.Errorf("%s: got %+v", name, snap)
+		}
 	}
+	for _, answer := range []int{http.StatusUnauthorized, http.StatusForbidden, http.StatusNotFound} {
+		git.set(status(answer, ""))
+		if u := mustAs[*manifests.UnreachableError](t, fetchFails(t, o)); u.Silent() {
+			t.Errorf("%+v counts as silence", u)
+		}
+	}
+	overwrite(t, o.CacheDir, second+".json", "nonsense")
+	if snap := fetchOK(t, pinned); !snap.FetchedAt.IsZero() {
+		t.Errorf("got %+v", snap)
+	}
+	overwrite(t, o.CacheDir, "*.pack", "PACK")
+	mustAs[*manifests.UnreachableError](t, fetchFails(t, pinned))
 }
 
 func overwrite(t *testing.T, dir, pattern, content string) {
@@ -243,24 +190,4 @@ func overwrite(t *testing.T, dir, pattern, content string) {
 		t.Fatalf("%s: found %v, %v", pattern, names, err)
 	}
 	writeFile(t, filepath.Join(dir, names[0]), content)
-}
-
-func TestRecordsAreLimited(t *testing.T) {
-	c := packCache{dir: t.TempDir(), url: "x", limits: Limits{}.withDefaults()}
-	if err := os.MkdirAll(c.folder(), 0o700); err != nil {
-		t.Fatal(err)
-	}
-	old := time.Now().Add(-time.Hour)
-	for i := range maxRecords + 5 {
-		name := c.refFile(target{semver: &versionRange{text: strings.Repeat("x", i)}})
-		writeFile(t, name, "{}")
-		if i < 5 {
-			_ = os.Chtimes(name, old, old)
-		}
-	}
-	c.forget()
-	left := inFolder(c.folder(), "*")
-	if _, err := os.Stat(c.refFile(target{semver: &versionRange{}})); len(left) != maxRecords || !errors.Is(err, fs.ErrNotExist) {
-		t.Errorf("%d are left, the oldest: %v", len(left), err)
-	}
 }

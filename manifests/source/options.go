@@ -15,8 +15,8 @@ type Options struct {
 	Mirrors []Mirror
 	// These select the commit. Set at most one of Branch, Tag and SemVer. SemVer is a range such as
 	// "1.x" or ">=1.2.0 <2.0.0" and selects the tag with the highest version in it. Commit (40
-	// hexadecimal digits) overrides the others. Only a Commit is read from the cache while remotes
-	// are reachable. If all are empty, the default branch is read.
+	// hexadecimal digits) overrides the others. Only a Commit is read from the cache.
+	// If all are empty, the default branch is read.
 	Branch, Tag, SemVer, Commit string
 	// Tags applies to SemVer.
 	Tags Tags
@@ -27,10 +27,6 @@ type Options struct {
 	// directory can read all of its content, with any credentials. Callers with several tenants
 	// must use a separate directory for each.
 	CacheDir string
-	// AllowStale returns the last fetched commit of the same reference if no remote responds. The
-	// snapshot reports this. Any response, such as rejected credentials or a missing branch, still
-	// causes an error.
-	AllowStale bool
 	// Inputs records the commit and its submodules, or replays them; it may be nil. A replay needs Commit.
 	Inputs *inputs.Set
 	// Verify sets the signature check; nil for none.

@@ -17,7 +17,7 @@ import (
 )
 
 // packCache stores one pack per commit in DIR/<hash of the URL>/<commit>.pack, the tags that point
-// to it, and records of each fetch. Files are renamed into place, so they are either complete or
+// to it, and a record of the fetch. Files are renamed into place, so they are either complete or
 // missing. The name determines the content of packs and tags. Processes can therefore share the
 // directory without a lock. At worst, two of them write the same bytes.
 type packCache struct {
@@ -79,8 +79,8 @@ func readRegular(file string, limit int64) ([]byte, error) {
 	return os.ReadFile(file)
 }
 
-// save stores a commit's pack, its tags and its records, and then removes old entries.
-func (c packCache) save(got fetched, want target) error {
+// save stores a commit's pack, its tags and its record, and then removes old entries.
+func (c packCache) save(got fetched) error {
 	if c.dir == "" {
 		return nil
 	}
@@ -94,12 +94,10 @@ func (c packCache) save(got fetched, want target) error {
 	if err := c.saveTags(got); err != nil {
 		return err
 	}
-	// The records make the other files usable, so they are written last.
-	if err := c.saveRecords(got, want); err != nil {
+	if err := c.saveRecord(got); err != nil {
 		return err
 	}
 	c.shrink(file)
-	c.forget()
 	return nil
 }
 

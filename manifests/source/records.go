@@ -1,14 +1,11 @@
 package source
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
 	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"time"
 
@@ -17,69 +14,40 @@ import (
 
 const (
 	recordSuffix = ".json"
-	recordPrefix = "ref-"
 	tagSuffix    = ".tag"
-	// maxRecordBytes and maxTagBytes limit the size of cached files. maxRecords limits the records
-	// of one repository.
+	// maxRecordBytes and maxTagBytes limit the size of cached files. maxTags limits the tags
+	// of one commit.
 	maxRecordBytes = 16 << 10
 	maxTagBytes    = 1 << 20
-	maxRecords     = 1000
+	maxTags        = 1000
 )
 
-// record contains when and from where a commit was fetched, without credentials. There is one for
-// each commit, and one for each reference with the commit that it last pointed to.
+// record contains when and from where a commit was fetched, without credentials.
 type record struct {
-	Ref       string    `json:"ref"`
-	Commit    string    `json:"commit"`
 	From      string    `json:"from"`
 	FetchedAt time.Time `json:"fetchedAt"`
-}
-
-func (r record) hash() plumbing.Hash { return plumbing.NewHash(r.Commit) }
-
-func (c packCache) refFile(want target) string {
-	sum := sha256.Sum256([]byte(want.key()))
-	return filepath.Join(c.folder(), recordPrefix+hex.EncodeToString(sum[:16])+recordSuffix)
 }
 
 func (c packCache) commitFile(commit plumbing.Hash) string {
 	return filepath.Join(c.folder(), commit.String()+recordSuffix)
 }
 
-// refRecord returns the record from when a reference was last read.
-func (c packCache) refRecord(want target) (record, bool) {
-	if c.dir == "" || !want.commit.IsZero() {
-		return record{}, false
-	}
-	return readRecord(c.refFile(want))
-}
-
 func (c packCache) commitRecord(commit plumbing.Hash) (record, bool) {
-	return readRecord(c.commitFile(commit))
-}
-
-func readRecord(file string) (record, bool) {
-	content, err := readRegular(file, maxRecordBytes)
-	if err != nil {
-		return record{}, false
-	}
+	content, err := readRegular(c.commitFile(commit), maxRecordBytes)
 	var r record
-	if err := json.Unmarshal(content, &r); err != nil || !plumbing.IsHash(r.Commit) || len(r.Commit) != 40 {
+	if err != nil || json.Unmarshal(content, &r) != nil {
 		return record{}, false
 	}
-	r.From, r.Ref = printable(r.From), printable(r.Ref)
+	r.From = printable(r.From)
 	return r, true
 }
 
-func (c packCache) saveRecords(got fetched, want target) error {
-	content, err := json.Marshal(record{Ref: got.ref, Commit: got.commit.String(), From: got.from, FetchedAt: got.at})
+func (c packCache) saveRecord(got fetched) error {
+	content, err := json.Marshal(record{From: got.from, FetchedAt: got.at})
 	if err != nil {
 		return err
 	}
-	if err := c.place(c.commitFile(got.commit), content); err != nil || !want.commit.IsZero() {
-		return err
-	}
-	return c.place(c.refFile(want), content)
+	return c.place(c.commitFile(got.commit), content)
 }
 
 // saveTags stores the tag objects next to their commit, so that their signatures can be verified
@@ -102,7 +70,7 @@ func (c packCache) loadTags(commit plumbing.Hash) [][]byte {
 	}
 	names := inFolder(c.folder(), commit.String()+".*"+tagSuffix)
 	var tags [][]byte
-	for _, name := range names[:min(len(names), maxRecords)] {
+	for _, name := range names[:min(len(names), maxTags)] {
 		raw, err := readRegular(name, maxTagBytes)
 		if err != nil {
 			continue
@@ -135,23 +103,4 @@ func inFolder(folder, pattern string) []string {
 		names[i] = filepath.Join(folder, name)
 	}
 	return names
-}
-
-// forget removes the oldest records of references if there are too many.
-func (c packCache) forget() {
-	names := inFolder(c.folder(), recordPrefix+"*"+recordSuffix)
-	if len(names) <= maxRecords {
-		return
-	}
-	written := func(name string) time.Time {
-		info, err := os.Lstat(name)
-		if err != nil {
-			return time.Time{}
-		}
-		return info.ModTime()
-	}
-	slices.SortFunc(names, func(a, b string) int { return written(a).Compare(written(b)) })
-	for _, name := range names[:len(names)-maxRecords] {
-		_ = os.Remove(name)
-	}
 }

@@ -11,20 +11,20 @@ import (
 )
 
 // find returns the requested commit, from the recorded inputs if they are replayed, and records it.
-func (f *fetch) find(ctx context.Context) (got fetched, n notes, err error) {
+func (f *fetch) find(ctx context.Context) (got fetched, warnings []string, err error) {
 	if f.Inputs.Replays() {
 		got, err = f.replayed()
 	} else {
-		got, n, err = f.findRemote(ctx)
+		got, warnings, err = f.findRemote(ctx)
 	}
 	if err != nil || f.Inputs == nil {
-		return got, n, err
+		return got, warnings, err
 	}
 	f.Inputs.AddCommit(got.commit.String(), got.store.reader(got.commit, f.Limits))
 	if len(got.tags) > 0 {
 		_, err = f.Inputs.File(tagsName(got.commit), func() ([]byte, error) { return json.Marshal(got.tags) })
 	}
-	return got, n, err
+	return got, warnings, err
 }
 
 func tagsName(commit plumbing.Hash) string { return "the tags of commit " + commit.String() }

@@ -146,19 +146,17 @@ func TestCachedCommitsAreVerifiedAgain(t *testing.T) {
 	r.git("tag", "-s", "v1.0.0", "-m", "release")
 	git := &switched{}
 	git.set(gitHandler(t, r.dir))
-	o := Options{URL: serve(t, git) + "/repo.git", CacheDir: t.TempDir(), AllowStale: true, Tag: "v1.0.0", Verify: bySSH(VerifyTagAndCommit, "d "+public)}
+	o := Options{URL: serve(t, git) + "/repo.git", CacheDir: t.TempDir(), Tag: "v1.0.0", Verify: bySSH(VerifyTagAndCommit, "d "+public)}
 	fetchOK(t, o)
 	git.set(status(http.StatusNotImplemented, ""))
-	for _, pinned := range []string{"", commit} {
-		o.Commit = pinned
-		if snap := fetchOK(t, o); len(snap.SignedBy) != 2 || snap.Stale != (pinned == "") {
-			t.Errorf("pinned %q: got %+v", pinned, snap)
-		}
-		revoked := o
-		revoked.Verify = bySSH(VerifyTagAndCommit, "d "+other)
-		if err := mustAs[*SignatureError](t, fetchFails(t, revoked)); err.Problem != NotAllowed {
-			t.Errorf("got %v", err)
-		}
+	o.Commit = commit
+	if snap := fetchOK(t, o); len(snap.SignedBy) != 2 {
+		t.Errorf("got %+v", snap)
+	}
+	revoked := o
+	revoked.Verify = bySSH(VerifyTagAndCommit, "d "+other)
+	if err := mustAs[*SignatureError](t, fetchFails(t, revoked)); err.Problem != NotAllowed {
+		t.Errorf("got %v", err)
 	}
 	names := inFolder((packCache{dir: o.CacheDir, url: o.URL}).folder(), "*"+tagSuffix)
 	if len(names) != 1 {

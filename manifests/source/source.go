@@ -4,8 +4,7 @@
 //
 // A fetch is shallow (one commit, no history). With a cache directory, the pack of each fetched
 // commit is stored. A run that resumes after a crash then gets exactly the pinned commit, even if
-// the remote was rewritten or no longer exists. A rebuild can use the last fetched commit while no
-// remote responds.
+// the remote was rewritten or no longer exists. A branch or a tag is always asked for.
 //
 // Only Repository writes to a remote: it creates and deletes tags.
 //
@@ -46,8 +45,6 @@ type Snapshot struct {
 	From string
 	// FetchedAt is the time when the commit was fetched; zero if unknown.
 	FetchedAt time.Time
-	// Stale is true if no remote responded and the last fetched commit was used.
-	Stale bool
 	// SignedBy contains the verified signatures.
 	SignedBy []Signature
 	// PackBytes is the memory that the commit uses, compressed, including submodules.

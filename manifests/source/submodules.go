@@ -82,7 +82,7 @@ func (f *fetch) module(ctx context.Context, m module, all *modules) error {
 	if err != nil {
 		return fmt.Errorf("repository %s, submodule %s: %w", f.main().display, m.path, err)
 	}
-	got, notes, err := child.find(ctx)
+	got, warnings, err := child.find(ctx)
 	if err != nil {
 		return child.scrub(ctx, fmt.Errorf("submodule %s of %s: %w", m.path, f.main().display, err))
 	}
@@ -90,7 +90,7 @@ func (f *fetch) module(ctx context.Context, m module, all *modules) error {
 	if err != nil {
 		return err
 	}
-	all.warnings = append(all.warnings, notes.warnings...)
+	all.warnings = append(all.warnings, warnings...)
 	for _, r := range child.remotes {
 		if r.clearText {
 			all.warnings = append(all.warnings, fmt.Sprintf("%s: credentials are sent unencrypted over http; use https", r.display))

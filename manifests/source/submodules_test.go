@@ -75,12 +75,8 @@ func TestSubmodulesArePartOfTheTree(t *testing.T) {
 		o := Options{URL: "http://127.0.0.1:1/org/app.git", Mirrors: []Mirror{{URL: url}}, Submodules: true, CacheDir: t.TempDir()}
 		snap := fetchOK(t, o)
 		check(t, snap)
-		o.Mirrors, o.AllowStale = nil, true
-		snap = fetchOK(t, o)
-		check(t, snap)
-		if !snap.Stale {
-			t.Errorf("got %+v", snap)
-		}
+		o.Mirrors, o.Commit = nil, snap.Commit
+		check(t, fetchOK(t, o))
 	})
 	t.Run("limits", func(t *testing.T) {
 		for name, limits := range map[string]Limits{"count": {Submodules: 1}, "bytes": {PackBytes: 700}, "files": {Files: 4}} {

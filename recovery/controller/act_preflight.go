@@ -240,18 +240,12 @@ func (r *Reconciler) recordRender(ctx context.Context, o recovery.Observation) e
 	return nil
 }
 
-// provenance returns the end of the preflight's message: what users should know about the commit.
+// provenance returns the end of the preflight's message: who signed the commit.
 func provenance(o *v1alpha1.CommitOrigin) string {
 	if o == nil {
 		return ""
 	}
 	var text string
-	if o.Stale {
-		text = "; remote unreachable, taken from the last fetch"
-		if o.FetchedAt != nil {
-			text += " at " + o.FetchedAt.UTC().Format(time.RFC3339)
-		}
-	}
 	for _, signature := range o.SignedBy {
 		text += "; " + signature
 	}

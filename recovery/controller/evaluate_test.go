@@ -106,11 +106,7 @@ func TestEvaluation(t *testing.T) {
 			probing(dead)(w)
 			failing(&manifests.UnreachableError{URL: url, Reason: "no route to host", Why: manifests.NoAnswer})(w)
 		}, status: "False", found: []string{"Git"}, says: "no route to host"},
-		"Git is dead, a commit is kept": {world: func(w *world) {
-			probing(dead)(w)
-			at := metav1.NewTime(w.clock.Now().Add(-3 * time.Hour))
-			w.engine.origin = &v1alpha1.CommitOrigin{Stale: true, FetchedAt: &at}
-		}, status: "True", found: []string{"wGit"}, says: "fetched 3 hours ago"},
+		"Git is dead, the cache has the named commit": {world: probing(dead), status: "True", found: []string{"wGit"}, says: "only in the cache"},
 		"a mirror is dead": {world: probing(source.Probed{URL: url, Tip: "1"}, source.Probed{URL: "mirror", Err: errors.New("refused")}),
 			status: "True", found: []string{"wGit"}, says: "refused"},
 		"the branch is gone": {world: failing(engine.InputFault("RepositoryUnusable", errors.New("no branch"))), status: "False", found: []string{"Git"}, says: "no branch"},

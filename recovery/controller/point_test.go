@@ -109,6 +109,22 @@ func (w *storing) stopGit() {
 	w.git.Instead(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusNotFound) }))
 }
 
+func (w *storing) silenceGit() {
+	w.git.Instead(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusServiceUnavailable) }))
+}
+
+func (w *storing) retries(name string) *v1alpha1.RecoveryRun {
+	return w.until(name, "a retry", func(run *v1alpha1.RecoveryRun) bool {
+		return run.Status.Waiting != nil && run.Status.Waiting.Reason == v1alpha1.ReasonRetrying
+	})
+}
+
+// pushCrash pushes a commit that renders, and lets Waves fail until the test resets applyErr.
+func (w *storing) pushCrash() string {
+	w.engine.applyErr = recovery.Faultf(v1alpha1.ReasonNotApplied, "it crashes")
+	return w.repo.Commit(map[string]string{"state/more.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: more, namespace: default}\n"})
+}
+
 // breakStore puts a file in the place of its directory.
 func (w *storing) breakStore() {
 	w.must(os.RemoveAll(w.dir))
@@ -195,11 +211,9 @@ func TestFallback(t *testing.T) {
 	t.Run("a server gets a minute", func(t *testing.T) {
 		w := newStoring(t, nil)
 		w.verifiedAndDown()
-		w.git.Instead(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusServiceUnavailable) }))
+		w.silenceGit()
 		name := w.start("run", v1alpha1.OperationRebuild, w.scheduled)
-		w.until(name, "a retry", func(run *v1alpha1.RecoveryRun) bool {
-			return run.Status.Waiting != nil && run.Status.Waiting.Reason == v1alpha1.ReasonRetrying
-		})
+		w.retries(name)
 		w.clock.Step(time.Minute)
 		if p := w.succeeds(name).Status.Pinned; p.Skipped == nil || p.Skipped.Commit != "" || p.Origin.Ref == "commit" {
 			t.Errorf("the run pinned %+v", p)
@@ -208,8 +222,7 @@ func TestFallback(t *testing.T) {
 	t.Run("a commit that fails in Waves is replaced once", func(t *testing.T) {
 		w := newStoring(t, nil)
 		w.verifiedAndDown()
-		bad := w.repo.Commit(map[string]string{"state/more.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: more, namespace: default}\n"})
-		w.engine.applyErr = recovery.Faultf(v1alpha1.ReasonNotApplied, "it crashes")
+		bad := w.pushCrash()
 		first := w.failsWith(w.start("run", v1alpha1.OperationRebuild, w.scheduled), v1alpha1.ReasonNotApplied)
 		if due := first.Status.FallbackDue; due == nil || due.Commit != bad {
 			t.Fatalf("due is %+v", due)
@@ -229,7 +242,7 @@ func TestFallback(t *testing.T) {
 		w := newStoring(t, nil)
 		w.verifiedAndDown()
 		w.breakCommit()
-		w.failsWith(w.start("run", v1alpha1.OperationRebuild, nil), v1alpha1.ReasonStateInvalid)
+		w.failsWith(w.start("run", v1alpha1.OperationRebuild, nil), v1alpha1.ReasonStateInvalid, "--last-verified")
 	})
 	t.Run("a plan turns it off", func(t *testing.T) {
 		w := newStoring(t, func(p *v1alpha1.RecoveryPlan) { p.Spec.Source.Fallback = v1alpha1.FallbackNever })

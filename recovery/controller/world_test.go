@@ -474,8 +474,7 @@ type scripted struct {
 	drilled           []drill.Change
 	renderings        int
 	onRender          func(n int) error // called before each rendering, counted from 1
-	origin            *v1alpha1.CommitOrigin
-	probed            []source.Probed // one remote that answers if nil
+	probed            []source.Probed   // one remote that answers if nil
 	findings          []lint.Finding
 	rehearsal         rehearsal.Result
 	rehearseErr       error
@@ -520,7 +519,7 @@ func (s *scripted) Render(_ context.Context, request engine.RenderRequest) (*eng
 	}
 	r := &engine.Rendered{
 		Commit: gocmp.Or(s.commit, strings.Repeat("a", 40)), Digest: s.digest, ClusterDigest: gocmp.Or(s.clusterDigest, "cluster"), RebuildDigest: s.digest + "/" + gocmp.Or(s.clusterDigest, "cluster"), Waves: 2, Cluster: sources(request.ClusterName),
-		Charts: s.charts, Frozen: s.frozen, Sources: s.pinned, Drilled: s.drilled, Origin: s.origin,
+		Charts: s.charts, Frozen: s.frozen, Sources: s.pinned, Drilled: s.drilled,
 	}
 	for i := range s.objects {
 		u := &unstructured.Unstructured{}

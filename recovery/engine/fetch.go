@@ -27,7 +27,6 @@ func fetchOptions(request RenderRequest, cacheDir string, now func() time.Time) 
 	o := source.Options{
 		URL: src.URL, Branch: src.Ref.Branch, Tag: src.Ref.Tag, SemVer: src.Ref.SemVer, Commit: src.Ref.Commit,
 		Auth: request.Access.Auth, Verify: request.Access.Verify, Submodules: src.Submodules, Now: now,
-		AllowStale: true,
 	}
 	if cacheDir != "" {
 		o.CacheDir = filepath.Join(cacheDir, request.Namespace)
@@ -47,7 +46,7 @@ func fetchOptions(request RenderRequest, cacheDir string, now func() time.Time) 
 }
 
 func originOf(s *source.Snapshot) *v1alpha1.CommitOrigin {
-	origin := &v1alpha1.CommitOrigin{From: bounded(s.From, 4096), Ref: bounded(s.Ref, 512), Stale: s.Stale}
+	origin := &v1alpha1.CommitOrigin{From: bounded(s.From, 4096), Ref: bounded(s.Ref, 512)}
 	if !s.FetchedAt.IsZero() {
 		at := metav1.NewTime(s.FetchedAt)
 		origin.FetchedAt = &at

@@ -5,7 +5,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -30,7 +29,7 @@ func TestFetchOptions(t *testing.T) {
 		Namespace: "fleet",
 	}
 	o := fetchOptions(request, "/cache", clock.RealClock{}.Now)
-	if o.Tag != "v1.0.0" || o.Commit != "" || !o.Submodules || !o.AllowStale || o.Verify.Mode != source.VerifyTagAndCommit {
+	if o.Tag != "v1.0.0" || o.Commit != "" || !o.Submodules || o.Verify.Mode != source.VerifyTagAndCommit {
 		t.Errorf("got %+v", o)
 	}
 	if o.CacheDir != "/cache/fleet" {
@@ -97,7 +96,7 @@ func TestRenderReportsTheOrigin(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if o := rendered.Origin; o.From != repository || o.Stale || o.Ref != "refs/heads/main" || !o.FetchedAt.Time.Equal(now.Now()) {
+	if o := rendered.Origin; o.From != repository || o.Ref != "refs/heads/main" || !o.FetchedAt.Time.Equal(now.Now()) {
 		t.Errorf("origin %+v", o)
 	}
 	if !strings.Contains(strings.Join(rendered.Warnings, "\n"), dead) {
@@ -105,18 +104,16 @@ func TestRenderReportsTheOrigin(t *testing.T) {
 	}
 
 	request.Source.Mirrors = nil
-	now.Step(3 * time.Hour)
+	if _, err := engine.Render(t.Context(), request); !errors.Is(err, manifests.ErrTemporary) {
+		t.Errorf("a branch without a server: %v", err)
+	}
+	request.Commit = rendered.Commit // as after a restart
 	again, err := engine.Render(t.Context(), request)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !again.Origin.Stale || again.Commit != rendered.Commit || again.Digest != rendered.Digest {
+	if again.Commit != rendered.Commit || again.Digest != rendered.Digest {
 		t.Errorf("origin %+v", again.Origin)
-	}
-	if !slices.ContainsFunc(again.Warnings, func(w string) bool {
-		return strings.Contains(w, "remote unreachable") && strings.Contains(w, "3 hours ago")
-	}) {
-		t.Errorf("warnings %q", again.Warnings)
 	}
 	// Another namespace has no copy and cannot use this one.
 	request.Namespace = "other"

@@ -208,7 +208,7 @@ func (e *engine) expandOptions(request RenderRequest, kubernetes string, read *i
 	return gitops.Options{
 		Helm: helm, Partial: e.Partial, Screen: screen,
 		Remotes: &gitops.RemoteOptions{
-			CacheDir: own.CacheDir, Own: own, Pins: request.Sources, AllowStale: own.AllowStale, Confirm: request.Confirm, Now: own.Now,
+			CacheDir: own.CacheDir, Own: own, Pins: request.Sources, Confirm: request.Confirm, Now: own.Now,
 		},
 		Options:          render.Options{AllowRemoteBases: e.AllowRemoteBases, PathNamespaces: request.PathNamespaces, Inputs: read},
 		Repository:       flux.Repository{URLs: knownAs(request.Source)},

@@ -111,10 +111,6 @@ type Rendered struct {
 	Objects int
 	// Infrastructure is the kind of the cluster's infrastructure; empty when unknown.
 	Infrastructure string
-	// Stale is true when no remote answered and the copy from FetchedAt was used; zero when that
-	// time is unknown.
-	Stale     bool
-	FetchedAt time.Time
 	// Unsteady is true when rendering the same commit twice gave different results.
 	Unsteady bool
 }

@@ -93,7 +93,7 @@ func Judge(f Facts) Verdict {
 }
 
 // remotes checks the repository and its mirrors. An unreachable one is a warning if another one or
-// the cache has the commit.
+// the cache has the commit, which the plan must then name by its hash.
 func remotes(f Facts) []found {
 	var dead, texts []string
 	served := ""
@@ -108,10 +108,10 @@ func remotes(f Facts) []found {
 	case len(f.Remotes) == 0:
 		return nil
 	case served == "" && f.Rendered == nil:
-		return []found{{check: CheckGit, severity: v1alpha1.SeverityBlocker, message: "neither the repository nor a mirror can be read, and no earlier commit is cached: " + strings.Join(texts, "; ")}}
+		return []found{{check: CheckGit, severity: v1alpha1.SeverityBlocker, message: "neither the repository nor a mirror can be read: " + strings.Join(texts, "; ")}}
 	case served == "":
-		return []found{{check: CheckGit, severity: v1alpha1.SeverityWarning, message: fmt.Sprintf("neither the repository nor a mirror can be read; a rebuild would use commit %.12s, fetched %s: %s",
-			f.Rendered.Commit, ago(f.Now, f.Rendered.FetchedAt), strings.Join(texts, "; "))}}
+		return []found{{check: CheckGit, severity: v1alpha1.SeverityWarning, message: fmt.Sprintf("neither the repository nor a mirror can be read; commit %.12s is only in the cache: %s",
+			f.Rendered.Commit, strings.Join(texts, "; "))}}
 	}
 	var out []found
 	for i, url := range dead {
@@ -154,20 +154,11 @@ func faults(f Facts) []found {
 }
 
 func rendering(f Facts) []found {
-	r := f.Rendered
-	if r == nil {
-		return nil
+	if r := f.Rendered; r != nil && r.Unsteady {
+		return []found{{check: CheckRendering, severity: v1alpha1.SeverityBlocker,
+			message: fmt.Sprintf("commit %.12s renders differently each time, so a run may fail after a restart of the controller; look for a remote base or a chart with random values", r.Commit)}}
 	}
-	var out []found
-	if r.Unsteady {
-		out = append(out, found{check: CheckRendering, severity: v1alpha1.SeverityBlocker,
-			message: fmt.Sprintf("commit %.12s renders differently each time, so a run may fail after a restart of the controller; look for a remote base or a chart with random values", r.Commit)})
-	}
-	if r.Stale && slices.ContainsFunc(f.Remotes, func(r Remote) bool { return r.Fault == "" }) {
-		out = append(out, found{check: CheckGit, severity: v1alpha1.SeverityWarning,
-			message: fmt.Sprintf("the repository does not always answer: commit %.12s is from the cache (fetched %s); check the network", r.Commit, ago(f.Now, r.FetchedAt))})
-	}
-	return out
+	return nil
 }
 
 func lintErrors(f Facts) []found {

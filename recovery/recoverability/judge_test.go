@@ -16,7 +16,7 @@ var t0 = time.Date(2026, 3, 2, 12, 0, 0, 0, time.UTC)
 func well() Facts {
 	return Facts{
 		Now: t0, Remotes: []Remote{{URL: "https://a", Tip: "11"}}, Lint: &Lint{},
-		Rendered: &Rendered{Commit: strings.Repeat("1", 40), Objects: 3, FetchedAt: t0},
+		Rendered: &Rendered{Commit: strings.Repeat("1", 40), Objects: 3},
 	}
 }
 
@@ -41,10 +41,9 @@ func TestJudge(t *testing.T) {
 			none(f)
 		}, "False", []string{"Blocker Git: neither the repository nor a mirror can be read"}},
 		"all are dead, a commit is kept": {func(f *Facts) {
-			f.Remotes[0].Fault, f.Rendered.Stale, f.Rendered.FetchedAt = "no route", true, t0.Add(-5*time.Hour)
-		}, "True", []string{"Warning Git: neither the repository nor a mirror can be read; a rebuild would use commit 111111111111, fetched 5 hours ago: no route"}},
-		"answers now and then": {func(f *Facts) { f.Rendered.Stale = true }, "True", []string{"Warning Git: the repository does not always answer"}},
-		"unsteady":             {func(f *Facts) { f.Rendered.Unsteady = true }, "False", []string{"Blocker Rendering: commit 111111111111 renders differently each time"}},
+			f.Remotes[0].Fault = "no route"
+		}, "True", []string{"Warning Git: neither the repository nor a mirror can be read; commit 111111111111 is only in the cache: no route"}},
+		"unsteady": {func(f *Facts) { f.Rendered.Unsteady = true }, "False", []string{"Blocker Rendering: commit 111111111111 renders differently each time"}},
 		"a fault": {func(f *Facts) {
 			none(f)
 			f.Faults = []Fault{{Check: CheckBootstrapSecrets, Message: "Secret x does not exist"}}

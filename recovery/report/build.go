@@ -141,7 +141,7 @@ func (r *Report) pinned(s v1alpha1.RecoveryRunStatus) {
 		r.Sources = append(r.Sources, Source(other))
 	}
 	if o := s.Pinned.Origin; o != nil {
-		r.Origin = &Origin{From: o.From, Ref: o.Ref, Stale: o.Stale, SignedBy: slices.Clone(o.SignedBy)}
+		r.Origin = &Origin{From: o.From, Ref: o.Ref, SignedBy: slices.Clone(o.SignedBy)}
 		if o.FetchedAt != nil {
 			at := o.FetchedAt.UTC()
 			r.Origin.FetchedAt = &at

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/text"
@@ -92,13 +91,6 @@ func (d *deviations) hubs(r *Report) {
 }
 
 func (d *deviations) requests(r *Report) {
-	if o := r.Origin; o != nil && o.Stale {
-		what := "the repository was unreachable: the run used the last fetched commit"
-		if o.FetchedAt != nil {
-			what += ", fetched " + o.FetchedAt.Format(time.RFC3339)
-		}
-		d.add("StaleSource", what)
-	}
 	switch {
 	case len(r.HoldsOverridden) > 0:
 		var names []string

@@ -91,8 +91,6 @@ type Origin struct {
 	From      string     `json:"from,omitempty"`
 	Ref       string     `json:"ref,omitempty"`
 	FetchedAt *time.Time `json:"fetchedAt,omitempty"`
-	// Stale is true when the remote was unreachable and the last fetched commit was used.
-	Stale bool `json:"stale,omitempty"`
 	// SignedBy lists the verified signatures.
 	SignedBy []string `json:"signedBy,omitempty"`
 }

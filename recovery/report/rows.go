@@ -91,9 +91,6 @@ func (r *Report) SourceRows() []Row {
 	rows := []Row{{Name: "commit", Value: r.Commit}, committed}
 	if o := r.Origin; o != nil {
 		rows = append(rows, Row{Name: "from", Value: o.From}, Row{Name: "ref", Value: o.Ref}, Row{Name: "fetched", Value: timestamp(o.FetchedAt)})
-		if o.Stale {
-			rows = append(rows, Row{Name: "stale", Value: "REMOTE UNREACHABLE: the run used the last fetched commit", Rating: Warning})
-		}
 		for _, signature := range o.SignedBy {
 			rows = append(rows, Row{Name: "signature", Value: signature})
 		}

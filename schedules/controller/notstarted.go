@@ -1,7 +1,11 @@
 package controller
 
 import (
+	"slices"
 	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/schedules"
@@ -27,6 +31,36 @@ func (p *pass) notStarted(run *v1alpha1.RecoveryRun, seen *schedules.Observed) {
 	case failure.Reason == v1alpha1.ReasonNotStarted:
 		seen.GivenUp = append(seen.GivenUp, run.Name)
 	}
+}
+
+// mended returns when the last rebuild of the schedule failed, if the plan has become recoverable since and no
+// other run has changed the cluster; otherwise zero.
+func mended(plan *v1alpha1.RecoveryPlan, runs []v1alpha1.RecoveryRun, last *v1alpha1.HandledTime) time.Time {
+	i := slices.IndexFunc(runs, func(run v1alpha1.RecoveryRun) bool { return last != nil && run.Name == last.Run })
+	if i < 0 {
+		return time.Time{}
+	}
+	run := &runs[i]
+	ended := run.Status.FinishedAt
+	if ended == nil || run.Status.Failure == nil || run.Status.FallbackDue != nil || run.Spec.Cancel != nil || !becameRecoverable(plan, run) {
+		return time.Time{}
+	}
+	for i := range runs {
+		if later := &runs[i]; later.Spec.Operation != v1alpha1.OperationDrill && touched(later) && (later.Status.FinishedAt == nil || later.Status.FinishedAt.After(ended.Time)) {
+			return time.Time{}
+		}
+	}
+	return ended.Time
+}
+
+// becameRecoverable reports whether an evaluation after a finished run says yes, and something has changed since
+// that run started: the verdict or the commit. Without a change, another run would fail in the same way.
+func becameRecoverable(plan *v1alpha1.RecoveryPlan, run *v1alpha1.RecoveryRun) bool {
+	c, found, s := meta.FindStatusCondition(plan.Status.Conditions, v1alpha1.ConditionRecoverable), plan.Status.Recoverability, run.Status
+	if c == nil || c.Status != metav1.ConditionTrue || found == nil || found.EvaluatedAt == nil || s.StartedAt == nil || found.EvaluatedAt.Unix() < s.FinishedAt.Unix() {
+		return false
+	}
+	return c.LastTransitionTime.After(s.StartedAt.Time) || s.Pinned != nil && s.Pinned.Commit != "" && s.Pinned.Commit != found.Commit
 }
 
 // givenUp records the times whose run could not start in time, and sends a warning for each.

@@ -69,6 +69,9 @@ func (p *pass) observe(ctx context.Context, plan *v1alpha1.RecoveryPlan, known *
 	seen.Pace, _ = p.table.PaceOf(p.schedule, plan, runs.Items)
 	seen.Pace.Behind = schedules.Behind(p.behind, seen.Pace.Expected)
 	failed := p.history(runs.Items, plan.Name, &seen)
+	if seen.Mended = mended(plan, runs.Items, known.Rebuild); !seen.Mended.IsZero() {
+		seen.Skipped = nil // the next run tries the current commit
+	}
 	var err error
 	if seen.Holds, err = p.holds(ctx, plan); err != nil {
 		return seen, err

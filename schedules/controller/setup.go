@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/clock"
@@ -197,8 +198,19 @@ func named(ok bool, name func() string) []string {
 	return []string{name()}
 }
 
-// planChanged passes changes of a plan's spec, labels and annotations, but not of its status.
-var planChanged = predicate.Or(predicate.GenerationChangedPredicate{}, predicate.LabelChangedPredicate{}, predicate.AnnotationChangedPredicate{})
+// planChanged passes changes of a plan's spec, labels and annotations. Of its status, only a new verdict matters.
+var planChanged = predicate.Or(predicate.GenerationChangedPredicate{}, predicate.LabelChangedPredicate{}, predicate.AnnotationChangedPredicate{}, predicate.Funcs{
+	UpdateFunc: func(e event.UpdateEvent) bool { return recoverableAt(e.ObjectOld) != recoverableAt(e.ObjectNew) },
+})
+
+// recoverableAt returns the commit with which a plan is recoverable; empty if it is not.
+func recoverableAt(o client.Object) string {
+	plan, ok := o.(*v1alpha1.RecoveryPlan)
+	if !ok || plan.Status.Recoverability == nil || !meta.IsStatusConditionTrue(plan.Status.Conditions, v1alpha1.ConditionRecoverable) {
+		return ""
+	}
+	return plan.Status.Recoverability.Commit
+}
 
 // runMoved passes runs that were created, started, finished or deleted.
 var runMoved = predicate.Funcs{

@@ -964,7 +964,7 @@ spec:
                     description: |-
                       Fallback is for rebuilds and failovers of schedules and policies. With LastVerified, the default, they use
                       the last verified recovery point if the commit cannot be fetched, does not render or has blockers. With
-                      Never, they do not.
+                      Never, they do not, and a teardown never compares the cluster with a point.
                     enum:
                     - LastVerified
                     - Never
@@ -1807,6 +1807,10 @@ spec:
                     description: Digest of the rendered manifests of the commit.
                     maxLength: 256
                     type: string
+                  fromPoint:
+                    description: FromPoint is true if the cluster was created from
+                      a recovery point instead of Git.
+                    type: boolean
                   planGeneration:
                     description: PlanGeneration is the generation of the plan that
                       the run used.

@@ -1175,10 +1175,6 @@ spec:
                         maxItems: 2
                         type: array
                         x-kubernetes-list-type: atomic
-                      stale:
-                        description: Stale is true if no remote answered and the last
-                          fetched commit was used.
-                        type: boolean
                     type: object
                   plan:
                     description: Plan is a copy of the spec of the plan. The run uses

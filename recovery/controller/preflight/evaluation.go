@@ -225,12 +225,6 @@ func (e *evaluation) rendered(m *rendering.Result) {
 	e.manifests = m
 	first := m.Rendered
 	e.facts.Rendered = &recoverability.Rendered{Commit: first.Commit, Digest: first.RebuildDigest, Objects: len(first.State), Infrastructure: m.Cluster.Infrastructure()}
-	if first.Origin != nil {
-		e.facts.Rendered.Stale = first.Origin.Stale
-		if at := first.Origin.FetchedAt; at != nil {
-			e.facts.Rendered.FetchedAt = at.Time
-		}
-	}
 }
 
 func (e *evaluation) lint(context.Context) error {

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -40,10 +41,24 @@ func (c *Checker) checkSource(ctx context.Context, run *v1alpha1.RecoveryRun) (*
 	}
 	f := &Findings{Located: run}
 	err := c.all(ctx, run, f, checksOf(run)...)
-	if c.Renderer.Points == nil || !recovery.MayFallBack(run) {
+	switch {
+	case c.Renderer.Points == nil:
 		return f, err
+	case recovery.MayFallBack(run):
+		return c.fallBack(ctx, run, f, err)
+	case (f.badCommit || f.silent) && !gates.Automated(run) && run.Spec.Operation != v1alpha1.OperationTeardown && c.hasVerifiedPoint(ctx, run):
+		return f, offerPoint(err)
 	}
-	return c.fallBack(ctx, run, f, err)
+	return f, err
+}
+
+// offerPoint tells a user how to get a cluster although its commit cannot be used.
+func offerPoint(err error) error {
+	const offer = "To use the last verified recovery point instead, start a run with --last-verified"
+	if fault := recovery.AsFault(err); fault != nil {
+		return &recovery.Fault{Reason: fault.Reason, Cause: fault.Cause, Message: strings.TrimSuffix(fault.Message, ".") + ". " + offer}
+	}
+	return fmt.Errorf("%w. %s", err, offer)
 }
 
 // checkPoint makes the checks of a run with a recovery point in place of Git. skipped is the commit that the
@@ -95,10 +110,10 @@ func (c *Checker) onlyFailedCluster(ctx context.Context, run *v1alpha1.RecoveryR
 func (c *Checker) fallBack(ctx context.Context, run *v1alpha1.RecoveryRun, current *Findings, failed error) (*Findings, error) {
 	skipped := current.unusableCommit(failed)
 	if skipped == nil {
-		current.HasFallback = failed == nil && run.Spec.Schedule != nil && c.hasVerifiedPoint(ctx, run)
+		current.HasFallback = failed == nil && run.Spec.Schedule != nil && run.Spec.Operation != v1alpha1.OperationTeardown && c.hasVerifiedPoint(ctx, run)
 		return current, failed
 	}
-	if c.onlyFailedCluster(ctx, run, current) != nil {
+	if !c.pointMayDecide(ctx, run, current) {
 		return current, failed
 	}
 	f, err := c.checkLastPoint(ctx, run, skipped)
@@ -114,6 +129,24 @@ func (c *Checker) fallBack(ctx context.Context, run *v1alpha1.RecoveryRun, curre
 	return current, failed
 }
 
+// pointMayDecide reports whether a run may delete the cluster that it found on the strength of a recovery point.
+// A bad commit still stops a teardown, unless the cluster was already made from a point: a cluster that has
+// followed Git is newer than what the next morning would bring.
+func (c *Checker) pointMayDecide(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) bool {
+	if run.Spec.Operation != v1alpha1.OperationTeardown {
+		return c.onlyFailedCluster(ctx, run, f) == nil
+	}
+	if f.silent {
+		return true
+	}
+	plan, err := c.Plan(ctx, run)
+	if err != nil || plan == nil || f.Previous == nil {
+		return false
+	}
+	made := plan.Status.Rebuilt
+	return made != nil && made.FromPoint && made.ClusterUID == f.Previous.UID
+}
+
 // unusableCommit returns why the commit of a preflight is a reason to fall back; nil if it is not.
 func (f *Findings) unusableCommit(failed error) *v1alpha1.SkippedCommit {
 	s := &v1alpha1.SkippedCommit{}
@@ -122,8 +155,6 @@ func (f *Findings) unusableCommit(failed error) *v1alpha1.SkippedCommit {
 		s.Message = failed.Error()
 	case len(f.Blockers) > 0:
 		s.Message = f.Blockers[0].Message
-	case failed == nil && f.Manifests.Rendered.Origin != nil && f.Manifests.Rendered.Origin.Stale:
-		return &v1alpha1.SkippedCommit{Message: "the repository does not answer"}
 	default:
 		return nil
 	}
@@ -182,7 +213,8 @@ const maxBlockers = 16
 
 // pointStored adds a blocker unless the store returns a point that brings the cluster back (design rule 18).
 func (c *Checker) pointStored(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
-	if c.Renderer.Points == nil || !f.atStake().Protected(run) || len(f.Blockers) > 0 && !run.Spec.Ignores(v1alpha1.OverrideUnrecoverable) {
+	readBack := f.point != nil // this preflight has just rendered it
+	if c.Renderer.Points == nil || readBack || !f.atStake().Protected(run) || len(f.Blockers) > 0 && !run.Spec.Ignores(v1alpha1.OverrideUnrecoverable) {
 		return nil
 	}
 	bounded, cancel := context.WithTimeout(ctx, storeLimit)

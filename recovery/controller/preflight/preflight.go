@@ -78,6 +78,8 @@ type Findings struct {
 	// point replaces Git; nil if it does not. badCommit is true if the error of the preflight is that of the commit.
 	point     *point.Point
 	badCommit bool
+	// silent is true if Git or a chart server did not answer.
+	silent bool
 	// neverUp is true if the previous cluster never came up.
 	neverUp bool
 	// again is set if a webhook would not accept an existing object again, or a quota has no room for it.
@@ -139,8 +141,8 @@ func (c *Checker) secretsExist(ctx context.Context, run *v1alpha1.RecoveryRun, _
 func (c *Checker) render(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) (err error) {
 	f.Manifests, err = c.Renderer.With(f.point).Render(ctx, run, "")
 	// Errors of the management cluster say nothing about the commit, and a server gets time to come back.
-	silent := errors.Is(err, manifests.ErrTemporary) || helm.Temporary(err) || errors.Is(err, context.DeadlineExceeded)
-	f.badCommit = recovery.AsFault(err) != nil || silent && run.Status.StartedAt != nil && c.Clock.Since(run.Status.StartedAt.Time) >= fetchPatience
+	f.silent = errors.Is(err, manifests.ErrTemporary) || helm.Temporary(err) || errors.Is(err, context.DeadlineExceeded)
+	f.badCommit = recovery.AsFault(err) != nil || f.silent && run.Status.StartedAt != nil && c.Clock.Since(run.Status.StartedAt.Time) >= fetchPatience
 	return err
 }
 

@@ -37,7 +37,7 @@ func TestPageContent(t *testing.T) {
 	r.History = []report.Past{past("shop-rebuild-5", 150), past("shop-rebuild-6", 140)}
 	r.HoldsOverridden = []report.Hold{{Name: "fair", Reason: "the trade fair", Until: reporttest.T0}}
 	r.Schedule = &report.Schedule{Name: "nightly", Nominal: "2026-11-23T09:00", Due: reporttest.T0}
-	r.Origin.Stale, r.LossUnknown = true, "the API server did not answer"
+	r.LossUnknown = "the API server did not answer"
 	r.Attestation = json.RawMessage(`{"payloadType":"application/vnd.in-toto+json"}`)
 	r.Deviations = nil
 	r.Drilled = []drill.Change{
@@ -53,7 +53,7 @@ func TestPageContent(t *testing.T) {
 	page = strings.NewReplacer("<time>", "", "</time>", "").Replace(page)
 	for _, want := range []string{
 		"Rebuild of plan fleet/shop", "Succeeded", "shop-rebuild-7", "ada@example.com", "grace@example.com at 2026-11-23T09:00:40Z", "seen in the weekly review",
-		"nightly, for 2026-11-23T09:00", "fair (until", "the trade fair", "2h before the run", "commit signed by ada@example.com", "REMOTE UNREACHABLE: the run used the last fetched commit",
+		"nightly, for 2026-11-23T09:00", "fair (until", "the trade fair", "2h before the run", "commit signed by ada@example.com",
 		"objective 30m", "recovered 3m36s", "critical path", ">Bootstrap<", "wave 3", "Slowest gates", "1000 objects in 3 waves", "3 attempts",
 		"2 LoadBalancer, 1 CronJob", "shop/bill", "it would send bills",
 		"1000 of 1000", "stable for 15.0s", "application/vnd.in-toto", "the API server did not answer", `cleaned up</span><b class="good">yes`,
@@ -78,7 +78,7 @@ func TestUntrustedTextIsEscaped(t *testing.T) {
 	r.Approval.By, r.Approval.Reason = evil, evil
 	r.Schedule = &report.Schedule{Name: evil, Nominal: evil}
 	r.HoldsOverridden = []report.Hold{{Name: evil, Reason: evil}}
-	r.Origin = &report.Origin{From: evil, Ref: evil, SignedBy: []string{evil}, Stale: true}
+	r.Origin = &report.Origin{From: evil, Ref: evil, SignedBy: []string{evil}}
 	r.Charts, r.Sources = []report.Chart{{Repository: evil, Name: evil, Requested: evil, Version: evil, Digest: evil}}, []report.Source{{URL: evil, Requested: evil, Revision: evil, Digest: evil}}
 	r.Retried = &report.Retried{Run: evil, Phase: evil, StartedAt: reporttest.T0.Add(-time.Hour)}
 	r.Failure = &report.Failure{Phase: evil, Reason: evil, Message: evil}
