@@ -13,12 +13,12 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/charttest"
+	localsandbox "github.com/refloat-dev/refloat/providers/local/sandbox"
 )
 
-// TestExtendedMorningAlwaysComes takes a cluster through three nights: Git and the chart server fail, a commit
-// does not render, and a commit fails in Waves.
+// TestExtendedMorningAlwaysComes takes a cluster through three nights: Git and the chart server fail and the
+// controller is replaced, a commit does not render, and a commit fails in Waves.
 func TestExtendedMorningAlwaysComes(t *testing.T) {
-	mostlyWaits(t)
 	const name = "morning"
 	charts := charttest.New(t)
 	charts.Add(charttest.Pack(map[string]string{
@@ -49,6 +49,8 @@ func TestExtendedMorningAlwaysComes(t *testing.T) {
 	if err := os.Rename(repo.dir, gone); err != nil {
 		t.Fatal(err)
 	}
+	replaceController(t)
+	mostlyWaits(t) // only now, because the other tests share the controller
 	fellBack(morning(t, name, 1)[0])
 	box.must(t, "drill", name, "--point", points[0].Name)
 	if err := os.Rename(gone, repo.dir); err != nil {
@@ -58,7 +60,7 @@ func TestExtendedMorningAlwaysComes(t *testing.T) {
 
 	box.must(t, "teardown", name, "--confirm", name)
 	bad := repo.commit(t, map[string]string{"state/kustomization.yaml": state + "resources: [payments.yaml]\n"})
-	box.run(t, "schedule", "wake", name).says(t, 1, "payments.yaml")
+	box.run(t, "schedule", "wake", name).says(t, 1, "payments.yaml", "--last-verified")
 	box.run(t, "why", name).says(t, 0, "refloat rebuild morning --last-verified", good[:12])
 	box.run(t, "schedule", "wake", name, "--before", "2020-01-01T00:00:00Z").says(t, 1, "has no recovery point from before 2020")
 	fellBack(morning(t, name, 1)[0], "commit "+bad[:12]+" by test cannot be used", "payments.yaml")
@@ -76,7 +78,18 @@ func TestExtendedMorningAlwaysComes(t *testing.T) {
 		t.Fatalf("run %s: %+v", runs[0].Name, runs[0].Status)
 	}
 	fellBack(runs[1], "commit "+bad[:12]+" by test cannot be used")
-	box.must(t, "teardown", name, "--confirm", name, "--override=unrecoverable", "--reason", "the test is over")
+	box.must(t, "teardown", name, "--confirm", name) // the bad commit does not keep a cluster that came from a point
+}
+
+// replaceController leaves the controller with nothing but its store, as in a new pod.
+func replaceController(t *testing.T) {
+	t.Helper()
+	cache := localsandbox.ControllerCache(box.dir)
+	// The controller may be writing to the cache, so that it cannot be removed in place.
+	if err := os.Rename(cache, cache+"-old"); err != nil {
+		t.Fatal(err)
+	}
+	killProcesses(t, "controller")
 }
 
 // morning lets a schedule want the cluster of a plan up, and returns its first runs when they have finished.

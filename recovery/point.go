@@ -21,6 +21,18 @@ func MayFallBack(run *v1alpha1.RecoveryRun) bool {
 	return s.Schedule != nil || s.Proposal != nil || s.Operation == v1alpha1.OperationTeardown
 }
 
+// Repeats returns the commit that an earlier run could not bring up, if its schedule or its policy started this
+// run in its place; otherwise nil.
+func Repeats(run *v1alpha1.RecoveryRun) *v1alpha1.SkippedCommit {
+	switch s := run.Spec; {
+	case s.Schedule != nil:
+		return s.Schedule.Skipped
+	case s.Proposal != nil:
+		return s.Proposal.Skipped
+	}
+	return nil
+}
+
 // UsePoint returns a plan that renders like an earlier version with the same repository. All that protects
 // the cluster or names a Secret stays as it is now: an old point must not bring back an old permission.
 func UsePoint(now, then v1alpha1.RecoveryPlanSpec) v1alpha1.RecoveryPlanSpec {

@@ -30,8 +30,11 @@ func Graceful(run *v1alpha1.RecoveryRun) bool {
 	return run.Spec.Failover != nil && run.Spec.Failover.Mode == v1alpha1.FailoverGraceful
 }
 
-// TakenForDead reports whether a user or a FailoverPolicy declared the cluster dead.
-func TakenForDead(run *v1alpha1.RecoveryRun) bool { return !Graceful(run) || run.Spec.Proposal != nil }
+// TakenForDead reports whether a user or a FailoverPolicy declared the cluster dead. The cluster that
+// the first rebuild of a policy left is not dead.
+func TakenForDead(run *v1alpha1.RecoveryRun) bool {
+	return !Graceful(run) || run.Spec.Proposal != nil && Repeats(run) == nil
+}
 
 // OutgoingPlan returns the pinned plan of the cluster that the run deletes. In a failover, the new
 // cluster has another plan.

@@ -136,6 +136,11 @@ type Proposal struct {
 	ClusterUID types.UID `json:"clusterUID"`
 	// OutageSince is when the outage started. If it ends early, so does the run.
 	OutageSince metav1.MicroTime `json:"outageSince"`
+	// Skipped is set if the run repeats one whose commit did not come up. It uses the last verified recovery point.
+	// For a rebuild, ClusterUID is then the Cluster that the failed run left.
+	//
+	// +optional
+	Skipped *SkippedCommit `json:"skipped,omitempty"`
 	// NeedsApproval makes the run wait for approval, even if the plan does not require it.
 	//
 	// +optional

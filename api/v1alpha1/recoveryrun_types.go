@@ -379,7 +379,7 @@ type RecoveryRunStatus struct {
 	//
 	// +optional
 	Failure *Failure `json:"failure,omitempty"`
-	// FallbackDue is the commit that did not come up, if the schedule is to rebuild the cluster from the last
+	// FallbackDue is the commit that did not come up, if the schedule or the policy is to use the last
 	// verified recovery point.
 	//
 	// +optional

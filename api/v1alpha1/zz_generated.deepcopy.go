@@ -2155,6 +2155,11 @@ func (in *Proposal) DeepCopyInto(out *Proposal) {
 	*out = *in
 	out.PolicyRef = in.PolicyRef
 	in.OutageSince.DeepCopyInto(&out.OutageSince)
+	if in.Skipped != nil {
+		in, out := &in.Skipped, &out.Skipped
+		*out = new(SkippedCommit)
+		**out = **in
+	}
 	if in.Evidence != nil {
 		in, out := &in.Evidence, &out.Evidence
 		*out = make([]SignalStatus, len(*in))

@@ -8,6 +8,7 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -170,4 +171,13 @@ func TestKeyStaysWithLocalPage(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestFailedRebuildOffersTheLastPoint(t *testing.T) {
+	const namespace = "offer"
+	f := &fleet{namespace: namespace}
+	f.plan("dev", "dev", false, 0, 0).Status.Points = []v1alpha1.RecoveryPoint{{Name: "20261201T080000Z-0123abcd", Commit: "c0ffee0", Verified: true}}
+	finish(toWaves(f.run("morning", "dev", v1alpha1.OperationRebuild, time.Hour)), 0)
+	page := local(t.Context(), options(grant(t, seed(t, f), namespace, "ana", "refloat-operator"), namespace))
+	send(t, page, "/runs/offer/morning", nil, bearer(key)...).expect(t, "the failed run", http.StatusOK, "refloat rebuild dev -n offer --last-verified")
 }

@@ -4,7 +4,10 @@ import (
 	"testing"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery/detection"
 )
 
 func TestTeardownWhileGitIsDown(t *testing.T) {
@@ -62,4 +65,122 @@ func TestNightsAfterAFallback(t *testing.T) {
 			t.Errorf("run %s pinned %+v", next.name, p)
 		}
 	}
+}
+
+// outage kills the cluster, and returns a policy that has noticed it and the name of its run.
+func (w *storing) outage(spec v1alpha1.FailoverPolicySpec) (*v1alpha1.FailoverPolicy, string) {
+	w.clock.Step(2 * time.Hour)
+	w.store.Workload(w.uid("dev")).Stop()
+	since := metav1.NewMicroTime(w.clock.Now())
+	policy := &v1alpha1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "prod", UID: "policy-uid"}, Spec: spec}
+	policy.Status.Outage = &v1alpha1.Outage{ClusterUID: w.uid("dev"), Since: since, ConfirmedAt: since}
+	w.must(w.store.Store.Create(w.t.Context(), policy))
+	run := detection.RunFor(policy, w.planNow(), detection.Observation{}, "it is dead")
+	w.must(w.store.Store.Create(w.t.Context(), run))
+	return policy, run.Name
+}
+
+// repeat lets the policy end its outage and repeat a run that fails in Waves.
+func (w *storing) repeat(policy *v1alpha1.FailoverPolicy, name string) string {
+	failed := w.failsWith(name, v1alpha1.ReasonNotApplied)
+	if failed.Status.FallbackDue == nil {
+		w.t.Fatalf("no fallback is due: %+v", failed.Status)
+	}
+	w.engine.applyErr = nil
+	w.must(w.store.Store.Delete(w.t.Context(), policy))
+	policy.ResourceVersion, policy.Status.Outage.Attempts, policy.Status.Outage.OverAt = "", 1, new(metav1.NewMicroTime(w.clock.Now()))
+	w.must(w.store.Store.Create(w.t.Context(), policy))
+	run := detection.RepetitionOf(policy, failed, "again")
+	w.must(w.store.Store.Create(w.t.Context(), run))
+	return run.Name
+}
+
+// standby adds the plan "other" with the same repository, and gives both plans a verified point.
+func (w *storing) standby() {
+	plan := w.planNow()
+	other := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "other"}, Spec: plan.Spec}
+	other.Spec.Cluster.Name, other.Spec.Cluster.Path, other.Spec.State = "spare", "spare", []v1alpha1.StatePath{{Path: "state", Namespace: "default"}}
+	w.good = w.repo.Commit(map[string]string{"spare/cluster.yaml": w.clusterFile("spare")})
+	w.must(w.store.Store.Create(w.t.Context(), other))
+	ofOther := func(s *v1alpha1.RecoveryRunSpec) { s.PlanRef.Name = "other" }
+	w.succeeds(w.start("spare-up", v1alpha1.OperationRebuild, ofOther))
+	w.succeeds(w.start("spare-down", v1alpha1.OperationTeardown, ofOther))
+}
+
+func ignoresLoss(p *v1alpha1.RecoveryPlan) { p.Spec.Teardown.Loss.Policy = v1alpha1.LossWarn }
+
+func TestPolicyFallsBack(t *testing.T) {
+	automatic := v1alpha1.FailoverPolicySpec{Mode: v1alpha1.FailoverAutomatic}
+	toStandby := automatic
+	toStandby.Action = v1alpha1.FailoverAction{Operation: v1alpha1.FailoverToStandby, To: &v1alpha1.PlanReference{Name: "other"}}
+	failing := func(t *testing.T, spec v1alpha1.FailoverPolicySpec) (*storing, *v1alpha1.FailoverPolicy, string) {
+		w := newStoring(t, ignoresLoss)
+		w.standby()
+		w.succeeds(w.start("first", v1alpha1.OperationRebuild, nil))
+		w.pushCrash()
+		policy, name := w.outage(spec)
+		return w, policy, name
+	}
+	t.Run("a rebuild", func(t *testing.T) {
+		w, policy, name := failing(t, automatic)
+		if s := w.succeeds(w.repeat(policy, name)).Status; s.Pinned.Commit != w.good || s.Pinned.Skipped == nil || s.Previous.Drain == nil {
+			t.Errorf("the repetition has %+v", s)
+		}
+	})
+	t.Run("a proposal needs another approval", func(t *testing.T) {
+		w, policy, name := failing(t, v1alpha1.FailoverPolicySpec{Mode: v1alpha1.FailoverPropose})
+		w.approver = "grace"
+		waiting := w.until(w.repeat(policy, name), "the second question", inPhase(v1alpha1.PhaseApproval))
+		if asked := waiting.Status.Approval; asked.TargetUID != w.run(name).Status.Target.UID {
+			t.Errorf("the approval is %+v", asked)
+		}
+		w.approve("grace", waiting, nil)
+		w.succeeds(waiting.Name)
+	})
+	t.Run("a cluster that was repaired stays", func(t *testing.T) {
+		w, policy, name := failing(t, automatic)
+		repetition := w.run(w.repeat(policy, name))
+		w.must(w.store.Store.Delete(t.Context(), repetition))
+		w.succeeds(w.start("retry", v1alpha1.OperationRebuild, func(s *v1alpha1.RecoveryRunSpec) { s.RetryOf = name }))
+		w.failsWith(w.start("late", v1alpha1.OperationRebuild, repetition.Spec.DeepCopyInto), v1alpha1.ReasonClusterExists)
+	})
+	t.Run("a failover", func(t *testing.T) {
+		w, policy, name := failing(t, toStandby)
+		if s := w.succeeds(w.repeat(policy, name)).Status; s.Pinned.Commit != w.good || !w.serves("other", 2) {
+			t.Errorf("the repetition has %+v, and %+v is active", s, w.active())
+		}
+	})
+	t.Run("a failover that was undone stays so", func(t *testing.T) {
+		w, policy, name := failing(t, toStandby)
+		repetition := w.run(w.repeat(policy, name))
+		w.must(w.store.Store.Delete(t.Context(), repetition))
+		w.succeeds(w.start("back", v1alpha1.OperationFailback, func(s *v1alpha1.RecoveryRunSpec) { s.Failover = takesOver(s.Operation) }))
+		w.failsWith(w.start("late", v1alpha1.OperationFailover, repetition.Spec.DeepCopyInto), v1alpha1.ReasonOutageOver, "undone")
+	})
+}
+
+func TestFailoverAndPoints(t *testing.T) {
+	graceful := func(s *v1alpha1.RecoveryRunSpec) {
+		s.Failover = takesOver(s.Operation)
+		s.Failover.Mode = v1alpha1.FailoverGraceful
+	}
+	t.Run("the old cluster gets a point", func(t *testing.T) {
+		w := newStoring(t, nil)
+		w.standby()
+		w.existing(earlier)
+		w.succeeds(w.start("over", v1alpha1.OperationFailover, graceful))
+		w.stopGit()
+		w.succeeds(w.start("back", v1alpha1.OperationFailback, func(s *v1alpha1.RecoveryRunSpec) { graceful(s); lastVerified(s) }))
+	})
+	t.Run("a broken store keeps only a working cluster", func(t *testing.T) {
+		w := newStoring(t, nil)
+		w.standby()
+		w.existing(earlier)
+		w.breakStore()
+		w.failsWith(w.start("over", v1alpha1.OperationFailover, graceful), v1alpha1.ReasonUnrecoverable, "no recovery point is stored for plan plan")
+		_, name := w.outage(v1alpha1.FailoverPolicySpec{
+			Mode: v1alpha1.FailoverAutomatic, Action: v1alpha1.FailoverAction{Operation: v1alpha1.FailoverToStandby, To: &v1alpha1.PlanReference{Name: "other"}},
+		})
+		w.succeeds(name)
+	})
 }

@@ -48,13 +48,7 @@ func (e realRendering) Render(ctx context.Context, request engine.RenderRequest)
 func newStoring(t *testing.T, change func(*v1alpha1.RecoveryPlan)) *storing {
 	w := &storing{world: newWorld(t), repo: gittest.NewRepo(t), dir: filepath.Join(t.TempDir(), "store")}
 	w.git = gittest.NewServer(t, map[string]*gittest.Repo{"fleet.git": w.repo})
-	cluster := ""
-	for _, s := range fake.Sources("dev") {
-		text, err := yaml.Marshal(s.Object)
-		w.must(err)
-		cluster += "---\n" + string(text)
-	}
-	w.good = w.repo.Commit(map[string]string{"state/all.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: one, namespace: default}\n", "capi/cluster.yaml": cluster})
+	w.good = w.repo.Commit(map[string]string{"state/all.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: one, namespace: default}\n", "capi/cluster.yaml": w.clusterFile("dev")})
 	keyFile, err := point.NewKeyFile()
 	w.must(err)
 	key, err := point.ParseKey(keyFile)
@@ -73,6 +67,15 @@ func newStoring(t *testing.T, change func(*v1alpha1.RecoveryPlan)) *storing {
 		}
 	})
 	return w
+}
+
+func (w *storing) clusterFile(name string) (file string) {
+	for _, s := range fake.Sources(name) {
+		text, err := yaml.Marshal(s.Object)
+		w.must(err)
+		file += "---\n" + string(text)
+	}
+	return file
 }
 
 // start requests a run two hours after the last one, so that it is no repetition.

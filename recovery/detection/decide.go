@@ -51,6 +51,9 @@ type Observation struct {
 	Breaker   Breaker
 	// Run is the last run that the outage caused.
 	Run *Run
+	// Failed is that run if its commit did not come up and a recovery point can replace it. It is also set
+	// after the outage, which ends as soon as the dead cluster is gone.
+	Failed *v1alpha1.RecoveryRun
 }
 
 // Barrier blocks a run after an outage.
@@ -98,6 +101,8 @@ const (
 	Confirm Action = "Confirm"
 	// Request creates the run.
 	Request Action = "Request"
+	// Repeat creates a run that uses a recovery point in the place of the one that failed.
+	Repeat Action = "Repeat"
 	// Withdraw cancels the run, because the outage is over.
 	Withdraw Action = "Withdraw"
 	// End records that the outage is over.
@@ -129,9 +134,24 @@ func Decide(o Observation) Decision {
 		d.Again = deadline.Earlier(d.Again, at)
 	}
 	if outage := Current(o.Policy); outage != nil {
-		return during(o, outage, verdict, d)
+		d = during(o, outage, verdict, d)
+	} else {
+		d = watching(o, verdict, d)
 	}
-	return watching(o, verdict, d)
+	if (d.Action == Rest || d.Action == Request) && repeats(o) {
+		d.Action, d.Message = Repeat, fmt.Sprintf("run %s could not bring up commit %.12s, so the last verified recovery point is used", o.Failed.Name, o.Failed.Status.FallbackDue.Commit)
+	}
+	return d
+}
+
+// repeatWithin limits how late a run is repeated, for example after the policy was suspended. By then users
+// may have repaired the cluster by hand.
+const repeatWithin = time.Hour
+
+// repeats reports whether the failed run is repeated. The cooldown and the attempts do not apply, because the
+// repetition has no fallback of its own. That run itself checks holds, and what other runs have done since.
+func repeats(o Observation) bool {
+	return o.Failed != nil && o.Problem == "" && !o.Policy.Spec.Suspend && o.Now.Before(o.Failed.Status.FinishedAt.Add(repeatWithin))
 }
 
 // Current returns the current outage of a policy; nil when there is none.

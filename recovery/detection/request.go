@@ -15,10 +15,7 @@ const LabelPolicy = "refloat.dev/failover-policy"
 func RunFor(policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan, o Observation, reason string) *v1alpha1.RecoveryRun {
 	outage := policy.Status.Outage
 	run := &v1alpha1.RecoveryRun{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: plan.Namespace, Name: RunName(policy.UID, outage.ClusterUID, plan.Name, outage.Since.Time, outage.Attempts+1),
-			Labels: map[string]string{LabelPolicy: string(policy.UID)},
-		},
+		ObjectMeta: nextRun(policy, outage, plan.Name),
 		Spec: v1alpha1.RecoveryRunSpec{
 			PlanRef: v1alpha1.PlanReference{Name: plan.Name}, Operation: v1alpha1.OperationRebuild, Cluster: plan.Spec.Cluster.Name,
 			Reason: Clip("FailoverPolicy " + policy.Name + ": " + reason),
@@ -35,6 +32,32 @@ func RunFor(policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan, o Obse
 		run.Spec.Failover = &v1alpha1.FailoverRequest{To: *to, Mode: v1alpha1.FailoverUngraceful}
 	}
 	return run
+}
+
+// RepetitionOf returns the run that uses a recovery point in the place of a failed one. If either the policy or
+// the failed run needs an approval, it needs one of its own.
+func RepetitionOf(policy *v1alpha1.FailoverPolicy, failed *v1alpha1.RecoveryRun, reason string) *v1alpha1.RecoveryRun {
+	outage, first := policy.Status.Outage, failed.Spec.DeepCopy()
+	proposal := first.Proposal
+	proposal.Skipped = failed.Status.FallbackDue.DeepCopy()
+	proposal.NeedsApproval = proposal.NeedsApproval || policy.Spec.Mode != v1alpha1.FailoverAutomatic
+	if first.Operation == v1alpha1.OperationRebuild {
+		proposal.ClusterUID = failed.Status.Target.UID
+	}
+	return &v1alpha1.RecoveryRun{
+		ObjectMeta: nextRun(policy, outage, first.PlanRef.Name),
+		Spec: v1alpha1.RecoveryRunSpec{
+			PlanRef: first.PlanRef, Operation: first.Operation, Cluster: first.Cluster, Failover: first.Failover,
+			Reason: Clip("FailoverPolicy " + policy.Name + ": " + reason), Proposal: proposal,
+		},
+	}
+}
+
+func nextRun(policy *v1alpha1.FailoverPolicy, outage *v1alpha1.Outage, plan string) metav1.ObjectMeta {
+	return metav1.ObjectMeta{
+		Namespace: policy.Namespace, Name: RunName(policy.UID, outage.ClusterUID, plan, outage.Since.Time, outage.Attempts+1),
+		Labels: map[string]string{LabelPolicy: string(policy.UID)},
+	}
 }
 
 // Evidence returns the state of every signal and every observer.

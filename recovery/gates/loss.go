@@ -27,7 +27,7 @@ const goingPatience = 10 * time.Second
 // FailoverPolicy found dead.
 func Patience(run *v1alpha1.RecoveryRun, found LossFound) time.Duration {
 	switch {
-	case run.Spec.Proposal != nil:
+	case run.Spec.Proposal != nil && recovery.TakenForDead(run):
 		return 0
 	case found.moot(run):
 		return goingPatience

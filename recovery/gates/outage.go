@@ -18,6 +18,10 @@ func OutageOver(p *v1alpha1.Proposal, policy *v1alpha1.FailoverPolicy) string {
 	}
 	outage := policy.Status.Outage
 	switch {
+	case p.Skipped != nil && policy.Spec.Suspend:
+		return fmt.Sprintf("FailoverPolicy %s is suspended", policy.Name)
+	case p.Skipped != nil: // the outage ended when the first run deleted the dead cluster
+		return ""
 	case outage == nil || outage.ClusterUID != p.ClusterUID || !outage.Since.Equal(&p.OutageSince):
 		return fmt.Sprintf("FailoverPolicy %s no longer reports the outage", policy.Name)
 	case outage.OverAt != nil:
@@ -45,7 +49,7 @@ func calledOff(o recovery.Observation) *recovery.Decision {
 	why := o.OutageOver
 	previous := o.Run.Status.Previous
 	switch {
-	case previous == nil && f != nil:
+	case previous == nil && f != nil && p.Skipped == nil:
 		why = "it no longer exists"
 	case previous != nil && previous.UID != "" && previous.UID != p.ClusterUID:
 		why = fmt.Sprintf("it was replaced by another cluster (UID %s, not %s)", previous.UID, p.ClusterUID)

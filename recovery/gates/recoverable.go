@@ -92,8 +92,8 @@ func FailedCommitOf(run *v1alpha1.RecoveryRun, at time.Time) *v1alpha1.FailedCom
 	return failed
 }
 
-// FallbackDue returns the commit of a finished run if its schedule is to start another one from a recovery point;
-// otherwise nil. That run has no fallback of its own, so there is only one repetition.
+// FallbackDue returns the commit of a finished run if its schedule or its policy is to start another one from a
+// recovery point; otherwise nil. That run has no fallback of its own, so there is only one repetition.
 func FallbackDue(run *v1alpha1.RecoveryRun) *v1alpha1.SkippedCommit {
 	pinned, failure, why := run.Status.Pinned, run.Status.Failure, notUp(run)
 	if pinned == nil || !pinned.HasFallback || failure == nil || why == "" || failure.Phase != v1alpha1.PhaseWaves && failure.Phase != v1alpha1.PhaseVerify {

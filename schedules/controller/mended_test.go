@@ -13,7 +13,7 @@ import (
 
 // failedMorning returns a schedule whose rebuild of 8:00 has failed. It is the second run, and its deadline is noon.
 func (w *world) failedMorning() *v1alpha1.RecoverySchedule {
-	s := w.office(func(s *v1alpha1.RecoveryScheduleSpec) { s.Rebuild.Missed.Deadline = "4h" })
+	s := w.office(func(s *v1alpha1.RecoveryScheduleSpec) { s.Rebuild.Missed = &v1alpha1.MissedPolicy{Deadline: "4h"} })
 	w.at("20:00", s)
 	w.finish()
 	w.at("1 8:00", s)

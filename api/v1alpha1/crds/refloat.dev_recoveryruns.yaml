@@ -251,6 +251,27 @@ spec:
                     required:
                     - name
                     type: object
+                  skipped:
+                    description: |-
+                      Skipped is set if the run repeats one whose commit did not come up. It uses the last verified recovery point.
+                      For a rebuild, ClusterUID is then the Cluster that the failed run left.
+                    properties:
+                      author:
+                        description: Author is the name in the commit. Git does not
+                          check it.
+                        maxLength: 256
+                        type: string
+                      commit:
+                        description: Commit is empty if it could not be fetched.
+                        maxLength: 64
+                        type: string
+                      message:
+                        description: Message is the error.
+                        maxLength: 1024
+                        type: string
+                    required:
+                    - message
+                    type: object
                   uid:
                     description: UID of the policy.
                     type: string
@@ -838,7 +859,7 @@ spec:
                 type: object
               fallbackDue:
                 description: |-
-                  FallbackDue is the commit that did not come up, if the schedule is to rebuild the cluster from the last
+                  FallbackDue is the commit that did not come up, if the schedule or the policy is to use the last
                   verified recovery point.
                 properties:
                   author:

@@ -98,7 +98,7 @@ func (r *Observer) outage(ctx context.Context, o *recovery.Observation, phase v1
 			return err
 		}
 		o.OutageOver = gates.OutageOver(proposal, policy)
-		if recovery.Deletes(phase) && o.OutageOver == "" && !gates.Leaves(o.Run) {
+		if recovery.Deletes(phase) && o.OutageOver == "" && !gates.Leaves(o.Run) && recovery.TakenForDead(o.Run) {
 			o.OutageOver = r.answers(ctx, o.Run)
 		}
 		o.Revived.Why = gates.SeenAlive(proposal, policy)

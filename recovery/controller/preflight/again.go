@@ -24,10 +24,10 @@ func (c *Checker) CheckAgain(ctx context.Context, run *v1alpha1.RecoveryRun, m *
 	f.LookedAt = c.Clock.Now() // the end counts, otherwise a large cluster would be checked forever
 	// Blockers did not matter to a failover while the cluster did not answer.
 	answers := run.Status.Previous.KubeSystemUID == "" && f.Previous.KubeSystemUID != ""
-	if err == nil && !recovery.FailsOver(run) {
+	if err == nil {
 		err = c.pointStored(ctx, run, f)
 	}
-	if err == nil && (answers || !recovery.FailsOver(run)) {
+	if err == nil && (answers || !recovery.FailsOver(run) || slices.ContainsFunc(f.Blockers, aboutPoint)) {
 		err = c.noBlockers(ctx, run, f)
 	}
 	return f, err

@@ -75,8 +75,8 @@ var checks = []struct {
 	// The new cluster can be created, and no data is lost with the old one.
 	{failovers, (*Checker).bothClusters, aboutTheRequest},
 	{failovers, (*Checker).samePromotion, aboutTheRequest},
-	// A recovery point can bring the cluster back.
-	{deletions, (*Checker).pointStored, []step{{storeLimit, recoverability.CheckRecoveryPoint, (*evaluation).pointReadable}}},
+	// A recovery point can bring the deleted cluster back.
+	{deletions | failovers, (*Checker).pointStored, []step{{storeLimit, recoverability.CheckRecoveryPoint, (*evaluation).pointReadable}}},
 	// It is last, because blockers do not protect a dead cluster.
 	{deletions | failovers, (*Checker).noBlockers, aboutTheRequest},
 	{drills, (*Checker).pinImages, aboutTheRequest},

@@ -11,6 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/queue"
@@ -202,9 +203,7 @@ func (c *Checker) lossOfOld(ctx context.Context, run *v1alpha1.RecoveryRun, f *F
 	old := &Findings{Previous: f.Previous, Manifests: f.Manifests}
 	var err error
 	if !sameState(run.Status.Pinned.Plan, run.Status.Failover.FromPlan, f.Manifests.Rendered) {
-		as := run.DeepCopy()
-		as.Status.Pinned.Plan, as.Status.Pinned.Point, as.Status.Failover = run.Status.Failover.FromPlan, nil, nil
-		old.Manifests, err = c.Renderer.Render(bounded, as, "")
+		old.Manifests, err = c.renderOld(bounded, run)
 	}
 	if err == nil {
 		err = c.checkLoss(bounded, run, old)
@@ -221,6 +220,27 @@ func (c *Checker) lossOfOld(ctx context.Context, run *v1alpha1.RecoveryRun, f *F
 	}
 	f.Notes = append(f.Notes, note)
 	return nil
+}
+
+// renderOld renders the plan of the old cluster. A run that does without Git does so for this plan, too, if
+// that has a recovery point.
+func (c *Checker) renderOld(ctx context.Context, run *v1alpha1.RecoveryRun) (*rendering.Result, error) {
+	old := asOutgoing(run)
+	if run.Status.Pinned.Point != nil {
+		if m, err := c.replay(ctx, old, rendering.QueryOf(old)); err == nil {
+			return m, nil
+		}
+	}
+	return c.Renderer.Render(ctx, old, "")
+}
+
+// asOutgoing returns the rebuild that would bring back the old cluster of a failover.
+func asOutgoing(run *v1alpha1.RecoveryRun) *v1alpha1.RecoveryRun {
+	as, record := run.DeepCopy(), run.Status.Failover
+	as.Spec.PlanRef.Name, as.Spec.Operation, as.Spec.Failover = record.From.Plan, v1alpha1.OperationRebuild, nil
+	as.Status.Failover, as.Status.Target = nil, nil
+	as.Status.Pinned = &v1alpha1.PinnedInputs{PlanUID: record.From.UID, PlanGeneration: record.From.Generation, Plan: *record.FromPlan.DeepCopy()}
+	return as
 }
 
 // sameState reports whether one rendering is valid for both plans. With charts it is not, because

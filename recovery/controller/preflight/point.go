@@ -1,7 +1,6 @@
 package preflight
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -16,7 +15,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/point"
-	"github.com/refloat-dev/refloat/recovery/recoverability"
 )
 
 // storeLimit limits one use of the store, so that a slow one does not take the time of the preflight.
@@ -32,12 +30,8 @@ func (c *Checker) checkSource(ctx context.Context, run *v1alpha1.RecoveryRun) (*
 		q.PointSelector = *run.Spec.Point
 		return c.checkPoint(ctx, run, q, nil)
 	}
-	if by := run.Spec.Schedule; by != nil && by.Skipped != nil && recovery.MayFallBack(run) {
-		f, err := c.checkLastPoint(ctx, run, by.Skipped)
-		if err == nil {
-			err = c.onlyFailedCluster(ctx, run, f)
-		}
-		return f, err
+	if skipped := recovery.Repeats(run); skipped != nil {
+		return c.checkRepetition(ctx, run, skipped)
 	}
 	f := &Findings{Located: run}
 	err := c.all(ctx, run, f, checksOf(run)...)
@@ -93,16 +87,43 @@ func (c *Checker) checkLastPoint(ctx context.Context, run *v1alpha1.RecoveryRun,
 	return f, err
 }
 
-// onlyFailedCluster keeps a schedule from replacing a cluster that may work with an older one.
+// checkRepetition checks a run that takes the place of one whose commit did not come up.
+func (c *Checker) checkRepetition(ctx context.Context, run *v1alpha1.RecoveryRun, skipped *v1alpha1.SkippedCommit) (*Findings, error) {
+	if !recovery.MayFallBack(run) {
+		return &Findings{}, recovery.Faultf(v1alpha1.ReasonPlanChanged, "the run was to use a recovery point, but plan %s no longer allows that (spec.source.fallback); nothing was deleted", recovery.IncomingSide(run).Plan)
+	}
+	if recovery.FailsOver(run) {
+		if err := c.onlyOpenFailover(ctx, run); err != nil {
+			return &Findings{}, err
+		}
+		return c.checkLastPoint(ctx, run, skipped)
+	}
+	f, err := c.checkLastPoint(ctx, run, skipped)
+	if err == nil {
+		err = c.onlyFailedCluster(ctx, run, f)
+	}
+	return f, err
+}
+
+// onlyOpenFailover keeps a policy from starting a new failover after a user has completed or undone the failed one.
+func (c *Checker) onlyOpenFailover(ctx context.Context, run *v1alpha1.RecoveryRun) error {
+	opened, err := c.Active.OpenedBy(ctx, run)
+	if err != nil || opened != nil && opened.Status.FallbackDue != nil {
+		return err
+	}
+	return recovery.Faultf(v1alpha1.ReasonOutageOver, "the run was to complete a failover from a recovery point, but another run has continued or undone that failover; nothing was changed")
+}
+
+// onlyFailedCluster keeps a schedule or a policy from replacing a cluster that may work with an older one.
 func (c *Checker) onlyFailedCluster(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
-	if run.Spec.Proposal != nil || f.Previous == nil || f.Previous.UID == "" {
+	if recovery.TakenForDead(run) || f.Previous == nil || f.Previous.UID == "" {
 		return nil
 	}
 	plan, err := c.Plan(ctx, run)
 	if err != nil || plan != nil && plan.Status.FailedCommit != nil && plan.Status.FailedCommit.ClusterUID == f.Previous.UID {
 		return err
 	}
-	return recovery.Faultf(v1alpha1.ReasonClusterExists, "Cluster %s/%s was not left by a failed rebuild, so a schedule does not replace it from a recovery point; nothing was deleted", run.Namespace, f.Previous.Name)
+	return recovery.Faultf(v1alpha1.ReasonClusterExists, "Cluster %s/%s was not left by a failed rebuild, so only a user can replace it from a recovery point; nothing was deleted", run.Namespace, f.Previous.Name)
 }
 
 // fallBack returns the findings for the last verified recovery point if they are better than those for the
@@ -110,7 +131,7 @@ func (c *Checker) onlyFailedCluster(ctx context.Context, run *v1alpha1.RecoveryR
 func (c *Checker) fallBack(ctx context.Context, run *v1alpha1.RecoveryRun, current *Findings, failed error) (*Findings, error) {
 	skipped := current.unusableCommit(failed)
 	if skipped == nil {
-		current.HasFallback = failed == nil && run.Spec.Schedule != nil && run.Spec.Operation != v1alpha1.OperationTeardown && c.hasVerifiedPoint(ctx, run)
+		current.HasFallback = failed == nil && run.Spec.Operation != v1alpha1.OperationTeardown && c.hasVerifiedPoint(ctx, run)
 		return current, failed
 	}
 	if !c.pointMayDecide(ctx, run, current) {
@@ -206,70 +227,4 @@ func (c *Checker) hasVerifiedPoint(ctx context.Context, run *v1alpha1.RecoveryRu
 	q := rendering.QueryOf(run)
 	entries, err := c.Renderer.Points.List(ctx, q.Plan)
 	return err == nil && slices.ContainsFunc(entries, func(e point.Entry) bool { return e.Verified && q.Allows(e) })
-}
-
-// maxBlockers is the limit of RecoveryRunStatus.Blockers.
-const maxBlockers = 16
-
-// pointStored adds a blocker unless the store returns a point that brings the cluster back (design rule 18).
-func (c *Checker) pointStored(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
-	readBack := f.point != nil // this preflight has just rendered it
-	if c.Renderer.Points == nil || readBack || !f.atStake().Protected(run) || len(f.Blockers) > 0 && !run.Spec.Ignores(v1alpha1.OverrideUnrecoverable) {
-		return nil
-	}
-	bounded, cancel := context.WithTimeout(ctx, storeLimit)
-	defer cancel()
-	if err := c.ensurePoint(bounded, run, f.Manifests); err != nil {
-		f.Blockers = slices.Insert(f.Blockers[:min(len(f.Blockers), maxBlockers-1)], 0, v1alpha1.RecoverabilityBlocker{
-			Check: string(recoverability.CheckRecoveryPoint), Severity: v1alpha1.SeverityBlocker,
-			Message: text.Shorten("no recovery point is stored: "+err.Error(), recovery.MaxWaiting),
-		})
-	}
-	return ctx.Err()
-}
-
-// ensurePoint reads the last verified point back and renders it. It does the same with a new point of the run's
-// manifests if that fails, and before a teardown of other manifests, because the cluster may have followed Git
-// for months since it was verified.
-func (c *Checker) ensurePoint(ctx context.Context, run *v1alpha1.RecoveryRun, m *rendering.Result) error {
-	q := rendering.QueryOf(run)
-	last, err := c.replay(ctx, run, q)
-	switch {
-	case err != nil && recovery.AsFault(err) == nil:
-		return err
-	case err == nil && (run.Spec.Operation != v1alpha1.OperationTeardown || last.Rendered.RebuildDigest == m.Rendered.RebuildDigest):
-		return nil
-	}
-	p, err := m.Point(ctx, run, run.Status.StartedAt.Time)
-	if err != nil {
-		return err
-	}
-	if q.Name, err = c.Renderer.Points.Add(ctx, p); err != nil {
-		return err
-	}
-	_, err = c.replay(ctx, run, q)
-	return err
-}
-
-func (c *Checker) replay(ctx context.Context, run *v1alpha1.RecoveryRun, q point.Query) (*rendering.Result, error) {
-	p, _, err := c.Renderer.ChoosePoint(ctx, q)
-	if err != nil {
-		return nil, err
-	}
-	return c.Renderer.With(p).Render(ctx, rendering.PinPoint(run, p), "")
-}
-
-// pointReadable reads the last point back. A deletion would store a new one if it cannot be used, so only a
-// store that does not answer is a blocker.
-func (e *evaluation) pointReadable(ctx context.Context) error {
-	points := e.Renderer.Points
-	if points == nil {
-		return nil
-	}
-	_, damaged, err := points.Choose(ctx, rendering.QueryOf(e.run))
-	err = cmp.Or(err, damaged)
-	if _, none := errors.AsType[*point.NoPointError](err); err != nil && !none {
-		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{Check: recoverability.CheckRecoveryPoint, Message: err.Error(), Warning: errors.Is(err, point.ErrUnusable)})
-	}
-	return nil
 }

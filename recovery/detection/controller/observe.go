@@ -31,6 +31,9 @@ func (r *Reconciler) observe(ctx context.Context, policy *v1alpha1.FailoverPolic
 	if err := r.lastRun(ctx, &o); err != nil {
 		return o, nil, err
 	}
+	if err := r.failedRun(ctx, &o); err != nil {
+		return o, nil, err
+	}
 	plan, err := r.plan(ctx, &o)
 	if err != nil {
 		return o, nil, err
@@ -185,6 +188,23 @@ func (r *Reconciler) lastRun(ctx context.Context, o *detection.Observation) erro
 	}
 	if phase := recovery.Current(run); phase != nil {
 		o.Run.AwaitsApproval = phase.Name == v1alpha1.PhaseApproval
+	}
+	return nil
+}
+
+// failedRun finds the run of the last outage if it is to be repeated. The cache is enough, because a finished
+// run does not change.
+func (r *Reconciler) failedRun(ctx context.Context, o *detection.Observation) error {
+	outage := o.Policy.Status.Outage
+	if outage == nil || outage.Run == "" {
+		return nil
+	}
+	run := &v1alpha1.RecoveryRun{}
+	if err := r.Client.Get(ctx, client.ObjectKey{Namespace: o.Policy.Namespace, Name: outage.Run}, run); client.IgnoreNotFound(err) != nil {
+		return fmt.Errorf("read run %s: %w", outage.Run, err)
+	}
+	if s := run.Status; requestedFor(o.Policy, outage, run) && s.FallbackDue != nil && s.FinishedAt != nil && s.Target != nil {
+		o.Failed = run
 	}
 	return nil
 }

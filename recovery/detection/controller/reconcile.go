@@ -126,7 +126,7 @@ func (r *Reconciler) act(ctx context.Context, o detection.Observation, plan *v1a
 	case detection.Confirm:
 		s.Outage = &v1alpha1.Outage{ClusterUID: o.Cluster, Since: micros(d.Since), ConfirmedAt: now}
 		return policy, &news{corev1.EventTypeWarning, v1alpha1.ReasonClusterDead, d.Message}, nil
-	case detection.Request:
+	case detection.Request, detection.Repeat:
 		name, err := r.requestRun(ctx, policy, plan, o, d)
 		if err != nil {
 			return nil, nil, err
@@ -207,6 +207,9 @@ func (r *Reconciler) requestRun(ctx context.Context, policy *v1alpha1.FailoverPo
 		return "", err
 	}
 	run := detection.RunFor(policy, plan, o, d.Message)
+	if d.Action == detection.Repeat {
+		run = detection.RepetitionOf(policy, o.Failed, d.Message)
+	}
 	run.Spec.RequestedBy = me
 	err = r.Client.Create(ctx, run)
 	if apierrors.IsAlreadyExists(err) {

@@ -1,0 +1,108 @@
+package preflight
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/rendering"
+	"github.com/refloat-dev/refloat/recovery/point"
+	"github.com/refloat-dev/refloat/recovery/recoverability"
+)
+
+// maxBlockers is the limit of RecoveryRunStatus.Blockers.
+const maxBlockers = 16
+
+// pointStored adds a blocker unless the store returns a point that brings the cluster back (design rule 18).
+func (c *Checker) pointStored(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+	if c.Renderer.Points == nil || !f.needsPoint(run) {
+		return nil
+	}
+	bounded, cancel := context.WithTimeout(ctx, storeLimit)
+	defer cancel()
+	m := f.Manifests
+	if recovery.FailsOver(run) { // the manifests are those of the other cluster
+		run, m = asOutgoing(run), nil
+	}
+	if err := c.ensurePoint(bounded, run, m); err != nil {
+		others := slices.DeleteFunc(slices.Clone(f.Blockers), aboutPoint)
+		f.Blockers = slices.Insert(others[:min(len(others), maxBlockers-1)], 0, v1alpha1.RecoverabilityBlocker{
+			Check: string(recoverability.CheckRecoveryPoint), Severity: v1alpha1.SeverityBlocker,
+			Message: text.Shorten(fmt.Sprintf("no recovery point is stored for plan %s: %v", run.Spec.PlanRef.Name, err), recovery.MaxWaiting),
+		})
+	}
+	return ctx.Err()
+}
+
+func aboutPoint(b v1alpha1.RecoverabilityBlocker) bool {
+	return b.Check == string(recoverability.CheckRecoveryPoint)
+}
+
+// needsPoint reports whether a point has yet to be read back for the cluster that a run deletes.
+func (f *Findings) needsPoint(run *v1alpha1.RecoveryRun) bool {
+	switch {
+	case !f.atStake().Protected(run):
+		return false
+	case len(f.Blockers) > 0 && !run.Spec.Ignores(v1alpha1.OverrideUnrecoverable): // the run ends anyway
+		return false
+	case recovery.FailsOver(run): // a store that failed together with the cluster must not stop its failover
+		return recovery.Graceful(run) || f.Previous.KubeSystemUID != ""
+	}
+	return f.point == nil // otherwise this preflight has just rendered one
+}
+
+// ensurePoint reads the last verified point back and renders it. It does the same with a new point of the run's
+// manifests if that fails, and before a teardown of other manifests, because the cluster may have followed Git
+// for months since it was verified. If m is nil, it is rendered when it is needed.
+func (c *Checker) ensurePoint(ctx context.Context, run *v1alpha1.RecoveryRun, m *rendering.Result) error {
+	q := rendering.QueryOf(run)
+	last, err := c.replay(ctx, run, q)
+	switch {
+	case err != nil && recovery.AsFault(err) == nil:
+		return err
+	case err == nil && (run.Spec.Operation != v1alpha1.OperationTeardown || last.Rendered.RebuildDigest == m.Rendered.RebuildDigest):
+		return nil
+	}
+	if m == nil {
+		if m, err = c.Renderer.Render(ctx, run, ""); err != nil {
+			return err
+		}
+	}
+	p, err := m.Point(ctx, run, run.Status.StartedAt.Time)
+	if err != nil {
+		return err
+	}
+	if q.Name, err = c.Renderer.Points.Add(ctx, p); err != nil {
+		return err
+	}
+	_, err = c.replay(ctx, run, q)
+	return err
+}
+
+func (c *Checker) replay(ctx context.Context, run *v1alpha1.RecoveryRun, q point.Query) (*rendering.Result, error) {
+	p, _, err := c.Renderer.ChoosePoint(ctx, q)
+	if err != nil {
+		return nil, err
+	}
+	return c.Renderer.With(p).Render(ctx, rendering.PinPoint(run, p), "")
+}
+
+// pointReadable reads the last point back. A deletion would store a new one if it cannot be used, so only a
+// store that does not answer is a blocker.
+func (e *evaluation) pointReadable(ctx context.Context) error {
+	points := e.Renderer.Points
+	if points == nil {
+		return nil
+	}
+	_, damaged, err := points.Choose(ctx, rendering.QueryOf(e.run))
+	err = cmp.Or(err, damaged)
+	if _, none := errors.AsType[*point.NoPointError](err); err != nil && !none {
+		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{Check: recoverability.CheckRecoveryPoint, Message: err.Error(), Warning: errors.Is(err, point.ErrUnusable)})
+	}
+	return nil
+}

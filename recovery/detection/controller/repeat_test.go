@@ -1,0 +1,34 @@
+package controller_test
+
+import (
+	"testing"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+)
+
+// TestRunIsRepeatedAfterTheOutage lets a run fail in Waves after its new cluster has ended the outage.
+func TestRunIsRepeatedAfterTheOutage(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.start(nil)
+	p := w.policy("prod", nil)
+	w.until(p, "healthy", lives)
+	w.set("prod", refused)
+	w.until(p, "requested", requested)
+	w.set("prod", up)
+	w.until(p, "over", func(p *v1alpha1.FailoverPolicy) bool { return p.Status.Outage.OverAt != nil })
+	failed := &w.runs(1)[0]
+	failed.Status.FinishedAt, failed.Status.Target = new(metav1.NowMicro()), &v1alpha1.Incarnation{Name: "prod", UID: "left"}
+	failed.Status.FallbackDue = &v1alpha1.SkippedCommit{Commit: "bad", Message: "it crashes"}
+	w.must(w.c.Status().Update(t.Context(), failed))
+	w.until(p, "repeated", func(p *v1alpha1.FailoverPolicy) bool { return p.Status.Outage.Run != failed.Name })
+	second := &v1alpha1.RecoveryRun{}
+	w.must(w.c.Get(t.Context(), client.ObjectKey{Namespace: p.Namespace, Name: p.Status.Outage.Run}, second))
+	if got := second.Spec.Proposal; got.Skipped == nil || got.ClusterUID != "left" || !got.NeedsApproval {
+		t.Errorf("the proposal is %+v", got)
+	}
+	w.runs(2)
+}
