@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"net/url"
 	"strings"
+	"time"
 
 	ocispec "github.com/opencontainers/image-spec/specs-go/v1"
 	"oras.land/oras-go/v2"
@@ -29,6 +30,8 @@ const (
 	epoch = "1970-01-01T00:00:00Z"
 	// maxTagPage limits a page of tags, in bytes. Some registries send all tags in one page.
 	maxTagPage = 64 << 20
+	// manifestAttempts limits how often a manifest is sent.
+	manifestAttempts = 5
 
 	errOtherArtifact problem = "it is not an artifact of Refloat"
 	errDigest        problem = "the content does not match its digest"
@@ -110,16 +113,31 @@ func (o ociRepository) put(ctx context.Context, name string, file []byte) error 
 		}
 		// The title is the file name for 'oras pull'. It also gives each tag a manifest of its own.
 		layer.Annotations = map[string]string{ocispec.AnnotationTitle: name}
-		// Registries accept the manifest of OCI 1.0 more widely than that of 1.1.
-		manifest, err := oras.PackManifest(ctx, repository, oras.PackManifestVersion1_0, artifactType, oras.PackManifestOptions{
-			Layers:              []ocispec.Descriptor{layer},
-			ManifestAnnotations: map[string]string{ocispec.AnnotationCreated: epoch},
-		})
-		if err != nil {
-			return err
+		// All artifacts share their config. While another request pushes it, Distribution can refuse a manifest.
+		for attempt := 1; ; attempt++ {
+			err := tagArtifact(ctx, repository, layer, name)
+			if response, ok := errors.AsType[*errcode.ErrorResponse](err); !ok || response.StatusCode != http.StatusBadRequest || attempt == manifestAttempts {
+				return err
+			}
+			select {
+			case <-ctx.Done():
+				return err
+			case <-time.After(time.Duration(attempt) * 100 * time.Millisecond):
+			}
 		}
-		return repository.Tag(ctx, manifest, name)
 	})
+}
+
+func tagArtifact(ctx context.Context, repository *remote.Repository, layer ocispec.Descriptor, name string) error {
+	// Registries accept the manifest of OCI 1.0 more widely than that of 1.1.
+	manifest, err := oras.PackManifest(ctx, repository, oras.PackManifestVersion1_0, artifactType, oras.PackManifestOptions{
+		Layers:              []ocispec.Descriptor{layer},
+		ManifestAnnotations: map[string]string{ocispec.AnnotationCreated: epoch},
+	})
+	if err != nil {
+		return err
+	}
+	return repository.Tag(ctx, manifest, name)
 }
 
 func (o ociRepository) list(ctx context.Context, _ string) (names []string, err error) {

@@ -16,6 +16,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 
 	"github.com/google/go-containerregistry/pkg/registry"
@@ -41,8 +42,10 @@ func directoryWith(t *testing.T, files map[string]string) string {
 	return dir
 }
 
-// startRegistry serves a registry that lists two tags on a page, and refuses the chosen requests.
+// startRegistry serves a registry that lists two tags on a page, and refuses the chosen requests. Like a busy
+// Distribution, it refuses the first manifest.
 func startRegistry(t *testing.T, refuse func(*http.Request) bool) string {
+	var accepts atomic.Bool
 	next := registry.New(registry.Logger(log.New(io.Discard, "", 0)))
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		_, password, _ := r.BasicAuth()
@@ -52,6 +55,8 @@ func startRegistry(t *testing.T, refuse func(*http.Request) bool) string {
 			http.Error(w, `{"errors":[{"code":"UNAUTHORIZED","message":"`+password+`"}]}`, http.StatusUnauthorized)
 		case refuse != nil && refuse(r):
 			http.Error(w, `{"errors":[{"code":"UNSUPPORTED"}]}`, http.StatusMethodNotAllowed)
+		case r.Method == http.MethodPut && strings.Contains(r.URL.Path, "/manifests/") && !accepts.Swap(true):
+			http.Error(w, `{"errors":[{"code":"DIGEST_INVALID"}]}`, http.StatusBadRequest)
 		case strings.HasSuffix(r.URL.Path, "/tags/list"):
 			all := httptest.NewRecorder()
 			next.ServeHTTP(all, httptest.NewRequest(http.MethodGet, r.URL.Path, nil))

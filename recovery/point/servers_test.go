@@ -4,6 +4,7 @@ package point
 
 import (
 	"bytes"
+	"crypto/rand"
 	"errors"
 	"os"
 	"strings"
@@ -45,7 +46,7 @@ func pruned(t *testing.T, l *Library) (points, files int) {
 func TestRealServers(t *testing.T) {
 	for address := range strings.FieldsSeq(needed(t, "REFLOAT_TEST_TARGETS")) {
 		t.Run(address[:strings.Index(address, ":")], func(t *testing.T) {
-			l := openLibrary(t, address+"/points")
+			l := openLibrary(t, address+"/points-"+strings.ToLower(rand.Text()))
 			if used, err := InUse(t.Context(), l.files); used || err != nil {
 				t.Fatalf("a new store is in use: %t, %v", used, err)
 			}
