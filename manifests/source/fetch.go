@@ -7,6 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/go-git/go-git/v5/plumbing"
+
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 )
@@ -142,17 +144,25 @@ func (f *fetch) from(ctx context.Context, r *remote) (fetched, error) {
 	return got, err
 }
 
+// lookup returns the objects of a commit if the cache has them, so that a reference that has not moved
+// needs no download. It never finds an annotated tag.
+type lookup func(tip plumbing.Hash) *store
+
 func (f *fetch) read(ctx context.Context, r *remote) (fetched, error) {
 	limits := f.Limits
 	limits.PackBytes = f.budget.bytes
+	cached := lookup(func(tip plumbing.Hash) *store { return f.packs.load(ctx, tip, f.budget) })
 	if r.local() {
-		got, err := fetchLocal(ctx, r, f.want, f.CacheDir != "", limits)
+		if f.CacheDir == "" {
+			cached = nil
+		}
+		got, err := fetchLocal(ctx, r, f.want, cached, limits)
 		if err != nil {
 			return fetched{}, err
 		}
 		return f.keep(got, r)
 	}
-	got, err := r.download(ctx, f.want, limits)
+	got, err := r.download(ctx, f.want, cached, limits)
 	if err != nil {
 		return fetched{}, err
 	}
@@ -166,6 +176,9 @@ func (f *fetch) read(ctx context.Context, r *remote) (fetched, error) {
 func (f *fetch) keep(got fetched, r *remote) (fetched, error) {
 	got.from, got.at = r.display, f.Now().UTC()
 	f.budget.bytes -= int64(len(got.pack))
+	if got.pack == nil { // it is from the cache, or there is none
+		return got, nil
+	}
 	if err := f.packs.save(got); err != nil {
 		return fetched{}, fmt.Errorf("store commit %s in the cache: %w", got.commit, err)
 	}

@@ -74,9 +74,9 @@ func isRepository(dir string) bool {
 	return true
 }
 
-// fetchLocal reads a commit from a local repository. If copied is true, it packs the objects, so
+// fetchLocal reads a commit from a local repository. Unless cached is nil, it packs the objects, so
 // that the commit stays available when the repository changes.
-func fetchLocal(ctx context.Context, r *remote, want target, copied bool, limits Limits) (fetched, error) {
+func fetchLocal(ctx context.Context, r *remote, want target, cached lookup, limits Limits) (fetched, error) {
 	repo, err := r.openLocal()
 	if err != nil {
 		return fetched{}, err
@@ -102,7 +102,10 @@ func fetchLocal(ctx context.Context, r *remote, want target, copied bool, limits
 		return fetched{}, movedTag(r.display, ref, commit, want.commit)
 	}
 	got := fetched{commit: commit, ref: ref, store: st, tags: tags}
-	if !copied {
+	if cached == nil {
+		return got, nil
+	}
+	if got.store = cached(tip); got.store != nil {
 		return got, nil
 	}
 	if got.pack, err = st.extract(ctx, commit, limits); err != nil {

@@ -183,6 +183,25 @@ func TestCacheServesOnlyPinnedCommits(t *testing.T) {
 	mustAs[*manifests.UnreachableError](t, fetchFails(t, pinned))
 }
 
+func TestUnchangedBranchIsNotDownloaded(t *testing.T) {
+	r, _, second, _ := history(t)
+	git, downloads := gitHandler(t, r.dir), atomic.Int32{}
+	o := Options{CacheDir: t.TempDir(), Branch: "main"}
+	o.URL = serve(t, http.HandlerFunc(func(w http.ResponseWriter, request *http.Request) {
+		if request.Method == http.MethodPost {
+			downloads.Add(1)
+		}
+		git.ServeHTTP(w, request)
+	})) + "/repo.git"
+	fetchOK(t, o)
+	if snap := fetchOK(t, o); snap.Commit != second || snap.Ref != "refs/heads/main" || content(t, snap, "a.yaml") != "two" || downloads.Load() != 1 {
+		t.Errorf("after %d downloads: %+v", downloads.Load(), snap)
+	}
+	if third := r.commit(map[string]string{"a.yaml": "three"}); fetchOK(t, o).Commit != third {
+		t.Error("the cache hides a push")
+	}
+}
+
 func overwrite(t *testing.T, dir, pattern, content string) {
 	t.Helper()
 	names, err := fs.Glob(os.DirFS(dir), "*/"+pattern)

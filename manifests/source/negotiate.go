@@ -21,7 +21,7 @@ import (
 
 // download fetches the wanted commit from a remote. If the server allows it, it fetches only this
 // commit, else the history of all branches and tags.
-func (r *remote) download(ctx context.Context, want target, limits Limits) (fetched, error) {
+func (r *remote) download(ctx context.Context, want target, cached lookup, limits Limits) (fetched, error) {
 	session, adv, err := r.open(ctx, limits)
 	if err != nil {
 		return fetched{}, err
@@ -33,7 +33,10 @@ func (r *remote) download(ctx context.Context, want target, limits Limits) (fetc
 		if err != nil {
 			return fetched{}, err
 		}
-		got, err := r.single(ctx, session, adv, tip, ref, limits)
+		got := fetched{commit: tip, ref: ref, store: cached(tip)}
+		if got.store == nil {
+			got, err = r.single(ctx, session, adv, tip, ref, limits)
+		}
 		if err == nil && !want.commit.IsZero() && got.commit != want.commit {
 			return fetched{}, movedTag(r.display, ref, got.commit, want.commit)
 		}

@@ -15,7 +15,7 @@ type Options struct {
 	Mirrors []Mirror
 	// These select the commit. Set at most one of Branch, Tag and SemVer. SemVer is a range such as
 	// "1.x" or ">=1.2.0 <2.0.0" and selects the tag with the highest version in it. Commit (40
-	// hexadecimal digits) overrides the others. Only a Commit is read from the cache.
+	// hexadecimal digits) overrides the others. Only a Commit is read without asking a remote.
 	// If all are empty, the default branch is read.
 	Branch, Tag, SemVer, Commit string
 	// Tags applies to SemVer.
