@@ -42,6 +42,10 @@ func TestExtendedGuideForRecoveryPoints(t *testing.T) {
 	followGuide(t, "docs/guides/recovery-points.md", sandboxSection).hasRuns(t, "Rebuild of shop by a user", "Teardown of shop by a user", "Rebuild of shop by a user")
 }
 
+func TestExtendedGuideForAttacks(t *testing.T) {
+	followGuide(t, "docs/guides/after-an-attack.md", sandboxSection).hasRuns(t, "Rebuild of shop by a user", "Rebuild of shop by a user")
+}
+
 func TestExtendedReadme(t *testing.T) { followGuide(t, "README.md", "Use it") }
 
 var shellBlock = regexp.MustCompile("(?ms)^```sh\n(.*?)^```$")

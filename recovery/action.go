@@ -41,6 +41,9 @@ const (
 	Prepare Action = "Prepare"
 	// RecordRender pins manifests that differ from those of the preflight.
 	RecordRender Action = "RecordRender"
+	// Isolate starts to pause and fence a compromised cluster. RecordIsolated enters the next phase.
+	Isolate        Action = "Isolate"
+	RecordIsolated Action = "RecordIsolated"
 	// SurveyDrain and DrainCluster start the steps before a deletion. RecordSurveyed and
 	// RecordDrained store their results.
 	SurveyDrain    Action = "SurveyDrain"

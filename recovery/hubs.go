@@ -50,7 +50,7 @@ func (t HubTask) Subject(run *v1alpha1.RecoveryRun) (v1alpha1.FailoverSide, *v1a
 	if t.Step == v1alpha1.HubRegister {
 		return IncomingSide(run), run.Status.Target
 	}
-	return OutgoingSide(run), run.Status.Previous
+	return OutgoingSide(run), cmp.Or(Isolated(run), run.Status.Previous)
 }
 
 // ManagedClusterName returns the name that an OCM hub has for a cluster.
@@ -59,9 +59,10 @@ func ManagedClusterName(ocm *v1alpha1.HubManagedCluster, cluster string) string 
 }
 
 // withRegister adds the Register phase if the plan has hubs. The phase has no deadline, because each
-// hub has its own limit, and a hub must not fail a run that recovered its cluster.
+// hub has its own limit, and a hub must not fail a run that recovered its cluster. After an attack, a hub
+// would deploy the attacker's commit, so the release registers the cluster.
 func withRegister(run *v1alpha1.RecoveryRun, phases []v1alpha1.Phase) []v1alpha1.Phase {
-	if p := run.Status.Pinned; p != nil && len(p.Plan.Hubs) > 0 {
+	if p := run.Status.Pinned; p != nil && len(p.Plan.Hubs) > 0 && !AfterAttack(run) {
 		return append(phases, v1alpha1.PhaseRegister)
 	}
 	return phases

@@ -20,7 +20,7 @@ func NeedsApproval(run *v1alpha1.RecoveryRun) bool {
 	if FailsOver(run) {
 		return s.Previous != nil || Proposed(run)
 	}
-	return s.Previous != nil && s.Previous.UID != ""
+	return s.Previous != nil && s.Previous.UID != "" || s.Compromised != nil
 }
 
 // failoverSequence returns the phases of a failover. rebuild are those that create and verify a
@@ -72,6 +72,9 @@ func Sequence(run *v1alpha1.RecoveryRun) []v1alpha1.Phase {
 	}
 	if FailsOver(run) {
 		return failoverSequence(run, phases, rebuild)
+	}
+	if run.Status.Compromised != nil {
+		phases = append(phases, v1alpha1.PhaseIsolate)
 	}
 	if run.Status.Previous != nil {
 		phases = append(phases, v1alpha1.PhaseTeardown)
@@ -128,6 +131,8 @@ func Deadline(run *v1alpha1.RecoveryRun) time.Time {
 		return from.Add(preflightTimeout)
 	case v1alpha1.PhaseApproval:
 		return from.Add(approvalTimeout)
+	case v1alpha1.PhaseIsolate:
+		return from.Add(isolateTimeout(run))
 	case v1alpha1.PhaseTeardown, v1alpha1.PhaseCleanup:
 		limit := orDefault(plan.Teardown.Timeout.Duration, DefaultTeardownTimeout)
 		if plan.Teardown.Drain.Policy != v1alpha1.DrainSkip {

@@ -52,6 +52,9 @@ func PointNote(pinned *v1alpha1.PinnedInputs) string {
 	if !pinned.Point.Verified {
 		note += ", which was never verified"
 	}
+	if since := pinned.Plan.CompromisedSince; since != nil {
+		return note + ", because nothing is trusted since " + since.UTC().Format(time.RFC3339)
+	}
 	if pinned.Skipped != nil {
 		note += ", because " + WhySkipped(pinned.Skipped)
 	}

@@ -62,6 +62,9 @@ func RecordStart(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPlan, now tim
 	s.Epoch++
 	s.StartedAt = Micro(now)
 	s.Pinned = &v1alpha1.PinnedInputs{PlanUID: plan.UID, PlanGeneration: plan.Generation, Plan: *plan.Spec.DeepCopy()}
+	if p := run.Spec.Point; p != nil && p.Compromised && (!AfterAttack(run) || p.Before.Before(s.Pinned.Plan.CompromisedSince)) {
+		s.Pinned.Plan.CompromisedSince = p.Before
+	}
 	SetCondition(run, now, v1alpha1.ConditionSucceeded, metav1.ConditionUnknown, v1alpha1.ReasonRunning, "the run is in progress")
 	enter(run, v1alpha1.PhasePreflight, now)
 }
@@ -273,7 +276,7 @@ func conditionOf(phase v1alpha1.Phase) string {
 		return v1alpha1.ConditionVerified
 	case v1alpha1.PhaseTeardown, v1alpha1.PhaseCleanup:
 		return v1alpha1.ConditionCleanedUp
-	case v1alpha1.PhaseFence:
+	case v1alpha1.PhaseFence, v1alpha1.PhaseIsolate:
 		return v1alpha1.ConditionFenced
 	case v1alpha1.PhaseSwitch, v1alpha1.PhaseCommit:
 		return v1alpha1.ConditionSwitched

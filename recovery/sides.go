@@ -139,6 +139,9 @@ func OutgoingTarget(run *v1alpha1.RecoveryRun) v1alpha1.Incarnation {
 	if p := run.Status.Previous; p != nil && p.UID != "" {
 		return *p
 	}
+	if old := Isolated(run); old != nil {
+		return *old
+	}
 	return v1alpha1.Incarnation{Name: OutgoingSide(run).Cluster, UID: run.UID}
 }
 

@@ -1,6 +1,9 @@
 package v1alpha1
 
-import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+)
 
 // PointSelector chooses a recovery point of a plan: the newest verified one that matches all fields. A
 // point that was not verified is chosen only if no verified one matches.
@@ -21,6 +24,10 @@ type PointSelector struct {
 	//
 	// +optional
 	Before *metav1.Time `json:"before,omitempty"`
+	// Compromised makes a drill act as if spec.compromisedSince of the plan were the time of before.
+	//
+	// +optional
+	Compromised bool `json:"compromised,omitempty"`
 }
 
 // RecoveryPoint is a stored copy of the commits, charts and artifacts that a cluster was made from.
@@ -39,6 +46,10 @@ type RecoveryPoint struct {
 	//
 	// +optional
 	Verified bool `json:"verified,omitempty"`
+	// Suspect is true if the point was stored during an attack, so that it may have the attacker's commit.
+	//
+	// +optional
+	Suspect bool `json:"suspect,omitempty"`
 	// Run that stored the point.
 	//
 	// +optional
@@ -96,4 +107,16 @@ type SkippedCommit struct {
 	//
 	// +kubebuilder:validation:MaxLength=1024
 	Message string `json:"message"`
+}
+
+// CompromisedCluster is a cluster that is kept after an attack.
+type CompromisedCluster struct {
+	// +kubebuilder:validation:MaxLength=63
+	Name string    `json:"name"`
+	UID  types.UID `json:"uid"`
+	// CAFingerprint is the SHA-256 of its CA certificate, which the new cluster must not have.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=128
+	CAFingerprint string `json:"caFingerprint,omitempty"`
 }

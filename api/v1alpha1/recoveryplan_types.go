@@ -1,6 +1,10 @@
 package v1alpha1
 
-import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+import (
+	"cmp"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
 
 // RecoveryPlan describes one cluster: how to create it through Cluster API, and the manifests in
 // Git that it must match.
@@ -35,11 +39,19 @@ type RecoveryPlanList struct {
 
 // RecoveryPlanSpec describes the cluster and the rules for its runs. A run copies the spec when it
 // starts, so later edits do not affect it.
+//
+// +kubebuilder:validation:XValidation:rule="!has(self.compromisedSince) || has(oldSelf.compromisedSince) || self.cluster.name != oldSelf.cluster.name",message="the compromised cluster is kept, so cluster.name must change together with compromisedSince; use refloat rebuild --compromised"
 type RecoveryPlanSpec struct {
 	// Source is the Git repository with the Cluster API manifests and the workloads of the cluster.
 	Source GitSource `json:"source"`
 	// Cluster describes how to create the cluster.
 	Cluster ClusterTemplate `json:"cluster"`
+	// CompromisedSince is the time from which the repository and the cluster cannot be trusted. While it is
+	// set, all runs use a recovery point from before that time, create new CA keys, and leave Flux and Argo CD
+	// suspended. The command refloat rebuild --compromised sets it, and refloat cluster release removes it.
+	//
+	// +optional
+	CompromisedSince *metav1.Time `json:"compromisedSince,omitempty"`
 	// State lists the directories of the repository with the workloads of the cluster.
 	//
 	// +listType=atomic
@@ -134,6 +146,13 @@ type ClusterTemplate struct {
 	// +kubebuilder:validation:MaxLength=50
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Name string `json:"name"`
+	// NameInGit is the name that the manifests are written for, if the cluster has another one. Refloat then
+	// renames them as for a drill, with the variables and patches of spec.drill.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=50
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
+	NameInGit string `json:"nameInGit,omitempty"`
 	// Path is the directory of the repository with the Cluster API manifests: plain YAML, a
 	// kustomization or a Helm chart. They can use ${CLUSTER_NAME}, ${NAMESPACE} and the variables.
 	//
@@ -165,6 +184,9 @@ type ClusterTemplate struct {
 	// +kubebuilder:default={}
 	Ready ClusterReadiness `json:"ready,omitempty"`
 }
+
+// OriginalName returns the name that the manifests are written for.
+func (c ClusterTemplate) OriginalName() string { return cmp.Or(c.NameInGit, c.Name) }
 
 // CARule sets which CA keys a rebuilt cluster gets.
 //

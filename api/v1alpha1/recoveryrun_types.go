@@ -67,6 +67,7 @@ const (
 // +kubebuilder:validation:XValidation:rule="!has(oldSelf.cancel) || has(self.cancel) && self.cancel == oldSelf.cancel",message="a cancellation cannot be changed or removed"
 // +kubebuilder:validation:XValidation:rule="!has(self.retryOf) || self.operation == 'Rebuild'",message="only a Rebuild can be a retry"
 // +kubebuilder:validation:XValidation:rule="!has(self.point) || self.operation != 'Teardown' && !has(self.retryOf)",message="a Teardown and a retry cannot have point"
+// +kubebuilder:validation:XValidation:rule="!has(self.point) || !has(self.point.compromised) || !self.point.compromised || self.operation == 'Drill' && has(self.point.before)",message="only a Drill with point.before can have point.compromised; for other runs, set spec.compromisedSince of the plan"
 // +kubebuilder:validation:XValidation:rule="!has(self.again) || !self.again || self.operation == 'Rebuild'",message="only a Rebuild can have again"
 // +kubebuilder:validation:XValidation:rule="!has(self.ungraceful) || !self.ungraceful || self.operation == 'Rebuild' && !has(self.retryOf)",message="only a Rebuild without retryOf can have ungraceful; for a failover, use failover.mode"
 // +kubebuilder:validation:XValidation:rule="(self.operation in ['Failover', 'Failback']) == has(self.failover)",message="a Failover or Failback requires failover; other operations do not allow it"
@@ -199,6 +200,8 @@ const (
 	PhaseApproval Phase = "Approval"
 	// PhaseTeardown deletes the current cluster.
 	PhaseTeardown Phase = "Teardown"
+	// PhaseIsolate takes a compromised cluster out of service, and keeps it.
+	PhaseIsolate Phase = "Isolate"
 	// PhaseProvision creates the Cluster API objects and waits for the control plane.
 	PhaseProvision Phase = "Provision"
 	// PhaseBootstrap waits for the API server, pins the UID of kube-system and waits for nodes.
@@ -307,6 +310,10 @@ type RecoveryRunStatus struct {
 	//
 	// +optional
 	Previous *Incarnation `json:"previous,omitempty"`
+	// Compromised is the cluster that the run isolates and replaces, but does not delete.
+	//
+	// +optional
+	Compromised *CompromisedCluster `json:"compromised,omitempty"`
 	// GitOpsOwners would recreate the cluster, so the run suspends them while it is deleted.
 	//
 	// +optional

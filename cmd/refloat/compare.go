@@ -3,12 +3,14 @@ package main
 import (
 	"context"
 	"fmt"
+	"strings"
 	"time"
 
 	"golang.org/x/sync/errgroup"
 
 	"github.com/refloat-dev/refloat/fleet/baseline"
 	"github.com/refloat-dev/refloat/manifests/verify"
+	"github.com/refloat-dev/refloat/recovery/controller"
 )
 
 // allowed returns the allowed differences.
@@ -59,6 +61,42 @@ func (o *verifyOptions) comparePair(ctx context.Context, t terminal, a *access, 
 	if err != nil {
 		return err
 	}
+	return o.tellPair(t, pair)
+}
+
+// comparePoints compares the manifests of two recovery points.
+func (o *verifyOptions) comparePoints(ctx context.Context, t terminal, a *access, names []string) error {
+	allowed, err := o.allowed()
+	if err != nil {
+		return err
+	}
+	points, err := o.store.open(a)
+	if err != nil {
+		return err
+	}
+	c, e, namespace, err := connectWithEngine(a)
+	if err != nil {
+		return err
+	}
+	var sides [2]verify.Side
+	for i, arg := range names {
+		name, point, _ := strings.Cut(arg, "@")
+		if !pointName.MatchString(point) {
+			return usageError("%q must be PLAN@POINT. List the points: refloat get points PLAN", arg)
+		}
+		plan, err := findPlan(ctx, c, namespace, name)
+		if err != nil {
+			return err
+		}
+		if sides[i], err = controller.SideOfPoint(ctx, c, e, points, plan, point); err != nil {
+			return fmt.Errorf("%s: %w", arg, err)
+		}
+	}
+	return o.tellPair(t, verify.CompareRendered(sides[0], sides[1], allowed))
+}
+
+// tellPair prints the result and returns the exit code.
+func (o *verifyOptions) tellPair(t terminal, pair *verify.Pair) (err error) {
 	switch o.output.outputFormat {
 	case "":
 		err = baseline.WritePairText(t.Out, pair)

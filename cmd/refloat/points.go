@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/duration"
 
@@ -25,9 +26,13 @@ func (p *pointFlags) add(cmd *cobra.Command) {
 	flags := cmd.Flags()
 	flags.BoolVar(&p.last, "last-verified", false, "use the last verified recovery point instead of Git")
 	flags.StringVar(&p.name, "point", "", "use the recovery point with this name")
-	flags.StringVar(&p.before, "before", "", "use the last recovery point before this time, such as 2026-03-01T18:00:00Z")
+	p.addBefore(flags)
 	flags.StringVar(&p.commit, "commit", "", "use the last recovery point of this commit")
 	cmd.MarkFlagsMutuallyExclusive("last-verified", "point", "before", "commit")
+}
+
+func (p *pointFlags) addBefore(flags *pflag.FlagSet) {
+	flags.StringVar(&p.before, "before", "", "use the last recovery point before this time, such as 2026-03-01T18:00:00Z")
 }
 
 var (
@@ -87,7 +92,11 @@ func getPoints(ctx context.Context, t terminal, a *access, o getOptions) error {
 		case p.Time == nil:
 			say(t.Err, "%s", text.Line(p.Problem, 1024))
 		default:
-			rows = append(rows, []string{p.Name, fmt.Sprintf("%.12s", p.Commit), fmt.Sprint(p.Verified), p.Run, duration.HumanDuration(time.Since(p.Time.Time))})
+			verified := fmt.Sprint(p.Verified)
+			if p.Suspect {
+				verified += " (during an attack)"
+			}
+			rows = append(rows, []string{p.Name, fmt.Sprintf("%.12s", p.Commit), verified, p.Run, duration.HumanDuration(time.Since(p.Time.Time))})
 		}
 	}
 	return newTable(t.Out, nil, o).write(rows)

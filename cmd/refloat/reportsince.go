@@ -29,7 +29,7 @@ func reportSince(ctx context.Context, t terminal, a *access, o *reportOptions, p
 	if err != nil {
 		return err
 	}
-	library, err := o.store.open()
+	library, err := o.store.open(a)
 	if err != nil {
 		return err
 	}

@@ -116,9 +116,9 @@ func commandGroups(t terminal, a *access) []commandGroup {
 		}},
 		{"Check and manage clusters", []*cobra.Command{
 			newCheckCommand(t, a), newVerifyCommand(t, a), newLossCommand(t, a),
-			noun("cluster", "Import, hold, promote or register a cluster, or export from it",
+			noun("cluster", "Import, restore, hold, promote, register or release a cluster, or export from it",
 				newImportCommand(t, a), newHoldCommand(t, a), newPromoteCommand(t, a), newRegisterCommand(t, a), newExportCommand(t, a),
-				newCACommand(t, a)),
+				newCACommand(t, a), newReleaseCommand(t, a), newRestorePlanCommand(t, a)),
 		}},
 		{"Run Refloat", []*cobra.Command{newManagementCommand(t, a), newSandboxCommand(t), newVersionCommand(t)}},
 	}

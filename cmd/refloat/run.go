@@ -93,6 +93,8 @@ type runOptions struct {
 	// point is what pointFlags select; nil for Git.
 	pointFlags pointFlags
 	point      *v1alpha1.PointSelector
+	// compromised trusts nothing since the time of the point.
+	compromised bool
 }
 
 func newRunCommand(t terminal, a *access, op operationCommand) *cobra.Command {
@@ -129,6 +131,9 @@ func newRunCommand(t terminal, a *access, op operationCommand) *cobra.Command {
 	if op.operation != v1alpha1.OperationTeardown {
 		o.pointFlags.add(cmd)
 	}
+	if op.operation != v1alpha1.OperationTeardown && !op.keep {
+		flags.BoolVar(&o.compromised, "compromised", false, "after an attack: trust nothing since --before, and keep the old cluster")
+	}
 	if op.confirm {
 		o.addOverrides(flags)
 		flags.StringVar(&o.confirmed, "confirm", "", "skip the prompt; must match the cluster name")
@@ -155,6 +160,9 @@ func startRun(ctx context.Context, t terminal, a *access, op operationCommand, o
 	if o.point, err = o.pointFlags.selector(); err != nil {
 		return err
 	}
+	if err := o.checkCompromised(op); err != nil {
+		return err
+	}
 	if o.point != nil && o.file != "" && op.operation == v1alpha1.OperationDrill {
 		return usageError("the plans of -f are temporary and have no recovery points; name a stored plan")
 	}
@@ -168,6 +176,9 @@ func startRun(ctx context.Context, t terminal, a *access, op operationCommand, o
 	plan, err := findPlan(ctx, c, namespace, planName)
 	if err != nil {
 		return err
+	}
+	if o.compromised && op.operation == v1alpha1.OperationRebuild {
+		return rebuildCompromised(ctx, t, c, plan, op, o)
 	}
 	return startPlan(ctx, t, c, plan, op, o)
 }

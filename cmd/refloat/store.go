@@ -34,17 +34,27 @@ func (f *storeFlags) given() storeFlags {
 	return storeFlags{cmp.Or(f.address, os.Getenv("REFLOAT_STORE")), cmp.Or(f.keyFile, os.Getenv("REFLOAT_STORE_KEY"))}
 }
 
-// open returns the store for a command. It creates nothing.
-func (f *storeFlags) open() (*point.Library, error) {
+// open returns the store for a command that needs one. It creates nothing.
+func (f *storeFlags) open(a *access) (*point.Library, error) {
+	points, err := f.of(a)
+	if points == nil && err == nil {
+		return nil, usageError("--store and --store-key are required: the store of the controller, and its key")
+	}
+	return points, err
+}
+
+// of returns the store of the management cluster that a command uses; nil if it is unknown. Without flags, only
+// that of a sandbox is known, because it is beside the kubeconfig.
+func (f *storeFlags) of(a *access) (*point.Library, error) {
 	given := f.given()
-	if given == (storeFlags{}) {
-		dir, err := sandbox.DefaultDir()
-		if given.address, given.keyFile = sandbox.ControllerStore(dir); err == nil {
-			_, err = os.Stat(given.keyFile)
-		}
-		if err != nil {
-			return nil, usageError("--store and --store-key are required: the store of the controller, and its key")
-		}
+	if given != (storeFlags{}) {
+		return given.library()
+	}
+	kubeconfig := a.loader().ConfigAccess().GetDefaultFilename()
+	dir := filepath.Dir(kubeconfig)
+	given.address, given.keyFile = sandbox.ControllerStore(dir)
+	if _, err := os.Stat(given.keyFile); err != nil || sandbox.Kubeconfig(dir) != kubeconfig {
+		return nil, nil //nolint:nilerr // it is no sandbox
 	}
 	return given.library()
 }

@@ -28,6 +28,7 @@ type verifyOptions struct {
 	allowExtra bool
 	target     targetOptions
 	output     pageFormat
+	store      storeFlags
 
 	latest, baseline      bool
 	selector, allowedFile string
@@ -56,17 +57,19 @@ func (o *verifyOptions) comparison(args []string) comparison {
 		return comparison{name: "--git", flags: verdict + " " + targetFlags, run: o.compareTarget}
 	case o.latest:
 		return comparison{name: "--latest", minArgs: 1, maxArgs: 1, flags: "latest", run: o.compareLatest}
+	case slices.ContainsFunc(args, func(arg string) bool { return strings.Contains(arg, "@") }):
+		return comparison{name: "two recovery points", minArgs: 2, maxArgs: 2, flags: "allowed store store-key", run: o.comparePoints}
 	case len(args) > 1:
 		return comparison{name: "two clusters", minArgs: 2, maxArgs: 2, flags: "allowed", html: true, run: o.comparePair}
 	}
-	return comparison{name: "one plan", minArgs: 1, maxArgs: 1, flags: verdict, run: o.comparePlan}
+	return comparison{name: "one plan", minArgs: 1, maxArgs: 1, flags: verdict + " store store-key", run: o.comparePlan}
 }
 
 // checkArgs refuses what does not apply to the chosen sides, so that no flag is silently ignored.
 func (o *verifyOptions) checkArgs(cmd *cobra.Command, args []string) (err error) {
 	c := o.comparison(args)
 	if len(args) < c.minArgs || len(args) > c.maxArgs {
-		return usageError("give one of these: a plan name, two plan names, --baseline, or --git DIR --path PATH. List plans: refloat get plans")
+		return usageError("give one of these: a plan name, two plan names, PLAN@POINT twice, --baseline, or --git DIR --path PATH. List plans: refloat get plans")
 	}
 	if o.output.outputFormat == "html" && !c.html {
 		return usageError("-o html is only for two clusters and for --baseline")
@@ -87,16 +90,19 @@ func (o *verifyOptions) checkArgs(cmd *cobra.Command, args []string) (err error)
 	return nil
 }
 
-const verifyHelp = `Compare a live cluster with one of these. Refloat changes nothing, and never shows values of Secrets.
+const verifyHelp = `Compare a live cluster with one of these. Refloat changes no cluster, and never shows values of Secrets.
 
   PLAN               the commit that the cluster was created from: lists objects that are missing,
-                     changed, unhealthy or not in Git, and who changed them
+                     changed, unhealthy or not in Git, and who changed them. An imported cluster is
+                     compared with the newest commit, which becomes a recovery point if they match
   PLAN --latest      the newest commit of the plan: lists what a rebuild would add (+), change (~)
                      or remove (-). For the data that it would lose, see refloat loss
   PLAN PLAN          the cluster of another plan, field by field
   --baseline [PLAN]  for each plan of the namespace, the newest commit of the paths that more than
                      half of the plans list, or of --path. The source of PLAN renders them
   --git DIR          any repository. The cluster is that of --kubeconfig and --context
+
+With PLAN@POINT twice, it compares the manifests of two recovery points in the store instead.
 
 With PLAN or --git, --signing-key writes the signed result to PLAN.attestation.json or
 cluster.attestation.json. To check it: refloat run check-attestation
@@ -107,7 +113,7 @@ Exit codes: 0 they match; 1 they differ, or a cluster has objects that are not i
 func newVerifyCommand(t terminal, a *access) *cobra.Command {
 	o := &verifyOptions{}
 	cmd := &cobra.Command{
-		Use:        "verify PLAN [--latest] | PLAN PLAN | --baseline [PLAN] | --git URL_OR_DIR --path PATH",
+		Use:        "verify PLAN [--latest] | PLAN PLAN | PLAN@POINT PLAN@POINT | --baseline [PLAN] | --git URL_OR_DIR --path PATH",
 		SuggestFor: []string{"diff", "compare"},
 		Short:      "Compare a live cluster with Git or with other clusters",
 		Long:       verifyHelp,
@@ -118,6 +124,7 @@ func newVerifyCommand(t terminal, a *access) *cobra.Command {
 	}
 	flags := cmd.Flags()
 	o.target.addFlags(flags)
+	o.store.add(flags)
 	flags.BoolVar(&o.latest, "latest", false, "compare with the newest commit of the plan")
 	flags.BoolVar(&o.baseline, "baseline", false, "compare all clusters with the manifests that they share")
 	flags.StringVarP(&o.selector, "selector", "l", "", "with --baseline, select plans by label, e.g. tier=prod")
@@ -162,7 +169,12 @@ func (o *verifyOptions) comparePlan(ctx context.Context, t terminal, a *access, 
 	if _, err := findPlan(ctx, c, namespace, names[0]); err != nil { // a wrong name is wrong usage, not unknown
 		return err
 	}
+	points, err := o.store.of(a)
+	if err != nil {
+		return err
+	}
 	v, err := controller.VerifyPlan(ctx, c, controller.VerifyOptions{
+		Points: points,
 		Engine: e, Namespace: namespace, Plan: names[0], Thorough: o.thorough, Key: key, AllowExtra: o.allowExtra, Tell: teller(t.Err),
 		Note: func(note string) { say(t.Err, "note: %s", note) },
 	})

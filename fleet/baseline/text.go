@@ -87,7 +87,9 @@ func WritePairText(w io.Writer, p *verify.Pair) error {
 	for _, others := range p.NotCompared {
 		inA, inB = inA+others.A, inB+others.B
 	}
-	say(&b, "not compared: %s in %s and %d in %s that Kubernetes or a controller creates", text.Count(inA, "object"), p.A.Name, inB, p.B.Name)
+	if inA+inB > 0 {
+		say(&b, "not compared: %s in %s and %d in %s that Kubernetes or a controller creates", text.Count(inA, "object"), p.A.Name, inB, p.B.Name)
+	}
 	_, err := io.WriteString(w, b.String())
 	return err
 }

@@ -19,16 +19,24 @@ const (
 	mostWalked = 10000
 )
 
-// LogEntry is a commit in a log. Its subject is not checked, and may contain control characters.
+// LogEntry is a commit in a log. Its subject and author are not checked, and may contain control characters.
 type LogEntry struct {
 	Commit  string    `json:"commit"`
 	Time    time.Time `json:"time"`
 	Subject string    `json:"subject"`
+	Author  string    `json:"author"`
+	// Signature says whether the commit is signed with an allowed key.
+	Signature string `json:"signature"`
 }
 
 // Log returns the commits that o.Commit adds to base, the newest first. contains is false if base is
-// not among its ancestors, or too far back. Log uses no cache and checks no signatures.
+// not among its ancestors, or too far back; added then has all commits that base does not have. Log uses no
+// cache. A wrong signature is no error.
 func Log(ctx context.Context, o Options, base string) (added []LogEntry, contains bool, err error) {
+	keys, err := newVerifier(o.Verify, target{})
+	if err != nil {
+		return nil, false, err
+	}
 	o.Limits, o.Verify = o.Limits.withDefaults(), nil
 	f, err := newFetch(o)
 	if err != nil {
@@ -42,6 +50,9 @@ func Log(ctx context.Context, o Options, base string) (added []LogEntry, contain
 			st, err := r.history(ctx, f.want, f.Limits)
 			if err == nil {
 				added, contains, err = st.log(ctx, f.want.commit, plumbing.NewHash(base))
+			}
+			for i := range added {
+				added[i].Signature = st.signatureOf(plumbing.NewHash(added[i].Commit), keys)
 			}
 			return err
 		})
@@ -76,7 +87,7 @@ func (r *remote) history(ctx context.Context, want target, limits Limits) (*stor
 }
 
 func (s *store) log(ctx context.Context, tip, base plumbing.Hash) (added []LogEntry, contains bool, err error) {
-	if _, err := s.commit(tip); err != nil {
+	if tip, _, err = s.peel(tip); err != nil {
 		return nil, false, err
 	}
 	old := map[plumbing.Hash]bool{}
@@ -88,11 +99,11 @@ func (s *store) log(ctx context.Context, tip, base plumbing.Hash) (added []LogEn
 		old[plumbing.NewHash(e.Commit)] = true
 	}
 	added, reached, err := s.walk(ctx, tip, old)
-	if err != nil || !reached[base] {
+	if err != nil {
 		return nil, false, err
 	}
 	slices.SortStableFunc(added, func(a, b LogEntry) int { return b.Time.Compare(a.Time) })
-	return added, true, nil
+	return added, reached[base], nil
 }
 
 // walk reads a commit and its ancestors, up to the commits in stop and the end of a shallow history.
@@ -118,8 +129,32 @@ func (s *store) walk(ctx context.Context, from plumbing.Hash, stop map[plumbing.
 			return nil, nil, err
 		}
 		subject, _, _ := strings.Cut(c.Message, "\n")
-		read = append(read, LogEntry{Commit: hash.String(), Time: c.Committer.When.UTC(), Subject: fmt.Sprintf("%.200s", subject)})
+		read = append(read, LogEntry{
+			Commit: hash.String(), Time: c.Committer.When.UTC(), Subject: fmt.Sprintf("%.200s", subject), Author: fmt.Sprintf("%.100s <%.100s>", c.Author.Name, c.Author.Email),
+		})
 		queue = append(queue, c.ParentHashes...)
 	}
 	return read, reached, nil
+}
+
+// signatureOf describes the signature of a commit. keys is nil if none are allowed.
+func (s *store) signatureOf(hash plumbing.Hash, keys *verifier) string {
+	raw, err := s.read(plumbing.CommitObject, hash, metadataBytes)
+	var signature []byte
+	if err == nil {
+		_, signature, err = splitCommit(raw)
+	}
+	switch {
+	case err != nil:
+		return "its signature cannot be read"
+	case len(signature) == 0:
+		return "not signed"
+	case keys == nil:
+		return "signed; not checked, because the plan has no keys"
+	}
+	verified, err := keys.commit(raw, hash)
+	if err != nil {
+		return "NOT signed with an allowed key"
+	}
+	return verified.String()
 }

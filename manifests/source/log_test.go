@@ -29,8 +29,8 @@ func TestLog(t *testing.T) {
 		"merge":        {second, merge, true, []string{merge, side}},
 		"the same":     {merge, merge, true, nil},
 		"backward":     {merge, second, false, nil},
-		"diverged":     {second, side, false, nil},
-		"unknown base": {strings.Repeat("1", 40), merge, false, nil},
+		"diverged":     {second, side, false, []string{side}},
+		"unknown base": {strings.Repeat("1", 40), merge, false, []string{first, second, side, merge}},
 	} {
 		for _, o := range []Options{{URL: local}, {URL: server.URL("fleet.git"), Auth: Auth{CABundle: server.CA()}}} {
 			o.Commit = test.tip

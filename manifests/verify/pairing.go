@@ -84,12 +84,16 @@ func (p *pairing) object(ctx context.Context, id manifests.ID) error {
 		reason := cmp.Or(excuse(f), p.allowed.Reason(id, pathOf(f.path)))
 		byReason[reason] = append(byReason[reason], fieldOf(id, f))
 	}
+	p.addFields(id, byReason)
+	return nil
+}
+
+func (p *pairing) addFields(id manifests.ID, byReason map[string][]Field) {
 	for _, reason := range slices.Sorted(maps.Keys(byReason)) {
 		fields := byReason[reason]
 		shown := min(len(fields), mostDifferences)
 		p.add(Difference{ID: id.String(), Fields: fields[:shown], More: len(fields) - shown, Reason: reason})
 	}
-	return nil
 }
 
 func (p *pairing) add(d Difference) {

@@ -1,6 +1,7 @@
 package controller
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -134,7 +135,7 @@ func (r *Reconciler) pinSystem(ctx context.Context, o recovery.Observation) erro
 
 // rotated fails a run whose new cluster has the CA of the old one, although the plan wants a new one.
 func rotated(ctx context.Context, clusters *capi.Clusters, run *v1alpha1.RecoveryRun) error {
-	previous := run.Status.Previous
+	previous := cmp.Or(recovery.Isolated(run), run.Status.Previous)
 	if previous == nil || previous.CAFingerprint == "" {
 		return nil
 	}

@@ -50,7 +50,7 @@ func (r *Reconciler) storePoint(ctx context.Context, run *v1alpha1.RecoveryRun) 
 	if m.Differs(run) {
 		return "", errors.New("since Refloat restarted, the commit no longer renders to what was verified; run a drill")
 	}
-	p, err := m.Point(ctx, run, run.Status.RecoveredAt.Time)
+	p, err := r.renderer.Point(ctx, run, m, run.Status.RecoveredAt.Time)
 	if err != nil {
 		return "", err
 	}

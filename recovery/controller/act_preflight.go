@@ -64,7 +64,7 @@ func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation
 			p.Plan, p.Point, p.Skipped = found.Plan, found.Point, found.Skipped
 			recovery.RecordPointUsed(run, now)
 		}
-		run.Status.Previous, run.Status.CA = f.Previous, f.CA
+		run.Status.Previous, run.Status.Compromised, run.Status.CA = f.Previous, f.Compromised, f.CA
 		run.Status.Blockers, run.Status.GitOpsOwners = f.Blockers, f.Owners
 		gates.RecordLoss(run, f.Loss)
 		if stored {

@@ -1,6 +1,7 @@
 package controller
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -27,7 +28,8 @@ func (r *Reconciler) storeInterim(ctx context.Context, o recovery.Observation) (
 	compared, noVerdict := work.Result[*comparison](r.work, key)
 	found, noFindings := work.Result[*preflight.Findings](r.work, key)
 	previewed := noFindings == nil && found != nil && found.Loss != (gates.LossFound{})
-	if noObjects != nil && noVerdict != nil && !previewed && len(found.Drilled()) == 0 {
+	exposed := found.Exposed()
+	if noObjects != nil && noVerdict != nil && !previewed && len(found.Drilled()) == 0 && exposed == nil {
 		return false, nil
 	}
 	return true, r.history.StoreInterim(ctx, o.Run, func(earlier *report.Report) {
@@ -40,6 +42,7 @@ func (r *Reconciler) storeInterim(ctx context.Context, o recovery.Observation) (
 		if m, err := work.Result[*rendering.Result](r.work, work.RenderKey(o.Run.UID)); err == nil {
 			earlier.Notes, earlier.Drilled = m.Notes(), m.Rendered.Drilled
 		}
+		earlier.Exposure = cmp.Or(exposed, earlier.Exposure)
 		if previewed {
 			earlier.Loss = found.Loss.Preview
 		}

@@ -32,6 +32,10 @@ func (r *Reconciler) actionTable() map[recovery.Action]action { //nolint:funlen 
 		recovery.RecordRender:    plain(r.recordRender),
 		recovery.Advance:         r.advance,
 
+		// Isolate a compromised cluster.
+		recovery.Isolate:        plain(r.beginIsolate),
+		recovery.RecordIsolated: plain(r.recordIsolated),
+
 		// Delete a cluster.
 		recovery.AwaitSlot:      r.awaitSlot,
 		recovery.TakeSlot:       r.budgets.TakeSlot,

@@ -1,6 +1,7 @@
 package controller
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
@@ -18,6 +19,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/point"
 )
 
 // VerifyOptions are the parameters of VerifyPlan.
@@ -33,15 +35,24 @@ type VerifyOptions struct {
 	Key *attestation.SigningKey
 	// AllowExtra lets the attestation say Matches although the cluster has extra objects.
 	AllowExtra bool
+	// Points gets a recovery point if an imported cluster matches. Optional.
+	Points *point.Library
 	// Tell is called with the progress. Optional.
 	Tell func(engine.ApplyProgress)
 	// Note is called with what users should know about the commit of the comparison. Optional.
 	Note func(string)
 }
 
-// VerifyPlan compares the live cluster of a plan with the pinned commit of the run that created it.
-// It changes nothing. An error means that it is unknown whether the cluster matches.
+// VerifyPlan compares the live cluster of a plan with the pinned commit of the run that created it, or else
+// with the newest commit. It changes nothing in a cluster. An error means that it is unknown whether the
+// cluster matches.
 func VerifyPlan(ctx context.Context, c client.Client, o VerifyOptions) (*engine.Verified, error) {
+	if o.Tell == nil {
+		o.Tell = func(engine.ApplyProgress) {}
+	}
+	if o.Note == nil {
+		o.Note = func(string) {}
+	}
 	a := access.ForUser(c, o.Endpoint)
 	plan, run, err := lastApplied(ctx, a, o)
 	if err != nil {
@@ -51,13 +62,20 @@ func VerifyPlan(ctx context.Context, c client.Client, o VerifyOptions) (*engine.
 	if err != nil {
 		return nil, err
 	}
-	renderer := &rendering.Renderer{Access: a, Engine: o.Engine}
-	m, err := renderer.Render(ctx, run, run.Status.Pinned.Commit)
+	pinned, renderer := run.Status.Pinned, &rendering.Renderer{Access: a, Engine: o.Engine}
+	imported := pinned.Commit == ""
+	if imported {
+		renderer.Points = o.Points
+	}
+	if recovery.AfterAttack(run) && plan.Spec.CompromisedSince == nil { // the release has resumed what the run suspended
+		pinned.Plan.CompromisedSince, pinned.RenderDigest = nil, ""
+	}
+	m, err := renderer.Render(ctx, run, pinned.Commit)
 	if err != nil {
 		return nil, err
 	}
-	if m.Rendered.Digest != run.Status.Pinned.RenderDigest {
-		return nil, recovery.Faultf(v1alpha1.ReasonRenderChanged, "commit %s renders differently than when run %s applied it; rebuild with this version of Refloat first", run.Status.Pinned.Commit, run.Name)
+	if m.Rendered.Digest != cmp.Or(pinned.RenderDigest, m.Rendered.Digest) {
+		return nil, recovery.Faultf(v1alpha1.ReasonRenderChanged, "commit %s renders differently than when run %s applied it; rebuild with this version of Refloat first", pinned.Commit, run.Name)
 	}
 	settings, err := m.VerifySettings(ctx, a, run, run.Status.Target.Name, false)
 	if err != nil {
@@ -67,15 +85,17 @@ func VerifyPlan(ctx context.Context, c client.Client, o VerifyOptions) (*engine.
 	settings.Key, settings.Unmatched, settings.Facts = o.Key, true, factsOf(run)
 	settings.Facts.ExtraDiffers = !o.AllowExtra
 	settings.Expected = append(settings.Expected, gates.ExpectedOfHubs(plan.Spec)...) // refloat cluster register adds hubs later
-	tell := o.Tell
-	if tell == nil {
-		tell = func(engine.ApplyProgress) {}
+	v, err := o.Engine.Verify(ctx, m.Rendered, target, settings, o.Tell)
+	if err != nil {
+		return nil, err
 	}
-	v, err := o.Engine.Verify(ctx, m.Rendered, target, settings, tell)
-	if err == nil && v.Inventory != nil && o.Note != nil {
+	if v.Inventory != nil {
 		o.Note("No inventory was recorded for this cluster and version of Kubernetes, so built-in objects are recognized by name. The next rebuild records one.")
 	}
-	return v, err
+	if imported {
+		o.Note(firstPoint(ctx, renderer, run, m, v.Matches() && (v.Extra == 0 || o.AllowExtra)))
+	}
+	return v, nil
 }
 
 // DiffPlan compares the live cluster of a plan with the commit that a rebuild would use now. It changes
@@ -142,9 +162,7 @@ func RenderPlan(ctx context.Context, c client.Client, e engine.Engine, plan *v1a
 }
 
 func renderNewest(ctx context.Context, a *access.Access, e engine.Engine, plan *v1alpha1.RecoveryPlan) (*rendering.Result, error) {
-	run := &v1alpha1.RecoveryRun{}
-	run.Namespace, run.Status.Pinned = plan.Namespace, &v1alpha1.PinnedInputs{PlanUID: plan.UID, Plan: plan.Spec}
-	return (&rendering.Renderer{Access: a, Engine: e}).Render(ctx, run, "")
+	return (&rendering.Renderer{Access: a, Engine: e}).Render(ctx, asRun(plan), "")
 }
 
 func runningCluster(ctx context.Context, a *access.Access, plan *v1alpha1.RecoveryPlan) (*capi.Clusters, capi.Observation, error) {
@@ -159,7 +177,8 @@ func runningCluster(ctx context.Context, a *access.Access, plan *v1alpha1.Recove
 	return clusters, obs, err
 }
 
-// lastApplied returns the plan, and the run that created its present cluster.
+// lastApplied returns the plan, and the run that created its present cluster. For an imported cluster, that
+// run has no name and no commit.
 func lastApplied(ctx context.Context, a *access.Access, o VerifyOptions) (*v1alpha1.RecoveryPlan, *v1alpha1.RecoveryRun, error) {
 	plan := &v1alpha1.RecoveryPlan{}
 	if err := a.Reader.Get(ctx, client.ObjectKey{Namespace: o.Namespace, Name: o.Plan}, plan); err != nil {
@@ -168,7 +187,7 @@ func lastApplied(ctx context.Context, a *access.Access, o VerifyOptions) (*v1alp
 		}
 		return nil, nil, fmt.Errorf("read the plan: %w", err)
 	}
-	_, obs, err := runningCluster(ctx, a, plan)
+	clusters, obs, err := runningCluster(ctx, a, plan)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -178,13 +197,14 @@ func lastApplied(ctx context.Context, a *access.Access, o VerifyOptions) (*v1alp
 	}
 	run := gates.LastApplied(runs.Items, o.Plan, obs.UID)
 	if run == nil {
-		return nil, nil, fmt.Errorf("no run of this plan created the current Cluster %s, so its commit is unknown. Compare it with a repository: refloat verify --kubeconfig FILE --git DIR --path PATH", obs.Incarnation)
+		run, err = asImported(ctx, clusters, plan, obs)
+		return plan, run, err
 	}
 	note, fault := gates.NotRecovered(run)
 	if fault != nil {
 		return nil, nil, fault
 	}
-	if note != "" && o.Note != nil {
+	if note != "" {
 		o.Note(note)
 	}
 	return plan, run, nil

@@ -63,6 +63,8 @@ func inPhase(o recovery.Observation) recovery.Decision {
 		return steps.Preflight(o)
 	case v1alpha1.PhaseApproval:
 		return gates.Approval(o)
+	case v1alpha1.PhaseIsolate:
+		return steps.Isolate(o)
 	case v1alpha1.PhaseTeardown:
 		return steps.DeleteCluster(o, o.Run.Status.Previous)
 	case v1alpha1.PhaseProvision:

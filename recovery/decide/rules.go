@@ -306,7 +306,7 @@ func begins(o recovery.Observation, action recovery.Action) bool {
 		return !answering(o)
 	case recovery.RecordCall, recovery.CallHook, recovery.Prepare:
 		return !rollingOn(o.Run)
-	case recovery.Preflight, recovery.AwaitSlot, recovery.TakeSlot, recovery.PreviewLoss, recovery.KeepCA, recovery.SuspendOwners, recovery.Create, recovery.Apply, recovery.Verify:
+	case recovery.Preflight, recovery.Isolate, recovery.AwaitSlot, recovery.TakeSlot, recovery.PreviewLoss, recovery.KeepCA, recovery.SuspendOwners, recovery.Create, recovery.Apply, recovery.Verify:
 		return true
 	case recovery.RecordDelete, recovery.Delete, recovery.SurveyDrain, recovery.DrainCluster:
 		return !recovery.CleaningUp(o.Run)

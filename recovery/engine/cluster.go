@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -28,19 +29,21 @@ type ClusterPath struct {
 // RenderCluster renders the cluster path. For a drill, it uses the plan's variables and patches for drills.
 func RenderCluster(ctx context.Context, snapshot *source.Snapshot, request RenderRequest, o gitops.Options) (*ClusterPath, error) {
 	o.Unescape = len(request.Variables) > 0 // the path is a template, not the output of one
-	live, digest, err := renderDirectory(ctx, snapshot, request.ClusterPath, request.variables(cmp.Or(request.PlannedName, request.ClusterName)), o)
+	live, digest, err := renderDirectory(ctx, snapshot, request.ClusterPath, request.variables(request.originalName()), o)
 	if err != nil {
 		return nil, err
 	}
 	out := &ClusterPath{Objects: live, digest: digest, liveDigest: digest}
-	if !request.drills() {
+	if !request.renames() {
 		return out, nil
 	}
 	variables := request.variables(request.ClusterName, request.ForDrill.Variables)
 	if out.Objects, out.digest, err = renderDirectory(ctx, snapshot, request.ClusterPath, variables, o); err != nil {
 		return nil, err
 	}
-	out.Live = live
+	if out.Live, err = withRenamed(ctx, snapshot, request, o, live); err != nil {
+		return nil, err
+	}
 	for i, p := range request.ForDrill.Patches {
 		if err := request.patch(p, variables).Apply(out.Objects); err != nil {
 			return nil, &capi.InputError{From: request.ClusterPath, Problem: fmt.Sprintf("spec.drill.patches[%d] of the plan %v", i, err)}
@@ -49,15 +52,33 @@ func RenderCluster(ctx context.Context, snapshot *source.Snapshot, request Rende
 	return out, nil
 }
 
+// withRenamed adds the objects of a live cluster that does not have the name in Git, because a drill must share
+// nothing with either.
+func withRenamed(ctx context.Context, snapshot *source.Snapshot, request RenderRequest, o gitops.Options, original []capi.Source) ([]capi.Source, error) {
+	if request.PlannedName == request.ClusterName || request.PlannedName == request.originalName() {
+		return original, nil
+	}
+	request.ClusterName = request.PlannedName
+	path, err := RenderCluster(ctx, snapshot, request, o)
+	if err != nil {
+		return nil, err
+	}
+	renamed, err := path.Parse(request)
+	if err != nil {
+		return nil, err
+	}
+	return slices.Concat(original, renamed.Sources()), nil
+}
+
 // Parse checks the objects. Those of a drill may use the plan's name or ${CLUSTER_NAME}, and are
 // renamed, so that no object has the name of a live one.
 func (c *ClusterPath) Parse(request RenderRequest) (*capi.Manifests, error) {
 	m, err := capi.Parse(c.Objects, request.ClusterName, request.Namespace)
-	if !request.drills() {
+	if !request.renames() {
 		return m, err
 	}
 	if _, misnamed := errors.AsType[*capi.NameError](err); misnamed {
-		m, err = capi.Parse(c.Objects, request.PlannedName, request.Namespace)
+		m, err = capi.Parse(c.Objects, request.originalName(), request.Namespace)
 	}
 	if err != nil {
 		return nil, err
@@ -65,7 +86,12 @@ func (c *ClusterPath) Parse(request RenderRequest) (*capi.Manifests, error) {
 	return m.Rename(request.ClusterName, c.Live...), nil
 }
 
-func (r RenderRequest) drills() bool { return r.PlannedName != "" && r.PlannedName != r.ClusterName }
+// originalName returns the name that the manifests are written for.
+func (r RenderRequest) originalName() string {
+	return cmp.Or(r.NameInGit, r.PlannedName, r.ClusterName)
+}
+
+func (r RenderRequest) renames() bool { return r.originalName() != r.ClusterName }
 
 // variables returns the variables for a cluster. Values can use ${CLUSTER_NAME} and ${NAMESPACE}.
 func (r RenderRequest) variables(cluster string, more ...map[string]string) map[string]string {
@@ -85,7 +111,7 @@ func (r RenderRequest) patch(p v1alpha1.DrillPatch, variables map[string]string)
 		From: p.From, To: render.Substitute(p.To, variables).(string), Text: render.Substitute(p.Patch, variables).(string),
 		Selects: func(u *unstructured.Unstructured) bool {
 			id := manifests.Object{Unstructured: u}.ID()
-			id.Name = strings.ReplaceAll(id.Name, r.ClusterName, r.PlannedName)
+			id.Name = strings.ReplaceAll(id.Name, r.ClusterName, r.originalName())
 			return p.Target == nil || manifests.Pattern(*p.Target).Matches(id)
 		},
 	}

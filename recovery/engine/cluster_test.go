@@ -34,7 +34,7 @@ func clusterOf(t *testing.T, files map[string]string, plan v1alpha1.RecoveryPlan
 		return nil, err
 	}
 	m, err := rendered.Parse(request)
-	if err != nil || !request.drills() {
+	if err != nil || !request.renames() {
 		return m, err
 	}
 	return m, cmp.Or(m.OwnNames(), m.Isolated(""))

@@ -18,6 +18,12 @@ import (
 // Drilled applies the drill profile of the request to the workload manifests before they are
 // ordered. The run freezes the result: it is what is applied, verified and counted.
 func Drilled(state *gitops.Result, request RenderRequest, cluster []capi.Source) ([]drill.Change, error) {
+	if request.SuspendGitOps {
+		result, err := drill.SuspendGitOps(state.Objects, state.Units)
+		if _, err = take(state, result, err); err != nil {
+			return nil, err
+		}
+	}
 	if request.Drill == nil {
 		return nil, nil
 	}
@@ -36,6 +42,11 @@ func Drilled(state *gitops.Result, request RenderRequest, cluster []capi.Source)
 		}
 	}
 	result, err := drill.Apply(state.Objects, state.Units, o)
+	return take(state, result, err)
+}
+
+// take puts the result of package drill into the manifests.
+func take(state *gitops.Result, result *drill.Result, err error) ([]drill.Change, error) {
 	var refused *drill.RefusedError
 	if errors.As(err, &refused) {
 		return nil, recovery.Faultf(v1alpha1.ReasonDrillRefused, "%v", refused)

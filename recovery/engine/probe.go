@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -39,4 +40,17 @@ func (e *engine) Lint(rendered *Rendered, plan v1alpha1.RecoveryPlanSpec, now ti
 		return nil, fmt.Errorf("lint the manifests: %w", err)
 	}
 	return report, nil
+}
+
+// LogOfRef returns the commits that the reference of a source has now, and base has not; see source.Log.
+func LogOfRef(ctx context.Context, src v1alpha1.GitSource, access Access, base string) ([]source.LogEntry, bool, error) {
+	const each = 10 * time.Second
+	answers, err := source.Probe(ctx, fetchOptions(RenderRequest{Source: src, Access: access}, "", time.Now), each)
+	for _, answer := range answers {
+		if err = answer.Err; err == nil {
+			src.Ref = v1alpha1.GitRef{Commit: cmp.Or(answer.Tip, src.Ref.Commit)}
+			return Log(ctx, src, access, base)
+		}
+	}
+	return nil, false, err
 }

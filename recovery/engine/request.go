@@ -25,6 +25,8 @@ type RenderRequest struct {
 	ClusterPath, ClusterName, Namespace string
 	// PlannedName is the cluster's name in the plan. The cluster of a drill has another one.
 	PlannedName string
+	// NameInGit is as in the plan.
+	NameInGit string
 	// Variables are those of the cluster path. ForDrill has other values and patches for a drill.
 	Variables  map[string]string
 	ForDrill   v1alpha1.DrillPolicy
@@ -58,6 +60,8 @@ type RenderRequest struct {
 	ReplayName string
 	// Drill is the drill profile to apply; nil for none.
 	Drill *drill.Options
+	// SuspendGitOps keeps the cluster from following any repository.
+	SuspendGitOps bool
 	// Directories are those of a failover's switch. They are rendered like ClusterPath.
 	Directories []failover.Directory
 }
@@ -70,7 +74,7 @@ func RequestFor(plan v1alpha1.RecoveryPlanSpec, namespace, cluster, commit strin
 	request := RenderRequest{
 		Source: plan.Source, Access: access, Commit: commit,
 		ClusterPath: plan.Cluster.Path, ClusterName: cluster, Namespace: namespace, PlannedName: plan.Cluster.Name,
-		Variables: plan.Cluster.Variables, ForDrill: plan.Drill,
+		Variables: plan.Cluster.Variables, ForDrill: plan.Drill, NameInGit: plan.Cluster.NameInGit,
 	}
 	request.PathNamespaces = map[string]string{}
 	for _, s := range plan.State {

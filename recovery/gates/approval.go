@@ -12,7 +12,7 @@ import (
 
 // Approval waits until a user approves the run.
 func Approval(o recovery.Observation) recovery.Decision {
-	if d := HeldBack(o); d != nil {
+	if d := HeldBack(o); d != nil && o.Run.Status.Compromised == nil { // holds and budgets are about deletions
 		return *d
 	}
 	asked, previous := o.Run.Status.Approval, recovery.OutgoingTarget(o.Run)
@@ -39,6 +39,9 @@ func awaitApproval(o recovery.Observation, refused []string) recovery.Decision {
 	what := "the deletion of Cluster " + recovery.OutgoingTarget(o.Run).Name
 	if f := o.Run.Status.Failover; f != nil {
 		what = fmt.Sprintf("the failover from Cluster %s to Cluster %s", f.From.Cluster, f.To.Cluster)
+	}
+	if old := o.Run.Status.Compromised; old != nil {
+		what = "the replacement of the compromised Cluster " + old.Name
 	}
 	if _, why := requestedBy(o.Run); why != "" && SecondPerson(o.Run) {
 		return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonNotApprovable, "%s cannot be approved: %s; nothing was deleted", what, why))

@@ -61,7 +61,7 @@ func (p *Point) repeats(e Entry) bool {
 // plan shares their packs.
 func (l *Library) related(p *Point) (entries []Entry) {
 	for _, known := range l.entries.Range {
-		if e := known.(Entry); e.namespace == p.Plan.Namespace && e.Repository == p.Spec.Source.URL {
+		if e := known.(Entry); e.plan.Namespace == p.Plan.Namespace && e.Repository == p.Spec.Source.URL {
 			entries = append(entries, e)
 		}
 	}
@@ -109,6 +109,11 @@ func (l *Library) addBlobs(ctx context.Context, m *manifest, earlier []pack) err
 	for name, content := range m.Inputs.Files {
 		m.Files[name] = add(content)
 	}
+	setting, err := json.Marshal(m.Setting)
+	if err != nil {
+		return fmt.Errorf("encode the Secrets of the plan: %w", err)
+	}
+	m.SettingBlob = add(setting)
 	signatures := slices.Collect(maps.Keys(blobs))
 	return each(ctx, len(signatures), func(ctx context.Context, i int) error {
 		return l.write(ctx, l.key.blobPrefix()+signatures[i], forBlob, signatures[i], blobs[signatures[i]])

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -20,14 +21,38 @@ type Query struct {
 	// Cluster and Repository are those of the plan now. A plan that names another repository must not get the
 	// content of the earlier one, for which it may have no credentials.
 	Cluster, Repository string
+	// AnySource ignores both. It is for holders of the key, who can read everything anyway.
+	AnySource bool
 	v1alpha1.PointSelector
 	// Newest does not prefer verified points.
 	Newest bool
+	// CompromisedSince excludes the points with inputs of this time or later; zero for none.
+	CompromisedSince time.Time
 }
 
 // Allows reports whether an entry that can be read matches.
 func (q Query) Allows(e Entry) bool {
-	return e.Cluster == q.Cluster && e.Repository == q.Repository && strings.HasPrefix(e.Commit, q.Commit) && (q.Before == nil || e.Time.Before(q.Before.Time))
+	if e.Suspect && q.Name == "" || !e.Predates(q.CompromisedSince) {
+		return false
+	}
+	return (q.AnySource || e.Cluster == q.Cluster && e.Repository == q.Repository) && strings.HasPrefix(e.Commit, q.Commit) && (q.Before == nil || e.Time.Before(q.Before.Time))
+}
+
+// Predates reports whether all inputs of a point are older than an attack. It is true for a zero time.
+func (e Entry) Predates(attack time.Time) bool {
+	return attack.IsZero() || e.Time.Before(attack) || !e.compromisedSince.IsZero() && !e.compromisedSince.After(attack)
+}
+
+// markSuspects keeps the points of an attack from being chosen after the plan is released. entries has the
+// points of one plan, the newest first.
+func markSuspects(entries []Entry) {
+	var attack time.Time
+	for i, e := range entries {
+		entries[i].Suspect = !e.Predates(attack)
+		if since := e.compromisedSince; !since.IsZero() && (attack.IsZero() || since.Before(attack)) {
+			attack = since
+		}
+	}
 }
 
 // candidates returns the points that a query allows, the best first: verified ones before the others,
@@ -77,6 +102,12 @@ type NoPointError struct{ Query Query }
 
 func (e *NoPointError) Error() string {
 	q := e.Query
+	if !q.CompromisedSince.IsZero() && q.Before == nil {
+		q.Before = &metav1.Time{Time: q.CompromisedSince}
+	}
+	if q.AnySource {
+		return fmt.Sprintf("the store has no recovery point%s of plan %s. To list its plans: refloat cluster restore", describe(q.PointSelector), q.Plan)
+	}
 	return fmt.Sprintf("plan %s has no recovery point%s for its current repository and cluster. To list its points: refloat get points %[1]s -n %[3]s", q.Plan.Name, describe(q.PointSelector), q.Plan.Namespace)
 }
 

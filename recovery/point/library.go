@@ -76,17 +76,21 @@ type Entry struct {
 	Operation           v1alpha1.Operation
 	Simulated           bool
 	Promoted            string
+	// Suspect is true if a later point says that the plan was compromised when this one was stored.
+	Suspect bool
 	// Err is why the point cannot be used. It wraps ErrUnusable.
 	Err error
 
-	file      fileName
-	blobs     []string
-	namespace string
+	file  fileName
+	blobs []string
+	plan  types.NamespacedName
+	// compromisedSince is that of the plan at that time. All inputs of the point are older.
+	compromisedSince time.Time
 }
 
 // Listed returns the entry as the status of a plan has it, without Err.
 func (e Entry) Listed() v1alpha1.RecoveryPoint {
-	p := v1alpha1.RecoveryPoint{Name: e.Name, Commit: e.Commit, Verified: e.Verified, Run: e.Run, Operation: e.Operation, Simulated: e.Simulated}
+	p := v1alpha1.RecoveryPoint{Name: e.Name, Commit: e.Commit, Verified: e.Verified, Suspect: e.Suspect, Run: e.Run, Operation: e.Operation, Simulated: e.Simulated}
 	if e.Err == nil {
 		p.Time = new(metav1.NewTime(e.Time).Rfc3339Copy())
 	}
@@ -95,7 +99,9 @@ func (e Entry) Listed() v1alpha1.RecoveryPoint {
 
 // List returns the points of a plan, the newest first. It reads no blobs.
 func (l *Library) List(ctx context.Context, plan types.NamespacedName) ([]Entry, error) {
-	return l.list(ctx, pointPrefix+planID(plan)+"-")
+	entries, err := l.list(ctx, pointPrefix+planID(plan)+"-")
+	markSuspects(entries)
+	return entries, err
 }
 
 func (l *Library) list(ctx context.Context, prefix string) ([]Entry, error) {
@@ -126,7 +132,10 @@ func (l *Library) describe(ctx context.Context, e *Entry) error {
 	}
 	e.Run, e.Commit, e.Time, e.Verified = m.Run, m.Commit, m.Time, m.Verified
 	e.Operation, e.Simulated, e.Promoted = m.Operation, m.Simulated, m.Promoted
-	e.namespace, e.Cluster, e.Repository = m.Plan.Namespace, m.Spec.Cluster.Name, m.Spec.Source.URL
+	e.plan, e.Cluster, e.Repository = m.Plan, m.Spec.Cluster.OriginalName(), m.Spec.Source.URL
+	if since := m.Spec.CompromisedSince; since != nil {
+		e.compromisedSince = since.Time
+	}
 	e.blobs = m.blobs()
 	l.entries.Store(e.file, *e)
 	return nil
@@ -148,6 +157,9 @@ func (l *Library) Load(ctx context.Context, e Entry) (*Point, error) {
 			files[i], err = l.blob(ctx, m.Files[names[i]])
 			return err
 		})
+	}
+	if err == nil {
+		p.Setting, err = l.setting(ctx, m)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("recovery point %s: %w", e.Name, err)

@@ -54,6 +54,8 @@ type Point struct {
 	// Previous is the signature of the plan's point before this one. The Library sets it.
 	Previous string `json:"previous,omitempty"`
 
+	// Setting is what surrounds the manifests.
+	Setting Setting `json:"-"`
 	// Inputs are the commits, charts and artifacts.
 	Inputs *inputs.Content `json:"-"`
 }
@@ -65,11 +67,13 @@ type manifest struct {
 	// Files has a blob for each of Inputs.Files. Packs contain Inputs.Objects, and may contain more.
 	Files map[string]string `json:"files,omitempty"`
 	Packs []string          `json:"packs,omitempty"`
+	// SettingBlob is shared, because it rarely changes.
+	SettingBlob string `json:"setting,omitempty"`
 }
 
 // blobs returns the signatures of all blobs of the point.
 func (m *manifest) blobs() []string {
-	return slices.Concat(m.Packs, slices.Collect(maps.Values(m.Files)))
+	return slices.Concat(m.Packs, slices.Collect(maps.Values(m.Files)), []string{m.SettingBlob})
 }
 
 // fileName is the name of a point or a report in the store. It shows neither the plan nor the commit.

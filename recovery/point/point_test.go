@@ -390,7 +390,7 @@ func TestPointsShareBlobs(t *testing.T) {
 				p.Plan, p.Inputs.Objects = planOf(n), objectsOf(contents...)
 				add(t, l, p)
 				entries, err := New(files, l.key).List(t.Context(), p.Plan)
-				if must(t, err); len(entries[0].blobs) > maxSmallPacks+4 {
+				if must(t, err); len(entries[0].blobs) > maxSmallPacks+5 {
 					t.Fatalf("point %d needs %d blobs", n, len(entries[0].blobs))
 				}
 				if n == 0 {

@@ -70,6 +70,8 @@ func counts(p v1alpha1.RecoveryPoint, src v1alpha1.GitSource, repository string)
 		return fmt.Errorf("recovery point %s is of another repository", p.Name)
 	case !p.Verified || p.Operation != v1alpha1.OperationRebuild: // a drill changes the manifests
 		return fmt.Errorf("recovery point %s is not of a verified rebuild", p.Name)
+	case p.Suspect:
+		return fmt.Errorf("recovery point %s was stored during an attack", p.Name)
 	case p.FailedIn != "":
 		return errors.New("it failed in run " + p.FailedIn)
 	case p.Simulated && !src.PromotedFrom.AllowSimulated:

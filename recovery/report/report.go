@@ -69,6 +69,8 @@ type Report struct {
 	Hubs []v1alpha1.HubRecord `json:"hubs,omitempty"`
 	// Drilled are the changes that the drill profile made to the workload manifests.
 	Drilled []drill.Change `json:"drilled,omitempty"`
+	// Exposure is set if the plan is marked as compromised.
+	Exposure *Exposure `json:"exposure,omitempty"`
 	// LossUnknown is why the loss is unknown; empty when it is known.
 	LossUnknown string `json:"lossUnknown,omitempty"`
 	// Attestation is a DSSE envelope about the verification; absent without one.

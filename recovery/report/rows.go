@@ -95,7 +95,8 @@ func (r *Report) SourceRows() []Row {
 			rows = append(rows, Row{Name: "signature", Value: signature})
 		}
 	}
-	return filled(append(rows, Row{Name: "render digest", Value: r.RenderDigest}))
+	rows = append(rows, Row{Name: "render digest", Value: r.RenderDigest})
+	return filled(append(rows, r.Exposure.Rows()...))
 }
 
 // ResultRows have the recovery time, its change since the last comparable run, and the cleanup.

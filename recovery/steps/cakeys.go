@@ -33,7 +33,7 @@ func HandedOnName(plan string) string {
 func KeepsCAKeys(run *v1alpha1.RecoveryRun) bool {
 	s := run.Status
 	return (run.Spec.Operation == v1alpha1.OperationRebuild || run.Spec.Operation == v1alpha1.OperationTeardown) &&
-		s.Pinned != nil && s.Pinned.Plan.Cluster.CA == v1alpha1.CAKeep
+		s.Pinned != nil && s.Pinned.Plan.Cluster.CA == v1alpha1.CAKeep && !recovery.AfterAttack(run)
 }
 
 // keepFirst copies the CA keys into a Secret of the run, before the cluster is touched: those of the

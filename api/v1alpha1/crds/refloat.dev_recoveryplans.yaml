@@ -192,6 +192,13 @@ spec:
                     maxLength: 50
                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                     type: string
+                  nameInGit:
+                    description: |-
+                      NameInGit is the name that the manifests are written for, if the cluster has another one. Refloat then
+                      renames them as for a drill, with the variables and patches of spec.drill.
+                    maxLength: 50
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                    type: string
                   path:
                     description: |-
                       Path is the directory of the repository with the Cluster API manifests: plain YAML, a
@@ -243,6 +250,13 @@ spec:
                 - message: managementCluster cannot be added or removed later. Create
                     another plan for the new management cluster and fail over to it
                   rule: has(self.managementCluster) == has(oldSelf.managementCluster)
+              compromisedSince:
+                description: |-
+                  CompromisedSince is the time from which the repository and the cluster cannot be trusted. While it is
+                  set, all runs use a recovery point from before that time, create new CA keys, and leave Flux and Argo CD
+                  suspended. The command refloat rebuild --compromised sets it, and refloat cluster release removes it.
+                format: date-time
+                type: string
               drill:
                 default: {}
                 description: Drill sets what a drill of this plan changes and may
@@ -1439,6 +1453,11 @@ spec:
             - source
             - state
             type: object
+            x-kubernetes-validations:
+            - message: the compromised cluster is kept, so cluster.name must change
+                together with compromisedSince; use refloat rebuild --compromised
+              rule: '!has(self.compromisedSince) || has(oldSelf.compromisedSince)
+                || self.cluster.name != oldSelf.cluster.name'
           status:
             description: RecoveryPlanStatus is the observed state of a plan.
             properties:
@@ -1771,6 +1790,10 @@ spec:
                       type: string
                     simulated:
                       description: Simulated is true if the cluster ran no containers.
+                      type: boolean
+                    suspect:
+                      description: Suspect is true if the point was stored during
+                        an attack, so that it may have the attacker's commit.
                       type: boolean
                     time:
                       description: Time is when the cluster was verified, or when

@@ -185,6 +185,10 @@ spec:
                     maxLength: 40
                     pattern: ^[0-9a-f]{7,40}$
                     type: string
+                  compromised:
+                    description: Compromised makes a drill act as if spec.compromisedSince
+                      of the plan were the time of before.
+                    type: boolean
                   name:
                     description: Name of the point, as refloat get points shows it.
                     maxLength: 25
@@ -426,6 +430,10 @@ spec:
               rule: '!has(self.retryOf) || self.operation == ''Rebuild'''
             - message: a Teardown and a retry cannot have point
               rule: '!has(self.point) || self.operation != ''Teardown'' && !has(self.retryOf)'
+            - message: only a Drill with point.before can have point.compromised;
+                for other runs, set spec.compromisedSince of the plan
+              rule: '!has(self.point) || !has(self.point.compromised) || !self.point.compromised
+                || self.operation == ''Drill'' && has(self.point.before)'
             - message: only a Rebuild can have again
               rule: '!has(self.again) || !self.again || self.operation == ''Rebuild'''
             - message: only a Rebuild without retryOf can have ungraceful; for a failover,
@@ -554,6 +562,28 @@ spec:
                 required:
                 - keptAt
                 - secretName
+                type: object
+              compromised:
+                description: Compromised is the cluster that the run isolates and
+                  replaces, but does not delete.
+                properties:
+                  caFingerprint:
+                    description: CAFingerprint is the SHA-256 of its CA certificate,
+                      which the new cluster must not have.
+                    maxLength: 128
+                    type: string
+                  name:
+                    maxLength: 63
+                    type: string
+                  uid:
+                    description: |-
+                      UID is a type that holds unique ID values, including UUIDs.  Because we
+                      don't ONLY use UUIDs, this is an alias to string.  Being a type captures
+                      intent and helps make sure that UIDs and names do not get conflated.
+                    type: string
+                required:
+                - name
+                - uid
                 type: object
               conditions:
                 items:
@@ -1249,6 +1279,10 @@ spec:
                         type: string
                       simulated:
                         description: Simulated is true if the cluster ran no containers.
+                        type: boolean
+                      suspect:
+                        description: Suspect is true if the point was stored during
+                          an attack, so that it may have the attacker's commit.
                         type: boolean
                       time:
                         description: Time is when the cluster was verified, or when

@@ -16,6 +16,7 @@ controllers:
       - {kind: Secret, names: [argocd-initial-admin-secret]}
 kinds:
   - match: [Application.argoproj.io]
+    suspend: {metadata: {annotations: {argocd.argoproj.io/skip-reconcile: "true"}}}
     drill:
       remove: [operation, spec.syncPolicy.automated]
       set: {metadata: {annotations: {argocd.argoproj.io/skip-reconcile: "true"}}}
@@ -38,6 +39,7 @@ kinds:
           message: the application is "{status.sync.status}", not Synced
           details: [status.operationState.message]
   - match: [ApplicationSet.argoproj.io]
+    suspend: {spec: {template: {metadata: {annotations: {argocd.argoproj.io/skip-reconcile: "true"}}}}}
     drill:
       remove: [spec.template.spec.syncPolicy.automated, spec.templatePatch]
       ignoreHealth: true

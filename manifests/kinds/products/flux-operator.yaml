@@ -2,6 +2,7 @@ name: Flux Operator
 source: fluxcd.control-plane.io/operator
 kinds:
   - match: [FluxInstance.fluxcd.controlplane.io, ResourceSet.fluxcd.controlplane.io]
+    suspend: {metadata: {annotations: {fluxcd.controlplane.io/reconcile: disabled}}}
     drill:
       set: {metadata: {annotations: {fluxcd.controlplane.io/reconcile: disabled}}}
       allowCredentials: true

@@ -47,6 +47,13 @@ kinds:
       rule: GitOps
       why: it would write to the Git repository
   - match:
+      - "*.kustomize.toolkit.fluxcd.io"
+      - "*.helm.toolkit.fluxcd.io"
+      - "*.source.toolkit.fluxcd.io"
+      - ImageUpdateAutomation.image.toolkit.fluxcd.io
+    except: [ExternalArtifact.source.toolkit.fluxcd.io]
+    suspend: {spec: {suspend: true}}
+  - match:
       - GitRepository.source.toolkit.fluxcd.io
       - OCIRepository.source.toolkit.fluxcd.io
       - HelmRepository.source.toolkit.fluxcd.io

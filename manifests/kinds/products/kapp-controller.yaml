@@ -3,3 +3,4 @@ source: github.com/carvel-dev/kapp-controller
 kinds:
   - match: [App.kappctrl.k14s.io]
     deploys: kapp-controller deploys the app
+    suspend: {spec: {paused: true}}

@@ -4,12 +4,16 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/verify/attestation"
 	"github.com/refloat-dev/refloat/recovery"
@@ -120,4 +124,41 @@ func (a *Access) Mirrors(ctx context.Context, run *v1alpha1.RecoveryRun) ([]gito
 		out = append(out, mirror)
 	}
 	return out, nil
+}
+
+// SecretsOfPlan returns the name, type and data of each Secret that the plan of a run names. One that does not
+// exist is left out, because a run needs only some of them.
+func (a *Access) SecretsOfPlan(ctx context.Context, run *v1alpha1.RecoveryRun) (secrets []corev1.Secret, err error) {
+	spec, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&run.Status.Pinned.Plan)
+	if err != nil {
+		return nil, fmt.Errorf("read the plan: %w", err)
+	}
+	for _, name := range slices.Compact(slices.Sorted(slices.Values(secretRefs(spec)))) {
+		found := &corev1.Secret{}
+		if err := a.Reader.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: name}, found); apierrors.IsNotFound(err) {
+			continue
+		} else if err != nil {
+			return nil, fmt.Errorf("read Secret %s/%s: %w", run.Namespace, name, err)
+		}
+		secrets = append(secrets, corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: found.Labels}, Type: found.Type, Data: found.Data})
+	}
+	return secrets, nil
+}
+
+// secretRefs returns the names in all fields secretRef below a value.
+func secretRefs(value any) (names []string) {
+	switch v := value.(type) {
+	case []any:
+		for _, element := range v {
+			names = append(names, secretRefs(element)...)
+		}
+	case map[string]any:
+		if name := nested.String(v, "secretRef", "name"); name != "" {
+			names = append(names, name)
+		}
+		for _, field := range v {
+			names = append(names, secretRefs(field)...)
+		}
+	}
+	return names
 }

@@ -37,6 +37,9 @@ func (s *Store) ListPoints(ctx context.Context, plan *v1alpha1.RecoveryPlan) {
 	plan.Status.Points = nil
 	for _, e := range entries[:min(len(entries), listedPoints)] {
 		p := e.Listed()
+		if since := plan.Spec.CompromisedSince; since != nil && !e.Predates(since.Time) {
+			p.Suspect = true
+		}
 		if e.Err != nil {
 			p.Problem = text.Shorten(e.Err.Error(), recovery.MaxWaiting)
 		}

@@ -85,7 +85,14 @@ func (c *Caller) Call(ctx context.Context, o recovery.Observation, call *recover
 }
 
 func (c *Caller) bodyOf(ctx context.Context, run *v1alpha1.RecoveryRun, call *recovery.Call) Body {
-	f := run.Status.Failover
+	f, from := run.Status.Failover, run.Status.Previous
+	if old := recovery.Isolated(run); old != nil { // the plan replaces its own cluster
+		f, from = &v1alpha1.FailoverRecord{From: recovery.OutgoingSide(run), To: recovery.IncomingSide(run)}, old
+		f.From.Cluster = old.Name
+		if plan, err := c.Plan(ctx, run); err == nil && plan != nil && plan.Status.Active != nil {
+			f.Epoch = plan.Status.Active.Epoch
+		}
+	}
 	side := func(s v1alpha1.FailoverSide, inc *v1alpha1.Incarnation) hookSide {
 		h := hookSide{Plan: s.Plan, Cluster: s.Cluster}
 		if inc == nil || inc.UID == "" {
@@ -105,7 +112,7 @@ func (c *Caller) bodyOf(ctx context.Context, run *v1alpha1.RecoveryRun, call *re
 	return Body{
 		Kind: call.Kind, Hook: call.Name, Namespace: run.Namespace, Plan: run.Spec.PlanRef.Name, Run: run.Name, RunUID: run.UID,
 		Operation: string(run.Spec.Operation), Reason: run.Spec.Reason, Epoch: f.Epoch,
-		From: side(f.From, run.Status.Previous), To: side(f.To, run.Status.Target),
+		From: side(f.From, from), To: side(f.To, run.Status.Target),
 	}
 }
 

@@ -52,6 +52,9 @@ var checks = []struct {
 	{drills, (*Checker).nameFree, aboutTheRequest},
 	// The copy shares no address or cloud resource with the live cluster.
 	{drills, (*Checker).isolated, []step{{renderLimit, recoverability.CheckDrill, (*evaluation).drillable}}},
+	// A compromised cluster belongs to the plan, and shares nothing with the new one.
+	{deletions, (*Checker).findCompromised, []step{{checkEach, recoverability.CheckOwnership, (*evaluation).compromised}}},
+	{deletions | drills | failovers, (*Checker).findExposure, aboutTheRequest},
 	// After the fence, it would be too late to find a broken hook.
 	{failovers, (*Checker).hooksUsable, aboutTheRequest},
 	// A standby that exists matches the commit.

@@ -52,7 +52,7 @@ func (c *Checker) onlyCluster(ctx context.Context, run *v1alpha1.RecoveryRun, pl
 		return err
 	}
 	other, err := clusters.OfPlan(ctx, run.Namespace, plan)
-	if other == nil || other.Name == name {
+	if other == nil || other.Name == name || recovery.AfterAttack(run) && run.Spec.Operation == v1alpha1.OperationRebuild { // it isolates that Cluster
 		return err
 	}
 	return recovery.Faultf(v1alpha1.ReasonClusterRenamed, "plan %s has Cluster %s, but its spec.cluster.name is %s now. Set it to %s again. To change the name, first tear that Cluster down or hand it over: %s",

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/utils/ptr"
+
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
@@ -25,9 +27,9 @@ const fetchPatience = time.Minute
 
 // checkSource makes the checks of a run with Git or with a recovery point.
 func (c *Checker) checkSource(ctx context.Context, run *v1alpha1.RecoveryRun) (*Findings, error) {
-	if run.Spec.Point != nil {
+	if run.Spec.Point != nil || recovery.AfterAttack(run) {
 		q := rendering.QueryOf(run)
-		q.PointSelector = *run.Spec.Point
+		q.PointSelector = ptr.Deref(run.Spec.Point, v1alpha1.PointSelector{})
 		return c.checkPoint(ctx, run, q, nil)
 	}
 	if skipped := recovery.Repeats(run); skipped != nil {
@@ -200,7 +202,7 @@ func ofCommit(do check) check {
 // lossBesideGit replaces losses that would stop a run from a recovery point by those of a run from Git, if these
 // would not. The objects of later commits are missing in the point, but Git still has them.
 func (c *Checker) lossBesideGit(ctx context.Context, run *v1alpha1.RecoveryRun, previous *v1alpha1.Incarnation, found gates.LossFound) gates.LossFound {
-	if refused, _ := gates.JudgeLoss(run, previous.Name, found); refused == nil || run.Status.Pinned.Point == nil {
+	if refused, _ := gates.JudgeLoss(run, previous.Name, found); refused == nil || run.Status.Pinned.Point == nil || recovery.AfterAttack(run) {
 		return found
 	}
 	plan, err := c.PlanNamed(ctx, run.Namespace, recovery.OutgoingSide(run).Plan)

@@ -73,7 +73,7 @@ func (c *Checker) ensurePoint(ctx context.Context, run *v1alpha1.RecoveryRun, m 
 			return err
 		}
 	}
-	p, err := m.Point(ctx, run, run.Status.StartedAt.Time)
+	p, err := c.Renderer.Point(ctx, run, m, run.Status.StartedAt.Time)
 	if err != nil {
 		return err
 	}

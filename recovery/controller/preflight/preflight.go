@@ -23,6 +23,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/point"
 	"github.com/refloat-dev/refloat/recovery/recoverability"
+	"github.com/refloat-dev/refloat/recovery/report"
 )
 
 // Checker checks runs and plans. It deletes nothing.
@@ -49,6 +50,9 @@ type Findings struct {
 	Located *v1alpha1.RecoveryRun
 	// Previous is the cluster that the run deletes or replaces; nil if there is none.
 	Previous *v1alpha1.Incarnation
+	// Compromised is the cluster that the run isolates, and exposure what an attacker could reach.
+	Compromised *v1alpha1.CompromisedCluster
+	exposure    *report.Exposure
 	// Target and Retried are set if the run continues with the cluster of a failed one.
 	Target  *v1alpha1.Incarnation
 	Retried *v1alpha1.RetriedRun

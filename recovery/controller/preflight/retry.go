@@ -16,6 +16,9 @@ import (
 
 // checkRetry checks that a run can continue with the cluster that a failed one created.
 func (c *Checker) checkRetry(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+	if recovery.AfterAttack(run) {
+		return recovery.Faultf(v1alpha1.ReasonCannotRetry, "plan %s is marked as compromised, so no run continues with an earlier cluster. Start another one: refloat rebuild %[1]s", run.Spec.PlanRef.Name)
+	}
 	failed, err := c.failedRun(ctx, run)
 	if err != nil {
 		return err

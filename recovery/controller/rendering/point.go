@@ -10,6 +10,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/exposure"
 	"github.com/refloat-dev/refloat/recovery/point"
 )
 
@@ -21,7 +22,7 @@ func PlanOf(run *v1alpha1.RecoveryRun) types.NamespacedName {
 // QueryOf returns the query for the last verified recovery point that a run can use.
 func QueryOf(run *v1alpha1.RecoveryRun) point.Query {
 	plan := run.Status.Pinned.Plan
-	return point.Query{Plan: PlanOf(run), Cluster: plan.Cluster.Name, Repository: plan.Source.URL}
+	return point.Query{Plan: PlanOf(run), Cluster: plan.Cluster.OriginalName(), Repository: plan.Source.URL, CompromisedSince: recovery.CompromisedSince(run)}
 }
 
 // ChoosePoint is point.Library.Choose. If no point can be used, the error is a Fault.
@@ -65,12 +66,32 @@ func (r *Renderer) pinnedPoint(ctx context.Context, run *v1alpha1.RecoveryRun) (
 }
 
 // Point returns the manifests of a run as a recovery point that is not verified.
-func (m *Result) Point(ctx context.Context, run *v1alpha1.RecoveryRun, at time.Time) (point.Point, error) {
+func (r *Renderer) Point(ctx context.Context, run *v1alpha1.RecoveryRun, m *Result, at time.Time) (point.Point, error) {
+	if recovery.AfterAttack(run) && run.Status.Pinned.Point == nil { // the point would count as older than the attack
+		return point.Point{}, errors.New("the plan is marked as compromised, so no recovery point is made from Git")
+	}
+	setting, err := r.setting(ctx, run, m)
+	if err != nil {
+		return point.Point{}, err
+	}
 	pins := &v1alpha1.PinnedInputs{}
 	m.PinSources(pins)
 	content, err := m.Rendered.Inputs(ctx, point.MaxInputs)
 	return point.Point{
-		Plan: PlanOf(run), Spec: run.Status.Pinned.Plan, Run: run.Name, Time: at.UTC(), Inputs: content,
+		Plan: PlanOf(run), Spec: run.Status.Pinned.Plan, Run: run.Name, Time: at.UTC(), Inputs: content, Setting: setting,
 		Ref: refOf(m.Rendered.Origin), Commit: m.Rendered.Commit, Charts: pins.Charts, Sources: pins.Sources, ImageTags: run.Status.Pinned.ImageTags,
 	}, err
+}
+
+func (r *Renderer) setting(ctx context.Context, run *v1alpha1.RecoveryRun, m *Result) (s point.Setting, err error) {
+	s.Inventory = exposure.Inventory(m.Rendered.State)
+	plan, err := r.PlanNamed(ctx, run.Namespace, PlanOf(run).Name)
+	if err != nil {
+		return s, err
+	}
+	if plan != nil {
+		s.Labels = plan.Labels
+	}
+	s.Secrets, err = r.SecretsOfPlan(ctx, run)
+	return s, err
 }

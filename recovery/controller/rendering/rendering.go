@@ -83,6 +83,7 @@ func (r *Renderer) RenderFrozen(ctx context.Context, run *v1alpha1.RecoveryRun, 
 	name := recovery.TargetName(run, plan.Cluster.Name)
 	request := engine.RequestFor(plan, run.Namespace, name, commit, credentials)
 	request.Directories, request.Confirm, request.Record = failover.Directories(run), r.Confirm, r.Points != nil && !r.Confirm
+	request.SuspendGitOps = recovery.AfterAttack(run) && run.Status.Pinned.Point != nil
 	if request.BootstrapSecrets, err = r.BootstrapSecretData(ctx, run); err != nil {
 		return nil, err
 	}

@@ -269,7 +269,7 @@ func (a *Answer) OfferPoint(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPl
 	if failure == nil || run.Spec.Operation != v1alpha1.OperationRebuild || !slices.Contains(ofCommit, failure.Reason) {
 		return
 	}
-	i := slices.IndexFunc(plan.Status.Points, func(p v1alpha1.RecoveryPoint) bool { return p.Verified })
+	i := slices.IndexFunc(plan.Status.Points, func(p v1alpha1.RecoveryPoint) bool { return p.Verified && !p.Suspect })
 	if i >= 0 && (run.Status.Pinned == nil || run.Status.Pinned.Point == nil) {
 		a.Do = append(a.Do, fmt.Sprintf("or use commit %.12s, which was verified last: %s", plan.Status.Points[i].Commit, adviserOf(run, namespace).refloat("rebuild", plan.Name, "--last-verified")))
 	}

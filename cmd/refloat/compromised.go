@@ -1,0 +1,115 @@
+package main
+
+import (
+	"context"
+	"time"
+
+	"github.com/spf13/cobra"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/fleet/request"
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller"
+	"github.com/refloat-dev/refloat/recovery/report"
+)
+
+// checkCompromised checks the flags that come with --compromised.
+func (o *runOptions) checkCompromised(op operationCommand) error {
+	switch {
+	case !o.compromised:
+	case o.point == nil || o.point.Before == nil:
+		return usageError("--compromised requires --before: the earliest time at which the attack can have begun")
+	case o.point.Before.After(time.Now()):
+		return usageError("--before %s is in the future; give the earliest time at which the attack can have begun", o.pointFlags.before)
+	case o.file != "" || o.ungraceful:
+		return usageError("--compromised cannot be combined with --filename or --ungraceful")
+	default:
+		o.point.Compromised = op.operation == v1alpha1.OperationDrill
+	}
+	return nil
+}
+
+// rebuildCompromised marks a plan as compromised, and then rebuilds its cluster. The run itself is an
+// ordinary one, so that schedules and policies follow the same rules.
+func rebuildCompromised(ctx context.Context, t terminal, c client.WithWatch, plan *v1alpha1.RecoveryPlan, op operationCommand, o *runOptions) error {
+	since := *o.point.Before
+	if plan.Spec.CompromisedSince == nil {
+		op.does = "isolates and replaces"
+	}
+	if err := confirm(t, op, plan, o.confirmed); err != nil {
+		return err
+	}
+	if run := request.Underway(ctx, c, plan, v1alpha1.OperationTeardown); run != nil {
+		return usageError("run %s would delete the evidence; nothing was changed. Cancel it first: refloat run cancel %[1]s --reason WHY", run.Name)
+	}
+	if run := request.Underway(ctx, c, plan, v1alpha1.OperationRebuild); run != nil {
+		return usageError("run %s is rebuilding the cluster; nothing was changed. Wait for it, or cancel it: refloat run cancel %[1]s --reason WHY", run.Name)
+	}
+	if err := request.MarkCompromised(ctx, c, plan, since, time.Now()); err != nil {
+		return explain(err, "mark the plan as compromised")
+	}
+	say(t.Err, "plan %s now has spec.compromisedSince: %s, spec.cluster.name: %s and spec.cluster.nameInGit: %s. If the plan is in Git, commit the same",
+		plan.Name, since.UTC().Format(time.RFC3339), plan.Spec.Cluster.Name, plan.Spec.Cluster.NameInGit)
+	if others, _ := request.SameRepository(ctx, c, plan); len(others) > 0 { // it is only a hint
+		say(t.Err, "warning: these plans still trust the same repository: %s", recovery.Some(others))
+	}
+	o.point = nil
+	return requestRun(ctx, t, c, plan, op, o, "")
+}
+
+// nameExposure shows what to do after an attack.
+func nameExposure(t terminal, run *v1alpha1.RecoveryRun, e *report.Exposure) {
+	if e == nil {
+		return
+	}
+	for _, row := range e.Rows() {
+		say(t.Out, "%s: %s", row.Name, report.Printable([]byte(row.Text())))
+	}
+	if run.Spec.Operation == v1alpha1.OperationRebuild && run.Status.RecoveredAt != nil {
+		say(t.Err, "Flux, Argo CD and hubs deploy nothing to the new cluster. When the repository is clean: refloat cluster release %s -n %s", run.Spec.PlanRef.Name, run.Namespace)
+	}
+}
+
+func newReleaseCommand(t terminal, a *access) *cobra.Command {
+	var confirmed string
+	cmd := &cobra.Command{
+		Use: "release PLAN", Short: "Trust the repository again after an attack",
+		Long: `End what 'refloat rebuild --compromised' began: resume Flux and Argo CD in the new cluster, let runs
+read Git again, and register the cluster with its hubs. The compromised cluster stays as it is.
+
+First remove the attacker's commits, and check what the cluster would get: refloat verify PLAN --latest
+
+The command runs on this machine. It must reach the cluster, and read its kubeconfig Secret.`,
+		Args: oneArg("the name of a plan"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			return releasePlan(cmd.Context(), t, a, args[0], confirmed)
+		},
+	}
+	cmd.Flags().StringVar(&confirmed, "confirm", "", "skip the prompt; must match the cluster name")
+	return cmd
+}
+
+func releasePlan(ctx context.Context, t terminal, a *access, name, confirmed string) error {
+	c, namespace, err := a.connect()
+	if err != nil {
+		return err
+	}
+	plan, err := findPlan(ctx, c, namespace, name)
+	if err != nil {
+		return err
+	}
+	if err := confirm(t, operationCommand{use: "release", does: "deploys the latest commit to"}, plan, confirmed); err != nil {
+		return err
+	}
+	running, err := controller.ReleasePlan(ctx, c, plan, func(id manifests.ID) { say(t.Out, "resumed %s", id) })
+	if err != nil {
+		return explain(err, "release plan "+name)
+	}
+	say(t.Out, "plan %s follows Git again", name)
+	if !running || len(plan.Spec.Hubs) == 0 {
+		return nil
+	}
+	return register(ctx, t, a, name, "")
+}

@@ -1,0 +1,87 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/refloat-dev/refloat/fleet/request"
+	"github.com/refloat-dev/refloat/recovery/point"
+)
+
+func newRestorePlanCommand(t terminal, a *access) *cobra.Command {
+	store, choice := &storeFlags{}, &pointFlags{}
+	cmd := &cobra.Command{
+		Use: "restore [PLAN] --store URL --store-key FILE", Short: "Get a plan and its Secrets back from the store",
+		Long: `Create a plan and the Secrets that it names from its newest recovery point. Without PLAN, list the
+plans in the store. Nothing that exists is changed, and no cluster is created.
+
+Install Cluster API, its providers and Refloat first, and give the controller the same store and key.
+Then create the cluster: refloat rebuild PLAN --last-verified
+
+If the old cluster may still run, use 'refloat management restore' instead.`,
+		Args: cobra.MaximumNArgs(1),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			points, err := store.open(a)
+			if err != nil {
+				return err
+			}
+			if len(args) == 0 {
+				return listStoredPlans(cmd.Context(), t, points)
+			}
+			return restorePlan(cmd.Context(), t, a, points, args[0], choice)
+		},
+	}
+	store.add(cmd.Flags())
+	choice.addBefore(cmd.Flags())
+	return cmd
+}
+
+func listStoredPlans(ctx context.Context, t terminal, points *point.Library) error {
+	plans, unreadable, err := points.Plans(ctx)
+	if err != nil {
+		return err
+	}
+	for _, plan := range plans {
+		say(t.Out, "%s -n %s", plan.Name, plan.Namespace)
+	}
+	if len(plans) == 0 && unreadable == nil {
+		say(t.Err, "the store has no recovery points")
+	}
+	return unreadable
+}
+
+func restorePlan(ctx context.Context, t terminal, a *access, points *point.Library, name string, choice *pointFlags) error {
+	selector, err := choice.selector()
+	if err != nil {
+		return err
+	}
+	c, namespace, err := a.connect()
+	if err != nil {
+		return err
+	}
+	q := point.Query{Plan: types.NamespacedName{Namespace: namespace, Name: name}, Newest: true, AnySource: true}
+	if selector != nil {
+		q.PointSelector = *selector
+	}
+	p, skipped, err := points.Choose(ctx, q)
+	if err != nil {
+		return err
+	}
+	if skipped != nil {
+		say(t.Err, "warning: a newer recovery point was passed over: %v", skipped)
+	}
+	say(t.Err, "recovery point %s has plan %s as of %s", p.Name, name, p.Time.UTC().Format(time.RFC3339))
+	if err := request.Restore(ctx, c, p, func(line string) { say(t.Out, "%s", line) }); err != nil {
+		return explain(err, "restore plan "+name)
+	}
+	from := "--last-verified"
+	if selector != nil {
+		from = fmt.Sprint("--before ", choice.before)
+	}
+	say(t.Err, "make sure that the old cluster %s is gone, because a new one takes over its cloud resources. Then: refloat rebuild %s -n %s %s", p.Spec.Cluster.Name, name, namespace, from)
+	return nil
+}

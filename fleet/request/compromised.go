@@ -1,0 +1,58 @@
+package request
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/util/retry"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+)
+
+// maxClusterName is the limit of spec.cluster.name.
+const maxClusterName = 50
+
+// Compromised returns the spec of a plan that is not trusted since a time. Its cluster gets a name with the
+// date of now, because the old cluster is kept. A plan that is already marked keeps its name.
+func Compromised(spec v1alpha1.RecoveryPlanSpec, since metav1.Time, now time.Time) v1alpha1.RecoveryPlanSpec {
+	if spec.CompromisedSince == nil {
+		original, suffix := spec.Cluster.OriginalName(), now.UTC().Format("-0102-150405")
+		spec.Cluster.NameInGit = original
+		spec.Cluster.Name = strings.TrimRight(original[:min(len(original), maxClusterName-len(suffix))], "-") + suffix
+	}
+	spec.CompromisedSince = &since
+	return spec
+}
+
+// MarkCompromised stores the spec of Compromised in plan. It fails if the spec has changed since plan was read.
+func MarkCompromised(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, since metav1.Time, now time.Time) error {
+	uid, generation := plan.UID, plan.Generation
+	// The controller can update the status of the plan at any time.
+	return retry.RetryOnConflict(retry.DefaultBackoff, func() error {
+		if err := c.Get(ctx, client.ObjectKeyFromObject(plan), plan); err != nil {
+			return err
+		}
+		if plan.UID != uid || plan.Generation != generation {
+			return fmt.Errorf("plan %s changed meanwhile; repeat the command", plan.Name)
+		}
+		before := plan.DeepCopy()
+		plan.Spec = Compromised(plan.Spec, since, now)
+		return c.Patch(ctx, plan, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}), client.FieldOwner("refloat"))
+	})
+}
+
+// SameRepository returns the other plans of the namespace that still trust the repository of a plan.
+func SameRepository(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan) (names []string, err error) {
+	plans := &v1alpha1.RecoveryPlanList{}
+	err = c.List(ctx, plans, client.InNamespace(plan.Namespace))
+	for i := range plans.Items {
+		if p := &plans.Items[i]; p.Name != plan.Name && p.Spec.Source.URL == plan.Spec.Source.URL && p.Spec.CompromisedSince == nil && !p.Temporary() {
+			names = append(names, p.Name)
+		}
+	}
+	return names, err
+}

@@ -1,0 +1,80 @@
+package drill
+
+import (
+	"encoding/json"
+	"fmt"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/kinds"
+)
+
+// AnnotationResume is on each object that SuspendGitOps has changed. It has the JSON merge patch that undoes the change.
+const AnnotationResume = "refloat.dev/resume"
+
+// SuspendGitOps returns objects that follow no repository, for a cluster whose repository cannot be trusted. It
+// changes nothing else, and does not modify the given objects. The error is a *RefusedError.
+func SuspendGitOps(objects []manifests.Object, units []manifests.Unit) (*Result, error) {
+	q := newQuarantine(objects, Options{})
+	for i, o := range objects {
+		switch facts := kinds.Of(o.ID().GroupKind()); {
+		case facts.Suspend != nil:
+			q.suspendUntilRelease(i, facts.Suspend)
+		case facts.Deploys != "" && facts.Release == nil:
+			q.omit(i, "GitOps", facts.Deploys+", and cannot be suspended")
+			q.warnings = append(q.warnings, fmt.Sprintf("%s is omitted, because it cannot be suspended; apply it after the release", o.ID()))
+		}
+	}
+	if len(q.refusals) > 0 {
+		return nil, &RefusedError{Refusals: q.refusals}
+	}
+	q.withoutFlux(units)
+	return q.result(q.unitsOf(units, false), nil), nil
+}
+
+func (q *quarantine) suspendUntilRelease(i int, fields map[string]any) {
+	undo, err := json.Marshal(valuesOf(q.objects[i].Object, fields))
+	changed := false
+	if err == nil {
+		changed, err = q.merge(i, fields)
+	}
+	if err != nil {
+		q.refuse(i, fmt.Sprintf("cannot be suspended (%v)", err), "use an earlier recovery point")
+	} else if changed {
+		q.annotate(i, AnnotationResume, string(undo))
+		q.rules(i).HealthIgnored = true
+		q.record(i, "GitOps", "is suspended", "it would deploy the latest commit")
+	}
+}
+
+// valuesOf returns what an object has in the place of some nested fields; nil where it has nothing.
+func valuesOf(object, fields map[string]any) map[string]any {
+	values := map[string]any{}
+	for name, field := range fields {
+		values[name] = object[name]
+		if inner, isMap := field.(map[string]any); isMap {
+			below, _ := object[name].(map[string]any)
+			values[name] = valuesOf(below, inner)
+		}
+	}
+	return values
+}
+
+// ResumePatch returns the JSON merge patch that resumes an object which SuspendGitOps has changed; nil for other
+// objects. It touches only the fields that suspend this kind, whatever the annotation says.
+func ResumePatch(u *unstructured.Unstructured) ([]byte, error) {
+	undo, suspended := u.GetAnnotations()[AnnotationResume]
+	if !suspended {
+		return nil, nil
+	}
+	var before map[string]any
+	if err := json.Unmarshal([]byte(undo), &before); err != nil {
+		return nil, fmt.Errorf("annotation %s of %s is not a JSON object; resume the object yourself, and remove the annotation", AnnotationResume, manifests.IDOf(u))
+	}
+	patch := valuesOf(before, kinds.Of(u.GroupVersionKind().GroupKind()).Suspend)
+	if err := unstructured.SetNestedField(patch, nil, "metadata", "annotations", AnnotationResume); err != nil {
+		return nil, err
+	}
+	return json.Marshal(patch)
+}

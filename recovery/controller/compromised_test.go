@@ -1,0 +1,145 @@
+package controller
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/httpclient"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery/controller/hooks"
+)
+
+func withFenceHook(p *v1alpha1.RecoveryPlan) {
+	p.Spec.Failover = &v1alpha1.PlanFailover{Fence: v1alpha1.FencePolicy{Method: v1alpha1.FenceHook, Hook: &v1alpha1.Hook{URL: "https://power.example.com/off"}}}
+}
+
+// attacked verifies a good commit and then that of an attacker, and marks the plan.
+func attacked(t *testing.T, change func(*v1alpha1.RecoveryPlan)) (w *storing, bad string) {
+	w = newStoring(t, change)
+	w.succeeds(w.start("first", v1alpha1.OperationRebuild, nil))
+	w.clock.Step(time.Hour)
+	since := metav1.NewTime(w.clock.Now()).Rfc3339Copy()
+	bad = w.repo.Commit(map[string]string{"state/planted.yaml": "apiVersion: v1\nkind: Secret\nmetadata: {name: planted, namespace: default}\n"})
+	w.succeeds(w.start("unaware", v1alpha1.OperationDrill, nil))
+	w.changePlan(func(s *v1alpha1.RecoveryPlanSpec) {
+		s.CompromisedSince, s.Cluster.Name, s.Cluster.NameInGit = &since, "dev-2", "dev"
+	})
+	clear(w.deletes)
+	return w, bad
+}
+
+func (w *storing) changePlan(change func(*v1alpha1.RecoveryPlanSpec)) {
+	plan := w.planNow()
+	change(&plan.Spec)
+	w.must(w.store.Store.Update(w.t.Context(), plan))
+}
+
+// keptAndReplaced checks the end of a rebuild after an attack.
+func (w *storing) keptAndReplaced(run *v1alpha1.RecoveryRun) {
+	w.t.Helper()
+	old := w.cluster("dev")
+	if !ptr.Deref(old.Spec.Paused, false) || old.Annotations[capi.AnnotationPlan] != "compromised/plan" || len(w.deletes) > 0 {
+		w.t.Errorf("the old Cluster has %v and %+v; deletions: %v", old.Annotations, old.Spec, w.deletes)
+	}
+	if s := run.Status; s.Pinned.Commit != w.good || s.Target.Name != "dev-2" || s.CA != nil {
+		w.t.Errorf("the run has commit %s, the target %+v and the CA keys %+v", s.Pinned.Commit, s.Target, s.CA)
+	}
+}
+
+func TestRebuildAfterAnAttack(t *testing.T) {
+	w, bad := attacked(t, func(p *v1alpha1.RecoveryPlan) {
+		withFenceHook(p)
+		p.Spec.Cluster.CA = v1alpha1.CAKeep
+	})
+	var schedule v1alpha1.RecoveryRunSpec
+	w.scheduled(&schedule)
+	scheduled := func(s *v1alpha1.RecoveryRunSpec) { s.Schedule = schedule.Schedule }
+	w.failsWith(w.start("evening", v1alpha1.OperationTeardown, scheduled), v1alpha1.ReasonClusterRenamed)
+	w.failsWith(w.start("newest", v1alpha1.OperationRebuild, func(s *v1alpha1.RecoveryRunSpec) { s.Point = &v1alpha1.PointSelector{Commit: bad} }), v1alpha1.ReasonPointUnusable)
+	run := w.succeeds(w.start("run", v1alpha1.OperationRebuild, nil))
+	w.keptAndReplaced(run)
+	if body := w.posts[0].Body.(hooks.Body); body.Kind != "Fence" || body.From.UID != w.uid("dev") || body.To.Cluster != "dev-2" || !meta.IsStatusConditionTrue(run.Status.Conditions, v1alpha1.ConditionFenced) {
+		t.Errorf("the hook got %+v; conditions: %+v", body, run.Status.Conditions)
+	}
+	if e := w.report(run).Exposure; e == nil || len(e.Secrets) != 3 || e.Secrets[2].ID != "Secret default/planted" || len(e.Commits) != 1 || e.Commits[0].Commit != bad {
+		t.Errorf("the exposure is %+v", e)
+	}
+	if points := w.planNow().Status.Points; len(points) != 3 || points[0].Suspect || !points[1].Suspect || points[2].Suspect {
+		t.Errorf("the points are %+v", points)
+	}
+	if v := w.checked("plan"); !slices.ContainsFunc(v.Blockers, func(b v1alpha1.RecoverabilityBlocker) bool {
+		return strings.Contains(b.Message, "refloat cluster release")
+	}) {
+		t.Errorf("refloat check: %+v", v)
+	}
+
+	w.succeeds(w.start("night", v1alpha1.OperationTeardown, scheduled))
+	if morning := w.succeeds(w.start("morning", v1alpha1.OperationRebuild, scheduled)); morning.Status.Pinned.Commit != w.good || len(w.calls()) != 1 {
+		t.Errorf("the schedule used commit %s, and the hooks were %v", morning.Status.Pinned.Commit, w.calls())
+	}
+}
+
+func TestAttackWithoutGit(t *testing.T) {
+	w, _ := attacked(t, nil)
+	w.stopGit()
+	run := w.succeeds(w.start("run", v1alpha1.OperationRebuild, nil))
+	w.keptAndReplaced(run)
+	if lacks := strings.Join(w.report(run).Exposure.Incomplete, "; "); !strings.Contains(lacks, "the later commits") || !meta.IsStatusConditionFalse(run.Status.Conditions, v1alpha1.ConditionFenced) {
+		t.Errorf("not listed: %s; conditions: %+v", lacks, run.Status.Conditions)
+	}
+}
+
+func TestFailedFenceHookIsCalledByTheNextRun(t *testing.T) {
+	w, _ := attacked(t, withFenceHook)
+	w.hook = func(httpclient.Message) (string, error) { return "", httpclient.Refusal("403 Forbidden") }
+	w.failsWith(w.start("refused", v1alpha1.OperationRebuild, nil), v1alpha1.ReasonHookFailed)
+	if names := w.clusters(); len(names) != 1 {
+		t.Errorf("the Clusters are %v", names)
+	}
+	w.hook = nil
+	w.keptAndReplaced(w.succeeds(w.start("run", v1alpha1.OperationRebuild, nil)))
+	if len(w.calls()) != 2 {
+		t.Errorf("the hooks were %v", w.calls())
+	}
+}
+
+func TestOnlyTheOwnClusterIsIsolated(t *testing.T) {
+	w, _ := attacked(t, nil)
+	w.edit("dev", func(c *clusterv1.Cluster) { c.Annotations[capi.AnnotationPlan] = "other" })
+	w.failsWith(w.start("run", v1alpha1.OperationRebuild, nil), v1alpha1.ReasonForeignCluster)
+	if w.cluster("dev").Spec.Paused != nil {
+		t.Error("the Cluster of another plan was paused")
+	}
+}
+
+func TestIsolationNeedsTheApprovalOfADeletion(t *testing.T) {
+	w, _ := attacked(t, needsApproval)
+	w.requestBy("ada", "run", v1alpha1.OperationRebuild)
+	w.stopIn("run", v1alpha1.PhaseApproval)
+	if w.cluster("dev").Spec.Paused != nil {
+		t.Error("the Cluster was paused before the approval")
+	}
+	w.approver = "grace"
+	w.keptAndReplaced(w.succeeds("run"))
+}
+
+func TestIsolationSurvivesKillAtEveryWrite(t *testing.T) {
+	for n, isolating := 1, true; isolating; n++ {
+		w, _ := attacked(t, withFenceHook)
+		name := w.start("run", v1alpha1.OperationRebuild, nil)
+		w.stopIn(name, v1alpha1.PhaseIsolate)
+		w.killAt, w.after = w.writes+(n+1)/2, n%2 == 0
+		killAt := w.killAt
+		w.stopIn(name, v1alpha1.PhaseProvision)
+		isolating = w.writes >= killAt
+		w.keptAndReplaced(w.succeeds(name))
+	}
+}

@@ -1,0 +1,134 @@
+package preflight
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/rendering"
+	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/exposure"
+	"github.com/refloat-dev/refloat/recovery/recoverability"
+	"github.com/refloat-dev/refloat/recovery/report"
+	"github.com/refloat-dev/refloat/recovery/steps"
+)
+
+// findCompromised finds the cluster that a rebuild isolates. It reads only the management cluster. Once the
+// new cluster exists, there is none.
+func (c *Checker) findCompromised(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+	plan := run.Status.Pinned.Plan
+	if !recovery.AfterAttack(run) || run.Spec.Operation != v1alpha1.OperationRebuild || f.Previous != nil && f.Previous.UID != "" {
+		return nil
+	}
+	clusters, old, err := c.earlierCluster(ctx, run)
+	if err != nil || !old.Exists {
+		return err
+	}
+	if old.Foreign != nil && !old.Kept() {
+		return old.Foreign
+	}
+	m := f.Manifests.Cluster
+	if err := cmp.Or(m.OwnNames(), clusters.Unclaimed(ctx, m), m.Isolated(old.Endpoint)); err != nil {
+		return fmt.Errorf("the new cluster runs beside the compromised Cluster %s, like a drill: %w", old.Name, err)
+	}
+	if len(plan.Drill.Variables)+len(plan.Drill.Patches) > 0 {
+		f.Notes = append(f.Notes, "the new cluster has the variables and patches of spec.drill, so it may be smaller than the old one")
+	}
+	if old.Kept() {
+		return nil
+	}
+	if call := recovery.IsolatingCall(run); call != nil && call.Hook.SecretRef != nil {
+		if _, err := c.Secret(ctx, run, call.Hook.SecretRef.Name, "spec.failover.fence.hook"); err != nil {
+			return err
+		}
+	}
+	certificate, err := clusters.CACertificate(ctx, old.Incarnation)
+	f.Compromised = &v1alpha1.CompromisedCluster{Name: old.Name, UID: old.UID, CAFingerprint: steps.Fingerprint(certificate)}
+	return err
+}
+
+// earlierCluster observes the Cluster that names the plan, or else the one with the name in Git.
+func (c *Checker) earlierCluster(ctx context.Context, run *v1alpha1.RecoveryRun) (*capi.Clusters, capi.Observation, error) {
+	cluster := run.Status.Pinned.Plan.Cluster
+	clusters, err := c.ClustersOf(ctx, run, cluster.Name)
+	if err != nil {
+		return nil, capi.Observation{}, err
+	}
+	name := cluster.OriginalName()
+	if named, err := clusters.OfPlan(ctx, run.Namespace, run.Spec.PlanRef.Name); err != nil {
+		return nil, capi.Observation{}, err
+	} else if named != nil {
+		name = named.Name
+	}
+	old, err := clusters.Observe(ctx, run.Namespace, name)
+	return clusters, old, err
+}
+
+// compromised reminds users that runs ignore the commit that an evaluation checks.
+func (e *evaluation) compromised(context.Context) error {
+	if recovery.AfterAttack(e.run) {
+		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{Check: recoverability.CheckOwnership, Warning: true, Message: fmt.Sprintf(
+			"the plan is marked as compromised since %s, so runs use an earlier recovery point instead of Git. When the repository is clean: refloat cluster release %s",
+			recovery.CompromisedSince(e.run).UTC().Format(time.RFC3339), e.plan.Name)})
+	}
+	return nil
+}
+
+// exposureLimit limits the search for later points and commits, which must not delay the new cluster.
+const exposureLimit = 20 * time.Second
+
+// findExposure lists what to rotate and to review. What it cannot read is named in the list, and stops no run.
+func (c *Checker) findExposure(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+	if !recovery.AfterAttack(run) || run.Spec.Operation == v1alpha1.OperationTeardown {
+		return nil
+	}
+	rendered := f.Manifests.Rendered
+	facts := exposure.Facts{Since: recovery.CompromisedSince(run), Namespace: run.Namespace, Plan: run.Status.Pinned.Plan, State: rendered.State, Cluster: rendered.Cluster}
+	facts.Later, facts.LaterErr = c.laterObjects(ctx, run)
+	facts.Commits, facts.Continues, facts.CommitsErr = c.laterCommits(ctx, run, rendered.Commit)
+	f.exposure = exposure.Of(facts)
+	return ctx.Err()
+}
+
+// laterObjects returns the workloads of the points after the pinned one.
+func (c *Checker) laterObjects(ctx context.Context, run *v1alpha1.RecoveryRun) ([]manifests.ID, error) {
+	ctx, cancel := context.WithTimeout(ctx, exposureLimit)
+	defer cancel()
+	entries, err := c.Renderer.Points.List(ctx, rendering.PlanOf(run))
+	var all []manifests.ID
+	for _, e := range entries {
+		if e.Name == run.Status.Pinned.Point.Name {
+			break
+		}
+		setting, failed := c.Renderer.Points.Setting(ctx, e)
+		all, err = append(all, slices.DeleteFunc(setting.Inventory, func(id manifests.ID) bool { return !exposure.HoldsSecrets(id) })...), cmp.Or(err, failed)
+	}
+	return all, err
+}
+
+// laterCommits reads the history of the plan's reference. It renders nothing of it.
+func (c *Checker) laterCommits(ctx context.Context, run *v1alpha1.RecoveryRun, base string) ([]source.LogEntry, bool, error) {
+	ctx, cancel := context.WithTimeout(ctx, exposureLimit)
+	defer cancel()
+	src := run.Status.Pinned.Plan.Source
+	credentials, err := c.Source(ctx, run, src)
+	if err != nil {
+		return nil, false, err
+	}
+	return engine.LogOfRef(ctx, src, credentials, base)
+}
+
+// Exposed returns the exposure of a compromised plan; nil for others.
+func (f *Findings) Exposed() *report.Exposure {
+	if f == nil {
+		return nil
+	}
+	return f.exposure
+}

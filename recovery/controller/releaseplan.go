@@ -1,0 +1,87 @@
+package controller
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/dynamic"
+	"k8s.io/client-go/rest"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/cluster"
+	"github.com/refloat-dev/refloat/manifests/drill"
+	"github.com/refloat-dev/refloat/manifests/kinds"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/queue"
+)
+
+// ReleasePlan trusts the repository of a compromised plan again, with the rights of a user. It calls resumed
+// for each object of Flux or Argo CD, and reports whether the cluster runs. The plan changes last, so the call
+// can be repeated after an error.
+func ReleasePlan(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, resumed func(manifests.ID)) (running bool, err error) {
+	a := access.ForUser(c, "")
+	busy, err := a.RunsThat(ctx, plan.Namespace, func(run *v1alpha1.RecoveryRun) bool { return usesHubs(run, plan.Name) }, queue.Unfinished())
+	if err != nil {
+		return false, err
+	}
+	if len(busy) > 0 {
+		return false, fmt.Errorf("run %s is working on the cluster. Wait for it: refloat run watch %[1]s", busy[0].Name)
+	}
+	config, _, err := a.Live(ctx, plan)
+	if err == nil && config != nil {
+		err = resumeGitOps(ctx, config, resumed)
+	}
+	if err != nil {
+		return false, err
+	}
+	released := plan.DeepCopy()
+	released.Spec.CompromisedSince = nil
+	if err := c.Patch(ctx, released, client.MergeFrom(plan)); err != nil {
+		return false, fmt.Errorf("remove spec.compromisedSince from plan %s: %w", plan.Name, err)
+	}
+	return config != nil, nil
+}
+
+func resumeGitOps(ctx context.Context, config *rest.Config, resumed func(manifests.ID)) error {
+	reader, err := cluster.New(config)
+	if err != nil {
+		return err
+	}
+	defer reader.Close()
+	writer, err := dynamic.NewForConfig(config)
+	if err != nil {
+		return err
+	}
+	served := &cluster.Kinds{}
+	if err := reader.Discover(ctx, served); err != nil {
+		if _, aggregated := errors.AsType[*cluster.PartialError](err); !aggregated { // the kinds in question are CRDs
+			return err
+		}
+	}
+	for _, r := range served.Preferred() {
+		if kinds.Of(r.GroupVersionKind().GroupKind()).Suspend == nil {
+			continue
+		}
+		_, err := reader.List(ctx, r, func(u *unstructured.Unstructured) error {
+			patch, err := drill.ResumePatch(u)
+			if patch == nil {
+				return err
+			}
+			_, err = writer.Resource(r.GroupVersionResource).Namespace(u.GetNamespace()).Patch(ctx, u.GetName(), types.MergePatchType, patch, metav1.PatchOptions{})
+			if err == nil {
+				resumed(manifests.IDOf(u))
+			}
+			return client.IgnoreNotFound(err)
+		})
+		if err != nil {
+			return fmt.Errorf("resume %s: %w", r, err)
+		}
+	}
+	return nil
+}

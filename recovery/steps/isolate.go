@@ -1,0 +1,37 @@
+package steps
+
+import (
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery"
+)
+
+// Isolate detaches a compromised cluster from its hubs, and then pauses and fences it. It sends nothing to that
+// cluster. A hub that fails does not stop the run, because users wait for the new cluster.
+func Isolate(o recovery.Observation) recovery.Decision {
+	if o.Run.Status.Compromised == nil {
+		return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonUnknownPhase, "status.compromised of the run is missing, probably because its status was edited; start another run"))
+	}
+	for _, hub := range o.Run.Status.Pinned.Plan.Hubs {
+		if d := onHub(o, recovery.HubTask{Step: v1alpha1.HubDetach, Hub: hub}); d != nil {
+			return *d
+		}
+	}
+	return recovery.During(o, o.Work, recovery.Isolate, recovery.RecordIsolated, "Cluster "+o.Run.Status.Compromised.Name+" to be paused and fenced")
+}
+
+// RecordIsolated ends the phase. answer is that of the fence hook; empty if the plan has none.
+func RecordIsolated(run *v1alpha1.RecoveryRun, answer string, now time.Time) {
+	message := "Cluster " + run.Status.Compromised.Name + " is paused and kept"
+	if answer == "" {
+		message += ", but still runs: the plan has no spec.failover.fence.hook, so cut off its network yourself"
+		recovery.SetCondition(run, now, v1alpha1.ConditionFenced, metav1.ConditionFalse, v1alpha1.ReasonUnfenced, message)
+	} else {
+		message += "; hook fence answered " + answer
+		recovery.SetCondition(run, now, v1alpha1.ConditionFenced, metav1.ConditionTrue, v1alpha1.ReasonFenced, message)
+	}
+	recovery.RecordAdvance(run, message, now)
+}
