@@ -100,7 +100,7 @@ func TestExtendedAfterAnAttack(t *testing.T) {
 	}
 
 	repo.git(t, "revert", "--no-edit", bad)
-	box.run(t, "cluster", "release", name, "--confirm", clean).says(t, 0, "resumed GitRepository.source.toolkit.fluxcd.io default/fleet")
+	box.run(t, "cluster", "release", name).says(t, 0, "resumed GitRepository.source.toolkit.fluxcd.io default/fleet")
 	if suspended(t, config) {
 		t.Error("Flux is still suspended")
 	}
@@ -147,13 +147,15 @@ func TestExtendedOnlyTheStoreIsLeft(t *testing.T) {
 		return map[string]string{"state/all.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings, namespace: default}\ndata: {color: " + color + "}\n"}
 	}
 	repo := newRepository(t, settings("blue"))
-	noError(t, c.Create(ctx, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}, StringData: map[string]string{"key": "not-a-real-key"}}))
+	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: name}, StringData: map[string]string{"key": "not-a-real-key"}}
+	_, err := kubernetes.NewForConfigOrDie(box.management(t)).CoreV1().Secrets("default").Create(ctx, secret, metav1.CreateOptions{})
+	noError(t, err)
 	box.must(t, "rebuild", "-f", repo.plan(t, name, "  bootstrapSecrets: [{secretRef: {name: "+name+"}, namespace: default}]\n", "state"), "--confirm", name)
 	noError(t, c.DeleteAllOf(ctx, &v1alpha1.RecoveryRun{}, client.InNamespace("default"), client.MatchingFields{"spec.planRef.name": name}))
 
 	repo.commit(t, settings("green"))
 	box.run(t, "verify", name).says(t, 1, "No recovery point was stored")
-	_, err := kubernetes.NewForConfigOrDie(workload(t, name)).CoreV1().ConfigMaps("default").Patch(ctx, "settings", types.MergePatchType, []byte(`{"data": {"color": "green"}}`), metav1.PatchOptions{})
+	_, err = kubernetes.NewForConfigOrDie(workload(t, name)).CoreV1().ConfigMaps("default").Patch(ctx, "settings", types.MergePatchType, []byte(`{"data": {"color": "green"}}`), metav1.PatchOptions{})
 	noError(t, err)
 	box.run(t, "verify", name).says(t, 0, "It is now recovery point")
 	box.must(t, "teardown", name, "--confirm", name)

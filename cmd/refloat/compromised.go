@@ -73,8 +73,7 @@ func nameExposure(t terminal, run *v1alpha1.RecoveryRun, e *report.Exposure) {
 }
 
 func newReleaseCommand(t terminal, a *access) *cobra.Command {
-	var confirmed string
-	cmd := &cobra.Command{
+	return &cobra.Command{
 		Use: "release PLAN", Short: "Trust the repository again after an attack",
 		Long: `End what 'refloat rebuild --compromised' began: resume Flux and Argo CD in the new cluster, let runs
 read Git again, and register the cluster with its hubs. The compromised cluster stays as it is.
@@ -84,23 +83,18 @@ First remove the attacker's commits, and check what the cluster would get: reflo
 The command runs on this machine. It must reach the cluster, and read its kubeconfig Secret.`,
 		Args: oneArg("the name of a plan"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return releasePlan(cmd.Context(), t, a, args[0], confirmed)
+			return releasePlan(cmd.Context(), t, a, args[0])
 		},
 	}
-	cmd.Flags().StringVar(&confirmed, "confirm", "", "skip the prompt; must match the cluster name")
-	return cmd
 }
 
-func releasePlan(ctx context.Context, t terminal, a *access, name, confirmed string) error {
+func releasePlan(ctx context.Context, t terminal, a *access, name string) error {
 	c, namespace, err := a.connect()
 	if err != nil {
 		return err
 	}
 	plan, err := findPlan(ctx, c, namespace, name)
 	if err != nil {
-		return err
-	}
-	if err := confirm(t, operationCommand{use: "release", does: "deploys the latest commit to"}, plan, confirmed); err != nil {
 		return err
 	}
 	running, err := controller.ReleasePlan(ctx, c, plan, func(id manifests.ID) { say(t.Out, "resumed %s", id) })
