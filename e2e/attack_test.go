@@ -57,7 +57,7 @@ func TestExtendedAfterAnAttack(t *testing.T) {
 	old := workload(t, name)
 
 	since := time.Now().Truncate(time.Second).Add(time.Second) // the flag has whole seconds
-	time.Sleep(time.Until(since))
+	time.Sleep(time.Until(since))                              //nolint:forbidigo // the clock is what it waits for
 	before := since.UTC().Format(time.RFC3339)
 	bad := repo.commit(t, map[string]string{"state/planted.yaml": secretInGit("planted")})
 	binding := &rbacv1.ClusterRoleBinding{

@@ -134,11 +134,7 @@ func Deadline(run *v1alpha1.RecoveryRun) time.Time {
 	case v1alpha1.PhaseIsolate:
 		return from.Add(isolateTimeout(run))
 	case v1alpha1.PhaseTeardown, v1alpha1.PhaseCleanup:
-		limit := orDefault(plan.Teardown.Timeout.Duration, DefaultTeardownTimeout)
-		if plan.Teardown.Drain.Policy != v1alpha1.DrainSkip {
-			limit += SilentPatience + DrainTimeout(plan)
-		}
-		return from.Add(limit + detachTime(run))
+		return from.Add(deletionTimeout(plan) + detachTime(run))
 	case v1alpha1.PhaseProvision, v1alpha1.PhaseBootstrap, v1alpha1.PhaseSecrets:
 		// One limit covers the time from the creation of the cluster until manifests can be
 		// applied.
@@ -159,6 +155,15 @@ func Deadline(run *v1alpha1.RecoveryRun) time.Time {
 		return from.Add(verifyTimeout + stableTries*StableFor(plan))
 	}
 	return failoverDeadline(run, current.Name, from)
+}
+
+// deletionTimeout returns how long the drain and the deletion of a cluster may take together.
+func deletionTimeout(plan v1alpha1.RecoveryPlanSpec) time.Duration {
+	limit := orDefault(plan.Teardown.Timeout.Duration, DefaultTeardownTimeout)
+	if plan.Teardown.Drain.Policy != v1alpha1.DrainSkip {
+		limit += SilentPatience + DrainTimeout(plan)
+	}
+	return limit
 }
 
 // readyBy returns when the cluster has to be ready, counted from its creation; zero if the creation

@@ -40,7 +40,8 @@ type RecoveryPlanList struct {
 // RecoveryPlanSpec describes the cluster and the rules for its runs. A run copies the spec when it
 // starts, so later edits do not affect it.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.compromisedSince) || has(oldSelf.compromisedSince) || self.cluster.name != oldSelf.cluster.name",message="the compromised cluster is kept, so cluster.name must change together with compromisedSince; use refloat rebuild --compromised"
+// +kubebuilder:validation:XValidation:rule="!has(self.compromisedSince) || has(oldSelf.compromisedSince) == (self.cluster.name == oldSelf.cluster.name)",message="the compromised cluster is kept, so cluster.name must change when compromisedSince is set, and then stay; use refloat rebuild --compromised"
+// +kubebuilder:validation:XValidation:rule="!has(self.compromisedSince) || has(self.cluster.nameInGit) && self.cluster.nameInGit != self.cluster.name",message="compromisedSince requires a cluster.nameInGit that differs from cluster.name"
 type RecoveryPlanSpec struct {
 	// Source is the Git repository with the Cluster API manifests and the workloads of the cluster.
 	Source GitSource `json:"source"`

@@ -51,7 +51,7 @@ func rebuildCompromised(ctx context.Context, t terminal, c client.WithWatch, pla
 		return explain(err, "mark the plan as compromised")
 	}
 	say(t.Err, "plan %s now has spec.compromisedSince: %s, spec.cluster.name: %s and spec.cluster.nameInGit: %s. If the plan is in Git, commit the same",
-		plan.Name, since.UTC().Format(time.RFC3339), plan.Spec.Cluster.Name, plan.Spec.Cluster.NameInGit)
+		plan.Name, plan.Spec.CompromisedSince.UTC().Format(time.RFC3339), plan.Spec.Cluster.Name, plan.Spec.Cluster.NameInGit)
 	if others, _ := request.SameRepository(ctx, c, plan); len(others) > 0 { // it is only a hint
 		say(t.Err, "warning: these plans still trust the same repository: %s", recovery.Some(others))
 	}

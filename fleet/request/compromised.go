@@ -17,14 +17,17 @@ import (
 const maxClusterName = 50
 
 // Compromised returns the spec of a plan that is not trusted since a time. Its cluster gets a name with the
-// date of now, because the old cluster is kept. A plan that is already marked keeps its name.
+// date of now, because the old cluster is kept. A plan that is already marked keeps its name, and
+// the earlier of both times.
 func Compromised(spec v1alpha1.RecoveryPlanSpec, since metav1.Time, now time.Time) v1alpha1.RecoveryPlanSpec {
 	if spec.CompromisedSince == nil {
 		original, suffix := spec.Cluster.OriginalName(), now.UTC().Format("-0102-150405")
 		spec.Cluster.NameInGit = original
 		spec.Cluster.Name = strings.TrimRight(original[:min(len(original), maxClusterName-len(suffix))], "-") + suffix
 	}
-	spec.CompromisedSince = &since
+	if spec.CompromisedSince == nil || since.Before(spec.CompromisedSince) {
+		spec.CompromisedSince = &since
+	}
 	return spec
 }
 

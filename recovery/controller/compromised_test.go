@@ -64,6 +64,12 @@ func TestRebuildAfterAnAttack(t *testing.T) {
 	scheduled := func(s *v1alpha1.RecoveryRunSpec) { s.Schedule = schedule.Schedule }
 	w.failsWith(w.start("evening", v1alpha1.OperationTeardown, scheduled), v1alpha1.ReasonClusterRenamed)
 	w.failsWith(w.start("newest", v1alpha1.OperationRebuild, func(s *v1alpha1.RecoveryRunSpec) { s.Point = &v1alpha1.PointSelector{Commit: bad} }), v1alpha1.ReasonPointUnusable)
+	if _, err := ReleasePlan(t.Context(), w.store.Store, w.planNow(), nil); err == nil || !strings.Contains(err.Error(), "stored during the attack") {
+		t.Errorf("a release before the rebuild: %v", err)
+	}
+	if _, err := NewRegistrar(t.Context(), w.store.Store, nil, w.planNow()); err == nil {
+		t.Error("a hub can get the cluster before the release")
+	}
 	run := w.succeeds(w.start("run", v1alpha1.OperationRebuild, nil))
 	w.keptAndReplaced(run)
 	if body := w.posts[0].Body.(hooks.Body); body.Kind != "Fence" || body.From.UID != w.uid("dev") || body.To.Cluster != "dev-2" || !meta.IsStatusConditionTrue(run.Status.Conditions, v1alpha1.ConditionFenced) {
@@ -142,4 +148,15 @@ func TestIsolationSurvivesKillAtEveryWrite(t *testing.T) {
 		isolating = w.writes >= killAt
 		w.keptAndReplaced(w.succeeds(name))
 	}
+}
+
+func TestNoFailoverToAStandbyThatTrustsTheRepository(t *testing.T) {
+	w, _ := attacked(t, nil)
+	standby := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "standby", UID: "standby"}, Spec: w.planNow().Spec}
+	standby.Spec.CompromisedSince, standby.Spec.Cluster.Name = nil, "standby"
+	w.must(w.store.Store.Create(t.Context(), standby))
+	w.edit("dev", func(c *clusterv1.Cluster) { c.Annotations[capi.AnnotationPlan] = "compromised/plan" })
+	w.failsWith(w.start("run", v1alpha1.OperationFailover, func(s *v1alpha1.RecoveryRunSpec) {
+		s.Failover = &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: "standby"}, Mode: v1alpha1.FailoverGraceful}
+	}), v1alpha1.ReasonRepositoryUnusable, "still trusts the same repository")
 }

@@ -40,6 +40,9 @@ type Registrar struct {
 
 // NewRegistrar connects to the cluster of a plan. management is the configuration of c.
 func NewRegistrar(ctx context.Context, c client.Client, management *rest.Config, plan *v1alpha1.RecoveryPlan) (*Registrar, error) {
+	if plan.Spec.CompromisedSince != nil {
+		return nil, fmt.Errorf("plan %s is marked as compromised, and a hub could deploy the attacker's commit. When the repository is clean: refloat cluster release %[1]s", plan.Name)
+	}
 	a := access.ForUser(c, management.Host)
 	r := &Registrar{access: a, management: management, plan: plan, again: a.Clock.Now().UTC().Format(time.RFC3339)}
 	var err error

@@ -33,6 +33,9 @@ func ReleasePlan(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPl
 	if len(busy) > 0 {
 		return false, fmt.Errorf("run %s is working on the cluster. Wait for it: refloat run watch %[1]s", busy[0].Name)
 	}
+	if points := plan.Status.Points; len(points) > 0 && points[0].Suspect { // only a later point tells the store about the attack
+		return false, fmt.Errorf("the newest recovery point was stored during the attack, so a schedule could fall back to it. First: refloat rebuild %s", plan.Name)
+	}
 	config, _, err := a.Live(ctx, plan)
 	if err == nil && config != nil {
 		err = resumeGitOps(ctx, config, resumed)

@@ -43,16 +43,20 @@ type VerifyOptions struct {
 	Note func(string)
 }
 
-// VerifyPlan compares the live cluster of a plan with the pinned commit of the run that created it, or else
-// with the newest commit. It changes nothing in a cluster. An error means that it is unknown whether the
-// cluster matches.
-func VerifyPlan(ctx context.Context, c client.Client, o VerifyOptions) (*engine.Verified, error) {
+func (o *VerifyOptions) setDefaults() {
 	if o.Tell == nil {
 		o.Tell = func(engine.ApplyProgress) {}
 	}
 	if o.Note == nil {
 		o.Note = func(string) {}
 	}
+}
+
+// VerifyPlan compares the live cluster of a plan with the pinned commit of the run that created it, or else
+// with the newest commit. It changes nothing in a cluster. An error means that it is unknown whether the
+// cluster matches.
+func VerifyPlan(ctx context.Context, c client.Client, o VerifyOptions) (*engine.Verified, error) {
+	o.setDefaults()
 	a := access.ForUser(c, o.Endpoint)
 	plan, run, err := lastApplied(ctx, a, o)
 	if err != nil {

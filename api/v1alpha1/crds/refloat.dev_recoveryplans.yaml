@@ -1455,9 +1455,13 @@ spec:
             type: object
             x-kubernetes-validations:
             - message: the compromised cluster is kept, so cluster.name must change
-                together with compromisedSince; use refloat rebuild --compromised
+                when compromisedSince is set, and then stay; use refloat rebuild --compromised
               rule: '!has(self.compromisedSince) || has(oldSelf.compromisedSince)
-                || self.cluster.name != oldSelf.cluster.name'
+                == (self.cluster.name == oldSelf.cluster.name)'
+            - message: compromisedSince requires a cluster.nameInGit that differs
+                from cluster.name
+              rule: '!has(self.compromisedSince) || has(self.cluster.nameInGit) &&
+                self.cluster.nameInGit != self.cluster.name'
           status:
             description: RecoveryPlanStatus is the observed state of a plan.
             properties:

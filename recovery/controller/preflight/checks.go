@@ -39,6 +39,8 @@ var checks = []struct {
 	}},
 	// A recovery point of the other plan proves a promoted commit. If not, the run continues with a warning.
 	{deletions | drills | failovers, (*Checker).provePromotion, []step{{renderLimit, recoverability.CheckGit, (*evaluation).promoted}}},
+	// A failover does not bring the commit of an attacker up on the standby.
+	{failovers, (*Checker).standbyDistrusts, aboutTheRequest},
 	// The commit can be fetched and rendered.
 	{deletions | drills | failovers, (*Checker).render, []step{
 		{renderLimit, recoverability.CheckGit, (*evaluation).probe},

@@ -28,8 +28,13 @@ func (c *Checker) findCompromised(ctx context.Context, run *v1alpha1.RecoveryRun
 		return nil
 	}
 	clusters, old, err := c.earlierCluster(ctx, run)
-	if err != nil || !old.Exists {
+	if err != nil {
 		return err
+	}
+	if !old.Exists {
+		rendered := f.Manifests.Rendered // unlike f.Notes, its warnings reach the report
+		rendered.Warnings = append([]string{"this management cluster has no earlier Cluster of the plan, so nothing was fenced or detached, and shared cloud resources were not checked"}, rendered.Warnings...)
+		return nil
 	}
 	if old.Foreign != nil && !old.Kept() {
 		return old.Foreign
@@ -69,6 +74,16 @@ func (c *Checker) earlierCluster(ctx context.Context, run *v1alpha1.RecoveryRun)
 	}
 	old, err := clusters.Observe(ctx, run.Namespace, name)
 	return clusters, old, err
+}
+
+// standbyDistrusts refuses a failover from a compromised plan to one that would read the same repository.
+func (*Checker) standbyDistrusts(_ context.Context, run *v1alpha1.RecoveryRun, _ *Findings) error {
+	from := recovery.OutgoingPlan(run)
+	if from.CompromisedSince == nil || recovery.AfterAttack(run) || !engine.IsRepository(from.Source, run.Status.Pinned.Plan.Source.URL) {
+		return nil
+	}
+	return recovery.Faultf(v1alpha1.ReasonRepositoryUnusable, "plan %s is marked as compromised, and plan %s still trusts the same repository. Mark it first: refloat rebuild %[2]s --compromised --before %s",
+		recovery.OutgoingSide(run).Plan, recovery.IncomingSide(run).Plan, from.CompromisedSince.UTC().Format(time.RFC3339))
 }
 
 // compromised reminds users that runs ignore the commit that an evaluation checks.

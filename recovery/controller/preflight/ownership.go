@@ -55,6 +55,9 @@ func (c *Checker) onlyCluster(ctx context.Context, run *v1alpha1.RecoveryRun, pl
 	if other == nil || other.Name == name || recovery.AfterAttack(run) && run.Spec.Operation == v1alpha1.OperationRebuild { // it isolates that Cluster
 		return err
 	}
+	if recovery.AfterAttack(run) {
+		return recovery.Faultf(v1alpha1.ReasonClusterRenamed, "the compromised Cluster %s is not isolated yet, and no run deletes it. To isolate and replace it: refloat rebuild %s", other, plan)
+	}
 	return recovery.Faultf(v1alpha1.ReasonClusterRenamed, "plan %s has Cluster %s, but its spec.cluster.name is %s now. Set it to %s again. To change the name, first tear that Cluster down or hand it over: %s",
 		plan, other, name, other.Name, capi.HandOverCommand(*other, "OTHER-PLAN"))
 }
