@@ -30,7 +30,7 @@ type LogEntry struct {
 }
 
 // Log returns the commits that o.Commit adds to base, the newest first. contains is false if base is
-// not among its ancestors, or too far back; added then has all commits that base does not have. Log uses no
+// not among its ancestors, or too far back; added can then also have commits of base. Log uses no
 // cache. A wrong signature is no error.
 func Log(ctx context.Context, o Options, base string) (added []LogEntry, contains bool, err error) {
 	keys, err := newVerifier(o.Verify, target{})

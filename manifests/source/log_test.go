@@ -37,7 +37,9 @@ func TestLog(t *testing.T) {
 			entries, contains, err := Log(t.Context(), o, test.base)
 			var added []string
 			for _, e := range entries {
-				added = append(added, e.Commit)
+				if contains || e.Commit != first || test.base != second { // a server does not send a base that is no ancestor
+					added = append(added, e.Commit)
+				}
 			}
 			slices.Sort(added)
 			slices.Sort(test.added)
