@@ -18,6 +18,12 @@ func CompromisedSince(run *v1alpha1.RecoveryRun) time.Time {
 // AfterAttack reports whether the plan of a run is marked as compromised.
 func AfterAttack(run *v1alpha1.RecoveryRun) bool { return !CompromisedSince(run).IsZero() }
 
+// MarkedLater reports whether a plan distrusts more now than a run's copy of it.
+func MarkedLater(now *v1alpha1.RecoveryPlan, pinned v1alpha1.RecoveryPlanSpec) bool {
+	since := now.Spec.CompromisedSince
+	return since != nil && (pinned.CompromisedSince == nil || since.Before(pinned.CompromisedSince))
+}
+
 // Isolated returns the compromised cluster that a run isolates; nil if there is none. It is never
 // status.previous, so no step that deletes can reach it.
 func Isolated(run *v1alpha1.RecoveryRun) *v1alpha1.Incarnation {
@@ -43,5 +49,5 @@ func isolateTimeout(run *v1alpha1.RecoveryRun) time.Duration {
 	if call := IsolatingCall(run); call != nil {
 		calls = append(calls, *call)
 	}
-	return hooksTimeout(calls) + detachTime(run)
+	return hooksTimeout(calls) + detachTime(run) + time.Duration(len(run.Status.GitOpsOwners))*time.Minute
 }

@@ -77,6 +77,8 @@ type Observation struct {
 	Restored bool
 	// MoreUrgent is the run that a drill has to yield to; empty if there is none.
 	MoreUrgent string
+	// Marked is a plan that was marked as compromised after the run pinned it; empty if there is none.
+	Marked string
 	// Sides are the plans of a failover before it starts. Active is the active-cluster record before the
 	// start and until the commit; nil if no plan ever took over.
 	Sides  Sides

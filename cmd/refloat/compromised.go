@@ -41,12 +41,6 @@ func rebuildCompromised(ctx context.Context, t terminal, c client.WithWatch, pla
 	if err := confirm(t, op, plan, o.confirmed); err != nil {
 		return err
 	}
-	if run := request.Underway(ctx, c, plan, v1alpha1.OperationTeardown); run != nil {
-		return usageError("run %s would delete the evidence; nothing was changed. Cancel it first: refloat run cancel %[1]s --reason WHY", run.Name)
-	}
-	if run := request.Underway(ctx, c, plan, v1alpha1.OperationRebuild); run != nil {
-		return usageError("run %s is rebuilding the cluster; nothing was changed. Wait for it, or cancel it: refloat run cancel %[1]s --reason WHY", run.Name)
-	}
 	if err := request.MarkCompromised(ctx, c, plan, since, time.Now()); err != nil {
 		return explain(err, "mark the plan as compromised")
 	}

@@ -21,7 +21,7 @@ const busyPatience = 30 * time.Second
 
 // suspendOwners suspends the Flux and Argo CD objects that would recreate the outgoing cluster.
 func (r *Reconciler) suspendOwners(ctx context.Context, o recovery.Observation) error {
-	inc := access.Incarnation(o.Run, o.Run.Status.Previous)
+	inc := access.Incarnation(o.Run, steps.Replaced(o.Run))
 	clusters, err := r.ClustersOf(ctx, o.Run, inc.Name)
 	if err != nil {
 		return err
@@ -40,7 +40,7 @@ func (r *Reconciler) suspendOwners(ctx context.Context, o recovery.Observation) 
 			return &capi.NotReadyError{Reason: v1alpha1.ReasonOwnerBusy, Message: ref.String() + " is suspended, but may still be applying objects"}
 		}
 		all[i].Suspended = true
-		r.event(o.Run, v1alpha1.ReasonOwnerSuspended, "%s is suspended, so that it does not recreate Cluster %s", ref, inc.Name)
+		r.event(o.Run, v1alpha1.ReasonOwnerSuspended, "%s is suspended, so that it leaves Cluster %s alone", ref, inc.Name)
 	}
 	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, _ time.Time) { run.Status.GitOpsOwners = all })
 }
@@ -51,7 +51,9 @@ func (r *Reconciler) resumeOwners(ctx context.Context, o recovery.Observation) e
 	for i, owner := range all {
 		ref, reason := recovery.OwnerRef(owner), v1alpha1.ReasonGitOpsOwner
 		clusters, err := r.ClustersOf(ctx, o.Run, owner.Cluster)
-		if err == nil {
+		if old := o.Run.Status.Compromised; old != nil && old.Name == owner.Cluster {
+			all[i].Outcome, err = "is not resumed, because a commit could delete the evidence. After the investigation: "+ref.ResumeCommand(), nil
+		} else if err == nil {
 			inc := capi.Incarnation{Namespace: o.Run.Namespace, Name: owner.Cluster}
 			all[i].Outcome, err = clusters.ResumeOwner(ctx, ref, inc, func(ctx context.Context) error { return r.OwnsRun(ctx, o) })
 		}

@@ -74,7 +74,7 @@ func (r *Reconciler) recordPoint(ctx context.Context, o recovery.Observation) er
 }
 
 // prunePoints deletes expired recovery points until ctx ends.
-func prunePoints(ctx context.Context, o Options) error {
+func prunePoints(ctx context.Context, plans client.Reader, o Options) error {
 	ticker := o.Clock.NewTicker(pruneEvery)
 	defer ticker.Stop()
 	for {
@@ -84,9 +84,22 @@ func prunePoints(ctx context.Context, o Options) error {
 		case <-ticker.C():
 		}
 		bounded, cancel := context.WithTimeout(ctx, pruneEvery/2)
-		if err := o.Points.Prune(bounded, o.Retention, o.Clock.Now()); err != nil && ctx.Err() == nil {
+		if err := pruneOnce(bounded, plans, o); err != nil && ctx.Err() == nil {
 			o.Log.Error(err, "cannot delete expired recovery points")
 		}
 		cancel()
 	}
+}
+
+// pruneOnce keeps all points of compromised plans: only an old one is clean, and the later ones are evidence.
+func pruneOnce(ctx context.Context, reader client.Reader, o Options) error {
+	plans := &v1alpha1.RecoveryPlanList{}
+	if err := reader.List(ctx, plans, client.UnsafeDisableDeepCopy); err != nil {
+		return fmt.Errorf("list the plans: %w", err)
+	}
+	o.Retention.Exempt = map[client.ObjectKey]bool{}
+	for i := range plans.Items {
+		o.Retention.Exempt[client.ObjectKeyFromObject(&plans.Items[i])] = plans.Items[i].Spec.CompromisedSince != nil
+	}
+	return o.Points.Prune(ctx, o.Retention, o.Clock.Now())
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery/controller/hooks"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
 func withFenceHook(p *v1alpha1.RecoveryPlan) {
@@ -29,11 +30,15 @@ func attacked(t *testing.T, change func(*v1alpha1.RecoveryPlan)) (w *storing, ba
 	since := metav1.NewTime(w.clock.Now()).Rfc3339Copy()
 	bad = w.repo.Commit(map[string]string{"state/planted.yaml": "apiVersion: v1\nkind: Secret\nmetadata: {name: planted, namespace: default}\n"})
 	w.succeeds(w.start("unaware", v1alpha1.OperationDrill, nil))
+	w.mark(since)
+	return w, bad
+}
+
+func (w *storing) mark(since metav1.Time) {
 	w.changePlan(func(s *v1alpha1.RecoveryPlanSpec) {
 		s.CompromisedSince, s.Cluster.Name, s.Cluster.NameInGit = &since, "dev-2", "dev"
 	})
 	clear(w.deletes)
-	return w, bad
 }
 
 func (w *storing) changePlan(change func(*v1alpha1.RecoveryPlanSpec)) {
@@ -150,13 +155,122 @@ func TestIsolationSurvivesKillAtEveryWrite(t *testing.T) {
 	}
 }
 
+// toStandby creates a second plan with the same repository, and returns the request for a failover to it.
+func (w *storing) toStandby() func(*v1alpha1.RecoveryRunSpec) {
+	standby := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "standby", UID: "standby"}, Spec: w.planNow().Spec}
+	standby.Spec.CompromisedSince, standby.Spec.Cluster.Name, standby.Spec.Cluster.NameInGit = nil, "standby", "dev"
+	w.must(w.store.Store.Create(w.t.Context(), standby))
+	return func(s *v1alpha1.RecoveryRunSpec) {
+		s.Failover = &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: "standby"}, Mode: v1alpha1.FailoverGraceful}
+	}
+}
+
 func TestNoFailoverToAStandbyThatTrustsTheRepository(t *testing.T) {
 	w, _ := attacked(t, nil)
-	standby := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "standby", UID: "standby"}, Spec: w.planNow().Spec}
-	standby.Spec.CompromisedSince, standby.Spec.Cluster.Name = nil, "standby"
-	w.must(w.store.Store.Create(t.Context(), standby))
 	w.edit("dev", func(c *clusterv1.Cluster) { c.Annotations[capi.AnnotationPlan] = "compromised/plan" })
-	w.failsWith(w.start("run", v1alpha1.OperationFailover, func(s *v1alpha1.RecoveryRunSpec) {
-		s.Failover = &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: "standby"}, Mode: v1alpha1.FailoverGraceful}
-	}), v1alpha1.ReasonRepositoryUnusable, "still trusts the same repository")
+	w.failsWith(w.start("run", v1alpha1.OperationFailover, w.toStandby()), v1alpha1.ReasonRepositoryUnusable, "still trusts the same repository")
+}
+
+func TestMarkCancelsStartedRuns(t *testing.T) {
+	for _, test := range []struct {
+		operation v1alpha1.Operation
+		phase     v1alpha1.Phase
+	}{
+		{v1alpha1.OperationTeardown, v1alpha1.PhaseTeardown},
+		{v1alpha1.OperationRebuild, v1alpha1.PhaseTeardown},
+		{v1alpha1.OperationRebuild, v1alpha1.PhaseProvision},
+		{v1alpha1.OperationFailover, v1alpha1.PhaseFence},
+	} {
+		w := newStoring(t, nil)
+		w.succeeds(w.start("first", v1alpha1.OperationRebuild, nil))
+		var request func(*v1alpha1.RecoveryRunSpec)
+		if test.operation == v1alpha1.OperationFailover {
+			request = w.toStandby()
+		}
+		w.stopIn(w.start("run", test.operation, request), test.phase)
+		w.mark(metav1.NewTime(w.clock.Now()))
+		run := w.failsWith("run", v1alpha1.ReasonCancelled, "plan plan was marked as compromised")
+		if len(w.deletes) > 0 || run.Status.Target != nil && run.Status.Target.UID != "" {
+			t.Errorf("%+v: the run deleted %v and created %+v", test, w.deletes, run.Status.Target)
+		}
+	}
+}
+
+func TestOwnerOfACompromisedClusterStaysSuspended(t *testing.T) {
+	w, _ := attacked(t, nil)
+	w.appliedByFlux("{}")
+	run := w.succeeds(w.start("run", v1alpha1.OperationRebuild, nil))
+	w.keptAndReplaced(run)
+	w.succeeds(w.start("again", v1alpha1.OperationRebuild, nil))
+	if owners := run.Status.GitOpsOwners; !w.owner().Suspended() || len(owners) != 1 || !strings.Contains(owners[0].Outcome, "evidence") {
+		t.Errorf("suspended is %t, and the run says %+v", w.owner().Suspended(), owners)
+	}
+}
+
+func TestHubLosesTheCompromisedClusterAndWaitsForTheRelease(t *testing.T) {
+	w, _ := attacked(t, func(p *v1alpha1.RecoveryPlan) { p.Spec.Hubs = []v1alpha1.Hub{hookHub} })
+	w.posts = nil
+	hubSteps(t, w.succeeds(w.start("run", v1alpha1.OperationRebuild, nil)), "Detach cmdb Done")
+	if len(w.posts) != 1 || w.posts[0].Body.(hooks.HubBody).UID != w.uid("dev") {
+		t.Errorf("the hub got %+v", w.posts)
+	}
+}
+
+func TestRenamedClusterSharesNoAddress(t *testing.T) {
+	for name, later := range map[string]func(*storing){
+		"beside the old cluster": func(*storing) {},
+		"on a new management cluster": func(w *storing) {
+			since := *w.planNow().Spec.CompromisedSince
+			w.changePlan(func(s *v1alpha1.RecoveryPlanSpec) {
+				s.CompromisedSince, s.Cluster.Name, s.Cluster.NameInGit = nil, "dev", ""
+			})
+			w.succeeds(w.start("gone", v1alpha1.OperationTeardown, nil))
+			w.mark(since)
+		},
+		"after the release": func(w *storing) {
+			w.changePlan(func(s *v1alpha1.RecoveryPlanSpec) { s.CompromisedSince = nil })
+			w.edit("dev", func(c *clusterv1.Cluster) { c.Annotations[capi.AnnotationPlan] = "compromised/plan" })
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newStoring(t, nil)
+			w.repo.Commit(map[string]string{"capi/cluster.yaml": strings.Replace(w.clusterFile("dev"), "spec:\n", "spec:\n  controlPlaneEndpoint: {host: 192.0.2.10, port: 6443}\n", 1)})
+			w.succeeds(w.start("first", v1alpha1.OperationRebuild, nil))
+			w.clock.Step(time.Hour)
+			w.mark(metav1.NewTime(w.clock.Now()))
+			later(w)
+			run := w.until(w.start("run", v1alpha1.OperationRebuild, nil), "its end", func(run *v1alpha1.RecoveryRun) bool { return run.Status.FinishedAt != nil })
+			if f := run.Status.Failure; f == nil || f.Phase != v1alpha1.PhasePreflight || !strings.Contains(f.Message, "192.0.2.10") {
+				t.Errorf("the failure is %+v", f)
+			}
+		})
+	}
+}
+
+func TestDrillOfARenamedPlan(t *testing.T) {
+	w, _ := attacked(t, nil)
+	w.succeeds(w.start("run", v1alpha1.OperationRebuild, nil))
+	run := w.succeeds(w.start("drill", v1alpha1.OperationDrill, nil))
+	if names := w.clusters(); run.Status.Pinned.Commit != w.good || len(names) != 2 {
+		t.Errorf("the drill used commit %s, and left the Clusters %v", run.Status.Pinned.Commit, names)
+	}
+}
+
+func TestPointsOfACompromisedPlanDoNotExpire(t *testing.T) {
+	w, _ := attacked(t, nil)
+	o := Options{Clock: w.clock}
+	w.configure(&o)
+	left := func() int {
+		w.must(pruneOnce(t.Context(), w.store.Store, o))
+		entries, err := o.Points.List(t.Context(), client.ObjectKeyFromObject(w.planNow()))
+		w.must(err)
+		return len(entries)
+	}
+	if n := left(); n != 2 {
+		t.Errorf("%d points are left during the attack", n)
+	}
+	w.changePlan(func(s *v1alpha1.RecoveryPlanSpec) { s.CompromisedSince = nil })
+	if n := left(); n != 1 {
+		t.Errorf("%d points are left without the mark", n)
+	}
 }

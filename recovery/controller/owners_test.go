@@ -25,7 +25,12 @@ func fluxWorld(t *testing.T, spec string) *world {
 	w := newWorld(t)
 	w.plan(nil)
 	w.existing(capi.Stamp{Run: "earlier", Epoch: 1})
-	owner := &unstructured.Unstructured{}
+	w.appliedByFlux(spec)
+	return w
+}
+
+func (w *world) appliedByFlux(spec string) {
+	t, owner := w.t, &unstructured.Unstructured{}
 	w.must(yaml.Unmarshal([]byte(`{apiVersion: kustomize.toolkit.fluxcd.io/v1, kind: Kustomization, metadata: {name: clusters, namespace: flux-system}, spec: `+spec+`,
   status: {lastHandledReconcileAt: refloat-1, inventory: {entries: [{id: fleet_dev_cluster.x-k8s.io_Cluster}]}}}`), owner))
 	w.must(w.store.Store.Create(t.Context(), owner))
@@ -37,7 +42,6 @@ func fluxWorld(t *testing.T, spec string) *world {
 		}
 		return nil
 	}
-	return w
 }
 
 func (w *world) owner() *owners.Owner {

@@ -41,6 +41,7 @@ func aroundPhase(o recovery.Observation) *recovery.Decision {
 		whenDeposed,         // Another process has the run.
 		whenDeleted,         // A user deleted the run.
 		whenCancelled,       // A user cancelled it.
+		whenMarked,          // A user reported an attack.
 		steps.WhenOutranked, // A drill yields to a more urgent run.
 		whenSuspended,       // A user suspended it.
 		whenLockLost,        // Another run took the lock of the cluster.

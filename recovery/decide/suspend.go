@@ -19,7 +19,20 @@ func whenCancelled(o recovery.Observation) *recovery.Decision {
 	if run.Spec.Cancel == nil || !Cancellable(run) {
 		return nil
 	}
-	fault := recovery.Faultf(v1alpha1.ReasonCancelled, "the run was cancelled: %s", text.Shorten(run.Spec.Cancel.Reason, recovery.MaxWaiting))
+	return cancelled(o, "the run was cancelled: "+text.Shorten(run.Spec.Cancel.Reason, recovery.MaxWaiting))
+}
+
+// whenMarked cancels a run that would delete the evidence of an attack, or apply the attacker's commit.
+func whenMarked(o recovery.Observation) *recovery.Decision {
+	if o.Marked == "" || !Cancellable(o.Run) {
+		return nil
+	}
+	return cancelled(o, "the run was cancelled, because plan "+o.Marked+" was marked as compromised after it started")
+}
+
+// cancelled fails a run, and says what it leaves behind.
+func cancelled(o recovery.Observation, why string) *recovery.Decision {
+	run, fault := o.Run, recovery.Faultf(v1alpha1.ReasonCancelled, "%s", why)
 	if p := run.Status.Previous; p != nil && p.DeleteRequestedAt != nil {
 		fault.Message += "; " + describePrevious(o, p)
 	}

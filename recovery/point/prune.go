@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"k8s.io/apimachinery/pkg/types"
 	"slices"
 	"strings"
 	"time"
@@ -16,6 +17,8 @@ type Retention struct {
 	Count int
 	// Age is how long each point stays.
 	Age time.Duration
+	// Exempt are plans whose points all stay.
+	Exempt map[types.NamespacedName]bool
 }
 
 // expired returns the points of one plan that may be deleted. entries has the newest first. The last verified
@@ -23,7 +26,7 @@ type Retention struct {
 func (r Retention) expired(entries []Entry, now time.Time) (old []Entry) {
 	count, verified := 0, false
 	for _, e := range entries {
-		if e.Err != nil {
+		if e.Err != nil || r.Exempt[e.plan] {
 			continue
 		}
 		last := e.Verified && !verified

@@ -9,11 +9,14 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 )
 
-// Isolate detaches a compromised cluster from its hubs, and then pauses and fences it. It sends nothing to that
-// cluster. A hub that fails does not stop the run, because users wait for the new cluster.
+// Isolate takes a compromised cluster away from its GitOps owners and hubs, and then pauses and fences it. It sends
+// nothing to that cluster. A hub that fails does not stop the run, because users wait for the new cluster.
 func Isolate(o recovery.Observation) recovery.Decision {
 	if o.Run.Status.Compromised == nil {
 		return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonUnknownPhase, "status.compromised of the run is missing, probably because its status was edited; start another run"))
+	}
+	if d := suspendFirst(o); d != nil {
+		return *d
 	}
 	for _, hub := range o.Run.Status.Pinned.Plan.Hubs {
 		if d := onHub(o, recovery.HubTask{Step: v1alpha1.HubDetach, Hub: hub}); d != nil {

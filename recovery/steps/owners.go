@@ -1,6 +1,7 @@
 package steps
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -12,14 +13,20 @@ import (
 // of the cluster must not depend on them forever, and the next run tries again.
 const ResumePatience = 2 * time.Minute
 
-// ToSuspend reports whether an owner has to be suspended before the run deletes its cluster.
+// Replaced returns the cluster that a run deletes or isolates; nil if there is none.
+func Replaced(run *v1alpha1.RecoveryRun) *v1alpha1.Incarnation {
+	return cmp.Or(recovery.Isolated(run), run.Status.Previous)
+}
+
+// ToSuspend reports whether an owner has to be suspended before the run deletes or isolates its cluster.
 func ToSuspend(run *v1alpha1.RecoveryRun, owner v1alpha1.GitOpsOwner) bool {
-	return !owner.Suspended && run.Status.Previous != nil && owner.Cluster == run.Status.Previous.Name
+	old := Replaced(run)
+	return !owner.Suspended && old != nil && owner.Cluster == old.Name
 }
 
 func suspendFirst(o recovery.Observation) *recovery.Decision {
 	for _, owner := range o.Run.Status.GitOpsOwners {
-		if o.Cluster.Exists && ToSuspend(o.Run, owner) {
+		if (o.Cluster.Exists || o.Run.Status.Compromised != nil) && ToSuspend(o.Run, owner) {
 			return &recovery.Decision{Action: recovery.SuspendOwners}
 		}
 	}

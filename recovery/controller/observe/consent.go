@@ -31,6 +31,7 @@ func (r *Observer) objections(ctx context.Context, o *recovery.Observation, phas
 	known := *o
 	return work.Parallel(ctx,
 		func() error { return r.consent(ctx, o, phase) },
+		func() (err error) { o.Marked, err = r.marked(ctx, known.Run, phase); return err },
 		func() (err error) { o.Budgets, err = r.Budgets.Read(ctx, known, phase); return err },
 		func() error { return r.Active.ObserveStandIn(ctx, o, phase) },
 	)

@@ -4,6 +4,8 @@ package observe
 import (
 	"context"
 	"fmt"
+	"maps"
+	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
@@ -89,6 +91,29 @@ func (r *Observer) underWay(ctx context.Context, o *recovery.Observation, phase 
 		return err
 	}
 	return r.objections(ctx, o, phase)
+}
+
+// marked returns a plan of the run that was marked as compromised after the start. The plan of a failover's old
+// cluster counts only while that cluster can still be kept. Before a deletion, the cache is not enough.
+func (r *Observer) marked(ctx context.Context, run *v1alpha1.RecoveryRun, phase v1alpha1.Phase) (string, error) {
+	var reader client.Reader = r.Client
+	pinned := map[string]v1alpha1.RecoveryPlanSpec{recovery.IncomingSide(run).Plan: run.Status.Pinned.Plan}
+	if p := run.Status.Previous; p != nil && p.DeleteRequestedAt == nil && recovery.DeletesPrevious(run) {
+		pinned[recovery.OutgoingSide(run).Plan] = recovery.OutgoingPlan(run)
+		if recovery.Deletes(phase) {
+			reader = r.Reader
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(pinned)) {
+		plan := &v1alpha1.RecoveryPlan{}
+		if err := reader.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: name}, plan); client.IgnoreNotFound(err) != nil {
+			return "", fmt.Errorf("read plan %s: %w", name, err)
+		}
+		if recovery.MarkedLater(plan, pinned[name]) {
+			return name, nil
+		}
+	}
+	return "", nil
 }
 
 // drillsFile reports whether a run drills a temporary plan, or one that is gone. No run could use its recovery

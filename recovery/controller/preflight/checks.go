@@ -54,7 +54,9 @@ var checks = []struct {
 	{drills, (*Checker).nameFree, aboutTheRequest},
 	// The copy shares no address or cloud resource with the live cluster.
 	{drills, (*Checker).isolated, []step{{renderLimit, recoverability.CheckDrill, (*evaluation).drillable}}},
-	// A compromised cluster belongs to the plan, and shares nothing with the new one.
+	// Nor does a cluster that has another name than in Git.
+	{deletions | failovers, ofCommit((*Checker).apartFromOriginal), same(recoverability.CheckClusterAPI, (*Checker).apartFromOriginal)},
+	// A compromised cluster belongs to the plan.
 	{deletions, (*Checker).findCompromised, []step{{checkEach, recoverability.CheckOwnership, (*evaluation).compromised}}},
 	{deletions | drills | failovers, (*Checker).findExposure, aboutTheRequest},
 	// After the fence, it would be too late to find a broken hook.

@@ -33,15 +33,11 @@ func (c *Checker) findCompromised(ctx context.Context, run *v1alpha1.RecoveryRun
 	}
 	if !old.Exists {
 		rendered := f.Manifests.Rendered // unlike f.Notes, its warnings reach the report
-		rendered.Warnings = append([]string{"this management cluster has no earlier Cluster of the plan, so nothing was fenced or detached, and shared cloud resources were not checked"}, rendered.Warnings...)
+		rendered.Warnings = append([]string{"this management cluster has no earlier Cluster of the plan, so nothing was fenced or detached"}, rendered.Warnings...)
 		return nil
 	}
 	if old.Foreign != nil && !old.Kept() {
 		return old.Foreign
-	}
-	m := f.Manifests.Cluster
-	if err := cmp.Or(m.OwnNames(), clusters.Unclaimed(ctx, m), m.Isolated(old.Endpoint)); err != nil {
-		return fmt.Errorf("the new cluster runs beside the compromised Cluster %s, like a drill: %w", old.Name, err)
 	}
 	if len(plan.Drill.Variables)+len(plan.Drill.Patches) > 0 {
 		f.Notes = append(f.Notes, "the new cluster has the variables and patches of spec.drill, so it may be smaller than the old one")
@@ -57,6 +53,30 @@ func (c *Checker) findCompromised(ctx context.Context, run *v1alpha1.RecoveryRun
 	certificate, err := clusters.CACertificate(ctx, old.Incarnation)
 	f.Compromised = &v1alpha1.CompromisedCluster{Name: old.Name, UID: old.UID, CAFingerprint: steps.Fingerprint(certificate)}
 	return err
+}
+
+// apartFromOriginal checks that a renamed cluster shares no address or cloud resource with the one that has the name
+// in Git. That cluster may run even if this management cluster does not know it, and after the release.
+func (c *Checker) apartFromOriginal(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+	cluster, m := run.Status.Pinned.Plan.Cluster, f.Manifests.Cluster
+	if cluster.OriginalName() == cluster.Name || run.Spec.Operation == v1alpha1.OperationTeardown {
+		return nil
+	}
+	clusters, own, err := c.Observe(ctx, run, cluster.Name)
+	if err != nil {
+		return err
+	}
+	original, err := clusters.Observe(ctx, run.Namespace, cluster.NameInGit)
+	if err != nil {
+		return err
+	}
+	if err = cmp.Or(m.OwnNames(), m.Isolated(original.Endpoint)); err == nil && !own.Exists { // or it finds its own address
+		err = clusters.Unclaimed(ctx, m)
+	}
+	if err != nil {
+		return fmt.Errorf("cluster %s runs beside cluster %s (spec.cluster.nameInGit), like a drill: %w", cluster.Name, cluster.NameInGit, err)
+	}
+	return nil
 }
 
 // earlierCluster observes the Cluster that names the plan, or else the one with the name in Git.

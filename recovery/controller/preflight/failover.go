@@ -226,9 +226,9 @@ func (c *Checker) lossOfOld(ctx context.Context, run *v1alpha1.RecoveryRun, f *F
 // that has a recovery point.
 func (c *Checker) renderOld(ctx context.Context, run *v1alpha1.RecoveryRun) (*rendering.Result, error) {
 	old := asOutgoing(run)
-	if run.Status.Pinned.Point != nil {
-		if m, err := c.replay(ctx, old, rendering.QueryOf(old)); err == nil {
-			return m, nil
+	if distrusted := recovery.AfterAttack(old); distrusted || run.Status.Pinned.Point != nil {
+		if m, err := c.replay(ctx, old, rendering.QueryOf(old)); err == nil || distrusted {
+			return m, err
 		}
 	}
 	return c.Renderer.Render(ctx, old, "")

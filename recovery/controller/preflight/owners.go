@@ -22,6 +22,7 @@ func (c *Checker) findOwners(ctx context.Context, run *v1alpha1.RecoveryRun, f *
 	if err := c.ownersOfPrevious(ctx, run, f); err != nil {
 		return err
 	}
+	c.ownersOfCompromised(ctx, run, f)
 	name := f.Manifests.Cluster.Name
 	clusters, err := c.ClustersOf(ctx, run, name)
 	if err != nil {
@@ -53,6 +54,24 @@ func (c *Checker) ownersOfPrevious(ctx context.Context, run *v1alpha1.RecoveryRu
 	found, notes, err := clusters.Owners(ctx, access.Incarnation(run, f.Previous), m)
 	f.Notes = append(f.Notes, notes...)
 	return cmp.Or(err, f.addOwners(f.Previous.Name, found))
+}
+
+// ownersOfCompromised finds the owners that would let a commit delete the evidence. Users wait for the new cluster,
+// so an error is only a warning.
+func (c *Checker) ownersOfCompromised(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) {
+	old := f.Compromised
+	if old == nil {
+		return
+	}
+	var found []owners.Ref
+	clusters, err := c.ClustersOf(ctx, run, old.Name)
+	if err == nil {
+		found, _, err = clusters.Owners(ctx, capi.Incarnation{Namespace: run.Namespace, Name: old.Name, UID: old.UID}, nil)
+	}
+	if err = cmp.Or(err, f.addOwners(old.Name, found)); err != nil {
+		rendered := f.Manifests.Rendered
+		rendered.Warnings = append([]string{fmt.Sprintf("if Flux or Argo CD applies Cluster %s, suspend it yourself: %v", old.Name, err)}, rendered.Warnings...)
+	}
 }
 
 func (f *Findings) addOwners(cluster string, found []owners.Ref) error {

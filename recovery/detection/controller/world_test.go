@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"flag"
 	"fmt"
+	"iter"
 	"net"
 	"net/http"
 	"net/http/httptest"
@@ -38,6 +39,7 @@ import (
 	recoverycontroller "github.com/refloat-dev/refloat/recovery/controller"
 	"github.com/refloat-dev/refloat/recovery/detection/controller"
 	"github.com/refloat-dev/refloat/recovery/queue"
+	"k8s.io/apimachinery/pkg/watch"
 )
 
 var plane *testenv.Plane
@@ -169,10 +171,7 @@ func (w *world) until(p *v1alpha1.FailoverPolicy, what string, ok func(*v1alpha1
 	w.t.Helper()
 	ctx, cancel := context.WithTimeout(w.t.Context(), time.Minute)
 	defer cancel()
-	events, err := w.c.Watch(ctx, &v1alpha1.FailoverPolicyList{}, client.InNamespace(w.ns), client.MatchingFields{"metadata.name": p.Name})
-	w.must(err)
-	defer events.Stop()
-	for e := range events.ResultChan() {
+	for e := range w.events(ctx, &v1alpha1.FailoverPolicyList{}, client.MatchingFields{"metadata.name": p.Name}) {
 		now, is := e.Object.(*v1alpha1.FailoverPolicy)
 		if !is {
 			continue
@@ -182,11 +181,9 @@ func (w *world) until(p *v1alpha1.FailoverPolicy, what string, ok func(*v1alpha1
 				w.t.Errorf("condition %+v", c)
 			}
 		}
-		if ok(now) {
-			*p = *now
+		if *p = *now; ok(now) {
 			return
 		}
-		*p = *now
 	}
 	w.t.Fatalf("policy %s is not %s: %+v", p.Name, what, p.Status)
 }
@@ -215,23 +212,29 @@ func (w *world) noRunFor(d time.Duration) {
 	w.t.Helper()
 	ctx, cancel := context.WithTimeout(w.t.Context(), d)
 	defer cancel()
-	events, err := w.c.Watch(ctx, &v1alpha1.RecoveryRunList{}, client.InNamespace(w.ns))
-	w.must(err)
-	defer events.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case e, open := <-events.ResultChan():
-			if !open && ctx.Err() != nil {
+	for e := range w.events(ctx, &v1alpha1.RecoveryRunList{}) {
+		if run, ok := e.Object.(*v1alpha1.RecoveryRun); ok {
+			w.t.Fatalf("run %s was requested: %s", run.Name, run.Spec.Reason)
+		}
+	}
+}
+
+// events returns the objects of the namespace, and then their changes until ctx ends. A busy API server
+// closes watches that fall behind, so it starts them again.
+func (w *world) events(ctx context.Context, kind client.ObjectList, options ...client.ListOption) iter.Seq[watch.Event] {
+	return func(yield func(watch.Event) bool) {
+		for more := true; more; {
+			events, err := w.c.Watch(ctx, kind, append(options, client.InNamespace(w.ns))...)
+			if err != nil && ctx.Err() != nil {
 				return
 			}
-			if !open {
-				w.t.Fatal("the watch ended before the time was up")
+			w.must(err)
+			for e := range events.ResultChan() {
+				if more = yield(e); !more {
+					break
+				}
 			}
-			if run, ok := e.Object.(*v1alpha1.RecoveryRun); ok {
-				w.t.Fatalf("run %s was requested: %s", run.Name, run.Spec.Reason)
-			}
+			events.Stop()
 		}
 	}
 }
