@@ -7,6 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -38,6 +39,6 @@ func Restore(ctx context.Context, c client.Client, p *point.Point, did func(stri
 		}
 	}
 	return create("recoveryplan", &v1alpha1.RecoveryPlan{
-		ObjectMeta: metav1.ObjectMeta{Namespace: p.Plan.Namespace, Name: p.Plan.Name, Labels: p.Setting.Labels}, Spec: p.Spec,
+		ObjectMeta: metav1.ObjectMeta{Namespace: p.Plan.Namespace, Name: p.Plan.Name, Labels: p.Setting.Labels}, Spec: ptr.Deref(p.Setting.Spec, p.Spec),
 	})
 }

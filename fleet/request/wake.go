@@ -2,6 +2,7 @@ package request
 
 import (
 	"context"
+	"fmt"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -17,6 +18,9 @@ func Wake(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, rea
 		return run, false, nil
 	}
 	if cluster, _ := clusterOf(ctx, c, plan); cluster != nil && cluster.DeletionTimestamp == nil {
+		if failed := plan.Status.FailedCommit; failed != nil && failed.ClusterUID == cluster.UID {
+			return nil, false, RefusedError(fmt.Sprintf("cluster %s exists, but run %s could not bring it up. Check it with refloat verify %s, or replace it: refloat rebuild %[3]s --last-verified", cluster.Name, failed.Run, plan.Name))
+		}
 		return nil, false, nil
 	}
 	run, err = Run(ctx, c, plan, "wake", v1alpha1.RecoveryRunSpec{Operation: v1alpha1.OperationRebuild, Reason: reason, KeepExisting: true, Point: point})

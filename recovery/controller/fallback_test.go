@@ -1,13 +1,20 @@
 package controller
 
 import (
+	"errors"
+	"net/http"
+	"strings"
 	"testing"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/fleet/request"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/detection"
+	"github.com/refloat-dev/refloat/recovery/point"
 )
 
 func TestTeardownWhileGitIsDown(t *testing.T) {
@@ -50,13 +57,8 @@ func TestNightsAfterAFallback(t *testing.T) {
 	w := newStoring(t, nil)
 	w.verifiedAndDown()
 	bad := w.pushCrash()
-	first := w.failsWith(w.start("morning", v1alpha1.OperationRebuild, w.scheduled), v1alpha1.ReasonNotApplied)
-	w.engine.applyErr = nil
-	scheduled := func(s *v1alpha1.RecoveryRunSpec) { s.Schedule = first.Spec.Schedule.DeepCopy() }
-	w.succeeds(w.start("repeated", v1alpha1.OperationRebuild, func(s *v1alpha1.RecoveryRunSpec) {
-		scheduled(s)
-		s.Schedule.Skipped = first.Status.FallbackDue
-	}))
+	by := w.succeeds(w.repeatMorning()).Spec.Schedule
+	scheduled := func(s *v1alpha1.RecoveryRunSpec) { s.Schedule = &v1alpha1.ScheduledTime{Name: by.Name, UID: by.UID} }
 	for _, next := range []struct {
 		name      string
 		operation v1alpha1.Operation
@@ -150,6 +152,17 @@ func TestPolicyFallsBack(t *testing.T) {
 			t.Errorf("the repetition has %+v, and %+v is active", s, w.active())
 		}
 	})
+	t.Run("a standby that has not got the commit", func(t *testing.T) {
+		w := newStoring(t, ignoresLoss)
+		w.standby()
+		w.succeeds(w.start("warm", v1alpha1.OperationRebuild, func(s *v1alpha1.RecoveryRunSpec) { s.PlanRef.Name = "other" }))
+		w.succeeds(w.start("first", v1alpha1.OperationRebuild, nil))
+		w.pushCrash()
+		_, name := w.outage(toStandby)
+		if s := w.succeeds(name).Status; s.Pinned.Commit != w.good || s.Pinned.Skipped == nil || !w.serves("other", 1) {
+			t.Errorf("the failover has %+v, and %+v is active", s, w.active())
+		}
+	})
 	t.Run("a failover that was undone stays so", func(t *testing.T) {
 		w, policy, name := failing(t, toStandby)
 		repetition := w.run(w.repeat(policy, name))
@@ -183,4 +196,77 @@ func TestFailoverAndPoints(t *testing.T) {
 		})
 		w.succeeds(name)
 	})
+}
+
+// repeatMorning lets a scheduled rebuild fail in Waves, and returns its repetition.
+func (w *storing) repeatMorning() string {
+	first := w.failsWith(w.start("morning", v1alpha1.OperationRebuild, w.scheduled), v1alpha1.ReasonNotApplied)
+	if first.Status.FallbackDue == nil {
+		w.t.Fatalf("no fallback is due: %+v", first.Status)
+	}
+	w.engine.applyErr = nil
+	return w.start("repeated", v1alpha1.OperationRebuild, func(s *v1alpha1.RecoveryRunSpec) {
+		s.Schedule = first.Spec.Schedule.DeepCopy()
+		s.Schedule.Skipped = first.Status.FallbackDue
+	})
+}
+
+func TestMorningComes(t *testing.T) {
+	t.Run("for an imported cluster", func(t *testing.T) {
+		w := newStoring(t, nil)
+		w.existing(earlier)
+		w.succeeds(w.start("night", v1alpha1.OperationTeardown, nil))
+		w.pushCrash()
+		w.succeeds(w.repeatMorning())
+	})
+	t.Run("if the failed cluster cannot be checked for losses", func(t *testing.T) {
+		w := newStoring(t, nil)
+		w.verifiedAndDown()
+		w.pushCrash()
+		w.engine.lossErr = errors.New("metrics.k8s.io/v1beta1 has no backend")
+		name := w.repeatMorning()
+		w.retries(name)
+		w.clock.Step(2 * time.Minute)
+		w.succeeds(name)
+	})
+	t.Run("if Git hangs", func(t *testing.T) {
+		w := newStoring(t, nil)
+		w.verifiedAndDown()
+		w.git.Instead(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }))
+		name := w.start("morning", v1alpha1.OperationRebuild, w.scheduled)
+		w.clock.SetTime(recovery.Deadline(w.stopIn(name, v1alpha1.PhasePreflight)).Add(-2 * time.Second))
+		if s := w.succeeds(name).Status.Pinned.Skipped; s == nil || !strings.Contains(s.Message, "half of the time") {
+			t.Errorf("the run skipped %+v", s)
+		}
+	})
+	t.Run("and names the author of manifests without a Cluster", func(t *testing.T) {
+		w := newStoring(t, nil)
+		w.verifiedAndDown()
+		bad := w.repo.Commit(map[string]string{"capi/cluster.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: other}\n"})
+		if s := w.succeeds(w.start("morning", v1alpha1.OperationRebuild, w.scheduled)).Status.Pinned.Skipped; s == nil || s.Commit != bad || s.Author == "" {
+			t.Errorf("the run skipped %+v", s)
+		}
+	})
+}
+
+// TestPlanThatBreaksAGoodCommit changes the plan instead of the repository.
+func TestPlanThatBreaksAGoodCommit(t *testing.T) {
+	w := newStoring(t, nil)
+	w.good = w.repo.Commit(map[string]string{"more/all.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: more, namespace: default}\n"})
+	w.verifiedAndDown()
+	w.changePlan(func(s *v1alpha1.RecoveryPlanSpec) { s.State = append(s.State, v1alpha1.StatePath{Path: "more"}) })
+	w.engine.applyErr = recovery.Faultf(v1alpha1.ReasonNotApplied, "it crashes")
+	if run := w.succeeds(w.repeatMorning()); len(run.Status.Blockers) > 0 || w.planNow().Status.FailedCommit == nil {
+		t.Errorf("the point has the blockers %+v, and the plan the failure %+v", run.Status.Blockers, w.planNow().Status.FailedCommit)
+	}
+
+	var o Options
+	w.configure(&o)
+	p, _, err := o.Points.Choose(t.Context(), point.Query{Plan: client.ObjectKeyFromObject(w.planNow()), AnySource: true, Newest: true})
+	w.must(err)
+	w.must(w.store.Store.Delete(t.Context(), w.planNow()))
+	w.must(request.Restore(t.Context(), w.store.Store, p, func(string) {}))
+	if state := w.planNow().Spec.State; len(state) != 2 {
+		t.Errorf("the restored plan has the paths of the old point: %+v", state)
+	}
 }

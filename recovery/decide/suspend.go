@@ -19,7 +19,7 @@ func whenCancelled(o recovery.Observation) *recovery.Decision {
 	if run.Spec.Cancel == nil || !Cancellable(run) {
 		return nil
 	}
-	return cancelled(o, "the run was cancelled: "+text.Shorten(run.Spec.Cancel.Reason, recovery.MaxWaiting))
+	return failCancelled(o, "the run was cancelled: "+text.Shorten(run.Spec.Cancel.Reason, recovery.MaxWaiting))
 }
 
 // whenMarked cancels a run that would delete the evidence of an attack, or apply the attacker's commit.
@@ -27,11 +27,11 @@ func whenMarked(o recovery.Observation) *recovery.Decision {
 	if o.Marked == "" || !Cancellable(o.Run) {
 		return nil
 	}
-	return cancelled(o, "the run was cancelled, because plan "+o.Marked+" was marked as compromised after it started")
+	return failCancelled(o, "the run was cancelled, because plan "+o.Marked+" was marked as compromised after it started")
 }
 
-// cancelled fails a run, and says what it leaves behind.
-func cancelled(o recovery.Observation, why string) *recovery.Decision {
+// failCancelled fails a run, and says what it leaves behind.
+func failCancelled(o recovery.Observation, why string) *recovery.Decision {
 	run, fault := o.Run, recovery.Faultf(v1alpha1.ReasonCancelled, "%s", why)
 	if p := run.Status.Previous; p != nil && p.DeleteRequestedAt != nil {
 		fault.Message += "; " + describePrevious(o, p)

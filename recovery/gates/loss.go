@@ -144,7 +144,9 @@ func JudgeLoss(run *v1alpha1.RecoveryRun, cluster string, found LossFound) (*rec
 		// A schedule cannot know whether a silent cluster is dead or behind a broken network.
 		allowed := found.Silent && run.Spec.Operation == v1alpha1.OperationRebuild && run.Spec.Schedule == nil &&
 			(policy.Unreachable == v1alpha1.UnreachableAllowRebuild || recovery.Proposed(run)) // the approver sees that the losses are unknown
-		if warn || allowed {
+		// A repetition replaces only what its first run left half built, often with an API that has no backend.
+		halfBuilt := recovery.Repeats(run) != nil && !recovery.FailsOver(run)
+		if warn || allowed || halfBuilt {
 			return nil, fmt.Sprintf("data loss unknown for Cluster %s: %s", cluster, found.Unreadable)
 		}
 		return recovery.Faultf(v1alpha1.ReasonLossUnknown, "data loss unknown for Cluster %s, so it was not deleted: %s; %s", cluster, found.Unreadable, wayOut(run.Spec.Operation, found.Silent)), ""

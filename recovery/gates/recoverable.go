@@ -68,7 +68,7 @@ func RecordFailedCommit(plan *v1alpha1.RecoveryPlan, run *v1alpha1.RecoveryRun) 
 	}
 	known := plan.Status.FailedCommit
 	if s.RecoveredAt != nil {
-		if known != nil && (known.Has(s.Pinned.Commit, s.Pinned.RebuildDigest) || s.Target != nil && known.ClusterUID == s.Target.UID) {
+		if known != nil && (known.IsAbout(s.Pinned) || s.Target != nil && known.ClusterUID == s.Target.UID) {
 			plan.Status.FailedCommit = nil
 		}
 		return

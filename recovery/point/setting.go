@@ -9,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -18,6 +19,8 @@ type Setting struct {
 	// plan names.
 	Labels  map[string]string `json:"labels,omitempty"`
 	Secrets []corev1.Secret   `json:"secrets,omitempty"`
+	// Spec is the plan as its users wrote it, if the point was made from an older point; otherwise nil.
+	Spec *v1alpha1.RecoveryPlanSpec `json:"spec,omitempty"`
 	// Inventory lists the rendered workloads, and the Secrets that controllers create for them.
 	Inventory []manifests.ID `json:"inventory,omitempty"`
 }

@@ -78,14 +78,16 @@ func observed(plan *v1alpha1.RecoveryPlan) int64 {
 }
 
 // Next returns when to evaluate a plan again after an evaluation now; zero if only on request. An
-// unknown result is retried sooner. The time is up to 10% early, to spread plans that were created
-// together.
+// unknown result is retried sooner, and so are blockers after a failed rebuild, because a schedule waits for
+// the fix. The time is up to 10% early, to spread plans that were created together.
 func Next(plan *v1alpha1.RecoveryPlan, status metav1.ConditionStatus, now time.Time) time.Time {
 	every := Every(plan)
 	if every == 0 {
 		return time.Time{}
 	}
-	if status == metav1.ConditionUnknown {
+	last := plan.Status.LastRun
+	awaited := last != nil && last.Operation == v1alpha1.OperationRebuild && last.Result == v1alpha1.ResultFailed
+	if status == metav1.ConditionUnknown || status == metav1.ConditionFalse && awaited {
 		every = min(every, unsureEvery)
 	}
 	const parts = 1000

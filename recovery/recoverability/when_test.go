@@ -109,6 +109,11 @@ func TestUnknownIsRetriedSooner(t *testing.T) {
 			t.Errorf("every %s: again after %s", often, after)
 		}
 	}
+	down := planAt(every(time.Hour))
+	down.Status.LastRun = &v1alpha1.LastRun{Operation: v1alpha1.OperationRebuild, Result: v1alpha1.ResultFailed}
+	if after := Next(down, metav1.ConditionFalse, t0).Sub(t0); after > unsureEvery {
+		t.Errorf("a schedule learns of a fix after %s", after)
+	}
 	if next := Next(planAt(every(0)), metav1.ConditionUnknown, t0); !next.IsZero() {
 		t.Errorf("suspended: %s", next)
 	}

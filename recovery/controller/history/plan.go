@@ -32,7 +32,7 @@ func (s *Store) informStandby(ctx context.Context, run *v1alpha1.RecoveryRun) er
 		return nil
 	}
 	plan, err := s.PlanNamed(ctx, run.Namespace, recovery.IncomingSide(run).Plan)
-	if err != nil || plan == nil || plan.Status.FailedCommit == nil || !plan.Status.FailedCommit.Has(run.Status.Pinned.Commit, run.Status.Pinned.RebuildDigest) {
+	if err != nil || plan == nil || plan.Status.FailedCommit == nil || !plan.Status.FailedCommit.IsAbout(run.Status.Pinned) {
 		return err
 	}
 	plan = plan.DeepCopy()

@@ -72,6 +72,7 @@ func (c *Checker) findStandby(ctx context.Context, run *v1alpha1.RecoveryRun, f 
 		return readErr
 	}
 	if f.Target, f.Retried = queue.Completes(run, failed, f.Manifests.Rendered.ClusterDigest, obs); f.Target == nil {
+		f.badCommit = recovery.AsFault(err).Reason == v1alpha1.ReasonStandbyDiffers // it may still match its last point
 		return err
 	}
 	if failed.Status.Pinned.FrozenSecret != "" && failed.Status.Pinned.Commit == f.Manifests.Rendered.Commit {

@@ -42,10 +42,19 @@ func (c *Checker) checkSource(ctx context.Context, run *v1alpha1.RecoveryRun) (*
 		return f, err
 	case recovery.MayFallBack(run):
 		return c.fallBack(ctx, run, f, err)
-	case (f.badCommit || f.silent) && !gates.Automated(run) && run.Spec.Operation != v1alpha1.OperationTeardown && c.hasVerifiedPoint(ctx, run):
+	case (f.badCommit || f.silent) && !gates.Automated(run) && run.Spec.Operation != v1alpha1.OperationTeardown && c.hasPoint(ctx, run, ""):
 		return f, offerPoint(err)
 	}
 	return f, err
+}
+
+// leaveTimeForPoint keeps a server that hangs from using up the time in which a run could fall back.
+func (c *Checker) leaveTimeForPoint(ctx context.Context, run *v1alpha1.RecoveryRun) (context.Context, context.CancelFunc) {
+	deadline := recovery.Deadline(run)
+	if deadline.IsZero() || c.Renderer.Points == nil || run.Status.Pinned.Point != nil || !recovery.MayFallBack(run) || !c.hasPoint(ctx, run, "") {
+		return context.WithCancel(ctx)
+	}
+	return context.WithTimeout(ctx, deadline.Sub(c.Clock.Now())/2)
 }
 
 // offerPoint tells a user how to get a cluster although its commit cannot be used.
@@ -131,12 +140,9 @@ func (c *Checker) onlyFailedCluster(ctx context.Context, run *v1alpha1.RecoveryR
 // fallBack returns the findings for the last verified recovery point if they are better than those for the
 // current commit. Otherwise it returns those.
 func (c *Checker) fallBack(ctx context.Context, run *v1alpha1.RecoveryRun, current *Findings, failed error) (*Findings, error) {
+	current.HasFallback = failed == nil && run.Spec.Operation != v1alpha1.OperationTeardown && c.hasPoint(ctx, run, current.Manifests.Rendered.Commit)
 	skipped := current.unusableCommit(failed)
-	if skipped == nil {
-		current.HasFallback = failed == nil && run.Spec.Operation != v1alpha1.OperationTeardown && c.hasVerifiedPoint(ctx, run)
-		return current, failed
-	}
-	if !c.pointMayDecide(ctx, run, current) {
+	if skipped == nil || !c.pointMayDecide(ctx, run, current) {
 		return current, failed
 	}
 	f, err := c.checkLastPoint(ctx, run, skipped)
@@ -211,7 +217,11 @@ func (c *Checker) lossBesideGit(ctx context.Context, run *v1alpha1.RecoveryRun, 
 	}
 	bounded, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
-	current, err := c.Renderer.Render(bounded, rebuildOf(plan), "")
+	var commit string
+	if failed := recovery.Repeats(run); failed != nil && !recovery.FailsOver(run) { // the branch may have moved on
+		commit = failed.Commit
+	}
+	current, err := c.Renderer.RenderFrozen(bounded, rebuildOf(plan), commit, nil)
 	if err != nil {
 		return found
 	}
@@ -222,11 +232,12 @@ func (c *Checker) lossBesideGit(ctx context.Context, run *v1alpha1.RecoveryRun, 
 	return fromGit
 }
 
-// hasVerifiedPoint has little time, because the answer must not delay the run.
-func (c *Checker) hasVerifiedPoint(ctx context.Context, run *v1alpha1.RecoveryRun) bool {
+// hasPoint reports whether a run could use a point that is verified, or that has another commit than the given one.
+// It has little time, because the answer must not delay the run.
+func (c *Checker) hasPoint(ctx context.Context, run *v1alpha1.RecoveryRun, commit string) bool {
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
 	q := rendering.QueryOf(run)
 	entries, err := c.Renderer.Points.List(ctx, q.Plan)
-	return err == nil && slices.ContainsFunc(entries, func(e point.Entry) bool { return e.Verified && q.Allows(e) })
+	return err == nil && slices.ContainsFunc(entries, func(e point.Entry) bool { return e.Err == nil && (e.Verified || e.Commit != commit) && q.Allows(e) })
 }

@@ -5,6 +5,7 @@ package preflight
 import (
 	"context"
 	"errors"
+	"fmt"
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -143,7 +144,11 @@ func (c *Checker) secretsExist(ctx context.Context, run *v1alpha1.RecoveryRun, _
 }
 
 func (c *Checker) render(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) (err error) {
-	f.Manifests, err = c.Renderer.With(f.point).Render(ctx, run, "")
+	bounded, cancel := c.leaveTimeForPoint(ctx, run)
+	defer cancel()
+	if f.Manifests, err = c.Renderer.With(f.point).Render(bounded, run, ""); err != nil && ctx.Err() == nil && bounded.Err() != nil {
+		err = fmt.Errorf("fetching and rendering took half of the time for the preflight: %w", bounded.Err())
+	}
 	// Errors of the management cluster say nothing about the commit, and a server gets time to come back.
 	f.silent = errors.Is(err, manifests.ErrTemporary) || helm.Temporary(err) || errors.Is(err, context.DeadlineExceeded)
 	f.badCommit = recovery.AsFault(err) != nil || f.silent && run.Status.StartedAt != nil && c.Clock.Since(run.Status.StartedAt.Time) >= fetchPatience

@@ -91,6 +91,9 @@ func (r *Renderer) setting(ctx context.Context, run *v1alpha1.RecoveryRun, m *Re
 	}
 	if plan != nil {
 		s.Labels = plan.Labels
+		if run.Status.Pinned.Point != nil {
+			s.Spec = &plan.Spec
+		}
 	}
 	s.Secrets, err = r.SecretsOfPlan(ctx, run)
 	return s, err

@@ -105,7 +105,11 @@ func (r *Renderer) RenderFrozen(ctx context.Context, run *v1alpha1.RecoveryRun, 
 	if err != nil {
 		return nil, err
 	}
-	return checked(run, request, rendered)
+	m, err := checked(run, request, rendered)
+	if err != nil {
+		return nil, &engine.CommitError{Commit: rendered.Commit, Author: rendered.Author, Err: err}
+	}
+	return m, nil
 }
 
 // checked refuses a rendering that no run can use.
