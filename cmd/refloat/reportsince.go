@@ -56,7 +56,7 @@ func reportSince(ctx context.Context, t terminal, a *access, o *reportOptions, p
 	case len(found.rows) == 0:
 		return orUnknown(fmt.Errorf("the store has no reports of %s since %s", cmp.Or(plan, "any plan")+inNamespace(q.Plan.Namespace), o.since))
 	}
-	say(t.Err, "Checked %s: each signature is valid, and no link is broken. This cannot show whether the newest reports of a plan were removed, or whether a run could not store its report.",
+	say(t.Err, "Checked %s: each signature is valid, and no link is broken. This cannot show whether a report was removed before its plan's next run, or whether a run could not store its report.",
 		text.Count(len(found.rows), "report"))
 	return nil
 }

@@ -20,6 +20,9 @@ import (
 // a store with the key store.key. Each run took longer than the one before.
 func writeReports(dir string) error {
 	flags := storeFlags{filepath.Join(dir, "store"), filepath.Join(dir, "store.key")}
+	if err := flags.createDirectory(context.Background()); err != nil {
+		return err
+	}
 	if err := flags.createKey(context.Background()); err != nil {
 		return err
 	}

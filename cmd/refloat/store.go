@@ -67,13 +67,9 @@ func (f storeFlags) library() (*point.Library, error) {
 	if err != nil {
 		return nil, usageError("--store: %w", err)
 	}
-	content, err := os.ReadFile(f.keyFile)
-	if err != nil { // the flag may contain the key itself
-		return nil, usageError("--store-key must name a file that can be read: %w", cmp.Or(errors.Unwrap(err), fs.ErrInvalid))
-	}
-	key, err := point.ParseKey(content)
+	key, err := point.ReadKey(f.keyFile)
 	if err != nil {
-		return nil, usageError("--store-key %s: %w", f.keyFile, err)
+		return nil, usageError("--store-key %w", err)
 	}
 	return point.New(files.Immutable(), key), nil
 }
@@ -92,8 +88,8 @@ func (o *storeOptions) add(flags *pflag.FlagSet) {
 	durationVar(flags, &o.retention.Age, "keep-points-for", 30*24*time.Hour, "how long each recovery point stays")
 }
 
-// open returns the store of a controller, and creates the key of a new one. By default, both are in the
-// directory of the sandbox, or in the user's state directory if sandboxDir is empty.
+// open returns the store of a controller, and creates the directory and the key of a new one. By default, both are in
+// the directory of the sandbox, or in the user's state directory if sandboxDir is empty.
 func (o *storeOptions) open(ctx context.Context, log logr.Logger, sandboxDir string) (*point.Library, error) {
 	if o.retention.Count < 1 {
 		return nil, usageError("--keep-points must be at least 1")
@@ -108,6 +104,9 @@ func (o *storeOptions) open(ctx context.Context, log logr.Logger, sandboxDir str
 	}
 	address, keyFile := sandbox.ControllerStore(dir)
 	given = storeFlags{cmp.Or(given.address, address), cmp.Or(given.keyFile, keyFile)}
+	if err := given.createDirectory(ctx); err != nil { // failovers from a dead cluster work without the store
+		log.Error(err, "cannot create the store")
+	}
 	// The flag may contain the key itself, which must become neither a file name nor a message.
 	if _, err := os.Stat(given.keyFile); errors.Is(err, fs.ErrNotExist) && !strings.Contains(given.keyFile, "AGE-SECRET-KEY-") {
 		if err := given.createKey(ctx); err != nil {
@@ -116,6 +115,17 @@ func (o *storeOptions) open(ctx context.Context, log logr.Logger, sandboxDir str
 		log.Info("created the key of the store; keep a copy in another place, because recovery points cannot be read without it", "file", given.keyFile)
 	}
 	return given.library()
+}
+
+// createDirectory has little time, because a volume that does not answer must not delay the start.
+func (f storeFlags) createDirectory(ctx context.Context) error {
+	files, err := store.Open(f.address)
+	if err != nil {
+		return nil //nolint:nilerr // library reports the address
+	}
+	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
+	defer cancel()
+	return files.Create(ctx)
 }
 
 // createKey refuses a store that has points. A second key would hide that they cannot be used.

@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"errors"
 	"os"
 	"path/filepath"
 	"strings"
@@ -40,8 +41,15 @@ func TestControllerCreatesOneKeyForItsStore(t *testing.T) {
 		t.Fatalf("exit code %d", code)
 	}
 
-	if err := os.Remove(keyFile); err != nil {
+	running, err := start()
+	if err == nil {
+		err = errors.Join(running.CheckKey(), os.Remove(keyFile))
+	}
+	if err != nil {
 		t.Fatal(err)
+	}
+	if running.CheckKey() == nil {
+		t.Error("a running controller does not notice that its key is gone")
 	}
 	if _, err := start(); err == nil || !strings.Contains(err.Error(), "the key is lost") {
 		t.Errorf("without the key: %v", err)

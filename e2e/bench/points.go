@@ -80,7 +80,7 @@ func storePoints(ctx context.Context, base string, count int, change func(string
 	defer os.RemoveAll(work)
 	repository, dir := filepath.Join(work, "repository"), filepath.Join(work, "store")
 	library, err := newLibrary(dir)
-	if err = errors.Join(err, os.CopyFS(repository, os.DirFS(base))); err != nil {
+	if err = errors.Join(err, os.Mkdir(dir, 0o700), os.CopyFS(repository, os.DirFS(base))); err != nil {
 		return nil, nil, err
 	}
 	for n := range count {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"path/filepath"
 	"strings"
 	"sync"
@@ -229,7 +230,7 @@ func (t *trial) carryOut(ctx context.Context) ([]auditlog.Breach, error) {
 
 // prepare creates a namespace with the cluster of an earlier run, a plan and a run.
 func (t *trial) prepare(ctx context.Context, played *sync.WaitGroup) (*v1alpha1.RecoveryRun, error) {
-	if err := t.client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: t.namespace}}); err != nil {
+	if err := errors.Join(os.MkdirAll(t.store().Dir, 0o700), t.client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: t.namespace}})); err != nil {
 		return nil, err
 	}
 	t.lifecycle = &lifecycle{client: t.client, namespace: t.namespace, live: t.live, new: t.plane, sequence: t.sequence,

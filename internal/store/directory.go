@@ -8,7 +8,9 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
 	"syscall"
+	"time"
 )
 
 // directory is a target on this machine.
@@ -26,6 +28,9 @@ func abandonable[T any](ctx context.Context, d directory, do func() (T, error)) 
 	if ctx.Err() == nil {
 		go func() {
 			value, err := do()
+			if errors.Is(err, fs.ErrNotExist) && d.gone() {
+				err = fmt.Errorf("%s does not exist. Check the address, and that its volume is mounted", d)
+			}
 			done <- result{value, err}
 		}()
 	}
@@ -35,6 +40,11 @@ func abandonable[T any](ctx context.Context, d directory, do func() (T, error)) 
 	case <-ctx.Done():
 		return *new(T), fmt.Errorf("%s: %w", d, ctx.Err())
 	}
+}
+
+func (d directory) gone() bool {
+	_, err := os.Stat(string(d))
+	return errors.Is(err, fs.ErrNotExist)
 }
 
 // explain says what to do about an error of the file system. It leaves out the name of a temporary file.
@@ -52,15 +62,17 @@ func (d directory) explain(err error) error {
 	return err
 }
 
+func (d directory) create(ctx context.Context) error {
+	_, err := abandonable(ctx, d, func() (any, error) { return nil, os.MkdirAll(string(d), 0o700) })
+	return err
+}
+
 func (d directory) put(ctx context.Context, name string, file []byte) error {
 	_, err := abandonable(ctx, d, func() (any, error) { return nil, d.write(name, file) })
 	return err
 }
 
 func (d directory) write(name string, file []byte) error {
-	if err := os.MkdirAll(string(d), 0o700); err != nil {
-		return err
-	}
 	next, err := os.CreateTemp(string(d), ".next-")
 	if err != nil {
 		return err
@@ -81,7 +93,11 @@ func (d directory) write(name string, file []byte) error {
 }
 
 func (d directory) list(ctx context.Context, _ string) ([]string, error) {
-	entries, err := abandonable(ctx, d, func() ([]os.DirEntry, error) { return os.ReadDir(string(d)) })
+	entries, err := abandonable(ctx, d, func() ([]os.DirEntry, error) {
+		entries, err := os.ReadDir(string(d))
+		d.removeAbandoned(entries)
+		return entries, err
+	})
 	var names []string
 	for _, entry := range entries {
 		names = append(names, entry.Name())
@@ -89,8 +105,35 @@ func (d directory) list(ctx context.Context, _ string) ([]string, error) {
 	return names, err
 }
 
-func (d directory) get(ctx context.Context, name string) ([]byte, error) {
-	return abandonable(ctx, d, func() ([]byte, error) { return ReadFile(d.address(name)) })
+// temporaryName matches the files that write renames, and abandonedAfter is much longer than that takes.
+var temporaryName = regexp.MustCompile(`^\.next-\d+$`)
+
+const abandonedAfter = time.Hour
+
+// removeAbandoned removes the temporary files of processes that were killed, if this one may.
+func (d directory) removeAbandoned(entries []os.DirEntry) {
+	for _, entry := range entries {
+		if !temporaryName.MatchString(entry.Name()) {
+			continue
+		}
+		if info, err := entry.Info(); err == nil && time.Since(info.ModTime()) > abandonedAfter {
+			_ = os.Remove(d.address(entry.Name()))
+		}
+	}
+}
+
+func (d directory) get(ctx context.Context, name string, limit int64) ([]byte, error) {
+	path := d.address(name)
+	return abandonable(ctx, d, func() ([]byte, error) {
+		if info, err := os.Stat(path); err == nil && !info.Mode().IsRegular() { // opening a pipe would wait for ever
+			return nil, invalid(path + ": it is not a regular file")
+		}
+		file, err := readFile(path, limit)
+		if errors.Is(err, fs.ErrPermission) || errors.Is(err, syscall.EIO) || errors.Is(err, syscall.ELOOP) || errors.Is(err, syscall.ENOTDIR) {
+			return nil, refusal(directory(path).explain(err).Error())
+		}
+		return file, err
+	})
 }
 
 func (d directory) delete(ctx context.Context, name string) error {
@@ -101,14 +144,20 @@ func (d directory) delete(ctx context.Context, name string) error {
 }
 
 // ReadFile reads a file of this machine, with the limit of a store.
-func ReadFile(path string) ([]byte, error) {
+func ReadFile(path string) ([]byte, error) { return readFile(path, MaxBytes) }
+
+func readFile(path string, limit int64) ([]byte, error) {
 	f, err := os.Open(path)
 	if err != nil {
 		return nil, err
 	}
 	defer f.Close()
-	file, err := readAll(f)
-	if errors.Is(err, errTooLarge) {
+	info, err := f.Stat()
+	if err != nil {
+		return nil, err
+	}
+	file, err := readAll(f, info.Size(), limit)
+	if errors.Is(err, fs.ErrInvalid) {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
 	return file, err

@@ -26,7 +26,7 @@ type bounded struct {
 func (b bounded) RoundTrip(request *http.Request) (*http.Response, error) {
 	response, err := b.next.RoundTrip(request)
 	if err == nil {
-		response.Body = http.MaxBytesReader(nil, response.Body, maxBytes+1)
+		response.Body = http.MaxBytesReader(nil, response.Body, MaxBytes+1)
 	}
 	return response, err
 }
@@ -38,7 +38,7 @@ var errorCode = regexp.MustCompile(`^[A-Za-z_.]{1,40}$`)
 
 // answered describes an error response by its status and code. The message of the server may repeat
 // secrets from the request.
-func answered(status int, code, advice string) problem {
+func answered(status int, code, advice string) error {
 	text := fmt.Sprintf("the server answers %d %s", status, http.StatusText(status))
 	if errorCode.MatchString(code) {
 		text += " (" + code + ")"
@@ -46,12 +46,37 @@ func answered(status int, code, advice string) problem {
 	if advice != "" {
 		text += ". " + advice
 	}
+	if refuses(status) && !passingCode.MatchString(code) {
+		return refusal(text)
+	}
 	return problem(text)
 }
 
+// passingCode matches the errors of a busy server that have the status of a refusal.
+var passingCode = regexp.MustCompile(`Throttl|Timeout|SlowDown|LimitExceeded`)
+
+// refuses reports whether a server would answer with the same status again.
+func refuses(status int) bool {
+	switch status {
+	case http.StatusBadRequest, http.StatusForbidden, http.StatusNotFound, http.StatusMethodNotAllowed, http.StatusNotImplemented:
+		return true
+	}
+	return false
+}
+
+// ownError is a problem, an invalid or a refusal.
+type ownError interface {
+	error
+	own()
+}
+
+func (problem) own() {}
+func (invalid) own() {}
+func (refusal) own() {}
+
 // failed returns an error for an address, without URLs of redirects and without text from the server.
 func failed(address string, err error) error {
-	known, isKnown := errors.AsType[problem](err)
+	known, isKnown := errors.AsType[ownError](err)
 	_, untrusted := errors.AsType[*tls.CertificateVerificationError](err)
 	switch {
 	case err == nil:

@@ -5,7 +5,6 @@ import (
 	"encoding/xml"
 	"errors"
 	"fmt"
-	"net/http"
 	"strings"
 	"sync"
 	"time"
@@ -32,15 +31,19 @@ func (s *Store) Immutable() *Store {
 }
 
 // Search passes the versions of a locked file to accept, the newest first, until that returns true. With renew,
-// it then locks that version for as long as a new file. Without Object Lock, it finds nothing.
-func (s *Store) Search(ctx context.Context, name string, renew bool, accept func(file []byte) bool) (found bool, err error) {
+// it then locks that version for as long as a new file. Without Object Lock, it finds nothing. A version that
+// cannot be read is an error only if no other one is accepted. The limit and the errors are those of Get.
+func (s *Store) Search(ctx context.Context, name string, limit int64, renew bool, accept func(file []byte) bool) (found bool, err error) {
 	b, ok := s.target.(*lockable)
 	if !ok {
 		return false, nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	found, err = b.search(ctx, name, renew, accept)
+	err = s.read(ctx, name, func() (err error) {
+		found, err = b.search(ctx, name, limit, renew, accept)
+		return err
+	})
 	return found, s.late(ctx, err)
 }
 
@@ -88,13 +91,7 @@ func (b *lockable) lock(ctx context.Context) (lock objectLock, err error) {
 }
 
 // refused reports whether the server would give the same error again.
-func refused(err error) bool {
-	switch minio.ToErrorResponse(err).StatusCode {
-	case http.StatusBadRequest, http.StatusForbidden, http.StatusNotFound, http.StatusMethodNotAllowed, http.StatusNotImplemented:
-		return true
-	}
-	return false
-}
+func refused(err error) bool { return refuses(minio.ToErrorResponse(err).StatusCode) }
 
 // versions returns the versions and delete markers with a prefix, the newest of each name first.
 func (b *lockable) versions(ctx context.Context, c minio.Core, prefix string) (all []minio.ObjectInfo, err error) {
@@ -143,21 +140,29 @@ func (b *lockable) eachVersion(ctx context.Context, name string, do func(minio.C
 	})
 }
 
-func (b *lockable) search(ctx context.Context, name string, renew bool, accept func([]byte) bool) (found bool, err error) {
+func (b *lockable) search(ctx context.Context, name string, limit int64, renew bool, accept func([]byte) bool) (found bool, err error) {
 	lock, err := b.lock(ctx)
 	if err != nil || !lock.enabled {
 		return false, err
 	}
+	var skipped error
 	err = b.eachVersion(ctx, name, func(c minio.Core, o minio.ObjectInfo) (bool, error) {
-		if o.IsDeleteMarker || o.Size > maxBytes {
+		if o.IsDeleteMarker || o.Size > limit {
 			return false, nil
 		}
-		file, err := b.getVersion(ctx, c, name, o.VersionID)
+		file, err := b.getVersion(ctx, c, name, o.VersionID, limit)
+		if answer := bucketAnswer(err); isRefusal(answer) {
+			skipped = answer
+			return false, nil
+		}
 		if found = err == nil && accept(file); found && renew && lock.period > 0 {
 			err = b.renew(ctx, c, o, lock)
 		}
 		return found, err
 	})
+	if err == nil && !found {
+		err = failed(b.address(name), skipped)
+	}
 	return found, err
 }
 

@@ -33,8 +33,8 @@ const (
 	// manifestAttempts limits how often a manifest is sent.
 	manifestAttempts = 5
 
-	errOtherArtifact problem = "it is not an artifact of Refloat"
-	errDigest        problem = "the content does not match its digest"
+	errOtherArtifact invalid = "it is not an artifact of Refloat"
+	errDigest        invalid = "the content does not match its digest"
 	errDockerConfig  problem = "the Docker configuration cannot be read, or its credential helper failed. Check config.json in DOCKER_CONFIG or ~/.docker"
 )
 
@@ -153,10 +153,12 @@ func (o ociRepository) list(ctx context.Context, _ string) (names []string, err 
 	return names, err
 }
 
-func (o ociRepository) get(ctx context.Context, name string) (file []byte, err error) {
+func (o ociRepository) get(ctx context.Context, name string, limit int64) (file []byte, err error) {
 	err = o.with(name, func(repository *remote.Repository) error {
 		_, raw, err := oras.FetchBytes(ctx, repository, name, oras.DefaultFetchBytesOptions)
-		if err != nil {
+		if errors.Is(err, errdef.ErrSizeExceedsLimit) {
+			return errOtherArtifact
+		} else if err != nil {
 			return err
 		}
 		var manifest ocispec.Manifest
@@ -164,7 +166,7 @@ func (o ociRepository) get(ctx context.Context, name string) (file []byte, err e
 			return errOtherArtifact
 		}
 		layer := manifest.Layers[0]
-		if layer.MediaType != layerType || layer.Digest.Validate() != nil || layer.Size > maxBytes {
+		if layer.MediaType != layerType || layer.Digest.Validate() != nil {
 			return errOtherArtifact
 		}
 		body, err := repository.Blobs().Fetch(ctx, layer)
@@ -173,7 +175,7 @@ func (o ociRepository) get(ctx context.Context, name string) (file []byte, err e
 		}
 		defer body.Close()
 		verified := content.NewVerifyReader(body, layer) // content.ReadAll refuses more than 32 MiB
-		if file, err = readAll(verified); err != nil {
+		if file, err = readAll(verified, layer.Size, limit); err != nil {
 			return err
 		}
 		return verified.Verify()

@@ -104,22 +104,22 @@ func (b bucket) list(ctx context.Context, prefix string) (names []string, err er
 	return names, err
 }
 
-func (b bucket) get(ctx context.Context, name string) (file []byte, err error) {
+func (b bucket) get(ctx context.Context, name string, limit int64) (file []byte, err error) {
 	err = b.with(ctx, name, func(c minio.Core) error {
-		file, err = b.getVersion(ctx, c, name, "")
+		file, err = b.getVersion(ctx, c, name, "", limit)
 		return err
 	})
 	return file, err
 }
 
 // getVersion reads the newest version if version is empty.
-func (b bucket) getVersion(ctx context.Context, c minio.Core, name, version string) ([]byte, error) {
-	body, _, _, err := c.GetObject(ctx, b.name, b.prefix+name, minio.GetObjectOptions{VersionID: version})
+func (b bucket) getVersion(ctx context.Context, c minio.Core, name, version string, limit int64) ([]byte, error) {
+	body, info, _, err := c.GetObject(ctx, b.name, b.prefix+name, minio.GetObjectOptions{VersionID: version})
 	if err != nil {
 		return nil, err
 	}
 	defer body.Close()
-	return readAll(body)
+	return readAll(body, info.Size, limit)
 }
 
 func (b bucket) delete(ctx context.Context, name string) error {

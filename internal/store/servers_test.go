@@ -142,7 +142,11 @@ func (f *fakeS3) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 func startS3(t *testing.T) string {
 	// Files under other prefixes are not part of the store.
 	const other = "a-9"
-	server := httptest.NewUnstartedServer(&fakeS3{objects: map[string][]byte{"eu-2/" + other: {1}, "eu/below/" + other: {1}}})
+	return serveS3(t, &fakeS3{objects: map[string][]byte{"eu-2/" + other: {1}, "eu/below/" + other: {1}}})
+}
+
+func serveS3(t *testing.T, handler http.Handler) string {
+	server := httptest.NewUnstartedServer(handler)
 	server.Config.ErrorLog = log.New(io.Discard, "", 0)
 	server.StartTLS()
 	t.Cleanup(server.Close)

@@ -16,8 +16,8 @@ import (
 )
 
 const (
-	// maxBytes limits a file.
-	maxBytes = 512 << 20
+	// MaxBytes limits a file.
+	MaxBytes = 512 << 20
 	// maxNames limits a listing.
 	maxNames = 1_000_000
 	// timeout limits one operation.
@@ -29,7 +29,7 @@ type target interface {
 	put(ctx context.Context, name string, file []byte) error
 	// list may also return names without the prefix, in any order.
 	list(ctx context.Context, prefix string) ([]string, error)
-	get(ctx context.Context, name string) ([]byte, error)
+	get(ctx context.Context, name string, limit int64) ([]byte, error)
 	delete(ctx context.Context, name string) error
 	address(name string) string
 }
@@ -86,27 +86,58 @@ func newDirectory(address string) (target, error) {
 // Address names a file for users, or the store if name is empty.
 func (s *Store) Address(name string) string { return s.target.address(name) }
 
+// Create creates the directory of a store if it does not exist. Put does not, so that a directory which is gone
+// later does not pass for a new store.
+func (s *Store) Create(ctx context.Context) error {
+	d, ok := s.target.(directory)
+	if !ok {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	return s.late(ctx, d.create(ctx))
+}
+
 // Put writes a file completely or not at all. It replaces one with the same name.
 func (s *Store) Put(ctx context.Context, name string, file []byte) error {
-	if len(file) > maxBytes {
-		return fmt.Errorf("%s: %w", s.Address(name), errTooLarge)
+	if len(file) > MaxBytes {
+		return fmt.Errorf("%s: %w", s.Address(name), tooLarge(MaxBytes))
 	}
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	return s.late(ctx, s.target.put(ctx, name, file))
 }
 
-// Get reads a file. If it does not exist, the error is fs.ErrNotExist. If Put cannot have written it, the error
-// is fs.ErrInvalid.
-func (s *Store) Get(ctx context.Context, name string) ([]byte, error) {
+// Get reads a file of at most limit bytes. If it does not exist, the error is fs.ErrNotExist. If the store works
+// but this file cannot be read, the error is fs.ErrInvalid. Other errors may pass.
+func (s *Store) Get(ctx context.Context, name string, limit int64) (file []byte, err error) {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	file, err := s.target.get(ctx, name)
+	err = s.read(ctx, name, func() (err error) {
+		file, err = s.target.get(ctx, name, limit)
+		return err
+	})
 	return file, s.late(ctx, err)
 }
 
-// List returns the names with a prefix, sorted. If the directory or the repository does not exist yet,
-// the error is fs.ErrNotExist.
+// read blames a refusal on the file only if the store then answers a listing, and refuses the file again. Expired
+// credentials or a failing volume give the same answers for every file.
+func (s *Store) read(ctx context.Context, name string, do func() error) error {
+	if err := do(); !isRefusal(err) {
+		return err
+	}
+	if _, err := s.target.list(ctx, name); err != nil {
+		return err
+	}
+	err := do()
+	if isRefusal(err) {
+		return invalid(err.Error())
+	}
+	return err
+}
+
+// List returns the names with a prefix, sorted. If the repository does not exist yet, the error is
+// fs.ErrNotExist.
 func (s *Store) List(ctx context.Context, prefix string) ([]string, error) {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
@@ -139,22 +170,41 @@ type problem string
 
 func (p problem) Error() string { return string(p) }
 
-// Is gives a missing file and a damaged one the same errors in all kinds of storage.
-func (p problem) Is(target error) bool {
-	return p == errNotFound && target == fs.ErrNotExist || (p == errTooLarge || p == errOtherArtifact || p == errDigest) && target == fs.ErrInvalid
+// Is gives a missing file the same error in all kinds of storage.
+func (p problem) Is(target error) bool { return p == errNotFound && target == fs.ErrNotExist }
+
+// invalid is a problem of one file that does not pass by itself.
+type invalid string
+
+func (i invalid) Error() string      { return string(i) }
+func (invalid) Is(target error) bool { return target == fs.ErrInvalid }
+
+// refusal is a problem that one file or the whole store can have.
+type refusal string
+
+func (r refusal) Error() string { return string(r) }
+
+func isRefusal(err error) bool {
+	_, is := errors.AsType[refusal](err)
+	return is
 }
 
 const (
 	errNotFound problem = "not found"
-	errTooLarge problem = "it has more than 512 MiB"
 	errSlow     problem = "it does not answer in time. Check its server or volume, and the network"
 	errTooMany  problem = "the listing is too long; delete old files"
 )
 
-func readAll(r io.Reader) ([]byte, error) {
-	file, err := io.ReadAll(io.LimitReader(r, maxBytes+1))
-	if len(file) > maxBytes {
-		return nil, errTooLarge
+func tooLarge(limit int64) error { return invalid(fmt.Sprintf("it has more than %d MiB", limit>>20)) }
+
+// readAll reads nothing if the announced size is over the limit.
+func readAll(r io.Reader, size, limit int64) ([]byte, error) {
+	if size > limit {
+		return nil, tooLarge(limit)
+	}
+	file, err := io.ReadAll(io.LimitReader(r, limit+1))
+	if int64(len(file)) > limit {
+		return nil, tooLarge(limit)
 	}
 	return file, err
 }

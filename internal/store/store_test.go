@@ -40,6 +40,7 @@ func TestTargets(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s, err := Open(serve(t))
 			must(t, err)
+			must(t, s.Create(t.Context()))
 			contract(t, s.Immutable()) // without Object Lock, it is the same
 		})
 	}
@@ -68,11 +69,14 @@ func contract(t *testing.T, s *Store) {
 		t.Fatalf("the files are %v, want %v: %v", got, all[1:], err)
 	}
 	for _, name := range []string{all[1], all[4], "other"} {
-		if file, err := s.Get(ctx, name); err != nil || !bytes.Equal(file, fileOf(name)) {
+		if file, err := s.Get(ctx, name, MaxBytes); err != nil || !bytes.Equal(file, fileOf(name)) {
 			t.Errorf("%s has %d bytes: %v", name, len(file), err)
 		}
 	}
-	if _, err := s.Get(ctx, all[0]); !errors.Is(err, fs.ErrNotExist) {
+	if _, err := s.Get(ctx, all[1], int64(len(random))); !errors.Is(err, fs.ErrInvalid) {
+		t.Errorf("a file over the limit gave %v", err)
+	}
+	if _, err := s.Get(ctx, all[0], MaxBytes); !errors.Is(err, fs.ErrNotExist) {
 		t.Errorf("a deleted file gave %v", err)
 	}
 }
@@ -82,7 +86,7 @@ func TestLargeFileInRegistry(t *testing.T) {
 	s, err := Open(startRegistry(t, nil))
 	must(t, err)
 	must(t, s.Put(t.Context(), "large", large))
-	if file, err := s.Get(t.Context(), "large"); err != nil || len(file) != len(large) {
+	if file, err := s.Get(t.Context(), "large", MaxBytes); err != nil || len(file) != len(large) {
 		t.Errorf("got %d bytes: %v", len(file), err)
 	}
 }
@@ -148,12 +152,13 @@ func TestStoreThatIsSlowOrGoneIsNotEmpty(t *testing.T) {
 		{late, t.TempDir(), "does not answer in time"},
 		{late, startS3(t), "does not answer in time"},
 		{late, startRegistry(t, nil), "does not answer in time"},
+		{t.Context(), filepath.Join(t.TempDir(), "gone"), "does not exist"},
 		{t.Context(), "oci://" + closed.Listener.Addr().String() + "/gone", "refused"},
 	} {
 		s, err := Open(test.address)
 		must(t, err)
 		_, listErr := s.Immutable().List(test.ctx, "")
-		_, getErr := s.Get(test.ctx, "a")
+		_, getErr := s.Get(test.ctx, "a", MaxBytes)
 		for _, err := range []error{listErr, getErr, s.Put(test.ctx, "a", nil)} {
 			if wantError(t, err, test.want); errors.Is(err, fs.ErrNotExist) || !strings.HasPrefix(fmt.Sprint(err), test.address) {
 				t.Errorf("%s gave %v", test.address, err)

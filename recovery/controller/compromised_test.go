@@ -59,6 +59,21 @@ func (w *storing) keptAndReplaced(run *v1alpha1.RecoveryRun) {
 	}
 }
 
+func TestUnreadablePointDoesNotAllowARelease(t *testing.T) {
+	w, _ := attacked(t, nil)
+	unreadable := v1alpha1.RecoveryPoint{Name: "unreadable", Problem: "it is damaged"}
+	for want, points := range map[string][]v1alpha1.RecoveryPoint{
+		"stored during the attack": {unreadable, {Name: "suspect", Suspect: true}},
+		"it is damaged":            {unreadable},
+	} {
+		plan := w.planNow()
+		plan.Status.Points = points
+		if _, err := ReleasePlan(t.Context(), w.store.Store, plan, nil); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("got %v, want %q", err, want)
+		}
+	}
+}
+
 func TestRebuildAfterAnAttack(t *testing.T) {
 	w, bad := attacked(t, func(p *v1alpha1.RecoveryPlan) {
 		withFenceHook(p)

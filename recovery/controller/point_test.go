@@ -29,6 +29,7 @@ type storing struct {
 	repo *gittest.Repo
 	git  *gittest.Server
 	dir  string
+	key  string
 	good string
 }
 
@@ -46,12 +47,11 @@ func (e realRendering) Render(ctx context.Context, request engine.RenderRequest)
 }
 
 func newStoring(t *testing.T, change func(*v1alpha1.RecoveryPlan)) *storing {
-	w := &storing{world: newWorld(t), repo: gittest.NewRepo(t), dir: filepath.Join(t.TempDir(), "store")}
+	w := &storing{world: newWorld(t), repo: gittest.NewRepo(t), dir: t.TempDir(), key: filepath.Join(t.TempDir(), "store.key")}
 	w.git = gittest.NewServer(t, map[string]*gittest.Repo{"fleet.git": w.repo})
 	w.good = w.repo.Commit(map[string]string{"state/all.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: one, namespace: default}\n", "capi/cluster.yaml": w.clusterFile("dev")})
-	keyFile, err := point.NewKeyFile()
-	w.must(err)
-	key, err := point.ParseKey(keyFile)
+	w.newKey()
+	key, err := point.ReadKey(w.key)
 	w.must(err)
 	files, err := store.Open(w.dir)
 	w.must(err)
@@ -67,6 +67,12 @@ func newStoring(t *testing.T, change func(*v1alpha1.RecoveryPlan)) *storing {
 		}
 	})
 	return w
+}
+
+func (w *storing) newKey() {
+	content, err := point.NewKeyFile()
+	w.must(err)
+	w.must(os.WriteFile(w.key, content, 0o600))
 }
 
 func (w *storing) clusterFile(name string) (file string) {
@@ -147,6 +153,35 @@ func TestNoDeletionWithoutAPoint(t *testing.T) {
 			t.Errorf("the %s deleted the cluster", operation)
 		}
 	}
+}
+
+func TestNoDeletionWithALostKeyOrDirectory(t *testing.T) {
+	for name, test := range map[string]struct {
+		lose func(*storing)
+		want string
+	}{
+		"key is removed":       {func(w *storing) { w.must(os.Remove(w.key)) }, "store.key is gone or has another key"},
+		"key is replaced":      {(*storing).newKey, "store.key is gone or has another key"},
+		"directory is removed": {func(w *storing) { w.must(os.RemoveAll(w.dir)) }, "does not exist"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newStoring(t, nil)
+			w.succeeds(w.start("first", v1alpha1.OperationRebuild, nil))
+			test.lose(w)
+			if blockers := w.checked("plan").Blocking(); len(blockers) != 1 || !strings.Contains(blockers[0].Message, test.want) {
+				t.Errorf("refloat check: %v", blockers)
+			}
+			w.failsWith(w.start("night", v1alpha1.OperationTeardown, nil), v1alpha1.ReasonUnrecoverable, test.want)
+		})
+	}
+}
+
+func TestKeyInMemoryBringsAClusterBackButReplacesNone(t *testing.T) {
+	w := newStoring(t, nil)
+	w.verifiedAndDown()
+	w.must(os.Remove(w.key))
+	w.succeeds(w.start("morning", v1alpha1.OperationRebuild, lastVerified))
+	w.failsWith(w.start("again", v1alpha1.OperationRebuild, lastVerified), v1alpha1.ReasonUnrecoverable, "store.key is gone")
 }
 
 func TestStoreIsCheckedAgainAfterApproval(t *testing.T) {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -33,8 +34,8 @@ func ReleasePlan(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPl
 	if len(busy) > 0 {
 		return false, fmt.Errorf("run %s is working on the cluster. Wait for it: refloat run watch %[1]s", busy[0].Name)
 	}
-	if points := plan.Status.Points; len(points) > 0 && points[0].Suspect { // only a later point tells the store about the attack
-		return false, fmt.Errorf("the newest recovery point was stored during the attack, so a schedule could fall back to it. First: refloat rebuild %s", plan.Name)
+	if err := newestPointIsClean(plan); err != nil {
+		return false, err
 	}
 	config, _, err := a.Live(ctx, plan)
 	if err == nil && config != nil {
@@ -49,6 +50,18 @@ func ReleasePlan(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPl
 		return false, fmt.Errorf("remove spec.compromisedSince from plan %s: %w", plan.Name, err)
 	}
 	return config != nil, nil
+}
+
+// newestPointIsClean is needed because only a later point that can be read tells the store about the attack.
+func newestPointIsClean(plan *v1alpha1.RecoveryPlan) error {
+	points := plan.Status.Points
+	switch i := slices.IndexFunc(points, func(p v1alpha1.RecoveryPoint) bool { return p.Problem == "" }); {
+	case i >= 0 && points[i].Suspect:
+		return fmt.Errorf("the newest recovery point was stored during the attack, so a schedule could fall back to it. First: refloat rebuild %s", plan.Name)
+	case i < 0 && len(points) > 0: // the status lists only the newest ones
+		return fmt.Errorf("none of the newest recovery points can be read, so a schedule might fall back to one of the attack. First fix or delete them: %s", points[0].Problem)
+	}
+	return nil
 }
 
 func resumeGitOps(ctx context.Context, config *rest.Config, resumed func(manifests.ID)) error {

@@ -100,7 +100,7 @@ func (s *faultyStore) Delete(_ context.Context, name string) error {
 	return s.do(storeFaults[1:], func() error { delete(s.files, name); return nil })
 }
 
-func (s *faultyStore) Get(_ context.Context, name string) (file []byte, err error) {
+func (s *faultyStore) Get(_ context.Context, name string, _ int64) (file []byte, err error) {
 	err = s.do(storeFaults[2:], func() error {
 		if file = s.files[name]; file == nil {
 			return fs.ErrNotExist

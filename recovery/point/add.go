@@ -50,7 +50,20 @@ func (l *Library) Add(ctx context.Context, p Point) (string, error) {
 	if err := l.write(ctx, file.String(), forPoint, file.signature, content); err != nil {
 		return "", err
 	}
-	return file.short(), l.describe(ctx, &Entry{Name: file.short(), file: file}) // so that related finds it
+	return file.short(), l.confirm(ctx, &Entry{Name: file.short(), file: file})
+}
+
+// confirm reads the blobs of a new point again. Until the point named them, Prune in another process could delete them.
+func (l *Library) confirm(ctx context.Context, e *Entry) error {
+	if err := l.describe(ctx, e); err != nil || e.Err != nil { // related now finds it
+		return errors.Join(err, e.Err)
+	}
+	return each(ctx, len(e.blobs), func(ctx context.Context, i int) error {
+		if _, err := l.blob(ctx, e.blobs[i]); err != nil {
+			return fmt.Errorf("read back what was written: %w", err)
+		}
+		return nil
+	})
 }
 
 func (p *Point) repeats(e Entry) bool {
@@ -136,6 +149,9 @@ func (l *Library) write(ctx context.Context, name, purpose, signature string, co
 	file, err := l.key.seal(content)
 	if err != nil {
 		return fmt.Errorf("encrypt %s: %w", name, err)
+	}
+	if limit := limits[purpose]; int64(len(content)) > limit.content || int64(len(file)) > limit.stored {
+		return fmt.Errorf("a %s can have %d MiB, and %d MiB when it is compressed; this one has more", purpose, limit.content>>20, limit.stored>>20)
 	}
 	if err := l.files.Put(ctx, name, file); err != nil {
 		return fmt.Errorf("write to the store: %w", err)

@@ -2,6 +2,7 @@ package point
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/hkdf"
 	"crypto/hmac"
 	"crypto/sha256"
@@ -9,13 +10,23 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
+	"os"
 
 	"filippo.io/age"
 	"github.com/klauspost/compress/zstd"
 )
 
-// maxFile limits a file of a point, uncompressed.
+// maxFile limits a blob, uncompressed.
 const maxFile = 400 << 20
+
+// limits has the bytes that each kind of file can have, in the store and uncompressed. Those of points and reports
+// are low, because each file with such a name is read, whoever wrote it.
+var limits = map[string]struct{ stored, content int64 }{
+	forPoint:  {4 << 20, 16 << 20},
+	forReport: {4 << 20, 65 << 20},
+	forBlob:   {512 << 20, maxFile},
+}
 
 // ErrUnusable means that the store has answered, but a point cannot be used. Trying again does not help.
 var ErrUnusable = errors.New("unusable recovery point")
@@ -38,6 +49,35 @@ const (
 type Key struct {
 	identity *age.X25519Identity
 	signing  []byte
+	// file is where the next process reads the key; empty if that is unknown.
+	file string
+}
+
+// ReadKey reads a key from a file. The name may be the key itself by mistake, so only a file that exists is named.
+func ReadKey(file string) (*Key, error) {
+	content, err := os.ReadFile(file)
+	if err != nil {
+		return nil, fmt.Errorf("must name a file that can be read: %w", cmp.Or(errors.Unwrap(err), fs.ErrInvalid))
+	}
+	key, err := ParseKey(content)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", file, err)
+	}
+	if info, err := os.Stat(file); err != nil || info.Mode().IsRegular() { // a pipe can be read only once
+		key.file = file
+	}
+	return key, nil
+}
+
+// CheckKey returns an error if the next process would not get the key that this one has in memory.
+func (l *Library) CheckKey() error {
+	if l.key.file == "" {
+		return nil
+	}
+	if now, err := ReadKey(l.key.file); err != nil || !hmac.Equal(now.signing, l.key.signing) {
+		return fmt.Errorf("%s is gone or has another key, so no recovery point could be read after a restart of the controller. Restore your copy of the key", l.key.file)
+	}
+	return nil
 }
 
 // ParseKey reads a file that age-keygen wrote. Its errors do not quote the file.
@@ -114,7 +154,7 @@ func (k *Key) open(file []byte, purpose, signature string) ([]byte, error) {
 		return nil, err
 	}
 	defer decompressed.Close()
-	content, err := io.ReadAll(io.LimitReader(decompressed, maxFile))
+	content, err := io.ReadAll(io.LimitReader(decompressed, limits[purpose].content))
 	if err != nil || !hmac.Equal([]byte(k.sign(purpose, content)), []byte(signature)) {
 		return nil, errDamaged
 	}

@@ -28,7 +28,7 @@ const parallel = 8
 // Files is the store. Package internal/store documents the methods.
 type Files interface {
 	Put(ctx context.Context, name string, file []byte) error
-	Get(ctx context.Context, name string) ([]byte, error)
+	Get(ctx context.Context, name string, limit int64) ([]byte, error)
 	List(ctx context.Context, prefix string) ([]string, error)
 	Delete(ctx context.Context, name string) error
 	Address(name string) string
@@ -36,7 +36,7 @@ type Files interface {
 
 // locking is a store that may have S3 Object Lock.
 type locking interface {
-	Search(ctx context.Context, name string, renew bool, accept func(file []byte) bool) (bool, error)
+	Search(ctx context.Context, name string, limit int64, renew bool, accept func(file []byte) bool) (bool, error)
 }
 
 // Library has the recovery points and reports of all plans. It is safe for concurrent use.
@@ -206,27 +206,34 @@ func (l *Library) blob(ctx context.Context, signature string) ([]byte, error) {
 
 // read returns the content of a file if it has the signature.
 func (l *Library) read(ctx context.Context, name, purpose, signature string) ([]byte, error) {
-	file, err := l.files.Get(ctx, name)
-	if errors.Is(err, fs.ErrNotExist) {
-		err = errMissing
-	} else if errors.Is(err, fs.ErrInvalid) {
-		err = errDamaged
-	} else if err != nil {
+	file, err := l.files.Get(ctx, name, limits[purpose].stored)
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+		err = fmt.Errorf("%s: %w", l.files.Address(name), errMissing)
+	case errors.Is(err, fs.ErrInvalid):
+		err = unusable(err.Error())
+	case err != nil:
 		return nil, err
-	} else if file, err = l.key.open(file, purpose, signature); err == nil {
-		return file, nil
+	default:
+		if file, err = l.key.open(file, purpose, signature); err == nil {
+			return file, nil
+		}
+		err = fmt.Errorf("%s: %w", l.files.Address(name), err)
 	}
 	// Object Lock keeps the version that an attacker has overwritten or deleted.
-	if content, found, failed := l.search(ctx, name, purpose, signature, false); found || failed != nil {
+	switch content, found, failed := l.search(ctx, name, purpose, signature, false); {
+	case errors.Is(failed, fs.ErrInvalid): // err may say "another key", which would let Prune delete the blobs
+		return nil, unusable(failed.Error())
+	case found || failed != nil:
 		return content, failed
 	}
-	return nil, fmt.Errorf("%s: %w", l.files.Address(name), err)
+	return nil, err
 }
 
 // search returns the content of the locked version of a file that has the signature, and may renew its lock.
 func (l *Library) search(ctx context.Context, name, purpose, signature string, renew bool) (content []byte, found bool, err error) {
 	if files, ok := l.files.(locking); ok {
-		found, err = files.Search(ctx, name, renew, func(file []byte) bool {
+		found, err = files.Search(ctx, name, limits[purpose].stored, renew, func(file []byte) bool {
 			var wrong error
 			content, wrong = l.key.open(file, purpose, signature)
 			return wrong == nil

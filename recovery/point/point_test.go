@@ -53,7 +53,7 @@ func (m *memory) Put(_ context.Context, name string, file []byte) error {
 	return m.do("put", name, func() error { m.files[name] = file; return nil })
 }
 
-func (m *memory) Get(_ context.Context, name string) (file []byte, err error) {
+func (m *memory) Get(_ context.Context, name string, _ int64) (file []byte, err error) {
 	err = m.do("get", name, func() error {
 		if file = m.files[name]; file == nil {
 			return fs.ErrNotExist

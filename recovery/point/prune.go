@@ -69,7 +69,7 @@ func (l *Library) prunePlan(ctx context.Context, entries, old []Entry) error {
 	} else if err != nil {
 		return err
 	}
-	for _, e := range old {
+	for _, e := range slices.Backward(old) { // a point must not outlive the later one that makes it suspect
 		if err := l.files.Delete(ctx, e.file.String()); err != nil {
 			return fmt.Errorf("delete recovery point %s: %w", e.Name, err)
 		}

@@ -84,7 +84,8 @@ type ReportQuery struct {
 }
 
 // Reports calls visit with each report that matches and has a valid signature, plan by plan. problems are the
-// reports of that period which are missing or unusable. Nothing shows that the newest ones of a plan are missing.
+// reports of that period which are missing or unusable. Nothing shows that a report was removed while it was
+// the newest of its plan.
 func (l *Library) Reports(ctx context.Context, q ReportQuery, visit func(Report) error) (problems []error, err error) {
 	prefix := reportPrefix
 	if q.Plan.Name != "" {

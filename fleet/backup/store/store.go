@@ -41,6 +41,9 @@ func (s *Store) Add(ctx context.Context, takenAt time.Time, source types.UID, fi
 	if !ok {
 		return e, fmt.Errorf("the UID %q of the management cluster is not valid", source)
 	}
+	if err := s.files.Create(ctx); err != nil {
+		return e, err
+	}
 	return e, s.files.Put(ctx, e.Name, file)
 }
 
@@ -94,7 +97,7 @@ func Read(ctx context.Context, address string, except types.UID, now time.Time) 
 			return nil, "", err
 		}
 	}
-	if file, err = s.files.Get(ctx, name); errors.Is(err, fs.ErrNotExist) {
+	if file, err = s.files.Get(ctx, name, store.MaxBytes); errors.Is(err, fs.ErrNotExist) {
 		err = fmt.Errorf("%w. To see the backups: refloat management list TARGET", err)
 	}
 	return file, s.Address(name), err

@@ -20,7 +20,7 @@ const maxBlockers = 16
 
 // pointStored adds a blocker unless the store returns a point that brings the cluster back (design rule 18).
 func (c *Checker) pointStored(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
-	if c.Renderer.Points == nil || !f.needsPoint(run) {
+	if c.Renderer.Points == nil || !f.needsPoint(run, c.Renderer.Points) {
 		return nil
 	}
 	bounded, cancel := context.WithTimeout(ctx, storeLimit)
@@ -44,7 +44,7 @@ func aboutPoint(b v1alpha1.RecoverabilityBlocker) bool {
 }
 
 // needsPoint reports whether a point has yet to be read back for the cluster that a run deletes.
-func (f *Findings) needsPoint(run *v1alpha1.RecoveryRun) bool {
+func (f *Findings) needsPoint(run *v1alpha1.RecoveryRun, points *point.Library) bool {
 	switch {
 	case !f.atStake().Protected(run):
 		return false
@@ -53,13 +53,16 @@ func (f *Findings) needsPoint(run *v1alpha1.RecoveryRun) bool {
 	case recovery.FailsOver(run): // a store that failed together with the cluster must not stop its failover
 		return recovery.Graceful(run) || f.Previous.KubeSystemUID != ""
 	}
-	return f.point == nil // otherwise this preflight has just rendered one
+	return f.point == nil || points.CheckKey() != nil // otherwise this preflight has just rendered one
 }
 
 // ensurePoint reads the last verified point back and renders it. It does the same with a new point of the run's
 // manifests if that fails, and before a teardown of other manifests, because the cluster may have followed Git
 // for months since it was verified. If m is nil, it is rendered when it is needed.
 func (c *Checker) ensurePoint(ctx context.Context, run *v1alpha1.RecoveryRun, m *rendering.Result) error {
+	if err := c.Renderer.Points.CheckKey(); err != nil {
+		return err
+	}
 	q := rendering.QueryOf(run)
 	last, err := c.replay(ctx, run, q)
 	switch {
@@ -93,14 +96,14 @@ func (c *Checker) replay(ctx context.Context, run *v1alpha1.RecoveryRun, q point
 }
 
 // pointReadable reads the last point back. A deletion would store a new one if it cannot be used, so only a
-// store that does not answer is a blocker.
+// lost key or a store that does not answer is a blocker.
 func (e *evaluation) pointReadable(ctx context.Context) error {
 	points := e.Renderer.Points
 	if points == nil {
 		return nil
 	}
 	_, damaged, err := points.Choose(ctx, rendering.QueryOf(e.run))
-	err = cmp.Or(err, damaged)
+	err = cmp.Or(points.CheckKey(), err, damaged)
 	if _, none := errors.AsType[*point.NoPointError](err); err != nil && !none {
 		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{Check: recoverability.CheckRecoveryPoint, Message: err.Error(), Warning: errors.Is(err, point.ErrUnusable)})
 	}
