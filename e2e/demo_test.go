@@ -111,7 +111,7 @@ func TestDemo(t *testing.T) {
 	besideOthers(t)
 	d := startDemo(t, quickBuild(t), "--keep")
 	const matches = ` +[0-9.ms]+ +\d{2,3} of \d{2,3} objects match`
-	for _, row := range []string{"First build" + matches, "Night .* deleted", "Morning" + matches + ".*; ready", "Outage" + matches + ".*; noticed", "Drill" + matches + ".*; objective of .* met"} {
+	for _, row := range []string{"First build" + matches, "Night .* deleted", "Morning" + matches + ".*; bad commit skipped; ready", "Outage" + matches + ".*; noticed", "Drill" + matches + ".*; objective of .* met"} {
 		d.until(t, "^"+row)
 	}
 	if page, err := os.ReadFile(d.until(t, "^Report: file://(.*)")); err != nil || !bytes.Contains(page, []byte("dev-drill")) {

@@ -36,6 +36,16 @@ func commitTree(ctx context.Context, tree *worktree.Tree, repository string) (*s
 	return snapshot, nil
 }
 
+// Push adds a commit to the copy of the working tree, and returns its hash. If it is broken, ClusterFile does not
+// render; otherwise that file is as it was at first.
+func (t *Trial) Push(broken bool) (string, error) {
+	content := sandbox.ClusterTemplate
+	if broken {
+		content = "kind: [Cluster\n"
+	}
+	return worktree.Push(t.repository(), ClusterFile, content, time.Now())
+}
+
 // baseCommit returns a commit, branch or tag, as if it were on the branch of the working tree; nil if ref is empty.
 func baseCommit(ctx context.Context, tree *worktree.Tree, ref string, current *source.Snapshot) (*source.Snapshot, error) {
 	if ref == "" {

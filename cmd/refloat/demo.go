@@ -38,8 +38,9 @@ func newDemoCommand(t terminal) *cobra.Command {
 		Use:   "demo [DIR]",
 		Short: "See a scheduled night, an outage and a drill on this machine",
 		Long: `See what Refloat does, in about three minutes. In a temporary sandbox, Refloat builds a cluster
-from Git. A schedule deletes it for the night and has it back by morning. The cluster breaks,
-and a policy rebuilds it. A drill proves the recovery time. It needs no Docker and no cloud.
+from Git. A schedule deletes it for the night and has it back by morning, although a bad commit
+was pushed. The cluster breaks, and a policy rebuilds it. A drill proves the recovery time. It
+needs no Docker and no cloud.
 
 Without DIR, the demo uses a built-in example. With DIR, it uses one cluster of that working
 tree, and disables in every run what a drill disables, so that nothing reaches production.
@@ -117,7 +118,7 @@ func (r *tryCall) demo(ctx context.Context, cluster *try.Cluster, keep bool) err
 		return explain(err, "create the plan")
 	}
 	observing, stop := context.WithCancelCause(ctx)
-	box := &demoSandbox{dir: workdir.Sandbox(r.trial.Work), client: c, fail: stop}
+	box := &demoSandbox{dir: workdir.Sandbox(r.trial.Work), client: c, trial: &r.trial, fail: stop}
 	defer box.observers.Wait()
 	defer stop(nil)
 	screen := &demoScreen{t: r.t, client: c}
@@ -185,6 +186,7 @@ func (r *tryCall) showResults(ctx context.Context, c client.Client, cluster *try
 type demoSandbox struct {
 	dir       string
 	client    client.Client
+	trial     *try.Trial
 	observers sync.WaitGroup
 	// fail ends the demo.
 	fail context.CancelCauseFunc
@@ -194,6 +196,8 @@ func (s *demoSandbox) Break(ctx context.Context, cluster string) error {
 	_, err := sandbox.Break(ctx, s.dir, cluster, sandbox.APIServerFault)
 	return err
 }
+
+func (s *demoSandbox) Push(broken bool) (string, error) { return s.trial.Push(broken) }
 
 func (s *demoSandbox) Observe(ctx context.Context, policy client.ObjectKey, name string) {
 	s.observers.Go(func() {

@@ -30,6 +30,9 @@ type Screen interface {
 type Sandbox interface {
 	// Break stops the API server of a cluster.
 	Break(ctx context.Context, cluster string) error
+	// Push adds a commit to the plan's repository, and returns its hash. A broken one does not render, and the
+	// next one reverts it.
+	Push(broken bool) (string, error)
 	// Observe starts an observer for a policy. It runs until the sandbox is removed.
 	Observe(ctx context.Context, policy client.ObjectKey, name string)
 }
@@ -50,6 +53,8 @@ type Demo struct {
 	results  []Result
 	schedule *v1alpha1.RecoverySchedule
 	night    night
+	// bad is the commit that was pushed in the night.
+	bad string
 }
 
 // Result is the measurement of one step.
@@ -79,19 +84,23 @@ var steps = []struct {
 }{
 	{"First build", (*Demo).build},
 	{"Night", (*Demo).tearDown},
+	{"Bad commit", (*Demo).badCommit},
 	{"Morning", (*Demo).bringBack},
 	{"Outage", (*Demo).outage},
 	{"Drill", (*Demo).drill},
 }
 
-// Run carries out the steps and returns their results. It stops at the first step that fails. If a
-// run failed, that run is the last result.
+// Run carries out the steps and returns the results of those with a run. It stops at the first step that
+// fails. If a run failed, that run is the last result.
 func (d *Demo) Run(ctx context.Context) ([]Result, error) {
 	for i, step := range steps {
 		d.heading = fmt.Sprintf("%d/%d %s: ", i+1, len(steps), step.name)
 		result, err := step.do(d, ctx)
 		if err != nil {
 			return d.results, fmt.Errorf("the demo stopped at the step %q: %w", step.name, err)
+		}
+		if result.Run == nil {
+			continue
 		}
 		result.Step = step.name
 		d.results = append(d.results, result)

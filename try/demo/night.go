@@ -56,27 +56,59 @@ func (d *Demo) tearDown(ctx context.Context) (Result, error) {
 		return Result{}, fmt.Errorf("create RecoverySchedule %s: %w", d.schedule.Name, err)
 	}
 	d.announce("a RecoverySchedule deletes the cluster at %s.", d.timeOfDay(d.night.teardown))
-	result, err := d.scheduled(ctx, v1alpha1.OperationTeardown, d.night.teardown)
+	run, err := d.scheduled(ctx, v1alpha1.OperationTeardown, d.night.teardown)
+	if err == nil {
+		err = d.pushDuring(ctx, run)
+	}
+	if err != nil {
+		return Result{}, err
+	}
+	result, err := d.follow(ctx, run)
 	result.Remark = "deleted on schedule"
 	return result, err
 }
 
-func (d *Demo) bringBack(ctx context.Context) (Result, error) {
-	d.announce("the schedule starts early enough to have it back by %s.", d.timeOfDay(d.night.readyBy))
-	result, err := d.scheduled(ctx, v1alpha1.OperationRebuild, d.night.teardown.Add(asleep))
-	if err == nil {
-		result.Remark = morningRemark(result.Run, d.night.readyBy)
+// pushDuring pushes the bad commit as soon as the teardown has pinned the good one. Any later, the rebuild
+// could come first on a slow machine.
+func (d *Demo) pushDuring(ctx context.Context, teardown *v1alpha1.RecoveryRun) error {
+	_, err := await(ctx, d, "the checks before the deletion", time.Time{}, &v1alpha1.RecoveryRunList{}, func(run *v1alpha1.RecoveryRun) bool {
+		s := run.Status
+		return run.UID == teardown.UID && (s.FinishedAt != nil || s.Pinned != nil && s.Pinned.Commit != "")
+	})
+	if err != nil {
+		return err
 	}
-	return result, err
+	if d.bad, err = d.Sandbox.Push(true); err != nil {
+		return fmt.Errorf("push a commit: %w", err)
+	}
+	return nil
 }
 
-// scheduled follows the run that the schedule creates when it is due.
-func (d *Demo) scheduled(ctx context.Context, operation v1alpha1.Operation, due time.Time) (Result, error) {
-	run, err := d.awaitRun(ctx, "the schedule", due, func(spec v1alpha1.RecoveryRunSpec) bool {
-		return spec.Schedule != nil && spec.Schedule.UID == d.schedule.UID && spec.Operation == operation
-	})
+func (d *Demo) badCommit(context.Context) (Result, error) {
+	d.announce("meanwhile, commit %.12s was pushed. It does not render.", d.bad)
+	return Result{}, nil
+}
+
+func (d *Demo) bringBack(ctx context.Context) (Result, error) {
+	d.announce("the schedule has it back by %s, from the last recovery point.", d.timeOfDay(d.night.readyBy))
+	run, err := d.scheduled(ctx, v1alpha1.OperationRebuild, d.night.teardown.Add(asleep))
 	if err != nil {
 		return Result{}, err
 	}
-	return d.follow(ctx, run)
+	result, err := d.follow(ctx, run)
+	if err != nil {
+		return Result{}, err
+	}
+	result.Remark = morningRemark(result.Run, d.night.readyBy)
+	if _, err := d.Sandbox.Push(false); err != nil {
+		return Result{}, fmt.Errorf("revert commit %.12s: %w", d.bad, err)
+	}
+	return result, nil
+}
+
+// scheduled returns the run that the schedule creates when it is due.
+func (d *Demo) scheduled(ctx context.Context, operation v1alpha1.Operation, due time.Time) (*v1alpha1.RecoveryRun, error) {
+	return d.awaitRun(ctx, "the schedule", due, func(spec v1alpha1.RecoveryRunSpec) bool {
+		return spec.Schedule != nil && spec.Schedule.UID == d.schedule.UID && spec.Operation == operation
+	})
 }

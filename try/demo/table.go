@@ -42,16 +42,20 @@ func (r Result) summary() string {
 	return strings.Join(parts, "; ")
 }
 
-// morningRemark says whether a rebuild was verified in time.
+// morningRemark says whether a rebuild was verified in time, and from which commit.
 func morningRemark(run *v1alpha1.RecoveryRun, readyBy time.Time) string {
 	if run.Status.RecoveredAt == nil {
 		return ""
 	}
+	remark := "ready "
+	if p := run.Status.Pinned; p != nil && p.Skipped != nil {
+		remark = "bad commit skipped; ready "
+	}
 	early := readyBy.Sub(run.Status.RecoveredAt.Time)
 	if early < 0 {
-		return "ready " + text.Seconds(-early) + " late"
+		return remark + text.Seconds(-early) + " late"
 	}
-	return "ready " + text.Seconds(early) + " early"
+	return remark + text.Seconds(early) + " early"
 }
 
 func objectiveRemark(run *v1alpha1.RecoveryRun) string {

@@ -49,20 +49,7 @@ func (t *Tree) Commit(ctx context.Context, to string, extra map[string]string, n
 		return err
 	}
 	t.Missing = append(w.tooLarge, t.emptySubmodules()...)
-	for name, content := range extra {
-		entries = slices.DeleteFunc(entries, func(e object.TreeEntry) bool { return e.Name == name })
-		hash, err := w.blob([]byte(content))
-		if err != nil {
-			return err
-		}
-		entries = append(entries, object.TreeEntry{Name: name, Mode: filemode.Regular, Hash: hash})
-	}
-	top, err := w.tree(entries)
-	if err != nil {
-		return err
-	}
-	author := object.Signature{Name: "Refloat", When: now}
-	commit, err := w.store(&object.Commit{Author: author, Committer: author, Message: "Working tree\n", TreeHash: top})
+	commit, err := w.commit(entries, extra, object.Commit{Message: "Working tree\n"}, now)
 	if err != nil {
 		return err
 	}
