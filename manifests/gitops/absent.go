@@ -1,30 +1,49 @@
 package gitops
 
 import (
+	"context"
 	"encoding/json"
 	"errors"
 
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/inputs"
+	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/manifests/source"
 )
 
 // absence is an answer without content after which a rendering can continue: a reference that does not
-// exist, or a source that is skipped. A replay has to get the same answer.
+// exist, or a source or chart that is skipped. A replay has to get the same answer.
 type absence struct {
 	Ref     *source.RefNotFoundError `json:"ref,omitempty"`
 	Skipped string                   `json:"skipped,omitempty"`
 }
 
-func (k sourceKey) absenceName() string { return "the absence of " + k.url + ", " + k.requested }
+func (r *remotes) remembered(key sourceKey, err error) error {
+	return remembered(r.fetcher.Inputs, key.url+", "+key.requested, err)
+}
+
+// forgiven returns the error of a fetch. With Options.Partial, it skips a chart whose server does not answer.
+func (c *Charts) forgiven(ctx context.Context, ref helm.Ref, err error) error {
+	if !c.partial || ctx.Err() != nil {
+		return c.unfetched(ref, err)
+	}
+	if temporary(err) {
+		err = &flux.SkippedError{Err: &flux.UnfetchedError{Message: "is skipped: " + err.Error()}}
+	}
+	if skipped, ok := errors.AsType[*flux.SkippedError](remembered(c.fetcher.Inputs, ref.InputName, err)); ok {
+		return skipped
+	}
+	return c.unfetched(ref, err)
+}
 
 // remembered records err if it is an absence. In a replay, it returns the recorded absence in place of err.
-func (r *remotes) remembered(key sourceKey, err error) error {
+func remembered(set *inputs.Set, request string, err error) error {
 	if err == nil {
 		return nil
 	}
-	set, a := r.fetcher.Inputs, absence{}
+	name, a := "the absence of "+request, absence{}
 	if set.Replays() {
-		switch file, missing := set.File(key.absenceName(), nil); {
+		switch file, missing := set.File(name, nil); {
 		case missing != nil || json.Unmarshal(file, &a) != nil:
 			return err
 		case a.Ref != nil:
@@ -37,6 +56,6 @@ func (r *remotes) remembered(key sourceKey, err error) error {
 	} else if !errors.As(err, &a.Ref) {
 		return err
 	}
-	_, _ = set.File(key.absenceName(), func() ([]byte, error) { return json.Marshal(a) }) // strings always marshal
+	_, _ = set.File(name, func() ([]byte, error) { return json.Marshal(a) }) // strings always marshal
 	return err
 }

@@ -310,11 +310,8 @@ func (c *Charts) fetch(ctx context.Context, ref helm.Ref) (*helm.Fetched, error)
 	}
 	ref.InputName = fmt.Sprintf("chart %s of %s", strings.TrimSpace(want.name+" "+want.requested), want.repository)
 	got, err := c.fetcher.Fetch(ctx, ref)
-	if err != nil && c.partial && ctx.Err() == nil && temporary(err) {
-		return nil, &flux.SkippedError{Err: &flux.UnfetchedError{Message: "is skipped: " + err.Error()}}
-	}
 	if err != nil {
-		return nil, c.unfetched(ref, err)
+		return nil, c.forgiven(ctx, ref, err)
 	}
 	c.fetched[key] = got
 	c.taken[want] = ChartPin{

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"strings"
 	"testing"
 
@@ -103,5 +104,47 @@ spec:
 	request.Commit, request.Ref = first.Commit, first.Origin.Ref
 	if second, err := New(Options{}).Render(t.Context(), request); err != nil || second.Digest != first.Digest {
 		t.Errorf("got %+v, %v; want %+v", second, err, first)
+	}
+}
+
+// TestReplaySkipsTheSame renders as refloat demo does, without a chart and another repository. The replay must
+// give the same cluster, although the chart server answers by then.
+func TestReplaySkipsTheSame(t *testing.T) {
+	for name, options := range map[string]Options{"partial": {Partial: true}, "offline": {Partial: true, Offline: true}} {
+		t.Run(name, func(t *testing.T) {
+			charts, gone := charttest.New(t), charttest.New(t)
+			charts.Add(charttest.Pack(map[string]string{"Chart.yaml": "apiVersion: v2\nname: web\nversion: 1.2.3\n", "templates/a.yaml": configMap("web")}))
+			charts.Answer(http.StatusServiceUnavailable)
+			gone.Close()
+			application := func(name, source string) string {
+				return fmt.Sprintf(`{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: %s, namespace: argocd}, spec: {
+  project: default, source: %s, destination: {server: "https://kubernetes.default.svc", namespace: default}, syncPolicy: {automated: {}}}}`, name, source)
+			}
+			own := gittest.NewRepo(t)
+			git := gittest.NewServer(t, map[string]*gittest.Repo{"own.git": own})
+			own.Commit(map[string]string{
+				"cluster/a.yaml":   configMap("cluster"),
+				"state/a.yaml":     configMap("kept"),
+				"state/chart.yaml": application("chart", fmt.Sprintf("{repoURL: %q, chart: web, targetRevision: 1.x}", charts.Repository())),
+				"state/other.yaml": application("other", fmt.Sprintf("{repoURL: %q, path: a, targetRevision: HEAD}", gone.URL()+"/other.git")),
+			})
+			request := RenderRequest{
+				Source: v1alpha1.GitSource{URL: git.URL("own.git")}, ClusterPath: "cluster", ClusterName: "a", Namespace: "default", StatePaths: []string{"state"}, Record: true,
+			}
+			request.Access.Auth.CABundle = git.CA()
+			first, err := New(options).Render(t.Context(), request)
+			if err != nil || len(first.expanded.Skipped) != 2 {
+				t.Fatalf("got %+v, %v; want two skipped Applications", first, err)
+			}
+			if request.Replay, err = first.Inputs(t.Context(), 1<<20); err != nil {
+				t.Fatal(err)
+			}
+			charts.Answer(0)
+			request.Commit, request.Ref = first.Commit, first.Origin.Ref
+			second, err := New(options).Render(t.Context(), request)
+			if err != nil || second.RebuildDigest != first.RebuildDigest || !slices.Equal(second.Warnings, first.Warnings) {
+				t.Errorf("got %+v, %v; want %+v", second, err, first)
+			}
+		})
 	}
 }
