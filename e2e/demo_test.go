@@ -106,12 +106,12 @@ func quickBuild(t *testing.T) string {
 }
 
 // TestDemo runs the first command of the README. The sandbox that it keeps must show that the schedule
-// and the policy created their runs, and that each step had another cluster.
+// and the policy created their runs, that only the morning used a recovery point, and that each step had another cluster.
 func TestDemo(t *testing.T) {
 	besideOthers(t)
 	d := startDemo(t, quickBuild(t), "--keep")
 	const matches = ` +[0-9.ms]+ +\d{2,3} of \d{2,3} objects match`
-	for _, row := range []string{"First build" + matches, "Night .* deleted", "Morning" + matches + ".*; bad commit skipped; ready", "Outage" + matches + ".*; noticed", "Drill" + matches + ".*; objective of .* met"} {
+	for _, row := range []string{"First build" + matches, "Night .* deleted", "Morning" + matches + ".*; from the last recovery point; ready", "Outage" + matches + ".*; noticed", "Drill" + matches + ".*; objective of .* met"} {
 		d.until(t, "^"+row)
 	}
 	if page, err := os.ReadFile(d.until(t, "^Report: file://(.*)")); err != nil || !bytes.Contains(page, []byte("dev-drill")) {
@@ -152,18 +152,19 @@ func checkDemoRuns(t *testing.T, kubeconfig string) {
 	var got []string
 	clusters := map[string]bool{}
 	for _, run := range runs.Items {
-		got = append(got, fmt.Sprintf("%s schedule=%t policy=%t succeeded=%t", run.Spec.Operation, run.Spec.Schedule != nil, run.Spec.Proposal != nil, succeeded(&run)))
+		got = append(got, fmt.Sprintf("%s schedule=%t policy=%t point=%t succeeded=%t",
+			run.Spec.Operation, run.Spec.Schedule != nil, run.Spec.Proposal != nil, run.Status.Pinned != nil && run.Status.Pinned.Point != nil, succeeded(&run)))
 		if run.Status.Verification != nil {
 			clusters[string(run.Status.Target.KubeSystemUID)] = true
 		}
 	}
 	slices.Sort(got)
 	if want := []string{
-		"Drill schedule=false policy=false succeeded=true",
-		"Rebuild schedule=false policy=false succeeded=true",
-		"Rebuild schedule=false policy=true succeeded=true",
-		"Rebuild schedule=true policy=false succeeded=true",
-		"Teardown schedule=true policy=false succeeded=true",
+		"Drill schedule=false policy=false point=false succeeded=true",
+		"Rebuild schedule=false policy=false point=false succeeded=true",
+		"Rebuild schedule=false policy=true point=false succeeded=true",
+		"Rebuild schedule=true policy=false point=true succeeded=true",
+		"Teardown schedule=true policy=false point=false succeeded=true",
 	}; !slices.Equal(got, want) || len(clusters) != 4 {
 		t.Errorf("%d verified clusters, and these runs:\n%s", len(clusters), strings.Join(got, "\n"))
 	}
@@ -197,7 +198,7 @@ spec: {nodeSelector: {pool: a}, containers: [{name: c, image: web}]}
 `})
 	d := startDemo(t, box.refloat, repo.dir)
 	d.until(t, "^✔ Verify")
-	d.until(t, "^2/5 Night")
+	d.until(t, "^2/6 Night")
 	if err := d.cmd.Process.Signal(os.Interrupt); err != nil {
 		t.Fatal(err)
 	}

@@ -8,7 +8,6 @@ import (
 	"os"
 	"time"
 
-	"github.com/go-logr/logr"
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -35,7 +34,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller"
 	"github.com/refloat-dev/refloat/recovery/controller/preflight"
 	"github.com/refloat-dev/refloat/recovery/controller/runmetrics"
-	"github.com/refloat-dev/refloat/recovery/point"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
 
@@ -122,7 +120,7 @@ func runController(ctx context.Context, a *access, o *controllerOptions) error {
 	if err := o.election(a); err != nil {
 		return err
 	}
-	points, err := o.points(ctx, log)
+	points, err := o.store.open(ctx, log, o.sandboxDir)
 	if err != nil {
 		return err
 	}
@@ -162,14 +160,6 @@ func runController(ctx context.Context, a *access, o *controllerOptions) error {
 		return fmt.Errorf("run the controller: %w", err)
 	}
 	return nil
-}
-
-// points opens the store. The incomplete clusters of refloat try need none.
-func (o *controllerOptions) points(ctx context.Context, log logr.Logger) (*point.Library, error) {
-	if o.partial || o.offline {
-		return nil, nil
-	}
-	return o.store.open(ctx, log, o.sandboxDir)
 }
 
 // images returns how images are checked. refloat try reports the pulls of its nodes instead.

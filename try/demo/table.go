@@ -49,7 +49,7 @@ func morningRemark(run *v1alpha1.RecoveryRun, readyBy time.Time) string {
 	}
 	remark := "ready "
 	if p := run.Status.Pinned; p != nil && p.Skipped != nil {
-		remark = "bad commit skipped; ready "
+		remark = "from the last recovery point; ready "
 	}
 	early := readyBy.Sub(run.Status.RecoveredAt.Time)
 	if early < 0 {

@@ -28,7 +28,7 @@ func QueryOf(run *v1alpha1.RecoveryRun) point.Query {
 // ChoosePoint is point.Library.Choose. If no point can be used, the error is a Fault.
 func (r *Renderer) ChoosePoint(ctx context.Context, q point.Query) (p *point.Point, skipped, err error) {
 	if r.Points == nil {
-		return nil, nil, recovery.Faultf(v1alpha1.ReasonPointUnusable, "the controller of refloat try keeps no recovery points")
+		return nil, nil, recovery.Faultf(v1alpha1.ReasonPointUnusable, "the controller has no store for recovery points")
 	}
 	p, skipped, err = r.Points.Choose(ctx, q)
 	if errors.Is(err, point.ErrUnusable) {
