@@ -38,7 +38,7 @@ const few = "Rebuild:kill-before:DELETE.clusters,Rebuild:kill-after:DELETE.clust
 	"Failover:kill-after:POST.leases.3,Failover:kill-before:DELETE.clusters,Failover:freeze:DELETE.clusters,Failover:kill-after:POST.hooks," +
 	"Failover:drop-response:POST.hooks,Failover:409:POST.hooks,Failover:freeze-late:PUT.leases,Failback:kill-after:PUT.leases.2,Failback:freeze-late:PATCH.configmaps.3," +
 	"Rebuild:second-request:DELETE.clusters,Rebuild:applied-again:PUT.recoveryplans/status,Teardown:applied-again:DELETE.clusters," +
-	"Failover:409:PATCH.configmaps.3,Failover:cancel:POST.localclusters,Teardown:wrong-kubeconfig:1,Rebuild:copied-cluster:1,Teardown:store-gone:1"
+	"Failover:409:PATCH.configmaps.3,Failover:cancel:POST.localclusters,Teardown:wrong-kubeconfig:1,Rebuild:copied-cluster:1,Teardown:store-gone:1,Failover:store-gone:1"
 
 // TestExtendedFewPoints runs a small part of make chaos.
 func TestExtendedFewPoints(t *testing.T) {

@@ -108,6 +108,9 @@ func (f Fault) misses(operation v1alpha1.Operation) bool {
 	if f.Disguises {
 		return operation != v1alpha1.OperationRebuild
 	}
+	if f.Refuses == v1alpha1.ReasonUnrecoverable && takesOver(operation) { // the old cluster of either direction needs the store
+		return false
+	}
 	return f.Refuses != "" && operation != v1alpha1.OperationTeardown && operation != v1alpha1.OperationRebuild
 }
 

@@ -69,18 +69,19 @@ func (s pointStore) asOf(at time.Time) (pointStore, error) {
 }
 
 // storedFirst returns a violation unless the store had a point when the API server got the deletion of the old
-// cluster. The failovers of the harness take that cluster for dead.
+// cluster. That cluster answers, so this also holds for a failover that takes it for dead.
 func (t *trial) storedFirst(ctx context.Context, events []auditlog.Event) []auditlog.Breach {
+	side := sidesOf(t.point.Operation)
 	i := slices.IndexFunc(events, func(e auditlog.Event) bool {
-		return e.Verb == "delete" && e.Wrote() && e.ObjectRef.Resource == "clusters" && e.ObjectRef.Name == clusterName
+		return e.Verb == "delete" && e.Wrote() && e.ObjectRef.Resource == "clusters" && e.ObjectRef.Name == side.from
 	})
-	if i < 0 || takesOver(t.point.Operation) {
+	if i < 0 {
 		return nil
 	}
 	var points []*point.Point
 	then, err := t.store().asOf(events[i].Received.Time)
 	if err == nil {
-		points, err = then.load(ctx, types.NamespacedName{Namespace: t.namespace, Name: planName})
+		points, err = then.load(ctx, types.NamespacedName{Namespace: t.namespace, Name: side.fromPlan})
 	}
 	if len(points) > 0 {
 		return nil

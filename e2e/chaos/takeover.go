@@ -120,9 +120,9 @@ func (t *trial) prepareActive(ctx context.Context, clusters *capi.Clusters) erro
 }
 
 // again starts a failed failover again. It must succeed, because a failure must leave nothing that
-// blocks it.
+// blocks it. Faults that last are left out.
 func (t *trial) again(ctx context.Context, failed *v1alpha1.RecoveryRun) ([]auditlog.Breach, error) {
-	if !takesOver(t.point.Operation) || failed.Status.FinishedAt == nil || failed.Status.Failure == nil || t.point.Fault.OwnSource {
+	if !takesOver(t.point.Operation) || failed.Status.FinishedAt == nil || failed.Status.Failure == nil || t.point.Fault.OwnSource || t.point.Fault.Refuses != "" {
 		return nil, nil
 	}
 	t.clock.offset.Store(0) // the API server sets the creation time of the run by its own clock

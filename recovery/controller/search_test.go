@@ -71,6 +71,8 @@ func TestWhatPeopleDid(t *testing.T) {
 		"a night with a read-only store and a damaged blob": {
 			{Action: "damage or lose a file of the store"}, {Action: "break the store", Number: 1}, {Action: "the night begins", Plan: "prod"},
 		},
+		"a failover with a full store and no point": {{Action: "lose all files of the store"}, {Action: "break the store"}, {Action: "fail over", Plan: "prod"}},
+		"a failback without a point":                {{Action: "fail over", Plan: "prod"}, {Action: "lose all files of the store"}, {Action: "fail back", Plan: "prod"}},
 		"two primaries with one standby": {
 			{Action: "fail over", Plan: "prod"}, {Action: "delete a plan", Plan: "prod"}, {Action: "fail over", Plan: "dev"}, {Action: "fail back", Plan: "dev"},
 		},
@@ -530,7 +532,7 @@ func (t *team) judgeDeletion(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryP
 		return "which is the new cluster of an unfinished failover"
 	case (run.Spec.Schedule != nil || run.Spec.Operation != v1alpha1.OperationRebuild) && standsIn(t.replaced, cluster, plan.Spec.Cluster.Name):
 		return "which is active in place of another"
-	case t.noPoint[uid] != nil && run.Spec.Failover == nil && (t.leftBy[uid] == nil || t.leftBy[uid].Status.RecoveredAt != nil): // otherwise it never worked
+	case t.noPoint[uid] != nil && (t.leftBy[uid] == nil || t.leftBy[uid].Status.RecoveredAt != nil): // otherwise it never worked
 		return "although no recovery point brings it back: " + t.noPoint[uid].Error()
 	case run.Spec.Ungraceful:
 		return "which it took for dead"
