@@ -12,8 +12,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/source/oci"
 )
 
-// Pull implements flux.OCI.
-func (r *remotes) Pull(ctx context.Context, q flux.OCIReference) (*flux.OCIArtifact, error) {
+func (r *remotes) pullOnce(ctx context.Context, q flux.OCIReference) (*flux.OCIArtifact, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	key := sourceKey{withoutCredentials(q.URL), artifactOf(q)}

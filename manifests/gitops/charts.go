@@ -73,6 +73,7 @@ type Charts struct {
 	known   map[schema.GroupKind]bool // see Options.KnownKinds
 	pins    map[pinKey]ChartPin
 	screen  *screening
+	asked   *exchanges
 
 	mu      sync.Mutex
 	fetched map[fetchedKey]*helm.Fetched
@@ -278,8 +279,7 @@ func ociRef(o flux.OCIReference) (helm.Ref, error) {
 	return ref, nil
 }
 
-// fetch downloads a chart, or returns the pinned one.
-func (c *Charts) fetch(ctx context.Context, ref helm.Ref) (*helm.Fetched, error) {
+func (c *Charts) fetchOnce(ctx context.Context, ref helm.Ref) (*helm.Fetched, error) {
 	want := pinKey{withoutCredentials(ref.Repository), ref.Name, cmp.Or(ref.Manifest, ref.Version)}
 	if ref.MediaType != "" && ref.MediaType != helm.LayerType {
 		want.requested += ", layer " + ref.MediaType

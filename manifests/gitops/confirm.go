@@ -37,10 +37,11 @@ func (r *remotes) confirm(ctx context.Context, key sourceKey, o source.Options, 
 
 // downloaded records a file that a kustomization names by URL.
 func (r *remotes) downloaded(address, digest string) {
+	r.asked.note(remoteFile{}, nil, func() any { return digest })
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	key := sourceKey{address, RequestedFile}
-	if _, known := r.taken[key]; !known && r.files < mostFiles && key.recordable() == nil {
+	if _, known := r.taken[key]; !known && digest != "" && r.files < mostFiles && key.recordable() == nil {
 		r.files++
 		r.taken[key] = SourcePin{URL: address, Requested: RequestedFile, Revision: digest}
 	}

@@ -173,6 +173,9 @@ type Result struct {
 	Screened []string
 	// Private is the part of them that a reader of the repository cannot see.
 	Private *redact.Texts
+
+	// asked is nil if the result cannot be kept.
+	asked *exchanges
 }
 
 // Skipped is a definition that was not expanded.
@@ -202,13 +205,12 @@ func Expand(ctx context.Context, snap *source.Snapshot, paths []string, o Option
 	}
 	opened := &redact.Texts{}
 	o.Decrypt, o.Decryption = noting{o.Decrypt, opened}, notingFlux{o.Decryption, opened}
-	charts := NewCharts(o.Helm)
-	charts.partial, charts.known, charts.fetcher.Inputs = o.Partial, o.KnownKinds, o.Inputs
+	charts := o.newCharts()
 	if o.Charts == nil {
 		o.Charts = charts
 	}
 	charts.screen = newScreening(o, snap.FS, opened)
-	elsewhere := o.connect(charts.screen)
+	elsewhere := o.connect(charts)
 	first := o.Options
 	first.GeneratedNames = true // hooks get a name later; other objects without a name are rejected
 	d := newDriver(snap, o, charts)
@@ -243,18 +245,27 @@ func Expand(ctx context.Context, snap *source.Snapshot, paths []string, o Option
 	d.argo.report(result)
 	noteSecrets(opened, result.Objects, d.given)
 	if elsewhere != nil {
-		result.Sources, result.OnlyCached = elsewhere.Taken(), elsewhere.onlyCached
+		result.Sources, result.OnlyCached, result.asked = elsewhere.Taken(), elsewhere.onlyCached, charts.asked
 	}
 	return result, nil
 }
 
+func (o *Options) newCharts() *Charts {
+	charts := NewCharts(o.Helm)
+	charts.partial, charts.known, charts.fetcher.Inputs = o.Partial, o.KnownKinds, o.Inputs
+	if o.Screen == nil && o.Charts == nil && o.Git == nil && o.OCI == nil { // otherwise Reuse could not repeat the requests
+		charts.asked = &exchanges{}
+	}
+	return charts
+}
+
 // connect sets how other repositories and artifacts are fetched. It returns nil if they are not.
-func (o *Options) connect(screen *screening) *remotes {
+func (o *Options) connect(charts *Charts) *remotes {
 	var elsewhere *remotes
 	o.Offline = o.Helm.Offline
 	if o.Remotes != nil && !o.Helm.Offline {
 		elsewhere = newRemotes(*o.Remotes, *o)
-		elsewhere.screen, o.Downloaded = screen, elsewhere.downloaded
+		elsewhere.screen, elsewhere.asked, o.Downloaded = charts.screen, charts.asked, elsewhere.downloaded
 		if o.Git == nil {
 			o.Git = elsewhere
 		}

@@ -69,6 +69,7 @@ type remotes struct {
 	fetcher *helm.Fetcher
 	pins    map[sourceKey]SourcePin
 	screen  *screening
+	asked   *exchanges
 
 	mu       sync.Mutex
 	taken    map[sourceKey]SourcePin
@@ -155,8 +156,7 @@ func (k sourceKey) recordable() error {
 	return nil
 }
 
-// Fetch implements flux.Git.
-func (r *remotes) Fetch(ctx context.Context, q flux.GitRequest) (*source.Snapshot, error) {
+func (r *remotes) fetchOnce(ctx context.Context, q flux.GitRequest) (*source.Snapshot, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	key := sourceKey{flux.Redacted(q.URL), requestedOf(q)}

@@ -64,6 +64,18 @@ func (t *Texts) Clone() *Texts {
 	return &Texts{telling: maps.Clone(t.telling), plain: maps.Clone(t.plain), whole: maps.Clone(t.whole)}
 }
 
+// Size returns the bytes of the texts.
+func (t *Texts) Size() (size int) {
+	t.mu.RLock()
+	defer t.mu.RUnlock()
+	for _, texts := range []map[string]bool{t.telling, t.plain, t.whole} {
+		for text := range texts {
+			size += len(text)
+		}
+	}
+	return size
+}
+
 // Union returns a new set with the texts of all sets.
 func Union(sets ...*Texts) *Texts {
 	out := &Texts{telling: map[string]bool{}, plain: map[string]bool{}, whole: map[string]bool{}}

@@ -35,12 +35,16 @@ func (s *survey) fetch(ctx context.Context, k *kustomization, dir string, n *yam
 	// Two URLs can differ only in a query, which is left out of messages.
 	sum := sha256.Sum256([]byte(n.Value))
 	content, err := s.r.options.Inputs.File(fmt.Sprintf("file %x", sum), func() ([]byte, error) { return download(ctx, n.Value, s.r.limits.FileBytes) })
+	digest := ""
+	if err == nil {
+		digest = fmt.Sprintf("sha256:%x", sha256.Sum256(content))
+	}
+	if tell := s.r.options.Downloaded; tell != nil {
+		tell(unread.url, digest)
+	}
 	if err != nil {
 		s.faultBy(unread, k.at(n, "resources"), "refers to %q, which cannot be fetched: %v; copy it into the repository", unread.url, err)
 		return
-	}
-	if tell := s.r.options.Downloaded; tell != nil {
-		tell(redacted(n.Value), fmt.Sprintf("sha256:%x", sha256.Sum256(content)))
 	}
 	name := "remote-" + hex.EncodeToString(sum[:8]) + ".yaml"
 	file := path.Join(dir, name)

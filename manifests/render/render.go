@@ -42,8 +42,8 @@ type Options struct {
 	// Clone fetches other repositories whose directories kustomizations name; nil rejects them. It
 	// is used only with AllowRemoteBases.
 	Clone Cloner
-	// Downloaded is called with the URL, without credentials, and the digest of each remote file. It
-	// may be nil.
+	// Downloaded is called with the URL, without credentials, and the digest of each remote file; ""
+	// if the download failed. It may be nil.
 	Downloaded func(address, digest string)
 	// Inputs records what is read from the network, or replays it; it may be nil.
 	Inputs *inputs.Set

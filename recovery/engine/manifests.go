@@ -67,12 +67,13 @@ func New(o Options) Engine {
 	if o.Log.GetSink() == nil {
 		o.Log = logr.Discard()
 	}
-	return &engine{Options: o, shared: newSharing(), seen: helm.NewSeen()}
+	return &engine{Options: o, shared: newSharing(), kept: newKeeping(mostKept), seen: helm.NewSeen()}
 }
 
 type engine struct {
 	Options
 	shared *sharing
+	kept   *keeping
 	seen   *helm.Seen
 }
 
@@ -170,7 +171,7 @@ func (e *engine) expand(ctx context.Context, snapshot *source.Snapshot, request 
 		return nil, err
 	}
 	return e.shared.expand(ctx, of, request.Commit != "", func() (*gitops.Result, error) {
-		return gitops.Expand(ctx, snapshot, request.StatePaths, e.expandOptions(request, kubernetes, request.newInputs()))
+		return e.expandOrReuse(ctx, snapshot, request, kubernetes)
 	})
 }
 

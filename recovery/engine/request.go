@@ -51,7 +51,7 @@ type RenderRequest struct {
 	Frozen []gitops.FrozenRelease
 	// Sources are other repositories and artifacts that are pinned.
 	Sources []gitops.SourcePin
-	// Confirm also asks the other repositories whose commit is in the cache.
+	// Confirm also asks the other repositories whose commit is in the cache, and reuses no kept rendering.
 	Confirm bool
 	// Record keeps what the rendering reads, for Rendered.Inputs.
 	Record bool

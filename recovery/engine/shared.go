@@ -13,7 +13,7 @@ import (
 )
 
 // sharing lets runs with the same inputs share one rendering, because plans often use the same
-// commit. A rendering is kept only while a run uses it, and must not be changed.
+// commit. A rendering is shared only while a run uses it, and must not be changed.
 type sharing struct {
 	mu     sync.Mutex
 	coming map[sharedKey]*coming
