@@ -146,7 +146,7 @@ func (l *Library) write(ctx context.Context, name, purpose, signature string, co
 	if _, err := l.read(ctx, name, purpose, signature); !errors.Is(err, ErrUnusable) {
 		return err
 	}
-	file, err := l.key.seal(content)
+	file, err := l.key.seal(purpose, content)
 	if err != nil {
 		return fmt.Errorf("encrypt %s: %w", name, err)
 	}

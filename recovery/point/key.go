@@ -122,14 +122,30 @@ func (k *Key) sign(purpose string, content []byte) string {
 // blobPrefix differs for each key, so that a controller never deletes the blobs of another key.
 func (k *Key) blobPrefix() string { return "blob-" + k.sign(forKey, nil)[:16] + "-" }
 
+// usualPoint is the dictionary that points are compressed with, because each is too small to gain from its own
+// repetitions. Stores depend on these bytes: never change them, but add a dictionary with another ID.
+const (
+	usualPointID = 1
+	usualPoint   = `"charts":[{"repository":"https://","name":"","requested":"","version":"","digest":"sha256:"}],"files":{"chart ` +
+		`{"format":1,"plan":{"Namespace":"default","Name":""},"spec":{"source":{"url":"https://github.com/.git","ref":{"branch":"main"},"secretRef":{"name":""}},` +
+		`"cluster":{"name":"","path":"cluster","ca":"Rotate","ready":{"timeout":"20m0s","minReadyNodes":1}},"state":[{"path":"clusters/"}],"waves":{"timeout":"10m0s"},` +
+		`"teardown":{"policy":"Allowed","timeout":"30m0s","loss":{"policy":"Refuse","unreachable":"Refuse"}},"objective":{},"drill":{"profile":"Quarantine"},` +
+		`"evaluate":{"every":"30m0s"},"runHistoryLimit":100},"run":"-rebuild-20","time":"20Z","verified":true,"operation":"Rebuild","ref":"refs/heads/main",` +
+		`"commit":"","imageTags":"","previous":"","packs":["",""],"setting":""}`
+)
+
 // seal compresses and encrypts content.
-func (k *Key) seal(content []byte) ([]byte, error) {
+func (k *Key) seal(purpose string, content []byte) ([]byte, error) {
 	var file bytes.Buffer
 	encrypted, err := age.Encrypt(&file, k.identity.Recipient())
 	if err != nil {
 		return nil, err
 	}
-	compressed, err := zstd.NewWriter(encrypted, zstd.WithEncoderConcurrency(1), zstd.WithLowerEncoderMem(true), zstd.WithWindowSize(window))
+	options := []zstd.EOption{zstd.WithEncoderConcurrency(1), zstd.WithLowerEncoderMem(true), zstd.WithWindowSize(window)}
+	if purpose == forPoint {
+		options = append(options, zstd.WithEncoderDictRaw(usualPointID, []byte(usualPoint)), zstd.WithEncoderLevel(zstd.SpeedBetterCompression))
+	}
+	compressed, err := zstd.NewWriter(encrypted, options...)
 	if err != nil {
 		return nil, err
 	}
@@ -149,7 +165,7 @@ func (k *Key) open(file []byte, purpose, signature string) ([]byte, error) {
 	} else if err != nil {
 		return nil, errDamaged
 	}
-	decompressed, err := zstd.NewReader(decrypted, zstd.WithDecoderConcurrency(1), zstd.WithDecoderMaxWindow(window))
+	decompressed, err := zstd.NewReader(decrypted, zstd.WithDecoderConcurrency(1), zstd.WithDecoderMaxWindow(window), zstd.WithDecoderDictRaw(usualPointID, []byte(usualPoint)))
 	if err != nil {
 		return nil, err
 	}

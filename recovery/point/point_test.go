@@ -201,7 +201,7 @@ func TestUnusablePointIsPassedOverAndNamed(t *testing.T) {
 		must(t, err)
 		delete(files.files, last)
 		name.signature = signedBy.sign(forPoint, content)
-		files.files[name.String()], err = l.key.seal(content)
+		files.files[name.String()], err = l.key.seal(forPoint, content)
 		must(t, err)
 	}
 	for name, test := range map[string]struct {
@@ -212,7 +212,7 @@ func TestUnusablePointIsPassedOverAndNamed(t *testing.T) {
 		"cut blob": {func(_ *Library, files *memory, _, pack string) {
 			files.files[pack] = files.files[pack][:len(files.files[pack])-1]
 		}, "it is damaged"},
-		"swapped blob": {func(l *Library, files *memory, _, pack string) { files.files[pack], _ = l.key.seal(nil) }, "it is damaged"},
+		"swapped blob": {func(l *Library, files *memory, _, pack string) { files.files[pack], _ = l.key.seal(forBlob, nil) }, "it is damaged"},
 		"forged with the public key": {func(l *Library, files *memory, last, _ string) {
 			replace(l, files, last, newKey(t), func(*manifest) {})
 		}, "was not written by Refloat"},

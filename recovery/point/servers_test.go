@@ -106,7 +106,7 @@ func TestRealObjectLockOutlastsAnAttacker(t *testing.T) {
 			must(t, b.client.RemoveObject(ctx, b.name, o.Key, minio.RemoveObjectOptions{}))
 		},
 		"overwrite": func(o minio.ObjectInfo) {
-			file, err := l.key.seal([]byte("forged"))
+			file, err := l.key.seal(forBlob, []byte("forged"))
 			must(t, err)
 			_, err = b.client.PutObject(ctx, b.name, o.Key, bytes.NewReader(file), int64(len(file)), minio.PutObjectOptions{SendContentMd5: true})
 			must(t, err)

@@ -1,0 +1,25 @@
+package point
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"testing"
+)
+
+func TestPointsAreCompressedWithOneDictionary(t *testing.T) {
+	key, content := newKey(t), []byte(usualPoint)
+	with, err := key.seal(forPoint, content)
+	must(t, err)
+	without, err := key.seal(forBlob, content) // as the first points were written
+	must(t, err)
+	for _, file := range [][]byte{with, without} {
+		_, err := key.open(file, forPoint, key.sign(forPoint, content))
+		must(t, err)
+	}
+	if len(without)-len(with) < 300 {
+		t.Errorf("a point has %d bytes, and %d without the dictionary", len(with), len(without))
+	}
+	if sum := fmt.Sprintf("%.8x", sha256.Sum256(content)); sum != "816d4a185c606288" {
+		t.Errorf("the dictionary has changed to %s, so stored points cannot be read", sum)
+	}
+}
