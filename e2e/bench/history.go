@@ -30,14 +30,17 @@ type version struct {
 	source        string // the checkout of an older build
 }
 
-// versions returns the command from `make build` and an older one.
+// built returns the command from `make build`.
+func built() (string, error) { return filepath.Abs(filepath.Join("..", "..", "bin", "refloat")) }
+
+// versions returns that command and an older one.
 func (s *settings) versions(ctx context.Context) ([]version, func() error, error) {
 	dir, err := os.MkdirTemp("", "bench-older-")
 	if err != nil {
 		return nil, nil, err
 	}
 	clean := func() error { return os.RemoveAll(dir) }
-	now, err := filepath.Abs(filepath.Join("..", "..", "bin", "refloat"))
+	now, err := built()
 	compared := []version{{refloat: now}}
 	if err == nil && s.older != "" {
 		fmt.Fprintf(os.Stderr, "building commit %s, for comparison\n", s.older)

@@ -2,6 +2,8 @@ package main
 
 import (
 	"context"
+	"crypto/rand"
+	"encoding/hex"
 	"errors"
 	"fmt"
 	"io"
@@ -12,28 +14,37 @@ import (
 	"strings"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/e2e/scheduleload"
 	"github.com/refloat-dev/refloat/internal/store"
 	"github.com/refloat-dev/refloat/manifests/inputs"
+	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/recovery/exposure"
 	"github.com/refloat-dev/refloat/recovery/point"
 )
 
 // benchPoints stores the recovery points of a repository that changes a little before each. The bytes are
-// those of the files, without the reports of the runs.
+// those of all files that the points need. The reports of the runs are not part of them.
 func benchPoints(ctx context.Context, out io.Writer, s settings) error {
 	if s.cases == "" {
 		fmt.Fprintln(os.Stderr, "the figures of recovery points need kube-prometheus: make bench CASES=DIR")
 		return nil
+	}
+	base := filepath.Join(s.cases, "kube-prometheus")
+	model, err := modelPoint(ctx, base)
+	if err != nil {
+		return fmt.Errorf("recovery points: %w", err)
 	}
 	for _, series := range []struct {
 		name   string
 		count  int
 		change func(repository string, n int) (plan string, err error)
 	}{{"days", 365, editOneFile}, {"plans", 100, addOverlay}} {
-		sizes, times, err := storePoints(ctx, filepath.Join(s.cases, "kube-prometheus"), series.count, series.change)
+		sizes, times, err := storePoints(ctx, base, model, series.count, series.change)
 		if err != nil {
 			return fmt.Errorf("recovery points: %w", err)
 		}
@@ -45,6 +56,33 @@ func benchPoints(ctx context.Context, out io.Writer, s settings) error {
 		figure(out, name+".store_longest", times[len(times)-1], "s")
 	}
 	return nil
+}
+
+// modelPoint returns what all points have in common: a plan with the defaults of the API server, its Secret, the
+// inventory and the digests of the images.
+func modelPoint(ctx context.Context, base string) (p point.Point, err error) {
+	rendered, err := render.Render(ctx, &source.Snapshot{FS: os.DirFS(base)}, nil, render.Options{})
+	if err != nil {
+		return p, err
+	}
+	f, err := startFleet(ctx)
+	if err != nil {
+		return p, err
+	}
+	defer func() { err = errors.Join(err, f.stop(context.WithoutCancel(ctx))) }()
+	plan := scheduleload.Plan("monitoring")
+	plan.Spec.Source.Ref.Branch, plan.Spec.Source.SecretRef = "main", &v1alpha1.LocalSecretReference{Name: "fleet-git"}
+	if err := f.Client.Create(ctx, plan); err != nil {
+		return p, err
+	}
+	secret := corev1.Secret{Type: corev1.SecretTypeOpaque, Data: map[string][]byte{"username": []byte("refloat"), "password": []byte(rand.Text())}}
+	secret.Name = plan.Spec.Source.SecretRef.Name
+	tags := make([]byte, 10*8) // kube-prometheus has 10 images
+	_, _ = rand.Read(tags)     // it never fails
+	return point.Point{
+		Spec: plan.Spec, Verified: true, Operation: v1alpha1.OperationRebuild, ImageTags: hex.EncodeToString(tags),
+		Setting: point.Setting{Labels: map[string]string{"tier": "dev"}, Secrets: []corev1.Secret{secret}, Inventory: exposure.Inventory(rendered.Objects)},
+	}, nil
 }
 
 // editOneFile adds a line in the middle of a file, and takes the files in turn.
@@ -72,7 +110,7 @@ func addOverlay(repository string, n int) (string, error) {
 }
 
 // storePoints returns the size of the store after each point, and the seconds that it took to store it.
-func storePoints(ctx context.Context, base string, count int, change func(string, int) (string, error)) (sizes, times []float64, err error) {
+func storePoints(ctx context.Context, base string, model point.Point, count int, change func(string, int) (string, error)) (sizes, times []float64, err error) {
 	work, err := os.MkdirTemp("", "refloat-bench-")
 	if err != nil {
 		return nil, nil, err
@@ -88,7 +126,7 @@ func storePoints(ctx context.Context, base string, count int, change func(string
 		if err = errors.Join(err, commitAll(ctx, repository)); err != nil {
 			return nil, nil, err
 		}
-		took, err := storePoint(ctx, library, repository, plan, n)
+		took, err := storePoint(ctx, library, model, repository, plan, n)
 		if err != nil {
 			return nil, nil, err
 		}
@@ -115,21 +153,16 @@ func newLibrary(dir string) (*point.Library, error) {
 }
 
 // storePoint does what a run does after its verification. The run has fetched the commit long before.
-func storePoint(ctx context.Context, library *point.Library, repository, plan string, n int) (time.Duration, error) {
+func storePoint(ctx context.Context, library *point.Library, p point.Point, repository, plan string, n int) (time.Duration, error) {
 	read := inputs.New(nil)
 	snapshot, err := source.Fetch(ctx, source.Options{URL: "file://" + repository, Branch: "main", Inputs: read})
 	if err != nil {
 		return 0, err
 	}
 	began := time.Now()
-	p := point.Point{
-		Plan: types.NamespacedName{Namespace: "fleet", Name: plan}, Run: fmt.Sprintf("%s-rebuild-%d", plan, n),
-		Time: began.AddDate(0, 0, n), Verified: true, Ref: "branch main", Commit: snapshot.Commit,
-		Spec: v1alpha1.RecoveryPlanSpec{
-			Source:  v1alpha1.GitSource{URL: "https://git.example.com/platform/fleet.git", Ref: v1alpha1.GitRef{Branch: "main"}},
-			Cluster: v1alpha1.ClusterTemplate{Name: plan, Path: "cluster"}, State: []v1alpha1.StatePath{{Path: "clusters/" + plan}},
-		},
-	}
+	p.Plan, p.Time = types.NamespacedName{Namespace: "fleet", Name: plan}, began.AddDate(0, 0, n).UTC().Truncate(time.Microsecond)
+	p.Run, p.Ref, p.Commit = fmt.Sprintf("%s-rebuild-%s-%.8s", plan, p.Time.Format("20060102t1504"), hex.EncodeToString([]byte(rand.Text()))), snapshot.Ref, snapshot.Commit
+	p.Spec.Cluster.Name, p.Spec.State = plan, []v1alpha1.StatePath{{Path: "clusters/" + plan}}
 	if p.Inputs, err = inputs.Collect(ctx, point.MaxInputs, read); err == nil {
 		_, err = library.Add(ctx, p)
 	}
