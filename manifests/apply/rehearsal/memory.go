@@ -19,6 +19,9 @@ const (
 	mostAccepted = 20_000
 )
 
+// noCluster is the gap of a rehearsal without a cluster, and takes the place of the cluster's version.
+const noCluster = "there is no current cluster to test with"
+
 // Memory caches results, so that a periodic check of a plan does not send the same requests
 // each time. It is safe for concurrent use.
 type Memory struct {
@@ -53,14 +56,14 @@ func subjectOf(objects []manifests.Object, digest, release string) subject {
 	return s
 }
 
-// recall returns a cached result. If there is no cluster, the result of any version is used.
+// recall returns a cached result. If no cluster can be used, the result of any version is.
 func (m *Memory) recall(of subject, runs string) *Result {
 	if m == nil || of.digest == "" {
 		return nil
 	}
 	held, _ := m.cache.Get(of)
 	o, ok := held.(outcome)
-	if !ok || runs != "" && runs != o.runs {
+	if anyVersion := runs == "" || runs == noCluster; !ok || runs != o.runs && (!anyVersion || o.runs == noCluster) {
 		return nil
 	}
 	return &Result{Refusals: slices.Clone(o.result.Refusals), Gaps: slices.Clone(o.result.Gaps)}
@@ -69,6 +72,9 @@ func (m *Memory) recall(of subject, runs string) *Result {
 func (m *Memory) keep(of subject, runs string, r *Result) {
 	if m == nil || of.digest == "" || runs == "" || r.Passing || len(r.Refusals) > mostRefusals {
 		return
+	}
+	if runs == noCluster && slices.ContainsFunc(r.Gaps, func(g Gap) bool { return g.Reason != noCluster }) {
+		return // refloat-helper may answer the next time
 	}
 	m.cache.Add(of, outcome{runs: runs, result: Result{Refusals: slices.Clone(r.Refusals), Gaps: slices.Clone(r.Gaps)}})
 }

@@ -31,3 +31,16 @@ func TestOnlyAcceptedObjectsAreRemembered(t *testing.T) {
 		}
 	}
 }
+
+func TestResultWithoutAClusterServesNoCluster(t *testing.T) {
+	memory, of := NewMemory(), subject{digest: "a"}
+	if memory.keep(of, noCluster, &Result{Gaps: []Gap{{Reason: "refloat-helper has ended"}}}); memory.recall(of, noCluster) != nil {
+		t.Error("a failure of the helper is remembered")
+	}
+	memory.keep(of, noCluster, &Result{Gaps: []Gap{{Reason: noCluster}}})
+	for runs, want := range map[string]bool{noCluster: true, "": false, "v1.36.3": false} {
+		if got := memory.recall(of, runs) != nil; got != want {
+			t.Errorf("with %q, the result is used: %t", runs, got)
+		}
+	}
+}

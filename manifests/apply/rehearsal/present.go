@@ -68,7 +68,7 @@ func (s *stage) rehearseAll(ctx context.Context, objects []manifests.Object, tho
 // open returns the present cluster, or the reason why it cannot be used.
 func open(ctx context.Context, o Options) (*stage, *verdict) {
 	if o.Present == nil {
-		return nil, &verdict{gap: "there is no current cluster to test with"}
+		return nil, &verdict{gap: noCluster}
 	}
 	failed := func(err error) (*stage, *verdict) {
 		return nil, &verdict{gap: "cannot test with the current cluster: " + cluster.Explain(err, schema.GroupKind{}, o.Confidential), passing: true}

@@ -114,6 +114,8 @@ func Run(ctx context.Context, objects []manifests.Object, o Options) (*Result, e
 		defer stage.client.Close()
 		runs = stage.runs
 		o.Release = cmp.Or(o.Release, runs)
+	} else if o.Present == nil {
+		runs = noCluster
 	}
 	if known := o.Memory.recall(subject, runs); known != nil {
 		return known, nil
