@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"context"
 	"encoding/json"
 	"os"
 	"path/filepath"
@@ -151,7 +152,13 @@ func TestExtendedOnlyTheStoreIsLeft(t *testing.T) {
 	_, err := kubernetes.NewForConfigOrDie(box.management(t)).CoreV1().Secrets("default").Create(ctx, secret, metav1.CreateOptions{})
 	noError(t, err)
 	box.must(t, "rebuild", "-f", repo.plan(t, name, "  bootstrapSecrets: [{secretRef: {name: "+name+"}, namespace: default}]\n", "state"), "--confirm", name)
-	noError(t, c.DeleteAllOf(ctx, &v1alpha1.RecoveryRun{}, client.InNamespace("default"), client.MatchingFields{"spec.planRef.name": name}))
+	namespace, ofPlan := client.InNamespace("default"), client.MatchingFields{"spec.planRef.name": name}
+	noError(t, c.DeleteAllOf(ctx, &v1alpha1.RecoveryRun{}, namespace, ofPlan))
+	eventually(t, "the controller to remove the finalizer of the run", func(ctx context.Context) (bool, error) {
+		runs := &v1alpha1.RecoveryRunList{}
+		err := c.List(ctx, runs, namespace, ofPlan)
+		return len(runs.Items) == 0, err
+	})
 
 	repo.commit(t, settings("green"))
 	box.run(t, "verify", name).says(t, 1, "No recovery point was stored")

@@ -249,7 +249,9 @@ func TestRenamedClusterSharesNoAddress(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newStoring(t, nil)
-			w.repo.Commit(map[string]string{"capi/cluster.yaml": strings.Replace(w.clusterFile("dev"), "spec:\n", "spec:\n  controlPlaneEndpoint: {host: 192.0.2.10, port: 6443}\n", 1)})
+			// Renaming removes the endpoint, but not another field with its address.
+			file := strings.Replace(w.clusterFile("dev"), "spec:\n", "spec:\n  controlPlaneEndpoint: {host: 192.0.2.10, port: 6443}\n", 1)
+			w.repo.Commit(map[string]string{"capi/cluster.yaml": strings.Replace(file, "replicas: 1", "replicas: 1\n  announce: 192.0.2.10", 1)})
 			w.succeeds(w.start("first", v1alpha1.OperationRebuild, nil))
 			w.clock.Step(time.Hour)
 			w.mark(metav1.NewTime(w.clock.Now()))
