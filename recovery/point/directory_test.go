@@ -80,7 +80,7 @@ func TestPointThatIsTooLargeIsNeitherWrittenNorRead(t *testing.T) {
 		t.Errorf("Add gave %v, and the points are %v", err, files.named(pointPrefix))
 	}
 	content := []byte(p.ImageTags)
-	file, err := l.key.seal(content)
+	file, err := l.key.seal(forPoint, content)
 	must(t, err)
 	if _, err := l.key.open(file, forPoint, l.key.sign(forPoint, content)); !errors.Is(err, ErrUnusable) {
 		t.Errorf("open gave %v", err)
