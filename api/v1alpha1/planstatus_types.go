@@ -116,10 +116,11 @@ type RebuiltCluster struct {
 	//
 	// +optional
 	Scheduled bool `json:"scheduled,omitempty"`
-	// FromPoint is true if the cluster was created from a recovery point instead of Git.
+	// Point is the recovery point that the cluster was created from instead of Git.
 	//
 	// +optional
-	FromPoint bool `json:"fromPoint,omitempty"`
+	// +kubebuilder:validation:MaxLength=25
+	Point string `json:"point,omitempty"`
 	// At is when the cluster was verified.
 	At metav1.Time `json:"at"`
 }

@@ -56,6 +56,8 @@ type Cluster struct {
 	State     State  `json:"state"`
 	// Reason explains the states Unhealthy and Unknown.
 	Reason string `json:"reason,omitempty"`
+	// Point is the recovery point that the cluster was rebuilt from instead of Git.
+	Point string `json:"point,omitempty"`
 	// Next is when a schedule ends the state; nil if none does.
 	Next *Change `json:"next,omitempty"`
 	// Run is the unfinished run that matters most.
@@ -123,6 +125,9 @@ func (x *index) cluster(plan *v1alpha1.RecoveryPlan, now time.Time) Cluster {
 	if run := Foremost(runs); run != nil {
 		c.Run = summaryOf(run)
 	}
+	if made, live := plan.Status.Rebuilt, x.clusters[key(plan.Namespace, c.Name)]; made != nil && live != nil && made.ClusterUID == live.UID {
+		c.Point = made.Point
+	}
 	if a := plan.Status.Active; a != nil && a.Plan != plan.Name {
 		c.ActivePlan = a.Plan
 	}
@@ -148,8 +153,8 @@ func (c *Cluster) Problem() string {
 		return c.Run.String()
 	case c.State == Unhealthy:
 		return c.Reason
-	case c.State == Up && c.LastRun != nil && c.LastRun.Point != "" && c.LastRun.Operation == v1alpha1.OperationRebuild && c.LastRun.Result == v1alpha1.ResultSucceeded:
-		return "rebuilt from recovery point " + c.LastRun.Point + ", not from Git"
+	case c.State == Up && c.Point != "":
+		return "rebuilt from recovery point " + c.Point + ", not from Git"
 	case c.Recoverable == metav1.ConditionFalse && len(c.Blockers) > 0:
 		return "cannot be rebuilt: " + c.Blockers[0].Message
 	case c.Run == nil && c.LastRun != nil && c.LastRun.Result == v1alpha1.ResultFailed && c.LastRun.Outcome != v1alpha1.DrillInterrupted:
@@ -165,6 +170,8 @@ func (c *Cluster) Note() string {
 		return c.Run.String()
 	case c.Problem() != "":
 		return c.Problem()
+	case c.ActivePlan != "" && c.LastRun != nil && c.LastRun.Operation == v1alpha1.OperationFailover && c.LastRun.Point != "":
+		return "failed over to plan " + c.ActivePlan + ", from recovery point " + c.LastRun.Point
 	case c.ActivePlan != "":
 		return "failed over to plan " + c.ActivePlan
 	case len(c.Holds) > 0:

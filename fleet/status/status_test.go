@@ -98,6 +98,13 @@ func TestBuild(t *testing.T) {
 		"down although the plan is Ready": {changes{down, func(in *objects) {
 			in.Plans[0].Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionReady, Status: metav1.ConditionTrue}}
 		}}, "Down, tomorrow 08:00, "},
+		"from a point, and drilled since": {changes{func(in *objects) {
+			in.Plans[0].Status.Rebuilt = &v1alpha1.RebuiltCluster{ClusterUID: "uid", Point: "p"}
+			in.Plans[0].Status.LastRun = &v1alpha1.LastRun{Operation: v1alpha1.OperationDrill, Result: v1alpha1.ResultSucceeded}
+		}}, "!Up, today 20:00, rebuilt from recovery point p, not from Git"},
+		"an earlier cluster was from a point": {changes{func(in *objects) {
+			in.Plans[0].Status.Rebuilt = &v1alpha1.RebuiltCluster{ClusterUID: "earlier", Point: "p"}
+		}}, "Up, today 20:00, "},
 		"a cluster of another namespace": {changes{func(in *objects) { in.Clusters[0].Namespace = "other" }}, "Down, tomorrow 08:00, "},
 		"a suspended schedule":           {changes{func(in *objects) { in.Schedules[0].Spec.Suspend = true }}, "Up, , "},
 		"not selected": {changes{func(in *objects) {
@@ -128,6 +135,10 @@ func TestBuild(t *testing.T) {
 		"frozen until the morning":     {changes{down, held("dev", 22, automatic)}, "Down, tomorrow 10:00, held: demo"},
 		"frozen until the night":       {changes{down, held("dev", 34, automatic)}, "Down, Thu 08:00, held: demo"},
 		"frozen without an end":        {changes{down, held("dev", 0, automatic)}, "Down, , held: demo"},
+		"failed over from a point": {changes{down, func(in *objects) {
+			in.Plans[0].Status.Active = &v1alpha1.ActiveStatus{Plan: "spare"}
+			in.Plans[0].Status.LastRun = &v1alpha1.LastRun{Operation: v1alpha1.OperationFailover, Result: v1alpha1.ResultSucceeded, Point: "p"}
+		}}, "Down, , failed over to plan spare, from recovery point p"},
 		"failed over": {changes{down, func(in *objects) {
 			in.Plans[0].Status.Active = &v1alpha1.ActiveStatus{Plan: "spare"}
 		}}, "Down, , failed over to plan spare"},

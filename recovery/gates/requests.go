@@ -151,6 +151,9 @@ func RecordRebuilt(plan *v1alpha1.RecoveryPlan, run *v1alpha1.RecoveryRun) {
 	}
 	plan.Status.Rebuilt = &v1alpha1.RebuiltCluster{
 		Run: run.Name, ClusterUID: s.Target.UID, Commit: s.Pinned.Commit, Digest: s.Pinned.RebuildDigest, PlanGeneration: s.Pinned.PlanGeneration,
-		Scheduled: run.Spec.Schedule != nil, FromPoint: s.Pinned.Point != nil, At: metav1.NewTime(s.RecoveredAt.Time),
+		Scheduled: run.Spec.Schedule != nil, At: metav1.NewTime(s.RecoveredAt.Time),
+	}
+	if used := s.Pinned.Point; used != nil {
+		plan.Status.Rebuilt.Point = used.Name
 	}
 }

@@ -1834,15 +1834,16 @@ spec:
                     description: Digest of the rendered manifests of the commit.
                     maxLength: 256
                     type: string
-                  fromPoint:
-                    description: FromPoint is true if the cluster was created from
-                      a recovery point instead of Git.
-                    type: boolean
                   planGeneration:
                     description: PlanGeneration is the generation of the plan that
                       the run used.
                     format: int64
                     type: integer
+                  point:
+                    description: Point is the recovery point that the cluster was
+                      created from instead of Git.
+                    maxLength: 25
+                    type: string
                   run:
                     description: Run that created the cluster.
                     maxLength: 253

@@ -173,7 +173,7 @@ func (c *Checker) pointMayDecide(ctx context.Context, run *v1alpha1.RecoveryRun,
 		return false
 	}
 	made := plan.Status.Rebuilt
-	return made != nil && made.FromPoint && made.ClusterUID == f.Previous.UID
+	return made != nil && made.Point != "" && made.ClusterUID == f.Previous.UID
 }
 
 // unusableCommit returns why the commit of a preflight is a reason to fall back; nil if it is not.
