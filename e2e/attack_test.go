@@ -70,6 +70,7 @@ func TestExtendedAfterAnAttack(t *testing.T) {
 	box.must(t, "drill", name) // the last verified point is now that of the attacker
 
 	box.run(t, "rebuild", name, "--compromised", "--confirm", name).says(t, 2, "requires --before")
+	box.run(t, "rebuild", name, "--compromised", "--before", "2020-01-01T00:00:00Z", "--confirm", name).says(t, 1, "nothing was changed")
 	listed := []string{"exposed: Secret default/database", "exposed: Secret default/planted", "later commit: " + bad[:12] + " by test", "not signed"}
 	box.run(t, "drill", name, "--compromised", "--before", before).says(t, 0, listed...)
 	done := box.run(t, "rebuild", name, "--compromised", "--before", before, "--confirm", name)

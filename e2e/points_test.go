@@ -52,6 +52,7 @@ func TestExtendedMorningAlwaysComes(t *testing.T) {
 	replaceController(t)
 	mostlyWaits(t) // only now, because the other tests share the controller
 	fellBack(morning(t, name, 1)[0])
+	box.must(t, "verify", name)
 	box.must(t, "drill", name, "--point", points[0].Name)
 	if err := os.Rename(gone, repo.dir); err != nil {
 		t.Fatal(err)

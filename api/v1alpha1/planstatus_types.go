@@ -149,3 +149,6 @@ type LastRun struct {
 	RecoveryTime string      `json:"recoveryTime,omitempty"`
 	FinishedAt   metav1.Time `json:"finishedAt"`
 }
+
+// ListedPoints is the limit of RecoveryPlanStatus.Points.
+const ListedPoints = 32

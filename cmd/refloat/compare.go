@@ -82,7 +82,7 @@ func (o *verifyOptions) comparePoints(ctx context.Context, t terminal, a *access
 	for i, arg := range names {
 		name, point, _ := strings.Cut(arg, "@")
 		if !pointName.MatchString(point) {
-			return usageError("%q must be PLAN@POINT. List the points: refloat get points PLAN", arg)
+			return usageError("%q must be PLAN@POINT, with the full name of a point. List the points: refloat get points PLAN", arg)
 		}
 		plan, err := findPlan(ctx, c, namespace, name)
 		if err != nil {

@@ -46,6 +46,9 @@ func rebuildCompromised(ctx context.Context, t terminal, c client.WithWatch, pla
 	}
 	say(t.Err, "plan %s now has spec.compromisedSince: %s, spec.cluster.name: %s and spec.cluster.nameInGit: %s. If the plan is in Git, commit the same",
 		plan.Name, plan.Spec.CompromisedSince.UTC().Format(time.RFC3339), plan.Spec.Cluster.Name, plan.Spec.Cluster.NameInGit)
+	if plan.Spec.CompromisedSince.Before(&since) {
+		say(t.Err, "warning: the plan keeps its earlier time. If that was too early, change spec.compromisedSince with kubectl")
+	}
 	if others, _ := request.SameRepository(ctx, c, plan); len(others) > 0 { // it is only a hint
 		say(t.Err, "warning: these plans still trust the same repository: %s", recovery.Some(others))
 	}
@@ -96,6 +99,7 @@ func releasePlan(ctx context.Context, t terminal, a *access, name string) error 
 		return explain(err, "release plan "+name)
 	}
 	say(t.Out, "plan %s follows Git again", name)
+	say(t.Err, "warning: the last recovery point still has the exposed Secrets from Git, and so does the cluster unless Flux or Argo CD replaces them. Now run: refloat rebuild %s -n %s", name, namespace)
 	if !running || len(plan.Spec.Hubs) == 0 {
 		return nil
 	}

@@ -31,8 +31,14 @@ func Compromised(spec v1alpha1.RecoveryPlanSpec, since metav1.Time, now time.Tim
 	return spec
 }
 
-// MarkCompromised stores the spec of Compromised in plan. It fails if the spec has changed since plan was read.
+// MarkCompromised stores the spec of Compromised in plan. It fails if the spec has changed since plan was read, and
+// with a RefusedError if no run could use the plan afterward.
 func MarkCompromised(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, since metav1.Time, now time.Time) error {
+	changes := plan.Spec.CompromisedSince == nil || since.Before(plan.Spec.CompromisedSince)
+	if oldest := oldestPoint(plan); changes && oldest != nil && !oldest.Before(&since) {
+		return RefusedError(fmt.Sprintf("plan %s has no recovery point from before %s, so nothing was changed; its oldest is from %s. Until you know what to trust, put a Hold on the plan, so that no run deletes the cluster",
+			plan.Name, since.UTC().Format(time.RFC3339), oldest.UTC().Format(time.RFC3339)))
+	}
 	uid, generation := plan.UID, plan.Generation
 	// The controller can update the status of the plan at any time.
 	return retry.RetryOnConflict(retry.DefaultBackoff, func() error {
@@ -46,6 +52,15 @@ func MarkCompromised(ctx context.Context, c client.Client, plan *v1alpha1.Recove
 		plan.Spec = Compromised(plan.Spec, since, now)
 		return c.Patch(ctx, plan, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}), client.FieldOwner("refloat"))
 	})
+}
+
+// oldestPoint returns the time of the oldest recovery point of a plan; nil if the status does not tell.
+func oldestPoint(plan *v1alpha1.RecoveryPlan) *metav1.Time {
+	points := plan.Status.Points
+	if len(points) == 0 || len(points) >= v1alpha1.ListedPoints {
+		return nil
+	}
+	return points[len(points)-1].Time
 }
 
 // SameRepository returns the other plans of the namespace that still trust the repository of a plan.

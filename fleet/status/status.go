@@ -153,14 +153,27 @@ func (c *Cluster) Problem() string {
 		return c.Run.String()
 	case c.State == Unhealthy:
 		return c.Reason
+	case c.plan != nil && c.plan.Spec.CompromisedSince != nil:
+		return "marked as compromised; when the repository is clean: refloat cluster release " + c.Plan
 	case c.State == Up && c.Point != "":
 		return "rebuilt from recovery point " + c.Point + ", not from Git"
 	case c.Recoverable == metav1.ConditionFalse && len(c.Blockers) > 0:
-		return "cannot be rebuilt: " + c.Blockers[0].Message
+		return c.whyUnrecoverable()
 	case c.Run == nil && c.LastRun != nil && c.LastRun.Result == v1alpha1.ResultFailed && c.LastRun.Outcome != v1alpha1.DrillInterrupted:
 		return fmt.Sprintf("the last %s failed", strings.ToLower(string(c.LastRun.Operation)))
 	}
 	return ""
+}
+
+// whyUnrecoverable names the first blocker, and the way around one that is about the commit.
+func (c *Cluster) whyUnrecoverable() string {
+	usable := func(p v1alpha1.RecoveryPoint) bool { return p.Verified && !p.Suspect }
+	first := c.Blockers[0]
+	ofCommit := first.Check == string(recoverability.CheckGit) || first.Check == string(recoverability.CheckRendering)
+	if ofCommit && c.plan != nil && slices.ContainsFunc(c.plan.Status.Points, usable) {
+		return "cannot be rebuilt from Git, but has a recovery point: " + first.Message
+	}
+	return "cannot be rebuilt: " + first.Message
 }
 
 // Note returns the most important fact about the cluster besides its state; empty if there is none.

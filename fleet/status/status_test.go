@@ -18,6 +18,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/fleet/status"
+	"github.com/refloat-dev/refloat/recovery/recoverability"
 	"github.com/refloat-dev/refloat/schedules"
 )
 
@@ -175,6 +176,13 @@ func TestBuild(t *testing.T) {
 			in.Plans[0].Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionRecoverable, Status: metav1.ConditionFalse}}
 			in.Plans[0].Status.Recoverability = &v1alpha1.Recoverability{EvaluatedAt: &metav1.Time{Time: now}, Blockers: []v1alpha1.RecoverabilityBlocker{{Message: "no key"}}}
 		}}, "!Up, today 20:00, cannot be rebuilt: no key"},
+		"blocked by Git": {changes{func(in *objects) {
+			in.Plans[0].Status.Points = []v1alpha1.RecoveryPoint{{Verified: true}}
+			in.Plans[0].Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionRecoverable, Status: metav1.ConditionFalse}}
+			in.Plans[0].Status.Recoverability = &v1alpha1.Recoverability{EvaluatedAt: &metav1.Time{Time: now}, Blockers: []v1alpha1.RecoverabilityBlocker{{Check: string(recoverability.CheckGit), Message: "no branch"}}}
+		}}, "!Up, today 20:00, cannot be rebuilt from Git, but has a recovery point: no branch"},
+		"compromised": {changes{func(in *objects) { in.Plans[0].Spec.CompromisedSince = &metav1.Time{Time: now} }},
+			"!Up, today 20:00, marked as compromised; when the repository is clean: refloat cluster release dev"},
 		"no right to list clusters": {changes{down, func(in *objects) { in.Hidden = []string{"clusters"} }}, "Unknown, , cannot list clusters"},
 		"elsewhere": {changes{down, func(in *objects) {
 			in.Plans[0].Spec.Cluster.ManagementCluster = &v1alpha1.ManagementCluster{}

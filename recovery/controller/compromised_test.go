@@ -108,8 +108,12 @@ func TestRebuildAfterAnAttack(t *testing.T) {
 	}
 
 	w.succeeds(w.start("night", v1alpha1.OperationTeardown, scheduled))
-	if morning := w.succeeds(w.start("morning", v1alpha1.OperationRebuild, scheduled)); morning.Status.Pinned.Commit != w.good || len(w.calls()) != 1 {
+	morning := w.succeeds(w.start("morning", v1alpha1.OperationRebuild, scheduled))
+	if morning.Status.Pinned.Commit != w.good || len(w.calls()) != 1 {
 		t.Errorf("the schedule used commit %s, and the hooks were %v", morning.Status.Pinned.Commit, w.calls())
+	}
+	if e := w.report(morning).Exposure; len(e.Secrets) != 3 {
+		t.Errorf("the exposure of the second rebuild is %+v", e)
 	}
 }
 

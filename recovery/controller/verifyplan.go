@@ -35,7 +35,7 @@ type VerifyOptions struct {
 	Key *attestation.SigningKey
 	// AllowExtra lets the attestation say Matches although the cluster has extra objects.
 	AllowExtra bool
-	// Points gets a recovery point if an imported cluster matches. Optional.
+	// Points gets a recovery point if an imported cluster matches, and has the one that a cluster was made from. Optional.
 	Points *point.Library
 	// Tell is called with the progress. Optional.
 	Tell func(engine.ApplyProgress)
@@ -74,7 +74,7 @@ func VerifyPlan(ctx context.Context, c client.Client, o VerifyOptions) (*engine.
 	if recovery.AfterAttack(run) && plan.Spec.CompromisedSince == nil { // the release has resumed what the run suspended
 		pinned.Plan.CompromisedSince, pinned.RenderDigest = nil, ""
 	}
-	m, err := renderer.Render(ctx, run, pinned.Commit)
+	m, err := renderApplied(ctx, renderer, run, o.Points)
 	if err != nil {
 		return nil, err
 	}
@@ -100,6 +100,19 @@ func VerifyPlan(ctx context.Context, c client.Client, o VerifyOptions) (*engine.
 		o.Note(firstPoint(ctx, renderer, run, m, v.Matches() && (v.Extra == 0 || o.AllowExtra)))
 	}
 	return v, nil
+}
+
+// renderApplied prefers the recovery point that the run used, because Git may still be down. The point may have
+// expired since, so Git is the second choice.
+func renderApplied(ctx context.Context, renderer *rendering.Renderer, run *v1alpha1.RecoveryRun, points *point.Library) (*rendering.Result, error) {
+	if run.Status.Pinned.Point != nil && points != nil {
+		stored := *renderer
+		stored.Points = points
+		if m, err := stored.Render(ctx, run, run.Status.Pinned.Commit); err == nil {
+			return m, nil
+		}
+	}
+	return renderer.Render(ctx, run, run.Status.Pinned.Commit)
 }
 
 // DiffPlan compares the live cluster of a plan with the commit that a rebuild would use now. It changes

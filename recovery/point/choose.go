@@ -102,7 +102,7 @@ type NoPointError struct{ Query Query }
 
 func (e *NoPointError) Error() string {
 	q := e.Query
-	if !q.CompromisedSince.IsZero() && q.Before == nil {
+	if !q.CompromisedSince.IsZero() && (q.Before == nil || q.Before.After(q.CompromisedSince)) {
 		q.Before = &metav1.Time{Time: q.CompromisedSince}
 	}
 	if q.AnySource {

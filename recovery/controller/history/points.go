@@ -13,12 +13,8 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 )
 
-const (
-	// listedPoints is the limit of RecoveryPlanStatus.Points.
-	listedPoints = 32
-	// listLimit is short, because a reconciler waits for the list.
-	listLimit = 5 * time.Second
-)
+// listLimit is short, because a reconciler waits for the list.
+const listLimit = 5 * time.Second
 
 // ListPoints copies the newest recovery points into the status of a plan, because users have no access to
 // the store. If the store does not answer, the list stays as it is.
@@ -35,7 +31,7 @@ func (s *Store) ListPoints(ctx context.Context, plan *v1alpha1.RecoveryPlan) {
 	}
 	before := plan.Status.Points
 	plan.Status.Points = nil
-	for _, e := range entries[:min(len(entries), listedPoints)] {
+	for _, e := range entries[:min(len(entries), v1alpha1.ListedPoints)] {
 		p := e.Listed()
 		if since := plan.Spec.CompromisedSince; since != nil && !e.Predates(since.Time) {
 			p.Suspect = true

@@ -15,6 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/exposure"
+	"github.com/refloat-dev/refloat/recovery/point"
 	"github.com/refloat-dev/refloat/recovery/recoverability"
 	"github.com/refloat-dev/refloat/recovery/report"
 	"github.com/refloat-dev/refloat/recovery/steps"
@@ -132,15 +133,17 @@ func (c *Checker) findExposure(ctx context.Context, run *v1alpha1.RecoveryRun, f
 	return ctx.Err()
 }
 
-// laterObjects returns the workloads of the points after the pinned one.
+// laterObjects returns the workloads of the points after the pinned one, and of those of the attack. The pinned one
+// is newer than these if an earlier run stored it.
 func (c *Checker) laterObjects(ctx context.Context, run *v1alpha1.RecoveryRun) ([]manifests.ID, error) {
 	ctx, cancel := context.WithTimeout(ctx, exposureLimit)
 	defer cancel()
 	entries, err := c.Renderer.Points.List(ctx, rendering.PlanOf(run))
 	var all []manifests.ID
-	for _, e := range entries {
-		if e.Name == run.Status.Pinned.Point.Name {
-			break
+	pinned := slices.IndexFunc(entries, func(e point.Entry) bool { return e.Name == run.Status.Pinned.Point.Name })
+	for i, e := range entries {
+		if i >= pinned && e.Predates(recovery.CompromisedSince(run)) {
+			continue
 		}
 		setting, failed := c.Renderer.Points.Setting(ctx, e)
 		all, err = append(all, slices.DeleteFunc(setting.Inventory, func(id manifests.ID) bool { return !exposure.HoldsSecrets(id) })...), cmp.Or(err, failed)
