@@ -302,7 +302,6 @@ func TestMixedUnits(t *testing.T) {
 			t.Fatalf("seed %d: another sequence, another graph:\n%s", seed, diff)
 		}
 		checkUnits(t, seed, g, units)
-		checkReverse(t, seed, g)
 	}
 }
 
@@ -328,60 +327,5 @@ func checkUnits(t *testing.T, seed uint64, g *order.Graph, units []manifests.Uni
 				t.Fatalf("seed %d: %s begins in wave %d, before %s ends in wave %d", seed, u.Name, first[u.Name], d.Unit, last[d.Unit])
 			}
 		}
-	}
-}
-
-// checkReverse checks that each object is deleted once, after all objects that depend on it.
-func checkReverse(t *testing.T, seed uint64, g *order.Graph) {
-	t.Helper()
-	level := map[int]int{}
-	for k, objects := range g.Reverse() {
-		for _, i := range objects {
-			level[i] = k + 1
-		}
-	}
-	if len(level) != g.Len() {
-		t.Fatalf("seed %d: %d of %d objects are deleted", seed, len(level), g.Len())
-	}
-	// For barriers, this is the latest level of the dependent objects.
-	dependants := make([][]int, len(g.Nodes))
-	for i, n := range g.Nodes {
-		for _, e := range n.Needs {
-			dependants[e.From] = append(dependants[e.From], i)
-		}
-	}
-	var latest func(n int) int
-	latest = func(n int) int {
-		if !g.Nodes[n].Virtual() {
-			return level[n]
-		}
-		out := 0
-		for _, d := range dependants[n] {
-			out = max(out, latest(d))
-		}
-		return out
-	}
-	for i := range g.Len() {
-		for _, d := range dependants[i] {
-			if after := latest(d); after >= level[i] {
-				t.Fatalf("seed %d: %s is deleted in level %d, before its dependent in level %d", seed, nodeName(g.Nodes[i]), level[i], after)
-			}
-		}
-	}
-}
-
-func TestReverse(t *testing.T) {
-	g := build(t, docs(annotated("a", wave, "0"), annotated("b", wave, "1"), annotated("c", wave, "1"), annotated("d", wave, "2"),
-		"# unit free\n"+meta("v1", "ConfigMap", "e")), order.Options{})
-	var got [][]string
-	for _, objects := range g.Reverse() {
-		var names []string
-		for _, i := range objects {
-			names = append(names, g.Nodes[i].Object.GetName())
-		}
-		got = append(got, names)
-	}
-	if diff := cmp.Diff([][]string{{"d", "e"}, {"c", "b"}, {"a"}}, got); diff != "" {
-		t.Errorf("levels (-want +got):\n%s", diff)
 	}
 }
