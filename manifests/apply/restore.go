@@ -1,7 +1,9 @@
 package apply
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
@@ -9,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -25,38 +28,59 @@ type backupError struct{ message string }
 
 func (e *backupError) Error() string { return e.message }
 
-// recoveryPoint rejects a Velero Restore before it is written if its backup is older than the
-// plan allows, because a restore cannot be undone. It checks no other objects.
-func (e *engine) recoveryPoint(ctx context.Context, object manifests.Object) error {
-	gk := object.GroupVersionKind().GroupKind()
-	if e.RecoveryPoint <= 0 || e.Simulated || gk != (schema.GroupKind{Group: veleroGroup, Kind: "Restore"}) {
+// awaitBackup holds a Velero Restore back until its backup is known and not older than the plan allows. Velero never
+// looks at a failed Restore again, and a restore cannot be undone. It checks no other objects.
+func (e *engine) awaitBackup(ctx context.Context, object manifests.Object) error {
+	if e.Simulated || object.GroupVersionKind().GroupKind() != (schema.GroupKind{Group: veleroGroup, Kind: "Restore"}) {
 		return nil
-	}
-	kind := object.GroupVersionKind()
-	kind.Kind = "Backup"
-	resource, err := e.lookup(ctx, kind)
-	if err != nil {
-		return err
 	}
 	var backups []backup
-	_, err = e.client.List(ctx, resource, func(u *unstructured.Unstructured) error {
-		if u.GetNamespace() == object.GetNamespace() {
-			backups = append(backups, backupOf(u))
-		}
-		return nil
-	})
+	var unread string
+	err := errors.Join(
+		e.eachBeside(ctx, object, "BackupStorageLocation", func(u *unstructured.Unstructured) { unread = cmp.Or(unread, whyUnread(u)) }),
+		e.eachBeside(ctx, object, "Backup", func(u *unstructured.Unstructured) { backups = append(backups, backupOf(u)) }))
 	if err != nil {
 		return err
 	}
-	name, _, _ := unstructured.NestedString(object.Object, "spec", "backupName")
-	schedule, _, _ := unstructured.NestedString(object.Object, "spec", "scheduleName")
-	if why := tooOld(backups, name, schedule, e.RecoveryPoint, e.Clock.Now()); why != "" {
+	name, schedule := nested.String(object.Object, "spec", "backupName"), nested.String(object.Object, "spec", "scheduleName")
+	why := whyNoRestore(backups, name, schedule, e.RecoveryPoint, e.Clock.Now())
+	if why != "" || name == "" { // the backups of a schedule appear in no order
+		why = cmp.Or(unread, why)
+	}
+	if why != "" {
 		return &backupError{why}
 	}
 	return nil
 }
 
-// backup contains the fields of a Velero Backup that recoveryPoint needs.
+// eachBeside visits the objects of another kind in the API group and the namespace of an object.
+func (e *engine) eachBeside(ctx context.Context, object manifests.Object, kind string, visit func(*unstructured.Unstructured)) error {
+	resource, err := e.lookup(ctx, object.GroupVersionKind().GroupVersion().WithKind(kind))
+	if err != nil {
+		return err
+	}
+	_, err = e.client.List(ctx, resource, func(u *unstructured.Unstructured) error {
+		if u.GetNamespace() == object.GetNamespace() {
+			visit(u)
+		}
+		return nil
+	})
+	return err
+}
+
+// whyUnread returns why the backups of a storage location may still appear, or an empty string.
+func whyUnread(location *unstructured.Unstructured) string {
+	period, err := time.ParseDuration(nested.String(location.Object, "spec", "backupSyncPeriod"))
+	switch {
+	case nested.String(location.Object, "status", "lastSyncedTime") != "" || err == nil && period == 0: // it is never read
+		return ""
+	case nested.String(location.Object, "status", "phase") == "Unavailable":
+		return fmt.Sprintf("storage location %s is unavailable: %s", location.GetName(), nested.String(location.Object, "status", "message"))
+	}
+	return fmt.Sprintf("Velero has not read storage location %s yet", location.GetName())
+}
+
+// backup contains the fields of a Velero Backup that awaitBackup needs.
 type backup struct {
 	name, schedule, phase string
 	// at is the start time. The backup does not contain later changes.
@@ -72,16 +96,21 @@ func backupOf(u *unstructured.Unstructured) backup {
 	return b
 }
 
-// tooOld returns why a Restore must not start, or an empty string. A Restore uses the backup
-// with the name, or else the newest completed backup of the schedule.
-func tooOld(backups []backup, name, schedule string, limit time.Duration, now time.Time) string {
+// restorable reports whether a backup has ended well enough. A user can ask by name for one that lacks some objects.
+func (b *backup) restorable(partly bool) bool {
+	return b.phase == "Completed" || partly && b.phase == "PartiallyFailed"
+}
+
+// whyNoRestore returns why a Restore must not start, or an empty string. A Restore uses the backup
+// with the name, or else the newest completed backup of the schedule. A limit of 0 allows any age.
+func whyNoRestore(backups []backup, name, schedule string, limit time.Duration, now time.Time) string {
 	if name == "" && schedule == "" {
-		return "the age of its backup is unknown; set spec.backupName or spec.scheduleName"
+		return "it names no backup; set spec.backupName or spec.scheduleName"
 	}
 	var newest *backup
 	for i := range backups {
 		b := &backups[i]
-		if name != "" && b.name != name || name == "" && b.schedule != schedule || b.phase != "Completed" {
+		if name != "" && b.name != name || name == "" && b.schedule != schedule || !b.restorable(name != "" && limit <= 0) {
 			continue
 		}
 		if newest == nil || b.at.After(newest.at) {
@@ -95,6 +124,7 @@ func tooOld(backups []backup, name, schedule string, limit time.Duration, now ti
 	switch {
 	case newest == nil:
 		return fmt.Sprintf("no completed %s found", what)
+	case limit <= 0:
 	case newest.at.IsZero():
 		return fmt.Sprintf("backup %s has no start time", newest.name)
 	case now.Sub(newest.at) > limit:

@@ -6,8 +6,8 @@ import (
 	"time"
 )
 
-// TestTooOld checks which backup a Restore uses and whether it is new enough.
-func TestTooOld(t *testing.T) {
+// TestWhyNoRestore checks which backup a Restore uses and whether it is new enough.
+func TestWhyNoRestore(t *testing.T) {
 	now := time.Date(2026, 11, 23, 9, 0, 0, 0, time.UTC)
 	at := func(name, schedule, phase string, age time.Duration) backup {
 		return backup{name: name, schedule: schedule, phase: phase, at: now.Add(-age)}
@@ -30,7 +30,7 @@ func TestTooOld(t *testing.T) {
 		"no backup named":           {backups: []backup{at("a", "", "Completed", time.Hour)}, says: "set spec.backupName"},
 		"backup without a schedule": {backups: []backup{at("a", "", "Completed", time.Hour)}, schedule: "daily", says: "no completed"},
 	} {
-		if got := tooOld(test.backups, test.by, test.schedule, 24*time.Hour, now); (got == "") != (test.says == "") || !strings.Contains(got, test.says) {
+		if got := whyNoRestore(test.backups, test.by, test.schedule, 24*time.Hour, now); (got == "") != (test.says == "") || !strings.Contains(got, test.says) {
 			t.Errorf("%s: %q, want it to say %q", name, got, test.says)
 		}
 	}

@@ -57,7 +57,7 @@ func TestRestoreIsAGate(t *testing.T) {
 	const namespace = "velero"
 	o := options()
 	o.Simulated, o.RecoveryPoint = false, 24*time.Hour
-	kinds := []manifests.Object{veleroKind("Backup", "backups"), veleroKind("Restore", "restores"), testenv.Namespace(namespace)}
+	kinds := []manifests.Object{veleroKind("Backup", "backups"), veleroKind("Restore", "restores"), veleroKind("BackupStorageLocation", "backupstoragelocations"), testenv.Namespace(namespace)}
 	if _, err := apply.Run(t.Context(), build(t, kinds), o); err != nil {
 		t.Fatal(err)
 	}
@@ -89,6 +89,33 @@ func TestRestoreIsAGate(t *testing.T) {
 			t.Error("a dependent of the Restore was written before it was complete")
 		}
 	}
+}
+
+// Velero 1.18.3 fails a Restore for good if it comes before the bucket was read (restore_controller.go).
+func TestRestoreWaitsUntilTheBucketIsRead(t *testing.T) {
+	const namespace = "velero-unread"
+	o := options()
+	o.Simulated = false
+	kinds := []manifests.Object{veleroKind("Backup", "backups"), veleroKind("Restore", "restores"), veleroKind("BackupStorageLocation", "backupstoragelocations"), testenv.Namespace(namespace)}
+	if _, err := apply.Run(t.Context(), build(t, kinds), o); err != nil {
+		t.Fatal(err)
+	}
+	refused := func(want string) {
+		t.Helper()
+		_, err := apply.Run(t.Context(), build(t, append(slices.Clone(kinds), givenUpOn(restore(namespace, "daily")))), o)
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("got %v, want %q", err, want)
+		}
+	}
+	refused("no completed backup of schedule daily")
+
+	backedUp(t, namespace, "first-to-appear", time.Hour)
+	location := testenv.Object(map[string]any{"apiVersion": "velero.io/v1", "kind": "BackupStorageLocation",
+		"metadata": map[string]any{"name": "s3"}, "status": map[string]any{"phase": "Unavailable", "message": "no such bucket"}})
+	if _, err := client(t).Resource(backups.GroupVersion().WithResource("backupstoragelocations")).Namespace(namespace).Create(t.Context(), location.Unstructured, metav1.CreateOptions{}); err != nil {
+		t.Fatal(err)
+	}
+	refused("storage location s3 is unavailable: no such bucket")
 }
 
 // completeRestore completes a Restore after a delay, like Velero. It returns the time just

@@ -73,7 +73,7 @@ func (e *engine) write(ctx context.Context, j job) *answer {
 	}
 	w := cluster.Write{Resource: a.resource, Namespace: object.GetNamespace(), Name: object.GetName(),
 		Body: body, Manager: object.Manager(), Answer: a.watched}
-	if a.err = e.recoveryPoint(ctx, object); a.err != nil {
+	if a.err = e.awaitBackup(ctx, object); a.err != nil {
 		return e.judged(a, object)
 	}
 	started := e.Clock.Now()

@@ -186,6 +186,9 @@ func (q *quarantine) unansweredBy(i int, gk schema.GroupKind, name string) {
 	_, defined := q.defined[gk]
 	switch {
 	case !q.stoppedControllers[name].Handles.Match(gk) || q.gone[i]:
+	case kinds.Of(gk).Restore != nil:
+		q.omit(i, "Data", name+" is stopped, so nothing would restore it")
+		q.warnings = append(q.warnings, fmt.Sprintf("the drill does not test the data of %s, because %s is stopped", q.objects[i].ID(), name))
 	case !defined:
 		q.omit(i, "KnownController", name+" defines its kind and is stopped")
 	default:

@@ -163,8 +163,8 @@ const deepest = 64
 
 // armed returns why a drill must not have a custom resource from which an operator can create pods:
 // they would have credentials or real data. It returns an empty string if they have neither, or if
-// the operator is stopped.
-func (q *quarantine) armed(i int) string {
+// the operator is stopped. An object of a kind without a drill rule must not have access to a store either.
+func (q *quarantine) armed(i int, unknown bool) string {
 	o := q.objects[i]
 	gk := o.ID().GroupKind()
 	if builtin.Lookup(gk) != nil || workloadOf(o, i) != nil {
@@ -175,8 +175,11 @@ func (q *quarantine) armed(i int) string {
 			return ""
 		}
 	}
-	if name := armedIn(o.Object, deepest); name != "" {
+	if name := armedIn(o.Object); name != "" {
 		return "has cloud credentials in " + name + " for its pods"
+	}
+	if field := storeOf(nested.Map(o.Object, "spec")); unknown && field != "" {
+		return "could write to the store in " + field + " with its credentials"
 	}
 	for _, template := range workloads.Templates(o.Unstructured) {
 		w := &workload{at: i, id: o.ID(), podLabels: nested.StringMap(template, "metadata", "labels"), annotations: nested.StringMap(template, "metadata", "annotations"), pod: nested.Map(template, "spec")}
@@ -192,32 +195,16 @@ func (q *quarantine) armed(i int) string {
 	return ""
 }
 
-func armedIn(v any, depth int) string {
-	if depth == 0 {
-		return ""
-	}
-	switch v := v.(type) {
-	case map[string]any:
-		for _, key := range slices.Sorted(maps.Keys(v)) {
-			if key == "env" || key == "extraEnv" || key == "extraEnvs" {
-				for _, e := range nested.Maps(v, key) {
-					if name := nested.String(e, "name"); telling(name) {
-						return name
-					}
-				}
-			}
-			if found := armedIn(v[key], depth-1); found != "" {
-				return found
+// armedIn returns the first variable for cloud credentials in an object.
+func armedIn(object map[string]any) (name string) {
+	eachMap(object, "", deepest, func(_ string, fields map[string]any) {
+		for _, e := range slices.Concat(nested.Maps(fields, "env"), nested.Maps(fields, "extraEnv"), nested.Maps(fields, "extraEnvs")) {
+			if name == "" && telling(nested.String(e, "name")) {
+				name = nested.String(e, "name")
 			}
 		}
-	case []any:
-		for _, item := range v {
-			if found := armedIn(item, depth-1); found != "" {
-				return found
-			}
-		}
-	}
-	return ""
+	})
+	return name
 }
 
 // accounts removes cloud identities from ServiceAccounts, unless a workload that the plan

@@ -48,7 +48,7 @@ func (q *quarantine) byProduct(i int) {
 	id := q.objects[i].ID()
 	known := kinds.Of(id.GroupKind()).Drill
 	if exempt := known != nil && (known.AllowCredentials || known.Omit && known.When == nil); !exempt {
-		if why := q.armed(i); why != "" {
+		if why := q.armed(i, known == nil); why != "" {
 			q.refuse(i, why+", and no drill rule covers it", disableOrKeep(id, Omit))
 			return
 		}

@@ -286,7 +286,7 @@ func TestKnownKinds(t *testing.T) {
 		},
 		"storage location": {
 			object: head("velero.io/v1", "BackupStorageLocation") + "status: {phase: Unavailable, message: no bucket}",
-			status: health.Progressing, message: `its phase is "Unavailable", not Available: no bucket`,
+			status: health.Progressing, message: "the location is not available: no bucket",
 		},
 		"restore under way": {
 			object: head("velero.io/v1", "Restore") + "status: {phase: InProgress}",

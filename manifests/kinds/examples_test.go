@@ -110,6 +110,16 @@ var answers = map[string]func(o manifests.Object, want string) string{
 			return nil
 		})
 	},
+	"mistakes": func(o manifests.Object, _ string) string {
+		return list(kinds.Of(o.ID().GroupKind()).Mistakes, func(m kinds.Mistake) []string {
+			return map[bool][]string{true: {m.Message}}[m.In(o.Object)]
+		})
+	},
+	// The wanted text has the namespaces, among a, b, c and tmp-1, into which the object restores.
+	"restore": func(o manifests.Object, _ string) string {
+		restore := kinds.Of(o.ID().GroupKind()).Restore
+		return strings.Join(slices.DeleteFunc([]string{"a", "b", "c", "tmp-1"}, func(n string) bool { return restore == nil || !restore.Fills(o.Object, n) }), " ")
+	},
 	"installs": func(o manifests.Object, group string) string {
 		_, found := generated.Of([]manifests.Object{o}, nil).Installer(group)
 		return map[bool]string{true: group}[found]
@@ -190,7 +200,7 @@ func TestExamples(t *testing.T) {
 				t.Error("no example shows with drilled what the filter keeps")
 			}
 			// These facts decide whether a run succeeds, and what a drill or a teardown can harm.
-			for _, key := range []string{"health", "drill", "external", "derived", "needs", "defines"} {
+			for _, key := range []string{"health", "drill", "external", "derived", "needs", "defines", "mistakes", "restore"} {
 				if strings.Contains(documents[0], " "+key+":") && !shown[key] {
 					t.Errorf("no example shows %s", key)
 				}

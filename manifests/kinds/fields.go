@@ -38,6 +38,9 @@ func (p Path) Strings(value any) []string {
 	return slices.DeleteFunc(valuesAt[string](p, value), func(s string) bool { return s == "" })
 }
 
+// Values is like Strings, but includes empty strings.
+func (p Path) Values(value any) []string { return valuesAt[string](p, value) }
+
 // Maps returns the maps at the path, from all elements of the lists on the way.
 func (p Path) Maps(value any) []map[string]any { return valuesAt[map[string]any](p, value) }
 

@@ -67,6 +67,10 @@ type Entry struct {
 type Facts struct {
 	Health *Health `json:"health"`
 	Drill  *Drill  `json:"drill"`
+	// Mistakes are specs that work on a running cluster and fail on a new one. Lint reports them as errors.
+	Mistakes []Mistake `json:"mistakes"`
+	// Restore is set if an object asks once for a restore from a backup.
+	Restore *Restore `json:"restore"`
 
 	// Creates are the objects that the controller creates for an object.
 	Creates []Creation `json:"creates"`

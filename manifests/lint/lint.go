@@ -94,7 +94,7 @@ var checks = []func(*checker){
 	(*checker).listKeys, (*checker).selectors, (*checker).sizes,
 	(*checker).quotas, (*checker).limitRanges, (*checker).podSecurity, (*checker).networkPolicies,
 	(*checker).sealedSecrets, (*checker).expiring, (*checker).decryption, (*checker).controllers, (*checker).taints,
-	(*checker).finalizers, (*checker).jobs, (*checker).subscriptions,
+	(*checker).finalizers, (*checker).jobs, (*checker).subscriptions, (*checker).mistakes,
 }
 
 // Run applies all rules.
@@ -242,6 +242,17 @@ func (c *checker) duplicates() {
 	for _, d := range c.twice {
 		c.report(d[1], finding{rule: "duplicate-object", subject: d[0].Origin.File,
 			message: fmt.Sprintf("%s is also defined, differently, in %s", d[1].id, d[0].Origin)})
+	}
+}
+
+// mistakes reports what the file of a product knows to fail on a new cluster.
+func (c *checker) mistakes() {
+	for _, it := range c.items {
+		for n, m := range it.facts().Mistakes {
+			if m.In(it.raw) {
+				c.report(it, finding{rule: "does-not-come-back", subject: fmt.Sprint("mistake ", n+1), message: "{} " + m.Message, fix: m.Fix})
+			}
+		}
 	}
 }
 

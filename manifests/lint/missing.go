@@ -89,6 +89,41 @@ func (s *state) present(id manifests.ID) bool {
 	return s.target(id) != nil || s.bootstrapSecrets[id] || s.produced.has(id) || s.givenAccount(id)
 }
 
+func (s *state) satisfied(e expectation, id manifests.ID) bool {
+	return s.present(id) || e.given != nil && e.given(id) || s.bindsWithoutClass(id)
+}
+
+// bindsWithoutClass reports whether the repository has enough volumes for the claims of a StorageClass. A claim binds
+// to a volume with the same class name, also if no such class exists.
+func (s *state) bindsWithoutClass(class manifests.ID) bool {
+	if class.GroupKind() != storageClassKind {
+		return false
+	}
+	spare := 0
+	count := func(claim map[string]any, n int) {
+		if name, _ := builtin.ClaimClass(claim); name == class.Name {
+			spare += n
+		}
+	}
+	for _, it := range s.byKind[schema.GroupKind{Kind: "PersistentVolume"}] {
+		count(it.raw, 1)
+	}
+	hasVolumes := spare > 0
+	for _, it := range s.byKind[claimKind] {
+		count(it.raw, -1)
+	}
+	for _, it := range s.byKind[statefulSetKind] {
+		replicas, given := it.spec["replicas"].(int64)
+		if !given {
+			replicas = 1
+		}
+		for _, t := range nested.Maps(it.spec, "volumeClaimTemplates") {
+			count(t, -int(replicas))
+		}
+	}
+	return hasVolumes && spare >= 0
+}
+
 // references reports references to missing objects.
 func (c *checker) references() {
 	needing := map[manifests.ID][]*item{}
@@ -97,7 +132,7 @@ func (c *checker) references() {
 	}
 	for _, r := range c.refs {
 		e, ok := expect(r)
-		if !ok || r.optional || r.key != "" || c.unasked(r) || c.present(r.to) || e.given != nil && e.given(r.to) {
+		if !ok || r.optional || r.key != "" || c.unasked(r) || c.satisfied(e, r.to) {
 			continue
 		}
 		by := c.brings(r.to.Namespace, append(c.strangers(r.to), needing[r.to]...)...)

@@ -51,6 +51,8 @@ func Build(objects []manifests.Object, o Options) (*Graph, error) {
 	b.settle()
 	if o.Simulated {
 		b.simulatedLast()
+	} else {
+		b.webhooksFirst()
 	}
 	return b.graph(), nil
 }

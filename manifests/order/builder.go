@@ -13,6 +13,7 @@ const (
 	backend
 	governance
 	conversion
+	restoration
 	interception
 )
 
@@ -52,6 +53,8 @@ type builder struct {
 	counted   []bool
 	deadlocks []Deadlock
 	refusals  []Refusal
+	// intercepted has the items that each webhook configuration matches, also those that cannot wait for it.
+	intercepted map[int][]int
 }
 
 func newBuilder(s *set, o Options) *builder {

@@ -23,6 +23,7 @@ func (b *builder) infer() {
 	b.constraints(workloads)
 	b.operators()
 	b.storage()
+	b.restores(workloads)
 	b.ingresses()
 	x := newLabelIndex(b.set, workloads)
 	b.governance(x)

@@ -31,6 +31,7 @@ func (b *builder) interceptions(workloads []workload) {
 	}
 	m := newMatcher(b.set, workloads)
 	budget := maxInterceptions
+	b.intercepted = map[int][]int{}
 	for _, c := range configurations {
 		seen := map[int]bool{}
 		for _, w := range nested.Maps(b.items[c].Unstructured.Object, "webhooks") {
@@ -38,7 +39,11 @@ func (b *builder) interceptions(workloads []workload) {
 			if !ok {
 				continue
 			}
-			for _, i := range m.matches(in) {
+			matched := m.matches(in)
+			if onlyCustom(b.items[c]) {
+				b.intercepted[c] = append(b.intercepted[c], matched...)
+			}
+			for _, i := range matched {
 				if seen[i] || budget == 0 || !b.canWait(i, c, in) {
 					continue
 				}

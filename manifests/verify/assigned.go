@@ -86,7 +86,7 @@ func (p *pairing) excuses(id manifests.ID) func(difference) string {
 		if id.GroupKind().String() == "Pod" && tokenVolume(f.want) && tokenVolume(f.have) {
 			return assignedToken
 		}
-		return when(createdOnly(a) && createdOnly(b), ruleCreate)
+		return when(createdOnly(a) && createdOnly(b), whyCreatedOnly(a))
 	}
 }
 

@@ -131,7 +131,7 @@ func (v *verifier) record(ctx context.Context, c *comparison) error {
 		return nil
 	case differs && createdOnly(c.object) && v.Listing == nil:
 		v.report.Matched++
-		v.exempt(c.item, ruleCreate, describe(c.found, c.secret))
+		v.exempt(c.item, whyCreatedOnly(c.object), describe(c.found, c.secret))
 	case differs:
 		f := v.finding(c.item, describe(c.found, c.secret))
 		f.Changes = changes(c.found, c.secret)

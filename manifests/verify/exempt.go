@@ -7,6 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
 // Rules that exempt a whole object. Rules about fields contain their own description.
@@ -17,6 +18,7 @@ const (
 	ruleTTL      = "spec.ttlSecondsAfterFinished"
 	ruleNameless = "metadata.generateName"
 	ruleOptional = "optional"
+	ruleRestore  = "request for a restore, which its controller changes and deletes"
 	ruleHealth   = "the repository ignores its health"
 )
 
@@ -46,6 +48,9 @@ func unsought(o manifests.Object) (rule, detail string) {
 func mayBeGone(o manifests.Object) (rule, detail string) {
 	if ttl, ok := ttlOf(o); ok {
 		return ruleTTL, fmt.Sprintf("not found. It is deleted %v s after it finishes, so its result is unknown", ttl)
+	}
+	if restores(o) {
+		return ruleRestore, "not found. It is deleted with its backup, so its result is unknown"
 	}
 	if o.Rules == nil {
 		return "", ""
@@ -82,7 +87,19 @@ func excused(o manifests.Object) string {
 }
 
 func createdOnly(o manifests.Object) bool {
-	return o.Rules != nil && o.Rules.Write == manifests.WriteCreate
+	return o.Rules != nil && o.Rules.Write == manifests.WriteCreate || restores(o)
+}
+
+// whyCreatedOnly returns the rule by which an object can differ from its manifest.
+func whyCreatedOnly(o manifests.Object) string {
+	if restores(o) {
+		return ruleRestore
+	}
+	return ruleCreate
+}
+
+func restores(o manifests.Object) bool {
+	return o.Unstructured != nil && kinds.Of(o.ID().GroupKind()).Restore != nil
 }
 
 func ignoreRules(o manifests.Object) []manifests.IgnoredFields {

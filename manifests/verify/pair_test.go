@@ -61,6 +61,7 @@ func TestCompareTwoClusters(t *testing.T) {
 		service = "apiVersion: v1, kind: Service, metadata: {name: x, namespace: ns}, "
 		deploy  = "apiVersion: apps/v1, kind: Deployment, metadata: {name: x, namespace: ns}, "
 		hpa     = "\napiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: h, namespace: ns}, spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: x}}"
+		restore = "apiVersion: velero.io/v1, kind: Restore, metadata: {name: x, namespace: ns}, "
 		job     = "apiVersion: batch/v1, kind: Job, metadata: {name: x, namespace: ns}, spec: {ttlSecondsAfterFinished: 5}"
 		coredns = "apiVersion: v1, kind: ConfigMap, metadata: {name: coredns, namespace: kube-system, managedFields: [{manager: %s}]}, data: {k: %s}"
 		account = "apiVersion: v1, kind: ServiceAccount, metadata: {name: default, namespace: ns}, "
@@ -87,6 +88,8 @@ func TestCompareTwoClusters(t *testing.T) {
 		"headless":           {a: service + "spec: {clusterIP: None}", b: service + "spec: {clusterIP: b}", want: []string{"spec.clusterIP|"}},
 		"replicas":           {a: deploy + "spec: {replicas: 1}", b: deploy + "spec: {replicas: 2}", want: []string{"spec.replicas|"}},
 		"finished Job":       {a: job, git: job, want: []string{"only in a|" + ruleTTL}},
+		"deleted Restore":    {a: restore, git: restore, want: []string{"only in a|" + ruleRestore}},
+		"rewritten Restore":  {a: restore + "spec: {backupName: a}", b: restore + "spec: {backupName: b}", git: restore, want: []string{"spec.backupName|" + ruleRestore}},
 		"optional is needed": {a: cm, git: cm, rules: &manifests.Rules{Optional: true}, want: []string{"only in a|"}},
 
 		"deleted add-on":          {a: "apiVersion: apps/v1, kind: DaemonSet, metadata: {name: kube-proxy, namespace: kube-system}", want: []string{"only in a|"}},

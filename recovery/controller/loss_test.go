@@ -16,6 +16,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/preflight"
 	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/schedules"
 )
 
 // losing returns a preview with one object and one volume.
@@ -199,5 +200,23 @@ func TestRulesOfAPlan(t *testing.T) {
 	want := gates.ExpectedOn(v1alpha1.RecoveryPlanSpec{BootstrapSecrets: []v1alpha1.BootstrapSecret{{SecretRef: v1alpha1.LocalSecretReference{Name: "age"}, Namespace: "flux-system"}}})
 	if len(got.Expected) != 2 || got.Expected[0] != want[0] || got.ClusterID == "" {
 		t.Errorf("expected %v, cluster %q", got.Expected, got.ClusterID)
+	}
+}
+
+func TestBackupMustOutlastTheWeekend(t *testing.T) {
+	w := newWorld(t)
+	w.plan(policy(func(l *v1alpha1.LossPolicy) { l.MaxBackupAge = &metav1.Duration{Duration: time.Hour} }))
+	w.existing(earlier)
+	schedule, monday := w.nightly(), metav1.NewTime(w.clock.Now().Add(60*time.Hour)).Rfc3339Copy()
+	schedule.Status.NextRebuild = &monday
+	w.must(w.store.Store.Status().Update(t.Context(), schedule))
+	run := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "run"}, Spec: v1alpha1.RecoveryRunSpec{
+		PlanRef: v1alpha1.PlanReference{Name: "plan"}, Operation: v1alpha1.OperationTeardown,
+		Schedule: &v1alpha1.ScheduledTime{Name: schedule.Name, UID: schedule.UID, Timetable: schedules.Digest(&schedule.Spec), Due: metav1.NewMicroTime(w.clock.Now())},
+	}}
+	w.must(w.store.Store.Create(t.Context(), run))
+	w.finish("run")
+	if got := w.engine.asksFor.Rules.NextRebuild; !got.Equal(monday.Time) {
+		t.Errorf("backups must last until %v, want %v", got, monday)
 	}
 }

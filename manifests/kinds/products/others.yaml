@@ -1,7 +1,7 @@
 name: others
 source: the documentation of each product
 # Products that only follow a common convention. Give one its own file when Refloat learns more about it.
-nodeDirectories: [/opt/local-path-provisioner, /var/lib/longhorn, /var/openebs]
+nodeDirectories: [/opt/local-path-provisioner, /var/openebs]
 ephemeralDrivers: [csi.spiffe.io]
 controllers:
   - name: SPIFFE CSI driver
@@ -26,7 +26,6 @@ kinds:
       - "*.mysql.presslabs.org"
       - "*.opensearch.opster.io"
       - "*.pgv2.percona.com"
-      - "*.postgres-operator.crunchydata.com"
       - "*.psmdb.percona.com"
       - "*.pxc.percona.com"
       - "*.temporal.io"

@@ -1,9 +1,9 @@
 name: Velero
-source: github.com/vmware-tanzu/velero, commit d30d389b (May 2026); only kinds were checked
+source: github.com/vmware-tanzu/velero, commit d30d389b (May 2026); only kinds and the fields of Restore were checked
 # These parts are code:
 # - manifests/verify/loss/velero.go finds the backups that cover an object or a volume. manifests/verify/loss/sources.go
 #   lists the kinds that it reads.
-# - manifests/apply/restore.go checks the age of the backup that a Restore uses.
+# - manifests/apply/restore.go waits for the backup that a Restore uses, and checks its age.
 restoreLabels: [velero.io/restore-name]
 controllers:
   - images: [velero, velero-plugin-*]
@@ -29,7 +29,14 @@ kinds:
       rule: Backups
       why: it would delete a backup
   - match: [BackupStorageLocation.velero.io]
-    health: {phase: Available}
+    health:
+      # Velero's CRDs have no status subresource, so nothing else shows that a status is to come.
+      withoutStatus: Velero has not checked the location yet
+      rules:
+        - when: status.?phase.orValue('') != 'Available'
+          status: Progressing
+          message: the location is not available
+          details: [status.message]
     drill:
       set: {spec: {accessMode: ReadOnly}}
       allowCredentials: true
@@ -44,6 +51,7 @@ kinds:
       why: it could write to the backup storage of the real cluster
   # A restore must be complete, because objects that are applied later can write to the data.
   - match: [Restore.velero.io]
+    restore: {namespaces: spec.includedNamespaces, except: spec.excludedNamespaces, mapping: spec.namespaceMapping}
     health:
       withoutStatus: Velero has not started the restore yet
       rules:
@@ -89,6 +97,29 @@ want:
 object: {apiVersion: velero.io/v1, kind: Restore}
 want:
   health: 'Progressing: Velero has not started the restore yet'
+  restore: a b c tmp-1
+---
+object:
+  apiVersion: velero.io/v1
+  kind: Restore
+  spec: {includedNamespaces: [a, "tmp-*"], namespaceMapping: {a: b}}
+want:
+  restore: b tmp-1
+---
+object: {apiVersion: velero.io/v1, kind: Restore, spec: {excludedNamespaces: ["tmp-?", a], namespaceMapping: {a: b, b: c}}}
+want:
+  restore: c
+---
+object: {apiVersion: velero.io/v1, kind: BackupStorageLocation}
+want:
+  health: 'Progressing: Velero has not checked the location yet'
+---
+object:
+  apiVersion: velero.io/v1
+  kind: BackupStorageLocation
+  status: {phase: Unavailable, message: no such bucket}
+want:
+  health: 'Progressing: the location is not available: no such bucket'
 ---
 object:
   apiVersion: velero.io/v1

@@ -13,7 +13,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 )
 
-var rules = loss.Rules{Now: now, MaxBackupAge: 12 * time.Hour}
+var rules = loss.Rules{Now: now, MaxBackupAge: 12 * time.Hour, NextRebuild: now.Add(60 * time.Hour)}
 
 // now is the time of the evaluation. Most objects were created the day before.
 var now = time.Date(2026, 6, 2, 12, 0, 0, 0, time.UTC)
@@ -141,6 +141,13 @@ var corpus = []situation{
 		content(`{spec: {storageLocation: s3, includedNamespaces: [chosen], labelSelector: {matchLabels: {backup: "yes"}}}, status: {phase: Completed, startTimestamp: "2026-06-02T10:00:00Z"}}`)),
 	it("record of a backup of files", velero+"Backup velero/files", loss.Derived, by("velero-server", `{"f:spec":{}}`),
 		content(`{spec: {storageLocation: s3, includedNamespaces: [files], snapshotVolumes: false}, status: {phase: Completed, startTimestamp: "2026-06-02T10:00:00Z"}}`)),
+	it("in a backup by pattern", "v1 ConfigMap team-a/mine", loss.Covered, kubectl),
+	it("excluded by pattern", "v1 ConfigMap team-tmp-a/mine", loss.Lost, kubectl),
+	it("record of a backup by pattern", velero+"Backup velero/teams", loss.Derived, by("velero-server", `{"f:spec":{}}`),
+		content(`{spec: {storageLocation: s3, includedNamespaces: ["team-*"], excludedNamespaces: ["*-tmp-?"]}, status: {phase: Completed, startTimestamp: "2026-06-02T10:00:00Z", expiration: "2026-06-05T10:00:00Z"}}`)),
+	it("in a backup that expires before the next rebuild", "v1 ConfigMap short/mine", loss.Lost, kubectl),
+	it("record of a short backup", velero+"Backup velero/short", loss.Derived, by("velero-server", `{"f:spec":{}}`),
+		content(`{spec: {storageLocation: s3, includedNamespaces: [short]}, status: {phase: Completed, startTimestamp: "2026-06-02T10:00:00Z", expiration: "2026-06-04T10:00:00Z"}}`)),
 	it("schedule by hand", velero+"Schedule velero/nightly", loss.Lost, by("kubectl", `{"f:spec":{}}`)),
 	it("location by hand", velero+"BackupStorageLocation velero/s3", loss.Lost, by("kubectl", `{"f:spec":{}}`),
 		content(`{spec: {config: {s3Url: "https://s3.example.com"}}, status: {phase: Available}}`)),

@@ -20,6 +20,8 @@ type Rules struct {
 	Now time.Time
 	// MaxBackupAge is the maximum age of backups and snapshots. With 0, none of them count.
 	MaxBackupAge time.Duration
+	// NextRebuild is when the next cluster is created, if that is known and later than Now. A backup must outlast it.
+	NextRebuild time.Time
 	// DisposableData is the reason why the data of all volumes is disposable. It is empty if
 	// the data is not disposable.
 	DisposableData string
@@ -30,6 +32,16 @@ type Rules struct {
 	Undrained, OnlyWaived bool
 	Waivers               []Waiver
 	Accepted              *Accepted
+}
+
+// untilRestore is the time that a rebuild gets to reach the restore of a backup.
+const untilRestore = time.Hour
+
+func (r Rules) neededAt() time.Time {
+	if r.NextRebuild.After(r.Now) {
+		return r.NextRebuild.Add(untilRestore)
+	}
+	return r.Now.Add(untilRestore)
 }
 
 // Contents is the content of a cluster.

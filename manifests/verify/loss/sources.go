@@ -41,6 +41,7 @@ func needed(o *unstructured.Unstructured) bool {
 type sources struct {
 	limit     time.Duration
 	now       time.Time
+	neededAt  time.Time
 	backups   []*backup
 	snapshots map[manifests.ID][]snapshot // by claim
 	volumes   []*verify.Live              // claims, to count the volumes that a backup must contain
@@ -57,7 +58,7 @@ type snapshot struct {
 
 // gather collects the backups and snapshots among the live objects.
 func gather(live []verify.Live, rules Rules) *sources {
-	s := &sources{limit: rules.MaxBackupAge, now: rules.Now, snapshots: map[manifests.ID][]snapshot{}}
+	s := &sources{limit: rules.MaxBackupAge, now: rules.Now, neededAt: rules.neededAt(), snapshots: map[manifests.ID][]snapshot{}}
 	byID := map[manifests.ID]*verify.Live{}
 	for i := range live {
 		if live[i].Object != nil {
@@ -119,6 +120,14 @@ func (s *sources) stale(what string, made time.Time) string {
 	return ""
 }
 
+// staleBackup is like stale. The Velero of a new cluster deletes an expired backup when it first reads the bucket.
+func (s *sources) staleBackup(b *backup) string {
+	if !b.expires.IsZero() && b.expires.Before(s.neededAt) {
+		return fmt.Sprintf("%s covers it, but expires at %s, before the next cluster can restore it; raise its ttl", b.name, b.expires.UTC().Format(time.RFC3339))
+	}
+	return s.stale(b.name, b.at)
+}
+
 // object reports whether a backup contains the current version of an object. If not, why
 // describes the closest match, if any.
 func (s *sources) object(l *verify.Live) (covered bool, why string) {
@@ -126,7 +135,7 @@ func (s *sources) object(l *verify.Live) (covered bool, why string) {
 		if b.unfit != "" || !b.selects(l) {
 			continue
 		}
-		reason := s.stale(b.name, b.at)
+		reason := s.staleBackup(b)
 		if reason == "" && !lastChange(l).Before(b.at) {
 			reason = fmt.Sprintf("%s is older than its last change", b.name)
 		}
@@ -175,7 +184,7 @@ func (s *sources) data(v volume) (covered bool, why string) {
 			reason = b.name + " has only a snapshot of it; " + v.caveat // the snapshot is in the same storage as the volume
 		}
 		if reason == "" {
-			reason = s.stale(b.name, b.at)
+			reason = s.staleBackup(b)
 		}
 		if reason == "" {
 			return true, fmt.Sprintf("%s of %s contains it", b.name, b.at.UTC().Format(time.RFC3339))

@@ -14,6 +14,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/verify"
 )
@@ -30,6 +31,8 @@ type backup struct {
 	name string
 	// at is the start time. The backup does not contain later changes.
 	at time.Time
+	// expires is when Velero deletes it; zero if that is unknown.
+	expires time.Time
 	// unfit is why the backup does not count. It is empty if it can.
 	unfit string
 
@@ -68,7 +71,7 @@ func partsOf(live []verify.Live) map[part]map[types.UID]bool {
 func newBackup(l *verify.Live, byID map[manifests.ID]*verify.Live, parts map[part]map[types.UID]bool, served map[string]bool) *backup {
 	o := l.Object
 	b := &backup{
-		name: l.ID.String(), at: at(o, "status", "startTimestamp"), unfit: unfit(l, byID, served),
+		name: l.ID.String(), at: at(o, "status", "startTimestamp"), expires: at(o, "status", "expiration"), unfit: unfit(l, byID, served),
 		namespaces: list(o, "includedNamespaces"), withoutNamespaces: list(o, "excludedNamespaces"),
 		resources: list(o, "includedResources"), withoutResources: list(o, "excludedResources"),
 		claims: parts[part{l.ID.Namespace, l.ID.Name}],
@@ -164,7 +167,7 @@ func (b *backup) selects(l *verify.Live) bool {
 		}
 		return everything(b.namespaces) && len(b.withoutNamespaces) == 0
 	}
-	return (everything(b.namespaces) || slices.Contains(b.namespaces, namespace)) && !slices.Contains(b.withoutNamespaces, namespace)
+	return kinds.Selects(b.namespaces, b.withoutNamespaces, namespace)
 }
 
 func (b *backup) selectsLabels(have map[string]string) bool {

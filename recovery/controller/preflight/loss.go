@@ -10,6 +10,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
+	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -129,6 +130,9 @@ func (c *Checker) findLoss(ctx context.Context, run *v1alpha1.RecoveryRun, previ
 	if settings.Inventory, err = c.Inventory(ctx, inc.Namespace, inc.Name); err != nil {
 		return none, err
 	}
+	if settings.Rules.NextRebuild, err = c.nextRebuild(ctx, run); err != nil {
+		return none, err
+	}
 	bounded, cancel := context.WithTimeout(ctx, lossTimeout)
 	defer cancel()
 	target, limited := c.Readable(bounded, config, previous)
@@ -236,4 +240,16 @@ func AcceptLoss(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPla
 		return "", fmt.Errorf("store the accepted losses in ConfigMap %s: %w", key, err)
 	}
 	return held.Name, nil
+}
+
+// nextRebuild returns when the schedule of a teardown creates the cluster again. It is zero for other runs.
+func (c *Checker) nextRebuild(ctx context.Context, run *v1alpha1.RecoveryRun) (time.Time, error) {
+	if run.Spec.Operation != v1alpha1.OperationTeardown || run.Spec.Schedule == nil || recovery.OutgoingPlan(run).Teardown.Loss.MaxBackupAge == nil {
+		return time.Time{}, nil
+	}
+	schedule := &v1alpha1.RecoverySchedule{}
+	if err := c.Reader.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.Schedule.Name}, schedule); client.IgnoreNotFound(err) != nil {
+		return time.Time{}, fmt.Errorf("read schedule %s: %w", run.Spec.Schedule.Name, err)
+	}
+	return ptr.Deref(schedule.Status.NextRebuild, metav1.Time{}).Time, nil
 }

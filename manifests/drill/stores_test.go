@@ -1,0 +1,55 @@
+package drill_test
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/refloat-dev/refloat/manifests/drill"
+)
+
+func TestKnownWritersLoseTheStore(t *testing.T) {
+	text, err := os.ReadFile("testdata/writers.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := drill.Apply(parse(t, string(text)), nil, drill.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, o := range r.Objects {
+		if kind := o.GetKind(); kind == "Prune" || kind == "RecurringJob" || kind == "Policy" || strings.Contains(jsonOf(t, o.Object), "bucket") {
+			t.Errorf("the drill has %s", jsonOf(t, o.Object))
+		}
+	}
+}
+
+func TestUnknownWriterIsRefused(t *testing.T) {
+	for spec, field := range map[string]string{
+		`{target: {s3: {bucket: a}}, auth: {secretRef: {name: b}}}`:            "spec.target.s3.bucket",
+		`{stores: [{url: "s3://a/b", credentialsSecret: b}]}`:                  "spec.stores.url",
+		`{storage: {endpointUrl: "https://example.com", accessSecretName: b}}`: "spec.storage.endpointUrl",
+		`{bucket: a}`: "",
+		`{tracing: {endpoint: "collector:4317"}, tls: {secretName: b}}`: "",
+		`{endpoints: [{port: web, bearerTokenSecret: {name: b}}]}`:      "",
+	} {
+		_, err := drill.Apply(parse(t, `{apiVersion: example.com/v1, kind: Copy, metadata: {name: o, namespace: a}, spec: `+spec+`}`), nil, drill.Options{})
+		if (err != nil) != (field != "") || err != nil && !strings.Contains(err.Error(), "the store in "+field+" ") {
+			t.Errorf("%s: got %v, want a refusal for %q", spec, err, field)
+		}
+	}
+}
+
+func TestDrillWithoutVeleroSaysThatDataIsNotTested(t *testing.T) {
+	r, err := drill.Apply(parse(t, `{apiVersion: apps/v1, kind: Deployment, metadata: {name: velero, namespace: a}, spec: {template: {spec: {containers: [{name: a, image: velero/velero}]}}}}
+---
+{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: restores.velero.io}, spec: {group: velero.io, names: {kind: Restore}}}
+---
+{apiVersion: velero.io/v1, kind: Restore, metadata: {name: morning, namespace: a}, spec: {scheduleName: nightly}}`), nil, drill.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if find(r, "Restore", "morning") != nil || !strings.Contains(strings.Join(r.Warnings, ""), "does not test the data of Restore.velero.io a/morning") {
+		t.Errorf("the changes are %v, and the warnings %q", r.Changes, r.Warnings)
+	}
+}
