@@ -85,13 +85,16 @@ func (p *pool) built(ctx context.Context) bool {
 }
 
 func (p *pool) prepare(ctx context.Context) error {
+	b := p.underWay() // it can end between the check and the start of another one
 	if p.built(ctx) {
 		return nil
 	}
 	if ctx.Err() != nil {
 		return over(ctx, "the start")
 	}
-	b := p.startBuild()
+	if b == nil {
+		b = p.startBuild()
+	}
 	select {
 	case <-b.done:
 		return b.err
@@ -100,19 +103,31 @@ func (p *pool) prepare(ctx context.Context) error {
 	}
 }
 
+// underWay returns the build that has not ended; nil if there is none.
+func (p *pool) underWay() *build {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.build == nil || p.build.over() {
+		return nil
+	}
+	return p.build
+}
+
+func (b *build) over() bool {
+	select {
+	case <-b.done:
+		return true
+	default:
+		return false
+	}
+}
+
 // startBuild returns the build that is under way or has just ended, or else starts one.
 func (p *pool) startBuild() *build {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if b := p.build; b != nil {
-		select {
-		case <-b.done:
-			if b.err != nil && time.Since(b.ended) < buildPause {
-				return b
-			}
-		default:
-			return b
-		}
+	if b := p.build; b != nil && (!b.over() || b.err != nil && time.Since(b.ended) < buildPause) {
+		return b
 	}
 	b := &build{done: make(chan struct{})}
 	p.build = b
