@@ -32,9 +32,10 @@ const (
 var ErrBuilding = errors.New(Name + " is being built, which takes a few minutes")
 
 // buildScript runs make, and ends its process group when the standard input closes. So the build
-// never outlives Refloat, even after kill -9.
+// never outlives Refloat, even after kill -9. The second signal is for a child that a shell started while it
+// blocked the first.
 const buildScript = `exec 3<&0
-{ read -r _ <&3; kill -TERM 0; } >/dev/null 2>&1 &
+{ read -r _ <&3; trap '' TERM; kill -TERM 0; sleep 1; kill -KILL 0; } >/dev/null 2>&1 &
 watcher=$!
 make -s build-helper </dev/null
 status=$?
