@@ -182,6 +182,9 @@ func RecordFinish(run *v1alpha1.RecoveryRun, at time.Time) {
 		message = verdictOf(run)
 	}
 	SetCondition(run, at, v1alpha1.ConditionSucceeded, metav1.ConditionTrue, v1alpha1.ReasonDone, message)
+	if c := meta.FindStatusCondition(s.Conditions, v1alpha1.ConditionPointStored); c != nil && c.Status == metav1.ConditionFalse {
+		addToVerdict(run, at, "; "+text.Shorten(c.Message, MaxFailure/2))
+	}
 	setPhase(run, string(v1alpha1.ResultSucceeded))
 }
 

@@ -43,12 +43,12 @@ func TestControllerCreatesOneKeyForItsStore(t *testing.T) {
 
 	running, err := start()
 	if err == nil {
-		err = errors.Join(running.CheckKey(), os.Remove(keyFile))
+		err = errors.Join(running.CheckKey(t.Context()), os.Remove(keyFile))
 	}
 	if err != nil {
 		t.Fatal(err)
 	}
-	if running.CheckKey() == nil {
+	if running.CheckKey(t.Context()) == nil {
 		t.Error("a running controller does not notice that its key is gone")
 	}
 	if _, err := start(); err == nil || !strings.Contains(err.Error(), "the key is lost") {

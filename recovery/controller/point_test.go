@@ -218,6 +218,9 @@ func TestVerifiedRunSucceedsWithoutItsPoint(t *testing.T) {
 	if !meta.IsStatusConditionFalse(run.Status.Conditions, v1alpha1.ConditionPointStored) {
 		t.Errorf("conditions: %+v", run.Status.Conditions)
 	}
+	if c := meta.FindStatusCondition(run.Status.Conditions, v1alpha1.ConditionSucceeded); !strings.Contains(c.Message, "no recovery point was stored") {
+		t.Errorf("refloat why says only: %s", c.Message)
+	}
 }
 
 func TestOnlyTheDrillOfAStoredPlanLeavesAPoint(t *testing.T) {

@@ -3,6 +3,7 @@ package point
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"crypto/hkdf"
 	"crypto/hmac"
 	"crypto/sha256"
@@ -12,6 +13,7 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"time"
 
 	"filippo.io/age"
 	"github.com/klauspost/compress/zstd"
@@ -38,7 +40,7 @@ func (u unusable) Error() string      { return string(u) }
 func (unusable) Is(target error) bool { return target == ErrUnusable }
 
 const (
-	errOtherKey unusable = "it was written with another key; give the controller that key with --store-key"
+	errOtherKey unusable = "it is damaged, or was written with another key; if that key is yours, give it to the controller with --store-key"
 	errDamaged  unusable = "it is damaged, or was not written by Refloat"
 	errMissing  unusable = "it is missing"
 	errNewer    unusable = "it was written by a newer version of Refloat; upgrade the controller"
@@ -69,13 +71,29 @@ func ReadKey(file string) (*Key, error) {
 	return key, nil
 }
 
+// keyLimit limits CheckKey, because the key may be on a volume that hangs.
+const keyLimit = 30 * time.Second
+
 // CheckKey returns an error if the next process would not get the key that this one has in memory.
-func (l *Library) CheckKey() error {
+func (l *Library) CheckKey(ctx context.Context) error {
 	if l.key.file == "" {
 		return nil
 	}
-	if now, err := ReadKey(l.key.file); err != nil || !hmac.Equal(now.signing, l.key.signing) {
-		return fmt.Errorf("%s is gone or has another key, so no recovery point could be read after a restart of the controller. Restore your copy of the key", l.key.file)
+	ctx, cancel := context.WithTimeout(ctx, keyLimit)
+	defer cancel()
+	done := make(chan error, 1)
+	go func() { done <- l.key.checkFile() }()
+	select {
+	case err := <-done:
+		return err
+	case <-ctx.Done():
+		return fmt.Errorf("%s could not be read in time. Check its volume", l.key.file)
+	}
+}
+
+func (k *Key) checkFile() error {
+	if now, err := ReadKey(k.file); err != nil || !hmac.Equal(now.signing, k.signing) {
+		return fmt.Errorf("%s is gone or has another key, so no recovery point could be read after a restart of the controller. Restore your copy of the key", k.file)
 	}
 	return nil
 }
@@ -171,6 +189,9 @@ func (k *Key) open(file []byte, purpose, signature string) ([]byte, error) {
 	}
 	defer decompressed.Close()
 	content, err := io.ReadAll(io.LimitReader(decompressed, limits[purpose].content))
+	if errors.Is(err, zstd.ErrUnknownDictionary) {
+		return nil, errNewer
+	}
 	if err != nil || !hmac.Equal([]byte(k.sign(purpose, content)), []byte(signature)) {
 		return nil, errDamaged
 	}

@@ -1,10 +1,29 @@
 package point
 
 import (
+	"bytes"
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"testing"
+
+	"filippo.io/age"
+	"github.com/klauspost/compress/zstd"
 )
+
+func TestPointWithALaterDictionaryIsNotCalledDamaged(t *testing.T) {
+	key, content := newKey(t), []byte(usualPoint)
+	encoder, err := zstd.NewWriter(nil, zstd.WithEncoderDictRaw(usualPointID+1, content))
+	must(t, err)
+	var file bytes.Buffer
+	encrypted, err := age.Encrypt(&file, key.identity.Recipient())
+	must(t, err)
+	_, err = encrypted.Write(encoder.EncodeAll(content, nil))
+	must(t, errors.Join(err, encoder.Close(), encrypted.Close()))
+	if _, err := key.open(file.Bytes(), forPoint, key.sign(forPoint, content)); !errors.Is(err, errNewer) {
+		t.Errorf("got %v", err)
+	}
+}
 
 func TestPointsAreCompressedWithOneDictionary(t *testing.T) {
 	key, content := newKey(t), []byte(usualPoint)

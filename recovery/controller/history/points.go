@@ -13,8 +13,12 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 )
 
-// listLimit is short, because a reconciler waits for the list.
-const listLimit = 5 * time.Second
+const (
+	// listedProblems limits the unreadable points in the status, so that forged files cannot push out the good ones.
+	listedProblems = 8
+	// listLimit is short, because a reconciler waits for the list.
+	listLimit = 5 * time.Second
+)
 
 // ListPoints copies the newest recovery points into the status of a plan, because users have no access to
 // the store. If the store does not answer, the list stays as it is.
@@ -31,12 +35,19 @@ func (s *Store) ListPoints(ctx context.Context, plan *v1alpha1.RecoveryPlan) {
 	}
 	before := plan.Status.Points
 	plan.Status.Points = nil
-	for _, e := range entries[:min(len(entries), v1alpha1.ListedPoints)] {
+	problems := 0
+	for _, e := range entries {
+		if len(plan.Status.Points) == v1alpha1.ListedPoints {
+			break
+		}
 		p := e.Listed()
 		if since := plan.Spec.CompromisedSince; since != nil && !e.Predates(since.Time) {
 			p.Suspect = true
 		}
 		if e.Err != nil {
+			if problems++; problems > listedProblems {
+				continue
+			}
 			p.Problem = text.Shorten(e.Err.Error(), recovery.MaxWaiting)
 		}
 		// The store does not know what became of a point.

@@ -43,7 +43,7 @@ func (c *Checker) checkSource(ctx context.Context, run *v1alpha1.RecoveryRun) (*
 	case recovery.MayFallBack(run):
 		return c.fallBack(ctx, run, f, err)
 	case (f.badCommit || f.silent) && !gates.Automated(run) && run.Spec.Operation != v1alpha1.OperationTeardown && c.hasPoint(ctx, run, ""):
-		return f, offerPoint(err)
+		return f, withRemark(err, "To use the last verified recovery point instead, start a run with --last-verified")
 	}
 	return f, err
 }
@@ -57,13 +57,12 @@ func (c *Checker) leaveTimeForPoint(ctx context.Context, run *v1alpha1.RecoveryR
 	return context.WithTimeout(ctx, deadline.Sub(c.Clock.Now())/2)
 }
 
-// offerPoint tells a user how to get a cluster although its commit cannot be used.
-func offerPoint(err error) error {
-	const offer = "To use the last verified recovery point instead, start a run with --last-verified"
+// withRemark adds a sentence to an error. A Fault stays one.
+func withRemark(err error, remark string) error {
 	if fault := recovery.AsFault(err); fault != nil {
-		return &recovery.Fault{Reason: fault.Reason, Cause: fault.Cause, Message: strings.TrimSuffix(fault.Message, ".") + ". " + offer}
+		return &recovery.Fault{Reason: fault.Reason, Cause: fault.Cause, Message: strings.TrimSuffix(fault.Message, ".") + ". " + remark}
 	}
-	return fmt.Errorf("%w. %s", err, offer)
+	return fmt.Errorf("%w. %s", err, remark)
 }
 
 // checkPoint makes the checks of a run with a recovery point in place of Git. skipped is the commit that the
@@ -152,6 +151,8 @@ func (c *Checker) fallBack(ctx context.Context, run *v1alpha1.RecoveryRun, curre
 	case err != nil && failed != nil && recovery.AsFault(err) == nil:
 		// The store or the cluster may answer later, so the failure of the commit does not end the run.
 		return current, fmt.Errorf("the last verified recovery point: %w. It is needed because %s", err, recovery.WhySkipped(skipped))
+	case err != nil && failed != nil: // the notes of a failed preflight are not kept
+		return current, withRemark(failed, "The run cannot fall back: "+err.Error())
 	case err != nil:
 		current.Notes = append(current.Notes, "the run cannot fall back to a recovery point: "+err.Error())
 	}

@@ -20,7 +20,7 @@ const maxBlockers = 16
 
 // pointStored adds a blocker unless the store returns a point that brings the cluster back (design rule 18).
 func (c *Checker) pointStored(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
-	if c.Renderer.Points == nil || !f.needsPoint(run, c.Renderer.Points) {
+	if c.Renderer.Points == nil || !f.needsPoint(ctx, run, c.Renderer.Points) {
 		return nil
 	}
 	bounded, cancel := context.WithTimeout(ctx, storeLimit)
@@ -44,7 +44,7 @@ func aboutPoint(b v1alpha1.RecoverabilityBlocker) bool {
 }
 
 // needsPoint reports whether a point has yet to be read back for the cluster that a run deletes.
-func (f *Findings) needsPoint(run *v1alpha1.RecoveryRun, points *point.Library) bool {
+func (f *Findings) needsPoint(ctx context.Context, run *v1alpha1.RecoveryRun, points *point.Library) bool {
 	switch {
 	case !f.atStake().Protected(run):
 		return false
@@ -53,14 +53,14 @@ func (f *Findings) needsPoint(run *v1alpha1.RecoveryRun, points *point.Library) 
 	case recovery.FailsOver(run): // a store that failed together with the cluster must not stop its failover
 		return recovery.Graceful(run) || f.Previous.KubeSystemUID != ""
 	}
-	return f.point == nil || points.CheckKey() != nil // otherwise this preflight has just rendered one
+	return f.point == nil || points.CheckKey(ctx) != nil // otherwise this preflight has just rendered one
 }
 
 // ensurePoint reads the last verified point back and renders it. It does the same with a new point of the run's
 // manifests if that fails, and before a teardown of other manifests, because the cluster may have followed Git
 // for months since it was verified. If m is nil, it is rendered when it is needed.
 func (c *Checker) ensurePoint(ctx context.Context, run *v1alpha1.RecoveryRun, m *rendering.Result) error {
-	if err := c.Renderer.Points.CheckKey(); err != nil {
+	if err := c.Renderer.Points.CheckKey(ctx); err != nil {
 		return err
 	}
 	q := rendering.QueryOf(run)
@@ -102,10 +102,20 @@ func (e *evaluation) pointReadable(ctx context.Context) error {
 	if points == nil {
 		return nil
 	}
-	_, damaged, err := points.Choose(ctx, rendering.QueryOf(e.run))
-	err = cmp.Or(points.CheckKey(), err, damaged)
-	if _, none := errors.AsType[*point.NoPointError](err); err != nil && !none {
-		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{Check: recoverability.CheckRecoveryPoint, Message: err.Error(), Warning: errors.Is(err, point.ErrUnusable)})
+	err := points.CheckKey(ctx)
+	if err == nil {
+		_, damaged, failed := points.Choose(ctx, rendering.QueryOf(e.run))
+		err = cmp.Or(failed, damaged)
 	}
+	_, none := errors.AsType[*point.NoPointError](err)
+	made := e.plan.Status.Rebuilt
+	if err == nil || none && made == nil {
+		return nil
+	}
+	fault := recoverability.Fault{Check: recoverability.CheckRecoveryPoint, Message: err.Error(), Warning: errors.Is(err, point.ErrUnusable)}
+	if none { // a store that has lost its files looks like a new one
+		fault.Message = fmt.Sprintf("the store has no usable recovery point, although run %s verified a cluster, so a rebuild needs Git. Check that the store has its files, or run a drill", made.Run)
+	}
+	e.facts.Faults = append(e.facts.Faults, fault)
 	return nil
 }

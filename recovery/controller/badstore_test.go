@@ -1,0 +1,60 @@
+package controller
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+)
+
+// stored returns the files of the store that match a pattern.
+func (w *storing) stored(pattern string) []string {
+	files, err := filepath.Glob(filepath.Join(w.dir, pattern))
+	w.must(err)
+	return files
+}
+
+func (w *storing) lose(pattern string) {
+	for _, file := range w.stored(pattern) {
+		w.must(os.Remove(file))
+	}
+}
+
+func TestCheckWarnsOfAStoreThatHasLostItsFiles(t *testing.T) {
+	w := newStoring(t, nil)
+	warns := func() bool { return strings.Contains(fmt.Sprint(w.checked("plan")), "no usable recovery point") }
+	if warns() {
+		t.Error("a new plan has the warning")
+	}
+	w.verifiedAndDown()
+	w.lose("*")
+	if !warns() || len(w.checked("plan").Blocking()) > 0 {
+		t.Errorf("refloat check: %+v", w.checked("plan"))
+	}
+}
+
+func TestFailedMorningSaysWhyItDidNotFallBack(t *testing.T) {
+	w := newStoring(t, nil)
+	w.verifiedAndDown()
+	w.lose("blob-*")
+	w.breakCommit()
+	w.failsWith(w.start("run", v1alpha1.OperationRebuild, w.scheduled), v1alpha1.ReasonStateInvalid, "state/all.yaml", "cannot fall back", "it is missing")
+}
+
+func TestForgedFilesPushNoPointOutOfTheList(t *testing.T) {
+	w := newStoring(t, nil)
+	w.succeeds(w.start("first", v1alpha1.OperationRebuild, nil))
+	plan := strings.Split(filepath.Base(w.stored("point-*")[0]), "-")[1]
+	for i := range 40 {
+		w.must(os.WriteFile(filepath.Join(w.dir, fmt.Sprintf("point-%s-29990101T0000%02d.000Z-%032d", plan, i, 0)), nil, 0o600))
+	}
+	w.succeeds(w.start("night", v1alpha1.OperationTeardown, nil))
+	points := w.planNow().Status.Points
+	if !slices.ContainsFunc(points, func(p v1alpha1.RecoveryPoint) bool { return p.Run == "first" }) || points[0].Problem == "" {
+		t.Errorf("the points are %+v", points)
+	}
+}
