@@ -37,7 +37,7 @@ func (r *remotes) confirm(ctx context.Context, key sourceKey, o source.Options, 
 
 // downloaded records a file that a kustomization names by URL.
 func (r *remotes) downloaded(address, digest string) {
-	r.asked.note(remoteFile{}, nil, func() any { return digest })
+	r.asked.note(unrepeatable{}, nil, func() any { return digest })
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	key := sourceKey{address, RequestedFile}

@@ -38,6 +38,9 @@ func (c *Charts) renderOnce(ctx context.Context, req helm.Request) (*helm.Result
 		return f.thaw()
 	}
 	result, err := helm.Render(ctx, req)
+	if err == nil && result.ReadsClock {
+		c.asked.note(unrepeatable{}, nil, func() any { return nil })
+	}
 	if err != nil || len(result.NonDeterministic) == 0 {
 		return result, err
 	}

@@ -19,14 +19,14 @@ import (
 
 // exchange is a request of an expansion for something outside of its commit.
 type exchange struct {
-	// request is a helm.Ref, a flux.GitRequest, a flux.OCIReference or a remoteFile.
+	// request is a helm.Ref, a flux.GitRequest, a flux.OCIReference or unrepeatable.
 	request any
 	// answer identifies the content, or is the error.
 	answer string
 }
 
-// remoteFile is a request that only a new download can answer.
-type remoteFile struct{}
+// unrepeatable is a request that only a new expansion can answer: for a remote file or for the time.
+type unrepeatable struct{}
 
 // exchanges lists the requests of one expansion in order. A nil list records nothing.
 type exchanges struct {
@@ -76,10 +76,10 @@ type Kept struct {
 }
 
 // Keep returns a copy of a result for Reuse. It returns nil if the same commit, options and sources might give
-// another result: with generated values, remote files, or definitions that could not be expanded.
+// another result: with generated values, the time, remote files, or definitions that could not be expanded.
 func Keep(r *Result) *Kept {
 	if r.asked == nil || len(r.Frozen) > 0 || slices.ContainsFunc(r.Skipped, func(s Skipped) bool { return !s.Meant }) ||
-		slices.ContainsFunc(r.asked.all, func(e exchange) bool { return e.request == any(remoteFile{}) }) {
+		slices.ContainsFunc(r.asked.all, func(e exchange) bool { return e.request == any(unrepeatable{}) }) {
 		return nil
 	}
 	objects := slices.Concat(r.Objects, r.Generated)

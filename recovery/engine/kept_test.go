@@ -178,6 +178,7 @@ func TestRenderingsThatAreNotKept(t *testing.T) {
 	for name, prepare := range map[string]func(*night){
 		"generated password": func(n *night) { n.chart("1.1.0", "password: x{{ randAlphaNum 20 }}") },
 		"date":               func(n *night) { n.chart("1.1.0", `year: '{{ now | date "2006" }}'`) },
+		"time window":        func(n *night) { n.chart("1.1.0", `holiday: '{{ eq (now | date "2006-01-02") "2000-01-01" }}'`) },
 		"remote file": func(n *night) {
 			n.own.Commit(map[string]string{"state/kustomization.yaml": "resources: ['" + files.URL + "/a.yaml']\n"})
 		},

@@ -19,7 +19,7 @@ import (
 
 // assemble decodes the output of the engine to objects.
 func (j *job) assemble(ctx context.Context, out *output) (*Result, error) {
-	result := &Result{Warnings: out.Warnings}
+	result := &Result{Warnings: out.Warnings, ReadsClock: out.Clock}
 	definitions, err := j.definitions(out, result)
 	if err != nil {
 		return nil, err

@@ -20,14 +20,18 @@ func (o *observations) functions(now time.Time) template.FuncMap {
 			o.names = true
 			return ""
 		},
-		"now": func() time.Time { return now },
+		"now": func() time.Time {
+			o.clock = true
+			return now
+		},
 	}
 }
 
-// observations record what a chart requested and could not get.
+// observations record what a chart requested besides its values.
 type observations struct {
 	lookups map[string]bool
 	names   bool
+	clock   bool
 }
 
 func (o *observations) lookup(apiVersion, kind, namespace, name string) {

@@ -89,6 +89,8 @@ type Result struct {
 	LeftOut []LeftOut
 	// NonDeterministic lists the differences in a second rendering.
 	NonDeterministic []Finding
+	// ReadsClock is true if a template asked for the time, even if a second rendering is the same.
+	ReadsClock bool
 	// Warnings are messages for users, in a fixed order.
 	Warnings []string
 }
@@ -192,6 +194,7 @@ type output struct {
 	Templates map[string]string
 	CRDs      []helmchart.CRD
 	Warnings  []string
+	Clock     bool
 }
 
 // templates runs the engine. It has no limits of time and memory, so only the child process calls it.
@@ -235,7 +238,7 @@ func (j *job) templates(now time.Time) (output, error) {
 	if size > j.limits.OutputBytes {
 		return none, j.stopped(subprocess.ErrAnswer)
 	}
-	out.Warnings = append(out.Warnings, observed.warnings(j.Chart.String())...)
+	out.Warnings, out.Clock = append(out.Warnings, observed.warnings(j.Chart.String())...), observed.clock
 	return out, nil
 }
 
