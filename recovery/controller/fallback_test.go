@@ -205,6 +205,7 @@ func (w *storing) repeatMorning() string {
 		w.t.Fatalf("no fallback is due: %+v", first.Status)
 	}
 	w.engine.applyErr = nil
+	w.clock.Step(-2 * time.Hour) // a repetition follows at once
 	return w.start("repeated", v1alpha1.OperationRebuild, func(s *v1alpha1.RecoveryRunSpec) {
 		s.Schedule = first.Spec.Schedule.DeepCopy()
 		s.Schedule.Skipped = first.Status.FallbackDue
@@ -218,6 +219,17 @@ func TestMorningComes(t *testing.T) {
 		w.succeeds(w.start("night", v1alpha1.OperationTeardown, nil))
 		w.pushCrash()
 		w.succeeds(w.repeatMorning())
+	})
+	t.Run("for an imported cluster whose newest point has the bad commit", func(t *testing.T) {
+		w := newStoring(t, nil)
+		w.existing(earlier)
+		w.succeeds(w.start("night", v1alpha1.OperationTeardown, nil))
+		w.pushCrash()
+		w.existing(earlier)
+		w.succeeds(w.start("next-night", v1alpha1.OperationTeardown, nil))
+		if commit := w.succeeds(w.repeatMorning()).Status.Pinned.Commit; commit != w.good {
+			t.Errorf("the repetition used commit %s again", commit)
+		}
 	})
 	t.Run("if the failed cluster cannot be checked for losses", func(t *testing.T) {
 		w := newStoring(t, nil)
@@ -247,6 +259,19 @@ func TestMorningComes(t *testing.T) {
 			t.Errorf("the run skipped %+v", s)
 		}
 	})
+}
+
+// TestLateRepetitionChecksForLosses has a cluster that users may have fixed and used while a hold kept the schedule away.
+func TestLateRepetitionChecksForLosses(t *testing.T) {
+	w := newStoring(t, nil)
+	w.verifiedAndDown()
+	w.pushCrash()
+	name := w.repeatMorning()
+	w.clock.Step(6 * time.Hour)
+	w.engine.lossErr = errors.New("metrics.k8s.io/v1beta1 has no backend")
+	w.retries(name)
+	w.clock.Step(2 * time.Minute)
+	w.failsWith(name, v1alpha1.ReasonLossUnknown)
 }
 
 // TestPlanThatBreaksAGoodCommit changes the plan instead of the repository.

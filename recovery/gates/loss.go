@@ -45,6 +45,8 @@ type LossFound struct {
 	Silent bool
 	// Going is true if the Cluster is already being deleted.
 	Going bool
+	// Stood is true if a failed run left the cluster so long ago that users may have fixed it and worked in it.
+	Stood bool
 }
 
 // moot reports whether unknown losses do not matter, because the cluster is being deleted anyway.
@@ -145,7 +147,7 @@ func JudgeLoss(run *v1alpha1.RecoveryRun, cluster string, found LossFound) (*rec
 		allowed := found.Silent && run.Spec.Operation == v1alpha1.OperationRebuild && run.Spec.Schedule == nil &&
 			(policy.Unreachable == v1alpha1.UnreachableAllowRebuild || recovery.Proposed(run)) // the approver sees that the losses are unknown
 		// A repetition replaces only what its first run left half built, often with an API that has no backend.
-		halfBuilt := recovery.Repeats(run) != nil && !recovery.FailsOver(run)
+		halfBuilt := recovery.Repeats(run) != nil && !recovery.FailsOver(run) && !found.Stood
 		if warn || allowed || halfBuilt {
 			return nil, fmt.Sprintf("data loss unknown for Cluster %s: %s", cluster, found.Unreadable)
 		}

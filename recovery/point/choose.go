@@ -26,17 +26,21 @@ type Query struct {
 	v1alpha1.PointSelector
 	// Newest does not prefer verified points.
 	Newest bool
+	// Failed is a commit that does not come up. Its points are excluded, unless they were verified.
+	Failed string
 	// CompromisedSince excludes the points with inputs of this time or later; zero for none.
 	CompromisedSince time.Time
 }
 
 // Allows reports whether an entry that can be read matches.
 func (q Query) Allows(e Entry) bool {
-	if e.Suspect && q.Name == "" || !e.Predates(q.CompromisedSince) {
+	if e.Suspect && q.Name == "" || !e.Predates(q.CompromisedSince) || q.excludes(e) {
 		return false
 	}
 	return (q.AnySource || e.Cluster == q.Cluster && e.Repository == q.Repository) && strings.HasPrefix(e.Commit, q.Commit) && (q.Before == nil || e.Time.Before(q.Before.Time))
 }
+
+func (q Query) excludes(e Entry) bool { return q.Failed != "" && e.Commit == q.Failed && !e.Verified }
 
 // Predates reports whether all inputs of a point are older than an attack. It is true for a zero time.
 func (e Entry) Predates(attack time.Time) bool {

@@ -60,6 +60,7 @@ func (c *Checker) checkLoss(ctx context.Context, run *v1alpha1.RecoveryRun, f *F
 	if found.Preview == nil && recovery.Graceful(run) && silent < gates.Patience(run, found) {
 		return fmt.Errorf("check Cluster %s for data loss: %s", f.Previous.Name, found.Unreadable)
 	}
+	found.Stood = c.stood(ctx, run)
 	fault, note := gates.JudgeLoss(run, f.Previous.Name, found)
 	f.Loss = found
 	if note != "" {
@@ -69,6 +70,16 @@ func (c *Checker) checkLoss(ctx context.Context, run *v1alpha1.RecoveryRun, f *F
 		return fault
 	}
 	return nil
+}
+
+// stood reports whether a repetition started long after the run that failed, for example because of a hold. It is
+// also true if that is unknown.
+func (c *Checker) stood(ctx context.Context, run *v1alpha1.RecoveryRun) bool {
+	if recovery.Repeats(run) == nil {
+		return false
+	}
+	plan, _ := c.Plan(ctx, run)
+	return plan == nil || plan.Status.FailedCommit == nil || run.Status.StartedAt.Sub(plan.Status.FailedCommit.FinishedAt.Time) > time.Hour
 }
 
 // skipsLoss skips the check for a cluster that was declared dead and did not answer, and notes that.

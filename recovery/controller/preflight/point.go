@@ -89,6 +89,9 @@ func (c *Checker) checkPoint(ctx context.Context, run *v1alpha1.RecoveryRun, q p
 // checks the newest, which the last deletion has stored for this reason.
 func (c *Checker) checkLastPoint(ctx context.Context, run *v1alpha1.RecoveryRun, skipped *v1alpha1.SkippedCommit) (*Findings, error) {
 	q := rendering.QueryOf(run)
+	if recovery.Repeats(run) != nil {
+		q.Failed = skipped.Commit
+	}
 	f, err := c.checkPoint(ctx, run, q, skipped)
 	if f.badCommit {
 		q.Newest = true
@@ -239,6 +242,7 @@ func (c *Checker) hasPoint(ctx context.Context, run *v1alpha1.RecoveryRun, commi
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
 	q := rendering.QueryOf(run)
+	q.Failed = commit
 	entries, err := c.Renderer.Points.List(ctx, q.Plan)
-	return err == nil && slices.ContainsFunc(entries, func(e point.Entry) bool { return e.Err == nil && (e.Verified || e.Commit != commit) && q.Allows(e) })
+	return err == nil && slices.ContainsFunc(entries, func(e point.Entry) bool { return e.Err == nil && q.Allows(e) })
 }
