@@ -51,7 +51,7 @@ func (r *Reconciler) resumeOwners(ctx context.Context, o recovery.Observation) e
 	for i, owner := range all {
 		ref, reason := recovery.OwnerRef(owner), v1alpha1.ReasonGitOpsOwner
 		clusters, err := r.ClustersOf(ctx, o.Run, owner.Cluster)
-		if old := o.Run.Status.Compromised; old != nil && old.Name == owner.Cluster {
+		if old := o.Run.Status.Compromised; o.Marked != "" || old != nil && old.Name == owner.Cluster {
 			all[i].Outcome, err = "is not resumed, because a commit could delete the evidence. After the investigation: "+ref.ResumeCommand(), nil
 		} else if err == nil {
 			inc := capi.Incarnation{Namespace: o.Run.Namespace, Name: owner.Cluster}

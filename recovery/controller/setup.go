@@ -93,6 +93,7 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 		Watches(&v1alpha1.RunApproval{}, handler.EnqueueRequestsFromMapFunc(approvedRun)).
 		Watches(&v1alpha1.TeardownBudget{}, handler.EnqueueRequestsFromMapFunc(waitingForTurn(cached)), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		Watches(&v1alpha1.RecoverySchedule{}, handler.EnqueueRequestsFromMapFunc(requestedBy(cached)), builder.WithPredicates(editedOrGone)).
+		Watches(&v1alpha1.RecoveryPlan{}, handler.EnqueueRequestsFromMapFunc(stoppedBy(cached)), builder.WithPredicates(editedOrGone)).
 		Watches(capi.ClusterMetadata(mgr.GetRESTMapper()), handler.EnqueueRequestsFromMapFunc(workingOn(cached))).
 		WatchesRawSource(source.Channel(reported, &handler.EnqueueRequestForObject{})).
 		WithOptions(ctrlopts.New(o.MaxConcurrent, firstBackoff, lastBackoff)).
@@ -252,7 +253,7 @@ func runsWhere(ctx context.Context, cached client.Reader, namespace string, matc
 	return requests
 }
 
-// editedOrGone selects schedules that were changed or deleted. New ones do not matter: at its
+// editedOrGone selects objects that were changed or deleted. New ones do not matter: at its
 // start, a controller checks every unfinished run anyway.
 var editedOrGone = predicate.And(predicate.GenerationChangedPredicate{}, predicate.Funcs{CreateFunc: func(event.CreateEvent) bool { return false }})
 
@@ -263,6 +264,17 @@ func requestedBy(cached client.Reader) handler.MapFunc {
 			by := run.Spec.Schedule
 			return by != nil && by.Name == o.GetName() && run.Status.StartedAt == nil && run.Status.FinishedAt == nil
 		})
+	}
+}
+
+// stoppedBy maps a compromised plan to the runs that have started in its namespace. Their drain or their waves
+// would continue until something else wakes them.
+func stoppedBy(cached client.Reader) handler.MapFunc {
+	return func(ctx context.Context, o client.Object) []reconcile.Request {
+		if plan, ok := o.(*v1alpha1.RecoveryPlan); !ok || plan.Spec.CompromisedSince == nil {
+			return nil
+		}
+		return runsWhere(ctx, cached, o.GetNamespace(), func(run *v1alpha1.RecoveryRun) bool { return run.Status.StartedAt != nil })
 	}
 }
 

@@ -22,9 +22,12 @@ func whenCancelled(o recovery.Observation) *recovery.Decision {
 	return failCancelled(o, "the run was cancelled: "+text.Shorten(run.Spec.Cancel.Reason, recovery.MaxWaiting))
 }
 
-// whenMarked cancels a run that would delete the evidence of an attack, or apply the attacker's commit.
+// whenMarked cancels a run that would delete the evidence of an attack, or apply the attacker's commit. Unlike a
+// user, it also keeps a verified cluster from getting the traffic or its hubs.
 func whenMarked(o recovery.Observation) *recovery.Decision {
-	if o.Marked == "" || !Cancellable(o.Run) {
+	current := recovery.Current(o.Run)
+	exposes := current != nil && (current.Name == v1alpha1.PhaseSwitch || current.Name == v1alpha1.PhaseRegister)
+	if o.Marked == "" || current == nil || !Cancellable(o.Run) && (!exposes || o.Run.Status.Failure != nil) {
 		return nil
 	}
 	return failCancelled(o, "the run was cancelled, because plan "+o.Marked+" was marked as compromised after it started")
@@ -36,7 +39,7 @@ func failCancelled(o recovery.Observation, why string) *recovery.Decision {
 	if p := run.Status.Previous; p != nil && p.DeleteRequestedAt != nil {
 		fault.Message += "; " + describePrevious(o, p)
 	}
-	if f := run.Status.Failover; f != nil && f.Epoch > 0 {
+	if f := run.Status.Failover; f != nil && f.Epoch > 0 && recovery.Entered(run, v1alpha1.PhaseRegister) == nil {
 		fault.Message += "; " + recovery.LeftOpen(run)
 	}
 	d := recovery.Failed(o, fault)

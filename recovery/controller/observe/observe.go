@@ -22,6 +22,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/lock"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
+	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/steps"
@@ -67,12 +68,14 @@ func (r *Observer) Read(ctx context.Context, key client.ObjectKey) (recovery.Obs
 		return o, err
 	}
 	if o.Run.Status.StartedAt == nil {
-		if err = r.queued(ctx, &o); err != nil {
-			return o, err
-		}
+		err = r.queued(ctx, &o)
+	} else if steps.ResumesOwners(o.Run) || steps.Reattach(o) != nil {
+		o.Marked, err = r.marked(ctx, o.Run, "")
 	}
-	r.ending(ctx, &o)
-	return o, nil
+	if err == nil {
+		r.ending(ctx, &o)
+	}
+	return o, err
 }
 
 // underWay reads what a phase needs.
@@ -94,15 +97,18 @@ func (r *Observer) underWay(ctx context.Context, o *recovery.Observation, phase 
 }
 
 // marked returns a plan of the run that was marked as compromised after the start. The plan of a failover's old
-// cluster counts only while that cluster can still be kept. Before a deletion, the cache is not enough.
+// cluster counts while that cluster can still be kept, and if the standby trusts the same repository. Before a
+// deletion and at the end, which has no phase, the cache is not enough.
 func (r *Observer) marked(ctx context.Context, run *v1alpha1.RecoveryRun, phase v1alpha1.Phase) (string, error) {
 	var reader client.Reader = r.Client
 	pinned := map[string]v1alpha1.RecoveryPlanSpec{recovery.IncomingSide(run).Plan: run.Status.Pinned.Plan}
-	if p := run.Status.Previous; p != nil && p.DeleteRequestedAt == nil && recovery.DeletesPrevious(run) {
-		pinned[recovery.OutgoingSide(run).Plan] = recovery.OutgoingPlan(run)
-		if recovery.Deletes(phase) {
-			reader = r.Reader
-		}
+	p, from := run.Status.Previous, recovery.OutgoingPlan(run)
+	whole := p != nil && p.DeleteRequestedAt == nil && recovery.DeletesPrevious(run)
+	if whole || !recovery.AfterAttack(run) && engine.IsRepository(from.Source, run.Status.Pinned.Plan.Source.URL) {
+		pinned[recovery.OutgoingSide(run).Plan] = from
+	}
+	if phase == "" || whole && recovery.Deletes(phase) {
+		reader = r.Reader
 	}
 	for _, name := range slices.Sorted(maps.Keys(pinned)) {
 		plan := &v1alpha1.RecoveryPlan{}
