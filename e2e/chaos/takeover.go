@@ -122,7 +122,7 @@ func (t *trial) prepareActive(ctx context.Context, clusters *capi.Clusters) erro
 // again starts a failed failover again. It must succeed, because a failure must leave nothing that
 // blocks it. Faults that last are left out.
 func (t *trial) again(ctx context.Context, failed *v1alpha1.RecoveryRun) ([]auditlog.Breach, error) {
-	if !takesOver(t.point.Operation) || failed.Status.FinishedAt == nil || failed.Status.Failure == nil || t.point.Fault.OwnSource || t.point.Fault.Refuses != "" {
+	if !t.repeats(failed) {
 		return nil, nil
 	}
 	t.clock.offset.Store(0) // the API server sets the creation time of the run by its own clock
@@ -158,6 +158,11 @@ func (t *trial) again(ctx context.Context, failed *v1alpha1.RecoveryRun) ([]audi
 		return breach("it succeeded, and Cluster %s is still there", obs.Incarnation), nil
 	}
 	return nil, err
+}
+
+func (t *trial) repeats(run *v1alpha1.RecoveryRun) bool {
+	lasts := t.point.Fault.OwnSource || t.point.Fault.Refuses != ""
+	return takesOver(t.point.Operation) && run.Status.FinishedAt != nil && run.Status.Failure != nil && !lasts
 }
 
 // activeRecord reads which cluster serves the primary plan.

@@ -96,9 +96,13 @@ func backupOf(u *unstructured.Unstructured) backup {
 	return b
 }
 
-// restorable reports whether a backup has ended well enough. A user can ask by name for one that lacks some objects.
-func (b *backup) restorable(partly bool) bool {
-	return b.phase == "Completed" || partly && b.phase == "PartiallyFailed"
+// serves reports whether a Restore can use a backup. Without a limit, a user can ask by name for one that lacks
+// some objects.
+func (b *backup) serves(name, schedule string, limit time.Duration) bool {
+	if name == "" {
+		return b.schedule == schedule && b.phase == "Completed"
+	}
+	return b.name == name && (b.phase == "Completed" || limit <= 0 && b.phase == "PartiallyFailed")
 }
 
 // whyNoRestore returns why a Restore must not start, or an empty string. A Restore uses the backup
@@ -110,10 +114,7 @@ func whyNoRestore(backups []backup, name, schedule string, limit time.Duration, 
 	var newest *backup
 	for i := range backups {
 		b := &backups[i]
-		if name != "" && b.name != name || name == "" && b.schedule != schedule || !b.restorable(name != "" && limit <= 0) {
-			continue
-		}
-		if newest == nil || b.at.After(newest.at) {
+		if b.serves(name, schedule, limit) && (newest == nil || b.at.After(newest.at)) {
 			newest = b
 		}
 	}

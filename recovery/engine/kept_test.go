@@ -227,7 +227,7 @@ func TestEachFieldIsInTheKey(t *testing.T) {
 		if slices.Contains(others, field.Name) {
 			continue
 		}
-		if fill(reflect.ValueOf(&r).Elem().FieldByIndex(field.Index)); !isNew(r, source.Snapshot{}) {
+		if fill(t, reflect.ValueOf(&r).Elem().FieldByIndex(field.Index)); !isNew(r, source.Snapshot{}) {
 			t.Errorf("%s is not in the key", field.Name)
 		}
 	}
@@ -239,7 +239,8 @@ func TestEachFieldIsInTheKey(t *testing.T) {
 }
 
 // fill makes a value differ from its zero value.
-func fill(v reflect.Value) {
+func fill(t *testing.T, v reflect.Value) {
+	t.Helper()
 	switch v.Kind() {
 	case reflect.String:
 		v.SetString("a")
@@ -249,8 +250,8 @@ func fill(v reflect.Value) {
 		v.Set(reflect.MakeMap(v.Type()))
 		v.SetMapIndex(reflect.Zero(v.Type().Key()), reflect.Zero(v.Type().Elem()))
 	case reflect.Struct:
-		fill(v.Field(0))
+		fill(t, v.Field(0))
 	default:
-		panic("fill does not know " + v.Type().String())
+		t.Fatalf("fill does not know %s", v.Type())
 	}
 }

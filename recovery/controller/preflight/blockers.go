@@ -40,10 +40,14 @@ func (c *Checker) findBlockers(ctx context.Context, run *v1alpha1.RecoveryRun, f
 	}
 	f.Blockers = recoverability.Judge(e.facts).Blocking()
 	f.Tags = tagDigests(e.fetched.images)
-	failed := e.facts.Failed
-	// Once Git has changed, the cluster may have been fixed, so that blockers count again.
-	f.neverUp = failed != nil && f.Previous != nil && failed.ClusterUID != "" && failed.ClusterUID == f.Previous.UID && failed.Has(f.Manifests.Rendered.Commit, f.Manifests.Rendered.RebuildDigest)
+	f.neverUp = f.leftBy(e.facts.Failed)
 	return nil
+}
+
+// leftBy reports whether the previous cluster is still as a failed run left it. Once Git has changed, it may have
+// been fixed, so that blockers count again.
+func (f *Findings) leftBy(failed *v1alpha1.FailedCommit) bool {
+	return failed != nil && f.Previous != nil && failed.ClusterUID != "" && failed.ClusterUID == f.Previous.UID && failed.Has(f.Manifests.Rendered.Commit, f.Manifests.Rendered.RebuildDigest)
 }
 
 func deniedAgain(err error) bool {
