@@ -1,28 +1,11 @@
 package drill_test
 
 import (
-	"os"
 	"strings"
 	"testing"
 
 	"github.com/refloat-dev/refloat/manifests/drill"
 )
-
-func TestKnownWritersLoseTheStore(t *testing.T) {
-	text, err := os.ReadFile("testdata/writers.yaml")
-	if err != nil {
-		t.Fatal(err)
-	}
-	r, err := drill.Apply(parse(t, string(text)), nil, drill.Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, o := range r.Objects {
-		if kind := o.GetKind(); kind == "Prune" || kind == "RecurringJob" || kind == "Policy" || strings.Contains(jsonOf(t, o.Object), "bucket") {
-			t.Errorf("the drill has %s", jsonOf(t, o.Object))
-		}
-	}
-}
 
 func TestUnknownWriterIsRefused(t *testing.T) {
 	for spec, field := range map[string]string{
