@@ -127,7 +127,7 @@ func TestFaultyWorkloads(t *testing.T) {
 func TestImagesThatTryCannotPull(t *testing.T) {
 	parallel(t)
 	objects := healthObjects(t, "unpulled.yaml")
-	graph, err := order.Build(objects, order.Options{})
+	graph, err := order.Build(objects, order.Options{Partial: true})
 	must(t, err)
 	result, err := apply.Run(t.Context(), graph, apply.Options{Config: shared.Config, Timeout: patience, Partial: true})
 	must(t, err)

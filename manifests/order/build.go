@@ -11,6 +11,9 @@ type Options struct {
 	// Simulated is true if the target cluster runs no containers. Webhook configurations and
 	// APIServices are then applied last, and nothing waits for them.
 	Simulated bool
+	// Partial is true if a backend may never run, as in apply.Options. No webhook configuration then comes
+	// before its backend, because it would reject objects for good.
+	Partial bool
 	// KnownKind reports kinds that exist on the target but are not in the repository. It does
 	// not need to include built-in kinds. Optional.
 	KnownKind func(schema.GroupVersionKind) (namespaced, known bool)
@@ -51,7 +54,7 @@ func Build(objects []manifests.Object, o Options) (*Graph, error) {
 	b.settle()
 	if o.Simulated {
 		b.simulatedLast()
-	} else {
+	} else if !o.Partial {
 		b.webhooksFirst()
 	}
 	return b.graph(), nil

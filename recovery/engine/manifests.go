@@ -129,7 +129,7 @@ func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request 
 		return nil, err
 	}
 	state.Objects = manifests.Optional(state.Objects, request.Optional)
-	graph, err := order.Build(state.Objects, orderOptions(request.BootstrapSecretNamespaces, request.KnownKinds, state.Units, false))
+	graph, err := order.Build(state.Objects, e.orderOptions(request.BootstrapSecretNamespaces, request.KnownKinds, state.Units, false))
 	if err != nil {
 		return nil, InputFault(v1alpha1.ReasonStateInvalid, fmt.Errorf("%s%w", at, state.Private.ScrubError(err)))
 	}
@@ -229,13 +229,13 @@ func knownAs(src v1alpha1.GitSource) []string {
 	return urls
 }
 
-func orderOptions(secretNamespaces []string, kinds KnownKinds, units []manifests.Unit, simulated bool) order.Options {
+func (e *engine) orderOptions(secretNamespaces []string, kinds KnownKinds, units []manifests.Unit, simulated bool) order.Options {
 	existing := map[string]bool{}
 	for _, name := range secretNamespaces {
 		existing[name] = true
 	}
 	return order.Options{
-		Simulated: simulated, Units: units, ExistingNamespace: func(name string) bool { return existing[name] },
+		Simulated: simulated, Partial: e.Partial, Units: units, ExistingNamespace: func(name string) bool { return existing[name] },
 		KnownKind: func(gvk schema.GroupVersionKind) (namespaced, known bool) {
 			namespaced, known = kinds[gvk.GroupKind()]
 			return namespaced, known
@@ -264,7 +264,7 @@ func (e *inputError) Unwrap() []error { return []error{e.Fault, e.cause} }
 
 // Apply implements Engine.
 func (e *engine) Apply(ctx context.Context, rendered *Rendered, target Target, limits ApplyLimits, tell func(ApplyProgress)) ([]report.Object, error) {
-	graph, err := order.Build(rendered.State, orderOptions(rendered.BootstrapSecretNamespaces, rendered.KnownKinds, rendered.Units, target.Simulated))
+	graph, err := order.Build(rendered.State, e.orderOptions(rendered.BootstrapSecretNamespaces, rendered.KnownKinds, rendered.Units, target.Simulated))
 	if err != nil {
 		return nil, InputFault(v1alpha1.ReasonStateInvalid, err)
 	}
