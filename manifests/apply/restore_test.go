@@ -2,6 +2,7 @@ package apply_test
 
 import (
 	"context"
+	"crypto/rand"
 	"slices"
 	"strings"
 	"testing"
@@ -93,7 +94,7 @@ func TestRestoreIsAGate(t *testing.T) {
 
 // Velero 1.18.3 fails a Restore for good if it comes before the bucket was read (restore_controller.go).
 func TestRestoreWaitsUntilTheBucketIsRead(t *testing.T) {
-	const namespace = "velero-unread"
+	namespace := "velero-" + strings.ToLower(rand.Text())
 	o := options()
 	o.Simulated = false
 	kinds := []manifests.Object{veleroKind("Backup", "backups"), veleroKind("Restore", "restores"), veleroKind("BackupStorageLocation", "backupstoragelocations"), testenv.Namespace(namespace)}

@@ -52,8 +52,7 @@ func TestHTTP(t *testing.T) {
 	defer server.Close()
 	defer close(hang)
 	ca := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw})
-	gone := httptest.NewServer(nil)
-	gone.Close()
+	const gone = "http://127.0.0.1:1" // another test could get the port of a closed server
 	for name, c := range map[string]struct {
 		url    string
 		status int
@@ -73,8 +72,8 @@ func TestHTTP(t *testing.T) {
 		"elsewhere":           {url: server.URL + "/elsewhere", ca: ca, want: detection.Unknown},
 		"elsewhere now":       {url: server.URL + "/elsewhere", served: true, ca: ca, want: detection.Dead},
 		"endless":             {url: server.URL + "/endless", ca: ca, want: detection.Alive},
-		"nothing listens":     {url: gone.URL, want: detection.Dead},
-		"a token over http":   {url: gone.URL, token: true, want: detection.Unknown},
+		"nothing listens":     {url: gone, want: detection.Dead},
+		"a token over http":   {url: gone, token: true, want: detection.Unknown},
 		"bad certificate":     {url: server.URL + "/", want: detection.Unknown},
 		"no certificate":      {url: server.URL + "/", ca: []byte("canary"), want: detection.Unknown},
 		"no secret":           {url: server.URL + "/", err: errors.New("no"), want: detection.Unknown},
