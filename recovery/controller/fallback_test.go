@@ -244,9 +244,10 @@ func TestMorningComes(t *testing.T) {
 	t.Run("if Git hangs", func(t *testing.T) {
 		w := newStoring(t, nil)
 		w.verifiedAndDown()
-		w.git.Instead(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }))
+		w.silenceGit() // the wait takes real time, so the server hangs only when little is left
 		name := w.start("morning", v1alpha1.OperationRebuild, w.scheduled)
-		w.clock.SetTime(recovery.Deadline(w.stopIn(name, v1alpha1.PhasePreflight)).Add(-2 * time.Second))
+		w.clock.SetTime(recovery.Deadline(w.retries(name)).Add(-2 * time.Second))
+		w.git.Instead(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }))
 		if s := w.succeeds(name).Status.Pinned.Skipped; s == nil || !strings.Contains(s.Message, "half of the time") {
 			t.Errorf("the run skipped %+v", s)
 		}
