@@ -50,6 +50,9 @@ const (
 	RecordSurveyed Action = "RecordSurveyed"
 	DrainCluster   Action = "DrainCluster"
 	RecordDrained  Action = "RecordDrained"
+	// BackUp starts the last backup, between the survey and the drain. RecordBackup stores its result.
+	BackUp       Action = "BackUp"
+	RecordBackup Action = "RecordBackup"
 	// ResumeDrained restarts what a drain stopped in a cluster that is not deleted after all.
 	ResumeDrained Action = "ResumeDrained"
 	// SuspendOwners suspends the Flux and Argo CD objects that would recreate the cluster.

@@ -86,7 +86,7 @@ func FenceTimeout(run *v1alpha1.RecoveryRun) time.Duration {
 		plan := f.FromPlan
 		limit += orDefault(plan.Teardown.Timeout.Duration, DefaultTeardownTimeout) + detachTime(run)
 		if Drains(run) {
-			limit += SilentPatience + DrainTimeout(plan)
+			limit += SilentPatience + DataTimeout(plan) + DrainTimeout(plan)
 		}
 	}
 	return max(limit, hookSlack)

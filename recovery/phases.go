@@ -146,13 +146,13 @@ func Deadline(run *v1alpha1.RecoveryRun) time.Time {
 		// Each object can use the timeout twice, to be accepted and to become healthy, in each
 		// wave. The extra timeout is for restarts of the controller.
 		timeout := WaveTimeout(plan)
-		return from.Add(atMost(2*int64(run.Status.Pinned.Waves)+1, timeout, timeout+wavesBeyond))
+		return from.Add(atMost(2*int64(run.Status.Pinned.Waves)+1, timeout, timeout+wavesBeyond) + DataTimeout(plan))
 	case v1alpha1.PhaseVerify:
 		// The last nodes may still be starting, within the limit for the cluster.
 		if ready := readyBy(run); from.Before(ready) {
 			from = ready
 		}
-		return from.Add(verifyTimeout + stableTries*StableFor(plan))
+		return from.Add(verifyTimeout + stableTries*StableFor(plan) + DataTimeout(plan))
 	}
 	return failoverDeadline(run, current.Name, from)
 }
@@ -161,7 +161,7 @@ func Deadline(run *v1alpha1.RecoveryRun) time.Time {
 func deletionTimeout(plan v1alpha1.RecoveryPlanSpec) time.Duration {
 	limit := orDefault(plan.Teardown.Timeout.Duration, DefaultTeardownTimeout)
 	if plan.Teardown.Drain.Policy != v1alpha1.DrainSkip {
-		limit += SilentPatience + DrainTimeout(plan)
+		limit += SilentPatience + DataTimeout(plan) + DrainTimeout(plan)
 	}
 	return limit
 }

@@ -5,6 +5,7 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"fmt"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -140,16 +141,24 @@ func RecordVerified(run *v1alpha1.RecoveryRun, now time.Time) {
 }
 
 func recordObjective(run *v1alpha1.RecoveryRun, now time.Time) {
-	limit := run.Status.Pinned.Plan.Objective.RecoveryTime
-	if limit == nil || RecoveredAt(run) == nil {
+	if RecoveredAt(run) == nil {
 		return
 	}
-	took := RecoveryTime(run)
+	met, message := dataObjective(run)
 	status, reason := metav1.ConditionTrue, v1alpha1.ReasonInTime
-	if took > limit.Duration {
-		status, reason = metav1.ConditionFalse, v1alpha1.ReasonTooLate
+	if !met {
+		status, reason = metav1.ConditionFalse, v1alpha1.ReasonDataTooOld
 	}
-	SetCondition(run, now, v1alpha1.ConditionObjectiveMet, status, reason, fmt.Sprintf("recovered in %s, the objective is %s", text.Duration(took.Round(time.Millisecond)), text.Duration(limit.Duration)))
+	if limit := run.Status.Pinned.Plan.Objective.RecoveryTime; limit != nil {
+		took := RecoveryTime(run)
+		if took > limit.Duration {
+			status, reason = metav1.ConditionFalse, v1alpha1.ReasonTooLate
+		}
+		message = strings.TrimSuffix(fmt.Sprintf("recovered in %s, the objective is %s; %s", text.Duration(took.Round(time.Millisecond)), text.Duration(limit.Duration), message), "; ")
+	}
+	if message != "" {
+		SetCondition(run, now, v1alpha1.ConditionObjectiveMet, status, reason, message)
+	}
 }
 
 // RecordFinish sets the result of the run.
@@ -180,6 +189,9 @@ func RecordFinish(run *v1alpha1.RecoveryRun, at time.Time) {
 	}
 	if s.Failover != nil {
 		message = verdictOf(run)
+	}
+	if s.Data != nil {
+		message += "; " + s.Data.Summary
 	}
 	SetCondition(run, at, v1alpha1.ConditionSucceeded, metav1.ConditionTrue, v1alpha1.ReasonDone, message)
 	if c := meta.FindStatusCondition(s.Conditions, v1alpha1.ConditionPointStored); c != nil && c.Status == metav1.ConditionFalse {

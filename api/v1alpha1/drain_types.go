@@ -60,6 +60,10 @@ const (
 type DrainRecord struct {
 	// StartedAt is recorded before Refloat changes the first object.
 	StartedAt metav1.MicroTime `json:"startedAt"`
+	// BackedUp is true when the last backup is complete, or none is needed. Nothing is released before.
+	//
+	// +optional
+	BackedUp bool `json:"backedUp,omitempty"`
 	// Newest is the creation time of the newest object to drain, by the clock of the cluster.
 	// Refloat ignores objects that are created later.
 	//

@@ -47,12 +47,6 @@ type LossPolicy struct {
 	// +optional
 	// +kubebuilder:default=Refuse
 	Unreachable UnreachableRule `json:"unreachable,omitempty"`
-	// MaxBackupAge is the maximum age of a Velero backup or VolumeSnapshot. Data in a newer backup
-	// does not count as lost. By default, backups are ignored.
-	//
-	// +optional
-	// +kubebuilder:validation:XValidation:rule="duration(self) > duration('0s') && duration(self) <= duration('8760h')",message="must be longer than 0s and at most 8760h"
-	MaxBackupAge *metav1.Duration `json:"maxBackupAge,omitempty"`
 	// DisposableData is the reason why the data of all volumes may be lost. To allow this for
 	// single objects, claims or namespaces, annotate them with refloat.dev/disposable.
 	//

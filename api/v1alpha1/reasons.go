@@ -35,9 +35,11 @@ const (
 	ReasonStored   = "Stored"
 	ReasonSwitched = "Switched"
 	ReasonTooLate  = "TooLate"
-	ReasonUnfenced = "Unfenced"
-	ReasonUsable   = "Usable"
-	ReasonVerified = "Verified"
+	// ReasonDataTooOld means that more writes were lost than the objective allows, or that this is unknown.
+	ReasonDataTooOld = "DataTooOld"
+	ReasonUnfenced   = "Unfenced"
+	ReasonUsable     = "Usable"
+	ReasonVerified   = "Verified"
 )
 
 // Reasons of the events of runs.
@@ -149,6 +151,10 @@ const (
 	ReasonWavesFailed   = "WavesFailed"
 	ReasonWithdrawn     = "Withdrawn"
 	ReasonWouldLose     = "WouldLose"
+	// ReasonNotBackedUp is the failure of a run that kept a cluster because its last backup failed.
+	ReasonNotBackedUp = "NotBackedUp"
+	// ReasonNotRestored is the failure of a run whose new cluster lacks data.
+	ReasonNotRestored = "NotRestored"
 )
 
 // ReasonWrongKubeconfig is the cause of the failure IdentityChanged if the kubeconfig Secret leads to

@@ -42,6 +42,8 @@ type RecoveryPlanList struct {
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.compromisedSince) || has(oldSelf.compromisedSince) == (self.cluster.name == oldSelf.cluster.name)",message="the compromised cluster is kept, so cluster.name must change when compromisedSince is set, and then stay; use refloat rebuild --compromised"
 // +kubebuilder:validation:XValidation:rule="!has(self.compromisedSince) || has(self.cluster.nameInGit) && self.cluster.nameInGit != self.cluster.name",message="compromisedSince requires a cluster.nameInGit that differs from cluster.name"
+// +kubebuilder:validation:XValidation:rule="!has(self.data) || !has(self.teardown) || !has(self.teardown.drain) || !has(self.teardown.drain.policy) || self.teardown.drain.policy != 'Skip'",message="the last backup is a part of the drain, so spec.data cannot be used with teardown.drain.policy Skip"
+// +kubebuilder:validation:XValidation:rule="has(self.data) || !has(self.objective) || !has(self.objective.recoveryPoint)",message="objective.recoveryPoint is measured when a run restores data, so it needs spec.data"
 type RecoveryPlanSpec struct {
 	// Source is the Git repository with the Cluster API manifests and the workloads of the cluster.
 	Source GitSource `json:"source"`
@@ -98,6 +100,11 @@ type RecoveryPlanSpec struct {
 	// +optional
 	// +kubebuilder:default={}
 	Waves WavePolicy `json:"waves,omitempty"`
+	// Data makes runs take a last backup before they delete the cluster, and restore it in the next one. They
+	// use the tools in the repository, such as Velero and CloudNativePG. Write data: {} to turn it on.
+	//
+	// +optional
+	Data *DataPolicy `json:"data,omitempty"`
 	// Verify configures the comparison of the new cluster with the repository.
 	//
 	// +optional
@@ -242,6 +249,11 @@ type StatePath struct {
 type BootstrapSecret struct {
 	// SecretRef names the Secret in the namespace of the plan.
 	SecretRef LocalSecretReference `json:"secretRef"`
+	// DrillSecretRef names a Secret whose content a drill uses instead, such as credentials that can only read
+	// the backups. A drill restores data only if an entry has it.
+	//
+	// +optional
+	DrillSecretRef *LocalSecretReference `json:"drillSecretRef,omitempty"`
 	// Namespace on the new cluster. Refloat creates it if it does not exist.
 	//
 	// +kubebuilder:validation:MinLength=1
@@ -334,9 +346,9 @@ type Objective struct {
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="duration(self) > duration('0s') && duration(self) <= duration('168h')",message="must be longer than 0s and at most 168h"
 	RecoveryTime *metav1.Duration `json:"recoveryTime,omitempty"`
-	// RecoveryPoint is the recovery point objective (RPO): the maximum age of the backup that a
-	// Velero Restore in the repository uses. If the backup is older, Refloat does not create the
-	// Restore and the run fails.
+	// RecoveryPoint is the recovery point objective (RPO): the longest time whose writes may be lost. It counts
+	// from the restored backup until writes stopped, and needs spec.data. A run that would lose more does not
+	// delete a cluster that answers. After a failure, it succeeds with the condition ObjectiveMet False.
 	//
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="duration(self) > duration('0s') && duration(self) <= duration('8760h')",message="must be longer than 0s and at most 8760h"

@@ -327,6 +327,10 @@ type RecoveryRunStatus struct {
 	//
 	// +optional
 	Loss *LossSummary `json:"loss,omitempty"`
+	// Data has the last backup that the run took, and later what it restored.
+	//
+	// +optional
+	Data *DataRecord `json:"data,omitempty"`
 	// ReportRef names the ConfigMap with the report, in the namespace of the run.
 	//
 	// +optional

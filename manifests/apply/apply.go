@@ -42,9 +42,8 @@ type Options struct {
 	// health check of the repository can take to withdraw a failure. 0 means
 	// health.DefaultSettle.
 	Settle time.Duration
-	// RecoveryPoint is the maximum age of a backup that a Velero Restore uses. 0 means no
-	// limit.
-	RecoveryPoint time.Duration
+	// Hold is optional.
+	Hold *Hold
 	// Inherited is true if another run may have applied to the cluster before, perhaps from
 	// another commit. Existing objects are then adopted only if applying them would change
 	// nothing.

@@ -36,6 +36,8 @@ type engine struct {
 	// unpulled is nil without Partial. last is true when only postponed objects are left.
 	unpulled *unpulled.Set
 	last     bool
+	// released is nil unless objects are held.
+	released <-chan struct{}
 
 	items    []item // one for each object: Graph.Nodes[:Len()]
 	index    map[manifests.ID]int
@@ -114,6 +116,9 @@ func newEngine(g *order.Graph, o Options, client *cluster.Client) (*engine, erro
 	if o.Partial && !o.Simulated {
 		e.unpulled = unpulled.New(objects)
 	}
+	if o.Hold != nil {
+		e.released = o.Hold.Released
+	}
 	e.tally = newTally(g)
 	return e, nil
 }
@@ -189,6 +194,8 @@ func (e *engine) loop(ctx context.Context) error {
 		case ev := <-e.events:
 			e.handle(ctx, ev)
 			e.drain(ctx)
+		case <-e.released:
+			e.queueHeld()
 		case <-e.timer.C():
 			e.expire(e.Clock.Now())
 		case <-ctx.Done():
@@ -281,7 +288,7 @@ func (e *engine) send(ctx context.Context) {
 		if !ok {
 			return
 		}
-		if e.postpone(i) {
+		if e.hold(i) || e.postpone(i) {
 			continue
 		}
 		it := &e.items[i]

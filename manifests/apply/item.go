@@ -66,6 +66,8 @@ type item struct {
 	fell       bool
 	// postponed objects wait for all others.
 	postponed bool
+	// held is true while Options.Hold keeps it from being sent.
+	held bool
 	// recorded is true if an earlier process recorded the finished work of the object. retired
 	// is true if this process has retired the object.
 	recorded, retired bool

@@ -133,6 +133,8 @@ func (e *engine) stateOf(i int) string {
 		return it.lastError
 	case it.phase == applied:
 		return pods.Finding{Why: it.pods.Why}.After(it.message())
+	case it.held:
+		return e.Hold.Reason
 	case it.postponed:
 		return "applied last, because its backend does not run"
 	case it.phase == delayed:

@@ -5,9 +5,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
-	"github.com/prometheus/common/model"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
@@ -28,7 +28,7 @@ type backupError struct{ message string }
 
 func (e *backupError) Error() string { return e.message }
 
-// awaitBackup holds a Velero Restore back until its backup is known and not older than the plan allows. Velero never
+// awaitBackup holds a Velero Restore back until its backup is known. Velero never
 // looks at a failed Restore again, and a restore cannot be undone. It checks no other objects.
 func (e *engine) awaitBackup(ctx context.Context, object manifests.Object) error {
 	if e.Simulated || object.GroupVersionKind().GroupKind() != (schema.GroupKind{Group: veleroGroup, Kind: "Restore"}) {
@@ -43,7 +43,7 @@ func (e *engine) awaitBackup(ctx context.Context, object manifests.Object) error
 		return err
 	}
 	name, schedule := nested.String(object.Object, "spec", "backupName"), nested.String(object.Object, "spec", "scheduleName")
-	why := whyNoRestore(backups, name, schedule, e.RecoveryPoint, e.Clock.Now())
+	why := whyNoRestore(backups, name, schedule)
 	if why != "" || name == "" { // the backups of a schedule appear in no order
 		why = cmp.Or(unread, why)
 	}
@@ -81,56 +81,28 @@ func whyUnread(location *unstructured.Unstructured) string {
 }
 
 // backup contains the fields of a Velero Backup that awaitBackup needs.
-type backup struct {
-	name, schedule, phase string
-	// at is the start time. The backup does not contain later changes.
-	at time.Time
-}
+type backup struct{ name, schedule, phase string }
 
 func backupOf(u *unstructured.Unstructured) backup {
-	b := backup{name: u.GetName(), schedule: u.GetLabels()[labelSchedule]}
-	b.phase, _, _ = unstructured.NestedString(u.Object, "status", "phase")
-	text, _, _ := unstructured.NestedString(u.Object, "status", "startTimestamp")
-	// A backup without a start time is not restored.
-	b.at, _ = time.Parse(time.RFC3339, text)
-	return b
+	return backup{name: u.GetName(), schedule: u.GetLabels()[labelSchedule], phase: nested.String(u.Object, "status", "phase")}
 }
 
-// serves reports whether a Restore can use a backup. Without a limit, a user can ask by name for one that lacks
-// some objects.
-func (b *backup) serves(name, schedule string, limit time.Duration) bool {
-	if name == "" {
-		return b.schedule == schedule && b.phase == "Completed"
-	}
-	return b.name == name && (b.phase == "Completed" || limit <= 0 && b.phase == "PartiallyFailed")
-}
-
-// whyNoRestore returns why a Restore must not start, or an empty string. A Restore uses the backup
-// with the name, or else the newest completed backup of the schedule. A limit of 0 allows any age.
-func whyNoRestore(backups []backup, name, schedule string, limit time.Duration, now time.Time) string {
-	if name == "" && schedule == "" {
-		return "it names no backup; set spec.backupName or spec.scheduleName"
-	}
-	var newest *backup
-	for i := range backups {
-		b := &backups[i]
-		if b.serves(name, schedule, limit) && (newest == nil || b.at.After(newest.at)) {
-			newest = b
+// whyNoRestore returns why a Restore must not start, or an empty string. A user can ask by name for a backup
+// that lacks some objects.
+func whyNoRestore(backups []backup, name, schedule string) string {
+	serves := func(b backup) bool {
+		if name == "" {
+			return b.schedule == schedule && b.phase == "Completed"
 		}
-	}
-	what := "backup " + name
-	if name == "" {
-		what = "backup of schedule " + schedule
+		return b.name == name && (b.phase == "Completed" || b.phase == "PartiallyFailed")
 	}
 	switch {
-	case newest == nil:
-		return fmt.Sprintf("no completed %s found", what)
-	case limit <= 0:
-	case newest.at.IsZero():
-		return fmt.Sprintf("backup %s has no start time", newest.name)
-	case now.Sub(newest.at) > limit:
-		return fmt.Sprintf("backup %s is too old and was not restored: it is from %s, %s ago, and the plan allows %s (spec.objective.recoveryPoint). Create a newer backup, or raise the limit",
-			newest.name, newest.at.UTC().Format(time.RFC3339), model.Duration(now.Sub(newest.at).Round(time.Second)), model.Duration(limit))
+	case name == "" && schedule == "":
+		return "it names no backup; set spec.backupName or spec.scheduleName"
+	case slices.ContainsFunc(backups, serves):
+		return ""
+	case name == "":
+		return "no completed backup of schedule " + schedule + " found"
 	}
-	return ""
+	return "no completed backup " + name + " found"
 }

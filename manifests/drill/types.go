@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -71,6 +73,8 @@ type Options struct {
 	// OtherNodes is true if the drill does not run on the nodes that the manifests are written for.
 	// Workloads, also those that the plan keeps, then select nodes only by platform.
 	OtherNodes bool
+	// Restores are the kinds with which the drill restores data. Their controllers run, without a cloud identity.
+	Restores []schema.GroupKind
 	// BootstrapSecrets contains the keys of the bootstrap Secrets.
 	BootstrapSecrets map[manifests.ID][]string
 }

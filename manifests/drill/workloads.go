@@ -91,6 +91,8 @@ func (q *quarantine) judge(w *workload) {
 		if why := q.credentials(w); why != "" {
 			q.refusals = append(q.refusals, Refusal{Object: w.id, Origin: q.objects[w.at].Origin, Why: why, Action: q.stops(w)})
 		}
+	case p.Drill == kinds.Stop && slices.ContainsFunc(q.o.Restores, p.Handles.Match):
+		q.record(w.at, "Data", "runs", "it restores the data")
 	case p.Drill == kinds.Stop:
 		q.neutralize(w, ScaleToZero, "KnownController", fmt.Sprintf("%s: %s", p.Name, p.Why))
 		q.stoppedControllers[p.Name] = p

@@ -27,7 +27,7 @@ var algorithms = map[string][]string{
 	"openshift.io":               ofOpenShift,
 	"operatorframework.io":       ofOpenShift,
 	"operators.coreos.com":       ofOpenShift,
-	"velero.io":                  {"manifests/verify/loss/velero.go", "manifests/verify/loss/sources.go", "manifests/apply/restore.go"},
+	"velero.io":                  {"manifests/apply/restore.go"},
 	"volsync.backube":            {"manifests/drill/needs.go"},
 }
 

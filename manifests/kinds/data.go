@@ -14,6 +14,8 @@ type Mistake struct {
 	// Message completes a sentence that starts with the object. Fix is a sentence that says what to do.
 	Message string `json:"message"`
 	Fix     string `json:"fix"`
+	// UnlessRestored is true if it is no mistake when a run restores the object.
+	UnlessRestored bool `json:"unlessRestored"`
 }
 
 // In reports whether a manifest has the mistake. It does not if the condition cannot be evaluated.

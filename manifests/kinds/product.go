@@ -71,6 +71,8 @@ type Facts struct {
 	Mistakes []Mistake `json:"mistakes"`
 	// Restore is set if an object asks once for a restore from a backup.
 	Restore *Restore `json:"restore"`
+	// Backup is set if a run can back up and restore data with what an object configures.
+	Backup *Backup `json:"backup"`
 
 	// Creates are the objects that the controller creates for an object.
 	Creates []Creation `json:"creates"`

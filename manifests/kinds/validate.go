@@ -87,7 +87,7 @@ func (e *Entry) validate() error {
 	}
 	return cmp.Or(e.Match.validate(), e.Except.validate(), validGlobs(globs), e.Health.validate(), e.Drill.validate(), e.External.validate(),
 		validateAll("creates", e.Creates), validateAll("needs", e.Needs), validateAll("derived", e.Derived), validateAll("defines", e.Defines),
-		validateAll("mistakes", e.Mistakes))
+		validateAll("mistakes", e.Mistakes), e.Backup.validate())
 }
 
 func (p Patterns) validate() error {

@@ -53,6 +53,8 @@ type Input struct {
 	Settings []Setting
 	// Now is the time of the rebuild. If it is zero, the rules that depend on a date are skipped.
 	Now time.Time
+	// Restored is true if runs restore the data, because the plan has spec.data.
+	Restored bool
 }
 
 // Taint is a field whose rendered value changes although the commit is the same.
@@ -249,7 +251,7 @@ func (c *checker) duplicates() {
 func (c *checker) mistakes() {
 	for _, it := range c.items {
 		for n, m := range it.facts().Mistakes {
-			if m.In(it.raw) {
+			if m.In(it.raw) && !(m.UnlessRestored && c.in.Restored) {
 				c.report(it, finding{rule: "does-not-come-back", subject: fmt.Sprint("mistake ", n+1), message: "{} " + m.Message, fix: m.Fix})
 			}
 		}

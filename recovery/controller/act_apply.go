@@ -94,19 +94,21 @@ func (r *Reconciler) beginApply(_ context.Context, o recovery.Observation) error
 	}
 	plan := run.Status.Pinned.Plan
 	limits := engine.ApplyLimits{Timeout: recovery.WaveTimeout(plan), Inherited: run.Status.Retried != nil || run.Status.Pinned.ReplacedDigest != ""}
-	if point := plan.Objective.RecoveryPoint; point != nil {
-		limits.RecoveryPoint = point.Duration
-	}
 	r.work.Begin(work.PhaseKey(run.UID, v1alpha1.PhaseWaves), client.ObjectKeyFromObject(run), func(ctx context.Context, tell func(work.Progress)) (any, error) {
 		target, err := r.ownedTarget(ctx, o)
 		if err != nil {
 			return nil, err
 		}
-		return r.Engine.Apply(ctx, m.Rendered, target, limits, func(p engine.ApplyProgress) {
-			tell(work.Progress{Progress: p.Progress, Waiting: p.Waiting, Since: p.Since, Until: p.Until})
-		})
+		if m.Rendered.Data != nil && !target.Simulated {
+			return r.applyAndRestore(ctx, o, m, target, limits, tell)
+		}
+		return r.Engine.Apply(ctx, m.Rendered, target, limits, func(p engine.ApplyProgress) { tell(progressOf(p)) })
 	})
 	return nil
+}
+
+func progressOf(p engine.ApplyProgress) work.Progress {
+	return work.Progress{Progress: p.Progress, Waiting: p.Waiting, Since: p.Since, Until: p.Until}
 }
 
 func (r *Reconciler) recordWaves(ctx context.Context, o recovery.Observation) error {
@@ -122,6 +124,7 @@ func (r *Reconciler) recordWaves(ctx context.Context, o recovery.Observation) er
 		if stored {
 			run.Status.ReportRef = &v1alpha1.LocalConfigMapReference{Name: recovery.ReportName(run)}
 		}
+		run.Status.Data = r.restored(run)
 		recovery.RecordAdvance(run, fmt.Sprintf("%d objects applied and settled", len(objects)), now)
 	})
 }
@@ -148,9 +151,14 @@ func (r *Reconciler) beginVerify(_ context.Context, o recovery.Observation) erro
 		if err != nil {
 			return nil, err
 		}
-		v, err := r.Engine.Verify(ctx, m.Rendered, target, settings, func(p engine.ApplyProgress) {
-			tell(work.Progress{Progress: p.Progress, Waiting: p.Waiting, Since: p.Since, Until: p.Until})
-		})
+		if err := r.promoteStandby(ctx, o, m, target, tell); err != nil {
+			return nil, err
+		}
+		settings.Promoted = m.Rendered.Data != nil && recovery.FailsOver(run)
+		if restored := r.restored(run); restored != nil {
+			settings.Facts.Data = restored
+		}
+		v, err := r.Engine.Verify(ctx, m.Rendered, target, settings, func(p engine.ApplyProgress) { tell(progressOf(p)) })
 		if err != nil {
 			return nil, err
 		}
@@ -170,6 +178,9 @@ func (r *Reconciler) recordVerification(ctx context.Context, o recovery.Observat
 		}
 	}
 	v := c.verification
+	if err := r.rememberStores(ctx, o.Run, v.Matches()); err != nil {
+		return err
+	}
 	stored, err := r.storeDetails(ctx, o)
 	if err != nil {
 		return err
@@ -179,6 +190,7 @@ func (r *Reconciler) recordVerification(ctx context.Context, o recovery.Observat
 		if stored {
 			run.Status.ReportRef = &v1alpha1.LocalConfigMapReference{Name: recovery.ReportName(run)}
 		}
+		run.Status.Data = r.restored(run)
 		run.Status.Verification = &v1alpha1.VerificationSummary{
 			Rendered: int32(v.Rendered), Matched: int32(v.Matched), Missing: int32(v.Missing), Changed: int32(v.Changed),
 			Extra: int32(v.Extra), Healthy: int32(v.Healthy), NotProvable: int32(v.NotProvable), NotReported: int32(v.NotReported),

@@ -66,6 +66,9 @@ func (r *Reconciler) assemble(ctx context.Context, o recovery.Observation) error
 	if err != nil {
 		return err
 	}
+	if err := r.expectData(ctx, o.Run); err != nil {
+		return err
+	}
 	inc, err := clusters.CreateWhile(ctx, manifests, access.StampOf(o), func(ctx context.Context) error { return r.OwnsRun(ctx, o) })
 	if err != nil {
 		return err

@@ -159,6 +159,9 @@ func (r *Reconciler) survey(ctx context.Context, o recovery.Observation) (steps.
 	case fault != nil || ctx.Err() != nil || silent < recovery.SilentPatience:
 		return steps.Surveyed{}, err
 	}
+	if l := o.Run.Status.Loss; recovery.BacksUp(o.Run) && (l == nil || l.Unreadable == "") { // the check for losses counted on the backup
+		return steps.Surveyed{}, recovery.Faultf(v1alpha1.ReasonNotBackedUp, "Cluster %s was not deleted, because it does not answer and so got no last backup: %v", o.Run.Status.Previous.Name, err)
+	}
 	return steps.Surveyed{Outcome: v1alpha1.DrainUnreachable, Message: "not drained: " + err.Error()}, nil
 }
 
@@ -185,16 +188,21 @@ func (r *Reconciler) giveBack(ctx context.Context, o recovery.Observation, tell 
 	since := r.Clock.Now()
 	return r.Drainer.Drain(bounded, target, drain.Options{
 		Newest: newest(record), Limit: limit, Mandate: steps.DrainMandate(o.Run, r.Clock.Now()), Kept: steps.KeptOutside(record),
-		Guard: func(ctx context.Context) error {
-			if err := r.OwnsRun(ctx, o); err != nil {
-				return err
-			}
-			return target.Guard(ctx)
-		},
+		Guard: r.guard(o, target),
 		Tell: func(reason, waiting string) {
 			tell(work.Progress{Reason: reason, Waiting: waiting, Since: since, Until: until})
 		},
 	})
+}
+
+// guard returns a check that this process still has the run, and that target is still its cluster.
+func (r *Reconciler) guard(o recovery.Observation, target engine.Target) func(context.Context) error {
+	return func(ctx context.Context) error {
+		if err := r.OwnsRun(ctx, o); err != nil {
+			return err
+		}
+		return target.Guard(ctx)
+	}
 }
 
 func newest(record *v1alpha1.DrainRecord) time.Time {
@@ -221,11 +229,14 @@ const (
 // resumeDrained restarts what a drain stopped. It retries after errors that may pass.
 func (r *Reconciler) resumeDrained(ctx context.Context, o recovery.Observation) error {
 	if current := recovery.Current(o.Run); current != nil { // it is drained again later
-		r.work.Abandon(work.SurveyKey(o.Run.UID, current.Name), work.DrainingKey(o.Run.UID, current.Name))
+		r.work.Abandon(work.SurveyKey(o.Run.UID, current.Name), work.BackupKey(o.Run.UID), work.DrainingKey(o.Run.UID, current.Name))
 	}
 	bounded, cancel := context.WithTimeout(ctx, resumeTimeout)
 	defer cancel()
 	target, err := r.Reach(bounded, o.Run, *o.Run.Status.Previous, capi.RoleDestroyer)
+	if err == nil {
+		err = r.resumeWriters(bounded, o.Run)
+	}
 	if err == nil {
 		err = r.Drainer.Resume(bounded, target)
 	}

@@ -46,6 +46,8 @@ func (r *Reconciler) actionTable() map[recovery.Action]action { //nolint:funlen 
 		recovery.SuspendOwners:  plain(r.suspendOwners),
 		recovery.SurveyDrain:    r.drain,
 		recovery.RecordSurveyed: r.drain,
+		recovery.BackUp:         plain(r.beginBackup),
+		recovery.RecordBackup:   plain(r.recordBackup),
 		recovery.DrainCluster:   r.drain,
 		recovery.RecordDrained:  r.drain,
 		recovery.ResumeDrained:  plain(r.resumeDrained),

@@ -308,7 +308,7 @@ func begins(o recovery.Observation, action recovery.Action) bool {
 		return !rollingOn(o.Run)
 	case recovery.Preflight, recovery.Isolate, recovery.AwaitSlot, recovery.TakeSlot, recovery.PreviewLoss, recovery.KeepCA, recovery.SuspendOwners, recovery.Create, recovery.Apply, recovery.Verify:
 		return true
-	case recovery.RecordDelete, recovery.Delete, recovery.SurveyDrain, recovery.DrainCluster:
+	case recovery.RecordDelete, recovery.Delete, recovery.SurveyDrain, recovery.BackUp, recovery.DrainCluster:
 		return !recovery.CleaningUp(o.Run)
 	}
 	return false

@@ -48,6 +48,8 @@ type Options struct {
 	// Newest is the value from the survey.
 	Newest time.Time
 	Mandate
+	// OnlyGitOps stops after the first step, so that nothing is released.
+	OnlyGitOps bool
 	// Kept are entries of the survey that remain by their own policy. After their object is
 	// deleted, the cluster no longer shows them.
 	Kept []Entry
@@ -91,6 +93,9 @@ func (c Client) Drain(ctx context.Context, o Options) (Outcome, error) {
 		}
 		out.Unreadable, out.Left = false, o.left(contents)
 		step := Next(contents, o.Newest, o.Mandate, o.late(ctx))
+		if o.OnlyGitOps {
+			step = quiesce(contents)
+		}
 		if step.Done() {
 			// A refused deletion can have worked all the same, for example if only its answer was lost.
 			out.Complete, out.Waiting, out.Refused = true, "", nil

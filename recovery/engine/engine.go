@@ -12,6 +12,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/apply"
 	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/gitops"
@@ -21,6 +22,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery/data"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
@@ -91,6 +93,8 @@ type Rendered struct {
 	Stuck error
 	// Drilled are the changes of the drill profile.
 	Drilled []drill.Change
+	// Data is nil unless runs back up and restore data with these manifests.
+	Data *data.Plan
 	// Confidential are texts of the manifests that no message may quote.
 	Confidential *redact.Texts
 	// Read has what was read besides the inputs of expanded.
@@ -144,8 +148,8 @@ type BootstrapSecret struct {
 type ApplyLimits struct {
 	// Timeout is per object.
 	Timeout time.Duration
-	// RecoveryPoint is the maximum age of a backup that is restored; 0 for any age.
-	RecoveryPoint time.Duration
+	// Hold is optional.
+	Hold *apply.Hold
 	// Inherited is true when an earlier run has applied manifests to the cluster, possibly
 	// different ones.
 	Inherited bool

@@ -124,12 +124,15 @@ func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request 
 		request.Drill = new(*request.Drill)
 		request.Drill.OtherNodes = true
 	}
-	drilled, err := Drilled(state, request, made)
+	plan, drilled, err := withData(state, request, made)
 	if err != nil {
 		return nil, err
 	}
 	state.Objects = manifests.Optional(state.Objects, request.Optional)
 	graph, err := order.Build(state.Objects, e.orderOptions(request.BootstrapSecretNamespaces, request.KnownKinds, state.Units, false))
+	if err == nil && plan != nil {
+		err = plan.CheckOrder(graph)
+	}
 	if err != nil {
 		return nil, InputFault(v1alpha1.ReasonStateInvalid, fmt.Errorf("%s%w", at, state.Private.ScrubError(err)))
 	}
@@ -137,7 +140,7 @@ func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request 
 		graph.Warnings[i] = state.Private.Scrub(warning)
 	}
 	r := &Rendered{
-		Commit: snapshot.Commit, CommitTime: snapshot.CommitTime, Author: snapshot.Author, Read: read,
+		Commit: snapshot.Commit, CommitTime: snapshot.CommitTime, Author: snapshot.Author, Read: read, Data: plan,
 		Origin: originOf(snapshot), SignedBy: snapshot.SignedBy, given: request.BootstrapSecrets,
 		Digest: state.Digest, ClusterDigest: digest, RebuildDigest: expanded.Digest + "/" + cluster.liveDigest,
 		Cluster: made, Live: cluster.Live, Directories: directories, State: state.Objects, Units: state.Units, Charts: state.Charts, Frozen: state.Frozen, Sources: state.Sources,
@@ -269,7 +272,7 @@ func (e *engine) Apply(ctx context.Context, rendered *Rendered, target Target, l
 		return nil, InputFault(v1alpha1.ReasonStateInvalid, err)
 	}
 	result, err := apply.Run(ctx, graph, apply.Options{
-		Config: target.Config, Timeout: limits.Timeout, RecoveryPoint: limits.RecoveryPoint,
+		Config: target.Config, Timeout: limits.Timeout, Hold: limits.Hold,
 		Inherited: limits.Inherited, Simulated: target.Simulated, Partial: e.Partial, Clock: e.Clock, Log: e.Log, Guard: target.Guard, Confidential: rendered.Confidential,
 		Progress: func(p apply.Progress) { tell(progressOf(p)) },
 	})

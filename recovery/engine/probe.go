@@ -25,7 +25,7 @@ func (e *engine) Probe(ctx context.Context, request RenderRequest, each time.Dur
 // Lint implements Engine.
 func (e *engine) Lint(rendered *Rendered, plan v1alpha1.RecoveryPlanSpec, now time.Time) (*lint.Report, error) {
 	in := lint.Input{Objects: rendered.State, Units: rendered.Units, KnownKinds: rendered.KnownKinds, Release: capi.KubernetesVersion(rendered.Cluster), Now: now}
-	in.Given = rendered.given
+	in.Given, in.Restored = rendered.given, plan.Data != nil
 	in.Settings = LintSettings(capi.Settings(rendered.Cluster))
 	if rendered.expanded != nil {
 		in.Private = rendered.expanded.Private

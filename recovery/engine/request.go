@@ -60,6 +60,8 @@ type RenderRequest struct {
 	ReplayName string
 	// Drill is the drill profile to apply; nil for none.
 	Drill *drill.Options
+	// Data asks for Rendered.Data. A drill gets it only with DrillSecrets, which means that it has credentials of its own.
+	Data, DrillSecrets bool
 	// SuspendGitOps keeps the cluster from following any repository.
 	SuspendGitOps bool
 	// Directories are those of a failover's switch. They are rendered like ClusterPath.
@@ -74,7 +76,7 @@ func RequestFor(plan v1alpha1.RecoveryPlanSpec, namespace, cluster, commit strin
 	request := RenderRequest{
 		Source: plan.Source, Access: access, Commit: commit,
 		ClusterPath: plan.Cluster.Path, ClusterName: cluster, Namespace: namespace, PlannedName: plan.Cluster.Name,
-		Variables: plan.Cluster.Variables, ForDrill: plan.Drill, NameInGit: plan.Cluster.NameInGit,
+		Variables: plan.Cluster.Variables, ForDrill: plan.Drill, NameInGit: plan.Cluster.NameInGit, Data: plan.Data != nil,
 	}
 	request.PathNamespaces = map[string]string{}
 	for _, s := range plan.State {
@@ -96,6 +98,7 @@ func RequestFor(plan v1alpha1.RecoveryPlanSpec, namespace, cluster, commit strin
 	}
 	for _, s := range plan.BootstrapSecrets {
 		request.BootstrapSecretNamespaces = append(request.BootstrapSecretNamespaces, s.Namespace)
+		request.DrillSecrets = request.DrillSecrets || s.DrillSecretRef != nil
 	}
 	for _, p := range plan.Waves.Optional {
 		request.Optional = append(request.Optional, manifests.Pattern{Group: p.Group, Kind: p.Kind, Namespace: p.Namespace, Name: p.Name})

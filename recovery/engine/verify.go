@@ -21,6 +21,8 @@ type VerifySettings struct {
 	AllChanges bool
 	// Expected objects are not extra.
 	Expected []manifests.ID
+	// Promoted is true if the run has promoted the standby databases, so that they differ from their manifests.
+	Promoted bool
 	// Inventory is that of the new cluster; nil if there is none.
 	Inventory *verify.Inventory
 	// Key signs the attestation; nil for no attestation. Unmatched also creates one for a cluster
@@ -47,7 +49,11 @@ func (e *engine) Verify(ctx context.Context, rendered *Rendered, target Target, 
 		return nil, err
 	}
 	started := e.Clock.Now()
-	r, err := verify.Verify(ctx, rendered.State, verify.Options{
+	objects := rendered.State
+	if settings.Promoted {
+		objects = rendered.Data.AfterPromotion(objects)
+	}
+	r, err := verify.Verify(ctx, objects, verify.Options{
 		Config: cmp.Or(target.Reads, target.Config), Ask: target.Config, Simulated: target.Simulated, Partial: e.Partial, Log: e.Log, Clock: e.Clock,
 		Thorough: settings.Thorough, AllChanges: settings.AllChanges, StableFor: settings.StableFor,
 		Expected: settings.Expected, Inventory: settings.Inventory, Confidential: rendered.Confidential,

@@ -279,9 +279,6 @@ func RecordLoss(run *v1alpha1.RecoveryRun, found LossFound) {
 func LossRules(plan v1alpha1.RecoveryPlanSpec, now time.Time, accepted *loss.Accepted) loss.Rules {
 	policy := plan.Teardown.Loss
 	rules := loss.Rules{Now: now, DisposableData: policy.DisposableData}
-	if policy.MaxBackupAge != nil {
-		rules.MaxBackupAge = policy.MaxBackupAge.Duration
-	}
 	for _, w := range policy.Waivers {
 		if w.Leftover != "" {
 			continue // its empty pattern would match every object

@@ -36,6 +36,7 @@ const (
 	CheckVersion          Check = "KubernetesVersion"
 	CheckLeftovers        Check = "Leftovers"
 	CheckRecoveryPoint    Check = "RecoveryPoint"
+	CheckData             Check = "Data"
 	CheckExpiry           Check = "Expiry"
 	CheckChanges          Check = "Changes"
 	CheckHubs             Check = "Hubs"
@@ -52,7 +53,7 @@ var order = map[Check]int{}
 func init() { //nolint:gochecknoinits // a table of the constants above
 	for i, c := range []Check{
 		CheckActive, CheckOwnership, CheckGit, CheckSecrets, CheckBootstrapSecrets, CheckDecryption, CheckCharts, CheckSources, CheckImages, CheckRendering, CheckLint, CheckValidation, CheckManagement,
-		CheckClusterManifest, CheckRights, CheckClusterAPI, CheckVersion, CheckLeftovers, CheckRecoveryPoint, CheckExpiry, CheckChanges, CheckHubs, CheckApprovals, CheckDrill, CheckLastDrill, CheckRecoveryTime, CheckItself,
+		CheckClusterManifest, CheckRights, CheckClusterAPI, CheckVersion, CheckLeftovers, CheckRecoveryPoint, CheckData, CheckExpiry, CheckChanges, CheckHubs, CheckApprovals, CheckDrill, CheckLastDrill, CheckRecoveryTime, CheckItself,
 	} {
 		order[c] = i
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/data"
 	"github.com/refloat-dev/refloat/recovery/drain"
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
@@ -45,6 +46,8 @@ func Draining(o recovery.Observation, inc *v1alpha1.Incarnation) *recovery.Decis
 	switch {
 	case inc.Drain == nil:
 		d = recovery.During(o, o.Work, recovery.SurveyDrain, recovery.RecordSurveyed, fmt.Sprintf("the list of external resources of Cluster %s", inc.Name))
+	case recovery.AwaitsBackup(o.Run):
+		d = recovery.During(o, o.Work, recovery.BackUp, recovery.RecordBackup, "the last backup of Cluster "+inc.Name)
 	case inc.Drain.FinishedAt == nil:
 		d = recovery.During(o, o.Work, recovery.DrainCluster, recovery.RecordDrained, fmt.Sprintf("Cluster %s to release its external resources", inc.Name))
 	default:
@@ -109,9 +112,15 @@ func RecordSurvey(run *v1alpha1.RecoveryRun, found Surveyed, now time.Time) {
 	switch {
 	case found.Outcome != "":
 		end(record, found.Outcome, found.Message, now)
-	case !found.Needed:
+	case !found.Needed && !recovery.AwaitsBackup(run):
 		end(record, v1alpha1.DrainNothing, "there were no external resources to release", now)
 	}
+}
+
+// RecordBackup stores the last backup, which is nil if none was needed. The time for the drain starts now.
+func RecordBackup(run *v1alpha1.RecoveryRun, backup *v1alpha1.DataRecord, now time.Time) {
+	record := run.Status.Previous.Drain
+	run.Status.Data, record.BackedUp, record.StartedAt = backup, true, *recovery.Micro(now)
 }
 
 // RecordDrain stores how a drain ended.
@@ -160,6 +169,9 @@ func listed(entries []drain.Entry, why func(drain.Entry) string) []v1alpha1.Left
 // RecordResumed records that the cluster's controllers were started again, or why not. A run that
 // continues drains the cluster again before it deletes it.
 func RecordResumed(run *v1alpha1.RecoveryRun, err error, now time.Time) {
+	if err == nil {
+		run.Status.Data = nil // it is no longer the last backup
+	}
 	if err == nil && recovery.Current(run) != nil {
 		run.Status.Previous.Drain = nil
 		return
@@ -170,7 +182,13 @@ func RecordResumed(run *v1alpha1.RecoveryRun, err error, now time.Time) {
 		record.Message = text.Shorten(strings.TrimPrefix(record.Message+"; stopped workloads were restarted, because the cluster is not deleted", "; "), recovery.MaxMessage)
 		return
 	}
-	record.Message = text.Shorten(fmt.Sprintf("stopped workloads could not be restarted (%v): if the cluster stays, scale up those with the annotation %s", err, drain.AnnotationReplicas), recovery.MaxMessage)
+	record.Message = fmt.Sprintf("stopped workloads could not be restarted (%v): if the cluster stays, scale up those with the annotation %s", err, drain.AnnotationReplicas)
+	if fault := recovery.AsFault(err); fault != nil && fault.Reason == v1alpha1.ReasonDrainInterrupted {
+		record.Message = fault.Message
+	} else if recovery.BacksUp(run) {
+		record.Message += ", and patch those with the annotation " + data.AnnotationResume + " as it says"
+	}
+	record.Message = text.Shorten(record.Message, recovery.MaxMessage)
 	if f := run.Status.Failure; f != nil { // part of the failure, because the user has to act
 		f.Message = text.Shorten(fmt.Sprintf("%s; Cluster %s had been drained: %s", f.Message, run.Status.Previous.Name, record.Message), recovery.MaxFailure)
 	}

@@ -119,6 +119,18 @@ spec:
                   description: BootstrapSecret is a Secret that is copied to the new
                     cluster before the workloads.
                   properties:
+                    drillSecretRef:
+                      description: |-
+                        DrillSecretRef names a Secret whose content a drill uses instead, such as credentials that can only read
+                        the backups. A drill restores data only if an entry has it.
+                      properties:
+                        name:
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                      required:
+                      - name
+                      type: object
                     namespace:
                       description: Namespace on the new cluster. Refloat creates it
                         if it does not exist.
@@ -257,6 +269,28 @@ spec:
                   suspended. The command refloat rebuild --compromised sets it, and refloat cluster release removes it.
                 format: date-time
                 type: string
+              data:
+                description: |-
+                  Data makes runs take a last backup before they delete the cluster, and restore it in the next one. They
+                  use the tools in the repository, such as Velero and CloudNativePG. Write data: {} to turn it on.
+                properties:
+                  restore:
+                    default: IfBackedUp
+                    description: |-
+                      Restore is IfBackedUp (the first cluster starts empty if it finds no backup) or Always (the data
+                      comes from a cluster that this management cluster does not know).
+                    enum:
+                    - IfBackedUp
+                    - Always
+                    type: string
+                  timeout:
+                    default: 1h
+                    description: Timeout for the last backup, and again for the restore.
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be longer than 0s and at most 168h
+                      rule: duration(self) > duration('0s') && duration(self) <= duration('168h')
+                type: object
               drill:
                 default: {}
                 description: Drill sets what a drill of this plan changes and may
@@ -942,9 +976,9 @@ spec:
                 properties:
                   recoveryPoint:
                     description: |-
-                      RecoveryPoint is the recovery point objective (RPO): the maximum age of the backup that a
-                      Velero Restore in the repository uses. If the backup is older, Refloat does not create the
-                      Restore and the run fails.
+                      RecoveryPoint is the recovery point objective (RPO): the longest time whose writes may be lost. It counts
+                      from the restored backup until writes stopped, and needs spec.data. A run that would lose more does not
+                      delete a cluster that answers. After a failure, it succeeds with the condition ObjectiveMet False.
                     type: string
                     x-kubernetes-validations:
                     - message: must be longer than 0s and at most 8760h
@@ -1229,15 +1263,6 @@ spec:
                         maxLength: 1024
                         minLength: 1
                         type: string
-                      maxBackupAge:
-                        description: |-
-                          MaxBackupAge is the maximum age of a Velero backup or VolumeSnapshot. Data in a newer backup
-                          does not count as lost. By default, backups are ignored.
-                        type: string
-                        x-kubernetes-validations:
-                        - message: must be longer than 0s and at most 8760h
-                          rule: duration(self) > duration('0s') && duration(self)
-                            <= duration('8760h')
                       policy:
                         default: Refuse
                         description: |-
@@ -1462,6 +1487,14 @@ spec:
                 from cluster.name
               rule: '!has(self.compromisedSince) || has(self.cluster.nameInGit) &&
                 self.cluster.nameInGit != self.cluster.name'
+            - message: the last backup is a part of the drain, so spec.data cannot
+                be used with teardown.drain.policy Skip
+              rule: '!has(self.data) || !has(self.teardown) || !has(self.teardown.drain)
+                || !has(self.teardown.drain.policy) || self.teardown.drain.policy
+                != ''Skip'''
+            - message: objective.recoveryPoint is measured when a run restores data,
+                so it needs spec.data
+              rule: has(self.data) || !has(self.objective) || !has(self.objective.recoveryPoint)
           status:
             description: RecoveryPlanStatus is the observed state of a plan.
             properties:

@@ -645,6 +645,102 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              data:
+                description: Data has the last backup that the run took, and later
+                  what it restored.
+                properties:
+                  backups:
+                    items:
+                      description: DataBackup is one backup of one tool.
+                      properties:
+                        expires:
+                          description: Expires is when the tool deletes the backup.
+                          format: date-time
+                          type: string
+                        loss:
+                          description: Loss is the time whose writes are missing from
+                            these volumes after the restore.
+                          type: string
+                        name:
+                          description: Name of the backup. It is empty if the tool
+                            restored its newest data without naming it.
+                          type: string
+                        saved:
+                          description: Saved is JSON with what the next cluster needs
+                            to find the data, such as the handles of snapshots.
+                          maxLength: 262144
+                          type: string
+                        source:
+                          description: Source is the object of the repository that
+                            configures the backup, such as a Velero Schedule.
+                          type: string
+                        time:
+                          description: Time is when the backup started. It does not
+                            contain later writes.
+                          format: date-time
+                          type: string
+                        volumes:
+                          description: Volumes are the claims, or the database, as
+                            NAMESPACE/NAME.
+                          items:
+                            type: string
+                          maxItems: 1024
+                          type: array
+                          x-kubernetes-list-type: atomic
+                      required:
+                      - source
+                      - volumes
+                      type: object
+                    maxItems: 1024
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  loss:
+                    description: |-
+                      Loss is the measured recovery point: the largest loss of all restored backups. It is not set if one of
+                      them is unknown.
+                    type: string
+                  proofs:
+                    items:
+                      description: DataProof has the facts that a Job of the repository
+                        printed about the data.
+                      properties:
+                        after:
+                          additionalProperties:
+                            type: string
+                          type: object
+                        before:
+                          additionalProperties:
+                            type: string
+                          description: Before are the facts before the last backup,
+                            and After those after the restore.
+                          type: object
+                        name:
+                          description: Name is NAMESPACE/NAME of the CronJob.
+                          type: string
+                      required:
+                      - name
+                      type: object
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  restored:
+                    description: Restored is true if the new cluster has the data
+                      of Backups.
+                    type: boolean
+                  stoppedAt:
+                    description: |-
+                      StoppedAt is when writes to the data stopped: before the last backup, at the start of the outage, or
+                      else at the start of the run.
+                    format: date-time
+                    type: string
+                  summary:
+                    description: Summary says in one sentence what was done, and what
+                      was not checked.
+                    maxLength: 4096
+                    type: string
+                required:
+                - summary
+                type: object
               epoch:
                 description: |-
                   Epoch counts the controller processes that took over this run. A process that finds a higher
@@ -1422,6 +1518,10 @@ spec:
                   drain:
                     description: Drain is the record of the drain before the deletion.
                     properties:
+                      backedUp:
+                        description: BackedUp is true when the last backup is complete,
+                          or none is needed. Nothing is released before.
+                        type: boolean
                       finishedAt:
                         format: date-time
                         type: string
@@ -1639,6 +1739,10 @@ spec:
                   drain:
                     description: Drain is the record of the drain before the deletion.
                     properties:
+                      backedUp:
+                        description: BackedUp is true when the last backup is complete,
+                          or none is needed. Nothing is released before.
+                        type: boolean
                       finishedAt:
                         format: date-time
                         type: string

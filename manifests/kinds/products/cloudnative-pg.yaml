@@ -1,5 +1,8 @@
 name: CloudNativePG
-source: github.com/cloudnative-pg/cloudnative-pg, commit a95a534d (August 2026), and its Barman Cloud plugin 0.15.0
+source: github.com/cloudnative-pg/cloudnative-pg 1.30.2, and its Barman Cloud plugin 0.15.0
+controllers:
+  - images: [cloudnative-pg, plugin-barman-cloud]
+    handles: [Cluster.postgresql.cnpg.io]
 kinds:
   - match: ["*.postgresql.cnpg.io"]
     readsSecrets: true
@@ -18,6 +21,112 @@ kinds:
         why: a copy of the default queries of CloudNativePG
   - match: [Cluster.postgresql.cnpg.io]
     image: imageName
+    # A new Cluster recovers from the archive in its manifest, and continues it on a new timeline. Another serverName
+    # would not last: spec.plugins is an atomic list, so Flux and Argo CD would write the old name back.
+    backup:
+      database: true
+      latest: true
+      when: >-
+        ${source.spec.?plugins.orValue([]).exists(p, p.?enabled.orValue(true) && p.?parameters.barmanObjectName.hasValue()) ||
+          has(source.spec.replica)}
+      reads:
+        backups: postgresql.cnpg.io/v1 Backup
+        stores: barmancloud.cnpg.io/v1 ObjectStore
+      protects: >-
+        ${claim.metadata.namespace == source.metadata.namespace &&
+          claim.metadata.?labels[?'cnpg.io/cluster'].orValue('') == source.metadata.name}
+      store: >-
+        ${source.spec.?plugins.orValue([]).filter(p, p.?parameters.barmanObjectName.hasValue()).map(p,
+          stores.filter(s, s.metadata.name == p.parameters.barmanObjectName).map(s, s.spec.configuration.destinationPath).join('') +
+          ' ' + p.parameters.?serverName.orValue(source.metadata.name)).join('')}
+      address: >-
+        ${stores.filter(s, source.spec.?plugins.orValue([]).exists(p, p.?parameters.barmanObjectName.orValue('') == s.metadata.name)).map(s,
+          s.spec.configuration.?endpointURL.orValue(''))[?0].orValue('')}
+      unready: >-
+        ${!source.spec.?plugins.orValue([]).exists(p, p.?parameters.barmanObjectName.hasValue()) ? 'it has no archive' :
+          !source.?status.conditions.orValue([]).exists(c, c.type == 'ContinuousArchiving' && c.status == 'True') ?
+            'it cannot write to its archive (condition ContinuousArchiving)' : ''}
+      newest: ${source.spec.?postgresql.parameters.archive_timeout.orValue('5min').replace('min', 'm')}
+      backUp:
+        - create:
+            apiVersion: postgresql.cnpg.io/v1
+            kind: Backup
+            metadata: {name: "${name}", namespace: "${source.metadata.namespace}"}
+            spec:
+              cluster: {name: "${source.metadata.name}"}
+              method: plugin
+              target: primary
+              pluginConfiguration: {name: "${source.spec.plugins.filter(p, p.?parameters.barmanObjectName.hasValue())[0].name}"}
+          until: ${backups.exists(b, b.metadata.name == name && b.?status.phase.orValue('') == 'completed')}
+          for: ${'Backup ' + name + ' to complete'}
+          fails: >-
+            ${backups.filter(b, b.metadata.name == name && b.?status.phase.orValue('') in ['failed', 'walArchivingFailing', 'invalid backup definition']).map(b,
+              'Backup ' + name + ' is ' + b.status.phase + ': ' + b.status.?error.orValue('')).join('')}
+        # A completed Backup does not show that its last WAL segment is in the archive. A shutdown archives all of them,
+        # also with the rows of clients in other namespaces.
+        - pause: {metadata: {annotations: {cnpg.io/hibernation: "on"}}}
+          until: ${live.exists(c, c.?status.conditions.orValue([]).exists(s, s.type == 'cnpg.io/hibernation' && s.status == 'True'))}
+          for: the database to archive its last writes and stop
+          fails: >-
+            ${live.exists(c, c.status.conditions.exists(s, s.type == 'ContinuousArchiving' && s.status != 'True')) ?
+              'it could not archive its last writes (condition ContinuousArchiving)' : ''}
+      points: >-
+        ${backups.filter(b, b.spec.cluster.name == source.metadata.name && b.?status.phase.orValue('') == 'completed').map(b, {
+          'name': b.metadata.name, 'time': b.metadata.creationTimestamp, 'volumes': [source.metadata.namespace + '/' + source.metadata.name]})}
+      restore:
+        - if: ${size(live) == 0}
+          apply:
+            metadata: {annotations: {cnpg.io/skipEmptyWalArchiveCheck: enabled}}
+            spec:
+              bootstrap:
+                initdb: null
+                pg_basebackup: null
+                recovery:
+                  source: refloat
+                  backup: null
+                  volumeSnapshots: null
+                  recoveryTarget: null
+                  database: ${source.spec.?bootstrap.initdb.database.or(source.spec.?bootstrap.recovery.database).orValue(null)}
+                  owner: ${source.spec.?bootstrap.initdb.owner.or(source.spec.?bootstrap.recovery.owner).orValue(null)}
+                  secret: ${source.spec.?bootstrap.initdb.secret.or(source.spec.?bootstrap.recovery.secret).orValue(null)}
+              externalClusters: >-
+                ${source.spec.?externalClusters.orValue([]) + source.spec.plugins.filter(p, p.?parameters.barmanObjectName.hasValue()).map(p, {
+                  'name': 'refloat', 'plugin': {'name': p.name, 'parameters': {
+                    'barmanObjectName': p.parameters.barmanObjectName, 'serverName': p.parameters.?serverName.orValue(source.metadata.name)}}})}
+          until: >-
+            ${live.exists(c, ['Ready', 'ContinuousArchiving'].all(t, c.?status.conditions.orValue([]).exists(s, s.type == t && s.status == 'True')))}
+          for: "${'the database to recover from its archive: ' + live[?0].status.phase.orValue('it does not exist yet')}"
+          fails: >-
+            ${live.filter(c, c.?status.phase.orValue('').contains('unrecoverable')).map(c,
+              c.status.phase + ': ' + c.status.?phaseReason.orValue('')).join('')}
+        # The operator reads spec.bootstrap only once. From here on, the Cluster is as in the repository.
+        - if: ${live.exists(c, c.spec.?bootstrap.recovery.source.orValue('') == 'refloat')}
+          patch:
+            spec:
+              bootstrap:
+                recovery: ${source.spec.?bootstrap.recovery.orValue(null)}
+                initdb: ${source.spec.?bootstrap.initdb.orValue(null)}
+                pg_basebackup: ${source.spec.?bootstrap.pg_basebackup.orValue(null)}
+        - apply: {metadata: {}}
+      restored: ${live.map(c, c.metadata.namespace + '/' + c.metadata.name)}
+      standby: >-
+        ${has(source.spec.replica) && source.spec.replica.?enabled.orValue(
+          source.spec.replica.?primary.orValue('') != source.spec.replica.?self.orValue(source.metadata.name))}
+      promoted: /spec/replica
+      promote:
+        - until: ${live.exists(c, c.?status.readyInstances.orValue(0) > 0)}
+          for: the standby database to be ready
+        # Flux would make it a standby again.
+        - patch:
+            metadata: {annotations: {kustomize.toolkit.fluxcd.io/reconcile: disabled}}
+            spec:
+              replica:
+                enabled: "${has(source.spec.replica.enabled) ? dyn(false) : null}"
+                primary: "${has(source.spec.replica.enabled) ? null : source.spec.replica.?self.orValue(source.metadata.name)}"
+          until: >-
+            ${live.exists(c, c.?status.phase.orValue('') == 'Cluster in healthy state' && c.?status.instancesReportedState.orValue({}).exists(_, i,
+              i.isPrimary))}
+          for: the database to become writable
     health:
       rules:
         # The Cluster is Ready all the same, for example if it finds the archive of an earlier one.
@@ -30,7 +139,8 @@ kinds:
           (spec.?backup.barmanObjectStore.hasValue() ||
            spec.?plugins.orValue([]).exists(p, p.?enabled.orValue(true) && p.?parameters.barmanObjectName.hasValue()))
         message: has an archive but does not recover from it, so it comes back empty and cannot archive again
-        fix: Set spec.bootstrap.recovery to the present archive, and archive under a new serverName.
+        fix: Set spec.data in the plan. Or set spec.bootstrap.recovery to the present archive, and archive under a new serverName.
+        unlessRestored: true
       - when: >-
           annotations[?'cnpg.io/skipEmptyWalArchiveCheck'].orValue('') != 'enabled' &&
           spec.?externalClusters.orValue([]).exists(e, e.name == spec.?bootstrap.recovery.source.orValue('') && (
@@ -41,7 +151,8 @@ kinds:
               e.?barmanObjectStore.destinationPath == spec.?backup.barmanObjectStore.destinationPath &&
               e.?barmanObjectStore.serverName.orValue(e.name) == spec.?backup.barmanObjectStore.serverName.orValue(metadata.name)))
         message: recovers from the archive that it writes to, which CloudNativePG refuses because it is not empty
-        fix: Archive under a new serverName for each new cluster.
+        fix: Set spec.data in the plan, or archive under a new serverName for each new cluster.
+        unlessRestored: true
       - when: >-
           has(spec.replica) && !spec.?bootstrap.recovery.hasValue() && !spec.?bootstrap.pg_basebackup.hasValue() &&
           spec.replica.?enabled.orValue(spec.replica.?primary.orValue('') != spec.replica.?self.orValue(metadata.name))
@@ -75,6 +186,8 @@ kinds:
       change: is suspended
       rule: Backups
       why: its backups could be mistaken for those of the real cluster
+  - match: [Backup.postgresql.cnpg.io]
+    record: a record of CloudNativePG
   # A Backup writes to the archive, and a Subscription uses a replication slot of another database.
   - match: ["*.postgresql.cnpg.io"]
     except:

@@ -12,6 +12,10 @@ kinds:
       omit: true
       rule: CloudResource
       why: it would rebuild clusters
+  - match: [ConfigMap, Pod, PersistentVolume, Job.batch, "*.snapshot.storage.k8s.io", "*.volsync.backube"]
+    derived:
+      - when: "'refloat.dev/data' in labels"
+        why: a run created it to back up or restore data
 ---
 object: {apiVersion: refloat.dev/v1alpha1, kind: RecoveryRun}
 want:
@@ -20,3 +24,7 @@ want:
 image: refloat
 want:
   drill: has 0 replicas
+---
+object: {apiVersion: v1, kind: ConfigMap, metadata: {name: refloat-data, labels: {refloat.dev/data: record}}}
+want:
+  derived: a run created it to back up or restore data

@@ -1,9 +1,6 @@
 name: Velero
-source: github.com/vmware-tanzu/velero, commit d30d389b (May 2026); only kinds and the fields of Restore were checked
-# These parts are code:
-# - manifests/verify/loss/velero.go finds the backups that cover an object or a volume. manifests/verify/loss/sources.go
-#   lists the kinds that it reads.
-# - manifests/apply/restore.go waits for the backup that a Restore uses, and checks its age.
+source: github.com/vmware-tanzu/velero 1.18.3
+# manifests/apply/restore.go waits for the backup that a Restore in the repository uses.
 restoreLabels: [velero.io/restore-name]
 controllers:
   - images: [velero, velero-plugin-*]
@@ -12,7 +9,175 @@ controllers:
     drill: Stop
     why: it would change and delete backups of the real cluster
 kinds:
+  # Velero copies files only from a running pod, and only into a pod that it creates itself. So an idle pod holds
+  # each claim while its writers are stopped, and a restore turns every pod into such a one.
   - match: [Schedule.velero.io]
+    backup:
+      reads:
+        locations: velero.io/v1 BackupStorageLocation
+        backups: velero.io/v1 Backup
+        copies: velero.io/v1 PodVolumeBackup
+        restores: velero.io/v1 Restore
+        fills: velero.io/v1 PodVolumeRestore
+        deployments: apps/v1 Deployment
+        agents: apps/v1 DaemonSet
+        servers: v1 Pod
+      protects: >-
+        ${cel.bind(included, source.spec.?template.includedNamespaces.orValue([]),
+          (size(included) == 0 || included.exists(p, glob(p, claim.metadata.namespace))) &&
+          !source.spec.?template.excludedNamespaces.orValue([]).exists(p, glob(p, claim.metadata.namespace)) &&
+          claim.metadata.?labels[?'velero.io/exclude-from-backup'].orValue('') != 'true' &&
+          claim.spec.?volumeMode.orValue('') != 'Block')}
+      store: >-
+        ${locations.filter(l, l.metadata.name == source.spec.?template.storageLocation.orValue(
+            l.spec.?default.orValue(false) ? l.metadata.name : 'default')).map(l,
+          l.spec.?objectStorage.bucket.orValue('') + '/' + l.spec.?objectStorage.prefix.orValue('')).join(' ')}
+      address: >-
+        ${locations.filter(l, l.metadata.name == source.spec.?template.storageLocation.orValue(
+            l.spec.?default.orValue(false) ? l.metadata.name : 'default')).map(l, l.spec.?config.s3Url.orValue(''))[?0].orValue('')}
+      unready: >-
+        ${cel.bind(used, locations.filter(l, l.metadata.name == source.spec.?template.storageLocation.orValue(
+            l.spec.?default.orValue(false) ? l.metadata.name : 'default')),
+          size(used) == 0 ? 'its storage location does not exist' :
+          used[0].?status.phase.orValue('') != 'Available' ?
+            'storage location ' + used[0].metadata.name + ' is not available: ' + used[0].?status.message.orValue('it was not checked yet') :
+          !deployments.exists(d, d.metadata.name == 'velero' && d.?status.availableReplicas.orValue(0) > 0) ? 'Deployment velero is not available' :
+          !agents.exists(a, a.metadata.name == 'node-agent' && a.?status.numberReady.orValue(0) > 0) ? 'DaemonSet node-agent is not ready' : '')}
+      backUp:
+        - each: ${volumes}
+          create:
+            apiVersion: v1
+            kind: Pod
+            metadata:
+              name: ${'refloat-' + item.claim.metadata.uid}
+              namespace: ${item.claim.metadata.namespace}
+              labels: {refloat.dev/data: "${name}"}
+            spec:
+              automountServiceAccountToken: false
+              terminationGracePeriodSeconds: 1
+              # The restore has to read the volume with the rights of its writer.
+              securityContext: ${item.pod.?securityContext.orValue({})}
+              imagePullSecrets: ${item.pod.?imagePullSecrets.orValue([])}
+              tolerations: ${item.pod.?tolerations.orValue([])}
+              nodeSelector: ${item.pod.?nodeSelector.orValue({})}
+              affinity: {nodeAffinity: "${item.pod.?affinity.nodeAffinity.orValue(null)}"}
+              volumes: [{name: data, persistentVolumeClaim: {claimName: "${item.claim.metadata.name}"}}]
+              containers:
+                - name: idle
+                  image: ${deployments.filter(d, d.metadata.name == 'velero')[0].spec.template.spec.containers[0].image}
+                  command: [/velero-helper, pause]
+                  resources: {requests: {cpu: 10m, memory: 32Mi}, limits: {cpu: 100m, memory: 128Mi}}
+                  volumeMounts: [{name: data, mountPath: /data}]
+                  securityContext:
+                    runAsUser: ${item.pod.?containers[?0].securityContext.runAsUser.orValue(item.pod.?securityContext.runAsUser.orValue(1000))}
+                    runAsNonRoot: ${item.pod.?containers[?0].securityContext.runAsUser.orValue(item.pod.?securityContext.runAsUser.orValue(1000)) != 0}
+                    allowPrivilegeEscalation: false
+                    capabilities: {drop: [ALL]}
+                    seccompProfile: {type: RuntimeDefault}
+          until: ${volumes.all(v, pods.exists(p, p.metadata.name == 'refloat-' + v.claim.metadata.uid && p.?status.phase.orValue('') == 'Running'))}
+          for: >-
+            ${'the pods that hold the volumes to run: ' + pods.filter(p, p.?status.phase.orValue('') != 'Running').map(p,
+              p.metadata.namespace + '/' + p.metadata.name).join(', ')}
+          within: 5m
+        - create:
+            apiVersion: velero.io/v1
+            kind: Backup
+            metadata:
+              name: ${name}
+              namespace: ${source.metadata.namespace}
+              # The label of the Schedule would make a Restore by schedule choose this backup, which has only volumes.
+              annotations: {refloat.dev/schedule: "${source.metadata.name}"}
+            spec:
+              includedNamespaces: ${namespaces}
+              includedResources: [pods, persistentvolumeclaims, persistentvolumes]
+              labelSelector: {matchLabels: {refloat.dev/data: "${name}"}}
+              defaultVolumesToFsBackup: true
+              snapshotVolumes: false
+              storageLocation: ${source.spec.?template.storageLocation.orValue(null)}
+              uploaderConfig: ${source.spec.?template.uploaderConfig.orValue(null)}
+              ttl: "${duration(source.spec.?template.ttl.orValue('0s')) > duration(keep) ? source.spec.template.ttl : keep}"
+          until: ${backups.exists(b, b.metadata.name == name && b.?status.phase.orValue('') == 'Completed')}
+          for: ${'Backup ' + name + ' to complete'}
+          fails: >-
+            ${backups.filter(b, b.metadata.name == name && b.?status.phase.orValue('').contains('Failed')).map(b,
+              (['Backup ' + name + ' is ' + b.status.phase] + b.status.?validationErrors.orValue([]) + [?b.status.?failureReason] +
+                copies.filter(c, c.spec.tags.backup == name && c.?status.phase.orValue('') == 'Failed').map(c, c.status.?message.orValue(''))).join(': ')).join('')}
+      points: >-
+        ${backups.filter(b, b.?status.phase.orValue('') == 'Completed' && source.metadata.name in
+            [b.metadata.?labels[?'velero.io/schedule-name'].orValue(''), b.metadata.?annotations[?'refloat.dev/schedule'].orValue('')]).map(b, {
+          'name': b.metadata.name, 'time': b.status.startTimestamp, ?'expires': b.status.?expiration,
+          'volumes': copies.filter(c, c.spec.tags.backup == b.metadata.name && c.?status.phase.orValue('') == 'Completed' &&
+            c.metadata.?annotations[?'velero.io/pvc-name'].hasValue()).map(c, c.spec.pod.namespace + '/' + c.metadata.annotations['velero.io/pvc-name'])})}
+      open:
+        - until: >-
+            ${locations.exists(l, l.?status.phase.orValue('') == 'Available' && l.metadata.name == source.spec.?template.storageLocation.orValue(
+                l.spec.?default.orValue(false) ? l.metadata.name : 'default')) &&
+              deployments.exists(d, d.metadata.name == 'velero' && d.?status.availableReplicas.orValue(0) > 0)}
+          for: >-
+            ${(['Velero and its storage location'] + locations.filter(l, l.?status.message.hasValue()).map(l, l.status.message)).join(': ')}
+          within: 10m
+        # Velero reads the bucket when it starts and then once a minute, and skips a location that has no status yet.
+        - if: ${locations.exists(l, l.?status.phase.orValue('') == 'Available' && !has(l.status.lastSyncedTime))}
+          each: ${servers.filter(p, p.spec.containers[0].name == 'velero' && p.metadata.?ownerReferences[?0].kind.orValue('') == 'ReplicaSet')}
+          delete: ${item}
+          until: ${locations.all(l, l.?status.phase.orValue('') != 'Available' || has(l.status.lastSyncedTime))}
+          for: Velero to read its bucket, which it never does with a backupSyncPeriod of 0
+          within: 10m
+      restore:
+        - until: ${agents.exists(a, a.metadata.name == 'node-agent' && a.?status.numberReady.orValue(0) > 0)}
+          for: the node agent of Velero
+          within: 10m
+        # A scheduled backup has the real pods. They must not run, nor need other objects, nor belong to a Service.
+        - create:
+            apiVersion: v1
+            kind: ConfigMap
+            metadata: {name: "${name}", namespace: "${source.metadata.namespace}", labels: {refloat.dev/data: "${name}"}}
+            data:
+              rules: >-
+                ${json({'version': 'v1', 'resourceModifierRules': [
+                  {'conditions': {'groupResource': 'pods'}, 'mergePatches': [
+                    {'patchData': json({'metadata': {'labels': null, 'annotations': null, 'finalizers': null}})},
+                    {'patchData': json({'metadata': {'labels': {'refloat.dev/data': name}}, 'spec': {
+                      'serviceAccountName': null, 'serviceAccount': null, 'automountServiceAccountToken': false,
+                      'priorityClassName': null, 'preemptionPolicy': null, 'readinessGates': null, 'nodeName': null,
+                      'terminationGracePeriodSeconds': 1, 'schedulingGates': [{'name': 'refloat.dev/no-data'}],
+                      'affinity': {'podAffinity': null, 'podAntiAffinity': null},
+                      'topologySpreadConstraints': ['kubernetes.io/hostname', 'topology.kubernetes.io/zone'].map(key, {
+                        'topologyKey': key, 'maxSkew': 1, 'whenUnsatisfiable': 'ScheduleAnyway',
+                        'labelSelector': {'matchLabels': {'refloat.dev/data': name}}})}})}]},
+                  {'conditions': {'groupResource': 'pods', 'matches': [{'path': '/spec/initContainers/0/name', 'value': 'restore-wait'}]},
+                   'patches': [
+                    {'operation': 'remove', 'path': '/spec/schedulingGates'},
+                    {'operation': 'replace', 'path': '/spec/containers', 'value': '[]'},
+                    {'operation': 'move', 'from': '/spec/initContainers/0', 'path': '/spec/containers/0'},
+                    {'operation': 'replace', 'path': '/spec/initContainers', 'value': '[]'},
+                    {'operation': 'copy', 'from': '/spec/containers/0', 'path': '/spec/initContainers/0'},
+                    {'operation': 'replace', 'path': '/spec/containers/0/name', 'value': 'idle'},
+                    {'operation': 'add', 'path': '/spec/containers/0/command', 'value': '["/velero-helper"]'},
+                    {'operation': 'add', 'path': '/spec/containers/0/args', 'value': '["pause"]'}]}]})}
+        # With credentials that cannot write, a Restore never leaves Finalizing. The volumes are complete by then.
+        - create:
+            apiVersion: velero.io/v1
+            kind: Restore
+            metadata: {name: "${name}", namespace: "${source.metadata.namespace}"}
+            spec:
+              backupName: ${point.name}
+              includedNamespaces: ${namespaces}
+              includedResources: [pods, persistentvolumeclaims, persistentvolumes]
+              resourceModifier: {kind: configmap, name: "${name}"}
+          until: ${restores.exists(r, r.metadata.name == name && r.?status.phase.orValue('') in ['Finalizing', 'Completed'])}
+          for: ${'Restore ' + name + ' to complete'}
+          fails: >-
+            ${restores.filter(r, r.metadata.name == name && r.?status.phase.orValue('').contains('Failed')).map(r,
+              (['Restore ' + name + ' is ' + r.status.phase] + r.status.?validationErrors.orValue([]) + [?r.status.?failureReason] +
+                fills.filter(f, f.?status.phase.orValue('') == 'Failed').map(f, f.status.?message.orValue(''))).join(': ')).join('')}
+      # An empty volume has no snapshot, and gets no PodVolumeRestore.
+      restored: >-
+        ${claims.filter(c, fills.exists(f, f.?status.phase.orValue('') == 'Completed' &&
+            f.metadata.?labels[?'velero.io/restore-name'].orValue('') == name && f.metadata.?labels[?'velero.io/pvc-uid'].orValue('') == c.metadata.uid) ||
+          copies.exists(b, b.spec.tags.backup == point.name && b.?status.phase.orValue('') == 'Completed' && !has(b.status.snapshotID) &&
+            b.spec.pod.namespace == c.metadata.namespace && b.metadata.?annotations[?'velero.io/pvc-name'].orValue('') == c.metadata.name)
+        ).map(c, c.metadata.namespace + '/' + c.metadata.name)}
     drill:
       set: {spec: {paused: true}}
       allowCredentials: true
@@ -77,6 +242,12 @@ kinds:
       - DownloadRequest.velero.io
       - ServerStatusRequest.velero.io
     record: a record of Velero
+  # Velero creates it with the same password in every cluster. Another password belongs in the repository.
+  - match: [Secret]
+    derived:
+      - when: name == 'velero-repo-credentials'
+        unlessEdited: true
+        why: the default password of Velero's repositories
 ---
 image: velero/velero
 want:

@@ -1,8 +1,9 @@
 name: VolSync
-source: volsync.readthedocs.io
+source: volsync.readthedocs.io, and the source of VolSync 0.16.0; backups were not tested with the program
 # manifests/drill/needs.go gives empty volumes to the claims that a ReplicationDestination would fill.
 controllers:
   - images: ["*/volsync*"]
+    handles: [ReplicationSource.volsync.backube]
     needsAtStart:
       crd: volumepopulators.populator.storage.k8s.io
       kind: VolumePopulator
@@ -10,6 +11,50 @@ controllers:
       value: volsync.backube
 kinds:
   - match: [ReplicationSource.volsync.backube]
+    backup:
+      when: ${has(source.spec.restic)}
+      latest: true
+      exclusive: a restore takes a lock in the restic repository, and a new ReplicationSource writes to it at once
+      reads: {destinations: volsync.backube/v1alpha1 ReplicationDestination}
+      protects: ${claim.metadata.namespace == source.metadata.namespace && claim.metadata.name == source.spec.sourcePVC}
+      store: ${source.spec.restic.repository}
+      unready: "${source.spec.?paused.orValue(false) ? 'it is paused' : ''}"
+      backUp:
+        # A synchronization that is running would take the name, although it started before the writers stopped.
+        - until: ${live.exists(s, !s.?status.lastSyncStartTime.hasValue() || s.spec.?trigger.manual.orValue('') == name)}
+          for: the running synchronization to end
+        - pause: {spec: {trigger: {manual: "${name}"}}}
+          until: ${live.exists(s, s.?status.lastManualSync.orValue('') == name)}
+          for: the synchronization to end
+      points: >-
+        ${live.filter(s, s.?status.lastSyncTime.hasValue() && s.status.?latestMoverStatus.result.orValue('') == 'Successful').map(s, {
+          'name': s.status.?lastManualSync.orValue('scheduled'),
+          'time': string(timestamp(s.status.lastSyncTime) - duration(s.status.?lastSyncDuration.orValue('0s'))),
+          'volumes': [s.metadata.namespace + '/' + s.spec.sourcePVC]})}
+      restore:
+        - each: ${volumes}
+          create: ${item.claim}
+        - create:
+            apiVersion: volsync.backube/v1alpha1
+            kind: ReplicationDestination
+            metadata: {name: "${name}", namespace: "${source.metadata.namespace}", labels: {refloat.dev/data: "${name}"}}
+            spec:
+              trigger: {manual: "${name}"}
+              restic:
+                repository: ${source.spec.restic.repository}
+                destinationPVC: ${source.spec.sourcePVC}
+                copyMethod: Direct
+                cleanupCachePVC: true
+                customCA: ${source.spec.restic.?customCA.orValue(null)}
+                moverSecurityContext: ${source.spec.restic.?moverSecurityContext.orValue(null)}
+                moverServiceAccount: ${source.spec.restic.?moverServiceAccount.orValue(null)}
+          until: ${destinations.exists(d, d.metadata.name == name && d.?status.lastManualSync.orValue('') == name)}
+          for: ${'ReplicationDestination ' + name + ' to restore the volume'}
+      # A restore from an empty repository succeeds, too.
+      restored: >-
+        ${destinations.filter(d, d.metadata.name == name && d.status.?latestMoverStatus.result.orValue('') == 'Successful' &&
+          !d.status.latestMoverStatus.?logs.orValue('').contains('No eligible snapshots')).map(d,
+          d.metadata.namespace + '/' + d.spec.restic.destinationPVC)}
     drill:
       set: {spec: {paused: true}}
       allowCredentials: true

@@ -82,6 +82,8 @@ type Predicate struct {
 	NotProvable []Item `json:"notProvable,omitempty"`
 	NotReported []Item `json:"notReported,omitempty"`
 	Extra       []Item `json:"extra,omitempty"`
+	// Data is status.data of the run: what it restored, and the facts of the proofs before and after.
+	Data any `json:"data,omitempty"`
 	// StableSeconds is how long the objects stayed healthy.
 	StableSeconds float64   `json:"stableSeconds"`
 	StartedAt     time.Time `json:"startedAt"`
@@ -148,6 +150,8 @@ type Facts struct {
 	Plan, Run             string
 	StartedAt, FinishedAt time.Time
 	RefloatVersion        string
+	// Data is as in Predicate.
+	Data any
 	// ExtraDiffers makes an extra object a difference. A run does not set it: it has just built the cluster.
 	ExtraDiffers bool
 }
@@ -163,7 +167,7 @@ func New(r *verify.Report, f Facts) *Statement {
 		},
 		Exempt: items(r.Exempt), Weak: items(r.Weak), NotProvable: items(r.NotProvable), NotReported: items(r.NotReported), Extra: items(r.Extra),
 		StableSeconds: r.StableFor.Seconds(), StartedAt: f.StartedAt.UTC(), FinishedAt: f.FinishedAt.UTC(),
-		RefloatVersion: f.RefloatVersion,
+		RefloatVersion: f.RefloatVersion, Data: f.Data,
 	}
 	if r.Thorough {
 		p.Mode = Thorough

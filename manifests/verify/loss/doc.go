@@ -1,5 +1,5 @@
 // Package loss finds out what would be lost if a cluster were deleted now. These are objects,
-// fields and volumes that neither the repository, Kubernetes nor a recent backup can restore.
+// fields and volumes that neither the repository, Kubernetes nor the last backup can restore.
 //
 // It uses the classes of package verify and also checks objects that verify accepts. A derived
 // or system object can contain manual changes, and a volume from the repository contains data

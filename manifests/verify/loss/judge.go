@@ -18,10 +18,8 @@ const AnnotationDisposable = "refloat.dev/disposable"
 // Rules define what counts as a loss.
 type Rules struct {
 	Now time.Time
-	// MaxBackupAge is the maximum age of backups and snapshots. With 0, none of them count.
-	MaxBackupAge time.Duration
-	// NextRebuild is when the next cluster is created, if that is known and later than Now. A backup must outlast it.
-	NextRebuild time.Time
+	// Backups has the claims that a backup tool protects. It is nil if the deletion takes no last backup.
+	Backups map[manifests.ID]Backup
 	// DisposableData is the reason why the data of all volumes is disposable. It is empty if
 	// the data is not disposable.
 	DisposableData string
@@ -32,16 +30,6 @@ type Rules struct {
 	Undrained, OnlyWaived bool
 	Waivers               []Waiver
 	Accepted              *Accepted
-}
-
-// untilRestore is the time that a rebuild gets to reach the restore of a backup.
-const untilRestore = time.Hour
-
-func (r Rules) neededAt() time.Time {
-	if r.NextRebuild.After(r.Now) {
-		return r.NextRebuild.Add(untilRestore)
-	}
-	return r.Now.Add(untilRestore)
 }
 
 // Contents is the content of a cluster.
@@ -58,7 +46,6 @@ type judge struct {
 	Rules
 	Contents
 	byID    map[manifests.ID]*verify.Live
-	sources *sources
 	served  map[string]bool // names and addresses of the cluster's Services
 	taken   map[string]Taken
 	groups  map[Group]Group
@@ -74,7 +61,7 @@ func Judge(c Contents, rules Rules) *Preview {
 	for i := range c.Live {
 		j.byID[c.Live[i].ID] = &c.Live[i]
 	}
-	j.sources, j.served = gather(c.Live, rules), servedAt(c.Live)
+	j.served = servedAt(c.Live)
 	for i := range c.Live {
 		j.add(j.object(&c.Live[i]))
 	}
@@ -86,7 +73,6 @@ func Judge(c Contents, rules Rules) *Preview {
 	for _, item := range slices.Concat(j.volumes(), j.hostPaths(), j.externalResources()) {
 		j.add(item)
 	}
-	j.preview.Notes = append(j.preview.Notes, j.sources.notes...)
 	return j.finish()
 }
 
@@ -193,10 +179,8 @@ func (j *judge) extraClass(l *verify.Live) (Class, string) {
 	if len(l.Owners) > 0 {
 		reason = "created by hand; its owner does not recreate it"
 	}
-	if covered, why := j.sources.object(l); covered {
+	if covered, why := j.backedUp(l.ID); covered {
 		return Covered, why
-	} else if why != "" {
-		reason += "; " + why
 	}
 	return Lost, reason
 }

@@ -50,7 +50,7 @@ func servedAt(live []verify.Live) map[string]bool {
 		}
 		out[l.ID.Name], out[l.ID.Name+"."+l.ID.Namespace] = true, true
 		for _, field := range []string{"clusterIPs", "externalIPs"} {
-			for _, address := range list(l.Object, field) {
+			for _, address := range nested.Strings(l.Object.Object, "spec", field) {
 				out[address] = true
 			}
 		}

@@ -17,7 +17,7 @@ const (
 	Kubernetes Class = "Kubernetes"
 	// Derived objects are recreated for another object.
 	Derived Class = "Derived"
-	// Covered objects are in a recent backup or snapshot.
+	// Covered claims are in the last backup, which the next cluster restores.
 	Covered Class = "Covered"
 	// Retained volumes are outside of the cluster and are kept.
 	Retained Class = "Retained"

@@ -1,26 +1,21 @@
 package loss
 
 import (
-	"fmt"
-	"time"
+	"net/url"
+	"strings"
 
-	"github.com/prometheus/common/model"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
-	"github.com/refloat-dev/refloat/manifests/verify"
 )
 
-// wholeKinds are read with all their fields: volumes, Services that may serve them, backups, and
+// wholeKinds are read with all their fields: volumes, Services that may serve them, and
 // ServiceAccounts without managedFields. Workloads that may store data on nodes and custom
 // resources that represent external data are also read completely.
 var wholeKinds = map[string]bool{
 	"ServiceAccount": true, "Service": true, "PersistentVolume": true, "PersistentVolumeClaim": true,
-	"Backup.velero.io": true, "BackupStorageLocation.velero.io": true, "PodVolumeBackup.velero.io": true, "DataUpload.velero.io": true,
-	"VolumeSnapshot.snapshot.storage.k8s.io": true, "VolumeSnapshotContent.snapshot.storage.k8s.io": true,
 }
 
 func whole(gk schema.GroupKind, categories []string) bool {
@@ -37,168 +32,39 @@ func needed(o *unstructured.Unstructured) bool {
 	return len(paths) > 0
 }
 
-// sources contains backups and snapshots.
-type sources struct {
-	limit     time.Duration
-	now       time.Time
-	neededAt  time.Time
-	backups   []*backup
-	snapshots map[manifests.ID][]snapshot // by claim
-	volumes   []*verify.Live              // claims, to count the volumes that a backup must contain
-	notes     []string
+// Backup says whether the last backup before the deletion would have the data of a claim.
+type Backup struct {
+	// By names the object that configures the backup, and Address is the URL of its server, if that is known.
+	By, Address string
+	// WhyNot is empty if it would.
+	WhyNot string
 }
 
-// snapshot is a snapshot of a claim.
-type snapshot struct {
-	name   string
-	at     time.Time
-	handle string
-	why    string // why the snapshot does not count; empty if it can
-}
-
-// gather collects the backups and snapshots among the live objects.
-func gather(live []verify.Live, rules Rules) *sources {
-	s := &sources{limit: rules.MaxBackupAge, now: rules.Now, neededAt: rules.neededAt(), snapshots: map[manifests.ID][]snapshot{}}
-	byID := map[manifests.ID]*verify.Live{}
-	for i := range live {
-		if live[i].Object != nil {
-			byID[live[i].ID] = &live[i]
-		}
-	}
-	parts, served := partsOf(live), servedAt(live)
-	for i := range live {
-		l := &live[i]
-		if l.Object == nil || l.Deleting {
-			continue
-		}
-		switch l.ID.GroupKind().String() {
-		case "Backup.velero.io":
-			s.backups = append(s.backups, newBackup(l, byID, parts, served))
-		case "VolumeSnapshot.snapshot.storage.k8s.io":
-			claim := manifests.ID{Kind: "PersistentVolumeClaim", Namespace: l.ID.Namespace, Name: nested.String(l.Object.Object, "spec", "source", "persistentVolumeClaimName")}
-			if claim.Name != "" {
-				s.snapshots[claim] = append(s.snapshots[claim], snapshotOf(l, byID))
-			}
-		case "PersistentVolumeClaim":
-			s.volumes = append(s.volumes, l)
-		}
-	}
-	if s.limit <= 0 && (len(s.backups) > 0 || len(s.snapshots) > 0) {
-		s.notes = append(s.notes, "backups and snapshots are ignored, because spec.teardown.loss.maxBackupAge is not set")
-	}
-	return s
-}
-
-func snapshotOf(l *verify.Live, byID map[manifests.ID]*verify.Live) snapshot {
-	s := snapshot{name: l.ID.String(), at: at(l.Object, "status", "creationTime")}
-	ready, _, _ := unstructured.NestedBool(l.Object.Object, "status", "readyToUse")
-	content := byID[manifests.ID{Group: l.ID.Group, Kind: "VolumeSnapshotContent", Name: nested.String(l.Object.Object, "status", "boundVolumeSnapshotContentName")}]
+// backedUp reports whether the data of a claim comes back, and why. Other backups do not count, because they
+// lack the last writes and no run restores them.
+func (j *judge) backedUp(claim manifests.ID) (covered bool, why string) {
+	b, protected := j.Backups[claim]
 	switch {
-	case !ready || s.at.IsZero():
-		s.why = "is not ready to use"
-	case content == nil:
-		s.why = "has no content"
-	case nested.String(content.Object.Object, "status", "snapshotHandle") == "":
-		s.why = "has no handle in its storage"
-	case caveatOfDriver(nested.String(content.Object.Object, "spec", "driver")) != "":
-		s.why = "may be deleted with the cluster: " + caveatOfDriver(nested.String(content.Object.Object, "spec", "driver"))
-	default:
-		s.handle = nested.String(content.Object.Object, "status", "snapshotHandle")
+	case j.Backups == nil:
+		return false, "to back it up and restore it, set spec.data in the plan"
+	case !protected:
+		return false, "no backup tool of the repository protects it"
+	case b.WhyNot != "":
+		return false, b.By + " does not help: " + b.WhyNot
+	case ofCluster(b.Address, j.served):
+		return false, b.By + " stores its backups in the cluster itself"
 	}
-	return s
+	return true, "the next cluster restores it with " + b.By
 }
 
-// stale returns why a backup of that age does not count, or an empty string.
-func (s *sources) stale(what string, made time.Time) string {
-	age := s.now.Sub(made)
-	switch {
-	case s.limit <= 0:
-		return what + " covers it, but spec.teardown.loss.maxBackupAge is not set"
-	case made.IsZero() || age > s.limit:
-		return fmt.Sprintf("%s covers it, but is too old: %s, at most %s allowed", what, model.Duration(age.Round(time.Minute)), model.Duration(s.limit))
+// ofCluster reports whether an address belongs to a Service of the cluster.
+func ofCluster(address string, served map[string]bool) bool {
+	if !strings.Contains(address, "://") {
+		address = "//" + address
 	}
-	return ""
-}
-
-// staleBackup is like stale. The Velero of a new cluster deletes an expired backup when it first reads the bucket.
-func (s *sources) staleBackup(b *backup) string {
-	if !b.expires.IsZero() && b.expires.Before(s.neededAt) {
-		return fmt.Sprintf("%s covers it, but expires at %s, before the next cluster can restore it; raise its ttl", b.name, b.expires.UTC().Format(time.RFC3339))
+	u, err := url.Parse(address)
+	if err != nil || u.Hostname() == "" {
+		return false
 	}
-	return s.stale(b.name, b.at)
-}
-
-// object reports whether a backup contains the current version of an object. If not, why
-// describes the closest match, if any.
-func (s *sources) object(l *verify.Live) (covered bool, why string) {
-	for _, b := range s.backups {
-		if b.unfit != "" || !b.selects(l) {
-			continue
-		}
-		reason := s.staleBackup(b)
-		if reason == "" && !lastChange(l).Before(b.at) {
-			reason = fmt.Sprintf("%s is older than its last change", b.name)
-		}
-		if reason == "" {
-			return true, fmt.Sprintf("%s of %s contains it", b.name, b.at.UTC().Format(time.RFC3339))
-		}
-		why = reason
-	}
-	return false, why
-}
-
-// lastChange returns the time of the last recorded change, or the creation time.
-func lastChange(l *verify.Live) time.Time {
-	at := l.Created
-	for _, w := range l.Writers {
-		if w.Time.After(at) {
-			at = w.Time
-		}
-	}
-	return at
-}
-
-// data reports whether a snapshot or backup contains the data of a volume.
-func (s *sources) data(v volume) (covered bool, why string) {
-	if v.claim == nil {
-		return false, ""
-	}
-	for _, snap := range s.snapshots[v.claim.ID] {
-		reason := snap.name + " " + snap.why
-		if snap.why == "" {
-			if reason = s.stale(snap.name, snap.at); reason == "" && snap.at.Before(v.claim.Created) {
-				reason = snap.name + " belongs to an earlier claim"
-			}
-		}
-		if reason == "" {
-			return true, fmt.Sprintf("%s of %s contains it in its storage (%s)", snap.name, snap.at.UTC().Format(time.RFC3339), snap.handle)
-		}
-		why = reason
-	}
-	for _, b := range s.backups {
-		if b.unfit != "" || !b.selects(v.claim) {
-			continue
-		}
-		reason := b.withoutData(v.claim, s.volumes)
-		if reason == "" && v.caveat != "" && !b.claims[v.claim.UID] {
-			reason = b.name + " has only a snapshot of it; " + v.caveat // the snapshot is in the same storage as the volume
-		}
-		if reason == "" {
-			reason = s.staleBackup(b)
-		}
-		if reason == "" {
-			return true, fmt.Sprintf("%s of %s contains it", b.name, b.at.UTC().Format(time.RFC3339))
-		}
-		why = reason
-	}
-	return false, why
-}
-
-// at returns a time in an object, or the zero time.
-func at(u *unstructured.Unstructured, path ...string) time.Time {
-	t, err := time.Parse(time.RFC3339, nested.String(u.Object, path...))
-	if err != nil {
-		return time.Time{}
-	}
-	return t
+	return ofService(u.Hostname()) || served[u.Hostname()] || !strings.ContainsAny(u.Hostname(), ".:")
 }

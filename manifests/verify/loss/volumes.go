@@ -82,7 +82,7 @@ func (j *judge) data(v volume) Item {
 		item.Class, item.Reason = class, reason
 		return item
 	}
-	covered, why := j.sources.data(v)
+	covered, why := j.backedUp(subject.ID)
 	switch {
 	case covered:
 		item.Class, item.Reason = Covered, why
@@ -93,7 +93,7 @@ func (j *judge) data(v volume) Item {
 		}
 	case v.Reclaim == "Retain" && v.caveat != "":
 		item.Reason += "; " + v.caveat
-	case why != "":
+	case v.claim != nil:
 		item.Reason += "; " + why
 	}
 	return item

@@ -1,6 +1,8 @@
 package access
 
 import (
+	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -13,6 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests/verify"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/data"
 	"github.com/refloat-dev/refloat/recovery/report/pack"
 )
 
@@ -107,6 +110,70 @@ func (a *Access) RecordInventory(ctx context.Context, namespace, cluster string,
 	if err != nil {
 		return fmt.Errorf("encode the inventory of cluster %s: %w", cluster, err)
 	}
-	held.BinaryData = map[string][]byte{keyInventory: packed}
+	return a.writeBinary(ctx, held, cluster, keyInventory, packed)
+}
+
+// writeBinary sets one key of the record's binary data, or removes it for nil.
+func (a *Access) writeBinary(ctx context.Context, held *corev1.ConfigMap, cluster, key string, packed []byte) error {
+	if bytes.Equal(held.BinaryData[key], packed) {
+		return nil
+	}
+	if held.BinaryData == nil {
+		held.BinaryData = map[string][]byte{}
+	}
+	if held.BinaryData[key] = packed; packed == nil {
+		delete(held.BinaryData, key)
+	}
 	return a.writeRecord(ctx, held, cluster)
+}
+
+// keyData is the key of the record's binary data with what is known of the cluster's data.
+const keyData = "data.json.gz"
+
+// DataMemory returns what is known of the data of the clusters with a name; nil if nothing is.
+func (a *Access) DataMemory(ctx context.Context, namespace, cluster string) (*data.Memory, error) {
+	held, _, err := a.readRecord(ctx, namespace, cluster)
+	if err != nil {
+		return nil, err
+	}
+	return memoryIn(held)
+}
+
+func memoryIn(held *corev1.ConfigMap) (*data.Memory, error) {
+	if held.BinaryData[keyData] == nil {
+		return nil, nil
+	}
+	m := &data.Memory{}
+	if pack.Unpack(held.BinaryData[keyData], m) != nil || m.Exact && m.Last == nil {
+		return nil, recovery.Faultf(v1alpha1.ReasonInventoryDamaged, "key %s of ConfigMap %s/%s is damaged; remove the key, and set spec.data.restore of the plan to Always", keyData, held.Namespace, held.Name)
+	}
+	return m, nil
+}
+
+// ChangeDataMemory changes it, and starts from first if nothing is known yet.
+func (a *Access) ChangeDataMemory(ctx context.Context, namespace, cluster string, first data.Memory, change func(*data.Memory)) error {
+	held, _, err := a.readRecord(ctx, namespace, cluster)
+	if err != nil {
+		return err
+	}
+	m, err := memoryIn(held)
+	if err != nil {
+		return err
+	}
+	m = cmp.Or(m, &first)
+	change(m)
+	packed, err := pack.Pack(m)
+	if err != nil {
+		return fmt.Errorf("encode the backups of cluster %s: %w", cluster, err)
+	}
+	return a.writeBinary(ctx, held, cluster, keyData, packed)
+}
+
+// ForgetData removes it.
+func (a *Access) ForgetData(ctx context.Context, namespace, cluster string) error {
+	held, _, err := a.readRecord(ctx, namespace, cluster)
+	if err != nil {
+		return err
+	}
+	return a.writeBinary(ctx, held, cluster, keyData, nil)
 }

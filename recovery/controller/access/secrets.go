@@ -59,13 +59,18 @@ func (a *Access) BootstrapSecrets(ctx context.Context, run *v1alpha1.RecoveryRun
 // BootstrapSecretAt reads one of them.
 func (a *Access) BootstrapSecretAt(ctx context.Context, run *v1alpha1.RecoveryRun, i int) (engine.BootstrapSecret, error) {
 	entry, field := run.Status.Pinned.Plan.BootstrapSecrets[i], fmt.Sprintf("spec.bootstrapSecrets[%d]", i)
-	s, err := a.Secret(ctx, run, entry.SecretRef.Name, field)
+	name := entry.SecretRef.Name
+	if entry.DrillSecretRef != nil && run.Spec.Operation == v1alpha1.OperationDrill {
+		name, field = entry.DrillSecretRef.Name, field+".drillSecretRef"
+	}
+	s, err := a.Secret(ctx, run, name, field)
 	if err != nil {
 		return engine.BootstrapSecret{}, err
 	}
 	if len(s.Data) == 0 {
 		return engine.BootstrapSecret{}, unlessDestroyed(run, recovery.Faultf(v1alpha1.ReasonBootstrapSecretEmpty, "Secret %s/%s (%s) is empty", run.Namespace, s.Name, field))
 	}
+	s.Name = entry.SecretRef.Name
 	return engine.BootstrapSecret{Namespace: entry.Namespace, Secret: s}, nil
 }
 
@@ -153,8 +158,10 @@ func secretRefs(value any) (names []string) {
 			names = append(names, secretRefs(element)...)
 		}
 	case map[string]any:
-		if name := nested.String(v, "secretRef", "name"); name != "" {
-			names = append(names, name)
+		for _, field := range []string{"secretRef", "drillSecretRef"} {
+			if name := nested.String(v, field, "name"); name != "" {
+				names = append(names, name)
+			}
 		}
 		for _, field := range v {
 			names = append(names, secretRefs(field)...)

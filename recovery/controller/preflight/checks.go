@@ -75,6 +75,8 @@ var checks = []struct {
 	{deletions | drills, (*Checker).noLeftovers, same(recoverability.CheckLeftovers, (*Checker).noLeftovers)},
 	// Collects the blockers of the commit.
 	{deletions, (*Checker).findBlockers, commitChecks},
+	// Without a last backup, the backups that there are meet the objective.
+	{deletions | failovers, (*Checker).dataRestorable, []step{{checkEach, recoverability.CheckData, (*evaluation).dataProtected}}},
 	// No data is lost. It is late, to be close to the deletion. refloat loss shows it beforehand.
 	{deletions, (*Checker).checkLoss, aboutTheRequest},
 	// Again, because the cluster may answer only now.

@@ -28,7 +28,7 @@ func (c *Checker) hooksUsable(ctx context.Context, run *v1alpha1.RecoveryRun, f 
 // bothClusters checks the new and the old cluster in parallel, because users wait for a failover and
 // the old one may be dead.
 func (c *Checker) bothClusters(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
-	old := &Findings{Previous: f.Previous, Manifests: f.Manifests}
+	old := &Findings{Previous: f.Previous, Manifests: f.Manifests, Standby: f.Standby}
 	err := work.Parallel(ctx,
 		func() error { return c.standbyCreatable(ctx, run, f) },
 		func() (err error) { f.Apart, err = c.canCreateEarly(ctx, run, f); return err },
@@ -201,11 +201,9 @@ func (c *Checker) lossOfOld(ctx context.Context, run *v1alpha1.RecoveryRun, f *F
 	}
 	bounded, cancel := hurried(ctx, run, ungracefulLook)
 	defer cancel()
-	old := &Findings{Previous: f.Previous, Manifests: f.Manifests}
+	old := &Findings{Previous: f.Previous, successor: successorOf(run, f)}
 	var err error
-	if !sameState(run.Status.Pinned.Plan, run.Status.Failover.FromPlan, f.Manifests.Rendered) {
-		old.Manifests, err = c.renderOld(bounded, run)
-	}
+	old.Manifests, err = c.OutgoingManifests(bounded, run, f.Manifests)
 	if err == nil {
 		err = c.checkLoss(bounded, run, old)
 	}
@@ -221,6 +219,15 @@ func (c *Checker) lossOfOld(ctx context.Context, run *v1alpha1.RecoveryRun, f *F
 	}
 	f.Notes = append(f.Notes, note)
 	return nil
+}
+
+// OutgoingManifests returns the manifests of the cluster that a run replaces, given those of the new one.
+func (c *Checker) OutgoingManifests(ctx context.Context, run *v1alpha1.RecoveryRun, incoming *rendering.Result) (*rendering.Result, error) {
+	plan, f := run.Status.Pinned.Plan, run.Status.Failover
+	if f == nil || sameState(plan, f.FromPlan, incoming.Rendered) && (plan.Data == nil) == (f.FromPlan.Data == nil) {
+		return incoming, nil
+	}
+	return c.renderOld(ctx, run)
 }
 
 // renderOld renders the plan of the old cluster. A run that does without Git does so for this plan, too, if

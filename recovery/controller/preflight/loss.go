@@ -1,6 +1,7 @@
 package preflight
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -10,7 +11,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
-	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -20,6 +20,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
+	"github.com/refloat-dev/refloat/recovery/data"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/report/pack"
@@ -43,9 +44,10 @@ func (c *Checker) checkLoss(ctx context.Context, run *v1alpha1.RecoveryRun, f *F
 		return nil // there is nothing to lose, or it is unknown what
 	}
 	began := c.Clock.Now()
-	found, err := c.findLoss(ctx, run, f.Previous, f.Manifests)
+	next := *cmp.Or(f.successor, successorOf(run, f))
+	found, err := c.findLoss(ctx, run, f.Previous, f.Manifests, next)
 	if err == nil && found.Preview != nil {
-		found, err = c.lossBesideGit(ctx, run, f.Previous, found), c.identifiedSince(ctx, run, f.Previous)
+		found, err = c.lossBesideGit(ctx, run, f.Previous, next, found), c.identifiedSince(ctx, run, f.Previous)
 	}
 	if err != nil {
 		return err
@@ -115,7 +117,7 @@ func (c *Checker) identifiedSince(ctx context.Context, run *v1alpha1.RecoveryRun
 
 // findLoss checks the live cluster. An unreadable cluster is not an error, because the plan may
 // allow that. Errors are Faults, or may pass.
-func (c *Checker) findLoss(ctx context.Context, run *v1alpha1.RecoveryRun, previous *v1alpha1.Incarnation, m *rendering.Result) (gates.LossFound, error) {
+func (c *Checker) findLoss(ctx context.Context, run *v1alpha1.RecoveryRun, previous *v1alpha1.Incarnation, m *rendering.Result, next data.Successor) (gates.LossFound, error) {
 	none, inc := gates.LossFound{}, access.Incarnation(run, previous)
 	clusters, obs, err := c.Observe(ctx, run, inc.Name)
 	if err != nil {
@@ -141,14 +143,14 @@ func (c *Checker) findLoss(ctx context.Context, run *v1alpha1.RecoveryRun, previ
 	if settings.Inventory, err = c.Inventory(ctx, inc.Namespace, inc.Name); err != nil {
 		return none, err
 	}
-	if settings.Rules.NextRebuild, err = c.nextRebuild(ctx, run); err != nil {
-		return none, err
-	}
 	bounded, cancel := context.WithTimeout(ctx, lossTimeout)
 	defer cancel()
 	target, limited := c.Readable(bounded, config, previous)
 	target.Simulated = health.Simulated
-	preview, err := c.Engine.Loss(bounded, m.Rendered, target, settings)
+	var preview *loss.Preview
+	if settings.Rules.Backups, err = c.surveyData(bounded, run, target, m, next); err == nil {
+		preview, err = c.Engine.Loss(bounded, m.Rendered, target, settings)
+	}
 	switch {
 	case err == nil:
 		for _, note := range []string{note, limited} {
@@ -251,16 +253,4 @@ func AcceptLoss(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPla
 		return "", fmt.Errorf("store the accepted losses in ConfigMap %s: %w", key, err)
 	}
 	return held.Name, nil
-}
-
-// nextRebuild returns when the schedule of a teardown creates the cluster again. It is zero for other runs.
-func (c *Checker) nextRebuild(ctx context.Context, run *v1alpha1.RecoveryRun) (time.Time, error) {
-	if run.Spec.Operation != v1alpha1.OperationTeardown || run.Spec.Schedule == nil || recovery.OutgoingPlan(run).Teardown.Loss.MaxBackupAge == nil {
-		return time.Time{}, nil
-	}
-	schedule := &v1alpha1.RecoverySchedule{}
-	if err := c.Reader.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.Schedule.Name}, schedule); client.IgnoreNotFound(err) != nil {
-		return time.Time{}, fmt.Errorf("read schedule %s: %w", run.Spec.Schedule.Name, err)
-	}
-	return ptr.Deref(schedule.Status.NextRebuild, metav1.Time{}).Time, nil
 }

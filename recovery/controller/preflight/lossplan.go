@@ -13,6 +13,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
+	"github.com/refloat-dev/refloat/recovery/data"
 	"github.com/refloat-dev/refloat/recovery/engine"
 )
 
@@ -70,7 +71,7 @@ func PreviewPlan(ctx context.Context, c client.Client, o LossOptions) (*PlanLoss
 		return nil, err
 	}
 	previous := &v1alpha1.Incarnation{Name: obs.Name, UID: obs.UID}
-	found, err := r.findLoss(ctx, run, previous, m)
+	found, err := r.findLoss(ctx, run, previous, m, data.Successor{Plan: m.Rendered.Data})
 	if err != nil {
 		return nil, err
 	}

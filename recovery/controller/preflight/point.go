@@ -14,6 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
+	"github.com/refloat-dev/refloat/recovery/data"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/point"
@@ -211,7 +212,7 @@ func ofCommit(do check) check {
 
 // lossBesideGit replaces losses that would stop a run from a recovery point by those of a run from Git, if these
 // would not. The objects of later commits are missing in the point, but Git still has them.
-func (c *Checker) lossBesideGit(ctx context.Context, run *v1alpha1.RecoveryRun, previous *v1alpha1.Incarnation, found gates.LossFound) gates.LossFound {
+func (c *Checker) lossBesideGit(ctx context.Context, run *v1alpha1.RecoveryRun, previous *v1alpha1.Incarnation, next data.Successor, found gates.LossFound) gates.LossFound {
 	if refused, _ := gates.JudgeLoss(run, previous.Name, found); refused == nil || run.Status.Pinned.Point == nil || recovery.AfterAttack(run) {
 		return found
 	}
@@ -229,7 +230,7 @@ func (c *Checker) lossBesideGit(ctx context.Context, run *v1alpha1.RecoveryRun, 
 	if err != nil {
 		return found
 	}
-	fromGit, err := c.findLoss(ctx, run, previous, current)
+	fromGit, err := c.findLoss(ctx, run, previous, current, next)
 	if refused, _ := gates.JudgeLoss(run, previous.Name, fromGit); err != nil || fromGit.Preview == nil || refused != nil {
 		return found
 	}

@@ -20,6 +20,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/hooks"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
+	"github.com/refloat-dev/refloat/recovery/data"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/point"
@@ -85,6 +86,8 @@ type Findings struct {
 	badCommit bool
 	// silent is true if Git or a chart server did not answer.
 	silent bool
+	// successor is set if another plan gets the data of the previous cluster.
+	successor *data.Successor
 	// neverUp is true if the previous cluster never came up.
 	neverUp bool
 	// again is set if a webhook would not accept an existing object again, or a quota has no room for it.

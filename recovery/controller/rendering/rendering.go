@@ -101,6 +101,9 @@ func (r *Renderer) RenderFrozen(ctx context.Context, run *v1alpha1.RecoveryRun, 
 	if request.Drill, err = r.DrillOptions(run); err != nil {
 		return nil, err
 	}
+	if run.Spec.Operation == v1alpha1.OperationDrill && request.Drill == nil {
+		request.Data = false // without the profile, the restored databases would write to the real archives
+	}
 	rendered, err := r.Engine.Render(ctx, request)
 	if err != nil {
 		return nil, err

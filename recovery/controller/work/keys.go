@@ -35,11 +35,20 @@ func CurrentDrainKey(run *v1alpha1.RecoveryRun) (Key, bool) {
 	if !recovery.Deletes(phase) && phase != v1alpha1.PhaseCleanup {
 		return Key{}, false
 	}
+	if recovery.AwaitsBackup(run) {
+		return BackupKey(run.UID), true
+	}
 	if inc := recovery.Outgoing(run); inc != nil && inc.Drain != nil {
 		return DrainingKey(run.UID, phase), true
 	}
 	return SurveyKey(run.UID, phase), true
 }
+
+// BackupKey is the key of the last backup.
+func BackupKey(run types.UID) Key { return Key{run, "backup"} }
+
+// RestoredKey is the key of what a run has restored, until it records that.
+func RestoredKey(run types.UID) Key { return Key{run, "restored"} }
 
 // SurveyKey is the key of the search for external resources before a drain.
 func SurveyKey(run types.UID, phase v1alpha1.Phase) Key {

@@ -1,0 +1,155 @@
+package controller
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/controller/rendering"
+	"github.com/refloat-dev/refloat/recovery/controller/work"
+	"github.com/refloat-dev/refloat/recovery/data"
+	"github.com/refloat-dev/refloat/recovery/drain"
+	"github.com/refloat-dev/refloat/recovery/steps"
+)
+
+// untilRestore is the time that a rebuild gets to reach its restore.
+const untilRestore = time.Hour
+
+func (r *Reconciler) beginBackup(_ context.Context, o recovery.Observation) error {
+	m, err := work.Result[*rendering.Result](r.work, work.RenderKey(o.Run.UID))
+	if err != nil {
+		return err
+	}
+	until := o.Run.Status.Previous.Drain.StartedAt.Add(recovery.DataTimeout(recovery.OutgoingPlan(o.Run)))
+	r.work.Begin(work.BackupKey(o.Run.UID), client.ObjectKeyFromObject(o.Run), func(ctx context.Context, tell func(work.Progress)) (any, error) {
+		bounded, cancel := context.WithTimeout(ctx, until.Sub(r.Clock.Now()))
+		defer cancel()
+		since := r.Clock.Now()
+		record, err := r.backUp(bounded, o, m, func(waiting string) { tell(work.Progress{Waiting: waiting, Since: since, Until: until}) })
+		if _, final := errors.AsType[*data.Error](err); final || err != nil && errors.Is(bounded.Err(), context.DeadlineExceeded) {
+			err = recovery.Faultf(v1alpha1.ReasonNotBackedUp, "Cluster %s was not deleted, because its last backup failed: %s", o.Run.Status.Previous.Name, m.Rendered.Confidential.Scrub(err.Error()))
+		}
+		return record, err
+	})
+	return nil
+}
+
+// backUp returns nil if the cluster has no data of its own.
+func (r *Reconciler) backUp(ctx context.Context, o recovery.Observation, incoming *rendering.Result, tell func(string)) (*v1alpha1.DataRecord, error) {
+	run, previous := o.Run, o.Run.Status.Previous
+	memory, err := r.DataMemory(ctx, run.Namespace, previous.Name)
+	if err != nil || memory != nil && memory.Unfilled || previous.Simulated {
+		return nil, err
+	}
+	m, err := r.checker.OutgoingManifests(ctx, run, incoming)
+	if err != nil || m.Rendered.Data == nil {
+		return nil, err
+	}
+	options := data.BackUpOptions{
+		Attempt: fmt.Sprint(run.UID, previous.Drain.StartedAt.UnixMicro()), Memory: ptr.Deref(memory, data.Memory{}),
+		Next: data.Successor{Plan: incoming.Rendered.Data, Promotes: recovery.FailsOver(run), Exists: recovery.FailsOver(run) && run.Status.Failover.Standby},
+		Remember: func(ctx context.Context, taken data.Memory) error {
+			if err := r.OwnsRun(ctx, o); err != nil {
+				return err
+			}
+			return r.ChangeDataMemory(ctx, run.Namespace, previous.Name, data.Memory{}, func(m *data.Memory) { *m = taken })
+		},
+	}
+	if options.NeededAt, err = r.neededAt(ctx, run); err != nil {
+		return nil, err
+	}
+	if err := r.stopGitOps(ctx, o, tell); err != nil {
+		return nil, err
+	}
+	// To create pods in any namespace is as much as an administrator can do.
+	target, err := r.Reach(ctx, run, *previous, capi.RoleApplier)
+	if err != nil {
+		return nil, err
+	}
+	cluster, err := data.Connect(target.Config, r.Clock)
+	if err != nil {
+		return nil, err
+	}
+	cluster.Guard, cluster.Tell = r.guard(o, target), func(waiting string) { tell(m.Rendered.Confidential.Scrub(waiting)) }
+	return cluster.BackUp(ctx, m.Rendered.Data, options)
+}
+
+// stopGitOps keeps Flux and Argo CD from starting the writers again.
+func (r *Reconciler) stopGitOps(ctx context.Context, o recovery.Observation, tell func(string)) error {
+	target, err := r.outgoing(ctx, o)
+	if err == nil { // as before a drain
+		err = r.Stamp(ctx, o.Run, o.Run.Status.Previous, access.StampOf(o))
+	}
+	if err != nil {
+		return err
+	}
+	bounded, cancel := context.WithTimeout(ctx, recovery.DrainTimeout(recovery.OutgoingPlan(o.Run)))
+	defer cancel()
+	out, err := r.Drainer.Drain(bounded, target, drain.Options{OnlyGitOps: true, Guard: r.guard(o, target), Tell: func(_, waiting string) { tell(waiting) }})
+	if err == nil && !out.Complete {
+		return recovery.Faultf(v1alpha1.ReasonNotBackedUp, "Cluster %s was not deleted, because its last backup timed out while waiting for %s", o.Run.Status.Previous.Name, out.Waiting)
+	}
+	return err
+}
+
+// neededAt returns when the next cluster will restore the last backup, as far as a schedule tells.
+func (r *Reconciler) neededAt(ctx context.Context, run *v1alpha1.RecoveryRun) (time.Time, error) {
+	at, schedule := r.Clock.Now(), &v1alpha1.RecoverySchedule{}
+	if run.Spec.Operation == v1alpha1.OperationTeardown && run.Spec.Schedule != nil {
+		if err := r.Reader.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.Schedule.Name}, schedule); client.IgnoreNotFound(err) != nil {
+			return at, fmt.Errorf("read schedule %s: %w", run.Spec.Schedule.Name, err)
+		}
+	}
+	if next := ptr.Deref(schedule.Status.NextRebuild, metav1.Time{}); next.After(at) {
+		at = next.Time
+	}
+	return at.Add(untilRestore), nil
+}
+
+func (r *Reconciler) recordBackup(ctx context.Context, o recovery.Observation) error {
+	record, err := work.Result[*v1alpha1.DataRecord](r.work, work.BackupKey(o.Run.UID))
+	if err != nil {
+		return err
+	}
+	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { steps.RecordBackup(run, record, now) })
+}
+
+// resumeWriters undoes the last backup of a cluster that stays. If the drain has deleted volumes, the writers
+// would start with empty ones, so they stay stopped and the backup stays the last one.
+func (r *Reconciler) resumeWriters(ctx context.Context, run *v1alpha1.RecoveryRun) error {
+	previous := run.Status.Previous
+	if !recovery.BacksUp(run) {
+		return nil
+	}
+	target, err := r.Reach(ctx, run, *previous, capi.RoleApplier)
+	if err != nil {
+		return err
+	}
+	cluster, err := data.Connect(target.Config, r.Clock)
+	if err != nil {
+		return err
+	}
+	memory, err := r.DataMemory(ctx, run.Namespace, previous.Name)
+	intact := true
+	if err == nil && memory != nil && memory.Exact {
+		if intact, err = cluster.Intact(ctx, *memory); err == nil && !memory.Unfilled {
+			err = r.ChangeDataMemory(ctx, run.Namespace, previous.Name, *memory, func(m *data.Memory) { m.Exact, m.Unfilled = !intact, !intact })
+		}
+	}
+	switch {
+	case err != nil:
+		return err
+	case !intact:
+		return recovery.Faultf(v1alpha1.ReasonDrainInterrupted, "volumes were deleted after the last backup, so the workloads stay stopped; to restore it, run refloat rebuild %s", recovery.OutgoingSide(run).Plan)
+	}
+	return cluster.Resume(ctx)
+}

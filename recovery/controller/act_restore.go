@@ -1,0 +1,170 @@
+package controller
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"sync"
+
+	"k8s.io/utils/ptr"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/manifests/apply"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/rendering"
+	"github.com/refloat-dev/refloat/recovery/controller/work"
+	"github.com/refloat-dev/refloat/recovery/data"
+	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/report"
+)
+
+// expectData records that the cluster that a run is about to create has no data yet.
+func (r *Reconciler) expectData(ctx context.Context, run *v1alpha1.RecoveryRun) error {
+	s, name := run.Status, run.Status.Target.Name
+	switch {
+	case run.Spec.Operation == v1alpha1.OperationDrill:
+		return nil
+	case s.Pinned.Plan.Data == nil: // the user has chosen an empty cluster
+		return r.ForgetData(ctx, run.Namespace, name)
+	}
+	var first data.Memory
+	if s.Compromised != nil {
+		before, err := r.DataMemory(ctx, run.Namespace, s.Compromised.Name)
+		if err != nil {
+			return err
+		}
+		first = ptr.Deref(before, first)
+	}
+	if hadOne := s.Previous != nil && s.Previous.UID != "" || s.Compromised != nil; hadOne && first.Stores == nil {
+		first.Stores = map[string]string{}
+	}
+	return r.ChangeDataMemory(ctx, run.Namespace, name, first, func(m *data.Memory) { m.Unfilled = true })
+}
+
+// applyAndRestore applies the manifests while the data is restored. If one fails, the other stops.
+func (r *Reconciler) applyAndRestore(ctx context.Context, o recovery.Observation, m *rendering.Result, target engine.Target, limits engine.ApplyLimits, tell func(work.Progress)) ([]report.Object, error) {
+	ctx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	var lock sync.Mutex
+	var applying, restoring work.Progress
+	// While the restore waits, the manifests mostly wait for it.
+	report := func(change func()) {
+		lock.Lock()
+		defer lock.Unlock()
+		change()
+		shown := applying
+		if restoring.Waiting != "" {
+			shown.Waiting, shown.Since, shown.Until = restoring.Waiting, restoring.Since, restoring.Until
+		}
+		tell(shown)
+	}
+	released := make(chan struct{})
+	var running sync.WaitGroup
+	running.Go(func() {
+		err := work.Safely(ctx, func() error {
+			return r.restore(ctx, o, m, target, func(p work.Progress) { report(func() { restoring = p }) })
+		})
+		if report(func() { restoring = work.Progress{} }); err != nil {
+			cancel(err)
+			return
+		}
+		close(released)
+	})
+	limits.Hold = &apply.Hold{Objects: m.Rendered.Data.Held(), Released: released, Reason: "waits for the restore of the data"}
+	objects, err := r.Engine.Apply(ctx, m.Rendered, target, limits, func(p engine.ApplyProgress) { report(func() { applying = progressOf(p) }) })
+	if err != nil {
+		cancel(err)
+	}
+	running.Wait()
+	return objects, context.Cause(ctx)
+}
+
+// promoteStandby takes the place of the restore if the new cluster of a failover exists already.
+func (r *Reconciler) promoteStandby(ctx context.Context, o recovery.Observation, m *rendering.Result, target engine.Target, tell func(work.Progress)) error {
+	if f := o.Run.Status.Failover; f == nil || !f.Standby || m.Rendered.Data == nil || target.Simulated {
+		return nil
+	}
+	return r.restore(ctx, o, m, target, tell)
+}
+
+// restore gives the new cluster of a run its data, and keeps the result for restored.
+func (r *Reconciler) restore(ctx context.Context, o recovery.Observation, m *rendering.Result, target engine.Target, tell func(work.Progress)) error {
+	options, err := r.restoreOptions(ctx, o)
+	if err != nil {
+		return err
+	}
+	cluster, err := data.Connect(target.Config, r.Clock)
+	if err != nil {
+		return err
+	}
+	since, phase := r.Clock.Now(), recovery.Current(o.Run)
+	until := phase.StartedAt.Add(recovery.Paused(o.Run, phase.Name) + recovery.DataTimeout(o.Run.Status.Pinned.Plan))
+	cluster.Guard = r.guard(o, target)
+	cluster.Tell = func(waiting string) {
+		tell(work.Progress{Waiting: m.Rendered.Confidential.Scrub(waiting), Since: since, Until: until})
+	}
+	// A process that takes the run over late must still be able to read a result.
+	bounded, cancel := context.WithTimeout(ctx, max(until.Sub(since), recovery.SilentPatience))
+	defer cancel()
+	record, err := cluster.Restore(bounded, m.Rendered.Data, options)
+	if _, final := errors.AsType[*data.Error](err); final {
+		return recovery.Faultf(v1alpha1.ReasonNotRestored, "the data was not restored: %s", m.Rendered.Confidential.Scrub(err.Error()))
+	}
+	if err == nil {
+		r.work.Put(work.RestoredKey(o.Run.UID), record)
+	}
+	return err
+}
+
+func (r *Reconciler) restoreOptions(ctx context.Context, o recovery.Observation) (data.RestoreOptions, error) {
+	run, failsOver := o.Run, recovery.FailsOver(o.Run)
+	from, to := recovery.OutgoingSide(run).Cluster, recovery.IncomingSide(run).Cluster
+	memory, err := r.DataMemory(ctx, run.Namespace, from)
+	drill := run.Spec.Operation == v1alpha1.OperationDrill
+	options := data.RestoreOptions{
+		Attempt: string(run.Status.Target.KubeSystemUID), Memory: ptr.Deref(memory, data.Memory{}), StoppedAt: recovery.WritesStopped(run),
+		Always:  failsOver || run.Status.Pinned.Plan.Data.Restore == v1alpha1.RestoreAlways,
+		Promote: failsOver, Exists: failsOver && run.Status.Failover.Standby,
+		Shared: recovery.AfterAttack(run) || failsOver && (!recovery.DeletesPrevious(run) || recovery.Waived(run.Status.Failover)),
+	}
+	if options.Exists { // a standby can be promoted more than once
+		options.Attempt += fmt.Sprint("-", run.Status.Failover.Epoch)
+	}
+	options.Filled = func(ctx context.Context) error {
+		if err := r.OwnsRun(ctx, o); err != nil || drill {
+			return err
+		}
+		err := r.ChangeDataMemory(ctx, run.Namespace, from, data.Memory{}, func(m *data.Memory) { m.Exact = false })
+		if err != nil {
+			return err
+		}
+		return r.ChangeDataMemory(ctx, run.Namespace, to, data.Memory{}, func(m *data.Memory) { m.Last, m.Exact, m.Unfilled = options.Memory.Last, false, false })
+	}
+	return options, err
+}
+
+// restored returns what a run has restored, for its status; nil if its plan has no data.
+func (r *Reconciler) restored(run *v1alpha1.RecoveryRun) *v1alpha1.DataRecord {
+	record, none := work.Result[*v1alpha1.DataRecord](r.work, work.RestoredKey(run.UID))
+	switch s := run.Status; {
+	case none == nil:
+		return record
+	case s.Pinned.Plan.Data == nil:
+		return nil
+	case s.Target.Simulated:
+		return &v1alpha1.DataRecord{Summary: "no data was restored, because no containers run in the cluster"}
+	case s.Data == nil && run.Spec.Operation == v1alpha1.OperationDrill:
+		return &v1alpha1.DataRecord{Summary: "no data was restored, because that needs the drill profile and a drillSecretRef"}
+	}
+	return run.Status.Data
+}
+
+// rememberStores records that a verified cluster has data, so that no later one starts empty. An earlier time
+// would be wrong: until then, a database may have found the archive of another cluster.
+func (r *Reconciler) rememberStores(ctx context.Context, run *v1alpha1.RecoveryRun, verified bool) error {
+	m, err := work.Result[*rendering.Result](r.work, work.RenderKey(run.UID))
+	if err != nil || !verified || m.Rendered.Data == nil || run.Spec.Operation == v1alpha1.OperationDrill {
+		return err
+	}
+	return r.ChangeDataMemory(ctx, run.Namespace, run.Status.Target.Name, data.Memory{}, func(memory *data.Memory) { memory.Stores = m.Rendered.Data.Stores() })
+}

@@ -1,0 +1,117 @@
+package preflight
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/verify/loss"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/rendering"
+	"github.com/refloat-dev/refloat/recovery/data"
+	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/recoverability"
+)
+
+// successorOf returns the cluster that gets the data of the one that a run replaces.
+func successorOf(run *v1alpha1.RecoveryRun, f *Findings) *data.Successor {
+	failover := run.Status.Failover
+	return &data.Successor{Plan: f.Manifests.Rendered.Data, Promotes: failover != nil, Exists: failover != nil && (f.Standby || failover.Standby)}
+}
+
+// surveyData returns the claims that the last backup of a run would have; nil if the run takes none.
+func (c *Checker) surveyData(ctx context.Context, run *v1alpha1.RecoveryRun, target engine.Target, m *rendering.Result, next data.Successor) (map[manifests.ID]loss.Backup, error) {
+	if m.Rendered.Data == nil || target.Simulated {
+		return nil, nil
+	}
+	memory, err := c.DataMemory(ctx, run.Namespace, recovery.OutgoingSide(run).Cluster)
+	if err != nil {
+		return nil, err
+	}
+	cluster, err := data.Connect(cmp.Or(target.Reads, target.Config), c.Clock)
+	if err != nil {
+		return nil, err
+	}
+	next.Unfilled = memory != nil && memory.Unfilled
+	backups, err := cluster.Survey(ctx, m.Rendered.Data, next)
+	for id, b := range backups {
+		if !recovery.BacksUp(run) && !next.Unfilled {
+			b.WhyNot = "the run takes no last backup, so the writes since the newest one are lost"
+			backups[id] = b
+		}
+	}
+	return backups, err
+}
+
+// dataRestorable refuses a run that would restore a database from the wrong archive, or that would delete a
+// cluster that answers and lose more writes than the objective allows. A last backup loses none.
+func (c *Checker) dataRestorable(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+	plan := f.Manifests.Rendered.Data
+	if plan == nil {
+		return nil
+	}
+	memory, err := c.DataMemory(ctx, run.Namespace, recovery.OutgoingSide(run).Cluster)
+	if err != nil {
+		return err
+	}
+	if memory != nil && (!recovery.BacksUp(run) || recovery.FailsOver(run)) {
+		if err := plan.CheckStores(*memory); err != nil {
+			return recovery.Faultf(v1alpha1.ReasonNotRestored, "%v; nothing was deleted", err)
+		}
+	}
+	// A failure is no time to keep a cluster for its objective.
+	if !run.Spec.Ungraceful || run.Spec.Proposal != nil || run.Spec.Ignores(v1alpha1.OverrideUnrecoverable) || run.Status.Pinned.Plan.Objective.RecoveryPoint == nil ||
+		memory != nil && memory.Unfilled {
+		return nil
+	}
+	if why := c.missedObjective(ctx, run, f); why != "" {
+		return recovery.Faultf(v1alpha1.ReasonWouldLose, "%s. Cluster %s answers and was not deleted; rebuild it without --ungraceful, which takes a last backup", why, f.Previous.Name)
+	}
+	return nil
+}
+
+// missedObjective returns why a failure of the cluster would lose too much now. It is empty if it would not, or
+// if the cluster does not answer.
+func (c *Checker) missedObjective(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) string {
+	if f.Previous == nil || f.Previous.KubeSystemUID == "" {
+		return ""
+	}
+	ctx, cancel := context.WithTimeout(ctx, checkEach)
+	defer cancel()
+	clusters, obs, err := c.Observe(ctx, run, f.Previous.Name)
+	if err != nil {
+		return ""
+	}
+	config, health, _, err := reached(ctx, run, clusters, obs)
+	if err != nil || config == nil || health.Simulated {
+		return ""
+	}
+	cluster, err := data.Connect(config, c.Clock)
+	if err != nil {
+		return ""
+	}
+	age, volume, err := cluster.AtRisk(ctx, f.Manifests.Rendered.Data)
+	if _, known := errors.AsType[*data.Error](err); known {
+		return err.Error()
+	}
+	if limit := run.Status.Pinned.Plan.Objective.RecoveryPoint; limit != nil && age > limit.Duration {
+		return fmt.Sprintf("the newest backup of %s lacks the writes of %s, and spec.objective.recoveryPoint allows %s", volume, text.Duration(age), text.Duration(limit.Duration))
+	}
+	return ""
+}
+
+// dataProtected warns about what a failure would lose. It blocks nothing, because a planned deletion takes a
+// last backup.
+func (e *evaluation) dataProtected(ctx context.Context) error {
+	if e.manifests == nil || e.manifests.Rendered.Data == nil || e.cutOff {
+		return nil
+	}
+	if why := e.missedObjective(ctx, e.run, &Findings{Previous: e.found.Previous, Manifests: e.manifests}); why != "" {
+		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{Check: recoverability.CheckData, Message: "if the cluster failed now, data would be lost: " + why, Warning: true})
+	}
+	return nil
+}

@@ -1,0 +1,59 @@
+package recovery
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/text"
+)
+
+// DefaultDataTimeout is for plans that were created without the API server's defaults.
+const DefaultDataTimeout = time.Hour
+
+// DataTimeout returns the time limit of a last backup or a restore; 0 if the plan has neither.
+func DataTimeout(plan v1alpha1.RecoveryPlanSpec) time.Duration {
+	if plan.Data == nil {
+		return 0
+	}
+	return orDefault(plan.Data.Timeout.Duration, DefaultDataTimeout)
+}
+
+// BacksUp reports whether a run takes a last backup of the cluster that it replaces, if that answers.
+func BacksUp(run *v1alpha1.RecoveryRun) bool {
+	return OutgoingPlan(run).Data != nil && run.Spec.Operation != v1alpha1.OperationDrill && Drains(run) && DeletesPrevious(run)
+}
+
+// AwaitsBackup reports whether the drain of a run has begun, and may release nothing yet.
+func AwaitsBackup(run *v1alpha1.RecoveryRun) bool {
+	p := run.Status.Previous
+	return p != nil && p.Drain != nil && p.Drain.FinishedAt == nil && !p.Drain.BackedUp && BacksUp(run)
+}
+
+// WritesStopped returns when writes to a cluster without a last backup stopped, as far as a run knows. A later
+// time can only overstate the loss.
+func WritesStopped(run *v1alpha1.RecoveryRun) time.Time {
+	switch s := run.Status; {
+	case run.Spec.Proposal != nil:
+		return run.Spec.Proposal.OutageSince.Time
+	case s.Failover != nil && Entered(run, v1alpha1.PhaseFence) != nil && Graceful(run):
+		if fence := Entered(run, v1alpha1.PhaseFence); fence.FinishedAt != nil {
+			return fence.FinishedAt.Time
+		}
+	case s.Retried != nil:
+		return s.Retried.StartedAt.Time
+	}
+	return run.Status.StartedAt.Time
+}
+
+// dataObjective compares the lost writes with the objective. An unknown loss misses it.
+func dataObjective(run *v1alpha1.RecoveryRun) (met bool, message string) {
+	limit, d := run.Status.Pinned.Plan.Objective.RecoveryPoint, run.Status.Data
+	switch {
+	case limit == nil || d != nil && !d.Restored:
+		return true, ""
+	case d == nil || d.Loss == nil:
+		return false, "the lost writes were not measured, the objective is " + text.Duration(limit.Duration)
+	}
+	return d.Loss.Duration <= limit.Duration, fmt.Sprintf("lost the writes of %s, the objective is %s", text.Duration(d.Loss.Duration), text.Duration(limit.Duration))
+}

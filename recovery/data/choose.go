@@ -1,0 +1,202 @@
+package data
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+)
+
+// Memory is what is known of the data of the clusters with one name. It outlives them.
+type Memory struct {
+	// Last is the newest last backup. Exact is true as long as nothing was written after it.
+	Last  *v1alpha1.DataRecord `json:"last,omitempty"`
+	Exact bool                 `json:"exact,omitempty"`
+	// Attempt took it and ended At. Claims are the UIDs of the claims in it.
+	Attempt string      `json:"attempt,omitempty"`
+	At      time.Time   `json:"at,omitzero"`
+	Claims  []types.UID `json:"claims,omitempty"`
+	// Stores are those of the last cluster that had data, by source. It is nil if there was none.
+	Stores map[string]string `json:"stores"`
+	// Unfilled is true if the present cluster was created for the data and has not got it. Its last backup would
+	// replace a good one.
+	Unfilled bool `json:"unfilled,omitempty"`
+}
+
+// overtaken reports whether a bucket has newer data than the last backup. Then a later cluster had the data, and
+// the Memory is outdated, as after a restore of the management cluster. The minute allows for different clocks.
+func (m Memory) overtaken(found map[*source][]point) bool {
+	for _, points := range found {
+		if slices.ContainsFunc(points, func(p point) bool { return len(p.Volumes) > 0 && p.Time != nil && p.Time.After(m.At.Add(time.Minute)) }) {
+			return true
+		}
+	}
+	return false
+}
+
+// point is a complete backup, as kinds.Backup.Points lists it. One without a time is the volume itself.
+type point struct {
+	Name    string          `json:"name"`
+	Time    *metav1.Time    `json:"time"`
+	Expires *metav1.Time    `json:"expires"`
+	Volumes []string        `json:"volumes"`
+	Saved   json.RawMessage `json:"saved,omitempty"`
+}
+
+func (p point) record(s *source) v1alpha1.DataBackup {
+	return v1alpha1.DataBackup{Source: s.String(), Name: p.Name, Time: p.Time, Expires: p.Expires, Volumes: p.Volumes, Saved: string(p.Saved)}
+}
+
+func pointOf(b v1alpha1.DataBackup) point {
+	return point{Name: b.Name, Time: b.Time, Expires: b.Expires, Volumes: b.Volumes, Saved: json.RawMessage(b.Saved)}
+}
+
+// age returns the time before stopped whose writes the point lacks. newest limits it for a tool that also keeps a log.
+func (p point) age(stopped time.Time, newest *metav1.Duration) time.Duration {
+	if p.Time == nil {
+		return 0
+	}
+	age := max(stopped.Sub(p.Time.Time), 0).Round(time.Second)
+	if newest != nil {
+		return min(age, newest.Duration)
+	}
+	return age
+}
+
+// newestWith returns the newest point that has all volumes; nil if there is none.
+func newestWith(points []point, volumes []string) (best *point) {
+	for i, p := range points {
+		if len(lacking(volumes, p.Volumes)) == 0 && (best == nil || best.Time.Before(p.Time)) {
+			best = &points[i]
+		}
+	}
+	return best
+}
+
+// choice is a backup to restore.
+type choice struct {
+	source *source
+	point
+}
+
+// choose decides what to restore. found has the backups in the buckets. With always, a cluster never starts empty.
+func (p *Plan) choose(m Memory, found map[*source][]point, always bool) (chosen []choice, err error) {
+	if m.Exact {
+		return p.chooseExact(m.Last, found)
+	}
+	for _, s := range p.sources {
+		always = always || m.Stores != nil || slices.ContainsFunc(found[s], func(p point) bool { return len(p.Volumes) > 0 })
+	}
+	if !always {
+		return nil, nil
+	}
+	if err := p.CheckStores(m); err != nil {
+		return nil, err
+	}
+	for _, s := range p.sources {
+		more, err := p.chooseNewest(s, m, found)
+		if err != nil {
+			return nil, err
+		}
+		chosen = append(chosen, more...)
+	}
+	return chosen, nil
+}
+
+// CheckStores fails if a database would be restored from another archive than the last cluster wrote to. That
+// archive can have older data, for example from before a failover.
+func (p *Plan) CheckStores(m Memory) error {
+	for _, s := range p.sources {
+		if before, known := m.Stores[s.String()]; known && s.tool.Latest && !s.standby && before != s.store {
+			return s.failf("its backups are in %q, but the last cluster wrote them to %q; name the same place", s.store, before)
+		}
+	}
+	return nil
+}
+
+// chooseExact returns the last backups. What they lack did not exist then, and starts empty.
+func (p *Plan) chooseExact(last *v1alpha1.DataRecord, found map[*source][]point) (chosen []choice, err error) {
+	for _, b := range last.Backups {
+		s := p.source(b.Source)
+		if s == nil || s.standby {
+			if needed := lacking(b.Volumes, lacking(b.Volumes, p.claims())); len(needed) > 0 {
+				return nil, failf("the data of %s is in backup %s of %s, which is no longer in the repository; add it again", some(needed), b.Name, b.Source)
+			}
+			continue
+		}
+		taken := pointOf(b)
+		if len(s.tool.Open) == 0 {
+			taken.Volumes = lacking(b.Volumes, lacking(b.Volumes, p.expectedOf(s))) // the others were removed from the repository
+		} else if !slices.ContainsFunc(found[s], func(p point) bool { return p.Name == b.Name && len(lacking(b.Volumes, p.Volumes)) == 0 }) {
+			return nil, s.failf("the last backup %s is not in the bucket, or no longer complete", b.Name)
+		}
+		if len(taken.Volumes) > 0 {
+			chosen = append(chosen, choice{s, taken})
+		}
+	}
+	return chosen, nil
+}
+
+// claims returns the keys of all claims that the repository causes, also of those that no source protects.
+func (p *Plan) claims() (keys []string) {
+	for _, v := range volumesOf(p.objects) {
+		keys = append(keys, key(v.claim))
+	}
+	return keys
+}
+
+// chooseNewest returns for each namespace of a source the newest backup with all of its volumes. Sources of the
+// same kind compete, because an hourly and a daily schedule often have the same volumes.
+func (p *Plan) chooseNewest(s *source, m Memory, found map[*source][]point) (chosen []choice, err error) {
+	expected := p.expectedOf(s)
+	if s.tool.Latest && len(expected) > 0 {
+		return []choice{{s, point{Volumes: expected}}}, nil
+	}
+	for _, namespace := range namespacesOf(expected) {
+		elsewhere := func(k string) bool { return namespaceOf(k) != namespace }
+		wanted := slices.DeleteFunc(slices.Clone(expected), elsewhere)
+		var best *choice
+		for _, other := range p.sources {
+			newest := newestWith(known(other, m, found), wanted)
+			if other.tool == s.tool && newest != nil && (best == nil || best.Time.Before(newest.Time)) {
+				best = &choice{other, *newest}
+			}
+		}
+		if best == nil {
+			return nil, s.failf("no complete backup has %s; annotate a claim that may start empty with refloat.dev/disposable", some(wanted))
+		}
+		if best.Volumes = slices.DeleteFunc(slices.Clone(best.Volumes), elsewhere); len(s.tool.Open) == 0 {
+			best.Volumes = wanted
+		}
+		chosen = append(chosen, *best)
+	}
+	return chosen, nil
+}
+
+// known returns the backups of a source that a new cluster can restore.
+func known(s *source, m Memory, found map[*source][]point) []point {
+	if len(s.tool.Open) > 0 || m.Last == nil {
+		return found[s]
+	}
+	var points []point
+	for _, b := range m.Last.Backups {
+		if b.Source == s.String() {
+			points = append(points, pointOf(b))
+		}
+	}
+	return points
+}
+
+func some(names []string) string {
+	const enough = 5
+	if len(names) > enough {
+		return fmt.Sprintf("%s and %d more", strings.Join(names[:enough], ", "), len(names)-enough)
+	}
+	return strings.Join(names, ", ")
+}

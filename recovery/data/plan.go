@@ -1,0 +1,271 @@
+package data
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"fmt"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/utils/ptr"
+
+	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/kinds"
+	"github.com/refloat-dev/refloat/manifests/kinds/workload"
+	"github.com/refloat-dev/refloat/manifests/order"
+)
+
+// AnnotationProof marks a suspended CronJob whose Job prints facts about the data.
+const AnnotationProof = "refloat.dev/proof"
+
+// maxProofs is the limit of DataRecord.Proofs.
+const maxProofs = 32
+
+// Plan is what a repository has for its data.
+type Plan struct {
+	sources []*source
+	proofs  []*unstructured.Unstructured
+	// volumes are the claims that the manifests cause, as far as a source protects them.
+	volumes []*volume
+	objects []*unstructured.Unstructured
+}
+
+// source is an object of the repository that configures backups.
+type source struct {
+	manifests.Object
+	tool *kinds.Backup
+	// manifest is what a run applies. A drill changes it, or omits it.
+	manifest *unstructured.Unstructured
+	store    string
+	standby  bool
+}
+
+func (s *source) String() string { return s.ID().String() }
+
+// name returns a name for the objects of one backup or restore. It is short enough for a label.
+func (s *source) name(of ...string) string {
+	return fmt.Sprintf("refloat-%.8x", sha256.Sum256(fmt.Append(nil, s, of)))
+}
+
+// failf returns an Error about the source.
+func (s *source) failf(format string, args ...any) error {
+	return failf("%s (%s): %s", s, s.Origin, fmt.Sprintf(format, args...))
+}
+
+// Find returns the Plan of the manifests. It fails if they cannot work with one.
+func Find(objects []manifests.Object) (*Plan, error) {
+	p := &Plan{}
+	for _, o := range objects {
+		p.objects = append(p.objects, o.Unstructured)
+	}
+	for _, o := range objects {
+		if err := p.add(o); err != nil {
+			return nil, err
+		}
+	}
+	switch {
+	case len(p.sources) == 0:
+		return nil, failf("the plan has spec.data, but the manifests configure no backups; add a Velero Schedule or another source from docs/guides/data.md")
+	case len(p.proofs) > maxProofs:
+		return nil, failf("%d CronJobs have the annotation %s (limit %d); let one print the facts of several", len(p.proofs), AnnotationProof, maxProofs)
+	}
+	slices.SortFunc(p.sources, preferred)
+	all := volumesOf(p.objects)
+	if err := assign(all, p.sources, p.inGit); err != nil {
+		return nil, err
+	}
+	p.volumes = slices.DeleteFunc(all, func(v *volume) bool { return v.source == nil })
+	return p, nil
+}
+
+func (p *Plan) add(o manifests.Object) error {
+	facts := kinds.Of(o.ID().GroupKind())
+	switch _, proves := o.GetAnnotations()[AnnotationProof]; {
+	case facts.Restore != nil:
+		return failf("%s (%s) would restore a second time, because the plan has spec.data; remove it from the repository", o.ID(), o.Origin)
+	case proves && (o.ID().GroupKind() != cronJobKind.GroupKind() || !nested.Bool(o.Object, "spec", "suspend")):
+		return failf("%s (%s) has the annotation %s, so it must be a CronJob with spec.suspend", o.ID(), o.Origin, AnnotationProof)
+	case proves:
+		p.proofs = append(p.proofs, o.Unstructured)
+	case facts.Backup != nil:
+		s, applies := &source{Object: o, tool: facts.Backup, manifest: o.Unstructured}, true
+		variables := p.inGit(s)
+		if err := s.tool.When.Into(&applies, variables); err != nil || !applies {
+			return s.unreadable(err)
+		}
+		p.sources = append(p.sources, s)
+		return s.unreadable(cmp.Or(s.tool.Store.Into(&s.store, variables), s.tool.Standby.Into(&s.standby, variables)))
+	}
+	return nil
+}
+
+// unreadable explains the error of an expression.
+func (s *source) unreadable(err error) error {
+	if err == nil {
+		return nil
+	}
+	return s.failf("the file of its product cannot read it: %v", err)
+}
+
+// preferred orders the sources that could protect the same claim: a database knows its own claims best, and a
+// namespaced object was written for the purpose, unlike a class.
+func preferred(a, b *source) int {
+	rank := func(s *source) int {
+		return slices.Index([]bool{s.tool.Database, s.GetNamespace() != "", s.tool.Exclusive != "", true}, true)
+	}
+	return cmp.Or(cmp.Compare(rank(a), rank(b)), a.ID().Compare(b.ID()))
+}
+
+// inGit returns the variables of a source in the repository.
+func (p *Plan) inGit(s *source) map[string]any {
+	variables := map[string]any{"source": s.Object.Object}
+	for name := range s.tool.Reads {
+		found := []any{}
+		for _, u := range p.objects {
+			if u.GroupVersionKind().GroupKind() == s.tool.Read(name).GroupKind() && cmp.Or(s.GetNamespace(), u.GetNamespace()) == u.GetNamespace() {
+				found = append(found, u.Object)
+			}
+		}
+		variables[name] = found
+	}
+	return variables
+}
+
+// Kinds returns the kinds of the sources that a drill can restore.
+func (p *Plan) Kinds() (all []schema.GroupKind) {
+	for _, s := range p.sources {
+		if s.tool.Exclusive == "" {
+			all = append(all, s.ID().GroupKind())
+		}
+	}
+	return all
+}
+
+// InDrill returns the Plan for the objects of a drill. It fails if a database would still write to its archive.
+func (p *Plan) InDrill(drilled []manifests.Object) (*Plan, error) {
+	byID := map[manifests.ID]*unstructured.Unstructured{}
+	for _, o := range drilled {
+		byID[o.ID()] = o.Unstructured
+	}
+	in := &Plan{objects: p.objects}
+	for _, s := range p.sources {
+		copied := *s
+		if copied.manifest = byID[s.ID()]; copied.manifest == nil || s.tool.Exclusive != "" || s.standby {
+			continue
+		}
+		variables, store := p.inGit(s), ""
+		variables["source"] = copied.manifest.Object
+		if err := s.tool.Store.Into(&store, variables); s.tool.Database && (err != nil || store != "") {
+			return nil, s.failf("it would write to the archive of the real database; remove it from spec.drill.overrides of the plan")
+		}
+		in.sources = append(in.sources, &copied)
+		for _, v := range p.volumes {
+			if v.source == s {
+				in.volumes = append(in.volumes, &volume{claim: v.claim, users: v.users, source: &copied})
+			}
+		}
+	}
+	for _, proof := range p.proofs {
+		if u := byID[manifests.IDOf(proof)]; u != nil && slices.ContainsFunc(in.expected(), inNamespace(proof.GetNamespace())) {
+			in.proofs = append(in.proofs, u)
+		}
+	}
+	return in, nil
+}
+
+// Without names the sources of p that a part of it lacks.
+func (p *Plan) Without(part *Plan) (names []string) {
+	for _, s := range p.sources {
+		if part.source(s.String()) == nil {
+			names = append(names, s.String())
+		}
+	}
+	return names
+}
+
+func (p *Plan) source(id string) *source {
+	if i := slices.IndexFunc(p.sources, func(s *source) bool { return s.String() == id }); i >= 0 {
+		return p.sources[i]
+	}
+	return nil
+}
+
+// Stores returns where each source keeps its backups.
+func (p *Plan) Stores() map[string]string {
+	stores := map[string]string{}
+	for _, s := range p.sources {
+		stores[s.String()] = s.store
+	}
+	return stores
+}
+
+// AfterPromotion returns the objects with a rule for the field that a promotion changes in each standby database.
+func (p *Plan) AfterPromotion(objects []manifests.Object) []manifests.Object {
+	objects = slices.Clone(objects)
+	for i, o := range objects {
+		if s := p.source(o.ID().String()); s != nil && s.standby {
+			rules := ptr.Deref(o.Rules, manifests.Rules{})
+			rules.Ignore = append(slices.Clip(rules.Ignore), manifests.IgnoredFields{From: "the promotion in the failover", Pointers: []string{s.tool.Promoted}})
+			objects[i].Rules = &rules
+		}
+	}
+	return objects
+}
+
+// Held returns the objects that must not be applied before the restore has ended: claims and databases, which
+// would be empty, what could write to them, and what would back them up empty.
+func (p *Plan) Held() map[manifests.ID]bool {
+	held := map[manifests.ID]bool{}
+	for _, v := range p.volumes {
+		for _, u := range append([]*unstructured.Unstructured{v.claim}, v.users...) {
+			held[manifests.IDOf(u)] = true
+		}
+	}
+	for _, s := range p.sources {
+		held[s.ID()] = s.tool.Latest && !s.standby
+		for _, u := range p.objects {
+			if s.tool.Database && u.GetNamespace() == s.GetNamespace() && isClient(u) {
+				held[manifests.IDOf(u)] = true
+			}
+		}
+	}
+	return held
+}
+
+// isClient reports whether an object in the namespace of a database counts as one of its writers.
+func isClient(u *unstructured.Unstructured) bool {
+	_, hasPods := workload.Path(u.GroupVersionKind().GroupKind())
+	return hasPods && !slices.ContainsFunc(kinds.Controllers(), func(c *kinds.Controller) bool { return c.RunsIn(u) })
+}
+
+// CheckOrder fails if a backup tool is applied only after an object that waits for its restore.
+func (p *Plan) CheckOrder(g *order.Graph) error {
+	held, waitsFor, seen := p.Held(), make([]*order.Node, len(g.Nodes)), make([]bool, len(g.Nodes))
+	var blocker func(i int) *order.Node
+	blocker = func(i int) *order.Node {
+		if n := &g.Nodes[i]; !seen[i] {
+			if seen[i] = true; !n.Virtual() && held[n.Object.ID()] {
+				waitsFor[i] = n
+			}
+			for _, edge := range n.Needs {
+				waitsFor[i] = cmp.Or(waitsFor[i], blocker(edge.From))
+			}
+		}
+		return waitsFor[i]
+	}
+	for i, n := range g.Nodes[:g.Len()] {
+		if p.isTool(n.Object.Unstructured) && blocker(i) != nil {
+			return failf("%s (%s) restores the data of %s, but is applied only after it; move the backup tool to an earlier wave", n.Object.ID(), n.Object.Origin, blocker(i).Object.ID())
+		}
+	}
+	return nil
+}
+
+// isTool reports whether a workload runs the controller of a source.
+func (p *Plan) isTool(u *unstructured.Unstructured) bool {
+	return slices.ContainsFunc(kinds.Controllers(), func(c *kinds.Controller) bool {
+		return slices.ContainsFunc(p.sources, func(s *source) bool { return c.Handles.Match(s.ID().GroupKind()) }) && c.RunsIn(u)
+	})
+}

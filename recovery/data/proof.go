@@ -1,0 +1,128 @@
+package data
+
+import (
+	"bytes"
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"golang.org/x/sync/errgroup"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/nested"
+)
+
+const (
+	// factCanary is the fact with the time of the newest write, in the format of RFC 3339.
+	factCanary = "canary"
+	// maxFacts limits the line with the facts, in bytes.
+	maxFacts = 2048
+)
+
+// proven has the facts that one proof printed.
+type proven struct {
+	name  string
+	facts map[string]string
+}
+
+// prove runs the proofs in these namespaces. Their Jobs stay until cleanUp, so that a repeated call reads the
+// same facts, also after the database has stopped.
+func (c *Cluster) prove(ctx context.Context, p *Plan, namespaces []string, attempt string) ([]proven, error) {
+	proofs := slices.DeleteFunc(slices.Clone(p.proofs), func(u *unstructured.Unstructured) bool { return !slices.Contains(namespaces, u.GetNamespace()) })
+	all := make([]proven, len(proofs))
+	group, ctx := errgroup.WithContext(ctx)
+	for i, proof := range proofs {
+		group.Go(func() error {
+			job := jobOf(proof, attempt)
+			return c.await(ctx, 0, func(v *view) (waiting string, err error) {
+				all[i].name = key(proof)
+				all[i].facts, waiting, err = v.factsOf(job, all[i].name)
+				return waiting, err
+			})
+		})
+	}
+	return all, group.Wait()
+}
+
+func jobOf(cronJob *unstructured.Unstructured, attempt string) *unstructured.Unstructured {
+	name := fmt.Sprintf("refloat-proof-%.8x", sha256.Sum256([]byte(key(cronJob)+attempt)))
+	job := object(jobKind, cronJob.GetNamespace(), name)
+	job.SetLabels(map[string]string{label: name})
+	spec := runtime.DeepCopyJSON(nested.Map(cronJob.Object, "spec", "jobTemplate", "spec"))
+	delete(spec, "ttlSecondsAfterFinished")
+	if spec != nil {
+		job.Object["spec"] = spec
+		_ = unstructured.SetNestedField(spec, name, "template", "metadata", "labels", label) // the API server refuses such a template
+	}
+	return job
+}
+
+// factsOf creates a Job if needed, and returns its facts or what it waits for.
+func (v *view) factsOf(job *unstructured.Unstructured, proof string) (facts map[string]string, waiting string, err error) {
+	live := v.list(named(job))
+	if len(live) == 0 && v.err == nil {
+		if err = v.guard(v.ctx); err == nil {
+			err = v.create(v.ctx, job)
+		}
+	}
+	for _, u := range live {
+		for _, condition := range nested.Maps(u.Object, "status", "conditions") {
+			if condition["type"] == "Failed" && condition["status"] == "True" {
+				return nil, "", failf("the Job of proof %s failed (%s); try it: kubectl create job test --from cronjob/%s -n %s",
+					proof, condition["reason"], strings.TrimPrefix(proof, job.GetNamespace()+"/"), job.GetNamespace())
+			}
+		}
+	}
+	for _, pod := range v.list(query{kind: podKind, namespace: job.GetNamespace(), labels: label + "=" + job.GetName()}) {
+		if nested.String(pod.Object, "status", "phase") != "Succeeded" {
+			continue
+		}
+		container := nested.String(nested.Maps(pod.Object, "spec", "containers")[0], "name")
+		o := &corev1.PodLogOptions{Container: container, TailLines: new(int64(1)), LimitBytes: new(int64(maxFacts))}
+		line, err := v.core.CoreV1().Pods(pod.GetNamespace()).GetLogs(pod.GetName(), o).DoRaw(v.ctx)
+		if err != nil {
+			return nil, "", fmt.Errorf("read the log of proof %s: %w", proof, err)
+		}
+		if facts = parseFacts(line); len(facts) == 0 { // the line may be anything, so it is not quoted
+			return nil, "", failf("the last line of proof %s is not a JSON object with facts, or has more than %d bytes", proof, maxFacts)
+		}
+		return facts, "", nil
+	}
+	return nil, "the Job of proof " + proof + " to succeed", err
+}
+
+// parseFacts keeps numbers as they were printed, because large ones would lose digits.
+func parseFacts(line []byte) map[string]string {
+	var raw map[string]json.RawMessage
+	if json.Unmarshal(line, &raw) != nil {
+		return nil
+	}
+	facts := map[string]string{}
+	for name, value := range raw {
+		facts[name] = string(bytes.Trim(value, `"`))
+	}
+	return facts
+}
+
+// differences fails if the facts after a restore are not those from before the backup. A fact that only one side
+// has is no difference, because the repository can change the Job overnight. compared is false if none is left.
+func differences(p v1alpha1.DataProof) (compared bool, err error) {
+	var changed []string
+	for _, name := range slices.Sorted(maps.Keys(p.Before)) {
+		after, printed := p.After[name]
+		if compared = compared || printed; printed && after != p.Before[name] {
+			changed = append(changed, fmt.Sprintf("%s was %s and is %s", name, p.Before[name], after))
+		}
+	}
+	if len(changed) > 0 {
+		return true, failf("proof %s shows other data than before the backup: %s", p.Name, some(changed))
+	}
+	return compared, nil
+}

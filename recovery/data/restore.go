@@ -1,0 +1,197 @@
+package data
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"slices"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/nested"
+)
+
+// recordLabel is the value of label on the ConfigMap with the result of a restore. It stays in the cluster, so
+// that no later call restores over data that the workloads have changed since.
+const recordLabel = "record"
+
+// RestoreOptions are the parameters of Restore.
+type RestoreOptions struct {
+	// Attempt is a DNS label that is the same for all calls for this cluster, and differs for every other one.
+	Attempt string
+	Memory  Memory
+	// Always fails if there is no backup, also for the first cluster.
+	Always bool
+	// StoppedAt is when writes stopped, unless Memory is exact.
+	StoppedAt time.Time
+	// Promote makes the standby databases writable. With Exists, nothing else is done.
+	Promote, Exists bool
+	// Shared is true if the cluster that had the data may still run.
+	Shared bool
+	// Filled is called before anything can write to the data.
+	Filled func(context.Context) error
+}
+
+// Restore fills the volumes and databases of a new cluster, and runs the proofs. The caller applies the manifests
+// at the same time, except those of Plan.Held. ctx must have a deadline.
+func (c *Cluster) Restore(ctx context.Context, p *Plan, o RestoreOptions) (*v1alpha1.DataRecord, error) {
+	kept := object(configMapKind, metav1.NamespaceSystem, "refloat-data-"+o.Attempt)
+	kept.SetLabels(map[string]string{label: recordLabel})
+	var record *v1alpha1.DataRecord
+	err := c.await(ctx, stepLimit, func(v *view) (string, error) {
+		for _, u := range v.list(named(kept)) {
+			if json.Unmarshal([]byte(nested.String(u.Object, "data", recordLabel)), &record) != nil || record == nil {
+				return "", failf("ConfigMap %s with the result of the restore is damaged; rebuild the cluster", key(kept))
+			}
+		}
+		return "", nil
+	})
+	if err == nil && record == nil {
+		if record, err = c.restore(ctx, p, o); err == nil {
+			err = c.keep(ctx, kept, record)
+		}
+	}
+	if err == nil {
+		err = errors.Join(o.Filled(ctx), c.cleanUp(ctx))
+	}
+	return record, err
+}
+
+func (c *Cluster) keep(ctx context.Context, kept *unstructured.Unstructured, record *v1alpha1.DataRecord) error {
+	raw, err := json.Marshal(record)
+	if err != nil {
+		return err
+	}
+	kept.Object["data"] = map[string]any{recordLabel: string(raw)}
+	return c.await(ctx, stepLimit, func(*view) (string, error) {
+		if err := c.guard(ctx); err != nil {
+			return "", err
+		}
+		return "", c.create(ctx, kept)
+	})
+}
+
+func (c *Cluster) restore(ctx context.Context, p *Plan, o RestoreOptions) (*v1alpha1.DataRecord, error) {
+	var chosen []choice
+	if !o.Exists {
+		var err error
+		if chosen, err = c.fill(ctx, p, &o); err != nil {
+			return nil, err
+		}
+	}
+	for _, s := range p.sources {
+		if !s.standby || !o.Promote {
+			continue
+		}
+		if err := newTask(s, s.name(o.Attempt), nil, nil).run(ctx, c, s.tool.Promote); err != nil {
+			return nil, err
+		}
+		chosen = append(chosen, choice{s, point{Volumes: keysOf(s, nil)}})
+	}
+	var keys []string
+	for _, one := range chosen {
+		keys = append(keys, one.Volumes...)
+	}
+	facts, err := c.prove(ctx, p, namespacesOf(keys), o.Attempt)
+	if err != nil {
+		return nil, err
+	}
+	return result(chosen, facts, o)
+}
+
+// fill chooses the backups and restores them. What needs no bucket to be chosen starts at once, so that a
+// database does not wait for another tool.
+func (c *Cluster) fill(ctx context.Context, p *Plan, options *RestoreOptions) ([]choice, error) {
+	o := *options
+	group, ctx := errgroup.WithContext(ctx)
+	started := map[*source]bool{}
+	start := func(chosen []choice) {
+		chosen = slices.DeleteFunc(slices.Clone(chosen), func(one choice) bool { return started[one.source] })
+		for _, one := range chosen {
+			started[one.source] = true
+			group.Go(func() error { return c.restoreOne(ctx, p, one, o) })
+		}
+	}
+	early := &Plan{volumes: p.volumes, sources: slices.DeleteFunc(slices.Clone(p.sources), func(s *source) bool { return !s.tool.Latest })}
+	if chosen, err := early.choose(o.Memory, nil, o.Always); err == nil {
+		start(chosen)
+	}
+	var chosen []choice
+	group.Go(func() error {
+		found, err := c.open(ctx, p)
+		if err == nil {
+			options.Memory.Exact = o.Memory.Exact && !o.Memory.overtaken(found)
+			chosen, err = p.choose(options.Memory, found, o.Always)
+		}
+		start(chosen)
+		return err
+	})
+	err := group.Wait()
+	return chosen, err
+}
+
+// open lists the backups in the buckets. The sources of one tool take turns, because opening may restart it.
+func (c *Cluster) open(ctx context.Context, p *Plan) (map[*source][]point, error) {
+	found := map[*source][]point{}
+	for _, s := range p.sources {
+		if len(s.tool.Open) == 0 {
+			continue
+		}
+		var points []point
+		t := newTask(s, "", nil, nil)
+		if err := t.run(ctx, c, s.tool.Open); err != nil {
+			return nil, err
+		}
+		if err := t.read(ctx, c, s.tool.Points, &points); err != nil {
+			return nil, err
+		}
+		found[s] = points
+	}
+	return found, nil
+}
+
+// restoreOne restores one backup, and checks it volume by volume.
+func (c *Cluster) restoreOne(ctx context.Context, p *Plan, one choice, o RestoreOptions) error {
+	s := one.source
+	if o.Shared && s.tool.Exclusive != "" {
+		return s.failf("it cannot be restored while the old cluster may still run, because %s", s.tool.Exclusive)
+	}
+	t := newTask(s, s.name(append([]string{o.Attempt}, namespacesOf(one.Volumes)...)...), one.Volumes, p.volumes)
+	var saved any
+	if len(one.Saved) > 0 && json.Unmarshal(one.Saved, &saved) != nil {
+		return s.failf("the description of backup %s is damaged", one.Name)
+	}
+	t.given["point"] = map[string]any{"name": one.Name, "saved": saved}
+	var restored []string
+	err := c.createNamespaces(ctx, namespacesOf(one.Volumes))
+	if err == nil {
+		err = t.run(ctx, c, s.tool.Restore)
+	}
+	if err == nil {
+		err = t.read(ctx, c, s.tool.Restored, &restored)
+	}
+	if missing := lacking(one.Volumes, restored); err == nil && len(missing) > 0 {
+		return s.failf("the restore has ended, but did not fill %s", some(missing))
+	}
+	return err
+}
+
+// createNamespaces does not wait for the manifests, because a namespace can be ordered after a held object. The
+// API server refuses pods until the default account exists.
+func (c *Cluster) createNamespaces(ctx context.Context, names []string) error {
+	return c.await(ctx, stepLimit, func(v *view) (waiting string, err error) {
+		for _, name := range names {
+			if len(v.list(named(object(accountKind, name, "default")))) == 0 && v.err == nil {
+				if err := c.guard(ctx); err != nil {
+					return "", err
+				}
+				waiting, err = "namespace "+name, errors.Join(err, c.create(ctx, object(namespaceKind, "", name)))
+			}
+		}
+		return waiting, err
+	})
+}

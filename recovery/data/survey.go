@@ -1,0 +1,192 @@
+package data
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
+
+	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/verify/loss"
+)
+
+// Successor is the cluster that is to get the data.
+type Successor struct {
+	// Plan is that of its repository; nil if its runs restore nothing.
+	Plan *Plan
+	// Promotes is true in a failover. Exists is true if that has a standby, in which only standby databases get data.
+	Promotes, Exists bool
+	// Unfilled is that of the Memory. The successor then gets the same backups as this cluster should have.
+	Unfilled bool
+}
+
+// restores reports whether the successor gets the backups of a source.
+func (n Successor) restores(s *source) bool {
+	return n.Plan != nil && slices.ContainsFunc(n.Plan.sources, func(other *source) bool {
+		if other.standby { // it gets its data from the database that it follows
+			return s.tool.Database && (n.Promotes || s.standby) && other.GetNamespace() == s.GetNamespace()
+		}
+		return !n.Exists && other.ID() == s.ID() && other.store == s.store
+	})
+}
+
+// live is the data of a running cluster.
+type live struct {
+	// sources are the live ones that have something to back up, and volumes their claims.
+	sources []*source
+	volumes []*volume
+	// claims has an entry for each bound claim that a source protects.
+	claims map[manifests.ID]loss.Backup
+	// unready is why a source can take no backup now.
+	unready error
+}
+
+// Survey returns for each claim that a source protects whether a last backup would have it. It changes nothing.
+func (c *Cluster) Survey(ctx context.Context, p *Plan, next Successor) (map[manifests.ID]loss.Backup, error) {
+	v := c.view(ctx)
+	l, err := v.survey(p, next)
+	if err := cmp.Or(v.err, err); err != nil {
+		return nil, err
+	}
+	return l.claims, nil
+}
+
+func (v *view) survey(p *Plan, next Successor) (*live, error) {
+	bound := slices.DeleteFunc(v.list(query{kind: claimKind}), func(u *unstructured.Unstructured) bool {
+		owner := metav1.GetControllerOf(u)
+		return nested.String(u.Object, "status", "phase") != "Bound" || u.GetDeletionTimestamp() != nil || owner != nil && owner.Kind == podKind.Kind
+	})
+	volumes := volumesOf(slices.Concat(bound, v.workloads(), v.list(query{kind: namespaceKind})))
+	var sources []*source
+	for _, s := range p.sources {
+		for _, u := range v.list(named(s.Unstructured)) {
+			found := *s
+			found.Unstructured = u
+			sources = append(sources, &found)
+		}
+	}
+	if err := assign(volumes, sources, func(s *source) map[string]any { return newTask(s, "", nil, nil).variables(v) }); err != nil {
+		return nil, err
+	}
+	l := &live{claims: map[manifests.ID]loss.Backup{}}
+	for _, s := range sources {
+		if err := l.add(v, s, volumes, next); err != nil {
+			return nil, s.unreadable(err)
+		}
+	}
+	return l, nil
+}
+
+// add judges the volumes of a source.
+func (l *live) add(v *view, s *source, volumes []*volume, next Successor) error {
+	var address, unready string
+	variables := newTask(s, "", nil, nil).variables(v)
+	if err := cmp.Or(s.tool.Store.Into(&s.store, variables), s.tool.Standby.Into(&s.standby, variables),
+		s.tool.Address.Into(&address, variables), s.tool.Unready.Into(&unready, variables)); err != nil {
+		return err
+	}
+	for _, volume := range volumes {
+		if volume.source != s {
+			continue
+		}
+		verdict := loss.Backup{By: s.String(), Address: address, WhyNot: whyNot(volume, next)}
+		if verdict.WhyNot == "" && !next.Unfilled && !s.standby {
+			if l.volumes = append(l.volumes, volume); !slices.Contains(l.sources, s) {
+				l.sources = append(l.sources, s)
+			}
+			if unready != "" {
+				verdict.WhyNot, l.unready = "it cannot take a backup now: "+unready, s.failf("%s", unready)
+			}
+		}
+		l.claims[manifests.IDOf(volume.claim)] = verdict
+	}
+	return nil
+}
+
+// whyNot returns why the data of a live volume would not come back; empty if it would.
+func whyNot(v *volume, next Successor) string {
+	switch s := v.source; {
+	case !next.restores(s):
+		return "the next cluster would not restore from it"
+	case s.tool.Database:
+		return ""
+	case next.Unfilled && slices.ContainsFunc(v.users, func(u *unstructured.Unstructured) bool { return u.GroupVersionKind() == podKind && running(u) }):
+		return "the restore of this cluster did not end, so it gets no backup, but a pod uses the volume"
+	case len(s.tool.Open) == 0 && !slices.Contains(next.Plan.expected(), key(v.claim)):
+		return "it restores only claims that the repository has"
+	}
+	if owner := metav1.GetControllerOf(v.claim); owner != nil && owner.Kind != statefulSetKind.Kind {
+		return fmt.Sprintf("the claim belongs to %s %s, which Refloat cannot stop", owner.Kind, owner.Name)
+	}
+	for _, u := range v.users {
+		owner := metav1.GetControllerOf(u)
+		if u.GroupVersionKind() != podKind && owner != nil {
+			return fmt.Sprintf("%s %s uses the volume, and Refloat cannot stop it", owner.Kind, owner.Name)
+		}
+		if u.GroupVersionKind() == podKind && running(u) && (owner == nil || !slices.Contains([]string{"ReplicaSet", "StatefulSet", "Job"}, owner.Kind)) {
+			return fmt.Sprintf("pod %s uses the volume, and Refloat cannot stop it", u.GetName())
+		}
+	}
+	return ""
+}
+
+// writes reports whether a workload can write to the data.
+func (l *live) writes(u *unstructured.Unstructured) bool {
+	return l.mounted(u) || l.besideDatabase(u) && isClient(u)
+}
+
+func (l *live) mounted(u *unstructured.Unstructured) bool {
+	return slices.ContainsFunc(l.volumes, func(v *volume) bool {
+		return !v.source.tool.Database && v.claim.GetNamespace() == u.GetNamespace() && mounts(u, v.claim.GetName())
+	})
+}
+
+func (l *live) besideDatabase(u *unstructured.Unstructured) bool {
+	return slices.ContainsFunc(l.sources, func(s *source) bool { return s.tool.Database && s.GetNamespace() == u.GetNamespace() })
+}
+
+// ofClient reports whether a pod belongs to a Job or a stopped workload in the namespace of a database.
+func (l *live) ofClient(pod *unstructured.Unstructured, workloads []*unstructured.Unstructured) bool {
+	if owner := metav1.GetControllerOf(pod); !l.besideDatabase(pod) || owner == nil || owner.Kind == jobKind.Kind {
+		return l.besideDatabase(pod) && owner != nil
+	}
+	return slices.ContainsFunc(workloads, func(u *unstructured.Unstructured) bool {
+		selector := labels.Set(nested.StringMap(u.Object, "spec", "selector", "matchLabels"))
+		return u.GetNamespace() == pod.GetNamespace() && stoppable(u) && isClient(u) && len(selector) > 0 && selector.AsSelector().Matches(labels.Set(pod.GetLabels()))
+	})
+}
+
+// AtRisk returns the longest time whose writes a failure of the cluster would lose now, and names the volume. It
+// returns an Error if a volume has no backup.
+func (c *Cluster) AtRisk(ctx context.Context, p *Plan) (worst time.Duration, volume string, err error) {
+	v := c.view(ctx)
+	l, err := v.survey(p, Successor{Plan: p})
+	if err := cmp.Or(v.err, err); err != nil {
+		return 0, "", err
+	}
+	for _, s := range l.sources {
+		var points []point
+		var newest *metav1.Duration
+		keys := keysOf(s, l.volumes)
+		variables := newTask(s, "", keys, l.volumes).variables(v)
+		if err := s.unreadable(cmp.Or(s.tool.Points.Into(&points, variables), s.tool.Newest.Into(&newest, variables))); err != nil || v.err != nil {
+			return 0, "", cmp.Or(v.err, err)
+		}
+		for _, k := range keys {
+			best := newestWith(points, []string{k})
+			if best == nil {
+				return 0, "", s.failf("no backup has %s", k)
+			}
+			if age := best.age(c.clock.Now(), newest); age >= worst {
+				worst, volume = age, k
+			}
+		}
+	}
+	return worst, volume, l.unready
+}

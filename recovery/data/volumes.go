@@ -1,0 +1,191 @@
+package data
+
+import (
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests/kinds"
+	"github.com/refloat-dev/refloat/manifests/kinds/workload"
+	"github.com/refloat-dev/refloat/manifests/verify/loss"
+)
+
+var (
+	claimKind       = schema.GroupVersionKind{Version: "v1", Kind: "PersistentVolumeClaim"}
+	podKind         = schema.GroupVersionKind{Version: "v1", Kind: "Pod"}
+	namespaceKind   = schema.GroupVersionKind{Version: "v1", Kind: "Namespace"}
+	configMapKind   = schema.GroupVersionKind{Version: "v1", Kind: "ConfigMap"}
+	accountKind     = schema.GroupVersionKind{Version: "v1", Kind: "ServiceAccount"}
+	deploymentKind  = schema.GroupVersionKind{Group: "apps", Version: "v1", Kind: "Deployment"}
+	statefulSetKind = schema.GroupVersionKind{Group: "apps", Version: "v1", Kind: "StatefulSet"}
+	cronJobKind     = schema.GroupVersionKind{Group: "batch", Version: "v1", Kind: "CronJob"}
+	jobKind         = schema.GroupVersionKind{Group: "batch", Version: "v1", Kind: "Job"}
+)
+
+// maxReplicas limits the claims that are derived from one manifest.
+const maxReplicas = 1024
+
+// volume is a claim, live or in the repository.
+type volume struct {
+	claim *unstructured.Unstructured
+	// users are the pods and workloads that mount it.
+	users []*unstructured.Unstructured
+	// source protects it; nil if none does.
+	source *source
+}
+
+// key returns NAMESPACE/NAME, which identifies a volume or a database in a backup.
+func key(u *unstructured.Unstructured) string { return u.GetNamespace() + "/" + u.GetName() }
+
+func namespaceOf(key string) string {
+	namespace, _, _ := strings.Cut(key, "/")
+	return namespace
+}
+
+func inNamespace(namespace string) func(key string) bool {
+	return func(key string) bool { return namespaceOf(key) == namespace }
+}
+
+func namespacesOf(keys []string) (all []string) {
+	for _, k := range keys {
+		all = append(all, namespaceOf(k))
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
+}
+
+// volumesOf returns the claims among objects, and those that manifests of StatefulSets cause. It leaves out
+// disposable ones.
+func volumesOf(objects []*unstructured.Unstructured) (all []*volume) {
+	claims, byNamespace, disposable := map[string]*unstructured.Unstructured{}, map[string][]*unstructured.Unstructured{}, map[string]bool{}
+	for _, u := range objects {
+		switch u.GroupVersionKind() {
+		case namespaceKind:
+			disposable[u.GetName()] = isDisposable(u)
+		case claimKind:
+			claims[key(u)] = u
+		default:
+			byNamespace[u.GetNamespace()] = append(byNamespace[u.GetNamespace()], u)
+		}
+		for _, claim := range templatedClaims(u) {
+			if claims[key(claim)] == nil {
+				claims[key(claim)] = claim
+			}
+		}
+	}
+	for _, k := range slices.Sorted(maps.Keys(claims)) {
+		if claim := claims[k]; !disposable[claim.GetNamespace()] && !isDisposable(claim) {
+			users := slices.DeleteFunc(slices.Clone(byNamespace[claim.GetNamespace()]), func(u *unstructured.Unstructured) bool { return !mounts(u, claim.GetName()) })
+			all = append(all, &volume{claim: claim, users: users})
+		}
+	}
+	return all
+}
+
+func isDisposable(u *unstructured.Unstructured) bool {
+	return strings.TrimSpace(u.GetAnnotations()[loss.AnnotationDisposable]) != ""
+}
+
+// templatedClaims returns the claims that the manifest of a StatefulSet causes. A live one has its claims already.
+func templatedClaims(set *unstructured.Unstructured) (claims []*unstructured.Unstructured) {
+	if set.GroupVersionKind() != statefulSetKind || set.GetUID() != "" {
+		return nil
+	}
+	for _, template := range nested.Maps(set.Object, "spec", "volumeClaimTemplates") {
+		for n := range min(nested.Int(set.Object, 1, "spec", "replicas"), maxReplicas) {
+			claim := (&unstructured.Unstructured{Object: template}).DeepCopy()
+			claim.SetGroupVersionKind(claimKind)
+			claim.SetNamespace(set.GetNamespace())
+			claim.SetName(fmt.Sprintf("%s-%s-%d", claim.GetName(), set.GetName(), nested.Int(set.Object, 0, "spec", "ordinals", "start")+n))
+			labels := map[string]string{}
+			maps.Copy(labels, claim.GetLabels())
+			maps.Copy(labels, nested.StringMap(set.Object, "spec", "selector", "matchLabels"))
+			claim.SetLabels(labels)
+			claims = append(claims, claim)
+		}
+	}
+	return claims
+}
+
+var ordinal = regexp.MustCompile(`-\d+$`)
+
+func mounts(u *unstructured.Unstructured, claim string) bool {
+	for _, name := range kinds.Path("spec.volumeClaimTemplates.metadata.name").Strings(u.Object) {
+		if ordinal.ReplaceAllString(claim, "-") == name+"-"+u.GetName()+"-" {
+			return true
+		}
+	}
+	return slices.ContainsFunc(workload.Templates(u), func(template map[string]any) bool {
+		return slices.Contains(kinds.Path("spec.volumes.persistentVolumeClaim.claimName").Strings(template), claim)
+	})
+}
+
+// assign gives each volume the first source that protects it.
+func assign(volumes []*volume, sources []*source, variablesOf func(*source) map[string]any) error {
+	for _, s := range sources {
+		variables := variablesOf(s)
+		for _, v := range volumes {
+			var protects bool
+			if variables["claim"] = v.claim.Object; v.source != nil || v.claim.Object["spec"] == nil {
+				continue
+			}
+			if err := s.tool.Protects.Into(&protects, variables); err != nil {
+				return s.unreadable(err)
+			}
+			if protects {
+				v.source = s
+			}
+		}
+	}
+	return nil
+}
+
+// variable returns the volume as expressions see it. pod is the spec of a workload that uses it.
+func (v *volume) variable() map[string]any {
+	pod := map[string]any{}
+	for _, u := range slices.Backward(v.users) {
+		if _, proves := u.GetAnnotations()[AnnotationProof]; !proves && u.GroupVersionKind() != podKind && len(workload.Templates(u)) > 0 {
+			pod = nested.Map(workload.Templates(u)[0], "spec")
+		}
+	}
+	return map[string]any{"id": key(v.claim), "claim": v.claim.Object, "pod": pod}
+}
+
+// expected returns the volumes and databases of the repository that a restore has to fill.
+func (p *Plan) expected() (keys []string) {
+	for _, s := range p.sources {
+		keys = append(keys, p.expectedOf(s)...)
+	}
+	return keys
+}
+
+func (p *Plan) expectedOf(s *source) []string {
+	if s.standby {
+		return nil
+	}
+	return keysOf(s, p.volumes)
+}
+
+// keysOf returns what a backup of a source has to contain.
+func keysOf(s *source, volumes []*volume) (keys []string) {
+	if s.tool.Database {
+		return []string{key(s.Unstructured)}
+	}
+	for _, v := range volumes {
+		if v.source != nil && v.source.ID() == s.ID() {
+			keys = append(keys, key(v.claim))
+		}
+	}
+	return keys
+}
+
+// lacking returns the wanted keys that are not among those there are.
+func lacking(wanted, there []string) []string {
+	return slices.DeleteFunc(slices.Clone(wanted), func(k string) bool { return slices.Contains(there, k) })
+}

@@ -1,0 +1,46 @@
+package engine
+
+import (
+	"strings"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/manifests/drill"
+	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/data"
+)
+
+// withData is like Drilled, and also returns the data of the manifests; nil if the request restores none. The
+// data is found first, because a drill removes the archive that a database is restored from.
+func withData(state *gitops.Result, request RenderRequest, cluster []capi.Source) (plan *data.Plan, changes []drill.Change, err error) {
+	invalid := func(err error) error {
+		return recovery.Faultf(v1alpha1.ReasonStateInvalid, "%v", state.Private.ScrubError(err))
+	}
+	switch {
+	case !request.Data:
+	case request.Drill != nil && !request.DrillSecrets:
+		state.Warnings = append(state.Warnings, "the drill restores no data, because it has no credentials of its own; set drillSecretRef in spec.bootstrapSecrets of the plan")
+	default:
+		if plan, err = data.Find(state.Objects); err != nil {
+			return nil, nil, invalid(err)
+		}
+	}
+	if plan == nil || request.Drill == nil {
+		changes, err = Drilled(state, request, cluster)
+		return plan, changes, err
+	}
+	request.Drill = new(*request.Drill)
+	request.Drill.Restores = plan.Kinds()
+	if changes, err = Drilled(state, request, cluster); err != nil {
+		return nil, nil, err
+	}
+	part, err := plan.InDrill(state.Objects)
+	if err != nil {
+		return nil, nil, recovery.Faultf(v1alpha1.ReasonDrillRefused, "%v", err)
+	}
+	if left := plan.Without(part); len(left) > 0 {
+		state.Warnings = append(state.Warnings, "the drill does not restore the data of "+strings.Join(left, ", "))
+	}
+	return part, changes, nil
+}
