@@ -104,8 +104,8 @@ and kwok. If that fails, or with REFLOAT_OFFLINE=1, it builds them, which takes 
 			if !cmd.Flags().Changed("audit") {
 				o.audit = sandbox.Audited(dir) // keep the setting when the sandbox is repaired
 			}
-			if kept := sandbox.Nodes(dir); kept != nil && !cmd.Flags().Changed("nodes") && !o.nodes.egress && o.nodes.mirrors == nil {
-				o.nodes = nodeFlags{containers: true, egress: kept.Egress, mirrors: kept.Mirrors}
+			if kept := sandbox.Nodes(dir); kept != nil && !cmd.Flags().Changed("nodes") && !o.nodes.given() {
+				o.nodes = nodeFlags{containers: true, egress: kept.Egress, mirrors: kept.Mirrors, ports: kept.Ports}
 			}
 			return o.run(cmd.Context(), t, dir)
 		},

@@ -2,12 +2,15 @@ package main
 
 import (
 	"errors"
+	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
 	"github.com/refloat-dev/refloat/internal/imagemirror"
+	"github.com/refloat-dev/refloat/providers/local/controlplane"
 	"github.com/refloat-dev/refloat/providers/local/nodes"
 	"github.com/refloat-dev/refloat/providers/local/registry"
 )
@@ -16,6 +19,7 @@ import (
 type nodeFlags struct {
 	containers, egress bool
 	mirrors            []imagemirror.Mirror
+	ports              []uint16
 }
 
 func (f *nodeFlags) addRuntimeFlag(flags *pflag.FlagSet) {
@@ -34,15 +38,33 @@ func (f *nodeFlags) addFlags(flags *pflag.FlagSet) {
 		f.mirrors = append(f.mirrors, mirror)
 		return err
 	})
-	flags.BoolVar(&f.egress, "egress", false, "let containers connect to the networks of this machine")
+	flags.BoolFunc("egress", "let containers connect to the networks of this machine; with =PORT, only to this loopback port, at "+controlplane.RouterIP, f.setEgress)
 }
+
+func (f *nodeFlags) setEgress(value string) error {
+	if value == "true" || value == "false" {
+		f.egress = value == "true"
+		return nil
+	}
+	port, err := strconv.ParseUint(value, 10, 16)
+	if err != nil || port == 0 {
+		return errors.New("use a port from 1 to 65535, or no value")
+	}
+	if !slices.Contains(f.ports, uint16(port)) {
+		f.ports = append(f.ports, uint16(port))
+	}
+	return nil
+}
+
+// given reports whether a flag is set that only containers can use.
+func (f *nodeFlags) given() bool { return f.egress || len(f.mirrors)+len(f.ports) > 0 }
 
 // settings returns nil if the nodes are simulated.
 func (f *nodeFlags) settings(offline bool) (*nodes.Settings, error) {
 	switch {
 	case f.containers:
-		return &nodes.Settings{Mirrors: f.mirrors, Egress: f.egress, Offline: offline}, nil
-	case f.egress || len(f.mirrors) > 0:
+		return &nodes.Settings{Mirrors: f.mirrors, Egress: f.egress, Ports: f.ports, Offline: offline}, nil
+	case f.given():
 		return nil, usageError("--image-mirror and --egress require --nodes containers")
 	}
 	return nil, nil

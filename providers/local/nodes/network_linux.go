@@ -124,11 +124,17 @@ func (r *router) configure(ctx context.Context, ns netns, commands ...string) er
 }
 
 func (r *router) serve(ctx context.Context) error {
-	fromPods, err := r.listen(ctx, net.JoinHostPort(routerIP, r.apiPort))
-	if err != nil {
-		return err
+	ports := []string{r.apiPort}
+	for _, port := range r.Ports {
+		ports = append(ports, fmt.Sprint(port))
 	}
-	go forward(ctx, fromPods, net.JoinHostPort("127.0.0.1", r.apiPort))
+	for _, port := range ports {
+		fromPods, err := r.listen(ctx, net.JoinHostPort(routerIP, port))
+		if err != nil {
+			return err
+		}
+		go forward(ctx, fromPods, net.JoinHostPort("127.0.0.1", port))
+	}
 
 	fromContainerd, err := r.listen(ctx, net.JoinHostPort(routerIP, proxyPort))
 	if err != nil {

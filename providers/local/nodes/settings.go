@@ -18,6 +18,8 @@ type Settings struct {
 	Mirrors []imagemirror.Mirror `json:"mirrors,omitempty"`
 	// Egress gives pods a route to the networks of this machine, except loopback.
 	Egress bool `json:"egress,omitempty"`
+	// Ports are loopback ports of this machine that pods reach at the address of the router.
+	Ports []uint16 `json:"ports,omitempty"`
 	// Offline limits image pulls to the mirrors.
 	Offline bool `json:"offline,omitempty"`
 	// System has the paths of the programs that FindPrograms found on this machine, by name.

@@ -35,8 +35,7 @@ const (
 // disk is the directory with the data of the volumes. It is empty in a simulated cluster.
 type disk string
 
-// create makes the directory of a volume writable for every user, because the kubelet does not apply
-// fsGroup to a hostPath.
+// create makes the directory of a volume writable for every user, also for pods without an fsGroup.
 func (d disk) create(volume string) error {
 	if d == "" {
 		return nil
@@ -46,6 +45,19 @@ func (d disk) create(volume string) error {
 		return err
 	}
 	return os.Chmod(dir, 0o777) //nolint:gosec // the parent is private
+}
+
+// adapt makes a volume with data a local one, because backup tools skip a hostPath. Kubernetes requires
+// a node affinity for it, and all nodes share the directory.
+func (d disk) adapt(spec *corev1.PersistentVolumeSpec) {
+	if d == "" {
+		return
+	}
+	spec.PersistentVolumeSource = corev1.PersistentVolumeSource{Local: &corev1.LocalVolumeSource{Path: spec.HostPath.Path}}
+	spec.MountOptions = nil // they are meant for the disks of a cloud, and the kubelet would pass them to mount
+	spec.NodeAffinity = &corev1.VolumeNodeAffinity{Required: &corev1.NodeSelector{NodeSelectorTerms: []corev1.NodeSelectorTerm{{
+		MatchExpressions: []corev1.NodeSelectorRequirement{{Key: corev1.LabelOSStable, Operator: corev1.NodeSelectorOpExists}},
+	}}}}
 }
 
 func (d disk) remove(volume string) error {
@@ -128,6 +140,7 @@ func (r *claimReconciler) Reconcile(ctx context.Context, request reconcile.Reque
 		return reconcile.Result{}, nil
 	}
 	volume := volumeFor(claim, class)
+	r.disk.adapt(&volume.Spec)
 	if err := r.disk.create(volume.Name); err != nil {
 		return reconcile.Result{}, fmt.Errorf("create the directory for claim %s: %w", request, err)
 	}

@@ -123,6 +123,22 @@ func TestClaimGetsItsVolumeOnce(t *testing.T) {
 	}
 }
 
+func TestVolumeWithDataIsLocal(t *testing.T) {
+	c := newClient(claim(), class(storagev1.VolumeBindingImmediate))
+	r := &claimReconciler{client: c, disk: disk(t.TempDir())}
+	if _, err := r.Reconcile(t.Context(), reconcile.Request{NamespacedName: client.ObjectKey{Namespace: "app", Name: "data"}}); err != nil {
+		t.Fatal(err)
+	}
+	var got corev1.PersistentVolume
+	if err := c.Get(t.Context(), client.ObjectKey{Name: "pvc-claim-uid"}, &got); err != nil {
+		t.Fatal(err)
+	}
+	want := corev1.PersistentVolumeSource{Local: &corev1.LocalVolumeSource{Path: api.VolumeDirectory + "/pvc-claim-uid"}}
+	if !cmp.Equal(want, got.Spec.PersistentVolumeSource) || got.Spec.NodeAffinity == nil || got.Spec.MountOptions != nil {
+		t.Errorf("spec %+v", got.Spec)
+	}
+}
+
 func TestClaimsWaitForTheirClass(t *testing.T) {
 	bound := claim()
 	bound.Name, bound.Spec.VolumeName = "bound", "pv"
