@@ -63,7 +63,7 @@ MAKE_ASSETS = $(MAKE) --no-print-directory assets
 
 test: ## Test the packages, and rebuild, teardown, schedule, failover and drill end to end
 	@PREPARE="$(MAKE_ASSETS)" $(TIER) -timeout 40m -skip '$(EXTENDED)' \
-		$$($(GO) list -e $(SLOWEST) ./... | grep -vE '/e2e/(containers|software)')
+		$$($(GO) list -e $(SLOWEST) ./... | grep -vE '/e2e/(containers|software|data)')
 
 test-all: test test-extended ## Run make test and make test-extended
 
@@ -105,6 +105,15 @@ test-software: build ## Rebuild clusters with cert-manager, metrics-server and F
 	@[ "$$(id -u)" = 0 ] || { echo "these tests run containers, so they need root: sudo make test-software"; exit 1; }
 	@sh hack/containers.sh $(REFLOAT)
 	SOFTWARE_DIGEST=$$(sh hack/software-digest.sh) $(TEST) -v -timeout 90m -count=1 ./e2e/software
+
+.PHONY: test-data
+test-data: export GOGC = 400
+test-data: export REFLOAT_OFFLINE = 1
+test-data: build ## Back up and restore with Velero, CloudNativePG and SeaweedFS; installs what is missing; RUN=pattern selects tests
+	@[ "$$(id -u)" = 0 ] || { echo "these tests run containers, so they need root: sudo make test-data"; exit 1; }
+	@sh hack/containers.sh $(REFLOAT) barman-cloud-backup:barman-cli-cloud pg_ctlcluster:postgresql
+	@sh hack/seaweedfs.sh
+	$(GO) -C e2e/data test -vet=off -v -timeout 180m -count=1 -run '$(RUN)'
 
 .PHONY: retired-sources
 retired-sources: ## Check the table of sources that are gone, and its age; after a review, RENEW=1 dates it today

@@ -1,13 +1,14 @@
 #!/bin/sh
-# Installs and builds what nodes with containers need. The argument is the path of refloat. Without
-# root it does nothing, because the tests then skip.
+# Installs and builds what nodes with containers need. The arguments are the path of refloat, and
+# more PROGRAM:PACKAGE to install. Without root it does nothing, because the tests then skip.
 set -eu
 
 [ "$(id -u)" = 0 ] || exit 0
 
 PATH=$PATH:/usr/sbin:/sbin
-missing=
-for pair in containerd:containerd runc:runc ip:iproute2 nft:nftables iptables:iptables slirp4netns:slirp4netns; do
+refloat=$1 missing=
+shift
+for pair in containerd:containerd runc:runc ip:iproute2 nft:nftables iptables:iptables slirp4netns:slirp4netns "$@"; do
 	command -v "${pair%:*}" >/dev/null || missing="$missing ${pair#*:}"
 done
 [ -x /usr/lib/cni/ptp ] || [ -x /usr/libexec/cni/ptp ] || [ -x /opt/cni/bin/ptp ] || missing="$missing containernetworking-plugins"
@@ -17,4 +18,4 @@ if [ -n "$missing" ] && command -v apt-get >/dev/null; then
 	# shellcheck disable=SC2086 # one argument for each package
 	DEBIAN_FRONTEND=noninteractive apt-get install -qq -y --no-install-recommends $missing
 fi
-"$1" sandbox assets --nodes containers >/dev/null
+"$refloat" sandbox assets --nodes containers >/dev/null

@@ -3,7 +3,8 @@
 # docker-registry from PATH, or else unpacks them into bin/: from conda-forge with micromamba, and from apt.
 set -eu
 bin=$(cd "$(dirname "$0")/.." && pwd)/bin
-PATH=$PATH:$bin/seaweedfs/bin:$bin/distribution/usr/bin
+seaweedfs=$(dirname "$0")/seaweedfs.sh
+PATH=$PATH:$bin/distribution/usr/bin
 work=$(mktemp -d)
 servers=
 # shellcheck disable=SC2086 # one argument for each process
@@ -16,10 +17,8 @@ fail() {
 	exit 1
 }
 
-mkdir -p "$bin" "$work/s3"
-command -v weed >/dev/null ||
-	micromamba create -q -y -p "$bin/seaweedfs" --override-channels -c conda-forge seaweedfs=4.18 >"$work/install.log" 2>&1 ||
-	fail "The tests need weed of SeaweedFS 4.18 or later. Put it or micromamba in PATH."
+mkdir -p "$bin"
+sh "$seaweedfs" >"$work/install.log" 2>&1 || fail "SeaweedFS could not be installed."
 unpack() { (cd "$work" && apt-get download docker-registry && dpkg-deb -x docker-registry_*.deb "$bin/distribution"); }
 command -v docker-registry >/dev/null || { unpack || { apt-get update -qq && unpack; }; } >"$work/install.log" 2>&1 ||
 	fail "The tests need the registry of Distribution. Put it in PATH as docker-registry, or run apt-get update."
@@ -28,10 +27,7 @@ command -v docker-registry >/dev/null || { unpack || { apt-get update -qq && unp
 port=$((10000 + $$ % 900 * 10))
 unset AWS_PROFILE AWS_SESSION_TOKEN AWS_ENDPOINT_URL_S3
 export AWS_ACCESS_KEY_ID=test AWS_SECRET_ACCESS_KEY=only-for-tests AWS_REGION=us-east-1 AWS_ENDPOINT_URL="http://127.0.0.1:$port"
-weed -logdir "$work" server -dir "$work/s3" -ip 127.0.0.1 -ip.bind 127.0.0.1 -master.volumeSizeLimitMB 64 -volume.max 100 \
-	-s3 -s3.port $port -s3.port.grpc $((port + 1)) -s3.port.iceberg 0 -master.port $((port + 2)) -master.port.grpc $((port + 3)) \
-	-volume.port $((port + 4)) -volume.port.grpc $((port + 5)) -filer.port $((port + 6)) -filer.port.grpc $((port + 7)) \
-	-filer.localSocket "$work/filer.sock" -s3.localSocket "$work/s3.sock" >"$work/seaweedfs.log" 2>&1 &
+sh "$seaweedfs" "$work" $port >"$work/seaweedfs.log" 2>&1 &
 servers=$!
 registry=127.0.0.1:$((port + 8))
 cat >"$work/registry.yaml" <<END
