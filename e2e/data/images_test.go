@@ -43,6 +43,7 @@ func imagesOf(t *testing.T, state string) []image {
 	if state == velero {
 		return []image{{tag: "example.com/velero:1", programs: map[string]program{
 			"velero":                        {"velero", "."},
+			"velero-helper":                 {"velero", "github.com/vmware-tanzu/velero/cmd/velero-helper"},
 			"velero-restore-helper":         {"velero", "github.com/vmware-tanzu/velero/cmd/velero-restore-helper"},
 			"plugins/velero-plugin-for-aws": {"velero", "github.com/vmware-tanzu/velero-plugin-for-aws/velero-plugin-for-aws"},
 		}}}

@@ -74,7 +74,10 @@ func (b *bed) writePlan(more string) {
 	for _, s := range b.states {
 		state += "\n    - path: " + s
 		for _, secret := range bootstrapSecrets[s] {
-			secrets += fmt.Sprintf("\n    - {secretRef: {name: %s}, namespace: %s}", secret[0], secret[1])
+			secrets += fmt.Sprintf("\n    - secretRef: {name: %s}\n      namespace: %s", secret[0], secret[1])
+			if !strings.HasSuffix(secret[0], "-tls") {
+				secrets += fmt.Sprintf("\n      drillSecretRef: {name: %s-drill}", secret[0])
+			}
 		}
 	}
 	b.planFile = filepath.Join(b.dir, "plan.yaml")
@@ -84,6 +87,7 @@ metadata: {name: %s, namespace: default}
 spec:
   source: {url: "file://%s", ref: {branch: main}}
   cluster: {name: %[1]s, path: cluster}
+  data: {}
   state:%[3]s
   bootstrapSecrets:%s
 %s`, plan, b.repoDir, state, secrets, more), 0o600))

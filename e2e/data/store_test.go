@@ -24,12 +24,11 @@ const (
 	// The identities of the S3 server. The secret key of each is its name and keySuffix.
 	production, drill = "production", "drill"
 	keySuffix         = "-only-for-tests"
-	// Velero writes the log of each restore to the bucket, also if the location is read-only.
-	identities = `{"identities": [
+	identities        = `{"identities": [
 		{"name": "production", "credentials": [{"accessKey": "production", "secretKey": "production-only-for-tests"}],
 			"actions": ["Admin", "Read", "List", "Tagging", "Write"]},
 		{"name": "drill", "credentials": [{"accessKey": "drill", "secretKey": "drill-only-for-tests"}],
-			"actions": ["Read", "List", "Write:backups/velero/restores/*"]}]}`
+			"actions": ["Read", "List"]}]}`
 )
 
 // store is an S3 server with one bucket.
@@ -125,11 +124,12 @@ func (s *store) list() map[string]string {
 func TestStore(t *testing.T) {
 	s := newStore(t, workDir(t))
 	s.await()
-	for key, allowed := range map[string]bool{"velero/restores/a/log": true, "velero/backups/a/log": false, "postgres/db/wals/a": false} {
+	for key, allowed := range map[string]bool{"velero/restores/a/log": false, "velero/backups/a/log": false, "postgres/db/wals/a": false} {
 		if err := s.put(t.Context(), drill, bucket, key); (err == nil) != allowed {
 			t.Errorf("a drill writes %s: %v", key, err)
 		}
 	}
+	must(t, s.put(t.Context(), production, bucket, "kept"))
 	before := s.list()
 	s.stop()
 	if s.put(t.Context(), production, bucket, "lost") == nil {

@@ -189,5 +189,6 @@ replace github.com/kopia/kopia => github.com/project-velero/kopia v0.0.0-2025123
 
 tool (
 	github.com/vmware-tanzu/velero-plugin-for-aws/velero-plugin-for-aws
+	github.com/vmware-tanzu/velero/cmd/velero-helper
 	github.com/vmware-tanzu/velero/cmd/velero-restore-helper
 )

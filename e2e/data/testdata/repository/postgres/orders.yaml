@@ -46,3 +46,21 @@ spec:
           image: example.com/rows:1
           readinessProbe: {httpGet: {port: 8080}, periodSeconds: 1, timeoutSeconds: 10, failureThreshold: 10}
           env: [{name: DATABASE_URL, valueFrom: {secretKeyRef: {name: db-app, key: uri}}}]
+---
+apiVersion: batch/v1
+kind: CronJob
+metadata: {name: proof, namespace: orders, annotations: {refloat.dev/proof: ""}}
+spec:
+  schedule: "@yearly"
+  suspend: true
+  jobTemplate:
+    spec:
+      backoffLimit: 3
+      template:
+        spec:
+          restartPolicy: Never
+          containers:
+            - name: facts
+              image: example.com/rows:1
+              args: [facts]
+              env: [{name: DATABASE_URL, valueFrom: {secretKeyRef: {name: db-app, key: uri}}}]

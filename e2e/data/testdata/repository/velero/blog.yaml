@@ -27,3 +27,22 @@ spec:
           readinessProbe: {httpGet: {port: 8080}, periodSeconds: 1, timeoutSeconds: 10, failureThreshold: 10}
           volumeMounts: [{name: data, mountPath: /data}]
       volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+---
+apiVersion: batch/v1
+kind: CronJob
+metadata: {name: proof, namespace: blog, annotations: {refloat.dev/proof: ""}}
+spec:
+  schedule: "@yearly"
+  suspend: true
+  jobTemplate:
+    spec:
+      backoffLimit: 3
+      template:
+        spec:
+          restartPolicy: Never
+          containers:
+            - name: facts
+              image: example.com/rows:1
+              args: [facts]
+              volumeMounts: [{name: data, mountPath: /data, readOnly: true}]
+          volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]

@@ -1,0 +1,69 @@
+package data
+
+import (
+	"cmp"
+	"encoding/json"
+	"os"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+)
+
+// lastRun returns the run that ended last.
+func (b *bed) lastRun() *v1alpha1.RecoveryRun {
+	b.t.Helper()
+	raw, err := b.management().RESTClient().Get().AbsPath("/apis/refloat.dev/v1alpha1/recoveryruns").DoRaw(b.t.Context())
+	must(b.t, err)
+	var runs v1alpha1.RecoveryRunList
+	must(b.t, json.Unmarshal(raw, &runs))
+	last := &runs.Items[0]
+	for i := range runs.Items {
+		if last.Status.FinishedAt.Before(runs.Items[i].Status.FinishedAt) {
+			last = &runs.Items[i]
+		}
+	}
+	return last
+}
+
+// assertData fails the test unless the summary of the last run's data has a text.
+func (b *bed) assertData(want string) *v1alpha1.DataRecord {
+	b.t.Helper()
+	record := b.lastRun().Status.Data
+	if record == nil || !strings.Contains(record.Summary, want) {
+		b.t.Fatalf("the run has the data %+v; want %q", record, want)
+	}
+	b.t.Log(record.Summary)
+	return record
+}
+
+func (r rows) add(more rows) {
+	for app, list := range more {
+		r[app] = append(r[app], list...)
+	}
+}
+
+// TestNights writes rows until each teardown stops the applications. NIGHTS sets the number of nights.
+func TestNights(t *testing.T) {
+	nights, err := strconv.Atoi(cmp.Or(os.Getenv("NIGHTS"), "2"))
+	must(t, err)
+	b := start(t, velero, postgres)
+	b.rebuild()
+	b.assertData("there was no backup yet")
+	acknowledged := rows{}
+	for night := range nights {
+		writer := b.cluster(plan).write(20)
+		t.Log(b.must("teardown", plan, "--confirm", plan).stderr)
+		acknowledged.add(writer.stop())
+		b.assertData("backed up 2 volumes and 1 database")
+
+		t.Log(b.rebuild().stderr)
+		b.assertData("restored 2 volumes and 1 database, no writes lost, contents match")
+		t.Logf("after night %d:", night+1)
+		b.cluster(plan).assertHas(acknowledged)
+		if night == 0 {
+			b.must("verify", plan, "--thorough")
+		}
+	}
+}
