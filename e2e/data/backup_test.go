@@ -43,7 +43,7 @@ func (c *cluster) complete(manifest string) {
 // TestToolsBackUp checks that both tools work in a cluster that Refloat has built.
 func TestToolsBackUp(t *testing.T) {
 	b := start(t, velero, postgres)
-	t.Log(b.rebuild().stdout)
+	t.Log(b.rebuild().stderr)
 	c := b.cluster(plan)
 	c.assertHas(c.write(20).stop())
 

@@ -8,5 +8,6 @@
 // testdata/repository from the module cache.
 //
 // With KEEP=1, a test prints how to reach its sandbox when it ends, and waits for Ctrl-C.
-// REFLOAT_TEST_PROGRAM names another refloat to test.
+// "KEEP=velero,postgres make test-data RUN=TestKeep" starts one without a cluster. REFLOAT_TEST_PROGRAM
+// names another refloat to test.
 package data

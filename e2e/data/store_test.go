@@ -58,7 +58,7 @@ func (s *store) launch() {
 	must(s.t, err)
 	s.server, _, err = process.Start(s.t.Context(), s.dir, process.Spec{
 		Name: "seaweedfs", Path: "/bin/sh", Env: []string{"PATH=" + os.Getenv("PATH")},
-		Args: []string{"sh", script, s.dir, strconv.Itoa(s.port), "-s3.config", filepath.Join(s.dir, "identities.json")},
+		Args: []string{"sh", script, s.dir, strconv.Itoa(s.port), "-master.peers", "none", "-s3.config", filepath.Join(s.dir, "identities.json")},
 	}, time.Now())
 	must(s.t, err)
 }
