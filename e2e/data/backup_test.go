@@ -3,7 +3,6 @@ package data
 import (
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -11,7 +10,6 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/yaml"
 )
 
@@ -40,29 +38,12 @@ func (c *cluster) complete(manifest string) {
 	c.t.Logf("%s: %.0f s", what, time.Since(started).Seconds())
 }
 
-// TestToolsBackUp checks that both tools work in a cluster that Refloat has built.
-func TestToolsBackUp(t *testing.T) {
-	b := start(t, velero, postgres)
-	t.Log(b.rebuild().stderr)
-	c := b.cluster(plan)
-	c.assertHas(c.write(20).stop())
-
-	c.complete(`{apiVersion: velero.io/v1, kind: Backup,
-		metadata: {name: by-hand, namespace: velero, labels: {velero.io/schedule-name: nightly}},
-		spec: {includedNamespaces: [shop, blog], defaultVolumesToFsBackup: true}}`)
-	volumes, err := c.objects.Resource(schema.GroupVersionResource{Group: "velero.io", Version: "v1", Resource: "podvolumebackups"}).
-		List(t.Context(), metav1.ListOptions{})
-	must(t, err)
-	if len(volumes.Items) != 2 {
-		t.Errorf("Velero has copied %d volumes, want 2", len(volumes.Items))
+// backUpOnSchedule does what the schedules of the tools would do.
+func (c *cluster) backUpOnSchedule(name string) {
+	if slices.Contains(c.apps, "shop") {
+		c.complete(`{apiVersion: velero.io/v1, kind: Backup, metadata: {name: ` + name + `, namespace: velero, labels: {velero.io/schedule-name: nightly}},
+			spec: {includedNamespaces: [shop, blog], defaultVolumesToFsBackup: true}}`)
 	}
-	c.complete(`{apiVersion: postgresql.cnpg.io/v1, kind: Backup, metadata: {name: by-hand, namespace: orders},
+	c.complete(`{apiVersion: postgresql.cnpg.io/v1, kind: Backup, metadata: {name: ` + name + `, namespace: orders},
 		spec: {cluster: {name: db}, method: plugin, pluginConfiguration: {name: barman-cloud.cloudnative-pg.io}}}`)
-
-	keys := slices.Sorted(maps.Keys(b.store.list()))
-	for _, prefix := range []string{"velero/backups/by-hand/", "velero/kopia/shop/", "velero/kopia/blog/", "postgres/db/base/", "postgres/db/wals/"} {
-		if !slices.ContainsFunc(keys, func(key string) bool { return strings.HasPrefix(key, prefix) }) {
-			t.Errorf("the bucket has nothing below %s: %v", prefix, keys)
-		}
-	}
 }

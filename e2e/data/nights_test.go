@@ -1,6 +1,7 @@
 package data
 
 import (
+	"context"
 	"cmp"
 	"encoding/json"
 	"os"
@@ -11,17 +12,24 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
+func (b *bed) runs(ctx context.Context) ([]v1alpha1.RecoveryRun, error) {
+	var list v1alpha1.RecoveryRunList
+	raw, err := b.management().RESTClient().Get().AbsPath("/apis/refloat.dev/v1alpha1/recoveryruns").DoRaw(ctx)
+	if err == nil {
+		err = json.Unmarshal(raw, &list)
+	}
+	return list.Items, err
+}
+
 // lastRun returns the run that ended last.
 func (b *bed) lastRun() *v1alpha1.RecoveryRun {
 	b.t.Helper()
-	raw, err := b.management().RESTClient().Get().AbsPath("/apis/refloat.dev/v1alpha1/recoveryruns").DoRaw(b.t.Context())
+	runs, err := b.runs(b.t.Context())
 	must(b.t, err)
-	var runs v1alpha1.RecoveryRunList
-	must(b.t, json.Unmarshal(raw, &runs))
-	last := &runs.Items[0]
-	for i := range runs.Items {
-		if last.Status.FinishedAt.Before(runs.Items[i].Status.FinishedAt) {
-			last = &runs.Items[i]
+	last := &runs[0]
+	for i := range runs {
+		if last.Status.FinishedAt.Before(runs[i].Status.FinishedAt) {
+			last = &runs[i]
 		}
 	}
 	return last

@@ -175,7 +175,7 @@ func (c *Cluster) await(ctx context.Context, limit time.Duration, look func(*vie
 		}
 		last = text.Line(waiting, 600)
 		c.Tell(last)
-		v.changed(err == nil)
+		v.changed(err == nil || apierrors.IsConflict(err))
 	}
 }
 

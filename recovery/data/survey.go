@@ -124,13 +124,22 @@ func whyNot(v *volume, next Successor) string {
 	if owner := metav1.GetControllerOf(v.claim); owner != nil && owner.Kind != statefulSetKind.Kind {
 		return fmt.Sprintf("the claim belongs to %s %s, which Refloat cannot stop", owner.Kind, owner.Name)
 	}
-	for _, u := range v.users {
-		owner := metav1.GetControllerOf(u)
-		if u.GroupVersionKind() != podKind && owner != nil {
+	return uncontrolled(v.users, next.Plan)
+}
+
+// uncontrolled names a user of a volume that a run cannot stop before the backup, or cannot hold back until the
+// restore has ended. It is empty if there is none.
+func uncontrolled(users []*unstructured.Unstructured, next *Plan) string {
+	for _, u := range users {
+		switch owner := metav1.GetControllerOf(u); {
+		case u.GroupVersionKind() == podKind:
+			if running(u) && (owner == nil || !slices.Contains([]string{"ReplicaSet", "StatefulSet", "Job"}, owner.Kind)) {
+				return fmt.Sprintf("pod %s uses the volume, and Refloat cannot stop it", u.GetName())
+			}
+		case owner != nil:
 			return fmt.Sprintf("%s %s uses the volume, and Refloat cannot stop it", owner.Kind, owner.Name)
-		}
-		if u.GroupVersionKind() == podKind && running(u) && (owner == nil || !slices.Contains([]string{"ReplicaSet", "StatefulSet", "Job"}, owner.Kind)) {
-			return fmt.Sprintf("pod %s uses the volume, and Refloat cannot stop it", u.GetName())
+		case !next.Held()[manifests.IDOf(u)]:
+			return fmt.Sprintf("%s %s uses the volume, but not in the rendered manifests, so it could start before the restore", u.GetKind(), u.GetName())
 		}
 	}
 	return ""

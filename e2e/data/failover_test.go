@@ -1,0 +1,74 @@
+package data
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// standbyOf is an overlay in which the database follows the archive of one server, and archives under another name.
+// A standby has no password of its own.
+const standbyOf = `resources: [../postgres]
+patches:
+  - target: {kind: Cluster}
+    patch: |
+      - {op: replace, path: /spec/bootstrap, value: {recovery: {source: other}}}
+      - {op: add, path: /spec/replica, value: {enabled: true, source: other}}
+      - {op: add, path: /spec/postgresql, value: {pg_hba: [host app app all trust]}}
+      - {op: add, path: /spec/plugins/0/parameters/serverName, value: %[2]s}
+      - op: add
+        path: /spec/externalClusters
+        value: [{name: other, plugin: {name: barman-cloud.cloudnative-pg.io, parameters: {barmanObjectName: archive, serverName: %[1]s}}}]
+  - target: {kind: Deployment, name: orders}
+    patch: '[{op: replace, path: /spec/template/spec/containers/0/env/0, value: %[3]s}]'
+  - target: {kind: CronJob}
+    patch: '[{op: replace, path: /spec/jobTemplate/spec/template/spec/containers/0/env/0, value: %[3]s}]'
+`
+
+// writeStandby commits the overlay for a plan, and returns the file of that plan.
+func (b *bed) writeStandby(name, follows, archives string) string {
+	const address = `{name: DATABASE_URL, value: "postgres://app@db-rw/app?sslmode=disable"}`
+	b.commit(map[string]string{name + "/kustomization.yaml": fmt.Sprintf(standbyOf, follows, archives, address)})
+	text := strings.NewReplacer("name: "+plan, "name: "+name, "path: "+postgres, "path: "+name).Replace(read(b.t, b.planFile))
+	file := filepath.Join(b.dir, name+"-standby.yaml")
+	must(b.t, os.WriteFile(file, []byte(text), 0o600))
+	return file
+}
+
+// TestFailover promotes the database of a running standby, and then that of a new cluster in the failback.
+func TestFailover(t *testing.T) {
+	b := start(t, postgres)
+	b.rebuild()
+	c := b.cluster(plan)
+	acknowledged := c.write(20).stop()
+	c.backUpOnSchedule("first")
+	c.backUpDatabaseLog()
+	b.must("rebuild", "-f", b.writeStandby("standby", "db", "standby"), "--confirm", "standby")
+
+	writer := c.write(20)
+	t.Log(b.must("failover", plan, "--to", "standby", "--graceful", "--confirm", plan).stderr)
+	acknowledged.add(writer.stop())
+	b.assertData("restored 1 database, no writes lost, contents match; commit the promotion")
+	c = b.cluster("standby")
+	c.assertHas(acknowledged)
+
+	// The user commits the promotion, and makes the database of the first cluster the standby.
+	const overlay = "standby/kustomization.yaml"
+	b.commit(map[string]string{overlay: strings.Replace(read(t, filepath.Join(b.repoDir, overlay)), "enabled: true", "enabled: false", 1)})
+	b.applyPlan(b.writeStandby(plan, "standby", "returned"))
+	writer = c.write(20)
+	t.Log(b.must("failover", "back", plan, "--confirm", "standby").stderr)
+	acknowledged.add(writer.stop())
+	b.assertData("restored 1 database, no writes lost, contents match")
+	c = b.cluster(plan)
+	c.assertHas(acknowledged)
+	c.write(1).stop()
+}
+
+// applyPlan changes the plan without a run.
+func (b *bed) applyPlan(file string) {
+	request := b.management().RESTClient().Patch("application/apply-patch+yaml").AbsPath("/apis/refloat.dev/v1alpha1/namespaces/default/recoveryplans", plan)
+	must(b.t, request.Param("fieldManager", "test").Param("force", "true").Body([]byte(read(b.t, file))).Do(b.t.Context()).Error())
+}

@@ -1,0 +1,137 @@
+package data
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"strings"
+	"testing"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+)
+
+// fails runs refloat, and fails the test unless it exits with a code and says a text.
+func (b *bed) fails(code int, want string, args ...string) {
+	b.t.Helper()
+	r := b.run(args...)
+	if r.code != code || !strings.Contains(r.stdout+r.stderr, want) {
+		b.t.Fatalf("refloat %s: exit code %d; want %d and %q\n%s\n%s", strings.Join(args, " "), r.code, code, want, r.stdout, r.stderr)
+	}
+	b.t.Log(r.stderr)
+}
+
+// TestDrill restores with credentials that can only read. The real cluster is down, because its database would
+// write to the bucket at any time.
+func TestDrill(t *testing.T) {
+	b := start(t, velero, postgres)
+	b.rebuild()
+	acknowledged := b.cluster(plan).write(20).stop()
+	b.must("teardown", plan, "--confirm", plan)
+	before := b.store.list()
+
+	t.Log(b.must("drill", plan).stderr)
+	for _, proof := range b.assertData("restored 2 volumes and 1 database, no writes lost, contents match").Proofs {
+		app, _, _ := strings.Cut(proof.Name, "/")
+		if t.Log(proof); proof.After["rows"] == "0" || len(acknowledged[app]) == 0 {
+			t.Errorf("proof %s found no rows", proof.Name)
+		}
+	}
+	if after := b.store.list(); !maps.Equal(before, after) || len(after) == 0 {
+		t.Errorf("the drill changed the bucket:\nbefore: %v\nafter: %v", before, after)
+	}
+	t.Logf("the bucket has the same %d objects", len(before))
+}
+
+// TestFailure loses the cluster without a last backup.
+func TestFailure(t *testing.T) {
+	b := start(t, velero, postgres)
+	b.rebuild()
+	c := b.cluster(plan)
+	saved := c.write(20).stop()
+	c.backUpOnSchedule("nightly-1")
+	c.write(20).stop()
+	c.backUpDatabaseLog()
+
+	b.writePlan("  objective: {recoveryPoint: 1s}\n")
+	b.fails(1, "spec.objective.recoveryPoint allows 1s", "rebuild", "-f", b.planFile, "--confirm", plan, "--again", "--ungraceful")
+	c.assertHas(saved)
+	t.Log(b.run("check", plan, "--now").stdout)
+
+	b.must("sandbox", "break", plan)
+	b.fails(5, "restored 2 volumes and 1 database", "rebuild", plan, "--confirm", plan, "--again", "--ungraceful")
+	for _, backup := range b.assertData("contents read but not compared").Backups {
+		if t.Log(backup); strings.HasPrefix(backup.Source, "Schedule") && (backup.Name != "nightly-1" || backup.Loss == nil || backup.Loss.Duration <= 0) {
+			t.Errorf("restored %+v; want nightly-1 and a loss", backup)
+		}
+	}
+	b.cluster(plan).assertHas(saved)
+}
+
+// backUpDatabaseLog waits until the archive has the end of the first base backup, without which it cannot be restored.
+func (c *cluster) backUpDatabaseLog() {
+	c.complete(`{apiVersion: postgresql.cnpg.io/v1, kind: Backup, metadata: {name: second, namespace: orders},
+		spec: {cluster: {name: db}, method: plugin, pluginConfiguration: {name: barman-cloud.cloudnative-pg.io}}}`)
+}
+
+// TestBadNight loses the bucket during a last backup, and then the controller at every step of a rebuild.
+func TestBadNight(t *testing.T) {
+	b := start(t, velero, postgres)
+	b.rebuild()
+	c := b.cluster(plan)
+	acknowledged := c.write(20).stop()
+
+	b.store.stop()
+	b.fails(1, "was not deleted", "teardown", plan, "--confirm", plan)
+	b.store.start()
+	c.assertHas(acknowledged)
+	eventually(t, "the bucket to be usable again", func(context.Context) error {
+		if r := b.run("loss", plan); r.code != 0 {
+			return errors.New(r.stdout + r.stderr)
+		}
+		return nil
+	})
+
+	writer := c.write(20)
+	b.rebuild("--detach")
+	seen := map[string]bool{}
+	eventually(t, "the rebuild", func(ctx context.Context) error {
+		runs, err := b.runs(ctx)
+		for _, run := range runs {
+			if run.Status.FinishedAt != nil {
+				continue
+			}
+			step := fmt.Sprint(run.Status.Phase, " ", waitingFor(&run))
+			if !seen[step] && (run.Status.Phase == "Teardown" || run.Status.Phase == "Waves") {
+				seen[step] = true
+				t.Log("kill -9 at:", step)
+				b.killController()
+			}
+			return errors.New(step)
+		}
+		return err
+	})
+	acknowledged.add(writer.stop())
+	if run := b.lastRun(); run.Status.Failure != nil || len(seen) < 6 {
+		t.Fatalf("after %d kills: %+v", len(seen), run.Status.Failure)
+	}
+	b.assertData("no writes lost, contents match")
+	c = b.cluster(plan)
+	c.assertHas(acknowledged)
+	restores, err := c.objects.Resource(schema.GroupVersionResource{Group: "velero.io", Version: "v1", Resource: "restores"}).List(t.Context(), metav1.ListOptions{})
+	if err != nil || len(restores.Items) != 1 {
+		t.Errorf("want one Restore: %v, %v", restores, err)
+	}
+}
+
+// waitingFor returns the first words of what a run waits for, which do not change while it does.
+func waitingFor(run *v1alpha1.RecoveryRun) string {
+	if run.Status.Waiting == nil {
+		return ""
+	}
+	words := strings.Fields(run.Status.Waiting.For)
+	return strings.Join(words[:min(len(words), 3)], " ")
+}
