@@ -72,6 +72,13 @@ func tooSlow(r *v1alpha1.RecoveryRun) {
 	r.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionObjectiveMet, Status: metav1.ConditionFalse}}
 }
 
+func tooOld(r *v1alpha1.RecoveryRun) {
+	tooSlow(r)
+	r.Status.Conditions[0].Reason, r.Status.Pinned = v1alpha1.ReasonDataTooOld, &v1alpha1.PinnedInputs{}
+	r.Status.Pinned.Plan.Objective.RecoveryPoint = &metav1.Duration{Duration: time.Minute}
+	r.Status.Data = &v1alpha1.DataRecord{Restored: true, Loss: &metav1.Duration{Duration: time.Hour}}
+}
+
 func policy(outage *v1alpha1.Outage) Objects {
 	p := v1alpha1.FailoverPolicy{ObjectMeta: named("watch")}
 	p.Spec.PlanRef.Name, p.Status.Outage = "prod", outage
@@ -155,6 +162,7 @@ func TestFind(t *testing.T) {
 		"a missed rebuild":       {objects: schedule(v1alpha1.PlanRecord{Rebuild: handled(v1alpha1.OutcomeMissed, time.Hour)}, "dev"), want: "RebuildLate once: The rebuild of plan fleet/dev did not start"},
 
 		"a slow drill":               {objects: run(does(v1alpha1.OperationDrill), ended, tooSlow), want: "DrillMissed once: The drill of plan fleet/dev missed its objective | Run r1 recovered the cluster in 40m"},
+		"a drill with old data":      {objects: run(does(v1alpha1.OperationDrill), ended, tooOld), want: "in 40m. Data: lost the writes of 1h, the objective is 1m."},
 		"a missed drill":             {objects: schedule(v1alpha1.PlanRecord{Drill: handled(v1alpha1.OutcomeMissed, 30*time.Hour)}, "dev"), want: "missed 2026-11-30 06:00 Europe/Rome: more than 12h late. | refloat drill dev -n fleet"},
 		"missed before the notifier": {objects: schedule(v1alpha1.PlanRecord{Drill: handled(v1alpha1.OutcomeMissed, 50*time.Hour)}, "dev")},
 		"a skipped drill":            {objects: schedule(v1alpha1.PlanRecord{Drill: handled(v1alpha1.OutcomeSkipped, time.Hour)}, "dev")},

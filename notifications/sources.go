@@ -123,7 +123,14 @@ func ofResult(run *v1alpha1.RecoveryRun) []Event {
 	ended := run.Status.FinishedAt.Time
 	if recovery.OutcomeOf(run) == v1alpha1.DrillMissed {
 		e := about(run, v1alpha1.EventDrillMissed, Once, ended, "missed its objective")
-		e.Message = fmt.Sprintf("Run %s recovered the cluster in %s, which is too slow.", run.Name, text.Duration(recovery.RecoveryTime(run).Round(time.Second)))
+		e.Message = fmt.Sprintf("Run %s recovered the cluster in %s", run.Name, text.Duration(recovery.RecoveryTime(run).Round(time.Second)))
+		if !recovery.InTime(run) {
+			e.Message += ", which is too slow"
+		}
+		if met, message := recovery.DataObjective(run); !met {
+			e.Message += ". Data: " + message
+		}
+		e.Message += "."
 		e.Command = fmt.Sprintf("refloat report %s -n %s", run.Name, run.Namespace)
 		return one(e)
 	}

@@ -46,8 +46,12 @@ func WritesStopped(run *v1alpha1.RecoveryRun) time.Time {
 	return run.Status.StartedAt.Time
 }
 
-// dataObjective compares the lost writes with the objective. An unknown loss misses it.
-func dataObjective(run *v1alpha1.RecoveryRun) (met bool, message string) {
+// DataObjective compares the lost writes with the objective. An unknown loss misses it. The message is empty if
+// there is nothing to compare.
+func DataObjective(run *v1alpha1.RecoveryRun) (met bool, message string) {
+	if run.Status.Pinned == nil || RecoveredAt(run) == nil {
+		return true, ""
+	}
 	limit, d := run.Status.Pinned.Plan.Objective.RecoveryPoint, run.Status.Data
 	switch {
 	case limit == nil || d != nil && !d.Restored:

@@ -74,6 +74,31 @@ func RecoveredAt(run *v1alpha1.RecoveryRun) *metav1.MicroTime {
 	return run.Status.RecoveredAt
 }
 
+// InTime reports whether a run met its objective for the recovery time, whatever became of the data.
+func InTime(run *v1alpha1.RecoveryRun) bool {
+	c := meta.FindStatusCondition(run.Status.Conditions, v1alpha1.ConditionObjectiveMet)
+	return c != nil && (c.Status == metav1.ConditionTrue || c.Reason == v1alpha1.ReasonDataTooOld)
+}
+
+// LostWrites returns the worst loss of a restore as a duration or "unknown"; empty if nothing was restored.
+func LostWrites(d *v1alpha1.DataRecord) string {
+	switch {
+	case d == nil || !d.Restored:
+		return ""
+	case d.Loss == nil:
+		return "unknown"
+	}
+	return text.Duration(d.Loss.Duration)
+}
+
+// WithLoss puts the result of LostWrites beside a recovery time.
+func WithLoss(took, lost string) string {
+	if took == "" || lost == "" {
+		return took
+	}
+	return took + ", lost writes " + lost
+}
+
 // RecoveryTime returns how long a run took to recover; 0 if it has not.
 func RecoveryTime(run *v1alpha1.RecoveryRun) time.Duration {
 	from, to := run.Status.StartedAt, RecoveredAt(run)

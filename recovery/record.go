@@ -144,7 +144,7 @@ func recordObjective(run *v1alpha1.RecoveryRun, now time.Time) {
 	if RecoveredAt(run) == nil {
 		return
 	}
-	met, message := dataObjective(run)
+	met, message := DataObjective(run)
 	status, reason := metav1.ConditionTrue, v1alpha1.ReasonInTime
 	if !met {
 		status, reason = metav1.ConditionFalse, v1alpha1.ReasonDataTooOld

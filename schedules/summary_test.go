@@ -9,14 +9,18 @@ import (
 )
 
 func TestSummaryOfDrills(t *testing.T) {
-	plans := make([]v1alpha1.ScheduledPlan, 2)
-	for i, outcome := range []v1alpha1.DrillOutcome{v1alpha1.DrillMissed, v1alpha1.DrillSucceeded} {
+	plans := make([]v1alpha1.ScheduledPlan, 3)
+	for i, outcome := range []v1alpha1.DrillOutcome{v1alpha1.DrillMissed, v1alpha1.DrillSucceeded, v1alpha1.ReasonDataTooOld} {
 		plans[i].Drill = &v1alpha1.HandledTime{Nominal: "2026-11-30T08:00", Outcome: v1alpha1.OutcomeRequested, Run: string(outcome)}
 	}
 	got := Summary(plans, func(outcome string) *v1alpha1.RecoveryRun {
-		return &v1alpha1.RecoveryRun{Status: v1alpha1.RecoveryRunStatus{FinishedAt: &metav1.MicroTime{}, Outcome: v1alpha1.DrillOutcome(outcome)}}
+		run := &v1alpha1.RecoveryRun{Status: v1alpha1.RecoveryRunStatus{FinishedAt: &metav1.MicroTime{}, Outcome: v1alpha1.DrillOutcome(outcome)}}
+		if outcome == v1alpha1.ReasonDataTooOld {
+			run.Status.Outcome, run.Status.Conditions = v1alpha1.DrillMissed, []metav1.Condition{{Reason: outcome}}
+		}
+		return run
 	})
-	if want := "Drill 2026-11-30T08:00: 1 passed, 1 too slow"; got != want {
+	if want := "Drill 2026-11-30T08:00: 1 passed, 1 too slow, 1 with old data"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

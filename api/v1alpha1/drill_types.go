@@ -166,7 +166,7 @@ type DrillOutcome string
 const (
 	// DrillSucceeded means that the cluster was verified in time, if the plan has an objective.
 	DrillSucceeded DrillOutcome = "Succeeded"
-	// DrillMissed means that the cluster was verified, but later than the objective.
+	// DrillMissed means that the cluster was verified, but missed the objective for the time or for the data.
 	DrillMissed DrillOutcome = "Missed"
 	// DrillFailed means that the cluster was not verified or not deleted.
 	DrillFailed DrillOutcome = "Failed"

@@ -146,8 +146,12 @@ type LastRun struct {
 	// RecoveryTime of a rebuild or drill. It is empty for other operations.
 	//
 	// +optional
-	RecoveryTime string      `json:"recoveryTime,omitempty"`
-	FinishedAt   metav1.Time `json:"finishedAt"`
+	RecoveryTime string `json:"recoveryTime,omitempty"`
+	// LostWrites is status.data.loss of the run, or "unknown". It is empty if the run restored no data.
+	//
+	// +optional
+	LostWrites string      `json:"lostWrites,omitempty"`
+	FinishedAt metav1.Time `json:"finishedAt"`
 }
 
 // ListedPoints is the limit of RecoveryPlanStatus.Points.

@@ -63,6 +63,11 @@ type RecoveryPoint struct {
 	//
 	// +optional
 	Simulated bool `json:"simulated,omitempty"`
+	// Data is BackedUp if the point records a last backup, Outdated if it records that writes went on after one,
+	// and Restored if the verified cluster got data.
+	//
+	// +optional
+	Data PointData `json:"data,omitempty"`
 	// DeletedAt is when a run deleted the cluster that was verified, if the plan knows that.
 	//
 	// +optional
@@ -78,6 +83,18 @@ type RecoveryPoint struct {
 	// +kubebuilder:validation:MaxLength=1024
 	Problem string `json:"problem,omitempty"`
 }
+
+// PointData is what a recovery point says about the data of its cluster.
+//
+// +kubebuilder:validation:Enum=BackedUp;Outdated;Restored
+type PointData string
+
+// These are explained at RecoveryPoint.Data.
+const (
+	PointBackedUp PointData = "BackedUp"
+	PointOutdated PointData = "Outdated"
+	PointRestored PointData = "Restored"
+)
 
 // Fallback sets what a run of a schedule or a policy does if it cannot use the current commit.
 //

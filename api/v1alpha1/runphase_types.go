@@ -50,7 +50,7 @@ const (
 	ConditionStateApplied = "StateApplied"
 	// ConditionVerified is True when a fresh read of the live cluster matched the rendering.
 	ConditionVerified = "Verified"
-	// ConditionObjectiveMet is True if the recovery time is within the objective.
+	// ConditionObjectiveMet is True if the recovery time and the lost writes are within the objectives.
 	ConditionObjectiveMet = "ObjectiveMet"
 	// ConditionCleanedUp is True when everything that the run had to delete is gone.
 	ConditionCleanedUp = "CleanedUp"

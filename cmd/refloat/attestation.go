@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -14,6 +15,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/refloat-dev/refloat/manifests/verify/attestation"
+	"github.com/refloat-dev/refloat/recovery/report"
 )
 
 func newCheckAttestationCommand(t terminal) *cobra.Command {
@@ -67,6 +69,15 @@ cluster differed; 2 wrong usage, or the file is not an attestation.`,
 	return cmd
 }
 
+// dataRows returns the rows for attestation.Predicate.Data.
+func dataRows(signed any) []report.Row {
+	var r report.Report
+	if raw, err := json.Marshal(signed); err != nil || json.Unmarshal(raw, &r.Data) != nil {
+		return []report.Row{{Name: "data", Value: "cannot be shown as text; use -o json"}}
+	}
+	return append([]report.Row{r.LostWritesRow()}, r.DataRows()...)
+}
+
 func printAttestation(w io.Writer, s *attestation.Statement, key string) error {
 	p := s.Predicate
 	var b bytes.Buffer
@@ -107,6 +118,9 @@ func printAttestation(w io.Writer, s *attestation.Statement, key string) error {
 	c := p.Counts
 	row("objects", fmt.Sprintf("%d of %d match, %d allowed to be missing; %d missing, %d changed, %d extra, %d unhealthy; %d exemptions, %d weak, %d not provable, %d without a status",
 		c.Matched, c.Rendered, c.Skipped, c.Missing, c.Changed, c.Extra, c.Unhealthy, c.Exempt, c.Weak, c.NotProvable, c.NotReported))
+	for _, fact := range dataRows(p.Data) {
+		row(fact.Name, fact.Text())
+	}
 	_ = table.Flush() // a bytes.Buffer never fails
 	for _, list := range []struct {
 		name  string

@@ -122,7 +122,7 @@ func planRow(p *v1alpha1.RecoveryPlan, state status.State) (columns, wide []stri
 	}
 	return []string{
 		p.Name, clusterOf(p), string(state),
-		recoverable(p, time.Now()), last.Name, cmp.Or(string(last.Outcome), string(last.Result)), cmp.Or(last.RecoveryTime, none), age(p.CreationTimestamp.Time),
+		recoverable(p, time.Now()), last.Name, cmp.Or(string(last.Outcome), string(last.Result)), cmp.Or(recovery.WithLoss(last.RecoveryTime, last.LostWrites), none), age(p.CreationTimestamp.Time),
 	}, []string{p.Spec.Cluster.Path, p.Spec.Source.URL}
 }
 
@@ -137,7 +137,7 @@ func clusterOf(p *v1alpha1.RecoveryPlan) string {
 func runRow(r *v1alpha1.RecoveryRun) (columns, wide []string) {
 	took := none
 	if d := recovery.RecoveryTime(r); d > 0 {
-		took = text.Seconds(d)
+		took = recovery.WithLoss(text.Seconds(d), recovery.LostWrites(r.Status.Data))
 	}
 	succeeded, reason := "Unknown", none
 	if c := meta.FindStatusCondition(r.Status.Conditions, v1alpha1.ConditionSucceeded); c != nil {

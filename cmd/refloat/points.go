@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"regexp"
@@ -81,7 +82,7 @@ func getPoints(ctx context.Context, t terminal, a *access, o getOptions) error {
 		say(t.Err, "plan %s has no recovery points. If the controller has a store, each verified rebuild or drill adds one", plan.Name)
 		return nil
 	}
-	rows := [][]string{{"NAME", "COMMIT", "VERIFIED", "RUN", "AGE"}}
+	rows := [][]string{{"NAME", "COMMIT", "VERIFIED", "DATA", "RUN", "AGE"}}
 	if o.output.name {
 		rows = nil
 	}
@@ -96,7 +97,7 @@ func getPoints(ctx context.Context, t terminal, a *access, o getOptions) error {
 			if p.Suspect {
 				verified += " (during an attack)"
 			}
-			rows = append(rows, []string{p.Name, fmt.Sprintf("%.12s", p.Commit), verified, p.Run, duration.HumanDuration(time.Since(p.Time.Time))})
+			rows = append(rows, []string{p.Name, fmt.Sprintf("%.12s", p.Commit), verified, cmp.Or(string(p.Data), none), p.Run, duration.HumanDuration(time.Since(p.Time.Time))})
 		}
 	}
 	return newTable(t.Out, nil, o).write(rows)

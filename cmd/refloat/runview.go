@@ -9,6 +9,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/report"
 	"github.com/refloat-dev/refloat/recovery/report/progress"
 )
 
@@ -52,6 +53,9 @@ func (v *runView) show(run *v1alpha1.RecoveryRun) {
 			v.ended = true
 			for _, owner := range run.Status.GitOpsOwners {
 				v.line(fmt.Sprintf("  %s %s", recovery.OwnerRef(owner), owner.Outcome))
+			}
+			if d := run.Status.Data; d != nil {
+				v.line("  data: " + string(report.Printable([]byte(d.Summary))))
 			}
 			v.line(progress.Outcome(run))
 		}

@@ -17,6 +17,7 @@ import (
 
 	"github.com/refloat-dev/refloat/fleet/status"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
@@ -118,7 +119,7 @@ func writeStatus(w io.Writer, clusters []status.Cluster, namespaces bool, now ti
 			until = status.When(c.Next.At, now) + c.Next.At.In(now.Location()).Format(" MST")
 		}
 		if c.LastDrill != nil {
-			took = fmt.Sprintf("%s (%s)", status.Took(c.RecoveryTime()), status.Ago(c.LastDrill.FinishedAt.Time, now))
+			took = fmt.Sprintf("%s (%s)", recovery.WithLoss(status.Took(c.RecoveryTime()), c.LastDrill.LostWrites), status.Ago(c.LastDrill.FinishedAt.Time, now))
 		}
 		rebuilt := cmp.Or(recoverable[c.Recoverable], "not known")
 		if e := c.RecoverableUntil; e != nil {

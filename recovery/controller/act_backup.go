@@ -38,6 +38,9 @@ func (r *Reconciler) beginBackup(_ context.Context, o recovery.Observation) erro
 		if _, final := errors.AsType[*data.Error](err); final || err != nil && errors.Is(bounded.Err(), context.DeadlineExceeded) {
 			err = recovery.Faultf(v1alpha1.ReasonNotBackedUp, "Cluster %s was not deleted, because its last backup failed: %s", o.Run.Status.Previous.Name, m.Rendered.Confidential.Scrub(err.Error()))
 		}
+		if err == nil && record != nil {
+			r.storeData(ctx, o.Run)
+		}
 		return record, err
 	})
 	return nil

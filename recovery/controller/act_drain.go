@@ -240,6 +240,9 @@ func (r *Reconciler) resumeDrained(ctx context.Context, o recovery.Observation) 
 	if err == nil {
 		err = r.Drainer.Resume(bounded, target)
 	}
+	if err == nil && recovery.BacksUp(o.Run) {
+		r.storeData(bounded, o.Run)
+	}
 	patience := work.Key{Run: o.Run.UID, What: "resume"}
 	if o.Run.Spec.Suspend && recovery.Current(o.Run) != nil {
 		r.work.Forget(patience) // a suspended run does not have to end, so it keeps trying

@@ -6,17 +6,23 @@ import (
 	"fmt"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
+	"github.com/refloat-dev/refloat/recovery/data"
+	"github.com/refloat-dev/refloat/recovery/point"
 )
 
 const (
 	// pointPatience is how long a verified run keeps its lock to store a recovery point.
 	pointPatience = 2 * time.Minute
+	// recallPatience is short, because a new cluster waits for it.
+	recallPatience = 10 * time.Second
 	// pruneEvery is the time between two searches for expired points.
 	pruneEvery = time.Hour
 )
@@ -58,7 +64,61 @@ func (r *Reconciler) storePoint(ctx context.Context, run *v1alpha1.RecoveryRun) 
 	if from := p.Spec.Source.PromotedFrom; from != nil && run.Status.Pinned.Unpromoted == "" {
 		p.Promoted = from.Point
 	}
-	return r.renderer.Points.Add(ctx, p)
+	if p.Restored = run.Status.Data; run.Spec.Operation != v1alpha1.OperationDrill && p.Spec.Data != nil {
+		if p.Data, err = r.DataMemory(ctx, run.Namespace, recovery.IncomingSide(run).Cluster); err != nil {
+			return "", err
+		}
+	}
+	name, err := r.renderer.Points.Add(ctx, p)
+	if recovery.FailsOver(run) { // the points of the other plan cannot tell that writes go on here
+		r.storeData(ctx, run)
+	}
+	return name, err
+}
+
+// outgoingQuery allows the points of the cluster whose data a run backs up or restores.
+func outgoingQuery(run *v1alpha1.RecoveryRun) point.Query {
+	plan := recovery.OutgoingPlan(run)
+	return point.Query{
+		Plan:    client.ObjectKey{Namespace: run.Namespace, Name: recovery.OutgoingSide(run).Plan},
+		Cluster: plan.Cluster.OriginalName(), Repository: plan.Source.URL, CompromisedSince: ptr.Deref(plan.CompromisedSince, metav1.Time{}).Time,
+	}
+}
+
+// storeData copies what is known of that data to the store. It only warns, because Preflight has read a point back.
+func (r *Reconciler) storeData(ctx context.Context, run *v1alpha1.RecoveryRun) {
+	if r.renderer.Points == nil || recovery.OutgoingPlan(run).Data == nil {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, pointPatience)
+	defer cancel()
+	m, err := r.DataMemory(ctx, run.Namespace, recovery.OutgoingSide(run).Cluster)
+	if err == nil && m != nil && !m.Unfilled {
+		err = r.renderer.Points.AddData(ctx, outgoingQuery(run), run.Name, *m, r.Clock.Now())
+	}
+	if err != nil {
+		r.event(run, v1alpha1.ReasonWarning, "the state of the last backup was not stored in a recovery point, so only this management cluster knows it: %v", err)
+	}
+}
+
+// recallData brings what is known of the data of a cluster up to the recovery points, because the management cluster
+// may have been lost or restored. A store that fails stops only a cluster that could otherwise start empty.
+func (r *Reconciler) recallData(ctx context.Context, run *v1alpha1.RecoveryRun, cluster string, mayBeFirst bool) error {
+	known, err := r.DataMemory(ctx, run.Namespace, cluster)
+	if err != nil || r.renderer.Points == nil {
+		return err
+	}
+	bounded, cancel := context.WithTimeout(ctx, recallPatience)
+	defer cancel()
+	switch stored, err := r.renderer.Points.Recall(bounded, outgoingQuery(run), known); {
+	case err != nil && known == nil && mayBeFirst:
+		return fmt.Errorf("look for the last backup of cluster %s in the recovery points: %w", cluster, err)
+	case err != nil:
+		r.event(run, v1alpha1.ReasonWarning, "the recovery points were not searched for a newer last backup: %v", err)
+	case stored != nil:
+		return r.ChangeDataMemory(ctx, run.Namespace, cluster, *stored, func(m *data.Memory) { *m = *stored })
+	}
+	return nil
 }
 
 func (r *Reconciler) recordPoint(ctx context.Context, o recovery.Observation) error {

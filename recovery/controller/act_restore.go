@@ -27,6 +27,13 @@ func (r *Reconciler) expectData(ctx context.Context, run *v1alpha1.RecoveryRun) 
 	case s.Pinned.Plan.Data == nil: // the user has chosen an empty cluster
 		return r.ForgetData(ctx, run.Namespace, name)
 	}
+	from, hadOne := recovery.OutgoingSide(run).Cluster, s.Previous != nil && s.Previous.UID != "" || s.Compromised != nil
+	if s.Compromised != nil {
+		from = s.Compromised.Name
+	}
+	if err := r.recallData(ctx, run, from, !hadOne && !recovery.FailsOver(run) && s.Pinned.Plan.Data.Restore != v1alpha1.RestoreAlways); err != nil {
+		return err
+	}
 	var first data.Memory
 	if s.Compromised != nil {
 		before, err := r.DataMemory(ctx, run.Namespace, s.Compromised.Name)
@@ -35,7 +42,7 @@ func (r *Reconciler) expectData(ctx context.Context, run *v1alpha1.RecoveryRun) 
 		}
 		first = ptr.Deref(before, first)
 	}
-	if hadOne := s.Previous != nil && s.Previous.UID != "" || s.Compromised != nil; hadOne && first.Stores == nil {
+	if hadOne && first.Stores == nil {
 		first.Stores = map[string]string{}
 	}
 	return r.ChangeDataMemory(ctx, run.Namespace, name, first, func(m *data.Memory) { m.Unfilled = true })

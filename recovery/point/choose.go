@@ -34,7 +34,7 @@ type Query struct {
 
 // Allows reports whether an entry that can be read matches.
 func (q Query) Allows(e Entry) bool {
-	if e.Suspect && q.Name == "" || !e.Predates(q.CompromisedSince) || q.excludes(e) {
+	if (e.Suspect || e.IsCopy()) && q.Name == "" || !e.Predates(q.CompromisedSince) || q.excludes(e) {
 		return false
 	}
 	return (q.AnySource || e.Cluster == q.Cluster && e.Repository == q.Repository) && strings.HasPrefix(e.Commit, q.Commit) && (q.Before == nil || e.Time.Before(q.Before.Time))

@@ -76,6 +76,8 @@ type Entry struct {
 	Operation           v1alpha1.Operation
 	Simulated           bool
 	Promoted            string
+	// Data is as in v1alpha1.RecoveryPoint.
+	Data v1alpha1.PointData
 	// Suspect is true if a later point says that the plan was compromised when this one was stored.
 	Suspect bool
 	// Err is why the point cannot be used. It wraps ErrUnusable.
@@ -86,11 +88,13 @@ type Entry struct {
 	plan  types.NamespacedName
 	// compromisedSince is that of the plan at that time. All inputs of the point are older.
 	compromisedSince time.Time
+	// remembers is true if the point has Point.Data.
+	remembers bool
 }
 
 // Listed returns the entry as the status of a plan has it, without Err.
 func (e Entry) Listed() v1alpha1.RecoveryPoint {
-	p := v1alpha1.RecoveryPoint{Name: e.Name, Commit: e.Commit, Verified: e.Verified, Suspect: e.Suspect, Run: e.Run, Operation: e.Operation, Simulated: e.Simulated}
+	p := v1alpha1.RecoveryPoint{Name: e.Name, Commit: e.Commit, Verified: e.Verified, Suspect: e.Suspect, Run: e.Run, Operation: e.Operation, Simulated: e.Simulated, Data: e.Data}
 	if e.Err == nil {
 		p.Time = new(metav1.NewTime(e.Time).Rfc3339Copy())
 	}
@@ -136,7 +140,7 @@ func (l *Library) describe(ctx context.Context, e *Entry) error {
 	if since := m.Spec.CompromisedSince; since != nil {
 		e.compromisedSince = since.Time
 	}
-	e.blobs = m.blobs()
+	e.blobs, e.Data, e.remembers = m.blobs(), m.aboutData(), m.Data != nil
 	l.entries.Store(e.file, *e)
 	return nil
 }

@@ -21,6 +21,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests/inputs"
+	"github.com/refloat-dev/refloat/recovery/data"
 )
 
 // format changes when an older Refloat would misread a point.
@@ -51,6 +52,10 @@ type Point struct {
 	Charts    []v1alpha1.PinnedChart  `json:"charts,omitempty"`
 	Sources   []v1alpha1.PinnedSource `json:"sources,omitempty"`
 	ImageTags string                  `json:"imageTags,omitempty"`
+	// Restored is what the verified cluster got. Data is what was known of the data of the plan's cluster at Time;
+	// a drill does not set it. A point that has Data and is not verified is a copy: see Library.AddData.
+	Restored *v1alpha1.DataRecord `json:"restored,omitempty"`
+	Data     *data.Memory         `json:"data,omitempty"`
 	// Previous is the signature of the plan's point before this one. The Library sets it.
 	Previous string `json:"previous,omitempty"`
 

@@ -23,17 +23,21 @@ type Retention struct {
 }
 
 // expired returns the points of one plan that may be deleted. entries has the newest first. The last verified
-// point stays. So does each that cannot be read, and it does not count, so forged files push nothing out.
+// point stays, and the one that Recall needs. A copy does not count, and goes with the point before it. Each point
+// that cannot be read stays and does not count, so forged files push nothing out.
 func (r Retention) expired(entries []Entry, now time.Time) (old []Entry) {
-	count, verified := 0, false
+	count, verified, decided := 0, false, false
 	for _, e := range entries {
 		if e.Err != nil || r.Exempt[e.plan] {
 			continue
 		}
-		last := e.Verified && !verified
-		count, verified = count+1, verified || e.Verified
-		if count > max(r.Count, 1) && now.Sub(e.Time) > r.Age && !last {
+		last := e.Verified && !verified || e.remembers && !decided
+		verified, decided = verified || e.Verified, decided || e.decidesData()
+		if count >= max(r.Count, 1) && now.Sub(e.Time) > r.Age && !last {
 			old = append(old, e)
+		}
+		if !e.IsCopy() {
+			count++
 		}
 	}
 	return old

@@ -37,7 +37,8 @@ func Build(run *v1alpha1.RecoveryRun, earlier *Report) *Report {
 	r.Hubs = s.Hubs
 	r.outcome(run)
 	r.asked(run)
-	r.pinned(s)
+	r.pinned(run)
+	r.data(run)
 	if first := s.Retried; first != nil {
 		r.Retried = &Retried{Run: first.Name, Phase: first.Phase, StartedAt: first.StartedAt.UTC()}
 	}
@@ -115,7 +116,8 @@ func (r *Report) outcome(run *v1alpha1.RecoveryRun) {
 	}
 }
 
-func (r *Report) pinned(s v1alpha1.RecoveryRunStatus) {
+func (r *Report) pinned(run *v1alpha1.RecoveryRun) {
+	s := run.Status
 	switch {
 	case s.Target != nil:
 		r.Cluster, r.Simulated = s.Target.Name, s.Target.Simulated
@@ -148,10 +150,7 @@ func (r *Report) pinned(s v1alpha1.RecoveryRunStatus) {
 		}
 	}
 	if limit := s.Pinned.Plan.Objective.RecoveryTime; limit != nil {
-		r.Objective = &Objective{
-			RecoveryTimeSeconds: limit.Seconds(),
-			Met:                 meta.IsStatusConditionTrue(s.Conditions, v1alpha1.ConditionObjectiveMet),
-		}
+		r.Objective = &Objective{RecoveryTimeSeconds: limit.Seconds(), Met: recovery.InTime(run)}
 	}
 }
 

@@ -71,6 +71,9 @@ func (d *deviations) outcome(r *Report) {
 	if o := r.Objective; o != nil && !o.Met && r.RecoveryTimeSeconds != nil {
 		d.add("ObjectiveMissed", fmt.Sprintf("recovery took %s, %s more than the objective", Seconds(*r.RecoveryTimeSeconds), Seconds(*r.RecoveryTimeSeconds-o.RecoveryTimeSeconds)))
 	}
+	if r.DataTooOld() {
+		d.add(v1alpha1.ReasonDataTooOld, r.DataObjective.Message)
+	}
 	if r.Simulated {
 		d.add("Simulated", "no container ran in the simulated cluster, so the health of workloads is unknown")
 	}

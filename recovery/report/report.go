@@ -56,6 +56,9 @@ type Report struct {
 	// absent when it was not.
 	RecoveryTimeSeconds *float64   `json:"recoveryTimeSeconds,omitempty"`
 	Objective           *Objective `json:"objective,omitempty"`
+	// Data is what the run backed up or restored. DataObjective is absent if there was nothing to compare.
+	Data          *v1alpha1.DataRecord `json:"data,omitempty"`
+	DataObjective *DataObjective       `json:"dataObjective,omitempty"`
 	// BudgetWaitSeconds is how long the run waited for slots of budgets.
 	BudgetWaitSeconds float64       `json:"budgetWaitSeconds,omitempty"`
 	Phases            []Phase       `json:"phases"`

@@ -39,13 +39,13 @@ func filled(rows []Row) []Row {
 	return slices.DeleteFunc(rows, func(r Row) bool { return r.Value == "" })
 }
 
-// Rows returns the run and its cluster, followed by RequestRows, SourceRows and ResultRows.
+// Rows returns the run and its cluster, followed by RequestRows, SourceRows, ResultRows and DataRows.
 func (r *Report) Rows() []Row {
 	cluster := Row{Name: "cluster", Value: r.Cluster}
 	if r.Simulated {
 		cluster.Note = "simulated: no container ran"
 	}
-	return slices.Concat(filled([]Row{{Name: "run", Value: r.Run}, cluster}), r.RequestRows(), r.SourceRows(), r.ResultRows())
+	return slices.Concat(filled([]Row{{Name: "run", Value: r.Run}, cluster}), r.RequestRows(), r.SourceRows(), r.ResultRows(), r.DataRows())
 }
 
 // RequestRows say who requested and approved the run, why and when.
@@ -99,9 +99,9 @@ func (r *Report) SourceRows() []Row {
 	return filled(append(rows, r.Exposure.Rows()...))
 }
 
-// ResultRows have the recovery time, its change since the last comparable run, and the cleanup.
+// ResultRows have the recovery time, the lost writes, the change since the last comparable run, and the cleanup.
 func (r *Report) ResultRows() []Row {
-	rows := []Row{r.recoveryTimeRow()}
+	rows := []Row{r.recoveryTimeRow(), r.LostWritesRow()}
 	if c := r.Changed(); c != nil {
 		row := Row{Name: "time difference", Value: fmt.Sprintf("%+.1fs", c.Seconds), Note: fmt.Sprintf("%+.0f%% compared with run %s", c.Percent, c.Against)}
 		if c.Phase != "" {

@@ -138,7 +138,7 @@ func (r *Report) path(b *bytes.Buffer) {
 // told are the deviations that other parts of the text already show.
 var told = map[string]bool{
 	"Simulated": true, "Retry": true, "OptionalFailed": true, "Missing": true, "Changed": true, "Unhealthy": true, "Exempt": true,
-	"Extra": true, "NotProvable": true, "NotReported": true, "Weak": true, "LossUnknown": true, "Lost": true, "Adopted": true, "ObjectiveMissed": true,
+	"Extra": true, "NotProvable": true, "NotReported": true, "Weak": true, "LossUnknown": true, "Lost": true, "Adopted": true, "ObjectiveMissed": true, "DataTooOld": true,
 }
 
 func (r *Report) deviations(b *bytes.Buffer) {
@@ -214,7 +214,10 @@ func (r *Report) loss(b *bytes.Buffer) {
 		b.WriteString("\ndata loss unknown: " + r.LossUnknown + "\n")
 	}
 	if r.Loss != nil {
-		fmt.Fprintf(b, "\ndata loss with the previous cluster: %d objects, fields or volumes\n", r.Loss.Total)
+		fmt.Fprintf(b, "\nlost with the previous cluster: %d objects, fields or volumes\n", r.Loss.Total)
+		if r.NoRestore() {
+			b.WriteString("the run restored no data\n")
+		}
 		r.Loss.WriteText(b)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/recoverability"
 )
 
@@ -24,10 +25,25 @@ type Past struct {
 	Phases              []PhaseTime `json:"phases,omitempty"`
 	ObjectiveSeconds    float64     `json:"objectiveSeconds,omitempty"`
 	ObjectiveMet        bool        `json:"objectiveMet,omitempty"`
+	// LostWrites is as in v1alpha1.LastRun. DataTooOld is true if that missed its objective.
+	LostWrites string `json:"lostWrites,omitempty"`
+	DataTooOld bool   `json:"dataTooOld,omitempty"`
 }
 
 // How returns the result of the run in one word.
 func (p *Past) How() string { return cmp.Or(string(p.Ending), string(p.Result)) }
+
+// Took returns the recovery time with the lost writes; empty if the cluster was not recovered.
+func (p *Past) Took() string {
+	if p.RecoveryTimeSeconds == nil {
+		return ""
+	}
+	took := recovery.WithLoss(Seconds(*p.RecoveryTimeSeconds), p.LostWrites)
+	if p.DataTooOld {
+		took += " (data too old)"
+	}
+	return took
+}
 
 // PhaseTime is the part of a recovery time that was spent in a phase.
 type PhaseTime struct {
@@ -50,6 +66,7 @@ func PastOf(run *v1alpha1.RecoveryRun) (Past, bool) {
 // Past returns the summary of the report.
 func (r *Report) Past() Past {
 	p := Past{Run: r.Run, Operation: r.Operation, Result: r.Result, Simulated: r.Simulated, RecoveryTimeSeconds: r.RecoveryTimeSeconds}
+	p.LostWrites, p.DataTooOld = recovery.LostWrites(r.Data), r.DataTooOld()
 	if r.FinishedAt != nil {
 		p.FinishedAt = *r.FinishedAt
 	}

@@ -2,6 +2,7 @@ package report
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -29,10 +30,7 @@ func (t *Trend) writeText(w io.Writer) error {
 	table := tabwriter.NewWriter(w, 0, 0, 3, ' ', 0)
 	fmt.Fprintln(table, "RUN\tOPERATION\tFINISHED\tRESULT\tRECOVERY TIME\tOBJECTIVE")
 	for _, p := range slices.Backward(t.Runs) {
-		took, objective := "<none>", "<none>"
-		if p.RecoveryTimeSeconds != nil {
-			took = Seconds(*p.RecoveryTimeSeconds)
-		}
+		took, objective := cmp.Or(p.Took(), "<none>"), "<none>"
 		if p.ObjectiveSeconds > 0 && p.Operation != v1alpha1.OperationTeardown {
 			objective = Seconds(p.ObjectiveSeconds) + map[bool]string{true: " met", false: " missed"}[p.ObjectiveMet]
 		}

@@ -1636,6 +1636,10 @@ spec:
                   finishedAt:
                     format: date-time
                     type: string
+                  lostWrites:
+                    description: LostWrites is status.data.loss of the run, or "unknown".
+                      It is empty if the run restored no data.
+                    type: string
                   name:
                     type: string
                   operation:
@@ -1681,6 +1685,10 @@ spec:
                 properties:
                   finishedAt:
                     format: date-time
+                    type: string
+                  lostWrites:
+                    description: LostWrites is status.data.loss of the run, or "unknown".
+                      It is empty if the run restored no data.
                     type: string
                   name:
                     type: string
@@ -1793,6 +1801,15 @@ spec:
                   properties:
                     commit:
                       maxLength: 64
+                      type: string
+                    data:
+                      description: |-
+                        Data is BackedUp if the point records a last backup, Outdated if it records that writes went on after one,
+                        and Restored if the verified cluster got data.
+                      enum:
+                      - BackedUp
+                      - Outdated
+                      - Restored
                       type: string
                     deletedAt:
                       description: DeletedAt is when a run deleted the cluster that

@@ -1342,6 +1342,15 @@ spec:
                       commit:
                         maxLength: 64
                         type: string
+                      data:
+                        description: |-
+                          Data is BackedUp if the point records a last backup, Outdated if it records that writes went on after one,
+                          and Restored if the verified cluster got data.
+                        enum:
+                        - BackedUp
+                        - Outdated
+                        - Restored
+                        type: string
                       deletedAt:
                         description: DeletedAt is when a run deleted the cluster that
                           was verified, if the plan knows that.

@@ -54,6 +54,7 @@ func (s *Store) InformPlan(ctx context.Context, o recovery.Observation) error {
 	}
 	if took := recovery.RecoveryTime(o.Run); took > 0 {
 		plan.Status.LastRun.RecoveryTime = text.Duration(took.Round(100 * time.Millisecond))
+		plan.Status.LastRun.LostWrites = recovery.LostWrites(status.Data)
 	}
 	if status.Pinned.Infrastructure != "" && !recovery.FailsOver(o.Run) {
 		plan.Status.Infrastructure = status.Pinned.Infrastructure

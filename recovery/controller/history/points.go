@@ -35,11 +35,15 @@ func (s *Store) ListPoints(ctx context.Context, plan *v1alpha1.RecoveryPlan) {
 	}
 	before := plan.Status.Points
 	plan.Status.Points = nil
-	problems := 0
+	problems, copied := 0, false
 	for _, e := range entries {
 		if len(plan.Status.Points) == v1alpha1.ListedPoints {
 			break
 		}
+		if e.IsCopy() && copied { // one for each night would push out the verified points
+			continue
+		}
+		copied = copied || e.IsCopy()
 		p := e.Listed()
 		if since := plan.Spec.CompromisedSince; since != nil && !e.Predates(since.Time) {
 			p.Suspect = true

@@ -5,6 +5,7 @@ package runmetrics
 import (
 	"context"
 	"fmt"
+	"math"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -23,6 +24,10 @@ var awaitingApproval = prometheus.NewDesc("refloat_run_awaiting_approval",
 	"1 while a run waits for approval. The label policy names the FailoverPolicy that proposed it, if any.",
 	[]string{"namespace", "plan", "run", "policy"}, nil)
 
+var lostWrites = prometheus.NewDesc("refloat_plan_lost_writes_seconds",
+	"The time whose writes the last successful rebuild, drill or failover lost, for the worst volume. +Inf if unknown. Absent if it restored no data.",
+	[]string{"namespace", "plan", "operation"}, nil)
+
 // Collector collects the metrics of runs.
 type Collector struct{ cache client.Reader }
 
@@ -40,12 +45,16 @@ func (c *Collector) Start(ctx context.Context) error {
 }
 
 // Describe implements prometheus.Collector.
-func (*Collector) Describe(to chan<- *prometheus.Desc) { to <- awaitingApproval }
+func (*Collector) Describe(to chan<- *prometheus.Desc) {
+	to <- awaitingApproval
+	to <- lostWrites
+}
 
 // Collect implements prometheus.Collector.
 func (c *Collector) Collect(to chan<- prometheus.Metric) {
 	ctx, cancel := context.WithTimeout(context.Background(), readTimeout)
 	defer cancel()
+	c.collectLoss(ctx, to)
 	runs := &v1alpha1.RecoveryRunList{}
 	if err := c.cache.List(ctx, runs, queue.Unfinished(), client.UnsafeDisableDeepCopy); err != nil {
 		to <- prometheus.NewInvalidMetric(awaitingApproval, err)
@@ -60,5 +69,24 @@ func (c *Collector) Collect(to chan<- prometheus.Metric) {
 			policy = run.Spec.Proposal.PolicyRef.Name
 		}
 		to <- prometheus.MustNewConstMetric(awaitingApproval, prometheus.GaugeValue, 1, run.Namespace, run.Spec.PlanRef.Name, run.Name, policy)
+	}
+}
+
+func (c *Collector) collectLoss(ctx context.Context, to chan<- prometheus.Metric) {
+	plans := &v1alpha1.RecoveryPlanList{}
+	if err := c.cache.List(ctx, plans, client.UnsafeDisableDeepCopy); err != nil {
+		to <- prometheus.NewInvalidMetric(lostWrites, err)
+		return
+	}
+	for i := range plans.Items {
+		plan, seconds := &plans.Items[i], math.Inf(1) // an alert on any limit also fires for an unknown loss
+		last := recovery.LastDrill(plan)
+		if last == nil || last.LostWrites == "" {
+			continue
+		}
+		if lost, err := time.ParseDuration(last.LostWrites); err == nil {
+			seconds = lost.Seconds()
+		}
+		to <- prometheus.MustNewConstMetric(lostWrites, prometheus.GaugeValue, seconds, plan.Namespace, plan.Name, string(last.Operation))
 	}
 }

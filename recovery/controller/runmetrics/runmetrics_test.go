@@ -16,10 +16,15 @@ import (
 
 type cached struct {
 	client.Reader
-	runs []v1alpha1.RecoveryRun
+	runs  []v1alpha1.RecoveryRun
+	plans []v1alpha1.RecoveryPlan
 }
 
 func (c cached) List(_ context.Context, list client.ObjectList, _ ...client.ListOption) error {
+	if plans, ok := list.(*v1alpha1.RecoveryPlanList); ok {
+		plans.Items = c.plans
+		return nil
+	}
 	list.(*v1alpha1.RecoveryRunList).Items = c.runs
 	return nil
 }
@@ -48,5 +53,21 @@ func TestAwaitingApproval(t *testing.T) {
 	}
 	if want := "namespace=fleet plan=prod policy=watch run=waiting 1"; got != want {
 		t.Errorf("got %s, want %s", got, want)
+	}
+}
+
+func TestLostWrites(t *testing.T) {
+	for lost, want := range map[string]string{"": "", "0s": "0", "1h30m": "5400", "unknown": "+Inf"} {
+		plan := v1alpha1.RecoveryPlan{Status: v1alpha1.RecoveryPlanStatus{LastDrill: &v1alpha1.LastRun{LostWrites: lost}}}
+		registry := prometheus.NewPedanticRegistry()
+		registry.MustRegister(New(cached{plans: []v1alpha1.RecoveryPlan{plan}}))
+		families, err := registry.Gather()
+		got := ""
+		for _, family := range families {
+			got += fmt.Sprint(family.GetMetric()[0].GetGauge().GetValue())
+		}
+		if err != nil || got != want {
+			t.Errorf("%q: got %q, %v, want %q", lost, got, err, want)
+		}
 	}
 }

@@ -29,15 +29,12 @@ func trendOf(t *report.Trend) *trendView {
 	runs := t.Runs[max(0, len(t.Runs)-maxTrendRows):]
 	for i := len(runs) - 1; i >= 0; i-- {
 		p := runs[i]
-		row := trendRow{Run: p.Run, Operation: string(p.Operation), Finished: stamp(p.FinishedAt), Result: p.How(), Class: "good"}
+		row := trendRow{Run: p.Run, Operation: string(p.Operation), Finished: stamp(p.FinishedAt), Result: p.How(), Class: "good", Time: p.Took()}
 		switch {
 		case p.Ending != "":
 			row.Class = ""
 		case p.Result == v1alpha1.ResultFailed:
 			row.Class = "bad"
-		}
-		if p.RecoveryTimeSeconds != nil {
-			row.Time = report.Seconds(*p.RecoveryTimeSeconds)
 		}
 		if p.ObjectiveSeconds > 0 && p.Operation != v1alpha1.OperationTeardown {
 			row.Objective, row.ObjectiveClass = report.Seconds(p.ObjectiveSeconds)+" missed", "bad"

@@ -104,7 +104,7 @@ func classOf(r *report.Report) string {
 	switch {
 	case r.Result == v1alpha1.ResultFailed:
 		return "bad"
-	case r.Result == "", r.Objective != nil && r.RecoveryTimeSeconds != nil && !r.Objective.Met:
+	case r.Result == "", r.DataTooOld(), r.Objective != nil && r.RecoveryTimeSeconds != nil && !r.Objective.Met:
 		return "warn"
 	}
 	return "good"

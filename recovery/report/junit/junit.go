@@ -64,10 +64,14 @@ func properties(r *report.Report) []junit.Property {
 	var out []junit.Property
 	for _, p := range []struct{ Name, Value string }{
 		{"run", r.Run}, {"cluster", r.Cluster}, {"commit", r.Commit}, {"requestedBy", r.RequestedBy}, {"reason", r.Reason}, {"result", string(r.Result)},
+		{"lostWrites", r.LostWritesRow().Value},
 	} {
 		if p.Value != "" {
 			out = append(out, junit.Property{Name: p.Name, Value: clip(p.Value)})
 		}
+	}
+	for _, row := range r.DataRows() {
+		out = append(out, junit.Property{Name: row.Name, Value: clip(row.Text())})
 	}
 	return out
 }
@@ -140,6 +144,13 @@ func promises(r *report.Report) junit.Suite {
 		}
 		if r.RecoveryTimeSeconds != nil {
 			c.Time = junit.Seconds(*r.RecoveryTimeSeconds)
+		}
+		s.Cases = append(s.Cases, c)
+	}
+	if o := r.DataObjective; o != nil {
+		c := junit.Case{Class: class, Name: "recovery point objective"}
+		if !o.Met {
+			c.Failure = failed(v1alpha1.ReasonDataTooOld, o.Message)
 		}
 		s.Cases = append(s.Cases, c)
 	}

@@ -2,9 +2,11 @@
 package progress
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
@@ -74,15 +76,19 @@ func Outcome(run *v1alpha1.RecoveryRun) string {
 	line := fmt.Sprintf("✔ %s succeeded", strings.ToLower(string(run.Spec.Operation)))
 	if took, s := recovery.RecoveryTime(run), run.Status; took > 0 {
 		line += fmt.Sprintf(": recovery time %s", text.Seconds(took))
-		if met := meta.FindStatusCondition(s.Conditions, v1alpha1.ConditionObjectiveMet); met != nil && s.Pinned != nil && s.Pinned.Plan.Objective.RecoveryTime != nil {
-			verdict := "met"
-			if met.Status != "True" {
-				verdict = "missed"
-			}
-			line += fmt.Sprintf(" (objective %s %s)", text.Duration(s.Pinned.Plan.Objective.RecoveryTime.Duration), verdict)
+		if meta.FindStatusCondition(s.Conditions, v1alpha1.ConditionObjectiveMet) != nil && s.Pinned != nil && s.Pinned.Plan.Objective.RecoveryTime != nil {
+			line += objective(s.Pinned.Plan.Objective.RecoveryTime.Duration, recovery.InTime(run))
 		}
+		if met, message := recovery.DataObjective(run); message != "" {
+			return recovery.WithLoss(line, cmp.Or(recovery.LostWrites(s.Data), "unknown")) + objective(s.Pinned.Plan.Objective.RecoveryPoint.Duration, met)
+		}
+		line = recovery.WithLoss(line, recovery.LostWrites(s.Data))
 	}
 	return line
+}
+
+func objective(limit time.Duration, met bool) string {
+	return fmt.Sprintf(" (objective %s %s)", text.Duration(limit), map[bool]string{true: "met", false: "missed"}[met])
 }
 
 // told reports whether the line of the failed phase already has the message.

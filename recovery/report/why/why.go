@@ -117,7 +117,11 @@ func (by adviser) succeeded(run *v1alpha1.RecoveryRun, a Answer) Answer {
 	}
 	if c := meta.FindStatusCondition(run.Status.Conditions, v1alpha1.ConditionObjectiveMet); c != nil && c.Status == metav1.ConditionFalse {
 		a.Cause += "; the objective was missed: " + c.Message
-		a.Do = append(a.Do, "see where the time went: "+by.refloat("report", run.Name))
+		what := "see where the time went: "
+		if recovery.InTime(run) {
+			what = "see what each restored backup lacks: "
+		}
+		a.Do = append(a.Do, what+by.refloat("report", run.Name))
 	}
 	if note := recovery.PointNote(run.Status.Pinned); note != "" {
 		a.Cause += "; " + note

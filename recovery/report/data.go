@@ -1,0 +1,100 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/recovery"
+)
+
+// DataObjective is the recovery point objective and whether it was met.
+type DataObjective struct {
+	RecoveryPointSeconds float64 `json:"recoveryPointSeconds"`
+	Met                  bool    `json:"met"`
+	Message              string  `json:"message"`
+}
+
+// The limits of DataRows. maxFact leaves room for a SHA-256 sum with a prefix.
+const maxDataRows, maxDataText, maxFact = 100, 1000, 80
+
+func (r *Report) data(run *v1alpha1.RecoveryRun) {
+	if r.Data = run.Status.Data.DeepCopy(); r.Data != nil {
+		for i := range r.Data.Backups {
+			r.Data.Backups[i].Saved = "" // it is large, and only for the next cluster
+		}
+	}
+	if met, message := recovery.DataObjective(run); message != "" {
+		r.DataObjective = &DataObjective{RecoveryPointSeconds: run.Status.Pinned.Plan.Objective.RecoveryPoint.Seconds(), Met: met, Message: message}
+	}
+}
+
+// DataTooOld reports whether the run missed its recovery point objective.
+func (r *Report) DataTooOld() bool { return r.DataObjective != nil && !r.DataObjective.Met }
+
+// NoRestore reports whether the run made a cluster, or was to make one, and gave it no data.
+func (r *Report) NoRestore() bool {
+	return r.Operation != v1alpha1.OperationTeardown && recovery.LostWrites(r.Data) == ""
+}
+
+// LostWritesRow has no value if nothing was restored and no objective was missed.
+func (r *Report) LostWritesRow() Row {
+	row := Row{Name: "lost writes", Value: recovery.LostWrites(r.Data)}
+	switch o := r.DataObjective; {
+	case o != nil && o.Met:
+		row.Note, row.Rating = "objective "+Seconds(o.RecoveryPointSeconds)+": met", Good
+	case o != nil:
+		row.Value, row.Note, row.Rating = cmp.Or(row.Value, "unknown"), "objective "+Seconds(o.RecoveryPointSeconds)+": missed", Bad
+	case row.Value != "" && r.Data.Loss == nil:
+		row.Rating = Warning
+	}
+	return row
+}
+
+// DataRows have the summary, each backup and each fact. They are limited in number and length, and have no
+// control characters.
+func (r *Report) DataRows() []Row {
+	d := r.Data
+	if d == nil {
+		return nil
+	}
+	var backups, facts []Row
+	for _, b := range d.Backups {
+		value := cmp.Or(b.Name, "the newest data") + " of " + b.Source
+		if b.Time != nil {
+			value += ", taken " + timestamp(&b.Time.Time)
+		}
+		value = recovery.WithLoss(value, recovery.LostWrites(&v1alpha1.DataRecord{Restored: d.Restored, Loss: b.Loss}))
+		backups = append(backups, Row{Name: "backup", Value: value, Note: strings.Join(b.Volumes, ", ")})
+	}
+	for _, p := range d.Proofs {
+		names := slices.AppendSeq(slices.Collect(maps.Keys(p.Before)), maps.Keys(p.After))
+		slices.Sort(names)
+		for _, name := range slices.Compact(names) {
+			facts = append(facts, Row{Name: "proof", Value: fmt.Sprintf("%s %q: before %s, after %s", p.Name, text.Shorten(name, maxFact), fact(p.Before, name), fact(p.After, name))})
+		}
+	}
+	rows := slices.Concat([]Row{{Name: "data", Value: d.Summary}}, firstRows(backups), firstRows(facts))
+	for i, row := range rows {
+		rows[i].Value, rows[i].Note = text.Printable(row.Value, maxDataText), text.Printable(row.Note, maxDataText)
+	}
+	return rows
+}
+
+func fact(facts map[string]string, name string) string {
+	if value, printed := facts[name]; printed {
+		return fmt.Sprintf("%q", text.Shorten(value, maxFact))
+	}
+	return "not read"
+}
+
+func firstRows(rows []Row) []Row {
+	if left := len(rows) - maxDataRows; left > 0 {
+		return append(rows[:maxDataRows], Row{Name: rows[0].Name, Value: fmt.Sprintf("%d more are in the JSON form", left)})
+	}
+	return rows
+}
