@@ -36,6 +36,7 @@ func shownRun(t *testing.T, objective v1alpha1.Objective, d *v1alpha1.DataRecord
 	run := &v1alpha1.RecoveryRun{}
 	run.Name, run.Spec.Operation = "morning", v1alpha1.OperationRebuild
 	run.Status = v1alpha1.RecoveryRunStatus{StartedAt: new(at(0)), Data: d, Pinned: &v1alpha1.PinnedInputs{Plan: v1alpha1.RecoveryPlanSpec{Objective: objective}}}
+	run.Status.Phases = []v1alpha1.PhaseRecord{{Name: v1alpha1.PhaseVerify, StartedAt: at(0)}}
 	recovery.RecordVerified(run, at(9*time.Second).Time)
 	recovery.RecordFinish(run, at(9*time.Second).Time)
 	r := report.Build(run, &report.Report{Loss: &loss.Preview{}})
@@ -67,7 +68,7 @@ func wantShown(t *testing.T, shown map[string]string, forms string, parts ...str
 	for form := range strings.FieldsSeq(forms) {
 		for _, part := range parts {
 			if text, missing := strings.CutPrefix(part, "!"); strings.Contains(strings.Join(strings.Fields(shown[form]), " "), text) == missing {
-				t.Errorf("%s: want %q in:\n%.3000s", form, part, shown[form])
+				t.Errorf("%s: want %q in:\n%.1000s", form, part, shown[form])
 			}
 		}
 	}

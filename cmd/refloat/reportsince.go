@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/point"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
@@ -91,7 +92,7 @@ func (s *storedReports) addRow(stored point.Report) error {
 	}
 	took := "-"
 	if r.RecoveryTimeSeconds != nil {
-		took = text.Duration(time.Duration(*r.RecoveryTimeSeconds * float64(time.Second)).Round(time.Second))
+		took = recovery.WithLoss(text.Duration(time.Duration(*r.RecoveryTimeSeconds*float64(time.Second)).Round(time.Second)), recovery.LostWrites(r.Data))
 	}
 	s.rows = append(s.rows, []string{
 		stored.FinishedAt.UTC().Format(time.RFC3339), stored.Plan.String(), r.Run, string(r.Operation), cmp.Or(string(r.Outcome), string(r.Result)),

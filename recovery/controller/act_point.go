@@ -69,11 +69,7 @@ func (r *Reconciler) storePoint(ctx context.Context, run *v1alpha1.RecoveryRun) 
 			return "", err
 		}
 	}
-	name, err := r.renderer.Points.Add(ctx, p)
-	if recovery.FailsOver(run) { // the points of the other plan cannot tell that writes go on here
-		r.storeData(ctx, run)
-	}
-	return name, err
+	return r.renderer.Points.Add(ctx, p)
 }
 
 // outgoingQuery allows the points of the cluster whose data a run backs up or restores.

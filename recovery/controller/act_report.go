@@ -78,6 +78,11 @@ func (r *Reconciler) beginArchive(run *v1alpha1.RecoveryRun) {
 	r.work.Begin(work.ArchiveKey(run.UID), client.ObjectKeyFromObject(run), func(ctx context.Context, _ func(work.Progress)) (any, error) {
 		bounded, cancel := context.WithTimeout(ctx, archivePatience)
 		defer cancel()
-		return archived{work.Safely(bounded, func() error { return r.history.Archive(bounded, run) })}, ctx.Err()
+		err := work.Safely(bounded, func() error { return r.history.Archive(bounded, run) })
+		// These runs can let writes go on, and store no verified point for the plan that has the last backup.
+		if s := run.Status; s.Target != nil && run.Spec.Operation != v1alpha1.OperationDrill && (s.Failure != nil || recovery.FailsOver(run)) {
+			r.storeData(bounded, run)
+		}
+		return archived{err}, ctx.Err()
 	})
 }

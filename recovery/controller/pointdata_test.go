@@ -1,0 +1,59 @@
+package controller
+
+import (
+	"testing"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/data"
+)
+
+// backedUpAndDown stands in for the last backup, because the clusters of these tests are simulated.
+func backedUpAndDown(t *testing.T) *storing {
+	w := newStoring(t, func(p *v1alpha1.RecoveryPlan) { p.Spec.Data = &v1alpha1.DataPolicy{} })
+	w.repo.Commit(map[string]string{"state/backup.yaml": "apiVersion: velero.io/v1\nkind: Schedule\nmetadata: {name: daily, namespace: default}\nspec: {schedule: '0 2 * * *', template: {}}\n"})
+	w.verifiedAndDown()
+	w.remember(func(m *data.Memory) {
+		*m = data.Memory{Exact: true, At: w.clock.Now(), Last: &v1alpha1.DataRecord{Summary: "the last one"}}
+	})
+	w.r.storeData(t.Context(), w.run("night"))
+	return w
+}
+
+func (w *storing) remember(change func(*data.Memory)) {
+	w.must(w.r.ChangeDataMemory(w.t.Context(), namespace, "dev", data.Memory{}, change))
+}
+
+func TestNewManagementClusterFindsTheLastBackup(t *testing.T) {
+	w := backedUpAndDown(t)
+	w.must(w.r.ForgetData(t.Context(), namespace, "dev"))
+	w.succeeds(w.start("morning", v1alpha1.OperationRebuild, nil))
+	if m, err := w.r.DataMemory(t.Context(), namespace, "dev"); err != nil || m == nil || !m.Exact || m.Last.Summary != "the last one" {
+		t.Errorf("the memory is %+v, %v", m, err)
+	}
+	if points := w.planNow().Status.Points; len(points) < 2 || !points[0].Verified || points[1].Data != v1alpha1.PointBackedUp {
+		t.Errorf("the points are %+v", points)
+	}
+}
+
+func TestFailedRunThatRestoredOutdatesTheBackup(t *testing.T) {
+	w := backedUpAndDown(t)
+	w.engine.applyErr = recovery.Faultf(v1alpha1.ReasonNotApplied, "it crashes")
+	w.until(w.start("morning", v1alpha1.OperationRebuild, nil), "a cluster", func(run *v1alpha1.RecoveryRun) bool {
+		return run.Status.Target != nil && run.Status.Target.UID != ""
+	})
+	w.remember(func(m *data.Memory) { m.Exact, m.Unfilled = false, false })
+	w.failsWith("morning", v1alpha1.ReasonNotApplied, "it crashes")
+	if points := w.planNow().Status.Points; points[0].Data != v1alpha1.PointOutdated {
+		t.Errorf("the points are %+v", points)
+	}
+}
+
+func TestNoEmptyClusterWhileTheStoreFails(t *testing.T) {
+	w := backedUpAndDown(t)
+	w.must(w.r.ForgetData(t.Context(), namespace, "dev"))
+	w.breakStore()
+	if run := w.retries(w.start("morning", v1alpha1.OperationRebuild, nil)); run.Status.Target == nil || run.Status.Target.UID != "" {
+		t.Errorf("the target is %+v", run.Status.Target)
+	}
+}
