@@ -10,7 +10,9 @@ import (
 
 // backedUpAndDown stands in for the last backup, because the clusters of these tests are simulated.
 func backedUpAndDown(t *testing.T) *storing {
-	w := newStoring(t, func(p *v1alpha1.RecoveryPlan) { p.Spec.Data = &v1alpha1.DataPolicy{} })
+	w := newStoring(t, func(p *v1alpha1.RecoveryPlan) {
+		p.Spec.Data, p.Spec.KnownKinds = &v1alpha1.DataPolicy{}, []v1alpha1.KnownKind{{Group: "velero.io", Kind: "Schedule"}}
+	})
 	w.repo.Commit(map[string]string{"state/backup.yaml": "apiVersion: velero.io/v1\nkind: Schedule\nmetadata: {name: daily, namespace: default}\nspec: {schedule: '0 2 * * *', template: {}}\n"})
 	w.verifiedAndDown()
 	w.remember(func(m *data.Memory) {
