@@ -113,7 +113,12 @@ test-data: build ## Back up and restore with Velero, CloudNativePG and SeaweedFS
 	@[ "$$(id -u)" = 0 ] || { echo "these tests run containers, so they need root: sudo make test-data"; exit 1; }
 	@sh hack/containers.sh $(REFLOAT) barman-cloud-backup:barman-cli-cloud pg_ctlcluster:postgresql
 	@sh hack/seaweedfs.sh
-	$(GO) -C e2e/data test -vet=off -v -timeout 180m -count=1 -run '$(RUN)'
+	digest=$$(sh hack/data-digest.sh) && $(GO) -C e2e/data test -vet=off -v -timeout 180m -count=1 -run '$(RUN)' $(DATA_FLAGS) && \
+		{ [ -n '$(RUN)' ] || echo "$$digest" >e2e/data/passed.sha256; }
+
+.PHONY: bench-data
+bench-data: ## Compare a rebuild with data to the steps of Velero's guide; needs root
+	$(MAKE) test-data RUN='^$$$$' DATA_FLAGS='-bench . -benchtime 2x'
 
 .PHONY: retired-sources
 retired-sources: ## Check the table of sources that are gone, and its age; after a review, RENEW=1 dates it today

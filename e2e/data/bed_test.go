@@ -33,14 +33,14 @@ const (
 	patience = 10 * time.Minute
 )
 
-func must(t *testing.T, err error) {
+func must(t testing.TB, err error) {
 	t.Helper()
 	if err != nil {
 		t.Fatal(err)
 	}
 }
 
-func read(t *testing.T, file string) string {
+func read(t testing.TB, file string) string {
 	t.Helper()
 	text, err := os.ReadFile(file)
 	must(t, err)
@@ -48,7 +48,7 @@ func read(t *testing.T, file string) string {
 }
 
 // eventually waits until check returns nil.
-func eventually(t *testing.T, what string, check func(context.Context) error) {
+func eventually(t testing.TB, what string, check func(context.Context) error) {
 	t.Helper()
 	var last error
 	if wait.PollUntilContextTimeout(t.Context(), 250*time.Millisecond, patience, true, func(ctx context.Context) (bool, error) {
@@ -60,7 +60,7 @@ func eventually(t *testing.T, what string, check func(context.Context) error) {
 }
 
 // workDir returns a directory whose files and processes end with the test. It skips the test without root.
-func workDir(t *testing.T) string {
+func workDir(t testing.TB) string {
 	if err := realnodes.Unavailable(); err != nil {
 		t.Skip(err)
 	}
@@ -74,7 +74,7 @@ func workDir(t *testing.T) string {
 
 // bed is a sandbox with real containers, an S3 server, and a repository with a plan.
 type bed struct {
-	t            *testing.T
+	t            testing.TB
 	dir, program string
 	states       []string
 	store        *store
@@ -85,7 +85,7 @@ type bed struct {
 }
 
 // start starts a bed for these state paths. It has no cluster yet, and the plan is not applied.
-func start(t *testing.T, states ...string) *bed {
+func start(t testing.TB, states ...string) *bed {
 	t.Helper()
 	b := &bed{t: t, dir: workDir(t), states: states}
 	t.Setenv("TMPDIR", b.dir)

@@ -23,7 +23,7 @@ var appsOf = map[string][]string{velero: {"shop", "blog"}, postgres: {"orders"}}
 
 // cluster is one incarnation of a cluster. After a rebuild, get it again.
 type cluster struct {
-	t       *testing.T
+	t       testing.TB
 	kube    *kubernetes.Clientset
 	objects *dynamic.DynamicClient
 	apps    []string

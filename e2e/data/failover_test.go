@@ -22,9 +22,9 @@ patches:
         path: /spec/externalClusters
         value: [{name: other, plugin: {name: barman-cloud.cloudnative-pg.io, parameters: {barmanObjectName: archive, serverName: %[1]s}}}]
   - target: {kind: Deployment, name: orders}
-    patch: '[{op: replace, path: /spec/template/spec/containers/0/env/0, value: %[3]s}]'
+    patch: '- {op: replace, path: /spec/template/spec/containers/0/env/0, value: %[3]s}'
   - target: {kind: CronJob}
-    patch: '[{op: replace, path: /spec/jobTemplate/spec/template/spec/containers/0/env/0, value: %[3]s}]'
+    patch: '- {op: replace, path: /spec/jobTemplate/spec/template/spec/containers/0/env/0, value: %[3]s}'
 `
 
 // writeStandby commits the overlay for a plan, and returns the file of that plan.

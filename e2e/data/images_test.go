@@ -39,7 +39,7 @@ type image struct {
 	system []string
 }
 
-func imagesOf(t *testing.T, state string) []image {
+func imagesOf(t testing.TB, state string) []image {
 	if state == velero {
 		return []image{{tag: "example.com/velero:1", programs: map[string]program{
 			"velero":                        {"velero", "."},
@@ -59,7 +59,7 @@ func imagesOf(t *testing.T, state string) []image {
 }
 
 // postgresVersion returns the newest major version on this machine.
-func postgresVersion(t *testing.T) string {
+func postgresVersion(t testing.TB) string {
 	found, _ := filepath.Glob("/usr/lib/postgresql/*/bin/postgres")
 	if len(found) == 0 {
 		t.Fatal("PostgreSQL is not installed. Run make test-data.")
@@ -75,7 +75,7 @@ var (
 )
 
 // systemFiles returns the files of PostgreSQL and Barman, as Debian installs them, with their libraries.
-func systemFiles(t *testing.T) []string {
+func systemFiles(t testing.TB) []string {
 	var files, programs []string
 	for pattern := range strings.FieldsSeq(strings.NewReplacer("PG", "postgresql/"+postgresVersion(t), "PY", "/usr/lib/python3/dist-packages").Replace(`
 		/bin/sh /usr/bin/cp /usr/bin/locale /usr/share/zoneinfo/UTC /usr/share/zoneinfo/Etc /usr/share/PG /usr/lib/PG/bin
@@ -104,7 +104,7 @@ func systemFiles(t *testing.T) []string {
 }
 
 // key is a digest of the inputs of the image.
-func (i image) key(t *testing.T) string {
+func (i image) key(t testing.TB) string {
 	sum := sha256.New()
 	fmt.Fprintln(sum, i, runtime.Version())
 	sources := []string{"images_test.go"}
@@ -124,7 +124,7 @@ func (i image) key(t *testing.T) string {
 }
 
 // archive returns the file of the image, which it builds unless the cache has it.
-func (i image) archive(t *testing.T) string {
+func (i image) archive(t testing.TB) string {
 	cache, err := os.UserCacheDir()
 	must(t, err)
 	tag := name.MustParseReference("example.com/image:1")
@@ -156,7 +156,7 @@ func (i image) archive(t *testing.T) string {
 }
 
 // layer builds the programs into dir, and returns a tar file with all files of the image.
-func (i image) layer(t *testing.T, dir string) string {
+func (i image) layer(t testing.TB, dir string) string {
 	out, err := os.Create(filepath.Join(t.TempDir(), "layer.tar"))
 	must(t, err)
 	files := tar.NewWriter(out)
@@ -199,7 +199,7 @@ func addFile(files *tar.Writer, at, source string) error {
 }
 
 // goCommand runs go in a module of programs, and returns its output.
-func goCommand(t *testing.T, module string, args ...string) string {
+func goCommand(t testing.TB, module string, args ...string) string {
 	t.Helper()
 	cmd := exec.CommandContext(t.Context(), "go", args...)
 	cmd.Dir, cmd.Stderr = filepath.Join("programs", module), os.Stderr

@@ -46,7 +46,7 @@ func (b *bed) files() map[string]string {
 }
 
 // download returns a dependency of a module in programs.
-func download(t *testing.T, module, dependency string) (m struct{ Dir, Version string }) {
+func download(t testing.TB, module, dependency string) (m struct{ Dir, Version string }) {
 	must(t, json.Unmarshal([]byte(goCommand(t, module, "mod", "download", "-json", dependency)), &m))
 	return m
 }
@@ -93,6 +93,11 @@ spec:
 %s`, plan, b.repoDir, state, secrets, more), 0o600))
 }
 
+// changePlan replaces pairs of texts in the file of the plan.
+func (b *bed) changePlan(pairs ...string) {
+	must(b.t, os.WriteFile(b.planFile, []byte(strings.NewReplacer(pairs...).Replace(read(b.t, b.planFile))), 0o600))
+}
+
 // createSecrets creates the bootstrap secrets in the management cluster. Those for the bucket also exist
 // with the suffix -drill, with the identity of drills.
 func (b *bed) createSecrets() {
@@ -112,7 +117,7 @@ func (b *bed) createSecrets() {
 }
 
 // selfSigned returns a certificate for the connection between the operator and its plugin.
-func selfSigned(t *testing.T, usage x509.ExtKeyUsage) map[string]string {
+func selfSigned(t testing.TB, usage x509.ExtKeyUsage) map[string]string {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	must(t, err)
 	template := &x509.Certificate{

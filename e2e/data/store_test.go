@@ -33,14 +33,14 @@ const (
 
 // store is an S3 server with one bucket.
 type store struct {
-	t      *testing.T
+	t      testing.TB
 	dir    string
 	port   int
 	server process.Record
 }
 
 // newStore starts the server, and does not wait for it.
-func newStore(t *testing.T, dir string) *store {
+func newStore(t testing.TB, dir string) *store {
 	// The server needs eight ports. These are below those that the system hands out.
 	s := &store{t: t, dir: dir, port: 19000 + os.Getpid()%90*10}
 	for !controlplane.PortFree(s.port) {

@@ -201,6 +201,16 @@ func (p *Plan) Stores() map[string]string {
 	return stores
 }
 
+// SharedArchives names the databases that a restore makes write to the archive that they were restored from.
+func (p *Plan) SharedArchives() (names []string) {
+	for _, s := range p.sources {
+		if s.tool.Database && !s.standby {
+			names = append(names, s.String())
+		}
+	}
+	return names
+}
+
 // AfterPromotion returns the objects with a rule for the field that a promotion changes in each standby database.
 func (p *Plan) AfterPromotion(objects []manifests.Object) []manifests.Object {
 	objects = slices.Clone(objects)

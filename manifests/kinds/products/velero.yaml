@@ -117,10 +117,12 @@ kinds:
             ${(['Velero and its storage location'] + locations.filter(l, l.?status.message.hasValue()).map(l, l.status.message)).join(': ')}
           within: 10m
         # Velero reads the bucket when it starts and then once a minute, and skips a location that has no status yet.
-        - if: ${locations.exists(l, l.?status.phase.orValue('') == 'Available' && !has(l.status.lastSyncedTime))}
+        - if: ${size(restores) == 0 && locations.exists(l, l.?status.phase.orValue('') == 'Available' && !has(l.status.lastSyncedTime))}
           each: ${servers.filter(p, p.spec.containers[0].name == 'velero' && p.metadata.?ownerReferences[?0].kind.orValue('') == 'ReplicaSet')}
           delete: ${item}
-          until: ${locations.all(l, l.?status.phase.orValue('') != 'Available' || has(l.status.lastSyncedTime))}
+          until: >-
+            ${locations.exists(l, l.?status.lastSyncedTime.hasValue() && l.metadata.name == source.spec.?template.storageLocation.orValue(
+                l.spec.?default.orValue(false) ? l.metadata.name : 'default'))}
           for: Velero to read its bucket, which it never does with a backupSyncPeriod of 0
           within: 10m
       restore:

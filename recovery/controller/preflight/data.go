@@ -63,6 +63,9 @@ func (c *Checker) dataRestorable(ctx context.Context, run *v1alpha1.RecoveryRun,
 			return recovery.Faultf(v1alpha1.ReasonNotRestored, "%v; nothing was deleted", err)
 		}
 	}
+	if err := keptOldCluster(run, f); err != nil {
+		return err
+	}
 	// A failure is no time to keep a cluster for its objective.
 	if !run.Spec.Ungraceful || run.Spec.Proposal != nil || run.Spec.Ignores(v1alpha1.OverrideUnrecoverable) || run.Status.Pinned.Plan.Objective.RecoveryPoint == nil ||
 		memory != nil && memory.Unfilled {
@@ -70,6 +73,21 @@ func (c *Checker) dataRestorable(ctx context.Context, run *v1alpha1.RecoveryRun,
 	}
 	if why := c.missedObjective(ctx, run, f); why != "" {
 		return recovery.Faultf(v1alpha1.ReasonWouldLose, "%s. Cluster %s answers and was not deleted; rebuild it without --ungraceful, which takes a last backup", why, f.Previous.Name)
+	}
+	return nil
+}
+
+// keptOldCluster refuses what is unsafe if the fence of a failover does not delete the old cluster. It then takes no
+// last backup, and a rollback can start the old database again.
+func keptOldCluster(run *v1alpha1.RecoveryRun, f *Findings) error {
+	const instead = "set spec.failover.fence.method to DeleteAfterHook"
+	switch shared := f.Manifests.Rendered.Data.SharedArchives(); {
+	case recovery.DeletesPrevious(run) || run.Status.Failover.FromIdle:
+		return nil
+	case len(shared) > 0 && !f.Standby:
+		return recovery.Faultf(v1alpha1.ReasonNotRestored, "%s would continue the archive of a cluster that is kept; make it a standby database, or %s", recovery.Some(shared), instead)
+	case recovery.Graceful(run):
+		return recovery.Faultf(v1alpha1.ReasonWouldLose, "the last writes would be lost, because a fence that keeps the cluster takes no last backup; %s, or add --ungraceful", instead)
 	}
 	return nil
 }

@@ -1,0 +1,60 @@
+package data
+
+import (
+	"context"
+	"strings"
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+)
+
+// BenchmarkRebuild measures the time from a running cluster to the same rows in a new one: with Refloat, and with
+// the steps of Velero's guide for disaster recovery. The time of the tools is that of these steps without the wait
+// for Velero to read its bucket. Both sides delete and create the cluster in the same way.
+func BenchmarkRebuild(t *testing.B) {
+	b := start(t, velero)
+	tools := map[string]string{}
+	for name, text := range b.files() {
+		if rest, ok := strings.CutPrefix(name, "velero/"); ok && rest != "shop.yaml" && rest != "blog.yaml" {
+			tools["tools/"+rest] = text
+		}
+	}
+	b.commit(tools)
+	var refloat, guide, waiting time.Duration
+	for t.Loop() {
+		b.writePlan("")
+		b.rebuild("--ungraceful")
+		acknowledged := b.cluster(plan).write(20).stop()
+		started := time.Now()
+		t.Log(b.rebuild().stderr)
+		b.cluster(plan).assertHas(acknowledged)
+		refloat += time.Since(started)
+
+		started = time.Now()
+		waiting += b.followGuide()
+		b.cluster(plan).assertHas(acknowledged)
+		guide += time.Since(started)
+	}
+	t.Logf("Refloat: %.0f s; the guide: %.0f s, of which %.0f s wait for the bucket", refloat.Seconds(), guide.Seconds(), waiting.Seconds())
+	t.ReportMetric(guide.Seconds()/refloat.Seconds(), "guide/refloat")
+	t.ReportMetric(refloat.Seconds()/(guide-waiting).Seconds(), "refloat/tools")
+}
+
+// followGuide backs up, gets a new cluster that has only Velero, and restores. It returns how long the backup took to appear.
+func (b *bed) followGuide() (waited time.Duration) {
+	name := "guide-" + time.Now().Format("150405")
+	b.cluster(plan).complete(`{apiVersion: velero.io/v1, kind: Backup, metadata: {name: ` + name + `, namespace: velero, labels: {velero.io/schedule-name: nightly}},
+		spec: {includedNamespaces: [shop, blog], defaultVolumesToFsBackup: true}}`)
+	b.changePlan("  data: {}\n", "  teardown: {loss: {policy: Warn}}\n", "path: velero", "path: tools")
+	b.rebuild()
+	c, started := b.cluster(plan), time.Now()
+	eventually(b.t, "the backup", func(ctx context.Context) error {
+		_, err := c.objects.Resource(schema.GroupVersionResource{Group: "velero.io", Version: "v1", Resource: "backups"}).Namespace("velero").Get(ctx, name, metav1.GetOptions{})
+		return err
+	})
+	waited = time.Since(started)
+	c.complete(`{apiVersion: velero.io/v1, kind: Restore, metadata: {name: ` + name + `, namespace: velero}, spec: {backupName: ` + name + `}}`)
+	return waited
+}
