@@ -42,40 +42,39 @@ var (
 	restores = schema.GroupVersionResource{Group: "velero.io", Version: "v1", Resource: "restores"}
 )
 
-func backedUp(t *testing.T, namespace, name string, age time.Duration) {
+func backedUp(t *testing.T, namespace, name string) {
 	t.Helper()
 	b := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "velero.io/v1", "kind": "Backup",
 		"metadata": map[string]any{"name": name, "labels": map[string]any{"velero.io/schedule-name": "daily"}},
-		"status":   map[string]any{"phase": "Completed", "startTimestamp": time.Now().Add(-age).UTC().Format(time.RFC3339)}}}
+		"status":   map[string]any{"phase": "Completed"}}}
 	if _, err := client(t).Resource(backups).Namespace(namespace).Create(t.Context(), b, metav1.CreateOptions{}); err != nil {
 		t.Fatal(err)
 	}
 }
 
-// A Restore from an old backup is never written. After a Restore from a recent backup,
+// A Restore without a backup is never written. After a Restore from a completed backup,
 // dependents wait until Velero reports that it is complete.
 func TestRestoreIsAGate(t *testing.T) {
 	const namespace = "velero"
 	o := options()
-	o.Simulated, o.RecoveryPoint = false, 24*time.Hour
+	o.Simulated = false
 	kinds := []manifests.Object{veleroKind("Backup", "backups"), veleroKind("Restore", "restores"), veleroKind("BackupStorageLocation", "backupstoragelocations"), testenv.Namespace(namespace)}
 	if _, err := apply.Run(t.Context(), build(t, kinds), o); err != nil {
 		t.Fatal(err)
 	}
-	backedUp(t, namespace, "old", 25*time.Hour)
 
 	after := testenv.ConfigMap(namespace, "after", "x")
 	after.SetAnnotations(map[string]string{"config.kubernetes.io/depends-on": "velero.io/namespaces/" + namespace + "/Restore/data"})
 	objects := slices.Concat(kinds, []manifests.Object{after, restore(namespace, "daily")})
 	_, err := apply.Run(t.Context(), build(t, slices.Concat(kinds, []manifests.Object{after, givenUpOn(restore(namespace, "daily"))})), o)
-	if err == nil || !strings.Contains(err.Error(), "backup old is too old") || !strings.Contains(err.Error(), "the plan allows 1d") {
-		t.Fatalf("from an old backup: %v", err)
+	if err == nil || !strings.Contains(err.Error(), "no completed backup of schedule daily") {
+		t.Fatalf("without a backup: %v", err)
 	}
 	if _, err := client(t).Resource(restores).Namespace(namespace).Get(t.Context(), "data", metav1.GetOptions{}); err == nil {
 		t.Fatal("the Restore was written all the same")
 	}
 
-	backedUp(t, namespace, "new", time.Hour)
+	backedUp(t, namespace, "new")
 	completed := make(chan time.Time, 1)
 	go func() { completed <- completeRestore(t, namespace) }()
 	r, err := apply.Run(t.Context(), build(t, objects), o)
@@ -101,22 +100,16 @@ func TestRestoreWaitsUntilTheBucketIsRead(t *testing.T) {
 	if _, err := apply.Run(t.Context(), build(t, kinds), o); err != nil {
 		t.Fatal(err)
 	}
-	refused := func(want string) {
-		t.Helper()
-		_, err := apply.Run(t.Context(), build(t, append(slices.Clone(kinds), givenUpOn(restore(namespace, "daily")))), o)
-		if err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("got %v, want %q", err, want)
-		}
-	}
-	refused("no completed backup of schedule daily")
-
-	backedUp(t, namespace, "first-to-appear", time.Hour)
+	backedUp(t, namespace, "first-to-appear")
 	location := testenv.Object(map[string]any{"apiVersion": "velero.io/v1", "kind": "BackupStorageLocation",
 		"metadata": map[string]any{"name": "s3"}, "status": map[string]any{"phase": "Unavailable", "message": "no such bucket"}})
 	if _, err := client(t).Resource(backups.GroupVersion().WithResource("backupstoragelocations")).Namespace(namespace).Create(t.Context(), location.Unstructured, metav1.CreateOptions{}); err != nil {
 		t.Fatal(err)
 	}
-	refused("storage location s3 is unavailable: no such bucket")
+	_, err := apply.Run(t.Context(), build(t, append(kinds, givenUpOn(restore(namespace, "daily")))), o)
+	if want := "storage location s3 is unavailable: no such bucket"; err == nil || !strings.Contains(err.Error(), want) {
+		t.Errorf("got %v, want %q", err, want)
+	}
 }
 
 // completeRestore completes a Restore after a delay, like Velero. It returns the time just

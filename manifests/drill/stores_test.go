@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
 	"github.com/refloat-dev/refloat/manifests/drill"
 )
 
@@ -34,5 +36,19 @@ func TestDrillWithoutVeleroSaysThatDataIsNotTested(t *testing.T) {
 	}
 	if find(r, "Restore", "morning") != nil || !strings.Contains(strings.Join(r.Warnings, ""), "does not test the data of Restore.velero.io a/morning") {
 		t.Errorf("the changes are %v, and the warnings %q", r.Changes, r.Warnings)
+	}
+}
+
+func TestOnlyTheToolThatRestoresRuns(t *testing.T) {
+	text := deployment("velero", "{containers: [{name: a, image: velero/velero}]}") + "\n---\n" +
+		deployment("dns", "{containers: [{name: a, image: external-dns/external-dns}]}")
+	for kind, runs := range map[string]bool{"Schedule.velero.io": true, "Cluster.postgresql.cnpg.io": false} {
+		r := drilled(t, text, drill.Options{Restores: []schema.GroupKind{schema.ParseGroupKind(kind)}})
+		stopped := func(name string) bool {
+			return strings.Contains(jsonOf(t, find(r, "Deployment", name).Object), `"replicas":0`)
+		}
+		if stopped("velero") == runs || changed(r, "Data") != runs || !stopped("dns") {
+			t.Errorf("with a restore by %s, the changes are %v", kind, r.Changes)
+		}
 	}
 }

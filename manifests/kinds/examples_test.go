@@ -120,6 +120,7 @@ var answers = map[string]func(o manifests.Object, want string) string{
 		restore := kinds.Of(o.ID().GroupKind()).Restore
 		return strings.Join(slices.DeleteFunc([]string{"a", "b", "c", "tmp-1"}, func(n string) bool { return restore == nil || !restore.Fills(o.Object, n) }), " ")
 	},
+	"backup": func(o manifests.Object, _ string) string { return backupOf(o) },
 	"installs": func(o manifests.Object, group string) string {
 		_, found := generated.Of([]manifests.Object{o}, nil).Installer(group)
 		return map[bool]string{true: group}[found]
@@ -141,6 +142,29 @@ var answers = map[string]func(o manifests.Object, want string) string{
 			return fmt.Sprintf("%s %s: %s", k.Type, cmp.Or(k.ID.Text(o.Object), "without an ID"), cmp.Or(k.Stays(o.Unstructured, nil), "deleted"))
 		}
 	},
+}
+
+// backupOf says whether a manifest is a source of backups, and of which sort.
+func backupOf(o manifests.Object) string {
+	b, source, standby := kinds.Of(o.ID().GroupKind()).Backup, true, false
+	if b == nil {
+		return "none"
+	}
+	variables := map[string]any{"source": o.Object}
+	if err := cmp.Or(b.When.Into(&source, variables), b.Standby.Into(&standby, variables)); err != nil {
+		return err.Error()
+	}
+	switch {
+	case !source:
+		return "none"
+	case standby:
+		return "standby"
+	case b.Database:
+		return "database"
+	case b.Exclusive != "":
+		return "volumes, not in drills"
+	}
+	return "volumes"
 }
 
 // list joins the texts for all facts.
@@ -200,7 +224,7 @@ func TestExamples(t *testing.T) {
 				t.Error("no example shows with drilled what the filter keeps")
 			}
 			// These facts decide whether a run succeeds, and what a drill or a teardown can harm.
-			for _, key := range []string{"health", "drill", "external", "derived", "needs", "defines", "mistakes", "restore"} {
+			for _, key := range []string{"health", "drill", "external", "derived", "needs", "defines", "mistakes", "restore", "backup"} {
 				if strings.Contains(documents[0], " "+key+":") && !shown[key] {
 					t.Errorf("no example shows %s", key)
 				}

@@ -14,9 +14,9 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/preflight"
 	"github.com/refloat-dev/refloat/recovery/gates"
-	"github.com/refloat-dev/refloat/schedules"
 )
 
 // losing returns a preview with one object and one volume.
@@ -183,7 +183,7 @@ func TestRulesOfAPlan(t *testing.T) {
 	w := newWorld(t)
 	until := metav1.NewTime(w.clock.Now().Add(time.Hour).Truncate(time.Second))
 	w.plan(policy(func(l *v1alpha1.LossPolicy) {
-		l.MaxBackupAge, l.DisposableData = &metav1.Duration{Duration: time.Hour}, "nothing but caches"
+		l.DisposableData = "nothing but caches"
 		l.Waivers = []v1alpha1.LossWaiver{
 			{Leftover: "192.0.2.1", Reason: "allows no loss", Until: until},
 			{Object: v1alpha1.ObjectPattern{Kind: "Job", Name: "x-*"}, Reason: "done", Until: until},
@@ -193,7 +193,7 @@ func TestRulesOfAPlan(t *testing.T) {
 	w.requestRun("run", v1alpha1.OperationTeardown)
 	w.finish("run")
 	got := w.engine.asksFor
-	if got.Rules.MaxBackupAge != time.Hour || got.Rules.DisposableData != "nothing but caches" || len(got.Rules.Waivers) != 1 ||
+	if got.Rules.Backups != nil || got.Rules.DisposableData != "nothing but caches" || len(got.Rules.Waivers) != 1 ||
 		got.Rules.Waivers[0].Pattern != (manifests.Pattern{Kind: "Job", Name: "x-*"}) || !got.Rules.Waivers[0].Until.Equal(until.Time) {
 		t.Errorf("rules %+v", got.Rules)
 	}
@@ -205,18 +205,23 @@ func TestRulesOfAPlan(t *testing.T) {
 
 func TestBackupMustOutlastTheWeekend(t *testing.T) {
 	w := newWorld(t)
-	w.plan(policy(func(l *v1alpha1.LossPolicy) { l.MaxBackupAge = &metav1.Duration{Duration: time.Hour} }))
-	w.existing(earlier)
 	schedule, monday := w.nightly(), metav1.NewTime(w.clock.Now().Add(60*time.Hour)).Rfc3339Copy()
 	schedule.Status.NextRebuild = &monday
 	w.must(w.store.Store.Status().Update(t.Context(), schedule))
-	run := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "run"}, Spec: v1alpha1.RecoveryRunSpec{
-		PlanRef: v1alpha1.PlanReference{Name: "plan"}, Operation: v1alpha1.OperationTeardown,
-		Schedule: &v1alpha1.ScheduledTime{Name: schedule.Name, UID: schedule.UID, Timetable: schedules.Digest(&schedule.Spec), Due: metav1.NewMicroTime(w.clock.Now())},
-	}}
-	w.must(w.store.Store.Create(t.Context(), run))
-	w.finish("run")
-	if got := w.engine.asksFor.Rules.NextRebuild; !got.Equal(monday.Time) {
-		t.Errorf("backups must last until %v, want %v", got, monday)
+	r := &Reconciler{Access: &access.Access{Reader: w.store.Store, Clock: w.clock}}
+	for name, test := range map[string]struct {
+		operation v1alpha1.Operation
+		schedule  *v1alpha1.ScheduledTime
+		rebuild   time.Time
+	}{
+		"scheduled teardown":   {v1alpha1.OperationTeardown, &v1alpha1.ScheduledTime{Name: schedule.Name}, monday.Time},
+		"scheduled rebuild":    {v1alpha1.OperationRebuild, &v1alpha1.ScheduledTime{Name: schedule.Name}, w.clock.Now()},
+		"the schedule is gone": {v1alpha1.OperationTeardown, &v1alpha1.ScheduledTime{Name: "gone"}, w.clock.Now()},
+		"manual teardown":      {v1alpha1.OperationTeardown, nil, w.clock.Now()},
+	} {
+		run := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace}, Spec: v1alpha1.RecoveryRunSpec{Operation: test.operation, Schedule: test.schedule}}
+		if got, err := r.neededAt(t.Context(), run); err != nil || !got.Equal(test.rebuild.Add(time.Hour)) {
+			t.Errorf("%s: backups must last until %v, want an hour after %v: %v", name, got, test.rebuild, err)
+		}
 	}
 }

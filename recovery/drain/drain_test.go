@@ -71,6 +71,27 @@ func drainReleases(t *testing.T) {
 	}
 }
 
+// TestOnlyGitOps checks that the step before a last backup stops Flux, and releases nothing.
+func TestOnlyGitOps(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		controller, web := deployment(about("f", "kustomize-controller", flux), 2, 2), service(about("a", "web"), lb)
+		c, kube := cluster(&controller, &web)
+		kube.PrependReactor("patch", "deployments", func(clienttesting.Action) (bool, runtime.Object, error) {
+			stopped := deployment(about("f", "kustomize-controller", flux), 0, 0)
+			return true, &stopped, kube.Tracker().Update(appsv1.SchemeGroupVersion.WithResource("deployments"), &stopped, "f")
+		})
+		o := quietly(t0)
+		o.OnlyGitOps = true
+		if out, err := c.Drain(t.Context(), o); err != nil || !out.Complete {
+			t.Errorf("%+v, %v", out, err)
+		}
+		writes := slices.DeleteFunc(kube.Actions(), func(a clienttesting.Action) bool { return a.GetVerb() != "patch" && a.GetVerb() != "delete" })
+		if len(writes) != 1 || !writes[0].Matches("patch", "deployments") {
+			t.Errorf("wrote %v", writes)
+		}
+	})
+}
+
 // TestResumeReportsInvalidReplicas checks that an annotation with an invalid number of replicas
 // is reported and kept.
 func TestResumeReportsInvalidReplicas(t *testing.T) {

@@ -74,6 +74,7 @@ func TestRecoveryPointValidation(t *testing.T) {
 		spec := v1alpha1.RecoveryPlanSpec{
 			Source: v1alpha1.GitSource{URL: "https://git.example.com/a.git"}, Cluster: v1alpha1.ClusterTemplate{Name: "dev", Path: "capi"},
 			State: []v1alpha1.StatePath{{Path: "state"}}, Objective: v1alpha1.Objective{RecoveryPoint: &metav1.Duration{Duration: age}},
+			Data: &v1alpha1.DataPolicy{},
 		}
 		if errs := refused(spec); (len(errs) > 0) != no {
 			t.Errorf("%s: refused for %v, want refused %t", age, errs, no)

@@ -334,3 +334,38 @@ want:
 object: {apiVersion: v1, kind: ConfigMap, metadata: {name: cnpg-default-monitoring, labels: {cnpg.io/reload: "true"}}}
 want:
   derived: a copy of the default queries of CloudNativePG
+---
+object:
+  apiVersion: postgresql.cnpg.io/v1
+  kind: Cluster
+  spec: {plugins: [{name: barman-cloud.cloudnative-pg.io, parameters: {barmanObjectName: store}}]}
+want:
+  backup: database
+---
+object:
+  apiVersion: postgresql.cnpg.io/v1
+  kind: Cluster
+  spec: {plugins: [{name: barman-cloud.cloudnative-pg.io, enabled: false, parameters: {barmanObjectName: store}}]}
+want:
+  backup: none
+---
+object:
+  apiVersion: postgresql.cnpg.io/v1
+  kind: Cluster
+  spec: {replica: {enabled: true, source: us}}
+want:
+  backup: standby
+---
+object:
+  apiVersion: postgresql.cnpg.io/v1
+  kind: Cluster
+  spec: {replica: {self: eu, primary: us, source: us}}
+want:
+  backup: standby
+---
+object:
+  apiVersion: postgresql.cnpg.io/v1
+  kind: Cluster
+  spec: {replica: {self: eu, primary: eu, source: us}}
+want:
+  backup: database

@@ -44,3 +44,26 @@ kinds:
   # Other products copy them to more namespaces.
   - match: [Secret, ConfigMap]
     copiesContent: true
+---
+object:
+  apiVersion: storage.k8s.io/v1
+  kind: StorageClass
+  provisioner: ebs.csi.aws.com
+  reclaimPolicy: Retain
+want:
+  backup: volumes, not in drills
+---
+object:
+  apiVersion: storage.k8s.io/v1
+  kind: StorageClass
+  provisioner: ebs.csi.aws.com
+want:
+  backup: none
+---
+object:
+  apiVersion: storage.k8s.io/v1
+  kind: StorageClass
+  provisioner: driver.longhorn.io
+  reclaimPolicy: Retain
+want:
+  backup: none

@@ -302,3 +302,15 @@ want:
 object: {apiVersion: velero.io/v2alpha1, kind: DataUpload}
 want:
   drill: is omitted
+---
+object: {apiVersion: velero.io/v1, kind: Schedule, spec: {schedule: 0 2 * * *}}
+want:
+  backup: volumes
+---
+object: {apiVersion: v1, kind: Secret, metadata: {name: velero-repo-credentials}}
+want:
+  derived: the default password of Velero's repositories
+---
+object: {apiVersion: v1, kind: Secret, metadata: {name: cloud-credentials}}
+want:
+  derived: ""

@@ -78,3 +78,17 @@ want:
 object: {apiVersion: volsync.backube/v1alpha1, kind: ReplicationDestination}
 want:
   drill: is unchanged
+---
+object:
+  apiVersion: volsync.backube/v1alpha1
+  kind: ReplicationSource
+  spec: {sourcePVC: data, restic: {repository: restic}}
+want:
+  backup: volumes, not in drills
+---
+object:
+  apiVersion: volsync.backube/v1alpha1
+  kind: ReplicationSource
+  spec: {sourcePVC: data, rsyncTLS: {address: 192.0.2.1}}
+want:
+  backup: none

@@ -110,3 +110,27 @@ object:
   metadata: {name: snapcontent-01234567-89ab-cdef-0123-456789abcdef}
 want:
   derived: the content of a VolumeSnapshot
+---
+object:
+  apiVersion: snapshot.storage.k8s.io/v1
+  kind: VolumeSnapshotClass
+  driver: ebs.csi.aws.com
+  deletionPolicy: Retain
+want:
+  backup: volumes
+---
+object:
+  apiVersion: snapshot.storage.k8s.io/v1
+  kind: VolumeSnapshotClass
+  driver: ebs.csi.aws.com
+  deletionPolicy: Delete
+want:
+  backup: none
+---
+object:
+  apiVersion: snapshot.storage.k8s.io/v1
+  kind: VolumeSnapshotClass
+  driver: driver.longhorn.io
+  deletionPolicy: Retain
+want:
+  backup: none

@@ -13,7 +13,18 @@ import (
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 )
 
-var rules = loss.Rules{Now: now, MaxBackupAge: 12 * time.Hour, NextRebuild: now.Add(60 * time.Hour)}
+var rules = loss.Rules{Now: now, Backups: map[manifests.ID]loss.Backup{
+	claimID("shop", "data-db-7"): {By: nightly},
+	claimID("shop", "data-db-8"): {By: nightly, WhyNot: "it is paused"},
+	claimID("saved", "data"):     {By: nightly, Address: "https://s3.example.com"},
+	claimID("near", "data"):      {By: nightly, Address: "http://minio.velero.svc:9000"},
+}}
+
+const nightly = "Schedule velero/nightly"
+
+func claimID(namespace, name string) manifests.ID {
+	return manifests.ID{Kind: "PersistentVolumeClaim", Namespace: namespace, Name: name}
+}
 
 // now is the time of the evaluation. Most objects were created the day before.
 var now = time.Date(2026, 6, 2, 12, 0, 0, 0, time.UTC)
@@ -120,45 +131,12 @@ var corpus = []situation{
 	it("a disposable namespace", "v1 Namespace preview", loss.Disposable, kubectl, annotation("refloat.dev/disposable", "a preview")),
 	it("in a disposable namespace", "v1 Secret preview/any", loss.Disposable, kubectl),
 
-	it("in a fresh backup", "v1 ConfigMap saved/mine", loss.Covered, kubectl),
-	it("in a fresh backup, changed since", "v1 ConfigMap saved/newer", loss.Lost, byAt("kubectl-edit", "Update", recently, someData)),
-	it("kept out of the backup", "v1 ConfigMap saved/left-out", loss.Lost, kubectl, label("velero.io/exclude-from-backup", "true")),
-	it("any other kind in the backup", "example.com/v1 Widget saved/x", loss.Covered, kubectl),
-	it("in a backup that failed", "v1 ConfigMap half/mine", loss.Lost, kubectl),
-	it("in a stale backup", "v1 ConfigMap stale/mine", loss.Lost, kubectl),
-	it("in a backup within the cluster", "v1 ConfigMap inside/mine", loss.Lost, kubectl),
-	it("not labeled as the backup wants", "v1 ConfigMap chosen/mine", loss.Lost, kubectl),
-	it("labeled as the backup wants", "v1 ConfigMap chosen/yours", loss.Covered, kubectl, label("backup", "yes")),
-	it("record of a backup", velero+"Backup velero/fresh", loss.Derived, by("velero-server", `{"f:spec":{}}`),
-		content(`{spec: {storageLocation: s3, includedNamespaces: [saved]}, status: {phase: Completed, startTimestamp: "2026-06-02T10:00:00Z", volumeSnapshotsAttempted: 1, volumeSnapshotsCompleted: 1}}`)),
-	it("record of a failed backup", velero+"Backup velero/half", loss.Derived, by("velero-server", `{"f:spec":{}}`),
-		content(`{spec: {storageLocation: s3, includedNamespaces: [half]}, status: {phase: PartiallyFailed, startTimestamp: "2026-06-02T10:00:00Z"}}`)),
-	it("record of a stale backup", velero+"Backup velero/stale", loss.Derived, by("velero-server", `{"f:spec":{}}`),
-		content(`{spec: {storageLocation: s3, includedNamespaces: [stale]}, status: {phase: Completed, startTimestamp: "2026-06-01T13:00:00Z"}}`)),
-	it("record of a backup within", velero+"Backup velero/inside", loss.Derived, by("velero-server", `{"f:spec":{}}`),
-		content(`{spec: {storageLocation: minio, includedNamespaces: [inside]}, status: {phase: Completed, startTimestamp: "2026-06-02T10:00:00Z"}}`)),
-	it("record of a backup by label", velero+"Backup velero/chosen", loss.Derived, by("velero-server", `{"f:spec":{}}`),
-		content(`{spec: {storageLocation: s3, includedNamespaces: [chosen], labelSelector: {matchLabels: {backup: "yes"}}}, status: {phase: Completed, startTimestamp: "2026-06-02T10:00:00Z"}}`)),
-	it("record of a backup of files", velero+"Backup velero/files", loss.Derived, by("velero-server", `{"f:spec":{}}`),
-		content(`{spec: {storageLocation: s3, includedNamespaces: [files], snapshotVolumes: false}, status: {phase: Completed, startTimestamp: "2026-06-02T10:00:00Z"}}`)),
-	it("in a backup by pattern", "v1 ConfigMap team-a/mine", loss.Covered, kubectl),
-	it("excluded by pattern", "v1 ConfigMap team-tmp-a/mine", loss.Lost, kubectl),
-	it("record of a backup by pattern", velero+"Backup velero/teams", loss.Derived, by("velero-server", `{"f:spec":{}}`),
-		content(`{spec: {storageLocation: s3, includedNamespaces: ["team-*"], excludedNamespaces: ["*-tmp-?"]}, status: {phase: Completed, startTimestamp: "2026-06-02T10:00:00Z", expiration: "2026-06-05T10:00:00Z"}}`)),
-	it("in a backup that expires before the next rebuild", "v1 ConfigMap short/mine", loss.Lost, kubectl),
-	it("record of a short backup", velero+"Backup velero/short", loss.Derived, by("velero-server", `{"f:spec":{}}`),
-		content(`{spec: {storageLocation: s3, includedNamespaces: [short]}, status: {phase: Completed, startTimestamp: "2026-06-02T10:00:00Z", expiration: "2026-06-04T10:00:00Z"}}`)),
+	it("in a scheduled backup, which no run restores", "v1 ConfigMap saved/mine", loss.Lost, kubectl),
+	it("record of that backup", velero+"Backup velero/fresh", loss.Derived, by("velero-server", `{"f:spec":{}}`),
+		content(`{spec: {storageLocation: s3, includedNamespaces: [saved]}, status: {phase: Completed, startTimestamp: "2026-06-02T10:00:00Z"}}`)),
 	it("schedule by hand", velero+"Schedule velero/nightly", loss.Lost, by("kubectl", `{"f:spec":{}}`)),
 	it("location by hand", velero+"BackupStorageLocation velero/s3", loss.Lost, by("kubectl", `{"f:spec":{}}`),
 		content(`{spec: {config: {s3Url: "https://s3.example.com"}}, status: {phase: Available}}`)),
-	it("location within", velero+"BackupStorageLocation velero/minio", loss.Lost, by("kubectl", `{"f:spec":{}}`),
-		content(`{spec: {config: {s3Url: "http://minio.velero.svc:9000"}}, status: {phase: Available}}`)),
-
-	it("location at the address of a balanced Service", velero+"BackupStorageLocation velero/by-address", loss.Lost, by("kubectl", `{"f:spec":{}}`),
-		content(`{spec: {config: {s3Url: "http://192.0.2.7:9000"}}, status: {phase: Available}}`)),
-	it("record of a backup there", velero+"Backup velero/there", loss.Derived, by("velero-server", `{"f:spec":{}}`),
-		content(`{spec: {storageLocation: by-address, includedNamespaces: [there]}, status: {phase: Completed, startTimestamp: "2026-06-02T10:00:00Z"}}`)),
-	it("in a backup there", "v1 ConfigMap there/mine", loss.Lost, kubectl),
 
 	it("left alone by Git, made by hand", "v1 Secret shop/left-alone", loss.Lost, by("kubectl-create", someData)),
 	it("left alone by Git since Flux applied it", "v1 ConfigMap shop/left-alone-since", loss.Lost, byAt("kustomize-controller", "Apply", yesterday, someData)),
@@ -186,19 +164,12 @@ var corpus = []situation{
 	it("disposable claim", pvc+"shop/data-db-6", loss.Derived, bound, annotation("refloat.dev/disposable", "a cache")).holding(loss.Disposable),
 	it("claim of a pod", pvc+"shop/pod-scratch", loss.Derived, bound, by("kube-controller-manager", `{"f:spec":{}}`), content("metadata: {ownerReferences: [{apiVersion: v1, kind: Pod, name: web-x, uid: u, controller: true}]}")).holding(loss.Derived),
 	it("claim in a disposable namespace", pvc+"preview/data", loss.Disposable, bound, by("kubectl-create", `{"f:spec":{}}`)).holding(loss.Disposable),
-	it("claim with a snapshot", pvc+"shop/data-db-7", loss.Derived, bound).holding(loss.Covered),
-	it("claim with a stale snapshot", pvc+"shop/data-db-8", loss.Derived, bound).holding(loss.Lost),
-	it("claim with a snapshot that failed", pvc+"shop/data-db-9", loss.Derived, bound).holding(loss.Lost),
-	it("claim in a backup with snapshots", pvc+"saved/data", loss.Covered, bound, by("kubectl-create", `{"f:spec":{}}`)).holding(loss.Covered),
-	it("claim in a backup of files", pvc+"files/copied", loss.Covered, bound, by("kubectl-create", `{"f:spec":{}}`)).holding(loss.Covered),
-	it("claim in a backup, not copied", pvc+"files/skipped", loss.Covered, bound, by("kubectl-create", `{"f:spec":{}}`)).holding(loss.Lost),
-	it("claim in a backup with snapshots in the cluster's own storage", pvc+"near/data", loss.Covered, bound, by("kubectl-create", `{"f:spec":{}}`)).holding(loss.Lost),
-	it("record of that backup", velero+"Backup velero/near", loss.Derived, by("velero-server", `{"f:spec":{}}`),
-		content(`{spec: {storageLocation: s3, includedNamespaces: [near]}, status: {phase: Completed, startTimestamp: "2026-06-02T10:00:00Z", csiVolumeSnapshotsAttempted: 1, csiVolumeSnapshotsCompleted: 1}}`)),
-	it("record of the copy", velero+"PodVolumeBackup velero/files-1", loss.Derived, by("velero-server", `{"f:spec":{}}`),
-		label("velero.io/backup-name", "files"), label("velero.io/pvc-uid", "uid-of-"+pvc+"files/copied"), content("status: {phase: Completed}")),
-	it("record of a copy that failed", velero+"PodVolumeBackup velero/files-2", loss.Derived, by("velero-server", `{"f:spec":{}}`),
-		label("velero.io/backup-name", "files"), label("velero.io/pvc-uid", "uid-of-"+pvc+"files/skipped"), content("status: {phase: Failed}")),
+	it("claim in the last backup", pvc+"shop/data-db-7", loss.Derived, bound).holding(loss.Covered),
+	it("claim whose tool is not ready", pvc+"shop/data-db-8", loss.Derived, bound).holding(loss.Lost),
+	it("claim with a snapshot that no run restores", pvc+"shop/data-db-9", loss.Derived, bound).holding(loss.Lost),
+	it("claim by hand in the last backup", pvc+"saved/data", loss.Covered, bound, by("kubectl-create", `{"f:spec":{}}`)).holding(loss.Covered),
+	it("claim by hand in a backup within the cluster", pvc+"near/data", loss.Lost, bound, by("kubectl-create", `{"f:spec":{}}`)).holding(loss.Lost),
+	it("record of a copy", velero+"PodVolumeBackup velero/files-1", loss.Derived, by("velero-server", `{"f:spec":{}}`), content("status: {phase: Completed}")),
 	it("database on its node", "apps/v1 StatefulSet shop/pg", loss.InGit, podWith("{path: /data/pg}", "")).holding(loss.Lost),
 	it("database of an operator on its node", "apps/v1 StatefulSet shop/made-pg", loss.Derived, by("manager", `{"f:spec":{}}`), owner("Postgres", true), podWith("{path: /var/lib/postgresql, type: DirectoryOrCreate}", "")).holding(loss.Lost),
 	it("files on a node, by hand", "apps/v1 Deployment shop/samba", loss.Lost, by("kubectl-create", `{"f:spec":{}}`), podWith("{path: /srv/files/}", "")).holding(loss.Lost),
@@ -221,13 +192,9 @@ var corpus = []situation{
 	it("cluster that the cluster manages", "cluster.x-k8s.io/v1beta2 Cluster shop/edge", loss.InGit, applied).holding(loss.Lost),
 	it("machine of Karpenter", "karpenter.sh/v1 NodeClaim general-x7k2p", loss.Derived, by("karpenter", `{"f:spec":{}}`), owner("NodePool", true)),
 	it("snapshot by hand", snap+"VolumeSnapshot shop/s7", loss.Lost, by("kubectl", `{"f:spec":{}}`),
-		content(`{spec: {source: {persistentVolumeClaimName: data-db-7}}, status: {readyToUse: true, creationTime: "2026-06-02T10:00:00Z", boundVolumeSnapshotContentName: c7}}`)),
+		content(`{spec: {source: {persistentVolumeClaimName: data-db-9}}, status: {readyToUse: true, creationTime: "2026-06-02T10:00:00Z", boundVolumeSnapshotContentName: c7}}`)),
 	it("its content", snap+"VolumeSnapshotContent c7", loss.Lost, by("kubectl", `{"f:spec":{}}`),
 		content(`{spec: {driver: ebs.csi.aws.com, deletionPolicy: Retain}, status: {snapshotHandle: snap-7}}`)),
-	it("stale snapshot by hand", snap+"VolumeSnapshot shop/s8", loss.Lost, by("kubectl", `{"f:spec":{}}`),
-		content(`{spec: {source: {persistentVolumeClaimName: data-db-8}}, status: {readyToUse: true, creationTime: "2026-06-01T13:00:00Z", boundVolumeSnapshotContentName: c7}}`)),
-	it("failed snapshot by hand", snap+"VolumeSnapshot shop/s9", loss.Lost, by("kubectl", `{"f:spec":{}}`),
-		content(`{spec: {source: {persistentVolumeClaimName: data-db-9}}, status: {readyToUse: false}}`)),
 	it("unused volume created by hand", "v1 PersistentVolume spare", loss.Lost, by("kubectl-create", `{"f:spec":{}}`), content("{spec: "+deleted+", status: {phase: Available}}")),
 	it("volume whose claim is gone", "v1 PersistentVolume released", loss.Derived, by("kube-controller-manager", `{"f:spec":{}}`),
 		annotation("pv.kubernetes.io/provisioned-by", "ebs.csi.aws.com"),
@@ -243,7 +210,7 @@ func volumes() []*unstructured.Unstructured {
 		"shop/data-db-10": unknown, "shop/data-db-11": named, "shop/data-db-12": rook,
 		"shop/data-db-13": fmt.Sprintf(nfs, "nas.example.com"), "shop/data-db-14": fmt.Sprintf(nfs, "files.shop.svc.cluster.local"), "shop/data-db-15": fmt.Sprintf(inTree, "10.96.0.7"),
 		"shop/data-db-16": fmt.Sprintf(smb, "//192.0.2.8/share"), "shop/data-db-17": fmt.Sprintf(smb, "//files.shop/share"), "shop/data-db-18": fmt.Sprintf(nfs, "192.0.2.7"),
-		"near/data": longhorn, "shop/data-db-8": deleted, "shop/data-db-9": deleted, "saved/data": deleted, "files/copied": deleted, "files/skipped": deleted,
+		"near/data": deleted, "shop/data-db-8": deleted, "shop/data-db-9": deleted, "saved/data": deleted,
 	} {
 		out = append(out, volumeOf(claim, spec))
 	}

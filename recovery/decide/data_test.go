@@ -1,0 +1,153 @@
+package decide
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/drain"
+	"github.com/refloat-dev/refloat/recovery/steps"
+)
+
+func withData(o *recovery.Observation) {
+	recovery.OutgoingPlanInStatus(o.Run).Data = &v1alpha1.DataPolicy{}
+}
+
+// untilDeletion returns the actions up to the deletion of the cluster, if all work succeeds.
+func untilDeletion(o recovery.Observation, survey drain.Survey) (actions []recovery.Action) {
+	for range 10 {
+		action := Next(o).Action
+		actions, o.Work = append(actions, action), recovery.Work{}
+		switch action {
+		case recovery.SurveyDrain, recovery.BackUp, recovery.DrainCluster:
+			o.Work.State = recovery.WorkReady
+		case recovery.RecordSurveyed:
+			steps.RecordSurvey(o.Run, steps.Surveyed{Survey: survey}, o.Now)
+		case recovery.RecordBackup:
+			steps.RecordBackup(o.Run, &v1alpha1.DataRecord{}, o.Now)
+		case recovery.RecordDrained:
+			steps.RecordDrain(o.Run, drain.Outcome{Complete: true}, o.Now)
+		default:
+			return actions
+		}
+	}
+	return actions
+}
+
+func TestBackupComesBeforeTheDrain(t *testing.T) {
+	type actions = []recovery.Action
+	survey, backUp := actions{recovery.SurveyDrain, recovery.RecordSurveyed}, actions{recovery.BackUp, recovery.RecordBackup}
+	release, end := actions{recovery.DrainCluster, recovery.RecordDrained}, actions{recovery.RecordDelete}
+	all, noBackup := slices.Concat(survey, backUp, release, end), slices.Concat(survey, release, end)
+	undrained := func(o *recovery.Observation) { o.Run.Status.Target.Drain = nil }
+	ungraceful := func(o *recovery.Observation) { o.Run.Spec.Ungraceful = true }
+	for name, test := range map[string]struct {
+		o      recovery.Observation
+		needed bool
+		want   actions
+	}{
+		"teardown":           {in(teardown, v1alpha1.PhaseTeardown, known, withData), true, all},
+		"rebuild":            {in(rebuild, v1alpha1.PhaseTeardown, known, withData), true, all},
+		"nothing to release": {in(teardown, v1alpha1.PhaseTeardown, known, withData), false, all},
+		"without spec.data":  {in(teardown, v1alpha1.PhaseTeardown, known), true, noBackup},
+		"drill":              {in(drilling, v1alpha1.PhaseCleanup, undrained, withData), true, noBackup},
+		"ungraceful":         {in(rebuild, v1alpha1.PhaseTeardown, known, withData, ungraceful), true, end},
+	} {
+		if got := untilDeletion(test.o, drain.Survey{Needed: test.needed}); !slices.Equal(got, test.want) {
+			t.Errorf("%s: decided %v, want %v", name, got, test.want)
+		}
+	}
+}
+
+func TestNothingGoesBeforeTheBackup(t *testing.T) {
+	running := work(recovery.Work{State: recovery.WorkRunning})
+	for name, test := range map[string]struct {
+		changes []change
+		want    recovery.Action
+	}{
+		"under way":                 {[]change{running}, recovery.Wait},
+		"retried":                   {[]change{work(recovery.Work{State: recovery.WorkBackoff})}, recovery.Wait},
+		"longer than a drain takes": {[]change{running, at(time.Hour)}, recovery.Wait},
+		"late":                      {[]change{running, at(2 * time.Hour)}, recovery.Fail},
+		"held meanwhile":            {[]change{hold(t0.Add(time.Hour))}, recovery.Fail},
+		"another process":           {[]change{materials(recovery.Work{})}, recovery.Prepare},
+	} {
+		o := in(teardown, v1alpha1.PhaseTeardown, append(test.changes, withData, drained(func(*v1alpha1.DrainRecord) {}))...)
+		if d := Next(o); d.Action != test.want {
+			t.Errorf("%s: decided %+v, want %s", name, d, test.want)
+		}
+	}
+}
+
+func TestFailedBackupKeepsTheCluster(t *testing.T) {
+	failed := work(recovery.Work{State: recovery.WorkFailed, Fault: &recovery.Fault{Reason: v1alpha1.ReasonNotBackedUp, Message: "the bucket is full"}})
+	o := in(rebuild, v1alpha1.PhaseTeardown, withData, drained(func(*v1alpha1.DrainRecord) {}), failed)
+	d := Next(o)
+	if d.Action != recovery.Fail || d.Failure.Reason != v1alpha1.ReasonNotBackedUp {
+		t.Fatalf("decided %+v", d)
+	}
+	recovery.RecordFailure(o.Run, *d.Failure, o.Now)
+	o.Work = recovery.Work{}
+	if d := Next(o); d.Action != recovery.ResumeDrained {
+		t.Fatalf("after the failure: decided %+v", d)
+	}
+	steps.RecordResumed(o.Run, nil, o.Now)
+	if d := Next(o); d.Action != recovery.StoreReport {
+		t.Errorf("after the restart of the writers: decided %+v", d)
+	}
+}
+
+// A backup is no longer the last one when the writers run again, so a run that continues takes another.
+func TestResumedClusterIsBackedUpAgain(t *testing.T) {
+	o := in(rebuild, v1alpha1.PhaseTeardown, withData, drained(func(*v1alpha1.DrainRecord) {}))
+	steps.RecordBackup(o.Run, &v1alpha1.DataRecord{}, o.Now)
+	steps.RecordResumed(o.Run, nil, o.Now)
+	if data := o.Run.Status.Data; data != nil {
+		t.Errorf("the run still has the backup %+v", data)
+	}
+	if got := untilDeletion(o, drain.Survey{}); !slices.Contains(got, recovery.BackUp) {
+		t.Errorf("decided %v", got)
+	}
+}
+
+func TestRecoveryPointObjective(t *testing.T) {
+	minutes := func(n time.Duration) *metav1.Duration { return &metav1.Duration{Duration: n * time.Minute} }
+	lost := func(loss *metav1.Duration) *v1alpha1.DataRecord {
+		return &v1alpha1.DataRecord{Restored: true, Loss: loss}
+	}
+	point := v1alpha1.Objective{RecoveryPoint: minutes(5)}
+	both := func(n time.Duration) v1alpha1.Objective {
+		return v1alpha1.Objective{RecoveryPoint: minutes(5), RecoveryTime: minutes(n)}
+	}
+	for name, test := range map[string]struct {
+		objective    v1alpha1.Objective
+		data         *v1alpha1.DataRecord
+		reason, says string // empty if there is no condition
+	}{
+		"met":              {point, lost(minutes(5)), v1alpha1.ReasonInTime, "lost the writes of 5m, the objective is 5m"},
+		"missed":           {point, lost(minutes(6)), v1alpha1.ReasonDataTooOld, "lost the writes of 6m, the objective is 5m"},
+		"unknown":          {point, lost(nil), v1alpha1.ReasonDataTooOld, "not measured"},
+		"no record":        {point, nil, v1alpha1.ReasonDataTooOld, "not measured"},
+		"nothing restored": {point, &v1alpha1.DataRecord{}, "", ""},
+		"no objective":     {v1alpha1.Objective{}, lost(minutes(6)), "", ""},
+		"only in time":     {both(20), lost(minutes(6)), v1alpha1.ReasonDataTooOld, "recovered in 10m, the objective is 20m; lost the writes of 6m"},
+		"only late":        {both(1), lost(minutes(0)), v1alpha1.ReasonTooLate, "the objective is 1m; lost the writes of"},
+	} {
+		run := in(rebuild, v1alpha1.PhaseVerify).Run
+		run.Status.Pinned.Plan.Objective, run.Status.Data = test.objective, test.data
+		recovery.RecordVerified(run, t0.Add(10*time.Minute))
+		got := meta.FindStatusCondition(run.Status.Conditions, v1alpha1.ConditionObjectiveMet)
+		if got == nil {
+			got = &metav1.Condition{}
+		}
+		if got.Reason != test.reason || (got.Status == metav1.ConditionTrue) != (test.reason == v1alpha1.ReasonInTime) || !strings.Contains(got.Message, test.says) {
+			t.Errorf("%s: %+v, want %s with %q", name, got, test.reason, test.says)
+		}
+	}
+}
