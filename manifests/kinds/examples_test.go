@@ -216,31 +216,42 @@ func TestExamples(t *testing.T) {
 					shown[key] = true
 				}
 			}
-			checkImages(t, documents[0], used)
-			if strings.Contains(documents[0], "\ndrillSteps:") && !shown["drill"] {
-				t.Error("no example shows drillSteps")
+			var p kinds.Product
+			if err := yaml.Unmarshal([]byte(documents[0]), &p); err != nil {
+				t.Fatal(err)
 			}
-			if strings.Contains(documents[0], " filter:") && !shown["drilled"] {
-				t.Error("no example shows with drilled what the filter keeps")
-			}
-			// These facts decide whether a run succeeds, and what a drill or a teardown can harm.
-			for _, key := range []string{"health", "drill", "external", "derived", "needs", "defines", "mistakes", "restore", "backup"} {
-				if strings.Contains(documents[0], " "+key+":") && !shown[key] {
-					t.Errorf("no example shows %s", key)
-				}
-			}
+			checkImages(t, p, used)
+			checkShown(t, p, documents[0], shown)
 		})
+	}
+}
+
+// checkShown requires examples for the facts that decide whether a run succeeds, and what a drill or a teardown
+// can harm.
+func checkShown(t *testing.T, p kinds.Product, document string, shown map[string]bool) {
+	t.Helper()
+	if strings.Contains(document, "\ndrillSteps:") && !shown["drill"] {
+		t.Error("no example shows drillSteps")
+	}
+	if strings.Contains(document, " filter:") && !shown["drilled"] {
+		t.Error("no example shows with drilled what the filter keeps")
+	}
+	for _, key := range []string{"health", "drill", "external", "derived", "needs", "defines", "mistakes", "backup"} {
+		if strings.Contains(document, " "+key+":") && !shown[key] {
+			t.Errorf("no example shows %s", key)
+		}
+	}
+	for _, k := range p.Kinds {
+		if k.Restore != nil && !shown["restore"] { // backup has a field of the same name
+			t.Error("no example shows restore")
+		}
 	}
 }
 
 // checkImages requires an example for each controller with a drill action. An invented image would match
 // the pattern that it was made from, also if the real image does not.
-func checkImages(t *testing.T, document string, used []string) {
+func checkImages(t *testing.T, p kinds.Product, used []string) {
 	t.Helper()
-	var p kinds.Product
-	if err := yaml.Unmarshal([]byte(document), &p); err != nil {
-		t.Fatal(err)
-	}
 	for _, c := range p.Controllers {
 		if c.Drill != "" && !slices.ContainsFunc(used, c.HasImage) {
 			t.Errorf("no example has an image that matches %v", c.Images)
