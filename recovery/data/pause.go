@@ -144,5 +144,8 @@ func (c *Cluster) resume(ctx context.Context, u *unstructured.Unstructured) erro
 		unstructured.SetNestedField(undo, nil, "metadata", "annotations", AnnotationResume) != nil {
 		return fmt.Errorf("restart %s %s: its annotation %s is not a merge patch", u.GetKind(), key(u), AnnotationResume)
 	}
+	if err := c.guard(ctx); err != nil {
+		return err
+	}
 	return c.patch(ctx, u, undo)
 }

@@ -28,6 +28,10 @@ kinds:
             kind: PersistentVolume
             metadata: {name: "${name + '.' + item.id.replace('/', '.')}", labels: {refloat.dev/data: "${name}"}}
             spec: ${point.saved[item.id]}
+          # A claim gets a new, empty volume if the controller does not know this one yet.
+          until: ${disks.all(d, !d.metadata.name.startsWith(name) || d.?status.phase.orValue('') in ['Available', 'Bound'])}
+          for: the volumes to be available
+          within: 10m
         - each: ${volumes}
           create: ${item.claim}
           until: ${volumes.all(v, claims.exists(c, c.metadata.namespace + '/' + c.metadata.name == v.id && has(c.spec.volumeName)))}

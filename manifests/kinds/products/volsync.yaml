@@ -18,18 +18,28 @@ kinds:
       reads: {destinations: volsync.backube/v1alpha1 ReplicationDestination}
       protects: ${claim.metadata.namespace == source.metadata.namespace && claim.metadata.name == source.spec.sourcePVC}
       store: ${source.spec.restic.repository}
-      unready: "${source.spec.?paused.orValue(false) ? 'it is paused' : ''}"
+      unready: >-
+        ${source.spec.?paused.orValue(false) ? 'it is paused' :
+          source.?status.latestMoverStatus.result.orValue('') == 'Failed' ? 'its mover failed; see status.latestMoverStatus.logs' : ''}
       backUp:
         # A synchronization that is running would take the name, although it started before the writers stopped.
-        - until: ${live.exists(s, !s.?status.lastSyncStartTime.hasValue() || s.spec.?trigger.manual.orValue('') == name)}
+        # Without a trigger, the next one would follow at once.
+        - if: ${live.exists(s, s.?status.lastSyncStartTime.hasValue() && s.spec.?trigger.manual.orValue('') != name)}
+          pause: {spec: {trigger: {manual: "${name + '-before'}"}}}
+          until: ${live.exists(s, !s.?status.lastSyncStartTime.hasValue() || s.spec.?trigger.manual.orValue('') == name)}
           for: the running synchronization to end
+          # VolSync tries again without end. It reports a failure when a Job has used up its retries.
+          fails: &failed >-
+            ${live.exists(s, s.?status.latestMoverStatus.result.orValue('') == 'Failed') ? 'its mover failed; see status.latestMoverStatus.logs' : ''}
         - pause: {spec: {trigger: {manual: "${name}"}}}
           until: ${live.exists(s, s.?status.lastManualSync.orValue('') == name)}
           for: the synchronization to end
+          fails: *failed
       points: >-
         ${live.filter(s, s.?status.lastSyncTime.hasValue() && s.status.?latestMoverStatus.result.orValue('') == 'Successful').map(s, {
           'name': s.status.?lastManualSync.orValue('scheduled'),
           'time': string(timestamp(s.status.lastSyncTime) - duration(s.status.?lastSyncDuration.orValue('0s'))),
+          'saved': s.status.latestMoverStatus.?logs.orValue('').contains('Directory is empty') ? 'empty' : 'files',
           'volumes': [s.metadata.namespace + '/' + s.spec.sourcePVC]})}
       restore:
         - each: ${volumes}
@@ -45,15 +55,24 @@ kinds:
                 destinationPVC: ${source.spec.sourcePVC}
                 copyMethod: Direct
                 cleanupCachePVC: true
+                cacheCapacity: ${source.spec.restic.?cacheCapacity.orValue(null)}
+                cacheStorageClassName: ${source.spec.restic.?cacheStorageClassName.orValue(null)}
+                cacheAccessModes: ${source.spec.restic.?cacheAccessModes.orValue(null)}
                 customCA: ${source.spec.restic.?customCA.orValue(null)}
                 moverSecurityContext: ${source.spec.restic.?moverSecurityContext.orValue(null)}
                 moverServiceAccount: ${source.spec.restic.?moverServiceAccount.orValue(null)}
+                moverPodLabels: ${source.spec.restic.?moverPodLabels.orValue(null)}
+                moverResources: ${source.spec.restic.?moverResources.orValue(null)}
+                moverVolumes: ${source.spec.restic.?moverVolumes.orValue(null)}
           until: ${destinations.exists(d, d.metadata.name == name && d.?status.lastManualSync.orValue('') == name)}
           for: ${'ReplicationDestination ' + name + ' to restore the volume'}
-      # A restore from an empty repository succeeds, too.
+          fails: >-
+            ${destinations.exists(d, d.metadata.name == name && d.?status.latestMoverStatus.result.orValue('') == 'Failed') ?
+              'its mover failed; see status.latestMoverStatus.logs of ReplicationDestination ' + name : ''}
+      # A restore from an empty repository succeeds, too. That is right only for an empty volume, which gets no snapshot.
       restored: >-
         ${destinations.filter(d, d.metadata.name == name && d.status.?latestMoverStatus.result.orValue('') == 'Successful' &&
-          !d.status.latestMoverStatus.?logs.orValue('').contains('No eligible snapshots')).map(d,
+          (point.saved == 'empty' || !d.status.latestMoverStatus.?logs.orValue('').contains('No eligible snapshots'))).map(d,
           d.metadata.namespace + '/' + d.spec.restic.destinationPVC)}
     drill:
       set: {spec: {paused: true}}

@@ -24,13 +24,14 @@ kinds:
             spec: {volumeSnapshotClassName: "${source.metadata.name}", source: {persistentVolumeClaimName: "${item.claim.metadata.name}"}}
           until: &ready >-
             ${size(volumes) == size(snapshots.filter(s,
-              s.metadata.?labels[?'refloat.dev/data'].orValue('') == name && s.?status.readyToUse.orValue(false)))}
+              s.metadata.?labels[?'refloat.dev/data'] == optional.of(name) && s.?status.readyToUse.orValue(false)))}
           for: &snapshots >-
-            ${(['the snapshots to be ready'] + snapshots.filter(s, s.?status.error.message.hasValue()).map(s, s.status.error.message)).join(': ')}
+            ${(['the snapshots to be ready'] + snapshots.filter(s, s.metadata.name.startsWith(name) && s.?status.error.message.hasValue()).map(s,
+              s.status.error.message)).join(': ')}
       points: >-
-        ${cel.bind(taken, snapshots.filter(s, s.metadata.?labels[?'refloat.dev/data'].orValue('') == name && s.?status.readyToUse.orValue(false)),
+        ${cel.bind(taken, snapshots.filter(s, s.metadata.?labels[?'refloat.dev/data'] == optional.of(name) && s.?status.readyToUse.orValue(false)),
           size(taken) == 0 ? [] : [{
-            'name': name, 'time': taken[0].status.creationTime,
+            'name': name, 'time': taken[0].status.?creationTime.orValue(taken[0].metadata.creationTimestamp),
             'volumes': taken.map(s, s.metadata.namespace + '/' + s.spec.source.persistentVolumeClaimName),
             'saved': taken.transformMapEntry(_, s, {s.metadata.namespace + '/' + s.spec.source.persistentVolumeClaimName:
               contents.filter(c, c.metadata.name == s.status.boundVolumeSnapshotContentName)[0].status.snapshotHandle})}])}
@@ -45,6 +46,7 @@ kinds:
             spec:
               deletionPolicy: Retain
               driver: ${source.driver}
+              volumeSnapshotClassName: ${source.metadata.name}
               source: {snapshotHandle: "${point.saved[item.id]}"}
               sourceVolumeMode: ${item.claim.spec.?volumeMode.orValue('Filesystem')}
               volumeSnapshotRef: {name: "${name + '-' + item.claim.metadata.name}", namespace: "${item.claim.metadata.namespace}"}
