@@ -1,0 +1,5 @@
+apiVersion: snapshot.storage.k8s.io/v1
+kind: VolumeSnapshotClass
+metadata: {name: my-snapshots}
+driver: ebs.csi.aws.com
+deletionPolicy: Retain
