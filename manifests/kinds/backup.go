@@ -28,6 +28,8 @@ type Backup struct {
 	Reads map[string]string `json:"reads"`
 	// Protects is a condition for the claim of a volume to be in the backups.
 	Protects Value `json:"protects"`
+	// Scratch are patterns for the names of claims that a source owns and that have no data of their own.
+	Scratch []string `json:"scratch"`
 	// Unready is a text that says why no backup can be taken now. It is empty if one can.
 	Unready Value `json:"unready"`
 	// Store is a text that tells one place for backups from another, and Address the URL of its server. Both are
@@ -83,6 +85,11 @@ var builtInVariables = []string{"source", "manifest", "live", "claims", "pods", 
 func (b *Backup) Read(variable string) schema.GroupVersionKind {
 	version, kind, _ := strings.Cut(b.Reads[variable], " ")
 	return schema.FromAPIVersionAndKind(version, kind)
+}
+
+// IsScratch reports whether a claim that a source owns is only a cache or a temporary copy. b may be nil.
+func (b *Backup) IsScratch(claim string) bool {
+	return b != nil && slices.ContainsFunc(b.Scratch, func(pattern string) bool { return glob(pattern, claim) })
 }
 
 func (b *Backup) validate() error {

@@ -17,6 +17,7 @@ kinds:
       exclusive: a restore takes a lock in the restic repository, and a new ReplicationSource writes to it at once
       reads: {destinations: volsync.backube/v1alpha1 ReplicationDestination}
       protects: ${claim.metadata.namespace == source.metadata.namespace && claim.metadata.name == source.spec.sourcePVC}
+      scratch: [volsync-*-cache, volsync-*-src]
       store: ${source.spec.restic.repository}
       unready: >-
         ${source.spec.?paused.orValue(false) ? 'it is paused' :

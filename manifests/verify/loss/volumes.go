@@ -4,9 +4,11 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/verify"
 )
 
@@ -117,6 +119,9 @@ func (j *judge) harmless(v volume, subject *verify.Live) (Class, string, bool) {
 		for _, o := range v.claim.Owners {
 			if o.Kind == "Pod" && o.APIVersion == "v1" {
 				return Derived, "it is an ephemeral volume of a pod", true
+			}
+			if kinds.Of(schema.FromAPIVersionAndKind(o.APIVersion, o.Kind).GroupKind()).Backup.IsScratch(v.claim.ID.Name) {
+				return Derived, "it is a cache or a temporary copy of a backup tool", true
 			}
 		}
 	}
