@@ -20,7 +20,14 @@ func (o *planOptions) drilled(state *gitops.Result, cluster []capi.Source, optio
 	if err != nil {
 		return nil, badInput(err)
 	}
-	changes, err := engine.Drilled(state, engine.RenderRequest{Drill: profile, BootstrapSecrets: options.BootstrapSecrets}, cluster)
+	request := engine.RenderRequest{Drill: profile, BootstrapSecrets: options.BootstrapSecrets}
+	if o.plan != nil {
+		request.Data = o.plan.Spec.Data != nil
+		for _, s := range o.plan.Spec.BootstrapSecrets {
+			request.DrillSecrets = request.DrillSecrets || s.DrillSecretRef != nil
+		}
+	}
+	_, changes, err := engine.WithData(state, request, cluster)
 	if err != nil {
 		return nil, badInput(fmt.Errorf("cannot drill this: %w", err))
 	}

@@ -124,7 +124,7 @@ func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request 
 		request.Drill = new(*request.Drill)
 		request.Drill.OtherNodes = true
 	}
-	plan, drilled, err := withData(state, request, made)
+	plan, drilled, err := WithData(state, request, made)
 	if err != nil {
 		return nil, err
 	}
