@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -167,8 +166,9 @@ func (b *bed) rebuild(flags ...string) result {
 	return b.must(append([]string{"rebuild", "-f", b.planFile, "--confirm", plan, "--again"}, flags...)...)
 }
 
-// killController sends SIGKILL to Refloat's controller. The sandbox starts it again.
-func (b *bed) killController() {
+// killController sends SIGKILL to Refloat's controller. The sandbox starts it again. It reports whether one
+// was running.
+func (b *bed) killController() bool {
 	b.t.Helper()
 	var status struct {
 		Components []struct {
@@ -176,14 +176,13 @@ func (b *bed) killController() {
 			PID  int
 		}
 	}
-	must(b.t, json.Unmarshal([]byte(b.must("sandbox", "status", "-o", "json").stdout), &status))
-	err := errors.New("the controller is not running")
+	must(b.t, json.Unmarshal([]byte(b.run("sandbox", "status", "-o", "json").stdout), &status))
 	for _, c := range status.Components {
 		if c.Name == "controller" && c.PID > 0 {
-			err = syscall.Kill(c.PID, syscall.SIGKILL)
+			return syscall.Kill(c.PID, syscall.SIGKILL) == nil
 		}
 	}
-	must(b.t, err)
+	return false
 }
 
 // keep waits for a signal if KEEP is set. Meanwhile, it renews the kubeconfig of the cluster.

@@ -57,9 +57,10 @@ func TestFailure(t *testing.T) {
 	c.backUpDatabaseLog()
 
 	b.writePlan("  objective: {recoveryPoint: 1s}\n")
-	b.fails(1, "spec.objective.recoveryPoint allows 1s", "rebuild", "-f", b.planFile, "--confirm", plan, "--again", "--ungraceful")
-	c.assertHas(saved)
-	t.Log(b.run("check", plan, "--now").stdout)
+	b.applyPlan(b.planFile)
+	if r := b.run("check", plan, "--now"); !strings.Contains(r.stdout, "spec.objective.recoveryPoint allows 1s") {
+		t.Errorf("check does not warn:\n%s\n%s", r.stdout, r.stderr)
+	}
 
 	b.must("sandbox", "break", plan)
 	b.fails(5, "restored 2 volumes and 1 database", "rebuild", plan, "--confirm", plan, "--again", "--ungraceful")
@@ -105,10 +106,9 @@ func TestBadNight(t *testing.T) {
 				continue
 			}
 			step := fmt.Sprint(run.Status.Phase, " ", waitingFor(&run))
-			if !seen[step] && (run.Status.Phase == "Teardown" || run.Status.Phase == "Waves") {
+			if !seen[step] && (run.Status.Phase == "Teardown" || run.Status.Phase == "Waves") && b.killController() {
 				seen[step] = true
 				t.Log("kill -9 at:", step)
-				b.killController()
 			}
 			return errors.New(step)
 		}

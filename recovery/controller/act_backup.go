@@ -141,6 +141,7 @@ func (r *Reconciler) resumeWriters(ctx context.Context, run *v1alpha1.RecoveryRu
 	if err != nil {
 		return err
 	}
+	cluster.Guard = target.Guard
 	memory, err := r.DataMemory(ctx, run.Namespace, previous.Name)
 	intact := true
 	if err == nil && memory != nil && memory.Exact {

@@ -175,7 +175,7 @@ func (l *live) ofClient(pod *unstructured.Unstructured, workloads []*unstructure
 // returns an Error if a volume has no backup.
 func (c *Cluster) AtRisk(ctx context.Context, p *Plan) (worst time.Duration, volume string, err error) {
 	v := c.view(ctx)
-	l, err := v.survey(p, Successor{Plan: p})
+	l, err := v.survey(p, Successor{Plan: p, Promotes: true})
 	if err := cmp.Or(v.err, err); err != nil {
 		return 0, "", err
 	}

@@ -157,7 +157,8 @@ kinds:
                     {'operation': 'replace', 'path': '/spec/containers/0/name', 'value': 'idle'},
                     {'operation': 'add', 'path': '/spec/containers/0/command', 'value': '["/velero-helper"]'},
                     {'operation': 'add', 'path': '/spec/containers/0/args', 'value': '["pause"]'}]}]})}
-        # With credentials that cannot write, a Restore never leaves Finalizing. The volumes are complete by then.
+        # Velero uploads its log also to a read-only location. If the credentials forbid that, it counts one error and
+        # never ends the phase FinalizingPartiallyFailed. The volumes are complete by then, and each is checked.
         - create:
             apiVersion: velero.io/v1
             kind: Restore
@@ -167,10 +168,11 @@ kinds:
               includedNamespaces: ${namespaces}
               includedResources: [pods, persistentvolumeclaims, persistentvolumes]
               resourceModifier: {kind: configmap, name: "${name}"}
-          until: ${restores.exists(r, r.metadata.name == name && r.?status.phase.orValue('') in ['Finalizing', 'Completed'])}
+          until: ${restores.exists(r, r.metadata.name == name && r.?status.phase.orValue('').matches('^(Finalizing|Completed|Partially)'))}
           for: ${'Restore ' + name + ' to complete'}
           fails: >-
-            ${restores.filter(r, r.metadata.name == name && r.?status.phase.orValue('').contains('Failed')).map(r,
+            ${restores.filter(r, r.metadata.name == name && r.?status.phase.orValue('').contains('Failed') && !(r.status.phase.contains('Partially') &&
+                r.status.?errors.orValue(0) == 1 && locations.all(l, l.spec.?accessMode.orValue('') == 'ReadOnly'))).map(r,
               (['Restore ' + name + ' is ' + r.status.phase] + r.status.?validationErrors.orValue([]) + [?r.status.?failureReason] +
                 fills.filter(f, f.?status.phase.orValue('') == 'Failed').map(f, f.status.?message.orValue(''))).join(': ')).join('')}
       # An empty volume has no snapshot, and gets no PodVolumeRestore.

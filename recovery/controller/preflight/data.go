@@ -66,13 +66,15 @@ func (c *Checker) dataRestorable(ctx context.Context, run *v1alpha1.RecoveryRun,
 	if err := keptOldCluster(run, f); err != nil {
 		return err
 	}
-	// A failure is no time to keep a cluster for its objective.
-	if !run.Spec.Ungraceful || run.Spec.Proposal != nil || run.Spec.Ignores(v1alpha1.OverrideUnrecoverable) || run.Status.Pinned.Plan.Objective.RecoveryPoint == nil ||
-		memory != nil && memory.Unfilled {
+	// Only an ungraceful failover deletes a cluster that answers without a last backup. A policy cannot ask a user.
+	if recovery.Graceful(run) || !recovery.FailsOver(run) || !recovery.DeletesPrevious(run) || run.Spec.Proposal != nil ||
+		run.Spec.Ignores(v1alpha1.OverrideUnrecoverable) || run.Status.Pinned.Plan.Objective.RecoveryPoint == nil {
 		return nil
 	}
+	ctx, cancel := hurried(ctx, run, ungracefulLook)
+	defer cancel()
 	if why := c.missedObjective(ctx, run, f); why != "" {
-		return recovery.Faultf(v1alpha1.ReasonWouldLose, "%s. Cluster %s answers and was not deleted; rebuild it without --ungraceful, which takes a last backup", why, f.Previous.Name)
+		return recovery.Faultf(v1alpha1.ReasonWouldLose, "%s. Cluster %s answers and was not deleted; add --graceful to take a last backup, or --override unrecoverable", why, f.Previous.Name)
 	}
 	return nil
 }
@@ -98,8 +100,6 @@ func (c *Checker) missedObjective(ctx context.Context, run *v1alpha1.RecoveryRun
 	if f.Previous == nil || f.Previous.KubeSystemUID == "" {
 		return ""
 	}
-	ctx, cancel := context.WithTimeout(ctx, checkEach)
-	defer cancel()
 	clusters, obs, err := c.Observe(ctx, run, f.Previous.Name)
 	if err != nil {
 		return ""
