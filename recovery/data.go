@@ -56,7 +56,7 @@ func DataObjective(run *v1alpha1.RecoveryRun) (met bool, message string) {
 	switch {
 	case limit == nil || run.Status.Target != nil && run.Status.Target.Simulated:
 		return true, ""
-	case d != nil && !d.Restored && run.Spec.Operation != v1alpha1.OperationDrill: // the first cluster had nothing to lose
+	case d != nil && !d.Restored && run.Spec.Operation == v1alpha1.OperationRebuild: // the first cluster had nothing to lose
 		return true, ""
 	case d == nil || d.Loss == nil:
 		return false, "the lost writes were not measured, the objective is " + text.Duration(limit.Duration)

@@ -22,10 +22,8 @@ func (o *planOptions) drilled(state *gitops.Result, cluster []capi.Source, optio
 	}
 	request := engine.RenderRequest{Drill: profile, BootstrapSecrets: options.BootstrapSecrets}
 	if o.plan != nil {
-		request.Data = o.plan.Spec.Data != nil
-		for _, s := range o.plan.Spec.BootstrapSecrets {
-			request.DrillSecrets = request.DrillSecrets || s.DrillSecretRef != nil
-		}
+		asked := engine.RequestFor(o.plan.Spec, "", "", "", engine.Access{})
+		request.Data, request.DrillSecrets = asked.Data, asked.DrillSecrets
 	}
 	_, changes, err := engine.WithData(state, request, cluster)
 	if err != nil {

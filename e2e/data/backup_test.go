@@ -41,7 +41,7 @@ func (c *cluster) complete(manifest string) {
 func (c *cluster) backUpOnSchedule(name string) {
 	if slices.Contains(c.apps, "shop") {
 		c.complete(`{apiVersion: velero.io/v1, kind: Backup, metadata: {name: ` + name + `, namespace: velero, labels: {velero.io/schedule-name: nightly}},
-			spec: {includedNamespaces: [shop, blog], defaultVolumesToFsBackup: true}}`)
+			spec: {includedNamespaces: [shop, blog, orders], defaultVolumesToFsBackup: true}}`)
 	}
 	c.complete(`{apiVersion: postgresql.cnpg.io/v1, kind: Backup, metadata: {name: ` + name + `, namespace: orders},
 		spec: {cluster: {name: db}, method: plugin, pluginConfiguration: {name: barman-cloud.cloudnative-pg.io}}}`)

@@ -102,7 +102,7 @@ func start(t testing.TB, states ...string) *bed {
 	b.writePlan("")
 	b.store.await()
 	t.Cleanup(b.keep)
-	t.Cleanup(func() { b.logPods(plan) })
+	t.Cleanup(func() { b.logPods(plan); b.logPods("standby") })
 	return b
 }
 

@@ -49,6 +49,13 @@ func TestDrill(t *testing.T) {
 // TestFailure loses the cluster without a last backup.
 func TestFailure(t *testing.T) {
 	b := start(t, velero, postgres)
+	// The scheduled backup now also has the pods and the volume of the database, which it must not restore. The
+	// third claim stays empty, so Velero stores no snapshot of it.
+	blog := b.files()["velero/blog.yaml"]
+	b.commit(map[string]string{
+		"velero/velero.yaml":  strings.Replace(b.files()["velero/velero.yaml"], "[shop, blog]", "[shop, blog, orders]", 1),
+		"velero/uploads.yaml": strings.NewReplacer("namespace: blog", "namespace: orders", "name: proof", "name: files").Replace(blog[strings.Index(blog, "---"):]),
+	})
 	b.rebuild()
 	c := b.cluster(plan)
 	saved := c.write(20).stop()
@@ -63,7 +70,7 @@ func TestFailure(t *testing.T) {
 	}
 
 	b.must("sandbox", "break", plan)
-	b.fails(5, "restored 2 volumes and 1 database", "rebuild", plan, "--confirm", plan, "--again", "--ungraceful")
+	b.fails(5, "restored 3 volumes and 1 database", "rebuild", plan, "--confirm", plan, "--again", "--ungraceful")
 	for _, backup := range b.assertData("contents read but not compared").Backups {
 		if t.Log(backup); strings.HasPrefix(backup.Source, "Schedule") && (backup.Name != "nightly-1" || backup.Loss == nil || backup.Loss.Duration <= 0) {
 			t.Errorf("restored %+v; want nightly-1 and a loss", backup)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"time"
 
 	"golang.org/x/sync/singleflight"
@@ -36,8 +37,9 @@ type engine struct {
 	// unpulled is nil without Partial. last is true when only postponed objects are left.
 	unpulled *unpulled.Set
 	last     bool
-	// released is nil unless objects are held.
-	released <-chan struct{}
+	// holding has the objects that are not released yet. released is nil if there are none.
+	holding  map[manifests.ID]bool
+	released <-chan manifests.ID
 
 	items    []item // one for each object: Graph.Nodes[:Len()]
 	index    map[manifests.ID]int
@@ -117,7 +119,7 @@ func newEngine(g *order.Graph, o Options, client *cluster.Client) (*engine, erro
 		e.unpulled = unpulled.New(objects)
 	}
 	if o.Hold != nil {
-		e.released = o.Hold.Released
+		e.holding, e.released = maps.Clone(o.Hold.Objects), o.Hold.Released
 	}
 	e.tally = newTally(g)
 	return e, nil
@@ -194,8 +196,8 @@ func (e *engine) loop(ctx context.Context) error {
 		case ev := <-e.events:
 			e.handle(ctx, ev)
 			e.drain(ctx)
-		case <-e.released:
-			e.queueHeld()
+		case id, one := <-e.released:
+			e.queueHeld(id, one)
 		case <-e.timer.C():
 			e.expire(e.Clock.Now())
 		case <-ctx.Done():

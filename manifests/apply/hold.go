@@ -7,24 +7,26 @@ import (
 // Hold keeps objects from being sent until work outside of the run has ended. Their time limits start after that.
 type Hold struct {
 	Objects map[manifests.ID]bool
-	// Released is closed when they may be sent. If the work fails, the caller has to end the run.
-	Released <-chan struct{}
+	// Released yields each object that may be sent early, and is closed when all may. If the work fails, the
+	// caller has to end the run.
+	Released <-chan manifests.ID
 	// Reason completes a sentence that starts with a held object.
 	Reason string
 }
 
-// hold reports whether an object has to wait for the release.
+// hold reports whether an object has to wait for its release.
 func (e *engine) hold(i int) bool {
-	e.items[i].held = e.released != nil && e.Hold.Objects[e.graph.Nodes[i].Object.ID()]
+	e.items[i].held = e.holding[e.graph.Nodes[i].Object.ID()]
 	return e.items[i].held
 }
 
-// queueHeld queues the held objects.
-func (e *engine) queueHeld() {
-	e.released = nil
+// queueHeld queues one held object, or all.
+func (e *engine) queueHeld(id manifests.ID, one bool) {
+	if delete(e.holding, id); !one {
+		e.holding, e.released = nil, nil
+	}
 	for i := range e.items {
-		if it := &e.items[i]; it.held {
-			it.held = false
+		if e.items[i].held && !e.hold(i) {
 			e.sched.again(i)
 		}
 	}

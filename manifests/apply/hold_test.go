@@ -35,7 +35,7 @@ func TestHold(t *testing.T) {
 	maps := client(t).Resource(corev1.SchemeGroupVersion.WithResource("configmaps")).Namespace(namespace)
 	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
 	defer cancel()
-	o, now, release := options(), &jumpingClock{}, make(chan struct{})
+	o, now, release := options(), &jumpingClock{}, make(chan manifests.ID)
 	o.Clock, o.Hold = now, &apply.Hold{Objects: map[manifests.ID]bool{held.ID(): true}, Released: release, Reason: "waits for its data"}
 	var releasedAt time.Time
 	o.Progress = func(p apply.Progress) {

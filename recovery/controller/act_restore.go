@@ -9,6 +9,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/apply"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
@@ -65,11 +66,12 @@ func (r *Reconciler) applyAndRestore(ctx context.Context, o recovery.Observation
 		}
 		tell(shown)
 	}
-	released := make(chan struct{})
+	held := m.Rendered.Data.Held()
+	released := make(chan manifests.ID, len(held))
 	var running sync.WaitGroup
 	running.Go(func() {
 		err := work.Safely(ctx, func() error {
-			return r.restore(ctx, o, m, target, func(p work.Progress) { report(func() { restoring = p }) })
+			return r.restore(ctx, o, m, target, func(id manifests.ID) { released <- id }, func(p work.Progress) { report(func() { restoring = p }) })
 		})
 		if report(func() { restoring = work.Progress{} }); err != nil {
 			cancel(err)
@@ -77,7 +79,7 @@ func (r *Reconciler) applyAndRestore(ctx context.Context, o recovery.Observation
 		}
 		close(released)
 	})
-	limits.Hold = &apply.Hold{Objects: m.Rendered.Data.Held(), Released: released, Reason: "waits for the restore of the data"}
+	limits.Hold = &apply.Hold{Objects: held, Released: released, Reason: "waits for the restore of the data"}
 	objects, err := r.Engine.Apply(ctx, m.Rendered, target, limits, func(p engine.ApplyProgress) { report(func() { applying = progressOf(p) }) })
 	if err != nil {
 		cancel(err)
@@ -91,11 +93,11 @@ func (r *Reconciler) promoteStandby(ctx context.Context, o recovery.Observation,
 	if f := o.Run.Status.Failover; f == nil || !f.Standby || m.Rendered.Data == nil || target.Simulated {
 		return nil
 	}
-	return r.restore(ctx, o, m, target, tell)
+	return r.restore(ctx, o, m, target, nil, tell)
 }
 
 // restore gives the new cluster of a run its data, and keeps the result for restored.
-func (r *Reconciler) restore(ctx context.Context, o recovery.Observation, m *rendering.Result, target engine.Target, tell func(work.Progress)) error {
+func (r *Reconciler) restore(ctx context.Context, o recovery.Observation, m *rendering.Result, target engine.Target, release func(manifests.ID), tell func(work.Progress)) error {
 	options, err := r.restoreOptions(ctx, o)
 	if err != nil {
 		return err
@@ -106,7 +108,7 @@ func (r *Reconciler) restore(ctx context.Context, o recovery.Observation, m *ren
 	}
 	since, phase := r.Clock.Now(), recovery.Current(o.Run)
 	until := phase.StartedAt.Add(recovery.Paused(o.Run, phase.Name) + recovery.DataTimeout(o.Run.Status.Pinned.Plan))
-	cluster.Guard = r.guard(o, target)
+	cluster.Guard, options.Release = r.guard(o, target), release
 	cluster.Tell = func(waiting string) {
 		tell(work.Progress{Waiting: m.Rendered.Confidential.Scrub(waiting), Since: since, Until: until})
 	}

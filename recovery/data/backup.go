@@ -48,6 +48,9 @@ func (c *Cluster) BackUp(ctx context.Context, p *Plan, o BackUpOptions) (*v1alph
 		if m.Last, err = c.backUpAll(ctx, p, l, o); err != nil {
 			return nil, err
 		}
+		if err := c.stayedStopped(ctx, l); err != nil {
+			return nil, err
+		}
 		for _, v := range l.volumes {
 			m.Claims = append(m.Claims, v.claim.GetUID())
 		}

@@ -11,6 +11,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
 // Memory is what is known of the data of the clusters with one name. It outlives them.
@@ -87,6 +89,9 @@ type choice struct {
 
 // choose decides what to restore. found has the backups in the buckets. With always, a cluster never starts empty.
 func (p *Plan) choose(m Memory, found map[*source][]point, always bool) (chosen []choice, err error) {
+	if err := p.CheckStores(m); err != nil {
+		return nil, err
+	}
 	if m.Exact {
 		return p.chooseExact(m.Last, found)
 	}
@@ -95,9 +100,6 @@ func (p *Plan) choose(m Memory, found map[*source][]point, always bool) (chosen 
 	}
 	if !always {
 		return nil, nil
-	}
-	if err := p.CheckStores(m); err != nil {
-		return nil, err
 	}
 	for _, s := range p.sources {
 		more, err := p.chooseNewest(s, m, found)
@@ -120,35 +122,56 @@ func (p *Plan) CheckStores(m Memory) error {
 	return nil
 }
 
-// chooseExact returns the last backups. What they lack did not exist then, and starts empty.
+// chooseExact returns the last backups. What they lack did not exist then, and starts empty. What the repository
+// no longer has is not restored.
 func (p *Plan) chooseExact(last *v1alpha1.DataRecord, found map[*source][]point) (chosen []choice, err error) {
 	for _, b := range last.Backups {
-		s := p.source(b.Source)
-		if s == nil || s.standby {
-			if needed := lacking(b.Volumes, lacking(b.Volumes, p.claims())); len(needed) > 0 {
-				return nil, failf("the data of %s is in backup %s of %s, which is no longer in the repository; add it again", some(needed), b.Name, b.Source)
-			}
+		s, taken := p.source(b.Source), pointOf(b)
+		taken.Volumes = slices.DeleteFunc(slices.Clone(b.Volumes), func(k string) bool { return s == nil || !p.restores(s, k) })
+		if empty := p.wouldBeEmpty(last, b, lacking(b.Volumes, taken.Volumes)); len(empty) > 0 {
+			return nil, failf("%s would start empty, because the repository no longer has %s as it was when it took backup %s; put it back", some(empty), b.Source, b.Name)
+		}
+		if len(taken.Volumes) == 0 {
 			continue
 		}
-		taken := pointOf(b)
-		if len(s.tool.Open) == 0 {
-			taken.Volumes = lacking(b.Volumes, lacking(b.Volumes, p.expectedOf(s))) // the others were removed from the repository
-		} else if !slices.ContainsFunc(found[s], func(p point) bool { return p.Name == b.Name && len(lacking(b.Volumes, p.Volumes)) == 0 }) {
+		if len(s.tool.Open) > 0 && !slices.ContainsFunc(found[s], func(p point) bool { return p.Name == b.Name && len(lacking(taken.Volumes, p.Volumes)) == 0 }) {
 			return nil, s.failf("the last backup %s is not in the bucket, or no longer complete", b.Name)
 		}
-		if len(taken.Volumes) > 0 {
-			chosen = append(chosen, choice{s, taken})
-		}
+		chosen = append(chosen, choice{s, taken})
 	}
 	return chosen, nil
 }
 
-// claims returns the keys of all claims that the repository causes, also of those that no source protects.
-func (p *Plan) claims() (keys []string) {
-	for _, v := range volumesOf(p.objects) {
-		keys = append(keys, key(v.claim))
+// restores reports whether a source can restore the volume or database with a key.
+func (p *Plan) restores(s *source, k string) bool {
+	if s.tool.Database {
+		return !s.standby
 	}
-	return keys
+	v := p.volume(k)
+	return v != nil && v.source.tool == s.tool
+}
+
+// wouldBeEmpty returns what the repository still has of the keys of a backup that are not restored. A new database
+// in the namespace of one that is gone counts, because it has probably been renamed.
+func (p *Plan) wouldBeEmpty(last *v1alpha1.DataRecord, b v1alpha1.DataBackup, left []string) (empty []string) {
+	if len(left) == 0 || p.part {
+		return nil
+	}
+	for _, v := range volumesOf(p.objects) {
+		if slices.Contains(left, key(v.claim)) {
+			empty = append(empty, key(v.claim))
+		}
+	}
+	for _, u := range p.objects {
+		id := manifests.IDOf(u)
+		tool, s := kinds.Of(id.GroupKind()).Backup, p.source(id.String())
+		isNew := !slices.ContainsFunc(last.Backups, func(other v1alpha1.DataBackup) bool { return other.Source == id.String() })
+		sameKind := strings.HasPrefix(b.Source, id.GroupKind().String()+" "+id.Namespace+"/")
+		if tool != nil && tool.Database && sameKind && (s == nil || !s.standby) && (isNew || id.String() == b.Source) {
+			empty = append(empty, key(u))
+		}
+	}
+	return empty
 }
 
 // chooseNewest returns for each namespace of a source the newest backup with all of its volumes. Sources of the
@@ -171,9 +194,8 @@ func (p *Plan) chooseNewest(s *source, m Memory, found map[*source][]point) (cho
 		if best == nil {
 			return nil, s.failf("no complete backup has %s; annotate a claim that may start empty with refloat.dev/disposable", some(wanted))
 		}
-		if best.Volumes = slices.DeleteFunc(slices.Clone(best.Volumes), elsewhere); len(s.tool.Open) == 0 {
-			best.Volumes = wanted
-		}
+		// The backup can have more: replicas that an autoscaler added, but also the volumes of other tools.
+		best.Volumes = slices.DeleteFunc(slices.Clone(best.Volumes), func(k string) bool { return elsewhere(k) || p.volume(k) == nil || p.volume(k).source != s })
 		chosen = append(chosen, *best)
 	}
 	return chosen, nil

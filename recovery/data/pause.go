@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
@@ -70,6 +71,7 @@ func undoing(patch, present map[string]any) map[string]any {
 func (c *Cluster) stopWriters(ctx context.Context, l *live) error {
 	return c.await(ctx, stepLimit, func(v *view) (waiting string, err error) {
 		objects := v.workloads()
+		l.generations = l.writers(objects)
 		for _, u := range objects {
 			if stoppable(u) && l.writes(u) && !stopped(u) && v.err == nil {
 				if err := c.guard(ctx); err != nil {
@@ -84,6 +86,32 @@ func (c *Cluster) stopWriters(ctx context.Context, l *live) error {
 			}
 		}
 		return waiting, err
+	})
+}
+
+// writers returns the generation of each workload that can write to the data.
+func (l *live) writers(objects []*unstructured.Unstructured) map[manifests.ID]int64 {
+	generations := map[manifests.ID]int64{}
+	for _, u := range objects {
+		if stoppable(u) && l.writes(u) {
+			generations[manifests.IDOf(u)] = u.GetGeneration()
+		}
+	}
+	return generations
+}
+
+// stayedStopped fails if something, such as an autoscaler, has changed a writer or started a pod since stopWriters.
+func (c *Cluster) stayedStopped(ctx context.Context, l *live) error {
+	return c.await(ctx, stepLimit, func(v *view) (string, error) {
+		objects := v.workloads()
+		now := l.writers(objects)
+		for _, u := range objects {
+			id := manifests.IDOf(u)
+			if now[id] != l.generations[id] || u.GroupVersionKind() == podKind && running(u) && l.mounted(u) {
+				return "", failf("%s was started or changed during the backup, so it may have written more; keep autoscalers and users away from it", id)
+			}
+		}
+		return "", nil
 	})
 }
 

@@ -30,6 +30,8 @@ type Plan struct {
 	// volumes are the claims that the manifests cause, as far as a source protects them.
 	volumes []*volume
 	objects []*unstructured.Unstructured
+	// part is true if the Plan leaves out some sources of its objects on purpose.
+	part bool
 }
 
 // source is an object of the repository that configures backups.
@@ -40,6 +42,8 @@ type source struct {
 	manifest *unstructured.Unstructured
 	store    string
 	standby  bool
+	// alone is true unless its namespace has another source of its kind.
+	alone bool
 }
 
 func (s *source) String() string { return s.ID().String() }
@@ -72,6 +76,9 @@ func Find(objects []manifests.Object) (*Plan, error) {
 		return nil, failf("%d CronJobs have the annotation %s (limit %d); let one print the facts of several", len(p.proofs), AnnotationProof, maxProofs)
 	}
 	slices.SortFunc(p.sources, preferred)
+	for _, s := range p.sources {
+		s.alone = !slices.ContainsFunc(p.sources, func(o *source) bool { return o != s && o.tool == s.tool && o.GetNamespace() == s.GetNamespace() })
+	}
 	all := volumesOf(p.objects)
 	if err := assign(all, p.sources, p.inGit); err != nil {
 		return nil, err
@@ -123,20 +130,33 @@ func (p *Plan) inGit(s *source) map[string]any {
 	variables := map[string]any{"source": s.Object.Object}
 	for name := range s.tool.Reads {
 		found := []any{}
-		for _, u := range p.objects {
-			if u.GroupVersionKind().GroupKind() == s.tool.Read(name).GroupKind() && cmp.Or(s.GetNamespace(), u.GetNamespace()) == u.GetNamespace() {
-				found = append(found, u.Object)
-			}
+		for _, u := range p.read(s, name) {
+			found = append(found, u.Object)
 		}
 		variables[name] = found
 	}
 	return variables
 }
 
-// Kinds returns the kinds of the sources that a drill can restore.
-func (p *Plan) Kinds() (all []schema.GroupKind) {
+// read returns the manifests for a variable of kinds.Backup.Reads.
+func (p *Plan) read(s *source, variable string) (found []*unstructured.Unstructured) {
+	for _, u := range p.objects {
+		if u.GroupVersionKind().GroupKind() == s.tool.Read(variable).GroupKind() && cmp.Or(s.GetNamespace(), u.GetNamespace()) == u.GetNamespace() {
+			found = append(found, u)
+		}
+	}
+	return found
+}
+
+// drillable reports whether a drill can restore with a source. It has credentials of its own in some namespaces.
+func (s *source) drillable(namespaces []string) bool {
+	return s.tool.Exclusive == "" && !s.standby && (s.GetNamespace() == "" || slices.Contains(namespaces, s.GetNamespace()))
+}
+
+// Kinds returns the kinds of the sources that a drill with credentials in these namespaces can restore.
+func (p *Plan) Kinds(namespaces []string) (all []schema.GroupKind) {
 	for _, s := range p.sources {
-		if s.tool.Exclusive == "" {
+		if s.drillable(namespaces) {
 			all = append(all, s.ID().GroupKind())
 		}
 	}
@@ -144,15 +164,15 @@ func (p *Plan) Kinds() (all []schema.GroupKind) {
 }
 
 // InDrill returns the Plan for the objects of a drill. It fails if a database would still write to its archive.
-func (p *Plan) InDrill(drilled []manifests.Object) (*Plan, error) {
-	byID := map[manifests.ID]*unstructured.Unstructured{}
+func (p *Plan) InDrill(drilled []manifests.Object, namespaces []string) (*Plan, error) {
+	in, byID := &Plan{part: true}, map[manifests.ID]*unstructured.Unstructured{}
 	for _, o := range drilled {
-		byID[o.ID()] = o.Unstructured
+		byID[o.ID()], in.objects = o.Unstructured, append(in.objects, o.Unstructured)
 	}
-	in := &Plan{objects: p.objects}
+	volumes := volumesOf(in.objects) // a drill changes claims, too
 	for _, s := range p.sources {
 		copied := *s
-		if copied.manifest = byID[s.ID()]; copied.manifest == nil || s.tool.Exclusive != "" || s.standby {
+		if copied.manifest = byID[s.ID()]; copied.manifest == nil || !s.drillable(namespaces) {
 			continue
 		}
 		variables, store := p.inGit(s), ""
@@ -161,9 +181,9 @@ func (p *Plan) InDrill(drilled []manifests.Object) (*Plan, error) {
 			return nil, s.failf("it would write to the archive of the real database; remove it from spec.drill.overrides of the plan")
 		}
 		in.sources = append(in.sources, &copied)
-		for _, v := range p.volumes {
-			if v.source == s {
-				in.volumes = append(in.volumes, &volume{claim: v.claim, users: v.users, source: &copied})
+		for _, v := range volumes {
+			if original := p.volume(key(v.claim)); original != nil && original.source == s {
+				v.source, in.volumes = &copied, append(in.volumes, v)
 			}
 		}
 	}
@@ -250,9 +270,14 @@ func isClient(u *unstructured.Unstructured) bool {
 	return hasPods && !slices.ContainsFunc(kinds.Controllers(), func(c *kinds.Controller) bool { return c.RunsIn(u) })
 }
 
-// CheckOrder fails if a backup tool is applied only after an object that waits for its restore.
+// CheckOrder fails if something that the restore needs is applied only after an object that waits for the restore.
+// A database is no such object, because it is released as soon as it has its own data.
 func (p *Plan) CheckOrder(g *order.Graph) error {
 	held, waitsFor, seen := p.Held(), make([]*order.Node, len(g.Nodes)), make([]bool, len(g.Nodes))
+	needed := p.needed()
+	for _, s := range p.sources {
+		held[s.ID()] = held[s.ID()] && !s.tool.Database
+	}
 	var blocker func(i int) *order.Node
 	blocker = func(i int) *order.Node {
 		if n := &g.Nodes[i]; !seen[i] {
@@ -266,11 +291,34 @@ func (p *Plan) CheckOrder(g *order.Graph) error {
 		return waitsFor[i]
 	}
 	for i, n := range g.Nodes[:g.Len()] {
-		if p.isTool(n.Object.Unstructured) && blocker(i) != nil {
-			return failf("%s (%s) restores the data of %s, but is applied only after it; move the backup tool to an earlier wave", n.Object.ID(), n.Object.Origin, blocker(i).Object.ID())
+		if (needed[n.Object.ID()] || p.isTool(n.Object.Unstructured)) && blocker(i) != nil {
+			return failf("the restore needs %s (%s), but that is applied only after %s, which waits for the restore; move it to an earlier wave",
+				n.Object.ID(), n.Object.Origin, blocker(i).Object.ID())
 		}
 	}
 	return nil
+}
+
+// needed returns the settings of the tools, the classes of the claims, and what the pods of the proofs refer to.
+func (p *Plan) needed() map[manifests.ID]bool {
+	needed := map[manifests.ID]bool{}
+	for _, s := range p.sources {
+		for name := range s.tool.Reads {
+			for _, u := range p.read(s, name) {
+				_, hasPods := workload.Path(u.GroupVersionKind().GroupKind())
+				needed[manifests.IDOf(u)] = !hasPods && u.GetNamespace() != "" && kinds.Of(u.GroupVersionKind().GroupKind()).Record == "" && s.tool.Exclusive == ""
+			}
+		}
+	}
+	for _, v := range p.volumes {
+		needed[manifests.ID{Group: "storage.k8s.io", Kind: "StorageClass", Name: nested.String(v.claim.Object, "spec", "storageClassName")}] = true
+	}
+	for _, proof := range p.proofs {
+		for _, r := range workload.References(nested.Map(proof.Object, "spec", "jobTemplate", "spec", "template", "spec")) {
+			needed[manifests.ID{Group: r.Kind.Group, Kind: r.Kind.Kind, Namespace: r.Namespace(proof.GetNamespace()), Name: r.Name}] = r.Kind != claimKind.GroupKind()
+		}
+	}
+	return needed
 }
 
 // isTool reports whether a workload runs the controller of a source.

@@ -1,6 +1,7 @@
 package data
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -138,19 +139,20 @@ func TestInDrill(t *testing.T) {
 	const files = "shop writers proof "
 	silent := inShop(databaseKind, "db", "spec: {plugins: null}")
 	for name, test := range map[string]struct {
-		files, drilled, want, without, failure string
-		changes                                []string
-		proofs                                 int
+		files, drilled, want, without, failure, credentials string
+		changes                                             []string
+		proofs                                              int
 	}{
 		"both":           {files: "velero postgres", drilled: "velero postgres", changes: []string{silent}, want: "db[db] nightly[data-cart-0 files]", proofs: 1},
 		"still archives": {files: "postgres", drilled: "postgres", failure: "it would write to the archive of the real database"},
 		"omitted":        {files: "velero", without: nightly},
+		"no credentials": {files: "velero", drilled: "velero", credentials: "other", without: nightly},
 		"exclusive":      {files: "volsync snapshots", drilled: "volsync snapshots", want: "my-snapshots[data-cart-0]", without: replication, proofs: 1},
 		"standby":        {files: "postgres standby", drilled: "postgres standby", without: database},
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := planOf(t, files+test.files)
-			in, err := p.InDrill(repository(t, files+test.drilled, test.changes...))
+			in, err := p.InDrill(repository(t, files+test.drilled, test.changes...), []string{"my-shop", cmp.Or(test.credentials, "my-velero")})
 			if wantFailure(t, err, test.failure); err == nil {
 				wantText(t, protection(in), test.want)
 				wantText(t, strings.Join(p.Without(in), ", "), test.without)

@@ -13,6 +13,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 // recordLabel is the value of label on the ConfigMap with the result of a restore. It stays in the cluster, so
@@ -32,6 +33,8 @@ type RestoreOptions struct {
 	Promote, Exists bool
 	// Shared is true if the cluster that had the data may still run.
 	Shared bool
+	// Release is called for a database that has its data. Its manifest can be applied from then on.
+	Release func(manifests.ID)
 	// Filled is called before anything can write to the data.
 	Filled func(context.Context) error
 }
@@ -57,6 +60,11 @@ func (c *Cluster) Restore(ctx context.Context, p *Plan, o RestoreOptions) (*v1al
 	}
 	if err == nil {
 		err = errors.Join(o.Filled(ctx), c.cleanUp(ctx))
+	} else if _, final := errors.AsType[*Error](err); final {
+		// A schedule would back up the pods that hold the volumes, and a retry would find the failed Job.
+		bounded, cancel := context.WithTimeout(context.WithoutCancel(ctx), writePatience)
+		defer cancel()
+		_ = c.cleanUp(bounded) // the first error says more
 	}
 	return record, err
 }
@@ -100,7 +108,11 @@ func (c *Cluster) restore(ctx context.Context, p *Plan, o RestoreOptions) (*v1al
 	if err != nil {
 		return nil, err
 	}
-	return result(chosen, facts, o)
+	record, err := result(chosen, facts, o)
+	if err == nil {
+		p.addGaps(record, keys, o)
+	}
+	return record, err
 }
 
 // fill chooses the backups and restores them. What needs no bucket to be chosen starts at once, so that a
@@ -116,7 +128,7 @@ func (c *Cluster) fill(ctx context.Context, p *Plan, options *RestoreOptions) ([
 			group.Go(func() error { return c.restoreOne(ctx, p, one, o) })
 		}
 	}
-	early := &Plan{volumes: p.volumes, sources: slices.DeleteFunc(slices.Clone(p.sources), func(s *source) bool { return !s.tool.Latest })}
+	early := &Plan{part: true, volumes: p.volumes, sources: slices.DeleteFunc(slices.Clone(p.sources), func(s *source) bool { return !s.tool.Latest })}
 	if chosen, err := early.choose(o.Memory, nil, o.Always); err == nil {
 		start(chosen)
 	}
@@ -160,7 +172,13 @@ func (c *Cluster) restoreOne(ctx context.Context, p *Plan, one choice, o Restore
 	if o.Shared && s.tool.Exclusive != "" {
 		return s.failf("it cannot be restored while the old cluster may still run, because %s", s.tool.Exclusive)
 	}
-	t := newTask(s, s.name(append([]string{o.Attempt}, namespacesOf(one.Volumes)...)...), one.Volumes, p.volumes)
+	var volumes []*volume
+	for _, k := range one.Volumes {
+		if v := p.volume(k); v != nil && !s.tool.Database {
+			volumes = append(volumes, v)
+		}
+	}
+	t := newTask(s, s.name(append([]string{o.Attempt}, one.Volumes...)...), one.Volumes, volumes)
 	var saved any
 	if len(one.Saved) > 0 && json.Unmarshal(one.Saved, &saved) != nil {
 		return s.failf("the description of backup %s is damaged", one.Name)
@@ -176,6 +194,9 @@ func (c *Cluster) restoreOne(ctx context.Context, p *Plan, one choice, o Restore
 	}
 	if missing := lacking(one.Volumes, restored); err == nil && len(missing) > 0 {
 		return s.failf("the restore has ended, but did not fill %s", some(missing))
+	}
+	if err == nil && s.tool.Database && o.Release != nil {
+		o.Release(s.ID())
 	}
 	return err
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/text"
@@ -24,8 +25,12 @@ func result(chosen []choice, facts []proven, o RestoreOptions) (*v1alpha1.DataRe
 	var keys, promoted []string
 	var sources []*source
 	for _, one := range chosen {
+		keys, sources = append(keys, one.Volumes...), append(sources, one.source)
+	}
+	contents, unchecked, err := compare(r, before, facts, namespacesOf(keys))
+	for _, one := range chosen {
 		b := one.record(one.source)
-		b.Saved, b.Loss = "", lossOf(one, facts, o)
+		b.Saved, b.Loss = "", lossOf(one, facts, unchecked, o)
 		switch {
 		case b.Loss == nil:
 			r.Loss = nil
@@ -35,9 +40,8 @@ func result(chosen []choice, facts []proven, o RestoreOptions) (*v1alpha1.DataRe
 		if one.source.standby {
 			promoted = append(promoted, one.source.String())
 		}
-		r.Backups, keys, sources = append(r.Backups, b), append(keys, one.Volumes...), append(sources, one.source)
+		r.Backups = append(r.Backups, b)
 	}
-	contents, err := compare(r, before, facts, namespacesOf(keys))
 	r.Summary = fmt.Sprintf("restored %s, %s, %s", count(keys, sources), describeLoss(r), contents)
 	if len(promoted) > 0 {
 		r.Summary += "; commit the promotion of " + some(promoted)
@@ -45,21 +49,43 @@ func result(chosen []choice, facts []proven, o RestoreOptions) (*v1alpha1.DataRe
 	return r, err
 }
 
-// lossOf returns the time whose writes a restore lacks; nil if that is unknown. A canary is a measurement, so it
-// comes before the time of the backup.
-func lossOf(one choice, facts []proven, o RestoreOptions) *metav1.Duration {
-	if o.Memory.Exact {
+// lossOf returns the time whose writes a restore lacks; nil if that is unknown. Only a proof shows how far a
+// standby has followed. A canary can be in another volume of the namespace, so it never makes a backup newer.
+func lossOf(one choice, facts []proven, unchecked []string, o RestoreOptions) (loss *metav1.Duration) {
+	if o.Memory.Exact && !(one.source.standby && slices.Contains(unchecked, one.source.GetNamespace())) {
 		return &metav1.Duration{}
+	}
+	if !one.source.tool.Latest {
+		loss = &metav1.Duration{Duration: one.age(o.StoppedAt, nil)}
 	}
 	for _, f := range facts {
 		if at, err := time.Parse(time.RFC3339, f.facts[factCanary]); err == nil && slices.ContainsFunc(one.Volumes, inNamespace(namespaceOf(f.name))) {
-			return &metav1.Duration{Duration: point{Time: &metav1.Time{Time: at}}.age(o.StoppedAt, nil)}
+			loss = &metav1.Duration{Duration: max(ptr.Deref(loss, metav1.Duration{}).Duration, point{Time: &metav1.Time{Time: at}}.age(o.StoppedAt, nil))}
 		}
 	}
-	if one.source.tool.Latest {
-		return nil
+	return loss
+}
+
+// addGaps adds to a record what a user could otherwise take for granted.
+func (p *Plan) addGaps(r *v1alpha1.DataRecord, restored []string, o RestoreOptions) {
+	if own := p.expected(); o.Exists && len(own) > 0 {
+		if !r.Restored {
+			r.Summary = "no data was restored"
+		}
+		r.Summary, r.Loss = r.Summary+"; the standby keeps its own data in "+some(own), nil
 	}
-	return &metav1.Duration{Duration: one.age(o.StoppedAt, nil)}
+	var left []string
+	if o.Memory.Exact && !p.part && !o.Promote {
+		for _, b := range o.Memory.Last.Backups {
+			left = append(left, lacking(b.Volumes, restored)...)
+		}
+	}
+	if len(left) > 0 {
+		r.Summary += "; not restored, because the repository no longer has it: " + some(left)
+	}
+	if shared := p.SharedArchives(); o.Shared && r.Restored && len(shared) > 0 {
+		r.Summary += "; make sure that the old cluster cannot write to the archive of " + some(shared)
+	}
 }
 
 func describeLoss(r *v1alpha1.DataRecord) string {
@@ -73,7 +99,7 @@ func describeLoss(r *v1alpha1.DataRecord) string {
 }
 
 // compare adds the proofs to a record, and says in which namespaces the contents were not compared.
-func compare(r *v1alpha1.DataRecord, before []v1alpha1.DataProof, facts []proven, unchecked []string) (string, error) {
+func compare(r *v1alpha1.DataRecord, before []v1alpha1.DataProof, facts []proven, unchecked []string) (summary string, left []string, err error) {
 	all := len(unchecked)
 	for _, f := range facts {
 		proof := v1alpha1.DataProof{Name: f.name, After: f.facts}
@@ -83,7 +109,7 @@ func compare(r *v1alpha1.DataRecord, before []v1alpha1.DataProof, facts []proven
 		r.Proofs = append(r.Proofs, proof)
 		compared, err := differences(proof)
 		if err != nil {
-			return "", err
+			return "", nil, err
 		}
 		if compared {
 			unchecked = lacking(unchecked, []string{namespaceOf(f.name)})
@@ -91,11 +117,11 @@ func compare(r *v1alpha1.DataRecord, before []v1alpha1.DataProof, facts []proven
 	}
 	switch {
 	case len(facts) == 0:
-		return "contents not checked", nil
+		return "contents not checked", unchecked, nil
 	case len(unchecked) == all:
-		return "contents read but not compared", nil
+		return "contents read but not compared", unchecked, nil
 	case len(unchecked) > 0:
-		return "contents not checked in " + some(unchecked), nil
+		return "contents not checked in " + some(unchecked), unchecked, nil
 	}
-	return "contents match", nil
+	return "contents match", unchecked, nil
 }

@@ -30,10 +30,19 @@ type Successor struct {
 func (n Successor) restores(s *source) bool {
 	return n.Plan != nil && slices.ContainsFunc(n.Plan.sources, func(other *source) bool {
 		if other.standby { // it gets its data from the database that it follows
-			return s.tool.Database && (n.Promotes || s.standby) && other.GetNamespace() == s.GetNamespace()
+			return s.tool.Database && (n.Promotes || s.standby) && other.GetNamespace() == s.GetNamespace() && (s.alone || other.GetName() == s.GetName())
 		}
 		return !n.Exists && other.ID() == s.ID() && other.store == s.store
 	})
+}
+
+// expects reports whether the successor has a live volume, or its database, among those that it restores.
+func (n Successor) expects(v *volume) bool {
+	if n.Plan == nil || n.Exists {
+		return false
+	}
+	database := n.Plan.source(v.source.String())
+	return n.Plan.volume(key(v.claim)) != nil || v.source.tool.Database && database != nil && !database.standby
 }
 
 // live is the data of a running cluster.
@@ -43,6 +52,8 @@ type live struct {
 	volumes []*volume
 	// claims has an entry for each bound claim that a source protects.
 	claims map[manifests.ID]loss.Backup
+	// generations are those of the writers after they have stopped.
+	generations map[manifests.ID]int64
 	// unready is why a source can take no backup now.
 	unready error
 }
@@ -104,6 +115,10 @@ func (l *live) add(v *view, s *source, volumes []*volume, next Successor) error 
 				verdict.WhyNot, l.unready = "it cannot take a backup now: "+unready, s.failf("%s", unready)
 			}
 		}
+		// Whatever the plan allows to lose, a volume must not start empty in a cluster that is said to have its data.
+		if verdict.WhyNot != "" && next.expects(volume) {
+			l.unready = cmp.Or(l.unready, s.failf("it cannot back up %s: %s", key(volume.claim), verdict.WhyNot))
+		}
 		l.claims[manifests.IDOf(volume.claim)] = verdict
 	}
 	return nil
@@ -118,8 +133,8 @@ func whyNot(v *volume, next Successor) string {
 		return ""
 	case next.Unfilled && slices.ContainsFunc(v.users, func(u *unstructured.Unstructured) bool { return u.GroupVersionKind() == podKind && running(u) }):
 		return "the restore of this cluster did not end, so it gets no backup, but a pod uses the volume"
-	case len(s.tool.Open) == 0 && !slices.Contains(next.Plan.expected(), key(v.claim)):
-		return "it restores only claims that the repository has"
+	case next.Plan.volume(key(v.claim)) == nil:
+		return "only claims that the repository has are restored"
 	}
 	if owner := metav1.GetControllerOf(v.claim); owner != nil && owner.Kind != statefulSetKind.Kind {
 		return fmt.Sprintf("the claim belongs to %s %s, which Refloat cannot stop", owner.Kind, owner.Name)

@@ -1,6 +1,7 @@
 package data
 
 import (
+	"crypto/sha256"
 	"fmt"
 	"maps"
 	"regexp"
@@ -11,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/workload"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
@@ -115,13 +117,14 @@ func templatedClaims(set *unstructured.Unstructured) (claims []*unstructured.Uns
 
 var ordinal = regexp.MustCompile(`-\d+$`)
 
+func fromTemplate(set *unstructured.Unstructured, claim string) bool {
+	return slices.ContainsFunc(kinds.Path("spec.volumeClaimTemplates.metadata.name").Strings(set.Object), func(name string) bool {
+		return ordinal.ReplaceAllString(claim, "-") == name+"-"+set.GetName()+"-"
+	})
+}
+
 func mounts(u *unstructured.Unstructured, claim string) bool {
-	for _, name := range kinds.Path("spec.volumeClaimTemplates.metadata.name").Strings(u.Object) {
-		if ordinal.ReplaceAllString(claim, "-") == name+"-"+u.GetName()+"-" {
-			return true
-		}
-	}
-	return slices.ContainsFunc(workload.Templates(u), func(template map[string]any) bool {
+	return fromTemplate(u, claim) || slices.ContainsFunc(workload.Templates(u), func(template map[string]any) bool {
 		return slices.Contains(kinds.Path("spec.volumes.persistentVolumeClaim.claimName").Strings(template), claim)
 	})
 }
@@ -146,15 +149,40 @@ func assign(volumes []*volume, sources []*source, variablesOf func(*source) map[
 	return nil
 }
 
-// variable returns the volume as expressions see it. pod is the spec of a workload that uses it.
+// variable returns the volume as expressions see it. pod is the spec of a workload that uses it. The volumes of
+// one pod have the same group, because they have to be restored in the same zone.
 func (v *volume) variable() map[string]any {
-	pod := map[string]any{}
+	pod, group := map[string]any{}, key(v.claim)
 	for _, u := range slices.Backward(v.users) {
 		if _, proves := u.GetAnnotations()[AnnotationProof]; !proves && u.GroupVersionKind() != podKind && len(workload.Templates(u)) > 0 {
-			pod = nested.Map(workload.Templates(u)[0], "spec")
+			pod, group = nested.Map(workload.Templates(u)[0], "spec"), manifests.IDOf(u).String()
+			if fromTemplate(u, v.claim.GetName()) {
+				group += ordinal.FindString(v.claim.GetName())
+			}
 		}
 	}
-	return map[string]any{"id": key(v.claim), "claim": v.claim.Object, "pod": pod}
+	return map[string]any{"id": key(v.claim), "claim": v.claim.Object, "pod": pod, "group": fmt.Sprintf("%.8x", sha256.Sum256([]byte(group)))}
+}
+
+// volume returns the protected volume of the repository with a key; nil if there is none. A StatefulSet has one for
+// any ordinal, because an autoscaler can add replicas.
+func (p *Plan) volume(k string) *volume {
+	var replica *volume
+	for _, v := range p.volumes {
+		if key(v.claim) == k {
+			return v
+		}
+		if v.templated() && ordinal.ReplaceAllString(key(v.claim), "-") == ordinal.ReplaceAllString(k, "-") {
+			replica = &volume{claim: v.claim.DeepCopy(), users: v.users, source: v.source}
+			replica.claim.SetName(strings.TrimPrefix(k, namespaceOf(k)+"/"))
+		}
+	}
+	return replica
+}
+
+// templated reports whether a StatefulSet creates the claim.
+func (v *volume) templated() bool {
+	return slices.ContainsFunc(v.users, func(u *unstructured.Unstructured) bool { return fromTemplate(u, v.claim.GetName()) })
 }
 
 // expected returns the volumes and databases of the repository that a restore has to fill.

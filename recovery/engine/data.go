@@ -19,7 +19,7 @@ func WithData(state *gitops.Result, request RenderRequest, cluster []capi.Source
 	}
 	switch {
 	case !request.Data:
-	case request.Drill != nil && !request.DrillSecrets:
+	case request.Drill != nil && len(request.DrillSecrets) == 0:
 		state.Warnings = append(state.Warnings, "the drill restores no data, because it has no credentials of its own; set drillSecretRef in spec.bootstrapSecrets of the plan")
 	default:
 		if plan, err = data.Find(state.Objects); err != nil {
@@ -31,11 +31,11 @@ func WithData(state *gitops.Result, request RenderRequest, cluster []capi.Source
 		return plan, changes, err
 	}
 	request.Drill = new(*request.Drill)
-	request.Drill.Restores = plan.Kinds()
+	request.Drill.Restores = plan.Kinds(request.DrillSecrets)
 	if changes, err = Drilled(state, request, cluster); err != nil {
 		return nil, nil, err
 	}
-	part, err := plan.InDrill(state.Objects)
+	part, err := plan.InDrill(state.Objects, request.DrillSecrets)
 	if err != nil {
 		return nil, nil, recovery.Faultf(v1alpha1.ReasonDrillRefused, "%v", err)
 	}

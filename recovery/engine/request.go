@@ -60,8 +60,9 @@ type RenderRequest struct {
 	ReplayName string
 	// Drill is the drill profile to apply; nil for none.
 	Drill *drill.Options
-	// Data asks for Rendered.Data. A drill gets it only with DrillSecrets, which means that it has credentials of its own.
-	Data, DrillSecrets bool
+	// Data asks for Rendered.Data. DrillSecrets are the namespaces in which a drill has credentials of its own.
+	Data         bool
+	DrillSecrets []string
 	// SuspendGitOps keeps the cluster from following any repository.
 	SuspendGitOps bool
 	// Directories are those of a failover's switch. They are rendered like ClusterPath.
@@ -98,7 +99,9 @@ func RequestFor(plan v1alpha1.RecoveryPlanSpec, namespace, cluster, commit strin
 	}
 	for _, s := range plan.BootstrapSecrets {
 		request.BootstrapSecretNamespaces = append(request.BootstrapSecretNamespaces, s.Namespace)
-		request.DrillSecrets = request.DrillSecrets || s.DrillSecretRef != nil
+		if s.DrillSecretRef != nil {
+			request.DrillSecrets = append(request.DrillSecrets, s.Namespace)
+		}
 	}
 	for _, p := range plan.Waves.Optional {
 		request.Optional = append(request.Optional, manifests.Pattern{Group: p.Group, Kind: p.Kind, Namespace: p.Namespace, Name: p.Name})

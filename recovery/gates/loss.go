@@ -229,6 +229,9 @@ func LossLine(i loss.Item) string {
 	switch i.What {
 	case loss.Data:
 		s = "the data of " + s
+		if _, why, found := strings.Cut(i.Reason, "; "); found {
+			s += " (" + why + ")"
+		}
 	case loss.Fields:
 		var paths []string
 		for _, f := range i.Fields {

@@ -114,19 +114,28 @@ kinds:
           source.spec.replica.?primary.orValue('') != source.spec.replica.?self.orValue(source.metadata.name))}
       promoted: /spec/replica
       promote:
-        - until: ${live.exists(c, c.?status.readyInstances.orValue(0) > 0)}
+        - until: ${live.exists(c, c.?status.conditions.orValue([]).exists(s, s.type == 'Ready' && s.status == 'True'))}
           for: the standby database to be ready
-        # Flux would make it a standby again.
-        - patch:
-            metadata: {annotations: {kustomize.toolkit.fluxcd.io/reconcile: disabled}}
+        # The Cluster is healthy and primary for a moment, and then restarts to change archive_mode. So the run waits
+        # until it is Ready anew. That restart would wait three minutes for the connections of the applications.
+        - if: ${live.exists(c, !c.metadata.?annotations[?'refloat.dev/promotion'].orValue('').startsWith(name))}
+          patch:
+            metadata:
+              annotations:
+                refloat.dev/promotion: ${name + ' ' + live[0].status.conditions.filter(s, s.type == 'Ready')[0].lastTransitionTime}
+                kustomize.toolkit.fluxcd.io/reconcile: disabled # Flux would make it a standby again
             spec:
+              smartShutdownTimeout: 1
               replica:
                 enabled: "${has(source.spec.replica.enabled) ? dyn(false) : null}"
                 primary: "${has(source.spec.replica.enabled) ? null : source.spec.replica.?self.orValue(source.metadata.name)}"
           until: >-
-            ${live.exists(c, c.?status.phase.orValue('') == 'Cluster in healthy state' && c.?status.instancesReportedState.orValue({}).exists(_, i,
-              i.isPrimary))}
+            ${live.exists(c, c.?status.instancesReportedState.orValue({}).exists(_, i, i.isPrimary) &&
+              c.status.conditions.exists(s, s.type == 'Ready' && s.status == 'True' &&
+                (!c.metadata.annotations['refloat.dev/promotion'].endsWith(s.lastTransitionTime) ||
+                 c.metadata.annotations[?'cnpg.io/skipWalArchiving'].orValue('') == 'enabled')))}
           for: the database to become writable
+        - patch: {spec: {smartShutdownTimeout: "${source.spec.?smartShutdownTimeout.orValue(null)}"}}
     health:
       rules:
         # The Cluster is Ready all the same, for example if it finds the archive of an earlier one.

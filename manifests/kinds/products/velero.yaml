@@ -22,12 +22,14 @@ kinds:
         deployments: apps/v1 Deployment
         agents: apps/v1 DaemonSet
         servers: v1 Pod
+      # A claim of a fixed volume is left out, because a restore would write old files over those that have survived.
       protects: >-
         ${cel.bind(included, source.spec.?template.includedNamespaces.orValue([]),
           (size(included) == 0 || included.exists(p, glob(p, claim.metadata.namespace))) &&
           !source.spec.?template.excludedNamespaces.orValue([]).exists(p, glob(p, claim.metadata.namespace)) &&
           claim.metadata.?labels[?'velero.io/exclude-from-backup'].orValue('') != 'true' &&
-          claim.spec.?volumeMode.orValue('') != 'Block')}
+          claim.spec.?volumeMode.orValue('') != 'Block' && claim.spec.?storageClassName.orValue('default') != '' &&
+          (has(claim.metadata.uid) ? claim.metadata.?annotations[?'pv.kubernetes.io/bound-by-controller'].hasValue() : !has(claim.spec.volumeName)))}
       store: >-
         ${locations.filter(l, l.metadata.name == source.spec.?template.storageLocation.orValue(
             l.spec.?default.orValue(false) ? l.metadata.name : 'default')).map(l,
@@ -44,12 +46,12 @@ kinds:
           !deployments.exists(d, d.metadata.name == 'velero' && d.?status.availableReplicas.orValue(0) > 0) ? 'Deployment velero is not available' :
           !agents.exists(a, a.metadata.name == 'node-agent' && a.?status.numberReady.orValue(0) > 0) ? 'DaemonSet node-agent is not ready' : '')}
       backUp:
-        - each: ${volumes}
+        - each: ${volumes.filter(v, volumes.filter(w, w.group == v.group)[0].id == v.id)}
           create:
             apiVersion: v1
             kind: Pod
             metadata:
-              name: ${'refloat-' + item.claim.metadata.uid}
+              name: ${'refloat-' + item.group}
               namespace: ${item.claim.metadata.namespace}
               labels: {refloat.dev/data: "${name}"}
             spec:
@@ -61,20 +63,22 @@ kinds:
               tolerations: ${item.pod.?tolerations.orValue([])}
               nodeSelector: ${item.pod.?nodeSelector.orValue({})}
               affinity: {nodeAffinity: "${item.pod.?affinity.nodeAffinity.orValue(null)}"}
-              volumes: [{name: data, persistentVolumeClaim: {claimName: "${item.claim.metadata.name}"}}]
+              volumes: >-
+                ${volumes.filter(v, v.group == item.group).map(v, {'name': v.claim.metadata.uid, 'persistentVolumeClaim': {'claimName': v.claim.metadata.name}})}
               containers:
                 - name: idle
                   image: ${deployments.filter(d, d.metadata.name == 'velero')[0].spec.template.spec.containers[0].image}
                   command: [/velero-helper, pause]
                   resources: {requests: {cpu: 10m, memory: 32Mi}, limits: {cpu: 100m, memory: 128Mi}}
-                  volumeMounts: [{name: data, mountPath: /data}]
+                  volumeMounts: >-
+                    ${volumes.filter(v, v.group == item.group).map(v, {'name': v.claim.metadata.uid, 'mountPath': '/' + v.claim.metadata.uid})}
                   securityContext:
                     runAsUser: ${item.pod.?containers[?0].securityContext.runAsUser.orValue(item.pod.?securityContext.runAsUser.orValue(1000))}
                     runAsNonRoot: ${item.pod.?containers[?0].securityContext.runAsUser.orValue(item.pod.?securityContext.runAsUser.orValue(1000)) != 0}
                     allowPrivilegeEscalation: false
                     capabilities: {drop: [ALL]}
                     seccompProfile: {type: RuntimeDefault}
-          until: ${volumes.all(v, pods.exists(p, p.metadata.name == 'refloat-' + v.claim.metadata.uid && p.?status.phase.orValue('') == 'Running'))}
+          until: ${volumes.all(v, pods.exists(p, p.metadata.name == 'refloat-' + v.group && p.?status.phase.orValue('') == 'Running'))}
           for: >-
             ${'the pods that hold the volumes to run: ' + pods.filter(p, p.?status.phase.orValue('') != 'Running').map(p,
               p.metadata.namespace + '/' + p.metadata.name).join(', ')}
@@ -129,34 +133,45 @@ kinds:
         - until: ${agents.exists(a, a.metadata.name == 'node-agent' && a.?status.numberReady.orValue(0) > 0)}
           for: the node agent of Velero
           within: 10m
+        # The claims are those of the repository. One from the backup could have an old class, or name the real disk.
+        - each: ${volumes}
+          create: ${item.claim}
         # A scheduled backup has the real pods. They must not run, nor need other objects, nor belong to a Service.
+        # Those with data to restore become idle. A rule cannot skip the others, so they share one name and never start.
         - create:
             apiVersion: v1
             kind: ConfigMap
             metadata: {name: "${name}", namespace: "${source.metadata.namespace}", labels: {refloat.dev/data: "${name}"}}
             data:
               rules: >-
-                ${json({'version': 'v1', 'resourceModifierRules': [
-                  {'conditions': {'groupResource': 'pods'}, 'mergePatches': [
-                    {'patchData': json({'metadata': {'labels': null, 'annotations': null, 'finalizers': null}})},
-                    {'patchData': json({'metadata': {'labels': {'refloat.dev/data': name}}, 'spec': {
-                      'serviceAccountName': null, 'serviceAccount': null, 'automountServiceAccountToken': false,
-                      'priorityClassName': null, 'preemptionPolicy': null, 'readinessGates': null, 'nodeName': null,
-                      'terminationGracePeriodSeconds': 1, 'schedulingGates': [{'name': 'refloat.dev/no-data'}],
-                      'affinity': {'podAffinity': null, 'podAntiAffinity': null},
-                      'topologySpreadConstraints': ['kubernetes.io/hostname', 'topology.kubernetes.io/zone'].map(key, {
-                        'topologyKey': key, 'maxSkew': 1, 'whenUnsatisfiable': 'ScheduleAnyway',
-                        'labelSelector': {'matchLabels': {'refloat.dev/data': name}}})}})}]},
-                  {'conditions': {'groupResource': 'pods', 'matches': [{'path': '/spec/initContainers/0/name', 'value': 'restore-wait'}]},
-                   'patches': [
-                    {'operation': 'remove', 'path': '/spec/schedulingGates'},
-                    {'operation': 'replace', 'path': '/spec/containers', 'value': '[]'},
-                    {'operation': 'move', 'from': '/spec/initContainers/0', 'path': '/spec/containers/0'},
-                    {'operation': 'replace', 'path': '/spec/initContainers', 'value': '[]'},
-                    {'operation': 'copy', 'from': '/spec/containers/0', 'path': '/spec/initContainers/0'},
-                    {'operation': 'replace', 'path': '/spec/containers/0/name', 'value': 'idle'},
-                    {'operation': 'add', 'path': '/spec/containers/0/command', 'value': '["/velero-helper"]'},
-                    {'operation': 'add', 'path': '/spec/containers/0/args', 'value': '["pause"]'}]}]})}
+                ${cel.bind(parts, copies.filter(c, c.spec.tags.backup == point.name && c.?status.snapshotID.hasValue()).map(c, {
+                    'pod': c.spec.pod, 'volume': c.spec.volume,
+                    'claim': c.spec.pod.namespace + '/' + c.metadata.?annotations[?'velero.io/pvc-name'].orValue('')}),
+                  cel.bind(wanted, parts.filter(p, volumes.exists(v, v.id == p.claim)),
+                  cel.bind(filling, wanted.filter(p, wanted.filter(q, q.pod == p.pod)[0] == p).map(p, {'pod': p.pod, 'conditions': {
+                    'groupResource': 'pods', 'namespaces': [p.pod.namespace], 'resourceNameRegex': '^' + p.pod.name.replace('.', '[.]') + '$'}}),
+                  json({'version': 'v1', 'resourceModifierRules': [
+                    {'conditions': {'groupResource': 'pods'}, 'mergePatches': [
+                      {'patchData': json({'metadata': {'labels': null, 'annotations': null, 'finalizers': null}})},
+                      {'patchData': json({'metadata': {'name': name, 'labels': {'refloat.dev/data': name}}, 'spec': {
+                        'serviceAccountName': null, 'serviceAccount': null, 'automountServiceAccountToken': false,
+                        'priorityClassName': null, 'preemptionPolicy': null, 'readinessGates': null, 'resourceClaims': null,
+                        'terminationGracePeriodSeconds': 1, 'schedulingGates': [{'name': 'refloat.dev/no-data'}],
+                        'affinity': {'podAffinity': null, 'podAntiAffinity': null},
+                        'topologySpreadConstraints': ['kubernetes.io/hostname', 'topology.kubernetes.io/zone'].map(key, {
+                          'topologyKey': key, 'maxSkew': 1, 'whenUnsatisfiable': 'ScheduleAnyway',
+                          'labelSelector': {'matchLabels': {'refloat.dev/data': name}}})}})}]}] +
+                    filling.map(f, {'conditions': f.conditions, 'mergePatches': [{'patchData': json({
+                      'metadata': {'name': f.pod.name},
+                      'spec': {'schedulingGates': null, 'containers': [], 'volumes': parts.filter(p, p.pod == f.pod).map(p, p in wanted ?
+                        dyn({'name': p.volume, 'persistentVolumeClaim': {'claimName': p.claim.split('/')[1]}}) : {'name': p.volume, 'emptyDir': {}})}})}]}) +
+                    filling.map(f, {'conditions': f.conditions, 'patches': [
+                      {'operation': 'move', 'from': '/spec/initContainers/0', 'path': '/spec/containers/0'},
+                      {'operation': 'replace', 'path': '/spec/initContainers', 'value': '[]'},
+                      {'operation': 'copy', 'from': '/spec/containers/0', 'path': '/spec/initContainers/0'},
+                      {'operation': 'replace', 'path': '/spec/containers/0/name', 'value': 'idle'},
+                      {'operation': 'add', 'path': '/spec/containers/0/command', 'value': '["/velero-helper"]'},
+                      {'operation': 'add', 'path': '/spec/containers/0/args', 'value': '["pause"]'}]})}))))}
         # Velero uploads its log also to a read-only location. If the credentials forbid that, it counts one error and
         # never ends the phase FinalizingPartiallyFailed. The volumes are complete by then, and each is checked.
         - create:
@@ -166,7 +181,7 @@ kinds:
             spec:
               backupName: ${point.name}
               includedNamespaces: ${namespaces}
-              includedResources: [pods, persistentvolumeclaims, persistentvolumes]
+              includedResources: [pods]
               resourceModifier: {kind: configmap, name: "${name}"}
           until: ${restores.exists(r, r.metadata.name == name && r.?status.phase.orValue('').matches('^(Finalizing|Completed|Partially)'))}
           for: ${'Restore ' + name + ' to complete'}

@@ -58,7 +58,8 @@ func (c *Checker) dataRestorable(ctx context.Context, run *v1alpha1.RecoveryRun,
 	if err != nil {
 		return err
 	}
-	if memory != nil && (!recovery.BacksUp(run) || recovery.FailsOver(run)) {
+	// A last backup checks the archive on the live cluster, which may have followed Git to another one.
+	if memory != nil && (memory.Exact || memory.Unfilled || !recovery.BacksUp(run) || recovery.FailsOver(run)) {
 		if err := plan.CheckStores(*memory); err != nil {
 			return recovery.Faultf(v1alpha1.ReasonNotRestored, "%v; nothing was deleted", err)
 		}
@@ -68,7 +69,7 @@ func (c *Checker) dataRestorable(ctx context.Context, run *v1alpha1.RecoveryRun,
 	}
 	// Only an ungraceful failover deletes a cluster that answers without a last backup. A policy cannot ask a user.
 	if recovery.Graceful(run) || !recovery.FailsOver(run) || !recovery.DeletesPrevious(run) || run.Spec.Proposal != nil ||
-		run.Spec.Ignores(v1alpha1.OverrideUnrecoverable) || run.Status.Pinned.Plan.Objective.RecoveryPoint == nil {
+		run.Spec.Ignores(v1alpha1.OverrideUnrecoverable) || run.Status.Pinned.Plan.Objective.RecoveryPoint == nil || f.Previous == nil || f.Previous.KubeSystemUID == "" {
 		return nil
 	}
 	ctx, cancel := hurried(ctx, run, ungracefulLook)
@@ -97,11 +98,8 @@ func keptOldCluster(run *v1alpha1.RecoveryRun, f *Findings) error {
 // missedObjective returns why a failure of the cluster would lose too much now. It is empty if it would not, or
 // if the cluster does not answer.
 func (c *Checker) missedObjective(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) string {
-	if f.Previous == nil || f.Previous.KubeSystemUID == "" {
-		return ""
-	}
-	clusters, obs, err := c.Observe(ctx, run, f.Previous.Name)
-	if err != nil {
+	clusters, obs, err := c.Observe(ctx, run, recovery.OutgoingSide(run).Cluster)
+	if err != nil || !obs.Exists {
 		return ""
 	}
 	config, health, _, err := reached(ctx, run, clusters, obs)
@@ -128,7 +126,7 @@ func (e *evaluation) dataProtected(ctx context.Context) error {
 	if e.manifests == nil || e.manifests.Rendered.Data == nil || e.cutOff {
 		return nil
 	}
-	if why := e.missedObjective(ctx, e.run, &Findings{Previous: e.found.Previous, Manifests: e.manifests}); why != "" {
+	if why := e.missedObjective(ctx, e.run, &Findings{Manifests: e.manifests}); why != "" {
 		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{Check: recoverability.CheckData, Message: "if the cluster failed now, data would be lost: " + why, Warning: true})
 	}
 	return nil

@@ -192,3 +192,9 @@ tool (
 	github.com/vmware-tanzu/velero/cmd/velero-helper
 	github.com/vmware-tanzu/velero/cmd/velero-restore-helper
 )
+
+// Only the client and the code generators of Velero need these.
+exclude (
+	k8s.io/cli-runtime v0.33.12
+	k8s.io/code-generator v0.33.12
+)
