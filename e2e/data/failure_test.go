@@ -93,7 +93,7 @@ func TestBadNight(t *testing.T) {
 	acknowledged := c.write(20).stop()
 
 	b.store.stop()
-	b.fails(1, "was not deleted", "teardown", plan, "--confirm", plan)
+	b.fails(1, "not deleted", "teardown", plan, "--confirm", plan)
 	b.store.start()
 	c.assertHas(acknowledged)
 	eventually(t, "the bucket to be usable again", func(context.Context) error {

@@ -25,6 +25,13 @@ func TestChoose(t *testing.T) {
 	exact, lost := lastBackup(nightly, "last", ""), Memory{Stores: map[string]string{}}
 	outdated := lastBackup(snapshots, "last", "")
 	outdated.Exact = false
+	archived := func(source string) Memory {
+		m := lastBackup(source, "last", "")
+		m.Last.Backups[0].Volumes = []string{source[strings.Index(source, " ")+1:]}
+		return m
+	}
+	replica, moved := lastBackup(nightly, "last", ""), archived(database)
+	replica.Last.Backups[0].Volumes, moved.Stores[database] = []string{"my-shop/data-cart-7"}, "s3://other db"
 	type bucket map[string][]point // by the name of the source
 	for name, test := range map[string]struct {
 		files, want, failure string
@@ -35,10 +42,17 @@ func TestChoose(t *testing.T) {
 	}{
 		"exact": {files: "velero", memory: exact, want: "nightly:last[my-shop/files]",
 			found: bucket{"nightly": {pointAt("newer", 0, shopFiles), pointAt("last", time.Hour, shopFiles)}}},
-		"new claim starts empty": {files: "velero", more: blog, memory: exact, found: bucket{"nightly": {pointAt("last", 0, shopFiles)}}, want: "nightly:last[my-shop/files]"},
-		"gone":                   {files: "velero", memory: exact, found: bucket{"nightly": {pointAt("older", time.Hour, shopFiles)}}, failure: "the last backup last is not in the bucket"},
-		"no longer complete":     {files: "velero", memory: exact, found: bucket{"nightly": {pointAt("last", 0)}}, failure: "or no longer complete"},
-		"removed source":         {files: "snapshots", memory: exact, failure: "the data of my-shop/files is in backup last of " + nightly + ", which is no longer in the repository"},
+		"new claim starts empty":    {files: "velero", more: blog, memory: exact, found: bucket{"nightly": {pointAt("last", 0, shopFiles)}}, want: "nightly:last[my-shop/files]"},
+		"gone":                      {files: "velero", memory: exact, found: bucket{"nightly": {pointAt("older", time.Hour, shopFiles)}}, failure: "the last backup last is not in the bucket"},
+		"no longer complete":        {files: "velero", memory: exact, found: bucket{"nightly": {pointAt("last", 0)}}, failure: "or no longer complete"},
+		"removed source":            {files: "snapshots", memory: exact, failure: "my-shop/files would start empty, because the repository no longer has " + nightly},
+		"added replica":             {files: "writers velero", memory: replica, found: bucket{"nightly": {pointAt("last", 0, "my-shop/data-cart-7")}}, want: "nightly:last[my-shop/data-cart-7]"},
+		"archive removed":           {files: "velero postgres", more: []string{inShop(databaseKind, "db", "spec: {plugins: null}")}, memory: archived(database), failure: "my-shop/db would start empty"},
+		"database renamed":          {files: "postgres", memory: archived(database + "-before"), failure: "my-shop/db would start empty"},
+		"database removed":          {files: "velero", memory: archived(database)},
+		"archive changed overnight": {files: "postgres", memory: moved, failure: "but the last cluster wrote them to"},
+		"volumes of other tools": {files: "velero postgres", memory: lost, want: "db:[my-shop/db] nightly:a[my-shop/files]",
+			found: bucket{"nightly": {pointAt("a", 0, shopFiles, "my-shop/db-1")}}},
 		"removed with its claim": {files: "snapshots", more: removed, memory: exact},
 		"removed claim":          {files: "snapshots", more: removed, memory: lastBackup(snapshots, "last", "")},
 
@@ -87,6 +101,7 @@ func TestResult(t *testing.T) {
 	p := planOf(t, "shop velero postgres")
 	shop, blog := choice{p.source(nightly), pointAt("a", time.Hour, shopFiles)}, choice{p.source(nightly), pointAt("b", 3*time.Hour, blogPosts)}
 	db := choice{p.source(database), point{Volumes: []string{"my-shop/db"}}}
+	standby := choice{planOf(t, "shop postgres standby").source(database), db.point}
 	failure, monday := RestoreOptions{StoppedAt: now}, RestoreOptions{StoppedAt: now.Add(60 * time.Hour), Memory: lastBackup(nightly, "a", "")}
 	for name, test := range map[string]struct {
 		chosen                       []choice
@@ -100,6 +115,10 @@ func TestResult(t *testing.T) {
 			summary: "restored 1 volume and 1 database, lost writes unknown without a canary, contents read but not compared"},
 		"canary": {chosen: []choice{db, blog}, o: failure, facts: `{"canary": "2026-12-29T03:42:15+01:00"}`, losses: "[3h0m0s 45s 3h0m0s]",
 			summary: "restored 1 volume and 1 database, writes of 3h lost, contents read but not compared"},
+		"canary of another volume": {chosen: []choice{db, shop}, o: failure, facts: `{"canary": "2026-12-29T03:42:15+01:00"}`, losses: "[1h0m0s 45s 1h0m0s]",
+			summary: "restored 1 volume and 1 database, writes of 1h lost, contents read but not compared"},
+		"standby without a proof": {chosen: []choice{standby}, o: monday, losses: "[<nil> <nil>]",
+			summary: "restored 1 database, lost writes unknown without a canary, contents not checked; commit the promotion of " + database},
 		"canary after the stop": {chosen: []choice{db}, o: failure, facts: `{"canary": "2026-12-29T02:44:00Z"}`, losses: "[0s 0s]",
 			summary: "restored 1 database, no writes lost, contents read but not compared"},
 		"one namespace has no proof": {chosen: []choice{shop, blog}, o: monday, facts: `{"rows": 121, "new": 1}`, losses: "[0s 0s 0s]",
@@ -155,5 +174,24 @@ func TestUndoing(t *testing.T) {
 		undo, err := json.Marshal(undoing(patch, present))
 		must(t, err)
 		wantText(t, string(undo), test.want)
+	}
+}
+
+func TestGaps(t *testing.T) {
+	exact := lastBackup(nightly, "last", "")
+	for want, test := range map[string]struct {
+		files    string
+		restored []string
+		o        RestoreOptions
+	}{
+		"done": {"velero postgres", []string{shopFiles}, RestoreOptions{Memory: exact}},
+		"done; not restored, because the repository no longer has it: my-shop/files":      {"postgres", nil, RestoreOptions{Memory: exact}},
+		"done; the standby keeps its own data in my-shop/files":                           {"velero", nil, RestoreOptions{Promote: true, Exists: true}},
+		"done; make sure that the old cluster cannot write to the archive of " + database: {"postgres", nil, RestoreOptions{Shared: true}},
+	} {
+		r := &v1alpha1.DataRecord{Summary: "done", Restored: true, Loss: &metav1.Duration{}}
+		planOf(t, "shop "+test.files).addGaps(r, test.restored, test.o)
+		wantText(t, r.Summary, want)
+		wantText(t, r.Loss == nil, fmt.Sprint(test.o.Exists))
 	}
 }

@@ -292,3 +292,25 @@ func TestAtRisk(t *testing.T) {
 	must(t, err)
 	wantText(t, fmt.Sprint(worst, " ", volume), "1h1m0s my-shop/files")
 }
+
+// The loss policy Warn lets a run get this far.
+func TestVolumeThatCannotBeStoppedKeepsTheCluster(t *testing.T) {
+	t.Parallel()
+	s := runningSite(t, planOf(t, "shop velero"))
+	s.create(parse(podKind, `metadata: {namespace: my-shop, name: debug},
+		spec: {containers: [{name: sh, image: sh}], volumes: [{name: data, persistentVolumeClaim: {claimName: files}}]}`))
+	wantFailure(t, s.call(s.backUp), "it cannot back up my-shop/files: pod debug uses the volume")
+}
+
+func TestWriterThatStartsAgainFailsTheBackup(t *testing.T) {
+	t.Parallel()
+	s := runningSite(t, planOf(t, "shop writers velero"))
+	var l *live
+	must(t, s.call(func(ctx context.Context) (err error) {
+		l, err = s.quiesce(ctx, s.plan, Successor{Plan: s.plan})
+		return err
+	}))
+	must(t, s.stayedStopped(t.Context(), l))
+	must(t, s.direct.patch(t.Context(), object(statefulSetKind, "my-shop", "cart"), map[string]any{"spec": map[string]any{"replicas": 1}}))
+	wantFailure(t, s.stayedStopped(t.Context(), l), "StatefulSet.apps my-shop/cart was started or changed during the backup")
+}

@@ -124,7 +124,7 @@ func TestHeld(t *testing.T) {
 }
 
 func TestCheckOrder(t *testing.T) {
-	for wave, want := range map[string]string{"-1": "", "0": "", "1": "Deployment.apps my-velero/velero (all.yaml) restores the data of"} {
+	for wave, want := range map[string]string{"-1": "", "0": "", "1": "the restore needs Deployment.apps my-velero/velero (all.yaml), but that is applied only after"} {
 		objects := repository(t, "shop writers velero", annotated(deploymentKind, "my-velero", "velero", fmt.Sprintf("%s: %q", manifests.SyncWave, wave)),
 			annotated(namespaceKind, "", "my-velero", manifests.SyncWave+": '-1'"))
 		p, err := Find(objects)
@@ -133,6 +133,18 @@ func TestCheckOrder(t *testing.T) {
 		must(t, err)
 		wantFailure(t, p.CheckOrder(graph), want)
 	}
+}
+
+// The next wave waits for a claim, and the claim for a database whose store is in that wave.
+func TestCheckOrderOfSettings(t *testing.T) {
+	store := doc(schema.GroupVersionKind{Group: "barmancloud.cnpg.io", Version: "v1", Kind: "ObjectStore"},
+		"metadata: {namespace: my-shop, name: archive, annotations: {"+manifests.SyncWave+": '1'}}")
+	objects := repository(t, "shop writers velero postgres", store, annotated(databaseKind, "my-shop", "db", manifests.SyncWave+": '1'"))
+	p, err := Find(objects)
+	must(t, err)
+	graph, err := order.Build(objects, order.Options{KnownKind: func(k schema.GroupVersionKind) (bool, bool) { return true, strings.HasSuffix(k.Group, "cnpg.io") || k.Group == "velero.io" }})
+	must(t, err)
+	wantFailure(t, p.CheckOrder(graph), "the restore needs ObjectStore.barmancloud.cnpg.io my-shop/archive")
 }
 
 func TestInDrill(t *testing.T) {
@@ -181,7 +193,7 @@ func TestWhyNot(t *testing.T) {
 		"existing cluster": {files: "velero", next: Successor{Plan: velero.Plan, Exists: true}, want: notRestored},
 		"promoted":         {files: "postgres", next: Successor{Plan: standby, Promotes: true, Exists: true}, claim: owned(claimKind, "Cluster", "Bound")},
 		"not promoted":     {files: "postgres", next: Successor{Plan: standby}, want: notRestored},
-		"not in Git":       {files: "snapshots", next: Successor{Plan: planOf(t, "snapshots")}, want: "it restores only claims that the repository has"},
+		"not in Git":       {files: "snapshots", next: Successor{Plan: planOf(t, "snapshots")}, want: "only claims that the repository has are restored"},
 		"claim of operator": {files: "velero", next: velero, claim: owned(claimKind, "Kafka", "Bound"),
 			want: "the claim belongs to Kafka a, which Refloat cannot stop"},
 		"workload of operator": {files: "velero", next: velero, user: owned(statefulSetKind, "Prometheus", "none"),

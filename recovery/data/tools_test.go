@@ -110,7 +110,7 @@ func (s *site) veleroBackUp(backup *unstructured.Unstructured) {
 // copyOf puts a PodVolumeBackup into the bucket.
 func (s *site) copyOf(backup, claim string) *unstructured.Unstructured {
 	u := parse(volumeBackupKind, `metadata: {namespace: my-velero, name: %[1]s-%[2]s, labels: {velero.io/backup-name: %[1]s},
-		annotations: {velero.io/pvc-name: %[2]s}}, spec: {pod: {namespace: my-shop}, tags: {backup: %[1]s}}`, backup, claim)
+		annotations: {velero.io/pvc-name: %[2]s}}, spec: {pod: {namespace: my-shop, name: of-%[2]s}, volume: data, tags: {backup: %[1]s}}`, backup, claim)
 	if u.Object["status"] = s.statuses["volume backup"]; s.statuses["volume backup"] == nil {
 		u.SetAnnotations(nil) // it is of another volume of the pod
 		u.Object["status"] = map[string]any{"phase": "Completed"}
@@ -128,9 +128,7 @@ func (s *site) veleroRestore(restore *unstructured.Unstructured) {
 		if nested.String(copied.Object, "spec", "tags", "backup") != nested.String(restore.Object, "spec", "backupName") {
 			continue
 		}
-		claim := parse(claimKind, `metadata: {namespace: my-shop, name: %s},
-			spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}`, copied.GetAnnotations()["velero.io/pvc-name"])
-		s.create(claim)
+		claim := object(claimKind, "my-shop", copied.GetAnnotations()["velero.io/pvc-name"]) // the Restore has no claims
 		s.create(parse(podKind, `metadata: {namespace: my-shop, name: %s, labels: {refloat.dev/data: %s}},
 			spec: {containers: [{name: idle, image: velero/velero}]}`, claim.GetName(), name))
 		for _, live := range s.list(claimKind) {

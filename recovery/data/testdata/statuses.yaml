@@ -30,7 +30,7 @@ database:
   readyInstances: 1
   instancesReportedState: {db-1: {isPrimary: true, timeLineID: 1}}
   conditions:
-    - {type: Ready, status: "True", reason: ClusterIsReady}
+    - {type: Ready, status: "True", reason: ClusterIsReady, lastTransitionTime: "2026-12-29T02:42:50Z"}
     - {type: Initialized, status: "True", reason: BootstrapCompleted}
     - {type: ContinuousArchiving, status: "True", reason: ContinuousArchivingSuccess}
 database backup:
@@ -41,7 +41,11 @@ database backup:
   stoppedAt: "2026-12-29T02:43:18Z"
 
 # The others follow the API types of their projects. They were not recorded.
-standby: {phase: Cluster in healthy state, readyInstances: 1, instancesReportedState: {db-1: {isPrimary: false}}}
+standby:
+  phase: Cluster in healthy state
+  readyInstances: 1
+  instancesReportedState: {db-1: {isPrimary: false}}
+  conditions: [{type: Ready, status: "True", lastTransitionTime: "2026-12-29T02:27:53Z"}]
 hibernated:
   readyInstances: null
   conditions:
