@@ -49,10 +49,10 @@ type Backup struct {
 	// Newest is optional, for a tool with Latest. It is how old its newest data is at most, as a duration.
 	Newest Value `json:"newest"`
 	// Standby is a condition for the manifest of a database to follow another one. Promote makes it writable in
-	// a failover, and Promoted is the JSON pointer to the field that then differs from the manifest.
+	// a failover, and Promoted are JSON pointers to the fields that then differ from the manifest.
 	Standby  Value    `json:"standby"`
 	Promote  []Action `json:"promote"`
-	Promoted string   `json:"promoted"`
+	Promoted []string `json:"promoted"`
 }
 
 // Action is a write, a wait, or one after the other. A run repeats all actions after a crash.

@@ -154,7 +154,6 @@ func (r *Reconciler) beginVerify(_ context.Context, o recovery.Observation) erro
 		if err := r.promoteStandby(ctx, o, m, target, tell); err != nil {
 			return nil, err
 		}
-		settings.Promoted = m.Rendered.Data != nil && recovery.FailsOver(run)
 		if restored := r.restored(run); restored != nil {
 			settings.Facts.Data = restored
 		}

@@ -82,6 +82,7 @@ func VerifyPlan(ctx context.Context, c client.Client, o VerifyOptions) (*engine.
 		return nil, recovery.Faultf(v1alpha1.ReasonRenderChanged, "commit %s renders differently than when run %s applied it; rebuild with this version of Refloat first", pinned.Commit, run.Name)
 	}
 	settings, err := m.VerifySettings(ctx, a, run, run.Status.Target.Name, false)
+	settings.Promoted = false // after its run, a promotion that is not committed is a difference
 	if err != nil {
 		return nil, err
 	}

@@ -231,13 +231,13 @@ func (p *Plan) SharedArchives() (names []string) {
 	return names
 }
 
-// AfterPromotion returns the objects with a rule for the field that a promotion changes in each standby database.
+// AfterPromotion returns the objects with a rule for the fields that a promotion changes in each standby database.
 func (p *Plan) AfterPromotion(objects []manifests.Object) []manifests.Object {
 	objects = slices.Clone(objects)
 	for i, o := range objects {
 		if s := p.source(o.ID().String()); s != nil && s.standby {
 			rules := ptr.Deref(o.Rules, manifests.Rules{})
-			rules.Ignore = append(slices.Clip(rules.Ignore), manifests.IgnoredFields{From: "the promotion in the failover", Pointers: []string{s.tool.Promoted}})
+			rules.Ignore = append(slices.Clip(rules.Ignore), manifests.IgnoredFields{From: "the promotion in the failover", Pointers: s.tool.Promoted})
 			objects[i].Rules = &rules
 		}
 	}

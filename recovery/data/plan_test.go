@@ -142,7 +142,9 @@ func TestCheckOrderOfSettings(t *testing.T) {
 	objects := repository(t, "shop writers velero postgres", store, annotated(databaseKind, "my-shop", "db", manifests.SyncWave+": '1'"))
 	p, err := Find(objects)
 	must(t, err)
-	graph, err := order.Build(objects, order.Options{KnownKind: func(k schema.GroupVersionKind) (bool, bool) { return true, strings.HasSuffix(k.Group, "cnpg.io") || k.Group == "velero.io" }})
+	graph, err := order.Build(objects, order.Options{KnownKind: func(k schema.GroupVersionKind) (bool, bool) {
+		return true, strings.HasSuffix(k.Group, "cnpg.io") || k.Group == "velero.io"
+	}})
 	must(t, err)
 	wantFailure(t, p.CheckOrder(graph), "the restore needs ObjectStore.barmancloud.cnpg.io my-shop/archive")
 }

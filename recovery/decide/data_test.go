@@ -117,7 +117,7 @@ func TestResumedClusterIsBackedUpAgain(t *testing.T) {
 }
 
 func TestRecoveryPointObjective(t *testing.T) {
-	minutes := func(n time.Duration) *metav1.Duration { return &metav1.Duration{Duration: n * time.Minute} }
+	minutes := func(n int) *metav1.Duration { return &metav1.Duration{Duration: time.Duration(n) * time.Minute} }
 	lost := func(loss *metav1.Duration) *v1alpha1.DataRecord {
 		return &v1alpha1.DataRecord{Restored: true, Loss: loss}
 	}

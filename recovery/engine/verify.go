@@ -21,7 +21,7 @@ type VerifySettings struct {
 	AllChanges bool
 	// Expected objects are not extra.
 	Expected []manifests.ID
-	// Promoted is true if the run has promoted the standby databases, so that they differ from their manifests.
+	// Promoted is true if standby databases may differ from their manifests, because a failover promotes them.
 	Promoted bool
 	// Inventory is that of the new cluster; nil if there is none.
 	Inventory *verify.Inventory

@@ -10,7 +10,6 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/data"
 	"github.com/refloat-dev/refloat/recovery/drain"
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
@@ -186,7 +185,7 @@ func RecordResumed(run *v1alpha1.RecoveryRun, err error, now time.Time) {
 	if fault := recovery.AsFault(err); fault != nil && fault.Reason == v1alpha1.ReasonDrainInterrupted {
 		record.Message = fault.Message
 	} else if recovery.BacksUp(run) {
-		record.Message += ", and patch those with the annotation " + data.AnnotationResume + " as it says"
+		record.Message += ", and patch those with the annotation " + v1alpha1.AnnotationResume + " as it says"
 	}
 	record.Message = text.Shorten(record.Message, recovery.MaxMessage)
 	if f := run.Status.Failure; f != nil { // part of the failure, because the user has to act

@@ -112,17 +112,19 @@ kinds:
       standby: >-
         ${has(source.spec.replica) && source.spec.replica.?enabled.orValue(
           source.spec.replica.?primary.orValue('') != source.spec.replica.?self.orValue(source.metadata.name))}
-      promoted: /spec/replica
+      promoted: [/spec/replica, /spec/postgresql/parameters/archive_mode]
       promote:
         - until: ${live.exists(c, c.?status.conditions.orValue([]).exists(s, s.type == 'Ready' && s.status == 'True'))}
           for: the standby database to be ready
         # The Cluster is healthy and primary for a moment, and then restarts to change archive_mode. So the run waits
         # until it is Ready anew. That restart would wait three minutes for the connections of the applications.
-        - if: ${live.exists(c, !c.metadata.?annotations[?'refloat.dev/promotion'].orValue('').startsWith(name))}
+        - if: >-
+            ${live.exists(c, has(c.spec.replica) &&
+              c.spec.replica.?enabled.orValue(c.spec.replica.?primary.orValue('') != c.spec.replica.?self.orValue(c.metadata.name)))}
           patch:
             metadata:
               annotations:
-                refloat.dev/promotion: ${name + ' ' + live[0].status.conditions.filter(s, s.type == 'Ready')[0].lastTransitionTime}
+                refloat.dev/standby-ready-since: ${live[0].status.conditions.filter(s, s.type == 'Ready')[0].lastTransitionTime}
                 kustomize.toolkit.fluxcd.io/reconcile: disabled # Flux would make it a standby again
             spec:
               smartShutdownTimeout: 1
@@ -132,8 +134,8 @@ kinds:
           until: >-
             ${live.exists(c, c.?status.instancesReportedState.orValue({}).exists(_, i, i.isPrimary) &&
               c.status.conditions.exists(s, s.type == 'Ready' && s.status == 'True' &&
-                (!c.metadata.annotations['refloat.dev/promotion'].endsWith(s.lastTransitionTime) ||
-                 c.metadata.annotations[?'cnpg.io/skipWalArchiving'].orValue('') == 'enabled')))}
+                (c.metadata.?annotations[?'refloat.dev/standby-ready-since'].orValue('') != s.lastTransitionTime ||
+                 c.metadata.?annotations[?'cnpg.io/skipWalArchiving'].orValue('') == 'enabled')))}
           for: the database to become writable
         - patch: {spec: {smartShutdownTimeout: "${source.spec.?smartShutdownTimeout.orValue(null)}"}}
     health:

@@ -159,12 +159,3 @@ func timeOf(w Writer) time.Time {
 	}
 	return *w.Time
 }
-
-// namespaced returns the namespace that patterns and backups use for an object. A Namespace
-// object belongs to itself, and other cluster-scoped objects have none.
-func namespaced(id manifests.ID) string {
-	if id.GroupKind().String() == "Namespace" {
-		return id.Name
-	}
-	return id.Namespace
-}

@@ -47,8 +47,8 @@ func (c *Checker) surveyData(ctx context.Context, run *v1alpha1.RecoveryRun, tar
 	return backups, err
 }
 
-// dataRestorable refuses a run that would restore a database from the wrong archive, or that would delete a
-// cluster that answers and lose more writes than the objective allows. A last backup loses none.
+// dataRestorable refuses a run that would restore a database from the wrong archive, or lose more
+// writes than it has to.
 func (c *Checker) dataRestorable(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
 	plan := f.Manifests.Rendered.Data
 	if plan == nil {
@@ -67,7 +67,12 @@ func (c *Checker) dataRestorable(ctx context.Context, run *v1alpha1.RecoveryRun,
 	if err := keptOldCluster(run, f); err != nil {
 		return err
 	}
-	// Only an ungraceful failover deletes a cluster that answers without a last backup. A policy cannot ask a user.
+	return c.objectiveKept(ctx, run, f)
+}
+
+// objectiveKept is for an ungraceful failover, which is the only run that deletes a cluster that answers without a
+// last backup. It lets a policy go on, because that cannot ask a user.
+func (c *Checker) objectiveKept(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
 	if recovery.Graceful(run) || !recovery.FailsOver(run) || !recovery.DeletesPrevious(run) || run.Spec.Proposal != nil ||
 		run.Spec.Ignores(v1alpha1.OverrideUnrecoverable) || run.Status.Pinned.Plan.Objective.RecoveryPoint == nil || f.Previous == nil || f.Previous.KubeSystemUID == "" {
 		return nil

@@ -182,7 +182,7 @@ func (m *Result) AddOns(ctx context.Context, clusters *capi.Clusters, name strin
 // has no inventory yet.
 func (m *Result) VerifySettings(ctx context.Context, a *access.Access, run *v1alpha1.RecoveryRun, cluster string, isNew bool) (engine.VerifySettings, error) {
 	plan := run.Status.Pinned.Plan
-	settings := engine.VerifySettings{Thorough: plan.Verify.Thorough}
+	settings := engine.VerifySettings{Thorough: plan.Verify.Thorough, Promoted: m.Rendered.Data != nil && recovery.FailsOver(run)}
 	clusters, err := a.ClustersOf(ctx, run, cluster)
 	if err != nil {
 		return settings, err

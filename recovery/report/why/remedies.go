@@ -58,10 +58,6 @@ func (by adviser) remedies(run *v1alpha1.RecoveryRun) []string {
 	case v1alpha1.ReasonWouldLose, v1alpha1.ReasonLossUnknown, v1alpha1.ReasonLeftoverCollides, v1alpha1.ReasonClassInUse,
 		v1alpha1.ReasonDrainInterrupted, v1alpha1.ReasonBudgetExceeded, v1alpha1.ReasonBudgetInvalid, v1alpha1.ReasonBudgetUnknown:
 		return fix(by.beforeDeletion(run)...)
-	case v1alpha1.ReasonNotBackedUp:
-		return fix("the cluster was kept; fix the backup tool or its bucket (see the message)")
-	case v1alpha1.ReasonNotRestored:
-		return fix("the backups are unchanged; fix what the message names (see docs/guides/data.md)")
 	case v1alpha1.ReasonUnrecoverable:
 		plan := recovery.IncomingSide(run).Plan
 		return []string{"see all blockers: " + by.refloat("check", plan, "--now"), "fix them, " + by.again(run) + " (to delete the cluster anyway, add --override unrecoverable --reason …)"}
@@ -184,6 +180,9 @@ func (by adviser) aboutLoss(reason, plan string) []string {
 func (by adviser) byPhase(run *v1alpha1.RecoveryRun, f *v1alpha1.Failure) []string {
 	if do := by.ofTakeover(run); do != nil {
 		return do
+	}
+	if f.Reason == v1alpha1.ReasonNotBackedUp || f.Reason == v1alpha1.ReasonNotRestored {
+		return []string{"no backup was changed; fix what the message names (see docs/guides/data.md)", by.again(run)}
 	}
 	target := ""
 	if run.Status.Target != nil {
