@@ -118,7 +118,7 @@ test-data: build ## Back up and restore with Velero, CloudNativePG and SeaweedFS
 
 .PHONY: bench-data
 bench-data: ## Compare a rebuild with data to the steps of Velero's guide; needs root
-	$(MAKE) test-data RUN='^$$$$' DATA_FLAGS='-bench . -benchtime 2x'
+	$(MAKE) test-data RUN='^$$$$' DATA_FLAGS='-bench . -benchtime 1x'
 
 .PHONY: retired-sources
 retired-sources: ## Check the table of sources that are gone, and its age; after a review, RENEW=1 dates it today

@@ -1,11 +1,15 @@
 package data
 
 import (
+	"encoding/json"
 	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/yaml"
 )
 
 // standbyOf is an overlay in which the database follows the archive of one server, and archives under another name.
@@ -67,8 +71,10 @@ func TestFailover(t *testing.T) {
 	c.write(1).stop()
 }
 
-// applyPlan changes the plan without a run.
+// applyPlan replaces the spec of the plan without a run.
 func (b *bed) applyPlan(file string) {
-	request := b.management().RESTClient().Patch("application/apply-patch+yaml").AbsPath("/apis/refloat.dev/v1alpha1/namespaces/default/recoveryplans", plan)
-	must(b.t, request.Param("fieldManager", "test").Param("force", "true").Body([]byte(read(b.t, file))).Do(b.t.Context()).Error())
+	var changed struct{ Spec json.RawMessage }
+	must(b.t, yaml.Unmarshal([]byte(read(b.t, file)), &changed))
+	request := b.management().RESTClient().Patch(types.JSONPatchType).AbsPath("/apis/refloat.dev/v1alpha1/namespaces/default/recoveryplans", plan)
+	must(b.t, request.Body(fmt.Appendf(nil, `[{"op": "replace", "path": "/spec", "value": %s}]`, changed.Spec)).Do(b.t.Context()).Error())
 }

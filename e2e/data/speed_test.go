@@ -22,24 +22,29 @@ func BenchmarkRebuild(t *testing.B) {
 		}
 	}
 	b.commit(tools)
-	var refloat, guide, waiting time.Duration
-	for t.Loop() {
-		b.writePlan("")
-		b.rebuild("--ungraceful")
-		acknowledged := b.cluster(plan).write(20).stop()
+	b.rebuild()
+	acknowledged := b.cluster(plan).write(20).stop()
+	rebuild := func() time.Duration {
 		started := time.Now()
 		t.Log(b.rebuild().stderr)
 		b.cluster(plan).assertHas(acknowledged)
-		refloat += time.Since(started)
-
-		started = time.Now()
-		waiting += b.followGuide()
-		b.cluster(plan).assertHas(acknowledged)
-		guide += time.Since(started)
+		return time.Since(started)
 	}
-	t.Logf("Refloat: %.0f s; the guide: %.0f s, of which %.0f s wait for the bucket", refloat.Seconds(), guide.Seconds(), waiting.Seconds())
-	t.ReportMetric(guide.Seconds()/refloat.Seconds(), "guide/refloat")
-	t.ReportMetric(refloat.Seconds()/(guide-waiting).Seconds(), "refloat/tools")
+	proven := rebuild()
+	for _, name := range []string{"velero/shop.yaml", "velero/blog.yaml"} { // the guide has no proofs
+		b.commit(map[string]string{name: strings.ReplaceAll(b.files()[name], "refloat.dev/proof", "example.com/unused")})
+	}
+	refloat := rebuild()
+
+	started := time.Now()
+	waiting := b.followGuide()
+	b.cluster(plan).assertHas(acknowledged)
+	guide := time.Since(started)
+	t.Logf("Refloat: %.0f s, with proofs %.0f s; the guide: %.0f s, of which %.0f s wait for the bucket", refloat.Seconds(), proven.Seconds(), guide.Seconds(), waiting.Seconds())
+	for name, took := range map[string]time.Duration{"refloat": refloat, "refloat+proofs": proven} {
+		t.ReportMetric(guide.Seconds()/took.Seconds(), "guide/"+name)
+		t.ReportMetric(took.Seconds()/(guide-waiting).Seconds(), name+"/tools")
+	}
 }
 
 // followGuide backs up, gets a new cluster that has only Velero, and restores. It returns how long the backup took to appear.
@@ -48,6 +53,7 @@ func (b *bed) followGuide() (waited time.Duration) {
 	b.cluster(plan).complete(`{apiVersion: velero.io/v1, kind: Backup, metadata: {name: ` + name + `, namespace: velero, labels: {velero.io/schedule-name: nightly}},
 		spec: {includedNamespaces: [shop, blog], defaultVolumesToFsBackup: true}}`)
 	b.changePlan("  data: {}\n", "  teardown: {loss: {policy: Warn}}\n", "path: velero", "path: tools")
+	b.applyPlan(b.planFile)
 	b.rebuild()
 	c, started := b.cluster(plan), time.Now()
 	eventually(b.t, "the backup", func(ctx context.Context) error {

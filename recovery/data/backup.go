@@ -59,7 +59,7 @@ func (c *Cluster) BackUp(ctx context.Context, p *Plan, o BackUpOptions) (*v1alph
 			return nil, err
 		}
 	}
-	return m.Last, c.cleanUp(ctx)
+	return m.Last, c.cleanUp(ctx, false)
 }
 
 // Intact reports whether the cluster still has all claims of a last backup. A drain deletes them.

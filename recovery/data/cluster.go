@@ -236,9 +236,9 @@ func object(kind schema.GroupVersionKind, namespace, name string) *unstructured.
 	return u
 }
 
-// cleanUp deletes the pods, Jobs and ConfigMaps of backups and restores. It waits for the pods, because they
-// have the names and the volumes of real ones.
-func (c *Cluster) cleanUp(ctx context.Context) error {
+// cleanUp deletes the pods, Jobs and ConfigMaps of backups and restores. Before workloads start, it has to wait
+// until the pods are gone, because they have the names and the volumes of real ones.
+func (c *Cluster) cleanUp(ctx context.Context, untilGone bool) error {
 	return c.await(ctx, stepLimit, func(v *view) (waiting string, err error) {
 		for _, kind := range []schema.GroupVersionKind{jobKind, configMapKind, podKind} {
 			for _, u := range v.list(query{kind: kind, labels: label + "," + label + "!=" + recordLabel}) {
@@ -249,6 +249,9 @@ func (c *Cluster) cleanUp(ctx context.Context) error {
 					err = errors.Join(err, c.delete(ctx, u))
 				}
 			}
+		}
+		if !untilGone {
+			waiting = ""
 		}
 		return waiting, err
 	})

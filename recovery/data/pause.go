@@ -136,7 +136,7 @@ func running(pod *unstructured.Unstructured) bool {
 
 // Resume undoes BackUp in a cluster that stays. It needs no Plan, because a failed run may have none.
 func (c *Cluster) Resume(ctx context.Context) error {
-	if err := c.cleanUp(ctx); err != nil {
+	if err := c.cleanUp(ctx, true); err != nil {
 		return err
 	}
 	served, err := c.core.Discovery().ServerPreferredResources()

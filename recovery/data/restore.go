@@ -59,12 +59,12 @@ func (c *Cluster) Restore(ctx context.Context, p *Plan, o RestoreOptions) (*v1al
 		}
 	}
 	if err == nil {
-		err = errors.Join(o.Filled(ctx), c.cleanUp(ctx))
+		err = errors.Join(o.Filled(ctx), c.cleanUp(ctx, true))
 	} else if _, final := errors.AsType[*Error](err); final {
 		// A schedule would back up the pods that hold the volumes, and a retry would find the failed Job.
 		bounded, cancel := context.WithTimeout(context.WithoutCancel(ctx), writePatience)
 		defer cancel()
-		_ = c.cleanUp(bounded) // the first error says more
+		_ = c.cleanUp(bounded, false) // the first error says more
 	}
 	return record, err
 }

@@ -80,7 +80,7 @@ kinds:
                     seccompProfile: {type: RuntimeDefault}
           until: ${volumes.all(v, pods.exists(p, p.metadata.name == 'refloat-' + v.group && p.?status.phase.orValue('') == 'Running'))}
           for: >-
-            ${'the pods that hold the volumes to run: ' + pods.filter(p, p.?status.phase.orValue('') != 'Running').map(p,
+            ${'the pods that hold the volumes to run: ' + pods.filter(p, p.?status.phase.orValue('') == 'Pending').map(p,
               p.metadata.namespace + '/' + p.metadata.name).join(', ')}
           within: 5m
         - create:
@@ -127,7 +127,7 @@ kinds:
           until: >-
             ${locations.exists(l, l.?status.lastSyncedTime.hasValue() && l.metadata.name == source.spec.?template.storageLocation.orValue(
                 l.spec.?default.orValue(false) ? l.metadata.name : 'default'))}
-          for: Velero to read its bucket, which it never does with a backupSyncPeriod of 0
+          for: Velero to read its bucket
           within: 10m
       restore:
         - until: ${agents.exists(a, a.metadata.name == 'node-agent' && a.?status.numberReady.orValue(0) > 0)}
