@@ -11,23 +11,30 @@ import (
 	"github.com/refloat-dev/refloat/recovery/steps"
 )
 
-// drilled applies the changes of a drill to the manifests, with --drill.
-func (o *planOptions) drilled(state *gitops.Result, cluster []capi.Source, options gitops.Options) ([]drill.Change, error) {
-	if !o.drill || o.profile.Profile == v1alpha1.ProfileNone {
-		return nil, nil
+// drilled applies the changes of a drill to the manifests, with --drill. If the plan has spec.data, it also says what
+// is kept.
+func (o *planOptions) drilled(t terminal, state *gitops.Result, cluster []capi.Source, options gitops.Options) (changes []drill.Change, err error) {
+	request := engine.RenderRequest{BootstrapSecrets: options.BootstrapSecrets}
+	if o.drill && o.profile.Profile != v1alpha1.ProfileNone {
+		if request.Drill, err = steps.DrillOptions(o.profile); err != nil {
+			return nil, badInput(err)
+		}
 	}
-	profile, err := steps.DrillOptions(o.profile)
-	if err != nil {
-		return nil, badInput(err)
-	}
-	request := engine.RenderRequest{Drill: profile, BootstrapSecrets: options.BootstrapSecrets}
-	if o.plan != nil {
+	if o.plan != nil && (!o.drill || request.Drill != nil) {
 		asked := engine.RequestFor(o.plan.Spec, "", "", "", engine.Access{})
 		request.Data, request.DrillSecrets = asked.Data, asked.DrillSecrets
 	}
-	_, changes, err := engine.WithData(state, request, cluster)
-	if err != nil {
+	plan, changes, err := engine.WithData(state, request, cluster)
+	switch {
+	case err != nil && o.drill:
 		return nil, badInput(fmt.Errorf("cannot drill this: %w", err))
+	case err != nil:
+		return nil, badInput(err)
+	case plan != nil:
+		kept, _ := plan.Describe()
+		for _, line := range kept {
+			say(t.Err, "data: %s", state.Private.Scrub(line))
+		}
 	}
 	return changes, nil
 }

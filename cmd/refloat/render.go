@@ -96,7 +96,7 @@ func (o *planOptions) render(ctx context.Context, t terminal, snapshot *source.S
 		return nil, badInput(withFlag(err))
 	}
 	o.state.detected(rendered)
-	changes, err := o.drilled(rendered, cluster, options)
+	changes, err := o.drilled(t, rendered, cluster, options)
 	if err != nil {
 		return nil, err
 	}

@@ -37,10 +37,13 @@ func (c Change) String() string {
 var protections = []string{"spec.teardown.", "spec.source.verify.", "spec.source.promotedFrom.", "spec.failover."}
 
 // Weakens reports whether a change may weaken a protection. All changes to them do, except a stricter
-// teardown policy. So does giving up the CA keys, because the next run deletes them.
+// teardown policy. So does giving up the CA keys or the data, because the next run deletes them.
 func (c Change) Weakens() bool {
 	if c.Field == "spec.cluster.ca" {
 		return c.From == strconv.Quote(string(v1alpha1.CAKeep))
+	}
+	if c.Field == "spec.data.restore" {
+		return !strings.HasPrefix(c.To, `"`) // it has a default, so it goes only with spec.data
 	}
 	if c.Field == "spec.teardown.policy" {
 		strictness := func(value string) int {

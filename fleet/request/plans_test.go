@@ -24,6 +24,8 @@ func TestChanges(t *testing.T) {
 		{"source: {verify: {secretRef: {name: keys}}}", "{}", `[spec.source.verify.secretRef.name: "keys" -> not set]`, true},
 		{"source: {ref: {branch: main}}", "source: {ref: {branch: feature}}", `[spec.source.ref.branch: "main" -> "feature"]`, false},
 		{"cluster: {ca: Keep}", "{}", `[spec.cluster.ca: "Keep" -> not set]`, true},
+		{"data: {restore: Always}", "{}", `[spec.data.restore: "Always" -> not set]`, true},
+		{"{}", "data: {restore: Always}", `[spec.data.restore: not set -> "Always"]`, false},
 		{"{}", "cluster: {ca: Keep}", `[spec.cluster.ca: not set -> "Keep"]`, false},
 		{"state: [{path: a}]", "state: [{path: b}]", `[spec.state: [{"path":"a"}] -> [{"path":"b"}]]`, false},
 	} {

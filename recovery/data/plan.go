@@ -93,7 +93,7 @@ func (p *Plan) add(o manifests.Object) error {
 	case facts.Restore != nil:
 		return failf("%s (%s) would restore a second time, because the plan has spec.data; remove it from the repository", o.ID(), o.Origin)
 	case proves && (o.ID().GroupKind() != cronJobKind.GroupKind() || !nested.Bool(o.Object, "spec", "suspend")):
-		return failf("%s (%s) has the annotation %s, so it must be a CronJob with spec.suspend", o.ID(), o.Origin, AnnotationProof)
+		return failf("%s (%s) has the annotation %s, so it must be a CronJob with spec.suspend: true", o.ID(), o.Origin, AnnotationProof)
 	case proves:
 		p.proofs = append(p.proofs, o.Unstructured)
 	case facts.Backup != nil:
@@ -193,6 +193,31 @@ func (p *Plan) InDrill(drilled []manifests.Object, namespaces []string) (*Plan, 
 		}
 	}
 	return in, nil
+}
+
+// Describe returns a sentence for each claim and database of the manifests: in kept if a source keeps it, and
+// otherwise in lost.
+func (p *Plan) Describe() (kept, lost []string) {
+	for _, v := range volumesOf(p.objects) {
+		if protected := p.volume(key(v.claim)); protected != nil {
+			kept = append(kept, fmt.Sprintf("claim %s is kept by %s", key(v.claim), protected.source))
+		} else {
+			lost = append(lost, "no backup tool of the repository keeps claim "+key(v.claim))
+		}
+	}
+	for _, u := range p.objects {
+		id := manifests.IDOf(u)
+		switch tool, s := kinds.Of(id.GroupKind()).Backup, p.source(id.String()); {
+		case tool == nil || !tool.Database:
+		case s == nil:
+			lost = append(lost, id.String()+" has no archive that a run can restore")
+		case s.standby:
+			kept = append(kept, id.String()+" follows another database")
+		default:
+			kept = append(kept, id.String()+" is kept by its archive")
+		}
+	}
+	return kept, lost
 }
 
 // Without names the sources of p that a part of it lacks.

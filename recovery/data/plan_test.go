@@ -218,3 +218,11 @@ func TestWhyNot(t *testing.T) {
 		}
 	}
 }
+
+func TestDescribe(t *testing.T) {
+	kept, lost := planOf(t, "shop writers volsync postgres").Describe()
+	wantText(t, strings.Join(kept, "; "), "claim my-shop/files is kept by "+replication+"; "+database+" is kept by its archive")
+	wantText(t, strings.Join(lost, "; "), "no backup tool of the repository keeps claim my-shop/data-cart-0")
+	_, lost = planOf(t, "shop velero postgres", inShop(databaseKind, "db", "spec: {plugins: null}")).Describe()
+	wantText(t, strings.Join(lost, "; "), database+" has no archive that a run can restore")
+}

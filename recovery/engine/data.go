@@ -25,6 +25,8 @@ func WithData(state *gitops.Result, request RenderRequest, cluster []capi.Source
 		if plan, err = data.Find(state.Objects); err != nil {
 			return nil, nil, invalid(err)
 		}
+		_, lost := plan.Describe()
+		state.Warnings = append(state.Warnings, lost...)
 	}
 	if plan == nil || request.Drill == nil {
 		changes, err = Drilled(state, request, cluster)
@@ -40,7 +42,8 @@ func WithData(state *gitops.Result, request RenderRequest, cluster []capi.Source
 		return nil, nil, recovery.Faultf(v1alpha1.ReasonDrillRefused, "%v", err)
 	}
 	if left := plan.Without(part); len(left) > 0 {
-		state.Warnings = append(state.Warnings, "the drill does not restore the data of "+strings.Join(left, ", "))
+		state.Warnings = append(state.Warnings, "the drill does not restore the data of "+strings.Join(left, ", ")+
+			"; it needs a drillSecretRef in that namespace, and a tool that docs/guides/data.md lists for drills")
 	}
 	return part, changes, nil
 }

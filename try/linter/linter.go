@@ -19,6 +19,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery/data"
 	"github.com/refloat-dev/refloat/recovery/engine"
 )
 
@@ -71,6 +72,14 @@ func (l Linter) Check(ctx context.Context, snapshot *source.Snapshot, paths []st
 	}
 	in.Sources = l.sources(snapshot, out.Expanded, options)
 	in.Faults = append(in.Faults, l.ClusterFaults...)
+	if l.Restored && out.Expanded != nil && len(out.Expanded.Skipped) == 0 { // a part that was skipped could have the tool
+		if plan, err := data.Find(in.Objects); err != nil {
+			in.Faults = append(in.Faults, lint.Fault{Message: err.Error()})
+		} else {
+			_, lost := plan.Describe()
+			out.Warnings = append(out.Warnings, lost...)
+		}
+	}
 	out.Objects = in.Objects
 	out.Report, err = lint.Run(in)
 	return out, err
