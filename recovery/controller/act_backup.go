@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -50,7 +51,7 @@ func (r *Reconciler) beginBackup(_ context.Context, o recovery.Observation) erro
 func (r *Reconciler) backUp(ctx context.Context, o recovery.Observation, incoming *rendering.Result, tell func(string)) (*v1alpha1.DataRecord, error) {
 	run, previous := o.Run, o.Run.Status.Previous
 	memory, err := r.DataMemory(ctx, run.Namespace, previous.Name)
-	if err != nil || memory != nil && memory.Unfilled || previous.Simulated {
+	if err != nil || previous.Simulated {
 		return nil, err
 	}
 	m, err := r.checker.OutgoingManifests(ctx, run, incoming)
@@ -144,7 +145,7 @@ func (r *Reconciler) resumeWriters(ctx context.Context, run *v1alpha1.RecoveryRu
 	cluster.Guard = target.Guard
 	memory, err := r.DataMemory(ctx, run.Namespace, previous.Name)
 	intact := true
-	if err == nil && memory != nil && memory.Exact {
+	if err == nil && memory != nil && memory.Exact && strings.HasPrefix(memory.Attempt, string(run.UID)) {
 		if intact, err = cluster.Intact(ctx, *memory); err == nil && !memory.Unfilled {
 			err = r.ChangeDataMemory(ctx, run.Namespace, previous.Name, *memory, func(m *data.Memory) { m.Exact, m.Unfilled = !intact, !intact })
 		}

@@ -133,6 +133,7 @@ func (r *Reconciler) restoreOptions(ctx context.Context, o recovery.Observation)
 	options := data.RestoreOptions{
 		Attempt: string(run.Status.Target.KubeSystemUID), Memory: ptr.Deref(memory, data.Memory{}), StoppedAt: recovery.WritesStopped(run),
 		Always:  failsOver || run.Status.Pinned.Plan.Data.Restore == v1alpha1.RestoreAlways,
+		Older:   run.Spec.Ignores(v1alpha1.OverrideUnrecoverable),
 		Promote: failsOver, Exists: failsOver && run.Status.Failover.Standby,
 		Shared: recovery.AfterAttack(run) || failsOver && (!recovery.DeletesPrevious(run) || recovery.Waived(run.Status.Failover)),
 	}

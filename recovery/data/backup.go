@@ -36,9 +36,12 @@ type BackUpOptions struct {
 }
 
 // BackUp stops the writers, runs the proofs and takes a backup of each volume that Survey counts on. The writers
-// stay stopped. The caller must have stopped Flux and Argo CD, and ctx must have a deadline.
+// stay stopped. It returns no record for a cluster that is Unfilled. The caller must have stopped Flux and Argo CD, and ctx must have a deadline.
 func (c *Cluster) BackUp(ctx context.Context, p *Plan, o BackUpOptions) (*v1alpha1.DataRecord, error) {
 	m := o.Memory
+	if m.Unfilled {
+		return nil, c.flush(ctx, p, o)
+	}
 	if !m.Exact || m.Attempt != o.Attempt {
 		m = Memory{Exact: true, Attempt: o.Attempt, Stores: p.Stores()}
 		l, err := c.quiesce(ctx, p, o.Next)
@@ -60,6 +63,29 @@ func (c *Cluster) BackUp(ctx context.Context, p *Plan, o BackUpOptions) (*v1alph
 		}
 	}
 	return m.Last, c.cleanUp(ctx, false)
+}
+
+// flush takes the place of the backup in a cluster whose restore did not end. A database that has recovered can
+// have got rows from clients that were not held, and the next cluster restores its whole archive.
+func (c *Cluster) flush(ctx context.Context, p *Plan, o BackUpOptions) error {
+	for _, s := range p.sources {
+		unready := "it does not exist"
+		err := c.await(ctx, stepLimit, func(v *view) (string, error) {
+			for _, u := range v.list(named(s.Unstructured)) {
+				variables := newTask(s, "", nil, nil).variables(v)
+				variables["source"], unready = u.Object, ""
+				return "", s.unreadable(s.tool.Unready.Into(&unready, variables))
+			}
+			return "", nil
+		})
+		if err == nil && s.tool.Database && !s.standby && unready == "" {
+			_, err = c.backUp(ctx, s, nil, o)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // Intact reports whether the cluster still has all claims of a last backup. A drain deletes them.
@@ -97,7 +123,7 @@ func (c *Cluster) backUpAll(ctx context.Context, p *Plan, l *live, o BackUpOptio
 	if len(keys) > maxVolumes {
 		return nil, failf("the cluster has %d volumes (limit %d)", len(keys), maxVolumes)
 	}
-	facts, err := c.prove(ctx, p, namespacesOf(keys), o.Attempt)
+	facts, err := c.prove(ctx, p, namespacesOf(keys), o.Attempt, stepLimit)
 	if err != nil {
 		return nil, err
 	}

@@ -205,11 +205,12 @@ func TestRestore(t *testing.T) {
 	for name, test := range map[string]struct {
 		files, statuses, want, summary string
 		memory                         Memory
-		emptyBucket, shared            bool
+		emptyBucket, shared, older     bool
 	}{
 		"first cluster":    {files: "velero postgres", emptyBucket: true, summary: "no data was restored, because there was no backup yet"},
 		"after a failure":  {files: "velero", memory: lost, summary: "restored 1 volume, writes of 1h lost, contents not checked"},
 		"backup is gone":   {files: "velero", memory: exact, emptyBucket: true, want: "the last backup last is not in the bucket"},
+		"older backup":     {files: "velero", memory: lastBackup(nightly, "deleted", ""), older: true, summary: "restored 1 volume, writes of 7s lost, contents not checked"},
 		"nothing restored": {files: "velero", memory: exact, statuses: "volume restore: null", want: "the restore has ended, but did not fill my-shop/files"},
 		"partly failed": {files: "velero", memory: exact, want: "is PartiallyFailed: no space left",
 			statuses: "{restore: {phase: PartiallyFailed}, volume restore: {phase: Failed, message: no space left}}"},
@@ -232,7 +233,7 @@ func TestRestore(t *testing.T) {
 			s.replace(test.statuses)
 			s.apply(s.plan.Held())
 			var record *v1alpha1.DataRecord
-			wantFailure(t, s.call(s.restore(RestoreOptions{StoppedAt: now.Add(time.Hour - 7*time.Second), Shared: test.shared}, &record)), test.want)
+			wantFailure(t, s.call(s.restore(RestoreOptions{StoppedAt: now.Add(time.Hour - 7*time.Second), Shared: test.shared, Older: test.older}, &record)), test.want)
 			if kept := slices.Contains(s.values(configMapKind, "metadata.name"), "refloat-data-my-morning"); kept != (test.want == "") {
 				t.Errorf("the cluster counts as restored: %t", kept)
 			} else if kept {
@@ -313,4 +314,15 @@ func TestWriterThatStartsAgainFailsTheBackup(t *testing.T) {
 	must(t, s.stayedStopped(t.Context(), l))
 	must(t, s.direct.patch(t.Context(), object(statefulSetKind, "my-shop", "cart"), map[string]any{"spec": map[string]any{"replicas": 1}}))
 	wantFailure(t, s.stayedStopped(t.Context(), l), "StatefulSet.apps my-shop/cart was started or changed during the backup")
+}
+
+// Clients in other namespaces can write to a database as soon as it has recovered.
+func TestUnfilledClusterArchivesItsDatabase(t *testing.T) {
+	t.Parallel()
+	s := runningSite(t, planOf(t, "shop velero postgres"))
+	s.memory = lastBackup(nightly, "last", "")
+	s.memory.Unfilled = true
+	must(t, s.call(s.backUp))
+	wantText(t, s.list(databaseKind)[0].GetAnnotations()["cnpg.io/hibernation"], "on")
+	wantText(t, fmt.Sprint(len(s.list(backupKind)), " ", s.memory.Last.Backups[0].Name), "0 last")
 }

@@ -89,7 +89,7 @@ func Find(objects []manifests.Object) (*Plan, error) {
 
 func (p *Plan) add(o manifests.Object) error {
 	facts := kinds.Of(o.ID().GroupKind())
-	switch _, proves := o.GetAnnotations()[AnnotationProof]; {
+	switch proves := isProof(o.Unstructured); {
 	case facts.Restore != nil:
 		return failf("%s (%s) would restore a second time, because the plan has spec.data; remove it from the repository", o.ID(), o.Origin)
 	case proves && (o.ID().GroupKind() != cronJobKind.GroupKind() || !nested.Bool(o.Object, "spec", "suspend")):
@@ -106,6 +106,11 @@ func (p *Plan) add(o manifests.Object) error {
 		return s.unreadable(cmp.Or(s.tool.Store.Into(&s.store, variables), s.tool.Standby.Into(&s.standby, variables)))
 	}
 	return nil
+}
+
+func isProof(u *unstructured.Unstructured) bool {
+	_, annotated := u.GetAnnotations()[AnnotationProof]
+	return annotated
 }
 
 // unreadable explains the error of an expression.
@@ -285,6 +290,9 @@ func (p *Plan) Held() map[manifests.ID]bool {
 				held[manifests.IDOf(u)] = true
 			}
 		}
+	}
+	for _, proof := range p.proofs { // it is suspended, and a user needs it to find out why it fails
+		delete(held, manifests.IDOf(proof))
 	}
 	return held
 }

@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/order"
 )
@@ -225,4 +226,16 @@ func TestDescribe(t *testing.T) {
 	wantText(t, strings.Join(lost, "; "), "no backup tool of the repository keeps claim my-shop/data-cart-0")
 	_, lost = planOf(t, "shop velero postgres", inShop(databaseKind, "db", "spec: {plugins: null}")).Describe()
 	wantText(t, strings.Join(lost, "; "), database+" has no archive that a run can restore")
+}
+
+func TestReader(t *testing.T) {
+	for spec, want := range map[string]string{
+		"{}": "0 [DAC_OVERRIDE]",
+		"{securityContext: {runAsNonRoot: true}}":                                              "1000 []",
+		"{securityContext: {runAsUser: 5}}":                                                    "5 []",
+		"{securityContext: {runAsUser: 5}, containers: [{securityContext: {runAsUser: 999}}]}": "999 []",
+	} {
+		got := reader(nested.Map(parse(podKind, "spec: %s", spec).Object, "spec"))
+		wantText(t, fmt.Sprint(got["runAsUser"], " ", nested.Strings(got, "capabilities", "add")), want)
+	}
 }

@@ -9,6 +9,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"golang.org/x/sync/errgroup"
 	corev1 "k8s.io/api/core/v1"
@@ -17,6 +18,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
 const (
@@ -33,16 +35,19 @@ type proven struct {
 }
 
 // prove runs the proofs in these namespaces. Their Jobs stay until cleanUp, so that a repeated call reads the
-// same facts, also after the database has stopped.
-func (c *Cluster) prove(ctx context.Context, p *Plan, namespaces []string, attempt string) ([]proven, error) {
+// same facts, also after the database has stopped. toStart limits the time until a pod runs; 0 for no limit.
+func (c *Cluster) prove(ctx context.Context, p *Plan, namespaces []string, attempt string, toStart time.Duration) ([]proven, error) {
 	proofs := slices.DeleteFunc(slices.Clone(p.proofs), func(u *unstructured.Unstructured) bool { return !slices.Contains(namespaces, u.GetNamespace()) })
 	all := make([]proven, len(proofs))
 	group, ctx := errgroup.WithContext(ctx)
 	for i, proof := range proofs {
 		group.Go(func() error {
 			job := jobOf(proof, attempt)
+			all[i].name = key(proof)
+			if err := c.await(ctx, toStart, func(v *view) (string, error) { return v.startProof(job, all[i].name) }); err != nil {
+				return err
+			}
 			return c.await(ctx, 0, func(v *view) (waiting string, err error) {
-				all[i].name = key(proof)
 				all[i].facts, waiting, err = v.factsOf(job, all[i].name)
 				return waiting, err
 			})
@@ -64,15 +69,34 @@ func jobOf(cronJob *unstructured.Unstructured, attempt string) *unstructured.Uns
 	return job
 }
 
-// factsOf creates a Job if needed, and returns its facts or what it waits for.
-func (v *view) factsOf(job *unstructured.Unstructured, proof string) (facts map[string]string, waiting string, err error) {
+func podsOf(job *unstructured.Unstructured) query {
+	return query{kind: podKind, namespace: job.GetNamespace(), labels: label + "=" + job.GetName()}
+}
+
+// startProof creates a Job if needed, and waits until it has had a running pod or has ended.
+func (v *view) startProof(job *unstructured.Unstructured, proof string) (waiting string, err error) {
 	live := v.list(named(job))
 	if len(live) == 0 && v.err == nil {
 		if err = v.guard(v.ctx); err == nil {
 			err = v.create(v.ctx, job)
 		}
 	}
-	for _, u := range live {
+	if len(live) > 0 && len(nested.Maps(live[0].Object, "status", "conditions")) > 0 {
+		return "", nil
+	}
+	why := []string{"the Job of proof " + proof + " to start"}
+	for _, pod := range v.list(podsOf(job)) {
+		if nested.String(pod.Object, "status", "phase") != "Pending" {
+			return "", nil
+		}
+		why = slices.Concat(why, kinds.Path("status.conditions.reason").Strings(pod.Object), kinds.Path("status.containerStatuses.state.waiting.reason").Strings(pod.Object))
+	}
+	return strings.Join(slices.Compact(why), ": "), err
+}
+
+// factsOf returns the facts of a Job, or what it waits for.
+func (v *view) factsOf(job *unstructured.Unstructured, proof string) (facts map[string]string, waiting string, err error) {
+	for _, u := range v.list(named(job)) {
 		for _, condition := range nested.Maps(u.Object, "status", "conditions") {
 			if condition["type"] == "Failed" && condition["status"] == "True" {
 				return nil, "", failf("the Job of proof %s failed (%s); try it: kubectl create job test --from cronjob/%s -n %s",
@@ -80,7 +104,7 @@ func (v *view) factsOf(job *unstructured.Unstructured, proof string) (facts map[
 			}
 		}
 	}
-	for _, pod := range v.list(query{kind: podKind, namespace: job.GetNamespace(), labels: label + "=" + job.GetName()}) {
+	for _, pod := range v.list(podsOf(job)) {
 		if nested.String(pod.Object, "status", "phase") != "Succeeded" {
 			continue
 		}
@@ -95,7 +119,7 @@ func (v *view) factsOf(job *unstructured.Unstructured, proof string) (facts map[
 		}
 		return facts, "", nil
 	}
-	return nil, "the Job of proof " + proof + " to succeed", err
+	return nil, "the Job of proof " + proof + " to succeed", nil
 }
 
 // parseFacts keeps numbers as they were printed, because large ones would lose digits.

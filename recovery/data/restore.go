@@ -31,6 +31,8 @@ type RestoreOptions struct {
 	StoppedAt time.Time
 	// Promote makes the standby databases writable. With Exists, nothing else is done.
 	Promote, Exists bool
+	// Older allows the newest backups that there are, if the last ones cannot be restored.
+	Older bool
 	// Shared is true if the cluster that had the data may still run.
 	Shared bool
 	// Release is called for a database that has its data. Its manifest can be applied from then on.
@@ -104,7 +106,7 @@ func (c *Cluster) restore(ctx context.Context, p *Plan, o RestoreOptions) (*v1al
 	for _, one := range chosen {
 		keys = append(keys, one.Volumes...)
 	}
-	facts, err := c.prove(ctx, p, namespacesOf(keys), o.Attempt)
+	facts, err := c.prove(ctx, p, namespacesOf(keys), o.Attempt, 0)
 	if err != nil {
 		return nil, err
 	}
@@ -138,6 +140,10 @@ func (c *Cluster) fill(ctx context.Context, p *Plan, options *RestoreOptions) ([
 		if err == nil {
 			options.Memory.Exact = o.Memory.Exact && !o.Memory.overtaken(found)
 			chosen, err = p.choose(options.Memory, found, o.Always)
+			if err != nil && o.Older && options.Memory.Exact {
+				options.Memory.Exact, options.StoppedAt = false, o.Memory.At
+				chosen, err = p.choose(options.Memory, found, o.Always)
+			}
 		}
 		start(chosen)
 		return err

@@ -153,7 +153,7 @@ func uncontrolled(users []*unstructured.Unstructured, next *Plan) string {
 			}
 		case owner != nil:
 			return fmt.Sprintf("%s %s uses the volume, and Refloat cannot stop it", owner.Kind, owner.Name)
-		case !next.Held()[manifests.IDOf(u)]:
+		case !next.Held()[manifests.IDOf(u)] && !isProof(u):
 			return fmt.Sprintf("%s %s uses the volume, but not in the rendered manifests, so it could start before the restore", u.GetKind(), u.GetName())
 		}
 	}

@@ -94,13 +94,14 @@ func isDisposable(u *unstructured.Unstructured) bool {
 	return strings.TrimSpace(u.GetAnnotations()[loss.AnnotationDisposable]) != ""
 }
 
-// templatedClaims returns the claims that the manifest of a StatefulSet causes. A live one has its claims already.
+// templatedClaims returns the claims that the manifest of a StatefulSet causes. One without replicas
+// still has its first claim. A live one has its claims already.
 func templatedClaims(set *unstructured.Unstructured) (claims []*unstructured.Unstructured) {
 	if set.GroupVersionKind() != statefulSetKind || set.GetUID() != "" {
 		return nil
 	}
 	for _, template := range nested.Maps(set.Object, "spec", "volumeClaimTemplates") {
-		for n := range min(nested.Int(set.Object, 1, "spec", "replicas"), maxReplicas) {
+		for n := range min(max(nested.Int(set.Object, 1, "spec", "replicas"), 1), maxReplicas) {
 			claim := (&unstructured.Unstructured{Object: template}).DeepCopy()
 			claim.SetGroupVersionKind(claimKind)
 			claim.SetNamespace(set.GetNamespace())
@@ -154,14 +155,14 @@ func assign(volumes []*volume, sources []*source, variablesOf func(*source) map[
 func (v *volume) variable() map[string]any {
 	pod, group := map[string]any{}, key(v.claim)
 	for _, u := range slices.Backward(v.users) {
-		if _, proves := u.GetAnnotations()[AnnotationProof]; !proves && u.GroupVersionKind() != podKind && len(workload.Templates(u)) > 0 {
+		if !isProof(u) && u.GroupVersionKind() != podKind && len(workload.Templates(u)) > 0 {
 			pod, group = nested.Map(workload.Templates(u)[0], "spec"), manifests.IDOf(u).String()
 			if fromTemplate(u, v.claim.GetName()) {
 				group += ordinal.FindString(v.claim.GetName())
 			}
 		}
 	}
-	return map[string]any{"id": key(v.claim), "claim": v.claim.Object, "pod": pod, "group": fmt.Sprintf("%.8x", sha256.Sum256([]byte(group)))}
+	return map[string]any{"id": key(v.claim), "claim": v.claim.Object, "pod": pod, "reader": reader(pod), "group": fmt.Sprintf("%.8x", sha256.Sum256([]byte(group)))}
 }
 
 // volume returns the protected volume of the repository with a key; nil if there is none. A StatefulSet has one for
@@ -185,6 +186,30 @@ func (v *volume) templated() bool {
 	return slices.ContainsFunc(v.users, func(u *unstructured.Unstructured) bool { return fromTemplate(u, v.claim.GetName()) })
 }
 
+// dormant reports whether the StatefulSet of the claim has no replicas, so that no scheduled backup has it.
+func (v *volume) dormant() bool {
+	return slices.ContainsFunc(v.users, func(u *unstructured.Unstructured) bool {
+		return fromTemplate(u, v.claim.GetName()) && nested.Int(u.Object, 1, "spec", "replicas") == 0
+	})
+}
+
+// reader returns the security context with which another container can read the files of a pod. If only the image
+// names the user, that takes root, and it is a guess if the pod may not run as root.
+func reader(pod map[string]any) map[string]any {
+	const guess = 1000
+	own, all := append(kinds.Path("containers.securityContext").Maps(pod), nil)[0], nested.Map(pod, "securityContext")
+	user, capabilities := nested.Int(own, nested.Int(all, -1, "runAsUser"), "runAsUser"), map[string]any{"drop": []any{"ALL"}}
+	if user < 0 && (nested.Bool(own, "runAsNonRoot") || nested.Bool(all, "runAsNonRoot")) {
+		user = guess
+	} else if user <= 0 {
+		user, capabilities["add"] = 0, []any{"DAC_OVERRIDE"}
+	}
+	return map[string]any{
+		"runAsUser": user, "runAsNonRoot": user != 0, "allowPrivilegeEscalation": false, "capabilities": capabilities,
+		"seccompProfile": map[string]any{"type": "RuntimeDefault"},
+	}
+}
+
 // expected returns the volumes and databases of the repository that a restore has to fill.
 func (p *Plan) expected() (keys []string) {
 	for _, s := range p.sources {
@@ -197,7 +222,7 @@ func (p *Plan) expectedOf(s *source) []string {
 	if s.standby {
 		return nil
 	}
-	return keysOf(s, p.volumes)
+	return keysOf(s, slices.DeleteFunc(slices.Clone(p.volumes), (*volume).dormant))
 }
 
 // keysOf returns what a backup of a source has to contain.

@@ -72,12 +72,7 @@ kinds:
                   resources: {requests: {cpu: 10m, memory: 32Mi}, limits: {cpu: 100m, memory: 128Mi}}
                   volumeMounts: >-
                     ${volumes.filter(v, v.group == item.group).map(v, {'name': v.claim.metadata.uid, 'mountPath': '/' + v.claim.metadata.uid})}
-                  securityContext:
-                    runAsUser: ${item.pod.?containers[?0].securityContext.runAsUser.orValue(item.pod.?securityContext.runAsUser.orValue(1000))}
-                    runAsNonRoot: ${item.pod.?containers[?0].securityContext.runAsUser.orValue(item.pod.?securityContext.runAsUser.orValue(1000)) != 0}
-                    allowPrivilegeEscalation: false
-                    capabilities: {drop: [ALL]}
-                    seccompProfile: {type: RuntimeDefault}
+                  securityContext: ${item.reader}
           until: ${volumes.all(v, pods.exists(p, p.metadata.name == 'refloat-' + v.group && p.?status.phase.orValue('') == 'Running'))}
           for: >-
             ${'the pods that hold the volumes to run: ' + pods.filter(p, p.?status.phase.orValue('') == 'Pending').map(p,
@@ -148,7 +143,7 @@ kinds:
                     'pod': c.spec.pod, 'volume': c.spec.volume,
                     'claim': c.spec.pod.namespace + '/' + c.metadata.?annotations[?'velero.io/pvc-name'].orValue('')}),
                   cel.bind(wanted, parts.filter(p, volumes.exists(v, v.id == p.claim)),
-                  cel.bind(filling, wanted.filter(p, wanted.filter(q, q.pod == p.pod)[0] == p).map(p, {'pod': p.pod, 'conditions': {
+                  cel.bind(filling, wanted.filter(p, wanted.filter(q, q.pod == p.pod)[0] == p).map(p, {'pod': p.pod, 'claim': p.claim, 'conditions': {
                     'groupResource': 'pods', 'namespaces': [p.pod.namespace], 'resourceNameRegex': '^' + p.pod.name.replace('.', '[.]') + '$'}}),
                   json({'version': 'v1', 'resourceModifierRules': [
                     {'conditions': {'groupResource': 'pods'}, 'mergePatches': [
@@ -167,6 +162,7 @@ kinds:
                         dyn({'name': p.volume, 'persistentVolumeClaim': {'claimName': p.claim.split('/')[1]}}) : {'name': p.volume, 'emptyDir': {}})}})}]}) +
                     filling.map(f, {'conditions': f.conditions, 'patches': [
                       {'operation': 'move', 'from': '/spec/initContainers/0', 'path': '/spec/containers/0'},
+                      {'operation': 'add', 'path': '/spec/containers/0/securityContext', 'value': json(volumes.filter(v, v.id == f.claim)[0].reader)},
                       {'operation': 'replace', 'path': '/spec/initContainers', 'value': '[]'},
                       {'operation': 'copy', 'from': '/spec/containers/0', 'path': '/spec/initContainers/0'},
                       {'operation': 'replace', 'path': '/spec/containers/0/name', 'value': 'idle'},

@@ -1,6 +1,6 @@
 // Command rows keeps rows of text: in PostgreSQL if DATABASE_URL is set, and otherwise in /data/rows.
 // POST adds its body as a row, and answers when the row is durable. GET returns all rows. "rows facts"
-// prints their number and checksum.
+// prints their number and checksum. "rows own" makes /data private, as databases do.
 package main
 
 import (
@@ -72,6 +72,13 @@ func main() {
 			log.Fatal(err)
 		}
 		rows = database{db}
+	}
+	if len(os.Args) > 1 && os.Args[1] == "own" {
+		const user = 65532 // that of the image
+		if err := errors.Join(os.Chown("/data", user, user), os.Chmod("/data", 0o700)); err != nil {
+			log.Fatal(err)
+		}
+		return
 	}
 	if len(os.Args) > 1 && os.Args[1] == "facts" {
 		text, err := rows.all()

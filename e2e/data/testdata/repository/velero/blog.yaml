@@ -21,6 +21,7 @@ spec:
   template:
     metadata: {labels: {app: blog}}
     spec:
+      initContainers: [{name: own, image: "example.com/rows:1", args: [own], securityContext: {runAsUser: 0}, volumeMounts: [{name: data, mountPath: /data}]}]
       containers:
         - name: rows
           image: example.com/rows:1
