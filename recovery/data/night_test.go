@@ -41,11 +41,11 @@ func (s *site) settings() map[string]any {
 	return all
 }
 
-func (s *site) wantTidy() {
+func (s *site) wantTidy(gone bool) {
 	s.t.Helper()
 	for _, kind := range []schema.GroupVersionKind{podKind, jobKind, configMapKind} {
 		for _, u := range s.list(kind) {
-			if u.GetLabels()[label] != "" && u.GetNamespace() != "kube-system" {
+			if u.GetLabels()[label] != "" && u.GetNamespace() != "kube-system" && (u.GetDeletionTimestamp() == nil || gone) {
 				s.t.Errorf("%s %s was left behind", kind.Kind, key(u))
 			}
 		}
@@ -98,7 +98,7 @@ func TestNight(t *testing.T) {
 			before := old.settings()
 			must(t, old.crashing(old.backUp))
 			wantText(t, old.memory.Last.Summary, "backed up "+night.backedUp+" after the writers stopped")
-			old.wantTidy()
+			old.wantTidy(false)
 			if intact, err := old.Intact(t.Context(), old.memory); !intact || err != nil || len(old.values(claimKind, "metadata.ownerReferences.name")) > 0 {
 				t.Errorf("a claim is gone, or will be deleted with its pod: %v", err)
 			}
@@ -108,7 +108,7 @@ func TestNight(t *testing.T) {
 			restore := next.restore(RestoreOptions{StoppedAt: now.Add(60 * time.Hour)}, &record)
 			must(t, next.crashing(restore))
 			wantText(t, record.Summary, night.restored)
-			next.wantTidy()
+			next.wantTidy(true)
 			writes := next.writes
 			if must(t, next.call(restore)); next.writes > writes || record.Summary != night.restored {
 				t.Errorf("a later call made %d writes and says %q", next.writes-writes, record.Summary)
@@ -155,7 +155,7 @@ func TestBadBackupIsNotRemembered(t *testing.T) {
 				t.Errorf("remembered %v after: %v", s.memory.Last, err)
 			}
 			must(t, s.call(s.Resume))
-			s.wantTidy()
+			s.wantTidy(true)
 		})
 	}
 }

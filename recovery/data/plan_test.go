@@ -77,8 +77,8 @@ func TestVolumesOf(t *testing.T) {
 	const cart, files, disposable = "data-cart-0[cart]", "files[web report]", "refloat.dev/disposable: a cache"
 	for change, want := range map[string]string{
 		inShop(statefulSetKind, "cart", "spec: {replicas: 2, ordinals: {start: 9}}"): "data-cart-10[cart] data-cart-9[cart] " + files,
-		inShop(statefulSetKind, "cart", "spec: {replicas: 0}"):                       files,
-		inShop(statefulSetKind, "cart", "spec: {replicas: -1}"):                      files,
+		inShop(statefulSetKind, "cart", "spec: {replicas: 0}"):                       cart + " " + files,
+		inShop(statefulSetKind, "cart", "spec: {replicas: -1}"):                      cart + " " + files,
 		inShop(claimKind, "data-cart-old", "spec: {}"):                               cart + " data-cart-old[] " + files,
 		doc(statefulSetKind, "metadata: {namespace: my-shop, name: cart, uid: a}"):   files, // it is live
 		doc(claimKind, "metadata: {namespace: other, name: files}"):                  cart + " " + files + " files[]",
