@@ -229,8 +229,8 @@ func LossLine(i loss.Item) string {
 	switch i.What {
 	case loss.Data:
 		s = "the data of " + s
-		if _, why, found := strings.Cut(i.Reason, "; "); found {
-			s += " (" + why + ")"
+		if i.NoBackup != "" {
+			s += " (" + i.NoBackup + ")"
 		}
 	case loss.Fields:
 		var paths []string

@@ -78,6 +78,8 @@ type Item struct {
 	Class Class        `json:"class"`
 	// Reason explains the class in one sentence.
 	Reason string `json:"reason"`
+	// NoBackup is the part of the reason that says why no backup has the data of a claim.
+	NoBackup string `json:"-"`
 	// Origin is the place in the repository. Only set for fields.
 	Origin string  `json:"origin,omitempty"`
 	By     Writer  `json:"by,omitzero"`

@@ -96,7 +96,7 @@ func (j *judge) data(v volume) Item {
 	case v.Reclaim == "Retain" && v.caveat != "":
 		item.Reason += "; " + v.caveat
 	case v.claim != nil:
-		item.Reason += "; " + why
+		item.Reason, item.NoBackup = item.Reason+"; "+why, why
 	}
 	return item
 }
