@@ -123,7 +123,7 @@ func TestRecoveryPointObjective(t *testing.T) {
 	}
 	point := v1alpha1.Objective{RecoveryPoint: minutes(5)}
 	both := func(n time.Duration) v1alpha1.Objective {
-		return v1alpha1.Objective{RecoveryPoint: minutes(5), RecoveryTime: minutes(n)}
+		return v1alpha1.Objective{RecoveryPoint: minutes(5), RecoveryTime: minutes(int(n))}
 	}
 	for name, test := range map[string]struct {
 		objective    v1alpha1.Objective
