@@ -122,8 +122,8 @@ func TestRecoveryPointObjective(t *testing.T) {
 		return &v1alpha1.DataRecord{Restored: true, Loss: loss}
 	}
 	point := v1alpha1.Objective{RecoveryPoint: minutes(5)}
-	both := func(n time.Duration) v1alpha1.Objective {
-		return v1alpha1.Objective{RecoveryPoint: minutes(5), RecoveryTime: minutes(int(n))}
+	both := func(n int) v1alpha1.Objective {
+		return v1alpha1.Objective{RecoveryPoint: minutes(5), RecoveryTime: minutes(n)}
 	}
 	for name, test := range map[string]struct {
 		objective    v1alpha1.Objective
