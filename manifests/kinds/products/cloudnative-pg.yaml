@@ -144,6 +144,12 @@ kinds:
         - when: status.?conditions.orValue([]).exists(c, c.type == 'ContinuousArchiving' && c.status == 'False')
           status: Progressing
           message: it cannot write to its archive (condition ContinuousArchiving), so it has no backups
+        # It is Ready before its first attempt to archive (CloudNativePG 1.30.2).
+        - when: >-
+            has(status.conditions) && !status.conditions.exists(c, c.type == 'ContinuousArchiving') &&
+            spec.?plugins.orValue([]).exists(p, p.?enabled.orValue(true) && p.?parameters.barmanObjectName.hasValue())
+          status: Progressing
+          message: it has not written to its archive yet
     mistakes:
       - when: >-
           !spec.?bootstrap.recovery.hasValue() && !spec.?bootstrap.pg_basebackup.hasValue() &&
@@ -380,3 +386,11 @@ object:
   spec: {replica: {self: eu, primary: eu, source: us}}
 want:
   backup: database
+---
+object:
+  apiVersion: postgresql.cnpg.io/v1
+  kind: Cluster
+  spec: {plugins: [{name: barman-cloud.cloudnative-pg.io, parameters: {barmanObjectName: store}}]}
+  status: {conditions: [{type: Ready, status: "True"}]}
+want:
+  health: 'Progressing: it has not written to its archive yet'
