@@ -129,6 +129,8 @@ func (v *view) changed(watchable bool) {
 	if !watchable || v.unserved {
 		again = lookAgain
 	}
+	// The watches end the wait. One timer limits the rate of reads in a busy cluster, and the other covers what no
+	// watch reports.
 	least := time.After(settle)
 	select {
 	case <-ctx.Done():

@@ -117,7 +117,7 @@ kinds:
         - until: ${live.exists(c, c.?status.conditions.orValue([]).exists(s, s.type == 'Ready' && s.status == 'True'))}
           for: the standby database to be ready
         # The Cluster is healthy and primary for a moment, and then restarts to change archive_mode. So the run waits
-        # until it is Ready anew. That restart would wait three minutes for the connections of the applications.
+        # until it is Ready again. That restart would wait three minutes for the connections of the applications.
         - if: >-
             ${live.exists(c, has(c.spec.replica) &&
               c.spec.replica.?enabled.orValue(c.spec.replica.?primary.orValue('') != c.spec.replica.?self.orValue(c.metadata.name)))}
