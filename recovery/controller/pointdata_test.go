@@ -3,6 +3,8 @@ package controller
 import (
 	"testing"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/data"
@@ -57,5 +59,21 @@ func TestNoEmptyClusterWhileTheStoreFails(t *testing.T) {
 	w.breakStore()
 	if run := w.retries(w.start("morning", v1alpha1.OperationRebuild, nil)); run.Status.Target == nil || run.Status.Target.UID != "" {
 		t.Errorf("the target is %+v", run.Status.Target)
+	}
+}
+
+// After a failover, the plan that had the data must not offer its last backup as exact.
+func TestFailoverOutdatesTheBackup(t *testing.T) {
+	w := backedUpAndDown(t)
+	other := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "other"}, Spec: w.planNow().Spec}
+	other.Spec.Cluster = v1alpha1.ClusterTemplate{Name: "spare", Path: "spare"}
+	w.repo.Commit(map[string]string{"spare/cluster.yaml": w.clusterFile("spare")})
+	w.must(w.store.Store.Create(t.Context(), other))
+	w.remember(func(m *data.Memory) { m.Exact = false }) // as the restore does
+	w.succeeds(w.start("over", v1alpha1.OperationFailover, func(s *v1alpha1.RecoveryRunSpec) { s.Failover = takesOver(s.Operation) }))
+	w.must(w.r.ForgetData(t.Context(), namespace, "dev"))
+	w.must(w.r.recallData(t.Context(), w.run("night"), "dev", true))
+	if m, err := w.r.DataMemory(t.Context(), namespace, "dev"); err != nil || m == nil || m.Exact {
+		t.Errorf("the store has the memory %+v, %v", m, err)
 	}
 }
