@@ -169,6 +169,11 @@ func (q *quarantine) unanswered() {
 	}
 	for i, o := range q.objects {
 		gk := o.ID().GroupKind()
+		// No override keeps it, because the rules of the drill would not reach the objects that it creates.
+		if kinds.Of(gk).Restore != nil && !q.gone[i] {
+			q.omit(i, "Data", "it would create objects that the drill cannot make harmless")
+			q.warnings = append(q.warnings, fmt.Sprintf("the drill does not test the data of %s; let the run restore it, with spec.data in the plan", o.ID()))
+		}
 		if q.gone[i] || q.keeps(o.ID()) {
 			continue
 		}
@@ -186,9 +191,6 @@ func (q *quarantine) unansweredBy(i int, gk schema.GroupKind, name string) {
 	_, defined := q.defined[gk]
 	switch {
 	case !q.stoppedControllers[name].Handles.Match(gk) || q.gone[i]:
-	case kinds.Of(gk).Restore != nil:
-		q.omit(i, "Data", name+" is stopped, so nothing would restore it")
-		q.warnings = append(q.warnings, fmt.Sprintf("the drill does not test the data of %s, because %s is stopped", q.objects[i].ID(), name))
 	case !defined:
 		q.omit(i, "KnownController", name+" defines its kind and is stopped")
 	default:

@@ -6,6 +6,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/drill"
 )
 
@@ -25,17 +26,20 @@ func TestUnknownWriterIsRefused(t *testing.T) {
 	}
 }
 
-func TestDrillWithoutVeleroSaysThatDataIsNotTested(t *testing.T) {
-	r, err := drill.Apply(parse(t, `{apiVersion: apps/v1, kind: Deployment, metadata: {name: velero, namespace: a}, spec: {template: {spec: {containers: [{name: a, image: velero/velero}]}}}}
+func TestRestoreInGitNeverRunsInADrill(t *testing.T) {
+	text := deployment("velero", "{containers: [{name: a, image: velero/velero}]}") + `
 ---
 {apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: restores.velero.io}, spec: {group: velero.io, names: {kind: Restore}}}
 ---
-{apiVersion: velero.io/v1, kind: Restore, metadata: {name: morning, namespace: a}, spec: {scheduleName: nightly}}`), nil, drill.Options{})
-	if err != nil {
-		t.Fatal(err)
+{apiVersion: velero.io/v1, kind: Restore, metadata: {name: morning, namespace: a}, spec: {scheduleName: nightly}}`
+	keep := func(name string) drill.Override {
+		return drill.Override{Pattern: manifests.Pattern{Name: name}, Action: drill.Keep}
 	}
-	if find(r, "Restore", "morning") != nil || !strings.Contains(strings.Join(r.Warnings, ""), "does not test the data of Restore.velero.io a/morning") {
-		t.Errorf("the changes are %v, and the warnings %q", r.Changes, r.Warnings)
+	for _, overrides := range [][]drill.Override{nil, {keep("velero"), keep("morning")}} {
+		r := drilled(t, text, drill.Options{Overrides: overrides})
+		if find(r, "Restore", "morning") != nil || !strings.Contains(strings.Join(r.Warnings, ""), "does not test the data of Restore.velero.io a/morning") {
+			t.Errorf("with the overrides %v, the changes are %v, and the warnings %q", overrides, r.Changes, r.Warnings)
+		}
 	}
 }
 
