@@ -41,7 +41,8 @@ func (b *bed) writeStandby(name, follows, archives string) string {
 	return file
 }
 
-// TestFailover promotes the database of a running standby, and then that of a new cluster in the failback.
+// TestFailover promotes the database of a running standby, then that of a new cluster in the failback, and at last
+// one whose primary has died.
 func TestFailover(t *testing.T) {
 	b := start(t, postgres)
 	b.rebuild()
@@ -59,8 +60,7 @@ func TestFailover(t *testing.T) {
 	c.assertHas(acknowledged)
 
 	// The user commits the promotion, and makes the database of the first cluster the standby.
-	const overlay = "standby/kustomization.yaml"
-	b.commit(map[string]string{overlay: strings.Replace(read(t, filepath.Join(b.repoDir, overlay)), "enabled: true", "enabled: false", 1)})
+	b.commitPromotion("standby")
 	b.applyPlan(b.writeStandby(plan, "standby", "returned"))
 	writer = c.write(20)
 	t.Log(b.must("failover", "back", plan, "--confirm", "standby").stderr)
@@ -68,7 +68,23 @@ func TestFailover(t *testing.T) {
 	b.assertData("restored 1 database, no writes lost, contents match")
 	c = b.cluster(plan)
 	c.assertHas(acknowledged)
+
+	b.commitPromotion(plan)
+	acknowledged.add(c.write(20).stop())
+	c.backUpOnSchedule("third")
+	c.backUpDatabaseLog()
+	b.writeStandby("standby", "returned", "rescued")
+	b.must("sandbox", "break", plan)
+	t.Log(b.must("failover", plan, "--to", "standby", "--ungraceful", "--confirm", plan).stderr)
+	b.assertData("restored 1 database, lost writes unknown without a canary, contents read but not compared")
+	c = b.cluster("standby")
+	c.assertHas(acknowledged)
 	c.write(1).stop()
+}
+
+func (b *bed) commitPromotion(plan string) {
+	overlay := plan + "/kustomization.yaml"
+	b.commit(map[string]string{overlay: strings.Replace(read(b.t, filepath.Join(b.repoDir, overlay)), "enabled: true", "enabled: false", 1)})
 }
 
 // applyPlan replaces the spec of the plan without a run.

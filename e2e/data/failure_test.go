@@ -96,12 +96,7 @@ func TestBadNight(t *testing.T) {
 	b.fails(1, "not deleted", "teardown", plan, "--confirm", plan)
 	b.store.start()
 	c.assertHas(acknowledged)
-	eventually(t, "the bucket to be usable again", func(context.Context) error {
-		if r := b.run("loss", plan); r.code != 0 {
-			return errors.New(r.stdout + r.stderr)
-		}
-		return nil
-	})
+	b.awaitNoLoss()
 
 	writer := c.write(20)
 	b.rebuild("--detach")
@@ -132,6 +127,35 @@ func TestBadNight(t *testing.T) {
 	if err != nil || len(restores.Items) != 1 {
 		t.Errorf("want one Restore: %v, %v", restores, err)
 	}
+}
+
+// TestBadBucket has a bucket that can be read and refuses writes, as a full one does, and then one that was emptied.
+func TestBadBucket(t *testing.T) {
+	b := start(t, velero)
+	b.rebuild()
+	c := b.cluster(plan)
+	acknowledged := c.write(20).stop()
+
+	b.store.restart(strings.Replace(identities, `"Admin", "Read", "List", "Tagging", "Write"`, `"Read", "List"`, 1))
+	b.fails(1, "its last backup failed", "teardown", plan, "--confirm", plan)
+	c.assertHas(acknowledged)
+
+	b.store.restart(identities)
+	b.store.await()
+	b.awaitNoLoss()
+	b.must("teardown", plan, "--confirm", plan)
+	b.store.empty()
+	b.fails(1, "is not in the bucket", "rebuild", plan, "--confirm", plan, "--again")
+}
+
+// awaitNoLoss waits until the tools have noticed that the bucket is back.
+func (b *bed) awaitNoLoss() {
+	eventually(b.t, "the bucket to be usable again", func(context.Context) error {
+		if r := b.run("loss", plan); r.code != 0 {
+			return errors.New(r.stdout + r.stderr)
+		}
+		return nil
+	})
 }
 
 // waitingFor returns the first words of what a run waits for, which do not change while it does.

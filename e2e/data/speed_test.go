@@ -2,6 +2,8 @@ package data
 
 import (
 	"context"
+	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -21,6 +23,8 @@ func BenchmarkRebuild(t *testing.B) {
 			tools["tools/"+rest] = text
 		}
 	}
+	// With the guide, the application never starts, because the helper that Velero adds to its pod cannot read a private volume.
+	tools["velero/blog.yaml"] = regexp.MustCompile(`.*initContainers.*\n`).ReplaceAllString(b.files()["velero/blog.yaml"], "")
 	b.commit(tools)
 	b.rebuild()
 	acknowledged := b.cluster(plan).write(20).stop()
@@ -32,7 +36,7 @@ func BenchmarkRebuild(t *testing.B) {
 	}
 	proven := rebuild()
 	for _, name := range []string{"velero/shop.yaml", "velero/blog.yaml"} { // the guide has no proofs
-		b.commit(map[string]string{name: strings.ReplaceAll(b.files()[name], "refloat.dev/proof", "example.com/unused")})
+		b.commit(map[string]string{name: strings.ReplaceAll(read(t, filepath.Join(b.repoDir, name)), "refloat.dev/proof", "example.com/unused")})
 	}
 	refloat := rebuild()
 

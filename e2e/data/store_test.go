@@ -81,6 +81,27 @@ func (s *store) await() {
 // stop kills the server. It keeps its files.
 func (s *store) stop() { must(s.t, s.server.Stop(s.t.Context(), 0)) }
 
+// restart starts the server with other identities. It returns when the bucket can be read.
+func (s *store) restart(identities string) {
+	s.stop()
+	must(s.t, os.WriteFile(filepath.Join(s.dir, "identities.json"), []byte(identities), 0o600))
+	s.launch()
+	eventually(s.t, "the S3 server", func(ctx context.Context) error {
+		file, err := s.client(production).GetObject(ctx, "probe", "ready", minio.GetObjectOptions{})
+		if err == nil {
+			_, err = io.ReadAll(file)
+		}
+		return err
+	})
+}
+
+// empty deletes all objects of the bucket.
+func (s *store) empty() {
+	for key := range s.list() {
+		must(s.t, s.client(production).RemoveObject(s.t.Context(), bucket, key, minio.RemoveObjectOptions{}))
+	}
+}
+
 // start starts the server again after stop.
 func (s *store) start() {
 	s.launch()
