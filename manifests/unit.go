@@ -74,6 +74,8 @@ type Rules struct {
 	// Timeout limits how long the object can take to become ready. 0 means the timeout of the
 	// plan.
 	Timeout time.Duration `json:"timeout,omitempty"`
+	// SelfHealed is true if the tool undoes changes to the object at once, and no annotation on it can stop that.
+	SelfHealed bool `json:"selfHealed,omitempty"`
 	// Ignore lists fields that are not verified.
 	Ignore []IgnoredFields `json:"ignore,omitempty"`
 }

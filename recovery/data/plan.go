@@ -8,7 +8,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/utils/ptr"
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
@@ -249,29 +248,6 @@ func (p *Plan) Stores() map[string]string {
 		stores[s.String()] = s.store
 	}
 	return stores
-}
-
-// SharedArchives names the databases that a restore makes write to the archive that they were restored from.
-func (p *Plan) SharedArchives() (names []string) {
-	for _, s := range p.sources {
-		if s.tool.Database && !s.standby {
-			names = append(names, s.String())
-		}
-	}
-	return names
-}
-
-// AfterPromotion returns the objects with a rule for the fields that a promotion changes in each standby database.
-func (p *Plan) AfterPromotion(objects []manifests.Object) []manifests.Object {
-	objects = slices.Clone(objects)
-	for i, o := range objects {
-		if s := p.source(o.ID().String()); s != nil && s.standby {
-			rules := ptr.Deref(o.Rules, manifests.Rules{})
-			rules.Ignore = append(slices.Clip(rules.Ignore), manifests.IgnoredFields{From: "the promotion in the failover", Pointers: s.tool.Promoted})
-			objects[i].Rules = &rules
-		}
-	}
-	return objects
 }
 
 // Held returns the objects that must not be applied before the restore has ended: claims and databases, which

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -26,7 +27,7 @@ func WithData(state *gitops.Result, request RenderRequest, cluster []capi.Source
 			return nil, nil, invalid(err)
 		}
 		_, lost := plan.Describe()
-		state.Warnings = append(state.Warnings, lost...)
+		state.Warnings = slices.Concat(state.Warnings, lost, plan.UndonePromotions())
 	}
 	if plan == nil || request.Drill == nil {
 		changes, err = Drilled(state, request, cluster)

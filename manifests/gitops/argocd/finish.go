@@ -52,6 +52,7 @@ func (x *expansion) finish() error {
 	if err != nil {
 		return err
 	}
+	policy := x.app.Spec.SyncPolicy
 	for i := range x.objects {
 		o := &x.objects[i]
 		o.Origin.Unit = x.unit
@@ -60,7 +61,7 @@ func (x *expansion) finish() error {
 		if rules == nil {
 			rules = &manifests.Rules{}
 		}
-		rules.Manager = Manager
+		rules.Manager, rules.SelfHealed = Manager, policy.automatic() && policy.Automated.SelfHeal
 		var known []manifests.IgnoredFields // fields that differ in each rendering
 		if o.Rules != nil {
 			known = o.Rules.Ignore

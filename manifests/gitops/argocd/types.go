@@ -50,7 +50,8 @@ type hydrator struct {
 
 type syncPolicy struct {
 	Automated *struct {
-		Enabled *bool `json:"enabled"`
+		Enabled  *bool `json:"enabled"`
+		SelfHeal bool  `json:"selfHeal"`
 	} `json:"automated"`
 	SyncOptions              []string `json:"syncOptions"`
 	ManagedNamespaceMetadata *struct {

@@ -64,7 +64,7 @@ func (c *Checker) dataRestorable(ctx context.Context, run *v1alpha1.RecoveryRun,
 			return recovery.Faultf(v1alpha1.ReasonNotRestored, "%v; nothing was deleted", err)
 		}
 	}
-	if err := keptOldCluster(run, f); err != nil {
+	if err := cmp.Or(keptOldCluster(run, f), promotionLasts(run, plan)); err != nil {
 		return err
 	}
 	return c.objectiveKept(ctx, run, f)
@@ -98,6 +98,16 @@ func keptOldCluster(run *v1alpha1.RecoveryRun, f *Findings) error {
 		return recovery.Faultf(v1alpha1.ReasonWouldLose, "the last writes would be lost, because a fence that keeps the cluster takes no last backup; %s, or add --ungraceful", instead)
 	}
 	return nil
+}
+
+// promotionLasts refuses a failover that would end with a read-only database. A policy goes on, because the old
+// cluster has failed, and the database is then only one commit away from being writable.
+func promotionLasts(run *v1alpha1.RecoveryRun, plan *data.Plan) error {
+	undone := plan.UndonePromotions()
+	if len(undone) == 0 || !recovery.FailsOver(run) || run.Spec.Proposal != nil || run.Spec.Ignores(v1alpha1.OverrideUnrecoverable) {
+		return nil
+	}
+	return recovery.Faultf(v1alpha1.ReasonNotRestored, "%s. Nothing was fenced; to go on and commit the promotion at once, add --override unrecoverable", undone[0])
 }
 
 // missedObjective returns why a failure of the cluster would lose too much now. It is empty if it would not, or
