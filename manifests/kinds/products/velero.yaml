@@ -17,6 +17,7 @@ kinds:
         locations: velero.io/v1 BackupStorageLocation
         backups: velero.io/v1 Backup
         copies: velero.io/v1 PodVolumeBackup
+        repositories: velero.io/v1 BackupRepository
         restores: velero.io/v1 Restore
         fills: velero.io/v1 PodVolumeRestore
         deployments: apps/v1 Deployment
@@ -46,6 +47,9 @@ kinds:
           !deployments.exists(d, d.metadata.name == 'velero' && d.?status.availableReplicas.orValue(0) > 0) ? 'Deployment velero is not available' :
           !agents.exists(a, a.metadata.name == 'node-agent' && a.?status.numberReady.orValue(0) > 0) ? 'DaemonSet node-agent is not ready' : '')}
       backUp:
+        # After an error of the bucket, such an object fails all backups for five minutes. Velero creates it again.
+        - each: ${repositories.filter(r, r.?status.phase.orValue('') == 'NotReady')}
+          delete: ${item}
         - each: ${volumes.filter(v, volumes.filter(w, w.group == v.group)[0].id == v.id)}
           create:
             apiVersion: v1
