@@ -140,6 +140,9 @@ const BootstrapSecretLabel = "refloat.dev/bootstrap-secret"
 // repeated, such as deleted hooks. The record only applies to this cluster.
 func HookRecord() ID { return ID{Kind: "ConfigMap", Namespace: "kube-system", Name: "refloat-hooks"} }
 
+// AnnotationDisposable marks an object, a claim or a namespace that does not need to be restored. The value is the reason.
+const AnnotationDisposable = "refloat.dev/disposable"
+
 // AccessLabel marks the ServiceAccounts that Refloat uses in a cluster, and their RBAC objects.
 const AccessLabel = "refloat.dev/access"
 

@@ -19,6 +19,7 @@ const (
 	IgnoreListReplaced Pitfall = "ignore-list-replaced"
 	ComponentNamespace Pitfall = "component-namespace"
 	DeprecatedField    Pitfall = "deprecated-kustomize-field"
+	UpgradeHook        Pitfall = "upgrade-only-hook"
 	NotChecked         Pitfall = "not-checked"
 )
 

@@ -6,14 +6,13 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/gitops"
-	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/steps"
 )
 
 // drilled applies the changes of a drill to the manifests, with --drill. If the plan has spec.data, it also says what
 // is kept.
-func (o *planOptions) drilled(t terminal, state *gitops.Result, cluster []capi.Source, options gitops.Options) (changes []drill.Change, err error) {
+func (o *planOptions) drilled(t terminal, state *gitops.Result, cluster *engine.ClusterPath, options gitops.Options) (changes []drill.Change, err error) {
 	request := engine.RenderRequest{BootstrapSecrets: options.BootstrapSecrets}
 	if o.drill && o.profile.Profile != v1alpha1.ProfileNone {
 		if request.Drill, err = steps.DrillOptions(o.profile); err != nil {
@@ -23,6 +22,7 @@ func (o *planOptions) drilled(t terminal, state *gitops.Result, cluster []capi.S
 	if o.plan != nil && (!o.drill || request.Drill != nil) {
 		asked := engine.RequestFor(o.plan.Spec, "", "", "", engine.Access{})
 		request.Data, request.DrillSecrets = asked.Data, asked.DrillSecrets
+		request.NameInGit, request.PlannedName = asked.NameInGit, o.plan.Spec.Cluster.Name
 	}
 	plan, changes, err := engine.WithData(state, request, cluster)
 	switch {

@@ -89,7 +89,7 @@ func (o *planOptions) render(ctx context.Context, t terminal, snapshot *source.S
 	if err != nil {
 		return nil, err
 	}
-	options.Helm.KubeVersion = cmp.Or(o.state.version, capi.KubernetesVersion(cluster), options.Helm.KubeVersion)
+	options.Helm.KubeVersion = cmp.Or(o.state.version, capi.KubernetesVersion(cluster.Objects), options.Helm.KubeVersion)
 	options.PathNamespaces, options.Unapplied = o.state.namespaces(paths), o.unapplied
 	rendered, err := gitops.Expand(ctx, snapshot, paths, options)
 	if err != nil {
@@ -101,7 +101,7 @@ func (o *planOptions) render(ctx context.Context, t terminal, snapshot *source.S
 		return nil, err
 	}
 	warn(t, rendered.Warnings, rendered.Skipped)
-	return &preview{Result: rendered, options: options, cluster: cluster, changes: changes}, nil
+	return &preview{Result: rendered, options: options, cluster: cluster.Objects, changes: changes}, nil
 }
 
 func neverWritten(o manifests.Object) bool {

@@ -19,7 +19,7 @@ func (q *quarantine) backends() {
 	dead, away := q.deadServices(), q.outsideServices()
 	for i, o := range q.objects {
 		id := o.ID()
-		if q.gone[i] || q.keeps(id) {
+		if q.gone[i] || q.o.Keeps(id) {
 			continue
 		}
 		switch id.GroupKind() {
@@ -99,7 +99,7 @@ func (q *quarantine) outsideServices() map[manifests.ID]bool {
 	away := map[manifests.ID]bool{}
 	for _, o := range q.objects {
 		id := o.ID()
-		if id.GroupKind() != (schema.GroupKind{Kind: "Service"}) || q.keeps(id) {
+		if id.GroupKind() != (schema.GroupKind{Kind: "Service"}) || q.o.Keeps(id) {
 			continue
 		}
 		away[id] = nested.String(o.Object, "spec", "type") == "ExternalName" || written[id] && len(nested.StringMap(o.Object, "spec", "selector")) == 0
@@ -174,7 +174,7 @@ func (q *quarantine) unanswered() {
 			q.omit(i, "Data", "it would create objects that the drill cannot make harmless")
 			q.warnings = append(q.warnings, fmt.Sprintf("the drill does not test the data of %s; let the run restore it, with spec.data in the plan", o.ID()))
 		}
-		if q.gone[i] || q.keeps(o.ID()) {
+		if q.gone[i] || q.o.Keeps(o.ID()) {
 			continue
 		}
 		if name := made[gk]; name != "" {

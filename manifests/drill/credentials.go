@@ -222,7 +222,7 @@ func (q *quarantine) accounts() {
 	}
 	for i, o := range q.objects {
 		id := o.ID()
-		if id.Kind != "ServiceAccount" || id.Group != "" || needed[id] || q.keeps(id) {
+		if id.Kind != "ServiceAccount" || id.Group != "" || needed[id] || q.o.Keeps(id) {
 			continue
 		}
 		for _, key := range identities {

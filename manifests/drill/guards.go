@@ -2,6 +2,7 @@ package drill
 
 import (
 	"fmt"
+	"net/netip"
 	"slices"
 	"strings"
 
@@ -62,7 +63,7 @@ func (q *quarantine) guards() []manifests.Object {
 	expression := "!has(object.spec.type) || object.spec.type != 'LoadBalancer'"
 	var names []any
 	for _, o := range q.objects {
-		if id := o.ID(); id.Kind == "Service" && id.Group == "" && q.keeps(id) && nested.String(o.Object, "spec", "type") == "LoadBalancer" {
+		if id := o.ID(); id.Kind == "Service" && id.Group == "" && q.o.Keeps(id) && nested.String(o.Object, "spec", "type") == "LoadBalancer" {
 			names = append(names, fmt.Sprintf("'%s/%s'", id.Namespace, id.Name))
 		}
 	}
@@ -190,7 +191,7 @@ const kubelet = 10250
 // destinations returns the allowed destinations of pods: other pods, DNS, the API server and
 // the destinations in the plan. Most networks check the address behind the API server's
 // Service, which is not known yet. So the ports of the API server and the kubelet are open on
-// all private networks.
+// all private networks, except for the addresses of the real API server.
 func (q *quarantine) destinations() []any {
 	ports := q.o.APIPorts
 	if len(ports) == 0 {
@@ -199,7 +200,7 @@ func (q *quarantine) destinations() []any {
 	rules := []any{
 		map[string]any{"to": []any{map[string]any{"namespaceSelector": map[string]any{}}}},
 		map[string]any{"to": blocks(nodeCache), "ports": append(portList("UDP", 53), portList("TCP", 53)...)},
-		map[string]any{"to": blocks(private...), "ports": append(portList("TCP", ports...), portList("TCP", kubelet)...)},
+		map[string]any{"to": q.privateNetworks(), "ports": append(portList("TCP", ports...), portList("TCP", kubelet)...)},
 	}
 	if len(q.o.Networks) > 0 {
 		rules = append(rules, map[string]any{"to": blocks(q.o.Networks...)})
@@ -212,6 +213,22 @@ func (q *quarantine) destinations() []any {
 		rules = append(rules, rule)
 	}
 	return rules
+}
+
+func (q *quarantine) privateNetworks() []any {
+	all := blocks(private...)
+	for i, network := range private {
+		var except []any
+		for _, host := range q.o.LiveServers {
+			if ip, err := netip.ParseAddr(host); err == nil && netip.MustParsePrefix(network).Contains(ip) {
+				except = append(except, netip.PrefixFrom(ip, ip.BitLen()).String())
+			}
+		}
+		if except != nil {
+			all[i] = map[string]any{"ipBlock": map[string]any{"cidr": network, "except": except}}
+		}
+	}
+	return all
 }
 
 func blocks(cidrs ...string) []any {

@@ -26,10 +26,10 @@ var builtInRules = map[schema.GroupKind]func(q *quarantine, i int){
 func (q *quarantine) byKind() {
 	for i, o := range q.objects {
 		id := o.ID()
-		if q.gone[i] || q.keeps(id) {
+		if q.gone[i] || q.o.Keeps(id) {
 			continue
 		}
-		if by := q.override(id); by != nil && workloadOf(o, i) == nil {
+		if by := q.o.OverrideOf(id); by != nil && workloadOf(o, i) == nil {
 			q.overridden(i, by)
 			continue
 		}
@@ -55,6 +55,28 @@ func (q *quarantine) byProduct(i int) {
 	}
 	if known != nil {
 		q.run(i, known.Step)
+	}
+}
+
+// unknownKinds refuses a drill that can reach real systems while it has a custom kind about which nothing is known.
+// Its operator could write to them. Each kind is named once.
+func (q *quarantine) unknownKinds() {
+	if q.o.Temporary || !q.o.OpenEgress && len(q.o.Destinations) == 0 {
+		return
+	}
+	named := map[schema.GroupKind]bool{}
+	for _, r := range q.refusals {
+		named[r.Object.GroupKind()] = true
+	}
+	for i, o := range q.objects {
+		id := o.ID()
+		gk := id.GroupKind()
+		if q.gone[i] || named[gk] || q.o.OverrideOf(id) != nil || builtin.Lookup(gk) != nil || workloadOf(o, i) != nil || kinds.KnownInDrills(gk) {
+			continue
+		}
+		named[gk] = true
+		q.refuse(i, "has a kind without a drill rule, and spec.drill.egress lets its operator reach real systems",
+			fmt.Sprintf("add {group: %s, kind: %s, action: Omit} to spec.drill.overrides of the plan, or use action: Keep and a reason", id.Group, id.Kind))
 	}
 }
 

@@ -23,7 +23,7 @@ func (q *quarantine) withoutNodePools() {
 		return
 	}
 	for _, w := range q.pods {
-		if w.treatment == stopped || w.id.Kind == "DaemonSet" || q.keeps(w.id) && !q.o.OtherNodes {
+		if w.treatment == stopped || w.id.Kind == "DaemonSet" || q.o.Keeps(w.id) && !q.o.OtherNodes {
 			continue
 		}
 		q.edit(w.at)
@@ -80,7 +80,7 @@ func (q *quarantine) withoutRestores() {
 	for i, o := range q.objects {
 		ref := nested.Map(o.Object, "spec", "dataSourceRef")
 		from := manifests.ID{Group: nested.String(ref, "apiGroup"), Kind: nested.String(ref, "kind"), Namespace: o.GetNamespace(), Name: nested.String(ref, "name")}
-		if from.Group != group || !q.mine(i) || q.keeps(from) {
+		if from.Group != group || !q.mine(i) || q.o.Keeps(from) {
 			continue
 		}
 		q.drop(i, "spec", "dataSourceRef")
@@ -98,7 +98,7 @@ func (q *quarantine) withoutRestores() {
 func (q *quarantine) withoutFlux(units []manifests.Unit) {
 	untested := map[manifests.ID]bool{}
 	for _, u := range units {
-		if i, exists := q.index[u.Definition]; exists && u.Delegated() && !q.keeps(u.Definition) {
+		if i, exists := q.index[u.Definition]; exists && u.Delegated() && !q.o.Keeps(u.Definition) {
 			untested[u.Definition] = true
 			q.record(i, "GitOps", "is not tested", "only Flux can render it; to test it, add "+u.Input.String()+" to spec.bootstrapSecrets of the plan")
 		}

@@ -26,6 +26,7 @@ func Apply(objects []manifests.Object, units []manifests.Unit, o Options) (*Resu
 	}
 	q.accounts()
 	q.byKind()
+	q.unknownKinds()
 	if len(q.refusals) > 0 {
 		return nil, &RefusedError{Refusals: q.refusals}
 	}
@@ -105,28 +106,12 @@ func newQuarantine(objects []manifests.Object, o Options) *quarantine {
 
 var definitionKind = schema.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}
 
-// override returns the first entry of spec.drill.overrides that matches an object, or nil.
-func (q *quarantine) override(id manifests.ID) *Override {
-	for i := range q.o.Overrides {
-		if q.o.Overrides[i].Matches(id) {
-			return &q.o.Overrides[i]
-		}
-	}
-	return nil
-}
-
-// keeps reports whether the plan keeps an object unchanged.
-func (q *quarantine) keeps(id manifests.ID) bool {
-	o := q.override(id)
-	return o != nil && o.Action == Keep
-}
-
 // unused warns about patterns in the plan that match no object. They can be typos, so that
 // something runs that should be stopped.
 func (q *quarantine) unused() {
 	for i, entry := range q.o.Overrides {
 		found := slices.ContainsFunc(q.objects, func(o manifests.Object) bool { return entry.Matches(o.ID()) }) ||
-			slices.ContainsFunc(slices.Collect(maps.Keys(q.o.BootstrapSecrets)), entry.Matches)
+			slices.ContainsFunc(slices.Collect(maps.Keys(q.o.BootstrapSecrets)), entry.Matches) || slices.ContainsFunc(q.o.Elsewhere, entry.Matches)
 		if !found {
 			q.warnings = append(q.warnings, fmt.Sprintf("spec.drill.overrides[%d] of the plan matches no object", i))
 		}

@@ -233,7 +233,7 @@ func (q *quarantine) input(i int) kinds.DrillInput {
 // unchanged.
 func (q *quarantine) bootstrapSecrets() {
 	for _, id := range slices.SortedFunc(maps.Keys(q.o.BootstrapSecrets), manifests.ID.Compare) {
-		if id.Kind != "Secret" || q.keeps(id) {
+		if id.Kind != "Secret" || q.o.Keeps(id) {
 			continue
 		}
 		secret := &unstructured.Unstructured{Object: map[string]any{

@@ -106,7 +106,7 @@ func (q *quarantine) realStorage() lost {
 // mine reports whether the rules apply to an object. They do not if the plan has a setting for
 // it.
 func (q *quarantine) mine(i int) bool {
-	return !q.gone[i] && q.override(q.objects[i].ID()) == nil
+	return !q.gone[i] && q.o.OverrideOf(q.objects[i].ID()) == nil
 }
 
 // freed removes the reference to an omitted volume or class from a claim. It reports whether

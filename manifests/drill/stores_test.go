@@ -1,6 +1,7 @@
 package drill_test
 
 import (
+	"errors"
 	"strings"
 	"testing"
 
@@ -53,6 +54,30 @@ func TestOnlyTheToolThatRestoresRuns(t *testing.T) {
 		}
 		if stopped("velero") == runs || changed(r, "Data") != runs || !stopped("dns") {
 			t.Errorf("with a restore by %s, the changes are %v", kind, r.Changes)
+		}
+	}
+}
+
+func TestOpenEgressNeedsConsentForUnknownKinds(t *testing.T) {
+	objects := parse(t, `{apiVersion: example.com/v1, kind: Mailer, metadata: {name: one, namespace: a}}
+---
+{apiVersion: example.com/v1, kind: Mailer, metadata: {name: two, namespace: a}}
+---
+{apiVersion: monitoring.coreos.com/v1, kind: ServiceMonitor, metadata: {name: harmless, namespace: a}}`)
+	keep := []drill.Override{{Pattern: manifests.Pattern{Kind: "Mailer"}, Action: drill.Keep}}
+	for name, test := range map[string]struct {
+		drill.Options
+		refused int
+	}{
+		"closed":         {},
+		"open":           {drill.Options{OpenEgress: true}, 1},
+		"a destination":  {drill.Options{Destinations: []drill.Destination{{CIDR: "10.0.0.0/8"}}}, 1},
+		"in refloat try": {Options: drill.Options{OpenEgress: true, Temporary: true}},
+		"with consent":   {Options: drill.Options{OpenEgress: true, Overrides: keep}},
+	} {
+		_, err := drill.Apply(objects, nil, test.Options)
+		if refused, _ := errors.AsType[*drill.RefusedError](err); (refused == nil) != (test.refused == 0) || refused != nil && len(refused.Refusals) != test.refused {
+			t.Errorf("%s: %v", name, err)
 		}
 	}
 }

@@ -15,7 +15,7 @@ const Label = "refloat.dev/drill"
 
 // Version is the version of the rules. It is part of the digest of a drill, because another
 // version can return other objects for the same commit.
-const Version = 5
+const Version = 6
 
 // Action is how a drill treats an object.
 type Action string
@@ -73,10 +73,36 @@ type Options struct {
 	// OtherNodes is true if the drill does not run on the nodes that the manifests are written for.
 	// Workloads, also those that the plan keeps, then select nodes only by platform.
 	OtherNodes bool
+	// Temporary is true in the sandbox of refloat try or refloat demo, whose plan opens egress only because it has no
+	// network to close. Unknown kinds then need no consent.
+	Temporary bool
 	// Restores are the kinds with which the drill restores data. Their controllers run, without a cloud identity.
 	Restores []schema.GroupKind
+	// LiveServers are the addresses of the real cluster's API server, to which the drill cannot connect.
+	LiveServers []string
+	// Elsewhere are objects that reach the drill in another way. Overrides can name them.
+	Elsewhere []manifests.ID
+	// MayInitialize is set for the add-ons of the cluster path. It reports whether a workload that nodes wait for can run.
+	// If not, the drill is refused, because it would get no nodes.
+	MayInitialize func(manifests.Object) bool
 	// BootstrapSecrets contains the keys of the bootstrap Secrets.
 	BootstrapSecrets map[manifests.ID][]string
+}
+
+// OverrideOf returns the first override that matches an object, or nil.
+func (o Options) OverrideOf(id manifests.ID) *Override {
+	for i := range o.Overrides {
+		if o.Overrides[i].Matches(id) {
+			return &o.Overrides[i]
+		}
+	}
+	return nil
+}
+
+// Keeps reports whether the plan keeps an object unchanged.
+func (o Options) Keeps(id manifests.ID) bool {
+	by := o.OverrideOf(id)
+	return by != nil && by.Action == Keep
 }
 
 // Change is a difference between the drill and the manifests.

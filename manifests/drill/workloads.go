@@ -52,6 +52,13 @@ func (w *workload) account() manifests.ID {
 
 func (q *quarantine) workloads() {
 	for _, w := range q.pods {
+		if w.product = productOf(w); w.product != nil && w.product.InitializesNodes && q.o.MayInitialize != nil && q.o.OverrideOf(w.id) == nil {
+			if !q.o.MayInitialize(q.objects[w.at]) {
+				q.refuse(w.at, "could delete the routes of the real cluster, and nodes wait for it",
+					"give it ${CLUSTER_NAME} or --configure-cloud-routes=false, or add "+entryFor(w.id, Keep)+" with a reason to spec.drill.overrides of the plan")
+			}
+			w.product = &kinds.Controller{Name: w.product.Name, Drill: kinds.RunWithEgress, Why: "nodes wait for it, and it leaves the real cluster alone"}
+		}
 		q.judge(w)
 	}
 }
@@ -68,8 +75,7 @@ func productOf(w *workload) *kinds.Controller {
 }
 
 func (q *quarantine) judge(w *workload) {
-	w.product = productOf(w)
-	switch o := q.override(w.id); {
+	switch o := q.o.OverrideOf(w.id); {
 	case o == nil:
 	case o.Action == Keep:
 		w.treatment = allowed

@@ -30,11 +30,22 @@ func steady(o manifests.Object) map[string]any {
 
 func isUnsteady(f manifests.IgnoredFields) bool { return strings.HasPrefix(f.From, unsteadily) }
 
-// Generated reports whether a chart gives the field at a JSON pointer a new value in each rendering.
+// GeneratedFields returns the JSON pointers of the fields that a chart gives a new value in each rendering.
+func GeneratedFields(o manifests.Object) (pointers []string) {
+	if o.Rules == nil {
+		return nil
+	}
+	for _, f := range o.Rules.Ignore {
+		if isUnsteady(f) {
+			pointers = append(pointers, f.Pointers...)
+		}
+	}
+	return pointers
+}
+
+// Generated reports whether the field at a JSON pointer is one of them, or is inside of one.
 func Generated(o manifests.Object, pointer string) bool {
-	return o.Rules != nil && slices.ContainsFunc(o.Rules.Ignore, func(f manifests.IgnoredFields) bool {
-		return isUnsteady(f) && slices.ContainsFunc(f.Pointers, func(p string) bool { return strings.HasPrefix(pointer+"/", p+"/") })
-	})
+	return slices.ContainsFunc(GeneratedFields(o), func(p string) bool { return strings.HasPrefix(pointer+"/", p+"/") })
 }
 
 var unescape = strings.NewReplacer("~1", "/", "~0", "~")

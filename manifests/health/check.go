@@ -33,7 +33,7 @@ var (
 // invalid, the object has failed.
 func checked(u *unstructured.Unstructured, env Environment, c *manifests.HealthCheck) Assessment {
 	gk := u.GroupVersionKind().GroupKind()
-	if env.Simulated && builtin.Lookup(gk) == nil && silent(u) {
+	if env.Simulated && builtin.Lookup(gk) == nil && (silent(u) || onlyDefaults(u)) {
 		return notProvable("health check%s needs a status, but operators do not run on a simulated cluster", from(c))
 	}
 	var a Assessment

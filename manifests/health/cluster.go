@@ -2,6 +2,7 @@ package health
 
 import (
 	"strings"
+	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
@@ -121,6 +122,19 @@ func apiService(u *unstructured.Unstructured, env Environment) Assessment {
 		return progressing("it is not available: %s", available.why())
 	}
 	return progressing("the API server has not checked it yet")
+}
+
+// policyDelay is how long after its creation a binding is in effect. The API server loads policies once a second
+// and reports that nowhere, and creationTimestamp is rounded down to a second.
+const policyDelay = 3 * time.Second
+
+func mutatingPolicy(u *unstructured.Unstructured, env Environment) Assessment {
+	env.Settle = policyDelay
+	a := env.settling(u, healthy(""))
+	if a.Settles != nil {
+		a.Message = "the API server is loading the policy"
+	}
+	return a
 }
 
 func webhooks(u *unstructured.Unstructured, env Environment) Assessment {

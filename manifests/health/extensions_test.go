@@ -93,11 +93,11 @@ func TestCustomKinds(t *testing.T) {
 		},
 		"conditions of an unusual form": {
 			object: w + "status: {conditions: {ready: true}}",
-			status: health.Healthy, message: "its status has an unknown format",
+			status: health.NotProvable, message: noRule,
 		},
 		"a status that is not a map": {
 			object: w + "status: fine",
-			status: health.Healthy, message: "its status has an unknown format",
+			status: health.NotProvable, message: noRule,
 		},
 	})
 }

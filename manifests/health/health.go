@@ -31,7 +31,8 @@ const (
 	// Failed objects do not become ready without a change.
 	Failed Status = "Failed"
 	// NotProvable objects depend on code that does not run on a simulated cluster, or whose image
-	// refloat try cannot pull. They are counted separately from healthy and failed objects.
+	// refloat try cannot pull, or have a status that no rule can read. They are counted separately from healthy
+	// and failed objects.
 	NotProvable Status = "NotProvable"
 	// NotReported objects have a kind with a status, but no controller wrote one in time.
 	// Nothing waits for them. They are counted separately from healthy objects, because their
@@ -172,6 +173,8 @@ var rules = map[schema.GroupKind]func(*unstructured.Unstructured, Environment) A
 	{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}:      definition,
 	{Group: "admissionregistration.k8s.io", Kind: mutatingConfiguration}:   webhooks,
 	{Group: "admissionregistration.k8s.io", Kind: validatingConfiguration}: webhooks,
+
+	{Group: "admissionregistration.k8s.io", Kind: "MutatingAdmissionPolicyBinding"}: mutatingPolicy,
 
 	openshift.Subscription:          subscription,
 	openshift.ClusterServiceVersion: serviceVersion,

@@ -2,11 +2,13 @@ package health
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/fluxcd/cli-utils/pkg/kstatus/status"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/refloat-dev/refloat/internal/defect"
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
@@ -55,29 +57,53 @@ func compute(u *unstructured.Unstructured) (r *status.Result, err error) {
 	return status.Compute(u)
 }
 
+// custom does not call an object healthy that no controller has seen, because a CRD can have a default status.
 func custom(u *unstructured.Unstructured, env Environment) Assessment {
 	if silent(u) {
 		return unreported(u, env)
 	}
-	rule, ok := ruleOf(u.GroupVersionKind().GroupKind())
-	r, err := compute(u)
-	switch {
-	case err != nil && ok: // Argo Rollouts writes observedGeneration as a string
+	if env.Simulated && onlyDefaults(u) {
+		return notProvable("its operator does not run on a simulated cluster")
+	}
+	a := reported(u, env)
+	if a.Status == Healthy && onlyDefaults(u) {
+		return env.settling(u, notProvable("it has only the default status of its CRD"))
+	}
+	return a
+}
+
+// reported assesses the status of a custom object. Without a rule, only the condition Ready shows health.
+func reported(u *unstructured.Unstructured, env Environment) Assessment {
+	gk := u.GroupVersionKind().GroupKind()
+	rule, hasRule := ruleOf(gk)
+	if script := kinds.HealthScript(gk); !hasRule && script != nil {
+		return checked(u, env, script)
+	}
+	// kstatus fails for an unknown format: Argo Rollouts writes observedGeneration as a string.
+	if r, err := compute(u); err == nil && r.Status != status.CurrentStatus {
+		return translate(r)
+	}
+	switch synced := conditionOf(u, "Synced"); {
+	case hasRule:
 		return rule(u)
-	case err != nil:
-		return healthy("its status has an unknown format")
+	case synced.Status == "False" && synced.Reason != "ReconcilePaused": // Ready then tells what was true before
+		return progressing("it is not Synced%s", because(synced.why()))
+	case conditionOf(u, "Ready").Status == "True":
+		return healthy("")
 	}
-	if a := translate(r); !ok || a.Status != Healthy {
-		return a
-	}
-	return rule(u)
+	return notProvable("it has no condition Ready, and there is no health rule for its kind; add one in %s", kinds.Env)
+}
+
+// onlyDefaults reports whether no client has written the status. The API server records no manager for defaults.
+func onlyDefaults(u *unstructured.Unstructured) bool {
+	managers := nested.Maps(u.Object, "metadata", "managedFields")
+	return len(managers) > 0 && !slices.ContainsFunc(managers, func(m map[string]any) bool { return nested.Field(m, "fieldsV1", "f:status") != nil })
 }
 
 // silent reports whether the object has no status.
 func silent(u *unstructured.Unstructured) bool {
-	reported, _, _ := unstructured.NestedFieldNoCopy(u.Object, "status")
-	content, ok := reported.(map[string]any)
-	return reported == nil || ok && len(content) == 0
+	content, ok := u.Object["status"].(map[string]any)
+	return u.Object["status"] == nil || ok && len(content) == 0
 }
 
 func unreported(u *unstructured.Unstructured, env Environment) Assessment {

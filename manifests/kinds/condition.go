@@ -26,7 +26,7 @@ var environment = sync.OnceValues(func() (*cel.Env, error) {
 	fields, texts := cel.MapType(cel.StringType, cel.DynType), cel.MapType(cel.StringType, cel.StringType)
 	return cel.NewEnv(cel.OptionalTypes(), cel.CrossTypeNumericComparisons(true),
 		cel.Variable("metadata", fields), cel.Variable("spec", fields), cel.Variable("status", fields), cel.Variable("item", fields),
-		cel.Variable("group", cel.StringType), cel.Variable("version", cel.StringType),
+		cel.Variable("group", cel.StringType), cel.Variable("version", cel.StringType), cel.Variable("related", cel.ListType(fields)),
 		cel.Variable("labels", texts), cel.Variable("annotations", texts), cel.Variable("namespaceAnnotations", texts))
 })
 
@@ -78,16 +78,21 @@ func (c Condition) allows(object, item map[string]any, ifFailed bool) bool {
 	if !c.given() {
 		return true
 	}
-	variables := variablesOf(&unstructured.Unstructured{Object: object}, nil)
+	variables := variablesOfManifest(object, nil)
 	variables["item"] = withoutNulls(item)
-	for _, name := range []string{"metadata", "spec"} {
-		variables[name] = func() any { return withoutNulls(nested.Map(object, name)) }
-	}
 	holds, err := c.evaluate(variables)
 	if err != nil {
 		return ifFailed
 	}
 	return holds
+}
+
+func variablesOfManifest(object map[string]any, namespaceAnnotations map[string]string) map[string]any {
+	variables := variablesOf(&unstructured.Unstructured{Object: object}, namespaceAnnotations)
+	for _, name := range []string{"metadata", "spec"} {
+		variables[name] = func() any { return withoutNulls(nested.Map(object, name)) }
+	}
+	return variables
 }
 
 func variablesOf(u *unstructured.Unstructured, namespaceAnnotations map[string]string) map[string]any {

@@ -32,9 +32,66 @@ type Controller struct {
 	// NeedsAtStart is a feature that it enables only if a CRD exists when it starts.
 	NeedsAtStart *Feature `json:"needsAtStart"`
 
+	// DNS is set if it publishes the host names of Services, Ingresses and Gateways.
+	DNS *Publisher `json:"dns"`
+	// InitializesNodes is true if nodes wait for it. As an add-on of the cluster path it then runs in a drill, if
+	// it leaves the real cluster alone.
+	InitializesNodes bool `json:"initializesNodes"`
+
 	// Drill is what a drill does with it, and Why the reason. Without Drill, it counts as any other workload.
 	Drill DrillAction `json:"drill"`
 	Why   string      `json:"why"`
+}
+
+// Publisher has the settings of a controller that writes DNS records.
+type Publisher struct {
+	// Owner is its ID. It leaves the records of other owners alone.
+	Owner Flag `json:"owner"`
+	// Interval is the longest time until it acts on a change.
+	Interval Flag `json:"interval"`
+	// It deletes records only if Policy has the value Deletes.
+	Policy  Flag   `json:"policy"`
+	Deletes string `json:"deletes"`
+}
+
+// Flag is a flag of a program, and the environment variable that can take its place.
+type Flag struct {
+	Name    string `json:"name"`
+	Env     string `json:"env"`
+	Default string `json:"default"`
+}
+
+// In returns the value of the flag for a container.
+func (f Flag) In(container map[string]any) string {
+	args := append(nested.Strings(container, "command"), nested.Strings(container, "args")...)
+	for i, arg := range args {
+		if value, found := strings.CutPrefix(arg, f.Name+"="); found {
+			return value
+		} else if arg == f.Name && i+1 < len(args) {
+			return args[i+1]
+		}
+	}
+	for _, variable := range nested.Maps(container, "env") {
+		if variable["name"] == f.Env {
+			return nested.String(variable, "value")
+		}
+	}
+	return f.Default
+}
+
+// PublisherIn returns the controller that writes DNS records in a workload, and its container; nil if there is none.
+func PublisherIn(workload map[string]any) (*Controller, map[string]any) {
+	for _, c := range Controllers() {
+		if c.DNS == nil {
+			continue
+		}
+		for _, container := range Path("spec.template.spec.containers").Maps(workload) {
+			if c.HasContainer(container) {
+				return c, container
+			}
+		}
+	}
+	return nil, nil
 }
 
 // DrillAction is what a drill does with a controller.

@@ -2,31 +2,10 @@ package kinds
 
 import (
 	"cmp"
-	"errors"
 	"slices"
 
 	"github.com/refloat-dev/refloat/internal/nested"
 )
-
-// Mistake is a spec with which an object does not come back on a new cluster.
-type Mistake struct {
-	When Condition `json:"when"`
-	// Message completes a sentence that starts with the object. Fix is a sentence that says what to do.
-	Message string `json:"message"`
-	Fix     string `json:"fix"`
-	// UnlessRestored is true if it is no mistake when a run restores the object.
-	UnlessRestored bool `json:"unlessRestored"`
-}
-
-// In reports whether a manifest has the mistake. It does not if the condition cannot be evaluated.
-func (m Mistake) In(object map[string]any) bool { return m.When.allows(object, nil, false) }
-
-func (m Mistake) validate() error {
-	if m.Message == "" || m.Fix == "" {
-		return errors.New("it needs message and fix")
-	}
-	return m.When.validate()
-}
 
 // Restore describes a kind whose objects fill volumes from a backup. The claims in its namespaces, and their
 // workloads, wait until it is healthy. Its controller may rewrite or delete it afterward.

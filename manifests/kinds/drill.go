@@ -77,6 +77,13 @@ func SharedSteps(gk schema.GroupKind) (steps []Step) {
 	return steps
 }
 
+// KnownInDrills reports whether a file says what a drill does with a kind, even if that is nothing.
+func KnownInDrills(gk schema.GroupKind) bool {
+	return Of(gk).Harmless ||
+		slices.ContainsFunc(current().entries, func(e *Entry) bool { return e.Drill != nil && e.Match.Match(gk) }) || // its exceptions are harmless
+		slices.ContainsFunc(Controllers(), func(c *Controller) bool { return c.Drill != "" && c.Handles.Match(gk) })
+}
+
 // LoadBalancers describes a provider that serves Ingresses and Gateways from outside of the cluster.
 type LoadBalancers struct {
 	// Controllers are prefixes of the controllers in IngressClasses and GatewayClasses.

@@ -28,6 +28,8 @@ type example struct {
 	// Image stands for a Deployment with that image.
 	Image string            `json:"image"`
 	Want  map[string]string `json:"want"`
+	// Beside are other manifests, which only mistakes see.
+	Beside []kinds.Fields `json:"beside"`
 }
 
 // answers has a function for each key of want. It asks the package that uses the fact.
@@ -108,11 +110,6 @@ var answers = map[string]func(o manifests.Object, want string) string{
 				return []string{why}
 			}
 			return nil
-		})
-	},
-	"mistakes": func(o manifests.Object, _ string) string {
-		return list(kinds.Of(o.ID().GroupKind()).Mistakes, func(m kinds.Mistake) []string {
-			return map[bool][]string{true: {m.Message}}[m.In(o.Object)]
 		})
 	},
 	// The wanted text has the namespaces, among a, b, c and tmp-1, into which the object restores.
@@ -207,10 +204,7 @@ func TestExamples(t *testing.T) {
 				}
 				used = append(used, e.Image)
 				for key, want := range e.Want {
-					if answers[key] == nil {
-						t.Fatalf("unknown key %s in want", key)
-					}
-					if got := answers[key](e.object(), want); got != want {
+					if got := e.answer(key); got != want {
 						t.Errorf("%s is %q in this example:\n%s", key, got, document)
 					}
 					shown[key] = true
@@ -262,6 +256,21 @@ func checkImages(t *testing.T, p kinds.Product, used []string) {
 			t.Errorf("%s is invented; copy the image from the chart or the manifests of the product", image)
 		}
 	}
+}
+
+func (e example) answer(key string) string {
+	o := e.object()
+	switch {
+	case key == "mistakes":
+		objects := []manifests.Object{o}
+		for _, other := range e.Beside {
+			objects = append(objects, manifests.Object{Unstructured: &unstructured.Unstructured{Object: other}})
+		}
+		return list(kinds.MistakesIn(objects), func(m kinds.Found) []string { return map[bool][]string{true: {m.Message}}[m.ID == o.ID()] })
+	case answers[key] == nil:
+		return "an unknown key"
+	}
+	return answers[key](o, e.Want[key])
 }
 
 func (e example) object() manifests.Object {

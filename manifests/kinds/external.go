@@ -18,6 +18,10 @@ const (
 	CloudResource ExternalType = "CloudResource"
 	// Cluster is another cluster that this cluster manages.
 	Cluster ExternalType = "Cluster"
+	// Device is the registration of a pod in another network.
+	Device ExternalType = "Device"
+	// DNSName is a record in a DNS zone. Its controller sets no finalizer.
+	DNSName ExternalType = "DNSName"
 )
 
 // External says what objects stand for outside of their cluster. Only their controller can delete that,
@@ -36,6 +40,9 @@ type External struct {
 	ByKindName bool `json:"byKindName"`
 	// ID is the ID of the resource.
 	ID Template `json:"id"`
+	// FoundByID is true if the next cluster finds a kept resource only if its manifest has the ID, unless that is
+	// the name of the object.
+	FoundByID bool `json:"foundByID"`
 	// KeptIf are the cases in which the resource outlives its object. Keep tells users how to get one.
 	KeptIf []Retention `json:"keptIf"`
 	Keep   string      `json:"keep"`
@@ -86,7 +93,23 @@ func (x *External) Stays(o *unstructured.Unstructured, namespaceAnnotations map[
 // data, an address that others use, or the nodes of another cluster.
 func (k *ExternalKind) HoldsData() bool {
 	recreated := k.ByKindName && slices.ContainsFunc(plain, func(end string) bool { return strings.HasSuffix(k.Kind, end) })
-	return !k.Composes && k.Type != Machine && !recreated
+	return k.mayHoldData() && !recreated
+}
+
+func (x *External) mayHoldData() bool {
+	return !x.Composes && (x.Type == CloudResource || x.Type == Cluster)
+}
+
+// Unfound returns the field that a manifest lacks for the next cluster to find the kept resource of a live object,
+// with its value. It is empty if there is none. manifest is nil if another object created the live one.
+func (x *External) Unfound(live *unstructured.Unstructured, manifest map[string]any) string {
+	id := x.ID.Text(live.Object)
+	byName := id == live.GetName() && live.GetGenerateName() == ""
+	if !x.FoundByID || id == "" || byName || id == x.ID.Text(manifest) {
+		return ""
+	}
+	_, field, _ := x.ID.split()
+	return string(field) + ": " + id
 }
 
 // plain kinds are permissions, networks and settings, which a controller can recreate from the

@@ -3,6 +3,10 @@
 // health, drill, drain, loss and verify ask this package. The types here are the format of such a file.
 package kinds
 
+import (
+	"regexp"
+)
+
 // Product is the first document of a file. The other documents are examples, which only tests read.
 type Product struct {
 	// Name is how messages call the product.
@@ -29,6 +33,10 @@ type Product struct {
 	CAGroup string `json:"caGroup"`
 	// HostAnnotations request DNS names for an object, separated by commas.
 	HostAnnotations []string `json:"hostAnnotations"`
+	// ExposingAnnotations give a Service of any type an address outside of the cluster.
+	ExposingAnnotations []string `json:"exposingAnnotations"`
+	// ClusterAddresses are the endpoints and issuers that the product generates for each new cluster.
+	ClusterAddresses []Address `json:"clusterAddresses"`
 	// AddOnLabels mark the objects that a distribution installs in every cluster.
 	AddOnLabels []string `json:"addOnLabels"`
 	// OwnerLabels have the UID of the object from which the product created another, in place of an owner reference.
@@ -54,6 +62,15 @@ type Product struct {
 	EnvPrefixes []string `json:"envPrefixes"`
 }
 
+// Address describes generated addresses. Only texts that contain Domain are searched for the regular expression
+// Pattern, because that is slow.
+type Address struct {
+	Domain  string         `json:"domain"`
+	Pattern *regexp.Regexp `json:"pattern"`
+	// Is says what it is, such as "the endpoint of an EKS cluster".
+	Is string `json:"is"`
+}
+
 // Entry has facts about some kinds. Several entries can match one kind: see Of.
 type Entry struct {
 	Match  Patterns `json:"match"`
@@ -67,7 +84,12 @@ type Entry struct {
 type Facts struct {
 	Health *Health `json:"health"`
 	Drill  *Drill  `json:"drill"`
-	// Mistakes are specs that work on a running cluster and fail on a new one. Lint reports them as errors.
+	// Harmless is true if the objects change nothing outside of the cluster, so that a drill with open egress can
+	// have them without a rule.
+	Harmless bool `json:"harmless"`
+	// Times are the paths of the cron expressions at which the controller starts work.
+	Times []Path `json:"times"`
+	// Mistakes are specs that work on a running cluster and fail on a new one. Lint reports them.
 	Mistakes []Mistake `json:"mistakes"`
 	// Restore is set if an object asks once for a restore from a backup.
 	Restore *Restore `json:"restore"`

@@ -43,6 +43,7 @@ type table struct {
 	entries     []*Entry
 	controllers []*Controller
 	facts       *lru.Cache
+	scripts     []healthScript
 }
 
 var (
@@ -57,7 +58,7 @@ var (
 
 func current() *table { return cmp.Or(extended.Load(), builtIn()) }
 
-// Load adds the YAML files of a directory, before the built-in products. A
+// Load adds the health checks and the YAML files of a directory, before the built-in products. A
 // product replaces the built-in one of the same name. If a file is invalid, nothing changes, and the error
 // names it. An empty dir leaves only the built-in products.
 func Load(dir string) error {
@@ -66,22 +67,25 @@ func Load(dir string) error {
 		return nil
 	}
 	own, err := readAll(os.DirFS(dir), ".", func(p *Product) error { return cmp.Or(p.validate(), p.validateReplacement()) })
-	if err != nil {
+	scripts, errScripts := readScripts(os.DirFS(dir))
+	if len(own)+len(scripts) == 0 {
+		err = cmp.Or(err, errScripts, errors.New("it is not a directory with files named *.yaml, or with health checks"))
+	}
+	if err = cmp.Or(err, errScripts); err != nil {
 		return fmt.Errorf("read the products in %s: %w", dir, err)
 	}
 	others := slices.DeleteFunc(slices.Clone(builtIn().products), func(p *Product) bool {
 		return slices.ContainsFunc(own, func(o *Product) bool { return o.Name == p.Name })
 	})
-	extended.Store(newTable(append(own, others...)))
+	t := newTable(append(own, others...))
+	t.scripts = scripts
+	extended.Store(t)
 	return nil
 }
 
 // readAll reads the products in a directory. check is optional.
 func readAll(files fs.FS, dir string, check func(*Product) error) (products []*Product, err error) {
-	names, err := fs.Glob(files, path.Join(dir, "*.y*ml"))
-	if err != nil || len(names) == 0 {
-		return nil, errors.New("it is not a directory with files named *.yaml")
-	}
+	names, _ := fs.Glob(files, path.Join(dir, "*.y*ml")) // the pattern is valid
 	for _, name := range names {
 		p, err := read(files, name)
 		if err == nil && check != nil {
@@ -98,11 +102,15 @@ func readAll(files fs.FS, dir string, check func(*Product) error) (products []*P
 	return products, nil
 }
 
-func read(files fs.FS, name string) (*Product, error) {
+func readFile(files fs.FS, name string) ([]byte, error) {
 	if info, err := fs.Stat(files, name); err == nil && (!info.Mode().IsRegular() || info.Size() > maxFile) {
 		return nil, errors.New("it must be a regular file of at most 1 MiB")
 	}
-	content, err := fs.ReadFile(files, name)
+	return fs.ReadFile(files, name)
+}
+
+func read(files fs.FS, name string) (*Product, error) {
+	content, err := readFile(files, name)
 	if err != nil {
 		return nil, err
 	}
@@ -178,7 +186,7 @@ func (f *Facts) add(more Facts) {
 func Controllers() []*Controller { return current().controllers }
 
 // Collect joins one list of all products.
-func Collect(list func(*Product) []string) (all []string) {
+func Collect[T any](list func(*Product) []T) (all []T) {
 	for _, p := range current().products {
 		all = append(all, list(p)...)
 	}
@@ -213,7 +221,9 @@ func ImageInjector(image string) *Product {
 func AnnotatedHosts(annotations map[string]string) (names []string) {
 	for _, key := range Collect(func(p *Product) []string { return p.HostAnnotations }) {
 		for name := range strings.SplitSeq(annotations[key], ",") {
-			names = append(names, strings.TrimSpace(name))
+			if name = strings.TrimSpace(name); name != "" {
+				names = append(names, name)
+			}
 		}
 	}
 	return names

@@ -42,6 +42,13 @@ func (p *Product) validate() error {
 	if slices.Contains(slices.Concat(p.EnvPrefixes, p.NodeDirectories, p.CreatesGatewayClasses, balancers), "") {
 		return errors.New("envPrefixes, nodeDirectories, createsGatewayClasses and loadBalancers cannot have an empty value, which would match everything")
 	}
+	return validateAll("clusterAddresses", p.ClusterAddresses)
+}
+
+func (a Address) validate() error {
+	if a.Domain == "" || a.Pattern == nil || a.Is == "" {
+		return errors.New("it needs domain, pattern and is")
+	}
 	return nil
 }
 
@@ -173,10 +180,10 @@ func (x *External) validate() error {
 	if x == nil {
 		return nil
 	}
-	if !slices.Contains([]ExternalType{Machine, CloudResource, Cluster}, x.Type) {
-		return fmt.Errorf("unknown external.type %q; use Machine, CloudResource or Cluster", x.Type)
+	if !slices.Contains([]ExternalType{Machine, CloudResource, Cluster, Device, DNSName}, x.Type) {
+		return fmt.Errorf("unknown external.type %q; use Machine, CloudResource, Cluster, Device or DNSName", x.Type)
 	}
-	if x.Keep == "" && x.Type != Machine && !x.Composes {
+	if x.Keep == "" && x.mayHoldData() {
 		return errors.New("external.keep is required, so that a refused teardown can say what to do")
 	}
 	for i, r := range x.KeptIf {

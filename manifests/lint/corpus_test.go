@@ -134,6 +134,9 @@ func TestCorpus(t *testing.T) {
 	}
 	used["removed-setting"], used["changed-default"] = true, true                                   // see releases_test.go
 	used["operator-group"], used["missing-catalog"], used["manual-install-plan"] = true, true, true // see openshift_test.go
+	for _, other := range []string{"generated-value", "rate-limited", string(manifests.UpgradeHook)} {
+		used[other] = true // see the cases in cmd/refloat/testdata/cases/again
+	}
 	for _, p := range pitfalls {
 		used[string(p.rule)] = true
 	}

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
 // Severity is how certain it is that a new cluster fails.
@@ -62,6 +63,8 @@ type Finding struct {
 	Also []manifests.ID `json:"also,omitempty"`
 	// Removal is set if a release of Kubernetes causes the problem.
 	Removal *Removal `json:"removal,omitempty"`
+	// Limit is set if each new cluster uses up a part of it.
+	Limit *kinds.Limit `json:"limit,omitempty"`
 	// Fingerprint depends only on rule, object and subject. It does not change when the object
 	// moves to another file.
 	Fingerprint string `json:"fingerprint"`

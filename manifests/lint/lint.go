@@ -11,6 +11,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/redact"
 )
@@ -38,8 +39,6 @@ type Input struct {
 	KnownKinds map[schema.GroupKind]bool
 	// Sources is the input of the rules about sources that are gone.
 	Sources Sources
-	// Taints are fields whose values differ between two renderings.
-	Taints []Taint
 	// Faults are errors in files that could not be rendered.
 	Faults []Fault
 	// Unread are definitions that could not be expanded.
@@ -55,16 +54,8 @@ type Input struct {
 	Now time.Time
 	// Restored is true if runs restore the data, because the plan has spec.data.
 	Restored bool
-}
-
-// Taint is a field whose rendered value changes although the commit is the same.
-type Taint struct {
-	Object manifests.ID
-	Origin manifests.Origin
-	// Field is the path of the field, for example data.password.
-	Field string
-	// Source is the cause, for example "randAlphaNum in templates/secret.yaml".
-	Source string
+	// Planned is true if there is a plan. KeepsKeys is true if it gives the next cluster the same CA keys.
+	Planned, KeepsKeys bool
 }
 
 // Fault is an error in a file that could not be rendered.
@@ -95,8 +86,9 @@ var checks = []func(*checker){
 	(*checker).waves, (*checker).cycles, (*checker).besideRelease, (*checker).startChecks,
 	(*checker).listKeys, (*checker).selectors, (*checker).sizes,
 	(*checker).quotas, (*checker).limitRanges, (*checker).podSecurity, (*checker).networkPolicies,
-	(*checker).sealedSecrets, (*checker).expiring, (*checker).decryption, (*checker).controllers, (*checker).taints,
+	(*checker).sealedSecrets, (*checker).expiring, (*checker).decryption, (*checker).controllers, (*checker).generatedFields,
 	(*checker).finalizers, (*checker).jobs, (*checker).subscriptions, (*checker).mistakes,
+	(*checker).oldUIDs, (*checker).oldAddresses, (*checker).volumes,
 }
 
 // Run applies all rules.
@@ -142,6 +134,7 @@ type finding struct {
 	by []*item
 	// removal is set if a release of Kubernetes causes the problem.
 	removal *Removal
+	limit   *kinds.Limit
 }
 
 // report adds a finding about an object, unless its annotation suppresses the rule.
@@ -172,7 +165,7 @@ func (f finding) about(items []*item) Finding {
 	out := Finding{
 		Rule: f.rule, Severity: f.severity, Object: items[0].id, Origin: items[0].Origin,
 		Subject: f.subject, Message: strings.ReplaceAll(f.message, "{}", sample(items)), Why: cmp.Or(f.why, r.Why), Fix: f.fix,
-		Removal: f.removal,
+		Removal: f.removal, Limit: f.limit,
 	}
 	if out.Severity == "" {
 		out.Severity = r.Severity
@@ -244,29 +237,6 @@ func (c *checker) duplicates() {
 	for _, d := range c.twice {
 		c.report(d[1], finding{rule: "duplicate-object", subject: d[0].Origin.File,
 			message: fmt.Sprintf("%s is also defined, differently, in %s", d[1].id, d[0].Origin)})
-	}
-}
-
-// mistakes reports what the file of a product knows to fail on a new cluster.
-func (c *checker) mistakes() {
-	for _, it := range c.items {
-		for n, m := range it.facts().Mistakes {
-			if m.In(it.raw) && !(m.UnlessRestored && c.in.Restored) {
-				c.report(it, finding{rule: "does-not-come-back", subject: fmt.Sprint("mistake ", n+1), message: "{} " + m.Message, fix: m.Fix})
-			}
-		}
-	}
-}
-
-// taints reports the fields in Input.Taints.
-func (c *checker) taints() {
-	for _, t := range c.in.Taints {
-		it := &item{id: t.Object, Object: manifests.Object{Origin: t.Origin}}
-		if known := c.byID[t.Object]; known != nil {
-			it = known
-		}
-		c.report(it, finding{rule: "nondeterministic-render", subject: t.Field,
-			message: fmt.Sprintf("%s of %s gets a new value each time it is rendered (%s)", t.Field, t.Object, t.Source)})
 	}
 }
 

@@ -67,16 +67,6 @@ func TestSizes(t *testing.T) {
 	}}), "note last-applied-too-large ConfigMap default/fits")
 }
 
-func TestTaintsAreFindings(t *testing.T) {
-	secret := object("v1", "Secret", "default", "db", nil)
-	same(t, ids(t, lint.Input{
-		Objects: []manifests.Object{secret},
-		Taints:  []lint.Taint{{Object: secret.ID(), Origin: secret.Origin, Field: "data.password", Source: "randAlphaNum"}},
-	}), "warning nondeterministic-render Secret default/db")
-}
-
-// If an object that was not rendered could contain the missing one, the finding is a warning.
-// If the object was rendered, it is an error.
 func TestUnrenderedObjectsWeakenFindings(t *testing.T) {
 	release := object("helm.toolkit.fluxcd.io/v2", "HelmRelease", "default", "a", nil)
 	widget := object("example.org/v1", "Widget", "default", "w", nil)

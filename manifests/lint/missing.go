@@ -105,7 +105,7 @@ func (s *state) bindsWithoutClass(class manifests.ID) bool {
 			spare += n
 		}
 	}
-	for _, it := range s.byKind[schema.GroupKind{Kind: "PersistentVolume"}] {
+	for _, it := range s.byKind[volumeKind] {
 		count(it.raw, 1)
 	}
 	hasVolumes := spare > 0

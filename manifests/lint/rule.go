@@ -18,7 +18,7 @@ type Rule struct {
 // Rules returns all rules, sorted by ID.
 func Rules() []Rule {
 	var all []Rule
-	for _, group := range [][]Rule{kindRules, releaseRules, sourceRules, referenceRules, orderRules, backendRules, olmRules, admissionRules, keyRules, expiryRules, noteRules, pitfallRules, coverageRules} {
+	for _, group := range [][]Rule{kindRules, releaseRules, sourceRules, referenceRules, orderRules, backendRules, olmRules, admissionRules, keyRules, expiryRules, noteRules, pitfallRules, coverageRules, againRules} {
 		all = append(all, group...)
 	}
 	slices.SortFunc(all, func(a, b Rule) int {

@@ -52,9 +52,6 @@ var admissionRules = []Rule{
 }
 
 var keyRules = []Rule{
-	{"does-not-come-back", Error, "An operator cannot create an object again, or creates it without its data",
-		"The running cluster created the object under other conditions, such as an empty archive.",
-		"Change the spec as the finding says."},
 	{"sealed-secrets-key", Error, "The key of a SealedSecret is missing",
 		"The controller of a new cluster creates a new key, which does not open existing SealedSecrets.",
 		"Add the key to spec.bootstrapSecrets of the plan: a Secret whose name begins with sealed-secrets, in the controller's namespace."},

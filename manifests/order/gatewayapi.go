@@ -14,8 +14,8 @@ import (
 const safeUpgradesPolicy = "safe-upgrades.gateway.networking.k8s.io"
 
 var (
-	admissionPolicyKind  = schema.GroupKind{Group: "admissionregistration.k8s.io", Kind: "ValidatingAdmissionPolicy"}
-	admissionBindingKind = schema.GroupKind{Group: "admissionregistration.k8s.io", Kind: "ValidatingAdmissionPolicyBinding"}
+	admissionPolicyKind  = schema.GroupKind{Group: admissionGroup, Kind: "ValidatingAdmissionPolicy"}
+	admissionBindingKind = schema.GroupKind{Group: admissionGroup, Kind: "ValidatingAdmissionPolicyBinding"}
 )
 
 // Refusal is a CRD of Gateway API that its admission policy refuses once it has its binding.

@@ -27,6 +27,7 @@ func (b *builder) infer() {
 	b.ingresses()
 	x := newLabelIndex(b.set, workloads)
 	b.governance(x)
+	b.admissionPolicies(workloads)
 	if !b.simulated {
 		b.backends(x)
 		b.conversions(x)

@@ -33,8 +33,8 @@ type Linter struct {
 	ImageMirrors []imagemirror.Mirror
 	// Mirrors are those of the plan, if there is one.
 	Mirrors []v1alpha1.Mirror
-	// Restored is true if the plan has spec.data.
-	Restored bool
+	// Restored is true if the plan has spec.data, and KeepsKeys if it keeps the CA keys.
+	Restored, KeepsKeys bool
 	// Cluster has the Cluster API manifests of the plan; nil if there is none, or if they have ClusterFaults.
 	Cluster       *capi.Manifests
 	ClusterFaults []lint.Fault
@@ -67,6 +67,7 @@ func (l Linter) Check(ctx context.Context, snapshot *source.Snapshot, paths []st
 	}
 	in.Release, in.Running, in.Now, in.Restored = l.Release, l.Running, l.Now, l.Restored
 	if l.Cluster != nil {
+		in.Planned, in.KeepsKeys = true, l.KeepsKeys && !capi.Managed(l.Cluster.Sources())
 		in.Release = cmp.Or(in.Release, capi.KubernetesVersion(l.Cluster.Sources()))
 		in.Settings = engine.LintSettings(l.Cluster.Settings())
 	}

@@ -13,11 +13,30 @@ kinds:
       ignoreHealth: true
       rule: CloudResource
       why: it represents a resource outside the cluster
+    health:
+      # Before runtime v0.53.0, objects have no condition Ready.
+      rules:
+        - when: status.?conditions.orValue([]).exists(c, c.type == 'ACK.Terminal' && c.status == 'True')
+          status: Failed
+          message: its controller has given up
+          details: [status.conditions.message]
+        - when: status.?conditions.orValue([]).exists(c, c.type == 'Ready' && c.status == 'True')
+          status: Healthy
+      conditions: [ACK.ResourceSynced]
+    # failOnResourceUnmanaged in pkg/runtime/reconciler.go of runtime v0.61.0
+    mistakes:
+      - rule: kept-but-not-found
+        when: >-
+          annotations[?'services.k8s.aws/deletion-policy'].or(namespaceAnnotations[?group + '/deletion-policy']).orValue('') == 'retain' &&
+          annotations[?'services.k8s.aws/read-only'].orValue('') != 'true' && (!('services.k8s.aws/adoption-policy' in annotations) ||
+            group.matches('^(ec2|efs|kms|route53|acm|cloudfront|cognitoidentityprovider)[.]') && !('services.k8s.aws/adoption-fields' in annotations))
+        message: is retained but not adopted, so the controller of the next cluster stops at the existing resource or creates a second one
+        fix: 'Add the annotation services.k8s.aws/adoption-policy: adopt-or-create. If AWS generates the ID, put that into services.k8s.aws/adoption-fields.'
     external:
       type: CloudResource
       byKindName: true
       id: "{status.ackResourceMetadata.arn}"
-      keep: 'the annotation services.k8s.aws/deletion-policy: retain'
+      keep: 'the annotations services.k8s.aws/deletion-policy: retain and services.k8s.aws/adoption-policy: adopt-or-create'
       keptIf:
         # The controller ignores this annotation if its feature gate ReadOnlyResources is off.
         - when: annotations[?'services.k8s.aws/read-only'].orValue('') == 'true'
@@ -38,3 +57,25 @@ object:
 want:
   external: 'CloudResource arn:aws:s3:::pictures: deleted'
   drill: is paused
+---
+object: {apiVersion: s3.services.k8s.aws/v1alpha1, kind: Bucket}
+beside:
+  - {apiVersion: v1, kind: Namespace, metadata: {name: shop, annotations: {s3.services.k8s.aws/deletion-policy: retain}}}
+want:
+  mistakes: is retained but not adopted, so the controller of the next cluster stops at the existing resource or creates a second one
+---
+object:
+  apiVersion: s3.services.k8s.aws/v1alpha1
+  kind: Bucket
+  metadata: {annotations: {services.k8s.aws/deletion-policy: retain, services.k8s.aws/adoption-policy: adopt-or-create}}
+  status: {conditions: [{type: ACK.Terminal, status: "True", message: Resource already exists}]}
+want:
+  mistakes: ''
+  health: 'Failed: its controller has given up: Resource already exists'
+---
+object:
+  apiVersion: ec2.services.k8s.aws/v1alpha1
+  kind: VPC
+  metadata: {annotations: {services.k8s.aws/deletion-policy: retain, services.k8s.aws/adoption-policy: adopt-or-create}}
+want:
+  mistakes: is retained but not adopted, so the controller of the next cluster stops at the existing resource or creates a second one

@@ -54,6 +54,8 @@ kinds:
       omit: true
       rule: GitOps
       why: it would write to the Git repository
+  - match: [AppProject.argoproj.io]
+    harmless: true
 ---
 image: quay.io/argoprojlabs/argocd-image-updater
 want:

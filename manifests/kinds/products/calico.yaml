@@ -3,6 +3,7 @@ source: github.com/projectcalico/calico
 nodeDirectories: [/var/lib/calico]
 controllers:
   - images: [calico/*]
+    names: [calico, tigera-operator]
     drill: RunWithEgress
     why: pods need it for their network or volumes; its volumes are deleted with the drill
   - images: ["*tigera/operator*"]

@@ -91,6 +91,30 @@ kinds:
       - when: labels[?'app.kubernetes.io/managed-by'].orValue('') == 'cert-manager-webhook'
         unlessEdited: true
         why: the CA that the webhook of cert-manager creates for itself
+  - match: [Issuer.cert-manager.io, ClusterIssuer.cert-manager.io]
+    mistakes:
+      - rule: trusts-old-cluster
+        when: >-
+          has(spec.vault.auth.kubernetes) &&
+          !spec.vault.server.matches('^(https?://)?[^/.:]+([.][^/.:]+)?[.]svc\\b|^(https?://)?[^/.:]+([.][^/.:]+:\\d+|:\\d+)?/?$')
+        message: logs in to a Vault that knows the CA and the address of the present cluster
+        fix: >-
+          Set spec.cluster.ca to Keep and give the cluster a fixed endpoint, or configure Vault again
+          after each rebuild. A token_reviewer_jwt does not survive in either case.
+  # letsencrypt.org/docs/rate-limits of 2026-08-05. The limit for a domain does not count the same names again.
+  - match: [Certificate.cert-manager.io, Ingress.networking.k8s.io, Gateway.gateway.networking.k8s.io]
+    mistakes:
+      - rule: rate-limited
+        limit: {burst: 5, refill: 34h}
+        with: [Issuer.cert-manager.io, ClusterIssuer.cert-manager.io]
+        when: >-
+          related.exists(i, i.?spec.acme.server.orValue('').contains('//acme-v02.api.letsencrypt.org') && i.metadata.name ==
+            (has(spec.issuerRef) ? (spec.issuerRef.?kind.orValue('Issuer') == i.kind ? spec.issuerRef.name : '') :
+              annotations[?i.kind == 'Issuer' ? 'cert-manager.io/issuer' : 'cert-manager.io/cluster-issuer'].orValue('')))
+        message: gets a new certificate from Let's Encrypt in each new cluster, which allows 5 for the same names and then one every 34 hours
+        fix: Use the staging server for a cluster that is rebuilt often, or keep the TLS Secret outside of the cluster.
+  - match: [Bundle.trust.cert-manager.io, Certificate.cert-manager.io]
+    harmless: true
 ---
 image: quay.io/jetstack/cert-manager-controller
 want:
@@ -167,3 +191,19 @@ object:
   metadata: {annotations: {cert-manager.io/certificate-name: web}}
 want:
   derived: the Secret of a Certificate, if Certificate.cert-manager.io shop/web exists
+---
+object:
+  apiVersion: networking.k8s.io/v1
+  kind: Ingress
+  metadata: {annotations: {cert-manager.io/cluster-issuer: public}}
+beside:
+  - {apiVersion: cert-manager.io/v1, kind: ClusterIssuer, metadata: {name: public}, spec: {acme: {server: "https://acme-v02.api.letsencrypt.org/directory"}}}
+want:
+  mistakes: gets a new certificate from Let's Encrypt in each new cluster, which allows 5 for the same names and then one every 34 hours
+---
+object:
+  apiVersion: cert-manager.io/v1
+  kind: Issuer
+  spec: {vault: {server: "https://vault.example.com", auth: {kubernetes: {role: a}}}}
+want:
+  mistakes: logs in to a Vault that knows the CA and the address of the present cluster

@@ -4,7 +4,7 @@ addressAnnotations: [io.cilium/lb-ipam-ips, lbipam.cilium.io/ips]
 createsGatewayClasses: [cilium]
 controllers:
   - images: [cilium/cilium, cilium/operator-*]
-    names: [cilium-operator]
+    names: [cilium, cilium-operator]
     drill: RunWithEgress
     why: pods need it for their network or volumes; its volumes are deleted with the drill
   - images: ["*cilium/operator*"]

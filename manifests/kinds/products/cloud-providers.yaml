@@ -29,6 +29,12 @@ loadBalancers:
     - appgw.ingress.kubernetes.io/
     - alb.networking.azure.io/
     - cloud.google.com/neg
+clusterAddresses:
+  - {domain: .eks.amazonaws.com, pattern: '[0-9A-Fa-f]{32}\.[a-z0-9.-]+\.eks\.amazonaws\.com', is: the endpoint of an EKS cluster}
+  - {domain: .amazonaws.com/id/, pattern: 'oidc\.eks\.[a-z0-9-]+\.amazonaws\.com/id/[0-9A-Fa-f]{32}', is: the OIDC issuer of an EKS cluster}
+  - {domain: .api.aws/id/, pattern: 'oidc-eks\.[a-z0-9-]+\.api\.aws/id/[0-9A-Fa-f]{32}', is: the OIDC issuer of an EKS cluster}
+  - {domain: .oic.prod-aks.azure.com/, pattern: '\.oic\.prod-aks\.azure\.com/[0-9a-f-]{36}/[0-9a-f-]{36}', is: the OIDC issuer of an AKS cluster}
+  - {domain: .azmk8s.io, pattern: '[a-z0-9-]+\.[a-z0-9.-]+\.azmk8s\.io', is: the endpoint of an AKS cluster}
 createsGatewayClasses: [gke-l7-]
 addOnLabels: [eks.amazonaws.com/component]
 controllers:
@@ -55,6 +61,7 @@ controllers:
       - [--configure-cloud-routes, --allocate-node-cidrs, --route-reconciliation-period, --cloud-config]
       - [--cloud-provider]
       - [--cluster-name]
+    initializesNodes: true
     drill: Stop
     why: 'it uses the name of the real cluster and would delete its routes and load balancers; if nodes wait for it,
       add it to spec.drill.overrides of the plan with action: Keep, and set flags that do not affect the real cluster'
@@ -89,6 +96,16 @@ kinds:
       omit: true
       rule: Egress
       why: "it allows addresses outside the cluster: it would override the drill's own policies"
+  - match: [ServiceAccount]
+    mistakes:
+      - rule: trusts-old-cluster
+        when: "'eks.amazonaws.com/role-arn' in annotations"
+        message: has an IAM role that trusts the OIDC issuer of the present cluster
+        fix: Use EKS Pod Identity, or update the trust policy of the role after each rebuild.
+      - rule: trusts-old-cluster
+        when: "'azure.workload.identity/client-id' in annotations"
+        message: has a managed identity that trusts the OIDC issuer of the present cluster
+        fix: Update the federated credential of the identity after each rebuild.
 ---
 image: mcr.microsoft.com/oss/kubernetes/azure-cloud-controller-manager
 want:
@@ -118,3 +135,10 @@ want:
 object: {apiVersion: networking.k8s.io/v1, kind: Ingress, spec: {ingressClassName: alb}}
 want:
   drill: gets a class without a controller
+---
+object:
+  apiVersion: v1
+  kind: ServiceAccount
+  metadata: {annotations: {eks.amazonaws.com/role-arn: a, azure.workload.identity/client-id: b}}
+want:
+  mistakes: has an IAM role that trusts the OIDC issuer of the present cluster, has a managed identity that trusts the OIDC issuer of the present cluster

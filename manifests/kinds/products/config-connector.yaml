@@ -25,6 +25,7 @@ kinds:
       type: CloudResource
       byKindName: true
       id: "{spec.resourceID}"
+      foundByID: true
       keep: 'the annotation cnrm.cloud.google.com/deletion-policy: abandon'
       keptIf:
         - when: annotations[?'cnrm.cloud.google.com/deletion-policy'].orValue('') == 'abandon'

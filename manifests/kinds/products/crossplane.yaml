@@ -63,6 +63,7 @@ kinds:
       categories: [managed]
       byKindName: true
       id: "{metadata.annotations.crossplane.io/external-name}"
+      foundByID: true
       keep: 'spec.deletionPolicy: Orphan, or spec.managementPolicies without Delete'
       keptIf:
         - when: annotations[?'crossplane.io/paused'].orValue('') == 'true'
@@ -71,6 +72,43 @@ kinds:
           why: its spec.managementPolicies lack Delete
         - when: spec.?deletionPolicy.orValue('') == 'Orphan' && !('Delete' in spec.?managementPolicies.orValue([]))
           why: its spec.deletionPolicy is Orphan
+    # A failed Connect or Observe leaves Ready as it was, and sets only Synced.
+    health:
+      rules:
+        - {when: "annotations[?'crossplane.io/paused'].orValue('') == 'true'", status: Healthy, message: it is paused}
+      conditions: [Synced, Ready]
+  # These hold data or an address, and have IdentifierFromProvider in config/externalname.go of provider-upjet-aws v2.6.0.
+  # On a running cluster, refloat loss finds such a resource without this list.
+  - match:
+      - VPC.ec2.aws.*upbound.io
+      - Subnet.ec2.aws.*upbound.io
+      - SecurityGroup.ec2.aws.*upbound.io
+      - RouteTable.ec2.aws.*upbound.io
+      - InternetGateway.ec2.aws.*upbound.io
+      - NATGateway.ec2.aws.*upbound.io
+      - EIP.ec2.aws.*upbound.io
+      - EBSVolume.ec2.aws.*upbound.io
+      - Instance.ec2.aws.*upbound.io
+      - FileSystem.efs.aws.*upbound.io
+      - AccessPoint.efs.aws.*upbound.io
+      - Key.kms.aws.*upbound.io
+      - Instance.rds.aws.*upbound.io
+      - Zone.route53.aws.*upbound.io
+      - UserPool.cognitoidp.aws.*upbound.io
+      - UserPoolClient.cognitoidp.aws.*upbound.io
+      - Secret.secretsmanager.aws.*upbound.io
+      - Distribution.cloudfront.aws.*upbound.io
+      - AccessKey.iam.aws.*upbound.io
+      - Certificate.acm.aws.*upbound.io
+      - LB.elbv2.aws.*upbound.io
+    mistakes:
+      - rule: kept-but-not-found
+        when: >-
+          annotations[?'crossplane.io/external-name'].orValue('') == '' &&
+          (spec.?managementPolicies.orValue(['*']).all(p, p != '*' && p != 'Delete') ||
+           spec.?deletionPolicy.orValue('') == 'Orphan' && !('Delete' in spec.?managementPolicies.orValue([])))
+        message: is kept, but the cloud chooses its ID and the manifest lacks it, so the next cluster creates a second resource
+        fix: Commit the annotation crossplane.io/external-name of the live object. refloat loss prints it.
 ---
 image: xpkg.crossplane.io/crossplane/crossplane
 want:
@@ -132,3 +170,19 @@ object:
     scope: Cluster
 want:
   defines: Database.db.example.com []
+---
+object:
+  apiVersion: kms.aws.m.upbound.io/v1beta1
+  kind: Key
+  spec: {managementPolicies: [Observe, Create, Update]}
+  status: {conditions: [{type: Ready, status: "True"}, {type: Synced, status: "False", message: access denied}]}
+want:
+  mistakes: is kept, but the cloud chooses its ID and the manifest lacks it, so the next cluster creates a second resource
+  health: 'Progressing: it is not Synced: access denied'
+---
+object:
+  apiVersion: s3.aws.upbound.io/v1beta1
+  kind: Bucket
+  spec: {deletionPolicy: Orphan}
+want:
+  mistakes: ''

@@ -57,6 +57,56 @@ kinds:
         names: ["{name}"]
         namespaces: ["*"]
         how: it reads from
+  # The other generators issue tokens. The default of updatePolicy is Replace (v2.9.0).
+  - match: [ExternalSecret.external-secrets.io]
+    mistakes:
+      - rule: generated-value
+        with: &pushes [PushSecret.external-secrets.io, ExternalSecret.external-secrets.io, ClusterGenerator.generators.external-secrets.io]
+        when: >-
+          spec.dataFrom.exists(d, d.?sourceRef.generatorRef.kind.orValue('') in ['Password', 'SSHKey', 'UUID'] ||
+            d.?sourceRef.generatorRef.kind.orValue('') == 'ClusterGenerator' && related.exists(g, g.kind == 'ClusterGenerator' &&
+              g.metadata.name == d.sourceRef.generatorRef.name && g.spec.kind in ['Password', 'SSHKey', 'UUID'])) &&
+          related.exists(p, p.?spec.selector.secret.name.orValue('') == spec.?target.name.orValue(metadata.name) &&
+            p.spec.?updatePolicy.orValue('') != 'IfNotExists')
+        message: generates a value that a PushSecret writes over the saved one, so each new cluster destroys the only copy
+        fix: 'Set updatePolicy: IfNotExists in the PushSecret, and read the value back from the store.'
+      - rule: generated-value
+        note: true
+        with: *pushes
+        when: >-
+          spec.dataFrom.exists(d, d.?sourceRef.generatorRef.kind.orValue('') in ['Password', 'SSHKey', 'UUID'] ||
+            d.?sourceRef.generatorRef.kind.orValue('') == 'ClusterGenerator' && related.exists(g, g.kind == 'ClusterGenerator' &&
+              g.metadata.name == d.sourceRef.generatorRef.name && g.spec.kind in ['Password', 'SSHKey', 'UUID'])) &&
+          !related.exists(p, p.?spec.selector.secret.name.orValue('') == spec.?target.name.orValue(metadata.name) &&
+            (p.spec.?updatePolicy.orValue('') != 'IfNotExists' || p.spec.?data.orValue([]).exists(d, related.exists(e,
+              e.?spec.data.orValue([]).exists(r, r.?remoteRef.key.orValue('') == d.match.remoteRef.remoteKey) ||
+              e.?spec.dataFrom.orValue([]).exists(r, r.?extract.key.orValue('') == d.match.remoteRef.remoteKey)))))
+        message: generates a value that is not saved and read back, so each new cluster gets another one
+        fix: 'If anything outside depends on it, save it with a PushSecret that has updatePolicy: IfNotExists, and read it back from the store.'
+  - match: [PushSecret.external-secrets.io]
+    mistakes:
+      - rule: generated-value
+        with: [ClusterGenerator.generators.external-secrets.io]
+        when: >-
+          spec.?updatePolicy.orValue('') != 'IfNotExists' && (spec.selector.generatorRef.kind in ['Password', 'SSHKey', 'UUID'] ||
+            spec.selector.generatorRef.kind == 'ClusterGenerator' &&
+              related.exists(g, g.metadata.name == spec.selector.generatorRef.name && g.spec.kind in ['Password', 'SSHKey', 'UUID']))
+        message: writes a generated value over the saved one, so each new cluster destroys the only copy
+        fix: 'Set updatePolicy: IfNotExists.'
+  # A server that is a Service of the cluster is created again with it.
+  - match: [SecretStore.external-secrets.io, ClusterSecretStore.external-secrets.io]
+    mistakes:
+      - rule: trusts-old-cluster
+        when: >-
+          (has(spec.provider.vault.auth.kubernetes) || spec.provider.vault.auth.?jwt.kubernetesServiceAccountToken.hasValue()) &&
+          !spec.provider.vault.server.matches('^(https?://)?[^/.:]+([.][^/.:]+)?[.]svc\\b|^(https?://)?[^/.:]+([.][^/.:]+:\\d+|:\\d+)?/?$')
+        message: logs in to a Vault that knows the CA and the address of the present cluster
+        fix: >-
+          Set spec.cluster.ca to Keep and give the cluster a fixed endpoint, or configure Vault again
+          after each rebuild. A token_reviewer_jwt does not survive in either case.
+  - match: ["*.generators.external-secrets.io"]
+    except: [Grafana.*, Webhook.*, VaultDynamicSecret.*, ClusterGenerator.*]
+    harmless: true
 ---
 image: ghcr.io/external-secrets/external-secrets
 want:
@@ -96,3 +146,55 @@ object:
   spec: {externalSecretSpec: {secretStoreRef: {kind: ClusterSecretStore, name: vault}}}
 want:
   needs: ClusterSecretStore.external-secrets.io vault
+---
+object:
+  apiVersion: external-secrets.io/v1
+  kind: ExternalSecret
+  spec: {dataFrom: [{sourceRef: {generatorRef: {kind: ClusterGenerator, name: key}}}]}
+beside:
+  - {apiVersion: generators.external-secrets.io/v1alpha1, kind: ClusterGenerator, metadata: {name: key}, spec: {kind: Password}}
+  - {apiVersion: external-secrets.io/v1alpha1, kind: PushSecret, metadata: {name: a, namespace: shop}, spec: {selector: {secret: {name: example}}}}
+want:
+  mistakes: generates a value that a PushSecret writes over the saved one, so each new cluster destroys the only copy
+---
+object:
+  apiVersion: external-secrets.io/v1
+  kind: ExternalSecret
+  spec: {dataFrom: [{sourceRef: {generatorRef: {kind: UUID, name: id}}}]}
+want:
+  mistakes: generates a value that is not saved and read back, so each new cluster gets another one
+---
+object:
+  apiVersion: external-secrets.io/v1
+  kind: ExternalSecret
+  spec: {dataFrom: [{sourceRef: {generatorRef: {kind: ECRAuthorizationToken, name: ecr}}}]}
+want:
+  mistakes: ''
+---
+object:
+  apiVersion: external-secrets.io/v1alpha1
+  kind: PushSecret
+  spec: {selector: {generatorRef: {kind: SSHKey, name: key}}}
+want:
+  mistakes: writes a generated value over the saved one, so each new cluster destroys the only copy
+---
+object:
+  apiVersion: external-secrets.io/v1
+  kind: SecretStore
+  spec: {provider: {vault: {server: "https://vault.example.com:8200", auth: {kubernetes: {role: a}}}}}
+want:
+  mistakes: logs in to a Vault that knows the CA and the address of the present cluster
+---
+object:
+  apiVersion: external-secrets.io/v1
+  kind: SecretStore
+  spec: {provider: {vault: {server: "http://vault.vault.svc.cluster.local:8200", auth: {kubernetes: {role: a}}}}}
+want:
+  mistakes: ''
+---
+object:
+  apiVersion: external-secrets.io/v1
+  kind: SecretStore
+  spec: {provider: {vault: {server: "http://vault.vault:8200", auth: {kubernetes: {role: a}}}}}
+want:
+  mistakes: ''

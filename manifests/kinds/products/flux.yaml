@@ -60,6 +60,13 @@ kinds:
     repository: spec.url
   - match: ["*.source.toolkit.fluxcd.io", ImageRepository.image.toolkit.fluxcd.io, ImagePolicy.image.toolkit.fluxcd.io]
     noPods: true
+  - match:
+      - "*.source.toolkit.fluxcd.io"
+      - "*.kustomize.toolkit.fluxcd.io"
+      - "*.helm.toolkit.fluxcd.io"
+      - ImagePolicy.image.toolkit.fluxcd.io
+      - Provider.notification.toolkit.fluxcd.io
+    harmless: true
 ---
 object: {apiVersion: kustomize.toolkit.fluxcd.io/v1, kind: Kustomization}
 want:

@@ -10,6 +10,8 @@ kinds:
     # The resource name of a constraint is its kind in lower case.
     defines:
       - {group: constraints.gatekeeper.sh, kind: "{spec.crd.spec.names.kind}", versions: [v1, v1beta1, v1alpha1]}
+  - match: ["*.templates.gatekeeper.sh", "*.constraints.gatekeeper.sh", "*.mutations.gatekeeper.sh"]
+    harmless: true
 ---
 object:
   apiVersion: templates.gatekeeper.sh/v1

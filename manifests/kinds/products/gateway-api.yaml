@@ -7,6 +7,8 @@ source: github.com/kubernetes-sigs/gateway-api
 kinds:
   - match: [GatewayClass.gateway.networking.k8s.io]
     health: {conditions: [Accepted]}
+  - match: [ListenerSet.gateway.networking.k8s.io, XListenerSet.gateway.networking.x-k8s.io]
+    health: {conditions: [Accepted, Programmed]}
   - match: [Gateway.gateway.networking.k8s.io]
     health: {conditions: [Accepted, Programmed]}
     drill:
@@ -27,6 +29,8 @@ kinds:
     noPods: true
   - match: [HTTPRoute.gateway.networking.k8s.io, TLSRoute.gateway.networking.k8s.io]
     hosts: spec.hostnames
+  - match: ["*.gateway.networking.k8s.io", "*.gateway.networking.x-k8s.io"]
+    harmless: true
 ---
 object:
   apiVersion: gateway.networking.k8s.io/v1
@@ -36,3 +40,10 @@ object:
 want:
   health: 'Progressing: it is not Programmed'
   drill: loses spec.addresses
+---
+object:
+  apiVersion: gateway.networking.k8s.io/v1
+  kind: ListenerSet
+  status: {conditions: [{type: Accepted, status: Unknown, message: Waiting for controller}]}
+want:
+  health: 'Progressing: it is not Accepted: Waiting for controller'

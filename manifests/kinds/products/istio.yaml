@@ -34,6 +34,8 @@ kinds:
     derived:
       - when: name == 'istio-ca-root-cert' && labels[?'istio.io/config'].orValue('') == 'true'
         why: the CA certificate of Istio
+  - match: ["*.networking.istio.io", "*.security.istio.io"]
+    harmless: true
 drillSteps:
   # Such a Secret gives access to another cluster of the mesh.
   - match: [Secret, SealedSecret.bitnami.com, ExternalSecret.external-secrets.io]

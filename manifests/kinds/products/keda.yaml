@@ -9,6 +9,13 @@ kinds:
     podTemplates: [spec.jobTargetRef.template]
   - match: [ScaledObject.keda.sh, TriggerAuthentication.keda.sh]
     noPods: true
+  - match: [ScaledJob.keda.sh, "*EventSource.eventing.keda.sh"]
+    drill:
+      omit: true
+      rule: Messages
+      why: it would take work from real queues, or send events
+  - match: [ScaledObject.keda.sh, "*TriggerAuthentication.keda.sh"]
+    harmless: true
 ---
 object:
   apiVersion: keda.sh/v1alpha1
@@ -16,3 +23,7 @@ object:
   spec: {jobTargetRef: {template: {spec: {containers: [{name: main, image: "app:1"}]}}}}
 want:
   images: app:1
+---
+object: {apiVersion: keda.sh/v1alpha1, kind: ScaledJob}
+want:
+  drill: is omitted

@@ -48,6 +48,8 @@ kinds:
   # Other products copy them to more namespaces.
   - match: [Secret, ConfigMap]
     copiesContent: true
+  - match: [VerticalPodAutoscaler.autoscaling.k8s.io]
+    harmless: true
 ---
 object:
   apiVersion: storage.k8s.io/v1

@@ -6,6 +6,8 @@ kinds:
   - match: [ClusterPolicy.kyverno.io]
     creates:
       - {each: [spec.rules.generate], kind: "{kind}", names: ["{name}"], namespaces: ["*"], unordered: true}
+  - match: ["*Policy.kyverno.io", "*Policy.policies.kyverno.io", "PolicyException.*kyverno.io"]
+    harmless: true
 ---
 object:
   apiVersion: kyverno.io/v1

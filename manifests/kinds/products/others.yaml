@@ -17,7 +17,6 @@ kinds:
       - "*.dragonflydb.io"
       - "*.grafana.integreatly.org"
       - "*.k8s.keycloak.org"
-      - "*.k8s.mariadb.com"
       - "*.k8ssandra.io"
       - "*.kubedb.com"
       - "*.minio.min.io"
@@ -25,19 +24,17 @@ kinds:
       - "*.mysql.oracle.com"
       - "*.mysql.presslabs.org"
       - "*.opensearch.opster.io"
-      - "*.pgv2.percona.com"
-      - "*.psmdb.percona.com"
-      - "*.pxc.percona.com"
       - "*.temporal.io"
     derivesSecrets: true
   - match:
       - "*.k8s.keycloak.org"
-      - "*.k8s.mariadb.com"
       - "*.minio.min.io"
       - "*.opentelemetry.io"
       - "*.redis.redis.opstreelabs.in"
       - "*.tekton.dev"
     imagesInSpec: true
+  - match: ["*.*"]
+    times: [spec.schedule, spec.schedules, spec.cron, spec.schedule.cron, spec.trigger.schedule, spec.backup.schedule]
 ---
 object: {apiVersion: k8s.keycloak.org/v2alpha1, kind: Keycloak}
 want:

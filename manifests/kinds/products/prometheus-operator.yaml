@@ -52,6 +52,12 @@ kinds:
       - AlertmanagerConfig.monitoring.coreos.com
       - ScrapeConfig.monitoring.coreos.com
     noPods: true
+  - match:
+      - "*Monitor.monitoring.coreos.com"
+      - PrometheusRule.monitoring.coreos.com
+      - Probe.monitoring.coreos.com
+      - ScrapeConfig.monitoring.coreos.com
+    harmless: true
 ---
 object:
   apiVersion: monitoring.coreos.com/v1

@@ -15,6 +15,8 @@ kinds:
     health: {conditions: [Synced]}
     creates:
       - {kind: Secret, names: ["{metadata.name}"]}
+  - match: [SealedSecret.bitnami.com]
+    harmless: true
 ---
 object:
   apiVersion: bitnami.com/v1alpha1

@@ -9,7 +9,19 @@ kinds:
       - SecretImport.secretgen.carvel.dev
     creates:
       - {kind: Secret, names: ["{metadata.name}"]}
+  - match: ["*.secretgen.k14s.io"]
+    harmless: true
+    mistakes:
+      - rule: generated-value
+        note: true
+        when: "true"
+        message: generates another value in each new cluster
+        fix: If anything outside depends on it, keep the value in an encrypted Secret of the repository.
 ---
 object: {apiVersion: secretgen.k14s.io/v1alpha1, kind: Password}
 want:
   createsSecret: example
+---
+object: {apiVersion: secretgen.k14s.io/v1alpha1, kind: RSAKey}
+want:
+  mistakes: generates another value in each new cluster

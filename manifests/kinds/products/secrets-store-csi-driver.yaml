@@ -9,6 +9,16 @@ kinds:
   - match: [SecretProviderClass.secrets-store.csi.x-k8s.io]
     creates:
       - {kind: Secret, names: ["{spec.secretObjects.secretName}"], unordered: true}
+    harmless: true
+    mistakes:
+      - rule: trusts-old-cluster
+        when: >-
+          spec.provider in ['vault', 'openbao'] &&
+          !spec.parameters[?'vaultAddress'].orValue(spec.parameters[?'baoAddress'].orValue('vault')).matches('^(https?://)?[^/.:]+([.][^/.:]+)?[.]svc\\b|^(https?://)?[^/.:]+([.][^/.:]+:\\d+|:\\d+)?/?$')
+        message: logs in to a Vault that knows the CA and the address of the present cluster
+        fix: >-
+          Set spec.cluster.ca to Keep and give the cluster a fixed endpoint, or configure Vault again
+          after each rebuild. A token_reviewer_jwt does not survive in either case.
 ---
 image: public.ecr.aws/aws-secrets-manager/secrets-store-csi-driver-provider-aws
 want:
@@ -33,3 +43,10 @@ image: mcr.microsoft.com/oss/v2/kubernetes-csi/secrets-store/driver
 want:
   drill: runs unchanged
   egress: restricted
+---
+object:
+  apiVersion: secrets-store.csi.x-k8s.io/v1
+  kind: SecretProviderClass
+  spec: {provider: vault, parameters: {vaultAddress: "https://vault.example.com"}}
+want:
+  mistakes: logs in to a Vault that knows the CA and the address of the present cluster

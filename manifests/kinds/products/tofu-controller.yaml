@@ -16,6 +16,20 @@ kinds:
       why: it would change resources outside the cluster
     creates:
       - {kind: Secret, names: ["{spec.writeOutputsToSecret.name}"]}
+    # controllers/tf_controller_backend.go
+    mistakes:
+      - rule: kept-but-not-found
+        when: >-
+          !has(spec.cloud) && !spec.?backendConfig.disable.orValue(false) &&
+          spec.?backendConfig.customConfiguration.orValue('').matches('^\\s*$|backend\\s+"?kubernetes')
+        message: keeps its Terraform state in a Secret of the cluster, so the next cluster creates all resources again
+        fix: Set spec.backendConfig.customConfiguration to a backend outside of the cluster.
+    external:
+      type: CloudResource
+      keep: nothing
+      keptIf:
+        - when: "true"
+          why: Refloat does not destroy what Terraform created
 ---
 image: ghcr.io/flux-iac/tofu-controller
 want:
@@ -32,3 +46,22 @@ want:
 image: ghcr.io/flux-iac/branch-planner
 want:
   drill: has 0 replicas
+---
+object: {apiVersion: infra.contrib.fluxcd.io/v1alpha2, kind: Terraform}
+want:
+  mistakes: keeps its Terraform state in a Secret of the cluster, so the next cluster creates all resources again
+  external: 'CloudResource without an ID: Refloat does not destroy what Terraform created'
+---
+object:
+  apiVersion: infra.contrib.fluxcd.io/v1alpha2
+  kind: Terraform
+  spec: {backendConfig: {customConfiguration: 'backend "s3" {}'}}
+want:
+  mistakes: ''
+---
+object:
+  apiVersion: infra.contrib.fluxcd.io/v1alpha2
+  kind: Terraform
+  spec: {backendConfig: {customConfiguration: 'backend "kubernetes" {}'}}
+want:
+  mistakes: keeps its Terraform state in a Secret of the cluster, so the next cluster creates all resources again

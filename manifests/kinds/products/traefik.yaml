@@ -7,3 +7,5 @@ kinds:
       - IngressRoute.traefik.containo.us
       - Middleware.traefik.containo.us
     noPods: true
+  - match: ["*.traefik.io"]
+    harmless: true

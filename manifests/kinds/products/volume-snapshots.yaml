@@ -93,6 +93,8 @@ kinds:
     derived:
       - when: name.matches('^snapcontent-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$')
         why: the content of a VolumeSnapshot
+  - match: [VolumeSnapshotClass.snapshot.storage.k8s.io]
+    harmless: true
 ---
 object:
   apiVersion: snapshot.storage.k8s.io/v1

@@ -47,6 +47,7 @@ func (j *job) assemble(ctx context.Context, out *output) (*Result, error) {
 		o.Written = ""
 		if o.Rules, reason = j.hook(o); reason != "" {
 			result.LeftOut = append(result.LeftOut, LeftOut{ID: o.ID(), Origin: o.Origin, Reason: reason})
+			result.Warnings = append(result.Warnings, onlyOnUpgrade(o)...)
 		} else {
 			result.Objects = append(result.Objects, o)
 		}

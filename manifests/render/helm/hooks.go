@@ -74,6 +74,16 @@ func (j *job) hook(o manifests.Object) (rules *manifests.Rules, reason string) {
 	return rules, ""
 }
 
+// onlyOnUpgrade returns a warning if a Job or pod that is left out would run in an upgrade.
+func onlyOnUpgrade(o manifests.Object) []string {
+	text := annotationsOf(o)[hookAnnotation]
+	upgrades := slices.ContainsFunc(words(text), func(event string) bool { return strings.HasSuffix(event, "-upgrade") })
+	if !upgrades || unknownHook(text) || o.GetKind() != "Job" && o.GetKind() != "Pod" {
+		return nil
+	}
+	return []string{manifests.UpgradeHook.Warningf(o.Origin, "%s runs only on upgrades, so a rebuild skips it", o.ID())}
+}
+
 // unknownHook reports whether Helm does not know one of the hooks. It then ignores the whole object.
 func unknownHook(text string) bool {
 	return len(words(text)) <= strings.Count(text, ",") || slices.ContainsFunc(words(text), func(event string) bool {

@@ -149,6 +149,7 @@ var corpus = []situation{
 	it("claim that is not bound", pvc+"shop/data-db-1", loss.Derived, content("status: {phase: Pending}")),
 	it("claim with an unknown volume", pvc+"shop/data-db-2", loss.Derived, bound).holding(loss.Lost),
 	it("claim with Retain", pvc+"shop/data-db-3", loss.Derived, bound).holding(loss.Retained),
+	it("claim with Retain whose volume is not in Git", pvc+"shop/data-db-19", loss.Derived, bound).holding(loss.Lost),
 	it("claim with Retain on a node", pvc+"shop/data-db-4", loss.Derived, bound).holding(loss.Lost),
 	it("claim with Retain in the cluster's own storage", pvc+"shop/data-db-5", loss.Derived, bound).holding(loss.Lost),
 	it("claim with Retain in unknown storage", pvc+"shop/data-db-10", loss.Derived, bound).holding(loss.Lost),
@@ -210,12 +211,15 @@ func volumes() []*unstructured.Unstructured {
 		"shop/data-db-10": unknown, "shop/data-db-11": named, "shop/data-db-12": rook,
 		"shop/data-db-13": fmt.Sprintf(nfs, "nas.example.com"), "shop/data-db-14": fmt.Sprintf(nfs, "files.shop.svc.cluster.local"), "shop/data-db-15": fmt.Sprintf(inTree, "10.96.0.7"),
 		"shop/data-db-16": fmt.Sprintf(smb, "//192.0.2.8/share"), "shop/data-db-17": fmt.Sprintf(smb, "//files.shop/share"), "shop/data-db-18": fmt.Sprintf(nfs, "192.0.2.7"),
-		"near/data": deleted, "shop/data-db-8": deleted, "shop/data-db-9": deleted, "saved/data": deleted,
+		"shop/data-db-19": retained, "near/data": deleted, "shop/data-db-8": deleted, "shop/data-db-9": deleted, "saved/data": deleted,
 	} {
 		out = append(out, volumeOf(claim, spec))
 	}
 	return out
 }
+
+// committed are the numbers of the claims whose volumes are in the repository.
+var committed = []int{3, 4, 5, 10, 11, 12, 13, 14, 15, 16, 17, 18}
 
 // rendered returns the objects of the corpus that are in the repository.
 func rendered() []manifests.Object {
@@ -224,6 +228,9 @@ func rendered() []manifests.Object {
 		"apps/v1 StatefulSet shop/pg", "apps/v1 Deployment shop/reads", "apps/v1 Deployment shop/socket", "apps/v1 Deployment shop/device", "apps/v1 Deployment shop/logs",
 		"apps/v1 Deployment shop/root", "apps/v1 Deployment shop/above", "apps/v1 Deployment shop/scratch", "apps/v1 DaemonSet shop/agent", "apps/v1 Deployment shop/cache"} {
 		out = append(out, manifests.Object{Unstructured: resource(o)})
+	}
+	for _, n := range committed {
+		out = append(out, manifests.Object{Unstructured: resource(fmt.Sprint("v1 PersistentVolume pv-shop-data-db-", n))})
 	}
 	never := &manifests.Rules{Write: manifests.WriteNever}
 	hook := &manifests.Rules{Write: manifests.WriteNever, Hook: &manifests.Hook{}}
@@ -304,7 +311,7 @@ func TestCorpusClasses(t *testing.T) {
 	for _, g := range p.Groups {
 		counts[g.Class] += g.Count
 	}
-	want := map[loss.Class]int{loss.Derived: len(volumes())}
+	want := map[loss.Class]int{loss.Derived: len(volumes()) - len(committed), loss.InGit: len(committed)}
 	for _, s := range corpus {
 		want[s.want]++
 		if s.data != "" {

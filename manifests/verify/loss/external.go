@@ -33,6 +33,8 @@ func (j *judge) externalResources() []Item {
 		stays := kind.Stays(l.Object, namespace)
 		item.Class, item.Reason = j.orDisposable(l, "the drain deletes its external resource with all data (to keep it, set "+kind.Keep+")")
 		switch {
+		case stays != "" && item.Class == Lost && j.unfound(l, kind) != "":
+			item.Reason = j.unfound(l, kind)
 		case stays != "":
 			item.Class, item.Reason = Retained, stays+": its external resource is kept and may cost money"
 		case l.Deleting:

@@ -8,12 +8,12 @@ import (
 
 	words "github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/verify"
 )
 
-// AnnotationDisposable marks an object, a claim or a namespace that does not need to be
-// restored. The value is the reason.
-const AnnotationDisposable = "refloat.dev/disposable"
+// AnnotationDisposable exempts an object from the check.
+const AnnotationDisposable = manifests.AnnotationDisposable
 
 // Rules define what counts as a loss.
 type Rules struct {
@@ -39,6 +39,8 @@ type Contents struct {
 	ClusterID string
 	// Managers are the field managers that apply the objects of the repository.
 	Managers []string
+	// Manifests are these objects.
+	Manifests []manifests.Object
 }
 
 // judge is the state of one evaluation.
@@ -50,6 +52,8 @@ type judge struct {
 	taken   map[string]Taken
 	groups  map[Group]Group
 	preview *Preview
+	// mistakes are those of the manifests that are a loss.
+	mistakes map[manifests.ID]kinds.Found
 }
 
 // Judge returns what would be lost. The result depends only on the arguments.
@@ -61,7 +65,7 @@ func Judge(c Contents, rules Rules) *Preview {
 	for i := range c.Live {
 		j.byID[c.Live[i].ID] = &c.Live[i]
 	}
-	j.served = servedAt(c.Live)
+	j.served, j.mistakes = servedAt(c.Live), losingMistakes(c.Manifests)
 	for i := range c.Live {
 		j.add(j.object(&c.Live[i]))
 	}
@@ -147,6 +151,8 @@ func (j *judge) class(l *verify.Live) (Class, string) {
 		return j.expectedClass(l)
 	case l.Class == verify.System:
 		return Kubernetes, l.Reason
+	case j.generator(l) != nil:
+		return j.generatedClass(l)
 	case l.Class == verify.Derived && !(len(l.Owners) > 0 && attachedByHand(l)):
 		return Derived, l.Reason
 	}

@@ -89,16 +89,25 @@ func (j *judge) data(v volume) Item {
 	case covered:
 		item.Class, item.Reason = Covered, why
 	case v.Reclaim == "Retain" && v.caveat == "" && v.Handle != "":
-		item.Class, item.Reason = Retained, "reclaim policy Retain keeps the volume, but the repository has no PersistentVolume for it"
-		if v.pv != nil && v.pv.Class == verify.Rendered {
-			item.Reason = "reclaim policy Retain keeps the volume, and the repository has its PersistentVolume"
-		}
+		item.Class, item.Reason = retained(v)
 	case v.Reclaim == "Retain" && v.caveat != "":
 		item.Reason += "; " + v.caveat
 	case v.claim != nil:
 		item.Reason, item.NoBackup = item.Reason+"; "+why, why
 	}
 	return item
+}
+
+// retained returns the class and reason of a volume that outlives the cluster.
+func retained(v volume) (Class, string) {
+	const keeps = "reclaim policy Retain keeps the volume, "
+	switch {
+	case v.pv != nil && v.pv.Class == verify.Rendered:
+		return Retained, keeps + "and the repository has its PersistentVolume"
+	case v.claim == nil:
+		return Retained, keeps + "which no claim uses"
+	}
+	return Lost, keeps + "but the next cluster would get an empty one; set spec.data in the plan, or commit PersistentVolume " + v.Name + " without the UID of its claim"
 }
 
 // harmless returns the class and reason if the data is not needed.

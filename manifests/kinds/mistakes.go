@@ -1,0 +1,117 @@
+package kinds
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests"
+)
+
+// These are the lint rules that a Mistake can break.
+const (
+	// DoesNotComeBack: the operator cannot create the object again, or creates it without its data.
+	DoesNotComeBack = "does-not-come-back"
+	// KeptButNotFound: something outlives the cluster, and the next one does not use it. It counts as a loss.
+	KeptButNotFound = "kept-but-not-found"
+	// GeneratedValue: each cluster generates another value. The Secret with it counts as a loss.
+	GeneratedValue = "generated-value"
+	// TrustsOldCluster: a service outside knows the keys or the issuer of the present cluster.
+	TrustsOldCluster = "trusts-old-cluster"
+	// RateLimited: each new cluster uses up a part of a limit.
+	RateLimited = "rate-limited"
+)
+
+// Mistake is a spec with which an object does not come back on a new cluster.
+type Mistake struct {
+	// When also has the variable related, a list of the manifests that With selects. For a namespaced object, those
+	// of other namespaces are left out.
+	When Condition `json:"when"`
+	With Patterns  `json:"with"`
+	// Rule is one of the constants above; the default is DoesNotComeBack. Note lowers its severity to a note.
+	Rule string `json:"rule"`
+	Note bool   `json:"note"`
+	// Message completes a sentence that starts with the object. Fix is a sentence that says what to do.
+	Message string `json:"message"`
+	Fix     string `json:"fix"`
+	// UnlessRestored is true if it is no mistake when a run restores the object.
+	UnlessRestored bool `json:"unlessRestored"`
+	// Limit belongs to the rule RateLimited.
+	Limit *Limit `json:"limit"`
+}
+
+// Limit is a token bucket of a service outside. Each new cluster takes one token.
+type Limit struct {
+	Burst  int             `json:"burst"`
+	Refill metav1.Duration `json:"refill"`
+}
+
+func (m Mistake) validate() error {
+	switch {
+	case m.Message == "" || m.Fix == "":
+		return errors.New("it needs message and fix")
+	case !slices.Contains([]string{"", DoesNotComeBack, KeptButNotFound, GeneratedValue, TrustsOldCluster, RateLimited}, m.Rule):
+		return fmt.Errorf("unknown rule %q; use %s, %s, %s, %s or %s", m.Rule, DoesNotComeBack, KeptButNotFound, GeneratedValue, TrustsOldCluster, RateLimited)
+	case (m.Rule == RateLimited) != (m.Limit != nil && m.Limit.Burst > 0 && m.Limit.Refill.Duration > 0):
+		return fmt.Errorf("the rule %s and a limit with burst and refill require each other", RateLimited)
+	}
+	return cmp.Or(m.With.validate(), m.When.validate())
+}
+
+// Found is a mistake in a manifest. Index is its position among the mistakes of the kind.
+type Found struct {
+	Mistake
+	ID    manifests.ID
+	Index int
+}
+
+// MistakesIn returns the mistakes of the manifests, in their order. A condition that cannot be evaluated finds none.
+func MistakesIn(objects []manifests.Object) (all []Found) {
+	s := surroundings{objects: objects, annotations: map[string]map[string]string{}, selected: map[string][]any{}}
+	for _, o := range objects {
+		if o.GetKind() == "Namespace" && o.GetAPIVersion() == "v1" {
+			s.annotations[o.GetName()] = o.GetAnnotations()
+		}
+	}
+	for _, o := range objects {
+		id := o.ID()
+		for i, m := range Of(id.GroupKind()).Mistakes {
+			variables := variablesOfManifest(o.Object, s.annotations[id.Namespace])
+			variables["related"] = func() any { return s.related(m.With, id.Namespace) }
+			if holds, _ := m.When.evaluate(variables); holds {
+				m.Rule = cmp.Or(m.Rule, DoesNotComeBack)
+				all = append(all, Found{Mistake: m, ID: id, Index: i})
+			}
+		}
+	}
+	return all
+}
+
+// surroundings is what a condition can know about the other manifests.
+type surroundings struct {
+	objects []manifests.Object
+	// annotations are those of the namespaces, and selected is the cache of related.
+	annotations map[string]map[string]string
+	selected    map[string][]any
+}
+
+func (s surroundings) related(with Patterns, namespace string) []any {
+	key := fmt.Sprint(namespace, with)
+	if s.selected[key] == nil {
+		s.selected[key] = []any{}
+		for _, o := range s.objects {
+			own := nested.String(o.Object, "metadata", "namespace")
+			if (own == "" || namespace == "" || own == namespace || clusterScoped(o.GetKind())) && with.Match(o.ID().GroupKind()) {
+				s.selected[key] = append(s.selected[key], withoutNulls(o.Object))
+			}
+		}
+	}
+	return s.selected[key]
+}
+
+// clusterScoped goes by the convention for names, because kustomize gives a namespace to all custom objects.
+func clusterScoped(kind string) bool { return glob("Cluster?*", kind) }

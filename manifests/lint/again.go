@@ -1,0 +1,134 @@
+package lint
+
+import (
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/manifests/kinds"
+)
+
+const namesOldCluster = "names-old-cluster"
+
+// againRules are about a world that remembers the last cluster.
+var againRules = []Rule{
+	{kinds.DoesNotComeBack, Error, "An operator cannot create an object again, or creates it without its data",
+		"The running cluster created the object under other conditions, such as an empty archive.",
+		"Change the spec as the finding says."},
+	{kinds.KeptButNotFound, Warning, "Something outlives the cluster, and the next one does not use it",
+		"Only the running cluster knows where it is. It stays, costs money, and the new cluster starts empty.",
+		"Commit what identifies it."},
+	{kinds.GeneratedValue, Warning, "An operator generates a value that is kept nowhere else",
+		"The running cluster keeps the first value. A new one gets another, which does not fit data and clients outside.",
+		"Keep the value outside of the cluster."},
+	{kinds.TrustsOldCluster, Warning, "A service outside trusts the keys of the present cluster",
+		"A new cluster has other keys. Its pods become ready, and the service refuses their tokens.",
+		"Keep the keys, or tell the service about each new cluster."},
+	{kinds.RateLimited, Note, "Each new cluster uses up a part of a rate limit",
+		"The running cluster asked once. After several rebuilds in a row, the service refuses.",
+		"Rebuild less often, or keep the result. refloat check names the first rebuild that a schedule loses."},
+	{namesOldCluster, Error, "A manifest has a UID or an address that only the present cluster has",
+		"It fits the running cluster. A new one has another.",
+		"Remove it from the manifest."},
+	{"missing-volume", Error, "No PersistentVolume fits a claim",
+		"The running cluster has the volume. On a new one the claim and its pods stay pending.",
+		"Add the PersistentVolume to the repository, or fix the claim."},
+}
+
+// unlessPlanned makes a note of what depends on the cluster, if lint does not know that.
+func (c *checker) unlessPlanned() Severity {
+	if c.in.Planned {
+		return Warning
+	}
+	return Note
+}
+
+// mistakes reports what the file of a product knows to fail on a new cluster.
+func (c *checker) mistakes() {
+	objects := make([]manifests.Object, len(c.items))
+	for i, it := range c.items {
+		objects[i] = it.Object
+	}
+	together := map[cause][]*item{}
+	for _, m := range kinds.MistakesIn(objects) {
+		f := cause{rule: m.Rule, message: "{} " + m.Message, fix: m.Fix, limit: m.Limit}
+		switch {
+		case m.UnlessRestored && c.in.Restored, m.Rule == kinds.TrustsOldCluster && c.in.KeepsKeys:
+			continue
+		case m.Note:
+			f.severity = Note
+		case m.Rule == kinds.TrustsOldCluster:
+			f.severity = c.unlessPlanned()
+		}
+		if m.Rule != kinds.TrustsOldCluster && m.Rule != kinds.RateLimited { // those have one cause and one fix
+			f.of = m.ID
+		}
+		f.subject = fmt.Sprint("mistake ", m.Index+1)
+		together[f] = append(together[f], c.byID[m.ID])
+	}
+	for f, items := range together {
+		c.reportAll(items, finding{rule: f.rule, severity: f.severity, subject: f.subject, message: f.message, fix: f.fix, limit: f.limit})
+	}
+}
+
+// cause is the same for the objects that share a finding.
+type cause struct {
+	rule, subject, message, fix string
+	severity                    Severity
+	limit                       *kinds.Limit
+	of                          manifests.ID
+}
+
+// generatedFields reports the fields that a chart renders differently each time. Only those of Secrets are likely to
+// matter, and not the certificates that a chart creates for its own webhook.
+func (c *checker) generatedFields() {
+	for _, it := range c.items {
+		fields := gitops.GeneratedFields(it.Object)
+		if len(fields) == 0 {
+			continue
+		}
+		f := finding{rule: "nondeterministic-render", message: "{} gets a new value in " + strings.Join(fields[:min(len(fields), 3)], ", ") + " each time it is rendered"}
+		isValue := func(field string) bool { return !slices.Contains([]string{".crt", ".key", ".pem"}, path.Ext(field)) }
+		if !it.is(secretKind) || !slices.ContainsFunc(fields, isValue) {
+			f.severity = Note
+		}
+		c.report(it, f)
+	}
+}
+
+// oldUIDs reports references by UID, which get into Git with an exported object.
+func (c *checker) oldUIDs() {
+	for _, it := range c.items {
+		if it.is(volumeKind) && it.text("spec.claimRef.uid") != "" {
+			c.report(it, finding{rule: namesOldCluster, subject: "spec.claimRef.uid", fix: "Remove uid and resourceVersion from spec.claimRef.",
+				message: "{} has spec.claimRef.uid, so the claim of a new cluster cannot bind it"})
+		}
+		if it.text("metadata.ownerReferences.uid") != "" {
+			c.report(it, finding{rule: namesOldCluster, subject: "metadata.ownerReferences", fix: "Remove metadata.ownerReferences.",
+				message: "{} has the UID of an owner that a new cluster lacks, so its garbage collector deletes the object"})
+		}
+	}
+}
+
+// oldAddresses reports the addresses that a provider generates for each cluster. They can be those of another
+// cluster, so only refloat check is sure. Those in the objects of Argo CD nearly always are.
+func (c *checker) oldAddresses() {
+	known := kinds.Collect(func(p *kinds.Product) []kinds.Address { return p.ClusterAddresses })
+	for _, it := range c.items {
+		if it.is(definitionKind) || it.id.Group == applicationKind.Group || it.labels["argocd.argoproj.io/secret-type"] != "" {
+			continue
+		}
+		manifests.EachText(it.Unstructured, func(field func() string, text string) {
+			for _, a := range known {
+				if strings.Contains(text, a.Domain) && a.Pattern.MatchString(text) {
+					c.report(it, finding{rule: namesOldCluster, severity: c.unlessPlanned(), subject: a.Is,
+						message: fmt.Sprintf("{} has %s in %s, and each new cluster gets another", a.Is, field()),
+						fix:     "If it is that of this cluster, remove it, and let the program look it up."})
+				}
+			}
+		})
+	}
+}

@@ -1,0 +1,39 @@
+package manifests
+
+import (
+	"encoding/base64"
+	"maps"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+)
+
+// EachText visits the strings in an object, in a fixed order. It decodes the data of a Secret, so callers must not
+// quote a text. field returns the path, without the indexes of lists; it is valid only during the visit.
+func EachText(u *unstructured.Unstructured, visit func(field func() string, text string)) {
+	var path []string
+	field, isSecret := func() string { return strings.Join(path, ".") }, u.GetKind() == "Secret"
+	var walk func(value any)
+	walk = func(value any) {
+		switch v := value.(type) {
+		case map[string]any:
+			for _, key := range slices.Sorted(maps.Keys(v)) {
+				path = append(path, key)
+				walk(v[key])
+				path = path[:len(path)-1]
+			}
+		case []any:
+			for _, element := range v {
+				walk(element)
+			}
+		case string:
+			if isSecret && path[0] == "data" {
+				decoded, _ := base64.StdEncoding.DecodeString(v) // the API server reports invalid data
+				v = string(decoded)
+			}
+			visit(field, v)
+		}
+	}
+	walk(u.Object)
+}

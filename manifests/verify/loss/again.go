@@ -1,0 +1,61 @@
+package loss
+
+import (
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/kinds"
+	"github.com/refloat-dev/refloat/manifests/verify"
+)
+
+// losingMistakes returns the mistakes because of which the next cluster lacks something that this one has.
+func losingMistakes(objects []manifests.Object) map[manifests.ID]kinds.Found {
+	found := map[manifests.ID]kinds.Found{}
+	for _, m := range kinds.MistakesIn(objects) {
+		if m.Rule == kinds.KeptButNotFound || m.Rule == kinds.GeneratedValue {
+			found[m.ID] = m
+		}
+	}
+	return found
+}
+
+// generator returns the owner of a Secret that would generate another value; nil if there is none.
+func (j *judge) generator(l *verify.Live) *verify.Live {
+	for _, o := range l.Owners {
+		id := manifests.ID{Group: schema.FromAPIVersionAndKind(o.APIVersion, o.Kind).Group, Kind: o.Kind, Namespace: l.ID.Namespace, Name: o.Name}
+		if l.ID.Kind == "Secret" && j.mistakes[id].Rule == kinds.GeneratedValue {
+			return j.byID[id]
+		}
+	}
+	return nil
+}
+
+func (j *judge) generatedClass(l *verify.Live) (Class, string) {
+	owner := j.generator(l)
+	class, reason := j.orDisposable(owner, owner.ID.String()+" "+withFix(j.mistakes[owner.ID]))
+	if class == Disposable {
+		return class, reason
+	}
+	return j.orDisposable(l, reason)
+}
+
+func withFix(m kinds.Found) string { return m.Message + ". " + strings.TrimSuffix(m.Fix, ".") }
+
+// unfound returns why the next cluster would not use the external resource that an object keeps; empty if it would.
+func (j *judge) unfound(l *verify.Live, kind *kinds.ExternalKind) string {
+	var manifest map[string]any
+	where := "what creates the object"
+	if i := slices.IndexFunc(j.Manifests, func(o manifests.Object) bool { return o.GetName() == l.ID.Name && o.ID() == l.ID }); i >= 0 {
+		manifest, where = j.Manifests[i].Object, j.Manifests[i].Origin.String()
+	}
+	if field := kind.Unfound(l.Object, manifest); field != "" {
+		return "its external resource is kept, but the next cluster would create another; commit this to " + where + ": " + bounded(field)
+	}
+	if m := j.mistakes[l.ID]; m.Rule == kinds.KeptButNotFound && !kind.FoundByID { // the live object knows better
+		return "it " + withFix(m)
+	}
+	return ""
+}
