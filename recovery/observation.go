@@ -161,6 +161,8 @@ type Cluster struct {
 	Silent string
 	// Blocker is what blocks a deletion; nil if nothing is known to.
 	Blocker *capi.Item
+	// Trouble is the error that the provider reports for a new cluster that is not available yet.
+	Trouble string
 	// Leftovers are the objects that remain once the Cluster is gone.
 	Leftovers []capi.Item
 	// Ledger lists the external resources of a cluster that is gone and was not drained.

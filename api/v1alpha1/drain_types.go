@@ -115,7 +115,7 @@ type OutsideLedger struct {
 
 // Leftover is an external resource that may remain after its cluster is deleted.
 type Leftover struct {
-	// Kind is LoadBalancer, Volume, DNSName, Machine, CloudResource or Cluster.
+	// Kind is LoadBalancer, Volume, DNSName, Machine, Device, CloudResource or Cluster.
 	Kind string `json:"kind"`
 	// ID of the resource outside of the cluster, such as an IP address or a volume handle.
 	//

@@ -213,7 +213,7 @@ func nameUnproven(t terminal, v *report.Verification) {
 		what     string
 		findings []report.Finding
 	}{
-		{"not provable, because their containers do not run here:", v.Details.NotProvable},
+		{"not provable, because their containers do not run here or their kind has no health rule:", v.Details.NotProvable},
 		{"not confirmed by any controller:", v.Details.NotReported},
 	} {
 		if len(list.findings) > 0 {

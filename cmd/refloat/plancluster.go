@@ -48,16 +48,16 @@ func clusterPath(ctx context.Context, snapshot *source.Snapshot, plan *v1alpha1.
 }
 
 // cluster returns the Cluster API manifests of the plan; none without a plan.
-func (o *planOptions) cluster(ctx context.Context, t terminal, snapshot *source.Snapshot, options gitops.Options) ([]capi.Source, error) {
+func (o *planOptions) cluster(ctx context.Context, t terminal, snapshot *source.Snapshot, options gitops.Options) (*engine.ClusterPath, error) {
 	if o.plan == nil {
-		return nil, nil
+		return &engine.ClusterPath{}, nil
 	}
 	m, err := clusterPath(ctx, snapshot, o.plan, o.drill, options)
 	if err != nil {
 		return nil, badInput(withFlag(err))
 	}
 	warn(t, m.Notes, nil)
-	return m.Sources(), nil
+	return &engine.ClusterPath{Objects: m.Sources(), Live: m.Live()}, nil
 }
 
 // clusterObject is a Cluster API object in the output of plan.

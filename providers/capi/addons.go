@@ -5,6 +5,8 @@ import (
 	"encoding/base64"
 	"fmt"
 	"io"
+	"maps"
+	"slices"
 	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -17,6 +19,7 @@ import (
 	addonsv1 "sigs.k8s.io/cluster-api/api/addons/v1beta2"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
 )
 
 const resourceSetKind = "ClusterResourceSet"
@@ -72,6 +75,51 @@ func (m *Manifests) resourcesOf(raw map[string]any) []addonsv1.ResourceRef {
 	return set.Spec.Resources
 }
 
+// AddOnFile is a key of a ConfigMap or Secret whose objects a ClusterResourceSet applies.
+type AddOnFile struct {
+	Source
+	Objects    []*unstructured.Unstructured
+	field, key string
+}
+
+// AddOnFiles returns the files of the ClusterResourceSets among the sources.
+func AddOnFiles(sources []Source) (files []AddOnFile) {
+	for _, src := range sources {
+		kind, name := src.Object.GetKind(), src.Object.GetName()
+		refers := func(ref any) bool { r, _ := ref.(map[string]any); return r["kind"] == kind && r["name"] == name }
+		if !slices.ContainsFunc(sources, func(set Source) bool {
+			refs, _, _ := unstructured.NestedSlice(set.Object.Object, "spec", "resources")
+			return set.Object.GetKind() == resourceSetKind && slices.ContainsFunc(refs, refers)
+		}) {
+			continue
+		}
+		for _, field := range []string{"data", "stringData"} {
+			data, _ := src.Object.Object[field].(map[string]any)
+			for _, key := range slices.Sorted(maps.Keys(data)) {
+				files = append(files, AddOnFile{src, objectsIn(text(data[key]), kind == "Secret" && field == "data"), field, key})
+			}
+		}
+	}
+	return files
+}
+
+// Write replaces the content of the file by objects.
+func (f AddOnFile) Write(objects []*unstructured.Unstructured) error {
+	var documents []string
+	for _, u := range objects {
+		document, err := yaml.Marshal(u.Object)
+		if err != nil {
+			return fault(f.Source, "%s cannot be written", describe(u)) // the cause may quote a Secret
+		}
+		documents = append(documents, string(document))
+	}
+	content := strings.Join(documents, "---\n")
+	if f.Object.GetKind() == "Secret" && f.field == "data" {
+		content = base64.StdEncoding.EncodeToString([]byte(content))
+	}
+	return unstructured.SetNestedField(f.Object.Object, content, f.field, f.key)
+}
+
 // objectsIn returns the objects in YAML documents or a JSON list, up to the first error.
 func objectsIn(content string, encoded bool) (objects []*unstructured.Unstructured) {
 	var reader io.Reader = strings.NewReader(content)
@@ -84,6 +132,10 @@ func objectsIn(content string, encoded bool) (objects []*unstructured.Unstructur
 			return objects
 		}
 		list, _ := document.([]any)
+		if whole, _ := document.(map[string]any); whole["kind"] == "List" {
+			list, _ = whole["items"].([]any)
+			document = nil
+		}
 		for _, each := range append(list, document) {
 			if object, ok := each.(map[string]any); ok {
 				objects = append(objects, &unstructured.Unstructured{Object: object})

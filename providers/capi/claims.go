@@ -60,7 +60,9 @@ type claim struct {
 var (
 	// announced matches the address that kube-vip announces, in its static pod or its command line.
 	announced = regexp.MustCompile(`(?:name:\s*["']?(?:vip_)?address["']?\s*,?\s*value:\s*|--(?:address|vip)[= ]+)["']?([\w-]*[.:][\w:.-]+)`)
-	index     = regexp.MustCompile(`\[\d+\]`)
+	// talosVIP matches the virtual IP in a patch of Talos: a Layer2VIPConfig, or vip.ip of an interface before 1.12.
+	talosVIP = regexp.MustCompile(`(?:(?s:kind:\s*["']?Layer2VIPConfig.*?\n)\s*name:|\bvip["']?:\s*\{?\s*["']?ip["']?:)\s*["']?([0-9a-fA-F]*[.:][0-9a-fA-F:.]+)`)
+	index    = regexp.MustCompile(`\[\d+\]`)
 	// plain converts the path of a variable to that of a field.
 	plain = strings.NewReplacer("[", ".", "]", "")
 )
@@ -92,9 +94,7 @@ func claimsIn(src Source) (all []claim) {
 			value = strconv.FormatInt(number, 10)
 		}
 		written := text(value)
-		if found := announced.FindStringSubmatch(written); found != nil && strings.Contains(written, "kube-vip") && u.GetKind() != "Secret" {
-			all = append(all, claim{is: endpoint, src: src, where: where + " (kube-vip)", value: found[1]})
-		}
+		all = append(all, virtualIPs(src, where, written)...)
 		if written == "" || !strings.HasPrefix(where, "spec.") || strings.Contains(written, "{{") {
 			return "", ""
 		}
@@ -110,6 +110,20 @@ func claimsIn(src Source) (all []claim) {
 		}
 		return "", ""
 	})
+	return all
+}
+
+// virtualIPs returns the addresses that the nodes announce according to a file or a patch in a field.
+func virtualIPs(src Source, where, written string) (all []claim) {
+	kind := src.Object.GetKind()
+	if found := announced.FindStringSubmatch(written); found != nil && strings.Contains(written, "kube-vip") && kind != "Secret" {
+		all = append(all, claim{is: endpoint, src: src, where: where + " (kube-vip)", value: found[1]})
+	}
+	if strings.HasPrefix(kind, "Talos") {
+		for _, found := range talosVIP.FindAllStringSubmatch(written, -1) {
+			all = append(all, claim{is: endpoint, src: src, where: where + " (virtual IP)", value: found[1]})
+		}
+	}
 	return all
 }
 
@@ -151,6 +165,24 @@ func endpointsOf(sources []Source, own string) (hosts []string) {
 		}
 	}
 	return hosts
+}
+
+// MovedEndpoints returns for each fixed address of the live API server the one that a drill has in the same field.
+// That is empty if the provider chooses it.
+func MovedEndpoints(live, drill []Source) map[string]string {
+	moved, own := map[string]string{}, claimsOf(drill, "")
+	for _, c := range claimsOf(live, "") {
+		if c.is != endpoint || moved[c.value] != "" {
+			continue
+		}
+		moved[c.value] = ""
+		for _, o := range own {
+			if o.where == c.where && o.src.Object.GetKind() == c.src.Object.GetKind() && o.value != c.value {
+				moved[c.value] = o.value
+			}
+		}
+	}
+	return moved
 }
 
 // overlap returns an InputError for the first claim that overlaps one of another cluster.
@@ -203,7 +235,12 @@ func (c *Clusters) Unclaimed(ctx context.Context, m *Manifests) error {
 
 // liveClaims returns the claims of the objects that exist for manifests.
 func (c *Clusters) liveClaims(ctx context.Context, namespace string, manifests []Source) ([]claim, error) {
-	var found []Source
+	found, err := c.liveObjects(ctx, namespace, manifests)
+	return claimsOf(found, ""), err
+}
+
+// liveObjects returns the objects of Cluster API that exist for manifests. One that does not exist has only its kind.
+func (c *Clusters) liveObjects(ctx context.Context, namespace string, manifests []Source) (found []Source, _ error) {
 	for _, src := range manifests {
 		if !inClusterAPI(src.Object.GroupVersionKind().Group) {
 			continue
@@ -216,7 +253,7 @@ func (c *Clusters) liveClaims(ctx context.Context, namespace string, manifests [
 		}
 		found = append(found, Source{Object: live})
 	}
-	return claimsOf(found, ""), nil
+	return found, nil
 }
 
 // datastoreStays returns an InputError if the new cluster would start with the database of the old one.

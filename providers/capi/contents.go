@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"golang.org/x/sync/errgroup"
 	corev1 "k8s.io/api/core/v1"
@@ -19,9 +20,8 @@ import (
 	"sigs.k8s.io/cluster-api/util/secret"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	words "github.com/refloat-dev/refloat/internal/text"
-
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	words "github.com/refloat-dev/refloat/internal/text"
 )
 
 // Item is an object on the management cluster that belongs to a workload cluster.
@@ -42,6 +42,8 @@ type Item struct {
 	Message string
 	// Reason classifies Message, if there is a reason of v1alpha1.Waiting for it.
 	Reason string
+	// AtWork is true if its provider is deleting it, and nothing shows that this fails.
+	AtWork bool
 
 	gvk     schema.GroupVersionKind
 	version string
@@ -231,10 +233,25 @@ func (c *Clusters) Blocker(ctx context.Context, inc Incarnation) (*Item, error) 
 	}
 	blocker.Finalizers, blocker.Deleting, blocker.Message = live.GetFinalizers(), live.GetDeletionTimestamp() != nil, deletionMessage(live)
 	blocker.Reason = deletionReason(live)
+	if failure := failureOf(live); blocker.ofProvider() && failure != "" {
+		blocker.Message = failure
+	} else {
+		blocker.AtWork = blocker.ofProvider() && atWork(live, c.Clock.Now())
+	}
 	if blocker.UID == inc.UID && blocker.Message == "" && (len(blocker.Finalizers) == 0 || slices.Contains(blocker.Finalizers, clusterv1.ClusterFinalizer)) {
 		return nil, nil // Cluster API works on it
 	}
 	return blocker, nil
+}
+
+// cloudPatience is how long a provider may take to delete a machine or a network without any error.
+const cloudPatience = 15 * time.Minute
+
+// atWork reports whether only the provider of an object holds it, and has not had much time yet.
+func atWork(live *unstructured.Unstructured, now time.Time) bool {
+	since, foreign := live.GetDeletionTimestamp(), func(finalizer string) bool { return !strings.Contains(finalizer, "cluster.x-k8s.io") }
+	paused := hasKey(live.GetAnnotations(), clusterv1.PausedAnnotation) || conditionsOf(live)[clusterv1.PausedCondition].Status == metav1.ConditionTrue
+	return since != nil && now.Sub(since.Time) < cloudPatience && !paused && !slices.ContainsFunc(live.GetFinalizers(), foreign)
 }
 
 // deepest returns the first item that is being deleted, has finalizers, and has no such item below

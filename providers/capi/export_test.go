@@ -10,3 +10,5 @@ func Unready(host string, err error) error { return unready(&rest.Config{Host: h
 
 // WhyNotReady is whyNotReady.
 var WhyNotReady = whyNotReady
+
+var AtWork = atWork

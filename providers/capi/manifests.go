@@ -44,6 +44,9 @@ type Manifests struct {
 // Sources returns all objects that belong to the cluster, the Cluster last. Do not change them.
 func (m *Manifests) Sources() []Source { return append(slices.Clone(m.others), m.cluster) }
 
+// Live returns the objects of the live cluster, for manifests that Rename returned.
+func (m *Manifests) Live() []Source { return m.live }
+
 // Annotated returns the manifests with an annotation on the Cluster.
 func (m *Manifests) Annotated(key, value string) *Manifests {
 	annotated := *m

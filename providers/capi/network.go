@@ -2,6 +2,7 @@ package capi
 
 import (
 	"net/netip"
+	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -32,7 +33,7 @@ func NetworkOf(sources []Source) Network {
 			}
 		}
 		// Managed control planes use the HTTPS port.
-		if kind, _, _ := unstructured.NestedString(src.Object.Object, "spec", "controlPlaneRef", "kind"); strings.Contains(kind, "Managed") || kind == "ROSAControlPlane" {
+		if kind, _, _ := unstructured.NestedString(src.Object.Object, "spec", "controlPlaneRef", "kind"); isManaged(kind) {
 			n.APIPort = 443
 		}
 		port, _, _ := unstructured.NestedFieldNoCopy(src.Object.Object, "spec", "clusterNetwork", "apiServerPort")
@@ -50,4 +51,13 @@ func OlderThan(have, want string) bool {
 	v, err := version.ParseSemantic(have)
 	w, other := version.ParseSemantic(want)
 	return err == nil && other == nil && v.LessThan(w)
+}
+
+// Managed reports whether a cloud runs the control plane. It then gets new keys and a new issuer in any case.
+func Managed(sources []Source) bool {
+	return slices.ContainsFunc(sources, func(src Source) bool { return isManaged(src.Object.GetKind()) })
+}
+
+func isManaged(kind string) bool {
+	return strings.Contains(kind, "Managed") || strings.HasPrefix(kind, "ROSA")
 }

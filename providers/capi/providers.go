@@ -23,6 +23,11 @@ type provider struct {
 	needEndpoint []string
 	// claims are fields whose values a drill must not have in common with the live cluster.
 	claims []field
+	// ownerTags, followed by the name of a cluster, mark the cloud resources that are deleted with it. The provider
+	// writes them into the spec, beside the ID.
+	ownerTags []string
+	// borrowed are fields with the ID of an existing resource that the provider changes for good.
+	borrowed []field
 }
 
 var known = merge([]provider{
@@ -34,6 +39,8 @@ var known = merge([]provider{
 	{ // AWS, commit 2cf09d785 after v2.10.0
 		clusterScoped: []string{"AWSClusterControllerIdentity", "AWSClusterRoleIdentity", "AWSClusterStaticIdentity"},
 		refs:          []string{"issuerCertificateAuthority"},
+		ownerTags:     []string{"sigs.k8s.io/cluster-api-provider-aws/cluster/"},
+		borrowed:      []field{{kind: "AWS", path: "network.vpc.id"}}, // v2.13.0 tags its subnets and renames its NAT gateways
 		existing:      []string{"sshKeyName", "placementGroupName", "ipamPool", "profileName", "nodePoolName", "eksNodegroupName"},
 		claims: []field{
 			{path: "eksClusterName"}, {path: "rosaClusterName"}, {path: "s3Bucket.name"},
@@ -105,6 +112,9 @@ var known = merge([]provider{
 			{is: datastore, path: "externalDatastoreSecret.name"}, {path: "backupConfig.s3.bucket"},
 		},
 	},
+	{ // Talos, by its documentation. Patches that are texts are read in claims.go.
+		claims: []field{{is: endpoint, kind: "Talos", path: "vip.ip"}},
+	},
 	{ // k0smotron, commit 3897bbe6 after v2.1.0
 		needEndpoint: []string{"RemoteCluster"},
 		claims: []field{
@@ -142,6 +152,7 @@ func merge(providers []provider) (all provider) {
 		all.secretRefs, all.refs = append(all.secretRefs, p.secretRefs...), append(all.refs, p.refs...)
 		all.generated, all.existing = append(all.generated, p.generated...), append(all.existing, p.existing...)
 		all.needEndpoint, all.claims = append(all.needEndpoint, p.needEndpoint...), append(all.claims, p.claims...)
+		all.ownerTags, all.borrowed = append(all.ownerTags, p.ownerTags...), append(all.borrowed, p.borrowed...)
 	}
 	return all
 }

@@ -33,6 +33,11 @@ func (m *Manifests) Rename(newName string, live ...Source) *Manifests {
 		live = m.Sources()
 	}
 	r := renamer{oldName: m.Name, newName: newName, namespace: m.Namespace, names: map[objectKey]string{}, hosts: endpointsOf(live, newName)}
+	for _, src := range live {
+		if isCluster(src.Object) && src.Object.GetName() != newName {
+			r.liveNames = append(r.liveNames, src.Object.GetName())
+		}
+	}
 	for _, src := range m.Sources() {
 		for _, p := range partsOf("", src.Object.Object) {
 			r.learn(p)
@@ -54,6 +59,8 @@ type renamer struct {
 	namespace string
 	names     map[objectKey]string
 	notes     []string
+	// liveNames are the names of the live Cluster. They differ from oldName if the manifests use ${CLUSTER_NAME}.
+	liveNames []string
 	// hosts of the live cluster's API server.
 	hosts []string
 	// groups are the Azure resource groups that got new names.
@@ -185,6 +192,7 @@ func (r *renamer) value(field string, in any) any {
 		if inner := partsOf("", v); len(inner) > 0 && inner[0].path == "" {
 			r.inner(v)
 		}
+		r.tags(field, v)
 		refers := r.reference(field, v)
 		for key, child := range v {
 			if key != "name" || !refers {
@@ -201,6 +209,9 @@ func (r *renamer) value(field string, in any) any {
 		}
 		return v
 	case string:
+		if isTags(field) && slices.Contains(r.liveNames, v) { // some providers have a list
+			return r.newName
+		}
 		return r.scalar(field, v)
 	}
 	return in

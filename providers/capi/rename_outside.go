@@ -2,6 +2,8 @@ package capi
 
 import (
 	"cmp"
+	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -71,4 +73,33 @@ func (r *renamer) outside(key, value string) string {
 		r.groups = append(r.groups, value)
 	}
 	return renamed
+}
+
+// isTags reports whether a field has the tags of cloud resources. Google Cloud calls them labels.
+func isTags(field string) bool {
+	return field == "tags" || strings.HasSuffix(field, "Tags") || field == "additionalLabels"
+}
+
+// tags renames the tags whose value, or the end of whose key, is the name of the Cluster. Controllers of the live
+// cluster select subnets and security groups by such tags, and would find those of the copy.
+func (r *renamer) tags(field string, tags map[string]any) {
+	if !isTags(field) {
+		return
+	}
+	for _, key := range slices.Sorted(maps.Keys(tags)) {
+		renamed, value := key, tags[key]
+		if end := strings.LastIndexAny(key, "/_") + 1; end > 0 && slices.Contains(r.liveNames, key[end:]) {
+			renamed = key[:end] + r.newName
+		}
+		if slices.Contains(r.liveNames, text(value)) {
+			value = r.newName
+		} else if renamed == key {
+			continue
+		}
+		delete(tags, key)
+		tags[renamed] = value
+		if note := fmt.Sprintf("the tag %s has the name of the live cluster, so the copy gets %s: %v", key, renamed, value); !slices.Contains(r.notes, note) {
+			r.notes = append(r.notes, note)
+		}
+	}
 }

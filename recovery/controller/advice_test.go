@@ -19,13 +19,17 @@ func TestAdvice(t *testing.T) {
 		w.until("run", "the deletion", func(*v1alpha1.RecoveryRun) bool { return len(w.deletes) > 0 })
 		w.edit("dev", func(c *clusterv1.Cluster) { c.Spec.Paused = new(true) })
 	}
+	slow := func(w *world) {
+		w.until("run", "the deletion", func(*v1alpha1.RecoveryRun) bool { return len(w.deletes) > 0 })
+		w.clock.Step(20 * time.Minute)
+	}
 	for name, test := range map[string]struct {
 		world     func(*world)
 		meanwhile func(*world)
 		waiting   string // the text for which advice is requested
 		do        string
 	}{
-		"a finalizer":  {world: held, waiting: "(finalizer ", do: "fix the controller that owns the finalizer"},
+		"a finalizer":  {world: held, meanwhile: slow, waiting: "blocked by", do: "fix the controller that owns the finalizer"},
 		"paused since": {world: held, meanwhile: paused, waiting: "paused", do: "unpause the Cluster"},
 		"no slot": {world: func(w *world) {
 			w.budget(perHour(0), func(s *v1alpha1.TeardownBudgetSpec) { s.PlanSelector.MatchLabels = nil })

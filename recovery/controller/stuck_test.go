@@ -26,6 +26,11 @@ func TestStuckDeletion(t *testing.T) {
 	w.until("run", "the blocker", func(run *v1alpha1.RecoveryRun) bool {
 		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "FakeCluster dev (finalizer fake.infrastructure")
 	})
+	if waiting := w.run("run").Status.Waiting; waiting.Reason != v1alpha1.ReasonClusterDeleting {
+		t.Errorf("a provider that has just begun blocks the deletion: %+v", waiting)
+	}
+	w.clock.Step(20 * time.Minute)
+	w.step("run")
 	w.clock.Step(time.Hour)
 	f := w.finish("run").Status.Failure
 	if f == nil || f.Reason != "TimedOut" || f.Cause != "DeletionBlocked" || !strings.Contains(f.Message, "FakeCluster dev (finalizer") {

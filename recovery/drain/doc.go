@@ -6,7 +6,7 @@
 //  2. Delete Services of type LoadBalancer, Ingresses and Gateways.
 //  3. Delete claims whose volumes are deleted with them, and then their pods.
 //  4. Delete custom objects that represent cloud resources or clusters.
-//  5. Delete the machines that run the pods.
+//  5. Wait until DNS records are deleted, and delete the machines that run the pods.
 //
 // Objects that were created after the drain began are ignored, so that it ends.
 //

@@ -50,9 +50,11 @@ type Options struct {
 	Mandate
 	// OnlyGitOps stops after the first step, so that nothing is released.
 	OnlyGitOps bool
-	// Kept are entries of the survey that remain by their own policy. After their object is
+	// Kept are entries of the survey that remain by their own policy, and its DNS names. After their object is
 	// deleted, the cluster no longer shows them.
 	Kept []Entry
+	// After is optional; the default is time.After.
+	After func(time.Duration) <-chan time.Time
 	// Limit is the time for the whole drain, which may have begun in another process. It ends with
 	// the context. Each step has a share of it.
 	Limit time.Duration
@@ -61,6 +63,8 @@ type Options struct {
 	Guard func(context.Context) error
 	// Tell reports what the drain waits for, with the reason for v1alpha1.Waiting.
 	Tell func(reason, waiting string)
+
+	namesAwaited bool
 }
 
 // Outcome is the result of a drain.
@@ -86,12 +90,20 @@ const lookAgain = 10 * time.Second
 // reason.
 func (c Client) Drain(ctx context.Context, o Options) (Outcome, error) {
 	out := Outcome{Unreadable: true, Waiting: "the cluster to answer"}
+	if o.After == nil {
+		o.After = time.After
+	}
 	for {
 		contents, err := c.Look(ctx)
 		if err != nil {
 			return out, unlessLate(ctx, err)
 		}
 		out.Unreadable, out.Left = false, o.left(contents)
+		if waited, err := o.awaitNames(ctx, contents); err != nil {
+			return out, unlessLate(ctx, err)
+		} else if waited {
+			continue
+		}
 		step := Next(contents, o.Newest, o.Mandate, o.late(ctx))
 		if o.OnlyGitOps {
 			step = quiesce(contents)
@@ -126,11 +138,14 @@ func (o *Options) left(c Contents) []Entry {
 		known[e.Kind+" "+e.ID] = true
 	}
 	for _, e := range o.Kept {
-		if !known[e.Kind+" "+e.ID] {
+		if isUnconfirmed(e) {
+			e.Why = unconfirmed
+		}
+		if !known[e.Kind+" "+e.ID] && (e.Kept || !o.Drill) { // a drill publishes no names
 			out = append(out, e)
 		}
 	}
-	o.Kept = slices.DeleteFunc(slices.Clone(out), func(e Entry) bool { return !e.Kept })
+	o.Kept = slices.DeleteFunc(slices.Clone(out), func(e Entry) bool { return !e.Kept && (e.Kind != DNSName || o.namesAwaited || o.Drill) })
 	return out
 }
 

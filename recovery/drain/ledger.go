@@ -16,7 +16,7 @@ import (
 const (
 	LoadBalancer = "LoadBalancer"
 	Volume       = "Volume"
-	DNSName      = "DNSName"
+	DNSName      = string(kinds.DNSName)
 )
 
 // Entry is one external resource of the cluster.
@@ -39,22 +39,26 @@ type held struct {
 	Ref
 	meta      metav1.Object
 	addresses []string
-	names     []string
+	// names are requested from a controller for DNS. hosts are published only if one runs.
+	names, hosts []string
 }
 
-// addresses returns the Services of type LoadBalancer, the Ingresses and the Gateways.
+// addresses returns the Services with an address or a name outside, the Ingresses and the Gateways.
 func addresses(c Contents) []held {
 	var out []held
+	exposing := kinds.Collect(func(p *kinds.Product) []string { return p.ExposingAnnotations })
 	for i := range c.Services {
 		s := &c.Services[i]
-		if s.Spec.Type != corev1.ServiceTypeLoadBalancer {
-			continue
-		}
 		h := held{Ref: refTo(kindService, s), meta: s, names: kinds.AnnotatedHosts(s.GetAnnotations())}
 		for _, at := range s.Status.LoadBalancer.Ingress {
 			h.addresses = append(h.addresses, cmp.Or(at.Hostname, at.IP))
 		}
-		out = append(out, h)
+		if slices.ContainsFunc(exposing, func(key string) bool { return s.Annotations[key] == "true" }) {
+			h.addresses = append(h.addresses, h.String()) // the object does not show it
+		}
+		if s.Spec.Type == corev1.ServiceTypeLoadBalancer || len(h.addresses)+len(h.names) > 0 {
+			out = append(out, h)
+		}
 	}
 	for i := range c.Ingresses {
 		s := &c.Ingresses[i]
@@ -63,14 +67,14 @@ func addresses(c Contents) []held {
 			h.addresses = append(h.addresses, cmp.Or(at.Hostname, at.IP))
 		}
 		for _, rule := range s.Spec.Rules {
-			h.names = append(h.names, rule.Host)
+			h.hosts = append(h.hosts, rule.Host)
 		}
 		out = append(out, h)
 	}
 	for i := range c.Gateways {
 		s := &c.Gateways[i]
 		out = append(out, held{Ref: refTo(kindGateway, s), meta: s, addresses: values(s, "status", "addresses", "value"),
-			names: append(kinds.AnnotatedHosts(s.GetAnnotations()), values(s, "spec", "listeners", "hostname")...)})
+			names: kinds.AnnotatedHosts(s.GetAnnotations()), hosts: values(s, "spec", "listeners", "hostname")})
 	}
 	return out
 }
@@ -99,9 +103,12 @@ func Ledger(c Contents, newest time.Time, m Mandate) []Entry {
 			}
 		}
 	}
+	published := len(publishers(c)) > 0
 	for _, h := range addresses(c) {
 		add(LoadBalancer, h.Ref, false, h.addresses...)
-		add(DNSName, h.Ref, false, h.names...)
+		if add(DNSName, h.Ref, false, h.names...); published {
+			add(DNSName, h.Ref, false, h.hosts...)
+		}
 	}
 	for i := range c.Volumes {
 		v := &c.Volumes[i]

@@ -205,8 +205,8 @@ func TestLedger(t *testing.T) {
 		"status":   map[string]any{"addresses": []any{map[string]any{"value": "192.0.2.4"}}},
 	}}
 	c := Contents{Services: []corev1.Service{web, service(about("a", "db"), corev1.ServiceTypeClusterIP)}, Ingresses: []networkingv1.Ingress{ing},
-		Gateways: []unstructured.Unstructured{gateway},
-		Volumes:  []corev1.PersistentVolume{volume("v", "a/x", del), volume("w", "a/y", retain), volume("n", "a/z", del, onNode)}}
+		Gateways: []unstructured.Unstructured{gateway}, Deployments: []appsv1.Deployment{*externalDNS()},
+		Volumes: []corev1.PersistentVolume{volume("v", "a/x", del), volume("w", "a/y", retain), volume("n", "a/z", del, onNode)}}
 	want := []Entry{
 		{DNSName, "api.example.com", "Ingress a/ing", false, ""}, {DNSName, "gw.example.com", "Gateway a/gw", false, ""},
 		{DNSName, "shop.example.com", "Service a/web", false, ""}, {DNSName, "www.example.com", "Service a/web", false, ""},

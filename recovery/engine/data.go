@@ -7,14 +7,13 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/gitops"
-	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/data"
 )
 
 // WithData is like Drilled, and also returns the data of the manifests; nil if the request restores none. The
 // data is found first, because a drill removes the archive that a database is restored from.
-func WithData(state *gitops.Result, request RenderRequest, cluster []capi.Source) (plan *data.Plan, changes []drill.Change, err error) {
+func WithData(state *gitops.Result, request RenderRequest, cluster *ClusterPath) (plan *data.Plan, changes []drill.Change, err error) {
 	invalid := func(err error) error {
 		return recovery.Faultf(v1alpha1.ReasonStateInvalid, "%v", state.Private.ScrubError(err))
 	}

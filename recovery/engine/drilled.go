@@ -16,8 +16,8 @@ import (
 )
 
 // Drilled applies the drill profile of the request to the workload manifests before they are
-// ordered. The run freezes the result: it is what is applied, verified and counted.
-func Drilled(state *gitops.Result, request RenderRequest, cluster []capi.Source) ([]drill.Change, error) {
+// ordered, and to the add-ons in the cluster path. The run freezes the result: it is what is applied, verified and counted.
+func Drilled(state *gitops.Result, request RenderRequest, cluster *ClusterPath) ([]drill.Change, error) {
 	if request.SuspendGitOps {
 		result, err := drill.SuspendGitOps(state.Objects, state.Units)
 		if _, err = take(state, result, err); err != nil {
@@ -28,12 +28,12 @@ func Drilled(state *gitops.Result, request RenderRequest, cluster []capi.Source)
 		return nil, nil
 	}
 	o := *request.Drill
-	network := capi.NetworkOf(cluster)
+	network := capi.NetworkOf(cluster.Objects)
 	o.Networks = network.CIDRs
 	if network.APIPort != 0 {
 		o.APIPorts = []int32{network.APIPort}
 	}
-	o.OlderThan130 = capi.OlderThan(capi.KubernetesVersion(cluster), "1.30.0")
+	o.OlderThan130 = capi.OlderThan(capi.KubernetesVersion(cluster.Objects), "1.30.0")
 	o.BootstrapSecrets = map[manifests.ID][]string{}
 	for _, s := range request.BootstrapSecrets {
 		for key := range s.Data {
@@ -41,7 +41,7 @@ func Drilled(state *gitops.Result, request RenderRequest, cluster []capi.Source)
 			o.BootstrapSecrets[id] = append(o.BootstrapSecrets[id], key)
 		}
 	}
-	result, err := drill.Apply(state.Objects, state.Units, o)
+	result, err := newCopy(cluster, request.originalName(), o).drill(state)
 	return take(state, result, err)
 }
 

@@ -120,11 +120,11 @@ func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request 
 	}
 	state := new(*expanded) // other runs may share expanded, so only the copy may change
 	state.Warnings = slices.Clip(state.Warnings)
-	if request.Drill != nil && e.Partial {
+	if request.Drill != nil && (e.Partial || e.Offline) {
 		request.Drill = new(*request.Drill)
-		request.Drill.OtherNodes = true
+		request.Drill.OtherNodes, request.Drill.Temporary = request.Drill.OtherNodes || e.Partial, true
 	}
-	plan, drilled, err := WithData(state, request, made)
+	plan, drilled, err := WithData(state, request, cluster)
 	if err != nil {
 		return nil, err
 	}

@@ -26,6 +26,7 @@ func (e *engine) Probe(ctx context.Context, request RenderRequest, each time.Dur
 func (e *engine) Lint(rendered *Rendered, plan v1alpha1.RecoveryPlanSpec, now time.Time) (*lint.Report, error) {
 	in := lint.Input{Objects: rendered.State, Units: rendered.Units, KnownKinds: rendered.KnownKinds, Release: capi.KubernetesVersion(rendered.Cluster), Now: now}
 	in.Given, in.Restored = rendered.given, plan.Data != nil
+	in.Planned, in.KeepsKeys = true, plan.Cluster.CA == v1alpha1.CAKeep && !capi.Managed(rendered.Cluster)
 	in.Settings = LintSettings(capi.Settings(rendered.Cluster))
 	if rendered.expanded != nil {
 		in.Private = rendered.expanded.Private

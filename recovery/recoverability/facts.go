@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/schedules"
 )
 
 // Check is the name of a check.
@@ -28,6 +29,8 @@ const (
 	CheckImages           Check = "Images"
 	CheckRendering        Check = "Rendering"
 	CheckLint             Check = "Lint"
+	CheckOldCluster       Check = "OldCluster"
+	CheckSchedule         Check = schedules.Check
 	CheckValidation       Check = "Validation"
 	CheckManagement       Check = "ManagementCluster"
 	CheckClusterManifest  Check = "ClusterManifests"
@@ -52,8 +55,8 @@ var order = map[Check]int{}
 
 func init() { //nolint:gochecknoinits // a table of the constants above
 	for i, c := range []Check{
-		CheckActive, CheckOwnership, CheckGit, CheckSecrets, CheckBootstrapSecrets, CheckDecryption, CheckCharts, CheckSources, CheckImages, CheckRendering, CheckLint, CheckValidation, CheckManagement,
-		CheckClusterManifest, CheckRights, CheckClusterAPI, CheckVersion, CheckLeftovers, CheckRecoveryPoint, CheckData, CheckExpiry, CheckChanges, CheckHubs, CheckApprovals, CheckDrill, CheckLastDrill, CheckRecoveryTime, CheckItself,
+		CheckActive, CheckOwnership, CheckGit, CheckSecrets, CheckBootstrapSecrets, CheckDecryption, CheckCharts, CheckSources, CheckImages, CheckRendering, CheckLint, CheckOldCluster, CheckValidation, CheckManagement,
+		CheckClusterManifest, CheckRights, CheckClusterAPI, CheckVersion, CheckLeftovers, CheckRecoveryPoint, CheckData, CheckExpiry, CheckSchedule, CheckChanges, CheckHubs, CheckApprovals, CheckDrill, CheckLastDrill, CheckRecoveryTime, CheckItself,
 	} {
 		order[c] = i
 	}

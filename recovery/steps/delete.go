@@ -38,7 +38,9 @@ func DeleteCluster(o recovery.Observation, inc *v1alpha1.Incarnation) recovery.D
 	reason, waiting := v1alpha1.ReasonClusterDeleting, fmt.Sprintf("Cluster API to delete Cluster %s", inc.Name)
 	if cluster.Paused {
 		reason, waiting = v1alpha1.ReasonClusterPaused, fmt.Sprintf("Cluster %s to be unpaused; Cluster API does not delete it while it is paused", inc.Name)
-	} else if b := cluster.Blocker; b != nil {
+	} else if b := cluster.Blocker; b != nil && b.AtWork {
+		waiting += "; the provider deletes " + b.String()
+	} else if b != nil {
 		reason, waiting = cmp.Or(b.Reason, v1alpha1.ReasonDeletionBlocked), waiting+"; blocked by "+b.String()
 	}
 	return recovery.Decision{Action: recovery.Wait, Reason: reason, Waiting: waiting, Again: 5 * recovery.LookAgain}

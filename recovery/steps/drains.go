@@ -80,12 +80,13 @@ func DrainMandate(run *v1alpha1.RecoveryRun, now time.Time) drain.Mandate {
 	return m
 }
 
-// KeptOutside returns the external resources that a survey found and that are kept on purpose.
+// KeptOutside returns the external resources of a survey that can outlive their objects: those that are kept on
+// purpose, and DNS names.
 func KeptOutside(record *v1alpha1.DrainRecord) []drain.Entry {
 	var out []drain.Entry
 	for _, l := range record.Left {
-		if l.Kept {
-			out = append(out, drain.Entry{Kind: l.Kind, ID: l.ID, Object: l.Object, Kept: true, Why: l.Why})
+		if l.Kept || l.Kind == drain.DNSName {
+			out = append(out, drain.Entry{Kind: l.Kind, ID: l.ID, Object: l.Object, Kept: l.Kept, Why: l.Why})
 		}
 	}
 	return out

@@ -3,6 +3,7 @@
 package steps
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -84,9 +85,16 @@ func Provision(o recovery.Observation) recovery.Decision {
 	})
 }
 
+// TroubleEvery is how often a run that waits for a new cluster looks for errors of the provider, whose objects it
+// does not watch.
+const TroubleEvery = 30 * time.Second
+
 // awaitCluster waits for Cluster API to work on the Cluster.
 func awaitCluster(o recovery.Observation, what string) recovery.Decision {
-	d := recovery.Decision{Action: recovery.Wait, Waiting: what, Again: forSecret(o)}
+	d := recovery.Decision{Action: recovery.Wait, Waiting: what, Again: cmp.Or(forSecret(o), TroubleEvery)}
+	if o.Cluster.Trouble != "" {
+		d.Waiting += "; " + o.Cluster.Trouble
+	}
 	if o.Cluster.Paused {
 		d.Reason = v1alpha1.ReasonClusterPaused
 	}

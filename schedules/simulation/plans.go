@@ -27,6 +27,18 @@ func (p *Plan) kept() bool {
 	return p.Postponed != nil || len(p.Holds) > 0 || p.Object != nil && p.Object.Annotations[schedules.AnnotationSnooze] != ""
 }
 
+func (p *Plan) foreseen() (warnings []string) {
+	if p.Object == nil || p.Object.Status.Recoverability == nil {
+		return nil
+	}
+	for _, b := range p.Object.Status.Recoverability.Blockers {
+		if b.Check == schedules.Check {
+			warnings = append(warnings, b.Message)
+		}
+	}
+	return warnings
+}
+
 func (p *Plan) infrastructure() string {
 	if p.Object == nil {
 		return ""

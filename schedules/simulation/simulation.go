@@ -82,6 +82,8 @@ type Result struct {
 	Overlaps []Overlap
 	// Clashes describe teardowns that are scheduled for the same minute as a rebuild.
 	Clashes []string
+	// Foreseen are the warnings of refloat check about the manifests of the plans under their schedules.
+	Foreseen []string
 	// OneWay are the schedules that tear clusters down and never rebuild them.
 	OneWay []string
 	// Suspended are the suspended schedules.
@@ -128,6 +130,11 @@ func (r *Result) remark(s Schedule) {
 	}
 	if clash := s.Timetable.Clash(r.From); clash != "" {
 		r.Clashes = append(r.Clashes, "schedule "+s.Name+": "+clash)
+	}
+	for _, p := range s.Plans {
+		for _, warning := range p.foreseen() {
+			r.Foreseen = appendNew(r.Foreseen, "plan "+p.Name+": "+warning)
+		}
 	}
 	if s.Spec.Suspend {
 		r.Suspended = append(r.Suspended, s.Name)

@@ -1760,7 +1760,7 @@ spec:
                           type: boolean
                         kind:
                           description: Kind is LoadBalancer, Volume, DNSName, Machine,
-                            CloudResource or Cluster.
+                            Device, CloudResource or Cluster.
                           type: string
                         object:
                           description: Object in the cluster that the resource belongs

@@ -1557,7 +1557,7 @@ spec:
                               type: boolean
                             kind:
                               description: Kind is LoadBalancer, Volume, DNSName,
-                                Machine, CloudResource or Cluster.
+                                Machine, Device, CloudResource or Cluster.
                               type: string
                             object:
                               description: Object in the cluster that the resource
@@ -1778,7 +1778,7 @@ spec:
                               type: boolean
                             kind:
                               description: Kind is LoadBalancer, Volume, DNSName,
-                                Machine, CloudResource or Cluster.
+                                Machine, Device, CloudResource or Cluster.
                               type: string
                             object:
                               description: Object in the cluster that the resource

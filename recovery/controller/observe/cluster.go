@@ -73,6 +73,8 @@ func (r *Observer) cluster(ctx context.Context, run *v1alpha1.RecoveryRun, phase
 		}
 	case v1alpha1.PhaseBootstrap:
 		err = healthOf(ctx, clusters, &cluster, run)
+	case v1alpha1.PhaseProvision, v1alpha1.PhaseVerify:
+		r.trouble(ctx, clusters, &cluster)
 	}
 	return cluster, err
 }
@@ -102,6 +104,16 @@ func (r *Observer) remains(ctx context.Context, clusters *capi.Clusters, cluster
 	}
 	cluster.Blocker = blocker
 	return nil
+}
+
+func (r *Observer) trouble(ctx context.Context, clusters *capi.Clusters, cluster *recovery.Cluster) {
+	if available, _ := cluster.Available(); available || !cluster.Exists || r.Clock.Since(cluster.CreatedAt) < steps.TroubleEvery {
+		return
+	}
+	var err error
+	if cluster.Trouble, err = clusters.Trouble(ctx, cluster.Incarnation); err != nil { // the run does not depend on the explanation
+		ctrl.LoggerFrom(ctx).Error(err, "cannot find what holds the cluster up")
+	}
 }
 
 func healthOf(ctx context.Context, clusters *capi.Clusters, cluster *recovery.Cluster, run *v1alpha1.RecoveryRun) error {

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"time"
 
+	"k8s.io/client-go/rest"
+
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/api/v1alpha1/admission"
 	"github.com/refloat-dev/refloat/internal/helper"
@@ -57,6 +59,8 @@ type evaluation struct {
 	expired []string
 	// findings are those of lint.
 	findings []lint.Finding
+	// present is access to the cluster that a run would replace; nil if it cannot be asked.
+	present *rest.Config
 }
 
 // Evaluate checks whether the cluster of a plan could be rebuilt now. It does not stop at a fault.
@@ -71,6 +75,7 @@ func (c *Checker) Evaluate(ctx context.Context, plan *v1alpha1.RecoveryPlan) rec
 	e.take(ctx, upgradeChecks)
 	e.take(ctx, sourceChecks)
 	e.take(ctx, hubChecks)
+	e.take(ctx, []step{{checkEach, recoverability.CheckSchedule, (*evaluation).underSchedules}})
 	e.facts.Deletes = e.found.deletion.Summary()
 	return e.facts
 }
@@ -96,6 +101,7 @@ var commitChecks = []step{
 	{checkEach, recoverability.CheckLint, (*evaluation).lint},
 	{checkEach, recoverability.CheckExpiry, (*evaluation).expiring},
 	{rehearsalLimit, recoverability.CheckValidation, (*evaluation).creatable},
+	{checkEach, recoverability.CheckOldCluster, (*evaluation).namesOldCluster},
 	{checkEach, recoverability.CheckVersion, (*evaluation).offered},
 	{checkEach, recoverability.CheckLastDrill, (*evaluation).failing},
 }

@@ -3,6 +3,7 @@ package preflight
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	apiequality "k8s.io/apimachinery/pkg/api/equality"
@@ -29,12 +30,14 @@ func (c *Checker) hooksUsable(ctx context.Context, run *v1alpha1.RecoveryRun, f 
 // the old one may be dead.
 func (c *Checker) bothClusters(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
 	old := &Findings{Previous: f.Previous, Manifests: f.Manifests, Standby: f.Standby}
+	var names []string
 	err := work.Parallel(ctx,
+		func() error { names = c.namesTakenOver(ctx, run, old.Manifests); return nil },
 		func() error { return c.standbyCreatable(ctx, run, f) },
 		func() (err error) { f.Apart, err = c.canCreateEarly(ctx, run, f); return err },
 		func() error { return c.lossOfOld(ctx, run, old) },
 	)
-	f.Loss, f.Notes = old.Loss, append(f.Notes, old.Notes...)
+	f.Loss, f.Notes = old.Loss, slices.Concat(f.Notes, old.Notes, names)
 	return err
 }
 

@@ -30,6 +30,7 @@ func (e *evaluation) creatable(ctx context.Context) error {
 	// An unreachable cluster blocks nothing: it may be dead, and a rebuild is the way to replace
 	// it.
 	present, why := e.dryRunCluster(ctx, e.run)
+	e.present = present
 	result, err := e.Engine.Rehearse(ctx, e.manifests.Rendered, present, e.deletes)
 	if result == nil {
 		return err

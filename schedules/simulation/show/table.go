@@ -109,7 +109,7 @@ func Warnings(r *simulation.Result) []string {
 	for _, o := range r.Overlaps {
 		all = append(all, fmt.Sprintf("plan %s is in two schedules, %s and %s", o.Plan, o.Between[0], o.Between[1]))
 	}
-	all = append(all, r.Clashes...)
+	all = slices.Concat(all, r.Clashes, r.Foreseen)
 	for _, name := range r.OneWay {
 		all = append(all, fmt.Sprintf("schedule %s deletes clusters and never rebuilds them. Is spec.rebuild missing?", name))
 	}

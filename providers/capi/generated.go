@@ -1,0 +1,73 @@
+package capi
+
+import (
+	"context"
+	"maps"
+	"net"
+	"regexp"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+)
+
+// cloudID matches an ID that a cloud generates, unlike the name that a user gives to a subnet in the same field.
+var cloudID = regexp.MustCompile(`^[a-z]+-[0-9a-f]{8,17}$`)
+
+// Generated returns the values that only the live cluster of the manifests has, each with what it is: its UID, an
+// endpoint that the provider chose, and the IDs of cloud resources that are deleted with it. It is empty if there is
+// no such cluster.
+func (c *Clusters) Generated(ctx context.Context, m *Manifests) (map[string]string, error) {
+	obs, err := c.Observe(ctx, m.Namespace, m.Name)
+	if err != nil || !obs.Exists {
+		return nil, err
+	}
+	values := map[string]string{string(obs.UID): "the UID of its Cluster"}
+	host, _, _ := net.SplitHostPort(obs.Endpoint)
+	if !loopback(host) && !slices.ContainsFunc(m.Sources(), func(src Source) bool { return Mentions(src.Object, host) }) {
+		values[host] = "the address of its API server"
+	}
+	networks := slices.DeleteFunc(m.Sources(), func(src Source) bool {
+		return src.Object.Object["spec"] == nil || strings.Contains(src.Object.GetKind(), "Machine")
+	})
+	live, err := c.liveObjects(ctx, m.Namespace, networks)
+	for _, src := range live {
+		maps.Copy(values, ownedIDs(src.Object, m.Name))
+	}
+	return values, err
+}
+
+// ownedIDs returns the IDs in those parts of a spec whose tags say that a cluster owns them.
+func ownedIDs(u *unstructured.Unstructured, cluster string) map[string]string {
+	ids := map[string]string{}
+	find("spec", u.Object["spec"], func(_, _ string, value any) (string, string) {
+		part, _ := value.(map[string]any)
+		tags, _ := part["tags"].(map[string]any)
+		owned := slices.ContainsFunc(known.ownerTags, func(prefix string) bool { return tags[prefix+cluster] == "owned" })
+		for _, field := range part {
+			if owned && cloudID.MatchString(text(field)) {
+				ids[text(field)] = "a cloud resource that is deleted with it"
+			}
+		}
+		return "", ""
+	})
+	return ids
+}
+
+// Mentions reports whether a host name or an address is in any text of an object, as a whole.
+func Mentions(u *unstructured.Unstructured, host string) bool {
+	return holds(u.Object, host, u.GetKind() == "Secret")
+}
+
+// Borrowed returns the ID of an existing cloud resource that the provider changes for good when it creates the cluster
+// of an object, and its field. Both are empty if there is none.
+func Borrowed(src Source) (where, id string) {
+	return find("spec", src.Object.Object["spec"], func(where, _ string, value any) (string, string) {
+		for _, f := range known.borrowed {
+			if strings.HasPrefix(src.Object.GetKind(), f.kind) && strings.HasSuffix(where, "."+f.path) && text(value) != "" {
+				return where, text(value)
+			}
+		}
+		return "", ""
+	})
+}

@@ -1,0 +1,85 @@
+package capi_test
+
+import (
+	"errors"
+	"maps"
+	"strings"
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+	"sigs.k8s.io/yaml"
+
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/fake"
+)
+
+// changeInfrastructure sets fields of the live infrastructure of the cluster dev, as its provider would.
+func (w *world) changeInfrastructure(t *testing.T, fields string) *capi.Manifests {
+	t.Helper()
+	m, err := capi.Parse(fake.Sources("dev"), "dev", "fleet")
+	live, more := &unstructured.Unstructured{}, map[string]any{}
+	for _, src := range m.Sources() {
+		if src.Object.GroupVersionKind().GroupKind().String() == m.Infrastructure() {
+			live.SetGroupVersionKind(src.Object.GroupVersionKind())
+			err = errors.Join(err, w.Store.Get(t.Context(), types.NamespacedName{Namespace: "fleet", Name: src.Object.GetName()}, live))
+		}
+	}
+	err = errors.Join(err, yaml.Unmarshal([]byte(fields), &more))
+	maps.Copy(live.Object, more)
+	if err = errors.Join(err, w.Store.Update(t.Context(), live)); err != nil {
+		t.Fatal(err)
+	}
+	return m
+}
+
+// The fields are those that the AWS provider v2.13.0 wrote.
+func TestGeneratedHasTheOwnNetwork(t *testing.T) {
+	w := newWorld(t, interceptor.Funcs{})
+	inc := w.made(t)
+	m := w.changeInfrastructure(t, `spec: {network: {
+		vpc: {id: vpc-0123abcd, tags: {sigs.k8s.io/cluster-api-provider-aws/cluster/dev: owned}},
+		subnets: [{id: subnet-0123abcd, tags: {kubernetes.io/cluster/dev: shared}}, {id: subnet-4567abcd, tags: {sigs.k8s.io/cluster-api-provider-aws/cluster/other: owned}}]}}`)
+	values, err := w.Generated(t.Context(), m)
+	if err != nil || values["vpc-0123abcd"] == "" || values[string(inc.UID)] == "" || values["subnet-0123abcd"]+values["subnet-4567abcd"] != "" {
+		t.Errorf("%v, %v", values, err)
+	}
+}
+
+func TestTroubleIsTheErrorOfTheCloud(t *testing.T) {
+	for conditions, want := range map[string]string{
+		`{type: VpcReady, status: "False", severity: Info, reason: VpcCreationStarted}`: "",
+		`{type: Ready, status: "False", severity: Error, reason: VpcReconciliationFailed, message: 0 of 8 completed},
+		 {type: VpcReady, status: "False", severity: Error, reason: VpcReconciliationFailed, message: InvalidVpcID.NotFound}`: "reports VpcReady: VpcReconciliationFailed: InvalidVpcID.NotFound",
+	} {
+		w := newWorld(t, interceptor.Funcs{})
+		inc := w.made(t)
+		w.changeInfrastructure(t, "status: {conditions: ["+conditions+"]}")
+		if got, err := w.Trouble(t.Context(), inc); err != nil || !strings.HasSuffix(got, want) || (got == "") != (want == "") {
+			t.Errorf("%q, %v; want %q", got, err, want)
+		}
+	}
+}
+
+func TestProviderAtWorkBlocksNothing(t *testing.T) {
+	now := time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
+	for name, test := range map[string]struct {
+		finalizer string
+		since     time.Duration
+		want      bool
+	}{
+		"its own finalizer": {"awscluster.infrastructure.cluster.x-k8s.io", time.Minute, true},
+		"for too long":      {"awscluster.infrastructure.cluster.x-k8s.io", time.Hour, false},
+		"another finalizer": {"example.com/held", time.Minute, false},
+	} {
+		live := &unstructured.Unstructured{}
+		live.SetFinalizers([]string{test.finalizer})
+		live.SetDeletionTimestamp(&metav1.Time{Time: now.Add(-test.since)})
+		if capi.AtWork(live, now) != test.want {
+			t.Errorf("%s: want %t", name, test.want)
+		}
+	}
+}

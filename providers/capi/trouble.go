@@ -1,0 +1,61 @@
+package capi
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+// maxTroubled limits the objects that Trouble reads.
+const maxTroubled = 20
+
+// Trouble returns the error that the infrastructure provider reports for a cluster or one of its machines; empty if
+// there is none. The conditions of the Cluster have only a summary, such as "6 of 8 completed".
+func (c *Clusters) Trouble(ctx context.Context, inc Incarnation) (string, error) {
+	items, err := c.Contents(ctx, inc)
+	items = slices.DeleteFunc(items, func(i Item) bool { return !i.ofProvider() || strings.HasSuffix(i.Kind, "Template") })
+	for _, item := range items[:min(len(items), maxTroubled)] {
+		live := &unstructured.Unstructured{}
+		live.SetGroupVersionKind(item.gvk)
+		if err := c.Reader.Get(ctx, types.NamespacedName{Namespace: inc.Namespace, Name: item.Name}, live); client.IgnoreNotFound(err) != nil {
+			return "", fmt.Errorf("read %s %s: %w", item.Kind, item.Name, err)
+		}
+		if failure := failureOf(live); failure != "" {
+			return fmt.Sprintf("%s %s reports %s", item.Kind, item.Name, failure), nil
+		}
+	}
+	return "", err
+}
+
+// ofProvider reports whether an item stands for infrastructure or for a control plane that a cloud runs.
+func (i Item) ofProvider() bool {
+	return strings.HasPrefix(i.gvk.Group, "infrastructure.") || isManaged(i.Kind)
+}
+
+// failureOf returns the condition of an object that tells of an error, unlike one that tells of a wait. Ready counts
+// last, because it summarizes the others.
+//
+// Foreign text: conditions of v1beta2 have no severity, so only their reason tells.
+func failureOf(live *unstructured.Unstructured) (failure string) {
+	conditions, _, _ := unstructured.NestedSlice(live.Object, "status", "conditions")
+	for _, raw := range conditions {
+		c, _ := raw.(map[string]any)
+		reason := text(c["reason"])
+		failed := c["severity"] == "Error" || c["severity"] == "Warning" || strings.Contains(reason, "Fail") || strings.Contains(reason, "Error")
+		if c["status"] != "False" || !failed {
+			continue
+		}
+		described := strings.TrimSuffix(fmt.Sprintf("%s: %s: %s", c["type"], reason, oneLine(text(c["message"]))), ": ")
+		if c["type"] != "Ready" {
+			return described
+		}
+		failure = cmp.Or(failure, described)
+	}
+	return failure
+}

@@ -1,0 +1,76 @@
+package drain
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/runtime"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/manifests/kinds"
+)
+
+// unconfirmed is why a DNS name is listed although its object is gone.
+const unconfirmed = "not confirmed: no controller that deletes DNS records had the time to do so"
+
+// dnsMargin is the time for a controller to write to its zone.
+const dnsMargin = 10 * time.Second
+
+// publisher is a controller that writes DNS records.
+type publisher struct {
+	Ref
+	// interval is the longest time until it deletes the record of a deleted object; 0 if it does not.
+	interval time.Duration
+}
+
+func publishers(c Contents) (all []publisher) {
+	for i := range c.Deployments {
+		d := &c.Deployments[i]
+		template, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(&d.Spec.Template) // it is valid
+		controller, container := kinds.PublisherIn(map[string]any{"spec": map[string]any{"template": template}})
+		if controller == nil {
+			continue
+		}
+		p := publisher{Ref: refTo(kindDeployment, d)}
+		if d.Status.ReadyReplicas > 0 && controller.DNS.Policy.In(container) == controller.DNS.Deletes {
+			p.interval, _ = time.ParseDuration(controller.DNS.Interval.In(container)) // with an invalid one, it does not start
+		}
+		all = append(all, p)
+	}
+	return all
+}
+
+// namesGoneIn returns the time after which the records of deleted objects are gone; 0 if they may stay. Any of the
+// controllers can have a record.
+func namesGoneIn(c Contents) (longest time.Duration) {
+	for _, p := range publishers(c) {
+		if p.interval <= 0 {
+			return 0
+		}
+		longest = max(longest, p.interval+dnsMargin)
+	}
+	return longest
+}
+
+func isUnconfirmed(e Entry) bool { return e.Kind == DNSName && !e.Kept }
+
+// awaitNames lets the controllers for DNS delete their records before they lose their machines. They set no
+// finalizer and report nothing, so only time can tell. It reports whether it waited.
+func (o *Options) awaitNames(ctx context.Context, c Contents) (bool, error) {
+	needed := namesGoneIn(c)
+	deadline, limited := ctx.Deadline()
+	if o.OnlyGitOps || needed == 0 || limited && time.Until(deadline) < 2*needed || !slices.ContainsFunc(o.Kept, isUnconfirmed) ||
+		!release(c, o.Newest).Done() || !empty(c, o.Newest).Done() || !resources(c, o.Newest, o.Mandate).Done() {
+		return false, nil
+	}
+	o.Tell(v1alpha1.ReasonReleasing, fmt.Sprintf("%s to delete its DNS records, which takes up to %s", publishers(c)[0], needed))
+	select {
+	case <-o.After(needed):
+	case <-ctx.Done():
+		return false, fmt.Errorf("wait for the DNS records: %w", ctx.Err())
+	}
+	o.Kept, o.namesAwaited = slices.DeleteFunc(o.Kept, isUnconfirmed), true
+	return true, nil
+}

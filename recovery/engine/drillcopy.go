@@ -1,0 +1,186 @@
+package engine
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/drill"
+	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/manifests/kinds"
+	"github.com/refloat-dev/refloat/providers/capi"
+)
+
+// drillCopy puts all that reaches the cluster of a drill through the rules: the workloads, and the add-ons in the
+// cluster path.
+type drillCopy struct {
+	drill.Options
+	sources []capi.Source
+	files   []capi.AddOnFile
+	// name and liveName are those of the drill's cluster and the real one. moved is the result of capi.MovedEndpoints.
+	name, liveName string
+	moved          map[string]string
+}
+
+func newCopy(cluster *ClusterPath, liveName string, o drill.Options) *drillCopy {
+	c := &drillCopy{Options: o, sources: cluster.Objects, files: capi.AddOnFiles(cluster.Objects), liveName: liveName, moved: capi.MovedEndpoints(cluster.Live, cluster.Objects)}
+	c.LiveServers = slices.Sorted(maps.Keys(c.moved))
+	for _, src := range c.sources {
+		if c.Elsewhere = append(c.Elsewhere, manifests.IDOf(src.Object)); src.Object.GetKind() == "Cluster" {
+			c.name = src.Object.GetName()
+		}
+	}
+	for _, f := range c.files {
+		for _, u := range f.Objects {
+			c.Elsewhere = append(c.Elsewhere, manifests.IDOf(u))
+		}
+	}
+	return c
+}
+
+// drill returns the workloads of the drill, and changes the add-ons in place.
+func (c *drillCopy) drill(state *gitops.Result) (*drill.Result, error) {
+	result, err := drill.Apply(state.Objects, state.Units, c.Options)
+	if err != nil {
+		return nil, err
+	}
+	if refusals := append(c.moveEndpoints(result), c.checkSources(result)...); len(refusals) > 0 {
+		return nil, &drill.RefusedError{Refusals: refusals}
+	}
+	return result, c.addOns(result)
+}
+
+// moveEndpoints gives the objects the drill's own API server. A network plugin without kube-proxy has that address.
+func (c *drillCopy) moveEndpoints(r *drill.Result) (refusals []drill.Refusal) {
+	for _, host := range c.LiveServers {
+		for i, o := range r.Objects {
+			if o.GetLabels()[drill.Label] != "" || c.Keeps(o.ID()) || !capi.Mentions(o.Unstructured, host) {
+				continue
+			}
+			own := o.DeepCopy()
+			patch := capi.Patch{From: host, To: c.moved[host], Selects: func(*unstructured.Unstructured) bool { return true }}
+			if patch.To == "" || patch.Apply([]capi.Source{{Object: own}}) != nil {
+				refusals = append(refusals, drill.Refusal{Object: o.ID(), Origin: o.Origin, Why: "has " + host + ", the address of the real API server", Action: drill.Omit})
+				continue
+			}
+			r.Objects[i].Unstructured = own
+			r.Changes = append(r.Changes, drill.Change{Object: o.ID(), Origin: o.Origin.String(), Rule: "APIServer", Change: "has " + patch.To + " instead of " + host, Why: "that is the real API server"})
+		}
+	}
+	return refusals
+}
+
+// checkSources asks for consent to what the cluster path does outside of the drill, and no rule can change.
+func (c *drillCopy) checkSources(r *drill.Result) (refusals []drill.Refusal) {
+	for _, src := range c.sources {
+		id, why := manifests.IDOf(src.Object), ""
+		if where, resource := capi.Borrowed(src); where != "" {
+			why = fmt.Sprintf("uses the existing network %s (%s), whose resources get tags for each drill and keep them", resource, where)
+		}
+		if chart := nested.String(src.Object.Object, "spec", "chartName"); chart != "" && !c.needsChart(chart, src.Object) {
+			why = "installs chart " + chart + ", to which the rules of the drill cannot be applied"
+		}
+		switch {
+		case why == "":
+		case c.Keeps(id):
+			r.Changes = append(r.Changes, drill.Change{Object: id, Origin: src.From, Rule: "Allowed", Change: why, Why: "set in spec.drill.overrides of the plan"})
+		default:
+			refusals = append(refusals, drill.Refusal{Object: id, Origin: manifests.ParseOrigin(src.From), Why: why,
+				Instead: fmt.Sprintf("change that in spec.drill.patches of the plan, or add {group: %s, kind: %s, action: Keep} with a reason to spec.drill.overrides", id.Group, id.Kind)})
+		}
+	}
+	return refusals
+}
+
+// needsChart reports whether a chart has a controller that would also run unchanged as a workload of the drill.
+func (c *drillCopy) needsChart(chart string, proxy *unstructured.Unstructured) bool {
+	for _, known := range kinds.Controllers() {
+		if known.Drill != "" && (slices.Contains(known.Names, chart) || known.HasImage(chart)) {
+			return known.Drill == kinds.Run || known.Drill == kinds.RunWithEgress || known.InitializesNodes && c.leavesLiveAlone(proxy)
+		}
+	}
+	return false
+}
+
+// ownRoutes matches the settings with which a cloud controller manager changes no routes, or only those of its own cluster.
+var ownRoutes = regexp.MustCompile(`(?i)configure-?cloud-?routes["']?[=:] *["']?false|\.Cluster\.metadata\.name`)
+
+// leavesLiveAlone reports whether a cloud controller manager tells the drill from the real cluster. Its default name
+// is the same in both.
+func (c *drillCopy) leavesLiveAlone(u *unstructured.Unstructured) bool {
+	settings, apart := []*unstructured.Unstructured{u}, false
+	for _, f := range c.files {
+		settings = append(settings, slices.DeleteFunc(slices.Clone(f.Objects), func(o *unstructured.Unstructured) bool {
+			return o.GetKind() != "Secret" && o.GetKind() != "ConfigMap" || o.GetNamespace() != u.GetNamespace()
+		})...)
+	}
+	for _, o := range settings {
+		content := &unstructured.Unstructured{Object: maps.Clone(o.Object)}
+		delete(content.Object, "metadata") // its own name can be that of the Cluster
+		if capi.Mentions(content, c.liveName) {
+			return false
+		}
+		manifests.EachText(content, func(_ func() string, text string) {
+			apart = apart || ownRoutes.MatchString(text) || strings.Contains(text, c.name)
+		})
+	}
+	return apart
+}
+
+// addOns applies the rules to the files of ClusterResourceSets. Their network policies go into the same files,
+// because Cluster API applies those before the run applies its own.
+func (c *drillCopy) addOns(r *drill.Result) error {
+	var objects []manifests.Object
+	firstFile := map[string]string{}
+	for i, f := range c.files {
+		for _, u := range f.Objects {
+			o := manifests.Object{Unstructured: u, Origin: manifests.ParseOrigin(f.From)}
+			o.Origin.Unit = fmt.Sprint(i)
+			objects = append(objects, o)
+			if firstFile[u.GetNamespace()] = cmp.Or(firstFile[u.GetNamespace()], o.Origin.Unit); u.GetKind() == "Namespace" {
+				firstFile[u.GetName()] = o.Origin.Unit
+			}
+		}
+	}
+	o := c.Options
+	o.Restores, o.MayInitialize = nil, func(w manifests.Object) bool { return c.leavesLiveAlone(w.Unstructured) }
+	drilled, err := drill.Apply(objects, nil, o)
+	if err != nil {
+		return err
+	}
+	for _, change := range drilled.Changes {
+		if change.Origin != "" { // the guards are not counted as objects of the run
+			r.Changes = append(r.Changes, change)
+		}
+	}
+	return c.write(drilled.Objects, firstFile)
+}
+
+// write puts objects back into their files. firstFile has for each namespace the file that gets its policies.
+func (c *drillCopy) write(objects []manifests.Object, firstFile map[string]string) error {
+	policies, rest := map[string][]*unstructured.Unstructured{}, map[string][]*unstructured.Unstructured{}
+	for _, o := range objects {
+		if o.Origin.File != "" {
+			rest[o.Origin.Unit] = append(rest[o.Origin.Unit], o.Unstructured)
+		} else if file := firstFile[o.GetNamespace()]; o.GetNamespace() != "" {
+			policies[file] = append(policies[file], o.Unstructured)
+		}
+	}
+	for i, f := range c.files {
+		now := append(policies[fmt.Sprint(i)], rest[fmt.Sprint(i)]...)
+		if len(now) == len(f.Objects) && !slices.ContainsFunc(now, func(u *unstructured.Unstructured) bool { return !slices.Contains(f.Objects, u) }) {
+			continue
+		}
+		if err := f.Write(now); err != nil {
+			return err
+		}
+	}
+	return nil
+}
