@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"testing"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -12,11 +13,17 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
+func parse(t testing.TB, manifest string) *unstructured.Unstructured {
+	t.Helper()
+	u := &unstructured.Unstructured{}
+	must(t, yaml.Unmarshal([]byte(manifest), u))
+	return u
+}
+
 // complete creates a Backup or Restore of Velero or CloudNativePG, and fails the test unless it completes.
 func (c *cluster) complete(manifest string) {
 	c.t.Helper()
-	u := &unstructured.Unstructured{}
-	must(c.t, yaml.Unmarshal([]byte(manifest), u))
+	u := parse(c.t, manifest)
 	objects := c.objects.Resource(u.GroupVersionKind().GroupVersion().WithResource(strings.ToLower(u.GetKind()) + "s")).Namespace(u.GetNamespace())
 	what, started := u.GroupVersionKind().GroupKind().String()+" "+u.GetName(), time.Now()
 	_, err := objects.Create(c.t.Context(), u, metav1.CreateOptions{})

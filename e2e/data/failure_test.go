@@ -8,10 +8,13 @@ import (
 	"strings"
 	"testing"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/client-go/dynamic"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // fails runs refloat, and fails the test unless it exits with a code and says a text.
@@ -123,7 +126,7 @@ func TestBadNight(t *testing.T) {
 	b.assertData("no writes lost, contents match")
 	c = b.cluster(plan)
 	c.assertHas(acknowledged)
-	restores, err := c.objects.Resource(schema.GroupVersionResource{Group: "velero.io", Version: "v1", Resource: "restores"}).List(t.Context(), metav1.ListOptions{})
+	restores, err := c.velero("restores").List(t.Context(), metav1.ListOptions{})
 	if err != nil || len(restores.Items) != 1 {
 		t.Errorf("want one Restore: %v, %v", restores, err)
 	}
@@ -146,6 +149,49 @@ func TestBadBucket(t *testing.T) {
 	b.must("teardown", plan, "--confirm", plan)
 	b.store.empty()
 	b.fails(1, "is not in the bucket", "rebuild", plan, "--confirm", plan, "--again")
+}
+
+// TestBadBackups loses a cluster whose two newest backups are useless: one has expired, and one has no volumes.
+func TestBadBackups(t *testing.T) {
+	b := start(t, velero)
+	b.rebuild()
+	c := b.cluster(plan)
+	c.write(20).stop()
+	const backup = `{apiVersion: velero.io/v1, kind: Backup, metadata: {name: %s, namespace: velero, labels: {velero.io/schedule-name: nightly}},
+		spec: {includedNamespaces: [shop, blog], defaultVolumesToFsBackup: %t, ttl: %s}}`
+	c.complete(fmt.Sprintf(backup, "good", true, "24h"))
+	c.complete(fmt.Sprintf(backup, "expired", true, "1s"))
+	c.complete(fmt.Sprintf(backup, "without-volumes", false, "24h"))
+	b.must("sandbox", "break", plan)
+
+	// Velero restores nothing into a pod that exists, and calls that Completed.
+	b.commit(map[string]string{"velero/squatter.yaml": `{apiVersion: v1, kind: Pod, metadata: {name: shop-0, namespace: shop},
+		spec: {containers: [{name: rows, image: "example.com/rows:1"}]}}`})
+	again := []string{"rebuild", plan, "--confirm", plan, "--again", "--ungraceful"}
+	b.fails(1, "the restore has ended, but did not fill shop/data-shop-0", again...)
+	c = b.cluster(plan)
+	restores, err := c.velero("restores").List(t.Context(), metav1.ListOptions{})
+	must(t, err)
+	for _, r := range restores.Items {
+		if name := nested.String(r.Object, "spec", "backupName"); name != "good" {
+			t.Errorf("the run restored the backup %s", name)
+		}
+	}
+
+	request := parse(t, "{apiVersion: velero.io/v1, kind: DeleteBackupRequest, metadata: {name: good}, spec: {backupName: good}}")
+	_, err = c.velero("deletebackuprequests").Create(t.Context(), request, metav1.CreateOptions{})
+	must(t, err)
+	eventually(t, "the good backup to be deleted", func(ctx context.Context) error {
+		if _, err := c.velero("backups").Get(ctx, "good", metav1.GetOptions{}); !apierrors.IsNotFound(err) {
+			return errors.Join(errors.New("it still exists"), err)
+		}
+		return nil
+	})
+	b.fails(1, "no complete backup has", again...)
+}
+
+func (c *cluster) velero(resource string) dynamic.ResourceInterface {
+	return c.objects.Resource(schema.GroupVersionResource{Group: "velero.io", Version: "v1", Resource: resource}).Namespace("velero")
 }
 
 // awaitNoLoss waits until the tools have noticed that the bucket is back.

@@ -135,7 +135,7 @@ func (p *Plan) chooseExact(last *v1alpha1.DataRecord, found map[*source][]point)
 			continue
 		}
 		if len(s.tool.Open) > 0 && !slices.ContainsFunc(found[s], func(p point) bool { return p.Name == b.Name && len(lacking(taken.Volumes, p.Volumes)) == 0 }) {
-			return nil, s.failf("the last backup %s is not in the bucket, or no longer complete; to restore an older one, add --override unrecoverable", b.Name)
+			return nil, s.failf("the last backup %s is not in the bucket, has expired or is no longer complete; to restore an older one, add --override unrecoverable", b.Name)
 		}
 		chosen = append(chosen, choice{s, taken})
 	}

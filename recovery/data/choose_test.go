@@ -44,7 +44,7 @@ func TestChoose(t *testing.T) {
 			found: bucket{"nightly": {pointAt("newer", 0, shopFiles), pointAt("last", time.Hour, shopFiles)}}},
 		"new claim starts empty": {files: "velero", more: blog, memory: exact, found: bucket{"nightly": {pointAt("last", 0, shopFiles)}}, want: "nightly:last[my-shop/files]"},
 		"gone":                   {files: "velero", memory: exact, found: bucket{"nightly": {pointAt("older", time.Hour, shopFiles)}}, failure: "the last backup last is not in the bucket"},
-		"no longer complete":     {files: "velero", memory: exact, found: bucket{"nightly": {pointAt("last", 0)}}, failure: "or no longer complete"},
+		"no longer complete":     {files: "velero", memory: exact, found: bucket{"nightly": {pointAt("last", 0)}}, failure: "or is no longer complete"},
 		"removed source":         {files: "snapshots", memory: exact, failure: "my-shop/files would start empty, because the repository no longer has " + nightly},
 		"no replicas": {files: "writers velero", more: []string{inShop(statefulSetKind, "cart", "spec: {replicas: 0}")}, memory: replica,
 			found: bucket{"nightly": {pointAt("last", 0, "my-shop/data-cart-7")}}, want: "nightly:last[my-shop/data-cart-7]"},

@@ -207,9 +207,11 @@ func TestRestore(t *testing.T) {
 		memory                         Memory
 		emptyBucket, shared, older     bool
 	}{
-		"first cluster":    {files: "velero postgres", emptyBucket: true, summary: "no data was restored, because there was no backup yet"},
-		"after a failure":  {files: "velero", memory: lost, summary: "restored 1 volume, writes of 1h lost, contents not checked"},
-		"backup is gone":   {files: "velero", memory: exact, emptyBucket: true, want: "the last backup last is not in the bucket"},
+		"first cluster":   {files: "velero postgres", emptyBucket: true, summary: "no data was restored, because there was no backup yet"},
+		"after a failure": {files: "velero", memory: lost, summary: "restored 1 volume, writes of 1h lost, contents not checked"},
+		"backup is gone":  {files: "velero", memory: exact, emptyBucket: true, want: "the last backup last is not in the bucket"},
+		"backup expired": {files: "velero", memory: exact, want: "the last backup last is not in the bucket, has expired",
+			statuses: `backup: {phase: Completed, startTimestamp: "2026-11-01T00:00:00Z", expiration: "2026-12-01T00:00:00Z"}`},
 		"older backup":     {files: "velero", memory: lastBackup(nightly, "deleted", ""), older: true, summary: "restored 1 volume, writes of 7s lost, contents not checked"},
 		"nothing restored": {files: "velero", memory: exact, statuses: "volume restore: null", want: "the restore has ended, but did not fill my-shop/files"},
 		"partly failed": {files: "velero", memory: exact, want: "is PartiallyFailed: no space left",
@@ -224,13 +226,13 @@ func TestRestore(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			s := newSite(t, planOf(t, "shop "+test.files))
+			s.replace(test.statuses)
 			if s.memory = test.memory; !test.emptyBucket {
 				backup := parse(backupKind, "metadata: {namespace: my-velero, name: last, labels: {velero.io/schedule-name: nightly}}")
 				backup.Object["status"] = s.statuses["backup"]
 				s.bucket = append(s.bucket, backup)
 				s.copyOf("last", "files")
 			}
-			s.replace(test.statuses)
 			s.apply(s.plan.Held())
 			var record *v1alpha1.DataRecord
 			wantFailure(t, s.call(s.restore(RestoreOptions{StoppedAt: now.Add(time.Hour - 7*time.Second), Shared: test.shared, Older: test.older}, &record)), test.want)
@@ -243,15 +245,18 @@ func TestRestore(t *testing.T) {
 	}
 }
 
-// VolSync takes no snapshot of an empty volume, so a new repository stays empty.
-func TestEmptyVolumeComesBackWithVolSync(t *testing.T) {
+// VolSync takes no snapshot of an empty volume, so the newest one has files that were deleted since.
+func TestEmptiedVolumeStaysEmptyWithVolSync(t *testing.T) {
 	t.Parallel()
 	old := runningSite(t, planOf(t, "shop volsync"))
 	old.statuses["synchronization"]["latestMoverStatus"] = map[string]any{"result": "Successful", "logs": "== Directory is empty skipping backup ==="}
 	must(t, old.call(old.backUp))
 	next := old.next()
-	next.replace(noSnapshots)
+	next.replace("destination: {latestMoverStatus: {result: Failed}}") // so that any restore fails the test
 	must(t, next.call(next.restore(RestoreOptions{}, new(*v1alpha1.DataRecord))))
+	if !slices.Contains(next.values(claimKind, "metadata.name"), "files") {
+		t.Error("the claim does not exist")
+	}
 }
 
 func TestRetainedVolumeThatWouldBeDeleted(t *testing.T) {

@@ -167,7 +167,8 @@ func (c *Cluster) open(ctx context.Context, p *Plan) (map[*source][]point, error
 		if err := t.read(ctx, c, s.tool.Points, &points); err != nil {
 			return nil, err
 		}
-		found[s] = points
+		// The tool deletes an expired backup at any moment, also while it is being restored.
+		found[s] = slices.DeleteFunc(points, func(p point) bool { return p.Expires != nil && p.Expires.Time.Before(c.clock.Now()) })
 	}
 	return found, nil
 }

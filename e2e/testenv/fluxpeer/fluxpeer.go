@@ -4,9 +4,11 @@ package fluxpeer
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -28,7 +30,9 @@ const (
 // Controller is Flux's kustomize-controller.
 type Controller struct {
 	// Flags change its default settings.
-	Flags   []string
+	Flags []string
+	// Log gets its output, if it is not nil. Read it after Run has returned.
+	Log     io.Writer
 	program string
 	// definition is the path of its CustomResourceDefinition.
 	definition string
@@ -92,7 +96,8 @@ func (p *Controller) Run(ctx context.Context, kubeconfig string, use func(contex
 	cmd.Env = []string{"KUBECONFIG=" + kubeconfig, "RUNTIME_NAMESPACE=" + Namespace, "HOME=" + dir, "TMPDIR=" + dir}
 	cmd.Dir = dir
 	output := &controllerLog{working: make(chan struct{})}
-	cmd.Stdout, cmd.Stderr = output, output
+	cmd.Stdout = io.MultiWriter(output, cmp.Or(p.Log, io.Discard))
+	cmd.Stderr = cmd.Stdout
 	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGTERM) }
 	cmd.WaitDelay = stopDelay
 	if err := cmd.Start(); err != nil {

@@ -45,7 +45,9 @@ kinds:
       restore:
         - each: ${volumes}
           create: ${item.claim}
-        - create:
+        # An empty volume gets no snapshot. A restore would bring back an older one, with files that were deleted since.
+        - if: ${point.saved != 'empty'}
+          create:
             apiVersion: volsync.backube/v1alpha1
             kind: ReplicationDestination
             metadata: {name: "${name}", namespace: "${source.metadata.namespace}", labels: {refloat.dev/data: "${name}"}}
@@ -65,16 +67,17 @@ kinds:
                 moverPodLabels: ${source.spec.restic.?moverPodLabels.orValue(null)}
                 moverResources: ${source.spec.restic.?moverResources.orValue(null)}
                 moverVolumes: ${source.spec.restic.?moverVolumes.orValue(null)}
-          until: ${destinations.exists(d, d.metadata.name == name && d.?status.lastManualSync.orValue('') == name)}
+          until: ${point.saved == 'empty' || destinations.exists(d, d.metadata.name == name && d.?status.lastManualSync.orValue('') == name)}
           for: ${'ReplicationDestination ' + name + ' to restore the volume'}
           fails: >-
             ${destinations.exists(d, d.metadata.name == name && d.?status.latestMoverStatus.result.orValue('') == 'Failed') ?
               'its mover failed; see status.latestMoverStatus.logs of ReplicationDestination ' + name : ''}
-      # A restore from an empty repository succeeds, too. That is right only for an empty volume, which gets no snapshot.
+      # A restore from an empty repository succeeds, too.
       restored: >-
-        ${destinations.filter(d, d.metadata.name == name && d.status.?latestMoverStatus.result.orValue('') == 'Successful' &&
-          (point.saved == 'empty' || !d.status.latestMoverStatus.?logs.orValue('').contains('No eligible snapshots'))).map(d,
-          d.metadata.namespace + '/' + d.spec.restic.destinationPVC)}
+        ${point.saved == 'empty' ? volumes.map(v, v.id) :
+          destinations.filter(d, d.metadata.name == name && d.status.?latestMoverStatus.result.orValue('') == 'Successful' &&
+            !d.status.latestMoverStatus.?logs.orValue('').contains('No eligible snapshots')).map(d,
+            d.metadata.namespace + '/' + d.spec.restic.destinationPVC)}
     drill:
       set: {spec: {paused: true}}
       allowCredentials: true

@@ -100,8 +100,8 @@ func keptOldCluster(run *v1alpha1.RecoveryRun, f *Findings) error {
 	return nil
 }
 
-// promotionLasts refuses a failover that would end with a read-only database. A policy goes on, because the old
-// cluster has failed, and the database is then only one commit away from being writable.
+// promotionLasts refuses a failover that would end with a read-only database. An automatic failover is not
+// refused: the old cluster has failed, and one commit makes the database writable.
 func promotionLasts(run *v1alpha1.RecoveryRun, plan *data.Plan) error {
 	undone := plan.UndonePromotions()
 	if len(undone) == 0 || !recovery.FailsOver(run) || run.Spec.Proposal != nil || run.Spec.Ignores(v1alpha1.OverrideUnrecoverable) {
