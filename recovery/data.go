@@ -6,6 +6,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 // DefaultDataTimeout is for plans that were created without the API server's defaults.
@@ -62,4 +63,12 @@ func DataObjective(run *v1alpha1.RecoveryRun) (met bool, message string) {
 		return false, "the lost writes were not measured, the objective is " + text.Duration(limit.Duration)
 	}
 	return d.Loss.Duration <= limit.Duration, fmt.Sprintf("lost the writes of %s, the objective is %s", text.Duration(d.Loss.Duration), text.Duration(limit.Duration))
+}
+
+// KeptSecrets returns the IDs of the Secrets that a plan keeps.
+func KeptSecrets(plan v1alpha1.RecoveryPlanSpec) (ids []manifests.ID) {
+	for _, s := range plan.KeptSecrets {
+		ids = append(ids, manifests.ID{Kind: "Secret", Namespace: s.Namespace, Name: s.Name})
+	}
+	return ids
 }

@@ -2,6 +2,7 @@ package recovery
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -24,10 +25,20 @@ type HubTask struct {
 	Hub  v1alpha1.Hub
 }
 
+// ForNewCluster reports whether the step is about the cluster that the run creates.
+func (t HubTask) ForNewCluster() bool {
+	return t.Step == v1alpha1.HubAnnounce || t.Step == v1alpha1.HubRegister
+}
+
+// Announces reports whether a plan tells a hub about each new cluster before its workloads start.
+func Announces(plan v1alpha1.RecoveryPlanSpec) bool {
+	return slices.ContainsFunc(plan.Hubs, func(h v1alpha1.Hub) bool { return h.Announce })
+}
+
 // Limit returns how long the step is tried. An attempt that began within it may take as long again.
 func (t HubTask) Limit(run *v1alpha1.RecoveryRun) time.Duration {
 	switch {
-	case t.Step == v1alpha1.HubRegister:
+	case t.ForNewCluster():
 		return orDefault(t.Hub.Timeout.Duration, defaultRegisterTimeout)
 	case t.Step == v1alpha1.HubDetach && TakenForDead(run):
 		return hurriedPatience
@@ -47,7 +58,7 @@ func (t HubTask) Record(run *v1alpha1.RecoveryRun) *v1alpha1.HubRecord {
 
 // Subject returns the plan and the cluster that the step is about.
 func (t HubTask) Subject(run *v1alpha1.RecoveryRun) (v1alpha1.FailoverSide, *v1alpha1.Incarnation) {
-	if t.Step == v1alpha1.HubRegister {
+	if t.ForNewCluster() {
 		return IncomingSide(run), run.Status.Target
 	}
 	return OutgoingSide(run), cmp.Or(Isolated(run), run.Status.Previous)

@@ -63,7 +63,7 @@ const (
 // Sequence returns the phases of a run, given the results of its preflight.
 func Sequence(run *v1alpha1.RecoveryRun) []v1alpha1.Phase {
 	rebuild := []v1alpha1.Phase{v1alpha1.PhaseProvision, v1alpha1.PhaseBootstrap, v1alpha1.PhaseSecrets, v1alpha1.PhaseWaves, v1alpha1.PhaseVerify}
-	if run.Status.Pinned != nil && len(run.Status.Pinned.Plan.BootstrapSecrets) == 0 {
+	if run.Status.Pinned != nil && len(run.Status.Pinned.Plan.BootstrapSecrets)+len(run.Status.Pinned.Plan.KeptSecrets) == 0 {
 		rebuild = slices.DeleteFunc(rebuild, func(p v1alpha1.Phase) bool { return p == v1alpha1.PhaseSecrets })
 	}
 	phases := []v1alpha1.Phase{v1alpha1.PhasePreflight}

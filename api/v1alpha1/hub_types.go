@@ -12,6 +12,7 @@ const ConditionRegistered = "Registered"
 //
 // +kubebuilder:validation:XValidation:rule="[has(self.argoCD), has(self.flux), has(self.ocm), has(self.hook)].exists_one(x, x)",message="set exactly one of argoCD, flux, ocm and hook"
 // +kubebuilder:validation:XValidation:rule="has(self.kubeConfig) != has(self.hook)",message="argoCD, flux and ocm require kubeConfig, also if the hub is the management cluster; a hook does not use it"
+// +kubebuilder:validation:XValidation:rule="!has(self.announce) || !self.announce || has(self.hook)",message="announce requires a hook"
 type Hub struct {
 	// Name of the hub, for status and reports.
 	//
@@ -38,6 +39,12 @@ type Hub struct {
 	//
 	// +optional
 	Hook *Hook `json:"hook,omitempty"`
+	// Announce also calls the hook before any workload is applied, with the endpoint, the CA and the
+	// token issuer of the new cluster. It is for systems that must trust the cluster, such as Vault.
+	// The run fails if that call does not succeed within timeout.
+	//
+	// +optional
+	Announce bool `json:"announce,omitempty"`
 	// Timeout is how long a run tries to register the cluster. Then it continues with a warning.
 	// The default is 10m.
 	//
@@ -108,6 +115,8 @@ const (
 	HubDetach HubStep = "Detach"
 	// HubReattach undoes HubDetach if the cluster is not deleted.
 	HubReattach HubStep = "Reattach"
+	// HubAnnounce tells the hub about the new cluster before its workloads are applied.
+	HubAnnounce HubStep = "Announce"
 	// HubRegister points the hub to the new cluster.
 	HubRegister HubStep = "Register"
 )
@@ -130,7 +139,7 @@ type HubRecord struct {
 	//
 	// +kubebuilder:validation:MaxLength=40
 	Name string `json:"name"`
-	// Step is Detach, Reattach or Register.
+	// Step is Detach, Reattach, Announce or Register.
 	Step HubStep `json:"step"`
 	// StartedAt is recorded before the first request to the hub.
 	StartedAt metav1.MicroTime `json:"startedAt"`

@@ -68,6 +68,14 @@ type RecoveryPlanSpec struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=128
 	BootstrapSecrets []BootstrapSecret `json:"bootstrapSecrets,omitempty"`
+	// KeptSecrets are Secrets that controllers create in the cluster, such as certificates, generated
+	// passwords or Terraform state. Refloat saves them beside the recovery points, and gives them to
+	// the next cluster before it applies the workloads. A drill gets none.
+	//
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=128
+	KeptSecrets []KeptSecret `json:"keptSecrets,omitempty"`
 	// KnownKinds are custom resources whose CustomResourceDefinitions are not in the repository,
 	// because an operator or the distribution installs them.
 	//
@@ -260,6 +268,20 @@ type BootstrapSecret struct {
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Namespace string `json:"namespace"`
+}
+
+// KeptSecret names a Secret of the workload cluster.
+type KeptSecret struct {
+	// Namespace of the Secret. Refloat creates it if it does not exist.
+	//
+	// +kubebuilder:validation:MaxLength=63
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
+	Namespace string `json:"namespace"`
+	// Name of the Secret.
+	//
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$`
+	Name string `json:"name"`
 }
 
 // Mirror replaces an address in the manifests.

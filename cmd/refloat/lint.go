@@ -153,7 +153,7 @@ func (o *lintOptions) run(ctx context.Context, t terminal) error {
 	options.DetectOpenShift, options.PathNamespaces = o.plan == nil, o.state.namespaces(paths)
 	l := linter.Linter{Release: o.state.version, Running: o.running, Now: o.now()}
 	if o.plan != nil {
-		l.Mirrors, l.Restored, l.KeepsKeys = o.plan.Spec.Mirrors, o.plan.Spec.Data != nil, o.plan.Spec.Cluster.CA == v1alpha1.CAKeep
+		l.Plan = o.plan.Spec
 	}
 	var notes []string
 	l.Cluster, l.ClusterFaults, notes = lintCluster(ctx, snapshot, o.plan, options)

@@ -95,6 +95,9 @@ type runOptions struct {
 	point      *v1alpha1.PointSelector
 	// compromised trusts nothing since the time of the point.
 	compromised bool
+	// twice runs two drills. started is the last run that the command created.
+	twice   bool
+	started *v1alpha1.RecoveryRun
 }
 
 func newRunCommand(t terminal, a *access, op operationCommand) *cobra.Command {
@@ -125,6 +128,8 @@ func newRunCommand(t terminal, a *access, op operationCommand) *cobra.Command {
 	case op.operation == v1alpha1.OperationDrill:
 		flags.StringVarP(&o.file, "filename", "f", "", "drill the plans in this file, and change no stored plan")
 		flags.StringVar(&o.reportDir, "report-dir", "", "write the report in every format to this directory")
+		flags.BoolVar(&o.twice, "twice", false, "create the copy a second time, and show what differs and what the first one left behind")
+		cmd.MarkFlagsMutuallyExclusive("twice", "detach")
 	default:
 		flags.StringVarP(&o.file, "filename", "f", "", "apply this plan file first")
 	}
@@ -185,6 +190,9 @@ func startRun(ctx context.Context, t terminal, a *access, op operationCommand, o
 
 // startPlan starts the run of one plan, unless it is already running or has nothing to do.
 func startPlan(ctx context.Context, t terminal, c client.WithWatch, plan *v1alpha1.RecoveryPlan, op operationCommand, o *runOptions) error {
+	if o.twice {
+		return drillTwice(ctx, t, c, plan, *o)
+	}
 	if (op.confirm || op.keep) && !o.again {
 		if run := request.Underway(ctx, c, plan, op.operation); run != nil {
 			return attach(ctx, t, c, run, op, o)
@@ -230,17 +238,21 @@ func requestRun(ctx context.Context, t terminal, c client.WithWatch, plan *v1alp
 	if op.keep {
 		return wake(ctx, t, c, plan, op, o)
 	}
-	spec := v1alpha1.RecoveryRunSpec{
-		Operation: op.operation, Reason: o.reason, Overrides: o.overrides, RetryOf: retryOf, Again: o.again, Ungraceful: o.ungraceful, Point: o.point,
-	}
-	if op.customize != nil {
-		op.customize(&spec)
-	}
+	spec := o.spec(op)
+	spec.RetryOf = retryOf
 	run, err := request.Run(ctx, c, plan, op.use, spec)
 	if err != nil {
 		return notCreated(err)
 	}
 	return followNew(ctx, t, c, run, op, o)
+}
+
+func (o *runOptions) spec(op operationCommand) v1alpha1.RecoveryRunSpec {
+	spec := v1alpha1.RecoveryRunSpec{Operation: op.operation, Reason: o.reason, Overrides: o.overrides, Again: o.again, Ungraceful: o.ungraceful, Point: o.point}
+	if op.customize != nil {
+		op.customize(&spec)
+	}
+	return spec
 }
 
 func wake(ctx context.Context, t terminal, c client.WithWatch, plan *v1alpha1.RecoveryPlan, op operationCommand, o *runOptions) error {
@@ -267,6 +279,7 @@ func notCreated(err error) error {
 
 // followNew announces a run that the command created, and watches it.
 func followNew(ctx context.Context, t terminal, c client.WithWatch, run *v1alpha1.RecoveryRun, op operationCommand, o *runOptions) error {
+	o.started = run
 	say(t.Err, "%s of plan %s/%s: run %s", op.use, run.Namespace, run.Spec.PlanRef.Name, run.Name)
 	if o.detach {
 		if o.output.structured() {

@@ -99,7 +99,7 @@ func drillFile(ctx context.Context, t terminal, c client.WithWatch, desired *v1a
 	if err := createPlan(ctx, c, plan); err != nil {
 		return explain(err, "use the plan of "+o.file)
 	}
-	run, err := request.Run(ctx, c, plan, op.use, v1alpha1.RecoveryRunSpec{Operation: op.operation, Reason: o.reason})
+	run, err := request.Run(ctx, c, plan, op.use, o.spec(op))
 	if err != nil {
 		err = notCreated(err)
 	} else if err = request.DeleteWith(ctx, c, plan, run); err == nil {

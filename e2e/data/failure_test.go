@@ -187,6 +187,7 @@ func TestBadBackups(t *testing.T) {
 		}
 		return nil
 	})
+	b.must("sandbox", "break", plan)
 	b.fails(1, "no complete backup has", again...)
 }
 

@@ -40,6 +40,8 @@ type Mistake struct {
 	Fix     string `json:"fix"`
 	// UnlessRestored is true if it is no mistake when a run restores the object.
 	UnlessRestored bool `json:"unlessRestored"`
+	// UnlessKept is true if it is no mistake when the plan keeps the Secrets that the object creates, or the object itself.
+	UnlessKept bool `json:"unlessKept"`
 	// Limit belongs to the rule RateLimited.
 	Limit *Limit `json:"limit"`
 }
@@ -70,7 +72,8 @@ type Found struct {
 }
 
 // MistakesIn returns the mistakes of the manifests, in their order. A condition that cannot be evaluated finds none.
-func MistakesIn(objects []manifests.Object) (all []Found) {
+// kept are the Secrets of spec.keptSecrets.
+func MistakesIn(objects []manifests.Object, kept ...manifests.ID) (all []Found) {
 	s := surroundings{objects: objects, annotations: map[string]map[string]string{}, selected: map[string][]any{}}
 	for _, o := range objects {
 		if o.GetKind() == "Namespace" && o.GetAPIVersion() == "v1" {
@@ -82,13 +85,24 @@ func MistakesIn(objects []manifests.Object) (all []Found) {
 		for i, m := range Of(id.GroupKind()).Mistakes {
 			variables := variablesOfManifest(o.Object, s.annotations[id.Namespace])
 			variables["related"] = func() any { return s.related(m.With, id.Namespace) }
-			if holds, _ := m.When.evaluate(variables); holds {
+			if holds, _ := m.When.evaluate(variables); holds && !(m.UnlessKept && secretsKept(o, kept)) {
 				m.Rule = cmp.Or(m.Rule, DoesNotComeBack)
 				all = append(all, Found{Mistake: m, ID: id, Index: i})
 			}
 		}
 	}
 	return all
+}
+
+// secretsKept reports whether an object is a kept Secret, or creates only such Secrets.
+func secretsKept(o manifests.Object, kept []manifests.ID) bool {
+	id := o.ID()
+	var created []manifests.ID
+	for _, c := range Of(id.GroupKind()).Creates {
+		created = append(created, c.IDs(o.Object, id.Namespace)...)
+	}
+	lost := func(made manifests.ID) bool { return made.Kind == "Secret" && !slices.Contains(kept, made) }
+	return slices.Contains(kept, id) || len(created) > 0 && !slices.ContainsFunc(created, lost)
 }
 
 // surroundings is what a condition can know about the other manifests.

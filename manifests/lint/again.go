@@ -53,10 +53,10 @@ func (c *checker) mistakes() {
 		objects[i] = it.Object
 	}
 	together := map[cause][]*item{}
-	for _, m := range kinds.MistakesIn(objects) {
+	for _, m := range kinds.MistakesIn(objects, c.in.Kept...) {
 		f := cause{rule: m.Rule, message: "{} " + m.Message, fix: m.Fix, limit: m.Limit}
 		switch {
-		case m.UnlessRestored && c.in.Restored, m.Rule == kinds.TrustsOldCluster && c.in.KeepsKeys:
+		case m.UnlessRestored && c.in.Restored, m.Rule == kinds.TrustsOldCluster && c.in.Trusted:
 			continue
 		case m.Note:
 			f.severity = Note

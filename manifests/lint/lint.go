@@ -54,8 +54,10 @@ type Input struct {
 	Now time.Time
 	// Restored is true if runs restore the data, because the plan has spec.data.
 	Restored bool
-	// Planned is true if there is a plan. KeepsKeys is true if it gives the next cluster the same CA keys.
-	Planned, KeepsKeys bool
+	// Planned is true if there is a plan. Trusted is true if it keeps the CA keys, or announces each new cluster.
+	Planned, Trusted bool
+	// Kept are the Secrets of spec.keptSecrets.
+	Kept []manifests.ID
 }
 
 // Fault is an error in a file that could not be rendered.

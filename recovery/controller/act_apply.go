@@ -9,6 +9,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/manifests/verify"
 	"github.com/refloat-dev/refloat/manifests/verify/attestation"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
@@ -65,23 +66,6 @@ func keyOf(envelope []byte) string {
 		return ""
 	}
 	return fmt.Sprintf("%.64s", ids[0])
-}
-
-func (r *Reconciler) writeBootstrapSecrets(ctx context.Context, o recovery.Observation) error {
-	secrets, err := r.BootstrapSecrets(ctx, o.Run)
-	if err != nil {
-		return err
-	}
-	target, err := r.ownedTarget(ctx, o)
-	if err != nil {
-		return err
-	}
-	if err := r.Engine.WriteBootstrapSecrets(ctx, target, secrets); err != nil {
-		return err
-	}
-	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) {
-		recovery.RecordAdvance(run, fmt.Sprintf("%d Secrets written", len(secrets)), now)
-	})
 }
 
 // beginApply starts the waves. After a restart it starts them again, without writing anything
@@ -161,7 +145,11 @@ func (r *Reconciler) beginVerify(_ context.Context, o recovery.Observation) erro
 		if err != nil {
 			return nil, err
 		}
-		return compared(before, v, note, int(run.Status.Pinned.Objects), r.Clock.Now())
+		c, err := compared(before, v, note, int(run.Status.Pinned.Objects), r.Clock.Now())
+		if err == nil && run.Spec.Pair != "" && c.verification.Matches() {
+			c.differences, err = r.differencesInPair(ctx, run, verify.Side{Config: target.Config, Objects: m.Rendered.State, Simulated: target.Simulated, Expected: settings.Expected})
+		}
+		return c, err
 	})
 	return nil
 }
@@ -189,7 +177,7 @@ func (r *Reconciler) recordVerification(ctx context.Context, o recovery.Observat
 		if stored {
 			run.Status.ReportRef = &v1alpha1.LocalConfigMapReference{Name: recovery.ReportName(run)}
 		}
-		run.Status.Data = r.restored(run)
+		run.Status.Data, run.Status.Differences = r.restored(run), c.differences
 		run.Status.Verification = &v1alpha1.VerificationSummary{
 			Rendered: int32(v.Rendered), Matched: int32(v.Matched), Missing: int32(v.Missing), Changed: int32(v.Changed),
 			Extra: int32(v.Extra), Healthy: int32(v.Healthy), NotProvable: int32(v.NotProvable), NotReported: int32(v.NotReported),

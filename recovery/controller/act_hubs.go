@@ -29,7 +29,7 @@ func (r *Reconciler) callHub(_ context.Context, o recovery.Observation, d recove
 		ctx, cancel := context.WithTimeout(ctx, task.Limit(o.Run))
 		defer cancel()
 		result, err := r.attemptHub(ctx, o, task)
-		if fault := recovery.AsFault(err); fault != nil && task.Step == v1alpha1.HubRegister {
+		if fault := recovery.AsFault(err); fault != nil && task.ForNewCluster() {
 			return nil, errors.New(fault.Message) // a user may fix it within the limit
 		}
 		return result, err
@@ -40,7 +40,11 @@ func (r *Reconciler) callHub(_ context.Context, o recovery.Observation, d recove
 // attemptHub makes one attempt of a step.
 func (r *Reconciler) attemptHub(ctx context.Context, o recovery.Observation, task recovery.HubTask) (hub.Result, error) {
 	if task.Hub.Hook != nil {
-		answer, err := r.hooks.CallHub(ctx, o, task)
+		identity, err := r.identityFor(ctx, o, task)
+		if err != nil {
+			return hub.Result{}, err
+		}
+		answer, err := r.hooks.CallHub(ctx, o, task, identity)
 		return hub.Result{Message: "the hook answered " + answer}, err
 	}
 	ctx, cancel := context.WithTimeout(ctx, hubAttempt)
@@ -58,6 +62,20 @@ func (r *Reconciler) attemptHub(ctx context.Context, o recovery.Observation, tas
 			return target.Config, err
 		},
 	})
+}
+
+// identityFor returns the identity of the new cluster for an announcement, and none for other steps.
+func (r *Reconciler) identityFor(ctx context.Context, o recovery.Observation, task recovery.HubTask) (hub.Identity, error) {
+	if task.Step != v1alpha1.HubAnnounce {
+		return hub.Identity{}, nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, hubAttempt)
+	defer cancel()
+	target, err := r.ownedTarget(ctx, o)
+	if err != nil {
+		return hub.Identity{}, err
+	}
+	return hub.IdentityOf(ctx, target.Config)
 }
 
 func (r *Reconciler) recordHubOutcome(ctx context.Context, o recovery.Observation, d recovery.Decision) (err error) {

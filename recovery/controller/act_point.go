@@ -6,8 +6,6 @@ import (
 	"fmt"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -15,7 +13,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/data"
-	"github.com/refloat-dev/refloat/recovery/point"
 )
 
 const (
@@ -69,16 +66,13 @@ func (r *Reconciler) storePoint(ctx context.Context, run *v1alpha1.RecoveryRun) 
 			return "", err
 		}
 	}
-	return r.renderer.Points.Add(ctx, p)
-}
-
-// outgoingQuery allows the points of the cluster whose data a run backs up or restores.
-func outgoingQuery(run *v1alpha1.RecoveryRun) point.Query {
-	plan := recovery.OutgoingPlan(run)
-	return point.Query{
-		Plan:    client.ObjectKey{Namespace: run.Namespace, Name: recovery.OutgoingSide(run).Plan},
-		Cluster: plan.Cluster.OriginalName(), Repository: plan.Source.URL, CompromisedSince: ptr.Deref(plan.CompromisedSince, metav1.Time{}).Time,
+	// These copies are for a failure of the cluster, so the point does not depend on them.
+	if target := run.Status.Target; target != nil {
+		if err := r.renderer.KeepSecrets(ctx, run, *target, rendering.QueryOf(run), p.Spec.KeptSecrets); err != nil {
+			r.event(run, v1alpha1.ReasonWarning, "%v", err)
+		}
 	}
+	return r.renderer.Points.Add(ctx, p)
 }
 
 // storeData copies what is known of that data to the store. It only warns, because Preflight has read a point back.
@@ -90,7 +84,7 @@ func (r *Reconciler) storeData(ctx context.Context, run *v1alpha1.RecoveryRun) {
 	defer cancel()
 	m, err := r.DataMemory(ctx, run.Namespace, recovery.OutgoingSide(run).Cluster)
 	if err == nil && m != nil && !m.Unfilled {
-		err = r.renderer.Points.AddData(ctx, outgoingQuery(run), run.Name, *m, r.Clock.Now())
+		err = r.renderer.Points.AddData(ctx, rendering.OutgoingQuery(run), run.Name, *m, r.Clock.Now())
 	}
 	if err != nil {
 		r.event(run, v1alpha1.ReasonWarning, "the state of the last backup was not stored in a recovery point, so only this management cluster knows it: %v", err)
@@ -106,7 +100,7 @@ func (r *Reconciler) recallData(ctx context.Context, run *v1alpha1.RecoveryRun, 
 	}
 	bounded, cancel := context.WithTimeout(ctx, recallPatience)
 	defer cancel()
-	switch stored, err := r.renderer.Points.Recall(bounded, outgoingQuery(run), known); {
+	switch stored, err := r.renderer.Points.Recall(bounded, rendering.OutgoingQuery(run), known); {
 	case err != nil && known == nil && mayBeFirst:
 		return fmt.Errorf("look for the last backup of cluster %s in the recovery points: %w", cluster, err)
 	case err != nil:

@@ -89,7 +89,7 @@ func VerifyPlan(ctx context.Context, c client.Client, o VerifyOptions) (*engine.
 	settings.Thorough = settings.Thorough || o.Thorough
 	settings.Key, settings.Unmatched, settings.Facts = o.Key, true, factsOf(run)
 	settings.Facts.ExtraDiffers = !o.AllowExtra
-	settings.Expected = append(settings.Expected, gates.ExpectedOfHubs(plan.Spec)...) // refloat cluster register adds hubs later
+	settings.Expected = append(settings.Expected, gates.ExpectedOfPlan(plan.Spec)...) // refloat cluster register adds hubs later
 	v, err := o.Engine.Verify(ctx, m.Rendered, target, settings, o.Tell)
 	if err != nil {
 		return nil, err
@@ -159,7 +159,7 @@ func OpenPlan(ctx context.Context, c client.Client, e engine.Engine, plan *v1alp
 	if err != nil {
 		return nil, err
 	}
-	addOns = append(addOns, gates.ExpectedOfHubs(plan.Spec)...)
+	addOns = append(addOns, gates.ExpectedOfPlan(plan.Spec)...)
 	inventory, err := a.Inventory(ctx, plan.Namespace, obs.Name)
 	if err != nil {
 		return nil, err

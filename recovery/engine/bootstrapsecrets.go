@@ -51,6 +51,9 @@ func writeBootstrapSecret(ctx context.Context, client kubernetes.Interface, s Bo
 	}
 	secret := corev1ac.Secret(s.Secret.Name, s.Namespace).WithType(s.Secret.Type).WithData(s.Secret.Data).
 		WithLabels(bootstrapSecretLabels(s.Secret)).WithAnnotations(bootstrapSecretAnnotations(s.Secret))
+	if s.Kept {
+		secret.Labels, secret.Annotations, secret.Immutable = s.Secret.Labels, s.Secret.Annotations, s.Secret.Immutable
+	}
 	_, err = client.CoreV1().Secrets(s.Namespace).Apply(ctx, secret, metav1.ApplyOptions{FieldManager: bootstrapSecretManager, Force: true})
 	if err != nil {
 		return bootstrapSecretRefused(s, err, "cannot write it", cluster.Secret)

@@ -140,6 +140,8 @@ type Target struct {
 
 // BootstrapSecret is a bootstrap Secret to write.
 type BootstrapSecret struct {
+	// Kept is true for a Secret of spec.keptSecrets, which is written with all its labels and annotations.
+	Kept      bool
 	Namespace string
 	Secret    *corev1.Secret
 }

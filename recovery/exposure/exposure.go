@@ -12,6 +12,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
@@ -96,6 +97,9 @@ func secrets(f Facts) (all []report.ExposedSecret) {
 	for _, s := range f.Plan.BootstrapSecrets {
 		add(manifests.ID{Kind: "Secret", Namespace: s.Namespace, Name: s.SecretRef.Name},
 			"revoke it, and put a new value into Secret %s/%s of the management cluster. If it is a key, replace all that it decrypts", f.Namespace, s.SecretRef.Name)
+	}
+	for _, id := range recovery.KeptSecrets(f.Plan) {
+		add(id, "the new cluster gets the copy from before the attack; revoke it, and let its controller create another")
 	}
 	for _, s := range f.Cluster {
 		if id := manifests.IDOf(s.Object); isSecret(id) {

@@ -291,14 +291,23 @@ func LossRules(plan v1alpha1.RecoveryPlanSpec, now time.Time, accepted *loss.Acc
 	if policy.Policy == v1alpha1.LossRefuseIfNew {
 		rules.Accepted = accepted
 	}
+	rules.Kept = recovery.KeptSecrets(plan)
 	rules.Undrained = plan.Teardown.Drain.Policy == v1alpha1.DrainSkip
 	rules.OnlyWaived = policy.Policy == v1alpha1.LossWarn
 	return rules
 }
 
+// ExpectedOfPlan returns the objects that a cluster may have besides the manifests, and that no label marks as such.
+func ExpectedOfPlan(plan v1alpha1.RecoveryPlanSpec) []manifests.ID {
+	return append(ExpectedOfHubs(plan), recovery.KeptSecrets(plan)...)
+}
+
 // ExpectedOn returns the objects that a run writes to a cluster besides the manifests from Git.
 func ExpectedOn(plan v1alpha1.RecoveryPlanSpec) []manifests.ID {
-	out := ExpectedOfHubs(plan)
+	out := ExpectedOfPlan(plan)
+	for _, s := range plan.KeptSecrets {
+		out = append(out, manifests.ID{Kind: "Namespace", Name: s.Namespace})
+	}
 	for _, s := range plan.BootstrapSecrets {
 		out = append(out, manifests.ID{Kind: "Secret", Namespace: s.Namespace, Name: s.SecretRef.Name}, manifests.ID{Kind: "Namespace", Name: s.Namespace})
 	}

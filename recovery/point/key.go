@@ -25,9 +25,10 @@ const maxFile = 400 << 20
 // limits has the bytes that each kind of file can have, in the store and uncompressed. Those of points and reports
 // are low, because each file with such a name is read, whoever wrote it.
 var limits = map[string]struct{ stored, content int64 }{
-	forPoint:  {4 << 20, 16 << 20},
-	forReport: {4 << 20, 65 << 20},
-	forBlob:   {512 << 20, maxFile},
+	forPoint:   {4 << 20, 16 << 20},
+	forReport:  {4 << 20, 65 << 20},
+	forSecrets: {32 << 20, 64 << 20},
+	forBlob:    {512 << 20, maxFile},
 }
 
 // ErrUnusable means that the store has answered, but a point cannot be used. Trying again does not help.
@@ -124,10 +125,11 @@ func NewKeyFile() ([]byte, error) {
 
 // The purposes of signatures. Users decide what is in a blob, so a blob must not pass as a point.
 const (
-	forPoint  = "point"
-	forBlob   = "blob"
-	forReport = "report"
-	forKey    = "key"
+	forPoint   = "point"
+	forBlob    = "blob"
+	forReport  = "report"
+	forSecrets = "set of Secrets"
+	forKey     = "key"
 )
 
 func (k *Key) sign(purpose string, content []byte) string {

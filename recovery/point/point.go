@@ -5,7 +5,7 @@
 // is compressed, encrypted, and named after a signature of its content: see Key. Blobs are written
 // before the point that names them, so a process that is killed leaves no incomplete point.
 //
-// The same store keeps the final reports of all runs: see Report.
+// The same store keeps the final reports of all runs, and the Secrets of spec.keptSecrets: see Report and AddSecrets.
 package point
 
 import (
@@ -85,9 +85,10 @@ func (m *manifest) blobs() []string {
 type fileName struct{ prefix, plan, time, signature string }
 
 const (
-	pointPrefix  = "point-"
-	reportPrefix = "report-"
-	timeLayout   = "20060102T150405.000Z"
+	pointPrefix   = "point-"
+	reportPrefix  = "report-"
+	secretsPrefix = "secrets-"
+	timeLayout    = "20060102T150405.000Z"
 	// shortSignature is how much of the signature users see.
 	shortSignature = 8
 )

@@ -59,7 +59,7 @@ func (l *Library) Prune(ctx context.Context, r Retention, now time.Time) error {
 			return err
 		}
 	}
-	return l.pruneBlobs(ctx)
+	return errors.Join(l.pruneSecrets(ctx, r, now), l.pruneBlobs(ctx))
 }
 
 // prunePlan deletes old points, unless the best of those that stay is damaged.

@@ -45,7 +45,7 @@ func (l *Library) AddReport(ctx context.Context, r Report) error {
 	turn, _ := l.reporting.LoadOrStore(r.Plan, &sync.Mutex{})
 	turn.(*sync.Mutex).Lock()
 	defer turn.(*sync.Mutex).Unlock()
-	files, err := l.reportFiles(ctx, reportPrefix+planID(r.Plan)+"-")
+	files, err := l.filesOf(ctx, reportPrefix, planID(r.Plan))
 	if err != nil {
 		return err
 	}
@@ -87,11 +87,11 @@ type ReportQuery struct {
 // reports of that period which are missing or unusable. Nothing shows that a report was removed while it was
 // the newest of its plan.
 func (l *Library) Reports(ctx context.Context, q ReportQuery, visit func(Report) error) (problems []error, err error) {
-	prefix := reportPrefix
+	var only string
 	if q.Plan.Name != "" {
-		prefix += planID(q.Plan) + "-"
+		only = planID(q.Plan)
 	}
-	files, err := l.reportFiles(ctx, prefix)
+	files, err := l.filesOf(ctx, reportPrefix, only)
 	if err != nil {
 		return nil, err
 	}
@@ -147,14 +147,15 @@ func (l *Library) reportsOfPlan(ctx context.Context, files []fileName, q ReportQ
 	return reports, problems, nil
 }
 
-// reportFiles lists files of reports. Those of a plan are in order, the oldest first.
-func (l *Library) reportFiles(ctx context.Context, prefix string) (files []fileName, err error) {
-	names, err := l.files.List(ctx, prefix)
+// filesOf lists the files of one kind, of the plan with an ID or of all plans. Those of a plan are in order, the
+// oldest first.
+func (l *Library) filesOf(ctx context.Context, prefix, plan string) (files []fileName, err error) {
+	names, err := l.files.List(ctx, prefix+plan)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return nil, fmt.Errorf("list the reports: %w", err)
+		return nil, fmt.Errorf("list the files %s* of the store: %w", prefix, err)
 	}
 	for _, name := range names {
-		if file, ok := parseFileName(reportPrefix, name); ok {
+		if file, ok := parseFileName(prefix, name); ok {
 			files = append(files, file)
 		}
 	}
@@ -162,20 +163,28 @@ func (l *Library) reportFiles(ctx context.Context, prefix string) (files []fileN
 }
 
 func (l *Library) report(ctx context.Context, file fileName) (*reportFile, error) {
-	content, err := l.read(ctx, file.String(), forReport, file.signature)
-	if err != nil {
+	f := &reportFile{}
+	if err := l.decode(ctx, file, forReport, f, &f.Format); err != nil {
 		return nil, err
 	}
-	f := &reportFile{}
-	switch err = json.Unmarshal(content, f); {
-	case f.Format > format:
-		err = errNewer
-	case err != nil:
-		err = errDamaged
-	case f.name(file.signature) != file:
-		err = unusable("it is a renamed copy of a report of another plan or time")
-	default:
-		return f, nil
+	return f, nil
+}
+
+// decode reads a file whose content says which name it must have. version is the field of into with its format.
+func (l *Library) decode(ctx context.Context, file fileName, purpose string, into interface{ name(string) fileName }, version *int) error {
+	content, err := l.read(ctx, file.String(), purpose, file.signature)
+	if err != nil {
+		return err
 	}
-	return nil, fmt.Errorf("%s: %w", l.files.Address(file.String()), err)
+	switch err = json.Unmarshal(content, into); {
+	case *version > format:
+		err = errNewer
+	case err != nil: // it could quote a Secret
+		err = errDamaged
+	case into.name(file.signature) != file:
+		err = unusable("it is a renamed copy of a " + purpose + " of another plan or time")
+	default:
+		return nil
+	}
+	return fmt.Errorf("%s: %w", l.files.Address(file.String()), err)
 }

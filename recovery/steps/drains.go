@@ -205,6 +205,8 @@ func deletedMessage(run *v1alpha1.RecoveryRun) string {
 		return "deleted"
 	case inc != nil && inc.Drain == nil && inc.KubeSystemUID != "" && recovery.OutgoingPlan(run).Teardown.Drain.Policy == v1alpha1.DrainSkip:
 		return "deleted" + Undrained
+	case inc != nil && inc.Drain == nil && run.Status.Loss != nil && run.Status.Loss.Unreadable != "": // it was dead, and had no ledger
+		return "deleted" + Undrained
 	}
 	return "deleted, nothing is left"
 }

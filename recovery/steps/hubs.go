@@ -54,6 +54,25 @@ func Reattach(o recovery.Observation) *recovery.Decision {
 	return nil
 }
 
+// announce tells the hubs that ask for it about a cluster without workloads; nil if all know it. A drill tells none,
+// because they would no longer trust the live cluster.
+func announce(o recovery.Observation) *recovery.Decision {
+	for _, hub := range o.Run.Status.Pinned.Plan.Hubs {
+		if !hub.Announce || o.Run.Spec.Operation == v1alpha1.OperationDrill {
+			continue
+		}
+		task := recovery.HubTask{Step: v1alpha1.HubAnnounce, Hub: hub}
+		if d := onHub(o, task); d != nil {
+			return d
+		}
+		if h := task.Record(o.Run); h.Outcome != v1alpha1.HubDone {
+			return new(recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonHookFailed,
+				"the new cluster was not announced to hub %s, so no workloads were applied: %s. Fix the hook, then retry the run", hub.Name, h.Message)))
+		}
+	}
+	return nil
+}
+
 // Register registers the new cluster with one hub after the other, and then enters the next phase.
 func Register(o recovery.Observation) recovery.Decision {
 	for _, hub := range o.Run.Status.Pinned.Plan.Hubs {

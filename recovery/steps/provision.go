@@ -124,7 +124,7 @@ func OnTarget(o recovery.Observation, then func() recovery.Decision) recovery.De
 	return then()
 }
 
-// Bootstrap waits until the API server answers and enough nodes are Ready.
+// Bootstrap waits until the API server answers and enough nodes are Ready, and then announces the cluster.
 func Bootstrap(o recovery.Observation) recovery.Decision {
 	return OnTarget(o, func() recovery.Decision {
 		target, health := o.Run.Status.Target, o.Cluster.Health
@@ -141,6 +141,9 @@ func Bootstrap(o recovery.Observation) recovery.Decision {
 				o.Run.Namespace, target.Name, health.KubeSystemUID, target.KubeSystemUID))
 		case health.ReadyNodes < want:
 			return awaitNodes(o, want)
+		}
+		if d := announce(o); d != nil {
+			return *d
 		}
 		return recovery.Decision{Action: recovery.Advance, Message: "the API server answers, " + nodesReady(health.ReadyNodes)}
 	})

@@ -19,6 +19,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/data"
 	"github.com/refloat-dev/refloat/recovery/engine"
 )
@@ -31,10 +32,8 @@ type Linter struct {
 	Now time.Time
 	// ImageMirrors are those of the nodes.
 	ImageMirrors []imagemirror.Mirror
-	// Mirrors are those of the plan, if there is one.
-	Mirrors []v1alpha1.Mirror
-	// Restored is true if the plan has spec.data, and KeepsKeys if it keeps the CA keys.
-	Restored, KeepsKeys bool
+	// Plan is empty if there is none.
+	Plan v1alpha1.RecoveryPlanSpec
 	// Cluster has the Cluster API manifests of the plan; nil if there is none, or if they have ClusterFaults.
 	Cluster       *capi.Manifests
 	ClusterFaults []lint.Fault
@@ -65,15 +64,15 @@ func (l Linter) Check(ctx context.Context, snapshot *source.Snapshot, paths []st
 	if out.Expanded != nil && out.Expanded.Detected != nil {
 		in.KnownKinds = out.Expanded.Detected
 	}
-	in.Release, in.Running, in.Now, in.Restored = l.Release, l.Running, l.Now, l.Restored
+	in.Release, in.Running, in.Now, in.Restored = l.Release, l.Running, l.Now, l.Plan.Data != nil
 	if l.Cluster != nil {
-		in.Planned, in.KeepsKeys = true, l.KeepsKeys && !capi.Managed(l.Cluster.Sources())
+		in.Planned, in.Trusted = true, engine.Trusted(l.Plan, l.Cluster.Sources())
 		in.Release = cmp.Or(in.Release, capi.KubernetesVersion(l.Cluster.Sources()))
 		in.Settings = engine.LintSettings(l.Cluster.Settings())
 	}
 	in.Sources = l.sources(snapshot, out.Expanded, options)
-	in.Faults = append(in.Faults, l.ClusterFaults...)
-	if l.Restored && out.Expanded != nil && len(out.Expanded.Skipped) == 0 { // a part that was skipped could have the tool
+	in.Kept, in.Faults = recovery.KeptSecrets(l.Plan), append(in.Faults, l.ClusterFaults...)
+	if in.Restored && out.Expanded != nil && len(out.Expanded.Skipped) == 0 { // a part that was skipped could have the tool
 		if plan, err := data.Find(in.Objects); err != nil {
 			in.Faults = append(in.Faults, lint.Fault{Message: err.Error()})
 		} else {
@@ -92,7 +91,7 @@ func (l Linter) sources(snapshot *source.Snapshot, expanded *gitops.Result, opti
 	if l.Cluster != nil {
 		objects = l.Cluster.Sources()
 	}
-	out := engine.LintSources(options.Helm.Retired, l.Mirrors, objects, expanded)
+	out := engine.LintSources(options.Helm.Retired, l.Plan.Mirrors, objects, expanded)
 	out.Files, out.Today = snapshot.FS, time.Now()
 	for _, m := range options.Helm.Mirrors {
 		out.Mirrors = append(out.Mirrors, m.From)

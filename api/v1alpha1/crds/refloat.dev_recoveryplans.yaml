@@ -724,6 +724,12 @@ spec:
                 items:
                   description: Hub is a system that manages the cluster from outside.
                   properties:
+                    announce:
+                      description: |-
+                        Announce also calls the hook before any workload is applied, with the endpoint, the CA and the
+                        token issuer of the new cluster. It is for systems that must trust the cluster, such as Vault.
+                        The run fails if that call does not succeed within timeout.
+                      type: boolean
                     argoCD:
                       description: ArgoCD is the cluster Secret of a central Argo
                         CD.
@@ -880,11 +886,39 @@ spec:
                   - message: argoCD, flux and ocm require kubeConfig, also if the
                       hub is the management cluster; a hook does not use it
                     rule: has(self.kubeConfig) != has(self.hook)
+                  - message: announce requires a hook
+                    rule: '!has(self.announce) || !self.announce || has(self.hook)'
                 maxItems: 8
                 type: array
                 x-kubernetes-list-map-keys:
                 - name
                 x-kubernetes-list-type: map
+              keptSecrets:
+                description: |-
+                  KeptSecrets are Secrets that controllers create in the cluster, such as certificates, generated
+                  passwords or Terraform state. Refloat saves them beside the recovery points, and gives them to
+                  the next cluster before it applies the workloads. A drill gets none.
+                items:
+                  description: KeptSecret names a Secret of the workload cluster.
+                  properties:
+                    name:
+                      description: Name of the Secret.
+                      maxLength: 253
+                      pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                      type: string
+                    namespace:
+                      description: Namespace of the Secret. Refloat creates it if
+                        it does not exist.
+                      maxLength: 63
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                      type: string
+                  required:
+                  - name
+                  - namespace
+                  type: object
+                maxItems: 128
+                type: array
+                x-kubernetes-list-type: atomic
               knownKinds:
                 description: |-
                   KnownKinds are custom resources whose CustomResourceDefinitions are not in the repository,

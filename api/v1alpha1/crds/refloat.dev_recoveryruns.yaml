@@ -159,6 +159,13 @@ spec:
                 maxItems: 2
                 type: array
                 x-kubernetes-list-type: set
+              pair:
+                description: |-
+                  Pair links drills. Those with the same value give their copies the same name, and each later
+                  copy is compared with the first one.
+                maxLength: 32
+                pattern: ^[a-z0-9]+$
+                type: string
               planRef:
                 description: PlanRef names a plan in the same namespace.
                 properties:
@@ -412,7 +419,8 @@ spec:
                 : "") == (has(oldSelf.requestedBy) ? oldSelf.requestedBy : "") &&
                 (has(self.cluster) ? self.cluster : "") == (has(oldSelf.cluster) ?
                 oldSelf.cluster : "") && (has(self.retryOf) ? self.retryOf : "") ==
-                (has(oldSelf.retryOf) ? oldSelf.retryOf : "") && (has(self.overrides)
+                (has(oldSelf.retryOf) ? oldSelf.retryOf : "") && (has(self.pair) ?
+                self.pair : "") == (has(oldSelf.pair) ? oldSelf.pair : "") && (has(self.overrides)
                 ? self.overrides : []) == (has(oldSelf.overrides) ? oldSelf.overrides
                 : []) && (has(self.keepExisting) && self.keepExisting) == (has(oldSelf.keepExisting)
                 && oldSelf.keepExisting) && (has(self.again) && self.again) == (has(oldSelf.again)
@@ -434,6 +442,8 @@ spec:
                 for other runs, set spec.compromisedSince of the plan
               rule: '!has(self.point) || !has(self.point.compromised) || !self.point.compromised
                 || self.operation == ''Drill'' && has(self.point.before)'
+            - message: only a Drill can have pair
+              rule: '!has(self.pair) || self.operation == ''Drill'''
             - message: only a Rebuild can have again
               rule: '!has(self.again) || !self.again || self.operation == ''Rebuild'''
             - message: only a Rebuild without retryOf can have ungraceful; for a failover,
@@ -741,6 +751,15 @@ spec:
                 required:
                 - summary
                 type: object
+              differences:
+                description: Differences lists how the copy of a drill differs from
+                  the first one of spec.pair.
+                items:
+                  maxLength: 1024
+                  type: string
+                maxItems: 65
+                type: array
+                x-kubernetes-list-type: atomic
               epoch:
                 description: |-
                   Epoch counts the controller processes that took over this run. A process that finds a higher
@@ -1065,7 +1084,7 @@ spec:
                       format: date-time
                       type: string
                     step:
-                      description: Step is Detach, Reattach or Register.
+                      description: Step is Detach, Reattach, Announce or Register.
                       type: string
                     warning:
                       description: Warning is what needs attention although the step

@@ -101,11 +101,11 @@ kinds:
       - rule: trusts-old-cluster
         when: "'eks.amazonaws.com/role-arn' in annotations"
         message: has an IAM role that trusts the OIDC issuer of the present cluster
-        fix: Use EKS Pod Identity, or update the trust policy of the role after each rebuild.
+        fix: Use EKS Pod Identity, or update the trust policy of the role from a hub with announce.
       - rule: trusts-old-cluster
         when: "'azure.workload.identity/client-id' in annotations"
         message: has a managed identity that trusts the OIDC issuer of the present cluster
-        fix: Update the federated credential of the identity after each rebuild.
+        fix: Update the federated credential of the identity from a hub with announce.
 ---
 image: mcr.microsoft.com/oss/kubernetes/azure-cloud-controller-manager
 want:

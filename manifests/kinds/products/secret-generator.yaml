@@ -7,13 +7,14 @@ kinds:
         note: true
         when: "'secret-generator.v1.mittwald.de/autogenerate' in annotations || 'secret-generator.v1.mittwald.de/type' in annotations"
         message: &message generates another value in each new cluster
-        fix: &fix If anything outside depends on it, keep the value in an encrypted Secret of the repository.
+        fix: &fix If anything outside depends on it, add its Secret to spec.keptSecrets of the plan.
+        unlessKept: true
   - match: ["*.secretgenerator.mittwald.de"]
     harmless: true
     creates:
       - {kind: Secret, names: ["{metadata.name}"]}
     mistakes:
-      - {rule: generated-value, note: true, when: "true", message: *message, fix: *fix}
+      - {rule: generated-value, note: true, when: "true", message: *message, fix: *fix, unlessKept: true}
 ---
 object:
   apiVersion: v1

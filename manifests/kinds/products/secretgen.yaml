@@ -16,7 +16,8 @@ kinds:
         note: true
         when: "true"
         message: generates another value in each new cluster
-        fix: If anything outside depends on it, keep the value in an encrypted Secret of the repository.
+        fix: If anything outside depends on it, add its Secret to spec.keptSecrets of the plan.
+        unlessKept: true
 ---
 object: {apiVersion: secretgen.k14s.io/v1alpha1, kind: Password}
 want:

@@ -23,7 +23,16 @@ kinds:
           !has(spec.cloud) && !spec.?backendConfig.disable.orValue(false) &&
           spec.?backendConfig.customConfiguration.orValue('').matches('^\\s*$|backend\\s+"?kubernetes')
         message: keeps its Terraform state in a Secret of the cluster, so the next cluster creates all resources again
-        fix: Set spec.backendConfig.customConfiguration to a backend outside of the cluster.
+        fix: Set spec.backendConfig.customConfiguration to a backend outside of the cluster, or add that Secret to spec.keptSecrets of the plan.
+        unlessKept: true
+    creates:
+      - kind: Secret
+        names:
+          - tfstate-{spec.workspace}-{spec.backendConfig.secretSuffix}
+          - tfstate-default-{spec.backendConfig.secretSuffix}
+          - tfstate-{spec.workspace}-{metadata.name}
+          - tfstate-default-{metadata.name}
+        unordered: true
     external:
       type: CloudResource
       keep: nothing

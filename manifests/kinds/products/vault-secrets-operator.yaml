@@ -17,7 +17,7 @@ kinds:
         message: logs in to a Vault that knows the CA and the address of the present cluster
         fix: >-
           Set spec.cluster.ca to Keep and give the cluster a fixed endpoint, or configure Vault again
-          after each rebuild. A token_reviewer_jwt does not survive in either case.
+          from a hub with announce. A token_reviewer_jwt does not survive in either case.
 ---
 object:
   apiVersion: secrets.hashicorp.com/v1beta1

@@ -12,9 +12,9 @@ import (
 )
 
 // losingMistakes returns the mistakes because of which the next cluster lacks something that this one has.
-func losingMistakes(objects []manifests.Object) map[manifests.ID]kinds.Found {
+func losingMistakes(objects []manifests.Object, kept []manifests.ID) map[manifests.ID]kinds.Found {
 	found := map[manifests.ID]kinds.Found{}
-	for _, m := range kinds.MistakesIn(objects) {
+	for _, m := range kinds.MistakesIn(objects, kept...) {
 		if m.Rule == kinds.KeptButNotFound || m.Rule == kinds.GeneratedValue {
 			found[m.ID] = m
 		}

@@ -23,6 +23,8 @@ type Rules struct {
 	// DisposableData is the reason why the data of all volumes is disposable. It is empty if
 	// the data is not disposable.
 	DisposableData string
+	// Kept are the Secrets that the next cluster gets.
+	Kept []manifests.ID
 	// Simulated is true if the cluster runs no containers, so that no data was written.
 	Simulated bool
 	// Undrained is true if the cluster is deleted without a drain, so that external resources
@@ -65,7 +67,7 @@ func Judge(c Contents, rules Rules) *Preview {
 	for i := range c.Live {
 		j.byID[c.Live[i].ID] = &c.Live[i]
 	}
-	j.served, j.mistakes = servedAt(c.Live), losingMistakes(c.Manifests)
+	j.served, j.mistakes = servedAt(c.Live), losingMistakes(c.Manifests, j.Kept)
 	for i := range c.Live {
 		j.add(j.object(&c.Live[i]))
 	}
@@ -119,7 +121,7 @@ func (j *judge) finish() *Preview {
 func (j *judge) object(l *verify.Live) Item {
 	item := Item{What: Object, ID: l.ID, UID: string(l.UID), By: last(l.Writers)}
 	item.Class, item.Reason = j.class(l)
-	if item.Class == Lost || l.Class == verify.Rendered {
+	if item.Class == Lost || l.Class == verify.Rendered || slices.Contains(j.Kept, l.ID) {
 		return item
 	}
 	if fields := handMade(l); len(fields) > 0 && !l.Deleting {
@@ -147,12 +149,14 @@ func (j *judge) class(l *verify.Live) (Class, string) {
 		return InGit, "it is in the repository"
 	case l.Deleting:
 		return Derived, "it is already being deleted"
+	case j.generator(l) != nil: // it would overwrite a kept Secret, too
+		return j.generatedClass(l)
+	case slices.Contains(j.Kept, l.ID):
+		return Covered, "it is in spec.keptSecrets of the plan"
 	case l.Class == verify.Expected:
 		return j.expectedClass(l)
 	case l.Class == verify.System:
 		return Kubernetes, l.Reason
-	case j.generator(l) != nil:
-		return j.generatedClass(l)
 	case l.Class == verify.Derived && !(len(l.Owners) > 0 && attachedByHand(l)):
 		return Derived, l.Reason
 	}

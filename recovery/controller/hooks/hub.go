@@ -9,11 +9,12 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/hub"
 )
 
 // HubBody is the JSON message that the hook of a hub receives. It has no credentials.
 type HubBody struct {
-	Kind      string    `json:"kind"` // Detach, Reattach or Register
+	Kind      string    `json:"kind"` // Detach, Reattach, Announce or Register
 	Hook      string    `json:"hook"`
 	Namespace string    `json:"namespace"`
 	Plan      string    `json:"plan"`
@@ -24,15 +25,17 @@ type HubBody struct {
 	UID       types.UID `json:"uid"`
 	// Endpoint of the API server, as Cluster API reports it; empty with Reattach.
 	Endpoint string `json:"endpoint,omitempty"`
+	// Identity is set only with Announce.
+	hub.Identity
 }
 
 // CallHub calls the hook of a hub, if this process still owns the run.
-func (c *Caller) CallHub(ctx context.Context, o recovery.Observation, task recovery.HubTask) (string, error) {
+func (c *Caller) CallHub(ctx context.Context, o recovery.Observation, task recovery.HubTask, identity hub.Identity) (string, error) {
 	run := o.Run
 	side, inc := task.Subject(run)
 	m, err := c.HubMessage(ctx, run, *task.Hub.Hook, string(run.UID), HubBody{
 		Kind: string(task.Step), Hook: task.Hub.Name, Namespace: run.Namespace, Plan: side.Plan, Run: run.Name, RunUID: run.UID,
-		Operation: string(run.Spec.Operation), Cluster: inc.Name, UID: inc.UID, Endpoint: o.Cluster.Endpoint,
+		Operation: string(run.Spec.Operation), Cluster: inc.Name, UID: inc.UID, Endpoint: o.Cluster.Endpoint, Identity: identity,
 	})
 	if err != nil {
 		return "", err

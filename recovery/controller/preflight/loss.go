@@ -71,7 +71,17 @@ func (c *Checker) checkLoss(ctx context.Context, run *v1alpha1.RecoveryRun, f *F
 	if fault != nil {
 		return fault
 	}
-	return nil
+	return c.keepSecrets(ctx, run, f.Previous, found)
+}
+
+// keepSecrets saves the Secrets that the check has not counted as lost, if it could read the cluster.
+func (c *Checker) keepSecrets(ctx context.Context, run *v1alpha1.RecoveryRun, previous *v1alpha1.Incarnation, found gates.LossFound) error {
+	if found.Preview == nil {
+		return nil
+	}
+	bounded, cancel := context.WithTimeout(ctx, storeLimit)
+	defer cancel()
+	return c.Renderer.KeepSecrets(bounded, run, *previous, rendering.OutgoingQuery(run), recovery.OutgoingPlan(run).KeptSecrets)
 }
 
 // stood reports whether a repetition started long after the run that failed, for example because of a hold. It is

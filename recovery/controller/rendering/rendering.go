@@ -188,7 +188,7 @@ func (m *Result) VerifySettings(ctx context.Context, a *access.Access, run *v1al
 		return settings, err
 	}
 	addOns, err := m.AddOns(ctx, clusters, cluster)
-	settings.Expected = append(addOns, gates.ExpectedOfHubs(plan)...)
+	settings.Expected = append(addOns, gates.ExpectedOfPlan(plan)...)
 	if err == nil && !isNew {
 		settings.Inventory, err = a.Inventory(ctx, run.Namespace, cluster)
 	}

@@ -1,0 +1,64 @@
+package controller
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/engine"
+)
+
+func (r *Reconciler) writeBootstrapSecrets(ctx context.Context, o recovery.Observation) error {
+	secrets, err := r.BootstrapSecrets(ctx, o.Run)
+	if err != nil {
+		return err
+	}
+	kept, note, err := r.keptSecrets(ctx, o.Run)
+	if err != nil {
+		return err
+	}
+	secrets = append(kept, secrets...) // a bootstrap Secret of the same name replaces a kept one
+	target, err := r.ownedTarget(ctx, o)
+	if err != nil {
+		return err
+	}
+	if err := r.Engine.WriteBootstrapSecrets(ctx, target, secrets); err != nil {
+		return err
+	}
+	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) {
+		recovery.RecordAdvance(run, text.Count(len(secrets), "Secret")+" written"+note, now)
+	})
+}
+
+// keptSecrets returns the saved Secrets, and a note with those that the cluster does not get.
+func (r *Reconciler) keptSecrets(ctx context.Context, run *v1alpha1.RecoveryRun) (kept []engine.BootstrapSecret, note string, err error) {
+	bounded, cancel := context.WithTimeout(ctx, recallPatience)
+	defer cancel()
+	saved, err := r.renderer.KeptSecrets(bounded, run)
+	if err != nil && recovery.FailsOver(run) && !recovery.Graceful(run) { // the store may have failed with the cluster
+		r.event(run, v1alpha1.ReasonWarning, "the failover goes on without the kept Secrets: %v", err)
+		return nil, fmt.Sprintf("; none was kept: %v", err), nil
+	}
+	for i, s := range saved {
+		kept = append(kept, engine.BootstrapSecret{Namespace: s.Namespace, Secret: &saved[i], Kept: true})
+	}
+	var missing []string
+	for _, n := range run.Status.Pinned.Plan.KeptSecrets {
+		if !slices.ContainsFunc(saved, func(s corev1.Secret) bool { return s.Namespace == n.Namespace && s.Name == n.Name }) {
+			missing = append(missing, n.Namespace+"/"+n.Name)
+		}
+	}
+	switch {
+	case len(missing) > 0 && run.Spec.Operation == v1alpha1.OperationDrill:
+		note = "; a drill gets no kept Secrets"
+	case len(missing) > 0:
+		note = "; no copy was saved yet of " + recovery.Some(missing)
+	}
+	return kept, note, err
+}

@@ -1,0 +1,38 @@
+package engine
+
+import (
+	"context"
+	"fmt"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/kubernetes"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery"
+)
+
+// ReadKeptSecrets returns those of the named Secrets that a cluster has, without their owners and UIDs, which no other
+// cluster has. Controllers recognize their Secrets by the labels and annotations, so those stay.
+func ReadKeptSecrets(ctx context.Context, target Target, names []v1alpha1.KeptSecret) (secrets []corev1.Secret, err error) {
+	client, err := kubernetes.NewForConfig(target.Config)
+	if err != nil {
+		return nil, fmt.Errorf("connect to the cluster: %w", err)
+	}
+	for _, n := range names {
+		s, err := client.CoreV1().Secrets(n.Namespace).Get(ctx, n.Name, metav1.GetOptions{})
+		if apierrors.IsNotFound(err) {
+			continue
+		} else if err != nil {
+			return nil, fmt.Errorf("read Secret %s/%s: %w", n.Namespace, n.Name, err)
+		}
+		if s.Type == corev1.SecretTypeServiceAccountToken {
+			return nil, recovery.Faultf(v1alpha1.ReasonSecretsNotKept, "Secret %s/%s is the token of a ServiceAccount, which no other cluster accepts; remove it from spec.keptSecrets", n.Namespace, n.Name)
+		}
+		delete(s.Annotations, corev1.LastAppliedConfigAnnotation)
+		s.TypeMeta, s.ObjectMeta = metav1.TypeMeta{}, metav1.ObjectMeta{Namespace: s.Namespace, Name: s.Name, Labels: s.Labels, Annotations: s.Annotations}
+		secrets = append(secrets, *s)
+	}
+	return secrets, nil
+}
