@@ -104,7 +104,7 @@ test-software: export REFLOAT_OFFLINE = 1
 test-software: build ## Rebuild clusters with cert-manager, metrics-server and Flux in containers; renews e2e/software/passed.sha256
 	@[ "$$(id -u)" = 0 ] || { echo "these tests run containers, so they need root: sudo make test-software"; exit 1; }
 	@sh hack/containers.sh $(REFLOAT)
-	SOFTWARE_DIGEST=$$(sh hack/software-digest.sh) $(TEST) -v -timeout 90m -count=1 ./e2e/software
+	SOFTWARE_DIGEST=$$(sh hack/digest.sh software) $(TEST) -v -timeout 90m -count=1 ./e2e/software
 
 .PHONY: test-data
 test-data: export GOGC = 400
@@ -113,8 +113,22 @@ test-data: build ## Back up and restore with Velero, CloudNativePG and SeaweedFS
 	@[ "$$(id -u)" = 0 ] || { echo "these tests run containers, so they need root: sudo make test-data"; exit 1; }
 	@sh hack/containers.sh $(REFLOAT) barman-cloud-backup:barman-cli-cloud pg_ctlcluster:postgresql
 	@sh hack/seaweedfs.sh
-	digest=$$(sh hack/data-digest.sh) && $(GO) -C e2e/data test -vet=off -v -timeout 180m -count=1 -run '$(RUN)' $(DATA_FLAGS) && \
+	digest=$$(sh hack/digest.sh data) && $(GO) -C e2e/data test -vet=off -v -timeout 180m -count=1 -run '$(RUN)' $(DATA_FLAGS) && \
 		{ [ -n '$(RUN)' ] || echo "$$digest" >e2e/data/passed.sha256; }
+
+.PHONY: test-outside test-aws
+test-outside: export GOGC = 400
+test-outside: export REFLOAT_OFFLINE = 1
+test-outside: build ## Rebuild with the AWS provider on an emulator, with external-dns and with Vault; installs what is missing; RUN=pattern selects tests
+	@[ "$$(id -u)" = 0 ] || { echo "these tests need a network namespace, so they need root: sudo make test-outside"; exit 1; }
+	@sh hack/containers.sh $(REFLOAT)
+	@$(REFLOAT) sandbox assets --with kubeadm
+	$(GO) test -vet=off -c -o $(BIN)/outside.test ./e2e/outside
+	digest=$$(sh hack/digest.sh outside) && sh hack/outside.sh $(abspath $(BIN))/outside.test -test.v -test.timeout 180m -test.run '$(RUN)' && \
+		{ [ -n '$(RUN)' ] || echo "$$digest" >e2e/outside/passed.sha256; }
+
+test-aws: ## Run only the tests with the AWS provider; NIGHTS=10 for more nights
+	$(MAKE) test-outside RUN=AWS
 
 .PHONY: bench-data
 bench-data: ## Compare a rebuild with data to the steps of Velero's guide; needs root

@@ -1,14 +1,19 @@
 package e2e
 
 import (
+	"bytes"
 	"context"
+	"encoding/base64"
 	"fmt"
+	"maps"
 	"strings"
 	"testing"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/kubernetes"
+	typedcorev1 "k8s.io/client-go/kubernetes/typed/core/v1"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
@@ -59,4 +64,49 @@ func TestExtendedSecondCluster(t *testing.T) {
 	if deleted.says(t, 0, "shop.example.com"); strings.Contains(deleted.stderr, "nothing is left") {
 		t.Errorf("no controller has deleted the DNS name:\n%s", deleted.stderr)
 	}
+}
+
+// TestExtendedKeptSecrets has a Secret that a controller created, and a chart with a random password.
+func TestExtendedKeptSecrets(t *testing.T) {
+	parallel(t)
+	const name, value = "kept", "issued-on-the-first-day"
+	repo := newRepository(t, map[string]string{
+		"state/Chart.yaml":            "{apiVersion: v2, name: shop, version: 1.0.0}",
+		"state/templates/secret.yaml": "apiVersion: v1\nkind: Secret\nmetadata: {name: login, namespace: default}\nstringData:\n  user: shop\n  password: x{{ randAlphaNum 12 }}\n",
+		"plain/a.yaml":                oneConfigMap,
+	})
+	box.run(t, "drill", "-f", repo.plan(t, name, "", "state"), "--twice").says(t, 0, "first copy: deleted, nothing is left", "Secret default/login differs in data.password\n")
+
+	box.must(t, "rebuild", "-f", repo.plan(t, name, "", "plain"), "--confirm", name)
+	issued := &corev1.Secret{
+		ObjectMeta: metav1.ObjectMeta{Name: "tls", Annotations: map[string]string{"example.com/issuer": "acme"}}, Data: map[string][]byte{"key": []byte(value)},
+	}
+	secrets := func() typedcorev1.SecretInterface {
+		return kubernetes.NewForConfigOrDie(workload(t, name)).CoreV1().Secrets("default")
+	}
+	_, err := secrets().Create(t.Context(), issued, metav1.CreateOptions{})
+	check(t, err)
+	box.run(t, "teardown", name, "--confirm", name).says(t, 1, "Secret default/tls")
+
+	const keeps = "  keptSecrets: [{namespace: default, name: tls}, {namespace: later, name: state}]\n"
+	again := []string{"rebuild", "-f", repo.plan(t, name, keeps, "plain"), "--confirm", name, "--again"}
+	for _, more := range [][]string{nil, {"--ungraceful"}} {
+		if more != nil {
+			box.must(t, "sandbox", "break", name)
+		}
+		rebuilt := box.run(t, append(again, more...)...)
+		rebuilt.says(t, 0, "1 Secret written; no copy was saved yet of later/state")
+		got, err := secrets().Get(t.Context(), "tls", metav1.GetOptions{})
+		if err != nil || string(got.Data["key"]) != value || !maps.Equal(got.Annotations, issued.Annotations) {
+			t.Fatalf("the new cluster has %v, %v", got, err)
+		}
+	}
+	box.must(t, "verify", name, "--thorough")
+	box.run(t, "drill", name).says(t, 0, "0 Secrets written; a drill gets no kept Secrets")
+	for where, content := range everythingWritten(t, name) {
+		if bytes.Contains(content, []byte(value)) || bytes.Contains(content, []byte(base64.StdEncoding.EncodeToString([]byte(value)))) {
+			t.Errorf("%s has the value of the Secret", where)
+		}
+	}
+	box.must(t, "teardown", name, "--confirm", name)
 }

@@ -114,6 +114,22 @@ type RecoverabilityChange struct {
 	Message string `json:"message,omitempty"`
 }
 
+// PublishedNames are DNS names, and the owner IDs under which a cluster publishes them.
+type PublishedNames struct {
+	// Owners has the values of --txt-owner-id.
+	//
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=64
+	// +kubebuilder:validation:items:MaxLength=253
+	Owners []string `json:"owners"`
+	// Names are the first ones in alphabetical order.
+	//
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=64
+	// +kubebuilder:validation:items:MaxLength=253
+	Names []string `json:"names"`
+}
+
 // Recoverability is the result of the last evaluation of a plan.
 type Recoverability struct {
 	// EvaluatedAt is when the plan was last evaluated.
@@ -135,6 +151,10 @@ type Recoverability struct {
 	//
 	// +optional
 	More int32 `json:"more,omitempty"`
+	// DNS is what external-dns publishes for the cluster. The evaluations of other plans read it.
+	//
+	// +optional
+	DNS *PublishedNames `json:"dns,omitempty"`
 	// Deletes names the objects on the management cluster that a teardown would delete. It is empty
 	// if there is no cluster, or if not all of them provably belong to the plan.
 	//

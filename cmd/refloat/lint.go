@@ -141,14 +141,15 @@ func (o *lintOptions) list(w io.Writer) error {
 	return text.Rules(w, lint.Rules())
 }
 
-func (o *lintOptions) run(ctx context.Context, t terminal) error {
+// check fetches and checks the repository, and prints the warnings.
+func (o *lintOptions) check(ctx context.Context, t terminal) (*source.Snapshot, linter.Result, error) {
 	snapshot, paths, secrets, err := o.open(ctx)
 	if err != nil {
-		return err
+		return nil, linter.Result{}, err
 	}
 	options, err := o.expandOptions(secrets)
 	if err != nil {
-		return err
+		return nil, linter.Result{}, err
 	}
 	options.DetectOpenShift, options.PathNamespaces = o.plan == nil, o.state.namespaces(paths)
 	l := linter.Linter{Release: o.state.version, Running: o.running, Now: o.now()}
@@ -159,9 +160,17 @@ func (o *lintOptions) run(ctx context.Context, t terminal) error {
 	l.Cluster, l.ClusterFaults, notes = lintCluster(ctx, snapshot, o.plan, options)
 	checked, err := l.Check(ctx, snapshot, paths, options)
 	if err != nil {
-		return badInput(err)
+		return nil, checked, badInput(err)
 	}
 	warn(t, slices.Concat(snapshot.Warnings, checked.Warnings, notes), nil)
+	return snapshot, checked, nil
+}
+
+func (o *lintOptions) run(ctx context.Context, t terminal) error {
+	snapshot, checked, err := o.check(ctx, t)
+	if err != nil {
+		return err
+	}
 	if err := o.print(t.Out, snapshot, checked.Report); err != nil {
 		return err
 	}

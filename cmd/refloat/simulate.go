@@ -14,6 +14,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery/queue"
+	"github.com/refloat-dev/refloat/recovery/recoverability"
 	"github.com/refloat-dev/refloat/schedules"
 	"github.com/refloat-dev/refloat/schedules/calendar"
 	"github.com/refloat-dev/refloat/schedules/simulation"
@@ -22,14 +23,15 @@ import (
 )
 
 type simulateOptions struct {
-	file     string
-	calendar string
-	from     string
-	days     int
-	output   outputFormat
-	plans    []string
-	skipped  bool
-	limits   queue.Limits
+	file      string
+	calendar  string
+	manifests string
+	from      string
+	days      int
+	output    outputFormat
+	plans     []string
+	skipped   bool
+	limits    queue.Limits
 }
 
 // maxDays limits a simulation to ten years.
@@ -57,12 +59,16 @@ ConfigMap with holidays.`,
 			if err != nil {
 				return err
 			}
-			return simulate(t, in, o, time.Now())
+			if err := simulate(t, in, o, time.Now()); err != nil {
+				return err
+			}
+			return o.readManifests(cmd.Context(), t, in)
 		},
 	}
 	flags := cmd.Flags()
 	flags.StringVarP(&o.file, "filename", "f", "", "file with the schedule; - for standard input")
 	flags.StringVar(&o.calendar, "calendar", "", ".ics file with holidays")
+	flags.StringVar(&o.manifests, "manifests", "", "file with a plan; warn about the CronJobs, backups and rate limits in its repository")
 	flags.StringVar(&o.from, "from", "", "start date (2026-03-01) or time (2026-03-01T12:00:00Z); default now")
 	flags.IntVar(&o.days, "days", 14, "number of days")
 	o.output.addFlag(flags)
@@ -70,6 +76,32 @@ ConfigMap with holidays.`,
 	flags.BoolVar(&o.skipped, "skipped", false, "also show skipped times")
 	addLimits(flags, &o.limits)
 	return cmd
+}
+
+// readManifests warns about what the schedules use up or never reach. For a stored schedule, the simulation has
+// repeated that from the last check.
+func (o *simulateOptions) readManifests(ctx context.Context, t terminal, in []simulation.Schedule) error {
+	if o.manifests == "" {
+		if o.file != "" && !o.output.structured() {
+			say(t.Err, "To find CronJobs that never run and rate limits that run out, add --manifests PLANFILE")
+		}
+		return nil
+	}
+	lint := &lintOptions{file: o.manifests}
+	_, checked, err := lint.check(ctx, t)
+	if err != nil {
+		return err
+	}
+	if checked.Expanded == nil || checked.Report.Unchecked() != "" {
+		say(t.Err, "warning: not all manifests were read. To see why: refloat lint -f %s", o.manifests)
+	}
+	for _, s := range in {
+		from, _ := instant(o.from, s.Timetable.Zone(), time.Now()) // the simulation has accepted it
+		for _, fault := range recoverability.UnderSchedule(s.Name, s.Timetable, checked.Objects, checked.Report.Findings, from) {
+			say(t.Err, "warning: %s", fault.Message)
+		}
+	}
+	return nil
 }
 
 // read returns the schedules of the file, or the one that args name.

@@ -11,6 +11,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
+
+	"github.com/refloat-dev/refloat/e2e/testenv/user"
 )
 
 func parse(t testing.TB, manifest string) *unstructured.Unstructured {
@@ -28,7 +30,7 @@ func (c *cluster) complete(manifest string) {
 	what, started := u.GroupVersionKind().GroupKind().String()+" "+u.GetName(), time.Now()
 	_, err := objects.Create(c.t.Context(), u, metav1.CreateOptions{})
 	must(c.t, err)
-	eventually(c.t, what, func(ctx context.Context) error {
+	user.Eventually(c.t, what, func(ctx context.Context) error {
 		now, err := objects.Get(ctx, u.GetName(), metav1.GetOptions{})
 		if err != nil {
 			return err

@@ -1,13 +1,10 @@
 package data
 
 import (
-	"bytes"
-	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
 	"os"
-	"os/exec"
 	"os/signal"
 	"path/filepath"
 	"strings"
@@ -17,8 +14,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/wait"
 
-	"github.com/refloat-dev/refloat/e2e/testenv"
 	"github.com/refloat-dev/refloat/e2e/testenv/realnodes"
+	"github.com/refloat-dev/refloat/e2e/testenv/user"
 	"github.com/refloat-dev/refloat/internal/gittest"
 	"github.com/refloat-dev/refloat/providers/local/registry"
 )
@@ -28,8 +25,6 @@ const (
 	velero, postgres = "velero", "postgres"
 	// plan is the name of the plan and of its cluster.
 	plan = "prod"
-	// patience limits each wait. It is long enough for a machine under load.
-	patience = 10 * time.Minute
 )
 
 func must(t testing.TB, err error) {
@@ -46,39 +41,14 @@ func read(t testing.TB, file string) string {
 	return string(text)
 }
 
-// eventually waits until check returns nil.
-func eventually(t testing.TB, what string, check func(context.Context) error) {
-	t.Helper()
-	var last error
-	if wait.PollUntilContextTimeout(t.Context(), 250*time.Millisecond, patience, true, func(ctx context.Context) (bool, error) {
-		last = check(ctx)
-		return last == nil, nil
-	}) != nil {
-		t.Fatalf("wait for %s: %v", what, last)
-	}
-}
-
-// workDir returns a directory whose files and processes end with the test. It skips the test without root.
-func workDir(t testing.TB) string {
-	if err := realnodes.Unavailable(); err != nil {
-		t.Skip(err)
-	}
-	dir, err := os.MkdirTemp("", "refloat-data-") // that of the test is too long for sockets
-	must(t, err)
-	done, err := testenv.EndsWithUs(dir)
-	must(t, err)
-	t.Cleanup(func() { must(t, done()) })
-	return dir
-}
-
 // bed is a sandbox with real containers, an S3 server, and a repository with a plan.
 type bed struct {
-	t            testing.TB
-	dir, program string
-	states       []string
-	store        *store
-	repo         *gittest.Repo
-	repoDir      string
+	*user.User
+	t       testing.TB
+	states  []string
+	store   *store
+	repo    *gittest.Repo
+	repoDir string
 	// planFile is written by writePlan.
 	planFile string
 }
@@ -86,15 +56,13 @@ type bed struct {
 // start starts a bed for these state paths. It has no cluster yet, and the plan is not applied.
 func start(t testing.TB, states ...string) *bed {
 	t.Helper()
-	b := &bed{t: t, dir: workDir(t), states: states}
-	t.Setenv("TMPDIR", b.dir)
-	var err error
-	b.program, err = filepath.Abs(cmp.Or(os.Getenv("REFLOAT_TEST_PROGRAM"), "../../bin/refloat"))
-	must(t, err)
-	b.store = newStore(t, filepath.Join(b.dir, "store"))
+	if err := realnodes.Unavailable(); err != nil {
+		t.Skip(err)
+	}
+	b := &bed{User: user.New(t), t: t, states: states}
+	b.store = newStore(t, filepath.Join(b.Dir, "store"))
 	mirror := b.startRegistry()
-	b.must("sandbox", "up", "--nodes", "containers", "--image-mirror", "example.com="+mirror, fmt.Sprint("--egress=", b.store.port))
-	t.Cleanup(func() { b.must("sandbox", "down", "--purge") })
+	b.StartSandbox("--nodes", "containers", "--image-mirror", "example.com="+mirror, fmt.Sprint("--egress=", b.store.port))
 	b.repo = gittest.NewRepo(t)
 	b.repoDir = b.repo.Git("rev-parse", "--show-toplevel")
 	b.commit(b.files())
@@ -111,7 +79,7 @@ func (b *bed) startRegistry() (address string) {
 	r, err := registry.Start(ctx, "127.0.0.1:0", nil)
 	must(b.t, err)
 	b.t.Cleanup(func() { must(b.t, r.Close()) })
-	rows, err := realnodes.Build(ctx, ".", "./testdata/rows", b.dir)
+	rows, err := realnodes.Build(ctx, ".", "./testdata/rows", b.Dir)
 	must(b.t, err)
 	must(b.t, r.Add(ctx, "example.com/rows:1", rows))
 	for _, state := range b.states {
@@ -122,48 +90,10 @@ func (b *bed) startRegistry() (address string) {
 	return r.Address
 }
 
-// environment makes the sandbox of the bed the default one, and its management cluster the current one.
-func (b *bed) environment() []string {
-	return []string{"XDG_STATE_HOME=" + b.dir, "KUBECONFIG=" + b.kubeconfig(), "REFLOAT_OFFLINE=1"}
-}
-
-func (b *bed) kubeconfig() string { return filepath.Join(b.dir, "refloat", "sandbox", "kubeconfig") }
-
-// result is the result of one command.
-type result struct {
-	stdout, stderr string
-	code           int
-}
-
-// run runs refloat. The code is -1 if it could not run or was killed. Any goroutine can call it.
-func (b *bed) run(args ...string) result {
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(b.t.Context()), 2*patience) // it also runs after the test
-	defer cancel()
-	var stdout, stderr bytes.Buffer
-	cmd := exec.CommandContext(ctx, b.program, args...)
-	cmd.Stdout, cmd.Stderr, cmd.Env = &stdout, &stderr, append(os.Environ(), b.environment()...)
-	started := time.Now()
-	if err := cmd.Run(); err != nil && cmd.ProcessState.ExitCode() < 0 {
-		fmt.Fprintln(&stderr, err)
-	}
-	b.t.Logf("refloat %s: %.0f s", strings.Join(args, " "), time.Since(started).Seconds())
-	return result{stdout: stdout.String(), stderr: stderr.String(), code: cmd.ProcessState.ExitCode()}
-}
-
-// must runs refloat and fails the test unless it exits with 0.
-func (b *bed) must(args ...string) result {
-	b.t.Helper()
-	r := b.run(args...)
-	if r.code != 0 {
-		b.t.Fatalf("refloat %s: exit code %d\n%s\n%s", strings.Join(args, " "), r.code, r.stdout, r.stderr)
-	}
-	return r
-}
-
 // rebuild applies the plan and rebuilds its cluster.
-func (b *bed) rebuild(flags ...string) result {
+func (b *bed) rebuild(flags ...string) user.Result {
 	b.t.Helper()
-	return b.must(append([]string{"rebuild", "-f", b.planFile, "--confirm", plan, "--again"}, flags...)...)
+	return b.Must(append([]string{"rebuild", "-f", b.planFile, "--confirm", plan, "--again"}, flags...)...)
 }
 
 // killController sends SIGKILL to Refloat's controller. The sandbox starts it again. It reports whether one
@@ -176,7 +106,7 @@ func (b *bed) killController() bool {
 			PID  int
 		}
 	}
-	must(b.t, json.Unmarshal([]byte(b.run("sandbox", "status", "-o", "json").stdout), &status))
+	must(b.t, json.Unmarshal([]byte(b.Run("sandbox", "status", "-o", "json").Stdout), &status))
 	for _, c := range status.Components {
 		if c.Name == "controller" && c.PID > 0 {
 			return syscall.Kill(c.PID, syscall.SIGKILL) == nil
@@ -192,11 +122,11 @@ func (b *bed) keep() {
 	}
 	ctx, stop := signal.NotifyContext(context.WithoutCancel(b.t.Context()), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	file := filepath.Join(b.dir, plan+".kubeconfig")
+	file := filepath.Join(b.Dir, plan+".kubeconfig")
 	fmt.Fprintf(os.Stderr, "\nThe bed runs until Ctrl-C, or kill %d.\nexport %s\nexport PLAN=%s REPO=%s CLUSTER_KUBECONFIG=%s S3=http://127.0.0.1:%d\n\n",
-		os.Getpid(), strings.Join(b.environment(), " "), b.planFile, b.repoDir, file, b.store.port)
+		os.Getpid(), strings.Join(b.Environment(), " "), b.planFile, b.repoDir, file, b.store.port)
 	wait.UntilWithContext(ctx, func(ctx context.Context) {
-		if text, err := b.kubeconfigOf(ctx, plan); err == nil {
+		if text, err := b.KubeconfigOf(ctx, plan); err == nil {
 			must(b.t, os.WriteFile(file, text, 0o600))
 		}
 	}, 2*time.Second)

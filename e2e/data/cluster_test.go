@@ -16,6 +16,8 @@ import (
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
+
+	"github.com/refloat-dev/refloat/e2e/testenv/user"
 )
 
 // appsOf has the applications of each state path. Each has a namespace and a Service of its name.
@@ -29,24 +31,10 @@ type cluster struct {
 	apps    []string
 }
 
-func (b *bed) management() *kubernetes.Clientset {
-	config, err := clientcmd.BuildConfigFromFlags("", b.kubeconfig())
-	must(b.t, err)
-	return kubernetes.NewForConfigOrDie(config)
-}
-
-func (b *bed) kubeconfigOf(ctx context.Context, name string) ([]byte, error) {
-	secret, err := b.management().CoreV1().Secrets("default").Get(ctx, name+"-kubeconfig", metav1.GetOptions{})
-	if err != nil {
-		return nil, err
-	}
-	return secret.Data["value"], nil
-}
-
 // cluster returns the cluster that now has this name.
 func (b *bed) cluster(name string) *cluster {
 	b.t.Helper()
-	text, err := b.kubeconfigOf(b.t.Context(), name)
+	text, err := b.KubeconfigOf(b.t.Context(), name)
 	must(b.t, err)
 	return b.connect(text)
 }
@@ -83,7 +71,7 @@ func (c *cluster) rows() rows {
 	c.t.Helper()
 	all := rows{}
 	for _, app := range c.apps {
-		eventually(c.t, "the rows of "+app, func(ctx context.Context) error {
+		user.Eventually(c.t, "the rows of "+app, func(ctx context.Context) error {
 			text, err := c.request("GET", app).DoRaw(ctx)
 			all[app] = strings.Fields(string(text))
 			return err
@@ -158,7 +146,7 @@ func (w *writer) stop() rows {
 // logPods shows the warnings of a cluster and the end of the log of each container, if the test has failed.
 func (b *bed) logPods(name string) {
 	ctx := context.WithoutCancel(b.t.Context())
-	text, err := b.kubeconfigOf(ctx, name)
+	text, err := b.KubeconfigOf(ctx, name)
 	if !b.t.Failed() || err != nil {
 		return
 	}

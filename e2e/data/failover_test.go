@@ -36,7 +36,7 @@ func (b *bed) writeStandby(name, follows, archives string) string {
 	const address = `{name: DATABASE_URL, value: "postgres://app@db-rw/app?sslmode=disable"}`
 	b.commit(map[string]string{name + "/kustomization.yaml": fmt.Sprintf(standbyOf, follows, archives, address)})
 	text := strings.NewReplacer("name: "+plan, "name: "+name, "path: "+postgres, "path: "+name).Replace(read(b.t, b.planFile))
-	file := filepath.Join(b.dir, name+"-standby.yaml")
+	file := filepath.Join(b.Dir, name+"-standby.yaml")
 	must(b.t, os.WriteFile(file, []byte(text), 0o600))
 	return file
 }
@@ -50,10 +50,10 @@ func TestFailover(t *testing.T) {
 	acknowledged := c.write(20).stop()
 	c.backUpOnSchedule("first")
 	c.backUpDatabaseLog()
-	b.must("rebuild", "-f", b.writeStandby("standby", "db", "standby"), "--confirm", "standby")
+	b.Must("rebuild", "-f", b.writeStandby("standby", "db", "standby"), "--confirm", "standby")
 
 	writer := c.write(20)
-	t.Log(b.must("failover", plan, "--to", "standby", "--graceful", "--confirm", plan).stderr)
+	t.Log(b.Must("failover", plan, "--to", "standby", "--graceful", "--confirm", plan).Stderr)
 	acknowledged.add(writer.stop())
 	b.assertData("restored 1 database, no writes lost, contents match; commit the promotion")
 	c = b.cluster("standby")
@@ -63,7 +63,7 @@ func TestFailover(t *testing.T) {
 	b.commitPromotion("standby")
 	b.applyPlan(b.writeStandby(plan, "standby", "returned"))
 	writer = c.write(20)
-	t.Log(b.must("failover", "back", plan, "--confirm", "standby").stderr)
+	t.Log(b.Must("failover", "back", plan, "--confirm", "standby").Stderr)
 	acknowledged.add(writer.stop())
 	b.assertData("restored 1 database, no writes lost, contents match")
 	c = b.cluster(plan)
@@ -74,8 +74,8 @@ func TestFailover(t *testing.T) {
 	c.backUpOnSchedule("third")
 	c.backUpDatabaseLog()
 	b.writeStandby("standby", "returned", "rescued")
-	b.must("sandbox", "break", plan)
-	t.Log(b.must("failover", plan, "--to", "standby", "--ungraceful", "--confirm", plan).stderr)
+	b.Must("sandbox", "break", plan)
+	t.Log(b.Must("failover", plan, "--to", "standby", "--ungraceful", "--confirm", plan).Stderr)
 	b.assertData("restored 1 database, lost writes unknown without a canary, contents read but not compared")
 	c = b.cluster("standby")
 	c.assertHas(acknowledged)
@@ -91,6 +91,6 @@ func (b *bed) commitPromotion(plan string) {
 func (b *bed) applyPlan(file string) {
 	var changed struct{ Spec json.RawMessage }
 	must(b.t, yaml.Unmarshal([]byte(read(b.t, file)), &changed))
-	request := b.management().RESTClient().Patch(types.JSONPatchType).AbsPath("/apis/refloat.dev/v1alpha1/namespaces/default/recoveryplans", plan)
+	request := b.Management().RESTClient().Patch(types.JSONPatchType).AbsPath("/apis/refloat.dev/v1alpha1/namespaces/default/recoveryplans", plan)
 	must(b.t, request.Body(fmt.Appendf(nil, `[{"op": "replace", "path": "/spec", "value": %s}]`, changed.Spec)).Do(b.t.Context()).Error())
 }

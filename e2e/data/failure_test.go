@@ -14,18 +14,9 @@ import (
 	"k8s.io/client-go/dynamic"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/e2e/testenv/user"
 	"github.com/refloat-dev/refloat/internal/nested"
 )
-
-// fails runs refloat, and fails the test unless it exits with a code and says a text.
-func (b *bed) fails(code int, want string, args ...string) {
-	b.t.Helper()
-	r := b.run(args...)
-	if r.code != code || !strings.Contains(r.stdout+r.stderr, want) {
-		b.t.Fatalf("refloat %s: exit code %d; want %d and %q\n%s\n%s", strings.Join(args, " "), r.code, code, want, r.stdout, r.stderr)
-	}
-	b.t.Log(r.stderr)
-}
 
 // TestDrill restores with credentials that can only read. The real cluster is down, because its database would
 // write to the bucket at any time.
@@ -33,10 +24,10 @@ func TestDrill(t *testing.T) {
 	b := start(t, velero, postgres)
 	b.rebuild()
 	acknowledged := b.cluster(plan).write(20).stop()
-	b.must("teardown", plan, "--confirm", plan)
+	b.Must("teardown", plan, "--confirm", plan)
 	before := b.store.list()
 
-	t.Log(b.must("drill", plan).stderr)
+	t.Log(b.Must("drill", plan).Stderr)
 	for _, proof := range b.assertData("restored 2 volumes and 1 database, no writes lost, contents match").Proofs {
 		app, _, _ := strings.Cut(proof.Name, "/")
 		if t.Log(proof); proof.After["rows"] == "0" || len(acknowledged[app]) == 0 {
@@ -68,12 +59,12 @@ func TestFailure(t *testing.T) {
 
 	b.writePlan("  objective: {recoveryPoint: 1s}\n")
 	b.applyPlan(b.planFile)
-	if r := b.run("check", plan, "--now"); !strings.Contains(r.stdout, "spec.objective.recoveryPoint allows 1s") {
-		t.Errorf("check does not warn:\n%s\n%s", r.stdout, r.stderr)
+	if r := b.Run("check", plan, "--now"); !strings.Contains(r.Stdout, "spec.objective.recoveryPoint allows 1s") {
+		t.Errorf("check does not warn:\n%s\n%s", r.Stdout, r.Stderr)
 	}
 
-	b.must("sandbox", "break", plan)
-	b.fails(5, "restored 3 volumes and 1 database", "rebuild", plan, "--confirm", plan, "--again", "--ungraceful")
+	b.Must("sandbox", "break", plan)
+	b.Says(5, "restored 3 volumes and 1 database", "rebuild", plan, "--confirm", plan, "--again", "--ungraceful")
 	for _, backup := range b.assertData("contents read but not compared").Backups {
 		if t.Log(backup); strings.HasPrefix(backup.Source, "Schedule") && (backup.Name != "nightly-1" || backup.Loss == nil || backup.Loss.Duration <= 0) {
 			t.Errorf("restored %+v; want nightly-1 and a loss", backup)
@@ -96,7 +87,7 @@ func TestBadNight(t *testing.T) {
 	acknowledged := c.write(20).stop()
 
 	b.store.stop()
-	b.fails(1, "not deleted", "teardown", plan, "--confirm", plan)
+	b.Says(1, "not deleted", "teardown", plan, "--confirm", plan)
 	b.store.start()
 	c.assertHas(acknowledged)
 	b.awaitNoLoss()
@@ -104,7 +95,7 @@ func TestBadNight(t *testing.T) {
 	writer := c.write(20)
 	b.rebuild("--detach")
 	seen := map[string]bool{}
-	eventually(t, "the rebuild", func(ctx context.Context) error {
+	user.Eventually(t, "the rebuild", func(ctx context.Context) error {
 		runs, err := b.runs(ctx)
 		for _, run := range runs {
 			if run.Status.FinishedAt != nil {
@@ -140,15 +131,15 @@ func TestBadBucket(t *testing.T) {
 	acknowledged := c.write(20).stop()
 
 	b.store.restart(strings.Replace(identities, `"Admin", "Read", "List", "Tagging", "Write"`, `"Read", "List"`, 1))
-	b.fails(1, "its last backup failed", "teardown", plan, "--confirm", plan)
+	b.Says(1, "its last backup failed", "teardown", plan, "--confirm", plan)
 	c.assertHas(acknowledged)
 
 	b.store.restart(identities)
 	b.store.await()
 	b.awaitNoLoss()
-	b.must("teardown", plan, "--confirm", plan)
+	b.Must("teardown", plan, "--confirm", plan)
 	b.store.empty()
-	b.fails(1, "is not in the bucket", "rebuild", plan, "--confirm", plan, "--again")
+	b.Says(1, "is not in the bucket", "rebuild", plan, "--confirm", plan, "--again")
 }
 
 // TestBadBackups loses a cluster whose two newest backups are useless: one has expired, and one has no volumes.
@@ -162,13 +153,13 @@ func TestBadBackups(t *testing.T) {
 	c.complete(fmt.Sprintf(backup, "good", true, "24h"))
 	c.complete(fmt.Sprintf(backup, "expired", true, "1s"))
 	c.complete(fmt.Sprintf(backup, "without-volumes", false, "24h"))
-	b.must("sandbox", "break", plan)
+	b.Must("sandbox", "break", plan)
 
 	// Velero restores nothing into a pod that exists, and calls that Completed.
 	b.commit(map[string]string{"velero/squatter.yaml": `{apiVersion: v1, kind: Pod, metadata: {name: shop-0, namespace: shop},
 		spec: {containers: [{name: rows, image: "example.com/rows:1"}]}}`})
 	again := []string{"rebuild", plan, "--confirm", plan, "--again", "--ungraceful"}
-	b.fails(1, "the restore has ended, but did not fill shop/data-shop-0", again...)
+	b.Says(1, "the restore has ended, but did not fill shop/data-shop-0", again...)
 	c = b.cluster(plan)
 	restores, err := c.velero("restores").List(t.Context(), metav1.ListOptions{})
 	must(t, err)
@@ -181,14 +172,14 @@ func TestBadBackups(t *testing.T) {
 	request := parse(t, "{apiVersion: velero.io/v1, kind: DeleteBackupRequest, metadata: {name: good}, spec: {backupName: good}}")
 	_, err = c.velero("deletebackuprequests").Create(t.Context(), request, metav1.CreateOptions{})
 	must(t, err)
-	eventually(t, "the good backup to be deleted", func(ctx context.Context) error {
+	user.Eventually(t, "the good backup to be deleted", func(ctx context.Context) error {
 		if _, err := c.velero("backups").Get(ctx, "good", metav1.GetOptions{}); !apierrors.IsNotFound(err) {
 			return errors.Join(errors.New("it still exists"), err)
 		}
 		return nil
 	})
-	b.must("sandbox", "break", plan)
-	b.fails(1, "no complete backup has", again...)
+	b.Must("sandbox", "break", plan)
+	b.Says(1, "no complete backup has", again...)
 }
 
 func (c *cluster) velero(resource string) dynamic.ResourceInterface {
@@ -197,9 +188,9 @@ func (c *cluster) velero(resource string) dynamic.ResourceInterface {
 
 // awaitNoLoss waits until the tools have noticed that the bucket is back.
 func (b *bed) awaitNoLoss() {
-	eventually(b.t, "the bucket to be usable again", func(context.Context) error {
-		if r := b.run("loss", plan); r.code != 0 {
-			return errors.New(r.stdout + r.stderr)
+	user.Eventually(b.t, "the bucket to be usable again", func(context.Context) error {
+		if r := b.Run("loss", plan); r.Code != 0 {
+			return errors.New(r.Stdout + r.Stderr)
 		}
 		return nil
 	})

@@ -21,6 +21,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/e2e/testenv/fluxpeer"
+	"github.com/refloat-dev/refloat/e2e/testenv/user"
 )
 
 const unit = `---
@@ -60,9 +61,9 @@ func TestNothingToUndo(t *testing.T) {
 
 // client returns a client for the cluster, and the file with its kubeconfig.
 func (b *bed) client() (client.WithWatch, string) {
-	text, err := b.kubeconfigOf(b.t.Context(), plan)
+	text, err := b.KubeconfigOf(b.t.Context(), plan)
 	must(b.t, err)
-	file := filepath.Join(b.dir, "peer.kubeconfig")
+	file := filepath.Join(b.Dir, "peer.kubeconfig")
 	must(b.t, os.WriteFile(file, text, 0o600))
 	config, err := clientcmd.RESTConfigFromKubeConfig(text)
 	must(b.t, err)
@@ -75,7 +76,7 @@ func (b *bed) client() (client.WithWatch, string) {
 // outOfSync returns the objects in which Argo CD finds a difference.
 func (b *bed) outOfSync(program string) []string {
 	var rendered unstructured.UnstructuredList
-	must(b.t, rendered.UnmarshalJSON([]byte(b.must("render", plan, "--show-secrets", "-o", "json").stdout)))
+	must(b.t, rendered.UnmarshalJSON([]byte(b.Must("render", plan, "--show-secrets", "-o", "json").Stdout)))
 	c, _ := b.client()
 	var pairs []map[string]any
 	for _, u := range rendered.Items {
@@ -116,7 +117,7 @@ func (b *bed) changedBy(flux *fluxpeer.Controller) (changed []string) {
 	must(b.t, flux.Run(ctx, kubeconfig, func(context.Context) error {
 		for _, name := range b.states {
 			must(b.t, client.IgnoreAlreadyExists(c.Create(ctx, parse(b.t, fmt.Sprintf(unit, name)))))
-			eventually(b.t, "Flux to apply "+name, func(ctx context.Context) error {
+			user.Eventually(b.t, "Flux to apply "+name, func(ctx context.Context) error {
 				u, err := units.Namespace(fluxpeer.Namespace).Get(ctx, name, metav1.GetOptions{})
 				if err != nil {
 					return err

@@ -14,7 +14,7 @@ import (
 
 func (b *bed) runs(ctx context.Context) ([]v1alpha1.RecoveryRun, error) {
 	var list v1alpha1.RecoveryRunList
-	raw, err := b.management().RESTClient().Get().AbsPath("/apis/refloat.dev/v1alpha1/recoveryruns").DoRaw(ctx)
+	raw, err := b.Management().RESTClient().Get().AbsPath("/apis/refloat.dev/v1alpha1/recoveryruns").DoRaw(ctx)
 	if err == nil {
 		err = json.Unmarshal(raw, &list)
 	}
@@ -62,16 +62,16 @@ func TestNights(t *testing.T) {
 	acknowledged := rows{}
 	for night := range nights {
 		writer := b.cluster(plan).write(20)
-		t.Log(b.must("teardown", plan, "--confirm", plan).stderr)
+		t.Log(b.Must("teardown", plan, "--confirm", plan).Stderr)
 		acknowledged.add(writer.stop())
 		b.assertData("backed up 2 volumes and 1 database")
 
-		t.Log(b.rebuild().stderr)
+		t.Log(b.rebuild().Stderr)
 		b.assertData("restored 2 volumes and 1 database, no writes lost, contents match")
 		t.Logf("after night %d:", night+1)
 		b.cluster(plan).assertHas(acknowledged)
 		if night == 0 {
-			b.must("verify", plan, "--thorough")
+			b.Must("verify", plan, "--thorough")
 		}
 	}
 }

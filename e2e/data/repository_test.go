@@ -80,7 +80,7 @@ func (b *bed) writePlan(more string) {
 			}
 		}
 	}
-	b.planFile = filepath.Join(b.dir, "plan.yaml")
+	b.planFile = filepath.Join(b.Dir, "plan.yaml")
 	must(b.t, os.WriteFile(b.planFile, fmt.Appendf(nil, `apiVersion: refloat.dev/v1alpha1
 kind: RecoveryPlan
 metadata: {name: %s, namespace: default}
@@ -102,7 +102,7 @@ func (b *bed) changePlan(pairs ...string) {
 // with the suffix -drill, with the identity of drills.
 func (b *bed) createSecrets() {
 	create := func(name string, kind corev1.SecretType, data map[string]string) {
-		_, err := b.management().CoreV1().Secrets("default").Create(b.t.Context(),
+		_, err := b.Management().CoreV1().Secrets("default").Create(b.t.Context(),
 			&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: name}, Type: kind, StringData: data}, metav1.CreateOptions{})
 		must(b.t, err)
 	}

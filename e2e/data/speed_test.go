@@ -10,6 +10,8 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/refloat-dev/refloat/e2e/testenv/user"
 )
 
 // BenchmarkRebuild measures the time from a running cluster to the same rows in a new one: with Refloat, and with
@@ -30,7 +32,7 @@ func BenchmarkRebuild(t *testing.B) {
 	acknowledged := b.cluster(plan).write(20).stop()
 	rebuild := func() time.Duration {
 		started := time.Now()
-		t.Log(b.rebuild().stderr)
+		t.Log(b.rebuild().Stderr)
 		b.cluster(plan).assertHas(acknowledged)
 		return time.Since(started)
 	}
@@ -60,7 +62,7 @@ func (b *bed) followGuide() (waited time.Duration) {
 	b.applyPlan(b.planFile)
 	b.rebuild()
 	c, started := b.cluster(plan), time.Now()
-	eventually(b.t, "the backup", func(ctx context.Context) error {
+	user.Eventually(b.t, "the backup", func(ctx context.Context) error {
 		_, err := c.objects.Resource(schema.GroupVersionResource{Group: "velero.io", Version: "v1", Resource: "backups"}).Namespace("velero").Get(ctx, name, metav1.GetOptions{})
 		return err
 	})

@@ -15,6 +15,7 @@ import (
 	"github.com/minio/minio-go/v7"
 	"github.com/minio/minio-go/v7/pkg/credentials"
 
+	"github.com/refloat-dev/refloat/e2e/testenv/user"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
 	"github.com/refloat-dev/refloat/providers/local/process"
 )
@@ -66,7 +67,7 @@ func (s *store) launch() {
 func (s *store) await() {
 	s.t.Helper()
 	client := s.client(production)
-	eventually(s.t, "the S3 server, with its log in "+s.server.LogPath(), func(ctx context.Context) error {
+	user.Eventually(s.t, "the S3 server, with its log in "+s.server.LogPath(), func(ctx context.Context) error {
 		for _, name := range []string{bucket, "probe"} {
 			if exists, _ := client.BucketExists(ctx, name); !exists {
 				if err := client.MakeBucket(ctx, name, minio.MakeBucketOptions{}); err != nil {
@@ -86,7 +87,7 @@ func (s *store) restart(identities string) {
 	s.stop()
 	must(s.t, os.WriteFile(filepath.Join(s.dir, "identities.json"), []byte(identities), 0o600))
 	s.launch()
-	eventually(s.t, "the S3 server", func(ctx context.Context) error {
+	user.Eventually(s.t, "the S3 server", func(ctx context.Context) error {
 		file, err := s.client(production).GetObject(ctx, "probe", "ready", minio.GetObjectOptions{})
 		if err == nil {
 			_, err = io.ReadAll(file)
@@ -143,7 +144,7 @@ func (s *store) list() map[string]string {
 
 // TestStore checks what the other tests assume of the S3 server.
 func TestStore(t *testing.T) {
-	s := newStore(t, workDir(t))
+	s := newStore(t, user.New(t).Dir)
 	s.await()
 	for key, allowed := range map[string]bool{"velero/restores/a/log": false, "velero/backups/a/log": false, "postgres/db/wals/a": false} {
 		if err := s.put(t.Context(), drill, bucket, key); (err == nil) != allowed {

@@ -72,17 +72,22 @@ func (t Template) All(object map[string]any) []string {
 	if field == "" {
 		return []string{before}
 	}
-	values := field.Strings(object)
-	for i, value := range values {
-		values[i] = before + value + after
+	var texts []string
+	for _, value := range field.Strings(object) {
+		for _, rest := range Template(after).All(object) {
+			texts = append(texts, before+value+rest)
+		}
 	}
-	return values
+	return texts
 }
 
 // Text returns the text with the first string at the path, or with nothing in its place.
 func (t Template) Text(object map[string]any) string {
 	before, field, after := t.split()
-	return before + cmp.Or(field.Strings(object)...) + after
+	if field == "" {
+		return before
+	}
+	return before + cmp.Or(field.Strings(object)...) + Template(after).Text(object)
 }
 
 func (t Template) split() (before string, field Path, after string) {

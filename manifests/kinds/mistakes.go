@@ -41,7 +41,9 @@ type Mistake struct {
 	// UnlessRestored is true if it is no mistake when a run restores the object.
 	UnlessRestored bool `json:"unlessRestored"`
 	// UnlessKept is true if it is no mistake when the plan keeps the Secrets that the object creates, or the object itself.
-	UnlessKept bool `json:"unlessKept"`
+	// KeptAs names other Secrets for that.
+	UnlessKept bool       `json:"unlessKept"`
+	KeptAs     []Creation `json:"keptAs"`
 	// Limit belongs to the rule RateLimited.
 	Limit *Limit `json:"limit"`
 }
@@ -85,7 +87,7 @@ func MistakesIn(objects []manifests.Object, kept ...manifests.ID) (all []Found) 
 		for i, m := range Of(id.GroupKind()).Mistakes {
 			variables := variablesOfManifest(o.Object, s.annotations[id.Namespace])
 			variables["related"] = func() any { return s.related(m.With, id.Namespace) }
-			if holds, _ := m.When.evaluate(variables); holds && !(m.UnlessKept && secretsKept(o, kept)) {
+			if holds, _ := m.When.evaluate(variables); holds && !m.keptIn(o, kept) {
 				m.Rule = cmp.Or(m.Rule, DoesNotComeBack)
 				all = append(all, Found{Mistake: m, ID: id, Index: i})
 			}
@@ -94,11 +96,17 @@ func MistakesIn(objects []manifests.Object, kept ...manifests.ID) (all []Found) 
 	return all
 }
 
-// secretsKept reports whether an object is a kept Secret, or creates only such Secrets.
-func secretsKept(o manifests.Object, kept []manifests.ID) bool {
-	id := o.ID()
+// keptIn reports whether kept Secrets fix the mistake of an object.
+func (m Mistake) keptIn(o manifests.Object, kept []manifests.ID) bool {
+	if !m.UnlessKept || len(kept) == 0 {
+		return false
+	}
+	id, creations := o.ID(), m.KeptAs
+	if creations == nil {
+		creations = Of(id.GroupKind()).Creates
+	}
 	var created []manifests.ID
-	for _, c := range Of(id.GroupKind()).Creates {
+	for _, c := range creations {
 		created = append(created, c.IDs(o.Object, id.Namespace)...)
 	}
 	lost := func(made manifests.ID) bool { return made.Kind == "Secret" && !slices.Contains(kept, made) }

@@ -48,7 +48,10 @@ type table struct {
 
 var (
 	builtIn = sync.OnceValue(func() *table {
-		products, _ := readAll(embedded, "products", nil) // TestProducts fails if one is invalid
+		products, err := readAll(embedded, "products", nil)
+		if err != nil { // without products, a drill would stop no controller
+			panic("this build has an invalid file in manifests/kinds: " + err.Error())
+		}
 		return newTable(products)
 	})
 	// extended is nil unless a user has files. The table belongs to the process, like a scheme: every

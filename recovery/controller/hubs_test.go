@@ -86,6 +86,18 @@ func TestDeadHubOnlyDelaysARebuild(t *testing.T) {
 	}
 }
 
+// No API server answers for the new cluster of this world, so its identity cannot be read.
+func TestNoWorkloadsWithoutTheAnnouncement(t *testing.T) {
+	vault := hookHub
+	vault.Announce = true
+	w := hubWorld(t, v1alpha1.OperationRebuild, vault)
+	run := w.failsWith("run", "HookFailed", "was not announced to hub cmdb")
+	if hubSteps(t, run, "Detach cmdb Done", "Announce cmdb TimedOut"); run.Status.Failure.Phase != v1alpha1.PhaseBootstrap {
+		t.Errorf("the run failed in %s", run.Status.Failure.Phase)
+	}
+	hubSteps(t, hubWorld(t, v1alpha1.OperationDrill, vault).succeeds("run"))
+}
+
 func TestHubThatRefusesKeepsTheCluster(t *testing.T) {
 	w := hubWorld(t, v1alpha1.OperationTeardown, hookHub, brokenHub)
 	run := w.failsWith("run", "HubRefused", "hub argo: Secret fleet/missing", "Nothing was deleted")

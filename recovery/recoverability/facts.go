@@ -73,6 +73,8 @@ type Facts struct {
 	Faults []Fault
 	// Deletes names what a teardown would delete on the management cluster.
 	Deletes []string
+	// DNS is what the cluster publishes; nil if that is nothing.
+	DNS *v1alpha1.PublishedNames
 	// Lint is nil when lint did not run.
 	Lint *Lint
 	// Refusals are objects that the API server of a new cluster would refuse, one sentence each.

@@ -35,9 +35,10 @@ type Verdict struct {
 	Commit, Infrastructure string
 	// Expiries has the earliest date first, and at most as many as the status can hold.
 	Expiries []v1alpha1.Expiry
-	// Approvals and Deletes are copied from Facts.
+	// Approvals, Deletes and DNS are copied from Facts.
 	Approvals *Approvals
 	Deletes   []string
+	DNS       *v1alpha1.PublishedNames
 }
 
 // Blocking returns the blockers without the warnings, at most as many as the status can hold.
@@ -61,7 +62,7 @@ func Judge(f Facts) Verdict {
 	slices.SortStableFunc(all, func(a, b found) int {
 		return cmp.Or(cmp.Compare(weight(a.severity), weight(b.severity)), cmp.Compare(order[a.check], order[b.check]))
 	})
-	v := Verdict{Status: metav1.ConditionTrue, Approvals: f.Approvals, Deletes: f.Deletes, Expiries: listed(sorted(f.Expiries), f.Now)}
+	v := Verdict{Status: metav1.ConditionTrue, Approvals: f.Approvals, Deletes: f.Deletes, DNS: bounded(f.DNS), Expiries: listed(sorted(f.Expiries), f.Now)}
 	if f.Rendered != nil {
 		v.Commit, v.Infrastructure = f.Rendered.Commit, f.Rendered.Infrastructure
 	}

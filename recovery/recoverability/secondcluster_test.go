@@ -90,9 +90,9 @@ func TestUnderSchedule(t *testing.T) {
 }
 
 func TestNamesLeftBehind(t *testing.T) {
-	cluster := func(owner, host string) []manifests.Object {
-		return objectsOf(t, "apps/v1 Deployment dns spec: {template: {spec: {containers: [{image: external-dns, args: [--txt-owner-id="+owner+"]}]}}}",
-			"networking.k8s.io/v1 Ingress web spec: {rules: [{host: "+host+"}]}")
+	cluster := func(owner, host string) *v1alpha1.PublishedNames {
+		return Published(objectsOf(t, "apps/v1 Deployment dns spec: {template: {spec: {containers: [{image: external-dns, args: [--txt-owner-id="+owner+"]}]}}}",
+			"networking.k8s.io/v1 Ingress web spec: {rules: [{host: "+host+"}]}"))
 	}
 	east := cluster("east", "shop.example.com")
 	if got := NamesLeftBehind(east, cluster("west", "shop.example.com")); len(got) != 1 || !strings.HasPrefix(got[0], "shop.example.com may keep pointing") {

@@ -99,7 +99,7 @@ func Next(plan *v1alpha1.RecoveryPlan, status metav1.ConditionStatus, now time.T
 // Record writes an evaluation of the given generation into the plan's status.
 func Record(plan *v1alpha1.RecoveryPlan, v Verdict, generation int64, asked string, now time.Time) {
 	at := metav1.NewTime(now)
-	r := &v1alpha1.Recoverability{EvaluatedAt: &at, Commit: v.Commit, Blockers: v.Blockers, Deletes: v.Deletes, Expiries: v.Expiries, Asked: asked}
+	r := &v1alpha1.Recoverability{EvaluatedAt: &at, Commit: v.Commit, Blockers: v.Blockers, Deletes: v.Deletes, DNS: v.DNS, Expiries: v.Expiries, Asked: asked}
 	if last := plan.Status.Recoverability; last != nil {
 		r.History = last.History
 		if v.Commit == "" && len(last.Expiries) > 0 {

@@ -1993,6 +1993,30 @@ spec:
                     maxItems: 24
                     type: array
                     x-kubernetes-list-type: atomic
+                  dns:
+                    description: DNS is what external-dns publishes for the cluster.
+                      The evaluations of other plans read it.
+                    properties:
+                      names:
+                        description: Names are the first ones in alphabetical order.
+                        items:
+                          maxLength: 253
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      owners:
+                        description: Owners has the values of --txt-owner-id.
+                        items:
+                          maxLength: 253
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    required:
+                    - names
+                    - owners
+                    type: object
                   evaluatedAt:
                     description: EvaluatedAt is when the plan was last evaluated.
                     format: date-time

@@ -25,14 +25,13 @@ kinds:
         message: keeps its Terraform state in a Secret of the cluster, so the next cluster creates all resources again
         fix: Set spec.backendConfig.customConfiguration to a backend outside of the cluster, or add that Secret to spec.keptSecrets of the plan.
         unlessKept: true
-    creates:
-      - kind: Secret
-        names:
-          - tfstate-{spec.workspace}-{spec.backendConfig.secretSuffix}
-          - tfstate-default-{spec.backendConfig.secretSuffix}
-          - tfstate-{spec.workspace}-{metadata.name}
-          - tfstate-default-{metadata.name}
-        unordered: true
+        keptAs:
+          - kind: Secret
+            names:
+              - tfstate-{spec.workspace}-{spec.backendConfig.secretSuffix}
+              - tfstate-default-{spec.backendConfig.secretSuffix}
+              - tfstate-{spec.workspace}-{metadata.name}
+              - tfstate-default-{metadata.name}
     external:
       type: CloudResource
       keep: nothing

@@ -75,7 +75,7 @@ func (c *Checker) Evaluate(ctx context.Context, plan *v1alpha1.RecoveryPlan) rec
 	e.take(ctx, upgradeChecks)
 	e.take(ctx, sourceChecks)
 	e.take(ctx, hubChecks)
-	e.take(ctx, []step{{checkEach, recoverability.CheckSchedule, (*evaluation).underSchedules}})
+	e.take(ctx, []step{{checkEach, recoverability.CheckSchedule, (*evaluation).underSchedules}, {checkEach, recoverability.CheckOldCluster, (*evaluation).namesOfOthers}})
 	e.facts.Deletes = e.found.deletion.Summary()
 	return e.facts
 }

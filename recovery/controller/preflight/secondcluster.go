@@ -113,7 +113,8 @@ func (e *evaluation) underSchedules(ctx context.Context) error {
 
 // namesTakenOver warns if the new cluster of a failover cannot take over DNS names, and no switch does that.
 func (c *Checker) namesTakenOver(ctx context.Context, run *v1alpha1.RecoveryRun, incoming *rendering.Result) []string {
-	if len(run.Status.Failover.Policy.Switch) > 0 || len(recoverability.DNSOwners(incoming.Rendered.State)) == 0 {
+	published := recoverability.Published(incoming.Rendered.State)
+	if len(run.Status.Failover.Policy.Switch) > 0 || published == nil {
 		return nil
 	}
 	ctx, cancel := hurried(ctx, run, ungracefulLook)
@@ -122,5 +123,33 @@ func (c *Checker) namesTakenOver(ctx context.Context, run *v1alpha1.RecoveryRun,
 	if err != nil {
 		return nil // the check for data loss reports it
 	}
-	return recoverability.NamesLeftBehind(outgoing.Rendered.State, incoming.Rendered.State)
+	return recoverability.NamesLeftBehind(recoverability.Published(outgoing.Rendered.State), published)
+}
+
+// namesOfOthers gives the same warning before any failover. A plan does not name its standby, so the check reads
+// what the last evaluations of the other plans found.
+func (e *evaluation) namesOfOthers(ctx context.Context) error {
+	if e.manifests == nil {
+		return nil
+	}
+	if e.facts.DNS = recoverability.Published(e.manifests.Rendered.State); e.facts.DNS == nil || len(e.plan.Spec.Failover.Switch) > 0 {
+		return nil
+	}
+	var all v1alpha1.RecoveryPlanList
+	if err := e.Client.List(ctx, &all, client.InNamespace(e.plan.Namespace)); err != nil {
+		return fmt.Errorf("list the plans: %w", err)
+	}
+	slices.SortFunc(all.Items, func(a, b v1alpha1.RecoveryPlan) int { return strings.Compare(a.Name, b.Name) })
+	for _, other := range all.Items {
+		if other.Status.Recoverability == nil || other.Spec.Cluster.Name == e.plan.Spec.Cluster.Name {
+			continue
+		}
+		if warnings := recoverability.NamesLeftBehind(e.facts.DNS, other.Status.Recoverability.DNS); len(warnings) > 0 {
+			e.facts.Faults = append(e.facts.Faults, recoverability.Fault{
+				Check: recoverability.CheckOldCluster, Warning: true, Message: fmt.Sprintf("after a failover to plan %s, %s", other.Name, warnings[0]),
+			})
+			break
+		}
+	}
+	return nil
 }
