@@ -63,7 +63,7 @@ func valuesAt[T any](p Path, value any) (all []T) {
 	return all
 }
 
-// Template is a text that can contain one path in braces, such as {metadata.name}-app.
+// Template is a text that can contain paths in braces, such as {metadata.name}-app.
 type Template string
 
 // All returns the text for each string at the path. Without a path, it returns the text itself.
