@@ -132,7 +132,7 @@ func (e *evaluation) namesOfOthers(ctx context.Context) error {
 	if e.manifests == nil {
 		return nil
 	}
-	if e.facts.DNS = recoverability.Published(e.manifests.Rendered.State); e.facts.DNS == nil || len(e.plan.Spec.Failover.Switch) > 0 {
+	if e.facts.DNS = recoverability.Published(e.manifests.Rendered.State); e.facts.DNS == nil || e.plan.Spec.Failover != nil && len(e.plan.Spec.Failover.Switch) > 0 {
 		return nil
 	}
 	var all v1alpha1.RecoveryPlanList
