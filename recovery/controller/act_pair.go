@@ -61,7 +61,7 @@ func (r *Reconciler) storeFingerprint(ctx context.Context, run *v1alpha1.Recover
 		return recovery.Faultf(v1alpha1.ReasonNotCompared, "the copy has too many objects (%d) to be compared with a second one; run the drill without --twice", len(f))
 	}
 	held.Type, held.Data, held.OwnerReferences = pairType, map[string][]byte{pairKey: packed}, []metav1.OwnerReference{access.OwnedByRun(run)}
-	if err := r.Client.Create(ctx, held); err != nil {
+	if err := r.Clusters.Client.Create(ctx, held); err != nil {
 		return fmt.Errorf("create Secret %s: %s", held.Name, apierrors.ReasonForError(err)) // the error can quote it
 	}
 	return nil

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -79,7 +80,8 @@ func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation
 			run.Status.Target = &v1alpha1.Incarnation{Name: f.Manifests.Cluster.Name}
 		}
 		gates.RecordDemand(run, o.Demand)
-		recovery.RecordAdvance(run, fmt.Sprintf("%s at commit %s%s", recovery.Extent(p), short(p.Commit), provenance(p.Origin)), now)
+		summary := fmt.Sprintf("%s at commit %s%s", recovery.Extent(p), short(p.Commit), provenance(p.Origin))
+		recovery.RecordAdvance(run, strings.Join(append([]string{summary}, f.Warnings...), "; warning: "), now)
 	})
 	if err != nil {
 		return err

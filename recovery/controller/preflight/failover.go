@@ -37,7 +37,7 @@ func (c *Checker) bothClusters(ctx context.Context, run *v1alpha1.RecoveryRun, f
 		func() (err error) { f.Apart, err = c.canCreateEarly(ctx, run, f); return err },
 		func() error { return c.lossOfOld(ctx, run, old) },
 	)
-	f.Loss, f.Notes = old.Loss, slices.Concat(f.Notes, old.Notes, names)
+	f.Loss, f.Notes, f.Warnings = old.Loss, slices.Concat(f.Notes, old.Notes, names), names
 	return err
 }
 

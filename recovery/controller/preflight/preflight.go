@@ -73,8 +73,8 @@ type Findings struct {
 	Tags string
 	// HasFallback is as in PinnedInputs.
 	HasFallback bool
-	// Notes are warnings for users.
-	Notes []string
+	// Notes become events. Warnings are those that users must act on during the run, so its phase shows them, too.
+	Notes, Warnings []string
 	// Blockers are those that refloat check would report.
 	Blockers []v1alpha1.RecoverabilityBlocker
 
