@@ -34,6 +34,10 @@ type PinnedInputs struct {
 	//
 	// +optional
 	HasFallback bool `json:"hasFallback,omitempty"`
+	// Borrowed names an existing cloud resource that the provider changes for a drill and does not restore.
+	//
+	// +optional
+	Borrowed string `json:"borrowed,omitempty"`
 	// RenderDigest is the SHA-256 of the rendered workloads.
 	RenderDigest string `json:"renderDigest"`
 	// ClusterDigest is the SHA-256 of the rendered Cluster API manifests.

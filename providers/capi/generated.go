@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 )
 
 // cloudID matches an ID that a cloud generates, unlike the name that a user gives to a subnet in the same field.
@@ -33,8 +34,27 @@ func (c *Clusters) Generated(ctx context.Context, m *Manifests) (map[string]stri
 	live, err := c.liveObjects(ctx, m.Namespace, networks)
 	for _, src := range live {
 		maps.Copy(values, ownedIDs(src.Object, m.Name))
+		if host := allocatedHost(src.Object); host != "" { // the manifests cannot bring it back by naming it
+			values[host] = "the address of its API server, which the provider releases"
+		}
 	}
 	return values, err
+}
+
+// allocatedHost returns the address of the API server if the provider of a live object releases it with the cluster.
+func allocatedHost(u *unstructured.Unstructured) string {
+	for _, a := range known.allocated {
+		host := text(valueAt(u, a.path))
+		if u.GetKind() == a.kind && host != "" && text(valueAt(u, a.unless)) == "" && !hasKey(u.GetAnnotations(), clusterv1.ManagedByAnnotation) {
+			return host
+		}
+	}
+	return ""
+}
+
+func valueAt(u *unstructured.Unstructured, path string) any {
+	value, _, _ := unstructured.NestedFieldNoCopy(u.Object, strings.Split(path, ".")...)
+	return value
 }
 
 // ownedIDs returns the IDs in those parts of a spec whose tags say that a cluster owns them.
@@ -59,12 +79,13 @@ func Mentions(u *unstructured.Unstructured, host string) bool {
 	return holds(u.Object, host, u.GetKind() == "Secret")
 }
 
-// Borrowed returns the ID of an existing cloud resource that the provider changes for good when it creates the cluster
-// of an object, and its field. Both are empty if there is none.
+// Borrowed returns the ID or name of an existing cloud resource that the provider changes for good when it creates the
+// cluster of an object, and its field. Both are empty if there is none.
 func Borrowed(src Source) (where, id string) {
 	return find("spec", src.Object.Object["spec"], func(where, _ string, value any) (string, string) {
 		for _, f := range known.borrowed {
-			if strings.HasPrefix(src.Object.GetKind(), f.kind) && strings.HasSuffix(where, "."+f.path) && text(value) != "" {
+			parent, _, below := strings.Cut(where+".", "."+f.path+".")
+			if below && strings.HasPrefix(src.Object.GetKind(), f.kind) && text(value) != "" && (f.within == "" || valueAt(src.Object, parent+"."+f.within) != nil) {
 				return where, text(value)
 			}
 		}

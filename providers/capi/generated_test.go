@@ -83,3 +83,19 @@ func TestProviderAtWorkBlocksNothing(t *testing.T) {
 		}
 	}
 }
+
+func TestGeneratedHasAnExportedAddress(t *testing.T) {
+	w := newWorld(t, interceptor.Funcs{})
+	w.made(t)
+	exported := decode(t, `{apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: HetznerCluster, metadata: {name: dev, namespace: fleet},
+		spec: {controlPlaneEndpoint: {host: 192.0.2.1}}}`)[0]
+	live := exported.Object.DeepCopy()
+	live.Object["status"] = map[string]any{"controlPlaneLoadBalancer": map[string]any{"ipv4": "192.0.2.1"}}
+	m, err := capi.Parse(append(fake.Sources("dev"), exported), "dev", "fleet")
+	if err = errors.Join(err, w.Store.Create(t.Context(), live)); err != nil {
+		t.Fatal(err)
+	}
+	if values, err := w.Generated(t.Context(), m); err != nil || values["192.0.2.1"] == "" {
+		t.Errorf("%v, %v", values, err)
+	}
+}

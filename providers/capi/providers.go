@@ -26,9 +26,18 @@ type provider struct {
 	// ownerTags, followed by the name of a cluster, mark the cloud resources that are deleted with it. The provider
 	// writes them into the spec, beside the ID.
 	ownerTags []string
-	// borrowed are fields with the ID of an existing resource that the provider changes for good.
+	// borrowed are fields that select an existing resource that the provider changes for good, if within is set, too.
 	borrowed []field
+	// allocated are addresses of the API server that the provider releases with the cluster.
+	allocated []allocation
+	// tags are fields with tags of cloud resources, besides those that are named so.
+	tags []string
+	// roleTags, after the name of a cluster, are the tags that the provider gives to its machines.
+	roleTags []string
 }
+
+// allocation is a field of a live object with an address. If the field unless is set, the address is the user's.
+type allocation struct{ kind, path, unless string }
 
 var known = merge([]provider{
 	{ // Cluster API v1.14.2 and its in-cluster IPAM provider
@@ -64,7 +73,9 @@ var known = merge([]provider{
 	},
 	{ // Google Cloud, commit 5e0bb3b2 after v1.12.0
 		secretRefs: []string{"credentialsRef"},
-		existing:   []string{"subnetworkRangeName", "podRangeName", "nodePoolName"},
+		existing:   []string{"subnetworkRangeName", "podRangeName", "nodePoolName", "resourceManagerTags"},
+		tags:       []string{"additionalLabels", "additionalMetadata"}, roleTags: []string{"-node", "-control-plane"},
+		allocated: []allocation{{"GCPCluster", "spec.controlPlaneEndpoint.host", "spec.loadBalancer.internalLoadBalancer.ipAddress"}},
 		claims: []field{
 			{kind: "GCPManagedControlPlane", path: "clusterName"}, {is: address, path: "internalLoadBalancer.ipAddress"},
 			{kind: "GCP", path: "subnets.description", within: "network.name"}, // it marks a subnet as the cluster's own
@@ -84,18 +95,27 @@ var known = merge([]provider{
 		clusterScoped: []string{"OpenStackClusterIdentity"}, external: []string{"Image.openstack.k-orc.cloud"},
 		secretRefs: []string{"identityRef"},
 		existing:   []string{"filter", "image", "flavor", "externalNetwork", "cloudName", "availabilityZone"},
+		tags:       []string{"serverMetadata"},
+		// It replaces the gateway of the router. In both lists, the first entry is for v1beta1.
+		borrowed: []field{{kind: "OpenStack", path: "router", within: "externalRouterIPs"}, {kind: "OpenStack", path: "router", within: "managedRouter.externalIPs"}},
+		allocated: []allocation{
+			{"OpenStackCluster", "status.apiServerLoadBalancer.ip", "spec.apiServerFloatingIP"},
+			{"OpenStackCluster", "status.apiServerManagedLoadBalancer.ip", "spec.apiServer.floatingIP"},
+		},
 		claims: []field{
 			{is: endpoint, path: "apiServerFloatingIP"}, {is: endpoint, path: "apiServerFixedIP"}, {is: address, path: "floatingIP"}, {is: address, path: "fixedIP"},
 			{is: address, path: "fixedIPs.ipAddress"}, {is: address, path: "ports.macAddress"}, {is: address, path: "preAllocatedFloatingIPs"},
 		},
 	},
 	{ // Proxmox, commit 38e3ded after v0.9.0
-		secretRefs: []string{"credentialsRef"}, existing: []string{"snapName"}, needEndpoint: []string{"ProxmoxCluster"},
+		secretRefs: []string{"credentialsRef"}, existing: []string{"snapName", "templateSelector"}, needEndpoint: []string{"ProxmoxCluster"},
 		claims: []field{{is: address, path: "ipv4Config.addresses"}, {is: address, path: "ipv6Config.addresses"}},
 	},
 	{ // Hetzner, commit 1c4fe745f after v1.1.5
 		borrowers: []string{"HetznerCluster"}, // AcquireSecret and ReleaseSecret
 		existing:  []string{"sshKeys", "hcloudSSHKeyName", "hcloudControlPlaneMachineImageName", "hcloudWorkerMachineImageName"},
+		borrowed:  []field{{kind: "Hetzner", path: "controlPlaneLoadBalancer.name"}}, // it sets the type, the algorithm and the services
+		allocated: []allocation{{"HetznerCluster", "status.controlPlaneLoadBalancer.ipv4", "spec.controlPlaneLoadBalancer.name"}},
 		claims:    []field{{is: endpoint, path: "clusterEndpointHost"}, {kind: "HetznerBareMetalHost", path: "serverID"}},
 	},
 	{ // Metal3, commit 2f6d76b8 after v1.14.0-rc.0. The other providers for bare metal were not read.
@@ -153,6 +173,8 @@ func merge(providers []provider) (all provider) {
 		all.generated, all.existing = append(all.generated, p.generated...), append(all.existing, p.existing...)
 		all.needEndpoint, all.claims = append(all.needEndpoint, p.needEndpoint...), append(all.claims, p.claims...)
 		all.ownerTags, all.borrowed = append(all.ownerTags, p.ownerTags...), append(all.borrowed, p.borrowed...)
+		all.allocated = append(all.allocated, p.allocated...)
+		all.tags, all.roleTags = append(all.tags, p.tags...), append(all.roleTags, p.roleTags...)
 	}
 	return all
 }

@@ -209,8 +209,8 @@ func (r *renamer) value(field string, in any) any {
 		}
 		return v
 	case string:
-		if isTags(field) && slices.Contains(r.liveNames, v) { // some providers have a list
-			return r.newName
+		if isTags(field) { // some providers have a list
+			return r.listedTag(v)
 		}
 		return r.scalar(field, v)
 	}

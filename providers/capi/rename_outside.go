@@ -75,31 +75,51 @@ func (r *renamer) outside(key, value string) string {
 	return renamed
 }
 
-// isTags reports whether a field has the tags of cloud resources. Google Cloud calls them labels.
+// isTags reports whether a field has the tags of cloud resources.
 func isTags(field string) bool {
-	return field == "tags" || strings.HasSuffix(field, "Tags") || field == "additionalLabels"
+	return field == "tags" || strings.HasSuffix(field, "Tags") || slices.Contains(known.tags, field)
 }
 
-// tags renames the tags whose value, or the end of whose key, is the name of the Cluster. Controllers of the live
-// cluster select subnets and security groups by such tags, and would find those of the copy.
+// tag replaces the name of the live Cluster at the end of a tag, of its key or of its value. Controllers and firewall
+// rules of the live cluster select resources by such tags, and would find those of the copy.
+func (r *renamer) tag(written string) string {
+	start := strings.LastIndexAny(written, "/_=:") + 1
+	for _, role := range append([]string{""}, known.roleTags...) {
+		if name, has := strings.CutSuffix(written[start:], role); has && slices.Contains(r.liveNames, name) {
+			return written[:start] + r.newName + role
+		}
+	}
+	return written
+}
+
+func (r *renamer) listedTag(written string) string {
+	renamed := r.tag(written)
+	if renamed != written {
+		r.noteTag(written, renamed)
+	}
+	return renamed
+}
+
+// tags renames a map of tags, or one tag with the fields key and value.
 func (r *renamer) tags(field string, tags map[string]any) {
 	if !isTags(field) {
 		return
 	}
 	for _, key := range slices.Sorted(maps.Keys(tags)) {
-		renamed, value := key, tags[key]
-		if end := strings.LastIndexAny(key, "/_") + 1; end > 0 && slices.Contains(r.liveNames, key[end:]) {
-			renamed = key[:end] + r.newName
-		}
-		if slices.Contains(r.liveNames, text(value)) {
-			value = r.newName
+		renamed, value := r.tag(key), tags[key]
+		if own := r.tag(text(value)); own != text(value) {
+			value = own
 		} else if renamed == key {
 			continue
 		}
 		delete(tags, key)
 		tags[renamed] = value
-		if note := fmt.Sprintf("the tag %s has the name of the live cluster, so the copy gets %s: %v", key, renamed, value); !slices.Contains(r.notes, note) {
-			r.notes = append(r.notes, note)
-		}
+		r.noteTag(key, fmt.Sprintf("%s: %v", renamed, value))
+	}
+}
+
+func (r *renamer) noteTag(was, is string) {
+	if note := fmt.Sprintf("the tag %s has the name of the live cluster, so the copy gets %s", was, is); !slices.Contains(r.notes, note) {
+		r.notes = append(r.notes, note)
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -38,24 +39,31 @@ func (i Item) ofProvider() bool {
 	return strings.HasPrefix(i.gvk.Group, "infrastructure.") || isManaged(i.Kind)
 }
 
-// failureOf returns the condition of an object that tells of an error, unlike one that tells of a wait. Ready counts
-// last, because it summarizes the others.
+// failedReason matches the reasons of errors.
 //
 // Foreign text: conditions of v1beta2 have no severity, so only their reason tells.
-func failureOf(live *unstructured.Unstructured) (failure string) {
-	conditions, _, _ := unstructured.NestedSlice(live.Object, "status", "conditions")
-	for _, raw := range conditions {
-		c, _ := raw.(map[string]any)
-		reason := text(c["reason"])
-		failed := c["severity"] == "Error" || c["severity"] == "Warning" || strings.Contains(reason, "Fail") || strings.Contains(reason, "Error")
-		if c["status"] != "False" || !failed {
-			continue
+var failedReason = regexp.MustCompile(`Fail|Error|Invalid|NotFound|Unreachable`)
+
+// failureOf returns the condition or message of an object that tells of an error, unlike one that tells of a wait.
+// Ready counts last, because it summarizes the others. Some providers report errors only in deprecated fields.
+func failureOf(live *unstructured.Unstructured) (summary string) {
+	for _, status := range []string{"status", "status.deprecated.v1beta1"} {
+		conditions, _ := valueAt(live, status+".conditions").([]any)
+		for _, raw := range conditions {
+			c, _ := raw.(map[string]any)
+			reason := text(c["reason"])
+			if failed := c["severity"] == "Error" || c["severity"] == "Warning" || failedReason.MatchString(reason); c["status"] != "False" || !failed {
+				continue
+			}
+			described := strings.TrimSuffix(fmt.Sprintf("%s: %s: %s", c["type"], reason, oneLine(text(c["message"]))), ": ")
+			if c["type"] != "Ready" {
+				return described
+			}
+			summary = cmp.Or(summary, described)
 		}
-		described := strings.TrimSuffix(fmt.Sprintf("%s: %s: %s", c["type"], reason, oneLine(text(c["message"]))), ": ")
-		if c["type"] != "Ready" {
-			return described
+		if message := cmp.Or(text(valueAt(live, status+".failureMessage")), text(valueAt(live, status+".errorMessage"))); message != "" {
+			return "an error: " + oneLine(message)
 		}
-		failure = cmp.Or(failure, described)
 	}
-	return failure
+	return summary
 }

@@ -57,7 +57,7 @@ func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation
 	}
 	err = r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) {
 		p := run.Status.Pinned
-		pinRendering(p, f)
+		pinRendering(p, f, run.Spec.Operation == v1alpha1.OperationDrill)
 		p.FrozenSecret = frozen
 		p.ManagementUID, p.Unpromoted = f.Located.Status.Pinned.ManagementUID, f.Located.Status.Pinned.Unpromoted
 		if found := f.Located.Status.Pinned; found.Point != nil {
@@ -92,11 +92,16 @@ func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation
 }
 
 // pinRendering records what the Preflight rendered, so that later phases apply the same objects.
-func pinRendering(p *v1alpha1.PinnedInputs, f *preflight.Findings) {
+func pinRendering(p *v1alpha1.PinnedInputs, f *preflight.Findings, drill bool) {
 	rendered := f.Manifests.Rendered
 	p.Commit, p.RenderDigest, p.ClusterDigest = rendered.Commit, rendered.Digest, rendered.ClusterDigest
 	p.RebuildDigest, p.Author = rendered.RebuildDigest, rendered.Author
 	p.Infrastructure = f.Manifests.Cluster.Infrastructure()
+	for _, src := range f.Manifests.Cluster.Sources() {
+		if _, resource := capi.Borrowed(src); drill && resource != "" {
+			p.Borrowed = resource
+		}
+	}
 	p.Origin, p.ImageTags, p.HasFallback = rendered.Origin, f.Tags, f.HasFallback
 	f.Manifests.PinSources(p)
 	p.Objects, p.Waves = int32(len(rendered.State)), int32(rendered.Waves)

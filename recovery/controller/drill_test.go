@@ -227,3 +227,25 @@ func TestProfileIsAskedFor(t *testing.T) {
 		})
 	}
 }
+
+func TestCleanupNamesABorrowedResource(t *testing.T) {
+	for operation, want := range map[v1alpha1.Operation]bool{v1alpha1.OperationDrill: true, v1alpha1.OperationRebuild: false} {
+		w := newWorld(t)
+		w.plan(nil)
+		w.existing(earlier)
+		w.engine.sources = func(name string) []capi.Source {
+			borrower := fake.Sources(name)[1]
+			borrower.Object.SetKind("HetznerCluster")
+			borrower.Object.Object["spec"] = map[string]any{"controlPlaneLoadBalancer": map[string]any{"name": "spare-for-" + name}}
+			return append(fake.Sources(name), borrower)
+		}
+		w.requestRun("run", operation)
+		run, messages := w.finish("run"), ""
+		for _, phase := range run.Status.Phases {
+			messages += phase.Message + "\n"
+		}
+		if strings.Contains(messages, "its changes to spare") != want || strings.Contains(messages, "nothing is left") == want {
+			t.Errorf("%s: %s%+v", operation, messages, run.Status.Failure)
+		}
+	}
+}

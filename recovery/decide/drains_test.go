@@ -177,7 +177,8 @@ func TestNothingIsLeft(t *testing.T) {
 		"it did not answer": {func(r *v1alpha1.RecoveryRun) {
 			r.Status.Previous.Drain = &v1alpha1.DrainRecord{Outcome: v1alpha1.DrainUnreachable}
 		}, false},
-		"not drained": {func(r *v1alpha1.RecoveryRun) { r.Status.Pinned.Plan.Teardown.Drain.Policy = v1alpha1.DrainSkip }, false},
+		"not drained":        {func(r *v1alpha1.RecoveryRun) { r.Status.Pinned.Plan.Teardown.Drain.Policy = v1alpha1.DrainSkip }, false},
+		"a borrowed network": {func(r *v1alpha1.RecoveryRun) { r.Status.Pinned.Borrowed = "vpc-0123abcd" }, false},
 	} {
 		o := in(teardown, v1alpha1.PhaseTeardown, known)
 		test.change(o.Run)

@@ -82,7 +82,7 @@ func (c *drillCopy) checkSources(r *drill.Result) (refusals []drill.Refusal) {
 	for _, src := range c.sources {
 		id, why := manifests.IDOf(src.Object), ""
 		if where, resource := capi.Borrowed(src); where != "" {
-			why = fmt.Sprintf("uses the existing network %s (%s), whose resources get tags for each drill and keep them", resource, where)
+			why = fmt.Sprintf("uses the existing resource %s (%s), which the provider changes and does not restore", resource, where)
 		}
 		if chart := nested.String(src.Object.Object, "spec", "chartName"); chart != "" && !c.needsChart(chart, src.Object) {
 			why = "installs chart " + chart + ", to which the rules of the drill cannot be applied"

@@ -201,6 +201,8 @@ const Undrained = " without a drain; check for leftover load balancers, volumes 
 func deletedMessage(run *v1alpha1.RecoveryRun) string {
 	inc := recovery.Outgoing(run)
 	switch {
+	case run.Status.Pinned != nil && run.Status.Pinned.Borrowed != "":
+		return "deleted; the provider does not undo its changes to " + run.Status.Pinned.Borrowed
 	case inc != nil && inc.Drain != nil && (inc.Drain.LeftCount > 0 || inc.Drain.Outcome == v1alpha1.DrainUnreachable || inc.Drain.Outcome == v1alpha1.DrainSkipped):
 		return "deleted"
 	case inc != nil && inc.Drain == nil && inc.KubeSystemUID != "" && recovery.OutgoingPlan(run).Teardown.Drain.Policy == v1alpha1.DrainSkip:

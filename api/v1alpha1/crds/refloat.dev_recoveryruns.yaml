@@ -1219,6 +1219,10 @@ spec:
                       it.
                     maxLength: 256
                     type: string
+                  borrowed:
+                    description: Borrowed names an existing cloud resource that the
+                      provider changes for a drill and does not restore.
+                    type: string
                   changedBy:
                     description: |-
                       ChangedBy is the user who last changed spec.teardown of the plan whose cluster the run

@@ -45,6 +45,7 @@ var (
 var otherKinds = []schema.GroupVersionKind{
 	{Group: "addons.cluster.x-k8s.io", Version: "v1beta2", Kind: "ClusterResourceSet"},
 	{Group: "ipam.metal3.io", Version: "v1alpha1", Kind: "IPPool"},
+	{Group: "infrastructure.cluster.x-k8s.io", Version: "v1beta2", Kind: "HetznerCluster"},
 }
 
 // SystemUID is the default UID of the kube-system namespace.
