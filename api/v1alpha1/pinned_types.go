@@ -34,6 +34,13 @@ type PinnedInputs struct {
 	//
 	// +optional
 	HasFallback bool `json:"hasFallback,omitempty"`
+	// OtherServers are the private addresses of other clusters' API servers, to which the pods of a drill cannot connect.
+	//
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=256
+	// +kubebuilder:validation:items:MaxLength=64
+	OtherServers []string `json:"otherServers,omitempty"`
 	// Borrowed names an existing cloud resource that the provider changes for a drill and does not restore.
 	//
 	// +optional

@@ -2100,6 +2100,11 @@ func (in *PinnedInputs) DeepCopyInto(out *PinnedInputs) {
 		*out = new(SkippedCommit)
 		**out = **in
 	}
+	if in.OtherServers != nil {
+		in, out := &in.OtherServers, &out.OtherServers
+		*out = make([]string, len(*in))
+		copy(*out, *in)
+	}
 	if in.Charts != nil {
 		in, out := &in.Charts, &out.Charts
 		*out = make([]PinnedChart, len(*in))

@@ -182,6 +182,11 @@ func (q *quarantine) namespaces() []string {
 // private contains the private networks in which API servers can be.
 var private = []string{"10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "fc00::/7"}
 
+// Opens reports whether the pods of a drill can reach an API server at an address, unless Options names it.
+func Opens(ip netip.Addr) bool {
+	return slices.ContainsFunc(private, func(network string) bool { return netip.MustParsePrefix(network).Contains(ip) })
+}
+
 // nodeCache is the address of the DNS cache on a node, if there is one.
 const nodeCache = "169.254.20.10/32"
 
@@ -191,7 +196,7 @@ const kubelet = 10250
 // destinations returns the allowed destinations of pods: other pods, DNS, the API server and
 // the destinations in the plan. Most networks check the address behind the API server's
 // Service, which is not known yet. So the ports of the API server and the kubelet are open on
-// all private networks, except for the addresses of the real API server.
+// all private networks, except for the known addresses of other API servers.
 func (q *quarantine) destinations() []any {
 	ports := q.o.APIPorts
 	if len(ports) == 0 {
@@ -219,7 +224,7 @@ func (q *quarantine) privateNetworks() []any {
 	all := blocks(private...)
 	for i, network := range private {
 		var except []any
-		for _, host := range q.o.LiveServers {
+		for _, host := range slices.Compact(slices.Sorted(slices.Values(slices.Concat(q.o.LiveServers, q.o.OtherServers)))) {
 			if ip, err := netip.ParseAddr(host); err == nil && netip.MustParsePrefix(network).Contains(ip) {
 				except = append(except, netip.PrefixFrom(ip, ip.BitLen()).String())
 			}

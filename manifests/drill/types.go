@@ -78,8 +78,9 @@ type Options struct {
 	Temporary bool
 	// Restores are the kinds with which the drill restores data. Their controllers run, without a cloud identity.
 	Restores []schema.GroupKind
-	// LiveServers are the addresses of the real cluster's API server, to which the drill cannot connect.
-	LiveServers []string
+	// LiveServers are the addresses of the real cluster's API server, and OtherServers those of other clusters.
+	// The drill cannot connect to them.
+	LiveServers, OtherServers []string
 	// Elsewhere are objects that reach the drill in another way. Overrides can name them.
 	Elsewhere []manifests.ID
 	// MayInitialize is set for the add-ons of the cluster path. It reports whether a workload that nodes wait for can run.

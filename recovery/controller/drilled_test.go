@@ -9,7 +9,9 @@ import (
 	"testing"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clocktesting "k8s.io/utils/clock/testing"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests"
@@ -30,7 +32,7 @@ func TestDrillIsFrozenHarmless(t *testing.T) {
 			Source: v1alpha1.GitSource{URL: "file://" + repository}, Cluster: v1alpha1.ClusterTemplate{Path: "capi", Name: "dev"},
 			State: []v1alpha1.StatePath{{Path: path}}, Drill: policy,
 		}
-		run := &v1alpha1.RecoveryRun{Spec: v1alpha1.RecoveryRunSpec{Operation: operation}, Status: v1alpha1.RecoveryRunStatus{Pinned: &v1alpha1.PinnedInputs{Plan: plan}}}
+		run := &v1alpha1.RecoveryRun{Spec: v1alpha1.RecoveryRunSpec{Operation: operation}, Status: v1alpha1.RecoveryRunStatus{Pinned: &v1alpha1.PinnedInputs{Plan: plan, OtherServers: []string{"10.0.0.9"}}}}
 		name := "dev"
 		if operation == v1alpha1.OperationDrill {
 			name = "dev-drill"
@@ -63,7 +65,7 @@ func TestDrillIsFrozenHarmless(t *testing.T) {
 	if kind := serviceType(rebuild.State) + " " + serviceType(drill.State); kind != "LoadBalancer ClusterIP" {
 		t.Errorf("types of the Service: %s", kind)
 	}
-	if policy := named(drill.State, "refloat-drill-egress"); !strings.Contains(policy, "7443") || !strings.Contains(policy, "10.244.0.0/16") {
+	if policy := named(drill.State, "refloat-drill-egress"); !strings.Contains(policy, "7443") || !strings.Contains(policy, "10.244.0.0/16") || !strings.Contains(policy, "10.0.0.9/32") {
 		t.Errorf("the policy does not know the cluster's network: %s", policy)
 	}
 	_, err := render(v1alpha1.OperationDrill, "unknown", v1alpha1.DrillPolicy{})
@@ -118,4 +120,19 @@ func serviceType(objects []manifests.Object) string {
 		}
 	}
 	return ""
+}
+
+func TestDrillClosesTheServersOfOtherClusters(t *testing.T) {
+	w := newWorld(t)
+	w.plan(func(*v1alpha1.RecoveryPlan) {})
+	for name, host := range map[string]string{"private": "10.0.0.9", "public": "192.0.2.1"} {
+		other := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
+		other.Spec.ControlPlaneEndpoint = clusterv1.APIEndpoint{Host: host, Port: 6443}
+		w.must(w.store.Store.Create(t.Context(), other))
+	}
+	w.requestRun("run", v1alpha1.OperationDrill)
+	w.until("run", "the end of the preflight", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Target != nil })
+	if got := w.run("run").Status.Pinned.OtherServers; !slices.Equal(got, []string{"10.0.0.9"}) {
+		t.Errorf("closed: %q", got)
+	}
 }

@@ -173,19 +173,30 @@ func empty(c Contents, newest time.Time) Step {
 			gone[types.NamespacedName{Namespace: claim.Namespace, Name: claim.Name}] = true
 		}
 	}
-	for i := range c.Volumes {
-		// A claim disappears before its volume does.
-		v := &c.Volumes[i]
-		if handle(v) != "" && (v.DeletionTimestamp != nil || v.Status.Phase == corev1.VolumeReleased && v.Spec.PersistentVolumeReclaimPolicy == corev1.PersistentVolumeReclaimDelete) {
-			step.Awaited = append(step.Awaited, refTo(kindVolume, v))
-		}
-	}
+	step.Awaited = append(step.Awaited, releasing(c)...)
 	if len(step.Delete) > 0 {
 		return step // claims first, so that no new pod is scheduled that uses one of them
 	}
 	using, owners := users(c, gone)
 	step.Stop, step.Delete = owners, using
 	return step
+}
+
+// releasing returns the volumes that their driver is about to delete. A claim disappears first, and its volume stays
+// Bound until the controller manager has noticed that.
+func releasing(c Contents) (volumes []Ref) {
+	exists := map[types.UID]bool{}
+	for i := range c.Claims {
+		exists[c.Claims[i].UID] = true
+	}
+	for i := range c.Volumes {
+		v := &c.Volumes[i]
+		unclaimed := v.Status.Phase == corev1.VolumeReleased || v.Status.Phase == corev1.VolumeBound && v.Spec.ClaimRef != nil && !exists[v.Spec.ClaimRef.UID]
+		if handle(v) != "" && (v.DeletionTimestamp != nil || unclaimed && v.Spec.PersistentVolumeReclaimPolicy == corev1.PersistentVolumeReclaimDelete) {
+			volumes = append(volumes, refTo(kindVolume, v))
+		}
+	}
+	return volumes
 }
 
 // users returns the pods that use the claims, and the workloads that would recreate such pods.

@@ -81,6 +81,7 @@ func volume(name, claim string, policy corev1.PersistentVolumeReclaimPolicy, cha
 func onNode(v *corev1.PersistentVolume) {
 	v.Spec.PersistentVolumeSource = corev1.PersistentVolumeSource{HostPath: &corev1.HostPathVolumeSource{Path: "/data"}}
 }
+func bound(v *corev1.PersistentVolume)    { v.Status.Phase = corev1.VolumeBound }
 func released(v *corev1.PersistentVolume) { v.Status.Phase = corev1.VolumeReleased }
 
 // pod returns a pod that runs on a node and uses one claim.
@@ -130,16 +131,17 @@ func TestNext(t *testing.T) {
 			Gateways: []unstructured.Unstructured{{Object: map[string]any{"metadata": map[string]any{"namespace": "a", "name": "gw", "creationTimestamp": t0.Format(time.RFC3339)}}}}}, "", "Ingress a/web,Gateway a/gw", ""},
 		"addresses before volumes": {with(deleting, func(c *Contents) { c.Services = []corev1.Service{service(about("a", "web", going), lb)} }), "", "", "Service a/web"},
 
-		"a claim":             {Contents{Claims: []corev1.PersistentVolumeClaim{claim(about("a", "data"))}, Volumes: []corev1.PersistentVolume{volume("v", "a/data", del)}}, "", "PersistentVolumeClaim a/data", ""},
-		"a younger claim":     {Contents{Claims: []corev1.PersistentVolumeClaim{claim(about("a", "data", younger))}, Volumes: []corev1.PersistentVolume{volume("v", "a/data", del)}}, "", "", ""},
-		"a claim that keeps":  {Contents{Claims: []corev1.PersistentVolumeClaim{claim(about("a", "data"))}, Volumes: []corev1.PersistentVolume{volume("v", "a/data", retain)}}, "", "", ""},
-		"a claim on a node":   {Contents{Claims: []corev1.PersistentVolumeClaim{claim(about("a", "data"))}, Volumes: []corev1.PersistentVolume{volume("v", "a/data", del, onNode)}}, "", "", ""},
-		"an unbound claim":    {Contents{Claims: []corev1.PersistentVolumeClaim{claim(about("a", "data"))}}, "", "", ""},
-		"a claim going":       {deleting, "", "", "PersistentVolumeClaim a/data"},
-		"a volume going":      {Contents{Volumes: []corev1.PersistentVolume{volume("v", "a/data", del, released)}}, "", "", "PersistentVolume v"},
-		"a kept volume stays": {Contents{Volumes: []corev1.PersistentVolume{volume("v", "a/data", retain, released)}}, "", "", ""},
-		"a volume on a node":  {Contents{Volumes: []corev1.PersistentVolume{volume("v", "a/data", del, released, onNode)}}, "", "", ""},
-		"a pod uses it":       {with(deleting, func(c *Contents) { c.Pods = []corev1.Pod{pod(about("a", "p"), "data")} }), "", "Pod a/p", "PersistentVolumeClaim a/data"},
+		"a claim":                   {Contents{Claims: []corev1.PersistentVolumeClaim{claim(about("a", "data"))}, Volumes: []corev1.PersistentVolume{volume("v", "a/data", del)}}, "", "PersistentVolumeClaim a/data", ""},
+		"a younger claim":           {Contents{Claims: []corev1.PersistentVolumeClaim{claim(about("a", "data", younger))}, Volumes: []corev1.PersistentVolume{volume("v", "a/data", del)}}, "", "", ""},
+		"a claim that keeps":        {Contents{Claims: []corev1.PersistentVolumeClaim{claim(about("a", "data"))}, Volumes: []corev1.PersistentVolume{volume("v", "a/data", retain)}}, "", "", ""},
+		"a claim on a node":         {Contents{Claims: []corev1.PersistentVolumeClaim{claim(about("a", "data"))}, Volumes: []corev1.PersistentVolume{volume("v", "a/data", del, onNode)}}, "", "", ""},
+		"an unbound claim":          {Contents{Claims: []corev1.PersistentVolumeClaim{claim(about("a", "data"))}}, "", "", ""},
+		"a claim going":             {deleting, "", "", "PersistentVolumeClaim a/data"},
+		"a volume going":            {Contents{Volumes: []corev1.PersistentVolume{volume("v", "a/data", del, released)}}, "", "", "PersistentVolume v"},
+		"a volume not yet released": {Contents{Volumes: []corev1.PersistentVolume{volume("v", "a/data", del, bound)}}, "", "", "PersistentVolume v"},
+		"a kept volume stays":       {Contents{Volumes: []corev1.PersistentVolume{volume("v", "a/data", retain, released)}}, "", "", ""},
+		"a volume on a node":        {Contents{Volumes: []corev1.PersistentVolume{volume("v", "a/data", del, released, onNode)}}, "", "", ""},
+		"a pod uses it":             {with(deleting, func(c *Contents) { c.Pods = []corev1.Pod{pod(about("a", "p"), "data")} }), "", "Pod a/p", "PersistentVolumeClaim a/data"},
 		"one of its own": {with(deleting, func(c *Contents) {
 			c.Pods = []corev1.Pod{pod(about("a", "p"), "another"), pod(about("b", "p"), "data")}
 		}), "", "", "PersistentVolumeClaim a/data"},

@@ -1346,6 +1346,15 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                     type: object
+                  otherServers:
+                    description: OtherServers are the private addresses of other clusters'
+                      API servers, to which the pods of a drill cannot connect.
+                    items:
+                      maxLength: 64
+                      type: string
+                    maxItems: 256
+                    type: array
+                    x-kubernetes-list-type: atomic
                   plan:
                     description: Plan is a copy of the spec of the plan. The run uses
                       it until it ends.

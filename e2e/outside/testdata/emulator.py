@@ -6,6 +6,7 @@
 """
 import io
 import json
+import logging
 import re
 import sys
 import threading
@@ -89,4 +90,5 @@ def application(request):
     return answer
 
 
+logging.getLogger("werkzeug").setLevel(logging.ERROR)
 run_simple("127.0.0.1", PORT, application, threaded=True)

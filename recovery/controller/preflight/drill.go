@@ -2,6 +2,11 @@ package preflight
 
 import (
 	"context"
+	"net"
+	"net/netip"
+	"slices"
+	"sync"
+	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests/drill"
@@ -70,4 +75,41 @@ func (f *Findings) Drilled() []drill.Change {
 		return nil
 	}
 	return f.Manifests.Rendered.Drilled
+}
+
+const (
+	// maxOtherServers is the limit of PinnedInputs.OtherServers.
+	maxOtherServers = 256
+	// resolveLimit is the time for all their names.
+	resolveLimit = 3 * time.Second
+)
+
+// pinOtherServers records the addresses that the guard of a drill closes. A later rendering must get the same ones.
+// A name that does not resolve here stays open, because the drill must not depend on the DNS of other clusters.
+func (c *Checker) pinOtherServers(ctx context.Context, run *v1alpha1.RecoveryRun) error {
+	if run.Spec.Operation != v1alpha1.OperationDrill {
+		return nil
+	}
+	clusters, err := c.ClustersOf(ctx, run, recovery.TargetName(run, run.Status.Pinned.Plan.Cluster.Name))
+	if err != nil {
+		return err
+	}
+	hosts, err := clusters.APIHosts(ctx, run.Namespace, maxOtherServers)
+	ctx, cancel := context.WithTimeout(ctx, resolveLimit)
+	defer cancel()
+	found := make([][]netip.Addr, len(hosts))
+	var lookups sync.WaitGroup
+	for i, host := range hosts {
+		lookups.Go(func() { found[i], _ = net.DefaultResolver.LookupNetIP(ctx, "ip", host) })
+	}
+	lookups.Wait()
+	var private []string
+	for _, ip := range slices.Concat(found...) {
+		if drill.Opens(ip.Unmap()) {
+			private = append(private, ip.Unmap().String())
+		}
+	}
+	private = slices.Compact(slices.Sorted(slices.Values(private)))
+	run.Status.Pinned.OtherServers = private[:min(len(private), maxOtherServers)]
+	return err
 }

@@ -104,6 +104,9 @@ type check func(*Checker, context.Context, *v1alpha1.RecoveryRun, *Findings) err
 // findings are nil, unless they list losses for the report.
 func (c *Checker) Check(ctx context.Context, run *v1alpha1.RecoveryRun) (*Findings, error) {
 	run, err := c.Located(ctx, run)
+	if err == nil {
+		err = c.pinOtherServers(ctx, run)
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -41,7 +41,11 @@ func (r *Renderer) DrillOptions(run *v1alpha1.RecoveryRun) (*drill.Options, erro
 	if run.Spec.Operation != v1alpha1.OperationDrill && !r.AlwaysDrill || policy.Profile == v1alpha1.ProfileNone {
 		return nil, nil
 	}
-	return steps.DrillOptions(policy)
+	o, err := steps.DrillOptions(policy)
+	if err == nil {
+		o.OtherServers = run.Status.Pinned.OtherServers
+	}
+	return o, err
 }
 
 // Result has the rendered manifests of a run, in memory.
