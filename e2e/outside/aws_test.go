@@ -83,13 +83,17 @@ func TestAWSFaults(t *testing.T) {
 	must(t, call(t.Context(), emulator+"/test/quota", false, nil))
 	c.Says(0, "objects match", "run", "watch", run)
 
+	var vpc string
 	for id, tags := range c.inventory() {
 		if strings.HasPrefix(id, "vpc-") && clusterOf(tags) == "dev" {
-			c.commit("vpc: {cidrBlock: 10.20.0.0/16,", "vpc: {id: "+id+",")
+			vpc = id
 		}
 	}
+	c.commit("vpc: {cidrBlock: 10.20.0.0/16,", "vpc: {id: "+vpc+",")
 	c.Says(1, "names the present cluster", "check", "dev", "--now")
 	c.Says(1, "names the present cluster", "rebuild", "dev", "--confirm", "dev", "--again")
 	c.Says(1, "network.vpc.id", "drill", "dev")
-	c.Says(0, "already running", "wake", "dev")
+	if c.inventory()[vpc] == nil {
+		t.Error("the VPC was deleted")
+	}
 }

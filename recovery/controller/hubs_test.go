@@ -86,13 +86,14 @@ func TestDeadHubOnlyDelaysARebuild(t *testing.T) {
 	}
 }
 
-// No API server answers for the new cluster of this world, so its identity cannot be read.
 func TestNoWorkloadsWithoutTheAnnouncement(t *testing.T) {
 	vault := hookHub
 	vault.Announce = true
+	hubSteps(t, hubWorld(t, v1alpha1.OperationRebuild, vault).succeeds("run"), "Detach cmdb Done", "Announce cmdb Done", "Register cmdb Done")
 	w := hubWorld(t, v1alpha1.OperationRebuild, vault)
+	w.hook = func(httpclient.Message) (string, error) { return "", errors.New("no answer") }
 	run := w.failsWith("run", "HookFailed", "was not announced to hub cmdb")
-	if hubSteps(t, run, "Detach cmdb Done", "Announce cmdb TimedOut"); run.Status.Failure.Phase != v1alpha1.PhaseBootstrap {
+	if hubSteps(t, run, "Detach cmdb TimedOut", "Announce cmdb TimedOut"); run.Status.Failure.Phase != v1alpha1.PhaseBootstrap {
 		t.Errorf("the run failed in %s", run.Status.Failure.Phase)
 	}
 	hubSteps(t, hubWorld(t, v1alpha1.OperationDrill, vault).succeeds("run"))
