@@ -29,9 +29,12 @@ const (
 // Mistake is a spec with which an object does not come back on a new cluster.
 type Mistake struct {
 	// When also has the variable related, a list of the manifests that With selects. For a namespaced object, those
-	// of other namespaces are left out.
-	When Condition `json:"when"`
-	With Patterns  `json:"with"`
+	// of other namespaces are left out, unless Anywhere is true.
+	When     Condition `json:"when"`
+	With     Patterns  `json:"with"`
+	Anywhere bool      `json:"anywhere"`
+	// Otherwise is true if it is no mistake when the object has one of those before it.
+	Otherwise bool `json:"otherwise"`
 	// Rule is one of the constants above; the default is DoesNotComeBack. Note lowers its severity to a note.
 	Rule string `json:"rule"`
 	Note bool   `json:"note"`
@@ -83,10 +86,13 @@ func MistakesIn(objects []manifests.Object, kept ...manifests.ID) (all []Found) 
 		}
 	}
 	for _, o := range objects {
-		id := o.ID()
+		id, before := o.ID(), len(all)
 		for i, m := range Of(id.GroupKind()).Mistakes {
+			if m.Otherwise && len(all) > before {
+				continue
+			}
 			variables := variablesOfManifest(o.Object, s.annotations[id.Namespace])
-			variables["related"] = func() any { return s.related(m.With, id.Namespace) }
+			variables["related"] = func() any { return s.related(m, id.Namespace) }
 			if holds, _ := m.When.evaluate(variables); holds && !m.keptIn(o, kept) {
 				m.Rule = cmp.Or(m.Rule, DoesNotComeBack)
 				all = append(all, Found{Mistake: m, ID: id, Index: i})
@@ -121,13 +127,16 @@ type surroundings struct {
 	selected    map[string][]any
 }
 
-func (s surroundings) related(with Patterns, namespace string) []any {
-	key := fmt.Sprint(namespace, with)
+func (s surroundings) related(m Mistake, namespace string) []any {
+	if m.Anywhere {
+		namespace = ""
+	}
+	key := fmt.Sprint(namespace, m.With)
 	if s.selected[key] == nil {
 		s.selected[key] = []any{}
 		for _, o := range s.objects {
 			own := nested.String(o.Object, "metadata", "namespace")
-			if (own == "" || namespace == "" || own == namespace || clusterScoped(o.GetKind())) && with.Match(o.ID().GroupKind()) {
+			if (own == "" || namespace == "" || own == namespace || clusterScoped(o.GetKind())) && m.With.Match(o.ID().GroupKind()) {
 				s.selected[key] = append(s.selected[key], withoutNulls(o.Object))
 			}
 		}

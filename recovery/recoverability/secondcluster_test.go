@@ -74,6 +74,9 @@ func TestUnderSchedule(t *testing.T) {
 		"suspended":                   {down: "0 20 * * *", up: "0 8 * * *", object: "batch/v1 CronJob a spec: {schedule: 0 2 * * *, suspend: true}"},
 		"only on weekends":            {down: "0 20 * * 1-5", up: "0 8 * * 1-5", object: "velero.io/v1 Schedule a spec: {schedule: CRON_TZ=UTC 0 12 * * 0}", want: "would never run"},
 		"with seconds":                {down: "0 20 * * *", up: "0 8 * * *", object: "postgresql.cnpg.io/v1 ScheduledBackup a spec: {schedule: 0 12 1 * * *}", want: "would never run"},
+		"a long interval":             {down: "0 20 * * *", up: "0 8 * * *", object: "velero.io/v1 Schedule a spec: {schedule: '@every 24h'}", want: "would never run"},
+		"a short interval":            {down: "0 20 * * *", up: "0 8 * * *", object: "velero.io/v1 Schedule a spec: {schedule: '@every 6h'}"},
+		"one of two tasks":            {down: "0 20 * * *", up: "0 8 * * *", object: "k8up.io/v1 Schedule a spec: {backup: {schedule: 0 12 * * *}, prune: {schedule: 0 2 * * *}}", want: "would never run"},
 		"never deleted":               {up: "0 8 * * *", object: "batch/v1 CronJob a spec: {schedule: 0 2 * * *}"},
 	} {
 		spec := &v1alpha1.RecoveryScheduleSpec{PlanRef: &v1alpha1.PlanReference{Name: "dev"}, Rebuild: &v1alpha1.RebuildTimes{ReadyBy: v1alpha1.CronExpression(test.up)}}

@@ -36,8 +36,7 @@ func UnderSchedule(name string, table *schedules.Timetable, objects []manifests.
 	}
 	var never []string
 	for _, o := range objects {
-		times, zone := timesOf(o)
-		if len(times) > 0 && !slices.ContainsFunc(times, func(e cron.Expression) bool { return schedules.Reaches(lives, e, zone) }) {
+		if neverDue(o, lives) {
 			never = append(never, fmt.Sprintf("%s (%s)", o.ID(), o.Origin))
 		}
 	}
@@ -47,33 +46,32 @@ func UnderSchedule(name string, table *schedules.Timetable, objects []manifests.
 	return faults
 }
 
-// timesOf returns when an object starts work. It returns none for a suspended one, or if one of them cannot be read.
-func timesOf(o manifests.Object) (times []cron.Expression, zone *time.Location) {
+// neverDue reports whether an object has a task whose times all fall outside of the lives of the clusters.
+func neverDue(o manifests.Object, lives []schedules.Life) bool {
 	spec := nested.Map(o.Object, "spec")
 	if spec["suspend"] == true || spec["paused"] == true {
-		return nil, nil
+		return false
 	}
-	name := cmp.Or(nested.String(spec, "timeZone"), nested.String(spec, "timezone"), "UTC")
-	for _, path := range kinds.Of(o.ID().GroupKind()).Times {
-		for _, written := range path.Strings(o.Object) {
-			fields := strings.Fields(written)
-			if _, own, zoned := strings.Cut(cmp.Or(fields...), "TZ="); zoned {
-				name, fields = own, fields[1:]
-			}
-			const minuteToWeekday = 5
-			e, err := cron.Parse(strings.Join(fields[max(len(fields)-minuteToWeekday, 0):], " ")) // seconds come first
-			if err != nil {
-				return nil, nil
-			}
-			times = append(times, e)
-		}
+	zone := cmp.Or(nested.String(spec, "timeZone"), nested.String(spec, "timezone"), "UTC")
+	return slices.ContainsFunc(kinds.Of(o.ID().GroupKind()).Times, func(path kinds.Path) bool {
+		times := path.Strings(o.Object)
+		return len(times) > 0 && !slices.ContainsFunc(times, func(written string) bool { return mayBeDue(written, zone, lives) })
+	})
+}
+
+// mayBeDue reports whether a cluster lives at one of the times of an expression. It is true if that cannot be read.
+func mayBeDue(written, zoneName string, lives []schedules.Life) bool {
+	fields := strings.Fields(written)
+	if _, own, zoned := strings.Cut(cmp.Or(fields...), "TZ="); zoned {
+		zoneName, fields = own, fields[1:]
 	}
-	if len(times) == 0 {
-		return nil, nil
+	if len(fields) == 2 && fields[0] == "@every" { // it counts from the creation of the object
+		every, err := time.ParseDuration(fields[1])
+		created := slices.DeleteFunc(slices.Clone(lives), func(l schedules.Life) bool { return l.Created.IsZero() })
+		return err != nil || len(created) == 0 || slices.ContainsFunc(created, func(l schedules.Life) bool { return l.Deleted.Sub(l.Created) > every })
 	}
-	zone, err := cron.LoadZone(name)
-	if err != nil {
-		return nil, nil
-	}
-	return times, zone
+	const minuteToWeekday = 5
+	e, err := cron.Parse(strings.Join(fields[max(len(fields)-minuteToWeekday, 0):], " ")) // seconds come first
+	zone, errZone := cron.LoadZone(zoneName)
+	return err != nil || errZone != nil || schedules.Reaches(lives, e, zone)
 }

@@ -116,6 +116,18 @@ kinds:
         unlessKept: true
   - match: [Bundle.trust.cert-manager.io, Certificate.cert-manager.io]
     harmless: true
+  # A root that only an Issuer uses is nearly always that of a webhook, and may change.
+  - match: [Certificate.cert-manager.io]
+    mistakes:
+      - rule: generated-value
+        note: true
+        with: [Issuer.cert-manager.io, ClusterIssuer.cert-manager.io]
+        when: >-
+          spec.?isCA.orValue(false) && related.exists(i, i.metadata.name == spec.issuerRef.name && has(i.spec.selfSigned)) &&
+          related.exists(i, i.kind == 'ClusterIssuer' && i.?spec.ca.secretName.orValue('') == spec.secretName)
+        message: is a self-signed root CA that gets another key in each new cluster
+        fix: If anything outside trusts it, add its Secret to spec.keptSecrets of the plan.
+        unlessKept: true
 ---
 image: quay.io/jetstack/cert-manager-controller
 want:
@@ -208,3 +220,10 @@ object:
   spec: {vault: {server: "https://vault.example.com", auth: {kubernetes: {role: a}}}}
 want:
   mistakes: logs in to a Vault that knows the CA and the address of the present cluster
+---
+object: {apiVersion: cert-manager.io/v1, kind: Certificate, spec: {isCA: true, secretName: root, issuerRef: {kind: ClusterIssuer, name: self}}}
+beside:
+  - {apiVersion: cert-manager.io/v1, kind: ClusterIssuer, metadata: {name: self}, spec: {selfSigned: {}}}
+  - {apiVersion: cert-manager.io/v1, kind: ClusterIssuer, metadata: {name: ca}, spec: {ca: {secretName: root}}}
+want:
+  mistakes: is a self-signed root CA that gets another key in each new cluster

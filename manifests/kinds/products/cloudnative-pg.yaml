@@ -152,6 +152,7 @@ kinds:
           message: it has not written to its archive yet
     mistakes:
       - when: >-
+          annotations[?'cnpg.io/skipEmptyWalArchiveCheck'].orValue('') != 'enabled' &&
           !spec.?bootstrap.recovery.hasValue() && !spec.?bootstrap.pg_basebackup.hasValue() &&
           (spec.?backup.barmanObjectStore.hasValue() ||
            spec.?plugins.orValue([]).exists(p, p.?enabled.orValue(true) && p.?parameters.barmanObjectName.hasValue()))
@@ -164,12 +165,20 @@ kinds:
             e.?plugin.parameters.barmanObjectName.hasValue() && spec.?plugins.orValue([]).exists(p, p.?enabled.orValue(true) &&
               p.?parameters.barmanObjectName == e.?plugin.parameters.barmanObjectName &&
               p.?parameters.serverName.orValue(metadata.name) == e.?plugin.parameters.serverName.orValue(metadata.name)) ||
-            e.?barmanObjectStore.destinationPath.hasValue() &&
-              e.?barmanObjectStore.destinationPath == spec.?backup.barmanObjectStore.destinationPath &&
-              e.?barmanObjectStore.serverName.orValue(e.name) == spec.?backup.barmanObjectStore.serverName.orValue(metadata.name)))
+            [spec.backup.barmanObjectStore].exists(w, e.barmanObjectStore.?serverName.orValue(e.name) == w.?serverName.orValue(metadata.name) &&
+              [e.barmanObjectStore.destinationPath].exists(r, w.destinationPath in [r, r + '/'] || w.destinationPath + '/' == r))))
         message: recovers from the archive that it writes to, which CloudNativePG refuses because it is not empty
-        fix: Set spec.data in the plan, or archive under a new serverName for each new cluster.
+        fix: &newName Set spec.data in the plan, or archive under a new serverName for each new cluster.
         unlessRestored: true
+      - rule: kept-but-not-found
+        when: >-
+          annotations[?'cnpg.io/skipEmptyWalArchiveCheck'].orValue('') != 'enabled' && has(spec.bootstrap.recovery) &&
+          (spec.?backup.barmanObjectStore.hasValue() ||
+           spec.?plugins.orValue([]).exists(p, p.?enabled.orValue(true) && p.?parameters.barmanObjectName.hasValue()))
+        message: archives under a fixed name, which works once, because the next cluster finds that archive not empty
+        fix: *newName
+        unlessRestored: true
+        otherwise: true
       - when: >-
           has(spec.replica) && !spec.?bootstrap.recovery.hasValue() && !spec.?bootstrap.pg_basebackup.hasValue() &&
           spec.replica.?enabled.orValue(spec.replica.?primary.orValue('') != spec.replica.?self.orValue(metadata.name))
@@ -258,7 +267,7 @@ object:
     externalClusters: [{name: origin, plugin: {name: barman-cloud.cloudnative-pg.io, parameters: {barmanObjectName: store}}}]
     plugins: [{name: barman-cloud.cloudnative-pg.io, parameters: {barmanObjectName: store, serverName: next}}]
 want:
-  mistakes: ""
+  mistakes: archives under a fixed name, which works once, because the next cluster finds that archive not empty
   drill: loses its archiving plugin
   drilled: 'spec: {bootstrap: {recovery: {source: origin}}, externalClusters: [{name: origin, plugin: {name: barman-cloud.cloudnative-pg.io, parameters: {barmanObjectName: store}}}]}'
 ---
@@ -288,7 +297,7 @@ object:
   kind: Cluster
   spec:
     bootstrap: {recovery: {source: origin}}
-    externalClusters: [{name: origin, barmanObjectStore: {destinationPath: "s3://a", serverName: example}}]
+    externalClusters: [{name: origin, barmanObjectStore: {destinationPath: "s3://a/", serverName: example}}]
     backup: {barmanObjectStore: {destinationPath: "s3://a"}}
 want:
   mistakes: recovers from the archive that it writes to, which CloudNativePG refuses because it is not empty
@@ -301,7 +310,7 @@ object:
     externalClusters: [{name: origin, barmanObjectStore: {destinationPath: "s3://a"}}]
     backup: {barmanObjectStore: {destinationPath: "s3://a"}}
 want:
-  mistakes: ""
+  mistakes: archives under a fixed name, which works once, because the next cluster finds that archive not empty
 ---
 object:
   apiVersion: postgresql.cnpg.io/v1

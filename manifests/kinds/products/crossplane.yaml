@@ -81,6 +81,7 @@ kinds:
   # On a running cluster, refloat loss finds such a resource without this list.
   - match:
       - VPC.ec2.aws.*upbound.io
+      - VPCEndpoint.ec2.aws.*upbound.io
       - Subnet.ec2.aws.*upbound.io
       - SecurityGroup.ec2.aws.*upbound.io
       - RouteTable.ec2.aws.*upbound.io

@@ -93,6 +93,27 @@ kinds:
               related.exists(g, g.metadata.name == spec.selector.generatorRef.name && g.spec.kind in ['Password', 'SSHKey', 'UUID']))
         message: writes a generated value over the saved one, so each new cluster destroys the only copy
         fix: 'Set updatePolicy: IfNotExists.'
+  - match: [ClusterPushSecret.external-secrets.io]
+    mistakes:
+      - rule: generated-value
+        with: [ClusterGenerator.generators.external-secrets.io]
+        when: >-
+          [spec.pushSecretSpec].exists(p, p.?updatePolicy.orValue('') != 'IfNotExists' &&
+            (p.selector.generatorRef.kind in ['Password', 'SSHKey', 'UUID'] || p.selector.generatorRef.kind == 'ClusterGenerator' &&
+              related.exists(g, g.metadata.name == p.selector.generatorRef.name && g.spec.kind in ['Password', 'SSHKey', 'UUID'])))
+        message: writes a generated value over the saved one, so each new cluster destroys the only copy
+        fix: 'Set updatePolicy: IfNotExists.'
+  - match: [ClusterExternalSecret.external-secrets.io]
+    mistakes:
+      - rule: generated-value
+        note: true
+        with: [ClusterGenerator.generators.external-secrets.io]
+        when: >-
+          spec.externalSecretSpec.dataFrom.exists(d, d.sourceRef.generatorRef.kind in ['Password', 'SSHKey', 'UUID'] ||
+            d.sourceRef.generatorRef.kind == 'ClusterGenerator' &&
+              related.exists(g, g.metadata.name == d.sourceRef.generatorRef.name && g.spec.kind in ['Password', 'SSHKey', 'UUID']))
+        message: generates another value in each new cluster
+        fix: If anything outside depends on it, keep it in a store, and read it from there.
   # A server that is a Service of the cluster is created again with it.
   - match: [SecretStore.external-secrets.io, ClusterSecretStore.external-secrets.io]
     mistakes:
@@ -198,3 +219,14 @@ object:
   spec: {provider: {vault: {server: "http://vault.vault:8200", auth: {kubernetes: {role: a}}}}}
 want:
   mistakes: ''
+---
+object: {apiVersion: external-secrets.io/v1alpha1, kind: ClusterPushSecret, spec: {pushSecretSpec: {selector: {generatorRef: {kind: Password}}}}}
+want:
+  mistakes: writes a generated value over the saved one, so each new cluster destroys the only copy
+---
+object:
+  apiVersion: external-secrets.io/v1
+  kind: ClusterExternalSecret
+  spec: {externalSecretSpec: {dataFrom: [{extract: {key: a}}, {sourceRef: {generatorRef: {kind: Password}}}]}}
+want:
+  mistakes: generates another value in each new cluster

@@ -34,7 +34,24 @@ kinds:
       - "*.tekton.dev"
     imagesInSpec: true
   - match: ["*.*"]
-    times: [spec.schedule, spec.schedules, spec.cron, spec.schedule.cron, spec.trigger.schedule, spec.backup.schedule]
+    times:
+      - spec.schedule
+      - spec.schedules
+      - spec.cron
+      - spec.schedule.cron
+      - spec.trigger.schedule
+      - spec.backup.schedule
+      # K8up
+      - spec.archive.schedule
+      - spec.check.schedule
+      - spec.prune.schedule
+      # Crunchy, Percona and Zalando
+      - spec.backups.pgbackrest.repos.schedules.full
+      - spec.backups.pgbackrest.repos.schedules.differential
+      - spec.backups.pgbackrest.repos.schedules.incremental
+      - spec.backup.schedule.schedule
+      - spec.backup.tasks.schedule
+      - spec.logicalBackupSchedule
 ---
 object: {apiVersion: k8s.keycloak.org/v2alpha1, kind: Keycloak}
 want:
