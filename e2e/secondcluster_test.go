@@ -6,12 +6,15 @@ import (
 	"encoding/base64"
 	"fmt"
 	"maps"
+	"net/http"
+	"net/http/httptest"
 	"strings"
 	"testing"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/kubernetes"
 	typedcorev1 "k8s.io/client-go/kubernetes/typed/core/v1"
 
@@ -109,4 +112,42 @@ func TestExtendedKeptSecrets(t *testing.T) {
 		}
 	}
 	box.must(t, "teardown", name, "--confirm", name)
+}
+
+// TestExtendedSecondClusterTakesOver has two plans without switch hooks that publish one DNS name. The first cluster
+// is not deleted, and has changed a kept Secret since its verification.
+func TestExtendedSecondClusterTakesOver(t *testing.T) {
+	parallel(t)
+	const first, second, keeps = "taken", "taking", "  keptSecrets: [{namespace: default, name: state}]\n"
+	const dns = `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: dns, namespace: default}
+spec:
+  selector: {matchLabels: {app: dns}}
+  template: {metadata: {labels: {app: dns}}, spec: {containers: [{name: main, image: images.example.com/external-dns:1, args: [--txt-owner-id=%s]}]}}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: web, namespace: default, annotations: {external-dns.kubernetes.io/hostname: shop.example.com}}
+spec: {ports: [{port: 80}]}
+`
+	repo := newRepository(t, map[string]string{"a/dns.yaml": fmt.Sprintf(dns, first), "b/dns.yaml": fmt.Sprintf(dns, second)})
+	fence := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
+	defer fence.Close()
+	box.must(t, "rebuild", "-f", repo.plan(t, second, keeps, "b"))
+	box.must(t, "check", second, "--now")
+	box.must(t, "teardown", second, "--confirm", second)
+	box.must(t, "rebuild", "-f", repo.plan(t, first, keeps+fmt.Sprintf("  failover: {fence: {method: Hook, hook: {url: %q}}}\n", fence.URL), "a"))
+	_, err := kubernetes.NewForConfigOrDie(workload(t, first)).CoreV1().Secrets("default").Create(t.Context(),
+		&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "state"}}, metav1.CreateOptions{})
+	check(t, err)
+
+	const warning = "shop.example.com may keep pointing at the old cluster"
+	box.run(t, "check", first, "--now").says(t, 0, warning)
+	box.run(t, "failover", first, "--to", second, "--graceful", "--confirm", first).says(t, 0, warning, "1 Secret written")
+	for _, name := range []string{first, second} {
+		check(t, managementClient(t).Delete(t.Context(), &unstructured.Unstructured{Object: map[string]any{
+			"apiVersion": "cluster.x-k8s.io/v1beta2", "kind": "Cluster", "metadata": map[string]any{"namespace": "default", "name": name},
+		}}))
+	}
 }

@@ -65,6 +65,8 @@ func Post(ctx context.Context, m Message) (answer string, err error) {
 	defer c.HTTPClient.CloseIdleConnections()
 	response, err := c.Do(request)
 	switch {
+	case err != nil && ctx.Err() != nil && last != nil:
+		return "", fmt.Errorf("%w; last error of %s: %s", ctx.Err(), host, last.Error())
 	case err != nil && ctx.Err() != nil:
 		return "", ctx.Err()
 	case err != nil && bounded.Err() != nil && last != nil:

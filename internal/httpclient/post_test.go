@@ -1,6 +1,7 @@
 package httpclient_test
 
 import (
+	"context"
 	"crypto/hmac"
 	"crypto/sha256"
 	"encoding/hex"
@@ -12,6 +13,7 @@ import (
 	"net/http/httptest"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -125,6 +127,24 @@ func TestPostSigned(t *testing.T) {
 	fmt.Fprintf(mac, "1700000000.%s", r.body)
 	if want := "t=1700000000,v1=" + hex.EncodeToString(mac.Sum(nil)); r.sign != want || r.auth != "Bearer bearer" {
 		t.Errorf("signature %q, want %q; authorization %q", r.sign, want, r.auth)
+	}
+}
+
+func TestPostNamesTheLastErrorWhenItsCallerStops(t *testing.T) {
+	ctx, stop := context.WithCancel(t.Context())
+	defer stop()
+	var calls atomic.Int32
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		if calls.Add(1) > 1 {
+			stop()
+		}
+		w.WriteHeader(http.StatusInternalServerError)
+	}))
+	t.Cleanup(server.Close)
+	m := message(server.URL)
+	m.Timeout = time.Hour
+	if _, err := httpclient.Post(ctx, m); !errors.Is(err, context.Canceled) || !strings.Contains(err.Error(), "500 Internal Server Error") {
+		t.Errorf("got %v", err)
 	}
 }
 

@@ -11,6 +11,8 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/rendering"
+	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/engine"
 )
 
@@ -19,11 +21,17 @@ func (r *Reconciler) writeBootstrapSecrets(ctx context.Context, o recovery.Obser
 	if err != nil {
 		return err
 	}
-	kept, note, err := r.keptSecrets(ctx, o.Run)
+	saved, note, err := r.keptSecrets(ctx, o.Run)
 	if err != nil {
 		return err
 	}
-	secrets = append(kept, secrets...) // a bootstrap Secret of the same name replaces a kept one
+	if len(saved) > 0 {
+		m, err := work.Result[*rendering.Result](r.work, work.RenderKey(o.Run.UID))
+		if err != nil {
+			return err
+		}
+		secrets = append(secrets, engine.KeptToWrite(saved, secrets, m.Rendered.State, o.Run.Status.Retried != nil)...)
+	}
 	target, err := r.ownedTarget(ctx, o)
 	if err != nil {
 		return err
@@ -37,16 +45,13 @@ func (r *Reconciler) writeBootstrapSecrets(ctx context.Context, o recovery.Obser
 }
 
 // keptSecrets returns the saved Secrets, and a note with those that the cluster does not get.
-func (r *Reconciler) keptSecrets(ctx context.Context, run *v1alpha1.RecoveryRun) (kept []engine.BootstrapSecret, note string, err error) {
+func (r *Reconciler) keptSecrets(ctx context.Context, run *v1alpha1.RecoveryRun) (saved []corev1.Secret, note string, err error) {
 	bounded, cancel := context.WithTimeout(ctx, recallPatience)
 	defer cancel()
-	saved, err := r.renderer.KeptSecrets(bounded, run)
+	saved, err = r.renderer.KeptSecrets(bounded, run)
 	if err != nil && recovery.FailsOver(run) && !recovery.Graceful(run) { // the store may have failed with the cluster
 		r.event(run, v1alpha1.ReasonWarning, "the failover goes on without the kept Secrets: %v", err)
 		return nil, fmt.Sprintf("; none was kept: %v", err), nil
-	}
-	for i, s := range saved {
-		kept = append(kept, engine.BootstrapSecret{Namespace: s.Namespace, Secret: &saved[i], Kept: true})
 	}
 	var missing []string
 	for _, n := range run.Status.Pinned.Plan.KeptSecrets {
@@ -60,5 +65,5 @@ func (r *Reconciler) keptSecrets(ctx context.Context, run *v1alpha1.RecoveryRun)
 	case len(missing) > 0:
 		note = "; no copy was saved yet of " + recovery.Some(missing)
 	}
-	return kept, note, err
+	return saved, note, err
 }

@@ -73,7 +73,7 @@ func inPhase(o recovery.Observation) recovery.Decision {
 	case v1alpha1.PhaseBootstrap:
 		return steps.Bootstrap(o)
 	case v1alpha1.PhaseSecrets:
-		return steps.OnTarget(o, func() recovery.Decision { return recovery.Decision{Action: recovery.WriteBootstrapSecrets} })
+		return steps.OnTarget(o, func() recovery.Decision { return steps.Secrets(o) })
 	case v1alpha1.PhaseWaves:
 		return steps.OnTarget(o, func() recovery.Decision { return steps.Waves(o) })
 	case v1alpha1.PhaseVerify:

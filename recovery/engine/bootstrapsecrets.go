@@ -49,6 +49,13 @@ func writeBootstrapSecret(ctx context.Context, client kubernetes.Interface, s Bo
 	if err != nil && !apierrors.IsAlreadyExists(err) {
 		return bootstrapSecretRefused(s, err, "cannot create its namespace", schema.GroupKind{Kind: "Namespace"})
 	}
+	if s.IfMissing {
+		if _, err := client.CoreV1().Secrets(s.Namespace).Get(ctx, s.Secret.Name, metav1.GetOptions{}); err == nil {
+			return nil
+		} else if !apierrors.IsNotFound(err) {
+			return bootstrapSecretRefused(s, err, "cannot read it", cluster.Secret)
+		}
+	}
 	secret := corev1ac.Secret(s.Secret.Name, s.Namespace).WithType(s.Secret.Type).WithData(s.Secret.Data).
 		WithLabels(bootstrapSecretLabels(s.Secret)).WithAnnotations(bootstrapSecretAnnotations(s.Secret))
 	if s.Kept {

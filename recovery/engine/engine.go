@@ -141,7 +141,9 @@ type Target struct {
 // BootstrapSecret is a bootstrap Secret to write.
 type BootstrapSecret struct {
 	// Kept is true for a Secret of spec.keptSecrets, which is written with all its labels and annotations.
-	Kept      bool
+	Kept bool
+	// IfMissing leaves a Secret that the cluster has already.
+	IfMissing bool
 	Namespace string
 	Secret    *corev1.Secret
 }

@@ -1,8 +1,10 @@
 package engine
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -10,6 +12,8 @@ import (
 	"k8s.io/client-go/kubernetes"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -35,4 +39,24 @@ func ReadKeptSecrets(ctx context.Context, target Target, names []v1alpha1.KeptSe
 		secrets = append(secrets, *s)
 	}
 	return secrets, nil
+}
+
+// KeptToWrite returns the saved Secrets that a new cluster gets before its manifests. It leaves out one that a bootstrap
+// Secret replaces, or that its manifest could not be applied to. In a retry, the cluster may have newer values already.
+func KeptToWrite(saved []corev1.Secret, bootstrap []BootstrapSecret, objects []manifests.Object, retry bool) (kept []BootstrapSecret) {
+	for _, s := range saved {
+		if slices.ContainsFunc(bootstrap, func(b BootstrapSecret) bool { return b.Namespace == s.Namespace && b.Secret.Name == s.Name }) {
+			continue
+		}
+		id := manifests.ID{Kind: "Secret", Namespace: s.Namespace, Name: s.Name}
+		if i := slices.IndexFunc(objects, func(o manifests.Object) bool { return o.ID() == id }); i >= 0 {
+			inGit := objects[i].Object
+			if inGit["immutable"] == true || cmp.Or(corev1.SecretType(nested.String(inGit, "type")), corev1.SecretTypeOpaque) != s.Type {
+				continue
+			}
+			s.Immutable = nil
+		}
+		kept = append(kept, BootstrapSecret{Namespace: s.Namespace, Secret: &s, Kept: true, IfMissing: retry})
+	}
+	return kept
 }

@@ -67,7 +67,7 @@ func announce(o recovery.Observation) *recovery.Decision {
 		}
 		if h := task.Record(o.Run); h.Outcome != v1alpha1.HubDone {
 			return new(recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonHookFailed,
-				"the new cluster was not announced to hub %s, so no workloads were applied: %s. Fix the hook, then retry the run", hub.Name, h.Message)))
+				"the new cluster was not announced to hub %s, so no workloads were applied: %s", hub.Name, h.Message)))
 		}
 	}
 	return nil

@@ -124,6 +124,15 @@ func OnTarget(o recovery.Observation, then func() recovery.Decision) recovery.De
 	return then()
 }
 
+// Secrets writes the Secrets that Git cannot contain. Kept ones must fit the manifests.
+func Secrets(o recovery.Observation) recovery.Decision {
+	write := func() recovery.Decision { return recovery.Decision{Action: recovery.WriteBootstrapSecrets} }
+	if len(o.Run.Status.Pinned.Plan.KeptSecrets) == 0 {
+		return write()
+	}
+	return WithMaterials(o, write)
+}
+
 // Bootstrap waits until the API server answers and enough nodes are Ready, and then announces the cluster.
 func Bootstrap(o recovery.Observation) recovery.Decision {
 	return OnTarget(o, func() recovery.Decision {

@@ -196,8 +196,11 @@ func hurried(ctx context.Context, run *v1alpha1.RecoveryRun, limit time.Duration
 // lossOfOld lists what would be lost with the old cluster, by the manifests of its own plan. In an
 // ungraceful failover these are only notes.
 func (c *Checker) lossOfOld(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
-	if f.Previous == nil || f.Previous.UID == "" || !recovery.DeletesPrevious(run) {
+	if f.Previous == nil || f.Previous.UID == "" {
 		return nil
+	}
+	if !recovery.DeletesPrevious(run) {
+		return c.keepSecretsOfFenced(ctx, run, f)
 	}
 	if f.skipsLoss(run) {
 		return nil

@@ -71,14 +71,29 @@ func (c *Checker) checkLoss(ctx context.Context, run *v1alpha1.RecoveryRun, f *F
 	if fault != nil {
 		return fault
 	}
-	return c.keepSecrets(ctx, run, f.Previous, found)
-}
-
-// keepSecrets saves the Secrets that the check has not counted as lost, if it could read the cluster.
-func (c *Checker) keepSecrets(ctx context.Context, run *v1alpha1.RecoveryRun, previous *v1alpha1.Incarnation, found gates.LossFound) error {
 	if found.Preview == nil {
 		return nil
 	}
+	return c.keepSecrets(ctx, run, f.Previous)
+}
+
+// keepSecretsOfFenced saves the Secrets of a cluster that a failover leaves running, if it answers.
+func (c *Checker) keepSecretsOfFenced(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+	if f.Previous.KubeSystemUID == "" {
+		return nil
+	}
+	bounded, cancel := hurried(ctx, run, ungracefulLook)
+	defer cancel()
+	err := c.keepSecrets(bounded, run, f.Previous)
+	if err != nil && !recovery.Graceful(run) {
+		f.Notes = append(f.Notes, fmt.Sprintf("the kept Secrets may be outdated: %v", err))
+		return ctx.Err()
+	}
+	return err
+}
+
+// keepSecrets saves the Secrets of the cluster that a run replaces.
+func (c *Checker) keepSecrets(ctx context.Context, run *v1alpha1.RecoveryRun, previous *v1alpha1.Incarnation) error {
 	bounded, cancel := context.WithTimeout(ctx, storeLimit)
 	defer cancel()
 	return c.Renderer.KeepSecrets(bounded, run, *previous, rendering.OutgoingQuery(run), recovery.OutgoingPlan(run).KeptSecrets)

@@ -44,8 +44,11 @@ func (by adviser) halfway(run *v1alpha1.RecoveryRun) []string {
 	return []string{"to complete the failover, start it again: " + by.takeover(run), "or return to the old cluster, which is recreated if it is gone: " + by.undo(run)}
 }
 
-// ofTakeover returns the remedies for failures that only occur in failovers; nil for other reasons.
+// ofTakeover returns the remedies for failures that only occur in failovers, or in hooks; nil for other reasons.
 func (by adviser) ofTakeover(run *v1alpha1.RecoveryRun) []string {
+	if f := run.Status.Failure; f.Reason == v1alpha1.ReasonHookFailed && f.Phase == v1alpha1.PhaseBootstrap { // an announcement
+		return []string{"fix the hook of the hub in the message: spec.hubs of plan " + recovery.IncomingSide(run).Plan, by.again(run)}
+	}
 	request := "then start the failover again: " + by.takeover(run)
 	switch run.Status.Failure.Reason {
 	case v1alpha1.ReasonNotActive:
