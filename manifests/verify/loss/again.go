@@ -6,6 +6,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/verify"
@@ -31,6 +32,16 @@ func (j *judge) generator(l *verify.Live) *verify.Live {
 		}
 	}
 	return nil
+}
+
+// filledIn reports whether a generator has added values to a Secret of the repository.
+func (j *judge) filledIn(l *verify.Live) bool {
+	if l.ID.Kind != "Secret" || j.mistakes[l.ID].Rule != kinds.GeneratedValue {
+		return false
+	}
+	i := slices.IndexFunc(j.Manifests, func(o manifests.Object) bool { return o.ID() == l.ID }) // only a manifest has a mistake
+	given := len(nested.Map(j.Manifests[i].Object, "data")) + len(nested.Map(j.Manifests[i].Object, "stringData"))
+	return given == 0 || l.Object != nil && len(nested.Map(l.Object.Object, "data")) > given
 }
 
 func (j *judge) generatedClass(l *verify.Live) (Class, string) {

@@ -32,6 +32,9 @@ func TestKeptButNotFoundAgain(t *testing.T) {
 		content("metadata: {ownerReferences: [{apiVersion: external-secrets.io/v1, kind: ExternalSecret, name: seed, uid: "+string(seed().GetUID())+", controller: true}]}"))}
 	readBack := resource("external-secrets.io/v1 ExternalSecret shop/key", content("spec: {data: [{remoteRef: {key: key}}]}"))
 	id := annotation("crossplane.io/external-name", "1111")
+	filled := func(data string) objects {
+		return objects{resource("v1 Secret shop/login", annotation("secret-generator.v1.mittwald.de/autogenerate", "password"), content("data: {"+data+"}"))}
+	}
 	for name, test := range map[string]struct {
 		// live are the objects of the cluster, if they differ from those in Git or are not there.
 		inGit, live objects
@@ -42,6 +45,8 @@ func TestKeptButNotFoundAgain(t *testing.T) {
 		"the ID is the name":          {inGit: objects{key()}, live: objects{key(annotation("crossplane.io/external-name", "documents"))}},
 		"retained":                    {inGit: objects{bucket()}, want: "adoption-policy: adopt-or-create"},
 		"retained and adopted":        {inGit: objects{bucket(annotation("services.k8s.aws/adoption-policy", "adopt"))}},
+		"a generator adds a value":    {filled("user: YQ=="), filled("user: YQ==, password: Yg=="), "spec.keptSecrets"},
+		"its value is in Git":         {inGit: filled("password: Yg==")},
 		"a generated password":        {objects{seed()}, password, "is not saved and read back"},
 		"it overwrites its copy":      {objects{seed(), push("Replace")}, password, "updatePolicy: IfNotExists"},
 		"it is only saved":            {objects{seed(), push("IfNotExists")}, password, "is not saved and read back"},

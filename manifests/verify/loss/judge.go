@@ -145,6 +145,8 @@ func comesBack(class verify.Class) string {
 // class returns the class and reason of a live object.
 func (j *judge) class(l *verify.Live) (Class, string) {
 	switch {
+	case l.Class == verify.Rendered && j.filledIn(l):
+		return j.orDisposable(l, "it "+withFix(j.mistakes[l.ID]))
 	case l.Class == verify.Rendered:
 		return InGit, "it is in the repository"
 	case l.Deleting:
