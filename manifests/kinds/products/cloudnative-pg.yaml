@@ -320,19 +320,11 @@ object:
 want:
   mistakes: has an archive but does not recover from it, so it comes back empty and cannot archive again
 ---
-object:
-  apiVersion: postgresql.cnpg.io/v1
-  kind: Cluster
-  spec:
-    replica: {primary: example, source: other}
+object: {apiVersion: postgresql.cnpg.io/v1, kind: Cluster, spec: {replica: {primary: example, source: other}}}
 want:
   mistakes: ""
 ---
-object:
-  apiVersion: postgresql.cnpg.io/v1
-  kind: Cluster
-  spec:
-    replica: {enabled: true, source: other}
+object: {apiVersion: postgresql.cnpg.io/v1, kind: Cluster, spec: {replica: {enabled: true, source: other}}}
 want:
   mistakes: is a replica that starts with initdb, which CloudNativePG accepts only for an existing Cluster
 ---
