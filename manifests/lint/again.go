@@ -69,7 +69,15 @@ func (c *checker) mistakes() {
 		f.subject = fmt.Sprint("mistake ", m.Index+1)
 		together[f] = append(together[f], c.byID[m.ID])
 	}
+	c.reportCauses(together)
+}
+
+// reportCauses adds one finding for each cause. Its message starts with {} and has a verb in the singular.
+func (c *checker) reportCauses(together map[cause][]*item) {
 	for f, items := range together {
+		if items = slices.Compact(items); len(items) > 1 {
+			f.message = "each of " + f.message
+		}
 		c.reportAll(items, finding{rule: f.rule, severity: f.severity, subject: f.subject, message: f.message, fix: f.fix, limit: f.limit})
 	}
 }
@@ -117,6 +125,7 @@ func (c *checker) oldUIDs() {
 // cluster, so only refloat check is sure. Those in the objects of Argo CD nearly always are.
 func (c *checker) oldAddresses() {
 	known := kinds.Collect(func(p *kinds.Product) []kinds.Address { return p.ClusterAddresses })
+	together := map[cause][]*item{}
 	for _, it := range c.items {
 		if it.is(definitionKind) || it.id.Group == applicationKind.Group || it.labels["argocd.argoproj.io/secret-type"] != "" {
 			continue
@@ -124,11 +133,13 @@ func (c *checker) oldAddresses() {
 		manifests.EachText(it.Unstructured, func(field func() string, text string) {
 			for _, a := range known {
 				if strings.Contains(text, a.Domain) && a.Pattern.MatchString(text) {
-					c.report(it, finding{rule: namesOldCluster, severity: c.unlessPlanned(), subject: a.Is,
+					f := cause{rule: namesOldCluster, severity: c.unlessPlanned(), subject: a.Is,
 						message: fmt.Sprintf("{} has %s in %s, and each new cluster gets another", a.Is, field()),
-						fix:     "If it is that of this cluster, remove it, and let the program look it up."})
+						fix:     "If it is that of this cluster, remove it, and let the program look it up."}
+					together[f] = append(together[f], it)
 				}
 			}
 		})
 	}
+	c.reportCauses(together)
 }

@@ -44,3 +44,9 @@ apiVersion: v1
 kind: Secret
 metadata: {name: settings, namespace: default}
 stringData: {issuer: "https://oidc.eks.eu-west-1.amazonaws.com/id/0123456789ABCDEF0123456789ABCDEF?canary-7f"}
+---
+# It shares the finding of the first Secret.
+apiVersion: v1
+kind: Secret
+metadata: {name: settings-2, namespace: default}
+stringData: {issuer: "https://oidc.eks.eu-west-1.amazonaws.com/id/0123456789ABCDEF0123456789ABCDEF"}
