@@ -102,12 +102,14 @@ kinds:
           Set spec.cluster.ca to Keep and give the cluster a fixed endpoint, or configure Vault again
           from a hub with announce. A token_reviewer_jwt does not survive in either case.
   # letsencrypt.org/docs/rate-limits of 2026-08-05. The limit for a domain does not count the same names again.
+  # cert-manager skips the listeners of a Gateway that have no host name.
   - match: [Certificate.cert-manager.io, Ingress.networking.k8s.io, Gateway.gateway.networking.k8s.io]
     mistakes:
       - rule: rate-limited
         limit: {burst: 5, refill: 34h}
         with: [Issuer.cert-manager.io, ClusterIssuer.cert-manager.io]
         when: >-
+          (!has(spec.listeners) || spec.listeners.exists(l, has(l.hostname) && has(l.tls))) &&
           related.exists(i, i.?spec.acme.server.orValue('').contains('//acme-v02.api.letsencrypt.org') && i.metadata.name ==
             (has(spec.issuerRef) ? (spec.issuerRef.?kind.orValue('Issuer') == i.kind ? spec.issuerRef.name : '') :
               annotations[?i.kind == 'Issuer' ? 'cert-manager.io/issuer' : 'cert-manager.io/cluster-issuer'].orValue('')))
@@ -208,3 +210,23 @@ object:
   spec: {vault: {server: "https://vault.example.com", auth: {kubernetes: {role: a}}}}
 want:
   mistakes: logs in to a Vault that knows the CA and the address of the present cluster
+---
+object:
+  apiVersion: gateway.networking.k8s.io/v1
+  kind: Gateway
+  metadata: {annotations: {cert-manager.io/cluster-issuer: public}}
+  spec: {listeners: [{tls: {certificateRefs: [{name: shop-tls}]}}]}
+beside:
+  - {apiVersion: cert-manager.io/v1, kind: ClusterIssuer, metadata: {name: public}, spec: {acme: {server: "https://acme-v02.api.letsencrypt.org/directory"}}}
+want:
+  mistakes: ''
+---
+object:
+  apiVersion: gateway.networking.k8s.io/v1
+  kind: Gateway
+  metadata: {annotations: {cert-manager.io/cluster-issuer: public}}
+  spec: {listeners: [{hostname: shop.example.com, tls: {certificateRefs: [{name: shop-tls}]}}]}
+beside:
+  - {apiVersion: cert-manager.io/v1, kind: ClusterIssuer, metadata: {name: public}, spec: {acme: {server: "https://acme-v02.api.letsencrypt.org/directory"}}}
+want:
+  mistakes: gets a new certificate from Let's Encrypt in each new cluster, which allows 5 for the same names and then one every 34 hours
