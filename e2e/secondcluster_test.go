@@ -139,12 +139,16 @@ spec: {ports: [{port: 80}]}
 	box.must(t, "teardown", second, "--confirm", second)
 	box.must(t, "rebuild", "-f", repo.plan(t, first, keeps+fmt.Sprintf("  failover: {fence: {method: Hook, hook: {url: %q}}}\n", fence.URL), "a"))
 	_, err := kubernetes.NewForConfigOrDie(workload(t, first)).CoreV1().Secrets("default").Create(t.Context(),
-		&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "state"}}, metav1.CreateOptions{})
+		&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "state"}, StringData: map[string]string{"serial": "7"}}, metav1.CreateOptions{})
 	check(t, err)
 
 	const warning = "shop.example.com may keep pointing at the old cluster"
 	box.run(t, "check", first, "--now").says(t, 0, warning)
 	box.run(t, "failover", first, "--to", second, "--graceful", "--confirm", first).says(t, 0, warning, "1 Secret written")
+	got, err := kubernetes.NewForConfigOrDie(workload(t, second)).CoreV1().Secrets("default").Get(t.Context(), "state", metav1.GetOptions{})
+	if err != nil || string(got.Data["serial"]) != "7" {
+		t.Errorf("the standby has %v, %v", got, err)
+	}
 	for _, name := range []string{first, second} {
 		check(t, managementClient(t).Delete(t.Context(), &unstructured.Unstructured{Object: map[string]any{
 			"apiVersion": "cluster.x-k8s.io/v1beta2", "kind": "Cluster", "metadata": map[string]any{"namespace": "default", "name": name},

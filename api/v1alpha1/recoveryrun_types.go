@@ -255,7 +255,12 @@ type RecoveryRunStatus struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
 	GitOpsOwners []GitOpsOwner `json:"gitOpsOwners,omitempty"`
-	// Differences lists how the copy of a drill differs from the first one of spec.pair.
+	// ComparedWith is the first drill of spec.pair, once this one was compared with it.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	ComparedWith string `json:"comparedWith,omitempty"`
+	// Differences lists how the copies of the two drills differ.
 	//
 	// +optional
 	// +listType=atomic

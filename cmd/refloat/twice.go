@@ -46,7 +46,9 @@ func describePair(first, second *v1alpha1.RecoveryRun) (lines []string) {
 	differences := second.Status.Differences
 	switch {
 	case second.Status.RecoveredAt == nil:
-		return append(lines, "second copy: it did not come up, although the first one did")
+		return append(lines, "second copy: its drill failed, although the first one passed")
+	case second.Status.ComparedWith != first.Name:
+		return append(lines, "second copy: not compared, because the record of the first one was deleted")
 	case len(differences) == 0:
 		lines = append(lines, "second copy: the same as the first one")
 	default:

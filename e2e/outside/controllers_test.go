@@ -45,8 +45,10 @@ func (w *workload) provideVolumes(ctx context.Context) error {
 
 // provideBalancers stands in for the cloud controller manager.
 func (w *workload) provideBalancers(ctx context.Context) error {
+	// Without a security group, the emulator creates one and never deletes it. The first is that of the default VPC.
+	var existing struct{ SecurityGroups []struct{ GroupID string } }
 	services, err := w.kube.CoreV1().Services("").List(ctx, metav1.ListOptions{})
-	if err != nil {
+	if err = errors.Join(err, aws(ctx, "ec2/describe_security_groups", fields{}, &existing)); err != nil {
 		return err
 	}
 	for _, s := range services.Items {
@@ -57,6 +59,7 @@ func (w *workload) provideBalancers(ctx context.Context) error {
 		case s.Spec.Type == corev1.ServiceTypeLoadBalancer && len(s.Finalizers) == 0:
 			s.Finalizers, method = []string{"service.kubernetes.io/load-balancer-cleanup"}, "elb/create_load_balancer"
 			arguments["Listeners"], arguments["AvailabilityZones"] = []fields{{"Protocol": "TCP", "LoadBalancerPort": 80, "InstancePort": 80}}, []string{"eu-west-1a"}
+			arguments["SecurityGroups"] = []string{existing.SecurityGroups[0].GroupID}
 		default:
 			continue
 		}

@@ -56,9 +56,9 @@ func (c *checker) mistakes() {
 	for _, m := range kinds.MistakesIn(objects, c.in.Kept...) {
 		f := cause{rule: m.Rule, message: "{} " + m.Message, fix: m.Fix, limit: m.Limit}
 		switch {
-		case m.UnlessRestored && c.in.Restored, m.Rule == kinds.TrustsOldCluster && c.in.Trusted:
+		case m.UnlessRestored && c.in.Restored, m.Rule == kinds.TrustsOldCluster && c.in.KeepsKeys:
 			continue
-		case m.Note:
+		case m.Note, m.Rule == kinds.TrustsOldCluster && c.in.Announces: // the hub may not update this service
 			f.severity = Note
 		case m.Rule == kinds.TrustsOldCluster:
 			f.severity = c.unlessPlanned()

@@ -54,8 +54,9 @@ type Input struct {
 	Now time.Time
 	// Restored is true if runs restore the data, because the plan has spec.data.
 	Restored bool
-	// Planned is true if there is a plan. Trusted is true if it keeps the CA keys, or announces each new cluster.
-	Planned, Trusted bool
+	// Planned is true if there is a plan. KeepsKeys is true if it gives the next cluster the same CA keys, and
+	// Announces if it tells a hub about that cluster.
+	Planned, KeepsKeys, Announces bool
 	// Kept are the Secrets of spec.keptSecrets.
 	Kept []manifests.ID
 }

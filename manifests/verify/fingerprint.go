@@ -36,17 +36,8 @@ func FingerprintOf(ctx context.Context, side Side) (Fingerprint, error) {
 		return nil, err
 	}
 	f := Fingerprint{}
-	for id, l := range s.live {
-		hasValues := id.Group == "" && (id.Kind == "Secret" || id.Kind == "ConfigMap") && l.Object != nil
-		if !declared(l) && !(hasValues && l.Class == Derived) || l.Object != nil && l.Object.GetGenerateName() != "" {
-			continue
-		}
-		f[id.String()] = map[string]string{}
-		for _, field := range []string{"data", "binaryData"} {
-			if hasValues {
-				f.add(id.String(), field+".", nested.Map(l.Object.Object, field))
-			}
-		}
+	for _, l := range s.live {
+		f.addLive(l)
 	}
 	for _, o := range side.Objects {
 		if id := o.ID().String(); len(f[id]) == 0 { // a Job may be gone already
@@ -55,6 +46,19 @@ func FingerprintOf(ctx context.Context, side Side) (Fingerprint, error) {
 		}
 	}
 	return f, nil
+}
+
+func (f Fingerprint) addLive(l *Live) {
+	hasValues := l.ID.Group == "" && (l.ID.Kind == "Secret" || l.ID.Kind == "ConfigMap") && l.Object != nil
+	counts := declared(l) || hasValues && l.Class == Derived
+	if !counts || l.Object != nil && l.Object.GetGenerateName() != "" {
+		return
+	}
+	id := l.ID.String()
+	if f[id] = map[string]string{}; hasValues {
+		f.add(id, "data.", nested.Map(l.Object.Object, "data"))
+		f.add(id, "binaryData.", nested.Map(l.Object.Object, "binaryData"))
+	}
 }
 
 func (f Fingerprint) add(id, prefix string, fields map[string]any) {

@@ -48,7 +48,7 @@ func (s *snapshot) keeps(u *unstructured.Unstructured) bool {
 	if id.GroupKind() == cluster.Secret {
 		return !strings.HasPrefix(id.Name, helmRecord)
 	}
-	return len(u.GetOwnerReferences()) == 0
+	return len(u.GetOwnerReferences()) == 0 || id.Kind == "ConfigMap" // for a Fingerprint
 }
 
 // open finds the version and the kinds of the cluster.

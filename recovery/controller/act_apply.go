@@ -147,7 +147,7 @@ func (r *Reconciler) beginVerify(_ context.Context, o recovery.Observation) erro
 		}
 		c, err := compared(before, v, note, int(run.Status.Pinned.Objects), r.Clock.Now())
 		if err == nil && run.Spec.Pair != "" && c.verification.Matches() {
-			c.differences, err = r.differencesInPair(ctx, run, verify.Side{Config: target.Config, Objects: m.Rendered.State, Simulated: target.Simulated, Expected: settings.Expected})
+			c.comparedWith, c.differences, err = r.differencesInPair(ctx, run, verify.Side{Config: target.Config, Objects: m.Rendered.State, Simulated: target.Simulated, Expected: settings.Expected})
 		}
 		return c, err
 	})
@@ -177,7 +177,7 @@ func (r *Reconciler) recordVerification(ctx context.Context, o recovery.Observat
 		if stored {
 			run.Status.ReportRef = &v1alpha1.LocalConfigMapReference{Name: recovery.ReportName(run)}
 		}
-		run.Status.Data, run.Status.Differences = r.restored(run), c.differences
+		run.Status.Data, run.Status.ComparedWith, run.Status.Differences = r.restored(run), c.comparedWith, c.differences
 		run.Status.Verification = &v1alpha1.VerificationSummary{
 			Rendered: int32(v.Rendered), Matched: int32(v.Matched), Missing: int32(v.Missing), Changed: int32(v.Changed),
 			Extra: int32(v.Extra), Healthy: int32(v.Healthy), NotProvable: int32(v.NotProvable), NotReported: int32(v.NotReported),

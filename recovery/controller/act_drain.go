@@ -185,6 +185,7 @@ func (r *Reconciler) giveBack(ctx context.Context, o recovery.Observation, tell 
 	}
 	bounded, cancel := context.WithTimeout(ctx, left)
 	defer cancel()
+	r.keepSecretsAgain(bounded, o.Run)
 	since := r.Clock.Now()
 	return r.Drainer.Drain(bounded, target, drain.Options{
 		Newest: newest(record), Limit: limit, Mandate: steps.DrainMandate(o.Run, r.Clock.Now()), Kept: steps.KeptOutside(record),

@@ -26,33 +26,33 @@ const (
 )
 
 // differencesInPair compares the verified copy of a drill with the first one of its pair. The first drill stores
-// the fingerprint of its copy, which is deleted with that run.
-func (r *Reconciler) differencesInPair(ctx context.Context, run *v1alpha1.RecoveryRun, copied verify.Side) ([]string, error) {
+// the fingerprint of its copy, which is deleted with that run. first is empty if there was nothing to compare with.
+func (r *Reconciler) differencesInPair(ctx context.Context, run *v1alpha1.RecoveryRun, copied verify.Side) (first string, all []string, err error) {
 	now, err := verify.FingerprintOf(ctx, copied)
 	if err != nil {
-		return nil, fmt.Errorf("read the copy for spec.pair: %w", err)
+		return "", nil, fmt.Errorf("read the copy for spec.pair: %w", err)
 	}
 	held := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: run.Namespace, Name: "refloat-pair-" + run.Spec.Pair}}
 	switch err := r.Reader.Get(ctx, client.ObjectKeyFromObject(held), held); {
 	case apierrors.IsNotFound(err):
-		return nil, r.storeFingerprint(ctx, run, held, now)
+		return "", nil, r.storeFingerprint(ctx, run, held, now)
 	case err != nil:
-		return nil, fmt.Errorf("read Secret %s: %w", held.Name, err)
+		return "", nil, fmt.Errorf("read Secret %s: %w", held.Name, err)
 	case metav1.IsControlledBy(held, run):
-		return nil, nil
+		return "", nil, nil
 	}
-	var first verify.Fingerprint
-	if held.Type != pairType || pack.Unpack(held.Data[pairKey], &first) != nil {
-		return nil, recovery.Faultf(v1alpha1.ReasonNotCompared, "Secret %s does not describe the first copy; run refloat drill --twice again", held.Name)
+	var before verify.Fingerprint
+	if held.Type != pairType || len(held.OwnerReferences) == 0 || pack.Unpack(held.Data[pairKey], &before) != nil {
+		return "", nil, recovery.Faultf(v1alpha1.ReasonNotCompared, "Secret %s does not describe the first copy; run refloat drill --twice again", held.Name)
 	}
-	all := now.Since(first)
+	all = now.Since(before)
 	if len(all) > maxDifferences {
 		all = append(all[:maxDifferences], fmt.Sprintf("%d more objects differ", len(all)-maxDifferences))
 	}
 	for i := range all {
 		all[i] = text.Line(all[i], maxDifference)
 	}
-	return all, nil
+	return held.OwnerReferences[0].Name, all, nil
 }
 
 func (r *Reconciler) storeFingerprint(ctx context.Context, run *v1alpha1.RecoveryRun, held *corev1.Secret, f verify.Fingerprint) error {

@@ -67,3 +67,13 @@ func (r *Reconciler) keptSecrets(ctx context.Context, run *v1alpha1.RecoveryRun)
 	}
 	return saved, note, err
 }
+
+// keepSecretsAgain saves what controllers have changed since the preflight, such as a password that the last backup
+// already has. It only warns, because the preflight has saved a copy.
+func (r *Reconciler) keepSecretsAgain(ctx context.Context, run *v1alpha1.RecoveryRun) {
+	ctx, cancel := context.WithTimeout(ctx, recallPatience)
+	defer cancel()
+	if err := r.renderer.KeepSecrets(ctx, run, *recovery.Outgoing(run), rendering.OutgoingQuery(run), recovery.OutgoingPlan(run).KeptSecrets); err != nil {
+		r.event(run, v1alpha1.ReasonWarning, "the kept Secrets are those of the preflight: %v", err)
+	}
+}

@@ -19,7 +19,8 @@ const settling = time.Minute
 const standing = 10 * time.Second
 
 type comparison struct {
-	// differences are those from the first copy of a pair of drills.
+	// comparedWith and differences are as in the status of a run.
+	comparedWith string
 	differences  []string
 	verification *report.Verification
 	// attestation of a complete match, if the plan asks for one, or a note why there is none.

@@ -23,16 +23,17 @@ func (e *engine) Probe(ctx context.Context, request RenderRequest, each time.Dur
 	return answers, nil
 }
 
-// Trusted reports whether systems outside can trust the next cluster of a plan. A managed control plane always gets new keys.
-func Trusted(plan v1alpha1.RecoveryPlanSpec, cluster []capi.Source) bool {
-	return recovery.Announces(plan) || plan.Cluster.CA == v1alpha1.CAKeep && !capi.Managed(cluster)
+// LintPlan tells lint what a plan does for the next cluster. A managed control plane always gets new keys.
+func LintPlan(in *lint.Input, plan v1alpha1.RecoveryPlanSpec, cluster []capi.Source) {
+	in.Planned, in.KeepsKeys = true, plan.Cluster.CA == v1alpha1.CAKeep && !capi.Managed(cluster)
+	in.Announces, in.Kept = recovery.Announces(plan), recovery.KeptSecrets(plan)
 }
 
 // Lint implements Engine.
 func (e *engine) Lint(rendered *Rendered, plan v1alpha1.RecoveryPlanSpec, now time.Time) (*lint.Report, error) {
 	in := lint.Input{Objects: rendered.State, Units: rendered.Units, KnownKinds: rendered.KnownKinds, Release: capi.KubernetesVersion(rendered.Cluster), Now: now}
 	in.Given, in.Restored = rendered.given, plan.Data != nil
-	in.Planned, in.Trusted, in.Kept = true, Trusted(plan, rendered.Cluster), recovery.KeptSecrets(plan)
+	LintPlan(&in, plan, rendered.Cluster)
 	in.Settings = LintSettings(capi.Settings(rendered.Cluster))
 	if rendered.expanded != nil {
 		in.Private = rendered.expanded.Private

@@ -16,17 +16,18 @@ import (
 const maxPublished, maxName = 64, 253
 
 // Published returns the DNS names of the manifests and their owners; nil if it finds no name, or nothing that publishes them.
-func Published(objects []manifests.Object) *v1alpha1.PublishedNames {
+// The result is for a status, so it leaves out the names that scrub changes, such as those with a value of a Secret.
+func Published(objects []manifests.Object, scrub func(string) string) *v1alpha1.PublishedNames {
 	var owners []string
 	for _, o := range objects {
 		if controller, container := kinds.PublisherIn(o.Object); controller != nil {
-			owners = append(owners, text.Shorten(controller.DNS.Owner.In(container), maxName))
+			owners = append(owners, text.Shorten(scrub(controller.DNS.Owner.In(container)), maxName))
 		}
 	}
 	if len(owners) == 0 {
 		return nil
 	}
-	names := slices.DeleteFunc(hosts(objects), func(name string) bool { return len(name) > maxName })
+	names := slices.DeleteFunc(hosts(objects), func(name string) bool { return len(name) > maxName || scrub(name) != name })
 	if len(names) == 0 {
 		return nil
 	}

@@ -95,7 +95,10 @@ func TestUnderSchedule(t *testing.T) {
 func TestNamesLeftBehind(t *testing.T) {
 	cluster := func(owner, host string) *v1alpha1.PublishedNames {
 		return Published(objectsOf(t, "apps/v1 Deployment dns spec: {template: {spec: {containers: [{image: external-dns, args: [--txt-owner-id="+owner+"]}]}}}",
-			"networking.k8s.io/v1 Ingress web spec: {rules: [{host: "+host+"}]}"))
+			"networking.k8s.io/v1 Ingress web spec: {rules: [{host: "+host+"}]}"), strings.NewReplacer("hidden", "***").Replace)
+	}
+	if got := cluster("east", "shop.hidden.example.com"); got != nil {
+		t.Errorf("a confidential name: %v", got)
 	}
 	east := cluster("east", "shop.example.com")
 	if got := NamesLeftBehind(east, cluster("west", "shop.example.com")); len(got) != 1 || !strings.HasPrefix(got[0], "shop.example.com may keep pointing") {

@@ -19,7 +19,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/providers/capi"
-	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/data"
 	"github.com/refloat-dev/refloat/recovery/engine"
 )
@@ -66,12 +65,12 @@ func (l Linter) Check(ctx context.Context, snapshot *source.Snapshot, paths []st
 	}
 	in.Release, in.Running, in.Now, in.Restored = l.Release, l.Running, l.Now, l.Plan.Data != nil
 	if l.Cluster != nil {
-		in.Planned, in.Trusted = true, engine.Trusted(l.Plan, l.Cluster.Sources())
+		engine.LintPlan(&in, l.Plan, l.Cluster.Sources())
 		in.Release = cmp.Or(in.Release, capi.KubernetesVersion(l.Cluster.Sources()))
 		in.Settings = engine.LintSettings(l.Cluster.Settings())
 	}
 	in.Sources = l.sources(snapshot, out.Expanded, options)
-	in.Kept, in.Faults = recovery.KeptSecrets(l.Plan), append(in.Faults, l.ClusterFaults...)
+	in.Faults = append(in.Faults, l.ClusterFaults...)
 	if in.Restored && out.Expanded != nil && len(out.Expanded.Skipped) == 0 { // a part that was skipped could have the tool
 		if plan, err := data.Find(in.Objects); err != nil {
 			in.Faults = append(in.Faults, lint.Fault{Message: err.Error()})

@@ -573,6 +573,11 @@ spec:
                 - keptAt
                 - secretName
                 type: object
+              comparedWith:
+                description: ComparedWith is the first drill of spec.pair, once this
+                  one was compared with it.
+                maxLength: 253
+                type: string
               compromised:
                 description: Compromised is the cluster that the run isolates and
                   replaces, but does not delete.
@@ -752,8 +757,7 @@ spec:
                 - summary
                 type: object
               differences:
-                description: Differences lists how the copy of a drill differs from
-                  the first one of spec.pair.
+                description: Differences lists how the copies of the two drills differ.
                 items:
                   maxLength: 1024
                   type: string

@@ -200,7 +200,7 @@ func (c *Checker) lossOfOld(ctx context.Context, run *v1alpha1.RecoveryRun, f *F
 		return nil
 	}
 	if !recovery.DeletesPrevious(run) {
-		return c.keepSecretsOfFenced(ctx, run, f)
+		return c.keepSecrets(ctx, run, f)
 	}
 	if f.skipsLoss(run) {
 		return nil

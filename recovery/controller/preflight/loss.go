@@ -71,32 +71,30 @@ func (c *Checker) checkLoss(ctx context.Context, run *v1alpha1.RecoveryRun, f *F
 	if fault != nil {
 		return fault
 	}
-	if found.Preview == nil {
+	if found.Silent { // the policy has let a dead cluster go
 		return nil
 	}
-	return c.keepSecrets(ctx, run, f.Previous)
+	return c.keepSecrets(ctx, run, f)
 }
 
-// keepSecretsOfFenced saves the Secrets of a cluster that a failover leaves running, if it answers.
-func (c *Checker) keepSecretsOfFenced(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+// keepSecrets saves the Secrets of the cluster that a run replaces, if it answers. Only a run that takes the
+// cluster for dead goes on without that.
+func (c *Checker) keepSecrets(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
 	if f.Previous.KubeSystemUID == "" {
 		return nil
 	}
-	bounded, cancel := hurried(ctx, run, ungracefulLook)
+	limit := storeLimit
+	if !recovery.Graceful(run) {
+		limit = ungracefulLook
+	}
+	bounded, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
-	err := c.keepSecrets(bounded, run, f.Previous)
+	err := c.Renderer.KeepSecrets(bounded, run, *f.Previous, rendering.OutgoingQuery(run), recovery.OutgoingPlan(run).KeptSecrets)
 	if err != nil && !recovery.Graceful(run) {
 		f.Notes = append(f.Notes, fmt.Sprintf("the kept Secrets may be outdated: %v", err))
 		return ctx.Err()
 	}
 	return err
-}
-
-// keepSecrets saves the Secrets of the cluster that a run replaces.
-func (c *Checker) keepSecrets(ctx context.Context, run *v1alpha1.RecoveryRun, previous *v1alpha1.Incarnation) error {
-	bounded, cancel := context.WithTimeout(ctx, storeLimit)
-	defer cancel()
-	return c.Renderer.KeepSecrets(bounded, run, *previous, rendering.OutgoingQuery(run), recovery.OutgoingPlan(run).KeptSecrets)
 }
 
 // stood reports whether a repetition started long after the run that failed, for example because of a hold. It is

@@ -102,6 +102,9 @@ func (e *evaluation) pointReadable(ctx context.Context) error {
 	if points == nil {
 		return nil
 	}
+	if _, err := e.Renderer.KeptSecrets(ctx, e.run); recovery.AsFault(err) != nil { // the next copy may replace it
+		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{Check: recoverability.CheckRecoveryPoint, Message: err.Error(), Warning: true})
+	}
 	err := points.CheckKey(ctx)
 	if err == nil {
 		_, damaged, failed := points.Choose(ctx, rendering.QueryOf(e.run))

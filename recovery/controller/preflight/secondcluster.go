@@ -113,7 +113,7 @@ func (e *evaluation) underSchedules(ctx context.Context) error {
 
 // namesTakenOver warns if the new cluster of a failover cannot take over DNS names, and no switch does that.
 func (c *Checker) namesTakenOver(ctx context.Context, run *v1alpha1.RecoveryRun, incoming *rendering.Result) []string {
-	published := recoverability.Published(incoming.Rendered.State)
+	published := recoverability.Published(incoming.Rendered.State, incoming.Rendered.Scrub)
 	if len(run.Status.Failover.Policy.Switch) > 0 || published == nil {
 		return nil
 	}
@@ -123,7 +123,7 @@ func (c *Checker) namesTakenOver(ctx context.Context, run *v1alpha1.RecoveryRun,
 	if err != nil {
 		return nil // the check for data loss reports it
 	}
-	return recoverability.NamesLeftBehind(recoverability.Published(outgoing.Rendered.State), published)
+	return recoverability.NamesLeftBehind(recoverability.Published(outgoing.Rendered.State, outgoing.Rendered.Scrub), published)
 }
 
 // namesOfOthers gives the same warning before any failover. A plan does not name its standby, so the check reads
@@ -132,7 +132,7 @@ func (e *evaluation) namesOfOthers(ctx context.Context) error {
 	if e.manifests == nil {
 		return nil
 	}
-	if e.facts.DNS = recoverability.Published(e.manifests.Rendered.State); e.facts.DNS == nil || e.plan.Spec.Failover != nil && len(e.plan.Spec.Failover.Switch) > 0 {
+	if e.facts.DNS = recoverability.Published(e.manifests.Rendered.State, e.manifests.Rendered.Scrub); e.facts.DNS == nil || e.plan.Spec.Failover != nil && len(e.plan.Spec.Failover.Switch) > 0 {
 		return nil
 	}
 	var all v1alpha1.RecoveryPlanList

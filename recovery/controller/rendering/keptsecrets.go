@@ -48,7 +48,18 @@ func (r *Renderer) KeepSecrets(ctx context.Context, run *v1alpha1.RecoveryRun, o
 	if err != nil {
 		return fmt.Errorf("save the Secrets of spec.keptSecrets: %w", err)
 	}
-	return nil
+	_, err = r.savedSecrets(ctx, q) // a damaged file with a later time would hide the new one
+	return err
+}
+
+func (r *Renderer) savedSecrets(ctx context.Context, q point.Query) ([]corev1.Secret, error) {
+	saved, err := r.Points.Secrets(ctx, q)
+	if errors.Is(err, point.ErrUnusable) {
+		return nil, recovery.Faultf(v1alpha1.ReasonSecretsNotKept, "the Secrets of spec.keptSecrets cannot be read: %v. To use an older copy, delete that file", err)
+	} else if err != nil {
+		return nil, fmt.Errorf("read the Secrets of spec.keptSecrets: %w", err)
+	}
+	return saved, nil
 }
 
 // KeptSecrets returns the saved Secrets that the new cluster of a run gets. In a failover, those of the cluster that
@@ -63,11 +74,9 @@ func (r *Renderer) KeptSecrets(ctx context.Context, run *v1alpha1.RecoveryRun) (
 	}
 	var all []corev1.Secret
 	for _, q := range slices.Compact([]point.Query{OutgoingQuery(run), QueryOf(run)}) {
-		saved, err := r.Points.Secrets(ctx, q)
-		if errors.Is(err, point.ErrUnusable) {
-			return nil, recovery.Faultf(v1alpha1.ReasonSecretsNotKept, "the Secrets of spec.keptSecrets cannot be read: %v. To use an older copy, delete that file", err)
-		} else if err != nil {
-			return nil, fmt.Errorf("read the Secrets of spec.keptSecrets: %w", err)
+		saved, err := r.savedSecrets(ctx, q)
+		if err != nil {
+			return nil, err
 		}
 		all = append(all, saved...)
 	}

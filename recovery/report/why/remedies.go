@@ -176,13 +176,21 @@ func (by adviser) aboutLoss(reason, plan string) []string {
 		"or accept the loss: spec.teardown.loss.waivers of plan " + plan + ", or, with policy RefuseIfNew, " + by.refloat("loss", plan, "--accept --reason …")}
 }
 
+// guided has the advice for reasons whose message names the fault, and whose guide explains it.
+var guided = map[string]string{
+	v1alpha1.ReasonNotBackedUp:    "no backup was changed; fix what the message names (see docs/guides/data.md)",
+	v1alpha1.ReasonNotRestored:    "no backup was changed; fix what the message names (see docs/guides/data.md)",
+	v1alpha1.ReasonSecretsNotKept: "do what the message says (see docs/guides/second-cluster.md)",
+	v1alpha1.ReasonNotCompared:    "do what the message says (see docs/guides/second-cluster.md)",
+}
+
 // byPhase returns advice for reasons that are less specific than the phase.
 func (by adviser) byPhase(run *v1alpha1.RecoveryRun, f *v1alpha1.Failure) []string {
 	if do := by.ofTakeover(run); do != nil {
 		return do
 	}
-	if f.Reason == v1alpha1.ReasonNotBackedUp || f.Reason == v1alpha1.ReasonNotRestored {
-		return []string{"no backup was changed; fix what the message names (see docs/guides/data.md)", by.again(run)}
+	if advice := guided[f.Reason]; advice != "" {
+		return []string{advice, by.again(run)}
 	}
 	target := ""
 	if run.Status.Target != nil {
