@@ -66,12 +66,15 @@ kinds:
           spec.dataFrom.exists(d, d.?sourceRef.generatorRef.kind.orValue('') in ['Password', 'SSHKey', 'UUID'] ||
             d.?sourceRef.generatorRef.kind.orValue('') == 'ClusterGenerator' && related.exists(g, g.kind == 'ClusterGenerator' &&
               g.metadata.name == d.sourceRef.generatorRef.name && g.spec.kind in ['Password', 'SSHKey', 'UUID'])) &&
-          related.exists(p, p.?spec.selector.secret.name.orValue('') == spec.?target.name.orValue(metadata.name) &&
-            p.spec.?updatePolicy.orValue('') != 'IfNotExists')
+          related.exists(p, p.?spec.updatePolicy.orValue('') != 'IfNotExists' &&
+            (p.?spec.selector.secret.name.orValue('') == spec.?target.name.orValue(metadata.name) ||
+             [p.?spec.selector.secret.selector.matchLabels.orValue({})].exists(wanted, size(wanted) > 0 && wanted.all(k,
+               (spec.?target.template.hasValue() ? spec.target.template.?metadata.orValue({}) : metadata).?labels[?k].orValue('') == wanted[k]))))
         message: generates a value that a PushSecret writes over the saved one, so each new cluster destroys the only copy
         fix: 'Set updatePolicy: IfNotExists in the PushSecret, and read the value back from the store.'
       - rule: generated-value
         note: true
+        otherwise: true
         with: *pushes
         when: >-
           spec.dataFrom.exists(d, d.?sourceRef.generatorRef.kind.orValue('') in ['Password', 'SSHKey', 'UUID'] ||
@@ -230,3 +233,21 @@ object:
   spec: {externalSecretSpec: {dataFrom: [{extract: {key: a}}, {sourceRef: {generatorRef: {kind: Password}}}]}}
 want:
   mistakes: generates another value in each new cluster
+---
+object:
+  apiVersion: external-secrets.io/v1
+  kind: ExternalSecret
+  spec: {target: {template: {metadata: {labels: {use: saved}}}}, dataFrom: [{sourceRef: {generatorRef: {kind: UUID}}}]}
+beside:
+  - {apiVersion: external-secrets.io/v1alpha1, kind: PushSecret, spec: {selector: {secret: {selector: {matchLabels: {use: saved}}}}}}
+want:
+  mistakes: generates a value that a PushSecret writes over the saved one, so each new cluster destroys the only copy
+---
+object:
+  apiVersion: external-secrets.io/v1
+  kind: ExternalSecret
+  spec: {target: {template: {metadata: {labels: {use: cache}}}}, dataFrom: [{sourceRef: {generatorRef: {kind: UUID}}}]}
+beside:
+  - {apiVersion: external-secrets.io/v1alpha1, kind: PushSecret, spec: {selector: {secret: {selector: {matchLabels: {use: saved}}}}}}
+want:
+  mistakes: generates a value that is not saved and read back, so each new cluster gets another one
