@@ -33,7 +33,7 @@ type Product struct {
 	CAGroup string `json:"caGroup"`
 	// HostAnnotations request DNS names for an object, separated by commas.
 	HostAnnotations []string `json:"hostAnnotations"`
-	// ExposingAnnotations give a Service of any type an address outside of the cluster.
+	// ExposingAnnotations give a Service of any type an address outside of the cluster, unless they are empty or false.
 	ExposingAnnotations []string `json:"exposingAnnotations"`
 	// ClusterAddresses are the endpoints and issuers that the product generates for each new cluster.
 	ClusterAddresses []Address `json:"clusterAddresses"`

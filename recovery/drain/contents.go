@@ -1,6 +1,7 @@
 package drain
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"sync"
@@ -33,6 +34,8 @@ type Contents struct {
 	// could not be listed.
 	externals []externalObject
 	unread    []Entry
+	// routed are the host names of routes, by the NAMESPACE/NAME of their Gateway.
+	routed map[string][]string
 
 	// versions are the resource versions of the lists, from which changes are watched.
 	versions map[string]string
@@ -72,7 +75,7 @@ func (c Client) Look(ctx context.Context) (Contents, error) {
 	if err == nil && c.Served != nil {
 		var lists []*metav1.APIResourceList
 		if lists, err = c.Served(ctx); err == nil {
-			err = c.readExternals(ctx, &out, externalKinds(lists))
+			err = cmp.Or(c.readExternals(ctx, &out, externalKinds(lists)), c.readRoutes(ctx, &out, routeKinds(lists)))
 		}
 	}
 	if err != nil || len(disposable(out)) == 0 {

@@ -169,7 +169,7 @@ func (c Client) annotationsOfNamespaces(ctx context.Context) (map[string]map[str
 	return out, nil
 }
 
-// Rights returns the permissions that a drain needs for the custom objects that it may delete.
+// Rights returns the permissions that a drain needs for the custom objects that it may delete, and for routes.
 func Rights(lists []*metav1.APIResourceList) []rbacv1.PolicyRule {
 	byGroup, hurried := map[string][]string{}, map[string]bool{}
 	for _, kind := range externalKinds(lists) {
@@ -185,6 +185,9 @@ func Rights(lists []*metav1.APIResourceList) []rbacv1.PolicyRule {
 			verbs = append(verbs, "patch")
 		}
 		out = append(out, rbacv1.PolicyRule{APIGroups: []string{group}, Resources: slices.Compact(resources), Verbs: verbs})
+	}
+	for _, r := range routeKinds(lists) {
+		out = append(out, rbacv1.PolicyRule{APIGroups: []string{r.Group}, Resources: []string{r.Resource}, Verbs: []string{"list"}})
 	}
 	return out
 }

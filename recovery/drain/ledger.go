@@ -53,7 +53,7 @@ func addresses(c Contents) []held {
 		for _, at := range s.Status.LoadBalancer.Ingress {
 			h.addresses = append(h.addresses, cmp.Or(at.Hostname, at.IP))
 		}
-		if slices.ContainsFunc(exposing, func(key string) bool { return s.Annotations[key] == "true" }) {
+		if slices.ContainsFunc(exposing, func(key string) bool { return cmp.Or(s.Annotations[key], "false") != "false" }) {
 			h.addresses = append(h.addresses, h.String()) // the object does not show it
 		}
 		if s.Spec.Type == corev1.ServiceTypeLoadBalancer || len(h.addresses)+len(h.names) > 0 {
@@ -74,7 +74,7 @@ func addresses(c Contents) []held {
 	for i := range c.Gateways {
 		s := &c.Gateways[i]
 		out = append(out, held{Ref: refTo(kindGateway, s), meta: s, addresses: values(s, "status", "addresses", "value"),
-			names: kinds.AnnotatedHosts(s.GetAnnotations()), hosts: values(s, "spec", "listeners", "hostname")})
+			names: kinds.AnnotatedHosts(s.GetAnnotations()), hosts: append(values(s, "spec", "listeners", "hostname"), c.routed[s.GetNamespace()+"/"+s.GetName()]...)})
 	}
 	return out
 }

@@ -1,14 +1,20 @@
 package drain
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
@@ -40,6 +46,42 @@ func publishers(c Contents) (all []publisher) {
 		all = append(all, p)
 	}
 	return all
+}
+
+// routeKinds returns the served routes of the Gateway API that have host names.
+func routeKinds(lists []*metav1.APIResourceList) (all []schema.GroupVersionResource) {
+	for _, list := range lists {
+		gv, _ := schema.ParseGroupVersion(list.GroupVersion) // an invalid one has no group
+		for _, r := range list.APIResources {
+			if gv.Group == gateways.Group && !strings.Contains(r.Name, "/") && kinds.Of(gv.WithKind(r.Kind).GroupKind()).Hosts != "" {
+				all = append(all, gv.WithResource(r.Name))
+			}
+		}
+	}
+	return all
+}
+
+// readRoutes notes the host names of routes. Their records point at a Gateway and go with it, so routes are not deleted.
+func (c Client) readRoutes(ctx context.Context, out *Contents, resources []schema.GroupVersionResource) error {
+	if len(out.Gateways) == 0 || len(publishers(*out)) == 0 {
+		return nil
+	}
+	var routes []unstructured.Unstructured
+	for _, r := range resources {
+		if _, err := into(&routes, c.Dynamic.Resource(r).List, func(l *unstructured.UnstructuredList) []unstructured.Unstructured { return l.Items })(ctx); err != nil {
+			out.unread = append(out.unread, Entry{Kind: DNSName, ID: "every name of " + r.Resource, Object: "CustomResourceDefinition " + r.GroupResource().String(),
+				Why: "its objects could not be listed: " + reasonOf(err)})
+		}
+	}
+	out.routed = map[string][]string{}
+	for _, route := range routes {
+		hosts := kinds.Of(route.GroupVersionKind().GroupKind()).Hosts.Strings(route.Object)
+		for _, parent := range nested.Maps(route.Object, "spec", "parentRefs") {
+			gateway := cmp.Or(nested.String(parent, "namespace"), route.GetNamespace()) + "/" + nested.String(parent, "name")
+			out.routed[gateway] = append(out.routed[gateway], hosts...)
+		}
+	}
+	return ctx.Err()
 }
 
 // namesGoneIn returns the time after which the records of deleted objects are gone; 0 if they may stay. Any of the

@@ -27,7 +27,7 @@ kinds:
       - ReferenceGrant.gateway.networking.k8s.io
       - BackendTLSPolicy.gateway.networking.k8s.io
     noPods: true
-  - match: [HTTPRoute.gateway.networking.k8s.io, TLSRoute.gateway.networking.k8s.io]
+  - match: [HTTPRoute.gateway.networking.k8s.io, GRPCRoute.gateway.networking.k8s.io, TLSRoute.gateway.networking.k8s.io]
     hosts: spec.hostnames
   - match: ["*.gateway.networking.k8s.io", "*.gateway.networking.x-k8s.io"]
     harmless: true

@@ -1,6 +1,7 @@
 name: Tailscale
 source: github.com/tailscale/tailscale, v1.102.3
-exposingAnnotations: [tailscale.com/expose]
+# The proxy for a Service that leads into the tailnet is a device, too.
+exposingAnnotations: [tailscale.com/expose, tailscale.com/tailnet-fqdn, tailscale.com/tailnet-ip]
 loadBalancers: {controllers: [tailscale.com/], ingressClasses: [tailscale]}
 controllers:
   - images: [tailscale, tailscale/*]
