@@ -65,15 +65,16 @@ func Post(ctx context.Context, m Message) (answer string, err error) {
 	defer c.HTTPClient.CloseIdleConnections()
 	response, err := c.Do(request)
 	switch {
-	case err != nil && ctx.Err() != nil && last != nil:
+	case err == nil:
+	case ctx.Err() != nil && last != nil:
 		return "", fmt.Errorf("%w; last error of %s: %s", ctx.Err(), host, last.Error())
-	case err != nil && ctx.Err() != nil:
+	case ctx.Err() != nil:
 		return "", ctx.Err()
-	case err != nil && bounded.Err() != nil && last != nil:
+	case bounded.Err() != nil && last != nil:
 		return "", Refusal(fmt.Sprintf("%s did not accept the request within %s; last error: %v", host, text.Duration(m.Timeout), last))
-	case err != nil && bounded.Err() != nil:
+	case bounded.Err() != nil:
 		return "", Refusal(fmt.Sprintf("%s did not answer within %s", host, text.Duration(m.Timeout)))
-	case err != nil:
+	default:
 		return "", Refusal(fmt.Sprintf("%s: %v", host, describeError(err)))
 	}
 	defer response.Body.Close()

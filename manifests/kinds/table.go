@@ -50,7 +50,7 @@ var (
 	builtIn = sync.OnceValue(func() *table {
 		products, err := readAll(embedded, "products", nil)
 		if err != nil { // without products, a drill would stop no controller
-			panic("this build has an invalid file in manifests/kinds: " + err.Error())
+			panic("this build has an invalid file in manifests/kinds: " + err.Error()) //nolint:forbidigo // no input can cause it
 		}
 		return newTable(products)
 	})

@@ -19,8 +19,7 @@ import (
 
 const (
 	// pairType is the type of the Secret with the fingerprint of the first copy, and pairKey its key.
-	pairType corev1.SecretType = "refloat.dev/fingerprint"
-	pairKey                    = "fingerprint.json.gz"
+	pairType, pairKey = "refloat.dev/fingerprint", "fingerprint.json.gz"
 	// maxDifferences and maxDifference are the limits of RecoveryRunStatus.Differences, without the line that counts the rest.
 	maxDifferences, maxDifference = 64, 1024
 )
