@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -23,15 +25,14 @@ import (
 )
 
 type simulateOptions struct {
-	file      string
-	calendar  string
-	manifests string
-	from      string
-	days      int
-	output    outputFormat
-	plans     []string
-	skipped   bool
-	limits    queue.Limits
+	file     string
+	calendar string
+	from     string
+	days     int
+	output   outputFormat
+	plans    []string
+	skipped  bool
+	limits   queue.Limits
 }
 
 // maxDays limits a simulation to ten years.
@@ -45,7 +46,8 @@ func newSimulateCommand(t terminal, a *access) *cobra.Command {
 		Long: `Show when a schedule deletes and rebuilds clusters, with daylight saving time and holidays.
 
 A schedule in a file needs no cluster. The file can also contain plans, more schedules and the
-ConfigMap with holidays.`,
+ConfigMap with holidays. With --plan FILE, Refloat also warns about CronJobs and backups that never
+run, and about rate limits that run out.`,
 		Example: `  refloat schedule simulate -f office-hours.yaml --from 2026-12-07 --days 7 --skipped
   refloat schedule simulate -f office-hours.yaml --calendar holidays.ics --plan dev-1 --plan dev-2 -o json`,
 		Args: func(_ *cobra.Command, args []string) error {
@@ -59,41 +61,41 @@ ConfigMap with holidays.`,
 			if err != nil {
 				return err
 			}
-			if err := simulate(t, in, o, time.Now()); err != nil {
-				return err
+			err = simulate(t, in, o, time.Now())
+			for _, plan := range o.plans {
+				if err == nil && isPlanFile(plan) {
+					err = o.readManifests(cmd.Context(), t, in, plan)
+				}
 			}
-			return o.readManifests(cmd.Context(), t, in)
+			return err
 		},
 	}
 	flags := cmd.Flags()
 	flags.StringVarP(&o.file, "filename", "f", "", "file with the schedule; - for standard input")
 	flags.StringVar(&o.calendar, "calendar", "", ".ics file with holidays")
-	flags.StringVar(&o.manifests, "manifests", "", "file with a plan; warn about the CronJobs, backups and rate limits in its repository")
 	flags.StringVar(&o.from, "from", "", "start date (2026-03-01) or time (2026-03-01T12:00:00Z); default now")
 	flags.IntVar(&o.days, "days", 14, "number of days")
 	o.output.addFlag(flags)
-	flags.StringArrayVar(&o.plans, "plan", nil, "assume that this plan matches the schedule (repeatable)")
+	flags.StringArrayVar(&o.plans, "plan", nil, "assume that this plan matches the schedule: a name, or a YAML file, whose repository is then read (repeatable)")
 	flags.BoolVar(&o.skipped, "skipped", false, "also show skipped times")
 	addLimits(flags, &o.limits)
 	return cmd
 }
 
-// readManifests warns about what the schedules use up or never reach. For a stored schedule, the simulation has
-// repeated that from the last check.
-func (o *simulateOptions) readManifests(ctx context.Context, t terminal, in []simulation.Schedule) error {
-	if o.manifests == "" {
-		if o.file != "" && !o.output.structured() {
-			say(t.Err, "To find CronJobs that never run and rate limits that run out, add --manifests PLANFILE")
-		}
-		return nil
-	}
-	lint := &lintOptions{file: o.manifests}
-	_, checked, err := lint.check(ctx, t)
+// isPlanFile reports whether a value of --plan is a file, and not a name.
+func isPlanFile(value string) bool {
+	return strings.HasSuffix(value, ".yaml") || strings.HasSuffix(value, ".yml") || strings.Contains(value, "/")
+}
+
+// readManifests warns about what the schedules use up or never reach in the repository of a plan. For a stored
+// plan, the simulation has repeated that from the last check.
+func (o *simulateOptions) readManifests(ctx context.Context, t terminal, in []simulation.Schedule, file string) error {
+	_, checked, err := (&lintOptions{file: file}).check(ctx, t)
 	if err != nil {
 		return err
 	}
 	if checked.Expanded == nil || checked.Report.Unchecked() != "" {
-		say(t.Err, "warning: not all manifests were read. To see why: refloat lint -f %s", o.manifests)
+		say(t.Err, "warning: not all manifests were read. To see why: refloat lint -f %s", file)
 	}
 	for _, s := range in {
 		from, _ := instant(o.from, s.Timetable.Zone(), time.Now()) // the simulation has accepted it
@@ -126,7 +128,16 @@ func (o *simulateOptions) read(ctx context.Context, t terminal, a *access, args 
 }
 
 func (o *simulateOptions) inputOptions(t terminal) (input.Options, error) {
-	options := input.Options{Plans: o.plans, Say: t.say}
+	options := input.Options{Plans: slices.Clone(o.plans), Say: t.say}
+	for i, value := range o.plans {
+		if isPlanFile(value) {
+			plan, err := readPlanFile(value)
+			if err != nil {
+				return options, err
+			}
+			options.Plans[i] = plan.Name
+		}
+	}
 	if o.calendar == "" {
 		return options, nil
 	}

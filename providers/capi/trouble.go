@@ -40,12 +40,12 @@ func (i Item) ofProvider() bool {
 }
 
 // failedReason matches the reasons of errors.
-//
-// Foreign text: conditions of v1beta2 have no severity, so only their reason tells.
 var failedReason = regexp.MustCompile(`Fail|Error|Invalid|NotFound|Unreachable`)
 
 // failureOf returns the condition or message of an object that tells of an error, unlike one that tells of a wait.
 // Ready counts last, because it summarizes the others. Some providers report errors only in deprecated fields.
+//
+// Foreign text: conditions of v1beta2 have no severity, so only their reason tells.
 func failureOf(live *unstructured.Unstructured) (summary string) {
 	for _, status := range []string{"status", "status.deprecated.v1beta1"} {
 		conditions, _ := valueAt(live, status+".conditions").([]any)

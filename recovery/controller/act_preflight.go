@@ -59,7 +59,8 @@ func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation
 	err = r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) {
 		p := run.Status.Pinned
 		pinRendering(p, f, run.Spec.Operation == v1alpha1.OperationDrill)
-		p.FrozenSecret, p.OtherServers = frozen, f.Located.Status.Pinned.OtherServers
+		p.FrozenSecret = frozen
+		p.OtherServers = f.Located.Status.Pinned.OtherServers
 		p.ManagementUID, p.Unpromoted = f.Located.Status.Pinned.ManagementUID, f.Located.Status.Pinned.Unpromoted
 		if found := f.Located.Status.Pinned; found.Point != nil {
 			p.Plan, p.Point, p.Skipped = found.Plan, found.Point, found.Skipped

@@ -18,6 +18,7 @@ var inTheWorkloadCluster = []string{
 	"RecoveryPlan.spec.drill.patches[].target.namespace", // only compared with rendered objects
 	"RecoveryPlan.spec.hubs[].argoCD.namespace",
 	"RecoveryPlan.spec.hubs[].flux.namespace",
+	"RecoveryPlan.spec.keptSecrets[].namespace",
 	"RecoveryPlan.spec.state[].namespace",
 	"RecoveryPlan.spec.teardown.loss.waivers[].object.namespace",
 	"RecoveryPlan.spec.waves.optional[].namespace",
