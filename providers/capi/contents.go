@@ -42,7 +42,7 @@ type Item struct {
 	Message string
 	// Reason classifies Message, if there is a reason of v1alpha1.Waiting for it.
 	Reason string
-	// AtWork is true if its provider is deleting it, and nothing shows that this fails.
+	// AtWork is true if Cluster API or a provider is deleting it, and nothing shows that this fails.
 	AtWork bool
 
 	gvk     schema.GroupVersionKind
@@ -236,7 +236,7 @@ func (c *Clusters) Blocker(ctx context.Context, inc Incarnation) (*Item, error) 
 	if failure := failureOf(live); blocker.ofProvider() && failure != "" {
 		blocker.Message = failure
 	} else {
-		blocker.AtWork = blocker.ofProvider() && atWork(live, c.Clock.Now())
+		blocker.AtWork = atWork(live, c.Clock.Now())
 	}
 	if blocker.UID == inc.UID && blocker.Message == "" && (len(blocker.Finalizers) == 0 || slices.Contains(blocker.Finalizers, clusterv1.ClusterFinalizer)) {
 		return nil, nil // Cluster API works on it
@@ -247,11 +247,15 @@ func (c *Clusters) Blocker(ctx context.Context, inc Incarnation) (*Item, error) 
 // cloudPatience is how long a provider may take to delete a machine or a network without any error.
 const cloudPatience = 15 * time.Minute
 
-// atWork reports whether only the provider of an object holds it, and has not had much time yet.
+// heldUp are the reasons of the condition Deleting with which Cluster API waits for something else than a provider.
+var heldUp = []string{clusterv1.MachineDeletingDrainingNodeReason, clusterv1.MachineDeletingWaitingForVolumeDetachReason, clusterv1.InternalErrorReason}
+
+// atWork reports whether only Cluster API or a provider holds an object, and has not had much time yet.
 func atWork(live *unstructured.Unstructured, now time.Time) bool {
 	since, foreign := live.GetDeletionTimestamp(), func(finalizer string) bool { return !strings.Contains(finalizer, "cluster.x-k8s.io") }
 	paused := hasKey(live.GetAnnotations(), clusterv1.PausedAnnotation) || conditionsOf(live)[clusterv1.PausedCondition].Status == metav1.ConditionTrue
-	return since != nil && now.Sub(since.Time) < cloudPatience && !paused && !slices.ContainsFunc(live.GetFinalizers(), foreign)
+	waits := deletionReason(live) != "" || slices.Contains(heldUp, conditionsOf(live)[clusterv1.DeletingCondition].Reason)
+	return since != nil && now.Sub(since.Time) < cloudPatience && !paused && !waits && !slices.ContainsFunc(live.GetFinalizers(), foreign)
 }
 
 // deepest returns the first item that is being deleted, has finalizers, and has no such item below

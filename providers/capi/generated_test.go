@@ -67,15 +67,18 @@ func TestTroubleIsTheErrorOfTheCloud(t *testing.T) {
 func TestProviderAtWorkBlocksNothing(t *testing.T) {
 	now := time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
 	for name, test := range map[string]struct {
-		finalizer string
-		since     time.Duration
-		want      bool
+		finalizer, reason string
+		since             time.Duration
+		want              bool
 	}{
-		"its own finalizer": {"awscluster.infrastructure.cluster.x-k8s.io", time.Minute, true},
-		"for too long":      {"awscluster.infrastructure.cluster.x-k8s.io", time.Hour, false},
-		"another finalizer": {"example.com/held", time.Minute, false},
+		"its own finalizer": {"awscluster.infrastructure.cluster.x-k8s.io", "", time.Minute, true},
+		"for too long":      {"awscluster.infrastructure.cluster.x-k8s.io", "", time.Hour, false},
+		"another finalizer": {"example.com/held", "", time.Minute, false},
+		"Cluster API":       {"cluster.x-k8s.io/machineset", "DeletionCompleted", time.Minute, true},
+		"a drain":           {"machine.cluster.x-k8s.io", "DrainingNode", time.Minute, false},
+		"a hook":            {"machine.cluster.x-k8s.io", "WaitingForPreDrainHook", time.Minute, false},
 	} {
-		live := &unstructured.Unstructured{}
+		live := &unstructured.Unstructured{Object: map[string]any{"status": map[string]any{"conditions": []any{map[string]any{"type": "Deleting", "reason": test.reason}}}}}
 		live.SetFinalizers([]string{test.finalizer})
 		live.SetDeletionTimestamp(&metav1.Time{Time: now.Add(-test.since)})
 		if capi.AtWork(live, now) != test.want {
