@@ -100,7 +100,7 @@ kinds:
         message: logs in to a Vault that knows the CA and the address of the present cluster
         fix: >-
           Set spec.cluster.ca to Keep and give the cluster a fixed endpoint, or configure Vault again
-          from a hub with announce. A token_reviewer_jwt does not survive in either case.
+          from a hook with spec.hubs[].announce. A token_reviewer_jwt does not survive in either case.
   # letsencrypt.org/docs/rate-limits of 2026-08-05. The limit for a domain does not count the same names again.
   # cert-manager skips the listeners of a Gateway that have no host name.
   - match: [Certificate.cert-manager.io, Ingress.networking.k8s.io, Gateway.gateway.networking.k8s.io]
@@ -114,7 +114,7 @@ kinds:
             (has(spec.issuerRef) ? (spec.issuerRef.?kind.orValue('Issuer') == i.kind ? spec.issuerRef.name : '') :
               annotations[?i.kind == 'Issuer' ? 'cert-manager.io/issuer' : 'cert-manager.io/cluster-issuer'].orValue('')))
         message: gets a new certificate from Let's Encrypt in each new cluster, which allows 5 for the same names and then one every 34 hours
-        fix: Add its TLS Secret to spec.keptSecrets of the plan, or use the staging server.
+        fix: Add the Secret that it writes (secretName) to spec.keptSecrets of the plan, or use the staging server.
         unlessKept: true
   - match: [Bundle.trust.cert-manager.io, Certificate.cert-manager.io]
     harmless: true

@@ -101,11 +101,11 @@ kinds:
       - rule: trusts-old-cluster
         when: "'eks.amazonaws.com/role-arn' in annotations"
         message: has an IAM role that trusts the OIDC issuer of the present cluster
-        fix: Use EKS Pod Identity, or update the trust policy of the role from a hub with announce.
+        fix: Use EKS Pod Identity, or update the trust policy of the role from a hook with spec.hubs[].announce.
       - rule: trusts-old-cluster
         when: "'azure.workload.identity/client-id' in annotations"
         message: has a managed identity that trusts the OIDC issuer of the present cluster
-        fix: Update the federated credential of the identity from a hub with announce.
+        fix: Update the federated credential of the identity from a hook with spec.hubs[].announce.
 ---
 image: mcr.microsoft.com/oss/kubernetes/azure-cloud-controller-manager
 want:

@@ -18,7 +18,7 @@ kinds:
         message: logs in to a Vault that knows the CA and the address of the present cluster
         fix: >-
           Set spec.cluster.ca to Keep and give the cluster a fixed endpoint, or configure Vault again
-          from a hub with announce. A token_reviewer_jwt does not survive in either case.
+          from a hook with spec.hubs[].announce. A token_reviewer_jwt does not survive in either case.
 ---
 image: public.ecr.aws/aws-secrets-manager/secrets-store-csi-driver-provider-aws
 want:

@@ -21,7 +21,7 @@ kinds:
         message: &message logs in to a Vault that knows the CA and the address of the present cluster
         fix: &fix >-
           Set spec.cluster.ca to Keep and give the cluster a fixed endpoint, or configure Vault again
-          from a hub with announce. A token_reviewer_jwt does not survive in either case.
+          from a hook with spec.hubs[].announce. A token_reviewer_jwt does not survive in either case.
   # The injector has the address, unless a pod names another one.
   - match: [Deployment.apps, StatefulSet.apps, DaemonSet.apps]
     mistakes:
