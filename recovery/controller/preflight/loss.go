@@ -77,8 +77,8 @@ func (c *Checker) checkLoss(ctx context.Context, run *v1alpha1.RecoveryRun, f *F
 	return c.keepSecrets(ctx, run, f)
 }
 
-// keepSecrets saves the Secrets of the cluster that a run replaces, if it answers. Only a run that takes the
-// cluster for dead goes on without that.
+// keepSecrets saves the Secrets of the cluster that a run replaces, if it answers. If that fails, only an
+// ungraceful run continues.
 func (c *Checker) keepSecrets(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
 	if f.Previous.KubeSystemUID == "" {
 		return nil
