@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"crypto/tls"
-	"net"
 	"net/http"
 	"testing"
 	"time"
@@ -17,17 +16,6 @@ import (
 
 	"github.com/refloat-dev/refloat/deploy"
 )
-
-// freeAddress returns a free address on this machine.
-func freeAddress(t *testing.T) string {
-	t.Helper()
-	l, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer l.Close()
-	return l.Addr().String()
-}
 
 // metricsAreGuarded reads /metrics without credentials, as an account without the right, and as one
 // with it.

@@ -88,13 +88,13 @@ func TestControllersElectALeader(t *testing.T) {
 	defer cancel()
 	ended := make(chan int, 1)
 	var log bytes.Buffer
-	metrics, page := freeAddress(t), freeAddress(t)
+	metrics, page := testenv.Address(t), testenv.Address(t)
 	go func() {
 		ended <- execute(ctx, []string{"management", "controller", "--kubeconfig", tokenOf(t, plane.Config, deploy.Controller), "--namespace", "fleet",
 			"--act-as-accounts-in", deploy.Namespace, "--cache-dir", t.TempDir(), "--store", t.TempDir(), "--store-key", filepath.Join(t.TempDir(), "key"),
 			"--max-active-runs-per-provider", "AWSCluster=1", "--metrics-addr", metrics, "--ui-addr", page}, terminal{Out: &log, Err: &log})
 	}()
-	ours = finishedRun(t, c, ours, ended)
+	ours = finishedRun(t, c, ours, ended, &log)
 	if ours.Status.Failure == nil || ours.Status.Failure.Reason != "PlanNotFound" {
 		t.Errorf("the run of a plan that does not exist: %+v", ours.Status)
 	}
@@ -170,7 +170,7 @@ func tokenOf(t *testing.T, config *rest.Config, account string) string {
 	return path
 }
 
-func finishedRun(t *testing.T, c client.WithWatch, run *v1alpha1.RecoveryRun, ended chan int) *v1alpha1.RecoveryRun {
+func finishedRun(t *testing.T, c client.WithWatch, run *v1alpha1.RecoveryRun, ended chan int, log *bytes.Buffer) *v1alpha1.RecoveryRun {
 	t.Helper()
 	w, err := c.Watch(t.Context(), &v1alpha1.RecoveryRunList{}, client.InNamespace(run.Namespace))
 	if err != nil {
@@ -187,7 +187,7 @@ func finishedRun(t *testing.T, c client.WithWatch, run *v1alpha1.RecoveryRun, en
 				return now
 			}
 		case code := <-ended:
-			t.Fatalf("the controller ended with exit code %d", code)
+			t.Fatalf("the controller ended with exit code %d: %s", code, log)
 		case <-limit.C:
 			t.Fatal("the controller did not finish the run within a minute")
 		}

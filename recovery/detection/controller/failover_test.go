@@ -5,7 +5,6 @@ import (
 	"context"
 	"encoding/pem"
 	"fmt"
-	"net"
 	"net/http"
 	"net/http/httptest"
 	"strings"
@@ -21,6 +20,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/e2e/scheduleload"
+	"github.com/refloat-dev/refloat/e2e/testenv"
 	"github.com/refloat-dev/refloat/recovery/detection"
 	"github.com/refloat-dev/refloat/recovery/detection/controller"
 )
@@ -300,10 +300,7 @@ func TestProblems(t *testing.T) {
 func TestReports(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	w.must(err)
-	address := listener.Addr().String()
-	w.must(listener.Close())
+	address := testenv.Address(t)
 	w.start(func(o *controller.Options) { o.WebhookAddr = address })
 	key := []byte("canary-0123456789")
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: w.ns, Name: "key"}, Data: map[string][]byte{"key": key}}

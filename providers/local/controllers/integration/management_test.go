@@ -6,7 +6,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strconv"
 	"strings"
 	"sync"
 	"testing"
@@ -210,7 +209,7 @@ func (m *management) startCore(ctx context.Context, t *testing.T, plane *control
 	core := exec.CommandContext(context.WithoutCancel(ctx), m.binaries.ClusterAPICore,
 		"--kubeconfig="+filepath.Join(dir, "kubeconfig"),
 		"--diagnostics-address=0", "--health-addr=127.0.0.1:0",
-		"--webhook-port="+strconv.Itoa(freePort(t)), "--webhook-cert-dir="+dir,
+		"--webhook-port="+testenv.Port(t), "--webhook-cert-dir="+dir,
 		"--feature-gates=ReconcilerRateLimiting=false,MachinePool=false",
 		"--skip-crd-migration-phases=StorageVersionMigration,CleanupManagedFields",
 		"--cluster-concurrency=3", "--clustercache-concurrency=3", "--machine-concurrency=3",
@@ -242,16 +241,6 @@ func logTail(t *testing.T, who, path string) {
 		return
 	}
 	t.Logf("the end of the log of %s:\n%s", who, raw[max(0, len(raw)-6000):])
-}
-
-func freePort(t *testing.T) int {
-	t.Helper()
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer l.Close()
-	return l.Addr().(*net.TCPAddr).Port
 }
 
 // startProvider runs the controllers of the local provider and returns a function that stops them.
