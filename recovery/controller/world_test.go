@@ -16,6 +16,7 @@ import (
 	authorizationv1 "k8s.io/api/authorization/v1"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
+	rbacv1 "k8s.io/api/rbac/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -67,6 +68,8 @@ type world struct {
 	r      *Reconciler
 	// configure changes the options of the next controllers; may be nil.
 	configure func(*Options)
+	// assumeRole is that of the next controllers; may be nil.
+	assumeRole func(context.Context, *rest.Config, capi.Role, ...rbacv1.PolicyRule) (*rest.Config, error)
 
 	mu      sync.Mutex
 	writes  int
@@ -140,7 +143,7 @@ func (w *world) replace() {
 	}
 	w.r = newReconciler(c, c, w.store.Clusters(c), o, &events.FakeRecorder{}, func(work func()) { work() }, func(run client.ObjectKey) { w.woken = append(w.woken, run.Name) })
 	w.r.Clusters.Records = probe.Records(c)
-	w.r.Managements.Dial = w.dial
+	w.r.Managements.Dial, w.r.AssumeRole = w.dial, w.assumeRole
 }
 
 // write passes one write on, kills the process at it, or lets it fail.
@@ -479,7 +482,8 @@ type scripted struct {
 	rehearsal         rehearsal.Result
 	rehearseErr       error
 	rehearsalRequired bool
-	rehearsedOn       *rest.Config // config of the last rehearsal
+	secrets           []engine.BootstrapSecret // those written last
+	rehearsedOn       *rest.Config             // config of the last rehearsal
 	panicsOnLint      bool
 }
 
@@ -549,14 +553,14 @@ func (s *scripted) directory(d failover.Directory) []capi.Source {
 	return []capi.Source{{Object: u, From: d.Path + "/record.yaml"}}
 }
 
-func (s *scripted) WriteBootstrapSecrets(ctx context.Context, target engine.Target, _ []engine.BootstrapSecret) error {
+func (s *scripted) WriteBootstrapSecrets(ctx context.Context, target engine.Target, secrets []engine.BootstrapSecret) error {
 	if err := target.Guard(ctx); err != nil {
 		return err
 	}
 	if s.secretsErr != nil {
 		return s.secretsErr
 	}
-	return s.w.write("bootstrap Secrets", nil, func() error { return nil })
+	return s.w.write("bootstrap Secrets", nil, func() error { s.secrets = secrets; return nil })
 }
 
 func (s *scripted) Apply(ctx context.Context, rendered *engine.Rendered, target engine.Target, limits engine.ApplyLimits, tell func(engine.ApplyProgress)) ([]report.Object, error) {
