@@ -10,6 +10,7 @@ type Obstacle string
 const (
 	Offline     Obstacle = "not fetched offline"
 	Unsupported Obstacle = "not supported"
+	OtherBranch Obstacle = "not checked out"
 	// NoBootstrapSecret follows the name of the missing object.
 	NoBootstrapSecret Obstacle = "add it to spec.bootstrapSecrets of the plan"
 	// RemoteBase follows another way to fix the problem. It is for runs and for the command line.

@@ -2,6 +2,7 @@ package try
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"maps"
 	"regexp"
@@ -49,7 +50,7 @@ func Plan(r Request) (plan *v1alpha1.RecoveryPlan, omitted int) {
 		// The sandbox does not enforce NetworkPolicies. The profile stays on, because the API server is
 		// real and would call webhooks at URLs.
 		Drill:  v1alpha1.DrillPolicy{Egress: &v1alpha1.DrillEgress{Policy: v1alpha1.EgressAllow}},
-		ArgoCD: &v1alpha1.ArgoCDPolicy{Namespace: r.Options.ArgoCD.Namespace},
+		ArgoCD: argoPolicy(r.Options.ArgoCD), State: statePaths(r.Paths, r.Options), KnownKinds: knownKinds(r.Options.KnownKinds),
 	}
 	spec.Cluster.Name = r.Name
 	spec.Drill.Overrides, omitted = overrides(r.Objects)
@@ -57,24 +58,40 @@ func Plan(r Request) (plan *v1alpha1.RecoveryPlan, omitted int) {
 		spec.Teardown = v1alpha1.TeardownPolicy{}
 		spec.Drill.Overrides = slices.DeleteFunc(spec.Drill.Overrides, func(o v1alpha1.DrillOverride) bool { return o.Action == v1alpha1.DrillKeep })
 	}
-	for _, p := range r.Paths {
-		spec.State = append(spec.State, v1alpha1.StatePath{Path: p, Namespace: r.Options.PathNamespaces[p]})
-	}
 	for _, s := range r.Options.BootstrapSecrets {
 		if s.Kind == "Secret" {
 			spec.BootstrapSecrets = append(spec.BootstrapSecrets, v1alpha1.BootstrapSecret{SecretRef: v1alpha1.LocalSecretReference{Name: s.Name}, Namespace: s.Namespace})
 		}
 	}
-	for gk, namespaced := range r.Options.KnownKinds {
-		spec.KnownKinds = append(spec.KnownKinds, v1alpha1.KnownKind{Group: gk.Group, Kind: gk.Kind, ClusterScoped: !namespaced})
-	}
 	for _, m := range r.Options.Helm.Mirrors {
 		spec.Mirrors = append(spec.Mirrors, v1alpha1.Mirror{From: m.From, To: m.To})
 	}
-	for _, c := range r.Options.ArgoCD.Clusters {
-		spec.ArgoCD.Clusters = append(spec.ArgoCD.Clusters, v1alpha1.ArgoCDCluster(c))
-	}
 	return &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: r.Name}, Spec: spec}, omitted
+}
+
+func statePaths(paths []string, o gitops.Options) (all []v1alpha1.StatePath) {
+	for _, p := range paths {
+		all = append(all, v1alpha1.StatePath{Path: p, Namespace: o.PathNamespaces[p], ValuesFiles: o.PathValues[p]})
+	}
+	return all
+}
+
+func knownKinds(kinds map[schema.GroupKind]bool) (all []v1alpha1.KnownKind) {
+	for gk, namespaced := range kinds {
+		all = append(all, v1alpha1.KnownKind{Group: gk.Group, Kind: gk.Kind, ClusterScoped: !namespaced})
+	}
+	slices.SortFunc(all, func(a, b v1alpha1.KnownKind) int {
+		return cmp.Or(cmp.Compare(a.Group, b.Group), cmp.Compare(a.Kind, b.Kind))
+	})
+	return all
+}
+
+func argoPolicy(o gitops.ArgoOptions) *v1alpha1.ArgoCDPolicy {
+	policy := &v1alpha1.ArgoCDPolicy{Namespace: o.Namespace}
+	for _, c := range o.Clusters {
+		policy.Clusters = append(policy.Clusters, v1alpha1.ArgoCDCluster(c))
+	}
+	return policy
 }
 
 // Secrets returns the Secrets that the plans refer to. A plan copies a Secret under its own name, so
@@ -87,7 +104,7 @@ func Secrets(bootstrap []gitops.BootstrapSecret) (secrets []*corev1.Secret, err 
 		case len(other.Data) == 0:
 			byName[s.Name] = s
 		case len(s.Data) > 0 && !(maps.EqualFunc(s.Data, other.Data, bytes.Equal) && maps.Equal(s.Labels, other.Labels)):
-			return nil, fmt.Errorf("the bootstrap Secrets %s/%s and %s/%s differ, but a plan can have only one Secret with this name. Rename one, or use --lint-only",
+			return nil, fmt.Errorf("the bootstrap Secrets %s/%s and %s/%s differ, but a drill can have only one Secret with this name. Rename one, or use --lint-only",
 				other.Namespace, s.Name, s.Namespace, s.Name)
 		}
 	}

@@ -3,6 +3,7 @@
 package try
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -26,7 +27,7 @@ const (
 	Yes Verdict = "yes"
 	// Probably means that lint found no error, and that there was no drill.
 	Probably Verdict = "probably"
-	// Unknown means that the drill failed for a reason that may exist only in the sandbox.
+	// Unknown means that no object could be checked, or that the drill failed for a reason that may exist only in the sandbox.
 	Unknown Verdict = "unknown"
 	// No means that lint found an error, that the API server refused an object, or that a
 	// workload is broken.
@@ -35,7 +36,11 @@ const (
 
 // Cluster is the result for one cluster of a repository.
 type Cluster struct {
-	Paths   []string `json:"paths"`
+	Paths []string `json:"paths"`
+	// Values are the values files of the paths that are charts.
+	Values []string `json:"valuesFiles,omitempty"`
+	// Left are further paths, which do not render.
+	Left    []string `json:"unrenderedPaths,omitempty"`
 	Verdict Verdict  `json:"verdict"`
 	// Gaps describe what the verdict does not cover.
 	Gaps []string `json:"gaps,omitempty"`
@@ -47,6 +52,11 @@ type Cluster struct {
 	Unpulled []string `json:"unpulledImages,omitempty"`
 	// Sandbox is an input of Drilled.
 	Sandbox Sandbox `json:"-"`
+
+	target target
+	// read has the files of the rendering, and unfinished those with a definition that was not expanded.
+	read       *recorder
+	unfinished []string
 }
 
 // Drill is the summary of a drill that succeeded.
@@ -57,6 +67,10 @@ type Drill struct {
 	NotProvable int     `json:"notProvable"`
 	// Containers is true if the nodes ran containers.
 	Containers bool `json:"containers,omitempty"`
+	// Reclassed counts the claims that got the default StorageClass in place of one from outside of the repository.
+	Reclassed int `json:"claimsWithDefaultClass,omitempty"`
+	// Keyless is true if encrypted values were not decrypted.
+	Keyless bool `json:"placeholders,omitempty"`
 }
 
 // Linted returns the result before a drill. base has the findings of the base commit; it can be nil.
@@ -65,15 +79,32 @@ func Linted(paths []string, found, base *lint.Report, gaps ...string) *Cluster {
 	c := &Cluster{Paths: paths, Verdict: Probably, Gaps: slices.Clip(gaps), Report: found}
 	if found.Worst(lint.Error) {
 		c.Verdict = No
+	} else if found.Objects == 0 {
+		c.Verdict = Unknown
 	}
 	if gap := found.Unchecked(); gap != "" {
 		c.Gaps = append(c.Gaps, gap)
 	}
+	if c.keyless() {
+		c.Gaps = append(c.Gaps, "encrypted values were not checked without their key")
+	}
+	for _, f := range found.Findings {
+		if f.Unchecked() || f.Rule == "empty-root" || f.Rule == "invalid-manifest" {
+			c.unfinished = append(c.unfinished, f.Origin.File)
+		}
+	}
+	c.unfinished, c.Report = slices.Compact(c.unfinished), new(*found)
 	if base != nil {
 		c.Report = found.Since(base)
 		c.Old = len(found.Findings) - len(c.Findings)
 	}
+	c.Findings, c.Ignored = reworded(lint.Condensed(c.Findings)), reworded(c.Ignored)
 	return c
+}
+
+// keyless reports whether the cluster needs a key that was not given.
+func (c *Cluster) keyless() bool {
+	return slices.ContainsFunc(c.Needs, func(n lint.Need) bool { return n.Key })
 }
 
 // Drilled updates the result with the report of a drill. omitted counts the objects that the drill
@@ -83,10 +114,11 @@ func (c *Cluster) Drilled(r *report.Report, kubernetes string, omitted int) {
 	c.addUnpulled(r)
 	if v := r.Verification; v.Matches() && r.RecoveryTimeSeconds != nil {
 		c.Verdict, c.Drill = Yes, &Drill{Kubernetes: kubernetes, Seconds: *r.RecoveryTimeSeconds, Matched: v.Matched, NotProvable: v.NotProvable, Containers: c.Sandbox.Containers}
+		c.Drill.Reclassed, c.Drill.Keyless = changes(r, drill.StorageClassRule), c.Sandbox.Keyless
 		if omitted > 0 {
 			c.Gaps = append(c.Gaps, "the drill left out "+text.Count(omitted, "object")+" with CRDs from elsewhere")
 		}
-		if n := unselected(r); n > 0 {
+		if n := changes(r, drill.NodesRule); n > 0 {
 			c.Gaps = append(c.Gaps, "the drill ignored the node labels of "+text.Count(n, "workload"))
 		}
 		return
@@ -111,10 +143,10 @@ func (c *Cluster) Drilled(r *report.Report, kubernetes string, omitted int) {
 	}
 }
 
-// unselected counts the workloads that ran without the node labels that they require.
-func unselected(r *report.Report) (n int) {
+// changes counts what a rule of the drill has changed.
+func changes(r *report.Report, rule string) (n int) {
 	for _, change := range r.Drilled {
-		if change.Rule == drill.NodesRule {
+		if change.Rule == rule {
 			n++
 		}
 	}
@@ -125,8 +157,12 @@ func unselected(r *report.Report) (n int) {
 func (c *Cluster) addFailed(o report.Object, kubernetes string, complete bool) bool {
 	message, certain := c.Sandbox.broken(o, complete)
 	if c.Sandbox.refused(o, complete) {
-		message, certain = fmt.Sprintf("Kubernetes %s refuses %s: %s", kubernetes, o.ID, o.Message), true
+		message, certain = fmt.Sprintf("Kubernetes %s refuses %s: %s", kubernetes, o.ID, o.Message), !c.Sandbox.Keyless
+		if !certain {
+			message += ". A placeholder for an encrypted value may be the reason; pass the key with --bootstrap-file"
+		}
 	}
+	message = withoutPlan(message)
 	switch {
 	case certain:
 		c.Verdict = No
@@ -144,7 +180,7 @@ func (c *Cluster) addSkipped(notes []string) {
 		pitfall, at, message := manifests.PitfallOf(note)
 		same := func(f lint.Finding) bool { return f.Unchecked() && f.Origin.String() == at.String() }
 		if pitfall == manifests.NotChecked && !slices.ContainsFunc(known, same) {
-			c.Add(string(pitfall), lint.Warning, at, "only in the drill: "+message)
+			c.Add(string(pitfall), lint.Warning, at, "only in the drill: "+withoutPlan(message))
 			n++
 		}
 	}
@@ -156,7 +192,7 @@ func (c *Cluster) addSkipped(notes []string) {
 // Undrilled records why the sandbox gave no answer.
 func (c *Cluster) Undrilled(reason string) {
 	c.Verdict = Unknown
-	c.Add(lint.DrillFailed, lint.Warning, manifests.Origin{File: c.Paths[0]}, reason)
+	c.Add(lint.DrillFailed, lint.Warning, manifests.Origin{File: c.Paths[0]}, withoutPlan(reason))
 }
 
 // refused reports whether a real cluster would refuse the object too. A webhook counts only if it
@@ -180,12 +216,19 @@ func (s Sandbox) refused(o report.Object, complete bool) bool {
 
 // Name returns the paths for a heading.
 func (c *Cluster) Name() string {
-	const shown = 5
-	name := strings.Join(c.Paths[:min(len(c.Paths), shown)], ", ")
-	if more := len(c.Paths) - shown; more > 0 {
-		name += fmt.Sprintf(" and %d more", more)
+	name := cmp.Or(some(slices.Concat(c.Paths, c.Left)), "none that Refloat can render")
+	if len(c.Values) > 0 {
+		name += " with " + some(c.Values)
 	}
 	return name
+}
+
+// shortName returns the only path, else the name of the environment.
+func (c *Cluster) shortName() string {
+	if len(c.Paths) == 1 && len(c.Values) == 0 {
+		return c.Paths[0]
+	}
+	return cmp.Or(c.target.Name, c.Name())
 }
 
 // Answer returns the verdict as a sentence.
@@ -199,6 +242,8 @@ func (c *Cluster) Answer() string {
 		if len(c.Gaps) > 0 {
 			answer += "; also, " + strings.Join(c.Gaps, ", and ")
 		}
+	case c.Verdict == Unknown && c.Objects == 0:
+		answer += ", because nothing could be checked"
 	case c.Verdict == Unknown:
 		answer += ", because the drill did not finish"
 	case len(c.Gaps) > 0:
@@ -224,6 +269,12 @@ func (d *Drill) String() string {
 	default:
 		s += fmt.Sprintf("; the health of %d is not provable on simulated nodes, see the report; --nodes containers runs the pods", d.NotProvable)
 	}
+	if d.Reclassed > 0 {
+		s += "; " + text.Count(d.Reclassed, "claim") + " used the default StorageClass of the sandbox"
+	}
+	if d.Keyless {
+		s += "; encrypted values were placeholders"
+	}
 	return s
 }
 
@@ -237,7 +288,13 @@ func Findings(clusters []*Cluster) *lint.Report {
 				all.Remarks = append(all.Remarks, remark)
 			}
 		}
+		for _, need := range c.Needs {
+			if !slices.Contains(all.Needs, need) {
+				all.Needs = append(all.Needs, need)
+			}
+		}
 	}
+	all.Findings = lint.Condensed(all.Findings)
 	return all
 }
 

@@ -3,9 +3,6 @@ package try
 import (
 	"context"
 	"fmt"
-	"io/fs"
-	"path"
-	"path/filepath"
 	"slices"
 	"strings"
 	"time"
@@ -14,7 +11,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/manifests/source/worktree"
 	"github.com/refloat-dev/refloat/providers/local/sandbox"
-	"github.com/refloat-dev/refloat/try/entry"
 )
 
 // ClusterFile has the manifests of the temporary cluster in the copy of the working tree. Without an
@@ -57,28 +53,9 @@ func baseCommit(ctx context.Context, tree *worktree.Tree, ref string, current *s
 	}
 	base, err := source.Fetch(ctx, source.Options{URL: tree.Root, Commit: commit})
 	if err == nil {
-		base.Ref, base.Origin = current.Ref, current.Origin
+		base.Ref, base.Origin, base.Aliases = current.Ref, current.Origin, current.Aliases
 	}
 	return base, err
-}
-
-// entryPoints returns the paths of each cluster, relative to the root. given are the paths of one cluster,
-// relative to the directory of the tree. Without any, the clusters are detected in files.
-func entryPoints(tree *worktree.Tree, files fs.FS, given []string) ([][]string, error) {
-	var paths []string
-	for _, p := range given {
-		paths = append(paths, path.Join(tree.Dir, p))
-		if filepath.IsAbs(p) || !fs.ValidPath(paths[len(paths)-1]) {
-			return nil, fmt.Errorf("--path %s must be a relative path inside of %s", p, tree.Root)
-		}
-	}
-	if len(paths) > 0 {
-		return [][]string{paths}, nil
-	}
-	if found := entry.Find(files, tree.Dir); len(found) > 0 {
-		return found, nil
-	}
-	return nil, fmt.Errorf("no Kubernetes manifests found in %s. Name their directory with --path", tree.Root)
 }
 
 // notCopied returns the gaps for parts of the working tree that may belong to a cluster and were not

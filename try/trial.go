@@ -5,22 +5,22 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io/fs"
 	"path/filepath"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/gitops"
-	"github.com/refloat-dev/refloat/manifests/lint"
+	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/redact"
+	"github.com/refloat-dev/refloat/manifests/repoconfig"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/manifests/source/worktree"
 	infrav1 "github.com/refloat-dev/refloat/providers/local/api/infrastructure/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
 	"github.com/refloat-dev/refloat/recovery/report"
+	"github.com/refloat-dev/refloat/try/entry"
 	"github.com/refloat-dev/refloat/try/linter"
 )
 
@@ -29,8 +29,12 @@ type Trial struct {
 	Tree *worktree.Tree
 	// Work is the temporary directory for the copy of the working tree.
 	Work string
-	// Paths are those of one cluster. Without any, the clusters are detected.
+	// Paths are those of one cluster. Without any, the clusters are those of .refloat.yaml, or are detected.
 	Paths []string
+	// Values are values files for the paths that are charts. Like Paths, they are relative to the directory of the tree.
+	Values []string
+	// Named is true if the user named the directory of the tree, and Rendered if it has the output of another tool.
+	Named, Rendered bool
 	// FirstOnly ignores all clusters but the first.
 	FirstOnly bool
 	// Base is a commit, branch or tag whose findings are not new. It is optional.
@@ -47,11 +51,17 @@ type Trial struct {
 
 	// Clusters are the results.
 	Clusters []*Cluster
+	// Account says what became of each file.
+	Account Account
 	// Trusted are the sources that the base commit reads.
 	Trusted []string
 
 	// drills has a request for each cluster in which lint found no error.
 	drills map[*Cluster]Request
+	config repoconfig.Config
+	survey *entry.Survey
+	// current has the working tree, and base the commit of Base; it may be nil.
+	current, base *source.Snapshot
 }
 
 // Driller runs drills in a sandbox.
@@ -65,72 +75,59 @@ type Driller interface {
 // Lint commits the working tree, finds its clusters and lints them.
 func (t *Trial) Lint(ctx context.Context) error {
 	t.drills = map[*Cluster]Request{}
-	snapshot, err := commitTree(ctx, t.Tree, t.repository())
-	if err != nil {
+	if err := t.open(ctx); err != nil {
 		return err
 	}
-	base, err := baseCommit(ctx, t.Tree, t.Base, snapshot)
-	if err != nil {
-		return fmt.Errorf("--base %s: %w", t.Base, err)
+	targets, err := t.targets()
+	if t.FirstOnly && len(targets) > 1 {
+		t.Say("Using the first of %d clusters. For another one, add --path %s", len(targets), strings.Join(targets[1].Paths, " --path "))
+		targets = targets[:1]
 	}
-	entries, err := entryPoints(t.Tree, snapshot.FS, t.Paths)
-	if t.FirstOnly && len(entries) > 1 {
-		t.Say("Using the first of %d clusters. For another one, add --path %s", len(entries), strings.Join(entries[1], " --path "))
-		entries = entries[:1]
+	if err := cmp.Or(err, t.lintAll(ctx, targets)); err != nil {
+		return err
 	}
-	for _, paths := range entries {
-		if err := t.lintCluster(ctx, snapshot, base, paths); err != nil {
-			return err
+	// Paths with variables can make a cluster seem to use the directory that the user asked for.
+	if dir := t.Tree.Dir; len(t.Paths) == 0 && dir != "." && !slices.ContainsFunc(t.Clusters, func(c *Cluster) bool { return c.covers(dir) }) {
+		if alone := t.survey.Alone(dir); len(alone) > 0 {
+			t.Say("No cluster deploys %s, so it is checked alone.", dir)
+			t.Clusters, t.drills = nil, map[*Cluster]Request{}
+			err = t.lintAll(ctx, t.withValues(alone))
 		}
 	}
+	t.account()
 	return err
+}
+
+// open reads the working tree, its configuration and the base commit.
+func (t *Trial) open(ctx context.Context) (err error) {
+	if t.current, err = commitTree(ctx, t.Tree, t.repository()); err != nil {
+		return err
+	}
+	if t.config, err = repoconfig.Read(t.current.FS); err != nil {
+		return err
+	}
+	t.assume()
+	remotes := t.Tree.Addresses()
+	t.survey = entry.Find(t.current.FS, t.Tree.Dir, remotes)
+	for _, alias := range t.survey.Aliases {
+		t.Say("The manifests name %s, which is read from the working tree.", redact.Printable(flux.Redacted(alias)))
+	}
+	if all := append(remotes, t.survey.Aliases...); len(all) > 0 {
+		t.current.Origin, t.current.Aliases = all[0], all[1:]
+		if err := worktree.SetAddresses(t.repository(), all); err != nil {
+			return fmt.Errorf("record the addresses of the repository: %w", err)
+		}
+	}
+	if t.base, err = baseCommit(ctx, t.Tree, t.Base, t.current); err != nil {
+		return fmt.Errorf("--base %s: %w", t.Base, err)
+	}
+	return nil
 }
 
 func (t *Trial) repository() string { return filepath.Join(t.Work, "repository") }
 
 // Name returns a name for the cluster with this path.
 func (t *Trial) Name(p string) string { return Name(filepath.Base(filepath.Join(t.Tree.Root, p))) }
-
-// options returns the options for rendering some paths.
-func (t *Trial) options(paths []string) gitops.Options {
-	options := t.Options
-	options.PathNamespaces = map[string]string{}
-	for _, p := range paths {
-		options.PathNamespaces[p] = t.Namespace
-	}
-	return options
-}
-
-func (t *Trial) lintCluster(ctx context.Context, snapshot, base *source.Snapshot, paths []string) error {
-	began := time.Now()
-	var before *lint.Report
-	options := t.options(paths)
-	if base != nil {
-		existing := slices.DeleteFunc(slices.Clone(paths), func(p string) bool { _, err := fs.Stat(base.FS, p); return err != nil })
-		if len(existing) > 0 {
-			old, _ := t.Linter.Check(ctx, base, existing, t.options(existing)) // if it cannot be read, all findings are new
-			if before = old.Report; old.Expanded != nil {
-				t.Trusted = append(t.Trusted, old.Expanded.Screened...)
-			}
-		}
-		options.Screen = &gitops.Screen{Trusted: append([]string{}, t.Trusted...)}
-	}
-	now, err := t.Linter.Check(ctx, snapshot, paths, options)
-	if err := cmp.Or(err, now.Unreadable); err != nil {
-		return err
-	}
-	c := Linted(paths, now.Report, before, append(now.Gaps, notCopied(t.Tree, len(t.Paths) > 0, paths, now.Report)...)...)
-	t.Clusters = append(t.Clusters, c)
-	mark := "✗"
-	if c.Verdict != No {
-		mark, t.drills[c] = "✔", Request{Name: t.uniqueName(paths[0]), Paths: paths, Objects: now.Objects}
-	}
-	t.Say("%s %-10s %7s  %s", mark, "Lint", text.Seconds(time.Since(began)), redact.Printable(text.Line(c.Name(), 2000)))
-	for _, warning := range now.Warnings {
-		t.Say("warning: %s", warning)
-	}
-	return nil
-}
 
 // uniqueName adds a number if a cluster with the same name is drilled before, because they share the sandbox.
 func (t *Trial) uniqueName(p string) string {
@@ -154,9 +151,17 @@ func (t *Trial) Plan(c *Cluster, version string) (plan *v1alpha1.RecoveryPlan, o
 		runtime = infrav1.RuntimeContainers
 	}
 	request := t.drills[c]
-	request.URL, request.Options, request.Timeout, request.Egress = "file://"+t.repository(), t.options(c.Paths), t.Timeout, t.Sandbox.Egress
+	request.URL, request.Timeout, request.Egress = "file://"+t.repository(), t.Timeout, t.Sandbox.Egress
 	request.Cluster = v1alpha1.ClusterTemplate{Path: ClusterFile, Variables: map[string]string{"KUBERNETES_VERSION": version, "NODE_RUNTIME": string(runtime)}}
 	return Plan(request)
+}
+
+// BootstrapSecrets returns those of all drills.
+func (t *Trial) BootstrapSecrets() (all []gitops.BootstrapSecret) {
+	for _, c := range t.Clusters {
+		all = append(all, t.drills[c].Options.BootstrapSecrets...)
+	}
+	return all
 }
 
 // Drill starts a sandbox and drills the clusters in which lint found no error, one by one. It returns an
@@ -194,6 +199,8 @@ func (t *Trial) drill(ctx context.Context, d Driller, c *Cluster, version string
 		return err
 	}
 	c.Sandbox = t.Sandbox
+	c.Sandbox.Keyless = c.keyless()
+	c.Sandbox.Placeholders = c.Sandbox.Placeholders || c.Sandbox.Keyless || len(t.config.Assume.Secrets) > 0
 	c.Drilled(r, version, omitted)
 	return nil
 }

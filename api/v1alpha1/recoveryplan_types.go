@@ -251,6 +251,14 @@ type StatePath struct {
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Namespace string `json:"namespace,omitempty"`
+	// ValuesFiles override the values of a chart, in order. They are relative to the root of the repository.
+	//
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=16
+	// +kubebuilder:validation:items:MinLength=1
+	// +kubebuilder:validation:items:MaxLength=1024
+	ValuesFiles []string `json:"valuesFiles,omitempty"`
 }
 
 // BootstrapSecret is a Secret that is copied to the new cluster before the workloads.

@@ -98,7 +98,6 @@ func (r *tryCall) lintForDemo(ctx context.Context, args []string) (_ *try.Cluste
 	if err := ci.Text(r.t.Err, r.trial.Clusters); err != nil {
 		return nil, err
 	}
-	r.adviseOnSecrets()
 	return nil, errors.New("the demo needs a cluster that would come up. Fix the errors above, or choose another cluster with --path")
 }
 

@@ -19,6 +19,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/lint/sarif"
 	"github.com/refloat-dev/refloat/manifests/lint/text"
 	"github.com/refloat-dev/refloat/manifests/render"
+	"github.com/refloat-dev/refloat/manifests/repoconfig"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/try/linter"
 )
@@ -151,9 +152,14 @@ func (o *lintOptions) check(ctx context.Context, t terminal) (*source.Snapshot, 
 	if err != nil {
 		return nil, linter.Result{}, err
 	}
-	options.DetectOpenShift, options.PathNamespaces = o.plan == nil, o.state.namespaces(paths)
+	options.DetectOpenShift = o.plan == nil
+	o.state.forPaths(&options, paths)
 	l := linter.Linter{Release: o.state.version, Running: o.running, Now: o.now()}
-	if o.plan != nil {
+	config, err := repoconfig.Read(snapshot.FS)
+	if err != nil {
+		return nil, linter.Result{}, badInput(err)
+	}
+	if l.Ignore = config.Ignore; o.plan != nil {
 		l.Plan = o.plan.Spec
 	}
 	var notes []string

@@ -125,9 +125,9 @@ func (o *planOptions) open(ctx context.Context, a *access, args []string) (*sour
 	o.state.planned(plan.Spec.ArgoCD)
 	o.plan, o.profile = plan, plan.Spec.Drill
 	paths := make([]string, len(plan.Spec.State))
-	o.state.byPath = map[string]string{}
+	o.state.byPath = map[string]v1alpha1.StatePath{}
 	for i, s := range plan.Spec.State {
-		paths[i], o.state.byPath[s.Path] = s.Path, s.Namespace
+		paths[i], o.state.byPath[s.Path] = s.Path, s
 	}
 	src := plan.Spec.Source
 	if src.AwaitsPromotion() {

@@ -90,7 +90,8 @@ func (o *planOptions) render(ctx context.Context, t terminal, snapshot *source.S
 		return nil, err
 	}
 	options.Helm.KubeVersion = cmp.Or(o.state.version, capi.KubernetesVersion(cluster.Objects), options.Helm.KubeVersion)
-	options.PathNamespaces, options.Unapplied = o.state.namespaces(paths), o.unapplied
+	options.Unapplied = o.unapplied
+	o.state.forPaths(&options, paths)
 	rendered, err := gitops.Expand(ctx, snapshot, paths, options)
 	if err != nil {
 		return nil, badInput(withFlag(err))

@@ -38,7 +38,7 @@ type stateFlags struct {
 	kinds          []string
 	known          map[schema.GroupKind]bool
 	namespace      string
-	byPath         map[string]string // default namespaces of the plan, by path
+	byPath         map[string]v1alpha1.StatePath // of the plan
 	clusters       []string
 	argo           gitops.ArgoOptions
 }
@@ -61,13 +61,12 @@ func (o *stateFlags) addOffline(flags *pflag.FlagSet) {
 	flags.BoolVar(&o.offline, "offline", false, "do not use the network; skip charts and sources that need it")
 }
 
-// namespaces returns the default namespace for each path.
-func (o *stateFlags) namespaces(paths []string) map[string]string {
-	out := map[string]string{}
+// forPaths sets the default namespace and the values files of each path.
+func (o *stateFlags) forPaths(options *gitops.Options, paths []string) {
+	options.PathNamespaces, options.PathValues = map[string]string{}, map[string][]string{}
 	for _, p := range paths {
-		out[p] = cmp.Or(o.byPath[p], o.namespace)
+		options.PathNamespaces[p], options.PathValues[p] = cmp.Or(o.byPath[p].Namespace, o.namespace), o.byPath[p].ValuesFiles
 	}
-	return out
 }
 
 // detected takes over the kinds that an expansion has detected. It accepts nil.

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -18,7 +19,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/internal/release"
-	"github.com/refloat-dev/refloat/manifests/lint"
+	words "github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests/repoconfig"
 	"github.com/refloat-dev/refloat/manifests/source/worktree"
 	"github.com/refloat-dev/refloat/providers/local/assets"
 	"github.com/refloat-dev/refloat/providers/local/nodes"
@@ -29,14 +31,17 @@ import (
 )
 
 type tryOptions struct {
-	lint      lintOptions
-	nodes     nodeFlags
-	lintOnly  bool
-	base      string
-	version   string
-	timeout   time.Duration
-	reportDir string
-	output    string
+	lint          lintOptions
+	nodes         nodeFlags
+	lintOnly      bool
+	base          string
+	version       string
+	timeout       time.Duration
+	reportDir     string
+	output        string
+	values        []string
+	rendered      string
+	explain, init bool
 }
 
 var tryOutputs = map[string]func(io.Writer, []*try.Cluster) error{"text": ci.Text, "json": ci.JSON, "github": ci.GitHub}
@@ -44,32 +49,42 @@ var tryOutputs = map[string]func(io.Writer, []*try.Cluster) error{"text": ci.Tex
 func newTryCommand(t terminal) *cobra.Command {
 	o := &tryOptions{version: assets.AnyVersion}
 	cmd := &cobra.Command{
-		Use:   "try [DIR]",
+		Use:   "try [DIR | -]",
 		Short: "Check whether a repository would come up on a new cluster",
 		Long: `Check whether a repository would come up on a new cluster. Refloat reads the working tree, with
 uncommitted files, finds its clusters and lints them. Then it applies each to a temporary control
 plane on this machine, prints a verdict and removes everything. It needs no Docker and no cluster.
 
+For a tool that Refloat does not run, pass its output: on standard input with -, or with --rendered.
+
 Exit codes: 0 yes; 1 no; 2 wrong usage, or the repository cannot be read; 3 no error found, but
 not everything could be checked.`,
 		Example: `  refloat try
   refloat try --path clusters/staging
-  refloat try --lint-only --base origin/main`,
-		Args: func(_ *cobra.Command, args []string) error {
-			switch {
-			case len(args) > 1:
-				return usageError("try takes one directory. For several paths in it, use --path")
-			case tryOutputs[o.output] == nil:
-				return usageError("unknown output format %q; use text, json or github", o.output)
-			}
-			return o.lint.checkSecrets()
-		},
+  refloat try --lint-only --base origin/main
+  helmfile template --include-crds | refloat try -`,
+		Args: func(_ *cobra.Command, args []string) error { return o.checkArgs(args) },
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return o.inWorkDir(cmd.Context(), t, func(ctx context.Context, r *tryCall) error { return r.try(ctx, append(args, ".")[0]) })
+			return o.inWorkDir(cmd.Context(), t, func(ctx context.Context, r *tryCall) error { return r.try(ctx, args) })
 		},
 	}
 	o.addFlags(cmd)
 	return cmd
+}
+
+func (o *tryOptions) checkArgs(args []string) error {
+	rendered := o.rendered != "" || slices.Equal(args, []string{"-"})
+	switch {
+	case len(args) > 1 || len(args) == 1 && o.rendered != "":
+		return usageError("try takes one directory. For several paths in it, use --path")
+	case tryOutputs[o.output] == nil:
+		return usageError("unknown output format %q; use text, json or github", o.output)
+	case rendered && (o.init || o.base != "" || len(o.lint.paths)+len(o.values) > 0):
+		return usageError("--init, --base, --path and --values need a repository, not rendered manifests")
+	case o.explain && o.output == "github":
+		return usageError("--explain needs the output format text or json")
+	}
+	return o.lint.checkSecrets()
 }
 
 func (o *tryOptions) addFlags(cmd *cobra.Command) {
@@ -80,6 +95,10 @@ func (o *tryOptions) addFlags(cmd *cobra.Command) {
 	flags.BoolVar(&o.lint.remote, "allow-remote-bases", false, "allow remote kustomize bases")
 	o.addRepositoryFlags(flags)
 	flags.BoolVar(&o.lintOnly, "lint-only", false, "skip the drill")
+	flags.StringArrayVar(&o.values, "values", nil, "values file for the chart that is checked, relative to DIR (repeatable)")
+	flags.StringVar(&o.rendered, "rendered", "", "check the manifests that another tool wrote to this directory, as one cluster")
+	flags.BoolVar(&o.explain, "explain", false, "list every file: deployed to which cluster, not deployed, or not understood")
+	flags.BoolVar(&o.init, "init", false, "write "+repoconfig.File+" with the clusters that were found and what they need, and skip the drill")
 	flags.StringVar(&o.base, "base", "", "show only findings that this commit, branch or tag does not have")
 	flags.StringVarP(&o.output, "output", "o", "text", "output format: text, json or github")
 	o.nodes.addFlags(flags)
@@ -127,12 +146,15 @@ func (o *tryOptions) inWorkDir(ctx context.Context, t terminal, do func(context.
 }
 
 // try lints and drills the clusters of a directory.
-func (r *tryCall) try(ctx context.Context, dir string) (err error) {
-	if r.trial.Tree, err = worktree.Open(dir); err != nil {
+func (r *tryCall) try(ctx context.Context, args []string) (err error) {
+	if r.trial.Tree, err = r.open(args); err != nil {
 		return badInput(err)
 	}
 	if err := r.lintAll(ctx); err != nil {
 		return err
+	}
+	if r.init {
+		return r.writeConfig()
 	}
 	if !r.lintOnly {
 		if err := r.trial.Drill(ctx, r); err != nil {
@@ -140,6 +162,49 @@ func (r *tryCall) try(ctx context.Context, dir string) (err error) {
 		}
 	}
 	return r.finish()
+}
+
+// maxInput limits the manifests on standard input, as the rendering limits one file.
+const maxInput = 10 << 20
+
+// open returns the tree to check.
+func (r *tryCall) open(args []string) (*worktree.Tree, error) {
+	if slices.Equal(args, []string{"-"}) {
+		r.rendered = filepath.Join(r.trial.Work, "stdin")
+		text, err := io.ReadAll(io.LimitReader(r.t.In, maxInput+1))
+		switch {
+		case err != nil:
+			return nil, fmt.Errorf("read standard input: %w", err)
+		case len(bytes.TrimSpace(text)) == 0:
+			return nil, errors.New("standard input is empty. Check that the command before the pipe works")
+		case len(text) > maxInput:
+			return nil, fmt.Errorf("standard input has more than %d MiB. Write the manifests to several files, and use --rendered DIR", maxInput>>20)
+		}
+		if err := cmp.Or(os.Mkdir(r.rendered, 0o700), os.WriteFile(filepath.Join(r.rendered, "stdin.yaml"), text, 0o600)); err != nil {
+			return nil, err
+		}
+	}
+	if r.trial.Rendered, r.trial.Named = r.rendered != "", len(args) > 0; r.trial.Rendered {
+		return worktree.Plain(r.rendered)
+	}
+	return worktree.Open(append(args, ".")[0])
+}
+
+// writeConfig writes the configuration of the repository, unless it has one.
+func (r *tryCall) writeConfig() error {
+	config, name := r.trial.Config(), filepath.Join(r.trial.Tree.Root, repoconfig.File)
+	text, err := config.Text()
+	if err != nil {
+		return err
+	}
+	if _, err := os.Lstat(name); err == nil {
+		return usageError("%s exists. Edit it, or delete it and run this command again", name)
+	}
+	if err := os.WriteFile(name, text, 0o644); err != nil {
+		return fmt.Errorf("write the configuration: %w", err)
+	}
+	say(r.t.Out, "Wrote %s with %s. Review it, commit it, and run refloat try.", name, words.Count(len(config.Clusters), "cluster"))
+	return nil
 }
 
 // prepare checks the flags, completes their defaults and configures the trial.
@@ -167,7 +232,7 @@ func (r *tryCall) prepare() (err error) {
 		return err
 	}
 	r.lint.state.version = version
-	r.trial.Paths, r.trial.Namespace = r.lint.paths, cmp.Or(r.lint.state.namespace, "default")
+	r.trial.Paths, r.trial.Values, r.trial.Namespace = r.lint.paths, r.values, cmp.Or(r.lint.state.namespace, "default")
 	r.trial.Sandbox = try.Sandbox{Containers: r.containers != nil, Egress: r.nodes.egress, Placeholders: len(r.lint.secrets) > 0}
 	r.trial.Options, err = r.lint.expandOptions(r.lint.secretIDs())
 	r.trial.Linter = linter.Linter{Release: r.lint.state.version, Now: time.Now(), ImageMirrors: r.nodes.mirrors}
@@ -204,12 +269,11 @@ func (r *tryCall) finish() error {
 	if r.output != "github" { // that format has commands of its own, and escapes their text
 		out = inert{out}
 	}
-	if err := tryOutputs[r.output](out, r.trial.Clusters); err != nil {
+	if err := r.print(out); err != nil {
 		return err
 	}
 	switch {
 	case slices.ContainsFunc(r.trial.Clusters, (*try.Cluster).Failed):
-		r.adviseOnSecrets()
 		return &exitError{code: exitFailed}
 	case slices.ContainsFunc(r.trial.Clusters, (*try.Cluster).Incomplete):
 		return &exitError{code: exitUnknown}
@@ -217,14 +281,16 @@ func (r *tryCall) finish() error {
 	return nil
 }
 
-func (r *tryCall) adviseOnSecrets() {
-	if slices.ContainsFunc(try.Findings(r.trial.Clusters).Findings, aboutSecrets) {
-		say(r.t.Err, "\nIf you create a Secret outside Git, add --bootstrap-secret NAMESPACE/NAME or --bootstrap-file FILE.")
+func (r *tryCall) print(out io.Writer) error {
+	if r.explain && r.output == "json" {
+		return ci.Explained(out, r.trial.Clusters, r.trial.Account)
 	}
-}
-
-func aboutSecrets(f lint.Finding) bool {
-	return slices.Contains([]string{"missing-secret", "sops-key", "sealed-secrets-key"}, f.Rule)
+	if r.explain {
+		if err := ci.Account(out, r.trial.Account); err != nil {
+			return err
+		}
+	}
+	return tryOutputs[r.output](out, r.trial.Clusters)
 }
 
 func (r *tryCall) writeReports() error {

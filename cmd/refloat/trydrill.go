@@ -21,7 +21,7 @@ import (
 // Start implements try.Driller. It gives the sandbox the bootstrap Secrets.
 func (r *tryCall) Start(ctx context.Context) (string, error) {
 	began := time.Now()
-	secrets, err := try.Secrets(r.trial.Options.BootstrapSecrets)
+	secrets, err := try.Secrets(r.trial.BootstrapSecrets())
 	if err != nil {
 		return "", err
 	}

@@ -84,7 +84,7 @@ func (o *verifyOptions) verifyTarget(ctx context.Context, t terminal, config *re
 		return nil, err
 	}
 	options.Remotes.Own.URL = o.target.git
-	options.PathNamespaces = o.target.state.namespaces(o.target.paths)
+	o.target.state.forPaths(&options, o.target.paths)
 	rendered, err := gitops.Expand(ctx, snapshot, o.target.paths, options)
 	if err != nil {
 		return nil, badInput(withFlag(err))

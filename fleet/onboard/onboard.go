@@ -26,6 +26,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/manifests/render"
+	"github.com/refloat-dev/refloat/manifests/repoconfig"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery/detection/probe"
@@ -63,10 +64,20 @@ func (d *Draft) YAML() ([]byte, error) {
 	if spec.Source.Ref == (v1alpha1.GitRef{}) {
 		delete(source, "ref")
 	}
+	fields := map[string]any{"source": source, "cluster": cluster, "state": append([]v1alpha1.StatePath{}, spec.State...)}
+	if spec.ArgoCD != nil {
+		fields["argoCD"] = spec.ArgoCD
+	}
+	if len(spec.KnownKinds) > 0 {
+		fields["knownKinds"] = spec.KnownKinds
+	}
+	if len(spec.BootstrapSecrets) > 0 {
+		fields["bootstrapSecrets"] = spec.BootstrapSecrets
+	}
 	return yaml.Marshal(map[string]any{
 		"apiVersion": v1alpha1.GroupVersion.String(), "kind": "RecoveryPlan",
 		"metadata": map[string]any{"name": d.Plan.Name, "namespace": d.Plan.Namespace},
-		"spec":     map[string]any{"source": source, "cluster": cluster, "state": append([]v1alpha1.StatePath{}, spec.State...)},
+		"spec":     fields,
 	})
 }
 
@@ -118,6 +129,7 @@ func (i *Importer) Import(ctx context.Context, name string, adopt bool) (*Draft,
 		d.Notes = append(d.Notes, err.Error())
 	}
 	i.fromOptions(&d.Plan.Spec)
+	i.fromRepository(ctx, d)
 	i.findState(ctx, d, obs)
 	i.check(ctx, d, obs)
 	switch {
@@ -139,6 +151,31 @@ func (i *Importer) fromOptions(spec *v1alpha1.RecoveryPlanSpec) {
 	}
 	for _, path := range i.options.State {
 		spec.State = append(spec.State, v1alpha1.StatePath{Path: named(path)})
+	}
+}
+
+// fromRepository takes the settings of .refloat.yaml. The user's paths come first. render reports a failed fetch.
+func (i *Importer) fromRepository(ctx context.Context, d *Draft) {
+	spec := &d.Plan.Spec
+	if spec.Source.URL == "" {
+		return
+	}
+	snapshot, err := i.fetch(ctx, spec.Source)
+	if err != nil {
+		return
+	}
+	config, err := repoconfig.Read(snapshot.FS)
+	if err != nil {
+		d.lacks("%v", err)
+	}
+	if c := config.Cluster(spec.Cluster.Name); c != nil && len(i.options.State) == 0 {
+		spec.State, spec.ArgoCD = c.State, c.ArgoCD
+	}
+	spec.KnownKinds = config.Assume.Kinds
+	for _, s := range config.Assume.Secrets {
+		namespace, name, _ := strings.Cut(s, "/")
+		spec.BootstrapSecrets = append(spec.BootstrapSecrets, v1alpha1.BootstrapSecret{SecretRef: v1alpha1.LocalSecretReference{Name: name}, Namespace: namespace})
+		d.Notes = append(d.Notes, fmt.Sprintf("%s assumes Secret %s, so a rebuild needs its content in Secret %s/%s", repoconfig.File, s, i.namespace, name))
 	}
 }
 

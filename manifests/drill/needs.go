@@ -34,6 +34,35 @@ func (q *quarantine) withoutNodePools() {
 	}
 }
 
+// StorageClassRule is the rule of the changes that give a claim the default class.
+const StorageClassRule = "StorageClass"
+
+// withoutStorageClasses gives claims the default class of other nodes, if theirs is not in the manifests.
+func (q *quarantine) withoutStorageClasses() {
+	if !q.o.OtherNodes {
+		return
+	}
+	defined := map[string]bool{"": true}
+	for _, o := range q.objects {
+		if o.GetKind() == "StorageClass" {
+			defined[o.GetName()] = true
+		} else if o.GetKind() == "PersistentVolume" {
+			defined[nested.String(o.Object, "spec", "storageClassName")] = true
+		}
+	}
+	for i, o := range q.objects {
+		if q.gone[i] || o.GetKind() != "PersistentVolumeClaim" && o.GetKind() != "StatefulSet" {
+			continue
+		}
+		for _, claim := range append(nested.Maps(q.edit(i), "spec", "volumeClaimTemplates"), q.edit(i)) {
+			if class := nested.String(claim, "spec", "storageClassName"); !defined[class] {
+				delete(nested.Map(claim, "spec"), "storageClassName")
+				q.record(i, StorageClassRule, "uses the default StorageClass in place of "+class, "the sandbox does not have that one")
+			}
+		}
+	}
+}
+
 // missingLabels returns a test for the node labels that the drill does not have, and the reason.
 // The test is nil if it has them all.
 func (q *quarantine) missingLabels() (missing func(key string) bool, why string) {

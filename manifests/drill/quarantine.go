@@ -36,6 +36,7 @@ func Apply(objects []manifests.Object, units []manifests.Unit, o Options) (*Resu
 	q.backends()
 	q.unanswered()
 	q.withoutNodePools()
+	q.withoutStorageClasses()
 	q.withoutRestores()
 	q.withoutFlux(units)
 	guards := q.guards()

@@ -71,6 +71,7 @@ type Charts struct {
 	fetcher *helm.Fetcher
 	partial bool                      // skip charts that cannot be fetched: see Options.Partial
 	known   map[schema.GroupKind]bool // see Options.KnownKinds
+	values  map[string][]string       // see Options.PathValues
 	pins    map[pinKey]ChartPin
 	screen  *screening
 	asked   *exchanges

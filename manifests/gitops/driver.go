@@ -72,7 +72,7 @@ func newDriver(snap *source.Snapshot, o Options, charts *Charts) *driver {
 		argo: newArgoTool(snap, o, inner, charts),
 	}
 	d.tools = []tool{fluxTool{Expander: &flux.Expander{
-		Snapshot: snap, Repository: o.Repository, Render: inner, Closed: o.Everything,
+		Snapshot: snap, Repository: o.Repository, Render: inner, Closed: o.Everything || o.Placeholders,
 		Charts: o.Charts, Git: o.Git, OCI: o.OCI, Decryption: o.Decryption, KubeVersion: o.Helm.KubeVersion,
 	}, read: map[manifests.ID]*reads{}}, d.argo, operatorTool{render: inner, read: map[manifests.ID]*reads{}, closed: o.Everything}}
 	return d

@@ -12,6 +12,7 @@ import (
 	"context"
 	"fmt"
 	"io/fs"
+	"slices"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
@@ -62,6 +63,12 @@ type Options struct {
 	// It is for callers that check what is written, not what is applied. Invalid definitions are
 	// reported in Faults.
 	Everything bool
+	// Placeholders replaces the values that are encrypted with SOPS, if no bootstrap Secret has a key. It is for
+	// callers that apply nothing to a real cluster.
+	Placeholders bool
+	// PathValues are the values files for state paths that are charts, relative to the root of the repository. The
+	// keys are the paths as passed to Expand.
+	PathValues map[string][]string
 	// Unapplied is for callers that print the objects. It is only a warning then if there are none, or
 	// if an API server would refuse one.
 	Unapplied bool
@@ -148,6 +155,8 @@ type Result struct {
 	Detected map[schema.GroupKind]bool
 	// Skipped are the definitions that were not expanded, sorted.
 	Skipped []Skipped
+	// Empty are the definitions that were expanded to no object, sorted. It is set only with Options.Everything.
+	Empty []manifests.Object
 	// Elsewhere are the other clusters that Applications deploy to, sorted.
 	Elsewhere []string
 	// AllElsewhere is true if there are Applications, and all of them deploy to other clusters.
@@ -197,6 +206,10 @@ type Skipped struct {
 func Expand(ctx context.Context, snap *source.Snapshot, paths []string, o Options) (*Result, error) {
 	given := o
 	o.Bounds, o.Repository = o.Bounds.withDefaults(), o.Repository.With(snap.Origin)
+	o.Repository.URLs = slices.Concat(o.Repository.URLs, snap.Aliases)
+	if o.Placeholders = o.Placeholders && len(withKeysOf(o.BootstrapSecrets).keys.Names()) == 0; o.Placeholders {
+		o.Decrypt, o.Decryption = placeholders{}, placeholders{}
+	}
 	if o.Decrypt == nil {
 		o.Decrypt = withKeysOf(o.BootstrapSecrets)
 	}
@@ -252,7 +265,7 @@ func Expand(ctx context.Context, snap *source.Snapshot, paths []string, o Option
 
 func (o *Options) newCharts() *Charts {
 	charts := NewCharts(o.Helm)
-	charts.partial, charts.known, charts.fetcher.Inputs = o.Partial, o.KnownKinds, o.Inputs
+	charts.partial, charts.known, charts.values, charts.fetcher.Inputs = o.Partial, o.KnownKinds, o.PathValues, o.Inputs
 	if o.Screen == nil && o.Charts == nil && o.Git == nil && o.OCI == nil { // otherwise Reuse could not repeat the requests
 		charts.asked = &exchanges{}
 	}

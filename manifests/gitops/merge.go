@@ -40,6 +40,11 @@ func (d *driver) result(rendered *render.Result, charts []ChartPin) (*Result, er
 	if err != nil {
 		return nil, err
 	}
+	if d.options.Placeholders { // for the objects of Kustomizations that leave the keys to their controller
+		for _, o := range objects {
+			_, _ = placeholders{}.Object(o.Unstructured)
+		}
+	}
 	if !d.options.Everything {
 		if err := withKeysOf(d.options.BootstrapSecrets).opened(objects); err != nil {
 			return nil, err
@@ -49,7 +54,7 @@ func (d *driver) result(rendered *render.Result, charts []ChartPin) (*Result, er
 	if err := d.valid(objects); err != nil {
 		return nil, err
 	}
-	r := &Result{Objects: objects, Skipped: skipped, Digest: rendered.Digest, Charts: charts, Faults: d.faults, Unfinished: unfinished}
+	r := &Result{Objects: objects, Skipped: skipped, Digest: rendered.Digest, Charts: charts, Faults: d.faults, Unfinished: unfinished, Empty: d.empty()}
 	confine(units, r.Objects)
 	d.bootstrapped(units, r.Objects)
 	for _, p := range units {
@@ -98,7 +103,9 @@ func (d *driver) heed() {
 	for _, t := range d.tools {
 		d.warn(t.warnings()...)
 	}
-	d.warn(d.unread()...)
+	if !d.options.Everything { // lint has a rule for them
+		d.warn(d.unread()...)
+	}
 }
 
 // nothing returns the error for manifests that leave no object to apply.

@@ -111,3 +111,13 @@ func joined(faults []error) error {
 	}
 	return errors.Join(faults...)
 }
+
+// empty returns Result.Empty. A FluxInstance without spec.sync only installs Flux, and is not among them.
+func (d *driver) empty() (all []manifests.Object) {
+	for _, id := range slices.SortedFunc(maps.Keys(d.attempt), manifests.ID.Compare) {
+		if x := d.attempt[id].declared; d.options.Everything && x != nil && len(x.Objects)+len(x.leftOut) == 0 && id.GroupKind() != fluxInstance {
+			all = append(all, d.state.objects[id].object)
+		}
+	}
+	return all
+}

@@ -1,8 +1,10 @@
 package gitops
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"path"
 	"strings"
 
@@ -19,8 +21,10 @@ import (
 func renderPaths(ctx context.Context, snap *source.Snapshot, paths []string, o render.Options, charts *Charts) (*render.Result, error) {
 	var releases, rest []string
 	for _, p := range paths {
-		if dir := cleaned(p); helm.IsChart(snap.FS, dir) {
-			releases = append(releases, dir)
+		if helm.IsChart(snap.FS, cleaned(p)) {
+			releases = append(releases, p)
+		} else if len(charts.values[p]) > 0 {
+			return nil, fmt.Errorf("path %q has values files, but is not a chart: remove them, or use the directory with Chart.yaml", p)
 		} else {
 			rest = append(rest, p)
 		}
@@ -35,8 +39,9 @@ func renderPaths(ctx context.Context, snap *source.Snapshot, paths []string, o r
 			return nil, err
 		}
 	}
-	for _, dir := range releases {
-		err := release(ctx, snap, dir, namespaceOf(o, paths, dir), charts, all)
+	for _, p := range releases {
+		dir := cleaned(p)
+		err := release(ctx, snap, p, cmp.Or(o.PathNamespaces[p], o.DefaultNamespace, "default"), charts, all)
 		if _, skipped := errors.AsType[*flux.SkippedError](err); skipped && charts.partial {
 			at := manifests.Origin{File: dir}
 			all.Warnings = append(all.Warnings, manifests.NotChecked.Warningf(at, "%s", strings.TrimPrefix(err.Error(), dir+": ")))
@@ -47,24 +52,23 @@ func renderPaths(ctx context.Context, snap *source.Snapshot, paths []string, o r
 	return all, nil
 }
 
-// namespaceOf returns the namespace for a state path that is a chart.
-func namespaceOf(o render.Options, paths []string, dir string) string {
-	for _, p := range paths {
-		if namespace := o.PathNamespaces[p]; namespace != "" && cleaned(p) == dir {
-			return namespace
-		}
-	}
-	return o.DefaultNamespace
-}
-
 // release adds the objects of a chart in the repository. The release has the name of the directory.
-func release(ctx context.Context, snap *source.Snapshot, dir, namespace string, charts *Charts, all *render.Result) error {
-	if namespace == "" {
-		namespace = "default"
-	}
+func release(ctx context.Context, snap *source.Snapshot, statePath, namespace string, charts *Charts, all *render.Result) error {
+	dir := cleaned(statePath)
 	request := flux.ChartRequest{
 		Unit: dir, Release: path.Base(dir), Namespace: namespace, Source: flux.ChartSource{From: dir, Files: snap.FS, Path: dir},
 		Kinds: helm.APIVersionsOf(all.Objects),
+	}
+	for _, name := range charts.values[statePath] {
+		text, err := valuesFile(nil, request.Source, name)
+		var values map[string]any
+		if err == nil {
+			values, err = helm.ParseValues(name, text)
+		}
+		if err != nil {
+			return &render.InputError{File: dir, Message: err.Error()}
+		}
+		request.Values = helm.MergeValues(request.Values, values)
 	}
 	if dir == "." {
 		found, err := charts.find(ctx, request.Source)

@@ -4,10 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/Masterminds/semver/v3"
 
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/source"
@@ -24,8 +26,7 @@ func (r *argoRenderer) otherRevision(ctx context.Context, q argocd.TreeRequest) 
 		if q.Hydrated {
 			return argocd.Tree{}, fmt.Errorf("%w: branch %s, which the hydrator writes, was not fetched", argocd.ErrUnavailable, shortened(q.Revision))
 		}
-		r.warn(r.revisionWarning(q.Revision))
-		return r.here(), nil
+		return r.standIn(q)
 	}
 	asked := fixed(q.Revision)
 	if q.Hydrated {
@@ -43,6 +44,18 @@ func (r *argoRenderer) otherRevision(ctx context.Context, q argocd.TreeRequest) 
 			continue
 		}
 		return argocd.Tree{}, unfetchedTree(request.URL, q.Revision, err)
+	}
+	return r.standIn(q)
+}
+
+// mainBranches are the usual names of a default branch.
+var mainBranches = []string{"main", "master", "trunk", "develop"}
+
+// standIn returns the rendered commit in place of another revision. A partial rendering skips the top directory of
+// another branch: such a branch holds the rendered manifests of one environment, and is unlike this commit.
+func (r *argoRenderer) standIn(q argocd.TreeRequest) (argocd.Tree, error) {
+	if r.options.Partial && q.Top && !isVersion(q.Revision) && !slices.Contains(mainBranches, strings.TrimPrefix(q.Revision, "refs/heads/")) {
+		return argocd.Tree{}, fmt.Errorf("%w: revision %s of this repository is %w", argocd.ErrUnavailable, shortened(q.Revision), manifests.OtherBranch)
 	}
 	r.warn(r.revisionWarning(q.Revision))
 	return r.here(), nil

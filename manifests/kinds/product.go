@@ -5,6 +5,7 @@ package kinds
 
 import (
 	"regexp"
+	"slices"
 )
 
 // Product is the first document of a file. The other documents are examples, which only tests read.
@@ -37,6 +38,8 @@ type Product struct {
 	ExposingAnnotations []string `json:"exposingAnnotations"`
 	// ClusterAddresses are the endpoints and issuers that the product generates for each new cluster.
 	ClusterAddresses []Address `json:"clusterAddresses"`
+	// Platforms describe what the clusters of a cloud or a distribution have from the start.
+	Platforms []Platform `json:"platforms"`
 	// AddOnLabels mark the objects that a distribution installs in every cluster.
 	AddOnLabels []string `json:"addOnLabels"`
 	// OwnerLabels have the UID of the object from which the product created another, in place of an owner reference.
@@ -192,4 +195,24 @@ type HealthRule struct {
 	Message Template `json:"message"`
 	// Details are the paths of texts that follow the message, as far as the object has them.
 	Details []Path `json:"details"`
+}
+
+// Platform is a cloud or a distribution. Without a plan, a manifest that needs one of its objects is no error.
+type Platform struct {
+	// Name completes the phrase "comes with".
+	Name string `json:"name"`
+	// Groups are the API groups of its kinds.
+	Groups         []string `json:"groups"`
+	Namespaces     []string `json:"namespaces"`
+	StorageClasses []string `json:"storageClasses"`
+}
+
+// PlatformWith returns the name of the first platform that has a name in one of its lists; "" if there is none.
+func PlatformWith(list func(Platform) []string, name string) string {
+	for _, p := range Collect(func(p *Product) []Platform { return p.Platforms }) {
+		if slices.Contains(list(p), name) {
+			return p.Name
+		}
+	}
+	return ""
 }

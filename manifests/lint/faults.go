@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"path"
 	"slices"
 	"strings"
 
@@ -16,6 +17,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/render"
+	"github.com/refloat-dev/refloat/manifests/render/helm"
 )
 
 // FaultsOf splits a rendering error into faults. It returns nil if the error is not about the
@@ -40,13 +42,16 @@ func FaultsOf(err error) []Fault {
 		return nil
 	}
 	f := Fault{File: input.File, Line: input.Line, Message: input.Message, Fetch: fetch, Obstacle: manifests.ObstacleOf(err), URL: render.UnreadURL(err)}
+	if template, ok := errors.AsType[*helm.TemplateError](err); ok {
+		f.Template, f.Syntax = true, template.Syntax
+	}
 	switch {
 	case errors.Is(err, render.ErrDuplicate):
 		f.Rule = "duplicate-object"
 	case errors.Is(err, render.ErrUnmade):
 		f.Rule = "missing-definition"
-	case errors.Is(err, render.ErrRemote): // the file is valid, and Argo CD or Flux may fetch the base
-		f.Rule = notChecked
+	case errors.Is(err, render.ErrRemote), errors.Is(err, render.ErrProgram): // the file is valid, and Argo CD or Flux may render it
+		f.Rule = NotChecked
 	}
 	return []Fault{f}
 }
@@ -141,13 +146,19 @@ func (c *checker) faults() {
 		switch {
 		case name == sourceGone:
 			continue // retiredSources reports it at the line of the address
-		case name == notChecked:
+		case f.Fix != "":
+			r.Fix = f.Fix
+		case name == NotChecked:
 			r.Fix = uncheckedFix(f.Obstacle)
 		case f.Fetch != nil:
 			r.Fix = "Check the address, name and version of the chart, and its credentials."
+		case f.Template:
+			r.Fix = "Correct the template, or set the value that it needs. helm template shows the same error."
+		case name == "invalid-manifest" && strings.HasPrefix(strings.ToLower(path.Base(f.File)), "kustomization"):
+			r.Fix = "Change the kustomization or the files that it lists, until kustomize build " + path.Dir(f.File) + " works."
 		}
 		c.found = append(c.found, Finding{
-			Rule: name, Severity: r.Severity, Origin: manifests.Origin{File: f.File, Line: f.Line},
+			Rule: name, Severity: r.Severity, Subject: sharedCause(f.Obstacle), Origin: manifests.Origin{File: f.File, Line: f.Line},
 			Message: strings.ReplaceAll(f.Message, "\n", " "), Why: r.Why, Fix: r.Fix, chart: f.Chart,
 		})
 	}

@@ -5,8 +5,11 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+	"path"
 	"slices"
 	"strings"
+
+	"github.com/bmatcuk/doublestar/v4"
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
@@ -71,6 +74,8 @@ type Finding struct {
 
 	// chart is true if the finding is about a skipped chart that no object names.
 	chart bool
+	// missing is as in finding.
+	missing manifests.ID
 }
 
 func (f Finding) fingerprint() string {
@@ -86,8 +91,10 @@ func (f Finding) fingerprint() string {
 type Report struct {
 	// Findings are sorted by file, line and rule.
 	Findings []Finding `json:"findings"`
-	// Ignored contains findings that an annotation of the object suppresses.
+	// Ignored contains findings that an annotation of the object or an Ignore suppresses.
 	Ignored []Finding `json:"ignored,omitempty"`
+	// Needs are what a new cluster must have besides the repository. They are set only with Input.Assume.
+	Needs []Need `json:"needs,omitempty"`
 	// Expiries are sorted by date. They include those that are too far away for a finding.
 	Expiries []Expiry `json:"expiries,omitempty"`
 	// Remarks are about the whole run, such as the rate limit of a registry.
@@ -118,10 +125,63 @@ func (r *Report) Only(s Severity) *Report {
 	return &Report{
 		Findings: slices.DeleteFunc(slices.Clone(r.Findings), weaker),
 		Ignored:  slices.DeleteFunc(slices.Clone(r.Ignored), weaker),
+		Needs:    r.Needs,
 		Expiries: r.Expiries,
 		Remarks:  r.Remarks,
 		Objects:  r.Objects,
 	}
+}
+
+// Ignore selects findings. Empty fields match everything.
+type Ignore struct {
+	Rule string `json:"rule"`
+	// File is a file, a directory, or a pattern with * and **.
+	File string `json:"file,omitempty"`
+	// Object is the object or the subject of a finding, as lint prints it.
+	Object string `json:"object,omitempty"`
+	// Reason is for readers.
+	Reason string `json:"reason,omitempty"`
+}
+
+// Selects reports whether the entry is for a finding.
+func (i Ignore) Selects(f Finding) bool {
+	inFile := i.File == "" || doublestar.MatchUnvalidated(path.Join(i.File, "**"), f.Origin.File) || doublestar.MatchUnvalidated(i.File, f.Origin.File)
+	return i.Rule == f.Rule && inFile && (i.Object == "" || i.Object == f.Subject || i.Object == f.Object.String() && len(f.Also) == 0)
+}
+
+// Ignore moves the findings that a list selects to Ignored.
+func (r *Report) Ignore(list []Ignore) {
+	r.Findings = slices.DeleteFunc(r.Findings, func(f Finding) bool {
+		selected := slices.ContainsFunc(list, func(i Ignore) bool { return i.Selects(f) })
+		if selected {
+			r.Ignored = append(r.Ignored, f)
+		}
+		return selected
+	})
+}
+
+// Condensed returns findings with one for each cause: an object that several others miss, or the reason why several
+// sources were not read. The first of each stays, and lists the objects of the others.
+func Condensed(findings []Finding) (out []Finding) {
+	first := map[string]int{}
+	for _, f := range findings {
+		cause := f.Fingerprint
+		if f.Subject != "" && (f.Unchecked() || strings.HasPrefix(f.Rule, "missing-")) {
+			cause = strings.Join([]string{f.Rule, string(f.Severity), f.Subject}, "\x00")
+		}
+		i, seen := first[cause]
+		if !seen {
+			first[cause], f.Also = len(out), slices.Clone(f.Also)
+			out = append(out, f)
+			continue
+		}
+		for _, id := range append([]manifests.ID{f.Object}, f.Also...) {
+			if id != out[i].Object && !slices.Contains(out[i].Also, id) {
+				out[i].Also = append(out[i].Also, id)
+			}
+		}
+	}
+	return out
 }
 
 // settle sorts the findings and removes duplicates.

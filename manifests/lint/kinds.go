@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
@@ -167,7 +168,7 @@ func (c *checker) namespaces() {
 	made := c.madeNamespaces()
 	for _, it := range c.items {
 		if ns := it.id.Namespace; ns != "" && !builtin.Namespace(ns) && !made[ns] && !c.givenNamespace(ns) && c.uninstalled(it.id.GroupKind()) == nil {
-			all.add(it, finding{rule: "missing-namespace", subject: ns, by: c.createdBy(ns),
+			all.add(it, finding{rule: "missing-namespace", subject: ns, missing: manifests.ID{Kind: "Namespace", Name: ns}, by: c.createdBy(ns),
 				message: fmt.Sprintf("Namespace %s of {} is missing", ns)})
 		}
 	}

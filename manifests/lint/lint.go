@@ -43,6 +43,13 @@ type Input struct {
 	Faults []Fault
 	// Unread are definitions that could not be expanded.
 	Unread []Unread
+	// Empty are definitions that were expanded to no object.
+	Empty []manifests.Object
+	// Ignore is as in Report.Ignore.
+	Ignore []Ignore
+	// Assume turns findings about what is outside Git by design into Report.Needs; nil keeps them. It is for callers
+	// that touch no real cluster.
+	Assume *Assumptions
 	// Release is the Kubernetes version of the new cluster, for example 1.36. Empty means the
 	// version of the table of built-in kinds.
 	Release string
@@ -72,6 +79,10 @@ type Fault struct {
 	Fetch *manifests.FetchError
 	// Chart is true if a chart was skipped.
 	Chart bool
+	// Fix replaces that of the rule, unless it is empty.
+	Fix string
+	// Template is true if the fault is in a template of a chart, and Syntax if that fails with any values.
+	Template, Syntax bool
 	// Obstacle and URL are as in Unread.
 	Obstacle manifests.Obstacle
 	URL      string
@@ -79,7 +90,7 @@ type Fault struct {
 
 // checks run in this order. Only expiring depends on another one: it reads what sealedSecrets opened.
 var checks = []func(*checker){
-	(*checker).faults, (*checker).unread, (*checker).duplicates,
+	(*checker).faults, (*checker).unread, (*checker).empty, (*checker).duplicates,
 	(*checker).kinds, (*checker).namespaces,
 	(*checker).nextAPIs, (*checker).removedFields, (*checker).settings, (*checker).changedDefaults, (*checker).operators,
 	(*checker).references, (*checker).keys, (*checker).defaultStorage, (*checker).dependsOn,
@@ -107,7 +118,10 @@ func Run(in Input) (*Report, error) {
 	for _, check := range checks {
 		check(c)
 	}
-	return &Report{Findings: settle(c.found), Ignored: settle(c.ignored), Expiries: byDate(c.expiries), Remarks: c.remarks, Objects: len(c.items)}, nil
+	needs := c.assume()
+	report := &Report{Findings: settle(c.found), Ignored: settle(c.ignored), Needs: needs, Expiries: byDate(c.expiries), Remarks: c.remarks, Objects: len(c.items)}
+	report.Ignore(in.Ignore)
+	return report, nil
 }
 
 type checker struct {
@@ -133,6 +147,8 @@ type finding struct {
 	fix      string
 	// once is true if the cause is the same in all units.
 	once bool
+	// missing is the object that does not exist, if that is the problem.
+	missing manifests.ID
 	// by are the objects that were not rendered and could contain the missing object.
 	by []*item
 	// removal is set if a release of Kubernetes causes the problem.
@@ -168,7 +184,7 @@ func (f finding) about(items []*item) Finding {
 	out := Finding{
 		Rule: f.rule, Severity: f.severity, Object: items[0].id, Origin: items[0].Origin,
 		Subject: f.subject, Message: strings.ReplaceAll(f.message, "{}", sample(items)), Why: cmp.Or(f.why, r.Why), Fix: f.fix,
-		Removal: f.removal, Limit: f.limit,
+		Removal: f.removal, Limit: f.limit, missing: f.missing,
 	}
 	if out.Severity == "" {
 		out.Severity = r.Severity

@@ -49,12 +49,9 @@ var expectations = map[schema.GroupKind]expectation{
 		}},
 	priorityClassKind: {rule: "missing-priority-class", given: named("system-cluster-critical", "system-node-critical")},
 	runtimeClassKind:  {rule: "missing-runtime-class", caveat: named("gvisor", "nvidia", "kata", "kata-containers", "runsc")},
-	storageClassKind: {rule: "missing-storage-class", caveat: named("standard", "standard-rwo", "premium-rwo", "gp2", "gp3", "default",
-		"managed", "managed-csi", "managed-csi-premium", "managed-premium", "azurefile", "azurefile-csi", "azurefile-premium",
-		"do-block-storage", "linode-block-storage", "hcloud-volumes", "civo-volume", "vultr-block-storage", "scw-bssd", "cinder-csi",
-		"oci-bv", "local-path", "hostpath", "microk8s-hostpath", "auto-ebs-sc")},
-	ingressClassKind: {rule: "missing-ingress-class"},
-	gatewayClassKind: {rule: "missing-gateway-class", given: givenGatewayClass},
+	storageClassKind:  {rule: "missing-storage-class", caveat: func(id manifests.ID) bool { return platformOfClass(id.Name) != "" }},
+	ingressClassKind:  {rule: "missing-ingress-class"},
+	gatewayClassKind:  {rule: "missing-gateway-class", given: givenGatewayClass},
 }
 
 // givenGatewayClass reports whether a product creates the GatewayClass.
@@ -136,7 +133,7 @@ func (c *checker) references() {
 			continue
 		}
 		by := c.brings(r.to.Namespace, append(c.strangers(r.to), needing[r.to]...)...)
-		f := finding{rule: e.rule, subject: r.subject(), by: likeliest(by, r.to.Name), message: fmt.Sprintf("%s %s, which is missing", r.how, r.to)}
+		f := finding{rule: e.rule, subject: r.subject(), missing: r.to, by: likeliest(by, r.to.Name), message: fmt.Sprintf("%s %s, which is missing", r.how, r.to)}
 		if r.soft {
 			f.severity = e.soft
 		}

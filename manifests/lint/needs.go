@@ -168,7 +168,7 @@ func (c *checker) fetchRule(f Fault) string {
 	}
 	n := chartInFile(f.Fetch.Address, manifests.Origin{})
 	if c.mirrored(n) {
-		return notChecked // lint does not have the credentials of a plan's mirror
+		return NotChecked // lint does not have the credentials of a plan's mirror
 	}
 	if row, _ := n.row(c.table()); f.Fetch.NoIndex || row.Status == retired.Gone {
 		return sourceGone

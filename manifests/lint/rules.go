@@ -3,7 +3,10 @@ package lint
 var kindRules = []Rule{
 	{"invalid-manifest", Error, "A file cannot be rendered",
 		"The running cluster still has the old version. A new cluster would get nothing.",
-		"Fix the file."},
+		"Correct what the message names. If the file is not meant for a cluster, move it out of the paths that are deployed."},
+	{"empty-root", Error, "A root Application deploys nothing",
+		"The running cluster has the objects from before. A new one stays empty, and Argo CD reports it as healthy.",
+		"Correct spec.source.path. If the manifests are in subdirectories, set spec.source.directory.recurse."},
 	{"duplicate-object", Error, "An object is defined twice, differently",
 		"The running cluster has the version that was applied last. On a new one it depends on the order.",
 		"Keep one of them."},

@@ -214,8 +214,8 @@ func (s *state) findOpaque(units []manifests.Unit, faults []Fault) {
 		}
 	}
 	for _, f := range faults {
-		if f.Rule == notChecked && f.File != "" {
-			s.opaque = append(s.opaque, &item{id: manifests.ID{Kind: "Chart", Name: f.File}})
+		if f.Rule == NotChecked && f.File != "" {
+			s.opaque = append(s.opaque, &item{id: manifests.ID{Kind: map[bool]string{true: "Chart", false: "Path"}[f.Chart], Name: f.File}})
 		}
 	}
 }
@@ -282,7 +282,9 @@ func (s *state) definedBy(group string) []*item {
 	t := tool(group)
 	project := strings.TrimSuffix(group, path.Ext(group)) // cert-manager for acme.cert-manager.io
 	project = project[strings.LastIndex(project, ".")+1:]
-	return likeliest(s.opaqueWith(func(it *item) bool { return t == "" || t != tool(it.id.Group) }), project)
+	// The other projects of Argo share the API group of Argo CD.
+	ofArgo := group == applicationKind.Group
+	return likeliest(s.opaqueWith(func(it *item) bool { return t == "" || ofArgo || t != tool(it.id.Group) }), project)
 }
 
 // createdBy returns the objects that were not rendered and could create a namespace. It skips

@@ -8,15 +8,22 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 )
 
-const notChecked = string(manifests.NotChecked)
+// NotChecked is the rule for the parts of a repository that were not read.
+const NotChecked = string(manifests.NotChecked)
 
 // DrillFailed is the rule for problems that only the drill of refloat try finds.
 const DrillFailed = "drill-failed"
 
+// NotDeployed is the rule for manifests that refloat try finds in no cluster.
+const NotDeployed = "not-deployed"
+
 var coverageRules = []Rule{
-	{notChecked, Warning, "A chart or source could not be read",
+	{NotChecked, Warning, "A chart or source could not be read",
 		"Its objects are unknown, so they can have any problem.",
 		"Check its address and the network, or use --mirror. Pass credentials with --bootstrap-file."},
+	{NotDeployed, Warning, "No cluster deploys some manifests",
+		"If somebody applied them by hand, the running cluster has them and a new one does not.",
+		"If a cluster needs them, add them to it. To check them alone, run refloat try DIR; refloat try --explain lists every file."},
 	{DrillFailed, Error, "The drill of refloat try failed",
 		"A running cluster can hide this, because it does not create its objects or start its pods again.",
 		"Fix the cause in the message, and run refloat try again. The report of the drill has the details."},
@@ -40,7 +47,47 @@ func (c *checker) unread() {
 		if it == nil {
 			it = &item{id: u.Definition, Object: manifests.Object{Origin: u.Origin}}
 		}
-		c.report(it, finding{rule: notChecked, fix: uncheckedFix(u.Obstacle), message: strings.TrimPrefix(u.Reason, u.Origin.String()+": ")})
+		c.report(it, finding{
+			rule: NotChecked, subject: sharedCause(u.Obstacle), fix: uncheckedFix(u.Obstacle), message: strings.TrimPrefix(u.Reason, u.Origin.String()+": "),
+		})
+	}
+	for _, it := range c.items {
+		if who := it.facts().Deploys; who != "" {
+			c.report(it, finding{rule: NotChecked, subject: it.id.GroupKind().String(), message: "the objects of {} were not read: " + who,
+				fix: "Render them with that tool, and check the output: refloat try --rendered DIR."})
+		}
+	}
+}
+
+// sharedCause returns the subject for an obstacle that one flag removes for all sources; otherwise "".
+func sharedCause(obstacle manifests.Obstacle) string {
+	switch obstacle {
+	case manifests.Offline:
+		return "offline"
+	case manifests.RemoteBase:
+		return "remote base"
+	}
+	return ""
+}
+
+// empty reports the definitions in Input.Empty. Whether one is meant to be empty is unknown, except for a root.
+func (c *checker) empty() {
+	for _, o := range c.in.Empty {
+		it, written := c.byID[o.ID()]
+		if !written { // a generator makes it
+			it = &item{id: o.ID(), Object: o}
+		}
+		inPath := slices.ContainsFunc(c.in.Units, func(u manifests.Unit) bool { return u.Name == o.Origin.Unit && u.Definition == manifests.ID{} })
+		switch {
+		case written && inPath && it.is(applicationKind):
+			c.report(it, finding{rule: "empty-root", message: "{} finds no manifests in its source"})
+		case it.is(applicationSetKind):
+			c.report(it, finding{rule: NotChecked, subject: "no Application", message: "{} generates no Application",
+				fix: "Check its generators. If one selects clusters, pass their Secrets with --bootstrap-file."})
+		default:
+			c.report(it, finding{rule: NotChecked, subject: "no objects", message: "{} has no manifests",
+				fix: "Check its path. If it is meant to be empty, ignore this finding in .refloat.yaml."})
+		}
 	}
 }
 
@@ -53,14 +100,16 @@ func uncheckedFix(obstacle manifests.Obstacle) string {
 		return "Add --allow-remote-bases."
 	case manifests.Unsupported:
 		return "Refloat cannot render it. Check it with another tool."
+	case manifests.OtherBranch:
+		return "Check out that branch, and run refloat try there."
 	case manifests.NoBootstrapSecret:
 		return "Pass the missing object with --bootstrap-file."
 	}
-	return rule(notChecked).Fix
+	return rule(NotChecked).Fix
 }
 
 // Unchecked reports whether the finding is about a part of the repository that could not be read.
-func (f Finding) Unchecked() bool { return f.Rule == notChecked }
+func (f Finding) Unchecked() bool { return f.Rule == NotChecked }
 
 // Unchecked returns a text such as "3 charts could not be checked"; "" if everything was read.
 func (r *Report) Unchecked() string {
@@ -69,7 +118,7 @@ func (r *Report) Unchecked() string {
 		if !f.Unchecked() {
 			continue
 		}
-		if n++; f.Object.Kind != "HelmRelease" && !f.chart {
+		if n += 1 + len(f.Also); f.Object.Kind != "HelmRelease" && !f.chart {
 			noun = "source"
 		}
 	}

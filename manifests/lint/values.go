@@ -131,7 +131,7 @@ func (l *locator) unrenderedImages() (all []need) {
 	}
 	seen := map[string]bool{}
 	for _, f := range l.c.in.Faults {
-		if f.Rule == notChecked && f.File != "" && !seen[f.File] {
+		if f.Rule == NotChecked && f.File != "" && !seen[f.File] {
 			seen[f.File] = true
 			all = append(all, imagesInValues(inFile(manifests.Origin{File: f.File}), l.skippedValues(f.File))...)
 		}

@@ -23,12 +23,15 @@ var (
 	// tried matches the note that a directory is not a file, which precedes the real error.
 	tried = regexp.MustCompile(`(?:accumulating (?:resources|components): )?accumulation err='accumulating resources from '[^']*': [^']* is not a regular file': ` +
 		`(?:couldn't make target for path|recursed accumulation of path) '([^']*)': `)
+	// unfit matches the complaint about a file with the name of a kustomization, whose reason is on the next line.
+	unfit = regexp.MustCompile(`(?s)Failed to read kustomization file under ([^\n]*):\n((?:apiVersion|kind) [^\n']*).*`)
 	// cited matches quoted text at the end of a message.
 	cited = regexp.MustCompile(`(?s)(?:: node contents:| bytes :| for value | in\n|: value: \{|\n).*`)
 )
 
 // kustomizeReason returns a message of kustomize without quoted content. Quoted object names stay.
 func kustomizeReason(message string) string {
+	message = unfit.ReplaceAllString(message, "the kustomization file of $1 is not for kustomize ($2): give the file another name")
 	message = tried.ReplaceAllString(message, "in $1: ")
 	message = config.ReplaceAllString(message, "")
 	message = patch.ReplaceAllString(message, "a patch in the kustomization")

@@ -3,24 +3,10 @@ package render
 import (
 	"cmp"
 	"io/fs"
-	"path"
 	"strings"
+
+	"github.com/refloat-dev/refloat/manifests/tools"
 )
-
-// program is a tool that generates manifests from its own files. Refloat runs none of them.
-type program struct{ name, command string }
-
-// programs maps file names and extensions to programs.
-var programs = map[string]program{
-	"helmfile.yaml": helmfile, "helmfile.yml": helmfile, "helmfile.yaml.gotmpl": helmfile, "helmfile.d": helmfile,
-	"fleet.yaml":       {"Rancher Fleet", "helm template"},
-	"cdk8s.yaml":       {"cdk8s", "cdk8s synth"},
-	"Pulumi.yaml":      {"Pulumi", "renderYamlToDirectory of its Kubernetes provider"},
-	"jsonnetfile.json": {"Jsonnet", "jsonnet or tk export"}, ".jsonnet": {"Jsonnet", "jsonnet or tk export"},
-	".cue": {"CUE", "cue export"}, ".pkl": {"Pkl", "pkl eval"}, ".dhall": {"Dhall", "dhall-to-yaml"}, ".k": {"KCL", "kcl run"},
-}
-
-var helmfile = program{"Helmfile", "helmfile template"}
 
 // programmed returns an error if a directory without manifests contains files for a program, else
 // nil.
@@ -31,19 +17,15 @@ func (r *renderer) programmed(dir string) error {
 		if left--; err != nil || left < 0 {
 			return fs.SkipAll
 		}
-		base := path.Base(name)
-		if d.IsDir() && name != dir && strings.HasPrefix(base, ".") {
+		if d.IsDir() && name != dir && strings.HasPrefix(d.Name(), ".") {
 			return fs.SkipDir
 		}
-		p, ok := programs[base]
-		if !ok {
-			p, ok = programs[path.Ext(base)]
-		}
-		if !ok {
+		tool := tools.Of(name, func() []byte { data, _ := r.read(name); return data })
+		if tool == nil {
 			return nil
 		}
 		fault = inputErrorf(name, 0, "is for %s, which Refloat does not run, and %s contains no manifests: "+
-			"commit its output (%s), and use that directory", p.name, cmp.Or(strings.TrimPrefix(dir, "."), "the repository"), p.command)
+			"commit its output, and use that directory", tool.Name, cmp.Or(strings.TrimPrefix(dir, "."), "the repository"))
 		return fs.SkipAll
 	})
 	return fault

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"path"
 	"regexp"
 	"runtime"
 	"strings"
@@ -19,6 +18,7 @@ import (
 	"golang.org/x/text/transform"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/tools"
 )
 
 // budget counts the bytes that a rendering has read. A file that several overlays share counts
@@ -77,9 +77,9 @@ func (r *renderer) mixedFiles(ctx context.Context, unit string, all found) ([]ma
 	var others warnings
 	objects, err := r.eachEntryFile(ctx, all.files, func(file string, data []byte) ([]manifests.Object, error) {
 		if unrelated(data) {
-			if program := programs[path.Base(file)].name; program != "" && bytes.Contains(data, []byte("chart:")) {
+			if tool := tools.Of(file, func() []byte { return data }); tool != nil && bytes.Contains(data, []byte("chart:")) {
 				r.warnings.add(fmt.Sprintf("%s: skipped the charts that %s installs: "+
-					"use HelmReleases or Applications, or commit the rendered charts", file, program))
+					"use HelmReleases or Applications, or commit the rendered charts", file, tool.Name))
 			}
 			others.add(file)
 			return nil, nil

@@ -72,8 +72,8 @@ func (f *fetch) run(ctx context.Context) (*Snapshot, error) {
 	}
 	snap := &Snapshot{
 		URL: f.main().display, Ref: got.ref, Commit: got.commit.String(), From: got.from, FetchedAt: got.at, Warnings: warnings,
-		Origin: f.main().clonedFrom(),
 	}
+	snap.Origin, snap.Aliases = f.main().clonedFrom()
 	if snap.SignedBy, err = f.verifier.check(got, f.main().display); err != nil {
 		return nil, err
 	}

@@ -7,11 +7,10 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"github.com/go-git/go-git/v5"
 	"github.com/go-git/go-git/v5/plumbing"
-	gitcache "github.com/go-git/go-git/v5/plumbing/cache"
-	"github.com/go-git/go-git/v5/storage/filesystem"
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/source/worktree"
@@ -128,48 +127,37 @@ func (r *remote) openLocal() (*git.Repository, error) {
 	} else if !info.IsDir() {
 		return nil, &manifests.UnreachableError{URL: r.display, Reason: "the path is not a directory", Why: manifests.Absent}
 	}
-	repo, err := git.PlainOpenWithOptions(path, &git.PlainOpenOptions{EnableDotGitCommonDir: true})
+	repo, err := worktree.OpenRepository(path, deltaCacheBytes)
 	if errors.Is(err, git.ErrRepositoryNotExists) {
 		return nil, &manifests.UnreachableError{URL: r.display, Reason: "the directory is not a Git repository", Why: manifests.Absent}
 	}
 	if err != nil {
 		return nil, &manifests.UnreachableError{URL: r.display, Reason: err.Error(), Why: manifests.Absent}
 	}
-	return streaming(repo)
+	return repo, nil
 }
 
-// clonedFrom returns the address of the remote "origin" of a local repository, if it has a valid one.
-func (r *remote) clonedFrom() string {
+// clonedFrom returns the valid addresses in the remotes of a local repository: the first of "origin", and the others.
+func (r *remote) clonedFrom() (origin string, others []string) {
 	if !r.local() {
-		return ""
+		return "", nil
 	}
 	repo, err := r.openLocal()
 	if err != nil {
-		return ""
+		return "", nil
 	}
-	named, err := repo.Remote(git.DefaultRemoteName)
-	if err != nil || len(named.Config().URLs) == 0 {
-		return ""
+	remotes, _ := repo.Remotes() // without them, the repository has no address
+	for _, named := range remotes {
+		for i, address := range named.Config().URLs {
+			if parsed, err := parseRemote(address, Auth{}); err == nil && i == 0 && named.Config().Name == git.DefaultRemoteName {
+				origin = parsed.display
+			} else if err == nil {
+				others = append(others, parsed.display)
+			}
+		}
 	}
-	parsed, err := parseRemote(named.Config().URLs[0], Auth{})
-	if err != nil {
-		return ""
-	}
-	return parsed.display
-}
-
-// streamedFrom is the size from which objects of a local repository are streamed instead of kept in
-// memory.
-const streamedFrom = 1 << 20
-
-// streaming opens the repository again with a memory limit, which PlainOpen does not support.
-func streaming(repo *git.Repository) (*git.Repository, error) {
-	storage, ok := repo.Storer.(*filesystem.Storage)
-	if !ok {
-		return repo, nil
-	}
-	return git.Open(filesystem.NewStorageWithOptions(storage.Filesystem(), gitcache.NewObjectLRU(deltaCacheBytes),
-		filesystem.Options{LargeObjectThreshold: streamedFrom}), nil)
+	slices.Sort(others)
+	return origin, others
 }
 
 func (r *remote) resolveLocal(repo *git.Repository, st *store, want target) (plumbing.Hash, string, error) {

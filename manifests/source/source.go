@@ -32,6 +32,8 @@ type Snapshot struct {
 	// Origin is the address, without credentials, that a local repository was cloned from; "" if
 	// there is none.
 	Origin string
+	// Aliases are the other addresses in the remotes of a local repository, such as the upstream of a fork.
+	Aliases []string
 	// Ref is the requested reference: refs/heads/main, refs/tags/v1, commit, HEAD, or "directory"
 	// for a plain directory.
 	Ref string

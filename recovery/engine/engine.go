@@ -101,8 +101,9 @@ type Rendered struct {
 	Read *inputs.Set
 	// expanded keeps the rendering in memory, so that other runs can share it.
 	expanded *gitops.Result
-	// given are the bootstrap Secrets, for Lint.
-	given []gitops.BootstrapSecret
+	// given are the bootstrap Secrets, and ignore are the findings that the repository ignores, for Lint.
+	given  []gitops.BootstrapSecret
+	ignore []lint.Ignore
 	// served is set by Checked.
 	served map[string]bool
 }

@@ -67,7 +67,7 @@ func (k *keeping) put(of sharedKey, kept *gitops.Kept) {
 // keyOfKept leaves out the pins, because gitops.Kept compares what they lead to.
 func keyOfKept(request RenderRequest, s *source.Snapshot, kubernetes string) (sharedKey, error) {
 	request.Charts, request.Sources, request.Ref, request.Confirm, request.Record = nil, nil, "", false, false
-	return inputsOf(request, fmt.Sprintf("%q %q %q %q %d", s.Commit, s.Ref, s.URL, s.Origin, len(s.SignedBy)), kubernetes)
+	return inputsOf(request, fmt.Sprintf("%q %q %q %q %q %d", s.Commit, s.Ref, s.URL, s.Origin, s.Aliases, len(s.SignedBy)), kubernetes)
 }
 
 // expandOrReuse renders the workload manifests, unless a kept rendering has the same inputs. An evaluation and a

@@ -29,6 +29,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/order"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
+	"github.com/refloat-dev/refloat/manifests/repoconfig"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
@@ -148,6 +149,11 @@ func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request 
 		Warnings: append(append(snapshot.Warnings, state.Warnings...), graph.Warnings...), Drilled: drilled, Confidential: state.Confidential, expanded: expanded,
 		OnlyCached: state.OnlyCached, Stuck: state.Private.ScrubError(graph.Stuck(gitops.IDs(request.BootstrapSecrets))),
 	}
+	if config, err := repoconfig.Read(snapshot.FS); err != nil { // a rebuild does not depend on the file
+		r.Warnings = append(r.Warnings, "no finding is ignored: "+err.Error())
+	} else {
+		r.ignore = config.Ignore
+	}
 	r.Warnings = e.withSkipped(slices.Concat(pastPromotionInRun(src, state.Sources, state.Private.Scrub), pastPromotion(src, state.Objects, state.Private.Scrub), r.Warnings), state.Skipped)
 	return r, nil
 }
@@ -210,7 +216,7 @@ func (e *engine) expandOptions(request RenderRequest, kubernetes string, read *i
 		screen = &gitops.Screen{Trusted: e.Trusted}
 	}
 	return gitops.Options{
-		Helm: helm, Partial: e.Partial, Screen: screen,
+		Helm: helm, Partial: e.Partial, Placeholders: e.Partial, Screen: screen, PathValues: request.PathValues,
 		Remotes: &gitops.RemoteOptions{
 			CacheDir: own.CacheDir, Own: own, Pins: request.Sources, Confirm: request.Confirm, Now: own.Now,
 		},

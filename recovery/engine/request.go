@@ -33,6 +33,8 @@ type RenderRequest struct {
 	StatePaths []string
 	// PathNamespaces are the default namespaces for objects without one, by state path.
 	PathNamespaces map[string]string
+	// PathValues are the values files of charts, by state path.
+	PathValues map[string][]string
 	// BootstrapSecretNamespaces exist before the workloads are applied.
 	BootstrapSecretNamespaces []string
 	// KnownKinds are kinds that exist on the cluster by then although the manifests do not define
@@ -79,10 +81,10 @@ func RequestFor(plan v1alpha1.RecoveryPlanSpec, namespace, cluster, commit strin
 		ClusterPath: plan.Cluster.Path, ClusterName: cluster, Namespace: namespace, PlannedName: plan.Cluster.Name,
 		Variables: plan.Cluster.Variables, ForDrill: plan.Drill, NameInGit: plan.Cluster.NameInGit, Data: plan.Data != nil,
 	}
-	request.PathNamespaces = map[string]string{}
+	request.PathNamespaces, request.PathValues = map[string]string{}, map[string][]string{}
 	for _, s := range plan.State {
 		request.StatePaths = append(request.StatePaths, s.Path)
-		request.PathNamespaces[s.Path] = s.Namespace
+		request.PathNamespaces[s.Path], request.PathValues[s.Path] = s.Namespace, s.ValuesFiles
 	}
 	for _, k := range plan.KnownKinds {
 		if request.KnownKinds == nil {

@@ -43,7 +43,7 @@ func inputsOf(request RenderRequest, commit, kubernetes string) (sharedKey, erro
 		kinds[kind.String()] = namespaced
 	}
 	text, err := json.Marshal([]any{
-		commit, kubernetes, request.Namespace, request.Source, request.Access, request.StatePaths, request.PathNamespaces, kinds,
+		commit, kubernetes, request.Namespace, request.Source, request.Access, request.StatePaths, request.PathNamespaces, request.PathValues, kinds,
 		request.ArgoCD, request.Optional, request.BootstrapSecrets, request.Mirrors, request.Charts, request.Frozen, request.Sources, request.Confirm,
 		request.Ref, request.Record, request.ReplayName,
 	})

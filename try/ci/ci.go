@@ -41,6 +41,7 @@ func Text(w io.Writer, clusters []*try.Cluster) error {
 	all := try.Findings(clusters)
 	linttext.Findings(&b, all)
 	linttext.Remarks(&b, all)
+	writeNeeds(&b, all.Needs, "  ", line)
 	for i, c := range clusters {
 		if i > 0 {
 			b.WriteByte('\n')
@@ -49,6 +50,39 @@ func Text(w io.Writer, clusters []*try.Cluster) error {
 	}
 	_, err := w.Write(b.Bytes())
 	return err
+}
+
+// writeNeeds lists what is outside Git by design, with a prefix before each.
+func writeNeeds(b *bytes.Buffer, needs []lint.Need, prefix string, escape func(string) string) {
+	if len(needs) == 0 {
+		return
+	}
+	b.WriteString("A new cluster also needs:\n")
+	for _, need := range needs {
+		fmt.Fprintf(b, "%s%s\n", prefix, escape(need.What))
+	}
+	b.WriteByte('\n')
+}
+
+// Account prints one line for each file.
+func Account(w io.Writer, account try.Account) error {
+	var b bytes.Buffer
+	for _, f := range account {
+		fmt.Fprintf(&b, "%-14s  %s", f.Status, line(f.Path))
+		if len(f.Clusters) > 0 {
+			fmt.Fprintf(&b, "  to %s", line(strings.Join(f.Clusters, ", ")))
+		} else if f.Reason != "" {
+			fmt.Fprintf(&b, "  because %s", line(f.Reason))
+		}
+		b.WriteByte('\n')
+	}
+	_, err := w.Write(append(b.Bytes(), '\n'))
+	return err
+}
+
+// Explained writes the whole result as JSON, with the account of the files.
+func Explained(w io.Writer, clusters []*try.Cluster, account try.Account) error {
+	return encode(w, map[string]any{"clusters": clusters, "files": account})
 }
 
 // details returns the lines below a verdict.
@@ -116,7 +150,9 @@ func markdown(w io.Writer, clusters []*try.Cluster) error {
 		}
 		b.WriteByte('\n')
 	}
-	findings := try.Findings(clusters).Findings
+	all := try.Findings(clusters)
+	writeNeeds(&b, all.Needs, "- ", plain)
+	findings := all.Findings
 	if len(findings) > 0 {
 		b.WriteString("| severity | place | rule | problem |\n|---|---|---|---|\n")
 	}

@@ -1,207 +1,237 @@
-// Package entry guesses the entry points of a repository: the paths that a plan would list for each
-// of its clusters. It only reads files, and renders nothing.
+// Package entry finds the clusters of a repository: the paths that a plan would list for each. It only reads files,
+// and renders nothing.
 package entry
 
 import (
-	"cmp"
 	"io/fs"
 	"maps"
 	"path"
+	"regexp"
 	"slices"
-	"strings"
+
+	"github.com/refloat-dev/refloat/manifests/tools"
 )
 
-// Find returns the paths of each cluster that uses the directory dir. If none does, it returns those
-// of the whole repository.
+// Survey is what a repository has.
+type Survey struct {
+	Clusters []Cluster
+	// Unread are the files that deploy something, and that Refloat cannot render.
+	Unread []Unread
+	// Aliases are the addresses, besides those of the remotes, by which definitions mean this repository.
+	Aliases []string
+
+	scanner *scanner
+	graph   graph
+}
+
+// Cluster has the entry points of one cluster.
+type Cluster struct {
+	// Name is that of its environment, if it has one.
+	Name  string
+	Paths []string
+	// Values are the values files for the paths that are charts.
+	Values map[string][]string
+	// Guessed are those of the paths that may not be deployed at all, or not without values.
+	Guessed []string
+}
+
+// Unread is a file of another tool.
+type Unread struct {
+	File string
+	// Tool is nil for a template of an unknown tool.
+	Tool *tools.Tool
+}
+
+// Name returns the name of the tool.
+func (u Unread) Name() string {
+	if u.Tool == nil {
+		return "the tool that fills in templates"
+	}
+	return u.Tool.Name
+}
+
+// Find returns the clusters that use the directory dir. If none does, it returns the clusters that the manifests in dir
+// form alone. remotes are the addresses of the repository.
 //
-// A directory that Flux syncs is a cluster. Without one, the entry points are the kustomizations,
-// charts and files that no other part refers to. They form one cluster, unless some are alternatives,
-// such as overlays of one base.
-func Find(files fs.FS, dir string) [][]string {
+// The first rule that finds something applies:
+//  1. A directory that Flux syncs is a cluster.
+//  2. The definitions of Flux and Argo CD that no other one deploys are roots, if they lead to parts of this repository.
+//  3. The kustomizations, charts and files that no other part refers to are guessed.
+//
+// Roots and guesses form one cluster, unless some are alternatives, such as overlays of one base.
+func Find(files fs.FS, dir string, remotes []string) *Survey {
 	s := &scanner{files: files, from: dir}
 	s.scan(".", false)
-	if len(s.synced) > 0 {
-		return s.fluxClusters(dir)
-	}
 	s.skipCredentials()
-	all := s.entries()
-	chosen := slices.DeleteFunc(slices.Clone(all), func(e *entry) bool { return !e.uses(dir) })
-	if len(chosen) == 0 {
-		if slices.ContainsFunc(s.parts, func(p *part) bool { return within(p.path, dir) }) && dir != "." {
-			return [][]string{{dir}}
+	s.leaveToTools()
+	g := newGraph(s.parts)
+	survey := &Survey{Aliases: s.aliases(remotes), scanner: s, graph: g}
+	elsewhere := func(e *entry) bool { return !e.uses(dir) }
+	synced, roots := s.fluxClusters(g), rooted(g.entries())
+	switch {
+	case len(synced) > 0:
+		for _, p := range synced {
+			if within(p, dir) || within(dir, p) || !elsewhere(g.from(g.at(p)...)) {
+				survey.Clusters = append(survey.Clusters, Cluster{Name: path.Base(p), Paths: []string{p}})
+			}
 		}
-		chosen = all
+	case len(roots) > 0:
+		survey.Clusters = s.clusters(roots, dir)
+	default:
+		survey.Clusters = s.clusters(slices.DeleteFunc(g.withoutBases(g.entries()), elsewhere), dir)
 	}
-	var clusters [][]string
-	for _, group := range grouped(chosen) {
-		clusters = append(clusters, s.shortened(group))
+	survey.Unread = slices.DeleteFunc(slices.Clone(s.unread), func(u Unread) bool {
+		return !within(u.File, dir) && !u.owns(dir) || s.settled(u, len(synced)+len(roots) > 0)
+	})
+	if len(survey.Clusters) == 0 && dir != "." {
+		survey.Clusters = survey.Alone(dir)
 	}
-	return clusters
+	return survey
 }
 
-func (s *scanner) fluxClusters(dir string) (clusters [][]string) {
-	all := slices.Compact(slices.Sorted(slices.Values(s.synced)))
-	near := slices.DeleteFunc(slices.Clone(all), func(p string) bool { return !within(p, dir) && !within(dir, p) })
-	if len(near) > 0 {
-		all = near
-	}
-	for _, p := range all {
-		clusters = append(clusters, []string{p})
-	}
-	return clusters
-}
-
-// entry is a part with all parts that it leads to, including itself.
-type entry struct {
-	*part
-	reaches map[*part]bool
-}
-
-// uses reports whether the entry point leads to a part in dir.
-func (e *entry) uses(dir string) bool {
-	for p := range e.reaches {
+// Alone returns the clusters that the manifests in a directory form without the rest of the repository.
+func (v *Survey) Alone(dir string) []Cluster {
+	var parts []*part
+	for _, p := range v.scanner.parts {
 		if within(p.path, dir) {
+			parts = append(parts, p)
+		}
+	}
+	g := newGraph(parts)
+	if entries := g.withoutBases(g.entries()); len(entries) > 0 {
+		return v.scanner.clusters(entries, dir)
+	}
+	if len(parts) > 0 { // they are below a kustomization
+		return []Cluster{{Name: path.Base(dir), Paths: []string{dir}}}
+	}
+	return nil
+}
+
+// Manifests returns the files, kustomizations and charts that a cluster could deploy.
+func (v *Survey) Manifests() (paths []string) {
+	for _, p := range v.scanner.parts {
+		paths = append(paths, p.path)
+	}
+	return paths
+}
+
+// Behind returns the files, kustomizations and charts that the definitions in a file lead to.
+func (v *Survey) Behind(file string) (paths []string) {
+	for p := range v.graph.from(v.graph.byPath[file]...).reaches {
+		if p.path != file {
+			paths = append(paths, p.path)
+		}
+	}
+	return paths
+}
+
+// owns reports whether only the tool of a file can render a path.
+func (u Unread) owns(name string) bool {
+	return u.Tool != nil && u.Tool.Owns != "" && within(name, path.Join(path.Dir(u.File), u.Tool.Owns)) && !hasSegment(name, u.Tool.Outputs...)
+}
+
+// word matches what may be a path in the file of a tool.
+var word = regexp.MustCompile(`[\w./-]*/[\w.-]+`)
+
+// leaveToTools removes the parts that are the input of another tool. Those that its files name are deployed with its
+// values and namespaces, so they are no entry points.
+func (s *scanner) leaveToTools() {
+	named := map[string]bool{}
+	for _, u := range s.unread {
+		if u.Tool != nil && u.Tool.Owns == "" && u.Tool.Outputs == nil {
+			for _, w := range word.FindAll(s.read(u.File), -1) {
+				named[path.Join(path.Dir(u.File), string(w))] = true
+			}
+		}
+	}
+	s.parts = slices.DeleteFunc(s.parts, func(p *part) bool {
+		p.inner = p.inner || named[p.path] && p.form == chart
+		owned := slices.ContainsFunc(s.unread, func(u Unread) bool { return u.owns(p.path) })
+		if owned {
+			s.foreign = append(s.foreign, p.path)
+		}
+		return owned
+	})
+}
+
+// Owner returns the file of the tool that alone can render a path, or nil.
+func (v *Survey) Owner(name string) *Unread {
+	if i := slices.IndexFunc(v.Unread, func(u Unread) bool { return u.File == name || u.owns(name) }); i >= 0 {
+		return &v.Unread[i]
+	}
+	return nil
+}
+
+// settled reports whether nothing is unknown about a file that Refloat cannot render on its own.
+func (s *scanner) settled(u Unread, hasRoots bool) bool {
+	deploys := func(p *part) bool {
+		return slices.ContainsFunc(p.deploys, func(pattern string) bool { return matchesAbove(pattern, u.File) })
+	}
+	if u.Tool == nil { // a root either renders it or does not deploy it
+		return hasRoots || slices.ContainsFunc(s.unread, func(other Unread) bool { return other.owns(u.File) })
+	}
+	committed := func(p *part) bool { return p.runs && hasSegment(p.path, u.Tool.Outputs...) }
+	return slices.ContainsFunc(s.parts, committed) || u.Tool.InArgoCD && slices.ContainsFunc(s.parts, deploys)
+}
+
+// matchesAbove reports whether a pattern matches a directory that contains a file.
+func matchesAbove(pattern, file string) bool {
+	for dir := path.Dir(file); dir != "."; dir = path.Dir(dir) {
+		if matches, _ := path.Match(pattern, dir); matches {
 			return true
 		}
 	}
 	return false
 }
 
-// entries returns the parts that no other part leads to. Of a cycle, it returns the first.
-func (s *scanner) entries() (entries []*entry) {
-	next := s.references()
-	for _, p := range s.parts {
-		if p.inner || slices.ContainsFunc(entries, func(e *entry) bool { return e.reaches[p] }) {
-			continue
+// fluxClusters returns the directories that Flux syncs: those of flux bootstrap and of a FluxInstance, kustomizations
+// that sync themselves, and the directories with definitions beside all these.
+func (s *scanner) fluxClusters(g graph) []string {
+	found := map[string]bool{}
+	for _, dir := range s.synced {
+		if _, err := fs.Stat(s.files, dir); err == nil {
+			found[dir] = true
 		}
-		e := &entry{p, map[*part]bool{p: true}}
-		for queue := []*part{p}; len(queue) > 0; queue = queue[1:] {
-			for _, to := range next[queue[0]] {
-				if !e.reaches[to] {
-					e.reaches[to], queue = true, append(queue, to)
-				}
+	}
+	var parts []*part
+	for dir := range found {
+		parts = append(parts, g.at(dir)...)
+	}
+	known := g.from(parts...).reaches
+	for _, p := range g.parts {
+		if p.form == kustomization && !known[p] && !g.included[p] && g.syncsItself(p) {
+			found[p.path], parts = true, append(parts, p)
+		}
+	}
+	known = g.from(parts...).reaches
+	for _, dir := range slices.Collect(maps.Keys(found)) {
+		entries, _ := fs.ReadDir(s.files, path.Dir(dir))
+		for _, e := range entries {
+			other := path.Join(path.Dir(dir), e.Name())
+			unknown := func(p *part) bool { return !known[p] && !g.included[p] && g.defines(p) }
+			if e.IsDir() && path.Dir(dir) != "." && !shared.MatchString(e.Name()) && slices.ContainsFunc(g.at(other), unknown) {
+				found[other] = true
 			}
 		}
-		entries = append(slices.DeleteFunc(entries, func(old *entry) bool { return e.reaches[old.part] }), e)
 	}
-	return entries
+	return slices.Sorted(maps.Keys(found))
 }
 
-// references returns the parts that each part refers to.
-func (s *scanner) references() map[*part][]*part {
-	// A path means the part with this path, else the parts below it.
-	at := map[string][]*part{}
-	for _, p := range s.parts {
-		for dir := path.Dir(p.path); !p.inner && dir != "."; dir = path.Dir(dir) {
-			at[dir] = append(at[dir], p)
+// rooted returns the entry points with definitions, and those that are applied with them by hand: the files beside
+// them, and the installation of the tool. It returns nil unless a definition leads to another part of the repository.
+func rooted(entries []*entry) []*entry {
+	roots := slices.DeleteFunc(slices.Clone(entries), func(e *entry) bool { return !e.root })
+	if !slices.ContainsFunc(roots, func(e *entry) bool { return e.leads }) {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(entries), func(e *entry) bool {
+		beside := func(root *entry) bool {
+			dir := path.Dir(root.path)
+			return root.form == plainFile && e.form != chart && (path.Dir(e.path) == dir && e.form == plainFile || dir != "." && bootstrap.MatchString(dir) && within(e.path, dir))
 		}
-	}
-	for _, p := range s.parts {
-		at[p.path] = []*part{p}
-	}
-	next := map[*part][]*part{}
-	for _, p := range s.parts {
-		for _, pattern := range p.refers {
-			next[p] = append(next[p], at[pattern]...)
-			if !strings.Contains(pattern, "*") {
-				continue
-			}
-			for name, parts := range at {
-				if ok, _ := path.Match(pattern, name); ok {
-					next[p] = append(next[p], parts...)
-				}
-			}
-		}
-	}
-	return next
+		return !e.root && !slices.ContainsFunc(roots, beside) && !bootstrap.MatchString(e.path)
+	})
 }
 
-// grouped splits entry points into clusters. Those with a common object are alternatives. The
-// directory in which their paths differ, such as dev or prod, selects the cluster. All others belong
-// to the cluster in whose directory they are, or to every cluster.
-func grouped(entries []*entry) (groups [][]*entry) {
-	label := labels(entries)
-	names := slices.Compact(slices.Sorted(maps.Values(label)))
-	if len(names) == 0 && len(entries) > 0 {
-		return [][]*entry{entries}
-	}
-	for _, e := range entries {
-		for segment := range strings.SplitSeq(e.path, "/") {
-			if label[e] == "" && slices.Contains(names, segment) {
-				label[e] = segment
-			}
-		}
-	}
-	for _, name := range names {
-		groups = append(groups, slices.DeleteFunc(slices.Clone(entries), func(e *entry) bool { return cmp.Or(label[e], name) != name }))
-	}
-	return groups
-}
-
-// labels returns, for each alternative, the first name in its path that its nearest rival lacks.
-func labels(entries []*entry) map[*entry]string {
-	owners := map[string][]*entry{}
-	for _, e := range entries {
-		for p := range e.reaches {
-			for _, id := range p.objects {
-				owners[id] = append(owners[id], e)
-			}
-			if !p.plain && !p.inner {
-				owners[p.path] = append(owners[p.path], e)
-			}
-		}
-	}
-	label := map[*entry]string{}
-	for _, rivals := range owners {
-		rivals = slices.Compact(rivals)
-		for i, e := range rivals { // they are sorted by path, so a neighbor is the nearest
-			for _, other := range rivals[max(i-1, 0):min(i+2, len(rivals))] {
-				// Two files in one directory are an error, which the rendering reports.
-				if own := divergence(e.path, other.path); other != e && (!e.plain || own != e.path) && len(own) > len(label[e]) {
-					label[e] = own
-				}
-			}
-		}
-	}
-	for e, own := range label {
-		label[e] = path.Base(own)
-	}
-	return label
-}
-
-// divergence returns the shortest beginning of a path that does not contain the other one.
-func divergence(name, other string) string {
-	for name != "." && !within(other, path.Dir(name)) {
-		name = path.Dir(name)
-	}
-	return name
-}
-
-// shortened returns the paths of a cluster. It replaces files by the highest directory that has no
-// other parts, but not by one above the directory that the user asked for.
-func (s *scanner) shortened(group []*entry) (paths []string) {
-	files := map[*part]bool{}
-	for _, e := range group {
-		files[e.part] = e.plain
-	}
-	mixed := map[string]bool{}
-	others := slices.Clone(s.foreign)
-	for _, p := range s.parts {
-		if !files[p] {
-			others = append(others, p.path)
-		}
-	}
-	for _, name := range others {
-		for ; !mixed[name]; name = path.Dir(name) {
-			mixed[name] = true
-		}
-	}
-	for _, e := range group {
-		name := e.path
-		for e.plain && name != "." && name != s.from && !mixed[path.Dir(name)] {
-			name = path.Dir(name)
-		}
-		paths = append(paths, name)
-	}
-	return slices.Compact(slices.Sorted(slices.Values(paths)))
-}
+// bootstrap matches the paths of what is applied before a root.
+var bootstrap = regexp.MustCompile(`(?i)(^|/)(_?bootstrap|argo-?cd|projects|namespaces?)(/|$|\.ya?ml$)`)

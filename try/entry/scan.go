@@ -3,34 +3,50 @@ package entry
 import (
 	"bytes"
 	"encoding/json"
+	"errors"
+	"io"
 	"io/fs"
 	"path"
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
 	yaml "go.yaml.in/yaml/v3"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
+	"github.com/refloat-dev/refloat/manifests/kinds/workload"
+	"github.com/refloat-dev/refloat/manifests/tools"
 )
 
 // maxParsed is the size up to which files are parsed. Larger ones are CRDs or dashboards, which
 // refer to nothing.
 const maxParsed = 256 << 10
 
+type form int
+
+const (
+	plainFile form = iota
+	kustomization
+	chart
+)
+
 // part is a kustomization, a chart or a file with manifests.
 type part struct {
 	path string
-	// plain is true for a file.
-	plain bool
+	form form
 	// inner parts are only useful in others: components, charts of clusters, and files beside or below a kustomization.
 	inner bool
-	// refers has the patterns of the paths that it includes or deploys.
-	refers []string
-	// objects identify the objects in a file.
+	// includes has the paths that a kustomization lists. deploys has the patterns of those that definitions name.
+	includes, deploys []string
+	// defines is true if it has definitions of Flux or Argo CD. syncs has the patterns of its Kustomizations.
+	defines bool
+	syncs   []string
+	// objects identify the objects in a file. runs is true if one of them is a workload.
 	objects []string
+	runs    bool
 }
 
 // scanner collects the parts of a repository.
@@ -45,17 +61,20 @@ type scanner struct {
 	foreign []string
 	// clusterDirs are the directories with Cluster API manifests.
 	clusterDirs []string
+	// unread are the files of other tools, and templates.
+	unread       []Unread
+	repositories repositories
 }
 
 var (
 	kustomizationNames = []string{"kustomization.yaml", "kustomization.yml", "Kustomization"}
-	notDeployed        = []string{"docs", "e2e", "example", "examples", "hack", "node_modules", "samples", "testdata", "tests", "vendor"}
+	notDeployed        = regexp.MustCompile(`(?i)^_?(archived?|cue\.mod|deprecated|disabled|docs?|e2e|examples?|hack|node_modules|old|samples|starters|testdata|tests|vendor)$`)
 	// foreignGroups are those of tools, and of a management cluster.
-	foreignGroups = regexp.MustCompile(`^(skaffold|backstage\.io|k3d\.io|refloat\.dev|kustomize\.config\.k8s\.io|([a-z.]*\.)?cluster\.x-k8s\.io)/`)
+	foreignGroups = regexp.MustCompile(`^(skaffold|(scaffolder\.)?backstage\.io|k3d\.io|refloat\.dev|tanka\.dev|kpt\.dev|kustomize\.config\.k8s\.io|([a-z.]*\.)?cluster\.x-k8s\.io)/`)
 	// clusterAPI finds an object of Cluster API in a file. The other objects in such a file, such as
 	// credentials and add-ons, are for the management cluster too.
 	clusterAPI = regexp.MustCompile(`(?m)^apiVersion: *["']?([a-z.]*\.)?cluster\.x-k8s\.io/`)
-	template   = regexp.MustCompile(`\{\{.*?\}\}|\$\{.*?\}`)
+	template   = regexp.MustCompile(`\{\{.*?\}\}|\$\{.*?\}|\{%.*?%\}|<%.*?%>`)
 )
 
 // scan adds the parts in and below dir. Unreadable files are left to the rendering.
@@ -68,23 +87,40 @@ func (s *scanner) scan(dir string, inner bool) {
 		s.synced = append(s.synced, path.Dir(dir))
 	}
 	if i := slices.IndexFunc(kustomizationNames, has); i >= 0 {
-		s.kustomization(path.Join(dir, kustomizationNames[i]), inner)
-		inner = true
+		inner = s.kustomization(path.Join(dir, kustomizationNames[i]), inner) || inner
 	} else if has("Chart.yaml") {
-		library := slices.ContainsFunc(documents(s.read(path.Join(dir, "Chart.yaml"))), func(d map[string]any) bool { return d["type"] == "library" })
-		s.parts = append(s.parts, &part{path: dir, inner: inner || library || s.makesCluster(dir)})
-		return
+		s.chart(dir, inner)
+		entries = slices.DeleteFunc(entries, func(e fs.DirEntry) bool { return e.IsDir() })
 	}
 	for _, e := range entries {
-		s.entry(path.Join(dir, e.Name()), e, inner)
+		s.entry(path.Join(dir, e.Name()), e, inner, has("Chart.yaml"))
 	}
 }
 
-// makesCluster reports whether a chart has objects of Cluster API.
-func (s *scanner) makesCluster(chart string) bool {
-	dir := path.Join(chart, "templates")
-	entries, _ := fs.ReadDir(s.files, dir)
-	return slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return clusterAPI.Match(s.read(path.Join(dir, e.Name()))) })
+func (s *scanner) entry(name string, e fs.DirEntry, inner, inChart bool) {
+	hidden := strings.HasPrefix(e.Name(), ".")
+	switch {
+	case e.IsDir() && !within(s.from, name) && (hidden || notDeployed.MatchString(e.Name()) || s.ofRole(name)):
+		if !hidden { // the rendering of a plain directory skips hidden ones too
+			s.foreign = append(s.foreign, name)
+		}
+		return
+	case e.IsDir():
+		s.scan(name, inner)
+		return
+	}
+	content := sync.OnceValue(func() []byte { return s.read(name) })
+	if tool := tools.Of(name, content); tool != nil {
+		s.unread, s.foreign = append(s.unread, Unread{File: name, Tool: tool}), append(s.foreign, name)
+	} else if !hidden && !inChart && slices.Contains([]string{".yaml", ".yml", ".json"}, path.Ext(name)) && !slices.Contains(kustomizationNames, e.Name()) {
+		s.file(name, content(), inner)
+	}
+}
+
+// ofRole reports whether a directory has the templates or files of an Ansible role.
+func (s *scanner) ofRole(dir string) bool {
+	info, err := fs.Stat(s.files, path.Join(path.Dir(dir), "tasks"))
+	return (path.Base(dir) == "templates" || path.Base(dir) == "files") && err == nil && info.IsDir()
 }
 
 // skipCredentials skips files with only Secrets beside Cluster API manifests. They hold the credentials of a provider.
@@ -99,56 +135,50 @@ func (s *scanner) skipCredentials() {
 	})
 }
 
-func (s *scanner) entry(name string, e fs.DirEntry, inner bool) {
-	switch hidden := strings.HasPrefix(e.Name(), "."); {
-	case e.IsDir() && !within(s.from, name) && (hidden || slices.Contains(notDeployed, e.Name())):
-		if !hidden { // the rendering of a plain directory skips hidden ones too
-			s.foreign = append(s.foreign, name)
-		}
-	case e.IsDir():
-		s.scan(name, inner)
-	case !hidden && slices.Contains([]string{".yaml", ".yml", ".json"}, path.Ext(name)) && !slices.Contains(kustomizationNames, e.Name()):
-		s.file(name, inner)
-	}
-}
-
 func (s *scanner) read(name string) []byte {
 	data, _ := fs.ReadFile(s.files, name)
 	return data
 }
 
-func (s *scanner) kustomization(file string, inner bool) {
-	p := &part{path: path.Dir(file), inner: inner}
-	for _, d := range documents(s.read(file)) {
+// kustomization adds a kustomization. It returns false if the file is an object with that name, such as a Kustomization of Flux.
+func (s *scanner) kustomization(file string, inner bool) bool {
+	p, data := &part{path: path.Dir(file), form: kustomization, inner: inner}, s.read(file)
+	all, _ := documents(data)
+	for _, d := range all {
+		if strings.HasPrefix(nested.String(d, "apiVersion"), fluxGroup) {
+			s.file(file, data, inner)
+			return false
+		}
 		p.inner = p.inner || d["kind"] == "Component"
 		for _, field := range []string{"resources", "bases", "components"} {
-			list, _ := d[field].([]any)
-			for _, item := range list {
-				if name, ok := item.(string); ok {
-					p.refers = append(p.refers, path.Join(p.path, name))
-				}
+			for _, name := range nested.Strings(d, field) {
+				p.includes = append(p.includes, path.Join(p.path, name))
 			}
 		}
 	}
 	s.parts = append(s.parts, p)
+	return true
 }
 
 var manifest = regexp.MustCompile(`(?m)(?:^|[{,]\s*)["']?apiVersion["']? *: *["']?(\S+)`)
 
 // configuration reports whether a file with an apiVersion is for a tool. Such files have no metadata,
 // but neither has a manifest with a typo in that key.
-func configuration(data []byte) bool {
+func configuration(data []byte, all []map[string]any) bool {
 	var top struct{ APIVersion any }
 	if json.Unmarshal(data, &top) == nil && top.APIVersion == nil {
 		return true // JSON that has the key further down, such as a schema
 	}
-	return !bytes.Contains(data, []byte("metadata")) && !slices.ContainsFunc(documents(data), func(d map[string]any) bool {
-		return d["spec"] != nil || builtin.Lookup(schema.FromAPIVersionAndKind(nested.String(d, "apiVersion"), nested.String(d, "kind")).GroupKind()) != nil
+	return !bytes.Contains(data, []byte("metadata")) && !slices.ContainsFunc(all, func(d map[string]any) bool {
+		return d["spec"] != nil || builtin.Lookup(kindOf(d)) != nil
 	})
 }
 
-func (s *scanner) file(name string, inner bool) {
-	data := s.read(name)
+func kindOf(d map[string]any) schema.GroupKind {
+	return schema.FromAPIVersionAndKind(nested.String(d, "apiVersion"), nested.String(d, "kind")).GroupKind()
+}
+
+func (s *scanner) file(name string, data []byte, inner bool) {
 	first := manifest.FindSubmatch(data)
 	if first == nil {
 		return
@@ -157,61 +187,37 @@ func (s *scanner) file(name string, inner bool) {
 	if ofCluster {
 		s.clusterDirs = append(s.clusterDirs, path.Dir(name))
 	}
-	if ofCluster || foreignGroups.Match(first[1]) || configuration(data) {
+	all, valid := documents(data)
+	switch {
+	case ofCluster || foreignGroups.Match(first[1]) || configuration(data, all):
 		s.foreign = append(s.foreign, name)
 		return
+	case !valid && !inner && template.Match(data):
+		s.unread, s.foreign = append(s.unread, Unread{File: name}), append(s.foreign, name)
+		return
 	}
-	p := &part{path: name, plain: true, inner: inner}
-	for _, d := range documents(data) {
-		kind, version := nested.String(d, "kind"), nested.String(d, "apiVersion")
-		if kind != "" && kind != "Namespace" { // independent applications often repeat their Namespace
-			p.objects = append(p.objects, kind+"/"+nested.String(d, "metadata", "namespace")+"/"+nested.String(d, "metadata", "name"))
+	p := &part{path: name, inner: inner}
+	for _, d := range all {
+		gk := kindOf(d)
+		if gk.Kind != "" && gk.Kind != "Namespace" { // independent applications often repeat their Namespace
+			p.objects = append(p.objects, gk.Kind+"/"+nested.String(d, "metadata", "namespace")+"/"+nested.String(d, "metadata", "name"))
 		}
-		switch {
-		case kind == "FluxInstance" && nested.String(d, "spec", "sync", "path") != "":
-			s.synced = append(s.synced, cleaned(nested.String(d, "spec", "sync", "path")))
-		case kind == "HelmRelease":
-			p.refer(nested.String(d, "spec", "chart", "spec", "chart"))
-		case strings.HasPrefix(version, "kustomize.toolkit.fluxcd.io/"):
-			p.refer(nested.String(d, "spec", "path"))
-		case strings.HasPrefix(version, "argoproj.io/") && strings.HasPrefix(kind, "Application"):
-			p.referAll(d["spec"])
-		}
+		_, runs := workload.Path(gk)
+		p.runs = p.runs || runs
+		s.definition(p, gk, d)
 	}
 	s.parts = append(s.parts, p)
 }
 
-// refer adds the path of a definition. The root is left out, because it usually means another repository.
-func (p *part) refer(name string) {
-	if name = cleaned(name); name != "." && !strings.HasPrefix(name, "{{") {
-		p.refers = append(p.refers, template.ReplaceAllString(name, "*"))
-	}
-}
-
-// referAll adds the paths of the sources and generators of Argo CD.
-func (p *part) referAll(value any) {
-	switch v := value.(type) {
-	case []any:
-		for _, each := range v {
-			p.referAll(each)
-		}
-	case map[string]any:
-		p.refer(nested.String(v, "path"))
-		for _, each := range v {
-			p.referAll(each)
-		}
-	}
-}
-
 // documents returns the documents of a file, up to the first invalid one.
-func documents(data []byte) (all []map[string]any) {
+func documents(data []byte) (all []map[string]any, valid bool) {
 	if len(data) > maxParsed {
-		return nil
+		return nil, true
 	}
 	for decoder := yaml.NewDecoder(bytes.NewReader(data)); ; {
 		var d map[string]any
-		if decoder.Decode(&d) != nil {
-			return all
+		if err := decoder.Decode(&d); err != nil {
+			return all, errors.Is(err, io.EOF)
 		}
 		all = append(all, d)
 	}

@@ -5,7 +5,6 @@ package linter
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -16,7 +15,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/lint"
-	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery/data"
@@ -36,6 +34,11 @@ type Linter struct {
 	// Cluster has the Cluster API manifests of the plan; nil if there is none, or if they have ClusterFaults.
 	Cluster       *capi.Manifests
 	ClusterFaults []lint.Fault
+	// Unread are the faults for files that were not rendered, and may have objects of the cluster.
+	Unread []lint.Fault
+	// Ignore and Assume are as in lint.Input.
+	Ignore []lint.Ignore
+	Assume *lint.Assumptions
 }
 
 // Result is the result of a check.
@@ -47,9 +50,8 @@ type Result struct {
 	Warnings []string
 	// Gaps describe the unchecked parts that no finding of the rule not-checked names.
 	Gaps []string
-	// Unreadable is an error among the findings that is a limit of Refloat, such as a remote base.
-	// It fails a run, but does not show that the repository is broken.
-	Unreadable error
+	// Faults are the errors that stopped the rendering.
+	Faults []lint.Fault
 }
 
 // Check renders the paths and applies the rules.
@@ -70,7 +72,7 @@ func (l Linter) Check(ctx context.Context, snapshot *source.Snapshot, paths []st
 		in.Settings = engine.LintSettings(l.Cluster.Settings())
 	}
 	in.Sources = l.sources(snapshot, out.Expanded, options)
-	in.Faults = append(in.Faults, l.ClusterFaults...)
+	in.Faults, in.Ignore, in.Assume = slices.Concat(in.Faults, l.ClusterFaults, l.Unread), l.Ignore, l.Assume
 	if in.Restored && out.Expanded != nil && len(out.Expanded.Skipped) == 0 { // a part that was skipped could have the tool
 		if plan, err := data.Find(in.Objects); err != nil {
 			in.Faults = append(in.Faults, lint.Fault{Message: err.Error()})
@@ -101,8 +103,8 @@ func (l Linter) sources(snapshot *source.Snapshot, expanded *gitops.Result, opti
 	return out
 }
 
-// unfinished is the gap for errors that stop a rendering. They can hide other errors.
-const unfinished = "errors kept some manifests from being checked"
+// Unfinished is the gap for errors that stop a rendering. They can hide other errors.
+const Unfinished = "errors kept some manifests from being checked"
 
 // input renders the manifests and records warnings and gaps. Errors in single files become findings.
 // Other errors are returned.
@@ -113,18 +115,16 @@ func (r *Result) input(ctx context.Context, snapshot *source.Snapshot, paths []s
 		if len(faults) == 0 {
 			return lint.Input{}, err
 		}
-		if errors.Is(err, render.ErrRemote) || errors.Is(err, render.ErrProgram) {
-			r.Unreadable = err
-		}
-		r.Warnings, r.Gaps = []string{"Fix these errors first; other checks were skipped."}, []string{unfinished}
+		r.Faults = faults
+		r.Warnings, r.Gaps = []string{"Fix these errors first; other checks were skipped."}, []string{Unfinished}
 		if !slices.ContainsFunc(faults, func(f lint.Fault) bool { return f.Rule != string(manifests.NotChecked) }) {
-			r.Warnings, r.Gaps = []string{"Nothing was checked, because a remote base was not read."}, []string{"nothing was rendered"}
+			r.Warnings, r.Gaps = []string{"Nothing was checked, because a kustomization was not rendered."}, nil
 		}
 		return lint.Input{Faults: faults}, nil
 	}
 	pitfalls, warnings := lint.Pitfalls(rendered.Warnings, o.Helm.Offline)
 	in := lint.Input{Objects: rendered.Objects, Units: rendered.Units, Faults: pitfalls, OpaqueSecrets: OpaqueSecrets(o.BootstrapSecrets), Private: rendered.Private}
-	in.Given = o.BootstrapSecrets
+	in.Given, in.Empty = o.BootstrapSecrets, rendered.Empty
 	for _, s := range rendered.Skipped {
 		if s.Meant {
 			warnings = append(warnings, "skipped: "+s.Reason)
@@ -142,13 +142,10 @@ func (r *Result) input(ctx context.Context, snapshot *source.Snapshot, paths []s
 		}
 	}
 	if rendered.Unfinished {
-		r.Gaps = append(r.Gaps, unfinished)
+		r.Gaps = append(r.Gaps, Unfinished)
 	}
 	if gap := otherClusters(rendered, o); gap != "" {
 		r.Gaps = append(r.Gaps, gap)
-	}
-	if i := slices.IndexFunc(rendered.Faults, func(fault error) bool { return errors.Is(fault, render.ErrRemote) }); i >= 0 {
-		r.Unreadable = rendered.Faults[i]
 	}
 	r.Warnings, r.Expanded = warnings, rendered
 	return in, nil

@@ -1247,6 +1247,16 @@ spec:
                       maxLength: 1024
                       minLength: 1
                       type: string
+                    valuesFiles:
+                      description: ValuesFiles override the values of a chart, in
+                        order. They are relative to the root of the repository.
+                      items:
+                        maxLength: 1024
+                        minLength: 1
+                        type: string
+                      maxItems: 16
+                      type: array
+                      x-kubernetes-list-type: atomic
                   required:
                   - path
                   type: object

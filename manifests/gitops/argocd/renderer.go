@@ -35,6 +35,8 @@ type TreeRequest struct {
 	// Hydrated is true if a hydrator writes the branch. Then the Renderer must read this branch and
 	// not the pinned commit.
 	Hydrated bool
+	// Top is true if the source is the top directory of the repository.
+	Top bool
 }
 
 // Tree is a repository at one commit.

@@ -158,7 +158,10 @@ func (j *sourceJob) run(ctx context.Context) (Rendered, error) {
 		return j.helm(ctx)
 	}
 	var err error
-	if j.tree, err = j.renderer.Tree(ctx, TreeRequest{RepoURL: j.source.RepoURL, Revision: j.source.TargetRevision, TagPrefix: j.source.TagPrefix, Hydrated: j.source.hydrated}); err != nil {
+	request := TreeRequest{
+		RepoURL: j.source.RepoURL, Revision: j.source.TargetRevision, TagPrefix: j.source.TagPrefix, Hydrated: j.source.hydrated, Top: path.Clean("./"+j.source.Path) == ".",
+	}
+	if j.tree, err = j.renderer.Tree(ctx, request); err != nil {
 		return Rendered{}, err
 	}
 	j.revision = j.tree.Commit

@@ -35,6 +35,23 @@ clusterAddresses:
   - {domain: .api.aws/id/, pattern: 'oidc-eks\.[a-z0-9-]+\.api\.aws/id/[0-9A-Fa-f]{32}', is: the OIDC issuer of an EKS cluster}
   - {domain: .oic.prod-aks.azure.com/, pattern: '\.oic\.prod-aks\.azure\.com/[0-9a-f-]{36}/[0-9a-f-]{36}', is: the OIDC issuer of an AKS cluster}
   - {domain: .azmk8s.io, pattern: '[a-z0-9-]+\.[a-z0-9.-]+\.azmk8s\.io', is: the endpoint of an AKS cluster}
+platforms:
+  - name: GKE
+    groups: [auto.gke.io, cloud.google.com, configmanagement.gke.io, gkebackup.gke.io, hub.gke.io,
+      monitoring.googleapis.com, net.gke.io, networking.gke.io]
+    namespaces: [config-management-system, gke-managed-system, gmp-public, gmp-system]
+    storageClasses: [standard-rwo, premium-rwo, standard-rwx, premium-rwx]
+  - name: EKS
+    groups: [crd.k8s.amazonaws.com, eks.amazonaws.com, networking.k8s.aws, vpcresources.k8s.aws]
+    storageClasses: [gp2, gp3, auto-ebs-sc]
+  - name: AKS
+    groups: [approuting.kubernetes.azure.com, azmonitoring.coreos.com, karpenter.azure.com]
+    namespaces: [aks-istio-ingress, aks-istio-system, app-routing-system]
+    storageClasses: [default, managed, managed-csi, managed-csi-premium, managed-premium, azurefile, azurefile-csi, azurefile-csi-premium,
+      azurefile-premium]
+  - name: some clouds and distributions
+    storageClasses: [standard, do-block-storage, linode-block-storage, hcloud-volumes, civo-volume, vultr-block-storage, scw-bssd,
+      cinder-csi, oci-bv, hostpath, microk8s-hostpath]
 createsGatewayClasses: [gke-l7-]
 addOnLabels: [eks.amazonaws.com/component]
 controllers:

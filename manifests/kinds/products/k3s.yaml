@@ -1,5 +1,9 @@
 name: K3s
 source: github.com/k3s-io/helm-controller
+platforms:
+  - name: K3s
+    groups: [helm.cattle.io, k3s.cattle.io]
+    storageClasses: [local-path]
 kinds:
   - match: [HelmChart.helm.cattle.io]
     package: "{spec.chart}"

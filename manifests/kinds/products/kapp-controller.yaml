@@ -4,3 +4,5 @@ kinds:
   - match: [App.kappctrl.k14s.io]
     deploys: kapp-controller deploys the app
     suspend: {spec: {paused: true}}
+  - match: [PackageInstall.packaging.carvel.dev]
+    deploys: kapp-controller installs the package

@@ -9,6 +9,10 @@ controllers:
     drill: Run
     why: it only mounts a socket of the node
 kinds:
+  - match: [Chart.helm.k0sproject.io, HelmRelease.helm.fluxcd.io, Release.helm.crossplane.io, Release.helm.m.crossplane.io]
+    deploys: its controller installs the chart
+  - match: [KluctlDeployment.gitops.kluctl.io, Bundle.fleet.cattle.io, ManifestWork.work.open-cluster-management.io]
+    deploys: its controller applies the manifests
   - match:
       - "*.apps.emqx.io"
       - "*.cassandra.datastax.com"

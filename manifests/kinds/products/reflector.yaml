@@ -12,6 +12,21 @@ kinds:
           - "{metadata.annotations.reflector.v1.k8s.emberstack.com/reflection-auto-namespaces}"
           - "{metadata.annotations.reflector.v1.k8s.emberstack.com/reflection-allowed-namespaces}"
           - "*"
+  - match: [Certificate.cert-manager.io, SealedSecret.bitnami.com, ExternalSecret.external-secrets.io]
+    creates:
+      - kind: Secret
+        when: >-
+          [spec.?secretTemplate.annotations, spec.?template.metadata.annotations, spec.?target.template.metadata.annotations].exists(a,
+          a[?'reflector.v1.k8s.emberstack.com/reflection-auto-enabled'].orValue('') in ['true', 'True', 'TRUE'])
+        names: ["{spec.secretName}", "{spec.target.name}", "{metadata.name}"]
+        namespaces:
+          - "{spec.secretTemplate.annotations.reflector.v1.k8s.emberstack.com/reflection-auto-namespaces}"
+          - "{spec.template.metadata.annotations.reflector.v1.k8s.emberstack.com/reflection-auto-namespaces}"
+          - "{spec.target.template.metadata.annotations.reflector.v1.k8s.emberstack.com/reflection-auto-namespaces}"
+          - "{spec.secretTemplate.annotations.reflector.v1.k8s.emberstack.com/reflection-allowed-namespaces}"
+          - "{spec.template.metadata.annotations.reflector.v1.k8s.emberstack.com/reflection-allowed-namespaces}"
+          - "{spec.target.template.metadata.annotations.reflector.v1.k8s.emberstack.com/reflection-allowed-namespaces}"
+          - "*"
 ---
 object:
   apiVersion: v1

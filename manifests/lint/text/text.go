@@ -96,7 +96,7 @@ func Counts(r *lint.Report) string {
 	s := fmt.Sprintf("%s: %s, %s, %s", words.Count(r.Objects, "object"),
 		words.Count(r.Count(lint.Error), "error"), words.Count(r.Count(lint.Warning), "warning"), words.Count(r.Count(lint.Note), "note"))
 	if n := len(r.Ignored); n > 0 {
-		s += fmt.Sprintf(", %d ignored by annotation", n)
+		s += fmt.Sprintf(", %d ignored", n)
 	}
 	return s
 }

@@ -85,6 +85,8 @@ type TemplateError struct {
 	File    string
 	Line    int // line in the template, from 1; 0 if unknown
 	Message string
+	// Syntax is true if the template cannot be parsed, so that no values can make it render.
+	Syntax bool
 
 	cause error
 }

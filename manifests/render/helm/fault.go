@@ -35,7 +35,7 @@ func (j *job) failed(c *helmchart.Chart, err error) error {
 	if len(text) > most {
 		text = strings.ToValidUTF8(text[:most], "")
 	}
-	fault := &TemplateError{Chart: j.Chart.String(), Message: printable(core(text))}
+	fault := &TemplateError{Chart: j.Chart.String(), Message: printable(core(text)), Syntax: strings.HasPrefix(text, "parse error")}
 	if strings.HasSuffix(err.Error(), recursion) {
 		fault.Message, fault.cause = tooDeep+": "+ErrLimit.Error(), ErrLimit
 	}

@@ -168,7 +168,7 @@ func (j *job) shown(err error) error {
 	case text == err.Error():
 		return err
 	case errors.As(err, &template):
-		return &TemplateError{Chart: template.Chart, File: template.File, Line: template.Line, Message: j.hidden.clean(template.Message), cause: template.cause}
+		return &TemplateError{Chart: template.Chart, File: template.File, Line: template.Line, Message: j.hidden.clean(template.Message), Syntax: template.Syntax, cause: template.cause}
 	case errors.As(err, &values):
 		faults := make([]string, len(values.Faults))
 		for i, f := range values.Faults {

@@ -27,18 +27,13 @@ const (
 	maxFiles = 100_000
 )
 
-// Commit creates a bare repository in the directory to, with the branch and the origin of the tree.
+// Commit creates a bare repository in the directory to, with the branch of the tree.
 // Its only commit has the files that "git add --all" would add, those of submodules, and the extra
 // files at the top.
 func (t *Tree) Commit(ctx context.Context, to string, extra map[string]string, now time.Time) error {
 	repo, err := git.PlainInitWithOptions(to, &git.PlainInitOptions{Bare: true, InitOptions: git.InitOptions{DefaultBranch: t.branch()}})
 	if err != nil {
 		return err
-	}
-	if origin := t.origin(); origin != nil {
-		if _, err := repo.CreateRemote(origin); err != nil {
-			return err
-		}
 	}
 	w := &writer{root: t.Root, put: repo.Storer.SetEncodedObject, tracked: t.tracked()}
 	if w.own, err = os.Stat(to); err != nil {

@@ -8,11 +8,15 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
+	"github.com/go-git/go-billy/v5/osfs"
 	"github.com/go-git/go-git/v5"
 	"github.com/go-git/go-git/v5/config"
 	"github.com/go-git/go-git/v5/plumbing"
+	"github.com/go-git/go-git/v5/plumbing/cache"
+	"github.com/go-git/go-git/v5/storage/filesystem"
 )
 
 // Tree is the working tree of a Git repository, or a plain directory.
@@ -34,6 +38,15 @@ type Missing struct {
 	Reason string
 }
 
+// Plain returns a directory as a tree of its own, also if it is in a repository that ignores it.
+func Plain(dir string) (*Tree, error) {
+	t, err := Open(dir)
+	if err != nil {
+		return nil, err
+	}
+	return &Tree{Root: filepath.Join(t.Root, t.Dir), Dir: "."}, nil
+}
+
 // Open returns the working tree that contains dir. Outside of a repository, dir is the root.
 func Open(dir string) (*Tree, error) {
 	if info, err := os.Stat(dir); err != nil || !info.IsDir() {
@@ -49,7 +62,7 @@ func Open(dir string) (*Tree, error) {
 	for root := abs; ; root = filepath.Dir(root) {
 		if _, err := os.Lstat(filepath.Join(root, git.GitDirName)); err == nil {
 			// If go-git cannot open the repository, its files are still usable.
-			repo, _ := git.PlainOpenWithOptions(root, &git.PlainOpenOptions{EnableDotGitCommonDir: true})
+			repo, _ := OpenRepository(root, cache.DefaultMaxSize)
 			below, err := filepath.Rel(root, abs)
 			return &Tree{Root: root, Dir: filepath.ToSlash(below), repo: repo}, err
 		}
@@ -57,6 +70,24 @@ func Open(dir string) (*Tree, error) {
 			return &Tree{Root: abs, Dir: "."}, nil
 		}
 	}
+}
+
+// streamedFrom is the size from which objects are streamed instead of kept in memory.
+const streamedFrom = 1 << 20
+
+// OpenRepository opens a local repository, also a linked worktree or a clone that borrows objects from another one
+// (git clone --shared). cached limits the memory for objects.
+func OpenRepository(dir string, cached cache.FileSize) (*git.Repository, error) {
+	repo, err := git.PlainOpenWithOptions(dir, &git.PlainOpenOptions{EnableDotGitCommonDir: true})
+	if err != nil {
+		return nil, err
+	}
+	storage, ok := repo.Storer.(*filesystem.Storage)
+	if !ok {
+		return repo, nil
+	}
+	options := filesystem.Options{LargeObjectThreshold: streamedFrom, AlternatesFS: osfs.New("/")} // PlainOpen has neither
+	return git.Open(filesystem.NewStorageWithOptions(storage.Filesystem(), cache.NewObjectLRU(cached), options), nil)
 }
 
 // IsRepository reports whether the tree has a history that can be read.
@@ -87,19 +118,45 @@ func (t *Tree) branch() plumbing.ReferenceName {
 	return plumbing.Main
 }
 
-// origin returns the remote by which Flux and Argo CD objects refer to the repository, or nil.
-func (t *Tree) origin() *config.RemoteConfig {
+// Addresses returns the addresses of the remotes, without credentials. Those of origin come first.
+func (t *Tree) Addresses() (all []string) {
 	if t.repo == nil {
 		return nil
 	}
-	remote, err := t.repo.Remote(git.DefaultRemoteName)
-	if err != nil || len(remote.Config().URLs) == 0 {
+	remotes, _ := t.repo.Remotes()                        // without them, the repository has no address
+	slices.SortFunc(remotes, func(a, b *git.Remote) int { // origin sorts as the empty name
+		return strings.Compare(strings.TrimPrefix(a.Config().Name, git.DefaultRemoteName), strings.TrimPrefix(b.Config().Name, git.DefaultRemoteName))
+	})
+	for _, remote := range remotes {
+		for _, address := range remote.Config().URLs {
+			all = append(all, withoutUser(address))
+		}
+	}
+	return all
+}
+
+// withoutUser removes the place where CI systems put their token.
+func withoutUser(address string) string {
+	if u, err := url.Parse(address); err == nil && u.Scheme != "ssh" && u.User != nil {
+		u.User = nil
+		return u.String()
+	}
+	return address
+}
+
+// SetAddresses records the addresses by which Flux and Argo CD objects refer to a repository that Commit created.
+func SetAddresses(repository string, addresses []string) error {
+	if len(addresses) == 0 {
 		return nil
 	}
-	address := remote.Config().URLs[0]
-	if u, err := url.Parse(address); err == nil && u.Scheme != "ssh" && u.User != nil {
-		u.User = nil // CI systems put their token here
-		address = u.String()
+	repo, err := git.PlainOpen(repository)
+	if err != nil {
+		return err
 	}
-	return &config.RemoteConfig{Name: git.DefaultRemoteName, URLs: []string{address}}
+	origin := &config.RemoteConfig{Name: git.DefaultRemoteName}
+	for _, address := range addresses {
+		origin.URLs = append(origin.URLs, withoutUser(address))
+	}
+	_, err = repo.CreateRemote(origin)
+	return err
 }

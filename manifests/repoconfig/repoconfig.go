@@ -1,0 +1,110 @@
+// Package repoconfig reads and writes .refloat.yaml, in which a repository names its clusters, what they have without
+// Git, and the findings to ignore.
+package repoconfig
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"regexp"
+	"slices"
+
+	"github.com/bmatcuk/doublestar/v4"
+	"sigs.k8s.io/yaml"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/manifests/lint"
+)
+
+// File is the name of the file, at the top of the repository.
+const File = ".refloat.yaml"
+
+// maxBytes limits its size.
+const maxBytes = 1 << 20
+
+// Config is the content of the file. docs/reference/refloat.schema.json describes it.
+type Config struct {
+	// Clusters replace those that refloat try would detect.
+	Clusters []Cluster `json:"clusters,omitempty"`
+	// Assume applies only to refloat try. A plan must list the real things.
+	Assume Assume `json:"assume,omitzero"`
+	// Ignore applies to refloat try, to refloat lint and to plans.
+	Ignore []lint.Ignore `json:"ignore,omitempty"`
+}
+
+// Cluster has the fields of a RecoveryPlan that say what a cluster gets from the repository.
+type Cluster struct {
+	Name   string                 `json:"name"`
+	State  []v1alpha1.StatePath   `json:"state"`
+	ArgoCD *v1alpha1.ArgoCDPolicy `json:"argoCD,omitempty"`
+}
+
+// Assume is what a new cluster has without Git.
+type Assume struct {
+	// Secrets are written as NAMESPACE/NAME.
+	Secrets          []string             `json:"secrets,omitempty"`
+	Kinds            []v1alpha1.KnownKind `json:"kinds,omitempty"`
+	lint.Assumptions `json:",inline"`
+}
+
+// Read returns the configuration of a repository; an empty one if it has no file. Errors name the file and the field.
+func Read(files fs.FS) (c Config, err error) {
+	info, err := fs.Stat(files, File)
+	if errors.Is(err, fs.ErrNotExist) {
+		return c, nil
+	} else if err == nil && info.Size() > maxBytes {
+		return c, fmt.Errorf("%s has more than %d bytes", File, maxBytes)
+	}
+	text, err := fs.ReadFile(files, File)
+	if err == nil {
+		err = yaml.UnmarshalStrict(text, &c)
+	}
+	if err == nil {
+		err = c.validate()
+	}
+	if err != nil {
+		return Config{}, fmt.Errorf("%s: %w. docs/start/try.md describes its fields", File, err)
+	}
+	return c, nil
+}
+
+var secretName = regexp.MustCompile(`^[^/]+/[^/]+$`)
+
+func (c Config) validate() error {
+	for i, cluster := range c.Clusters {
+		if cluster.Name == "" || len(cluster.State) == 0 || slices.ContainsFunc(cluster.State, func(s v1alpha1.StatePath) bool { return s.Path == "" }) {
+			return fmt.Errorf("clusters[%d] needs a name, and a path in each entry of state", i)
+		}
+	}
+	for i, s := range c.Assume.Secrets {
+		if !secretName.MatchString(s) {
+			return fmt.Errorf("assume.secrets[%d] must be written as NAMESPACE/NAME", i)
+		}
+	}
+	for i, ignore := range c.Ignore {
+		if !lint.Known(ignore.Rule) {
+			return fmt.Errorf("ignore[%d].rule is %q, which refloat lint --rules does not list", i, ignore.Rule)
+		}
+		if !doublestar.ValidatePattern(ignore.File) {
+			return fmt.Errorf("ignore[%d].file is not a valid pattern", i)
+		}
+	}
+	return nil
+}
+
+// Cluster returns the cluster with a name, or nil.
+func (c Config) Cluster(name string) *Cluster {
+	if i := slices.IndexFunc(c.Clusters, func(cluster Cluster) bool { return cluster.Name == name }); i >= 0 {
+		return &c.Clusters[i]
+	}
+	return nil
+}
+
+// header lets editors check the file.
+const header = "# yaml-language-server: $schema=https://raw.githubusercontent.com/refloat-dev/refloat/main/docs/reference/refloat.schema.json\n"
+
+// Text returns the content of the file.
+func (c Config) Text() ([]byte, error) {
+	text, err := yaml.Marshal(c)
+	return append([]byte(header), text...), err
+}

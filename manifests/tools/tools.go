@@ -1,0 +1,59 @@
+// Package tools recognizes the files of deployment tools that Refloat does not run, such as Helmfile. The tools are
+// data in tools.yaml.
+package tools
+
+import (
+	_ "embed"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+
+	"sigs.k8s.io/yaml"
+)
+
+// Tool is a program that deploys or generates manifests from its own files.
+type Tool struct {
+	// Name completes the phrase "is for".
+	Name string `json:"name"`
+	// Files are patterns for the end of a path. Contains and Lacks are optional tests of the content.
+	Files    []string       `json:"files"`
+	Contains *regexp.Regexp `json:"contains"`
+	Lacks    *regexp.Regexp `json:"lacks"`
+	// Owns is the directory, relative to that of the file, whose manifests only the tool can render. It is optional.
+	Owns string `json:"owns"`
+	// Outputs are the usual names of a directory in which users commit what the tool generates.
+	Outputs []string `json:"outputs"`
+	// InArgoCD is true if Refloat renders the files as the source of an Application.
+	InArgoCD bool `json:"inArgoCD"`
+	// Command prints the manifests. Words in capitals are for the user to fill in. It is optional.
+	Command string `json:"command"`
+}
+
+//go:embed tools.yaml
+var data []byte
+
+var all = sync.OnceValues(func() (tools []*Tool, err error) {
+	err = yaml.UnmarshalStrict(data, &tools)
+	return tools, err
+})
+
+// Of returns the tool that a file belongs to, or nil. It calls content only if the name does not decide.
+func Of(name string, content func() []byte) *Tool {
+	tools, _ := all() // a test reads the table
+	for _, t := range tools {
+		if slices.ContainsFunc(t.Files, func(pattern string) bool { return endsWith(name, pattern) }) &&
+			(t.Contains == nil || t.Contains.Match(content())) && (t.Lacks == nil || !t.Lacks.Match(content())) {
+			return t
+		}
+	}
+	return nil
+}
+
+func endsWith(name, pattern string) bool {
+	segments := strings.Split(name, "/")
+	end := segments[max(0, len(segments)-1-strings.Count(pattern, "/")):]
+	matches, _ := path.Match(pattern, strings.Join(end, "/"))
+	return matches
+}

@@ -1,0 +1,93 @@
+# Tools that deploy or generate manifests from files of their own. The first entry that matches a file applies.
+- name: Helmfile
+  files: [helmfile*.y*ml, helmfile*.gotmpl, "*.helmfile.y*ml", "helmfile.d/*"]
+  contains: '\bchart"?:|(?m)^(helmfiles|bases):\s+(-|\[\S)'
+  command: helmfile template --include-crds
+- name: Helmwave
+  files: [helmwave.y*ml, helmwave.y*ml.tpl]
+- name: Helmsman
+  files: ["*.yaml", "*.yml"]
+  contains: '(?ms)^helmRepos:.*^apps:'
+- name: Rancher Fleet
+  files: [fleet.yaml, fleet.yml]
+  lacks: '(?m)^kind:'
+  owns: .
+  command: helm template --include-crds CHART --values FILE
+- name: Kluctl
+  files: [.kluctl.yaml, .kluctl.yml]
+  owns: .
+  command: kluctl render --target NAME --print-all
+- name: Kluctl
+  files: [deployment.yaml, deployment.yml]
+  contains: '(?m)^deployments:'
+  owns: .
+  command: kluctl render --target NAME --print-all
+- name: Kapitan
+  files: [.kapitan]
+  owns: .
+  outputs: [compiled]
+- name: ytt
+  files: ["*.yaml", "*.yml"]
+  contains: '(?m)(^|\s)#@( ?load\(|data/values|overlay/| data\.values| if | for | def )'
+  owns: .
+  command: ytt -f DIR
+- name: Config Sync, in a hierarchical repository
+  files: [system/*.y*ml]
+  contains: '(?m)^kind: Repo\s'
+  owns: ..
+  command: nomos hydrate --flat --output /dev/stdout
+- name: a validated pattern of Red Hat
+  files: [values-*.yaml]
+  contains: '(?m)^clusterGroup:'
+  owns: .
+- name: werf
+  files: [werf.yaml]
+  command: werf render
+- name: Terraform
+  files: ["*.tf", "*.tofu"]
+  contains: '(?m)^\s*resource\s+"(helm_release|kubectl_manifest|kustomization_resource|kubernetes_(manifest|deployment|stateful_set|daemon_?set|cron_job))'
+- name: Ansible
+  files: ["*.yaml", "*.yml"]
+  contains: '(?m)^[ -]*(kubernetes\.core|community\.kubernetes)\.helm:'
+- name: Pulumi
+  files: ["*.ts", "*.js", "*.py", "*.go", "*.cs", Pulumi.yaml]
+  contains: '@pulumi/kubernetes|pulumi_kubernetes|pulumi-kubernetes/|Pulumi\.Kubernetes|type: kubernetes:'
+- name: Timoni
+  files: ["*.cue"]
+  contains: '(?ms)^bundle: \{.*\binstances:|^timoni: \{'
+  command: timoni bundle build --file FILE
+- name: Tanka (Jsonnet)
+  files: [spec.json, "*.jsonnet"]
+  contains: 'tanka\.dev/'
+  outputs: &outputs [compiled, dist, generated, manifests, output, rendered]
+  command: tk show --dangerous-allow-redirect ENVIRONMENT
+- name: Jsonnet
+  files: ["*.jsonnet"]
+  contains: &kubernetes '(?i)apiVersion|k8s|kube|\bk\.libsonnet'
+  outputs: *outputs
+  inArgoCD: true
+  command: jsonnet --yaml-stream FILE
+- name: cdk8s
+  files: [cdk8s.yaml]
+  outputs: *outputs
+  command: cdk8s synth --stdout
+- name: CUE
+  files: ["*.cue"]
+  contains: *kubernetes
+  outputs: *outputs
+  command: cue export --out yaml
+- name: KCL
+  files: ["*.k"]
+  contains: *kubernetes
+  outputs: *outputs
+  command: kcl run
+- name: Pkl
+  files: ["*.pkl"]
+  contains: *kubernetes
+  outputs: *outputs
+  command: pkl eval FILE
+- name: Dhall
+  files: ["*.dhall"]
+  contains: *kubernetes
+  outputs: *outputs
+  command: dhall-to-yaml --documents --file FILE

@@ -1,0 +1,166 @@
+package try
+
+import (
+	"io/fs"
+	"path"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/lint"
+)
+
+// Status says what became of a file.
+type Status string
+
+// These are the statuses.
+const (
+	Deployed      Status = "deployed"
+	NotDeployed   Status = "not deployed"
+	NotUnderstood Status = "not understood"
+)
+
+// Account has every file of the directory that was checked, in the order of their names.
+type Account []File
+
+// File is one entry of an Account.
+type File struct {
+	Path   string `json:"path"`
+	Status Status `json:"status"`
+	// Clusters are the names of those whose rendering has read the file.
+	Clusters []string `json:"clusters,omitempty"`
+	// Reason is why the file was not understood.
+	Reason string `json:"reason,omitempty"`
+}
+
+// recorder notes the files that are read. The embedded FS must implement what that of a source.Snapshot does.
+type recorder struct {
+	fs.FS
+	names sync.Map
+}
+
+// Open implements fs.FS.
+func (r *recorder) Open(name string) (fs.File, error) {
+	r.names.Store(name, true)
+	return r.FS.Open(name)
+}
+
+// ReadFile implements fs.ReadFileFS.
+func (r *recorder) ReadFile(name string) ([]byte, error) {
+	r.names.Store(name, true)
+	return fs.ReadFile(r.FS, name)
+}
+
+// ReadDir implements fs.ReadDirFS.
+func (r *recorder) ReadDir(name string) ([]fs.DirEntry, error) { return fs.ReadDir(r.FS, name) }
+
+// Stat implements fs.StatFS.
+func (r *recorder) Stat(name string) (fs.FileInfo, error) { return fs.Stat(r.FS, name) }
+
+// Lstat implements fs.ReadLinkFS.
+func (r *recorder) Lstat(name string) (fs.FileInfo, error) { return fs.Lstat(r.FS, name) }
+
+// ReadLink implements fs.ReadLinkFS.
+func (r *recorder) ReadLink(name string) (string, error) { return fs.ReadLink(r.FS, name) }
+
+func (r *recorder) has(name string) bool {
+	_, read := r.names.Load(name)
+	return read
+}
+
+// covers reports whether the result is about a file in a directory.
+func (c *Cluster) covers(dir string) (found bool) {
+	c.read.names.Range(func(name, _ any) bool {
+		file, _ := name.(string)
+		found = within(file, dir) && path.Ext(file) != "" && !strings.HasPrefix(path.Base(file), ".")
+		return !found
+	})
+	return found || len(c.Paths) == 0 || slices.ContainsFunc(c.Left, func(p string) bool { return within(p, dir) })
+}
+
+// account sets Account, and warns of the manifests that no cluster deploys.
+func (t *Trial) account() {
+	unknown, parts := t.notUnderstood(), map[string]bool{}
+	for _, p := range t.survey.Manifests() {
+		parts[p] = true
+	}
+	idle, used := map[string]bool{}, map[string]bool{}
+	_ = fs.WalkDir(t.current.FS, t.Tree.Dir, func(name string, d fs.DirEntry, err error) error { // what cannot be read is not listed
+		if err != nil || d.IsDir() || name == ClusterFile {
+			return nil
+		}
+		f := t.accountFor(name, unknown)
+		t.Account = append(t.Account, f)
+		base := path.Base(name)
+		isPart := parts[name] || parts[path.Dir(name)] && (base == "Chart.yaml" || strings.HasPrefix(base, "kustomization.y"))
+		if isPart && f.Status == NotDeployed {
+			idle[name] = true
+		}
+		for dir := name; isPart && f.Status != NotDeployed && !used[dir]; dir = path.Dir(dir) {
+			used[dir] = true
+		}
+		return nil
+	})
+	if len(t.Paths) == 0 && !t.FirstOnly && t.base == nil {
+		t.warnOfIdle(idle, used)
+	}
+}
+
+// notUnderstood returns the reasons for the files and directories that may be deployed, and were not rendered.
+func (t *Trial) notUnderstood() map[string]string {
+	reasons := map[string]string{}
+	for _, c := range t.Clusters {
+		for _, p := range c.Left {
+			reasons[p] = "it does not render"
+		}
+		for _, file := range c.unfinished {
+			for _, p := range t.survey.Behind(file) {
+				reasons[p] = "it is behind a definition in " + file + " that was not rendered"
+			}
+		}
+	}
+	return reasons
+}
+
+func (t *Trial) accountFor(name string, unknown map[string]string) File {
+	f := File{Path: name, Status: NotDeployed}
+	for _, c := range t.Clusters {
+		if c.read.has(name) && !strings.HasPrefix(path.Base(name), ".") {
+			f.Status, f.Clusters = Deployed, append(f.Clusters, c.shortName())
+		}
+	}
+	if u := t.survey.Owner(name); u != nil && (f.Status != Deployed || u.File == name) && !t.Rendered {
+		return File{Path: name, Status: NotUnderstood, Reason: "it is for " + u.Name()}
+	}
+	for p := name; p != "." && f.Status == NotDeployed; p = path.Dir(p) {
+		if unknown[p] != "" {
+			f.Status, f.Reason = NotUnderstood, unknown[p]
+		}
+	}
+	return f
+}
+
+// warnOfIdle adds one finding with the highest directories whose manifests are all idle.
+func (t *Trial) warnOfIdle(idle, used map[string]bool) {
+	var paths []string
+	for name := range idle {
+		for dir := path.Dir(name); !used[dir] && dir != "."; dir = path.Dir(dir) {
+			name = dir
+		}
+		paths = append(paths, name)
+	}
+	paths = slices.Compact(slices.Sorted(slices.Values(paths)))
+	paths = slices.DeleteFunc(paths, func(p string) bool { return t.ignores(lint.NotDeployed, p) })
+	for _, c := range t.Clusters {
+		if len(paths) > 0 {
+			c.Add(lint.NotDeployed, lint.Warning, manifests.Origin{File: paths[0]}, "no cluster deploys the manifests in "+some(paths))
+		}
+	}
+}
+
+// ignores reports whether .refloat.yaml ignores a rule for a file or directory.
+func (t *Trial) ignores(rule, name string) bool {
+	f := lint.Finding{Rule: rule, Origin: manifests.Origin{File: name}}
+	return slices.ContainsFunc(t.config.Ignore, func(i lint.Ignore) bool { return i.Selects(f) })
+}

@@ -1,0 +1,167 @@
+package entry
+
+import (
+	"cmp"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+)
+
+// environmentDirs are the names of directories with one subdirectory for each cluster.
+var environmentDirs = map[string]bool{"clusters": true, "compiled": true, "env": true, "environments": true, "envs": true, "overlays": true}
+
+// clusters splits entry points into clusters, and returns those that use dir. An entry point belongs to the cluster of
+// its label, or to every cluster.
+func (s *scanner) clusters(entries []*entry, dir string) (clusters []Cluster) {
+	entries = s.withEnvironments(entries)
+	label(entries)
+	var names []string
+	for _, e := range entries {
+		if e.label != "" {
+			names = append(names, e.label)
+		}
+	}
+	if names = slices.Compact(slices.Sorted(slices.Values(names))); len(names) == 0 {
+		names = []string{""}
+	}
+	for _, e := range entries {
+		for segment := range strings.SplitSeq(e.path, "/") {
+			if e.label == "" && slices.Contains(names, segment) {
+				e.label = segment
+			}
+		}
+	}
+	for _, name := range names {
+		group := slices.DeleteFunc(slices.Clone(entries), func(e *entry) bool { return cmp.Or(e.label, name) != name })
+		if slices.ContainsFunc(group, func(e *entry) bool { return e.uses(dir) }) {
+			clusters = append(clusters, s.cluster(name, group))
+		}
+	}
+	return clusters
+}
+
+// withEnvironments replaces each chart that has values for environments by one entry point for each.
+func (s *scanner) withEnvironments(entries []*entry) (all []*entry) {
+	for _, e := range entries {
+		var files map[string]string
+		if e.form == chart {
+			files = s.environments(e.path)
+		}
+		for _, name := range slices.Sorted(maps.Keys(files)) {
+			each := *e
+			each.values, each.label = files[name], name
+			all = append(all, &each)
+		}
+		if len(files) == 0 {
+			all = append(all, new(*e))
+		}
+	}
+	return all
+}
+
+// label names the environment of the entry points that are alternatives. It is the directory below one of
+// environmentDirs. For those with a common object or base, it is the first name in the path that the nearest rival lacks.
+func label(entries []*entry) {
+	own := map[*entry]string{}
+	for _, rivals := range owners(entries) {
+		rivals = slices.Compact(rivals)
+		for i, e := range rivals { // they are sorted by path, so a neighbor is the nearest
+			for _, other := range rivals[max(i-1, 0):min(i+2, len(rivals))] {
+				// Two files in one directory are an error, which the rendering reports. Two roots there are not.
+				if name := divergence(e.path, other.path); other.part != e.part && (e.form != plainFile || e.leads || name != e.path) && len(name) > len(own[e]) {
+					own[e] = name
+				}
+			}
+		}
+	}
+	for _, e := range entries {
+		if name := own[e]; name != "" {
+			own[e] = strings.TrimSuffix(strings.TrimSuffix(path.Base(name), ".yaml"), ".yml")
+		}
+		e.label = cmp.Or(e.label, environmentIn(e), own[e])
+	}
+}
+
+func environmentIn(e *entry) string {
+	segments := strings.Split(e.path, "/")
+	if e.form == plainFile {
+		segments = segments[:len(segments)-1]
+	}
+	for i := len(segments) - 1; i > 0; i-- {
+		if environmentDirs[segments[i-1]] && !shared.MatchString(segments[i]) {
+			return segments[i]
+		}
+	}
+	return ""
+}
+
+// owners returns the entry points that have an object or a kustomization, by its name. Roots can share what they
+// deploy, with other namespaces or values, so only their definitions count.
+func owners(entries []*entry) map[string][]*entry {
+	all := map[string][]*entry{}
+	for _, e := range entries {
+		for p := range e.reaches {
+			if e.root && !p.defines {
+				continue
+			}
+			for _, id := range p.objects {
+				all[id] = append(all[id], e)
+			}
+			if p.form != plainFile && !p.inner {
+				all[p.path] = append(all[p.path], e)
+			}
+		}
+	}
+	return all
+}
+
+// divergence returns the shortest beginning of a path that does not contain the other one.
+func divergence(name, other string) string {
+	for name != "." && !within(other, path.Dir(name)) {
+		name = path.Dir(name)
+	}
+	return name
+}
+
+// cluster returns the cluster of some entry points. It replaces files by the highest directory that has no
+// other parts, but not by one above the directory that the user asked for.
+func (s *scanner) cluster(name string, group []*entry) Cluster {
+	c, mixed := Cluster{Name: name, Values: map[string][]string{}}, s.mixed(group)
+	for _, e := range group {
+		p := e.path
+		for e.form == plainFile && p != "." && p != s.from && !mixed[path.Dir(p)] {
+			p = path.Dir(p)
+		}
+		c.Paths = append(c.Paths, p)
+		if e.values != "" {
+			c.Values[p] = []string{e.values}
+		}
+		// A plain file needs nothing to render. An overlay is a cluster, and so is the only kustomization.
+		if e.form == chart || e.form == kustomization && !e.root && e.label == "" && len(group) > 1 {
+			c.Guessed = append(c.Guessed, p)
+		}
+	}
+	c.Paths = slices.Compact(slices.Sorted(slices.Values(c.Paths)))
+	return c
+}
+
+// mixed returns the directories with anything but the files of a group.
+func (s *scanner) mixed(group []*entry) map[string]bool {
+	files := map[*part]bool{}
+	for _, e := range group {
+		files[e.part] = e.form == plainFile
+	}
+	mixed, others := map[string]bool{}, slices.Clone(s.foreign)
+	for _, p := range s.parts {
+		if !files[p] {
+			others = append(others, p.path)
+		}
+	}
+	for _, name := range others {
+		for ; !mixed[name]; name = path.Dir(name) {
+			mixed[name] = true
+		}
+	}
+	return mixed
+}

@@ -1,0 +1,187 @@
+package entry
+
+import (
+	"io/fs"
+	"maps"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
+	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+)
+
+const fluxGroup = "kustomize.toolkit.fluxcd.io"
+
+// definition records what an object of Flux or Argo CD deploys.
+func (s *scanner) definition(p *part, gk schema.GroupKind, d map[string]any) {
+	switch spec := nested.Map(d, "spec"); {
+	case gk.Kind == "FluxInstance" && nested.String(spec, "sync", "path") != "":
+		s.synced = append(s.synced, cleaned(nested.String(spec, "sync", "path")))
+		if nested.String(spec, "sync", "kind") == "GitRepository" {
+			s.repositories.add(nested.String(spec, "sync", "url"), nested.String(spec, "sync", "path"))
+		}
+	case gk.Kind == "GitRepository" && flux.Owns(gk):
+		s.repositories.sources = append(s.repositories.sources, [2]string{nested.String(d, "metadata", "name"), nested.String(spec, "url")})
+	case gk.Kind == "HelmRelease":
+		p.refer(nested.String(spec, "chart", "spec", "chart"))
+	case gk.Group == fluxGroup:
+		p.defines, p.syncs = true, append(p.syncs, pattern(nested.String(spec, "path")))
+		p.refer(nested.String(spec, "path"))
+		s.repositories.add(nested.String(spec, "sourceRef", "name"), nested.String(spec, "path"))
+	case gk.Group == argocd.Group && strings.HasPrefix(gk.Kind, "Application"), gk.Kind == "ResourceSet":
+		p.defines = true
+		s.sources(p, spec)
+	}
+}
+
+// pattern returns the pattern for the directories that a path with variables can mean.
+func pattern(name string) string { return cleaned(variable.ReplaceAllString(name, "*")) }
+
+var variable = regexp.MustCompile(`\{\{.*?\}\}|\$\{.*?\}|<<.*?>>`)
+
+// refer adds the path of a definition. The root is left out, because it usually means another repository.
+func (p *part) refer(name string) {
+	if each := pattern(name); each != "." && (!strings.HasPrefix(each, "*") || strings.HasPrefix(name, "*")) {
+		p.deploys = append(p.deploys, each)
+	}
+}
+
+// sources adds the paths of the sources and generators of Argo CD.
+func (s *scanner) sources(p *part, value any) {
+	switch v := value.(type) {
+	case []any:
+		for _, each := range v {
+			s.sources(p, each)
+		}
+	case map[string]any:
+		if v["exclude"] != true && v["op"] == nil { // a JSON patch has a path too
+			p.refer(nested.String(v, "path"))
+		}
+		if url := nested.String(v, "repoURL"); url != "" && v["chart"] == nil {
+			s.repositories.add(url, nested.String(v, "path"))
+			for _, generated := range append(nested.Maps(v, "directories"), nested.Maps(v, "files")...) {
+				s.repositories.add(url, nested.String(generated, "path"))
+			}
+		}
+		for _, each := range v {
+			s.sources(p, each)
+		}
+	}
+}
+
+var (
+	// writesDefinitions matches a template that writes Applications or Kustomizations, and Argo CD's chart for that.
+	writesDefinitions = regexp.MustCompile(`(?m)^kind: *["']?Application(Set)?\b|^apiVersion: *["']?kustomize\.toolkit\.fluxcd\.io/|name: *argocd-apps\s`)
+	pathField         = regexp.MustCompile(`(?m)^[ -]*path: *["']?([^"'#\n]+)`)
+	urlField          = regexp.MustCompile(`(?mi)^[ -]*\w*(?:repo|url)\w*: *(?:&\w+ +)?["']?((?:https?://|ssh://|git@)[^"'\s{]+)["']?\s`)
+)
+
+// chart adds a chart. Its templates are not YAML, so the paths of its definitions come from their text, and from the values.
+func (s *scanner) chart(dir string, inner bool) {
+	p, texts := &part{path: dir, form: chart, inner: inner}, [][]byte{s.read(path.Join(dir, "Chart.yaml"))}
+	if all, _ := documents(texts[0]); len(all) > 0 && all[0]["type"] == "library" {
+		p.inner = true
+	}
+	_ = fs.WalkDir(s.files, path.Join(dir, "templates"), func(name string, e fs.DirEntry, err error) error { // the rendering reports errors
+		if err == nil && !e.IsDir() {
+			texts = append(texts, s.read(name))
+		}
+		return nil
+	})
+	p.inner = p.inner || slices.ContainsFunc(texts, clusterAPI.Match)
+	s.parts = append(s.parts, p)
+	if texts = slices.DeleteFunc(texts, func(text []byte) bool { return !writesDefinitions.Match(text) }); len(texts) == 0 {
+		return
+	}
+	p.defines = true
+	for _, name := range append(slices.Sorted(maps.Values(s.environments(dir))), path.Join(dir, "values.yaml")) {
+		texts = append(texts, s.read(name))
+	}
+	for _, text := range texts {
+		for _, m := range pathField.FindAllSubmatch(text, -1) {
+			p.refer(strings.TrimSpace(string(m[1])))
+		}
+		for _, m := range urlField.FindAllSubmatch(text, -1) {
+			s.repositories.add(string(m[1]), "")
+		}
+	}
+}
+
+var (
+	valuesName     = regexp.MustCompile(`^(?:values[-._](.+)|(.+)[-._]values|(?:values|envs?|environments)/(?:values[-._])?([^/]+))\.ya?ml$`)
+	notEnvironment = regexp.MustCompile(`^(common|defaults?|global|schema|shared)$|example|sample|secret|template`)
+)
+
+// environments returns the values files of a chart, by the name of their environment.
+func (s *scanner) environments(dir string) map[string]string {
+	files := map[string]string{}
+	for _, below := range []string{".", "values", "env", "envs", "environments"} {
+		entries, _ := fs.ReadDir(s.files, path.Join(dir, below))
+		for _, e := range entries {
+			if m := valuesName.FindStringSubmatch(path.Join(below, e.Name())); m != nil && !notEnvironment.MatchString(m[1]+m[2]+m[3]) {
+				files[m[1]+m[2]+m[3]] = path.Join(dir, m[0])
+			}
+		}
+	}
+	return files
+}
+
+// repositories are the Git repositories that definitions name.
+type repositories struct {
+	// paths has those that are named in each, by its address or by the name of its GitRepository.
+	paths map[string][]string
+	// sources has the name and the address of each GitRepository.
+	sources [][2]string
+}
+
+func (r *repositories) add(repository, name string) {
+	if r.paths == nil {
+		r.paths = map[string][]string{}
+	}
+	r.paths[repository] = append(r.paths[repository], pattern(name))
+}
+
+// aliases returns the addresses that mean this repository, although they are not those of its remotes. That is so in a
+// fork, whose name is the same. If no definition names a remote, it is also so for a repository whose paths are here.
+func (s *scanner) aliases(remotes []string) (found []string) {
+	r := s.repositories
+	for _, source := range r.sources {
+		r.add(source[1], "")
+		r.paths[source[1]] = append(r.paths[source[1]], r.paths[source[0]]...)
+	}
+	addresses := slices.DeleteFunc(slices.Sorted(maps.Keys(r.paths)), func(a string) bool { return !remote.MatchString(a) })
+	among := func(address string, part func(string) string) bool {
+		return slices.ContainsFunc(remotes, func(own string) bool { return part(flux.CanonicalURL(own)) == part(flux.CanonicalURL(address)) })
+	}
+	named := slices.ContainsFunc(addresses, func(a string) bool { return among(a, path.Clean) })
+	for _, address := range addresses {
+		here, elsewhere := s.count(r.paths[address])
+		if !among(address, path.Clean) && (among(address, path.Base) && here >= elsewhere || !named && here > elsewhere) {
+			found = append(found, address)
+		}
+	}
+	return found
+}
+
+// remote matches the address of a repository on another machine.
+var remote = regexp.MustCompile(`^((https?|ssh)://([^/@]+@)?|\w+@)[a-zA-Z][^{$]+$`)
+
+// count returns how many of some patterns match a path of the repository, and how many do not.
+func (s *scanner) count(patterns []string) (here, elsewhere int) {
+	for _, p := range patterns {
+		if p == "." || strings.HasPrefix(p, "*") {
+			continue
+		}
+		if found, _ := fs.Glob(s.files, p); len(found) > 0 {
+			here++
+		} else {
+			elsewhere++
+		}
+	}
+	return here, elsewhere
+}

@@ -1,0 +1,161 @@
+package entry
+
+import (
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/bmatcuk/doublestar/v4"
+)
+
+// graph has the references between parts.
+type graph struct {
+	parts []*part
+	// byPath has the part with a path, else the parts below it.
+	byPath map[string][]*part
+	// includes has the parts that a kustomization lists. next has those that definitions deploy too.
+	includes, next map[*part][]*part
+	// included are the parts that a kustomization lists.
+	included map[*part]bool
+}
+
+func newGraph(parts []*part) graph {
+	g := graph{parts: parts, byPath: map[string][]*part{}, includes: map[*part][]*part{}, next: map[*part][]*part{}, included: map[*part]bool{}}
+	for _, p := range parts {
+		for dir := p.path; !p.inner && dir != "."; {
+			dir = path.Dir(dir)
+			g.byPath[dir] = append(g.byPath[dir], p)
+		}
+	}
+	for _, p := range parts {
+		g.byPath[p.path] = []*part{p}
+	}
+	for _, p := range parts {
+		for _, name := range p.includes {
+			for _, to := range g.byPath[name] {
+				g.includes[p], g.included[to] = append(g.includes[p], to), true
+			}
+		}
+		g.next[p] = slices.Clone(g.includes[p])
+		for _, pattern := range slices.Compact(slices.Sorted(slices.Values(p.deploys))) {
+			g.next[p] = append(g.next[p], g.at(pattern)...)
+		}
+	}
+	return g
+}
+
+// at returns the parts that a pattern means.
+func (g graph) at(pattern string) (parts []*part) {
+	if !strings.Contains(pattern, "*") {
+		return g.byPath[pattern]
+	}
+	for name, found := range g.byPath {
+		if matches, _ := doublestar.Match(pattern, name); matches {
+			parts = append(parts, found...)
+		}
+	}
+	return parts
+}
+
+// closure returns some parts with all that they lead to.
+func closure(next map[*part][]*part, queue ...*part) map[*part]bool {
+	reached := map[*part]bool{}
+	for queue = slices.Clone(queue); len(queue) > 0; queue = queue[1:] {
+		if !reached[queue[0]] {
+			reached[queue[0]], queue = true, append(queue, next[queue[0]]...)
+		}
+	}
+	return reached
+}
+
+// entry is a part with all parts that it leads to, including itself.
+type entry struct {
+	*part
+	reaches map[*part]bool
+	// root is true if it has definitions, and leads if those deploy other parts of the repository.
+	root, leads bool
+	// values is the file of one environment of a chart, and label the name of the environment that the entry is for.
+	values, label string
+}
+
+// from returns an entry without a part that reaches what some parts lead to.
+func (g graph) from(parts ...*part) *entry { return &entry{reaches: closure(g.next, parts...)} }
+
+// uses reports whether the entry point leads to a part in or around dir.
+func (e *entry) uses(dir string) bool {
+	for p := range e.reaches {
+		if within(p.path, dir) || p.form == chart && within(dir, p.path) {
+			return true
+		}
+	}
+	return false
+}
+
+// defines reports whether a part has definitions, or includes one that has.
+func (g graph) defines(p *part) bool {
+	for each := range closure(g.includes, p) {
+		if each.defines {
+			return true
+		}
+	}
+	return false
+}
+
+// syncsItself reports whether a kustomization includes a Kustomization of Flux whose path can mean its directory.
+func (g graph) syncsItself(p *part) bool {
+	for each := range closure(g.includes, p) {
+		if slices.ContainsFunc(each.syncs, func(pattern string) bool { matches, _ := path.Match(pattern, p.path); return matches && pattern != "." }) {
+			return true
+		}
+	}
+	return false
+}
+
+// entries returns the parts that no other part leads to. Of a cycle, it returns the most likely start.
+func (g graph) entries() (entries []*entry) {
+	// A cycle starts at a part that nothing includes, and rather in a directory for the bootstrap.
+	rank := func(p *part) int {
+		return map[bool]int{true: 2}[g.included[p]] + map[bool]int{false: 1}[startsCycle.MatchString(p.path)]
+	}
+	for _, p := range slices.SortedStableFunc(slices.Values(g.parts), func(a, b *part) int { return rank(a) - rank(b) }) {
+		if p.inner || slices.ContainsFunc(entries, func(e *entry) bool { return e.reaches[p] }) {
+			continue
+		}
+		e := &entry{part: p, reaches: closure(g.next, p), root: g.defines(p)}
+		e.leads = len(e.reaches) > len(closure(g.includes, p))
+		entries = append(slices.DeleteFunc(entries, func(old *entry) bool { return e.reaches[old.part] }), e)
+	}
+	slices.SortFunc(entries, func(a, b *entry) int { return strings.Compare(a.path, b.path) })
+	return entries
+}
+
+var (
+	startsCycle = regexp.MustCompile(`(?i)bootstrap|root|app-of-apps`)
+	// shared matches the name of a directory whose content is for several clusters.
+	shared = regexp.MustCompile(`^(_.*|all|bases?|common|components|defaults?|global|shared|templates?)$`)
+)
+
+// withoutBases removes the kustomizations that are meant as a base, although no other one uses them. They are in a
+// directory named base, or beside kustomizations that are included from outside of their directory.
+func (g graph) withoutBases(entries []*entry) []*entry {
+	libraries := map[string]bool{}
+	for p, parts := range g.includes {
+		for _, to := range parts {
+			if dir := path.Dir(to.path); to.form == kustomization && !within(p.path, dir) && !environmentDirs[path.Base(dir)] {
+				libraries[dir] = true
+			}
+		}
+	}
+	isBase := func(e *entry) bool {
+		return e.form == kustomization && (hasSegment(e.path, "base", "bases") || libraries[path.Dir(e.path)])
+	}
+	if !slices.ContainsFunc(entries, func(e *entry) bool { return e.form == kustomization && !isBase(e) }) {
+		return entries
+	}
+	return slices.DeleteFunc(entries, isBase)
+}
+
+func hasSegment(name string, segments ...string) bool {
+	return slices.ContainsFunc(strings.Split(name, "/"), func(s string) bool { return slices.Contains(segments, s) })
+}

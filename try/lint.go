@@ -1,0 +1,231 @@
+package try
+
+import (
+	"context"
+	"errors"
+	"io/fs"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
+	"github.com/refloat-dev/refloat/manifests/lint"
+	"github.com/refloat-dev/refloat/manifests/redact"
+	"github.com/refloat-dev/refloat/manifests/render/helm"
+	"github.com/refloat-dev/refloat/try/linter"
+)
+
+// checked is the result of lint for some paths, with the files that it read.
+type checked struct {
+	linter.Result
+	target target
+	read   *recorder
+	// left are the paths that were left out, because they do not render.
+	left []string
+}
+
+// check lints a target in the working tree. faults are those of its paths that were left out.
+func (t *Trial) check(ctx context.Context, c target, faults []lint.Fault) (out checked, err error) {
+	options, l, snapshot := t.options(c), t.Linter, *t.current
+	if t.base != nil {
+		options.Screen = &gitops.Screen{Trusted: append([]string{}, t.Trusted...)}
+	}
+	out = checked{target: c, read: &recorder{FS: snapshot.FS}}
+	snapshot.FS, l.Unread = out.read, faults
+	if len(c.Paths) == 0 {
+		out.Report, err = lint.Run(lint.Input{Faults: faults, Ignore: l.Ignore})
+		return out, err
+	}
+	out.Result, err = l.Check(ctx, &snapshot, c.Paths, options)
+	return out, err
+}
+
+func (t *Trial) lintAll(ctx context.Context, targets []target) error {
+	for _, c := range targets {
+		began, before, unread := time.Now(), t.atBase(ctx, c), t.unreadFaults(c)
+		now, err := t.check(ctx, c, unread)
+		all := []checked{now}
+		if ctx.Err() == nil && len(t.Paths) == 0 && (len(c.Paths) > 1 || len(c.Guessed) > 0) && (err != nil || t.stopped(now) != nil) {
+			all, err = t.checkApart(ctx, c, unread)
+		}
+		if err != nil {
+			return errors.New(withoutPlan(err.Error()))
+		}
+		for _, each := range all {
+			t.add(each, before, began)
+		}
+	}
+	return nil
+}
+
+// atBase returns the findings of the base commit. It is nil if there is none or it cannot be read, and then all are new.
+func (t *Trial) atBase(ctx context.Context, c target) *lint.Report {
+	if t.base == nil {
+		return nil
+	}
+	existing := slices.DeleteFunc(slices.Clone(c.Paths), func(p string) bool { _, err := fs.Stat(t.base.FS, p); return err != nil })
+	if len(existing) == 0 {
+		return nil
+	}
+	old, _ := t.Linter.Check(ctx, t.base, existing, t.options(c))
+	if old.Expanded != nil {
+		t.Trusted = append(t.Trusted, old.Expanded.Screened...)
+	}
+	return old.Report
+}
+
+// stopped returns the faults that kept paths from being rendered. A guessed chart that has no values and renders an
+// invalid object counts too.
+func (t *Trial) stopped(c checked) []lint.Fault {
+	if c.Report == nil || c.Faults != nil {
+		return c.Faults
+	}
+	for _, f := range c.Report.Findings {
+		inChart := func(p string) bool {
+			return len(c.target.Values[p]) == 0 && within(f.Origin.File, p) && helm.IsChart(t.current.FS, p)
+		}
+		if f.Severity == lint.Error && strings.HasPrefix(f.Rule, "invalid-") && slices.ContainsFunc(c.target.Guessed, inChart) {
+			return []lint.Fault{{File: f.Origin.File, Line: f.Origin.Line, Message: f.Message}}
+		}
+	}
+	return nil
+}
+
+// checkApart lints a target that does not render as a whole. It leaves out the paths that do not render alone, so that
+// they hide nothing. Guessed paths that have an object in common are alternatives, and so make several clusters.
+func (t *Trial) checkApart(ctx context.Context, c target, faults []lint.Fault) (all []checked, err error) {
+	var good []checked
+	var left []string
+	for _, p := range c.Paths {
+		one := c
+		one.Paths = []string{p}
+		alone, err := t.check(ctx, one, nil)
+		found := t.stopped(alone)
+		if ctx.Err() != nil || err != nil && !slices.Contains(c.Guessed, p) {
+			return nil, errors.Join(err, ctx.Err())
+		} else if err != nil {
+			found = []lint.Fault{{File: p, Message: err.Error()}}
+		}
+		if found == nil {
+			good = append(good, alone)
+		} else {
+			faults, left = append(faults, t.ofPath(c, p, found)...), append(left, p)
+		}
+	}
+	for _, paths := range compatible(good, c.Guessed) {
+		c.Paths = paths
+		each, err := t.check(ctx, c, faults)
+		if err != nil {
+			return nil, err
+		}
+		if each.left = left; slices.ContainsFunc(faults, func(f lint.Fault) bool { return f.Rule != lint.NotChecked }) {
+			each.Gaps = append(each.Gaps, linter.Unfinished)
+		}
+		all = append(all, each)
+	}
+	return all, nil
+}
+
+// ofPath returns the faults to report for a path that does not render. If it is only a guess, they are no errors,
+// unless it is a chart that no values can render.
+func (t *Trial) ofPath(c target, p string, found []lint.Fault) []lint.Fault {
+	f, isChart := found[0], helm.IsChart(t.current.FS, p)
+	if !slices.Contains(c.Guessed, p) || f.Rule == lint.NotChecked || isChart && f.Syntax {
+		return found
+	}
+	f.Rule, f.Fix = lint.NotChecked, "If a cluster deploys it, correct it. Otherwise delete it, or list the clusters in .refloat.yaml (refloat try --init)."
+	if isChart {
+		f.Fix = "If the chart needs values, pass them: refloat try --path " + p + " --values FILE."
+	}
+	f.Message = "it is unknown whether a cluster deploys " + p + ", which does not render: " + f.Message
+	return []lint.Fault{f}
+}
+
+// compatible returns the paths of each cluster. Guessed paths with an object in common are in different clusters, and
+// all others are in each.
+func compatible(paths []checked, guessed []string) [][]string {
+	owners := map[manifests.ID][]string{}
+	for _, c := range paths {
+		for _, o := range c.Objects {
+			if p := c.target.Paths[0]; o.Origin.Unit == p && o.GetKind() != "Namespace" {
+				owners[o.ID()] = append(owners[o.ID()], p)
+			}
+		}
+	}
+	rivals := map[string][]string{}
+	for _, same := range owners {
+		for _, p := range same {
+			if len(same) > 1 && slices.ContainsFunc(same, func(p string) bool { return slices.Contains(guessed, p) }) {
+				rivals[p] = append(rivals[p], same...)
+			}
+		}
+	}
+	var common []string
+	clusters := [][]string{nil}
+	for _, c := range paths {
+		p := c.target.Paths[0]
+		fits := func(others []string) bool {
+			return !slices.ContainsFunc(others, func(o string) bool { return slices.Contains(rivals[p], o) })
+		}
+		switch i := slices.IndexFunc(clusters, fits); {
+		case rivals[p] == nil:
+			common = append(common, p)
+		case i < 0:
+			clusters = append(clusters, []string{p})
+		default:
+			clusters[i] = append(clusters[i], p)
+		}
+	}
+	for i := range clusters {
+		clusters[i] = slices.Sorted(slices.Values(slices.Concat(clusters[i], common)))
+	}
+	return clusters
+}
+
+// add records the result for a cluster, and prepares its drill.
+func (t *Trial) add(now checked, before *lint.Report, began time.Time) {
+	paths := now.target.Paths
+	c := Linted(paths, now.Report, before, append(now.Gaps, notCopied(t.Tree, len(t.Paths) > 0, paths, now.Report)...)...)
+	c.target, c.read, c.Left = now.target, now.read, now.left
+	for _, p := range paths {
+		c.Values = append(c.Values, now.target.Values[p]...)
+	}
+	t.Clusters = append(t.Clusters, c)
+	mark := map[Verdict]string{No: "✗", Unknown: "?", Probably: "✔"}[c.Verdict]
+	if c.Verdict == Probably {
+		t.drills[c] = Request{Name: t.uniqueName(paths[0]), Paths: paths, Objects: now.Objects, Options: forDrill(t.options(now.target), now)}
+	}
+	t.Say("%s %-10s %7s  %s", mark, "Lint", text.Seconds(time.Since(began)), redact.Printable(text.Line(c.Name(), 2000)))
+	for _, warning := range now.Warnings {
+		t.Say("warning: %s", withoutPlan(warning))
+	}
+}
+
+// forDrill gives a drill what lint has assumed: Secrets without content, and one in each namespace that the manifests
+// use and do not create, because a run creates the namespaces of its bootstrap Secrets.
+func forDrill(options gitops.Options, now checked) gitops.Options {
+	for _, need := range now.Report.Needs {
+		if need.Object.Kind == "Secret" {
+			options.BootstrapSecrets = withSecret(options.BootstrapSecrets, need.Object)
+		}
+	}
+	exists := map[string]bool{"": true}
+	for _, o := range now.Objects {
+		if o.GetKind() == "Namespace" {
+			exists[o.GetName()] = true
+		}
+	}
+	for _, s := range options.BootstrapSecrets {
+		exists[s.Namespace] = true
+	}
+	for _, o := range now.Objects {
+		if ns := o.GetNamespace(); !exists[ns] && !builtin.Namespace(ns) && !isDefinition(o.ID().GroupKind()) {
+			exists[ns] = true
+			options.BootstrapSecrets = withSecret(options.BootstrapSecrets, manifests.ID{Kind: "Secret", Namespace: ns, Name: "refloat-try"})
+		}
+	}
+	return options
+}

@@ -1,0 +1,251 @@
+package try
+
+import (
+	"cmp"
+	"fmt"
+	"io/fs"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
+	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
+	"github.com/refloat-dev/refloat/manifests/lint"
+	"github.com/refloat-dev/refloat/manifests/render/helm"
+	"github.com/refloat-dev/refloat/manifests/repoconfig"
+	"github.com/refloat-dev/refloat/try/entry"
+)
+
+// target is a cluster to check.
+type target struct {
+	entry.Cluster
+	// namespaces, by path, and argoCD come from .refloat.yaml.
+	namespaces map[string]string
+	argoCD     *v1alpha1.ArgoCDPolicy
+}
+
+// targets returns the cluster that the user gave, else those of .refloat.yaml, else those that were detected. A target
+// without paths stands for a repository in which only other tools deploy something.
+func (t *Trial) targets() ([]target, error) {
+	for _, name := range slices.Concat(t.Paths, t.Values) {
+		if filepath.IsAbs(name) || !fs.ValidPath(path.Join(t.Tree.Dir, name)) {
+			return nil, fmt.Errorf("%s must be a relative path inside of %s", name, t.Tree.Root)
+		}
+	}
+	var all []target
+	switch {
+	case t.Rendered:
+		return []target{{Cluster: entry.Cluster{Paths: []string{"."}}}}, nil
+	case len(t.Paths) > 0:
+		all = t.withValues([]entry.Cluster{{Paths: t.fromRoot(t.Paths)}})
+	case len(t.config.Clusters) > 0 && len(t.Values) == 0:
+		all = t.configured()
+	default:
+		if !t.Named && len(t.survey.Clusters)+len(t.survey.Unread) == 0 { // the current directory has nothing, such as docs
+			t.Tree.Dir = "."
+			t.survey = entry.Find(t.current.FS, ".", nil)
+		}
+		all = t.withValues(t.survey.Clusters)
+	}
+	switch dir := filepath.Join(t.Tree.Root, t.Tree.Dir); {
+	case len(t.Values) > 0 && !slices.ContainsFunc(all, func(c target) bool { return len(c.Values) > 0 }):
+		return nil, fmt.Errorf("--values needs a chart, and %s has none that is an entry point. Name its directory with --path", dir)
+	case len(all) > 0:
+		return all, nil
+	case len(t.survey.Unread) > 0:
+		return []target{{}}, nil
+	default:
+		return nil, fmt.Errorf("no Kubernetes manifests found in %s. Name their directory with --path", dir)
+	}
+}
+
+func (t *Trial) fromRoot(names []string) (all []string) {
+	for _, name := range names {
+		all = append(all, path.Join(t.Tree.Dir, filepath.ToSlash(name)))
+	}
+	return all
+}
+
+// withValues gives the charts of some clusters the values files of the user, in place of those of their environments.
+func (t *Trial) withValues(clusters []entry.Cluster) (all []target) {
+	for _, c := range clusters {
+		if len(t.Values) > 0 {
+			c.Values = map[string][]string{}
+			for _, p := range c.Paths {
+				if helm.IsChart(t.current.FS, p) {
+					c.Values[p], c.Guessed = t.fromRoot(t.Values), without(c.Guessed, p)
+				}
+			}
+		}
+		if len(t.Values) == 0 || !slices.ContainsFunc(all, func(other target) bool { return slices.Equal(other.Paths, c.Paths) }) {
+			all = append(all, target{Cluster: c})
+		}
+	}
+	return all
+}
+
+func without(list []string, name string) []string {
+	return slices.DeleteFunc(slices.Clone(list), func(each string) bool { return each == name })
+}
+
+// configured returns the clusters of .refloat.yaml: those in or around the directory of the tree, if there are any.
+func (t *Trial) configured() []target {
+	var all, near []target
+	for _, c := range t.config.Clusters {
+		one := target{Cluster: entry.Cluster{Name: c.Name, Values: map[string][]string{}}, namespaces: map[string]string{}, argoCD: c.ArgoCD}
+		for _, s := range c.State {
+			p := path.Clean("./" + s.Path)
+			one.Paths, one.Values[p], one.namespaces[p] = append(one.Paths, p), s.ValuesFiles, s.Namespace
+		}
+		if all = append(all, one); slices.ContainsFunc(one.Paths, func(p string) bool { return within(p, t.Tree.Dir) || within(t.Tree.Dir, p) }) {
+			near = append(near, one)
+		}
+	}
+	if len(near) > 0 {
+		return near
+	}
+	return all
+}
+
+// within reports whether name is dir or is below it.
+func within(name, dir string) bool {
+	return dir == "." || name == dir || strings.HasPrefix(name, dir+"/")
+}
+
+// assume adds what .refloat.yaml says to the options.
+func (t *Trial) assume() {
+	a := t.config.Assume
+	if t.Rendered { // Helm and its wrappers create the namespaces of their releases
+		a.Namespaces = []string{"*"}
+	}
+	t.Linter.Assume, t.Linter.Ignore, t.Options.DetectOpenShift = &a.Assumptions, t.config.Ignore, true
+	for _, s := range a.Secrets {
+		namespace, name, _ := strings.Cut(s, "/")
+		t.Options.BootstrapSecrets = withSecret(t.Options.BootstrapSecrets, manifests.ID{Kind: "Secret", Namespace: namespace, Name: name})
+	}
+	for _, k := range a.Kinds {
+		if t.Options.KnownKinds == nil {
+			t.Options.KnownKinds = map[schema.GroupKind]bool{}
+		}
+		t.Options.KnownKinds[schema.GroupKind{Group: k.Group, Kind: k.Kind}] = !k.ClusterScoped
+	}
+	t.Options.KnownKinds = openshift.Complete(t.Options.KnownKinds)
+}
+
+// withSecret adds a bootstrap Secret without content, unless the list has it.
+func withSecret(list []gitops.BootstrapSecret, id manifests.ID) []gitops.BootstrapSecret {
+	if slices.Contains(gitops.IDs(list), id) {
+		return list
+	}
+	return append(slices.Clip(list), gitops.BootstrapSecret{Kind: id.Kind, Namespace: id.Namespace, Name: id.Name})
+}
+
+// options returns the options for rendering a target.
+func (t *Trial) options(c target) gitops.Options {
+	options := t.Options
+	options.PathNamespaces, options.PathValues = map[string]string{}, c.Values
+	for _, p := range c.Paths {
+		options.PathNamespaces[p] = cmp.Or(c.namespaces[p], t.Namespace)
+	}
+	if c.argoCD != nil && len(options.ArgoCD.Clusters) == 0 {
+		options.ArgoCD.Namespace = c.argoCD.Namespace
+		for _, name := range c.argoCD.Clusters {
+			options.ArgoCD.Clusters = append(options.ArgoCD.Clusters, argocd.ClusterName(name))
+		}
+	}
+	return options
+}
+
+// Config returns a .refloat.yaml with the clusters that were checked, the flags that were given, and what the clusters need.
+func (t *Trial) Config() repoconfig.Config {
+	var config repoconfig.Config
+	secrets := gitops.IDs(t.Options.BootstrapSecrets)
+	for _, c := range t.Clusters {
+		if len(c.Paths) > 0 {
+			config.Clusters = append(config.Clusters, t.configOf(c, config))
+		}
+		for _, need := range c.Needs {
+			switch id := need.Object; id.Kind {
+			case "Secret":
+				secrets = append(secrets, id)
+			case "Namespace":
+				config.Assume.Namespaces = append(config.Assume.Namespaces, id.Name)
+			case "StorageClass":
+				config.Assume.StorageClasses = append(config.Assume.StorageClasses, id.Name)
+			}
+		}
+	}
+	for _, id := range secrets {
+		if id.Kind == "Secret" {
+			config.Assume.Secrets = append(config.Assume.Secrets, id.Namespace+"/"+id.Name)
+		}
+	}
+	for _, list := range []*[]string{&config.Assume.Secrets, &config.Assume.Namespaces, &config.Assume.StorageClasses} {
+		*list = slices.Compact(slices.Sorted(slices.Values(*list)))
+	}
+	config.Assume.Kinds = knownKinds(t.Options.KnownKinds)
+	return config
+}
+
+// configOf returns the entry for a cluster, with a name that a configuration does not have yet.
+func (t *Trial) configOf(c *Cluster, config repoconfig.Config) repoconfig.Cluster {
+	name := t.Name(c.Paths[0])
+	if c.target.Name != "" {
+		name = Name(c.target.Name)
+	}
+	if config.Cluster(name) != nil {
+		name = fmt.Sprint(name, "-", len(config.Clusters)+1)
+	}
+	options := t.options(c.target)
+	out := repoconfig.Cluster{Name: name, State: statePaths(c.Paths, options)}
+	for i := range out.State {
+		if out.State[i].Namespace == "default" {
+			out.State[i].Namespace = ""
+		}
+	}
+	if len(options.ArgoCD.Clusters) > 0 {
+		out.ArgoCD = argoPolicy(options.ArgoCD)
+	}
+	return out
+}
+
+// unreadFaults returns one fault for each tool with files that were not rendered. If the user gave paths, only the files
+// in them count.
+func (t *Trial) unreadFaults(c target) (faults []lint.Fault) {
+	files := map[string][]string{}
+	var first []entry.Unread
+	for _, u := range t.survey.Unread {
+		if t.Rendered || len(t.Paths) > 0 && !slices.ContainsFunc(c.Paths, func(p string) bool { return within(u.File, p) }) || t.ignores(lint.NotChecked, u.File) {
+			continue
+		}
+		if len(files[u.Name()]) == 0 {
+			first = append(first, u)
+		}
+		files[u.Name()] = append(files[u.Name()], u.File)
+	}
+	for _, u := range first {
+		f := lint.Fault{Rule: lint.NotChecked, File: u.File, Fix: "Write its manifests to a directory, and check that: refloat try --rendered DIR."}
+		f.Message = fmt.Sprintf("Refloat does not run %s, so it has not checked %s", u.Name(), some(files[u.Name()]))
+		if u.Tool != nil && u.Tool.Command != "" {
+			f.Fix = "Check its output: " + u.Tool.Command + " | refloat try -"
+		}
+		faults = append(faults, f)
+	}
+	return faults
+}
+
+// some returns the first names of a list, and the number of the others.
+func some(names []string) string {
+	const shown = 5
+	text := strings.Join(names[:min(len(names), shown)], ", ")
+	if more := len(names) - shown; more > 0 {
+		text += fmt.Sprintf(" and %d more", more)
+	}
+	return text
+}
