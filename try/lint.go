@@ -134,6 +134,7 @@ func (t *Trial) checkApart(ctx context.Context, c target, faults []lint.Fault) (
 func (t *Trial) ofPath(c target, p string, found []lint.Fault) []lint.Fault {
 	f, isChart := found[0], helm.IsChart(t.current.FS, p)
 	if !slices.Contains(c.Guessed, p) || f.Rule == lint.NotChecked || isChart && f.Syntax {
+		found[0].Hides = true
 		return found
 	}
 	f.Rule, f.Fix = lint.NotChecked, "If a cluster deploys it, correct it. Otherwise delete it, or list the clusters in .refloat.yaml (refloat try --init)."
@@ -199,8 +200,20 @@ func (t *Trial) add(now checked, before *lint.Report, began time.Time) {
 		t.drills[c] = Request{Name: t.uniqueName(paths[0]), Paths: paths, Objects: now.Objects, Options: forDrill(t.options(now.target), now)}
 	}
 	t.Say("%s %-10s %7s  %s", mark, "Lint", text.Seconds(time.Since(began)), redact.Printable(text.Line(c.Name(), 2000)))
-	for _, warning := range now.Warnings {
-		t.Say("warning: %s", withoutPlan(warning))
+	t.warn(now.Warnings)
+}
+
+// warn prints the first warnings that no earlier cluster had. The findings have what can keep a cluster from coming up.
+func (t *Trial) warn(warnings []string) {
+	const shown = 5
+	warnings = slices.DeleteFunc(slices.Clone(warnings), func(w string) bool { return t.warned[w] })
+	for i, warning := range warnings {
+		if t.warned[warning] = true; i < shown {
+			t.Say("warning: %s", withoutPlan(warning))
+		}
+	}
+	if more := len(warnings) - shown; more > 0 {
+		t.Say("%s; refloat lint prints all.", text.Count(more, "more warning"))
 	}
 }
 

@@ -294,7 +294,7 @@ func Findings(clusters []*Cluster) *lint.Report {
 			}
 		}
 	}
-	all.Findings = lint.Condensed(all.Findings)
+	all.Findings = lint.Condensed(all.Findings) // clusters can have different first objects
 	return all
 }
 

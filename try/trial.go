@@ -59,6 +59,7 @@ type Trial struct {
 	// drills has a request for each cluster in which lint found no error.
 	drills map[*Cluster]Request
 	config repoconfig.Config
+	warned map[string]bool
 	survey *entry.Survey
 	// current has the working tree, and base the commit of Base; it may be nil.
 	current, base *source.Snapshot
@@ -74,7 +75,7 @@ type Driller interface {
 
 // Lint commits the working tree, finds its clusters and lints them.
 func (t *Trial) Lint(ctx context.Context) error {
-	t.drills = map[*Cluster]Request{}
+	t.drills, t.warned = map[*Cluster]Request{}, map[string]bool{}
 	if err := t.open(ctx); err != nil {
 		return err
 	}

@@ -202,7 +202,9 @@ type Platform struct {
 	// Name completes the phrase "comes with".
 	Name string `json:"name"`
 	// Groups are the API groups of its kinds.
-	Groups         []string `json:"groups"`
+	Groups []string `json:"groups"`
+	// AlsoGroups are installed elsewhere too, so they count only if the manifests use something else of the platform.
+	AlsoGroups     []string `json:"alsoGroups"`
 	Namespaces     []string `json:"namespaces"`
 	StorageClasses []string `json:"storageClasses"`
 }

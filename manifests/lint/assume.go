@@ -143,7 +143,7 @@ func (c *checker) neededFromPlatform(f Finding) Need {
 	case "default-storage-class":
 		return Need{What: "a default StorageClass"}
 	case "missing-definition":
-		if platform = kinds.PlatformWith(func(p kinds.Platform) []string { return p.Groups }, f.Object.Group); platform != "" {
+		if platform = kinds.PlatformWith(c.groupsOf, f.Object.Group); platform != "" {
 			return Need{What: "the kinds of " + f.Object.Group + ", which come with " + platform}
 		}
 	case "missing-namespace":
@@ -161,6 +161,17 @@ func (c *checker) neededFromPlatform(f Finding) Need {
 		return Need{}
 	}
 	return object(id, "which comes with "+platform)
+}
+
+// groupsOf returns the API groups that a cluster of these manifests gets from a platform.
+func (c *checker) groupsOf(p kinds.Platform) []string {
+	sign := func(it *item) bool {
+		return contains(p.Groups, it.id.Group) || contains(p.Namespaces, it.id.Namespace) || contains(p.StorageClasses, nested.String(it.spec, "storageClassName"))
+	}
+	if slices.ContainsFunc(c.items, sign) {
+		return slices.Concat(p.Groups, p.AlsoGroups)
+	}
+	return p.Groups
 }
 
 func platformOfClass(name string) string {

@@ -64,6 +64,8 @@ type Finding struct {
 	Fix     string `json:"fix"`
 	// Also contains other objects with the same problem and cause.
 	Also []manifests.ID `json:"also,omitempty"`
+	// Repeats counts the other findings with the same cause that name no object.
+	Repeats int `json:"repeats,omitempty"`
 	// Removal is set if a release of Kubernetes causes the problem.
 	Removal *Removal `json:"removal,omitempty"`
 	// Limit is set if each new cluster uses up a part of it.
@@ -160,20 +162,36 @@ func (r *Report) Ignore(list []Ignore) {
 	})
 }
 
-// Condensed returns findings with one for each cause: an object that several others miss, or the reason why several
-// sources were not read. The first of each stays, and lists the objects of the others.
+// cause is the same for findings that one change fixes.
+func (f Finding) cause() string {
+	cause := f.Fingerprint
+	switch {
+	case f.Rule == "missing-definition" && strings.Contains(f.Object.Group, "."):
+		cause = f.Object.Group
+	case f.Rule == sourceGone && f.Subject != "":
+		cause = f.Subject[strings.LastIndex(f.Subject, " ")+1:] // the row of the table
+	case f.Subject != "" && (f.Unchecked() || strings.HasPrefix(f.Rule, "missing-")):
+		cause = f.Subject
+	case f.Rule == "invalid-manifest" && f.Origin.File != "": // a template or a base that is rendered several times
+		cause = f.Origin.String()
+	}
+	return strings.Join([]string{f.Rule, string(f.Severity), cause}, "\x00")
+}
+
+// Condensed returns one finding for each cause, such as an object that several others miss. The first of each stays,
+// and lists the objects of the others.
 func Condensed(findings []Finding) (out []Finding) {
 	first := map[string]int{}
 	for _, f := range findings {
-		cause := f.Fingerprint
-		if f.Subject != "" && (f.Unchecked() || strings.HasPrefix(f.Rule, "missing-")) {
-			cause = strings.Join([]string{f.Rule, string(f.Severity), f.Subject}, "\x00")
-		}
+		cause := f.cause()
 		i, seen := first[cause]
 		if !seen {
 			first[cause], f.Also = len(out), slices.Clone(f.Also)
 			out = append(out, f)
 			continue
+		}
+		if f.Object == (manifests.ID{}) {
+			out[i].Repeats = max(out[i].Repeats, f.Repeats) + 1
 		}
 		for _, id := range append([]manifests.ID{f.Object}, f.Also...) {
 			if id != out[i].Object && !slices.Contains(out[i].Also, id) {

@@ -79,6 +79,8 @@ type Fault struct {
 	Fetch *manifests.FetchError
 	// Chart is true if a chart was skipped.
 	Chart bool
+	// Hides is true if the fault kept a whole path from being rendered.
+	Hides bool
 	// Fix replaces that of the rule, unless it is empty.
 	Fix string
 	// Template is true if the fault is in a template of a chart, and Syntax if that fails with any values.

@@ -79,7 +79,7 @@ func (c *checker) empty() {
 		}
 		inPath := slices.ContainsFunc(c.in.Units, func(u manifests.Unit) bool { return u.Name == o.Origin.Unit && u.Definition == manifests.ID{} })
 		switch {
-		case written && inPath && it.is(applicationKind):
+		case written && inPath && it.is(applicationKind) && !strings.Contains("/"+o.Origin.File, "/templates/"): // else a chart is the root
 			c.report(it, finding{rule: "empty-root", message: "{} finds no manifests in its source"})
 		case it.is(applicationSetKind):
 			c.report(it, finding{rule: NotChecked, subject: "no Application", message: "{} generates no Application",
@@ -118,7 +118,7 @@ func (r *Report) Unchecked() string {
 		if !f.Unchecked() {
 			continue
 		}
-		if n += 1 + len(f.Also); f.Object.Kind != "HelmRelease" && !f.chart {
+		if n += 1 + len(f.Also) + f.Repeats; f.Object.Kind != "HelmRelease" && !f.chart {
 			noun = "source"
 		}
 	}

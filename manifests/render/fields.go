@@ -7,6 +7,7 @@ import (
 	"net/url"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
@@ -305,4 +306,13 @@ func redacted(value string) string {
 		}
 	}
 	return text.Shorten(value, longest)
+}
+
+// dropRemotes removes the remote bases of a kustomization, if the renderer is to read only local ones.
+func (s *survey) dropRemotes(k *kustomization) {
+	for _, name := range []string{"resources", "bases", "components"} {
+		if list := field(k.root, name); list != nil && s.r.onlyLocal {
+			list.Content, k.changed = slices.DeleteFunc(list.Content, func(n *yaml.Node) bool { return isRemote(n.Value) }), true
+		}
+	}
 }

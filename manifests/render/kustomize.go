@@ -38,7 +38,16 @@ func (r *renderer) kustomize(ctx context.Context, unit, dir string) ([]manifests
 	pre, err := r.survey(ctx, unit, dir)
 	if r.options.SkipRemote && errors.Is(err, ErrRemote) {
 		r.unread = append(r.unread, err)
-		return nil, nil
+		if r.onlyLocal {
+			return nil, nil
+		}
+		r.onlyLocal = true
+		defer func(known int) { r.onlyLocal, r.unread = false, r.unread[:known] }(len(r.unread))
+		objects, err := r.kustomize(ctx, unit, dir)
+		if err != nil { // as when a patch is for a remote object
+			return nil, ctx.Err()
+		}
+		return objects, nil
 	}
 	if err != nil {
 		return nil, err

@@ -37,7 +37,8 @@ type Options struct {
 	AllowRemoteBases bool
 	// Offline rejects these URLs even with AllowRemoteBases.
 	Offline bool
-	// SkipRemote skips a kustomization that fails with ErrRemote, and adds its error to Result.Unread.
+	// SkipRemote builds a kustomization that fails with ErrRemote without its remote bases, or else skips it. Its
+	// error is in Result.Unread.
 	SkipRemote bool
 	// Clone fetches other repositories whose directories kustomizations name; nil rejects them. It
 	// is used only with AllowRemoteBases.
@@ -194,6 +195,8 @@ type renderer struct {
 	budget   budget
 	warnings warnings
 	unread   []error
+	// onlyLocal is true while a kustomization is built without its remote bases.
+	onlyLocal bool
 	// lastKeyWins accepts duplicate keys with a warning.
 	lastKeyWins bool
 	// changes apply to the kustomization of the rendered directory; nil for none.

@@ -113,6 +113,7 @@ func (s *survey) directory(ctx context.Context, dir string, from place, forConfi
 		return
 	}
 	s.deprecations(k)
+	s.dropRemotes(k)
 	if dir == s.dir && s.r.changes != nil {
 		s.change(k, dir)
 	}

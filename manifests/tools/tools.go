@@ -25,6 +25,8 @@ type Tool struct {
 	Owns string `json:"owns"`
 	// Outputs are the usual names of a directory in which users commit what the tool generates.
 	Outputs []string `json:"outputs"`
+	// Language is the name of another entry, whose files belong to this tool in a repository that has both.
+	Language string `json:"language"`
 	// InArgoCD is true if Refloat renders the files as the source of an Application.
 	InArgoCD bool `json:"inArgoCD"`
 	// Command prints the manifests. Words in capitals are for the user to fill in. It is optional.

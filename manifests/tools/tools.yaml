@@ -55,11 +55,13 @@
 - name: Timoni
   files: ["*.cue"]
   contains: '(?ms)^bundle: \{.*\binstances:|^timoni: \{'
+  language: CUE
   command: timoni bundle build --file FILE
 - name: Tanka (Jsonnet)
   files: [spec.json, "*.jsonnet"]
   contains: 'tanka\.dev/'
   outputs: &outputs [compiled, dist, generated, manifests, output, rendered]
+  language: Jsonnet
   command: tk show --dangerous-allow-redirect ENVIRONMENT
 - name: Jsonnet
   files: ["*.jsonnet"]

@@ -167,8 +167,14 @@ func (s *scanner) settled(u Unread, hasRoots bool) bool {
 	deploys := func(p *part) bool {
 		return slices.ContainsFunc(p.deploys, func(pattern string) bool { return matchesAbove(pattern, u.File) })
 	}
+	ofAnother := func(other Unread) bool {
+		return other.Tool != nil && other.Name() != u.Name() && (other.Tool.Language == u.Name() || other.owns(u.File) && !u.owns(other.File))
+	}
+	if slices.ContainsFunc(s.unread, ofAnother) {
+		return true
+	}
 	if u.Tool == nil { // a root either renders it or does not deploy it
-		return hasRoots || slices.ContainsFunc(s.unread, func(other Unread) bool { return other.owns(u.File) })
+		return hasRoots
 	}
 	committed := func(p *part) bool { return p.runs && hasSegment(p.path, u.Tool.Outputs...) }
 	return slices.ContainsFunc(s.parts, committed) || u.Tool.InArgoCD && slices.ContainsFunc(s.parts, deploys)
@@ -185,7 +191,7 @@ func matchesAbove(pattern, file string) bool {
 }
 
 // fluxClusters returns the directories that Flux syncs: those of flux bootstrap and of a FluxInstance, kustomizations
-// that sync themselves, and the directories with definitions beside all these.
+// that sync themselves, and further directories with definitions beside those or in one named clusters.
 func (s *scanner) fluxClusters(g graph) []string {
 	found := map[string]bool{}
 	for _, dir := range s.synced {
@@ -204,14 +210,16 @@ func (s *scanner) fluxClusters(g graph) []string {
 		}
 	}
 	known = g.from(parts...).reaches
-	for _, dir := range slices.Collect(maps.Keys(found)) {
-		entries, _ := fs.ReadDir(s.files, path.Dir(dir))
-		for _, e := range entries {
-			other := path.Join(path.Dir(dir), e.Name())
-			unknown := func(p *part) bool { return !known[p] && !g.included[p] && g.defines(p) }
-			if e.IsDir() && path.Dir(dir) != "." && !shared.MatchString(e.Name()) && slices.ContainsFunc(g.at(other), unknown) {
-				found[other] = true
-			}
+	parents := map[string]bool{"clusters": len(found) > 0}
+	for dir := range found {
+		parents[path.Dir(dir)] = path.Dir(dir) != "."
+	}
+	unknown := func(p *part) bool { return !known[p] && !g.included[p] && g.defines(p) }
+	for dir, parts := range g.byPath {
+		around := func(other string) bool { return within(other, dir) || within(dir, other) }
+		if parents[path.Dir(dir)] && (parts[0].path != dir || parts[0].form == kustomization) && !shared.MatchString(path.Base(dir)) && slices.ContainsFunc(parts, unknown) &&
+			!slices.ContainsFunc(slices.Collect(maps.Keys(found)), around) {
+			found[dir] = true
 		}
 	}
 	return slices.Sorted(maps.Keys(found))

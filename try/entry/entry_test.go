@@ -83,7 +83,7 @@ func TestFind(t *testing.T) {
 		for file, content := range test.files {
 			tree[file] = &fstest.MapFile{Data: []byte(content)}
 		}
-		if got := fmt.Sprint(Find(tree, test.dir)); got != test.want {
+		if got := pathsOf(Find(tree, test.dir, nil)); got != test.want {
 			t.Errorf("%s: got %s, want %s", name, got, test.want)
 		}
 	}

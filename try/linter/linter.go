@@ -141,7 +141,7 @@ func (r *Result) input(ctx context.Context, snapshot *source.Snapshot, paths []s
 			in.Faults = append(in.Faults, lint.Fault{Rule: string(manifests.NotChecked), Message: fault.Error(), Obstacle: manifests.ObstacleOf(fault)})
 		}
 	}
-	if rendered.Unfinished {
+	if rendered.Unfinished && slices.ContainsFunc(in.Faults, func(f lint.Fault) bool { return f.Rule == "" }) {
 		r.Gaps = append(r.Gaps, Unfinished)
 	}
 	if gap := otherClusters(rendered, o); gap != "" {

@@ -39,6 +39,7 @@ platforms:
   - name: GKE
     groups: [auto.gke.io, cloud.google.com, configmanagement.gke.io, gkebackup.gke.io, hub.gke.io,
       monitoring.googleapis.com, net.gke.io, networking.gke.io]
+    alsoGroups: [autoscaling.k8s.io, constraints.gatekeeper.sh, gateway.networking.k8s.io, snapshot.storage.k8s.io]
     namespaces: [config-management-system, gke-managed-system, gmp-public, gmp-system]
     storageClasses: [standard-rwo, premium-rwo, standard-rwx, premium-rwx]
   - name: EKS
@@ -46,6 +47,7 @@ platforms:
     storageClasses: [gp2, gp3, auto-ebs-sc]
   - name: AKS
     groups: [approuting.kubernetes.azure.com, azmonitoring.coreos.com, karpenter.azure.com]
+    alsoGroups: [secrets-store.csi.x-k8s.io, snapshot.storage.k8s.io]
     namespaces: [aks-istio-ingress, aks-istio-system, app-routing-system]
     storageClasses: [default, managed, managed-csi, managed-csi-premium, managed-premium, azurefile, azurefile-csi, azurefile-csi-premium,
       azurefile-premium]

@@ -3,6 +3,7 @@ source: github.com/k3s-io/helm-controller
 platforms:
   - name: K3s
     groups: [helm.cattle.io, k3s.cattle.io]
+    alsoGroups: [traefik.containo.us, traefik.io]
     storageClasses: [local-path]
 kinds:
   - match: [HelmChart.helm.cattle.io]

@@ -50,7 +50,7 @@ func finding(w io.Writer, f lint.Finding) {
 	if (f.Object != manifests.ID{}) {
 		head += ": " + f.Object.String()
 	}
-	if n := len(f.Also); n > 0 {
+	if n := len(f.Also) + f.Repeats; n > 0 {
 		head += fmt.Sprintf(" and %d more", n)
 	}
 	fmt.Fprintln(w, printable(head))
