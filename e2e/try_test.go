@@ -82,3 +82,46 @@ spec: {interval: 1h, path: apps, prune: true, sourceRef: {kind: GitRepository, n
 		t.Errorf("left: %v, %v", left, processesOf(work))
 	}
 }
+
+// TestExtendedTryWithoutWhatIsOutsideGit drills a root chart with values, whose Application has an encrypted Secret, a
+// claim of a class of K3s, and a Role in the namespace of Argo CD. The drill has none of these.
+func TestExtendedTryWithoutWhatIsOutsideGit(t *testing.T) {
+	parallel(t)
+	const encrypted = "ENC[AES256_GCM,data:AAAA,iv:AAAA,tag:AAAA,type:str]"
+	repo := newRepository(t, map[string]string{
+		"root/Chart.yaml": "{apiVersion: v2, name: root, version: 1.0.0}", "root/values-prod.yaml": "path: apps",
+		"root/templates/apps.yaml": `apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: apps, namespace: argocd}
+spec:
+  project: default
+  source: {repoURL: "https://git.example.com/fleet", path: {{ required "set path" .Values.path }}}
+  destination: {server: "https://kubernetes.default.svc", namespace: default}
+`,
+		"apps/secret.yaml": "apiVersion: v1\nkind: Secret\nmetadata: {name: login}\ndata:\n  password: " + encrypted + "\nsops:\n  mac: " + encrypted + "\n",
+		"apps/role.yaml":   "apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\nmetadata: {name: sync, namespace: argocd}\n",
+		"apps/web.yaml": `apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: data}
+spec: {storageClassName: local-path, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: web}
+spec: {containers: [{name: main, image: "web:1", envFrom: [{secretRef: {name: login}}]}], volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]}
+`,
+	})
+	work, err := os.MkdirTemp(box.home, "try")
+	check(t, err)
+	cmd := exec.CommandContext(t.Context(), box.refloat, "try", repo.dir, "--offline", "--kubernetes-version", "1.36", "--timeout", "10m", "--report-dir", t.TempDir())
+	cmd.Env = append(os.Environ(), "TMPDIR="+work)
+	out, _ := cmd.CombinedOutput()
+	for _, want := range []string{
+		"Would come up: yes, but encrypted values were not checked without their key\n", "StorageClass.storage.k8s.io local-path, which comes with K3s",
+		"4 objects verified", "1 claim used the default StorageClass of the sandbox; encrypted values were placeholders",
+	} {
+		if !bytes.Contains(out, []byte(want)) || cmd.ProcessState.ExitCode() != 3 {
+			t.Fatalf("%s, want %q in:\n%s", cmd.ProcessState, want, out)
+		}
+	}
+}

@@ -102,6 +102,7 @@ func (t *Trial) account() {
 		}
 		return nil
 	})
+	t.pointToIdle(idle)
 	if len(t.Paths) == 0 && !t.FirstOnly && t.base == nil {
 		t.warnOfIdle(idle, used)
 	}
@@ -139,6 +140,19 @@ func (t *Trial) accountFor(name string, unknown map[string]string) File {
 		}
 	}
 	return f
+}
+
+// pointToIdle changes the advice for missing objects that an idle file has.
+func (t *Trial) pointToIdle(idle map[string]bool) {
+	for _, c := range t.Clusters {
+		for i, f := range c.Findings {
+			if id := f.Missing(); id.Name != "" {
+				if files := slices.DeleteFunc(t.survey.Defines(id.Kind, id.Name), func(name string) bool { return !idle[name] }); len(files) > 0 {
+					c.Findings[i].Fix = files[0] + " has it, but nothing deploys that file. Add it to the cluster."
+				}
+			}
+		}
+	}
 }
 
 // warnOfIdle adds one finding with the highest directories whose manifests are all idle.

@@ -117,16 +117,34 @@ func (t *Trial) checkApart(ctx context.Context, c target, faults []lint.Fault) (
 	}
 	for _, paths := range compatible(good, c.Guessed) {
 		c.Paths = paths
-		each, err := t.check(ctx, c, faults)
+		each, err := t.checkTogether(ctx, c, faults, left)
 		if err != nil {
 			return nil, err
-		}
-		if each.left = left; slices.ContainsFunc(faults, func(f lint.Fault) bool { return f.Rule != lint.NotChecked }) {
-			each.Gaps = append(each.Gaps, linter.Unfinished)
 		}
 		all = append(all, each)
 	}
 	return all, nil
+}
+
+// checkTogether lints paths that render alone. If two still define an object differently, such as their Namespace,
+// they are applied one after the other or not both, so the later one is left out.
+func (t *Trial) checkTogether(ctx context.Context, c target, faults []lint.Fault, left []string) (checked, error) {
+	out, err := t.check(ctx, c, faults)
+	if err == nil && len(out.Faults) > 0 && out.Faults[0].Rule == "duplicate-object" && len(c.Paths) > 1 {
+		f := out.Faults[0]
+		i := slices.IndexFunc(c.Paths, func(p string) bool { return within(f.File, p) })
+		if i < 0 { // it is in a base
+			i = len(c.Paths) - 1
+		}
+		f.Rule, f.Fix = lint.NotChecked, "Keep one of them, or list the clusters in .refloat.yaml (refloat try --init)."
+		f.Message = c.Paths[i] + " was left out, because " + f.Message
+		left, c.Paths = append(slices.Clip(left), c.Paths[i]), without(c.Paths, c.Paths[i])
+		return t.checkTogether(ctx, c, append(slices.Clip(faults), f), left)
+	}
+	if out.left = left; !slices.Contains(out.Gaps, linter.Unfinished) && slices.ContainsFunc(faults, func(f lint.Fault) bool { return f.Hides && f.Rule != lint.NotChecked }) {
+		out.Gaps = append(out.Gaps, linter.Unfinished)
+	}
+	return out, err
 }
 
 // ofPath returns the faults to report for a path that does not render. If it is only a guess, they are no errors,

@@ -201,6 +201,8 @@ func (d *driver) try(ctx context.Context, id manifests.ID, patient bool) (bool, 
 		return false, nil
 	case errors.As(err, &a.skipped):
 		a.skipped = &skippedError{Err: err, Meant: a.skipped.Meant, Cause: a.skipped.Cause} // adds the location
+	case d.options.Partial && !d.options.Everything && errors.Is(err, render.ErrRemote):
+		a.skipped = &skippedError{Err: err}
 	case errors.Is(err, context.Canceled), errors.Is(err, context.DeadlineExceeded):
 		return false, err
 	default:

@@ -17,11 +17,11 @@ import (
 	"github.com/refloat-dev/refloat/manifests/source"
 )
 
-// renderReadable is renderEntries, but for lint a kustomization with a remote base that was not read
-// is a fault, so that it does not hide the problems of the others.
+// renderReadable is renderEntries, but a partial rendering continues without the remote bases that were not read, so
+// that they do not hide the problems of the rest.
 func (d *driver) renderReadable(ctx context.Context, snap *source.Snapshot, paths []string, o render.Options, charts *Charts) (*render.Result, error) {
 	all, failure := d.renderEntries(ctx, snap, paths, o, charts)
-	if !d.options.Everything || !d.options.Partial || !errors.Is(failure, render.ErrRemote) {
+	if !d.options.Partial || !errors.Is(failure, render.ErrRemote) {
 		return all, failure
 	}
 	o.SkipRemote, o.Ignored, d.unreadable = true, flux.Ignored(snap.FS), nil
@@ -29,7 +29,15 @@ func (d *driver) renderReadable(ctx context.Context, snap *source.Snapshot, path
 	if err != nil || len(all.Objects) == 0 {
 		return nil, failure
 	}
-	return all, d.tolerated(all.Unread)
+	if d.options.Everything {
+		return all, d.tolerated(all.Unread)
+	}
+	for _, unread := range all.Unread {
+		if at, ok := errors.AsType[*render.InputError](unread); ok {
+			all.Warnings = append(all.Warnings, manifests.NotChecked.Warningf(manifests.Origin{File: at.File, Line: at.Line}, "%s", at.Message))
+		}
+	}
+	return all, nil
 }
 
 // renderEntries renders the state paths. A path that Flux syncs need not be valid without its

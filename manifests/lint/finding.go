@@ -145,6 +145,9 @@ type Ignore struct {
 	Reason string `json:"reason,omitempty"`
 }
 
+// Missing returns the object that does not exist, if that is the problem.
+func (f Finding) Missing() manifests.ID { return f.missing }
+
 // Selects reports whether the entry is for a finding.
 func (i Ignore) Selects(f Finding) bool {
 	inFile := i.File == "" || doublestar.MatchUnvalidated(path.Join(i.File, "**"), f.Origin.File) || doublestar.MatchUnvalidated(i.File, f.Origin.File)

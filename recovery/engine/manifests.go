@@ -119,6 +119,11 @@ func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request 
 	if err != nil {
 		return nil, InputFault(v1alpha1.ReasonStateInvalid, fmt.Errorf("%s%w", at, err))
 	}
+	if request.OnlyForLint {
+		r := &Rendered{Commit: snapshot.Commit, Cluster: made, State: expanded.Objects, Units: expanded.Units, KnownKinds: request.KnownKinds, given: request.BootstrapSecrets, expanded: expanded}
+		r.configure(snapshot)
+		return r, nil
+	}
 	state := new(*expanded) // other runs may share expanded, so only the copy may change
 	state.Warnings = slices.Clip(state.Warnings)
 	if request.Drill != nil && (e.Partial || e.Offline) {
@@ -149,13 +154,17 @@ func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request 
 		Warnings: append(append(snapshot.Warnings, state.Warnings...), graph.Warnings...), Drilled: drilled, Confidential: state.Confidential, expanded: expanded,
 		OnlyCached: state.OnlyCached, Stuck: state.Private.ScrubError(graph.Stuck(gitops.IDs(request.BootstrapSecrets))),
 	}
-	if config, err := repoconfig.Read(snapshot.FS); err != nil { // a rebuild does not depend on the file
-		r.Warnings = append(r.Warnings, "no finding is ignored: "+err.Error())
-	} else {
-		r.ignore = config.Ignore
-	}
+	r.configure(snapshot)
 	r.Warnings = e.withSkipped(slices.Concat(pastPromotionInRun(src, state.Sources, state.Private.Scrub), pastPromotion(src, state.Objects, state.Private.Scrub), r.Warnings), state.Skipped)
 	return r, nil
+}
+
+// configure reads the findings that the repository ignores. A rebuild does not depend on that file.
+func (r *Rendered) configure(snapshot *source.Snapshot) {
+	config, err := repoconfig.Read(snapshot.FS)
+	if r.ignore = config.Ignore; err != nil {
+		r.Warnings = append(r.Warnings, "no finding is ignored: "+err.Error())
+	}
 }
 
 // withSkipped adds the definitions that were not expanded to warnings. With Partial, those whose
@@ -216,7 +225,7 @@ func (e *engine) expandOptions(request RenderRequest, kubernetes string, read *i
 		screen = &gitops.Screen{Trusted: e.Trusted}
 	}
 	return gitops.Options{
-		Helm: helm, Partial: e.Partial, Placeholders: e.Partial, Screen: screen, PathValues: request.PathValues,
+		Helm: helm, Partial: e.Partial || request.OnlyForLint, Placeholders: e.Partial, Screen: screen, PathValues: request.PathValues,
 		Remotes: &gitops.RemoteOptions{
 			CacheDir: own.CacheDir, Own: own, Pins: request.Sources, Confirm: request.Confirm, Now: own.Now,
 		},

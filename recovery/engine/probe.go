@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -37,6 +38,8 @@ func (e *engine) Lint(rendered *Rendered, plan v1alpha1.RecoveryPlanSpec, now ti
 	in.Settings = LintSettings(capi.Settings(rendered.Cluster))
 	if rendered.expanded != nil {
 		in.Private = rendered.expanded.Private
+		skipped, _ := lint.Pitfalls(rendered.expanded.Warnings, false) // they may have what the others miss
+		in.Faults = slices.DeleteFunc(skipped, func(f lint.Fault) bool { return f.Rule != lint.NotChecked })
 	}
 	for _, s := range plan.BootstrapSecrets {
 		in.BootstrapSecrets = append(in.BootstrapSecrets, manifests.ID{Kind: "Secret", Namespace: s.Namespace, Name: s.SecretRef.Name})

@@ -55,6 +55,8 @@ type RenderRequest struct {
 	Sources []gitops.SourcePin
 	// Confirm also asks the other repositories whose commit is in the cache, and reuses no kept rendering.
 	Confirm bool
+	// OnlyForLint skips the units that cannot be read, and does not order the objects. Only Lint can use the result.
+	OnlyForLint bool
 	// Record keeps what the rendering reads, for Rendered.Inputs.
 	Record bool
 	// Replay replaces the network. It needs Commit, Charts and Sources. ReplayName identifies it.

@@ -8,6 +8,7 @@ import (
 	"path"
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/refloat-dev/refloat/manifests/tools"
 )
@@ -113,6 +114,16 @@ func (v *Survey) Manifests() (paths []string) {
 		paths = append(paths, p.path)
 	}
 	return paths
+}
+
+// Defines returns the files that have an object with this kind and name, in any namespace.
+func (v *Survey) Defines(kind, name string) (files []string) {
+	for _, p := range v.scanner.parts {
+		if slices.ContainsFunc(slices.Concat(p.objects, p.namespaces), func(id string) bool { return strings.HasPrefix(id, kind+"/") && path.Base(id) == name }) {
+			files = append(files, p.path)
+		}
+	}
+	return files
 }
 
 // Behind returns the files, kustomizations and charts that the definitions in a file lead to.
@@ -234,12 +245,16 @@ func rooted(entries []*entry) []*entry {
 	}
 	return slices.DeleteFunc(slices.Clone(entries), func(e *entry) bool {
 		beside := func(root *entry) bool {
-			dir := path.Dir(root.path)
-			return root.form == plainFile && e.form != chart && (path.Dir(e.path) == dir && e.form == plainFile || dir != "." && bootstrap.MatchString(dir) && within(e.path, dir))
+			return root.form == plainFile && e.form == plainFile && path.Dir(e.path) == path.Dir(root.path)
 		}
-		return !e.root && !slices.ContainsFunc(roots, beside) && !bootstrap.MatchString(e.path)
+		installs := func(p *part) bool { return slices.ContainsFunc(p.includes, argoInstallation.MatchString) }
+		return !e.root && !slices.ContainsFunc(roots, beside) && !bootstrap.MatchString(e.path) && !slices.ContainsFunc(slices.Collect(maps.Keys(e.reaches)), installs)
 	})
 }
 
-// bootstrap matches the paths of what is applied before a root.
-var bootstrap = regexp.MustCompile(`(?i)(^|/)(_?bootstrap|argo-?cd|projects|namespaces?)(/|$|\.ya?ml$)`)
+var (
+	// bootstrap matches the paths of what is applied before a root.
+	bootstrap = regexp.MustCompile(`(?i)(^|/)(_?bootstrap/|(argo-?cd|projects|namespaces)/[^/]+\.ya?ml$|(_?bootstrap|argo-?cd|projects|namespaces)$)`)
+	// argoInstallation matches the URL of the manifests of Argo CD.
+	argoInstallation = regexp.MustCompile(`argoproj/argo-cd/`)
+)

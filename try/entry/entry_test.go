@@ -14,6 +14,45 @@ func application(name, spec string) string {
 	return "apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: " + name + "}\nspec: " + spec + "\n"
 }
 
+const syncApps = "apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\nmetadata: {name: apps}\nspec: {path: apps}\n"
+
+func treeOf(files map[string]string) fstest.MapFS {
+	tree := fstest.MapFS{}
+	for file, content := range files {
+		tree[file] = &fstest.MapFile{Data: []byte(content)}
+	}
+	return tree
+}
+
+func pathsOf(s *Survey) string {
+	var all [][]string
+	for _, c := range s.Clusters {
+		all = append(all, c.Paths)
+	}
+	return fmt.Sprint(all)
+}
+
+func TestAliases(t *testing.T) {
+	const own, upstream, other = "https://example.com/me/fleet", "git@example.com:team/fleet.git", "https://example.com/team/apps"
+	for name, test := range map[string]struct {
+		sources map[string]string
+		want    string
+	}{
+		"a fork":                       {map[string]string{own: "apps", upstream: "apps"}, "[" + upstream + "]"},
+		"a copy with another name":     {map[string]string{other: "apps"}, "[" + other + "]"},
+		"another one with equal paths": {map[string]string{own: "apps", other: "apps"}, "[]"},
+		"a namesake with other paths":  {map[string]string{upstream: "elsewhere"}, "[]"},
+	} {
+		files := map[string]string{"apps/a.yaml": object("a")}
+		for url, dir := range test.sources {
+			files["root.yaml"] += "---\n" + application(dir, fmt.Sprintf("{source: {repoURL: %q, path: %s}}", url, dir))
+		}
+		if got := fmt.Sprint(Find(treeOf(files), ".", []string{own}).Aliases); got != test.want {
+			t.Errorf("%s: got %s, want %s", name, got, test.want)
+		}
+	}
+}
+
 func TestFind(t *testing.T) {
 	type files = map[string]string
 	flux := files{
@@ -63,9 +102,9 @@ func TestFind(t *testing.T) {
 		"overlays":                  {overlays, ".", "[[a/dev b/dev crds] [a/prod b/prod crds]]"},
 		"in an overlay":             {overlays, "a/dev", "[[a/dev]]"},
 		"in a base":                 {overlays, "a/base", "[[a/dev] [a/prod]]"},
-		"in a folder without parts": {overlays, "docs", "[[a/dev b/dev crds] [a/prod b/prod crds]]"},
+		"in a folder without parts": {overlays, "docs", "[]"},
 		"Flux":                      {flux, ".", "[[clusters/dev] [clusters/prod]]"},
-		"Flux, in the apps":         {flux, "apps", "[[clusters/dev] [clusters/prod]]"},
+		"Flux, in unused apps":      {flux, "apps", "[[apps]]"},
 		"Flux, in a cluster":        {flux, "clusters/dev/flux-system", "[[clusters/dev]]"},
 		"Flux Operator": {files{
 			"c/dev/i.yaml": "apiVersion: fluxcd.controlplane.io/v1\nkind: FluxInstance\nmetadata: {}\nspec: {sync: {path: ./c/dev}}", "apps/a.yaml": object("a"),
@@ -75,15 +114,31 @@ func TestFind(t *testing.T) {
 			"apps/set.yaml":  application("set", "{generators: [{git: {directories: [{path: 'teams/*'}]}}], source: {path: '{{path}}'}}"),
 			"web/Chart.yaml": "", "teams/a/x.yaml": object("a"),
 		}, "web", "[[boot]]"},
+		"a root, its neighbor and leftovers": {files{
+			"root.yaml": application("root", "{source: {path: apps}}"), "project.yaml": object("project"), "apps/a.yaml": object("a"),
+			"scratch/b.yaml": object("b"), "argocd/web/overlays/dev/kustomization.yaml": "",
+			"install/kustomization.yaml": "resources: [https://example.com/argoproj/argo-cd/install.yaml]",
+		}, ".", "[[install project.yaml root.yaml]]"},
+		"a root for each cluster": {files{
+			"boot/dev.yaml": application("root", "{source: {path: dev}}"), "boot/prod.yaml": application("root", "{source: {path: prod}}"),
+			"dev/a.yaml": object("a"), "prod/a.yaml": object("a"),
+		}, ".", "[[boot/dev.yaml] [boot/prod.yaml]]"},
+		"roots that share a chart": {files{
+			"a/app.yaml": application("a", "{source: {path: chart}}"), "b/app.yaml": application("b", "{source: {path: chart}}"), "chart/Chart.yaml": "",
+		}, ".", "[[a b]]"},
+		"Applications of other repositories": {files{"a/app.yaml": application("a", "{source: {path: other}}"), "b/x.yaml": object("b")}, ".", "[[.]]"},
+		"a cluster that was not bootstrapped": {files{
+			"clusters/prod/flux-system/gotk-sync.yaml": "", "clusters/base/apps.yaml": syncApps, "clusters/dev/apps.yaml": syncApps,
+		}, ".", "[[clusters/dev] [clusters/prod]]"},
+		"an unused bundle": {files{
+			"bundles/a/kustomization.yaml": "", "bundles/b/kustomization.yaml": "", "prod/kustomization.yaml": "resources: [../bundles/a]",
+		}, ".", "[[prod]]"},
+		"committed output": {files{".kapitan": "", "in/a.yaml": object("a"), "compiled/a/x.yaml": object("a"), "compiled/b/x.yaml": object("b")}, ".", "[[compiled/a] [compiled/b]]"},
 		"a root that manages itself": {files{
 			"apps/root.yaml": application("root", "{source: {path: apps}}"), "apps/a.yaml": object("a"),
 		}, ".", "[[apps/root.yaml]]"},
 	} {
-		tree := fstest.MapFS{}
-		for file, content := range test.files {
-			tree[file] = &fstest.MapFile{Data: []byte(content)}
-		}
-		if got := pathsOf(Find(tree, test.dir, nil)); got != test.want {
+		if got := pathsOf(Find(treeOf(test.files), test.dir, nil)); got != test.want {
 			t.Errorf("%s: got %s, want %s", name, got, test.want)
 		}
 	}

@@ -44,9 +44,10 @@ type part struct {
 	// defines is true if it has definitions of Flux or Argo CD. syncs has the patterns of its Kustomizations.
 	defines bool
 	syncs   []string
-	// objects identify the objects in a file. runs is true if one of them is a workload.
-	objects []string
-	runs    bool
+	// objects identify the objects in a file, except namespaces, which independent applications often repeat. runs is
+	// true if one of them is a workload.
+	objects, namespaces []string
+	runs                bool
 }
 
 // scanner collects the parts of a repository.
@@ -199,8 +200,10 @@ func (s *scanner) file(name string, data []byte, inner bool) {
 	p := &part{path: name, inner: inner}
 	for _, d := range all {
 		gk := kindOf(d)
-		if gk.Kind != "" && gk.Kind != "Namespace" { // independent applications often repeat their Namespace
-			p.objects = append(p.objects, gk.Kind+"/"+nested.String(d, "metadata", "namespace")+"/"+nested.String(d, "metadata", "name"))
+		if id := gk.Kind + "/" + nested.String(d, "metadata", "namespace") + "/" + nested.String(d, "metadata", "name"); gk.Kind == "Namespace" {
+			p.namespaces = append(p.namespaces, id)
+		} else if gk.Kind != "" {
+			p.objects = append(p.objects, id)
 		}
 		_, runs := workload.Path(gk)
 		p.runs = p.runs || runs

@@ -98,7 +98,7 @@ var startChecks = []step{
 var commitChecks = []step{
 	{checkEach, recoverability.CheckClusterAPI, (*evaluation).earlierFindings},
 	{imagesLimit, recoverability.CheckImages, (*evaluation).pullable},
-	{checkEach, recoverability.CheckLint, (*evaluation).lint},
+	{renderLimit, recoverability.CheckLint, (*evaluation).lint},
 	{checkEach, recoverability.CheckExpiry, (*evaluation).expiring},
 	{rehearsalLimit, recoverability.CheckValidation, (*evaluation).creatable},
 	{checkEach, recoverability.CheckOldCluster, (*evaluation).namesOldCluster},
@@ -233,11 +233,19 @@ func (e *evaluation) rendered(m *rendering.Result) {
 	e.facts.Rendered = &recoverability.Rendered{Commit: first.Commit, Digest: first.RebuildDigest, Objects: len(first.State), Infrastructure: m.Cluster.Infrastructure()}
 }
 
-func (e *evaluation) lint(context.Context) error {
-	if e.manifests == nil {
+// lint checks the manifests. If they did not render, it checks the units that do, so that one that cannot be fetched
+// does not hide the problems of the others.
+func (e *evaluation) lint(ctx context.Context) error {
+	var rendered *engine.Rendered
+	if e.manifests != nil {
+		rendered = e.manifests.Rendered
+	} else if _, fetched := errors.AsType[*engine.CommitError](e.fetched.renderErr); fetched {
+		rendered, _ = e.Renderer.ForLint(ctx, e.run) // the error of the whole rendering is a blocker already
+	}
+	if rendered == nil {
 		return nil
 	}
-	report, err := e.Engine.Lint(e.manifests.Rendered, e.run.Status.Pinned.Plan, e.facts.Now)
+	report, err := e.Engine.Lint(rendered, e.run.Status.Pinned.Plan, e.facts.Now)
 	if err != nil {
 		return err
 	}

@@ -66,15 +66,25 @@ func (r *Renderer) Render(ctx context.Context, run *v1alpha1.RecoveryRun, commit
 	return r.RenderFrozen(ctx, run, commit, frozen)
 }
 
-// RenderFrozen renders a commit with the pins of the run and with the stored chart output.
-func (r *Renderer) RenderFrozen(ctx context.Context, run *v1alpha1.RecoveryRun, commit string, frozen []gitops.FrozenRelease) (*Result, error) {
+// ForLint renders the units of the current commit that can be read, as in engine.RenderRequest.OnlyForLint.
+func (r *Renderer) ForLint(ctx context.Context, run *v1alpha1.RecoveryRun) (*engine.Rendered, error) {
+	request, err := r.request(ctx, run, "", nil)
+	if err != nil {
+		return nil, err
+	}
+	request.OnlyForLint, request.Record = true, false
+	return r.Engine.Render(ctx, request)
+}
+
+// request returns the request for a commit, with the Secrets that it needs.
+func (r *Renderer) request(ctx context.Context, run *v1alpha1.RecoveryRun, commit string, frozen []gitops.FrozenRelease) (request engine.RenderRequest, err error) {
 	plan := run.Status.Pinned.Plan
 	if plan.Source.AwaitsPromotion() { // without a ref, the default branch would be read
-		return nil, recovery.Faultf(v1alpha1.ReasonNotPromoted, "no commit was promoted from plan %s yet (spec.source.promotedFrom). Run refloat cluster promote, or set spec.source.ref.commit", plan.Source.PromotedFrom.Plan)
+		return request, recovery.Faultf(v1alpha1.ReasonNotPromoted, "no commit was promoted from plan %s yet (spec.source.promotedFrom). Run refloat cluster promote, or set spec.source.ref.commit", plan.Source.PromotedFrom.Plan)
 	}
 	from, err := r.pinnedPoint(ctx, run)
 	if err != nil {
-		return nil, err
+		return request, err
 	}
 	src := plan.Source
 	if from != nil { // only the keys for signatures are needed
@@ -82,14 +92,14 @@ func (r *Renderer) RenderFrozen(ctx context.Context, run *v1alpha1.RecoveryRun, 
 	}
 	credentials, err := r.Source(ctx, run, src)
 	if err != nil {
-		return nil, err
+		return request, err
 	}
 	name := recovery.TargetName(run, plan.Cluster.Name)
-	request := engine.RequestFor(plan, run.Namespace, name, commit, credentials)
+	request = engine.RequestFor(plan, run.Namespace, name, commit, credentials)
 	request.Directories, request.Confirm, request.Record = failover.Directories(run), r.Confirm, r.Points != nil && !r.Confirm
 	request.SuspendGitOps = recovery.AfterAttack(run) && run.Status.Pinned.Point != nil
 	if request.BootstrapSecrets, err = r.BootstrapSecretData(ctx, run); err != nil {
-		return nil, err
+		return request, err
 	}
 	if commit != "" {
 		request.Frozen, request.Ref = frozen, refOf(run.Status.Pinned.Origin)
@@ -100,13 +110,22 @@ func (r *Renderer) RenderFrozen(ctx context.Context, run *v1alpha1.RecoveryRun, 
 		request.Replay, request.ReplayName, request.Commit, request.Ref = from.Inputs, from.Name, from.Commit, from.Ref
 		request.Charts, request.Sources = each(from.Charts, chartPin), each(from.Sources, sourcePin)
 	} else if request.Mirrors, err = r.Mirrors(ctx, run); err != nil {
-		return nil, err
+		return request, err
 	}
 	if request.Drill, err = r.DrillOptions(run); err != nil {
-		return nil, err
+		return request, err
 	}
 	if run.Spec.Operation == v1alpha1.OperationDrill && request.Drill == nil {
 		request.Data = false // without the profile, the restored databases would write to the real archives
+	}
+	return request, nil
+}
+
+// RenderFrozen renders a commit with the pins of the run and with the stored chart output.
+func (r *Renderer) RenderFrozen(ctx context.Context, run *v1alpha1.RecoveryRun, commit string, frozen []gitops.FrozenRelease) (*Result, error) {
+	request, err := r.request(ctx, run, commit, frozen)
+	if err != nil {
+		return nil, err
 	}
 	rendered, err := r.Engine.Render(ctx, request)
 	if err != nil {
