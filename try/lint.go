@@ -209,6 +209,9 @@ func (t *Trial) add(now checked, before *lint.Report, began time.Time) {
 	paths := now.target.Paths
 	c := Linted(paths, now.Report, before, append(now.Gaps, notCopied(t.Tree, len(t.Paths) > 0, paths, now.Report)...)...)
 	c.target, c.read, c.Left = now.target, now.read, now.left
+	if c.blank = c.Objects == 0; c.blank && c.Verdict != No {
+		c.Verdict = Unknown
+	}
 	for _, p := range paths {
 		c.Values = append(c.Values, now.target.Values[p]...)
 	}

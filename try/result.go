@@ -57,6 +57,8 @@ type Cluster struct {
 	// read has the files of the rendering, and unfinished those with a definition that was not expanded.
 	read       *recorder
 	unfinished []string
+	// blank is true if no object was rendered.
+	blank bool
 }
 
 // Drill is the summary of a drill that succeeded.
@@ -79,8 +81,6 @@ func Linted(paths []string, found, base *lint.Report, gaps ...string) *Cluster {
 	c := &Cluster{Paths: paths, Verdict: Probably, Gaps: slices.Clip(gaps), Report: found}
 	if found.Worst(lint.Error) {
 		c.Verdict = No
-	} else if found.Objects == 0 {
-		c.Verdict = Unknown
 	}
 	if gap := found.Unchecked(); gap != "" {
 		c.Gaps = append(c.Gaps, gap)
@@ -242,7 +242,7 @@ func (c *Cluster) Answer() string {
 		if len(c.Gaps) > 0 {
 			answer += "; also, " + strings.Join(c.Gaps, ", and ")
 		}
-	case c.Verdict == Unknown && c.Objects == 0:
+	case c.Verdict == Unknown && c.blank:
 		answer += ", because nothing could be checked"
 	case c.Verdict == Unknown:
 		answer += ", because the drill did not finish"

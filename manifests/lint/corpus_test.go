@@ -125,7 +125,7 @@ func TestCorpus(t *testing.T) {
 	}
 	// Other tests cover these rules. order-fault is for unexpected errors.
 	for _, other := range []string{"order-fault", "nondeterministic-render", "object-too-large", "last-applied-too-large",
-		"order-deadlock", "resource-beside-its-release", "crd-needed-at-start", "not-checked", string(manifests.DeprecatedField), lint.DrillFailed} {
+		"order-deadlock", "resource-beside-its-release", "crd-needed-at-start", "not-checked", string(manifests.DeprecatedField), lint.DrillFailed, "empty-root", lint.NotDeployed} {
 		used[other] = true
 	}
 	used["certificate-expiry"], used["credential-expiry"] = true, true // see expiry_test.go
