@@ -206,8 +206,8 @@ docs: ## Build the site in out/docs/site with mdBook, and check its links
 	@sh hack/docs.sh
 
 .PHONY: removals
-removals: ## Renew the table of what Kubernetes removes, from the releases that hack/removals lists
-	$(GO) run ./hack/removals manifests/decay/removals/generated.tsv
+removals: ## Renew the tables of Kubernetes' kinds, fields and removals, from the releases that hack/removals lists
+	$(GO) run ./hack/removals
 
 .PHONY: tzdata
 tzdata: ## Renew the built-in time zone data from IANA's latest release, or FROM=a release file or zoneinfo directory

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -25,6 +26,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/order"
 	"github.com/refloat-dev/refloat/manifests/order/text"
 	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/providers/capi"
 )
 
 type planOptions struct {
@@ -261,7 +263,10 @@ func (o *planOptions) show(ctx context.Context, t terminal, snapshot *source.Sna
 
 func (o *planOptions) showOrder(t terminal, snapshot *source.Snapshot, rendered *preview) error {
 	options, cluster, changes := rendered.options, rendered.cluster, rendered.changes
-	graph, err := order.Build(rendered.Objects, order.Options{Units: rendered.Units, ExistingNamespace: o.hasBootstrapSecret(options), KnownKind: o.state.knownKind})
+	graph, err := order.Build(rendered.Objects, order.Options{
+		Units: rendered.Units, ExistingNamespace: o.hasBootstrapSecret(options), KnownKind: o.state.knownKind,
+		Release: cmp.Or(o.state.version, capi.KubernetesVersion(cluster)),
+	})
 	if err == nil {
 		err = graph.Stuck(o.existing(options))
 	}

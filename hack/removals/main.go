@@ -1,9 +1,8 @@
-// Command removals prints manifests/decay/removals/generated.tsv. It downloads the source of each
-// Kubernetes release as Go modules, and compares the releases. It compiles none of them.
+// Command removals writes the tables of what the releases of Kubernetes remove, and of their kinds and fields.
+// It downloads the source of each release as Go modules, and compares the releases. It compiles none of them.
 //
-// To renew the table, add the new release to releases and run:
-//
-//	go run ./hack/removals manifests/decay/removals/generated.tsv
+// To renew the tables, add the new release to releases, change builtin.Oldest and builtin.Newest, and run
+// make removals.
 package main
 
 import (
@@ -29,16 +28,13 @@ var releases = []string{
 var modules = []string{"kubernetes", "apiserver", "apiextensions-apiserver", "component-base", "controller-manager", "cloud-provider"}
 
 func main() {
-	if err := run(os.Args[1:]); err != nil {
+	if err := run(); err != nil {
 		fmt.Fprintln(os.Stderr, "removals:", err)
 		os.Exit(1)
 	}
 }
 
-func run(args []string) error {
-	if len(args) != 1 {
-		return errors.New("usage: go run ./hack/removals FILE")
-	}
+func run() error {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Hour)
 	defer cancel()
 	var all []release
@@ -49,7 +45,10 @@ func run(args []string) error {
 		}
 		all = append(all, r)
 	}
-	return os.WriteFile(args[0], []byte(table(all)), 0o644)
+	return errors.Join(
+		os.WriteFile("manifests/decay/removals/generated.tsv", []byte(table(all)), 0o644),
+		os.WriteFile("manifests/kinds/builtin/kinds.txt", []byte(kindsTable(supported(all))), 0o644),
+		os.WriteFile("manifests/apply/validity/fields.txt", []byte(fieldsTable(supported(all))), 0o644))
 }
 
 // load downloads and reads one release.

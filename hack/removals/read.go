@@ -25,6 +25,7 @@ type feature struct{ kind, scope, name string }
 // release is what one version of Kubernetes has.
 type release struct {
 	version string
+	spec    openAPI
 	// has contains the file that defines each thing, as module/path.
 	has map[feature]string
 	// locked contains the value of each locked feature gate.
@@ -95,23 +96,16 @@ func (t tree) walk(dirs []string, visit func(file string, n ast.Node)) error {
 }
 
 // readKinds adds the kinds that can be stored.
-func (r release) readKinds(source tree) error {
+func (r *release) readKinds(source tree) error {
 	const file = "api/openapi-spec/swagger.json"
 	text, err := fs.ReadFile(source["kubernetes"], file)
 	if err != nil {
 		return err
 	}
-	var spec struct {
-		Paths map[string]struct {
-			Delete struct {
-				Of struct{ Group, Version, Kind string } `json:"x-kubernetes-group-version-kind"`
-			}
-		}
-	}
-	if err := json.Unmarshal(text, &spec); err != nil {
+	if err := json.Unmarshal(text, &r.spec); err != nil {
 		return fmt.Errorf("%s: %w", file, err)
 	}
-	for _, p := range spec.Paths {
+	for _, p := range r.spec.Paths {
 		if of := p.Delete.Of; of.Kind != "" {
 			r.has[feature{"api", path.Join(of.Group, of.Version), of.Kind}] = "kubernetes/" + file
 		}

@@ -148,10 +148,13 @@ func assess(u *unstructured.Unstructured, env Environment) Assessment {
 	if rule, ok := rules[gk]; ok {
 		return rule(u, env)
 	}
-	if builtin.Lookup(gk) != nil {
-		return fromKstatus(u)
+	if builtin.Lookup(gk) == nil {
+		return custom(u, env)
 	}
-	return custom(u, env)
+	if rule, ok := ruleOf(gk); ok {
+		return rule(u)
+	}
+	return fromKstatus(u)
 }
 
 // rules replace kstatus for some kinds. They are not called for objects that are being deleted

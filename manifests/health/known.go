@@ -24,7 +24,7 @@ var known = map[schema.GroupKind]func(*unstructured.Unstructured) Assessment{
 	openshift.ClusterExtension:  clusterExtension,
 }
 
-// ruleOf returns the rule for a custom kind, and whether there is one.
+// ruleOf returns the rule of a product or of known for a kind, and whether there is one.
 func ruleOf(gk schema.GroupKind) (func(*unstructured.Unstructured) Assessment, bool) {
 	if h := kinds.Of(gk).Health; h != nil {
 		return func(u *unstructured.Unstructured) Assessment { return byProduct(u, h) }, true

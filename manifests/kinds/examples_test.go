@@ -93,6 +93,9 @@ var answers = map[string]func(o manifests.Object, want string) string{
 	"needs": func(o manifests.Object, _ string) string {
 		return list(kinds.Of(o.ID().GroupKind()).Needs, func(n kinds.Need) []string { return named(n.IDs(o.Object, o.GetNamespace())) })
 	},
+	"after": func(o manifests.Object, _ string) string {
+		return list(kinds.Of(o.ID().GroupKind()).After, func(n kinds.Need) []string { return named(n.IDs(o.Object, o.GetNamespace())) })
+	},
 	"defines": func(o manifests.Object, _ string) string {
 		return list(kinds.DefinedBy(o.Unstructured), func(k kinds.DefinedKind) []string {
 			scope := map[bool]string{true: "namespaced"}[k.Namespaced]

@@ -109,6 +109,9 @@ type Facts struct {
 	DerivesSecrets bool `json:"derivesSecrets"`
 	// Needs are the objects that an object refers to.
 	Needs []Need `json:"needs"`
+	// After are objects that must be ready before an object is applied, if the manifests have them. How is the
+	// reason in the apply order.
+	After []Need `json:"after"`
 	// ReadsSecrets is true if the spec refers to Secrets in the usual forms: a map with name and key, or a
 	// map with a name in a field that ends with secretRef.
 	ReadsSecrets bool `json:"readsSecrets"`
@@ -129,6 +132,8 @@ type Facts struct {
 	Release *Release `json:"release"`
 	// InstallsCRDs are the API groups that an object installs in any case.
 	InstallsCRDs []string `json:"installsCRDs"`
+	// ReadyWithCRDs is true if it becomes ready without objects of these groups, so that they can wait for that.
+	ReadyWithCRDs bool `json:"readyWithCRDs"`
 
 	// Record is set if only the controller writes such objects, so that they are neither extra nor lost.
 	// It is the reason that reports give.

@@ -1,6 +1,8 @@
 package kinds
 
 import (
+	"cmp"
+	"path"
 	"slices"
 	"strings"
 
@@ -34,8 +36,8 @@ func (r Related) ids(object map[string]any, namespace string, ifFailed bool) (id
 	items := []map[string]any{object}
 	if len(r.Each) > 0 {
 		items = nil
-		for _, path := range r.Each {
-			items = append(items, path.Maps(object)...)
+		for _, each := range r.Each {
+			items = append(items, each.Maps(object)...)
 		}
 	}
 	for _, item := range items {
@@ -139,13 +141,15 @@ func (d Derivation) Applies(id manifests.ID, labels, annotations map[string]stri
 
 // Definition describes a kind whose CRD a controller generates from an object.
 type Definition struct {
-	Group  Template `json:"group"`
-	Kind   Template `json:"kind"`
-	Plural Template `json:"plural"`
+	Group Template `json:"group"`
+	// DefaultGroup is the API group if the object lacks the path of Group.
+	DefaultGroup string   `json:"defaultGroup"`
+	Kind         Template `json:"kind"`
+	Plural       Template `json:"plural"`
 	// Namespaced is a condition. Without one, the kind is cluster-scoped.
 	Namespaced Condition `json:"namespaced"`
 	// Versions are the served versions. The default is to read spec.versions as in a CRD.
-	Versions []string `json:"versions"`
+	Versions []Template `json:"versions"`
 }
 
 // DefinedKind is a kind that has no CRD in the repository, because a controller generates it.
@@ -161,8 +165,11 @@ type DefinedKind struct {
 func DefinedBy(u *unstructured.Unstructured) (all []DefinedKind) {
 	for _, d := range Of(u.GroupVersionKind().GroupKind()).Defines {
 		k := DefinedKind{
-			GroupKind: schema.GroupKind{Group: d.Group.Text(u.Object), Kind: d.Kind.Text(u.Object)}, Plural: d.Plural.Text(u.Object),
-			Namespaced: d.Namespaced.given() && d.Namespaced.allows(u.Object, nil, false), Versions: d.Versions,
+			GroupKind: schema.GroupKind{Group: cmp.Or(d.Group.Text(u.Object), d.DefaultGroup), Kind: d.Kind.Text(u.Object)}, Plural: d.Plural.Text(u.Object),
+			Namespaced: d.Namespaced.given() && d.Namespaced.allows(u.Object, nil, false),
+		}
+		for _, v := range d.Versions {
+			k.Versions = append(k.Versions, v.All(u.Object)...)
 		}
 		if len(d.Versions) == 0 {
 			k.Versions = servedVersions(u)
@@ -196,8 +203,13 @@ func (p Package) Has(group string) bool {
 	return slices.ContainsFunc(p.Groups, func(pattern string) bool { return glob(pattern, group) })
 }
 
+// PackageName returns the name of the package that an object installs, without a registry, tag or digest.
+func PackageName(u *unstructured.Unstructured) string {
+	name, _, _ := strings.Cut(path.Base(Of(u.GroupVersionKind().GroupKind()).Package.Text(u.Object)), ":")
+	return strings.TrimSuffix(name, "@sha256")
+}
+
 // PackageOf returns what is known about the package that an object installs.
 func PackageOf(u *unstructured.Unstructured) Package {
-	facts := Of(u.GroupVersionKind().GroupKind())
-	return facts.Packages[facts.Package.Text(u.Object)]
+	return Of(u.GroupVersionKind().GroupKind()).Packages[PackageName(u)]
 }

@@ -93,7 +93,8 @@ func (e *Entry) validate() error {
 		globs = append(globs, p.Groups...)
 	}
 	return cmp.Or(e.Match.validate(), e.Except.validate(), validGlobs(globs), e.Health.validate(), e.Drill.validate(), e.External.validate(),
-		validateAll("creates", e.Creates), validateAll("needs", e.Needs), validateAll("derived", e.Derived), validateAll("defines", e.Defines),
+		validateAll("creates", e.Creates), validateAll("needs", e.Needs), validateAll("after", e.After),
+		validateAll("derived", e.Derived), validateAll("defines", e.Defines),
 		validateAll("mistakes", e.Mistakes), e.Backup.validate())
 }
 

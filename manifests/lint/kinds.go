@@ -59,19 +59,10 @@ func (c *checker) kinds() {
 		}
 	}
 	all.report(c)
-}
-
-// nextRelease is the release after builtin.Release.
-const nextRelease minor = 37
-
-// nextKinds are the kinds that nextRelease adds to each apiVersion, from k8s.io/api v0.37.3.
-var nextKinds = map[string][]string{
-	"certificates.k8s.io/v1":     {"ClusterTrustBundle", "PodCertificateRequest"},
-	"lifecycle.k8s.io/v1alpha1":  {"Eviction", "EvictionRequest"},
-	"resource.k8s.io/v1":         {"DeviceTaintRule"},
-	"scheduling.k8s.io/v1alpha3": {"CompositePodGroup", "PodGroup", "Workload"},
-	"scheduling.k8s.io/v1beta1":  {"PodGroup", "Workload"},
-	"storagemigration.k8s.io/v1": {"StorageVersionMigration"},
+	if _, supported := builtin.Minor(c.release.String()); !supported {
+		c.remarks = append(c.remarks, Remark{"release", fmt.Sprintf("Refloat has the kinds and fields of Kubernetes 1.%d to 1.%d, "+
+			"so it did not look for unknown fields of %s.", builtin.Oldest, builtin.Newest, c.release)})
+	}
 }
 
 // kind returns the problem with the kind, version or scope of an object.
@@ -95,16 +86,10 @@ func (c *checker) kind(it *item) (finding, bool) {
 	}
 	k := builtin.Lookup(gk)
 	switch {
-	case c.release >= nextRelease && slices.Contains(nextKinds[it.GetAPIVersion()], gk.Kind):
-		return finding{rule: "version-not-served", severity: Warning,
-			message: fmt.Sprintf("version %s of {} is new in Kubernetes %s, but Refloat has the kinds of %s", version, nextRelease, builtin.Release),
-			why:     "Refloat cannot check the object, and a run refuses a kind or version that it does not know.",
-			fix:     fmt.Sprintf("Add the kind to spec.knownKinds of the plan, or pass --known-kind %s/%s (with :cluster if it is cluster-scoped).", gk.Group, gk.Kind)}, true
 	case k == nil:
 		return c.undefined(it)
-	case !slices.Contains(k.Versions, version):
-		return finding{rule: "version-not-served", message: fmt.Sprintf("version %s of {} is not served: Kubernetes %s has %s",
-			version, builtin.Release, strings.Join(k.Versions, ", "))}, true
+	case !slices.Contains(k.Versions(c.in.Release), version):
+		return finding{rule: "version-not-served", message: fmt.Sprintf("version %s of {} is not served: %s", version, k.Served(c.in.Release, version))}, true
 	case prerelease(version):
 		return finding{rule: "api-not-enabled", message: fmt.Sprintf("version %s of {} is disabled by default", version)}, true
 	}
@@ -131,9 +116,9 @@ func (c *checker) undefined(it *item) (finding, bool) {
 	return finding{rule: "missing-definition", by: by, once: by != nil, message: "the CRD of {} is missing"}, true
 }
 
-// lookup returns a built-in kind if the table contains this version of it.
+// lookup returns a built-in kind if a supported release has this version of it.
 func (c *checker) lookup(gk schema.GroupKind, version string) *builtin.Kind {
-	if k := builtin.Lookup(gk); k != nil && slices.Contains(k.Versions, version) {
+	if k := builtin.Lookup(gk); k != nil && slices.Contains(k.Versions(""), version) {
 		return k
 	}
 	return nil

@@ -50,8 +50,8 @@ type Input struct {
 	// Assume turns findings about what is outside Git by design into Report.Needs; nil keeps them. It is for callers
 	// that touch no real cluster.
 	Assume *Assumptions
-	// Release is the Kubernetes version of the new cluster, for example 1.36. Empty means the
-	// version of the table of built-in kinds.
+	// Release is the Kubernetes version of the new cluster, for example 1.36. Empty means
+	// builtin.Release, with the kinds of all supported releases.
 	Release string
 	// Running is the Kubernetes version of the present cluster. It may be empty.
 	Running string
@@ -93,7 +93,7 @@ type Fault struct {
 // checks run in this order. Only expiring depends on another one: it reads what sealedSecrets opened.
 var checks = []func(*checker){
 	(*checker).faults, (*checker).unread, (*checker).empty, (*checker).duplicates,
-	(*checker).kinds, (*checker).namespaces,
+	(*checker).kinds, (*checker).namespaces, (*checker).addOns,
 	(*checker).nextAPIs, (*checker).removedFields, (*checker).settings, (*checker).changedDefaults, (*checker).operators,
 	(*checker).references, (*checker).keys, (*checker).defaultStorage, (*checker).dependsOn,
 	(*checker).webhooks, (*checker).apiServices, (*checker).conversions,

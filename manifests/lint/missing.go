@@ -52,6 +52,11 @@ var expectations = map[schema.GroupKind]expectation{
 	storageClassKind:  {rule: "missing-storage-class", caveat: func(id manifests.ID) bool { return platformOfClass(id.Name) != "" }},
 	ingressClassKind:  {rule: "missing-ingress-class"},
 	gatewayClassKind:  {rule: "missing-gateway-class", given: givenGatewayClass},
+
+	{Group: "resource.k8s.io", Kind: "ResourceClaim"}:          {rule: "missing-claim"},
+	{Group: "resource.k8s.io", Kind: "ResourceClaimTemplate"}:  {rule: "missing-claim"},
+	{Group: "resource.k8s.io", Kind: "DeviceClass"}:            {rule: "missing-reference", caveat: prefixed("")},
+	{Group: "certificates.k8s.io", Kind: "ClusterTrustBundle"}: {rule: "missing-reference", given: prefixed("kubernetes.io:")},
 }
 
 // givenGatewayClass reports whether a product creates the GatewayClass.

@@ -17,11 +17,8 @@ import (
 
 // needs returns everything that a new cluster downloads, as far as the manifests show it.
 func (c *checker) needs(places *locator) []need {
-	all, items := c.podImages(), slices.Clone(c.items)
-	for _, o := range c.in.Sources.Others {
-		items = append(items, c.other(o))
-	}
-	for _, it := range items {
+	all := c.podImages()
+	for _, it := range c.withOthers() {
 		if it.Rules != nil && it.Rules.Write == manifests.WriteNever {
 			continue
 		}
@@ -35,6 +32,15 @@ func (c *checker) needs(places *locator) []need {
 		all = append(all, chartInFile(a, manifests.Origin{}))
 	}
 	return c.withFailures(append(all, c.unreadFiles()...))
+}
+
+// withOthers returns the items, followed by those of Sources.Others.
+func (c *checker) withOthers() []*item {
+	items := slices.Clone(c.items)
+	for _, o := range c.in.Sources.Others {
+		items = append(items, c.other(o))
+	}
+	return items
 }
 
 // other returns the item for an object of Sources.Others. A generated Application stands for its

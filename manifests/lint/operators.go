@@ -25,17 +25,19 @@ type pin struct {
 	indirect bool
 }
 
-// operators finds custom resources whose version their operator no longer serves. It is for kinds
-// whose CRD was not rendered; kinds checks the others against their CRD.
+// operators finds custom resources whose version their operator no longer serves. That is for kinds
+// whose CRD was not rendered; kinds checks the others against their CRD. It also finds kinds that their
+// operator refuses although it has the CRD.
 func (c *checker) operators() {
 	var pins map[string][]pin
 	var all groups
 	for gk, items := range c.byKind {
-		if _, defined := c.definitions[gk]; defined || !strings.Contains(gk.Group, ".") {
-			continue
-		}
+		_, defined := c.definitions[gk]
 		for _, it := range items {
-			rows := removals.OfOperators(it.GetAPIVersion())
+			rows := removals.OfOperators(gk.String())
+			if len(rows) == 0 && !defined {
+				rows = removals.OfOperators(it.GetAPIVersion())
+			}
 			if len(rows) > 0 && pins == nil {
 				pins = c.pins()
 			}
@@ -59,10 +61,14 @@ func dropped(rows []removals.Dropped, pins map[string][]pin) (f finding, found b
 			if found && f.severity == Error {
 				continue
 			}
+			what, refused := "apiVersion "+r.APIVersion+" of {} is not served", !strings.Contains(r.APIVersion, "/")
+			if refused { // by the program itself, so its image decides
+				what = "{} cannot be created, because its kind is refused"
+			}
 			f, found = finding{rule: "version-not-served", severity: Error, fix: "Write it as " + r.Instead + ".",
-				message: fmt.Sprintf("apiVersion %s of {} is not served by version %s and later of its operator, and %s (%s) asks for %s",
-					r.APIVersion, r.Since, p.by.id, p.by.Origin, cmp.Or(p.version, "the latest"))}, true
-			if verdict == removals.MayBeGone || p.indirect || p.maySet(r.Unless) {
+				message: fmt.Sprintf("%s by version %s and later of its operator, and %s (%s) asks for %s",
+					what, r.Since, p.by.id, p.by.Origin, cmp.Or(p.version, "the latest"))}, true
+			if verdict == removals.MayBeGone || p.indirect && !refused || p.maySet(r.Unless) {
 				f.severity = Warning
 			}
 		}

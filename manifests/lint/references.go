@@ -141,6 +141,8 @@ func describeUse(ref workloads.Reference) string {
 		return "its pods run with"
 	case workloads.ImagePull:
 		return "its images are pulled with"
+	case workloads.Device:
+		return "its pods get their devices from"
 	case workloads.Storage:
 		return "its volume " + ref.In + " claims storage of"
 	case workloads.Environment:

@@ -114,10 +114,10 @@ func TestRemovedAPIsAndFields(t *testing.T) {
 	}
 }
 
-func TestKindsOfTheNextRelease(t *testing.T) {
+func TestKindsOfEachRelease(t *testing.T) {
 	for _, c := range []struct{ release, apiVersion, kind, want string }{
-		{"1.37", "certificates.k8s.io/v1", "ClusterTrustBundle", "warning: version v1 of ClusterTrustBundle.certificates.k8s.io a is new in Kubernetes 1.37"},
-		{"1.37", "lifecycle.k8s.io/v1alpha1", "EvictionRequest", "warning: "},
+		{"1.37", "certificates.k8s.io/v1", "ClusterTrustBundle", ""},
+		{"1.37", "lifecycle.k8s.io/v1alpha1", "EvictionRequest", ""},
 		{"1.36", "certificates.k8s.io/v1", "ClusterTrustBundle", "error: "},
 		{"1.37", "certificates.k8s.io/v2", "ClusterTrustBundle", "error: "},
 	} {

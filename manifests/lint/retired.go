@@ -301,19 +301,22 @@ func (c *checker) remarkOnSources(limited map[string]map[string]bool) {
 	}
 }
 
-// operatorAPIs finds API versions that an operator has dropped. If the manifests have the CRD or
-// pin the version of the operator, the rule version-not-served decides.
+// operatorAPIs finds API versions that an operator has dropped, or will drop. If the manifests have the CRD or
+// pin the version of the operator, the rule version-not-served decides. They do neither for the cluster path.
 func (c *checker) operatorAPIs() {
 	if c.in.Now.IsZero() {
 		return
 	}
 	var all groups
 	pins := sync.OnceValue(c.pins)
-	for _, it := range c.items {
-		if _, defined := c.definitions[it.id.GroupKind()]; defined || !strings.Contains(it.id.Group, ".") {
+	for i, it := range c.withOthers() {
+		_, defined := c.definitions[it.id.GroupKind()]
+		applied := i < len(c.items)
+		if applied && defined || !strings.Contains(it.id.Group, ".") {
 			continue
 		}
-		if row, ok := c.table().API(it.GetAPIVersion()); ok && !row.Date().After(c.in.Now) && !pinned(it.GetAPIVersion(), pins()) {
+		row, ok := c.table().API(it.GetAPIVersion(), it.id.Kind)
+		if ok && (row.Status == retired.Announced || !row.Date().After(c.in.Now)) && (!applied || !pinned(it.GetAPIVersion(), pins())) {
 			all.add(it, finding{rule: operatorAPI, subject: row.Pattern, once: true, fix: row.Advice(),
 				message: fmt.Sprintf("version %s of {} may not be served: %s", row.Pattern, row.Reason)})
 		}

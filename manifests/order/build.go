@@ -14,6 +14,8 @@ type Options struct {
 	// Partial is true if a backend may never run, as in apply.Options. No webhook configuration then comes
 	// before its backend, because it would reject objects for good.
 	Partial bool
+	// Release is the Kubernetes version of the target. If it is empty, the kinds of all supported ones count.
+	Release string
 	// KnownKind reports kinds that exist on the target but are not in the repository. It does
 	// not need to include built-in kinds. Optional.
 	KnownKind func(schema.GroupVersionKind) (namespaced, known bool)

@@ -1,6 +1,7 @@
 package order
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -137,10 +138,12 @@ func (s *set) scope(gvk schema.GroupVersionKind, o Options) (scope, cause) {
 		}
 	}
 	if k := builtin.Lookup(gk); k != nil {
-		return scopeOf(k.Namespaced), unserved(gvk, k.Versions, "Kubernetes "+builtin.Release)
+		return scopeOf(k.Namespaced), unserved(gvk, k.Versions(o.Release), func() string { return k.Served(o.Release, gvk.Version) })
 	}
 	if d, ok := s.definitions[gk]; ok {
-		return scopeOf(d.namespaced), unserved(gvk, d.served, s.items[d.index].where())
+		return scopeOf(d.namespaced), unserved(gvk, d.served, func() string {
+			return s.items[d.index].where() + " has " + cmp.Or(strings.Join(d.served, ", "), "none")
+		})
 	}
 	if _, ok := s.aggregated[gvk.GroupVersion()]; ok || s.installer(gk) >= 0 {
 		return unknownScope, cause{}
@@ -152,7 +155,7 @@ func (s *set) scope(gvk schema.GroupVersionKind, o Options) (scope, cause) {
 // exact flag to add.
 func undefined(gk schema.GroupKind, scope string) cause {
 	if !strings.Contains(gk.Group, ".") { // an API group of Kubernetes itself, which cannot be extended
-		return cause{before: fmt.Sprintf("Kubernetes %s has no kind %s. Fix the apiVersion or kind of ", builtin.Release, kindName(gk))}
+		return cause{before: fmt.Sprintf("Kubernetes has no kind %s. Fix the apiVersion or kind of ", kindName(gk))}
 	}
 	if openshift.Own(gk) {
 		return cause{undefined: true, before: fmt.Sprintf("%s is a kind of OpenShift. If the cluster runs OpenShift, pass "+
@@ -169,16 +172,11 @@ func scopeOf(namespaced bool) scope {
 	return clusterScope
 }
 
-func unserved(gvk schema.GroupVersionKind, served []string, by string) cause {
+func unserved(gvk schema.GroupVersionKind, served []string, instead func() string) cause {
 	if slices.Contains(served, gvk.Version) {
 		return cause{}
 	}
-	has := "none"
-	if len(served) > 0 {
-		has = strings.Join(served, ", ")
-	}
-	return cause{before: fmt.Sprintf("version %s of %s is not served: %s has %s. Change the apiVersion of ",
-		gvk.Version, kindName(gvk.GroupKind()), by, has)}
+	return cause{before: fmt.Sprintf("version %s of %s is not served: %s. Change the apiVersion of ", gvk.Version, kindName(gvk.GroupKind()), instead())}
 }
 
 func kindName(gk schema.GroupKind) string {

@@ -30,7 +30,7 @@ func TestFaults(t *testing.T) {
 		},
 		"a kind in the wrong group": {
 			objects: meta("v1", "Deployment", "a"),
-			fault:   "Kubernetes 1.36 has no kind Deployment. Fix the apiVersion or kind of Deployment default/a (f.yaml:1)",
+			fault:   "Kubernetes has no kind Deployment. Fix the apiVersion or kind of Deployment default/a (f.yaml:1)",
 		},
 		"a cluster-scoped kind without a CRD": {
 			objects: cluster("example.com/v1", "Policy", "a"),
@@ -44,7 +44,7 @@ func TestFaults(t *testing.T) {
 		},
 		"a version that Kubernetes no longer serves": {
 			objects: meta("policy/v1beta1", "PodDisruptionBudget", "a"),
-			fault: "version v1beta1 of PodDisruptionBudget.policy is not served: Kubernetes 1.36 has v1. " +
+			fault: "version v1beta1 of PodDisruptionBudget.policy is not served: Kubernetes has v1. " +
 				"Change the apiVersion of PodDisruptionBudget.policy default/a (f.yaml:1)",
 		},
 		"no namespace": {

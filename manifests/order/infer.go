@@ -6,6 +6,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
@@ -18,6 +19,7 @@ func (b *builder) infer() {
 	b.nodePools(workloads)
 	b.startChecks(workloads)
 	b.findDeadlocks(workloads)
+	b.described()
 	b.accounts()
 	b.permissions(workloads)
 	b.constraints(workloads)
@@ -32,6 +34,17 @@ func (b *builder) infer() {
 		b.backends(x)
 		b.conversions(x)
 		b.interceptions(workloads)
+	}
+}
+
+// described makes objects wait for those that the file of a product names.
+func (b *builder) described() {
+	for i, it := range b.items {
+		for _, after := range kinds.Of(it.id.GroupKind()).After {
+			for _, id := range after.IDs(it.Unstructured.Object, it.id.Namespace) {
+				b.prefer(i, b.at(id, true), Ready, reference, after.How)
+			}
+		}
 	}
 }
 

@@ -114,6 +114,9 @@ func (b *builder) installedKinds(o Options) {
 			continue
 		}
 		gate := Applied // the installer may need the object to become ready
+		if kinds.Of(b.items[by].id.GroupKind()).ReadyWithCRDs {
+			gate = Ready
+		}
 		if openshift.Installs(b.items[by].id.GroupKind()) {
 			gate = Ready
 			b.sharedGroup(i, by)

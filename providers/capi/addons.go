@@ -41,11 +41,18 @@ func (c *Clusters) AddOns(ctx context.Context, inc Incarnation, m *Manifests) (o
 		}
 		return u.Object
 	}
+	// From 1.14.3, Cluster API labels each Cluster with its name. Only the live one shows whether it does.
+	live := &metav1.PartialObjectMetadata{}
+	live.SetGroupVersionKind(servedVersion(c.Client.RESTMapper()).WithKind("Cluster"))
+	if err := c.Reader.Get(ctx, client.ObjectKey{Namespace: inc.Namespace, Name: inc.Name}, live); client.IgnoreNotFound(err) != nil && !apierrors.IsForbidden(err) {
+		return nil, fmt.Errorf("read Cluster %s/%s: %w", inc.Namespace, inc.Name, err)
+	}
+	named := live.Labels[clusterv1.ClusterNameLabel] == inc.Name
 	version := "addons." + servedVersion(c.Client.RESTMapper()).String()
 	bindings, _, _ := unstructured.NestedSlice(read(version, resourceSetKind+"Binding", inc.Name), "spec", "bindings")
 	for _, each := range bindings {
 		binding, _ := each.(map[string]any)
-		for _, ref := range m.resourcesOf(read(version, resourceSetKind, text(binding["clusterResourceSetName"]))) {
+		for _, ref := range m.resourcesOf(read(version, resourceSetKind, text(binding["clusterResourceSetName"])), named) {
 			resource := read("v1", ref.Kind, ref.Name)
 			for _, field := range []string{"data", "stringData"} {
 				data, _ := resource[field].(map[string]any)
@@ -59,15 +66,19 @@ func (c *Clusters) AddOns(ctx context.Context, inc Incarnation, m *Manifests) (o
 }
 
 // resourcesOf returns the resources of a ClusterResourceSet if it selects the Cluster of the manifests.
-func (m *Manifests) resourcesOf(raw map[string]any) []addonsv1.ResourceRef {
+// named is true if Cluster API labels every Cluster with its name.
+func (m *Manifests) resourcesOf(raw map[string]any, named bool) []addonsv1.ResourceRef {
 	set := &addonsv1.ClusterResourceSet{}
 	if runtime.DefaultUnstructuredConverter.FromUnstructured(map[string]any{"spec": raw["spec"]}, set) != nil {
 		return nil
 	}
 	selector, err := metav1.LabelSelectorAsSelector(&set.Spec.ClusterSelector)
 	all := labels.Merge(m.cluster.Object.GetLabels(), labels.Set{LabelCluster: m.Name})
-	if m.class().Name != "" { // Cluster API labels only Clusters with a class
-		all[clusterv1.ClusterNameLabel], all[clusterv1.ClusterTopologyOwnedLabel] = m.Name, ""
+	if m.class().Name != "" {
+		named, all[clusterv1.ClusterTopologyOwnedLabel] = true, ""
+	}
+	if named {
+		all[clusterv1.ClusterNameLabel] = m.Name
 	}
 	if err != nil || selector.Empty() || !selector.Matches(all) {
 		return nil

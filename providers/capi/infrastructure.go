@@ -30,7 +30,8 @@ func (m *Manifests) Infrastructure() string {
 		if gvk.Group != clusterv1.GroupVersion.Group || gvk.Kind != "ClusterClass" || o.Object.GetName() != class {
 			continue
 		}
-		template := cmp.Or(referred(o.Object, "spec", "infrastructure", "templateRef"), referred(o.Object, "spec", "infrastructure", "ref"))
+		template := cmp.Or(referred(o.Object, "spec", "infrastructure", "templateRef"), referred(o.Object, "spec", "infrastructure", "ref"),
+			referred(o.Object, "spec", "infrastructure", "template")) // Cluster API 1.15 needs no object for an empty template
 		kind, group, _ := strings.Cut(template, ".")
 		return schema.GroupKind{Group: group, Kind: strings.TrimSuffix(kind, "Template")}.String()
 	}

@@ -29,6 +29,10 @@ apiVersion: cluster.x-k8s.io/v1beta2
 kind: ClusterClass
 metadata: {name: usual}
 spec: {infrastructure: {templateRef: {apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: AWSClusterTemplate, name: usual}}}`}},
+		"by a class with an inline template": {want: "AWSCluster.infrastructure.cluster.x-k8s.io", documents: []string{
+			`{apiVersion: cluster.x-k8s.io/v1beta2, kind: Cluster, metadata: {name: dev}, spec: {topology: {classRef: {name: usual}, version: v1.36.3}}}`,
+			`{apiVersion: cluster.x-k8s.io/v1beta2, kind: ClusterClass, metadata: {name: usual},
+				spec: {infrastructure: {template: {apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: AWSClusterTemplate}}}}`}},
 		"by a class that is not in the manifests": {documents: []string{`
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster

@@ -135,7 +135,9 @@ func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request 
 		return nil, err
 	}
 	state.Objects = manifests.Optional(state.Objects, request.Optional)
-	graph, err := order.Build(state.Objects, e.orderOptions(request.BootstrapSecretNamespaces, request.KnownKinds, state.Units, false))
+	ordering := e.orderOptions(request.BootstrapSecretNamespaces, request.KnownKinds, state.Units, false)
+	ordering.Release = capi.KubernetesVersion(made)
+	graph, err := order.Build(state.Objects, ordering)
 	if err == nil && plan != nil {
 		err = plan.CheckOrder(graph)
 	}

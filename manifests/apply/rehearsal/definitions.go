@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strings"
 
 	admissionv1 "k8s.io/api/admissionregistration/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
@@ -14,9 +15,11 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/version"
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
+	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
 // The functions of refloat-helper that answer a DefinitionRequest and a CustomRequest.
@@ -179,8 +182,27 @@ func (l local) checkDefinition(ctx context.Context, o manifests.Object) (verdict
 	v, err := l.call(ctx, DefinitionFunction, l.definitionRequest(o), &a)
 	if a.Status != nil {
 		v.refusal = serverMessage(&apierrors.StatusError{ErrStatus: *a.Status}, definitionKind, l.Confidential)
+		if newer(l.Release) && onlyRules(a.Status) {
+			v = verdict{gap: fmt.Sprintf("Kubernetes %s refuses its CEL rules, but %s may accept them: %s", builtin.Release, l.Release, v.refusal)}
+		}
 	}
 	return v, err
+}
+
+// newer reports whether a release came after the code that validates locally.
+func newer(release string) bool {
+	v, err := version.ParseGeneric(release)
+	return err == nil && v.Minor() > version.MustParseGeneric(builtin.Release).Minor()
+}
+
+// onlyRules reports whether a definition is refused only for its CEL rules, whose functions and costs change
+// with the releases.
+//
+// Foreign text: the API server reports the total cost of the rules for the whole schema.
+func onlyRules(s *metav1.Status) bool {
+	return s.Details != nil && !slices.ContainsFunc(s.Details.Causes, func(c metav1.StatusCause) bool {
+		return !strings.Contains(c.Field+c.Message, "x-kubernetes-validations")
+	})
 }
 
 func (l local) definitionRequest(o manifests.Object) DefinitionRequest {

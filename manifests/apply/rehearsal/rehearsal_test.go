@@ -248,3 +248,17 @@ func TestCompletedByAWebhook(t *testing.T) {
 		}
 	}
 }
+
+// A later release can accept CEL rules that cost too much for the local code. It accepts no other fault.
+func TestRulesOfALaterRelease(t *testing.T) {
+	costly := strings.Replace(widgets, "!has(self.most) || self.size <= self.most", "self.names.all(a, self.names.all(b, a.contains(b)))", 1)
+	for _, c := range []struct {
+		definition, release string
+		refusals            int
+	}{{costly, "v1.36.3", 1}, {costly, "v1.37.3", 0}, {strings.Replace(widgets, "storage: true", "storage: false", 1), "v1.37.3", 1}} {
+		r := run(t, parsed(t, c.definition), func(o *rehearsal.Options) { o.Present, o.Release = nil, c.release })
+		if len(r.Refusals) != c.refusals || len(r.Gaps) != 1-c.refusals {
+			t.Errorf("%s: %+v", c.release, r)
+		}
+	}
+}

@@ -13,8 +13,10 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/managedfields"
 	"k8s.io/kube-openapi/pkg/validation/spec"
+	"sigs.k8s.io/structured-merge-diff/v6/typed"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
 // definitions contains the schemas of the CustomResourceDefinitions in the manifests. A schema
@@ -73,8 +75,12 @@ func (d *definitions) check(o manifests.Object) string {
 	}
 	own := maps.Clone(o.Object)
 	delete(own, "metadata") // definitions do not include it, because it is the same for all kinds
-	common := map[string]any{"apiVersion": "v1", "kind": "ConfigMap", "metadata": o.Object["metadata"]}
-	return cmp.Or(check(by, own, true), check(schemas(), common, true))
+	parse := func(object map[string]any) error {
+		_, err := by.ObjectToTyped(&unstructured.Unstructured{Object: object}, typed.AllowDuplicates)
+		return err
+	}
+	common := parserOf(schema.GroupVersionKind{Version: "v1", Kind: "ConfigMap"}, builtin.Release)
+	return cmp.Or(check(parse, own, true), check(common, map[string]any{"metadata": o.Object["metadata"]}, true))
 }
 
 // converter returns the schema of one version in the form that server-side apply uses.

@@ -11,13 +11,8 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"sync"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/util/managedfields"
-	"k8s.io/apimachinery/pkg/util/version"
-	"k8s.io/client-go/applyconfigurations"
-	"k8s.io/client-go/kubernetes/scheme"
 	"sigs.k8s.io/structured-merge-diff/v6/typed"
 
 	"github.com/refloat-dev/refloat/manifests"
@@ -25,29 +20,23 @@ import (
 	"github.com/refloat-dev/refloat/manifests/render"
 )
 
-// schemas contains the built-in kinds. Parsing is slow, so it is done once and only when
-// needed.
-var schemas = sync.OnceValue(func() managedfields.TypeConverter {
-	return applyconfigurations.NewTypeConverter(scheme.Scheme)
-})
-
 // Check returns an error with file and line for each object with an unknown field or a value of
 // the wrong type. Errors never contain values. Optional objects are skipped, because they can
 // fail.
 //
 // release is the Kubernetes version of the cluster, such as v1.36.3, or empty if it is unknown.
-// For built-in kinds, unknown fields are only reported if the cluster has the release of the
-// schemas, because the fields differ between releases.
+// For built-in kinds, unknown fields are only reported if Refloat supports that release,
+// because the fields differ between releases.
 func Check(objects []manifests.Object, release string) []error {
-	fields, custom := known(release), definitionsIn(objects)
+	custom := definitionsIn(objects)
 	var faults []error
 	for _, o := range objects {
 		if o.Rules != nil && (o.Rules.Write == manifests.WriteNever || o.Rules.Optional) || render.Sealed(o.Object) {
 			continue
 		}
 		wrong := ""
-		if builtin.Lookup(o.ID().GroupKind()) != nil {
-			wrong = cmp.Or(check(schemas(), o.Object, fields), encoded(o))
+		if kind := builtin.Lookup(o.ID().GroupKind()); kind != nil {
+			wrong = cmp.Or(checkBuiltin(o, kind, release), encoded(o))
 		} else {
 			wrong = cmp.Or(metadata(o), custom.check(o))
 		}
@@ -58,22 +47,17 @@ func Check(objects []manifests.Object, release string) []error {
 	return faults
 }
 
-// known reports whether the schemas match a release.
-func known(release string) bool {
-	theirs, err := version.ParseGeneric(release)
-	return err == nil && theirs.Minor() == version.MustParseGeneric(builtin.Release).Minor()
-}
+// parser compares an object with its schema. It allows duplicate list entries: server-side apply rejects
+// them, but the object is then sent with create.
+type parser func(object map[string]any) error
 
 // check returns what is wrong with an object, or an empty string if it is valid.
 //
 // Foreign text: the validation errors of structured-merge-diff have only a path and a message.
-func check(by managedfields.TypeConverter, object map[string]any, fields bool) string {
+func check(parse parser, object map[string]any, fields bool) string {
 	sent := maps.Clone(object)
 	delete(sent, "status") // the status is not sent
-	// Server-side apply rejects duplicate list entries, but the object is then sent with
-	// create.
-	_, err := by.ObjectToTyped(&unstructured.Unstructured{Object: sent}, typed.AllowDuplicates)
-	all, ok := errors.AsType[typed.ValidationErrors](err)
+	all, ok := errors.AsType[typed.ValidationErrors](parse(sent))
 	if !ok {
 		return "" // other errors mean that the version of the kind is unknown
 	}

@@ -9,8 +9,9 @@ import (
 	"github.com/Masterminds/semver/v3"
 )
 
-// Dropped is an apiVersion that an operator no longer serves.
+// Dropped is an apiVersion that an operator no longer serves, or a kind whose new objects it refuses.
 type Dropped struct {
+	// APIVersion is KIND.GROUP for a kind. The CRD of such a kind does not show that it is refused.
 	APIVersion string
 	// Pin is the way in which manifests choose the version of the operator, as TYPE:NAME. The types
 	// are chart, image, olm and kind.
@@ -37,7 +38,7 @@ var operators = sync.OnceValue(func() map[string][]Dropped {
 	return out
 })
 
-// OfOperators returns the rows for an apiVersion, one for each way to pin its operator.
+// OfOperators returns the rows for an apiVersion or for KIND.GROUP, one for each way to pin its operator.
 func OfOperators(apiVersion string) []Dropped { return operators()[apiVersion] }
 
 // Verdict says whether a pinned operator serves an apiVersion.

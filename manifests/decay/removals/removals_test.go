@@ -73,7 +73,7 @@ func TestKnownChanges(t *testing.T) {
 }
 
 func TestFormOfOperators(t *testing.T) {
-	form := regexp.MustCompile(`^([a-z0-9.-]+/v\d\w+ ?)+\t((chart|image|olm|kind):[\w-]+ ?)+$`)
+	form := regexp.MustCompile(`^([a-z0-9.-]+/v\d\w+ ?|[A-Z]\w+\.[a-z.-]+ ?)+\t((chart|image|olm|kind):[\w-]+ ?)+$`)
 	for _, f := range rows(t, operatorTable) {
 		if _, err := semver.StrictNewVersion(f[2]); err != nil || !form.MatchString(f[0]+"\t"+f[1]) || f[3] == "" || !source.MatchString(f[5]) {
 			t.Errorf("invalid row: %q", f)

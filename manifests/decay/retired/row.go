@@ -51,7 +51,7 @@ type Row struct {
 	Kind Kind
 	// Pattern is a name or its beginning up to a slash. With a final *, it can end anywhere.
 	Pattern string
-	// Only limits the row to some tags, chart names or package suites. Each can contain *.
+	// Only limits the row to some tags, chart names, package suites or kinds. Each can contain *.
 	Only   []string
 	Status Status
 	// Since is a day, a month or a year, such as 2026-12. It is empty if the date is unknown.

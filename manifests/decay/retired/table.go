@@ -65,7 +65,7 @@ func (t *Table) URL(address string, names ...string) (Row, bool) {
 }
 
 // API returns the row for an API version, such as example.com/v1beta1.
-func (t *Table) API(version string) (Row, bool) { return t.find(version, nil, API) }
+func (t *Table) API(version, kind string) (Row, bool) { return t.find(version, []string{kind}, API) }
 
 // Limit returns the row with the rate limit for a result of SplitImage or Normalize.
 func (t *Table) Limit(key string) (Row, bool) {

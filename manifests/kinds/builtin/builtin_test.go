@@ -27,7 +27,7 @@ func TestLookup(t *testing.T) {
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
 			k := builtin.Lookup(tt.kind)
-			if k == nil || k.Resource != tt.resource || k.Namespaced != tt.namespaced || !slices.Contains(k.Versions, tt.version) {
+			if k == nil || k.Resource != tt.resource || k.Namespaced != tt.namespaced || !slices.Contains(k.Versions(builtin.Release), tt.version) {
 				t.Errorf("got %+v", k)
 			}
 		})
@@ -48,14 +48,14 @@ func TestLookupOfOthers(t *testing.T) {
 func TestTableAgreesWithTheClient(t *testing.T) {
 	known := 0
 	for gvk := range scheme.Scheme.AllKnownTypes() {
-		if k := builtin.Lookup(gvk.GroupKind()); k != nil && slices.Contains(k.Versions, gvk.Version) {
+		if k := builtin.Lookup(gvk.GroupKind()); k != nil && slices.Contains(k.Versions(builtin.Release), gvk.Version) {
 			known++
 		}
 	}
 	// client-go does not contain CustomResourceDefinition and APIService.
 	total := 0
 	for _, k := range builtin.Kinds() {
-		total += len(builtin.Lookup(k).Versions)
+		total += len(builtin.Lookup(k).Versions(builtin.Release))
 	}
 	if known != total-2 {
 		t.Errorf("the client knows %d of %d kinds and versions, want all but 2", known, total)

@@ -1,7 +1,6 @@
 package generated
 
 import (
-	"path"
 	"slices"
 	"strings"
 
@@ -27,9 +26,8 @@ var common = strings.Fields("io com org net dev sh k8s x-k8s kubernetes openshif
 func (x *Index) addInstaller(id manifests.ID, u *unstructured.Unstructured) {
 	facts := kinds.Of(id.GroupKind())
 	if facts.Package != "" {
-		name, _, _ := strings.Cut(path.Base(facts.Package.Text(u.Object)), ":")
 		known := kinds.PackageOf(u)
-		x.installers = append(x.installers, installer{id: id, name: name, groups: known.Groups, namespaces: known.Namespaces})
+		x.installers = append(x.installers, installer{id: id, name: kinds.PackageName(u), groups: known.Groups, namespaces: known.Namespaces})
 	}
 	if facts.InstallsCRDs != nil {
 		x.installers = append(x.installers, installer{id: id, groups: facts.InstallsCRDs})

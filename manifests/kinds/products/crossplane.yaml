@@ -13,8 +13,11 @@ controllers:
 kinds:
   - match: [Provider.pkg.crossplane.io, Function.pkg.crossplane.io, Configuration.pkg.crossplane.io]
     health: {conditions: [Installed, Healthy]}
-  - match: [Provider.pkg.crossplane.io]
+  - match: [Provider.pkg.crossplane.io, Configuration.pkg.crossplane.io]
     package: "{spec.package}"
+    packages:
+      provider-kubernetes: {groups: [kubernetes.crossplane.io, kubernetes.m.crossplane.io]}
+      provider-terraform: {groups: [tf.upbound.io, tf.m.upbound.io]}
   - match: [CompositeResourceDefinition.apiextensions.crossplane.io]
     health: {conditions: [Established]}
     defines:
@@ -26,6 +29,16 @@ kinds:
         kind: "{spec.claimNames.kind}"
         plural: "{spec.claimNames.plural}"
         namespaced: "true"
+    # The API server keeps the default that the first version gave, and v1 and v2 have different ones.
+    mistakes:
+      - when: version == 'v2' && !has(spec.scope) && has(spec.claimNames)
+        message: has claims and no scope, so it is Namespaced on a new cluster, which allows no claims
+        fix: Write it as apiextensions.crossplane.io/v1.
+      - when: version == 'v2' && !has(spec.scope)
+        otherwise: true
+        note: true
+        message: has no scope, so it is Namespaced on a new cluster, but LegacyCluster on one that first had it as v1
+        fix: Set spec.scope as on the running cluster.
   - match: ["*.pkg.crossplane.io"]
     artifact: spec.package
     pullSecrets: spec.packagePullSecrets
@@ -161,6 +174,21 @@ object:
     names: {kind: Database}
 want:
   defines: namespaced Database.db.example.com []
+  mistakes: has no scope, so it is Namespaced on a new cluster, but LegacyCluster on one that first had it as v1
+---
+object:
+  apiVersion: apiextensions.crossplane.io/v2
+  kind: CompositeResourceDefinition
+  spec: {claimNames: {kind: Database}}
+want:
+  mistakes: has claims and no scope, so it is Namespaced on a new cluster, which allows no claims
+---
+object:
+  apiVersion: pkg.crossplane.io/v1
+  kind: Provider
+  spec: {package: "xpkg.crossplane.io/crossplane-contrib/provider-kubernetes@sha256:0a1b"}
+want:
+  installs: kubernetes.m.crossplane.io
 ---
 object:
   apiVersion: apiextensions.crossplane.io/v2
@@ -171,6 +199,7 @@ object:
     scope: Cluster
 want:
   defines: Database.db.example.com []
+  mistakes: ''
 ---
 object:
   apiVersion: kms.aws.m.upbound.io/v1beta1

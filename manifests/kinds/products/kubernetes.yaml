@@ -40,6 +40,35 @@ kinds:
       restored: ${claims.filter(c, c.spec.?volumeName.orValue('').startsWith(name)).map(c, c.metadata.namespace + '/' + c.metadata.name)}
   - match: [HorizontalPodAutoscaler.autoscaling]
     scaleTarget: spec.scaleTargetRef
+    # Only the status of an autoscaler records that it scaled to zero. Otherwise it reports ScalingDisabled.
+    mistakes:
+      - with: [Deployment.apps, StatefulSet.apps, ReplicaSet.apps, ReplicationController, Rollout.argoproj.io]
+        when: >-
+          spec.?minReplicas.orValue(1) == 0 && related.exists(w, w.kind == spec.scaleTargetRef.kind &&
+            w.metadata.name == spec.scaleTargetRef.name && w.?spec.?replicas.orValue(1) == 0)
+        message: never starts its workload on a new cluster, because that has 0 replicas in the manifests
+        fix: Remove spec.replicas from the workload.
+  - match: [ResourceClaim.resource.k8s.io, ResourceClaimTemplate.resource.k8s.io]
+    needs:
+      - each: [spec.devices.requests, spec.spec.devices.requests]
+        kind: DeviceClass.resource.k8s.io
+        names: ["{exactly.deviceClassName}", "{deviceClassName}", "{firstAvailable.deviceClassName}"]
+        namespaces: ["*"]
+        how: it requests devices of
+  # A migration fails for good if its kind is not served within about a minute.
+  - match: [StorageVersionMigration.storagemigration.k8s.io]
+    after:
+      - kind: CustomResourceDefinition.apiextensions.k8s.io
+        names: ["{spec.resource.resource}.{spec.resource.group}"]
+        namespaces: ["*"]
+        how: CRD to migrate
+    health:
+      rules:
+        - when: status.?conditions.orValue([]).exists(c, c.type == 'Failed' && c.status == 'True')
+          status: Failed
+          message: the migration failed
+          details: [status.conditions.message]
+      conditions: [Succeeded]
   # DaemonSets usually mount directories of the node's own system.
   - match: [Deployment.apps, StatefulSet.apps]
     dataOnNodes: true
@@ -73,3 +102,37 @@ object:
   reclaimPolicy: Retain
 want:
   backup: none
+---
+object:
+  apiVersion: autoscaling/v2
+  kind: HorizontalPodAutoscaler
+  spec: {minReplicas: 0, scaleTargetRef: {kind: StatefulSet, name: worker}}
+beside: [{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: worker}, spec: {replicas: 0}}]
+want:
+  mistakes: never starts its workload on a new cluster, because that has 0 replicas in the manifests
+---
+object:
+  apiVersion: autoscaling/v2
+  kind: HorizontalPodAutoscaler
+  spec: {minReplicas: 0, scaleTargetRef: {kind: Deployment, name: worker}}
+beside:
+  - {apiVersion: apps/v1, kind: Deployment, metadata: {name: worker}, spec: {}}
+  - {apiVersion: apps/v1, kind: Deployment, metadata: {name: other}, spec: {replicas: 0}}
+want:
+  mistakes: ''
+---
+object:
+  apiVersion: resource.k8s.io/v1
+  kind: ResourceClaimTemplate
+  spec: {spec: {devices: {requests: [{exactly: {deviceClassName: gpu}}, {firstAvailable: [{deviceClassName: nic}]}]}}}
+want:
+  needs: DeviceClass.resource.k8s.io gpu, DeviceClass.resource.k8s.io nic
+---
+object:
+  apiVersion: storagemigration.k8s.io/v1
+  kind: StorageVersionMigration
+  spec: {resource: {group: example.com, resource: widgets}}
+  status: {conditions: [{type: Failed, status: "True", message: resource does not exist}]}
+want:
+  after: CustomResourceDefinition.apiextensions.k8s.io widgets.example.com
+  health: 'Failed: the migration failed: resource does not exist'

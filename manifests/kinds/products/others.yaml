@@ -13,6 +13,10 @@ kinds:
     deploys: its controller installs the chart
   - match: [KluctlDeployment.gitops.kluctl.io, Bundle.fleet.cattle.io, ManifestWork.work.open-cluster-management.io]
     deploys: its controller applies the manifests
+  # The DRA driver of NVIDIA
+  - match: [ComputeDomain.resource.nvidia.com]
+    creates:
+      - {kind: ResourceClaimTemplate.resource.k8s.io, names: ["{spec.channel.resourceClaimTemplate.name}"]}
   - match:
       - "*.apps.emqx.io"
       - "*.cassandra.datastax.com"
@@ -65,3 +69,7 @@ image: ghcr.io/spiffe/spiffe-csi-driver
 want:
   drill: runs unchanged
   egress: restricted
+---
+object: {apiVersion: resource.nvidia.com/v1beta1, kind: ComputeDomain, spec: {channel: {resourceClaimTemplate: {name: channel}}}}
+want:
+  creates: ResourceClaimTemplate.resource.k8s.io shop/channel

@@ -23,6 +23,8 @@ const (
 	Storage                // the StorageClass of an ephemeral volume
 	Environment            // a Secret or ConfigMap with all its keys as variables
 	Variable               // one key of a Secret or ConfigMap as a variable
+	Device                 // a ResourceClaim or its template
+	Trust                  // a ClusterTrustBundle in a volume
 )
 
 // Reference is an object that the spec of a pod names.
@@ -40,9 +42,9 @@ type Reference struct {
 	Optional bool
 }
 
-// Namespace returns the namespace of the object, given that of the pod; empty for a class.
+// Namespace returns the namespace of the object, given that of the pod; empty if it is cluster-scoped.
 func (r Reference) Namespace(ofPod string) string {
-	if r.Use == Priority || r.Use == Runtime || r.Use == Storage {
+	if r.Use == Priority || r.Use == Runtime || r.Use == Storage || r.Use == Trust {
 		return ""
 	}
 	return ofPod
@@ -69,6 +71,8 @@ func References(pod map[string]any) []Reference {
 	all.add(Reference{Use: Priority}, schema.GroupKind{Group: "scheduling.k8s.io", Kind: "PriorityClass"}, pod, "priorityClassName")
 	all.add(Reference{Use: Runtime}, schema.GroupKind{Group: "node.k8s.io", Kind: "RuntimeClass"}, pod, "runtimeClassName")
 	all.add(Reference{Use: ImagePull}, secret, pod, "imagePullSecrets", "*", "name")
+	all.add(Reference{Use: Device}, schema.GroupKind{Group: "resource.k8s.io", Kind: "ResourceClaim"}, pod, "resourceClaims", "*", "resourceClaimName")
+	all.add(Reference{Use: Device}, schema.GroupKind{Group: "resource.k8s.io", Kind: "ResourceClaimTemplate"}, pod, "resourceClaims", "*", "resourceClaimTemplateName")
 	for _, volume := range find(pod, "volumes", "*") {
 		all.addVolume(volume)
 	}
@@ -104,6 +108,8 @@ func (all *references) addVolume(volume map[string]any) {
 	all.add(mount, schema.GroupKind{Kind: "PersistentVolumeClaim"}, volume, "persistentVolumeClaim", "claimName")
 	all.add(mount, secret, volume, "projected", "sources", "*", "secret", "name")
 	all.add(mount, configMap, volume, "projected", "sources", "*", "configMap", "name")
+	all.add(Reference{Use: Trust, In: mount.In}, schema.GroupKind{Group: "certificates.k8s.io", Kind: "ClusterTrustBundle"},
+		volume, "projected", "sources", "*", "clusterTrustBundle", "name")
 	all.add(Reference{Use: Driver, In: mount.In}, secret, volume, "csi", "nodePublishSecretRef", "name")
 	for _, claim := range find(volume, "ephemeral", "volumeClaimTemplate") {
 		if class, _ := builtin.ClaimClass(claim); class != "" {

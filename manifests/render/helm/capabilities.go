@@ -33,7 +33,7 @@ func (j *job) capabilities(crds []helmchart.CRD) (*common.Capabilities, error) {
 	}
 	caps := common.DefaultCapabilities.Copy()
 	caps.KubeVersion = *version
-	versions := append(builtinVersions(), j.APIVersions...)
+	versions := append(builtinVersions(text), j.APIVersions...)
 	if j.OnlyAPIVersions {
 		versions, crds = slices.Clone(j.APIVersions), nil
 	}
@@ -54,11 +54,11 @@ func (j *job) capabilities(crds []helmchart.CRD) (*common.Capabilities, error) {
 // stable matches versions that every cluster serves. Others must be enabled.
 var stable = regexp.MustCompile(`^v\d+$`)
 
-// builtinVersions lists the built-in API versions.
-func builtinVersions() []string {
+// builtinVersions lists the built-in API versions of a release.
+func builtinVersions(release string) []string {
 	var all []string
 	for _, gk := range builtin.Kinds() {
-		for _, version := range builtin.Lookup(gk).Versions {
+		for _, version := range builtin.Lookup(gk).Versions(release) {
 			if stable.MatchString(version) {
 				all = appendVersions(all, gk, version)
 			}
