@@ -138,6 +138,7 @@ func (v *verifier) record(ctx context.Context, c *comparison) error {
 		v.report.Changed = append(v.report.Changed, f)
 	default:
 		v.report.Matched++
+		c.nameDropped()
 		if c.weak == "" && c.trusted {
 			c.weak = "its pod or rights have more than the repository; without an inventory, that counts as the work of the installer"
 		}

@@ -76,6 +76,25 @@ func TestThoroughFindsRemovedFields(t *testing.T) {
 	only(t, "changed", r.Changed, "ConfigMap removed/a", "metadata.labels")
 }
 
+// Kubernetes 1.36 drops maxUnavailable of a StatefulSet, because its feature gate is off.
+func TestDroppedFieldsAreNamed(t *testing.T) {
+	objects := []manifests.Object{testenv.Namespace("dropped"), testenv.Deployment("dropped", "db", 0)}
+	applied(t, objects[:1])
+	set := objects[1].Unstructured
+	set.SetKind("StatefulSet")
+	spec, _ := set.Object["spec"].(map[string]any)
+	spec["updateStrategy"] = map[string]any{"rollingUpdate": map[string]any{"maxUnavailable": int64(2), "partition": int64(1)}}
+	sets := deployments.GroupVersion().WithResource("statefulsets")
+	if _, err := client(t).Resource(sets).Namespace("dropped").Apply(t.Context(), "db", set, metav1.ApplyOptions{FieldManager: manifests.FieldManager}); err != nil {
+		t.Fatal(err)
+	}
+	r := verified(t, objects, verify.Options{})
+	only(t, "exempt", r.Exempt, "StatefulSet.apps dropped/db", "spec.updateStrategy.rollingUpdate.maxUnavailable differs")
+	if r.Matched != 2 {
+		t.Errorf("changed: %+v", r.Changed)
+	}
+}
+
 func TestChangesNameManagerAndTime(t *testing.T) {
 	objects := []manifests.Object{testenv.Namespace("who"), testenv.Deployment("who", "web", 1)}
 	applied(t, objects)

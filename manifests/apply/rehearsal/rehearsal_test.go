@@ -251,7 +251,7 @@ func TestCompletedByAWebhook(t *testing.T) {
 
 // A later release can accept CEL rules that cost too much for the local code. It accepts no other fault.
 func TestRulesOfALaterRelease(t *testing.T) {
-	costly := strings.Replace(widgets, "!has(self.most) || self.size <= self.most", "self.names.all(a, self.names.all(b, a.contains(b)))", 1)
+	costly := strings.Replace(widgets, "!has(self.most) || self.size <= self.most", "!has(self.names) || self.names.all(a, self.names.all(b, a.contains(b)))", 1)
 	for _, c := range []struct {
 		definition, release string
 		refusals            int
