@@ -116,6 +116,12 @@ test-data: build ## Back up and restore with Velero, CloudNativePG and SeaweedFS
 	digest=$$(sh hack/digest.sh data) && $(GO) -C e2e/data test -vet=off -v -timeout 180m -count=1 -run '$(RUN)' $(DATA_FLAGS) && \
 		{ [ -n '$(RUN)' ] || echo "$$digest" >e2e/data/passed.sha256; }
 
+.PHONY: test-releases
+test-releases: export GOGC = 400
+test-releases: assets ## Run refloat try on the oldest and the newest supported Kubernetes; builds one that cannot be downloaded
+	digest=$$(sh hack/digest.sh releases) && RELEASES=1 $(TEST) -count=1 -timeout 60m -run '^TestOldestAndNewest$$' ./e2e && \
+		echo "$$digest" >e2e/releases/passed.sha256
+
 .PHONY: test-outside test-aws
 test-outside: export GOGC = 400
 test-outside: export REFLOAT_OFFLINE = 1

@@ -18,9 +18,12 @@ import (
 	"github.com/refloat-dev/refloat/providers/local/assets"
 )
 
-// TestExtendedTryOnOldestAndNewest runs refloat try on the API servers of the first and the last supported
+// TestOldestAndNewest runs refloat try on the API servers of the first and the last supported
 // release, with the example and with objects that only that release has.
-func TestExtendedTryOnOldestAndNewest(t *testing.T) {
+func TestOldestAndNewest(t *testing.T) {
+	if os.Getenv("RELEASES") == "" {
+		t.Skip("run make test-releases")
+	}
 	parallel(t)
 	own, err := casetest.Read("testdata/releases.txtar")
 	if err != nil {

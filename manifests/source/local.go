@@ -80,12 +80,7 @@ func fetchLocal(ctx context.Context, r *remote, want target, cached lookup, limi
 	if err != nil {
 		return fetched{}, err
 	}
-	st := &store{
-		object: func(h plumbing.Hash) (plumbing.EncodedObject, error) {
-			return repo.Storer.EncodedObject(plumbing.AnyObject, h)
-		},
-		size: repo.Storer.EncodedObjectSize,
-	}
+	st := storeOf(repo)
 	tip, ref, err := r.resolveLocal(repo, st, want)
 	if err != nil {
 		return fetched{}, err
@@ -114,6 +109,25 @@ func fetchLocal(ctx context.Context, r *remote, want target, cached lookup, limi
 		return fetched{}, fmt.Errorf("repository %s, commit %s: %w", r.display, commit, err)
 	}
 	return got, nil
+}
+
+// storeOf returns the objects of a local repository. go-git 5.19 does not find the size of an object that a repository
+// borrows from another, although it finds the object (findings/go-git-size-ignores-alternates.sh).
+func storeOf(repo *git.Repository) *store {
+	object := func(h plumbing.Hash) (plumbing.EncodedObject, error) {
+		return repo.Storer.EncodedObject(plumbing.AnyObject, h)
+	}
+	return &store{object: object, size: func(h plumbing.Hash) (int64, error) {
+		size, err := repo.Storer.EncodedObjectSize(h)
+		if !errors.Is(err, plumbing.ErrObjectNotFound) {
+			return size, err
+		}
+		borrowed, err := object(h)
+		if err != nil {
+			return 0, err
+		}
+		return borrowed.Size(), nil
+	}}
 }
 
 func (r *remote) openLocal() (*git.Repository, error) {

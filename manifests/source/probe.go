@@ -63,13 +63,7 @@ func (f *fetch) tip(ctx context.Context, r *remote) (plumbing.Hash, error) {
 		if err != nil || pinned {
 			return plumbing.ZeroHash, err
 		}
-		st := &store{
-			object: func(h plumbing.Hash) (plumbing.EncodedObject, error) {
-				return repo.Storer.EncodedObject(plumbing.AnyObject, h)
-			},
-			size: repo.Storer.EncodedObjectSize,
-		}
-		tip, _, err := r.resolveLocal(repo, st, f.want)
+		tip, _, err := r.resolveLocal(repo, storeOf(repo), f.want)
 		return tip, err
 	}
 	session, adv, err := r.open(ctx, f.Limits)

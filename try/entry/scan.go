@@ -25,6 +25,9 @@ import (
 // refer to nothing.
 const maxParsed = 256 << 10
 
+// clusterGroups are the API groups of the objects that make up a cluster. Those of the operator install software.
+const clusterGroups = `((addons|bootstrap|controlplane|infrastructure|ipam|runtime)\.)?cluster\.x-k8s\.io`
+
 type form int
 
 const (
@@ -71,10 +74,10 @@ var (
 	kustomizationNames = []string{"kustomization.yaml", "kustomization.yml", "Kustomization"}
 	notDeployed        = regexp.MustCompile(`(?i)^_?(archived?|cue\.mod|deprecated|disabled|docs?|e2e|examples?|hack|node_modules|old|samples|starters|testdata|tests|vendor)$`)
 	// foreignGroups are those of tools, and of a management cluster.
-	foreignGroups = regexp.MustCompile(`^(skaffold|(scaffolder\.)?backstage\.io|k3d\.io|refloat\.dev|tanka\.dev|kpt\.dev|kustomize\.config\.k8s\.io|([a-z.]*\.)?cluster\.x-k8s\.io)/`)
+	foreignGroups = regexp.MustCompile(`^(skaffold|(scaffolder\.)?backstage\.io|k3d\.io|refloat\.dev|tanka\.dev|kpt\.dev|kustomize\.config\.k8s\.io|` + clusterGroups + `)/`)
 	// clusterAPI finds an object of Cluster API in a file. The other objects in such a file, such as
 	// credentials and add-ons, are for the management cluster too.
-	clusterAPI = regexp.MustCompile(`(?m)^apiVersion: *["']?([a-z.]*\.)?cluster\.x-k8s\.io/`)
+	clusterAPI = regexp.MustCompile(`(?m)^apiVersion: *["']?` + clusterGroups + `/`)
 	template   = regexp.MustCompile(`\{\{.*?\}\}|\$\{.*?\}|\{%.*?%\}|<%.*?%>`)
 )
 

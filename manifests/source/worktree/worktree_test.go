@@ -35,6 +35,9 @@ ln -s a/changed link && mkfifo pipe`)
 	if err := tree.Commit(t.Context(), to, map[string]string{"extra": "x"}, time.Now()); err != nil {
 		t.Fatal(err)
 	}
+	if err := worktree.SetAddresses(to, tree.Addresses()); err != nil {
+		t.Fatal(err)
+	}
 	snapshot, err := source.Fetch(t.Context(), source.Options{URL: to})
 	if err != nil {
 		t.Fatal(err)
