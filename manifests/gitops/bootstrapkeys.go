@@ -56,7 +56,7 @@ func (w willing) File(name string, content []byte) ([]byte, bool, error) {
 	return content, false, notNow(err)
 }
 
-// opened returns an error for each object that is still encrypted, with the reason.
+// opened returns an error for each object that is still encrypted, as a whole or in a value, with the reason.
 func (w willing) opened(objects []manifests.Object) error {
 	var faults []error
 	for _, o := range objects {
@@ -64,6 +64,8 @@ func (w willing) opened(objects []manifests.Object) error {
 			_, err := w.keys.Object(o.DeepCopy())
 			err = unopened(err)
 			faults = append(faults, &render.InputError{File: o.Origin.File, Line: o.Origin.Line, Message: err.Error(), Err: err})
+		} else if err := w.leftEncrypted(o); err != nil {
+			faults = append(faults, err)
 		}
 	}
 	return joined(faults)

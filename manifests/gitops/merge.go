@@ -45,10 +45,13 @@ func (d *driver) result(rendered *render.Result, charts []ChartPin) (*Result, er
 			_, _ = placeholders{}.Object(o.Unstructured)
 		}
 	}
-	if !d.options.Everything {
+	if d.options.Everything {
+		d.faults = append(d.faults, undecryptable(objects)...)
+	} else {
 		if err := withKeysOf(d.options.BootstrapSecrets).opened(objects); err != nil {
 			return nil, err
 		}
+		d.warn(encryptedFiles(objects)...)
 		objects = d.applicable(objects)
 	}
 	if err := d.valid(objects); err != nil {

@@ -25,13 +25,13 @@ var ErrEncrypted = errors.New("is encrypted with SOPS, and the key is missing: a
 // ErrFullyEncrypted is returned by a Decrypter without keys. The document is then skipped with a warning.
 var ErrFullyEncrypted = errors.New("is completely encrypted, including kind and name: skipped")
 
-// opensItself is a kind that is applied encrypted, because its operator has the key.
-const opensItself = "SopsSecret"
+// OpensItself is a kind that is applied encrypted, because its operator has the key.
+const OpensItself = "SopsSecret"
 
 // Sealed reports whether a document must be decrypted before it is applied.
 func Sealed(content map[string]any) bool {
 	metadata, ok := content["sops"].(map[string]any)
-	return ok && metadata["mac"] != nil && content["kind"] != opensItself
+	return ok && metadata["mac"] != nil && content["kind"] != OpensItself
 }
 
 // sealedValues returns the keys of a Secret whose values are encrypted files, which a generator can
@@ -60,7 +60,7 @@ func (r *renderer) open(i *item) error {
 			return i.because(ErrEncrypted)
 		}
 		for _, key := range sealedValues(i.content) {
-			r.warnings.add(fmt.Sprintf("%s:%d: data[%s] of a Secret is encrypted with SOPS and is not decrypted: if nothing in the cluster decrypts it, add the key to spec.bootstrapSecrets of the plan", i.file, i.line, key))
+			r.warnings.add(fmt.Sprintf("%s:%d: data[%s] of a Secret is encrypted with SOPS and is not decrypted: add the key to spec.bootstrapSecrets of the plan and, for Flux, set spec.decryption", i.file, i.line, key))
 		}
 		return nil
 	}
@@ -79,7 +79,7 @@ func (i item) because(err error) error {
 // refused returns an error for an encrypted resource before the build, if there are no keys to
 // decrypt it afterwards.
 func (r *renderer) refused(file string, d document) error {
-	if r.options.Decrypt != nil || field(field(d.root, "sops"), "mac") == nil || d.kind() == opensItself {
+	if r.options.Decrypt != nil || field(field(d.root, "sops"), "mac") == nil || d.kind() == OpensItself {
 		return nil
 	}
 	return item{file: file, line: d.at(d.root)}.because(ErrEncrypted)

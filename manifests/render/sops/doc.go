@@ -13,6 +13,8 @@
 //   - Objects are decrypted after the build (Object). A build may change an object, which
 //     invalidates its message authentication code, so the code is not checked. Each value is
 //     authenticated together with its location.
+//   - An object has no comments. If comments select its encrypted values, every value that has the
+//     encrypted form is decrypted.
 //   - Values of a Secret that are SOPS documents themselves are decrypted too.
 //   - Files that a kustomization reads, such as the sources of a Secret generator, are decrypted
 //     before the build (File). They are unchanged, so their code is checked. Here Refloat is

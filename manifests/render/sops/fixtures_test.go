@@ -127,10 +127,12 @@ func (s sealer) Encrypt(ctx context.Context, r *keyservice.EncryptRequest, _ ...
 
 // how sets how a document is encrypted.
 type how struct {
-	regex   string
-	groups  []upstream.KeyGroup
-	people  []person
-	macOnly bool
+	regex string
+	// marks and unmarks are the rules for comments.
+	marks, unmarks string
+	groups         []upstream.KeyGroup
+	people         []person
+	macOnly        bool
 }
 
 func storeOf(format string) upstream.Store {
@@ -156,10 +158,10 @@ func encrypt(t *testing.T, format, plain string, h how) string {
 		t.Fatal(err)
 	}
 	tree := upstream.Tree{Branches: branches, Metadata: upstream.Metadata{
-		EncryptedRegex: h.regex, KeyGroups: h.groups, MACOnlyEncrypted: h.macOnly,
+		EncryptedRegex: h.regex, EncryptedCommentRegex: h.marks, UnencryptedCommentRegex: h.unmarks, KeyGroups: h.groups, MACOnlyEncrypted: h.macOnly,
 		Version: "3.13.3", LastModified: time.Now().UTC(), ShamirThreshold: len(h.groups),
 	}}
-	if h.regex == "" {
+	if h.regex+h.marks+h.unmarks == "" {
 		tree.Metadata.UnencryptedSuffix = upstream.DefaultUnencryptedSuffix
 	}
 	service := sealer{entities: map[string]*openpgp.Entity{}}

@@ -18,7 +18,7 @@ const metadataKey = "sops"
 
 // Encrypted reports whether an object contains anything that Object decrypts.
 func Encrypted(u *unstructured.Unstructured) bool {
-	return u != nil && !spared(u) && (whole(u) || len(embedded(u)) > 0)
+	return u != nil && !Spared(u) && (whole(u) || len(embedded(u)) > 0)
 }
 
 // whole reports whether the object itself is a SOPS document.
@@ -27,16 +27,18 @@ func whole(u *unstructured.Unstructured) bool {
 	return metadata["mac"] != nil
 }
 
-// spared reports whether the object disables decryption by Flux.
-func spared(u *unstructured.Unstructured) bool {
-	const key = "kustomize.toolkit.fluxcd.io/decrypt"
-	return strings.EqualFold(u.GetAnnotations()[key], "disabled") || strings.EqualFold(u.GetLabels()[key], "disabled")
+// Switch is the annotation or label with which an object disables its decryption.
+const Switch = "kustomize.toolkit.fluxcd.io/decrypt"
+
+// Spared reports whether the object disables its decryption.
+func Spared(u *unstructured.Unstructured) bool {
+	return strings.EqualFold(u.GetAnnotations()[Switch], "disabled") || strings.EqualFold(u.GetLabels()[Switch], "disabled")
 }
 
 // Object decrypts an object in place and reports whether there was anything to decrypt. If it
 // fails, the object is unchanged.
 func (k *Keys) Object(u *unstructured.Unstructured) (changed bool, err error) {
-	if u == nil || spared(u) {
+	if u == nil || Spared(u) {
 		return false, nil
 	}
 	if !whole(u) {

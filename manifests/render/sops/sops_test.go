@@ -58,6 +58,23 @@ func quiet(t *testing.T, err error, people ...person) {
 	}
 }
 
+func TestCommentsSelectTheValues(t *testing.T) {
+	who := agePerson(t)
+	const plain = "apiVersion: v1\nkind: Thing\nspec:\n  user: shop\n  # mark\n  port: 5432\n  list:\n    - open\n    # mark\n    - a: [b, true]\n"
+	for _, h := range []how{{marks: "mark"}, {unmarks: "mark"}} {
+		h.people = []person{who}
+		text := encrypt(t, "yaml", plain, h)
+		u := parsed(t, text)
+		if _, err := who.keys(t).Object(u); err != nil || !reflect.DeepEqual(u, parsed(t, plain)) {
+			t.Errorf("%v, %v from\n%s", u, err, text)
+		}
+		moved := parsed(t, strings.Replace(text, "spec:", "other:", 1))
+		if _, err := who.keys(t).Object(moved); !errors.Is(err, sops.ErrDamaged) {
+			t.Errorf("a value in another place: %v", err)
+		}
+	}
+}
+
 func TestObject(t *testing.T) {
 	a, p := agePerson(t), pgpPerson(t)
 	for name, who := range map[string]person{"age": a, "OpenPGP": p} {

@@ -13,8 +13,9 @@ import (
 	"github.com/refloat-dev/refloat/manifests/render/sops"
 )
 
-// open decrypts a tree in place.
-func (o *opener) open(tree *upstream.Tree, checkMAC bool) error {
+// open decrypts a tree in place. Only an unchanged file still has its comments and a valid message
+// authentication code.
+func (o *opener) open(tree *upstream.Tree, unchanged bool) error {
 	if err := bounded(tree); err != nil {
 		return err
 	}
@@ -26,11 +27,16 @@ func (o *opener) open(tree *upstream.Tree, checkMAC bool) error {
 		return err
 	}
 	c := &cipher{Cipher: aes.NewCipher()}
-	mac, err := tree.Decrypt(key, c)
+	var mac string
+	if !unchanged && byComments(&tree.Metadata) {
+		_, err = c.byForm(tree.Branches[0], key, "")
+	} else {
+		mac, err = tree.Decrypt(key, c)
+	}
 	if err != nil {
 		return c.explain()
 	}
-	if !checkMAC {
+	if !unchanged {
 		return nil
 	}
 	stated, err := c.Decrypt(tree.Metadata.MessageAuthenticationCode, key, tree.Metadata.LastModified.Format(time.RFC3339))
