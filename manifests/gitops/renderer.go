@@ -12,6 +12,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/gitops/releases"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
+	"github.com/refloat-dev/refloat/manifests/render/jsonnet"
 	"github.com/refloat-dev/refloat/manifests/source"
 )
 
@@ -58,7 +59,7 @@ func (r *argoRenderer) Tree(ctx context.Context, q argocd.TreeRequest) (argocd.T
 	shown := flux.Redacted(q.RepoURL)
 	switch {
 	case strings.HasPrefix(q.RepoURL, "oci://"):
-		return argocd.Tree{}, fmt.Errorf("%w: only Argo CD reads manifests in an OCI registry (%s)", argocd.ErrUnavailable, shown)
+		return argocd.Tree{}, fmt.Errorf("%w: only Argo CD reads manifests in an OCI registry (%s), which are %w", argocd.ErrUnavailable, shown, manifests.Unsupported)
 	case r.options.Git == nil:
 		return argocd.Tree{}, fmt.Errorf("%w: %s is another repository, which is %w", argocd.ErrUnavailable, shown, manifests.Offline)
 	}
@@ -115,7 +116,15 @@ func (r *argoRenderer) rendered(t argocd.Tree, result *render.Result) argocd.Ren
 
 // Files implements argocd.Renderer.
 func (r *argoRenderer) Files(ctx context.Context, q argocd.FilesRequest) (argocd.Rendered, error) {
-	result, err := render.Files(ctx, r.target(q.Tree, "."), q.Files, r.inner)
+	target := r.target(q.Tree, ".")
+	if len(q.Programs) > 0 {
+		evaluated, err := jsonnet.Evaluate(ctx, q.Tree.FS, q.Programs, q.Jsonnet)
+		if err != nil {
+			return argocd.Rendered{}, err
+		}
+		target.Files = render.Overlay(q.Tree.FS, evaluated)
+	}
+	result, err := render.Files(ctx, target, q.Files, r.inner)
 	if err != nil {
 		return argocd.Rendered{}, err
 	}

@@ -102,7 +102,7 @@ func (s *survey) base(ctx context.Context, k *kustomization, dir, name string, n
 	if !ok {
 		return
 	}
-	if canonical, err := delink(s.r.files, target); err == nil {
+	if canonical, err := Delink(s.r.files, target); err == nil {
 		target = canonical
 	}
 	if info.IsDir() {

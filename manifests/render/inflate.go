@@ -124,7 +124,7 @@ func (s *survey) inflateBelow(ctx context.Context, dir, namespace string) {
 	}
 	for _, name := range []string{"resources", "bases", "components"} {
 		for _, n := range cmp.Or(field(k.root, name), &yaml.Node{}).Content {
-			if below, err := delink(s.r.files, path.Join(dir, resolved(n).Value)); err == nil {
+			if below, err := Delink(s.r.files, path.Join(dir, resolved(n).Value)); err == nil {
 				s.inflateBelow(ctx, below, namespace)
 			}
 		}

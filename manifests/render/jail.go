@@ -57,7 +57,7 @@ func (j *jail) CleanedAbs(p string) (filesys.ConfirmedDir, string, error) {
 	if _, ok := j.overlay[name]; ok {
 		return filesys.ConfirmedDir(inJail(path.Dir(name))), path.Base(name), nil
 	}
-	if name, err = delink(j.r.files, name); err != nil {
+	if name, err = Delink(j.r.files, name); err != nil {
 		return "", "", err
 	}
 	info, err := fs.Stat(j.r.files, name)
@@ -70,8 +70,8 @@ func (j *jail) CleanedAbs(p string) (filesys.ConfirmedDir, string, error) {
 	return filesys.ConfirmedDir(inJail(path.Dir(name))), path.Base(name), nil
 }
 
-// delink resolves the symbolic links of a path.
-func delink(files fs.FS, name string) (string, error) {
+// Delink resolves the symbolic links of a path.
+func Delink(files fs.FS, name string) (string, error) {
 	linker, ok := files.(fs.ReadLinkFS)
 	if !ok {
 		return name, nil

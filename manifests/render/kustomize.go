@@ -31,7 +31,7 @@ var schemaDirty bool
 
 // kustomize builds the kustomization of a directory.
 func (r *renderer) kustomize(ctx context.Context, unit, dir string) ([]manifests.Object, error) {
-	dir, err := delink(r.files, dir) // kustomize resolves links too and uses the resolved path in file names
+	dir, err := Delink(r.files, dir) // kustomize resolves links too and uses the resolved path in file names
 	if err != nil {
 		return nil, fmt.Errorf("path %q: %w", unit, err)
 	}
@@ -198,7 +198,7 @@ func (s *survey) origin(res *resource.Resource, content map[string]any) manifest
 		if s.inflated[origin.File] != nil {
 			return origin
 		}
-		if canonical, err := delink(s.r.files, origin.File); err == nil {
+		if canonical, err := Delink(s.r.files, origin.File); err == nil {
 			origin.File = canonical
 		}
 		origin.Line = s.lines[origin.File].find(res.GetKind(), res.GetName())

@@ -49,7 +49,7 @@ func Kustomization(ctx context.Context, t Target, c Changes, o Options) (*Result
 	if !info.IsDir() {
 		return nil, &InputError{File: dir, Message: "is a file: use its directory"}
 	}
-	if dir, err = delink(t.Files, dir); err != nil {
+	if dir, err = Delink(t.Files, dir); err != nil {
 		return nil, fmt.Errorf("path %q: %w", t.Dir, err)
 	}
 	if !r.hasKustomization(dir) {

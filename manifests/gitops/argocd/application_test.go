@@ -118,11 +118,11 @@ func TestSkippedApplications(t *testing.T) {
 		"unknown repository": {here + "source: {repoURL: https://git.example.com/other, path: x}\n", "no access to the repository"},
 		"other server":       {"destination: {server: https://other:6443, namespace: x}\n" + source, "another cluster, https://other:6443"},
 		"other name":         {"destination: {name: staging, namespace: x}\n" + source, "another cluster, staging"},
-		"jsonnet":            {here + "source: {repoURL: " + repo + ", path: jsonnet}\n", "jsonnet/a.jsonnet is Jsonnet"},
+		"not hydrated yet":   {here + "sourceHydrator: {drySource: {repoURL: " + repo + "}, syncSource: {targetBranch: b, path: out}}\n", "drySource is not supported"},
 		"values from a URL":  {here + "source: {repoURL: " + repo + ", path: chart, helm: {valueFiles: ['https://x.example.com/v.yaml']}}\n", "values from https URLs"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			r := files(map[string]string{"shop/a.yaml": configMap, "jsonnet/a.jsonnet": "{}", "chart/Chart.yaml": "{}"})
+			r := files(map[string]string{"shop/a.yaml": configMap, "chart/Chart.yaml": "{}"})
 			x := expand(t, r, nil, app(t, test.spec))
 			if x.Unit != nil || len(x.Objects) > 0 || !strings.Contains(x.LeftOut, test.reason) {
 				t.Errorf("unit %v, left out for %q", x.Unit, x.LeftOut)

@@ -70,8 +70,8 @@ func (x *expansion) checkProject() {
 	if err != nil {
 		return
 	}
-	if signed := func(s source) bool { return s.Chart == "" }; len(p.Spec.SignatureKeys) > 0 && slices.ContainsFunc(sources, signed) {
-		x.warn("AppProject %s requires commits that are signed with its signatureKeys; Refloat only checks the signatures in spec.source.verify of the plan", name)
+	if signed := func(s source) bool { return s.Chart == "" }; len(p.Spec.SignatureKeys)+len(p.Spec.SourceIntegrity) > 0 && slices.ContainsFunc(sources, signed) {
+		x.warn("AppProject %s requires commits that are signed with its signatureKeys or the keys in its sourceIntegrity; Refloat only checks the signatures in spec.source.verify of the plan", name)
 	}
 	for _, s := range sources {
 		if !p.allowsSource(s.RepoURL) {

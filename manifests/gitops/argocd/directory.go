@@ -8,16 +8,17 @@ import (
 	"io/fs"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 
-	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/render"
+	"github.com/refloat-dev/refloat/manifests/render/jsonnet"
 )
 
 // skipMarker is a text that makes Argo CD ignore a file.
 var skipMarker = []byte("+argocd:skip-file-rendering")
 
-// directory renders plain manifests from a directory.
+// directory renders plain manifests and Jsonnet from a directory.
 func (j *sourceJob) directory(ctx context.Context) (Rendered, error) {
 	o := j.source.Directory
 	if o == nil {
@@ -35,7 +36,33 @@ func (j *sourceJob) directory(ctx context.Context) (Rendered, error) {
 		j.warn("%s has no manifests", j.source.describe())
 		return Rendered{}, nil
 	}
-	return j.renderer.Files(ctx, FilesRequest{Tree: j.tree, Files: files})
+	q := FilesRequest{Tree: j.tree, Files: files, Programs: slices.DeleteFunc(slices.Clone(files), func(file string) bool { return !isJsonnet(file) })}
+	if len(q.Programs) > 0 {
+		if q.Jsonnet, err = j.jsonnet(o.Jsonnet); err != nil {
+			return Rendered{}, err
+		}
+	}
+	return j.renderer.Files(ctx, q)
+}
+
+func isJsonnet(file string) bool { return path.Ext(file) == ".jsonnet" }
+
+// jsonnet converts the options of a source. Its libraries are relative to the root of the repository.
+func (j *sourceJob) jsonnet(o jsonnetOptions) (jsonnet.Options, error) {
+	out := jsonnet.Options{Libraries: []string{j.dir}, External: slices.Clone(o.ExtVars), Parameters: slices.Clone(o.TLAs)}
+	for _, variables := range [][]jsonnet.Variable{out.External, out.Parameters} {
+		for i := range variables {
+			variables[i].Value = j.environment(variables[i].Value)
+		}
+	}
+	for _, library := range o.Libs {
+		dir, err := inside(".", library)
+		if err != nil {
+			return out, fmt.Errorf("directory.jsonnet.libs: %w", err)
+		}
+		out.Libraries = append(out.Libraries, dir)
+	}
+	return out, nil
 }
 
 // manifests returns the files that Argo CD would read.
@@ -79,8 +106,9 @@ func isManifest(file string) bool {
 
 // wanted reports whether the file is a manifest and does not contain skipMarker.
 func (j *sourceJob) wanted(file string) (bool, error) {
-	if path.Ext(file) == ".jsonnet" {
-		return false, leaveOut("%s is Jsonnet, which is %w: commit the rendered manifests", file, manifests.Unsupported)
+	if isJsonnet(file) && j.settings.noJsonnet {
+		j.warn("%s is skipped, as in Argo CD, because jsonnet.enable of %s is false", file, SettingsName)
+		return false, nil
 	}
 	if info, err := fs.Stat(j.tree.FS, file); errors.Is(err, fs.ErrNotExist) || err == nil && info.IsDir() {
 		j.warn("%s is skipped, as in Argo CD, because it is a symbolic link that does not lead to a file", file)
@@ -91,7 +119,7 @@ func (j *sourceJob) wanted(file string) (bool, error) {
 		return false, err
 	}
 	data = render.UTF8(data)
-	return looksLikeManifest(file, data) && !bytes.Contains(data, skipMarker), nil
+	return (isJsonnet(file) || looksLikeManifest(file, data)) && !bytes.Contains(data, skipMarker), nil
 }
 
 // topKind matches a top-level kind field.

@@ -211,6 +211,9 @@ func (x *expansion) render(ctx context.Context) error {
 		return err
 	}
 	x.checkProject()
+	for _, field := range unknownFields(x.object) {
+		x.warn("%s is not supported and is ignored", cut(field))
+	}
 	if !x.app.Spec.SyncPolicy.automatic() {
 		x.warn("is not synced automatically: Refloat applies it now, but later changes need a manual sync")
 	}

@@ -72,7 +72,7 @@ func (s *set) leaf(kind string, body map[string]any) ([]params, error) {
 	case "git":
 		all, err = s.git(body)
 	default:
-		return nil, leaveOut("unknown generator %q", cut(kind))
+		return nil, leaveOut("unknown generator %q is %w", cut(kind), manifests.Unsupported)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", kind, err)

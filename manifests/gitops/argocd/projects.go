@@ -19,6 +19,8 @@ type project struct {
 		Destinations []destination `json:"destinations"`
 		// SignatureKeys are the keys that must have signed the synced commits.
 		SignatureKeys []any `json:"signatureKeys"`
+		// SourceIntegrity replaces them in newer releases.
+		SourceIntegrity map[string]any `json:"sourceIntegrity"`
 		// These fields list the kinds that may be synced. Cluster-scoped kinds must be allowed
 		// explicitly. Namespaced kinds are allowed unless they are denied. If NamespaceAllowed is
 		// set, they must also be in it.

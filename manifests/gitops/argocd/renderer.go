@@ -6,6 +6,7 @@ import (
 	"io/fs"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/render/jsonnet"
 )
 
 // ErrUnavailable means that a source is not available by design: the repository is not configured,
@@ -19,7 +20,7 @@ type Renderer interface {
 	// Tree opens a repository at the revision that a definition names. For branches of the rebuilt
 	// repository it returns the pinned commit.
 	Tree(ctx context.Context, r TreeRequest) (Tree, error)
-	// Files renders plain manifests.
+	// Files renders plain manifests and Jsonnet.
 	Files(ctx context.Context, r FilesRequest) (Rendered, error)
 	// Kustomize builds a directory.
 	Kustomize(ctx context.Context, r KustomizeRequest) (Rendered, error)
@@ -57,6 +58,9 @@ type Rendered struct {
 type FilesRequest struct {
 	Tree  Tree
 	Files []string
+	// Programs are the files among them that are evaluated, with the options in Jsonnet.
+	Programs []string
+	Jsonnet  jsonnet.Options
 }
 
 // KustomizeRequest is a request for a kustomize build.

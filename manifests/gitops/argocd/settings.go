@@ -51,6 +51,7 @@ type Settings struct {
 	pathGlobs bool
 	// hiddenDirectories is true if git directories include names that start with a dot.
 	hiddenDirectories bool
+	noJsonnet         bool
 	health            []healthRule
 	ignore            []ignoreRule
 	exclusions        []resourceFilter
@@ -187,6 +188,7 @@ func (r *settingsReader) configMap(o manifests.Object) {
 	default:
 		r.warn(o, "unknown application.resourceTrackingMethod %q; annotation is used", cut(method))
 	}
+	s.noJsonnet = values["jsonnet.enable"] != "" && values["jsonnet.enable"] != "true"
 	r.buildOptions(o, values)
 	s.exclusions = r.filters(o, "resource.exclusions", values)
 	s.inclusions = r.filters(o, "resource.inclusions", values)

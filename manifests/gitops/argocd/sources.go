@@ -170,7 +170,7 @@ func (j *sourceJob) run(ctx context.Context) (Rendered, error) {
 	}
 	info, err := fs.Stat(j.tree.FS, j.dir)
 	if err != nil || !info.IsDir() {
-		return Rendered{}, fmt.Errorf("directory %q does not exist in the repository", j.source.Path)
+		return Rendered{}, j.source.absent()
 	}
 	if err := j.overrides(); err != nil {
 		return Rendered{}, err
@@ -188,6 +188,14 @@ func (j *sourceJob) run(ctx context.Context) (Rendered, error) {
 		return Rendered{}, leaveOut("it needs a config management plugin, which is %w", manifests.Unsupported)
 	}
 	return j.directory(ctx)
+}
+
+// absent returns the error for a source whose directory does not exist.
+func (s source) absent() error {
+	if s.hydrated {
+		return leaveOut("directory %q does not exist until the hydrator of Argo CD writes it, and a drySource is %w", s.Path, manifests.Unsupported)
+	}
+	return fmt.Errorf("directory %q does not exist in the repository", s.Path)
 }
 
 // inside joins a path from a definition with a directory of the repository.

@@ -4,10 +4,13 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/util/intstr"
+	kjson "sigs.k8s.io/json"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/render/jsonnet"
 )
 
 // application contains the fields of an Application that affect a rebuild.
@@ -72,6 +75,7 @@ type source struct {
 	TargetRevision string            `json:"targetRevision,omitempty"`
 	TagPrefix      string            `json:"tagPrefix,omitempty"`
 	Chart          string            `json:"chart,omitempty"`
+	Name           string            `json:"name,omitempty"`
 	Ref            string            `json:"ref,omitempty"`
 	Helm           *helmOptions      `json:"helm,omitempty"`
 	Kustomize      *kustomizeOptions `json:"kustomize,omitempty"`
@@ -86,11 +90,17 @@ type pluginOptions struct {
 }
 
 type directoryOptions struct {
-	Recurse                bool            `json:"recurse,omitempty"`
-	Include                string          `json:"include,omitempty"`
-	Exclude                string          `json:"exclude,omitempty"`
-	DisableExtensionFilter bool            `json:"disableExtensionFilter,omitempty"`
-	Jsonnet                json.RawMessage `json:"jsonnet,omitempty"`
+	Recurse                bool           `json:"recurse,omitempty"`
+	Include                string         `json:"include,omitempty"`
+	Exclude                string         `json:"exclude,omitempty"`
+	DisableExtensionFilter bool           `json:"disableExtensionFilter,omitempty"`
+	Jsonnet                jsonnetOptions `json:"jsonnet"`
+}
+
+type jsonnetOptions struct {
+	ExtVars []jsonnet.Variable `json:"extVars,omitempty"`
+	TLAs    []jsonnet.Variable `json:"tlas,omitempty"`
+	Libs    []string           `json:"libs,omitempty"`
 }
 
 type helmOptions struct {
@@ -170,6 +180,22 @@ func decode(o manifests.Object, into any) error {
 		return nil
 	}
 	return fmt.Errorf("%s: %s", where(o), fieldOf(err))
+}
+
+// unknownFields returns the fields of an Application's sources that Refloat does not know. They may
+// change what a later Argo CD renders.
+//
+// Foreign text: sigs.k8s.io/json has one type for unknown and duplicate fields.
+func unknownFields(o manifests.Object) (fields []string) {
+	spec, _ := o.Object["spec"].(map[string]any)
+	text, _ := json.Marshal(map[string]any{"source": spec["source"], "sources": spec["sources"]}) // decode has reported its errors
+	strict, _ := kjson.UnmarshalStrict(text, &applicationSpec{})
+	for _, e := range strict {
+		if name, ok := strings.CutPrefix(e.Error(), "unknown field "); ok && !strings.Contains(name, ".plugin.") {
+			fields = append(fields, "spec."+strings.Trim(name, `"`))
+		}
+	}
+	return fields
 }
 
 // fieldOf names the field that has the wrong type.
