@@ -4,7 +4,9 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/inputs"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
@@ -34,6 +36,24 @@ func (c *Charts) forgiven(ctx context.Context, ref helm.Ref, err error) error {
 		return skipped
 	}
 	return c.unfetched(ref, err)
+}
+
+// withoutToken leaves a chart to Flux if its server denies access, and only Flux gets the token.
+func (c *Charts) withoutToken(r flux.ChartRequest, err error) error {
+	provider := ""
+	if r.Source.OCI != nil {
+		provider = r.Source.OCI.Provider
+	} else if r.Source.Repository != nil {
+		provider = r.Source.Repository.Provider
+	}
+	if provider == "" || provider == "generic" {
+		return err
+	}
+	if unreachable, ok := errors.AsType[*manifests.UnreachableError](err); ok && unreachable.Why == manifests.Denied {
+		// The cause is not wrapped, so that there is no retry.
+		err = &flux.SkippedError{Err: fmt.Errorf("needs a %s token that only Flux gets, which is %w: %s", shortened(provider), manifests.Unsupported, err.Error())}
+	}
+	return remembered(c.fetcher.Inputs, "the chart of "+r.Unit, err)
 }
 
 // remembered records err if it is an absence. In a replay, it returns the recorded absence in place of err.

@@ -122,7 +122,7 @@ func (c *Charts) Frozen() []FrozenRelease {
 func (c *Charts) Render(ctx context.Context, r flux.ChartRequest) (*flux.Chart, error) {
 	found, err := c.find(ctx, r.Source)
 	if err != nil {
-		return nil, err
+		return nil, c.withoutToken(r, err)
 	}
 	if r.Unrendered {
 		names, more := found.CRDs(r.SkipCRDs)
@@ -141,7 +141,7 @@ func (c *Charts) Render(ctx context.Context, r flux.ChartRequest) (*flux.Chart, 
 	unknown := false
 	result, err := c.renderOnce(ctx, helm.Request{
 		Chart: found, Unit: r.Unit, ReleaseName: r.Release, Namespace: r.Namespace, Values: r.Values, Redact: r.Redact,
-		IncludeCRDs: !r.SkipCRDs, SkipSchemaValidation: r.NoSchema, Flux: r.Strategy, Build: r.Build, Helm3: r.Helm3,
+		IncludeCRDs: !r.SkipCRDs, SkipSchemaValidation: r.NoSchema, Flux: r.Strategy, Build: r.Build, Helm3: r.Helm3, NoDurations: r.NoDurations,
 		KubeVersion: c.options.KubeVersion, APIVersions: found.WithKnown(r.Kinds, c.known), PostRender: r.PostRender, Twice: true,
 		Namespaced: func(gk schema.GroupKind) (namespaced, known bool) {
 			if r.Namespaced != nil {
@@ -271,7 +271,7 @@ func ociRef(o flux.OCIReference) (helm.Ref, error) {
 	case o.Digest != "":
 		ref.Manifest = o.Digest
 	case o.SemVer != "" && o.SemverFilter != "":
-		return ref, errors.New("semverFilter is not supported for charts: use a range in semver")
+		return ref, &flux.SkippedError{Err: fmt.Errorf("has a semverFilter, which is %w for charts: use a range in semver", manifests.Unsupported)}
 	case o.SemVer != "":
 		ref.Version = o.SemVer
 	default:

@@ -31,6 +31,9 @@ func TestEncryptedValuesAreNeverApplied(t *testing.T) {
 	}
 	generated := files{"s/kustomization.yaml": "secretGenerator: [{name: a, namespace: x, files: [f.yaml]}]", "s/f.yaml": sopsFile}
 	refused(t, generated, Options{}, "s", "data[f.yaml]")
+	env := files{"s/kustomization.yaml": "secretGenerator: [{name: a, namespace: x, envs: [f.env]}]", "s/f.env": "A=" + sopsText + "\nsops_mac=" + sopsText + "\n"}
+	refused(t, env, Options{}, "s", "data.A is still encrypted")
+	expanded(t, env, Options{Placeholders: true}, "s")
 	if r := expanded(t, generated, Options{Everything: true}, "s"); len(r.Faults) > 0 {
 		t.Errorf("a key may decrypt the file: %v", r.Faults)
 	}

@@ -142,7 +142,7 @@ type Result struct {
 	// Digest covers only the objects if there are no units or rules besides them. Otherwise it
 	// covers units and rules too.
 	Digest string
-	// Follows names the releases that Refloat rendered like, such as "Flux 2.9 with Helm 4".
+	// Follows names the releases that Refloat rendered like, such as "Flux 2.10 with Helm 4".
 	Follows []string
 	// Warnings are messages for users.
 	Warnings []string
@@ -248,7 +248,7 @@ func Expand(ctx context.Context, snap *source.Snapshot, paths []string, o Option
 	if err := d.delegate(ctx); err != nil {
 		return nil, hidden.ScrubError(err)
 	}
-	result, err := d.result(rendered, charts.Taken())
+	result, err := d.result(ctx, rendered, charts.Taken())
 	if err != nil {
 		return nil, hidden.ScrubError(err)
 	}

@@ -1,6 +1,7 @@
 package gitops
 
 import (
+	"context"
 	"fmt"
 	"regexp"
 	"slices"
@@ -57,6 +58,9 @@ func findController(s *state, name string, behind int) (c fluxController) {
 			minor, _ := strconv.Atoi(m[1])
 			c.version = releases.Version(fmt.Sprintf("1.%d.999", max(0, minor-behind))) // its last patch release
 		}
+		if name == "helm-controller" && releases.FluxBeforeKeptCRDs.MatchString(version) {
+			c.version = "1.6.4"
+		}
 	}
 	return c
 }
@@ -71,12 +75,17 @@ func (t fluxTool) begin(s *state) {
 		OldPatches:           !k.version.Has(releases.FluxOnlyPatches),
 		LenientVariables:     !k.gate("StrictPostBuildSubstitutions", k.version.Has(releases.FluxStrictVariables)),
 		ReplaceImages:        !k.version.Has(releases.FluxMergesImages),
+		NoCommentRules:       !k.version.Has(releases.FluxCommentRules),
 		AlwaysWait:           k.gate("AdditiveCELDependencyCheck", false) || h.gate("AdditiveCELDependencyCheck", false),
 		OldPostRenderPatches: !h.version.Has(releases.FluxOnlyPostRenderPatches),
 		InlineValuesWin:      !h.version.Has(releases.FluxTargetPathWins),
 		AnyKindInCRDs:        !h.version.Has(releases.FluxOnlyCRDs),
 		RawHooks:             !h.version.Has(releases.FluxPostRendersHooks) || h.gate("UseHelm3Defaults", false),
 		Helm3:                !h.version.Has(releases.FluxHelm4),
+		NoInlineOCI:          !h.version.Has(releases.FluxInlineOCI),
+		NoDurations:          !h.version.Has(releases.FluxDurations),
+		OverwritesCRDs:       h.version.Has(releases.FluxOverwritesCRDs) && !h.version.Has(releases.FluxKeepsCRDs),
+		ClientSideApply:      h.gate("UseHelm3Defaults", false),
 		NoChartDigest:        h.gate("DisableChartDigestTracking", false),
 	}
 }
@@ -93,4 +102,24 @@ func (d *driver) followedFlux() []string {
 		}
 	}
 	return nil
+}
+
+// withManagedNamespaces adds the namespaces that ArtifactGenerators create, unless the objects have
+// them. Each belongs to the unit of its generator.
+func (d *driver) withManagedNamespaces(ctx context.Context, objects []manifests.Object) []manifests.Object {
+	t, _ := d.tool(schema.GroupKind{Group: "kustomize.toolkit.fluxcd.io", Kind: "Kustomization"}).(fluxTool)
+	for _, o := range slices.Clone(objects) {
+		if o.ID().GroupKind() != flux.GeneratorKind {
+			continue
+		}
+		made, warnings := t.ManagedNamespaces(ctx, o, d.state)
+		d.warn(warnings...)
+		for _, namespace := range made {
+			at, found := slices.BinarySearchFunc(objects, namespace.ID(), func(o manifests.Object, id manifests.ID) int { return o.ID().Compare(id) })
+			if !found && !d.ordinary(namespace.ID()) {
+				objects = slices.Insert(objects, at, namespace)
+			}
+		}
+	}
+	return objects
 }

@@ -80,3 +80,63 @@ func TestAReadyExpressionReplacesTheWait(t *testing.T) {
 		}
 	}
 }
+
+func TestWhichOfTwoCRDsWins(t *testing.T) {
+	release := func(name string, spec ...string) string {
+		return helmRelease(name, append(spec, "chart: {spec: {chart: "+name+", sourceRef: {kind: GitRepository, name: flux-system}}}")...)
+	}
+	repo := files{}
+	for _, name := range []string{"first", "second"} {
+		repo[name+"/Chart.yaml"] = "{apiVersion: v2, name: c, version: 1.0.0}"
+		repo[name+"/crds/a.yaml"] = strings.Replace(crd("example.com", "Widget"), "plural:", "shortNames: ["+name+"], plural:", 1)
+	}
+	instance := func(version string) string {
+		return fluxObject("fluxcd.controlplane.io/v1", "FluxInstance", "flux", "distribution: {version: "+version+"}")
+	}
+	for _, c := range []struct{ flux, install, want string }{
+		{"", "{}", "first"},
+		{"", "{crds: CreateReplace}", "second"},
+		{fluxDeployment("helm-controller", "1.4.5", ""), "{}", "first"},
+		{fluxDeployment("helm-controller", "1.6.4", ""), "{}", "second"},
+		{fluxDeployment("helm-controller", "1.6.4", ""), "{serverSideApply: false}", "first"},
+		{fluxDeployment("helm-controller", "1.6.4", "UseHelm3Defaults=true"), "{}", "first"},
+		{fluxDeployment("helm-controller", "1.6.5", ""), "{}", "first"},
+		{instance("2.9.5"), "{}", "second"},
+		{instance("2.9.x"), "{}", "first"},
+	} {
+		repo["s/all.yaml"] = c.flux + release("first") + release("second", "dependsOn: [{name: first}]", "install: "+c.install)
+		if got := object(t, expanded(t, repo, Options{}, "s"), "CustomResourceDefinition.apiextensions.k8s.io widgets.example.com").Origin.File; got != c.want+"/crds/a.yaml" {
+			t.Errorf("%v: %s wins", c, got)
+		}
+	}
+}
+
+func TestAnInlineOCIRepository(t *testing.T) {
+	server := charttest.New(t)
+	server.Add(webChart("1.0.0"))
+	o := Options{Helm: ChartOptions{CacheDir: t.TempDir(), Mirrors: []Mirror{{From: "oci://registry.example.com/team", To: server.OCI()}}}}
+	inline := func(more string) files {
+		return files{"s/all.yaml": helmRelease("web", "chart: {kind: OCIRepository, spec: {url: 'oci://registry.example.com/team/web', "+more+"}}")}
+	}
+	r := expanded(t, inline("ref: {semver: 1.x}, timeout: 1m"), o, "s")
+	rendersText(t, r, "1.0.0+"+strings.TrimPrefix(server.ManifestDigest("web", "1.0.0"), "sha256:")[:12])
+	if all := strings.Join(r.Warnings, "\n"); strings.Contains(all, "not supported") || strings.Contains(all, "Flux will fail") {
+		t.Error(all)
+	}
+	warned(t, expanded(t, inline("ref: {tag: 1.0.0}").with(files{"s/flux.yaml": fluxDeployment("helm-controller", "1.6.5", "")}), o, "s"), "needs Flux 2.10")
+	refused(t, inline("secretRef: {name: login}"), o, "s", "Secret flux-system/login")
+	refused(t, inline("verify: {provider: cosign}"), o, "s", "not supported")
+	refused(t, inline("ref: {semver: 1.x, semverFilter: rc}"), o, "s", "not supported")
+}
+
+func TestDurationsNeedHelm43(t *testing.T) {
+	repo := files{
+		"s/r.yaml":     helmRelease("app", "chart: {spec: {chart: c, sourceRef: {kind: GitRepository, name: flux-system}}}"),
+		"c/Chart.yaml": "{apiVersion: v2, name: c, version: 1.0.0}",
+		"c/templates/a.yaml": `{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {a: "{{ durationMinutes 90 }} {{ durationDays "36h" }} ` +
+			`{{ durationMilliseconds " 1.5" }} {{ durationSeconds "soon" }} {{ durationRoundTo "100s" "1m" }} {{ durationTruncateTo (mustToDuration 100.0) nil }}"}}`,
+	}
+	rendersText(t, expanded(t, repo, Options{}, "s"), "1.5 1.5 1500 0 2m0s 1m40s")
+	refused(t, repo.with(files{"s/flux.yaml": fluxDeployment("helm-controller", "1.6.5", "")}), Options{}, "s", "needs Helm 4.3")
+	refused(t, repo.with(files{"c/templates/a.yaml": `{{ mustToDuration "soon" }}`}), Options{}, "s", "not a duration")
+}

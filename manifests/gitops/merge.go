@@ -3,6 +3,7 @@ package gitops
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
@@ -25,7 +26,7 @@ import (
 )
 
 // result combines the objects of all units.
-func (d *driver) result(rendered *render.Result, charts []ChartPin) (*Result, error) {
+func (d *driver) result(ctx context.Context, rendered *render.Result, charts []ChartPin) (*Result, error) {
 	d.lift(rendered)
 	skipped, err := d.outcome()
 	if err = cmp.Or(err, d.handedOver(rendered)); err != nil {
@@ -40,18 +41,11 @@ func (d *driver) result(rendered *render.Result, charts []ChartPin) (*Result, er
 	if err != nil {
 		return nil, err
 	}
-	if d.options.Placeholders { // for the objects of Kustomizations that leave the keys to their controller
-		for _, o := range objects {
-			_, _ = placeholders{}.Object(o.Unstructured)
-		}
+	objects = d.withManagedNamespaces(ctx, objects)
+	if err := d.decrypted(objects); err != nil {
+		return nil, err
 	}
-	if d.options.Everything {
-		d.faults = append(d.faults, undecryptable(objects)...)
-	} else {
-		if err := withKeysOf(d.options.BootstrapSecrets).opened(objects); err != nil {
-			return nil, err
-		}
-		d.warn(encryptedFiles(objects)...)
+	if !d.options.Everything {
 		objects = d.applicable(objects)
 	}
 	if err := d.valid(objects); err != nil {
@@ -200,7 +194,15 @@ func (d *driver) again(first, second claim, kept *manifests.Object) error {
 		return err
 	}
 	a, b := where(first), where(second)
-	if !same && first.ofFlux() && (second.ofFlux() || second.unit == nil) {
+	if same {
+		d.warn(fmt.Sprintf("%s is rendered twice, identically, by %s and by %s: it is applied once, with %s", second.id, a, b, first.object.Origin.Unit))
+		return nil
+	}
+	if first.ifAbsent() || second.ifAbsent() {
+		d.warn(sharedCRD(first, second, kept))
+		return nil
+	}
+	if first.ofFlux() && (second.ofFlux() || second.unit == nil) {
 		// The object keeps its place in the first unit, which may need it. A definition keeps the
 		// content that was expanded.
 		if second.unit != nil && (d.tool(second.id.GroupKind()) == nil || d.state.objects[second.id].object.Unstructured == second.object.Unstructured) {
@@ -209,16 +211,25 @@ func (d *driver) again(first, second claim, kept *manifests.Object) error {
 		d.warn(fmt.Sprintf("%s is rendered twice with different content, by %s and by %s: in Flux the last one wins; keep one", second.id, a, b))
 		return nil
 	}
-	if !same && first.ofArgoCD() && second.ofArgoCD() {
+	if first.ofArgoCD() && second.ofArgoCD() {
 		d.warn(fmt.Sprintf("%s is rendered twice with different content, by %s and by %s: Refloat applies the first, and in Argo CD the last sync wins; keep one", second.id, a, b))
 		return nil
 	}
-	if !same {
-		return fmt.Errorf("%s: %s is rendered twice with different content, by %s and by %s: keep one",
-			second.object.Origin, second.id, a, b)
+	return fmt.Errorf("%s: %s is rendered twice with different content, by %s and by %s: keep one", second.object.Origin, second.id, a, b)
+}
+
+// sharedCRD decides between two versions of a CRD if a chart skips one that exists. The CRD keeps its
+// place in the first unit. It returns the warning.
+func sharedCRD(first, second claim, kept *manifests.Object) string {
+	if !second.ifAbsent() {
+		kept.Unstructured, kept.Origin.File, kept.Origin.Line = second.object.Unstructured, second.object.Origin.File, second.object.Origin.Line
 	}
-	d.warn(fmt.Sprintf("%s is rendered twice, identically, by %s and by %s: it is applied once, with %s", second.id, a, b, first.object.Origin.Unit))
-	return nil
+	return fmt.Sprintf("%s is rendered twice with different content, by %s and by %s: Flux skips a CRD in crds that exists, so the one at %s is applied; keep one",
+		second.id, where(first), where(second), kept.Origin)
+}
+
+func (c claim) ifAbsent() bool {
+	return c.unit != nil && c.unit.declared != nil && c.unit.declared.IfAbsent[c.id]
 }
 
 func (c claim) ofFlux() bool { return c.unit != nil && flux.Defines(c.unit.def.GroupKind()) }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
@@ -18,11 +19,9 @@ const (
 	sealedSecretsName = "sealed-secrets"
 )
 
-var artifactGeneratorKind = schema.GroupKind{Group: "source.extensions.fluxcd.io", Kind: "ArtifactGenerator"}
-
 // gitopsReferences adds the references of Flux objects.
 func gitopsReferences(r reader) {
-	if r.from.is(artifactGeneratorKind) {
+	if r.from.is(flux.GeneratorKind) {
 		for _, source := range nested.Maps(r.from.spec, "sources") {
 			r.source(source)
 		}
@@ -34,12 +33,16 @@ func gitopsReferences(r reader) {
 	r.source(nested.Map(spec, "sourceRef"))
 	r.source(nested.Map(spec, "chartRef"))
 	r.source(nested.Map(spec, "chart", "spec", "sourceRef"))
-	for _, key := range []string{"secretRef", "certSecretRef", "proxySecretRef"} {
-		r.local(secretKind, nested.String(spec, key, "name"), "it connects with", running)
+	for _, source := range []map[string]any{spec, flux.InlineSource(r.from.raw)} {
+		for _, key := range []string{"secretRef", "certSecretRef", "proxySecretRef"} {
+			r.local(secretKind, nested.String(source, key, "name"), "it connects with", running)
+		}
+		for _, key := range []string{"secretRef", "trustedRootSecretRef"} {
+			r.local(secretKind, nested.String(source, "verify", key, "name"), "it verifies signatures with", running)
+		}
 	}
 	r.local(secretKind, nested.String(spec, "kubeConfig", "secretRef", "name"), "it connects with", running)
 	r.local(secretKind, nested.String(spec, "decryption", "secretRef", "name"), "it decrypts with")
-	r.local(secretKind, nested.String(spec, "verify", "secretRef", "name"), "it verifies signatures with", running)
 	for _, v := range append(nested.Maps(spec, "valuesFrom"), nested.Maps(spec, "postBuild", "substituteFrom")...) {
 		gk := schema.GroupKind{Kind: nested.String(v, "kind")}
 		if gk == secretKind || gk == configMapKind {

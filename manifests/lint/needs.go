@@ -12,6 +12,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/decay/images"
 	"github.com/refloat-dev/refloat/manifests/decay/retired"
+	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
@@ -87,6 +88,10 @@ func (c *checker) addressesOf(it *item) []need {
 		return argoAddresses(it, it.spec)
 	case applicationSetKind:
 		return argoAddresses(it, nested.Map(it.spec, "template", "spec"))
+	case helmReleaseKind:
+		if source := flux.InlineSource(it.raw); source != nil {
+			return []need{{by: it, kind: retired.URL, name: nested.String(source, "url"), in: "spec.chart.spec.url", charts: []string{""}, login: source["secretRef"] != nil}}
+		}
 	}
 	fields := kinds.Of(it.id.GroupKind())
 	if fields.Repository == "" {

@@ -12,6 +12,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/decay/removals"
+	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 )
 
@@ -137,10 +138,13 @@ func (c *checker) chartsOf(it *item) map[string]string {
 			charts[nested.String(spec, "chart")] = nested.String(spec, "version")
 		}
 		ref := nested.Map(it.spec, "chartRef")
-		source := c.find(schema.GroupKind{Group: sourceGroup, Kind: nested.String(ref, "kind")}, cmp.Or(nested.String(ref, "namespace"), it.id.Namespace), nested.String(ref, "name"))
-		if source != nil && nested.String(source.spec, "ref", "digest") == "" {
-			chart := cmp.Or(nested.String(source.spec, "chart"), nested.String(source.spec, "url"))
-			charts[path.Base(chart)] = cmp.Or(nested.String(source.spec, "version"), nested.String(source.spec, "ref", "semver"), nested.String(source.spec, "ref", "tag"))
+		source := flux.InlineSource(it.raw)
+		if named := c.find(schema.GroupKind{Group: sourceGroup, Kind: nested.String(ref, "kind")}, cmp.Or(nested.String(ref, "namespace"), it.id.Namespace), nested.String(ref, "name")); named != nil {
+			source = named.spec
+		}
+		if source != nil && nested.String(source, "ref", "digest") == "" {
+			chart := cmp.Or(nested.String(source, "chart"), nested.String(source, "url"))
+			charts[path.Base(chart)] = cmp.Or(nested.String(source, "version"), nested.String(source, "ref", "semver"), nested.String(source, "ref", "tag"))
 		}
 	case applicationKind:
 		for _, source := range append(nested.Maps(it.spec, "sources"), nested.Map(it.spec, "source")) {

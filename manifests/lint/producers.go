@@ -10,6 +10,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	known "github.com/refloat-dev/refloat/manifests/kinds/generated"
 )
@@ -24,6 +25,8 @@ type products struct {
 	arguments map[string][]string
 	// granted are Secrets that a Role allows to update by name.
 	granted map[manifests.ID]bool
+	// generators are the ArtifactGenerators.
+	generators []manifests.Object
 }
 
 // born contains the ConfigMaps that every cluster creates.
@@ -97,6 +100,9 @@ func (p *products) has(id manifests.ID) bool {
 	if p.made[id] || p.made[anywhere] || p.granted[id] || p.granted[anywhere] {
 		return true
 	}
+	if id.Kind == "ExternalArtifact" && slices.ContainsFunc(p.generators, func(g manifests.Object) bool { return flux.Generates(g, id) }) {
+		return true
+	}
 	_, made := p.LikelyMaker(id)
 	return made || id.Kind == "Secret" && slices.Contains(p.arguments[id.Namespace], id.Name)
 }
@@ -104,11 +110,7 @@ func (p *products) has(id manifests.ID) bool {
 // producers contains what Kubernetes and Flux create. The others are data in package kinds.
 var producers = map[schema.GroupKind]func(*products, *item){
 	statefulSetKind: templateClaims, roleKind: grantedWrites, clusterRoleKind: grantedWrites,
-	artifactGeneratorKind: func(p *products, it *item) {
-		for _, a := range nested.Maps(it.spec, "artifacts") {
-			p.make(schema.GroupKind{Group: sourceGroup, Kind: "ExternalArtifact"}, it.id.Namespace, nested.String(a, "name"))
-		}
-	},
+	flux.GeneratorKind: func(p *products, it *item) { p.generators = append(p.generators, it.Object) },
 	fluxInstanceKind: func(p *products, it *item) {
 		p.make(schema.GroupKind{Group: sourceGroup, Kind: nested.String(it.spec, "sync", "kind")}, it.id.Namespace, cmp.Or(nested.String(it.spec, "sync", "name"), it.id.Namespace))
 	},

@@ -1,16 +1,19 @@
 package flux
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io/fs"
 	"path"
+	"slices"
 	"strings"
 
 	"github.com/bmatcuk/doublestar/v4"
-	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/manifests/source/tree"
 )
 
@@ -20,54 +23,34 @@ const (
 	mostWildcards   = 5
 )
 
-// externalArtifact finds the ArtifactGenerator of an artifact and builds the artifact.
-func (e *Expander) externalArtifact(ctx context.Context, r *reader, field string, id manifests.ID, above []string) (*sourceTree, error) {
-	for _, o := range r.state.List(schema.GroupKind{Group: extensionGroup, Kind: "ArtifactGenerator"}) {
-		if o.GetNamespace() != id.Namespace {
-			continue
-		}
-		var spec generatorSpec
-		if _, err := decode(o, &spec); err != nil {
-			return nil, fmt.Errorf("%s: %s: spec cannot be read: %w", o.Origin, o.ID(), err)
-		}
-		for _, a := range spec.Artifacts {
-			if a.Name == id.Name {
-				return e.generate(ctx, r, field, o, spec, a, above)
-			}
-		}
-	}
-	return nil, &NotYetError{Theirs: true, Err: r.faultf(field, "names %s, which no ArtifactGenerator in the repository creates", id)}
-}
-
 // generate copies files from sources into a tree, like source-watcher.
-func (e *Expander) generate(ctx context.Context, r *reader, field string, o manifests.Object, spec generatorSpec, a artifact, above []string) (*sourceTree, error) {
-	sources := map[string]*sourceTree{}
-	for _, s := range spec.Sources {
-		if s.Namespace == "" {
-			s.Namespace = o.GetNamespace()
-		}
-		t, err := e.sourceWithin(ctx, r, field, reference{Kind: s.Kind, Namespace: s.Namespace, Name: s.Name}, above)
+func (e *Expander) generate(ctx context.Context, r *reader, field string, g generator, a artifact, above []string) (*sourceTree, error) {
+	for _, name := range g.unknown {
+		r.warnf("spec.%s of %s is not supported and is ignored", name, g.ID())
+	}
+	files := tree.New()
+	out, sources := &sourceTree{files: files, where: "artifact " + a.Name}, map[string]*sourceTree{}
+	for _, s := range g.spec.Sources {
+		t, err := e.sourceOf(ctx, r, field, g, s.Alias, above)
 		if err != nil {
 			return nil, err
 		}
-		sources[s.Alias] = t
+		sources[s.Alias], out.prefix = t, cmp.Or(out.prefix, t.prefix)
 	}
 	if len(a.Copy) > maxCopies {
-		return nil, fmt.Errorf("%s: %s: artifact %s has more than %d copies", o.Origin, o.ID(), a.Name, maxCopies)
+		return nil, g.errorf("artifact %s has more than %d copies", a.Name, maxCopies)
 	}
-	out := &sourceTree{where: "artifact " + a.Name}
-	files := tree.New()
 	for i, c := range a.Copy {
+		if !slices.Contains([]string{"", "Overwrite", "Merge"}, c.Strategy) {
+			return nil, r.unsupportedf(field, "names artifact %s of %s, whose strategy %s is %w", a.Name, g.ID(), c.Strategy, manifests.Unsupported)
+		}
+		if a.captures != nil {
+			c.From, c.To = a.captures(c.From), a.captures(c.To)
+		}
 		if err := copyInto(files, sources, c); err != nil {
-			return nil, fmt.Errorf("%s: %s: artifact %s: copy[%d] from %q %w", o.Origin, o.ID(), a.Name, i, c.From, err)
+			return nil, g.errorf("artifact %s: copy[%d] from %q %w", a.Name, i, c.From, err)
 		}
 	}
-	for _, s := range sources {
-		if s.prefix != "" {
-			out.prefix = s.prefix
-		}
-	}
-	out.files = files
 	return out, nil
 }
 
@@ -84,9 +67,6 @@ func copyInto(into *tree.Tree, sources map[string]*sourceTree, c copying) error 
 	to, ok := strings.CutPrefix(c.To, "@artifact/")
 	if !ok || !fs.ValidPath(clean(to)) {
 		return fmt.Errorf("goes to %q, which is not below @artifact/", c.To)
-	}
-	if c.Strategy != "" && c.Strategy != "Overwrite" {
-		return fmt.Errorf("has strategy %s; only Overwrite is supported", c.Strategy)
 	}
 	for _, p := range c.Exclude {
 		if strings.Count(p, ",") > maxAlternatives || !doublestar.ValidatePattern(p) {
@@ -115,7 +95,7 @@ func copyOne(into *tree.Tree, files fs.FS, c copying, from, to string) error {
 	} else if there, err := fs.Stat(into, to); strings.HasSuffix(c.To, "/") || err == nil && there.IsDir() {
 		target = path.Join(to, path.Base(from))
 	}
-	return graft(into, files, from, target, excluded(c.Exclude, base))
+	return c.place(into, files, from, target, excluded(c.Exclude, base))
 }
 
 // copyMatches copies the matches of a pattern. A pattern that ends in /** copies the content of a
@@ -134,11 +114,39 @@ func copyMatches(into *tree.Tree, files fs.FS, c copying, pattern, to string) er
 		if dir, ok := strings.CutSuffix(pattern, "/**"); ok {
 			rel = strings.TrimPrefix(match, dir+"/")
 		}
-		if err := graft(into, files, match, path.Join(to, rel), skip); err != nil {
+		if err := c.place(into, files, match, path.Join(to, rel), skip); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// place copies a file or a directory. With the strategy Merge, a single file is merged into one
+// that is there already, like the values of a chart.
+func (c copying) place(into *tree.Tree, files fs.FS, from, to string, skip func(string) bool) error {
+	info, absent := fs.Stat(files, from)
+	if _, fresh := fs.Stat(into, to); c.Strategy != "Merge" || absent != nil || fresh != nil || info.IsDir() || skip != nil && skip(from) {
+		return graft(into, files, from, to, skip)
+	}
+	below, noBelow := valuesIn(into, to)
+	above, noAbove := valuesIn(files, from)
+	text, err := yaml.Marshal(helm.MergeValues(below, above))
+	if err = cmp.Or(noBelow, noAbove, err); err != nil {
+		return fmt.Errorf("cannot be merged: %w", err)
+	}
+	into.Link(to, tree.Over(nil, map[string][]byte{from: text}), from)
+	return nil
+}
+
+func valuesIn(files fs.FS, name string) (map[string]any, error) {
+	if info, err := fs.Stat(files, name); err == nil && info.Size() > maxValuesBytes {
+		return nil, fmt.Errorf("%s is larger than %d bytes", name, maxValuesBytes)
+	}
+	text, err := fs.ReadFile(files, name)
+	if err != nil {
+		return nil, err
+	}
+	return helm.ParseValues(name, text)
 }
 
 // matching returns the names that match a pattern, sorted. Patterns with **, which matches any
@@ -181,7 +189,7 @@ func literal(pattern string) string {
 }
 
 // excluded returns a function that matches a name against patterns, both the whole name and
-// relative to base.
+// relative to base. A pattern without a slash also matches the last part of the name.
 func excluded(patterns []string, base string) func(string) bool {
 	if len(patterns) == 0 {
 		return nil
@@ -192,7 +200,7 @@ func excluded(patterns []string, base string) func(string) bool {
 			rel = strings.TrimPrefix(name, base+"/")
 		}
 		for _, p := range patterns {
-			if doublestar.MatchUnvalidated(p, name) || doublestar.MatchUnvalidated(p, rel) {
+			if doublestar.MatchUnvalidated(p, name) || doublestar.MatchUnvalidated(p, rel) || !strings.Contains(p, "/") && doublestar.MatchUnvalidated(p, path.Base(name)) {
 				return true
 			}
 		}

@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 )
@@ -41,6 +42,8 @@ type ChartRequest struct {
 	Strategy helm.Strategy
 	// Helm3 is true if the installed Flux has Helm 3.
 	Helm3 bool
+	// NoDurations is true if its Helm is older than 4.3.
+	NoDurations bool
 	// SkipCRDs excludes the crds directory of the chart.
 	SkipCRDs bool
 	// Unrendered only reads the chart, for Chart.CRDNames.
@@ -97,6 +100,8 @@ type ChartRepository struct {
 	PassCredentials bool
 	// Insecure allows plain HTTP for OCI.
 	Insecure bool
+	// Provider is the provider of access tokens; "" and generic mean none.
+	Provider string
 	// Credentials are the data of the Secret in secretRef, and Certificates those of certSecretRef;
 	// nil for none.
 	Credentials, Certificates map[string][]byte
@@ -123,6 +128,7 @@ type helmRepositorySpec struct {
 	CertSecretRef   *local `json:"certSecretRef"`
 	PassCredentials bool   `json:"passCredentials"`
 	Insecure        bool   `json:"insecure"`
+	Provider        string `json:"provider"`
 }
 
 type chartSpec struct {
@@ -133,7 +139,8 @@ type chartSpec struct {
 	IgnoreMissingValuesFiles bool      `json:"ignoreMissingValuesFiles"`
 	Interval                 any       `json:"interval"`
 	ReconcileStrategy        any       `json:"reconcileStrategy"`
-	Verify                   *any      `json:"verify"`
+	// Both kinds of a chart template have verify. The other fields are for an OCIRepository.
+	ociSpec
 }
 
 // chart finds the chart of a HelmRelease.
@@ -141,10 +148,46 @@ func (e *Expander) chart(ctx context.Context, r *reader, spec helmReleaseSpec, r
 	switch {
 	case spec.ChartRef != nil:
 		return e.chartRef(ctx, r, *spec.ChartRef, request)
-	case spec.Chart != nil:
-		return e.chartOf(ctx, r, "spec.chart.spec", r.def.GetNamespace(), spec.Chart.Spec, request)
+	case spec.Chart == nil:
+		return r.faultf("spec", "has neither chart nor chartRef")
+	case spec.Chart.Kind == "OCIRepository":
+		return r.inlineChart(spec.Chart.Spec.ociSpec, request)
+	case spec.Chart.Kind != "" && spec.Chart.Kind != "HelmChart":
+		return r.unsupportedf("spec.chart.kind", "is %s, which is %w", spec.Chart.Kind, manifests.Unsupported)
 	}
-	return r.faultf("spec", "has neither chart nor chartRef")
+	return e.chartOf(ctx, r, "spec.chart.spec", r.def.GetNamespace(), spec.Chart.Spec, request)
+}
+
+// inlineChart reads a chart template that is the spec of an OCIRepository.
+func (r *reader) inlineChart(spec ociSpec, request *ChartRequest) error {
+	const field = "spec.chart.spec"
+	switch {
+	case spec.URL == "":
+		return r.faultf(field, "has no url")
+	case spec.Verify != nil:
+		return r.signedChart(field, Redacted(spec.URL))
+	case r.NoInlineOCI:
+		r.pitfallf(manifests.FluxWillFail, r.def.Origin, "%s: Flux will fail, because spec.chart.kind needs Flux 2.10: upgrade it, or use chartRef", r.unit)
+	}
+	if spec.LayerSelector.MediaType+spec.LayerSelector.Operation == "" {
+		spec.LayerSelector.MediaType = helm.LayerType
+	}
+	oci, err := r.ociReference(field, r.def.ID(), spec)
+	request.Source.From, request.Source.At = Redacted(spec.URL), r.def.Origin
+	request.Source.OCI, request.DigestAsBuild = &oci, !r.NoChartDigest
+	return err
+}
+
+func (r *reader) signedChart(field, chart string) error {
+	return r.unsupportedf(field+".verify", "requires a signature of chart %s, which only Flux can check: it is %w", chart, manifests.Unsupported)
+}
+
+// InlineSource returns the spec of the OCIRepository in a HelmRelease; nil if it has none.
+func InlineSource(release map[string]any) map[string]any {
+	if nested.String(release, "spec", "chart", "kind") != "OCIRepository" {
+		return nil
+	}
+	return nested.Map(release, "spec", "chart", "spec")
 }
 
 func (e *Expander) chartRef(ctx context.Context, r *reader, ref reference, request *ChartRequest) error {
@@ -153,7 +196,7 @@ func (e *Expander) chartRef(ctx context.Context, r *reader, ref reference, reque
 	request.Source.From = UnitName(id)
 	switch ref.Kind {
 	case "OCIRepository":
-		oci, err := e.ociReference(r, field, id)
+		oci, _, err := r.readOCI(field, id)
 		request.Source.OCI, request.DigestAsBuild = &oci, !r.NoChartDigest
 		return err
 	case "HelmChart":
@@ -202,7 +245,7 @@ func (e *Expander) chartOf(ctx context.Context, r *reader, field, namespace stri
 		return nil
 	}
 	if spec.Verify != nil { // Flux verifies only charts from chart repositories
-		return r.unsupportedf(field+".verify", "requires a signature of chart %s, which only Flux can check", spec.Chart)
+		return r.signedChart(field, spec.Chart)
 	}
 	o, ok := r.state.Get(id)
 	if !ok {
@@ -233,7 +276,7 @@ func (r *reader) chartRepository(o manifests.Object) (*ChartRepository, error) {
 		return nil, err
 	}
 	return &ChartRepository{
-		URL: strings.TrimSpace(spec.URL), PassCredentials: spec.PassCredentials, Insecure: spec.Insecure,
+		URL: strings.TrimSpace(spec.URL), PassCredentials: spec.PassCredentials, Insecure: spec.Insecure, Provider: spec.Provider,
 		Credentials: credentials, Certificates: certificates,
 	}, nil
 }

@@ -5,9 +5,11 @@ import (
 	"encoding/base64"
 	"fmt"
 	"strings"
+	"sync"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/render"
 )
@@ -115,7 +117,27 @@ func (e *Expander) decrypter(r *reader, d *decryption) (render.Decrypter, error)
 	if err != nil {
 		return nil, r.faultf("spec.decryption", "cannot be used: %w", err)
 	}
+	if r.NoCommentRules {
+		made = &beforeCommentRules{Decrypter: made, r: r}
+	}
 	return switchable{made}, nil
+}
+
+// beforeCommentRules warns once if an object is encrypted in a way that the installed Flux cannot decrypt.
+type beforeCommentRules struct {
+	render.Decrypter
+	r    *reader
+	once sync.Once
+}
+
+func (b *beforeCommentRules) Object(u *unstructured.Unstructured) (bool, error) {
+	if nested.String(u.Object, "sops", "encrypted_comment_regex")+nested.String(u.Object, "sops", "unencrypted_comment_regex") != "" {
+		b.once.Do(func() {
+			b.r.pitfallf(manifests.FluxWillFail, b.r.def.Origin, "%s: Flux will fail to decrypt %s %s, because comments select its encrypted values: "+
+				"upgrade to Flux 2.10, or use encrypted_regex", b.r.unit, u.GetKind(), u.GetName())
+		})
+	}
+	return b.Decrypter.Object(u)
 }
 
 // switchable skips objects that disable decryption.

@@ -1,6 +1,7 @@
 package flux
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -95,7 +96,7 @@ func (r *reader) notFetched(field string, id manifests.ID, spec gitSpec, err err
 }
 
 func (e *Expander) ociRepository(ctx context.Context, r *reader, field string, id manifests.ID) (*sourceTree, error) {
-	ref, spec, err := e.readOCI(r, field, id)
+	ref, spec, err := r.readOCI(field, id)
 	if err != nil {
 		return nil, err
 	}
@@ -126,16 +127,10 @@ func (e *Expander) ociRepository(ctx context.Context, r *reader, field string, i
 // unverified leaves sources with a signature of cosign or notation to Flux. Refloat does not read
 // them without verification.
 func (r *reader) unverified(field string, id manifests.ID, at string) error {
-	return r.unsupportedf(field, "names %s, whose %s requires a signature, which only Flux can check", id, at)
+	return r.unsupportedf(field, "names %s, whose %s requires a signature, which only Flux can check: it is %w", id, at, manifests.Unsupported)
 }
 
-// ociReference converts an OCIRepository.
-func (e *Expander) ociReference(r *reader, field string, id manifests.ID) (OCIReference, error) {
-	ref, _, err := e.readOCI(r, field, id)
-	return ref, err
-}
-
-func (e *Expander) readOCI(r *reader, field string, id manifests.ID) (OCIReference, ociSpec, error) {
+func (r *reader) readOCI(field string, id manifests.ID) (OCIReference, ociSpec, error) {
 	var spec ociSpec
 	o, ok := r.state.Get(id)
 	if !ok {
@@ -144,20 +139,29 @@ func (e *Expander) readOCI(r *reader, field string, id manifests.ID) (OCIReferen
 	if _, err := decode(o, &spec); err != nil {
 		return OCIReference{}, spec, fmt.Errorf("%s: %s: spec cannot be read: %w", o.Origin, id, err)
 	}
+	ref, err := r.ociReference(field, id, spec)
+	return ref, spec, err
+}
+
+// ociReference converts the spec of an OCIRepository. id is the object that has it.
+func (r *reader) ociReference(field string, id manifests.ID, spec ociSpec) (OCIReference, error) {
 	if spec.Verify != nil {
-		return OCIReference{}, spec, r.unverified(field, id, "spec.verify")
+		return OCIReference{}, r.unverified(field, id, "spec.verify")
 	}
 	credentials, err := r.credentials(id, spec.SecretRef)
 	if err != nil {
-		return OCIReference{}, spec, err
+		return OCIReference{}, err
 	}
 	certificates, err := r.credentials(id, spec.CertSecretRef)
 	if err != nil {
-		return OCIReference{}, spec, err
+		return OCIReference{}, err
+	}
+	if spec.ServiceAccountName != "" && cmp.Or(spec.Provider, "generic") == "generic" {
+		spec.Provider = "ServiceAccount"
 	}
 	return OCIReference{
 		URL: spec.URL, Digest: spec.Ref.Digest, Tag: spec.Ref.Tag, SemVer: spec.Ref.SemVer, SemverFilter: spec.Ref.SemverFilter,
 		MediaType: spec.LayerSelector.MediaType, Copy: spec.LayerSelector.Operation == "copy", Insecure: spec.Insecure, Provider: spec.Provider,
 		Credentials: credentials, Certificates: certificates,
-	}, spec, nil
+	}, nil
 }

@@ -162,9 +162,10 @@ type Expander struct {
 // describes the changes.
 type Behavior struct {
 	// These belong to kustomize-controller.
-	OldPatches, LenientVariables, ReplaceImages bool
+	OldPatches, LenientVariables, ReplaceImages, NoCommentRules bool
 	// These belong to helm-controller.
 	OldPostRenderPatches, InlineValuesWin, AnyKindInCRDs, RawHooks, NoChartDigest, Helm3 bool
+	NoInlineOCI, NoDurations, OverwritesCRDs, ClientSideApply                            bool
 	// AlwaysWait requires a dependency with a readyExpr to be ready too.
 	AlwaysWait bool
 }
@@ -177,6 +178,8 @@ type Expansion struct {
 	Path string
 	// Implied objects are created only if no unit renders them.
 	Implied []manifests.Object
+	// IfAbsent lists the objects that the unit skips if they exist already.
+	IfAbsent map[manifests.ID]bool
 	// Namespace is set on namespaced objects without a namespace; "" for the default one.
 	Namespace string
 	// Ownership lists the labels that name the owner of an object. Two renderings that differ only

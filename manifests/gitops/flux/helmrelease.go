@@ -25,6 +25,7 @@ const (
 
 type helmReleaseSpec struct {
 	Chart *struct {
+		Kind     string    `json:"kind"`
 		Metadata any       `json:"metadata"`
 		Spec     chartSpec `json:"spec"`
 	} `json:"chart"`
@@ -73,6 +74,7 @@ type installSpec struct {
 	DisableWait             bool             `json:"disableWait"`
 	DisableHooks            bool             `json:"disableHooks"`
 	DisableSchemaValidation bool             `json:"disableSchemaValidation"`
+	ServerSideApply         *bool            `json:"serverSideApply"`
 
 	Strategy                 any  `json:"strategy"`
 	SkipCRDs                 any  `json:"skipCRDs"`
@@ -81,7 +83,6 @@ type installSpec struct {
 	DisableWaitForJobs       bool `json:"disableWaitForJobs"`
 	DisableOpenAPIValidation any  `json:"disableOpenAPIValidation"`
 	Replace                  any  `json:"replace"`
-	ServerSideApply          any  `json:"serverSideApply"`
 }
 
 // skipsWait reports whether Helm continues while an object is not ready. Of the hooks, it waits only
@@ -108,7 +109,7 @@ func (e *Expander) helmRelease(ctx context.Context, r *reader) (*Expansion, erro
 	}
 	request := ChartRequest{
 		Unit: r.unit, Release: releaseName(r.def, spec), Namespace: cmp.Or(spec.TargetNamespace, r.def.GetNamespace()),
-		Strategy: cmp.Or(spec.PostRenderStrategy, helm.Combined), Helm3: r.Helm3,
+		Strategy: cmp.Or(spec.PostRenderStrategy, helm.Combined), Helm3: r.Helm3, NoDurations: r.NoDurations,
 		SkipCRDs: spec.Install.CRDs == "Skip", NoHooks: spec.Install.DisableHooks,
 		NoSchema: spec.Install.DisableSchemaValidation, Kinds: installed(r.state), Namespaced: scopes(r.state),
 		Unrendered: e.outline != nil,
@@ -130,20 +131,36 @@ func (e *Expander) helmRelease(ctx context.Context, r *reader) (*Expansion, erro
 		}
 	}
 	chart, err := e.Charts.Render(ctx, request)
-	var skipped *SkippedError
-	var own *DefinitionError // from a post-renderer, not from the chart
 	switch {
-	case errors.As(err, &skipped):
-		return nil, &SkippedError{Meant: skipped.Meant, Err: r.faultf("spec.chart", "(%s) %w", request.Source.From, skipped.Err)}
-	case errors.As(err, &own):
-		return nil, own
 	case err != nil:
-		return nil, r.faultf("spec.chart", "(%s) cannot be rendered: %w", request.Source.blamed(err), err)
+		return nil, r.unrendered(request.Source, err)
 	case request.Unrendered:
 		*e.outline = outlineOf(r.def, chart)
 		return &Expansion{}, nil
 	}
 	return r.release(spec, request, chart)
+}
+
+// unrendered converts the error of a chart.
+func (r *reader) unrendered(from ChartSource, err error) error {
+	var skipped *SkippedError
+	var own *DefinitionError // from a post-renderer, not from the chart
+	switch {
+	case errors.As(err, &skipped):
+		return &SkippedError{Meant: skipped.Meant, Err: r.faultf("spec.chart", "(%s) %w", from.From, skipped.Err)}
+	case errors.As(err, &own):
+		return own
+	}
+	return r.faultf("spec.chart", "(%s) cannot be rendered: %w", from.blamed(err), err)
+}
+
+// keepsCRDs reports whether the release skips a CRD of its crds directory that exists already.
+func (r *reader) keepsCRDs(install installSpec) bool {
+	serverSide := !r.ClientSideApply
+	if install.ServerSideApply != nil {
+		serverSide = *install.ServerSideApply
+	}
+	return install.CRDs != "CreateReplace" && (!r.OverwritesCRDs || !serverSide)
 }
 
 // releaseName returns the same name as helm-controller.
@@ -244,6 +261,15 @@ func (r *reader) release(spec helmReleaseSpec, request ChartRequest, chart *Char
 	var err error
 	if x.Unit.After, err = r.after(helmReleaseKind, spec.DependsOn); err != nil {
 		return nil, err
+	}
+	if r.keepsCRDs(spec.Install) {
+		x.IfAbsent = map[manifests.ID]bool{}
+		for _, o := range chart.CRDs {
+			x.IfAbsent[o.ID()] = true
+		}
+		for _, o := range chart.Objects { // a template overwrites
+			delete(x.IfAbsent, o.ID())
+		}
 	}
 	x.Unit.Ready.All = !spec.Install.DisableWait
 	if spec.Install.CreateNamespace && spec.TargetNamespace != "" {

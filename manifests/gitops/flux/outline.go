@@ -7,6 +7,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -33,7 +34,7 @@ func outlineOf(release manifests.Object, chart *Chart) (ids []manifests.ID) {
 	if chart.MoreCRDs {
 		name, _, _ := unstructured.NestedString(release.Object, "spec", "chart", "spec", "chart")
 		ref, _, _ := unstructured.NestedString(release.Object, "spec", "chartRef", "name")
-		ids = append(ids, (&reader{def: release}).id(sourceKind("HelmChart"), "", path.Base(cmp.Or(name, ref))))
+		ids = append(ids, (&reader{def: release}).id(sourceKind("HelmChart"), "", path.Base(cmp.Or(name, ref, nested.String(InlineSource(release.Object), "url")))))
 	}
 	return ids
 }

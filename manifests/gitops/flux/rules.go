@@ -36,7 +36,8 @@ func metadataSays(object map[string]any, key, value string) bool {
 	return false
 }
 
-// healthExprs adds the definition's health checks to the objects of the same kind.
+// healthExprs adds the definition's health checks to the objects of the same kind. A check without
+// a kind is for the other kinds of its group.
 func (r *reader) healthExprs(objects []manifests.Object, checks []healthExpr) error {
 	for _, c := range checks {
 		if c.Current == "" {
@@ -52,7 +53,7 @@ func (r *reader) healthExprs(objects []manifests.Object, checks []healthExpr) er
 			group = ""
 		}
 		for i := range objects {
-			if id := objects[i].ID(); id.Kind != c.Kind || id.Group != group {
+			if id := objects[i].ID(); id.Group != group || id.Kind != c.Kind && (c.Kind != "" || objects[i].Rules.Health != nil) {
 				continue
 			}
 			objects[i].Rules.Health = &manifests.HealthCheck{

@@ -72,7 +72,7 @@ func (e *Expander) sourceWithin(ctx context.Context, r *reader, field string, re
 	case "":
 		return nil, r.faultf(field, "has no kind")
 	case "Bucket":
-		return nil, r.unsupportedf(field, "names %s, but only Flux reads buckets: use a Git repository or an OCI registry", id)
+		return nil, r.unsupportedf(field, "names %s, which is %w, because only Flux reads buckets: use a Git repository or an OCI registry", id, manifests.Unsupported)
 	}
 	return nil, r.unsupportedf(field, "names %s, whose kind is %w", id, manifests.Unsupported)
 }

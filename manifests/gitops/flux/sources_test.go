@@ -152,6 +152,8 @@ func TestArtifactGenerator(t *testing.T) {
 		`{from: "@repo/one.yaml", to: "@artifact/dir/"}`:                                                      "dir/one.yaml",
 		`{from: "@repo/apps/*/*.yaml", to: "@artifact/"}`:                                                     "apps/base/b.yaml apps/staging/s.yaml",
 		`{from: "@repo/apps/**", to: "@artifact/", exclude: ["**/*.md", "base/**"]}`:                          "staging/s.yaml",
+		`{from: "@repo/apps/staging", to: "@artifact/", exclude: ["*.md"]}`:                                   "staging/s.yaml",
+		`{from: "@repo/apps/**", to: "@artifact/", exclude: ["*.yaml"]}`:                                      "staging/README.md",
 		`{from: "@repo/no/**", to: "@artifact/", optional: true}, {from: "@repo/one.yaml", to: "@artifact/"}`: "one.yaml",
 	} {
 		e := expander(repo)
@@ -167,16 +169,16 @@ func TestArtifactGenerator(t *testing.T) {
 		}
 	}
 	for copies, want := range map[string]string{
-		`{from: "@repo/gone", to: "@artifact/"}`:                      "does not exist",
-		`{from: "@repo/gone/**", to: "@artifact/"}`:                   "matches no file",
-		`{from: "@repo/**/**/**/**/**/**/x", to: "@artifact/"}`:       "more than 5 **",
-		`{from: "@other/x", to: "@artifact/"}`:                        "uses an unknown source alias",
-		`{from: "x", to: "@artifact/"}`:                               "must have the form @alias/pattern",
-		`{from: "@repo/one.yaml", to: "@artifact/../../x"}`:           "not below @artifact/",
-		`{from: "@repo/one.yaml", to: "/etc"}`:                        "not below @artifact/",
-		`{from: "@repo/one.yaml", to: "@artifact/", strategy: Merge}`: "only Overwrite is supported",
-		`{from: "@repo/apps/**", to: "@artifact/", exclude: ["{a,"]}`: "not a valid pattern",
-		`{from: "@repo/../../etc/passwd", to: "@artifact/"}`:          "does not exist",
+		`{from: "@repo/gone", to: "@artifact/"}`:                        "does not exist",
+		`{from: "@repo/gone/**", to: "@artifact/"}`:                     "matches no file",
+		`{from: "@repo/**/**/**/**/**/**/x", to: "@artifact/"}`:         "more than 5 **",
+		`{from: "@other/x", to: "@artifact/"}`:                          "uses an unknown source alias",
+		`{from: "x", to: "@artifact/"}`:                                 "must have the form @alias/pattern",
+		`{from: "@repo/one.yaml", to: "@artifact/../../x"}`:             "not below @artifact/",
+		`{from: "@repo/one.yaml", to: "/etc"}`:                          "not below @artifact/",
+		`{from: "@repo/one.yaml", to: "@artifact/", strategy: Extract}`: "strategy Extract is not supported",
+		`{from: "@repo/apps/**", to: "@artifact/", exclude: ["{a,"]}`:   "not a valid pattern",
+		`{from: "@repo/../../etc/passwd", to: "@artifact/"}`:            "does not exist",
 	} {
 		fails(t, expander(repo), generator(copies), want)
 	}

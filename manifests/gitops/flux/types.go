@@ -163,9 +163,14 @@ type ociSpec struct {
 		MediaType string `json:"mediaType"`
 		Operation string `json:"operation"`
 	} `json:"layerSelector"`
-	Ignore   *string `json:"ignore"`
-	Verify   *any    `json:"verify"`
-	Provider string  `json:"provider"`
+	Ignore             *string `json:"ignore"`
+	Verify             *any    `json:"verify"`
+	Provider           string  `json:"provider"`
+	ServiceAccountName string  `json:"serviceAccountName"`
+
+	ProxySecretRef any `json:"proxySecretRef"`
+	Suspend        any `json:"suspend"`
+	Timeout        any `json:"timeout"`
 }
 
 type generatorSpec struct {
@@ -175,12 +180,38 @@ type generatorSpec struct {
 		Name      string `json:"name"`
 		Namespace string `json:"namespace"`
 	} `json:"sources"`
-	Artifacts []artifact `json:"artifacts"`
+	Artifacts         []artifact         `json:"artifacts"`
+	PathPattern       string             `json:"pathPattern"`
+	CommonMetadata    commonMetadata     `json:"commonMetadata"`
+	ManagedNamespaces *managedNamespaces `json:"managedNamespaces"`
+
+	ServiceAccountName any `json:"serviceAccountName"`
+}
+
+type managedNamespaces struct {
+	AllowedNames []string `json:"allowedNames"`
+	Metadata     struct {
+		FromSource *any `json:"fromSource"`
+		From       []struct {
+			commonMetadata
+			Strategy  string `json:"strategy"`
+			Namespace string `json:"namespace"`
+		} `json:"from"`
+	} `json:"metadata"`
+
+	Prune any `json:"prune"`
 }
 
 type artifact struct {
-	Name string    `json:"name"`
-	Copy []copying `json:"copy"`
+	Name      string    `json:"name"`
+	Namespace string    `json:"namespace"`
+	Copy      []copying `json:"copy"`
+	// captures fills in the placeholders of a path; nil without a pathPattern.
+	captures func(string) string
+
+	InputsFrom     any `json:"inputsFrom"`
+	Revision       any `json:"revision"`
+	OriginRevision any `json:"originRevision"`
 }
 
 type copying struct {

@@ -26,7 +26,7 @@ kinds:
     creates:
       - kind: ConfigMap
         each: [spec.chart.spec, spec.chartRef, spec.source, spec.sources]
-        when: item.?chart.orValue('') == 'istiod' || has(spec.chartRef) && item.?name.orValue('') == 'istiod'
+        when: item.?chart.orValue('') == 'istiod' || item.?url.orValue('').endsWith('/istiod') || has(spec.chartRef) && item.?name.orValue('') == 'istiod'
         names: [istio-ca-root-cert]
         namespaces: ["*"]
         unordered: true

@@ -39,6 +39,11 @@ func (j *job) failed(c *helmchart.Chart, err error) error {
 	if strings.HasSuffix(err.Error(), recursion) {
 		fault.Message, fault.cause = tooDeep+": "+ErrLimit.Error(), ErrLimit
 	}
+	for name := range durations() {
+		if strings.Contains(text, `function "`+name+`" not defined`) {
+			fault.Message += ": it needs Helm 4.3, and the Flux or Argo CD in the manifests has an older one"
+		}
+	}
 	places := position.FindAllStringSubmatch(text, -1)
 	if len(places) == 0 {
 		return fault

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"path"
 	"strings"
 	"time"
@@ -40,6 +41,8 @@ type Request struct {
 	Command bool
 	// Helm3 treats null in values as Helm 3 does.
 	Helm3 bool
+	// NoDurations removes the functions that Helm 4.3 added. Helm3 does so too.
+	NoDurations bool
 
 	// IncludeCRDs includes the objects of the chart's crds directories.
 	IncludeCRDs bool
@@ -227,6 +230,9 @@ func (j *job) templates(now time.Time) (output, error) {
 	}
 	out.Warnings = append(out.Warnings, j.idleNulls(own, merged)...)
 	e := engine.Engine{CustomTemplateFuncs: observed.functions(now)}
+	if !j.Helm3 && !j.NoDurations {
+		maps.Copy(e.CustomTemplateFuncs, durations())
+	}
 	out.Templates, err = e.Render(c, merged)
 	if err != nil {
 		return none, j.failed(c, err)
