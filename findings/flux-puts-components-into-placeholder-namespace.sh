@@ -52,7 +52,7 @@ func main() {
 GO
 export GOWORK=off
 { go mod init example.com/finding && go get github.com/fluxcd/pkg/kustomize@v1.35.6 && go get .; } >log 2>&1 || { cat log >&2; exit 1; }
-# The versions of e2e/compat/peers/flux, to share its compiler cache.
+# The versions of the root module, to share its compiler cache.
 for pin in github.com/fxamacker/cbor/v2@v2.9.1 github.com/go-logr/logr@v1.4.4 github.com/go-openapi/jsonpointer@v0.23.1 \
 	github.com/go-openapi/jsonreference@v0.21.5 github.com/go-openapi/swag/cmdutils@v0.26.0 \
 	github.com/go-openapi/swag/conv@v0.26.0 github.com/go-openapi/swag/fileutils@v0.26.0 \

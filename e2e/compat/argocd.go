@@ -87,6 +87,7 @@ func argoRecorded(dir string) (Answer, error) {
 }
 
 func argoStart(ctx context.Context) (func(Input) (Answer, error), error) {
+	outdated(ctx, "argocd", "github.com/argoproj/argo-cd/v3")
 	_, noHelm := build(ctx, "argocd", "helm.sh/helm/v4/cmd/helm", "argocd/helm")
 	_, noKustomize := build(ctx, "argocd", "sigs.k8s.io/kustomize/kustomize/v5", "argocd/kustomize")
 	program, err := build(ctx, "argocd", ".", "argocd/argocd")

@@ -2,8 +2,11 @@ package compat
 
 import (
 	"maps"
+	"os"
 	"strings"
 	"testing"
+
+	"github.com/refloat-dev/refloat/manifests/gitops/releases"
 )
 
 func TestRecordedAnswers(t *testing.T) {
@@ -34,6 +37,17 @@ func TestRecordedAnswers(t *testing.T) {
 		}
 		for name := range unused {
 			t.Errorf("%s has no case %s; remove it from the deliberate differences", tool.Name, name)
+		}
+	}
+}
+
+func TestThePeersAreTheReleasesThatRefloatFollows(t *testing.T) {
+	for peer, want := range map[string]string{
+		"flux":   "kustomize-controller v1" + strings.TrimPrefix(releases.NewestFlux, "2") + ".",
+		"argocd": "argo-cd/v3 v" + string(releases.NewestArgoCD) + "\n",
+	} {
+		if text, err := os.ReadFile("peers/" + peer + "/go.mod"); !strings.Contains(string(text), want) {
+			t.Errorf("the peer %s does not require %q: %v", peer, want, err)
 		}
 	}
 }

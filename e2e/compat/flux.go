@@ -63,6 +63,7 @@ type fluxApplied struct {
 }
 
 func startFlux(ctx context.Context) (func(Input) (Answer, error), error) {
+	outdated(ctx, "flux", "github.com/fluxcd/kustomize-controller", "github.com/fluxcd/helm-controller", "github.com/fluxcd/source-controller")
 	program, err := build(ctx, "flux", ".", "flux")
 	if err != nil {
 		return nil, err

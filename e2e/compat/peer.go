@@ -28,6 +28,15 @@ func build(ctx context.Context, module, pkg, name string) (string, error) {
 	return program, nil
 }
 
+// outdated prints a line for each module of a tool that has a newer release than its peer uses. It
+// prints nothing without a network.
+func outdated(ctx context.Context, peer string, modules ...string) {
+	const format = "{{with .Update}}compat: {{.Path}} has a newer release, {{.Version}}: run go get in e2e/compat/peers/%s{{end}}"
+	cmd := exec.CommandContext(ctx, "go", append([]string{"list", "-m", "-u", "-f", fmt.Sprintf(format, peer)}, modules...)...)
+	cmd.Dir, cmd.Env, cmd.Stdout = filepath.Join("e2e/compat/peers", peer), append(os.Environ(), "GOTOOLCHAIN=auto"), os.Stderr
+	_ = cmd.Run()
+}
+
 // serve starts a program that reads Inputs as JSON, and writes one JSON value for each. The other
 // programs of the peers come first in its PATH.
 func serve[T any](ctx context.Context, program string) (ask func(Input) (T, error), err error) {

@@ -23,7 +23,7 @@ func TestNullForASubchartFollowsTheHelmOfArgoCD(t *testing.T) {
 		"a/charts/sub/Chart.yaml": "apiVersion: v2\nname: sub\nversion: 1.0.0\n", "a/charts/sub/values.yaml": "pod: {user: 472}\n",
 		"a/charts/sub/templates/a.yaml": plainCM(`user-{{ hasKey .Values.pod "user" }}`),
 	}
-	for release, follows := range map[string]string{"v3.4.2": "3.4.2 with Helm 3", "v3.5.0-rc1": "3.5.0 with Helm 4", "latest": "3.6.6 with Helm 4"} {
+	for release, follows := range map[string]string{"v3.4.2": "3.4.2 with Helm 3", "v3.5.0-rc1": "3.5.0 with Helm 4", "latest": "3.6.7 with Helm 4"} {
 		r, old := expanded(t, repo.with(files{"argo/a.yaml": repoServer(release)}), Options{}, "s"), release == "v3.4.2"
 		same(t, "follows", r.Follows, "Argo CD "+follows)
 		object(t, r, fmt.Sprint("ConfigMap shop/own-", old))

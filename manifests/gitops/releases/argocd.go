@@ -3,7 +3,7 @@ package releases
 import "strings"
 
 // NewestArgoCD is the release that Refloat is compared with.
-const NewestArgoCD Version = "3.6.6"
+const NewestArgoCD Version = "3.6.7"
 
 // These are the changes of Argo CD. The sources are files of its repository, at the release and before it.
 var (

@@ -8,8 +8,8 @@ tool (
 )
 
 require (
-	github.com/argoproj/argo-cd/gitops-engine/v3 v3.6.6
-	github.com/argoproj/argo-cd/v3 v3.6.6
+	github.com/argoproj/argo-cd/gitops-engine/v3 v3.6.7
+	github.com/argoproj/argo-cd/v3 v3.6.7
 	github.com/sirupsen/logrus v1.10.2
 	k8s.io/api v0.37.2
 	k8s.io/apimachinery v0.37.2
