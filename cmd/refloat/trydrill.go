@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"os"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -36,7 +37,10 @@ func (r *tryCall) Start(ctx context.Context) (string, error) {
 			o.Controller = append(o.Controller, "--sandbox-trusted="+source)
 		}
 	}
-	o.Untrusted = true
+	o.Untrusted, o.Lean = true, !r.example
+	if os.Getenv("GOGC") == "" { // the sandbox inherits it: it lives for a minute, so time matters more than memory
+		_ = os.Setenv("GOGC", "400")
+	}
 	o.Supervisor = append(o.Supervisor, "--temporary")
 	if o.Nodes = r.containers; r.lint.state.offline {
 		o.From = &assets.Sources{}

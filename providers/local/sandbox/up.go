@@ -49,6 +49,9 @@ type Options struct {
 	Audit bool
 	// Untrusted keeps the manifests of plans from reaching servers on this machine.
 	Untrusted bool
+	// Lean installs the definitions without descriptions and CEL rules, which cost the API server seconds. It is for a
+	// sandbox whose objects only Refloat writes.
+	Lean bool
 	// Kubeadm adds the kubeadm providers and the development provider of the Cluster API project. A
 	// sandbox keeps them, because their webhooks stay registered.
 	Kubeadm bool
@@ -195,6 +198,9 @@ func (u *upper) definitions(ctx context.Context) error {
 			return err
 		}
 		all = append(all, own...)
+	}
+	if u.options.Lean {
+		all = clusterapi.Lean(all)
 	}
 	if err := clusterapi.Install(ctx, u.plane.AdminConfig(), all); err != nil {
 		return err
