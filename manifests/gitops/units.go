@@ -7,6 +7,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
+	"github.com/refloat-dev/refloat/manifests/render"
 )
 
 // planned is a unit while the result is built.
@@ -238,7 +239,8 @@ func sorted(all []*planned, byName map[string]*planned) ([]*planned, error) {
 			return nil
 		case open:
 			names := append(path[slices.Index(path, p.Name):], p.Name)
-			return fmt.Errorf("%s: units wait for each other in a cycle: %s; remove one dependency", p.Origin, chain(names))
+			message := fmt.Sprintf("units wait for each other in a cycle: %s; remove one dependency", chain(names))
+			return &render.InputError{File: p.Origin.File, Line: p.Origin.Line, Message: message, Err: render.ErrCycle}
 		}
 		mark[p.Name] = open
 		path = append(path, p.Name)

@@ -48,6 +48,8 @@ func FaultsOf(err error) []Fault {
 	switch {
 	case errors.Is(err, render.ErrDuplicate):
 		f.Rule = "duplicate-object"
+	case errors.Is(err, render.ErrCycle):
+		f.Rule = "dependency-cycle"
 	case errors.Is(err, render.ErrUnmade):
 		f.Rule = "missing-definition"
 	case errors.Is(err, render.ErrRemote), errors.Is(err, render.ErrProgram): // the file is valid, and Argo CD or Flux may render it

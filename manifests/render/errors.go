@@ -18,13 +18,16 @@ type InputError struct {
 	File    string // path in the repository
 	Line    int    // from 1; 0 if unknown
 	Message string
-	// Err is set if a caller can handle the cause: ErrDuplicate, ErrEncrypted, ErrProgram,
+	// Err is set if a caller can handle the cause: ErrCycle, ErrDuplicate, ErrEncrypted, ErrProgram,
 	// ErrRemote, or the error of a Decrypter. Otherwise it is nil.
 	Err error
 }
 
 // ErrDuplicate means that an object is defined twice with different content.
 var ErrDuplicate = errors.New("defined twice")
+
+// ErrCycle means that Kustomizations or releases wait for each other.
+var ErrCycle = errors.New("dependency cycle")
 
 // ErrProgram means that kustomize needs an external program to build the kustomization.
 var ErrProgram = fmt.Errorf("needs an external program, which is %w", manifests.Unsupported)
