@@ -79,23 +79,20 @@ func renderedPath(t *testing.T, dir, path string) (in lint.Input) {
 	return in
 }
 
-// Each repository of the corpus must have exactly the expected findings.
+// Each repository of the corpus must have exactly the expected findings. TestEveryRuleFires in
+// cmd/refloat uses them too, and requires an input for every rule.
 func TestCorpus(t *testing.T) {
 	entries, err := os.ReadDir(corpus)
 	if err != nil {
 		t.Fatal(err)
 	}
-	broken, healthy, used := 0, 0, map[string]bool{}
+	broken, healthy := 0, 0
 	for _, e := range entries {
 		want, in, ignored := expected(t, e.Name())
 		if len(want) == 0 {
 			healthy++
 		} else {
 			broken++
-		}
-		for _, line := range want {
-			rule, _, _ := strings.Cut(line, " ")
-			used[rule] = true
 		}
 		t.Run(e.Name(), func(t *testing.T) {
 			report, err := lint.Run(rendered(t, filepath.Join(corpus, e.Name(), "repo"), in))
@@ -122,28 +119,6 @@ func TestCorpus(t *testing.T) {
 	}
 	if broken < 36 || healthy < 12 {
 		t.Errorf("the corpus has %d broken and %d healthy repositories, want at least 36 and 12", broken, healthy)
-	}
-	// Other tests cover these rules. order-fault is for unexpected errors.
-	for _, other := range []string{"order-fault", "nondeterministic-render", "object-too-large", "last-applied-too-large",
-		"order-deadlock", "resource-beside-its-release", "crd-needed-at-start", "not-checked", string(manifests.DeprecatedField), lint.DrillFailed, "empty-root", lint.NotDeployed} {
-		used[other] = true
-	}
-	used["certificate-expiry"], used["credential-expiry"] = true, true // see expiry_test.go
-	for _, other := range []string{"source-gone", "source-ending", "source-outdated", "source-needs-login", "retired-operator-api"} {
-		used[other] = true // see retired_test.go
-	}
-	used["removed-setting"], used["changed-default"] = true, true                                   // see releases_test.go
-	used["operator-group"], used["missing-catalog"], used["manual-install-plan"] = true, true, true // see openshift_test.go
-	for _, other := range []string{"generated-value", "rate-limited", string(manifests.UpgradeHook)} {
-		used[other] = true // see the cases in cmd/refloat/testdata/cases/again
-	}
-	for _, p := range pitfalls {
-		used[string(p.rule)] = true
-	}
-	for _, r := range lint.Rules() {
-		if !used[r.ID] {
-			t.Errorf("no repository of the corpus breaks rule %s", r.ID)
-		}
 	}
 }
 
