@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"io/fs"
+	"path"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -207,7 +209,11 @@ func compatible(paths []checked, guessed []string) [][]string {
 // add records the result for a cluster, and prepares its drill.
 func (t *Trial) add(now checked, before *lint.Report, began time.Time) {
 	paths := now.target.Paths
-	c := Linted(paths, now.Report, before, append(now.Gaps, notCopied(t.Tree, len(t.Paths) > 0, paths, now.Report)...)...)
+	if t.Rendered && now.Faults == nil {
+		t.findSkipped(now)
+	}
+	c := Linted(paths, now.Report, before, slices.Concat(now.Gaps, t.guessed, notCopied(t.Tree, len(t.Paths) > 0, paths, now.Report))...)
+	c.Ignored = append(c.Ignored, t.ignoredFiles()...)
 	c.target, c.read, c.Left = now.target, now.read, now.left
 	if c.blank = c.Objects == 0; c.blank && c.Verdict != No {
 		c.Verdict = Unknown
@@ -222,6 +228,26 @@ func (t *Trial) add(now checked, before *lint.Report, began time.Time) {
 	}
 	t.Say("%s %-10s %7s  %s", mark, "Lint", text.Seconds(time.Since(began)), redact.Printable(text.Line(c.Name(), 2000)))
 	t.warn(now.Warnings)
+}
+
+// content matches a line of YAML that is more than a comment or a separator.
+var content = regexp.MustCompile(`(?m)^\s*[^\s#-]`)
+
+// findSkipped reports the rendered files that gave no object. A repository has other YAML too, but a tool's output does not.
+func (t *Trial) findSkipped(now checked) {
+	used := map[string]bool{}
+	for _, o := range now.Objects {
+		used[o.Origin.File] = true
+	}
+	_ = fs.WalkDir(t.current.FS, ".", func(name string, _ fs.DirEntry, _ error) error { // the rendering has reported errors
+		if ext := path.Ext(name); (ext == ".yaml" || ext == ".yml") && !used[name] && !strings.HasPrefix(path.Base(name), "kustomization.") {
+			if data, _ := fs.ReadFile(t.current.FS, name); content.Match(data) {
+				now.Report.Add(lint.NotChecked, lint.Warning, manifests.Origin{File: name}, "no object was read from this file")
+				now.Report.Findings[slices.IndexFunc(now.Report.Findings, func(f lint.Finding) bool { return f.Origin.File == name })].Fix = "Check the command that wrote it."
+			}
+		}
+		return nil
+	})
 }
 
 // warn prints the first warnings that no earlier cluster had. The findings have what can keep a cluster from coming up.

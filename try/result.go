@@ -57,6 +57,8 @@ type Cluster struct {
 	// read has the files of the rendering, and unfinished those with a definition that was not expanded.
 	read       *recorder
 	unfinished []string
+	// unread has the findings before they are condensed, and the ignored ones.
+	unread []lint.Finding
 	// blank is true if no object was rendered.
 	blank bool
 }
@@ -93,7 +95,7 @@ func Linted(paths []string, found, base *lint.Report, gaps ...string) *Cluster {
 			c.unfinished = append(c.unfinished, f.Origin.File)
 		}
 	}
-	c.unfinished, c.Report = slices.Compact(c.unfinished), new(*found)
+	c.unfinished, c.unread, c.Report = slices.Compact(c.unfinished), slices.Concat(found.Findings, found.Ignored), new(*found)
 	if base != nil {
 		c.Report = found.Since(base)
 		c.Old = len(found.Findings) - len(c.Findings)
@@ -175,11 +177,11 @@ func (c *Cluster) addFailed(o report.Object, kubernetes string, complete bool) b
 
 // addSkipped records the parts that lint read and the drill did not.
 func (c *Cluster) addSkipped(notes []string) {
-	known, n := slices.Concat(c.Findings, c.Ignored), 0
+	n := 0
 	for _, note := range notes {
 		pitfall, at, message := manifests.PitfallOf(note)
 		same := func(f lint.Finding) bool { return f.Unchecked() && f.Origin.String() == at.String() }
-		if pitfall == manifests.NotChecked && !slices.ContainsFunc(known, same) {
+		if pitfall == manifests.NotChecked && !slices.ContainsFunc(c.unread, same) {
 			c.Add(string(pitfall), lint.Warning, at, "only in the drill: "+withoutPlan(message))
 			n++
 		}

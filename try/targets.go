@@ -2,6 +2,7 @@ package try
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"io/fs"
 	"path"
@@ -38,7 +39,18 @@ func (t *Trial) targets() ([]target, error) {
 			return nil, fmt.Errorf("%s must be a relative path inside of %s", name, t.Tree.Root)
 		}
 	}
-	var all []target
+	for _, name := range t.fromRoot(t.Values) {
+		if info, err := fs.Stat(t.current.FS, name); err != nil || info.IsDir() {
+			return nil, fmt.Errorf("--values: %s has no file %s that Git would add", t.Tree.Root, name)
+		}
+	}
+	if t.Rendered && len(t.survey.Manifests())+len(t.survey.Unread) == 0 {
+		return nil, errors.New("the rendered input has no Kubernetes objects. Check the command that wrote it")
+	}
+	return t.chosen()
+}
+
+func (t *Trial) chosen() (all []target, err error) {
 	switch {
 	case t.Rendered:
 		return []target{{Cluster: entry.Cluster{Paths: []string{"."}}}}, nil
@@ -53,16 +65,20 @@ func (t *Trial) targets() ([]target, error) {
 		}
 		all = t.withValues(t.survey.Clusters)
 	}
-	switch dir := filepath.Join(t.Tree.Root, t.Tree.Dir); {
+	switch {
 	case len(t.Values) > 0 && !slices.ContainsFunc(all, func(c target) bool { return len(c.Values) > 0 }):
-		return nil, fmt.Errorf("--values needs a chart, and %s has none that is an entry point. Name its directory with --path", dir)
+		return nil, fmt.Errorf("--values needs a chart, and %s has none that is an entry point. Name its directory with --path", t.Tree.Root)
 	case len(all) > 0:
 		return all, nil
 	case len(t.survey.Unread) > 0:
 		return []target{{}}, nil
 	default:
-		return nil, fmt.Errorf("no Kubernetes manifests found in %s. Name their directory with --path", dir)
+		return nil, t.nothingFound()
 	}
+}
+
+func (t *Trial) nothingFound() error {
+	return fmt.Errorf("no Kubernetes manifests found in %s. Name their directory with --path", filepath.Join(t.Tree.Root, t.Tree.Dir))
 }
 
 func (t *Trial) fromRoot(names []string) (all []string) {
@@ -238,6 +254,18 @@ func (t *Trial) unreadFaults(c target) (faults []lint.Fault) {
 		faults = append(faults, f)
 	}
 	return faults
+}
+
+// ignoredFiles returns a finding for each file of another tool that .refloat.yaml ignores, so that the result counts it.
+func (t *Trial) ignoredFiles() (all []lint.Finding) {
+	for _, u := range t.survey.Unread {
+		if t.ignores(lint.NotChecked, u.File) {
+			all = append(all, lint.Finding{
+				Rule: lint.NotChecked, Severity: lint.Warning, Origin: manifests.Origin{File: u.File}, Message: "it is for " + u.Name(), Fingerprint: u.File, IgnoredByFile: true,
+			})
+		}
+	}
+	return all
 }
 
 // some returns the first names of a list, and the number of the others.

@@ -11,9 +11,11 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/redact"
+	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/repoconfig"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/manifests/source/worktree"
@@ -59,8 +61,10 @@ type Trial struct {
 	// drills has a request for each cluster in which lint found no error.
 	drills map[*Cluster]Request
 	config repoconfig.Config
-	warned map[string]bool
-	survey *entry.Survey
+	// guessed has a gap for each address that may be another repository.
+	guessed []string
+	warned  map[string]bool
+	survey  *entry.Survey
 	// current has the working tree, and base the commit of Base; it may be nil.
 	current, base *source.Snapshot
 }
@@ -89,10 +93,13 @@ func (t *Trial) Lint(ctx context.Context) error {
 	}
 	// Paths with variables can make a cluster seem to use the directory that the user asked for.
 	if dir := t.Tree.Dir; len(t.Paths) == 0 && dir != "." && !slices.ContainsFunc(t.Clusters, func(c *Cluster) bool { return c.covers(dir) }) {
-		if alone := t.survey.Alone(dir); len(alone) > 0 {
+		alone := t.survey.Alone(dir)
+		if len(alone) > 0 {
 			t.Say("No cluster deploys %s, so it is checked alone.", dir)
 			t.Clusters, t.drills = nil, map[*Cluster]Request{}
 			err = t.lintAll(ctx, t.withValues(alone))
+		} else if t.Named && !slices.ContainsFunc(t.survey.Unread, func(u entry.Unread) bool { return within(u.File, dir) }) {
+			return t.nothingFound()
 		}
 	}
 	t.account()
@@ -111,7 +118,11 @@ func (t *Trial) open(ctx context.Context) (err error) {
 	remotes := t.Tree.Addresses()
 	t.survey = entry.Find(t.current.FS, t.Tree.Dir, remotes)
 	for _, alias := range t.survey.Aliases {
-		t.Say("The manifests name %s, which is read from the working tree.", redact.Printable(flux.Redacted(alias)))
+		shown := redact.Printable(flux.Redacted(alias))
+		t.Say("The manifests name %s, which is read from the working tree.", shown)
+		if entry.Unlike(alias, remotes) {
+			t.guessed = append(t.guessed, shown+" was taken for this repository (confirm that with git remote add upstream URL)")
+		}
 	}
 	if all := append(remotes, t.survey.Aliases...); len(all) > 0 {
 		t.current.Origin, t.current.Aliases = all[0], all[1:]
@@ -200,7 +211,7 @@ func (t *Trial) drill(ctx context.Context, d Driller, c *Cluster, version string
 		return err
 	}
 	c.Sandbox = t.Sandbox
-	c.Sandbox.Keyless = c.keyless()
+	c.Sandbox.Keyless = c.keyless() && slices.ContainsFunc(t.drills[c].Objects, func(o manifests.Object) bool { return render.Sealed(o.Object) })
 	c.Sandbox.Placeholders = c.Sandbox.Placeholders || c.Sandbox.Keyless || len(t.config.Assume.Secrets) > 0
 	c.Drilled(r, version, omitted)
 	return nil

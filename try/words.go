@@ -2,8 +2,10 @@ package try
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/lint"
 )
 
@@ -36,8 +38,26 @@ func reworded(findings []lint.Finding) []lint.Finding {
 		if name, ok := strings.CutPrefix(f.Subject, "Secret "); ok && f.Rule == "missing-secret" {
 			f.Fix = "Add a SealedSecret, ExternalSecret or Certificate that creates it. If you create it by hand, add --bootstrap-secret " + name + "."
 		}
+		if f.Rule == "missing-namespace" {
+			f.Fix += " If every cluster has it, add it to assume.namespaces in .refloat.yaml."
+		} else if f.Rule == "missing-definition" && f.Object.Group != "" {
+			f.Fix = strings.Replace(flags.Replace(f.Fix), "use --known-kind.", "add "+knownKindFlags(f)+".", 1)
+		}
 		f.Message, f.Why, f.Fix = withoutPlan(f.Message), withoutPlan(f.Why), withoutPlan(f.Fix)
 		out = append(out, f)
 	}
 	return out
+}
+
+// knownKindFlags returns the flags for the kinds of the objects of a finding.
+func knownKindFlags(f lint.Finding) string {
+	var all []string
+	for _, id := range append([]manifests.ID{f.Object}, f.Also...) {
+		flag := "--known-kind " + id.Group + "/" + id.Kind
+		if id.Namespace == "" {
+			flag += ":cluster"
+		}
+		all = append(all, flag)
+	}
+	return strings.Join(slices.Compact(slices.Sorted(slices.Values(all))), " ")
 }

@@ -89,8 +89,11 @@ func (r *tryCall) lintForDemo(ctx context.Context, args []string) (_ *try.Cluste
 		return nil, badInput(err)
 	}
 	r.trial.FirstOnly = true
-	if err := r.lintAll(ctx); err != nil {
-		return nil, err
+	if err := r.prepare(); err != nil {
+		return nil, badInput(err)
+	}
+	if err := r.trial.Lint(ctx); err != nil {
+		return nil, badInput(err)
 	}
 	if cluster := r.trial.Clusters[0]; cluster.Verdict != try.No {
 		return cluster, nil

@@ -98,7 +98,7 @@ func (o *tryOptions) addFlags(cmd *cobra.Command) {
 	flags.StringArrayVar(&o.values, "values", nil, "values file for the chart that is checked, relative to DIR (repeatable)")
 	flags.StringVar(&o.rendered, "rendered", "", "check the manifests that another tool wrote to this directory, as one cluster")
 	flags.BoolVar(&o.explain, "explain", false, "list every file: deployed to which cluster, not deployed, or not understood")
-	flags.BoolVar(&o.init, "init", false, "write "+repoconfig.File+" with the clusters that were found and what they need, and skip the drill")
+	flags.BoolVar(&o.init, "init", false, "write "+repoconfig.File+" with the clusters that were found and what they need from outside Git by design, and skip the drill")
 	flags.StringVar(&o.base, "base", "", "show only findings that this commit, branch or tag does not have")
 	flags.StringVarP(&o.output, "output", "o", "text", "output format: text, json or github")
 	o.nodes.addFlags(flags)
@@ -123,6 +123,8 @@ type tryCall struct {
 	example bool
 	// containers is nil if the nodes are simulated.
 	containers *nodes.Settings
+	// started waits for the sandbox, if startEarly was called.
+	started func() error
 	// client is that of the sandbox, after Start.
 	client client.WithWatch
 }
@@ -150,8 +152,15 @@ func (r *tryCall) try(ctx context.Context, args []string) (err error) {
 	if r.trial.Tree, err = r.open(args); err != nil {
 		return badInput(err)
 	}
-	if err := r.lintAll(ctx); err != nil {
-		return err
+	if err := r.prepare(); err != nil {
+		return badInput(err)
+	}
+	// With a base, lint finds the sources that the sandbox may read. A first call downloads nothing unless lint passes.
+	if !r.lintOnly && !r.init && r.base == "" && assets.Cached() {
+		defer r.startEarly(ctx)()
+	}
+	if err := r.trial.Lint(ctx); err != nil {
+		return badInput(err)
 	}
 	if r.init {
 		return r.writeConfig()
@@ -197,13 +206,16 @@ func (r *tryCall) writeConfig() error {
 	if err != nil {
 		return err
 	}
+	if len(config.Clusters) == 0 {
+		return usageError("%s has no cluster that Refloat can render. refloat try --lint-only says what it found", r.trial.Tree.Root)
+	}
 	if _, err := os.Lstat(name); err == nil {
 		return usageError("%s exists. Edit it, or delete it and run this command again", name)
 	}
 	if err := os.WriteFile(name, text, 0o644); err != nil {
 		return fmt.Errorf("write the configuration: %w", err)
 	}
-	say(r.t.Out, "Wrote %s with %s. Review it, commit it, and run refloat try.", name, words.Count(len(config.Clusters), "cluster"))
+	say(r.t.Out, "Wrote %s with %s. Review it, and run refloat try to see the findings.", name, words.Count(len(config.Clusters), "cluster"))
 	return nil
 }
 
@@ -249,14 +261,6 @@ func makeWritable(dir string) error {
 		return fmt.Errorf("cannot write to %s: %w", dir, errors.Unwrap(err))
 	}
 	return errors.Join(probe.Close(), os.Remove(probe.Name()))
-}
-
-// lintAll lints the clusters of the tree.
-func (r *tryCall) lintAll(ctx context.Context) error {
-	if err := r.prepare(); err != nil {
-		return badInput(err)
-	}
-	return badInput(r.trial.Lint(ctx))
 }
 
 // finish writes the reports, prints the verdicts and returns the exit code.

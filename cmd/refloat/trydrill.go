@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"sync"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -19,16 +20,21 @@ import (
 	"github.com/refloat-dev/refloat/try/workdir"
 )
 
-// Start implements try.Driller. It gives the sandbox the bootstrap Secrets.
-func (r *tryCall) Start(ctx context.Context) (string, error) {
-	began := time.Now()
-	secrets, err := try.Secrets(r.trial.BootstrapSecrets())
-	if err != nil {
-		return "", err
+// startEarly starts the sandbox in the background, so that lint does not delay it. Call stop before the sandbox is removed.
+func (r *tryCall) startEarly(ctx context.Context) (stop func()) {
+	ctx, cancel := context.WithCancel(ctx)
+	r.started = sync.OnceValue(func() error { return r.startSandbox(ctx) })
+	go func() { _ = r.started() }() // Start returns the error
+	return func() {
+		cancel()
+		_ = r.started()
 	}
+}
+
+func (r *tryCall) startSandbox(ctx context.Context) error {
 	o, err := sandboxOptions(r.t, workdir.Sandbox(r.trial.Work), r.version)
 	if err != nil {
-		return "", err
+		return err
 	}
 	o.Controller = append(o.Controller, fmt.Sprint("--sandbox-partial=", !r.example),
 		fmt.Sprint("--sandbox-offline=", r.example || r.lint.state.offline), fmt.Sprint("--allow-remote-bases=", r.lint.remote))
@@ -46,13 +52,29 @@ func (r *tryCall) Start(ctx context.Context) (string, error) {
 		o.From = &assets.Sources{}
 	}
 	if err := sandbox.Up(ctx, o); err != nil {
-		return "", fmt.Errorf("the sandbox did not start: %w", err)
+		return fmt.Errorf("the sandbox did not start: %w", err)
 	}
-	binaries, err := sandbox.Binaries(o.Dir)
+	return nil
+}
+
+// Start implements try.Driller. It gives the sandbox the bootstrap Secrets.
+func (r *tryCall) Start(ctx context.Context) (string, error) {
+	began, dir := time.Now(), workdir.Sandbox(r.trial.Work)
+	secrets, err := try.Secrets(r.trial.BootstrapSecrets())
 	if err != nil {
 		return "", err
 	}
-	if r.client, _, err = (&access{kubeconfig: sandbox.Kubeconfig(o.Dir)}).connect(); err != nil {
+	if r.started == nil {
+		r.started = func() error { return r.startSandbox(ctx) }
+	}
+	if err := r.started(); err != nil {
+		return "", err
+	}
+	binaries, err := sandbox.Binaries(dir)
+	if err != nil {
+		return "", err
+	}
+	if r.client, _, err = (&access{kubeconfig: sandbox.Kubeconfig(dir)}).connect(); err != nil {
 		return "", err
 	}
 	for _, s := range secrets {

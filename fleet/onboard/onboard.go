@@ -71,9 +71,6 @@ func (d *Draft) YAML() ([]byte, error) {
 	if len(spec.KnownKinds) > 0 {
 		fields["knownKinds"] = spec.KnownKinds
 	}
-	if len(spec.BootstrapSecrets) > 0 {
-		fields["bootstrapSecrets"] = spec.BootstrapSecrets
-	}
 	return yaml.Marshal(map[string]any{
 		"apiVersion": v1alpha1.GroupVersion.String(), "kind": "RecoveryPlan",
 		"metadata": map[string]any{"name": d.Plan.Name, "namespace": d.Plan.Namespace},
@@ -171,11 +168,12 @@ func (i *Importer) fromRepository(ctx context.Context, d *Draft) {
 	if c := config.Cluster(spec.Cluster.Name); c != nil && len(i.options.State) == 0 {
 		spec.State, spec.ArgoCD = c.State, c.ArgoCD
 	}
-	spec.KnownKinds = config.Assume.Kinds
+	// Whoever can commit must not choose which Secrets leave the management cluster, so these are only advice.
 	for _, s := range config.Assume.Secrets {
-		namespace, name, _ := strings.Cut(s, "/")
-		spec.BootstrapSecrets = append(spec.BootstrapSecrets, v1alpha1.BootstrapSecret{SecretRef: v1alpha1.LocalSecretReference{Name: name}, Namespace: namespace})
-		d.Notes = append(d.Notes, fmt.Sprintf("%s assumes Secret %s, so a rebuild needs its content in Secret %s/%s", repoconfig.File, s, i.namespace, name))
+		d.Notes = append(d.Notes, fmt.Sprintf("%s assumes Secret %s. If the cluster needs it, add it to spec.bootstrapSecrets", repoconfig.File, s))
+	}
+	if spec.KnownKinds = config.Assume.Kinds; len(spec.KnownKinds) > 0 {
+		d.Notes = append(d.Notes, "spec.knownKinds comes from "+repoconfig.File+". Check that every new cluster has these kinds")
 	}
 }
 

@@ -112,7 +112,7 @@ func stillEncrypted(o manifests.Object, c ciphertext) error {
 // there and a program may; see encryptedFiles.
 func (w willing) leftEncrypted(o manifests.Object) error {
 	for _, c := range ciphertexts(o) {
-		if c.file && o.GetKind() != "Secret" {
+		if c.file && o.GetKind() != "Secret" || o.GetKind() == "CustomResourceDefinition" { // a description can have an example
 			continue
 		}
 		if _, err := w.keys.Object(o.DeepCopy()); err != nil && c.file {

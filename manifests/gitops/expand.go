@@ -206,7 +206,9 @@ type Skipped struct {
 func Expand(ctx context.Context, snap *source.Snapshot, paths []string, o Options) (*Result, error) {
 	given := o
 	o.Bounds, o.Repository = o.Bounds.withDefaults(), o.Repository.With(snap.Origin)
-	o.Repository.URLs = slices.Concat(o.Repository.URLs, snap.Aliases)
+	if o.Partial { // what a run renders must not depend on the remotes of a directory
+		o.Repository.URLs = slices.Concat(o.Repository.URLs, snap.Aliases)
+	}
 	if o.Placeholders = o.Placeholders && len(withKeysOf(o.BootstrapSecrets).keys.Names()) == 0; o.Placeholders {
 		o.Decrypt, o.Decryption = placeholders{}, placeholders{}
 	}

@@ -59,7 +59,7 @@ func (r *argoRenderer) Tree(ctx context.Context, q argocd.TreeRequest) (argocd.T
 	shown := flux.Redacted(q.RepoURL)
 	switch {
 	case strings.HasPrefix(q.RepoURL, "oci://"):
-		return argocd.Tree{}, fmt.Errorf("%w: only Argo CD reads manifests in an OCI registry (%s), which are %w", argocd.ErrUnavailable, shown, manifests.Unsupported)
+		return argocd.Tree{}, fmt.Errorf("%w: manifests in an OCI registry (%s) are %w", argocd.ErrUnavailable, shown, manifests.Unsupported)
 	case r.options.Git == nil:
 		return argocd.Tree{}, fmt.Errorf("%w: %s is another repository, which is %w", argocd.ErrUnavailable, shown, manifests.Offline)
 	}

@@ -6,10 +6,9 @@ import (
 	"encoding/hex"
 	"fmt"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
-
-	"github.com/bmatcuk/doublestar/v4"
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
@@ -64,6 +63,8 @@ type Finding struct {
 	Fix     string `json:"fix"`
 	// Also contains other objects with the same problem and cause.
 	Also []manifests.ID `json:"also,omitempty"`
+	// IgnoredByFile is true if an Ignore suppresses the finding, and not an annotation.
+	IgnoredByFile bool `json:"ignoredByFile,omitempty"`
 	// Repeats counts the other findings with the same cause that name no object.
 	Repeats int `json:"repeats,omitempty"`
 	// Removal is set if a release of Kubernetes causes the problem.
@@ -137,7 +138,7 @@ func (r *Report) Only(s Severity) *Report {
 // Ignore selects findings. Empty fields match everything.
 type Ignore struct {
 	Rule string `json:"rule"`
-	// File is a file, a directory, or a pattern with * and **.
+	// File is a file or a directory. It can have * within a name.
 	File string `json:"file,omitempty"`
 	// Object is the object or the subject of a finding, as lint prints it.
 	Object string `json:"object,omitempty"`
@@ -150,7 +151,10 @@ func (f Finding) Missing() manifests.ID { return f.missing }
 
 // Selects reports whether the entry is for a finding.
 func (i Ignore) Selects(f Finding) bool {
-	inFile := i.File == "" || doublestar.MatchUnvalidated(path.Join(i.File, "**"), f.Origin.File) || doublestar.MatchUnvalidated(i.File, f.Origin.File)
+	inFile := i.File == ""
+	for name := f.Origin.File; !inFile && name != path.Dir(name); name = path.Dir(name) {
+		inFile, _ = path.Match(path.Clean(i.File), name)
+	}
 	return i.Rule == f.Rule && inFile && (i.Object == "" || i.Object == f.Subject || i.Object == f.Object.String() && len(f.Also) == 0)
 }
 
@@ -158,7 +162,7 @@ func (i Ignore) Selects(f Finding) bool {
 func (r *Report) Ignore(list []Ignore) {
 	r.Findings = slices.DeleteFunc(r.Findings, func(f Finding) bool {
 		selected := slices.ContainsFunc(list, func(i Ignore) bool { return i.Selects(f) })
-		if selected {
+		if f.IgnoredByFile = selected; selected {
 			r.Ignored = append(r.Ignored, f)
 		}
 		return selected
@@ -169,6 +173,8 @@ func (r *Report) Ignore(list []Ignore) {
 func (f Finding) cause() string {
 	cause := f.Fingerprint
 	switch {
+	case f.Severity == Note:
+		cause = ""
 	case f.Rule == "missing-definition" && strings.Contains(f.Object.Group, "."):
 		cause = f.Object.Group
 	case f.Rule == sourceGone && f.Subject != "":
@@ -180,6 +186,9 @@ func (f Finding) cause() string {
 	}
 	return strings.Join([]string{f.Rule, string(f.Severity), cause}, "\x00")
 }
+
+// others matches what sample adds to the first object.
+var others = regexp.MustCompile(` and \d+ more objects?`)
 
 // Condensed returns one finding for each cause, such as an object that several others miss. The first of each stays,
 // and lists the objects of the others.
@@ -193,6 +202,7 @@ func Condensed(findings []Finding) (out []Finding) {
 			out = append(out, f)
 			continue
 		}
+		out[i].Message = others.ReplaceAllString(out[i].Message, "") // Also has the number now
 		if f.Object == (manifests.ID{}) {
 			out[i].Repeats = max(out[i].Repeats, f.Repeats) + 1
 		}

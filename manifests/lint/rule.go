@@ -41,5 +41,8 @@ var byRule = func() map[string]Rule {
 // rule returns a rule by its ID. A test checks that all used IDs exist.
 func rule(id string) Rule { return byRule[id] }
 
+// SeverityOf returns the default severity of a rule.
+func SeverityOf(id string) Severity { return byRule[id].Severity }
+
 // Known reports whether a rule exists.
 func Known(id string) bool { return byRule[id].ID != "" }

@@ -3,7 +3,7 @@ package lint
 var kindRules = []Rule{
 	{"invalid-manifest", Error, "A file cannot be rendered",
 		"The running cluster still has the old version. A new cluster would get nothing.",
-		"Correct what the message names. If no cluster is meant to get the file, move it to a directory that none deploys."},
+		"Correct the line or the field. If the file is not a manifest, keep it out of the directories that are deployed."},
 	{"empty-root", Error, "A root Application deploys nothing",
 		"The running cluster has the objects from before. A new one stays empty, and Argo CD reports it as healthy.",
 		"Correct spec.source.path. If the manifests are in subdirectories, set spec.source.directory.recurse."},

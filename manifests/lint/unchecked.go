@@ -22,7 +22,7 @@ var coverageRules = []Rule{
 		"Its objects are unknown, so they can have any problem.",
 		"Check its address and the network, or use --mirror. Pass credentials with --bootstrap-file."},
 	{NotDeployed, Warning, "No cluster deploys some manifests",
-		"If somebody applied them by hand, the running cluster has them and a new one does not.",
+		"If they were applied by hand, the running cluster has them and a new one does not.",
 		"If a cluster needs them, add them to it. To check them alone, run refloat try DIR; refloat try --explain lists every file."},
 	{DrillFailed, Error, "The drill of refloat try failed",
 		"A running cluster can hide this, because it does not create its objects or start its pods again.",

@@ -293,3 +293,9 @@ func kindOfNode(n *yaml.Node) string {
 	}
 	return "something else"
 }
+
+// ConfiguresTool reports whether an apiVersion is that of a tool's configuration, which no cluster accepts.
+func ConfiguresTool(apiVersion string) bool {
+	group, _, _ := strings.Cut(apiVersion, "/")
+	return configures[group] != ""
+}

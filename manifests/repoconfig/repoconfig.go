@@ -6,10 +6,11 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"path"
 	"regexp"
 	"slices"
+	"strings"
 
-	"github.com/bmatcuk/doublestar/v4"
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -19,14 +20,18 @@ import (
 // File is the name of the file, at the top of the repository.
 const File = ".refloat.yaml"
 
-// maxBytes limits its size.
-const maxBytes = 1 << 20
+// These limit its size, and the time for matching findings.
+const (
+	maxBytes   = 1 << 20
+	maxIgnores = 1000
+	maxPattern = 1024
+)
 
 // Config is the content of the file. docs/reference/refloat.schema.json describes it.
 type Config struct {
 	// Clusters replace those that refloat try would detect.
 	Clusters []Cluster `json:"clusters,omitempty"`
-	// Assume applies only to refloat try. A plan must list the real things.
+	// Assume applies only to refloat try. A plan must list the real things; refloat cluster import helps with that.
 	Assume Assume `json:"assume,omitzero"`
 	// Ignore applies to refloat try, to refloat lint and to plans.
 	Ignore []lint.Ignore `json:"ignore,omitempty"`
@@ -59,6 +64,9 @@ func Read(files fs.FS) (c Config, err error) {
 	if err == nil {
 		err = yaml.UnmarshalStrict(text, &c)
 	}
+	for cause := errors.Unwrap(err); cause != nil; cause = errors.Unwrap(cause) { // the others only say that YAML is read as JSON
+		err = cause
+	}
 	if err == nil {
 		err = c.validate()
 	}
@@ -81,13 +89,29 @@ func (c Config) validate() error {
 			return fmt.Errorf("assume.secrets[%d] must be written as NAMESPACE/NAME", i)
 		}
 	}
+	if len(c.Ignore) > maxIgnores {
+		return fmt.Errorf("ignore has more than %d entries", maxIgnores)
+	}
 	for i, ignore := range c.Ignore {
-		if !lint.Known(ignore.Rule) {
-			return fmt.Errorf("ignore[%d].rule is %q, which refloat lint --rules does not list", i, ignore.Rule)
+		if err := validIgnore(ignore); err != nil {
+			return fmt.Errorf("ignore[%d]%w", i, err)
 		}
-		if !doublestar.ValidatePattern(ignore.File) {
-			return fmt.Errorf("ignore[%d].file is not a valid pattern", i)
-		}
+	}
+	return nil
+}
+
+// validIgnore refuses entries that would hide errors wholesale, because runs that delete a cluster apply them too.
+func validIgnore(ignore lint.Ignore) error {
+	_, err := path.Match(ignore.File, "")
+	switch {
+	case !lint.Known(ignore.Rule):
+		return fmt.Errorf(".rule is %q, which refloat lint --rules does not list", ignore.Rule)
+	case ignore.Rule == "invalid-manifest":
+		return errors.New(".rule is invalid-manifest, which cannot be ignored, because no cluster accepts such a file")
+	case err != nil || len(ignore.File) > maxPattern:
+		return errors.New(".file is not a valid pattern")
+	case lint.SeverityOf(ignore.Rule) == lint.Error && strings.Trim(ignore.File, "*./")+ignore.Object == "":
+		return errors.New(" needs a file or an object, because its rule is an error")
 	}
 	return nil
 }

@@ -15,7 +15,7 @@ clusters:
     state: [{path: root, namespace: argocd, valuesFiles: [root/values-prod.yaml]}]
     argoCD: {namespace: argocd, clusters: [{name: prod, server: "https://prod.example.com"}]}
 assume: {secrets: [a/b], kinds: [{group: example.com, kind: A, clusterScoped: true}], namespaces: [a], storageClasses: [fast]}
-ignore: [{rule: not-checked, file: "a/**", object: Secret a/b, reason: by hand}]
+ignore: [{rule: not-checked, file: "a/*.yaml", object: Secret a/b, reason: by hand}]
 `
 
 // The published schema and Read must accept and refuse the same files.
@@ -47,6 +47,14 @@ func TestReadAndSchemaAgree(t *testing.T) {
 		}
 		if err := schema.Validate(document); (err == nil) != (want == "") {
 			t.Errorf("the schema says %v of %s", err, text)
+		}
+	}
+}
+
+func TestErrorsCannotBeIgnoredWholesale(t *testing.T) {
+	for _, entry := range []string{"{rule: missing-secret}", "{rule: missing-secret, file: '*'}", "{rule: invalid-manifest, file: a.yaml}"} {
+		if _, err := Read(fstest.MapFS{File: {Data: []byte("ignore: [" + entry + "]")}}); err == nil {
+			t.Errorf("%s is accepted", entry)
 		}
 	}
 }

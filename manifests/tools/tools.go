@@ -27,6 +27,8 @@ type Tool struct {
 	Outputs []string `json:"outputs"`
 	// Language is the name of another entry, whose files belong to this tool in a repository that has both.
 	Language string `json:"language"`
+	// Bootstraps is true if, in a repository for Flux or Argo CD, such files only install that tool.
+	Bootstraps bool `json:"bootstraps"`
 	// InArgoCD is true if Refloat renders the files as the source of an Application.
 	InArgoCD bool `json:"inArgoCD"`
 	// Command prints the manifests. Words in capitals are for the user to fill in. It is optional.

@@ -6,8 +6,12 @@
 - name: Helmwave
   files: [helmwave.y*ml, helmwave.y*ml.tpl]
 - name: Helmsman
-  files: ["*.yaml", "*.yml"]
-  contains: '(?ms)^helmRepos:.*^apps:'
+  files: ["*.yaml", "*.yml", "*.toml"]
+  contains: '(?ms)^(helmRepos:|\[helmRepos\]).*^(apps:|\[apps[].])'
+- name: Skaffold
+  files: [skaffold.y*ml]
+  contains: '(?m)^\s+releases:'
+  command: skaffold render --digest-source none
 - name: Rancher Fleet
   files: [fleet.yaml, fleet.yml]
   lacks: '(?m)^kind:'
@@ -93,3 +97,8 @@
   contains: *kubernetes
   outputs: *outputs
   command: dhall-to-yaml --documents --file FILE
+- name: scripts that call Helm
+  files: ["*.sh", Makefile, Tiltfile, justfile, Justfile, Taskfile.y*ml]
+  contains: '(?m)^[^#\n]*\bhelm( (install|upgrade) |_remote\(|_resource\()'
+  bootstraps: true
+  command: helm template --include-crds RELEASE CHART

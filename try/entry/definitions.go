@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 )
@@ -40,7 +41,10 @@ func (s *scanner) definition(p *part, gk schema.GroupKind, d map[string]any) {
 }
 
 // pattern returns the pattern for the directories that a path with variables can mean.
-func pattern(name string) string { return cleaned(variable.ReplaceAllString(name, "*")) }
+func pattern(name string) string {
+	above, _, _ := strings.Cut(name, "/**") // a directory stands for all below it
+	return cleaned(variable.ReplaceAllString(above, "*"))
+}
 
 var variable = regexp.MustCompile(`\{\{.*?\}\}|\$\{.*?\}|<<.*?>>`)
 
@@ -95,18 +99,18 @@ func (s *scanner) chart(dir string, inner bool) {
 	})
 	p.inner = p.inner || slices.ContainsFunc(texts, clusterAPI.Match)
 	s.parts = append(s.parts, p)
-	if texts = slices.DeleteFunc(texts, func(text []byte) bool { return !writesDefinitions.Match(text) }); len(texts) == 0 {
+	if texts = slices.DeleteFunc(texts, func(t []byte) bool { return !writesDefinitions.Match(t) }); len(texts) == 0 {
 		return
 	}
 	p.defines = true
 	for _, name := range append(slices.Sorted(maps.Values(s.environments(dir))), path.Join(dir, "values.yaml")) {
 		texts = append(texts, s.read(name))
 	}
-	for _, text := range texts {
-		for _, m := range pathField.FindAllSubmatch(text, -1) {
+	for _, t := range texts {
+		for _, m := range pathField.FindAllSubmatch(t, -1) {
 			p.refer(strings.TrimSpace(string(m[1])))
 		}
-		for _, m := range urlField.FindAllSubmatch(text, -1) {
+		for _, m := range urlField.FindAllSubmatch(t, -1) {
 			s.repositories.add(string(m[1]), "")
 		}
 	}
@@ -168,6 +172,14 @@ func (s *scanner) aliases(remotes []string) (found []string) {
 	return found
 }
 
+// Unlike reports whether a repository has remotes on other machines, and none has the name of an address.
+func Unlike(address string, remotes []string) bool {
+	same := func(own string) bool {
+		return path.Base(flux.CanonicalURL(own)) == path.Base(flux.CanonicalURL(address))
+	}
+	return slices.ContainsFunc(remotes, remote.MatchString) && !slices.ContainsFunc(remotes, same)
+}
+
 // remote matches the address of a repository on another machine.
 var remote = regexp.MustCompile(`^((https?|ssh)://([^/@]+@)?|\w+@)[a-zA-Z][^{$]+$`)
 
@@ -177,11 +189,23 @@ func (s *scanner) count(patterns []string) (here, elsewhere int) {
 		if p == "." || strings.HasPrefix(p, "*") {
 			continue
 		}
-		if found, _ := fs.Glob(s.files, p); len(found) > 0 {
+		if found, _ := fs.Glob(s.files, p); len(found) > 0 || s.misspelled(p) {
 			here++
 		} else {
 			elsewhere++
 		}
 	}
 	return here, elsewhere
+}
+
+// misspelled reports whether the last name of a path resembles that of a directory beside it.
+func (s *scanner) misspelled(name string) bool {
+	entries, _ := fs.ReadDir(s.files, path.Dir(name))
+	var names []string
+	for _, e := range entries {
+		if e.IsDir() {
+			names = append(names, e.Name())
+		}
+	}
+	return len(text.Near(path.Base(name), names)) > 0
 }

@@ -149,7 +149,7 @@ var word = regexp.MustCompile(`[\w./-]*/[\w.-]+`)
 func (s *scanner) leaveToTools() {
 	named := map[string]bool{}
 	for _, u := range s.unread {
-		if u.Tool != nil && u.Tool.Owns == "" && u.Tool.Outputs == nil {
+		if u.Tool != nil && u.Tool.Owns == "" && u.Tool.Outputs == nil && !u.Tool.Bootstraps {
 			for _, w := range word.FindAll(s.read(u.File), -1) {
 				named[path.Join(path.Dir(u.File), string(w))] = true
 			}
@@ -184,7 +184,7 @@ func (s *scanner) settled(u Unread, hasRoots bool) bool {
 	if slices.ContainsFunc(s.unread, ofAnother) {
 		return true
 	}
-	if u.Tool == nil { // a root either renders it or does not deploy it
+	if u.Tool == nil || u.Tool.Bootstraps { // a root either renders it or does not deploy it
 		return hasRoots
 	}
 	committed := func(p *part) bool { return p.runs && hasSegment(p.path, u.Tool.Outputs...) }

@@ -5,8 +5,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-
-	"github.com/bmatcuk/doublestar/v4"
 )
 
 // graph has the references between parts.
@@ -51,7 +49,7 @@ func (g graph) at(pattern string) (parts []*part) {
 		return g.byPath[pattern]
 	}
 	for name, found := range g.byPath {
-		if matches, _ := doublestar.Match(pattern, name); matches {
+		if matches, _ := path.Match(pattern, name); matches {
 			parts = append(parts, found...)
 		}
 	}

@@ -18,6 +18,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/kinds/workload"
+	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/tools"
 )
 
@@ -74,11 +75,12 @@ var (
 	kustomizationNames = []string{"kustomization.yaml", "kustomization.yml", "Kustomization"}
 	notDeployed        = regexp.MustCompile(`(?i)^_?(archived?|cue\.mod|deprecated|disabled|docs?|e2e|examples?|hack|node_modules|old|samples|starters|testdata|tests|vendor)$`)
 	// foreignGroups are those of tools, and of a management cluster.
-	foreignGroups = regexp.MustCompile(`^(skaffold|(scaffolder\.)?backstage\.io|k3d\.io|refloat\.dev|tanka\.dev|kpt\.dev|kustomize\.config\.k8s\.io|` + clusterGroups + `)/`)
+	foreignGroups = regexp.MustCompile(`^((scaffolder\.)?backstage\.io|kops\.k8s\.io|refloat\.dev|tanka\.dev|kpt\.dev|kustomize\.config\.k8s\.io|` + clusterGroups + `)/`)
 	// clusterAPI finds an object of Cluster API in a file. The other objects in such a file, such as
 	// credentials and add-ons, are for the management cluster too.
-	clusterAPI = regexp.MustCompile(`(?m)^apiVersion: *["']?` + clusterGroups + `/`)
-	template   = regexp.MustCompile(`\{\{.*?\}\}|\$\{.*?\}|\{%.*?%\}|<%.*?%>`)
+	clusterAPI   = regexp.MustCompile(`(?m)^apiVersion: *["']?` + clusterGroups + `/`)
+	templateName = regexp.MustCompile(`\.ya?ml\.(j2|jinja2?|tpl|tmpl|gotmpl|erb|tftpl)$`)
+	template     = regexp.MustCompile(`\{\{.*?\}\}|\$\{.*?\}|\{%.*?%\}|<%.*?%>`)
 )
 
 // scan adds the parts in and below dir. Unreadable files are left to the rendering.
@@ -116,6 +118,8 @@ func (s *scanner) entry(name string, e fs.DirEntry, inner, inChart bool) {
 	content := sync.OnceValue(func() []byte { return s.read(name) })
 	if tool := tools.Of(name, content); tool != nil {
 		s.unread, s.foreign = append(s.unread, Unread{File: name, Tool: tool}), append(s.foreign, name)
+	} else if templateName.MatchString(name) && !inChart && manifest.Match(content()) {
+		s.unread = append(s.unread, Unread{File: name})
 	} else if !hidden && !inChart && slices.Contains([]string{".yaml", ".yml", ".json"}, path.Ext(name)) && !slices.Contains(kustomizationNames, e.Name()) {
 		s.file(name, content(), inner)
 	}
@@ -193,7 +197,7 @@ func (s *scanner) file(name string, data []byte, inner bool) {
 	}
 	all, valid := documents(data)
 	switch {
-	case ofCluster || foreignGroups.Match(first[1]) || configuration(data, all):
+	case ofCluster || foreignGroups.Match(first[1]) || render.ConfiguresTool(string(first[1])) || configuration(data, all):
 		s.foreign = append(s.foreign, name)
 		return
 	case !valid && !inner && template.Match(data):

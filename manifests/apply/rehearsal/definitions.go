@@ -198,10 +198,10 @@ func newer(release string) bool {
 // onlyRules reports whether a definition is refused only for its CEL rules, whose functions and costs change
 // with the releases.
 //
-// Foreign text: the API server reports the total cost of the rules for the whole schema.
+// Foreign text: the API server reports the total cost of the rules for the whole schema, and does not classify errors of CEL.
 func onlyRules(s *metav1.Status) bool {
 	return s.Details != nil && !slices.ContainsFunc(s.Details.Causes, func(c metav1.StatusCause) bool {
-		return !strings.Contains(c.Field+c.Message, "x-kubernetes-validations")
+		return !strings.Contains(c.Field+c.Message, "x-kubernetes-validations") || strings.Contains(c.Message, "Syntax error")
 	})
 }
 

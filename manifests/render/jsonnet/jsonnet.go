@@ -44,6 +44,8 @@ const (
 	mostBytes = 100 << 20
 	// mostRounds limits the imports that are found only during the evaluation, which then starts again.
 	mostRounds = 100
+	// mostLibraries limits the directories in which each import is looked for.
+	mostLibraries = 16
 )
 
 // Evaluate returns the objects of each file as a stream of JSON on one line. A file must result in an
@@ -52,7 +54,10 @@ func Evaluate(ctx context.Context, files fs.FS, names []string, o Options) (map[
 	if o.Limits == (subprocess.Limits{}) {
 		o.Limits = subprocess.Limits{CPU: time.Minute, Memory: 1 << 30, Answer: 64 << 20}
 	}
-	c := &collector{files: files, task: task{Options: o, Names: names, Imports: map[request]found{}, Files: map[string][]byte{}}}
+	if len(o.Libraries) > mostLibraries {
+		return nil, &render.InputError{File: names[0], Message: fmt.Sprintf("directory.jsonnet.libs has more than %d entries", mostLibraries)}
+	}
+	c := &collector{canceled: ctx.Err, files: files, task: task{Options: o, Names: names, Imports: map[request]found{}, Files: map[string][]byte{}}}
 	for _, name := range names {
 		c.add(request{".", name})
 	}
@@ -104,6 +109,8 @@ type collector struct {
 	task
 	files fs.FS
 	bytes int64
+	// canceled returns an error when the caller no longer waits.
+	canceled func() error
 }
 
 // usualImport matches almost all imports. The child asks for those that it misses.
@@ -111,7 +118,7 @@ var usualImport = regexp.MustCompile(`\bimport(?:str|bin)?\s*["']([^"'\n]{1,500}
 
 func (c *collector) scan(dir string, code []byte) {
 	for _, m := range usualImport.FindAllSubmatch(code, 10*mostFiles) {
-		if len(c.Imports) < 10*mostFiles {
+		if len(c.Imports) < 10*mostFiles && c.canceled() == nil {
 			c.add(request{dir, string(m[1])})
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -67,9 +68,27 @@ func Open(dir string) (*Tree, error) {
 			return &Tree{Root: root, Dir: filepath.ToSlash(below), repo: repo}, err
 		}
 		if root == filepath.Dir(root) {
-			return &Tree{Root: abs, Dir: "."}, nil
+			return unversioned(abs), nil
 		}
 	}
+}
+
+var syncedPath = regexp.MustCompile(`(?m)^ +path: *(\S+)`)
+
+// unversioned returns the tree of a directory outside of a repository, as in a downloaded archive. It is the root, unless
+// flux bootstrap has recorded its path from there.
+func unversioned(dir string) *Tree {
+	file := filepath.Join(dir, "flux-system", "gotk-sync.yaml")
+	if info, err := os.Lstat(file); err == nil && info.Mode().IsRegular() && info.Size() <= maxFile {
+		text, _ := os.ReadFile(file) // without it, the directory is the root
+		if m := syncedPath.FindSubmatch(text); m != nil {
+			below := filepath.Clean(string(m[1]))
+			if root, ok := strings.CutSuffix(dir, string(filepath.Separator)+below); ok && root != "" {
+				return &Tree{Root: root, Dir: filepath.ToSlash(below)}
+			}
+		}
+	}
+	return &Tree{Root: dir, Dir: "."}
 }
 
 // streamedFrom is the size from which objects are streamed instead of kept in memory.

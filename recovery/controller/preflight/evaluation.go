@@ -258,6 +258,9 @@ func (e *evaluation) lint(ctx context.Context) error {
 			found.Warnings++
 		}
 	}
+	if i := slices.IndexFunc(report.Ignored, func(f lint.Finding) bool { return f.Severity == lint.Error && f.IgnoredByFile }); i >= 0 {
+		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{Check: recoverability.CheckLint, Warning: true, Message: ".refloat.yaml ignores errors, such as: " + sentence(report.Ignored[i])})
+	}
 	e.facts.Lint, e.findings, e.expired = found, report.Findings, expiredInLint(report, e.facts.Now)
 	e.facts.Faults = append(e.facts.Faults, staleTable(report)...)
 	for _, one := range report.Expiries {
