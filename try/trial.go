@@ -16,11 +16,11 @@ import (
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/render"
-	"github.com/refloat-dev/refloat/manifests/repoconfig"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/manifests/source/worktree"
 	infrav1 "github.com/refloat-dev/refloat/providers/local/api/infrastructure/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
+	"github.com/refloat-dev/refloat/recovery/repoconfig"
 	"github.com/refloat-dev/refloat/recovery/report"
 	"github.com/refloat-dev/refloat/try/entry"
 	"github.com/refloat-dev/refloat/try/linter"
@@ -120,7 +120,7 @@ func (t *Trial) open(ctx context.Context) (err error) {
 	for _, alias := range t.survey.Aliases {
 		shown := redact.Printable(flux.Redacted(alias))
 		t.Say("The manifests name %s, which is read from the working tree.", shown)
-		if entry.Unlike(alias, remotes) {
+		if t.survey.Unsure(alias, remotes) {
 			t.guessed = append(t.guessed, shown+" was taken for this repository (confirm that with git remote add upstream URL)")
 		}
 	}

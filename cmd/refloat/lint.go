@@ -19,8 +19,8 @@ import (
 	"github.com/refloat-dev/refloat/manifests/lint/sarif"
 	"github.com/refloat-dev/refloat/manifests/lint/text"
 	"github.com/refloat-dev/refloat/manifests/render"
-	"github.com/refloat-dev/refloat/manifests/repoconfig"
 	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/recovery/repoconfig"
 	"github.com/refloat-dev/refloat/try/linter"
 )
 

@@ -20,10 +20,10 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/release"
 	words "github.com/refloat-dev/refloat/internal/text"
-	"github.com/refloat-dev/refloat/manifests/repoconfig"
 	"github.com/refloat-dev/refloat/manifests/source/worktree"
 	"github.com/refloat-dev/refloat/providers/local/assets"
 	"github.com/refloat-dev/refloat/providers/local/nodes"
+	"github.com/refloat-dev/refloat/recovery/repoconfig"
 	"github.com/refloat-dev/refloat/try"
 	"github.com/refloat-dev/refloat/try/ci"
 	"github.com/refloat-dev/refloat/try/linter"

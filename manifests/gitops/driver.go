@@ -193,7 +193,7 @@ func (d *driver) try(ctx context.Context, id manifests.ID, patient bool) (bool, 
 		return false, err
 	}
 	a.declared, err = t.expand(ctx, def.object, d.state, patient && !before.made())
-	switch {
+	switch err = d.lenient(err); {
 	case err == nil:
 	case errors.As(err, &a.waiting):
 		d.attempt[id] = a
@@ -201,8 +201,6 @@ func (d *driver) try(ctx context.Context, id manifests.ID, patient bool) (bool, 
 		return false, nil
 	case errors.As(err, &a.skipped):
 		a.skipped = &skippedError{Err: err, Meant: a.skipped.Meant, Cause: a.skipped.Cause} // adds the location
-	case d.options.Partial && !d.options.Everything && errors.Is(err, render.ErrRemote):
-		a.skipped = &skippedError{Err: err}
 	case errors.Is(err, context.Canceled), errors.Is(err, context.DeadlineExceeded):
 		return false, err
 	default:
@@ -217,6 +215,14 @@ func (d *driver) try(ctx context.Context, id manifests.ID, patient bool) (bool, 
 		return before.made(), nil
 	}
 	return true, d.take(id, a)
+}
+
+// lenient lets a partial rendering skip a unit with a remote base. With Everything, that is a fault with a place.
+func (d *driver) lenient(err error) error {
+	if d.options.Partial && !d.options.Everything && errors.Is(err, render.ErrRemote) {
+		return &skippedError{Err: err}
+	}
+	return err
 }
 
 // replace stores a new result. It adds the new objects before it removes the old ones. Otherwise

@@ -172,8 +172,12 @@ func (s *scanner) aliases(remotes []string) (found []string) {
 	return found
 }
 
-// Unlike reports whether a repository has remotes on other machines, and none has the name of an address.
-func Unlike(address string, remotes []string) bool {
+// Unsure reports whether only its paths suggest that an alias is this repository: no remote on another machine has its
+// name, and flux bootstrap did not write it.
+func (v *Survey) Unsure(address string, remotes []string) bool {
+	if slices.Contains(v.scanner.repositories.sources, [2]string{flux.Bootstrap, address}) {
+		return false
+	}
 	same := func(own string) bool {
 		return path.Base(flux.CanonicalURL(own)) == path.Base(flux.CanonicalURL(address))
 	}

@@ -220,7 +220,12 @@ func (s *scanner) fluxClusters(g graph) []string {
 			found[p.path], parts = true, append(parts, p)
 		}
 	}
-	known = g.from(parts...).reaches
+	g.addNeighbors(found, g.from(parts...).reaches)
+	return slices.Sorted(maps.Keys(found))
+}
+
+// addNeighbors adds the directories beside those of clusters that have definitions which are not among the known parts.
+func (g graph) addNeighbors(found map[string]bool, known map[*part]bool) {
 	parents := map[string]bool{"clusters": len(found) > 0}
 	for dir := range found {
 		parents[path.Dir(dir)] = path.Dir(dir) != "."
@@ -233,7 +238,6 @@ func (s *scanner) fluxClusters(g graph) []string {
 			found[dir] = true
 		}
 	}
-	return slices.Sorted(maps.Keys(found))
 }
 
 // rooted returns the entry points with definitions, and those that are applied with them by hand: the files beside

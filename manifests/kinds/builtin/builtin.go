@@ -17,7 +17,10 @@ import (
 const Release = "1.36"
 
 // Oldest and Newest are the minor versions of Kubernetes that Refloat supports. Run make removals after a change.
-const Oldest, Newest = 33, 37
+const (
+	Oldest = 33
+	Newest = 37
+)
 
 // Minor returns the supported minor version that is nearest to a release such as v1.36.3, and reports whether it
 // is that of the release. It returns 0 if the release is unknown.
