@@ -15,14 +15,14 @@ import (
 
 func TestChoose(t *testing.T) {
 	for _, c := range []struct{ plans, paths, from, want string }{
-		{plans: "base,a base,b", want: "p0 [{base p0}]"},
-		{plans: "a ./base/,b base,c", want: "p1 [{./base/ p1}]"},
+		{plans: "base,a base,b", want: "p0 [{base p0 []}]"},
+		{plans: "a ./base/,b base,c", want: "p1 [{./base/ p1 []}]"},
 		{plans: "x,x a,x a b", want: "no path is shared"},
 		{plans: "a", want: "no path is shared"},
 		{plans: "x,y y,z z,x", want: "no plan lists all of x, y, z"},
-		{plans: "a base", paths: "base base", want: "p1 [{base p1}]"},
+		{plans: "a base", paths: "base base", want: "p1 [{base p1 []}]"},
 		{plans: "a b", paths: "base", want: "no plan lists all of base"},
-		{plans: "a b", paths: "base", from: "p1", want: "p1 [{base }]"},
+		{plans: "a b", paths: "base", from: "p1", want: "p1 [{base  []}]"},
 		{plans: "a a", from: "other", want: "not one of the selected plans"},
 	} {
 		var plans []v1alpha1.RecoveryPlan

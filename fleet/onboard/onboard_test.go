@@ -15,7 +15,7 @@ clusters: [{name: prod, state: [{path: other}]}, {name: dev, state: [{path: root
 assume: {secrets: [shop/prod-kubeconfig], kinds: [{group: example.com, kind: Widget}]}
 `})
 	d := &Draft{Plan: &v1alpha1.RecoveryPlan{}}
-	d.Plan.Spec.Source.URL, d.Plan.Spec.Cluster.Name = "file://"+repo.Dir(), "dev"
+	d.Plan.Spec.Source.URL, d.Plan.Spec.Cluster.Name = "file://"+repo.Git("rev-parse", "--show-toplevel"), "dev"
 	New(nil, "fleet", Options{}).fromRepository(t.Context(), d)
 	plan, err := d.YAML()
 	if text := string(plan); err != nil || !strings.Contains(text, "- dev.yaml") || !strings.Contains(text, "kind: Widget") || strings.Contains(text, "other") {

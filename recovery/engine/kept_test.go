@@ -231,7 +231,7 @@ func TestEachFieldIsInTheKey(t *testing.T) {
 			t.Errorf("%s is not in the key", field.Name)
 		}
 	}
-	for _, s := range []source.Snapshot{{Commit: "a"}, {Ref: "a"}, {URL: "a"}, {Origin: "a"}, {SignedBy: make([]source.Signature, 1)}} {
+	for _, s := range []source.Snapshot{{Commit: "a"}, {Ref: "a"}, {URL: "a"}, {Origin: "a"}, {Aliases: []string{"a"}}, {SignedBy: make([]source.Signature, 1)}} {
 		if !isNew(RenderRequest{}, s) {
 			t.Errorf("%+v is not in the key", s)
 		}
@@ -242,6 +242,8 @@ func TestEachFieldIsInTheKey(t *testing.T) {
 func fill(t *testing.T, v reflect.Value) {
 	t.Helper()
 	switch v.Kind() {
+	case reflect.Bool:
+		v.SetBool(true)
 	case reflect.String:
 		v.SetString("a")
 	case reflect.Slice:
