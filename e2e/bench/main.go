@@ -30,8 +30,8 @@ func main() {
 	flag.IntVar(&s.rebuildsAtOnce, "rebuilds-at-once", 100, "rebuilds that are ordered at once")
 	flag.IntVar(&s.chartObjects, "chart-objects", 1200, "objects of the chart that they share")
 	flag.StringVar(&s.older, "older", "ed788f7", "commit of Refloat that history and atonce are compared with; empty for none")
-	flag.StringVar(&s.only, "only", "", "measure only apply, loss, history, atonce, preflight or points")
-	flag.StringVar(&s.cases, "cases", "", "directory with the folder kube-prometheus, for the preflight and the recovery points")
+	flag.StringVar(&s.only, "only", "", "measure only apply, loss, history, atonce, preflight, points or try")
+	flag.StringVar(&s.cases, "cases", "", "directory with the folder kube-prometheus, for the preflight, the recovery points and refloat try")
 	flag.Parse()
 	log.SetLogger(logr.Discard()) // controllers run in this process, too, and their logs are not needed
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
@@ -48,7 +48,7 @@ func run(ctx context.Context, out io.Writer, s settings) error {
 		name    string
 		measure func(context.Context, io.Writer, settings) error
 	}{
-		{"apply", benchApply}, {"loss", benchLoss}, {"history", benchHistory}, {"atonce", benchAtOnce}, {"preflight", benchPreflight}, {"points", benchPoints},
+		{"apply", benchApply}, {"loss", benchLoss}, {"history", benchHistory}, {"atonce", benchAtOnce}, {"preflight", benchPreflight}, {"points", benchPoints}, {"try", benchTry},
 	} {
 		if s.only != "" && s.only != part.name {
 			continue
