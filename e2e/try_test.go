@@ -42,7 +42,7 @@ spec: {interval: 1h, path: apps, prune: true, sourceRef: {kind: GitRepository, n
 `
 	files["clusters/good/pool.yaml"] = "{apiVersion: v1, kind: Pod, metadata: {name: pooled, namespace: shop}, spec: {nodeSelector: {pool: a}, containers: [{name: c, image: web}]}}\n"
 	files["apps/a.yaml"] = "{apiVersion: v1, kind: ConfigMap, metadata: {name: substituted, namespace: shop}}\n"
-	files["notes/vars.yaml"] = "{apiVersion: v1, kind: ConfigMap, metadata: {name: vars, namespace: shop}, data: {a: b}}\n"
+	files["notes/vars.txt"] = "{apiVersion: v1, kind: ConfigMap, metadata: {name: vars, namespace: shop}, data: {a: b}}\n"
 	files["clusters/bad/web.yaml"] = "{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {ports: [{port: 70000}]}}\n"
 	for name, content := range files {
 		repo.write(t, name, content)
@@ -54,7 +54,7 @@ spec: {interval: 1h, path: apps, prune: true, sourceRef: {kind: GitRepository, n
 	}
 	reports := t.TempDir()
 	cmd := exec.CommandContext(t.Context(), box.refloat, "try", "--offline", "--kubernetes-version", "1.36",
-		"--bootstrap-secret", "default/by-hand", "--bootstrap-file", "vars.yaml", "--timeout", "10m", "--report-dir", reports, "-o", "json")
+		"--bootstrap-secret", "default/by-hand", "--bootstrap-file", "vars.txt", "--timeout", "10m", "--report-dir", reports, "-o", "json")
 	var stderr bytes.Buffer
 	cmd.Dir, cmd.Env, cmd.Stderr = filepath.Join(repo.dir, "notes"), append(os.Environ(), "TMPDIR="+work), &stderr
 	out, _ := cmd.Output()
@@ -118,7 +118,7 @@ spec: {containers: [{name: main, image: "web:1", envFrom: [{secretRef: {name: lo
 	out, _ := cmd.CombinedOutput()
 	for _, want := range []string{
 		"Would come up: yes, but encrypted values were not checked without their key\n", "StorageClass.storage.k8s.io local-path, which comes with K3s",
-		"4 objects verified", "1 claim used the default StorageClass of the sandbox; encrypted values were placeholders",
+		"6 objects verified", "1 claim used the default StorageClass of the sandbox; encrypted values were placeholders",
 	} {
 		if !bytes.Contains(out, []byte(want)) || cmd.ProcessState.ExitCode() != 3 {
 			t.Fatalf("%s, want %q in:\n%s", cmd.ProcessState, want, out)

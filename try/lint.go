@@ -279,7 +279,7 @@ func forDrill(options gitops.Options, now checked) gitops.Options {
 		}
 	}
 	for _, s := range options.BootstrapSecrets {
-		exists[s.Namespace] = true
+		exists[s.Namespace] = exists[s.Namespace] || s.Kind == "Secret" // a plan has no bootstrap ConfigMaps
 	}
 	for _, o := range now.Objects {
 		if ns := o.GetNamespace(); !exists[ns] && !builtin.Namespace(ns) && !isDefinition(o.ID().GroupKind()) {
