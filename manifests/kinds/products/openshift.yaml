@@ -4,6 +4,10 @@ source: docs.redhat.com
 # What a new cluster has is code, in manifests/kinds/openshift and in the files named openshift.go.
 # manifests/drill/openshift.go changes the settings of monitoring, which are YAML inside of a ConfigMap.
 caAnnotations: [service.beta.openshift.io/inject-cabundle, service.alpha.openshift.io/inject-cabundle]
+platforms:
+  - name: OpenShift
+    groups: [config.openshift.io, operator.openshift.io]
+    alsoGroups: [k8s.ovn.org, metal3.io, policy.networking.k8s.io]
 kinds:
   - match: [DeploymentConfig.apps.openshift.io]
     plainWorkload: true
