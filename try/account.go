@@ -9,6 +9,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/lint"
+	"github.com/refloat-dev/refloat/try/entry"
 )
 
 // Status says what became of a file.
@@ -73,10 +74,10 @@ func (r *recorder) has(name string) bool {
 func (c *Cluster) covers(dir string) (found bool) {
 	c.read.names.Range(func(name, _ any) bool {
 		file, _ := name.(string)
-		found = within(file, dir) && path.Ext(file) != "" && !strings.HasPrefix(path.Base(file), ".")
+		found = entry.Within(file, dir) && path.Ext(file) != "" && !strings.HasPrefix(path.Base(file), ".")
 		return !found
 	})
-	return found || len(c.Paths) == 0 || slices.ContainsFunc(c.Left, func(p string) bool { return within(p, dir) })
+	return found || len(c.Paths) == 0 || slices.ContainsFunc(c.Left, func(p string) bool { return entry.Within(p, dir) })
 }
 
 // account sets Account, and warns of the manifests that no cluster deploys.

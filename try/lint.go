@@ -17,6 +17,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
+	"github.com/refloat-dev/refloat/try/entry"
 	"github.com/refloat-dev/refloat/try/linter"
 )
 
@@ -87,7 +88,7 @@ func (t *Trial) stopped(c checked) []lint.Fault {
 	}
 	for _, f := range c.Report.Findings {
 		inChart := func(p string) bool {
-			return len(c.target.Values[p]) == 0 && within(f.Origin.File, p) && helm.IsChart(t.current.FS, p)
+			return len(c.target.Values[p]) == 0 && entry.Within(f.Origin.File, p) && helm.IsChart(t.current.FS, p)
 		}
 		if f.Severity == lint.Error && strings.HasPrefix(f.Rule, "invalid-") && slices.ContainsFunc(c.target.Guessed, inChart) {
 			return []lint.Fault{{File: f.Origin.File, Line: f.Origin.Line, Message: f.Message}}
@@ -134,7 +135,7 @@ func (t *Trial) checkTogether(ctx context.Context, c target, faults []lint.Fault
 	out, err := t.check(ctx, c, faults)
 	if err == nil && len(out.Faults) > 0 && out.Faults[0].Rule == "duplicate-object" && len(c.Paths) > 1 {
 		f := out.Faults[0]
-		i := slices.IndexFunc(c.Paths, func(p string) bool { return within(f.File, p) })
+		i := slices.IndexFunc(c.Paths, func(p string) bool { return entry.Within(f.File, p) })
 		if i < 0 { // it is in a base
 			i = len(c.Paths) - 1
 		}

@@ -119,7 +119,7 @@ func (t *Trial) configured() []target {
 			p := path.Clean("./" + s.Path)
 			one.Paths, one.Values[p], one.namespaces[p] = append(one.Paths, p), s.ValuesFiles, s.Namespace
 		}
-		if all = append(all, one); slices.ContainsFunc(one.Paths, func(p string) bool { return within(p, t.Tree.Dir) || within(t.Tree.Dir, p) }) {
+		if all = append(all, one); slices.ContainsFunc(one.Paths, func(p string) bool { return entry.Within(p, t.Tree.Dir) || entry.Within(t.Tree.Dir, p) }) {
 			near = append(near, one)
 		}
 	}
@@ -127,11 +127,6 @@ func (t *Trial) configured() []target {
 		return near
 	}
 	return all
-}
-
-// within reports whether name is dir or is below it.
-func within(name, dir string) bool {
-	return dir == "." || name == dir || strings.HasPrefix(name, dir+"/")
 }
 
 // assume adds what .refloat.yaml says to the options.
@@ -237,7 +232,7 @@ func (t *Trial) unreadFaults(c target) (faults []lint.Fault) {
 	files := map[string][]string{}
 	var first []entry.Unread
 	for _, u := range t.survey.Unread {
-		if t.Rendered || len(t.Paths) > 0 && !slices.ContainsFunc(c.Paths, func(p string) bool { return within(u.File, p) }) || t.ignores(lint.NotChecked, u.File) {
+		if t.Rendered || len(t.Paths) > 0 && !slices.ContainsFunc(c.Paths, func(p string) bool { return entry.Within(u.File, p) }) || t.ignores(lint.NotChecked, u.File) {
 			continue
 		}
 		if len(files[u.Name()]) == 0 {

@@ -98,7 +98,7 @@ func (t *Trial) Lint(ctx context.Context) error {
 			t.Say("No cluster deploys %s, so it is checked alone.", dir)
 			t.Clusters, t.drills = nil, map[*Cluster]Request{}
 			err = t.lintAll(ctx, t.withValues(alone))
-		} else if t.Named && !slices.ContainsFunc(t.survey.Unread, func(u entry.Unread) bool { return within(u.File, dir) }) {
+		} else if t.Named && !slices.ContainsFunc(t.survey.Unread, func(u entry.Unread) bool { return entry.Within(u.File, dir) }) {
 			return t.nothingFound()
 		}
 	}

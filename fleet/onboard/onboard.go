@@ -168,7 +168,7 @@ func (i *Importer) fromRepository(ctx context.Context, d *Draft) {
 	if c := config.Cluster(spec.Cluster.Name); c != nil && len(i.options.State) == 0 {
 		spec.State, spec.ArgoCD = c.State, c.ArgoCD
 	}
-	// Whoever can commit must not choose which Secrets leave the management cluster, so these are only advice.
+	// A commit must not choose which Secrets leave the management cluster, so these are only advice.
 	for _, s := range config.Assume.Secrets {
 		d.Notes = append(d.Notes, fmt.Sprintf("%s assumes Secret %s. If the cluster needs it, add it to spec.bootstrapSecrets", repoconfig.File, s))
 	}

@@ -118,7 +118,7 @@ func owners(entries []*entry) map[string][]*entry {
 
 // divergence returns the shortest beginning of a path that does not contain the other one.
 func divergence(name, other string) string {
-	for name != "." && !within(other, path.Dir(name)) {
+	for name != "." && !Within(other, path.Dir(name)) {
 		name = path.Dir(name)
 	}
 	return name

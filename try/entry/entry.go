@@ -72,7 +72,7 @@ func Find(files fs.FS, dir string, remotes []string) *Survey {
 	switch {
 	case len(synced) > 0:
 		for _, p := range synced {
-			if within(p, dir) || within(dir, p) || !elsewhere(g.from(g.at(p)...)) {
+			if Within(p, dir) || Within(dir, p) || !elsewhere(g.from(g.at(p)...)) {
 				survey.Clusters = append(survey.Clusters, Cluster{Name: path.Base(p), Paths: []string{p}})
 			}
 		}
@@ -82,7 +82,7 @@ func Find(files fs.FS, dir string, remotes []string) *Survey {
 		survey.Clusters = s.clusters(slices.DeleteFunc(g.withoutBases(g.entries()), elsewhere), dir)
 	}
 	survey.Unread = slices.DeleteFunc(slices.Clone(s.unread), func(u Unread) bool {
-		return !within(u.File, dir) && !u.owns(dir) || s.settled(u, len(synced)+len(roots) > 0)
+		return !Within(u.File, dir) && !u.owns(dir) || s.settled(u, len(synced)+len(roots) > 0)
 	})
 	if len(survey.Clusters) == 0 && dir != "." {
 		survey.Clusters = survey.Alone(dir)
@@ -94,7 +94,7 @@ func Find(files fs.FS, dir string, remotes []string) *Survey {
 func (v *Survey) Alone(dir string) []Cluster {
 	var parts []*part
 	for _, p := range v.scanner.parts {
-		if within(p.path, dir) {
+		if Within(p.path, dir) {
 			parts = append(parts, p)
 		}
 	}
@@ -138,7 +138,7 @@ func (v *Survey) Behind(file string) (paths []string) {
 
 // owns reports whether only the tool of a file can render a path.
 func (u Unread) owns(name string) bool {
-	return u.Tool != nil && u.Tool.Owns != "" && within(name, path.Join(path.Dir(u.File), u.Tool.Owns)) && !hasSegment(name, u.Tool.Outputs...)
+	return u.Tool != nil && u.Tool.Owns != "" && Within(name, path.Join(path.Dir(u.File), u.Tool.Owns)) && !hasSegment(name, u.Tool.Outputs...)
 }
 
 // word matches what may be a path in the file of a tool.
@@ -232,7 +232,7 @@ func (g graph) addNeighbors(found map[string]bool, known map[*part]bool) {
 	}
 	unknown := func(p *part) bool { return !known[p] && !g.included[p] && g.defines(p) }
 	for dir, parts := range g.byPath {
-		around := func(other string) bool { return within(other, dir) || within(dir, other) }
+		around := func(other string) bool { return Within(other, dir) || Within(dir, other) }
 		if parents[path.Dir(dir)] && (parts[0].path != dir || parts[0].form == kustomization) && !shared.MatchString(path.Base(dir)) && slices.ContainsFunc(parts, unknown) &&
 			!slices.ContainsFunc(slices.Collect(maps.Keys(found)), around) {
 			found[dir] = true

@@ -83,7 +83,7 @@ func (g graph) from(parts ...*part) *entry { return &entry{reaches: closure(g.ne
 // uses reports whether the entry point leads to a part in or around dir.
 func (e *entry) uses(dir string) bool {
 	for p := range e.reaches {
-		if within(p.path, dir) || p.form == chart && within(dir, p.path) {
+		if Within(p.path, dir) || p.form == chart && Within(dir, p.path) {
 			return true
 		}
 	}
@@ -140,7 +140,7 @@ func (g graph) withoutBases(entries []*entry) []*entry {
 	libraries := map[string]bool{}
 	for p, parts := range g.includes {
 		for _, to := range parts {
-			if dir := path.Dir(to.path); to.form == kustomization && !within(p.path, dir) && !environmentDirs[path.Base(dir)] {
+			if dir := path.Dir(to.path); to.form == kustomization && !Within(p.path, dir) && !environmentDirs[path.Base(dir)] {
 				libraries[dir] = true
 			}
 		}

@@ -106,7 +106,7 @@ func (s *scanner) scan(dir string, inner bool) {
 func (s *scanner) entry(name string, e fs.DirEntry, inner, inChart bool) {
 	hidden := strings.HasPrefix(e.Name(), ".")
 	switch {
-	case e.IsDir() && !within(s.from, name) && (hidden || notDeployed.MatchString(e.Name()) || s.ofRole(name)):
+	case e.IsDir() && !Within(s.from, name) && (hidden || notDeployed.MatchString(e.Name()) || s.ofRole(name)):
 		if !hidden { // the rendering of a plain directory skips hidden ones too
 			s.foreign = append(s.foreign, name)
 		}
@@ -235,7 +235,7 @@ func documents(data []byte) (all []map[string]any, valid bool) {
 
 func cleaned(name string) string { return path.Clean("./" + name) }
 
-// within reports whether name is dir or is below it.
-func within(name, dir string) bool {
+// Within reports whether name is dir or is below it.
+func Within(name, dir string) bool {
 	return dir == "." || name == dir || strings.HasPrefix(name, dir+"/")
 }
