@@ -17,6 +17,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
+	"github.com/refloat-dev/refloat/recovery/repoconfig"
 	"github.com/refloat-dev/refloat/try/entry"
 	"github.com/refloat-dev/refloat/try/linter"
 )
@@ -212,6 +213,9 @@ func (t *Trial) add(now checked, before *lint.Report, began time.Time) {
 	paths := now.target.Paths
 	if t.Rendered && now.Faults == nil {
 		t.findSkipped(now)
+	}
+	for _, s := range t.config.Assume.Secrets {
+		now.Report.Needs = append(now.Report.Needs, lint.Need{What: "Secret " + s + ", as " + repoconfig.File + " says"})
 	}
 	c := Linted(paths, now.Report, before, slices.Concat(now.Gaps, t.guessed, notCopied(t.Tree, len(t.Paths) > 0, paths, now.Report))...)
 	c.Ignored = append(c.Ignored, t.ignoredFiles()...)

@@ -11,9 +11,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests/render"
 )
 
-// encryptedValue starts a value that SOPS has encrypted. The value ends with its type, as in "type:int]".
-const encryptedValue = "ENC[AES256_GCM,"
-
 // placeholders implements Options.Placeholders.
 type placeholders struct{}
 
@@ -22,7 +19,7 @@ func (p placeholders) Decrypter(string, map[string][]byte) (render.Decrypter, er
 
 // Object implements render.Decrypter.
 func (placeholders) Object(u *unstructured.Unstructured) (bool, error) {
-	if strings.HasPrefix(u.GetKind(), encryptedValue) || strings.HasPrefix(u.GetName(), encryptedValue) {
+	if strings.HasPrefix(u.GetKind(), render.Ciphertext) || strings.HasPrefix(u.GetName(), render.Ciphertext) {
 		return false, render.ErrFullyEncrypted
 	}
 	if !render.Sealed(u.Object) {
@@ -35,7 +32,7 @@ func (placeholders) Object(u *unstructured.Unstructured) (bool, error) {
 // File implements render.Decrypter. Files that are not YAML stay as they are, because nothing reads their values.
 func (placeholders) File(_ string, content []byte) ([]byte, bool, error) {
 	var document map[string]any
-	if !bytes.Contains(content, []byte(encryptedValue)) || yaml.Unmarshal(content, &document) != nil || !render.Sealed(document) {
+	if !bytes.Contains(content, []byte(render.Ciphertext)) || yaml.Unmarshal(content, &document) != nil || !render.Sealed(document) {
 		return content, false, nil
 	}
 	fillIn(document)
@@ -62,7 +59,7 @@ func replaced(field string, value any, encoded bool) any {
 			v[i] = replaced(field, v[i], encoded)
 		}
 	case string:
-		if strings.HasPrefix(v, encryptedValue) {
+		if strings.HasPrefix(v, render.Ciphertext) {
 			return placeholder(field, v, encoded)
 		}
 	}

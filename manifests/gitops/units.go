@@ -7,6 +7,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
+	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/render"
 )
 
@@ -115,7 +116,7 @@ func (d *driver) resolve(all []*planned, byName map[string]*planned) error {
 			case d.mayDeclare(dep.Unit):
 				d.warn(fmt.Sprintf("%s: %s: %s names %s, which may be in a unit that is left to Flux: Refloat does not wait for it", p.Origin, p.Name, dep.Reason, dep.Unit))
 			default:
-				faults = append(faults, fmt.Errorf("%s: %s: %s names %s, which is not in the repository", p.Origin, p.Name, dep.Reason, dep.Unit))
+				faults = append(faults, &flux.DefinitionError{Origin: p.Origin, Unit: p.Name, Field: dep.Reason, Err: fmt.Errorf("names %s, %w", dep.Unit, render.ErrNoDependency)})
 			}
 		}
 		p.After = kept

@@ -37,7 +37,11 @@ func FaultsOf(err error) []Fault {
 	case errors.As(err, &input):
 	case errors.As(err, &definition):
 		message := strings.TrimPrefix(definition.Error(), definition.Origin.String()+": ")
-		return []Fault{{File: definition.Origin.File, Line: definition.Origin.Line, Message: message, Fetch: fetch}}
+		f := Fault{File: definition.Origin.File, Line: definition.Origin.Line, Message: message, Fetch: fetch}
+		if errors.Is(err, render.ErrNoDependency) {
+			f.Rule = "missing-dependency"
+		}
+		return []Fault{f}
 	default:
 		return nil
 	}
@@ -64,11 +68,9 @@ type Closed struct{}
 
 var _ render.Decrypter = Closed{}
 
-const cipher = "ENC[AES256_GCM,"
-
 // Object changes nothing. It omits an object if its kind is encrypted.
 func (Closed) Object(u *unstructured.Unstructured) (bool, error) {
-	if strings.HasPrefix(u.GetKind(), cipher) || strings.HasPrefix(u.GetAPIVersion(), cipher) {
+	if strings.HasPrefix(u.GetKind(), render.Ciphertext) || strings.HasPrefix(u.GetAPIVersion(), render.Ciphertext) {
 		return false, render.ErrFullyEncrypted
 	}
 	return false, nil
@@ -78,7 +80,7 @@ func (Closed) Object(u *unstructured.Unstructured) (bool, error) {
 // be invalid there.
 func (Closed) File(_ string, content []byte) ([]byte, bool, error) {
 	var patch map[string]any
-	if !bytes.Contains(content, []byte(cipher)) || yaml.Unmarshal(content, &patch) != nil || patch["sops"] == nil {
+	if !bytes.Contains(content, []byte(render.Ciphertext)) || yaml.Unmarshal(content, &patch) != nil || patch["sops"] == nil {
 		return content, false, nil
 	}
 	delete(patch, "sops")
@@ -92,7 +94,7 @@ func readable(part map[string]any) {
 	for key, value := range part {
 		switch v := value.(type) {
 		case string:
-			if strings.HasPrefix(v, cipher) {
+			if strings.HasPrefix(v, render.Ciphertext) {
 				delete(part, key)
 			}
 		case map[string]any:
@@ -110,7 +112,7 @@ func readable(part map[string]any) {
 func encrypted(value any) bool {
 	switch v := value.(type) {
 	case string:
-		return strings.HasPrefix(v, cipher)
+		return strings.HasPrefix(v, render.Ciphertext)
 	case map[string]any:
 		return slices.ContainsFunc(slices.Collect(maps.Values(v)), encrypted)
 	case []any:
@@ -148,6 +150,8 @@ func (c *checker) faults() {
 		switch {
 		case name == sourceGone:
 			continue // retiredSources reports it at the line of the address
+		case name == "missing-dependency" && slices.ContainsFunc(c.items, func(it *item) bool { return it.Origin.File == f.File && len(fluxDependencies(it)) > 0 }):
+			continue // dependsOn reports it with the object
 		case f.Fix != "":
 			r.Fix = f.Fix
 		case name == NotChecked:

@@ -9,6 +9,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/decay/images"
 	"github.com/refloat-dev/refloat/manifests/kinds"
+	"github.com/refloat-dev/refloat/manifests/render"
 )
 
 // registryHost returns the registry host of an image. It is empty for the default registry.
@@ -77,7 +78,7 @@ func (c *checker) hosts() map[string]*item {
 func (c *checker) imageNames() {
 	for _, u := range images.List(images.Input{Objects: c.in.Objects, Units: c.in.Units, OpaqueSecrets: c.in.OpaqueSecrets}) {
 		it, err := c.byID[u.Object], images.CheckName(u.Image)
-		if it == nil || err == nil || u.Replaced != "" || strings.HasPrefix(u.Image, cipher) {
+		if it == nil || err == nil || u.Replaced != "" || strings.HasPrefix(u.Image, render.Ciphertext) {
 			continue
 		}
 		// A finding would take {} for the names of its objects.

@@ -14,6 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/decay/retired"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/kinds"
+	"github.com/refloat-dev/refloat/manifests/render"
 )
 
 // needs returns everything that a new cluster downloads, as far as the manifests show it.
@@ -61,7 +62,7 @@ func (c *checker) other(o manifests.Object) *item {
 func (c *checker) podImages() (all []need) {
 	for _, u := range images.List(images.Input{Objects: c.in.Objects, Units: c.in.Units, OpaqueSecrets: c.in.OpaqueSecrets}) {
 		it := c.byID[u.Object]
-		if it == nil || u.Replaced != "" || u.Preloaded() || u.Image == "" || strings.HasPrefix(u.Image, cipher) {
+		if it == nil || u.Replaced != "" || u.Preloaded() || u.Image == "" || strings.HasPrefix(u.Image, render.Ciphertext) {
 			continue
 		}
 		n := need{by: it, kind: retired.Image, name: u.Image, in: u.In, caveat: u.Caveat}

@@ -12,6 +12,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/decay/expiry"
+	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/sealedsecrets"
 )
 
@@ -72,7 +73,7 @@ func (k *sealingKeys) add(it *item, key string) {
 
 // unknownValue reports whether a value is still encrypted with SOPS, or has a variable.
 func unknownValue(value string) bool {
-	return strings.Contains(value, cipher) || strings.Contains(value, "${")
+	return strings.Contains(value, render.Ciphertext) || strings.Contains(value, "${")
 }
 
 func (c *checker) findSealingKeys() *sealingKeys {

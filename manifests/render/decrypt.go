@@ -28,6 +28,9 @@ var ErrFullyEncrypted = errors.New("is completely encrypted, including kind and 
 // OpensItself is a kind that is applied encrypted, because its operator has the key.
 const OpensItself = "SopsSecret"
 
+// Ciphertext starts a value that SOPS has encrypted. The value ends with its type, as in "type:int]".
+const Ciphertext = "ENC[AES256_GCM,"
+
 // Sealed reports whether a document must be decrypted before it is applied.
 func Sealed(content map[string]any) bool {
 	metadata, ok := content["sops"].(map[string]any)
@@ -45,7 +48,7 @@ func sealedValues(content map[string]any) []string {
 	for key, value := range data {
 		text, _ := value.(string)
 		plain, err := base64.StdEncoding.DecodeString(text)
-		if err == nil && bytes.Contains(plain, []byte("ENC[AES256_GCM,")) && bytes.Contains(plain, []byte("sops")) {
+		if err == nil && bytes.Contains(plain, []byte(Ciphertext)) && bytes.Contains(plain, []byte("sops")) {
 			keys = append(keys, key)
 		}
 	}

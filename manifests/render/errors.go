@@ -29,6 +29,9 @@ var ErrDuplicate = errors.New("defined twice")
 // ErrCycle means that Kustomizations or releases wait for each other.
 var ErrCycle = errors.New("dependency cycle")
 
+// ErrNoDependency means that a Kustomization or release waits for one that does not exist.
+var ErrNoDependency = errors.New("which is not in the repository")
+
 // ErrProgram means that kustomize needs an external program to build the kustomization.
 var ErrProgram = fmt.Errorf("needs an external program, which is %w", manifests.Unsupported)
 

@@ -48,8 +48,8 @@
   files: [werf.yaml]
   command: werf render
 - name: Terraform
-  files: ["*.tf", "*.tofu"]
-  contains: '(?m)^\s*resource\s+"(helm_release|kubectl_manifest|kustomization_resource|kubernetes_(manifest|deployment|stateful_set|daemon_?set|cron_job))'
+  files: ["*.tf", "*.tofu", "*.tf.json", "*.tofu.json"]
+  contains: '(?m)(^\s*resource\s+|"resource"\s*:(?s:.*))"(helm_release|kubectl_manifest|kustomization_resource|kubernetes_(manifest|deployment|stateful_set|daemon_?set|cron_job))'
 - name: Ansible
   files: ["*.yaml", "*.yml"]
   contains: '(?m)^[ -]*(kubernetes\.core|community\.kubernetes)\.helm:'

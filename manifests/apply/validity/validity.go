@@ -64,6 +64,7 @@ func check(parse parser, object map[string]any, fields bool) string {
 	all = slices.DeleteFunc(all, func(e typed.ValidationError) bool {
 		return strings.HasPrefix(e.ErrorMessage, noSchema) || !fields && e.ErrorMessage == noField
 	})
+	slices.SortFunc(all, func(a, b typed.ValidationError) int { return strings.Compare(a.Path, b.Path) })
 	const enough = 3
 	var messages []string
 	for _, one := range all[:min(len(all), enough)] {

@@ -154,7 +154,7 @@ func (s switchable) Object(u *unstructured.Unstructured) (bool, error) {
 type locked string
 
 func (l locked) File(_ string, content []byte) ([]byte, bool, error) {
-	if bytes.Contains(content, []byte("ENC[AES256_GCM,")) {
+	if bytes.Contains(content, []byte(render.Ciphertext)) {
 		return nil, false, fmt.Errorf("is encrypted and cannot be decrypted: %s", string(l))
 	}
 	return content, false, nil

@@ -85,6 +85,8 @@ func TestCauses(t *testing.T) {
 		"new":        {waits("ContainerCreating", ""), event("Pulling", "") + event("Pulled", ""), Starting, "no reason reported"},
 		"pull hangs": {waits("ContainerCreating", ""), event("Pulling", ""), Starting, "container c waits for the pull of image r/i:1"},
 		"no volume":  {waits("ContainerCreating", ""), "{type: Warning, reason: FailedMount, message: no claim}", Starting, "FailedMount: no claim"},
+		// Kubernetes 1.37.3 gives a pod whose ResourceClaimTemplate is missing no condition.
+		"no device":  {"status: {phase: Pending}", "{type: Warning, reason: FailedResourceClaimCreation, message: no template}", Starting, "FailedResourceClaimCreation: no template"},
 		"crash loop": {status(crashed + "state: {waiting: {reason: CrashLoopBackOff}}"), "", Crash, "container c ended with exit code 3 (4 restarts)"},
 		"between crashes": {status(crashed + running), event("Unhealthy", "Startup probe failed: refused"), Crash,
 			"container c ended with exit code 3 (4 restarts)"},

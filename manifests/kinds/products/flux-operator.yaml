@@ -10,8 +10,11 @@ kinds:
       why: it would restore what the drill changes
   - match: [FluxInstance.fluxcd.controlplane.io]
     installsCRDs: [kustomize.toolkit.fluxcd.io, helm.toolkit.fluxcd.io]
+    needs:
+      - {kind: Secret, names: ["{spec.sync.pullSecret}"], how: it reads its repository with}
 ---
-object: {apiVersion: fluxcd.controlplane.io/v1, kind: FluxInstance}
+object: {apiVersion: fluxcd.controlplane.io/v1, kind: FluxInstance, spec: {sync: {pullSecret: git}}}
 want:
+  needs: Secret shop/git
   installs: helm.toolkit.fluxcd.io
   drill: is paused
