@@ -8,6 +8,10 @@ import (
 // PlanFailover sets how the cluster of another plan replaces this one. It applies to failovers and
 // failbacks.
 type PlanFailover struct {
+	// To names the plan that takes over if a command names none.
+	//
+	// +optional
+	To *PlanReference `json:"to,omitempty"`
 	// Fence sets how Refloat stops the active cluster before another one takes over.
 	//
 	// +optional
@@ -69,6 +73,7 @@ const (
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.method) || self.method == 'Delete' || has(self.hook)",message="this method requires a hook"
 // +kubebuilder:validation:XValidation:rule="!has(self.hook) || !has(self.hook.secretRef) || !has(self.releaseURL) || self.releaseURL.startsWith('https://')",message="a hook with a secretRef requires an https releaseURL, which protects the token"
+// +kubebuilder:validation:XValidation:rule="!has(self.drillURL) || has(self.hook) && self.drillURL != self.hook.url && (!has(self.hook.secretRef) || self.drillURL.startsWith('https://'))",message="drillURL requires a hook with another url, and https if that has a secretRef"
 type FencePolicy struct {
 	// Method is Delete (delete the Cluster), Hook (call hook and keep the Cluster) or
 	// DeleteAfterHook (call hook, then delete the Cluster). Only Hook allows a rollback.
@@ -88,6 +93,13 @@ type FencePolicy struct {
 	// +kubebuilder:validation:MaxLength=2048
 	// +kubebuilder:validation:Pattern=`^https?://[^\s@/?#\\]+([/?#][^\s]*)?$`
 	ReleaseURL string `json:"releaseURL,omitempty"`
+	// DrillURL is called instead of hook when a drill rehearses the failover, with the same Secret and timeout.
+	// It must not stop the cluster.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=2048
+	// +kubebuilder:validation:Pattern=`^https?://[^\s@/?#\\]+([/?#][^\s]*)?$`
+	DrillURL string `json:"drillURL,omitempty"`
 	// Timeout of the whole fence. Then the run waits until a user approves it without the fence or
 	// cancels it. The default is the time that the hook, the drain and the deletion may take.
 	//
@@ -127,6 +139,7 @@ type Hook struct {
 // +kubebuilder:validation:XValidation:rule="!has(self.secretRef) || !has(self.rollbackURL) || self.rollbackURL.startsWith('https://')",message="a hook with a secretRef requires an https rollbackURL, which protects the token"
 // +kubebuilder:validation:XValidation:rule="has(self.url) != has(self.apply)",message="set either url or apply"
 // +kubebuilder:validation:XValidation:rule="!has(self.apply) || !has(self.secretRef) && !has(self.rollbackURL)",message="remove secretRef and rollbackURL; apply does not use them. To roll back, Refloat applies the directory again for the old cluster"
+// +kubebuilder:validation:XValidation:rule="!has(self.drillURL) || has(self.url) && self.drillURL != self.url && (!has(self.secretRef) || self.drillURL.startsWith('https://'))",message="drillURL requires another url, and https if there is a secretRef"
 type SwitchHook struct {
 	// Name of the hook, for status and reports.
 	//
@@ -162,6 +175,13 @@ type SwitchHook struct {
 	// +kubebuilder:validation:MaxLength=2048
 	// +kubebuilder:validation:Pattern=`^https?://[^\s@/?#\\]+([/?#][^\s]*)?$`
 	RollbackURL string `json:"rollbackURL,omitempty"`
+	// DrillURL is called instead of url when a drill rehearses the failover, with the same Secret and timeout.
+	// It must not send users anywhere.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=2048
+	// +kubebuilder:validation:Pattern=`^https?://[^\s@/?#\\]+([/?#][^\s]*)?$`
+	DrillURL string `json:"drillURL,omitempty"`
 }
 
 // SwitchDirectory is a directory with manifests to apply to the management cluster, such as

@@ -111,6 +111,19 @@ type Outage struct {
 	//
 	// +optional
 	OverAt *metav1.MicroTime `json:"overAt,omitempty"`
+	// AwaitsRecovery is true while the dead cluster is gone and no other one has been verified.
+	//
+	// +optional
+	AwaitsRecovery bool `json:"awaitsRecovery,omitempty"`
+	// ResolvedAt is when users had a cluster again, or when the policy stopped waiting for that.
+	//
+	// +optional
+	ResolvedAt *metav1.MicroTime `json:"resolvedAt,omitempty"`
+	// Resolution says how the outage ended.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	Resolution string `json:"resolution,omitempty"`
 	// Attempts is the number of runs that the policy created for this outage.
 	//
 	// +optional

@@ -40,6 +40,7 @@ type NotifierList struct {
 //
 // +kubebuilder:validation:XValidation:rule="[has(self.planRef), has(self.planSelector), has(self.scheduleRef)].filter(x, x).size() <= 1",message="set at most one of planRef, planSelector and scheduleRef"
 // +kubebuilder:validation:XValidation:rule="(self.type == 'Email') == has(self.email)",message="type Email requires email; other types do not allow it"
+// +kubebuilder:validation:XValidation:rule="!has(self.events) || !('Watchdog' in self.events) || self.type in ['Alertmanager', 'Webhook']",message="only the types Alertmanager and Webhook can get the event Watchdog"
 type NotifierSpec struct {
 	// Type is the kind of receiver.
 	Type ReceiverType `json:"type"`
@@ -50,12 +51,12 @@ type NotifierSpec struct {
 	//
 	// +optional
 	Email *EmailAddresses `json:"email,omitempty"`
-	// Events to send. The default is all of them, but without TeardownNear for PagerDuty.
+	// Events to send. The default is all of them, but without Watchdog, and without TeardownNear and Switched for PagerDuty.
 	//
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MinItems=1
-	// +kubebuilder:validation:MaxItems=6
+	// +kubebuilder:validation:MaxItems=16
 	Events []EventType `json:"events,omitempty"`
 	// PlanRef limits the events to one plan.
 	//
@@ -113,7 +114,7 @@ type EmailAddresses struct {
 
 // EventType is a kind of event that a Notifier sends.
 //
-// +kubebuilder:validation:Enum=Outage;ApprovalWaiting;RunFailed;FellBack;Unrecoverable;RebuildLate;DrillMissed;TeardownNear
+// +kubebuilder:validation:Enum=Outage;ApprovalWaiting;RunFailed;FellBack;Unrecoverable;RebuildLate;DrillMissed;TeardownNear;Switched;Watchdog
 type EventType string
 
 const (
@@ -133,6 +134,10 @@ const (
 	EventDrillMissed EventType = "DrillMissed"
 	// EventTeardownNear means that a schedule is about to delete a cluster.
 	EventTeardownNear EventType = "TeardownNear"
+	// EventSwitched means that a failover or failback has made another cluster the active one.
+	EventSwitched EventType = "Switched"
+	// EventWatchdog is sent every minute, so that the receiver can raise an alarm when Refloat is silent.
+	EventWatchdog EventType = "Watchdog"
 )
 
 // NotifierStatus records what the receiver got, so that a restarted controller does not repeat it.

@@ -60,6 +60,8 @@ const (
 	ReasonActiveChanged           = "ActiveChanged"
 	ReasonActiveForAnother        = "ActiveForAnother"
 	ReasonActiveUnknown           = "ActiveUnknown"
+	ReasonAfterCycle              = "AfterCycle"
+	ReasonAfterNotMet             = "AfterNotMet"
 	ReasonAlreadyActive           = "AlreadyActive"
 	ReasonApprovalDemanded        = "ApprovalDemanded"
 	ReasonApprovalUnknown         = "ApprovalUnknown"
@@ -72,6 +74,7 @@ const (
 	ReasonBudgetUnknown           = "BudgetUnknown"
 	ReasonCAKeysLost              = "CAKeysLost"
 	ReasonCancelled               = "Cancelled"
+	ReasonCannotRehearse          = "CannotRehearse"
 	ReasonCannotRetry             = "CannotRetry"
 	ReasonCleanupFailed           = "CleanupFailed"
 	ReasonClusterDeleted          = "ClusterDeleted"
@@ -232,6 +235,10 @@ const (
 	ReasonNoSlot = "NoSlot"
 	// ReasonNodesLate means that nodes take unusually long to become Ready.
 	ReasonNodesLate = "NodesLate"
+	// ReasonKept means that a drill has its result, and keeps its copy for a while.
+	ReasonKept = "Kept"
+	// ReasonOtherPlan means that a run waits for the cluster of another plan, because of spec.after.
+	ReasonOtherPlan = "OtherPlan"
 	// ReasonReleasing means that a drain waits for the release of external resources.
 	ReasonReleasing = "Releasing"
 	// ReasonRetrying means that a step failed and is tried again.
@@ -261,6 +268,7 @@ const (
 	ReasonNoSecondOpinion  = "NoSecondOpinion"
 	ReasonPaused           = "Paused"
 	ReasonProvisioning     = "Provisioning"
+	ReasonProposesOnly     = "ProposesOnly"
 	ReasonRunRequested     = "RunRequested"
 	ReasonRunUnderWay      = "RunUnderWay"
 	ReasonRunWithdrawn     = "RunWithdrawn"

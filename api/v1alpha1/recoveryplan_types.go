@@ -20,6 +20,7 @@ import (
 // +kubebuilder:printcolumn:name="Recovery time",type=string,JSONPath=`.status.lastRun.recoveryTime`
 // +kubebuilder:printcolumn:name="Active",type=string,JSONPath=`.status.active.plan`,priority=1
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
+// +kubebuilder:validation:XValidation:rule="!has(self.spec.after) || self.spec.after.all(p, p.name != self.metadata.name)",message="a plan cannot wait for itself; remove its name from spec.after"
 type RecoveryPlan struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
@@ -103,6 +104,21 @@ type RecoveryPlanSpec struct {
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=8
 	Hubs []Hub `json:"hubs,omitempty"`
+	// After names plans in the same namespace whose clusters this one needs. A run that brings this cluster
+	// up waits until they are up, and their teardown waits until this cluster is down.
+	//
+	// +optional
+	// +listType=map
+	// +listMapKey=name
+	// +kubebuilder:validation:MaxItems=16
+	After []PlanReference `json:"after,omitempty"`
+	// Access gives groups of the management cluster rights in the cluster. Their members use it with
+	// refloat cluster kubeconfig.
+	//
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=32
+	Access []GroupAccess `json:"access,omitempty"`
 	// Waves limits how the workloads are applied.
 	//
 	// +optional
@@ -140,6 +156,13 @@ type RecoveryPlanSpec struct {
 	// +optional
 	// +kubebuilder:default={}
 	Evaluate EvaluatePolicy `json:"evaluate,omitzero"`
+	// HourlyPrice is what the cluster costs in an hour, as an amount and a currency, such as "1.20 EUR".
+	// Refloat uses it only to show what its schedule has saved.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=20
+	// +kubebuilder:validation:Pattern=`^[0-9]{1,9}([.][0-9]{1,6})? [A-Z]{3}$`
+	HourlyPrice string `json:"hourlyPrice,omitempty"`
 	// RunHistoryLimit is the number of finished runs to keep for each operation, with their
 	// reports. All runs and reports of a plan together take at most 1 MiB. Refloat deletes older
 	// runs when a run ends. It keeps runs of the last 24 hours and runs that later runs need, such

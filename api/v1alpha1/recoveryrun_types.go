@@ -7,7 +7,7 @@ import (
 )
 
 // RecoveryRun carries out one operation on the cluster of a plan. Its spec is immutable, except for
-// suspend, cancel and commit.
+// suspend, cancel, commit and notes.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -61,14 +61,16 @@ const (
 	OperationFailback Operation = "Failback"
 )
 
-// RecoveryRunSpec is the operation to carry out. Only suspend, cancel and commit can be changed.
+// RecoveryRunSpec is the operation to carry out. Only suspend, cancel, commit and notes can be changed.
 //
-// +kubebuilder:validation:XValidation:rule="self.planRef == oldSelf.planRef && self.operation == oldSelf.operation && (has(self.reason) ? self.reason : \"\") == (has(oldSelf.reason) ? oldSelf.reason : \"\") && (has(self.requestedBy) ? self.requestedBy : \"\") == (has(oldSelf.requestedBy) ? oldSelf.requestedBy : \"\") && (has(self.cluster) ? self.cluster : \"\") == (has(oldSelf.cluster) ? oldSelf.cluster : \"\") && (has(self.retryOf) ? self.retryOf : \"\") == (has(oldSelf.retryOf) ? oldSelf.retryOf : \"\") && (has(self.pair) ? self.pair : \"\") == (has(oldSelf.pair) ? oldSelf.pair : \"\") && (has(self.overrides) ? self.overrides : []) == (has(oldSelf.overrides) ? oldSelf.overrides : []) && (has(self.keepExisting) && self.keepExisting) == (has(oldSelf.keepExisting) && oldSelf.keepExisting) && (has(self.again) && self.again) == (has(oldSelf.again) && oldSelf.again) && (has(self.ungraceful) && self.ungraceful) == (has(oldSelf.ungraceful) && oldSelf.ungraceful) && has(self.point) == has(oldSelf.point) && (!has(self.point) || self.point == oldSelf.point) && has(self.proposal) == has(oldSelf.proposal) && (!has(self.proposal) || self.proposal == oldSelf.proposal) && has(self.schedule) == has(oldSelf.schedule) && (!has(self.schedule) || self.schedule == oldSelf.schedule) && has(self.failover) == has(oldSelf.failover) && (!has(self.failover) || self.failover == oldSelf.failover)",message="only suspend, cancel and commit of a run can change; create another run"
+// +kubebuilder:validation:XValidation:rule="self.planRef == oldSelf.planRef && self.operation == oldSelf.operation && (has(self.reason) ? self.reason : \"\") == (has(oldSelf.reason) ? oldSelf.reason : \"\") && (has(self.requestedBy) ? self.requestedBy : \"\") == (has(oldSelf.requestedBy) ? oldSelf.requestedBy : \"\") && (has(self.cluster) ? self.cluster : \"\") == (has(oldSelf.cluster) ? oldSelf.cluster : \"\") && (has(self.retryOf) ? self.retryOf : \"\") == (has(oldSelf.retryOf) ? oldSelf.retryOf : \"\") && (has(self.pair) ? self.pair : \"\") == (has(oldSelf.pair) ? oldSelf.pair : \"\") && (has(self.overrides) ? self.overrides : []) == (has(oldSelf.overrides) ? oldSelf.overrides : []) && (has(self.keepExisting) && self.keepExisting) == (has(oldSelf.keepExisting) && oldSelf.keepExisting) && (has(self.again) && self.again) == (has(oldSelf.again) && oldSelf.again) && (has(self.ungraceful) && self.ungraceful) == (has(oldSelf.ungraceful) && oldSelf.ungraceful) && has(self.point) == has(oldSelf.point) && (!has(self.point) || self.point == oldSelf.point) && has(self.proposal) == has(oldSelf.proposal) && (!has(self.proposal) || self.proposal == oldSelf.proposal) && has(self.schedule) == has(oldSelf.schedule) && (!has(self.schedule) || self.schedule == oldSelf.schedule) && has(self.failover) == has(oldSelf.failover) && (!has(self.failover) || self.failover == oldSelf.failover) && has(self.rehearses) == has(oldSelf.rehearses) && (!has(self.rehearses) || self.rehearses == oldSelf.rehearses) && has(self.keep) == has(oldSelf.keep) && (!has(self.keep) || duration(self.keep) == duration(oldSelf.keep))",message="only suspend, cancel, commit and notes of a run can change; create another run"
 // +kubebuilder:validation:XValidation:rule="!has(oldSelf.cancel) || has(self.cancel) && self.cancel == oldSelf.cancel",message="a cancellation cannot be changed or removed"
 // +kubebuilder:validation:XValidation:rule="!has(self.retryOf) || self.operation == 'Rebuild'",message="only a Rebuild can be a retry"
 // +kubebuilder:validation:XValidation:rule="!has(self.point) || self.operation != 'Teardown' && !has(self.retryOf)",message="a Teardown and a retry cannot have point"
 // +kubebuilder:validation:XValidation:rule="!has(self.point) || !has(self.point.compromised) || !self.point.compromised || self.operation == 'Drill' && has(self.point.before)",message="only a Drill with point.before can have point.compromised; for other runs, set spec.compromisedSince of the plan"
 // +kubebuilder:validation:XValidation:rule="!has(self.pair) || self.operation == 'Drill'",message="only a Drill can have pair"
+// +kubebuilder:validation:XValidation:rule="!has(self.keep) && !has(self.rehearses) || self.operation == 'Drill' && !has(self.pair)",message="only a Drill without pair can have keep or rehearses"
+// +kubebuilder:validation:XValidation:rule="!has(self.rehearses) || self.rehearses.name != self.planRef.name",message="rehearses names the plan that fails over, and planRef the one that takes over"
 // +kubebuilder:validation:XValidation:rule="!has(self.again) || !self.again || self.operation == 'Rebuild'",message="only a Rebuild can have again"
 // +kubebuilder:validation:XValidation:rule="!has(self.ungraceful) || !self.ungraceful || self.operation == 'Rebuild' && !has(self.retryOf)",message="only a Rebuild without retryOf can have ungraceful; for a failover, use failover.mode"
 // +kubebuilder:validation:XValidation:rule="(self.operation in ['Failover', 'Failback']) == has(self.failover)",message="a Failover or Failback requires failover; other operations do not allow it"
@@ -114,6 +116,17 @@ type RecoveryRunSpec struct {
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]+$`
 	Pair string `json:"pair,omitempty"`
+	// Keep is how long a drill keeps its copy after the result, also after a failure. Cancel the run to
+	// delete the copy sooner.
+	//
+	// +optional
+	// +kubebuilder:validation:XValidation:rule="duration(self) > duration('0s') && duration(self) <= duration('168h')",message="must be longer than 0s and at most 168h"
+	Keep *metav1.Duration `json:"keep,omitempty"`
+	// Rehearses names a plan whose failover to planRef a drill rehearses. The drill calls the drillURL of
+	// each hook of that plan, and changes neither cluster.
+	//
+	// +optional
+	Rehearses *PlanReference `json:"rehearses,omitempty"`
 	// Schedule is set if a schedule created the run.
 	//
 	// +optional
@@ -157,6 +170,35 @@ type RecoveryRunSpec struct {
 	//
 	// +optional
 	Cancel *Cancellation `json:"cancel,omitempty"`
+	// Notes are what users added after the run. They become a part of its report, and cannot be changed or removed.
+	//
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=16
+	Notes []RunNote `json:"notes,omitempty"`
+}
+
+// RunNote is what a user learned from a run.
+type RunNote struct {
+	// By is the user who adds the note.
+	//
+	// +kubebuilder:validation:MaxLength=1024
+	By string `json:"by"`
+	// At is when it was added, by the clock of that user.
+	At metav1.Time `json:"at"`
+	// Text of the note.
+	//
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=2048
+	Text string `json:"text"`
+	// Actions are what the team has decided to do.
+	//
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=8
+	// +kubebuilder:validation:items:MinLength=1
+	// +kubebuilder:validation:items:MaxLength=256
+	Actions []string `json:"actions,omitempty"`
 }
 
 // Override is a protection of the cluster that a run ignores.
@@ -237,6 +279,10 @@ type RecoveryRunStatus struct {
 	//
 	// +optional
 	RecoveredAt *metav1.MicroTime `json:"recoveredAt,omitempty"`
+	// DownSince is the first failed probe of the outage that the run ends, if a FailoverPolicy saw one.
+	//
+	// +optional
+	DownSince *metav1.MicroTime `json:"downSince,omitempty"`
 	// Pinned are the inputs of the run. Later changes in Git or in the plan do not affect them.
 	//
 	// +optional
@@ -314,6 +360,13 @@ type RecoveryRunStatus struct {
 	//
 	// +optional
 	Failover *FailoverRecord `json:"failover,omitempty"`
+	// Rehearsal is the record of the failover that a drill rehearses. Its policy has only the hooks for drills.
+	//
+	// +optional
+	// +kubebuilder:validation:Schemaless
+	// +kubebuilder:validation:Type=object
+	// +kubebuilder:pruning:PreserveUnknownFields
+	Rehearsal *FailoverRecord `json:"rehearsal,omitempty"`
 	// Phases that the run has started, in order.
 	//
 	// +optional
@@ -342,6 +395,12 @@ type RecoveryRunStatus struct {
 	//
 	// +optional
 	Verification *VerificationSummary `json:"verification,omitempty"`
+	// Checks are the results of spec.verify.checks of the plan.
+	//
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=16
+	Checks []CheckResult `json:"checks,omitempty"`
 	// Loss is the summary of what would be, or was, lost with the previous cluster.
 	//
 	// +optional
@@ -354,4 +413,8 @@ type RecoveryRunStatus struct {
 	//
 	// +optional
 	ReportRef *LocalConfigMapReference `json:"reportRef,omitempty"`
+	// StoredNotes is how many of spec.notes the report in the store has.
+	//
+	// +optional
+	StoredNotes int32 `json:"storedNotes,omitempty"`
 }

@@ -165,7 +165,7 @@ func TestDefinitionsAreAccepted(t *testing.T) {
 	}
 }
 
-// TestRunIsImmutable changes one field of a run after the other. Only suspend, cancel and commit
+// TestRunIsImmutable changes one field of a run after the other. Only suspend, cancel, commit and notes
 // may change.
 func TestRunIsImmutable(t *testing.T) {
 	refused := rulesOf(t, "RecoveryRun")
@@ -192,6 +192,8 @@ func TestRunIsImmutable(t *testing.T) {
 		"what is retried":       {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.Operation, s.RetryOf = "Rebuild", "dev-1" }, true},
 		"holds overridden":      {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.Overrides = []v1alpha1.Override{"Holds"} }, true},
 		"overrides, no name":    {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.Overrides, s.RequestedBy = []v1alpha1.Override{"Holds"}, "" }, true},
+		"kept":                  {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.Keep = &metav1.Duration{Duration: time.Hour} }, true},
+		"rehearsal":             {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.Rehearses = &v1alpha1.PlanReference{Name: "prod"} }, true},
 		"cancelled no more":     {cancelled, func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = nil }, true},
 		"cancelled otherwise":   {cancelled, func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{Reason: "done"} }, true},
 		"cancelled, no reason":  {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{} }, true},

@@ -487,6 +487,10 @@ spec:
                       for this outage.
                     format: int32
                     type: integer
+                  awaitsRecovery:
+                    description: AwaitsRecovery is true while the dead cluster is
+                      gone and no other one has been verified.
+                    type: boolean
                   clusterUID:
                     description: ClusterUID is the UID of the dead Cluster.
                     type: string
@@ -497,6 +501,15 @@ spec:
                   overAt:
                     description: OverAt is when the cluster had worked again for long
                       enough, or no longer existed.
+                    format: date-time
+                    type: string
+                  resolution:
+                    description: Resolution says how the outage ended.
+                    maxLength: 1024
+                    type: string
+                  resolvedAt:
+                    description: ResolvedAt is when users had a cluster again, or
+                      when the policy stopped waiting for that.
                     format: date-time
                     type: string
                   run:

@@ -83,7 +83,7 @@ spec:
                 type: object
               events:
                 description: Events to send. The default is all of them, but without
-                  TeardownNear for PagerDuty.
+                  Watchdog, and without TeardownNear and Switched for PagerDuty.
                 items:
                   description: EventType is a kind of event that a Notifier sends.
                   enum:
@@ -95,8 +95,10 @@ spec:
                   - RebuildLate
                   - DrillMissed
                   - TeardownNear
+                  - Switched
+                  - Watchdog
                   type: string
-                maxItems: 6
+                maxItems: 16
                 minItems: 1
                 type: array
                 x-kubernetes-list-type: set
@@ -201,6 +203,9 @@ spec:
                 x).size() <= 1'
             - message: type Email requires email; other types do not allow it
               rule: (self.type == 'Email') == has(self.email)
+            - message: only the types Alertmanager and Webhook can get the event Watchdog
+              rule: '!has(self.events) || !(''Watchdog'' in self.events) || self.type
+                in [''Alertmanager'', ''Webhook'']'
           status:
             description: NotifierStatus records what the receiver got, so that a restarted
               controller does not repeat it.
@@ -303,6 +308,8 @@ spec:
                       - RebuildLate
                       - DrillMissed
                       - TeardownNear
+                      - Switched
+                      - Watchdog
                       type: string
                   required:
                   - id

@@ -73,6 +73,63 @@ spec:
               RecoveryPlanSpec describes the cluster and the rules for its runs. A run copies the spec when it
               starts, so later edits do not affect it.
             properties:
+              access:
+                description: |-
+                  Access gives groups of the management cluster rights in the cluster. Their members use it with
+                  refloat cluster kubeconfig.
+                items:
+                  description: GroupAccess gives a group of the management cluster
+                    a role in the cluster of a plan.
+                  properties:
+                    clusterRole:
+                      description: ClusterRole is a role of the plan's cluster, such
+                        as view, edit or one from the repository.
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                    group:
+                      description: Group is the name of the group, as the management
+                        cluster knows it.
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                    namespaces:
+                      description: Namespaces limits the role to these namespaces.
+                        By default, it applies to the whole cluster.
+                      items:
+                        maxLength: 63
+                        pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                        type: string
+                      maxItems: 64
+                      type: array
+                      x-kubernetes-list-type: set
+                  required:
+                  - clusterRole
+                  - group
+                  type: object
+                maxItems: 32
+                type: array
+                x-kubernetes-list-type: atomic
+              after:
+                description: |-
+                  After names plans in the same namespace whose clusters this one needs. A run that brings this cluster
+                  up waits until they are up, and their teardown waits until this cluster is down.
+                items:
+                  description: PlanReference names a plan in the same namespace.
+                  properties:
+                    name:
+                      description: Name of the plan.
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                  required:
+                  - name
+                  type: object
+                maxItems: 16
+                type: array
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
               argoCD:
                 description: ArgoCD describes the Argo CD that the Applications in
                   the repository are for.
@@ -558,6 +615,13 @@ spec:
                     description: Fence sets how Refloat stops the active cluster before
                       another one takes over.
                     properties:
+                      drillURL:
+                        description: |-
+                          DrillURL is called instead of hook when a drill rehearses the failover, with the same Secret and timeout.
+                          It must not stop the cluster.
+                        maxLength: 2048
+                        pattern: ^https?://[^\s@/?#\\]+([/?#][^\s]*)?$
+                        type: string
                       hook:
                         description: |-
                           Hook powers the cluster off or disconnects it from the network. It must answer 2xx only when
@@ -632,6 +696,10 @@ spec:
                         which protects the token
                       rule: '!has(self.hook) || !has(self.hook.secretRef) || !has(self.releaseURL)
                         || self.releaseURL.startsWith(''https://'')'
+                    - message: drillURL requires a hook with another url, and https
+                        if that has a secretRef
+                      rule: '!has(self.drillURL) || has(self.hook) && self.drillURL
+                        != self.hook.url && (!has(self.hook.secretRef) || self.drillURL.startsWith(''https://''))'
                   switch:
                     description: |-
                       Switch lists hooks that send users to the new cluster, such as DNS or load balancer updates.
@@ -655,6 +723,13 @@ spec:
                           required:
                           - path
                           type: object
+                        drillURL:
+                          description: |-
+                            DrillURL is called instead of url when a drill rehearses the failover, with the same Secret and timeout.
+                            It must not send users anywhere.
+                          maxLength: 2048
+                          pattern: ^https?://[^\s@/?#\\]+([/?#][^\s]*)?$
+                          type: string
                         name:
                           description: Name of the hook, for status and reports.
                           maxLength: 63
@@ -711,12 +786,35 @@ spec:
                           use them. To roll back, Refloat applies the directory again
                           for the old cluster
                         rule: '!has(self.apply) || !has(self.secretRef) && !has(self.rollbackURL)'
+                      - message: drillURL requires another url, and https if there
+                          is a secretRef
+                        rule: '!has(self.drillURL) || has(self.url) && self.drillURL
+                          != self.url && (!has(self.secretRef) || self.drillURL.startsWith(''https://''))'
                     maxItems: 16
                     type: array
                     x-kubernetes-list-map-keys:
                     - name
                     x-kubernetes-list-type: map
+                  to:
+                    description: To names the plan that takes over if a command names
+                      none.
+                    properties:
+                      name:
+                        description: Name of the plan.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    required:
+                    - name
+                    type: object
                 type: object
+              hourlyPrice:
+                description: |-
+                  HourlyPrice is what the cluster costs in an hour, as an amount and a currency, such as "1.20 EUR".
+                  Refloat uses it only to show what its schedule has saved.
+                maxLength: 20
+                pattern: ^[0-9]{1,9}([.][0-9]{1,6})? [A-Z]{3}$
+                type: string
               hubs:
                 description: |-
                   Hubs manage the cluster from outside. A run detaches the cluster from them before it deletes it,
@@ -1451,6 +1549,100 @@ spec:
                     required:
                     - secretRef
                     type: object
+                  checks:
+                    description: |-
+                      Checks are tests of your own. They run in order when the cluster matches the repository, and the run fails if
+                      one does. They count towards the recovery time.
+                    items:
+                      description: 'Check is a test of a new cluster: a Job, or an
+                        HTTP GET request that must be answered with 2xx.'
+                      properties:
+                        job:
+                          description: Job runs in the new cluster, and must complete.
+                          properties:
+                            fromCronJob:
+                              description: FromCronJob is the name of the CronJob.
+                              maxLength: 52
+                              pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                              type: string
+                            namespace:
+                              description: Namespace of the CronJob.
+                              maxLength: 63
+                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                              type: string
+                          required:
+                          - fromCronJob
+                          - namespace
+                          type: object
+                        name:
+                          description: Name of the check, for status and reports.
+                          maxLength: 40
+                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                          type: string
+                        service:
+                          description: Service is reached through the API server of
+                            the new cluster, so it needs no address outside.
+                          properties:
+                            name:
+                              description: Name of the Service.
+                              maxLength: 63
+                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                              type: string
+                            namespace:
+                              description: Namespace of the Service.
+                              maxLength: 63
+                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                              type: string
+                            path:
+                              description: Path of the request. The default is /.
+                              maxLength: 1024
+                              pattern: ^/[-A-Za-z0-9._~/]*$
+                              type: string
+                              x-kubernetes-validations:
+                              - message: must not contain two dots in a row
+                                rule: '!self.contains(''..'')'
+                            port:
+                              description: Port of the Service.
+                              format: int32
+                              maximum: 65535
+                              minimum: 1
+                              type: integer
+                          required:
+                          - name
+                          - namespace
+                          - port
+                          type: object
+                        timeout:
+                          description: Timeout of the check. A request is repeated
+                            until then. The default is 2m.
+                          type: string
+                          x-kubernetes-validations:
+                          - message: must be longer than 0s and at most 1h
+                            rule: duration(self) > duration('0s') && duration(self)
+                              <= duration('1h')
+                        url:
+                          description: |-
+                            URL is requested by the controller. It must contain ${CLUSTER_NAME}, because otherwise a drill would
+                            test the live cluster.
+                          maxLength: 2048
+                          pattern: ^https?://[^\s@/?#\\]+([/?#][^\s]*)?$
+                          type: string
+                          x-kubernetes-validations:
+                          - message: must contain ${CLUSTER_NAME}, because otherwise
+                              a drill would test the live cluster
+                            rule: self.contains('${CLUSTER_NAME}')
+                      required:
+                      - name
+                      type: object
+                      x-kubernetes-validations:
+                      - message: set one of job, service and url
+                        rule: '[has(self.job), has(self.service), has(self.url)].filter(x,
+                          x).size() == 1'
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - name
+                    x-kubernetes-list-type: map
                   stableFor:
                     description: |-
                       StableFor is how long all objects must stay healthy before the cluster is verified. The time
@@ -2112,6 +2304,9 @@ spec:
         required:
         - spec
         type: object
+        x-kubernetes-validations:
+        - message: a plan cannot wait for itself; remove its name from spec.after
+          rule: '!has(self.spec.after) || self.spec.after.all(p, p.name != self.metadata.name)'
     served: true
     storage: true
     subresources:

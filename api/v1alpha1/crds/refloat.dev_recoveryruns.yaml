@@ -50,7 +50,7 @@ spec:
       openAPIV3Schema:
         description: |-
           RecoveryRun carries out one operation on the cluster of a plan. Its spec is immutable, except for
-          suspend, cancel and commit.
+          suspend, cancel, commit and notes.
         properties:
           apiVersion:
             description: |-
@@ -71,7 +71,7 @@ spec:
             type: object
           spec:
             description: RecoveryRunSpec is the operation to carry out. Only suspend,
-              cancel and commit can be changed.
+              cancel, commit and notes can be changed.
             properties:
               again:
                 description: |-
@@ -129,9 +129,53 @@ spec:
                 required:
                 - to
                 type: object
+              keep:
+                description: |-
+                  Keep is how long a drill keeps its copy after the result, also after a failure. Cancel the run to
+                  delete the copy sooner.
+                type: string
+                x-kubernetes-validations:
+                - message: must be longer than 0s and at most 168h
+                  rule: duration(self) > duration('0s') && duration(self) <= duration('168h')
               keepExisting:
                 description: KeepExisting makes a Rebuild fail if the cluster exists.
                 type: boolean
+              notes:
+                description: Notes are what users added after the run. They become
+                  a part of its report, and cannot be changed or removed.
+                items:
+                  description: RunNote is what a user learned from a run.
+                  properties:
+                    actions:
+                      description: Actions are what the team has decided to do.
+                      items:
+                        maxLength: 256
+                        minLength: 1
+                        type: string
+                      maxItems: 8
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    at:
+                      description: At is when it was added, by the clock of that user.
+                      format: date-time
+                      type: string
+                    by:
+                      description: By is the user who adds the note.
+                      maxLength: 1024
+                      type: string
+                    text:
+                      description: Text of the note.
+                      maxLength: 2048
+                      minLength: 1
+                      type: string
+                  required:
+                  - at
+                  - by
+                  - text
+                  type: object
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
               operation:
                 description: |-
                   Operation is Rebuild (delete and recreate the cluster), Teardown (delete it), Drill (test a
@@ -296,6 +340,19 @@ spec:
                 description: Reason is stored in the report.
                 maxLength: 1024
                 type: string
+              rehearses:
+                description: |-
+                  Rehearses names a plan whose failover to planRef a drill rehearses. The drill calls the drillURL of
+                  each hook of that plan, and changes neither cluster.
+                properties:
+                  name:
+                    description: Name of the plan.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                required:
+                - name
+                type: object
               requestedBy:
                 description: RequestedBy is the user who creates the run, and cannot
                   approve it.
@@ -411,8 +468,8 @@ spec:
             - planRef
             type: object
             x-kubernetes-validations:
-            - message: only suspend, cancel and commit of a run can change; create
-                another run
+            - message: only suspend, cancel, commit and notes of a run can change;
+                create another run
               rule: 'self.planRef == oldSelf.planRef && self.operation == oldSelf.operation
                 && (has(self.reason) ? self.reason : "") == (has(oldSelf.reason) ?
                 oldSelf.reason : "") && (has(self.requestedBy) ? self.requestedBy
@@ -431,7 +488,10 @@ spec:
                 || self.proposal == oldSelf.proposal) && has(self.schedule) == has(oldSelf.schedule)
                 && (!has(self.schedule) || self.schedule == oldSelf.schedule) && has(self.failover)
                 == has(oldSelf.failover) && (!has(self.failover) || self.failover
-                == oldSelf.failover)'
+                == oldSelf.failover) && has(self.rehearses) == has(oldSelf.rehearses)
+                && (!has(self.rehearses) || self.rehearses == oldSelf.rehearses) &&
+                has(self.keep) == has(oldSelf.keep) && (!has(self.keep) || duration(self.keep)
+                == duration(oldSelf.keep))'
             - message: a cancellation cannot be changed or removed
               rule: '!has(oldSelf.cancel) || has(self.cancel) && self.cancel == oldSelf.cancel'
             - message: only a Rebuild can be a retry
@@ -444,6 +504,12 @@ spec:
                 || self.operation == ''Drill'' && has(self.point.before)'
             - message: only a Drill can have pair
               rule: '!has(self.pair) || self.operation == ''Drill'''
+            - message: only a Drill without pair can have keep or rehearses
+              rule: '!has(self.keep) && !has(self.rehearses) || self.operation ==
+                ''Drill'' && !has(self.pair)'
+            - message: rehearses names the plan that fails over, and planRef the one
+                that takes over
+              rule: '!has(self.rehearses) || self.rehearses.name != self.planRef.name'
             - message: only a Rebuild can have again
               rule: '!has(self.again) || !self.again || self.operation == ''Rebuild'''
             - message: only a Rebuild without retryOf can have ungraceful; for a failover,
@@ -573,6 +639,33 @@ spec:
                 - keptAt
                 - secretName
                 type: object
+              checks:
+                description: Checks are the results of spec.verify.checks of the plan.
+                items:
+                  description: CheckResult is the record of a check.
+                  properties:
+                    message:
+                      description: Message says what answered, or why the check failed.
+                      maxLength: 1024
+                      type: string
+                    name:
+                      maxLength: 40
+                      type: string
+                    outcome:
+                      description: CheckOutcome is the result of a check.
+                      type: string
+                    took:
+                      description: Took is how long the check ran.
+                      type: string
+                  required:
+                  - message
+                  - name
+                  - outcome
+                  - took
+                  type: object
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
               comparedWith:
                 description: ComparedWith is the first drill of spec.pair, once this
                   one was compared with it.
@@ -764,6 +857,11 @@ spec:
                 maxItems: 65
                 type: array
                 x-kubernetes-list-type: atomic
+              downSince:
+                description: DownSince is the first failed probe of the outage that
+                  the run ends, if a FailoverPolicy saw one.
+                format: date-time
+                type: string
               epoch:
                 description: |-
                   Epoch counts the controller processes that took over this run. A process that finds a higher
@@ -1708,6 +1806,11 @@ spec:
                   with switch hooks, it ends at failover.switchedAt.
                 format: date-time
                 type: string
+              rehearsal:
+                description: Rehearsal is the record of the failover that a drill
+                  rehearses. Its policy has only the hooks for drills.
+                type: object
+                x-kubernetes-preserve-unknown-fields: true
               reportRef:
                 description: ReportRef names the ConfigMap with the report, in the
                   namespace of the run.
@@ -1749,6 +1852,11 @@ spec:
                 description: StartedAt is when the run got the lock of its cluster.
                 format: date-time
                 type: string
+              storedNotes:
+                description: StoredNotes is how many of spec.notes the report in the
+                  store has.
+                format: int32
+                type: integer
               suspendedAt:
                 description: SuspendedAt is when the run paused because spec.suspend
                   is true.
