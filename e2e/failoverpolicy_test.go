@@ -117,7 +117,7 @@ func TestExtendedPolicyProposes(t *testing.T) {
 		t.Errorf("a restart is an outage: %+v", p.Status.Outage)
 	}
 
-	gets := notified(t, primary)
+	gets := notified(t, primary).gets
 	revive := keepDead(t, primary)
 	died := time.Now()
 	first := awaitPolicy(t, primary, "a proposal", proposes).Status.Outage.Run
@@ -163,7 +163,7 @@ func TestExtendedPolicyProposes(t *testing.T) {
 	awaitPolicy(t, primary, "the end of the outage", func(p *v1alpha1.FailoverPolicy) bool { return p.Status.Outage.OverAt != nil })
 	gets("Outage closed", "ApprovalWaiting closed")
 	out := box.must(t, "report", second, "-n", "default").stdout
-	for _, want := range []string{"it is dead", "api-server", "observer/b"} {
+	for _, want := range []string{"it is dead", "api-server", "observer/b", "downtime"} {
 		if !strings.Contains(out, want) {
 			t.Errorf("the report says nothing of %q:\n%s", want, out)
 		}

@@ -94,14 +94,20 @@ func replaceController(t *testing.T) {
 }
 
 // morning lets a schedule want the cluster of a plan up, and returns its first runs when they have finished.
-func morning(t *testing.T, plan string, count int) (runs []*v1alpha1.RecoveryRun) {
+func morning(t *testing.T, plan string, count int) []*v1alpha1.RecoveryRun {
+	t.Helper()
+	return scheduled(t, plan, 6*time.Hour, -time.Hour, count)
+}
+
+// scheduled returns the first runs of a daily schedule, whose times are relative to now, when they have finished.
+func scheduled(t *testing.T, plan string, teardown, rebuild time.Duration, count int) (runs []*v1alpha1.RecoveryRun) {
 	t.Helper()
 	c, now := managementClient(t), time.Now().UTC()
 	schedule := &v1alpha1.RecoverySchedule{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "default", GenerateName: plan + "-"},
 		Spec: v1alpha1.RecoveryScheduleSpec{
 			PlanRef: &v1alpha1.PlanReference{Name: plan}, TimeZone: "UTC", Mode: v1alpha1.ModeLevel,
-			Teardown: &v1alpha1.TeardownTimes{Cron: daily(now.Add(6 * time.Hour))}, Rebuild: &v1alpha1.RebuildTimes{Cron: daily(now.Add(-time.Hour))},
+			Teardown: &v1alpha1.TeardownTimes{Cron: daily(now.Add(teardown))}, Rebuild: &v1alpha1.RebuildTimes{Cron: daily(now.Add(rebuild))},
 		},
 	}
 	if err := c.Create(t.Context(), schedule); err != nil {

@@ -70,23 +70,33 @@ func urgent(e Event) bool {
 // unsent returns the new events, and then the ends of those that are no longer current.
 func unsent(n *v1alpha1.Notifier, current []Event) []Event {
 	var pending []Event
-	sent, ids := sets.New(n.Status.Sent...), idsOf(current)
+	sent, open, ids := sets.New(n.Status.Sent...), openIDs(n), idsOf(current)
 	for _, e := range current {
-		if !sent.Has(e.ID) {
+		reopened := e.State == Open && len(n.Status.Open) < maxOpen && !open.Has(e.ID)
+		if !sent.Has(e.ID) || reopened || e.State == Closed && open.Has(e.ID) {
 			pending = append(pending, e)
 		}
 	}
-	for _, open := range n.Status.Open {
-		if !ids.Has(open.ID) {
-			pending = append(pending, closing(n.Namespace, open))
+	for _, e := range n.Status.Open {
+		if !ids.Has(e.ID) {
+			pending = append(pending, closing(n.Namespace, e))
 		}
 	}
 	return pending
 }
 
 func stillOpen(n *v1alpha1.Notifier, current []Event) []Event {
-	sent := sets.New(n.Status.Sent...)
-	return slices.DeleteFunc(slices.Clone(current), func(e Event) bool { return e.State != Open || !sent.Has(e.ID) })
+	pending := idsOf(unsent(n, current))
+	return slices.DeleteFunc(slices.Clone(current), func(e Event) bool { return e.State != Open || pending.Has(e.ID) })
+}
+
+// openIDs returns the events whose end the receiver does not know.
+func openIDs(n *v1alpha1.Notifier) sets.Set[string] {
+	ids := make(sets.Set[string], len(n.Status.Open))
+	for _, e := range n.Status.Open {
+		ids.Insert(e.ID)
+	}
+	return ids
 }
 
 func idsOf(events []Event) sets.Set[string] {

@@ -13,6 +13,8 @@ import (
 
 func TestDecide(t *testing.T) {
 	outage, failure := Event{ID: "o", Type: v1alpha1.EventOutage, State: Open, Severity: Critical}, Event{ID: "f", Type: v1alpha1.EventRunFailed, State: Once}
+	resolved := outage
+	resolved.State = Closed
 	const slack, hook, alerts = v1alpha1.ReceiverSlack, v1alpha1.ReceiverWebhook, v1alpha1.ReceiverAlertmanager
 	for name, test := range map[string]struct {
 		to           v1alpha1.ReceiverType
@@ -21,16 +23,19 @@ func TestDecide(t *testing.T) {
 		want         string
 		again        time.Duration
 	}{
-		"new":                       {to: slack, current: []Event{outage, failure}, want: "o open,f once,"},
-		"already sent":              {to: slack, got: []Event{outage, failure}, current: []Event{outage, failure}, since: time.Hour},
-		"ended":                     {to: slack, got: []Event{outage, failure}, since: time.Hour, want: "o closed,"},
-		"soon after a message":      {to: slack, got: []Event{outage}, current: []Event{outage, failure}, since: 10 * time.Second, again: 50 * time.Second},
-		"critical, soon after":      {to: slack, got: []Event{failure}, current: []Event{outage, failure}, want: "o open,"},
-		"the clock was set back":    {to: slack, got: []Event{outage}, current: []Event{outage, failure}, since: -time.Hour, want: "f once,"},
-		"programs do not wait":      {to: hook, got: []Event{outage}, current: []Event{outage, failure}, want: "f once,"},
-		"an alert is fresh":         {to: alerts, got: []Event{outage}, current: []Event{outage}, since: time.Minute, again: 3 * time.Minute},
-		"an alert is refreshed":     {to: alerts, got: []Event{outage, failure}, current: []Event{outage, failure}, since: Refresh, want: "o open,"},
-		"new alerts refresh others": {to: alerts, got: []Event{outage}, current: []Event{outage, failure}, want: "f once,o open,"},
+		"new":                             {to: slack, current: []Event{outage, failure}, want: "o open,f once,"},
+		"already sent":                    {to: slack, got: []Event{outage, failure}, current: []Event{outage, failure}, since: time.Hour},
+		"ended":                           {to: slack, got: []Event{outage, failure}, since: time.Hour, want: "o closed,"},
+		"resolved":                        {to: hook, got: []Event{outage}, current: []Event{resolved}, want: "o closed,"},
+		"the receiver was down all along": {to: hook, current: []Event{resolved}, want: "o closed,"},
+		"opened again":                    {to: alerts, got: []Event{resolved}, current: []Event{outage}, want: "o open,"},
+		"soon after a message":            {to: slack, got: []Event{outage}, current: []Event{outage, failure}, since: 10 * time.Second, again: 50 * time.Second},
+		"critical, soon after":            {to: slack, got: []Event{failure}, current: []Event{outage, failure}, want: "o open,"},
+		"the clock was set back":          {to: slack, got: []Event{outage}, current: []Event{outage, failure}, since: -time.Hour, want: "f once,"},
+		"programs do not wait":            {to: hook, got: []Event{outage}, current: []Event{outage, failure}, want: "f once,"},
+		"an alert is fresh":               {to: alerts, got: []Event{outage}, current: []Event{outage}, since: time.Minute, again: 3 * time.Minute},
+		"an alert is refreshed":           {to: alerts, got: []Event{outage, failure}, current: []Event{outage, failure}, since: Refresh, want: "o open,"},
+		"new alerts refresh others":       {to: alerts, got: []Event{outage}, current: []Event{outage, failure}, want: "f once,o open,"},
 	} {
 		n := &v1alpha1.Notifier{Spec: v1alpha1.NotifierSpec{Type: test.to}}
 		Record(&n.Status, test.got, test.got, now.Add(-test.since))
@@ -65,5 +70,23 @@ func TestRetries(t *testing.T) {
 	RecordFailure(n, "Failed", errors.New("no"), now)
 	if n.Generation++; !RetryAt(n, now).IsZero() {
 		t.Error("it waits although its spec has changed")
+	}
+}
+
+func TestWatchdog(t *testing.T) {
+	n := &v1alpha1.Notifier{Spec: v1alpha1.NotifierSpec{Type: v1alpha1.ReceiverAlertmanager}}
+	if events, _, _ := Find(n, Objects{}, now); len(events) > 0 {
+		t.Errorf("a notifier that did not ask for it gets %v", events)
+	}
+	n.Spec.Events = []v1alpha1.EventType{v1alpha1.EventWatchdog}
+	at := now
+	for range 3 {
+		current, again, err := Find(n, Objects{}, at)
+		d := Decide(n, current, at)
+		if err != nil || len(d.Send) != 1 || !again.After(at) || again.Sub(at) > WatchdogEvery {
+			t.Fatalf("at %s, it sends %v and looks again at %s: %v", at, d.Send, again, err)
+		}
+		Record(&n.Status, current, d.Send, at)
+		at = again
 	}
 }

@@ -62,13 +62,12 @@ type Event struct {
 }
 
 // severityOf returns the severity of a new event. The approval of a scheduled run is routine, and a
-// schedule can ask for thousands. When the run of a policy fails, its outage may already be closed,
-// because the run deleted the cluster.
+// schedule can ask for thousands.
 func severityOf(e Event) string {
 	switch {
 	case e.Type == v1alpha1.EventOutage, e.Type == v1alpha1.EventApprovalWaiting && e.Schedule == "", e.Type == v1alpha1.EventRunFailed && e.Policy != "":
 		return Critical
-	case e.Type == v1alpha1.EventTeardownNear, e.Type == EventTest:
+	case e.Type == v1alpha1.EventTeardownNear, e.Type == v1alpha1.EventSwitched, e.Type == v1alpha1.EventWatchdog, e.Type == EventTest:
 		return Info
 	}
 	return Warning
@@ -80,14 +79,14 @@ func idOf(values ...any) string {
 	return hex.EncodeToString(sum[:8])
 }
 
-// closing returns the end of an event. The objects that caused it may no longer exist.
+// closing returns the end of an event that is no longer current. The objects that caused it may no longer exist.
 func closing(namespace string, open v1alpha1.OpenEvent) Event {
 	e := Event{ID: open.ID, Type: open.Type, State: Closed, Severity: open.Severity, Namespace: namespace, Plan: open.Plan, Time: open.Since.Time}
 	plan, since := namespace+"/"+open.Plan, stamp(open.Since.Time)
 	switch open.Type {
 	case v1alpha1.EventOutage:
 		e.Title = "Closed: outage of plan " + plan
-		e.Message = fmt.Sprintf("It began at %s. The cluster works again, was deleted or replaced, is held or being changed, or is no longer watched, or the breaker has closed.", since)
+		e.Message = fmt.Sprintf("It began at %s. Its policy was deleted or reports a newer one, or its signals no longer fail while the breaker is open.", since)
 	case v1alpha1.EventApprovalWaiting:
 		e.Title = "Closed: request for approval of plan " + plan
 		e.Message = fmt.Sprintf("The run that asked at %s was approved or has ended.", since)

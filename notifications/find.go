@@ -21,7 +21,7 @@ const maxEvents = 20000
 // byUrgency is the order in which events are sent, after the critical ones.
 var byUrgency = []v1alpha1.EventType{
 	v1alpha1.EventOutage, v1alpha1.EventApprovalWaiting, EventTest, v1alpha1.EventRunFailed, v1alpha1.EventFellBack, v1alpha1.EventUnrecoverable,
-	v1alpha1.EventRebuildLate, v1alpha1.EventDrillMissed, v1alpha1.EventTeardownNear,
+	v1alpha1.EventRebuildLate, v1alpha1.EventDrillMissed, v1alpha1.EventSwitched, v1alpha1.EventTeardownNear, v1alpha1.EventWatchdog,
 }
 
 // Objects are the objects in the namespace of a Notifier. Find does not change them.
@@ -32,8 +32,8 @@ type Objects struct {
 	Policies  []v1alpha1.FailoverPolicy
 }
 
-// Find returns the current events for a Notifier, the most urgent first. again is when a rebuild
-// becomes late; zero if none can.
+// Find returns the current events for a Notifier, the most urgent first. again is when another event
+// is due without a change of any object; zero if none is.
 func Find(n *v1alpha1.Notifier, o Objects, now time.Time) (events []Event, again time.Time, err error) {
 	selects, err := selector(&n.Spec, o)
 	if err != nil {
@@ -43,7 +43,7 @@ func Find(n *v1alpha1.Notifier, o Objects, now time.Time) (events []Event, again
 		events = append(events, OfPlan(&o.Plans[i])...)
 	}
 	for i := range o.Policies {
-		events = append(events, ofPolicy(&o.Policies[i])...)
+		events = append(events, ofPolicy(&o.Policies[i], now)...)
 	}
 	for i := range o.Schedules {
 		events = append(events, ofSchedule(&o.Schedules[i], now)...)
@@ -54,11 +54,16 @@ func Find(n *v1alpha1.Notifier, o Objects, now time.Time) (events []Event, again
 			again = deadline.Earlier(again, due)
 		}
 	}
+	open := openIDs(n)
 	events = slices.DeleteFunc(events, func(e Event) bool {
-		history := e.State == Once && e.Time.Before(n.CreationTimestamp.Time)
+		history := e.State != Open && e.Time.Before(n.CreationTimestamp.Time) && !open.Has(e.ID)
 		return history || !wants(&n.Spec, e.Type) || !selects(e.Plan)
 	})
 	events = append(events, test(n, now)...)
+	if slices.Contains(n.Spec.Events, v1alpha1.EventWatchdog) {
+		beat := now.Truncate(WatchdogEvery)
+		events, again = append(events, watchdog(n, beat)), deadline.Earlier(again, beat.Add(WatchdogEvery))
+	}
 	slices.SortFunc(events, func(a, b Event) int {
 		return cmp.Or(cmp.Compare(rank(a), rank(b)), a.Time.Compare(b.Time), cmp.Compare(a.Plan, b.Plan), cmp.Compare(a.ID, b.ID))
 	})
@@ -76,7 +81,7 @@ func wants(spec *v1alpha1.NotifierSpec, kind v1alpha1.EventType) bool {
 	if len(spec.Events) > 0 {
 		return slices.Contains(spec.Events, kind)
 	}
-	return spec.Type != v1alpha1.ReceiverPagerDuty || kind != v1alpha1.EventTeardownNear // it would page every evening
+	return spec.Type != v1alpha1.ReceiverPagerDuty || kind != v1alpha1.EventTeardownNear && kind != v1alpha1.EventSwitched // they need no action
 }
 
 // selector returns a function that reports whether a Notifier applies to a plan.
@@ -118,6 +123,16 @@ func test(n *v1alpha1.Notifier, now time.Time) []Event {
 		ID: idOf(EventTest, n.UID, value), Type: EventTest, State: Once, Namespace: n.Namespace, Time: now,
 		Title: fmt.Sprintf("Test of notifier %s/%s", n.Namespace, n.Name), Message: "Refloat can reach this receiver.",
 	})
+}
+
+// WatchdogEvery is the time between two Watchdog events.
+const WatchdogEvery = time.Minute
+
+func watchdog(n *v1alpha1.Notifier, beat time.Time) Event {
+	return Event{
+		ID: idOf(v1alpha1.EventWatchdog, n.UID, beat.Unix()), Type: v1alpha1.EventWatchdog, State: Once, Namespace: n.Namespace, Time: beat,
+		Title: "Refloat is running", Message: fmt.Sprintf("Notifier %s/%s sends this every minute. When it stops, outages are no longer reported.", n.Namespace, n.Name),
+	}.tidy()
 }
 
 func one(e Event) []Event { return []Event{e.tidy()} }

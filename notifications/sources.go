@@ -20,14 +20,39 @@ import (
 // keepResults is how long the result of a run is an event.
 const keepResults = 24 * time.Hour
 
-func ofPolicy(policy *v1alpha1.FailoverPolicy) []Event {
+func ofPolicy(policy *v1alpha1.FailoverPolicy, now time.Time) []Event {
+	return append(ofResolved(policy, now), ofOutage(policy)...)
+}
+
+func aboutPolicy(policy *v1alpha1.FailoverPolicy, outage *v1alpha1.Outage) Event {
 	e := Event{
 		Type: v1alpha1.EventOutage, State: Open, Namespace: policy.Namespace, Plan: policy.Spec.PlanRef.Name, Policy: policy.Name,
 		Command: fmt.Sprintf("refloat get policies %s -n %s", policy.Name, policy.Namespace),
 	}
-	switch outage := detection.Current(policy); {
-	case outage != nil:
+	if outage != nil {
 		e.ID, e.Run, e.Time = idOf(e.Type, policy.UID, outage.Since.UnixMicro()), outage.Run, outage.Since.Time
+	}
+	return e
+}
+
+// ofResolved returns the end of the last outage. A receiver that was down all that time gets it, too.
+func ofResolved(policy *v1alpha1.FailoverPolicy, now time.Time) []Event {
+	outage := policy.Status.Outage
+	if outage == nil || outage.ResolvedAt == nil || now.Sub(outage.ResolvedAt.Time) > keepResults {
+		return nil
+	}
+	e := aboutPolicy(policy, outage)
+	e.State, e.Title = Closed, fmt.Sprintf("Closed: outage of plan %s/%s", e.Namespace, e.Plan)
+	e.Message = fmt.Sprintf("It began at %s. %s", stamp(e.Time), outage.Resolution)
+	e.Command = fmt.Sprintf("refloat status %s -n %s", e.Plan, e.Namespace)
+	return one(e)
+}
+
+func ofOutage(policy *v1alpha1.FailoverPolicy) []Event {
+	outage := detection.Unresolved(policy)
+	e := aboutPolicy(policy, outage)
+	switch {
+	case outage != nil:
 		e.Title = fmt.Sprintf("The cluster of plan %s/%s is dead", e.Namespace, e.Plan)
 		e.Message = fmt.Sprintf("The signals of policy %s have failed since %s.", policy.Name, stamp(e.Time))
 	case detection.BehindBreaker(policy):
@@ -41,7 +66,10 @@ func ofPolicy(policy *v1alpha1.FailoverPolicy) []Event {
 	if armed := meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionArmed); e.Run != "" {
 		e.Message += fmt.Sprintf(" The policy created run %s.", e.Run)
 	} else if armed != nil && armed.Status == metav1.ConditionFalse {
-		e.Message += " The policy does not start a run: " + armed.Message
+		e.Message += " The policy does not start a run: " + armed.Message + "."
+	}
+	if ready := meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionReady); ready != nil && ready.Reason == v1alpha1.ReasonProposesOnly {
+		e.Message += " Its mode is Automatic, but " + ready.Message + "."
 	}
 	return one(e)
 }
@@ -135,6 +163,12 @@ func ofResult(run *v1alpha1.RecoveryRun) []Event {
 		return one(e)
 	}
 	failure := run.Status.Failure
+	if f := run.Status.Failover; f != nil && failure == nil {
+		e := about(run, v1alpha1.EventSwitched, Once, ended, "is complete")
+		e.Message = fmt.Sprintf("Cluster %s of plan %s is verified, and active instead of Cluster %s.", f.To.Cluster, f.To.Plan, f.From.Cluster)
+		e.Command = fmt.Sprintf("refloat report %s -n %s", run.Name, run.Namespace)
+		return one(e)
+	}
 	if failure == nil || expected(run) {
 		return nil
 	}

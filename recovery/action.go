@@ -126,7 +126,7 @@ const (
 	Advance Action = "Advance"
 	// Fail records why the run cannot succeed.
 	Fail Action = "Fail"
-	// CleanUp enters the Cleanup phase of a failed drill.
+	// CleanUp enters the Keep or Cleanup phase of a failed drill.
 	CleanUp Action = "CleanUp"
 	// MarkLate records that the deletion of a drill's cluster takes too long. The deletion
 	// continues.
@@ -142,6 +142,8 @@ const (
 	Finish Action = "Finish"
 	// InformPlan writes the result into the plan's status.
 	InformPlan Action = "InformPlan"
+	// StoreNotes writes the report of a finished run to the store again, with the notes of users.
+	StoreNotes Action = "StoreNotes"
 )
 
 // Decision is one action and its parameters.

@@ -50,7 +50,7 @@ func HookTimeout(h v1alpha1.Hook) time.Duration {
 }
 
 func failoverDeadline(run *v1alpha1.RecoveryRun, phase v1alpha1.Phase, from time.Time) time.Time {
-	f := run.Status.Failover
+	f := Hooked(run)
 	if f == nil {
 		return time.Time{}
 	}
@@ -74,7 +74,7 @@ func failoverDeadline(run *v1alpha1.RecoveryRun, phase v1alpha1.Phase, from time
 
 // FenceTimeout returns the time limit of the whole fence. The default is the sum of its parts.
 func FenceTimeout(run *v1alpha1.RecoveryRun) time.Duration {
-	f := run.Status.Failover
+	f := Hooked(run)
 	if d := f.Policy.Fence.Timeout.Duration; d > 0 {
 		return min(d, LongestLimit)
 	}

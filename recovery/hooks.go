@@ -1,6 +1,7 @@
 package recovery
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -25,6 +26,11 @@ func (c Call) Key(run *v1alpha1.RecoveryRun) string {
 
 // Again marks the last attempt of a call after a user let the run continue without it.
 const Again = "-again"
+
+// Hooked returns the record with the hooks of a run: that of a failover, or of its rehearsal. Otherwise it is nil.
+func Hooked(run *v1alpha1.RecoveryRun) *v1alpha1.FailoverRecord {
+	return cmp.Or(run.Status.Failover, run.Status.Rehearsal)
+}
 
 // Waived reports whether a user let the run continue although the fence hook had not answered.
 func Waived(f *v1alpha1.FailoverRecord) bool {

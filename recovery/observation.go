@@ -69,6 +69,10 @@ type Observation struct {
 	Lock          Lock
 	// Behind is what keeps a run from starting; empty if it is its turn.
 	Behind string
+	// Others are the plans that the run has to wait for because of spec.after, and Cycle is set if that can never end.
+	// Both are set only before the start.
+	Others []OtherPlan
+	Cycle  error
 	// Unwanted is why the schedule no longer wants the run, and PutOff what keeps it from starting
 	// now. Both are set only before the start.
 	Unwanted, PutOff string
@@ -124,6 +128,19 @@ type Observation struct {
 	Report StoredReport
 	// PlanInformed is true if the plan's status has this run's result, or the plan is gone.
 	PlanInformed bool
+}
+
+// OtherPlan is a plan whose cluster must be up before a run starts, or down before a teardown.
+type OtherPlan struct {
+	Name string
+	// Missing is true if the plan does not exist.
+	Missing bool
+	// Runs are those that involve the plan.
+	Runs []*v1alpha1.RecoveryRun
+	// Cluster is the active cluster of the plan. Silent is why it is unknown.
+	Cluster Cluster
+	// Outage is true while a FailoverPolicy reports that it is down.
+	Outage bool
 }
 
 // LockState is the state of a cluster's lock.

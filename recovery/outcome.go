@@ -63,10 +63,10 @@ func Verdict(v *v1alpha1.VerificationSummary) string {
 // RecoveredAt returns when the run recovered its cluster; nil if it has not. With switch hooks, a
 // failover has recovered when users are sent to the new cluster. A failed one never has.
 func RecoveredAt(run *v1alpha1.RecoveryRun) *metav1.MicroTime {
-	switch f := run.Status.Failover; {
+	switch f := Hooked(run); {
 	case f == nil:
 		return run.Status.RecoveredAt
-	case run.Status.Failure != nil:
+	case run.Status.Failure != nil && run.Status.Failure.Phase != v1alpha1.PhaseCleanup:
 		return nil
 	case slices.Contains(Sequence(run), v1alpha1.PhaseSwitch):
 		return f.SwitchedAt
@@ -130,7 +130,7 @@ func saysNothing(reason string) bool {
 		v1alpha1.ReasonDrillRefused, v1alpha1.ReasonDrillProfileInvalid, v1alpha1.ReasonNotCompared, v1alpha1.ReasonSecretsNotKept,
 		v1alpha1.ReasonTeardownForbidden, v1alpha1.ReasonHeld, v1alpha1.ReasonWouldLose, v1alpha1.ReasonLossUnknown, v1alpha1.ReasonNotBackedUp,
 		v1alpha1.ReasonLeftoverCollides, v1alpha1.ReasonOvertaken, v1alpha1.ReasonJustRebuilt, v1alpha1.ReasonDrainInterrupted,
-		v1alpha1.ReasonOutageOver, v1alpha1.ReasonLivesAgain, v1alpha1.ReasonNotActive, v1alpha1.ReasonUnrecoverable:
+		v1alpha1.ReasonOutageOver, v1alpha1.ReasonLivesAgain, v1alpha1.ReasonNotActive, v1alpha1.ReasonUnrecoverable, v1alpha1.ReasonCannotRehearse:
 		return true
 	}
 	return false
@@ -169,4 +169,9 @@ func RecordPlanReady(plan *v1alpha1.RecoveryPlan, run *v1alpha1.RecoveryRun, now
 // Extent describes how much a run applies.
 func Extent(pinned *v1alpha1.PinnedInputs) string {
 	return text.Count(int(pinned.Objects), "object") + " in " + text.Count(int(pinned.Waves), "wave")
+}
+
+// HasNewNotes reports whether a run has notes that its report in the store lacks.
+func HasNewNotes(run *v1alpha1.RecoveryRun) bool {
+	return len(run.Spec.Notes) > int(run.Status.StoredNotes) && run.DeletionTimestamp == nil
 }

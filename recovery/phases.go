@@ -39,6 +39,22 @@ func failoverSequence(run *v1alpha1.RecoveryRun, before, rebuild []v1alpha1.Phas
 	return append(withRegister(run, phases), v1alpha1.PhaseCommit) // users do not wait for a hub
 }
 
+// drillSequence returns the phases of a drill, with those of the failover that it rehearses.
+func drillSequence(run *v1alpha1.RecoveryRun, phases, rebuild []v1alpha1.Phase) []v1alpha1.Phase {
+	rehearsal := run.Status.Rehearsal
+	if rehearsal != nil {
+		phases = append(phases, v1alpha1.PhaseFence)
+	}
+	phases = append(phases, rebuild...)
+	if rehearsal != nil && len(rehearsal.Policy.Switch) > 0 {
+		phases = append(phases, v1alpha1.PhaseSwitch)
+	}
+	if run.Spec.Keep != nil {
+		phases = append(phases, v1alpha1.PhaseKeep)
+	}
+	return append(phases, v1alpha1.PhaseCleanup)
+}
+
 // The default limits, for plans that were created without the API server's defaults.
 const (
 	DefaultReadyTimeout    = 20 * time.Minute
@@ -83,7 +99,7 @@ func Sequence(run *v1alpha1.RecoveryRun) []v1alpha1.Phase {
 	case v1alpha1.OperationRebuild:
 		return withRegister(run, append(phases, rebuild...))
 	case v1alpha1.OperationDrill:
-		return append(append(phases, rebuild...), v1alpha1.PhaseCleanup)
+		return drillSequence(run, phases, rebuild)
 	default:
 		return phases
 	}
@@ -152,7 +168,7 @@ func Deadline(run *v1alpha1.RecoveryRun) time.Time {
 		if ready := readyBy(run); from.Before(ready) {
 			from = ready
 		}
-		return from.Add(verifyTimeout + stableTries*StableFor(plan) + DataTimeout(plan))
+		return from.Add(verifyTimeout + stableTries*StableFor(plan) + DataTimeout(plan) + checksTimeout(plan))
 	}
 	return failoverDeadline(run, current.Name, from)
 }
@@ -185,6 +201,18 @@ func StableFor(plan v1alpha1.RecoveryPlanSpec) time.Duration {
 	return 0
 }
 
+// CheckTimeout returns the time limit of one of the plan's own checks.
+func CheckTimeout(check v1alpha1.Check) time.Duration {
+	return orDefault(check.Timeout.Duration, 2*time.Minute)
+}
+
+func checksTimeout(plan v1alpha1.RecoveryPlanSpec) (sum time.Duration) {
+	for _, check := range plan.Verify.Checks {
+		sum += CheckTimeout(check)
+	}
+	return sum
+}
+
 // WaveTimeout returns the time limit for one object.
 func WaveTimeout(plan v1alpha1.RecoveryPlanSpec) time.Duration {
 	return orDefault(plan.Waves.Timeout.Duration, DefaultWaveTimeout)
@@ -214,16 +242,23 @@ func atMost(n int64, d, limit time.Duration) time.Duration {
 	return time.Duration(n) * d
 }
 
-// CleaningUp reports whether the run is deleting what it created. Nothing may interrupt that.
+// CleaningUp reports whether a drill has its result, and keeps or deletes what it created. Nothing may keep it
+// from deleting that.
 func CleaningUp(run *v1alpha1.RecoveryRun) bool {
 	current := Current(run)
-	return current != nil && current.Name == v1alpha1.PhaseCleanup
+	return current != nil && current.Name == v1alpha1.PhaseCleanup || Keeping(run)
 }
 
-// CleansUpLate reports whether a drill's cluster still exists after the limit. Other runs no longer
+// Keeping reports whether a drill is in the phase in which users can look at its copy.
+func Keeping(run *v1alpha1.RecoveryRun) bool {
+	current := Current(run)
+	return current != nil && current.Name == v1alpha1.PhaseKeep
+}
+
+// CleansUpLate reports whether a drill's cluster is kept, or still exists after the limit. Other runs no longer
 // wait for it, because only what the drill created is left.
 func CleansUpLate(run *v1alpha1.RecoveryRun) bool {
-	return CleaningUp(run) && meta.IsStatusConditionFalse(run.Status.Conditions, v1alpha1.ConditionCleanedUp)
+	return Keeping(run) || CleaningUp(run) && meta.IsStatusConditionFalse(run.Status.Conditions, v1alpha1.ConditionCleanedUp)
 }
 
 // Proposed reports whether a run needs approval whatever the plan sets.

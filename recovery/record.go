@@ -86,7 +86,7 @@ func RecordAdvance(run *v1alpha1.RecoveryRun, message string, now time.Time) {
 	case v1alpha1.PhaseWaves:
 		SetCondition(run, now, v1alpha1.ConditionStateApplied, metav1.ConditionTrue, v1alpha1.ReasonApplied, message)
 	case v1alpha1.PhaseSwitch:
-		run.Status.Failover.SwitchedAt = Micro(onward(run, now))
+		Hooked(run).SwitchedAt = Micro(onward(run, now))
 		SetCondition(run, now, v1alpha1.ConditionSwitched, metav1.ConditionTrue, v1alpha1.ReasonSwitched, message)
 		recordObjective(run, now)
 	}
@@ -119,9 +119,13 @@ func RecordFailure(run *v1alpha1.RecoveryRun, failure v1alpha1.Failure, now time
 	leave(run, failure.Message, now)
 }
 
-// RecordCleanup enters the Cleanup phase of a failed drill.
+// RecordCleanup enters the Keep or Cleanup phase of a failed drill.
 func RecordCleanup(run *v1alpha1.RecoveryRun, now time.Time) {
 	leave(run, "", now)
+	if run.Spec.Keep != nil && Entered(run, v1alpha1.PhaseKeep) == nil {
+		enter(run, v1alpha1.PhaseKeep, now)
+		return
+	}
 	enter(run, v1alpha1.PhaseCleanup, now)
 }
 
@@ -295,7 +299,7 @@ func conditionOf(phase v1alpha1.Phase) string {
 		return v1alpha1.ConditionFenced
 	case v1alpha1.PhaseSwitch, v1alpha1.PhaseCommit:
 		return v1alpha1.ConditionSwitched
-	case v1alpha1.PhasePreflight, v1alpha1.PhaseApproval, v1alpha1.PhaseRegister:
+	case v1alpha1.PhasePreflight, v1alpha1.PhaseApproval, v1alpha1.PhaseRegister, v1alpha1.PhaseKeep:
 	}
 	return ""
 }

@@ -40,7 +40,7 @@ type Pace struct {
 	// Jitter is the plan's share of the schedule's jitter.
 	Jitter time.Duration
 	// Behind is the time for later rebuilds of the same schedule that must be ready by the same
-	// time.
+	// time: those of later rounds, or of plans that wait for this one.
 	Behind time.Duration
 }
 

@@ -7,6 +7,9 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/planorder"
 )
 
 const (
@@ -82,6 +85,27 @@ func behind(number, plans, limit int) int {
 // long as this rebuild.
 func Behind(rounds int, expected time.Duration) time.Duration {
 	return min(time.Duration(rounds)*expected, maxExpected)
+}
+
+// Chains has, by plan, how much sooner its cluster must be ready, because plans wait for it (spec.after).
+type Chains map[string]time.Duration
+
+// Add records the time that a plan needs after those that it waits for. Add the plans that wait for it before.
+func (c Chains) Add(plan *v1alpha1.RecoveryPlan, p Pace) {
+	for _, before := range plan.Spec.After {
+		c[before.Name] = max(c[before.Name], min(p.Expected+p.Behind, maxExpected))
+	}
+}
+
+// DependentsFirst returns the indexes of plans, each before those that it waits for, and otherwise in their order.
+func DependentsFirst(plans []*v1alpha1.RecoveryPlan) []int {
+	graph, order := planorder.Graph{}, make([]int, len(plans))
+	for i, plan := range plans {
+		graph[plan.Name], order[i] = plan.Spec.After, i
+	}
+	compare := graph.Compare()
+	slices.SortStableFunc(order, func(a, b int) int { return compare(plans[b].Name, plans[a].Name) })
+	return order
 }
 
 // Jitter returns a plan's share of a schedule's jitter. It never changes, and the shares are spread

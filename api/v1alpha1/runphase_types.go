@@ -29,6 +29,8 @@ const (
 	PhaseVerify Phase = "Verify"
 	// PhaseRegister registers the verified cluster with the hubs of its plan.
 	PhaseRegister Phase = "Register"
+	// PhaseKeep leaves the temporary cluster of a drill to users, for as long as spec.keep says.
+	PhaseKeep Phase = "Keep"
 	// PhaseCleanup deletes the temporary cluster of a drill.
 	PhaseCleanup Phase = "Cleanup"
 	// PhaseFence stops the active cluster before another one takes over.

@@ -82,7 +82,7 @@ func newCancelCommand(t terminal, a *access) *cobra.Command {
 	var reason string
 	cmd := runCommand(a, "cancel", "Cancel a run",
 		`Cancel a run. A deletion that has started continues, applied objects stay, and a drill
-deletes its temporary cluster.`,
+deletes its temporary cluster. A drill that only keeps its copy retains its result.`,
 		func(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun) error {
 			return cancel(ctx, t, c, run, reason)
 		})
@@ -95,7 +95,7 @@ func cancel(ctx context.Context, t terminal, c client.Client, run *v1alpha1.Reco
 	switch {
 	case reason == "":
 		return usageError("--reason is required")
-	case run.Status.FinishedAt == nil && !decide.Cancellable(run):
+	case run.Status.FinishedAt == nil && !decide.Cancellable(run) && !recovery.Keeping(run):
 		return usageError("run %s can no longer be cancelled. What you can do: refloat why %s", run.Name, run.Name)
 	}
 	return change(ctx, t, c, run, "cancelled", func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{Reason: reason} })

@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/fleet/request"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/active"
 	"github.com/refloat-dev/refloat/recovery/failover"
@@ -20,14 +21,13 @@ import (
 // failoverOptions are the options of a failover or failback.
 type failoverOptions struct {
 	runOptions
-	to                   string
 	graceful, ungraceful bool
 }
 
 func newFailoverCommand(t terminal, a *access) *cobra.Command {
 	o := &failoverOptions{}
 	cmd := &cobra.Command{
-		Use: "failover PLAN --to PLAN", Short: "Switch to a standby cluster, or back",
+		Use: "failover PLAN [--to PLAN] | -l SELECTOR", Short: "Switch to a standby cluster, or back",
 		Long: `Switch from the active cluster of a plan to a standby, the cluster of another plan.
 
 Refloat first checks that the standby can take over. Then it stops the active cluster, as
@@ -39,27 +39,27 @@ If the API server of the old cluster does not answer, the cluster counts as dead
 drained, and data loss does not block the failover. If it answers, add --graceful to drain it
 first, with all rules of a teardown, or --ungraceful to leave it as it is.
 
+The default for --to is spec.failover.to of the plan, or else the standby of its FailoverPolicy.
 If a plan has the name of a subcommand, give it last: refloat failover --to STANDBY -- back
 
-` + waitsForRun,
-		Args: oneArg("the name of the primary plan. List plans: refloat get plans"),
+` + forSeveral + "\n\n" + waitsForRun,
+		Args: func(cmd *cobra.Command, args []string) error { return o.onePlanOrMore(cmd, args) },
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if o.to == "" {
-				return usageError("--to is required: the plan whose cluster takes over")
-			}
 			if o.graceful && o.ungraceful {
 				return usageError("--graceful cannot be combined with --ungraceful")
 			}
-			if o.to == args[0] {
+			name := append(args, "")[0]
+			if o.to != "" && o.to == name {
 				return usageError("plan %s cannot take over from itself. To return to it: refloat failover back %s", o.to, o.to)
 			}
 			op := operationCommand{operation: v1alpha1.OperationFailover, use: "failover"}
-			return startFailover(cmd.Context(), t, a, op, o, args[0], o.mode())
+			return startFailover(cmd.Context(), t, a, op, o, name)
 		},
 	}
 	o.addFailoverFlags(cmd)
 	o.pointFlags.add(cmd)
-	cmd.Flags().StringVar(&o.to, "to", "", "plan whose cluster takes over")
+	o.addTo(cmd.Flags())
+	o.addSelector(cmd.Flags())
 	cmd.Flags().BoolVar(&o.graceful, "graceful", false, "the active cluster works: drain it first, and do not lose data")
 	cmd.Flags().BoolVar(&o.ungraceful, "ungraceful", false, "take over even if the old cluster answers; do not drain it")
 	cmd.AddCommand(newDecideCommand(t, a, v1alpha1.DecideCommit), newDecideCommand(t, a, v1alpha1.DecideRollBack),
@@ -69,7 +69,7 @@ If a plan has the name of a subcommand, give it last: refloat failover --to STAN
 }
 
 // planLikeSubcommand explains --to after a subcommand of failover: the user means a plan of that name.
-// A failover requires --to and no subcommand has it, so one is never mistaken for the other.
+// No subcommand has that flag.
 func planLikeSubcommand(cmd *cobra.Command, err error) error {
 	if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok && unknown.GetSpecifiedName() == "to" {
 		return usageError("%s has no flag --to. To fail over a plan named %s: refloat failover --to STANDBY -- %[2]s", cmd.CommandPath(), cmd.Name())
@@ -92,7 +92,7 @@ It also undoes a failover that stopped the plan's cluster and then failed.
 			o.to = args[0]
 			op := operationCommand{operation: v1alpha1.OperationFailback, use: "failback"}
 			o.graceful = !o.ungraceful
-			return startFailover(cmd.Context(), t, a, op, o, args[0], o.mode())
+			return startFailover(cmd.Context(), t, a, op, o, args[0])
 		},
 	}
 	o.addFailoverFlags(cmd)
@@ -118,7 +118,7 @@ func (o *failoverOptions) addFailoverFlags(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&o.confirmed, "confirm", "", "skip the prompt; must match the name of the active cluster")
 }
 
-func startFailover(ctx context.Context, t terminal, a *access, op operationCommand, o *failoverOptions, name string, mode v1alpha1.FailoverMode) (err error) {
+func startFailover(ctx context.Context, t terminal, a *access, op operationCommand, o *failoverOptions, name string) (err error) {
 	if err := o.checkOverride(); err != nil {
 		return err
 	}
@@ -129,23 +129,42 @@ func startFailover(ctx context.Context, t terminal, a *access, op operationComma
 	if err != nil {
 		return err
 	}
+	if o.selector != "" {
+		return startSeveral(ctx, t, c, namespace, op, &o.runOptions, func(plan *v1alpha1.RecoveryPlan) (planRequest, error) {
+			from, op, err := o.prepare(ctx, c, plan, op)
+			if err != nil {
+				return planRequest{}, err
+			}
+			return planRequest{stops: from.Spec.Cluster.Name, start: func() (*v1alpha1.RecoveryRun, error) { return request.Run(ctx, c, plan, op.use, o.spec(op)) }}, nil
+		})
+	}
 	plan, err := findPlan(ctx, c, namespace, name)
 	if err != nil {
 		return err
 	}
-	if _, err := findPlan(ctx, c, namespace, o.to); err != nil {
-		return err
-	}
-	current, undoes, err := activePlan(ctx, c, plan, o.to)
+	from, op, err := o.prepare(ctx, c, plan, op)
 	if err != nil {
 		return err
 	}
-	from, err := findPlan(ctx, c, namespace, current)
-	if err != nil {
+	if err := confirm(t, op, from, o.confirmed); err != nil {
 		return err
 	}
-	if err := o.meant(ctx, c, from, mode); err != nil {
-		return err
+	return requestRun(ctx, t, c, plan, op, &o.runOptions, "")
+}
+
+// prepare returns the plan whose cluster a failover stops, and the command with both sides.
+func (o *failoverOptions) prepare(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, op operationCommand) (*v1alpha1.RecoveryPlan, operationCommand, error) {
+	to, err := o.standby(ctx, c, plan)
+	if err != nil {
+		return nil, op, err
+	}
+	current, undoes, err := activePlan(ctx, c, plan, to.Name)
+	if err != nil {
+		return nil, op, err
+	}
+	from, err := findPlan(ctx, c, plan.Namespace, current)
+	if err != nil {
+		return nil, op, err
 	}
 	switch f := plan.Spec.Failover; {
 	case f != nil && f.Fence.Method == v1alpha1.FenceHook:
@@ -153,14 +172,35 @@ func startFailover(ctx context.Context, t terminal, a *access, op operationComma
 	case undoes:
 		op.does = "may delete"
 	}
-	if err := confirm(t, op, from, o.confirmed); err != nil {
-		return err
-	}
 	op.customize = func(s *v1alpha1.RecoveryRunSpec) {
 		s.Cluster = from.Spec.Cluster.Name
-		s.Failover = &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: o.to}, Mode: mode}
+		s.Failover = &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: to.Name}, Mode: o.mode()}
 	}
-	return requestRun(ctx, t, c, plan, op, &o.runOptions, "")
+	return from, op, o.meant(ctx, c, from, o.mode())
+}
+
+func (o *runOptions) addTo(flags *pflag.FlagSet) {
+	flags.StringVar(&o.to, "to", "", "plan whose cluster takes over (default: spec.failover.to of the plan)")
+}
+
+// standby returns the plan that takes over: that of --to, of the plan itself, or of its FailoverPolicy.
+func (o *runOptions) standby(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan) (*v1alpha1.RecoveryPlan, error) {
+	if o.to != "" {
+		return findPlan(ctx, c, plan.Namespace, o.to)
+	}
+	if f := plan.Spec.Failover; f != nil && f.To != nil {
+		return findPlan(ctx, c, plan.Namespace, f.To.Name)
+	}
+	policies := &v1alpha1.FailoverPolicyList{}
+	if err := c.List(ctx, policies, client.InNamespace(plan.Namespace)); err != nil {
+		return nil, explain(err, "find the standby of plan "+plan.Name)
+	}
+	for i := range policies.Items {
+		if spec := &policies.Items[i].Spec; spec.PlanRef.Name == plan.Name && spec.Action.To != nil {
+			return findPlan(ctx, c, plan.Namespace, spec.Action.To.Name)
+		}
+	}
+	return nil, usageError("plan %s names no standby. Set its spec.failover.to, or give --to for a single plan", plan.Name)
 }
 
 // meant asks for --graceful or --ungraceful if the active cluster looks alive to Cluster API or to

@@ -118,8 +118,7 @@ func watchOnce(ctx context.Context, c client.WithWatch, key client.ObjectKey, vi
 		}
 		return nil, explain(err, "read the run")
 	}
-	view.show(run)
-	if run.Status.FinishedAt != nil {
+	if run = withResult(run); view.show(run) {
 		return run, nil
 	}
 	w, err := c.Watch(ctx, &v1alpha1.RecoveryRunList{}, &client.ListOptions{
@@ -152,8 +151,7 @@ func drainWatch(ctx context.Context, w watch.Interface, ticker *time.Ticker, vie
 			if !ok {
 				return nil, nil
 			}
-			view.show(run)
-			if run.Status.FinishedAt != nil {
+			if run = withResult(run); view.show(run) {
 				return run, nil
 			}
 			if event.Type == watch.Deleted {
@@ -174,6 +172,7 @@ func finish(ctx context.Context, t terminal, c client.Client, run *v1alpha1.Reco
 			say(t.Err, "report: %s", f)
 		}
 	}
+	nameCopy(t, run)
 	if o.output.structured() {
 		if err := printReport(ctx, t, c, run, o.output); err != nil {
 			return err

@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 func policyRow(p *v1alpha1.FailoverPolicy) (columns, wide []string) {
@@ -57,6 +58,9 @@ func armedOf(p *v1alpha1.FailoverPolicy) string {
 	switch {
 	case c == nil:
 		return "<unknown>"
+	case meta.IsStatusConditionFalse(p.Status.Conditions, v1alpha1.ConditionReady):
+		ready := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionReady)
+		return map[bool]string{true: "yes, but ", false: "no: "}[c.Status == metav1.ConditionTrue] + text.Line(ready.Message, 300)
 	case c.Status == metav1.ConditionTrue:
 		return "yes"
 	}

@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -24,6 +25,7 @@ type reportOptions struct {
 	format     reportFormat
 	files      []string
 	dir, since string
+	selector   string
 	trend, all bool
 	store      storeFlags
 }
@@ -31,10 +33,11 @@ type reportOptions struct {
 func newReportCommand(t terminal, a *access) *cobra.Command {
 	o := reportOptions{}
 	cmd := &cobra.Command{
-		Use:   "report RUN|PLAN | --trend PLAN | --since DATE [PLAN]",
+		Use:   "report RUN|PLAN | -l SELECTOR | --trend PLAN | --since DATE [PLAN]",
 		Short: "Show the reports of runs or the recovery times of a plan",
 		Long: `Print the report of a run: who requested it, its result, how long each phase took, and how the
 live cluster compared with Git. For a plan, it prints the report of the last finished run.
+With -l, it prints one report for the newest run of each plan with these labels.
 
 --trend PLAN shows the recovery times of a plan and which phase changed most. With -o html, json or
 yaml, it also shows whether the cluster can be rebuilt, what expires, and how that changed.
@@ -52,6 +55,8 @@ Exit codes: 0 intact; 1 a report is missing or damaged; 2 wrong usage; 3 unknown
 				name = args[0]
 			}
 			switch {
+			case o.selector != "":
+				return reportSelected(cmd.Context(), t, a, &o)
 			case o.since != "":
 				return reportSince(cmd.Context(), t, a, &o, name)
 			case o.trend:
@@ -64,6 +69,7 @@ Exit codes: 0 intact; 1 a report is missing or damaged; 2 wrong usage; 3 unknown
 	flags.VarP(&o.format, "output", "o", "output format: text, json, yaml, html, markdown or junit; of a trend text, json, yaml or html")
 	flags.StringArrayVarP(&o.files, "filename", "f", nil, "read the report from this JSON file (repeatable with --trend)")
 	flags.StringVar(&o.dir, "report-dir", "", "also write the report in every format, and its attestation, to this directory")
+	flags.StringVarP(&o.selector, "selector", "l", "", "select plans by label instead of by name, e.g. region=eu")
 	flags.BoolVar(&o.trend, "trend", false, "show the recovery times of a plan's runs")
 	flags.StringVar(&o.since, "since", "", "list the reports in the store since this date (UTC) or time, such as 2026-03-01")
 	flags.BoolVarP(&o.all, "all-namespaces", "A", false, "with --since, list all namespaces")
@@ -75,6 +81,8 @@ Exit codes: 0 intact; 1 a report is missing or damaged; 2 wrong usage; 3 unknown
 func (o *reportOptions) check(cmd *cobra.Command, args []string) error {
 	several := o.trend || o.since != ""
 	switch {
+	case o.selector != "":
+		return o.bySelector(args)
 	case several && o.dir != "":
 		return usageError("--report-dir is for the report of one run")
 	case several && (o.format == "markdown" || o.format == "junit"), o.since != "" && o.format == "html":
@@ -85,6 +93,14 @@ func (o *reportOptions) check(cmd *cobra.Command, args []string) error {
 		return usageError("--all-namespaces, --store and --store-key require --since")
 	}
 	return o.source(cmd, args)
+}
+
+// bySelector checks what may go with --selector.
+func (o *reportOptions) bySelector(args []string) error {
+	if len(args)+len(o.files) > 0 || o.trend || o.all || o.since != "" || !slices.Contains([]reportFormat{"", "json", "yaml"}, o.format) {
+		return usageError("-l can be combined only with -o json or yaml, and with --report-dir for the other formats")
+	}
+	return nil
 }
 
 // fromStore checks what may go with --since.
@@ -142,14 +158,18 @@ func (f *reportFormat) Set(s string) error {
 // loadReport reads the stored report. Without one, it creates a report from the status of the run.
 func loadReport(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun) (*report.Report, error) {
 	if run.Status.ReportRef == nil {
-		return report.Build(run, nil), nil
+		return report.Current(run, nil), nil
 	}
 	stored := &corev1.ConfigMap{}
 	key := client.ObjectKey{Namespace: run.Namespace, Name: run.Status.ReportRef.Name}
 	if err := c.Get(ctx, key, stored); err != nil {
 		return nil, explain(err, fmt.Sprintf("read the report in ConfigMap %s", key))
 	}
-	return report.FromConfigMap(stored)
+	r, err := report.FromConfigMap(stored)
+	if err != nil {
+		return nil, err
+	}
+	return report.Current(run, r), nil
 }
 
 func reportRun(ctx context.Context, t terminal, a *access, o *reportOptions, name string) error {
@@ -181,7 +201,7 @@ func (o *reportOptions) load(ctx context.Context, t terminal, a *access, name st
 	if err != nil {
 		return nil, err
 	}
-	return loadReport(ctx, c, run)
+	return loadReport(ctx, c, withResult(run))
 }
 
 // write writes a report in the format.

@@ -6,20 +6,17 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
-	utilnet "k8s.io/apimachinery/pkg/util/net"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/fleet/request"
-	"github.com/refloat-dev/refloat/providers/local/controlplane"
 )
 
 // operationCommand has the differences between the commands that create a run.
@@ -62,7 +59,13 @@ until nothing of the cluster is left.`,
 measure the recovery time, and delete it.
 
 Refloat never changes the plan's own cluster in a drill, nor a stored plan. If the file of -f has
-several plans, they are drilled one after the other.`,
+several plans, they are drilled one after the other.
+
+--keep leaves the copy for you to look at, also after a failure. The command ends with the result,
+and the controller deletes the copy when the time is over.
+
+--failover rehearses the failover of the plan. Refloat makes the checks of a failover, creates a copy
+of the standby, and calls the drillURL of each hook. It changes neither of the two clusters.`,
 	}
 	wakeCommand = operationCommand{
 		operation: v1alpha1.OperationRebuild, use: "wake", keep: true,
@@ -79,7 +82,9 @@ Exit codes: 0 the run succeeded; 1 it failed; 2 wrong usage; 4 stopped waiting, 
 5 it succeeded, but missed the objective.`
 
 type runOptions struct {
-	file      string
+	file string
+	// selector chooses several plans by their labels.
+	selector  string
 	reason    string
 	confirmed string
 	overrides []v1alpha1.Override
@@ -98,38 +103,32 @@ type runOptions struct {
 	// twice runs two drills. started is the last run that the command created.
 	twice   bool
 	started *v1alpha1.RecoveryRun
+	// keep is how long a drill keeps its copy.
+	keep time.Duration
+	// rehearse makes a drill rehearse a failover. to is the plan that takes over; empty for that of the plan.
+	rehearse bool
+	to       string
 }
 
 func newRunCommand(t terminal, a *access, op operationCommand) *cobra.Command {
 	o := &runOptions{}
 	cmd := &cobra.Command{
-		Use:   op.use + " PLAN | -f FILE",
+		Use:   op.use + " PLAN | -l SELECTOR | -f FILE",
 		Short: op.short,
-		Long:  op.long + "\n\n" + waitsForRun,
-		Args: func(_ *cobra.Command, args []string) error {
-			if (len(args) == 1) == (o.file != "") || len(args) > 1 {
-				return usageError("give a plan name or -f FILE")
-			}
-			return notFile(args)
-		},
+		Long:  op.long + "\n\n" + forSeveral + "\n\n" + waitsForRun,
+		Args:  func(cmd *cobra.Command, args []string) error { return o.onePlanOrMore(cmd, args) },
 		RunE: func(cmd *cobra.Command, args []string) error {
-			name := ""
-			if len(args) == 1 {
-				name = args[0]
-			}
-			return startRun(cmd.Context(), t, a, op, o, name)
+			return startRun(cmd.Context(), t, a, op, o, append(args, "")[0])
 		},
 	}
 	flags := cmd.Flags()
 	o.addFlags(flags)
+	o.addSelector(flags)
 	switch {
 	case op.keep || op.operation == v1alpha1.OperationTeardown:
-		cmd.Use, cmd.Args = op.use+" PLAN", oneArg("the name of a plan. List plans: refloat get plans")
+		cmd.Use = op.use + " PLAN | -l SELECTOR"
 	case op.operation == v1alpha1.OperationDrill:
-		flags.StringVarP(&o.file, "filename", "f", "", "drill the plans in this file, and change no stored plan")
-		flags.StringVar(&o.reportDir, "report-dir", "", "write the report in every format to this directory")
-		flags.BoolVar(&o.twice, "twice", false, "create the copy a second time, and show what differs and what the first one left behind")
-		cmd.MarkFlagsMutuallyExclusive("twice", "detach")
+		o.addDrillFlags(cmd)
 	default:
 		flags.StringVarP(&o.file, "filename", "f", "", "apply this plan file first")
 	}
@@ -141,7 +140,7 @@ func newRunCommand(t terminal, a *access, op operationCommand) *cobra.Command {
 	}
 	if op.confirm {
 		o.addOverrides(flags)
-		flags.StringVar(&o.confirmed, "confirm", "", "skip the prompt; must match the cluster name")
+		flags.StringVar(&o.confirmed, "confirm", "", "skip the prompt; must match the cluster name, or with -l all names, separated by commas")
 	}
 	if op.confirm && op.operation == v1alpha1.OperationRebuild {
 		flags.BoolVar(&o.again, "again", false, "rebuild again, even if the cluster is being rebuilt or was rebuilt within the last hour")
@@ -168,8 +167,8 @@ func startRun(ctx context.Context, t terminal, a *access, op operationCommand, o
 	if err := o.checkCompromised(op); err != nil {
 		return err
 	}
-	if o.point != nil && o.file != "" && op.operation == v1alpha1.OperationDrill {
-		return usageError("the plans of -f are temporary and have no recovery points; name a stored plan")
+	if err := o.checkDrill(op); err != nil {
+		return err
 	}
 	c, namespace, err := a.connect()
 	if err != nil {
@@ -178,7 +177,13 @@ func startRun(ctx context.Context, t terminal, a *access, op operationCommand, o
 	if o.file != "" {
 		return startFile(ctx, t, c, namespace, op, o)
 	}
+	if o.selector != "" {
+		return startSeveral(ctx, t, c, namespace, op, o, func(plan *v1alpha1.RecoveryPlan) (planRequest, error) { return o.requestFor(ctx, c, plan, op) })
+	}
 	plan, err := findPlan(ctx, c, namespace, planName)
+	if err == nil && o.rehearse {
+		plan, op, err = o.rehearsal(ctx, c, plan)
+	}
 	if err != nil {
 		return err
 	}
@@ -249,6 +254,9 @@ func requestRun(ctx context.Context, t terminal, c client.WithWatch, plan *v1alp
 
 func (o *runOptions) spec(op operationCommand) v1alpha1.RecoveryRunSpec {
 	spec := v1alpha1.RecoveryRunSpec{Operation: op.operation, Reason: o.reason, Overrides: o.overrides, Again: o.again, Ungraceful: o.ungraceful, Point: o.point}
+	if o.keep > 0 {
+		spec.Keep = &metav1.Duration{Duration: o.keep}
+	}
 	if op.customize != nil {
 		op.customize(&spec)
 	}
@@ -327,36 +335,4 @@ func confirm(t terminal, op operationCommand, plan *v1alpha1.RecoveryPlan, given
 		return usageError("cancelled, because %q is not %q; nothing was changed", answer, cluster)
 	}
 	return nil
-}
-
-// explain adds to an error of the management cluster what to do about it.
-//
-// Foreign text: the API server answers NotFound both for a missing object and for a missing kind.
-func explain(err error, doing string) error {
-	full, isFull := errors.AsType[*controlplane.FullDiskError](err)
-	err = withoutSecrets(err)
-	switch {
-	case err == nil:
-		return nil
-	case isFull:
-		return fmt.Errorf("%s: the sandbox cannot answer: %w", doing, full)
-	case meta.IsNoMatchError(err) || apierrors.IsNotFound(err) && strings.Contains(err.Error(), "the server could not find the requested resource"):
-		return fmt.Errorf("%s: the cluster does not serve Refloat's API. Is it the management cluster, and is Refloat installed?", doing)
-	case apierrors.IsInvalid(err), apierrors.IsBadRequest(err):
-		return usageError("%s: %w", doing, err)
-	case errors.Is(err, context.Canceled):
-		return fmt.Errorf("%s: interrupted", doing)
-	case utilnet.IsConnectionRefused(err):
-		return fmt.Errorf("%s: the management cluster does not answer. To start a stopped sandbox: refloat sandbox up (%w)", doing, refusedBy(err))
-	default:
-		return fmt.Errorf("%s: %w", doing, err)
-	}
-}
-
-// refusedBy returns the part of an error with the address that refused the connection.
-func refusedBy(err error) error {
-	if refused, ok := errors.AsType[*net.OpError](err); ok {
-		return refused
-	}
-	return err
 }

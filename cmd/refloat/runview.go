@@ -37,8 +37,8 @@ func newRunView(w io.Writer, smart bool) *runView {
 	return &runView{w: w, smart: smart, standing: "no status yet"}
 }
 
-// show prints the changes since the last call.
-func (v *runView) show(run *v1alpha1.RecoveryRun) {
+// show prints the changes since the last call, and reports whether the run has finished.
+func (v *runView) show(run *v1alpha1.RecoveryRun) bool {
 	phases := run.Status.Phases
 	for ; v.finished < len(phases) && phases[v.finished].FinishedAt != nil; v.finished++ {
 		phase := phases[v.finished]
@@ -66,6 +66,7 @@ func (v *runView) show(run *v1alpha1.RecoveryRun) {
 		v.begun = len(phases)
 		v.line(v.last)
 	}
+	return run.Status.FinishedAt != nil
 }
 
 // quietBeats is after how many heartbeats an unchanged line is repeated.

@@ -11,10 +11,18 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
-// attach watches a run that already does what the user requested.
-func attach(ctx context.Context, t terminal, c client.WithWatch, run *v1alpha1.RecoveryRun, op operationCommand, o *runOptions) error {
+// sameFlags returns an error unless a run does what the flags ask for.
+func (o *runOptions) sameFlags(run *v1alpha1.RecoveryRun) error {
 	if o.ungraceful != run.Spec.Ungraceful || !slices.Equal(o.overrides, run.Spec.Overrides) || o.point != nil && !equality.Semantic.DeepEqual(o.point, run.Spec.Point) {
 		return usageError("run %s is already doing this, with other flags. Cancel it first (refloat run cancel %[1]s -n %s --reason WHY), or leave out the flags to follow it", run.Name, run.Namespace)
+	}
+	return nil
+}
+
+// attach watches a run that already does what the user requested.
+func attach(ctx context.Context, t terminal, c client.WithWatch, run *v1alpha1.RecoveryRun, op operationCommand, o *runOptions) error {
+	if err := o.sameFlags(run); err != nil {
+		return err
 	}
 	say(t.Err, "run %s is already doing this; following it", run.Name)
 	if op.operation == v1alpha1.OperationRebuild && !op.keep {

@@ -106,7 +106,7 @@ func drillFile(ctx context.Context, t terminal, c client.WithWatch, desired *v1a
 		say(t.Err, "%s is not stored; the drill uses it as the temporary plan %s", o.file, plan.Name)
 		err = followNew(ctx, t, c, run, op, o)
 	}
-	if exitCode(err) == exitStillRunning || err == nil && o.detach {
+	if exitCode(err) == exitStillRunning || err == nil && o.detach || run != nil && o.keep > 0 {
 		return err // the drill may still need the plan, which is deleted with the run
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 10*time.Second)

@@ -1,6 +1,18 @@
 # Prometheus alerts for plans, schedules, failover policies and notifiers. Each description says what to do.
 # Tests are in refloat.test.yaml: make test-alerts
 groups:
+  - name: refloat
+    rules:
+      # Only the leader watches clusters and sends notifications. Without it, no other alert here can fire.
+      - alert: RefloatSilent
+        expr: absent(leader_election_master_status{name="controller.refloat.dev"} == 1)
+        for: 3m
+        labels: {severity: critical}
+        annotations:
+          summary: No controller of Refloat is working
+          description: >-
+            Outages are not reported, and schedules do not run. Check the pods of Refloat, their connection to the API server,
+            and that Prometheus can scrape them.
   - name: refloat-plans
     rules:
       - alert: RefloatPlanNotRecoverable

@@ -164,3 +164,19 @@ tests:
             exp_annotations:
               summary: Notifier fleet/team cannot send
               description: Its receiver gets no notifications. See why with kubectl get notifiers team -n fleet.
+  - name: the leader disappears, and only a standby is left
+    interval: 1m
+    input_series:
+      - {series: 'leader_election_master_status{name="controller.refloat.dev",pod="a"}', values: "1x10 stale"}
+      - {series: 'leader_election_master_status{name="controller.refloat.dev",pod="b"}', values: "0x30"}
+    alert_rule_test:
+      - {eval_time: 12m, alertname: RefloatSilent, exp_alerts: []}
+      - eval_time: 15m
+        alertname: RefloatSilent
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: No controller of Refloat is working
+              description: >-
+                Outages are not reported, and schedules do not run. Check the pods of Refloat, their connection to the API server,
+                and that Prometheus can scrape them.

@@ -22,6 +22,8 @@ type index struct {
 	runs      map[types.NamespacedName][]*v1alpha1.RecoveryRun
 	schedules map[types.NamespacedName][]*schedule
 	outages   map[types.NamespacedName]*v1alpha1.FailoverPolicy
+	// limited has, by plan, why its failover policy cannot do what it says.
+	limited map[types.NamespacedName]string
 	// holds are by cluster, because runs respect the holds on all plans of a cluster.
 	holds    map[types.NamespacedName][]schedules.Hold
 	global   []*v1alpha1.Hold
@@ -37,6 +39,7 @@ func indexOf(in *Objects, now time.Time) *index {
 		clusters: map[types.NamespacedName]*clusterv1.Cluster{}, clustersHidden: slices.Contains(in.Hidden, clustersResource),
 		runs: map[types.NamespacedName][]*v1alpha1.RecoveryRun{}, schedules: map[types.NamespacedName][]*schedule{},
 		outages: map[types.NamespacedName]*v1alpha1.FailoverPolicy{}, holds: map[types.NamespacedName][]schedules.Hold{},
+		limited: map[types.NamespacedName]string{},
 	}
 	for _, resource := range in.Hidden {
 		x.warnings = append(x.warnings, fmt.Sprintf("cannot list %s, so states and times may be missing or wrong. The role refloat-viewer allows it", resource))
@@ -51,8 +54,12 @@ func indexOf(in *Objects, now time.Time) *index {
 		}
 	}
 	for i := range in.Policies {
-		if p := &in.Policies[i]; p.Status.Outage != nil && meta.IsStatusConditionFalse(p.Status.Conditions, v1alpha1.ConditionClusterHealthy) {
+		p := &in.Policies[i]
+		if p.Status.Outage != nil && meta.IsStatusConditionFalse(p.Status.Conditions, v1alpha1.ConditionClusterHealthy) {
 			x.outages[key(p.Namespace, p.Spec.PlanRef.Name)] = p
+		}
+		if meta.IsStatusConditionFalse(p.Status.Conditions, v1alpha1.ConditionReady) && !p.Spec.Suspend {
+			x.limited[key(p.Namespace, p.Spec.PlanRef.Name)] = "failover policy " + p.Name + ": " + meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionReady).Message
 		}
 	}
 	x.addHolds(in, now)

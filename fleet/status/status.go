@@ -63,6 +63,8 @@ type Cluster struct {
 	// Run is the unfinished run that matters most.
 	Run   *Run   `json:"run,omitempty"`
 	Holds []Hold `json:"holds,omitempty"`
+	// PolicyProblem is why the failover policy of the plan cannot do what it says.
+	PolicyProblem string `json:"policyProblem,omitempty"`
 	// ActivePlan is the plan whose cluster replaces this one after a failover.
 	ActivePlan  string                 `json:"activePlan,omitempty"`
 	Recoverable metav1.ConditionStatus `json:"recoverable"`
@@ -118,7 +120,7 @@ func (x *index) cluster(plan *v1alpha1.RecoveryPlan, now time.Time) Cluster {
 	c := Cluster{
 		Namespace: plan.Namespace, Plan: plan.Name, Name: plan.Spec.Cluster.Name, LastRun: plan.Status.LastRun,
 		LastDrill: recovery.LastDrill(plan), Objective: plan.Spec.Objective.RecoveryTime,
-		plan: plan, schedules: x.schedulesOf(plan), holds: x.holdsOf(plan),
+		PolicyProblem: x.limited[key(plan.Namespace, plan.Name)], plan: plan, schedules: x.schedulesOf(plan), holds: x.holdsOf(plan),
 	}
 	runs := x.runs[key(plan.Namespace, plan.Name)]
 	c.State, c.Reason = x.state(plan, runs)
@@ -162,7 +164,7 @@ func (c *Cluster) Problem() string {
 	case c.Run == nil && c.LastRun != nil && c.LastRun.Result == v1alpha1.ResultFailed && c.LastRun.Outcome != v1alpha1.DrillInterrupted:
 		return fmt.Sprintf("the last %s failed", strings.ToLower(string(c.LastRun.Operation)))
 	}
-	return ""
+	return c.PolicyProblem
 }
 
 // whyUnrecoverable names the first blocker, and the way around one that is about the commit.

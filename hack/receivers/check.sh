@@ -1,6 +1,6 @@
 #!/bin/sh
 # Checks the notifications with the packages of Slack, Microsoft and PagerDuty, and with Debian's
-# Alertmanager. Needs Node.js, npm and apt. It installs nothing outside of a temporary directory.
+# Alertmanager. Needs Node.js, npm and apt. It installs nothing outside of bin/ and a temporary directory.
 set -eu
 root=$(realpath "$(dirname "$0")/../..")
 work=$(mktemp -d)
@@ -13,14 +13,9 @@ cp "$root"/hack/receivers/package*.json "$root"/hack/receivers/check.cjs .
 npm ci --silent --ignore-scripts --no-audit --no-fund
 node check.cjs "$root/notifications/receivers/testdata"
 
-if ! timeout 120 apt-get download prometheus-alertmanager >log 2>&1; then
-	cat log
-	echo "SKIPPED alertmanager: apt cannot download it. On Debian or Ubuntu, run apt-get update first." >&2
-	exit 0
-fi
-dpkg-deb -x prometheus-alertmanager_*.deb .
-# Debian's build reads its templates from a fixed path. A path of the same length makes it relative.
-LC_ALL=C sed -i 's|/usr/share/prometheus/alertmanager|usr//share/prometheus/alertmanager|g' usr/bin/prometheus-alertmanager
+alertmanager=$(sh "$root/hack/alertmanager.sh")
+[ -n "$alertmanager" ] || exit 0
+ln -s "$alertmanager/usr" usr
 echo '{route: {receiver: none}, receivers: [{name: none}]}' >config.yaml
 usr/bin/prometheus-alertmanager --config.file=config.yaml --storage.path=data --web.listen-address=127.0.0.1:0 --cluster.listen-address= 2>log &
 server=$!

@@ -5,6 +5,7 @@ import (
 	"path"
 	"time"
 
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/notifications"
 )
 
@@ -32,10 +33,12 @@ func alerts(events []notifications.Event, now time.Time) []object {
 	list := make([]object, 0, len(events))
 	for _, e := range events {
 		starts, ends := e.Time, now
-		switch e.State {
-		case notifications.Once:
+		switch {
+		case e.Type == v1alpha1.EventWatchdog: // all are one alert, which ends when three are missing
+			e.ID, ends = "", now.Add(3*notifications.WatchdogEvery)
+		case e.State == notifications.Once:
 			starts, ends = now, now.Add(onceLasts)
-		case notifications.Open:
+		case e.State == notifications.Open:
 			ends = now.Add(4 * notifications.Refresh)
 		}
 		if starts.After(now) { // clocks differ, and Alertmanager rejects an end before the start

@@ -15,6 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/preflight"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/decide"
+	"github.com/refloat-dev/refloat/recovery/detection"
 	"github.com/refloat-dev/refloat/recovery/failover"
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
@@ -70,11 +71,15 @@ func (r *Reconciler) finalizer(ctx context.Context, o recovery.Observation, add 
 func (r *Reconciler) start(ctx context.Context, o recovery.Observation) error {
 	err := r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) {
 		recovery.RecordStart(run, o.Plan, now)
+		if run.Spec.Rehearses != nil {
+			failover.RecordRehearsal(run, o.Sides.From, o.Plan)
+		}
 		outgoing := o.Plan
 		if recovery.FailsOver(run) {
 			failover.RecordSides(run, o.Plan, o.Sides, o.Active)
 			outgoing = o.Sides.From
 		}
+		run.Status.DownSince = r.downSince(ctx, run, outgoing.Name)
 		run.Status.Pinned.ChangedBy = outgoing.Annotations[v1alpha1.AnnotationChangedBy]
 		run.Status.Pinned.PromotedBy = outgoing.Annotations[v1alpha1.AnnotationPromotedBy]
 		run.Status.Pinned.EarlierAuthors = v1alpha1.EarlierAuthors(outgoing.Annotations)
@@ -83,6 +88,26 @@ func (r *Reconciler) start(ctx context.Context, o recovery.Observation) error {
 		r.claims.Set(o.Run.UID, o.Run.Status.Epoch+1)
 	}
 	return err
+}
+
+// downSince returns the start of the outage that a run would end; nil if no policy reports one for the plan.
+func (r *Reconciler) downSince(ctx context.Context, run *v1alpha1.RecoveryRun, plan string) *metav1.MicroTime {
+	if p := run.Spec.Proposal; p != nil {
+		return &p.OutageSince
+	}
+	if run.Spec.Operation == v1alpha1.OperationDrill || run.Spec.Operation == v1alpha1.OperationTeardown {
+		return nil
+	}
+	policies := &v1alpha1.FailoverPolicyList{}
+	if err := r.Client.List(ctx, policies, client.InNamespace(run.Namespace)); err != nil {
+		ctrl.LoggerFrom(ctx).Error(err, "cannot list failover policies; the report has no downtime")
+	}
+	for i := range policies.Items {
+		if outage := detection.Unresolved(&policies.Items[i]); outage != nil && policies.Items[i].Spec.PlanRef.Name == plan {
+			return &outage.Since
+		}
+	}
+	return nil
 }
 
 // fail records why the run cannot succeed. It tries to store what is known of each object first,

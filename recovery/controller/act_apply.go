@@ -13,6 +13,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/verify/attestation"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/checks"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/engine"
@@ -149,9 +150,21 @@ func (r *Reconciler) beginVerify(_ context.Context, o recovery.Observation) erro
 		if err == nil && run.Spec.Pair != "" && c.verification.Matches() {
 			c.comparedWith, c.differences, err = r.differencesInPair(ctx, run, verify.Side{Config: target.Config, Objects: m.Rendered.State, Simulated: target.Simulated, Expected: settings.Expected})
 		}
+		if err == nil && c.verification.Matches() {
+			c.checks, err = r.ownChecks(run, m, target, tell).All(ctx, run.Status.Pinned.Plan.Verify.Checks)
+		}
 		return c, err
 	})
 	return nil
+}
+
+func (r *Reconciler) ownChecks(run *v1alpha1.RecoveryRun, m *rendering.Result, target engine.Target, tell func(work.Progress)) checks.Runner {
+	return checks.Runner{
+		Config: target.Config, Cluster: run.Status.Target.Name, Simulated: target.Simulated, Run: run.UID, Confidential: m.Rendered.Confidential, Clock: r.Clock,
+		Tell: func(name string, until time.Time) {
+			tell(work.Progress{Waiting: "check " + name + " to pass", Since: r.Clock.Now(), Until: until})
+		},
+	}
 }
 
 func (r *Reconciler) recordVerification(ctx context.Context, o recovery.Observation) error {
@@ -187,11 +200,16 @@ func (r *Reconciler) recordVerification(ctx context.Context, o recovery.Observat
 		if v.StableSeconds > 0 {
 			run.Status.Verification.StableFor = &metav1.Duration{Duration: recovery.StableFor(run.Status.Pinned.Plan)}
 		}
-		if complete := v.Rendered == int(run.Status.Pinned.Objects); complete && v.Matches() {
+		run.Status.Checks = c.checks
+		switch objects := int(run.Status.Pinned.Objects); {
+		case v.Rendered != objects || !v.Matches():
+			failure = &v1alpha1.Failure{Phase: v1alpha1.PhaseVerify, Reason: v1alpha1.ReasonNotMatching, Message: report.Mismatch(v, objects)}
+		case checks.Failed(c.checks) != "":
+			failure = &v1alpha1.Failure{Phase: v1alpha1.PhaseVerify, Reason: v1alpha1.ReasonCheckFailed, Message: checks.Failed(c.checks)}
+		default:
 			recovery.RecordVerified(run, now)
 			return
 		}
-		failure = &v1alpha1.Failure{Phase: v1alpha1.PhaseVerify, Reason: v1alpha1.ReasonNotMatching, Message: report.Mismatch(v, int(run.Status.Pinned.Objects))}
 		recovery.RecordFailure(run, *failure, now)
 	})
 	if err == nil && failure != nil {

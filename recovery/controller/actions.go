@@ -97,6 +97,7 @@ func (r *Reconciler) actionTable() map[recovery.Action]action { //nolint:funlen 
 		recovery.RecordStoredPoint: plain(r.recordPoint),
 		recovery.Finish:            plain(r.finish),
 		recovery.InformPlan:        plain(r.history.InformPlan),
+		recovery.StoreNotes:        plain(r.storeNotes),
 		recovery.HandCAOn:          plain(r.handOverCA),
 		recovery.ReleaseLock:       plain(r.locks.Release),
 		recovery.RemoveFinalizer:   plain(r.removeFinalizer),

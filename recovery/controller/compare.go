@@ -5,6 +5,7 @@ import (
 	"maps"
 	"time"
 
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests/verify"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/report"
@@ -23,6 +24,8 @@ type comparison struct {
 	comparedWith string
 	differences  []string
 	verification *report.Verification
+	// checks are the results of the plan's own checks, which follow a match.
+	checks []v1alpha1.CheckResult
 	// attestation of a complete match, if the plan asks for one, or a note why there is none.
 	attestation []byte
 	note        string

@@ -77,7 +77,7 @@ func (w *storing) outage(spec v1alpha1.FailoverPolicySpec) (*v1alpha1.FailoverPo
 	policy := &v1alpha1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "prod", UID: "policy-uid"}, Spec: spec}
 	policy.Status.Outage = &v1alpha1.Outage{ClusterUID: w.uid("dev"), Since: since, ConfirmedAt: since}
 	w.must(w.store.Store.Create(w.t.Context(), policy))
-	run := detection.RunFor(policy, w.planNow(), detection.Observation{}, "it is dead")
+	run := detection.RunFor(detection.Observation{Policy: policy}, w.planNow(), "it is dead")
 	w.must(w.store.Store.Create(w.t.Context(), run))
 	return policy, run.Name
 }
@@ -92,7 +92,7 @@ func (w *storing) repeat(policy *v1alpha1.FailoverPolicy, name string) string {
 	w.must(w.store.Store.Delete(w.t.Context(), policy))
 	policy.ResourceVersion, policy.Status.Outage.Attempts, policy.Status.Outage.OverAt = "", 1, new(metav1.NewMicroTime(w.clock.Now()))
 	w.must(w.store.Store.Create(w.t.Context(), policy))
-	run := detection.RepetitionOf(policy, failed, "again")
+	run := detection.RepetitionOf(detection.Observation{Policy: policy, Failed: failed}, "again")
 	w.must(w.store.Store.Create(w.t.Context(), run))
 	return run.Name
 }

@@ -163,6 +163,12 @@ func finished(o client.Object) bool {
 	return ok && run.Status.FinishedAt != nil
 }
 
+// stepsAside selects unfinished runs that others no longer wait for, or not for all of it.
+func stepsAside(o client.Object) bool {
+	run, ok := o.(*v1alpha1.RecoveryRun)
+	return ok && (recovery.RecoveredAt(run) != nil || recovery.Keeping(run) || queue.WaitsForPlan(run))
+}
+
 // approvedRun maps an approval to the run that it is for.
 func approvedRun(_ context.Context, o client.Object) []reconcile.Request {
 	approval, ok := o.(*v1alpha1.RunApproval)
@@ -172,12 +178,13 @@ func approvedRun(_ context.Context, o client.Object) []reconcile.Request {
 	return []reconcile.Request{{NamespacedName: client.ObjectKey{Namespace: approval.Namespace, Name: approval.Spec.RunRef.Name}}}
 }
 
-// gaveWay selects runs that ended, are being deleted or are gone, for which others may have waited.
+// gaveWay selects runs that ended, step aside, are being deleted or are gone, for which others may have waited.
 // At its start, a controller checks every unfinished run anyway.
 var gaveWay = predicate.Funcs{
 	CreateFunc: func(event.CreateEvent) bool { return false },
 	UpdateFunc: func(e event.UpdateEvent) bool {
-		return queue.HasWork(e.ObjectOld) && (!queue.HasWork(e.ObjectNew) || finished(e.ObjectOld) != finished(e.ObjectNew) || e.ObjectNew.GetDeletionTimestamp() != nil)
+		return queue.HasWork(e.ObjectOld) && (!queue.HasWork(e.ObjectNew) || finished(e.ObjectOld) != finished(e.ObjectNew) || e.ObjectNew.GetDeletionTimestamp() != nil ||
+			stepsAside(e.ObjectOld) != stepsAside(e.ObjectNew))
 	},
 	DeleteFunc: func(e event.DeleteEvent) bool { return queue.HasWork(e.Object) },
 }
@@ -267,14 +274,15 @@ func requestedBy(cached client.Reader) handler.MapFunc {
 	}
 }
 
-// stoppedBy maps a compromised plan to the runs that have started in its namespace. Their drain or their waves
-// would continue until something else wakes them.
+// stoppedBy maps a plan to the runs that wait for another plan, because it may have another spec.after now. If it is
+// compromised, it also maps to the runs that have started in its namespace. Their drain or their waves would continue
+// until something else wakes them.
 func stoppedBy(cached client.Reader) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
-		if plan, ok := o.(*v1alpha1.RecoveryPlan); !ok || plan.Spec.CompromisedSince == nil {
-			return nil
-		}
-		return runsWhere(ctx, cached, o.GetNamespace(), func(run *v1alpha1.RecoveryRun) bool { return run.Status.StartedAt != nil })
+		plan, ok := o.(*v1alpha1.RecoveryPlan)
+		return runsWhere(ctx, cached, o.GetNamespace(), func(run *v1alpha1.RecoveryRun) bool {
+			return queue.WaitsForPlan(run) || ok && plan.Spec.CompromisedSince != nil && run.Status.StartedAt != nil
+		})
 	}
 }
 

@@ -80,6 +80,8 @@ func inPhase(o recovery.Observation) recovery.Decision {
 		return steps.OnTarget(o, func() recovery.Decision { return steps.Verification(o) })
 	case v1alpha1.PhaseRegister:
 		return steps.OnTarget(o, func() recovery.Decision { return steps.Register(o) })
+	case v1alpha1.PhaseKeep:
+		return steps.Keep(o)
 	case v1alpha1.PhaseCleanup:
 		return steps.DeleteCluster(o, o.Run.Status.Target)
 	}
@@ -87,6 +89,9 @@ func inPhase(o recovery.Observation) recovery.Decision {
 }
 
 func inFailover(o recovery.Observation, phase v1alpha1.Phase) recovery.Decision {
+	if o.Run.Status.Rehearsal != nil && (phase == v1alpha1.PhaseFence || phase == v1alpha1.PhaseSwitch) {
+		return failover.Rehearse(o)
+	}
 	if o.Run.Status.Failover == nil && (phase == v1alpha1.PhaseFence || phase == v1alpha1.PhaseSwitch || phase == v1alpha1.PhaseCommit) {
 		return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonFailoverUnknown, "status.failover of the run is missing, probably because its status was edited; start another run"))
 	}

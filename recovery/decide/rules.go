@@ -29,6 +29,8 @@ func whenFinished(o recovery.Observation) *recovery.Decision {
 		return &recovery.Decision{Action: recovery.ReleaseLock}
 	case hasFinalizer(o.Run):
 		return &recovery.Decision{Action: recovery.RemoveFinalizer}
+	case recovery.HasNewNotes(o.Run):
+		return &recovery.Decision{Action: recovery.StoreNotes}
 	}
 	return &recovery.Decision{Action: recovery.Rest}
 }
@@ -57,9 +59,8 @@ func whenQueued(o recovery.Observation) *recovery.Decision {
 		return &recovery.Decision{Action: recovery.Wait, Waiting: suspended}
 	case !hasFinalizer(o.Run):
 		return &recovery.Decision{Action: recovery.AddFinalizer}
-	case notItsTurn(o) != "" && o.Lock.State != recovery.LockMine:
-		until := latestStart(o.Run)
-		return &recovery.Decision{Action: recovery.Wait, Waiting: notItsTurn(o), Until: until, Again: min(recovery.LookInQueue, max(until.Sub(o.Now), time.Second))}
+	case notItsTurn(o).Waiting != "" && o.Lock.State != recovery.LockMine:
+		return new(notItsTurn(o))
 	case o.Lock.State == recovery.LockFree:
 		return &recovery.Decision{Action: recovery.TakeLock}
 	case o.Lock.State == recovery.LockUnreadable:
@@ -93,9 +94,12 @@ func accept(o recovery.Observation) *recovery.Decision {
 	return nil
 }
 
-// notItsTurn returns what a run has to wait for before it may start; empty if it may.
-func notItsTurn(o recovery.Observation) string {
-	return cmp.Or(gates.HeldInQueue(o), o.Behind)
+// notItsTurn returns what a run has to wait for before it may start. Waiting is empty if it may.
+func notItsTurn(o recovery.Observation) recovery.Decision {
+	d, _ := gates.AfterOthers(o)
+	d.Action, d.Waiting, d.Until = recovery.Wait, cmp.Or(d.Waiting, gates.HeldInQueue(o), o.Behind), latestStart(o.Run)
+	d.Again = min(recovery.LookInQueue, max(d.Until.Sub(o.Now), time.Second))
+	return d
 }
 
 // unqueued cleans up after a run that was deleted before it started.
@@ -131,7 +135,8 @@ func pointless(o recovery.Observation) *recovery.Fault {
 		return recovery.Faultf(v1alpha1.ReasonPlanChanged, "plan %s is now for cluster %s, but the run was requested for %s; nothing was deleted. Start another run",
 			plan, cluster, run.Spec.Cluster)
 	}
-	return failover.Pointless(o)
+	_, outOfOrder := gates.AfterOthers(o)
+	return cmp.Or(failover.Pointless(o), outOfOrder)
 }
 
 // notStarted returns the failure of a run that could not start in time, even if it has the lock:
@@ -239,8 +244,7 @@ func whenFailed(o recovery.Observation) *recovery.Decision {
 	if failure == nil {
 		return nil
 	}
-	current := recovery.Current(o.Run)
-	if current != nil && current.Name == v1alpha1.PhaseCleanup && failure.Phase != v1alpha1.PhaseCleanup {
+	if recovery.CleaningUp(o.Run) && failure.Phase != v1alpha1.PhaseCleanup {
 		return nil // under way, with its own limit
 	}
 	made := o.Run.Spec.Operation == v1alpha1.OperationDrill && o.Run.Status.Target != nil && !Mistaken(failure)

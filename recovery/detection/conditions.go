@@ -83,6 +83,8 @@ func disarmed(o Observation, sick bool) (reason, message string) {
 		return v1alpha1.ReasonSeenAlive, fmt.Sprintf("%s reports that the cluster is alive, so only the connection from this controller is broken", alive)
 	case o.Barrier.Reason != "":
 		return o.Barrier.Reason, o.Barrier.Message
+	case o.CannotAct != "":
+		return o.CannotActReason, o.CannotAct
 	case sick && o.Breaker.Unsure:
 		return v1alpha1.ReasonFleetUnknown, o.Breaker.Why
 	}
@@ -106,7 +108,7 @@ func spent(o Observation, outage *v1alpha1.Outage) (reason, message string) {
 		return v1alpha1.ReasonRunInProgress, fmt.Sprintf("run %s is in progress for this outage", o.Run.Name)
 	case outage.Attempts >= attempts:
 		return v1alpha1.ReasonAttemptsUsedUp, fmt.Sprintf("%d runs were started for this outage, which is the maximum (spec.maxAttempts); continue manually", outage.Attempts)
-	case o.Policy.Spec.Mode == v1alpha1.FailoverAutomatic && len(o.Sightings) > 0 && dead == "":
+	case o.Automatic() && len(o.Sightings) > 0 && dead == "":
 		return v1alpha1.ReasonNoSecondOpinion, "no observer reports that the cluster is dead, which spec.mode Automatic requires"
 	}
 	return "", ""

@@ -34,6 +34,9 @@ type Observation struct {
 	Policy *v1alpha1.FailoverPolicy
 	// Problem is why the policy cannot watch anything. ProblemReason is one word.
 	Problem, ProblemReason string
+	// CannotAct is why the policy can create no run, and ProposesOnly why its runs need approval although its mode
+	// is Automatic. It watches the cluster either way.
+	CannotAct, CannotActReason, ProposesOnly string
 	// WouldFail is why a run would fail if it started now. The policy stays active.
 	WouldFail string
 	// Cluster is the UID of the watched cluster; empty when there is none.
@@ -54,6 +57,13 @@ type Observation struct {
 	// Failed is that run if its commit did not come up and a recovery point can replace it. It is also set
 	// after the outage, which ends as soon as the dead cluster is gone.
 	Failed *v1alpha1.RecoveryRun
+	// Since are the runs for the watched cluster that had not finished when the last outage began.
+	Since []*v1alpha1.RecoveryRun
+}
+
+// Automatic reports whether the runs of the policy start without approval.
+func (o Observation) Automatic() bool {
+	return o.Policy.Spec.Mode == v1alpha1.FailoverAutomatic && o.ProposesOnly == ""
 }
 
 // Barrier blocks a run after an outage.
@@ -105,8 +115,10 @@ const (
 	Repeat Action = "Repeat"
 	// Withdraw cancels the run, because the outage is over.
 	Withdraw Action = "Withdraw"
-	// End records that the outage is over.
+	// End records that the dead cluster works again or is gone.
 	End Action = "End"
+	// Resolve records that users have a cluster again. Without a message, it takes that back.
+	Resolve Action = "Resolve"
 )
 
 // Decision is one action with its details.
@@ -141,6 +153,9 @@ func Decide(o Observation) Decision {
 	if (d.Action == Rest || d.Action == Request) && repeats(o) {
 		d.Action, d.Message = Repeat, fmt.Sprintf("run %s could not bring up commit %.12s, so the last verified recovery point is used", o.Failed.Name, o.Failed.Status.FallbackDue.Commit)
 	}
+	if how, changed := resolution(o, verdict); changed && d.Action == Rest {
+		d.Action, d.Message = Resolve, how
+	}
 	return d
 }
 
@@ -151,7 +166,7 @@ const repeatWithin = time.Hour
 // repeats reports whether the failed run is repeated. The cooldown and the attempts do not apply, because the
 // repetition has no fallback of its own. That run itself checks holds, and what other runs have done since.
 func repeats(o Observation) bool {
-	return o.Failed != nil && o.Problem == "" && !o.Policy.Spec.Suspend && o.Now.Before(o.Failed.Status.FinishedAt.Add(repeatWithin))
+	return o.Failed != nil && o.Problem == "" && o.CannotAct == "" && !o.Policy.Spec.Suspend && o.Now.Before(o.Failed.Status.FinishedAt.Add(repeatWithin))
 }
 
 // Current returns the current outage of a policy; nil when there is none.

@@ -12,8 +12,8 @@ import (
 const LabelPolicy = "refloat.dev/failover-policy"
 
 // RunFor returns the run for the current outage, with the evidence.
-func RunFor(policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan, o Observation, reason string) *v1alpha1.RecoveryRun {
-	outage := policy.Status.Outage
+func RunFor(o Observation, plan *v1alpha1.RecoveryPlan, reason string) *v1alpha1.RecoveryRun {
+	policy, outage := o.Policy, o.Policy.Status.Outage
 	run := &v1alpha1.RecoveryRun{
 		ObjectMeta: nextRun(policy, outage, plan.Name),
 		Spec: v1alpha1.RecoveryRunSpec{
@@ -22,7 +22,7 @@ func RunFor(policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan, o Obse
 			Proposal: &v1alpha1.Proposal{
 				PolicyRef: v1alpha1.PolicyReference{Name: policy.Name}, UID: policy.UID,
 				ClusterUID: outage.ClusterUID, OutageSince: outage.Since,
-				NeedsApproval: policy.Spec.Mode != v1alpha1.FailoverAutomatic,
+				NeedsApproval: !o.Automatic(),
 				Evidence:      Evidence(o),
 			},
 		},
@@ -36,11 +36,12 @@ func RunFor(policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan, o Obse
 
 // RepetitionOf returns the run that uses a recovery point in the place of a failed one. If either the policy or
 // the failed run needs an approval, it needs one of its own.
-func RepetitionOf(policy *v1alpha1.FailoverPolicy, failed *v1alpha1.RecoveryRun, reason string) *v1alpha1.RecoveryRun {
+func RepetitionOf(o Observation, reason string) *v1alpha1.RecoveryRun {
+	policy, failed := o.Policy, o.Failed
 	outage, first := policy.Status.Outage, failed.Spec.DeepCopy()
 	proposal := first.Proposal
 	proposal.Skipped = failed.Status.FallbackDue.DeepCopy()
-	proposal.NeedsApproval = proposal.NeedsApproval || policy.Spec.Mode != v1alpha1.FailoverAutomatic
+	proposal.NeedsApproval = proposal.NeedsApproval || !o.Automatic()
 	if first.Operation == v1alpha1.OperationRebuild {
 		proposal.ClusterUID = failed.Status.Target.UID
 	}

@@ -30,7 +30,7 @@ func LockedClusters(o recovery.Observation) []string {
 	case o.Plan != nil:
 		names = []string{o.Plan.Spec.Cluster.Name}
 		for _, side := range []*v1alpha1.RecoveryPlan{o.Sides.From, o.Sides.To} {
-			if side != nil {
+			if side != nil && recovery.FailsOver(o.Run) {
 				names = append(names, side.Spec.Cluster.Name)
 			}
 		}
@@ -59,13 +59,16 @@ func rank(s recovery.LockState) int {
 // Pointless returns why a failover cannot be carried out now.
 func Pointless(o recovery.Observation) *recovery.Fault {
 	run, sides := o.Run, o.Sides
-	if !recovery.FailsOver(run) {
-		return sides.Fault // only a failback brings back a fenced cluster
-	}
 	missing := func(plan string) *recovery.Fault {
 		return recovery.Faultf(v1alpha1.ReasonPlanNotFound, "RecoveryPlan %s/%s does not exist; create it, then start another run", run.Namespace, plan)
 	}
 	switch {
+	case run.Spec.Rehearses != nil && sides.From == nil:
+		return missing(run.Spec.Rehearses.Name)
+	case run.Spec.Rehearses != nil:
+		return WhyNoRehearsal(sides.From, o.Plan)
+	case !recovery.FailsOver(run):
+		return sides.Fault // only a failback brings back a fenced cluster
 	case run.Spec.Failover == nil:
 		return recovery.Faultf(v1alpha1.ReasonNoFailover, "spec.failover of run %s is not set: it names the plan that takes over", run.Name)
 	case sides.Fault != nil:
@@ -75,10 +78,13 @@ func Pointless(o recovery.Observation) *recovery.Fault {
 	case sides.From == nil:
 		return missing(sides.FromName)
 	case sides.From.Spec.Cluster.Name == sides.To.Spec.Cluster.Name:
-		return recovery.Faultf(v1alpha1.ReasonSameCluster, "plans %s and %s are for the same cluster, %s; set another spec.cluster.name in plan %s",
-			sides.From.Name, sides.To.Name, sides.To.Spec.Cluster.Name, sides.To.Name)
+		return sameCluster(sides.From, sides.To)
 	}
 	return nil
+}
+
+func sameCluster(from, to *v1alpha1.RecoveryPlan) *recovery.Fault {
+	return recovery.Faultf(v1alpha1.ReasonSameCluster, "plans %s and %s are for the same cluster, %s; set another spec.cluster.name in plan %[2]s", from.Name, to.Name, to.Spec.Cluster.Name)
 }
 
 // ConfirmedCluster returns the cluster that the run deletes. Its name has to match the confirmed

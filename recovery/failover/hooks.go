@@ -63,13 +63,13 @@ func unanswered(f *v1alpha1.FailoverRecord, calls []recovery.Call) *recovery.Cal
 // PendingCall returns the hook that the current phase calls or is about to call; nil if none is
 // left.
 func PendingCall(run *v1alpha1.RecoveryRun) *recovery.Call {
-	f, current := run.Status.Failover, recovery.Current(run)
+	f, current := recovery.Hooked(run), recovery.Current(run)
 	if f == nil || current == nil {
 		return nil
 	}
 	switch current.Name {
 	case v1alpha1.PhaseFence:
-		if steps.DrainsYet(run) {
+		if recovery.FailsOver(run) && steps.DrainsYet(run) {
 			return nil
 		}
 		return unanswered(f, fenceCalls(f))
@@ -87,7 +87,7 @@ func PendingCall(run *v1alpha1.RecoveryRun) *recovery.Call {
 // calling returns the next step of a hook call, which is recorded before it is sent. fail decides
 // what follows an unsuccessful call.
 func calling(o recovery.Observation, call *recovery.Call, fail func(*recovery.Fault) recovery.Decision) recovery.Decision {
-	if recovery.HookRecord(o.Run.Status.Failover, call.Name) == nil {
+	if recovery.HookRecord(recovery.Hooked(o.Run), call.Name) == nil {
 		return recovery.Decision{Action: recovery.RecordCall}
 	}
 	if o.Work.State == recovery.WorkFailed {
@@ -101,12 +101,13 @@ func calling(o recovery.Observation, call *recovery.Call, fail func(*recovery.Fa
 
 // RecordCalled records that a hook is about to be called.
 func RecordCalled(run *v1alpha1.RecoveryRun, name string, now time.Time) {
-	run.Status.Failover.Hooks = append(run.Status.Failover.Hooks, v1alpha1.HookRecord{Name: name, SentAt: *recovery.Micro(now)})
+	f := recovery.Hooked(run)
+	f.Hooks = append(f.Hooks, v1alpha1.HookRecord{Name: name, SentAt: *recovery.Micro(now)})
 }
 
 // RecordAnswered stores the successful answer of a hook.
 func RecordAnswered(run *v1alpha1.RecoveryRun, name, answer string, now time.Time) {
-	if h := recovery.HookRecord(run.Status.Failover, name); h != nil {
+	if h := recovery.HookRecord(recovery.Hooked(run), name); h != nil {
 		h.AnsweredAt, h.Answer = recovery.Micro(now), text.Shorten(answer, maxAnswer)
 	}
 	if name == "fence"+recovery.Again {

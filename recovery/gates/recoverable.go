@@ -107,7 +107,7 @@ func FallbackDue(run *v1alpha1.RecoveryRun) *v1alpha1.SkippedCommit {
 func notUp(run *v1alpha1.RecoveryRun) string {
 	for _, kind := range []string{v1alpha1.ConditionClusterProvisioned, v1alpha1.ConditionStateApplied, v1alpha1.ConditionVerified} {
 		c := meta.FindStatusCondition(run.Status.Conditions, kind)
-		if c != nil && c.Status == metav1.ConditionFalse && slices.Contains([]string{v1alpha1.ReasonTimedOut, v1alpha1.ReasonWavesFailed, v1alpha1.ReasonNotApplied, v1alpha1.ReasonNotMatching, v1alpha1.ReasonNotRestored}, c.Reason) {
+		if c != nil && c.Status == metav1.ConditionFalse && slices.Contains([]string{v1alpha1.ReasonTimedOut, v1alpha1.ReasonWavesFailed, v1alpha1.ReasonNotApplied, v1alpha1.ReasonNotMatching, v1alpha1.ReasonNotRestored, v1alpha1.ReasonCheckFailed}, c.Reason) {
 			return c.Message
 		}
 	}

@@ -74,7 +74,7 @@ func beyond(plan string, runs []v1alpha1.RecoveryRun, tooMuch func(run *v1alpha1
 	var old []*v1alpha1.RecoveryRun
 	for _, run := range finished {
 		count[run.Spec.Operation]++
-		if tooMuch(run, count[run.Spec.Operation]) && !needed[run.UID] && len(run.Finalizers) == 0 && run.DeletionTimestamp == nil {
+		if tooMuch(run, count[run.Spec.Operation]) && !needed[run.UID] && !HasWork(run) && run.DeletionTimestamp == nil {
 			old = append(old, run)
 		}
 	}

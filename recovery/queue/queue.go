@@ -113,6 +113,9 @@ func Behind(run *v1alpha1.RecoveryRun, all []v1alpha1.RecoveryRun, taken map[typ
 		return ""
 	}
 	working, waiting := limits.occupied(all, taken)
+	if !slices.ContainsFunc(waiting, func(other *v1alpha1.RecoveryRun) bool { return other.UID == run.UID }) && WaitsForPlan(run) {
+		waiting = append(waiting, run) // that wait is over
+	}
 	full := working.full(own) // the usual case, which needs no sorting
 	if full.limit == 0 {
 		full = limits.turns(working, waiting)[run.UID]
@@ -163,10 +166,16 @@ func (l Limits) turns(working places, waiting []*v1alpha1.RecoveryRun) map[types
 	return behind
 }
 
-// waits reports whether a run waits in a queue. Suspended and cancelled runs do not.
+// waits reports whether a run waits in a queue. Suspended and cancelled runs do not. Neither does one that waits
+// for another plan, whose run would otherwise never get its place.
 func waits(run *v1alpha1.RecoveryRun) bool {
 	return run.Spec.Schedule != nil && run.Status.StartedAt == nil && run.Status.FinishedAt == nil &&
-		run.Spec.Cancel == nil && !run.Spec.Suspend && run.DeletionTimestamp == nil
+		run.Spec.Cancel == nil && !run.Spec.Suspend && run.DeletionTimestamp == nil && !WaitsForPlan(run)
+}
+
+// WaitsForPlan reports whether a run waits for the cluster of another plan.
+func WaitsForPlan(run *v1alpha1.RecoveryRun) bool {
+	return run.Status.Waiting != nil && run.Status.Waiting.Reason == v1alpha1.ReasonOtherPlan
 }
 
 // compare orders the runs in a queue: drills last, then by priority, then by due time.

@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery"
 )
 
 // Fields by which runs can be selected.
@@ -88,5 +89,5 @@ func Index(ctx context.Context, indexer client.FieldIndexer) error {
 // HasWork selects runs that still have something to do.
 func HasWork(o client.Object) bool {
 	run, ok := o.(*v1alpha1.RecoveryRun)
-	return ok && (run.Status.FinishedAt == nil || len(run.Finalizers) > 0)
+	return ok && (run.Status.FinishedAt == nil || len(run.Finalizers) > 0 || recovery.HasNewNotes(run))
 }

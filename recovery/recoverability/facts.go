@@ -19,6 +19,7 @@ type Check string
 // The checks, in the order in which they are listed.
 const (
 	CheckActive           Check = "Active"
+	CheckAfter            Check = "After"
 	CheckOwnership        Check = "Ownership"
 	CheckGit              Check = "Git"
 	CheckSecrets          Check = "Secrets"
@@ -55,7 +56,7 @@ var order = map[Check]int{}
 
 func init() { //nolint:gochecknoinits // a table of the constants above
 	for i, c := range []Check{
-		CheckActive, CheckOwnership, CheckGit, CheckSecrets, CheckBootstrapSecrets, CheckDecryption, CheckCharts, CheckSources, CheckImages, CheckRendering, CheckLint, CheckOldCluster, CheckValidation, CheckManagement,
+		CheckActive, CheckAfter, CheckOwnership, CheckGit, CheckSecrets, CheckBootstrapSecrets, CheckDecryption, CheckCharts, CheckSources, CheckImages, CheckRendering, CheckLint, CheckOldCluster, CheckValidation, CheckManagement,
 		CheckClusterManifest, CheckRights, CheckClusterAPI, CheckVersion, CheckLeftovers, CheckRecoveryPoint, CheckData, CheckExpiry, CheckSchedule, CheckChanges, CheckHubs, CheckApprovals, CheckDrill, CheckLastDrill, CheckRecoveryTime, CheckItself,
 	} {
 		order[c] = i

@@ -34,7 +34,7 @@ func Build(run *v1alpha1.RecoveryRun, earlier *Report) *Report {
 	if p := s.Previous; p != nil && p.DeleteRequestedAt != nil && p.RecalledAt == nil && !unsure {
 		r.Deleted = p.Deletes
 	}
-	r.Hubs, r.Differences = s.Hubs, s.Differences
+	r.Hubs, r.Differences, r.Checks = s.Hubs, s.Differences, s.Checks
 	r.outcome(run)
 	r.asked(run)
 	r.pinned(run)
@@ -57,6 +57,16 @@ func Build(run *v1alpha1.RecoveryRun, earlier *Report) *Report {
 		r.CriticalPath, r.Deviations = PathOf(r), DeviationsOf(r)
 	}
 	return r
+}
+
+// Current returns the stored report of a run with what has happened since: the notes of users, and the progress of a
+// run that had not finished. stored may be nil.
+func Current(run *v1alpha1.RecoveryRun, stored *Report) *Report {
+	if stored == nil || stored.FinishedAt == nil {
+		stored = Build(run, stored)
+	}
+	stored.UserNotes = run.Spec.Notes
+	return stored
 }
 
 func (r *Report) asked(run *v1alpha1.RecoveryRun) {
@@ -96,7 +106,7 @@ func (r *Report) asked(run *v1alpha1.RecoveryRun) {
 
 func (r *Report) outcome(run *v1alpha1.RecoveryRun) {
 	s := run.Status
-	r.Outcome = s.Outcome
+	r.Outcome, r.DownSince = s.Outcome, timeOf(s.DownSince)
 	if s.FinishedAt != nil {
 		r.Result = v1alpha1.ResultSucceeded
 	}
@@ -109,6 +119,15 @@ func (r *Report) outcome(run *v1alpha1.RecoveryRun) {
 	if s.StartedAt != nil && recovery.RecoveredAt(run) != nil {
 		took := recovery.RecoveryTime(run).Seconds()
 		r.RecoveryTimeSeconds = &took
+		if s.DownSince != nil {
+			r.DowntimeSeconds = new(recovery.RecoveredAt(run).Sub(s.DownSince.Time).Seconds())
+		}
+	}
+	if f := recovery.Hooked(run); f != nil {
+		r.Hooks = f.Hooks
+	}
+	if of := run.Spec.Rehearses; of != nil {
+		r.Rehearsed = of.Name
 	}
 	if cleaned := meta.FindStatusCondition(s.Conditions, v1alpha1.ConditionCleanedUp); cleaned != nil {
 		ok := cleaned.Status == metav1.ConditionTrue

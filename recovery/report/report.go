@@ -56,6 +56,16 @@ type Report struct {
 	// absent when it was not.
 	RecoveryTimeSeconds *float64   `json:"recoveryTimeSeconds,omitempty"`
 	Objective           *Objective `json:"objective,omitempty"`
+	// DownSince is the first failed probe of an outage, and DowntimeSeconds the time from then until the recovery.
+	DownSince       *time.Time `json:"downSince,omitempty"`
+	DowntimeSeconds *float64   `json:"downtimeSeconds,omitempty"`
+	// Checks are the results of the plan's own checks.
+	Checks []v1alpha1.CheckResult `json:"checks,omitempty"`
+	// Rehearsed is the plan whose failover a drill rehearsed, and Hooks are the calls of that or of a failover.
+	Rehearsed string                `json:"rehearsed,omitempty"`
+	Hooks     []v1alpha1.HookRecord `json:"hooks,omitempty"`
+	// UserNotes are what users added after the run.
+	UserNotes []v1alpha1.RunNote `json:"userNotes,omitempty"`
 	// Data is what the run backed up or restored. DataObjective is absent if there was nothing to compare.
 	Data          *v1alpha1.DataRecord `json:"data,omitempty"`
 	DataObjective *DataObjective       `json:"dataObjective,omitempty"`

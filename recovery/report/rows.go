@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -54,6 +55,9 @@ func (r *Report) RequestRows() []Row {
 	add := func(name, value string) { rows = append(rows, Row{Name: name, Value: value}) }
 	add("requested by", r.RequestedBy)
 	add("reason", r.Reason)
+	if r.Rehearsed != "" {
+		add("rehearsal", fmt.Sprintf("of the failover from plan %s to plan %s", r.Rehearsed, r.Plan))
+	}
 	if s := r.Schedule; s != nil {
 		add("by schedule", fmt.Sprintf("%s, for %s, due %s", s.Name, s.Nominal, timestamp(&s.Due)))
 		add("ready by", timestamp(s.ReadyBy))
@@ -99,15 +103,23 @@ func (r *Report) SourceRows() []Row {
 	return filled(append(rows, r.Exposure.Rows()...))
 }
 
-// ResultRows have the recovery time, the lost writes, the change since the last comparable run, and the cleanup.
+// ResultRows have the recovery time, the downtime, the lost writes, the change since the last comparable run, the
+// checks and hooks, the cleanup, and the notes of users.
 func (r *Report) ResultRows() []Row {
-	rows := []Row{r.recoveryTimeRow(), r.LostWritesRow()}
+	rows := []Row{r.recoveryTimeRow(), r.downtimeRow(), r.LostWritesRow()}
 	if c := r.Changed(); c != nil {
 		row := Row{Name: "time difference", Value: fmt.Sprintf("%+.1fs", c.Seconds), Note: fmt.Sprintf("%+.0f%% compared with run %s", c.Percent, c.Against)}
 		if c.Phase != "" {
 			row.Note += fmt.Sprintf(", most of it in %s: %+.1fs", c.Phase, c.PhaseSeconds)
 		}
 		rows = append(rows, row)
+	}
+	for _, c := range r.Checks {
+		rating := map[v1alpha1.CheckOutcome]Rating{v1alpha1.CheckPassed: Good, v1alpha1.CheckFailed: Bad, v1alpha1.CheckNotProvable: Warning}[c.Outcome]
+		rows = append(rows, Row{Name: "check", Value: fmt.Sprintf("%s: %s after %s", c.Name, c.Outcome, Seconds(c.Took.Seconds())), Note: c.Message, Rating: rating})
+	}
+	for _, h := range r.Hooks {
+		rows = append(rows, Row{Name: "hook", Value: h.Name + ": " + cmp.Or(h.Answer, "did not succeed")})
 	}
 	if r.CleanedUp != nil {
 		row := Row{Name: "cleaned up", Value: "yes", Rating: Good}
@@ -116,7 +128,24 @@ func (r *Report) ResultRows() []Row {
 		}
 		rows = append(rows, row)
 	}
+	for _, n := range r.UserNotes {
+		rows = append(rows, Row{Name: "note", Value: n.Text, Note: n.By + " at " + timestamp(&n.At.Time)})
+		for _, action := range n.Actions {
+			rows = append(rows, Row{Name: "action", Value: action})
+		}
+	}
 	return filled(rows)
+}
+
+// downtimeRow has no value without an outage.
+func (r *Report) downtimeRow() Row {
+	row := Row{Name: "downtime", Note: "from the first failed probe at " + timestamp(r.DownSince)}
+	if r.DowntimeSeconds != nil {
+		row.Value = Seconds(*r.DowntimeSeconds)
+	} else if r.DownSince != nil {
+		row.Value = "not ended by this run"
+	}
+	return row
 }
 
 // recoveryTimeRow has no value if there is neither a recovery time nor a missed objective.

@@ -2,7 +2,9 @@ package steps
 
 import (
 	"cmp"
+	"fmt"
 	"net/netip"
+	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests/drill"
@@ -83,4 +85,34 @@ func WhenOutranked(o recovery.Observation) *recovery.Decision {
 	}
 	d := recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonInterrupted, "the drill was stopped for run %s of the same plan, which is more urgent; its temporary cluster, if any, is deleted", o.MoreUrgent))
 	return &d
+}
+
+// Keep leaves the copy of a drill to users until its time is over. The drill has its result, so it needs no lock.
+func Keep(o recovery.Observation) recovery.Decision {
+	run, name := o.Run, o.Run.Status.Target.Name
+	until := recovery.Current(run).StartedAt.Time
+	if run.Spec.Keep != nil {
+		until = until.Add(min(run.Spec.Keep.Duration, recovery.LongestLimit))
+	}
+	over := ""
+	switch failure := run.Status.Failure; {
+	case run.Spec.Cancel != nil:
+		over = "the run was cancelled"
+	case run.DeletionTimestamp != nil:
+		over = "the run was deleted"
+	case failure != nil && failure.Reason == v1alpha1.ReasonInterrupted:
+		over = "another run needs the resources"
+	case !o.Cluster.Exists || !o.Cluster.DeletingSince.IsZero():
+		over = "Cluster " + name + " does not exist"
+	case !o.Now.Before(until):
+		over = "Cluster " + name + " was kept for as long as requested"
+	case o.Lock.State == recovery.LockMine:
+		return recovery.Decision{Action: recovery.ReleaseLock}
+	default:
+		return recovery.Decision{
+			Action: recovery.Wait, Reason: v1alpha1.ReasonKept, Until: until, Again: until.Sub(o.Now),
+			Waiting: fmt.Sprintf("%s, when Cluster %s of the drill is deleted", until.UTC().Format(time.RFC3339), name),
+		}
+	}
+	return recovery.Decision{Action: recovery.Advance, Message: over}
 }

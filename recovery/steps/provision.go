@@ -5,6 +5,7 @@ package steps
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -210,7 +211,7 @@ const markPatience = time.Minute
 func Verification(o recovery.Observation) recovery.Decision {
 	if o.Run.Status.RecoveredAt != nil {
 		if meta.IsStatusConditionTrue(o.Cluster.Conditions, v1alpha1.ConditionGitStateApplied) {
-			return recovery.Decision{Action: recovery.Advance, Message: recovery.Verdict(o.Run.Status.Verification)}
+			return recovery.Decision{Action: recovery.Advance, Message: recovery.Verdict(o.Run.Status.Verification) + checked(o.Run.Status.Checks)}
 		}
 		if o.Run.Status.Waiting != nil && !o.Now.Before(o.Run.Status.RecoveredAt.Add(markPatience)) {
 			return recovery.Decision{Action: recovery.Advance, Message: fmt.Sprintf("%s; the condition %s could not be set on Cluster %s",
@@ -227,4 +228,16 @@ func Verification(o recovery.Observation) recovery.Decision {
 		return WithMaterials(o, func() recovery.Decision { return recovery.Decision{Action: recovery.Verify} })
 	}
 	return recovery.During(o, o.Work, recovery.Verify, recovery.RecordVerification, "the comparison of the cluster with Git")
+}
+
+// checked counts the plan's own checks of a verified run, for the end of a message.
+func checked(results []v1alpha1.CheckResult) string {
+	passed := len(slices.DeleteFunc(slices.Clone(results), func(r v1alpha1.CheckResult) bool { return r.Outcome != v1alpha1.CheckPassed }))
+	switch {
+	case len(results) == 0:
+		return ""
+	case passed < len(results):
+		return fmt.Sprintf("; %s passed, %d not provable", text.Count(passed, "check"), len(results)-passed)
+	}
+	return "; " + text.Count(passed, "check") + " passed"
 }

@@ -67,7 +67,7 @@ func (p *pass) observe(ctx context.Context, plan *v1alpha1.RecoveryPlan, known *
 		return seen, fmt.Errorf("list the runs: %w", err)
 	}
 	seen.Pace, _ = p.table.PaceOf(p.schedule, plan, runs.Items)
-	seen.Pace.Behind = schedules.Behind(p.behind, seen.Pace.Expected)
+	seen.Pace.Behind = max(schedules.Behind(p.behind, seen.Pace.Expected), p.chained)
 	failed := p.history(runs.Items, plan.Name, &seen)
 	if seen.Mended = mended(plan, runs.Items, known.Rebuild); !seen.Mended.IsZero() {
 		seen.Skipped = nil // the next run tries the current commit

@@ -106,6 +106,8 @@ type pass struct {
 	now      time.Time
 	// behind is the number of rounds of rebuilds that come after the current plan.
 	behind int
+	// chained is the time for the plans that wait for it.
+	chained time.Duration
 	// beyond is how many selected plans are ignored because of MaxPlans.
 	beyond int
 	// news are events that are sent after the status was written.
@@ -153,11 +155,12 @@ func (p *pass) run(ctx context.Context) (time.Time, error) {
 func (p *pass) each(ctx context.Context, plans []*v1alpha1.RecoveryPlan) (time.Time, error) {
 	var again time.Time
 	var first error
-	ahead, rounds := upcoming{}, p.rounds(plans)
-	for i, plan := range plans {
-		known := &p.schedule.Status.Plans[i]
-		p.behind = rounds[i]
+	ahead, rounds, chains := upcoming{}, p.rounds(plans), schedules.Chains{}
+	for _, i := range schedules.DependentsFirst(plans) {
+		plan, known := plans[i], &p.schedule.Status.Plans[i]
+		p.behind, p.chained = rounds[i], chains[plan.Name]
 		at, seen, err := p.plan(ctx, plan, known)
+		chains.Add(plan, seen.Pace)
 		if err != nil && first == nil {
 			first = fmt.Errorf("plan %s: %w", plan.Name, err)
 		}

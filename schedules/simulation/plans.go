@@ -47,15 +47,17 @@ func (p *Plan) infrastructure() string {
 }
 
 // inRounds returns the plans of a schedule sorted by name. Each starts early enough for the rounds
-// that come after it.
+// and the plans that come after it.
 func inRounds(s Schedule, l schedules.Limits) []Plan {
 	plans := slices.SortedStableFunc(slices.Values(s.Plans), func(a, b Plan) int { return cmp.Compare(a.Name, b.Name) })
-	infrastructures := make([]string, len(plans))
+	infrastructures, objects := make([]string, len(plans)), make([]*v1alpha1.RecoveryPlan, len(plans))
 	for i := range plans {
-		infrastructures[i] = plans[i].infrastructure()
+		infrastructures[i], objects[i] = plans[i].infrastructure(), cmp.Or(plans[i].Object, &v1alpha1.RecoveryPlan{})
 	}
-	for i, rounds := range schedules.Rounds(infrastructures, schedules.Concurrency(s.Spec), l) {
-		plans[i].Pace.Behind = schedules.Behind(rounds, plans[i].Pace.Expected)
+	rounds, chains := schedules.Rounds(infrastructures, schedules.Concurrency(s.Spec), l), schedules.Chains{}
+	for _, i := range schedules.DependentsFirst(objects) {
+		plans[i].Pace.Behind = max(schedules.Behind(rounds[i], plans[i].Pace.Expected), chains[plans[i].Name])
+		chains.Add(objects[i], plans[i].Pace)
 	}
 	return plans
 }

@@ -151,6 +151,8 @@ func (r *Records) ObserveSides(ctx context.Context, o *recovery.Observation) err
 		var err error
 		if run.Spec.Operation == v1alpha1.OperationRebuild {
 			o.Sides.Fault, err = r.Replaced(ctx, o.Plan)
+		} else if of := run.Spec.Rehearses; of != nil {
+			o.Sides.From, err = r.PlanNamed(ctx, run.Namespace, of.Name)
 		}
 		return err
 	}

@@ -3,6 +3,7 @@
 package hooks
 
 import (
+	"cmp"
 	"context"
 	"errors"
 
@@ -36,7 +37,7 @@ type Body struct {
 	Plan      string    `json:"plan"`
 	Run       string    `json:"run"`
 	RunUID    types.UID `json:"runUID"`
-	Operation string    `json:"operation"`
+	Operation string    `json:"operation"` // Drill in a rehearsal
 	Reason    string    `json:"reason,omitempty"`
 	// Epoch of the active-cluster record. A receiver that has seen a higher one does nothing.
 	Epoch int64    `json:"epoch"`
@@ -85,8 +86,8 @@ func (c *Caller) Call(ctx context.Context, o recovery.Observation, call *recover
 }
 
 func (c *Caller) bodyOf(ctx context.Context, run *v1alpha1.RecoveryRun, call *recovery.Call) Body {
-	f, from := run.Status.Failover, run.Status.Previous
-	if old := recovery.Isolated(run); old != nil { // the plan replaces its own cluster
+	f, from := recovery.Hooked(run), run.Status.Previous
+	if old := recovery.Isolated(run); old != nil && run.Status.Rehearsal == nil { // the plan replaces its own cluster
 		f, from = &v1alpha1.FailoverRecord{From: recovery.OutgoingSide(run), To: recovery.IncomingSide(run)}, old
 		f.From.Cluster = old.Name
 		if plan, err := c.Plan(ctx, run); err == nil && plan != nil && plan.Status.Active != nil {
@@ -94,11 +95,13 @@ func (c *Caller) bodyOf(ctx context.Context, run *v1alpha1.RecoveryRun, call *re
 		}
 	}
 	side := func(s v1alpha1.FailoverSide, inc *v1alpha1.Incarnation) hookSide {
-		h := hookSide{Plan: s.Plan, Cluster: s.Cluster}
-		if inc == nil || inc.UID == "" {
+		if inc == nil {
+			return hookSide{Plan: s.Plan, Cluster: s.Cluster}
+		}
+		h := hookSide{Plan: s.Plan, Cluster: inc.Name, UID: inc.UID}
+		if inc.UID == "" {
 			return h
 		}
-		h.UID = inc.UID
 		// The message is valid without the address, and the other cluster may be unreachable.
 		clusters, err := c.ClustersOf(ctx, run, inc.Name)
 		if err != nil {
@@ -110,7 +113,7 @@ func (c *Caller) bodyOf(ctx context.Context, run *v1alpha1.RecoveryRun, call *re
 		return h
 	}
 	return Body{
-		Kind: call.Kind, Hook: call.Name, Namespace: run.Namespace, Plan: run.Spec.PlanRef.Name, Run: run.Name, RunUID: run.UID,
+		Kind: call.Kind, Hook: call.Name, Namespace: run.Namespace, Plan: cmp.Or(run.Spec.Rehearses, &run.Spec.PlanRef).Name, Run: run.Name, RunUID: run.UID,
 		Operation: string(run.Spec.Operation), Reason: run.Spec.Reason, Epoch: f.Epoch,
 		From: side(f.From, from), To: side(f.To, run.Status.Target),
 	}

@@ -152,6 +152,9 @@ func (r *Observer) ending(ctx context.Context, o *recovery.Observation) {
 }
 
 func (r *Observer) queued(ctx context.Context, o *recovery.Observation) (err error) {
+	if err = r.others(ctx, o); err != nil {
+		return err
+	}
 	if o.Behind, err = r.turn(ctx, *o); err != nil {
 		return err
 	}

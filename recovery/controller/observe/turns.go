@@ -11,6 +11,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
 
@@ -27,7 +28,7 @@ const turnLasts = time.Minute
 // turn returns what a scheduled run waits for before it starts. The cache lags behind, so the
 // places that were given are remembered.
 func (r *Observer) turn(ctx context.Context, o recovery.Observation) (string, error) {
-	if o.Run.Spec.Schedule == nil || o.Lock.State == recovery.LockMine {
+	if other, _ := gates.AfterOthers(o); o.Run.Spec.Schedule == nil || other.Waiting != "" || o.Lock.State == recovery.LockMine {
 		return "", nil
 	}
 	t := &r.turns

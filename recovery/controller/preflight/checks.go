@@ -48,6 +48,10 @@ var checks = []struct {
 	}},
 	// No workload needs an object that waits for it. An evaluation gets this from lint.
 	{deletions | drills, ofCommit((*Checker).applyOrderFinishes), nil},
+	// The manifests have the CronJobs of the plan's own checks.
+	{deletions | drills | failovers, ofCommit((*Checker).checksDefined), same(recoverability.CheckRendering, (*Checker).checksDefined)},
+	// The failover that a drill rehearses would not be refused.
+	{drills, (*Checker).failoverPossible, aboutTheRequest},
 	// Another run did not do the same a moment ago.
 	{deletions, (*Checker).notJustRebuilt, aboutTheRequest},
 	// No Cluster has the temporary name.

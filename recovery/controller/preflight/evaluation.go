@@ -90,6 +90,7 @@ type step struct {
 // startChecks are for what stops a run before or after its preflight.
 var startChecks = []step{
 	{checkEach, recoverability.CheckActive, (*evaluation).serves},
+	{checkEach, recoverability.CheckAfter, (*evaluation).ordered},
 	{checkEach, recoverability.CheckApprovals, (*evaluation).approvable},
 }
 

@@ -11,7 +11,7 @@ import (
 
 var (
 	clusterDead = prometheus.NewGaugeVec(prometheus.GaugeOpts{
-		Name: "refloat_failover_cluster_dead", Help: "1 while the cluster of a policy counts as dead, or looks dead while the breaker is open.",
+		Name: "refloat_failover_cluster_dead", Help: "1 from an outage until a cluster is verified or answers again, and while the cluster looks dead while the breaker is open.",
 	}, []string{"namespace", "policy"})
 	policyArmed = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "refloat_failover_armed", Help: "1 while an outage would start a run.",
@@ -39,7 +39,7 @@ func observe(policy *v1alpha1.FailoverPolicy, d detection.Decision) {
 		}
 		g.WithLabelValues(policy.Namespace, policy.Name).Set(value)
 	}
-	set(clusterDead, detection.Current(policy) != nil || detection.BehindBreaker(policy))
+	set(clusterDead, detection.Unresolved(policy) != nil || detection.BehindBreaker(policy))
 	set(policyArmed, meta.IsStatusConditionTrue(policy.Status.Conditions, v1alpha1.ConditionArmed))
 	if d.Action == detection.Request {
 		runsRequested.WithLabelValues(policy.Namespace, policy.Name).Inc()

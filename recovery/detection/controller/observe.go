@@ -28,10 +28,7 @@ import (
 func (r *Reconciler) observe(ctx context.Context, policy *v1alpha1.FailoverPolicy) (detection.Observation, *v1alpha1.RecoveryPlan, error) {
 	o := detection.Observation{Now: r.Clock.Now(), Policy: policy}
 	key := client.ObjectKeyFromObject(policy)
-	if err := r.lastRun(ctx, &o); err != nil {
-		return o, nil, err
-	}
-	if err := r.failedRun(ctx, &o); err != nil {
+	if err := cmp.Or(r.lastRun(ctx, &o), r.failedRun(ctx, &o), r.runsSince(ctx, &o)); err != nil {
 		return o, nil, err
 	}
 	plan, err := r.plan(ctx, &o)
@@ -73,7 +70,7 @@ func (r *Reconciler) observe(ctx context.Context, policy *v1alpha1.FailoverPolic
 	o.Breaker, o.From = r.board.judge(key, judgment{
 		verdict: detection.Judge(o.Samples, int(policy.Spec.Unhealthy.Quorum)), barrier: o.Barrier, seenAlive: detection.SeenAlive(o.Sightings),
 		open: armed != nil && armed.Reason == v1alpha1.ReasonBreakerOpen, rule: policy.Spec.Breaker,
-		automatic: policy.Spec.Mode == v1alpha1.FailoverAutomatic,
+		automatic: o.Automatic(),
 	}, o.Now)
 	return o, plan, nil
 }
@@ -98,7 +95,7 @@ func (r *Reconciler) remade(policy *v1alpha1.FailoverPolicy, seen capi.Observati
 	}
 }
 
-// plan returns the plan of a policy; nil when the policy cannot act for it.
+// plan returns the plan of a policy; nil when the policy cannot watch its cluster.
 func (r *Reconciler) plan(ctx context.Context, o *detection.Observation) (*v1alpha1.RecoveryPlan, error) {
 	policy := o.Policy
 	problem := func(reason, format string, args ...any) (*v1alpha1.RecoveryPlan, error) {
@@ -122,22 +119,7 @@ func (r *Reconciler) plan(ctx context.Context, o *detection.Observation) (*v1alp
 			return problem(v1alpha1.ReasonAnotherPolicy, "FailoverPolicy %s already watches this plan; delete one of the two", other.Name)
 		}
 	}
-	if why := refusedLater(policy, plan); why != "" {
-		return problem(v1alpha1.ReasonCannotAct, "%s", why)
-	}
-	if to := policy.Spec.Action.To; to != nil {
-		standby := &v1alpha1.RecoveryPlan{}
-		err := r.Client.Get(ctx, client.ObjectKey{Namespace: policy.Namespace, Name: to.Name}, standby)
-		switch {
-		case apierrors.IsNotFound(err):
-			return problem(v1alpha1.ReasonStandbyNotFound, "spec.action.to: RecoveryPlan %s not found in namespace %s", to.Name, policy.Namespace)
-		case err != nil:
-			return nil, fmt.Errorf("read plan %s: %w", to.Name, err)
-		case standby.Spec.Cluster.Name == plan.Spec.Cluster.Name:
-			return problem(v1alpha1.ReasonSameCluster, "spec.action.to: RecoveryPlan %s is for the watched cluster %s; use a plan for another cluster", to.Name, plan.Spec.Cluster.Name)
-		}
-	}
-	return plan, nil
+	return plan, r.limits(ctx, o, plan)
 }
 
 // before reports which of two policies for the same plan acts.
@@ -146,25 +128,6 @@ func before(a, b *v1alpha1.FailoverPolicy) bool {
 		return a.CreationTimestamp.Before(&b.CreationTimestamp)
 	}
 	return a.Name < b.Name
-}
-
-// refusedLater returns why the run that the policy would start can never work. The user learns it
-// now and not when the cluster is dead.
-func refusedLater(policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan) string {
-	t, automatic := plan.Spec.Teardown, policy.Spec.Mode == v1alpha1.FailoverAutomatic
-	elsewhere := policy.Spec.Action.Operation == v1alpha1.FailoverToStandby
-	deletes := !elsewhere || plan.Spec.Failover == nil || plan.Spec.Failover.Fence.Method != v1alpha1.FenceHook
-	switch {
-	case deletes && t.Policy == v1alpha1.TeardownForbidden:
-		return fmt.Sprintf("RecoveryPlan %s forbids deleting its cluster (spec.teardown.policy), which this policy requires", plan.Name)
-	case automatic && deletes && t.Policy == v1alpha1.TeardownNeedsApproval:
-		return fmt.Sprintf("RecoveryPlan %s requires approval to delete its cluster (spec.teardown.policy), so spec.mode cannot be Automatic", plan.Name)
-	case automatic && !elsewhere && t.Loss.Policy != v1alpha1.LossWarn && t.Loss.Unreachable != v1alpha1.UnreachableAllowRebuild:
-		return fmt.Sprintf("data loss is unknown for a dead cluster; for spec.mode Automatic, set spec.teardown.loss.unreachable of RecoveryPlan %s to AllowRebuild", plan.Name)
-	case automatic && len(policy.Spec.Observers) == 0 && len(Signals(policy)) < 2:
-		return "with a single signal, a broken network looks like a dead cluster; for spec.mode Automatic, add an observer or a second signal"
-	}
-	return ""
 }
 
 func (r *Reconciler) lastRun(ctx context.Context, o *detection.Observation) error {
@@ -205,6 +168,26 @@ func (r *Reconciler) failedRun(ctx context.Context, o *detection.Observation) er
 	}
 	if s := run.Status; requestedFor(o.Policy, outage, run) && s.FallbackDue != nil && s.FinishedAt != nil && s.Target != nil {
 		o.Failed = run
+	}
+	return nil
+}
+
+// runsSince finds the runs that can end the last outage for users.
+func (r *Reconciler) runsSince(ctx context.Context, o *detection.Observation) error {
+	outage := cmp.Or(detection.Unresolved(o.Policy), detection.Current(o.Policy))
+	if outage == nil {
+		return nil
+	}
+	all := &v1alpha1.RecoveryRunList{}
+	if err := r.Client.List(ctx, all, client.InNamespace(o.Policy.Namespace), client.UnsafeDisableDeepCopy); err != nil {
+		return fmt.Errorf("list runs: %w", err)
+	}
+	for i := range all.Items {
+		run, plan := &all.Items[i], o.Policy.Spec.PlanRef.Name
+		concerns := recovery.OutgoingSide(run).Plan == plan || recovery.IncomingSide(run).Plan == plan
+		if end := run.Status.FinishedAt; concerns && run.Spec.Operation != v1alpha1.OperationDrill && (end == nil || end.After(outage.Since.Time)) {
+			o.Since = append(o.Since, run)
+		}
 	}
 	return nil
 }

@@ -133,15 +133,20 @@ func (r *Reconciler) act(ctx context.Context, o detection.Observation, plan *v1a
 		}
 		s.Outage.Attempts++
 		s.Outage.Run, s.LastRequestedAt = name, &now
-		return policy, &news{corev1.EventTypeWarning, v1alpha1.ReasonRunRequested, fmt.Sprintf("%s run %s: %s", verb(policy), name, d.Message)}, nil
+		return policy, &news{corev1.EventTypeWarning, v1alpha1.ReasonRunRequested, fmt.Sprintf("%s run %s: %s", verb(o), name, d.Message)}, nil
 	case detection.Withdraw:
 		if err := r.withdraw(ctx, policy.Namespace, o.Run.Name, d.Message); err != nil {
 			return nil, nil, err
 		}
 		return policy, &news{corev1.EventTypeNormal, v1alpha1.ReasonRunWithdrawn, fmt.Sprintf("run %s: %s", o.Run.Name, d.Message)}, nil
 	case detection.End:
-		s.Outage.OverAt, s.Outage.Untouched = &now, o.Run.Harmless()
+		s.Outage.OverAt, s.Outage.Untouched, s.Outage.AwaitsRecovery = &now, o.Run.Harmless(), s.Outage.ResolvedAt == nil
 		return policy, &news{corev1.EventTypeNormal, v1alpha1.ReasonOutageOver, d.Message}, nil
+	case detection.Resolve:
+		s.Outage.ResolvedAt, s.Outage.Resolution, s.Outage.AwaitsRecovery = nil, detection.Clip(d.Message), false
+		if d.Message != "" {
+			s.Outage.ResolvedAt = &now
+		}
 	case detection.Rest:
 	}
 	return policy, opened(o, policy), nil
@@ -156,8 +161,8 @@ func opened(o detection.Observation, policy *v1alpha1.FailoverPolicy) *news {
 	return &news{corev1.EventTypeWarning, is.Reason, is.Message}
 }
 
-func verb(policy *v1alpha1.FailoverPolicy) string {
-	if policy.Spec.Mode == v1alpha1.FailoverAutomatic {
+func verb(o detection.Observation) string {
+	if o.Automatic() {
 		return "started"
 	}
 	return "proposed"
@@ -165,9 +170,14 @@ func verb(policy *v1alpha1.FailoverPolicy) string {
 
 func setConditions(o detection.Observation, policy *v1alpha1.FailoverPolicy, d detection.Decision) {
 	ready := metav1.Condition{Type: v1alpha1.ConditionReady, Status: metav1.ConditionTrue, Reason: v1alpha1.ReasonWatching, Message: "the policy is valid"}
-	if o.Problem != "" {
+	switch {
+	case o.Problem != "":
 		ready.Status, ready.Reason, ready.Message = metav1.ConditionFalse, o.ProblemReason, o.Problem
-	} else if o.WouldFail != "" {
+	case o.CannotAct != "":
+		ready.Status, ready.Reason, ready.Message = metav1.ConditionFalse, o.CannotActReason, "it watches the cluster, but can start no run: "+o.CannotAct
+	case o.ProposesOnly != "":
+		ready.Status, ready.Reason, ready.Message = metav1.ConditionFalse, v1alpha1.ReasonProposesOnly, "its runs wait for approval: "+o.ProposesOnly
+	case o.WouldFail != "":
 		ready.Status, ready.Reason, ready.Message = metav1.ConditionFalse, v1alpha1.ReasonWouldFail, detection.Clip("a run of this policy would fail now: "+o.WouldFail)
 	}
 	for _, c := range []metav1.Condition{ready, d.Healthy, d.Armed} {
@@ -206,9 +216,9 @@ func (r *Reconciler) requestRun(ctx context.Context, policy *v1alpha1.FailoverPo
 	if err != nil {
 		return "", err
 	}
-	run := detection.RunFor(policy, plan, o, d.Message)
+	run := detection.RunFor(o, plan, d.Message)
 	if d.Action == detection.Repeat {
-		run = detection.RepetitionOf(policy, o.Failed, d.Message)
+		run = detection.RepetitionOf(o, d.Message)
 	}
 	run.Spec.RequestedBy = me
 	err = r.Client.Create(ctx, run)

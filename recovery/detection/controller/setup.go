@@ -21,6 +21,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/ctrlopts"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/detection/probe"
 )
 
@@ -127,17 +128,18 @@ func plansOfRun(o client.Object) []string {
 	case !ok:
 		return nil
 	case run.Spec.Failover != nil:
-		return []string{run.Spec.PlanRef.Name, run.Spec.Failover.To.Name}
+		return []string{run.Spec.PlanRef.Name, run.Spec.Failover.To.Name, recovery.OutgoingSide(run).Plan}
 	}
 	return []string{run.Spec.PlanRef.Name}
 }
 
-// moved ignores the progress of runs, but passes their start, end and changed specs.
+// moved ignores the progress of runs, but passes their start, recovery, end and changed specs.
 var moved = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 	before, ok := e.ObjectOld.(*v1alpha1.RecoveryRun)
 	after, also := e.ObjectNew.(*v1alpha1.RecoveryRun)
 	return ok && also && ((before.Status.StartedAt == nil) != (after.Status.StartedAt == nil) ||
-		(before.Status.FinishedAt == nil) != (after.Status.FinishedAt == nil) || before.Generation != after.Generation)
+		(before.Status.FinishedAt == nil) != (after.Status.FinishedAt == nil) || before.Generation != after.Generation ||
+		(recovery.RecoveredAt(before) == nil) != (recovery.RecoveredAt(after) == nil))
 }}
 
 // watching maps an object that belongs to a plan to the policies that use this plan.

@@ -13,7 +13,53 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery/detection"
 )
+
+// limits finds what the policy can never do with its plans. The user learns it now, and not when the cluster is dead.
+func (r *Reconciler) limits(ctx context.Context, o *detection.Observation, plan *v1alpha1.RecoveryPlan) error {
+	policy := o.Policy
+	cannot := func(reason, format string, args ...any) {
+		o.CannotActReason, o.CannotAct = reason, fmt.Sprintf(format, args...)
+	}
+	if deletes(policy, plan) && plan.Spec.Teardown.Policy == v1alpha1.TeardownForbidden {
+		cannot(v1alpha1.ReasonCannotAct, "RecoveryPlan %s forbids deleting its cluster (spec.teardown.policy), which this policy requires", plan.Name)
+	}
+	o.ProposesOnly = whyNotAutomatic(policy, plan)
+	to := policy.Spec.Action.To
+	if to == nil {
+		return nil
+	}
+	standby := &v1alpha1.RecoveryPlan{}
+	switch err := r.Client.Get(ctx, client.ObjectKey{Namespace: policy.Namespace, Name: to.Name}, standby); {
+	case apierrors.IsNotFound(err):
+		cannot(v1alpha1.ReasonStandbyNotFound, "spec.action.to: RecoveryPlan %s not found in namespace %s", to.Name, policy.Namespace)
+	case err != nil:
+		return fmt.Errorf("read plan %s: %w", to.Name, err)
+	case standby.Spec.Cluster.Name == plan.Spec.Cluster.Name:
+		cannot(v1alpha1.ReasonSameCluster, "spec.action.to: RecoveryPlan %s is for the watched cluster %s; use a plan for another cluster", to.Name, plan.Spec.Cluster.Name)
+	}
+	return nil
+}
+
+// deletes reports whether the run of a policy deletes the watched cluster.
+func deletes(policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan) bool {
+	return policy.Spec.Action.Operation != v1alpha1.FailoverToStandby || plan.Spec.Failover == nil || plan.Spec.Failover.Fence.Method != v1alpha1.FenceHook
+}
+
+// whyNotAutomatic returns why a policy with the mode Automatic needs approvals; empty if it needs none.
+func whyNotAutomatic(policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan) string {
+	switch t := plan.Spec.Teardown; {
+	case policy.Spec.Mode != v1alpha1.FailoverAutomatic:
+	case deletes(policy, plan) && t.Policy == v1alpha1.TeardownNeedsApproval:
+		return fmt.Sprintf("RecoveryPlan %s requires approval to delete its cluster (spec.teardown.policy), so spec.mode cannot be Automatic", plan.Name)
+	case policy.Spec.Action.Operation != v1alpha1.FailoverToStandby && t.Loss.Policy != v1alpha1.LossWarn && t.Loss.Unreachable != v1alpha1.UnreachableAllowRebuild:
+		return fmt.Sprintf("data loss is unknown for a dead cluster; for spec.mode Automatic, set spec.teardown.loss.unreachable of RecoveryPlan %s to AllowRebuild", plan.Name)
+	case len(policy.Spec.Observers) == 0 && len(Signals(policy)) < 2:
+		return "with a single signal, a broken network looks like a dead cluster; for spec.mode Automatic, add an observer or a second signal"
+	}
+	return ""
+}
 
 // whyRunWouldFail returns why the preflight would refuse a run of the policy now; empty when no reason is
 // known. The policy stays active, because the cause may be fixed before an outage. For the same

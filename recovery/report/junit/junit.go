@@ -54,6 +54,16 @@ func phases(r *report.Report) junit.Suite {
 		}
 		s.Cases = append(s.Cases, c)
 	}
+	for _, check := range r.Checks {
+		c := junit.Case{Class: "refloat.checks", Name: check.Name, Time: junit.Seconds(check.Took.Seconds())}
+		switch check.Outcome {
+		case v1alpha1.CheckFailed:
+			c.Failure = failed(v1alpha1.ReasonCheckFailed, check.Message)
+		case v1alpha1.CheckNotProvable:
+			c.Skipped = &junit.Outcome{Message: check.Message}
+		}
+		s.Cases = append(s.Cases, c)
+	}
 	if r.Failure != nil && !blamed {
 		s.Cases = append(s.Cases, junit.Case{Class: "refloat.phases", Name: string(r.Failure.Phase), Failure: failed(r.Failure.Reason, r.Failure.Message)})
 	}

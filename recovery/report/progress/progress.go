@@ -79,6 +79,9 @@ func Outcome(run *v1alpha1.RecoveryRun) string {
 		if meta.FindStatusCondition(s.Conditions, v1alpha1.ConditionObjectiveMet) != nil && s.Pinned != nil && s.Pinned.Plan.Objective.RecoveryTime != nil {
 			line += objective(s.Pinned.Plan.Objective.RecoveryTime.Duration, recovery.InTime(run))
 		}
+		if s.DownSince != nil {
+			line += ", downtime " + text.Seconds(recovery.RecoveredAt(run).Sub(s.DownSince.Time))
+		}
 		if met, message := recovery.DataObjective(run); message != "" {
 			return recovery.WithLoss(line, cmp.Or(recovery.LostWrites(s.Data), "unknown")) + objective(s.Pinned.Plan.Objective.RecoveryPoint.Duration, met)
 		}

@@ -90,7 +90,7 @@ func Explain(run *v1alpha1.RecoveryRun, now time.Time, namespace string) Answer 
 	switch s := run.Status; {
 	case s.FinishedAt != nil && s.Failure == nil:
 		return by.succeeded(run, a)
-	case s.Failure != nil && a.Phase == v1alpha1.PhaseCleanup && s.Failure.Phase != v1alpha1.PhaseCleanup:
+	case s.Failure != nil && recovery.CleaningUp(run) && s.Failure.Phase != v1alpha1.PhaseCleanup:
 		return by.cleaning(run, a)
 	case s.Failure != nil:
 		return by.failed(run, a)
@@ -191,8 +191,16 @@ func (by adviser) cleaning(run *v1alpha1.RecoveryRun, a Answer) Answer {
 	if w := run.Status.Waiting; w != nil {
 		a.Next += "; waiting for " + w.For
 	}
-	a.Do = by.remedies(run)
+	a.Do = append(by.remedies(run), by.aboutCopy(run)...)
 	return a
+}
+
+// aboutCopy returns what users can do with the copy that a drill keeps.
+func (by adviser) aboutCopy(run *v1alpha1.RecoveryRun) []string {
+	if !recovery.Keeping(run) {
+		return nil
+	}
+	return []string{"use the copy: " + by.refloat("kubeconfig", run.Name), "delete it now: " + by.refloat("run cancel", run.Name, "--reason …")}
 }
 
 func (by adviser) suspended(run *v1alpha1.RecoveryRun, a Answer) Answer {
@@ -248,16 +256,16 @@ func (by adviser) underWay(run *v1alpha1.RecoveryRun, a Answer, now time.Time) A
 		a.Until = when(w.Until)
 	}
 	a.Next = "continues when this is done"
-	if a.Until != nil && a.Phase != v1alpha1.PhaseCleanup {
-		a.Next += otherwise(a.Phase, a.Until.Sub(now).Round(time.Second))
+	if a.Until != nil && !recovery.CleaningUp(run) {
+		a.Next += otherwise(run, a.Until.Sub(now).Round(time.Second))
 	}
-	a.Do = by.advice(run, w.Reason)
+	a.Do = append(by.advice(run, w.Reason), by.aboutCopy(run)...)
 	return a
 }
 
 // otherwise describes what happens when the time limit passes.
-func otherwise(phase v1alpha1.Phase, left time.Duration) string {
-	if phase == v1alpha1.PhaseFence {
+func otherwise(run *v1alpha1.RecoveryRun, left time.Duration) string {
+	if phase := recovery.Current(run); phase != nil && phase.Name == v1alpha1.PhaseFence && recovery.FailsOver(run) {
 		return fmt.Sprintf("; otherwise Refloat asks for your decision in %s", text.Duration(max(left, 0)))
 	}
 	if left <= 0 {
@@ -282,5 +290,5 @@ func (a *Answer) OfferPoint(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPl
 // ofCommit are the reasons of failures that another commit may not have.
 var ofCommit = []string{
 	v1alpha1.ReasonRepositoryUnusable, v1alpha1.ReasonStateInvalid, v1alpha1.ReasonClusterManifestsInvalid, v1alpha1.ReasonBadClusterManifests,
-	v1alpha1.ReasonNothingToApply, v1alpha1.ReasonNotApplied, v1alpha1.ReasonWavesFailed, v1alpha1.ReasonNotMatching, v1alpha1.ReasonTimedOut,
+	v1alpha1.ReasonNothingToApply, v1alpha1.ReasonNotApplied, v1alpha1.ReasonWavesFailed, v1alpha1.ReasonNotMatching, v1alpha1.ReasonTimedOut, v1alpha1.ReasonCheckFailed,
 }

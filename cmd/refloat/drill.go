@@ -1,0 +1,84 @@
+package main
+
+import (
+	"context"
+	"time"
+
+	"github.com/spf13/cobra"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/fleet/status"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/failover"
+)
+
+func (o *runOptions) addDrillFlags(cmd *cobra.Command) {
+	flags := cmd.Flags()
+	flags.StringVarP(&o.file, "filename", "f", "", "drill the plans in this file, and change no stored plan")
+	flags.StringVar(&o.reportDir, "report-dir", "", "write the report in every format to this directory")
+	flags.BoolVar(&o.twice, "twice", false, "create the copy a second time, and show what differs and what the first one left behind")
+	durationVar(flags, &o.keep, "keep", 0, "how long to keep the copy after the result, at most a week")
+	flags.BoolVar(&o.rehearse, "failover", false, "rehearse the failover of the plan with a copy of its standby")
+	o.addTo(flags)
+	for _, other := range []string{"detach", "keep", "failover", "selector"} {
+		cmd.MarkFlagsMutuallyExclusive("twice", other)
+	}
+}
+
+func (o *runOptions) checkDrill(op operationCommand) error {
+	switch {
+	case op.operation != v1alpha1.OperationDrill:
+	case o.file != "" && o.point != nil:
+		return usageError("the plans of -f are temporary and have no recovery points; name a stored plan")
+	case o.rehearse && (o.file != "" || o.compromised):
+		return usageError("--failover cannot be combined with --filename or --compromised")
+	case o.to != "" && !o.rehearse:
+		return usageError("--to requires --failover")
+	case o.keep > recovery.LongestLimit:
+		return usageError("--keep can be at most a week")
+	}
+	return nil
+}
+
+// rehearsal returns the standby of a plan, and the drill of it that rehearses the failover.
+func (o *runOptions) rehearsal(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan) (*v1alpha1.RecoveryPlan, operationCommand, error) {
+	op := drillCommand
+	op.customize = func(s *v1alpha1.RecoveryRunSpec) { s.Rehearses = &v1alpha1.PlanReference{Name: plan.Name} }
+	standby, err := o.standby(ctx, c, plan)
+	if err != nil {
+		return nil, op, err
+	}
+	if fault := failover.WhyNoRehearsal(plan, standby); fault != nil {
+		return nil, op, usageError("%s", fault.Message)
+	}
+	return standby, op, nil
+}
+
+// keptUntil returns when the copy of a drill is deleted, if the drill has its result and waits for that.
+func keptUntil(run *v1alpha1.RecoveryRun) (time.Time, bool) {
+	if w := run.Status.Waiting; recovery.Keeping(run) && w != nil && w.Reason == v1alpha1.ReasonKept && w.Until != nil && run.Spec.Cancel == nil {
+		return w.Until.Time, true
+	}
+	return time.Time{}, false
+}
+
+// withResult returns a run as it ends. A drill that keeps its copy has its result before its end.
+func withResult(run *v1alpha1.RecoveryRun) *v1alpha1.RecoveryRun {
+	until, kept := keptUntil(run)
+	if !kept {
+		return run
+	}
+	run = run.DeepCopy()
+	recovery.RecordFinish(run, recovery.Current(run).StartedAt.Time)
+	run.Status.Phases[len(run.Status.Phases)-1].Message = "Cluster " + run.Status.Target.Name + " stays until " + status.When(until, time.Now()) + until.Local().Format(" MST")
+	return run
+}
+
+// nameCopy says what users can do with the copy that a drill keeps.
+func nameCopy(t terminal, run *v1alpha1.RecoveryRun) {
+	if recovery.Entered(run, v1alpha1.PhaseKeep) != nil && recovery.Entered(run, v1alpha1.PhaseCleanup) == nil {
+		say(t.Err, "to use the copy: refloat kubeconfig %s -n %s", run.Name, run.Namespace)
+		say(t.Err, "to delete it sooner: refloat run cancel %s -n %s --reason WHY", run.Name, run.Namespace)
+	}
+}

@@ -1,0 +1,179 @@
+package main
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"path/filepath"
+	"sync"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery/queue"
+	"github.com/refloat-dev/refloat/recovery/report"
+)
+
+// followSeveral prints the progress of runs until all have ended, and then one report.
+func followSeveral(ctx context.Context, t terminal, c client.WithWatch, runs []*v1alpha1.RecoveryRun, o *runOptions) error {
+	if len(runs) == 0 {
+		return nil
+	}
+	if o.detach {
+		return listRuns(t, runs, o.output)
+	}
+	waitCtx, cancel := context.WithCancel(ctx)
+	if o.timeout > 0 {
+		waitCtx, cancel = context.WithTimeout(ctx, o.timeout)
+	}
+	defer cancel()
+	shared, ended, errs := &sharedProgress{w: t.Err, runs: len(runs)}, make([]*v1alpha1.RecoveryRun, len(runs)), make([]error, len(runs))
+	for _, run := range runs {
+		shared.width = max(shared.width, len(planOf(run)))
+	}
+	var group sync.WaitGroup
+	for i, run := range runs {
+		group.Go(func() {
+			if ended[i], errs[i] = watchRun(waitCtx, c, client.ObjectKeyFromObject(run), newRunView(progressOf{shared, planOf(run)}, false)); errs[i] == nil {
+				shared.finish()
+			} else {
+				errs[i] = fmt.Errorf("run %s: %w", run.Name, errs[i])
+			}
+		})
+	}
+	group.Wait()
+	switch err := errors.Join(errs...); {
+	case err != nil && waitCtx.Err() != nil:
+		say(t.Err, "stopped waiting; the runs continue in their order. Their report: refloat report -l '%s' -n %s", o.selector, runs[0].Namespace)
+		return &exitError{code: exitStillRunning}
+	case err != nil:
+		return err
+	}
+	if err := reportSeveral(ctx, t, c, ended, reportFormat(o.output), o.reportDir); err != nil {
+		return err
+	}
+	var worst error
+	for _, run := range ended {
+		if nameCopy(t, run); worst == nil || exitCode(outcome(run)) == exitFailed {
+			worst = outcome(run)
+		}
+	}
+	return worst
+}
+
+// planOf returns the plan that the user selected.
+func planOf(run *v1alpha1.RecoveryRun) string {
+	return cmp.Or(run.Spec.Rehearses, &run.Spec.PlanRef).Name
+}
+
+func listRuns(t terminal, runs []*v1alpha1.RecoveryRun, output outputFormat) error {
+	for _, run := range runs {
+		if run.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind("RecoveryRun")); !output.structured() {
+			say(t.Out, "recoveryrun/%s", run.Name)
+		}
+	}
+	if output.structured() {
+		return output.write(t.Out, map[string]any{"apiVersion": "v1", "kind": "List", "items": runs})
+	}
+	return nil
+}
+
+// sharedProgress is one stream for the lines of several runs.
+type sharedProgress struct {
+	mu                    sync.Mutex
+	w                     io.Writer
+	width, runs, finished int
+}
+
+func (s *sharedProgress) finish() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.finished++
+	say(s.w, "%d of %d finished", s.finished, s.runs)
+}
+
+// progressOf puts the name of a plan before each write, which is one line.
+type progressOf struct {
+	*sharedProgress
+	plan string
+}
+
+func (p progressOf) Write(line []byte) (int, error) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	_, err := fmt.Fprintf(p.w, "%-*s  %s", p.width, p.plan, line)
+	return len(line), err
+}
+
+// reportSeveral prints one report for finished runs. With a directory, it also writes that and the report of each run.
+func reportSeveral(ctx context.Context, t terminal, c client.Client, runs []*v1alpha1.RecoveryRun, format reportFormat, dir string) (err error) {
+	reports := make([]*report.Report, len(runs))
+	for i, run := range runs {
+		if reports[i], err = loadReport(ctx, c, run); err != nil {
+			say(t.Err, "the report of run %s has no details: %v", run.Name, err)
+			reports[i] = report.Current(run, nil)
+		}
+	}
+	group := report.Combine(reports)
+	if dir != "" {
+		if err := writeCombined(group, dir); err != nil { // the runs can succeed without a report file
+			say(t.Err, "the reports could not be written: %v", err)
+		} else {
+			say(t.Err, "reports: %s", dir)
+		}
+	}
+	if format != "" {
+		return outputFormat(format).write(t.Out, group)
+	}
+	return group.WriteText(t.Out)
+}
+
+func writeCombined(group *report.Combined, dir string) error {
+	for _, r := range group.Reports {
+		if _, err := writeForms(r, dir); err != nil {
+			return err
+		}
+	}
+	var text, json bytes.Buffer
+	return cmp.Or(group.WriteText(&text), outputFormat("json").write(&json, group),
+		writeWhole(filepath.Join(dir, "all-runs.txt"), text.Bytes()), writeWhole(filepath.Join(dir, "all-runs.json"), json.Bytes()))
+}
+
+// reportSelected prints one report for the newest run of each plan with some labels.
+func reportSelected(ctx context.Context, t terminal, a *access, o *reportOptions) error {
+	c, namespace, err := a.connect()
+	if err != nil {
+		return err
+	}
+	plans, err := plansInOrder(ctx, c, namespace, o.selector)
+	if err != nil {
+		return err
+	}
+	all, newest := &v1alpha1.RecoveryRunList{}, map[string]*v1alpha1.RecoveryRun{}
+	if err := c.List(ctx, all, client.InNamespace(namespace), queue.Present()); err != nil {
+		return explain(err, "list the runs")
+	}
+	for i := range all.Items {
+		if run, other := &all.Items[i], newest[planOf(&all.Items[i])]; other == nil || other.CreationTimestamp.Before(&run.CreationTimestamp) {
+			newest[planOf(run)] = withResult(run)
+		}
+	}
+	var runs []*v1alpha1.RecoveryRun
+	for i := range plans {
+		switch run := newest[plans[i].Name]; {
+		case run == nil:
+			say(t.Err, "plan %s has no run", plans[i].Name)
+		case run.Status.FinishedAt == nil:
+			return &exitError{code: exitStillRunning, err: fmt.Errorf("run %s has not finished. Wait for it: refloat run watch %[1]s -n %s", run.Name, namespace)}
+		default:
+			runs = append(runs, run)
+		}
+	}
+	if len(runs) == 0 {
+		return usageError("no plan that matches %s has a run", o.selector)
+	}
+	return reportSeveral(ctx, t, c, runs, o.format, o.dir)
+}

@@ -1,0 +1,173 @@
+package main
+
+import (
+	"bufio"
+	"context"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+	"k8s.io/apimachinery/pkg/labels"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/fleet/request"
+	"github.com/refloat-dev/refloat/internal/planorder"
+	"github.com/refloat-dev/refloat/internal/text"
+)
+
+// forSeveral is the help for --selector.
+const forSeveral = `With -l, the command starts a run for each plan with these labels, and prints one report. Each run
+waits for the plans in its spec.after; a teardown waits for the plans that name it there.`
+
+func (o *runOptions) addSelector(flags *pflag.FlagSet) {
+	flags.StringVarP(&o.selector, "selector", "l", "", "select plans by label instead of by name, e.g. region=eu")
+}
+
+// onePlanOrMore checks that the user chose plans in exactly one way.
+func (o *runOptions) onePlanOrMore(cmd *cobra.Command, args []string) error {
+	ways := slices.DeleteFunc(append([]string{o.file, o.selector}, args...), func(given string) bool { return given == "" })
+	switch {
+	case len(ways) != 1 && cmd.Flags().Lookup("filename") != nil:
+		return usageError("give a plan name, -l SELECTOR or -f FILE")
+	case len(ways) != 1:
+		return usageError("give a plan name or -l SELECTOR. List plans: refloat get plans")
+	case o.selector != "" && (o.compromised || o.to != ""):
+		return usageError("--compromised and --to are for one plan, so they cannot be combined with -l")
+	case cmd.Flags().Lookup("filename") == nil:
+		return nil
+	}
+	return notFile(args)
+}
+
+// planRequest is what a command does for one of several plans.
+type planRequest struct {
+	// stops is the cluster whose name the user has to confirm; empty if the run deletes and fences none.
+	stops string
+	// start returns the run to follow, or nil if there is nothing to do.
+	start func() (*v1alpha1.RecoveryRun, error)
+}
+
+// requestFor returns the request for a rebuild, a teardown or a drill, with the rules of startPlan.
+func (o *runOptions) requestFor(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, op operationCommand) (one planRequest, err error) {
+	existing := func(run *v1alpha1.RecoveryRun) (planRequest, error) {
+		return planRequest{start: func() (*v1alpha1.RecoveryRun, error) { return run, nil }}, nil
+	}
+	if op.keep {
+		return planRequest{start: func() (*v1alpha1.RecoveryRun, error) {
+			run, _, err := request.Wake(ctx, c, plan, o.reason, o.point)
+			return run, err
+		}}, nil
+	}
+	if op.confirm && !o.again {
+		if run := request.Underway(ctx, c, plan, op.operation); run != nil {
+			if err := o.sameFlags(run); err != nil {
+				return one, err
+			}
+			return existing(run)
+		}
+	}
+	switch down := op.confirm && request.Down(ctx, c, plan); {
+	case down && op.operation == v1alpha1.OperationTeardown:
+		return existing(nil)
+	case down:
+		op.customize = func(s *v1alpha1.RecoveryRunSpec) { s.KeepExisting = true }
+	case op.confirm:
+		one.stops = plan.Spec.Cluster.Name
+	case o.rehearse:
+		plan, op, err = o.rehearsal(ctx, c, plan)
+	}
+	one.start = func() (*v1alpha1.RecoveryRun, error) { return request.Run(ctx, c, plan, op.use, o.spec(op)) }
+	return one, err
+}
+
+// startSeveral starts a run for each selected plan, and follows them. It starts none unless all can be prepared.
+func startSeveral(ctx context.Context, t terminal, c client.WithWatch, namespace string, op operationCommand, o *runOptions,
+	prepare func(*v1alpha1.RecoveryPlan) (planRequest, error),
+) error {
+	plans, err := plansInOrder(ctx, c, namespace, o.selector)
+	if err != nil {
+		return err
+	}
+	if op.operation == v1alpha1.OperationTeardown {
+		slices.Reverse(plans)
+	}
+	requests, stopped := make([]planRequest, len(plans)), []string(nil)
+	for i := range plans {
+		if requests[i], err = prepare(&plans[i]); err != nil {
+			return fmt.Errorf("plan %s: %w; no run was started", plans[i].Name, err)
+		}
+		if requests[i].stops != "" {
+			stopped = append(stopped, requests[i].stops)
+		}
+	}
+	if err := confirmAll(t, op, stopped, o.confirmed); err != nil {
+		return err
+	}
+	var runs []*v1alpha1.RecoveryRun
+	for i, one := range requests {
+		switch run, err := one.start(); {
+		case err != nil:
+			return fmt.Errorf("plan %s: %w; the runs above continue, and no further one was started", plans[i].Name, notCreated(err))
+		case run == nil:
+			say(t.Err, "%s of plan %s/%s: nothing to do", op.use, namespace, plans[i].Name)
+		default:
+			say(t.Err, "%s of plan %s/%s: run %s", op.use, namespace, plans[i].Name, run.Name)
+			runs = append(runs, run)
+		}
+	}
+	return followSeveral(ctx, t, c, runs, o)
+}
+
+// plansInOrder returns the plans with some labels, each after those that it waits for.
+func plansInOrder(ctx context.Context, c client.Reader, namespace, selector string) ([]v1alpha1.RecoveryPlan, error) {
+	selects, err := labels.Parse(selector)
+	if err != nil || selects.Empty() {
+		return nil, usageError("--selector %q is not a selector such as region=eu", selector)
+	}
+	all := &v1alpha1.RecoveryPlanList{}
+	if err := c.List(ctx, all, client.InNamespace(namespace)); err != nil {
+		return nil, explain(err, "list the plans")
+	}
+	graph := planorder.Of(all.Items)
+	plans := slices.DeleteFunc(all.Items, func(p v1alpha1.RecoveryPlan) bool { return p.Temporary() || !selects.Matches(labels.Set(p.Labels)) })
+	if len(plans) == 0 {
+		return nil, usageError("no plan in namespace %q matches %s. List plans: kubectl get recoveryplans --show-labels", namespace, selector)
+	}
+	for i := range plans {
+		if err := graph.Cycle(plans[i].Name); err != nil {
+			return nil, usageError("%w", err)
+		}
+	}
+	compare := graph.Compare()
+	slices.SortStableFunc(plans, func(a, b v1alpha1.RecoveryPlan) int { return compare(a.Name, b.Name) })
+	return plans, nil
+}
+
+// confirmAll asks before several clusters are deleted or fenced. A script has to name each, because the selector may
+// match more plans than it did when the script was written.
+func confirmAll(t terminal, op operationCommand, clusters []string, given string) error {
+	slices.Sort(clusters)
+	names, does := strings.Split(given, ","), "deletes "
+	if op.operation == v1alpha1.OperationFailover {
+		does = "deletes or fences "
+	}
+	does += text.Count(len(clusters), "cluster")
+	unconfirmed := slices.DeleteFunc(slices.Clone(clusters), func(name string) bool { return slices.Contains(names, name) })
+	switch {
+	case len(unconfirmed) == 0:
+		return nil
+	case given != "":
+		return usageError("--confirm does not name %s; nothing was changed", strings.Join(unconfirmed, ", "))
+	case !t.interactive():
+		return usageError("%s %s. Confirm with --confirm %s", op.use, does, strings.Join(clusters, ","))
+	}
+	fmt.Fprintf(t.Err, "This %s: %s. Type their number to continue: ", does, strings.Join(clusters, ", "))
+	if line, _ := bufio.NewReader(t.In).ReadString('\n'); strings.TrimSpace(line) != strconv.Itoa(len(clusters)) {
+		return usageError("cancelled; nothing was changed")
+	}
+	return nil
+}

@@ -1,0 +1,121 @@
+package observe
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/planorder"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/detection"
+	"github.com/refloat-dev/refloat/recovery/failover"
+)
+
+// otherLook limits the request for the cluster of another plan, whose management cluster may be lost.
+const otherLook = 5 * time.Second
+
+// others reads the plans that a queued run has to wait for because of spec.after. It reads the cache, because a watch
+// reports runs in the order of their creation.
+func (r *Observer) others(ctx context.Context, o *recovery.Observation) error {
+	own := slices.DeleteFunc([]*v1alpha1.RecoveryPlan{o.Plan, o.Sides.To}, func(p *v1alpha1.RecoveryPlan) bool { return p == nil })
+	if o.Run.Spec.Rehearses != nil && o.Sides.From != nil {
+		own = append(own, o.Sides.From)
+	}
+	down := o.Run.Spec.Operation == v1alpha1.OperationTeardown
+	if o.Plan == nil || !down && !slices.ContainsFunc(own, func(p *v1alpha1.RecoveryPlan) bool { return len(p.Spec.After) > 0 }) {
+		return nil
+	}
+	plans, runs, policies := &v1alpha1.RecoveryPlanList{}, &v1alpha1.RecoveryRunList{}, &v1alpha1.FailoverPolicyList{}
+	list := func(into client.ObjectList) error {
+		if err := r.Client.List(ctx, into, client.InNamespace(o.Run.Namespace), client.UnsafeDisableDeepCopy); err != nil {
+			return fmt.Errorf("find the plans to wait for: %w", err)
+		}
+		return nil
+	}
+	if err := list(plans); err != nil {
+		return err
+	}
+	graph := planorder.Of(plans.Items)
+	for _, plan := range own {
+		o.Cycle = cmp.Or(o.Cycle, graph.Cycle(plan.Name))
+	}
+	names := awaited(own, plans.Items, down)
+	if len(names) == 0 {
+		return nil
+	}
+	if err := cmp.Or(list(runs), list(policies)); err != nil {
+		return err
+	}
+	for _, name := range names {
+		o.Others = append(o.Others, r.other(ctx, o.Run, name, plans.Items, runs.Items, policies.Items))
+	}
+	return nil
+}
+
+// awaited returns the plans that those of a run name, or for a teardown the plans that name it.
+func awaited(own []*v1alpha1.RecoveryPlan, all []v1alpha1.RecoveryPlan, down bool) (names []string) {
+	for _, plan := range own {
+		for _, ref := range plan.Spec.After {
+			names = append(names, ref.Name)
+		}
+	}
+	if down {
+		names = nil
+		for i := range all {
+			if slices.Contains(all[i].Spec.After, v1alpha1.PlanReference{Name: own[0].Name}) && !all[i].Temporary() {
+				names = append(names, all[i].Name)
+			}
+		}
+	}
+	slices.Sort(names)
+	return slices.DeleteFunc(slices.Compact(names), func(name string) bool {
+		return slices.ContainsFunc(own, func(p *v1alpha1.RecoveryPlan) bool { return p.Name == name })
+	})
+}
+
+func (r *Observer) other(ctx context.Context, waiting *v1alpha1.RecoveryRun, name string, plans []v1alpha1.RecoveryPlan, runs []v1alpha1.RecoveryRun, policies []v1alpha1.FailoverPolicy) recovery.OtherPlan {
+	named := func(name string) *v1alpha1.RecoveryPlan {
+		if i := slices.IndexFunc(plans, func(p v1alpha1.RecoveryPlan) bool { return p.Name == name }); i >= 0 {
+			return &plans[i]
+		}
+		return nil
+	}
+	plan := named(name)
+	if plan == nil {
+		return recovery.OtherPlan{Name: name, Missing: true}
+	}
+	other := recovery.OtherPlan{Name: name}
+	if active := plan.Status.Active; active != nil && waiting.Spec.Operation != v1alpha1.OperationTeardown {
+		plan = cmp.Or(named(active.Plan), plan)
+	}
+	for i := range runs {
+		run := &runs[i]
+		rehearses := run.Spec.Rehearses != nil && run.Spec.Rehearses.Name == name
+		if run.UID != waiting.UID && (rehearses || failover.Involves(run, name) || failover.Involves(run, plan.Name)) {
+			other.Runs = append(other.Runs, run)
+		}
+	}
+	for i := range policies {
+		other.Outage = other.Outage || policies[i].Spec.PlanRef.Name == plan.Name && detection.Unresolved(&policies[i]) != nil
+	}
+	other.Cluster = r.clusterOf(ctx, plan)
+	return other
+}
+
+func (r *Observer) clusterOf(ctx context.Context, plan *v1alpha1.RecoveryPlan) (cluster recovery.Cluster) {
+	ctx, cancel := context.WithTimeout(ctx, otherLook)
+	defer cancel()
+	clusters, err := r.ManagementOf(ctx, plan)
+	if err == nil {
+		cluster.Observation, err = clusters.Observe(ctx, plan.Namespace, plan.Spec.Cluster.Name)
+	}
+	if err != nil {
+		cluster.Silent = err.Error()
+	}
+	return cluster
+}

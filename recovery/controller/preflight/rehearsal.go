@@ -1,0 +1,39 @@
+package preflight
+
+import (
+	"context"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/failover"
+)
+
+// failoverPossible makes the checks of the failover that a drill rehearses, with a run that exists only in memory.
+// They change neither cluster.
+func (c *Checker) failoverPossible(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+	record := run.Status.Rehearsal
+	if record == nil {
+		return nil
+	}
+	from, err := c.PlanNamed(ctx, run.Namespace, record.From.Plan)
+	if err != nil {
+		return err
+	}
+	if from == nil {
+		return recovery.Faultf(v1alpha1.ReasonCannotRehearse, "plan %s no longer exists", record.From.Plan)
+	}
+	to := &v1alpha1.RecoveryPlan{Spec: run.Status.Pinned.Plan}
+	to.Name, to.UID = record.To.Plan, record.To.UID
+	real := run.DeepCopy()
+	real.Spec.PlanRef.Name, real.Spec.Operation, real.Spec.Rehearses, real.Status.Rehearsal = from.Name, v1alpha1.OperationFailover, nil, nil
+	real.Spec.Failover = &v1alpha1.FailoverRequest{To: run.Spec.PlanRef, Mode: v1alpha1.FailoverUngraceful}
+	failover.RecordSides(real, from, recovery.Sides{From: from, To: to}, nil)
+	if real, err = c.Located(ctx, real); err == nil {
+		err = c.all(ctx, real, &Findings{point: f.point},
+			(*Checker).findPrevious, (*Checker).secretsExist, (*Checker).render, (*Checker).hooksUsable, (*Checker).findStandby, (*Checker).proveOwnership, (*Checker).findOwners)
+	}
+	if fault := recovery.AsFault(err); fault != nil {
+		return recovery.Faultf(v1alpha1.ReasonCannotRehearse, "a failover from plan %s to plan %s would be refused: %s", from.Name, to.Name, fault.Message)
+	}
+	return err
+}

@@ -1,0 +1,137 @@
+package gates
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery"
+)
+
+// AfterOthers applies spec.after to a run that has not started. It returns what the run waits for, or why it must not
+// start; both are zero if it may. A user gets an answer at once unless another run is under way. Schedules and policies
+// create their runs in any order and repeat failed ones, so theirs wait for as long as they may.
+func AfterOthers(o recovery.Observation) (recovery.Decision, *recovery.Fault) {
+	if o.Cycle != nil {
+		return recovery.Decision{}, recovery.Faultf(v1alpha1.ReasonAfterCycle, "%v; nothing was done", o.Cycle)
+	}
+	var first recovery.Decision
+	for _, other := range o.Others {
+		wanted := "plan " + other.Name + " to be up (spec.after)"
+		judge := mustBeUp
+		if o.Run.Spec.Operation == v1alpha1.OperationTeardown {
+			wanted, judge = "plan "+other.Name+" to be down, which names this plan in spec.after", mustBeDown
+		} else if o.Run.Spec.Operation == v1alpha1.OperationDrill {
+			wanted, judge = "the drill of plan "+other.Name+" (spec.after)", mustBeDrilled
+		}
+		awaited, obstacle := judge(o.Run, other)
+		d := recovery.Decision{Reason: v1alpha1.ReasonOtherPlan, Waiting: wanted + ": " + obstacle}
+		switch {
+		case awaited != nil:
+			d.Holder, d.Waiting = awaited.Name, wanted+": run "+awaited.Name+" is in progress"
+		case obstacle == "":
+			continue
+		case !Automated(o.Run):
+			return recovery.Decision{}, recovery.Faultf(v1alpha1.ReasonAfterNotMet, "nothing was done, because the run needs %s", d.Waiting)
+		}
+		if first.Waiting == "" {
+			first = d
+		}
+	}
+	return first, nil
+}
+
+// mustBeUp returns the run that brings a plan up, or else why it is not up.
+func mustBeUp(run *v1alpha1.RecoveryRun, other recovery.OtherPlan) (awaited *v1alpha1.RecoveryRun, obstacle string) {
+	runs := slices.DeleteFunc(slices.Clone(other.Runs), func(r *v1alpha1.RecoveryRun) bool {
+		// A queued teardown may itself wait for the plan of this run.
+		return isDrill(r) || r.Spec.Operation == v1alpha1.OperationTeardown && r.Status.StartedAt == nil
+	})
+	if awaited = underWay(runs); awaited != nil {
+		return awaited, ""
+	}
+	cluster, wake := other.Cluster, fmt.Sprintf("refloat schedule wake %s -n %s", other.Name, run.Namespace)
+	failed := failedSince(run, runs)
+	switch {
+	case other.Missing:
+		return nil, "that plan does not exist. Create it, or remove it from spec.after"
+	case failed != nil && (!Automated(run) || !cluster.Exists):
+		return nil, didFail(failed)
+	case cluster.Silent != "":
+		return nil, "its cluster cannot be read: " + cluster.Silent
+	case !cluster.Exists || !cluster.DeletingSince.IsZero():
+		return nil, "its cluster is down. To start it: " + wake
+	case other.Outage:
+		return nil, fmt.Sprintf("its cluster has an outage. See refloat status %s -n %s", other.Name, run.Namespace)
+	}
+	makers := slices.DeleteFunc(runs, func(r *v1alpha1.RecoveryRun) bool {
+		return r.Status.Target == nil || r.Status.Target.UID != cluster.UID
+	})
+	if len(makers) > 0 && !slices.ContainsFunc(makers, func(r *v1alpha1.RecoveryRun) bool { return r.Status.RecoveredAt != nil }) {
+		return nil, didFail(makers[0])
+	}
+	return nil, ""
+}
+
+// mustBeDown returns the run that deletes the cluster of a plan, or else why it is not down.
+func mustBeDown(run *v1alpha1.RecoveryRun, other recovery.OtherPlan) (awaited *v1alpha1.RecoveryRun, obstacle string) {
+	runs := slices.DeleteFunc(slices.Clone(other.Runs), func(r *v1alpha1.RecoveryRun) bool {
+		// A queued rebuild may itself wait for the plan of this run.
+		return isDrill(r) || r.Spec.Operation != v1alpha1.OperationTeardown && r.Status.StartedAt == nil
+	})
+	switch awaited, failed := underWay(runs), failedSince(run, runs); {
+	case awaited != nil:
+		return awaited, ""
+	case other.Cluster.Silent != "":
+		return nil, "its cluster cannot be read: " + other.Cluster.Silent
+	case !other.Cluster.Exists:
+		return nil, ""
+	case failed != nil:
+		return nil, didFail(failed)
+	}
+	return nil, fmt.Sprintf("its cluster is up. Delete that first: refloat teardown %s -n %s", other.Name, run.Namespace)
+}
+
+// mustBeDrilled orders the drills that users start together. A copy needs no other cluster.
+func mustBeDrilled(run *v1alpha1.RecoveryRun, other recovery.OtherPlan) (awaited *v1alpha1.RecoveryRun, obstacle string) {
+	runs := slices.DeleteFunc(slices.Clone(other.Runs), func(r *v1alpha1.RecoveryRun) bool { return !isDrill(r) || Automated(r) || Automated(run) })
+	if failed := failedSince(run, runs); failed != nil {
+		return nil, didFail(failed)
+	}
+	return underWay(runs), ""
+}
+
+func isDrill(run *v1alpha1.RecoveryRun) bool { return run.Spec.Operation == v1alpha1.OperationDrill }
+
+// underWay returns a run that has no result yet; nil if there is none.
+func underWay(runs []*v1alpha1.RecoveryRun) *v1alpha1.RecoveryRun {
+	for _, r := range runs {
+		if r.Status.FinishedAt == nil && recovery.RecoveredAt(r) == nil && !recovery.Keeping(r) {
+			return r
+		}
+	}
+	return nil
+}
+
+// failedSince returns the newest of some runs, if it failed after another run was requested. A rebuild that was not
+// needed does not count.
+func failedSince(run *v1alpha1.RecoveryRun, runs []*v1alpha1.RecoveryRun) *v1alpha1.RecoveryRun {
+	if len(runs) == 0 {
+		return nil
+	}
+	last := slices.MaxFunc(runs, func(a, b *v1alpha1.RecoveryRun) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
+	f, ended := last.Status.Failure, last.Status.FinishedAt
+	if ended == nil && recovery.Keeping(last) {
+		ended = &recovery.Current(last).StartedAt
+	}
+	if f == nil || recovery.RecoveredAt(last) != nil || ended != nil && ended.Time.Before(run.CreationTimestamp.Time) ||
+		slices.Contains([]string{v1alpha1.ReasonJustRebuilt, v1alpha1.ReasonOvertaken, v1alpha1.ReasonClusterExists}, f.Reason) {
+		return nil
+	}
+	return last
+}
+
+func didFail(run *v1alpha1.RecoveryRun) string {
+	return fmt.Sprintf("its %s failed. See refloat why %s -n %s", strings.ToLower(string(run.Spec.Operation)), run.Name, run.Namespace)
+}

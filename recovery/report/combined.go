@@ -1,0 +1,73 @@
+package report
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"io"
+	"strings"
+	"text/tabwriter"
+	"time"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/text"
+)
+
+// Combined is the report of runs for several plans.
+type Combined struct {
+	// Result is Succeeded if all runs succeeded.
+	Result v1alpha1.Result `json:"result"`
+	// RecoveryTimeSeconds is from the start of the first run until the last cluster was recovered; absent unless all were.
+	RecoveryTimeSeconds *float64  `json:"recoveryTimeSeconds,omitempty"`
+	Reports             []*Report `json:"reports"`
+}
+
+// Combine combines the reports of finished runs.
+func Combine(reports []*Report) *Combined {
+	g, recovered := &Combined{Result: v1alpha1.ResultSucceeded, Reports: reports}, 0
+	var first, last time.Time
+	for _, r := range reports {
+		if r.Result != v1alpha1.ResultSucceeded {
+			g.Result = v1alpha1.ResultFailed
+		}
+		if r.StartedAt == nil || r.RecoveryTimeSeconds == nil {
+			continue
+		}
+		began := *r.StartedAt
+		if r.Retried != nil {
+			began = r.Retried.StartedAt
+		}
+		if recovered++; first.IsZero() || began.Before(first) {
+			first = began
+		}
+		if end := began.Add(time.Duration(*r.RecoveryTimeSeconds * float64(time.Second))); end.After(last) {
+			last = end
+		}
+	}
+	if recovered > 0 && recovered == len(reports) {
+		g.RecoveryTimeSeconds = new(last.Sub(first).Seconds())
+	}
+	return g
+}
+
+// WriteText writes a line for each run, the failures, and the result of all.
+func (g *Combined) WriteText(w io.Writer) error {
+	var b bytes.Buffer
+	var failures []string
+	table := tabwriter.NewWriter(&b, 0, 0, 3, ' ', 0)
+	fmt.Fprintln(table, "PLAN\tRUN\tRESULT\tRECOVERY TIME\tCOMMIT")
+	for _, r := range g.Reports {
+		plan := cmp.Or(r.Rehearsed, r.Plan)
+		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%.12s\n", plan, r.Run, cmp.Or(string(r.Outcome), string(r.Result)), cmp.Or(r.recoveryTimeRow().Text(), "-"), cmp.Or(r.Commit, "-"))
+		if r.Failure != nil {
+			failures = append(failures, fmt.Sprintf("%s: %s\n", plan, text.Line(r.Failure.Message, 1000)))
+		}
+	}
+	_ = table.Flush() // a bytes.Buffer never fails
+	fmt.Fprintf(&b, "\n%s%d of %s succeeded", strings.Join(failures, ""), len(g.Reports)-len(failures), text.Count(len(g.Reports), "run"))
+	if g.RecoveryTimeSeconds != nil {
+		fmt.Fprintf(&b, "; the recovery time of all clusters together was %s", Seconds(*g.RecoveryTimeSeconds))
+	}
+	_, err := w.Write(append(Printable(b.Bytes()), '\n'))
+	return err
+}
