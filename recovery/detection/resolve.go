@@ -32,13 +32,21 @@ func resolution(o Observation, v Verdict) (how string, changed bool) {
 	return how, unresolved == (how != "")
 }
 
-func resolved(o Observation, outage *v1alpha1.Outage, v Verdict) string {
-	for _, run := range o.Since {
-		if at := recovery.RecoveredAt(run); at != nil && at.After(outage.Since.Time) {
-			side := recovery.IncomingSide(run)
-			return fmt.Sprintf("Cluster %s of plan %s is verified after %s %s. The downtime was %s.",
-				side.Cluster, side.Plan, strings.ToLower(string(run.Spec.Operation)), run.Name, downtime(outage, at.Time))
+// EndedBy returns the run that has recovered a cluster since an outage began; nil if none has.
+func EndedBy(outage *v1alpha1.Outage, runs []*v1alpha1.RecoveryRun) *v1alpha1.RecoveryRun {
+	for _, run := range runs {
+		if at := recovery.RecoveredAt(run); at != nil && at.After(outage.Since.Time) && run.Spec.Operation != v1alpha1.OperationDrill {
+			return run
 		}
+	}
+	return nil
+}
+
+func resolved(o Observation, outage *v1alpha1.Outage, v Verdict) string {
+	if run := EndedBy(outage, o.Since); run != nil {
+		side := recovery.IncomingSide(run)
+		return fmt.Sprintf("Cluster %s of plan %s is verified after %s %s. The downtime was %s.",
+			side.Cluster, side.Plan, strings.ToLower(string(run.Spec.Operation)), run.Name, downtime(outage, recovery.RecoveredAt(run).Time))
 	}
 	tornDown := slices.IndexFunc(o.Since, func(run *v1alpha1.RecoveryRun) bool {
 		return run.Spec.Operation == v1alpha1.OperationTeardown && recovery.ResultOf(run) == v1alpha1.ResultSucceeded

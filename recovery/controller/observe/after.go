@@ -90,8 +90,8 @@ func (r *Observer) other(ctx context.Context, waiting *v1alpha1.RecoveryRun, nam
 		return recovery.OtherPlan{Name: name, Missing: true}
 	}
 	other := recovery.OtherPlan{Name: name}
-	if active := plan.Status.Active; active != nil && waiting.Spec.Operation != v1alpha1.OperationTeardown {
-		plan = cmp.Or(named(active.Plan), plan)
+	if waiting.Spec.Operation != v1alpha1.OperationTeardown {
+		plan = cmp.Or(named(serving(plan, runs)), plan)
 	}
 	for i := range runs {
 		run := &runs[i]
@@ -101,10 +101,25 @@ func (r *Observer) other(ctx context.Context, waiting *v1alpha1.RecoveryRun, nam
 		}
 	}
 	for i := range policies {
-		other.Outage = other.Outage || policies[i].Spec.PlanRef.Name == plan.Name && detection.Unresolved(&policies[i]) != nil
+		if outage := detection.Unresolved(&policies[i]); outage != nil && policies[i].Spec.PlanRef.Name == plan.Name {
+			other.Outage = detection.EndedBy(outage, other.Runs) == nil // the policy may not have seen that run yet
+		}
 	}
 	other.Cluster = r.clusterOf(ctx, plan)
 	return other
+}
+
+// serving returns the plan whose cluster has the users of a plan. A failover sends them there before it commits.
+func serving(plan *v1alpha1.RecoveryPlan, runs []v1alpha1.RecoveryRun) string {
+	for i := range runs {
+		if run := &runs[i]; run.Spec.PlanRef.Name == plan.Name && recovery.FailsOver(run) && len(run.Finalizers) > 0 && recovery.RecoveredAt(run) != nil {
+			return recovery.IncomingSide(run).Plan
+		}
+	}
+	if active := plan.Status.Active; active != nil {
+		return active.Plan
+	}
+	return plan.Name
 }
 
 func (r *Observer) clusterOf(ctx context.Context, plan *v1alpha1.RecoveryPlan) (cluster recovery.Cluster) {

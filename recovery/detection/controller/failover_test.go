@@ -129,7 +129,7 @@ func TestSecondOpinion(t *testing.T) {
 		s.Mode = v1alpha1.FailoverAutomatic
 		s.Observers = []v1alpha1.Observer{{Name: "b"}}
 	})
-	w.until(p, "refused", has(v1alpha1.ConditionReady, "CannotAct"))
+	w.until(p, "limited", has(v1alpha1.ConditionReady, v1alpha1.ReasonProposesOnly))
 	plan := &v1alpha1.RecoveryPlan{}
 	w.must(w.c.Get(t.Context(), client.ObjectKeyFromObject(p), plan))
 	plan.Spec.Teardown.Loss.Unreachable = v1alpha1.UnreachableAllowRebuild
