@@ -150,7 +150,7 @@ func TestExtendedPolicyProposes(t *testing.T) {
 	})
 	box.run(t, "get", "policies", primary, "-n", "default").says(t, 0, "Dead", "run is waiting for approval", second)
 	gets("Outage open", "ApprovalWaiting open")
-	box.must(t, "run", "approve", second, "-n", "default", "--reason", "it is dead")
+	box.must(t, "run", "approve", primary, "-n", "default", "--reason", "it is dead")
 	r := await(t, second, "the end", finished)
 	revive()
 	if !succeeded(r) {

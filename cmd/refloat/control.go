@@ -36,6 +36,34 @@ func runCommand(a *access, use, short, long string, do func(ctx context.Context,
 	}
 }
 
+// approverCommand returns a command that answers a run that waits for approval. It also takes the name of the plan.
+func approverCommand(t terminal, a *access, use, short, long string,
+	answer func(context.Context, client.Client, *v1alpha1.RecoveryRun) (*v1alpha1.RunApproval, error),
+) *cobra.Command {
+	return &cobra.Command{
+		Use: use + " RUN|PLAN", Short: short, Long: long, Args: oneArg(whichRunOrPlan),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			c, namespace, err := a.connect()
+			if err != nil {
+				return err
+			}
+			run, err := findRun(cmd.Context(), t, c, client.ObjectKey{Namespace: namespace, Name: args[0]}, false)
+			if err != nil {
+				return err
+			}
+			created, err := answer(cmd.Context(), c, run)
+			if refused, ok := errors.AsType[request.RefusedError](err); ok {
+				return usageError("%w", refused)
+			}
+			if err != nil {
+				return explain(err, use+" the run")
+			}
+			_, err = fmt.Fprintf(t.Out, "runapproval/%s created\n", created.Name)
+			return err
+		},
+	}
+}
+
 func readRun(ctx context.Context, c client.Reader, key client.ObjectKey) (*v1alpha1.RecoveryRun, error) {
 	run := &v1alpha1.RecoveryRun{}
 	err := c.Get(ctx, key, run)
@@ -51,30 +79,45 @@ func readRun(ctx context.Context, c client.Reader, key client.ObjectKey) (*v1alp
 func newApproveCommand(t terminal, a *access) *cobra.Command {
 	var reason string
 	var unfenced bool
-	cmd := runCommand(a, "approve", "Approve a run",
-		`Approve a run that waits for a second user.
+	cmd := approverCommand(t, a, "approve", "Approve a run",
+		`Approve a run that waits for a second user. The name of a plan stands for its waiting run.
 
 Valid for one hour, and only for this run and commit. You cannot approve your own run.
 
 --unfenced continues a failover that could not stop the old cluster. First make sure that
 it is stopped: two active clusters destroy data.`,
-		func(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun) error {
+		func(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun) (*v1alpha1.RunApproval, error) {
 			consent := request.Consent{Reason: reason, Unfenced: unfenced, Expires: time.Now().Add(request.ApprovalLifetime)}
 			approval, err := request.Approve(ctx, c, run, consent)
-			if refused, ok := errors.AsType[request.RefusedError](err); ok {
-				return usageError("%w", refused)
+			if err == nil {
+				say(t.Err, "%s approved the %s of cluster %s at commit %.12s. Watch: refloat run watch %s -n %s",
+					approval.Spec.ApprovedBy, run.Spec.Operation, recovery.OutgoingSide(run).Cluster, run.Status.Pinned.Commit, run.Name, run.Namespace)
 			}
-			if err != nil {
-				return explain(err, "approve the run")
-			}
-			cluster := recovery.OutgoingSide(run).Cluster
-			say(t.Err, "%s approved the %s of cluster %s at commit %.12s. Watch: refloat run watch %s -n %s",
-				approval.Spec.ApprovedBy, run.Spec.Operation, cluster, run.Status.Pinned.Commit, run.Name, run.Namespace)
-			_, err = fmt.Fprintf(t.Out, "runapproval/%s created\n", approval.Name)
-			return err
+			return approval, err
 		})
 	cmd.Flags().StringVar(&reason, "reason", "", "reason, stored in the report")
 	cmd.Flags().BoolVar(&unfenced, "unfenced", false, "continue a failover although the old cluster could not be stopped")
+	return cmd
+}
+
+func newRejectCommand(t terminal, a *access) *cobra.Command {
+	var reason string
+	cmd := approverCommand(t, a, "reject", "Reject a run that waits for approval",
+		`Reject a run that waits for approval. The name of a plan stands for its waiting run.
+
+If a failover policy proposed the run, it starts no other one for this outage.`,
+		func(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun) (*v1alpha1.RunApproval, error) {
+			if reason == "" {
+				return nil, request.RefusedError("--reason is required")
+			}
+			rejection, err := request.Reject(ctx, c, run, reason)
+			if err == nil {
+				say(t.Err, "%s rejected the %s of cluster %s", rejection.Spec.ApprovedBy, run.Spec.Operation, recovery.OutgoingSide(run).Cluster)
+			}
+			return rejection, err
+		})
+	cmd.Use += " --reason WHY"
+	cmd.Flags().StringVar(&reason, "reason", "", "reason, stored in the report")
 	return cmd
 }
 

@@ -3,6 +3,7 @@ package request
 import (
 	"context"
 	"fmt"
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -36,20 +37,14 @@ func Approve(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun, co
 	if consent.Unfenced && consent.Reason == "" {
 		return nil, RefusedError("--unfenced requires --reason")
 	}
-	user, err := username.Ask(ctx, c)
+	approval, err := answerTo(ctx, c, run, asked, consent.Reason)
 	if err != nil {
-		return nil, fmt.Errorf("ask the management cluster for your user name: %w", err)
+		return nil, err
 	}
-	if why := gates.WhyNotBy(run, user); why != "" {
+	if why := gates.WhyNotBy(run, approval.Spec.ApprovedBy); why != "" {
 		return nil, RefusedError(fmt.Sprintf("you cannot approve run %s: %s. Ask another user", run.Name, why))
 	}
-	approval := &v1alpha1.RunApproval{
-		ObjectMeta: metav1.ObjectMeta{Namespace: run.Namespace, GenerateName: run.Name + "-"},
-		Spec: v1alpha1.RunApprovalSpec{
-			RunRef: v1alpha1.RunReference{Name: run.Name}, Digest: asked.Digest, TargetUID: string(asked.TargetUID), ApprovedBy: user,
-			Reason: consent.Reason, Unfenced: consent.Unfenced,
-		},
-	}
+	approval.Spec.Unfenced = consent.Unfenced
 	if !consent.Expires.IsZero() {
 		approval.Spec.ExpiresAt = &metav1.Time{Time: consent.Expires}
 	}
@@ -59,10 +54,48 @@ func Approve(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun, co
 	return approval, nil
 }
 
+// Reject ends a run that waits for approval. It needs the same rights as Approve. It returns a RefusedError if the
+// run does not wait, or if there is no reason.
+func Reject(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun, reason string) (*v1alpha1.RunApproval, error) {
+	asked, err := askedOf(run, false)
+	switch {
+	case err != nil && run.Status.FinishedAt == nil:
+		return nil, RefusedError(fmt.Sprintf("run %[1]s does not need approval. To stop it: refloat run cancel %[1]s -n %s --reason WHY", run.Name, run.Namespace))
+	case err != nil:
+		return nil, err
+	case strings.TrimSpace(reason) == "":
+		return nil, RefusedError("a rejection needs a reason")
+	}
+	rejection, err := answerTo(ctx, c, run, asked, reason)
+	if err != nil {
+		return nil, err
+	}
+	rejection.GenerateName, rejection.Spec.Digest = "rejection-"+rejection.GenerateName, gates.RejectionDigest(asked)
+	if err := c.Create(ctx, rejection); err != nil {
+		return nil, err
+	}
+	return rejection, nil
+}
+
+// answerTo returns an approval in the name of the client's user.
+func answerTo(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun, asked *v1alpha1.ApprovalRecord, reason string) (*v1alpha1.RunApproval, error) {
+	user, err := username.Ask(ctx, c)
+	if err != nil {
+		return nil, fmt.Errorf("ask the management cluster for your user name: %w", err)
+	}
+	return &v1alpha1.RunApproval{
+		ObjectMeta: metav1.ObjectMeta{Namespace: run.Namespace, GenerateName: run.Name + "-"},
+		Spec: v1alpha1.RunApprovalSpec{
+			RunRef: v1alpha1.RunReference{Name: run.Name}, Digest: asked.Digest, TargetUID: string(asked.TargetUID), ApprovedBy: user, Reason: reason,
+		},
+	}, nil
+}
+
 // askedOf returns what the run needs an approval for.
 func askedOf(run *v1alpha1.RecoveryRun, unfenced bool) (*v1alpha1.ApprovalRecord, error) {
 	switch {
 	case run.Status.FinishedAt != nil:
+		return nil, RefusedError(fmt.Sprintf("run %s does not need approval: it has finished", run.Name))
 	case unfenced && recovery.AskedUnfenced(run):
 		return run.Status.Failover.Fence.Asked, nil
 	case unfenced:

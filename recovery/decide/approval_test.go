@@ -35,6 +35,10 @@ func approvedBy(user string, changes ...func(*v1alpha1.RunApproval)) change {
 	}
 }
 
+func rejectedBy(user string) change {
+	return approvedBy(user, func(a *v1alpha1.RunApproval) { a.Spec.Digest, a.Spec.Reason = "rejected:"+a.Spec.Digest, "it is alive" })
+}
+
 func hold(until time.Time, changes ...func(*v1alpha1.Hold)) change {
 	return func(o *recovery.Observation) {
 		h := v1alpha1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "load-test"}, Spec: v1alpha1.HoldSpec{Reason: "a load test runs", Until: new(metav1.NewTime(until))}}
@@ -53,23 +57,27 @@ func TestApproval(t *testing.T) {
 		want    recovery.Action
 		says    string
 	}{
-		"no approval":               {nil, recovery.Wait, "a user other than ada to approve the deletion of Cluster dev: refloat run approve"},
-		"another user":              {[]change{approvedBy("grace")}, recovery.TakeApproval, ""},
-		"the requester":             {[]change{approvedBy("ada")}, recovery.Wait, "yes-ada does not count: ada requested the run"},
-		"the same in capitals":      {[]change{approvedBy("ADA")}, recovery.Wait, "ADA requested the run"},
-		"another digest":            {[]change{approvedBy("grace", func(a *v1alpha1.RunApproval) { a.Spec.Digest = "sha256:0" })}, recovery.Wait, "it does not match what the run is about to do"},
-		"another cluster":           {[]change{approvedBy("grace", func(a *v1alpha1.RunApproval) { a.Spec.TargetUID = "x" })}, recovery.Wait, "another cluster (UID x"},
-		"expired":                   {[]change{approvedBy("grace", func(a *v1alpha1.RunApproval) { a.Spec.ExpiresAt = &expired })}, recovery.Wait, "expired at"},
-		"not yet expired":           {[]change{approvedBy("grace", func(a *v1alpha1.RunApproval) { a.Spec.ExpiresAt = &later })}, recovery.TakeApproval, ""},
-		"being deleted":             {[]change{approvedBy("grace", func(a *v1alpha1.RunApproval) { a.DeletionTimestamp = &later })}, recovery.Wait, "being deleted"},
-		"one of two counts":         {[]change{approvedBy("ada"), approvedBy("grace")}, recovery.TakeApproval, ""},
-		"requester not known":       {[]change{approvedBy("grace"), func(o *recovery.Observation) { o.Run.Spec.RequestedBy = "" }}, recovery.Fail, "spec.requestedBy of the run is not set"},
-		"the plan is changed since": {[]change{approvedBy("grace"), func(o *recovery.Observation) { o.Run.Status.Approval.Digest = "sha256:edited" }}, recovery.Wait, "it does not match"},
-		"cluster replaced":          {[]change{approvedBy("grace"), cluster(func(c *recovery.Cluster) { c.UID = "third" })}, recovery.Fail, "is not the one that the run recorded"},
-		"cluster gone":              {[]change{approvedBy("grace"), gone()}, recovery.TakeApproval, ""},
-		"held":                      {[]change{approvedBy("grace"), hold(t0.Add(time.Hour))}, recovery.Fail, "Hold fleet/load-test protects cluster dev"},
-		"status was edited":         {[]change{approvedBy("grace"), func(o *recovery.Observation) { o.Run.Status.Approval = nil }}, recovery.Fail, "its status was edited"},
-		"long after the limit":      {[]change{func(o *recovery.Observation) { o.Now = t0.Add(25 * time.Hour) }}, recovery.Fail, "Approval did not end within 24h"},
+		"no approval":                 {nil, recovery.Wait, "a user other than ada to approve the deletion of Cluster dev: refloat run approve"},
+		"another user":                {[]change{approvedBy("grace")}, recovery.TakeApproval, ""},
+		"the requester":               {[]change{approvedBy("ada")}, recovery.Wait, "yes-ada does not count: ada requested the run"},
+		"the same in capitals":        {[]change{approvedBy("ADA")}, recovery.Wait, "ADA requested the run"},
+		"another digest":              {[]change{approvedBy("grace", func(a *v1alpha1.RunApproval) { a.Spec.Digest = "sha256:0" })}, recovery.Wait, "it does not match what the run is about to do"},
+		"another cluster":             {[]change{approvedBy("grace", func(a *v1alpha1.RunApproval) { a.Spec.TargetUID = "x" })}, recovery.Wait, "another cluster (UID x"},
+		"expired":                     {[]change{approvedBy("grace", func(a *v1alpha1.RunApproval) { a.Spec.ExpiresAt = &expired })}, recovery.Wait, "expired at"},
+		"not yet expired":             {[]change{approvedBy("grace", func(a *v1alpha1.RunApproval) { a.Spec.ExpiresAt = &later })}, recovery.TakeApproval, ""},
+		"being deleted":               {[]change{approvedBy("grace", func(a *v1alpha1.RunApproval) { a.DeletionTimestamp = &later })}, recovery.Wait, "being deleted"},
+		"one of two counts":           {[]change{approvedBy("ada"), approvedBy("grace")}, recovery.TakeApproval, ""},
+		"requester not known":         {[]change{approvedBy("grace"), func(o *recovery.Observation) { o.Run.Spec.RequestedBy = "" }}, recovery.Fail, "spec.requestedBy of the run is not set"},
+		"the plan is changed since":   {[]change{approvedBy("grace"), func(o *recovery.Observation) { o.Run.Status.Approval.Digest = "sha256:edited" }}, recovery.Wait, "it does not match"},
+		"cluster replaced":            {[]change{approvedBy("grace"), cluster(func(c *recovery.Cluster) { c.UID = "third" })}, recovery.Fail, "is not the one that the run recorded"},
+		"rejected":                    {[]change{approvedBy("grace"), rejectedBy("lin")}, recovery.Fail, "rejected by lin: it is alive; nothing was deleted"},
+		"rejected by the requester":   {[]change{rejectedBy("ada")}, recovery.Fail, "rejected by ada"},
+		"rejected, name not checked":  {[]change{rejectedBy("lin"), func(o *recovery.Observation) { o.Unproven = "no policy" }}, recovery.Fail, "did not verify this name"},
+		"an earlier run was rejected": {[]change{approvedBy("lin", func(a *v1alpha1.RunApproval) { a.Spec.Digest = "rejected:sha256:0" })}, recovery.Wait, "does not match"},
+		"cluster gone":                {[]change{approvedBy("grace"), gone()}, recovery.TakeApproval, ""},
+		"held":                        {[]change{approvedBy("grace"), hold(t0.Add(time.Hour))}, recovery.Fail, "Hold fleet/load-test protects cluster dev"},
+		"status was edited":           {[]change{approvedBy("grace"), func(o *recovery.Observation) { o.Run.Status.Approval = nil }}, recovery.Fail, "its status was edited"},
+		"long after the limit":        {[]change{func(o *recovery.Observation) { o.Now = t0.Add(25 * time.Hour) }}, recovery.Fail, "Approval did not end within 24h"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := Next(in(rebuild, v1alpha1.PhaseTeardown, append([]change{asking}, test.changes...)...))

@@ -112,6 +112,9 @@ func TestTakenApprovalNeedsThePolicies(t *testing.T) {
 	if d := Next(in(rebuild, v1alpha1.PhaseTeardown, asking, approvedBy("grace"), taken)); d.Action != recovery.RecordDelete {
 		t.Fatalf("decided %+v", d)
 	}
+	if d := Next(in(rebuild, v1alpha1.PhaseTeardown, asking, approvedBy("grace"), taken, rejectedBy("lin"))); d.Action != recovery.Fail {
+		t.Errorf("after a late rejection: decided %+v", d)
+	}
 	d := Next(in(rebuild, v1alpha1.PhaseTeardown, asking, approvedBy("grace"), taken, func(o *recovery.Observation) { o.Unproven = "a policy is missing" }))
 	if d.Action != recovery.Fail || d.Failure.Reason != "ApprovalWithdrawn" || !strings.Contains(d.Failure.Message, "a policy is missing") {
 		t.Errorf("decided %+v, %+v", d, d.Failure)

@@ -101,7 +101,7 @@ func spent(o Observation, outage *v1alpha1.Outage) (reason, message string) {
 	_, dead := sightings(o.Sightings)
 	switch {
 	case o.Run != nil && o.Run.Finished && (o.Run.Cancelled || o.Run.Gone):
-		return v1alpha1.ReasonCalledOff, fmt.Sprintf("run %s was cancelled or deleted, so no more runs are started for this outage", o.Run.Name)
+		return v1alpha1.ReasonCalledOff, fmt.Sprintf("run %s was rejected, cancelled or deleted, so no more runs are started for this outage", o.Run.Name)
 	case o.Run != nil && !o.Run.Finished && o.Run.AwaitsApproval:
 		return v1alpha1.ReasonAwaitingApproval, fmt.Sprintf("run %s is waiting for approval: refloat run approve %[1]s", o.Run.Name)
 	case o.Run != nil && !o.Run.Finished:

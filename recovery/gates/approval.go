@@ -12,6 +12,9 @@ import (
 
 // Approval waits until a user approves the run.
 func Approval(o recovery.Observation) recovery.Decision {
+	if d := rejected(o); d != nil { // HeldBack does not apply to every run
+		return *d
+	}
 	if d := HeldBack(o); d != nil && o.Run.Status.Compromised == nil { // holds and budgets are about deletions
 		return *d
 	}

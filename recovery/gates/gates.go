@@ -15,6 +15,7 @@ type Gate func(recovery.Observation) *recovery.Decision
 
 // refusals are the gates that fail a run. Those that let it wait are in package steps.
 var refusals = []Gate{
+	rejected,         // An approver rejected it.
 	calledOff,        // The outage that caused the run is over.
 	withdrawn,        // Its approval was deleted or has expired.
 	demanded,         // An administrator now requires an approval that the run did not ask for.

@@ -146,7 +146,7 @@ func (r *Reconciler) lastRun(ctx context.Context, o *detection.Observation) erro
 	}
 	o.Run = &detection.Run{
 		Name: run.Name, Finished: run.Status.FinishedAt != nil, Succeeded: run.Status.FinishedAt != nil && run.Status.Failure == nil,
-		Untouched: gates.Untouched(run), Cancelled: run.Spec.Cancel != nil,
+		Untouched: gates.Untouched(run), Cancelled: run.Spec.Cancel != nil || gates.Rejected(run),
 		Unfenced: gates.MayRevive(run),
 	}
 	if phase := recovery.Current(run); phase != nil {

@@ -229,7 +229,8 @@ func (by adviser) advice(run *v1alpha1.RecoveryRun, reason string) []string {
 	}
 	if phase == v1alpha1.PhaseApproval {
 		if run.Spec.Proposal != nil {
-			return []string{"see the evidence for the outage: " + by.refloat("report", run.Name), "approve it: " + by.refloat("run approve", run.Name), by.orEnd(run)}
+			return []string{"see the evidence for the outage: " + by.refloat("report", run.Name), "approve it: " + by.refloat("run approve", run.Name),
+				"or reject it: " + by.refloat("run reject", run.Name, "--reason …")}
 		}
 		return []string{"approve it, but not as the requester: " + by.refloat("run approve", run.Name), by.orEnd(run)}
 	}

@@ -1,0 +1,38 @@
+package gates
+
+import (
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery"
+)
+
+// RejectionDigest returns the digest of a RunApproval that rejects a run. A rejection has no field of its own,
+// because an older definition or controller would ignore that field and see an approval.
+func RejectionDigest(asked *v1alpha1.ApprovalRecord) string { return "rejected:" + asked.Digest }
+
+// Rejected reports whether a run failed because a user rejected it.
+func Rejected(run *v1alpha1.RecoveryRun) bool {
+	f := run.Status.Failure
+	return f != nil && f.Reason == v1alpha1.ReasonCancelled && f.Cause == v1alpha1.ReasonCalledOff
+}
+
+// rejected cancels a run that a user has rejected, also if another user has approved it. The rules about a second
+// person do not apply, because a rejection deletes nothing.
+func rejected(o recovery.Observation) *recovery.Decision {
+	asked := o.Run.Status.Approval
+	for i := range o.Approvals {
+		no := o.Approvals[i].Spec
+		if asked == nil || no.Digest != RejectionDigest(asked) {
+			continue
+		}
+		message := "the run was rejected by " + no.ApprovedBy
+		if o.Unproven != "" {
+			message += " (the API server did not verify this name)"
+		}
+		if no.Reason != "" {
+			message += ": " + no.Reason
+		}
+		d := recovery.Failed(o, &recovery.Fault{Reason: v1alpha1.ReasonCancelled, Cause: v1alpha1.ReasonCalledOff, Message: message + "; " + notDeleted(o.Run)})
+		return &d
+	}
+	return nil
+}
