@@ -7,10 +7,14 @@ import (
 	"net"
 
 	"github.com/spf13/pflag"
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/client-go/rest"
 	"k8s.io/utils/clock"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/fleet/ui"
 )
 
@@ -49,8 +53,16 @@ func (o *uiOptions) setUp(mgr ctrl.Manager, server *rest.Config, namespace strin
 	if o.address == "" {
 		return nil
 	}
+	// Otherwise the first viewer would wait for these informers, above all on a replica that does not lead.
+	for _, kind := range []client.Object{
+		&v1alpha1.RecoveryPlan{}, &v1alpha1.RecoverySchedule{}, &v1alpha1.Hold{}, &v1alpha1.FailoverPolicy{}, &clusterv1.Cluster{},
+	} {
+		if _, err := mgr.GetCache().GetInformer(context.Background(), kind); err != nil && !meta.IsNoMatchError(err) { // Cluster API may be older
+			return fmt.Errorf("cache %T: %w", kind, err)
+		}
+	}
 	return mgr.Add(onEveryReplica(func(ctx context.Context) error {
-		page := ui.Shared(ctx, ui.Options{Config: server, Connect: clientFor, Namespace: namespace, Clock: clock.RealClock{}})
+		page := ui.Shared(ctx, ui.Options{Config: server, Connect: clientFor, Namespace: namespace, Clock: clock.RealClock{}, Cache: mgr.GetCache()})
 		return ui.ServeTLS(ctx, o.address, o.certDir, page)
 	}))
 }

@@ -93,7 +93,7 @@ func (f *fleet) addKinds(ctx context.Context, v version) error {
 	return nil
 }
 
-func (f *fleet) run(ctx context.Context, v version) (*controller, error) {
+func (f *fleet) run(ctx context.Context, v version, flags ...string) (*controller, error) {
 	if v.source != "" {
 		if err := f.addKinds(ctx, v); err != nil {
 			return nil, err
@@ -107,7 +107,7 @@ func (f *fleet) run(ctx context.Context, v version) (*controller, error) {
 	if exec.CommandContext(ctx, v.refloat, "management", "controller", "--leader-elect=false", "--help").Run() != nil {
 		args = args[1:] // an older build has the controller at the top
 	}
-	cmd := exec.CommandContext(ctx, v.refloat, args...)
+	cmd := exec.CommandContext(ctx, v.refloat, append(args, flags...)...)
 	cmd.Env = []string{"PATH=" + os.Getenv("PATH"), "HOME=" + f.work, "KUBECONFIG=" + f.kubeconfig()}
 	cmd.Stdout, cmd.Stderr = log, log
 	if err := cmd.Start(); err != nil {

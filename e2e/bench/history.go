@@ -42,7 +42,9 @@ func (s *settings) versions(ctx context.Context) ([]version, func() error, error
 	clean := func() error { return os.RemoveAll(dir) }
 	now, err := built()
 	compared := []version{{refloat: now}}
-	if err == nil && s.older != "" {
+	if s.olderBuild != "" {
+		compared = append(compared, version{name: "older_", refloat: s.olderBuild})
+	} else if err == nil && s.older != "" {
 		fmt.Fprintf(os.Stderr, "building commit %s, for comparison\n", s.older)
 		var older string
 		older, err = buildOf(ctx, s.older, dir)

@@ -18,7 +18,7 @@ import (
 
 type settings struct {
 	rounds, objects, finishedRuns, besideRuns, rebuildsAtOnce, chartObjects int
-	only, older, cases                                                      string
+	only, older, olderBuild, cases                                          string
 }
 
 func main() {
@@ -30,7 +30,8 @@ func main() {
 	flag.IntVar(&s.rebuildsAtOnce, "rebuilds-at-once", 100, "rebuilds that are ordered at once")
 	flag.IntVar(&s.chartObjects, "chart-objects", 1200, "objects of the chart that they share")
 	flag.StringVar(&s.older, "older", "ed788f7", "commit of Refloat that history and atonce are compared with; empty for none")
-	flag.StringVar(&s.only, "only", "", "measure only apply, loss, history, atonce, preflight, points or try")
+	flag.StringVar(&s.olderBuild, "older-build", "", "a refloat command to compare with, instead of building the older commit")
+	flag.StringVar(&s.only, "only", "", "measure only apply, loss, history, atonce, preflight, points, try or page")
 	flag.StringVar(&s.cases, "cases", "", "directory with the folder kube-prometheus, for the preflight, the recovery points and refloat try")
 	flag.Parse()
 	log.SetLogger(logr.Discard()) // controllers run in this process, too, and their logs are not needed
@@ -49,6 +50,7 @@ func run(ctx context.Context, out io.Writer, s settings) error {
 		measure func(context.Context, io.Writer, settings) error
 	}{
 		{"apply", benchApply}, {"loss", benchLoss}, {"history", benchHistory}, {"atonce", benchAtOnce}, {"preflight", benchPreflight}, {"points", benchPoints}, {"try", benchTry},
+		{"page", benchPage},
 	} {
 		if s.only != "" && s.only != part.name {
 			continue

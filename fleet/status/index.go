@@ -24,6 +24,8 @@ type index struct {
 	outages   map[types.NamespacedName]*v1alpha1.FailoverPolicy
 	// limited has, by plan, why its failover policy cannot do what it says.
 	limited map[types.NamespacedName]string
+	// pairs are by plan.
+	pairs map[types.NamespacedName]pairing
 	// holds are by cluster, because runs respect the holds on all plans of a cluster.
 	holds    map[types.NamespacedName][]schedules.Hold
 	global   []*v1alpha1.Hold
@@ -39,7 +41,7 @@ func indexOf(in *Objects, now time.Time) *index {
 		clusters: map[types.NamespacedName]*clusterv1.Cluster{}, clustersHidden: slices.Contains(in.Hidden, clustersResource),
 		runs: map[types.NamespacedName][]*v1alpha1.RecoveryRun{}, schedules: map[types.NamespacedName][]*schedule{},
 		outages: map[types.NamespacedName]*v1alpha1.FailoverPolicy{}, holds: map[types.NamespacedName][]schedules.Hold{},
-		limited: map[types.NamespacedName]string{},
+		limited: map[types.NamespacedName]string{}, pairs: map[types.NamespacedName]pairing{},
 	}
 	for _, resource := range in.Hidden {
 		x.warnings = append(x.warnings, fmt.Sprintf("cannot list %s, so states and times may be missing or wrong. The role refloat-viewer allows it", resource))
@@ -63,6 +65,7 @@ func indexOf(in *Objects, now time.Time) *index {
 		}
 	}
 	x.addHolds(in, now)
+	x.addPairs(in)
 	for i := range in.Schedules {
 		s := &in.Schedules[i]
 		x.addSchedule(s, in.Calendars[key(s.Namespace, s.Name)])

@@ -65,6 +65,9 @@ type Cluster struct {
 	Holds []Hold `json:"holds,omitempty"`
 	// PolicyProblem is why the failover policy of the plan cannot do what it says.
 	PolicyProblem string `json:"policyProblem,omitempty"`
+	// Role is empty unless the plan is one of a failover pair. Partners are the other plans.
+	Role     Role     `json:"role,omitempty"`
+	Partners []string `json:"partners,omitempty"`
 	// ActivePlan is the plan whose cluster replaces this one after a failover.
 	ActivePlan  string                 `json:"activePlan,omitempty"`
 	Recoverable metav1.ConditionStatus `json:"recoverable"`
@@ -80,6 +83,7 @@ type Cluster struct {
 	Objective *metav1.Duration  `json:"objective,omitempty"`
 
 	plan      *v1alpha1.RecoveryPlan
+	live      *clusterv1.Cluster
 	schedules []*schedule
 	holds     []schedules.Hold
 }
@@ -127,12 +131,14 @@ func (x *index) cluster(plan *v1alpha1.RecoveryPlan, now time.Time) Cluster {
 	if run := Foremost(runs); run != nil {
 		c.Run = summaryOf(run)
 	}
-	if made, live := plan.Status.Rebuilt, x.clusters[key(plan.Namespace, c.Name)]; made != nil && live != nil && made.ClusterUID == live.UID {
+	c.live = x.clusters[key(plan.Namespace, c.Name)]
+	if made := c.rebuilt(); made != nil {
 		c.Point = made.Point
 	}
 	if a := plan.Status.Active; a != nil && a.Plan != plan.Name {
 		c.ActivePlan = a.Plan
 	}
+	c.Role, c.Partners = x.role(&c)
 	health := recoverability.HealthOf(plan, now)
 	c.Recoverable, c.WhyUnknown, c.RecoverableUntil, c.Blockers = health.Recoverable, health.Why, health.Until, health.Blockers
 	for _, h := range c.holds {

@@ -60,18 +60,38 @@ func drill(v *visit) error {
 	return v.redirect(runPath(run), "")
 }
 
-func approve(v *visit) error {
+// reviewed returns the run that the viewer has read.
+func (v *visit) reviewed() (*v1alpha1.RecoveryRun, error) {
 	run := &v1alpha1.RecoveryRun{}
 	if err := v.get(run); err != nil {
-		return err
+		return nil, err
 	}
 	// The run may have been created again, with another commit, since the viewer read the page.
 	if asked := run.Status.Approval; asked != nil && asked.Digest != v.r.PostFormValue("digest") {
-		return request.RefusedError("the run has changed since you opened it. Review it again")
+		return nil, request.RefusedError("the run has changed since you opened it. Review it again")
+	}
+	return run, nil
+}
+
+func approve(v *visit) error {
+	run, err := v.reviewed()
+	if err != nil {
+		return err
 	}
 	consent := request.Consent{Reason: v.reason(), Expires: v.now.Add(request.ApprovalLifetime)}
 	if _, err := request.Approve(v.ctx, v.viewer.client, run, consent); err != nil {
 		return err
 	}
 	return v.redirect(runPath(run), "you approved this run")
+}
+
+func reject(v *visit) error {
+	run, err := v.reviewed()
+	if err != nil {
+		return err
+	}
+	if _, err := request.Reject(v.ctx, v.viewer.client, run, v.reason()); err != nil {
+		return err
+	}
+	return v.redirect(runPath(run), "you rejected this run")
 }

@@ -27,6 +27,8 @@ func TestExtendedBrowser(t *testing.T) {
 	c := seed(t, team(t, namespace))
 	local := httptest.NewServer(ui.Local(t.Context(), options(grant(t, c, namespace, user, "refloat-operator", "refloat-approver"), namespace), key))
 	defer local.Close()
+	approver := httptest.NewServer(ui.Local(t.Context(), options(grant(t, c, namespace, "lin", "refloat-approver"), namespace), key))
+	defer approver.Close()
 	shared := httptest.NewTLSServer(ui.Shared(t.Context(), options(plane.Config, "")))
 	defer shared.Close()
 	controller := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -47,7 +49,7 @@ func TestExtendedBrowser(t *testing.T) {
 	script := exec.CommandContext(t.Context(), "node", "--test-reporter=spec", "browser/page.test.mjs")
 	script.Stdout, script.Stderr = t.Output(), t.Output()
 	script.Env = append(os.Environ(), "SCREENSHOTS="+*screenshots, "LOCAL_URL="+ui.LocalURL(local.Listener.Addr(), key),
-		"SHARED_URL="+shared.URL, "CONTROLLER_URL="+controller.URL, "VIEWER_TOKEN="+tokenWith(t, c, namespace, "viewer", "refloat-viewer"))
+		"APPROVER_URL="+ui.LocalURL(approver.Listener.Addr(), key), "SHARED_URL="+shared.URL, "CONTROLLER_URL="+controller.URL, "VIEWER_TOKEN="+tokenWith(t, c, namespace, "viewer", "refloat-viewer"))
 	must(t, script.Run())
-	assertActions(t, c, namespace, user)
+	assertActions(t, c, namespace, user, "lin")
 }

@@ -8,11 +8,13 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
@@ -60,6 +62,7 @@ func (f *fleet) plan(name, tier string, up bool, took, ago time.Duration) *v1alp
 	}
 	if up {
 		cluster := add(f, name, &clusterv1.Cluster{Spec: clusterv1.ClusterSpec{Paused: new(false)}})
+		cluster.Status.ControlPlane = &clusterv1.ClusterControlPlaneStatus{Versions: []clusterv1.StatusVersion{{Version: "v1.36.3"}}}
 		cluster.Status.Conditions = condition(clusterv1.ClusterAvailableCondition, metav1.ConditionTrue)
 	}
 	return p
@@ -128,15 +131,58 @@ func finish(r *v1alpha1.RecoveryRun, took time.Duration) {
 	r.Status.RecoveredAt = r.Status.FinishedAt
 }
 
+// nightly gives a plan what a cluster has after five nights of 11.5 hours.
+func (f *fleet) nightly(p *v1alpha1.RecoveryPlan) {
+	commit := strings.Repeat("a405b39113", 4)
+	p.Spec.HourlyPrice, p.Spec.After = "1.20 EUR", []v1alpha1.PlanReference{{Name: "qa"}}
+	p.Spec.Access = []v1alpha1.GroupAccess{{Group: "platform", ClusterRole: "admin"}, {Group: "developers", ClusterRole: "edit", Namespaces: []string{"shop", "search"}}}
+	p.Status.Infrastructure, p.Status.Recoverability.Commit = "AWSCluster.infrastructure.cluster.x-k8s.io", strings.Repeat("7be01c55d2", 4)
+	p.Status.Rebuilt = &v1alpha1.RebuiltCluster{Run: p.Name + "-morning-0", Commit: commit, At: metav1.NewTime(now.Add(-6 * time.Hour))}
+	for night := range 5 {
+		ago := time.Duration(night)*oneDay + 6*time.Hour + 30*time.Minute
+		evening := f.run(fmt.Sprint(p.Name, "-evening-", night), p.Name, v1alpha1.OperationTeardown, ago+11*time.Hour+32*time.Minute-4*time.Second)
+		evening.Status.Previous = &v1alpha1.Incarnation{Name: p.Name, UID: types.UID(fmt.Sprint(night + 1))}
+		evening.Status.FinishedAt = recovery.Micro(enter(evening, "", 2*time.Minute, ""))
+		morning := toWaves(f.run(fmt.Sprint(p.Name, "-morning-", night), p.Name, v1alpha1.OperationRebuild, ago))
+		morning.Status.Target = &v1alpha1.Incarnation{Name: p.Name, UID: types.UID(fmt.Sprint(night))}
+		finish(morning, time.Duration(482+night*17)*time.Second)
+		for _, r := range []*v1alpha1.RecoveryRun{evening, morning} {
+			r.Spec.Schedule = &v1alpha1.ScheduledTime{Name: "office-hours", UID: "1", Nominal: "2026-12-01T08:00", Due: *r.Status.StartedAt}
+			if night > 2 {
+				r.Labels = map[string]string{queue.LabelPast: string(r.Spec.Operation)}
+			}
+		}
+		if at := morning.Status.FinishedAt.Time; night < 2 {
+			p.Status.Points = append(p.Status.Points, v1alpha1.RecoveryPoint{Name: at.Format("20060102T150405Z") + "-9f31c07e", Time: &metav1.Time{Time: at}, Commit: commit, Verified: true})
+		}
+	}
+}
+
+// propose gives a plan a policy that is not ready, and a proposal of it that waits for approval.
+func (f *fleet) propose(p *v1alpha1.RecoveryPlan, standby string) {
+	policy := add(f, p.Name, &v1alpha1.FailoverPolicy{})
+	policy.Spec.PlanRef.Name = p.Name
+	policy.Spec.Action = v1alpha1.FailoverAction{Operation: v1alpha1.FailoverToStandby, To: &v1alpha1.PlanReference{Name: standby}}
+	policy.Status.Conditions = condition(v1alpha1.ConditionReady, metav1.ConditionFalse)
+	policy.Status.Conditions[0].Message = "a run of this policy would fail now: plan " + standby + " cannot be rebuilt"
+	r := f.run(p.Name+"-outage", p.Name, v1alpha1.OperationRebuild, 2*time.Minute)
+	asked := *recovery.Micro(enter(r, v1alpha1.PhaseApproval, 5*time.Second, ""))
+	r.Spec.Proposal = &v1alpha1.Proposal{
+		PolicyRef: v1alpha1.PolicyReference{Name: policy.Name}, UID: "1", ClusterUID: "2", OutageSince: asked, NeedsApproval: true,
+		Evidence: []v1alpha1.SignalStatus{{Name: "api-server", State: v1alpha1.SignalFailing, Since: asked, Message: "connection refused"}},
+	}
+	r.Status.Previous, r.Status.Approval = &v1alpha1.Incarnation{Name: p.Name}, &v1alpha1.ApprovalRecord{Digest: "sha256:2", TargetUID: "2", RequestedAt: asked}
+}
+
 // team returns a small fleet with a cluster in each state.
 func team(t testing.TB, namespace string) *fleet {
 	const s = time.Second
 	f := &fleet{namespace: namespace}
-	f.plan("dev-eu", "dev", true, 482*s, 6*time.Hour)
+	f.nightly(f.plan("dev-eu", "dev", true, 482*s, 6*time.Hour))
 	f.plan("dev-us", "us", false, 547*s, 23*time.Hour)
 	f.plan("load-test", "dev", true, 1034*s, 6*time.Hour)
 	f.plan("preview", "dev", true, 391*s, oneDay)
-	f.plan("prod-eu", "prod", true, 702*s, 2*oneDay)
+	f.propose(f.plan("prod-eu", "prod", true, 702*s, 2*oneDay), "prod-us")
 	f.plan("qa", "dev", true, 455*s, 6*time.Hour)
 	f.plan("staging", "none", true, 618*s, 9*oneDay)
 	f.plan("training", "none", false, 0, 0)

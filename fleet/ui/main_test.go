@@ -118,7 +118,7 @@ func seed(t testing.TB, f *fleet) client.Client {
 				return err
 			}
 			switch o.(type) {
-			case *v1alpha1.RecoveryPlan, *v1alpha1.RecoveryRun, *clusterv1.Cluster:
+			case *v1alpha1.RecoveryPlan, *v1alpha1.RecoveryRun, *v1alpha1.FailoverPolicy, *clusterv1.Cluster:
 				o.SetResourceVersion(created.GetResourceVersion())
 				return c.Status().Update(t.Context(), o)
 			}
@@ -126,6 +126,14 @@ func seed(t testing.TB, f *fleet) client.Client {
 		})
 	}
 	must(t, all.Wait())
+	for _, o := range f.objects { // the API server chooses the UID of a Cluster
+		if p, ok := o.(*v1alpha1.RecoveryPlan); ok && p.Status.Rebuilt != nil {
+			cluster := &clusterv1.Cluster{}
+			must(t, c.Get(t.Context(), client.ObjectKeyFromObject(p), cluster))
+			p.Status.Rebuilt.ClusterUID = cluster.UID
+			must(t, c.Status().Update(t.Context(), p))
+		}
+	}
 	return c
 }
 

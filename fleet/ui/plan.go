@@ -19,18 +19,26 @@ import (
 )
 
 const (
-	// maxListed limits the runs in the table of a plan, and maxHolds its holds.
+	// maxListed limits the runs in the table of a plan, maxPoints its recovery points, and maxHolds its holds.
 	maxListed = 10
+	maxPoints = 5
 	maxHolds  = 5
 )
 
 type planDetails struct {
-	Row   row
-	Holds []status.Hold
-	Days  []day
-	Chart *html.Chart
-	Runs  []pastRun
+	status.Details
+	// MorePoints is the number of recovery points that are left out.
+	MorePoints int
+	Savings    *status.Savings
+	Row        row
+	Holds      []status.Hold
+	Days       []day
+	Chart      *html.Chart
+	Runs       []pastRun
 }
+
+// SavingsDays is for the template.
+func (planDetails) SavingsDays() int { return status.SavingsDays }
 
 type pastRun struct {
 	Name, Path, By string
@@ -53,14 +61,24 @@ func planView(v *visit) error {
 	if c == nil {
 		return apierrors.NewNotFound(v1alpha1.GroupVersion.WithResource("recoveryplans").GroupResource(), key.Name)
 	}
-	details := planDetails{Row: row{c, v.now}, Holds: c.Holds[:min(len(c.Holds), maxHolds)]}
+	details := planDetails{Details: c.Details(), Row: row{c, v.now}, Holds: c.Holds[:min(len(c.Holds), maxHolds)]}
+	if more := len(details.Points) - maxPoints; more > 0 {
+		details.Points, details.MorePoints = details.Points[:maxPoints], more
+	}
 	if details.Days, err = v.days(o, []*status.Cluster{c}); err != nil {
 		return err
 	}
 	runs := &v1alpha1.RecoveryRunList{}
-	err = v.viewer.client.List(v.ctx, runs, client.InNamespace(key.Namespace), queue.OfPlan(key.Name), queue.Present())
+	which := []client.ListOption{client.InNamespace(key.Namespace), queue.OfPlan(key.Name)}
+	if !details.Sleeps { // only the savings need the whole history
+		which = append(which, queue.Present())
+	}
+	err = v.viewer.client.List(v.ctx, runs, which...)
 	if err != nil && !apierrors.IsForbidden(err) { // the overview warns about that
 		return err
+	}
+	if details.Sleeps {
+		details.Savings = status.SavingsOf(runs.Items, c.State == status.Down, v.now)
 	}
 	details.Runs = latest(runs.Items, v.now)
 	recoveries := slices.DeleteFunc(runs.Items, func(r v1alpha1.RecoveryRun) bool { return r.Spec.Operation == v1alpha1.OperationTeardown })

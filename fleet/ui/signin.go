@@ -59,6 +59,9 @@ func (s *site) viewerOf(ctx context.Context, secret string) (*viewer, error) {
 	}
 	life, stop := context.WithCancel(s.life)
 	v := &viewer{name: name, client: c, lists: watchcache.New(life, c, s.Clock), stop: stop}
+	if s.Cache != nil {
+		v.lists = checkedCache{Reader: v.lists, cache: s.Cache, only: s.Namespace}
+	}
 	s.viewers.Add(id, v)
 	return v, nil
 }

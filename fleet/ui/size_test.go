@@ -90,7 +90,7 @@ func TestSizeOfViews(t *testing.T) {
 }
 
 // BenchmarkViews prints the median time of each view of 1,000 clusters on a real API server, in the
-// format of `make bench`. A cold view lists the objects, as the first one does in the controller.
+// format of `make bench`. A cold view lists the objects, as refloat status --web does at its start.
 func BenchmarkViews(b *testing.B) {
 	seed(b, thousand("large"))
 	o := options(plane.Config, "large")

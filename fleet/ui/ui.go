@@ -1,8 +1,8 @@
-// Package ui is the web page of Refloat. It renders the overview, and offers snooze, wake, drill and
-// approve through package request.
+// Package ui is the web page of Refloat. It renders the overview, and offers snooze, wake, drill,
+// approve and reject through package request.
 //
 // Every request to the API server has the credentials of the viewer. The page has no rights of its
-// own.
+// own: it shows a cached list only after the API server has allowed it for the viewer.
 package ui
 
 import (
@@ -57,6 +57,8 @@ type Options struct {
 	// Preload makes Local list the objects of Namespace before it returns, so that the first view is
 	// as fast as later ones. Shared ignores it, because it has no credentials yet.
 	Preload bool
+	// Cache has the objects of status.Read in Namespace, so that the first view of a viewer need not list them. It is optional.
+	Cache client.Reader
 }
 
 type site struct {
@@ -168,6 +170,7 @@ func (s *site) handler() http.Handler {
 		"POST /plans/{namespace}/{name}/wake":   wake,
 		"POST /plans/{namespace}/{name}/drill":  drill,
 		"POST /runs/{namespace}/{name}/approve": approve,
+		"POST /runs/{namespace}/{name}/reject":  reject,
 	} {
 		mux.Handle(pattern, s.signedIn(view))
 	}

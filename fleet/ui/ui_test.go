@@ -7,9 +7,12 @@ import (
 	"net/url"
 	"regexp"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
+	rbacv1 "k8s.io/api/rbac/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -23,6 +26,7 @@ func actions(namespace string) map[string]url.Values {
 		"/plans/" + namespace + "/dev-us/wake":            {},
 		"/plans/" + namespace + "/qa/drill":               {},
 		"/runs/" + namespace + "/staging-rebuild/approve": {"digest": {"sha256:1"}},
+		"/runs/" + namespace + "/prod-eu-outage/reject":   {"digest": {"sha256:2"}, "reason": {"it is alive"}},
 	}
 }
 
@@ -42,12 +46,14 @@ func written(t *testing.T, c client.Client, namespace string) int {
 	return len(holds.Items) + len(runs.Items) + len(approvals.Items)
 }
 
-// TestSharedPageHasNoRightsOfItsOwn gives the page the credentials of an administrator. Viewers must
+// TestSharedPageHasNoRightsOfItsOwn gives the page the credentials and the cache of an administrator. Viewers must
 // get only what their own tokens allow, also after another viewer has filled a cache.
 func TestSharedPageHasNoRightsOfItsOwn(t *testing.T) {
 	const namespace = "shared"
 	c := seed(t, team(t, namespace))
-	page := ui.Shared(t.Context(), options(plane.Config, namespace))
+	o := options(plane.Config, namespace)
+	o.Cache = c
+	page := ui.Shared(t.Context(), o)
 	viewer, stranger := tokenWith(t, c, namespace, "viewer", "refloat-viewer"), tokenWith(t, c, namespace, "stranger")
 	before := written(t, c, namespace)
 	for _, path := range views(namespace) {
@@ -101,6 +107,9 @@ func TestLocalPage(t *testing.T) {
 	}
 	const approve, snooze, refused = "/runs/local/staging-rebuild/approve", "/plans/local/dev-eu/snooze", http.StatusUnprocessableEntity
 	valid := actions(namespace)[approve]
+	const reject = "/runs/local/prod-eu-outage/reject"
+	send(t, page, reject, url.Values{"digest": {"sha256:2"}, "reason": {" "}}, bearer(key)...).expect(t, "a rejection without a reason", refused, "needs a reason")
+	send(t, page, "/runs/local/preview-wake/reject", url.Values{"reason": {"no"}}, bearer(key)...).expect(t, "a run that does not wait", refused, "refloat run cancel")
 	send(t, page, approve, url.Values{"digest": {"sha256:0"}}, bearer(key)...).expect(t, "another digest", refused, "has changed")
 	send(t, as("ben@example.com", "refloat-approver"), approve, valid, bearer(key)...).expect(t, "the own run", refused, "requested the run")
 	send(t, as("otto", "refloat-operator"), approve, valid, bearer(key)...).expect(t, "an operator", http.StatusForbidden, "cannot create")
@@ -115,12 +124,13 @@ func TestLocalPage(t *testing.T) {
 	for path, form := range actions(namespace) {
 		send(t, page, path, form, bearer(key, "Sec-Fetch-Site", "same-origin")...).expect(t, path, http.StatusSeeOther, "")
 	}
-	assertActions(t, c, namespace, "ana")
+	assertActions(t, c, namespace, "ana", "ana")
 	eventually(t, "the snooze in the cached view", func() bool { return strings.Contains(send(t, page, "/", nil, bearer(key)...).body, "today 21:20") })
 }
 
-// assertActions checks that a user has woken dev-us, drilled qa and approved the run of staging.
-func assertActions(t *testing.T, c client.Client, namespace, user string) {
+// assertActions checks that a user has woken dev-us and drilled qa, and that an approver has rejected the run of prod-eu
+// and approved that of staging.
+func assertActions(t *testing.T, c client.Client, namespace, user, approver string) {
 	t.Helper()
 	runs, approvals := &v1alpha1.RecoveryRunList{}, &v1alpha1.RunApprovalList{}
 	must(t, c.List(t.Context(), runs, client.InNamespace(namespace)))
@@ -133,11 +143,11 @@ func assertActions(t *testing.T, c client.Client, namespace, user string) {
 		}
 	}
 	for _, a := range approvals.Items {
-		if a.Spec.ApprovedBy == user && a.Spec.ExpiresAt != nil {
+		if a.Spec.ApprovedBy == approver && (a.Spec.ExpiresAt != nil || a.Spec.Reason == "it is alive") {
 			got = append(got, a.Spec.RunRef.Name+" "+a.Spec.Digest)
 		}
 	}
-	if got, want := strings.Join(got, ", "), "Rebuild dev-us, Drill qa, staging-rebuild sha256:1"; got != want {
+	if got, want := strings.Join(got, ", "), "Rebuild dev-us, Drill qa, prod-eu-outage rejected:sha256:2, staging-rebuild sha256:1"; got != want {
 		t.Errorf("%s created %q, want %q", user, got, want)
 	}
 }
@@ -180,4 +190,56 @@ func TestFailedRebuildOffersTheLastPoint(t *testing.T) {
 	finish(toWaves(f.run("morning", "dev", v1alpha1.OperationRebuild, time.Hour)), 0)
 	page := local(t.Context(), options(grant(t, seed(t, f), namespace, "ana", "refloat-operator"), namespace))
 	send(t, page, "/runs/offer/morning", nil, bearer(key)...).expect(t, "the failed run", http.StatusOK, "refloat rebuild dev -n offer --last-verified")
+}
+
+func TestFactsOfAPlan(t *testing.T) {
+	const namespace = "facts"
+	page := local(t.Context(), options(grant(t, seed(t, team(t, namespace)), namespace, "ana", "refloat-viewer"), namespace))
+	tags := regexp.MustCompile(`(\s|<[^>]*>)+`)
+	for path, wants := range map[string][]string{
+		"/": {"prod-eu Active", "prod-us Standby"},
+		"/plans/facts/dev-eu": {
+			"Repository https://git.example.com/fleet.git branch main", "a405b39113a4 at its rebuild, 6h ago", "7be01c55d27b in Git", "Kubernetes v1.36.3",
+			"Provider AWSCluster Starts after qa", "refloat kubeconfig dev-eu -n facts", "Group developers gets the role edit in shop, search",
+			"Verified today 06:58, commit a405b39113a4", "57.5 hours since Nov 26 19:20", "69.00 EUR at 1.20 EUR an hour",
+		},
+		"/plans/facts/prod-eu":       {"prod-eu Active", "Paired with prod-us", "Failover policy prod-eu: a run of this policy would fail now"},
+		"/runs/facts/prod-eu-outage": {"Policy prod-eu starts no other run for this outage"},
+		"/plans/facts/dev-us":        {"Unknown while the cluster is down", "The plan gives no group access", "No teardown or rebuild is on record"},
+	} {
+		a := send(t, page, path, nil, bearer(key)...)
+		a.body = tags.ReplaceAllString(a.body, " ")
+		for _, want := range wants {
+			a.expect(t, path, http.StatusOK, want)
+		}
+	}
+}
+
+// TestCacheOfTheController gives the page a cache with objects that the API server does not have. A viewer must see
+// them only while the API server lets that viewer list their kind, and only if the cache has the whole answer.
+func TestCacheOfTheController(t *testing.T) {
+	const namespace, path = "cached", "/?namespace=cached"
+	c, cached := seed(t, &fleet{namespace: namespace}), &fleet{namespace: namespace}
+	cached.plan("only-cached", "dev", true, 0, 0)
+	cached.hold("only-cached", "a private reason", time.Hour)
+	cache, err := inMemory(cached, new(atomic.Int32)).Connect(nil)
+	must(t, err)
+	pageFor := func(only string) http.Handler {
+		o := options(plane.Config, only)
+		o.Cache = cache
+		return ui.Shared(t.Context(), o)
+	}
+	must(t, c.Create(t.Context(), &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: "only-plans"}, Rules: []rbacv1.PolicyRule{
+		{APIGroups: []string{v1alpha1.GroupVersion.Group}, Resources: []string{"recoveryplans"}, Verbs: []string{"list"}},
+	}}))
+	page, viewer := pageFor(""), bearer(tokenWith(t, c, namespace, "viewer", "refloat-viewer"))
+	send(t, page, path, nil, viewer...).expect(t, "a viewer", http.StatusOK, "a private reason")
+	send(t, page, "/?namespace=", nil, viewer...).expect(t, "all namespaces", http.StatusForbidden, "")
+	send(t, pageFor("another"), path, nil, viewer...).expect(t, "a cache of another namespace", http.StatusOK, "No plans found")
+	a := send(t, page, path, nil, bearer(tokenWith(t, c, namespace, "planner", "only-plans"))...)
+	if a.expect(t, "a user who may list only plans", http.StatusOK, "only-cached"); strings.Contains(a.body, "a private reason") {
+		t.Error("a user who may not list holds sees one")
+	}
+	must(t, c.DeleteAllOf(t.Context(), &rbacv1.RoleBinding{}, client.InNamespace(namespace)))
+	eventually(t, "the end of the viewer's rights", func() bool { return send(t, page, path, nil, viewer...).status == http.StatusForbidden })
 }

@@ -36,7 +36,7 @@ const (
 func (s *site) parseTemplates() (*template.Template, error) {
 	return template.New("").Funcs(template.FuncMap{
 		"when": status.When, "ago": status.Ago, "took": status.Took, "count": text.Count, "line": text.Line,
-		"sentence": sentence, "lower": lower, "root": func() string { return s.root },
+		"sentence": sentence, "lower": lower, "join": strings.Join, "root": func() string { return s.root },
 	}).ParseFS(files, "templates/*.tmpl")
 }
 

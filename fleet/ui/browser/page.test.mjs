@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { after, test } from "node:test";
 import { chromium } from "playwright-core";
 
-const { CHROMIUM, SCREENSHOTS, LOCAL_URL, SHARED_URL, CONTROLLER_URL, VIEWER_TOKEN } = process.env;
+const { CHROMIUM, SCREENSHOTS, LOCAL_URL, APPROVER_URL, SHARED_URL, CONTROLLER_URL, VIEWER_TOKEN } = process.env;
 const require = createRequire(import.meta.url);
 const axe = readFileSync(require.resolve("axe-core/axe.min.js"), "utf8");
 const browser = await chromium.launch({ executablePath: CHROMIUM, args: ["--disable-gpu", "--disable-quic"] });
@@ -42,6 +42,18 @@ async function check(page, name, colorScheme = "light") {
   }
 }
 
+// fits fails if anything is beside the screen or cut off, also in a box that scrolls or in an open dialog.
+async function fits(page) {
+  const outside = await page.evaluate(() => [...document.querySelectorAll("body *")].filter((element) => {
+    if (!element.checkVisibility() || element.closest(".visually-hidden, .skip")) return false;
+    const { left, right } = element.getBoundingClientRect();
+    const cut = getComputedStyle(element).overflowX !== "visible" && !element.matches("input") && element.scrollWidth > element.clientWidth;
+    return left < 0 || right > document.documentElement.clientWidth || cut;
+  }).map((element) => element.outerHTML.slice(0, 100)));
+  assert.deepEqual(outside, [], page.url());
+  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), page.viewportSize().width, page.url());
+}
+
 const row = (page, plan) => page.getByRole("row").filter({ has: page.getByRole("link", { name: plan, exact: true }) });
 const button = (scope, name) => scope.getByRole("button", { name, exact: true });
 const focused = (page) => page.evaluate(() => document.activeElement.ariaLabel ?? document.activeElement.name ?? "");
@@ -61,18 +73,21 @@ test("clusters, calendar and plan, in the time zone of the browser", async (t) =
   await check(page, "calendar");
 
   await page.getByRole("link", { name: "Clusters" }).click();
-  await page.getByRole("link", { name: "2 Need attention" }).click();
+  await page.getByRole("link", { name: "3 Need attention" }).click();
   await page.waitForURL(/attention/);
-  assert.deepEqual(await page.getByRole("rowheader").allInnerTexts(), ["prod-us", "staging"]);
+  assert.deepEqual(await page.getByRole("rowheader").allInnerTexts(), ["prod-eu Active", "prod-us Standby", "staging"]);
   await page.getByRole("link", { name: "prod-us" }).click();
   await page.getByText("Secret sops-age not found", { exact: true }).waitFor();
   await page.getByText("The last run was 1m56s slower than the one before, mostly in phase Waves").waitFor();
-  await check(page, "plan");
+  await check(page);
 
   await page.getByRole("link", { name: "prod-us-drill-10" }).click();
   await page.getByRole("link", { name: "Open the report" }).click();
   await page.waitForURL(/report$/);
   assert.match(await page.title(), /prod-us/);
+
+  await page.goto(new URL("plans/fleet/dev-eu", LOCAL_URL).href);
+  await check(page, "plan");
 });
 
 test("a run is live, keeps the focus, and says when it is not current", async (t) => {
@@ -116,14 +131,37 @@ test("snooze with only the keyboard", async (t) => {
   assert.match(await page.locator("#message").innerText(), /22:00 CET/);
 });
 
-test("approve, and a double click starts one drill", async (t) => {
+test("every view fits on a phone, where a user with only the role of an approver approves and rejects", async (t) => {
+  const page = await open(t, APPROVER_URL, { viewport: { width: 390, height: 760 }, hasTouch: true });
+  await page.getByText("Times are in CET").waitFor();
+  await fits(page);
+  await check(page);
+  for (const path of ["calendar", "plans/fleet/dev-eu", "plans/fleet/prod-us", "plans/fleet/prod-eu", "runs/fleet/preview-wake"]) {
+    await page.goto(new URL(path, APPROVER_URL).href);
+    await fits(page);
+  }
+  // The timeline and the tables of a report scroll in their own boxes.
+  await page.goto(new URL("runs/fleet/prod-us-drill-10/report", APPROVER_URL).href);
+  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
+  for (const [plan, verb, past] of [["staging", "Approve", "approved"], ["prod-eu", "Reject", "rejected"]]) {
+    await page.goto(new URL(".?show=attention", APPROVER_URL).href);
+    if (SCREENSHOTS && plan === "staging") await page.screenshot({ path: join(SCREENSHOTS, "ui-phone.png"), fullPage: true });
+    await page.getByRole("link", { name: `Review ${plan}` }).tap();
+    await page.getByText(`deletes cluster ${plan}`).waitFor();
+    await fits(page);
+    await button(page, verb).tap();
+    await fits(page);
+    await page.getByRole("dialog").getByLabel("Reason").fill("it is alive");
+    await button(page, `${verb} the run`).tap();
+    await page.getByText(`You ${past} this run.`).waitFor();
+  }
+});
+
+test("a run asks for approval, and a double click starts one drill", async (t) => {
   const page = await open(t, LOCAL_URL);
   await page.getByRole("link", { name: "Review staging" }).click();
   await page.getByText("deletes cluster staging").waitFor();
   await check(page, "approval");
-  await button(page, "Approve").click();
-  await button(page, "Approve the run").click();
-  await page.getByText("You approved this run.").waitFor();
 
   await page.goto(new URL("plans/fleet/qa", LOCAL_URL).href);
   await button(page, "Drill").click();
@@ -133,7 +171,7 @@ test("approve, and a double click starts one drill", async (t) => {
 
 test("wake on a phone, without JavaScript", async (t) => {
   const page = await open(t, LOCAL_URL, { javaScriptEnabled: false, viewport: { width: 360, height: 700 } });
-  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 360);
+  await fits(page);
   await button(page, "Wake dev-us").click();
   await button(page.getByRole("dialog"), "Wake").click();
   await page.getByRole("heading", { name: "Rebuild of dev-us" }).waitFor();

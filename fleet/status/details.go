@@ -1,0 +1,59 @@
+package status
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+)
+
+// Details are the facts about one cluster that a list has no room for.
+type Details struct {
+	Spec *v1alpha1.RecoveryPlanSpec
+	// Rebuilt is nil unless Refloat created the cluster that exists now.
+	Rebuilt *v1alpha1.RebuiltCluster
+	// NextCommit is the commit that the last evaluation rendered; empty if there is none.
+	NextCommit string
+	// Versions of Kubernetes on the control plane. There are several during an upgrade, and none if the Cluster
+	// does not exist or reports none.
+	Versions []string
+	// Provider is the kind of the infrastructure object; empty if it is not known.
+	Provider string
+	Points   []v1alpha1.RecoveryPoint
+	// Sleeps is true if a schedule deletes the cluster.
+	Sleeps bool
+}
+
+// Details returns more facts about the cluster. The caller must not change them.
+func (c *Cluster) Details() Details {
+	s := &c.plan.Status
+	d := Details{Spec: &c.plan.Spec, Rebuilt: c.rebuilt(), Points: s.Points}
+	d.Sleeps = slices.ContainsFunc(c.schedules, func(s *schedule) bool { return s.object.Spec.Teardown != nil })
+	d.Provider, _, _ = strings.Cut(s.Infrastructure, ".")
+	if s.Recoverability != nil {
+		d.NextCommit = s.Recoverability.Commit
+	}
+	if c.live == nil {
+		return d
+	}
+	if kind := c.live.Spec.InfrastructureRef.Kind; kind != "" {
+		d.Provider = kind
+	}
+	if plane := c.live.Status.ControlPlane; plane != nil {
+		for _, v := range plane.Versions {
+			d.Versions = append(d.Versions, v.Version)
+		}
+	}
+	if wanted := c.live.Spec.Topology.Version; len(d.Versions) == 0 && wanted != "" {
+		d.Versions = []string{wanted}
+	}
+	return d
+}
+
+// rebuilt returns the rebuild that created the cluster that exists now; nil if none did.
+func (c *Cluster) rebuilt() *v1alpha1.RebuiltCluster {
+	if made := c.plan.Status.Rebuilt; made != nil && c.live != nil && made.ClusterUID == c.live.UID {
+		return made
+	}
+	return nil
+}
