@@ -44,7 +44,7 @@ build-helper:
 assets: build ## Build (first time) and cache Kubernetes, Cluster API and kwok
 	@$(REFLOAT) sandbox assets
 
-demo: build-quick ## See a night with a bad commit, an outage and a drill; DEMO=--keep passes arguments, CASES=DIR takes DIR/kube-prometheus
+demo: build-quick ## See a night with a bad commit, an outage and a drill; DEMO=--web passes arguments, CASES=DIR takes DIR/kube-prometheus
 	@$(REFLOAT) demo $(if $(CASES),"$(CASES)/kube-prometheus") --report-dir out $(DEMO)
 
 .PHONY: recording

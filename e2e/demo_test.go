@@ -109,7 +109,7 @@ func quickBuild(t *testing.T) string {
 // and the policy created their runs, that only the morning used a recovery point, and that each step had another cluster.
 func TestDemo(t *testing.T) {
 	besideOthers(t)
-	d := startDemo(t, quickBuild(t), "--keep")
+	d := startDemo(t, quickBuild(t), "--web")
 	const matches = ` +[0-9.ms]+ +\d{2,3} of \d{2,3} objects match`
 	for _, row := range []string{"First build" + matches, "Night .* deleted", "Morning" + matches + ".*; from the last recovery point; ready", "Outage" + matches + ".*; noticed", "Drill" + matches + ".*; objective of .* met"} {
 		d.until(t, "^"+row)

@@ -49,7 +49,7 @@ If a finding names a flag that demo does not have, use refloat try.
 Exit codes: 0 every run succeeded; 1 a step failed; 2 wrong usage; 3 interrupted before the
 end; 5 the drill missed its objective.`,
 		Example: `  refloat demo
-  refloat demo --keep
+  refloat demo --web
   refloat demo ~/fleet --path clusters/dev`,
 		Args: func(_ *cobra.Command, args []string) error {
 			switch {
@@ -72,7 +72,7 @@ end; 5 the drill missed its objective.`,
 	}
 	o.addRepositoryFlags(cmd.Flags())
 	o.lint.state.addOutsideGit(cmd.Flags())
-	cmd.Flags().BoolVar(&keep, "keep", false, "at the end, serve the web page and keep the sandbox until Ctrl-C")
+	cmd.Flags().BoolVar(&keep, "web", false, "at the end, serve a web page and keep the sandbox until Ctrl-C")
 	return cmd
 }
 

@@ -79,6 +79,7 @@ var sharedMeanings = map[string]string{
 	"store-key":          "private age key of the store",
 	"timeout":            "how long to wait|time for each object",
 	"ungraceful":         "do not drain it",
+	"web":                "serve a web page",
 	"watch":              "change",
 }
 

@@ -142,7 +142,7 @@ func reportView(v *visit) error {
 		return err
 	}
 	var b bytes.Buffer
-	if err := html.Write(&b, parsed); err != nil {
+	if err := html.Write(&b, report.Current(run, parsed)); err != nil {
 		return err
 	}
 	v.w.Header().Set("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'; sandbox")

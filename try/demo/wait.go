@@ -49,7 +49,7 @@ func await[T client.Object](ctx context.Context, d *Demo, what string, due time.
 	case ctx.Err() != nil:
 		return found, context.Cause(ctx)
 	case err != nil:
-		return found, fmt.Errorf("waited %s for %s. With --keep, refloat status shows the state of the sandbox", text.Duration(limit.Round(time.Second)), what)
+		return found, fmt.Errorf("waited %s for %s. With --web, refloat status shows the state of the sandbox", text.Duration(limit.Round(time.Second)), what)
 	}
 	return found, nil
 }
