@@ -18,9 +18,11 @@ import (
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/tools/cache"
 	watchtools "k8s.io/client-go/tools/watch"
+	"k8s.io/utils/clock"
 
 	"github.com/refloat-dev/refloat/deploy"
 	"github.com/refloat-dev/refloat/e2e/testenv"
+	"github.com/refloat-dev/refloat/providers/capi"
 )
 
 // TestInstall follows docs/start/installing.md with a real API server: first for one namespace, then for
@@ -43,6 +45,13 @@ func TestInstall(t *testing.T) {
 			}
 		}
 	}
+	// Refloat built this cluster, and later drains it.
+	assume := func(t *testing.T, role capi.Role) {
+		if _, err := (&capi.Clusters{Clock: clock.RealClock{}}).AssumeRole(t.Context(), plane.Config, role); err != nil {
+			t.Fatal(err)
+		}
+	}
+	assume(t, capi.RoleApplier)
 	t.Run("one namespace", func(t *testing.T) {
 		fleet := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "fleet"}}
 		if _, err := client.CoreV1().Namespaces().Create(t.Context(), fleet, metav1.CreateOptions{}); err != nil {
@@ -55,6 +64,7 @@ func TestInstall(t *testing.T) {
 	})
 	t.Run("every namespace", func(t *testing.T) {
 		install(t, ".")
+		assume(t, capi.RoleDestroyer)
 		check(t, client, append(always(), inNamespace("other", true)...))
 	})
 	t.Run("another management cluster", func(t *testing.T) {

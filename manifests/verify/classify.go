@@ -224,10 +224,13 @@ func servesMetrics(group string) bool { return strings.HasSuffix(group, "metrics
 // accounts are the ServiceAccounts in kube-system that Refloat creates when it first needs them.
 var accounts = []string{"refloat-applier", "refloat-verifier", "refloat-destroyer", "refloat-prober"}
 
+// accountOf returns the account that an object is named after. The role refloat:applier belongs to refloat-applier.
+func accountOf(id manifests.ID) string { return strings.Replace(id.Name, "refloat:", "refloat-", 1) }
+
 // ofRefloat reports whether an object is labeled as an account, or as a role or binding only for it.
 func ofRefloat(s stray) bool {
 	other := func(subject map[string]any) bool {
-		return subject["kind"] != "ServiceAccount" || subject["namespace"] != metav1.NamespaceSystem || subject["name"] != s.id.Name
+		return subject["kind"] != "ServiceAccount" || subject["namespace"] != metav1.NamespaceSystem || subject["name"] != accountOf(s.id)
 	}
 	account := s.id == manifests.ID{Kind: "ServiceAccount", Namespace: metav1.NamespaceSystem, Name: s.id.Name}
 	return s.labels[manifests.AccessLabel] != "" && !slices.ContainsFunc(s.subjects, other) &&
@@ -242,7 +245,7 @@ func classify(s stray, known, wanted map[manifests.ID]bool) (Class, string) {
 		return Expected, addOn
 	case s.labels[manifests.BootstrapSecretLabel] != "" && (s.id.Kind == "Secret" || s.id.Kind == "Namespace" || s.id == manifests.HookRecord()):
 		return Expected, BootstrapSecretByLabel
-	case ofRefloat(s) && (wanted[s.id] || slices.Contains(accounts, s.id.Name)):
+	case ofRefloat(s) && (wanted[s.id] || slices.Contains(accounts, accountOf(s.id))):
 		return Expected, ownAccess
 	case wanted[Klusterlet()] && ofKlusterlet(s):
 		return Expected, "the agent of the hub"

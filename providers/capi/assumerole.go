@@ -114,7 +114,7 @@ func (l *tokenIssuer) ensure(ctx context.Context) (made bool, err error) {
 	labels := map[string]string{LabelAccess: "true"}
 	rbac := l.access.RbacV1()
 	if len(l.rights.rules) > 0 {
-		role := rbacv1ac.ClusterRole(string(l.role)).WithLabels(labels)
+		role := rbacv1ac.ClusterRole(l.role.clusterWide()).WithLabels(labels)
 		for _, r := range l.rights.rules {
 			role.WithRules(rbacv1ac.PolicyRule().WithAPIGroups(r.APIGroups...).WithResources(r.Resources...).
 				WithResourceNames(r.ResourceNames...).WithVerbs(r.Verbs...))
@@ -123,7 +123,7 @@ func (l *tokenIssuer) ensure(ctx context.Context) (made bool, err error) {
 			return false, err
 		}
 	}
-	binding := rbacv1ac.ClusterRoleBinding(string(l.role)).WithLabels(labels).
+	binding := rbacv1ac.ClusterRoleBinding(l.role.clusterWide()).WithLabels(labels).
 		WithRoleRef(rbacv1ac.RoleRef().WithAPIGroup(rbacv1.GroupName).WithKind("ClusterRole").WithName(l.rights.bound(l.role))).
 		WithSubjects(rbacv1ac.Subject().WithKind(rbacv1.ServiceAccountKind).WithName(string(l.role)).WithNamespace(metav1.NamespaceSystem))
 	if _, err := rbac.ClusterRoleBindings().Apply(ctx, binding, o); err != nil {

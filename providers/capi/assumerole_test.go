@@ -66,7 +66,7 @@ func TestLentAccess(t *testing.T) {
 		}
 	})
 	t.Run("rights of another version", func(t *testing.T) {
-		role, err := admin.RbacV1().ClusterRoles().Get(t.Context(), "refloat-verifier", metav1.GetOptions{})
+		role, err := admin.RbacV1().ClusterRoles().Get(t.Context(), "refloat:verifier", metav1.GetOptions{})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -2,6 +2,7 @@ package capi
 
 import (
 	"slices"
+	"strings"
 
 	authorizationv1 "k8s.io/api/authorization/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
@@ -25,6 +26,10 @@ const (
 	RoleProber Role = "refloat-prober"
 )
 
+// clusterWide returns the name of the role's ClusterRole and binding, such as refloat:applier. The names
+// with a hyphen belong to an installation of Refloat, which can be in the same cluster.
+func (r Role) clusterWide() string { return strings.Replace(string(r), "-", ":", 1) }
+
 // The prober renews these Leases in kube-system.
 const (
 	// ProbeLease shows a failover policy that the API server can write.
@@ -35,7 +40,7 @@ const (
 
 // rights are the rights of a role.
 type rights struct {
-	// rules of a ClusterRole with the name of the role. If there are none, the ClusterRole in to is
+	// rules of the role's own ClusterRole. If there are none, the ClusterRole in to is
 	// used.
 	rules []rbacv1.PolicyRule
 	// to is an existing ClusterRole.
@@ -46,7 +51,7 @@ type rights struct {
 
 func (r rights) bound(role Role) string {
 	if len(r.rules) > 0 {
-		return string(role)
+		return role.clusterWide()
 	}
 	return r.to
 }
