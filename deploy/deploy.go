@@ -15,9 +15,6 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// Namespace of the controller and the service accounts.
-const Namespace = "refloat-system"
-
 // Service accounts. The controller runs as the first one, which can only impersonate the others.
 const (
 	Controller = "refloat-controller"

@@ -33,6 +33,9 @@ const (
 	PartOneNamespace Part = "one-namespace"
 	PartGitOps       Part = "gitops"
 	PartChangedBy    Part = "changed-by"
+	PartNetwork      Part = "network"
+	// PartMonitor needs the Prometheus Operator. Only the chart and kustomize install it.
+	PartMonitor Part = "monitor"
 )
 
 // Parts returns copies of the objects that the kustomizations in this directory list.
@@ -55,7 +58,7 @@ func decodeParts() (map[Part][]*unstructured.Unstructured, error) {
 	if err != nil {
 		return nil, err
 	}
-	names, err := listed(".", "one-namespace/bindings.yaml", "gitops", "changed-by")
+	names, err := listed(".", "one-namespace/bindings.yaml", "gitops", "changed-by", "monitor")
 	if err != nil {
 		return nil, err
 	}
@@ -75,7 +78,9 @@ func partOf(file string) Part {
 	switch {
 	case file == "access/anyprovider.yaml":
 		return PartAnyProvider
-	case dir == PartEverywhere, dir == PartOneNamespace, dir == PartGitOps, dir == PartChangedBy:
+	case file == "controller/network.yaml":
+		return PartNetwork
+	case dir == PartMonitor, dir == PartEverywhere, dir == PartOneNamespace, dir == PartGitOps, dir == PartChangedBy:
 		return dir
 	}
 	return PartController
@@ -133,6 +138,8 @@ func apiObjects() ([]*unstructured.Unstructured, error) {
 // Options select the objects of an installation. The chart has a value for each.
 type Options struct {
 	Image string
+	// Namespace of the controller and its accounts; empty for the default one. Another one must exist.
+	Namespace string
 	// WatchNamespace is the only namespace with plans; empty for all.
 	WatchNamespace string
 	// AnyProvider gives access to every kind in the API groups of providers.
@@ -141,6 +148,10 @@ type Options struct {
 	GitOps bool
 	// ChangedBy lets the API server record who changed a plan or a schedule.
 	ChangedBy bool
+	// NetworkPolicy limits the connections of the controller.
+	NetworkPolicy bool
+	// OpenShift leaves the group of the volumes to OpenShift, whose default policy refuses a fixed one.
+	OpenShift bool
 	// Args are additional flags of the controller.
 	Args []string
 }
@@ -151,27 +162,29 @@ func Objects(o Options) ([]*unstructured.Unstructured, error) {
 	if err != nil {
 		return nil, err
 	}
-	selected := []Part{PartAPI, PartController, PartEverywhere}
-	if o.WatchNamespace != "" {
-		if len(validation.IsDNS1123Label(o.WatchNamespace)) > 0 {
-			return nil, fmt.Errorf("%q is not the name of a namespace", o.WatchNamespace)
-		}
-		selected[2] = PartOneNamespace
-		for _, u := range parts[PartOneNamespace] {
-			u.SetNamespace(o.WatchNamespace)
-		}
-	}
-	for part, wanted := range map[Part]bool{PartAnyProvider: o.AnyProvider, PartGitOps: o.GitOps, PartChangedBy: o.ChangedBy} {
-		if wanted {
-			selected = append(selected, part)
+	for _, name := range []string{o.Namespace, o.WatchNamespace} {
+		if name != "" && len(validation.IsDNS1123Label(name)) > 0 {
+			return nil, fmt.Errorf("%q is not the name of a namespace", name)
 		}
 	}
 	var objects []*unstructured.Unstructured
-	for _, part := range selected {
-		objects = append(objects, parts[part]...)
+	for part, wanted := range map[Part]bool{
+		PartAPI: true, PartController: true, PartEverywhere: o.WatchNamespace == "", PartOneNamespace: o.WatchNamespace != "",
+		PartAnyProvider: o.AnyProvider, PartGitOps: o.GitOps, PartChangedBy: o.ChangedBy, PartNetwork: o.NetworkPolicy,
+	} {
+		if wanted {
+			objects = append(objects, Move(parts[part], o.Namespace)...)
+		}
+	}
+	for _, u := range parts[PartOneNamespace] {
+		u.SetNamespace(o.WatchNamespace)
 	}
 	Sort(objects)
-	return objects, o.configure(Container(objects[len(objects)-1]))
+	deployment := objects[len(objects)-1]
+	if o.OpenShift {
+		unstructured.RemoveNestedField(deployment.Object, "spec", "template", "spec", "securityContext", "fsGroup")
+	}
+	return objects, o.configure(Container(deployment))
 }
 
 func (o Options) configure(container map[string]any) error {

@@ -67,16 +67,6 @@ func (o *installerOptions) finish(t terminal, result string) {
 	say(t.Err, "%s", result)
 }
 
-// systemNamespace refuses --namespace, which users may take for the namespace to install in.
-func systemNamespace(a *access) cobra.PositionalArgs {
-	return func(cmd *cobra.Command, args []string) error {
-		if a.namespace != "" && a.namespace != deploy.Namespace {
-			return usageError("Refloat runs in namespace %s, so leave out --namespace. To limit it to the plans of one namespace, install it with --watch-namespace", deploy.Namespace)
-		}
-		return noArgsOr("argument")(cmd, args)
-	}
-}
-
 type installOptions struct {
 	installerOptions
 	given     deploy.Options
@@ -91,15 +81,17 @@ func newInstallCommand(t terminal, a *access) *cobra.Command {
 		Use:   "install",
 		Short: "Install or upgrade Refloat on a management cluster",
 		Long: `Install the controller, its accounts, the CRDs, the admission policies and a volume for recovery
-points, and wait until the controller is ready.
+points, and wait until the controller is ready. They go into the namespace refloat-system, or into an
+existing one that --namespace names.
 
 If Refloat is installed already, this upgrades it to the version of this program, and changes only the
 options whose flags you give. The new controller continues unfinished runs.`,
 		Example: `  refloat management install --image registry.example.com/refloat:v1.0.0 --dry-run
   refloat management install --watch-namespace fleet --gitops --arg=--require-approval
   refloat management install --export >refloat.yaml`,
-		Args: systemNamespace(a),
+		Args: noArgsOr("argument"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
+			o.given.Namespace = a.namespace
 			if o.export {
 				return o.print(t)
 			}
@@ -116,6 +108,8 @@ options whose flags you give. The new controller continues unfinished runs.`,
 	flags.BoolVar(&o.given.AnyProvider, "any-provider", true, "give access to every kind in the API groups of Cluster API providers")
 	flags.BoolVar(&o.given.GitOps, "gitops", false, "allow Refloat to suspend the Flux and Argo CD objects that apply your Clusters")
 	flags.BoolVar(&o.given.ChangedBy, "changed-by", false, "let the API server record who changed a plan or a schedule (Kubernetes 1.36)")
+	flags.BoolVar(&o.given.NetworkPolicy, "network-policy", true, "limit the connections of the controller with a NetworkPolicy")
+	flags.BoolVar(&o.given.OpenShift, "openshift", false, "with --export: let OpenShift assign the group of the volumes. Without --export, it is detected")
 	flags.StringArrayVar(&o.given.Args, "arg", nil, "flag for 'refloat management controller' (repeatable). Replaces the installed ones; --arg= removes them")
 	return cmd
 }
@@ -128,11 +122,13 @@ func (o *installOptions) options(current *install.Installation) (deploy.Options,
 		return want, err
 	}
 	if current != nil {
+		want.Namespace = cmp.Or(want.Namespace, current.Namespace)
 		for flag, keep := range map[string]func(){
 			"watch-namespace": func() { want.WatchNamespace = current.WatchNamespace },
 			"any-provider":    func() { want.AnyProvider = current.AnyProvider },
 			"gitops":          func() { want.GitOps = current.GitOps },
 			"changed-by":      func() { want.ChangedBy = current.ChangedBy },
+			"network-policy":  func() { want.NetworkPolicy = current.NetworkPolicy },
 			"arg":             func() { want.Args = current.Args },
 		} {
 			if !o.flags.Changed(flag) {
@@ -205,7 +201,7 @@ func (o *installOptions) run(ctx context.Context, t terminal, a *access) error {
 	}
 	o.finish(t, fmt.Sprintf("Refloat %s is installed on %s with image %s", wanted.Version, o.host, wanted.Image))
 	if current == nil && !o.dryRun {
-		say(t.Err, "Recovery points are on a volume of this cluster, and are lost with it. Prefer a store outside of it, and keep a copy of their key:\n  %s", storeKeyCommand)
+		say(t.Err, "Recovery points are on a volume of this cluster, and are lost with it. Prefer a store outside of it, and keep a copy of their key:\n  %s", storeKeyCommand(cmp.Or(options.Namespace, deploy.Namespace)))
 	}
 	return nil
 }

@@ -38,6 +38,7 @@ type site struct {
 const (
 	siteController = "{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: refloat-system, name: refloat-controller}}"
 	siteClaim      = "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {namespace: refloat-system, name: refloat-store}}"
+	sitePolicy     = "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {namespace: refloat-system, name: refloat-controller}}"
 	siteRun        = "{apiVersion: refloat.dev/v1alpha1, kind: RecoveryRun, metadata: {namespace: fleet, name: run, finalizers: [refloat.dev/run]}, spec: {planRef: {name: dev}, operation: Rebuild}}"
 	sitePlan       = `{apiVersion: refloat.dev/v1alpha1, kind: RecoveryPlan, metadata: {namespace: fleet, name: dev},
 spec: {source: {url: "https://example.com/r.git", ref: {branch: main}}, cluster: {name: dev, path: c}, state: [{path: s}]}}`
@@ -63,7 +64,8 @@ func TestInstallUpgradeUninstall(t *testing.T) {
 		run  func(site)
 	}{
 		{"install", site.install}, {"upgrade", site.upgrade}, {"serve the page", site.servePage}, {"limit to a namespace", site.limit},
-		{"uninstall with runs", site.uninstall}, {"take over from kubectl", site.takeOver}, {"purge", site.purge},
+		{"uninstall with runs", site.uninstall}, {"take over from kubectl", site.takeOver}, {"another namespace on OpenShift", site.elsewhere},
+		{"purge", site.purge},
 	} {
 		if !t.Run(step.name, func(t *testing.T) { step.run(site{t, c, kubeconfig}) }) {
 			return
@@ -101,7 +103,7 @@ containers: [{name: controller, env: [{name: REFLOAT_STORE, value: 's3://points'
 
 	// The API server refuses the last object, so the first ones must not be applied.
 	s.create(`{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: limited}, rules: [{apiGroups: [apps], resources: ["*"], verbs: [get]},
-{apiGroups: ["", apiextensions.k8s.io, admissionregistration.k8s.io, rbac.authorization.k8s.io, networking.k8s.io], resources: ["*"], verbs: ["*"]}]}`)
+{apiGroups: ["", apiextensions.k8s.io, admissionregistration.k8s.io, rbac.authorization.k8s.io, networking.k8s.io, policy], resources: ["*"], verbs: ["*"]}]}`)
 	s.create(`{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: limited},
 roleRef: {kind: ClusterRole, name: limited}, subjects: [{kind: User, name: limited}]}`)
 	s.eventually(func() error {
@@ -154,7 +156,9 @@ func (s site) servePage() {
 
 func (s site) limit() {
 	s.refloat(exitFailed, "would abandon runs outside of namespace default: fleet/run", "install --watch-namespace default")
-	s.refloat(0, "removing the controller flag --require-approval", "install --watch-namespace fleet --any-provider=false --gitops=false --arg=")
+	s.has(sitePolicy)
+	s.refloat(0, "removing the controller flag --require-approval", "install --watch-namespace fleet --any-provider=false --gitops=false --network-policy=false --arg=")
+	s.gone(sitePolicy)
 	s.has(siteController, "--namespace=fleet")
 	s.has("{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {namespace: fleet, name: refloat-destroyer}}")
 	s.gone("{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: refloat-destroyer}}")
@@ -165,6 +169,7 @@ func (s site) limit() {
 
 func (s site) uninstall() {
 	const refusal = "runs are not finished: fleet/run"
+	s.refloat(exitFailed, "leave out --namespace", "uninstall -n fleet")
 	s.refloat(exitFailed, refusal, "uninstall")
 	s.check(s.client.Status().Patch(s.Context(), s.object(siteRun), client.RawPatch(types.MergePatchType, []byte(`{"status":{"finishedAt":"2026-01-01T00:00:00.000000Z"}}`))))
 	s.refloat(exitFailed, refusal, "uninstall --purge --confirm refloat.dev") // it has not released its lock
@@ -245,7 +250,7 @@ func (s site) policiesAreIntact() {
 // nothingIsLeft checks that only the namespaces, their Clusters and the recovery points remain.
 func (s site) nothingIsLeft() {
 	s.Helper()
-	objects, err := deploy.Objects(deploy.Options{AnyProvider: true, GitOps: true, WatchNamespace: "fleet"})
+	objects, err := deploy.Objects(deploy.Options{AnyProvider: true, GitOps: true, NetworkPolicy: true, WatchNamespace: "fleet"})
 	s.check(err)
 	for _, u := range slices.DeleteFunc(objects, func(u *unstructured.Unstructured) bool {
 		return u.GetKind() == "Namespace" || u.GetKind() == "PersistentVolumeClaim"

@@ -23,8 +23,9 @@ func newUninstallCommand(t terminal, a *access) *cobra.Command {
 
 It deletes no cluster, no namespace and no recovery point. Clusters that are down stay down. Plans,
 schedules, runs, reports and kept CA keys stay for the next installation, unless you use --purge.`,
-		Args: systemNamespace(a),
+		Args: noArgsOr("argument"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
+			removal.Namespace = a.namespace
 			installer, err := o.connect(t, a)
 			if err == nil && removal.Purge && !o.dryRun {
 				err = confirmPurge(t, o.host, confirmed)

@@ -15,7 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/deploy"
 )
 
-//go:embed files
+//go:embed all:files
 var files embed.FS
 
 // Files returns the files of the chart by their paths. The version has the form v1.2.3, and is the
@@ -39,13 +39,13 @@ func Files(version, repository string) (map[string][]byte, error) {
 	return chart, nil
 }
 
-// manifests returns a file for each part, one for the Deployment, and one for the claim of the store.
+// manifests returns a file for each part, and for each object that values change as a whole.
 func manifests() (map[string][]byte, error) {
 	parts, err := deploy.Parts()
 	if err != nil {
 		return nil, err
 	}
-	own := map[string]deploy.Part{"Deployment": "deployment", "PersistentVolumeClaim": "store"}
+	own := map[string]deploy.Part{"Deployment": "deployment", "PersistentVolumeClaim": "store", "PodDisruptionBudget": "budget"}
 	// Helm creates the namespace of a release itself, and never deletes it.
 	parts[deploy.PartController] = slices.DeleteFunc(parts[deploy.PartController], func(u *unstructured.Unstructured) bool {
 		part, moved := own[u.GetKind()]
@@ -54,7 +54,12 @@ func manifests() (map[string][]byte, error) {
 		}
 		return moved || u.GetKind() == "Namespace"
 	})
-	for _, u := range slices.Concat(parts[deploy.PartAPI], parts["store"]) {
+	// Helm deletes roles concurrently, and Kubernetes can then create an aggregated one again, without the marks
+	// of the release. That would block helm uninstall --wait and the next installation. Without bindings, they allow nothing.
+	aggregated := slices.DeleteFunc(slices.Clone(parts[deploy.PartController]), func(u *unstructured.Unstructured) bool {
+		return u.Object["aggregationRule"] == nil
+	})
+	for _, u := range slices.Concat(parts[deploy.PartAPI], parts["store"], aggregated) {
 		// Without this, helm uninstall would delete all plans, runs, reports and recovery points.
 		if err := unstructured.SetNestedField(u.Object, "keep", "metadata", "annotations", "helm.sh/resource-policy"); err != nil {
 			return nil, err

@@ -22,7 +22,7 @@ const image = "example.com/refloat:v1.2.3"
 
 type objects = []*unstructured.Unstructured
 
-func render(t *testing.T, namespace, values string) (objects, error) {
+func render(t *testing.T, namespace, values string, apis ...string) (objects, error) {
 	t.Helper()
 	files, err := chart.Files("v1.2.3", "example.com/refloat")
 	if err != nil {
@@ -32,7 +32,7 @@ func render(t *testing.T, namespace, values string) (objects, error) {
 	for name, data := range files {
 		tree["refloat/"+name] = &fstest.MapFile{Data: data}
 	}
-	request := helm.Request{ReleaseName: "refloat", Namespace: namespace, KubeVersion: "v1.36.3", Unplaced: true}
+	request := helm.Request{ReleaseName: "refloat", Namespace: namespace, KubeVersion: "v1.36.3", APIVersions: apis, Unplaced: true}
 	if request.Chart, err = helm.FromFS(t.Context(), tree, "refloat", helm.TreeOptions{}); err != nil {
 		t.Fatal(err)
 	}
@@ -67,16 +67,23 @@ func TestAllWaysGiveTheSameObjects(t *testing.T) {
 		options deploy.Options
 		dirs    []string
 	}{
-		"{}":                                 {deploy.Options{AnyProvider: true}, []string{"."}},
-		"{watchNamespace: fleet}":            {deploy.Options{AnyProvider: true, WatchNamespace: "fleet"}, []string{"one-namespace"}},
-		"{gitops: true}":                     {deploy.Options{AnyProvider: true, GitOps: true}, []string{".", "gitops"}},
-		"{changedBy: true}":                  {deploy.Options{AnyProvider: true, ChangedBy: true}, []string{".", "changed-by"}},
-		"{anyProvider: false}":               {options: deploy.Options{}},
-		"{args: ['--ui-addr=:8444']}":        {options: deploy.Options{AnyProvider: true, Args: []string{"--ui-addr=:8444"}}},
-		"{watchNamespace: '1', args: [--x]}": {options: deploy.Options{AnyProvider: true, WatchNamespace: "1", Args: []string{"--x"}}},
+		"{}":                                             {deploy.Options{AnyProvider: true}, []string{"."}},
+		"{watchNamespace: fleet}":                        {deploy.Options{AnyProvider: true, WatchNamespace: "fleet"}, []string{"one-namespace"}},
+		"{gitops: true}":                                 {deploy.Options{AnyProvider: true, GitOps: true}, []string{".", "gitops"}},
+		"{changedBy: true}":                              {deploy.Options{AnyProvider: true, ChangedBy: true}, []string{".", "changed-by"}},
+		"{anyProvider: false}":                           {options: deploy.Options{}},
+		"{args: ['--ui-addr=:8444']}":                    {options: deploy.Options{AnyProvider: true, Args: []string{"--ui-addr=:8444"}}},
+		"{watchNamespace: '1', args: [--x]}":             {options: deploy.Options{AnyProvider: true, WatchNamespace: "1", Args: []string{"--x"}}},
+		"{networkPolicy: {enabled: false}}":              {options: deploy.Options{AnyProvider: true}},
+		"{openshift: true}":                              {options: deploy.Options{AnyProvider: true, OpenShift: true}},
+		"{gitops: true, watchNamespace: refloat-system}": {options: deploy.Options{AnyProvider: true, GitOps: true, WatchNamespace: "refloat-system", Namespace: "123"}},
+		"{gitops: false}":                                {options: deploy.Options{AnyProvider: true, Namespace: "refloat-system-2"}},
 	} {
 		t.Run(values, func(t *testing.T) {
-			c.options.Image = image
+			c.options.Image, c.options.NetworkPolicy = image, !strings.Contains(values, "networkPolicy")
+			if c.options.Namespace == "" {
+				c.options.Namespace = deploy.Namespace
+			}
 			want, err := deploy.Objects(c.options)
 			if err != nil {
 				t.Fatal(err)
@@ -86,7 +93,7 @@ func TestAllWaysGiveTheSameObjects(t *testing.T) {
 					t.Errorf("kustomize (+) differs from refloat management install (-):\n%s", diff)
 				}
 			}
-			got, err := render(t, deploy.Namespace, values)
+			got, err := render(t, c.options.Namespace, values)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -118,12 +125,13 @@ func kustomize(t *testing.T, dirs []string) objects {
 	return all
 }
 
-// removeKeep removes the annotation with which an object survives helm uninstall. CRDs and claims must have it.
+// removeKeep removes the annotation with which an object survives helm uninstall. CRDs, claims and aggregated roles must have it.
 func removeKeep(t *testing.T, u *unstructured.Unstructured) {
 	t.Helper()
 	const key = "helm.sh/resource-policy"
 	annotations := u.GetAnnotations()
-	if kept := annotations[key] == "keep"; !kept && (u.GetKind() == "CustomResourceDefinition" || u.GetKind() == "PersistentVolumeClaim") || kept && strings.HasSuffix(u.GetKind(), "RoleBinding") {
+	needed := u.GetKind() == "CustomResourceDefinition" || u.GetKind() == "PersistentVolumeClaim" || u.Object["aggregationRule"] != nil
+	if kept := annotations[key] == "keep"; !kept && needed || kept && strings.HasSuffix(u.GetKind(), "RoleBinding") {
 		t.Errorf("%s %s survives helm uninstall: %v", u.GetKind(), u.GetName(), kept)
 	}
 	if delete(annotations, key); len(annotations) == 0 {
@@ -148,6 +156,11 @@ priorityClassName: high
 nodeSelector: {pool: system}
 tolerations: [{operator: Exists}]
 affinity: {nodeAffinity: {}}
+topologySpreadConstraints: [{topologyKey: zone}]
+podLabels: {team: ops}
+podSecurityContext: {fsGroup: 7}
+volumes: [{name: tls, secret: {secretName: ui}}]
+volumeMounts: [{name: tls, mountPath: /tls}]
 `)
 	if err != nil {
 		t.Fatal(err)
@@ -166,6 +179,8 @@ affinity: {nodeAffinity: {}}
 		`"--retired-sources=/etc/refloat/retired/sources.tsv"`, `{"name":"retired","mountPath":"/etc/refloat/retired"}`, `{"name":"retired","configMap":{"name":"rows"}}`,
 		`{"name":"REFLOAT_KINDS","value":"/etc/refloat/kinds"}`, `{"name":"kinds","mountPath":"/etc/refloat/kinds"}`, `{"name":"kinds","configMap":{"name":"operators"}}`,
 		`"nodeSelector":{"pool":"system"}`, `"tolerations":[{"operator":"Exists"}]`, `"affinity":{"nodeAffinity":{}}`,
+		`"topologySpreadConstraints":[{"maxSkew":0,"topologyKey":"zone"`, `"app.kubernetes.io/name":"refloat","team":"ops"}`, `"runAsNonRoot":true,"fsGroup":7`,
+		`{"name":"tls","secret":{"secretName":"ui"}}`, `{"name":"tls","mountPath":"/tls"}`,
 	} {
 		if !strings.Contains(string(got), want) {
 			t.Errorf("%s is missing in %s", want, got)
@@ -199,23 +214,46 @@ func TestValuesOfTheStore(t *testing.T) {
 	}
 }
 
+func TestValuesOfOtherObjects(t *testing.T) {
+	for _, c := range []struct {
+		values, text string
+		apis         []string
+		count        int
+	}{
+		{values: "{}", text: "kind: PodDisruptionBudget", count: 1},
+		{values: "{podDisruptionBudget: {enabled: false}}", text: "kind: PodDisruptionBudget"},
+		{values: "{serviceAccount: {annotations: {role: mine}}}", text: "annotations:\n    role: mine\n  name: refloat-controller\n", count: 1},
+		{values: "{serviceAccount: {annotations: {role: mine}}}", text: "role: mine", count: 1},
+		{values: "{serviceMonitor: {enabled: true, labels: {release: p}}}", text: "kind: ServiceMonitor\nmetadata:\n  labels:\n    release: p\n", count: 1},
+		{values: "{}", text: "65532", count: 1},
+		{values: "{}", text: "65532", apis: []string{"security.openshift.io/v1"}},
+	} {
+		rendered, err := render(t, deploy.Namespace, c.values, c.apis...)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if count := strings.Count(text(t, rendered), c.text); count != c.count {
+			t.Errorf("%s with %v has %q %d times, want %d", c.values, c.apis, c.text, count, c.count)
+		}
+	}
+}
+
 func TestWrongValues(t *testing.T) {
 	for values, want := range map[string]string{
-		"{gitOps: true}":                    "gitOps",
-		"{replicas: 2}":                     "only one replica can mount",
-		"{args: ['--store=s3://a']}":        "cannot be set",
-		"{replicas: two}":                   "replicas",
-		"{watchNamespace: 'a,b'}":           "watchNamespace",
-		"{image: {digest: latest}}":         "digest",
-		"{args: [require-approval]}":        "args",
-		"{args: [--namespace=a]}":           "--namespace=a cannot be set",
-		"{args: ['--act-as-accounts-in=']}": "cannot be set",
+		"{gitOps: true}":                           "gitOps",
+		"{replicas: 2}":                            "only one replica can mount",
+		"{args: ['--store=s3://a']}":               "cannot be set",
+		"{podLabels: {app.kubernetes.io/name: a}}": "the selectors depend on it",
+		"{networkPolicy: false}":                   "networkPolicy",
+		"{replicas: two}":                          "replicas",
+		"{watchNamespace: 'a,b'}":                  "watchNamespace",
+		"{image: {digest: latest}}":                "digest",
+		"{args: [require-approval]}":               "args",
+		"{args: [--namespace=a]}":                  "--namespace=a cannot be set",
+		"{args: ['--act-as-accounts-in=']}":        "cannot be set",
 	} {
 		if _, err := render(t, deploy.Namespace, values); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: error %v, want one with %q", values, err, want)
 		}
-	}
-	if _, err := render(t, "default", "{}"); err == nil || !strings.Contains(err.Error(), "--namespace refloat-system") {
-		t.Errorf("another namespace: %v", err)
 	}
 }

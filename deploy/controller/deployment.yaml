@@ -19,11 +19,18 @@ spec:
       automountServiceAccountToken: true
       securityContext:
         runAsNonRoot: true
-        runAsUser: 65532
-        runAsGroup: 65532
+        # The user is that of the image, or the one that OpenShift assigns. The group lets it write to the
+        # volume. OpenShift assigns that too, and refuses this one, so it is left out there.
         fsGroup: 65532
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile: {type: RuntimeDefault}
+      topologySpreadConstraints:
+        - topologyKey: kubernetes.io/hostname
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          matchLabelKeys: [pod-template-hash]
+          labelSelector:
+            matchLabels: {app.kubernetes.io/name: refloat, app.kubernetes.io/component: controller}
       containers:
         - name: controller
           image: refloat # set your own with kustomize's images field

@@ -1,3 +1,3 @@
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
-resources: [deployment.yaml, network.yaml, store.yaml]
+resources: [budget.yaml, deployment.yaml, network.yaml, service.yaml, store.yaml]

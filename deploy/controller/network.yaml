@@ -12,6 +12,15 @@ spec:
     - ports:
         - {protocol: TCP, port: metrics}
   egress:
+    # DNS and API servers, at any address: Cilium matches no node by ipBlock, and NodeLocal DNSCache and
+    # Cloud DNS have link-local addresses. The metadata services use none of these ports.
+    - ports:
+        - {protocol: UDP, port: 53}
+        - {protocol: TCP, port: 53}
+        - {protocol: TCP, port: 443}
+        - {protocol: TCP, port: 6443}
     - to:
+        # Cilium matches no pod by ipBlock either. This includes OpenShift's DNS, whose pods use port 5353.
+        - namespaceSelector: {}
         - ipBlock: {cidr: 0.0.0.0/0, except: [169.254.0.0/16]}
         - ipBlock: {cidr: "::/0", except: ["fe80::/10", "fd00:ec2::254/128"]}

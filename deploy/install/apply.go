@@ -1,6 +1,7 @@
 package install
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -20,7 +21,10 @@ import (
 	"github.com/refloat-dev/refloat/deploy"
 )
 
-var clusterKind = schema.GroupKind{Group: "cluster.x-k8s.io", Kind: "Cluster"}
+var (
+	clusterKind   = schema.GroupKind{Group: "cluster.x-k8s.io", Kind: "Cluster"}
+	openShiftKind = schema.GroupKind{Group: "security.openshift.io", Kind: "SecurityContextConstraints"}
+)
 
 // Request is the installation that a user asks for.
 type Request struct {
@@ -38,6 +42,11 @@ type step struct {
 // Apply changes the current installation, which may be nil, into the requested one. The API server
 // checks all objects before the first one is changed.
 func (i *Installer) Apply(ctx context.Context, current *Installation, r Request) error {
+	_, err := i.Client.RESTMapper().RESTMapping(openShiftKind)
+	if err != nil && !meta.IsNoMatchError(err) {
+		return fmt.Errorf("check whether the cluster is OpenShift: %w", err)
+	}
+	r.OpenShift, r.Namespace = r.OpenShift || err == nil, cmp.Or(r.Namespace, deploy.Namespace)
 	objects, err := deploy.Objects(r.Options)
 	if err != nil {
 		return err
@@ -64,6 +73,9 @@ func (i *Installer) Apply(ctx context.Context, current *Installation, r Request)
 
 // prepare completes the objects and checks them with dry runs.
 func (i *Installer) prepare(ctx context.Context, current *Installation, r Request, objects []*unstructured.Unstructured) ([]step, error) {
+	if err := i.checkNamespaces(ctx, current, r); err != nil {
+		return nil, err
+	}
 	if err := i.checkCluster(ctx, current, r.WatchNamespace); err != nil {
 		return nil, err
 	}
@@ -89,19 +101,28 @@ func (i *Installer) prepare(ctx context.Context, current *Installation, r Reques
 	return steps, nil
 }
 
+func (i *Installer) checkNamespaces(ctx context.Context, current *Installation, r Request) error {
+	if current != nil && current.Namespace != r.Namespace {
+		return fmt.Errorf("the controller runs in namespace %s, and its volume cannot move to %s. Leave out --namespace, or uninstall first", current.Namespace, r.Namespace)
+	}
+	for _, namespace := range []string{r.Namespace, r.WatchNamespace} {
+		if namespace == "" || namespace == deploy.Namespace && namespace == r.Namespace { // the installation creates it
+			continue
+		}
+		live, err := i.get(ctx, reference(corev1.SchemeGroupVersion.WithKind(kindNamespace), "", namespace))
+		if live == nil {
+			return cmp.Or(err, fmt.Errorf("namespace %s does not exist, so create it first", namespace))
+		}
+	}
+	return nil
+}
+
 func (i *Installer) checkCluster(ctx context.Context, current *Installation, namespace string) error {
 	if _, err := i.Client.RESTMapper().RESTMapping(clusterKind); meta.IsNoMatchError(err) {
 		i.Say("warning: Cluster API is not installed on this cluster, and the controller needs it")
 	}
 	if namespace == "" || current != nil && current.WatchNamespace == namespace {
 		return nil
-	}
-	live, err := i.get(ctx, reference(corev1.SchemeGroupVersion.WithKind(kindNamespace), "", namespace))
-	if err != nil {
-		return err
-	}
-	if live == nil && namespace != deploy.Namespace {
-		return fmt.Errorf("namespace %s does not exist, so create it first", namespace)
 	}
 	runs, err := i.unfinished(ctx, namespace)
 	if err == nil && len(runs) > 0 {
@@ -207,19 +228,21 @@ func (i *Installer) takeOver(ctx context.Context, u *unstructured.Unstructured) 
 
 func (i *Installer) awaitController(ctx context.Context, deployment *unstructured.Unstructured) error {
 	if replicas, found, _ := unstructured.NestedInt64(deployment.Object, "spec", "replicas"); found && replicas == 0 {
-		i.Say("warning: the controller stays stopped. To start it: " + startCommand)
+		i.Say("warning: the controller stays stopped. To start it: " + startCommand(deployment))
 	}
 	if i.DryRun {
 		return nil
 	}
 	i.Say("waiting for the controller to be ready")
 	if err := i.awaitObject(ctx, deployment, "the controller", rolledOut); err != nil {
-		return fmt.Errorf("%w. Look at its pods and its volume, then repeat this command: kubectl -n %s describe pods,pvc", err, deploy.Namespace)
+		return fmt.Errorf("%w. Look at its pods and its volume, then repeat this command: kubectl -n %s describe pods,pvc", err, deployment.GetNamespace())
 	}
 	return nil
 }
 
-const startCommand = "kubectl -n " + deploy.Namespace + " scale deployment " + deploy.Controller + " --replicas=1"
+func startCommand(deployment *unstructured.Unstructured) string {
+	return "kubectl -n " + deployment.GetNamespace() + " scale deployment " + deployment.GetName() + " --replicas=1"
+}
 
 func established(definition *unstructured.Unstructured) bool {
 	if definition == nil {

@@ -152,7 +152,10 @@ func (i *Installer) owned(ctx context.Context, current *Installation) ([]*unstru
 
 // everything returns the objects of all parts, without namespaces and claims.
 func everything(current *Installation) ([]*unstructured.Unstructured, error) {
-	options := deploy.Options{AnyProvider: true, GitOps: true, ChangedBy: true}
+	options := deploy.Options{AnyProvider: true, GitOps: true, ChangedBy: true, NetworkPolicy: true}
+	if current != nil {
+		options.Namespace = current.Namespace
+	}
 	objects, err := deploy.Objects(options)
 	if err == nil && current != nil && current.WatchNamespace != "" {
 		var more []*unstructured.Unstructured

@@ -33,6 +33,13 @@ func (i *Installer) Current(ctx context.Context) (*Installation, error) {
 	if err != nil {
 		return nil, err
 	}
+	namespace, err := deploy.InstalledIn(ctx, i.Client)
+	if err != nil {
+		return nil, err
+	}
+	for part := range parts {
+		parts[part] = deploy.Move(parts[part], namespace)
+	}
 	deploy.Sort(parts[deploy.PartController])
 	shipped := last(parts[deploy.PartController])
 	live, err := i.get(ctx, shipped)
@@ -43,10 +50,12 @@ func (i *Installer) Current(ctx context.Context) (*Installation, error) {
 		return nil, fmt.Errorf("%s manages this installation of Refloat; change or remove it with %[1]s", tool)
 	}
 	current := &Installation{Version: live.GetAnnotations()[versionAnnotation]}
+	current.Namespace = namespace
 	current.Image, _, _ = unstructured.NestedString(deploy.Container(live), "image")
 	current.WatchNamespace, current.Args = addedArgs(argsOf(live), argsOf(shipped))
 	for part, installed := range map[deploy.Part]*bool{
 		deploy.PartAnyProvider: &current.AnyProvider, deploy.PartGitOps: &current.GitOps, deploy.PartChangedBy: &current.ChangedBy,
+		deploy.PartNetwork: &current.NetworkPolicy,
 	} {
 		found, err := i.existing(ctx, parts[part])
 		if err != nil {

@@ -21,6 +21,8 @@ import (
 
 // Removal says how much Uninstall removes.
 type Removal struct {
+	// Namespace must be that of the controller, or empty. Users may take it for the namespace of their plans.
+	Namespace string
 	// Purge also deletes the CRDs with all their objects, and the admission policies.
 	Purge bool
 	// AbandonRuns continues although runs are unfinished.
@@ -29,7 +31,7 @@ type Removal struct {
 
 // Uninstall removes the controller with its accounts and rights.
 func (i *Installer) Uninstall(ctx context.Context, r Removal) error {
-	objects, err := i.removable(ctx, r.Purge)
+	objects, err := i.removable(ctx, r)
 	if err != nil {
 		return err
 	}
@@ -52,13 +54,16 @@ func (i *Installer) Uninstall(ctx context.Context, r Removal) error {
 	return nil
 }
 
-func (i *Installer) removable(ctx context.Context, purge bool) ([]*unstructured.Unstructured, error) {
+func (i *Installer) removable(ctx context.Context, r Removal) ([]*unstructured.Unstructured, error) {
 	current, err := i.Current(ctx)
 	if err != nil {
 		return nil, err
 	}
+	if r.Namespace != "" && r.Namespace != deploy.Namespace && (current == nil || r.Namespace != current.Namespace) {
+		return nil, fmt.Errorf("no controller runs in namespace %s. To remove Refloat from the whole cluster, leave out --namespace", r.Namespace)
+	}
 	objects, err := i.owned(ctx, current)
-	if err != nil || purge {
+	if err != nil || r.Purge {
 		return objects, err
 	}
 	parts, err := deploy.Parts()
@@ -114,7 +119,7 @@ func (i *Installer) endRuns(ctx context.Context, objects []*unstructured.Unstruc
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 30*time.Second)
 	defer cancel()
 	if failed := i.scale(ctx, deployment, replicasOf(deployment)); failed != nil {
-		return errors.Join(err, fmt.Errorf("%w. To start the controller: %s", failed, startCommand))
+		return errors.Join(err, fmt.Errorf("%w. To start the controller: %s", failed, startCommand(deployment)))
 	}
 	return err
 }

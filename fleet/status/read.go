@@ -49,12 +49,16 @@ func Read(ctx context.Context, c client.Reader, namespace string) (*Objects, err
 		{resource: "schedules", into: &timetables, options: here},
 		{resource: "holds", into: &holds, options: here},
 		{resource: "policies", into: &policies, options: here},
-		{resource: "holds", into: &global, options: []client.ListOption{client.InNamespace(deploy.Namespace)}},
+		{resource: "holds", into: &global},
 	}
 	var all errgroup.Group
 	for i := range lists {
 		all.Go(func() error {
 			l := &lists[i]
+			if l.into == &global {
+				system, _ := deploy.InstalledIn(ctx, c) // it is the default one for users who may not read the binding
+				l.options = []client.ListOption{client.InNamespace(system)}
+			}
 			err := c.List(ctx, l.into, l.options...)
 			if l.hidden = l.into != &plans && (apierrors.IsForbidden(err) || meta.IsNoMatchError(err)); err == nil || l.hidden {
 				return nil

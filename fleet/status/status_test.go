@@ -276,10 +276,11 @@ type reader struct {
 }
 
 func (r reader) Get(_ context.Context, _ client.ObjectKey, into client.Object, _ ...client.GetOption) error {
-	if r.fails == "ConfigMap" {
+	calendar, ok := into.(*corev1.ConfigMap)
+	if !ok || r.fails == "ConfigMap" {
 		return r.err
 	}
-	into.(*corev1.ConfigMap).Data = map[string]string{"days": "BEGIN:VCALENDAR\nVERSION:2.0\nBEGIN:VEVENT\nUID:1\nDTSTART;VALUE=DATE:20261202\nSUMMARY:Holiday\nEND:VEVENT\nEND:VCALENDAR\n"}
+	calendar.Data = map[string]string{"days": "BEGIN:VCALENDAR\nVERSION:2.0\nBEGIN:VEVENT\nUID:1\nDTSTART;VALUE=DATE:20261202\nSUMMARY:Holiday\nEND:VEVENT\nEND:VCALENDAR\n"}
 	return nil
 }
 

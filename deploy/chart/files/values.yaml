@@ -14,6 +14,23 @@ anyProvider: true
 gitops: false
 # Let the API server record who changed a plan or a schedule. Needs Kubernetes 1.36.
 changedBy: false
+# Let OpenShift assign the group of the volumes. Only helm template needs this; helm install detects OpenShift.
+openshift: false
+
+# Allows only scrapes of the metrics in, and everything except the metadata services of clouds out.
+networkPolicy:
+  enabled: true
+# Lets a drain evict one replica at a time.
+podDisruptionBudget:
+  enabled: true
+# For the Prometheus Operator, with an account that can only read metrics.
+serviceMonitor:
+  enabled: false
+  # Those that your Prometheus selects, such as release: kube-prometheus-stack.
+  labels: {}
+# The account of the pod, refloat-controller.
+serviceAccount:
+  annotations: {}
 
 # Additional flags of the controller, such as --require-approval or --max-active-runs=5.
 args: []
@@ -43,8 +60,16 @@ kindsConfigMap: ""
 # replicas: 2
 # Merged into the default requests and limits.
 resources: {}
+# Additional volumes, such as a Secret with the certificate for --ui-cert-dir.
+volumes: []
+volumeMounts: []
+podLabels: {}
 podAnnotations: {}
+# Each field replaces the default one.
+podSecurityContext: {}
 priorityClassName: ""
 nodeSelector: {}
 tolerations: []
 affinity: {}
+# By default, replicas prefer different nodes.
+topologySpreadConstraints: []

@@ -1,4 +1,4 @@
-{{- $deployment := .Files.Get "manifests/deployment.yaml" | fromYaml }}
+{{- $deployment := include "refloat.part" (list . "deployment") | fromYaml }}
 {{- $pod := $deployment.spec.template.spec }}
 {{- $container := first $pod.containers }}
 
@@ -55,7 +55,7 @@
 {{- if gt (int $deployment.spec.replicas) 1 }}
 {{- fail "only one replica can mount the volume of the store. For more, set store.url and store.keySecret, or set store.claim to a claim with ReadWriteMany" }}
 {{- end }}
-{{- $claim := .Files.Get "manifests/store.yaml" | fromYaml }}
+{{- $claim := include "refloat.part" (list . "store") | fromYaml }}
 {{- with $store.storageClass }}
 {{- $_ = set $claim.spec "storageClassName" . }}
 {{- end }}
@@ -73,10 +73,22 @@
 {{- $_ = set $container "env" (concat $container.env (.Values.env | default list)) }}
 {{- $_ = mergeOverwrite $container.resources (.Values.resources | default dict) }}
 
-{{- range $field, $value := pick .Values "imagePullSecrets" "priorityClassName" "nodeSelector" "tolerations" "affinity" }}
+{{- range $field, $value := pick .Values "imagePullSecrets" "priorityClassName" "nodeSelector" "tolerations" "affinity" "topologySpreadConstraints" }}
 {{- if $value }}
 {{- $_ = set $pod $field $value }}
 {{- end }}
+{{- end }}
+{{- if or .Values.openshift (.Capabilities.APIVersions.Has "security.openshift.io/v1") }}
+{{- $_ = unset $pod.securityContext "fsGroup" }}
+{{- end }}
+{{- range $field, $value := .Values.podSecurityContext }}
+{{- $_ = set $pod.securityContext $field $value }}
+{{- end }}
+{{- range $label, $value := .Values.podLabels }}
+{{- if hasKey $deployment.spec.selector.matchLabels $label }}
+{{- fail (printf "the pod label %s cannot be set, because the selectors depend on it" $label) }}
+{{- end }}
+{{- $_ = set $deployment.spec.template.metadata.labels $label $value }}
 {{- end }}
 {{- with .Values.podAnnotations }}
 {{- $_ = set $deployment.spec.template.metadata "annotations" . }}
@@ -87,4 +99,6 @@
 {{- $_ = set $volume "persistentVolumeClaim" (dict "claimName" $.Values.cacheClaim) }}
 {{- end }}
 {{- end }}
+{{- $_ = set $pod "volumes" (concat $pod.volumes (.Values.volumes | default list)) }}
+{{- $_ = set $container "volumeMounts" (concat $container.volumeMounts (.Values.volumeMounts | default list)) }}
 {{ toYaml $deployment }}

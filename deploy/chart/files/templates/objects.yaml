@@ -1,21 +1,27 @@
-{{- if ne .Release.Namespace "refloat-system" }}
-{{- fail "Refloat runs in the namespace refloat-system. Use --namespace refloat-system --create-namespace" }}
-{{- end }}
-
-{{- $parts := dict "api" true "controller" true "everywhere" (not .Values.watchNamespace) }}
-{{- $parts = merge $parts (dict "any-provider" .Values.anyProvider "gitops" .Values.gitops "changed-by" .Values.changedBy) }}
+{{- $parts := dict "api" true "everywhere" (not .Values.watchNamespace) "any-provider" .Values.anyProvider }}
+{{- $parts = merge $parts (dict "gitops" .Values.gitops "changed-by" .Values.changedBy) }}
+{{- $parts = merge $parts (dict "network" .Values.networkPolicy.enabled "budget" .Values.podDisruptionBudget.enabled) }}
 {{- range $part, $wanted := $parts }}
 {{- if $wanted }}
 ---
-{{ $.Files.Get (printf "manifests/%s.yaml" $part) }}
+{{ include "refloat.part" (list $ $part) }}
 {{- end }}
 {{- end }}
 
-{{- with $namespace := .Values.watchNamespace }}
-{{- range $.Files.Get "manifests/one-namespace.yaml" | splitList "\n---\n" }}
-{{- $binding := fromYaml . }}
-{{- $_ := set $binding.metadata "namespace" $namespace }}
+{{- /* Values change some objects of these parts. */}}
+{{- range $part, $wanted := dict "controller" true "one-namespace" .Values.watchNamespace "monitor" .Values.serviceMonitor.enabled }}
+{{- if $wanted }}
+{{- range include "refloat.part" (list $ $part) | splitList "\n---\n" }}
+{{- $object := fromYaml . }}
+{{- if eq $part "one-namespace" }}
+{{- $_ := set $object.metadata "namespace" $.Values.watchNamespace }}
+{{- else if and (eq $object.kind "ServiceAccount") (eq $object.metadata.name "refloat-controller") $.Values.serviceAccount.annotations }}
+{{- $_ := set $object.metadata "annotations" $.Values.serviceAccount.annotations }}
+{{- else if and (eq $object.kind "ServiceMonitor") $.Values.serviceMonitor.labels }}
+{{- $_ := set $object.metadata "labels" $.Values.serviceMonitor.labels }}
+{{- end }}
 ---
-{{ toYaml $binding }}
+{{ toYaml $object }}
+{{- end }}
 {{- end }}
 {{- end }}
