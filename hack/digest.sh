@@ -10,6 +10,7 @@ data) set -- e2e/data recovery/data recovery/controller/act_backup.go recovery/c
 	manifests/kinds/value.go $products/velero.yaml $products/cloudnative-pg.yaml ;;
 outside) set -- e2e/outside hack/outside.sh examples/providers/aws-ec2 providers/capi/providers.go providers/capi/observe.go \
 	providers/capi/contents.go providers/capi/trouble.go providers/capi/generated.go providers/capi/rename.go recovery/drain recovery/hub/identity.go $products/external-dns.yaml ;;
+image) set -- e2e/image deploy/chart/chart.go deploy/chart/files deploy/controller deploy/monitor hack/release.mk ;;
 releases) set -- e2e/releases_test.go e2e/testdata/releases.txtar hack/kubernetes.sh manifests/kinds/builtin/*.txt ;;
 esac
 find "$@" -type f ! -name passed.sha256 ! -name '.*' ! -path 'recovery/*_test.go' ! -path 'recovery/*/testdata/*' -print0 |

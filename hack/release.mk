@@ -4,6 +4,7 @@ IMAGE      ?= ghcr.io/refloat-dev/refloat
 # It must have CA certificates and /tmp. Add a digest to get the same image again.
 BASE_IMAGE ?= gcr.io/distroless/static-debian13:nonroot
 PLATFORMS  ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64
+CHART_DIR  ?= out
 # The version before: the last tag, or the last commit without refloat install.
 FROM       ?= $(shell git describe --tags --abbrev=0 HEAD^ 2>/dev/null || echo 13a308cc)
 
@@ -26,7 +27,7 @@ KO_BUILD = $(RELEASE_ENV) KO_DOCKER_REPO="$(IMAGE)" \
 	ko build --bare --image-user 65532:65532 $(addprefix --platform=,$(filter linux/%,$(PLATFORMS)))
 LABEL = --image-label org.opencontainers.image
 
-.PHONY: image chart release test-upgrade
+.PHONY: image chart release test-upgrade test-image
 
 # ko puts one program into an image, so the image of each program is the base of the next one.
 image: $(call missing,ko) ## Build the image IMAGE:VERSION and push it, without Docker
@@ -37,7 +38,7 @@ image: $(call missing,ko) ## Build the image IMAGE:VERSION and push it, without 
 		$(LABEL).source=https://github.com/refloat-dev/refloat $(LABEL).licenses=Apache-2.0 ./cmd/refloat
 
 chart: ## Package the Helm chart into out/; needs a VERSION like v1.2.3
-	@$(GO) run ./hack/chart "$(VERSION)" "$(IMAGE)" out
+	@$(GO) run ./hack/chart "$(VERSION)" "$(IMAGE)" "$(CHART_DIR)"
 
 # A snapshot needs no tag and publishes nothing. GoReleaser cannot read its targets from a variable, so
 # it gets a copy of its configuration.
@@ -54,3 +55,13 @@ release: $(call missing,goreleaser syft) ## Build the archives, SBOMs, checksums
 test-upgrade: ## Upgrade from the commit FROM while a run is under way, then uninstall
 	@before=$$(mktemp -d) && trap 'rm -rf "$$before"' EXIT && git archive $(FROM) | tar -x -C "$$before" && \
 		$(TEST) -timeout 45m -count=1 -v -run '^TestExtendedUpgrade$$' ./e2e -upgrade-from "$$before"
+
+test-image: export GOGC = 400
+test-image: export PATH := $(PATH):$(abspath $(BIN))/image-tools/bin
+test-image: build ## Install the image with Helm in real containers, and let it rebuild a cluster; renews e2e/image/passed.sha256
+	@[ "$$(id -u)" = 0 ] || { echo "this test runs containers, so it needs root: sudo make test-image"; exit 1; }
+	@sh hack/containers.sh $(REFLOAT)
+	@{ command -v helm && command -v ko && command -v kubectl; } >/dev/null || micromamba create -q -y -p "$(abspath $(BIN))/image-tools" \
+		--override-channels -c conda-forge kubernetes-helm=4.2.0 ko=0.18.1 kubernetes-client=1.34.3 || \
+		{ echo "The test needs helm, ko and kubectl. Put them or micromamba in PATH."; exit 1; }
+	digest=$$(sh hack/digest.sh image) && TEST_IMAGE=1 $(TEST) -v -count=1 -timeout 30m ./e2e/image && echo "$$digest" >e2e/image/passed.sha256
