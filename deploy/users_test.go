@@ -50,6 +50,7 @@ func TestUsers(t *testing.T) {
 	u.bind()
 	t.Run("roles", func(t *testing.T) { u.on(t).roles() })
 	t.Run("names", func(t *testing.T) { u.on(t).names() })
+	t.Run("requests", func(t *testing.T) { u.on(t).requests() })
 	t.Run("holds", func(t *testing.T) { u.on(t).holds() })
 	t.Run("hubs", func(t *testing.T) { u.on(t).hubs() })
 	t.Run("only suspends", func(t *testing.T) { u.on(t).onlySuspends() })
@@ -108,8 +109,10 @@ func (u *users) roles() {
 		verbs, resources string
 		who              []string
 	}{
-		{"get list watch", "recoveryplans recoveryruns recoveryschedules failoverpolicies holds notifiers runapprovals teardownbudgets", []string{"vera", "otto", "anna", "adam", "victor", "ed", "ada"}},
+		{"get list watch", "recoveryplans recoveryruns recoveryschedules failoverpolicies holds notifiers planrequests runapprovals teardownbudgets", []string{"vera", "otto", "anna", "adam", "victor", "ed", "ada"}},
 		{"create update patch", "recoveryruns holds", runs},
+		{"create", "planrequests", []string{"vera", "otto", "anna", "adam", "victor", "ed", "ada"}},
+		{"update patch delete", "planrequests planrequests/status", nil},
 		{"delete", "holds", runs},
 		{"delete", "recoveryruns", plans},
 		{"create update patch delete", "recoveryplans recoveryschedules failoverpolicies notifiers teardownbudgets", plans},
@@ -196,4 +199,22 @@ func (u *users) names() {
 	u.tries("anna", approval("otto"), "must be the user who creates the approval, anna")
 	u.tries("anna", approval("anna"), "")
 	u.tries("otto", approval("otto"), "forbidden")
+}
+
+// requests checks that nobody can ask as another user or group, and that only some roles can ask for a change.
+func (u *users) requests() {
+	request := func(kind v1alpha1.RequestType, user string, groups ...string) client.Object {
+		return &v1alpha1.PlanRequest{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "request"}, Spec: v1alpha1.PlanRequestSpec{
+			PlanRef: v1alpha1.PlanReference{Name: "dev"}, Type: kind, User: user, Groups: groups, Recipient: "age1" + strings.Repeat("q", 58),
+		}}
+	}
+	u.tries("vera", request(v1alpha1.RequestCredentials, "adam"), "must be the user who creates the request, vera")
+	u.tries("vera", request(v1alpha1.RequestCredentials, "vera", "system:authenticated", "sre"), "can only have groups of the user")
+	u.tries("vera", request(v1alpha1.RequestCredentials, "vera", "system:authenticated"), "")
+	u.tries("vera", request(v1alpha1.RequestRegister, "vera"), "needs the role refloat-operator")
+	u.tries("otto", request(v1alpha1.RequestRegister, "otto"), "")
+	for _, kind := range []v1alpha1.RequestType{v1alpha1.RequestAcceptLoss, v1alpha1.RequestRelease, v1alpha1.RequestPreviewPromotion} {
+		u.tries("otto", request(kind, "otto"), "needs the role refloat-administrator")
+		u.tries("adam", request(kind, "adam"), "")
+	}
 }

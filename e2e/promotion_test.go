@@ -127,7 +127,8 @@ func (s *stages) verifyInQA() {
 }
 
 func (s *stages) promote() {
-	approve := "cluster promote " + prodPlan + " --approve --as ada --as-group system:masters --commit " + s.candidate
+	newMember(s.t, "ada", "refloat-administrator", "release") // so the controller makes her preview
+	approve := "cluster promote " + prodPlan + " --approve --as ada --commit " + s.candidate
 	s.says(approve, 1, "its cluster was simulated")
 	check(s.t, s.patchProd("eve", `{"spec":{"source":{"promotedFrom":{"allowSimulated":true}}}}`))
 	s.says(approve, 1, "cannot be promoted: it was verified for")

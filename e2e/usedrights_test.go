@@ -36,6 +36,8 @@ var unusedRights = map[string]string{
 	"refloat-planner: list recoveryschedules.refloat.dev":                  "as above",
 	"refloat-planner: list failoverpolicies.refloat.dev":                   "as above",
 	"refloat-planner: list notifiers.refloat.dev":                          "as above",
+	"refloat-planner: list planrequests.refloat.dev":                       "as above",
+	"refloat-planner: delete planrequests.refloat.dev":                     "the tests may end less than a minute after the first answer; see TestRequestsAreDeleted",
 	"refloat-scheduler: update recoveryruns.refloat.dev":                   "only used to cancel a queued run whose time has passed",
 	"refloat-applier: patch machinedeployments.cluster.x-k8s.io":           "Cluster API may set the owner reference first",
 	"refloat-applier: patch *.bootstrap.cluster.x-k8s.io":                  "as above",

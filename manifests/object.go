@@ -146,5 +146,8 @@ const AnnotationDisposable = "refloat.dev/disposable"
 // AccessLabel marks the ServiceAccounts that Refloat uses in a cluster, and their RBAC objects.
 const AccessLabel = "refloat.dev/access"
 
+// UserAccountPrefix starts the name of the ServiceAccount of a user with spec.access, and of its bindings.
+const UserAccountPrefix = "refloat-user-"
+
 // HubAccountPrefix starts the name of the ServiceAccount of a hub, and of its binding.
 const HubAccountPrefix = "refloat-hub-"

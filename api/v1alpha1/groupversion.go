@@ -20,6 +20,7 @@ func AddToScheme(scheme *runtime.Scheme) error {
 		&TeardownBudget{}, &TeardownBudgetList{},
 		&FailoverPolicy{}, &FailoverPolicyList{},
 		&Notifier{}, &NotifierList{},
+		&PlanRequest{}, &PlanRequestList{},
 	)
 	metav1.AddToGroupVersion(scheme, GroupVersion)
 	return nil

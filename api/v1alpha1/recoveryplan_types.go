@@ -113,7 +113,7 @@ type RecoveryPlanSpec struct {
 	// +kubebuilder:validation:MaxItems=16
 	After []PlanReference `json:"after,omitempty"`
 	// Access gives groups of the management cluster rights in the cluster. Their members use it with
-	// refloat cluster kubeconfig.
+	// refloat kubeconfig.
 	//
 	// +optional
 	// +listType=atomic

@@ -12,6 +12,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller"
+	"github.com/refloat-dev/refloat/recovery/planrequest"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
@@ -77,7 +78,8 @@ read Git again, and register the cluster with its hubs. The compromised cluster 
 
 First remove the attacker's commits, and check what the cluster would get: refloat verify PLAN --latest
 
-The command runs on this machine. It must reach the cluster, and read its kubeconfig Secret.`,
+If you may read the Secrets of the namespace, the command runs on this machine, and must reach the cluster.
+Otherwise it asks the controller, which needs the role refloat-administrator.`,
 		Args: oneArg("the name of a plan"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return releasePlan(cmd.Context(), t, a, args[0])
@@ -94,7 +96,7 @@ func releasePlan(ctx context.Context, t terminal, a *access, name string) error 
 	if err != nil {
 		return err
 	}
-	running, err := controller.ReleasePlan(ctx, c, plan, func(id manifests.ID) { say(t.Out, "resumed %s", id) })
+	running, err := resumeAndTrust(ctx, t, c, plan)
 	if err != nil {
 		return explain(err, "release plan "+name)
 	}
@@ -104,4 +106,19 @@ func releasePlan(ctx context.Context, t terminal, a *access, name string) error 
 		return nil
 	}
 	return register(ctx, t, a, name, "")
+}
+
+func resumeAndTrust(ctx context.Context, t terminal, c client.Client, plan *v1alpha1.RecoveryPlan) (running bool, err error) {
+	ask := askerFor(ctx, c, plan)
+	if ask == nil {
+		return controller.ReleasePlan(ctx, c, plan, func(id manifests.ID) { say(t.Out, "resumed %s", id) })
+	}
+	answer, err := ask(v1alpha1.RequestRelease, planrequest.Options{})
+	if err != nil {
+		return false, err
+	}
+	for _, id := range answer.Lines {
+		say(t.Out, "resumed %s", id)
+	}
+	return answer.Cluster != "", controller.TrustAgain(ctx, c, plan)
 }

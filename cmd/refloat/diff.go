@@ -7,8 +7,10 @@ import (
 	"io"
 	"strings"
 
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery/controller"
 	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/planrequest"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
@@ -41,12 +43,25 @@ func diffPlan(ctx context.Context, t terminal, a *access, name string) (*differe
 	if err != nil {
 		return nil, err
 	}
+	if ask := askerFor(ctx, c, plan); ask != nil {
+		answer, err := ask(v1alpha1.RequestVerifyLatest, planrequest.Options{})
+		warn(t, answer.Warnings, nil)
+		return differenceIn(answer), err
+	}
 	rendered, v, err := controller.DiffPlan(ctx, c, e, plan)
 	if err != nil {
 		return nil, err
 	}
 	warn(t, rendered.Warnings, nil)
 	return differenceOf(rendered, v), nil
+}
+
+// differenceIn returns nil if nothing was compared.
+func differenceIn(a planrequest.Answer) *difference {
+	if a.Verification == nil {
+		return nil
+	}
+	return differenceOf(&engine.Rendered{Commit: a.Commit}, &engine.Verified{Verification: a.Verification})
 }
 
 func differenceOf(rendered *engine.Rendered, v *engine.Verified) *difference {

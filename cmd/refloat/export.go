@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
@@ -19,6 +20,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/recovery/controller/preflight"
 	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/planrequest"
 )
 
 type exportOptions struct {
@@ -71,7 +73,7 @@ func (o *exportOptions) run(ctx context.Context, t terminal, a *access, plan str
 	if err != nil {
 		return err
 	}
-	p, err := previewPlan(ctx, c, namespace, plan)
+	p, ask, err := previewPlan(ctx, c, namespace, plan, nil)
 	if err != nil {
 		return err
 	}
@@ -79,6 +81,16 @@ func (o *exportOptions) run(ctx context.Context, t terminal, a *access, plan str
 	if len(items) == 0 {
 		say(t.Err, "No objects to export.")
 		return nil
+	}
+	if ask != nil { // the roles of spec.access decide which objects the user may read
+		answer, err := ask(v1alpha1.RequestCredentials, planrequest.Options{})
+		if err != nil {
+			return fmt.Errorf("read the objects: %w", err)
+		}
+		if answer.Cluster != p.Plan.Spec.Cluster.Name {
+			return fmt.Errorf("read the objects: after a failover, plan %s gives access only to cluster %s", plan, answer.Cluster)
+		}
+		p.Config = answer.Credentials.Config()
 	}
 	files, err := liveFiles(ctx, p, items)
 	if err != nil {

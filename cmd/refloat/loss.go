@@ -12,12 +12,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/internal/release"
 	"github.com/refloat-dev/refloat/internal/username"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/recovery/controller/preflight"
-	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/planrequest"
 )
 
 // longestAcceptance is the maximum lifetime of accepted losses, so that users review them.
@@ -80,7 +79,11 @@ func (o *lossOptions) run(ctx context.Context, t terminal, a *access, plan strin
 }
 
 func (o *lossOptions) show(ctx context.Context, t terminal, c client.Client, namespace, plan string) error {
-	p, err := previewPlan(ctx, c, namespace, plan)
+	var accept *planrequest.Options
+	if o.accept {
+		accept = &planrequest.Options{Reason: o.reason, Until: time.Now().Add(o.valid)}
+	}
+	p, ask, err := previewPlan(ctx, c, namespace, plan, accept)
 	if errors.Is(err, preflight.ErrNothingToLose) && !o.accept {
 		if o.output.structured() {
 			return o.output.write(t.Out, lossOutput{Plan: plan, Clean: true})
@@ -103,7 +106,7 @@ func (o *lossOptions) show(ctx context.Context, t terminal, c client.Client, nam
 		return fmt.Errorf("print the outcome: %w", err)
 	}
 	if o.accept {
-		return o.keep(ctx, t, c, p)
+		return o.keep(ctx, t, c, p, accept.Until, ask != nil)
 	}
 	if !p.Clean() {
 		return &exitError{code: exitFailed}
@@ -120,18 +123,25 @@ type lossOutput struct {
 	*loss.Preview
 }
 
-func previewPlan(ctx context.Context, c client.Client, namespace, plan string) (*preflight.PlanLoss, error) {
-	if _, err := findPlan(ctx, c, namespace, plan); err != nil { // a wrong name is wrong usage, not unknown
-		return nil, err
+// previewPlan also returns the asker if the controller made the list. It has then accepted it, too, unless accept is nil.
+func previewPlan(ctx context.Context, c client.Client, namespace, name string, accept *planrequest.Options) (p *preflight.PlanLoss, ask asker, err error) {
+	plan, err := findPlan(ctx, c, namespace, name)
+	if err != nil { // a wrong name is wrong usage, not unknown
+		return nil, nil, err
 	}
-	cache, err := userCache()
-	if err != nil {
-		return nil, err
+	if ask = askerFor(ctx, c, plan); ask != nil {
+		if accept != nil {
+			p, err = ask.loss(plan, v1alpha1.RequestAcceptLoss, *accept)
+		} else {
+			p, err = ask.loss(plan, v1alpha1.RequestLoss, planrequest.Options{})
+		}
+		return p, ask, err
 	}
-	return preflight.PreviewPlan(ctx, c, preflight.LossOptions{
-		Engine:    engine.New(engine.Options{CacheDir: cache, Version: release.Version()}),
-		Namespace: namespace, Plan: plan,
-	})
+	e, err := userEngine()
+	if err == nil {
+		p, err = preflight.PreviewPlan(ctx, c, preflight.LossOptions{Engine: e, Namespace: namespace, Plan: name})
+	}
+	return p, nil, err
 }
 
 func printLoss(t terminal, p *preflight.PlanLoss) error {
@@ -148,8 +158,8 @@ func printLoss(t terminal, p *preflight.PlanLoss) error {
 	return err
 }
 
-// keep stores the list as accepted losses.
-func (o *lossOptions) keep(ctx context.Context, t terminal, c client.Client, p *preflight.PlanLoss) error {
+// keep stores the list as accepted losses, unless the controller has stored it.
+func (o *lossOptions) keep(ctx context.Context, t terminal, c client.Client, p *preflight.PlanLoss, until time.Time, stored bool) error {
 	if p.LeftOut > 0 {
 		return &exitError{code: exitFailed, err: fmt.Errorf("the list is too long to be accepted: %d losses are missing from it. Export some first: refloat cluster export", p.LeftOut)}
 	}
@@ -157,12 +167,13 @@ func (o *lossOptions) keep(ctx context.Context, t terminal, c client.Client, p *
 	if err != nil {
 		return explain(err, "ask the management cluster for your user name")
 	}
-	until := time.Now().Add(o.valid)
-	name, err := preflight.AcceptLoss(ctx, c, p.Plan, loss.Accept(p.Preview, who, o.reason, until))
+	if !stored {
+		_, err = preflight.AcceptLoss(ctx, c, p.Plan, loss.Accept(p.Preview, who, o.reason, until))
+	}
 	if err != nil {
 		return &exitError{code: exitFailed, err: err}
 	}
-	say(t.Err, "%s accepted the loss of %d items until %s (ConfigMap %s)", who, len(p.Lost), localTime(until), name)
+	say(t.Err, "%s accepted the loss of %d items until %s (ConfigMap %s)", who, len(p.Lost), localTime(until), gates.AcceptedLossName(p.Plan.Name))
 	if p.Plan.Spec.Teardown.Loss.Policy != v1alpha1.LossRefuseIfNew {
 		say(t.Err, "note: the list has no effect yet, because spec.teardown.loss.policy of plan %s is not RefuseIfNew", p.Plan.Name)
 	}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -17,6 +18,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/username"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/recovery/controller"
+	"github.com/refloat-dev/refloat/recovery/planrequest"
 	"github.com/refloat-dev/refloat/recovery/promotion"
 )
 
@@ -114,18 +116,19 @@ func (o *promoteOptions) promote(ctx context.Context, t terminal, c client.Clien
 	case to.Commit == v.Current && slices.Contains(to.Points, plan.Spec.Source.PromotedFrom.Point):
 		return nil
 	}
-	added, forward, err := promotion.Log(ctx, c, plan, to.Commit)
+	preview, err := previewPromotion(ctx, c, plan, to.Commit)
 	if err != nil {
 		return orUnknown(err)
 	}
-	if !forward && !o.rollback {
+	if !preview.Forward && !o.rollback {
 		return fmt.Errorf("commit %.12s does not contain commit %.12s of plan %s, or is more than %d commits ahead of it. To promote it anyway, add --rollback",
 			to.Commit, v.Current, v.Plan, source.LogDepth)
 	}
-	if v.Objects, err = previewPromotion(ctx, t, c, promotion.At(plan, to.Commit)); err != nil {
+	if err := warnOfStandbys(ctx, t, c, plan, to.Commit); err != nil {
 		return orUnknown(err)
 	}
-	v.Commit, v.Commits = to.Commit, added
+	warn(t, preview.Warnings, nil)
+	v.Commit, v.Commits, v.Objects = to.Commit, preview.Added, differenceIn(preview)
 	if !o.approve {
 		return nil
 	}
@@ -138,31 +141,26 @@ func (o *promoteOptions) promote(ctx context.Context, t terminal, c client.Clien
 	return orUnknown(err)
 }
 
-// previewPromotion compares the plan's cluster with its commit. The commit must render, but the
-// cluster may be down: the promotion may be the fix.
-func previewPromotion(ctx context.Context, t terminal, c client.Client, plan *v1alpha1.RecoveryPlan) (*difference, error) {
+// previewPromotion asks the controller only for an administrator. Other users can preview a repository that needs no Secret.
+func previewPromotion(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, commit string) (planrequest.Answer, error) {
+	if ask := askerFor(ctx, c, plan); ask != nil {
+		if answer, err := ask(v1alpha1.RequestPreviewPromotion, planrequest.Options{Commit: commit}); !apierrors.IsForbidden(err) {
+			return answer, err
+		}
+	}
 	e, err := userEngine()
 	if err != nil {
-		return nil, err
+		return planrequest.Answer{}, err
 	}
-	standbys, err := promotion.Standbys(ctx, c, plan, plan.Spec.Source.Ref.Commit)
-	if err != nil {
-		return nil, err
-	}
+	return controller.PreviewPromotion(ctx, c, e, plan, commit)
+}
+
+func warnOfStandbys(ctx context.Context, t terminal, c client.Client, plan *v1alpha1.RecoveryPlan, commit string) error {
+	standbys, err := promotion.Standbys(ctx, c, plan, commit)
 	for _, name := range standbys {
 		say(t.Err, "warning: plan %s takes over in a failover, but does not have this commit; promote it, too", name)
 	}
-	rendered, err := controller.RenderPlan(ctx, c, e, plan)
-	if err != nil {
-		return nil, err
-	}
-	warn(t, rendered.Warnings, nil)
-	_, v, err := controller.DiffPlan(ctx, c, e, plan)
-	if err != nil {
-		say(t.Err, "warning: the objects were not compared: %v", err)
-		return nil, ctx.Err()
-	}
-	return differenceOf(rendered, v), nil
+	return err
 }
 
 // next says what happened, and what the user can do now.

@@ -7,9 +7,12 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery/controller"
+	"github.com/refloat-dev/refloat/recovery/hub"
+	"github.com/refloat-dev/refloat/recovery/planrequest"
 )
 
 func newRegisterCommand(t terminal, a *access) *cobra.Command {
@@ -19,7 +22,8 @@ func newRegisterCommand(t terminal, a *access) *cobra.Command {
 		Long: `Register the running cluster of a plan with the hubs in spec.hubs, as a rebuild does after Verify. Use it
 after a registration failed, or after you added a hub. Nothing is deleted.
 
-The command runs on this machine. It must reach the cluster and the hubs, and read their kubeconfig Secrets.
+If you may read the Secrets of the namespace, the command runs on this machine, and must reach the cluster
+and the hubs. Otherwise it asks the controller, which needs the role refloat-operator.
 
 Exit codes: 0 all hubs have the cluster; 1 one does not; 2 wrong usage.`,
 		Args: oneArg("the name of a plan"),
@@ -42,17 +46,13 @@ func register(ctx context.Context, t terminal, a *access, name, only string) err
 	if len(hubs) == 0 {
 		return usageError("plan %s has no %s in spec.hubs", name, strings.TrimSpace("hub "+only))
 	}
-	management, err := a.config()
-	if err != nil {
-		return err
-	}
-	registrar, err := controller.NewRegistrar(ctx, c, management, plan)
+	registerWith, err := registrarFor(ctx, t, a, c, plan)
 	if err != nil {
 		return err
 	}
 	var failed []string
 	for _, h := range hubs {
-		result, err := registrar.Register(ctx, h, func(reason string) { say(t.Err, "hub %s: waiting: %s", h.Name, reason) })
+		result, err := registerWith(h)
 		if err != nil {
 			say(t.Err, "hub %s: %v", h.Name, err)
 			failed = append(failed, h.Name)
@@ -67,4 +67,22 @@ func register(ctx context.Context, t terminal, a *access, name, only string) err
 		return fmt.Errorf("cluster %s is not registered with %s", plan.Spec.Cluster.Name, strings.Join(failed, ", "))
 	}
 	return nil
+}
+
+// registrarFor returns a function that registers the cluster of a plan with one hub.
+func registrarFor(ctx context.Context, t terminal, a *access, c client.Client, plan *v1alpha1.RecoveryPlan) (func(v1alpha1.Hub) (hub.Result, error), error) {
+	if ask := askerFor(ctx, c, plan); ask != nil {
+		return func(h v1alpha1.Hub) (hub.Result, error) {
+			answer, err := ask(v1alpha1.RequestRegister, planrequest.Options{Hub: h.Name})
+			return hub.Result{Message: strings.Join(answer.Lines, "; "), Warning: strings.Join(answer.Warnings, "; ")}, err
+		}, nil
+	}
+	management, err := a.config()
+	if err != nil {
+		return nil, err
+	}
+	registrar, err := controller.NewRegistrar(ctx, c, management, plan)
+	return func(h v1alpha1.Hub) (hub.Result, error) {
+		return registrar.Register(ctx, h, func(reason string) { say(t.Err, "hub %s: waiting: %s", h.Name, reason) })
+	}, err
 }

@@ -115,7 +115,7 @@ func commandGroups(t terminal, a *access) []commandGroup {
 				newWatchCommand(t, a), newCheckAttestationCommand(t)),
 		}},
 		{"Check and manage clusters", []*cobra.Command{
-			newCheckCommand(t, a), newVerifyCommand(t, a), newLossCommand(t, a),
+			newKubeconfigCommand(t, a), newCheckCommand(t, a), newVerifyCommand(t, a), newLossCommand(t, a),
 			noun("cluster", "Import, restore, hold, promote, register or release a cluster, or export from it",
 				newImportCommand(t, a), newHoldCommand(t, a), newPromoteCommand(t, a), newRegisterCommand(t, a), newExportCommand(t, a),
 				newCACommand(t, a), newReleaseCommand(t, a), newRestorePlanCommand(t, a)),

@@ -15,10 +15,12 @@ import (
 	"github.com/spf13/pflag"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/release"
 	"github.com/refloat-dev/refloat/manifests/verify/attestation"
 	"github.com/refloat-dev/refloat/recovery/controller"
 	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/planrequest"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
@@ -166,8 +168,20 @@ func (o *verifyOptions) comparePlan(ctx context.Context, t terminal, a *access, 
 	if err != nil {
 		return err
 	}
-	if _, err := findPlan(ctx, c, namespace, names[0]); err != nil { // a wrong name is wrong usage, not unknown
+	plan, err := findPlan(ctx, c, namespace, names[0])
+	if err != nil { // a wrong name is wrong usage, not unknown
 		return err
+	}
+	// The controller signs nothing for a user, and uses only its own store.
+	if ask := askerFor(ctx, c, plan); ask != nil && key == nil && o.store == (storeFlags{}) {
+		answer, err := ask(v1alpha1.RequestVerify, planrequest.Options{Thorough: o.thorough})
+		if err != nil {
+			return err
+		}
+		for _, note := range answer.Warnings {
+			say(t.Err, "note: %s", note)
+		}
+		return o.tell(t, plan.Name, &engine.Verified{Verification: answer.Verification})
 	}
 	points, err := o.store.of(a)
 	if err != nil {

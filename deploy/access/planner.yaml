@@ -32,6 +32,13 @@ rules:
   - apiGroups: [refloat.dev]
     resources: [runapprovals]
     verbs: [list, watch]
+  # Requests of users, deleted after their answer.
+  - apiGroups: [refloat.dev]
+    resources: [planrequests]
+    verbs: [get, list, watch, delete]
+  - apiGroups: [refloat.dev]
+    resources: [planrequests/status]
+    verbs: [update]
   # To set the run as owner of its lock and report, if the API server uses
   # OwnerReferencesPermissionEnforcement.
   - apiGroups: [refloat.dev]
@@ -100,8 +107,8 @@ rules:
   - apiGroups: [""]
     resources: [nodes]
     verbs: [list]
-  # Approvals only count while these policies check the approver.
+  # Approvals and requests only count while these policies check their users.
   - apiGroups: [admissionregistration.k8s.io]
     resources: [validatingadmissionpolicies, validatingadmissionpolicybindings]
-    resourceNames: [refloat-run-requester, refloat-approver, refloat-changed-by, refloat-overrides, refloat-holds]
+    resourceNames: [refloat-run-requester, refloat-approver, refloat-changed-by, refloat-overrides, refloat-holds, refloat-requests]
     verbs: [get]

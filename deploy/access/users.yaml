@@ -7,8 +7,12 @@ metadata:
   labels: {rbac.authorization.k8s.io/aggregate-to-view: "true"}
 rules:
   - apiGroups: [refloat.dev]
-    resources: [failoverpolicies, holds, notifiers, recoveryplans, recoveryruns, recoveryschedules, runapprovals, teardownbudgets]
+    resources: [failoverpolicies, holds, notifiers, planrequests, recoveryplans, recoveryruns, recoveryschedules, runapprovals, teardownbudgets]
     verbs: [get, list, watch]
+  # For refloat kubeconfig, loss and verify, which the controller answers.
+  - apiGroups: [refloat.dev]
+    resources: [planrequests]
+    verbs: [create]
   # The Cluster of a plan, and the reports of its runs.
   - apiGroups: [cluster.x-k8s.io]
     resources: [clusters]
@@ -22,8 +26,12 @@ kind: ClusterRole
 metadata: {name: refloat-operator}
 rules:
   - apiGroups: [refloat.dev]
-    resources: [failoverpolicies, holds, notifiers, recoveryplans, recoveryruns, recoveryschedules, runapprovals, teardownbudgets]
+    resources: [failoverpolicies, holds, notifiers, planrequests, recoveryplans, recoveryruns, recoveryschedules, runapprovals, teardownbudgets]
     verbs: [get, list, watch]
+  # For refloat kubeconfig, loss and verify, which the controller answers.
+  - apiGroups: [refloat.dev]
+    resources: [planrequests]
+    verbs: [create]
   # The Cluster of a plan, and the reports of its runs.
   - apiGroups: [cluster.x-k8s.io]
     resources: [clusters]
@@ -44,8 +52,12 @@ kind: ClusterRole
 metadata: {name: refloat-approver}
 rules:
   - apiGroups: [refloat.dev]
-    resources: [failoverpolicies, holds, notifiers, recoveryplans, recoveryruns, recoveryschedules, runapprovals, teardownbudgets]
+    resources: [failoverpolicies, holds, notifiers, planrequests, recoveryplans, recoveryruns, recoveryschedules, runapprovals, teardownbudgets]
     verbs: [get, list, watch]
+  # For refloat kubeconfig, loss and verify, which the controller answers.
+  - apiGroups: [refloat.dev]
+    resources: [planrequests]
+    verbs: [create]
   # The Cluster of a plan, and the reports of its runs.
   - apiGroups: [cluster.x-k8s.io]
     resources: [clusters]
@@ -62,8 +74,12 @@ kind: ClusterRole
 metadata: {name: refloat-administrator}
 rules:
   - apiGroups: [refloat.dev]
-    resources: [failoverpolicies, holds, notifiers, recoveryplans, recoveryruns, recoveryschedules, runapprovals, teardownbudgets]
+    resources: [failoverpolicies, holds, notifiers, planrequests, recoveryplans, recoveryruns, recoveryschedules, runapprovals, teardownbudgets]
     verbs: [get, list, watch]
+  # For refloat kubeconfig, loss and verify, which the controller answers.
+  - apiGroups: [refloat.dev]
+    resources: [planrequests]
+    verbs: [create]
   # The Cluster of a plan, and the reports of its runs.
   - apiGroups: [cluster.x-k8s.io]
     resources: [clusters]

@@ -37,6 +37,7 @@ var (
 	scheduleKind  = schema.GroupKind{Group: v1alpha1.GroupVersion.Group, Kind: "RecoverySchedule"}
 	policyKind    = schema.GroupKind{Group: v1alpha1.GroupVersion.Group, Kind: "FailoverPolicy"}
 	approvalKind  = schema.GroupKind{Group: v1alpha1.GroupVersion.Group, Kind: "RunApproval"}
+	requestKind   = schema.GroupKind{Group: v1alpha1.GroupVersion.Group, Kind: "PlanRequest"}
 )
 
 // kinds has the kinds that a backup reads. The value is true if it keeps all their objects.
@@ -48,6 +49,8 @@ func wanted(kind schema.GroupKind, labels map[string]string) (read, all bool) {
 	provider, ofClusterAPI := strings.CutSuffix("."+kind.Group, "."+clusterv1.GroupVersion.Group)
 	switch {
 	case kind == approvalKind: // an approval is for one run, and no run continues
+		return false, false
+	case kind == requestKind: // nobody waits for its answer any longer
 		return false, false
 	case ofClusterAPI && slices.Contains([]string{".clusterctl", ".operator", ".runtime"}, provider): // they describe the installation
 		return false, false

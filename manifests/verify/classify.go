@@ -163,6 +163,19 @@ func (v *verifier) sortOut() {
 	})
 }
 
+// ofUser reports whether an object is labeled as the account of a user, or as a binding only for it. The
+// name of a binding is that of its account, a dot and more.
+func ofUser(s stray) bool {
+	name, _, _ := strings.Cut(s.id.Name, ".")
+	if s.labels[manifests.AccessLabel] == "" || !strings.HasPrefix(name, manifests.UserAccountPrefix) {
+		return false
+	}
+	if s.id.Group == rbacv1.GroupName && strings.HasSuffix(s.id.Kind, "RoleBinding") {
+		s.id = manifests.ID{Kind: "ServiceAccount", Namespace: metav1.NamespaceSystem, Name: name}
+	}
+	return s.id.Kind == "ServiceAccount" && ofRefloat(s)
+}
+
 // classify returns the class and reason of a stray. Where they rest on what the object says about
 // itself, the inventory has to agree.
 func (v *verifier) classify(s stray, known map[manifests.ID]bool) (Class, string) {
@@ -247,6 +260,8 @@ func classify(s stray, known, wanted map[manifests.ID]bool) (Class, string) {
 		return Expected, BootstrapSecretByLabel
 	case ofRefloat(s) && (wanted[s.id] || slices.Contains(accounts, accountOf(s.id))):
 		return Expected, ownAccess
+	case ofUser(s):
+		return Expected, "the access of a user, from refloat kubeconfig"
 	case wanted[Klusterlet()] && ofKlusterlet(s):
 		return Expected, "the agent of the hub"
 	}

@@ -29,6 +29,12 @@ func label(pairs ...string) func(*stray) {
 	return func(s *stray) { s.labels = pairsOf(pairs) }
 }
 
+func bound(account string) func(*stray) {
+	return func(s *stray) {
+		s.subjects = []map[string]any{{"kind": "ServiceAccount", "namespace": "kube-system", "name": account}}
+	}
+}
+
 func annotation(pairs ...string) func(*stray) {
 	return func(s *stray) { s.annotations = pairsOf(pairs) }
 }
@@ -58,6 +64,10 @@ var corpus = []situation{
 	one("made by an operator", "Secret shop/operator-key", Extra, by("manager")),
 	one("bootstrap Secret", "Secret shop/bootstrap", Expected, by("refloat")),
 	one("access by label", "ClusterRoleBinding.rbac.authorization.k8s.io refloat:applier", Expected, label(manifests.AccessLabel, "true")),
+	one("account of a user", "ServiceAccount kube-system/refloat-user-a", Expected, label(manifests.AccessLabel, "true")),
+	one("account of a user elsewhere", "ServiceAccount shop/refloat-user-a", Extra, label(manifests.AccessLabel, "true"), by("kubectl")),
+	one("binding of a user", "RoleBinding"+rbac+"shop/refloat-user-a.1", Expected, label(manifests.AccessLabel, "true"), bound("refloat-user-a")),
+	one("binding of a user for another", "RoleBinding"+rbac+"shop/refloat-user-a.1", Extra, label(manifests.AccessLabel, "true"), bound("default")),
 	one("label of an access on what is none", "Secret shop/x", Extra, label(manifests.AccessLabel, "true")),
 	one("bootstrap Secret by label", "Secret shop/x", Expected, label(manifests.BootstrapSecretLabel, "true")),
 

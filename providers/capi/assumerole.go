@@ -66,7 +66,7 @@ func (c *Clusters) AssumeRoleWith(ctx context.Context, admin *rest.Config, role 
 	if err != nil {
 		return nil, &NotReadyError{Reason: v1alpha1.ReasonBadCredentials, Message: "the kubeconfig has invalid credentials"}
 	}
-	l := &tokenIssuer{access: access, role: role, rights: rights, now: c.Clock.Now}
+	l := &tokenIssuer{access: access, role: role, rights: rights, life: tokenLife, now: c.Clock.Now}
 	made, err := l.ensure(ctx)
 	if err != nil {
 		return nil, l.failed(admin, "create", err)
@@ -88,6 +88,7 @@ type tokenIssuer struct {
 	access kubernetes.Interface
 	role   Role
 	rights rights
+	life   time.Duration
 	now    func() time.Time
 }
 
@@ -110,7 +111,6 @@ func (l *tokenIssuer) ensure(ctx context.Context) (made bool, err error) {
 	if err != nil && !apierrors.IsNotFound(err) {
 		return false, err
 	}
-	o := metav1.ApplyOptions{FieldManager: accessFieldManager, Force: true}
 	labels := map[string]string{LabelAccess: "true"}
 	rbac := l.access.RbacV1()
 	if len(l.rights.rules) > 0 {
@@ -119,19 +119,19 @@ func (l *tokenIssuer) ensure(ctx context.Context) (made bool, err error) {
 			role.WithRules(rbacv1ac.PolicyRule().WithAPIGroups(r.APIGroups...).WithResources(r.Resources...).
 				WithResourceNames(r.ResourceNames...).WithVerbs(r.Verbs...))
 		}
-		if _, err := rbac.ClusterRoles().Apply(ctx, role, o); err != nil {
+		if _, err := rbac.ClusterRoles().Apply(ctx, role, applyingAccess); err != nil {
 			return false, err
 		}
 	}
 	binding := rbacv1ac.ClusterRoleBinding(l.role.clusterWide()).WithLabels(labels).
 		WithRoleRef(rbacv1ac.RoleRef().WithAPIGroup(rbacv1.GroupName).WithKind("ClusterRole").WithName(l.rights.bound(l.role))).
 		WithSubjects(rbacv1ac.Subject().WithKind(rbacv1.ServiceAccountKind).WithName(string(l.role)).WithNamespace(metav1.NamespaceSystem))
-	if _, err := rbac.ClusterRoleBindings().Apply(ctx, binding, o); err != nil {
+	if _, err := rbac.ClusterRoleBindings().Apply(ctx, binding, applyingAccess); err != nil {
 		return false, err
 	}
 	account := corev1ac.ServiceAccount(string(l.role), metav1.NamespaceSystem).WithLabels(labels).
 		WithAnnotations(map[string]string{annotationRights: digest}).WithAutomountServiceAccountToken(false)
-	_, err = accounts.Apply(ctx, account, o)
+	_, err = accounts.Apply(ctx, account, applyingAccess)
 	return true, err
 }
 
@@ -157,7 +157,7 @@ func (l *tokenIssuer) await(ctx context.Context, limited *rest.Config) error {
 func (l *tokenIssuer) Token() (*oauth2.Token, error) {
 	ctx, cancel := context.WithTimeout(context.Background(), probeTimeout)
 	defer cancel()
-	request := &authenticationv1.TokenRequest{Spec: authenticationv1.TokenRequestSpec{ExpirationSeconds: ptr.To(int64(tokenLife / time.Second))}}
+	request := &authenticationv1.TokenRequest{Spec: authenticationv1.TokenRequestSpec{ExpirationSeconds: ptr.To(int64(l.life / time.Second))}}
 	asked := l.now()
 	var answer *authenticationv1.TokenRequest
 	// The client itself retries only reads when a connection breaks. A token request changes

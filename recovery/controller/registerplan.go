@@ -26,8 +26,7 @@ import (
 // watch.
 const registerEvery = 2 * time.Second
 
-// Registrar registers the running cluster of a plan with hubs, outside of a run and with the rights
-// of a user.
+// Registrar registers the running cluster of a plan with hubs, outside of a run.
 type Registrar struct {
 	access     *access.Access
 	management *rest.Config
@@ -40,10 +39,13 @@ type Registrar struct {
 
 // NewRegistrar connects to the cluster of a plan. management is the configuration of c.
 func NewRegistrar(ctx context.Context, c client.Client, management *rest.Config, plan *v1alpha1.RecoveryPlan) (*Registrar, error) {
+	return newRegistrar(ctx, access.ForUser(c, management.Host), management, plan)
+}
+
+func newRegistrar(ctx context.Context, a *access.Access, management *rest.Config, plan *v1alpha1.RecoveryPlan) (*Registrar, error) {
 	if plan.Spec.CompromisedSince != nil {
 		return nil, fmt.Errorf("plan %s is marked as compromised, and a hub could deploy the attacker's commit. When the repository is clean: refloat cluster release %[1]s", plan.Name)
 	}
-	a := access.ForUser(c, management.Host)
 	r := &Registrar{access: a, management: management, plan: plan, again: a.Clock.Now().UTC().Format(time.RFC3339)}
 	var err error
 	if r.workload, r.cluster, err = a.Live(ctx, plan); err != nil {

@@ -26,7 +26,23 @@ import (
 // for each object of Flux or Argo CD, and reports whether the cluster runs. The plan changes last, so the call
 // can be repeated after an error.
 func ReleasePlan(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, resumed func(manifests.ID)) (running bool, err error) {
-	a := access.ForUser(c, "")
+	if running, err = resumePlan(ctx, access.ForUser(c, ""), plan, resumed); err != nil {
+		return false, err
+	}
+	return running, TrustAgain(ctx, c, plan)
+}
+
+// TrustAgain is the last step of ReleasePlan, which changes the plan.
+func TrustAgain(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan) error {
+	released := plan.DeepCopy()
+	released.Spec.CompromisedSince = nil
+	if err := c.Patch(ctx, released, client.MergeFrom(plan)); err != nil {
+		return fmt.Errorf("remove spec.compromisedSince from plan %s: %w", plan.Name, err)
+	}
+	return nil
+}
+
+func resumePlan(ctx context.Context, a *access.Access, plan *v1alpha1.RecoveryPlan, resumed func(manifests.ID)) (running bool, err error) {
 	busy, err := a.RunsThat(ctx, plan.Namespace, func(run *v1alpha1.RecoveryRun) bool { return usesHubs(run, plan.Name) }, queue.Unfinished())
 	if err != nil {
 		return false, err
@@ -41,15 +57,7 @@ func ReleasePlan(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPl
 	if err == nil && config != nil {
 		err = resumeGitOps(ctx, config, resumed)
 	}
-	if err != nil {
-		return false, err
-	}
-	released := plan.DeepCopy()
-	released.Spec.CompromisedSince = nil
-	if err := c.Patch(ctx, released, client.MergeFrom(plan)); err != nil {
-		return false, fmt.Errorf("remove spec.compromisedSince from plan %s: %w", plan.Name, err)
-	}
-	return config != nil, nil
+	return config != nil, err
 }
 
 // newestPointIsClean is needed because only a later point that can be read tells the store about the attack.

@@ -2,6 +2,7 @@ package controller
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
@@ -101,10 +102,8 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 	if err != nil {
 		return fmt.Errorf("set up the controller for runs: %w", err)
 	}
-	if err := r.budgets.SetupWithManager(mgr); err != nil {
-		return err
-	}
-	return r.evaluator.SetupWithManager(mgr)
+	asked := &requests{Access: r.Access, engine: o.Engine, points: o.Points}
+	return errors.Join(r.budgets.SetupWithManager(mgr), r.evaluator.SetupWithManager(mgr), asked.setUp(mgr))
 }
 
 // SetupHeartbeat adds the controller that records in each cluster who manages it.

@@ -41,6 +41,9 @@ type VerifyOptions struct {
 	Tell func(engine.ApplyProgress)
 	// Note is called with what users should know about the commit of the comparison. Optional.
 	Note func(string)
+
+	// storesNoPoint only reads Points, because a viewer asks.
+	storesNoPoint bool
 }
 
 func (o *VerifyOptions) setDefaults() {
@@ -52,17 +55,25 @@ func (o *VerifyOptions) setDefaults() {
 	}
 }
 
+// stores reports whether the result for an imported cluster makes a recovery point.
+func (o *VerifyOptions) stores(v *engine.Verified) bool {
+	return !o.storesNoPoint && v.Matches() && (v.Extra == 0 || o.AllowExtra)
+}
+
 // VerifyPlan compares the live cluster of a plan with the pinned commit of the run that created it, or else
 // with the newest commit. It changes nothing in a cluster. An error means that it is unknown whether the
 // cluster matches.
 func VerifyPlan(ctx context.Context, c client.Client, o VerifyOptions) (*engine.Verified, error) {
+	return verifyPlan(ctx, access.ForUser(c, o.Endpoint), o)
+}
+
+func verifyPlan(ctx context.Context, a *access.Access, o VerifyOptions) (*engine.Verified, error) {
 	o.setDefaults()
-	a := access.ForUser(c, o.Endpoint)
 	plan, run, err := lastApplied(ctx, a, o)
 	if err != nil {
 		return nil, err
 	}
-	target, err := a.Target(ctx, run)
+	target, err := a.Target(ctx, run, capi.RoleVerifier)
 	if err != nil {
 		return nil, err
 	}
@@ -98,7 +109,7 @@ func VerifyPlan(ctx context.Context, c client.Client, o VerifyOptions) (*engine.
 		o.Note("No inventory was recorded for this cluster and version of Kubernetes, so built-in objects are recognized by name. The next rebuild records one.")
 	}
 	if imported {
-		o.Note(firstPoint(ctx, renderer, run, m, v.Matches() && (v.Extra == 0 || o.AllowExtra)))
+		o.Note(firstPoint(ctx, renderer, run, m, o.stores(v)))
 	}
 	return v, nil
 }
@@ -119,11 +130,16 @@ func renderApplied(ctx context.Context, renderer *rendering.Renderer, run *v1alp
 // DiffPlan compares the live cluster of a plan with the commit that a rebuild would use now. It changes
 // nothing, and needs no earlier run.
 func DiffPlan(ctx context.Context, c client.Client, e engine.Engine, plan *v1alpha1.RecoveryPlan) (*engine.Rendered, *engine.Verified, error) {
-	live, err := OpenPlan(ctx, c, e, plan)
+	return diffPlan(ctx, access.ForUser(c, ""), e, plan)
+}
+
+func diffPlan(ctx context.Context, a *access.Access, e engine.Engine, plan *v1alpha1.RecoveryPlan) (*engine.Rendered, *engine.Verified, error) {
+	live, err := openPlan(ctx, a, e, plan)
 	if err != nil {
 		return nil, nil, err
 	}
-	target := engine.Target{Config: live.Config, Guard: func(context.Context) error { return nil }}
+	target, _ := a.Readable(ctx, live.Config, &live.pinned)
+	target.Guard = func(context.Context) error { return nil }
 	v, err := e.Verify(ctx, live.Rendered, target, engine.VerifySettings{Expected: live.AddOns, Inventory: live.Inventory, AllChanges: true}, func(engine.ApplyProgress) {})
 	return live.Rendered, v, err
 }
@@ -138,11 +154,16 @@ type LivePlan struct {
 	Inventory *verify.Inventory
 	// Simulated asks the cluster whether it runs no containers.
 	Simulated func(context.Context) (bool, error)
+
+	pinned v1alpha1.Incarnation
 }
 
 // OpenPlan connects to the cluster of a plan and renders its newest commit. It changes nothing.
 func OpenPlan(ctx context.Context, c client.Client, e engine.Engine, plan *v1alpha1.RecoveryPlan) (*LivePlan, error) {
-	a := access.ForUser(c, "")
+	return openPlan(ctx, access.ForUser(c, ""), e, plan)
+}
+
+func openPlan(ctx context.Context, a *access.Access, e engine.Engine, plan *v1alpha1.RecoveryPlan) (*LivePlan, error) {
 	clusters, obs, err := runningCluster(ctx, a, plan)
 	if err != nil {
 		return nil, err
@@ -164,7 +185,8 @@ func OpenPlan(ctx context.Context, c client.Client, e engine.Engine, plan *v1alp
 	if err != nil {
 		return nil, err
 	}
-	return &LivePlan{Config: config, Rendered: m.Rendered, AddOns: addOns, Inventory: inventory, Simulated: func(ctx context.Context) (bool, error) {
+	pinned := v1alpha1.Incarnation{Name: obs.Name, UID: obs.UID, KubeSystemUID: obs.KubeSystemUID}
+	return &LivePlan{pinned: pinned, Config: config, Rendered: m.Rendered, AddOns: addOns, Inventory: inventory, Simulated: func(ctx context.Context) (bool, error) {
 		health, err := clusters.Identify(ctx, config)
 		return health.Simulated, err
 	}}, nil

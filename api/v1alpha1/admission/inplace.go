@@ -29,6 +29,15 @@ var decoded = sync.OnceValues(All)
 // installed after the run was created. Approvals are always younger than their run. Pass a zero
 // time for a run that does not exist yet.
 func Unproven(ctx context.Context, installed client.Reader, created time.Time) (string, error) {
+	return unproven(ctx, installed, created, "run", names...)
+}
+
+// UnprovenRequest is Unproven for the user and the groups in a PlanRequest.
+func UnprovenRequest(ctx context.Context, installed client.Reader, created time.Time) (string, error) {
+	return unproven(ctx, installed, created, "request", "refloat-requests")
+}
+
+func unproven(ctx context.Context, installed client.Reader, created time.Time, what string, names ...string) (string, error) {
 	shipped, err := decoded()
 	if err != nil {
 		return "", err
@@ -45,7 +54,7 @@ func Unproven(ctx context.Context, installed client.Reader, created time.Time) (
 			return fmt.Sprintf("%s %s %s; reinstall it, see docs/start/installing.md", u.GetKind(), u.GetName(), why), nil
 		}
 		if !created.IsZero() && created.Before(since) {
-			return fmt.Sprintf("%s %s was installed after the run was created, so the user of the run was not checked; start another run", u.GetKind(), u.GetName()), nil
+			return fmt.Sprintf("%s %s was installed after the %s was created, so the user of the %[3]s was not checked; start another %[3]s", u.GetKind(), u.GetName(), what), nil
 		}
 	}
 	return "", nil

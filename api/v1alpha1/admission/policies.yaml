@@ -308,3 +308,34 @@ metadata:
 spec:
   policyName: refloat-notes
   validationActions: [Deny]
+---
+# The controller gives rights to the user and the groups in a request, and answers with its own
+# rights. So the API server checks both names, and who may ask for a change.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: refloat-requests
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - {apiGroups: [refloat.dev], apiVersions: ["*"], operations: [CREATE], resources: [planrequests]}
+  validations:
+    - expression: "object.spec.user == request.userInfo.username"
+      messageExpression: "'spec.user must be the user who creates the request, ' + request.userInfo.username"
+    - expression: "!has(object.spec.groups) || object.spec.groups.all(g, g in request.userInfo.groups)"
+      message: spec.groups can only have groups of the user who creates the request
+    - expression: "object.spec.type != 'Register' || authorizer.group('refloat.dev').resource('recoveryruns').namespace(request.namespace).check('create').allowed()"
+      message: this needs the role refloat-operator, or another one that may create runs
+      reason: Forbidden
+    - expression: "!(object.spec.type in ['AcceptLoss', 'Release', 'PreviewPromotion']) || authorizer.group('refloat.dev').resource('recoveryplans').namespace(request.namespace).name(object.spec.planRef.name).check('override').allowed()"
+      message: this needs the role refloat-administrator, or another one with the verb override on the plan
+      reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: refloat-requests
+spec:
+  policyName: refloat-requests
+  validationActions: [Deny]

@@ -4,6 +4,7 @@ resources:
   - refloat.dev_failoverpolicies.yaml
   - refloat.dev_holds.yaml
   - refloat.dev_notifiers.yaml
+  - refloat.dev_planrequests.yaml
   - refloat.dev_recoveryplans.yaml
   - refloat.dev_recoveryruns.yaml
   - refloat.dev_recoveryschedules.yaml

@@ -76,7 +76,7 @@ spec:
               access:
                 description: |-
                   Access gives groups of the management cluster rights in the cluster. Their members use it with
-                  refloat cluster kubeconfig.
+                  refloat kubeconfig.
                 items:
                   description: GroupAccess gives a group of the management cluster
                     a role in the cluster of a plan.

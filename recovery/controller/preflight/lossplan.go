@@ -49,13 +49,17 @@ func PreviewPlan(ctx context.Context, c client.Client, o LossOptions) (*PlanLoss
 		}
 		return nil, fmt.Errorf("read the plan: %w", err)
 	}
-	a := access.ForUser(c, o.Endpoint)
-	r := &Checker{Access: a, Engine: o.Engine, Renderer: &rendering.Renderer{Access: a, Engine: o.Engine}}
+	return PreviewLoss(ctx, access.ForUser(c, o.Endpoint), o.Engine, plan)
+}
+
+// PreviewLoss is PreviewPlan with any access.
+func PreviewLoss(ctx context.Context, a *access.Access, e engine.Engine, plan *v1alpha1.RecoveryPlan) (*PlanLoss, error) {
+	r := &Checker{Access: a, Engine: e, Renderer: &rendering.Renderer{Access: a, Engine: e}}
 	clusters, err := r.ManagementOf(ctx, plan)
 	if err != nil {
 		return nil, err
 	}
-	obs, err := clusters.Observe(ctx, o.Namespace, plan.Spec.Cluster.Name)
+	obs, err := clusters.Observe(ctx, plan.Namespace, plan.Spec.Cluster.Name)
 	if err != nil {
 		return nil, err
 	}
@@ -63,14 +67,14 @@ func PreviewPlan(ctx context.Context, c client.Client, o LossOptions) (*PlanLoss
 		return nil, fmt.Errorf("Cluster %s %w", obs.Incarnation, ErrNothingToLose)
 	}
 	run := &v1alpha1.RecoveryRun{}
-	run.Namespace, run.Name = o.Namespace, "preview"
+	run.Namespace, run.Name = plan.Namespace, "preview"
 	run.Spec = v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: plan.Name}, Operation: v1alpha1.OperationTeardown}
 	run.Status.Pinned = &v1alpha1.PinnedInputs{PlanUID: plan.UID, Plan: plan.Spec}
 	m, err := r.Renderer.Render(ctx, run, "")
 	if err != nil {
 		return nil, err
 	}
-	previous := &v1alpha1.Incarnation{Name: obs.Name, UID: obs.UID}
+	previous := &v1alpha1.Incarnation{Name: obs.Name, UID: obs.UID, KubeSystemUID: obs.KubeSystemUID}
 	found, err := r.findLoss(ctx, run, previous, m, data.Successor{Plan: m.Rendered.Data})
 	if err != nil {
 		return nil, err

@@ -1,0 +1,191 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"k8s.io/client-go/tools/clientcmd"
+	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/fleet/kubeconfig"
+	"github.com/refloat-dev/refloat/internal/forwarder"
+	"github.com/refloat-dev/refloat/providers/local/sandbox"
+)
+
+type kubeconfigOptions struct {
+	file string
+	port uint16
+	stop bool
+	// The written context uses these.
+	dir                 string
+	credential, forward bool
+}
+
+func newKubeconfigCommand(t terminal, a *access) *cobra.Command {
+	o := &kubeconfigOptions{}
+	cmd := &cobra.Command{
+		Use: "kubeconfig PLAN|RUN", Short: "Write a kubectl context that survives rebuilds",
+		Long: `Add the context refloat/NAMESPACE/PLAN to your kubeconfig, and print its name. It leads to the active
+cluster of the plan, also after a rebuild or a failover. With the name of a drill, it leads to its copy.
+
+You get the roles that spec.access of the plan gives to your groups on the management cluster, with
+tokens that last ten minutes. kubectl runs Refloat to renew them. Refloat then starts a forwarder
+on loopback, which follows the address and the CA of the cluster, and ends after ten idle minutes.`,
+		Example: `  refloat kubeconfig dev -n fleet
+  kubectl --context refloat/fleet/dev get pods`,
+		Args: func(cmd *cobra.Command, args []string) error {
+			if o.stop || o.forward {
+				return noArgsOr("argument")(cmd, args)
+			}
+			return oneArg("the name of a plan or a drill. List plans: refloat get plans")(cmd, args)
+		},
+		RunE: func(cmd *cobra.Command, args []string) error { return o.run(cmd.Context(), t, a, args) },
+	}
+	flags := cmd.Flags()
+	flags.StringVar(&o.file, "output-file", "", "kubeconfig file to add the context to (default: the one in use)")
+	flags.Uint16Var(&o.port, "port", 0, "port of the forwarder, for all of your contexts (default: the present one, or a free one)")
+	flags.BoolVar(&o.stop, "stop", false, "stop the forwarder and delete the stored tokens")
+	flags.StringVar(&o.dir, "state-dir", "", "directory of the forwarder")
+	flags.BoolVar(&o.credential, "credential", false, "be the credential plugin")
+	flags.BoolVar(&o.forward, "forward", false, "be the forwarder")
+	for _, name := range []string{"state-dir", "credential", "forward"} {
+		flags.Lookup(name).Hidden = true
+	}
+	return cmd
+}
+
+func (o *kubeconfigOptions) run(ctx context.Context, t terminal, a *access, args []string) error {
+	if o.dir == "" {
+		beside, err := sandbox.DefaultDir()
+		if err != nil {
+			return usageError("HOME and XDG_STATE_HOME are not set")
+		}
+		o.dir = filepath.Join(filepath.Dir(beside), "access")
+	}
+	if !o.stop && !o.forward && !o.credential {
+		return o.write(ctx, t, a, args[0])
+	}
+	state, err := forwarder.Open(o.dir)
+	switch {
+	case errors.Is(err, fs.ErrNotExist) && o.stop:
+		return nil
+	case errors.Is(err, fs.ErrNotExist):
+		return fmt.Errorf("the key of this context is missing from %s. Write the context again with refloat kubeconfig", o.dir)
+	case err != nil:
+		return err
+	case o.stop:
+		return state.Stop(ctx)
+	case o.forward:
+		return state.Serve(ctx, kubeconfig.Idle, func() { say(t.Out, "listening") })
+	}
+	return o.plugin(ctx, t, a, state, args[0])
+}
+
+// contextOf returns the context for a plan or a drill, and the name of the management cluster's context.
+func contextOf(t terminal, a *access, state *forwarder.State, name string) (*kubeconfig.Context, string, error) {
+	c, namespace, err := a.connect()
+	if err != nil {
+		return nil, "", err
+	}
+	raw, err := a.loader().RawConfig()
+	if err != nil {
+		return nil, "", a.unusable(err)
+	}
+	management := cmp.Or(a.context, raw.CurrentContext)
+	used := cmp.Or(raw.Contexts[management], &clientcmdapi.Context{})
+	if strings.HasPrefix(used.AuthInfo, "refloat/") {
+		return nil, "", usageError("context %s is not that of a management cluster. Choose one with --context", management)
+	}
+	server := cmp.Or(raw.Clusters[used.Cluster], &clientcmdapi.Cluster{}).Server
+	return &kubeconfig.Context{
+		State: state, Management: c, Key: client.ObjectKey{Namespace: namespace, Name: name},
+		Identity: fmt.Sprintf("%q %q %q %q", server, used.AuthInfo, a.user, a.groups), Warn: func(warning string) { say(t.Err, "warning: %s", warning) },
+	}, management, nil
+}
+
+func (o *kubeconfigOptions) write(ctx context.Context, t terminal, a *access, name string) error {
+	state, err := forwarder.Create(ctx, o.dir, int(o.port))
+	if err != nil {
+		return fmt.Errorf("set up the forwarder: %w", err)
+	}
+	c, management, err := contextOf(t, a, state, name)
+	if err != nil {
+		return err
+	}
+	switch later, err := c.Renew(ctx); {
+	case later:
+		say(t.Err, "warning: %v", err)
+	case errors.Is(err, kubeconfig.ErrNotFound):
+		return usageError("%w", err)
+	case err != nil:
+		return explain(err, "get access")
+	}
+	plugin, err := o.pluginConfig(a, management, c.Key)
+	if err != nil {
+		return err
+	}
+	files, use := clientcmd.NewDefaultPathOptions(), "--context "+c.Name()
+	if files.LoadingRules.ExplicitPath = cmp.Or(o.file, a.kubeconfig); files.IsExplicitFile() {
+		use = "--kubeconfig " + files.GetExplicitFile() + " " + use
+	}
+	if err := c.Write(files, plugin); err != nil {
+		return fmt.Errorf("write the kubeconfig: %w", err)
+	}
+	say(t.Out, "%s", c.Name())
+	say(t.Err, "To use it: kubectl %s get pods", use)
+	return nil
+}
+
+// pluginConfig returns a command that finds the same management cluster from any directory, whatever context is current.
+func (o *kubeconfigOptions) pluginConfig(a *access, management string, key client.ObjectKey) (clientcmdapi.ExecConfig, error) {
+	program, err := exec.LookPath(os.Args[0]) // a link stays valid after an upgrade, and its target may not
+	if err != nil {
+		program, err = os.Executable()
+	}
+	paths := append([]string{program}, a.loader().ConfigAccess().GetLoadingPrecedence()...)
+	for i := 0; i < len(paths) && err == nil; i++ {
+		paths[i], err = filepath.Abs(paths[i])
+	}
+	if err != nil {
+		return clientcmdapi.ExecConfig{}, fmt.Errorf("find the program and the kubeconfig: %w", err)
+	}
+	args := []string{"kubeconfig", key.Name, "--credential", "--namespace=" + key.Namespace, "--context=" + management, "--state-dir=" + o.dir}
+	if a.user != "" {
+		args = append(args, "--as="+a.user)
+	}
+	for _, group := range a.groups {
+		args = append(args, "--as-group="+group)
+	}
+	return clientcmdapi.ExecConfig{Command: paths[0], Args: args, Env: []clientcmdapi.ExecEnvVar{
+		{Name: clientcmd.RecommendedConfigPathEnvVar, Value: strings.Join(paths[1:], string(filepath.ListSeparator))},
+	}}, nil
+}
+
+func (o *kubeconfigOptions) plugin(ctx context.Context, t terminal, a *access, state *forwarder.State, name string) error {
+	c, _, err := contextOf(t, a, state, name)
+	if err != nil {
+		return err
+	}
+	program, err := os.Executable()
+	if err != nil {
+		return err
+	}
+	credential, err := c.Credential(ctx, exec.CommandContext(context.WithoutCancel(ctx), program, "kubeconfig", "--forward", "--state-dir="+o.dir))
+	if errors.Is(err, kubeconfig.ErrRepeated) {
+		return &exitError{code: exitFailed}
+	}
+	if err != nil {
+		return explain(err, "context "+c.Name())
+	}
+	return json.NewEncoder(t.Out).Encode(credential)
+}

@@ -1,0 +1,186 @@
+// Package useraccess gives users the roles of spec.access in the cluster of a plan, and takes them away
+// when the plan changes.
+package useraccess
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/client-go/rest"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/builder"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/ctrlopts"
+	"github.com/refloat-dev/refloat/internal/forwarder"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/controller/active"
+	"github.com/refloat-dev/refloat/recovery/planrequest"
+	"github.com/refloat-dev/refloat/recovery/queue"
+)
+
+// Issuer issues and revokes the access of users.
+type Issuer struct{ *access.Access }
+
+// granted returns the roles that a plan gives to the groups of a user. It is an error if there are none.
+func granted(plan *v1alpha1.RecoveryPlan, user string, groups []string) ([]capi.Grant, error) {
+	var named []string
+	grants := slices.DeleteFunc(capi.Grants(plan.Spec.Access), func(g capi.Grant) bool {
+		named = append(named, g.Group)
+		return !slices.Contains(groups, g.Group)
+	})
+	switch {
+	case len(named) == 0:
+		return nil, fmt.Errorf("plan %s gives no group access to its cluster. Add one of your groups to spec.access. List them: kubectl auth whoami", plan.Name)
+	case len(grants) == 0:
+		return nil, fmt.Errorf("user %s is in none of the groups that plan %s gives access to (%s). Add one of your groups to spec.access. List them: kubectl auth whoami",
+			user, plan.Name, strings.Join(slices.Compact(slices.Sorted(slices.Values(named))), ", "))
+	}
+	return grants, nil
+}
+
+// Issue returns credentials for the active cluster of a plan, or for the copy of its drill if one is named.
+// The caller must have checked the user and the groups.
+func (i Issuer) Issue(ctx context.Context, plan *v1alpha1.RecoveryPlan, request v1alpha1.PlanRequestSpec, drill string) (a planrequest.Answer, err error) {
+	grants, err := granted(plan, request.User, request.Groups)
+	if err != nil {
+		return planrequest.Answer{Denied: true}, err
+	}
+	var admin *rest.Config
+	if drill == "" {
+		admin, a.Cluster, err = i.activeCluster(ctx, plan)
+	} else {
+		admin, a.Cluster, err = i.drillCopy(ctx, plan, drill)
+	}
+	if err != nil {
+		return a, err
+	}
+	token, notes, err := i.Clusters.UserToken(ctx, admin, capi.User{Name: request.User, Plan: plan.Name, Grants: grants})
+	if err != nil {
+		return a, err
+	}
+	a.Credentials = forwarder.Upstream{Server: admin.Host, ServerName: admin.ServerName, CA: admin.CAData, Token: token}
+	a.Lifetime, a.Warnings = capi.UserTokenLife, notes
+	ctrl.LoggerFrom(ctx).Info("issued credentials", "user", request.User, "groups", request.Groups, "plan", plan.Name, "cluster", a.Cluster)
+	return a, nil
+}
+
+// candidates returns the plan whose cluster is active for a plan. During a failover, the incoming one follows.
+func (i Issuer) candidates(ctx context.Context, plan *v1alpha1.RecoveryPlan) (plans []*v1alpha1.RecoveryPlan, err error) {
+	record, err := active.Of(ctx, i.Reader, plan)
+	if err != nil || record == nil {
+		return []*v1alpha1.RecoveryPlan{plan}, err
+	}
+	for _, name := range slices.DeleteFunc([]string{record.Plan, record.Pending}, func(name string) bool { return name == "" }) {
+		other, err := i.PlanNamed(ctx, plan.Namespace, name)
+		if err != nil {
+			return nil, err
+		}
+		if other != nil {
+			plans = append(plans, other)
+		}
+	}
+	if len(plans) == 0 {
+		return nil, fmt.Errorf("plan %s, whose cluster is active in place of that of plan %s, does not exist. Create it again", record.Plan, plan.Name)
+	}
+	return plans, nil
+}
+
+// activeCluster connects to the first candidate that exists. A failover that waits for its commit may have
+// deleted the old cluster already.
+func (i Issuer) activeCluster(ctx context.Context, plan *v1alpha1.RecoveryPlan) (*rest.Config, string, error) {
+	plans, err := i.candidates(ctx, plan)
+	if err != nil {
+		return nil, "", err
+	}
+	for _, p := range plans {
+		admin, _, err := i.Live(ctx, p)
+		if err != nil {
+			return nil, "", fmt.Errorf("cluster %s is not available: %w. Details: refloat why %s -n %s", p.Spec.Cluster.Name, err, plan.Name, plan.Namespace)
+		}
+		if admin != nil {
+			return admin, p.Spec.Cluster.Name, nil
+		}
+	}
+	return nil, "", fmt.Errorf("cluster %s is not running. To start it: refloat schedule wake %s -n %s", plans[0].Spec.Cluster.Name, plans[0].Name, plan.Namespace)
+}
+
+// hasCopy reports whether a run is a drill of the plan that has created and identified its copy.
+func hasCopy(run *v1alpha1.RecoveryRun, plan string) bool {
+	return run.Spec.Operation == v1alpha1.OperationDrill && run.Spec.PlanRef.Name == plan && run.Status.Pinned != nil &&
+		run.Status.Target != nil && run.Status.Target.KubeSystemUID != ""
+}
+
+func (i Issuer) drillCopy(ctx context.Context, plan *v1alpha1.RecoveryPlan, name string) (*rest.Config, string, error) {
+	run := &v1alpha1.RecoveryRun{}
+	if err := i.Reader.Get(ctx, client.ObjectKey{Namespace: plan.Namespace, Name: name}, run); err != nil {
+		return nil, "", fmt.Errorf("read run %s: %w", name, err)
+	}
+	none := fmt.Errorf("run %s has no running copy of plan %s. Details: refloat why %[1]s -n %[3]s", name, plan.Name, plan.Namespace)
+	if !hasCopy(run, plan.Name) {
+		return nil, "", none
+	}
+	unchanged := *i.Access // the credentials of Cluster API create accounts, as they do for Refloat's own
+	unchanged.AssumeRole = nil
+	target, err := unchanged.Target(ctx, run)
+	if _, gone := errors.AsType[*capi.NotFoundError](err); gone {
+		return nil, "", none
+	}
+	if err != nil {
+		return nil, "", fmt.Errorf("the copy of run %s is not available: %w", name, err)
+	}
+	return target.Config, run.Status.Target.Name, nil
+}
+
+// SetupWithManager adds the controller that revokes roles. It sees only changes while it runs. After any
+// other, the tokens expire.
+func (i Issuer) SetupWithManager(mgr ctrl.Manager) error {
+	changed := predicate.Funcs{
+		CreateFunc: func(event.CreateEvent) bool { return false },
+		UpdateFunc: func(e event.UpdateEvent) bool {
+			was, ok := e.ObjectOld.(*v1alpha1.RecoveryPlan)
+			is, also := e.ObjectNew.(*v1alpha1.RecoveryPlan)
+			return ok && also && len(was.Spec.Access) > 0 && !equality.Semantic.DeepEqual(was.Spec.Access, is.Spec.Access)
+		},
+	}
+	const workers = 8
+	return ctrl.NewControllerManagedBy(mgr).Named("useraccess").For(&v1alpha1.RecoveryPlan{}, builder.WithPredicates(changed)).
+		WithOptions(ctrlopts.New(workers, time.Second, capi.UserTokenLife)).Complete(i)
+}
+
+// Reconcile deletes the bindings that a plan no longer grants, in its clusters and in the copies of its drills.
+func (i Issuer) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
+	ctx, cancel := context.WithTimeout(ctx, time.Minute)
+	defer cancel()
+	plan, err := i.PlanNamed(ctx, request.Namespace, request.Name)
+	if err != nil || plan == nil {
+		return ctrl.Result{}, err
+	}
+	plans, err := i.candidates(ctx, plan)
+	errs, kept := []error{err}, capi.Grants(plan.Spec.Access)
+	for _, p := range plans {
+		admin, _, err := i.Live(ctx, p)
+		if admin != nil {
+			err = capi.RevokeUsers(ctx, admin, plan.Name, kept)
+		}
+		errs = append(errs, err)
+	}
+	drills, err := i.RunsThat(ctx, plan.Namespace, func(run *v1alpha1.RecoveryRun) bool { return hasCopy(run, plan.Name) }, queue.Unfinished())
+	for _, run := range drills {
+		admin, _, err := i.drillCopy(ctx, plan, run.Name)
+		if err == nil {
+			err = capi.RevokeUsers(ctx, admin, plan.Name, kept)
+		}
+		errs = append(errs, err)
+	}
+	return ctrl.Result{}, errors.Join(append(errs, err)...)
+}
