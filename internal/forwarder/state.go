@@ -78,7 +78,7 @@ func (s *State) generate(ctx context.Context) error {
 	for tries := 0; s.Port == 0; tries++ {
 		s.Port = firstPort + mathrand.IntN(ports)
 		if l, err := (&net.ListenConfig{}).Listen(ctx, "tcp", s.address()); err == nil {
-			l.Close()
+			_ = l.Close() // it only shows that the port is free
 		} else if s.Port = 0; tries == 100 {
 			return fmt.Errorf("find a free port: %w", err)
 		}
