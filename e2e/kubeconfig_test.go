@@ -138,7 +138,7 @@ func (m *member) upgrades(path string) {
 	}
 }
 
-func patchPlan(t *testing.T, name, spec string) {
+func patchSpec(t *testing.T, name, spec string) {
 	t.Helper()
 	plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}}
 	if err := managementClient(t).Patch(t.Context(), plan, client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"spec":%s}`, spec))); err != nil {
@@ -192,7 +192,7 @@ func TestExtendedKubeconfig(t *testing.T) {
 	}
 
 	token := kubernetes.NewForConfigOrDie(vera.stored().Config())
-	patchPlan(t, name, `{"access":[{"group":"sre","clusterRole":"view"}]}`)
+	patchSpec(t, name, `{"access":[{"group":"sre","clusterRole":"view"}]}`)
 	eventually(t, "a token that was issued to lose its role", func(ctx context.Context) (bool, error) {
 		_, err := token.CoreV1().Namespaces().List(ctx, metav1.ListOptions{})
 		return apierrors.IsForbidden(err), nil
@@ -200,8 +200,7 @@ func TestExtendedKubeconfig(t *testing.T) {
 	vera.kubectl(name, false, "user vera is in none of the groups", identity...)
 	otto.kubectl(name, true, "", identity...)
 
-	patchPlan(t, spare, `{"verify":{"stableFor":"10m"}}`)
-	drill := await(t, start(t, "drill", spare, "-n", "default"), "the copy", inPhase(v1alpha1.PhaseVerify))
+	drill := await(t, start(t, "drill", spare, "-n", "default", "--keep", "1h"), "the copy", inPhase(v1alpha1.PhaseKeep))
 	vera.kubeconfig(0, "refloat/default/"+drill.Name, drill.Name)
 	vera.kubectl(drill.Name, true, string(drill.Status.Target.KubeSystemUID), identity...)
 	otto.says(0, "", "run", "cancel", drill.Name, "--reason", "seen")
@@ -235,20 +234,19 @@ func useRoles(t *testing.T, name, password string, viewer, operator, administrat
 			t.Errorf("a viewer sees the content of a Secret:\n%s", seen)
 		}
 	}
-	for _, command := range [][]string{{"status"}, {"get", "plans"}, {"get", "runs"}, {"get", "points", name}, {"why", name}, {"report", name}, {"plan", name}} {
+	for _, command := range [][]string{{"status"}, {"get", "plans"}, {"get", "budgets"}, {"get", "policies"}, {"get", "points", name}, {"why", name}, {"report", name}, {"plan", name}} {
 		viewer.says(0, "", command...)
 	}
-	administrator.says(0, "can be rebuilt", "check", name, "--now")
-	viewer.says(0, "can be rebuilt", "check", name)
+	viewer.says(0, "can be rebuilt", "check", name, "--now")
 	operator.says(3, "needs the role refloat-administrator", "loss", name, "--accept", "--reason", "mine")
-	patchPlan(t, name, `{"teardown":{"loss":{"policy":"RefuseIfNew"}}}`)
+	patchSpec(t, name, `{"teardown":{"loss":{"policy":"RefuseIfNew"}}}`)
 	administrator.says(0, "adam accepted the loss of 3 items", "loss", name, "--accept", "--reason", "tests")
 	viewer.says(0, "nothing would be lost", "loss", name)
 
 	hub := newSwitchboard(t)
-	patchPlan(t, name, fmt.Sprintf(`{"hubs":[{"name":"inventory","hook":{"url":%q}}]}`, hub.URL))
+	patchSpec(t, name, fmt.Sprintf(`{"hubs":[{"name":"inventory","hook":{"url":%q}}]}`, hub.URL))
 	viewer.says(1, "needs the role refloat-operator", "cluster", "register", name)
 	operator.says(0, "hub inventory: the hook answered", "cluster", "register", name)
-	patchPlan(t, name, `{"hubs":null}`)
+	patchSpec(t, name, `{"hubs":null}`)
 	administrator.says(0, "follows Git again", "cluster", "release", name)
 }

@@ -33,12 +33,13 @@ type PlanRequestList struct {
 
 // RequestType says what a PlanRequest asks for.
 //
-// +kubebuilder:validation:Enum=Credentials;Loss;AcceptLoss;Verify;VerifyLatest;Register;Release;PreviewPromotion
+// +kubebuilder:validation:Enum=Credentials;Check;Loss;AcceptLoss;Verify;VerifyLatest;Register;Release;PreviewPromotion
 type RequestType string
 
 // The types of requests. Each belongs to a command.
 const (
 	RequestCredentials      RequestType = "Credentials"
+	RequestCheck            RequestType = "Check"
 	RequestLoss             RequestType = "Loss"
 	RequestAcceptLoss       RequestType = "AcceptLoss"
 	RequestVerify           RequestType = "Verify"

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/apimachinery/pkg/types"
@@ -20,6 +21,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/recovery/planrequest"
 	"github.com/refloat-dev/refloat/recovery/recoverability"
 )
 
@@ -93,11 +95,17 @@ func evaluateNow(ctx context.Context, c client.WithWatch, plan *v1alpha1.Recover
 	if err != nil {
 		return nil, err
 	}
-	if err := c.Patch(ctx, plan, client.RawPatch(types.MergePatchType, patch)); err != nil {
-		return nil, explain(err, "ask for an evaluation")
-	}
 	waitCtx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
+	err = c.Patch(ctx, plan, client.RawPatch(types.MergePatchType, patch))
+	if apierrors.IsForbidden(err) { // only administrators may change plans
+		if _, err = planrequest.Ask(waitCtx, c, plan, v1alpha1.RequestCheck, planrequest.Options{}); err == nil {
+			return findPlan(ctx, c, plan.Namespace, plan.Name)
+		}
+	}
+	if err != nil {
+		return nil, explain(err, "ask for an evaluation")
+	}
 	for {
 		found, err := awaitAnswer(waitCtx, c, client.ObjectKeyFromObject(plan), request)
 		switch {

@@ -40,6 +40,7 @@ type requests struct {
 	*access.Access
 	engine engine.Engine
 	points *point.Library
+	check  func(ctx context.Context, plan *v1alpha1.RecoveryPlan, request string) error
 }
 
 // setUp adds two controllers, so that kubectl does not wait behind comparisons of whole clusters.
@@ -111,6 +112,8 @@ func (r *requests) do(ctx context.Context, plan *v1alpha1.RecoveryPlan, request 
 	switch request.Type {
 	case v1alpha1.RequestCredentials:
 		return useraccess.Issuer{Access: r.Access}.Issue(ctx, plan, request, o.Run)
+	case v1alpha1.RequestCheck:
+		return planrequest.Answer{}, r.check(ctx, plan, request.Recipient)
 	case v1alpha1.RequestLoss, v1alpha1.RequestAcceptLoss:
 		return r.loss(ctx, plan, request, o)
 	case v1alpha1.RequestVerify:

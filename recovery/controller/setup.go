@@ -102,7 +102,7 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 	if err != nil {
 		return fmt.Errorf("set up the controller for runs: %w", err)
 	}
-	asked := &requests{Access: r.Access, engine: o.Engine, points: o.Points}
+	asked := &requests{Access: r.Access, engine: o.Engine, points: o.Points, check: r.evaluator.Now}
 	return errors.Join(r.budgets.SetupWithManager(mgr), r.evaluator.SetupWithManager(mgr), asked.setUp(mgr))
 }
 

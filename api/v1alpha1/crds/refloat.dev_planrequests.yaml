@@ -94,6 +94,7 @@ spec:
                   PreviewPromotion need the verb override on the plan.
                 enum:
                 - Credentials
+                - Check
                 - Loss
                 - AcceptLoss
                 - Verify

@@ -3,11 +3,13 @@
 package recoverability
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/util/workqueue"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -155,6 +157,21 @@ func (r *Evaluator) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.R
 		return ctrl.Result{}, nil // the process ends; the next one evaluates
 	}
 	return r.recordEvaluation(ctx, plan, verdict, r.ledger(ctx, plan))
+}
+
+// Now evaluates a plan for a user who may not set its annotation, and records the result. request is unique.
+func (r *Evaluator) Now(ctx context.Context, plan *v1alpha1.RecoveryPlan, request string) error {
+	if busy, err := r.working(ctx, plan); err != nil || busy {
+		return cmp.Or(err, fmt.Errorf("a run of plan %s is working, and the plan is checked when it ends. Follow it: refloat why %[1]s -n %s", plan.Name, plan.Namespace))
+	}
+	asked := plan.DeepCopy()
+	metav1.SetMetaDataAnnotation(&asked.ObjectMeta, v1alpha1.AnnotationEvaluate, request)
+	verdict := recoverability.Judge(r.Checker.Evaluate(ctx, asked))
+	if ctx.Err() != nil {
+		return fmt.Errorf("check plan %s: %w", plan.Name, ctx.Err())
+	}
+	_, err := r.recordEvaluation(ctx, plan, verdict, r.ledger(ctx, plan))
+	return err
 }
 
 // working reports whether a run of the plan is under way, which makes the same checks itself and is
