@@ -16,6 +16,7 @@ type week struct {
 	*testing.T
 	plan        string
 	chat, pager *inbox
+	developer   *member
 }
 
 // TestExtendedWeekOfATeam plays five nights with a bad commit, an outage and a drill. The team gets exactly the
@@ -27,7 +28,9 @@ func TestExtendedWeekOfATeam(t *testing.T) {
 	parallel(t)
 	w := &week{T: t, plan: "week"}
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})
-	box.must(t, "rebuild", "-f", repo.plan(t, w.plan, "  evaluate: {every: 0s}\n", "state"), "--confirm", w.plan)
+	box.must(t, "rebuild", "-f", repo.plan(t, w.plan, "  evaluate: {every: 0s}\n  access: [{group: developers, clusterRole: view}]\n", "state"), "--confirm", w.plan)
+	w.developer = newMember(t, "wendy", "refloat-viewer", "developers")
+	w.developer.kubeconfig(0, "refloat/default/"+w.plan, w.plan)
 	w.chat = notified(t, w.plan, v1alpha1.EventUnrecoverable)
 	w.pager = paged(t, w.plan, v1alpha1.EventOutage, v1alpha1.EventWatchdog)
 	w.pager.gets("RefloatWatchdog firing")
@@ -62,12 +65,14 @@ func (w *week) night(day string, meanwhile func()) {
 	w.Helper()
 	w.Log(day, "night")
 	down := scheduled(w.T, w.plan, -time.Hour, 6*time.Hour, 1)[0]
+	w.developer.kubectl(w.plan, false, "is not running", "get", "namespaces")
 	if meanwhile != nil {
 		meanwhile()
 	}
 	if up := morning(w.T, w.plan, 1)[0]; !succeeded(down) || !succeeded(up) {
 		w.Fatalf("%s: %+v, %+v", day, down.Status.Failure, up.Status.Failure)
 	}
+	w.developer.kubectl(w.plan, true, "fine", "get", "namespaces")
 }
 
 // outage kills the cluster under a policy that cannot act by itself. The page must stay open until the new cluster is verified.
