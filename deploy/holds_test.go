@@ -65,6 +65,7 @@ func (u *users) hubs() {
 	for patch, want := range map[string]string{
 		`[{"op":"replace","path":"/spec/hubs/0/kubeConfig/secretRef/name","value":"mine"}]`: refused,
 		`[{"op":"replace","path":"/spec/cluster/path","value":"other"}]`:                    "",
+		`[{"op":"add","path":"/spec/access","value":[{"group":"a","clusterRole":"view"}]}]`: "adam cannot add or change an entry in spec.access",
 		`[{"op":"remove","path":"/spec/hubs"}]`:                                             "",
 	} {
 		u.refused(patch, want, func(ctx context.Context) error {

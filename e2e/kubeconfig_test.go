@@ -192,7 +192,9 @@ func TestExtendedKubeconfig(t *testing.T) {
 	}
 
 	token := kubernetes.NewForConfigOrDie(vera.stored().Config())
-	patchSpec(t, name, `{"access":[{"group":"sre","clusterRole":"view"}]}`)
+	patchSpec(t, name, `{"access":[{"group":"dev","clusterRole":"cluster-admin"}]}`) // only the standby's plan counts there
+	vera.kubectl(name, false, "Forbidden", "get", "secret", "db", "-n", "a")
+	patchSpec(t, spare, `{"access":[{"group":"sre","clusterRole":"view"}]}`)
 	eventually(t, "a token that was issued to lose its role", func(ctx context.Context) (bool, error) {
 		_, err := token.CoreV1().Namespaces().List(ctx, metav1.ListOptions{})
 		return apierrors.IsForbidden(err), nil
@@ -200,6 +202,7 @@ func TestExtendedKubeconfig(t *testing.T) {
 	vera.kubectl(name, false, "user vera is in none of the groups", identity...)
 	otto.kubectl(name, true, "", identity...)
 
+	patchSpec(t, spare, `{"access":[{"group":"dev","clusterRole":"view"}]}`)
 	drill := await(t, start(t, "drill", spare, "-n", "default", "--keep", "1h"), "the copy", inPhase(v1alpha1.PhaseKeep))
 	vera.kubeconfig(0, "refloat/default/"+drill.Name, drill.Name)
 	vera.kubectl(drill.Name, true, string(drill.Status.Target.KubeSystemUID), identity...)

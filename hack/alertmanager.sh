@@ -11,6 +11,7 @@ if [ ! -d "$dir" ]; then
 		exit 0
 	fi
 	dpkg-deb -x prometheus-alertmanager_*.deb .
+	rm -rf usr/share/doc # it has Go files, which ./... would match
 	# Debian's build reads its templates from a fixed path. A path of the same length makes it relative.
 	LC_ALL=C sed -i 's|/usr/share/prometheus/alertmanager|usr//share/prometheus/alertmanager|g' usr/bin/prometheus-alertmanager
 	mv "$dir.new" "$dir"

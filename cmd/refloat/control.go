@@ -47,7 +47,11 @@ func approverCommand(t terminal, a *access, use, short, long string,
 			if err != nil {
 				return err
 			}
-			run, err := findRun(cmd.Context(), t, c, client.ObjectKey{Namespace: namespace, Name: args[0]}, false)
+			key := client.ObjectKey{Namespace: namespace, Name: args[0]}
+			run, err := findRun(cmd.Context(), t, c, key, false)
+			if err == nil {
+				err = onlyOneMeant(cmd.Context(), c, key, run)
+			}
 			if err != nil {
 				return err
 			}

@@ -46,3 +46,23 @@ func findRun(ctx context.Context, t terminal, c client.Reader, key client.Object
 	}
 	return nil, explain(err, "read the plan")
 }
+
+// onlyOneMeant refuses a name that can stand for more than one run, so that no user approves a run that they have not seen.
+func onlyOneMeant(ctx context.Context, c client.Reader, key client.ObjectKey, found *v1alpha1.RecoveryRun) error {
+	if found.Name == key.Name {
+		if found.Spec.PlanRef.Name != key.Name && c.Get(ctx, key, &v1alpha1.RecoveryPlan{}) == nil {
+			return usageError("%s is the name of a plan, and also of a run of plan %s. Cancel that run: refloat run cancel %[1]s", key.Name, found.Spec.PlanRef.Name)
+		}
+		return nil
+	}
+	list := &v1alpha1.RecoveryRunList{}
+	if err := c.List(ctx, list, client.InNamespace(key.Namespace), queue.OfPlan(key.Name)); err != nil {
+		return explain(err, "list the runs")
+	}
+	for i := range list.Items {
+		if other := &list.Items[i]; other.UID != found.UID && status.NeedsApproval(other) {
+			return usageError("runs %s and %s of plan %s both wait for approval. Name one of them", found.Name, other.Name, key.Name)
+		}
+	}
+	return nil
+}

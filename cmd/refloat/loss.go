@@ -19,9 +19,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery/planrequest"
 )
 
-// longestAcceptance is the maximum lifetime of accepted losses, so that users review them.
-const longestAcceptance = 90 * 24 * time.Hour
-
 type lossOptions struct {
 	accept bool
 	reason string
@@ -64,8 +61,8 @@ func (o *lossOptions) check() error {
 		return usageError("--accept requires --reason")
 	case !o.accept && o.reason != "":
 		return usageError("--reason requires --accept")
-	case o.valid <= 0 || o.valid > longestAcceptance:
-		return usageError("--for must be longer than 0s and at most %s", model.Duration(longestAcceptance))
+	case o.valid <= 0 || o.valid > loss.LongestAcceptance:
+		return usageError("--for must be longer than 0s and at most %s", model.Duration(loss.LongestAcceptance))
 	}
 	return nil
 }

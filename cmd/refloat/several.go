@@ -15,8 +15,8 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/fleet/request"
-	"github.com/refloat-dev/refloat/internal/planorder"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/recovery/planorder"
 )
 
 // forSeveral is the help for --selector.

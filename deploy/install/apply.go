@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
@@ -18,6 +19,7 @@ import (
 	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/deploy"
 )
 
@@ -104,6 +106,19 @@ func (i *Installer) prepare(ctx context.Context, current *Installation, r Reques
 func (i *Installer) checkNamespaces(ctx context.Context, current *Installation, r Request) error {
 	if current != nil && current.Namespace != r.Namespace {
 		return fmt.Errorf("the controller runs in namespace %s, and its volume cannot move to %s. Leave out --namespace, or uninstall first", current.Namespace, r.Namespace)
+	}
+	shared := r.Namespace == metav1.NamespaceDefault || r.Namespace == r.WatchNamespace
+	if current == nil && !shared && r.Namespace != deploy.Namespace {
+		err := i.each(ctx, v1alpha1.GroupVersion.WithKind("RecoveryPlan").GroupKind(), func(plan *unstructured.Unstructured) error {
+			shared = shared || plan.GetNamespace() == r.Namespace
+			return nil
+		})
+		if err != nil {
+			return err
+		}
+	}
+	if shared && r.Namespace != deploy.Namespace {
+		return fmt.Errorf("the controller needs a namespace of its own, because any user who can create pods in %s could act as it. Leave out --namespace, or name another one", r.Namespace)
 	}
 	for _, namespace := range []string{r.Namespace, r.WatchNamespace} {
 		if namespace == "" || namespace == deploy.Namespace && namespace == r.Namespace { // the installation creates it

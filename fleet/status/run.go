@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
 )
@@ -25,7 +27,7 @@ type Run struct {
 
 func summaryOf(run *v1alpha1.RecoveryRun) *Run {
 	s := run.Status
-	r := &Run{Name: run.Name, Operation: run.Spec.Operation, Suspended: s.SuspendedAt != nil, NeedsApproval: needsApproval(run)}
+	r := &Run{Name: run.Name, Operation: run.Spec.Operation, Suspended: s.SuspendedAt != nil, NeedsApproval: NeedsApproval(run)}
 	if n := len(s.Phases); n > 0 { // also after the last phase, while the report is stored
 		r.Phase = s.Phases[n-1].Name
 	}
@@ -35,7 +37,8 @@ func summaryOf(run *v1alpha1.RecoveryRun) *Run {
 	return r
 }
 
-func needsApproval(run *v1alpha1.RecoveryRun) bool {
+// NeedsApproval reports whether a run waits for a second user.
+func NeedsApproval(run *v1alpha1.RecoveryRun) bool {
 	a := run.Status.Approval
 	return run.Status.FinishedAt == nil && (a != nil && a.ApprovedAt == nil || recovery.AskedUnfenced(run))
 }
@@ -64,22 +67,30 @@ func Foremost(runs []*v1alpha1.RecoveryRun) *v1alpha1.RecoveryRun {
 		return nil
 	}
 	return slices.MaxFunc(runs, func(a, b *v1alpha1.RecoveryRun) int {
-		if a.Status.FinishedAt != nil && b.Status.FinishedAt != nil {
-			return cmp.Or(a.Status.FinishedAt.Compare(b.Status.FinishedAt.Time), cmp.Compare(a.Name, b.Name))
+		if x, y := settledAt(a), settledAt(b); x != nil && y != nil {
+			return cmp.Or(x.Compare(y.Time), cmp.Compare(a.Name, b.Name))
 		}
 		return cmp.Or(cmp.Compare(urgency(a), urgency(b)), a.CreationTimestamp.Compare(b.CreationTimestamp.Time), cmp.Compare(a.Name, b.Name))
 	})
 }
 
+// settledAt returns since when a run has its result and does no work; otherwise nil.
+func settledAt(run *v1alpha1.RecoveryRun) *metav1.MicroTime {
+	if recovery.Keeping(run) {
+		return &recovery.Current(run).StartedAt
+	}
+	return run.Status.FinishedAt
+}
+
 func urgency(run *v1alpha1.RecoveryRun) int {
 	switch {
-	case run.Status.FinishedAt != nil:
+	case settledAt(run) != nil:
 		return 0
 	case run.Status.StartedAt == nil:
 		return 1
 	case !changesCluster(run):
 		return 2
-	case !needsApproval(run):
+	case !NeedsApproval(run):
 		return 3
 	}
 	return 4

@@ -167,11 +167,14 @@ func (c *Cluster) Problem() string {
 		return "rebuilt from recovery point " + c.Point + ", not from Git"
 	case c.Recoverable == metav1.ConditionFalse && len(c.Blockers) > 0:
 		return c.whyUnrecoverable()
-	case c.Run == nil && c.LastRun != nil && c.LastRun.Result == v1alpha1.ResultFailed && c.LastRun.Outcome != v1alpha1.DrillInterrupted:
+	case !c.busy() && c.LastRun != nil && c.LastRun.Result == v1alpha1.ResultFailed && c.LastRun.Outcome != v1alpha1.DrillInterrupted:
 		return fmt.Sprintf("the last %s failed", strings.ToLower(string(c.LastRun.Operation)))
 	}
 	return c.PolicyProblem
 }
+
+// busy reports whether a run is at work. A drill that keeps its copy is not.
+func (c *Cluster) busy() bool { return c.Run != nil && c.Run.Phase != v1alpha1.PhaseKeep }
 
 // whyUnrecoverable names the first blocker, and the way around one that is about the commit.
 func (c *Cluster) whyUnrecoverable() string {
@@ -187,7 +190,7 @@ func (c *Cluster) whyUnrecoverable() string {
 // Note returns the most important fact about the cluster besides its state; empty if there is none.
 func (c *Cluster) Note() string {
 	switch {
-	case c.Run != nil:
+	case c.Run != nil && (c.busy() || c.Problem() == ""):
 		return c.Run.String()
 	case c.Problem() != "":
 		return c.Problem()

@@ -67,7 +67,6 @@ func send(t *testing.T, s *State, token, method, url string, header http.Header)
 	request.Header = header
 	response, err := c.Do(request)
 	check(t, err)
-	t.Cleanup(func() { response.Body.Close() })
 	return response
 }
 
@@ -77,6 +76,7 @@ func TestForwarder(t *testing.T) {
 	expect := func(token, method, url string, code int, want string) {
 		t.Helper()
 		response := send(t, s, token, method, url, http.Header{})
+		defer response.Body.Close()
 		if body, _ := io.ReadAll(response.Body); response.StatusCode != code || !strings.Contains(string(body), want) {
 			t.Errorf("%s %s: %s %s; want %d and %q", method, url, response.Status, body, code, want)
 		}
@@ -97,7 +97,9 @@ func TestForwarder(t *testing.T) {
 	expect(token, "GET", pods, 503, "unknown authority")
 	check(t, s.Save(token, entry))
 	expect(token, "GET", pods, 200, "Bearer of-new")
-	stream := send(t, s, token, "POST", pods, http.Header{"Connection": {"Upgrade"}, "Upgrade": {"SPDY/3.1"}}).Body.(io.ReadWriter)
+	upgraded := send(t, s, token, "POST", pods, http.Header{"Connection": {"Upgrade"}, "Upgrade": {"SPDY/3.1"}})
+	defer upgraded.Body.Close()
+	stream := upgraded.Body.(io.ReadWriter)
 	fmt.Fprintln(stream, "ls")
 	if line, err := bufio.NewReader(stream).ReadString('\n'); line != "echo ls\n" {
 		t.Errorf("after an upgrade: %q, %v", line, err)

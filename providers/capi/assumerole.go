@@ -102,7 +102,7 @@ func (l *tokenIssuer) failed(admin *rest.Config, verb string, err error) error {
 // ensure creates the account with the rights of this version of Refloat, if needed. The account is
 // written last, so if it exists, its rights exist, too.
 func (l *tokenIssuer) ensure(ctx context.Context) (made bool, err error) {
-	digest := l.rights.digest()
+	digest := l.rights.digest(l.role)
 	accounts := l.access.CoreV1().ServiceAccounts(metav1.NamespaceSystem)
 	found, err := accounts.Get(ctx, string(l.role), metav1.GetOptions{})
 	if err == nil && found.Annotations[annotationRights] == digest {
@@ -111,6 +111,7 @@ func (l *tokenIssuer) ensure(ctx context.Context) (made bool, err error) {
 	if err != nil && !apierrors.IsNotFound(err) {
 		return false, err
 	}
+	older := err == nil
 	labels := map[string]string{LabelAccess: "true"}
 	rbac := l.access.RbacV1()
 	if len(l.rights.rules) > 0 {
@@ -129,10 +130,24 @@ func (l *tokenIssuer) ensure(ctx context.Context) (made bool, err error) {
 	if _, err := rbac.ClusterRoleBindings().Apply(ctx, binding, applyingAccess); err != nil {
 		return false, err
 	}
+	if older {
+		if err := l.dropOldNames(ctx); err != nil {
+			return false, err
+		}
+	}
 	account := corev1ac.ServiceAccount(string(l.role), metav1.NamespaceSystem).WithLabels(labels).
 		WithAnnotations(map[string]string{annotationRights: digest}).WithAutomountServiceAccountToken(false)
 	_, err = accounts.Apply(ctx, account, applyingAccess)
 	return true, err
+}
+
+// dropOldNames deletes the binding and the role that earlier versions named like the account, so that rights can shrink.
+func (l *tokenIssuer) dropOldNames(ctx context.Context) error {
+	ours := metav1.ListOptions{LabelSelector: LabelAccess, FieldSelector: "metadata.name=" + string(l.role)}
+	if err := l.access.RbacV1().ClusterRoleBindings().DeleteCollection(ctx, metav1.DeleteOptions{}, ours); err != nil {
+		return err
+	}
+	return l.access.RbacV1().ClusterRoles().DeleteCollection(ctx, metav1.DeleteOptions{}, ours)
 }
 
 // await waits until the API server applies new rights.
@@ -187,11 +202,12 @@ func undecided(err error) bool {
 }
 
 // digest identifies the rights. It changes if a version of Refloat needs other rights.
-func (r rights) digest() string {
+func (r rights) digest(role Role) string {
 	raw, err := json.Marshal(struct {
 		Rules []rbacv1.PolicyRule
 		Bound string
-	}{r.rules, r.to})
+		Name  string
+	}{r.rules, r.to, role.clusterWide()})
 	if err != nil {
 		return "" // not possible with plain strings
 	}

@@ -35,6 +35,7 @@ func samplers() map[string]func(*testing.T) {
 		"TestIdentityOutlivesItsRun":             TestIdentityOutlivesItsRun,
 		"TestInterruptedDrillKilledAtEveryWrite": TestInterruptedDrillKilledAtEveryWrite,
 		"TestKeepCAKeys":                         TestKeepCAKeys,
+		"TestKeptRehearsalKilledAtEveryWrite":    TestKeptRehearsalKilledAtEveryWrite,
 		"TestKeptSecretOutlivesEveryKill":        TestKeptSecretOutlivesEveryKill,
 		"TestKillAfterALongApproval":             TestKillAfterALongApproval,
 		"TestKillAhead":                          TestKillAhead,

@@ -32,8 +32,20 @@ import (
 // answerKept is how long a request stays after its answer.
 const answerKept = time.Minute
 
-// ofViewers are the requests that show any user what a cluster has.
-var ofViewers = []v1alpha1.RequestType{v1alpha1.RequestLoss, v1alpha1.RequestVerify, v1alpha1.RequestVerifyLatest}
+// revealing are the requests whose answer is what a cluster has.
+var revealing = []v1alpha1.RequestType{v1alpha1.RequestLoss, v1alpha1.RequestAcceptLoss, v1alpha1.RequestVerify, v1alpha1.RequestVerifyLatest}
+
+// queueOf returns the controller for a type of request. Neither kubectl nor an administrator in an incident
+// waits behind viewers who compare whole clusters.
+func queueOf(t v1alpha1.RequestType) string {
+	switch t {
+	case v1alpha1.RequestCredentials:
+		return "credentials"
+	case v1alpha1.RequestCheck, v1alpha1.RequestLoss, v1alpha1.RequestVerify, v1alpha1.RequestVerifyLatest:
+		return "planrequest"
+	}
+	return "planchange"
+}
 
 // requests answers the PlanRequests of users, with the code that the commands run for a user who may read Secrets.
 type requests struct {
@@ -43,17 +55,16 @@ type requests struct {
 	check  func(ctx context.Context, plan *v1alpha1.RecoveryPlan, request string) error
 }
 
-// setUp adds two controllers, so that kubectl does not wait behind comparisons of whole clusters.
 func (r *requests) setUp(mgr ctrl.Manager) error {
-	add := func(name string, workers int, credentials bool) error {
+	add := func(name string, workers int) error {
 		mine := predicate.NewPredicateFuncs(func(o client.Object) bool {
 			request, ok := o.(*v1alpha1.PlanRequest)
-			return ok && (request.Spec.Type == v1alpha1.RequestCredentials) == credentials
+			return ok && queueOf(request.Spec.Type) == name
 		})
 		return ctrl.NewControllerManagedBy(mgr).Named(name).For(&v1alpha1.PlanRequest{}, builder.WithPredicates(mine)).
 			WithOptions(ctrlopts.New(workers, firstBackoff, lastBackoff)).Complete(r)
 	}
-	if err := errors.Join(add("credentials", 32, true), add("planrequest", 2, false), useraccess.Issuer{Access: r.Access}.SetupWithManager(mgr)); err != nil {
+	if err := errors.Join(add("credentials", 32), add("planrequest", 2), add("planchange", 2), useraccess.Issuer{Access: r.Access}.SetupWithManager(mgr)); err != nil {
 		return fmt.Errorf("set up the controllers for requests of users: %w", err)
 	}
 	return nil
@@ -100,7 +111,7 @@ func (r *requests) answer(ctx context.Context, request *v1alpha1.PlanRequest) (n
 	if err != nil || plan == nil {
 		return none, cmp.Or(err, fmt.Errorf("plan %q not found in namespace %q. List plans: refloat get plans", request.Spec.PlanRef.Name, request.Namespace))
 	}
-	if slices.Contains(ofViewers, request.Spec.Type) {
+	if slices.Contains(revealing, request.Spec.Type) {
 		if _, _, err := r.Live(ctx, plan); err != nil { // it refuses the management cluster, which has other tenants
 			return none, err
 		}
@@ -125,12 +136,17 @@ func (r *requests) do(ctx context.Context, plan *v1alpha1.RecoveryPlan, request 
 	case v1alpha1.RequestRelease:
 		return r.release(ctx, plan)
 	case v1alpha1.RequestPreviewPromotion:
-		return previewPromotion(ctx, r.Access, r.engine, plan, o.Commit)
+		_, _, refused := r.Live(ctx, plan) // as for the revealing requests
+		return previewPromotion(ctx, r.Access, r.engine, plan, o.Commit, refused)
 	}
 	return planrequest.Answer{}, fmt.Errorf("the controller does not know requests of type %s. Upgrade it", request.Type)
 }
 
 func (r *requests) loss(ctx context.Context, plan *v1alpha1.RecoveryPlan, request v1alpha1.PlanRequestSpec, o planrequest.Options) (a planrequest.Answer, err error) {
+	// The user's clock may be ahead.
+	if request.Type == v1alpha1.RequestAcceptLoss && (o.Reason == "" || o.Until.After(r.Clock.Now().Add(loss.LongestAcceptance+time.Hour))) {
+		return a, fmt.Errorf("to accept losses, give a reason and at most %d days", loss.LongestAcceptance/(24*time.Hour))
+	}
 	p, err := preflight.PreviewLoss(ctx, r.Access, r.engine, plan)
 	if errors.Is(err, preflight.ErrNothingToLose) {
 		return a, nil
@@ -208,10 +224,11 @@ func (r *requests) release(ctx context.Context, plan *v1alpha1.RecoveryPlan) (a 
 // PreviewPromotion returns the commits that a promotion adds, and compares the plan's cluster with the new one. The
 // commit must render, but the cluster may be down: the promotion may be the fix. Then the answer has no verification.
 func PreviewPromotion(ctx context.Context, c client.Client, e engine.Engine, plan *v1alpha1.RecoveryPlan, commit string) (planrequest.Answer, error) {
-	return previewPromotion(ctx, access.ForUser(c, ""), e, plan, commit)
+	return previewPromotion(ctx, access.ForUser(c, ""), e, plan, commit, nil)
 }
 
-func previewPromotion(ctx context.Context, a *access.Access, e engine.Engine, plan *v1alpha1.RecoveryPlan, commit string) (p planrequest.Answer, err error) {
+// previewPromotion does not read the cluster if there is a reason to refuse that.
+func previewPromotion(ctx context.Context, a *access.Access, e engine.Engine, plan *v1alpha1.RecoveryPlan, commit string, refused error) (p planrequest.Answer, err error) {
 	if p.Added, p.Forward, err = promotion.Log(ctx, uncached{a.Client, a.Reader}, plan, commit); err != nil {
 		return p, err
 	}
@@ -221,7 +238,10 @@ func previewPromotion(ctx context.Context, a *access.Access, e engine.Engine, pl
 		return p, err
 	}
 	p.Commit, p.Warnings = m.Rendered.Commit, m.Rendered.Warnings
-	_, v, err := diffPlan(ctx, a, e, plan)
+	var v *engine.Verified
+	if err = refused; err == nil {
+		_, v, err = diffPlan(ctx, a, e, plan)
+	}
 	if err != nil {
 		p.Warnings = append(slices.Clone(p.Warnings), fmt.Sprintf("the objects were not compared: %v", err))
 		return p, ctx.Err()

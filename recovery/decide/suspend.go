@@ -49,7 +49,11 @@ func failCancelled(o recovery.Observation, why string) *recovery.Decision {
 // Cancellable reports whether a cancellation ends the run: it has no result yet, and is not
 // deleting its own cluster.
 func Cancellable(run *v1alpha1.RecoveryRun) bool {
-	return run.Status.Failure == nil && run.Status.RecoveredAt == nil && !recovery.CleaningUp(run)
+	recovered := run.Status.RecoveredAt
+	if run.Status.Rehearsal != nil { // no user waits for its switch
+		recovered = recovery.RecoveredAt(run)
+	}
+	return run.Status.Failure == nil && recovered == nil && !recovery.CleaningUp(run)
 }
 
 // describePrevious says what happened to the previous cluster. The new one may have the same name.
@@ -67,7 +71,8 @@ func describePrevious(o recovery.Observation, previous *v1alpha1.Incarnation) st
 // whenSuspended suspends a run between two actions and resumes it later.
 func whenSuspended(o recovery.Observation) *recovery.Decision {
 	run := o.Run
-	over := run.Status.Failure != nil && !recovery.CleaningUp(run)
+	// A copy is kept only for as long as requested, also if the run is suspended.
+	over := run.Status.Failure != nil && !recovery.CleaningUp(run) || recovery.Entered(run, v1alpha1.PhaseKeep) != nil
 	switch {
 	case run.Status.SuspendedAt == nil && (!run.Spec.Suspend || over || recovery.Current(run) == nil):
 		return nil

@@ -32,10 +32,11 @@ func resolution(o Observation, v Verdict) (how string, changed bool) {
 	return how, unresolved == (how != "")
 }
 
-// EndedBy returns the run that has recovered a cluster since an outage began; nil if none has.
+// EndedBy returns the run that has recovered a cluster since an outage was confirmed; nil if none has. A run that
+// ended earlier left a cluster that was still found dead.
 func EndedBy(outage *v1alpha1.Outage, runs []*v1alpha1.RecoveryRun) *v1alpha1.RecoveryRun {
 	for _, run := range runs {
-		if at := recovery.RecoveredAt(run); at != nil && at.After(outage.Since.Time) && run.Spec.Operation != v1alpha1.OperationDrill {
+		if at := recovery.RecoveredAt(run); at != nil && at.After(outage.ConfirmedAt.Time) && run.Spec.Operation != v1alpha1.OperationDrill {
 			return run
 		}
 	}

@@ -17,6 +17,9 @@ func WhyNoRehearsal(from, to *v1alpha1.RecoveryPlan) *recovery.Fault {
 	if from.Spec.Cluster.Name == to.Spec.Cluster.Name {
 		return sameCluster(from, to)
 	}
+	if active := from.Status.Active; active != nil && active.Plan != from.Name {
+		return recovery.Faultf(v1alpha1.ReasonCannotRehearse, "plan %s has failed over to plan %s, so there is no failover to rehearse; fail back first", from.Name, active.Plan)
+	}
 	if _, lacking := drillHooks(from.Spec.Failover); len(lacking) > 0 {
 		return recovery.Faultf(v1alpha1.ReasonCannotRehearse, "a drill calls no real hook, so plan %s needs a drillURL in %s", from.Name, strings.Join(lacking, " and "))
 	}

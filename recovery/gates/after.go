@@ -44,34 +44,49 @@ func AfterOthers(o recovery.Observation) (recovery.Decision, *recovery.Fault) {
 
 // mustBeUp returns the run that brings a plan up, or else why it is not up.
 func mustBeUp(run *v1alpha1.RecoveryRun, other recovery.OtherPlan) (awaited *v1alpha1.RecoveryRun, obstacle string) {
+	up := other.Cluster.Exists && !other.Outage
 	runs := slices.DeleteFunc(slices.Clone(other.Runs), func(r *v1alpha1.RecoveryRun) bool {
 		// A queued teardown may itself wait for the plan of this run.
-		return isDrill(r) || r.Spec.Operation == v1alpha1.OperationTeardown && r.Status.StartedAt == nil
+		return isDrill(r) || r.Spec.Operation == v1alpha1.OperationTeardown && r.Status.StartedAt == nil || up && parked(r, run)
 	})
 	if awaited = underWay(runs); awaited != nil {
 		return awaited, ""
 	}
+	return nil, whyNotUp(run, other, runs)
+}
+
+// parked reports whether a run has not touched its cluster and may not do so for hours. It must not hold up a recovery.
+// Scheduled runs keep their order among themselves.
+func parked(run, waiting *v1alpha1.RecoveryRun) bool {
+	if run.Status.StartedAt == nil {
+		return run.Spec.Suspend || run.Spec.Schedule != nil && waiting.Spec.Schedule == nil
+	}
+	current := recovery.Current(run)
+	return current != nil && current.Name == v1alpha1.PhaseApproval && (run.Spec.Suspend || run.Spec.Operation == v1alpha1.OperationTeardown)
+}
+
+func whyNotUp(run *v1alpha1.RecoveryRun, other recovery.OtherPlan, runs []*v1alpha1.RecoveryRun) string {
 	cluster, wake := other.Cluster, fmt.Sprintf("refloat schedule wake %s -n %s", other.Name, run.Namespace)
 	failed := failedSince(run, runs)
 	switch {
 	case other.Missing:
-		return nil, "that plan does not exist. Create it, or remove it from spec.after"
+		return "that plan does not exist. Create it, or remove it from spec.after"
 	case failed != nil && (!Automated(run) || !cluster.Exists):
-		return nil, didFail(failed)
+		return didFail(failed)
 	case cluster.Silent != "":
-		return nil, "its cluster cannot be read: " + cluster.Silent
+		return "its cluster cannot be read: " + cluster.Silent
 	case !cluster.Exists || !cluster.DeletingSince.IsZero():
-		return nil, "its cluster is down. To start it: " + wake
+		return "its cluster is down. To start it: " + wake
 	case other.Outage:
-		return nil, fmt.Sprintf("its cluster has an outage. See refloat status %s -n %s", other.Name, run.Namespace)
+		return fmt.Sprintf("its cluster has an outage. See refloat status %s -n %s", other.Name, run.Namespace)
 	}
 	makers := slices.DeleteFunc(runs, func(r *v1alpha1.RecoveryRun) bool {
 		return r.Status.Target == nil || r.Status.Target.UID != cluster.UID
 	})
 	if len(makers) > 0 && !slices.ContainsFunc(makers, func(r *v1alpha1.RecoveryRun) bool { return r.Status.RecoveredAt != nil }) {
-		return nil, didFail(makers[0])
+		return didFail(makers[0])
 	}
-	return nil, ""
+	return ""
 }
 
 // mustBeDown returns the run that deletes the cluster of a plan, or else why it is not down.
@@ -122,7 +137,7 @@ func failedSince(run *v1alpha1.RecoveryRun, runs []*v1alpha1.RecoveryRun) *v1alp
 	}
 	last := slices.MaxFunc(runs, func(a, b *v1alpha1.RecoveryRun) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
 	f, ended := last.Status.Failure, last.Status.FinishedAt
-	if ended == nil && recovery.Keeping(last) {
+	if ended == nil && (recovery.Keeping(last) || recovery.CleaningUp(last)) {
 		ended = &recovery.Current(last).StartedAt
 	}
 	if f == nil || recovery.RecoveredAt(last) != nil || ended != nil && ended.Time.Before(run.CreationTimestamp.Time) ||

@@ -51,6 +51,8 @@ func TestAfterOthers(t *testing.T) {
 		"its schedule may fall back":      {"Rebuild scheduled", "Rebuild maker failed", up, "waits for plan shared to be up (spec.after): its rebuild failed"},
 		"it is drilled":                   {"Rebuild", "Drill started", up, starts},
 		"its teardown waits for this one": {"Rebuild", "Teardown", up, starts},
+		"its schedule may take hours":     {"Failover", "Rebuild scheduled", up, starts},
+		"both are scheduled":              {"Rebuild scheduled", "Rebuild scheduled", up, "waits"},
 		"it is being deleted":             {"Rebuild", "Teardown started", up, "waits"},
 
 		"the user is down":               {"Teardown", "", down, starts},

@@ -103,8 +103,11 @@ func FallbackDue(run *v1alpha1.RecoveryRun) *v1alpha1.SkippedCommit {
 }
 
 // notUp returns why the commit of a run does not come up; empty if the run proves nothing. A
-// cancellation, for example, proves nothing.
+// cancellation, for example, proves nothing. Nor does a check of the user that fails in the isolated copy of a drill.
 func notUp(run *v1alpha1.RecoveryRun) string {
+	if f := run.Status.Failure; f != nil && f.Reason == v1alpha1.ReasonCheckFailed && isDrill(run) {
+		return ""
+	}
 	for _, kind := range []string{v1alpha1.ConditionClusterProvisioned, v1alpha1.ConditionStateApplied, v1alpha1.ConditionVerified} {
 		c := meta.FindStatusCondition(run.Status.Conditions, kind)
 		if c != nil && c.Status == metav1.ConditionFalse && slices.Contains([]string{v1alpha1.ReasonTimedOut, v1alpha1.ReasonWavesFailed, v1alpha1.ReasonNotApplied, v1alpha1.ReasonNotMatching, v1alpha1.ReasonNotRestored, v1alpha1.ReasonCheckFailed}, c.Reason) {

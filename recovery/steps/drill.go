@@ -80,7 +80,7 @@ func WhenOutranked(o recovery.Observation) *recovery.Decision {
 	switch {
 	case recovery.CleaningUp(o.Run) && o.Lock.State == recovery.LockMine:
 		return &recovery.Decision{Action: recovery.ReleaseLock}
-	case recovery.CleaningUp(o.Run), o.Run.Status.Failure != nil, o.Run.Status.RecoveredAt != nil, recovery.Current(o.Run) == nil:
+	case recovery.CleaningUp(o.Run), o.Run.Status.Failure != nil, recovery.RecoveredAt(o.Run) != nil, recovery.Current(o.Run) == nil:
 		return nil
 	}
 	d := recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonInterrupted, "the drill was stopped for run %s of the same plan, which is more urgent; its temporary cluster, if any, is deleted", o.MoreUrgent))
@@ -100,6 +100,8 @@ func Keep(o recovery.Observation) recovery.Decision {
 		over = "the run was cancelled"
 	case run.DeletionTimestamp != nil:
 		over = "the run was deleted"
+	case o.Marked != "" || failure != nil && failure.Reason == v1alpha1.ReasonCancelled:
+		over = "the plan was marked as compromised"
 	case failure != nil && failure.Reason == v1alpha1.ReasonInterrupted:
 		over = "another run needs the resources"
 	case !o.Cluster.Exists || !o.Cluster.DeletingSince.IsZero():
@@ -111,7 +113,7 @@ func Keep(o recovery.Observation) recovery.Decision {
 	default:
 		return recovery.Decision{
 			Action: recovery.Wait, Reason: v1alpha1.ReasonKept, Until: until, Again: until.Sub(o.Now),
-			Waiting: fmt.Sprintf("%s, when Cluster %s of the drill is deleted", until.UTC().Format(time.RFC3339), name),
+			Waiting: fmt.Sprintf("the end of --keep at %s, to delete Cluster %s", until.UTC().Format(time.RFC3339), name),
 		}
 	}
 	return recovery.Decision{Action: recovery.Advance, Message: over}

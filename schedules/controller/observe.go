@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/schedules"
 )
 
@@ -128,7 +129,8 @@ func (p *pass) history(runs []v1alpha1.RecoveryRun, plan string, seen *schedules
 	for i := range runs {
 		run := &runs[i]
 		p.notStarted(run, seen)
-		late := meta.IsStatusConditionFalse(run.Status.Conditions, v1alpha1.ConditionCleanedUp) // only its cleanup is left, which may never end
+		// Only the copy of such a drill is left, which may stay for long.
+		late := meta.IsStatusConditionFalse(run.Status.Conditions, v1alpha1.ConditionCleanedUp) || recovery.Keeping(run)
 		if run.Spec.Operation == v1alpha1.OperationDrill && run.Status.FinishedAt == nil && !late {
 			p.drilling(run, seen)
 		}

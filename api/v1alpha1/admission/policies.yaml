@@ -247,8 +247,8 @@ spec:
   policyName: refloat-run-from-git
   validationActions: [Warn]
 ---
-# A hub gets credentials for the cluster, by default as cluster-admin. So only users who have those
-# already can say which hubs there are.
+# Hubs and the groups in spec.access get credentials for the cluster, up to cluster-admin. So only users
+# who have those already can add them.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -258,11 +258,16 @@ spec:
   matchConstraints:
     resourceRules:
       - {apiGroups: [refloat.dev], apiVersions: ["*"], operations: [CREATE, UPDATE], resources: [recoveryplans]}
-  matchConditions:
-    - name: adds
-      expression: "object.spec.?hubs.orValue([]).exists(h, oldObject == null || !(h in oldObject.spec.?hubs.orValue([])) || object.spec.cluster.name != oldObject.spec.cluster.name)"
+  variables:
+    - name: another
+      expression: "oldObject == null || object.spec.cluster.name != oldObject.spec.cluster.name"
+    - name: allowed
+      expression: "authorizer.group('').resource('secrets').namespace(request.namespace).name(object.spec.cluster.name + '-kubeconfig').check('get').allowed()"
   validations:
-    - expression: "authorizer.group('').resource('secrets').namespace(request.namespace).name(object.spec.cluster.name + '-kubeconfig').check('get').allowed()"
+    - expression: "object.spec.?access.orValue([]).all(a, !variables.another && a in oldObject.spec.?access.orValue([])) || variables.allowed"
+      messageExpression: "request.userInfo.username + ' cannot add or change an entry in spec.access: this needs the right to read Secret ' + object.spec.cluster.name + '-kubeconfig'"
+      reason: Forbidden
+    - expression: "object.spec.?hubs.orValue([]).all(h, !variables.another && h in oldObject.spec.?hubs.orValue([])) || variables.allowed"
       messageExpression: "request.userInfo.username + ' cannot add or change a hub in spec.hubs: a hub gets access to the cluster, so this needs the right to read Secret ' + object.spec.cluster.name + '-kubeconfig'"
       reason: Forbidden
 ---
@@ -321,6 +326,8 @@ spec:
     resourceRules:
       - {apiGroups: [refloat.dev], apiVersions: ["*"], operations: [CREATE], resources: [planrequests]}
   validations:
+    - expression: "!has(object.metadata.finalizers) && !has(object.metadata.ownerReferences) && !has(object.metadata.annotations) && !has(object.metadata.labels)"
+      message: a request is small and is deleted after its answer, so it cannot have finalizers, owners, annotations or labels
     - expression: "object.spec.user == request.userInfo.username"
       messageExpression: "'spec.user must be the user who creates the request, ' + request.userInfo.username"
     - expression: "!has(object.spec.groups) || object.spec.groups.all(g, g in request.userInfo.groups)"

@@ -49,6 +49,9 @@ type Taken struct {
 	Fields []string `json:"fields,omitempty"`
 }
 
+// LongestAcceptance is the maximum lifetime of accepted losses, so that users review them.
+const LongestAcceptance = 90 * 24 * time.Hour
+
 // Accept accepts the losses in a preview. It does not include items that were left out of the
 // preview.
 func Accept(p *Preview, by, reason string, until time.Time) *Accepted {

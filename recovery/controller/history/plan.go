@@ -21,8 +21,21 @@ func Informed(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPlan) bool {
 	if run.Status.FinishedAt == nil || plan == nil || run.Status.Pinned == nil || plan.UID != run.Status.Pinned.PlanUID {
 		return true
 	}
-	last := plan.Status.LastRun
-	return last != nil && (last.UID == run.UID || last.FinishedAt.After(run.Status.FinishedAt.Time))
+	has := func(last *v1alpha1.LastRun) bool {
+		return last != nil && (last.UID == run.UID || last.FinishedAt.After(resultAt(run)))
+	}
+	if recovery.Entered(run, v1alpha1.PhaseKeep) != nil && run.Status.Failure == nil {
+		return has(recovery.LastDrill(plan))
+	}
+	return has(plan.Status.LastRun)
+}
+
+// resultAt returns when a finished run had its result. Other runs can begin and end while a drill keeps its copy.
+func resultAt(run *v1alpha1.RecoveryRun) time.Time {
+	if keep := recovery.Entered(run, v1alpha1.PhaseKeep); keep != nil {
+		return keep.StartedAt.Time
+	}
+	return run.Status.FinishedAt.Time
 }
 
 // informStandby removes the failed commit from the plan that took over, if a failover brought that
@@ -46,6 +59,7 @@ func (s *Store) informStandby(ctx context.Context, run *v1alpha1.RecoveryRun) er
 // InformPlan writes the result into the plan's status.
 func (s *Store) InformPlan(ctx context.Context, o recovery.Observation) error {
 	plan, status := o.Plan.DeepCopy(), o.Run.Status
+	before := plan.Status.LastRun
 	plan.Status.LastRun = &v1alpha1.LastRun{
 		Name: o.Run.Name, UID: o.Run.UID, Operation: o.Run.Spec.Operation, Result: recovery.ResultOf(o.Run), Outcome: status.Outcome, FinishedAt: metav1.NewTime(status.FinishedAt.Time),
 	}
@@ -62,11 +76,15 @@ func (s *Store) InformPlan(ctx context.Context, o recovery.Observation) error {
 	if proof := recovery.LastDrill(plan); proof != nil {
 		plan.Status.LastDrill = proof.DeepCopy()
 	}
-	gates.RecordFailedCommit(plan, o.Run)
-	recovery.RecordPlanReady(plan, o.Run, o.Now)
 	s.ListPoints(ctx, plan)
-	promotion.Record(plan, o.Run)
-	gates.RecordRebuilt(plan, o.Run)
+	if before != nil && before.FinishedAt.After(resultAt(o.Run)) {
+		plan.Status.LastRun = before
+	} else {
+		gates.RecordFailedCommit(plan, o.Run)
+		recovery.RecordPlanReady(plan, o.Run, o.Now)
+		promotion.Record(plan, o.Run)
+		gates.RecordRebuilt(plan, o.Run)
+	}
 	if err := s.informStandby(ctx, o.Run); err != nil {
 		return err
 	}

@@ -10,10 +10,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/internal/planorder"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/detection"
 	"github.com/refloat-dev/refloat/recovery/failover"
+	"github.com/refloat-dev/refloat/recovery/planorder"
 )
 
 // otherLook limits the request for the cluster of another plan, whose management cluster may be lost.
@@ -22,7 +22,7 @@ const otherLook = 5 * time.Second
 // others reads the plans that a queued run has to wait for because of spec.after. It reads the cache, because a watch
 // reports runs in the order of their creation.
 func (r *Observer) others(ctx context.Context, o *recovery.Observation) error {
-	own := slices.DeleteFunc([]*v1alpha1.RecoveryPlan{o.Plan, o.Sides.To}, func(p *v1alpha1.RecoveryPlan) bool { return p == nil })
+	own := slices.DeleteFunc([]*v1alpha1.RecoveryPlan{o.Sides.To, o.Plan}, func(p *v1alpha1.RecoveryPlan) bool { return p == nil })
 	if o.Run.Spec.Rehearses != nil && o.Sides.From != nil {
 		own = append(own, o.Sides.From)
 	}
@@ -44,7 +44,7 @@ func (r *Observer) others(ctx context.Context, o *recovery.Observation) error {
 	for _, plan := range own {
 		o.Cycle = cmp.Or(o.Cycle, graph.Cycle(plan.Name))
 	}
-	names := awaited(own, plans.Items, down)
+	names := awaited(o.Run.Spec.PlanRef.Name, own, plans.Items, down)
 	if len(names) == 0 {
 		return nil
 	}
@@ -57,17 +57,17 @@ func (r *Observer) others(ctx context.Context, o *recovery.Observation) error {
 	return nil
 }
 
-// awaited returns the plans that those of a run name, or for a teardown the plans that name it.
-func awaited(own []*v1alpha1.RecoveryPlan, all []v1alpha1.RecoveryPlan, down bool) (names []string) {
-	for _, plan := range own {
-		for _, ref := range plan.Spec.After {
+// awaited returns the plans in the first spec.after among those of a run, or for a teardown the plans that name it. A
+// standby with its own list does not wait for the region that it replaces.
+func awaited(name string, own []*v1alpha1.RecoveryPlan, all []v1alpha1.RecoveryPlan, down bool) (names []string) {
+	if i := slices.IndexFunc(own, func(p *v1alpha1.RecoveryPlan) bool { return len(p.Spec.After) > 0 }); i >= 0 && !down {
+		for _, ref := range own[i].Spec.After {
 			names = append(names, ref.Name)
 		}
 	}
 	if down {
-		names = nil
 		for i := range all {
-			if slices.Contains(all[i].Spec.After, v1alpha1.PlanReference{Name: own[0].Name}) && !all[i].Temporary() {
+			if slices.Contains(all[i].Spec.After, v1alpha1.PlanReference{Name: name}) && !all[i].Temporary() {
 				names = append(names, all[i].Name)
 			}
 		}

@@ -17,6 +17,8 @@ const (
 	drills
 	// failovers include failbacks.
 	failovers
+	// rehearsals are drills of a failover. They make those checks of the failover that change and drain nothing.
+	rehearsals
 )
 
 // checks is the one list for preflights and for refloat check (design rule 17). A preflight makes those
@@ -28,30 +30,28 @@ var checks = []struct {
 	evaluated []step
 }{
 	// The cluster belongs to the plan, may be deleted, and is not a management cluster.
-	{deletions | failovers, (*Checker).findPrevious, []step{
+	{deletions | failovers | rehearsals, (*Checker).findPrevious, []step{
 		{checkEach, recoverability.CheckManagement, (*evaluation).managed},
 		{checkEach, recoverability.CheckOwnership, (*evaluation).previous},
 	}},
 	// The Secrets that Git cannot hold are there.
-	{deletions | drills | failovers, (*Checker).secretsExist, []step{
+	{deletions | drills | failovers | rehearsals, (*Checker).secretsExist, []step{
 		{checkEach, recoverability.CheckSecrets, (*evaluation).lookUpSecrets},
 		{checkEach, recoverability.CheckBootstrapSecrets, (*evaluation).lookUpBootstrapSecrets},
 	}},
 	// A recovery point of the other plan proves a promoted commit. If not, the run continues with a warning.
-	{deletions | drills | failovers, (*Checker).provePromotion, []step{{renderLimit, recoverability.CheckGit, (*evaluation).promoted}}},
+	{deletions | drills | failovers | rehearsals, (*Checker).provePromotion, []step{{renderLimit, recoverability.CheckGit, (*evaluation).promoted}}},
 	// A failover does not bring the commit of an attacker up on the standby.
-	{failovers, (*Checker).standbyDistrusts, aboutTheRequest},
+	{failovers | rehearsals, (*Checker).standbyDistrusts, aboutTheRequest},
 	// The commit can be fetched and rendered.
-	{deletions | drills | failovers, (*Checker).render, []step{
+	{deletions | drills | failovers | rehearsals, (*Checker).render, []step{
 		{renderLimit, recoverability.CheckGit, (*evaluation).probe},
 		{renderLimit, recoverability.CheckRendering, (*evaluation).renderTwice},
 	}},
 	// No workload needs an object that waits for it. An evaluation gets this from lint.
 	{deletions | drills, ofCommit((*Checker).applyOrderFinishes), nil},
 	// The manifests have the CronJobs of the plan's own checks.
-	{deletions | drills | failovers, ofCommit((*Checker).checksDefined), same(recoverability.CheckRendering, (*Checker).checksDefined)},
-	// The failover that a drill rehearses would not be refused.
-	{drills, (*Checker).failoverPossible, aboutTheRequest},
+	{deletions | drills | failovers | rehearsals, ofCommit((*Checker).checksDefined), same(recoverability.CheckRendering, (*Checker).checksDefined)},
 	// Another run did not do the same a moment ago.
 	{deletions, (*Checker).notJustRebuilt, aboutTheRequest},
 	// No Cluster has the temporary name.
@@ -59,20 +59,20 @@ var checks = []struct {
 	// The copy shares no address or cloud resource with the live cluster.
 	{drills, (*Checker).isolated, []step{{renderLimit, recoverability.CheckDrill, (*evaluation).drillable}}},
 	// Nor does a cluster that has another name than in Git.
-	{deletions | failovers, ofCommit((*Checker).apartFromOriginal), same(recoverability.CheckClusterAPI, (*Checker).apartFromOriginal)},
+	{deletions | failovers | rehearsals, ofCommit((*Checker).apartFromOriginal), same(recoverability.CheckClusterAPI, (*Checker).apartFromOriginal)},
 	// A compromised cluster belongs to the plan.
 	{deletions, (*Checker).findCompromised, []step{{checkEach, recoverability.CheckOwnership, (*evaluation).compromised}}},
 	{deletions | drills | failovers, (*Checker).findExposure, aboutTheRequest},
 	// After the fence, it would be too late to find a broken hook.
-	{failovers, (*Checker).hooksUsable, aboutTheRequest},
+	{failovers | rehearsals, (*Checker).hooksUsable, aboutTheRequest},
 	// A standby that exists matches the commit.
-	{failovers, (*Checker).findStandby, aboutTheRequest},
+	{failovers | rehearsals, (*Checker).findStandby, aboutTheRequest},
 	// All that is deleted with the Cluster belongs to the plan, and no other cluster uses it.
-	{deletions | failovers, (*Checker).proveOwnership, same(recoverability.CheckOwnership, (*Checker).proveOwnership)},
+	{deletions | failovers | rehearsals, (*Checker).proveOwnership, same(recoverability.CheckOwnership, (*Checker).proveOwnership)},
 	// The management cluster accepts the Cluster API manifests.
 	{deletions | drills, ofCommit((*Checker).clusterAccepted), same(recoverability.CheckClusterAPI, (*Checker).clusterAccepted)},
 	// Flux or Argo CD can be suspended, if it applies them, too.
-	{deletions | failovers, (*Checker).findOwners, same(recoverability.CheckClusterAPI, (*Checker).findOwners)},
+	{deletions | failovers | rehearsals, (*Checker).findOwners, same(recoverability.CheckClusterAPI, (*Checker).findOwners)},
 	// The CA keys can be kept or replaced, as the plan says.
 	{deletions, (*Checker).caAsPlanned, same(recoverability.CheckClusterAPI, (*Checker).caAsPlanned)},
 	// No earlier cluster holds an address or a volume of the new one.
@@ -80,14 +80,14 @@ var checks = []struct {
 	// Collects the blockers of the commit.
 	{deletions, (*Checker).findBlockers, commitChecks},
 	// Without a last backup, the backups that there are meet the objective.
-	{deletions | failovers, (*Checker).dataRestorable, []step{{checkEach, recoverability.CheckData, (*evaluation).dataProtected}}},
+	{deletions | failovers | rehearsals, (*Checker).dataRestorable, []step{{checkEach, recoverability.CheckData, (*evaluation).dataProtected}}},
 	// No data is lost. It is late, to be close to the deletion. refloat loss shows it beforehand.
 	{deletions, (*Checker).checkLoss, aboutTheRequest},
 	// Again, because the cluster may answer only now.
 	{deletions, (*Checker).notJustRebuilt, aboutTheRequest},
 	// The new cluster can be created, and no data is lost with the old one.
 	{failovers, (*Checker).bothClusters, aboutTheRequest},
-	{failovers, (*Checker).samePromotion, aboutTheRequest},
+	{failovers | rehearsals, (*Checker).samePromotion, aboutTheRequest},
 	// A recovery point can bring the deleted cluster back.
 	{deletions | failovers, (*Checker).pointStored, []step{{storeLimit, recoverability.CheckRecoveryPoint, (*evaluation).pointReadable}}},
 	// It is last, because blockers do not protect a dead cluster.
@@ -110,16 +110,21 @@ func same(as recoverability.Check, do check) []step {
 	}}}
 }
 
-func checksOf(run *v1alpha1.RecoveryRun) (chosen []check) {
-	of := deletions
+func checksOf(run *v1alpha1.RecoveryRun) []check {
 	switch {
 	case run.Spec.RetryOf != "":
 		return []check{(*Checker).provePromotion, (*Checker).checkRetry, (*Checker).findOwners, (*Checker).pinImages}
 	case recovery.FailsOver(run):
-		of = failovers
+		return checksFor(failovers)
+	case run.Status.Rehearsal != nil:
+		return append(checksFor(drills), (*Checker).failoverPossible)
 	case run.Spec.Operation == v1alpha1.OperationDrill:
-		of = drills
+		return checksFor(drills)
 	}
+	return checksFor(deletions)
+}
+
+func checksFor(of operations) (chosen []check) {
 	for _, one := range checks {
 		if one.of&of != 0 {
 			chosen = append(chosen, one.preflight)

@@ -12,9 +12,6 @@ import (
 // They change neither cluster.
 func (c *Checker) failoverPossible(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
 	record := run.Status.Rehearsal
-	if record == nil {
-		return nil
-	}
 	from, err := c.PlanNamed(ctx, run.Namespace, record.From.Plan)
 	if err != nil {
 		return err
@@ -29,8 +26,7 @@ func (c *Checker) failoverPossible(ctx context.Context, run *v1alpha1.RecoveryRu
 	real.Spec.Failover = &v1alpha1.FailoverRequest{To: run.Spec.PlanRef, Mode: v1alpha1.FailoverUngraceful}
 	failover.RecordSides(real, from, recovery.Sides{From: from, To: to}, nil)
 	if real, err = c.Located(ctx, real); err == nil {
-		err = c.all(ctx, real, &Findings{point: f.point},
-			(*Checker).findPrevious, (*Checker).secretsExist, (*Checker).render, (*Checker).hooksUsable, (*Checker).findStandby, (*Checker).proveOwnership, (*Checker).findOwners)
+		err = c.all(ctx, real, &Findings{point: f.point}, append(checksFor(rehearsals), (*Checker).standbyCreatable)...)
 	}
 	if fault := recovery.AsFault(err); fault != nil {
 		return recovery.Faultf(v1alpha1.ReasonCannotRehearse, "a failover from plan %s to plan %s would be refused: %s", from.Name, to.Name, fault.Message)

@@ -3,6 +3,7 @@
 package useraccess
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -50,19 +51,21 @@ func granted(plan *v1alpha1.RecoveryPlan, user string, groups []string) ([]capi.
 
 // Issue returns credentials for the active cluster of a plan, or for the copy of its drill if one is named.
 // The caller must have checked the user and the groups.
+//
+// The roles come from the plan that the cluster belongs to. Any operator can fail over to any plan, and must not
+// take the roles of another cluster along.
 func (i Issuer) Issue(ctx context.Context, plan *v1alpha1.RecoveryPlan, request v1alpha1.PlanRequestSpec, drill string) (a planrequest.Answer, err error) {
-	grants, err := granted(plan, request.User, request.Groups)
-	if err != nil {
-		return planrequest.Answer{Denied: true}, err
-	}
 	var admin *rest.Config
+	var unavailable error
 	if drill == "" {
-		admin, a.Cluster, err = i.activeCluster(ctx, plan)
+		admin, plan, unavailable = i.activeCluster(ctx, plan)
+		a.Cluster = plan.Spec.Cluster.Name
 	} else {
-		admin, a.Cluster, err = i.drillCopy(ctx, plan, drill)
+		admin, a.Cluster, unavailable = i.drillCopy(ctx, plan, drill)
 	}
-	if err != nil {
-		return a, err
+	grants, err := granted(plan, request.User, request.Groups)
+	if err != nil || unavailable != nil {
+		return planrequest.Answer{Denied: err != nil}, cmp.Or(err, unavailable)
 	}
 	token, notes, err := i.Clusters.UserToken(ctx, admin, capi.User{Name: request.User, Plan: plan.Name, Grants: grants})
 	if err != nil {
@@ -95,23 +98,23 @@ func (i Issuer) candidates(ctx context.Context, plan *v1alpha1.RecoveryPlan) (pl
 	return plans, nil
 }
 
-// activeCluster connects to the first candidate that exists. A failover that waits for its commit may have
-// deleted the old cluster already.
-func (i Issuer) activeCluster(ctx context.Context, plan *v1alpha1.RecoveryPlan) (*rest.Config, string, error) {
+// activeCluster connects to the first candidate that exists. It returns that plan, also with an error. A failover
+// that waits for its commit may have deleted the old cluster already.
+func (i Issuer) activeCluster(ctx context.Context, plan *v1alpha1.RecoveryPlan) (*rest.Config, *v1alpha1.RecoveryPlan, error) {
 	plans, err := i.candidates(ctx, plan)
 	if err != nil {
-		return nil, "", err
+		return nil, plan, err
 	}
 	for _, p := range plans {
 		admin, _, err := i.Live(ctx, p)
 		if err != nil {
-			return nil, "", fmt.Errorf("cluster %s is not available: %w. Details: refloat why %s -n %s", p.Spec.Cluster.Name, err, plan.Name, plan.Namespace)
+			return nil, p, fmt.Errorf("cluster %s is not available: %w. Details: refloat why %s -n %s", p.Spec.Cluster.Name, err, plan.Name, plan.Namespace)
 		}
 		if admin != nil {
-			return admin, p.Spec.Cluster.Name, nil
+			return admin, p, nil
 		}
 	}
-	return nil, "", fmt.Errorf("cluster %s is not running. To start it: refloat schedule wake %s -n %s", plans[0].Spec.Cluster.Name, plans[0].Name, plan.Namespace)
+	return nil, plans[0], fmt.Errorf("cluster %s is not running. To start it: refloat schedule wake %s -n %s", plans[0].Spec.Cluster.Name, plans[0].Name, plan.Namespace)
 }
 
 // hasCopy reports whether a run is a drill of the plan that has created and identified its copy.
@@ -157,7 +160,7 @@ func (i Issuer) SetupWithManager(mgr ctrl.Manager) error {
 		WithOptions(ctrlopts.New(workers, time.Second, capi.UserTokenLife)).Complete(i)
 }
 
-// Reconcile deletes the bindings that a plan no longer grants, in its clusters and in the copies of its drills.
+// Reconcile deletes the bindings that a plan no longer grants, in its cluster and in the copies of its drills.
 func (i Issuer) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
@@ -165,15 +168,12 @@ func (i Issuer) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Resul
 	if err != nil || plan == nil {
 		return ctrl.Result{}, err
 	}
-	plans, err := i.candidates(ctx, plan)
-	errs, kept := []error{err}, capi.Grants(plan.Spec.Access)
-	for _, p := range plans {
-		admin, _, err := i.Live(ctx, p)
-		if admin != nil {
-			err = capi.RevokeUsers(ctx, admin, plan.Name, kept)
-		}
-		errs = append(errs, err)
+	kept := capi.Grants(plan.Spec.Access)
+	admin, _, err := i.Live(ctx, plan)
+	if admin != nil {
+		err = capi.RevokeUsers(ctx, admin, plan.Name, kept)
 	}
+	errs := []error{err}
 	drills, err := i.RunsThat(ctx, plan.Namespace, func(run *v1alpha1.RecoveryRun) bool { return hasCopy(run, plan.Name) }, queue.Unfinished())
 	for _, run := range drills {
 		admin, _, err := i.drillCopy(ctx, plan, run.Name)

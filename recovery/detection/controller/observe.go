@@ -185,7 +185,7 @@ func (r *Reconciler) runsSince(ctx context.Context, o *detection.Observation) er
 	for i := range all.Items {
 		run, plan := &all.Items[i], o.Policy.Spec.PlanRef.Name
 		concerns := recovery.OutgoingSide(run).Plan == plan || recovery.IncomingSide(run).Plan == plan
-		if end := run.Status.FinishedAt; concerns && run.Spec.Operation != v1alpha1.OperationDrill && (end == nil || end.After(outage.Since.Time)) {
+		if end := run.Status.FinishedAt; concerns && run.Spec.Operation != v1alpha1.OperationDrill && (end == nil || end.After(outage.ConfirmedAt.Time)) {
 			o.Since = append(o.Since, run)
 		}
 	}

@@ -52,7 +52,7 @@ func whyNotAutomatic(policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPla
 	switch t := plan.Spec.Teardown; {
 	case policy.Spec.Mode != v1alpha1.FailoverAutomatic:
 	case deletes(policy, plan) && t.Policy == v1alpha1.TeardownNeedsApproval:
-		return fmt.Sprintf("RecoveryPlan %s requires approval to delete its cluster (spec.teardown.policy), so spec.mode cannot be Automatic", plan.Name)
+		return fmt.Sprintf("RecoveryPlan %s requires approval to delete its cluster (spec.teardown.policy)", plan.Name)
 	case policy.Spec.Action.Operation != v1alpha1.FailoverToStandby && t.Loss.Policy != v1alpha1.LossWarn && t.Loss.Unreachable != v1alpha1.UnreachableAllowRebuild:
 		return fmt.Sprintf("data loss is unknown for a dead cluster; for spec.mode Automatic, set spec.teardown.loss.unreachable of RecoveryPlan %s to AllowRebuild", plan.Name)
 	case len(policy.Spec.Observers) == 0 && len(Signals(policy)) < 2:

@@ -1,3 +1,6 @@
+{{- if and (ne .Release.Namespace "refloat-system") (has .Release.Namespace (list "default" .Values.watchNamespace)) }}
+{{- fail "the controller needs a namespace of its own, because any user who can create pods there could act as it. Use --namespace refloat-system --create-namespace" }}
+{{- end }}
 {{- $parts := dict "api" true "everywhere" (not .Values.watchNamespace) "any-provider" .Values.anyProvider }}
 {{- $parts = merge $parts (dict "gitops" .Values.gitops "changed-by" .Values.changedBy) }}
 {{- $parts = merge $parts (dict "network" .Values.networkPolicy.enabled "budget" .Values.podDisruptionBudget.enabled) }}
