@@ -211,6 +211,9 @@ func (u *users) requests() {
 	u.tries("vera", request(v1alpha1.RequestCredentials, "adam"), "must be the user who creates the request, vera")
 	u.tries("vera", request(v1alpha1.RequestCredentials, "vera", "system:authenticated", "sre"), "can only have groups of the user")
 	u.tries("vera", request(v1alpha1.RequestCredentials, "vera", "system:authenticated"), "")
+	lasting := request(v1alpha1.RequestLoss, "vera")
+	lasting.SetFinalizers([]string{"example.com/keep"})
+	u.tries("vera", lasting, "cannot have finalizers")
 	u.tries("vera", request(v1alpha1.RequestRegister, "vera"), "needs the role refloat-operator")
 	u.tries("otto", request(v1alpha1.RequestRegister, "otto"), "")
 	for _, kind := range []v1alpha1.RequestType{v1alpha1.RequestAcceptLoss, v1alpha1.RequestRelease, v1alpha1.RequestPreviewPromotion} {

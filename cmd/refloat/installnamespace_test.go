@@ -10,6 +10,7 @@ import (
 func (s site) elsewhere() {
 	moved := strings.NewReplacer("refloat-system", "recovery")
 	controller := moved.Replace(siteController)
+	s.refloat(exitFailed, "needs a namespace of its own", "install --image r:4 -n default")
 	s.refloat(exitFailed, "namespace recovery does not exist", "install --image r:4 -n recovery")
 	s.create("{apiVersion: v1, kind: Namespace, metadata: {name: recovery}}")
 	s.create(`{apiVersion: v1, kind: PersistentVolume, metadata: {name: second}, spec: {storageClassName: disk, accessModes: [ReadWriteOnce], capacity: {storage: 10Gi}, hostPath: {path: /second}}}`)

@@ -239,6 +239,11 @@ func TestValuesOfOtherObjects(t *testing.T) {
 }
 
 func TestWrongValues(t *testing.T) {
+	for _, namespace := range []string{"default", "fleet"} {
+		if _, err := render(t, namespace, "{watchNamespace: fleet}"); err == nil || !strings.Contains(err.Error(), "a namespace of its own") {
+			t.Errorf("in namespace %s: %v", namespace, err)
+		}
+	}
 	for values, want := range map[string]string{
 		"{gitOps: true}":                           "gitOps",
 		"{replicas: 2}":                            "only one replica can mount",
