@@ -11,6 +11,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/detection"
 	"github.com/refloat-dev/refloat/schedules"
 )
 
@@ -86,15 +87,6 @@ func policy(outage *v1alpha1.Outage) Objects {
 	return Objects{Policies: []v1alpha1.FailoverPolicy{p}}
 }
 
-// unrecorded returns a policy without an outage, with the reasons of its conditions.
-func unrecorded(cluster, armed string) Objects {
-	o := policy(nil)
-	status := &o.Policies[0].Status
-	status.Conditions[0].Reason = armed
-	status.Conditions = append(status.Conditions, metav1.Condition{Type: v1alpha1.ConditionClusterHealthy, Reason: cluster})
-	return o
-}
-
 // schedule returns a schedule whose plans all have one record, stored as the controller does.
 func schedule(record v1alpha1.PlanRecord, plans ...string) Objects {
 	s := v1alpha1.RecoverySchedule{ObjectMeta: named("office")}
@@ -132,11 +124,6 @@ func TestFind(t *testing.T) {
 		"an older outage":       {objects: policy(&v1alpha1.Outage{Since: *ago(100 * time.Hour)}), want: "Outage open"},
 		"an outage that ended":  {objects: policy(&v1alpha1.Outage{Since: *ago(time.Minute), OverAt: ago(0)})},
 		"no outage":             {objects: policy(nil)},
-
-		"suspected, breaker open": {objects: unrecorded("Suspected", "BreakerOpen"), want: "Outage open: The cluster of plan fleet/prod looks dead | The signals of policy watch fail. The policy does not start a run: too many look dead"},
-		"alive, breaker open":     {objects: unrecorded("Alive", "BreakerOpen")},
-		"held, breaker open":      {objects: unrecorded("Held", "BreakerOpen")},
-		"suspected in a rollout":  {objects: unrecorded("Suspected", "Busy")},
 
 		"a run in progress": {objects: run()},
 		"approval":          {objects: run(asks), want: "ApprovalWaiting open: The rebuild of plan fleet/dev waits for approval | Run r1 waits for approval. | refloat run approve r1 -n fleet"},
@@ -277,5 +264,16 @@ func TestLargestSchedule(t *testing.T) {
 	}
 	if len(o.Schedules[0].Status.Records) != 1 {
 		t.Error("the cached schedule was changed")
+	}
+}
+
+func TestEarlierOutagesAreStillEvents(t *testing.T) {
+	p := &v1alpha1.FailoverPolicy{}
+	for _, age := range []time.Duration{30 * time.Hour, 3 * time.Hour, 2 * time.Hour} {
+		p.Status.EarlierOutages = detection.Earlier(&p.Status)
+		p.Status.Outage = &v1alpha1.Outage{Since: *ago(age), ResolvedAt: ago(age - time.Minute)}
+	}
+	if events := ofPolicy(p, ago(0).Time); len(events) != 2 || events[0].ID == events[1].ID {
+		t.Errorf("the ends of the last day: %+v", events)
 	}
 }

@@ -2,6 +2,7 @@ package notifications
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -21,23 +22,23 @@ import (
 const keepResults = 24 * time.Hour
 
 func ofPolicy(policy *v1alpha1.FailoverPolicy, now time.Time) []Event {
-	return append(ofResolved(policy, now), ofOutage(policy)...)
+	var events []Event
+	for i := range policy.Status.EarlierOutages {
+		events = append(events, ofResolved(policy, &policy.Status.EarlierOutages[i], now)...)
+	}
+	return slices.Concat(events, ofResolved(policy, policy.Status.Outage, now), ofOutage(policy))
 }
 
 func aboutPolicy(policy *v1alpha1.FailoverPolicy, outage *v1alpha1.Outage) Event {
-	e := Event{
-		Type: v1alpha1.EventOutage, State: Open, Namespace: policy.Namespace, Plan: policy.Spec.PlanRef.Name, Policy: policy.Name,
+	return Event{
+		ID: idOf(v1alpha1.EventOutage, policy.UID, outage.Since.UnixMicro()), Type: v1alpha1.EventOutage, State: Open, Time: outage.Since.Time,
+		Namespace: policy.Namespace, Plan: policy.Spec.PlanRef.Name, Policy: policy.Name, Run: outage.Run,
 		Command: fmt.Sprintf("refloat get policies %s -n %s", policy.Name, policy.Namespace),
 	}
-	if outage != nil {
-		e.ID, e.Run, e.Time = idOf(e.Type, policy.UID, outage.Since.UnixMicro()), outage.Run, outage.Since.Time
-	}
-	return e
 }
 
-// ofResolved returns the end of the last outage. A receiver that was down all that time gets it, too.
-func ofResolved(policy *v1alpha1.FailoverPolicy, now time.Time) []Event {
-	outage := policy.Status.Outage
+// ofResolved returns the end of an outage. A receiver that was down all that time gets it, too.
+func ofResolved(policy *v1alpha1.FailoverPolicy, outage *v1alpha1.Outage, now time.Time) []Event {
 	if outage == nil || outage.ResolvedAt == nil || now.Sub(outage.ResolvedAt.Time) > keepResults {
 		return nil
 	}
@@ -50,19 +51,12 @@ func ofResolved(policy *v1alpha1.FailoverPolicy, now time.Time) []Event {
 
 func ofOutage(policy *v1alpha1.FailoverPolicy) []Event {
 	outage := detection.Unresolved(policy)
-	e := aboutPolicy(policy, outage)
-	switch {
-	case outage != nil:
-		e.Title = fmt.Sprintf("The cluster of plan %s/%s is dead", e.Namespace, e.Plan)
-		e.Message = fmt.Sprintf("The signals of policy %s have failed since %s.", policy.Name, stamp(e.Time))
-	case detection.BehindBreaker(policy):
-		e.Time = meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionClusterHealthy).LastTransitionTime.Time
-		e.ID = idOf(e.Type, policy.UID, v1alpha1.ReasonBreakerOpen, e.Time.Unix())
-		e.Title = fmt.Sprintf("The cluster of plan %s/%s looks dead", e.Namespace, e.Plan)
-		e.Message = fmt.Sprintf("The signals of policy %s fail.", policy.Name)
-	default:
+	if outage == nil {
 		return nil
 	}
+	e := aboutPolicy(policy, outage)
+	e.Title = fmt.Sprintf("The cluster of plan %s/%s is dead", e.Namespace, e.Plan)
+	e.Message = fmt.Sprintf("The signals of policy %s have failed since %s.", policy.Name, stamp(e.Time))
 	if armed := meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionArmed); e.Run != "" {
 		e.Message += fmt.Sprintf(" The policy created run %s.", e.Run)
 	} else if armed != nil && armed.Status == metav1.ConditionFalse {
@@ -74,10 +68,10 @@ func ofOutage(policy *v1alpha1.FailoverPolicy) []Event {
 	return one(e)
 }
 
-// OfPlan returns the current events of a plan.
+// OfPlan returns the current events of a plan. One that has failed over has none, because it must not be rebuilt.
 func OfPlan(plan *v1alpha1.RecoveryPlan) []Event {
 	c := meta.FindStatusCondition(plan.Status.Conditions, v1alpha1.ConditionRecoverable)
-	if c == nil || c.Status != metav1.ConditionFalse {
+	if active := plan.Status.Active; c == nil || c.Status != metav1.ConditionFalse || active != nil && active.Plan != plan.Name {
 		return nil
 	}
 	return one(Event{

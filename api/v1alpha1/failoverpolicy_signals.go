@@ -46,7 +46,7 @@ type APIServerSignal struct {
 	// Interval between two checks.
 	//
 	// +optional
-	// +kubebuilder:default="2s"
+	// +kubebuilder:default="1.5s"
 	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('1s') && duration(self) <= duration('10m')",message="must be at least 1s and at most 10m"
 	Interval *metav1.Duration `json:"interval,omitempty"`
 	// UnreachableAfter is how long the API server must not answer before the signal fails. If it
@@ -80,7 +80,7 @@ type HTTPSignal struct {
 	// Interval between two checks.
 	//
 	// +optional
-	// +kubebuilder:default="5s"
+	// +kubebuilder:default="1.5s"
 	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('1s') && duration(self) <= duration('10m')",message="must be at least 1s and at most 10m"
 	Interval *metav1.Duration `json:"interval,omitempty"`
 	// UnreachableAfter is how long the URL must not answer before the signal fails.

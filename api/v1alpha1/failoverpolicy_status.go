@@ -54,6 +54,12 @@ type FailoverPolicyStatus struct {
 	//
 	// +optional
 	Outage *Outage `json:"outage,omitempty"`
+	// EarlierOutages are the last ones before it, so that a receiver that was down can be told about them.
+	//
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=16
+	EarlierOutages []Outage `json:"earlierOutages,omitempty"`
 	// LastRequestedAt is when the policy last created a run.
 	//
 	// +optional

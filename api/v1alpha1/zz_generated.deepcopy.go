@@ -920,6 +920,13 @@ func (in *FailoverPolicyStatus) DeepCopyInto(out *FailoverPolicyStatus) {
 		*out = new(Outage)
 		(*in).DeepCopyInto(*out)
 	}
+	if in.EarlierOutages != nil {
+		in, out := &in.EarlierOutages, &out.EarlierOutages
+		*out = make([]Outage, len(*in))
+		for i := range *in {
+			(*in)[i].DeepCopyInto(&(*out)[i])
+		}
+	}
 	if in.LastRequestedAt != nil {
 		in, out := &in.LastRequestedAt, &out.LastRequestedAt
 		*out = (*in).DeepCopy()

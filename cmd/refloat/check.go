@@ -66,6 +66,7 @@ func check(ctx context.Context, t terminal, c client.WithWatch, key client.Objec
 		return err
 	}
 	if o.now {
+		say(t.Err, "waiting for the controller to check plan %s; a run of the plan comes first", plan.Name)
 		if plan, err = evaluateNow(ctx, c, plan, o.timeout); err != nil {
 			return err
 		}

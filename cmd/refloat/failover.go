@@ -200,7 +200,7 @@ func (o *runOptions) standby(ctx context.Context, c client.Client, plan *v1alpha
 			return findPlan(ctx, c, plan.Namespace, spec.Action.To.Name)
 		}
 	}
-	return nil, usageError("plan %s names no standby. Set its spec.failover.to, or give --to for a single plan", plan.Name)
+	return nil, usageError("no standby is named. Set spec.failover.to of plan %s, or give --to for a single plan", plan.Name)
 }
 
 // meant asks for --graceful or --ungraceful if the active cluster looks alive to Cluster API or to

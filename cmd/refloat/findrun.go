@@ -9,13 +9,14 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/fleet/status"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
 
 const whichRunOrPlan = "the name of a run or a plan. List plans: refloat status"
 
 // findRun returns the run with a name, or else a run of the plan with that name: its current or last
-// one. With finished, it prefers the last one that has finished.
+// one. With finished, it prefers the last one that has a result.
 func findRun(ctx context.Context, t terminal, c client.Reader, key client.ObjectKey, finished bool) (*v1alpha1.RecoveryRun, error) {
 	run := &v1alpha1.RecoveryRun{}
 	if err := c.Get(ctx, key, run); !apierrors.IsNotFound(err) {
@@ -29,7 +30,7 @@ func findRun(ctx context.Context, t terminal, c client.Reader, key client.Object
 	for i := range list.Items {
 		runs = append(runs, &list.Items[i])
 	}
-	ended := slices.DeleteFunc(slices.Clone(runs), func(r *v1alpha1.RecoveryRun) bool { return r.Status.FinishedAt == nil })
+	ended := slices.DeleteFunc(slices.Clone(runs), func(r *v1alpha1.RecoveryRun) bool { return r.Status.FinishedAt == nil && !recovery.Keeping(r) })
 	if finished && len(ended) > 0 {
 		runs = ended
 	}

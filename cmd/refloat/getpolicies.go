@@ -55,11 +55,10 @@ var whyNotArmed = map[string]string{
 
 func armedOf(p *v1alpha1.FailoverPolicy) string {
 	c := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionArmed)
-	switch {
+	switch ready := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionReady); {
 	case c == nil:
 		return "<unknown>"
-	case meta.IsStatusConditionFalse(p.Status.Conditions, v1alpha1.ConditionReady):
-		ready := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionReady)
+	case ready != nil && ready.Status == metav1.ConditionFalse && (c.Status == metav1.ConditionTrue || c.Reason == ready.Reason):
 		return map[bool]string{true: "yes, but ", false: "no: "}[c.Status == metav1.ConditionTrue] + text.Line(ready.Message, 300)
 	case c.Status == metav1.ConditionTrue:
 		return "yes"

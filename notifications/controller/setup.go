@@ -18,6 +18,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/ctrlopts"
 	"github.com/refloat-dev/refloat/notifications"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/detection"
 )
 
 const (
@@ -25,8 +26,10 @@ const (
 	workers = 16
 	// workersPerNamespace keeps the slow receivers of one tenant from occupying all workers.
 	workersPerNamespace = 4
-	// gather is how long changes are collected, so that an outage and its proposal share a message.
+	// gather is how long changes are collected, so that those of one moment share a message.
 	gather = time.Second
+	// gatherOutages is shorter, because with the interval of the probes it is the delay of a page.
+	gatherOutages = 200 * time.Millisecond
 	// firstBackoff and lastBackoff limit the delay after an error of the API server.
 	firstBackoff = 200 * time.Millisecond
 	lastBackoff  = 30 * time.Second
@@ -83,8 +86,12 @@ func notifiersOfNamespace(cache client.Reader) handler.EventHandler {
 			ctrl.LoggerFrom(ctx).Error(err, "cannot list notifiers")
 			return
 		}
+		delay := gather
+		if policy, ok := o.(*v1alpha1.FailoverPolicy); ok && detection.Unresolved(policy) != nil {
+			delay = gatherOutages
+		}
 		for i := range list.Items {
-			q.AddAfter(ctrl.Request{NamespacedName: client.ObjectKeyFromObject(&list.Items[i])}, gather)
+			q.AddAfter(ctrl.Request{NamespacedName: client.ObjectKeyFromObject(&list.Items[i])}, delay)
 		}
 	}
 	return handler.Funcs{

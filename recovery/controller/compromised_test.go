@@ -8,6 +8,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/rest"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -87,7 +88,7 @@ func TestRebuildAfterAnAttack(t *testing.T) {
 	if _, err := ReleasePlan(t.Context(), w.store.Store, w.planNow(), nil); err == nil || !strings.Contains(err.Error(), "stored during the attack") {
 		t.Errorf("a release before the rebuild: %v", err)
 	}
-	if _, err := NewRegistrar(t.Context(), w.store.Store, nil, w.planNow()); err == nil {
+	if _, err := NewRegistrar(t.Context(), w.store.Store, &rest.Config{}, w.planNow()); err == nil {
 		t.Error("a hub can get the cluster before the release")
 	}
 	run := w.succeeds(w.start("run", v1alpha1.OperationRebuild, nil))

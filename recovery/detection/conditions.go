@@ -4,20 +4,10 @@ import (
 	"fmt"
 	"time"
 
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
-
-// BehindBreaker reports whether the signals of a policy fail while its breaker is open. The policy
-// records no outage then, although many clusters may be dead. It is false while a hold or another
-// barrier applies, because an outage would not count with a closed breaker either.
-func BehindBreaker(policy *v1alpha1.FailoverPolicy) bool {
-	cluster := meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionClusterHealthy)
-	armed := meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionArmed)
-	return cluster != nil && cluster.Reason == v1alpha1.ReasonSuspected && armed != nil && armed.Reason == v1alpha1.ReasonBreakerOpen
-}
 
 // healthy returns the ClusterHealthy condition.
 func healthy(o Observation, v Verdict) metav1.Condition {
@@ -35,9 +25,6 @@ func healthy(o Observation, v Verdict) metav1.Condition {
 		c.Status, c.Reason, c.Message = metav1.ConditionFalse, v1alpha1.ReasonDead, Told(o.Samples)
 	case v.Alive:
 		c.Status, c.Reason, c.Message = metav1.ConditionTrue, v1alpha1.ReasonAlive, "enough signals are healthy"
-	case v.Dead && o.Barrier.Reason != "" && !o.Breaker.Since.IsZero():
-		// Armed names only the breaker then, and a suspected cluster behind it would page.
-		c.Reason, c.Message = o.Barrier.Reason, o.Barrier.Message
 	case v.Dead:
 		c.Reason, c.Message = v1alpha1.ReasonSuspected, Told(o.Samples)
 	default:

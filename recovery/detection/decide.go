@@ -19,8 +19,7 @@ const (
 	DefaultRecoverFor       = 30 * time.Second
 	DefaultCooldown         = time.Hour
 	DefaultMaxAttempts      = 2
-	DefaultInterval         = 2 * time.Second
-	DefaultHTTPInterval     = 5 * time.Second
+	DefaultInterval         = 1500 * time.Millisecond
 	DefaultUnreachableAfter = 45 * time.Second
 	DefaultStaleAfter       = 2 * time.Minute
 	DefaultValidFor         = 10 * time.Minute
@@ -177,17 +176,18 @@ func Current(policy *v1alpha1.FailoverPolicy) *v1alpha1.Outage {
 	return nil
 }
 
-// watching decides when there is no outage.
+// watching decides when there is no outage. The breaker stops runs, but not the record of an outage: when a region
+// fails, users have to hear of it, and of its end.
 func watching(o Observation, v Verdict, d Decision) Decision {
 	d.Armed = armed(o, nil, v.Dead)
-	if d.Armed.Reason == v1alpha1.ReasonSeenAlive {
+	if v.Dead && SeenAlive(o.Sightings) {
 		d.Again = deadline.Earlier(d.Again, o.Now.Add(SightingLook))
 		return d
 	}
-	if !v.Dead || o.Problem != "" || o.Policy.Spec.Suspend || o.Cluster == "" || o.Barrier.Reason != "" || o.Breaker.Open() {
+	if !v.Dead || o.Problem != "" || o.Policy.Spec.Suspend || o.Cluster == "" || o.Barrier.Reason != "" {
 		return d
 	}
-	if due := confirmable(o, v); o.Now.Before(due) {
+	if due := deadEnough(o, v.Since); o.Now.Before(due) {
 		d.Again = deadline.Earlier(d.Again, due)
 		return d
 	}
@@ -196,11 +196,9 @@ func watching(o Observation, v Verdict, d Decision) Decision {
 	return d
 }
 
-// confirmable returns when the cluster has been dead for long enough. Time before the last barrier
-// ended or the breaker closed does not count.
-func confirmable(o Observation, v Verdict) time.Time {
-	since := later(v.Since, later(o.From, o.Breaker.Thawed))
-	return since.Add(OrDefault(o.Policy.Spec.Unhealthy.For, DefaultFor))
+// deadEnough returns when the cluster has been dead for long enough. Time before the last barrier ended does not count.
+func deadEnough(o Observation, since time.Time) time.Time {
+	return later(since, o.From).Add(OrDefault(o.Policy.Spec.Unhealthy.For, DefaultFor))
 }
 
 // during decides during an outage.
@@ -218,7 +216,7 @@ func during(o Observation, outage *v1alpha1.Outage, v Verdict, d Decision) Decis
 		d.Again = deadline.Earlier(d.Again, o.Now.Add(SightingLook))
 	}
 	// The time starts again after a barrier or an open breaker.
-	due := confirmable(o, v)
+	due := deadEnough(o, later(v.Since, o.Breaker.Thawed))
 	if v.Dead && o.Now.Before(due) {
 		d.Again = deadline.Earlier(d.Again, due)
 	}

@@ -68,9 +68,11 @@ func TestDecide(t *testing.T) {
 			o.Policy.Spec.Unhealthy.For = &metav1.Duration{Duration: 3 * time.Second}
 		}), detection.Confirm, "Watching", metav1.ConditionUnknown, 0},
 		"counts from the barrier": {with(dead(100), func(o *detection.Observation) { o.From = at(95) }), detection.Rest, "Watching", metav1.ConditionUnknown, 107},
-		"counts from the thaw":    {with(dead(100), func(o *detection.Observation) { o.Breaker.Thawed = at(95) }), detection.Rest, "Watching", metav1.ConditionUnknown, 107},
-		"a barrier":               {with(dead(100), func(o *detection.Observation) { o.Barrier = detection.Barrier{Reason: "Held", Message: "m"} }), detection.Rest, "Held", metav1.ConditionUnknown, 0},
-		"the breaker":             {with(dead(100), func(o *detection.Observation) { o.Breaker.Since = at(50) }), detection.Rest, "BreakerOpen", metav1.ConditionUnknown, 105},
+		"seen alive behind the breaker": {with(dead(100), func(o *detection.Observation) {
+			o.Breaker.Since, o.Sightings = at(50), []detection.Sighting{{Observer: "b", State: v1alpha1.SignalHealthy}}
+		}), detection.Rest, "BreakerOpen", metav1.ConditionUnknown, 102},
+		"a barrier":   {with(dead(100), func(o *detection.Observation) { o.Barrier = detection.Barrier{Reason: "Held", Message: "m"} }), detection.Rest, "Held", metav1.ConditionUnknown, 0},
+		"the breaker": {with(dead(100), func(o *detection.Observation) { o.Breaker.Since = at(50) }), detection.Confirm, "BreakerOpen", metav1.ConditionUnknown, 105},
 		"seen alive before it is confirmed": {with(dead(100), func(o *detection.Observation) {
 			o.Sightings = []detection.Sighting{{Observer: "b", State: v1alpha1.SignalHealthy}}
 		}), detection.Rest, "SeenAlive", metav1.ConditionUnknown, 102},
@@ -149,42 +151,6 @@ func TestDecide(t *testing.T) {
 			}
 			if d.Healthy.Reason == "" || d.Armed.Type != "" && d.Armed.Reason == "" {
 				t.Errorf("conditions without reason: %+v %+v", d.Healthy, d.Armed)
-			}
-		})
-	}
-}
-
-// TestBehindBreaker checks which clusters without a recorded outage cause a notification and an alert.
-func TestBehindBreaker(t *testing.T) {
-	for name, c := range map[string]struct {
-		o       detection.Observation
-		open    bool
-		barrier string
-		cluster string // reason
-		want    bool
-	}{
-		"dead":                     {dead(100), true, "", "Suspected", true},
-		"alive":                    {alive(100, 0), true, "", "Alive", false},
-		"held":                     {dead(100), true, "Held", "Held", false},
-		"all plans are held":       {dead(100), true, "AllHeld", "AllHeld", false},
-		"being deleted":            {dead(100), true, "Deleting", "Deleting", false},
-		"held and alive":           {alive(100, 0), true, "Held", "Alive", false},
-		"held during an outage":    {outage(dead(100), 0), true, "Held", "Dead", false},
-		"dead, the breaker closed": {dead(100), false, "", "Suspected", false},
-		"held, the breaker closed": {dead(100), false, "Held", "Suspected", false},
-	} {
-		t.Run(name, func(t *testing.T) {
-			if c.o.Barrier.Reason = c.barrier; c.open {
-				c.o.Breaker.Since = at(50)
-			}
-			d := detection.Decide(c.o)
-			c.o.Policy.Status.Conditions = []metav1.Condition{d.Healthy, d.Armed}
-			if got := detection.BehindBreaker(c.o.Policy); got != c.want || d.Healthy.Reason != c.cluster {
-				t.Errorf("%v with cluster %s; want %v, %s", got, d.Healthy.Reason, c.want, c.cluster)
-			}
-			// Runs and a restarted controller read the state of the breaker there.
-			if open := d.Armed.Reason == v1alpha1.ReasonBreakerOpen; open != c.open {
-				t.Errorf("armed: %s", d.Armed.Reason)
 			}
 		})
 	}

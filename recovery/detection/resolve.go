@@ -78,3 +78,14 @@ func (o Observation) unverified(run *v1alpha1.RecoveryRun) bool {
 func downtime(outage *v1alpha1.Outage, until time.Time) string {
 	return text.Duration(max(until.Sub(outage.Since.Time), 0).Round(time.Second))
 }
+
+// Earlier returns the outages that a status keeps when another one begins. One that was never resolved is left out,
+// because the new one continues it.
+func Earlier(s *v1alpha1.FailoverPolicyStatus) []v1alpha1.Outage {
+	const most = 16
+	all := slices.Clone(s.EarlierOutages)
+	if s.Outage != nil && s.Outage.ResolvedAt != nil {
+		all = append(all, *s.Outage)
+	}
+	return all[max(len(all)-most, 0):]
+}

@@ -21,7 +21,7 @@ func AfterOthers(o recovery.Observation) (recovery.Decision, *recovery.Fault) {
 		wanted := "plan " + other.Name + " to be up (spec.after)"
 		judge := mustBeUp
 		if o.Run.Spec.Operation == v1alpha1.OperationTeardown {
-			wanted, judge = "plan "+other.Name+" to be down, which names this plan in spec.after", mustBeDown
+			wanted, judge = "plan "+other.Name+" to be down (its spec.after names this plan)", mustBeDown
 		} else if o.Run.Spec.Operation == v1alpha1.OperationDrill {
 			wanted, judge = "the drill of plan "+other.Name+" (spec.after)", mustBeDrilled
 		}

@@ -218,7 +218,7 @@ spec:
                             the cluster is ready and can write a Lease.
                           properties:
                             interval:
-                              default: 2s
+                              default: 1.5s
                               description: Interval between two checks.
                               type: string
                               x-kubernetes-validations:
@@ -280,7 +280,7 @@ spec:
                           description: HTTP checks a URL that the cluster serves.
                           properties:
                             interval:
-                              default: 5s
+                              default: 1.5s
                               description: Interval between two checks.
                               type: string
                               x-kubernetes-validations:
@@ -472,6 +472,62 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              earlierOutages:
+                description: EarlierOutages are the last ones before it, so that a
+                  receiver that was down can be told about them.
+                items:
+                  description: Outage is an outage of a cluster.
+                  properties:
+                    attempts:
+                      description: Attempts is the number of runs that the policy
+                        created for this outage.
+                      format: int32
+                      type: integer
+                    awaitsRecovery:
+                      description: AwaitsRecovery is true while the dead cluster is
+                        gone and no other one has been verified.
+                      type: boolean
+                    clusterUID:
+                      description: ClusterUID is the UID of the dead Cluster.
+                      type: string
+                    confirmedAt:
+                      description: ConfirmedAt is when they had failed for long enough.
+                      format: date-time
+                      type: string
+                    overAt:
+                      description: OverAt is when the cluster had worked again for
+                        long enough, or no longer existed.
+                      format: date-time
+                      type: string
+                    resolution:
+                      description: Resolution says how the outage ended.
+                      maxLength: 1024
+                      type: string
+                    resolvedAt:
+                      description: ResolvedAt is when users had a cluster again, or
+                        when the policy stopped waiting for that.
+                      format: date-time
+                      type: string
+                    run:
+                      description: Run is the last run that the policy created.
+                      maxLength: 253
+                      type: string
+                    since:
+                      description: Since is when enough signals started to fail.
+                      format: date-time
+                      type: string
+                    untouched:
+                      description: Untouched is true if the outage ended before that
+                        run changed anything.
+                      type: boolean
+                  required:
+                  - clusterUID
+                  - confirmedAt
+                  - since
+                  type: object
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
               lastRequestedAt:
                 description: LastRequestedAt is when the policy last created a run.
                 format: date-time

@@ -134,7 +134,7 @@ func (e Event) borrowed() bool {
 		return true
 	}
 	uri, err := url.Parse(e.RequestURI)
-	return err == nil && uri.Query().Get("fieldManager") == accessManager && strings.HasPrefix(e.name(), "refloat-")
+	return err == nil && uri.Query().Get("fieldManager") == accessManager && (strings.HasPrefix(e.name(), "refloat-") || strings.HasPrefix(e.name(), "refloat:"))
 }
 
 // accessManager is the field manager of those accounts.

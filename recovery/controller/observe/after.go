@@ -66,8 +66,14 @@ func awaited(name string, own []*v1alpha1.RecoveryPlan, all []v1alpha1.RecoveryP
 		}
 	}
 	if down {
+		served := []v1alpha1.PlanReference{{Name: name}} // and the plans that have failed over to it
 		for i := range all {
-			if slices.Contains(all[i].Spec.After, v1alpha1.PlanReference{Name: name}) && !all[i].Temporary() {
+			if active := all[i].Status.Active; active != nil && active.Plan == name {
+				served = append(served, v1alpha1.PlanReference{Name: all[i].Name})
+			}
+		}
+		for i := range all {
+			if slices.ContainsFunc(all[i].Spec.After, func(ref v1alpha1.PlanReference) bool { return slices.Contains(served, ref) }) && !all[i].Temporary() {
 				names = append(names, all[i].Name)
 			}
 		}

@@ -23,6 +23,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/ctrlopts"
 	"github.com/refloat-dev/refloat/internal/forwarder"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/active"
 	"github.com/refloat-dev/refloat/recovery/planrequest"
@@ -117,10 +118,10 @@ func (i Issuer) activeCluster(ctx context.Context, plan *v1alpha1.RecoveryPlan) 
 	return nil, plans[0], fmt.Errorf("cluster %s is not running. To start it: refloat schedule wake %s -n %s", plans[0].Spec.Cluster.Name, plans[0].Name, plan.Namespace)
 }
 
-// hasCopy reports whether a run is a drill of the plan that has created and identified its copy.
+// hasCopy reports whether a run is a drill of the plan that has created and identified its copy, and is not deleting it.
 func hasCopy(run *v1alpha1.RecoveryRun, plan string) bool {
 	return run.Spec.Operation == v1alpha1.OperationDrill && run.Spec.PlanRef.Name == plan && run.Status.Pinned != nil &&
-		run.Status.Target != nil && run.Status.Target.KubeSystemUID != ""
+		run.Status.Target != nil && run.Status.Target.KubeSystemUID != "" && recovery.Entered(run, v1alpha1.PhaseCleanup) == nil
 }
 
 func (i Issuer) drillCopy(ctx context.Context, plan *v1alpha1.RecoveryPlan, name string) (*rest.Config, string, error) {

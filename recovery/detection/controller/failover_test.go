@@ -92,6 +92,7 @@ func TestFleetLooksDead(t *testing.T) {
 			for _, p := range all {
 				w.until(p, "frozen", has(v1alpha1.ConditionArmed, "BreakerOpen"))
 			}
+			w.until(all[0], "the outage", func(p *v1alpha1.FailoverPolicy) bool { return p.Status.Outage != nil })
 			w.noRunFor(6 * time.Second)
 			for _, p := range all[1:] {
 				w.set(p.Name, up)

@@ -39,7 +39,7 @@ func observe(policy *v1alpha1.FailoverPolicy, d detection.Decision) {
 		}
 		g.WithLabelValues(policy.Namespace, policy.Name).Set(value)
 	}
-	set(clusterDead, detection.Unresolved(policy) != nil || detection.BehindBreaker(policy))
+	set(clusterDead, detection.Unresolved(policy) != nil)
 	set(policyArmed, meta.IsStatusConditionTrue(policy.Status.Conditions, v1alpha1.ConditionArmed))
 	if d.Action == detection.Request {
 		runsRequested.WithLabelValues(policy.Namespace, policy.Name).Inc()

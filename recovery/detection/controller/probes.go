@@ -61,7 +61,7 @@ func (r *Reconciler) runner(policy *v1alpha1.FailoverPolicy, signal *v1alpha1.Si
 	case signal.HTTP != nil:
 		return &probe.HTTP{
 			URL: signal.HTTP.URL, Status: int(signal.HTTP.Status), Secret: r.secretOf(policy.Namespace, signal.HTTP.SecretRef),
-			Interval: detection.OrDefault(signal.HTTP.Interval, detection.DefaultHTTPInterval), Clock: r.Clock, Report: tell,
+			Interval: detection.OrDefault(signal.HTTP.Interval, detection.DefaultInterval), Clock: r.Clock, Report: tell,
 		}
 	case signal.Heartbeat != nil:
 		return &heartbeat{r: r, lease: client.ObjectKey{Namespace: policy.Namespace, Name: signal.Heartbeat.LeaseRef.Name},
@@ -111,7 +111,7 @@ func askingOf(signal *v1alpha1.Signal) detection.Asking {
 		how.Every, how.Patience = detection.OrDefault(s.Interval, detection.DefaultInterval), detection.OrDefault(s.UnreachableAfter, how.Patience)
 	}
 	if s := signal.HTTP; s != nil {
-		how.Every, how.Patience = detection.OrDefault(s.Interval, detection.DefaultHTTPInterval), detection.OrDefault(s.UnreachableAfter, how.Patience)
+		how.Every, how.Patience = detection.OrDefault(s.Interval, detection.DefaultInterval), detection.OrDefault(s.UnreachableAfter, how.Patience)
 	}
 	return how
 }

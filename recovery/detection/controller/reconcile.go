@@ -124,6 +124,7 @@ func (r *Reconciler) act(ctx context.Context, o detection.Observation, plan *v1a
 	now := metav1.NewMicroTime(o.Now)
 	switch d.Action {
 	case detection.Confirm:
+		s.EarlierOutages = detection.Earlier(s)
 		s.Outage = &v1alpha1.Outage{ClusterUID: o.Cluster, Since: micros(d.Since), ConfirmedAt: now}
 		return policy, &news{corev1.EventTypeWarning, v1alpha1.ReasonClusterDead, d.Message}, nil
 	case detection.Request, detection.Repeat:

@@ -18,6 +18,9 @@ func (by adviser) again(run *v1alpha1.RecoveryRun) string {
 	if recovery.FailsOver(run) {
 		return "then start the failover again: " + by.takeover(run)
 	}
+	if from := run.Spec.Rehearses; from != nil {
+		return "then start a new run: " + by.refloat("drill", from.Name, "--failover")
+	}
 	return "then start a new run: " + by.refloat(strings.ToLower(string(run.Spec.Operation)), run.Spec.PlanRef.Name)
 }
 
@@ -39,6 +42,8 @@ func (by adviser) remedies(run *v1alpha1.RecoveryRun) []string {
 	switch f.Reason {
 	case v1alpha1.ReasonPlanNotFound:
 		return fix("create the plan: kubectl apply -f PLAN.yaml")
+	case v1alpha1.ReasonCheckFailed:
+		return fix("fix the application, or its check in spec.verify.checks of the plan")
 	case v1alpha1.ReasonRepositoryUnusable:
 		return fix("fix access to the repository: spec.source.url, ref and secretRef of the plan")
 	case v1alpha1.ReasonStateInvalid, v1alpha1.ReasonNothingToApply:
