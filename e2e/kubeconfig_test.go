@@ -150,14 +150,14 @@ func patchSpec(t *testing.T, name, spec string) {
 // No user in it may read Secrets on the management cluster.
 func TestExtendedKubeconfig(t *testing.T) {
 	parallel(t)
-	const name, spare, password = "morning", "evening", "in-git-4711"
+	const name, spare, password = "commuter", "commuter-spare", "in-git-4711"
 	repo := newRepository(t, map[string]string{"state/a.yaml": "apiVersion: v1\nkind: Namespace\nmetadata: {name: a}\n---\n" +
 		"apiVersion: v1\nkind: Secret\nmetadata: {name: db, namespace: a}\nstringData: {password: " + password + "}\n"})
 	vera, otto, adam := newMember(t, "vera", "refloat-viewer", "dev"), newMember(t, "otto", "refloat-operator", "sre"), newMember(t, "adam", "refloat-administrator", "sales")
 	const access = "  access: [{group: dev, clusterRole: view}, {group: sre, clusterRole: edit, namespaces: [a]}]\n"
 	box.must(t, "rebuild", "-f", repo.plan(t, name, access, "state"), "--confirm", name)
 
-	adam.kubeconfig(1, "user adam is in none of the groups that plan morning gives access to (dev, sre)", name)
+	adam.kubeconfig(1, "user adam is in none of the groups that plan commuter gives access to (dev, sre)", name)
 	vera.kubeconfig(0, "refloat/default/"+name, name)
 	otto.kubeconfig(0, "refloat/default/"+name, name)
 	written, _ := os.ReadFile(vera.file())
@@ -172,7 +172,7 @@ func TestExtendedKubeconfig(t *testing.T) {
 	useRoles(t, name, password, vera, otto, adam)
 
 	otto.says(0, "", "teardown", name, "--confirm", name)
-	if out := vera.kubectl(name, false, "cluster morning is not running. To start it: refloat schedule wake morning", identity...); strings.Count(out, "is not running") != 1 {
+	if out := vera.kubectl(name, false, "cluster commuter is not running. To start it: refloat schedule wake commuter", identity...); strings.Count(out, "is not running") != 1 {
 		t.Errorf("the reason is repeated:\n%s", out)
 	}
 	vera.says(0, "nothing to lose", "loss", name)

@@ -86,9 +86,9 @@ func TestExtendedRegionInOrder(t *testing.T) {
 // TestExtendedKeptDrill fails a drill with a check of the plan. The copy must stay without blocking the plan, and must
 // be deleted when its time is over or the run is cancelled, also by another controller.
 func TestExtendedKeptDrill(t *testing.T) {
-	const name = "kept"
+	const name = "lingering"
 	shop := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if !strings.HasPrefix(r.URL.Path, "/up/kept-drill-") {
+		if !strings.HasPrefix(r.URL.Path, "/up/lingering-drill-") {
 			w.WriteHeader(http.StatusServiceUnavailable)
 		}
 	}))
@@ -101,7 +101,7 @@ func TestExtendedKeptDrill(t *testing.T) {
       - {name: inside, service: {namespace: a, name: web, port: 80}}
 `, shop.URL), "state"))
 	told := box.run(t, "drill", name, "--keep", "2h")
-	told.says(t, 1, "check orders failed: no request succeeded within 1s; the last one: 503", "stays until", "refloat kubeconfig kept-drill-")
+	told.says(t, 1, "check orders failed: no request succeeded within 1s; the last one: 503", "stays until", "refloat kubeconfig lingering-drill-")
 	first := runNamed(t, told.stderr)
 	killProcesses(t, "controller")
 	mostlyWaits(t) // only now, because the other tests share the controller
