@@ -94,12 +94,11 @@ func TestExtendedKeptDrill(t *testing.T) {
 	}))
 	defer shop.Close()
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})
-	applyPlan(t, repo.plan(t, name, fmt.Sprintf(`  verify:
-    checks:
-      - {name: front, url: "%[1]s/up/${CLUSTER_NAME}"}
-      - {name: orders, url: "%[1]s/down/${CLUSTER_NAME}", timeout: 1s}
-      - {name: inside, service: {namespace: a, name: web, port: 80}}
-`, shop.URL), "state"))
+	applyPlan(t, repo.plan(t, name, "", "state"))
+	patchPlan(t, name, fmt.Sprintf(`{"spec": {"verify": {"checks": [
+		{"name": "front", "url": "%[1]s/up/${CLUSTER_NAME}"},
+		{"name": "orders", "url": "%[1]s/down/${CLUSTER_NAME}", "timeout": "1s"},
+		{"name": "inside", "service": {"namespace": "a", "name": "web", "port": 80}}]}}}`, shop.URL))
 	told := box.run(t, "drill", name, "--keep", "2h")
 	told.says(t, 1, "check orders failed: no request succeeded within 1s; the last one: 503", "stays until", "refloat kubeconfig lingering-drill-")
 	first := runNamed(t, told.stderr)

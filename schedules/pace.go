@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/recovery/planorder"
+	"github.com/refloat-dev/refloat/api/v1alpha1/planorder"
 )
 
 const (

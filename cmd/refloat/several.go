@@ -14,9 +14,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1alpha1/planorder"
 	"github.com/refloat-dev/refloat/fleet/request"
 	"github.com/refloat-dev/refloat/internal/text"
-	"github.com/refloat-dev/refloat/recovery/planorder"
 )
 
 // forSeveral is the help for --selector.

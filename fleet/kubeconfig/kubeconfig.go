@@ -81,12 +81,16 @@ func (c *Context) find(ctx context.Context) (plan *v1alpha1.RecoveryPlan, drill 
 }
 
 // version changes when a plan may lead to another cluster or give other roles.
-func version(plan *v1alpha1.RecoveryPlan) string {
+func (c *Context) version(ctx context.Context, plan *v1alpha1.RecoveryPlan) string {
 	v := fmt.Sprint(plan.UID, " ", plan.Generation)
 	if last := plan.Status.LastRun; last != nil {
 		v += " " + string(last.UID)
 	}
 	if active := plan.Status.Active; active != nil {
+		standby := &v1alpha1.RecoveryPlan{} // it has the roles; if it cannot be read, the credentials are renewed
+		if active.Plan != plan.Name && c.Management.Get(ctx, client.ObjectKey{Namespace: plan.Namespace, Name: active.Plan}, standby) == nil {
+			v += fmt.Sprint(" ", standby.Generation)
+		}
 		v += fmt.Sprint(" ", active.Epoch)
 	}
 	return v
@@ -99,7 +103,7 @@ func (c *Context) Renew(ctx context.Context) (later bool, err error) {
 	if err != nil {
 		return false, err
 	}
-	asked := time.Now()
+	asked, version := time.Now(), c.version(ctx, plan)
 	answer, err := planrequest.Ask(ctx, c.Management, plan, v1alpha1.RequestCredentials, planrequest.Options{Run: drill})
 	if err != nil {
 		return answer.Error != "" && !answer.Denied && drill == "", err
@@ -107,7 +111,7 @@ func (c *Context) Renew(ctx context.Context) (later bool, err error) {
 	for _, warning := range answer.Warnings {
 		c.Warn(warning)
 	}
-	entry := forwarder.Entry{Upstream: answer.Credentials, Until: asked.Add(answer.Lifetime * 4 / 5), Version: version(plan)}
+	entry := forwarder.Entry{Upstream: answer.Credentials, Until: asked.Add(answer.Lifetime * 4 / 5), Version: version}
 	if len(answer.Warnings) > 0 { // a rebuild may be about to create the role or the namespace
 		entry.Until = asked.Add(recheck)
 	}
@@ -122,7 +126,7 @@ func (c *Context) current(ctx context.Context, e forwarder.Entry) bool {
 	bounded, cancel := context.WithTimeout(ctx, lookTimeout)
 	defer cancel()
 	plan, _, err := c.find(bounded)
-	if err == nil && version(plan) != e.Version || errors.Is(err, ErrNotFound) || apierrors.IsForbidden(err) {
+	if err == nil && c.version(bounded, plan) != e.Version || errors.Is(err, ErrNotFound) || apierrors.IsForbidden(err) {
 		return false
 	}
 	config := e.Config()

@@ -13,7 +13,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/schedules"
 )
 
@@ -130,7 +129,8 @@ func (p *pass) history(runs []v1alpha1.RecoveryRun, plan string, seen *schedules
 		run := &runs[i]
 		p.notStarted(run, seen)
 		// Only the copy of such a drill is left, which may stay for long.
-		late := meta.IsStatusConditionFalse(run.Status.Conditions, v1alpha1.ConditionCleanedUp) || recovery.Keeping(run)
+		late := meta.IsStatusConditionFalse(run.Status.Conditions, v1alpha1.ConditionCleanedUp) ||
+			slices.ContainsFunc(run.Status.Phases, func(p v1alpha1.PhaseRecord) bool { return p.Name == v1alpha1.PhaseKeep })
 		if run.Spec.Operation == v1alpha1.OperationDrill && run.Status.FinishedAt == nil && !late {
 			p.drilling(run, seen)
 		}

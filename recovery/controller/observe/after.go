@@ -10,10 +10,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1alpha1/planorder"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/detection"
 	"github.com/refloat-dev/refloat/recovery/failover"
-	"github.com/refloat-dev/refloat/recovery/planorder"
 )
 
 // otherLook limits the request for the cluster of another plan, whose management cluster may be lost.

@@ -8,9 +8,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1alpha1/planorder"
 	"github.com/refloat-dev/refloat/recovery"
 	ownchecks "github.com/refloat-dev/refloat/recovery/checks"
-	"github.com/refloat-dev/refloat/recovery/planorder"
 )
 
 // checksDefined refuses a check of the plan whose CronJob is not in the manifests.

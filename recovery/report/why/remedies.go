@@ -42,8 +42,6 @@ func (by adviser) remedies(run *v1alpha1.RecoveryRun) []string {
 	switch f.Reason {
 	case v1alpha1.ReasonPlanNotFound:
 		return fix("create the plan: kubectl apply -f PLAN.yaml")
-	case v1alpha1.ReasonCheckFailed:
-		return fix("fix the application, or its check in spec.verify.checks of the plan")
 	case v1alpha1.ReasonRepositoryUnusable:
 		return fix("fix access to the repository: spec.source.url, ref and secretRef of the plan")
 	case v1alpha1.ReasonStateInvalid, v1alpha1.ReasonNothingToApply:
@@ -183,6 +181,7 @@ func (by adviser) aboutLoss(reason, plan string) []string {
 
 // guided has the advice for reasons whose message names the fault, and whose guide explains it.
 var guided = map[string]string{
+	v1alpha1.ReasonCheckFailed:    "fix the application, or its check in spec.verify.checks of the plan (see docs/guides/drills.md)",
 	v1alpha1.ReasonNotBackedUp:    "no backup was changed; fix what the message names (see docs/guides/data.md)",
 	v1alpha1.ReasonNotRestored:    "no backup was changed; fix what the message names (see docs/guides/data.md)",
 	v1alpha1.ReasonSecretsNotKept: "do what the message says (see docs/guides/second-cluster.md)",
