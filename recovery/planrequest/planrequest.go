@@ -135,7 +135,12 @@ func Ask(ctx context.Context, c client.WithWatch, plan *v1alpha1.RecoveryPlan, t
 			User: review.Status.UserInfo.Username,
 		},
 	}
-	for _, a := range plan.Spec.Access { // other users can read the request, and need not learn more groups
+	access := plan.Spec.Access
+	if active, standby := plan.Status.Active, (&v1alpha1.RecoveryPlan{}); active != nil && active.Plan != plan.Name &&
+		c.Get(ctx, client.ObjectKey{Namespace: plan.Namespace, Name: active.Plan}, standby) == nil {
+		access = slices.Concat(standby.Spec.Access, access) // after a failover, its roles count
+	}
+	for _, a := range access { // other users can read the request, and need not learn more groups
 		if slices.Contains(review.Status.UserInfo.Groups, a.Group) && !slices.Contains(request.Spec.Groups, a.Group) {
 			request.Spec.Groups = append(request.Spec.Groups, a.Group)
 		}
