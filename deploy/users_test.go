@@ -201,7 +201,7 @@ func (u *users) names() {
 	u.tries("otto", approval("otto"), "forbidden")
 }
 
-// requests checks that nobody can ask as another user or group, and that only some roles can ask for a change.
+// requests checks that no user can ask as another user or group, and that only some roles can ask for a change.
 func (u *users) requests() {
 	request := func(kind v1alpha1.RequestType, user string, groups ...string) client.Object {
 		return &v1alpha1.PlanRequest{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "request"}, Spec: v1alpha1.PlanRequestSpec{

@@ -50,7 +50,7 @@ func wanted(kind schema.GroupKind, labels map[string]string) (read, all bool) {
 	switch {
 	case kind == approvalKind: // an approval is for one run, and no run continues
 		return false, false
-	case kind == requestKind: // nobody waits for its answer any longer
+	case kind == requestKind: // its user no longer waits for the answer
 		return false, false
 	case ofClusterAPI && slices.Contains([]string{".clusterctl", ".operator", ".runtime"}, provider): // they describe the installation
 		return false, false
