@@ -36,6 +36,8 @@ const (
 	PartNetwork      Part = "network"
 	// PartMonitor needs the Prometheus Operator. Only the chart and kustomize install it.
 	PartMonitor Part = "monitor"
+	// PartShards has the rights for shards. Only the chart and kustomize install it.
+	PartShards Part = "shards"
 )
 
 // Parts returns copies of the objects that the kustomizations in this directory list.
@@ -58,7 +60,7 @@ func decodeParts() (map[Part][]*unstructured.Unstructured, error) {
 	if err != nil {
 		return nil, err
 	}
-	names, err := listed(".", "one-namespace/bindings.yaml", "gitops", "changed-by", "monitor")
+	names, err := listed(".", "one-namespace/bindings.yaml", "gitops", "changed-by", "monitor", "shards")
 	if err != nil {
 		return nil, err
 	}
@@ -80,7 +82,7 @@ func partOf(file string) Part {
 		return PartAnyProvider
 	case file == "controller/network.yaml":
 		return PartNetwork
-	case dir == PartMonitor, dir == PartEverywhere, dir == PartOneNamespace, dir == PartGitOps, dir == PartChangedBy:
+	case dir == PartMonitor, dir == PartShards, dir == PartEverywhere, dir == PartOneNamespace, dir == PartGitOps, dir == PartChangedBy:
 		return dir
 	}
 	return PartController

@@ -24,6 +24,8 @@ const (
 	RemoveFinalizer Action = "RemoveFinalizer"
 	TakeLock        Action = "TakeLock"
 	ReleaseLock     Action = "ReleaseLock"
+	// AssignShard gives the run the shard of its plan.
+	AssignShard Action = "AssignShard"
 	// Start copies the plan into the run and enters Preflight.
 	Start Action = "Start"
 	// Claim raises the epoch, so that an older process stops.

@@ -67,8 +67,11 @@ type Observation struct {
 	// UnobservedFor is how long this process could not read what the run needs; 0 if it could.
 	UnobservedFor time.Duration
 	Lock          Lock
-	// Behind is what keeps a run from starting; empty if it is its turn.
+	// Behind is what keeps a run from starting; empty if it is its turn. Ahead is the number of runs before it.
 	Behind string
+	Ahead  int
+	// Shard is where the run will be carried out. It is set only before the start.
+	Shard Shard
 	// Others are the plans that the run has to wait for because of spec.after, and Cycle is set if that can never end.
 	// Both are set only before the start.
 	Others []OtherPlan
@@ -128,6 +131,16 @@ type Observation struct {
 	Report StoredReport
 	// PlanInformed is true if the plan's status has this run's result, or the plan is gone.
 	PlanInformed bool
+}
+
+// Shard is the controller for a run.
+type Shard struct {
+	// Name is empty if the controller that starts the run also carries it out.
+	Name string
+	// Relabel is true if the label of the run has another name.
+	Relabel bool
+	// Missing is what the run waits for if no controller would carry it out; otherwise empty.
+	Missing string
 }
 
 // OtherPlan is a plan whose cluster must be up before a run starts, or down before a teardown.

@@ -135,7 +135,7 @@ func Entered(run *v1alpha1.RecoveryRun, phase v1alpha1.Phase) *v1alpha1.PhaseRec
 // Deadline returns when the current phase times out; zero if there is no such time.
 func Deadline(run *v1alpha1.RecoveryRun) time.Time {
 	current := Current(run)
-	if current == nil || run.Status.Pinned == nil {
+	if current == nil || run.Status.Pinned == nil || Unadmitted(run) {
 		return time.Time{}
 	}
 	if w := run.Status.Budget; w != nil && w.Since != nil && w.Until != nil && run.Status.SuspendedAt == nil {

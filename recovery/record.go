@@ -238,11 +238,12 @@ func RecordWaiting(run *v1alpha1.RecoveryRun, d Decision, now time.Time) bool {
 	if s.Waiting != nil && s.Waiting.For == waiting && s.Waiting.Reason == d.Reason {
 		return false
 	}
+	RecordAdmitted(run, now)
 	since, until := d.Since, d.Until
 	if since.IsZero() {
 		since = now
 	}
-	if until.IsZero() && !AskedUnfenced(run) { // a user has no time limit
+	if until.IsZero() && !AskedUnfenced(run) && !Pauses(d.Reason) { // a user has no time limit
 		until = Deadline(run)
 	}
 	s.Waiting = &v1alpha1.Waiting{Reason: d.Reason, Run: d.Holder, For: waiting, Since: *Micro(since)}
@@ -316,32 +317,4 @@ func SetCondition(run *v1alpha1.RecoveryRun, now time.Time, kind string, status 
 func Micro(t time.Time) *metav1.MicroTime {
 	m := metav1.NewMicroTime(t.Truncate(time.Microsecond))
 	return &m
-}
-
-// An old cluster that was declared dead and could not be fenced may come back by itself. Fencing it
-// then would delete a healthy cluster, hours after a user wanted a dead one replaced.
-
-// RecordTurn ends the wait. The phase was paused, so the wait does not count against its limit.
-func RecordTurn(run *v1alpha1.RecoveryRun, now time.Time) {
-	w := run.Status.Budget
-	if w == nil || w.Since == nil {
-		return
-	}
-	stood := max(now.Sub(w.Since.Time), 0) // the clock may have been set back
-	w.Waited.Duration += stood
-	w.Since, w.Until = nil, nil
-	run.Status.Waiting = nil
-	AddPause(run, stood)
-}
-
-// AddPause adds to the time for which the current phase was paused.
-func AddPause(run *v1alpha1.RecoveryRun, stood time.Duration) {
-	current := Current(run)
-	if current == nil {
-		return
-	}
-	if current.Suspended != nil {
-		stood += current.Suspended.Duration
-	}
-	current.Suspended = &metav1.Duration{Duration: stood}
 }

@@ -231,6 +231,11 @@ const (
 	ReasonMachineHook = "MachineHook"
 	// ReasonMayBeAlive means that a cluster that could not be fenced answers again.
 	ReasonMayBeAlive = "MayBeAlive"
+	// ReasonNoController means that no controller works for the shard of the run. The limit of its phase is paused.
+	ReasonNoController = "NoController"
+	// ReasonNoMemory means that the run waits until others need less of the controller's memory. The limit of its
+	// phase is paused.
+	ReasonNoMemory = "NoMemory"
 	// ReasonNoSlot means that a TeardownBudget has no free slot.
 	ReasonNoSlot = "NoSlot"
 	// ReasonNodesLate means that nodes take unusually long to become Ready.

@@ -36,6 +36,11 @@ type EvaluatePolicy struct {
 	//
 	// +optional
 	Images ImagePolicy `json:"images,omitempty"`
+	// WebhookSecretRef lets the Git server start an evaluation after a push. The key "token" of the Secret is the
+	// secret of the webhook, whose path is /git/NAMESPACE/SECRET.
+	//
+	// +optional
+	WebhookSecretRef *LocalSecretReference `json:"webhookSecretRef,omitempty"`
 }
 
 // ImagePolicy sets how the images of a plan are checked.

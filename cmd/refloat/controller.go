@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"net/http"
 	"os"
+	"runtime/debug"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -18,6 +20,7 @@ import (
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/healthz"
 	"sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
@@ -35,6 +38,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/preflight"
 	"github.com/refloat-dev/refloat/recovery/controller/runmetrics"
 	"github.com/refloat-dev/refloat/recovery/queue"
+	"github.com/refloat-dev/refloat/recovery/shard"
 )
 
 type controllerOptions struct {
@@ -49,6 +53,7 @@ type controllerOptions struct {
 	retired     retiredFlag
 	accountsIn  string
 	limits      queue.Limits
+	role        shard.Role
 	approval    approvalOptions
 	store       storeOptions
 	ui          uiOptions
@@ -71,6 +76,9 @@ it to the plans and runs of one namespace.`,
 			if (o.partial || o.offline) && o.sandboxDir == "" {
 				return usageError("--sandbox-partial and --sandbox-offline require --sandbox-dir")
 			}
+			if err := checkRole(o.role); err != nil {
+				return err
+			}
 			o.only = a.namespace
 			return runController(cmd.Context(), a, o)
 		},
@@ -80,11 +88,12 @@ it to the plans and runs of one namespace.`,
 	flags.StringVar(&o.cacheDir, "cache-dir", "", "cache of fetched commits and charts (default: the user's cache directory)")
 	flags.StringVar(&o.healthAddr, "health-addr", "0", "address of /healthz and /readyz, 0 for none")
 	flags.StringVar(&o.metricsAddr, "metrics-addr", "0", "address of /metrics, served with TLS to users who may get it; 0 for none")
-	flags.StringVar(&o.reportsAddr, "reports-addr", "", "address for signed webhook signals of failover policies; empty for none")
+	flags.StringVar(&o.reportsAddr, "reports-addr", "", "address for signed webhooks: signals of failover policies, and pushes to Git; empty for none")
 	flags.BoolVar(&o.elect, "leader-elect", true, "elect a leader, so that only one of several controllers is active")
 	flags.StringVar(&o.accountsIn, "act-as-accounts-in", "", "namespace of the service accounts "+deploy.Planner+", "+deploy.Applier+", "+deploy.Destroyer+" and "+deploy.Scheduler+
 		" to impersonate (default: the user of the kubeconfig)")
 	addLimits(flags, &o.limits)
+	addRole(flags, &o.role)
 	o.approval.add(flags)
 	o.store.add(flags)
 	o.ui.add(flags)
@@ -139,9 +148,31 @@ func runController(ctx context.Context, a *access, o *controllerOptions) error {
 		CacheDir: cacheDir, Points: points, Retention: o.store.retention, Clock: wall, Log: log, AllowRemoteBases: o.remote,
 		Version: release.Version(), Limits: o.limits, System: o.system(), Demand: demand, Applier: roles.applier, Destroyer: roles.destroyer,
 		Partial: o.partial, Trusted: o.trusted, Offline: o.offline, Retired: o.retired.table, Images: o.images(wall.Now),
+		Memory: workMemory(debug.SetMemoryLimit(-1)), Role: o.role, ShardLeasesIn: o.electIn,
 	}
-	if err := errors.Join(controller.SetupWithManager(mgr, options), controller.SetupHeartbeat(mgr, options)); err != nil {
+	if options.ShardLeases, err = client.New(own, client.Options{Mapper: mgr.GetRESTMapper()}); err != nil {
+		return fmt.Errorf("reach the management cluster at %s: %w", own.Host, err)
+	}
+	if err := errors.Join(controller.SetupWithManager(mgr, options), runmetrics.Caches(mgr)); err != nil {
 		return fmt.Errorf("set up the run controller: %w", err)
+	}
+	if !o.role.IsShard() {
+		if err := o.setUpForAllPlans(mgr, roles, options); err != nil {
+			return err
+		}
+	}
+	log.Info("starting", "version", release.Version(), "management", own.Host)
+	if err := mgr.Start(ctx); err != nil && !errors.Is(err, context.Canceled) {
+		return fmt.Errorf("run the controller: %w", err)
+	}
+	return nil
+}
+
+// setUpForAllPlans adds the controllers that no shard has.
+func (o *controllerOptions) setUpForAllPlans(mgr ctrl.Manager, roles roles, options controller.Options) error {
+	own, wall := roles.own, options.Clock
+	if err := controller.SetupHeartbeat(mgr, options); err != nil {
+		return fmt.Errorf("set up the heartbeat: %w", err)
 	}
 	if err := setUpSchedules(mgr, roles, o.system(), o.limits, wall); err != nil {
 		return fmt.Errorf("set up the schedule controller: %w", err)
@@ -154,10 +185,6 @@ func runController(ctx context.Context, a *access, o *controllerOptions) error {
 	}
 	if err := errors.Join(notifiers.SetupWithManager(mgr, wall), mgr.Add(runmetrics.New(mgr.GetCache()))); err != nil {
 		return fmt.Errorf("set up notifications: %w", err)
-	}
-	log.Info("starting", "version", release.Version(), "management", own.Host)
-	if err := mgr.Start(ctx); err != nil && !errors.Is(err, context.Canceled) {
-		return fmt.Errorf("run the controller: %w", err)
 	}
 	return nil
 }
@@ -207,11 +234,15 @@ const ownNamespace = "/var/run/secrets/kubernetes.io/serviceaccount/namespace"
 // of the context. Without the Lease, two controllers would take over each other's runs.
 func (o *controllerOptions) election(a *access) error {
 	o.elect, o.electIn = o.elect && o.sandboxDir == "", o.accountsIn
-	if !o.elect || o.electIn != "" {
+	if o.role.IsShard() && !o.elect {
+		return usageError("--shard needs leader election, because its Lease shows that the shard has a controller")
+	}
+	if o.electIn != "" {
 		return nil
 	}
-	if _, err := os.Stat(ownNamespace); err == nil {
-		return nil // controller-runtime reads it
+	if own, err := os.ReadFile(ownNamespace); err == nil {
+		o.electIn = strings.TrimSpace(string(own))
+		return nil
 	}
 	namespace, _, err := a.loader().Namespace()
 	if err != nil {
@@ -236,14 +267,19 @@ func (o *controllerOptions) manager(access roles) (ctrl.Manager, error) {
 	if err := controller.AddToScheme(scheme); err != nil {
 		return nil, fmt.Errorf("register API types: %w", err)
 	}
+	caches, err := o.caches(access.planner)
+	if err != nil {
+		return nil, fmt.Errorf("reach the management cluster at %s: %w", access.own.Host, err)
+	}
 	mgr, err := ctrl.NewManager(access.planner, ctrl.Options{
 		Scheme:                        scheme,
-		Cache:                         o.caches(),
+		Cache:                         caches,
+		Client:                        o.role.Client(),
 		Metrics:                       metricsFor(o.metricsAddr, access.own),
 		HealthProbeBindAddress:        o.healthAddr,
 		LeaderElection:                o.elect,
 		LeaderElectionConfig:          access.own,
-		LeaderElectionID:              "controller.refloat.dev",
+		LeaderElectionID:              o.role.Lease(),
 		LeaderElectionNamespace:       o.electIn,
 		LeaderElectionReleaseOnCancel: true,
 		// This is how often the Lease is renewed and checked. It costs as much as the heartbeats of
@@ -282,10 +318,13 @@ func metricsFor(address string, own *rest.Config) server.Options {
 	}
 }
 
-// caches limits the caches to the namespace of the controller, if it has one.
-func (o *controllerOptions) caches() cache.Options {
-	if o.only == "" {
-		return cache.Options{ByObject: queue.Cached()}
+// caches limits the caches to the shard and the namespace of the controller, if it has them.
+func (o *controllerOptions) caches(config *rest.Config) (cache.Options, error) {
+	var options cache.Options
+	if o.only != "" {
+		options.DefaultNamespaces = map[string]cache.Config{o.only: {}}
 	}
-	return cache.Options{ByObject: queue.Cached(), DefaultNamespaces: map[string]cache.Config{o.only: {}}}
+	var err error
+	options.ByObject, err = o.role.Cached(config)
+	return options, err
 }

@@ -1,12 +1,15 @@
 package main
 
 import (
+	"net/http"
+
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	recoverycontroller "github.com/refloat-dev/refloat/recovery/controller"
 	"github.com/refloat-dev/refloat/recovery/controller/access/management"
+	"github.com/refloat-dev/refloat/recovery/controller/recoverability"
 	"github.com/refloat-dev/refloat/recovery/detection/controller"
 	"github.com/refloat-dev/refloat/recovery/detection/probe"
 )
@@ -26,5 +29,6 @@ func setUpFailover(mgr ctrl.Manager, access roles, system, reportsAddr string, w
 	return controller.SetupWithManager(mgr, controller.Options{
 		Access: access.scheduler, Clusters: clusters, Elsewhere: elsewhere(&management.Finder{Here: clusters, Reader: mgr.GetAPIReader()}),
 		Clock: wall, System: system, WebhookAddr: reportsAddr,
+		OtherWebhooks: map[string]http.Handler{recoverability.WebhookRoute: &recoverability.Webhook{Client: mgr.GetClient(), Reader: mgr.GetAPIReader(), Clock: wall}},
 	})
 }

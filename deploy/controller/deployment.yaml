@@ -43,6 +43,10 @@ spec:
             - --metrics-addr=:8443
           env:
             - {name: HOME, value: /tmp}
+            # A quarter of it is for the work of runs; more of them wait for their turn.
+            - name: GOMEMLIMIT
+              valueFrom:
+                resourceFieldRef: {resource: limits.memory, divisor: "1"}
             # Not flags, so that commands that are started with kubectl exec use the same store.
             - {name: REFLOAT_STORE, value: /var/lib/refloat/store}
             - {name: REFLOAT_STORE_KEY, value: /var/lib/refloat/store.key}

@@ -6,7 +6,9 @@ kind: NetworkPolicy
 metadata: {name: refloat-controller, namespace: refloat-system}
 spec:
   podSelector:
-    matchLabels: {app.kubernetes.io/name: refloat, app.kubernetes.io/component: controller}
+    matchLabels: {app.kubernetes.io/name: refloat}
+    matchExpressions:
+      - {key: app.kubernetes.io/component, operator: In, values: [controller, shard]}
   policyTypes: [Ingress, Egress]
   ingress:
     - ports:

@@ -75,8 +75,8 @@ func (f *fleet) stop(ctx context.Context) error {
 
 // controller is a process of one build of Refloat, for a fleet.
 type controller struct {
-	cmd *exec.Cmd
-	log *os.File
+	pid  int
+	kill func() error
 }
 
 // addKinds installs the kinds that only an older build has. Its controller does not start without them.
@@ -93,6 +93,14 @@ func (f *fleet) addKinds(ctx context.Context, v version) error {
 	return nil
 }
 
+// command returns the subcommand that starts the controller.
+func (v version) command(ctx context.Context) []string {
+	if exec.CommandContext(ctx, v.refloat, "management", "controller", "--leader-elect=false", "--help").Run() != nil {
+		return []string{"controller"} // an older build has it at the top
+	}
+	return []string{"management", "controller"}
+}
+
 func (f *fleet) run(ctx context.Context, v version, flags ...string) (*controller, error) {
 	if v.source != "" {
 		if err := f.addKinds(ctx, v); err != nil {
@@ -103,27 +111,26 @@ func (f *fleet) run(ctx context.Context, v version, flags ...string) (*controlle
 	if err != nil {
 		return nil, err
 	}
-	args := []string{"management", "controller", "--leader-elect=false", "--cache-dir", filepath.Join(f.work, "git")}
-	if exec.CommandContext(ctx, v.refloat, "management", "controller", "--leader-elect=false", "--help").Run() != nil {
-		args = args[1:] // an older build has the controller at the top
-	}
+	args := append(v.command(ctx), "--leader-elect=false", "--cache-dir", filepath.Join(f.work, "git"))
 	cmd := exec.CommandContext(ctx, v.refloat, append(args, flags...)...)
 	cmd.Env = []string{"PATH=" + os.Getenv("PATH"), "HOME=" + f.work, "KUBECONFIG=" + f.kubeconfig()}
 	cmd.Stdout, cmd.Stderr = log, log
 	if err := cmd.Start(); err != nil {
 		return nil, errors.Join(err, log.Close())
 	}
-	return &controller{cmd: cmd, log: log}, nil
+	return &controller{pid: cmd.Process.Pid, kill: func() error {
+		if err := cmd.Process.Signal(syscall.SIGKILL); err != nil && !errors.Is(err, os.ErrProcessDone) {
+			return err
+		}
+		_ = cmd.Wait() // it was killed
+		return log.Close()
+	}}, nil
 }
 
 // stop stops the process and returns its CPU time.
 func (c *controller) stop() (time.Duration, error) {
-	took, cpuErr := c.cpu()
-	if err := c.cmd.Process.Signal(syscall.SIGKILL); err != nil && !errors.Is(err, os.ErrProcessDone) {
-		return 0, err
-	}
-	_ = c.cmd.Wait() // it was killed
-	return took, errors.Join(cpuErr, c.log.Close())
+	took, err := c.cpu()
+	return took, errors.Join(err, c.kill())
 }
 
 // cpu returns the CPU time of the process and of its children, such as refloat-helper.
@@ -135,7 +142,7 @@ func (c *controller) cpu() (time.Duration, error) {
 	// See proc_pid_stat(5). The fields after the name in parentheses start with the third. The four
 	// times include those of children that have ended.
 	const parent, firstTime, lastTime, perSecond = 4 - 3, 14 - 3, 17 - 3, 100
-	pid, ticks := strconv.Itoa(c.cmd.Process.Pid), 0
+	pid, ticks := strconv.Itoa(c.pid), 0
 	for _, file := range files {
 		raw, _ := os.ReadFile(file) // other processes come and go
 		stat := string(raw)
@@ -155,19 +162,7 @@ func (c *controller) cpu() (time.Duration, error) {
 }
 
 // peak returns the peak memory of the process in MiB.
-func (c *controller) peak() (float64, error) {
-	raw, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", c.cmd.Process.Pid))
-	if err != nil {
-		return 0, err
-	}
-	for line := range strings.Lines(string(raw)) {
-		var kib float64
-		if n, _ := fmt.Sscanf(line, "VmHWM: %f kB", &kib); n == 1 {
-			return kib / 1024, nil
-		}
-	}
-	return 0, errors.New("the system does not say how much memory a process held")
-}
+func (c *controller) peak() (float64, error) { return peakOf(c.pid) }
 
 // buildOf builds the command of a commit in a directory.
 func buildOf(ctx context.Context, commit, dir string) (string, error) {

@@ -43,7 +43,7 @@ func (s *settings) versions(ctx context.Context) ([]version, func() error, error
 	now, err := built()
 	compared := []version{{refloat: now}}
 	if s.olderBuild != "" {
-		compared = append(compared, version{name: "older_", refloat: s.olderBuild})
+		compared = append(compared, version{name: "older_", refloat: s.olderBuild, source: s.olderSource})
 	} else if err == nil && s.older != "" {
 		fmt.Fprintf(os.Stderr, "building commit %s, for comparison\n", s.older)
 		var older string

@@ -18,7 +18,8 @@ import (
 
 type settings struct {
 	rounds, objects, finishedRuns, besideRuns, rebuildsAtOnce, chartObjects int
-	only, older, olderBuild, cases                                          string
+	only, older, olderBuild, olderSource, cases                             string
+	scale                                                                   scaleSettings
 }
 
 func main() {
@@ -31,7 +32,9 @@ func main() {
 	flag.IntVar(&s.chartObjects, "chart-objects", 1200, "objects of the chart that they share")
 	flag.StringVar(&s.older, "older", "ed788f7", "commit of Refloat that history and atonce are compared with; empty for none")
 	flag.StringVar(&s.olderBuild, "older-build", "", "a refloat command to compare with, instead of building the older commit")
-	flag.StringVar(&s.only, "only", "", "measure only apply, loss, history, atonce, preflight, points, try or page")
+	flag.StringVar(&s.olderSource, "older-source", "", "the checkout of that command, for its kinds")
+	flag.StringVar(&s.only, "only", "", "measure only apply, loss, history, atonce, preflight, points, try, page, overlays, rebuilds, starved, nights or shards")
+	s.scale.add()
 	flag.StringVar(&s.cases, "cases", "", "directory with the folder kube-prometheus, for the preflight, the recovery points and refloat try")
 	flag.Parse()
 	log.SetLogger(logr.Discard()) // controllers run in this process, too, and their logs are not needed
@@ -50,7 +53,7 @@ func run(ctx context.Context, out io.Writer, s settings) error {
 		measure func(context.Context, io.Writer, settings) error
 	}{
 		{"apply", benchApply}, {"loss", benchLoss}, {"history", benchHistory}, {"atonce", benchAtOnce}, {"preflight", benchPreflight}, {"points", benchPoints}, {"try", benchTry},
-		{"page", benchPage},
+		{"page", benchPage}, {"overlays", benchOverlays}, {"rebuilds", benchRebuilds}, {"starved", benchStarved}, {"nights", benchNights}, {"shards", benchShards},
 	} {
 		if s.only != "" && s.only != part.name {
 			continue

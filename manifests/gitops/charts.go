@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/yaml"
@@ -67,6 +68,9 @@ func (p ChartPin) key() pinKey { return pinKey{p.Repository, p.Name, p.Requested
 
 // Charts renders Helm charts for one expansion. It implements flux.Charts.
 type Charts struct {
+	// rendered is true once a chart was rendered.
+	rendered atomic.Bool
+
 	options ChartOptions
 	fetcher *helm.Fetcher
 	partial bool                      // skip charts that cannot be fetched: see Options.Partial

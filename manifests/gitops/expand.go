@@ -183,8 +183,11 @@ type Result struct {
 	// Private is the part of them that a reader of the repository cannot see.
 	Private *redact.Texts
 
-	// asked is nil if the result cannot be kept.
+	// asked and read are nil if the result cannot be kept.
 	asked *exchanges
+	read  *source.Reads
+	// templated is true if a chart was rendered.
+	templated bool
 }
 
 // Skipped is a definition that was not expanded.
@@ -204,7 +207,7 @@ type Skipped struct {
 // Expand renders paths of a snapshot and expands the definitions in them. The paths are those of
 // render.Render.
 func Expand(ctx context.Context, snap *source.Snapshot, paths []string, o Options) (*Result, error) {
-	given := o
+	given, snap := o, snap.Recording()
 	o.Bounds, o.Repository = o.Bounds.withDefaults(), o.Repository.With(snap.Origin)
 	if o.Partial { // what a run renders must not depend on the remotes of a directory
 		o.Repository.URLs = slices.Concat(o.Repository.URLs, snap.Aliases)
@@ -261,6 +264,7 @@ func Expand(ctx context.Context, snap *source.Snapshot, paths []string, o Option
 	noteSecrets(opened, result.Objects, d.given)
 	if elsewhere != nil {
 		result.Sources, result.OnlyCached, result.asked = elsewhere.Taken(), elsewhere.onlyCached, charts.asked
+		result.read, result.templated = readsOf(result, snap), charts.rendered.Load()
 	}
 	return result, nil
 }

@@ -32,6 +32,7 @@ func (f FrozenRelease) key() releaseKey { return releaseKey{f.Unit, f.Namespace,
 // renderOnce renders a release, unless an earlier expansion of the same commit froze its result. If
 // a second rendering differs, it keeps the result for later expansions.
 func (c *Charts) renderOnce(ctx context.Context, req helm.Request) (*helm.Result, error) {
+	c.rendered.Store(true)
 	key := releaseKey{req.Unit, req.Namespace, req.ReleaseName, req.Chart.String()}
 	if f, ok := c.given[key]; ok {
 		c.keep(f)

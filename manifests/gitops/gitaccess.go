@@ -101,7 +101,7 @@ func named(name string) source.Options {
 func (r *remotes) access(q flux.GitRequest) (source.Options, error) {
 	o := source.Options{
 		URL: q.URL, CacheDir: r.options.CacheDir, Submodules: q.Submodules,
-		Limits: r.options.Limits, Now: r.options.Now, Inputs: r.fetcher.Inputs,
+		Limits: r.options.Limits, Now: r.options.Now, Inputs: r.fetcher.Inputs, Memory: r.options.Own.Memory, Since: r.options.Own.Since,
 	}
 	var err error
 	if o.Verify, err = verification(q.Verify); err != nil {

@@ -3,16 +3,13 @@ package gitops
 import (
 	"context"
 	"fmt"
-	"reflect"
 	"slices"
+	"strings"
 	"sync"
-
-	"github.com/klauspost/compress/s2"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	cbor "k8s.io/apimachinery/pkg/runtime/serializer/cbor/direct"
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/packed"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/manifests/source"
 )
@@ -68,52 +65,68 @@ func (r *remotes) Pull(ctx context.Context, q flux.OCIReference) (*flux.OCIArtif
 	return got, err
 }
 
-// Kept is a Result that takes little memory. It contains Secrets, and is safe for concurrent use.
-type Kept struct {
-	// result has neither its inputs nor the content of its objects, which is compressed in contents.
-	result   Result
-	contents []byte
+// Packed is a Result that takes little memory. It contains Secrets, and is safe for concurrent use.
+type Packed struct {
+	// result has no objects.
+	result  Result
+	objects *packed.List
+	// generated is where Result.Generated begins in objects.
+	generated int
 }
 
-// Keep returns a copy of a result for Reuse. It returns nil if the same commit, options and sources might give
+// Pack returns a packed copy of the result.
+func (r *Result) Pack(pool *packed.Pool) *Packed {
+	p := &Packed{result: *r, objects: pool.Pack(slices.Concat(r.Objects, r.Generated)), generated: len(r.Objects)}
+	p.result.Objects, p.result.Generated = nil, nil
+	return p
+}
+
+// Unpack returns the result. Other results share its objects, so they must not be changed.
+func (p *Packed) Unpack() *Result {
+	r, objects := p.result, p.objects.Objects()
+	r.Objects, r.Generated = objects[:p.generated:p.generated], objects[p.generated:]
+	return &r
+}
+
+// Kept is a Result that can stand in for a later expansion.
+type Kept struct {
+	*Packed
+	// Steady is true if it is known that another expansion of the same inputs gives the same result.
+	Steady bool
+}
+
+// Keep returns a copy of a result for Reuse. It returns nil if the same files, options and sources might give
 // another result: with generated values, the time, remote files, or definitions that could not be expanded.
-func Keep(r *Result) *Kept {
-	if r.asked == nil || len(r.Frozen) > 0 || slices.ContainsFunc(r.Skipped, func(s Skipped) bool { return !s.Meant }) ||
+func Keep(r *Result, pool *packed.Pool) *Kept {
+	if r.asked == nil || r.read == nil || len(r.Frozen) > 0 || slices.ContainsFunc(r.Skipped, func(s Skipped) bool { return !s.Meant }) ||
 		slices.ContainsFunc(r.asked.all, func(e exchange) bool { return e.request == any(unrepeatable{}) }) {
 		return nil
 	}
-	objects := slices.Concat(r.Objects, r.Generated)
-	contents := make([]map[string]any, len(objects))
-	for i := range objects {
-		contents[i], objects[i].Unstructured = objects[i].Object, nil
-	}
-	plain, err := cbor.Marshal(contents) // unlike JSON, it keeps the types of numbers
-	var back []map[string]any
-	if err != nil || cbor.Unmarshal(plain, &back) != nil || !reflect.DeepEqual(contents, back) {
-		return nil
-	}
-	k := &Kept{result: *r, contents: slices.Clone(s2.EncodeBetter(nil, plain))}
-	k.result.Objects, k.result.Generated = objects[:len(r.Objects)], objects[len(r.Objects):]
+	// Only templates can call a function whose result varies.
+	templated := r.templated || slices.ContainsFunc(r.Units, func(u manifests.Unit) bool {
+		return u.Definition != manifests.ID{} && u.Definition.Kind != "Kustomization"
+	})
+	k := &Kept{Packed: r.Pack(pool), Steady: !templated && len(r.Generated) == 0}
 	k.result.Inputs, k.result.OnlyCached = nil, nil
 	return k
 }
 
-// Size estimates the memory that k takes, in bytes.
-func (k *Kept) Size() int {
+// Count adds k to a tally or removes it, and returns by how many bytes that changes the memory of all kept results.
+func (k *Kept) Count(tally *packed.Tally, added bool) int {
 	const perItem = 1 << 10
 	r := &k.result
-	items := 1 + len(r.Objects) + len(r.Generated) + len(r.Units) + len(r.Warnings) + len(r.asked.all)
-	return len(k.contents) + items*perItem + r.Confidential.Size() + r.Private.Size()
+	items := 1 + len(r.Units) + len(r.Warnings) + len(r.asked.all)
+	return tally.Count(k.objects, added) + items*perItem + r.read.Size() + r.Confidential.Size() + r.Private.Size()
 }
 
-// Reuse returns what Expand would, or nil if that may have changed. It makes each request of the expansion again,
-// and compares the answers. The caller must know that the snapshot, the paths and the options are the same,
-// except for the pins and for Inputs.
-func (k *Kept) Reuse(ctx context.Context, o Options) *Result {
+// Reuse returns what Expand would, or nil if that may have changed. It compares what the expansion has read of its
+// commit with the snapshot. Then it makes each other request again, and compares the answers. The caller must know
+// that the repository, the paths and the options are the same, except for the pins and for Inputs.
+func (k *Kept) Reuse(ctx context.Context, snap *source.Snapshot, o Options) *Result {
 	o.Bounds = o.Bounds.withDefaults()
 	charts := o.newCharts()
 	elsewhere := o.connect(charts)
-	if elsewhere == nil {
+	if elsewhere == nil || !k.result.read.SameIn(snap) {
 		return nil
 	}
 	for i, was := range k.result.asked.all {
@@ -129,20 +142,23 @@ func (k *Kept) Reuse(ctx context.Context, o Options) *Result {
 			return nil
 		}
 	}
-	r := k.result
-	var contents []map[string]any
-	if plain, err := s2.Decode(nil, k.contents); err != nil || cbor.Unmarshal(plain, &contents) != nil {
-		return nil
-	}
-	r.Objects, r.Generated = filled(r.Objects, contents), filled(r.Generated, contents[len(r.Objects):])
+	r := k.Unpack()
 	r.Inputs, r.OnlyCached = o.Inputs, elsewhere.onlyCached
-	return &r
+	return r
 }
 
-func filled(objects []manifests.Object, contents []map[string]any) (out []manifests.Object) {
-	for i, o := range objects {
-		o.Unstructured = &unstructured.Unstructured{Object: contents[i]}
-		out = append(out, o)
+// readsOf returns what a result depends on in a snapshot that records it. Messages and the names of hooks can have
+// the beginning of the commit's hash.
+func readsOf(r *Result, snap *source.Snapshot) *source.Reads {
+	texts := slices.Clone(r.Warnings)
+	for _, s := range r.Skipped {
+		texts = append(texts, s.Reason)
 	}
-	return out
+	for _, o := range r.Objects {
+		texts = append(texts, o.GetName())
+	}
+	if slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(text, fmt.Sprintf("%.7s", snap.Commit)) }) {
+		snap.UsesCommit()
+	}
+	return snap.Reads()
 }

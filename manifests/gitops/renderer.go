@@ -69,7 +69,7 @@ func (r *argoRenderer) Tree(ctx context.Context, q argocd.TreeRequest) (argocd.T
 // here returns the repository at the rendered commit.
 func (r *argoRenderer) here() argocd.Tree {
 	s := r.tool.snapshot
-	return argocd.Tree{FS: s.FS, URL: s.URL, Commit: s.Commit}
+	return argocd.Tree{FS: s.FS, URL: s.URL, Commit: s.Commit, UsesCommit: s.UsesCommit}
 }
 
 // fetch reads another repository and resolves the revision there.

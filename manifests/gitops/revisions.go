@@ -64,7 +64,7 @@ func (r *argoRenderer) standIn(q argocd.TreeRequest) (argocd.Tree, error) {
 // at returns another commit of the repository.
 func (r *argoRenderer) at(snap *source.Snapshot) argocd.Tree {
 	here := r.here()
-	if snap.Commit == here.Commit {
+	if here.UsesCommit(); snap.Commit == here.Commit {
 		return here
 	}
 	return argocd.Tree{FS: snap.FS, URL: here.URL, Commit: snap.Commit}

@@ -22,6 +22,9 @@ type jail struct {
 	overlay map[string][]byte
 	// turns are files of the overlay that have another content for each read.
 	turns map[string][][]byte
+	// abridged replaces files that are not in the overlay: see schemas.go.
+	abridged     map[string][]byte
+	needsSchemas bool
 }
 
 var _ filesys.FileSystem = (*jail)(nil)
@@ -113,11 +116,23 @@ func (j *jail) ReadFile(p string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+	content, err := j.content(name)
+	if len(j.abridged) > 0 && namesSchema(content) {
+		j.needsSchemas = true // kustomize ignores the error for some files
+		return nil, errSchemaNeeded
+	}
+	return content, err
+}
+
+func (j *jail) content(name string) ([]byte, error) {
 	if turns := j.turns[name]; len(turns) > 0 {
 		j.turns[name] = turns[1:]
 		return bytes.Clone(turns[0]), nil
 	}
 	if content, ok := j.overlay[name]; ok {
+		return bytes.Clone(content), nil
+	}
+	if content, ok := j.abridged[name]; ok {
 		return bytes.Clone(content), nil
 	}
 	content, err := j.r.read(name)

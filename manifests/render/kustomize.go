@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"path"
 	"runtime"
 	"strings"
@@ -20,14 +21,6 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 )
-
-// oneBuild is held while kustomize runs. kustomize stores the OpenAPI schema of a build in global
-// variables, so parallel builds corrupt each other.
-var oneBuild = make(chan struct{}, 1)
-
-// schemaDirty is true if the last build may have left its own schema behind, which would silently
-// change how later builds merge lists. Guarded by oneBuild.
-var schemaDirty bool
 
 // kustomize builds the kustomization of a directory.
 func (r *renderer) kustomize(ctx context.Context, unit, dir string) ([]manifests.Object, error) {
@@ -52,9 +45,22 @@ func (r *renderer) kustomize(ctx context.Context, unit, dir string) ([]manifests
 	if err != nil {
 		return nil, err
 	}
+	objects, err := r.built(ctx, pre, dir)
+	if err != nil && len(pre.abridged) > 0 && ctx.Err() == nil {
+		pre.abridged = nil
+		objects, err = r.built(ctx, pre, dir)
+	}
+	for _, o := range objects {
+		r.builtBy[o.Unstructured] = pre.root
+	}
+	return objects, r.suspectedFaults.explain(err)
+}
+
+// built builds a surveyed kustomization and converts its resources.
+func (r *renderer) built(ctx context.Context, pre *survey, dir string) ([]manifests.Object, error) {
 	built, err := r.build(ctx, pre, dir)
 	if err != nil {
-		return nil, r.suspectedFaults.explain(err)
+		return nil, err
 	}
 	resources := built.Resources()
 	if len(resources) > r.limits.Objects {
@@ -74,41 +80,36 @@ func (r *renderer) kustomize(ctx context.Context, unit, dir string) ([]manifests
 		})
 	}
 	_ = group.Wait()
-	for _, o := range objects {
-		r.builtBy[o.Unstructured] = pre.root
-	}
-	return objects, r.suspectedFaults.explain(joined(faults))
+	return objects, joined(faults)
 }
 
 // build runs kustomize. kustomize cannot be interrupted. When ctx ends, build returns, but the
-// kustomize build runs until it ends or reads another file, which fails. It holds oneBuild until
-// then, so there is never more than one.
+// kustomize build runs until it ends or reads another file, which fails. It keeps its turn until
+// then, so that such builds cannot pile up.
 func (r *renderer) build(ctx context.Context, pre *survey, dir string) (resmap.ResMap, error) {
-	select {
-	case oneBuild <- struct{}{}:
-	case <-ctx.Done():
+	turn, err := builds.begin(ctx, pre.customSchema, pre.large())
+	if err != nil {
 		return nil, fmt.Errorf("waiting for another kustomize build to end: %w", context.Cause(ctx))
 	}
+	files := &jail{ctx: ctx, r: r, overlay: pre.overlay, turns: maps.Clone(pre.charts.turns), abridged: pre.abridged}
 	type outcome struct {
 		built resmap.ResMap
 		err   error
 	}
 	done := make(chan outcome, 1)
 	go func() {
-		defer func() { <-oneBuild }()
+		defer turn()
 		var o outcome
-		if schemaDirty {
-			openapi.ResetOpenAPI()
-		}
 		if r.flux != nil && pre.customSchema {
 			openapi.Schema() // in Flux, a custom schema adds to the built-in one
 		}
-		schemaDirty = true // until the build succeeds
 		o.err = recovered(pre.root, func() (err error) {
-			o.built, err = krusty.MakeKustomizer(pre.options()).Run(&jail{ctx: ctx, r: r, overlay: pre.overlay, turns: pre.charts.turns}, inJail(dir))
+			o.built, err = krusty.MakeKustomizer(pre.options()).Run(files, inJail(dir))
 			return err
 		})
-		schemaDirty = pre.customSchema || o.err != nil
+		if files.needsSchemas {
+			o.err = errSchemaNeeded
+		}
 		done <- o
 	}()
 	select {
@@ -149,6 +150,9 @@ func (s *survey) object(res *resource.Resource) (manifests.Object, error) {
 	var content map[string]any
 	if err := utiljson.Unmarshal(text, &content); err != nil {
 		return manifests.Object{}, inputErrorf(s.root, 0, "kustomize built %s, which cannot be read: %s", res.CurId(), kustomizeReason(err.Error()))
+	}
+	if err := s.restore(content, text); err != nil {
+		return manifests.Object{}, err
 	}
 	o := manifests.Object{
 		Unstructured: &unstructured.Unstructured{Object: content},

@@ -8,6 +8,7 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+	"sync"
 
 	"go.yaml.in/yaml/v3"
 	"golang.org/x/sync/errgroup"
@@ -35,6 +36,11 @@ type survey struct {
 	// mergedSecrets are the names of the Secrets that generators merge into.
 	mergedSecrets []string
 
+	// abridged has files without their schemas, and schemas what the placeholders stand for: see schemas.go.
+	mu       sync.Mutex
+	abridged map[string][]byte
+	schemas  map[string]any
+
 	keepOrigin   bool // the user wants origin annotations
 	customSchema bool
 	sorts        bool
@@ -56,6 +62,7 @@ func (r *renderer) survey(ctx context.Context, unit, dir string) (*survey, error
 		r: r, unit: unit, dir: dir,
 		overlay: map[string][]byte{}, fetched: map[string]string{}, inflated: map[string]map[string]manifests.Object{}, lines: map[string]outline{},
 		visited: map[string]bool{}, names: map[string][]string{}, listed: map[string]bool{}, configs: map[string]bool{},
+		abridged: map[string][]byte{}, schemas: map[string]any{},
 	}
 	s.directory(ctx, dir, place{file: dir}, false)
 	if ctx.Err() != nil {
@@ -277,6 +284,9 @@ func (s *survey) outline(file string) (outline, error) {
 		var err error
 		if data, err = s.r.read(file); err != nil {
 			return o, err
+		}
+		if text := s.abridge(file, data); text != nil {
+			data = text
 		}
 	}
 	docs, err := s.r.documents(file, data)

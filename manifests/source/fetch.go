@@ -49,7 +49,7 @@ func newFetch(o Options) (*fetch, error) {
 	if err != nil {
 		return nil, fmt.Errorf("repository %s: %w", f.main().display, err)
 	}
-	f.packs = packCache{dir: o.CacheDir, url: f.main().identity, limits: o.Limits}
+	f.packs = packCache{dir: o.CacheDir, url: f.main().identity, limits: o.Limits, memory: o.Memory}
 	f.budget = &budget{bytes: o.Limits.PackBytes, modules: o.Limits.Submodules}
 	return f, nil
 }
@@ -149,12 +149,17 @@ func (f *fetch) from(ctx context.Context, r *remote) (fetched, error) {
 type lookup func(tip plumbing.Hash) *store
 
 func (f *fetch) read(ctx context.Context, r *remote) (fetched, error) {
+	done, err := f.turn(ctx, r)
+	if err != nil {
+		return fetched{}, err
+	}
+	defer done()
 	limits := f.Limits
 	limits.PackBytes = f.budget.bytes
-	cached := lookup(func(tip plumbing.Hash) *store { return f.packs.load(ctx, tip, f.budget) })
 	if r.local() {
-		if f.CacheDir == "" {
-			cached = nil
+		var cached lookup
+		if f.CacheDir != "" {
+			cached = func(tip plumbing.Hash) *store { return f.packs.load(ctx, tip, f.budget) }
 		}
 		got, err := fetchLocal(ctx, r, f.want, cached, limits)
 		if err != nil {
@@ -162,12 +167,17 @@ func (f *fetch) read(ctx context.Context, r *remote) (fetched, error) {
 		}
 		return f.keep(got, r)
 	}
-	got, err := r.download(ctx, f.want, cached, limits)
+	got, found, err := f.recalled(ctx, r)
+	if err == nil && !found {
+		got, err = f.download(ctx, r, limits)
+	}
 	if err != nil {
 		return fetched{}, err
 	}
-	if err := got.store.complete(ctx, got.commit); err != nil {
-		return fetched{}, fmt.Errorf("repository %s: commit %s is incomplete: %w", r.display, got.commit, err)
+	if got.pack != nil { // the cache checks its own
+		if err := got.store.complete(ctx, got.commit); err != nil {
+			return fetched{}, fmt.Errorf("repository %s: commit %s is incomplete: %w", r.display, got.commit, err)
+		}
 	}
 	return f.keep(got, r)
 }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"io"
 	"io/fs"
+	"path"
 	"time"
 
 	"github.com/go-git/go-git/v5/plumbing"
@@ -22,6 +23,7 @@ func (t *tree) find(op, name string, follow bool) (node, error) {
 	if !fs.ValidPath(name) {
 		return node{}, &fs.PathError{Op: op, Path: name, Err: fs.ErrInvalid}
 	}
+	t.reads.note(name, op, follow)
 	n, err := t.resolve(name, follow)
 	if err != nil {
 		return node{}, &fs.PathError{Op: op, Path: name, Err: err}
@@ -41,7 +43,7 @@ func (t *tree) Open(name string) (fs.File, error) {
 		if err != nil {
 			return nil, &fs.PathError{Op: "open", Path: name, Err: err}
 		}
-		return &openDir{info: t.info(n, name), name: name, entries: t.dirEntries(nodes)}, nil
+		return &openDir{info: t.info(n, name), name: name, entries: t.dirEntries(name, nodes)}, nil
 	}
 	content, err := t.content("open", name, n)
 	if err != nil {
@@ -86,7 +88,7 @@ func (t *tree) ReadDir(name string) ([]fs.DirEntry, error) {
 	if err != nil {
 		return nil, &fs.PathError{Op: "readdir", Path: name, Err: err}
 	}
-	return t.dirEntries(nodes), nil
+	return t.dirEntries(name, nodes), nil
 }
 
 // Stat implements fs.StatFS. It does not decompress the file.
@@ -133,10 +135,10 @@ func (t *tree) info(n node, name string) *fileInfo {
 	return &fileInfo{tree: t, node: n, name: name}
 }
 
-func (t *tree) dirEntries(nodes []node) []fs.DirEntry {
+func (t *tree) dirEntries(dir string, nodes []node) []fs.DirEntry {
 	entries := make([]fs.DirEntry, len(nodes))
 	for i, n := range nodes {
-		entries[i] = dirEntry{&fileInfo{tree: t, node: n, name: n.name}}
+		entries[i] = dirEntry{&fileInfo{tree: t, node: n, name: n.name}, dir}
 	}
 	return entries
 }
@@ -177,7 +179,10 @@ func (i *fileInfo) Mode() fs.FileMode {
 	return 0o444
 }
 
-type dirEntry struct{ info *fileInfo }
+type dirEntry struct {
+	info *fileInfo
+	dir  string
+}
 
 func (d dirEntry) Name() string      { return d.info.name }
 func (d dirEntry) IsDir() bool       { return d.info.IsDir() }
@@ -186,6 +191,7 @@ func (d dirEntry) String() string    { return fs.FormatDirEntry(d) }
 
 func (d dirEntry) Info() (fs.FileInfo, error) {
 	info := *d.info
+	info.tree.reads.note(path.Join(d.dir, info.name), "stat", false)
 	return &info, info.measure()
 }
 

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
+	"time"
 
 	"github.com/go-git/go-git/v5/plumbing/transport"
 	githttp "github.com/go-git/go-git/v5/plumbing/transport/http"
@@ -47,11 +48,27 @@ func (r *remote) httpTransport(limits Limits) (_ transport.Transport, closeIdle 
 	client := httpclient.NewClient(httpclient.Options{TLS: config, Proxy: proxy})
 	// The outer client decides about redirects.
 	client.HTTPClient.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	retry := client.CheckRetry
+	client.CheckRetry = func(ctx context.Context, response *http.Response, err error) (bool, error) {
+		if r.retryAfter = retryAfter(response); r.retryAfter > client.RetryWaitMax {
+			return false, nil // the caller gets the reason, instead of waiting for a time that can be hours
+		}
+		return retry(ctx, response, err)
+	}
 	outer := &http.Client{Transport: &boundedTransport{
 		next: &retryablehttp.RoundTripper{Client: client}, bytes: limits.PackBytes,
 	}}
 	options := &githttp.ClientOptions{RedirectPolicy: githttp.FollowInitialRedirects}
 	return githttp.NewClientWithOptions(outer, options), client.HTTPClient.CloseIdleConnections, nil
+}
+
+// retryAfter returns how long a server that gets too many requests wants none, up to five minutes; 0 for other
+// answers.
+func retryAfter(response *http.Response) time.Duration {
+	if response == nil || response.StatusCode != http.StatusTooManyRequests {
+		return 0
+	}
+	return min(max(retryablehttp.DefaultBackoff(time.Second, time.Second, 0, response), time.Second), 5*time.Minute)
 }
 
 // proxy returns the configured proxy; nil for the proxy of the environment.

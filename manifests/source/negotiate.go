@@ -21,19 +21,26 @@ import (
 
 // download fetches the wanted commit from a remote. If the server allows it, it fetches only this
 // commit, else the history of all branches and tags.
-func (r *remote) download(ctx context.Context, want target, cached lookup, limits Limits) (fetched, error) {
+func (f *fetch) download(ctx context.Context, r *remote, limits Limits) (_ fetched, err error) {
+	want, began := f.want, f.Now()
 	session, adv, err := r.open(ctx, limits)
+	f.remember(ctx, r, look{at: began, references: adv, err: err})
 	if err != nil {
 		return fetched{}, err
 	}
-	defer func() { _ = session.Close() }()
+	defer func() {
+		_ = session.Close()
+		if r.retryAfter > 0 { // some servers limit only downloads
+			f.remember(ctx, r, look{at: began, references: adv, err: err})
+		}
+	}()
 
 	if want.commit.IsZero() || want.byTag {
 		tip, ref, err := r.resolve(adv, want)
 		if err != nil {
 			return fetched{}, err
 		}
-		got := fetched{commit: tip, ref: ref, store: cached(tip)}
+		got := f.held(ctx, adv, tip, ref)
 		if got.store == nil {
 			got, err = r.single(ctx, session, adv, tip, ref, limits)
 		}

@@ -27,6 +27,10 @@ type Options struct {
 	// directory can read all of its content, with any credentials. Callers with several tenants
 	// must use a separate directory for each.
 	CacheDir string
+	// Memory shares work with other fetches; it may be nil. An answer of a remote is used again if it was asked
+	// for after Since. If Since is zero, the remote is always asked.
+	Memory *Memory
+	Since  time.Time
 	// Inputs records the commit and its submodules, or replays them; it may be nil. A replay needs Commit.
 	Inputs *inputs.Set
 	// Verify sets the signature check; nil for none.

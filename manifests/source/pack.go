@@ -24,7 +24,9 @@ func openPack(ctx context.Context, pack []byte, limits Limits) (*store, error) {
 	// The objects are still read after ctx has ended, so the reader does not use ctx.
 	file := packfile.NewPackfileWithCache(index, nil, newPackFile(context.Background(), pack),
 		cache.NewObjectLRU(deltaCacheBytes), 0)
-	return &store{object: file.Get, size: func(h plumbing.Hash) (int64, error) {
+	const expansion = 8 // of manifests, in the reader's cache
+	memory := 64<<10 + len(pack) + min(expansion*len(pack), int(deltaCacheBytes))
+	return &store{packBytes: int64(len(pack)), bytes: memory, object: file.Get, size: func(h plumbing.Hash) (int64, error) {
 		offset, err := file.FindOffset(h)
 		if err != nil {
 			return 0, err

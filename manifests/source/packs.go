@@ -23,6 +23,8 @@ import (
 type packCache struct {
 	dir, url string
 	limits   Limits
+	// memory has the packs that were opened last; it may be nil.
+	memory *Memory
 }
 
 const packSuffix = ".pack"
@@ -43,6 +45,14 @@ func (c packCache) load(ctx context.Context, commit plumbing.Hash, budget *budge
 		return nil
 	}
 	file := c.file(commit)
+	// The cache removes the least recently used packs first.
+	now := time.Now()
+	if os.Chtimes(file, now, now) == nil && c.memory != nil {
+		if st, found := c.memory.commits.Get(file); found && st.packBytes <= c.limits.PackBytes {
+			budget.bytes -= st.packBytes
+			return st
+		}
+	}
 	pack, err := readRegular(file, c.limits.PackBytes)
 	if err != nil {
 		return nil
@@ -61,10 +71,14 @@ func (c packCache) load(ctx context.Context, commit plumbing.Hash, budget *budge
 		return nil
 	}
 	budget.bytes -= int64(len(pack))
-	// The cache removes the least recently used packs first.
-	now := time.Now()
-	_ = os.Chtimes(file, now, now)
+	c.opened(file, st)
 	return st
+}
+
+func (c packCache) opened(file string, st *store) {
+	if c.memory != nil {
+		c.memory.commits.Add(file, st)
+	}
 }
 
 // readRegular returns the content of a regular file, if it is not too large.
@@ -97,6 +111,7 @@ func (c packCache) save(got fetched) error {
 	if err := c.saveRecord(got); err != nil {
 		return err
 	}
+	c.opened(file, got.store)
 	c.shrink(file)
 	return nil
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/go-git/go-git/v5/plumbing"
+	"github.com/go-git/go-git/v5/plumbing/protocol/packp"
 
 	"github.com/refloat-dev/refloat/internal/text"
 )
@@ -24,7 +25,9 @@ type Probed struct {
 // Probe asks the repository and each mirror where the wanted reference points. It downloads and
 // writes nothing. Each remote gets the time in each. An error means that the options are invalid.
 func Probe(ctx context.Context, o Options, each time.Duration) ([]Probed, error) {
-	o.CacheDir = ""
+	if o.Now == nil {
+		o.Now = time.Now
+	}
 	o.Limits = o.Limits.withDefaults()
 	f, err := newFetch(o)
 	if err != nil {
@@ -66,14 +69,34 @@ func (f *fetch) tip(ctx context.Context, r *remote) (plumbing.Hash, error) {
 		tip, _, err := r.resolveLocal(repo, storeOf(repo), f.want)
 		return tip, err
 	}
-	session, adv, err := r.open(ctx, f.Limits)
-	if err != nil {
+	adv, err := f.references(ctx, r)
+	if err != nil || pinned {
 		return plumbing.ZeroHash, err
-	}
-	defer func() { _ = session.Close() }()
-	if pinned {
-		return plumbing.ZeroHash, nil
 	}
 	tip, _, err := r.resolve(adv, f.want)
 	return tip, err
+}
+
+// references asks a remote for its references, unless the fetch accepts an earlier answer.
+func (f *fetch) references(ctx context.Context, r *remote) (*packp.AdvRefs, error) {
+	if l, found := f.recall(r); found { // without waiting for a download of another fetch
+		return l.references, l.err
+	}
+	if !f.Since.IsZero() {
+		done, err := f.turn(ctx, r)
+		if err != nil {
+			return nil, err
+		}
+		defer done()
+		if l, found := f.recall(r); found {
+			return l.references, l.err
+		}
+	}
+	began := f.Now()
+	session, adv, err := r.open(ctx, f.Limits)
+	f.remember(ctx, r, look{at: began, references: adv, err: err})
+	if err == nil {
+		_ = session.Close()
+	}
+	return adv, err
 }

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"net"
+	"net/http"
 	"strings"
 	"time"
 
@@ -52,7 +53,7 @@ func (r *remote) unreachable(err error) error {
 // interrupted distinguishes a broken connection from invalid data.
 func (r *remote) interrupted(err error, doing string) error {
 	var network net.Error
-	if errors.As(err, &network) {
+	if errors.As(err, &network) || r.retryAfter > 0 {
 		why, reason := diagnose(err)
 		return &manifests.UnreachableError{URL: r.display, Reason: doing + ": " + reason, Why: why}
 	}
@@ -86,7 +87,10 @@ func diagnose(err error) (manifests.Why, string) {
 		return manifests.Absent, strings.TrimRight(err.Error(), ": \n")
 	case errors.As(err, &status):
 		why := manifests.NoAnswer
-		if code := status.StatusCode(); code >= 400 && code < 500 && code != 408 && code != 429 {
+		if status.StatusCode() == http.StatusTooManyRequests {
+			return why, "it answered with status 429, because it gets too many requests"
+		}
+		if code := status.StatusCode(); code >= 400 && code < 500 && code != 408 {
 			why = manifests.Denied
 		}
 		return why, fmt.Sprintf("it answered with status %d", status.StatusCode())

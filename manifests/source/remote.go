@@ -9,6 +9,7 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/go-git/go-git/v5/plumbing/transport"
 )
@@ -22,6 +23,8 @@ type remote struct {
 	secrets  []string // must never be printed
 	// clearText is true if credentials would be sent unencrypted.
 	clearText bool
+	// retryAfter is set if the server answered that it gets too many requests.
+	retryAfter time.Duration
 }
 
 // scpLike matches user@host:path, without a slash before the colon.

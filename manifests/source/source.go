@@ -4,7 +4,8 @@
 //
 // A fetch is shallow (one commit, no history). With a cache directory, the pack of each fetched
 // commit is stored. A run that resumes after a crash then gets exactly the pinned commit, even if
-// the remote was rewritten or no longer exists. A branch or a tag is always asked for.
+// the remote was rewritten or no longer exists. A branch or a tag is asked for, unless Options.Since
+// accepts an earlier answer.
 //
 // Only Repository writes to a remote: it creates and deletes tags.
 //
@@ -54,6 +55,9 @@ type Snapshot struct {
 	// Warnings do not stop a run, for example about submodules that are not read or unencrypted
 	// credentials.
 	Warnings []string
+
+	// reads is set by Recording.
+	reads *recorder
 }
 
 // Reference returns the full name of Ref, if known. For the HEAD of a directory, it is the branch

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"sync"
+	"sync/atomic"
 
 	"github.com/go-git/go-git/v5/plumbing"
 	"github.com/go-git/go-git/v5/plumbing/filemode"
@@ -24,6 +25,11 @@ type store struct {
 	mu     sync.Mutex
 	object func(plumbing.Hash) (plumbing.EncodedObject, error)
 	size   func(plumbing.Hash) (int64, error)
+	// packBytes is the size of the pack, and bytes estimates the memory with the objects that were read.
+	packBytes int64
+	bytes     int
+	// opened is the last tree without submodules that was opened. A commit with many directories takes long to open.
+	opened atomic.Pointer[tree]
 }
 
 // read returns the content of an object. It returns an error if the type is different or the size

@@ -132,7 +132,7 @@ func (f *fetch) child(m module) (*fetch, error) {
 	if len(c.above) > maxModuleDepth {
 		return nil, fmt.Errorf("submodules are nested deeper than %d: %w", maxModuleDepth, ErrLimit)
 	}
-	c.packs = packCache{dir: f.CacheDir, url: c.main().identity, limits: f.Limits}
+	c.packs = packCache{dir: f.CacheDir, url: c.main().identity, limits: f.Limits, memory: f.Memory}
 	return c, nil
 }
 

@@ -32,8 +32,11 @@ type tree struct {
 	modules *modules
 	// warnings list entries of the tree that cannot be read.
 	warnings []string
+	commit   plumbing.Hash
+	// reads is set in a copy that records them.
+	reads *recorder
 
-	mu      sync.Mutex
+	mu      *sync.Mutex
 	folders map[plumbing.Hash][]node // sorted by name
 }
 
@@ -49,6 +52,9 @@ func (n node) isLink() bool      { return n.mode == filemode.Symlink }
 func (n node) isSubmodule() bool { return n.mode == filemode.Submodule }
 
 func newTree(st *store, commit plumbing.Hash, below *modules, limits Limits) (*tree, error) {
+	if t := st.opened.Load(); t != nil && below == nil && t.commit == commit && t.limits == limits {
+		return t, nil
+	}
 	c, err := st.commit(commit)
 	if err != nil {
 		return nil, err
@@ -59,7 +65,7 @@ func newTree(st *store, commit plumbing.Hash, below *modules, limits Limits) (*t
 	t := &tree{
 		store: st, limits: limits, time: c.Committer.When.UTC(), author: c.Author.Name,
 		root:    node{name: ".", mode: filemode.Dir, hash: c.TreeHash},
-		folders: map[plumbing.Hash][]node{}, modules: below,
+		folders: map[plumbing.Hash][]node{}, modules: below, commit: commit, mu: &sync.Mutex{},
 	}
 	if below != nil {
 		t.warnings = below.warnings
@@ -70,6 +76,9 @@ func newTree(st *store, commit plumbing.Hash, below *modules, limits Limits) (*t
 	}
 	if files > limits.Files {
 		return nil, fmt.Errorf("the tree contains more than %d files: %w", limits.Files, ErrLimit)
+	}
+	if below == nil {
+		st.opened.Store(t)
 	}
 	return t, nil
 }

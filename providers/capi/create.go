@@ -17,6 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/types"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -264,6 +265,9 @@ func paused(cluster Source) Source {
 func (c *Clusters) createOne(ctx context.Context, m *Manifests, src Source, stamp Stamp) (*unstructured.Unstructured, error) {
 	u := src.Object.DeepCopy()
 	mark(u, m.Name, stamp)
+	if u.GetKind() == clusterv1.ClusterKind {
+		u.SetLabels(labels.Merge(u.GetLabels(), c.Labels))
+	}
 	err := c.Client.Create(ctx, u, client.FieldOwner(m.manager))
 	if err == nil {
 		return u, nil

@@ -143,6 +143,9 @@ func (c *Clusters) claim(ctx context.Context, cluster *clusterv1.Cluster, stamp 
 	}
 	cluster.Annotations[AnnotationRun] = string(stamp.Run)
 	cluster.Annotations[AnnotationEpoch] = strconv.FormatInt(stamp.Epoch, 10)
+	for name, value := range c.Labels {
+		metav1.SetMetaDataLabel(&cluster.ObjectMeta, name, value)
+	}
 	return c.Destroyer.Patch(ctx, cluster, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}))
 }
 

@@ -81,6 +81,8 @@ type Clusters struct {
 	CA []byte
 	// Records returns what runs on this management cluster recorded about a Cluster. It can be nil.
 	Records Records
+	// Labels are given to a Cluster with each new stamp. They can be nil.
+	Labels map[string]string
 	// Home is the management cluster that Refloat runs on, if this is another one. Home is never a
 	// target either. See Elsewhere.
 	Home *Clusters

@@ -73,7 +73,7 @@ func keyOf(envelope []byte) string {
 // twice. On the cluster of a failed run, it also updates what that run applied.
 func (r *Reconciler) beginApply(_ context.Context, o recovery.Observation) error {
 	run := o.Run
-	m, err := work.Result[*rendering.Result](r.work, work.RenderKey(run.UID))
+	m, err := rendering.Unpacked(r.work, run.UID)
 	if err != nil {
 		return err
 	}
@@ -118,7 +118,7 @@ func (r *Reconciler) recordWaves(ctx context.Context, o recovery.Observation) er
 // disappear.
 func (r *Reconciler) beginVerify(_ context.Context, o recovery.Observation) error {
 	run := o.Run
-	m, err := work.Result[*rendering.Result](r.work, work.RenderKey(run.UID))
+	m, err := rendering.Unpacked(r.work, run.UID)
 	if err != nil {
 		return err
 	}

@@ -49,7 +49,7 @@ func (r *Reconciler) startUnrecorded(ctx context.Context, run *v1alpha1.Recovery
 
 // assemble creates the cluster. Nothing may be in its place.
 func (r *Reconciler) assemble(ctx context.Context, o recovery.Observation) error {
-	m, err := work.Result[*rendering.Result](r.work, work.RenderKey(o.Run.UID))
+	m, err := rendering.Summary(r.work, o.Run.UID)
 	if err != nil {
 		return err
 	}
@@ -219,7 +219,7 @@ func (r *Reconciler) outgoingManifests(run *v1alpha1.RecoveryRun) (*capi.Manifes
 	if recovery.CleaningUp(run) || recovery.FailsOver(run) {
 		return nil, nil
 	}
-	m, err := work.Result[*rendering.Result](r.work, work.RenderKey(run.UID))
+	m, err := rendering.Summary(r.work, run.UID)
 	if err != nil {
 		return nil, err
 	}

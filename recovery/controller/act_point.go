@@ -44,7 +44,7 @@ func (r *Reconciler) beginPoint(run *v1alpha1.RecoveryRun) {
 }
 
 func (r *Reconciler) storePoint(ctx context.Context, run *v1alpha1.RecoveryRun) (string, error) {
-	m, err := work.Result[*rendering.Result](r.work, work.RenderKey(run.UID))
+	m, err := rendering.Unpacked(r.work, run.UID)
 	if err != nil { // another process verified the cluster
 		if m, err = r.renderer.Render(ctx, run, run.Status.Pinned.Commit); err != nil {
 			return "", fmt.Errorf("render commit %s again: %w", short(run.Status.Pinned.Commit), err)

@@ -25,8 +25,17 @@ import (
 
 func (r *Reconciler) beginPreflight(run *v1alpha1.RecoveryRun) {
 	r.work.Begin(work.PhaseKey(run.UID, v1alpha1.PhasePreflight), client.ObjectKeyFromObject(run), func(ctx context.Context, _ func(work.Progress)) (any, error) {
-		return r.checker.Check(ctx, run)
+		return packed(r.checker.Check(ctx, run))
 	})
+}
+
+// packed packs the manifests of findings, which stay in memory for the whole run.
+func packed(f *preflight.Findings, err error) (*preflight.Findings, error) {
+	if f != nil && f.Manifests != nil {
+		f.Packed = f.Manifests.Pack()
+		f.Manifests = f.Packed.Summary()
+	}
+	return f, err
 }
 
 func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation) error {
@@ -51,7 +60,7 @@ func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation
 	if err != nil {
 		return err
 	}
-	r.work.Put(work.RenderKey(o.Run.UID), f.Manifests)
+	r.work.Put(work.RenderKey(o.Run.UID), f.Packed)
 	stored, err := r.storeInterim(ctx, o)
 	if err != nil {
 		return err
@@ -107,7 +116,7 @@ func pinRendering(p *v1alpha1.PinnedInputs, f *preflight.Findings, drill bool) {
 	}
 	p.Origin, p.ImageTags, p.HasFallback = rendered.Origin, f.Tags, f.HasFallback
 	f.Manifests.PinSources(p)
-	p.Objects, p.Waves = int32(len(rendered.State)), int32(rendered.Waves)
+	p.Objects, p.Waves = int32(f.Packed.Objects()), int32(rendered.Waves)
 	if !rendered.CommitTime.IsZero() {
 		at := metav1.NewTime(rendered.CommitTime)
 		p.CommitTime = &at
@@ -150,12 +159,12 @@ func (r *Reconciler) pinFound(ctx context.Context, f *preflight.Findings) error 
 // result.
 func (r *Reconciler) previewAgain(_ context.Context, o recovery.Observation) error {
 	key := work.PreviewKey(o.Run.UID)
-	m, err := work.Result[*rendering.Result](r.work, work.RenderKey(o.Run.UID))
+	m, err := rendering.Unpacked(r.work, o.Run.UID)
 	if err != nil {
 		return err
 	}
 	r.work.Begin(key, client.ObjectKeyFromObject(o.Run), func(ctx context.Context, _ func(work.Progress)) (any, error) {
-		return r.checker.CheckAgain(ctx, o.Run, m)
+		return packed(r.checker.CheckAgain(ctx, o.Run, m))
 	})
 	return nil
 }
@@ -214,13 +223,13 @@ func (r *Reconciler) beginPrepare(run *v1alpha1.RecoveryRun) {
 		if err != nil {
 			return nil, err
 		}
-		return m, nil
+		return m.Pack(), nil
 	})
 }
 
 // recordRender pins manifests that differ from those of the preflight.
 func (r *Reconciler) recordRender(ctx context.Context, o recovery.Observation) error {
-	m, err := work.Result[*rendering.Result](r.work, work.RenderKey(o.Run.UID))
+	m, err := rendering.Unpacked(r.work, o.Run.UID)
 	if err != nil {
 		return err
 	}

@@ -12,7 +12,6 @@ import (
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
-	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/engine"
 )
 
@@ -26,7 +25,7 @@ func (r *Reconciler) writeBootstrapSecrets(ctx context.Context, o recovery.Obser
 		return err
 	}
 	if len(saved) > 0 {
-		m, err := work.Result[*rendering.Result](r.work, work.RenderKey(o.Run.UID))
+		m, err := rendering.Unpacked(r.work, o.Run.UID)
 		if err != nil {
 			return err
 		}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/failover"
 )
 
@@ -21,14 +22,15 @@ func (r *Reconciler) actionTable() map[recovery.Action]action { //nolint:funlen 
 		recovery.RememberRequest: plain(r.history.RememberRequest),
 		recovery.AddFinalizer:    plain(r.addFinalizer),
 		recovery.TakeLock:        plain(r.locks.Take),
+		recovery.AssignShard:     plain(r.assignShard),
 		recovery.Start:           plain(r.start),
 		recovery.Claim:           plain(r.takeOver),
 		recovery.Suspend:         plain(r.suspend),
 		recovery.Resume:          plain(r.resume),
-		recovery.Preflight:       begin(r.beginPreflight),
+		recovery.Preflight:       r.admitted(ofPhase, begin(r.beginPreflight)),
 		recovery.RecordPreflight: plain(r.recordPreflight),
 		recovery.TakeApproval:    r.takeApproval,
-		recovery.Prepare:         begin(r.beginPrepare),
+		recovery.Prepare:         r.admitted(ofRun(work.RenderKey), begin(r.beginPrepare)),
 		recovery.RecordRender:    plain(r.recordRender),
 		recovery.Advance:         r.advance,
 
@@ -40,7 +42,7 @@ func (r *Reconciler) actionTable() map[recovery.Action]action { //nolint:funlen 
 		recovery.AwaitSlot:      r.awaitSlot,
 		recovery.TakeSlot:       r.budgets.TakeSlot,
 		recovery.EndWait:        r.record(recovery.RecordTurn),
-		recovery.PreviewLoss:    plain(r.previewAgain),
+		recovery.PreviewLoss:    r.admitted(ofRun(work.PreviewKey), plain(r.previewAgain)),
 		recovery.RecordPreview:  plain(r.recordPreview),
 		recovery.KeepCA:         plain(r.keepCA),
 		recovery.SuspendOwners:  plain(r.suspendOwners),
@@ -61,9 +63,9 @@ func (r *Reconciler) actionTable() map[recovery.Action]action { //nolint:funlen 
 		recovery.PinTarget:             plain(r.pinFoundTarget),
 		recovery.PinSystem:             plain(r.pinSystem),
 		recovery.WriteBootstrapSecrets: plain(r.writeBootstrapSecrets),
-		recovery.Apply:                 plain(r.beginApply),
+		recovery.Apply:                 r.admitted(ofPhase, plain(r.beginApply)),
 		recovery.RecordWaves:           plain(r.recordWaves),
-		recovery.Verify:                plain(r.beginVerify),
+		recovery.Verify:                r.admitted(ofPhase, plain(r.beginVerify)),
 		recovery.RecordVerification:    plain(r.recordVerification),
 		recovery.MarkApplied:           plain(r.markApplied),
 
@@ -93,7 +95,7 @@ func (r *Reconciler) actionTable() map[recovery.Action]action { //nolint:funlen 
 		recovery.ResumeOwners:      plain(r.resumeOwners),
 		recovery.StoreReport:       plain(r.history.StoreFinal),
 		recovery.ArchiveReport:     begin(r.beginArchive),
-		recovery.StorePoint:        begin(r.beginPoint),
+		recovery.StorePoint:        r.admitted(ofRun(work.PointKey), begin(r.beginPoint)),
 		recovery.RecordStoredPoint: plain(r.recordPoint),
 		recovery.Finish:            plain(r.finish),
 		recovery.InformPlan:        plain(r.history.InformPlan),

@@ -21,7 +21,10 @@ func (r *Reconciler) takeOver(ctx context.Context, o recovery.Observation) error
 // too.
 func (r *Reconciler) claim(ctx context.Context, o recovery.Observation) (*v1alpha1.RecoveryRun, error) {
 	epoch := decide.NextEpoch(o)
-	claimed, err := r.updated(ctx, o, func(run *v1alpha1.RecoveryRun, _ time.Time) { run.Status.Epoch = epoch })
+	claimed, err := r.updated(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) {
+		run.Status.Epoch = epoch
+		recovery.RecordAdmitted(run, now)
+	})
 	if err != nil {
 		return nil, err
 	}

@@ -13,6 +13,7 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/utils/clock"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
@@ -23,6 +24,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/point"
 	"github.com/refloat-dev/refloat/recovery/queue"
+	"github.com/refloat-dev/refloat/recovery/shard"
 )
 
 // Options are the settings of the controller.
@@ -59,6 +61,12 @@ type Options struct {
 	MaxConcurrent int
 	// Limits is how many runs may work at a time before scheduled ones wait.
 	Limits queue.Limits
+	// Memory is for the work of all runs together, in bytes; 0 for no limit. More work waits for its turn.
+	Memory int
+	// Role is that of the process among shards. A coordinator reads their Leases in ShardLeasesIn with ShardLeases.
+	Role          shard.Role
+	ShardLeases   client.Reader
+	ShardLeasesIn string
 	// System is the controller's own namespace. Its holds can apply everywhere. Empty for none.
 	System string
 	// Demand is the approval that every deletion needs; nil if the plans decide.

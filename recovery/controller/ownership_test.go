@@ -33,7 +33,7 @@ func (w *world) checked(name string) recoverability.Verdict {
 	w.t.Helper()
 	plan := &v1alpha1.RecoveryPlan{}
 	w.must(w.store.Store.Get(w.t.Context(), client.ObjectKey{Namespace: namespace, Name: name}, plan))
-	return recoverability.Judge(w.r.checker.Evaluate(w.t.Context(), plan))
+	return recoverability.Judge(w.r.checker.Evaluate(w.t.Context(), plan, time.Time{}))
 }
 
 // refusedBoth checks that refloat check reports what a run then refuses, and that nothing is deleted.

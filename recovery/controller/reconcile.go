@@ -65,6 +65,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 			r.work.DropNamed(request.NamespacedName)
 			return ctrl.Result{}, nil
 		}
+		if errors.Is(err, observe.ErrElsewhere) {
+			return ctrl.Result{}, r.elsewhere(ctx, o)
+		}
 		if err != nil {
 			return ctrl.Result{}, r.unobserved(ctx, o, err)
 		}
@@ -163,6 +166,12 @@ func (r *Reconciler) instead(ctx context.Context, o recovery.Observation, next r
 func (r *Reconciler) wait(ctx context.Context, o recovery.Observation, d recovery.Decision) (ctrl.Result, error) {
 	run := o.Run.DeepCopy()
 	again := d.Again
+	if d.Reason != v1alpha1.ReasonNoMemory {
+		r.work.Decline(run.UID)
+	}
+	if role := r.observer.Role; role.IsShard() || role.Coordinates() && d.Reason == v1alpha1.ReasonLocked {
+		again = sooner(again, lookAcrossShards)
+	}
 	if elsewhere := failover.AgainElsewhere(run); elsewhere > 0 {
 		again = sooner(again, elsewhere)
 	}

@@ -432,7 +432,7 @@ func (t *team) carryOut(file *v1alpha1.RecoveryRun) {
 	if plan == nil {
 		return
 	}
-	checked := recoverability.Judge(t.r.checker.Evaluate(t.t.Context(), plan))
+	checked := recoverability.Judge(t.r.checker.Evaluate(t.t.Context(), plan, time.Time{}))
 	existed := t.live(plan.Spec.Cluster.Name) != nil
 	run := t.drive(file)
 	for uid, cluster := range before {

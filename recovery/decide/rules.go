@@ -35,7 +35,7 @@ func whenFinished(o recovery.Observation) *recovery.Decision {
 	return &recovery.Decision{Action: recovery.Rest}
 }
 
-// whenQueued takes the steps up to the start: an entry in the plan, the finalizer, the lock, then
+// whenQueued takes the steps up to the start: an entry in the plan, the finalizer, the lock, the shard, then
 // the copy of the plan.
 func whenQueued(o recovery.Observation) *recovery.Decision {
 	if o.Run.Status.StartedAt != nil {
@@ -61,19 +61,26 @@ func whenQueued(o recovery.Observation) *recovery.Decision {
 		return &recovery.Decision{Action: recovery.AddFinalizer}
 	case notItsTurn(o).Waiting != "" && o.Lock.State != recovery.LockMine:
 		return new(notItsTurn(o))
+	}
+	return new(lockAndStart(o))
+}
+
+func lockAndStart(o recovery.Observation) recovery.Decision {
+	switch {
 	case o.Lock.State == recovery.LockFree:
-		return &recovery.Decision{Action: recovery.TakeLock}
+		return recovery.Decision{Action: recovery.TakeLock}
 	case o.Lock.State == recovery.LockUnreadable:
-		d := recovery.Failed(o, lockUnreadable(o))
-		return &d
+		return recovery.Failed(o, lockUnreadable(o))
 	case o.Lock.State == recovery.LockTaken:
 		until := latestStart(o.Run)
-		return &recovery.Decision{
+		return recovery.Decision{
 			Action: recovery.Wait, Reason: v1alpha1.ReasonLocked, Holder: o.Lock.Holder, Waiting: fmt.Sprintf("run %s on cluster %s", o.Lock.Holder, o.Lock.Cluster),
 			Until: until, Again: max(until.Sub(o.Now), time.Second),
 		}
+	case o.Shard.Relabel:
+		return recovery.Decision{Action: recovery.AssignShard}
 	}
-	return &recovery.Decision{Action: recovery.Start}
+	return recovery.Decision{Action: recovery.Start}
 }
 
 // accept refuses a run that repeats an earlier one or cannot be wanted now, and stores a new one in
@@ -94,11 +101,18 @@ func accept(o recovery.Observation) *recovery.Decision {
 	return nil
 }
 
+// aheadPerLook lets a run far back in a queue update its position less often. Otherwise the writes for a fleet
+// would grow with the square of its size.
+const aheadPerLook = 25
+
 // notItsTurn returns what a run has to wait for before it may start. Waiting is empty if it may.
 func notItsTurn(o recovery.Observation) recovery.Decision {
 	d, _ := gates.AfterOthers(o)
+	if o.Shard.Missing != "" {
+		d = recovery.Decision{Reason: v1alpha1.ReasonNoController, Waiting: o.Shard.Missing}
+	}
 	d.Action, d.Waiting, d.Until = recovery.Wait, cmp.Or(d.Waiting, gates.HeldInQueue(o), o.Behind), latestStart(o.Run)
-	d.Again = min(recovery.LookInQueue, max(d.Until.Sub(o.Now), time.Second))
+	d.Again = min(recovery.LookInQueue*time.Duration(1+o.Ahead/aheadPerLook), max(d.Until.Sub(o.Now), time.Second))
 	return d
 }
 
@@ -273,7 +287,7 @@ func ReportGivenUp(o recovery.Observation) bool {
 // still an end. Pass a failed action as a Wait.
 func WhenLate(o recovery.Observation, d recovery.Decision) *recovery.Decision {
 	deadline := recovery.Deadline(o.Run)
-	if deadline.IsZero() || o.Now.Before(deadline) || !begins(o, d.Action) || standsStill(o.Run) {
+	if deadline.IsZero() || o.Now.Before(deadline) || !begins(o, d.Action) || standsStill(o.Run) || recovery.Pauses(d.Reason) {
 		return nil
 	}
 	current := recovery.Current(o.Run)

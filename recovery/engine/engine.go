@@ -18,6 +18,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/inputs"
 	"github.com/refloat-dev/refloat/manifests/lint"
+	"github.com/refloat-dev/refloat/manifests/packed"
 	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
@@ -99,8 +100,9 @@ type Rendered struct {
 	Confidential *redact.Texts
 	// Read has what was read besides the inputs of expanded.
 	Read *inputs.Set
-	// expanded keeps the rendering in memory, so that other runs can share it.
+	// expanded is the rendering before the changes for a run.
 	expanded *gitops.Result
+	pool     *packed.Pool
 	// given are the bootstrap Secrets, and ignore are the findings that the repository ignores, for Lint.
 	given  []gitops.BootstrapSecret
 	ignore []lint.Ignore

@@ -20,6 +20,13 @@ type Access struct {
 	Verify *source.Verify
 }
 
+// fetchOptions shares what the engine has fetched for other requests.
+func (e *engine) fetchOptions(request RenderRequest) source.Options {
+	o := fetchOptions(request, e.CacheDir, e.Clock.Now)
+	o.Memory, o.Since = e.git, request.Since
+	return o
+}
+
 // fetchOptions returns the options to fetch a request's source. Each namespace has its own cache,
 // so that it cannot read what only another one has credentials for.
 func fetchOptions(request RenderRequest, cacheDir string, now func() time.Time) source.Options {

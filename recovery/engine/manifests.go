@@ -18,6 +18,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/helper"
+	"github.com/refloat-dev/refloat/internal/memo"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/apply"
@@ -27,6 +28,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/inputs"
 	"github.com/refloat-dev/refloat/manifests/order"
+	"github.com/refloat-dev/refloat/manifests/packed"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/manifests/source"
@@ -68,13 +70,15 @@ func New(o Options) Engine {
 	if o.Log.GetSink() == nil {
 		o.Log = logr.Discard()
 	}
-	return &engine{Options: o, shared: newSharing(), kept: newKeeping(mostKept), seen: helm.NewSeen()}
+	return &engine{Options: o, shared: newSharing(), kept: newKeeping(mostKept), seen: helm.NewSeen(), git: source.NewMemory(), pool: packed.NewPool()}
 }
 
 type engine struct {
 	Options
 	shared *sharing
-	kept   *keeping
+	kept   *memo.Cache[sharedKey, *gitops.Kept]
+	git    *source.Memory
+	pool   *packed.Pool
 	seen   *helm.Seen
 }
 
@@ -84,7 +88,7 @@ const maxAuthor = 200
 // Render implements Engine.
 func (e *engine) Render(ctx context.Context, request RenderRequest) (*Rendered, error) {
 	src := request.Source
-	o := fetchOptions(request, e.CacheDir, e.Clock.Now)
+	o := e.fetchOptions(request)
 	o.Inputs = request.newInputs()
 	snapshot, err := source.Fetch(ctx, o)
 	var unreachable *manifests.UnreachableError
@@ -153,7 +157,7 @@ func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request 
 		Digest: state.Digest, ClusterDigest: digest, RebuildDigest: expanded.Digest + "/" + cluster.liveDigest,
 		Cluster: made, Live: cluster.Live, Directories: directories, State: state.Objects, Units: state.Units, Charts: state.Charts, Frozen: state.Frozen, Sources: state.Sources,
 		Waves: len(graph.Waves), BootstrapSecretNamespaces: request.BootstrapSecretNamespaces, KnownKinds: request.KnownKinds,
-		Warnings: append(append(snapshot.Warnings, state.Warnings...), graph.Warnings...), Drilled: drilled, Confidential: state.Confidential, expanded: expanded,
+		Warnings: append(append(snapshot.Warnings, state.Warnings...), graph.Warnings...), Drilled: drilled, Confidential: state.Confidential, expanded: expanded, pool: e.pool,
 		OnlyCached: state.OnlyCached, Stuck: state.Private.ScrubError(graph.Stuck(gitops.IDs(request.BootstrapSecrets))),
 	}
 	r.configure(snapshot)
@@ -190,7 +194,7 @@ func (e *engine) expand(ctx context.Context, snapshot *source.Snapshot, request 
 	if err != nil {
 		return nil, err
 	}
-	return e.shared.expand(ctx, of, request.Commit != "", func() (*gitops.Result, error) {
+	return e.shared.expand(ctx, of, func() (*gitops.Result, error) {
 		return e.expandOrReuse(ctx, snapshot, request, kubernetes)
 	})
 }
@@ -221,7 +225,7 @@ func (e *engine) expandOptions(request RenderRequest, kubernetes string, read *i
 		// Namespace names contain no dot, so this path is not a namespace's commit cache.
 		helm.CacheDir = filepath.Join(e.CacheDir, "charts.cache", request.Namespace)
 	}
-	own := fetchOptions(request, e.CacheDir, e.Clock.Now)
+	own := e.fetchOptions(request)
 	var screen *gitops.Screen
 	if e.Partial {
 		screen = &gitops.Screen{Trusted: e.Trusted}

@@ -17,7 +17,7 @@ import (
 
 // Probe implements Engine.
 func (e *engine) Probe(ctx context.Context, request RenderRequest, each time.Duration) ([]source.Probed, error) {
-	answers, err := source.Probe(ctx, fetchOptions(request, "", e.Clock.Now), each)
+	answers, err := source.Probe(ctx, e.fetchOptions(request), each)
 	if err != nil {
 		return nil, InputFault(v1alpha1.ReasonRepositoryUnusable, err)
 	}

@@ -1,6 +1,8 @@
 package engine
 
 import (
+	"time"
+
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -21,6 +23,8 @@ type RenderRequest struct {
 	Commit string
 	// Ref is the reference that led to Commit, if known. Definitions that name it get that commit.
 	Ref string
+	// Since is as in source.Options: the result has each commit that was pushed before this time. Zero means now.
+	Since time.Time
 	// ClusterPath is rendered with the variables ${CLUSTER_NAME} and ${NAMESPACE}.
 	ClusterPath, ClusterName, Namespace string
 	// PlannedName is the cluster's name in the plan. The cluster of a drill has another one.
@@ -53,7 +57,8 @@ type RenderRequest struct {
 	Frozen []gitops.FrozenRelease
 	// Sources are other repositories and artifacts that are pinned.
 	Sources []gitops.SourcePin
-	// Confirm also asks the other repositories whose commit is in the cache, and reuses no kept rendering.
+	// Confirm also asks the other repositories whose commit is in the cache. It reuses a kept rendering only if that
+	// is known to be the same each time.
 	Confirm bool
 	// OnlyForLint skips the units that cannot be read, and does not order the objects. Only Lint can use the result.
 	OnlyForLint bool

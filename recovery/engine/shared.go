@@ -7,17 +7,14 @@ import (
 	"errors"
 	"fmt"
 	"sync"
-	"weak"
 
 	"github.com/refloat-dev/refloat/manifests/gitops"
 )
 
-// sharing lets runs with the same inputs share one rendering, because plans often use the same
-// commit. A rendering is shared only while a run uses it, and must not be changed.
+// sharing lets runs that need the same rendering at the same time wait for one. It must not be changed.
 type sharing struct {
 	mu     sync.Mutex
 	coming map[sharedKey]*coming
-	kept   map[sharedKey]weak.Pointer[gitops.Result]
 }
 
 // sharedKey identifies a rendering. It is a digest, because the inputs include Secrets and
@@ -34,7 +31,7 @@ type coming struct {
 var errOwn = errors.New("the manifests have values that are generated for each cluster")
 
 func newSharing() *sharing {
-	return &sharing{coming: map[sharedKey]*coming{}, kept: map[sharedKey]weak.Pointer[gitops.Result]{}}
+	return &sharing{coming: map[sharedKey]*coming{}}
 }
 
 func inputsOf(request RenderRequest, commit, kubernetes string) (sharedKey, error) {
@@ -53,16 +50,12 @@ func inputsOf(request RenderRequest, commit, kubernetes string) (sharedKey, erro
 	return sha256.Sum256(text), nil
 }
 
-// expand renders once for all callers with the same inputs. pinned is true when the result will be
-// the same later.
-func (s *sharing) expand(ctx context.Context, of sharedKey, pinned bool, do func() (*gitops.Result, error)) (*gitops.Result, error) {
+// expand renders once for all callers with the same inputs.
+func (s *sharing) expand(ctx context.Context, of sharedKey, do func() (*gitops.Result, error)) (*gitops.Result, error) {
 	for {
-		kept, other, own := s.enter(of)
-		switch {
-		case kept != nil:
-			return kept, nil
-		case own != nil:
-			return s.lead(of, own, pinned, do)
+		other, own := s.enter(of)
+		if own != nil {
+			return s.lead(of, own, do)
 		}
 		select {
 		case <-ctx.Done():
@@ -79,35 +72,23 @@ func (s *sharing) expand(ctx context.Context, of sharedKey, pinned bool, do func
 	}
 }
 
-// enter returns a finished rendering or one in progress. Otherwise own is a new one that the caller
-// must render.
-func (s *sharing) enter(of sharedKey) (kept *gitops.Result, other, own *coming) {
+// enter returns a rendering in progress. Otherwise own is a new one that the caller must render.
+func (s *sharing) enter(of sharedKey) (other, own *coming) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if kept = s.kept[of].Value(); kept != nil {
-		return kept, nil, nil
-	}
 	if other = s.coming[of]; other != nil {
-		return nil, other, nil
+		return other, nil
 	}
 	own = &coming{done: make(chan struct{}), err: context.Canceled} // the result if rendering panics
 	s.coming[of] = own
-	return nil, nil, own
+	return nil, own
 }
 
-func (s *sharing) lead(of sharedKey, own *coming, pinned bool, do func() (*gitops.Result, error)) (*gitops.Result, error) {
+func (s *sharing) lead(of sharedKey, own *coming, do func() (*gitops.Result, error)) (*gitops.Result, error) {
 	defer func() {
 		s.mu.Lock()
 		defer s.mu.Unlock()
 		delete(s.coming, of)
-		for old, state := range s.kept {
-			if state.Value() == nil {
-				delete(s.kept, old)
-			}
-		}
-		if own.err == nil && (pinned || len(own.result.Charts)+len(own.result.Sources) == 0) {
-			s.kept[of] = weak.Make(own.result)
-		}
 		close(own.done)
 	}()
 	result, err := do()

@@ -54,6 +54,8 @@ const (
 	ofSchedule   = "schedule"
 	ofProvider   = "provider"
 	ofController = "controller"
+	// ofNamespace has no limit. It only counts, so that namespaces take turns.
+	ofNamespace = "namespace"
 )
 
 // limited is a queue and how many of its runs work at a time; 0 for no limit.
@@ -63,8 +65,8 @@ type limited struct {
 }
 
 // queues returns the queues of a run, the narrowest first.
-func (l Limits) queues(run *v1alpha1.RecoveryRun) [3]limited {
-	all := [3]limited{2: {queue{of: ofController}, l.Active}}
+func (l Limits) queues(run *v1alpha1.RecoveryRun) [4]limited {
+	all := [4]limited{2: {queue{of: ofController}, l.Active}, 3: {queue: queue{ofNamespace, run.Namespace}}}
 	if by := run.Spec.Schedule; by != nil {
 		all[0] = limited{queue{ofSchedule, string(by.UID)}, int(by.Concurrency)}
 	}
@@ -90,7 +92,7 @@ type places map[queue]int
 
 // full returns the first queue without a place for a run. The result has no limit if all queues
 // have one.
-func (p places) full(queues [3]limited) limited {
+func (p places) full(queues [4]limited) limited {
 	for _, q := range queues {
 		if q.limit > 0 && p[q.queue] >= q.limit {
 			return q
@@ -99,21 +101,21 @@ func (p places) full(queues [3]limited) limited {
 	return limited{}
 }
 
-func (p places) take(queues [3]limited) {
+func (p places) take(queues [4]limited) {
 	for _, q := range queues {
 		p[q.queue]++
 	}
 }
 
-// Behind returns what a scheduled run waits for; empty if it is its turn. Manual runs do not wait,
-// but count against the limits. taken are runs that may start but have not recorded it yet.
-func Behind(run *v1alpha1.RecoveryRun, all []v1alpha1.RecoveryRun, taken map[types.UID]bool, limits Limits) string {
+// Behind returns what a scheduled run waits for; empty if it is its turn. ahead is the number of runs before it.
+// Manual runs do not wait, but count against the limits. taken are runs that may start but have not recorded it yet.
+func Behind(run *v1alpha1.RecoveryRun, all []v1alpha1.RecoveryRun, taken map[types.UID]bool, limits Limits) (what string, ahead int) {
 	own := limits.queues(run)
 	if run.Spec.Schedule == nil || taken[run.UID] || own[0].limit+own[1].limit+own[2].limit == 0 {
-		return ""
+		return "", 0
 	}
 	working, waiting := limits.occupied(all, taken)
-	if !slices.ContainsFunc(waiting, func(other *v1alpha1.RecoveryRun) bool { return other.UID == run.UID }) && WaitsForPlan(run) {
+	if !slices.ContainsFunc(waiting, func(other *v1alpha1.RecoveryRun) bool { return other.UID == run.UID }) && WaitsOutside(run) {
 		waiting = append(waiting, run) // that wait is over
 	}
 	full := working.full(own) // the usual case, which needs no sorting
@@ -121,7 +123,7 @@ func Behind(run *v1alpha1.RecoveryRun, all []v1alpha1.RecoveryRun, taken map[typ
 		full = limits.turns(working, waiting)[run.UID]
 	}
 	if full.limit == 0 {
-		return ""
+		return "", 0
 	}
 	position, of := 0, 0
 	for _, other := range waiting {
@@ -133,7 +135,7 @@ func Behind(run *v1alpha1.RecoveryRun, all []v1alpha1.RecoveryRun, taken map[typ
 			position++
 		}
 	}
-	return fmt.Sprintf("its turn: %d of %d in the queue of %s", position, of, full.say(run))
+	return fmt.Sprintf("its turn: %d of %d in the queue of %s", position, of, full.say(run)), position - 1
 }
 
 func (l Limits) occupied(all []v1alpha1.RecoveryRun, taken map[types.UID]bool) (places, []*v1alpha1.RecoveryRun) {
@@ -155,7 +157,7 @@ func (l Limits) occupied(all []v1alpha1.RecoveryRun, taken map[types.UID]bool) (
 // each of the others. A full provider does not block runs of other providers.
 func (l Limits) turns(working places, waiting []*v1alpha1.RecoveryRun) map[types.UID]limited {
 	behind := map[types.UID]limited{}
-	for _, run := range slices.SortedFunc(slices.Values(waiting), compare) {
+	for _, run := range inTurns(working, waiting) {
 		own := l.queues(run)
 		if full := working.full(own); full.limit > 0 {
 			behind[run.UID] = full
@@ -166,22 +168,40 @@ func (l Limits) turns(working places, waiting []*v1alpha1.RecoveryRun) map[types
 	return behind
 }
 
-// waits reports whether a run waits in a queue. Suspended and cancelled runs do not. Neither does one that waits
-// for another plan, whose run would otherwise never get its place.
-func waits(run *v1alpha1.RecoveryRun) bool {
-	return run.Spec.Schedule != nil && run.Status.StartedAt == nil && run.Status.FinishedAt == nil &&
-		run.Spec.Cancel == nil && !run.Spec.Suspend && run.DeletionTimestamp == nil && !WaitsForPlan(run)
+// inTurns sorts the waiting runs. Within a priority, namespaces take turns, beginning with the one that has the fewest
+// places, so that the morning of one does not hold up that of another.
+func inTurns(working places, waiting []*v1alpha1.RecoveryRun) []*v1alpha1.RecoveryRun {
+	sorted := slices.SortedFunc(slices.Values(waiting), compare)
+	before, turn := map[string]int{}, make(map[*v1alpha1.RecoveryRun]int, len(sorted))
+	for _, run := range sorted {
+		turn[run] = working[queue{ofNamespace, run.Namespace}] + before[run.Namespace]
+		before[run.Namespace]++
+	}
+	slices.SortStableFunc(sorted, func(a, b *v1alpha1.RecoveryRun) int { return cmp.Or(byPriority(a, b), cmp.Compare(turn[a], turn[b])) })
+	return sorted
 }
 
-// WaitsForPlan reports whether a run waits for the cluster of another plan.
-func WaitsForPlan(run *v1alpha1.RecoveryRun) bool {
-	return run.Status.Waiting != nil && run.Status.Waiting.Reason == v1alpha1.ReasonOtherPlan
+// waits reports whether a run waits in a queue. Suspended and cancelled runs do not. Neither does one that waits
+// outside: the run of another plan would never get its place, nor would those of other shards.
+func waits(run *v1alpha1.RecoveryRun) bool {
+	return run.Spec.Schedule != nil && run.Status.StartedAt == nil && run.Status.FinishedAt == nil &&
+		run.Spec.Cancel == nil && !run.Spec.Suspend && run.DeletionTimestamp == nil && !WaitsOutside(run)
+}
+
+// WaitsOutside reports whether a run that has not started waits for the cluster of another plan, or for the controller
+// of its shard.
+func WaitsOutside(run *v1alpha1.RecoveryRun) bool {
+	w := run.Status.Waiting
+	return w != nil && (w.Reason == v1alpha1.ReasonOtherPlan || w.Reason == v1alpha1.ReasonNoController && run.Status.StartedAt == nil)
 }
 
 // compare orders the runs in a queue: drills last, then by priority, then by due time.
 func compare(a, b *v1alpha1.RecoveryRun) int {
-	s, o := a.Spec.Schedule, b.Spec.Schedule
-	return cmp.Or(cmp.Compare(drillsLast(a), drillsLast(b)), cmp.Compare(o.Priority, s.Priority), s.Due.Compare(o.Due.Time), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
+	return cmp.Or(byPriority(a, b), a.Spec.Schedule.Due.Compare(b.Spec.Schedule.Due.Time), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
+}
+
+func byPriority(a, b *v1alpha1.RecoveryRun) int {
+	return cmp.Or(cmp.Compare(drillsLast(a), drillsLast(b)), cmp.Compare(b.Spec.Schedule.Priority, a.Spec.Schedule.Priority))
 }
 
 func drillsLast(run *v1alpha1.RecoveryRun) int {
@@ -192,13 +212,13 @@ func drillsLast(run *v1alpha1.RecoveryRun) int {
 }
 
 // Next returns the runs that may be able to start now: those with a free place, and those that wait
-// in no queue.
+// in no queue. Those without a controller do not depend on other runs.
 func Next(all []v1alpha1.RecoveryRun, limits Limits) []*v1alpha1.RecoveryRun {
 	working, waiting := limits.occupied(all, nil)
 	behind := limits.turns(working, waiting)
 	var next []*v1alpha1.RecoveryRun
 	for i := range all {
-		if run := &all[i]; run.Status.StartedAt == nil && run.Status.FinishedAt == nil && behind[run.UID].limit == 0 {
+		if run := &all[i]; run.Status.StartedAt == nil && run.Status.FinishedAt == nil && behind[run.UID].limit == 0 && !recovery.Unadmitted(run) {
 			next = append(next, run)
 		}
 	}

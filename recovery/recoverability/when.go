@@ -42,10 +42,47 @@ func Asked(plan *v1alpha1.RecoveryPlan) string {
 	return strings.ToValidUTF8(asked[:min(len(asked), maxAsked)], "")
 }
 
+// Requested reports whether the request in the plan's annotation has no answer yet.
+func Requested(plan *v1alpha1.RecoveryPlan) bool {
+	asked, last := Asked(plan), plan.Status.Recoverability
+	return asked != "" && (last == nil || last.Asked != asked)
+}
+
+// Hurry moves the next evaluation of a plan to now. It returns false if the plan has none in its status.
+func Hurry(plan *v1alpha1.RecoveryPlan, now time.Time) bool {
+	last := plan.Status.Recoverability
+	if last == nil || last.NextAt == nil {
+		return false
+	}
+	last.NextAt = new(metav1.NewTime(now))
+	return true
+}
+
+// Hurried reports whether Hurry has changed a plan.
+func Hurried(before, after *v1alpha1.RecoveryPlan) bool {
+	was, is := before.Status.Recoverability, after.Status.Recoverability
+	return was != nil && is != nil && was.EvaluatedAt.Equal(is.EvaluatedAt) && !was.NextAt.Equal(is.NextAt)
+}
+
+// Source is equal for the plans of a namespace that get the same commit from the same request to a Git server.
+type Source struct {
+	URL, Secret string
+	Ref         v1alpha1.GitRef
+}
+
+// SourceOf returns the Source of a plan.
+func SourceOf(plan *v1alpha1.RecoveryPlan) Source {
+	s := Source{URL: plan.Spec.Source.URL, Ref: plan.Spec.Source.Ref}
+	if secret := plan.Spec.Source.SecretRef; secret != nil {
+		s.Secret = secret.Name
+	}
+	return s
+}
+
 // Due returns when to evaluate a plan next; false when this only happens on request.
 func Due(plan *v1alpha1.RecoveryPlan, now time.Time) (time.Time, bool) {
 	last := plan.Status.Recoverability
-	if asked := Asked(plan); asked != "" && (last == nil || last.Asked != asked) {
+	if Requested(plan) {
 		return now, true
 	}
 	every := Every(plan)

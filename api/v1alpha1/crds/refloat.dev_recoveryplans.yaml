@@ -586,6 +586,18 @@ spec:
                     - message: must be at least 1h and at most 17520h
                       rule: duration(self) >= duration('1h') && duration(self) <=
                         duration('17520h')
+                  webhookSecretRef:
+                    description: |-
+                      WebhookSecretRef lets the Git server start an evaluation after a push. The key "token" of the Secret is the
+                      secret of the webhook, whose path is /git/NAMESPACE/SECRET.
+                    properties:
+                      name:
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    required:
+                    - name
+                    type: object
                 type: object
               failover:
                 description: Failover sets how the cluster of another plan replaces
@@ -2307,6 +2319,10 @@ spec:
         x-kubernetes-validations:
         - message: a plan cannot wait for itself; remove its name from spec.after
           rule: '!has(self.spec.after) || self.spec.after.all(p, p.name != self.metadata.name)'
+    selectableFields:
+    - jsonPath: .spec.cluster.name
+    - jsonPath: .spec.cluster.managementCluster.kubeConfig.secretRef.name
+    - jsonPath: .status.active.cluster
     served: true
     storage: true
     subresources:

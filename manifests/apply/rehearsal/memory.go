@@ -13,7 +13,7 @@ import (
 
 const (
 	// Memory stores at most this many rehearsals, and none with more refusals.
-	remembered   = 128
+	remembered   = 4096
 	mostRefusals = 100
 	// mostAccepted limits the digests of single objects, to about 4 MiB.
 	mostAccepted = 20_000

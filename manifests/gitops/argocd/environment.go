@@ -3,12 +3,16 @@ package argocd
 import (
 	"cmp"
 	"os"
+	"strings"
 )
 
 // environment substitutes variables such as $ARGOCD_APP_NAME. As in Argo CD, unknown names become
 // empty and $$ becomes a dollar sign. It does not read the environment of the process.
 func (j *sourceJob) environment(text string) string {
 	return os.Expand(text, func(name string) string {
+		if strings.HasPrefix(name, "ARGOCD_APP_REVISION") && j.tree.UsesCommit != nil {
+			j.tree.UsesCommit()
+		}
 		switch name {
 		case "$":
 			return "$"

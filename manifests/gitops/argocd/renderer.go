@@ -45,6 +45,8 @@ type Tree struct {
 	FS     fs.FS
 	URL    string
 	Commit string
+	// UsesCommit is called when the hash of the commit becomes an input of the rendering. It may be nil.
+	UsesCommit func()
 }
 
 // Rendered contains rendered objects. Lists are expanded. Objects of unknown scope keep the

@@ -239,6 +239,9 @@ func (e *Expander) chartOf(ctx context.Context, r *reader, field, namespace stri
 		}
 		request.Source.Files, request.Source.Path, request.Source.FilePrefix = t.files, clean(spec.Chart), t.prefix
 		if spec.ReconcileStrategy == "Revision" {
+			if t.own {
+				e.Snapshot.UsesCommit()
+			}
 			request.Build = strings.Trim(fmt.Sprintf("%.12s.%s", t.commit, request.Build), ".")
 		}
 		request.Source.Declared = func(address string) (*ChartRepository, error) { return r.declared(ref.Namespace, address) }

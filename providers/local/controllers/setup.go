@@ -42,6 +42,8 @@ type Options struct {
 	// InMemory has the addresses of the in-memory clusters of the development provider. It is used if
 	// Binaries has that provider.
 	InMemory inmemory.Hosts
+	// Driver replaces the real control planes, and then Binaries may be empty. It is for benchmarks.
+	Driver fleet.Driver
 	// Concurrency is how many objects of a kind are reconciled at the same time. 0 means 10.
 	Concurrency int
 	// ConcurrentStarts is how many control planes start at the same time. 0 means 2.
@@ -85,10 +87,10 @@ func SetupWithManager(ctx context.Context, mgr ctrl.Manager, o Options) error {
 	if err != nil {
 		return fmt.Errorf("set up the local provider: connect to the management cluster: %w", err)
 	}
-	planes := fleet.New(fleet.Options{
-		StateDir: o.StateDir, Concurrency: o.ConcurrentStarts, Clock: o.Clock, Log: o.Log,
-		Driver: &fleet.Real{Binaries: o.Binaries, Nodes: o.Nodes, AuditPolicy: o.AuditPolicy, Clock: o.Clock, Log: o.Log},
-	})
+	if o.Driver == nil {
+		o.Driver = &fleet.Real{Binaries: o.Binaries, Nodes: o.Nodes, AuditPolicy: o.AuditPolicy, Clock: o.Clock, Log: o.Log}
+	}
+	planes := fleet.New(fleet.Options{StateDir: o.StateDir, Concurrency: o.ConcurrentStarts, Clock: o.Clock, Log: o.Log, Driver: o.Driver})
 	if err := mgr.Add(planes); err != nil {
 		return fmt.Errorf("set up the local provider: %w", err)
 	}

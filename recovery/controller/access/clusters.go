@@ -14,6 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/access/management"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/failover"
+	"github.com/refloat-dev/refloat/recovery/queue"
 )
 
 // ClustersOf returns access to the management cluster of one of the run's clusters, after a check that
@@ -96,7 +97,7 @@ func (a *Access) NeverManagement(ctx context.Context, clusters *capi.Clusters, n
 				named = append(named, page.Items[i])
 			}
 		}
-	})
+	}, queue.PlansElsewhere())
 	if err != nil {
 		return err
 	}

@@ -25,21 +25,27 @@ func (a *Access) PlanNamesOf(ctx context.Context, namespace, plan, cluster strin
 	if err != nil {
 		return nil, err
 	}
-	names := map[string]bool{}
-	for _, name := range record.Plans() {
-		names[name] = true
+	sharing, err := a.SharingPlans(ctx, namespace, plan, cluster)
+	if err != nil {
+		return nil, err
 	}
-	plans := &v1alpha1.RecoveryPlanList{}
-	err = a.Pages(ctx, namespace, plans, func() {
-		for i := range plans.Items {
-			delete(names, plans.Items[i].Name) // it may be for another cluster now
+	names := map[string]bool{plan: true}
+	for i := range sharing {
+		names[sharing[i].Name] = true
+	}
+	for _, name := range record.Plans() {
+		if names[name] {
+			continue
 		}
-		for _, sharing := range gates.SharingPlans(plans.Items, plan, cluster) {
-			names[sharing.Name] = true
+		former, err := a.PlanNamed(ctx, namespace, name)
+		if err != nil {
+			return nil, err
 		}
-	})
-	names[plan] = true
-	return names, err
+		if former == nil { // otherwise it is for another cluster now
+			names[name] = true
+		}
+	}
+	return names, nil
 }
 
 // SharingPlans returns the other plans for a cluster. It reads the API server, because the cache may not
@@ -47,7 +53,7 @@ func (a *Access) PlanNamesOf(ctx context.Context, namespace, plan, cluster strin
 func (a *Access) SharingPlans(ctx context.Context, namespace, plan, cluster string) ([]v1alpha1.RecoveryPlan, error) {
 	var sharing []v1alpha1.RecoveryPlan
 	plans := &v1alpha1.RecoveryPlanList{}
-	err := a.Pages(ctx, namespace, plans, func() { sharing = append(sharing, gates.SharingPlans(plans.Items, plan, cluster)...) })
+	err := a.Pages(ctx, namespace, plans, func() { sharing = append(sharing, gates.SharingPlans(plans.Items, plan, cluster)...) }, queue.PlansFor(cluster))
 	return sharing, err
 }
 

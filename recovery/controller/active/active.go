@@ -18,6 +18,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/failover"
+	"github.com/refloat-dev/refloat/recovery/queue"
 )
 
 // Records reads and writes active-cluster records.
@@ -257,7 +258,7 @@ func (r *Records) primariesOf(ctx context.Context, namespace, cluster string) (p
 				primaries = append(primaries, plans.Items[i].Spec.Cluster.Name)
 			}
 		}
-	})
+	}, queue.PlansServedBy(cluster))
 	return primaries, err
 }
 

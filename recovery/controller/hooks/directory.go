@@ -14,7 +14,6 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
-	"github.com/refloat-dev/refloat/recovery/controller/work"
 )
 
 // switchManager is the field manager of switches. They do not take over fields of other managers.
@@ -37,7 +36,7 @@ func (c *Caller) CheckDirectories(ctx context.Context, namespace string, directo
 // may have been frozen and replaced, and users sent back since. So it reads each object, checks
 // that it still owns the run, and changes only the version that it read.
 func (c *Caller) applyDirectory(ctx context.Context, o recovery.Observation, call *recovery.Call) (string, error) {
-	m, err := work.Result[*rendering.Result](c.Work, work.RenderKey(o.Run.UID))
+	m, err := rendering.Summary(c.Work, o.Run.UID)
 	if err != nil {
 		return "", err
 	}

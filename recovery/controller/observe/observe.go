@@ -3,6 +3,7 @@ package observe
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -25,6 +26,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/queue"
+	"github.com/refloat-dev/refloat/recovery/shard"
 	"github.com/refloat-dev/refloat/recovery/steps"
 )
 
@@ -43,6 +45,9 @@ type Observer struct {
 	Demand *recovery.Demand
 	// Limits is how many runs may work at a time before scheduled ones wait.
 	Limits queue.Limits
+	// Role says which runs this process carries out. ShardDown is set in the coordinator of shards.
+	Role      shard.Role
+	ShardDown func(name string) bool
 
 	lives lives
 	turns turns
@@ -51,11 +56,17 @@ type Observer struct {
 // Forget removes what earlier observations of a run left in memory.
 func (r *Observer) Forget(run types.UID) { r.lives.seen(run, false, time.Time{}) }
 
+// ErrElsewhere means that another process carries out the run.
+var ErrElsewhere = errors.New("the run belongs to another shard")
+
 // Read observes a run. With an error, the observation has the parts that could be read.
 func (r *Observer) Read(ctx context.Context, key client.ObjectKey) (recovery.Observation, error) {
 	o := recovery.Observation{Run: &v1alpha1.RecoveryRun{}, Now: r.Clock.Now(), ClocksDiffer: serverclock.Difference(r.Clock), Demand: r.Demand}
 	if err := r.Reader.Get(ctx, key, o.Run); err != nil {
 		return o, fmt.Errorf("read run %s: %w", key, err)
+	}
+	if !r.Role.CarriesOut(o.Run) {
+		return o, ErrElsewhere
 	}
 	o.Claimed, o.Untended = r.Claims.Of(o.Run.UID), r.Claims.Untended(o.Run, o.Now)
 	o.Hub = r.Work.State(work.HubKey(o.Run))
@@ -80,7 +91,7 @@ func (r *Observer) Read(ctx context.Context, key client.ObjectKey) (recovery.Obs
 
 // underWay reads what a phase needs.
 func (r *Observer) underWay(ctx context.Context, o *recovery.Observation, phase v1alpha1.Phase) (err error) {
-	if o.MoreUrgent, err = r.moreUrgent(ctx, o.Run); err != nil {
+	if o.MoreUrgent, err = r.MoreUrgent(ctx, o.Run); err != nil {
 		return err
 	}
 	r.observeWork(o, phase)
@@ -155,7 +166,8 @@ func (r *Observer) queued(ctx context.Context, o *recovery.Observation) (err err
 	if err = r.others(ctx, o); err != nil {
 		return err
 	}
-	if o.Behind, err = r.turn(ctx, *o); err != nil {
+	o.Shard = r.shardFor(o.Run, o.Plan)
+	if o.Behind, o.Ahead, err = r.turn(ctx, *o); err != nil {
 		return err
 	}
 	if gates.Automated(o.Run) && o.Plan != nil && o.Behind == "" {
@@ -200,20 +212,40 @@ func (r *Observer) planAndLocks(ctx context.Context, o *recovery.Observation) (e
 func (r *Observer) observeWork(o *recovery.Observation, phase v1alpha1.Phase) {
 	o.Work = r.Work.State(work.CurrentKey(o.Run, phase))
 	o.Materials = r.Work.State(work.RenderKey(o.Run.UID))
-	if m, err := work.Result[*rendering.Result](r.Work, work.RenderKey(o.Run.UID)); err == nil {
+	if m, err := rendering.Summary(r.Work, o.Run.UID); err == nil {
 		o.Rerendered = m.Differs(o.Run)
 	}
 }
 
-// moreUrgent returns the run that a drill has to yield to. It reads the cache, because a watch
-// reports new runs.
-func (r *Observer) moreUrgent(ctx context.Context, run *v1alpha1.RecoveryRun) (string, error) {
+// MoreUrgent returns the run that a drill has to yield to. It reads the cache, because a watch
+// reports new runs. A shard does not have those, so the coordinator tells it.
+func (r *Observer) MoreUrgent(ctx context.Context, run *v1alpha1.RecoveryRun) (string, error) {
 	if run.Spec.Operation != v1alpha1.OperationDrill || run.Status.StartedAt == nil {
 		return "", nil
+	}
+	if r.Role.IsShard() {
+		return run.Annotations[shard.AnnotationYield], nil
 	}
 	all := &v1alpha1.RecoveryRunList{}
 	if err := r.Client.List(ctx, all, client.InNamespace(run.Namespace), queue.Unfinished(), client.UnsafeDisableDeepCopy); err != nil {
 		return "", fmt.Errorf("list more urgent runs: %w", err)
 	}
 	return steps.MoreUrgent(run, all.Items, access.ClusterOf(ctx, r.Client, run.Namespace)), nil
+}
+
+// shardFor returns where a run of a plan will be carried out. A run for an outage does not wait for a shard.
+func (r *Observer) shardFor(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPlan) (s recovery.Shard) {
+	if r.Role.Coordinates() && plan != nil {
+		switch name := shard.Of(plan); {
+		case r.Role.Has(name) && !r.ShardDown(name):
+			s.Name = name
+		case work.RankOf(run) == work.Outage:
+		case r.Role.Has(name):
+			s.Missing = shard.Awaited(name)
+		default:
+			s.Missing = "plan " + plan.Name + " to get a shard"
+		}
+	}
+	s.Relabel = shard.Of(run) != s.Name
+	return s
 }

@@ -63,8 +63,12 @@ type evaluation struct {
 	present *rest.Config
 }
 
-// Evaluate checks whether the cluster of a plan could be rebuilt now. It does not stop at a fault.
-func (c *Checker) Evaluate(ctx context.Context, plan *v1alpha1.RecoveryPlan) recoverability.Facts {
+// Evaluate checks whether the cluster of a plan could be rebuilt now. It does not stop at a fault. It shares the
+// answers that Git servers gave after since; with a zero time, it asks them.
+func (c *Checker) Evaluate(ctx context.Context, plan *v1alpha1.RecoveryPlan, since time.Time) recoverability.Facts {
+	c = new(*c)
+	c.Renderer = new(*c.Renderer)
+	c.Renderer.Since = since
 	ctx, cancel := context.WithTimeout(ctx, evaluationLimit)
 	defer cancel()
 	e := &evaluation{Checker: c, run: rebuildOf(plan), facts: objectives(plan, c.Clock.Now()), plan: plan, fetched: forPlan(plan), found: &Findings{}}
@@ -191,7 +195,9 @@ func (e *evaluation) probe(ctx context.Context) error {
 	if e.locked {
 		return nil
 	}
-	answers, err := e.Engine.Probe(ctx, engine.RequestFor(plan, e.run.Namespace, plan.Cluster.Name, "", e.access), probeEach)
+	request := engine.RequestFor(plan, e.run.Namespace, plan.Cluster.Name, "", e.access)
+	request.Since = e.Renderer.Since
+	answers, err := e.Engine.Probe(ctx, request, probeEach)
 	for _, a := range answers {
 		remote := recoverability.Remote{URL: a.URL, Tip: a.Tip}
 		if a.Err != nil {

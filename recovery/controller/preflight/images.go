@@ -74,8 +74,7 @@ func hurryOf(run *v1alpha1.RecoveryRun, previous *v1alpha1.Incarnation) time.Dur
 
 // forPlan lets refloat check --now see a fix at once.
 func forPlan(plan *v1alpha1.RecoveryPlan) fetched {
-	last, asked := plan.Status.Recoverability, recoverability.Asked(plan)
-	return fetched{query: images.Query{Retry: asked != "" && (last == nil || last.Asked != asked)}}
+	return fetched{query: images.Query{Retry: recoverability.Requested(plan)}}
 }
 
 // pullable asks the registries for the images of the commit. It runs before lint, which uses the

@@ -48,6 +48,8 @@ type Checker struct {
 // Findings are the results of a preflight, which the run records.
 type Findings struct {
 	Manifests *rendering.Result
+	// Packed is set by a caller that keeps the findings. Manifests is then only its summary.
+	Packed *rendering.Packed
 	// Located is the run with the identities of its management clusters.
 	Located *v1alpha1.RecoveryRun
 	// Previous is the cluster that the run deletes or replaces; nil if there is none.
@@ -157,7 +159,7 @@ func (c *Checker) render(ctx context.Context, run *v1alpha1.RecoveryRun, f *Find
 	}
 	// Errors of the management cluster say nothing about the commit, and a server gets time to come back.
 	f.silent = errors.Is(err, manifests.ErrTemporary) || helm.Temporary(err) || errors.Is(err, context.DeadlineExceeded)
-	f.badCommit = recovery.AsFault(err) != nil || f.silent && run.Status.StartedAt != nil && c.Clock.Since(run.Status.StartedAt.Time) >= fetchPatience
+	f.badCommit = recovery.AsFault(err) != nil || f.silent && run.Status.StartedAt != nil && c.Clock.Since(run.Status.StartedAt.Time)-recovery.Paused(run, v1alpha1.PhasePreflight) >= fetchPatience
 	return err
 }
 

@@ -19,6 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/ctrlopts"
@@ -31,6 +32,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/failover"
 	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/recoverability"
+	"github.com/refloat-dev/refloat/recovery/shard"
 )
 
 // Evaluator keeps the condition Recoverable of plans current.
@@ -40,6 +42,10 @@ type Evaluator struct {
 	History *history.Store
 	// Survey lists the external resources of a cluster.
 	Survey func(context.Context, engine.Target, drain.Mandate) (drain.Survey, error)
+	// Role says which plans this process evaluates.
+	Role shard.Role
+
+	news news
 }
 
 const (
@@ -61,11 +67,20 @@ const (
 
 // SetupWithManager adds the controller to a manager.
 func (r *Evaluator) SetupWithManager(mgr ctrl.Manager) error {
+	woken := make(chan event.GenericEvent, 1024)
+	r.news.wake = woken
+	options := ctrlopts.New(evaluations, firstBackoff, lastBackoff)
+	ctrlopts.Fair(&options, func(key types.NamespacedName) bool { // a user waits for refloat check --now
+		plan := &v1alpha1.RecoveryPlan{}
+		return mgr.GetCache().Get(context.Background(), key, plan, client.UnsafeDisableDeepCopy) == nil && recoverability.Requested(plan)
+	})
+	r.news.plans = mgr.GetCache()
 	err := ctrl.NewControllerManagedBy(mgr).
 		Named("recoverability").
-		Watches(&v1alpha1.RecoveryPlan{}, settled(itself), builder.WithPredicates(predicate.Or[client.Object](predicate.GenerationChangedPredicate{}, asks))).
-		Watches(&v1alpha1.RecoveryRun{}, settled(planOf), builder.WithPredicates(ends)).
-		WithOptions(ctrlopts.New(evaluations, firstBackoff, lastBackoff)).
+		Watches(&v1alpha1.RecoveryPlan{}, r.settled(itself), builder.WithPredicates(predicate.Or[client.Object](predicate.GenerationChangedPredicate{}, asks))).
+		Watches(&v1alpha1.RecoveryRun{}, r.settled(planOf), builder.WithPredicates(ends)).
+		WatchesRawSource(source.Channel(woken, &handler.EnqueueRequestForObject{})).
+		WithOptions(options).
 		Complete(r)
 	if err != nil {
 		return fmt.Errorf("set up the controller for plan checks: %w", err)
@@ -73,12 +88,12 @@ func (r *Evaluator) SetupWithManager(mgr ctrl.Manager) error {
 	return nil
 }
 
-// asks selects plans with a new request for an evaluation, or with another last run.
+// asks selects plans with a new request for an evaluation, from a user or a Git server, or with another last run.
 var asks = predicate.Funcs{
 	UpdateFunc: func(e event.UpdateEvent) bool {
 		was, ok := e.ObjectOld.(*v1alpha1.RecoveryPlan)
 		is, also := e.ObjectNew.(*v1alpha1.RecoveryPlan)
-		return ok && also && (recoverability.Asked(was) != recoverability.Asked(is) || lastRun(was) != lastRun(is))
+		return ok && also && (recoverability.Asked(was) != recoverability.Asked(is) || lastRun(was) != lastRun(is) || recoverability.Hurried(was, is))
 	},
 }
 
@@ -103,9 +118,12 @@ var ends = predicate.Funcs{
 
 // settled triggers an evaluation a moment after the first change, so that it covers the changes
 // that follow at once.
-func settled(plan func(client.Object) client.ObjectKey) handler.EventHandler {
+func (r *Evaluator) settled(plan func(client.Object) client.ObjectKey) handler.EventHandler {
 	type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
-	after := func(q queue, o client.Object) { q.AddAfter(reconcile.Request{NamespacedName: plan(o)}, debounce) }
+	after := func(q queue, o client.Object) {
+		r.news.changed(plan(o), r.Clock.Now())
+		q.AddAfter(reconcile.Request{NamespacedName: plan(o)}, debounce)
+	}
 	return handler.Funcs{
 		CreateFunc:  func(_ context.Context, e event.CreateEvent, q queue) { after(q, e.Object) },
 		UpdateFunc:  func(_ context.Context, e event.UpdateEvent, q queue) { after(q, e.ObjectNew) },
@@ -127,8 +145,9 @@ func planOf(o client.Object) client.ObjectKey {
 func (r *Evaluator) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
 	plan := &v1alpha1.RecoveryPlan{}
 	err := r.Reader.Get(ctx, request.NamespacedName, plan)
-	if apierrors.IsNotFound(err) || err == nil && plan.DeletionTimestamp != nil {
+	if apierrors.IsNotFound(err) || err == nil && (plan.DeletionTimestamp != nil || !r.Role.Evaluates(plan)) {
 		unobservePlan(request.NamespacedName)
+		r.news.forget(request.NamespacedName)
 		return ctrl.Result{}, nil
 	}
 	if err != nil {
@@ -142,7 +161,7 @@ func (r *Evaluator) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.R
 	if !due {
 		return ctrl.Result{}, nil
 	}
-	if wait := at.Sub(r.Clock.Now()); wait > 0 {
+	if wait := at.Sub(r.Clock.Now()); wait > 0 && !r.news.outdated(plan) {
 		return ctrl.Result{RequeueAfter: wait}, nil
 	}
 	busy, err := r.working(ctx, plan)
@@ -152,10 +171,11 @@ func (r *Evaluator) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.R
 	if busy {
 		return ctrl.Result{RequeueAfter: busyEvery}, nil
 	}
-	verdict := recoverability.Judge(r.Checker.Evaluate(ctx, plan))
+	verdict := recoverability.Judge(r.Checker.Evaluate(ctx, plan, r.news.since(plan)))
 	if ctx.Err() != nil {
 		return ctrl.Result{}, nil // the process ends; the next one evaluates
 	}
+	r.news.found(ctx, plan, verdict.Commit)
 	return r.recordEvaluation(ctx, plan, verdict, r.ledger(ctx, plan))
 }
 
@@ -166,7 +186,7 @@ func (r *Evaluator) Now(ctx context.Context, plan *v1alpha1.RecoveryPlan, reques
 	}
 	asked := plan.DeepCopy()
 	metav1.SetMetaDataAnnotation(&asked.ObjectMeta, v1alpha1.AnnotationEvaluate, request)
-	verdict := recoverability.Judge(r.Checker.Evaluate(ctx, asked))
+	verdict := recoverability.Judge(r.Checker.Evaluate(ctx, asked, time.Time{}))
 	if ctx.Err() != nil {
 		return fmt.Errorf("check plan %s: %w", plan.Name, ctx.Err())
 	}
@@ -177,17 +197,19 @@ func (r *Evaluator) Now(ctx context.Context, plan *v1alpha1.RecoveryPlan, reques
 // working reports whether a run of the plan is under way, which makes the same checks itself and is
 // an intermediate state. Runs that wait for a user do not count.
 func (r *Evaluator) working(ctx context.Context, plan *v1alpha1.RecoveryPlan) (bool, error) {
-	all := &v1alpha1.RecoveryRunList{}
-	if err := r.Client.List(ctx, all, client.InNamespace(plan.Namespace), queue.Unfinished(), client.UnsafeDisableDeepCopy); err != nil {
-		return false, fmt.Errorf("list the runs of plan %s: %w", plan.Name, err)
-	}
-	for i := range all.Items {
-		run := &all.Items[i]
-		if !failover.Involves(run, plan.Name) || run.Status.FinishedAt != nil || recovery.CleansUpLate(run) {
-			continue
+	for _, selected := range []client.ListOption{queue.OfPlan(plan.Name), queue.Of(v1alpha1.OperationFailover), queue.Of(v1alpha1.OperationFailback)} {
+		all := &v1alpha1.RecoveryRunList{}
+		if err := r.Client.List(ctx, all, client.InNamespace(plan.Namespace), selected, queue.Present(), client.UnsafeDisableDeepCopy); err != nil {
+			return false, fmt.Errorf("list the runs of plan %s: %w", plan.Name, err)
 		}
-		if phase := recovery.Current(run); phase == nil || phase.Name != v1alpha1.PhaseApproval && phase.Name != v1alpha1.PhaseCommit {
-			return true, nil
+		for i := range all.Items {
+			run := &all.Items[i]
+			if !failover.Involves(run, plan.Name) || run.Status.FinishedAt != nil || recovery.CleansUpLate(run) {
+				continue
+			}
+			if phase := recovery.Current(run); phase == nil || phase.Name != v1alpha1.PhaseApproval && phase.Name != v1alpha1.PhaseCommit {
+				return true, nil
+			}
 		}
 	}
 	return false, nil

@@ -5,6 +5,8 @@ package rendering
 import (
 	"cmp"
 	"context"
+	"slices"
+	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests"
@@ -26,6 +28,8 @@ type Renderer struct {
 	Engine engine.Engine
 	// Confirm is that of engine.RenderRequest.
 	Confirm bool
+	// Since is that of engine.RenderRequest, for an evaluation.
+	Since time.Time
 	// AlwaysDrill gives every run the drill profile. It is for a temporary sandbox with a user's
 	// repository, where no cluster is the real one.
 	AlwaysDrill bool
@@ -97,6 +101,7 @@ func (r *Renderer) request(ctx context.Context, run *v1alpha1.RecoveryRun, commi
 	name := recovery.TargetName(run, plan.Cluster.Name)
 	request = engine.RequestFor(plan, run.Namespace, name, commit, credentials)
 	request.Directories, request.Confirm, request.Record = failover.Directories(run), r.Confirm, r.Points != nil && !r.Confirm
+	request.Since = cmp.Or(r.Since, acceptedSince(run))
 	request.SuspendGitOps = recovery.AfterAttack(run) && run.Status.Pinned.Point != nil
 	if request.BootstrapSecrets, err = r.BootstrapSecretData(ctx, run); err != nil {
 		return request, err
@@ -119,6 +124,19 @@ func (r *Renderer) request(ctx context.Context, run *v1alpha1.RecoveryRun, commi
 		request.Data = false // without the profile, the restored databases would write to the real archives
 	}
 	return request, nil
+}
+
+// sharedAnswers is how old an answer of the Git server may be when a scheduled run starts.
+const sharedAnswers = time.Minute
+
+// acceptedSince lets the runs of a schedule share the answers of a Git server. Other runs ask for themselves, because
+// a user may have pushed a moment ago.
+func acceptedSince(run *v1alpha1.RecoveryRun) time.Time {
+	by, started := run.Spec.Schedule, run.Status.StartedAt
+	if by == nil || started == nil {
+		return time.Time{}
+	}
+	return slices.MaxFunc([]time.Time{by.Due.Time, run.CreationTimestamp.Add(time.Second), started.Add(-sharedAnswers)}, time.Time.Compare)
 }
 
 // RenderFrozen renders a commit with the pins of the run and with the stored chart output.

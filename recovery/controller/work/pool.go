@@ -5,6 +5,7 @@ package work
 import (
 	"context"
 	"fmt"
+	"slices"
 	"sync"
 	"time"
 
@@ -42,19 +43,23 @@ type job struct {
 // Pool runs background work, each in its own goroutine, and notifies the reconcile loop of
 // changes.
 type Pool struct {
+	// Budget is the memory that Admit gives out, in bytes; 0 for no limit. Set it before the first use.
+	Budget int
+
 	clock  clock.PassiveClock
 	spawn  func(func())
 	notify func(client.ObjectKey)
 
 	mu      sync.Mutex
 	jobs    map[Key]*job
+	demands map[Key]*demand
 	stopped bool
 	running sync.WaitGroup
 }
 
 // NewPool returns an empty Pool. spawn starts a goroutine, and notify wakes the reconciler of a run.
 func NewPool(c clock.PassiveClock, spawn func(func()), notify func(client.ObjectKey)) *Pool {
-	return &Pool{clock: c, spawn: spawn, notify: notify, jobs: map[Key]*job{}}
+	return &Pool{clock: c, spawn: spawn, notify: notify, jobs: map[Key]*job{}, demands: map[Key]*demand{}}
 }
 
 const (
@@ -65,7 +70,7 @@ const (
 // Begin starts work unless it is already running. If do returns an error that is not a Fault, the
 // work starts again after a while.
 func (w *Pool) Begin(key Key, run client.ObjectKey, do func(context.Context, func(Progress)) (any, error)) {
-	j, ctx := w.enter(key, run)
+	j, memory, ctx := w.enter(key, run)
 	if j == nil {
 		return
 	}
@@ -76,13 +81,15 @@ func (w *Pool) Begin(key Key, run client.ObjectKey, do func(context.Context, fun
 			result, err = do(ctx, func(a Progress) { w.tell(key, j, run, a) })
 			return err
 		})
+		w.release(func(_ Key, d *demand) bool { return d == memory })
 		w.end(j, result, err)
 		w.notify(run)
 	})
 }
 
-// enter marks the work as running; nil if it already is, or if no work may start.
-func (w *Pool) enter(key Key, run client.ObjectKey) (*job, context.Context) {
+// enter marks the work as running, and returns it with the memory that it was granted, if any. The work is nil if it
+// is running already, or if no work may start.
+func (w *Pool) enter(key Key, run client.ObjectKey) (*job, *demand, context.Context) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	j := w.jobs[key]
@@ -92,12 +99,16 @@ func (w *Pool) enter(key Key, run client.ObjectKey) (*job, context.Context) {
 	}
 	j.run = run
 	if w.stopped || j.state == recovery.WorkRunning {
-		return nil, nil
+		return nil, nil, nil
+	}
+	memory := w.demands[key]
+	if memory != nil {
+		memory.used = true
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	j.state, j.cancel, j.result, j.fault = recovery.WorkRunning, cancel, nil, nil
 	w.running.Add(1)
-	return j, ctx
+	return j, memory, ctx
 }
 
 func (w *Pool) tell(key Key, j *job, run client.ObjectKey, a Progress) {
@@ -138,7 +149,9 @@ func (w *Pool) State(key Key) recovery.Work {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	j := w.jobs[key]
-	switch {
+	switch d := w.demands[key]; {
+	case d != nil && !d.admitted:
+		return recovery.Work{State: recovery.WorkRunning, Reason: v1alpha1.ReasonNoMemory, Waiting: "its turn, because other runs use the memory of the controller"}
 	case j == nil:
 		return recovery.Work{}
 	case j.state == recovery.WorkBackoff && !w.clock.Now().Before(j.retryAt):
@@ -217,6 +230,7 @@ func Result[T any](w *Pool, key Key) (T, error) {
 
 // Abandon removes some work and cancels it if it is running. It does not wait.
 func (w *Pool) Abandon(keys ...Key) {
+	defer w.release(func(key Key, _ *demand) bool { return slices.Contains(keys, key) })
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for _, key := range keys {
@@ -229,6 +243,7 @@ func (w *Pool) Abandon(keys ...Key) {
 
 // Drop removes all work of a run and cancels what is running. It does not wait.
 func (w *Pool) Drop(run types.UID) {
+	defer w.release(func(key Key, _ *demand) bool { return key.Run == run })
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for key, j := range w.jobs {
@@ -244,6 +259,7 @@ func (w *Pool) Drop(run types.UID) {
 // DropNamed does the same for a run that disappeared before it finished, for example because a user
 // removed its finalizer.
 func (w *Pool) DropNamed(run client.ObjectKey) {
+	defer w.release(func(_ Key, d *demand) bool { return d.run == run })
 	w.mu.Lock()
 	gone := map[types.UID]bool{}
 	for key, j := range w.jobs {

@@ -22,8 +22,9 @@ import (
 )
 
 type receiver struct {
-	r    *Reconciler
-	addr string
+	r      *Reconciler
+	addr   string
+	others map[string]http.Handler
 }
 
 const (
@@ -41,6 +42,9 @@ func (v *receiver) Start(ctx context.Context) error {
 	}
 	mux := http.NewServeMux()
 	mux.Handle("POST /signals/{namespace}/{policy}/{signal}", v)
+	for pattern, handler := range v.others {
+		mux.Handle(pattern, handler)
+	}
 	server := &http.Server{
 		Handler: mux, ReadTimeout: receiveTimeout, WriteTimeout: receiveTimeout, IdleTimeout: receiveTimeout, MaxHeaderBytes: maxReport,
 		BaseContext: func(net.Listener) context.Context { return ctx },

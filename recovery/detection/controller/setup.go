@@ -3,6 +3,7 @@ package controller
 import (
 	"context"
 	"fmt"
+	"net/http"
 	"slices"
 	"time"
 
@@ -51,6 +52,8 @@ type Options struct {
 	System string
 	// WebhookAddr is where reports are accepted; empty for none.
 	WebhookAddr string
+	// OtherWebhooks are served there, too, by their patterns.
+	OtherWebhooks map[string]http.Handler
 }
 
 // SetupWithManager adds the failover policy controller to a manager. The manager's scheme must
@@ -93,7 +96,7 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 		return fmt.Errorf("set up the shutdown of probes: %w", err)
 	}
 	if o.WebhookAddr != "" {
-		if err := mgr.Add(&receiver{r: r, addr: o.WebhookAddr}); err != nil {
+		if err := mgr.Add(&receiver{r: r, addr: o.WebhookAddr, others: o.OtherWebhooks}); err != nil {
 			end()
 			return fmt.Errorf("set up the receiver for reports: %w", err)
 		}

@@ -10,7 +10,7 @@
 
 {{- $args := $container.args }}
 {{- range $arg := .Values.args }}
-{{- range concat $container.args (list "--namespace" "--store" "--store-key") }}
+{{- range concat $container.args (list "--namespace" "--store" "--store-key" "--shard" "--shards") }}
 {{- if eq (splitList "=" . | first) (splitList "=" $arg | first) }}
 {{- fail (printf "the controller flag %s cannot be set, because the manifests depend on it" $arg) }}
 {{- end }}
@@ -101,4 +101,25 @@
 {{- end }}
 {{- $_ = set $pod "volumes" (concat $pod.volumes (.Values.volumes | default list)) }}
 {{- $_ = set $container "volumeMounts" (concat $container.volumeMounts (.Values.volumeMounts | default list)) }}
+
+{{- with int .Values.shards }}
+{{- if not (or $outside (and $store.claim $store.keySecret)) }}
+{{- fail "all shards need the same store. Set store.keySecret, and store.url or a store.claim with ReadWriteMany" }}
+{{- end }}
+{{- range $n := until . }}
+{{- $shard := deepCopy $deployment }}
+{{- $_ = set $shard.metadata "name" (printf "refloat-shard-%d" $n) }}
+{{- $labels := list $shard.metadata.labels $shard.spec.selector.matchLabels $shard.spec.template.metadata.labels }}
+{{- if not $.Values.topologySpreadConstraints }}
+{{- $labels = append $labels (first $shard.spec.template.spec.topologySpreadConstraints).labelSelector.matchLabels }}
+{{- end }}
+{{- range $labels }}
+{{- $_ = mergeOverwrite . (dict "app.kubernetes.io/component" "shard" "refloat.dev/shard" (toString $n)) }}
+{{- end }}
+{{- $_ = set (first $shard.spec.template.spec.containers) "args" (append $container.args (printf "--shard=%d" $n)) }}
+{{ toYaml $shard }}
+---
+{{- end }}
+{{- $_ = set $container "args" (append $container.args (printf "--shards=%d" .)) }}
+{{- end }}
 {{ toYaml $deployment }}

@@ -12,12 +12,14 @@
 {{- end }}
 
 {{- /* Values change some objects of these parts. */}}
-{{- range $part, $wanted := dict "controller" true "one-namespace" .Values.watchNamespace "monitor" .Values.serviceMonitor.enabled }}
+{{- range $part, $wanted := dict "controller" true "one-namespace" .Values.watchNamespace "monitor" .Values.serviceMonitor.enabled "shards" (int .Values.shards) }}
 {{- if $wanted }}
 {{- range include "refloat.part" (list $ $part) | splitList "\n---\n" }}
 {{- $object := fromYaml . }}
 {{- if eq $part "one-namespace" }}
 {{- $_ := set $object.metadata "namespace" $.Values.watchNamespace }}
+{{- else if and (eq $part "shards") (eq $object.kind "ClusterRoleBinding") $.Values.watchNamespace }}
+{{- $_ := mergeOverwrite $object (dict "kind" "RoleBinding" "metadata" (dict "namespace" $.Values.watchNamespace)) }}
 {{- else if and (eq $object.kind "ServiceAccount") (eq $object.metadata.name "refloat-controller") $.Values.serviceAccount.annotations }}
 {{- $_ := set $object.metadata "annotations" $.Values.serviceAccount.annotations }}
 {{- else if and (eq $object.kind "ServiceMonitor") $.Values.serviceMonitor.labels }}

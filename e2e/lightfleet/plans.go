@@ -1,0 +1,111 @@
+package lightfleet
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/wait"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/providers/local/controlplane"
+)
+
+// CreatePlans creates a plan for each of n overlays. evaluate is their spec.evaluate. No registry is asked for images.
+func (f *Fleet) CreatePlans(ctx context.Context, n int, evaluate map[string]any) error {
+	settings := map[string]any{"images": v1alpha1.ImagesSkip}
+	maps.Copy(settings, evaluate)
+	for i := range n {
+		plan := &unstructured.Unstructured{Object: map[string]any{ // an older build has other fields
+			"apiVersion": v1alpha1.GroupVersion.String(), "kind": "RecoveryPlan",
+			"metadata": map[string]any{"namespace": Namespace, "name": Name(i), "labels": map[string]any{"tier": "dev"}},
+			"spec": map[string]any{
+				"source": map[string]any{"url": f.Git.URL, "ref": map[string]any{"branch": "main"}}, "evaluate": settings,
+				"cluster": map[string]any{"name": Name(i), "path": "capi"}, "state": []any{map[string]any{"path": "clusters/" + Name(i)}},
+			},
+		}}
+		if err := f.Client.Create(ctx, plan); err != nil {
+			return fmt.Errorf("create plan %s: %w", Name(i), err)
+		}
+	}
+	return nil
+}
+
+// Request creates a run for a plan, with the name PLAN-suffix.
+func (f *Fleet) Request(ctx context.Context, plan, suffix string, operation v1alpha1.Operation) error {
+	return f.Client.Create(ctx, &v1alpha1.RecoveryRun{
+		ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: plan + "-" + suffix},
+		Spec:       v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: plan}, Operation: operation, RequestedBy: controlplane.Admin.Name},
+	})
+}
+
+// Schedule makes the one schedule of all plans rebuild them or tear them down in the next minute.
+func (f *Fleet) Schedule(ctx context.Context, operation v1alpha1.Operation, concurrency int) error {
+	next := time.Now().UTC().Add(time.Minute + 3*time.Second)
+	at := func(t time.Time) map[string]any {
+		return map[string]any{"cron": t.Format("4 15 * * *"), "missed": map[string]any{"deadline": "6h"}}
+	}
+	due, other := "rebuild", "teardown"
+	if operation == v1alpha1.OperationTeardown {
+		due, other = other, due
+	}
+	schedule := &unstructured.Unstructured{Object: map[string]any{
+		"apiVersion": v1alpha1.GroupVersion.String(), "kind": "RecoverySchedule", "metadata": map[string]any{"namespace": Namespace, "name": "nights"},
+		"spec": map[string]any{
+			"planSelector": map[string]any{"matchLabels": map[string]any{"tier": "dev"}}, "timeZone": "UTC", "concurrency": int64(concurrency),
+			due: at(next), other: at(next.Add(12 * time.Hour)),
+		},
+	}}
+	return f.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(schedule), client.FieldOwner("lightfleet"))
+}
+
+// look is the time between two reads of the cache.
+const look = 250 * time.Millisecond
+
+// AwaitRuns waits until holds is true for n runs, and returns those. They must not be changed.
+func (f *Fleet) AwaitRuns(ctx context.Context, n int, holds func(*v1alpha1.RecoveryRun) bool) (found []*v1alpha1.RecoveryRun, err error) {
+	var last *v1alpha1.RecoveryRun
+	err = wait.PollUntilContextCancel(ctx, look, true, func(ctx context.Context) (bool, error) {
+		all := &v1alpha1.RecoveryRunList{}
+		err := f.Cache.List(ctx, all, client.UnsafeDisableDeepCopy)
+		found = nil
+		for i := range all.Items {
+			if run := &all.Items[i]; holds(run) {
+				found = append(found, run)
+			} else if last == nil || run.Status.FinishedAt == nil || run.Status.Failure != nil {
+				last = run
+			}
+		}
+		return len(found) >= n, err
+	})
+	if err != nil && last != nil {
+		return nil, fmt.Errorf("%d of %d runs are as expected; %s is in %s, waits for %+v and has the failure %+v: %w", len(found), n, last.Name, last.Status.Phase, last.Status.Waiting, last.Status.Failure, err)
+	}
+	return found, err
+}
+
+// AwaitPlans waits until holds is true for n plans.
+func (f *Fleet) AwaitPlans(ctx context.Context, n int, holds func(*v1alpha1.RecoveryPlan) bool) error {
+	found, last := 0, &v1alpha1.RecoveryPlan{}
+	err := wait.PollUntilContextCancel(ctx, look, true, func(ctx context.Context) (bool, error) {
+		all := &v1alpha1.RecoveryPlanList{}
+		err := f.Cache.List(ctx, all, client.UnsafeDisableDeepCopy)
+		found = 0
+		for i := range all.Items {
+			if holds(&all.Items[i]) {
+				found++
+			} else {
+				last = &all.Items[i]
+			}
+		}
+		return found >= n, err
+	})
+	if err != nil {
+		return fmt.Errorf("%d of %d plans are as expected; %s has the labels %v and %+v: %w", found, n, last.Name, last.Labels, last.Status.Recoverability, err)
+	}
+	return nil
+}

@@ -1,0 +1,175 @@
+package render
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"reflect"
+	"regexp"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	utiljson "k8s.io/apimachinery/pkg/util/json"
+	"sigs.k8s.io/kustomize/api/provider"
+
+	"github.com/refloat-dev/refloat/internal/memo"
+)
+
+// The schemas of CustomResourceDefinitions are most of the text of a typical base, and kustomize would parse, copy
+// and encode them for each overlay. So it gets a placeholder for each, and the schema is put back into its output.
+// That gives the same objects, because a patch, a replacement or a field specification can reach into a schema only
+// by naming its field. If any other text of a build has that name, or if the build fails, kustomize gets the files
+// as they are.
+
+const (
+	schemaField = "openAPIV3Schema"
+	// placeholderKey is the only key of a placeholder. Its value identifies the schema.
+	placeholderKey = "refloat-omitted-schema"
+	placeholder    = schemaField + ": {" + placeholderKey + ": "
+)
+
+var (
+	schemaLine = regexp.MustCompile(`^ +` + schemaField + `: *\r?\n`)
+
+	errSchemaNeeded = errors.New("the build needs the schemas of its CustomResourceDefinitions")
+
+	// abridgedFiles is by the digest of a file, so all renderings can share it.
+	abridgedFiles = memo.New[[sha256.Size]byte]("schemas", 48<<20, func(a abridged, _ bool) int { return a.size })
+)
+
+// abridged is a file with placeholders. Its other lines keep their numbers.
+type abridged struct {
+	// text is nil if the file must stay as it is.
+	text    []byte
+	schemas map[string]any
+	size    int
+}
+
+// abridge returns a file of resources without its schemas; nil if it has none that can be left out.
+func (s *survey) abridge(file string, data []byte) []byte {
+	if s.r.options.Variables != nil || s.customSchema || s.configs[file] || !bytes.Contains(data, []byte(schemaField)) {
+		return nil
+	}
+	digest := sha256.Sum256(data)
+	a, found := abridgedFiles.Get(digest)
+	if !found {
+		a = newAbridged(file, data, digest)
+		abridgedFiles.Add(digest, a)
+	}
+	if a.text != nil {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		s.abridged[file] = a.text
+		for name, schema := range a.schemas {
+			s.schemas[name] = schema
+		}
+	}
+	return a.text
+}
+
+// newAbridged cuts the schemas out by their indentation, and proves that with the parser of kustomize.
+func newAbridged(file string, data []byte, digest [sha256.Size]byte) abridged {
+	unchanged := abridged{size: 100}
+	// This applies the limits, and leaves a file with faults to the code that reports them.
+	strict := newRenderer(nil, "", Options{})
+	if _, err := strict.documents(file, data); err != nil || len(strict.warnings.sorted()) > 0 || bytes.Contains(data, []byte(placeholderKey)) {
+		return unchanged
+	}
+	a := abridged{text: withPlaceholders(data, digest), schemas: map[string]any{}}
+	whole, cut := decoded(data), decoded(a.text)
+	if len(whole) == 0 || len(whole) != len(cut) {
+		return unchanged
+	}
+	for i := range cut {
+		holders := schemaHolders(whole[i])
+		for n, holder := range schemaHolders(cut[i]) {
+			if name := placeholderIn(holder); name != "" && n < len(holders) {
+				a.schemas[name], holder[schemaField] = holders[n][schemaField], holders[n][schemaField]
+			}
+		}
+	}
+	if len(a.schemas) == 0 || !reflect.DeepEqual(whole, cut) {
+		return unchanged
+	}
+	const expansion = 3 // of YAML when it is decoded
+	a.size = len(a.text) + expansion*len(data)
+	return a
+}
+
+func withPlaceholders(data []byte, digest [sha256.Size]byte) []byte {
+	var text []byte
+	within := 0 // the indentation of the key whose value is being left out
+	for line := range bytes.Lines(data) {
+		indent := len(line) - len(bytes.TrimLeft(line, " "))
+		if within > 0 && (indent > within || blank(line)) {
+			text = append(text, '\n')
+			continue
+		}
+		if within = 0; schemaLine.Match(line) {
+			within, line = indent, fmt.Appendf(nil, "%s%ss%x-%d}\n", line[:indent], placeholder, digest, len(text))
+		}
+		text = append(text, line...)
+	}
+	return text
+}
+
+// decoded returns the objects of a file as kustomize reads them; nil if it cannot.
+func decoded(data []byte) (objects []map[string]any) {
+	resources, err := provider.NewDefaultDepProvider().GetResourceFactory().SliceFromBytes(data)
+	if err != nil {
+		return nil
+	}
+	for _, res := range resources {
+		var content map[string]any
+		if text, err := res.MarshalJSON(); err != nil || utiljson.Unmarshal(text, &content) != nil {
+			return nil
+		}
+		objects = append(objects, content)
+	}
+	return objects
+}
+
+// schemaHolders returns the maps of a CustomResourceDefinition that have a schema.
+func schemaHolders(object map[string]any) (holders []map[string]any) {
+	value, _, _ := unstructured.NestedFieldNoCopy(object, "spec", "versions")
+	versions, _ := value.([]any)
+	for _, item := range versions {
+		version, _ := item.(map[string]any)
+		if holder, ok := version["schema"].(map[string]any); ok && object["kind"] == "CustomResourceDefinition" {
+			holders = append(holders, holder)
+		}
+	}
+	return holders
+}
+
+func placeholderIn(holder map[string]any) string {
+	schema, _ := holder[schemaField].(map[string]any)
+	if name, ok := schema[placeholderKey].(string); ok && len(schema) == 1 {
+		return name
+	}
+	return ""
+}
+
+// namesSchema reports whether a text for kustomize has the field of a schema, other than with a placeholder.
+func namesSchema(text []byte) bool {
+	return bytes.Count(text, []byte(schemaField)) > bytes.Count(text, []byte(placeholder))
+}
+
+// restore puts the schemas back into an object that was decoded from text. It fails if a placeholder is elsewhere.
+func (s *survey) restore(object map[string]any, text []byte) error {
+	if len(s.abridged) == 0 {
+		return nil
+	}
+	left := bytes.Count(text, []byte(placeholderKey))
+	for _, holder := range schemaHolders(object) {
+		if schema, found := s.schemas[placeholderIn(holder)]; found {
+			holder[schemaField] = runtime.DeepCopyJSONValue(schema) // callers change objects
+			left--
+		}
+	}
+	if left != 0 {
+		return errSchemaNeeded
+	}
+	return nil
+}

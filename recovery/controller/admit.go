@@ -1,0 +1,47 @@
+package controller
+
+import (
+	"context"
+
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/rendering"
+	"github.com/refloat-dev/refloat/recovery/controller/work"
+)
+
+// These estimate the memory of work with manifests. docs/scale.md has the measurements.
+const (
+	// toRender is for manifests whose size is not known yet.
+	toRender = 24 << 20
+	// toConnect is for the connections and watches of a cluster.
+	toConnect = 2 << 20
+	// copies is how often the objects are in memory: rendered, sent and read back.
+	copies = 2
+)
+
+// admitted returns an action that starts its work only when the controller has memory for it. Until then, the limit of
+// the phase is paused.
+func (r *Reconciler) admitted(keyOf func(recovery.Observation) work.Key, start action) action {
+	return func(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
+		need := toRender
+		if held, err := rendering.Held(r.work, o.Run.UID); err == nil {
+			need = toConnect + copies*held.Size()
+		}
+		switch {
+		case !r.work.Admit(keyOf(o), o.Run, need):
+			return nil // the next observation shows the wait
+		case recovery.Unadmitted(o.Run): // the work computes its limits from the status
+			return r.update(ctx, o, recovery.RecordAdmitted)
+		}
+		return start(ctx, o, d)
+	}
+}
+
+func ofPhase(o recovery.Observation) work.Key {
+	return work.PhaseKey(o.Run.UID, recovery.Current(o.Run).Name)
+}
+
+func ofRun(key func(types.UID) work.Key) func(recovery.Observation) work.Key {
+	return func(o recovery.Observation) work.Key { return key(o.Run.UID) }
+}

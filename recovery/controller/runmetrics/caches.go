@@ -1,0 +1,44 @@
+package runmetrics
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/prometheus/client_golang/prometheus"
+	"k8s.io/apimachinery/pkg/api/meta"
+	toolscache "k8s.io/client-go/tools/cache"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/metrics"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/memo"
+	"github.com/refloat-dev/refloat/providers/capi"
+)
+
+var cachedObjects = prometheus.NewGaugeVec(prometheus.GaugeOpts{
+	Name: "refloat_cached_objects", Help: "Number of objects of the management cluster that this process watches.",
+}, []string{"kind"})
+
+func init() { //nolint:gochecknoinits // the registry of controller-runtime is global
+	metrics.Registry.MustRegister(append(memo.Metrics(), cachedObjects)...)
+}
+
+// Caches counts the objects in the cache of a manager whose number grows with the fleet.
+func Caches(mgr ctrl.Manager) error {
+	for kind, o := range map[string]client.Object{
+		"RecoveryPlan": &v1alpha1.RecoveryPlan{}, "RecoveryRun": &v1alpha1.RecoveryRun{}, "Cluster": capi.ClusterMetadata(mgr.GetRESTMapper()),
+	} {
+		informer, err := mgr.GetCache().GetInformer(context.Background(), o)
+		if meta.IsNoMatchError(err) { // the controllers wait for the kind, and say so
+			continue
+		}
+		if count := cachedObjects.WithLabelValues(kind); err == nil {
+			_, err = informer.AddEventHandler(toolscache.ResourceEventHandlerFuncs{AddFunc: func(any) { count.Inc() }, DeleteFunc: func(any) { count.Dec() }})
+		}
+		if err != nil {
+			return fmt.Errorf("count the cached objects of kind %s: %w", kind, err)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,163 @@
+package controller
+
+import (
+	"context"
+
+	"k8s.io/apimachinery/pkg/types"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/queue"
+	"github.com/refloat-dev/refloat/recovery/shard"
+	"github.com/refloat-dev/refloat/recovery/steps"
+)
+
+// finished selects runs that have their result. They may still have to clean up.
+func finished(o client.Object) bool {
+	run, ok := o.(*v1alpha1.RecoveryRun)
+	return ok && run.Status.FinishedAt != nil
+}
+
+// stepsAside selects unfinished runs that others no longer wait for, or not for all of it.
+func stepsAside(o client.Object) bool {
+	run, ok := o.(*v1alpha1.RecoveryRun)
+	return ok && (recovery.RecoveredAt(run) != nil || recovery.Keeping(run) || queue.WaitsOutside(run))
+}
+
+// approvedRun maps an approval to the run that it is for.
+func approvedRun(_ context.Context, o client.Object) []reconcile.Request {
+	approval, ok := o.(*v1alpha1.RunApproval)
+	if !ok {
+		return nil
+	}
+	return []reconcile.Request{{NamespacedName: client.ObjectKey{Namespace: approval.Namespace, Name: approval.Spec.RunRef.Name}}}
+}
+
+// gaveWay selects runs that ended, step aside, are being deleted or are gone, for which others may have waited.
+// At its start, a controller checks every unfinished run anyway.
+var gaveWay = predicate.Funcs{
+	CreateFunc: func(event.CreateEvent) bool { return false },
+	UpdateFunc: func(e event.UpdateEvent) bool {
+		return queue.HasWork(e.ObjectOld) && (!queue.HasWork(e.ObjectNew) || finished(e.ObjectOld) != finished(e.ObjectNew) || e.ObjectNew.GetDeletionTimestamp() != nil ||
+			stepsAside(e.ObjectOld) != stepsAside(e.ObjectNew))
+	},
+	DeleteFunc: func(e event.DeleteEvent) bool { return queue.HasWork(e.Object) },
+}
+
+// waitingBehind maps a run that ended to those that may wait for its lock or its place.
+func waitingBehind(cached client.Reader, limits queue.Limits) handler.MapFunc {
+	return func(ctx context.Context, o client.Object) []reconcile.Request {
+		all := &v1alpha1.RecoveryRunList{}
+		if err := cached.List(ctx, all, queue.Unfinished(), client.UnsafeDisableDeepCopy); err != nil {
+			ctrl.LoggerFrom(ctx).Error(err, "list runs from the cache")
+			return nil
+		}
+		var requests []reconcile.Request
+		for _, other := range queue.Next(all.Items, limits) {
+			if other.UID != o.GetUID() {
+				requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(other)})
+			}
+		}
+		return requests
+	}
+}
+
+// drillsInTheWay maps a run to the drills that have to yield to it.
+func drillsInTheWay(cached client.Reader) handler.MapFunc {
+	return func(ctx context.Context, o client.Object) []reconcile.Request {
+		run, ok := o.(*v1alpha1.RecoveryRun)
+		if !ok || run.Status.FinishedAt != nil || run.Spec.Operation == v1alpha1.OperationDrill {
+			return nil
+		}
+		return runsAmong(ctx, cached, run.Namespace, queue.Of(v1alpha1.OperationDrill), func(drill *v1alpha1.RecoveryRun) bool {
+			return drill.Status.StartedAt != nil && drill.Status.FinishedAt == nil && steps.MoreUrgent(drill, []v1alpha1.RecoveryRun{*run}, access.ClusterOf(ctx, cached, run.Namespace)) != ""
+		})
+	}
+}
+
+// waitingForTurn maps a changed or deleted budget to the runs that wait for slots. Slots that other
+// runs free are found by polling.
+func waitingForTurn(cached client.Reader) handler.MapFunc {
+	return func(ctx context.Context, o client.Object) []reconcile.Request {
+		return runsWhere(ctx, cached, o.GetNamespace(), func(run *v1alpha1.RecoveryRun) bool {
+			return run.Status.Budget != nil && run.Status.Budget.Since != nil
+		})
+	}
+}
+
+// workingOn maps a Cluster to the run that marked it, and to runs that work on a cluster of that
+// name.
+func workingOn(cached client.Reader, role shard.Role) handler.MapFunc {
+	return func(ctx context.Context, o client.Object) []reconcile.Request {
+		stamp := types.UID(o.GetAnnotations()[capi.AnnotationRun])
+		return runsWhere(ctx, cached, o.GetNamespace(), func(run *v1alpha1.RecoveryRun) bool {
+			if run.Status.FinishedAt != nil || recovery.Current(run) == nil || !role.CarriesOut(run) {
+				return false
+			}
+			s := run.Status
+			return run.UID == stamp || s.Target != nil && s.Target.Name == o.GetName() || s.Previous != nil && s.Previous.Name == o.GetName()
+		})
+	}
+}
+
+func runsWhere(ctx context.Context, cached client.Reader, namespace string, matches func(*v1alpha1.RecoveryRun) bool) []reconcile.Request {
+	return runsAmong(ctx, cached, namespace, queue.Unfinished(), matches)
+}
+
+func runsAmong(ctx context.Context, cached client.Reader, namespace string, selected client.ListOption, matches func(*v1alpha1.RecoveryRun) bool) []reconcile.Request {
+	all := &v1alpha1.RecoveryRunList{}
+	if err := cached.List(ctx, all, client.InNamespace(namespace), selected, client.UnsafeDisableDeepCopy); err != nil {
+		ctrl.LoggerFrom(ctx).Error(err, "list runs from the cache")
+		return nil
+	}
+	var requests []reconcile.Request
+	for i := range all.Items {
+		if matches(&all.Items[i]) {
+			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&all.Items[i])})
+		}
+	}
+	return requests
+}
+
+// editedOrGone selects objects that were changed or deleted. New ones do not matter: at its
+// start, a controller checks every unfinished run anyway.
+var editedOrGone = predicate.And(predicate.GenerationChangedPredicate{}, predicate.Funcs{CreateFunc: func(event.CreateEvent) bool { return false }})
+
+// requestedBy maps a changed or deleted schedule to its runs that have not started.
+func requestedBy(cached client.Reader) handler.MapFunc {
+	return func(ctx context.Context, o client.Object) []reconcile.Request {
+		return runsWhere(ctx, cached, o.GetNamespace(), func(run *v1alpha1.RecoveryRun) bool {
+			by := run.Spec.Schedule
+			return by != nil && by.Name == o.GetName() && run.Status.StartedAt == nil && run.Status.FinishedAt == nil
+		})
+	}
+}
+
+// stoppedBy maps a plan to the runs that wait for another plan, because it may have another spec.after now. If it is
+// compromised, it also maps to the runs that have started in its namespace. Their drain or their waves would continue
+// until something else wakes them.
+func stoppedBy(cached client.Reader) handler.MapFunc {
+	return func(ctx context.Context, o client.Object) []reconcile.Request {
+		plan, ok := o.(*v1alpha1.RecoveryPlan)
+		return runsWhere(ctx, cached, o.GetNamespace(), func(run *v1alpha1.RecoveryRun) bool {
+			return queue.WaitsOutside(run) || ok && plan.Spec.CompromisedSince != nil && run.Status.StartedAt != nil
+		})
+	}
+}
+
+// waitingForShard maps a plan whose labels have changed to its runs that have not started.
+func waitingForShard(cached client.Reader) handler.MapFunc {
+	return func(ctx context.Context, o client.Object) []reconcile.Request {
+		return runsAmong(ctx, cached, o.GetNamespace(), queue.OfPlan(o.GetName()), func(run *v1alpha1.RecoveryRun) bool {
+			return run.Status.StartedAt == nil && run.Status.FinishedAt == nil
+		})
+	}
+}

@@ -1,0 +1,176 @@
+package work
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/metrics"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery"
+)
+
+// Work with manifests needs much memory, so it is admitted while the estimates of all such work fit into a budget.
+
+var (
+	waitingWork = prometheus.NewGauge(prometheus.GaugeOpts{
+		Name: "refloat_admission_waiting_runs", Help: "Number of runs that wait for memory of the controller.",
+	})
+	admittedBytes = prometheus.NewGauge(prometheus.GaugeOpts{
+		Name: "refloat_admission_used_bytes", Help: "Estimated memory of the work that was admitted.",
+	})
+	budgetBytes = prometheus.NewGauge(prometheus.GaugeOpts{
+		Name: "refloat_admission_budget_bytes", Help: "Memory for the work of runs.",
+	})
+)
+
+func init() { //nolint:gochecknoinits // the registry of controller-runtime is global
+	metrics.Registry.MustRegister(waitingWork, admittedBytes, budgetBytes)
+}
+
+// Rank orders the work of one namespace. Lower ranks come first.
+type Rank int
+
+const (
+	// Outage is admitted at once, even if that exceeds the budget.
+	Outage Rank = iota
+	// Manual is for the other runs that a user waits for.
+	Manual
+	// Scheduled is for the rebuilds and teardowns of schedules.
+	Scheduled
+	// ScheduledDrill comes last.
+	ScheduledDrill
+)
+
+// RankOf returns the rank of a run.
+func RankOf(run *v1alpha1.RecoveryRun) Rank {
+	switch {
+	case recovery.FailsOver(run) || run.Spec.Proposal != nil:
+		return Outage
+	case run.Spec.Schedule == nil:
+		return Manual
+	case run.Spec.Operation == v1alpha1.OperationDrill:
+		return ScheduledDrill
+	}
+	return Scheduled
+}
+
+// demand is a request for memory.
+type demand struct {
+	run   client.ObjectKey
+	rank  Rank
+	bytes int
+	// started is when the run did. Older runs come first, because their clusters may be down.
+	started  time.Time
+	admitted bool
+	// used is true once the work has begun.
+	used bool
+}
+
+// admit admits the demands whose turn it is, and returns them. The namespace that has the least memory comes first.
+// Scheduled work leaves a quarter of the budget to users and to namespaces that have nothing. No demand passes one
+// for which the whole budget has no room, so that small ones cannot starve a large one.
+func admit(all []*demand, budget int) (admitted []*demand) {
+	var waiting []*demand
+	used, byNamespace := 0, map[string]int{}
+	take := func(d *demand) {
+		used, byNamespace[d.run.Namespace] = used+d.bytes, byNamespace[d.run.Namespace]+d.bytes
+	}
+	for _, d := range all {
+		if !d.admitted && d.rank == Outage {
+			d.admitted, admitted = true, append(admitted, d)
+		}
+		if d.admitted {
+			take(d)
+		} else {
+			waiting = append(waiting, d)
+		}
+	}
+	for len(waiting) > 0 {
+		next := slices.MinFunc(waiting, func(a, b *demand) int {
+			return cmp.Or(cmp.Compare(byNamespace[a.run.Namespace], byNamespace[b.run.Namespace]), cmp.Compare(a.rank, b.rank),
+				a.started.Compare(b.started), cmp.Compare(a.run.String(), b.run.String()))
+		})
+		namespace := next.run.Namespace
+		switch {
+		case next.rank >= Scheduled && byNamespace[namespace] > 0 && used+next.bytes > budget-budget/4:
+			waiting = slices.DeleteFunc(waiting, func(d *demand) bool { return d.run.Namespace == namespace })
+			continue
+		case used+next.bytes > budget:
+			return admitted
+		}
+		next.admitted, admitted = true, append(admitted, next)
+		take(next)
+		waiting = slices.DeleteFunc(waiting, func(d *demand) bool { return d == next })
+	}
+	return admitted
+}
+
+// Admit reports whether work that needs this many bytes may begin. If not, the work counts as running and waits
+// for memory, and the run is notified when it is its turn. Work that needs more than half of the budget counts as
+// half, so that it gets a turn and does not stop all others.
+func (w *Pool) Admit(key Key, run *v1alpha1.RecoveryRun, bytes int) bool {
+	if w.Budget == 0 {
+		return true
+	}
+	w.mu.Lock()
+	d := w.demands[key]
+	if d == nil {
+		d = &demand{run: client.ObjectKeyFromObject(run), rank: RankOf(run), bytes: min(bytes, w.Budget/2)}
+		if run.Status.StartedAt != nil {
+			d.started = run.Status.StartedAt.Time
+		}
+		w.demands[key] = d
+	}
+	w.mu.Unlock()
+	w.readmit(d)
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return d.admitted
+}
+
+// Decline gives back the memory that a run was granted and has not used, and its places in the queue. It is for a run
+// that waits for something else now.
+func (w *Pool) Decline(run types.UID) {
+	w.release(func(key Key, d *demand) bool { return key.Run == run && !d.used })
+}
+
+// release ends demands, and admits others in their place.
+func (w *Pool) release(ends func(Key, *demand) bool) {
+	w.mu.Lock()
+	before := len(w.demands)
+	maps.DeleteFunc(w.demands, ends)
+	changed := len(w.demands) < before
+	w.mu.Unlock()
+	if changed {
+		w.readmit(nil)
+	}
+}
+
+// readmit notifies the runs whose turn has come, except that of the caller.
+func (w *Pool) readmit(caller *demand) {
+	w.mu.Lock()
+	admitted := admit(slices.Collect(maps.Values(w.demands)), w.Budget)
+	waiting, used := 0, 0
+	for _, d := range w.demands {
+		if d.admitted {
+			used += d.bytes
+		} else {
+			waiting++
+		}
+	}
+	waitingWork.Set(float64(waiting))
+	admittedBytes.Set(float64(used))
+	budgetBytes.Set(float64(w.Budget))
+	w.mu.Unlock()
+	for _, d := range admitted {
+		if d != caller {
+			w.notify(d.run)
+		}
+	}
+}
