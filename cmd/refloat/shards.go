@@ -35,5 +35,5 @@ func workMemory(limit int64) int {
 	if limit == math.MaxInt64 {
 		return 256 << 20
 	}
-	return int(max(limit/4, 16<<20))
+	return int(max(limit/8, 16<<20))
 }

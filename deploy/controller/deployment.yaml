@@ -43,7 +43,7 @@ spec:
             - --metrics-addr=:8443
           env:
             - {name: HOME, value: /tmp}
-            # A quarter of it is for the work of runs; more of them wait for their turn.
+            # An eighth of it is for the work of runs; more of them wait for their turn.
             - name: GOMEMLIMIT
               valueFrom:
                 resourceFieldRef: {resource: limits.memory, divisor: "1"}

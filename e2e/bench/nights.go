@@ -92,7 +92,7 @@ func (n *night) measure(ctx context.Context, f *lightfleet.Fleet, controllers []
 	f.Git.Requests.Store(0)
 	n.minutes = 0
 	var rebuilds []*v1alpha1.RecoveryRun
-	n.cpu, err = cpuOf(func() (err error) {
+	n.cpu, err = cpuDuring(func() (err error) {
 		if _, err = n.scheduled(ctx, f, v1alpha1.OperationTeardown); err == nil {
 			rebuilds, err = n.scheduled(ctx, f, v1alpha1.OperationRebuild)
 		}

@@ -31,7 +31,7 @@ func benchOverlays(ctx context.Context, out io.Writer, s settings) error {
 						return err
 					}
 				}
-				seconds, err := cpuOf(func() error { return evaluateAll(ctx, f, n, round) }, c)
+				seconds, err := cpuDuring(func() error { return evaluateAll(ctx, f, n, round) }, c)
 				if err != nil {
 					return err
 				}

@@ -24,7 +24,7 @@ func benchRebuilds(ctx context.Context, out io.Writer, s settings) error {
 				return err
 			}
 			var runs []*v1alpha1.RecoveryRun
-			seconds, err := cpuOf(func() (err error) { runs, err = rebuildAll(ctx, f, n); return err }, c)
+			seconds, err := cpuDuring(func() (err error) { runs, err = rebuildAll(ctx, f, n); return err }, c)
 			if err != nil {
 				return err
 			}

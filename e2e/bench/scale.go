@@ -99,8 +99,8 @@ func (s settings) withKubePrometheus(ctx context.Context, measure func(version, 
 	return nil
 }
 
-// cpuOf returns the CPU seconds that each of the controllers takes for something.
-func cpuOf(do func() error, controllers ...*controller) ([]float64, error) {
+// cpuDuring returns the CPU seconds that each of the controllers takes for something.
+func cpuDuring(do func() error, controllers ...*controller) ([]float64, error) {
 	seconds := make([]float64, len(controllers))
 	add := func(sign float64) error {
 		for i, c := range controllers {

@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/e2e/testenv"
-	"github.com/refloat-dev/refloat/examples"
+	"github.com/refloat-dev/refloat/providers/local/assets"
 )
 
 // Git serves one repository over HTTP with git http-backend.
@@ -50,13 +50,27 @@ func (f *Fleet) startGit(ctx context.Context) error {
 	}))
 	f.stops = append(f.stops, func() error { server.Close(); return nil })
 	f.Git, g.URL = g, server.URL+"/fleet"
-	cluster, err := fs.ReadFile(examples.Files, "cluster/cluster.yaml")
-	if err != nil {
-		return err
-	}
-	_, err = g.Commit(ctx, map[string]string{"capi/cluster.yaml": string(cluster)})
+	_, err = g.Commit(ctx, map[string]string{"capi/cluster.yaml": cluster})
 	return err
 }
+
+const cluster = `apiVersion: cluster.x-k8s.io/v1beta2
+kind: Cluster
+metadata: {name: "${CLUSTER_NAME}"}
+spec:
+  infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: LocalCluster, name: "${CLUSTER_NAME}"}
+  controlPlaneRef: {apiGroup: controlplane.cluster.x-k8s.io, kind: LocalControlPlane, name: "${CLUSTER_NAME}"}
+---
+apiVersion: infrastructure.cluster.x-k8s.io/v1alpha1
+kind: LocalCluster
+metadata: {name: "${CLUSTER_NAME}"}
+spec: {nodes: {count: 3}}
+---
+apiVersion: controlplane.cluster.x-k8s.io/v1alpha1
+kind: LocalControlPlane
+metadata: {name: "${CLUSTER_NAME}"}
+spec: {version: ` + assets.KubernetesVersion + `}
+`
 
 // Commit writes files by their paths, and returns the new commit.
 func (g *Git) Commit(ctx context.Context, files map[string]string) (commit string, err error) {

@@ -13,6 +13,7 @@ import (
 	"fmt"
 	"io/fs"
 	"slices"
+	"sync/atomic"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
@@ -183,12 +184,17 @@ type Result struct {
 	// Private is the part of them that a reader of the repository cannot see.
 	Private *redact.Texts
 
+	// Serial identifies the expansion in this process. A kept result has the same, so verdicts about it can be kept, too.
+	Serial uint64
+
 	// asked and read are nil if the result cannot be kept.
 	asked *exchanges
 	read  *source.Reads
 	// templated is true if a chart was rendered.
 	templated bool
 }
+
+var expansions atomic.Uint64
 
 // Skipped is a definition that was not expanded.
 type Skipped struct {
@@ -258,7 +264,7 @@ func Expand(ctx context.Context, snap *source.Snapshot, paths []string, o Option
 		return nil, hidden.ScrubError(err)
 	}
 	result.Frozen, result.Confidential, result.Addresses = charts.Frozen(), opened, charts.addresses()
-	result.Screened, result.Inputs = charts.screen.allowed(), o.Inputs
+	result.Screened, result.Inputs, result.Serial = charts.screen.allowed(), o.Inputs, expansions.Add(1)
 	result.hide(hidden)
 	d.argo.report(result)
 	noteSecrets(opened, result.Objects, d.given)

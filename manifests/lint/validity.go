@@ -6,8 +6,10 @@ import (
 
 	"k8s.io/apimachinery/pkg/labels"
 
+	"github.com/refloat-dev/refloat/internal/memo"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
+	"github.com/refloat-dev/refloat/manifests/packed"
 )
 
 // keyed is a list that is merged by keys. Each entry must have a unique key.
@@ -111,20 +113,32 @@ const (
 func (c *checker) sizes() {
 	clientSide := len(c.byKind[applicationKind])+len(c.byKind[applicationSetKind]) > 0
 	for _, it := range c.items {
-		text, err := json.Marshal(it.raw)
-		if err != nil {
-			continue
-		}
+		size := encodedSize(it)
 		switch {
-		case len(text) > etcdBytes:
-			c.tooLarge(it, len(text), etcdBytes)
+		case size > etcdBytes:
+			c.tooLarge(it, size, etcdBytes)
 		case (it.is(configMapKind) || it.is(secretKind)) && payload(it) > dataBytes:
 			c.tooLarge(it, payload(it), dataBytes)
-		case clientSide && len(text) > annotationBytes:
+		case clientSide && size > annotationBytes:
 			c.report(it, finding{rule: "last-applied-too-large", message: fmt.Sprintf(
-				"%s has %d KiB, too large for the annotation of client-side apply", it.id, len(text)>>10)})
+				"%s has %d KiB, too large for the annotation of client-side apply", it.id, size>>10)})
 		}
 	}
+}
+
+// encodedSizes is by content, so the plans of a fleet share it.
+var encodedSizes = memo.New[packed.Digest]("sizes", 4<<20, func(int, bool) int { return 200 })
+
+// encodedSize returns the size of an object as JSON; 0 if it cannot be encoded.
+func encodedSize(it *item) int {
+	digest := packed.DigestOf(it.Unstructured)
+	size, found := encodedSizes.Get(digest)
+	if !found {
+		text, _ := json.Marshal(it.Unstructured.Object)
+		size = len(text)
+		encodedSizes.Add(digest, size)
+	}
+	return size
 }
 
 func (c *checker) tooLarge(it *item, has, most int) {

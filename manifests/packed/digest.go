@@ -7,7 +7,26 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
+
+// Digest identifies the content of an object, as the key for a verdict about it.
+type Digest struct {
+	// Head covers apiVersion, kind and metadata, and Body the other fields.
+	Head, Body [sha256.Size]byte
+}
+
+// DigestOf returns the digest of an object. That takes no time for one that was unpacked lately.
+func DigestOf(u *unstructured.Unstructured) (d Digest) {
+	if c, found := known.Load(u); found {
+		return Digest{c.(content).head.digest, c.(content).body.digest}
+	}
+	head, body := split(u)
+	d.Head, _ = digestOf(head)
+	d.Body, _ = digestOf(body)
+	return d
+}
 
 // These estimate the memory of decoded JSON, besides the text of strings.
 const perMap, perEntry, perValue = 300, 40, 24

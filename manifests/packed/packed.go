@@ -31,12 +31,14 @@ type Pool struct {
 	mu    sync.Mutex
 	parts map[[sha256.Size]byte]weak.Pointer[part]
 	open  *memo.Cache[content, opened]
-	// known finds the content of an open object without reading it.
-	known sync.Map // *unstructured.Unstructured -> content
 }
+
+// known finds the content of an open object of any Pool without reading it.
+var known sync.Map // *unstructured.Unstructured -> content
 
 // part is a set of top-level fields.
 type part struct {
+	digest     [sha256.Size]byte
 	compressed []byte
 	// fields replaces compressed if they have a type that would not come back.
 	fields map[string]any
@@ -63,9 +65,9 @@ func NewPool() *Pool {
 			return overhead + o.body.size
 		}
 		if added {
-			p.known.Store(o.object, o.content)
+			known.Store(o.object, o.content)
 		} else {
-			p.known.Delete(o.object)
+			known.Delete(o.object)
 		}
 		return overhead + o.head.size
 	})
@@ -90,10 +92,15 @@ func (p *Pool) Pack(objects []manifests.Object) *List {
 }
 
 func (p *Pool) contentOf(u *unstructured.Unstructured) content {
-	if known, found := p.known.Load(u); found {
-		return known.(content)
+	if c, found := known.Load(u); found {
+		return c.(content)
 	}
-	head, body := map[string]any{}, map[string]any{}
+	head, body := split(u)
+	return content{p.partOf(head), p.partOf(body)}
+}
+
+func split(u *unstructured.Unstructured) (head, body map[string]any) {
+	head, body = map[string]any{}, map[string]any{}
 	for name, value := range u.Object {
 		if slices.Contains(inHead, name) {
 			head[name] = value
@@ -101,15 +108,15 @@ func (p *Pool) contentOf(u *unstructured.Unstructured) content {
 			body[name] = value
 		}
 	}
-	return content{p.partOf(head), p.partOf(body)}
+	return head, body
 }
 
 func (p *Pool) partOf(fields map[string]any) *part {
 	digest, size := digestOf(fields)
-	if known := p.share(digest, nil); known != nil {
-		return known
+	if shared := p.share(digest, nil); shared != nil {
+		return shared
 	}
-	made := &part{size: size}
+	made := &part{digest: digest, size: size}
 	if plain, err := cbor.Marshal(fields); err == nil { // unlike JSON, it keeps the types of numbers
 		made.compressed = slices.Clone(s2.Encode(nil, plain))
 	}
@@ -123,8 +130,8 @@ func (p *Pool) partOf(fields map[string]any) *part {
 func (p *Pool) share(digest [sha256.Size]byte, made *part) *part {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if known := p.parts[digest].Value(); known != nil || made == nil {
-		return known
+	if shared := p.parts[digest].Value(); shared != nil || made == nil {
+		return shared
 	}
 	p.parts[digest] = weak.Make(made)
 	runtime.AddCleanup(made, p.forget, digest)

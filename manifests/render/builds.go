@@ -77,9 +77,7 @@ func (b *buildTurns) take(ctx context.Context, ownSchema, share bool) (end func(
 func (s *survey) large() bool {
 	objects := 0
 	for _, o := range s.lines {
-		for _, names := range o.byKind {
-			objects += len(names)
-		}
+		objects += o.objects()
 	}
 	return objects >= largeBuild
 }

@@ -11,7 +11,6 @@ import (
 
 	"golang.org/x/sync/errgroup"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	utiljson "k8s.io/apimachinery/pkg/util/json"
 	"sigs.k8s.io/kustomize/api/krusty"
 	"sigs.k8s.io/kustomize/api/resmap"
 	"sigs.k8s.io/kustomize/api/resource"
@@ -143,15 +142,15 @@ const originAnnotation = "config.kubernetes.io/origin"
 
 // object converts a resource and finds its location in the repository.
 func (s *survey) object(res *resource.Resource) (manifests.Object, error) {
-	text, err := res.MarshalJSON()
-	if err != nil {
+	c, unwritable, err := convert(res)
+	switch {
+	case unwritable:
 		return manifests.Object{}, inputErrorf(s.root, 0, "kustomize built %s, which cannot be written as JSON: %s", res.CurId(), kustomizeReason(err.Error()))
-	}
-	var content map[string]any
-	if err := utiljson.Unmarshal(text, &content); err != nil {
+	case err != nil:
 		return manifests.Object{}, inputErrorf(s.root, 0, "kustomize built %s, which cannot be read: %s", res.CurId(), kustomizeReason(err.Error()))
 	}
-	if err := s.restore(content, text); err != nil {
+	content := c.content
+	if err := s.restore(content, c.placeholders); err != nil {
 		return manifests.Object{}, err
 	}
 	o := manifests.Object{
@@ -215,6 +214,13 @@ func (s *survey) origin(res *resource.Resource, content map[string]any) manifest
 // outline lists the objects in a file with their lines.
 type outline struct {
 	byKind map[string]map[string]int // kind -> name -> line
+}
+
+func (o outline) objects() (n int) {
+	for _, names := range o.byKind {
+		n += len(names)
+	}
+	return n
 }
 
 // find returns the line of an object, or 0. If kustomize added a prefix or suffix to the name, it

@@ -2,6 +2,7 @@ package render
 
 import (
 	"bytes"
+	"context"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -36,6 +37,7 @@ var (
 
 	// abridgedFiles is by the digest of a file, so all renderings can share it.
 	abridgedFiles = memo.New[[sha256.Size]byte]("schemas", 48<<20, func(a abridged, _ bool) int { return a.size })
+	abridging     memo.Locks[[sha256.Size]byte]
 )
 
 // abridged is a file with placeholders. Its other lines keep their numbers.
@@ -52,11 +54,7 @@ func (s *survey) abridge(file string, data []byte) []byte {
 		return nil
 	}
 	digest := sha256.Sum256(data)
-	a, found := abridgedFiles.Get(digest)
-	if !found {
-		a = newAbridged(file, data, digest)
-		abridgedFiles.Add(digest, a)
-	}
+	a := abridgedOnce(file, data, digest)
 	if a.text != nil {
 		s.mu.Lock()
 		defer s.mu.Unlock()
@@ -66,6 +64,17 @@ func (s *survey) abridge(file string, data []byte) []byte {
 		}
 	}
 	return a.text
+}
+
+func abridgedOnce(file string, data []byte, digest [sha256.Size]byte) abridged {
+	unlock, _ := abridging.Lock(context.Background(), digest) // the holder only computes
+	defer unlock()
+	a, found := abridgedFiles.Get(digest)
+	if !found {
+		a = newAbridged(file, data, digest)
+		abridgedFiles.Add(digest, a)
+	}
+	return a
 }
 
 // newAbridged cuts the schemas out by their indentation, and proves that with the parser of kustomize.
@@ -156,12 +165,11 @@ func namesSchema(text []byte) bool {
 	return bytes.Count(text, []byte(schemaField)) > bytes.Count(text, []byte(placeholder))
 }
 
-// restore puts the schemas back into an object that was decoded from text. It fails if a placeholder is elsewhere.
-func (s *survey) restore(object map[string]any, text []byte) error {
+// restore puts the schemas back into an object with this number of placeholders. It fails if one is elsewhere.
+func (s *survey) restore(object map[string]any, left int) error {
 	if len(s.abridged) == 0 {
 		return nil
 	}
-	left := bytes.Count(text, []byte(placeholderKey))
 	for _, holder := range schemaHolders(object) {
 		if schema, found := s.schemas[placeholderIn(holder)]; found {
 			holder[schemaField] = runtime.DeepCopyJSONValue(schema) // callers change objects

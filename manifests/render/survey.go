@@ -278,17 +278,21 @@ func (s *survey) outlines(ctx context.Context) error {
 }
 
 func (s *survey) outline(file string) (outline, error) {
-	o := outline{byKind: map[string]map[string]int{}}
 	data, ok := s.overlay[file]
 	if !ok {
 		var err error
 		if data, err = s.r.read(file); err != nil {
-			return o, err
+			return outline{}, err
 		}
 		if text := s.abridge(file, data); text != nil {
 			data = text
 		}
 	}
+	return s.sharedOutline(file, data)
+}
+
+func (s *survey) outlineOf(file string, data []byte) (outline, error) {
+	o := outline{byKind: map[string]map[string]int{}}
 	docs, err := s.r.documents(file, data)
 	if err != nil {
 		return o, err

@@ -25,6 +25,8 @@ type store struct {
 	mu     sync.Mutex
 	object func(plumbing.Hash) (plumbing.EncodedObject, error)
 	size   func(plumbing.Hash) (int64, error)
+	// sizes has those that were asked for. That of a delta takes as long as to read it.
+	sizes map[plumbing.Hash]int64
 	// packBytes is the size of the pack, and bytes estimates the memory with the objects that were read.
 	packBytes int64
 	bytes     int
@@ -70,10 +72,19 @@ func (s *store) read(kind plumbing.ObjectType, hash plumbing.Hash, limit int64) 
 func (s *store) sizeOf(hash plumbing.Hash) (size int64, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if size, known := s.sizes[hash]; known {
+		return size, nil
+	}
 	err = recovered(func() error {
 		size, err = s.size(hash)
 		return err
 	})
+	if err == nil {
+		if s.sizes == nil {
+			s.sizes = map[plumbing.Hash]int64{}
+		}
+		s.sizes[hash] = size
+	}
 	return size, err
 }
 

@@ -16,8 +16,9 @@ const (
 	toRender = 24 << 20
 	// toConnect is for the connections and watches of a cluster.
 	toConnect = 2 << 20
-	// copies is how often the objects are in memory: rendered, sent and read back.
-	copies = 2
+	// toApply and toCompare are how often the objects are in memory. A comparison also reads them from the cluster,
+	// with their managedFields.
+	toApply, toCompare = 1, 3
 )
 
 // admitted returns an action that starts its work only when the controller has memory for it. Until then, the limit of
@@ -26,7 +27,10 @@ func (r *Reconciler) admitted(keyOf func(recovery.Observation) work.Key, start a
 	return func(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
 		need := toRender
 		if held, err := rendering.Held(r.work, o.Run.UID); err == nil {
-			need = toConnect + copies*held.Size()
+			need = toConnect + toCompare*held.Size()
+			if d.Action == recovery.Apply {
+				need = toConnect + toApply*held.Size()
+			}
 		}
 		switch {
 		case !r.work.Admit(keyOf(o), o.Run, need):

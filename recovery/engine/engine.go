@@ -50,7 +50,7 @@ type Engine interface {
 	// Probe checks what the Git reference points to in the repository and in each mirror. It
 	// downloads nothing.
 	Probe(ctx context.Context, request RenderRequest, each time.Duration) ([]source.Probed, error)
-	// Lint checks a rendering of the plan for problems on a cluster that is created now.
+	// Lint checks a rendering of the plan for problems on a cluster that is created now. The report must not be changed.
 	Lint(rendered *Rendered, plan v1alpha1.RecoveryPlanSpec, now time.Time) (*lint.Report, error)
 }
 

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 
@@ -16,6 +17,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/charttest"
 	"github.com/refloat-dev/refloat/internal/gittest"
 	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/manifests/source"
 )
 
@@ -83,10 +85,8 @@ func (n *night) artifact(name string) {
 	n.charts.Put(charttest.Artifact{Name: "artifact", Tag: "latest", Layers: []charttest.Layer{{MediaType: charttest.FluxLayer, Data: data}}})
 }
 
-// render renders as if no other run were active.
 func (n *night) render() *Rendered {
 	n.Helper()
-	n.engine.shared = newSharing()
 	r, err := n.engine.Render(n.Context(), n.request)
 	if err != nil {
 		n.Fatal(err)
@@ -94,8 +94,9 @@ func (n *night) render() *Rendered {
 	return r
 }
 
-// reused relies on each expansion having its own set of texts.
-func reused(evening, morning *Rendered) bool { return evening.Confidential == morning.Confidential }
+func reused(evening, morning *Rendered) bool {
+	return evening.expanded.Serial == morning.expanded.Serial
+}
 
 // TestRunReusesTheEvaluation also checks that the run can store a complete point, and that a replay renders it.
 func TestRunReusesTheEvaluation(t *testing.T) {
@@ -125,7 +126,6 @@ func TestRunReusesTheEvaluation(t *testing.T) {
 		t.Errorf("the replay was reused: %t, and has the digest %s", reused(morning, replay), replay.Digest)
 	}
 	maps.DeleteFunc(content.Objects, func(_ string, object []byte) bool { return strings.Contains(string(object), "helmCharts") })
-	n.engine.shared = newSharing()
 	if _, err := n.engine.Render(t.Context(), n.request); err == nil {
 		t.Error("a point that lacks a file was rendered")
 	}
@@ -165,7 +165,7 @@ func TestKeptRenderingHidesNoSource(t *testing.T) {
 	if n.render().Digest != evening.Digest {
 		t.Error("the pin of the chart was ignored")
 	}
-	n.request.Charts, n.engine.shared = nil, newSharing()
+	n.request.Charts = nil
 	n.charts.Answer(http.StatusForbidden)
 	if _, err := n.engine.Render(t.Context(), n.request); err == nil {
 		t.Error("the server refuses the chart, and that is no error")
@@ -186,29 +186,111 @@ func TestRenderingsThatAreNotKept(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			n := newNight(t)
 			prepare(n)
-			if n.render(); n.engine.kept.all.Len() > 0 {
+			if n.render(); n.engine.kept.Len() > 0 {
 				t.Error("it was kept")
 			}
 		})
 	}
 }
 
-func TestKeptRenderingsAreLimited(t *testing.T) {
-	kept := gitops.Keep(newNight(t).render().expanded)
-	k, small := newKeeping(2*kept.Size()), newKeeping(kept.Size()-1)
-	for _, of := range []byte{1, 2, 1, 1, 3} {
-		k.put(sharedKey{of}, kept)
-		small.put(sharedKey{of}, kept)
+// TestOnlyFilesThatWereReadCount commits changes, each on top of the last.
+func TestOnlyFilesThatWereReadCount(t *testing.T) {
+	const application = `apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: a, namespace: argocd}
+spec:
+  destination: {server: https://kubernetes.default.svc, namespace: default}
+  source: {repoURL: %q, path: app, kustomize: {commonLabels: {commit: %s}}}
+`
+	const hook = "apiVersion: v1\nkind: ConfigMap\nmetadata: {generateName: a-, namespace: default, annotations: {argocd.argoproj.io/hook: PreSync}}\n"
+	n := newNight(t)
+	n.request.StatePaths = []string{"other"}
+	before := n.render()
+	for _, step := range []struct {
+		what   string
+		files  map[string]string
+		reused bool
+	}{
+		{"a file elsewhere", map[string]string{"README": "a"}, true},
+		{"a file that was read", map[string]string{"other/a.yaml": configMap("b")}, false},
+		{"a file in a directory that was listed", map[string]string{"other/c.yaml": configMap("c")}, false},
+		{"a file that was missing", map[string]string{".sourceignore": "c.yaml\n"}, false},
+		{"an Application", map[string]string{
+			"other/app.yaml": fmt.Sprintf(application, n.request.Source.URL, "none"), "app/kustomization.yaml": "resources: [a.yaml]\n", "app/a.yaml": configMap("app"),
+		}, false},
+		{"a file beside those of a kustomization", map[string]string{"app/README": "a"}, true},
+		{"the commit as a label", map[string]string{"other/app.yaml": fmt.Sprintf(application, n.request.Source.URL, "$ARGOCD_APP_REVISION")}, false},
+		{"any file with that label", map[string]string{"README": "b"}, false},
+		{"a hook that is named after the commit", map[string]string{"other/app.yaml": hook}, false},
+		{"any file with that hook", map[string]string{"README": "c"}, false},
+	} {
+		n.own.Commit(step.files)
+		after := n.render()
+		if reused(before, after) != step.reused || after.Commit == before.Commit {
+			t.Errorf("after %s, the rendering is reused: %t", step.what, !step.reused)
+		}
+		before = after
 	}
-	if k.get(sharedKey{1}) == nil || k.get(sharedKey{2}) != nil || k.get(sharedKey{3}) == nil || small.all.Len() > 0 {
-		t.Errorf("%d and %d are kept, want the two that were used last, and none", k.all.Len(), small.all.Len())
+}
+
+func TestEvaluationRendersUntilItIsSteady(t *testing.T) {
+	for path, renderings := range map[string]int{"other": 1, "state": 2} { // only state has a template
+		n, seen := newNight(t), map[uint64]bool{}
+		n.request.StatePaths, n.request.Confirm = []string{path}, true
+		for range 4 {
+			seen[n.render().expanded.Serial] = true
+		}
+		if len(seen) != renderings {
+			t.Errorf("%s was rendered %d times, want %d", path, len(seen), renderings)
+		}
+	}
+}
+
+func TestPlansShareEqualObjects(t *testing.T) {
+	n := newNight(t)
+	n.own.Commit(map[string]string{"copy/a.yaml": configMap("other")})
+	n.request.StatePaths = []string{"other"}
+	one := n.render()
+	n.request.StatePaths = []string{"copy"}
+	other := n.render().Pack().Unpack()
+	if reused(one, other) || one.State[0].Unstructured != other.State[0].Unstructured || other.State[0].Origin.File != "copy/a.yaml" {
+		t.Errorf("the plans have %p from %s and %p from %s", one.State[0].Unstructured, one.State[0].Origin, other.State[0].Unstructured, other.State[0].Origin)
+	}
+}
+
+func TestLintIsRepeatedWhenItsInputsChange(t *testing.T) {
+	n, now := newNight(t), time.Date(2026, 12, 1, 8, 0, 0, 0, time.UTC)
+	var plan v1alpha1.RecoveryPlanSpec
+	var last *lint.Report
+	for _, step := range []struct {
+		what   string
+		change func()
+		again  bool
+	}{
+		{"nothing", func() {}, true},
+		{"an hour and a README", func() { now = now.Add(time.Hour); n.own.Commit(map[string]string{"README": "a"}) }, false},
+		{"the date", func() { now = now.Add(24 * time.Hour) }, true},
+		{"the plan", func() { plan.Cluster.CA = v1alpha1.CAKeep }, true},
+		{"the line of an object", func() {
+			n.lib.Commit(map[string]string{"a.yaml": "\n" + configMap("lib") + "data:\n  value: ${value}\n"})
+		}, true},
+		{"the cluster", func() {
+			n.own.Commit(map[string]string{"cluster/b.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: b}\n"})
+		}, true},
+	} {
+		step.change()
+		report, err := n.engine.Lint(n.render(), plan, now)
+		if err != nil || (report != last) != step.again {
+			t.Errorf("after a change of %s, lint ran again: %t (%v)", step.what, !step.again, err)
+		}
+		last = report
 	}
 }
 
 // TestEachFieldIsInTheKey fails for a new field of the request, until it is in the key or in the list.
 func TestEachFieldIsInTheKey(t *testing.T) {
 	others := []string{
-		"Commit", "Ref", "Charts", "Sources", "Confirm", "Record", "Replay", // they decide how the same inputs are read
+		"Commit", "Ref", "Charts", "Sources", "Confirm", "Record", "Replay", "Since", // they decide how the same inputs are read
 		"ClusterPath", "ClusterName", "PlannedName", "NameInGit", "Variables", "ForDrill", "Directories", // they are for the management cluster
 		"BootstrapSecretNamespaces", "Drill", "SuspendGitOps", "Data", "DrillSecrets", // they are used after the expansion
 	}
@@ -231,7 +313,7 @@ func TestEachFieldIsInTheKey(t *testing.T) {
 			t.Errorf("%s is not in the key", field.Name)
 		}
 	}
-	for _, s := range []source.Snapshot{{Commit: "a"}, {Ref: "a"}, {URL: "a"}, {Origin: "a"}, {Aliases: []string{"a"}}, {SignedBy: make([]source.Signature, 1)}} {
+	for _, s := range []source.Snapshot{{Ref: "a"}, {URL: "a"}, {Origin: "a"}, {Aliases: []string{"a"}}, {SignedBy: make([]source.Signature, 1)}} {
 		if !isNew(RenderRequest{}, s) {
 			t.Errorf("%+v is not in the key", s)
 		}

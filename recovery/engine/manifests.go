@@ -70,7 +70,7 @@ func New(o Options) Engine {
 	if o.Log.GetSink() == nil {
 		o.Log = logr.Discard()
 	}
-	return &engine{Options: o, shared: newSharing(), kept: newKeeping(mostKept), seen: helm.NewSeen(), git: source.NewMemory(), pool: packed.NewPool()}
+	return &engine{Options: o, shared: newSharing(), kept: newKeeping(mostKept), seen: helm.NewSeen(), git: source.NewMemory(), pool: packed.NewPool(), verdicts: newVerdicts()}
 }
 
 type engine struct {
@@ -80,6 +80,7 @@ type engine struct {
 	git    *source.Memory
 	pool   *packed.Pool
 	seen   *helm.Seen
+	verdicts
 }
 
 // maxAuthor limits the name of an author, in bytes.
@@ -139,26 +140,18 @@ func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request 
 		return nil, err
 	}
 	state.Objects = manifests.Optional(state.Objects, request.Optional)
-	ordering := e.orderOptions(request.BootstrapSecretNamespaces, request.KnownKinds, state.Units, false)
-	ordering.Release = capi.KubernetesVersion(made)
-	graph, err := order.Build(state.Objects, ordering)
-	if err == nil && plan != nil {
-		err = plan.CheckOrder(graph)
-	}
+	graph, err := e.order(state, request, plan, capi.KubernetesVersion(made))
 	if err != nil {
 		return nil, InputFault(v1alpha1.ReasonStateInvalid, fmt.Errorf("%s%w", at, state.Private.ScrubError(err)))
-	}
-	for i, warning := range graph.Warnings {
-		graph.Warnings[i] = state.Private.Scrub(warning)
 	}
 	r := &Rendered{
 		Commit: snapshot.Commit, CommitTime: snapshot.CommitTime, Author: snapshot.Author, Read: read, Data: plan,
 		Origin: originOf(snapshot), SignedBy: snapshot.SignedBy, given: request.BootstrapSecrets,
 		Digest: state.Digest, ClusterDigest: digest, RebuildDigest: expanded.Digest + "/" + cluster.liveDigest,
 		Cluster: made, Live: cluster.Live, Directories: directories, State: state.Objects, Units: state.Units, Charts: state.Charts, Frozen: state.Frozen, Sources: state.Sources,
-		Waves: len(graph.Waves), BootstrapSecretNamespaces: request.BootstrapSecretNamespaces, KnownKinds: request.KnownKinds,
-		Warnings: append(append(snapshot.Warnings, state.Warnings...), graph.Warnings...), Drilled: drilled, Confidential: state.Confidential, expanded: expanded, pool: e.pool,
-		OnlyCached: state.OnlyCached, Stuck: state.Private.ScrubError(graph.Stuck(gitops.IDs(request.BootstrapSecrets))),
+		Waves: graph.waves, BootstrapSecretNamespaces: request.BootstrapSecretNamespaces, KnownKinds: request.KnownKinds,
+		Warnings: append(append(snapshot.Warnings, state.Warnings...), graph.warnings...), Drilled: drilled, Confidential: state.Confidential, expanded: expanded, pool: e.pool,
+		OnlyCached: state.OnlyCached, Stuck: graph.stuck,
 	}
 	r.configure(snapshot)
 	r.Warnings = e.withSkipped(slices.Concat(pastPromotionInRun(src, state.Sources, state.Private.Scrub), pastPromotion(src, state.Objects, state.Private.Scrub), r.Warnings), state.Skipped)

@@ -3,7 +3,6 @@ package engine
 import (
 	"context"
 	"errors"
-	"runtime"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -32,7 +31,7 @@ func TestSharedState(t *testing.T) {
 				var runs sync.WaitGroup
 				for range 10 {
 					runs.Go(func() {
-						result, err := s.expand(t.Context(), sharedKey{}, true, func() (*gitops.Result, error) {
+						result, err := s.expand(t.Context(), sharedKey{}, func() (*gitops.Result, error) {
 							times.Add(1)
 							<-ready
 							return test.result, test.err
@@ -60,14 +59,14 @@ func TestSharedStateOutlivesItsFirstRun(t *testing.T) {
 		ctx, cancel := context.WithCancel(t.Context())
 		var runs sync.WaitGroup
 		runs.Go(func() {
-			_, _ = s.expand(ctx, sharedKey{}, true, func() (*gitops.Result, error) {
+			_, _ = s.expand(ctx, sharedKey{}, func() (*gitops.Result, error) {
 				<-ctx.Done()
 				return nil, ctx.Err()
 			})
 		})
 		synctest.Wait()
 		runs.Go(func() {
-			result, err := s.expand(t.Context(), sharedKey{}, true, func() (*gitops.Result, error) { return &gitops.Result{Digest: "second"}, nil })
+			result, err := s.expand(t.Context(), sharedKey{}, func() (*gitops.Result, error) { return &gitops.Result{Digest: "second"}, nil })
 			if err != nil || result.Digest != "second" {
 				t.Errorf("got %v, %v", result, err)
 			}
@@ -76,31 +75,6 @@ func TestSharedStateOutlivesItsFirstRun(t *testing.T) {
 		cancel()
 		runs.Wait()
 	})
-}
-
-// TestStateIsForgotten checks that a rendering is kept exactly until no run uses it.
-func TestStateIsForgotten(t *testing.T) {
-	s, times := newSharing(), 0
-	get := func() *gitops.Result {
-		result, err := s.expand(t.Context(), sharedKey{}, true, func() (*gitops.Result, error) {
-			times++
-			return &gitops.Result{Digest: "a"}, nil
-		})
-		if err != nil {
-			t.Fatal(err)
-		}
-		return result
-	}
-	first := get()
-	runtime.GC()
-	if again := get(); again != first || times != 1 {
-		t.Errorf("rendered %d times while a run has it", times)
-	}
-	runtime.KeepAlive(first)
-	runtime.GC()
-	if get(); times != 2 {
-		t.Errorf("rendered %d times, and no run had it", times)
-	}
 }
 
 // TestInputs checks that every input that can change the rendering changes the key.

@@ -49,11 +49,7 @@ func (l local) ask(ctx context.Context, function string, request, answer any) er
 	return helper.Call(ctx, function, request, answer)
 }
 
-// call is ask with the error as a gap, unless the rehearsal must be tried again.
-func (l local) call(ctx context.Context, function string, request, answer any) (verdict, error) {
-	return gapOf(ctx, l.ask(ctx, function, request, answer))
-}
-
+// gapOf returns an error of ask as a gap, unless the rehearsal must be tried again.
 func gapOf(ctx context.Context, err error) (verdict, error) {
 	if _, missing := errors.AsType[*helper.UnavailableError](err); err == nil || missing || ctx.Err() != nil {
 		return verdict{}, err

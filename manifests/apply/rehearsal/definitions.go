@@ -20,6 +20,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
+	"github.com/refloat-dev/refloat/manifests/packed"
 )
 
 // The functions of refloat-helper that answer a DefinitionRequest and a CustomRequest.
@@ -146,12 +147,23 @@ func (l local) checkCustom(ctx context.Context, k *customKind, objects []manifes
 	if len(open) == 0 {
 		return nil
 	}
-	request, answers := CustomRequest{Version: k.Version, Objects: make([][]byte, len(open))}, []CustomAnswer{}
-	for n, i := range open {
-		request.Objects[n], _ = json.Marshal(objects[i].Object) // the helper reports an empty one
+	key := fmt.Appendf(nil, "custom %s %s %x", l.Release, k.Version, packed.DigestOf(k.definition.Unstructured))
+	for _, i := range open {
+		key = fmt.Appendf(key, " %x", packed.DigestOf(objects[i].Unstructured))
 	}
-	request.Definition = l.definitionRequest(k.definition)
-	failed, err := l.call(ctx, CustomFunction, request, &answers)
+	var answers []CustomAnswer
+	all, err := l.Memory.validate(key, func() (Answer, error) {
+		request := CustomRequest{Definition: l.definitionRequest(k.definition), Version: k.Version, Objects: make([][]byte, len(open))}
+		for n, i := range open {
+			request.Objects[n], _ = json.Marshal(objects[i].Object) // the helper reports an empty one
+		}
+		err := l.ask(ctx, CustomFunction, request, &answers)
+		return Answer{Supported: slices.Equal(answers, make([]CustomAnswer, len(open)))}, err
+	})
+	if all.Supported {
+		answers = make([]CustomAnswer, len(open))
+	}
+	failed, err := gapOf(ctx, err)
 	if err != nil {
 		return fmt.Errorf("test the creation of %s: %w", objects[open[0]].ID(), err)
 	}
@@ -178,8 +190,12 @@ func (l local) judgeCustom(k *customKind, a CustomAnswer) verdict {
 
 // checkDefinition validates a new definition.
 func (l local) checkDefinition(ctx context.Context, o manifests.Object) (verdict, error) {
-	var a Answer
-	v, err := l.call(ctx, DefinitionFunction, l.definitionRequest(o), &a)
+	a, err := l.Memory.validate(fmt.Appendf(nil, "definition %s %x", l.Release, packed.DigestOf(o.Unstructured)), func() (a Answer, err error) {
+		err = l.ask(ctx, DefinitionFunction, l.definitionRequest(o), &a)
+		a.Supported = true
+		return a, err
+	})
+	v, err := gapOf(ctx, err)
 	if a.Status != nil {
 		v.refusal = serverMessage(&apierrors.StatusError{ErrStatus: *a.Status}, definitionKind, l.Confidential)
 		if newer(l.Release) && onlyRules(a.Status) {

@@ -79,7 +79,7 @@ func (m *Memory) keep(of subject, runs string, r *Result) {
 	m.cache.Add(of, outcome{runs: runs, result: Result{Refusals: slices.Clone(r.Refusals), Gaps: slices.Clone(r.Gaps)}})
 }
 
-// validate calls ask unless it has accepted the same object before. In the morning, many plans
+// validate calls ask unless it has accepted the same request before. In the morning, many plans
 // without a cluster validate the same objects at the same time.
 func (m *Memory) validate(body []byte, ask func() (Answer, error)) (Answer, error) {
 	if m == nil {
@@ -98,9 +98,9 @@ func (m *Memory) validate(body []byte, ask func() (Answer, error)) (Answer, erro
 		}
 		return a, err
 	})
-	if err != nil && !asked {
-		return ask() // the error may be specific to the other run, such as its time limit
-	}
 	a, _ := shared.(Answer)
+	if !asked && (err != nil || !a.Supported) {
+		return ask() // the error may be specific to the other run, such as its time limit, and ask may have more to say
+	}
 	return a, err
 }

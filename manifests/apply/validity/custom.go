@@ -15,8 +15,10 @@ import (
 	"k8s.io/kube-openapi/pkg/validation/spec"
 	"sigs.k8s.io/structured-merge-diff/v6/typed"
 
+	"github.com/refloat-dev/refloat/internal/memo"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
+	"github.com/refloat-dev/refloat/manifests/packed"
 )
 
 // definitions contains the schemas of the CustomResourceDefinitions in the manifests. A schema
@@ -58,13 +60,32 @@ func (d *definitions) of(gvk schema.GroupVersionKind) managedfields.TypeConverte
 	if c, ok := d.read[gvk]; ok {
 		return c
 	}
-	c, err := converter(gvk, content)
-	if err != nil {
-		c = nil // the API server reports the invalid definition
+	key := schemaKey{gvk, packed.DigestOf(&unstructured.Unstructured{Object: content})}
+	p, found := parsedSchemas.Get(key)
+	if !found {
+		var err error
+		if p.converter, p.size, err = converter(gvk, content); err != nil {
+			p.converter = nil // the API server reports the invalid definition
+		}
+		parsedSchemas.Add(key, p)
 	}
-	d.read[gvk] = c
-	return c
+	d.read[gvk] = p.converter
+	return p.converter
 }
+
+type schemaKey struct {
+	schema.GroupVersionKind
+	packed.Digest
+}
+
+type parsedSchema struct {
+	converter managedfields.TypeConverter
+	// size is that of the schema as JSON, which is about its memory when it is parsed.
+	size int
+}
+
+// parsedSchemas is by content, so all renderings can share it.
+var parsedSchemas = memo.New[schemaKey]("parsed-schemas", 16<<20, func(p parsedSchema, _ bool) int { return 1<<10 + p.size })
 
 // check returns what is wrong with an object whose kind is defined in the manifests. It returns
 // an empty string if the object is valid.
@@ -84,21 +105,21 @@ func (d *definitions) check(o manifests.Object) string {
 }
 
 // converter returns the schema of one version in the form that server-side apply uses.
-func converter(gvk schema.GroupVersionKind, content map[string]any) (managedfields.TypeConverter, error) {
+func converter(gvk schema.GroupVersionKind, content map[string]any) (_ managedfields.TypeConverter, size int, _ error) {
 	raw, err := json.Marshal(content)
 	if err != nil {
-		return nil, fmt.Errorf("encode the schema of %s: %w", gvk, err)
+		return nil, 0, fmt.Errorf("encode the schema of %s: %w", gvk, err)
 	}
 	written, internal := apiextensionsv1.JSONSchemaProps{}, apiextensions.JSONSchemaProps{}
 	if err := json.Unmarshal(raw, &written); err != nil {
-		return nil, fmt.Errorf("decode the schema of %s: %w", gvk, err)
+		return nil, 0, fmt.Errorf("decode the schema of %s: %w", gvk, err)
 	}
 	if err := apiextensionsv1.Convert_v1_JSONSchemaProps_To_apiextensions_JSONSchemaProps(&written, &internal, nil); err != nil {
-		return nil, fmt.Errorf("convert the schema of %s: %w", gvk, err)
+		return nil, 0, fmt.Errorf("convert the schema of %s: %w", gvk, err)
 	}
 	s, err := structural.NewStructural(&internal)
 	if err != nil {
-		return nil, fmt.Errorf("read the schema of %s: %w", gvk, err)
+		return nil, 0, fmt.Errorf("read the schema of %s: %w", gvk, err)
 	}
 	model := s.ToKubeOpenAPI()
 	if model.Properties == nil {
@@ -108,5 +129,6 @@ func converter(gvk schema.GroupVersionKind, content map[string]any) (managedfiel
 		model.Properties[common] = *spec.StringProperty()
 	}
 	model.AddExtension("x-kubernetes-group-version-kind", []any{map[string]any{"group": gvk.Group, "version": gvk.Version, "kind": gvk.Kind}})
-	return managedfields.NewTypeConverter(map[string]*spec.Schema{"object": model}, false)
+	c, err := managedfields.NewTypeConverter(map[string]*spec.Schema{"object": model}, false)
+	return c, len(raw), err
 }
