@@ -262,3 +262,31 @@ func TestWrongValues(t *testing.T) {
 		}
 	}
 }
+
+func TestShards(t *testing.T) {
+	if _, err := render(t, deploy.Namespace, "{shards: 2}"); err == nil || !strings.Contains(err.Error(), "the same store") {
+		t.Errorf("without a shared store: %v", err)
+	}
+	all, err := render(t, "ops", "{shards: 2, watchNamespace: fleet, store: {url: 's3://a/b', keySecret: key}}")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var got []string
+	for _, u := range all {
+		selector, _, _ := unstructured.NestedStringMap(u.Object, "spec", "selector", "matchLabels")
+		labels, _, _ := unstructured.NestedStringMap(u.Object, "spec", "template", "metadata", "labels")
+		switch args, _, _ := unstructured.NestedStringSlice(deploy.Container(u), "args"); {
+		case u.GetKind() == "Deployment" && cmp.Equal(selector, labels):
+			got = append(got, strings.Join(append([]string{u.GetName(), selector["app.kubernetes.io/component"], selector["refloat.dev/shard"]}, args[len(args)-2:]...), " "))
+		case u.GetName() == "refloat-planner-shards":
+			got = append(got, u.GetKind()+" "+u.GetNamespace())
+		}
+	}
+	slices.Sort(got)
+	if diff := cmp.Diff([]string{
+		"ClusterRole ", "RoleBinding fleet", "refloat-controller controller  --namespace=fleet --shards=2",
+		"refloat-shard-0 shard 0 --namespace=fleet --shard=0", "refloat-shard-1 shard 1 --namespace=fleet --shard=1",
+	}, got); diff != "" {
+		t.Error(diff)
+	}
+}

@@ -92,7 +92,7 @@ func (m *Manifests) neededBy(src Source) (keys []objectKey) {
 // as "Kind name". A rebuilt cluster would not have them.
 func (c *Clusters) NotInPath(ctx context.Context, m *Manifests) (missing []string, err error) {
 	for _, kind := range []string{"MachineDeployment", "MachinePool", "MachineHealthCheck"} {
-		list, err := c.listKind(ctx, clusterv1.GroupVersion.WithKind(kind), m.Namespace)
+		list, err := c.sharedKind(ctx, clusterv1.GroupVersion.WithKind(kind), m.Namespace)
 		if err != nil {
 			return nil, err
 		}

@@ -81,6 +81,8 @@ type Clusters struct {
 	CA []byte
 	// Records returns what runs on this management cluster recorded about a Cluster. It can be nil.
 	Records Records
+	// Shared belongs to Reader and Destroyer. It can be nil.
+	Shared *SharedReads
 	// Labels are given to a Cluster with each new stamp. They can be nil.
 	Labels map[string]string
 	// Home is the management cluster that Refloat runs on, if this is another one. Home is never a

@@ -23,6 +23,11 @@ var classKind = clusterv1.GroupVersion.WithKind("ClusterClass")
 // end.
 func (c *Clusters) classesFree(ctx context.Context, line *lineage) error {
 	inc := line.inc
+	// Few clusters have a class of their own, and its users may be any of the Clusters.
+	classes, err := c.sharedKind(ctx, servedVersion(c.Client.RESTMapper()).WithKind(classKind.Kind), inc.Namespace)
+	if err == nil && !slices.ContainsFunc(classes.Items, func(class metav1.PartialObjectMetadata) bool { return belongs(&class, classKind, inc, nil) }) {
+		return nil
+	}
 	users, err := c.classUsers(ctx, inc)
 	if err != nil {
 		return err

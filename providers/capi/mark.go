@@ -82,7 +82,7 @@ func HandOverCommand(inc Incarnation, plan string) string {
 
 // OfPlan returns a Cluster of a namespace that names a plan and is not that of a drill; nil if there is none.
 func (c *Clusters) OfPlan(ctx context.Context, namespace, plan string) (*Incarnation, error) {
-	list, err := c.listKind(ctx, servedVersion(c.Client.RESTMapper()).WithKind(clusterKind.Kind), namespace)
+	list, err := c.sharedKind(ctx, servedVersion(c.Client.RESTMapper()).WithKind(clusterKind.Kind), namespace)
 	for _, o := range list.Items {
 		if o.Annotations[AnnotationPlan] == plan && !ThrowAway(o.Name) && o.DeletionTimestamp == nil {
 			return &Incarnation{Namespace: namespace, Name: o.Name, UID: o.UID}, nil

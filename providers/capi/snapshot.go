@@ -127,18 +127,19 @@ func (c *Clusters) snapshot(ctx context.Context, namespace string, m *Manifests)
 // objectsOf lists one kind. Of kinds outside of Cluster API, such as Secrets, it reads only the metadata.
 func (c *Clusters) objectsOf(ctx context.Context, gvk schema.GroupVersionKind, namespace string) (objects []*object, err error) {
 	if !inClusterAPI(gvk.Group) {
-		list, err := c.listKind(ctx, gvk, namespace)
+		list, err := c.sharedKind(ctx, gvk, namespace)
 		for _, o := range list.Items {
-			o.ManagedFields = nil
 			objects = append(objects, &object{kind: gvk.GroupKind(), ObjectMeta: o.ObjectMeta})
 		}
 		return objects, err
 	}
-	err = c.eachOfKind(ctx, gvk, namespace, func(u *unstructured.Unstructured) error {
-		objects = append(objects, objectOf(u))
-		return nil
+	return listShared(ctx, c, readKey{kind: gvk, namespace: namespace}, func() ([]*object, error) {
+		err := c.eachOfKind(ctx, gvk, namespace, func(u *unstructured.Unstructured) error {
+			objects = append(objects, objectOf(u))
+			return nil
+		})
+		return objects, err
 	})
-	return objects, err
 }
 
 // eachOfKind calls each for all objects of a kind in a namespace.

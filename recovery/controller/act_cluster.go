@@ -49,7 +49,7 @@ func (r *Reconciler) startUnrecorded(ctx context.Context, run *v1alpha1.Recovery
 
 // assemble creates the cluster. Nothing may be in its place.
 func (r *Reconciler) assemble(ctx context.Context, o recovery.Observation) error {
-	m, err := rendering.Summary(r.work, o.Run.UID)
+	m, err := rendering.Held(r.work, o.Run.UID)
 	if err != nil {
 		return err
 	}
@@ -219,7 +219,7 @@ func (r *Reconciler) outgoingManifests(run *v1alpha1.RecoveryRun) (*capi.Manifes
 	if recovery.CleaningUp(run) || recovery.FailsOver(run) {
 		return nil, nil
 	}
-	m, err := rendering.Summary(r.work, run.UID)
+	m, err := rendering.Held(r.work, run.UID)
 	if err != nil {
 		return nil, err
 	}

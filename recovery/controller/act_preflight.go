@@ -32,8 +32,7 @@ func (r *Reconciler) beginPreflight(run *v1alpha1.RecoveryRun) {
 // packed packs the manifests of findings, which stay in memory for the whole run.
 func packed(f *preflight.Findings, err error) (*preflight.Findings, error) {
 	if f != nil && f.Manifests != nil {
-		f.Packed = f.Manifests.Pack()
-		f.Manifests = f.Packed.Summary()
+		f.Manifests = f.Manifests.Pack()
 	}
 	return f, err
 }
@@ -60,7 +59,7 @@ func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation
 	if err != nil {
 		return err
 	}
-	r.work.Put(work.RenderKey(o.Run.UID), f.Packed)
+	r.work.Put(work.RenderKey(o.Run.UID), f.Manifests)
 	stored, err := r.storeInterim(ctx, o)
 	if err != nil {
 		return err
@@ -116,7 +115,7 @@ func pinRendering(p *v1alpha1.PinnedInputs, f *preflight.Findings, drill bool) {
 	}
 	p.Origin, p.ImageTags, p.HasFallback = rendered.Origin, f.Tags, f.HasFallback
 	f.Manifests.PinSources(p)
-	p.Objects, p.Waves = int32(f.Packed.Objects()), int32(rendered.Waves)
+	p.Objects, p.Waves = int32(f.Manifests.Packed.Objects()), int32(rendered.Waves)
 	if !rendered.CommitTime.IsZero() {
 		at := metav1.NewTime(rendered.CommitTime)
 		p.CommitTime = &at

@@ -39,7 +39,7 @@ func (r *Reconciler) storeInterim(ctx context.Context, o recovery.Observation) (
 		if noVerdict == nil {
 			earlier.Verification, earlier.Attestation = compared.verification, compared.attestation
 		}
-		if m, err := rendering.Summary(r.work, o.Run.UID); err == nil {
+		if m, err := rendering.Held(r.work, o.Run.UID); err == nil {
 			earlier.Notes, earlier.Drilled = m.Notes(), m.Rendered.Drilled
 		}
 		earlier.Exposure = cmp.Or(exposed, earlier.Exposure)

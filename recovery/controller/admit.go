@@ -27,9 +27,9 @@ func (r *Reconciler) admitted(keyOf func(recovery.Observation) work.Key, start a
 	return func(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
 		need := toRender
 		if held, err := rendering.Held(r.work, o.Run.UID); err == nil {
-			need = toConnect + toCompare*held.Size()
+			need = toConnect + toCompare*held.Packed.Size()
 			if d.Action == recovery.Apply {
-				need = toConnect + toApply*held.Size()
+				need = toConnect + toApply*held.Packed.Size()
 			}
 		}
 		switch {

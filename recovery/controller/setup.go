@@ -161,7 +161,7 @@ func clustersOf(mgr ctrl.Manager, o Options) (*capi.Clusters, error) {
 	}
 	return &capi.Clusters{
 		Client: capi.AnyVersion(applier), Reader: capi.AnyVersion(planner), Destroyer: capi.AnyVersion(destroyer),
-		Clock: o.Clock, Endpoint: own.Host, CA: own.CAData, Records: probe.Records(mgr.GetClient()), Labels: o.Role.Labels(),
+		Clock: o.Clock, Endpoint: own.Host, CA: own.CAData, Records: probe.Records(mgr.GetClient()), Labels: o.Role.Labels(), Shared: capi.NewSharedReads(),
 	}, nil
 }
 

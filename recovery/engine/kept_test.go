@@ -268,7 +268,7 @@ func TestLintIsRepeatedWhenItsInputsChange(t *testing.T) {
 		again  bool
 	}{
 		{"nothing", func() {}, true},
-		{"an hour and a README", func() { now = now.Add(time.Hour); n.own.Commit(map[string]string{"README": "a"}) }, false},
+		{"an hour and another file", func() { now = now.Add(time.Hour); n.own.Commit(map[string]string{"other/a.yaml": "a"}) }, false},
 		{"the date", func() { now = now.Add(24 * time.Hour) }, true},
 		{"the plan", func() { plan.Cluster.CA = v1alpha1.CAKeep }, true},
 		{"the line of an object", func() {

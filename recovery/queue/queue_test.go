@@ -92,7 +92,7 @@ func TestQueue(t *testing.T) {
 		},
 		"manual runs do not wait": {others: []v1alpha1.RecoveryRun{scheduled("s", "x", 1, 0, 0, true)}, run: manual, limits: Limits{Active: 1}},
 	} {
-		got := Behind(&test.run, append(test.others, test.run), map[types.UID]bool{types.UID(test.taken): true}, test.limits)
+		got, _ := Behind(&test.run, append(test.others, test.run), map[types.UID]bool{types.UID(test.taken): true}, test.limits)
 		if (got == "") != (test.says == "") || !strings.Contains(got, test.says) {
 			t.Errorf("%s: %q, want %q", name, got, test.says)
 		}
@@ -115,5 +115,20 @@ func TestNext(t *testing.T) {
 	}
 	if len(names) != 5 || !found["s-000"] || !found["s-001"] || !found["s-002"] || !found["o-002"] || !found["manual"] {
 		t.Errorf("%v", names)
+	}
+}
+
+// TestNamespacesTakeTurns has a controller with two places, and a namespace whose morning began earlier.
+func TestNamespacesTakeTurns(t *testing.T) {
+	in := func(namespace, name string, due int, started bool) v1alpha1.RecoveryRun {
+		run := scheduled(namespace, name, 0, 0, due, started)
+		run.Namespace = namespace
+		return run
+	}
+	abandoned := in("small", "abandoned", 0, false)
+	abandoned.Status.Waiting = &v1alpha1.Waiting{Reason: v1alpha1.ReasonNoController}
+	all := []v1alpha1.RecoveryRun{in("large", "a", 0, true), in("large", "b", 0, false), in("large", "c", 0, false), abandoned, in("small", "late", 60, false)}
+	if next := Next(all, Limits{Active: 2}); len(next) != 1 || next[0].Name != "late" {
+		t.Errorf("the next runs are %v", next)
 	}
 }

@@ -36,7 +36,7 @@ func (c *Caller) CheckDirectories(ctx context.Context, namespace string, directo
 // may have been frozen and replaced, and users sent back since. So it reads each object, checks
 // that it still owns the run, and changes only the version that it read.
 func (c *Caller) applyDirectory(ctx context.Context, o recovery.Observation, call *recovery.Call) (string, error) {
-	m, err := rendering.Summary(c.Work, o.Run.UID)
+	m, err := rendering.Held(c.Work, o.Run.UID)
 	if err != nil {
 		return "", err
 	}

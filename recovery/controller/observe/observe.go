@@ -212,7 +212,7 @@ func (r *Observer) planAndLocks(ctx context.Context, o *recovery.Observation) (e
 func (r *Observer) observeWork(o *recovery.Observation, phase v1alpha1.Phase) {
 	o.Work = r.Work.State(work.CurrentKey(o.Run, phase))
 	o.Materials = r.Work.State(work.RenderKey(o.Run.UID))
-	if m, err := rendering.Summary(r.Work, o.Run.UID); err == nil {
+	if m, err := rendering.Held(r.Work, o.Run.UID); err == nil {
 		o.Rerendered = m.Differs(o.Run)
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1/admission"
 	"github.com/refloat-dev/refloat/internal/helper"
 	"github.com/refloat-dev/refloat/manifests/lint"
+	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
@@ -64,12 +65,12 @@ type evaluation struct {
 }
 
 // Evaluate checks whether the cluster of a plan could be rebuilt now. It does not stop at a fault. It shares the
-// answers that Git servers gave after since; with a zero time, it asks them.
+// answers that Git servers and the management cluster gave after since; with a zero time, it asks them.
 func (c *Checker) Evaluate(ctx context.Context, plan *v1alpha1.RecoveryPlan, since time.Time) recoverability.Facts {
 	c = new(*c)
 	c.Renderer = new(*c.Renderer)
 	c.Renderer.Since = since
-	ctx, cancel := context.WithTimeout(ctx, evaluationLimit)
+	ctx, cancel := context.WithTimeout(capi.Advisory(ctx, since), evaluationLimit)
 	defer cancel()
 	e := &evaluation{Checker: c, run: rebuildOf(plan), facts: objectives(plan, c.Clock.Now()), plan: plan, fetched: forPlan(plan), found: &Findings{}}
 	e.take(ctx, startChecks)

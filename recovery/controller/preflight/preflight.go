@@ -48,8 +48,6 @@ type Checker struct {
 // Findings are the results of a preflight, which the run records.
 type Findings struct {
 	Manifests *rendering.Result
-	// Packed is set by a caller that keeps the findings. Manifests is then only its summary.
-	Packed *rendering.Packed
 	// Located is the run with the identities of its management clusters.
 	Located *v1alpha1.RecoveryRun
 	// Previous is the cluster that the run deletes or replaces; nil if there is none.

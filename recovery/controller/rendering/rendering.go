@@ -56,6 +56,8 @@ func (r *Renderer) DrillOptions(run *v1alpha1.RecoveryRun) (*drill.Options, erro
 type Result struct {
 	Rendered *engine.Rendered
 	Cluster  *capi.Manifests
+	// Packed is set only by Pack.
+	Packed *engine.Packed
 }
 
 // Render renders the pinned commit, or what the plan refers to now if commit is empty.

@@ -1,0 +1,225 @@
+package lightfleet
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/go-logr/logr"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/rest"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/deploy"
+	"github.com/refloat-dev/refloat/e2e/testenv"
+	"github.com/refloat-dev/refloat/providers/local/controlplane"
+	"github.com/refloat-dev/refloat/recovery/shard"
+)
+
+const plans = 4
+
+// world is a fleet whose controllers have the rights of an installation.
+type world struct {
+	*Fleet
+	t       *testing.T
+	ctx     context.Context
+	refloat string
+	commit  string
+}
+
+func newWorld(t *testing.T, evaluate map[string]any) *world {
+	ctrl.SetLogger(logr.Discard())
+	ctx, cancel := context.WithTimeout(t.Context(), 15*time.Minute)
+	t.Cleanup(cancel)
+	w := &world{t: t, ctx: ctx}
+	var err error
+	w.refloat, err = filepath.Abs(cmp.Or(os.Getenv("REFLOAT_TEST_PROGRAM"), "../../bin/refloat"))
+	w.must(err)
+	w.Fleet, err = Start(ctx)
+	w.must(err)
+	t.Cleanup(func() { w.must(w.Stop()) })
+	w.commit, err = w.Git.CommitFleet(ctx, SmallBase(12), plans)
+	w.must(err)
+	w.must(w.CreatePlans(ctx, plans, evaluate))
+	return w
+}
+
+func (w *world) must(err error) {
+	w.t.Helper()
+	if err != nil {
+		w.t.Fatal(err)
+	}
+}
+
+func (w *world) controller(flags ...string) *Process {
+	w.t.Helper()
+	p, err := w.StartController(Controller{Program: w.refloat, Flags: flags, Installed: true})
+	w.must(err)
+	w.t.Cleanup(func() {
+		if log, _ := os.ReadFile(p.Log); w.t.Failed() {
+			w.t.Logf("%v:\n%s", flags, log[max(0, len(log)-4000):])
+		}
+	})
+	return p
+}
+
+// await waits until holds is true for n runs with a suffix.
+func (w *world) await(suffix string, n int, holds func(*v1alpha1.RecoveryRun) bool) []*v1alpha1.RecoveryRun {
+	w.t.Helper()
+	runs, err := w.AwaitRuns(w.ctx, n, func(run *v1alpha1.RecoveryRun) bool {
+		if run.Status.Failure != nil {
+			w.t.Fatalf("run %s failed: %+v", run.Name, run.Status.Failure)
+		}
+		return strings.HasSuffix(run.Name, suffix) && holds(run)
+	})
+	w.must(err)
+	return runs
+}
+
+func (w *world) requestAll(suffix string, operation v1alpha1.Operation) {
+	w.t.Helper()
+	for i := range plans {
+		w.must(w.Request(w.ctx, Name(i), suffix, operation))
+	}
+}
+
+func (w *world) label(o client.Object, shard string) {
+	w.t.Helper()
+	w.must(w.Client.Patch(w.ctx, o.DeepCopyObject().(client.Object), client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"labels":{"refloat.dev/shard":"`+shard+`"}}}`))))
+}
+
+func (w *world) why(run string) string {
+	kubeconfig, err := w.kubeconfig(controlplane.Admin)
+	w.must(err)
+	out, _ := exec.CommandContext(w.ctx, w.refloat, "why", run, "--kubeconfig", kubeconfig).CombinedOutput() // the output has any error
+	return string(out)
+}
+
+func (w *world) evaluatedAt(commit string) {
+	w.t.Helper()
+	w.must(w.AwaitPlans(w.ctx, plans, func(plan *v1alpha1.RecoveryPlan) bool {
+		return meta.IsStatusConditionTrue(plan.Status.Conditions, v1alpha1.ConditionRecoverable) && plan.Status.Recoverability.Commit == commit
+	}))
+}
+
+func finished(run *v1alpha1.RecoveryRun) bool {
+	return run.Status.FinishedAt != nil && len(run.Finalizers) == 0
+}
+
+func provisions(run *v1alpha1.RecoveryRun) bool {
+	return run.Status.Target != nil && run.Status.Target.UID != ""
+}
+
+func waitsFor(text string) func(*v1alpha1.RecoveryRun) bool {
+	return func(run *v1alpha1.RecoveryRun) bool {
+		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, text)
+	}
+}
+
+// TestExtendedShards has a shard without a controller, one with two, labels that change during runs, and shards that
+// are frozen and killed.
+func TestExtendedShards(t *testing.T) {
+	w := newWorld(t, nil)
+	w.controller("--shards=2")
+	first := w.controller("--shard=0")
+	w.requestAll("up", v1alpha1.OperationRebuild)
+	w.await("up", plans/2, finished)
+	abandoned := w.await("up", plans/2, waitsFor(shard.Awaited("1")))
+	if why := w.why(abandoned[0].Name); !strings.Contains(why, "a controller for shard 1") || !strings.Contains(why, "kubectl get pods") {
+		t.Errorf("refloat why says %s", why)
+	}
+	second := w.controller("--shard=1")
+	w.await("up", plans, finished)
+	w.evaluatedAt(w.commit)
+
+	// The standby of the first shard does nothing until its leader is frozen. The second shard has none.
+	standby := w.controller("--shard=0")
+	resume := w.HoldProvider()
+	defer resume()
+	w.requestAll("again", v1alpha1.OperationRebuild)
+	before := w.await("again", plans, provisions)
+	if log, _ := os.ReadFile(standby.Log); strings.Contains(string(log), "run continues") {
+		t.Errorf("two controllers work for one shard:\n%s", log)
+	}
+	w.must(first.Signal(syscall.SIGSTOP))
+	w.must(second.Kill())
+	stranded := w.await("again", plans/2, func(run *v1alpha1.RecoveryRun) bool { return shard.Of(run) == "1" && waitsFor(shard.Awaited("1"))(run) })
+	w.await("again", plans/2, func(run *v1alpha1.RecoveryRun) bool {
+		return shard.Of(run) == "0" && run.Status.Epoch > before[0].Status.Epoch
+	})
+	w.must(first.Signal(syscall.SIGCONT))
+	// The label of a run moves it at once, and that of a plan only moves its next run.
+	w.label(stranded[0], "0")
+	moved := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: stranded[1].Spec.PlanRef.Name}}
+	w.label(moved, "0")
+	resume()
+	w.await("again", plans-1, finished)
+	w.controller("--shard=1")
+	w.await("again", plans, finished)
+	w.requestAll("down", v1alpha1.OperationTeardown)
+	w.await("down", plans, finished)
+	w.await(moved.Name+"-again", 1, func(run *v1alpha1.RecoveryRun) bool { return shard.Of(run) == "1" })
+	w.await(moved.Name+"-down", 1, func(run *v1alpha1.RecoveryRun) bool { return shard.Of(run) == "0" })
+	for i := range plans {
+		if created := w.Created(Name(i)); created != 2 {
+			t.Errorf("two rebuilds created %d clusters %s", created, Name(i))
+		}
+	}
+
+	config := rest.CopyConfig(w.Config)
+	config.Impersonate.UserName = "system:serviceaccount:" + deploy.Namespace + ":" + deploy.Planner
+	planner, err := client.New(config, client.Options{Scheme: w.Client.Scheme()})
+	w.must(err)
+	for _, patch := range []string{`{"spec":{"teardown":{"policy":"Forbidden"}}}`, `{"metadata":{"labels":{"tier":null}}}`, `{"metadata":{"annotations":{"a":"b"}}}`} {
+		if err := planner.Patch(w.ctx, moved, client.RawPatch(types.MergePatchType, []byte(patch))); !apierrors.IsForbidden(err) {
+			t.Errorf("the planner may patch a plan with %s: %v", patch, err)
+		}
+	}
+}
+
+// TestExtendedPlansShareARepository has a push with a webhook, and a Git server that gets too many requests.
+func TestExtendedPlansShareARepository(t *testing.T) {
+	w := newWorld(t, map[string]any{"webhookSecretRef": map[string]any{"name": "push"}})
+	w.must(w.Client.Create(w.ctx, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: "push"}, StringData: map[string]string{"token": "right"}}))
+	address := testenv.Address(t)
+	w.controller("--reports-addr=" + address)
+	w.evaluatedAt(w.commit)
+	file, text := Overlay(plans-1, "web", 7)
+	pushed, err := w.Git.Commit(w.ctx, map[string]string{file: text})
+	w.must(err)
+	for token, want := range map[string]int{"wrong": http.StatusUnauthorized, "right": http.StatusAccepted} {
+		request, err := http.NewRequestWithContext(w.ctx, http.MethodPost, "http://"+address+"/git/"+Namespace+"/push", nil)
+		w.must(err)
+		request.Header.Set("X-Gitlab-Token", token)
+		response, err := http.DefaultClient.Do(request)
+		w.must(err)
+		if w.must(response.Body.Close()); response.StatusCode != want {
+			t.Errorf("the token %q got %s", token, response.Status)
+		}
+	}
+	w.evaluatedAt(pushed)
+	if downloads := w.Git.Downloads.Load(); downloads != 2 {
+		t.Errorf("%d downloads of two commits", downloads)
+	}
+
+	w.Git.Limited.Store(true)
+	w.requestAll("up", v1alpha1.OperationRebuild)
+	if why := w.why(w.await("up", plans, waitsFor("429"))[0].Name); !strings.Contains(why, "too many requests") {
+		t.Errorf("refloat why says %s", why)
+	}
+	w.Git.Limited.Store(false)
+	w.await("up", plans, finished)
+}

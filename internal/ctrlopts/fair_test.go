@@ -1,0 +1,34 @@
+package ctrlopts
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+)
+
+func TestFair(t *testing.T) {
+	o, urgent := New(1, time.Second, time.Second), map[string]bool{"failover": true}
+	Fair(&o, func(key types.NamespacedName) bool { return urgent[key.Name] })
+	queue := o.NewQueue("", o.RateLimiter)
+	defer queue.ShutDown()
+	add := func(keys string) {
+		for key := range strings.FieldsSeq(keys) {
+			namespace, name, _ := strings.Cut(key, "/")
+			queue.Add(reconcile.Request{NamespacedName: types.NamespacedName{Namespace: namespace, Name: name}})
+		}
+	}
+	add("a/1 a/2 a/3 a/1 b/1 c/later b/2 a/failover")
+	urgent["later"] = true
+	add("c/later")
+	var got []string
+	for queue.Len() > 0 {
+		next, _ := queue.Get()
+		got = append(got, next.String())
+	}
+	if want := "a/failover c/later a/1 b/1 a/2 b/2 a/3"; strings.Join(got, " ") != want {
+		t.Errorf("got %v, want %s", got, want)
+	}
+}

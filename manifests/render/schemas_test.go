@@ -1,0 +1,115 @@
+package render
+
+import (
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"golang.org/x/sync/errgroup"
+)
+
+const definition = `apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: widgets.example.com
+spec:
+  versions:
+  - name: v1
+    schema:
+      openAPIV3Schema:
+        description: |
+          first
+
+          # not a comment
+# a comment
+        properties:
+          size: {type: integer, default: 1, maximum: 1.5, enum: [on, "no", 010, null]}
+        required:
+        - size
+    served: true
+---
+` + "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: after}\ndata: {a: b}\n"
+
+// TestSchemasAreOmittedOnlyIfThatChangesNothing compares with kustomize, which reads the files as they are.
+func TestSchemasAreOmittedOnlyIfThatChangesNothing(t *testing.T) {
+	const (
+		head   = "apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nmetadata: {name: widgets.example.com}\n"
+		target = "target: {kind: CustomResourceDefinition}"
+	)
+	for name, f := range map[string]files{
+		"labels":                 {"kustomization.yaml": "labels: [{pairs: {a: b}}]\nnamespace: a\n"},
+		"a patch beside it":      {"kustomization.yaml": "patches: [{path: p.yaml}]\n", "p.yaml": head + "spec: {scope: Cluster}\n"},
+		"a patch of all":         {"kustomization.yaml": "patches: [{path: p.yaml}]\n", "p.yaml": head + "spec: {versions: [{name: v2}]}\n"},
+		"a patch within":         {"kustomization.yaml": "patches: [{path: p.yaml, " + target + "}]\n", "p.yaml": "- {op: add, path: /spec/versions/0/schema/openAPIV3Schema/required, value: []}\n"},
+		"a copy of the version":  {"kustomization.yaml": "patches: [{patch: '- {op: copy, from: /spec/versions/0, path: /spec/versions/1}', " + target + "}]\n"},
+		"a copy to another path": {"kustomization.yaml": "patches: [{patch: '- {op: copy, from: /spec/versions/0/schema, path: /spec/other}', " + target + "}]\n"},
+		"a field specification": {
+			"kustomization.yaml": "configurations: [c.yaml]\nnamespace: a\n",
+			"c.yaml":             "namespace: [{kind: CustomResourceDefinition, path: spec/versions/schema/openAPIV3Schema/description}]\n",
+		},
+		"a replacement": {"kustomization.yaml": "replacements: [{source: {kind: CustomResourceDefinition, fieldPath: spec.versions.0.schema}, " +
+			"targets: [{select: {kind: ConfigMap}, fieldPaths: [data]}]}]\n"},
+		"an anchor within": {"base/all.yaml": strings.Replace(strings.Replace(definition, "size: {", "size: &size {", 1), "served: true", "other: *size", 1)},
+		"a text like it":   {"base/all.yaml": definition + "binaryData:\n  a: |\n    openAPIV3Schema:\n      text\n"},
+		"line ends of DOS": {"base/all.yaml": strings.ReplaceAll(definition, "\n", "\r\n")},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f["kustomization.yaml"] += "resources: [base]\n"
+			if f["base/kustomization.yaml"] = "resources: [all.yaml]\n"; f["base/all.yaml"] == "" {
+				f["base/all.yaml"] = definition
+			}
+			dir := t.TempDir()
+			for name, content := range f {
+				writeTestFile(t, filepath.Join(dir, name), content)
+			}
+			for range 2 { // the second time with all caches
+				got := render(t, f, Options{})
+				if got.Digest != reference(t, dir) {
+					t.Fatalf("kustomize builds other objects than %v", got.Objects)
+				}
+				for _, o := range got.Objects {
+					if o.GetName() == "after" && o.Origin.Line != 21 {
+						t.Errorf("%s is at %s", o.ID(), o.Origin)
+					}
+					clear(firstSchema(o.Object)) // callers may change what they get
+				}
+			}
+		})
+	}
+}
+
+func firstSchema(definition map[string]any) map[string]any {
+	for _, holder := range schemaHolders(definition) {
+		schema, _ := holder[schemaField].(map[string]any)
+		return schema
+	}
+	return nil
+}
+
+func TestKustomizeGetsNoSchema(t *testing.T) {
+	r := newRenderer(files{"kustomization.yaml": "resources: [all.yaml]\n", "all.yaml": definition}.snapshot().FS, "test", Options{})
+	s, err := r.survey(t.Context(), ".", ".")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := r.built(t.Context(), s, "."); err != nil || len(s.schemas) != 1 || strings.Contains(string(s.abridged["all.yaml"]), "size") {
+		t.Errorf("got %v with %s", err, s.abridged["all.yaml"])
+	}
+}
+
+// TestLargeBuildDoesNotHoldUpOthers keeps the turn of a large build, as one does that takes an hour.
+func TestLargeBuildDoesNotHoldUpOthers(t *testing.T) {
+	end, err := builds.begin(t.Context(), false, true)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer end()
+	f := files{"kustomization.yaml": "resources: [a.yaml]\npatches: [{path: a.yaml}]\n", "a.yaml": cm("a")}
+	var others errgroup.Group
+	for range 2 * buildsAtOnce {
+		others.Go(func() error { _, err := Render(t.Context(), f.snapshot(), nil, Options{}); return err })
+	}
+	if err := others.Wait(); err != nil {
+		t.Error(err)
+	}
+}

@@ -1,0 +1,46 @@
+package capi
+
+import (
+	"context"
+	"slices"
+	"sync"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"k8s.io/utils/clock"
+)
+
+// TestSharedReadsAreFresh has requests that take a second, and return the state at their beginning.
+func TestSharedReadsAreFresh(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c, began := &Clusters{Shared: NewSharedReads(), Clock: clock.RealClock{}}, time.Now()
+		var requests []time.Duration
+		read := func(ctx context.Context) time.Duration {
+			got, _ := listShared(ctx, c, readKey{}, func() ([]time.Duration, error) {
+				requests = append(requests, time.Since(began))
+				defer time.Sleep(time.Second)
+				return []time.Duration{time.Since(began)}, nil
+			})
+			return got[0]
+		}
+		var callers sync.WaitGroup
+		for range 10 {
+			callers.Go(func() {
+				if called := time.Since(began); read(t.Context()) < called {
+					t.Errorf("the call after %s got an older list", called)
+				}
+			})
+			time.Sleep(90 * time.Millisecond)
+		}
+		callers.Wait()
+		read(Advisory(t.Context(), began))
+		read(Advisory(t.Context(), began.Add(time.Second)))
+		read(Advisory(t.Context(), time.Time{}))
+		time.Sleep(adviceLasts)
+		read(Advisory(t.Context(), began))
+		if want := []time.Duration{0, time.Second, 2 * time.Second, 3 * time.Second, 4*time.Second + adviceLasts}; !slices.Equal(requests, want) {
+			t.Errorf("requests were sent after %v, want %v", requests, want)
+		}
+	})
+}

@@ -1,0 +1,134 @@
+package controller
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/work"
+	"github.com/refloat-dev/refloat/recovery/shard"
+)
+
+// occupy lets another run take all memory of the controller, until w.r.work.Drop("other").
+func (w *world) occupy() {
+	other := &v1alpha1.RecoveryRun{Spec: v1alpha1.RecoveryRunSpec{Operation: v1alpha1.OperationFailover}}
+	for _, what := range []string{"one half", "the other"} {
+		w.r.work.Admit(work.Key{Run: "other", What: what}, other, w.r.work.Budget)
+	}
+}
+
+func waitsFor(reason string) func(*v1alpha1.RecoveryRun) bool {
+	return func(run *v1alpha1.RecoveryRun) bool {
+		return run.Status.Waiting != nil && run.Status.Waiting.Reason == reason
+	}
+}
+
+// TestWaitingIsNotFailing lets a run wait for longer than any limit, and restarts the controller meanwhile.
+func TestWaitingIsNotFailing(t *testing.T) {
+	const wait = 48 * time.Hour
+	for _, phase := range []v1alpha1.Phase{v1alpha1.PhasePreflight, v1alpha1.PhaseWaves} {
+		w := newWorld(t)
+		w.configure = func(o *Options) { o.Memory = 1 << 20 }
+		w.replace()
+		w.plan(nil)
+		w.requestRun("run", v1alpha1.OperationRebuild)
+		if phase != v1alpha1.PhasePreflight {
+			w.until("run", "its cluster", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
+		}
+		w.occupy()
+		w.until("run", "a wait for memory", waitsFor(v1alpha1.ReasonNoMemory))
+		w.clock.Step(wait)
+		w.step("run")
+		w.replace()
+		w.occupy()
+		w.step("run")
+		w.clock.Step(wait)
+		w.step("run")
+		if w.r.work.Drop("other"); !slices.Contains(w.woken, "run") || !waitsFor(v1alpha1.ReasonNoMemory)(w.run("run")) {
+			t.Errorf("%s: %v were woken, and the run has %+v", phase, w.woken, w.run("run").Status)
+		}
+		run := w.finish("run")
+		if paused := recovery.Entered(run, phase).Suspended; run.Status.Failure != nil || paused == nil || paused.Duration < 2*wait || paused.Duration > 2*wait+time.Minute {
+			t.Errorf("%s was paused for %v, and the run has the failure %+v", phase, paused, run.Status.Failure)
+		}
+		// Schedules compute the start for readyBy from this time.
+		if took := recovery.RecoveryTime(run); took < 2*wait {
+			t.Errorf("%s: the recovery time of %s leaves out the wait", phase, took)
+		}
+		if !w.r.work.Admit(work.Key{What: "a"}, run, 1<<19) || !w.r.work.Admit(work.Key{What: "b"}, run, 1<<19) {
+			t.Errorf("%s: the run has kept memory", phase)
+		}
+	}
+}
+
+// as replaces the controller by one with a role. The shards in down have no controller.
+func (w *world) as(role shard.Role, down ...string) {
+	w.configure = func(o *Options) { o.Role = role }
+	w.replace()
+	w.r.observer.ShardDown = func(name string) bool { return slices.Contains(down, name) }
+}
+
+func (w *world) labelPlan(name string) {
+	plan := w.planned()
+	metav1.SetMetaDataLabel(&plan.ObjectMeta, shard.Label, name)
+	w.must(w.store.Store.Update(w.t.Context(), plan))
+}
+
+func TestRunStaysWithItsShard(t *testing.T) {
+	w, coordinator := newWorld(t), shard.Role{Shards: 2}
+	w.plan(nil)
+	w.existing(capi.Stamp{})
+	w.requestRun("run", v1alpha1.OperationRebuild)
+	unchangedBy := func(role shard.Role) {
+		t.Helper()
+		before := w.run("run")
+		w.as(role)
+		if w.step("run"); w.run("run").ResourceVersion != before.ResourceVersion {
+			t.Errorf("%+v has worked on a run in phase %q", role, before.Status.Phase)
+		}
+	}
+	unchangedBy(shard.Role{Name: "1"})
+	w.as(coordinator, "1")
+	w.until("run", "a wait for a label", waitsFor(v1alpha1.ReasonNoController))
+	w.labelPlan("1")
+	w.step("run")
+	if run := w.run("run"); run.Status.StartedAt != nil || run.Status.Waiting.For != shard.Awaited("1") {
+		t.Fatalf("without a controller, the run has %+v", run.Status)
+	}
+	w.as(coordinator)
+	w.until("run", "its start", func(run *v1alpha1.RecoveryRun) bool { return run.Status.StartedAt != nil })
+	w.labelPlan("0")
+	unchangedBy(coordinator)
+	unchangedBy(shard.Role{Name: "0"})
+	w.as(coordinator, "1")
+	w.until("run", "a wait for its shard", waitsFor(v1alpha1.ReasonNoController))
+	w.clock.Step(time.Hour)
+	w.as(shard.Role{Name: "1"})
+	if run := w.finish("run"); run.Status.Failure != nil || shard.Of(run) != "1" {
+		t.Errorf("the run of shard %q has the failure %+v", shard.Of(run), run.Status.Failure)
+	}
+}
+
+func TestDrillYieldsAcrossShards(t *testing.T) {
+	for _, down := range []string{"", "0"} {
+		w, coordinator := newWorld(t), shard.Role{Shards: 2}
+		w.plan(nil)
+		w.labelPlan("0")
+		w.requestRun("drill", v1alpha1.OperationDrill)
+		w.as(coordinator)
+		w.until("drill", "its start", func(run *v1alpha1.RecoveryRun) bool { return run.Status.StartedAt != nil })
+		w.requestRun("rebuild", v1alpha1.OperationRebuild)
+		w.as(coordinator, down)
+		if w.step("drill"); down == "" {
+			w.as(shard.Role{Name: "0"})
+		}
+		if failure := w.finish("drill").Status.Failure; failure == nil || failure.Reason != v1alpha1.ReasonInterrupted {
+			t.Errorf("with shard %q down, the drill ended with %+v", down, failure)
+		}
+	}
+}
