@@ -13,6 +13,13 @@ groups:
           description: >-
             Outages are not reported, and schedules do not run. Check the pods of Refloat, their connection to the API server,
             and that Prometheus can scrape them.
+      - alert: RefloatShardDown
+        expr: max by (shard) (refloat_shard_up) == 0
+        for: 3m
+        labels: {severity: critical}
+        annotations:
+          summary: Shard {{ $labels.shard }} of Refloat has no controller
+          description: Its plans are not evaluated, and its runs wait. Check the pods of Refloat.
   - name: refloat-plans
     rules:
       - alert: RefloatPlanNotRecoverable

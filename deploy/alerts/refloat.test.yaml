@@ -2,6 +2,20 @@
 rule_files: [refloat.rules.yaml]
 evaluation_interval: 1m
 tests:
+  - name: one shard restarts, and another one stays down
+    interval: 1m
+    input_series:
+      - {series: 'refloat_shard_up{shard="0"}', values: "1x5 0 1x10"}
+      - {series: 'refloat_shard_up{shard="1"}', values: "1x5 0x11"}
+    alert_rule_test:
+      - {eval_time: 7m, alertname: RefloatShardDown, exp_alerts: []}
+      - eval_time: 10m
+        alertname: RefloatShardDown
+        exp_alerts:
+          - exp_labels: {severity: critical, shard: "1"}
+            exp_annotations:
+              summary: Shard 1 of Refloat has no controller
+              description: Its plans are not evaluated, and its runs wait. Check the pods of Refloat.
   - name: a plan is blocked for longer than a quarter of an hour, another one for less, a third is unknown
     interval: 1m
     input_series:

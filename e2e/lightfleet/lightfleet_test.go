@@ -70,7 +70,7 @@ func (w *world) controller(flags ...string) *Process {
 	w.must(err)
 	w.t.Cleanup(func() {
 		if log, _ := os.ReadFile(p.Log); w.t.Failed() {
-			w.t.Logf("%v:\n%s", flags, log[max(0, len(log)-4000):])
+			w.t.Logf("%v:\n%s", flags, log[max(0, len(log)-2000):])
 		}
 	})
 	return p

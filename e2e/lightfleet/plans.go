@@ -39,7 +39,9 @@ func (f *Fleet) CreatePlans(ctx context.Context, n int, evaluate map[string]any)
 func (f *Fleet) Request(ctx context.Context, plan, suffix string, operation v1alpha1.Operation) error {
 	return f.Client.Create(ctx, &v1alpha1.RecoveryRun{
 		ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: plan + "-" + suffix},
-		Spec:       v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: plan}, Operation: operation, RequestedBy: controlplane.Admin.Name},
+		Spec: v1alpha1.RecoveryRunSpec{
+			PlanRef: v1alpha1.PlanReference{Name: plan}, Operation: operation, RequestedBy: controlplane.Admin.Name, Again: operation == v1alpha1.OperationRebuild,
+		},
 	})
 }
 

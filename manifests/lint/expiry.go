@@ -13,8 +13,8 @@ import (
 
 const (
 	certificateExpiry, credentialExpiry = "certificate-expiry", "credential-expiry"
-	// expiryNotice is how long before its date an expiry is a warning.
-	expiryNotice = 30 * 24 * time.Hour
+	// ExpiryNotice is how long before its date an expiry is a warning.
+	ExpiryNotice = 30 * 24 * time.Hour
 )
 
 var expiryRules = []Rule{
@@ -136,7 +136,7 @@ func (c *checker) dated(it *item, name string, d expiry.Date, after Severity, de
 	if c.in.Now.Before(d.At) {
 		f.severity = Warning
 	}
-	if d.At.Sub(c.in.Now) <= expiryNotice {
+	if d.At.Sub(c.in.Now) <= ExpiryNotice {
 		f.message = expiry.Sentence(f.subject, d.At, c.in.Now) + detail
 		c.report(it, f)
 	}

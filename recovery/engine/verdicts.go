@@ -3,6 +3,7 @@ package engine
 import (
 	"crypto/sha256"
 	"encoding/json"
+	"slices"
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -68,8 +69,8 @@ func (e *engine) order(state *gitops.Result, request RenderRequest, plan *data.P
 	return o, nil
 }
 
-// Lint implements Engine. Some rules depend on the date, so a report is kept for one day. One that names a time at
-// which something expires is not kept.
+// Lint implements Engine. Some rules depend on the date, so a report is kept for one day. It is not kept if a finding
+// about an expiry can appear or change within that day.
 func (e *engine) Lint(rendered *Rendered, plan v1alpha1.RecoveryPlanSpec, now time.Time) (*lint.Report, error) {
 	if rendered.expanded == nil {
 		return e.lint(rendered, plan, now)
@@ -79,7 +80,8 @@ func (e *engine) Lint(rendered *Rendered, plan v1alpha1.RecoveryPlanSpec, now ti
 		return known, nil
 	}
 	report, err := e.lint(rendered, plan, now)
-	if err == nil && keep && len(report.Expiries) == 0 {
+	near := func(e lint.Expiry) bool { return e.At.After(now) && e.At.Sub(now) <= lint.ExpiryNotice+24*time.Hour }
+	if err == nil && keep && !slices.ContainsFunc(report.Expiries, near) {
 		e.reports.Add(key, report)
 	}
 	return report, err

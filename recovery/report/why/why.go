@@ -231,6 +231,8 @@ func (by adviser) queued(run *v1alpha1.RecoveryRun, a Answer) Answer {
 			a.Do = []string{"see what that run is doing: " + by.refloat("why", w.Run)}
 		} else if run.Spec.Suspend {
 			a.Do = []string{"resume the run: " + by.refloat("run resume", run.Name)}
+		} else if w.Reason == v1alpha1.ReasonNoController {
+			a.Do = by.aboutWait(run, w.Reason)
 		}
 	default:
 		a.Cause = "no controller has started the run"
