@@ -24,7 +24,9 @@ func Unadmitted(run *v1alpha1.RecoveryRun) bool {
 // RecordAdmitted ends such a wait, if there is one, and extends the limit of the phase by it.
 func RecordAdmitted(run *v1alpha1.RecoveryRun, now time.Time) {
 	if Unadmitted(run) {
-		AddPause(run, max(now.Sub(run.Status.Waiting.Since.Time), 0)) // the clock may have been set back
+		stood := max(now.Sub(run.Status.Waiting.Since.Time), 0) // the clock may have been set back
+		AddPause(run, stood)
+		PauseDrain(run, stood)
 		run.Status.Waiting = nil
 	}
 }
@@ -53,4 +55,11 @@ func AddPause(run *v1alpha1.RecoveryRun, stood time.Duration) {
 		stood += current.Suspended.Duration
 	}
 	current.Suspended = &metav1.Duration{Duration: stood}
+}
+
+// PauseDrain extends the limits of an unfinished drain and of the backup before it.
+func PauseDrain(run *v1alpha1.RecoveryRun, stood time.Duration) {
+	if inc := Outgoing(run); inc != nil && inc.Drain != nil && inc.Drain.FinishedAt == nil {
+		inc.Drain.StartedAt = *Micro(inc.Drain.StartedAt.Add(stood))
+	}
 }

@@ -2,6 +2,7 @@ package chart_test
 
 import (
 	"encoding/json"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -267,7 +268,7 @@ func TestShards(t *testing.T) {
 	if _, err := render(t, deploy.Namespace, "{shards: 2}"); err == nil || !strings.Contains(err.Error(), "the same store") {
 		t.Errorf("without a shared store: %v", err)
 	}
-	all, err := render(t, "ops", "{shards: 2, watchNamespace: fleet, store: {url: 's3://a/b', keySecret: key}}")
+	all, err := render(t, "ops", "{shards: 2, cacheClaim: mine, watchNamespace: fleet, store: {url: 's3://a/b', keySecret: key}}")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -275,6 +276,9 @@ func TestShards(t *testing.T) {
 	for _, u := range all {
 		selector, _, _ := unstructured.NestedStringMap(u.Object, "spec", "selector", "matchLabels")
 		labels, _, _ := unstructured.NestedStringMap(u.Object, "spec", "template", "metadata", "labels")
+		if selector["refloat.dev/shard"] != "" && strings.Contains(fmt.Sprint(u.Object), "claimName:mine") {
+			t.Errorf("%s has the cache claim, which only one node can mount", u.GetName())
+		}
 		switch args, _, _ := unstructured.NestedStringSlice(deploy.Container(u), "args"); {
 		case u.GetKind() == "Deployment" && cmp.Equal(selector, labels):
 			got = append(got, strings.Join(append([]string{u.GetName(), selector["app.kubernetes.io/component"], selector["refloat.dev/shard"]}, args[len(args)-2:]...), " "))

@@ -171,7 +171,7 @@ func TestExtendedShards(t *testing.T) {
 	w.await("again", plans, finished)
 	w.requestAll("down", v1alpha1.OperationTeardown)
 	w.await("down", plans, finished)
-	w.await(moved.Name+"-again", 1, func(run *v1alpha1.RecoveryRun) bool { return shard.Of(run) == "1" })
+	w.await(moved.Name+"-again", 1, func(run *v1alpha1.RecoveryRun) bool { return shard.Of(run) != "0" })
 	w.await(moved.Name+"-down", 1, func(run *v1alpha1.RecoveryRun) bool { return shard.Of(run) == "0" })
 	for i := range plans {
 		if created := w.Created(Name(i)); created != 2 {
@@ -200,20 +200,34 @@ func TestExtendedPlansShareARepository(t *testing.T) {
 	file, text := Overlay(plans-1, "web", 7)
 	pushed, err := w.Git.Commit(w.ctx, map[string]string{file: text})
 	w.must(err)
-	for token, want := range map[string]int{"wrong": http.StatusUnauthorized, "right": http.StatusAccepted} {
+	push := func(token string) int {
 		request, err := http.NewRequestWithContext(w.ctx, http.MethodPost, "http://"+address+"/git/"+Namespace+"/push", nil)
 		w.must(err)
 		request.Header.Set("X-Gitlab-Token", token)
 		response, err := http.DefaultClient.Do(request)
 		w.must(err)
-		if w.must(response.Body.Close()); response.StatusCode != want {
-			t.Errorf("the token %q got %s", token, response.Status)
-		}
+		w.must(response.Body.Close())
+		return response.StatusCode
+	}
+	if wrong, right := push("wrong"), push("right"); wrong != http.StatusUnauthorized || right != http.StatusAccepted {
+		t.Errorf("the wrong token got %d, and the right one %d", wrong, right)
 	}
 	w.evaluatedAt(pushed)
 	if downloads := w.Git.Downloads.Load(); downloads != 2 {
 		t.Errorf("%d downloads of two commits", downloads)
 	}
+
+	// A push that breaks the base reaches all plans, too.
+	_, err = w.Git.Commit(w.ctx, map[string]string{"base/kustomization.yaml": "resources: [missing.yaml]\n"})
+	w.must(err)
+	push("right")
+	w.must(w.AwaitPlans(w.ctx, plans, func(plan *v1alpha1.RecoveryPlan) bool {
+		return meta.IsStatusConditionFalse(plan.Status.Conditions, v1alpha1.ConditionRecoverable)
+	}))
+	pushed, err = w.Git.CommitFleet(w.ctx, SmallBase(12), plans)
+	w.must(err)
+	push("right")
+	w.evaluatedAt(pushed)
 
 	w.Git.Limited.Store(true)
 	w.requestAll("up", v1alpha1.OperationRebuild)

@@ -28,7 +28,7 @@ type buildTurns struct {
 
 // begin waits for a turn, which end gives back.
 func (b *buildTurns) begin(ctx context.Context, ownSchema, large bool) (end func(), err error) {
-	if !large {
+	if !large && !ownSchema { // one that runs alone must not hold up others while it waits for a large one
 		return b.take(ctx, ownSchema, false)
 	}
 	if err := b.large.Acquire(ctx, 1); err != nil {

@@ -132,3 +132,36 @@ func TestDrillYieldsAcrossShards(t *testing.T) {
 		}
 	}
 }
+
+// TestRunWithoutItsShardIsTakenOver also checks that the label goes, so that a forgotten pod lets go of the run.
+func TestRunWithoutItsShardIsTakenOver(t *testing.T) {
+	for name, role := range map[string]shard.Role{"the shard is down": {Shards: 2}, "fewer shards": {Shards: 1}, "no shards": {}} {
+		w := newWorld(t)
+		w.plan(nil)
+		w.existing(capi.Stamp{})
+		w.labelPlan("1")
+		w.requestRun("run", v1alpha1.OperationRebuild)
+		w.as(shard.Role{Shards: 2})
+		w.until("run", "its start", func(run *v1alpha1.RecoveryRun) bool { return run.Status.StartedAt != nil })
+		w.as(role, "1")
+		if w.step("run"); role.Has("1") {
+			if w.step("run"); shard.Of(w.run("run")) != "1" {
+				t.Errorf("%s: it has no time to come back", name)
+			}
+			w.clock.Step(takeOverAfter)
+		}
+		if run := w.finish("run"); run.Status.Failure != nil || shard.Of(run) != "" {
+			t.Errorf("%s: the run of shard %q has the failure %+v", name, shard.Of(run), run.Status.Failure)
+		}
+	}
+}
+
+func TestWaitForAControllerPausesTheDrain(t *testing.T) {
+	began, run := time.Unix(0, 0), &v1alpha1.RecoveryRun{}
+	run.Status.Phases = []v1alpha1.PhaseRecord{{Name: v1alpha1.PhaseTeardown}}
+	run.Status.Previous = &v1alpha1.Incarnation{Drain: &v1alpha1.DrainRecord{StartedAt: *recovery.Micro(began)}}
+	recovery.RecordWaiting(run, recovery.Decision{Reason: v1alpha1.ReasonNoController, Waiting: "a controller"}, began)
+	if recovery.RecordAdmitted(run, began.Add(time.Hour)); run.Status.Previous.Drain.StartedAt.Sub(began) != time.Hour {
+		t.Errorf("the limit of the drain counts from %s", run.Status.Previous.Drain.StartedAt)
+	}
+}

@@ -66,7 +66,10 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 			return ctrl.Result{}, nil
 		}
 		if errors.Is(err, observe.ErrElsewhere) {
-			return ctrl.Result{}, r.elsewhere(ctx, o)
+			return r.elsewhere(ctx, o)
+		}
+		if r.labeledForAnother(o.Run) {
+			return ctrl.Result{RequeueAfter: time.Millisecond}, r.unshard(ctx, o.Run)
 		}
 		if err != nil {
 			return ctrl.Result{}, r.unobserved(ctx, o, err)

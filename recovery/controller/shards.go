@@ -12,16 +12,22 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
+	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/shard"
 )
 
-// lookAcrossShards limits the waits that another process may end without an event in this one.
-const lookAcrossShards = 30 * time.Second
+const (
+	// lookAcrossShards limits the waits that another process may end without an event in this one.
+	lookAcrossShards = 30 * time.Second
+	// takeOverAfter is how long a started run waits for its shard to come back. It has a lock and places in queues, so
+	// it must not wait for ever.
+	takeOverAfter = 3 * time.Minute
+)
 
 // setUpCoordinator adds what assigns the plans to shards, and what finds shards without a controller.
 func (r *Reconciler) setUpCoordinator(mgr ctrl.Manager, o Options, notify func(client.ObjectKey)) error {
 	leases := &shard.Leases{Reader: o.ShardLeases, Namespace: o.ShardLeasesIn, Role: o.Role, Clock: o.Clock, Changed: func(ctx context.Context) {
-		for _, run := range runsWhere(ctx, mgr.GetCache(), "", func(*v1alpha1.RecoveryRun) bool { return true }) {
+		for _, run := range runsAmong(ctx, mgr.GetCache(), "", queue.Present(), func(run *v1alpha1.RecoveryRun) bool { return queue.HasWork(run) }) {
 			notify(run.NamespacedName)
 		}
 	}}
@@ -41,41 +47,52 @@ func (r *Reconciler) assignShard(ctx context.Context, o recovery.Observation) er
 	})
 }
 
-// elsewhere handles a run that another process carries out. The coordinator tells it what its shard cannot see.
-func (r *Reconciler) elsewhere(ctx context.Context, o recovery.Observation) error {
-	r.forget(o.Run)
-	r.claims.Forget(o.Run.UID)
-	if !r.observer.Role.Coordinates() || o.Run.Status.FinishedAt != nil {
-		return nil
-	}
-	if name := shard.Of(o.Run); r.observer.ShardDown(name) {
-		return r.abandoned(ctx, o, name)
-	}
-	urgent, err := r.observer.MoreUrgent(ctx, o.Run)
-	if err != nil || urgent == "" || o.Run.Annotations[shard.AnnotationYield] != "" {
-		return err
-	}
-	return r.patchMetadata(ctx, o.Run, func(m *metav1.ObjectMeta) { metav1.SetMetaDataAnnotation(m, shard.AnnotationYield, urgent) })
+// labeledForAnother reports whether a started run of this process names a shard, as after fewer shards were
+// configured. That shard may still have a pod, which lets go of the run when the label is removed.
+func (r *Reconciler) labeledForAnother(run *v1alpha1.RecoveryRun) bool {
+	return !r.observer.Role.IsShard() && run.Status.StartedAt != nil && shard.Of(run) != "" && queue.HasWork(run)
 }
 
-// abandoned records why a run stands still, which pauses the limit of its phase. The coordinator takes over a run
-// for an outage, a drill that is in the way of another run, and a run that a user wants to end.
-func (r *Reconciler) abandoned(ctx context.Context, o recovery.Observation, name string) error {
+func (r *Reconciler) unshard(ctx context.Context, run *v1alpha1.RecoveryRun) error {
+	return r.patchMetadata(ctx, run, func(m *metav1.ObjectMeta) { delete(m.Labels, shard.Label) })
+}
+
+// elsewhere handles a run that another process carries out. The coordinator tells it what its shard cannot see.
+func (r *Reconciler) elsewhere(ctx context.Context, o recovery.Observation) (ctrl.Result, error) {
+	r.forget(o.Run)
+	r.claims.Forget(o.Run.UID)
+	if !r.observer.Role.Coordinates() || !queue.HasWork(o.Run) {
+		return ctrl.Result{}, nil
+	}
 	urgent, err := r.observer.MoreUrgent(ctx, o.Run)
-	if err != nil {
-		return err
+	switch {
+	case err != nil:
+		return ctrl.Result{}, err
+	case r.observer.ShardDown(shard.Of(o.Run)):
+		return r.abandoned(ctx, o, urgent != "")
+	case urgent == "" || o.Run.Status.FinishedAt != nil || o.Run.Annotations[shard.AnnotationYield] != "":
+		return ctrl.Result{}, nil
 	}
-	if work.RankOf(o.Run) == work.Outage || urgent != "" || o.Run.Spec.Cancel != nil || o.Run.DeletionTimestamp != nil {
-		return r.assignShard(ctx, o)
-	}
+	return ctrl.Result{}, r.patchMetadata(ctx, o.Run, func(m *metav1.ObjectMeta) { metav1.SetMetaDataAnnotation(m, shard.AnnotationYield, urgent) })
+}
+
+// abandoned records why a run stands still, which pauses the limit of its phase. The coordinator takes the run over
+// after takeOverAfter, or at once if it is for an outage, is in the way, or has little left to do.
+func (r *Reconciler) abandoned(ctx context.Context, o recovery.Observation, inTheWay bool) (ctrl.Result, error) {
 	run := o.Run.DeepCopy()
-	if run.Status.SuspendedAt != nil || !recovery.RecordWaiting(run, recovery.Decision{Reason: v1alpha1.ReasonNoController, Waiting: shard.Awaited(name)}, o.Now) {
-		return nil
+	ends := run.Status.FinishedAt != nil || run.Spec.Cancel != nil || run.DeletionTimestamp != nil
+	if inTheWay || ends || run.Status.SuspendedAt != nil || work.RankOf(run) == work.Outage {
+		return ctrl.Result{}, r.unshard(ctx, run)
 	}
-	if err := r.Client.Status().Update(ctx, run); err != nil {
-		return fmt.Errorf("update the status of run %s: %w", run.Name, err)
+	if recovery.RecordWaiting(run, recovery.Decision{Reason: v1alpha1.ReasonNoController, Waiting: shard.Awaited(shard.Of(run))}, o.Now) {
+		if err := r.Client.Status().Update(ctx, run); err != nil {
+			return ctrl.Result{}, fmt.Errorf("update the status of run %s: %w", run.Name, err)
+		}
 	}
-	return nil
+	if left := takeOverAfter - o.Now.Sub(run.Status.Waiting.Since.Time).Abs(); left > 0 {
+		return ctrl.Result{RequeueAfter: left}, nil
+	}
+	return ctrl.Result{}, r.unshard(ctx, run)
 }
 
 func (r *Reconciler) patchMetadata(ctx context.Context, run *v1alpha1.RecoveryRun, change func(*metav1.ObjectMeta)) error {
@@ -92,7 +109,8 @@ func (r *Reconciler) patchMetadata(ctx context.Context, run *v1alpha1.RecoveryRu
 func (r *Reconciler) concerns(o client.Object) bool {
 	run, ok := o.(*v1alpha1.RecoveryRun)
 	if role := r.observer.Role; ok && role.Coordinates() && !role.CarriesOut(run) {
-		return r.observer.ShardDown(shard.Of(run))
+		mayYield := run.Spec.Operation == v1alpha1.OperationDrill && recovery.CleaningUp(run)
+		return mayYield || r.observer.ShardDown(shard.Of(run))
 	}
 	return ok
 }

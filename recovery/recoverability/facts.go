@@ -70,6 +70,8 @@ type Facts struct {
 	Remotes []Remote
 	// Rendered is nil when rendering failed.
 	Rendered *Rendered
+	// BrokenCommit is the commit that was fetched and did not render, if any.
+	BrokenCommit string
 	// Faults are problems that already have a message.
 	Faults []Fault
 	// Deletes names what a teardown would delete on the management cluster.

@@ -48,10 +48,10 @@ func Requested(plan *v1alpha1.RecoveryPlan) bool {
 	return asked != "" && (last == nil || last.Asked != asked)
 }
 
-// Hurry moves the next evaluation of a plan to now. It returns false if the plan has none in its status.
+// Hurry moves the next evaluation of a plan to now. It returns false if the plan was never evaluated.
 func Hurry(plan *v1alpha1.RecoveryPlan, now time.Time) bool {
 	last := plan.Status.Recoverability
-	if last == nil || last.NextAt == nil {
+	if last == nil {
 		return false
 	}
 	last.NextAt = new(metav1.NewTime(now))
@@ -87,8 +87,8 @@ func Due(plan *v1alpha1.RecoveryPlan, now time.Time) (time.Time, bool) {
 	}
 	every := Every(plan)
 	switch {
-	case every == 0:
-		return time.Time{}, false
+	case every == 0: // only Hurry sets a time
+		return now, plan.Spec.Evaluate.WebhookSecretRef != nil && last != nil && last.NextAt != nil
 	case last == nil || last.EvaluatedAt == nil:
 		return latest(now, plan.CreationTimestamp.Add(settle)), true
 	case observed(plan) != plan.Generation, ranSince(plan, last.EvaluatedAt.Time, now), last.NextAt == nil:

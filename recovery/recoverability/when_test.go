@@ -42,6 +42,10 @@ func TestDue(t *testing.T) {
 			p.Status.LastRun = &v1alpha1.LastRun{FinishedAt: metav1.NewTime(at)}
 		}
 	}
+	hooked := func(p *v1alpha1.RecoveryPlan) {
+		p.Spec.Evaluate.WebhookSecretRef = &v1alpha1.LocalSecretReference{Name: "a"}
+	}
+	pushed := func(p *v1alpha1.RecoveryPlan) { Hurry(p, t0) }
 	const soon = -1 // between 27 and 30 minutes
 	for name, test := range map[string]struct {
 		plan  *v1alpha1.RecoveryPlan
@@ -66,6 +70,9 @@ func TestDue(t *testing.T) {
 		"suspended, a run ended":        {plan: planAt(every(0), evaluated(t0), ran(t0.Add(time.Second))), now: time.Hour, never: true},
 		"suspended and asked":           {plan: planAt(every(0), asking("a")), now: time.Hour},
 		"suspended and answered":        {plan: planAt(every(0), asking("a"), evaluated(t0)), now: time.Hour, never: true},
+		"pushed":                        {plan: planAt(hooked, evaluated(t0), pushed)},
+		"only on a push":                {plan: planAt(hooked, every(0), evaluated(t0)), never: true},
+		"only on a push, and pushed":    {plan: planAt(hooked, every(0), evaluated(t0), pushed)},
 		"resumed":                       {plan: planAt(every(0), asking("a"), evaluated(t0), every(time.Hour)), now: time.Minute},
 		"the clock was set back":        {plan: planAt(evaluated(t0)), now: -2 * time.Hour},
 	} {

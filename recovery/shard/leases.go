@@ -30,7 +30,7 @@ const (
 	takeover = 3 * time.Second
 )
 
-// Leases tells the coordinator which shards have no controller. Only messages and failovers depend on that.
+// Leases tells the coordinator which shards have no controller. If it errs, a run only changes its controller.
 type Leases struct {
 	// Reader reads the Leases in Namespace from the API server.
 	Reader    client.Reader

@@ -34,7 +34,7 @@ func Awaited(name string) string {
 // Of returns the shard of an object; empty if it has none.
 func Of(o metav1.Object) string { return o.GetLabels()[Label] }
 
-// Role is what one process does. The zero value is a controller without shards, which ignores the label.
+// Role is what one process does. The zero value is a controller without shards.
 type Role struct {
 	// Shards is the number of shards, in the coordinator.
 	Shards int

@@ -57,7 +57,7 @@ retiredSourcesConfigMap: ""
 kindsConfigMap: ""
 
 # More Deployments that share the evaluations and the runs. They need store.keySecret, and store.url or store.claim.
-# All other values apply to each of them.
+# All other values apply to each of them, except cacheClaim.
 shards: 0
 # One replica is active, and the others take over. Default: 2 with store.url and store.keySecret, otherwise 1.
 # replicas: 2

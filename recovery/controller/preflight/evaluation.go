@@ -247,7 +247,8 @@ func (e *evaluation) lint(ctx context.Context) error {
 	var rendered *engine.Rendered
 	if e.manifests != nil {
 		rendered = e.manifests.Rendered
-	} else if _, fetched := errors.AsType[*engine.CommitError](e.fetched.renderErr); fetched {
+	} else if broken, fetched := errors.AsType[*engine.CommitError](e.fetched.renderErr); fetched {
+		e.facts.BrokenCommit = broken.Commit
 		rendered, _ = e.Renderer.ForLint(ctx, e.run) // the error of the whole rendering is a blocker already
 	}
 	if rendered == nil {

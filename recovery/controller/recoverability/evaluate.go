@@ -171,11 +171,12 @@ func (r *Evaluator) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.R
 	if busy {
 		return ctrl.Result{RequeueAfter: busyEvery}, nil
 	}
-	verdict := recoverability.Judge(r.Checker.Evaluate(ctx, plan, r.news.since(plan)))
+	facts := r.Checker.Evaluate(ctx, plan, r.news.since(plan, r.Clock.Now()))
+	verdict := recoverability.Judge(facts)
 	if ctx.Err() != nil {
 		return ctrl.Result{}, nil // the process ends; the next one evaluates
 	}
-	r.news.found(ctx, plan, verdict.Commit)
+	r.news.found(ctx, plan, cmp.Or(verdict.Commit, facts.BrokenCommit))
 	return r.recordEvaluation(ctx, plan, verdict, r.ledger(ctx, plan))
 }
 
@@ -228,8 +229,11 @@ func (r *Evaluator) recordEvaluation(ctx context.Context, evaluated *v1alpha1.Re
 		if plan.UID != evaluated.UID {
 			return ctrl.Result{RequeueAfter: time.Millisecond}, nil // another plan of that name
 		}
-		now := r.Clock.Now()
+		now, pushedMeanwhile := r.Clock.Now(), recoverability.Hurried(evaluated, plan)
 		recoverability.Record(plan, v, evaluated.Generation, recoverability.Asked(evaluated), now)
+		if pushedMeanwhile {
+			recoverability.Hurry(plan, now)
+		}
 		r.History.ListPoints(ctx, plan)
 		if held != nil {
 			plan.Status.Ledger = held

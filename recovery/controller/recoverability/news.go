@@ -2,6 +2,7 @@ package recoverability
 
 import (
 	"context"
+	"maps"
 	"sync"
 	"time"
 
@@ -13,9 +14,9 @@ import (
 	"github.com/refloat-dev/refloat/recovery/recoverability"
 )
 
-// news lets the plans of one repository share one request to Git for each interval. An evaluation accepts any answer
-// since the plan's last one. No verdict gets older for that: when an evaluation finds a new commit, all plans with
-// the same source are evaluated at once.
+// news lets the plans of one repository share one request to Git for each interval. An evaluation accepts the answer
+// that a plan with the same source got since its own last one. No verdict gets older for that: when an evaluation finds a
+// new commit, all plans with the same source are evaluated at once.
 type news struct {
 	// plans is the cache, and wake starts an evaluation. Both are nil without a manager.
 	plans client.Reader
@@ -23,6 +24,13 @@ type news struct {
 
 	mu    sync.Mutex
 	known map[client.ObjectKey]planNews
+	// asked has the latest result of since for each source.
+	asked map[sourceIn]time.Time
+}
+
+type sourceIn struct {
+	recoverability.Source
+	namespace string
 }
 
 type planNews struct {
@@ -57,15 +65,27 @@ func (n *news) forget(plan client.ObjectKey) {
 }
 
 // since returns the time after which an answer of the Git server counts for an evaluation that begins now.
-func (n *news) since(plan *v1alpha1.RecoveryPlan) time.Time {
-	known := n.edit(client.ObjectKeyFromObject(plan), func(p *planNews) { p.moved = false })
+func (n *news) since(plan *v1alpha1.RecoveryPlan, now time.Time) time.Time {
+	since := n.edit(client.ObjectKeyFromObject(plan), func(p *planNews) { p.moved = false }).changed
+	source := sourceIn{recoverability.SourceOf(plan), plan.Namespace}
+	n.mu.Lock()
+	defer n.mu.Unlock()
 	if last := plan.Status.Recoverability; last != nil && last.EvaluatedAt != nil {
 		// The status has whole seconds, and the last evaluation may have asked in that second.
-		if after := last.EvaluatedAt.Add(time.Second); after.After(known.changed) && !recoverability.Requested(plan) {
-			return after
+		if after := last.EvaluatedAt.Add(time.Second); after.After(since) && !recoverability.Requested(plan) {
+			if since = n.asked[source]; since.Before(after) || since.After(now) {
+				since = now
+			}
 		}
 	}
-	return known.changed
+	if n.asked == nil {
+		n.asked = map[sourceIn]time.Time{}
+	}
+	if since.After(n.asked[source]) {
+		maps.DeleteFunc(n.asked, func(_ sourceIn, at time.Time) bool { return now.Sub(at).Abs() > 24*time.Hour })
+		n.asked[source] = since
+	}
+	return since
 }
 
 // outdated reports whether another plan has found a new commit for this one.

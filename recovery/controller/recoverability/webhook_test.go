@@ -35,19 +35,28 @@ func TestAuthentic(t *testing.T) {
 func TestWhichAnswersAnEvaluationAccepts(t *testing.T) {
 	at := func(second int64) time.Time { return time.Unix(second, 0) }
 	for name, test := range map[string]struct {
-		changed, want time.Time
-		asked         string
+		// other is when a plan with this branch asked.
+		changed, other, want time.Time
+		branch               string
+		asked                string
 	}{
-		"at its interval":             {changed: at(50), want: at(101)},
-		"after a change":              {changed: at(200), want: at(200)},
-		"on request":                  {changed: at(50), asked: "now", want: at(50)},
-		"on a request of unknown age": {asked: "now"},
+		"at its interval":                {changed: at(50), want: at(300)},
+		"after another plan":             {changed: at(50), other: at(150), want: at(150)},
+		"after a plan of another branch": {changed: at(50), other: at(150), branch: "b", want: at(300)},
+		"long after another plan":        {changed: at(50), other: at(100), want: at(300)},
+		"after a change":                 {changed: at(200), want: at(200)},
+		"on request":                     {changed: at(50), asked: "now", want: at(50)},
+		"on a request of unknown age":    {asked: "now"},
 	} {
 		plan, n := &v1alpha1.RecoveryPlan{}, &news{}
 		plan.Annotations = map[string]string{v1alpha1.AnnotationEvaluate: test.asked}
 		plan.Status.Recoverability = &v1alpha1.Recoverability{EvaluatedAt: new(metav1.NewTime(at(100)))}
 		n.changed(client.ObjectKeyFromObject(plan), test.changed)
-		if got := n.since(plan); !got.Equal(test.want) {
+		other := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Name: "other"}}
+		other.Spec.Source.Ref.Branch = test.branch
+		n.changed(client.ObjectKeyFromObject(other), test.other)
+		n.since(other, test.other)
+		if got := n.since(plan, at(300)); !got.Equal(test.want) {
 			t.Errorf("%s: since %v, want %v", name, got, test.want)
 		}
 	}

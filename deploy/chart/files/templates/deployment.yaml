@@ -109,6 +109,11 @@
 {{- range $n := until . }}
 {{- $shard := deepCopy $deployment }}
 {{- $_ = set $shard.metadata "name" (printf "refloat-shard-%d" $n) }}
+{{- range $volume := $shard.spec.template.spec.volumes }}
+{{- if and (eq $volume.name "cache") $.Values.cacheClaim }}
+{{- $_ = set (unset $volume "persistentVolumeClaim") "emptyDir" dict }}
+{{- end }}
+{{- end }}
 {{- $labels := list $shard.metadata.labels $shard.spec.selector.matchLabels $shard.spec.template.metadata.labels }}
 {{- if not $.Values.topologySpreadConstraints }}
 {{- $labels = append $labels (first $shard.spec.template.spec.topologySpreadConstraints).labelSelector.matchLabels }}
