@@ -112,7 +112,7 @@ func TestFlagsHaveOneMeaning(t *testing.T) {
 			}
 		})
 	}
-	if limit := 321; count > limit {
+	if limit := 323; count > limit {
 		t.Errorf("%d flags with %d names, counted for each command; the limit is %d", count, len(first), limit)
 	}
 }

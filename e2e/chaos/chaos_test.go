@@ -30,6 +30,7 @@ func TestMain(m *testing.M) {
 // for failovers the record of the active plan, the fence and the switch.
 const few = "Rebuild:kill-before:DELETE.clusters,Rebuild:kill-after:DELETE.clusters,Rebuild:kill-after:POST.clusters,Rebuild:kill-before:PATCH.widgets," +
 	"Rebuild:kill-after:PUT.configmaps,Drill:kill-after:POST.clusters,Drill:kill-before:DELETE.clusters,Teardown:freeze:DELETE.clusters,Teardown:freeze-leader:DELETE.clusters,Rebuild:kill-leader:DELETE.clusters," +
+	"Rebuild:kill-shard:DELETE.clusters,Teardown:freeze-shard:DELETE.clusters," +
 	"Teardown:freeze-late:PATCH.clusters,Drill:freeze-late:POST.clusters,Rebuild:freeze:POST.clusters,Drill:freeze:DELETE.clusters,Rebuild:drop-response:DELETE.clusters," +
 	"Rebuild:drop-response:POST.clusters,Drill:drop-response:POST.clusters,Teardown:drop-request:DELETE.clusters,Rebuild:409:POST.clusters," +
 	"Teardown:429:DELETE.clusters,Rebuild:500:PATCH.widgets,Rebuild:cut-watches:POST.clusters,Rebuild:stale-watches:DELETE.clusters," +

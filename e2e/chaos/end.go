@@ -22,6 +22,7 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/report"
+	"github.com/refloat-dev/refloat/recovery/shard"
 )
 
 // outcome is the end of a run: its result and all existing objects, without values that differ
@@ -92,7 +93,7 @@ func (o *outcome) read(ctx context.Context, c client.Client, gvk schema.GroupVer
 	}
 	for i := range list.Items {
 		u := &list.Items[i]
-		if u.GetNamespace() == "kube-system" || u.GetLabels()["kubernetes.io/bootstrapping"] != "" || u.GetName() == faultproxy.LeaderLease || u.GetKind() == "ConfigMap" && u.GetName() == "kube-root-ca.crt" {
+		if u.GetNamespace() == "kube-system" || u.GetLabels()["kubernetes.io/bootstrapping"] != "" || strings.HasSuffix(u.GetName(), faultproxy.LeaderLease) || u.GetKind() == "ConfigMap" && u.GetName() == "kube-root-ca.crt" {
 			continue
 		}
 		content, err := mask.of(u)
@@ -176,6 +177,9 @@ func (m mask) of(u *unstructured.Unstructured) (any, error) {
 		{"status", "points"}, // the store is compared instead
 	} {
 		unstructured.RemoveNestedField(u.Object, path...)
+	}
+	if unstructured.RemoveNestedField(u.Object, "metadata", "labels", shard.Label); len(u.GetLabels()) == 0 {
+		u.SetLabels(nil)
 	}
 	if u.GetKind() == "Secret" {
 		// Each kubeconfig has new keys. The values of other Secrets are compared.

@@ -18,6 +18,8 @@ type Fault struct {
 	Late bool
 	// Elect enables leader election.
 	Elect bool
+	// Sharded makes the controllers with the fault those of a shard, beside a coordinator without faults.
+	Sharded bool
 	// Alone runs the point without others in parallel.
 	Alone bool
 	// OwnSource gives the point its own repository.
@@ -67,6 +69,8 @@ func Faults() []Fault {
 		{Name: "freeze", Kind: faultproxy.Freeze},
 		{Name: "freeze-late", Kind: faultproxy.Freeze, Late: true},
 		{Name: "freeze-leader", Kind: faultproxy.Freeze, Elect: true},
+		{Name: "kill-shard", Kind: faultproxy.KillAfter, Elect: true, Sharded: true},
+		{Name: "freeze-shard", Kind: faultproxy.Freeze, Elect: true, Sharded: true},
 		{Name: "storm", Kind: faultproxy.Storm},
 		{Name: "workload-gone", Kind: faultproxy.Event, action: workloadGone},
 		{Name: "api-restart", Kind: faultproxy.Event, action: managementRestarts, Alone: true},

@@ -46,6 +46,8 @@ var density = map[string]struct{ usual, full every }{
 	"freeze":         {every{6, 6}, every{2, 1}},
 	"freeze-late":    {every{14, 7}, every{2, 2}},
 	"freeze-leader":  {every{25, 8}, every{3, 2}},
+	"kill-shard":     {every{25, 5}, every{6, 1}},
+	"freeze-shard":   {every{25, 12}, every{6, 4}},
 	"storm":          {every{20, 1}, every{4, 1}},
 	"workload-gone":  {every{20, 6}, every{3, 1}},
 	"api-restart":    {every{50, 8}, every{8, 1}},

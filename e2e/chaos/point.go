@@ -200,7 +200,7 @@ func (t *trial) carryOut(ctx context.Context) ([]auditlog.Breach, error) {
 		return nil, fmt.Errorf("prepare: %w", err)
 	}
 	t.sequence.Do(t.onKill, t.onFreeze, t.onEvent(ctx))
-	if err := t.startProcess(ctx); err != nil {
+	if err := t.startControllers(ctx); err != nil {
 		return nil, err
 	}
 	finished, hung := t.await(ctx, run)
@@ -272,38 +272,6 @@ func (t *trial) prepare(ctx context.Context, played *sync.WaitGroup) (*v1alpha1.
 		return nil, err
 	}
 	return t.requestRun(ctx, clusters)
-}
-
-// startProcess starts another controller with its own proxy.
-func (t *trial) startProcess(ctx context.Context) error {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	n := len(t.processes) + 1
-	upstream, err := t.management.user(fmt.Sprintf("refloat:%s:%d", t.namespace, n))
-	if err != nil {
-		return err
-	}
-	front, err := faultproxy.Listen(faultproxy.Options{Name: auditlog.Management, Upstream: upstream, Certificate: t.management.server, Sequence: t.sequence,
-		Remember: t.point.Fault.Kind == faultproxy.StaleReads})
-	if err != nil {
-		return err
-	}
-	t.fronts = append(t.fronts, front)
-	kubeconfig, err := t.management.kubeconfig(front.Address())
-	if err != nil {
-		return err
-	}
-	e := errand{Kubeconfig: kubeconfig, Namespace: t.namespace, CacheDir: t.cacheDir, Store: t.store(), Elect: t.point.Fault.Elect}
-	var p process
-	if t.point.Fault.outside() || t.point.Bug != "" {
-		if p, err = startChild(e, t.point.Bug, &t.log); err != nil {
-			return err
-		}
-	} else {
-		p = startTask(ctx, e, t.clock, &t.log)
-	}
-	t.processes = append(t.processes, p)
-	return nil
 }
 
 // await waits until the run has ended and its finalizers are removed.

@@ -26,11 +26,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/config"
 	"sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
-	"github.com/refloat-dev/refloat/e2e/chaos/faultproxy"
 	"github.com/refloat-dev/refloat/e2e/chaos/seeded"
 	"github.com/refloat-dev/refloat/recovery/controller"
 	"github.com/refloat-dev/refloat/recovery/point"
 	"github.com/refloat-dev/refloat/recovery/queue"
+	"github.com/refloat-dev/refloat/recovery/shard"
 )
 
 // errand is the configuration of a controller process.
@@ -43,6 +43,7 @@ type errand struct {
 	Store     pointStore
 	// Elect enables leader election.
 	Elect bool
+	Role  shard.Role
 }
 
 // processVariable is the environment variable that makes this program a controller.
@@ -87,7 +88,11 @@ func (e errand) run(ctx context.Context, c clock.WithTicker, out io.Writer) erro
 	if err != nil {
 		return err
 	}
-	if err := controller.SetupWithManager(mgr, controller.Options{CacheDir: e.CacheDir, Points: points, Retention: point.Retention{Count: 30}, Clock: c, Log: log, Version: "chaos"}); err != nil {
+	options := controller.Options{
+		CacheDir: e.CacheDir, Points: points, Retention: point.Retention{Count: 30}, Clock: c, Log: log, Version: "chaos",
+		Role: e.Role, ShardLeases: mgr.GetAPIReader(), ShardLeasesIn: e.Namespace,
+	}
+	if err := controller.SetupWithManager(mgr, options); err != nil {
 		return err
 	}
 	if err := mgr.Start(ctx); err != nil && ctx.Err() == nil {
@@ -104,14 +109,18 @@ func (e errand) manager(access *rest.Config, log logr.Logger) (ctrl.Manager, err
 	if err := controller.AddToScheme(scheme); err != nil {
 		return nil, err
 	}
+	cached, err := e.Role.Cached(access)
+	if err != nil {
+		return nil, err
+	}
 	lease, renew, retry := leaderLease, 2*time.Second, 250*time.Millisecond
 	return ctrl.NewManager(access, ctrl.Options{
-		Scheme: scheme, Logger: log,
+		Scheme: scheme, Logger: log, Client: e.Role.Client(),
 		Metrics:                 server.Options{BindAddress: "0"},
-		Cache:                   cache.Options{ByObject: queue.Cached(), DefaultNamespaces: map[string]cache.Config{e.Namespace: {}}},
+		Cache:                   cache.Options{ByObject: cached, DefaultNamespaces: map[string]cache.Config{e.Namespace: {}}},
 		Controller:              config.Controller{SkipNameValidation: ptr.To(true)},
 		LeaderElection:          e.Elect,
-		LeaderElectionID:        faultproxy.LeaderLease,
+		LeaderElectionID:        e.Role.Lease(),
 		LeaderElectionNamespace: e.Namespace,
 		LeaseDuration:           &lease, RenewDeadline: &renew, RetryPeriod: &retry,
 		LeaderElectionReleaseOnCancel: true,

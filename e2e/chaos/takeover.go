@@ -126,7 +126,7 @@ func (t *trial) again(ctx context.Context, failed *v1alpha1.RecoveryRun) ([]audi
 		return nil, nil
 	}
 	t.clock.offset.Store(0) // the API server sets the creation time of the run by its own clock
-	if err := t.startProcess(ctx); err != nil {
+	if err := t.startControllers(ctx); err != nil {
 		return nil, err
 	}
 	defer t.stopAll()

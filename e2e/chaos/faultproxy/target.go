@@ -65,10 +65,10 @@ func Counts(method string, u *url.URL) bool {
 	case t.Group == "authentication.k8s.io" || t.Group == "authorization.k8s.io":
 		return false
 	}
-	return t.Resource != "leases" || t.Name != LeaderLease
+	return t.Resource != "leases" || !strings.HasSuffix(t.Name, LeaderLease)
 }
 
-// LeaderLease is the name of the controller's leader Lease.
+// LeaderLease is the name of the controller's leader Lease, and the end of that of a shard.
 const LeaderLease = "controller.refloat.dev"
 
 // isWatch reports whether a request is a watch.
