@@ -141,6 +141,10 @@ func Deadline(run *v1alpha1.RecoveryRun) time.Time {
 	if w := run.Status.Budget; w != nil && w.Since != nil && w.Until != nil && run.Status.SuspendedAt == nil {
 		return w.Until.Time // the phase itself is paused
 	}
+	return deadlineOf(run, current)
+}
+
+func deadlineOf(run *v1alpha1.RecoveryRun, current *v1alpha1.PhaseRecord) time.Time {
 	plan, from := run.Status.Pinned.Plan, current.StartedAt.Add(Paused(run, current.Name))
 	switch current.Name {
 	case v1alpha1.PhasePreflight:

@@ -3,9 +3,11 @@ package lightfleet
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"net/http"
 	"os"
 	"os/exec"
+	"path"
 	"path/filepath"
 	"strings"
 	"syscall"
@@ -236,4 +238,26 @@ func TestExtendedPlansShareARepository(t *testing.T) {
 	}
 	w.Git.Limited.Store(false)
 	w.await("up", plans, finished)
+}
+
+// TestExtendedLargePlanHoldsUpNoOther has a plan whose kustomization takes much longer than the test.
+func TestExtendedLargePlanHoldsUpNoOther(t *testing.T) {
+	w := newWorld(t, map[string]any{"every": "0s"})
+	var objects strings.Builder
+	for i := range 50_000 {
+		fmt.Fprintf(&objects, "---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: c%d, namespace: default}\n", i)
+	}
+	file, _ := Overlay(0, "web", 1)
+	_, err := w.Git.Commit(w.ctx, map[string]string{file: "resources: [all.yaml]\n", path.Dir(file) + "/all.yaml": objects.String()})
+	w.must(err)
+	w.controller()
+	w.must(w.Request(w.ctx, Name(0), "large", v1alpha1.OperationRebuild))
+	large := w.await("large", 1, func(run *v1alpha1.RecoveryRun) bool { return run.Status.Pinned != nil && run.Status.Waiting != nil })
+	for i := 1; i < plans; i++ {
+		w.must(w.Request(w.ctx, Name(i), "small", v1alpha1.OperationRebuild))
+	}
+	w.await("small", plans-1, finished)
+	if why := w.why(large[0].Name); !strings.Contains(why, "Preflight") || !strings.Contains(why, "render") {
+		t.Errorf("refloat why says %s", why)
+	}
 }

@@ -15,11 +15,12 @@ import (
 func TestSharedReadsAreFresh(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c, began := &Clusters{Shared: NewSharedReads(), Clock: clock.RealClock{}}, time.Now()
+		pass := func(d time.Duration) { <-time.After(d) } // on the clock of synctest
 		var requests []time.Duration
 		read := func(ctx context.Context) time.Duration {
 			got, _ := listShared(ctx, c, readKey{}, func() ([]time.Duration, error) {
 				requests = append(requests, time.Since(began))
-				defer time.Sleep(time.Second)
+				defer pass(time.Second)
 				return []time.Duration{time.Since(began)}, nil
 			})
 			return got[0]
@@ -31,13 +32,13 @@ func TestSharedReadsAreFresh(t *testing.T) {
 					t.Errorf("the call after %s got an older list", called)
 				}
 			})
-			time.Sleep(90 * time.Millisecond)
+			pass(90 * time.Millisecond)
 		}
 		callers.Wait()
 		read(Advisory(t.Context(), began))
 		read(Advisory(t.Context(), began.Add(time.Second)))
 		read(Advisory(t.Context(), time.Time{}))
-		time.Sleep(adviceLasts)
+		pass(adviceLasts)
 		read(Advisory(t.Context(), began))
 		if want := []time.Duration{0, time.Second, 2 * time.Second, 3 * time.Second, 4*time.Second + adviceLasts}; !slices.Equal(requests, want) {
 			t.Errorf("requests were sent after %v, want %v", requests, want)

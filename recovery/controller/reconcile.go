@@ -168,18 +168,9 @@ func (r *Reconciler) instead(ctx context.Context, o recovery.Observation, next r
 // latest.
 func (r *Reconciler) wait(ctx context.Context, o recovery.Observation, d recovery.Decision) (ctrl.Result, error) {
 	run := o.Run.DeepCopy()
-	again := d.Again
+	again := r.nextLook(o, d)
 	if d.Reason != v1alpha1.ReasonNoMemory {
 		r.work.Decline(run.UID)
-	}
-	if role := r.observer.Role; role.IsShard() || role.Coordinates() && d.Reason == v1alpha1.ReasonLocked {
-		again = sooner(again, lookAcrossShards)
-	}
-	if elsewhere := failover.AgainElsewhere(run); elsewhere > 0 {
-		again = sooner(again, elsewhere)
-	}
-	if deadline := recovery.Deadline(run); deadline.After(o.Now) {
-		again = sooner(again, deadline.Sub(o.Now))
 	}
 	news := recovery.RecordWaiting(run, d, o.Now)
 	if current := recovery.Current(run); current != nil {
@@ -201,6 +192,21 @@ func (r *Reconciler) wait(ctx context.Context, o recovery.Observation, d recover
 		r.event(run, v1alpha1.ReasonDeletionBlocked, "the deletion of Cluster %s is blocked by %s", o.Cluster.Name, o.Cluster.Blocker)
 	}
 	return ctrl.Result{RequeueAfter: again}, nil
+}
+
+// nextLook returns the longest time that a run may wait without an event; 0 for no limit.
+func (r *Reconciler) nextLook(o recovery.Observation, d recovery.Decision) time.Duration {
+	run, again := o.Run, d.Again
+	if role := r.observer.Role; role.IsShard() || role.Coordinates() && d.Reason == v1alpha1.ReasonLocked {
+		again = sooner(again, lookAcrossShards)
+	}
+	if elsewhere := failover.AgainElsewhere(run); elsewhere > 0 {
+		again = sooner(again, elsewhere)
+	}
+	if deadline := recovery.Deadline(run); deadline.After(o.Now) {
+		again = sooner(again, deadline.Sub(o.Now))
+	}
+	return again
 }
 
 func sooner(a, b time.Duration) time.Duration {
