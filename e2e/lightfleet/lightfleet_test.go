@@ -226,7 +226,7 @@ func TestExtendedPlansShareARepository(t *testing.T) {
 	w.must(w.AwaitPlans(w.ctx, plans, func(plan *v1alpha1.RecoveryPlan) bool {
 		return meta.IsStatusConditionFalse(plan.Status.Conditions, v1alpha1.ConditionRecoverable)
 	}))
-	pushed, err = w.Git.CommitFleet(w.ctx, SmallBase(12), plans)
+	pushed, err = w.Git.Commit(w.ctx, map[string]string{"base/kustomization.yaml": "resources: [all.yaml]\n"})
 	w.must(err)
 	push("right")
 	w.evaluatedAt(pushed)
@@ -243,12 +243,17 @@ func TestExtendedPlansShareARepository(t *testing.T) {
 // TestExtendedLargePlanHoldsUpNoOther has a plan whose kustomization takes much longer than the test.
 func TestExtendedLargePlanHoldsUpNoOther(t *testing.T) {
 	w := newWorld(t, map[string]any{"every": "0s"})
-	var objects strings.Builder
-	for i := range 50_000 {
-		fmt.Fprintf(&objects, "---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: c%d, namespace: default}\n", i)
+	overlay, _ := Overlay(0, "web", 1)
+	files := map[string]string{overlay: "resources:\n"}
+	for file := range 50 {
+		var objects strings.Builder
+		for i := range 1000 {
+			fmt.Fprintf(&objects, "---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: c%d-%d, namespace: default}\n", file, i)
+		}
+		files[overlay] += fmt.Sprintf("- %d.yaml\n", file)
+		files[fmt.Sprintf("%s/%d.yaml", path.Dir(overlay), file)] = objects.String()
 	}
-	file, _ := Overlay(0, "web", 1)
-	_, err := w.Git.Commit(w.ctx, map[string]string{file: "resources: [all.yaml]\n", path.Dir(file) + "/all.yaml": objects.String()})
+	_, err := w.Git.Commit(w.ctx, files)
 	w.must(err)
 	w.controller()
 	w.must(w.Request(w.ctx, Name(0), "large", v1alpha1.OperationRebuild))
