@@ -21,12 +21,11 @@ func Unadmitted(run *v1alpha1.RecoveryRun) bool {
 	return run.Status.Waiting != nil && Pauses(run.Status.Waiting.Reason)
 }
 
-// RecordAdmitted ends such a wait, if there is one, and extends the limit of the phase by it.
+// RecordAdmitted ends such a wait, if there is one, and extends the limit of the phase by it. The start of a drain stays
+// as it is, because it names the last backup and decides whether an approval was in time.
 func RecordAdmitted(run *v1alpha1.RecoveryRun, now time.Time) {
 	if Unadmitted(run) {
-		stood := max(now.Sub(run.Status.Waiting.Since.Time), 0) // the clock may have been set back
-		AddPause(run, stood)
-		PauseDrain(run, stood)
+		AddPause(run, max(now.Sub(run.Status.Waiting.Since.Time), 0)) // the clock may have been set back
 		run.Status.Waiting = nil
 	}
 }
@@ -55,11 +54,4 @@ func AddPause(run *v1alpha1.RecoveryRun, stood time.Duration) {
 		stood += current.Suspended.Duration
 	}
 	current.Suspended = &metav1.Duration{Duration: stood}
-}
-
-// PauseDrain extends the limits of an unfinished drain and of the backup before it.
-func PauseDrain(run *v1alpha1.RecoveryRun, stood time.Duration) {
-	if inc := Outgoing(run); inc != nil && inc.Drain != nil && inc.Drain.FinishedAt == nil {
-		inc.Drain.StartedAt = *Micro(inc.Drain.StartedAt.Add(stood))
-	}
 }

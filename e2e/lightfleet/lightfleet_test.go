@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"net"
 	"net/http"
 	"os"
 	"os/exec"
@@ -20,6 +21,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/rest"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -197,8 +199,13 @@ func TestExtendedPlansShareARepository(t *testing.T) {
 	w := newWorld(t, map[string]any{"webhookSecretRef": map[string]any{"name": "push"}})
 	w.must(w.Client.Create(w.ctx, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: "push"}, StringData: map[string]string{"token": "right"}}))
 	address := testenv.Address(t)
-	w.controller("--reports-addr=" + address)
+	w.controller()
 	w.evaluatedAt(w.commit)
+	w.controller("--reports-addr=" + address) // a standby
+	w.must(wait.PollUntilContextCancel(w.ctx, 100*time.Millisecond, true, func(ctx context.Context) (bool, error) {
+		connection, err := (&net.Dialer{}).DialContext(ctx, "tcp", address)
+		return err == nil && connection.Close() == nil, nil
+	}))
 	file, text := Overlay(plans-1, "web", 7)
 	pushed, err := w.Git.Commit(w.ctx, map[string]string{file: text})
 	w.must(err)

@@ -156,12 +156,12 @@ func TestRunWithoutItsShardIsTakenOver(t *testing.T) {
 	}
 }
 
-func TestWaitForAControllerPausesTheDrain(t *testing.T) {
+func TestWaitForAControllerKeepsTheStartOfTheDrain(t *testing.T) {
 	began, run := time.Unix(0, 0), &v1alpha1.RecoveryRun{}
 	run.Status.Phases = []v1alpha1.PhaseRecord{{Name: v1alpha1.PhaseTeardown}}
 	run.Status.Previous = &v1alpha1.Incarnation{Drain: &v1alpha1.DrainRecord{StartedAt: *recovery.Micro(began)}}
 	recovery.RecordWaiting(run, recovery.Decision{Reason: v1alpha1.ReasonNoController, Waiting: "a controller"}, began)
-	if recovery.RecordAdmitted(run, began.Add(time.Hour)); run.Status.Previous.Drain.StartedAt.Sub(began) != time.Hour {
-		t.Errorf("the limit of the drain counts from %s", run.Status.Previous.Drain.StartedAt)
+	if recovery.RecordAdmitted(run, began.Add(time.Hour)); run.Status.Previous.Drain.StartedAt.Sub(began) != 0 {
+		t.Errorf("the drain now began at %s, so its backup has another name", run.Status.Previous.Drain.StartedAt)
 	}
 }

@@ -135,7 +135,9 @@ func RecordResume(run *v1alpha1.RecoveryRun, now time.Time) {
 		if p := run.Status.Previous; tearing(run) && p != nil && p.DeleteRequestedAt == nil {
 			p.Drain = nil
 		}
-		recovery.PauseDrain(run, stood)
+		if inc := recovery.Outgoing(run); inc != nil && inc.Drain != nil && inc.Drain.FinishedAt == nil {
+			inc.Drain.StartedAt = *recovery.Micro(inc.Drain.StartedAt.Add(stood)) // its limit was paused, too
+		}
 	}
 	s.SuspendedAt, s.Waiting = nil, nil
 }

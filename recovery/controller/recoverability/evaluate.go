@@ -239,7 +239,9 @@ func (r *Evaluator) recordEvaluation(ctx context.Context, evaluated *v1alpha1.Re
 			plan.Status.Ledger = held
 		}
 		if err = r.Client.Status().Update(ctx, plan); err == nil {
-			observePlan(plan, now)
+			if r.Role.Evaluates(plan) { // nothing would update the metrics of a coordinator after Now
+				observePlan(plan, now)
+			}
 			return again(plan, now), nil
 		}
 		if !apierrors.IsConflict(err) {

@@ -79,7 +79,8 @@ func authentic(header http.Header, body io.Reader, token []byte) bool {
 }
 
 // plansOf returns the plans that name a Secret, but of those with the same source and shard only two. If one of them
-// finds a new commit, it wakes the others. The second is for when a run keeps the first from being evaluated.
+// finds a new commit, it wakes the others. The second is for when a run keeps the first from being evaluated. A plan
+// without an interval is not woken, so it is always returned.
 func (h *Webhook) plansOf(ctx context.Context, secret client.ObjectKey) (plans []client.ObjectKey, err error) {
 	all := &v1alpha1.RecoveryPlanList{}
 	if err := h.Client.List(ctx, all, client.InNamespace(secret.Namespace), client.UnsafeDisableDeepCopy); err != nil {
@@ -93,7 +94,7 @@ func (h *Webhook) plansOf(ctx context.Context, secret client.ObjectKey) (plans [
 	for i := range all.Items {
 		plan := &all.Items[i]
 		ref, last, of := plan.Spec.Evaluate.WebhookSecretRef, plan.Status.Recoverability, group{recoverability.SourceOf(plan), shard.Of(plan)}
-		if ref == nil || ref.Name != secret.Name || taken[of] == 2 {
+		if ref == nil || ref.Name != secret.Name || taken[of] >= 2 && recoverability.Every(plan) > 0 {
 			continue
 		}
 		if plans = append(plans, client.ObjectKeyFromObject(plan)); last != nil && last.NextAt != nil && last.Commit != "" {

@@ -25,6 +25,8 @@ type receiver struct {
 	r      *Reconciler
 	addr   string
 	others map[string]http.Handler
+	// elected is closed when this process is the leader.
+	elected <-chan struct{}
 }
 
 const (
@@ -34,6 +36,22 @@ const (
 	receiveTimeout = 10 * time.Second
 )
 
+// NeedLeaderElection lets a standby listen, too, because a Git server does not send a push again.
+func (v *receiver) NeedLeaderElection() bool { return false }
+
+// asLeader refuses reports in a standby, which cannot act on them.
+func (v *receiver) asLeader(w http.ResponseWriter, request *http.Request) {
+	bounded, cancel := context.WithTimeout(request.Context(), time.Second)
+	defer cancel()
+	select {
+	case <-v.elected:
+		v.ServeHTTP(w, request)
+	case <-bounded.Done():
+		w.Header().Set("Connection", "close") // so that the next one can reach the leader
+		http.Error(w, "this controller is a standby; send the report again", http.StatusServiceUnavailable)
+	}
+}
+
 // Start serves until the context ends.
 func (v *receiver) Start(ctx context.Context) error {
 	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", v.addr)
@@ -41,7 +59,7 @@ func (v *receiver) Start(ctx context.Context) error {
 		return fmt.Errorf("listen for reports on %s: %w", v.addr, err)
 	}
 	mux := http.NewServeMux()
-	mux.Handle("POST /signals/{namespace}/{policy}/{signal}", v)
+	mux.HandleFunc("POST /signals/{namespace}/{policy}/{signal}", v.asLeader)
 	for pattern, handler := range v.others {
 		mux.Handle(pattern, handler)
 	}

@@ -96,7 +96,7 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 		return fmt.Errorf("set up the shutdown of probes: %w", err)
 	}
 	if o.WebhookAddr != "" {
-		if err := mgr.Add(&receiver{r: r, addr: o.WebhookAddr, others: o.OtherWebhooks}); err != nil {
+		if err := mgr.Add(&receiver{r: r, addr: o.WebhookAddr, others: o.OtherWebhooks, elected: mgr.Elected()}); err != nil {
 			end()
 			return fmt.Errorf("set up the receiver for reports: %w", err)
 		}

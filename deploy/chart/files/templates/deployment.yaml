@@ -111,7 +111,7 @@
 {{- $_ = set $shard.metadata "name" (printf "refloat-shard-%d" $n) }}
 {{- range $volume := $shard.spec.template.spec.volumes }}
 {{- if and (eq $volume.name "cache") $.Values.cacheClaim }}
-{{- $_ = set (unset $volume "persistentVolumeClaim") "emptyDir" dict }}
+{{- $_ = set (unset $volume "persistentVolumeClaim") "emptyDir" (dict "sizeLimit" "10Gi") }}
 {{- end }}
 {{- end }}
 {{- $labels := list $shard.metadata.labels $shard.spec.selector.matchLabels $shard.spec.template.metadata.labels }}
