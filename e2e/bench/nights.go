@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -50,9 +51,11 @@ func benchNights(ctx context.Context, out io.Writer, s settings) error {
 		figure(out, name+"cpu_per_cluster", 1000*n.cpuPerCluster(), "ms")
 		figure(out, name+"peak_mib", n.mib, "MiB")
 		figure(out, name+"git_requests", float64(n.gitRequests), "requests")
-		if nights = append(nights, n); len(nights) > 1 {
-			figure(out, name+"cpu_per_cluster_growth", n.cpuPerCluster()/nights[len(nights)-2].cpuPerCluster(), "x")
-		}
+		nights = append(nights, n)
+	}
+	slices.SortFunc(nights, func(a, b night) int { return a.clusters - b.clusters })
+	for i, n := range nights[1:] {
+		figure(out, fmt.Sprintf("nights.%d_cpu_per_cluster_growth", n.clusters), n.cpuPerCluster()/nights[i].cpuPerCluster(), "x")
 	}
 	if s.scale.plot == "" {
 		return nil

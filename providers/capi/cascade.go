@@ -75,7 +75,7 @@ func (c *cascade) orphaned(o *object) bool {
 	}
 	releases := func(ref metav1.OwnerReference) bool {
 		owner := c.byUID[ref.UID]
-		return borrows(ref, o.kind.Kind) && owner != nil && slices.ContainsFunc(referencesIn(owner.spec), func(r reference) bool { return r.objectName == o.name() })
+		return borrows(ref, o.kind.Kind) && owner != nil && slices.ContainsFunc(owner.references, func(r reference) bool { return r.objectName == o.name() })
 	}
 	owners := slices.DeleteFunc(slices.Clone(o.OwnerReferences), releases)
 	return len(owners) > 0 && !slices.ContainsFunc(owners, stays)
@@ -89,7 +89,7 @@ func borrows(owner metav1.OwnerReference, kind string) bool {
 // classInUse reports whether o is the ClusterClass of another Cluster. Cluster API refuses to delete it.
 func (c *cascade) classInUse(o *object) bool {
 	return o.kind == classKind.GroupKind() && slices.ContainsFunc(c.objects, func(other *object) bool {
-		return other.kind == clusterKind && other.Name != c.name && slices.ContainsFunc(referencesIn(other.spec), func(ref reference) bool { return ref.objectName == o.name() })
+		return other.kind == clusterKind && other.Name != c.name && slices.ContainsFunc(other.references, func(ref reference) bool { return ref.objectName == o.name() })
 	})
 }
 

@@ -120,14 +120,14 @@ func (c *Clusters) lister() client.Reader {
 	return c.Reader
 }
 
-// listAll lists the metadata of every kind, in the order of kinds.
+// listAll lists the metadata of every kind, in the order of kinds. The items must not be changed.
 func (c *Clusters) listAll(ctx context.Context, kinds []schema.GroupVersionKind, namespace string) ([]metav1.PartialObjectMetadataList, error) {
 	lists := make([]metav1.PartialObjectMetadataList, len(kinds))
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(listsAtOnce)
 	for i, gvk := range kinds {
 		group.Go(func() (err error) {
-			lists[i], err = c.listKind(ctx, gvk, namespace)
+			lists[i], err = c.sharedKind(ctx, gvk, namespace)
 			return err
 		})
 	}

@@ -194,10 +194,10 @@ func (c *cascade) derived(o *object) bool {
 func (c *cascade) users() map[objectName][]*object {
 	users := map[objectName][]*object{}
 	for _, o := range c.objects {
-		if o.spec == nil || c.deleted[o.UID] != nil || c.orphaned(o) || slices.ContainsFunc(o.clusters(), func(of string) bool { return of == c.name || ThrowAway(of) }) {
+		if len(o.references) == 0 || c.deleted[o.UID] != nil || c.orphaned(o) || slices.ContainsFunc(o.clusters(), func(of string) bool { return of == c.name || ThrowAway(of) }) {
 			continue
 		}
-		for _, ref := range referencesIn(o.spec) {
+		for _, ref := range o.references {
 			// A binding only records the resources that its sets applied.
 			records := o.kind.Kind == resourceSetKind+"Binding"
 			if !records && cmp.Or(ref.namespace, o.Namespace) == o.Namespace {

@@ -83,6 +83,8 @@ type Clusters struct {
 	Records Records
 	// Shared belongs to Reader and Destroyer. It can be nil.
 	Shared *SharedReads
+	// Patient callers wait up to two seconds before a long list, so that more of them share it. Scheduled runs are patient.
+	Patient bool
 	// Labels are given to a Cluster with each new stamp. They can be nil.
 	Labels map[string]string
 	// Home is the management cluster that Refloat runs on, if this is another one. Home is never a

@@ -19,6 +19,7 @@ import (
 type SharedReads struct {
 	turns memo.Locks[readKey]
 	last  *memo.Cache[readKey, sharedRead]
+	specs *memo.Cache[specKey, keptSpec]
 
 	mu sync.Mutex
 	// ticks orders calls and requests, because two can have the same time.
@@ -41,7 +42,10 @@ type sharedRead struct {
 // NewSharedReads returns SharedReads for one management cluster and one set of credentials.
 func NewSharedReads() *SharedReads {
 	const most, perObject = 64 << 20, 3 << 10
-	return &SharedReads{last: memo.New[readKey]("lists", most, func(r sharedRead, _ bool) int { return perObject * (1 + r.count) })}
+	return &SharedReads{
+		last:  memo.New[readKey]("lists", most, func(r sharedRead, _ bool) int { return perObject * (1 + r.count) }),
+		specs: memo.New[specKey]("specs", most, func(keptSpec, bool) int { return perObject }),
+	}
 }
 
 func (s *SharedReads) tick() uint64 {
@@ -57,13 +61,34 @@ type advisoryKey struct{}
 const adviceLasts = time.Minute
 
 // Advisory returns a context for checks on which no deletion depends. They accept lists that were requested after
-// since, and in the last minute. With a zero time, they accept none.
+// since, and in the last minute. With a zero time, they accept none. They are also patient.
 func Advisory(ctx context.Context, since time.Time) context.Context {
 	return context.WithValue(ctx, advisoryKey{}, since)
 }
 
 // turnPatience is how long a caller waits for the request of another, whose connection may hang.
 const turnPatience = 10 * time.Second
+
+const (
+	// longList is the number of objects from which a list costs much more than a request for one.
+	longList = 50
+	// gapPerObject and longestGap give the time between two long lists for patient callers.
+	gapPerObject, longestGap = 2 * time.Millisecond, 2 * time.Second
+)
+
+// gather delays a patient caller after a long list, so that others can share its request. So the cost of such lists
+// follows the time that a fleet takes, and not the square of its size.
+func (c *Clusters) gather(ctx context.Context, last sharedRead) {
+	gap := min(time.Duration(last.count)*gapPerObject, longestGap)
+	left := min(gap-c.Clock.Since(last.at), gap) // the clock may have been set back
+	if patient := c.Patient || ctx.Value(advisoryKey{}) != nil; !patient || last.count < longList || left <= 0 {
+		return
+	}
+	select {
+	case <-time.After(left):
+	case <-ctx.Done(): // the request returns the error
+	}
+}
 
 // listShared returns the result of list, or of the same request by another caller. It must not be changed.
 func listShared[T any](ctx context.Context, c *Clusters, key readKey, list func() ([]T, error)) ([]T, error) {
@@ -72,6 +97,15 @@ func listShared[T any](ctx context.Context, c *Clusters, key readKey, list func(
 		return list()
 	}
 	called := s.tick()
+	since, _ := ctx.Value(advisoryKey{}).(time.Time)
+	serves := func(r sharedRead) bool {
+		return r.tick > called || !since.IsZero() && r.at.After(since) && c.Clock.Since(r.at).Abs() < adviceLasts
+	}
+	if last, found := s.last.Get(key); found && serves(last) {
+		return last.objects.([]T), nil
+	} else if found {
+		c.gather(ctx, last)
+	}
 	bounded, cancel := context.WithTimeout(ctx, turnPatience)
 	defer cancel()
 	unlock, err := s.turns.Lock(bounded, key)
@@ -79,12 +113,10 @@ func listShared[T any](ctx context.Context, c *Clusters, key readKey, list func(
 		return list()
 	}
 	defer unlock()
-	since, _ := ctx.Value(advisoryKey{}).(time.Time)
-	now := c.Clock.Now()
-	if last, found := s.last.Get(key); found && (last.tick > called || !since.IsZero() && last.at.After(since) && now.Sub(last.at).Abs() < adviceLasts) {
+	if last, found := s.last.Get(key); found && serves(last) {
 		return last.objects.([]T), nil
 	}
-	began := s.tick()
+	began, now := s.tick(), c.Clock.Now()
 	objects, err := list()
 	if err == nil {
 		s.last.Add(key, sharedRead{tick: began, at: now, objects: objects, count: len(objects)})

@@ -45,3 +45,32 @@ func TestSharedReadsAreFresh(t *testing.T) {
 		}
 	})
 }
+
+// TestPatientCallersGather has a caller every 101 ms, and requests that take no time.
+func TestPatientCallersGather(t *testing.T) {
+	for _, test := range []struct {
+		patient           bool
+		objects, requests int
+	}{{true, 5000, 6}, {true, 475, 12}, {true, longList - 1, 100}, {false, 5000, 100}} {
+		synctest.Test(t, func(t *testing.T) {
+			c, requests := &Clusters{Shared: NewSharedReads(), Clock: clock.RealClock{}, Patient: test.patient}, 0
+			var callers sync.WaitGroup
+			for range 100 {
+				callers.Go(func() {
+					called := time.Now()
+					got, _ := listShared(t.Context(), c, readKey{}, func() ([]time.Time, error) {
+						requests++
+						return slices.Repeat([]time.Time{time.Now()}, test.objects), nil
+					})
+					if got[0].Before(called) || time.Since(called) > longestGap {
+						t.Errorf("%+v: the call at %s got the list of %s", test, called, got[0])
+					}
+				})
+				<-time.After(101 * time.Millisecond) // on the clock of synctest
+			}
+			if callers.Wait(); requests != test.requests {
+				t.Errorf("%+v: got %d requests", test, requests)
+			}
+		})
+	}
+}

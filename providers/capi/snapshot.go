@@ -25,6 +25,8 @@ type object struct {
 	metav1.ObjectMeta
 	// spec is nil unless the kind is one of Cluster API or of a provider.
 	spec map[string]any
+	// references are those in spec.
+	references []reference
 }
 
 // external reports whether Refloat never creates objects of this kind.
@@ -77,7 +79,7 @@ type snapshot struct {
 func newSnapshot(kinds []schema.GroupVersionKind, objects []*object) *snapshot {
 	s := &snapshot{
 		objects: objects, kinds: map[schema.GroupKind]bool{},
-		byUID: map[types.UID]*object{}, byName: map[objectName]*object{}, dependents: map[types.UID][]*object{},
+		byUID: make(map[types.UID]*object, len(objects)), byName: make(map[objectName]*object, len(objects)), dependents: map[types.UID][]*object{},
 	}
 	for _, kind := range kinds {
 		s.kinds[kind.GroupKind()] = true
@@ -128,9 +130,9 @@ func (c *Clusters) snapshot(ctx context.Context, namespace string, m *Manifests)
 func (c *Clusters) objectsOf(ctx context.Context, gvk schema.GroupVersionKind, namespace string) (objects []*object, err error) {
 	if !inClusterAPI(gvk.Group) {
 		list, err := c.sharedKind(ctx, gvk, namespace)
-		for _, o := range list.Items {
-			objects = append(objects, &object{kind: gvk.GroupKind(), ObjectMeta: o.ObjectMeta})
-		}
+		return withoutSpecs(gvk, list), err
+	}
+	if objects, complete, err := c.withKeptSpecs(ctx, gvk, namespace); complete || err != nil {
 		return objects, err
 	}
 	return listShared(ctx, c, readKey{kind: gvk, namespace: namespace}, func() ([]*object, error) {
@@ -138,8 +140,19 @@ func (c *Clusters) objectsOf(ctx context.Context, gvk schema.GroupVersionKind, n
 			objects = append(objects, objectOf(u))
 			return nil
 		})
+		if len(objects) >= longList {
+			c.Shared.keepSpecs(gvk, objects...)
+		}
 		return objects, err
 	})
+}
+
+func withoutSpecs(gvk schema.GroupVersionKind, list metav1.PartialObjectMetadataList) []*object {
+	objects := make([]*object, len(list.Items))
+	for i := range list.Items {
+		objects[i] = &object{kind: gvk.GroupKind(), ObjectMeta: list.Items[i].ObjectMeta}
+	}
+	return objects
 }
 
 // eachOfKind calls each for all objects of a kind in a namespace.
@@ -167,7 +180,7 @@ func (c *Clusters) eachOfKind(ctx context.Context, gvk schema.GroupVersionKind, 
 
 func objectOf(u *unstructured.Unstructured) *object {
 	spec, _ := u.Object["spec"].(map[string]any)
-	return &object{kind: u.GroupVersionKind().GroupKind(), spec: spec, ObjectMeta: metav1.ObjectMeta{
+	return &object{kind: u.GroupVersionKind().GroupKind(), spec: spec, references: referencesIn(spec), ObjectMeta: metav1.ObjectMeta{
 		Namespace: u.GetNamespace(), Name: u.GetName(), UID: u.GetUID(), Generation: u.GetGeneration(),
 		CreationTimestamp: u.GetCreationTimestamp(), DeletionTimestamp: u.GetDeletionTimestamp(),
 		Labels: u.GetLabels(), Annotations: u.GetAnnotations(), OwnerReferences: u.GetOwnerReferences(),

@@ -56,7 +56,7 @@ type Options struct {
 	Images preflight.ImageOptions
 	// Version of Refloat, for attestations.
 	Version string
-	// MaxConcurrent is how many runs are reconciled at a time; 0 means 16. Most of them wait for an
+	// MaxConcurrent is how many runs are reconciled at a time; 0 means 32. Most of them wait for an
 	// API server.
 	MaxConcurrent int
 	// Limits is how many runs may work at a time before scheduled ones wait.
@@ -84,7 +84,7 @@ func (o Options) withDefaults() Options {
 		o.Log = logr.Discard()
 	}
 	if o.MaxConcurrent <= 0 {
-		o.MaxConcurrent = 16
+		o.MaxConcurrent = 32
 	}
 	if o.Engine == nil {
 		o.Engine = engine.New(engine.Options{

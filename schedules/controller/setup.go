@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/events"
+	"k8s.io/client-go/util/workqueue"
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
@@ -98,8 +99,8 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 	err = ctrl.NewControllerManagedBy(mgr).
 		Named("recoveryschedule").
 		For(&v1alpha1.RecoverySchedule{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		Watches(&v1alpha1.RecoveryPlan{}, handler.EnqueueRequestsFromMapFunc(ofPlan(cached)), builder.WithPredicates(planChanged)).
-		Watches(&v1alpha1.RecoveryRun{}, handler.EnqueueRequestsFromMapFunc(ofRun(cached)), builder.WithPredicates(runMoved)).
+		Watches(&v1alpha1.RecoveryPlan{}, gathered(cached, ofPlan(cached)), builder.WithPredicates(planChanged)).
+		Watches(&v1alpha1.RecoveryRun{}, gathered(cached, ofRun(cached)), builder.WithPredicates(runMoved)).
 		Watches(&v1alpha1.Hold{}, handler.EnqueueRequestsFromMapFunc(ofHold(cached, o.System))).
 		WatchesRawSource(source.Channel(called, &handler.EnqueueRequestForObject{})).
 		WithOptions(ctrlopts.New(o.MaxConcurrent, firstBackoff, lastBackoff)).
@@ -229,6 +230,27 @@ var runMoved = predicate.Funcs{
 		run, ok := e.Object.(*v1alpha1.RecoveryRun)
 		return ok && run.Status.FinishedAt == nil
 	},
+}
+
+// delayPerPlan is how long a large schedule gathers the news of its plans and runs. Each reconcile reads all its plans, so one for
+// each run would cost the square of their number. What is due has its own alarm, and does not wait.
+const delayPerPlan = 10 * time.Millisecond
+
+// gathered is like handler.EnqueueRequestsFromMapFunc, with the delay of each schedule.
+func gathered(cached client.Reader, of handler.MapFunc) handler.EventHandler {
+	type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
+	add := func(ctx context.Context, o client.Object, q queue) {
+		for _, request := range of(ctx, o) {
+			schedule := &v1alpha1.RecoverySchedule{}
+			_ = cached.Get(ctx, request.NamespacedName, schedule, client.UnsafeDisableDeepCopy) // one that is gone has no delay
+			q.AddAfter(request, time.Duration(schedule.Status.PlanCount)*delayPerPlan)
+		}
+	}
+	return handler.Funcs{
+		CreateFunc: func(ctx context.Context, e event.CreateEvent, q queue) { add(ctx, e.Object, q) },
+		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q queue) { add(ctx, e.ObjectNew, q) },
+		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q queue) { add(ctx, e.Object, q) },
+	}
 }
 
 func ofPlan(cached client.Reader) handler.MapFunc {

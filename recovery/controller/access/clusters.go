@@ -29,7 +29,9 @@ func (a *Access) ClustersOf(ctx context.Context, run *v1alpha1.RecoveryRun, clus
 	if err != nil {
 		return nil, err
 	}
-	return clusters.For(recovery.PlanOf(run, cluster)), nil
+	clusters = clusters.For(recovery.PlanOf(run, cluster))
+	clusters.Patient = run.Spec.Schedule != nil
+	return clusters, nil
 }
 
 // Observe reads a cluster that the run works on, without a cache. It also returns the access to its
