@@ -21,13 +21,30 @@ func Unadmitted(run *v1alpha1.RecoveryRun) bool {
 	return run.Status.Waiting != nil && Pauses(run.Status.Waiting.Reason)
 }
 
-// RecordAdmitted ends such a wait, if there is one, and extends the limit of the phase by it. The start of a drain stays
-// as it is, because it names the last backup and decides whether an approval was in time.
+// RecordAdmitted ends such a wait, if there is one, and extends the limits of the phase and of a drain by it.
 func RecordAdmitted(run *v1alpha1.RecoveryRun, now time.Time) {
-	if Unadmitted(run) {
-		AddPause(run, max(now.Sub(run.Status.Waiting.Since.Time), 0)) // the clock may have been set back
-		run.Status.Waiting = nil
+	if !Unadmitted(run) {
+		return
 	}
+	stood := max(now.Sub(run.Status.Waiting.Since.Time), 0) // the clock may have been set back
+	run.Status.Waiting = nil
+	AddPause(run, stood)
+	// The start of a drain stays, because it names the last backup and decides whether an approval was in time.
+	if inc := Outgoing(run); inc != nil && inc.Drain != nil && inc.Drain.FinishedAt == nil {
+		inc.Drain.Paused = plus(inc.Drain.Paused, stood)
+	}
+}
+
+// DrainEnd returns when a time limit for the last backup or for the drain is reached.
+func DrainEnd(record *v1alpha1.DrainRecord, limit time.Duration) time.Time {
+	return record.StartedAt.Add(plus(record.Paused, limit).Duration)
+}
+
+func plus(sum *metav1.Duration, more time.Duration) *metav1.Duration {
+	if sum != nil {
+		more += sum.Duration
+	}
+	return &metav1.Duration{Duration: more}
 }
 
 // RecordTurn ends each wait that pauses the phase, also that for a slot of a budget.
@@ -46,12 +63,7 @@ func RecordTurn(run *v1alpha1.RecoveryRun, now time.Time) {
 
 // AddPause adds to the time for which the current phase was paused.
 func AddPause(run *v1alpha1.RecoveryRun, stood time.Duration) {
-	current := Current(run)
-	if current == nil {
-		return
+	if current := Current(run); current != nil {
+		current.Suspended = plus(current.Suspended, stood)
 	}
-	if current.Suspended != nil {
-		stood += current.Suspended.Duration
-	}
-	current.Suspended = &metav1.Duration{Duration: stood}
 }

@@ -60,6 +60,10 @@ const (
 type DrainRecord struct {
 	// StartedAt is recorded before Refloat changes the first object.
 	StartedAt metav1.MicroTime `json:"startedAt"`
+	// Paused is how long the run has waited for Refloat since StartedAt. It extends the time limit.
+	//
+	// +optional
+	Paused *metav1.Duration `json:"paused,omitempty"`
 	// BackedUp is true when the last backup is complete, or none is needed. Nothing is released before.
 	//
 	// +optional

@@ -505,6 +505,11 @@ func (in *DrainPolicy) DeepCopy() *DrainPolicy {
 func (in *DrainRecord) DeepCopyInto(out *DrainRecord) {
 	*out = *in
 	in.StartedAt.DeepCopyInto(&out.StartedAt)
+	if in.Paused != nil {
+		in, out := &in.Paused, &out.Paused
+		*out = new(v1.Duration)
+		**out = **in
+	}
 	if in.Newest != nil {
 		in, out := &in.Newest, &out.Newest
 		*out = (*in).DeepCopy()

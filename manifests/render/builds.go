@@ -31,7 +31,7 @@ func (b *buildTurns) begin(ctx context.Context, ownSchema, large bool) (end func
 	if !large && !ownSchema { // one that runs alone must not hold up others while it waits for a large one
 		return b.take(ctx, ownSchema, false)
 	}
-	if err := b.large.Acquire(ctx, 1); err != nil {
+	if err := b.awaitLarge(ctx); err != nil {
 		return nil, err
 	}
 	if end, err = b.take(ctx, ownSchema, true); err != nil {
@@ -40,6 +40,32 @@ func (b *buildTurns) begin(ctx context.Context, ownSchema, large bool) (end func
 	}
 	release := end
 	return func() { release(); b.large.Release(1) }, nil
+}
+
+type onQueueKey struct{}
+
+// OnQueue returns a context whose renderings call changed with 1 when one of their builds starts to wait for a large
+// build, and with -1 when that wait ends. Calls can be concurrent.
+func OnQueue(ctx context.Context, changed func(by int)) context.Context {
+	return context.WithValue(ctx, onQueueKey{}, changed)
+}
+
+// Queued reports the start of such a wait to the function of OnQueue, if there is one. end reports its end.
+func Queued(ctx context.Context) (end func()) {
+	changed, ok := ctx.Value(onQueueKey{}).(func(int))
+	if !ok {
+		return func() {}
+	}
+	changed(1)
+	return func() { changed(-1) }
+}
+
+func (b *buildTurns) awaitLarge(ctx context.Context) error {
+	if b.large.TryAcquire(1) {
+		return nil
+	}
+	defer Queued(ctx)()
+	return b.large.Acquire(ctx, 1)
 }
 
 func (b *buildTurns) take(ctx context.Context, ownSchema, share bool) (end func(), err error) {

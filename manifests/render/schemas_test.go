@@ -1,7 +1,9 @@
 package render
 
 import (
+	"context"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -111,5 +113,11 @@ func TestLargeBuildDoesNotHoldUpOthers(t *testing.T) {
 	}
 	if err := others.Wait(); err != nil {
 		t.Error(err)
+	}
+	var changes []int
+	ctx, giveUp := context.WithCancel(t.Context())
+	defer giveUp()
+	if _, err := builds.begin(OnQueue(ctx, func(by int) { changes = append(changes, by); giveUp() }), false, true); err == nil || !slices.Equal(changes, []int{1, -1}) {
+		t.Errorf("a second large build reported %v about its wait, and got %v", changes, err)
 	}
 }

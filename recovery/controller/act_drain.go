@@ -169,7 +169,7 @@ func (r *Reconciler) survey(ctx context.Context, o recovery.Observation) (steps.
 func (r *Reconciler) giveBack(ctx context.Context, o recovery.Observation, tell func(work.Progress)) (drain.Outcome, error) {
 	record := recovery.Outgoing(o.Run).Drain
 	limit := recovery.DrainTimeout(recovery.OutgoingPlan(o.Run))
-	until := record.StartedAt.Add(limit)
+	until := recovery.DrainEnd(record, limit)
 	left := until.Sub(r.Clock.Now())
 	if left <= 0 {
 		return drain.Outcome{Unreadable: true, Waiting: "a running controller"}, nil

@@ -2,9 +2,12 @@ package controller
 
 import (
 	"context"
+	"sync"
 
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
@@ -40,6 +43,21 @@ func (r *Reconciler) admitted(keyOf func(recovery.Observation) work.Key, start a
 		}
 		return start(ctx, o, d)
 	}
+}
+
+// pausedInQueue returns a context for rendering. While a build waits for its turn, the limit of the phase is paused.
+func pausedInQueue(ctx context.Context, tell func(work.Progress)) context.Context {
+	var mu sync.Mutex
+	waiting := 0
+	return render.OnQueue(ctx, func(by int) {
+		mu.Lock()
+		defer mu.Unlock()
+		if waiting += by; waiting == 0 {
+			tell(work.Progress{})
+			return
+		}
+		tell(work.Progress{Reason: v1alpha1.ReasonNoMemory, Waiting: "its turn, because the controller builds one large kustomization at a time"})
+	})
 }
 
 func ofPhase(o recovery.Observation) work.Key {

@@ -1,17 +1,22 @@
 package controller
 
 import (
+	"context"
 	"slices"
+	"sync"
 	"testing"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
+	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/shard"
+	"github.com/refloat-dev/refloat/recovery/steps"
 )
 
 // occupy lets another run take all memory of the controller, until w.r.work.Drop("other").
@@ -63,6 +68,39 @@ func TestWaitingIsNotFailing(t *testing.T) {
 		if !w.r.work.Admit(work.Key{What: "a"}, run, 1<<19) || !w.r.work.Admit(work.Key{What: "b"}, run, 1<<19) {
 			t.Errorf("%s: the run has kept memory", phase)
 		}
+	}
+}
+
+// queuing is an engine whose renderings wait for their turn while wait runs.
+type queuing struct {
+	engine.Engine
+	wait func()
+}
+
+func (q queuing) Render(ctx context.Context, request engine.RenderRequest) (*engine.Rendered, error) {
+	end := render.Queued(ctx)
+	q.wait()
+	end()
+	return q.Engine.Render(ctx, request)
+}
+
+func TestQueueOfLargeBuildsPausesThePreflight(t *testing.T) {
+	w := newWorld(t)
+	w.configure = func(o *Options) {
+		o.Engine = queuing{w.engine, sync.OnceFunc(func() {
+			w.step("run")
+			w.clock.Step(time.Hour)
+			if w.step("run"); !waitsFor(v1alpha1.ReasonNoMemory)(w.run("run")) {
+				t.Errorf("the run has %+v", w.run("run").Status)
+			}
+		})}
+	}
+	w.replace()
+	w.plan(nil)
+	w.requestRun("run", v1alpha1.OperationRebuild)
+	run := w.finish("run")
+	if paused := recovery.Entered(run, v1alpha1.PhasePreflight).Suspended; run.Status.Failure != nil || paused == nil || paused.Duration < time.Hour {
+		t.Errorf("the preflight was paused for %v, and the run has the failure %+v", paused, run.Status.Failure)
 	}
 }
 
@@ -156,12 +194,20 @@ func TestRunWithoutItsShardIsTakenOver(t *testing.T) {
 	}
 }
 
-func TestWaitForAControllerKeepsTheStartOfTheDrain(t *testing.T) {
+func TestWaitForAControllerPausesTheDrain(t *testing.T) {
 	began, run := time.Unix(0, 0), &v1alpha1.RecoveryRun{}
 	run.Status.Phases = []v1alpha1.PhaseRecord{{Name: v1alpha1.PhaseTeardown}}
 	run.Status.Previous = &v1alpha1.Incarnation{Drain: &v1alpha1.DrainRecord{StartedAt: *recovery.Micro(began)}}
 	recovery.RecordWaiting(run, recovery.Decision{Reason: v1alpha1.ReasonNoController, Waiting: "a controller"}, began)
 	if recovery.RecordAdmitted(run, began.Add(time.Hour)); run.Status.Previous.Drain.StartedAt.Sub(began) != 0 {
 		t.Errorf("the drain now began at %s, so its backup has another name", run.Status.Previous.Drain.StartedAt)
+	}
+	record := run.Status.Previous.Drain
+	if got := recovery.DrainEnd(record, time.Minute).Sub(began); got != time.Hour+time.Minute {
+		t.Errorf("the backup may take until %s after its start", got)
+	}
+	steps.RecordBackup(run, nil, began.Add(2*time.Hour))
+	if got := recovery.DrainEnd(record, time.Minute).Sub(began); got != 2*time.Hour+time.Minute {
+		t.Errorf("the drain may take until %s after the start of the backup", got)
 	}
 }

@@ -120,7 +120,7 @@ func RecordSurvey(run *v1alpha1.RecoveryRun, found Surveyed, now time.Time) {
 // RecordBackup stores the last backup, which is nil if none was needed. The time for the drain starts now.
 func RecordBackup(run *v1alpha1.RecoveryRun, backup *v1alpha1.DataRecord, now time.Time) {
 	record := run.Status.Previous.Drain
-	run.Status.Data, record.BackedUp, record.StartedAt = backup, true, *recovery.Micro(now)
+	run.Status.Data, record.BackedUp, record.StartedAt, record.Paused = backup, true, *recovery.Micro(now), nil
 }
 
 // RecordDrain stores how a drain ended.

@@ -1733,6 +1733,10 @@ spec:
                         - Unreachable
                         - Skipped
                         type: string
+                      paused:
+                        description: Paused is how long the run has waited for Refloat
+                          since StartedAt. It extends the time limit.
+                        type: string
                       resumedAt:
                         description: ResumedAt is when Refloat restarted Flux and
                           Argo CD because the cluster was not deleted.
@@ -1963,6 +1967,10 @@ spec:
                         - TimedOut
                         - Unreachable
                         - Skipped
+                        type: string
+                      paused:
+                        description: Paused is how long the run has waited for Refloat
+                          since StartedAt. It extends the time limit.
                         type: string
                       resumedAt:
                         description: ResumedAt is when Refloat restarted Flux and
