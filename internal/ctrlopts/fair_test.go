@@ -10,8 +10,8 @@ import (
 )
 
 func TestFair(t *testing.T) {
-	o, urgent := New(1, time.Second, time.Second), map[string]bool{"failover": true}
-	Fair(&o, func(key types.NamespacedName) bool { return urgent[key.Name] })
+	o, classes := New(1, time.Second, time.Second), map[string]Class{"failover": Urgent, "x": Bulk, "y": Bulk, "z": Bulk}
+	Fair(&o, func(key types.NamespacedName) Class { return classes[key.Name] })
 	queue := o.NewQueue("", o.RateLimiter)
 	defer queue.ShutDown()
 	add := func(keys string) {
@@ -20,15 +20,15 @@ func TestFair(t *testing.T) {
 			queue.Add(reconcile.Request{NamespacedName: types.NamespacedName{Namespace: namespace, Name: name}})
 		}
 	}
-	add("a/1 a/2 a/3 a/1 b/1 c/later b/2 a/failover")
-	urgent["later"] = true
+	add("a/x a/y a/z a/1 a/2 a/3 a/1 b/1 c/later b/2 a/failover")
+	classes["later"] = Urgent
 	add("c/later")
 	var got []string
 	for queue.Len() > 0 {
 		next, _ := queue.Get()
 		got = append(got, next.String())
 	}
-	if want := "a/failover c/later a/1 b/1 a/2 b/2 a/3"; strings.Join(got, " ") != want {
+	if want := "a/failover c/later a/x a/1 b/1 a/y a/2 b/2 a/z a/3"; strings.Join(got, " ") != want {
 		t.Errorf("got %v, want %s", got, want)
 	}
 }

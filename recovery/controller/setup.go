@@ -102,9 +102,16 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 // watch adds the controller with all that can let a run continue.
 func (r *Reconciler) watch(mgr ctrl.Manager, o Options, reported <-chan event.GenericEvent) error {
 	cached, options := mgr.GetCache(), ctrlopts.New(o.MaxConcurrent, firstBackoff, lastBackoff)
-	ctrlopts.Fair(&options, func(key types.NamespacedName) bool {
+	ctrlopts.Fair(&options, func(key types.NamespacedName) ctrlopts.Class {
 		run := &v1alpha1.RecoveryRun{}
-		return cached.Get(context.Background(), key, run, client.UnsafeDisableDeepCopy) == nil && work.RankOf(run) == work.Outage
+		_ = cached.Get(context.Background(), key, run, client.UnsafeDisableDeepCopy) // one that is gone is normal
+		switch {
+		case work.RankOf(run) == work.Outage:
+			return ctrlopts.Urgent
+		case run.Spec.Schedule != nil && run.Status.StartedAt == nil: // it has no time limit yet, and there may be thousands
+			return ctrlopts.Bulk
+		}
+		return ctrlopts.Normal
 	})
 	concerned := predicate.Or[client.Object](predicate.NewPredicateFuncs(r.concerns), predicate.LabelChangedPredicate{})
 	b := ctrl.NewControllerManagedBy(mgr).

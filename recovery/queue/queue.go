@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/types"
@@ -135,7 +136,21 @@ func Behind(run *v1alpha1.RecoveryRun, all []v1alpha1.RecoveryRun, taken map[typ
 			position++
 		}
 	}
-	return fmt.Sprintf("its turn: %d of %d in the queue of %s", position, of, full.say(run)), position - 1
+	return fmt.Sprintf("its turn: %s of %s in the queue of %s", roughly(position), roughly(of), full.say(run)), position - 1
+}
+
+// roughly rounds a large number to one digit. A long queue moves all the time, and each new text is a write for each
+// of its runs.
+func roughly(n int) string {
+	const exactUpTo = 20
+	if n <= exactUpTo {
+		return strconv.Itoa(n)
+	}
+	unit := 10
+	for n >= 10*unit {
+		unit *= 10
+	}
+	return "about " + strconv.Itoa((n+unit/2)/unit*unit)
 }
 
 func (l Limits) occupied(all []v1alpha1.RecoveryRun, taken map[types.UID]bool) (places, []*v1alpha1.RecoveryRun) {

@@ -132,3 +132,15 @@ func TestNamespacesTakeTurns(t *testing.T) {
 		t.Errorf("the next runs are %v", next)
 	}
 }
+
+func TestLongQueueChangesItsTextRarely(t *testing.T) {
+	all := []v1alpha1.RecoveryRun{scheduled("s", "started", 1, 0, 0, true)}
+	for i := range 1000 {
+		all = append(all, scheduled("s", fmt.Sprintf("r%04d", i), 1, 0, 1, false))
+	}
+	for position, want := range map[int]string{20: "20 of about 1000", 24: "about 20 of", 96: "about 100 of", 851: "about 900 of", 949: "about 900 of"} {
+		if says, ahead := Behind(&all[position], all, nil, Limits{}); !strings.Contains(says, "its turn: "+want) || ahead != position-1 {
+			t.Errorf("number %d has %d ahead, and waits for %s", position, ahead, says)
+		}
+	}
+}

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -100,20 +100,37 @@ func (r *Observer) schedule(ctx context.Context, o *recovery.Observation) error 
 	if by == nil || o.Plan == nil || o.Run.DeletionTimestamp != nil {
 		return nil
 	}
-	schedule := &v1alpha1.RecoverySchedule{}
-	key := client.ObjectKey{Namespace: o.Run.Namespace, Name: by.Name}
-	err := r.Reader.Get(ctx, key, schedule) // the cache may not have the schedule yet
-	if apierrors.IsNotFound(err) {
-		schedule, err = nil, nil
-	}
+	schedule, err := r.scheduleOf(ctx, o)
 	if err != nil {
-		return fmt.Errorf("read schedule %s: %w", key, err)
+		return fmt.Errorf("read schedule %s/%s: %w", o.Run.Namespace, by.Name, err)
 	}
 	if o.Unwanted = schedules.Unwanted(by, schedule, o.Plan); o.Unwanted != "" {
 		return nil
 	}
 	o.PutOff = schedules.Kept(o.Run, schedule, o.Plan, o.Now)
 	return nil
+}
+
+// scheduleOf returns the schedule of a run, which must not be changed; nil if there is none. Its status grows with the
+// number of its plans, so the cache is used if it has the current spec, or if it leaves the run in the queue.
+func (r *Observer) scheduleOf(ctx context.Context, o *recovery.Observation) (*v1alpha1.RecoverySchedule, error) {
+	by, schedule := o.Run.Spec.Schedule, &v1alpha1.RecoverySchedule{}
+	key := client.ObjectKey{Namespace: o.Run.Namespace, Name: by.Name}
+	if r.Client.Get(ctx, key, schedule, client.UnsafeDisableDeepCopy) == nil && schedules.Unwanted(by, schedule, o.Plan) == "" {
+		if o.Behind != "" && schedules.Kept(o.Run, schedule, o.Plan, o.Now) == "" {
+			return schedule, nil
+		}
+		live := &metav1.PartialObjectMetadata{}
+		live.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind("RecoverySchedule"))
+		if r.Reader.Get(ctx, key, live) == nil && live.UID == schedule.UID && live.Generation == schedule.Generation && live.DeletionTimestamp == nil {
+			return schedule, nil
+		}
+	}
+	schedule = &v1alpha1.RecoverySchedule{}
+	if err := r.Reader.Get(ctx, key, schedule); err != nil {
+		return nil, client.IgnoreNotFound(err)
+	}
+	return schedule, nil
 }
 
 // policies checks whether admission verifies the user names on which an approval or an override

@@ -330,13 +330,13 @@ func (e *evaluation) failing(ctx context.Context) error {
 	}
 	plan, rendered := recovery.IncomingSide(e.run).Plan, e.facts.Rendered
 	found, err := e.RunsThat(ctx, e.run.Namespace, func(run *v1alpha1.RecoveryRun) bool {
-		if run.Spec.PlanRef.Name != plan || run.Spec.Operation != v1alpha1.OperationDrill {
+		if run.Status.FinishedAt != nil || run.Spec.Operation != v1alpha1.OperationDrill {
 			return false
 		}
 		failed := gates.FailedCommitOf(run, e.facts.Now)
 		// A run that ended well since then may have brought the commit up.
 		return failed != nil && failed.Has(rendered.Commit, rendered.Digest) && e.facts.LastDrill.Before(run.Status.StartedAt.Time)
-	}, queue.Unfinished())
+	}, queue.OfPlan(plan), queue.Present())
 	if known := e.facts.Failed; len(found) > 0 && (known == nil || !known.Has(rendered.Commit, rendered.Digest)) {
 		e.facts.Failed = gates.FailedCommitOf(&found[0], e.facts.Now)
 	}

@@ -70,9 +70,12 @@ func (r *Evaluator) SetupWithManager(mgr ctrl.Manager) error {
 	woken := make(chan event.GenericEvent, 1024)
 	r.news.wake = woken
 	options := ctrlopts.New(evaluations, firstBackoff, lastBackoff)
-	ctrlopts.Fair(&options, func(key types.NamespacedName) bool { // a user waits for refloat check --now
+	ctrlopts.Fair(&options, func(key types.NamespacedName) ctrlopts.Class {
 		plan := &v1alpha1.RecoveryPlan{}
-		return mgr.GetCache().Get(context.Background(), key, plan, client.UnsafeDisableDeepCopy) == nil && recoverability.Requested(plan)
+		if mgr.GetCache().Get(context.Background(), key, plan, client.UnsafeDisableDeepCopy) == nil && recoverability.Requested(plan) {
+			return ctrlopts.Urgent // a user waits for refloat check --now
+		}
+		return ctrlopts.Normal
 	})
 	r.news.plans = mgr.GetCache()
 	err := ctrl.NewControllerManagedBy(mgr).
