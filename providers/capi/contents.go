@@ -135,11 +135,11 @@ func (c *Clusters) listAll(ctx context.Context, kinds []schema.GroupVersionKind,
 }
 
 // listKind lists the metadata of one kind. The list is empty if the kind was uninstalled meanwhile.
-func (c *Clusters) listKind(ctx context.Context, gvk schema.GroupVersionKind, namespace string) (all metav1.PartialObjectMetadataList, err error) {
+func listKind(ctx context.Context, lister client.Reader, gvk schema.GroupVersionKind, namespace string) (all metav1.PartialObjectMetadataList, err error) {
 	for next := ""; ; {
 		page := metav1.PartialObjectMetadataList{}
 		page.SetGroupVersionKind(gvk)
-		err := c.lister().List(ctx, &page, client.InNamespace(namespace), client.Limit(listPage), client.Continue(next))
+		err := lister.List(ctx, &page, client.InNamespace(namespace), client.Limit(listPage), client.Continue(next))
 		if meta.IsNoMatchError(err) || apierrors.IsNotFound(err) {
 			return metav1.PartialObjectMetadataList{}, nil
 		}

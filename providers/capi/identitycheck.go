@@ -15,9 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/secret"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
@@ -172,21 +170,13 @@ func (c *Clusters) markedAs(ctx context.Context, inc Incarnation, kubeSystem typ
 }
 
 func (c *Clusters) markedIn(ctx context.Context, namespace string, inc Incarnation, kubeSystem types.UID) (string, error) {
-	for next := ""; ; {
-		page := &metav1.PartialObjectMetadataList{}
-		page.SetGroupVersionKind(clusterv1.GroupVersion.WithKind("ClusterList"))
-		if err := c.Reader.List(ctx, page, client.InNamespace(namespace), client.Limit(listPage), client.Continue(next)); err != nil {
-			return "", fmt.Errorf("list Clusters: %w", err)
-		}
-		for i := range page.Items {
-			o := &page.Items[i]
-			bound, known := markOf(o.Annotations)
-			if known == kubeSystem && bound == o.UID && o.UID != inc.UID {
-				return o.Namespace + "/" + o.Name, nil
-			}
-		}
-		if next = page.Continue; next == "" {
-			return "", nil
+	gvk := servedVersion(c.Client.RESTMapper()).WithKind(clusterKind.Kind)
+	list, err := c.sharedKindBy(notAdvisory(ctx), c.Reader, gvk, namespace)
+	for i := range list.Items {
+		o := &list.Items[i]
+		if bound, known := markOf(o.Annotations); known == kubeSystem && bound == o.UID && o.UID != inc.UID {
+			return o.Namespace + "/" + o.Name, nil
 		}
 	}
+	return "", err
 }

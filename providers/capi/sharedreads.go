@@ -7,6 +7,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/internal/memo"
 )
@@ -66,6 +67,11 @@ func Advisory(ctx context.Context, since time.Time) context.Context {
 	return context.WithValue(ctx, advisoryKey{}, since)
 }
 
+// notAdvisory undoes Advisory, for a check whose result is stored.
+func notAdvisory(ctx context.Context) context.Context {
+	return context.WithValue(ctx, advisoryKey{}, nil)
+}
+
 // turnPatience is how long a caller waits for the request of another, whose connection may hang.
 const turnPatience = 10 * time.Second
 
@@ -82,6 +88,9 @@ func (c *Clusters) gather(ctx context.Context, last sharedRead) {
 	gap := min(time.Duration(last.count)*gapPerObject, longestGap)
 	left := min(gap-c.Clock.Since(last.at), gap) // the clock may have been set back
 	if patient := c.Patient || ctx.Value(advisoryKey{}) != nil; !patient || last.count < longList || left <= 0 {
+		return
+	}
+	if deadline, bounded := ctx.Deadline(); bounded && time.Until(deadline) < 4*left { // the request needs most of the time
 		return
 	}
 	select {
@@ -125,9 +134,13 @@ func listShared[T any](ctx context.Context, c *Clusters, key readKey, list func(
 }
 
 // sharedKind is listKind with a shared request, and without managedFields. The items must not be changed.
-func (c *Clusters) sharedKind(ctx context.Context, gvk schema.GroupVersionKind, namespace string) (all metav1.PartialObjectMetadataList, err error) {
+func (c *Clusters) sharedKind(ctx context.Context, gvk schema.GroupVersionKind, namespace string) (metav1.PartialObjectMetadataList, error) {
+	return c.sharedKindBy(ctx, c.lister(), gvk, namespace)
+}
+
+func (c *Clusters) sharedKindBy(ctx context.Context, lister client.Reader, gvk schema.GroupVersionKind, namespace string) (all metav1.PartialObjectMetadataList, err error) {
 	all.Items, err = listShared(ctx, c, readKey{gvk, namespace, true}, func() ([]metav1.PartialObjectMetadata, error) {
-		list, err := c.listKind(ctx, gvk, namespace)
+		list, err := listKind(ctx, lister, gvk, namespace)
 		for i := range list.Items {
 			list.Items[i].ManagedFields = nil
 		}

@@ -98,8 +98,8 @@ func waitingForTurn(cached client.Reader) handler.MapFunc {
 func workingOn(cached client.Reader, role shard.Role) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
 		stamp := types.UID(o.GetAnnotations()[capi.AnnotationRun])
-		return runsWhere(ctx, cached, o.GetNamespace(), func(run *v1alpha1.RecoveryRun) bool {
-			if run.Status.FinishedAt != nil || recovery.Current(run) == nil || !role.CarriesOut(run) {
+		return runsAmong(ctx, cached, o.GetNamespace(), queue.UnderWay(), func(run *v1alpha1.RecoveryRun) bool {
+			if !role.CarriesOut(run) {
 				return false
 			}
 			s := run.Status

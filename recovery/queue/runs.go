@@ -78,10 +78,25 @@ func Fields() map[string]client.IndexerFunc {
 // Index adds the fields of runs to a cache. Call it once for each manager, before you add
 // controllers.
 func Index(ctx context.Context, indexer client.FieldIndexer) error {
-	for field, value := range Fields() {
+	fields := Fields()
+	fields[fieldUnderWay] = underWay
+	for field, value := range fields {
 		if err := indexer.IndexField(ctx, &v1alpha1.RecoveryRun{}, field, value); err != nil {
 			return fmt.Errorf("index runs by %s: %w", field, err)
 		}
+	}
+	return nil
+}
+
+// fieldUnderWay is only in caches.
+const fieldUnderWay = "underWay"
+
+// UnderWay selects the runs of a cache that are in a phase. They are few, however long the queue is.
+func UnderWay() client.ListOption { return client.MatchingFields{fieldUnderWay: "true"} }
+
+func underWay(o client.Object) []string {
+	if run, ok := o.(*v1alpha1.RecoveryRun); ok && run.Status.FinishedAt == nil && recovery.Current(run) != nil {
+		return []string{"true"}
 	}
 	return nil
 }

@@ -1,9 +1,12 @@
 package preflight
 
 import (
+	"bytes"
 	"cmp"
 	"context"
+	"encoding/json"
 	"fmt"
+	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -97,10 +100,15 @@ func (c *Checker) secretsStay(ctx context.Context, run *v1alpha1.RecoveryRun, f 
 		return nil
 	}
 	plans := &v1alpha1.RecoveryPlanList{}
-	if err := c.Client.List(ctx, plans, client.InNamespace(run.Namespace)); err != nil {
+	if err := c.Client.List(ctx, plans, client.InNamespace(run.Namespace), client.UnsafeDisableDeepCopy); err != nil {
 		return fmt.Errorf("list the plans: %w", err)
 	}
 	for i := range plans.Items {
+		// Few plans have any of the names, and looking for references takes much longer than for text.
+		spec, err := json.Marshal(&plans.Items[i].Spec)
+		if err == nil && !slices.ContainsFunc(secrets, func(name string) bool { return bytes.Contains(spec, []byte(name)) }) {
+			continue
+		}
 		plan, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&plans.Items[i])
 		if err == nil {
 			err = f.Manifests.Cluster.UnusedBy("plan "+plans.Items[i].Name, plan, secrets)
