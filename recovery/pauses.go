@@ -13,7 +13,7 @@ import (
 
 // Pauses reports whether a wait with this reason is for Refloat itself.
 func Pauses(reason string) bool {
-	return reason == v1alpha1.ReasonNoMemory || reason == v1alpha1.ReasonNoController
+	return reason == v1alpha1.ReasonNoMemory || reason == v1alpha1.ReasonNoController || reason == v1alpha1.ReasonLargeBuild
 }
 
 // Unadmitted reports whether the status of a run has such a wait.
@@ -35,7 +35,7 @@ func RecordAdmitted(run *v1alpha1.RecoveryRun, now time.Time) {
 	}
 }
 
-// DrainEnd returns when a time limit for the last backup or for the drain is reached.
+// DrainEnd returns when a time limit of a drain is reached.
 func DrainEnd(record *v1alpha1.DrainRecord, limit time.Duration) time.Time {
 	return record.StartedAt.Add(plus(record.Paused, limit).Duration)
 }

@@ -236,6 +236,9 @@ const (
 	// ReasonNoMemory means that the run waits until others need less of the controller's memory. The limit of its
 	// phase is paused.
 	ReasonNoMemory = "NoMemory"
+	// ReasonLargeBuild means that the run waits for the build of another large kustomization. The limit of its phase
+	// is paused.
+	ReasonLargeBuild = "LargeBuild"
 	// ReasonNoSlot means that a TeardownBudget has no free slot.
 	ReasonNoSlot = "NoSlot"
 	// ReasonNodesLate means that nodes take unusually long to become Ready.

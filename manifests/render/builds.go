@@ -45,8 +45,11 @@ func (b *buildTurns) begin(ctx context.Context, ownSchema, large bool) (end func
 type onQueueKey struct{}
 
 // OnQueue returns a context whose renderings call changed with 1 when one of their builds starts to wait for a large
-// build, and with -1 when that wait ends. Calls can be concurrent.
+// build, and with -1 when that wait ends. Calls can be concurrent. The function of a parent context is still called.
 func OnQueue(ctx context.Context, changed func(by int)) context.Context {
+	if outer, ok := ctx.Value(onQueueKey{}).(func(int)); ok {
+		return context.WithValue(ctx, onQueueKey{}, func(by int) { outer(by); changed(by) })
+	}
 	return context.WithValue(ctx, onQueueKey{}, changed)
 }
 

@@ -125,6 +125,11 @@ func (c *Clusters) proven(ctx context.Context, before *clusterv1.Cluster, stamp 
 	if _, err := c.Prove(ctx, Observation{Incarnation: inc}, m); err != nil {
 		return nil, err
 	}
+	if c.Confirm != nil {
+		if err := c.Confirm(ctx); err != nil {
+			return nil, err
+		}
+	}
 	cluster, err := c.deletable(ctx, inc, stamp)
 	if cluster != nil && cluster.Generation != before.Generation {
 		return nil, &NotReadyError{Reason: v1alpha1.ReasonConflict, Message: fmt.Sprintf("Cluster %s changed before Refloat could delete it", inc)}

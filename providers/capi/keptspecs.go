@@ -37,10 +37,7 @@ const mostGets = 32
 // withKeptSpecs returns the objects of a long list. It lists their metadata, and reads only the specs that it has not
 // seen, because decoding them is most of the cost. If complete is false, the caller has to list the objects.
 func (c *Clusters) withKeptSpecs(ctx context.Context, gvk schema.GroupVersionKind, namespace string) (objects []*object, complete bool, err error) {
-	if c.Shared == nil {
-		return nil, false, nil
-	}
-	if last, _ := c.Shared.last.Get(readKey{kind: gvk, namespace: namespace}); last.count < longList {
+	if c.Shared == nil || !c.Shared.wasLong(readKey{gvk, namespace, true}) && !c.Shared.wasLong(readKey{gvk, namespace, false}) {
 		return nil, false, nil
 	}
 	list, err := c.sharedKind(ctx, gvk, namespace)
@@ -65,6 +62,11 @@ func (c *Clusters) withKeptSpecs(ctx context.Context, gvk schema.GroupVersionKin
 		}
 	}
 	return slices.DeleteFunc(objects, func(o *object) bool { return o == nil }), true, nil
+}
+
+func (s *SharedReads) wasLong(key readKey) bool {
+	last, _ := s.last.Get(key)
+	return last.count >= longList
 }
 
 // giveSpec reports whether it has the spec of an object, and sets it.

@@ -37,15 +37,19 @@ type sharedRead struct {
 	tick    uint64
 	at      time.Time
 	objects any
-	count   int
+	// count is the number of objects, and size estimates their bytes.
+	count, size int
 }
+
+// These estimate the bytes of one object.
+const metadataSize, specSize = 1 << 10, 2 << 10
 
 // NewSharedReads returns SharedReads for one management cluster and one set of credentials.
 func NewSharedReads() *SharedReads {
-	const most, perObject = 64 << 20, 3 << 10
+	const most = 64 << 20
 	return &SharedReads{
-		last:  memo.New[readKey]("lists", most, func(r sharedRead, _ bool) int { return perObject * (1 + r.count) }),
-		specs: memo.New[specKey]("specs", most, func(keptSpec, bool) int { return perObject }),
+		last:  memo.New[readKey]("lists", most, func(r sharedRead, _ bool) int { return r.size }),
+		specs: memo.New[specKey]("specs", most, func(keptSpec, bool) int { return specSize }),
 	}
 }
 
@@ -90,13 +94,18 @@ func (c *Clusters) gather(ctx context.Context, last sharedRead) {
 	if patient := c.Patient || ctx.Value(advisoryKey{}) != nil; !patient || last.count < longList || left <= 0 {
 		return
 	}
-	if deadline, bounded := ctx.Deadline(); bounded && time.Until(deadline) < 4*left { // the request needs most of the time
-		return
-	}
 	select {
-	case <-time.After(left):
+	case <-time.After(spare(ctx, left)):
 	case <-ctx.Done(): // the request returns the error
 	}
+}
+
+// spare shortens a wait, so that most of the time of ctx is left for a request of the caller's own.
+func spare(ctx context.Context, wait time.Duration) time.Duration {
+	if deadline, bounded := ctx.Deadline(); bounded {
+		return min(wait, time.Until(deadline)/4)
+	}
+	return wait
 }
 
 // listShared returns the result of list, or of the same request by another caller. It must not be changed.
@@ -115,7 +124,7 @@ func listShared[T any](ctx context.Context, c *Clusters, key readKey, list func(
 	} else if found {
 		c.gather(ctx, last)
 	}
-	bounded, cancel := context.WithTimeout(ctx, turnPatience)
+	bounded, cancel := context.WithTimeout(ctx, spare(ctx, turnPatience))
 	defer cancel()
 	unlock, err := s.turns.Lock(bounded, key)
 	if err != nil {
@@ -128,7 +137,11 @@ func listShared[T any](ctx context.Context, c *Clusters, key readKey, list func(
 	began, now := s.tick(), c.Clock.Now()
 	objects, err := list()
 	if err == nil {
-		s.last.Add(key, sharedRead{tick: began, at: now, objects: objects, count: len(objects)})
+		each := metadataSize
+		if !key.onlyMetadata {
+			each += specSize
+		}
+		s.last.Add(key, sharedRead{tick: began, at: now, objects: objects, count: len(objects), size: each * (1 + len(objects))})
 	}
 	return objects, err
 }

@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -17,6 +18,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
+	"github.com/refloat-dev/refloat/recovery/decide"
 	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/steps"
@@ -267,7 +269,20 @@ func (r *Reconciler) delete(ctx context.Context, o recovery.Observation, d recov
 	if err != nil {
 		return err
 	}
+	if clusters.Patient {
+		clusters.Confirm = func(ctx context.Context) error { return r.stillDecided(ctx, o, d.Action) }
+	}
 	return clusters.Delete(ctx, inc, access.StampOf(o), m)
+}
+
+// stillDecided observes a run again, and returns an error unless its next action is the same. A user may have placed a
+// hold or cancelled the run meanwhile.
+func (r *Reconciler) stillDecided(ctx context.Context, before recovery.Observation, action recovery.Action) error {
+	o, err := r.observer.Read(ctx, client.ObjectKeyFromObject(before.Run))
+	if err == nil && (o.Run.UID != before.Run.UID || decide.Next(o).Action != action) {
+		return &capi.NotReadyError{Reason: v1alpha1.ReasonConflict, Message: "something changed before Refloat could delete Cluster " + before.Cluster.Name}
+	}
+	return err
 }
 
 // markApplied sets a condition that users can add to the availability gates of a Cluster, so that

@@ -56,7 +56,7 @@ func pausedInQueue(ctx context.Context, tell func(work.Progress)) context.Contex
 			tell(work.Progress{})
 			return
 		}
-		tell(work.Progress{Reason: v1alpha1.ReasonNoMemory, Waiting: "its turn, because the controller builds one large kustomization at a time"})
+		tell(work.Progress{Reason: v1alpha1.ReasonLargeBuild, Waiting: "its turn, because the controller builds one large kustomization at a time"})
 	})
 }
 

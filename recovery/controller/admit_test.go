@@ -90,7 +90,7 @@ func TestQueueOfLargeBuildsPausesThePreflight(t *testing.T) {
 		o.Engine = queuing{w.engine, sync.OnceFunc(func() {
 			w.step("run")
 			w.clock.Step(time.Hour)
-			if w.step("run"); !waitsFor(v1alpha1.ReasonNoMemory)(w.run("run")) {
+			if w.step("run"); !waitsFor(v1alpha1.ReasonLargeBuild)(w.run("run")) {
 				t.Errorf("the run has %+v", w.run("run").Status)
 			}
 		})}
@@ -204,7 +204,7 @@ func TestWaitForAControllerPausesTheDrain(t *testing.T) {
 	}
 	record := run.Status.Previous.Drain
 	if got := recovery.DrainEnd(record, time.Minute).Sub(began); got != time.Hour+time.Minute {
-		t.Errorf("the backup may take until %s after its start", got)
+		t.Errorf("the drain may take until %s after its start", got)
 	}
 	steps.RecordBackup(run, nil, began.Add(2*time.Hour))
 	if got := recovery.DrainEnd(record, time.Minute).Sub(began); got != 2*time.Hour+time.Minute {

@@ -1,12 +1,16 @@
 package controller
 
 import (
+	"context"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/schedules"
@@ -109,5 +113,30 @@ func TestRequestedBy(t *testing.T) {
 	}
 	if got := requestedBy(w.store.Store)(t.Context(), w.nightly()); len(got) != 1 || got[0].Name != "waits" {
 		t.Errorf("woken: %v", got)
+	}
+}
+
+// TestHoldDuringTheLastProof places a hold while a scheduled run lists the namespace for its deletion.
+func TestHoldDuringTheLastProof(t *testing.T) {
+	w := newWorld(t)
+	w.plan(nil)
+	w.existing(earlier)
+	s := w.nightly()
+	run := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "run"}, Spec: v1alpha1.RecoveryRunSpec{
+		PlanRef: v1alpha1.PlanReference{Name: "plan"}, Operation: v1alpha1.OperationTeardown,
+		Schedule: &v1alpha1.ScheduledTime{Name: s.Name, UID: s.UID, Due: metav1.NewMicroTime(w.clock.Now())},
+	}}
+	w.must(w.store.Store.Create(t.Context(), run))
+	hold := sync.OnceFunc(func() { w.hold("late") })
+	w.r.Clusters.Destroyer = interceptor.NewClient(interceptor.NewClient(w.store.Store, w.faults()), interceptor.Funcs{
+		List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
+			if p := w.run("run").Status.Previous; p != nil && p.DeleteRequestedAt != nil {
+				hold()
+			}
+			return c.List(ctx, list, options...)
+		},
+	})
+	if f := w.finish("run").Status.Failure; f == nil || f.Reason != v1alpha1.ReasonHeld || len(w.deletes) > 0 {
+		t.Errorf("the run has the failure %+v, and deleted %v", f, w.deletes)
 	}
 }

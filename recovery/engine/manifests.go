@@ -187,7 +187,7 @@ func (e *engine) expand(ctx context.Context, snapshot *source.Snapshot, request 
 	if err != nil {
 		return nil, err
 	}
-	return e.shared.expand(ctx, of, func() (*gitops.Result, error) {
+	return e.shared.expand(ctx, of, func(ctx context.Context) (*gitops.Result, error) {
 		return e.expandOrReuse(ctx, snapshot, request, kubernetes)
 	})
 }

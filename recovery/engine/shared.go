@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/manifests/render"
 )
 
 // sharing lets runs that need the same rendering at the same time wait for one. It must not be changed.
@@ -23,9 +24,10 @@ type sharedKey [sha256.Size]byte
 
 // coming is a rendering in progress that other runs wait for.
 type coming struct {
-	done   chan struct{}
-	result *gitops.Result
-	err    error
+	// queued is closed when it first has to wait for a large build.
+	done, queued chan struct{}
+	result       *gitops.Result
+	err          error
 }
 
 var errOwn = errors.New("the manifests have values that are generated for each cluster")
@@ -51,24 +53,38 @@ func inputsOf(request RenderRequest, commit, kubernetes string) (sharedKey, erro
 }
 
 // expand renders once for all callers with the same inputs.
-func (s *sharing) expand(ctx context.Context, of sharedKey, do func() (*gitops.Result, error)) (*gitops.Result, error) {
+func (s *sharing) expand(ctx context.Context, of sharedKey, do func(context.Context) (*gitops.Result, error)) (*gitops.Result, error) {
 	for {
 		other, own := s.enter(of)
 		if own != nil {
-			return s.lead(of, own, do)
+			return s.lead(ctx, of, own, do)
 		}
-		select {
-		case <-ctx.Done():
-			return nil, ctx.Err()
-		case <-other.done:
+		if err := other.await(ctx); err != nil {
+			return nil, err
 		}
 		switch {
 		case errors.Is(other.err, errOwn):
-			return do()
+			return do(ctx)
 		case errors.Is(other.err, context.Canceled) || errors.Is(other.err, context.DeadlineExceeded):
 			continue // the run that rendered was cancelled; try again
 		}
 		return other.result, other.err
+	}
+}
+
+// await waits for the end of the rendering. If that has to queue, so does the caller.
+func (c *coming) await(ctx context.Context) error {
+	select {
+	case <-ctx.Done():
+	case <-c.done:
+	case <-c.queued:
+		defer render.Queued(ctx)()
+	}
+	select {
+	case <-ctx.Done():
+		return ctx.Err()
+	case <-c.done:
+		return nil
 	}
 }
 
@@ -79,19 +95,20 @@ func (s *sharing) enter(of sharedKey) (other, own *coming) {
 	if other = s.coming[of]; other != nil {
 		return other, nil
 	}
-	own = &coming{done: make(chan struct{}), err: context.Canceled} // the result if rendering panics
+	own = &coming{done: make(chan struct{}), queued: make(chan struct{}), err: context.Canceled} // the result if rendering panics
 	s.coming[of] = own
 	return nil, own
 }
 
-func (s *sharing) lead(of sharedKey, own *coming, do func() (*gitops.Result, error)) (*gitops.Result, error) {
+func (s *sharing) lead(ctx context.Context, of sharedKey, own *coming, do func(context.Context) (*gitops.Result, error)) (*gitops.Result, error) {
 	defer func() {
 		s.mu.Lock()
 		defer s.mu.Unlock()
 		delete(s.coming, of)
 		close(own.done)
 	}()
-	result, err := do()
+	queued := sync.OnceFunc(func() { close(own.queued) })
+	result, err := do(render.OnQueue(ctx, func(int) { queued() }))
 	own.result, own.err = result, err
 	if err == nil && len(result.Frozen) > 0 {
 		own.err = errOwn // two clusters must not have the same generated passwords

@@ -10,6 +10,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests/gitops"
+	"github.com/refloat-dev/refloat/manifests/render"
 )
 
 // TestSharedState checks ten runs that need the same rendering at the same time.
@@ -31,7 +32,7 @@ func TestSharedState(t *testing.T) {
 				var runs sync.WaitGroup
 				for range 10 {
 					runs.Go(func() {
-						result, err := s.expand(t.Context(), sharedKey{}, func() (*gitops.Result, error) {
+						result, err := s.expand(t.Context(), sharedKey{}, func(context.Context) (*gitops.Result, error) {
 							times.Add(1)
 							<-ready
 							return test.result, test.err
@@ -59,14 +60,14 @@ func TestSharedStateOutlivesItsFirstRun(t *testing.T) {
 		ctx, cancel := context.WithCancel(t.Context())
 		var runs sync.WaitGroup
 		runs.Go(func() {
-			_, _ = s.expand(ctx, sharedKey{}, func() (*gitops.Result, error) {
+			_, _ = s.expand(ctx, sharedKey{}, func(context.Context) (*gitops.Result, error) {
 				<-ctx.Done()
 				return nil, ctx.Err()
 			})
 		})
 		synctest.Wait()
 		runs.Go(func() {
-			result, err := s.expand(t.Context(), sharedKey{}, func() (*gitops.Result, error) { return &gitops.Result{Digest: "second"}, nil })
+			result, err := s.expand(t.Context(), sharedKey{}, func(context.Context) (*gitops.Result, error) { return &gitops.Result{Digest: "second"}, nil })
 			if err != nil || result.Digest != "second" {
 				t.Errorf("got %v, %v", result, err)
 			}
@@ -106,4 +107,27 @@ func TestInputs(t *testing.T) {
 			t.Errorf("another %s makes no difference", name)
 		}
 	}
+}
+
+func TestRunsThatShareARenderingShareItsQueue(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s, turn := newSharing(), make(chan struct{})
+		var waiting atomic.Int32
+		ctx := render.OnQueue(t.Context(), func(by int) { waiting.Add(int32(by)) })
+		for range 3 {
+			go func() {
+				_, _ = s.expand(ctx, sharedKey{}, func(ctx context.Context) (*gitops.Result, error) {
+					defer render.Queued(ctx)()
+					<-turn
+					return &gitops.Result{}, nil
+				})
+			}()
+		}
+		synctest.Wait()
+		before := waiting.Load()
+		close(turn)
+		if synctest.Wait(); before != 3 || waiting.Load() != 0 {
+			t.Errorf("%d runs waited, and %d still do", before, waiting.Load())
+		}
+	})
 }

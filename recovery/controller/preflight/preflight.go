@@ -6,11 +6,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync/atomic"
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/decay/retired"
+	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
@@ -152,7 +154,11 @@ func (c *Checker) secretsExist(ctx context.Context, run *v1alpha1.RecoveryRun, _
 func (c *Checker) render(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) (err error) {
 	bounded, cancel := c.leaveTimeForPoint(ctx, run)
 	defer cancel()
-	if f.Manifests, err = c.Renderer.With(f.point).Render(bounded, run, ""); err != nil && ctx.Err() == nil && bounded.Err() != nil {
+	var queued atomic.Bool
+	f.Manifests, err = c.Renderer.With(f.point).Render(render.OnQueue(bounded, func(int) { queued.Store(true) }), run, "")
+	if late := err != nil && ctx.Err() == nil && bounded.Err() != nil; late && queued.Load() {
+		f.Manifests, err = c.Renderer.With(f.point).Render(ctx, run, "") // our own queue is no reason to skip a commit
+	} else if late {
 		err = fmt.Errorf("fetching and rendering took half of the time for the preflight: %w", bounded.Err())
 	}
 	// Errors of the management cluster say nothing about the commit, and a server gets time to come back.
