@@ -82,7 +82,7 @@ func TestExtendedBlockersKeepTheCluster(t *testing.T) {
 	refused("the schedule", run.Status.Failure.Message)
 
 	policy := &v1alpha1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}}
-	policy.Spec.PlanRef.Name = name
+	policy.Spec.PlanRef.Name, policy.Spec.Breaker = name, noBreaker
 	policy.Spec.Unhealthy.RecoverFor = &metav1.Duration{Duration: 2 * time.Second}
 	if err := c.Create(t.Context(), policy); err != nil {
 		t.Fatal(err)

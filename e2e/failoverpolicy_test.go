@@ -21,6 +21,10 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
+// noBreaker is for the policies of parallel tests. The breaker counts the clusters of all policies, and would open if two
+// tests killed theirs at the same time.
+var noBreaker = v1alpha1.BreakerRule{MaxUnhealthyClusters: new(intstr.FromString("100%"))}
+
 // awaitPolicy watches a policy until holds returns true.
 func awaitPolicy(t *testing.T, name, what string, holds func(*v1alpha1.FailoverPolicy) bool) *v1alpha1.FailoverPolicy {
 	t.Helper()

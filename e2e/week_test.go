@@ -80,6 +80,7 @@ func (w *week) outage() {
 	t := w.T
 	policy := &v1alpha1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: w.plan}, Spec: v1alpha1.FailoverPolicySpec{
 		PlanRef: v1alpha1.PlanReference{Name: w.plan}, Mode: v1alpha1.FailoverAutomatic, Action: v1alpha1.FailoverAction{Operation: v1alpha1.FailoverByRebuild},
+		Breaker: noBreaker,
 	}}
 	noError(t, managementClient(t).Create(t.Context(), policy))
 	awaitPolicy(t, w.plan, "a healthy cluster", reason(v1alpha1.ConditionClusterHealthy, v1alpha1.ReasonAlive))
