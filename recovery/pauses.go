@@ -35,7 +35,7 @@ func RecordAdmitted(run *v1alpha1.RecoveryRun, now time.Time) {
 	}
 }
 
-// DrainEnd returns when a time limit of a drain is reached.
+// DrainEnd returns when a time limit of a drain, or of the last backup before it, is reached.
 func DrainEnd(record *v1alpha1.DrainRecord, limit time.Duration) time.Time {
 	return record.StartedAt.Add(plus(record.Paused, limit).Duration)
 }

@@ -86,7 +86,7 @@ type Clusters struct {
 	Shared *SharedReads
 	// Patient callers wait up to two seconds before a long list, so that more of them share it. Scheduled runs are patient.
 	Patient bool
-	// Confirm is called between the proof of a deletion and its request, because a patient proof takes time. An error
+	// Confirm is called between the proof of a deletion and its request, because the proof takes time. An error
 	// stops the deletion. It can be nil.
 	Confirm func(context.Context) error
 	// Labels are given to a Cluster with each new stamp. They can be nil.

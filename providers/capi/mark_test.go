@@ -5,6 +5,7 @@ import (
 	"errors"
 	"strings"
 	"testing"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -126,6 +127,27 @@ func TestWrongKubeconfig(t *testing.T) {
 				t.Errorf("identified: %v, want %q", err, test.want)
 			}
 		})
+	}
+}
+
+// TestIdentityCheckAcceptsNoOlderList has an evaluation that may reuse lists from before the other Cluster existed.
+func TestIdentityCheckAcceptsNoOlderList(t *testing.T) {
+	w := newWorld(t, interceptor.Funcs{})
+	w.Shared = capi.NewSharedReads()
+	ctx, inc := capi.Advisory(t.Context(), w.Clusters.Clock.Now().Add(-time.Second)), w.made(t)
+	identify := func() error {
+		config, err := w.Connect(ctx, inc)
+		if err == nil {
+			_, err = w.Identify(ctx, config)
+		}
+		return err
+	}
+	if err := identify(); err != nil {
+		t.Fatal(err)
+	}
+	swapped(t, w, inc)
+	if err := identify(); err == nil || !strings.Contains(err.Error(), "leads to the cluster of Cluster fleet/prod") {
+		t.Errorf("got %v, want the other Cluster", err)
 	}
 }
 

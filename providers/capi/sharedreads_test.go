@@ -74,3 +74,22 @@ func TestPatientCallersGather(t *testing.T) {
 		})
 	}
 }
+
+// TestCallerKeepsTimeForItsOwnRequest has a caller with a second, after a long list and during a request that hangs.
+func TestCallerKeepsTimeForItsOwnRequest(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := &Clusters{Shared: NewSharedReads(), Clock: clock.RealClock{}}
+		list := func() ([]int, error) { return make([]int, 5000), nil }
+		_, _ = listShared(t.Context(), c, readKey{}, list)
+		go func() {
+			_, _ = listShared(t.Context(), c, readKey{}, func() ([]int, error) { <-t.Context().Done(); return nil, t.Context().Err() })
+		}()
+		synctest.Wait()
+		ctx, cancel := context.WithTimeout(Advisory(t.Context(), time.Time{}), time.Second)
+		defer cancel()
+		began := time.Now()
+		if _, err := listShared(ctx, c, readKey{}, list); err != nil || time.Since(began) > time.Second/2 {
+			t.Errorf("the caller waited %s, and got %v", time.Since(began), err)
+		}
+	})
+}

@@ -30,7 +30,7 @@ func (r *Reconciler) beginBackup(_ context.Context, o recovery.Observation) erro
 	if err != nil {
 		return err
 	}
-	until := o.Run.Status.Previous.Drain.StartedAt.Add(recovery.DataTimeout(recovery.OutgoingPlan(o.Run)))
+	until := recovery.DrainEnd(o.Run.Status.Previous.Drain, recovery.DataTimeout(recovery.OutgoingPlan(o.Run)))
 	r.work.Begin(work.BackupKey(o.Run.UID), client.ObjectKeyFromObject(o.Run), func(ctx context.Context, tell func(work.Progress)) (any, error) {
 		bounded, cancel := context.WithTimeout(ctx, until.Sub(r.Clock.Now()))
 		defer cancel()

@@ -269,9 +269,7 @@ func (r *Reconciler) delete(ctx context.Context, o recovery.Observation, d recov
 	if err != nil {
 		return err
 	}
-	if clusters.Patient {
-		clusters.Confirm = func(ctx context.Context) error { return r.stillDecided(ctx, o, d.Action) }
-	}
+	clusters.Confirm = func(ctx context.Context) error { return r.stillDecided(ctx, o, d.Action) }
 	return clusters.Delete(ctx, inc, access.StampOf(o), m)
 }
 

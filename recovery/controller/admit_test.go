@@ -8,11 +8,14 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/shard"
@@ -74,12 +77,12 @@ func TestWaitingIsNotFailing(t *testing.T) {
 // queuing is an engine whose renderings wait for their turn while wait runs.
 type queuing struct {
 	engine.Engine
-	wait func()
+	wait func(context.Context)
 }
 
 func (q queuing) Render(ctx context.Context, request engine.RenderRequest) (*engine.Rendered, error) {
 	end := render.Queued(ctx)
-	q.wait()
+	q.wait(ctx)
 	end()
 	return q.Engine.Render(ctx, request)
 }
@@ -87,13 +90,14 @@ func (q queuing) Render(ctx context.Context, request engine.RenderRequest) (*eng
 func TestQueueOfLargeBuildsPausesThePreflight(t *testing.T) {
 	w := newWorld(t)
 	w.configure = func(o *Options) {
-		o.Engine = queuing{w.engine, sync.OnceFunc(func() {
+		anHour := sync.OnceFunc(func() {
 			w.step("run")
 			w.clock.Step(time.Hour)
 			if w.step("run"); !waitsFor(v1alpha1.ReasonLargeBuild)(w.run("run")) {
 				t.Errorf("the run has %+v", w.run("run").Status)
 			}
-		})}
+		})
+		o.Engine = queuing{w.engine, func(context.Context) { anHour() }}
 	}
 	w.replace()
 	w.plan(nil)
@@ -101,6 +105,25 @@ func TestQueueOfLargeBuildsPausesThePreflight(t *testing.T) {
 	run := w.finish("run")
 	if paused := recovery.Entered(run, v1alpha1.PhasePreflight).Suspended; run.Status.Failure != nil || paused == nil || paused.Duration < time.Hour {
 		t.Errorf("the preflight was paused for %v, and the run has the failure %+v", paused, run.Status.Failure)
+	}
+}
+
+// TestQueueOfLargeBuildsSkipsNoCommit lets a run that could fall back wait until its time for Git is over.
+func TestQueueOfLargeBuildsSkipsNoCommit(t *testing.T) {
+	w := newStoring(t, nil)
+	w.verifiedAndDown()
+	w.silenceGit() // the wait takes real time, so it begins only when little is left
+	name := w.start("morning", v1alpha1.OperationRebuild, w.scheduled)
+	w.clock.SetTime(recovery.Deadline(w.retries(name)).Add(-2 * time.Second))
+	w.git.Instead(nil)
+	storing, first := w.configure, sync.Once{}
+	w.configure = func(o *Options) {
+		storing(o)
+		o.Engine = queuing{o.Engine, func(ctx context.Context) { first.Do(func() { <-ctx.Done() }) }}
+	}
+	w.replace()
+	if skipped := w.succeeds(name).Status.Pinned.Skipped; skipped != nil {
+		t.Errorf("the run skipped %+v", skipped)
 	}
 }
 
@@ -209,5 +232,26 @@ func TestWaitForAControllerPausesTheDrain(t *testing.T) {
 	steps.RecordBackup(run, nil, began.Add(2*time.Hour))
 	if got := recovery.DrainEnd(record, time.Minute).Sub(began); got != 2*time.Hour+time.Minute {
 		t.Errorf("the drain may take until %s after the start of the backup", got)
+	}
+}
+
+func TestWaitForAControllerPausesTheBackup(t *testing.T) {
+	w := newWorld(t)
+	run := &v1alpha1.RecoveryRun{}
+	run.Status.Pinned = &v1alpha1.PinnedInputs{Plan: v1alpha1.RecoveryPlanSpec{Data: &v1alpha1.DataPolicy{}}}
+	run.Status.Previous = &v1alpha1.Incarnation{Simulated: true, Drain: &v1alpha1.DrainRecord{
+		StartedAt: *recovery.Micro(w.clock.Now().Add(-24 * time.Hour)), Paused: &metav1.Duration{Duration: 24 * time.Hour},
+	}}
+	w.r.work.Begin(work.RenderKey(run.UID), client.ObjectKey{}, func(context.Context, func(work.Progress)) (any, error) { return &rendering.Result{}, nil })
+	var left time.Duration
+	w.r.Reader = interceptor.NewClient(w.store.Store, interceptor.Funcs{
+		Get: func(ctx context.Context, _ client.WithWatch, _ client.ObjectKey, _ client.Object, _ ...client.GetOption) error {
+			deadline, _ := ctx.Deadline()
+			left = time.Until(deadline)
+			return nil
+		},
+	})
+	if w.must(w.r.beginBackup(t.Context(), recovery.Observation{Run: run})); left < recovery.DefaultDataTimeout/2 {
+		t.Errorf("the backup has %s left", left)
 	}
 }

@@ -116,27 +116,24 @@ func TestRequestedBy(t *testing.T) {
 	}
 }
 
-// TestHoldDuringTheLastProof places a hold while a scheduled run lists the namespace for its deletion.
+// TestHoldDuringTheLastProof places a hold while a run lists the namespace for its deletion.
 func TestHoldDuringTheLastProof(t *testing.T) {
-	w := newWorld(t)
-	w.plan(nil)
-	w.existing(earlier)
-	s := w.nightly()
-	run := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "run"}, Spec: v1alpha1.RecoveryRunSpec{
-		PlanRef: v1alpha1.PlanReference{Name: "plan"}, Operation: v1alpha1.OperationTeardown,
-		Schedule: &v1alpha1.ScheduledTime{Name: s.Name, UID: s.UID, Due: metav1.NewMicroTime(w.clock.Now())},
-	}}
-	w.must(w.store.Store.Create(t.Context(), run))
-	hold := sync.OnceFunc(func() { w.hold("late") })
-	w.r.Clusters.Destroyer = interceptor.NewClient(interceptor.NewClient(w.store.Store, w.faults()), interceptor.Funcs{
-		List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
-			if p := w.run("run").Status.Previous; p != nil && p.DeleteRequestedAt != nil {
-				hold()
-			}
-			return c.List(ctx, list, options...)
-		},
-	})
-	if f := w.finish("run").Status.Failure; f == nil || f.Reason != v1alpha1.ReasonHeld || len(w.deletes) > 0 {
-		t.Errorf("the run has the failure %+v, and deleted %v", f, w.deletes)
+	for _, operation := range []v1alpha1.Operation{v1alpha1.OperationTeardown, v1alpha1.OperationRebuild} {
+		w := newWorld(t)
+		w.plan(nil)
+		w.existing(earlier)
+		w.requestRun("run", operation)
+		hold := sync.OnceFunc(func() { w.hold("late") })
+		w.r.Clusters.Destroyer = interceptor.NewClient(interceptor.NewClient(w.store.Store, w.faults()), interceptor.Funcs{
+			List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
+				if p := w.run("run").Status.Previous; p != nil && p.DeleteRequestedAt != nil {
+					hold()
+				}
+				return c.List(ctx, list, options...)
+			},
+		})
+		if f := w.finish("run").Status.Failure; f == nil || f.Reason != v1alpha1.ReasonHeld || len(w.deletes) > 0 {
+			t.Errorf("the %s has the failure %+v, and deleted %v", operation, f, w.deletes)
+		}
 	}
 }
