@@ -135,6 +135,7 @@ func runController(ctx context.Context, a *access, o *controllerOptions) error {
 	}
 	wall := serverclock.New(clock.RealClock{})
 	own.Wrap(wall.Observe)
+	own.DisableCompression = true // the API server is near, and gzip was a quarter of the cost of a long list
 	roles := rolesOf(own, o.accountsIn)
 	mgr, err := o.manager(roles)
 	if err != nil {

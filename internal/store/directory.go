@@ -93,16 +93,16 @@ func (d directory) write(name string, file []byte) error {
 }
 
 func (d directory) list(ctx context.Context, _ string) ([]string, error) {
-	entries, err := abandonable(ctx, d, func() ([]os.DirEntry, error) {
-		entries, err := os.ReadDir(string(d))
-		d.removeAbandoned(entries)
-		return entries, err
+	return abandonable(ctx, d, func() ([]string, error) {
+		dir, err := os.OpenFile(string(d), os.O_RDONLY|syscall.O_NONBLOCK, 0) // a pipe in its place must not block
+		if err != nil {
+			return nil, err
+		}
+		defer dir.Close()
+		names, err := dir.Readdirnames(0) // os.ReadDir would sort the files of all plans
+		d.removeAbandoned(names)
+		return names, err
 	})
-	var names []string
-	for _, entry := range entries {
-		names = append(names, entry.Name())
-	}
-	return names, err
 }
 
 // temporaryName matches the files that write renames, and abandonedAfter is much longer than that takes.
@@ -111,13 +111,13 @@ var temporaryName = regexp.MustCompile(`^\.next-\d+$`)
 const abandonedAfter = time.Hour
 
 // removeAbandoned removes the temporary files of processes that were killed, if this one may.
-func (d directory) removeAbandoned(entries []os.DirEntry) {
-	for _, entry := range entries {
-		if !temporaryName.MatchString(entry.Name()) {
+func (d directory) removeAbandoned(names []string) {
+	for _, name := range names {
+		if !temporaryName.MatchString(name) {
 			continue
 		}
-		if info, err := entry.Info(); err == nil && time.Since(info.ModTime()) > abandonedAfter {
-			_ = os.Remove(d.address(entry.Name()))
+		if info, err := os.Lstat(d.address(name)); err == nil && time.Since(info.ModTime()) > abandonedAfter {
+			_ = os.Remove(d.address(name))
 		}
 	}
 }
