@@ -264,12 +264,12 @@ func TestExtendedLargePlanHoldsUpNoOther(t *testing.T) {
 	w.must(err)
 	w.controller()
 	w.must(w.Request(w.ctx, Name(0), "large", v1alpha1.OperationRebuild))
-	large := w.await("large", 1, func(run *v1alpha1.RecoveryRun) bool { return run.Status.Pinned != nil && run.Status.Waiting != nil })
+	large := w.await("large", 1, waitsFor("kustomize build"))
 	for i := 1; i < plans; i++ {
 		w.must(w.Request(w.ctx, Name(i), "small", v1alpha1.OperationRebuild))
 	}
 	w.await("small", plans-1, finished)
-	if why := w.why(large[0].Name); !strings.Contains(why, "Preflight") || !strings.Contains(why, "render") {
+	if why := w.why(large[0].Name); !strings.Contains(why, overlay) || !strings.Contains(why, "50000 objects") {
 		t.Errorf("refloat why says %s", why)
 	}
 }

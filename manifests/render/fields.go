@@ -110,7 +110,7 @@ func (s *survey) base(ctx context.Context, k *kustomization, dir, name string, n
 		s.directory(ctx, target, at, forConfigs)
 		return
 	}
-	s.configs[target] = s.configs[target] || forConfigs
+	s.configs[target], s.files[dir] = s.configs[target] || forConfigs, append(s.files[dir], target)
 	if !s.listed[target] {
 		s.listed[target] = true
 		s.resources = append(s.resources, target)

@@ -86,10 +86,13 @@ func (r *renderer) built(ctx context.Context, pre *survey, dir string) ([]manife
 // kustomize build runs until it ends or reads another file, which fails. It keeps its turn until
 // then, so that such builds cannot pile up.
 func (r *renderer) build(ctx context.Context, pre *survey, dir string) (resmap.ResMap, error) {
-	turn, err := builds.begin(ctx, pre.customSchema, pre.large())
+	size := pre.size()
+	turn, err := builds.begin(ctx, pre.customSchema, size >= largeBuild)
 	if err != nil {
 		return nil, fmt.Errorf("waiting for another kustomize build to end: %w", context.Cause(ctx))
 	}
+	build, end := announce(ctx, pre.root, size)
+	defer end()
 	files := &jail{ctx: ctx, r: r, overlay: pre.overlay, turns: maps.Clone(pre.charts.turns), abridged: pre.abridged}
 	type outcome struct {
 		built resmap.ResMap
@@ -114,14 +117,14 @@ func (r *renderer) build(ctx context.Context, pre *survey, dir string) (resmap.R
 	select {
 	case o := <-done:
 		if o.err != nil && ctx.Err() != nil {
-			return nil, fmt.Errorf("%s: kustomize build: %w", pre.root, context.Cause(ctx))
+			return nil, fmt.Errorf("%s: %w", build, context.Cause(ctx))
 		}
 		if o.err != nil {
 			return nil, inputErrorf(pre.root, 0, "kustomize build failed: %s", kustomizeReason(outOfJail(o.err.Error())))
 		}
 		return o.built, nil
 	case <-ctx.Done():
-		return nil, fmt.Errorf("%s: kustomize build: %w", pre.root, context.Cause(ctx))
+		return nil, fmt.Errorf("%s: %w", build, context.Cause(ctx))
 	}
 }
 

@@ -2,10 +2,13 @@ package render
 
 import (
 	"context"
+	"errors"
+	"fmt"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"golang.org/x/sync/errgroup"
 )
@@ -119,5 +122,45 @@ func TestLargeBuildDoesNotHoldUpOthers(t *testing.T) {
 	defer giveUp()
 	if _, err := builds.begin(OnQueue(ctx, func(by int) { changes = append(changes, by); giveUp() }), false, true); err == nil || !slices.Equal(changes, []int{1, -1}) {
 		t.Errorf("a second large build reported %v about its wait, and got %v", changes, err)
+	}
+}
+
+// TestBaseCountsForEachOverlay has a build that is large only because of its references. A failover passes the queue.
+func TestBaseCountsForEachOverlay(t *testing.T) {
+	end, err := builds.begin(t.Context(), false, true)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer end()
+	f := files{"base/kustomization.yaml": "resources: [a.yaml]\n", "kustomization.yaml": "resources:\n"}
+	for i := range 50 {
+		f["base/a.yaml"] += "---\n" + cm(fmt.Sprint("c", i))
+		f["kustomization.yaml"] += fmt.Sprintf("- t%d\n", i)
+		f[fmt.Sprintf("t%d/kustomization.yaml", i)] = fmt.Sprintf("namespace: t%d\nresources: [../base]\n", i)
+	}
+	for _, urgent := range []bool{false, true} {
+		ctx, giveUp := context.WithCancel(t.Context())
+		want := "waiting for another kustomize build"
+		if urgent {
+			ctx, want = Urgent(ctx), "kustomization.yaml: kustomize build of 2500 objects (split it"
+		}
+		ctx = OnLarge(OnQueue(ctx, func(int) { giveUp() }), func(string) func() { giveUp(); return func() {} })
+		if _, err := Render(ctx, f.snapshot(), nil, Options{}); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("got %v, want %q", err, want)
+		}
+		giveUp()
+	}
+}
+
+func TestWaitForABuildWithItsOwnSchemaIsReported(t *testing.T) {
+	end, err := builds.begin(t.Context(), true, false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer end()
+	ctx, giveUp := context.WithTimeout(t.Context(), time.Minute)
+	defer giveUp()
+	if _, err := builds.begin(OnQueue(ctx, func(int) { giveUp() }), false, false); !errors.Is(err, context.Canceled) {
+		t.Errorf("a small build did not report its wait, and got %v", err)
 	}
 }

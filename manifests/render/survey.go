@@ -48,6 +48,7 @@ type survey struct {
 
 	visited   map[string]bool
 	names     map[string][]string // directories that each directory names, including duplicates
+	files     map[string][]string // resource files that each directory names
 	resources []string            // resource files without duplicates
 	listed    map[string]bool     // the files in resources
 	configs   map[string]bool     // configuration files of transformers and similar plugins
@@ -61,7 +62,7 @@ func (r *renderer) survey(ctx context.Context, unit, dir string) (*survey, error
 	s := &survey{
 		r: r, unit: unit, dir: dir,
 		overlay: map[string][]byte{}, fetched: map[string]string{}, inflated: map[string]map[string]manifests.Object{}, lines: map[string]outline{},
-		visited: map[string]bool{}, names: map[string][]string{}, listed: map[string]bool{}, configs: map[string]bool{},
+		visited: map[string]bool{}, names: map[string][]string{}, files: map[string][]string{}, listed: map[string]bool{}, configs: map[string]bool{},
 		abridged: map[string][]byte{}, schemas: map[string]any{},
 	}
 	s.directory(ctx, dir, place{file: dir}, false)

@@ -24,8 +24,8 @@ import (
 )
 
 func (r *Reconciler) beginPreflight(run *v1alpha1.RecoveryRun) {
-	r.work.Begin(work.PhaseKey(run.UID, v1alpha1.PhasePreflight), client.ObjectKeyFromObject(run), func(ctx context.Context, tell func(work.Progress)) (any, error) {
-		return packed(r.checker.Check(pausedInQueue(ctx, tell), run))
+	r.beginRendering(work.PhaseKey(run.UID, v1alpha1.PhasePreflight), run, func(ctx context.Context) (any, error) {
+		return packed(r.checker.Check(ctx, run))
 	})
 }
 
@@ -212,8 +212,8 @@ func deletedOne(run *v1alpha1.RecoveryRun) bool {
 // beginPrepare renders the pinned commit again, after a restart. The next observation shows whether
 // the result differs.
 func (r *Reconciler) beginPrepare(run *v1alpha1.RecoveryRun) {
-	r.work.Begin(work.RenderKey(run.UID), client.ObjectKeyFromObject(run), func(ctx context.Context, tell func(work.Progress)) (any, error) {
-		m, err := r.renderer.Render(pausedInQueue(ctx, tell), run, run.Status.Pinned.Commit)
+	r.beginRendering(work.RenderKey(run.UID), run, func(ctx context.Context) (any, error) {
+		m, err := r.renderer.Render(ctx, run, run.Status.Pinned.Commit)
 		if errors.Is(err, helm.ErrLimit) || err != nil && deletedOne(run) {
 			// The same commit was rendered before, so the error may pass, and the cluster must come
 			// back: try again until the phase times out.

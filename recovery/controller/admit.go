@@ -2,9 +2,11 @@ package controller
 
 import (
 	"context"
+	"slices"
 	"sync"
 
 	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests/render"
@@ -17,6 +19,8 @@ import (
 const (
 	// toRender is for manifests whose size is not known yet.
 	toRender = 24 << 20
+	// toQueue is for a build that waits for its turn. It has only the names of its objects.
+	toQueue = 2 << 20
 	// toConnect is for the connections and watches of a cluster.
 	toConnect = 2 << 20
 	// toApply and toCompare are how often the objects are in memory. A comparison also reads them from the cluster,
@@ -45,19 +49,50 @@ func (r *Reconciler) admitted(keyOf func(recovery.Observation) work.Key, start a
 	}
 }
 
-// pausedInQueue returns a context for rendering. While a build waits for its turn, the limit of the phase is paused.
-func pausedInQueue(ctx context.Context, tell func(work.Progress)) context.Context {
-	var mu sync.Mutex
-	waiting := 0
-	return render.OnQueue(ctx, func(by int) {
-		mu.Lock()
-		defer mu.Unlock()
-		if waiting += by; waiting == 0 {
-			tell(work.Progress{})
-			return
+// beginRendering starts work that renders for a run. The run shows its large builds and its waits for them.
+func (r *Reconciler) beginRendering(key work.Key, run *v1alpha1.RecoveryRun, do func(context.Context) (any, error)) {
+	r.work.Begin(key, client.ObjectKeyFromObject(run), func(ctx context.Context, tell func(work.Progress)) (any, error) {
+		if work.RankOf(run) == work.Outage {
+			ctx = render.Urgent(ctx)
 		}
-		tell(work.Progress{Reason: v1alpha1.ReasonLargeBuild, Waiting: "its turn, because the controller builds one large kustomization at a time"})
+		b := &largeBuilds{tell: tell, resize: func(bytes int) { r.work.Resize(key, bytes) }}
+		return do(render.OnLarge(render.OnQueue(ctx, b.queue), b.begin))
 	})
+}
+
+// largeBuilds follows those of one run. While all of them wait for their turn, the limit of its phase is paused, and
+// others get most of its memory.
+type largeBuilds struct {
+	tell   func(work.Progress)
+	resize func(bytes int)
+
+	mu      sync.Mutex
+	waiting int
+	running []string
+}
+
+func (b *largeBuilds) queue(by int) { b.change(func() { b.waiting += by }) }
+
+func (b *largeBuilds) begin(build string) (end func()) {
+	b.change(func() { b.running = append(b.running, build) })
+	return func() {
+		b.change(func() { b.running = slices.DeleteFunc(b.running, func(other string) bool { return other == build }) })
+	}
+}
+
+func (b *largeBuilds) change(do func()) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	do()
+	progress, bytes := work.Progress{}, toRender
+	if len(b.running) > 0 {
+		progress.Waiting = b.running[0]
+	} else if b.waiting > 0 {
+		progress.Reason, progress.Waiting = v1alpha1.ReasonLargeBuild, "its turn, because the controller builds one large kustomization at a time"
+		bytes = toQueue
+	}
+	b.resize(bytes)
+	b.tell(progress)
 }
 
 func ofPhase(o recovery.Observation) work.Key {

@@ -96,7 +96,14 @@ func TestQueueOfLargeBuildsPausesThePreflight(t *testing.T) {
 			if w.step("run"); !waitsFor(v1alpha1.ReasonLargeBuild)(w.run("run")) {
 				t.Errorf("the run has %+v", w.run("run").Status)
 			}
+			for _, other := range []string{"a", "b"} {
+				if !w.r.work.Admit(work.Key{What: other}, w.run("run"), toRender-toQueue) {
+					t.Error("the run keeps its memory while it waits")
+				}
+			}
+			w.r.work.Drop("")
 		})
+		o.Memory = 2 * toRender
 		o.Engine = queuing{w.engine, func(context.Context) { anHour() }}
 	}
 	w.replace()

@@ -134,6 +134,16 @@ func (w *Pool) Admit(key Key, run *v1alpha1.RecoveryRun, bytes int) bool {
 	return d.admitted
 }
 
+// Resize changes the estimate of work that was admitted. The work goes on even if that exceeds the budget.
+func (w *Pool) Resize(key Key, bytes int) {
+	w.mu.Lock()
+	if d := w.demands[key]; d != nil && d.used {
+		d.bytes = min(bytes, w.Budget/2)
+	}
+	w.mu.Unlock()
+	w.readmit(nil)
+}
+
 // Decline gives back the memory that a run was granted and has not used, and its places in the queue. It is for a run
 // that waits for something else now.
 func (w *Pool) Decline(run types.UID) {
