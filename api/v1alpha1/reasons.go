@@ -236,8 +236,8 @@ const (
 	// ReasonNoMemory means that the run waits until others need less of the controller's memory. The limit of its
 	// phase is paused.
 	ReasonNoMemory = "NoMemory"
-	// ReasonLargeBuild means that the run waits for the build of another large kustomization. The limit of its phase
-	// is paused.
+	// ReasonLargeBuild means that the run waits for the build of another kustomization that is large or has its own
+	// OpenAPI schema. The limit of its phase is paused.
 	ReasonLargeBuild = "LargeBuild"
 	// ReasonNoSlot means that a TeardownBudget has no free slot.
 	ReasonNoSlot = "NoSlot"

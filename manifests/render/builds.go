@@ -21,33 +21,103 @@ const (
 // builds gives builds their turns. kustomize keeps the OpenAPI schema in global variables, and loads it when a build
 // first needs it. So builds can run together only after the built-in schema was loaded, and one with a schema of its
 // own runs alone.
-var builds = &buildTurns{all: semaphore.NewWeighted(buildsAtOnce), large: semaphore.NewWeighted(1)}
+var builds = newBuildTurns()
 
 type buildTurns struct {
-	all, large *semaphore.Weighted
-	// loaded is true while kustomize has the built-in schema. Only a holder of all turns changes it.
+	// all has a turn for each build. A large one first needs the turn of large, or that of urgent.
+	all, large, urgent *semaphore.Weighted
+	// entry lets one build at a time ask for turns of all, and guards loaded.
+	entry *semaphore.Weighted
+	// loaded is true while kustomize has the built-in schema. Otherwise a build that runs has all turns.
 	loaded bool
 	// alone is true while a build with a schema of its own has all turns, or waits for them.
 	alone atomic.Bool
 }
 
+func newBuildTurns() *buildTurns {
+	one := func() *semaphore.Weighted { return semaphore.NewWeighted(1) }
+	return &buildTurns{all: semaphore.NewWeighted(buildsAtOnce), large: one(), urgent: one(), entry: one()}
+}
+
 // begin waits for a turn, which end gives back.
 func (b *buildTurns) begin(ctx context.Context, ownSchema, large bool) (end func(), err error) {
-	// One that runs alone also takes the turn of a large build, so that it holds up no others while it waits for one.
-	if !ownSchema && (!large || ctx.Value(urgentKey{}) != nil) {
-		return b.take(ctx, ownSchema, large)
+	switch {
+	case ownSchema: // it holds up no others while it waits for large builds
+		return holding(ctx, b.large, func() (func(), error) {
+			return holding(ctx, b.urgent, func() (func(), error) { return b.takeAll(ctx) })
+		})
+	case !large:
+		return b.take(ctx, false)
+	case IsUrgent(ctx):
+		return holding(ctx, b.urgent, func() (func(), error) { return b.take(ctx, true) })
 	}
-	if err := acquire(ctx, b.large, 1, true); err != nil {
+	return holding(ctx, b.large, func() (func(), error) { return b.take(ctx, true) })
+}
+
+// holding waits for the turn of a queue, and then for next. end gives both back.
+func holding(ctx context.Context, queue *semaphore.Weighted, next func() (func(), error)) (end func(), err error) {
+	if err := acquire(ctx, queue, 1, true); err != nil {
 		return nil, err
 	}
-	b.alone.Store(ownSchema)
-	leave := func() { b.alone.Store(false); b.large.Release(1) }
-	release, err := b.take(ctx, ownSchema, true)
+	release, err := next()
 	if err != nil {
-		leave()
+		queue.Release(1)
 		return nil, err
 	}
-	return func() { release(); leave() }, nil
+	return func() { release(); queue.Release(1) }, nil
+}
+
+// acquire waits for turns. It reports the wait if that can be long.
+func acquire(ctx context.Context, of *semaphore.Weighted, turns int64, long bool) error {
+	if of.TryAcquire(turns) {
+		return nil
+	}
+	if long {
+		defer Queued(ctx)()
+	}
+	return of.Acquire(ctx, turns)
+}
+
+// take waits for the turn of a build with the built-in schema.
+func (b *buildTurns) take(ctx context.Context, large bool) (end func(), err error) {
+	if err := acquire(ctx, b.entry, 1, b.alone.Load()); err != nil {
+		return nil, err
+	}
+	defer b.entry.Release(1)
+	one := func() { b.all.Release(1) }
+	if b.loaded {
+		return one, b.all.Acquire(ctx, 1)
+	}
+	if !large && b.all.TryAcquire(buildsAtOnce) { // loading takes longer than most builds, and many do not need it
+		return func() { b.all.Release(buildsAtOnce) }, nil
+	}
+	if err := acquire(ctx, b.all, buildsAtOnce, b.alone.Load()); err != nil {
+		return nil, err
+	}
+	openapi.Schema()
+	b.loaded = true
+	b.all.Release(buildsAtOnce - 1)
+	return one, nil
+}
+
+// takeAll waits for the turn of a build with a schema of its own.
+func (b *buildTurns) takeAll(ctx context.Context) (end func(), err error) {
+	b.alone.Store(true)
+	if err = b.entry.Acquire(ctx, 1); err == nil {
+		defer b.entry.Release(1)
+		err = b.all.Acquire(ctx, buildsAtOnce)
+	}
+	if err != nil {
+		b.alone.Store(false)
+		return nil, err
+	}
+	b.loaded = false
+	openapi.ResetOpenAPI()
+	return func() {
+		openapi.ResetOpenAPI() // a schema that was left behind would silently change how later builds merge lists
+		b.alone.Store(false)
+		b.all.Release(buildsAtOnce)
+	}, nil
 }
 
 type (
@@ -56,11 +126,14 @@ type (
 	onQueueKey struct{}
 )
 
-// Urgent returns a context whose large builds do not wait for other large builds.
+// Urgent returns a context whose large builds wait only for other urgent ones.
 func Urgent(ctx context.Context) context.Context { return context.WithValue(ctx, urgentKey{}, true) }
 
-// OnLarge returns a context whose renderings call begins with a description of each large build, and end when it is over.
-// Calls can be concurrent.
+// IsUrgent reports whether a context comes from Urgent.
+func IsUrgent(ctx context.Context) bool { return ctx.Value(urgentKey{}) != nil }
+
+// OnLarge returns a context whose renderings call begins with a description of each large build, before it waits for its
+// turn, and end when it is over. Calls can be concurrent.
 func OnLarge(ctx context.Context, begins func(build string) (end func())) context.Context {
 	return context.WithValue(ctx, onLargeKey{}, begins)
 }
@@ -82,48 +155,6 @@ func Queued(ctx context.Context) (end func()) {
 	}
 	changed(1)
 	return func() { changed(-1) }
-}
-
-// acquire waits for turns. It reports the wait if that can be long.
-func acquire(ctx context.Context, of *semaphore.Weighted, turns int64, long bool) error {
-	if of.TryAcquire(turns) {
-		return nil
-	}
-	if long {
-		defer Queued(ctx)()
-	}
-	return of.Acquire(ctx, turns)
-}
-
-func (b *buildTurns) take(ctx context.Context, ownSchema, share bool) (end func(), err error) {
-	one, all := func() { b.all.Release(1) }, func() { b.all.Release(buildsAtOnce) }
-	if !ownSchema {
-		if !b.all.TryAcquire(1) {
-			if share, err = true, acquire(ctx, b.all, 1, b.alone.Load()); err != nil {
-				return nil, err
-			}
-		}
-		if b.loaded {
-			return one, nil
-		}
-		one()
-	}
-	if err := acquire(ctx, b.all, buildsAtOnce, !ownSchema && b.alone.Load()); err != nil {
-		return nil, err
-	}
-	switch {
-	case ownSchema:
-		b.loaded = false
-		openapi.ResetOpenAPI()
-		// A schema that was left behind would silently change how later builds merge lists.
-		return func() { openapi.ResetOpenAPI(); all() }, nil
-	case !share && !b.loaded: // loading takes longer than most builds, and many do not need it
-		return all, nil
-	}
-	openapi.Schema()
-	b.loaded = true
-	b.all.Release(buildsAtOnce - 1)
-	return one, nil
 }
 
 // size returns how many objects a build has. kustomize builds a directory again for each reference to it.
@@ -150,11 +181,10 @@ func (s *survey) sizeOf(name string, known map[string]int) int {
 
 // announce describes a build, and reports a large one to the function of OnLarge.
 func announce(ctx context.Context, root string, size int) (build string, end func()) {
-	build, end = root+": kustomize build", func() {}
 	if size < largeBuild {
-		return build, end
+		return root + ": kustomize build", func() {}
 	}
-	build += fmt.Sprintf(" of %d objects (split it, because twice as many take four times as long)", size)
+	build, end = fmt.Sprintf("the kustomize build of %s (%d objects; split it to make it faster)", root, size), func() {}
 	if begins, ok := ctx.Value(onLargeKey{}).(func(string) func()); ok {
 		end = begins(build)
 	}

@@ -87,12 +87,12 @@ func (r *renderer) built(ctx context.Context, pre *survey, dir string) ([]manife
 // then, so that such builds cannot pile up.
 func (r *renderer) build(ctx context.Context, pre *survey, dir string) (resmap.ResMap, error) {
 	size := pre.size()
+	build, end := announce(ctx, pre.root, size)
+	defer end()
 	turn, err := builds.begin(ctx, pre.customSchema, size >= largeBuild)
 	if err != nil {
 		return nil, fmt.Errorf("waiting for another kustomize build to end: %w", context.Cause(ctx))
 	}
-	build, end := announce(ctx, pre.root, size)
-	defer end()
 	files := &jail{ctx: ctx, r: r, overlay: pre.overlay, turns: maps.Clone(pre.charts.turns), abridged: pre.abridged}
 	type outcome struct {
 		built resmap.ResMap

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -136,17 +137,17 @@ func TestBaseCountsForEachOverlay(t *testing.T) {
 	for i := range 50 {
 		f["base/a.yaml"] += "---\n" + cm(fmt.Sprint("c", i))
 		f["kustomization.yaml"] += fmt.Sprintf("- t%d\n", i)
-		f[fmt.Sprintf("t%d/kustomization.yaml", i)] = fmt.Sprintf("namespace: t%d\nresources: [../base]\n", i)
+		f[fmt.Sprintf("t%d/kustomization.yaml", i)] = "resources: [../base]\n" // the duplicates end the build early
 	}
 	for _, urgent := range []bool{false, true} {
 		ctx, giveUp := context.WithCancel(t.Context())
-		want := "waiting for another kustomize build"
 		if urgent {
-			ctx, want = Urgent(ctx), "kustomization.yaml: kustomize build of 2500 objects (split it"
+			ctx = Urgent(ctx)
 		}
-		ctx = OnLarge(OnQueue(ctx, func(int) { giveUp() }), func(string) func() { giveUp(); return func() {} })
-		if _, err := Render(ctx, f.snapshot(), nil, Options{}); err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("got %v, want %q", err, want)
+		announced := ""
+		ctx = OnLarge(OnQueue(ctx, func(int) { giveUp() }), func(build string) func() { announced = build; return func() {} })
+		if _, err := Render(ctx, f.snapshot(), nil, Options{}); strings.Contains(fmt.Sprint(err), "kustomize build failed") != urgent || !strings.Contains(announced, "kustomization.yaml (2500 objects") {
+			t.Errorf("urgent is %t: got %v after %q", urgent, err, announced)
 		}
 		giveUp()
 	}
@@ -163,4 +164,20 @@ func TestWaitForABuildWithItsOwnSchemaIsReported(t *testing.T) {
 	if _, err := builds.begin(OnQueue(ctx, func(int) { giveUp() }), false, false); !errors.Is(err, context.Canceled) {
 		t.Errorf("a small build did not report its wait, and got %v", err)
 	}
+}
+
+// TestSmallBuildPassesTheOneThatLoadsTheSchema has a large and a small build that wait for the first one of a process.
+func TestSmallBuildPassesTheOneThatLoadsTheSchema(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		b, began := newBuildTurns(), make(chan bool, 2)
+		end, _ := b.begin(t.Context(), false, false)
+		for _, large := range []bool{true, false} {
+			go func() { _, err := b.begin(t.Context(), false, large); began <- err == nil }()
+			synctest.Wait()
+		}
+		end()
+		if synctest.Wait(); len(began) != 2 {
+			t.Error("the small build waits for the end of the large one")
+		}
+	})
 }

@@ -19,7 +19,7 @@ import (
 const (
 	// toRender is for manifests whose size is not known yet.
 	toRender = 24 << 20
-	// toQueue is for a build that waits for its turn. It has only the names of its objects.
+	// toQueue is for a large build that waits for its turn. kustomize has not read its objects yet.
 	toQueue = 2 << 20
 	// toConnect is for the connections and watches of a cluster.
 	toConnect = 2 << 20
@@ -60,23 +60,23 @@ func (r *Reconciler) beginRendering(key work.Key, run *v1alpha1.RecoveryRun, do 
 	})
 }
 
-// largeBuilds follows those of one run. While all of them wait for their turn, the limit of its phase is paused, and
-// others get most of its memory.
+// largeBuilds follows the large builds of one run. While they all wait for their turn, the limit of its phase is paused,
+// and others get most of its memory.
 type largeBuilds struct {
 	tell   func(work.Progress)
 	resize func(bytes int)
 
 	mu      sync.Mutex
 	waiting int
-	running []string
+	begun   []string
 }
 
 func (b *largeBuilds) queue(by int) { b.change(func() { b.waiting += by }) }
 
 func (b *largeBuilds) begin(build string) (end func()) {
-	b.change(func() { b.running = append(b.running, build) })
+	b.change(func() { b.begun = append(b.begun, build) })
 	return func() {
-		b.change(func() { b.running = slices.DeleteFunc(b.running, func(other string) bool { return other == build }) })
+		b.change(func() { b.begun = slices.DeleteFunc(b.begun, func(other string) bool { return other == build }) })
 	}
 }
 
@@ -85,11 +85,14 @@ func (b *largeBuilds) change(do func()) {
 	defer b.mu.Unlock()
 	do()
 	progress, bytes := work.Progress{}, toRender
-	if len(b.running) > 0 {
-		progress.Waiting = b.running[0]
-	} else if b.waiting > 0 {
-		progress.Reason, progress.Waiting = v1alpha1.ReasonLargeBuild, "its turn, because the controller builds one large kustomization at a time"
-		bytes = toQueue
+	switch {
+	case len(b.begun) > b.waiting:
+		progress.Waiting = b.begun[0]
+	case len(b.begun) > 0:
+		bytes = toQueue // small builds keep theirs, because they would all need it again at once
+		fallthrough
+	case b.waiting > 0:
+		progress.Reason, progress.Waiting = v1alpha1.ReasonLargeBuild, "its turn after a kustomization that is large or has its own OpenAPI schema"
 	}
 	b.resize(bytes)
 	b.tell(progress)

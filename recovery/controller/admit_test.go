@@ -3,6 +3,7 @@ package controller
 import (
 	"context"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -96,14 +97,7 @@ func TestQueueOfLargeBuildsPausesThePreflight(t *testing.T) {
 			if w.step("run"); !waitsFor(v1alpha1.ReasonLargeBuild)(w.run("run")) {
 				t.Errorf("the run has %+v", w.run("run").Status)
 			}
-			for _, other := range []string{"a", "b"} {
-				if !w.r.work.Admit(work.Key{What: other}, w.run("run"), toRender-toQueue) {
-					t.Error("the run keeps its memory while it waits")
-				}
-			}
-			w.r.work.Drop("")
 		})
-		o.Memory = 2 * toRender
 		o.Engine = queuing{w.engine, func(context.Context) { anHour() }}
 	}
 	w.replace()
@@ -260,5 +254,55 @@ func TestWaitForAControllerPausesTheBackup(t *testing.T) {
 	})
 	if w.must(w.r.beginBackup(t.Context(), recovery.Observation{Run: run})); left < recovery.DefaultDataTimeout/2 {
 		t.Errorf("the backup has %s left", left)
+	}
+}
+
+func TestLargeBuildsOfARun(t *testing.T) {
+	var progress work.Progress
+	var bytes int
+	b := &largeBuilds{tell: func(p work.Progress) { progress = p }, resize: func(n int) { bytes = n }}
+	expect := func(when, reason, waiting string, want int) {
+		t.Helper()
+		if progress.Reason != reason || !strings.HasPrefix(progress.Waiting, waiting) || bytes != want {
+			t.Errorf("%s, the run has %+v and %d bytes", when, progress, bytes)
+		}
+	}
+	b.queue(1)
+	expect("while a small build waits", v1alpha1.ReasonLargeBuild, "its turn", toRender)
+	b.queue(-1)
+	end := b.begin("the first")
+	b.queue(1)
+	expect("while a large build waits", v1alpha1.ReasonLargeBuild, "its turn", toQueue)
+	b.queue(-1)
+	b.begin("the second")
+	b.queue(1)
+	expect("while it waits for its own build", "", "the first", toRender)
+	end()
+	b.queue(-1)
+	expect("after that", "", "the second", toRender)
+}
+
+func TestWorkThatShrinksLetsOthersIn(t *testing.T) {
+	w, run := newWorld(t), &v1alpha1.RecoveryRun{}
+	pool, first := w.r.work, work.Key{What: "first"}
+	pool.Budget = 100
+	pool.Admit(first, run, 50)
+	pool.Admit(work.Key{What: "second"}, run, 50)
+	pool.Begin(first, client.ObjectKey{}, func(context.Context, func(work.Progress)) (any, error) {
+		before := pool.Admit(work.Key{What: "third"}, run, 40)
+		if pool.Resize(first, 10); before || !pool.Admit(work.Key{What: "third"}, run, 40) {
+			t.Error("the third did not get the memory of the first")
+		}
+		return nil, nil
+	})
+}
+
+func TestOnlyAnOutageRendersUrgently(t *testing.T) {
+	for _, operation := range []v1alpha1.Operation{v1alpha1.OperationRebuild, v1alpha1.OperationFailover} {
+		run, urgent := &v1alpha1.RecoveryRun{Spec: v1alpha1.RecoveryRunSpec{Operation: operation}}, false
+		newWorld(t).r.beginRendering(work.Key{}, run, func(ctx context.Context) (any, error) { urgent = render.IsUrgent(ctx); return nil, nil })
+		if urgent != (operation == v1alpha1.OperationFailover) {
+			t.Errorf("for a %s, urgent is %t", operation, urgent)
+		}
 	}
 }

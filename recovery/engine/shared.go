@@ -59,7 +59,9 @@ func (s *sharing) expand(ctx context.Context, of sharedKey, do func(context.Cont
 		if own != nil {
 			return s.lead(ctx, of, own, do)
 		}
-		if err := other.await(ctx); err != nil {
+		if err := other.await(ctx); errors.Is(err, errQueued) {
+			return do(ctx)
+		} else if err != nil {
 			return nil, err
 		}
 		switch {
@@ -72,12 +74,17 @@ func (s *sharing) expand(ctx context.Context, of sharedKey, do func(context.Cont
 	}
 }
 
-// await waits for the end of the rendering. If that has to queue, so does the caller.
+var errQueued = errors.New("the rendering waits for a large build")
+
+// await waits for the end of the rendering. If that has to queue, so does the caller, unless it is urgent.
 func (c *coming) await(ctx context.Context) error {
 	select {
 	case <-ctx.Done():
 	case <-c.done:
 	case <-c.queued:
+		if render.IsUrgent(ctx) {
+			return errQueued
+		}
 		defer render.Queued(ctx)()
 	}
 	select {

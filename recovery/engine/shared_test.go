@@ -124,6 +124,8 @@ func TestRunsThatShareARenderingShareItsQueue(t *testing.T) {
 			}()
 		}
 		synctest.Wait()
+		// An urgent caller would block forever if it joined them.
+		_, _ = s.expand(render.Urgent(ctx), sharedKey{}, func(context.Context) (*gitops.Result, error) { return &gitops.Result{}, nil })
 		before := waiting.Load()
 		close(turn)
 		if synctest.Wait(); before != 3 || waiting.Load() != 0 {

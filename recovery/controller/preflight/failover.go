@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
@@ -233,7 +234,7 @@ func (c *Checker) OutgoingManifests(ctx context.Context, run *v1alpha1.RecoveryR
 	if f == nil || sameState(plan, f.FromPlan, incoming.Rendered) && (plan.Data == nil) == (f.FromPlan.Data == nil) {
 		return incoming, nil
 	}
-	return c.renderOld(ctx, run)
+	return c.renderOld(render.Urgent(ctx), run)
 }
 
 // renderOld renders the plan of the old cluster. A run that does without Git does so for this plan, too, if

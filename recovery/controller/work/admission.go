@@ -134,7 +134,7 @@ func (w *Pool) Admit(key Key, run *v1alpha1.RecoveryRun, bytes int) bool {
 	return d.admitted
 }
 
-// Resize changes the estimate of work that was admitted. The work goes on even if that exceeds the budget.
+// Resize changes the estimate of work that was admitted. The work continues even if that exceeds the budget.
 func (w *Pool) Resize(key Key, bytes int) {
 	w.mu.Lock()
 	if d := w.demands[key]; d != nil && d.used {

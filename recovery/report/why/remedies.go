@@ -262,7 +262,7 @@ func (by adviser) aboutWait(run *v1alpha1.RecoveryRun, reason string) []string {
 	case v1alpha1.ReasonNoMemory:
 		return []string{"wait: this time does not count against a limit", "for more runs at a time, raise the memory limit of the controller, or add shards"}
 	case v1alpha1.ReasonLargeBuild:
-		return []string{"wait: this time does not count against a limit", "split kustomizations with 2,000 objects or more, or add shards"}
+		return []string{"wait: this time does not count against a limit", "split kustomizations with 2,000 objects or more, remove the field openapi from others, or add shards"}
 	case v1alpha1.ReasonNoSlot:
 		return []string{"see which runs have the slots: " + by.refloat("get", "budgets"), "or change the budget: spec.maxPerHour, maxDown and waitFor"}
 	case v1alpha1.ReasonReleasing:
