@@ -76,7 +76,10 @@ func (b *largeBuilds) queue(by int) { b.change(func() { b.waiting += by }) }
 func (b *largeBuilds) begin(build string) (end func()) {
 	b.change(func() { b.begun = append(b.begun, build) })
 	return func() {
-		b.change(func() { b.begun = slices.DeleteFunc(b.begun, func(other string) bool { return other == build }) })
+		b.change(func() {
+			i := slices.Index(b.begun, build) // only one, because a run can build a kustomization twice
+			b.begun = slices.Delete(b.begun, i, i+1)
+		})
 	}
 }
 

@@ -280,6 +280,8 @@ func TestLargeBuildsOfARun(t *testing.T) {
 	end()
 	b.queue(-1)
 	expect("after that", "", "the second", toRender)
+	b.begin("the second")()
+	expect("after another build of the same kustomization", "", "the second", toRender)
 }
 
 func TestWorkThatShrinksLetsOthersIn(t *testing.T) {
