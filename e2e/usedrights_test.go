@@ -116,6 +116,9 @@ func TestExtendedAllRightsAreUsed(t *testing.T) {
 		if absent[r.group] != "" || absent[r.resource] != "" {
 			continue
 		}
+		if r.account == deploy.Destroyer && r.verb == "watch" { // it replaces long lists; see TestCatchingUpEqualsAList
+			continue
+		}
 		if reason := unusedRights[r.String()]; !used[r.String()] && reason == "" {
 			t.Errorf("nothing used the right %q", r)
 		}

@@ -35,11 +35,11 @@ metadata:
 rules:
   - apiGroups: [infrastructure.cluster.x-k8s.io, controlplane.cluster.x-k8s.io, bootstrap.cluster.x-k8s.io]
     resources: ["*"]
-    verbs: [list, delete]
+    verbs: [list, watch, delete]
   - apiGroups: [addons.cluster.x-k8s.io, ipam.cluster.x-k8s.io]
     resources: ["*"]
-    verbs: [list, delete]
+    verbs: [list, watch, delete]
   # The inventories of clusterctl and of the Cluster API operator.
   - apiGroups: [clusterctl.cluster.x-k8s.io, operator.cluster.x-k8s.io]
     resources: ["*"]
-    verbs: [list]
+    verbs: [list, watch]

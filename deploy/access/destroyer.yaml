@@ -1,5 +1,6 @@
 # Only the destroyer can delete a Cluster and the leftovers of an interrupted creation. It also
-# lists what a deletion leaves behind.
+# lists what a deletion leaves behind. In a large namespace, it watches for the changes since its last
+# list. Without that right, it lists all objects again.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: {name: refloat-destroyer}
@@ -7,19 +8,19 @@ rules:
   # Patched with the name of the run right before the deletion.
   - apiGroups: [cluster.x-k8s.io]
     resources: [clusters]
-    verbs: [list, patch, delete]
+    verbs: [list, watch, patch, delete]
   - apiGroups: [cluster.x-k8s.io]
     resources: [clusterclasses, machinedeployments, machinedrainrules, machinehealthchecks, machinepools, machines, machinesets]
-    verbs: [list, delete]
+    verbs: [list, watch, delete]
   # Leftovers have a label with the name of the cluster, so a list is needed to find them.
   # Refloat only requests metadata, but RBAC cannot express that.
   - apiGroups: [""]
     resources: [secrets, configmaps]
-    verbs: [list, delete]
+    verbs: [list, watch, delete]
   # A Metal3 address pool that names a Cluster is deleted with it, so Refloat then refuses the deletion.
   - apiGroups: [ipam.metal3.io]
     resources: [ippools]
-    verbs: [list]
+    verbs: [list, watch]
 ---
 # To find the kinds of Cluster API.
 apiVersion: rbac.authorization.k8s.io/v1

@@ -113,7 +113,7 @@ const abandonedAfter = time.Hour
 // removeAbandoned removes the temporary files of processes that were killed, if this one may.
 func (d directory) removeAbandoned(names []string) {
 	for _, name := range names {
-		if !temporaryName.MatchString(name) {
+		if name[0] != '.' || !temporaryName.MatchString(name) { // the expression is slow for thousands of files
 			continue
 		}
 		if info, err := os.Lstat(d.address(name)); err == nil && time.Since(info.ModTime()) > abandonedAfter {

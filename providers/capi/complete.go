@@ -92,11 +92,11 @@ func (m *Manifests) neededBy(src Source) (keys []objectKey) {
 // as "Kind name". A rebuilt cluster would not have them.
 func (c *Clusters) NotInPath(ctx context.Context, m *Manifests) (missing []string, err error) {
 	for _, kind := range []string{"MachineDeployment", "MachinePool", "MachineHealthCheck"} {
-		list, err := c.sharedKind(ctx, clusterv1.GroupVersion.WithKind(kind), m.Namespace)
+		list, err := c.metadataOfKind(ctx, clusterv1.GroupVersion.WithKind(kind), m.Namespace)
 		if err != nil {
 			return nil, err
 		}
-		for _, o := range list.Items {
+		for _, o := range list {
 			if o.Labels[clusterv1.ClusterNameLabel] == m.Name && !hasKey(o.Labels, clusterv1.ClusterTopologyOwnedLabel) && !m.holds(kind, o.Name) {
 				missing = append(missing, kind+" "+o.Name)
 			}

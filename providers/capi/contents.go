@@ -89,8 +89,10 @@ func (c *Clusters) Contents(ctx context.Context, inc Incarnation) ([]Item, error
 	var found []*metav1.PartialObjectMetadata
 	line := c.lineage(inc)
 	for n, gvk := range kinds {
-		for i := range lists[n].Items {
-			if o := &lists[n].Items[i]; belongs(o, gvk, inc, wellKnown) {
+		for _, listed := range lists[n] {
+			if belongs(&listed.ObjectMeta, gvk, inc, wellKnown) {
+				o := &metav1.PartialObjectMetadata{ObjectMeta: listed.ObjectMeta}
+				o.SetGroupVersionKind(gvk)
 				items, found = append(items, itemOf(o, gvk)), append(found, o)
 				line.known[o.UID] = o
 			}
@@ -108,10 +110,6 @@ func (c *Clusters) Contents(ctx context.Context, inc Incarnation) ([]Item, error
 // listsAtOnce is the maximum number of parallel list requests.
 const listsAtOnce = 16
 
-// listPage is the number of objects per page. The limit also avoids a delay: after its start, an
-// API server answers a list without a limit with 429 until its cache is filled (KEP-4568).
-const listPage = 500
-
 // lister returns the client for objects of clusters. Only the Destroyer may list Secrets.
 func (c *Clusters) lister() client.Reader {
 	if c.Destroyer != nil {
@@ -121,39 +119,20 @@ func (c *Clusters) lister() client.Reader {
 }
 
 // listAll lists the metadata of every kind, in the order of kinds. The items must not be changed.
-func (c *Clusters) listAll(ctx context.Context, kinds []schema.GroupVersionKind, namespace string) ([]metav1.PartialObjectMetadataList, error) {
-	lists := make([]metav1.PartialObjectMetadataList, len(kinds))
+func (c *Clusters) listAll(ctx context.Context, kinds []schema.GroupVersionKind, namespace string) ([][]*object, error) {
+	lists := make([][]*object, len(kinds))
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(listsAtOnce)
 	for i, gvk := range kinds {
 		group.Go(func() (err error) {
-			lists[i], err = c.sharedKind(ctx, gvk, namespace)
+			lists[i], err = c.metadataOfKind(ctx, gvk, namespace)
 			return err
 		})
 	}
 	return lists, group.Wait()
 }
 
-// listKind lists the metadata of one kind. The list is empty if the kind was uninstalled meanwhile.
-func listKind(ctx context.Context, lister client.Reader, gvk schema.GroupVersionKind, namespace string) (all metav1.PartialObjectMetadataList, err error) {
-	for next := ""; ; {
-		page := metav1.PartialObjectMetadataList{}
-		page.SetGroupVersionKind(gvk)
-		err := lister.List(ctx, &page, client.InNamespace(namespace), client.Limit(listPage), client.Continue(next))
-		if meta.IsNoMatchError(err) || apierrors.IsNotFound(err) {
-			return metav1.PartialObjectMetadataList{}, nil
-		}
-		if err != nil {
-			return all, fmt.Errorf("list %s: %w", gvk.Kind, err)
-		}
-		all.Items = append(all.Items, page.Items...)
-		if next = page.Continue; next == "" {
-			return all, nil
-		}
-	}
-}
-
-func belongs(o *metav1.PartialObjectMetadata, gvk schema.GroupVersionKind, inc Incarnation, wellKnown map[string]bool) bool {
+func belongs(o *metav1.ObjectMeta, gvk schema.GroupVersionKind, inc Incarnation, wellKnown map[string]bool) bool {
 	if gvk.Kind == "Cluster" && gvk.Group == clusterv1.GroupVersion.Group {
 		return false
 	}

@@ -189,12 +189,16 @@ func (c *cascade) derived(o *object) bool {
 	return len(o.clusters()) > 0 || slices.ContainsFunc(o.OwnerReferences, func(ref metav1.OwnerReference) bool { return c.deleted[ref.UID] != nil })
 }
 
-// users returns, for each name that they refer to, the objects that stay and are not part of this
+// users returns, for the name of each deleted object, the objects that refer to it, stay and are not part of this
 // cluster. A drill's cluster is no user, because it is deleted anyway.
 func (c *cascade) users() map[objectName][]*object {
-	users := map[objectName][]*object{}
+	users, names := map[objectName][]*object{}, map[objectName]bool{}
+	for _, o := range c.deleted {
+		names[o.name()] = true
+	}
+	isDeleted := func(ref reference) bool { return names[ref.objectName] }
 	for _, o := range c.objects {
-		if len(o.references) == 0 || c.deleted[o.UID] != nil || c.orphaned(o) || slices.ContainsFunc(o.clusters(), func(of string) bool { return of == c.name || ThrowAway(of) }) {
+		if !slices.ContainsFunc(o.references, isDeleted) || c.deleted[o.UID] != nil || c.orphaned(o) || slices.ContainsFunc(o.clusters(), func(of string) bool { return of == c.name || ThrowAway(of) }) {
 			continue
 		}
 		for _, ref := range o.references {

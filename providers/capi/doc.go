@@ -84,7 +84,7 @@ type Clusters struct {
 	Records Records
 	// Shared belongs to Reader and Destroyer. It can be nil.
 	Shared *SharedReads
-	// Patient callers wait up to two seconds before a long list, so that more of them share it. Scheduled runs are patient.
+	// Patient callers wait a second or two for the changes of a long list, which saves the list. Scheduled runs are patient.
 	Patient bool
 	// Confirm is called between the proof of a deletion and its request, because the proof takes time. An error
 	// stops the deletion. It can be nil.

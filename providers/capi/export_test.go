@@ -1,6 +1,12 @@
 package capi
 
-import "k8s.io/client-go/rest"
+import (
+	"context"
+	"fmt"
+
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/client-go/rest"
+)
 
 // RightsDigest returns the digest in the annotation of a role's account.
 func RightsDigest(role Role) string { return roles[role].digest(role) }
@@ -12,3 +18,12 @@ func Unready(host string, err error) error { return unready(&rest.Config{Host: h
 var WhyNotReady = whyNotReady
 
 var AtWork = atWork
+
+// Listed describes the objects of a kind, as the proof of a deletion gets them.
+func (c *Clusters) Listed(ctx context.Context, kind schema.GroupVersionKind, namespace string, specs bool) (all []string, err error) {
+	objects, err := c.listShared(ctx, c.lister(), query{kind, namespace, specs})
+	for _, o := range objects {
+		all = append(all, fmt.Sprintln(o, o.UID, o.ResourceVersion, o.DeletionTimestamp, o.Labels, o.spec))
+	}
+	return all, err
+}

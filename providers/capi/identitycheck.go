@@ -171,9 +171,8 @@ func (c *Clusters) markedAs(ctx context.Context, inc Incarnation, kubeSystem typ
 
 func (c *Clusters) markedIn(ctx context.Context, namespace string, inc Incarnation, kubeSystem types.UID) (string, error) {
 	gvk := servedVersion(c.Client.RESTMapper()).WithKind(clusterKind.Kind)
-	list, err := c.sharedKindBy(notAdvisory(ctx), c.Reader, gvk, namespace)
-	for i := range list.Items {
-		o := &list.Items[i]
+	list, err := c.listShared(notAdvisory(ctx), c.Reader, query{kind: gvk, namespace: namespace})
+	for _, o := range list {
 		if bound, known := markOf(o.Annotations); known == kubeSystem && bound == o.UID && o.UID != inc.UID {
 			return o.Namespace + "/" + o.Name, nil
 		}

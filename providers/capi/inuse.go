@@ -24,8 +24,8 @@ var classKind = clusterv1.GroupVersion.WithKind("ClusterClass")
 func (c *Clusters) classesFree(ctx context.Context, line *lineage) error {
 	inc := line.inc
 	// Few clusters have a class of their own, and its users may be any of the Clusters.
-	classes, err := c.sharedKind(ctx, servedVersion(c.Client.RESTMapper()).WithKind(classKind.Kind), inc.Namespace)
-	if err == nil && !slices.ContainsFunc(classes.Items, func(class metav1.PartialObjectMetadata) bool { return belongs(&class, classKind, inc, nil) }) {
+	classes, err := c.metadataOfKind(ctx, servedVersion(c.Client.RESTMapper()).WithKind(classKind.Kind), inc.Namespace)
+	if err == nil && !slices.ContainsFunc(classes, func(class *object) bool { return belongs(&class.ObjectMeta, classKind, inc, nil) }) {
 		return nil
 	}
 	users, err := c.classUsers(ctx, inc)
@@ -36,7 +36,7 @@ func (c *Clusters) classesFree(ctx context.Context, line *lineage) error {
 		class := &metav1.PartialObjectMetadata{}
 		class.SetGroupVersionKind(classKind)
 		err := c.Reader.Get(ctx, types.NamespacedName{Namespace: inc.Namespace, Name: name}, class)
-		if apierrors.IsNotFound(err) || err == nil && !belongs(class, classKind, inc, nil) {
+		if apierrors.IsNotFound(err) || err == nil && !belongs(&class.ObjectMeta, classKind, inc, nil) {
 			continue
 		}
 		if err != nil {

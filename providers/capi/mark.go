@@ -82,8 +82,8 @@ func HandOverCommand(inc Incarnation, plan string) string {
 
 // OfPlan returns a Cluster of a namespace that names a plan and is not that of a drill; nil if there is none.
 func (c *Clusters) OfPlan(ctx context.Context, namespace, plan string) (*Incarnation, error) {
-	list, err := c.sharedKind(ctx, servedVersion(c.Client.RESTMapper()).WithKind(clusterKind.Kind), namespace)
-	for _, o := range list.Items {
+	list, err := c.metadataOfKind(ctx, servedVersion(c.Client.RESTMapper()).WithKind(clusterKind.Kind), namespace)
+	for _, o := range list {
 		if o.Annotations[AnnotationPlan] == plan && !ThrowAway(o.Name) && o.DeletionTimestamp == nil {
 			return &Incarnation{Namespace: namespace, Name: o.Name, UID: o.UID}, nil
 		}

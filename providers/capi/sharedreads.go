@@ -2,43 +2,41 @@ package capi
 
 import (
 	"context"
-	"sync"
+	"sync/atomic"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/refloat-dev/refloat/internal/memo"
 )
 
-// SharedReads lets callers that list the same kind at the same time share one request. The proof of a deletion reads a
-// whole namespace, so the work for a fleet would otherwise grow with the square of its size.
+// SharedReads lets callers that list the same kind at the same time share one request, and reads only the changes of a
+// long list. The proof of a deletion reads a whole namespace, so the work for a fleet would otherwise grow with the
+// square of its size.
 //
 // It is no cache: a caller gets only an answer to a request that began after its own call, which is as fresh as a
 // request of its own. The exception is a context of Advisory.
 type SharedReads struct {
-	turns memo.Locks[readKey]
-	last  *memo.Cache[readKey, sharedRead]
-	specs *memo.Cache[specKey, keptSpec]
-
-	mu sync.Mutex
+	turns memo.Locks[turnKey]
+	last  *memo.Cache[query, sharedRead]
 	// ticks orders calls and requests, because two can have the same time.
-	ticks uint64
+	ticks atomic.Uint64
 }
 
-type readKey struct {
-	kind         schema.GroupVersionKind
-	namespace    string
-	onlyMetadata bool
+// turnKey keeps a caller that lists from waiting behind one that catches up.
+type turnKey struct {
+	query
+	catchesUp bool
 }
 
 type sharedRead struct {
-	tick    uint64
-	at      time.Time
-	objects any
-	// count is the number of objects, and size estimates their bytes.
-	count, size int
+	listing
+	tick uint64
+	at   time.Time
+	// size estimates the bytes of the objects.
+	size int
 }
 
 // These estimate the bytes of one object.
@@ -46,18 +44,8 @@ const metadataSize, specSize = 1 << 10, 2 << 10
 
 // NewSharedReads returns SharedReads for one management cluster and one set of credentials.
 func NewSharedReads() *SharedReads {
-	const most = 64 << 20
-	return &SharedReads{
-		last:  memo.New[readKey]("lists", most, func(r sharedRead, _ bool) int { return r.size }),
-		specs: memo.New[specKey]("specs", most, func(keptSpec, bool) int { return specSize }),
-	}
-}
-
-func (s *SharedReads) tick() uint64 {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.ticks++
-	return s.ticks
+	const most = 128 << 20
+	return &SharedReads{last: memo.New[query]("lists", most, func(r sharedRead, _ bool) int { return r.size })}
 }
 
 type advisoryKey struct{}
@@ -76,88 +64,95 @@ func notAdvisory(ctx context.Context) context.Context {
 	return context.WithValue(ctx, advisoryKey{}, nil)
 }
 
-// turnPatience is how long a caller waits for the request of another, whose connection may hang.
-const turnPatience = 10 * time.Second
-
 const (
-	// longList is the number of objects from which a list costs much more than a request for one.
+	// turnPatience is how long a caller waits for the request of another, or for a watch. Their connection may hang.
+	turnPatience = 10 * time.Second
+	// longList is the number of objects from which a list costs more than the requests for its changes.
 	longList = 50
-	// gapPerObject and longestGap give the time between two long lists for patient callers.
-	gapPerObject, longestGap = 2 * time.Millisecond, 2 * time.Second
+	// changesLast is how long etcd keeps changes by default.
+	changesLast = 5 * time.Minute
 )
 
-// gather delays a patient caller after a long list, so that others can share its request. So the cost of such lists
-// follows the time that a fleet takes, and not the square of its size.
-func (c *Clusters) gather(ctx context.Context, last sharedRead) {
-	gap := min(time.Duration(last.count)*gapPerObject, longestGap)
-	left := min(gap-c.Clock.Since(last.at), gap) // the clock may have been set back
-	if patient := c.Patient || ctx.Value(advisoryKey{}) != nil; !patient || last.count < longList || left <= 0 {
-		return
-	}
-	select {
-	case <-time.After(spare(ctx, left)):
-	case <-ctx.Done(): // the request returns the error
-	}
+// worthCatchingUp reports whether a caller reads the changes since the last list. That takes about a second. So a
+// caller in a hurry does it only if a list needs several requests.
+func (c *Clusters) worthCatchingUp(ctx context.Context, last sharedRead) bool {
+	patient := c.Patient || ctx.Value(advisoryKey{}) != nil
+	long := len(last.objects) > listPage || patient && len(last.objects) >= longList
+	return long && c.Clock.Since(last.at).Abs() < changesLast
 }
 
-// spare shortens a wait, so that most of the time of ctx is left for a request of the caller's own.
-func spare(ctx context.Context, wait time.Duration) time.Duration {
+// withPatience limits a wait, so that most of the time of ctx is left for a list of the caller's own.
+func withPatience(ctx context.Context) (context.Context, context.CancelFunc) {
+	wait := turnPatience
 	if deadline, bounded := ctx.Deadline(); bounded {
-		return min(wait, time.Until(deadline)/4)
+		wait = min(wait, time.Until(deadline)/4)
 	}
-	return wait
+	return context.WithTimeout(ctx, wait)
 }
 
-// listShared returns the result of list, or of the same request by another caller. It must not be changed.
-func listShared[T any](ctx context.Context, c *Clusters, key readKey, list func() ([]T, error)) ([]T, error) {
+// metadataOfKind lists the metadata of one kind, without managedFields. The objects must not be changed.
+func (c *Clusters) metadataOfKind(ctx context.Context, gvk schema.GroupVersionKind, namespace string) ([]*object, error) {
+	return c.listShared(ctx, c.lister(), query{kind: gvk, namespace: namespace})
+}
+
+// listShared answers a query, possibly with the request of another caller. The objects must not be changed.
+func (c *Clusters) listShared(ctx context.Context, lister client.Reader, q query) ([]*object, error) {
+	alone := func() ([]*object, error) {
+		all, err := q.list(ctx, lister)
+		return all.objects, err
+	}
 	s := c.Shared
 	if s == nil {
-		return list()
+		return alone()
 	}
-	called := s.tick()
+	called := s.ticks.Add(1)
 	since, _ := ctx.Value(advisoryKey{}).(time.Time)
 	serves := func(r sharedRead) bool {
 		return r.tick > called || !since.IsZero() && r.at.After(since) && c.Clock.Since(r.at).Abs() < adviceLasts
 	}
-	if last, found := s.last.Get(key); found && serves(last) {
-		return last.objects.([]T), nil
-	} else if found {
-		c.gather(ctx, last)
+	last, _ := s.last.Get(q)
+	if serves(last) {
+		return last.objects, nil
 	}
-	bounded, cancel := context.WithTimeout(ctx, spare(ctx, turnPatience))
+	turn := turnKey{q, c.worthCatchingUp(ctx, last)}
+	bounded, cancel := withPatience(ctx)
 	defer cancel()
-	unlock, err := s.turns.Lock(bounded, key)
+	unlock, err := s.turns.Lock(bounded, turn)
 	if err != nil {
-		return list()
+		return alone()
 	}
 	defer unlock()
-	if last, found := s.last.Get(key); found && serves(last) {
-		return last.objects.([]T), nil
+	if last, _ = s.last.Get(q); serves(last) {
+		return last.objects, nil
 	}
-	began, now := s.tick(), c.Clock.Now()
-	objects, err := list()
+	if !turn.catchesUp {
+		last = sharedRead{}
+	}
+	next, err := c.readAgain(ctx, lister, q, last.listing)
 	if err == nil {
-		each := metadataSize
-		if !key.onlyMetadata {
-			each += specSize
-		}
-		s.last.Add(key, sharedRead{tick: began, at: now, objects: objects, count: len(objects), size: each * (1 + len(objects))})
+		s.last.Add(q, next)
 	}
-	return objects, err
+	return next.objects, err
 }
 
-// sharedKind is listKind with a shared request, and without managedFields. The items must not be changed.
-func (c *Clusters) sharedKind(ctx context.Context, gvk schema.GroupVersionKind, namespace string) (metav1.PartialObjectMetadataList, error) {
-	return c.sharedKindBy(ctx, c.lister(), gvk, namespace)
-}
-
-func (c *Clusters) sharedKindBy(ctx context.Context, lister client.Reader, gvk schema.GroupVersionKind, namespace string) (all metav1.PartialObjectMetadataList, err error) {
-	all.Items, err = listShared(ctx, c, readKey{gvk, namespace, true}, func() ([]metav1.PartialObjectMetadata, error) {
-		list, err := listKind(ctx, lister, gvk, namespace)
-		for i := range list.Items {
-			list.Items[i].ManagedFields = nil
+// readAgain catches up with an earlier listing. If that is empty, or if anything goes wrong, it lists the objects.
+func (c *Clusters) readAgain(ctx context.Context, lister client.Reader, q query, earlier listing) (next sharedRead, err error) {
+	next.tick, next.at = c.Shared.ticks.Add(1), c.Clock.Now()
+	if earlier.version != "" {
+		bounded, cancel := withPatience(ctx)
+		defer cancel()
+		if next.listing, err = q.catchUp(bounded, lister, earlier); err != nil {
+			log.FromContext(ctx).V(1).Info("cannot read the changes of a kind, so all its objects are listed", "kind", q.kind.Kind, "detail", err.Error())
 		}
-		return list.Items, err
-	})
-	return all, err
+	}
+	if next.version == "" {
+		next.tick, next.at = c.Shared.ticks.Add(1), c.Clock.Now() // callers that came during the watch can share the list
+		next.listing, err = q.list(ctx, lister)
+	}
+	each := metadataSize
+	if q.specs {
+		each += specSize
+	}
+	next.size = each * (1 + len(next.objects))
+	return next, err
 }

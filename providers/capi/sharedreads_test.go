@@ -2,28 +2,77 @@ package capi
 
 import (
 	"context"
+	"errors"
+	"fmt"
 	"slices"
+	"strconv"
 	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/utils/clock"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// TestSharedReadsAreFresh has requests that take a second, and return the state at their beginning.
+// scripted is an API server for one kind.
+type scripted struct {
+	client.WithWatch
+	// state returns the resource version and the number of objects, which are all at that version.
+	state func(limit int64) (version, count int)
+	// events are those of each watch, which stays open if hangs is set.
+	events   []watch.Event
+	hangs    bool
+	watchErr error
+}
+
+func (s *scripted) List(_ context.Context, list client.ObjectList, options ...client.ListOption) error {
+	limit, into := (&client.ListOptions{}).ApplyOptions(options).Limit, list.(*metav1.PartialObjectMetadataList)
+	version, count := s.state(limit)
+	into.ResourceVersion = strconv.Itoa(version)
+	if limit == 1 {
+		count, into.RemainingItemCount = 1, new(int64(count-1))
+	}
+	for i := range count {
+		into.Items = append(into.Items, *numbered(i, version))
+	}
+	return nil
+}
+
+func (s *scripted) Watch(ctx context.Context, _ client.ObjectList, _ ...client.ListOption) (watch.Interface, error) {
+	w := watch.NewRaceFreeFake()
+	for _, event := range s.events {
+		w.Action(event.Type, event.Object)
+	}
+	if context.AfterFunc(ctx, w.Stop); !s.hangs {
+		w.Stop()
+	}
+	return w, s.watchErr
+}
+
+func numbered(i, version int) *metav1.PartialObjectMetadata {
+	return &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Name: fmt.Sprintf("%04d", i), ResourceVersion: strconv.Itoa(version)}}
+}
+
+// pass waits on the clock of synctest.
+func pass(d time.Duration) { <-time.After(d) }
+
+// TestSharedReadsAreFresh has requests that take a second. Their resource version is the millisecond of their beginning.
 func TestSharedReadsAreFresh(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c, began := &Clusters{Shared: NewSharedReads(), Clock: clock.RealClock{}}, time.Now()
-		pass := func(d time.Duration) { <-time.After(d) } // on the clock of synctest
 		var requests []time.Duration
+		server := &scripted{state: func(int64) (int, int) {
+			requests = append(requests, time.Since(began))
+			defer pass(time.Second)
+			return int(time.Since(began).Milliseconds()), 1
+		}}
 		read := func(ctx context.Context) time.Duration {
-			got, _ := listShared(ctx, c, readKey{}, func() ([]time.Duration, error) {
-				requests = append(requests, time.Since(began))
-				defer pass(time.Second)
-				return []time.Duration{time.Since(began)}, nil
-			})
-			return got[0]
+			got, _ := c.listShared(ctx, server, query{})
+			at, _ := time.ParseDuration(got[0].ResourceVersion + "ms")
+			return at
 		}
 		var callers sync.WaitGroup
 		for range 10 {
@@ -46,50 +95,65 @@ func TestSharedReadsAreFresh(t *testing.T) {
 	})
 }
 
-// TestPatientCallersGather has a caller every 101 ms, and requests that take no time.
-func TestPatientCallersGather(t *testing.T) {
-	for _, test := range []struct {
-		patient           bool
-		objects, requests int
-	}{{true, 5000, 6}, {true, 475, 12}, {true, longList - 1, 100}, {false, 5000, 100}} {
+// TestChangesCountOnlyIfNoneIsMissing lists at resource version 10, and reads again at another one. The version of the
+// first object shows where it comes from: 10 from the first list, 15 from the watch, and the new one from a second list.
+func TestChangesCountOnlyIfNoneIsMissing(t *testing.T) {
+	change := watch.Event{Type: watch.Modified, Object: numbered(0, 15)}
+	bookmark := func(version int) watch.Event { return watch.Event{Type: watch.Bookmark, Object: numbered(9999, version)} }
+	complete := scripted{events: []watch.Event{change, bookmark(20)}}
+	for name, test := range map[string]struct {
+		server                        scripted
+		hurried                       bool
+		age                           time.Duration
+		objects, added, version, want int
+	}{
+		"a bookmark at the version":          {server: complete, objects: longList, version: 20, want: 15},
+		"a change at the version":            {server: scripted{events: []watch.Event{change}}, objects: longList, version: 15, want: 15},
+		"a change after the version":         {server: scripted{events: []watch.Event{change}}, objects: longList, version: 12, want: 10},
+		"a bookmark before the version":      {server: complete, objects: longList, version: 21, want: 21},
+		"no bookmark":                        {server: scripted{events: []watch.Event{change}}, objects: longList, version: 20, want: 20},
+		"a watch that hangs":                 {server: scripted{events: []watch.Event{change}, hangs: true}, objects: longList, version: 20, want: 20},
+		"an error before the bookmark":       {server: scripted{events: []watch.Event{{Type: watch.Error, Object: &metav1.Status{}}, bookmark(20)}}, objects: longList, version: 20, want: 20},
+		"no right to watch":                  {server: scripted{events: complete.events, watchErr: errors.New("forbidden")}, objects: longList, version: 20, want: 20},
+		"an etcd that was restored":          {server: complete, objects: longList, version: 9, want: 9},
+		"an object that no event has":        {server: complete, objects: longList, added: 1, version: 20, want: 20},
+		"a short list":                       {server: complete, objects: longList - 1, version: 20, want: 20},
+		"an old list":                        {server: complete, objects: longList, age: changesLast, version: 20, want: 20},
+		"a caller in a hurry":                {server: complete, objects: listPage, hurried: true, version: 20, want: 20},
+		"a caller in a hurry, and two pages": {server: complete, objects: listPage + 1, hurried: true, version: 20, want: 15},
+	} {
 		synctest.Test(t, func(t *testing.T) {
-			c, requests := &Clusters{Shared: NewSharedReads(), Clock: clock.RealClock{}, Patient: test.patient}, 0
-			var callers sync.WaitGroup
-			for range 100 {
-				callers.Go(func() {
-					called := time.Now()
-					got, _ := listShared(t.Context(), c, readKey{}, func() ([]time.Time, error) {
-						requests++
-						return slices.Repeat([]time.Time{time.Now()}, test.objects), nil
-					})
-					if got[0].Before(called) || time.Since(called) > longestGap {
-						t.Errorf("%+v: the call at %s got the list of %s", test, called, got[0])
-					}
-				})
-				<-time.After(101 * time.Millisecond) // on the clock of synctest
+			c := &Clusters{Shared: NewSharedReads(), Clock: clock.RealClock{}, Patient: !test.hurried}
+			test.server.state = func(int64) (int, int) { return 10, test.objects }
+			before, _ := c.listShared(t.Context(), &test.server, query{})
+			pass(test.age)
+			test.server.state = func(int64) (int, int) { return test.version, test.objects + test.added }
+			got, err := c.listShared(t.Context(), &test.server, query{})
+			if err != nil || len(got) != test.objects+test.added || got[0].ResourceVersion != strconv.Itoa(test.want) {
+				t.Fatalf("%s: got %d objects and %v; the first has version %s, want %d", name, len(got), err, got[0].ResourceVersion, test.want)
 			}
-			if callers.Wait(); requests != test.requests {
-				t.Errorf("%+v: got %d requests", test, requests)
+			if before[0].ResourceVersion != "10" {
+				t.Errorf("%s: the answer to the first caller has changed", name)
 			}
 		})
 	}
 }
 
-// TestCallerKeepsTimeForItsOwnRequest has a caller with a second, after a long list and during a request that hangs.
+// TestCallerKeepsTimeForItsOwnRequest has a caller with a second, while a watch hangs.
 func TestCallerKeepsTimeForItsOwnRequest(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		c := &Clusters{Shared: NewSharedReads(), Clock: clock.RealClock{}}
-		list := func() ([]int, error) { return make([]int, 5000), nil }
-		_, _ = listShared(t.Context(), c, readKey{}, list)
-		go func() {
-			_, _ = listShared(t.Context(), c, readKey{}, func() ([]int, error) { <-t.Context().Done(); return nil, t.Context().Err() })
-		}()
-		synctest.Wait()
-		ctx, cancel := context.WithTimeout(Advisory(t.Context(), time.Time{}), time.Second)
-		defer cancel()
-		began := time.Now()
-		if _, err := listShared(ctx, c, readKey{}, list); err != nil || time.Since(began) > time.Second/2 {
-			t.Errorf("the caller waited %s, and got %v", time.Since(began), err)
-		}
-	})
+	for patient, want := range map[bool]time.Duration{true: time.Second / 4, false: 0} {
+		synctest.Test(t, func(t *testing.T) {
+			first, version := &Clusters{Shared: NewSharedReads(), Clock: clock.RealClock{}, Patient: true}, 0
+			server := &scripted{hangs: true, state: func(int64) (int, int) { version++; return version, longList }}
+			_, _ = first.listShared(t.Context(), server, query{})
+			go func() { _, _ = first.listShared(t.Context(), server, query{}) }()
+			synctest.Wait()
+			ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+			defer cancel()
+			second, began := &Clusters{Shared: first.Shared, Clock: first.Clock, Patient: patient}, time.Now()
+			if _, err := second.listShared(ctx, server, query{}); err != nil || time.Since(began) != want {
+				t.Errorf("the caller waited %s, want %s, and got %v", time.Since(began), want, err)
+			}
+		})
+	}
 }

@@ -2,7 +2,6 @@ package capi
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -14,7 +13,6 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
 var clusterKind = clusterv1.GroupVersion.WithKind(clusterv1.ClusterKind).GroupKind()
@@ -110,7 +108,8 @@ func (c *Clusters) snapshot(ctx context.Context, namespace string, m *Manifests)
 	group.SetLimit(listsAtOnce)
 	for i, gvk := range kinds {
 		group.Go(func() (err error) {
-			lists[i], err = c.objectsOf(ctx, gvk, namespace)
+			// Of kinds outside of Cluster API, such as Secrets, it reads only the metadata.
+			lists[i], err = c.listShared(ctx, c.lister(), query{kind: gvk, namespace: namespace, specs: inClusterAPI(gvk.Group)})
 			return err
 		})
 	}
@@ -126,62 +125,10 @@ func (c *Clusters) snapshot(ctx context.Context, namespace string, m *Manifests)
 	return newSnapshot(kinds, slices.Concat(lists...)), nil
 }
 
-// objectsOf lists one kind. Of kinds outside of Cluster API, such as Secrets, it reads only the metadata.
-func (c *Clusters) objectsOf(ctx context.Context, gvk schema.GroupVersionKind, namespace string) (objects []*object, err error) {
-	if !inClusterAPI(gvk.Group) {
-		list, err := c.sharedKind(ctx, gvk, namespace)
-		return withoutSpecs(gvk, list), err
-	}
-	if objects, complete, err := c.withKeptSpecs(ctx, gvk, namespace); complete || err != nil {
-		return objects, err
-	}
-	return listShared(ctx, c, readKey{kind: gvk, namespace: namespace}, func() ([]*object, error) {
-		err := c.eachOfKind(ctx, gvk, namespace, func(u *unstructured.Unstructured) error {
-			objects = append(objects, objectOf(u))
-			return nil
-		})
-		if len(objects) >= longList {
-			c.Shared.keepSpecs(gvk, objects...)
-		}
-		return objects, err
-	})
-}
-
-func withoutSpecs(gvk schema.GroupVersionKind, list metav1.PartialObjectMetadataList) []*object {
-	objects := make([]*object, len(list.Items))
-	for i := range list.Items {
-		objects[i] = &object{kind: gvk.GroupKind(), ObjectMeta: list.Items[i].ObjectMeta}
-	}
-	return objects
-}
-
-// eachOfKind calls each for all objects of a kind in a namespace.
-func (c *Clusters) eachOfKind(ctx context.Context, gvk schema.GroupVersionKind, namespace string, each func(*unstructured.Unstructured) error) error {
-	for next := ""; ; {
-		page := &unstructured.UnstructuredList{}
-		page.SetGroupVersionKind(gvk.GroupVersion().WithKind(gvk.Kind + "List"))
-		err := c.lister().List(ctx, page, client.InNamespace(namespace), client.Limit(listPage), client.Continue(next))
-		if meta.IsNoMatchError(err) || apierrors.IsNotFound(err) {
-			return nil // the kind was uninstalled meanwhile
-		}
-		if err != nil {
-			return fmt.Errorf("list %s: %w", gvk.Kind, err)
-		}
-		for i := range page.Items {
-			if err := each(&page.Items[i]); err != nil {
-				return err
-			}
-		}
-		if next = page.GetContinue(); next == "" {
-			return nil
-		}
-	}
-}
-
 func objectOf(u *unstructured.Unstructured) *object {
 	spec, _ := u.Object["spec"].(map[string]any)
 	return &object{kind: u.GroupVersionKind().GroupKind(), spec: spec, references: referencesIn(spec), ObjectMeta: metav1.ObjectMeta{
-		Namespace: u.GetNamespace(), Name: u.GetName(), UID: u.GetUID(), Generation: u.GetGeneration(),
+		Namespace: u.GetNamespace(), Name: u.GetName(), UID: u.GetUID(), ResourceVersion: u.GetResourceVersion(),
 		CreationTimestamp: u.GetCreationTimestamp(), DeletionTimestamp: u.GetDeletionTimestamp(),
 		Labels: u.GetLabels(), Annotations: u.GetAnnotations(), OwnerReferences: u.GetOwnerReferences(),
 	}}

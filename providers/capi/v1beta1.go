@@ -15,6 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/watch"
 	clusterv1beta1 "sigs.k8s.io/cluster-api/api/core/v1beta1" //nolint:staticcheck // the only version of Cluster API 1.10
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -126,6 +127,14 @@ func (a *anyVersion) List(ctx context.Context, list client.ObjectList, options .
 		return convert(a.Client.List(ctx, page, options...), page, list)
 	}
 	return a.Client.List(ctx, list, options...)
+}
+
+// Watch implements client.WithWatch, if the wrapped client does. It converts nothing.
+func (a *anyVersion) Watch(ctx context.Context, list client.ObjectList, options ...client.ListOption) (watch.Interface, error) {
+	if watcher, watches := a.Client.(client.WithWatch); watches {
+		return watcher.Watch(ctx, list, options...)
+	}
+	return nil, errNoWatch
 }
 
 // Delete implements client.Client.

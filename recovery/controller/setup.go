@@ -178,7 +178,7 @@ func direct(mgr ctrl.Manager, config *rest.Config) (client.Client, error) {
 	if config == nil {
 		config = mgr.GetConfig()
 	}
-	c, err := client.New(config, client.Options{Scheme: mgr.GetScheme(), Mapper: mgr.GetRESTMapper()})
+	c, err := client.NewWithWatch(config, client.Options{Scheme: mgr.GetScheme(), Mapper: mgr.GetRESTMapper()})
 	if err != nil {
 		return nil, fmt.Errorf("set up the controller for runs: connect to the management cluster: %w", err)
 	}

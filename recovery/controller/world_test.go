@@ -118,7 +118,7 @@ func newWorld(t testing.TB) *world {
 	w := &world{t: t, clock: clocktesting.NewFakeClock(time.Now().UTC().Truncate(time.Second)), creates: map[string]int{}, deletes: map[types.UID]int{}}
 	w.store = fake.New(t, fake.Options{
 		Clock: w.clock, Scheme: scheme, StatusOf: []client.Object{&v1alpha1.RecoveryRun{}, &v1alpha1.RecoveryPlan{}, &v1alpha1.TeardownBudget{}, &v1alpha1.RecoverySchedule{}},
-		Indexes: map[client.Object]map[string]client.IndexerFunc{&v1alpha1.RecoveryRun{}: queue.Fields()},
+		Indexes: map[client.Object]map[string]client.IndexerFunc{&v1alpha1.RecoveryRun{}: queue.Fields(), &v1alpha1.RecoveryPlan{}: queue.PlanFields()},
 	})
 	policies, err := admission.All()
 	w.must(err)

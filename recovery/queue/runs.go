@@ -75,7 +75,7 @@ func Fields() map[string]client.IndexerFunc {
 	}
 }
 
-// Index adds the fields of runs to a cache. Call it once for each manager, before you add
+// Index adds the fields of runs and plans to a cache. Call it once for each manager, before you add
 // controllers.
 func Index(ctx context.Context, indexer client.FieldIndexer) error {
 	fields := Fields()
@@ -83,6 +83,11 @@ func Index(ctx context.Context, indexer client.FieldIndexer) error {
 	for field, value := range fields {
 		if err := indexer.IndexField(ctx, &v1alpha1.RecoveryRun{}, field, value); err != nil {
 			return fmt.Errorf("index runs by %s: %w", field, err)
+		}
+	}
+	for field, value := range PlanFields() {
+		if err := indexer.IndexField(ctx, &v1alpha1.RecoveryPlan{}, field, value); err != nil {
+			return fmt.Errorf("index plans by %s: %w", field, err)
 		}
 	}
 	return nil

@@ -48,4 +48,4 @@ rules:
       - clusterctl.cluster.x-k8s.io
       - operator.cluster.x-k8s.io
     resources: ["*"]
-    verbs: [list]
+    verbs: [list, watch]

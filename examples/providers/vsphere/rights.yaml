@@ -58,4 +58,4 @@ rules:
       - operator.cluster.x-k8s.io
       - vmware.infrastructure.cluster.x-k8s.io
     resources: ["*"]
-    verbs: [list]
+    verbs: [list, watch]

@@ -14,6 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/detection"
 	"github.com/refloat-dev/refloat/recovery/failover"
+	"github.com/refloat-dev/refloat/recovery/queue"
 )
 
 // otherLook limits the request for the cluster of another plan, whose management cluster may be lost.
@@ -31,13 +32,13 @@ func (r *Observer) others(ctx context.Context, o *recovery.Observation) error {
 		return nil
 	}
 	plans, runs, policies := &v1alpha1.RecoveryPlanList{}, &v1alpha1.RecoveryRunList{}, &v1alpha1.FailoverPolicyList{}
-	list := func(into client.ObjectList) error {
-		if err := r.Client.List(ctx, into, client.InNamespace(o.Run.Namespace), client.UnsafeDisableDeepCopy); err != nil {
+	list := func(into client.ObjectList, selected ...client.ListOption) error {
+		if err := r.Client.List(ctx, into, append(selected, client.InNamespace(o.Run.Namespace), client.UnsafeDisableDeepCopy)...); err != nil {
 			return fmt.Errorf("find the plans to wait for: %w", err)
 		}
 		return nil
 	}
-	if err := list(plans); err != nil {
+	if err := list(plans, queue.PlansLinked()); err != nil {
 		return err
 	}
 	graph := planorder.Of(plans.Items)
@@ -48,7 +49,7 @@ func (r *Observer) others(ctx context.Context, o *recovery.Observation) error {
 	if len(names) == 0 {
 		return nil
 	}
-	if err := cmp.Or(list(runs), list(policies)); err != nil {
+	if err := cmp.Or(list(plans), list(runs), list(policies)); err != nil {
 		return err
 	}
 	for _, name := range names {

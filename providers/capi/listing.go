@@ -1,0 +1,174 @@
+package capi
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/resourceversion"
+	"k8s.io/apimachinery/pkg/watch"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+// query selects all objects of a kind in a namespace, or in all namespaces if that is empty.
+type query struct {
+	kind      schema.GroupVersionKind
+	namespace string
+	// specs is false if only the metadata is read.
+	specs bool
+}
+
+// listing is the answer to a query at one resource version. Its objects are sorted by name, and must not be changed.
+type listing struct {
+	objects []*object
+	version string
+}
+
+func byName(a, b *object) int {
+	return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
+}
+
+func (q query) emptyList() client.ObjectList {
+	var list client.ObjectList = &metav1.PartialObjectMetadataList{}
+	if q.specs {
+		list = &unstructured.UnstructuredList{}
+	}
+	list.GetObjectKind().SetGroupVersionKind(q.kind.GroupVersion().WithKind(q.kind.Kind + "List"))
+	return list
+}
+
+// objectOf converts an item of a list or a watch. It returns nil for anything else, such as the error of a watch.
+func (q query) objectOf(item runtime.Object) *object {
+	switch item := item.(type) {
+	case *unstructured.Unstructured:
+		return objectOf(item)
+	case *metav1.PartialObjectMetadata:
+		o := &object{kind: q.kind.GroupKind(), ObjectMeta: item.ObjectMeta}
+		o.ManagedFields = nil
+		return o
+	}
+	return nil
+}
+
+// listPage is the number of objects per page. The limit also avoids a delay: after its start, an
+// API server answers a list without a limit with 429 until its cache is filled (KEP-4568).
+const listPage = 500
+
+// list reads all objects. The listing is empty if the kind was uninstalled meanwhile.
+func (q query) list(ctx context.Context, lister client.Reader) (listing, error) {
+	var objects []*object
+	add := func(item runtime.Object) error {
+		objects = append(objects, q.objectOf(item))
+		return nil
+	}
+	for next := ""; ; {
+		page := q.emptyList()
+		err := lister.List(ctx, page, client.InNamespace(q.namespace), client.Limit(listPage), client.Continue(next))
+		if meta.IsNoMatchError(err) || apierrors.IsNotFound(err) {
+			return listing{}, nil
+		}
+		if err == nil {
+			err = meta.EachListItem(page, add)
+		}
+		if err != nil {
+			return listing{}, fmt.Errorf("list %s: %w", q.kind.Kind, err)
+		}
+		if next = page.GetContinue(); next == "" {
+			slices.SortFunc(objects, byName)
+			return listing{objects, page.GetResourceVersion()}, nil
+		}
+	}
+}
+
+// watchTimeout makes the API server send a bookmark after about a second, because it tries to send one two seconds
+// before a watch ends. Source: nextBookmarkTime in the cacher of Kubernetes 1.36. Only the speed depends on that.
+const watchTimeout = 3 * time.Second
+
+// catchUp returns the same as list, but reads only the changes since an earlier listing. It asks for the current
+// resource version, and watches until an event or a bookmark shows that no change up to that version is missing.
+// After any error, the caller has to list the objects.
+func (q query) catchUp(ctx context.Context, lister client.Reader, earlier listing) (listing, error) {
+	watcher, watches := lister.(client.WithWatch)
+	if !watches {
+		return listing{}, errNoWatch
+	}
+	first := query{kind: q.kind}.emptyList()
+	if err := lister.List(ctx, first, client.InNamespace(q.namespace), client.Limit(1)); err != nil {
+		return listing{}, err
+	}
+	now := listing{objects: earlier.objects, version: first.GetResourceVersion()}
+	order, err := resourceversion.CompareResourceVersion(earlier.version, now.version)
+	if order > 0 {
+		err = fmt.Errorf("the resource version went back from %s to %s", earlier.version, now.version)
+	} else if order < 0 {
+		now.objects, err = q.replay(ctx, watcher, earlier, now.version)
+	}
+	if err != nil {
+		return listing{}, err
+	}
+	if count, known := countOf(first); known && count != len(now.objects) {
+		return listing{}, fmt.Errorf("the API server counts %d objects, but the changes lead to %d", count, len(now.objects))
+	}
+	return now, nil
+}
+
+var errNoWatch = errors.New("the client cannot watch")
+
+// countOf returns the number of objects on all pages of a list, if its first page tells.
+func countOf(first client.ObjectList) (count int, known bool) {
+	if remaining := first.GetRemainingItemCount(); remaining != nil {
+		return meta.LenList(first) + int(*remaining), true
+	}
+	return meta.LenList(first), first.GetContinue() == ""
+}
+
+// replay returns the objects of an earlier listing with all changes up to a resource version.
+func (q query) replay(ctx context.Context, watcher client.WithWatch, earlier listing, until string) ([]*object, error) {
+	events, err := watcher.Watch(ctx, q.emptyList(), &client.ListOptions{Namespace: q.namespace, Raw: &metav1.ListOptions{
+		ResourceVersion: earlier.version, AllowWatchBookmarks: true, TimeoutSeconds: new(int64(watchTimeout.Seconds())),
+	}})
+	if err != nil {
+		return nil, err
+	}
+	defer events.Stop()
+	objects := slices.Clone(earlier.objects)
+	for event := range events.ResultChan() { // ctx closes it
+		o := q.objectOf(event.Object)
+		if o == nil || event.Type == watch.Error {
+			return nil, apierrors.FromObject(event.Object)
+		}
+		order, err := resourceversion.CompareResourceVersion(o.ResourceVersion, until)
+		if err != nil {
+			return nil, err
+		}
+		if order <= 0 && event.Type != watch.Bookmark {
+			objects = changed(objects, o, event.Type == watch.Deleted)
+		}
+		if order >= 0 {
+			return objects, nil
+		}
+	}
+	return nil, fmt.Errorf("the watch ended before resource version %s", until)
+}
+
+// changed adds, replaces or deletes one of the sorted objects.
+func changed(objects []*object, o *object, deleted bool) []*object {
+	at, found := slices.BinarySearchFunc(objects, o, byName)
+	end := at
+	if found {
+		end++
+	}
+	if deleted {
+		return slices.Delete(objects, at, end)
+	}
+	return slices.Replace(objects, at, end, o)
+}
