@@ -158,7 +158,7 @@ func inNamespace(namespace string, served bool) []question {
 	ask(deploy.Applier, "patch", "clusters.cluster.x-k8s.io recoveryruns/status.refloat.dev", false)
 	ask(deploy.Applier, "list watch", "secrets", false)
 
-	ask(deploy.Destroyer, "list delete", "clusters.cluster.x-k8s.io secrets configmaps "+providers, true)
+	ask(deploy.Destroyer, "list watch delete", "clusters.cluster.x-k8s.io secrets configmaps "+providers, true)
 	ask(deploy.Destroyer, "create update deletecollection", "clusters.cluster.x-k8s.io secrets "+providers, false)
 	ask(deploy.Destroyer, "get", "secrets", false)
 	ask(deploy.Destroyer, "patch update delete", "recoveryruns.refloat.dev recoveryruns/status.refloat.dev", false)

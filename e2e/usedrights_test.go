@@ -116,7 +116,7 @@ func TestExtendedAllRightsAreUsed(t *testing.T) {
 		if absent[r.group] != "" || absent[r.resource] != "" {
 			continue
 		}
-		if r.account == deploy.Destroyer && r.verb == "watch" { // it replaces long lists; see TestCatchingUpEqualsAList
+		if r.account == deploy.Destroyer && r.verb == "watch" { // it replaces lists of many objects, which these tests need not have
 			continue
 		}
 		if reason := unusedRights[r.String()]; !used[r.String()] && reason == "" {

@@ -84,7 +84,8 @@ type Clusters struct {
 	Records Records
 	// Shared belongs to Reader and Destroyer. It can be nil.
 	Shared *SharedReads
-	// Patient callers wait a second or two for the changes of a long list, which saves the list. Scheduled runs are patient.
+	// Patient callers wait a second or two for the changes of a list, even if a new list would be faster. That saves
+	// work. Scheduled runs are patient.
 	Patient bool
 	// Confirm is called between the proof of a deletion and its request, because the proof takes time. An error
 	// stops the deletion. It can be nil.

@@ -93,15 +93,16 @@ func (q query) list(ctx context.Context, lister client.Reader) (listing, error) 
 // before a watch ends. Source: nextBookmarkTime in the cacher of Kubernetes 1.36. Only the speed depends on that.
 const watchTimeout = 3 * time.Second
 
-// catchUp returns the same as list, but reads only the changes since an earlier listing. It asks for the current
-// resource version, and watches until an event or a bookmark shows that no change up to that version is missing.
-// After any error, the caller has to list the objects.
+// catchUp replaces list, and reads only the changes since an earlier listing. It asks for the current resource version,
+// and watches until an event or a bookmark shows that no change up to that version is missing. After any error, the
+// caller has to list the objects.
 func (q query) catchUp(ctx context.Context, lister client.Reader, earlier listing) (listing, error) {
 	watcher, watches := lister.(client.WithWatch)
 	if !watches {
 		return listing{}, errNoWatch
 	}
-	first := query{kind: q.kind}.emptyList()
+	first := &metav1.PartialObjectMetadataList{}
+	first.SetGroupVersionKind(q.kind)
 	if err := lister.List(ctx, first, client.InNamespace(q.namespace), client.Limit(1)); err != nil {
 		return listing{}, err
 	}
@@ -112,23 +113,29 @@ func (q query) catchUp(ctx context.Context, lister client.Reader, earlier listin
 	} else if order < 0 {
 		now.objects, err = q.replay(ctx, watcher, earlier, now.version)
 	}
+	if err == nil && !now.agreesWith(first) {
+		err = errors.New("the changes do not lead to the objects that the API server has")
+	}
 	if err != nil {
 		return listing{}, err
-	}
-	if count, known := countOf(first); known && count != len(now.objects) {
-		return listing{}, fmt.Errorf("the API server counts %d objects, but the changes lead to %d", count, len(now.objects))
 	}
 	return now, nil
 }
 
 var errNoWatch = errors.New("the client cannot watch")
 
-// countOf returns the number of objects on all pages of a list, if its first page tells.
-func countOf(first client.ObjectList) (count int, known bool) {
-	if remaining := first.GetRemainingItemCount(); remaining != nil {
-		return meta.LenList(first) + int(*remaining), true
+// agreesWith reports whether a listing has the objects of the first page of a list, and as many as all its pages.
+func (l listing) agreesWith(first *metav1.PartialObjectMetadataList) bool {
+	for i := range first.Items {
+		item := &object{ObjectMeta: first.Items[i].ObjectMeta}
+		if at, found := slices.BinarySearchFunc(l.objects, item, byName); !found || l.objects[at].ResourceVersion != item.ResourceVersion {
+			return false
+		}
 	}
-	return meta.LenList(first), first.GetContinue() == ""
+	if remaining := first.RemainingItemCount; remaining != nil {
+		return len(l.objects) == len(first.Items)+int(*remaining)
+	}
+	return first.Continue != "" || len(l.objects) == len(first.Items) // an API server need not count
 }
 
 // replay returns the objects of an earlier listing with all changes up to a resource version.
@@ -151,7 +158,7 @@ func (q query) replay(ctx context.Context, watcher client.WithWatch, earlier lis
 			return nil, err
 		}
 		if order <= 0 && event.Type != watch.Bookmark {
-			objects = changed(objects, o, event.Type == watch.Deleted)
+			objects = applyChange(objects, o, event.Type == watch.Deleted)
 		}
 		if order >= 0 {
 			return objects, nil
@@ -160,8 +167,8 @@ func (q query) replay(ctx context.Context, watcher client.WithWatch, earlier lis
 	return nil, fmt.Errorf("the watch ended before resource version %s", until)
 }
 
-// changed adds, replaces or deletes one of the sorted objects.
-func changed(objects []*object, o *object, deleted bool) []*object {
+// applyChange adds, replaces or deletes one of the sorted objects, in place.
+func applyChange(objects []*object, o *object, deleted bool) []*object {
 	at, found := slices.BinarySearchFunc(objects, o, byName)
 	end := at
 	if found {

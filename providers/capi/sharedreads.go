@@ -16,8 +16,8 @@ import (
 // long list. The proof of a deletion reads a whole namespace, so the work for a fleet would otherwise grow with the
 // square of its size.
 //
-// It is no cache: a caller gets only an answer to a request that began after its own call, which is as fresh as a
-// request of its own. The exception is a context of Advisory.
+// A caller gets only an answer to requests that began after its own call, which is as fresh as a list of its own. The
+// exception is a context of Advisory.
 type SharedReads struct {
 	turns memo.Locks[turnKey]
 	last  *memo.Cache[query, sharedRead]
@@ -34,7 +34,8 @@ type turnKey struct {
 type sharedRead struct {
 	listing
 	tick uint64
-	at   time.Time
+	// at is when the read began, and listedAt when the last complete list did.
+	at, listedAt time.Time
 	// size estimates the bytes of the objects.
 	size int
 }
@@ -69,16 +70,16 @@ const (
 	turnPatience = 10 * time.Second
 	// longList is the number of objects from which a list costs more than the requests for its changes.
 	longList = 50
-	// changesLast is how long etcd keeps changes by default.
-	changesLast = 5 * time.Minute
+	// slowList is the number of objects from which a list takes about as long as the wait for its changes.
+	slowList = 2000
+	// listLasts is how long changes are added to one list. A restore of etcd can undo changes without any event.
+	listLasts = 5 * time.Minute
 )
 
-// worthCatchingUp reports whether a caller reads the changes since the last list. That takes about a second. So a
-// caller in a hurry does it only if a list needs several requests.
+// worthCatchingUp reports whether a caller reads the changes since the last read, which takes a second or two.
 func (c *Clusters) worthCatchingUp(ctx context.Context, last sharedRead) bool {
 	patient := c.Patient || ctx.Value(advisoryKey{}) != nil
-	long := len(last.objects) > listPage || patient && len(last.objects) >= longList
-	return long && c.Clock.Since(last.at).Abs() < changesLast
+	return len(last.objects) >= slowList || patient && len(last.objects) >= longList
 }
 
 // withPatience limits a wait, so that most of the time of ctx is left for a list of the caller's own.
@@ -128,25 +129,26 @@ func (c *Clusters) listShared(ctx context.Context, lister client.Reader, q query
 	if !turn.catchesUp {
 		last = sharedRead{}
 	}
-	next, err := c.readAgain(ctx, lister, q, last.listing)
+	next, err := c.readAgain(ctx, lister, q, last)
 	if err == nil {
 		s.last.Add(q, next)
 	}
 	return next.objects, err
 }
 
-// readAgain catches up with an earlier listing. If that is empty, or if anything goes wrong, it lists the objects.
-func (c *Clusters) readAgain(ctx context.Context, lister client.Reader, q query, earlier listing) (next sharedRead, err error) {
-	next.tick, next.at = c.Shared.ticks.Add(1), c.Clock.Now()
-	if earlier.version != "" {
+// readAgain catches up with an earlier read. If that is empty or too old, or if anything goes wrong, it lists the objects.
+func (c *Clusters) readAgain(ctx context.Context, lister client.Reader, q query, earlier sharedRead) (next sharedRead, err error) {
+	next.tick, next.at, next.listedAt = c.Shared.ticks.Add(1), c.Clock.Now(), earlier.listedAt
+	if earlier.version != "" && next.at.Sub(earlier.listedAt).Abs() < listLasts {
 		bounded, cancel := withPatience(ctx)
 		defer cancel()
-		if next.listing, err = q.catchUp(bounded, lister, earlier); err != nil {
+		if next.listing, err = q.catchUp(bounded, lister, earlier.listing); err != nil {
 			log.FromContext(ctx).V(1).Info("cannot read the changes of a kind, so all its objects are listed", "kind", q.kind.Kind, "detail", err.Error())
 		}
 	}
 	if next.version == "" {
 		next.tick, next.at = c.Shared.ticks.Add(1), c.Clock.Now() // callers that came during the watch can share the list
+		next.listedAt = next.at
 		next.listing, err = q.list(ctx, lister)
 	}
 	each := metadataSize

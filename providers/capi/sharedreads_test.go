@@ -1,6 +1,7 @@
 package capi
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -22,6 +23,9 @@ type scripted struct {
 	client.WithWatch
 	// state returns the resource version and the number of objects, which are all at that version.
 	state func(limit int64) (version, count int)
+	// firstAt is the version of the object on a page of one, if it is not 10. uncounted pages have no remainingItemCount.
+	firstAt   int
+	uncounted bool
 	// events are those of each watch, which stays open if hangs is set.
 	events   []watch.Event
 	hangs    bool
@@ -33,7 +37,10 @@ func (s *scripted) List(_ context.Context, list client.ObjectList, options ...cl
 	version, count := s.state(limit)
 	into.ResourceVersion = strconv.Itoa(version)
 	if limit == 1 {
-		count, into.RemainingItemCount = 1, new(int64(count-1))
+		if into.Continue = "more"; !s.uncounted {
+			into.RemainingItemCount = new(int64(count - 1))
+		}
+		count, version = 1, cmp.Or(s.firstAt, 10)
 	}
 	for i := range count {
 		into.Items = append(into.Items, *numbered(i, version))
@@ -41,7 +48,10 @@ func (s *scripted) List(_ context.Context, list client.ObjectList, options ...cl
 	return nil
 }
 
-func (s *scripted) Watch(ctx context.Context, _ client.ObjectList, _ ...client.ListOption) (watch.Interface, error) {
+func (s *scripted) Watch(ctx context.Context, _ client.ObjectList, options ...client.ListOption) (watch.Interface, error) {
+	if o := (&client.ListOptions{}).ApplyOptions(options).AsListOptions(); o.ResourceVersion == "" || !o.AllowWatchBookmarks || o.TimeoutSeconds == nil {
+		return nil, errors.New("this watch would not get its bookmark in time")
+	}
 	w := watch.NewRaceFreeFake()
 	for _, event := range s.events {
 		w.Action(event.Type, event.Object)
@@ -96,10 +106,12 @@ func TestSharedReadsAreFresh(t *testing.T) {
 }
 
 // TestChangesCountOnlyIfNoneIsMissing lists at resource version 10, and reads again at another one. The version of the
-// first object shows where it comes from: 10 from the first list, 15 from the watch, and the new one from a second list.
+// second object shows where it comes from: 10 from the first list, 15 from the watch, and the new one from a second list.
 func TestChangesCountOnlyIfNoneIsMissing(t *testing.T) {
-	change := watch.Event{Type: watch.Modified, Object: numbered(0, 15)}
-	bookmark := func(version int) watch.Event { return watch.Event{Type: watch.Bookmark, Object: numbered(9999, version)} }
+	change := watch.Event{Type: watch.Modified, Object: numbered(1, 15)}
+	bookmark := func(version int) watch.Event {
+		return watch.Event{Type: watch.Bookmark, Object: numbered(9999, version)}
+	}
 	complete := scripted{events: []watch.Event{change, bookmark(20)}}
 	for name, test := range map[string]struct {
 		server                        scripted
@@ -107,32 +119,37 @@ func TestChangesCountOnlyIfNoneIsMissing(t *testing.T) {
 		age                           time.Duration
 		objects, added, version, want int
 	}{
-		"a bookmark at the version":          {server: complete, objects: longList, version: 20, want: 15},
-		"a change at the version":            {server: scripted{events: []watch.Event{change}}, objects: longList, version: 15, want: 15},
-		"a change after the version":         {server: scripted{events: []watch.Event{change}}, objects: longList, version: 12, want: 10},
-		"a bookmark before the version":      {server: complete, objects: longList, version: 21, want: 21},
-		"no bookmark":                        {server: scripted{events: []watch.Event{change}}, objects: longList, version: 20, want: 20},
-		"a watch that hangs":                 {server: scripted{events: []watch.Event{change}, hangs: true}, objects: longList, version: 20, want: 20},
-		"an error before the bookmark":       {server: scripted{events: []watch.Event{{Type: watch.Error, Object: &metav1.Status{}}, bookmark(20)}}, objects: longList, version: 20, want: 20},
-		"no right to watch":                  {server: scripted{events: complete.events, watchErr: errors.New("forbidden")}, objects: longList, version: 20, want: 20},
-		"an etcd that was restored":          {server: complete, objects: longList, version: 9, want: 9},
-		"an object that no event has":        {server: complete, objects: longList, added: 1, version: 20, want: 20},
-		"a short list":                       {server: complete, objects: longList - 1, version: 20, want: 20},
-		"an old list":                        {server: complete, objects: longList, age: changesLast, version: 20, want: 20},
-		"a caller in a hurry":                {server: complete, objects: listPage, hurried: true, version: 20, want: 20},
-		"a caller in a hurry, and two pages": {server: complete, objects: listPage + 1, hurried: true, version: 20, want: 15},
+		"a bookmark at the version":     {server: complete, objects: longList, version: 20, want: 15},
+		"a change at the version":       {server: scripted{events: []watch.Event{change}}, objects: longList, version: 15, want: 15},
+		"a change after the version":    {server: scripted{events: []watch.Event{change}}, objects: longList, version: 12, want: 10},
+		"a bookmark before the version": {server: complete, objects: longList, version: 21, want: 21},
+		"no bookmark":                   {server: scripted{events: []watch.Event{change}}, objects: longList, version: 20, want: 20},
+		"a watch that hangs":            {server: scripted{events: []watch.Event{change}, hangs: true}, objects: longList, version: 20, want: 20},
+		"an error before the bookmark":  {server: scripted{events: []watch.Event{{Type: watch.Error, Object: &metav1.Status{}}, bookmark(20)}}, objects: longList, version: 20, want: 20},
+		"no right to watch":             {server: scripted{events: complete.events, watchErr: errors.New("forbidden")}, objects: longList, version: 20, want: 20},
+		"an etcd that was restored":     {server: complete, objects: longList, version: 9, want: 9},
+		"an object that no event has":   {server: complete, objects: longList, added: 1, version: 20, want: 20},
+		"a short list":                  {server: complete, objects: longList - 1, version: 20, want: 20},
+		"a change that no event has":    {server: scripted{events: complete.events, firstAt: 12}, objects: longList, version: 20, want: 20},
+		"a server that does not count":  {server: scripted{events: complete.events, uncounted: true}, objects: longList, version: 20, want: 15},
+		"the same version":              {server: complete, objects: longList, version: 10, want: 10},
+		"an old list":                   {server: complete, objects: longList, age: listLasts, version: 20, want: 20},
+		"a caller in a hurry":           {server: complete, objects: slowList - 1, hurried: true, version: 20, want: 20},
+		"a hurry and a slow list":       {server: complete, objects: slowList, hurried: true, version: 20, want: 15},
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			c := &Clusters{Shared: NewSharedReads(), Clock: clock.RealClock{}, Patient: !test.hurried}
 			test.server.state = func(int64) (int, int) { return 10, test.objects }
 			before, _ := c.listShared(t.Context(), &test.server, query{})
-			pass(test.age)
+			pass(test.age / 2)
+			_, _ = c.listShared(t.Context(), &test.server, query{}) // it catches up, which does not make the list younger
+			pass(test.age / 2)
 			test.server.state = func(int64) (int, int) { return test.version, test.objects + test.added }
 			got, err := c.listShared(t.Context(), &test.server, query{})
-			if err != nil || len(got) != test.objects+test.added || got[0].ResourceVersion != strconv.Itoa(test.want) {
-				t.Fatalf("%s: got %d objects and %v; the first has version %s, want %d", name, len(got), err, got[0].ResourceVersion, test.want)
+			if err != nil || len(got) != test.objects+test.added || got[1].ResourceVersion != strconv.Itoa(test.want) {
+				t.Fatalf("%s: got %d objects and %v; the second has version %s, want %d", name, len(got), err, got[1].ResourceVersion, test.want)
 			}
-			if before[0].ResourceVersion != "10" {
+			if before[1].ResourceVersion != "10" {
 				t.Errorf("%s: the answer to the first caller has changed", name)
 			}
 		})

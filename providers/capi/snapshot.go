@@ -94,7 +94,7 @@ func newSnapshot(kinds []schema.GroupVersionKind, objects []*object) *snapshot {
 	return s
 }
 
-// snapshot reads a namespace without a cache.
+// snapshot reads the current objects of a namespace.
 func (c *Clusters) snapshot(ctx context.Context, namespace string, m *Manifests) (*snapshot, error) {
 	kinds, err := c.kinds(ctx)
 	if err != nil {

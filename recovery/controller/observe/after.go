@@ -49,6 +49,7 @@ func (r *Observer) others(ctx context.Context, o *recovery.Observation) error {
 	if len(names) == 0 {
 		return nil
 	}
+	// The awaited plans need not be linked themselves.
 	if err := cmp.Or(list(plans), list(runs), list(policies)); err != nil {
 		return err
 	}
