@@ -34,10 +34,16 @@ func (s *snapshot) cascade(name string, m *Manifests) *cascade {
 		c.created = createdWith(c.cluster)
 		c.delete(c.cluster)
 	}
+	inPath := map[[2]string]bool{}
+	if m != nil {
+		for _, src := range m.others {
+			inPath[[2]string{src.Object.GetKind(), src.Object.GetName()}] = true
+		}
+	}
 	for _, o := range s.objects {
 		descends := c.cluster != nil && o.kind.Group == clusterKind.Group && slices.Contains(descendantKinds, o.kind.Kind) && slices.Contains(o.clusters(), name)
 		// Refloat ties the objects of the cluster path to the Cluster, and deletes what it abandoned.
-		if descends || o.abandonedBy(name) || m != nil && m.indexOf(o.kind.Kind, o.Name) >= 0 {
+		if descends || o.abandonedBy(name) || inPath[[2]string{o.kind.Kind, o.Name}] {
 			c.delete(o)
 		}
 	}

@@ -140,31 +140,47 @@ func (l listing) agreesWith(first *metav1.PartialObjectMetadataList) bool {
 
 // replay returns the objects of an earlier listing with all changes up to a resource version.
 func (q query) replay(ctx context.Context, watcher client.WithWatch, earlier listing, until string) ([]*object, error) {
+	l := listing{slices.Clone(earlier.objects), earlier.version}
+	for l.version != until { // a watch may end before it has sent all changes
+		before := l.version
+		if err := q.advance(ctx, watcher, &l, until); err != nil {
+			return nil, err
+		}
+		if l.version == before {
+			return nil, fmt.Errorf("the watch ended at resource version %s, before %s", before, until)
+		}
+	}
+	return l.objects, nil
+}
+
+// advance applies the events of one watch to a listing, up to a resource version.
+func (q query) advance(ctx context.Context, watcher client.WithWatch, l *listing, until string) error {
 	events, err := watcher.Watch(ctx, q.emptyList(), &client.ListOptions{Namespace: q.namespace, Raw: &metav1.ListOptions{
-		ResourceVersion: earlier.version, AllowWatchBookmarks: true, TimeoutSeconds: new(int64(watchTimeout.Seconds())),
+		ResourceVersion: l.version, AllowWatchBookmarks: true, TimeoutSeconds: new(int64(watchTimeout.Seconds())),
 	}})
 	if err != nil {
-		return nil, err
+		return err
 	}
 	defer events.Stop()
-	objects := slices.Clone(earlier.objects)
 	for event := range events.ResultChan() { // ctx closes it
 		o := q.objectOf(event.Object)
 		if o == nil || event.Type == watch.Error {
-			return nil, apierrors.FromObject(event.Object)
+			return apierrors.FromObject(event.Object)
 		}
 		order, err := resourceversion.CompareResourceVersion(o.ResourceVersion, until)
 		if err != nil {
-			return nil, err
+			return err
 		}
 		if order <= 0 && event.Type != watch.Bookmark {
-			objects = applyChange(objects, o, event.Type == watch.Deleted)
+			l.objects = applyChange(l.objects, o, event.Type == watch.Deleted)
 		}
 		if order >= 0 {
-			return objects, nil
+			l.version = until
+			return nil
 		}
+		l.version = o.ResourceVersion
 	}
-	return nil, fmt.Errorf("the watch ended before resource version %s", until)
+	return ctx.Err()
 }
 
 // applyChange adds, replaces or deletes one of the sorted objects, in place.

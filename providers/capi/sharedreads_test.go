@@ -26,10 +26,10 @@ type scripted struct {
 	// firstAt is the version of the object on a page of one, if it is not 10. uncounted pages have no remainingItemCount.
 	firstAt   int
 	uncounted bool
-	// events are those of each watch, which stays open if hangs is set.
-	events   []watch.Event
-	hangs    bool
-	watchErr error
+	// events are those of a watch. One that ends early has only the first of them, and one that hangs stays open.
+	events           []watch.Event
+	endsEarly, hangs bool
+	watchErr         error
 }
 
 func (s *scripted) List(_ context.Context, list client.ObjectList, options ...client.ListOption) error {
@@ -49,12 +49,18 @@ func (s *scripted) List(_ context.Context, list client.ObjectList, options ...cl
 }
 
 func (s *scripted) Watch(ctx context.Context, _ client.ObjectList, options ...client.ListOption) (watch.Interface, error) {
-	if o := (&client.ListOptions{}).ApplyOptions(options).AsListOptions(); o.ResourceVersion == "" || !o.AllowWatchBookmarks || o.TimeoutSeconds == nil {
+	o := (&client.ListOptions{}).ApplyOptions(options).AsListOptions()
+	if o.ResourceVersion == "" || !o.AllowWatchBookmarks || o.TimeoutSeconds == nil {
 		return nil, errors.New("this watch would not get its bookmark in time")
 	}
 	w := watch.NewRaceFreeFake()
 	for _, event := range s.events {
-		w.Action(event.Type, event.Object)
+		if item, ok := event.Object.(metav1.Object); ok && item.GetResourceVersion() <= o.ResourceVersion { // all have two digits
+			continue
+		}
+		if w.Action(event.Type, event.Object); s.endsEarly {
+			break
+		}
 	}
 	if context.AfterFunc(ctx, w.Stop); !s.hangs {
 		w.Stop()
@@ -124,6 +130,7 @@ func TestChangesCountOnlyIfNoneIsMissing(t *testing.T) {
 		"a change after the version":    {server: scripted{events: []watch.Event{change}}, objects: longList, version: 12, want: 10},
 		"a bookmark before the version": {server: complete, objects: longList, version: 21, want: 21},
 		"no bookmark":                   {server: scripted{events: []watch.Event{change}}, objects: longList, version: 20, want: 20},
+		"a watch that ends early":       {server: scripted{events: complete.events, endsEarly: true}, objects: longList, version: 20, want: 15},
 		"a watch that hangs":            {server: scripted{events: []watch.Event{change}, hangs: true}, objects: longList, version: 20, want: 20},
 		"an error before the bookmark":  {server: scripted{events: []watch.Event{{Type: watch.Error, Object: &metav1.Status{}}, bookmark(20)}}, objects: longList, version: 20, want: 20},
 		"no right to watch":             {server: scripted{events: complete.events, watchErr: errors.New("forbidden")}, objects: longList, version: 20, want: 20},

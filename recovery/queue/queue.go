@@ -91,15 +91,16 @@ func (q limited) say(run *v1alpha1.RecoveryRun) string {
 // places counts the places in use, by queue.
 type places map[queue]int
 
-// full returns the first queue without a place for a run. The result has no limit if all queues
-// have one.
-func (p places) full(queues [4]limited) limited {
+// filledBy returns the queue that is full first if more runs enter these queues. The result has no limit if a place is
+// left in each.
+func (p places) filledBy(runs int, queues [4]limited) (first limited) {
+	fewest := runs + 1
 	for _, q := range queues {
-		if q.limit > 0 && p[q.queue] >= q.limit {
-			return q
+		if free := max(q.limit-p[q.queue], 0); q.limit > 0 && free < fewest {
+			first, fewest = q, free
 		}
 	}
-	return limited{}
+	return first
 }
 
 func (p places) take(queues [4]limited) {
@@ -119,16 +120,28 @@ func Behind(run *v1alpha1.RecoveryRun, all []v1alpha1.RecoveryRun, taken map[typ
 	if !slices.ContainsFunc(waiting, func(other *v1alpha1.RecoveryRun) bool { return other.UID == run.UID }) && WaitsOutside(run) {
 		waiting = append(waiting, run) // that wait is over
 	}
-	full := working.full(own) // the usual case, which needs no sorting
+	// Usually, the earlier runs of the same queues take all places, and nothing has to be sorted.
+	earlier := 0
+	for _, other := range waiting {
+		if limits.queues(other) == own && compare(other, run) < 0 {
+			earlier++
+		}
+	}
+	full := working.filledBy(earlier, own)
 	if full.limit == 0 {
 		full = limits.turns(working, waiting)[run.UID]
 	}
 	if full.limit == 0 {
 		return "", 0
 	}
-	position, of := 0, 0
+	position, of := limits.position(run, full.queue, waiting)
+	return fmt.Sprintf("its turn: %s of %s in the queue of %s", roughly(position), roughly(of), full.say(run)), position - 1
+}
+
+// position returns that of a run in a queue, beginning with 1, and the length of the queue.
+func (l Limits) position(run *v1alpha1.RecoveryRun, in queue, waiting []*v1alpha1.RecoveryRun) (position, of int) {
 	for _, other := range waiting {
-		if theirs := limits.queues(other); theirs[0].queue != full.queue && theirs[1].queue != full.queue && theirs[2].queue != full.queue {
+		if theirs := l.queues(other); theirs[0].queue != in && theirs[1].queue != in && theirs[2].queue != in {
 			continue
 		}
 		of++
@@ -136,7 +149,7 @@ func Behind(run *v1alpha1.RecoveryRun, all []v1alpha1.RecoveryRun, taken map[typ
 			position++
 		}
 	}
-	return fmt.Sprintf("its turn: %s of %s in the queue of %s", roughly(position), roughly(of), full.say(run)), position - 1
+	return position, of
 }
 
 // roughly rounds a large number to one digit. A long queue moves all the time, and each new text is a write for each
@@ -171,10 +184,10 @@ func (l Limits) occupied(all []v1alpha1.RecoveryRun, taken map[types.UID]bool) (
 // turns gives the free places to the waiting runs in their order, and returns the full queue for
 // each of the others. A full provider does not block runs of other providers.
 func (l Limits) turns(working places, waiting []*v1alpha1.RecoveryRun) map[types.UID]limited {
-	behind := map[types.UID]limited{}
+	behind := make(map[types.UID]limited, len(waiting))
 	for _, run := range inTurns(working, waiting) {
 		own := l.queues(run)
-		if full := working.full(own); full.limit > 0 {
+		if full := working.filledBy(0, own); full.limit > 0 {
 			behind[run.UID] = full
 			continue
 		}

@@ -2,6 +2,8 @@ package queue
 
 import (
 	"fmt"
+	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -115,6 +117,28 @@ func TestNext(t *testing.T) {
 	}
 	if len(names) != 5 || !found["s-000"] || !found["s-001"] || !found["s-002"] || !found["o-002"] || !found["manual"] {
 		t.Errorf("%v", names)
+	}
+}
+
+// TestBehindAgreesWithNext has random queues. If the two differed, a run would be woken in vain, or never.
+func TestBehindAgreesWithNext(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	for range 500 {
+		var all []v1alpha1.RecoveryRun
+		for i := range 20 {
+			schedule := random.IntN(4)
+			run := scheduled(fmt.Sprint(schedule), fmt.Sprint(i), int32(schedule), random.Int32N(2), random.IntN(3), random.IntN(10) == 0)
+			run.Namespace, run.Spec.Schedule.Infrastructure = fmt.Sprint(schedule%2), fmt.Sprint(random.IntN(2))
+			all = append(all, run)
+		}
+		limits := Limits{Active: random.IntN(8), PerProvider: map[string]int{"0": random.IntN(4)}}
+		next := Next(all, limits)
+		for i := range all {
+			run := &all[i]
+			if behind, _ := Behind(run, all, nil, limits); run.Status.StartedAt == nil && (behind == "") != slices.Contains(next, run) {
+				t.Fatalf("with %+v, run %s is behind %q, but Next differs", limits, run.Name, behind)
+			}
+		}
 	}
 }
 
