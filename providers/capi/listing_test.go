@@ -117,6 +117,9 @@ func compareWithLists(t *testing.T, direct client.WithWatch, specs bool, object 
 	patch := func(i int, body string) error {
 		return direct.Patch(ctx, own(i), client.RawPatch(types.MergePatchType, []byte(body)))
 	}
+	otherKind := func(int) error { // only a bookmark shows that nothing is missing
+		return direct.Create(ctx, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "default", GenerateName: "a"}})
+	}
 	steps := map[string]func(i int) error{
 		"a change": func(i int) error { return patch(i, `{"metadata":{"labels":{"a":"b"}},"spec":{"paused":false}}`) },
 		"another name": func(i int) error {
@@ -126,9 +129,10 @@ func compareWithLists(t *testing.T, direct client.WithWatch, specs bool, object 
 		"a finalizer": func(i int) error {
 			return errors.Join(patch(30+i, `{"metadata":{"finalizers":["example.com/a"]}}`), direct.Delete(ctx, own(30+i)))
 		},
-		"another kind": func(int) error { // only a bookmark shows that nothing is missing
-			return direct.Create(ctx, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "default", GenerateName: "a"}})
-		},
+		"another kind": otherKind,
+		// Kubernetes 1.36 sends no bookmark at the version of an event that it has filtered out, so another write
+		// follows. See findings/watch-has-no-bookmark-after-a-filtered-event.sh.
+		"another namespace": func(i int) error { return errors.Join(direct.Create(ctx, object("kube-public", i)), otherKind(i)) },
 	}
 	for name, step := range steps {
 		for i, listed := 0, true; listed; i++ {

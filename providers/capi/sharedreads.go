@@ -72,8 +72,9 @@ const (
 	longList = 50
 	// slowList is the number of objects from which a list takes about as long as the wait for its changes.
 	slowList = 2000
-	// listLasts is how long changes are added to one list. A restore of etcd can undo changes without any event.
-	listLasts = 5 * time.Minute
+	// A restore of etcd can undo changes without any event. readLasts is too short for one to fit between two reads,
+	// and listLasts is how long changes are added to one list.
+	readLasts, listLasts = 20 * time.Second, 5 * time.Minute
 )
 
 // worthCatchingUp reports whether a caller reads the changes since the last read, which takes a second or two.
@@ -130,16 +131,18 @@ func (c *Clusters) listShared(ctx context.Context, lister client.Reader, q query
 		last = sharedRead{}
 	}
 	next, err := c.readAgain(ctx, lister, q, last)
-	if err == nil {
-		s.last.Add(q, next)
+	if err != nil {
+		s.last.Remove(q) // the API server may be down for a restore
+		return nil, err
 	}
-	return next.objects, err
+	s.last.Add(q, next)
+	return next.objects, nil
 }
 
 // readAgain catches up with an earlier read. If that is empty or too old, or if anything goes wrong, it lists the objects.
 func (c *Clusters) readAgain(ctx context.Context, lister client.Reader, q query, earlier sharedRead) (next sharedRead, err error) {
 	next.tick, next.at, next.listedAt = c.Shared.ticks.Add(1), c.Clock.Now(), earlier.listedAt
-	if earlier.version != "" && next.at.Sub(earlier.listedAt).Abs() < listLasts {
+	if earlier.version != "" && next.at.Sub(earlier.at).Abs() < readLasts && next.at.Sub(earlier.listedAt).Abs() < listLasts {
 		bounded, cancel := withPatience(ctx)
 		defer cancel()
 		if next.listing, err = q.catchUp(bounded, lister, earlier.listing); err != nil {

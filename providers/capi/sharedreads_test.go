@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -29,14 +30,19 @@ type scripted struct {
 	// events are those of a watch. One that ends early has only the first of them, and one that hangs stays open.
 	events           []watch.Event
 	endsEarly, hangs bool
-	watchErr         error
+	// listErr is returned after the time of state.
+	listErr  error
+	watchErr error
 }
 
 func (s *scripted) List(_ context.Context, list client.ObjectList, options ...client.ListOption) error {
-	limit, into := (&client.ListOptions{}).ApplyOptions(options).Limit, list.(*metav1.PartialObjectMetadataList)
-	version, count := s.state(limit)
+	o, into := (&client.ListOptions{}).ApplyOptions(options).AsListOptions(), list.(*metav1.PartialObjectMetadataList)
+	if o.ResourceVersion != "" {
+		panic("a list with a resource version may be stale")
+	}
+	version, count := s.state(o.Limit)
 	into.ResourceVersion = strconv.Itoa(version)
-	if limit == 1 {
+	if o.Limit == 1 {
 		if into.Continue = "more"; !s.uncounted {
 			into.RemainingItemCount = new(int64(count - 1))
 		}
@@ -45,7 +51,7 @@ func (s *scripted) List(_ context.Context, list client.ObjectList, options ...cl
 	for i := range count {
 		into.Items = append(into.Items, *numbered(i, version))
 	}
-	return nil
+	return s.listErr
 }
 
 func (s *scripted) Watch(ctx context.Context, _ client.ObjectList, options ...client.ListOption) (watch.Interface, error) {
@@ -122,7 +128,7 @@ func TestChangesCountOnlyIfNoneIsMissing(t *testing.T) {
 	for name, test := range map[string]struct {
 		server                        scripted
 		hurried                       bool
-		age                           time.Duration
+		age, idle                     time.Duration
 		objects, added, version, want int
 	}{
 		"a bookmark at the version":     {server: complete, objects: longList, version: 20, want: 15},
@@ -140,6 +146,7 @@ func TestChangesCountOnlyIfNoneIsMissing(t *testing.T) {
 		"a change that no event has":    {server: scripted{events: complete.events, firstAt: 12}, objects: longList, version: 20, want: 20},
 		"a server that does not count":  {server: scripted{events: complete.events, uncounted: true}, objects: longList, version: 20, want: 15},
 		"the same version":              {server: complete, objects: longList, version: 10, want: 10},
+		"an old read":                   {server: complete, objects: longList, idle: readLasts, version: 20, want: 20},
 		"an old list":                   {server: complete, objects: longList, age: listLasts, version: 20, want: 20},
 		"a caller in a hurry":           {server: complete, objects: slowList - 1, hurried: true, version: 20, want: 20},
 		"a hurry and a slow list":       {server: complete, objects: slowList, hurried: true, version: 20, want: 15},
@@ -148,9 +155,11 @@ func TestChangesCountOnlyIfNoneIsMissing(t *testing.T) {
 			c := &Clusters{Shared: NewSharedReads(), Clock: clock.RealClock{}, Patient: !test.hurried}
 			test.server.state = func(int64) (int, int) { return 10, test.objects }
 			before, _ := c.listShared(t.Context(), &test.server, query{})
-			pass(test.age / 2)
-			_, _ = c.listShared(t.Context(), &test.server, query{}) // it catches up, which does not make the list younger
-			pass(test.age / 2)
+			for range test.age / time.Second { // catching up does not make the list younger
+				_, _ = c.listShared(t.Context(), &test.server, query{})
+				pass(time.Second)
+			}
+			pass(test.idle)
 			test.server.state = func(int64) (int, int) { return test.version, test.objects + test.added }
 			got, err := c.listShared(t.Context(), &test.server, query{})
 			if err != nil || len(got) != test.objects+test.added || got[1].ResourceVersion != strconv.Itoa(test.want) {
@@ -158,6 +167,39 @@ func TestChangesCountOnlyIfNoneIsMissing(t *testing.T) {
 			}
 			if before[1].ResourceVersion != "10" {
 				t.Errorf("%s: the answer to the first caller has changed", name)
+			}
+		})
+	}
+}
+
+// TestCallersDuringACatchUp arrive while another caller reads version 10, which takes a second.
+func TestCallersDuringACatchUp(t *testing.T) {
+	for _, failure := range []error{nil, errors.New("down")} {
+		synctest.Test(t, func(t *testing.T) {
+			c, version := &Clusters{Shared: NewSharedReads(), Clock: clock.RealClock{}}, &atomic.Int64{}
+			version.Store(10)
+			server := &scripted{events: []watch.Event{{Type: watch.Modified, Object: numbered(1, 15)}}, state: func(int64) (int, int) {
+				defer pass(time.Second)
+				return int(version.Load()), longList
+			}}
+			ctx := Advisory(t.Context(), time.Time{})
+			_, _ = c.listShared(ctx, server, query{})
+			server.listErr = failure
+			var callers sync.WaitGroup
+			callers.Go(func() { _, _ = c.listShared(ctx, server, query{}) })
+			synctest.Wait()
+			version.Store(15)
+			for range 3 {
+				callers.Go(func() {
+					got, err := c.listShared(ctx, server, query{})
+					if !errors.Is(err, failure) || err == nil && (got[0].ResourceVersion != "10" || got[1].ResourceVersion != "15") {
+						t.Errorf("got %v, want %v, or objects that lack the change", err, failure)
+					}
+				})
+			}
+			callers.Wait()
+			if _, kept := c.Shared.last.Get(query{}); kept != (failure == nil) {
+				t.Errorf("after the error %v, the list is kept: %t", failure, kept)
 			}
 		})
 	}

@@ -117,13 +117,14 @@ func Behind(run *v1alpha1.RecoveryRun, all []v1alpha1.RecoveryRun, taken map[typ
 		return "", 0
 	}
 	working, waiting := limits.occupied(all, taken)
-	if !slices.ContainsFunc(waiting, func(other *v1alpha1.RecoveryRun) bool { return other.UID == run.UID }) && WaitsOutside(run) {
-		waiting = append(waiting, run) // that wait is over
+	queued := slices.ContainsFunc(waiting, func(other *v1alpha1.RecoveryRun) bool { return other.UID == run.UID })
+	if !queued && WaitsOutside(run) {
+		waiting, queued = append(waiting, run), true // that wait is over
 	}
 	// Usually, the earlier runs of the same queues take all places, and nothing has to be sorted.
 	earlier := 0
 	for _, other := range waiting {
-		if limits.queues(other) == own && compare(other, run) < 0 {
+		if queued && limits.queues(other) == own && compare(other, run) < 0 {
 			earlier++
 		}
 	}
