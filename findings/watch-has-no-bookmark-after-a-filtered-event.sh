@@ -2,11 +2,11 @@
 # Expected: shortly before its timeout, a watch gets a bookmark with the resource version that the API server
 # has reached, so that the next watch can begin there.
 #
-# Actual: it gets one after a write to another kind, but none after a write to the same kind in another
-# namespace. The watch then ends without any event, and the client keeps its old resource version.
+# Actual: after a write to the same kind in another namespace, it gets one only if it was already running. A
+# watch that begins after that write, at an earlier version, ends without any event.
 #
-# Cause: the API server counts the event that it has filtered out as sent, and drops a bookmark with the same
-# resource version.
+# Cause: the API server counts the past events that it has filtered out as sent, and drops a bookmark with the
+# resource version of the last one.
 #
 # Seen in Kubernetes 1.34.3 and 1.36.3. Needs micromamba and openssl.
 set -euo pipefail
@@ -47,22 +47,17 @@ within 120 kubectl get --raw=/readyz >/dev/null 2>&1 || { tail -n 5 apiserver.lo
 
 secrets=/api/v1/namespaces/default/secrets
 version() { kubectl get --raw="$secrets" | grep -o '"resourceVersion":"[0-9]*"' | tr -dc 0-9; }
-# bookmarks COMMAND... counts those of a watch that begins at the resource version before the command.
-bookmarks() {
-  local before
-  before=$(version)
-  "$@" >/dev/null
-  version >/dev/null # a consistent list makes the cache of Secrets reach the revision of etcd
-  kubectl get --raw="$secrets?watch=1&resourceVersion=$before&allowWatchBookmarks=true&timeoutSeconds=4" | grep -c BOOKMARK || true
-}
+watch_from() { kubectl get --raw="$secrets?watch=1&resourceVersion=$1&allowWatchBookmarks=true&timeoutSeconds=8"; }
 within 60 kubectl get namespace default kube-public >/dev/null 2>&1 || fail "the namespaces are missing"
 
-kind=0 namespace=0
-for i in {1..6}; do
-  (($(bookmarks kubectl create configmap "c$i") == 0)) || kind=$((kind + 1))
-  (($(bookmarks kubectl create secret generic "s$i" -n kube-public) == 0)) || namespace=$((namespace + 1))
-done
-echo "Of 6 watches, $kind got a bookmark after a write to another kind, and $namespace after one to another namespace."
-# The API server also writes by itself, for example its Lease, which can bring a bookmark.
-((kind == 6 && namespace <= 3)) || fail "the behavior has changed"
+before=$(version)
+watch_from "$before" >running & running=$!
+sleep 3
+kubectl create secret generic elsewhere -n kube-public >/dev/null
+watch_from "$before" >later
+wait "$running"
+echo "The watch that was running got: $(cat running)"
+echo "The watch that began later got: $(cat later)"
+grep -q BOOKMARK running || fail "the running watch got no bookmark"
+[[ ! -s later ]] || fail "the later watch got an event"
 echo "As described."

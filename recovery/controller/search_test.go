@@ -73,6 +73,12 @@ func TestWhatPeopleDid(t *testing.T) {
 		},
 		"a failover with a full store and no point": {{Action: "lose all files of the store"}, {Action: "break the store"}, {Action: "fail over", Plan: "prod"}},
 		"a failback without a point":                {{Action: "fail over", Plan: "prod"}, {Action: "lose all files of the store"}, {Action: "fail back", Plan: "prod"}},
+		"a restored cluster that never worked, and no point": {
+			{Action: "rebuild a cluster that does not match", Plan: "dev"}, {Action: "break the store", Number: 1}, {Action: "restore a management backup"}, {Action: "rebuild", Plan: "dev"},
+		},
+		"a restored cluster that works, and no point": {
+			{Action: "lose all files of the store"}, {Action: "break the store", Number: 1}, {Action: "restore a management backup"}, {Action: "rebuild", Plan: "prod"},
+		},
 		"two primaries with one standby": {
 			{Action: "fail over", Plan: "prod"}, {Action: "delete a plan", Plan: "prod"}, {Action: "fail over", Plan: "dev"}, {Action: "fail back", Plan: "dev"},
 		},

@@ -36,7 +36,7 @@ func (t *team) restore() {
 		if old := saved.GetUID(); saved.GetKind() == clusterv1.ClusterKind {
 			uid := t.live(saved.GetName()).UID
 			t.store.MoveWorkload(old, uid)
-			t.owners[uid], t.lost[uid] = t.owners[old], t.lost[old]
+			t.owners[uid], t.lost[uid], t.leftBy[uid] = t.owners[old], t.lost[old], t.leftBy[old]
 		}
 	}
 	checked, err := m.Check(ctx, b)
