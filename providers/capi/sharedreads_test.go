@@ -38,7 +38,7 @@ type scripted struct {
 func (s *scripted) List(_ context.Context, list client.ObjectList, options ...client.ListOption) error {
 	o, into := (&client.ListOptions{}).ApplyOptions(options).AsListOptions(), list.(*metav1.PartialObjectMetadataList)
 	if o.ResourceVersion != "" {
-		panic("a list with a resource version may be stale")
+		return errors.New("a list with a resource version may be stale")
 	}
 	version, count := s.state(o.Limit)
 	into.ResourceVersion = strconv.Itoa(version)
