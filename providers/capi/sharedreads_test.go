@@ -223,3 +223,20 @@ func TestCallerKeepsTimeForItsOwnRequest(t *testing.T) {
 		})
 	}
 }
+
+// TestChangesKeepNamespacesApart has a list of all namespaces, in which two objects have the same name.
+func TestChangesKeepNamespacesApart(t *testing.T) {
+	in := func(namespace string) metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: namespace, Name: "dev"} }
+	var l listing
+	for _, namespace := range []string{"a-b", "b", "a"} {
+		l.objects = applyChange(l.objects, &object{ObjectMeta: in(namespace)}, false)
+	}
+	l.objects = applyChange(l.objects, &object{ObjectMeta: in("b")}, true)
+	page := &metav1.PartialObjectMetadataList{Items: []metav1.PartialObjectMetadata{{ObjectMeta: in("a-b")}, {ObjectMeta: in("a")}}}
+	if !l.agreesWith(page) {
+		t.Errorf("got %v", l.objects)
+	}
+	if page.Items = page.Items[:1]; l.agreesWith(page) {
+		t.Error("two objects agree with a last page of one")
+	}
+}
