@@ -1,7 +1,6 @@
 package recovery
 
 import (
-	"fmt"
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -194,10 +193,12 @@ func During(o Observation, work Work, begin, ready Action, what string) Decision
 		d := Decision{Action: Wait, Reason: work.Reason, Waiting: what, Since: work.Since, Until: work.Until}
 		if work.Waiting != "" {
 			d.Waiting = work.Waiting
+		} else if work.LastError != "" { // an attempt can take longer than the pause before it, and must not hide the cause
+			d.Reason, d.Waiting = v1alpha1.ReasonRetrying, what+", retrying: "+work.LastError
 		}
 		return d
 	case WorkBackoff:
-		return Decision{Action: Wait, Reason: v1alpha1.ReasonRetrying, Waiting: fmt.Sprintf("%s, retrying: %s", what, work.Waiting), Again: max(work.RetryAt.Sub(o.Now), time.Millisecond)}
+		return Decision{Action: Wait, Reason: v1alpha1.ReasonRetrying, Waiting: what + ", retrying: " + work.Waiting, Again: max(work.RetryAt.Sub(o.Now), time.Millisecond)}
 	case WorkFailed:
 		return Failed(o, work.Fault)
 	case WorkReady:

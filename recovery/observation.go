@@ -228,6 +228,8 @@ type Work struct {
 	Waiting, Reason string
 	Since, Until    time.Time
 	RetryAt         time.Time
+	// LastError, with WorkRunning, is why the attempt before this one failed.
+	LastError string
 	// Matched is the result of a verification.
 	Matched bool
 }

@@ -173,6 +173,10 @@ func TestDecide(t *testing.T) {
 		"preflight: fault":     {in(rebuild, v1alpha1.PhasePreflight, work(recovery.Work{State: recovery.WorkFailed, Fault: recovery.Faultf("X", "a.yaml:3")})), recovery.Fail, "a.yaml:3"},
 		"preflight: hiccup": {in(rebuild, v1alpha1.PhasePreflight, work(recovery.Work{State: recovery.WorkBackoff, Waiting: "no route", RetryAt: t0.Add(2 * time.Minute)})),
 			recovery.Wait, "retrying: no route"},
+		"preflight: next attempt": {in(rebuild, v1alpha1.PhasePreflight, work(recovery.Work{State: recovery.WorkRunning, LastError: "no route"})),
+			recovery.Wait, "the preflight checks, retrying: no route"},
+		"preflight: next attempt gets further": {in(rebuild, v1alpha1.PhasePreflight, work(recovery.Work{State: recovery.WorkRunning, LastError: "no route", Waiting: "a large build"})),
+			recovery.Wait, "a large build"},
 
 		"teardown: alive":                  {in(teardown, v1alpha1.PhaseTeardown), recovery.RecordDelete, ""},
 		"teardown: inputs lost":            {in(teardown, v1alpha1.PhaseTeardown, materials(recovery.Work{})), recovery.Prepare, ""},

@@ -130,7 +130,7 @@ func (w *Pool) end(j *job, result any, err error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	j.cancel()
-	j.result, j.advance.Waiting, j.advance.Reason = result, "", ""
+	j.result, j.advance.Waiting, j.advance.Reason, j.lastErr = result, "", "", ""
 	if err == nil {
 		j.state = recovery.WorkReady
 		return
@@ -159,7 +159,7 @@ func (w *Pool) State(key Key) recovery.Work {
 	case j.state == recovery.WorkBackoff:
 		return recovery.Work{State: j.state, Waiting: j.lastErr, RetryAt: j.retryAt}
 	}
-	return recovery.Work{State: j.state, Fault: j.fault, Waiting: j.advance.Waiting, Reason: j.advance.Reason, Since: j.advance.Since, Until: j.advance.Until}
+	return recovery.Work{State: j.state, Fault: j.fault, Waiting: j.advance.Waiting, Reason: j.advance.Reason, Since: j.advance.Since, Until: j.advance.Until, LastError: j.lastErr}
 }
 
 // Progress returns the progress of running work; nil if it reports none.

@@ -2,6 +2,7 @@ package work
 
 import (
 	"context"
+	"errors"
 	"testing"
 	"time"
 
@@ -21,4 +22,18 @@ func TestEachNewReasonToWaitNotifies(t *testing.T) {
 		}
 		return true, nil
 	})
+}
+
+func TestAnAttemptKnowsWhyTheLastOneFailed(t *testing.T) {
+	pool := NewPool(clocktesting.NewFakePassiveClock(time.Unix(1, 0)), func(do func()) { do() }, func(client.ObjectKey) {})
+	pool.Begin(Key{}, client.ObjectKey{}, func(context.Context, func(Progress)) (any, error) { return nil, errors.New("no route") })
+	pool.Begin(Key{}, client.ObjectKey{}, func(context.Context, func(Progress)) (any, error) {
+		if got := pool.State(Key{}).LastError; got != "no route" {
+			t.Errorf("the second attempt has the last error %q", got)
+		}
+		return true, nil
+	})
+	if got := pool.State(Key{}).LastError; got != "" {
+		t.Errorf("work that succeeded has the last error %q", got)
+	}
 }
