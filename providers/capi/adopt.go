@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -98,9 +97,9 @@ func (m *Manifests) indexOf(kind, name string) int {
 	return slices.IndexFunc(m.others, func(s Source) bool { return s.Object.GetKind() == kind && s.Object.GetName() == name })
 }
 
-// Secrets returns the names of the Secrets of the manifests and of a deletion. Those that a provider
+// secrets returns the names of the Secrets of the manifests and of a deletion. Those that a provider
 // generates again for the next cluster are left out.
-func (m *Manifests) Secrets(deletion Deletion) (names []string) {
+func (m *Manifests) secrets(deletion Deletion) (names []string) {
 	for _, src := range m.others {
 		if src.Object.GetKind() == "Secret" {
 			names = append(names, src.Object.GetName())
@@ -114,19 +113,35 @@ func (m *Manifests) Secrets(deletion Deletion) (names []string) {
 	return names
 }
 
-// UnusedBy returns a RefusedError if the spec of an object, such as a plan, names one of the Secrets.
-func (m *Manifests) UnusedBy(user string, object map[string]any, secrets []string) error {
+// SecretsStay returns a RefusedError if a plan names a Secret of the manifests or of a deletion, which would be deleted
+// with the cluster. It applies only to the management cluster that has the plans.
+func (c *Clusters) SecretsStay(ctx context.Context, m *Manifests, deletion Deletion) error {
+	secrets := m.secrets(deletion)
+	if len(secrets) == 0 {
+		return nil
+	}
+	// No cache has the plans of all shards.
+	plans, err := c.listShared(ctx, c.Reader, query{kind: v1alpha1.GroupVersion.WithKind("RecoveryPlan"), namespace: m.Namespace, specs: true})
+	if err != nil {
+		return err
+	}
 	for _, name := range secrets {
-		if !refersTo(&unstructured.Unstructured{Object: object}, "Secret", name) {
-			continue
+		secret := nameOf("Secret", name)
+		for _, plan := range plans {
+			if slices.ContainsFunc(plan.references, func(ref reference) bool { return ref.objectName == secret }) {
+				return m.secretInUse(name, "plan "+plan.Name)
+			}
 		}
-		if at := m.indexOf("Secret", name); at >= 0 {
-			return inUse(m.others[at], m.Name, user+" uses it")
-		}
-		return &RefusedError{Reason: v1alpha1.ReasonObjectInUse, Message: fmt.Sprintf("Secret %s/%s would be deleted with Cluster %s, but %s uses it; release it: %s",
-			m.Namespace, name, m.Name, user, releaseCommand("secret", m.Namespace, name))}
 	}
 	return nil
+}
+
+func (m *Manifests) secretInUse(name, user string) error {
+	if at := m.indexOf("Secret", name); at >= 0 {
+		return inUse(m.others[at], m.Name, user+" uses it")
+	}
+	return &RefusedError{Reason: v1alpha1.ReasonObjectInUse, Message: fmt.Sprintf("Secret %s/%s would be deleted with Cluster %s, but %s uses it; release it: %s",
+		m.Namespace, name, m.Name, user, releaseCommand("secret", m.Namespace, name))}
 }
 
 func inUse(src Source, cluster, because string) error {

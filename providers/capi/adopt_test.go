@@ -121,18 +121,21 @@ func TestDrillCreatesSharedObjectsWithLiveValues(t *testing.T) {
 
 func TestSecretThatLeftGitStaysWhileItIsUsed(t *testing.T) {
 	w := newWorld(t, interceptor.Funcs{})
+	plan := decode(t, "{apiVersion: refloat.dev/v1alpha1, kind: RecoveryPlan, metadata: {name: b, namespace: fleet}, spec: {source: {secretRef: {name: cloud}}}}")[0].Object
 	before, _ := capi.Parse(append(fake.Sources("dev"), decode(t, "{apiVersion: v1, kind: Secret, metadata: {name: cloud}}")...), "dev", "fleet")
 	now, _ := capi.Parse(fake.Sources("dev"), "dev", "fleet")
 	_, err := w.Create(t.Context(), before, capi.Stamp{Run: "a", Epoch: 1})
 	user := decode(t, "{apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: FakeCluster, metadata: {name: prod, namespace: fleet}, spec: {identityRef: {name: cloud}}}")[0].Object
 	deletion, unproven := w.prove(t, now)
-	if err := errors.Join(err, unproven, w.Obstacles(t.Context(), now), w.Store.Create(t.Context(), user)); err != nil {
+	if err := errors.Join(err, unproven, w.Obstacles(t.Context(), now), w.SecretsStay(t.Context(), now, deletion),
+		w.Store.Create(t.Context(), user), w.Store.Create(t.Context(), plan)); err != nil {
 		t.Fatal(err)
 	}
 	for want, err := range map[string]error{
-		"prod uses it; mark it as shared": w.refusal(t, before),
-		"prod uses it; release it":        w.refusal(t, now),
-		"a plan uses it; release it":      now.UnusedBy("a plan", user.Object, now.Secrets(deletion)),
+		"prod uses it; mark it as shared":   w.refusal(t, before),
+		"prod uses it; release it":          w.refusal(t, now),
+		"plan b uses it; mark it as shared": w.SecretsStay(t.Context(), before, nil),
+		"plan b uses it; release it":        w.SecretsStay(t.Context(), now, deletion),
 	} {
 		if !strings.Contains(fmt.Sprint(err), want) {
 			t.Errorf("%v, want %q", err, want)

@@ -5,8 +5,10 @@ import (
 	"testing"
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -64,4 +66,20 @@ func TestLeftoverInUse(t *testing.T) {
 	w.until("run", "the class", func(run *v1alpha1.RecoveryRun) bool {
 		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "leftovers to be deleted: ClusterClass std: Cluster fleet/b uses it")
 	})
+}
+
+// TestSecretOfAPlanProtectsItsCluster checks that a run is refused if a plan needs a Secret that the Cluster owns.
+func TestSecretOfAPlanProtectsItsCluster(t *testing.T) {
+	w := newWorld(t)
+	w.plan(nil)
+	inc := w.existing(earlier)
+	secret := &corev1.Secret{}
+	w.must(w.store.Store.Get(t.Context(), client.ObjectKey{Namespace: namespace, Name: "age"}, secret))
+	secret.Labels = map[string]string{capi.LabelCluster: inc.Name}
+	secret.OwnerReferences = []metav1.OwnerReference{{APIVersion: clusterv1.GroupVersion.String(), Kind: "Cluster", Name: inc.Name, UID: inc.UID}}
+	w.must(w.store.Store.Update(t.Context(), secret))
+	w.requestRun("run", v1alpha1.OperationTeardown)
+	if f := w.finish("run").Status.Failure; f == nil || !strings.Contains(f.Message, "plan plan uses it") || len(w.deletes) > 0 {
+		t.Errorf("failure %+v, deletions %v", f, w.deletes)
+	}
 }

@@ -40,7 +40,7 @@ func (c *Checker) clusterCreatable(ctx context.Context, run *v1alpha1.RecoveryRu
 	if again != nil && !deniedAgain(again) {
 		return again
 	}
-	return cmp.Or(m.UsesParts(), clusters.Obstacles(ctx, m), c.secretsStay(ctx, run, f), clusters.HasRoom(ctx, m, freed(run, f)), again)
+	return cmp.Or(m.UsesParts(), clusters.Obstacles(ctx, m), secretsStay(ctx, clusters, run, f), clusters.HasRoom(ctx, m, freed(run, f)), again)
 }
 
 // freed returns what is deleted before the new cluster is created, on the same management cluster.

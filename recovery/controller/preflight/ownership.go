@@ -1,17 +1,11 @@
 package preflight
 
 import (
-	"bytes"
 	"cmp"
 	"context"
-	"encoding/json"
-	"fmt"
-	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -91,33 +85,11 @@ func (c *Checker) proveOwnership(ctx context.Context, run *v1alpha1.RecoveryRun,
 }
 
 // secretsStay checks that no plan needs a Secret that is deleted with the cluster.
-func (c *Checker) secretsStay(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+func secretsStay(ctx context.Context, clusters *capi.Clusters, run *v1alpha1.RecoveryRun, f *Findings) error {
 	if run.Status.Pinned.Plan.Cluster.ManagementCluster != nil {
 		return nil
 	}
-	secrets := f.Manifests.Cluster.Secrets(f.deletion)
-	if len(secrets) == 0 {
-		return nil
-	}
-	plans := &v1alpha1.RecoveryPlanList{}
-	if err := c.Client.List(ctx, plans, client.InNamespace(run.Namespace), client.UnsafeDisableDeepCopy); err != nil {
-		return fmt.Errorf("list the plans: %w", err)
-	}
-	for i := range plans.Items {
-		// Few plans have any of the names, and looking for references takes much longer than for text.
-		spec, err := json.Marshal(&plans.Items[i].Spec)
-		if err == nil && !slices.ContainsFunc(secrets, func(name string) bool { return bytes.Contains(spec, []byte(name)) }) {
-			continue
-		}
-		plan, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&plans.Items[i])
-		if err == nil {
-			err = f.Manifests.Cluster.UnusedBy("plan "+plans.Items[i].Name, plan, secrets)
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return nil
+	return clusters.SecretsStay(ctx, f.Manifests.Cluster, f.deletion)
 }
 
 // previous finds the cluster that a rebuild would delete, if it is the plan's. Whether it answers does
