@@ -194,7 +194,7 @@ func During(o Observation, work Work, begin, ready Action, what string) Decision
 		if work.Waiting != "" {
 			d.Waiting = work.Waiting
 		} else if work.LastError != "" { // an attempt can take longer than the pause before it, and must not hide the cause
-			d.Reason, d.Waiting = v1alpha1.ReasonRetrying, what+", retrying: "+work.LastError
+			d.Waiting += "; the last attempt failed: " + work.LastError
 		}
 		return d
 	case WorkBackoff:

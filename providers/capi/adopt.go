@@ -121,7 +121,7 @@ func (c *Clusters) SecretsStay(ctx context.Context, m *Manifests, deletion Delet
 		return nil
 	}
 	// No cache has the plans of all shards.
-	plans, err := c.listShared(ctx, c.Reader, query{kind: v1alpha1.GroupVersion.WithKind("RecoveryPlan"), namespace: m.Namespace, specs: true})
+	plans, err := c.listShared(ctx, c.Reader, query{kind: v1alpha1.GroupVersion.WithKind("RecoveryPlan"), namespace: m.Namespace, specs: true, required: true})
 	if err != nil {
 		return err
 	}

@@ -1,11 +1,14 @@
 package capi_test
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"strings"
 	"testing"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
@@ -160,5 +163,15 @@ func TestClusterTakesNoObjectOutsideOfThePath(t *testing.T) {
 	}
 	if err := w.Obstacles(t.Context(), m.Rename("dev-drill")); !strings.Contains(fmt.Sprint(err), "ConfigMap cni, which would be deleted") {
 		t.Errorf("an add-on outside of the path: %v", err)
+	}
+}
+
+func TestPlansThatAreNotFoundAreNoProof(t *testing.T) {
+	w := newWorld(t, interceptor.Funcs{List: func(context.Context, client.WithWatch, client.ObjectList, ...client.ListOption) error {
+		return apierrors.NewNotFound(schema.GroupResource{Resource: "recoveryplans"}, "")
+	}})
+	m, _ := capi.Parse(append(fake.Sources("dev"), decode(t, "{apiVersion: v1, kind: Secret, metadata: {name: cloud}}")...), "dev", "fleet")
+	if err := w.SecretsStay(t.Context(), m, nil); !apierrors.IsNotFound(err) {
+		t.Errorf("a 404 for the list of plans gives %v", err)
 	}
 }

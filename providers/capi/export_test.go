@@ -21,7 +21,7 @@ var AtWork = atWork
 
 // Listed describes the objects of a kind, as the proof of a deletion gets them.
 func (c *Clusters) Listed(ctx context.Context, kind schema.GroupVersionKind, namespace string, specs bool) (all []string, err error) {
-	objects, err := c.listShared(ctx, c.lister(), query{kind, namespace, specs})
+	objects, err := c.listShared(ctx, c.lister(), query{kind: kind, namespace: namespace, specs: specs})
 	for _, o := range objects {
 		all = append(all, fmt.Sprintln(o, o.UID, o.ResourceVersion, o.DeletionTimestamp, o.Labels, o.spec))
 	}

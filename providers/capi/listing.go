@@ -25,6 +25,8 @@ type query struct {
 	namespace string
 	// specs is false if only the metadata is read.
 	specs bool
+	// required is true if the kind is always installed, so that it is an error if it is not found.
+	required bool
 }
 
 // listing is the answer to a query at one resource version. Its objects are sorted by name, and must not be changed.
@@ -63,7 +65,7 @@ func (q query) objectOf(item runtime.Object) *object {
 // API server answers a list without a limit with 429 until its cache is filled (KEP-4568).
 const listPage = 500
 
-// list reads all objects. The listing is empty if the kind was uninstalled meanwhile.
+// list reads all objects. The listing is empty if a kind that is not required was uninstalled meanwhile.
 func (q query) list(ctx context.Context, lister client.Reader) (listing, error) {
 	var objects []*object
 	add := func(item runtime.Object) error {
@@ -73,7 +75,7 @@ func (q query) list(ctx context.Context, lister client.Reader) (listing, error) 
 	for next := ""; ; {
 		page := q.emptyList()
 		err := lister.List(ctx, page, client.InNamespace(q.namespace), client.Limit(listPage), client.Continue(next))
-		if meta.IsNoMatchError(err) || apierrors.IsNotFound(err) {
+		if !q.required && (meta.IsNoMatchError(err) || apierrors.IsNotFound(err)) {
 			return listing{}, nil
 		}
 		if err == nil {

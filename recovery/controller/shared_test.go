@@ -70,16 +70,32 @@ func TestLeftoverInUse(t *testing.T) {
 
 // TestSecretOfAPlanProtectsItsCluster checks that a run is refused if a plan needs a Secret that the Cluster owns.
 func TestSecretOfAPlanProtectsItsCluster(t *testing.T) {
-	w := newWorld(t)
-	w.plan(nil)
-	inc := w.existing(earlier)
-	secret := &corev1.Secret{}
-	w.must(w.store.Store.Get(t.Context(), client.ObjectKey{Namespace: namespace, Name: "age"}, secret))
-	secret.Labels = map[string]string{capi.LabelCluster: inc.Name}
-	secret.OwnerReferences = []metav1.OwnerReference{{APIVersion: clusterv1.GroupVersion.String(), Kind: "Cluster", Name: inc.Name, UID: inc.UID}}
-	w.must(w.store.Store.Update(t.Context(), secret))
-	w.requestRun("run", v1alpha1.OperationTeardown)
-	if f := w.finish("run").Status.Failure; f == nil || !strings.Contains(f.Message, "plan plan uses it") || len(w.deletes) > 0 {
-		t.Errorf("failure %+v, deletions %v", f, w.deletes)
+	for name, test := range map[string]struct {
+		operation v1alpha1.Operation
+		standby   bool
+	}{
+		"teardown":              {v1alpha1.OperationTeardown, false},
+		"failover":              {v1alpha1.OperationFailover, false},
+		"failover to a standby": {v1alpha1.OperationFailover, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t)
+			w.plan(nil)
+			w.other()
+			inc := w.existing(earlier)
+			if test.standby {
+				w.requestFor("other", "standby", v1alpha1.OperationRebuild)
+				w.succeeds("standby")
+			}
+			secret := &corev1.Secret{}
+			w.must(w.store.Store.Get(t.Context(), client.ObjectKey{Namespace: namespace, Name: "age"}, secret))
+			secret.Labels = map[string]string{capi.LabelCluster: inc.Name}
+			secret.OwnerReferences = []metav1.OwnerReference{{APIVersion: clusterv1.GroupVersion.String(), Kind: "Cluster", Name: inc.Name, UID: inc.UID}}
+			w.must(w.store.Store.Update(t.Context(), secret))
+			w.requestRun("run", test.operation)
+			if w.failsWith("run", v1alpha1.ReasonObjectInUse, "Secret fleet/age would be deleted with Cluster dev, but plan plan uses it"); len(w.deletes) > 0 {
+				t.Errorf("deletions %v", w.deletes)
+			}
+		})
 	}
 }

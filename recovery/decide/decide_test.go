@@ -174,7 +174,7 @@ func TestDecide(t *testing.T) {
 		"preflight: hiccup": {in(rebuild, v1alpha1.PhasePreflight, work(recovery.Work{State: recovery.WorkBackoff, Waiting: "no route", RetryAt: t0.Add(2 * time.Minute)})),
 			recovery.Wait, "retrying: no route"},
 		"preflight: next attempt": {in(rebuild, v1alpha1.PhasePreflight, work(recovery.Work{State: recovery.WorkRunning, LastError: "no route"})),
-			recovery.Wait, "the preflight checks, retrying: no route"},
+			recovery.Wait, "checked; the last attempt failed: no route"},
 		"preflight: next attempt gets further": {in(rebuild, v1alpha1.PhasePreflight, work(recovery.Work{State: recovery.WorkRunning, LastError: "no route", Waiting: "a large build"})),
 			recovery.Wait, "a large build"},
 

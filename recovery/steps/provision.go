@@ -22,7 +22,7 @@ import (
 // Preflight waits for the checks that run before anything changes.
 func Preflight(o recovery.Observation) recovery.Decision {
 	what := "the repository to be fetched, rendered and checked"
-	if o.Work.State == recovery.WorkBackoff || o.Work.LastError != "" { // the work may have failed because of a cluster, not the repository
+	if o.Work.State == recovery.WorkBackoff { // the work may have failed because of a cluster, not the repository
 		what = "the preflight checks"
 	}
 	return recovery.During(o, o.Work, recovery.Preflight, recovery.RecordPreflight, what)

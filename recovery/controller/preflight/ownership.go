@@ -81,6 +81,9 @@ func (c *Checker) proveOwnership(ctx context.Context, run *v1alpha1.RecoveryRun,
 		return err
 	}
 	f.Previous.Deletes = f.deletion.Summary()
+	if recovery.FailsOver(run) && recovery.OutgoingPlan(run).Cluster.ManagementCluster == nil { // secretsStay is for the incoming cluster
+		return clusters.SecretsStay(ctx, &capi.Manifests{Namespace: obs.Namespace, Name: obs.Name}, f.deletion)
+	}
 	return nil
 }
 
@@ -88,6 +91,9 @@ func (c *Checker) proveOwnership(ctx context.Context, run *v1alpha1.RecoveryRun,
 func secretsStay(ctx context.Context, clusters *capi.Clusters, run *v1alpha1.RecoveryRun, f *Findings) error {
 	if run.Status.Pinned.Plan.Cluster.ManagementCluster != nil {
 		return nil
+	}
+	if recovery.FailsOver(run) { // proveOwnership has checked the deletion of the outgoing cluster
+		return clusters.SecretsStay(ctx, f.Manifests.Cluster, nil)
 	}
 	return clusters.SecretsStay(ctx, f.Manifests.Cluster, f.deletion)
 }
