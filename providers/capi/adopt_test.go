@@ -1,10 +1,12 @@
 package capi_test
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -127,18 +129,18 @@ func TestSecretThatLeftGitStaysWhileItIsUsed(t *testing.T) {
 	plan := decode(t, "{apiVersion: refloat.dev/v1alpha1, kind: RecoveryPlan, metadata: {name: b, namespace: fleet}, spec: {source: {secretRef: {name: cloud}}}}")[0].Object
 	before, _ := capi.Parse(append(fake.Sources("dev"), decode(t, "{apiVersion: v1, kind: Secret, metadata: {name: cloud}}")...), "dev", "fleet")
 	now, _ := capi.Parse(fake.Sources("dev"), "dev", "fleet")
-	_, err := w.Create(t.Context(), before, capi.Stamp{Run: "a", Epoch: 1})
+	inc, err := w.Create(t.Context(), before, capi.Stamp{Run: "a", Epoch: 1})
 	user := decode(t, "{apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: FakeCluster, metadata: {name: prod, namespace: fleet}, spec: {identityRef: {name: cloud}}}")[0].Object
 	deletion, unproven := w.prove(t, now)
-	if err := errors.Join(err, unproven, w.Obstacles(t.Context(), now), w.SecretsStay(t.Context(), now, deletion),
+	if err := errors.Join(err, unproven, w.Obstacles(t.Context(), now), w.OtherSecretsStay(t.Context(), inc, now, deletion),
 		w.Store.Create(t.Context(), user), w.Store.Create(t.Context(), plan)); err != nil {
 		t.Fatal(err)
 	}
 	for want, err := range map[string]error{
 		"prod uses it; mark it as shared":   w.refusal(t, before),
 		"prod uses it; release it":          w.refusal(t, now),
-		"plan b uses it; mark it as shared": w.SecretsStay(t.Context(), before, nil),
-		"plan b uses it; release it":        w.SecretsStay(t.Context(), now, deletion),
+		"plan b uses it; mark it as shared": w.SecretsStay(t.Context(), before),
+		"plan b uses it; release it":        w.OtherSecretsStay(t.Context(), inc, now, deletion),
 	} {
 		if !strings.Contains(fmt.Sprint(err), want) {
 			t.Errorf("%v, want %q", err, want)
@@ -166,12 +168,23 @@ func TestClusterTakesNoObjectOutsideOfThePath(t *testing.T) {
 	}
 }
 
-func TestPlansThatAreNotFoundAreNoProof(t *testing.T) {
-	w := newWorld(t, interceptor.Funcs{List: func(context.Context, client.WithWatch, client.ObjectList, ...client.ListOption) error {
-		return apierrors.NewNotFound(schema.GroupResource{Resource: "recoveryplans"}, "")
-	}})
-	m, _ := capi.Parse(append(fake.Sources("dev"), decode(t, "{apiVersion: v1, kind: Secret, metadata: {name: cloud}}")...), "dev", "fleet")
-	if err := w.SecretsStay(t.Context(), m, nil); !apierrors.IsNotFound(err) {
-		t.Errorf("a 404 for the list of plans gives %v", err)
+// TestNotFoundIsNoProof checks that a 404 counts as an empty list only for the kind of a provider.
+func TestNotFoundIsNoProof(t *testing.T) {
+	for kind, optional := range map[string]bool{"RecoveryPlan": false, "Secret": false, "ConfigMap": false, "Cluster": false, "FakeCluster": true} {
+		t.Run(kind, func(t *testing.T) {
+			refused := &atomic.Bool{}
+			w := newWorld(t, interceptor.Funcs{List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, opts ...client.ListOption) error {
+				if list.GetObjectKind().GroupVersionKind().Kind != kind+"List" {
+					return c.List(ctx, list, opts...)
+				}
+				refused.Store(true)
+				return apierrors.NewNotFound(schema.GroupResource{Resource: kind}, "")
+			}})
+			m, _ := capi.Parse(append(fake.Sources("dev"), decode(t, "{apiVersion: v1, kind: Secret, metadata: {name: cloud}}")...), "dev", "fleet")
+			_, err := w.prove(t, m)
+			if err = cmp.Or(err, w.SecretsStay(t.Context(), m)); !refused.Load() || optional && err != nil || !optional && !apierrors.IsNotFound(err) {
+				t.Errorf("the list was refused: %t; the error is %v", refused.Load(), err)
+			}
+		})
 	}
 }

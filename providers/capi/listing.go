@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -25,8 +26,13 @@ type query struct {
 	namespace string
 	// specs is false if only the metadata is read.
 	specs bool
-	// required is true if the kind is always installed, so that it is an error if it is not found.
-	required bool
+}
+
+// optional reports whether a management cluster may lack the kind, as it may lack a provider. For any other kind,
+// "not found" is a failure, and does not show that there are no objects.
+func (q query) optional() bool {
+	ofAddOn := slices.ContainsFunc(known.clusterOwned, func(crd string) bool { return strings.HasSuffix(crd, "."+q.kind.Group) })
+	return ofAddOn || inClusterAPI(q.kind.Group) && q.kind.GroupKind() != clusterKind
 }
 
 // listing is the answer to a query at one resource version. Its objects are sorted by name, and must not be changed.
@@ -65,7 +71,7 @@ func (q query) objectOf(item runtime.Object) *object {
 // API server answers a list without a limit with 429 until its cache is filled (KEP-4568).
 const listPage = 500
 
-// list reads all objects. The listing is empty if a kind that is not required was uninstalled meanwhile.
+// list reads all objects. The listing is empty if an optional kind is not installed.
 func (q query) list(ctx context.Context, lister client.Reader) (listing, error) {
 	var objects []*object
 	add := func(item runtime.Object) error {
@@ -75,7 +81,7 @@ func (q query) list(ctx context.Context, lister client.Reader) (listing, error) 
 	for next := ""; ; {
 		page := q.emptyList()
 		err := lister.List(ctx, page, client.InNamespace(q.namespace), client.Limit(listPage), client.Continue(next))
-		if !q.required && (meta.IsNoMatchError(err) || apierrors.IsNotFound(err)) {
+		if q.optional() && (meta.IsNoMatchError(err) || apierrors.IsNotFound(err)) {
 			return listing{}, nil
 		}
 		if err == nil {

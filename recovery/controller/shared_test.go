@@ -72,16 +72,19 @@ func TestLeftoverInUse(t *testing.T) {
 func TestSecretOfAPlanProtectsItsCluster(t *testing.T) {
 	for name, test := range map[string]struct {
 		operation v1alpha1.Operation
+		other     func(*world)
 		standby   bool
 	}{
-		"teardown":              {v1alpha1.OperationTeardown, false},
-		"failover":              {v1alpha1.OperationFailover, false},
-		"failover to a standby": {v1alpha1.OperationFailover, true},
+		"teardown":                               {v1alpha1.OperationTeardown, (*world).other, false},
+		"rebuild":                                {v1alpha1.OperationRebuild, (*world).other, false},
+		"failover":                               {v1alpha1.OperationFailover, (*world).other, false},
+		"failover to a standby":                  {v1alpha1.OperationFailover, (*world).other, true},
+		"failover to another management cluster": {v1alpha1.OperationFailover, (*world).otherElsewhere, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
 			w.plan(nil)
-			w.other()
+			test.other(w)
 			inc := w.existing(earlier)
 			if test.standby {
 				w.requestFor("other", "standby", v1alpha1.OperationRebuild)

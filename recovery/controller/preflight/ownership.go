@@ -81,21 +81,10 @@ func (c *Checker) proveOwnership(ctx context.Context, run *v1alpha1.RecoveryRun,
 		return err
 	}
 	f.Previous.Deletes = f.deletion.Summary()
-	if recovery.FailsOver(run) && recovery.OutgoingPlan(run).Cluster.ManagementCluster == nil { // secretsStay is for the incoming cluster
-		return clusters.SecretsStay(ctx, &capi.Manifests{Namespace: obs.Namespace, Name: obs.Name}, f.deletion)
+	if recovery.OutgoingPlan(run).Cluster.ManagementCluster != nil {
+		return nil // the Secrets of plans are not there
 	}
-	return nil
-}
-
-// secretsStay checks that no plan needs a Secret that is deleted with the cluster.
-func secretsStay(ctx context.Context, clusters *capi.Clusters, run *v1alpha1.RecoveryRun, f *Findings) error {
-	if run.Status.Pinned.Plan.Cluster.ManagementCluster != nil {
-		return nil
-	}
-	if recovery.FailsOver(run) { // proveOwnership has checked the deletion of the outgoing cluster
-		return clusters.SecretsStay(ctx, f.Manifests.Cluster, nil)
-	}
-	return clusters.SecretsStay(ctx, f.Manifests.Cluster, f.deletion)
+	return clusters.OtherSecretsStay(ctx, obs.Incarnation, m, f.deletion)
 }
 
 // previous finds the cluster that a rebuild would delete, if it is the plan's. Whether it answers does
