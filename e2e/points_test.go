@@ -28,11 +28,11 @@ func TestExtendedMorningAlwaysComes(t *testing.T) {
 	repo := newRepository(t, map[string]string{"state/kustomization.yaml": state})
 	good := repo.git(t, "rev-parse", "HEAD")
 	box.must(t, "rebuild", "-f", repo.plan(t, name, "  waves: {timeout: 20s}\n", "state"), "--confirm", name)
-	box.must(t, "teardown", name, "--confirm", name) // it starts after the rebuild has updated the plan
 	var points []v1alpha1.RecoveryPoint
 	if err := json.Unmarshal([]byte(box.must(t, "get", "points", name, "-o", "json").stdout), &points); err != nil || len(points) != 1 || points[0].Commit != good || !points[0].Verified {
 		t.Fatalf("the points are %+v: %v", points, err)
 	}
+	box.must(t, "teardown", name, "--confirm", name)
 	fellBack := func(run *v1alpha1.RecoveryRun, says ...string) {
 		t.Helper()
 		c := meta.FindStatusCondition(run.Status.Conditions, v1alpha1.ConditionFromPoint)

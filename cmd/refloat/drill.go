@@ -75,9 +75,13 @@ func withResult(run *v1alpha1.RecoveryRun) *v1alpha1.RecoveryRun {
 	return run
 }
 
+func keepsCopy(run *v1alpha1.RecoveryRun) bool {
+	return recovery.Entered(run, v1alpha1.PhaseKeep) != nil && recovery.Entered(run, v1alpha1.PhaseCleanup) == nil
+}
+
 // nameCopy says what users can do with the copy that a drill keeps.
 func nameCopy(t terminal, run *v1alpha1.RecoveryRun) {
-	if recovery.Entered(run, v1alpha1.PhaseKeep) != nil && recovery.Entered(run, v1alpha1.PhaseCleanup) == nil {
+	if keepsCopy(run) {
 		say(t.Err, "to use the copy: refloat kubeconfig %s -n %s", run.Name, run.Namespace)
 		say(t.Err, "to delete it sooner: refloat run cancel %s -n %s --reason WHY", run.Name, run.Namespace)
 	}

@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -14,6 +15,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
@@ -81,6 +83,7 @@ func watchRun(ctx context.Context, c client.WithWatch, key client.ObjectKey, vie
 		run, err := watchOnce(ctx, c, key, view)
 		switch {
 		case run != nil:
+			awaitCleanup(ctx, c, run)
 			return run, nil
 		case ctx.Err() != nil:
 			return nil, ctx.Err()
@@ -96,6 +99,38 @@ func watchRun(ctx context.Context, c client.WithWatch, key client.ObjectKey, vie
 		case <-time.After(tryAgain):
 		}
 	}
+}
+
+// cleanupPatience limits awaitCleanup. The result of the run does not depend on it.
+const cleanupPatience = 10 * time.Second
+
+// awaitCleanup waits until the controller removes the finalizer of a finished run. By then the plan has the result
+// and the recovery point, so that the next command of a script finds them.
+func awaitCleanup(ctx context.Context, c client.WithWatch, run *v1alpha1.RecoveryRun) {
+	if !slices.Contains(run.Finalizers, recovery.Finalizer) || keepsCopy(run) {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, cleanupPatience)
+	defer cancel()
+	w, err := watchFrom(ctx, c, run)
+	if err != nil {
+		return
+	}
+	defer w.Stop()
+	for event := range w.ResultChan() { // ctx closes it
+		if now, ok := event.Object.(*v1alpha1.RecoveryRun); !ok || event.Type == watch.Deleted || !slices.Contains(now.Finalizers, recovery.Finalizer) {
+			return
+		}
+	}
+}
+
+// watchFrom watches a run from the version that was read. Otherwise, a change in between would be missed.
+func watchFrom(ctx context.Context, c client.WithWatch, run *v1alpha1.RecoveryRun) (watch.Interface, error) {
+	return c.Watch(ctx, &v1alpha1.RecoveryRunList{}, &client.ListOptions{
+		Namespace:     run.Namespace,
+		FieldSelector: fields.OneTermEqualSelector("metadata.name", run.Name),
+		Raw:           &metav1.ListOptions{ResourceVersion: run.ResourceVersion},
+	})
 }
 
 // tryAgain is the wait before the next request to a management cluster that does not answer.
@@ -121,12 +156,7 @@ func watchOnce(ctx context.Context, c client.WithWatch, key client.ObjectKey, vi
 	if run = withResult(run); view.show(run) {
 		return run, nil
 	}
-	w, err := c.Watch(ctx, &v1alpha1.RecoveryRunList{}, &client.ListOptions{
-		Namespace:     key.Namespace,
-		FieldSelector: fields.OneTermEqualSelector("metadata.name", key.Name),
-		// Start at the version that was read. Otherwise, a deletion in between would be missed.
-		Raw: &metav1.ListOptions{ResourceVersion: run.ResourceVersion},
-	})
+	w, err := watchFrom(ctx, c, run)
 	if err != nil {
 		return nil, explain(err, "watch the run")
 	}

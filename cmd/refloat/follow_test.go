@@ -19,6 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller"
 	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/report"
@@ -128,6 +129,23 @@ func TestDetachedMessage(t *testing.T) {
 	err := follow(ctx, terminal{Out: &bytes.Buffer{}, Err: &output}, managementOf(t, interceptor.Funcs{}, named(drillAt(1))), client.ObjectKey{Namespace: "fleet", Name: "dev-1"}, followOptions{})
 	if exitCode(err) != exitStillRunning || !strings.HasSuffix(output.String(), want) {
 		t.Errorf("%v: %q, want %q", err, output.String(), want)
+	}
+}
+
+// TestFollowingEndsAfterTheCleanup checks that a command does not return while the plan still lacks the result of its run.
+func TestFollowingEndsAfterTheCleanup(t *testing.T) {
+	run := named(drillAt(3))
+	run.Finalizers = []string{recovery.Finalizer}
+	events := watch.NewFakeWithChanSize(3, false)
+	events.Modify(run)
+	events.Modify(named(drillAt(3)))
+	events.Delete(run)
+	c := managementOf(t, interceptor.Funcs{Watch: func(context.Context, client.WithWatch, client.ObjectList, ...client.ListOption) (watch.Interface, error) {
+		return events, nil
+	}}, run.DeepCopy())
+	_, err := watchRun(t.Context(), c, client.ObjectKeyFromObject(run), newRunView(&bytes.Buffer{}, false))
+	if unread := len(events.ResultChan()); err != nil || unread != 1 {
+		t.Errorf("%d events were not read, want only the one after the finalizer was removed: %v", unread, err)
 	}
 }
 
