@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"strings"
-	"sync/atomic"
 	"testing"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -168,22 +167,20 @@ func TestClusterTakesNoObjectOutsideOfThePath(t *testing.T) {
 	}
 }
 
-// TestNotFoundIsNoProof checks that a 404 counts as an empty list only for the kind of a provider.
+// TestNotFoundIsNoProof checks that a 404 does not count as an empty list.
 func TestNotFoundIsNoProof(t *testing.T) {
-	for kind, optional := range map[string]bool{"RecoveryPlan": false, "Secret": false, "ConfigMap": false, "Cluster": false, "FakeCluster": true} {
+	for _, kind := range []string{"RecoveryPlan", "Secret", "ConfigMap", "Cluster", "FakeCluster"} {
 		t.Run(kind, func(t *testing.T) {
-			refused := &atomic.Bool{}
 			w := newWorld(t, interceptor.Funcs{List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, opts ...client.ListOption) error {
 				if list.GetObjectKind().GroupVersionKind().Kind != kind+"List" {
 					return c.List(ctx, list, opts...)
 				}
-				refused.Store(true)
 				return apierrors.NewNotFound(schema.GroupResource{Resource: kind}, "")
 			}})
 			m, _ := capi.Parse(append(fake.Sources("dev"), decode(t, "{apiVersion: v1, kind: Secret, metadata: {name: cloud}}")...), "dev", "fleet")
 			_, err := w.prove(t, m)
-			if err = cmp.Or(err, w.SecretsStay(t.Context(), m)); !refused.Load() || optional && err != nil || !optional && !apierrors.IsNotFound(err) {
-				t.Errorf("the list was refused: %t; the error is %v", refused.Load(), err)
+			if err = cmp.Or(err, w.SecretsStay(t.Context(), m)); !strings.Contains(fmt.Sprint(err), "list "+kind+":") || apierrors.IsNotFound(err) {
+				t.Errorf("the error is %v", err)
 			}
 		})
 	}

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -26,13 +25,6 @@ type query struct {
 	namespace string
 	// specs is false if only the metadata is read.
 	specs bool
-}
-
-// optional reports whether a management cluster may lack the kind, as it may lack a provider. For any other kind,
-// "not found" is a failure, and does not show that there are no objects.
-func (q query) optional() bool {
-	ofAddOn := slices.ContainsFunc(known.clusterOwned, func(crd string) bool { return strings.HasSuffix(crd, "."+q.kind.Group) })
-	return ofAddOn || inClusterAPI(q.kind.Group) && q.kind.GroupKind() != clusterKind
 }
 
 // listing is the answer to a query at one resource version. Its objects are sorted by name, and must not be changed.
@@ -71,7 +63,7 @@ func (q query) objectOf(item runtime.Object) *object {
 // API server answers a list without a limit with 429 until its cache is filled (KEP-4568).
 const listPage = 500
 
-// list reads all objects. The listing is empty if an optional kind is not installed.
+// list reads all objects. The listing is empty if the kind is not installed.
 func (q query) list(ctx context.Context, lister client.Reader) (listing, error) {
 	var objects []*object
 	add := func(item runtime.Object) error {
@@ -81,8 +73,12 @@ func (q query) list(ctx context.Context, lister client.Reader) (listing, error) 
 	for next := ""; ; {
 		page := q.emptyList()
 		err := lister.List(ctx, page, client.InNamespace(q.namespace), client.Limit(listPage), client.Continue(next))
-		if q.optional() && (meta.IsNoMatchError(err) || apierrors.IsNotFound(err)) {
+		if meta.IsNoMatchError(err) {
 			return listing{}, nil
+		}
+		// The objects may exist in another version. The error is not wrapped, so that no caller takes it for their absence.
+		if apierrors.IsNotFound(err) {
+			return listing{}, fmt.Errorf("list %s: the API server does not serve it as %s. If a provider was upgraded, restart Refloat", q.kind.Kind, q.kind.GroupVersion())
 		}
 		if err == nil {
 			err = meta.EachListItem(page, add)

@@ -84,7 +84,7 @@ func (c *Checker) proveOwnership(ctx context.Context, run *v1alpha1.RecoveryRun,
 	if recovery.OutgoingPlan(run).Cluster.ManagementCluster != nil {
 		return nil // the Secrets of plans are not there
 	}
-	return clusters.OtherSecretsStay(ctx, obs.Incarnation, m, f.deletion)
+	return clusters.OtherSecretsStay(ctx, obs.Incarnation, m, f.deletion) // clusterCreatable checks those of m
 }
 
 // previous finds the cluster that a rebuild would delete, if it is the plan's. Whether it answers does
