@@ -83,7 +83,9 @@ func watchRun(ctx context.Context, c client.WithWatch, key client.ObjectKey, vie
 		run, err := watchOnce(ctx, c, key, view)
 		switch {
 		case run != nil:
-			awaitCleanup(ctx, c, run)
+			if !awaitCleanup(ctx, c, run) && ctx.Err() == nil {
+				view.line("note: plan " + run.Spec.PlanRef.Name + " may not show this result yet")
+			}
 			return run, nil
 		case ctx.Err() != nil:
 			return nil, ctx.Err()
@@ -104,24 +106,26 @@ func watchRun(ctx context.Context, c client.WithWatch, key client.ObjectKey, vie
 // cleanupPatience limits awaitCleanup. The result of the run does not depend on it.
 const cleanupPatience = 10 * time.Second
 
-// awaitCleanup waits until the controller removes the finalizer of a finished run. By then the plan has the result
-// and the recovery point, so that the next command of a script finds them.
-func awaitCleanup(ctx context.Context, c client.WithWatch, run *v1alpha1.RecoveryRun) {
-	if !slices.Contains(run.Finalizers, recovery.Finalizer) || keepsCopy(run) {
-		return
+// awaitCleanup waits until the controller removes the finalizer of a finished run, and reports whether it did. By then
+// the run has updated the status of its plan, which the next command of a script may read.
+func awaitCleanup(ctx context.Context, c client.WithWatch, run *v1alpha1.RecoveryRun) bool {
+	cleanedUp := func(run *v1alpha1.RecoveryRun) bool { return !slices.Contains(run.Finalizers, recovery.Finalizer) }
+	if cleanedUp(run) || keepsCopy(run) { // such a drill has its finalizer for as long as the copy exists
+		return true
 	}
 	ctx, cancel := context.WithTimeout(ctx, cleanupPatience)
 	defer cancel()
 	w, err := watchFrom(ctx, c, run)
 	if err != nil {
-		return
+		return false
 	}
 	defer w.Stop()
-	for event := range w.ResultChan() { // ctx closes it
-		if now, ok := event.Object.(*v1alpha1.RecoveryRun); !ok || event.Type == watch.Deleted || !slices.Contains(now.Finalizers, recovery.Finalizer) {
-			return
+	for event := range w.ResultChan() { // ctx or an error closes it
+		if now, ok := event.Object.(*v1alpha1.RecoveryRun); ok && (event.Type == watch.Deleted || cleanedUp(now)) {
+			return true
 		}
 	}
+	return false
 }
 
 // watchFrom watches a run from the version that was read. Otherwise, a change in between would be missed.

@@ -136,16 +136,26 @@ func TestDetachedMessage(t *testing.T) {
 func TestFollowingEndsAfterTheCleanup(t *testing.T) {
 	run := named(drillAt(3))
 	run.Finalizers = []string{recovery.Finalizer}
-	events := watch.NewFakeWithChanSize(3, false)
-	events.Modify(run)
-	events.Modify(named(drillAt(3)))
-	events.Delete(run)
-	c := managementOf(t, interceptor.Funcs{Watch: func(context.Context, client.WithWatch, client.ObjectList, ...client.ListOption) (watch.Interface, error) {
-		return events, nil
-	}}, run.DeepCopy())
-	_, err := watchRun(t.Context(), c, client.ObjectKeyFromObject(run), newRunView(&bytes.Buffer{}, false))
-	if unread := len(events.ResultChan()); err != nil || unread != 1 {
-		t.Errorf("%d events were not read, want only the one after the finalizer was removed: %v", unread, err)
+	for name, test := range map[string]struct {
+		last  watch.Event
+		warns bool
+	}{
+		"the finalizer is removed": {watch.Event{Type: watch.Modified, Object: named(drillAt(3))}, false},
+		"the run is deleted":       {watch.Event{Type: watch.Deleted, Object: run}, false},
+		"the watch fails":          {watch.Event{Type: watch.Error, Object: &metav1.Status{}}, true},
+	} {
+		events := watch.NewFakeWithChanSize(2, false)
+		events.Modify(run)
+		events.Action(test.last.Type, test.last.Object)
+		events.Stop()
+		c := managementOf(t, interceptor.Funcs{Watch: func(context.Context, client.WithWatch, client.ObjectList, ...client.ListOption) (watch.Interface, error) {
+			return events, nil
+		}}, run.DeepCopy())
+		var out bytes.Buffer
+		_, err := watchRun(t.Context(), c, client.ObjectKeyFromObject(run), newRunView(&out, false))
+		if unread := len(events.ResultChan()); err != nil || unread > 0 || strings.Contains(out.String(), "may not show this result") != test.warns {
+			t.Errorf("%s: %v, with %d unread events and the output %s", name, err, unread, &out)
+		}
 	}
 }
 
