@@ -184,7 +184,8 @@ compat: ## Compare with the code of Flux and Argo CD: the cases, RANDOM_CASES=10
 	@$(BIN)/compat -tool "$(TOOL)" -random $(or $(RANDOM_CASES),0) -repo "$(abspath $(REPO))" -path "$(or $(ENTRY),.)" -url "$(URL)"
 
 bench: build assets ## Measure applying, the loss check, large fleets (hours), the web page and, with CASES=DIR, the preflight, recovery points and refloat try, one "name value unit" a line
-	@$(GO) -C e2e/bench run . -cases "$(abspath $(CASES))"
+	@mkdir -p out
+	@$(GO) -C e2e/bench run . -cases "$(abspath $(CASES))" -plot "$(abspath out/scale.svg)"
 	@out=$$($(TEST) -run '^$$' -bench Views -benchtime 1x ./fleet/ui) || { echo "$$out"; exit 1; }; echo "$$out" | grep -o 'page\..*'
 
 .PHONY: bench-restore

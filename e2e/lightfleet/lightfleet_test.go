@@ -133,8 +133,8 @@ func waitsFor(text string) func(*v1alpha1.RecoveryRun) bool {
 	}
 }
 
-// TestExtendedShards has a shard without a controller, one with two, labels that change during runs, and shards that
-// are frozen and killed.
+// TestExtendedShards has a shard without a controller, one with two, labels that change during runs, shards that
+// are frozen and killed, and a budget for all of them.
 func TestExtendedShards(t *testing.T) {
 	w := newWorld(t, nil)
 	w.controller("--shards=2")
@@ -173,8 +173,7 @@ func TestExtendedShards(t *testing.T) {
 	w.await("again", plans-1, finished)
 	w.controller("--shard=1")
 	w.await("again", plans, finished)
-	w.requestAll("down", v1alpha1.OperationTeardown)
-	w.await("down", plans, finished)
+	w.tearDownUnderOneBudget()
 	w.await(moved.Name+"-again", 1, func(run *v1alpha1.RecoveryRun) bool { return shard.Of(run) != "0" })
 	w.await(moved.Name+"-down", 1, func(run *v1alpha1.RecoveryRun) bool { return shard.Of(run) == "0" })
 	for i := range plans {
@@ -192,6 +191,21 @@ func TestExtendedShards(t *testing.T) {
 			t.Errorf("the planner may patch a plan with %s: %v", patch, err)
 		}
 	}
+}
+
+// tearDownUnderOneBudget checks that the runs of all shards together get only the slots of a budget.
+func (w *world) tearDownUnderOneBudget() {
+	w.t.Helper()
+	budget := &v1alpha1.TeardownBudget{
+		ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: "all"},
+		Spec:       v1alpha1.TeardownBudgetSpec{MaxPerHour: new(int32(1)), WaitFor: &metav1.Duration{Duration: 2 * time.Hour}},
+	}
+	w.must(w.Client.Create(w.ctx, budget))
+	w.requestAll("down", v1alpha1.OperationTeardown)
+	w.await("down", 1, finished)
+	w.await("down", plans-1, waitsFor("a slot of TeardownBudget all"))
+	w.must(w.Client.Patch(w.ctx, budget, client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"spec":{"maxPerHour":%d}}`, plans))))
+	w.await("down", plans, finished)
 }
 
 // TestExtendedPlansShareARepository has a push with a webhook, and a Git server that gets too many requests.
@@ -269,6 +283,11 @@ func TestExtendedLargePlanHoldsUpNoOther(t *testing.T) {
 		w.must(w.Request(w.ctx, Name(i), "small", v1alpha1.OperationRebuild))
 	}
 	w.await("small", plans-1, finished)
+	for i := 1; i < plans; i++ {
+		if created := w.Created(Name(i)); created != 1 {
+			t.Errorf("one rebuild created %d clusters %s", created, Name(i))
+		}
+	}
 	if why := w.why(large[0].Name); !strings.Contains(why, overlay) || !strings.Contains(why, "50000 objects") {
 		t.Errorf("refloat why says %s", why)
 	}

@@ -48,6 +48,9 @@ func TestWaitingIsNotFailing(t *testing.T) {
 		w.requestRun("run", v1alpha1.OperationRebuild)
 		if phase != v1alpha1.PhasePreflight {
 			w.until("run", "its cluster", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
+			if held, err := rendering.Held(w.r.work, w.run("run").UID); err != nil || len(held.Rendered.State) > 0 || len(held.Packed.Unpack().State) == 0 {
+				t.Errorf("a run that waits for its provider holds %+v: %v", held, err)
+			}
 		}
 		w.occupy()
 		w.until("run", "a wait for memory", waitsFor(v1alpha1.ReasonNoMemory))
