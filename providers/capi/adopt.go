@@ -97,60 +97,6 @@ func (m *Manifests) indexOf(kind, name string) int {
 	return slices.IndexFunc(m.others, func(s Source) bool { return s.Object.GetKind() == kind && s.Object.GetName() == name })
 }
 
-// SecretsStay returns a RefusedError if a plan names a Secret of the manifests, which would be deleted with the
-// cluster. It applies only to the management cluster that has the plans.
-func (c *Clusters) SecretsStay(ctx context.Context, m *Manifests) error {
-	var secrets []string
-	for _, src := range m.others {
-		if src.Object.GetKind() == "Secret" {
-			secrets = append(secrets, src.Object.GetName())
-		}
-	}
-	secret, plan, err := c.neededByPlan(ctx, m.Namespace, secrets)
-	if plan == "" {
-		return err
-	}
-	return inUse(m.others[m.indexOf("Secret", secret)], m.Name, "plan "+plan+" uses it")
-}
-
-// OtherSecretsStay is SecretsStay for the Secrets of a deletion that are not in the manifests. m is nil if they are unknown.
-// Secrets that a provider generates again for the next cluster do not count.
-func (c *Clusters) OtherSecretsStay(ctx context.Context, inc Incarnation, m *Manifests, deletion Deletion) error {
-	var secrets []string
-	for _, o := range deletion {
-		if o.Kind == "Secret" && !o.comesBack() && (m == nil || m.indexOf("Secret", o.Name) < 0) {
-			secrets = append(secrets, o.Name)
-		}
-	}
-	secret, plan, err := c.neededByPlan(ctx, inc.Namespace, secrets)
-	if plan == "" {
-		return err
-	}
-	return &RefusedError{Reason: v1alpha1.ReasonObjectInUse, Message: fmt.Sprintf("Secret %s/%s would be deleted with Cluster %s, but plan %s uses it; release it: %s",
-		inc.Namespace, secret, inc.Name, plan, releaseCommand("secret", inc.Namespace, secret))}
-}
-
-// neededByPlan returns the first of the Secrets that a plan names, and that plan. Both are empty if there is none.
-func (c *Clusters) neededByPlan(ctx context.Context, namespace string, secrets []string) (secret, plan string, err error) {
-	if len(secrets) == 0 {
-		return "", "", nil
-	}
-	// No cache has the plans of all shards.
-	plans, err := c.listShared(ctx, c.Reader, query{kind: v1alpha1.GroupVersion.WithKind("RecoveryPlan"), namespace: namespace, specs: true})
-	if err != nil {
-		return "", "", err
-	}
-	for _, name := range secrets {
-		wanted := nameOf("Secret", name)
-		for _, p := range plans {
-			if slices.ContainsFunc(p.references, func(ref reference) bool { return ref.objectName == wanted }) {
-				return name, p.Name, nil
-			}
-		}
-	}
-	return "", "", nil
-}
-
 func inUse(src Source, cluster, because string) error {
 	return &RefusedError{Reason: v1alpha1.ReasonObjectInUse, Message: fmt.Sprintf("%s (%s) would be deleted with Cluster %s, but %s; %s", describe(src.Object), src.From, cluster, because, markShared)}
 }

@@ -128,23 +128,26 @@ func TestSecretThatLeftGitStaysWhileItIsUsed(t *testing.T) {
 	plan := decode(t, "{apiVersion: refloat.dev/v1alpha1, kind: RecoveryPlan, metadata: {name: b, namespace: fleet}, spec: {source: {secretRef: {name: cloud}}}}")[0].Object
 	before, _ := capi.Parse(append(fake.Sources("dev"), decode(t, "{apiVersion: v1, kind: Secret, metadata: {name: cloud}}")...), "dev", "fleet")
 	now, _ := capi.Parse(fake.Sources("dev"), "dev", "fleet")
-	inc, err := w.Create(t.Context(), before, capi.Stamp{Run: "a", Epoch: 1})
+	_, err := w.Create(t.Context(), before, capi.Stamp{Run: "a", Epoch: 1})
 	user := decode(t, "{apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: FakeCluster, metadata: {name: prod, namespace: fleet}, spec: {identityRef: {name: cloud}}}")[0].Object
-	deletion, unproven := w.prove(t, now)
-	if err := errors.Join(err, unproven, w.Obstacles(t.Context(), now), w.OtherSecretsStay(t.Context(), inc, now, deletion),
-		w.Store.Create(t.Context(), user), w.Store.Create(t.Context(), plan)); err != nil {
+	_, unproven := w.prove(t, now)
+	if err := errors.Join(err, unproven, w.Obstacles(t.Context(), now), w.Store.Create(t.Context(), plan)); err != nil {
 		t.Fatal(err)
 	}
-	for want, err := range map[string]error{
-		"prod uses it; mark it as shared":   w.refusal(t, before),
-		"prod uses it; release it":          w.refusal(t, now),
-		"plan b uses it; mark it as shared": w.SecretsStay(t.Context(), before),
-		"plan b uses it; release it":        w.OtherSecretsStay(t.Context(), inc, now, deletion),
-	} {
+	says := func(err error, want string) {
+		t.Helper()
 		if !strings.Contains(fmt.Sprint(err), want) {
 			t.Errorf("%v, want %q", err, want)
 		}
 	}
+	says(w.SecretsStay(t.Context(), before), "plan b uses it; mark it as shared")
+	says(w.refusal(t, before), "plan b uses it; mark it as shared")
+	says(w.refusal(t, now), "plan b uses it; release it")
+	if err := w.Store.Create(t.Context(), user); err != nil {
+		t.Fatal(err)
+	}
+	says(w.refusal(t, before), "prod uses it; mark it as shared")
+	says(w.refusal(t, now), "prod uses it; release it")
 }
 
 func TestClusterTakesNoObjectOutsideOfThePath(t *testing.T) {

@@ -18,21 +18,28 @@ import (
 )
 
 // Prove returns everything on the management cluster that is deleted with an observed cluster, if
-// all of it belongs to the plan and no other cluster uses it. Otherwise it returns a RefusedError for
+// all of it belongs to the plan and no other cluster or plan uses it. Otherwise it returns a RefusedError for
 // the first object of which that is not certain, or a ForeignError for the Cluster. m is the cluster
 // path; nil if it is unknown. Prove changes nothing. Delete and Discard make the same proof.
 //
-// It reads the kinds of Cluster API and its providers, Secrets, ConfigMaps, and the objects of m.
+// It reads the kinds of Cluster API and its providers, Secrets, ConfigMaps, plans, and the objects of m.
 func (c *Clusters) Prove(ctx context.Context, obs Observation, m *Manifests) (Deletion, error) {
 	s, err := c.snapshot(ctx, obs.Namespace, m)
 	if err != nil {
 		return nil, err
 	}
-	deletion, err := s.prove(obs.Name, m)
-	if err == nil && obs.Foreign != nil {
+	deleted := s.cascade(obs.Name, m)
+	deletion, err := deleted.prove()
+	if err != nil {
+		return nil, err
+	}
+	if obs.Foreign != nil {
 		return nil, obs.Foreign
 	}
-	return deletion, err
+	if err := c.sparesPlans(ctx, obs.Namespace, deleted, deletion); err != nil {
+		return nil, err
+	}
+	return deletion, nil
 }
 
 // Ownership is why a plan may delete an object.
@@ -51,13 +58,6 @@ const (
 type DeletedObject struct {
 	Kind, Name string
 	Ownership  Ownership
-}
-
-// comesBack reports whether controllers create the object again for the next cluster. A user may also
-// create a Secret or ConfigMap after the Cluster, so only the names that providers generate count.
-func (o DeletedObject) comesBack() bool {
-	generated := slices.ContainsFunc(known.generated, func(suffix string) bool { return strings.HasSuffix(o.Name, suffix) })
-	return o.Ownership == Derived && (generated || o.Kind != "Secret" && o.Kind != "ConfigMap")
 }
 
 // Deletion lists everything that is deleted with a cluster: the Cluster, then the rest by kind and name.
@@ -95,8 +95,7 @@ func (d Deletion) Summary() []string {
 
 // prove returns what is deleted with the cluster of a name, or a RefusedError for the first object
 // that is not provably the plan's alone (design rule 16). m is nil if the manifests are unknown.
-func (s *snapshot) prove(name string, m *Manifests) (Deletion, error) {
-	c := s.cascade(name, m)
+func (c *cascade) prove() (Deletion, error) {
 	users := c.users()
 	var deletion Deletion
 	for _, o := range c.sorted() {
@@ -219,11 +218,25 @@ func (c *cascade) userOf(o *object, ownership Ownership, users map[objectName][]
 		return nil, nil
 	}
 	for _, user := range users[o.name()] {
-		if !(DeletedObject{Kind: o.kind.Kind, Name: o.Name, Ownership: ownership}).comesBack() || len(user.clusters()) > 0 {
+		if !c.comesBack(DeletedObject{Kind: o.kind.Kind, Name: o.Name, Ownership: ownership}) || len(user.clusters()) > 0 {
 			return user, nil
 		}
 	}
 	return c.selectedBy(o)
+}
+
+// comesBack reports whether controllers create an object again for the next cluster. A user may also create a
+// Secret or ConfigMap after the Cluster, so only the names that providers generate for one of its objects count.
+func (c *cascade) comesBack(o DeletedObject) bool {
+	if o.Ownership != Derived || o.Kind != "Secret" && o.Kind != "ConfigMap" {
+		return o.Ownership == Derived
+	}
+	for _, of := range c.deleted {
+		if suffix, named := strings.CutPrefix(o.Name, of.Name); named && inClusterAPI(of.kind.Group) && slices.Contains(known.generated, suffix) {
+			return true
+		}
+	}
+	return false
 }
 
 // selectedBy returns another Cluster that an add-on selects; nil if there is none.

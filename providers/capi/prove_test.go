@@ -104,6 +104,13 @@ func TestProve(t *testing.T) {
 		"newer credentials with a user": {refused: true, want: "FakeMachineTemplate fleet/a uses it", after: []string{
 			"{apiVersion: v1, kind: Secret, metadata: {name: cloud, " + ofDev + "}}", "{" + template + ", metadata: {name: a}, spec: {secretName: cloud}}",
 		}},
+		"credentials that end like a generated Secret": {refused: true, want: "FakeMachineTemplate fleet/a uses it", after: []string{
+			"{apiVersion: v1, kind: Secret, metadata: {name: dev-git-token, " + ofDev + "}}", "{" + template + ", metadata: {name: a}, spec: {secretName: dev-git-token}}",
+		}},
+		"a plan needs such credentials": {refused: true, want: "plan b uses it", after: []string{
+			"{apiVersion: v1, kind: Secret, metadata: {name: corp-ca, " + ofDev + "}}", fmt.Sprintf(planNaming, "corp-ca"),
+		}},
+		"a plan needs its access":          {after: []string{fmt.Sprintf(planNaming, "dev-kubeconfig")}, want: "dev-kubeconfig (derived)"},
 		"a pool without an owner":          {after: []string{"{" + pool + ", metadata: {name: nodes}}"}, want: "dev-workers (created), Secret"},
 		"an add-on that selects another":   {refused: true, after: []string{fmt.Sprintf(prodCluster, "prod"), fmt.Sprintf(set, "{matchLabels: {cni: calico}}")}, want: "Cluster fleet/prod uses it"},
 		"an add-on that selects no other":  {after: []string{fmt.Sprintf(prodCluster, "prod"), fmt.Sprintf(set, "{matchLabels: {cni: cilium}}")}, want: "ClusterResourceSet cni (derived)"},
@@ -196,3 +203,5 @@ func TestSummaryIsBounded(t *testing.T) {
 		}
 	}
 }
+
+const planNaming = "{apiVersion: refloat.dev/v1alpha1, kind: RecoveryPlan, metadata: {name: b}, spec: {source: {secretRef: {name: %s}}}}"

@@ -90,15 +90,36 @@ func TestSecretOfAPlanProtectsItsCluster(t *testing.T) {
 				w.requestFor("other", "standby", v1alpha1.OperationRebuild)
 				w.succeeds("standby")
 			}
-			secret := &corev1.Secret{}
-			w.must(w.store.Store.Get(t.Context(), client.ObjectKey{Namespace: namespace, Name: "age"}, secret))
-			secret.Labels = map[string]string{capi.LabelCluster: inc.Name}
-			secret.OwnerReferences = []metav1.OwnerReference{{APIVersion: clusterv1.GroupVersion.String(), Kind: "Cluster", Name: inc.Name, UID: inc.UID}}
-			w.must(w.store.Store.Update(t.Context(), secret))
+			w.tieAgeTo(inc)
 			w.requestRun("run", test.operation)
 			if w.failsWith("run", v1alpha1.ReasonObjectInUse, "Secret fleet/age would be deleted with Cluster dev, but plan plan uses it"); len(w.deletes) > 0 {
 				t.Errorf("deletions %v", w.deletes)
 			}
 		})
+	}
+}
+
+// tieAgeTo lets the Secret age, which the plan names, be deleted with a cluster.
+func (w *world) tieAgeTo(inc capi.Incarnation) {
+	secret := &corev1.Secret{}
+	w.must(w.store.Store.Get(w.t.Context(), client.ObjectKey{Namespace: namespace, Name: "age"}, secret))
+	secret.Labels = map[string]string{capi.LabelCluster: inc.Name}
+	secret.OwnerReferences = []metav1.OwnerReference{{APIVersion: clusterv1.GroupVersion.String(), Kind: "Cluster", Name: inc.Name, UID: inc.UID}}
+	w.must(w.store.Store.Update(w.t.Context(), secret))
+}
+
+// TestSecretOfAPlanIsCheckedAtTheDeletion ties the Secret to the cluster while an ungraceful failover waits for
+// approval. Such a run does not repeat its preflight.
+func TestSecretOfAPlanIsCheckedAtTheDeletion(t *testing.T) {
+	w := newWorld(t)
+	w.plan(needsApproval)
+	w.other()
+	inc := w.existing(earlier)
+	w.requestBy("ada", "run", v1alpha1.OperationFailover)
+	w.stopIn("run", v1alpha1.PhaseApproval)
+	w.tieAgeTo(inc)
+	w.approver = "grace"
+	if w.failsWith("run", v1alpha1.ReasonObjectInUse, "but plan plan uses it"); len(w.deletes) > 0 {
+		t.Errorf("deletions %v", w.deletes)
 	}
 }

@@ -40,15 +40,7 @@ func (c *Checker) clusterCreatable(ctx context.Context, run *v1alpha1.RecoveryRu
 	if again != nil && !deniedAgain(again) {
 		return again
 	}
-	return cmp.Or(m.UsesParts(), clusters.Obstacles(ctx, m), secretsStay(ctx, clusters, run, m), clusters.HasRoom(ctx, m, freed(run, f)), again)
-}
-
-// secretsStay checks that no plan needs a Secret of the manifests, which is deleted with the cluster.
-func secretsStay(ctx context.Context, clusters *capi.Clusters, run *v1alpha1.RecoveryRun, m *capi.Manifests) error {
-	if run.Status.Pinned.Plan.Cluster.ManagementCluster != nil {
-		return nil // the Secrets of plans are not there
-	}
-	return clusters.SecretsStay(ctx, m)
+	return cmp.Or(m.UsesParts(), clusters.Obstacles(ctx, m), clusters.SecretsStay(ctx, m), clusters.HasRoom(ctx, m, freed(run, f)), again)
 }
 
 // freed returns what is deleted before the new cluster is created, on the same management cluster.

@@ -81,10 +81,7 @@ func (c *Checker) proveOwnership(ctx context.Context, run *v1alpha1.RecoveryRun,
 		return err
 	}
 	f.Previous.Deletes = f.deletion.Summary()
-	if recovery.OutgoingPlan(run).Cluster.ManagementCluster != nil {
-		return nil // the Secrets of plans are not there
-	}
-	return clusters.OtherSecretsStay(ctx, obs.Incarnation, m, f.deletion) // clusterCreatable checks those of m
+	return nil
 }
 
 // previous finds the cluster that a rebuild would delete, if it is the plan's. Whether it answers does
