@@ -12,6 +12,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -230,6 +231,25 @@ func TestOnlyTheDrillOfAStoredPlanLeavesAPoint(t *testing.T) {
 		if points, _ := filepath.Glob(filepath.Join(w.dir, "point-*")); len(points) > 0 != want {
 			t.Errorf("with temporary=%s, the points are %v", temporary, points)
 		}
+	}
+}
+
+func TestPlanThatTookOverListsItsPoint(t *testing.T) {
+	w := newStoring(t, nil)
+	w.repo.Commit(map[string]string{"spare/cluster.yaml": w.clusterFile("spare")})
+	w.other()
+	other := &v1alpha1.RecoveryPlan{}
+	key := client.ObjectKey{Namespace: namespace, Name: "other"}
+	w.must(w.store.Store.Get(t.Context(), key, other))
+	other.Spec.Source = v1alpha1.GitSource{URL: w.git.URL("fleet.git"), SecretRef: &v1alpha1.LocalSecretReference{Name: "git"}}
+	other.Spec.Cluster.Path = "spare"
+	w.must(w.store.Store.Update(t.Context(), other))
+	w.existing(earlier)
+	w.requestRun("over", v1alpha1.OperationFailover)
+	w.succeeds("over")
+	w.must(w.store.Store.Get(t.Context(), key, other))
+	if points := other.Status.Points; len(points) != 1 || points[0].Run != "over" {
+		t.Errorf("the plan lists %+v", points)
 	}
 }
 

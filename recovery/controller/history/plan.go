@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -38,20 +39,28 @@ func resultAt(run *v1alpha1.RecoveryRun) time.Time {
 	return run.Status.FinishedAt.Time
 }
 
-// informStandby removes the failed commit from the plan that took over, if a failover brought that
-// commit up.
+// informStandby lists the new recovery point in the plan that took over. It also removes the failed commit
+// from that plan, if the failover brought that commit up.
 func (s *Store) informStandby(ctx context.Context, run *v1alpha1.RecoveryRun) error {
 	if !recovery.FailsOver(run) || run.Status.RecoveredAt == nil {
 		return nil
 	}
-	plan, err := s.PlanNamed(ctx, run.Namespace, recovery.IncomingSide(run).Plan)
-	if err != nil || plan == nil || plan.Status.FailedCommit == nil || !plan.Status.FailedCommit.IsAbout(run.Status.Pinned) {
+	before, err := s.PlanNamed(ctx, run.Namespace, recovery.IncomingSide(run).Plan)
+	if err != nil || before == nil {
 		return err
 	}
-	plan = plan.DeepCopy()
-	plan.Status.FailedCommit = nil
+	plan := before.DeepCopy()
+	if failed := plan.Status.FailedCommit; failed != nil && failed.IsAbout(run.Status.Pinned) {
+		plan.Status.FailedCommit = nil
+	}
+	if plan.Name != run.Spec.PlanRef.Name { // InformPlan lists those of the run's own plan
+		s.ListPoints(ctx, plan)
+	}
+	if equality.Semantic.DeepEqual(plan.Status, before.Status) {
+		return nil
+	}
 	if err := s.Client.Status().Update(ctx, plan); client.IgnoreNotFound(err) != nil {
-		return fmt.Errorf("clear the failed commit in the status of plan %s: %w", plan.Name, err)
+		return fmt.Errorf("record the failover in the status of plan %s: %w", plan.Name, err)
 	}
 	return nil
 }
