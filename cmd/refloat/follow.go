@@ -83,7 +83,10 @@ func watchRun(ctx context.Context, c client.WithWatch, key client.ObjectKey, vie
 		run, err := watchOnce(ctx, c, key, view)
 		switch {
 		case run != nil:
-			if !awaitCleanup(ctx, c, run) && ctx.Err() == nil {
+			if !awaitCleanup(ctx, c, run) {
+				if errors.Is(ctx.Err(), context.Canceled) { // the report could not be read
+					return nil, ctx.Err()
+				}
 				view.line("note: plan " + run.Spec.PlanRef.Name + " may not show this result yet")
 			}
 			return run, nil
