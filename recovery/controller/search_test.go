@@ -79,6 +79,9 @@ func TestWhatPeopleDid(t *testing.T) {
 		"a restored cluster that works, and no point": {
 			{Action: "lose all files of the store"}, {Action: "break the store", Number: 1}, {Action: "restore a management backup"}, {Action: "rebuild", Plan: "prod"},
 		},
+		"a drill after one that reached another cluster": {
+			{Action: "rebuild", Plan: "dev"}, {Action: "let another cluster answer", Name: "dev", Number: 2}, {Action: "drill", Plan: "dev"}, {Action: "drill", Plan: "dev"},
+		},
 		"two primaries with one standby": {
 			{Action: "fail over", Plan: "prod"}, {Action: "delete a plan", Plan: "prod"}, {Action: "fail over", Plan: "dev"}, {Action: "fail back", Plan: "dev"},
 		},

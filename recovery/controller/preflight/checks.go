@@ -54,7 +54,7 @@ var checks = []struct {
 	{deletions | drills | failovers | rehearsals, ofCommit((*Checker).checksDefined), same(recoverability.CheckRendering, (*Checker).checksDefined)},
 	// Another run did not do the same a moment ago.
 	{deletions, (*Checker).notJustRebuilt, aboutTheRequest},
-	// No Cluster has the temporary name.
+	// No Cluster has the temporary name, or is left from a drill that reached another cluster. drillable reports the latter.
 	{drills, (*Checker).nameFree, aboutTheRequest},
 	// The copy shares no address or cloud resource with the live cluster.
 	{drills, (*Checker).isolated, []step{{renderLimit, recoverability.CheckDrill, (*evaluation).drillable}}},

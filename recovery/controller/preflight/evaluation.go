@@ -1,6 +1,7 @@
 package preflight
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -308,7 +309,7 @@ func (e *evaluation) drillable(ctx context.Context) error {
 	e.manifests.PinSources(drill.Status.Pinned)
 	m, err := e.Renderer.RenderFrozen(ctx, drill, e.manifests.Rendered.Commit, nil)
 	if err == nil {
-		err = e.isolated(ctx, drill, &Findings{Manifests: m})
+		err = cmp.Or(e.noMisdirectedDrill(ctx, drill), e.isolated(ctx, drill, &Findings{Manifests: m}))
 	}
 	if fault := recovery.AsFault(err); fault != nil {
 		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{Check: recoverability.CheckDrill, Warning: true, Message: "a drill would be refused: " + fault.Message})
