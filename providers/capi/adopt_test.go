@@ -170,7 +170,7 @@ func TestClusterTakesNoObjectOutsideOfThePath(t *testing.T) {
 	}
 }
 
-// TestNotFoundIsNoProof checks that a 404 does not count as an empty list.
+// TestNotFoundIsNoProof checks that a 404 does not count as an empty list before a deletion.
 func TestNotFoundIsNoProof(t *testing.T) {
 	for _, kind := range []string{"RecoveryPlan", "Secret", "ConfigMap", "Cluster", "FakeCluster"} {
 		t.Run(kind, func(t *testing.T) {
@@ -182,8 +182,11 @@ func TestNotFoundIsNoProof(t *testing.T) {
 			}})
 			m, _ := capi.Parse(append(fake.Sources("dev"), decode(t, "{apiVersion: v1, kind: Secret, metadata: {name: cloud}}")...), "dev", "fleet")
 			_, err := w.prove(t, m)
-			if err = cmp.Or(err, w.SecretsStay(t.Context(), m)); !strings.Contains(fmt.Sprint(err), "list "+kind+":") || apierrors.IsNotFound(err) {
+			if err = cmp.Or(err, w.SecretsStay(t.Context(), m)); !strings.Contains(fmt.Sprint(err), "list "+kind+" in") || apierrors.IsNotFound(err) {
 				t.Errorf("the error is %v", err)
+			}
+			if _, err := w.Contents(t.Context(), capi.Incarnation{Namespace: "fleet", Name: "dev"}); err != nil {
+				t.Errorf("the search for leftovers fails, too: %v", err)
 			}
 		})
 	}

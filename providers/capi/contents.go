@@ -3,6 +3,7 @@ package capi
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -125,7 +126,9 @@ func (c *Clusters) listAll(ctx context.Context, kinds []schema.GroupVersionKind,
 	group.SetLimit(listsAtOnce)
 	for i, gvk := range kinds {
 		group.Go(func() (err error) {
-			lists[i], err = c.metadataOfKind(ctx, gvk, namespace)
+			if lists[i], err = c.metadataOfKind(ctx, gvk, namespace); errors.Is(err, errNotServed) {
+				return nil // the upgrade of any provider would otherwise keep deleted clusters from coming back
+			}
 			return err
 		})
 	}

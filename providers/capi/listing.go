@@ -63,6 +63,9 @@ func (q query) objectOf(item runtime.Object) *object {
 // API server answers a list without a limit with 429 until its cache is filled (KEP-4568).
 const listPage = 500
 
+// errNotServed replaces a 404 for a list. The objects may exist in another version, so it is no proof of their absence.
+var errNotServed = errors.New("the API server does not serve this version; if a provider was upgraded, restart Refloat")
+
 // list reads all objects. The listing is empty if the kind is not installed.
 func (q query) list(ctx context.Context, lister client.Reader) (listing, error) {
 	var objects []*object
@@ -76,9 +79,8 @@ func (q query) list(ctx context.Context, lister client.Reader) (listing, error) 
 		if meta.IsNoMatchError(err) {
 			return listing{}, nil
 		}
-		// The objects may exist in another version. The error is not wrapped, so that no caller takes it for their absence.
 		if apierrors.IsNotFound(err) {
-			return listing{}, fmt.Errorf("list %s: the API server does not serve it as %s. If a provider was upgraded, restart Refloat", q.kind.Kind, q.kind.GroupVersion())
+			return listing{}, fmt.Errorf("list %s in %s: %w", q.kind.Kind, q.kind.GroupVersion(), errNotServed)
 		}
 		if err == nil {
 			err = meta.EachListItem(page, add)

@@ -110,6 +110,9 @@ func TestProve(t *testing.T) {
 		"a plan needs such credentials": {refused: true, want: "plan b uses it", after: []string{
 			"{apiVersion: v1, kind: Secret, metadata: {name: corp-ca, " + ofDev + "}}", fmt.Sprintf(planNaming, "corp-ca"),
 		}},
+		"a plan needs its access to EKS": {want: "2 objects of kind Secret (derived)", after: []string{
+			"{apiVersion: v1, kind: Secret, metadata: {name: dev-user-kubeconfig, " + ofDev + "}}", fmt.Sprintf(planNaming, "dev-user-kubeconfig"),
+		}},
 		"a plan needs its access":          {after: []string{fmt.Sprintf(planNaming, "dev-kubeconfig")}, want: "dev-kubeconfig (derived)"},
 		"a pool without an owner":          {after: []string{"{" + pool + ", metadata: {name: nodes}}"}, want: "dev-workers (created), Secret"},
 		"an add-on that selects another":   {refused: true, after: []string{fmt.Sprintf(prodCluster, "prod"), fmt.Sprintf(set, "{matchLabels: {cni: calico}}")}, want: "Cluster fleet/prod uses it"},

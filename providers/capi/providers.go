@@ -48,6 +48,7 @@ var known = merge([]provider{
 	{ // AWS, commit 2cf09d785 after v2.10.0
 		clusterScoped: []string{"AWSClusterControllerIdentity", "AWSClusterRoleIdentity", "AWSClusterStaticIdentity"},
 		refs:          []string{"issuerCertificateAuthority"},
+		generated:     []string{"-user-kubeconfig"}, // v2.13.0, for EKS
 		ownerTags:     []string{"sigs.k8s.io/cluster-api-provider-aws/cluster/"},
 		borrowed:      []field{{kind: "AWS", path: "network.vpc.id"}}, // v2.13.0 tags its subnets and renames its NAT gateways
 		existing:      []string{"sshKeyName", "placementGroupName", "ipamPool", "profileName", "nodePoolName", "eksNodegroupName"},
