@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"context"
 	"strings"
 	"testing"
 	"time"
@@ -101,6 +102,11 @@ func TestExtendedMachinesInTheSandbox(t *testing.T) {
 	id := start(t, "teardown", name, "-n", "default", "--confirm", name)
 	await(t, id, "the machine", func(r *v1alpha1.RecoveryRun) bool {
 		return r.Status.Waiting != nil && strings.Contains(r.Status.Waiting.For, "NodeClaim.karpenter.sh general-x7k2p to be released")
+	})
+	// The status can name the machine before the drain deletes it, and Karpenter removes its finalizer only after that.
+	eventually(t, "the deletion of the NodeClaim", func(ctx context.Context) (bool, error) {
+		claim, err := claims.Get(ctx, "general-x7k2p", metav1.GetOptions{})
+		return err == nil && claim.GetDeletionTimestamp() != nil, err
 	})
 	if _, err := claims.Patch(t.Context(), "general-x7k2p", types.MergePatchType, []byte(`{"metadata":{"finalizers":null}}`), metav1.PatchOptions{}); err != nil {
 		t.Fatal(err)
