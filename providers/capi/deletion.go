@@ -93,8 +93,8 @@ func (d Deletion) Summary() []string {
 	return entries
 }
 
-// prove returns what is deleted with the cluster of a name, or a RefusedError for the first object
-// that is not provably the plan's alone (design rule 16). m is nil if the manifests are unknown.
+// prove returns what is deleted with the cluster, or a RefusedError for the first object
+// that is not provably the plan's alone (design rule 16).
 func (c *cascade) prove() (Deletion, error) {
 	users := c.users()
 	var deletion Deletion
