@@ -3,14 +3,19 @@ package lightfleet
 import (
 	"cmp"
 	"context"
+	"flag"
 	"fmt"
 	"net"
 	"net/http"
+	"net/http/httptest"
 	"os"
 	"os/exec"
 	"path"
 	"path/filepath"
+	"slices"
+	"strconv"
 	"strings"
+	"sync/atomic"
 	"syscall"
 	"testing"
 	"time"
@@ -35,6 +40,8 @@ import (
 
 const plans = 4
 
+var smallPlans = flag.Int("small-plans", 3, "plans beside the large one in TestExtendedLargePlanHoldsUpNoOther")
+
 // world is a fleet whose controllers have the rights of an installation.
 type world struct {
 	*Fleet
@@ -44,9 +51,9 @@ type world struct {
 	commit  string
 }
 
-func newWorld(t *testing.T, evaluate map[string]any) *world {
+func newWorld(t *testing.T, plans int, evaluate map[string]any) *world {
 	ctrl.SetLogger(logr.Discard())
-	ctx, cancel := context.WithTimeout(t.Context(), 15*time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), 15*time.Minute+time.Duration(plans)*3*time.Second)
 	t.Cleanup(cancel)
 	w := &world{t: t, ctx: ctx}
 	var err error
@@ -84,10 +91,13 @@ func (w *world) controller(flags ...string) *Process {
 func (w *world) await(suffix string, n int, holds func(*v1alpha1.RecoveryRun) bool) []*v1alpha1.RecoveryRun {
 	w.t.Helper()
 	runs, err := w.AwaitRuns(w.ctx, n, func(run *v1alpha1.RecoveryRun) bool {
+		if !strings.HasSuffix(run.Name, suffix) {
+			return false
+		}
 		if run.Status.Failure != nil {
 			w.t.Fatalf("run %s failed: %+v", run.Name, run.Status.Failure)
 		}
-		return strings.HasSuffix(run.Name, suffix) && holds(run)
+		return holds(run)
 	})
 	w.must(err)
 	return runs
@@ -136,7 +146,7 @@ func waitsFor(text string) func(*v1alpha1.RecoveryRun) bool {
 // TestExtendedShards has a shard without a controller, one with two, labels that change during runs, shards that
 // are frozen and killed, and a budget for all of them.
 func TestExtendedShards(t *testing.T) {
-	w := newWorld(t, nil)
+	w := newWorld(t, plans, nil)
 	w.controller("--shards=2")
 	first := w.controller("--shard=0")
 	w.requestAll("up", v1alpha1.OperationRebuild)
@@ -208,9 +218,67 @@ func (w *world) tearDownUnderOneBudget() {
 	w.await("down", plans, finished)
 }
 
+// TestExtendedBreakerCountsAllShards lets one cluster of each shard die. Neither shard has too many dead clusters, but
+// the fleet has.
+func TestExtendedBreakerCountsAllShards(t *testing.T) {
+	w := newWorld(t, plans, nil)
+	for i := range plans {
+		w.label(&v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: Name(i)}}, strconv.Itoa(i%2))
+	}
+	for _, role := range []string{"--shards=2", "--shard=0", "--shard=1"} {
+		w.controller(role)
+	}
+	w.requestAll("up", v1alpha1.OperationRebuild)
+	w.await("up", plans, finished)
+	dead := []string{Name(0), Name(1)}
+	var outage atomic.Bool
+	health := httptest.NewServer(http.HandlerFunc(func(response http.ResponseWriter, request *http.Request) {
+		if outage.Load() && slices.Contains(dead, path.Base(request.URL.Path)) {
+			response.WriteHeader(http.StatusServiceUnavailable)
+		}
+	}))
+	defer health.Close()
+	for i := range plans {
+		signals := []v1alpha1.Signal{{Name: "web", HTTP: &v1alpha1.HTTPSignal{URL: health.URL + "/" + Name(i)}}}
+		w.must(w.Client.Create(w.ctx, &v1alpha1.FailoverPolicy{
+			ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: Name(i)},
+			Spec:       v1alpha1.FailoverPolicySpec{PlanRef: v1alpha1.PlanReference{Name: Name(i)}, Unhealthy: v1alpha1.UnhealthyRule{Signals: signals}},
+		}))
+	}
+	for i := range plans {
+		w.awaitPolicy(Name(i), func(s v1alpha1.FailoverPolicyStatus) bool {
+			return meta.IsStatusConditionTrue(s.Conditions, v1alpha1.ConditionArmed) && meta.IsStatusConditionTrue(s.Conditions, v1alpha1.ConditionClusterHealthy)
+		})
+	}
+
+	outage.Store(true)
+	for _, name := range dead {
+		s := w.awaitPolicy(name, func(s v1alpha1.FailoverPolicyStatus) bool { return s.Outage != nil })
+		if armed := meta.FindStatusCondition(s.Conditions, v1alpha1.ConditionArmed); armed.Reason != v1alpha1.ReasonBreakerOpen || !strings.Contains(armed.Message, "2 of 4") {
+			t.Errorf("policy %s has an outage and %+v", name, armed)
+		}
+	}
+	runs := &v1alpha1.RecoveryRunList{}
+	if w.must(w.Client.List(w.ctx, runs)); len(runs.Items) != plans {
+		t.Errorf("the policies created %d runs", len(runs.Items)-plans)
+	}
+}
+
+func (w *world) awaitPolicy(name string, holds func(v1alpha1.FailoverPolicyStatus) bool) v1alpha1.FailoverPolicyStatus {
+	w.t.Helper()
+	policy := &v1alpha1.FailoverPolicy{}
+	if err := wait.PollUntilContextTimeout(w.ctx, look, 3*time.Minute, true, func(ctx context.Context) (bool, error) {
+		err := w.Client.Get(ctx, client.ObjectKey{Namespace: Namespace, Name: name}, policy)
+		return holds(policy.Status), err
+	}); err != nil {
+		w.t.Fatalf("policy %s has %+v: %v", name, policy.Status, err)
+	}
+	return policy.Status
+}
+
 // TestExtendedPlansShareARepository has a push with a webhook, and a Git server that gets too many requests.
 func TestExtendedPlansShareARepository(t *testing.T) {
-	w := newWorld(t, map[string]any{"webhookSecretRef": map[string]any{"name": "push"}})
+	w := newWorld(t, plans, map[string]any{"webhookSecretRef": map[string]any{"name": "push"}})
 	w.must(w.Client.Create(w.ctx, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: "push"}, StringData: map[string]string{"token": "right"}}))
 	address := testenv.Address(t)
 	w.controller()
@@ -263,7 +331,7 @@ func TestExtendedPlansShareARepository(t *testing.T) {
 
 // TestExtendedLargePlanHoldsUpNoOther has a plan whose kustomization takes much longer than the test.
 func TestExtendedLargePlanHoldsUpNoOther(t *testing.T) {
-	w := newWorld(t, map[string]any{"every": "0s"})
+	w := newWorld(t, 1+*smallPlans, map[string]any{"every": "0s"})
 	overlay, _ := Overlay(0, "web", 1)
 	files := map[string]string{overlay: "resources:\n"}
 	for file := range 50 {
@@ -279,15 +347,19 @@ func TestExtendedLargePlanHoldsUpNoOther(t *testing.T) {
 	w.controller()
 	w.must(w.Request(w.ctx, Name(0), "large", v1alpha1.OperationRebuild))
 	large := w.await("large", 1, waitsFor("kustomize build"))
-	for i := 1; i < plans; i++ {
+	const atOnce = 20 // as with a schedule
+	for i := 1; i <= *smallPlans; i++ {
+		w.await("small", i-atOnce, finished)
 		w.must(w.Request(w.ctx, Name(i), "small", v1alpha1.OperationRebuild))
 	}
-	w.await("small", plans-1, finished)
-	for i := 1; i < plans; i++ {
-		if created := w.Created(Name(i)); created != 1 {
-			t.Errorf("one rebuild created %d clusters %s", created, Name(i))
+	var slowest time.Duration
+	for _, run := range w.await("small", *smallPlans, finished) {
+		slowest = max(slowest, run.Status.FinishedAt.Sub(run.CreationTimestamp.Time))
+		if created := w.Created(run.Spec.PlanRef.Name); created != 1 {
+			t.Errorf("run %s created %d clusters", run.Name, created)
 		}
 	}
+	t.Logf("the slowest of %d small runs took %s", *smallPlans, slowest.Round(time.Second))
 	if why := w.why(large[0].Name); !strings.Contains(why, overlay) || !strings.Contains(why, "50000 objects") {
 		t.Errorf("refloat why says %s", why)
 	}
