@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net/http"
 	"strconv"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/validate/content"
@@ -16,6 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/runtime/serializer"
 	"k8s.io/apimachinery/pkg/types"
+	utiljson "k8s.io/apimachinery/pkg/util/json"
 	"k8s.io/apimachinery/pkg/version"
 	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/metadata"
@@ -30,6 +32,7 @@ const writeTimeout = 75 * time.Second
 // longer needed.
 type Client struct {
 	writer   *rest.RESTClient
+	reader   *rest.RESTClient
 	objects  dynamic.Interface
 	metadata metadata.Interface
 	config   *rest.Config
@@ -59,7 +62,10 @@ func New(config *rest.Config) (*Client, error) {
 	if c.writes, err = newLane(c.config); err != nil {
 		return nil, err
 	}
-	if c.writer, err = newWriter(c.config, c.writes.client); err != nil {
+	if c.writer, err = newRESTClient(c.config, c.writes.client); err != nil {
+		return nil, err
+	}
+	if c.reader, err = newRESTClient(c.config, c.reads.client); err != nil {
 		return nil, err
 	}
 	if c.objects, err = dynamic.NewForConfigAndClient(c.config, c.reads.client); err != nil {
@@ -71,7 +77,7 @@ func New(config *rest.Config) (*Client, error) {
 	return c, nil
 }
 
-func newWriter(config *rest.Config, client *http.Client) (*rest.RESTClient, error) {
+func newRESTClient(config *rest.Config, client *http.Client) (*rest.RESTClient, error) {
 	scheme := runtime.NewScheme()
 	metav1.AddToGroupVersion(scheme, schema.GroupVersion{Version: "v1"})
 	own := rest.CopyConfig(config)
@@ -80,7 +86,7 @@ func newWriter(config *rest.Config, client *http.Client) (*rest.RESTClient, erro
 	own.APIPath = "/"
 	w, err := rest.RESTClientForConfigAndClient(own, client)
 	if err != nil {
-		return nil, fmt.Errorf("create a client for writes: %w", err)
+		return nil, fmt.Errorf("create a REST client: %w", err)
 	}
 	return w, nil
 }
@@ -224,8 +230,7 @@ func (c *Client) Probe(ctx context.Context, r Resource) (resourceVersion string,
 	return list.ResourceVersion, nil
 }
 
-// pageSize limits how many full objects are in memory at a time. Metadata is read in pages of
-// four times this size.
+// pageSize limits how many objects one response has. Metadata is read in pages of four times this size.
 const pageSize = 250
 
 // List calls each for every object of a resource, page by page. It reads the current state (a
@@ -233,17 +238,51 @@ const pageSize = 250
 func (c *Client) List(ctx context.Context, r Resource, each func(*unstructured.Unstructured) error) (string, error) {
 	o := metav1.ListOptions{Limit: pageSize}
 	return pages(ctx, r, &o, func() (metav1.ListInterface, error) {
-		list, err := c.objects.Resource(r.GroupVersionResource).List(ctx, o)
+		page, err := c.readPage(ctx, r, o)
 		if err != nil {
 			return nil, err
 		}
-		for i := range list.Items {
-			if err := each(&list.Items[i]); err != nil {
+		for _, item := range page.Items {
+			u := &unstructured.Unstructured{}
+			if err := utiljson.Unmarshal(item, &u.Object); err != nil {
+				return nil, fmt.Errorf("decode the API server's answer: %w", err)
+			}
+			if u.GetKind() == "" && u.GetAPIVersion() == "" { // lists of built-in kinds have the type only once
+				u.SetAPIVersion(page.APIVersion)
+				u.SetKind(strings.TrimSuffix(page.Kind, "List"))
+			}
+			if err := each(u); err != nil {
 				return nil, err
 			}
 		}
-		return list, nil
+		return page, nil
 	})
+}
+
+// rawPage is a page whose objects are not decoded yet. The dynamic client would decode all of them at once, and twice.
+type rawPage struct {
+	metav1.TypeMeta `json:",inline"`
+	metav1.ListMeta `json:"metadata"`
+	Items           []json.RawMessage `json:"items"`
+}
+
+func (c *Client) readPage(ctx context.Context, r Resource, o metav1.ListOptions) (*rawPage, error) {
+	r.Namespaced = false // the path for all namespaces
+	result := c.reader.Get().AbsPath(r.path("", "")).
+		SpecificallyVersionedParams(&o, metav1.ParameterCodec, metav1.SchemeGroupVersion).
+		Do(ctx)
+	if err := result.Error(); err != nil {
+		return nil, err
+	}
+	raw, _ := result.Raw() // Error has returned its error
+	page := &rawPage{}
+	if err := utiljson.Unmarshal(raw, page); err != nil {
+		return nil, fmt.Errorf("decode the API server's answer: %w", err)
+	}
+	if page.Kind == "" || page.Kind == "Status" { // it must not count as an empty list
+		return nil, errors.New("the API server's answer is not a list")
+	}
+	return page, nil
 }
 
 // ListMetadata is like List but reads only metadata.

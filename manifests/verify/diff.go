@@ -52,6 +52,7 @@ type differ struct {
 // full reports whether the limit is reached.
 func (d *differ) full() bool { return len(d.found) >= cmp.Or(d.most, maxDifferences) }
 
+// walk uses the spare capacity of path as a stack, because a copy for each field would be as large as the objects.
 func (d *differ) walk(path []string, want, have any) {
 	if d.full() {
 		return
@@ -75,13 +76,14 @@ func (d *differ) walk(path []string, want, have any) {
 		}
 	}
 	if !equal(want, have) {
-		d.found = append(d.found, difference{path: path, want: want, have: have})
+		d.found = append(d.found, difference{path: slices.Clone(path), want: want, have: have})
 	}
 }
 
 func (d *differ) maps(path []string, want, have map[string]any) {
+	path = slices.Grow(path, 1)
 	for _, k := range slices.Sorted(maps.Keys(want)) {
-		below := append(slices.Clone(path), k)
+		below := append(path, k) //nolint:gocritic // path is a stack
 		if v, ok := have[k]; ok {
 			d.walk(below, want[k], v)
 		} else if !d.lenient || !empty(want[k]) {
@@ -93,7 +95,7 @@ func (d *differ) maps(path []string, want, have map[string]any) {
 	}
 	for _, k := range slices.Sorted(maps.Keys(have)) {
 		if _, ok := want[k]; !ok {
-			d.missing(difference{path: append(slices.Clone(path), k), have: have[k], wantAbsent: true})
+			d.missing(difference{path: append(path, k), have: have[k], wantAbsent: true})
 		}
 	}
 }
@@ -120,6 +122,7 @@ func (d *differ) missing(found difference) {
 		d.used.add(rule.reason, found.path)
 		return
 	}
+	found.path = slices.Clone(found.path)
 	d.found = append(d.found, found)
 }
 

@@ -22,8 +22,9 @@ func fingerprint(desired, live map[string]any, ignored ignores) ([sha256.Size]by
 	return sha256.Sum256(text), nil
 }
 
-// project returns the live values of the fields in desired.
+// project returns the live values of the fields in desired. It uses the spare capacity of path as a stack.
 func project(path []string, desired, live any, ignored ignores) any {
+	path = slices.Grow(path, 1)
 	switch d := desired.(type) {
 	case map[string]any:
 		l, ok := live.(map[string]any)
@@ -32,7 +33,7 @@ func project(path []string, desired, live any, ignored ignores) any {
 		}
 		out := make(map[string]any, len(d))
 		for field, below := range d {
-			at := append(path[:len(path):len(path)], field)
+			at := append(path, field)
 			if value, ok := l[field]; ok && ignored.match(at) == nil {
 				out[field] = project(at, below, value, ignored)
 			}
@@ -45,7 +46,7 @@ func project(path []string, desired, live any, ignored ignores) any {
 		}
 		out := make([]any, len(d))
 		for i := range d {
-			at := append(path[:len(path):len(path)], "["+strconv.Itoa(i)+"]")
+			at := append(path, "["+strconv.Itoa(i)+"]")
 			if ignored.match(at) == nil {
 				out[i] = project(at, d[i], l[i], ignored)
 			}

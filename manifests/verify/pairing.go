@@ -148,7 +148,7 @@ func leaves(found []difference) []difference {
 			continue
 		}
 		d := differ{most: math.MaxInt}
-		d.maps(f.path, want, have)
+		d.maps(slices.Clip(f.path), want, have)
 		out = append(out, leaves(d.found)...)
 	}
 	return out
