@@ -258,9 +258,11 @@ func TestExtendedBreakerCountsAllShards(t *testing.T) {
 			t.Errorf("policy %s has an outage and %+v", name, armed)
 		}
 	}
-	runs := &v1alpha1.RecoveryRunList{}
-	if w.must(w.Client.List(w.ctx, runs)); len(runs.Items) != plans {
-		t.Errorf("the policies created %d runs", len(runs.Items)-plans)
+	// A policy would create its run in the reconcile after the one that records the outage.
+	briefly, cancel := context.WithTimeout(w.ctx, 3*time.Second)
+	defer cancel()
+	if runs, err := w.AwaitRuns(briefly, 1, func(run *v1alpha1.RecoveryRun) bool { return run.Spec.Proposal != nil }); err == nil {
+		t.Errorf("a policy created run %s", runs[0].Name)
 	}
 }
 
@@ -353,11 +355,17 @@ func TestExtendedLargePlanHoldsUpNoOther(t *testing.T) {
 		w.must(w.Request(w.ctx, Name(i), "small", v1alpha1.OperationRebuild))
 	}
 	var slowest time.Duration
-	for _, run := range w.await("small", *smallPlans, finished) {
+	small := w.await("small", *smallPlans, finished)
+	for _, run := range small {
 		slowest = max(slowest, run.Status.FinishedAt.Sub(run.CreationTimestamp.Time))
 		if created := w.Created(run.Spec.PlanRef.Name); created != 1 {
 			t.Errorf("run %s created %d clusters", run.Name, created)
 		}
+	}
+	ended := &v1alpha1.RecoveryRun{}
+	w.must(w.Client.Get(w.ctx, client.ObjectKeyFromObject(large[0]), ended))
+	if at := ended.Status.FinishedAt; at != nil && !slices.ContainsFunc(small, func(run *v1alpha1.RecoveryRun) bool { return run.Status.FinishedAt.Before(at) }) {
+		t.Errorf("no small run finished before the large one, which has the failure %+v", ended.Status.Failure)
 	}
 	t.Logf("the slowest of %d small runs took %s", *smallPlans, slowest.Round(time.Second))
 	if why := w.why(large[0].Name); !strings.Contains(why, overlay) || !strings.Contains(why, "50000 objects") {
