@@ -39,6 +39,8 @@ func TestDiff(t *testing.T) {
 		"only live":         {`{"a":{}}`, `{"a":{"b":"x"}}`, nil, false, `a.b: rendered nothing, live "x"`},
 		"in a list":         {`{"a":[{"n":1},{"n":2}]}`, `{"a":[{"n":1},{"n":3}]}`, nil, false, `a[1].n: rendered 2, live 3`},
 		"shorter list":      {`{"a":[1,2]}`, `{"a":[1]}`, nil, false, `a[1]: rendered 2, live nothing`},
+		"changed siblings":  {`{"a":{"x":1,"y":1}}`, `{"a":{"x":2,"y":3}}`, nil, false, `a.x: rendered 1, live 2; a.y: rendered 1, live 3`},
+		"missing siblings":  {`{"a":{"x":1}}`, `{"a":{"y":2}}`, nil, false, `a.x: rendered 1, live nothing; a.y: rendered nothing, live 2`},
 		"other type":        {`{"a":[1]}`, `{"a":{"b":1}}`, nil, false, `a: rendered [1], live {"b":1}`},
 		"key with a dot":    {`{"a":{"b.c/d":1}}`, `{"a":{"b.c/d":2}}`, nil, false, `a["b.c/d"]: rendered 1, live 2`},
 		"ignored":           {`{"status":1,"w":[{"ca":1},{"ca":2}]}`, `{"w":[{"ca":9},{"ca":9}]}`, ignores{{path: []string{"status"}}, {path: []string{"w", "*", "ca"}}}, false, ""},
