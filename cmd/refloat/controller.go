@@ -275,7 +275,7 @@ func (o *controllerOptions) manager(access roles) (ctrl.Manager, error) {
 	mgr, err := ctrl.NewManager(access.planner, ctrl.Options{
 		Scheme:                        scheme,
 		Cache:                         caches,
-		Client:                        o.role.Client(),
+		NewClient:                     o.role.NewClient,
 		Metrics:                       metricsFor(o.metricsAddr, access.own),
 		HealthProbeBindAddress:        o.healthAddr,
 		LeaderElection:                o.elect,

@@ -115,7 +115,7 @@ func (e errand) manager(access *rest.Config, log logr.Logger) (ctrl.Manager, err
 	}
 	lease, renew, retry := leaderLease, 2*time.Second, 250*time.Millisecond
 	return ctrl.NewManager(access, ctrl.Options{
-		Scheme: scheme, Logger: log, Client: e.Role.Client(),
+		Scheme: scheme, Logger: log, NewClient: e.Role.NewClient,
 		Metrics:                 server.Options{BindAddress: "0"},
 		Cache:                   cache.Options{ByObject: cached, DefaultNamespaces: map[string]cache.Config{e.Namespace: {}}},
 		Controller:              config.Controller{SkipNameValidation: ptr.To(true)},

@@ -109,12 +109,3 @@ func (r Role) Cached(config *rest.Config) (map[client.Object]cache.ByObject, err
 	all[&v1alpha1.RecoveryPlan{}], all[capi.ClusterMetadata(c.RESTMapper())] = cache.ByObject{Label: own}, cache.ByObject{Label: own}
 	return all, nil
 }
-
-// Client configures the client of the process. A shard has its cache only for events. It reads from the API server,
-// because a run may depend on a plan of another shard, and must not take that for missing.
-func (r Role) Client() client.Options {
-	if !r.IsShard() {
-		return client.Options{}
-	}
-	return client.Options{Cache: &client.CacheOptions{DisableFor: []client.Object{&v1alpha1.RecoveryPlan{}, &v1alpha1.RecoveryRun{}, &v1alpha1.RecoverySchedule{}}}}
-}
