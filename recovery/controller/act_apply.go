@@ -151,6 +151,7 @@ func (r *Reconciler) beginVerify(_ context.Context, o recovery.Observation) erro
 			c.comparedWith, c.differences, err = r.differencesInPair(ctx, run, verify.Side{Config: target.Config, Objects: m.Rendered.State, Simulated: target.Simulated, Expected: settings.Expected})
 		}
 		if err == nil && c.verification.Matches() {
+			r.work.Resize(key, r.memoryFor(run, copiesHeld)) // the checks can take minutes, and compare nothing
 			c.checks, err = r.ownChecks(run, m, target, tell).All(ctx, run.Status.Pinned.Plan.Verify.Checks)
 		}
 		return c, err

@@ -23,24 +23,31 @@ const (
 	toQueue = 2 << 20
 	// toConnect is for the connections and watches of a cluster.
 	toConnect = 2 << 20
-	// toApply and toCompare are how often the objects are in memory. A comparison also reads them from the cluster,
-	// with their managedFields.
-	toApply, toCompare = 1, 3
+	// copiesHeld and copiesCompared are how often the objects are in memory. A comparison also reads them from the
+	// cluster, with their managedFields.
+	copiesHeld, copiesCompared = 1, 3
 )
+
+// memoryFor estimates the bytes of work that has this many copies of the objects of a run. If this process does not
+// have them, the work has to render them.
+func (r *Reconciler) memoryFor(run *v1alpha1.RecoveryRun, copies int) int {
+	held, err := rendering.Held(r.work, run.UID)
+	if err != nil {
+		return toRender
+	}
+	return toConnect + copies*held.Packed.Size()
+}
 
 // admitted returns an action that starts its work only when the controller has memory for it. Until then, the limit of
 // the phase is paused.
 func (r *Reconciler) admitted(keyOf func(recovery.Observation) work.Key, start action) action {
 	return func(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
-		need := toRender
-		if held, err := rendering.Held(r.work, o.Run.UID); err == nil {
-			need = toConnect + toCompare*held.Packed.Size()
-			if d.Action == recovery.Apply {
-				need = toConnect + toApply*held.Packed.Size()
-			}
+		copies := copiesCompared
+		if d.Action == recovery.Apply {
+			copies = copiesHeld
 		}
 		switch {
-		case !r.work.Admit(keyOf(o), o.Run, need):
+		case !r.work.Admit(keyOf(o), o.Run, r.memoryFor(o.Run, copies)):
 			return nil // the next observation shows the wait
 		case recovery.Unadmitted(o.Run): // the work computes its limits from the status
 			return r.update(ctx, o, recovery.RecordAdmitted)

@@ -2,6 +2,8 @@ package controller
 
 import (
 	"context"
+	"net/http"
+	"net/http/httptest"
 	"slices"
 	"strings"
 	"sync"
@@ -13,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
@@ -72,7 +75,7 @@ func TestWaitingIsNotFailing(t *testing.T) {
 		if took := recovery.RecoveryTime(run); took < 2*wait {
 			t.Errorf("%s: the recovery time of %s leaves out the wait", phase, took)
 		}
-		if !w.r.work.Admit(work.Key{What: "a"}, run, 1<<19) || !w.r.work.Admit(work.Key{What: "b"}, run, 1<<19) {
+		if !w.r.work.Admit(work.Key{What: "a"}, run, 1<<19) || !w.r.work.Admit(work.Key{What: "b"}, run, 1<<18) {
 			t.Errorf("%s: the run has kept memory", phase)
 		}
 	}
@@ -292,7 +295,7 @@ func TestWorkThatShrinksLetsOthersIn(t *testing.T) {
 	pool, first := w.r.work, work.Key{What: "first"}
 	pool.Budget = 100
 	pool.Admit(first, run, 50)
-	pool.Admit(work.Key{What: "second"}, run, 50)
+	pool.Admit(work.Key{What: "second"}, run, 25)
 	pool.Begin(first, client.ObjectKey{}, func(context.Context, func(work.Progress)) (any, error) {
 		before := pool.Admit(work.Key{What: "third"}, run, 40)
 		if pool.Resize(first, 10); before || !pool.Admit(work.Key{What: "third"}, run, 40) {
@@ -300,6 +303,33 @@ func TestWorkThatShrinksLetsOthersIn(t *testing.T) {
 		}
 		return nil, nil
 	})
+}
+
+func TestOwnChecksGiveBackTheMemoryOfTheComparison(t *testing.T) {
+	const budget = 64 << 20
+	t.Setenv(httpclient.AllowEnv, "127.0.0.1/32")
+	w := newWorld(t)
+	w.configure = func(o *Options) { o.Memory = budget }
+	w.replace()
+	var run *v1alpha1.RecoveryRun
+	server := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {
+		admit := func(what string, bytes int) bool {
+			return w.r.work.Admit(work.Key{Run: "other", What: what}, run, bytes)
+		}
+		defer w.r.work.Drop("other")
+		if !admit("a half", budget/2) || !admit("all but the reserve", budget/4-w.r.memoryFor(run, copiesHeld)) || admit("one more byte", 1) {
+			t.Error("during its check, the run does not count with one copy of its objects")
+		}
+	}))
+	defer server.Close()
+	w.plan(func(plan *v1alpha1.RecoveryPlan) {
+		plan.Spec.Verify.Checks = []v1alpha1.Check{{Name: "web", URL: server.URL}}
+	})
+	w.requestRun("run", v1alpha1.OperationRebuild)
+	run = w.run("run")
+	if status := w.finish("run").Status; status.Failure != nil || len(status.Checks) != 1 {
+		t.Errorf("the run has the checks %+v and the failure %+v", status.Checks, status.Failure)
+	}
 }
 
 func TestOnlyAnOutageRendersUrgently(t *testing.T) {

@@ -72,14 +72,30 @@ type demand struct {
 	used bool
 }
 
+// flow is the work of one namespace with one rank or a more urgent one. Outages are not counted.
+type flow struct {
+	namespace string
+	rank      Rank
+}
+
 // admit admits the demands whose turn it is, and returns them. The namespace that has the least memory comes first.
-// Scheduled work leaves a quarter of the budget to users and to namespaces that have nothing. No demand passes one
-// for which the whole budget has no room, so that small ones cannot starve a large one.
+//
+// A quarter of the budget is a reserve, so that a slow flow does not stop the others. A flow may use it for its first
+// demand, and for more while it needs only half of the reserve. If the whole budget has no room for such a demand, no
+// other passes it, so that small ones cannot starve a large one.
 func admit(all []*demand, budget int) (admitted []*demand) {
 	var waiting []*demand
-	used, byNamespace := 0, map[string]int{}
+	reserve := budget / 4
+	used, byNamespace, byFlow := 0, map[string]int{}, map[flow]int{}
 	take := func(d *demand) {
-		used, byNamespace[d.run.Namespace] = used+d.bytes, byNamespace[d.run.Namespace]+d.bytes
+		used += d.bytes
+		byNamespace[d.run.Namespace] += d.bytes
+		if d.rank == Outage {
+			return
+		}
+		for rank := d.rank; rank <= ScheduledDrill; rank++ {
+			byFlow[flow{d.run.Namespace, rank}] += d.bytes
+		}
 	}
 	for _, d := range all {
 		if !d.admitted && d.rank == Outage {
@@ -97,8 +113,10 @@ func admit(all []*demand, budget int) (admitted []*demand) {
 				a.started.Compare(b.started), cmp.Compare(a.run.String(), b.run.String()))
 		})
 		namespace := next.run.Namespace
+		own := byFlow[flow{namespace, next.rank}]
+		mayUseReserve := own == 0 || own+next.bytes <= reserve/2
 		switch {
-		case next.rank >= Scheduled && byNamespace[namespace] > 0 && used+next.bytes > budget-budget/4:
+		case !mayUseReserve && used+next.bytes > budget-reserve:
 			waiting = slices.DeleteFunc(waiting, func(d *demand) bool { return d.run.Namespace == namespace })
 			continue
 		case used+next.bytes > budget:

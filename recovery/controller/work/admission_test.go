@@ -12,16 +12,23 @@ func TestAdmit(t *testing.T) {
 	ranks := map[string]Rank{"outage": Outage, "manual": Manual, "scheduled": Scheduled, "drill": ScheduledDrill}
 	// Each demand is "namespace name rank bytes", in the order of their start. Those with the name "has" were admitted.
 	for name, test := range map[string]struct{ demands, want string }{
-		"all fit":                          {"a 1 manual 50, a 2 manual 50", "1 2"},
-		"older runs first":                 {"a 2 manual 50, a 3 manual 50, a 1 manual 50", "2 3"},
-		"a failover passes everything":     {"a has manual 100, a 1 manual 1, a 2 outage 50", "2"},
-		"users before schedules":           {"a has manual 40, a 1 drill 30, a 2 scheduled 30, a 3 manual 30", "3"},
-		"a morning leaves a quarter":       {"a 1 scheduled 25, a 2 scheduled 25, a 3 scheduled 25, a 4 scheduled 25", "1 2 3"},
-		"another namespace gets that":      {"a has scheduled 75, a 1 scheduled 25, b 2 scheduled 25", "2"},
-		"and so does a user":               {"a has scheduled 75, a 1 scheduled 25, a 2 manual 25", "2"},
-		"namespaces take turns":            {"a 1 manual 30, a 2 manual 30, a 3 manual 30, b 4 manual 30", "1 2 4"},
-		"small ones do not starve a large": {"a has manual 60, a 1 manual 50, a 2 manual 1", ""},
-		"a large one leaves room":          {"a has scheduled 50, a 1 scheduled 10, a 2 scheduled 10", "1 2"},
+		"all fit":                           {"a 1 manual 50, a 2 manual 25", "1 2"},
+		"older runs first":                  {"a 2 manual 30, a 3 manual 30, a 1 manual 30", "2 3"},
+		"a failover passes everything":      {"a has manual 100, a 1 manual 1, a 2 outage 50", "2"},
+		"users before schedules":            {"a has manual 40, a 1 drill 30, a 2 scheduled 30, a 3 manual 30", "3"},
+		"a morning leaves a quarter":        {"a 1 scheduled 25, a 2 scheduled 25, a 3 scheduled 25, a 4 scheduled 25", "1 2 3"},
+		"so do the runs of users":           {"a 1 manual 25, a 2 manual 25, a 3 manual 25, a 4 manual 25", "1 2 3"},
+		"another namespace gets that":       {"a has scheduled 75, a 1 scheduled 25, b 2 scheduled 25", "2"},
+		"but only half of it":               {"a has manual 75, b 1 manual 6, b 2 manual 6, b 3 manual 6, c 4 drill 5", "1 2 4"},
+		"a user gets it beside a failover":  {"a has outage 75, a 1 manual 25", "1"},
+		"a user gets it in a morning":       {"a has scheduled 75, a 1 scheduled 25, a 2 manual 25", "2"},
+		"also behind another namespace":     {"a has scheduled 70, b has manual 5, b 1 manual 10, a 2 manual 10", "2"},
+		"a full budget admits nothing":      {"a has manual 50, b has manual 50, c 1 manual 1", ""},
+		"namespaces take turns":             {"a 1 manual 25, a 2 manual 25, a 3 manual 25, b 4 manual 25", "1 2 4"},
+		"small ones do not starve a large":  {"a has manual 60, a 1 manual 50, a 2 manual 1", ""},
+		"nor the first of a namespace":      {"a has manual 60, b 1 manual 50, a 2 manual 1", ""},
+		"a second large one stops no other": {"a has scheduled 30, b has scheduled 5, b 1 scheduled 50, a 2 scheduled 1", "2"},
+		"a large one leaves room":           {"a has scheduled 50, a 1 scheduled 10, a 2 scheduled 10", "1 2"},
 	} {
 		var all []*demand
 		for i, text := range strings.Split(test.demands, ",") {
