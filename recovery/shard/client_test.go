@@ -31,12 +31,16 @@ func TestShardReadsOnlyItsOwnPlansFromTheCache(t *testing.T) {
 	}
 	own := metav1.ObjectMeta{Namespace: "fleet", Name: "own"}
 	cache := fake.NewClientBuilder().WithScheme(scheme).WithObjects(&v1alpha1.RecoveryPlan{ObjectMeta: own}, &v1alpha1.RecoveryRun{ObjectMeta: own}).Build()
-	c, err := Role{Name: "0"}.NewClient(&rest.Config{Host: server.URL}, client.Options{
-		Scheme: scheme, Mapper: testrestmapper.TestOnlyStaticRESTMapper(scheme), Cache: &client.CacheOptions{Reader: cache},
-	})
-	if err != nil {
-		t.Fatal(err)
+	clientOf := func(role Role) client.Client {
+		c, err := role.NewClient(&rest.Config{Host: server.URL}, client.Options{
+			Scheme: scheme, Mapper: testrestmapper.TestOnlyStaticRESTMapper(scheme), Cache: &client.CacheOptions{Reader: cache},
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return c
 	}
+	c := clientOf(Role{Name: "0"})
 	get := func(name string, o client.Object) error {
 		return c.Get(t.Context(), client.ObjectKey{Namespace: own.Namespace, Name: name}, o)
 	}
@@ -51,4 +55,6 @@ func TestShardReadsOnlyItsOwnPlansFromTheCache(t *testing.T) {
 	expect("a run", 1, get("own", &v1alpha1.RecoveryRun{}))
 	expect("all plans", 1, c.List(t.Context(), &v1alpha1.RecoveryPlanList{}))
 	expect("all runs", 1, c.List(t.Context(), &v1alpha1.RecoveryRunList{}))
+	expect("all schedules", 1, c.List(t.Context(), &v1alpha1.RecoveryScheduleList{}))
+	expect("all runs as the coordinator", 0, clientOf(Role{Shards: 2}).List(t.Context(), &v1alpha1.RecoveryRunList{}))
 }

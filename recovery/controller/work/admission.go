@@ -72,29 +72,18 @@ type demand struct {
 	used bool
 }
 
-// flow is the work of one namespace with one rank or a more urgent one. Outages are not counted.
-type flow struct {
-	namespace string
-	rank      Rank
-}
-
 // admit admits the demands whose turn it is, and returns them. The namespace that has the least memory comes first.
-//
-// A quarter of the budget is a reserve, so that a slow flow does not stop the others. A flow may use it for its first
-// demand, and for more while it needs only half of the reserve. If the whole budget has no room for such a demand, no
-// other passes it, so that small ones cannot starve a large one.
+// Scheduled work leaves a quarter of the budget to users and to namespaces that have nothing. The users of one
+// namespace leave a quarter, too, because their work may be slow. No other demand is passed while the whole budget has
+// no room for it, so that small ones cannot starve a large one.
 func admit(all []*demand, budget int) (admitted []*demand) {
 	var waiting []*demand
-	reserve := budget / 4
-	used, byNamespace, byFlow := 0, map[string]int{}, map[flow]int{}
+	withoutReserve := budget - budget/4
+	used, byNamespace, manualByNamespace := 0, map[string]int{}, map[string]int{}
 	take := func(d *demand) {
-		used += d.bytes
-		byNamespace[d.run.Namespace] += d.bytes
-		if d.rank == Outage {
-			return
-		}
-		for rank := d.rank; rank <= ScheduledDrill; rank++ {
-			byFlow[flow{d.run.Namespace, rank}] += d.bytes
+		used, byNamespace[d.run.Namespace] = used+d.bytes, byNamespace[d.run.Namespace]+d.bytes
+		if d.rank == Manual {
+			manualByNamespace[d.run.Namespace] += d.bytes
 		}
 	}
 	for _, d := range all {
@@ -113,10 +102,9 @@ func admit(all []*demand, budget int) (admitted []*demand) {
 				a.started.Compare(b.started), cmp.Compare(a.run.String(), b.run.String()))
 		})
 		namespace := next.run.Namespace
-		own := byFlow[flow{namespace, next.rank}]
-		mayUseReserve := own == 0 || own+next.bytes <= reserve/2
 		switch {
-		case !mayUseReserve && used+next.bytes > budget-reserve:
+		case next.rank >= Scheduled && byNamespace[namespace] > 0 && used+next.bytes > withoutReserve,
+			next.rank == Manual && manualByNamespace[namespace]+next.bytes > withoutReserve:
 			waiting = slices.DeleteFunc(waiting, func(d *demand) bool { return d.run.Namespace == namespace })
 			continue
 		case used+next.bytes > budget:
