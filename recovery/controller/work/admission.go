@@ -105,7 +105,11 @@ func admit(all []*demand, budget int) (admitted []*demand) {
 		switch {
 		case next.rank >= Scheduled && byNamespace[namespace] > 0 && used+next.bytes > withoutReserve,
 			next.rank == Manual && manualByNamespace[namespace]+next.bytes > withoutReserve:
-			waiting = slices.DeleteFunc(waiting, func(d *demand) bool { return d.run.Namespace == namespace })
+			// Schedules that have more than this namespace wants wait, too, because they would refill each gap.
+			wanted := byNamespace[namespace] + next.bytes
+			waiting = slices.DeleteFunc(waiting, func(d *demand) bool {
+				return d.run.Namespace == namespace || d.rank >= Scheduled && byNamespace[d.run.Namespace] > wanted
+			})
 			continue
 		case used+next.bytes > budget:
 			return admitted

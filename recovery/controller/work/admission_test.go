@@ -23,6 +23,7 @@ func TestAdmit(t *testing.T) {
 		"its users get all of it":           {"a has manual 75, b 1 manual 10, b 2 manual 15", "1 2"},
 		"drills leave it, too":              {"a 1 drill 25, a 2 drill 25, a 3 drill 25, a 4 drill 25", "1 2 3"},
 		"a morning does not starve a user":  {"a has scheduled 65, b has manual 5, b 1 manual 25, a 2 scheduled 1", "1"},
+		"nor a smaller morning":             {"a has scheduled 65, b has scheduled 5, b 1 scheduled 10, a 2 scheduled 1, a 3 manual 1", "3"},
 		"a user gets it beside a failover":  {"a has outage 75, a 1 manual 25", "1"},
 		"a user gets it in a morning":       {"a has scheduled 75, a 1 scheduled 25, a 2 manual 25", "2"},
 		"a full budget admits nothing":      {"a has manual 50, b has manual 50, c 1 manual 1", ""},
