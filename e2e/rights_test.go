@@ -18,6 +18,10 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
+// withheldGroup has the kind of TestExtendedMissingRight. An evaluation that has checked its rights
+// just before that test adds the kind, or revokes the right, still tries to list it.
+const withheldGroup = "vmware.infrastructure.cluster.x-k8s.io"
+
 // TestExtendedMissingRight installs a kind of a provider that the destroyer may not list. The run must fail
 // before it deletes a Cluster, because it could not see which objects remain.
 func TestExtendedMissingRight(t *testing.T) {
@@ -29,7 +33,7 @@ func TestExtendedMissingRight(t *testing.T) {
 	access := box.management(t)
 	definitions := apiextensions.NewForConfigOrDie(access).CustomResourceDefinitions()
 	kind := &apiextensionsv1.CustomResourceDefinition{}
-	if err := yaml.Unmarshal([]byte(definition("vmware.infrastructure.cluster.x-k8s.io", "v1beta2", "ProviderServiceAccount")), kind); err != nil {
+	if err := yaml.Unmarshal([]byte(definition(withheldGroup, "v1beta2", "ProviderServiceAccount")), kind); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := definitions.Create(t.Context(), kind, metav1.CreateOptions{}); err != nil {

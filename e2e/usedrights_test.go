@@ -74,7 +74,7 @@ var absent = map[string]string{
 }
 
 // usedRights waits for the end of the other tests, and returns the rights from deploy/ that the
-// controller used in them. None of its requests may have been forbidden.
+// controller used in them. None of its requests may have been forbidden, unless a test withheld the right.
 func usedRights(t *testing.T) map[string]bool {
 	t.Helper()
 	t.Parallel()
@@ -89,7 +89,8 @@ func usedRights(t *testing.T) map[string]bool {
 			continue
 		}
 		requests++
-		if e.ResponseStatus.Code == http.StatusForbidden {
+		withheld := account == deploy.Destroyer && e.Verb == "list" && e.ObjectRef.APIGroup == withheldGroup
+		if e.ResponseStatus.Code == http.StatusForbidden && !withheld {
 			t.Errorf("%s may not %s %s", account, e.Verb, e.RequestURI)
 		}
 		for _, r := range rights {
