@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"io"
 	"syscall"
 	"time"
@@ -65,11 +66,12 @@ func benchStarved(ctx context.Context, out io.Writer, s settings) error {
 				return err
 			}
 			starving, stop := context.WithCancel(ctx)
-			defer stop()
-			go starve(starving, p)
+			starved := make(chan error, 1)
+			go func() { starved <- starve(starving, p) }()
 			began := time.Now()
 			runs, err := rebuildAll(ctx, f, n)
-			if err != nil {
+			stop()
+			if err := errors.Join(err, <-starved); err != nil {
 				return err
 			}
 			took, err := (&controller{pid: p.Pid}).cpu()
@@ -81,11 +83,26 @@ func benchStarved(ctx context.Context, out io.Writer, s settings) error {
 	})
 }
 
-// starve lets a process run for 20 ms of each 100, as a CPU limit of 200m would.
-func starve(ctx context.Context, p *lightfleet.Process) {
-	for ctx.Err() == nil && p.Signal(syscall.SIGSTOP) == nil {
-		time.Sleep(80 * time.Millisecond)
-		_ = p.Signal(syscall.SIGCONT) // the next signal finds that it has ended
-		time.Sleep(20 * time.Millisecond)
+// starve limits a process to a fifth of a core until ctx ends. Like a CPU limit of 200m, it counts the
+// CPU time that the process got, and not its wait for a core, and unused time is not saved for later.
+func starve(ctx context.Context, p *lightfleet.Process) error {
+	const slice, slowdown = 20 * time.Millisecond, 5
+	var before time.Duration
+	for ctx.Err() == nil {
+		began := time.Now()
+		time.Sleep(slice)
+		if err := p.Signal(syscall.SIGSTOP); err != nil {
+			return err
+		}
+		used, err := (&controller{pid: p.Pid}).cpu()
+		if err != nil {
+			return err
+		}
+		time.Sleep(slowdown*(used-before) - time.Since(began))
+		before = used
+		if err := p.Signal(syscall.SIGCONT); err != nil {
+			return err
+		}
 	}
+	return nil
 }

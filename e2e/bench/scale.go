@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"time"
 
+	"golang.org/x/sync/errgroup"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 
@@ -52,7 +53,22 @@ func onFleet(ctx context.Context, v version, base lightfleet.Base, n int, measur
 	if _, err := f.Git.CommitFleet(ctx, base, n); err != nil {
 		return err
 	}
-	return measure(ctx, f)
+	// Nothing restarts a process of the fleet, so a measurement would wait in vain after an exit.
+	group, ctx := errgroup.WithContext(ctx)
+	measured := make(chan struct{})
+	group.Go(func() error {
+		defer close(measured)
+		return measure(ctx, f)
+	})
+	group.Go(func() error {
+		select {
+		case err := <-f.Exited():
+			return err
+		case <-measured:
+			return nil
+		}
+	})
+	return group.Wait()
 }
 
 // definitions returns those of an older build.

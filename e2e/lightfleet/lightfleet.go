@@ -51,6 +51,7 @@ type Fleet struct {
 
 	plane  *controlplane.Plane
 	driver *driver
+	exited chan error
 	// stops are called in reverse order.
 	stops []func() error
 }
@@ -61,7 +62,7 @@ func Start(ctx context.Context, definitions ...*apiextensionsv1.CustomResourceDe
 	if err != nil {
 		return nil, err
 	}
-	f = &Fleet{driver: &driver{planes: map[string]*plane{}, started: map[string]int{}}}
+	f = &Fleet{driver: &driver{planes: map[string]*plane{}, started: map[string]int{}}, exited: make(chan error, 1)}
 	if f.Dir, err = os.MkdirTemp("", "lightfleet-"); err != nil {
 		return nil, err
 	}

@@ -3,12 +3,12 @@ package lightfleet
 import (
 	"context"
 	"errors"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
-	"sync"
-	"syscall"
+	"sync/atomic"
 
 	"filippo.io/age"
 
@@ -36,13 +36,39 @@ func (f *Fleet) start(program string, args, environment []string) (*Process, err
 	if err := errors.Join(cmd.Start(), log.Close()); err != nil {
 		return nil, err
 	}
-	p := &Process{Process: cmd.Process, Log: log.Name(), Kill: sync.OnceValue(func() error {
-		err := cmd.Process.Signal(syscall.SIGKILL)
-		_ = cmd.Wait() // it was killed
-		return err
-	})}
+	var killed atomic.Bool
+	ended := make(chan struct{})
+	go func() {
+		defer close(ended)
+		_ = cmd.Wait() // ProcessState has the result
+		if !killed.Load() {
+			f.reportExit(cmd, log.Name())
+		}
+	}()
+	p := &Process{Process: cmd.Process, Log: log.Name(), Kill: func() error {
+		killed.Store(true)
+		if err := cmd.Process.Kill(); err != nil && !errors.Is(err, os.ErrProcessDone) {
+			return err
+		}
+		<-ended
+		return nil
+	}}
 	f.stops = append(f.stops, p.Kill)
 	return p, nil
+}
+
+// Exited delivers an error when a process ends without a call of Kill. The error quotes the end of
+// its log, because Stop removes that file.
+func (f *Fleet) Exited() <-chan error { return f.exited }
+
+func (f *Fleet) reportExit(cmd *exec.Cmd, log string) {
+	const quotedBytes = 2000
+	output, err := os.ReadFile(log)
+	exit := fmt.Errorf("%s ended with %s after this output:\n%s", filepath.Base(cmd.Path), cmd.ProcessState, output[max(0, len(output)-quotedBytes):])
+	select {
+	case f.exited <- errors.Join(exit, err):
+	default: // nobody has read the first exit yet
+	}
 }
 
 // Controller is how to start a controller of Refloat.
