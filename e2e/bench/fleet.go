@@ -139,6 +139,11 @@ func (c *controller) cpu() (time.Duration, error) {
 	if err != nil {
 		return 0, err
 	}
+	return c.cpuIn(files...)
+}
+
+// cpuIn adds the CPU times in those of the stat files that belong to the process or its children.
+func (c *controller) cpuIn(files ...string) (time.Duration, error) {
 	// See proc_pid_stat(5). The fields after the name in parentheses start with the third. The four
 	// times include those of children that have ended.
 	const parent, firstTime, lastTime, perSecond = 4 - 3, 14 - 3, 17 - 3, 100

@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"syscall"
 	"time"
@@ -65,9 +66,12 @@ func benchStarved(ctx context.Context, out io.Writer, s settings) error {
 			if err != nil {
 				return err
 			}
-			starving, stop := context.WithCancel(ctx)
+			ctx, stop := context.WithCancel(ctx)
 			starved := make(chan error, 1)
-			go func() { starved <- starve(starving, p) }()
+			go func() {
+				defer stop() // after an error, the process may never continue
+				starved <- starve(ctx, p)
+			}()
 			began := time.Now()
 			runs, err := rebuildAll(ctx, f, n)
 			stop()
@@ -85,6 +89,7 @@ func benchStarved(ctx context.Context, out io.Writer, s settings) error {
 
 // starve limits a process to a fifth of a core until ctx ends. Like a CPU limit of 200m, it counts the
 // CPU time that the process got, and not its wait for a core, and unused time is not saved for later.
+// It does not limit the children of the process, but the figure starved.cores includes them.
 func starve(ctx context.Context, p *lightfleet.Process) error {
 	const slice, slowdown = 20 * time.Millisecond, 5
 	var before time.Duration
@@ -94,7 +99,7 @@ func starve(ctx context.Context, p *lightfleet.Process) error {
 		if err := p.Signal(syscall.SIGSTOP); err != nil {
 			return err
 		}
-		used, err := (&controller{pid: p.Pid}).cpu()
+		used, err := (&controller{pid: p.Pid}).cpuIn(fmt.Sprintf("/proc/%d/stat", p.Pid))
 		if err != nil {
 			return err
 		}

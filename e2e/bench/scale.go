@@ -9,7 +9,6 @@ import (
 	"path/filepath"
 	"time"
 
-	"golang.org/x/sync/errgroup"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 
@@ -54,21 +53,15 @@ func onFleet(ctx context.Context, v version, base lightfleet.Base, n int, measur
 		return err
 	}
 	// Nothing restarts a process of the fleet, so a measurement would wait in vain after an exit.
-	group, ctx := errgroup.WithContext(ctx)
-	measured := make(chan struct{})
-	group.Go(func() error {
-		defer close(measured)
-		return measure(ctx, f)
-	})
-	group.Go(func() error {
-		select {
-		case err := <-f.Exited():
-			return err
-		case <-measured:
-			return nil
-		}
-	})
-	return group.Wait()
+	measured := make(chan error, 1)
+	go func() { measured <- measure(ctx, f) }()
+	select {
+	case err := <-measured:
+		return err
+	case err := <-f.Exited():
+		cancel()
+		return errors.Join(err, <-measured)
+	}
 }
 
 // definitions returns those of an older build.

@@ -374,7 +374,7 @@ func TestExtendedLargePlanHoldsUpNoOther(t *testing.T) {
 }
 
 // TestExtendedSlowNamespaceHoldsUpNoOther has a namespace with more preflights than fit into the memory, and a Git server
-// that does not answer them.
+// that does not answer them. Their fetches give up after three minutes, and the other run must finish before that.
 func TestExtendedSlowNamespaceHoldsUpNoOther(t *testing.T) {
 	const namespace, slowPlans = "slow", 12 // the default budget has room for ten renderings
 	w := newWorld(t, 1, map[string]any{"every": "0s"})

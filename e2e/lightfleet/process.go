@@ -57,8 +57,8 @@ func (f *Fleet) start(program string, args, environment []string) (*Process, err
 	return p, nil
 }
 
-// Exited delivers an error when a process ends without a call of Kill. The error quotes the end of
-// its log, because Stop removes that file.
+// Exited delivers an error when a controller of Refloat or Cluster API ends without a call of Kill.
+// The error quotes the end of its log, because Stop removes that file.
 func (f *Fleet) Exited() <-chan error { return f.exited }
 
 func (f *Fleet) reportExit(cmd *exec.Cmd, log string) {

@@ -74,8 +74,8 @@ type demand struct {
 
 // admit admits the demands whose turn it is, and returns them. The namespace that has the least memory comes first.
 // Scheduled work leaves a quarter of the budget to users and to namespaces that have nothing. The users of one
-// namespace leave a quarter, too, because their work may be slow. No other demand is passed while the whole budget has
-// no room for it, so that small ones cannot starve a large one.
+// namespace leave a quarter, too, because their work may be slow. If the next demand is within these limits but
+// does not fit into the budget, all behind it wait, so that small ones cannot starve a large one.
 func admit(all []*demand, budget int) (admitted []*demand) {
 	var waiting []*demand
 	withoutReserve := budget - budget/4
@@ -105,7 +105,7 @@ func admit(all []*demand, budget int) (admitted []*demand) {
 		switch {
 		case next.rank >= Scheduled && byNamespace[namespace] > 0 && used+next.bytes > withoutReserve,
 			next.rank == Manual && manualByNamespace[namespace]+next.bytes > withoutReserve:
-			// Schedules that have more than this namespace wants wait, too, because they would refill each gap.
+			// Scheduled work waits, too, if its namespace has more than this one wants, because it would refill each gap.
 			wanted := byNamespace[namespace] + next.bytes
 			waiting = slices.DeleteFunc(waiting, func(d *demand) bool {
 				return d.run.Namespace == namespace || d.rank >= Scheduled && byNamespace[d.run.Namespace] > wanted
