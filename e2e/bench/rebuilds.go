@@ -90,6 +90,7 @@ func benchStarved(ctx context.Context, out io.Writer, s settings) error {
 // starve limits a process to a fifth of a core until ctx ends. Like a CPU limit of 200m, it counts the
 // CPU time that the process got, and not its wait for a core, and unused time is not saved for later.
 // It does not limit the children of the process, but the figure starved.cores includes them.
+// It sleeps because the length of its pauses sets the limit.
 func starve(ctx context.Context, p *lightfleet.Process) error {
 	const slice, slowdown = 20 * time.Millisecond, 5
 	var before time.Duration

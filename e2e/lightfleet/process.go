@@ -67,7 +67,7 @@ func (f *Fleet) reportExit(cmd *exec.Cmd, log string) {
 	exit := fmt.Errorf("%s ended with %s after this output:\n%s", filepath.Base(cmd.Path), cmd.ProcessState, output[max(0, len(output)-quotedBytes):])
 	select {
 	case f.exited <- errors.Join(exit, err):
-	default: // nobody has read the first exit yet
+	default: // the channel already holds an earlier error
 	}
 }
 

@@ -24,7 +24,7 @@ func TestAdmit(t *testing.T) {
 		"drills leave it, too":              {"a 1 drill 25, a 2 drill 25, a 3 drill 25, a 4 drill 25", "1 2 3"},
 		"a morning does not starve a user":  {"a has scheduled 65, b has manual 5, b 1 manual 25, a 2 scheduled 1", "1"},
 		"nor a smaller morning":             {"a has scheduled 65, b has scheduled 5, b 1 scheduled 10, a 2 scheduled 1, a 3 manual 1", "3"},
-		"an equal morning goes on":          {"a has scheduled 40, b has scheduled 20, b 1 scheduled 20, a 2 scheduled 1", "2"},
+		"an equal share need not wait":      {"a has scheduled 40, b has scheduled 20, b 1 scheduled 20, a 2 scheduled 1", "2"},
 		"a user gets it beside a failover":  {"a has outage 75, a 1 manual 25", "1"},
 		"a user gets it in a morning":       {"a has scheduled 75, a 1 scheduled 25, a 2 manual 25", "2"},
 		"a full budget admits nothing":      {"a has manual 50, b has manual 50, c 1 manual 1", ""},
