@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"context"
 	"strings"
 	"testing"
 
@@ -85,8 +86,10 @@ func TestExtendedDrain(t *testing.T) {
 
 	id := start(t, "teardown", name, "-n", "default", "--confirm", name)
 	await(t, id, "the claim", func(r *v1alpha1.RecoveryRun) bool {
-		return r.Status.Waiting != nil && strings.Contains(r.Status.Waiting.For, "PersistentVolumeClaim outside/outside to be released") && stopped(t, kube, "db")
+		return r.Status.Waiting != nil && strings.Contains(r.Status.Waiting.For, "PersistentVolumeClaim outside/outside to be released")
 	})
+	// The status says the same before and after the drain stops the database, so the run may not change again.
+	eventually(t, "the database to stop", func(context.Context) (bool, error) { return stopped(t, kube, "db"), nil })
 	if _, err := kube.CoreV1().Services("outside").Get(t.Context(), "web", metav1.GetOptions{}); err == nil {
 		t.Error("the load balancer is there after the drain went on to claims")
 	}

@@ -41,7 +41,8 @@ func start(t *testing.T, args ...string) string {
 	return run.Name
 }
 
-// await watches a run until holds returns true.
+// await watches a run until holds returns true. It calls holds only when the run changes, so use eventually to wait for
+// any other object.
 func await(t *testing.T, name, what string, holds func(*v1alpha1.RecoveryRun) bool) *v1alpha1.RecoveryRun {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), 4*time.Minute)
@@ -63,7 +64,9 @@ func await(t *testing.T, name, what string, holds func(*v1alpha1.RecoveryRun) bo
 			}
 		}
 	}
-	t.Fatalf("run %s: waited in vain for %s; status: %+v", name, what, last.Status)
+	status, err := json.Marshal(last.Status) // %+v prints only the address of what the run waits for
+	check(t, err)
+	t.Fatalf("run %s: waited in vain for %s; status: %s", name, what, status)
 	return nil
 }
 
