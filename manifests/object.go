@@ -13,6 +13,7 @@
 //	drill               the objects, for a drill            -> objects that cannot affect production
 //	order               objects and their dependencies      -> a graph
 //	apply               a graph and a cluster               -> applied objects
+//	handover            the units and a cluster             -> a Flux or Argo CD that agrees
 //	health              one live object                     -> its health
 //	verify              the objects and a cluster           -> missing, changed and extra objects
 //	verify/attestation  the result of verify                -> a signed statement
@@ -22,11 +23,14 @@ package manifests
 
 import (
 	"fmt"
+	"maps"
 	"strconv"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // ID identifies an object on a cluster. It has no version, because all versions of a kind show
@@ -128,6 +132,19 @@ func IDOf(u *unstructured.Unstructured) ID {
 	return id
 }
 
+// WithAnnotation returns a shallow copy of an object with one more annotation.
+func WithAnnotation(object map[string]any, key, value string) map[string]any {
+	annotations := map[string]any{}
+	maps.Copy(annotations, nested.Map(object, "metadata", "annotations"))
+	annotations[key] = value
+	metadata := map[string]any{}
+	maps.Copy(metadata, nested.Map(object, "metadata"))
+	metadata["annotations"] = annotations
+	out := maps.Clone(object)
+	out["metadata"] = metadata
+	return out
+}
+
 // FieldManager is the default field manager for applied objects. If an object on a pinned
 // cluster has an Apply entry of this manager, the run wrote it.
 const FieldManager = "refloat"
@@ -142,6 +159,9 @@ func HookRecord() ID { return ID{Kind: "ConfigMap", Namespace: "kube-system", Na
 
 // AnnotationDisposable marks an object, a claim or a namespace that does not need to be restored. The value is the reason.
 const AnnotationDisposable = "refloat.dev/disposable"
+
+// AnnotationUnfinished is on an object that takes several requests to write, until the last one.
+const AnnotationUnfinished = "refloat.dev/unfinished"
 
 // AccessLabel marks the ServiceAccounts that Refloat uses in a cluster, and their RBAC objects.
 const AccessLabel = "refloat.dev/access"

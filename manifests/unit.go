@@ -26,11 +26,13 @@ type Unit struct {
 	Input ID `json:"input,omitzero"`
 	// Outline has the objects of such a unit, as far as they are known without the Input.
 	Outline []ID `json:"outline,omitempty"`
+	// LeftToArgoCD delegates an Application, although it was rendered.
+	LeftToArgoCD bool `json:"-"`
 }
 
-// Delegated reports whether Flux renders and applies the unit, because of its Input. Refloat creates only
+// Delegated reports whether the tool of its definition renders and applies the unit. Refloat creates only
 // its namespaces. It is ready when its definition is.
-func (u Unit) Delegated() bool { return u.Input != ID{} }
+func (u Unit) Delegated() bool { return u.LeftToArgoCD || u.Input != ID{} }
 
 // Dependency is a dependency on another unit.
 type Dependency struct {

@@ -57,6 +57,9 @@ func Verdict(v *v1alpha1.VerificationSummary) string {
 	if v.StableFor != nil {
 		s += ", stable for " + text.Duration(v.StableFor.Duration)
 	}
+	if v.UnprovenHandover != "" {
+		s += "; the hand-over is not proven: " + v.UnprovenHandover
+	}
 	return s
 }
 

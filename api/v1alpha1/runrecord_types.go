@@ -190,6 +190,11 @@ type VerificationSummary struct {
 	//
 	// +optional
 	Weak int32 `json:"weak,omitempty"`
+	// UnprovenHandover says why Flux or Argo CD could not confirm the commit, for example because it cannot reach Git.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	UnprovenHandover string `json:"unprovenHandover,omitempty"`
 	// StableFor is how long all objects stayed healthy.
 	//
 	// +optional

@@ -106,7 +106,7 @@ func (e *engine) listForAdoption(ctx context.Context, r cluster.Resource, each f
 // also change nothing.
 func (e *engine) mayAdopt(object manifests.Object, r cluster.Resource, m metav1.Object, live *unstructured.Unstructured) bool {
 	switch {
-	case m.GetDeletionTimestamp() != nil:
+	case m.GetDeletionTimestamp() != nil, m.GetAnnotations()[manifests.AnnotationUnfinished] != "":
 		return false
 	case !managed(m.GetManagedFields(), object.Manager()) && !bare(object):
 		return false

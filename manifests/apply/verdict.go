@@ -53,6 +53,9 @@ func (e *noMatchError) Error() string {
 // finalError wraps an error that a retry cannot solve.
 type finalError struct{ error }
 
+// Final marks an error of Options.Before as one that a retry cannot solve.
+func Final(err error) error { return &finalError{err} }
+
 // judge classifies the error of a write. It also reads the message, because many errors have no
 // specific reason. For example, server-side apply reports rejected objects as internal errors.
 func judge(err error) verdict {

@@ -76,6 +76,11 @@ func (e *engine) write(ctx context.Context, j job) *answer {
 	if a.err = e.awaitBackup(ctx, object); a.err != nil {
 		return e.judged(a, object)
 	}
+	if e.Before != nil {
+		if a.err = e.Before(ctx, e.client, object, a.resource); a.err != nil {
+			return e.judged(a, object)
+		}
+	}
 	started := e.Clock.Now()
 	live, note, err := e.put(ctx, object, w, j.create)
 	a.note = note

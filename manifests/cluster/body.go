@@ -6,6 +6,7 @@ import (
 	"encoding/pem"
 	"fmt"
 	"maps"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -71,6 +72,14 @@ func encodeStringData(secret map[string]any) {
 	}
 	secret["data"] = data
 	delete(secret, "stringData")
+}
+
+// StoredPointer returns where the API server stores the field of a Secret that a JSON pointer names.
+func StoredPointer(pointer string) string {
+	if rest, plain := strings.CutPrefix(pointer, "/stringData"); plain {
+		return "/data" + rest
+	}
+	return pointer
 }
 
 // dropPlaceholder removes a caBundle that is not a certificate from the conversion settings of

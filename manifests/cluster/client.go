@@ -208,6 +208,15 @@ func (c *Client) Version(ctx context.Context) (string, error) {
 	return info.GitVersion, nil
 }
 
+// Patch sends a JSON merge patch to an object, or to its subresource. The server drops fields that it does not know.
+func (c *Client) Patch(ctx context.Context, w Write, subresource ...string) error {
+	ctx, cancel := context.WithTimeout(ctx, writeTimeout)
+	defer cancel()
+	o := metav1.PatchOptions{FieldManager: w.Manager, FieldValidation: metav1.FieldValidationIgnore}
+	_, err := c.resource(w.Resource, w.Namespace).Patch(ctx, w.Name, types.MergePatchType, w.Body, o, subresource...)
+	return err
+}
+
 // Get reads one object without a cache.
 func (c *Client) Get(ctx context.Context, r Resource, namespace, name string) (*unstructured.Unstructured, error) {
 	return c.resource(r, namespace).Get(ctx, name, metav1.GetOptions{})

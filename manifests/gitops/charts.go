@@ -86,6 +86,8 @@ type Charts struct {
 	needed  []manifests.Address
 	given   map[releaseKey]FrozenRelease
 	frozen  map[releaseKey]FrozenRelease
+	// ofPaths has the release of each state path that is a chart.
+	ofPaths map[string]Handover
 }
 
 // NewCharts returns a renderer for one expansion. Create a new one for each expansion.
@@ -93,7 +95,7 @@ func NewCharts(o ChartOptions) *Charts {
 	c := &Charts{
 		options: o, fetcher: &helm.Fetcher{CacheDir: o.CacheDir, Seen: o.Seen}, pins: map[pinKey]ChartPin{},
 		fetched: map[fetchedKey]*helm.Fetched{}, taken: map[pinKey]ChartPin{},
-		given: map[releaseKey]FrozenRelease{}, frozen: map[releaseKey]FrozenRelease{},
+		given: map[releaseKey]FrozenRelease{}, frozen: map[releaseKey]FrozenRelease{}, ofPaths: map[string]Handover{},
 	}
 	for _, f := range o.Frozen {
 		c.given[f.key()] = f
@@ -147,6 +149,7 @@ func (c *Charts) Render(ctx context.Context, r flux.ChartRequest) (*flux.Chart, 
 		Chart: found, Unit: r.Unit, ReleaseName: r.Release, Namespace: r.Namespace, Values: r.Values, Redact: r.Redact,
 		IncludeCRDs: !r.SkipCRDs, SkipSchemaValidation: r.NoSchema, Flux: r.Strategy, Build: r.Build, Helm3: r.Helm3, NoDurations: r.NoDurations,
 		KubeVersion: c.options.KubeVersion, APIVersions: found.WithKnown(r.Kinds, c.known), PostRender: r.PostRender, Twice: true,
+		ReleaseMetadata: r.ReleaseMetadata,
 		Namespaced: func(gk schema.GroupKind) (namespaced, known bool) {
 			if r.Namespaced != nil {
 				namespaced, known = r.Namespaced(gk)
@@ -187,9 +190,13 @@ func (c *Charts) shortDigest(ctx context.Context, o flux.OCIReference) (string, 
 // rendered converts the result for a unit of Flux.
 func rendered(r flux.ChartRequest, from *helm.Chart, result *helm.Result) *flux.Chart {
 	unsteady(result, from)
-	out := &flux.Chart{CRDs: result.Objects[:result.Definitions:result.Definitions], Warnings: result.Warnings}
+	out := &flux.Chart{
+		CRDs: result.Objects[:result.Definitions:result.Definitions], IdleHooks: result.IdleHooks, Summary: result.Chart, Warnings: result.Warnings,
+	}
 	for _, o := range result.Objects[result.Definitions:] {
-		if !r.NoHooks || o.Rules == nil || o.Rules.Hook == nil {
+		if r.NoHooks && o.Rules != nil && o.Rules.Hook != nil {
+			out.IdleHooks = append(out.IdleHooks, o)
+		} else {
 			out.Objects = append(out.Objects, o)
 		}
 	}

@@ -140,6 +140,8 @@ type Result struct {
 	// Units are the state paths, followed by the units that definitions declare. Each unit comes
 	// after those that it waits for.
 	Units []manifests.Unit
+	// Handovers has an entry for each unit that Flux, Argo CD or Helm continues with, sorted by unit.
+	Handovers []Handover
 	// Digest covers only the objects if there are no units or rules besides them. Otherwise it
 	// covers units and rules too.
 	Digest string
@@ -265,6 +267,7 @@ func Expand(ctx context.Context, snap *source.Snapshot, paths []string, o Option
 	}
 	result.Frozen, result.Confidential, result.Addresses = charts.Frozen(), opened, charts.addresses()
 	result.Screened, result.Inputs, result.Serial = charts.screen.allowed(), o.Inputs, expansions.Add(1)
+	result.Handovers = d.handovers(result.Objects, charts)
 	result.hide(hidden)
 	d.argo.report(result)
 	noteSecrets(opened, result.Objects, d.given)

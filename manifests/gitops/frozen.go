@@ -1,10 +1,10 @@
 package gitops
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"fmt"
+	"slices"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
@@ -61,48 +61,56 @@ func (c *Charts) keep(f FrozenRelease) {
 
 // frozenResult is a helm.Result in its stored form.
 type frozenResult struct {
-	Objects          []frozenObject `json:"objects"`
-	Definitions      int            `json:"definitions,omitempty"`
-	LeftOut          []helm.LeftOut `json:"leftOut,omitempty"`
-	NonDeterministic []helm.Finding `json:"nonDeterministic,omitempty"`
-	Warnings         []string       `json:"warnings,omitempty"`
+	Objects          []frozenObject  `json:"objects"`
+	Definitions      int             `json:"definitions,omitempty"`
+	LeftOut          []helm.LeftOut  `json:"leftOut,omitempty"`
+	IdleHooks        []frozenObject  `json:"idleHooks,omitempty"`
+	Chart            json.RawMessage `json:"chart"`
+	NonDeterministic []helm.Finding  `json:"nonDeterministic,omitempty"`
+	Warnings         []string        `json:"warnings,omitempty"`
 }
 
 type frozenObject struct {
-	Object json.RawMessage  `json:"object"`
-	Origin manifests.Origin `json:"origin"`
-	Rules  *manifests.Rules `json:"rules,omitempty"`
+	Object *unstructured.Unstructured `json:"object"`
+	Origin manifests.Origin           `json:"origin"`
+	Rules  *manifests.Rules           `json:"rules,omitempty"`
 }
 
 func freeze(key releaseKey, r *helm.Result) (FrozenRelease, error) {
-	out := frozenResult{Definitions: r.Definitions, LeftOut: r.LeftOut, NonDeterministic: r.NonDeterministic, Warnings: r.Warnings}
-	for _, o := range r.Objects {
-		raw, err := o.MarshalJSON()
-		if err != nil {
-			return FrozenRelease{}, fmt.Errorf("store %s of release %s: %w", o.ID(), key.release, err)
-		}
-		out.Objects = append(out.Objects, frozenObject{Object: bytes.TrimSpace(raw), Origin: o.Origin, Rules: o.Rules})
-	}
-	raw, err := json.Marshal(out)
+	raw, err := json.Marshal(frozenResult{
+		Objects: frozenObjects(r.Objects), Definitions: r.Definitions, LeftOut: r.LeftOut, IdleHooks: frozenObjects(r.IdleHooks),
+		Chart: r.Chart, NonDeterministic: r.NonDeterministic, Warnings: r.Warnings,
+	})
 	if err != nil {
 		return FrozenRelease{}, fmt.Errorf("store release %s: %w", key.release, err)
 	}
 	return FrozenRelease{Unit: key.unit, Namespace: key.namespace, Release: key.release, Chart: key.chart, Result: raw}, nil
 }
 
+func frozenObjects(objects []manifests.Object) (all []frozenObject) {
+	for _, o := range objects {
+		all = append(all, frozenObject{Object: o.Unstructured, Origin: o.Origin, Rules: o.Rules})
+	}
+	return all
+}
+
 // thaw returns a new result each time, because the expansion modifies it.
 func (f FrozenRelease) thaw() (*helm.Result, error) {
 	var in frozenResult
-	if err := json.Unmarshal(f.Result, &in); err != nil {
-		return nil, fmt.Errorf("the stored rendering of release %s/%s cannot be read; start another run: %w", f.Namespace, f.Release, err)
+	err := json.Unmarshal(f.Result, &in)
+	isEmpty := func(o frozenObject) bool { return o.Object == nil }
+	if err != nil || slices.ContainsFunc(slices.Concat(in.Objects, in.IdleHooks), isEmpty) { // the error may quote a Secret
+		return nil, fmt.Errorf("the stored rendering of release %s/%s cannot be read; start another run", f.Namespace, f.Release)
 	}
-	out := &helm.Result{Definitions: in.Definitions, LeftOut: in.LeftOut, NonDeterministic: in.NonDeterministic, Warnings: in.Warnings}
-	for _, o := range in.Objects {
-		u := &unstructured.Unstructured{}
-		if err := u.UnmarshalJSON(o.Object); err != nil {
-			return nil, fmt.Errorf("the stored rendering of release %s/%s has an object that cannot be read; start another run", f.Namespace, f.Release)
-		}
-		out.Objects = append(out.Objects, manifests.Object{Unstructured: u, Origin: o.Origin, Rules: o.Rules})
+	return &helm.Result{
+		Objects: thawedObjects(in.Objects), Definitions: in.Definitions, LeftOut: in.LeftOut, IdleHooks: thawedObjects(in.IdleHooks),
+		Chart: in.Chart, NonDeterministic: in.NonDeterministic, Warnings: in.Warnings,
+	}, nil
+}
+
+func thawedObjects(objects []frozenObject) (all []manifests.Object) {
+	for _, o := range objects {
+		all = append(all, manifests.Object{Unstructured: o.Object, Origin: o.Origin, Rules: o.Rules})
 	}
-	return out, nil
+	return all
 }

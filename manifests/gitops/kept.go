@@ -116,7 +116,11 @@ func (k *Kept) Count(tally *packed.Tally, added bool) int {
 	const perItem = 1 << 10
 	r := &k.result
 	items := 1 + len(r.Units) + len(r.Warnings) + len(r.asked.all)
-	return tally.Count(k.objects, added) + items*perItem + r.read.Size() + r.Confidential.Size() + r.Private.Size()
+	releases := 0
+	for _, h := range r.Handovers {
+		releases += h.Release.Size()
+	}
+	return tally.Count(k.objects, added) + items*perItem + releases + r.read.Size() + r.Confidential.Size() + r.Private.Size()
 }
 
 // Reuse returns what Expand would, or nil if that may have changed. It compares what the expansion has read of its

@@ -57,7 +57,7 @@ func release(ctx context.Context, snap *source.Snapshot, statePath, namespace st
 	dir := cleaned(statePath)
 	request := flux.ChartRequest{
 		Unit: dir, Release: path.Base(dir), Namespace: namespace, Source: flux.ChartSource{From: dir, Files: snap.FS, Path: dir},
-		Kinds: helm.APIVersionsOf(all.Objects),
+		Kinds: helm.APIVersionsOf(all.Objects), ReleaseMetadata: true,
 	}
 	for _, name := range charts.values[statePath] {
 		text, err := valuesFile(nil, request.Source, name)
@@ -84,6 +84,12 @@ func release(ctx context.Context, snap *source.Snapshot, statePath, namespace st
 	if len(made.CRDs)+len(made.Objects) == 0 {
 		return &render.InputError{File: dir, Message: "the chart renders no objects; check its values"}
 	}
+	// A client-side upgrade works with Helm 3 and 4, and has no conflict with the field manager of Refloat.
+	installed, err := made.Release(request, false)
+	if err != nil {
+		return &render.InputError{File: dir, Message: err.Error(), Err: err}
+	}
+	charts.ofPaths[dir] = Handover{Unit: dir, Release: installed, StorageNamespace: namespace}
 	all.Objects = append(append(all.Objects, made.CRDs...), made.Objects...)
 	all.Warnings = append(all.Warnings, made.Warnings...)
 	all.Digest = ""

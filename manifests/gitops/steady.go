@@ -43,6 +43,14 @@ func GeneratedFields(o manifests.Object) (pointers []string) {
 	return pointers
 }
 
+// IgnoredByRepository returns the other rules for fields that are not compared. The tool of the object has them, too.
+func IgnoredByRepository(o manifests.Object) []manifests.IgnoredFields {
+	if o.Rules == nil {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(o.Rules.Ignore), isUnsteady)
+}
+
 // Generated reports whether the field at a JSON pointer is one of them, or is inside of one.
 func Generated(o manifests.Object, pointer string) bool {
 	return slices.ContainsFunc(GeneratedFields(o), func(p string) bool { return strings.HasPrefix(pointer+"/", p+"/") })

@@ -44,6 +44,8 @@ type declaration struct {
 	generator bool
 	// created are namespaces that are dropped if any unit renders them.
 	created []manifests.Object
+	// atCommit is true if an Application reads the rendered commit.
+	atCommit bool
 	// waved is true if the unit orders the definitions among its objects by phases and waves.
 	waved bool
 	// apart is true if the readiness of the unit does not depend on the definitions in it.

@@ -12,6 +12,7 @@ import (
 // definition of a unit wait for the unit.
 func (b *builder) declaredUnits() {
 	own, members := map[string][]int{}, map[string][]int{}
+	// definitions maps each definition to whether its unit is delegated.
 	definitions := map[int]bool{}
 	for i, it := range b.items {
 		own[b.unit[i]] = append(own[b.unit[i]], i)
@@ -22,7 +23,7 @@ func (b *builder) declaredUnits() {
 	}
 	for _, u := range b.units.list {
 		if d, ok := b.byID[u.Definition]; ok {
-			definitions[d] = true
+			definitions[d] = definitions[d] || u.Delegated()
 		}
 	}
 	done := map[string]int{}
@@ -45,6 +46,17 @@ func (b *builder) declaredUnits() {
 		done[u.Name] = end
 		if handed {
 			b.soft = append(b.soft, link{from: end, to: definition, gate: Ready, kind: Declared, reason: "handover to Flux or Argo CD", strength: handover})
+			b.innerFirst(definition, members[u.Name], definitions)
+		}
+	}
+}
+
+// innerFirst makes a definition wait for the definitions in its unit. Otherwise its tool would create them, and
+// apply their objects a second time.
+func (b *builder) innerFirst(definition int, members []int, definitions map[int]bool) {
+	for _, i := range members {
+		if _, inner := definitions[i]; inner && !b.late[i] {
+			b.soft = append(b.soft, link{from: i, to: definition, gate: Applied, kind: Declared, reason: "inner handover", strength: nesting})
 		}
 	}
 }
@@ -70,9 +82,8 @@ func (b *builder) begin(u manifests.Unit, objects []int, done map[string]int) in
 	return start
 }
 
-// end adds the barrier that opens when a unit is ready. If the unit only needs to be applied,
-// the barrier does not wait for definitions of other units, because those are ordered
-// separately.
+// end adds the barrier that opens when a unit is ready. It does not wait for definitions of other units, because
+// those are ordered separately. The exception is the health of a delegated unit, which only its definition shows.
 func (b *builder) end(u manifests.Unit, start int, members []int, definitions map[int]bool) int {
 	gate, how := Applied, "applied"
 	switch {
@@ -90,7 +101,8 @@ func (b *builder) end(u manifests.Unit, start int, members []int, definitions ma
 		if rules := b.items[i].Rules; rules != nil && rules.Hook != nil {
 			g = Ready // a hook must finish its work
 		}
-		if b.late[i] || g == Applied && definitions[i] {
+		delegated, inner := definitions[i]
+		if b.late[i] || inner && (g == Applied || !delegated) {
 			continue
 		}
 		b.counted[i] = true

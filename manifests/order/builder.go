@@ -9,6 +9,7 @@ type strength int
 const (
 	firm strength = iota
 	handover
+	nesting
 	reference
 	backend
 	governance

@@ -18,15 +18,23 @@ import (
 // at returns the index of an object that was found; otherwise -1.
 func (s *set) at(id manifests.ID, _ bool) int { return s.find(id.GroupKind(), id.Namespace, id.Name) }
 
-// delegated orders the definition of a unit that is left to Flux. It returns the barrier that opens
-// when Flux reports the unit as ready.
+// delegated orders the definition of a unit that is left to its tool. It returns the barrier that opens
+// when the tool reports the unit as ready.
 func (b *builder) delegated(u manifests.Unit, start int) int {
-	done := b.barrier(u.Name + ": applied by Flux")
+	tool := "Flux"
+	if u.LeftToArgoCD {
+		tool = "Argo CD"
+	}
+	done := b.barrier(u.Name + ": applied by " + tool)
 	if start >= 0 {
 		b.need(done, start, Ready, Declared, "dependency of "+u.Name)
 	}
 	definition, applied := b.byID[u.Definition]
 	if !applied {
+		return done
+	}
+	if u.LeftToArgoCD {
+		b.leftToArgoCD(u, start, definition, done)
 		return done
 	}
 	maker := b.at(b.products.Maker(u.Input))
@@ -40,6 +48,20 @@ func (b *builder) delegated(u manifests.Unit, start int) int {
 	}
 	b.soft = append(b.soft, link{from: definition, to: done, gate: Ready, kind: Declared, reason: "left to Flux", strength: handover})
 	return done
+}
+
+// leftToArgoCD applies a definition after its dependencies, because Argo CD does not wait for them, and after the
+// workloads of Argo CD. The edges are firm, so that the graph has a cycle if those workloads wait for the unit.
+func (b *builder) leftToArgoCD(u manifests.Unit, start, definition, done int) {
+	if start >= 0 {
+		b.need(definition, start, Ready, Declared, "dependency of "+u.Name)
+	}
+	for i, it := range b.items {
+		if it.id.Group == "apps" && it.id.Namespace == u.Definition.Namespace {
+			b.need(definition, i, Ready, Declared, "applies "+u.Name)
+		}
+	}
+	b.need(done, definition, Ready, Declared, "left to Argo CD")
 }
 
 // lateCRDs finds units that are left to Flux and must be ready before the maker of their input can exist.

@@ -73,7 +73,7 @@ func (b *builder) reportCycles(st strength, dropped []link) {
 	switch {
 	case st == interception || len(dropped) == 0:
 		return
-	case st == handover:
+	case st == handover || st == nesting:
 		for _, l := range dropped {
 			if l.to < len(b.items) {
 				b.keptInPlace(l.to)

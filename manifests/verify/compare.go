@@ -15,6 +15,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
 )
@@ -51,7 +52,7 @@ func (v *verifier) comparison(ctx context.Context, i int, live *unstructured.Uns
 	r, _ := v.kinds.Lookup(o.GroupVersionKind())
 	c := &comparison{item: i, resource: r, object: o, desired: cluster.Desired(o.Unstructured, r), live: live,
 		ignored: ignoredIn(o, v.scaled), secret: o.ID().GroupKind() == cluster.Secret, used: uses{}}
-	c.proven = !v.Thorough && proven(c.desired, live, managerOf(o))
+	c.proven = !v.Thorough && proven(c.applied(), live, managerOf(o))
 	want, have, err := v.pruned(ctx, c, c.desired, c.used)
 	if err != nil {
 		return c, v.unprunable(ctx, c, err)
@@ -75,6 +76,20 @@ func (v *verifier) comparison(ctx context.Context, i int, live *unstructured.Uns
 	}
 	v.findAdditions(c, want, have)
 	return c, nil
+}
+
+// applied returns the desired object with the last-applied annotation that a run wrote for Argo CD. That is a record
+// of the live object and not a part of the rendering.
+func (c *comparison) applied() map[string]any {
+	record := nested.String(c.live.Object, "metadata", "annotations", lastAppliedAnnotation)
+	if record == "" {
+		return c.desired
+	}
+	owned, _ := ownedBy(c.live, managerOf(c.object))
+	if nested.Field(owned, "f:metadata", "f:annotations", "f:"+lastAppliedAnnotation) == nil {
+		return c.desired
+	}
+	return manifests.WithAnnotation(c.desired, lastAppliedAnnotation, record)
 }
 
 // most returns the maximum number of differences to collect for one object.
@@ -190,14 +205,14 @@ func (v *verifier) ask(ctx context.Context, c *comparison) error {
 	if err := v.askAs(ctx, c, Manager); err != nil || c.trouble != "" || c.weak != "" || !c.asRendered() {
 		return err
 	}
-	if nothingToRemove(c.desired, c.live, ours) {
+	if nothingToRemove(c.applied(), c.live, ours) {
 		return nil
 	}
 	return v.askAs(ctx, c, ours)
 }
 
 func (v *verifier) askAs(ctx context.Context, c *comparison, manager string) error {
-	body, err := json.Marshal(c.desired)
+	body, err := json.Marshal(c.applied())
 	if err != nil {
 		return fmt.Errorf("encode %s: %w", c.object.ID(), err)
 	}

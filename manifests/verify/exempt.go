@@ -2,11 +2,13 @@ package verify
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/cluster"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
@@ -102,11 +104,22 @@ func restores(o manifests.Object) bool {
 	return o.Unstructured != nil && kinds.Of(o.ID().GroupKind()).Restore != nil
 }
 
+// ignoreRules returns the rules for the fields of an object as the API server stores it.
 func ignoreRules(o manifests.Object) []manifests.IgnoredFields {
 	if o.Rules == nil {
 		return nil
 	}
-	return o.Rules.Ignore
+	if o.ID().GroupKind() != cluster.Secret {
+		return o.Rules.Ignore
+	}
+	rules := slices.Clone(o.Rules.Ignore)
+	for i, rule := range rules {
+		rules[i].Pointers = nil
+		for _, pointer := range rule.Pointers {
+			rules[i].Pointers = append(rules[i].Pointers, cluster.StoredPointer(pointer))
+		}
+	}
+	return rules
 }
 
 // skip records an object that does not need to exist.

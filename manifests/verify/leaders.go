@@ -16,6 +16,9 @@ import (
 // the ClusterServiceVersion of a Subscription. Those in changed replace the ones that it reads.
 func (v *verifier) healthOf(ctx context.Context, i int, live *unstructured.Unstructured, changed ...health.Leader) (health.Assessment, error) {
 	a := v.assessment(v.objects[i], live)
+	if reason := v.Unproven[v.objects[i].ID()]; reason != "" && a.Status != health.Healthy {
+		return health.Assessment{Status: health.NotProvable, Message: reason}, nil
+	}
 	if a.Follows == (manifests.ID{}) {
 		return v.unpulled.Assess(i, a), nil
 	}

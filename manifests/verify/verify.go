@@ -48,6 +48,8 @@ type Options struct {
 	// StableFor is how long the objects must stay healthy after a successful comparison. The
 	// comparison is then repeated. 0 means no wait.
 	StableFor time.Duration
+	// Unproven objects count as not provable while they are not healthy. The value is the reason.
+	Unproven map[manifests.ID]string
 	// Tell is called with the reason for a wait. Optional.
 	Tell func(Wait)
 	// Listing requests all live objects and more details about changes. Nil means only the

@@ -196,7 +196,7 @@ func (r *Reconciler) recordVerification(ctx context.Context, o recovery.Observat
 			Rendered: int32(v.Rendered), Matched: int32(v.Matched), Missing: int32(v.Missing), Changed: int32(v.Changed),
 			Extra: int32(v.Extra), Healthy: int32(v.Healthy), NotProvable: int32(v.NotProvable), NotReported: int32(v.NotReported),
 			Skipped: int32(v.Skipped), Exempt: int32(v.Exempt), Weak: int32(v.Weak),
-			AttestationKeyID: keyOf(c.attestation),
+			AttestationKeyID: keyOf(c.attestation), UnprovenHandover: v.UnprovenHandover,
 		}
 		if v.StableSeconds > 0 {
 			run.Status.Verification.StableFor = &metav1.Duration{Duration: recovery.StableFor(run.Status.Pinned.Plan)}

@@ -35,8 +35,8 @@ type Engine interface {
 	Render(ctx context.Context, request RenderRequest) (*Rendered, error)
 	// WriteBootstrapSecrets writes the bootstrap Secrets and creates their namespaces as needed.
 	WriteBootstrapSecrets(ctx context.Context, target Target, secrets []BootstrapSecret) error
-	// Apply applies the workloads wave by wave. It returns the result of each object, also together
-	// with an error.
+	// Apply applies the workloads wave by wave, and waits until Flux or Argo CD agrees. It returns the result of
+	// each object, also together with an error.
 	Apply(ctx context.Context, rendered *Rendered, target Target, limits ApplyLimits, tell func(ApplyProgress)) ([]report.Object, error)
 	// Verify compares the live cluster with the rendered manifests, without a cache, and signs an
 	// attestation of the result.
@@ -92,6 +92,8 @@ type Rendered struct {
 	Warnings                  []string
 	// Stuck is set if the declared order can never finish on a new cluster.
 	Stuck error
+	// Suspended is true if State keeps Flux and Argo CD from acting.
+	Suspended bool
 	// Drilled are the changes of the drill profile.
 	Drilled []drill.Change
 	// Data is nil unless runs back up and restore data with these manifests.
@@ -106,6 +108,9 @@ type Rendered struct {
 	// given are the bootstrap Secrets, and ignore are the findings that the repository ignores, for Lint.
 	given  []gitops.BootstrapSecret
 	ignore []lint.Ignore
+	// forDrill is true if the drill profile was applied. fromCopy is true if a recovery point, a mirror or the cache
+	// replaced a source that the GitOps tool reads.
+	forDrill, fromCopy bool
 	// served is set by Checked.
 	served map[string]bool
 }

@@ -151,8 +151,10 @@ func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request 
 		Cluster: made, Live: cluster.Live, Directories: directories, State: state.Objects, Units: state.Units, Charts: state.Charts, Frozen: state.Frozen, Sources: state.Sources,
 		Waves: graph.waves, BootstrapSecretNamespaces: request.BootstrapSecretNamespaces, KnownKinds: request.KnownKinds,
 		Warnings: append(append(snapshot.Warnings, state.Warnings...), graph.warnings...), Drilled: drilled, Confidential: state.Confidential, expanded: expanded, pool: e.pool,
-		OnlyCached: state.OnlyCached, Stuck: graph.stuck,
+		OnlyCached: state.OnlyCached, Stuck: graph.stuck, Suspended: request.SuspendGitOps,
 	}
+	fromMirror := len(src.Mirrors) > 0 && snapshot.From != snapshot.URL
+	r.forDrill, r.fromCopy = request.Drill != nil, request.Replay != nil || fromMirror
 	r.configure(snapshot)
 	r.Warnings = e.withSkipped(slices.Concat(pastPromotionInRun(src, state.Sources, state.Private.Scrub), pastPromotion(src, state.Objects, state.Private.Scrub), r.Warnings), state.Skipped)
 	return r, nil
@@ -281,15 +283,14 @@ func (e *inputError) Unwrap() []error { return []error{e.Fault, e.cause} }
 
 // Apply implements Engine.
 func (e *engine) Apply(ctx context.Context, rendered *Rendered, target Target, limits ApplyLimits, tell func(ApplyProgress)) ([]report.Object, error) {
-	graph, err := order.Build(rendered.State, e.orderOptions(rendered.BootstrapSecretNamespaces, rendered.KnownKinds, rendered.Units, target.Simulated))
-	if err != nil {
-		return nil, InputFault(v1alpha1.ReasonStateInvalid, err)
-	}
-	result, err := apply.Run(ctx, graph, apply.Options{
+	result, err := e.handover(rendered, target).Apply(ctx, apply.Options{
 		Config: target.Config, Timeout: limits.Timeout, Hold: limits.Hold,
 		Inherited: limits.Inherited, Simulated: target.Simulated, Partial: e.Partial, Clock: e.Clock, Log: e.Log, Guard: target.Guard, Confidential: rendered.Confidential,
 		Progress: func(p apply.Progress) { tell(progressOf(p)) },
 	})
+	if _, unordered := errors.AsType[order.Faults](err); unordered {
+		return nil, InputFault(v1alpha1.ReasonStateInvalid, err)
+	}
 	objects := make([]report.Object, 0, len(result.Objects))
 	for _, o := range result.Objects {
 		objects = append(objects, objectOf(o))

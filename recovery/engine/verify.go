@@ -49,20 +49,26 @@ func (e *engine) Verify(ctx context.Context, rendered *Rendered, target Target, 
 		return nil, err
 	}
 	started := e.Clock.Now()
-	objects := rendered.State
+	plan := e.handover(rendered, target)
+	unproven, err := plan.Unproven(ctx, cmp.Or(target.Reads, target.Config))
+	if err != nil {
+		return nil, err
+	}
+	objects := plan.ToVerify()
 	if settings.Promoted {
 		objects = rendered.Data.AfterPromotion(objects)
 	}
 	r, err := verify.Verify(ctx, objects, verify.Options{
 		Config: cmp.Or(target.Reads, target.Config), Ask: target.Config, Simulated: target.Simulated, Partial: e.Partial, Log: e.Log, Clock: e.Clock,
 		Thorough: settings.Thorough, AllChanges: settings.AllChanges, StableFor: settings.StableFor,
-		Expected: settings.Expected, Inventory: settings.Inventory, Confidential: rendered.Confidential,
+		Expected: settings.Expected, Inventory: settings.Inventory, Confidential: rendered.Confidential, Unproven: unproven.Objects,
 		Tell: func(w verify.Wait) { tell(ApplyProgress{Waiting: w.For, Since: w.Since, Until: w.Until}) },
 	})
 	if err != nil {
 		return nil, err
 	}
 	out := &Verified{Verification: verificationOf(r)}
+	out.UnprovenHandover = unproven.Reason
 	if !r.ByInventory {
 		out.Inventory = &r.Inventory
 	}

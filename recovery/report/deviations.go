@@ -172,6 +172,9 @@ func (d *deviations) verification(v *Verification) {
 	if v == nil {
 		return
 	}
+	if v.UnprovenHandover != "" {
+		d.add("UnprovenHandover", "the hand-over is not proven: "+v.UnprovenHandover)
+	}
 	for _, list := range []struct {
 		kind, what string
 		findings   []Finding

@@ -264,6 +264,8 @@ type Verification struct {
 	// Skipped counts objects that a rule allows to be missing. Exempt counts each use of a rule.
 	Skipped int `json:"skipped,omitempty"`
 	Exempt  int `json:"exempt,omitempty"`
+	// UnprovenHandover says why Flux or Argo CD could not confirm the commit, if it could not.
+	UnprovenHandover string `json:"unprovenHandover,omitempty"`
 	// Thorough is true when every object was compared with a dry run.
 	Thorough bool `json:"thorough,omitempty"`
 	// StableSeconds is how long all objects stayed healthy.

@@ -108,6 +108,8 @@ type Expansion struct {
 	// Namespace is created for the objects; nil without CreateNamespace. It is dropped if any unit
 	// renders the same namespace: see Namespaces.
 	Namespace *manifests.Object
+	// Revisions has the commit or the chart version of each source with objects.
+	Revisions []string
 	// LeftOut is the reason why the Application was not expanded; "" if it was.
 	LeftOut string
 	// Cause is the underlying error, if a Renderer returned one.
@@ -180,19 +182,19 @@ func (e *Expander) Application(ctx context.Context, o manifests.Object, after []
 			Name: x.unit, Definition: o.ID(), Origin: o.Origin,
 			After: slices.Clone(after), Ready: manifests.Readiness{All: true},
 		},
-		Objects: x.objects, Namespace: x.namespace(), Warnings: x.warnings,
+		Objects: x.objects, Namespace: x.namespace(), Revisions: x.revisions, Warnings: x.warnings,
 	}, nil
 }
 
 // expansion is the state of one call of Application.
 type expansion struct {
 	*Expander
-	object   manifests.Object
-	unit     string
-	app      application
-	objects  []manifests.Object
-	revision string // of the first source
-	warnings []string
+	object    manifests.Object
+	unit      string
+	app       application
+	objects   []manifests.Object
+	revisions []string
+	warnings  []string
 }
 
 func (x *expansion) warn(format string, args ...any) {

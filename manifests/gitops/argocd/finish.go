@@ -68,7 +68,7 @@ func (x *expansion) finish() error {
 		}
 		o.Rules = rules
 		x.track(*o)
-		NameHook(*o, rules, x.revision)
+		NameHook(*o, rules, cmp.Or(x.revisions...))
 		if o.GetName() == "" && rules.Write != manifests.WriteNever {
 			return fmt.Errorf("%s at %s has no name: only hooks can use generateName", o.GetKind(), o.Origin)
 		}

@@ -40,9 +40,7 @@ func (x *expansion) sources(ctx context.Context) error {
 		if err != nil {
 			return fmt.Errorf("source %d, %s: %w", i+1, all[i].describe(), err)
 		}
-		if x.revision == "" {
-			x.revision = job.revision
-		}
+		x.revisions = append(x.revisions, job.revision)
 		x.warnings = append(x.warnings, rendered.Warnings...)
 		x.add(rendered.Objects, at)
 	}

@@ -1,8 +1,10 @@
 package argocd
 
 import (
+	"slices"
 	"strings"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -31,6 +33,30 @@ func (r *reading) syncOptions() {
 			r.warn("unknown sync option %q is ignored", cut(option))
 		}
 	}
+}
+
+// KeepsLastApplied reports whether Argo CD writes an object of an Application with client-side apply. It then
+// learns from the annotation last-applied-configuration which fields a commit has removed.
+func KeepsLastApplied(application, o manifests.Object) bool {
+	ofAll := nested.Strings(application.Object, "spec", "syncPolicy", "syncOptions")
+	own := options(o.GetAnnotations()[annotationSyncOptions])
+	switch {
+	case slices.Contains(ofAll, "Replace=true"), slices.Contains(own, "Replace=true"):
+		return false
+	case slices.Contains(own, "ServerSideApply=false"):
+		return true
+	}
+	return !slices.Contains(ofAll, "ServerSideApply=true") && !slices.Contains(own, "ServerSideApply=true")
+}
+
+// SyncsAutomatically reports whether Argo CD syncs an Application without a user.
+func SyncsAutomatically(application manifests.Object) bool {
+	var app struct {
+		Spec struct {
+			SyncPolicy syncPolicy `json:"syncPolicy"`
+		} `json:"spec"`
+	}
+	return decode(application, &app) == nil && app.Spec.SyncPolicy.automatic()
 }
 
 // hasOption reports whether an Application sets an option to a value. The last occurrence wins.

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io/fs"
 	"path"
+	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -50,6 +51,8 @@ type ChartRequest struct {
 	Unrendered bool
 	// NoHooks excludes hooks.
 	NoHooks bool
+	// ReleaseMetadata is as in helm.Request.
+	ReleaseMetadata bool
 	// NoSchema disables the check of the values against the chart's schema.
 	NoSchema bool
 	// Kinds are the kinds that the manifests install, as group/version/kind and group/version.
@@ -112,13 +115,28 @@ type Chart struct {
 	// CRDs come from the chart's crds directory. Helm adds no labels to them.
 	CRDs []manifests.Object
 	// Objects come from the templates. Hooks have Rules.Hook and Rules.Phase.
-	Objects  []manifests.Object
+	Objects []manifests.Object
+	// IdleHooks are the hooks that the installation does not run.
+	IdleHooks []manifests.Object
+	// Summary is helm.Result.Chart.
+	Summary  []byte
 	Warnings []string
 	// AsksForKinds is true if the result may depend on the kinds that the manifests install.
 	AsksForKinds bool
 	// CRDNames and MoreCRDs are the result of helm.Chart.CRDs, for a request with Unrendered.
 	CRDNames []string
 	MoreCRDs bool
+}
+
+// Release returns the release that installing the chart leaves; nil without a Summary.
+func (c *Chart) Release(r ChartRequest, serverSide bool) (*helm.Release, error) {
+	if c.Summary == nil {
+		return nil, nil
+	}
+	return helm.NewRelease(helm.Installation{
+		Name: r.Release, Namespace: r.Namespace, Chart: c.Summary, Values: r.Values,
+		Objects: slices.Concat(c.Objects, c.IdleHooks), NoHooks: r.NoHooks, ServerSide: serverSide,
+	})
 }
 
 type helmRepositorySpec struct {

@@ -16,6 +16,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/render"
+	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/manifests/source"
 )
 
@@ -176,6 +177,8 @@ type Expansion struct {
 	Objects []manifests.Object
 	// Path is the directory that a Kustomization builds, if it is in the snapshot.
 	Path string
+	// Release is set for a HelmRelease.
+	Release *helm.Release
 	// Implied objects are created only if no unit renders them.
 	Implied []manifests.Object
 	// IfAbsent lists the objects that the unit skips if they exist already.

@@ -156,11 +156,15 @@ func (r *reader) unrendered(from ChartSource, err error) error {
 
 // keepsCRDs reports whether the release skips a CRD of its crds directory that exists already.
 func (r *reader) keepsCRDs(install installSpec) bool {
-	serverSide := !r.ClientSideApply
+	return install.CRDs != "CreateReplace" && (!r.OverwritesCRDs || !r.serverSide(install))
+}
+
+// serverSide reports whether helm-controller installs with server-side apply.
+func (r *reader) serverSide(install installSpec) bool {
 	if install.ServerSideApply != nil {
-		serverSide = *install.ServerSideApply
+		return *install.ServerSideApply
 	}
-	return install.CRDs != "CreateReplace" && (!r.OverwritesCRDs || !serverSide)
+	return !r.ClientSideApply && !r.Helm3
 }
 
 // releaseName returns the same name as helm-controller.
@@ -260,6 +264,9 @@ func (r *reader) release(spec helmReleaseSpec, request ChartRequest, chart *Char
 	x := &Expansion{Objects: all, Namespace: request.Namespace, Ownership: ownership(helmGroup), Warnings: chart.Warnings, AsksForKinds: chart.AsksForKinds}
 	var err error
 	if x.Unit.After, err = r.after(helmReleaseKind, spec.DependsOn); err != nil {
+		return nil, err
+	}
+	if x.Release, err = chart.Release(request, r.serverSide(spec.Install)); err != nil {
 		return nil, err
 	}
 	if r.keepsCRDs(spec.Install) {

@@ -11,6 +11,7 @@ import (
 )
 
 // labeled returns the objects that helm-controller creates for a chart, with its metadata and Helm's.
+// It also adds that metadata to the objects that only the release has.
 func (r *reader) labeled(spec helmReleaseSpec, request ChartRequest, chart *Chart) (all []manifests.Object) {
 	owner := ownerLabels(helmGroup, r.def.ID())
 	for _, o := range chart.CRDs {
@@ -21,8 +22,9 @@ func (r *reader) labeled(spec helmReleaseSpec, request ChartRequest, chart *Char
 		SetMetadata(o, owner, nil)
 		all = append(all, o)
 	}
-	for _, o := range withoutTwins(chart.Objects) {
-		if all = append(all, o); isHook(o) && request.Strategy == helm.NoHooks {
+	all = append(all, withoutTwins(chart.Objects)...)
+	for _, o := range slices.Concat(chart.Objects, chart.IdleHooks) {
+		if isHook(o) && request.Strategy == helm.NoHooks {
 			continue
 		}
 		if m := spec.CommonMetadata; m != nil {

@@ -19,7 +19,7 @@ import (
 
 // assemble decodes the output of the engine to objects.
 func (j *job) assemble(ctx context.Context, out *output) (*Result, error) {
-	result := &Result{Warnings: out.Warnings, ReadsClock: out.Clock}
+	result := &Result{Warnings: out.Warnings, ReadsClock: out.Clock, Chart: out.Summary}
 	definitions, err := j.definitions(out, result)
 	if err != nil {
 		return nil, err
@@ -48,6 +48,7 @@ func (j *job) assemble(ctx context.Context, out *output) (*Result, error) {
 		if o.Rules, reason = j.hook(o); reason != "" {
 			result.LeftOut = append(result.LeftOut, LeftOut{ID: o.ID(), Origin: o.Origin, Reason: reason})
 			result.Warnings = append(result.Warnings, onlyOnUpgrade(o)...)
+			result.IdleHooks = append(result.IdleHooks, idleHook(o)...)
 		} else {
 			result.Objects = append(result.Objects, o)
 		}

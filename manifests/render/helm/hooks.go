@@ -84,6 +84,15 @@ func onlyOnUpgrade(o manifests.Object) []string {
 	return []string{manifests.UpgradeHook.Warningf(o.Origin, "%s runs only on upgrades, so a rebuild skips it", o.ID())}
 }
 
+// idleHook returns an object that is left out as a hook of a release, unless Helm ignores it.
+func idleHook(o manifests.Object) []manifests.Object {
+	if unknownHook(annotationsOf(o)[hookAnnotation]) {
+		return nil
+	}
+	o.Rules = &manifests.Rules{Hook: &manifests.Hook{}, Write: manifests.WriteNever}
+	return []manifests.Object{o}
+}
+
 // unknownHook reports whether Helm does not know one of the hooks. It then ignores the whole object.
 func unknownHook(text string) bool {
 	return len(words(text)) <= strings.Count(text, ",") || slices.ContainsFunc(words(text), func(event string) bool {

@@ -2,6 +2,7 @@ package helm
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"maps"
@@ -90,6 +91,10 @@ type Result struct {
 	Definitions int
 	// LeftOut lists objects of the chart that a rebuild does not need.
 	LeftOut []LeftOut
+	// IdleHooks are the hooks among them. A release needs them for tests, rollbacks and its deletion.
+	IdleHooks []manifests.Object
+	// Chart describes the chart for NewRelease.
+	Chart json.RawMessage
 	// NonDeterministic lists the differences in a second rendering.
 	NonDeterministic []Finding
 	// ReadsClock is true if a template asked for the time, even if a second rendering is the same.
@@ -198,6 +203,8 @@ type output struct {
 	CRDs      []helmchart.CRD
 	Warnings  []string
 	Clock     bool
+	// Summary is a chartSummary.
+	Summary []byte
 }
 
 // templates runs the engine. It has no limits of time and memory, so only the child process calls it.
@@ -245,6 +252,10 @@ func (j *job) templates(now time.Time) (output, error) {
 		return none, j.stopped(subprocess.ErrAnswer)
 	}
 	out.Warnings, out.Clock = append(out.Warnings, observed.warnings(j.Chart.String())...), observed.clock
+	notes := out.Templates[path.Join(c.Name(), "templates", "NOTES.txt")]
+	if out.Summary, err = json.Marshal(chartSummary{Metadata: c.Metadata, Values: own, Notes: notes}); err != nil {
+		return none, &InvalidError{Message: fmt.Sprintf("%s has default values that cannot be written as JSON", j.Chart)}
+	}
 	return out, nil
 }
 
