@@ -21,6 +21,8 @@ type Handover struct {
 	// Release is set if Helm or Flux installs a chart. Its record belongs in StorageNamespace.
 	Release          *helm.Release
 	StorageNamespace string
+	// Unapplied is the HelmRelease if it is not among the objects, because the manifests do not define its kind.
+	Unapplied *manifests.Object
 	// Helm3 is true if the installed Flux has Helm 3.
 	Helm3 bool
 }
@@ -35,7 +37,12 @@ func (d *driver) handovers(objects []manifests.Object, charts *Charts) (all []Ha
 		case id.Kind == argocd.KindApplication && a.skipped != nil && !a.skipped.Meant: // only Argo CD can render it
 			all = append(all, Handover{Unit: unitName(id), Definition: id})
 		case byFlux && a.made():
-			all = append(all, t.handover(d.state.objects[id].object, a.declared.Expansion))
+			def := d.state.objects[id].object
+			h := t.handover(def, a.declared.Expansion)
+			if h.Release != nil && !slices.ContainsFunc(objects, func(o manifests.Object) bool { return o.ID() == id }) {
+				h.Unapplied = &def
+			}
+			all = append(all, h)
 		}
 	}
 	for _, h := range charts.ofPaths {

@@ -122,9 +122,8 @@ func (w *waiter) watch(ctx context.Context, watches *sync.WaitGroup, fail func(e
 
 // resourcesOf returns the resources that the opinions on some subjects depend on.
 func resourcesOf(ctx context.Context, c *cluster.Client, subjects []subject) ([]cluster.Resource, error) {
-	kinds := &cluster.Kinds{}
-	err := c.Discover(ctx, kinds)
-	if _, partial := errors.AsType[*cluster.PartialError](err); err != nil && !partial {
+	kinds, err := discover(ctx, c)
+	if err != nil {
 		return nil, err
 	}
 	return slices.DeleteFunc(kinds.Preferred(), func(r cluster.Resource) bool {

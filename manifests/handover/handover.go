@@ -4,6 +4,7 @@
 //	lastapplied.go  the annotation from which Argo CD learns what a commit removes
 //	release.go      the record of a Helm release
 //	helmrelease.go  the status by which helm-controller knows that record
+//	operator.go     the same if the Flux Operator installs Flux
 //	leave.go        the Applications that only Argo CD can apply to its own satisfaction
 //	agreement.go    whether a tool agrees, from the status of its objects (pure)
 //	await.go        the wait for that

@@ -13,7 +13,6 @@ import (
 	"github.com/opencontainers/go-digest"
 	helmchart "helm.sh/helm/v4/pkg/chart/v2"
 	helmrelease "helm.sh/helm/v4/pkg/release/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
@@ -27,13 +26,8 @@ import (
 // HelmRelease does not name, and a status can only be written after the object. So the object is suspended until
 // the write that follows this call. Each step can be repeated.
 func (r *releases) prepareHelmRelease(ctx context.Context, c *cluster.Client, h gitops.Handover, o manifests.Object, res cluster.Resource) error {
-	live, err := c.Get(ctx, res, o.GetNamespace(), o.GetName())
-	switch {
-	case apierrors.IsNotFound(err):
-	case err != nil:
-		return err
-	case live.GetAnnotations()[manifests.AnnotationUnfinished] == "":
-		return nil // helm-controller has the release already
+	if finished, err := isFinished(ctx, c, o, res); finished || err != nil {
+		return err // helm-controller has the release already
 	}
 	stored, err := r.record(ctx, c, h)
 	if err != nil || stored == nil {
@@ -43,15 +37,11 @@ func (r *releases) prepareHelmRelease(ctx context.Context, c *cluster.Client, h 
 	if !res.StatusSubresource || rulesOf(o).Write != manifests.WriteApply {
 		return nil
 	}
-	suspended := &unstructured.Unstructured{Object: manifests.WithAnnotation(o.DeepCopy().Object, manifests.AnnotationUnfinished, "true")}
+	suspended := o.DeepCopy()
 	if err := unstructured.SetNestedField(suspended.Object, true, "spec", "suspend"); err != nil {
 		return err
 	}
-	w, err := writeOf(suspended, res, o.Manager())
-	if err != nil {
-		return err
-	}
-	if _, err := c.Apply(ctx, w); err != nil {
+	if err := applyUnfinished(ctx, c, suspended, res, o.Manager()); err != nil {
 		return err
 	}
 	status, err := installedStatus(h, o, stored)
@@ -59,7 +49,7 @@ func (r *releases) prepareHelmRelease(ctx context.Context, c *cluster.Client, h 
 		return err
 	}
 	status["inventory"] = r.inventory(h.Unit)
-	w.Manager = "helm-controller"
+	w := cluster.Write{Resource: res, Namespace: o.GetNamespace(), Name: o.GetName(), Manager: "helm-controller"}
 	if w.Body, err = json.Marshal(map[string]any{"status": status}); err != nil {
 		return err
 	}

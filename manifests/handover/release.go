@@ -33,18 +33,22 @@ type releases struct {
 	// ofFlux are written with their HelmRelease. rest have none that the run applies.
 	ofFlux map[manifests.ID]gitops.Handover
 	rest   []gitops.Handover
+	// operated is the part of rest that is written with a FluxInstance, if the run has one.
+	operated []gitops.Handover
 }
 
 func (p Plan) releases(clock clock.PassiveClock) *releases {
 	r := &releases{clock: clock, objects: p.Objects, ofFlux: map[manifests.ID]gitops.Handover{}}
 	for _, h := range p.handovers() {
-		isDefinition := func(o manifests.Object) bool { return o.ID() == h.Definition }
 		switch {
 		case h.Release == nil:
-		case slices.ContainsFunc(p.Objects, isDefinition):
+		case h.Definition != manifests.ID{} && h.Unapplied == nil:
 			r.ofFlux[h.Definition] = h
 		default:
 			r.rest = append(r.rest, h)
+		}
+		if h.Unapplied != nil && p.toolsRun() {
+			r.operated = append(r.operated, h)
 		}
 	}
 	return r
@@ -52,11 +56,12 @@ func (p Plan) releases(clock clock.PassiveClock) *releases {
 
 // before implements apply.Options.Before.
 func (r *releases) before(ctx context.Context, c *cluster.Client, o manifests.Object, resource cluster.Resource) error {
-	h, found := r.ofFlux[o.ID()]
-	if !found {
-		return nil
+	var err error
+	if h, found := r.ofFlux[o.ID()]; found {
+		err = r.prepareHelmRelease(ctx, c, h, o, resource)
+	} else if o.ID().GroupKind() == fluxInstanceKind {
+		err = r.prepareFluxInstance(ctx, c, o, resource)
 	}
-	err := r.prepareHelmRelease(ctx, c, h, o, resource)
 	if _, conflict := errors.AsType[*recordError](err); conflict {
 		return apply.Final(err)
 	}
@@ -135,9 +140,4 @@ func (r *releases) create(ctx context.Context, c *cluster.Client, h gitops.Hando
 			h.StorageNamespace, h.Release.Name, cluster.Explain(err, cluster.Secret, nil))}
 	}
 	return created, err
-}
-
-func writeOf(u *unstructured.Unstructured, r cluster.Resource, manager string) (cluster.Write, error) {
-	body, err := cluster.Body(u, r)
-	return cluster.Write{Resource: r, Namespace: u.GetNamespace(), Name: u.GetName(), Body: body, Manager: manager}, err
 }

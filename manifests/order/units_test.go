@@ -134,6 +134,18 @@ func TestUnits(t *testing.T) {
 				"[a: 1 object applied] after ConfigMap default/a1: part of a (Declared Applied)",
 			},
 		},
+		"a definition comes after the definitions in its unit, which its dependents do not wait for": {
+			objects: docs(in("root", cm("outer")), in("a", cm("inner")), in("b", cm("b1"))),
+			units:   []manifests.Unit{unit("root"), healthy(defined(unit("a"), "outer")), defined(unit("b", "a"), "inner")},
+			edges: []string{
+				"ConfigMap default/b1 after [a: 1 object healthy]: spec.dependsOn of b (Declared Ready)",
+				"ConfigMap default/inner after [b: 1 object applied]: handover to Flux or Argo CD (Declared Ready)",
+				"ConfigMap default/outer after ConfigMap default/inner: inner handover (Declared Applied)",
+				"ConfigMap default/outer after [a: 1 object healthy]: handover to Flux or Argo CD (Declared Ready)",
+				"[b: 1 object applied] after ConfigMap default/b1: part of b (Declared Applied)",
+				"[b: 1 object applied] after [a: 1 object healthy]: dependency of b (Declared Ready)",
+			},
+		},
 		"a unit that contains its own definition": {
 			objects: docs(in("a", cm("def"), cm("a1")), in("b", cm("b1"), annotated("b2", dependsOn, "/namespaces/default/ConfigMap/def"))),
 			units:   []manifests.Unit{defined(unit("a"), "def"), unit("b")},

@@ -2058,6 +2058,11 @@ spec:
                   stableFor:
                     description: StableFor is how long all objects stayed healthy.
                     type: string
+                  unprovenHandover:
+                    description: UnprovenHandover says why Flux or Argo CD could not
+                      confirm the commit, for example because it cannot reach Git.
+                    maxLength: 1024
+                    type: string
                   weak:
                     description: Weak is the number of objects that were compared
                       only by their rendered fields.
