@@ -1,0 +1,37 @@
+package engine
+
+import (
+	"bytes"
+	"strings"
+	"testing"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/manifests/drill"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/report"
+)
+
+// The records of a hand-over have the credentials that a drill removes.
+func TestDrillHandsNothingOver(t *testing.T) {
+	n := newNight(t)
+	n.request.StatePaths = []string{"other"}
+	if n.engine.handover(n.render().Pack().Unpack(), Target{}).Rendering == nil {
+		t.Error("a rebuild hands nothing over")
+	}
+	n.request.Drill = &drill.Options{}
+	if n.engine.handover(n.render().Pack().Unpack(), Target{}).Rendering != nil {
+		t.Error("a drill hands over")
+	}
+}
+
+func TestUnprovenHandoverIsReported(t *testing.T) {
+	const want = "the hand-over is not proven: Flux cannot fetch it"
+	r := &report.Report{Verification: &report.Verification{UnprovenHandover: "Flux cannot fetch it"}}
+	var text bytes.Buffer
+	if err := r.WriteText(&text); err != nil || !strings.Contains(text.String(), want) {
+		t.Errorf("the report is %q: %v", text.String(), err)
+	}
+	if verdict := recovery.Verdict(&v1alpha1.VerificationSummary{UnprovenHandover: "Flux cannot fetch it"}); !strings.Contains(verdict, want) {
+		t.Errorf("the run says %q", verdict)
+	}
+}
