@@ -36,7 +36,7 @@ func TestOpinions(t *testing.T) {
 		"synced and healthy":    {objects: []string{app(compared("Synced", "Healthy"))}, want: agreed},
 		"not compared":          {objects: []string{app("status: {}")}, want: pending},
 		"out of sync":           {objects: []string{app(compared("OutOfSync", "Healthy"))}, want: pending},
-		"degraded":              {objects: []string{app(compared("Synced", "Degraded"))}, want: pending},
+		"degraded":              {objects: []string{app(compared("Synced", "Degraded"))}, want: pending, retry: true},
 		"degraded and optional": {objects: []string{app(compared("Synced", "Degraded"))}, mayBeUnhealthy: true, want: agreed},
 		"hooks still run":       {objects: []string{app("operation: {sync: {}}, " + compared("Synced", "Healthy"))}, want: pending},
 		"synced after a push":   {objects: []string{other.Replace(app(compared("Synced", "Healthy")))}, want: elsewhere},

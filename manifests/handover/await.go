@@ -24,8 +24,8 @@ import (
 )
 
 const (
-	// retryEvery limits how often a tool is asked to look at one object again.
-	retryEvery = 2 * time.Second
+	// firstRetry and lastRetry bound the time between two requests to a tool to look at one object again.
+	firstRetry, lastRetry = 2 * time.Second, 16 * time.Second
 	// maxMessage limits what is quoted from a tool, in bytes.
 	maxMessage = 400
 )
@@ -39,7 +39,7 @@ type waiter struct {
 	progress apply.Progress
 
 	resources []cluster.Resource
-	asked     map[manifests.ID]time.Time
+	asked     map[manifests.ID]request
 	changed   chan struct{}
 	mu        sync.Mutex
 	live      live
@@ -58,7 +58,7 @@ func (w *waiter) await(ctx context.Context) error {
 	if err := w.watch(ctx, &watches, cancel); err != nil {
 		return fmt.Errorf("read the status of the GitOps tool: %w", err)
 	}
-	ticker := w.Clock.NewTicker(retryEvery)
+	ticker := w.Clock.NewTicker(firstRetry)
 	defer ticker.Stop()
 	timeout, settle := cmp.Or(w.Timeout, apply.DefaultTimeout), cmp.Or(w.Settle, health.DefaultSettle)
 	since, lastPending, fewest := w.Clock.Now(), w.Clock.Now(), len(w.subjects)
@@ -103,7 +103,7 @@ func count(opinions []opinion, stances ...stance) (n int) {
 // watch reads the objects of the tools, and keeps them current. A watch that ends is an error, after which the
 // caller of Apply starts again.
 func (w *waiter) watch(ctx context.Context, watches *sync.WaitGroup, fail func(error)) (err error) {
-	w.live, w.asked, w.changed = live{}, map[manifests.ID]time.Time{}, make(chan struct{}, 1)
+	w.live, w.asked, w.changed = live{}, map[manifests.ID]request{}, make(chan struct{}, 1)
 	if w.resources, err = resourcesOf(ctx, w.client, w.subjects); err != nil {
 		return err
 	}
@@ -158,14 +158,21 @@ func (w *waiter) opinions() []opinion {
 	return now.opinions(w.subjects)
 }
 
+// request is the last one to a tool, with the time until the next.
+type request struct {
+	at    time.Time
+	pause time.Duration
+}
+
 // askAgain does what "flux reconcile" and "argocd app get --refresh" do. Flux would wait 30 seconds for each level
 // of dependsOn, and Argo CD three minutes after an error.
 func (w *waiter) askAgain(ctx context.Context, opinions []opinion, now time.Time) {
 	for i, s := range w.subjects {
-		if !opinions[i].retry || now.Sub(w.asked[s.id]) < retryEvery {
+		last := w.asked[s.id]
+		if !opinions[i].retry || now.Sub(last.at) < last.pause {
 			continue
 		}
-		w.asked[s.id] = now
+		w.asked[s.id] = request{at: now, pause: min(max(2*last.pause, firstRetry), lastRetry)}
 		id, annotation, value := s.id, "reconcile.fluxcd.io/requestedAt", now.UTC().Format(time.RFC3339Nano)
 		if id.Group == argocd.Group {
 			annotation, value = "argocd.argoproj.io/refresh", "normal"
