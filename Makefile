@@ -136,6 +136,14 @@ test-outside: build ## Rebuild with the AWS provider on an emulator, with extern
 test-aws: ## Run only the tests with the AWS provider; NIGHTS=10 for more nights
 	$(MAKE) test-outside RUN=AWS
 
+.PHONY: test-real
+test-real: export GOGC = 400
+test-real: export REFLOAT_OFFLINE = 1
+test-real: assets ## Run e2e/real/SUITE with real programs, which it installs; SUITE=gitops has Argo CD and Flux; RUN=pattern selects tests
+	$(if $(wildcard e2e/real/$(SUITE)/install.sh),,$(error SUITE must be one of: $(notdir $(wildcard e2e/real/*))))
+	@GO="$(GO)" sh e2e/real/$(SUITE)/install.sh
+	$(TEST) -tags servers -v -timeout 0 -count=1 -run '$(RUN)' ./e2e/real/$(SUITE) $(REAL_FLAGS)
+
 .PHONY: bench-data
 bench-data: ## Compare a rebuild with data to the steps of Velero's guide; needs root
 	$(MAKE) test-data RUN='^$$$$' DATA_FLAGS='-bench . -benchtime 1x'
@@ -183,10 +191,15 @@ compat: ## Compare with the code of Flux and Argo CD: the cases, RANDOM_CASES=10
 	@$(GO) build -ldflags "-s -w" -o $(BIN)/compat ./e2e/compat/cmd
 	@$(BIN)/compat -tool "$(TOOL)" -random $(or $(RANDOM_CASES),0) -repo "$(abspath $(REPO))" -path "$(or $(ENTRY),.)" -url "$(URL)"
 
-bench: build assets ## Measure applying, the loss check, large fleets (hours), the web page and, with CASES=DIR, the preflight, recovery points and refloat try, one "name value unit" a line
+bench: build assets ## Measure applying, the loss check, large fleets (hours), the web page, the hand-over and, with CASES=DIR, the preflight, recovery points and refloat try, one "name value unit" a line
 	@mkdir -p out
 	@$(GO) -C e2e/bench run . -cases "$(abspath $(CASES))" -plot "$(abspath out/scale.svg)"
 	@out=$$($(TEST) -run '^$$' -bench Views -benchtime 1x ./fleet/ui) || { echo "$$out"; exit 1; }; echo "$$out" | grep -o 'page\..*'
+	@$(MAKE) --no-print-directory bench-handover
+
+.PHONY: bench-handover
+bench-handover: ## Measure the time until Argo CD or Flux agrees, alone and with Refloat; installs them
+	@out=$$($(MAKE) test-real SUITE=gitops RUN=NONE REAL_FLAGS='-bench . -benchtime 1x' 2>&1) || { echo "$$out"; exit 1; }; echo "$$out" | grep '^handover\.'
 
 .PHONY: bench-restore
 bench-restore: export REFLOAT_OFFLINE = 1

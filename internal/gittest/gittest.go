@@ -9,6 +9,7 @@
 package gittest
 
 import (
+	"compress/gzip"
 	"encoding/pem"
 	"fmt"
 	"io"
@@ -144,6 +145,14 @@ func serveRepo(t testing.TB, mux *http.ServeMux, name, dir string) {
 	})
 	mux.HandleFunc("POST /"+name+"/git-upload-pack", func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "application/x-git-upload-pack-result")
+		if r.Header.Get("Content-Encoding") == "gzip" { // the git program compresses long requests
+			body, err := gzip.NewReader(r.Body)
+			if err != nil {
+				http.Error(w, err.Error(), http.StatusBadRequest)
+				return
+			}
+			r.Body = body
+		}
 		run(w, r)
 	})
 }

@@ -1,0 +1,184 @@
+//go:build servers
+
+package gitops
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+)
+
+// TestNights lets a schedule delete and rebuild a cluster NIGHTS times, with the default policies and a commit on each
+// day. A bad commit arrives in one night. In the last one, the plan has spec.data and a chart whose claim is a hook.
+func TestNights(t *testing.T) {
+	forEachTool(t, func(t *testing.T, b *bed) {
+		nights := max(number(t, "NIGHTS", 2), 2)
+		b.commitParts("shop", b.tool.name, "disks")
+		c := b.rebuild()
+		for night := 1; night <= nights; night++ {
+			c.followDay(night)
+			switch night {
+			case nights / 2:
+				c = c.badNight()
+			case nights:
+				c = c.nightWithData()
+			default:
+				b.evening()
+				c = b.morning()
+			}
+			t.Logf("night %d of %d has passed", night, nights)
+		}
+	})
+}
+
+// followDay commits a new release of the shop, and waits until the tool has deployed it. Then nothing may be lost or differ.
+func (c *cluster) followDay(day int) {
+	c.t.Helper()
+	c.edit(fmt.Sprintf("echo 'day: %d' >charts/shop/values.yaml; sed -i 's/^version: .*/version: 1.%[1]d.0/' charts/shop/Chart.yaml", day))
+	c.agree()
+	shop, err := c.kube.AppsV1().Deployments("shop").Get(c.t.Context(), "shop", metav1.GetOptions{})
+	must(c.t, err)
+	if image := shop.Spec.Template.Spec.Containers[0].Image; image != fmt.Sprint("example.com/shop:", day) {
+		c.t.Fatalf("on day %d, the shop has the image %s", day, image)
+	}
+	c.Must("verify", plan, "--latest")
+}
+
+// evening lets the schedule delete the cluster.
+func (b *bed) evening() {
+	b.t.Helper()
+	b.scheduled(v1alpha1.OperationTeardown)
+}
+
+// morning lets the schedule rebuild the cluster from the last commit, and checks the hand-over.
+func (b *bed) morning() *cluster {
+	b.t.Helper()
+	if run := b.scheduled(v1alpha1.OperationRebuild); run.Status.Pinned.Commit != b.head {
+		b.t.Fatalf("run %s has the commit %s, not %s", run.Name, run.Status.Pinned.Commit, b.head)
+	}
+	c := b.cluster(plan)
+	c.assertInstalledOnce()
+	c.Must("verify", plan)
+	return c
+}
+
+// scheduled moves a time of the schedule to the next full minute, and waits until its run has succeeded.
+func (b *bed) scheduled(operation v1alpha1.Operation) (run *v1alpha1.RecoveryRun) {
+	b.t.Helper()
+	due := time.Now().UTC().Add(time.Minute + 3*time.Second).Truncate(time.Minute)
+	teardown, rebuild := due, due.Add(8*time.Hour)
+	if operation == v1alpha1.OperationRebuild {
+		teardown, rebuild = rebuild, teardown
+	}
+	apply(b.t, b.management, fmt.Sprintf(`apiVersion: refloat.dev/v1alpha1
+kind: RecoverySchedule
+metadata: {name: nights, namespace: default}
+spec: {planRef: {name: %s}, teardown: {cron: %q, notice: {before: 0s}}, rebuild: {cron: %q}}
+`, plan, teardown.Format("15:04"), rebuild.Format("15:04")))
+	await(b.t, fmt.Sprint("the scheduled ", operation), func() error {
+		for _, r := range b.runs() {
+			if r.Spec.Schedule != nil && r.Spec.Schedule.Due.Time.Equal(due) && r.Spec.Operation == operation && r.Status.FinishedAt != nil {
+				run = &r
+				return nil
+			}
+		}
+		return errors.New("no such run has ended")
+	})
+	if run.Status.Failure != nil || len(run.Spec.Overrides) > 0 {
+		b.t.Fatalf("run %s has the overrides %v and the failure %+v", run.Name, run.Spec.Overrides, run.Status.Failure)
+	}
+	return run
+}
+
+// badNight pushes a bad commit while there is no cluster. The morning must fall back to the last recovery point, and the
+// tool must not run that commit before a revert replaces it.
+func (c *cluster) badNight() *cluster {
+	b := c.bed
+	b.evening()
+	b.commitParts("bad")
+	b.edit(`sed -i 's/^\(version: .*\)0$/\11/' charts/shop/Chart.yaml`)
+	run := b.scheduled(v1alpha1.OperationRebuild)
+	if !meta.IsStatusConditionTrue(run.Status.Conditions, v1alpha1.ConditionFromPoint) {
+		b.t.Fatalf("run %s is not from a recovery point", run.Name)
+	}
+	c = b.cluster(plan)
+	c.assertHeld()
+
+	b.edit(`rm charts/shop/templates/bad.yaml; sed -i 's/^\(version: .*\)1$/\12/' charts/shop/Chart.yaml`)
+	b.Must("check", plan, "--now")
+	await(b.t, "the end of the hold", c.released)
+	c.agree()
+	must(b.t, c.withoutBadCommit())
+	return c
+}
+
+// assertHeld asks the tool for a refresh, and gives it the time to run the bad commit.
+func (c *cluster) assertHeld() {
+	c.t.Helper()
+	for _, app := range c.list(applications) {
+		c.annotate(applications, &app, refreshApplication, "normal")
+	}
+	for _, source := range c.list(gitRepositories) {
+		c.annotate(gitRepositories, &source, requestedAt, "bad")
+	}
+	_ = within(c.t, 20*time.Second, func() error {
+		must(c.t, c.withoutBadCommit())
+		return errors.New("it can still run")
+	})
+}
+
+func (c *cluster) withoutBadCommit() error {
+	for event := range c.history.counts() {
+		if strings.Contains(event, " shop/bad-") {
+			return fmt.Errorf("the bad commit has run: %s", event)
+		}
+	}
+	return nil
+}
+
+// released returns an error while an object of the tool is suspended.
+func (c *cluster) released() error {
+	for _, u := range slices.Concat(c.list(applications), c.list(gitRepositories), c.list(kustomizations), c.list(helmReleases)) {
+		if suspended(u) || u.GetAnnotations()["argocd.argoproj.io/skip-reconcile"] != "" {
+			return fmt.Errorf("%s is suspended", nameOf(&u))
+		}
+	}
+	return nil
+}
+
+// nightWithData lets the tool install a chart whose claim is a hook. The next cluster must keep the same disk.
+func (c *cluster) nightWithData() *cluster {
+	b := c.bed
+	b.commitParts("store")
+	b.edit(`sed 's/name: shop,/name: store,/; s,charts/shop,charts/store,' root/shop.yaml | tail -n 8 >root/store.yaml`)
+	c.agree()
+	before := c.disk()
+	planned := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: plan}}
+	must(b.t, b.management.Patch(b.t.Context(), planned, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"data":{}}}`))))
+	b.evening()
+	c = b.morning()
+	if after := c.disk(); after != before {
+		b.t.Errorf("the claim had the disk %s, and now has %s", before, after)
+	}
+	return c
+}
+
+// disk returns the disk of the chart store.
+func (c *cluster) disk() string {
+	c.t.Helper()
+	claim, err := c.kube.CoreV1().PersistentVolumeClaims("shop").Get(c.t.Context(), "store", metav1.GetOptions{})
+	must(c.t, err)
+	volume, err := c.kube.CoreV1().PersistentVolumes().Get(c.t.Context(), claim.Spec.VolumeName, metav1.GetOptions{})
+	must(c.t, err)
+	return volume.Spec.CSI.VolumeHandle
+}

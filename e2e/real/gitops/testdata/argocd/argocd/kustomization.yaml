@@ -1,0 +1,2 @@
+namespace: argocd
+resources: [install.yaml, root.yaml]
