@@ -18,7 +18,6 @@ import (
 	"testing"
 	"time"
 
-	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -62,13 +61,21 @@ func await(t testing.TB, what string, check func() error) {
 	}
 }
 
-// within returns the last error of check if it does not return nil in time.
-func within(t testing.TB, limit time.Duration, check func() error) (last error) {
-	_ = wait.PollUntilContextTimeout(t.Context(), 300*time.Millisecond, limit, true, func(context.Context) (bool, error) {
-		last = check()
-		return last == nil, nil
-	})
-	return last
+// within returns the last error of check if it does not return nil in time. It pauses longer after a slow check, so that
+// it leaves the processors to what it waits for.
+func within(t testing.TB, limit time.Duration, check func() error) error {
+	for deadline := time.Now().Add(limit); ; {
+		started := time.Now()
+		err := check()
+		if err == nil || started.After(deadline) {
+			return err
+		}
+		select {
+		case <-time.After(250*time.Millisecond + min(4*time.Since(started), 2*time.Second)):
+		case <-t.Context().Done():
+			return err
+		}
+	}
 }
 
 // bed is a sandbox and a repository that installs a tool. The tool runs in each cluster that has its pods.

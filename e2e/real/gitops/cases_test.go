@@ -57,7 +57,6 @@ func (w *twins) followCommit(what string, fails bool) {
 	if failed := w.follow("the commit " + what); fails != (len(failed) > 0) {
 		w.t.Fatalf("after the commit %s, the tool has given up %q", what, failed)
 	}
-	w.t.Logf("the twins are equal after the commit %s", what)
 }
 
 // trackingMethods are the ways in which Argo CD knows its objects. The first is the default.

@@ -25,12 +25,14 @@ import (
 type twins struct {
 	*bed
 	byTool, byRefloat *cluster
+	// reported has the differences so far, so that the test can continue and shows each of them once.
+	reported map[difference]bool
 }
 
 // newTwins fills both clusters from the last commit, and checks the hand-over.
 func (b *bed) newTwins() *twins {
 	b.t.Helper()
-	w := &twins{bed: b, byTool: b.fillByTool("twin")}
+	w := &twins{bed: b, byTool: b.fillByTool("twin"), reported: map[difference]bool{}}
 	if r := b.tryRebuild(); r.Code != 0 {
 		b.t.Errorf("the rebuild exits with %d:\n%s%s", r.Code, r.Stderr, r.Stdout)
 	}
@@ -75,10 +77,20 @@ func (w *twins) follow(what string) (failed []string) {
 	if others := w.byRefloat.awaitVerdict(); !slices.Equal(failed, others) {
 		w.t.Errorf("after %s, the tool has given up %q in its own cluster, and %q in Refloat's", what, failed, others)
 	}
+	var found []difference
 	// Kubernetes can still be deleting what the tool has pruned.
-	err := within(w.t, 30*time.Second, func() error { return differences(w.byTool.facts(), w.byRefloat.facts()) })
+	err := within(w.t, 20*time.Second, func() error {
+		found = differences(w.byTool.facts(), w.byRefloat.facts())
+		found = slices.DeleteFunc(found, func(d difference) bool { return w.reported[d] })
+		return describe(found)
+	})
 	if err != nil {
-		w.t.Fatalf("after %s, the twins differ (filled by the tool | by Refloat):\n%v", what, err)
+		w.t.Errorf("after %s, the twins differ (filled by the tool | by Refloat):%v", what, err)
+	} else if len(w.reported) == 0 {
+		w.t.Logf("after %s, the twins are equal", what)
+	}
+	for _, d := range found {
+		w.reported[d] = true
 	}
 	return failed
 }
@@ -146,7 +158,12 @@ func withoutGenerated(u *unstructured.Unstructured) map[string]any {
 	if text := u.GetAnnotations()[corev1.LastAppliedConfigAnnotation]; text != "" {
 		var applied unstructured.Unstructured
 		if json.Unmarshal([]byte(text), &applied) == nil {
-			nested.Map(u.Object, "metadata", "annotations")[corev1.LastAppliedConfigAnnotation] = withoutGenerated(&applied)
+			fields := withoutGenerated(&applied)
+			// A record of nothing else, as for a namespace of CreateNamespace, removes no field.
+			delete(fields, "apiVersion")
+			delete(fields, "kind")
+			u.Object["lastApplied"] = fields
+			unstructured.RemoveNestedField(u.Object, "metadata", "annotations", corev1.LastAppliedConfigAnnotation)
 		}
 	}
 	for _, field := range generatedFields {
@@ -181,30 +198,41 @@ func flatten(fields map[string]string, path string, value any) {
 	}
 }
 
-// differences returns an error with a line for each object that differs.
-func differences(left, right facts) (all error) {
+// difference is a field of an object with its two values.
+type difference struct{ object, field, left, right string }
+
+func differences(left, right facts) (all []difference) {
 	for _, name := range keysOf(left, right) {
 		if left[name] == nil || right[name] == nil {
-			all = errors.Join(all, fmt.Errorf("%s exists: %t | %t", name, left[name] != nil, right[name] != nil))
+			all = append(all, difference{name, "exists", fmt.Sprint(left[name] != nil), fmt.Sprint(right[name] != nil)})
 			continue
 		}
-		var lines []string
 		for _, path := range keysOf(left[name], right[name]) {
 			if a, b := left[name][path], right[name][path]; a != b {
-				lines = append(lines, fmt.Sprintf("\n    %s: %s | %s", path, cmp.Or(a, "none"), cmp.Or(b, "none")))
+				all = append(all, difference{name, path, cmp.Or(a, "none"), cmp.Or(b, "none")})
 			}
-		}
-		if name != "history" && len(lines) > shownFields {
-			lines = append(lines[:shownFields], fmt.Sprintf("\n    and %d more", len(lines)-shownFields))
-		}
-		if len(lines) > 0 {
-			all = errors.Join(all, errors.New(name+strings.Join(lines, "")))
 		}
 	}
 	return all
 }
 
-const shownFields = 6
+// describe returns an error with the first differences of each object, or nil if there are none.
+func describe(all []difference) error {
+	if len(all) == 0 {
+		return nil
+	}
+	const most = 6
+	var text strings.Builder
+	shown := map[string]int{}
+	for _, d := range all {
+		if shown[d.object]++; shown[d.object] <= most || d.object == "history" {
+			fmt.Fprintf(&text, "\n%s: %s: %s | %s", d.object, d.field, d.left, d.right)
+		} else if shown[d.object] == most+1 {
+			fmt.Fprintf(&text, "\n%s: and more", d.object)
+		}
+	}
+	return errors.New(text.String())
+}
 
 // keysOf returns the keys of two maps in order.
 func keysOf[V any](a, b map[string]V) []string {

@@ -2,7 +2,7 @@ package hostpods
 
 import "syscall"
 
-// attributes give a program a process group, and end it even if the test is killed.
+// attributes give a program a session, as the sandbox does for its own, and end it even if the test is killed.
 func attributes() *syscall.SysProcAttr {
-	return &syscall.SysProcAttr{Setpgid: true, Pdeathsig: syscall.SIGKILL}
+	return &syscall.SysProcAttr{Setsid: true, Pdeathsig: syscall.SIGKILL}
 }
