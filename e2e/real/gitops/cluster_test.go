@@ -15,6 +15,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -228,12 +229,20 @@ func (c *cluster) program(container corev1.Container, dir string) *hostpods.Prog
 	return p
 }
 
-// logPrograms shows the end of the log of each program if the test has failed.
+// trouble matches the lines of a log that tell of an error.
+var trouble = regexp.MustCompile(`(?m)^.*("level":"(error|fatal)"|^panic|has ended: (exit|signal)).*$`)
+
+// logPrograms shows the last errors of each program if the test has failed.
 func (c *cluster) logPrograms() {
+	if !c.t.Failed() {
+		return
+	}
 	files, _ := filepath.Glob(filepath.Join(c.kubelet.Dir, "*.log"))
 	for _, file := range files {
-		if text, err := os.ReadFile(file); err == nil && c.t.Failed() {
-			c.t.Logf("the end of %s in %s:\n%s", filepath.Base(file), c.name, text[max(0, len(text)-1000):])
+		text, _ := os.ReadFile(file)
+		lines := trouble.FindAll(text, -1)
+		for _, line := range lines[max(0, len(lines)-2):] {
+			c.t.Logf("%s in %s: %.700s", filepath.Base(file), c.name, line)
 		}
 	}
 }

@@ -101,7 +101,8 @@ func (h *history) add(object any, event string) {
 
 // stableName is the same in each cluster.
 func stableName(u *unstructured.Unstructured) string {
-	return u.GetKind() + " " + path.Join(u.GetNamespace(), cmp.Or(u.GetGenerateName(), u.GetName()))
+	name := cmp.Or(u.GetGenerateName(), hookSuffix.ReplaceAllString(u.GetName(), ""))
+	return u.GetKind() + " " + path.Join(u.GetNamespace(), name)
 }
 
 // ofTheTeam reports whether an object is neither a part of Kubernetes nor of the tool's installation.

@@ -137,7 +137,7 @@ func (c *cluster) facts() facts {
 var generatedFields = [][]string{
 	{"status"},
 	{"metadata", "uid"}, {"metadata", "resourceVersion"}, {"metadata", "generation"}, {"metadata", "creationTimestamp"},
-	{"metadata", "managedFields"}, {"metadata", "name"},
+	{"metadata", "managedFields"}, {"metadata", "name"}, {"metadata", "generateName"},
 	{"metadata", "annotations", requestedAt},
 	{"metadata", "annotations", "volume.kubernetes.io/selected-node"},
 	{"spec", "clusterIP"}, {"spec", "clusterIPs"},
@@ -147,9 +147,12 @@ var (
 	// generatedValue matches what "randAlphaNum 16" returns. The cases have no other secret of that length.
 	generatedValue = regexp.MustCompile(`^[a-zA-Z0-9]{16}$`)
 	uid            = regexp.MustCompile(`[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}`)
-	// hookSuffix is what Argo CD appends to generateName.
-	hookSuffix = regexp.MustCompile(`[0-9a-f]{7}-(pre|post)?sync-[0-9]{10}`)
+	// hookSuffix is appended to the generateName of a hook. Refloat leaves out the time, so that it can repeat the request.
+	hookSuffix = regexp.MustCompile(`[0-9a-f]{7}-(pre|post)?sync(-[0-9]{10})?`)
 )
+
+// hookFinalizer is on a hook only during a sync.
+const hookFinalizer = "argocd.argoproj.io/hook-finalizer"
 
 func withoutGenerated(u *unstructured.Unstructured) map[string]any {
 	if isReleaseRecord(u) { // rollbacks and upgrades show whether its content is right
@@ -162,6 +165,9 @@ func withoutGenerated(u *unstructured.Unstructured) map[string]any {
 			// A record of nothing else, as for a namespace of CreateNamespace, removes no field.
 			delete(fields, "apiVersion")
 			delete(fields, "kind")
+			if slices.Equal(applied.GetFinalizers(), []string{hookFinalizer}) {
+				applied.SetFinalizers(nil)
+			}
 			u.Object["lastApplied"] = fields
 			unstructured.RemoveNestedField(u.Object, "metadata", "annotations", corev1.LastAppliedConfigAnnotation)
 		}
