@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"os"
+	"strings"
 	"testing"
 	"time"
 
@@ -120,4 +121,32 @@ func scheduled(t *testing.T, plan string, teardown, rebuild time.Duration, count
 		t.Fatal(err)
 	}
 	return runs
+}
+
+// TestExtendedFallbackSuspendsGitOps keeps a bad commit for two mornings, and then pushes the fix.
+func TestExtendedFallbackSuspendsGitOps(t *testing.T) {
+	mostlyWaits(t)
+	const name = "suspended"
+	repo := newRepository(t, map[string]string{"state/flux.yaml": followsGit})
+	box.must(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)
+	box.must(t, "teardown", name, "--confirm", name)
+	repo.commit(t, map[string]string{"state/more.yaml": "kind: ["})
+	box.run(t, "schedule", "wake", name, "--last-verified").says(t, 0, "GitOps is suspended")
+	box.must(t, "verify", name)
+	box.run(t, "cluster", "release", name).says(t, 1, "it is unknown what the newest commit would delete")
+	box.must(t, "teardown", name, "--confirm", name)
+
+	box.run(t, "why", morning(t, name, 1)[0].Name).says(t, 0, "GitOps is suspended")
+	box.run(t, "check", name, "--now").says(t, 1, "state/more.yaml")
+	if shown := box.run(t, "status").stdout; !strings.Contains(shown, "GitOps is suspended") || !suspended(t, workload(t, name)) {
+		t.Errorf("Flux follows the branch, or refloat status does not say otherwise:\n%s", shown)
+	}
+
+	repo.commit(t, map[string]string{"state/more.yaml": "# fixed\n"})
+	box.must(t, "check", name, "--now")
+	if suspended(t, workload(t, name)) {
+		t.Error("Flux is still suspended")
+	}
+	box.must(t, "verify", name)
+	box.must(t, "teardown", name, "--confirm", name)
 }

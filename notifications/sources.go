@@ -89,6 +89,9 @@ func ofFallback(run *v1alpha1.RecoveryRun) []Event {
 	}
 	e := about(run, v1alpha1.EventFellBack, Once, c.LastTransitionTime.Time, "uses a recovery point")
 	e.Message = fmt.Sprintf("Run %s does not use the current commit: %s", run.Name, c.Message)
+	if note := recovery.SuspensionNote(run); note != "" {
+		e.Message += ". " + note
+	}
 	e.Command = fmt.Sprintf("refloat check %s -n %s", recovery.IncomingSide(run).Plan, run.Namespace)
 	return one(e)
 }

@@ -70,10 +70,10 @@ func ManagedClusterName(ocm *v1alpha1.HubManagedCluster, cluster string) string 
 }
 
 // withRegister adds the Register phase if the plan has hubs. The phase has no deadline, because each
-// hub has its own limit, and a hub must not fail a run that recovered its cluster. After an attack, a hub
-// would deploy the attacker's commit, so the release registers the cluster.
+// hub has its own limit, and a hub must not fail a run that recovered its cluster. A hub would deploy the newest
+// commit, so a cluster in which GitOps is suspended is registered by its release.
 func withRegister(run *v1alpha1.RecoveryRun, phases []v1alpha1.Phase) []v1alpha1.Phase {
-	if p := run.Status.Pinned; p != nil && len(p.Plan.Hubs) > 0 && !AfterAttack(run) {
+	if p := run.Status.Pinned; p != nil && len(p.Plan.Hubs) > 0 && p.Suspension == nil {
 		return append(phases, v1alpha1.PhaseRegister)
 	}
 	return phases

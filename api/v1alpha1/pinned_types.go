@@ -30,6 +30,10 @@ type PinnedInputs struct {
 	//
 	// +optional
 	Skipped *SkippedCommit `json:"skipped,omitempty"`
+	// Suspension is set if GitOps is suspended in the cluster of the run.
+	//
+	// +optional
+	Suspension *GitOpsSuspension `json:"suspension,omitempty"`
 	// HasFallback is true if the last verified recovery point can replace the commit, should that not come up.
 	//
 	// +optional

@@ -32,6 +32,10 @@ type RecoveryPlanStatus struct {
 	//
 	// +optional
 	Rebuilt *RebuiltCluster `json:"rebuilt,omitempty"`
+	// Suspended is the cluster of the plan while GitOps is suspended in it, because it was made from a recovery point.
+	//
+	// +optional
+	Suspended *SuspendedCluster `json:"suspended,omitempty"`
 	// LastDrill is the last rebuild or drill that succeeded.
 	//
 	// +optional

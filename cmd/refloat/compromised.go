@@ -58,25 +58,25 @@ func rebuildCompromised(ctx context.Context, t terminal, c client.WithWatch, pla
 }
 
 // nameExposure shows what to do after an attack.
-func nameExposure(t terminal, run *v1alpha1.RecoveryRun, e *report.Exposure) {
+func nameExposure(t terminal, e *report.Exposure) {
 	if e == nil {
 		return
 	}
 	for _, row := range e.Rows() {
 		say(t.Out, "%s: %s", row.Name, report.Printable([]byte(row.Text())))
 	}
-	if run.Spec.Operation == v1alpha1.OperationRebuild && run.Status.RecoveredAt != nil {
-		say(t.Err, "Flux, Argo CD and hubs deploy nothing to the new cluster. When the repository is clean: refloat cluster release %s -n %s", run.Spec.PlanRef.Name, run.Namespace)
-	}
 }
 
 func newReleaseCommand(t terminal, a *access) *cobra.Command {
 	return &cobra.Command{
-		Use: "release PLAN", Short: "Trust the repository again after an attack",
-		Long: `End what 'refloat rebuild --compromised' began: resume Flux and Argo CD in the new cluster, let runs
-read Git again, and register the cluster with its hubs. The compromised cluster stays as it is.
+		Use: "release PLAN", Short: "Let a cluster from a recovery point follow Git again",
+		Long: `Resume Flux and Argo CD in a cluster that was made from a recovery point, and register it with its hubs.
+The controller does this by itself when a newer commit passes 'refloat check', but not after an attack.
+After 'refloat rebuild --compromised', the command also lets runs read Git again. The compromised cluster
+stays as it is.
 
-First remove the attacker's commits, and check what the cluster would get: refloat verify PLAN --latest
+First remove the bad commits, and check what the cluster would get: refloat verify PLAN --latest
+The release is refused while Flux or Argo CD could delete data at the newest commit.
 
 If you may read the Secrets of the namespace, the command runs on this machine, and must reach the cluster.
 Otherwise it asks the controller, which needs the role refloat-administrator.`,
@@ -101,7 +101,9 @@ func releasePlan(ctx context.Context, t terminal, a *access, name string) error 
 		return explain(err, "release plan "+name)
 	}
 	say(t.Out, "plan %s follows Git again", name)
-	say(t.Err, "warning: the last recovery point still has the exposed Secrets from Git, and so does the cluster unless Flux or Argo CD replaces them. Now run: refloat rebuild %s -n %s", name, namespace)
+	if plan.Spec.CompromisedSince != nil {
+		say(t.Err, "warning: the last recovery point still has the exposed Secrets from Git, and so does the cluster unless Flux or Argo CD replaces them. Now run: refloat rebuild %s -n %s", name, namespace)
+	}
 	if !running || len(plan.Spec.Hubs) == 0 {
 		return nil
 	}
@@ -111,7 +113,11 @@ func releasePlan(ctx context.Context, t terminal, a *access, name string) error 
 func resumeAndTrust(ctx context.Context, t terminal, c client.Client, plan *v1alpha1.RecoveryPlan) (running bool, err error) {
 	ask := askerFor(ctx, c, plan)
 	if ask == nil {
-		return controller.ReleasePlan(ctx, c, plan, func(id manifests.ID) { say(t.Out, "resumed %s", id) })
+		e, err := userEngine()
+		if err != nil {
+			return false, err
+		}
+		return controller.ReleasePlan(ctx, c, e, plan, func(id manifests.ID) { say(t.Out, "resumed %s", id) })
 	}
 	answer, err := ask(v1alpha1.RequestRelease, planrequest.Options{})
 	if err != nil {
@@ -120,5 +126,5 @@ func resumeAndTrust(ctx context.Context, t terminal, c client.Client, plan *v1al
 	for _, id := range answer.Lines {
 		say(t.Out, "resumed %s", id)
 	}
-	return answer.Cluster != "", controller.TrustAgain(ctx, c, plan)
+	return answer.Cluster != "", controller.MarkReleased(ctx, c, plan)
 }

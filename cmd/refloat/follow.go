@@ -222,7 +222,7 @@ func finish(ctx context.Context, t terminal, c client.Client, run *v1alpha1.Reco
 		}
 		nameUnproven(t, r.Verification)
 		nameNotes(t, run, r.Notes)
-		nameExposure(t, run, r.Exposure)
+		nameExposure(t, r.Exposure)
 	}
 	return outcome(run)
 }

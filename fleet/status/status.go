@@ -58,6 +58,8 @@ type Cluster struct {
 	Reason string `json:"reason,omitempty"`
 	// Point is the recovery point that the cluster was rebuilt from instead of Git.
 	Point string `json:"point,omitempty"`
+	// Suspended is set while Flux, Argo CD and hubs deploy nothing to the cluster.
+	Suspended *v1alpha1.SuspendedCluster `json:"suspended,omitempty"`
 	// Next is when a schedule ends the state; nil if none does.
 	Next *Change `json:"next,omitempty"`
 	// Run is the unfinished run that matters most.
@@ -135,6 +137,11 @@ func (x *index) cluster(plan *v1alpha1.RecoveryPlan, now time.Time) Cluster {
 	if made := c.rebuilt(); made != nil {
 		c.Point = made.Point
 	}
+	if c.live != nil {
+		c.Suspended = recovery.Suspended(plan, c.live.UID)
+	} else if s := plan.Status.Suspended; s != nil && c.State == Unknown { // the next check removes it if the cluster is gone
+		c.Suspended = recovery.Suspended(plan, s.ClusterUID)
+	}
 	if a := plan.Status.Active; a != nil && a.Plan != plan.Name {
 		c.ActivePlan = a.Plan
 	}
@@ -161,6 +168,8 @@ func (c *Cluster) Problem() string {
 		return c.Run.String()
 	case c.State == Unhealthy:
 		return c.Reason
+	case c.Suspended != nil:
+		return c.whySuspended()
 	case c.plan != nil && c.plan.Spec.CompromisedSince != nil:
 		return "marked as compromised; when the repository is clean: refloat cluster release " + c.Plan
 	case c.State == Up && c.Point != "":
@@ -171,6 +180,18 @@ func (c *Cluster) Problem() string {
 		return fmt.Sprintf("the last %s failed", strings.ToLower(string(c.LastRun.Operation)))
 	}
 	return c.PolicyProblem
+}
+
+// whySuspended says at which commit GitOps is suspended, and what ends that.
+func (c *Cluster) whySuspended() string {
+	s := c.Suspended
+	switch {
+	case s.AfterAttack:
+		return fmt.Sprintf("GitOps is suspended at commit %.12s after an attack; when the repository is clean: refloat cluster release %s", s.Commit, c.Plan)
+	case s.ReleasedAt != nil:
+		return "GitOps is being resumed; " + cmp.Or(s.Message, "a newer commit has passed refloat check")
+	}
+	return fmt.Sprintf("GitOps is suspended at commit %.12s of a recovery point; %s", s.Commit, cmp.Or(s.Message, "a newer commit must pass refloat check"))
 }
 
 // busy reports whether a run is at work. A drill that keeps its copy is not.

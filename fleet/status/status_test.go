@@ -103,6 +103,18 @@ func TestBuild(t *testing.T) {
 			in.Plans[0].Status.Rebuilt = &v1alpha1.RebuiltCluster{ClusterUID: "uid", Point: "p"}
 			in.Plans[0].Status.LastRun = &v1alpha1.LastRun{Operation: v1alpha1.OperationDrill, Result: v1alpha1.ResultSucceeded}
 		}}, "!Up, today 20:00, rebuilt from recovery point p, not from Git"},
+		"GitOps is suspended": {changes{suspended(v1alpha1.SuspendedCluster{Message: "no fix"})},
+			"!Up, today 20:00, GitOps is suspended at commit c0ffee of a recovery point; no fix"},
+		"after an attack": {changes{suspended(v1alpha1.SuspendedCluster{GitOpsSuspension: v1alpha1.GitOpsSuspension{AfterAttack: true}})},
+			"!Up, today 20:00, GitOps is suspended at commit c0ffee after an attack; when the repository is clean: refloat cluster release dev"},
+		"a release has begun": {changes{suspended(v1alpha1.SuspendedCluster{ReleasedAt: &metav1.Time{Time: now}, Message: "no hub"})},
+			"!Up, today 20:00, GitOps is being resumed; no hub"},
+		"a user has released it": {changes{suspended(v1alpha1.SuspendedCluster{}), func(in *objects) {
+			in.Plans[0].Annotations = map[string]string{v1alpha1.AnnotationReleased: "uid"}
+		}}, "Up, today 20:00, "},
+		"the suspended cluster is gone": {changes{suspended(v1alpha1.SuspendedCluster{}), down}, "Down, tomorrow 08:00, "},
+		"suspended, and its Cluster is hidden": {changes{suspended(v1alpha1.SuspendedCluster{}), down, func(in *objects) { in.Hidden = []string{"clusters"} }},
+			"!Unknown, , GitOps is suspended at commit c0ffee of a recovery point; a newer commit must pass refloat check"},
 		"an earlier cluster was from a point": {changes{func(in *objects) {
 			in.Plans[0].Status.Rebuilt = &v1alpha1.RebuiltCluster{ClusterUID: "earlier", Point: "p"}
 		}}, "Up, today 20:00, "},
@@ -327,4 +339,9 @@ func TestRead(t *testing.T) {
 			t.Errorf("%s fails: %q, want %q", test.fails, got, test.want)
 		}
 	}
+}
+
+func suspended(s v1alpha1.SuspendedCluster) func(*objects) {
+	s.ClusterUID, s.Commit = "uid", "c0ffee"
+	return func(in *objects) { in.Plans[0].Status.Suspended = &s }
 }

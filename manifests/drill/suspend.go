@@ -13,23 +13,32 @@ import (
 // AnnotationResume is on each object that SuspendGitOps has changed. It has the JSON merge patch that undoes the change.
 const AnnotationResume = "refloat.dev/resume"
 
-// SuspendGitOps returns objects that follow no repository, for a cluster whose repository cannot be trusted. It
-// changes nothing else, and does not modify the given objects. The error is a *RefusedError.
-func SuspendGitOps(objects []manifests.Object, units []manifests.Unit) (*Result, error) {
+// SuspendGitOps returns objects that follow no repository. An object that cannot be suspended is omitted if the
+// repository is distrusted. Otherwise it stays, because no release would bring it back. SuspendGitOps changes nothing
+// else, and does not modify the given objects. The error is a *RefusedError.
+func SuspendGitOps(objects []manifests.Object, units []manifests.Unit, distrusted bool) (*Result, error) {
 	q := newQuarantine(objects, Options{})
 	for i, o := range objects {
 		switch facts := kinds.Of(o.ID().GroupKind()); {
 		case facts.Suspend != nil:
 			q.suspendUntilRelease(i, facts.Suspend)
-		case facts.Deploys != "" && facts.Release == nil:
+		case facts.Deploys == "" || facts.Release != nil:
+		case distrusted:
 			q.omit(i, "GitOps", facts.Deploys+", and cannot be suspended")
 			q.warnings = append(q.warnings, fmt.Sprintf("%s is omitted, because it cannot be suspended; apply it after the release", o.ID()))
+		default:
+			q.warnings = append(q.warnings, fmt.Sprintf("%s cannot be suspended, so it still follows its source", o.ID()))
 		}
 	}
 	if len(q.refusals) > 0 {
 		return nil, &RefusedError{Refusals: q.refusals}
 	}
 	q.withoutFlux(units)
+	for _, u := range units {
+		if u.Delegated() {
+			q.warnings = append(q.warnings, "the objects of "+u.Name+" are missing until the release, because only Flux can render them")
+		}
+	}
 	return q.result(q.unitsOf(units, false), nil), nil
 }
 
@@ -61,6 +70,22 @@ func valuesOf(object, fields map[string]any) map[string]any {
 	return values
 }
 
+// SuspendPatch returns the JSON merge patch that does to a live object what SuspendGitOps does to a rendered one;
+// nil if that is nothing.
+func SuspendPatch(u *unstructured.Unstructured) ([]byte, error) {
+	fields := kinds.Of(u.GroupVersionKind().GroupKind()).Suspend
+	q := newQuarantine([]manifests.Object{{Unstructured: u}}, Options{})
+	q.suspendUntilRelease(0, fields)
+	if len(q.refusals) > 0 {
+		return nil, &RefusedError{Refusals: q.refusals}
+	}
+	if len(q.changes[0]) == 0 {
+		return nil, nil
+	}
+	suspended := q.objects[0]
+	return withResume(valuesOf(suspended.Object, fields), suspended.GetAnnotations()[AnnotationResume])
+}
+
 // ResumePatch returns the JSON merge patch that resumes an object which SuspendGitOps has changed; nil for other
 // objects. It touches only the fields that suspend this kind, whatever the annotation says.
 func ResumePatch(u *unstructured.Unstructured) ([]byte, error) {
@@ -72,8 +97,12 @@ func ResumePatch(u *unstructured.Unstructured) ([]byte, error) {
 	if err := json.Unmarshal([]byte(undo), &before); err != nil {
 		return nil, fmt.Errorf("annotation %s of %s is not a JSON object; resume the object yourself, and remove the annotation", AnnotationResume, manifests.IDOf(u))
 	}
-	patch := valuesOf(before, kinds.Of(u.GroupVersionKind().GroupKind()).Suspend)
-	if err := unstructured.SetNestedField(patch, nil, "metadata", "annotations", AnnotationResume); err != nil {
+	return withResume(valuesOf(before, kinds.Of(u.GroupVersionKind().GroupKind()).Suspend), nil)
+}
+
+// withResume adds AnnotationResume to a merge patch, and encodes that. A nil value removes the annotation.
+func withResume(patch map[string]any, value any) ([]byte, error) {
+	if err := unstructured.SetNestedField(patch, value, "metadata", "annotations", AnnotationResume); err != nil {
 		return nil, err
 	}
 	return json.Marshal(patch)

@@ -125,8 +125,8 @@ type Facts struct {
 	Defines []Definition `json:"defines"`
 	// Deploys is set if the controller applies manifests that Refloat does not render. It completes a warning.
 	Deploys string `json:"deploys"`
-	// Suspend is merged into an object that follows a repository, so that it deploys nothing after an attack. An
-	// object with Deploys and without Suspend is omitted instead.
+	// Suspend is merged into an object that follows a repository, so that it deploys nothing until its cluster is
+	// released. After an attack, an object with Deploys and without Suspend is omitted instead.
 	Suspend Fields `json:"suspend"`
 	// Release is set if these are a chart that it installs in the same cluster.
 	Release *Release `json:"release"`

@@ -84,6 +84,11 @@ func (r *Reconciler) beginApply(_ context.Context, o recovery.Observation) error
 		if err != nil {
 			return nil, err
 		}
+		if run.Status.Retried != nil && run.Status.Pinned.Suspension != nil { // the failed run may have handed objects over
+			if err := r.Engine.Suspend(ctx, target); err != nil {
+				return nil, err
+			}
+		}
 		if m.Rendered.Data != nil && !target.Simulated {
 			return r.applyAndRestore(ctx, o, m, target, limits, tell)
 		}
@@ -181,6 +186,11 @@ func (r *Reconciler) recordVerification(ctx context.Context, o recovery.Observat
 	v := c.verification
 	if err := r.rememberStores(ctx, o.Run, v.Matches()); err != nil {
 		return err
+	}
+	if v.Matches() {
+		if err := r.recordSuspended(ctx, o.Run); err != nil {
+			return err
+		}
 	}
 	stored, err := r.storeDetails(ctx, o)
 	if err != nil {

@@ -68,7 +68,7 @@ func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation
 		p := run.Status.Pinned
 		pinRendering(p, f, run.Spec.Operation == v1alpha1.OperationDrill)
 		p.FrozenSecret = frozen
-		p.OtherServers = f.Located.Status.Pinned.OtherServers
+		p.OtherServers, p.Suspension = f.Located.Status.Pinned.OtherServers, f.Located.Status.Pinned.Suspension
 		p.ManagementUID, p.Unpromoted = f.Located.Status.Pinned.ManagementUID, f.Located.Status.Pinned.Unpromoted
 		if found := f.Located.Status.Pinned; found.Point != nil {
 			p.Plan, p.Point, p.Skipped = found.Plan, found.Point, found.Skipped

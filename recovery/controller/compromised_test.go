@@ -69,7 +69,7 @@ func TestUnreadablePointDoesNotAllowARelease(t *testing.T) {
 	} {
 		plan := w.planNow()
 		plan.Status.Points = points
-		if _, err := ReleasePlan(t.Context(), w.store.Store, plan, nil); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := ReleasePlan(t.Context(), w.store.Store, w.r.Engine, plan, nil); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("got %v, want %q", err, want)
 		}
 	}
@@ -85,7 +85,7 @@ func TestRebuildAfterAnAttack(t *testing.T) {
 	scheduled := func(s *v1alpha1.RecoveryRunSpec) { s.Schedule = schedule.Schedule }
 	w.failsWith(w.start("evening", v1alpha1.OperationTeardown, scheduled), v1alpha1.ReasonClusterRenamed)
 	w.failsWith(w.start("newest", v1alpha1.OperationRebuild, func(s *v1alpha1.RecoveryRunSpec) { s.Point = &v1alpha1.PointSelector{Commit: bad} }), v1alpha1.ReasonPointUnusable)
-	if _, err := ReleasePlan(t.Context(), w.store.Store, w.planNow(), nil); err == nil || !strings.Contains(err.Error(), "stored during the attack") {
+	if _, err := ReleasePlan(t.Context(), w.store.Store, w.r.Engine, w.planNow(), nil); err == nil || !strings.Contains(err.Error(), "stored during the attack") {
 		t.Errorf("a release before the rebuild: %v", err)
 	}
 	if _, err := NewRegistrar(t.Context(), w.store.Store, &rest.Config{}, w.planNow()); err == nil {

@@ -18,6 +18,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/gittest"
 	"github.com/refloat-dev/refloat/internal/store"
+	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/providers/capi/fake"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/engine"
@@ -45,6 +46,10 @@ func (e realRendering) Render(ctx context.Context, request engine.RenderRequest)
 		e.objects = len(rendered.State)
 	}
 	return rendered, err
+}
+
+func (e realRendering) Probe(ctx context.Context, request engine.RenderRequest, each time.Duration) ([]source.Probed, error) {
+	return e.renders.Probe(ctx, request, each)
 }
 
 func newStoring(t *testing.T, change func(*v1alpha1.RecoveryPlan)) *storing {

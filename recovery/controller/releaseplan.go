@@ -2,68 +2,84 @@ package controller
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/cluster"
-	"github.com/refloat-dev/refloat/manifests/drill"
-	"github.com/refloat-dev/refloat/manifests/kinds"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/controller/preflight"
+	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
 
-// ReleasePlan trusts the repository of a compromised plan again, with the rights of a user. It calls resumed
-// for each object of Flux or Argo CD, and reports whether the cluster runs. The plan changes last, so the call
-// can be repeated after an error.
-func ReleasePlan(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, resumed func(manifests.ID)) (running bool, err error) {
-	if running, err = resumePlan(ctx, access.ForUser(c, ""), plan, resumed); err != nil {
-		return false, err
-	}
-	return running, TrustAgain(ctx, c, plan)
+// releaser ends the suspension of GitOps in the cluster of a plan, for a user or after a check of the plan.
+type releaser struct {
+	*access.Access
+	engine engine.Engine
 }
 
-// TrustAgain is the last step of ReleasePlan, which changes the plan.
-func TrustAgain(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan) error {
+// ReleasePlan lets the cluster of a plan follow Git again, with the rights of a user. It calls resumed for each
+// object of Flux or Argo CD, and reports whether the cluster runs. The plan changes last, so the call can be
+// repeated after an error.
+func ReleasePlan(ctx context.Context, c client.Client, e engine.Engine, plan *v1alpha1.RecoveryPlan, resumed func(manifests.ID)) (running bool, err error) {
+	if running, err = (releaser{access.ForUser(c, ""), e}).forUser(ctx, plan, resumed); err != nil {
+		return false, err
+	}
+	return running, MarkReleased(ctx, c, plan)
+}
+
+// MarkReleased is the last step of ReleasePlan, which changes the plan.
+func MarkReleased(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan) error {
 	released := plan.DeepCopy()
 	released.Spec.CompromisedSince = nil
+	if s := plan.Status.Suspended; s != nil {
+		metav1.SetMetaDataAnnotation(&released.ObjectMeta, v1alpha1.AnnotationReleased, string(s.ClusterUID))
+	}
 	if err := c.Patch(ctx, released, client.MergeFrom(plan)); err != nil {
-		return fmt.Errorf("remove spec.compromisedSince from plan %s: %w", plan.Name, err)
+		return fmt.Errorf("record the release in plan %s: %w", plan.Name, err)
 	}
 	return nil
 }
 
-func resumePlan(ctx context.Context, a *access.Access, plan *v1alpha1.RecoveryPlan, resumed func(manifests.ID)) (running bool, err error) {
-	busy, err := a.RunsThat(ctx, plan.Namespace, func(run *v1alpha1.RecoveryRun) bool { return usesHubs(run, plan.Name) }, queue.Unfinished())
-	if err != nil {
+// forUser does not rely on the status of the plan, which lacks the clusters of failed runs.
+func (r releaser) forUser(ctx context.Context, plan *v1alpha1.RecoveryPlan, resumed func(manifests.ID)) (running bool, err error) {
+	if err := r.idle(ctx, plan); err != nil {
 		return false, err
-	}
-	if len(busy) > 0 {
-		return false, fmt.Errorf("run %s is working on the cluster. Wait for it: refloat run watch %[1]s", busy[0].Name)
 	}
 	if err := newestPointIsClean(plan); err != nil {
 		return false, err
 	}
-	config, _, err := a.Live(ctx, plan)
-	if err == nil && config != nil {
-		err = resumeGitOps(ctx, config, resumed)
+	config, cluster, err := r.Live(ctx, plan)
+	if err != nil || config == nil {
+		return false, err
 	}
-	return config != nil, err
+	if _, err := r.deletesNothing(ctx, plan); err != nil {
+		return true, err
+	}
+	return true, r.resume(ctx, plan, config, cluster, resumed)
+}
+
+// idle returns an error while a run works on the cluster of a plan.
+func (r releaser) idle(ctx context.Context, plan *v1alpha1.RecoveryPlan) error {
+	busy, err := r.RunsThat(ctx, plan.Namespace, func(run *v1alpha1.RecoveryRun) bool { return usesHubs(run, plan.Name) }, queue.Unfinished())
+	if len(busy) > 0 {
+		return fmt.Errorf("run %s is working on the cluster. Wait for it: refloat run watch %[1]s", busy[0].Name)
+	}
+	return err
 }
 
 // newestPointIsClean is needed because only a later point that can be read tells the store about the attack.
 func newestPointIsClean(plan *v1alpha1.RecoveryPlan) error {
 	points := plan.Status.Points
 	switch i := slices.IndexFunc(points, func(p v1alpha1.RecoveryPoint) bool { return p.Problem == "" }); {
+	case plan.Spec.CompromisedSince == nil:
 	case i >= 0 && points[i].Suspect:
 		return fmt.Errorf("the newest recovery point was stored during the attack, so a schedule could fall back to it. First: refloat rebuild %s", plan.Name)
 	case i < 0 && len(points) > 0: // the status lists only the newest ones
@@ -72,40 +88,26 @@ func newestPointIsClean(plan *v1alpha1.RecoveryPlan) error {
 	return nil
 }
 
-func resumeGitOps(ctx context.Context, config *rest.Config, resumed func(manifests.ID)) error {
-	reader, err := cluster.New(config)
+// deletesNothing returns the newest commit of a plan, unless Flux or Argo CD could delete data when it applies that.
+func (r releaser) deletesNothing(ctx context.Context, plan *v1alpha1.RecoveryPlan) (*engine.Rendered, error) {
+	p, err := preflight.PreviewLoss(ctx, r.Access, r.engine, plan)
 	if err != nil {
-		return err
+		return nil, fmt.Errorf("it is unknown what the newest commit would delete: %w", err)
 	}
-	defer reader.Close()
-	writer, err := dynamic.NewForConfig(config)
-	if err != nil {
-		return err
+	if len(p.Prunes) > 0 {
+		return nil, fmt.Errorf("at commit %.12s, Flux or Argo CD could delete %s. Put these back into Git, or delete them yourself",
+			p.Rendered.Commit, recovery.Some(p.Prunes))
 	}
-	served := &cluster.Kinds{}
-	if err := reader.Discover(ctx, served); err != nil {
-		if _, aggregated := errors.AsType[*cluster.PartialError](err); !aggregated { // the kinds in question are CRDs
-			return err
+	return p.Rendered, nil
+}
+
+// resume resumes the objects in a cluster. The checks before it take time, so it looks for runs again.
+func (r releaser) resume(ctx context.Context, plan *v1alpha1.RecoveryPlan, admin *rest.Config, cluster capi.Incarnation, resumed func(manifests.ID)) (err error) {
+	target := engine.Target{Config: admin, Guard: func(ctx context.Context) error { return r.idle(ctx, plan) }}
+	if r.AssumeRole != nil {
+		if target.Config, err = r.AssumeRole(ctx, admin, capi.RoleApplier); err != nil {
+			return fmt.Errorf("connect to Cluster %s: %w", cluster, err)
 		}
 	}
-	for _, r := range served.Preferred() {
-		if kinds.Of(r.GroupVersionKind().GroupKind()).Suspend == nil {
-			continue
-		}
-		_, err := reader.List(ctx, r, func(u *unstructured.Unstructured) error {
-			patch, err := drill.ResumePatch(u)
-			if patch == nil {
-				return err
-			}
-			_, err = writer.Resource(r.GroupVersionResource).Namespace(u.GetNamespace()).Patch(ctx, u.GetName(), types.MergePatchType, patch, metav1.PatchOptions{})
-			if err == nil {
-				resumed(manifests.IDOf(u))
-			}
-			return client.IgnoreNotFound(err)
-		})
-		if err != nil {
-			return fmt.Errorf("resume %s: %w", r, err)
-		}
-	}
-	return nil
+	return r.engine.Resume(ctx, target, resumed)
 }

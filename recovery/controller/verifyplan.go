@@ -82,8 +82,8 @@ func verifyPlan(ctx context.Context, a *access.Access, o VerifyOptions) (*engine
 	if imported {
 		renderer.Points = o.Points
 	}
-	if recovery.AfterAttack(run) && plan.Spec.CompromisedSince == nil { // the release has resumed what the run suspended
-		pinned.Plan.CompromisedSince, pinned.RenderDigest = nil, ""
+	if pinned.Suspension != nil && run.Status.RecoveredAt != nil && recovery.Suspended(plan, run.Status.Target.UID) == nil {
+		pinned.Suspension, pinned.Plan.CompromisedSince, pinned.RenderDigest = nil, nil, "" // the cluster was released
 	}
 	m, err := renderApplied(ctx, renderer, run, o.Points)
 	if err != nil {

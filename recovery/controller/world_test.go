@@ -457,6 +457,8 @@ type scripted struct {
 
 	live  map[string]map[string]bool // by API server: the applied objects
 	wrote map[string]int
+	// suspensions and resumptions count the calls of Suspend and Resume that took effect.
+	suspensions, resumptions int
 
 	settings engine.VerifySettings // settings of the last verification
 
@@ -606,6 +608,20 @@ func (s *scripted) Verify(ctx context.Context, rendered *engine.Rendered, target
 	}
 	envelope, err := attestation.Sign(ctx, attestation.New(&verify.Report{Rendered: 1, Matched: 1}, settings.Facts), settings.Key)
 	return &engine.Verified{Verification: v, Attestation: envelope}, err
+}
+
+func (s *scripted) Suspend(ctx context.Context, target engine.Target) error {
+	if err := target.Guard(ctx); err != nil {
+		return err
+	}
+	return s.w.write("suspend", nil, func() error { s.suspensions++; return nil })
+}
+
+func (s *scripted) Resume(ctx context.Context, target engine.Target, _ func(manifests.ID)) error {
+	if err := target.Guard(ctx); err != nil {
+		return err
+	}
+	return s.w.write("resume", nil, func() error { s.resumptions++; return nil })
 }
 
 func (s *scripted) Loss(_ context.Context, _ *engine.Rendered, _ engine.Target, settings engine.LossSettings) (*loss.Preview, error) {

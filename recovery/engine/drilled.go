@@ -18,12 +18,6 @@ import (
 // Drilled applies the drill profile of the request to the workload manifests before they are
 // ordered, and to the add-ons in the cluster path. The run freezes the result: it is what is applied, verified and counted.
 func Drilled(state *gitops.Result, request RenderRequest, cluster *ClusterPath) ([]drill.Change, error) {
-	if request.SuspendGitOps {
-		result, err := drill.SuspendGitOps(state.Objects, state.Units)
-		if _, err = take(state, result, err); err != nil {
-			return nil, err
-		}
-	}
 	if request.Drill == nil {
 		return nil, nil
 	}
@@ -43,6 +37,20 @@ func Drilled(state *gitops.Result, request RenderRequest, cluster *ClusterPath) 
 	}
 	result, err := newCopy(cluster, request.originalName(), o).drill(state)
 	return take(state, result, err)
+}
+
+// suspend applies the suspension of a request to the manifests, and reports whether that changed an object.
+func suspend(state *gitops.Result, request RenderRequest) (changed bool, err error) {
+	if request.Suspension == nil {
+		return false, nil
+	}
+	result, err := drill.SuspendGitOps(state.Objects, state.Units, request.Suspension.AfterAttack)
+	if err == nil && len(result.Changes) == 0 { // the digest stays that of a run without a suspension
+		state.Warnings = append(state.Warnings, result.Warnings...)
+		return false, nil
+	}
+	_, err = take(state, result, err)
+	return err == nil, err
 }
 
 // take puts the result of package drill into the manifests.

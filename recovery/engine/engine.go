@@ -44,6 +44,10 @@ type Engine interface {
 	// Loss returns what would be lost if the cluster were recreated from the rendered manifests. It
 	// reads without a cache, changes nothing and does not use the Guard.
 	Loss(ctx context.Context, rendered *Rendered, target Target, settings LossSettings) (*loss.Preview, error)
+	// Suspend suspends the objects of Flux and Argo CD that a cluster has already, as RenderRequest.Suspension does
+	// with rendered ones. Resume undoes both, and calls resumed for each object. Both can be repeated.
+	Suspend(ctx context.Context, target Target) error
+	Resume(ctx context.Context, target Target, resumed func(manifests.ID)) error
 	// Rehearse returns which objects the API server of a new cluster would refuse. It uses dry runs
 	// on the present cluster, unless present is nil. For required, see rehearsal.Options.
 	Rehearse(ctx context.Context, rendered *Rendered, present *rest.Config, required bool) (*rehearsal.Result, error)

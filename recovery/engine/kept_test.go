@@ -292,7 +292,7 @@ func TestEachFieldIsInTheKey(t *testing.T) {
 	others := []string{
 		"Commit", "Ref", "Charts", "Sources", "Confirm", "Record", "Replay", "Since", // they decide how the same inputs are read
 		"ClusterPath", "ClusterName", "PlannedName", "NameInGit", "Variables", "ForDrill", "Directories", // they are for the management cluster
-		"BootstrapSecretNamespaces", "Drill", "SuspendGitOps", "Data", "DrillSecrets", // they are used after the expansion
+		"BootstrapSecretNamespaces", "Drill", "Suspension", "Data", "DrillSecrets", // they are used after the expansion
 	}
 	seen := map[sharedKey]bool{}
 	isNew := func(r RenderRequest, s source.Snapshot) bool {

@@ -135,6 +135,10 @@ func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request 
 		request.Drill = new(*request.Drill)
 		request.Drill.OtherNodes, request.Drill.Temporary = request.Drill.OtherNodes || e.Partial, true
 	}
+	suspended, err := suspend(state, request)
+	if err != nil {
+		return nil, err
+	}
 	plan, drilled, err := WithData(state, request, cluster)
 	if err != nil {
 		return nil, err
@@ -151,7 +155,7 @@ func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request 
 		Cluster: made, Live: cluster.Live, Directories: directories, State: state.Objects, Units: state.Units, Charts: state.Charts, Frozen: state.Frozen, Sources: state.Sources,
 		Waves: graph.waves, BootstrapSecretNamespaces: request.BootstrapSecretNamespaces, KnownKinds: request.KnownKinds,
 		Warnings: append(append(snapshot.Warnings, state.Warnings...), graph.warnings...), Drilled: drilled, Confidential: state.Confidential, expanded: expanded, pool: e.pool,
-		OnlyCached: state.OnlyCached, Stuck: graph.stuck, Suspended: request.SuspendGitOps,
+		OnlyCached: state.OnlyCached, Stuck: graph.stuck, Suspended: suspended,
 	}
 	fromMirror := len(src.Mirrors) > 0 && snapshot.From != snapshot.URL
 	r.forDrill, r.fromCopy = request.Drill != nil, request.Replay != nil || fromMirror

@@ -72,8 +72,8 @@ type RenderRequest struct {
 	// Data asks for Rendered.Data. DrillSecrets are the namespaces in which a drill has credentials of its own.
 	Data         bool
 	DrillSecrets []string
-	// SuspendGitOps keeps the cluster from following any repository.
-	SuspendGitOps bool
+	// Suspension keeps the cluster from following any repository; nil for none.
+	Suspension *v1alpha1.GitOpsSuspension
 	// Directories are those of a failover's switch. They are rendered like ClusterPath.
 	Directories []failover.Directory
 }

@@ -46,6 +46,14 @@ func (v Verdict) Blocking() []v1alpha1.RecoverabilityBlocker {
 	return v.Blockers[:min(Count(v.Blockers, v1alpha1.SeverityBlocker), maxListed)]
 }
 
+// Passed returns the commit if it has passed all checks; otherwise an empty string.
+func (v Verdict) Passed() string {
+	if v.Status != metav1.ConditionTrue {
+		return ""
+	}
+	return v.Commit
+}
+
 type found struct {
 	check    Check
 	severity v1alpha1.BlockerSeverity

@@ -116,7 +116,8 @@ func observed(plan *v1alpha1.RecoveryPlan) int64 {
 
 // Next returns when to evaluate a plan again after an evaluation now; zero if only on request. An
 // unknown result is retried sooner, and so are blockers after a failed rebuild, because a schedule waits for
-// the fix. The time is up to 10% early, to spread plans that were created together.
+// the fix. So does a cluster in which GitOps is suspended. The time is up to 10% early, to spread plans that were
+// created together.
 func Next(plan *v1alpha1.RecoveryPlan, status metav1.ConditionStatus, now time.Time) time.Time {
 	every := Every(plan)
 	if every == 0 {
@@ -124,7 +125,8 @@ func Next(plan *v1alpha1.RecoveryPlan, status metav1.ConditionStatus, now time.T
 	}
 	last := plan.Status.LastRun
 	awaited := last != nil && last.Operation == v1alpha1.OperationRebuild && last.Result == v1alpha1.ResultFailed
-	if status == metav1.ConditionUnknown || status == metav1.ConditionFalse && awaited {
+	suspended := plan.Status.Suspended != nil && !plan.Status.Suspended.AfterAttack
+	if status == metav1.ConditionUnknown || status == metav1.ConditionFalse && awaited || suspended {
 		every = min(every, unsureEvery)
 	}
 	const parts = 1000

@@ -37,10 +37,13 @@ func detachFirst(o recovery.Observation) *recovery.Decision {
 
 // Reattach gives a cluster back to its hubs if the run failed before it deleted it; nil if nothing
 // is left to do. It includes hubs that did not answer, because the request may have arrived. A cluster
-// that was marked as compromised stays detached.
+// that was marked as compromised stays detached, and so does one in which GitOps is suspended.
 func Reattach(o recovery.Observation) *recovery.Decision {
 	s := o.Run.Status
 	if s.Failure == nil || o.Marked != "" || !recovery.Deletes(s.Failure.Phase) || s.Previous == nil || s.Previous.DeleteRequestedAt != nil {
+		return nil
+	}
+	if recovery.Suspended(o.Plan, s.Previous.UID) != nil {
 		return nil
 	}
 	for _, hub := range recovery.OutgoingPlan(o.Run).Hubs {

@@ -2312,6 +2312,42 @@ spec:
                     format: date-time
                     type: string
                 type: object
+              suspended:
+                description: Suspended is the cluster of the plan while GitOps is
+                  suspended in it, because it was made from a recovery point.
+                properties:
+                  afterAttack:
+                    description: AfterAttack is true if only a user can release the
+                      cluster.
+                    type: boolean
+                  avoid:
+                    description: |-
+                      Avoid is a commit that the run passed over, although it may pass the check of the plan. Neither it nor a commit
+                      with the same manifests releases the cluster.
+                    maxLength: 64
+                    type: string
+                  clusterUID:
+                    description: ClusterUID is the UID of the Cluster object.
+                    type: string
+                  commit:
+                    description: Commit that the cluster has.
+                    maxLength: 64
+                    type: string
+                  message:
+                    description: Message is why the last check of the plan did not
+                      release the cluster, or did not finish that.
+                    maxLength: 1024
+                    type: string
+                  releasedAt:
+                    description: |-
+                      ReleasedAt is when the controller decided to release the cluster. It then finishes the release, whatever
+                      the branch has.
+                    format: date-time
+                    type: string
+                required:
+                - clusterUID
+                - commit
+                type: object
             type: object
         required:
         - spec

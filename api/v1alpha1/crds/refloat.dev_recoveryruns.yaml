@@ -1611,6 +1611,21 @@ spec:
                     maxItems: 128
                     type: array
                     x-kubernetes-list-type: atomic
+                  suspension:
+                    description: Suspension is set if GitOps is suspended in the cluster
+                      of the run.
+                    properties:
+                      afterAttack:
+                        description: AfterAttack is true if only a user can release
+                          the cluster.
+                        type: boolean
+                      avoid:
+                        description: |-
+                          Avoid is a commit that the run passed over, although it may pass the check of the plan. Neither it nor a commit
+                          with the same manifests releases the cluster.
+                        maxLength: 64
+                        type: string
+                    type: object
                   unpromoted:
                     description: Unpromoted is why no recovery point proves the commit
                       of a plan with spec.source.promotedFrom.

@@ -39,7 +39,8 @@ kinds:
           message: the application is "{status.sync.status}", not Synced
           details: [status.operationState.message]
   - match: [ApplicationSet.argoproj.io]
-    suspend: {spec: {template: {metadata: {annotations: {argocd.argoproj.io/skip-reconcile: "true"}}}}}
+    # A set has no switch. While a generator fails, it neither creates nor deletes Applications. No ConfigMap can have this name.
+    suspend: {spec: {generators: [{plugin: {configMapRef: {name: suspended by Refloat}}}]}}
     drill:
       remove: [spec.template.spec.syncPolicy.automated, spec.templatePatch]
       ignoreHealth: true

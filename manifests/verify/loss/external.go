@@ -5,6 +5,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
+	"github.com/refloat-dev/refloat/manifests/verify"
 )
 
 // holdsOutside returns the external resource type of a kind if it can contain data, or nil.
@@ -25,12 +26,8 @@ func (j *judge) externalResources() []Item {
 		if kind == nil || l.Object == nil {
 			continue
 		}
-		var namespace map[string]string
-		if ns := j.byID[manifests.ID{Kind: "Namespace", Name: l.ID.Namespace}]; ns != nil {
-			namespace = ns.Annotations
-		}
 		item := Item{What: Data, ID: l.ID, UID: string(l.UID), By: last(l.Writers), Outside: string(kind.Type)}
-		stays := kind.Stays(l.Object, namespace)
+		stays := kind.Stays(l.Object, j.namespaceAnnotations(l))
 		item.Class, item.Reason = j.orDisposable(l, "the drain deletes its external resource with all data (to keep it, set "+kind.Keep+")")
 		switch {
 		case stays != "" && item.Class == Lost && j.unfound(l, kind) != "":
@@ -47,6 +44,13 @@ func (j *judge) externalResources() []Item {
 		out = append(out, item)
 	}
 	return out
+}
+
+func (j *judge) namespaceAnnotations(l *verify.Live) map[string]string {
+	if ns := j.byID[manifests.ID{Kind: "Namespace", Name: l.ID.Namespace}]; ns != nil {
+		return ns.Annotations
+	}
+	return nil
 }
 
 // WaivesData reports whether a waiver allows the loss of an object's data.

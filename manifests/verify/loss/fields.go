@@ -7,7 +7,10 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/drill"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/verify"
 )
 
@@ -27,7 +30,8 @@ func (j *judge) changed(f verify.Finding) (Item, bool) {
 		item.Fields = j.foreign(f.Changes)
 		return item, true
 	}
-	if item.Fields = j.foreign(f.Changes); len(item.Fields) == 0 {
+	changes := slices.DeleteFunc(slices.Clone(f.Changes), func(c verify.Change) bool { return ofSuspension(l, c) })
+	if item.Fields = j.foreign(changes); len(item.Fields) == 0 {
 		return item, false
 	}
 	item.By = lastOf(item.Fields)
@@ -35,6 +39,20 @@ func (j *judge) changed(f verify.Finding) (Item, bool) {
 		item.Class, item.Reason = j.orDisposable(l, item.Reason)
 	}
 	return item, true
+}
+
+// ofSuspension reports whether a field of the spec differs because a run has suspended the object. Its controller may
+// own the field by now, because it has added defaults.
+func ofSuspension(l *verify.Live, c verify.Change) bool {
+	if l == nil || l.Annotations[drill.AnnotationResume] == "" || verify.ByHand(c.Manager) {
+		return false
+	}
+	for field := range nested.Map(kinds.Of(l.ID.GroupKind()).Suspend, "spec") {
+		if strings.HasPrefix(c.Path, "spec."+field) {
+			return true
+		}
+	}
+	return false
 }
 
 // foreign returns the live values that were not set by the repository or by Kubernetes. It

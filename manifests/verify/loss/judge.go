@@ -112,7 +112,7 @@ func (j *judge) finish() *Preview {
 	})
 	slices.SortStableFunc(p.Lost, compare)
 	slices.SortStableFunc(p.Volumes, compare)
-	p.Total = len(p.Counting())
+	p.Total, p.Prunes = len(p.Counting()), j.prunes()
 	p.Notes = append(p.Notes, j.expired()...)
 	return p
 }

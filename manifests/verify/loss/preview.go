@@ -130,6 +130,8 @@ type Preview struct {
 	LeftOut int `json:"leftOut,omitempty"`
 	// Total is the number of lost items that count, including omitted ones.
 	Total int `json:"total"`
+	// Prunes describes the data that is at risk if the cluster stays, and Flux or Argo CD applies the manifests to it.
+	Prunes []string `json:"-"`
 }
 
 // Clean reports whether all losses are waived or accepted.

@@ -159,14 +159,19 @@ func (c *Checker) verifyStandby(ctx context.Context, run *v1alpha1.RecoveryRun, 
 	if err != nil {
 		return err
 	}
-	v, err := c.Engine.Verify(ctx, f.Manifests.Rendered, target, settings, func(engine.ApplyProgress) {})
+	suspension, m, err := c.likeStandby(ctx, run, f)
 	if err != nil {
 		return err
 	}
-	if n := len(f.Manifests.Rendered.State); v.Rendered != n || !v.Matches() {
+	v, err := c.Engine.Verify(ctx, m.Rendered, target, settings, func(engine.ApplyProgress) {})
+	if err != nil {
+		return err
+	}
+	if n := len(m.Rendered.State); v.Rendered != n || !v.Matches() {
 		return recovery.Faultf(v1alpha1.ReasonStandbyDiffers, "standby Cluster %s cannot take over: %s; nothing was fenced. %s",
 			f.Target.Name, report.Mismatch(v.Verification, n), remedy(run))
 	}
+	run.Status.Pinned.Suspension, f.Manifests = suspension, m
 	return nil
 }
 

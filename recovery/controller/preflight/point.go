@@ -75,12 +75,18 @@ func (c *Checker) checkPoint(ctx context.Context, run *v1alpha1.RecoveryRun, q p
 	if err != nil {
 		return &Findings{}, err
 	}
+	fromGit := run // the point has the reference of its time
 	run = rendering.PinPoint(run, p)
-	run.Status.Pinned.Skipped = skipped
+	pinned := run.Status.Pinned
+	pinned.Skipped = skipped
+	pinned.Suspension = recovery.SuspensionFor(run, func() string { return c.head(ctx, fromGit) })
 	f := &Findings{Located: run, point: p}
 	if err = c.all(ctx, run, f, checksOf(run)...); err == nil && damaged != nil {
 		rendered := f.Manifests.Rendered
 		rendered.Warnings = append([]string{"a recovery point was passed over: " + damaged.Error()}, rendered.Warnings...)
+	}
+	if err == nil && !f.Manifests.Suspends(run) {
+		pinned.Suspension = nil
 	}
 	f.point = nil // the findings stay in memory for the whole run
 	return f, err

@@ -42,6 +42,9 @@ type Evaluator struct {
 	History *history.Store
 	// Survey lists the external resources of a cluster.
 	Survey func(context.Context, engine.Target, drain.Mandate) (drain.Survey, error)
+	// Release ends the suspension of GitOps in the cluster of a plan, if it is due. passed is the commit that passed the
+	// evaluation, or empty.
+	Release func(ctx context.Context, plan *v1alpha1.RecoveryPlan, passed string) error
 	// Role says which plans this process evaluates.
 	Role shard.Role
 
@@ -180,7 +183,7 @@ func (r *Evaluator) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.R
 		return ctrl.Result{}, nil // the process ends; the next one evaluates
 	}
 	r.news.found(ctx, plan, cmp.Or(verdict.Commit, facts.BrokenCommit))
-	return r.recordEvaluation(ctx, plan, verdict, r.ledger(ctx, plan))
+	return r.conclude(ctx, plan, verdict)
 }
 
 // Now evaluates a plan for a user who may not set its annotation, and records the result. request is unique.
@@ -194,7 +197,7 @@ func (r *Evaluator) Now(ctx context.Context, plan *v1alpha1.RecoveryPlan, reques
 	if ctx.Err() != nil {
 		return fmt.Errorf("check plan %s: %w", plan.Name, ctx.Err())
 	}
-	_, err := r.recordEvaluation(ctx, plan, verdict, r.ledger(ctx, plan))
+	_, err := r.conclude(ctx, plan, verdict)
 	return err
 }
 
@@ -219,8 +222,17 @@ func (r *Evaluator) working(ctx context.Context, plan *v1alpha1.RecoveryPlan) (b
 	return false, nil
 }
 
+// conclude acts on a verdict, and records it. A process that is killed during a release has not recorded it, so the
+// next one finds the evaluation still due.
+func (r *Evaluator) conclude(ctx context.Context, plan *v1alpha1.RecoveryPlan, v recoverability.Verdict) (ctrl.Result, error) {
+	if err := r.Release(ctx, plan, v.Passed()); err != nil {
+		return ctrl.Result{}, err
+	}
+	return r.recordEvaluation(ctx, plan, v, r.ledger(ctx, plan))
+}
+
 // recordEvaluation writes the result into the current status of the plan, with the known external
-// resources of its cluster. It is the only write of an evaluation.
+// resources of its cluster.
 func (r *Evaluator) recordEvaluation(ctx context.Context, evaluated *v1alpha1.RecoveryPlan, v recoverability.Verdict, held *v1alpha1.OutsideLedger) (ctrl.Result, error) {
 	key := client.ObjectKeyFromObject(evaluated)
 	var err error

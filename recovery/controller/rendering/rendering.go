@@ -104,7 +104,7 @@ func (r *Renderer) request(ctx context.Context, run *v1alpha1.RecoveryRun, commi
 	request = engine.RequestFor(plan, run.Namespace, name, commit, credentials)
 	request.Directories, request.Confirm, request.Record = failover.Directories(run), r.Confirm, r.Points != nil && !r.Confirm
 	request.Since = cmp.Or(r.Since, acceptedSince(run))
-	request.SuspendGitOps = recovery.AfterAttack(run) && run.Status.Pinned.Point != nil
+	request.Suspension = run.Status.Pinned.Suspension
 	if request.BootstrapSecrets, err = r.BootstrapSecretData(ctx, run); err != nil {
 		return request, err
 	}
@@ -170,10 +170,20 @@ func checked(run *v1alpha1.RecoveryRun, request engine.RenderRequest, rendered *
 	if err != nil {
 		return nil, err
 	}
+	m := &Result{Rendered: rendered, Cluster: cluster}
+	if note := recovery.SuspensionNote(run); note != "" && m.Suspends(run) {
+		rendered.Warnings = append([]string{note}, rendered.Warnings...)
+	}
 	if warning := cmp.Or(recovery.PointNote(run.Status.Pinned), recovery.UnpromotedWarning(run)); warning != "" {
 		rendered.Warnings = append([]string{warning}, rendered.Warnings...)
 	}
-	return &Result{Rendered: rendered, Cluster: cluster}, nil
+	return m, nil
+}
+
+// Suspends reports whether the suspension of a run has an effect. After an attack, the plan needs a release in any case.
+func (m *Result) Suspends(run *v1alpha1.RecoveryRun) bool {
+	pinned := run.Status.Pinned
+	return pinned.Suspension != nil && (m.Rendered.Suspended || len(pinned.Plan.Hubs) > 0 || pinned.Suspension.AfterAttack)
 }
 
 // Notes returns what a reader of the report should know.

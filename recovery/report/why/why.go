@@ -126,6 +126,9 @@ func (by adviser) succeeded(run *v1alpha1.RecoveryRun, a Answer) Answer {
 	if note := recovery.PointNote(run.Status.Pinned); note != "" {
 		a.Cause += "; " + note
 	}
+	if note := recovery.SuspensionNote(run); note != "" {
+		a.Cause += "; " + note
+	}
 	return a
 }
 

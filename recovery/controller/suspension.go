@@ -1,0 +1,163 @@
+package controller
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/rendering"
+	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/recoverability"
+)
+
+const (
+	// releaseLimit limits one attempt of the controller to release a cluster, and releaseHubLimit its part for one
+	// hub. The checks of other plans wait for it, and the next check of this one continues.
+	releaseLimit    = 5 * time.Minute
+	releaseHubLimit = time.Minute
+)
+
+// recordSuspended tells the plan that GitOps is suspended in the cluster that a run has verified. That cannot wait for
+// the end of the run, because a failover may be committed days later.
+func (r *Reconciler) recordSuspended(ctx context.Context, run *v1alpha1.RecoveryRun) error {
+	pinned := run.Status.Pinned
+	if pinned.Suspension == nil || run.Spec.Operation == v1alpha1.OperationDrill {
+		return nil
+	}
+	plan, err := r.PlanNamed(ctx, run.Namespace, recovery.IncomingSide(run).Plan)
+	if err != nil || plan == nil || recovery.Suspended(plan, run.Status.Target.UID) != nil {
+		return err
+	}
+	plan.Status.Suspended = &v1alpha1.SuspendedCluster{GitOpsSuspension: *pinned.Suspension, ClusterUID: run.Status.Target.UID, Commit: pinned.Commit}
+	recoverability.Hurry(plan, r.Clock.Now())
+	if err := r.Client.Status().Update(ctx, plan); client.IgnoreNotFound(err) != nil {
+		return fmt.Errorf("record the suspension in the status of plan %s: %w", plan.Name, err)
+	}
+	return nil
+}
+
+// afterCheck releases the suspended cluster of a plan if a check allows that, and otherwise records why it stays.
+// passed is the commit that passed the check, or empty.
+func (r releaser) afterCheck(ctx context.Context, plan *v1alpha1.RecoveryPlan, passed string) error {
+	if plan.Status.Suspended == nil {
+		return nil
+	}
+	plan = plan.DeepCopy()
+	bounded, cancel := context.WithTimeout(ctx, releaseLimit)
+	defer cancel()
+	why := r.release(bounded, plan, passed)
+	if why == nil {
+		return r.record(ctx, plan, nil)
+	}
+	stays := plan.Status.Suspended.DeepCopy()
+	stays.Message = text.Line(why.Error(), recovery.MaxWaiting)
+	return r.record(ctx, plan, stays)
+}
+
+// release returns why the cluster is still suspended; nil if it is released or gone. The decision is recorded before
+// the first object is resumed, so the next process finishes what this one began.
+func (r releaser) release(ctx context.Context, plan *v1alpha1.RecoveryPlan, passed string) error {
+	config, cluster, err := r.Live(ctx, plan)
+	if err != nil || config == nil || recovery.Suspended(plan, cluster.UID) == nil {
+		return err
+	}
+	if why := recovery.StaysSuspended(plan, passed); why != "" {
+		return errors.New(why)
+	}
+	if plan.Status.Suspended.ReleasedAt == nil {
+		if err := r.decide(ctx, plan, passed); err != nil {
+			return err
+		}
+	}
+	log := ctrl.LoggerFrom(ctx)
+	if err := r.resume(ctx, plan, config, cluster, func(id manifests.ID) { log.Info("resumed", "object", id.String()) }); err != nil {
+		return err
+	}
+	return r.register(ctx, plan)
+}
+
+// decide records that a commit releases the cluster, or returns why it does not.
+func (r releaser) decide(ctx context.Context, plan *v1alpha1.RecoveryPlan, passed string) error {
+	newest, err := r.deletesNothing(ctx, plan)
+	if err != nil {
+		return err
+	}
+	if newest.Commit != passed {
+		return fmt.Errorf("commit %.12s was not checked yet", newest.Commit)
+	}
+	if err := r.replacesAvoided(ctx, plan, newest); err != nil {
+		return err
+	}
+	released := plan.Status.Suspended.DeepCopy()
+	released.ReleasedAt, released.Message = new(metav1.NewTime(r.Clock.Now()).Rfc3339Copy()), ""
+	return r.record(ctx, plan, released)
+}
+
+// replacesAvoided returns an error if a commit has the manifests of the one that the run passed over.
+func (r releaser) replacesAvoided(ctx context.Context, plan *v1alpha1.RecoveryPlan, newest *engine.Rendered) error {
+	s := plan.Status.Suspended
+	if s.Avoid == "" || newest.Commit == s.Commit {
+		return nil
+	}
+	avoided, err := (&rendering.Renderer{Access: r.Access, Engine: r.engine}).RenderFrozen(ctx, asRun(plan), s.Avoid, nil)
+	switch {
+	case recovery.AsFault(err) != nil: // it is gone or does not render, unlike the newest one
+		return nil
+	case err != nil:
+		return fmt.Errorf("compare commit %.12s with commit %.12s: %w", newest.Commit, s.Avoid, err)
+	case avoided.Rendered.RebuildDigest == newest.RebuildDigest:
+		return fmt.Errorf("commit %.12s has the same manifests as commit %.12s", newest.Commit, s.Avoid)
+	}
+	return nil
+}
+
+// register gives the cluster to its hubs. One that does not answer delays the others, but does not stop them.
+func (r releaser) register(ctx context.Context, plan *v1alpha1.RecoveryPlan) (failed error) {
+	if len(plan.Spec.Hubs) == 0 {
+		return nil
+	}
+	registrar, err := newRegistrar(ctx, r.Access, nil, plan)
+	if err != nil {
+		return err
+	}
+	registrar.again = plan.Status.Suspended.ReleasedAt.UTC().Format(time.RFC3339) // all attempts are one registration
+	for _, h := range plan.Spec.Hubs {
+		h.Timeout.Duration = min(cmp.Or(h.Timeout.Duration, releaseHubLimit), releaseHubLimit)
+		if _, err := registrar.Register(ctx, h, func(string) {}); err != nil && failed == nil {
+			failed = fmt.Errorf("register the cluster with hub %s: %w", h.Name, err)
+		}
+	}
+	return failed
+}
+
+// record replaces status.suspended of a plan. It fails if that or the spec has changed since the check, for example
+// because the plan was marked as compromised.
+func (r releaser) record(ctx context.Context, checked *v1alpha1.RecoveryPlan, next *v1alpha1.SuspendedCluster) error {
+	if equality.Semantic.DeepEqual(checked.Status.Suspended, next) {
+		return nil
+	}
+	plan, err := r.PlanNamed(ctx, checked.Namespace, checked.Name)
+	if err != nil {
+		return err
+	}
+	if plan == nil || plan.Generation != checked.Generation || !equality.Semantic.DeepEqual(plan.Status.Suspended, checked.Status.Suspended) {
+		return fmt.Errorf("plan %s has changed during its check", checked.Name)
+	}
+	plan.Status.Suspended = next
+	if err := r.Client.Status().Update(ctx, plan); err != nil {
+		return fmt.Errorf("update the status of plan %s: %w", plan.Name, err)
+	}
+	checked.Status.Suspended = next
+	return nil
+}

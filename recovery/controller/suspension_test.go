@@ -1,0 +1,334 @@
+package controller
+
+import (
+	"errors"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/rest"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/httpclient"
+	"github.com/refloat-dev/refloat/manifests/verify/loss"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/hooks"
+)
+
+const followsBranch = `apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: gitrepositories.source.toolkit.fluxcd.io}
+spec:
+  group: source.toolkit.fluxcd.io
+  scope: Namespaced
+  names: {kind: GitRepository, plural: gitrepositories}
+  versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]
+---
+apiVersion: source.toolkit.fluxcd.io/v1
+kind: GitRepository
+metadata: {name: fleet, namespace: default}
+spec: {url: "https://git.example.com/fleet.git", interval: 1m, ref: {branch: main}}
+`
+
+// withFlux returns a world whose manifests follow a branch, and whose plan has a hub.
+func withFlux(t *testing.T) *storing {
+	w := newStoring(t, func(p *v1alpha1.RecoveryPlan) {
+		ignoresLoss(p)
+		p.Spec.Hubs = []v1alpha1.Hub{hookHub}
+	})
+	w.good = w.repo.Commit(map[string]string{"state/flux.yaml": followsBranch})
+	return w
+}
+
+// fallenBack returns a world after a morning with a commit that does not render.
+func fallenBack(t *testing.T) *storing {
+	w := withFlux(t)
+	w.verifiedAndDown()
+	w.breakCommit()
+	w.posts = nil
+	w.succeeds(w.start("morning", v1alpha1.OperationRebuild, w.scheduled))
+	return w
+}
+
+func (w *storing) pushSettings(color string) string {
+	return w.repo.Commit(map[string]string{"state/all.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: one, namespace: default}\ndata: {color: " + color + "}\n"})
+}
+
+func (w *storing) registrations() (n int) {
+	for _, m := range w.posts {
+		if body, ok := m.Body.(hooks.HubBody); ok && body.Kind != "Detach" {
+			n++
+		}
+	}
+	return n
+}
+
+// staysSuspended lets the next check of the plan run, which must not release its cluster.
+func (w *storing) staysSuspended(why string) {
+	w.t.Helper()
+	w.clock.Step(time.Hour)
+	w.evaluate()
+	if s := w.planNow().Status.Suspended; s == nil || !strings.Contains(s.Message, why) || w.engine.resumptions+w.registrations() > 0 {
+		w.t.Fatalf("want %q: the plan has %+v after %d resumptions and the calls %v", why, s, w.engine.resumptions, w.calls())
+	}
+}
+
+// isReleased lets the next check of the plan run, which must release its cluster.
+func (w *storing) isReleased() {
+	w.t.Helper()
+	w.clock.Step(time.Hour)
+	w.evaluate()
+	if s := w.planNow().Status.Suspended; s != nil || w.engine.resumptions == 0 || w.registrations() == 0 {
+		w.t.Fatalf("the plan has %+v after %d resumptions and the calls %v", s, w.engine.resumptions, w.calls())
+	}
+}
+
+func (w *storing) release() error {
+	_, err := ReleasePlan(w.t.Context(), w.store.Store, w.r.Engine, w.planNow(), nil)
+	return err
+}
+
+func TestFallbackSuspendsGitOpsUntilAFix(t *testing.T) {
+	w := fallenBack(t)
+	run := w.run("morning")
+	hubSteps(t, run)
+	if notes := w.report(run).Notes; len(notes) < 2 || !strings.Contains(notes[1], "GitOps is suspended") {
+		t.Errorf("the notes are %q", notes)
+	}
+	w.replace()
+	if m, err := w.r.renderer.Render(t.Context(), run, w.good); err != nil || !m.Rendered.Suspended || m.Differs(run) {
+		t.Errorf("after a restart, the run renders %+v, %v", m, err)
+	}
+	if _, err := NewRegistrar(t.Context(), w.store.Store, &rest.Config{}, w.planNow()); err == nil {
+		t.Error("a hub can get the cluster before the release")
+	}
+	w.staysSuspended("does not pass")
+	if next := w.planNow().Status.Recoverability.NextAt.Sub(w.clock.Now()); next > 5*time.Minute {
+		t.Errorf("a fix waits for %s", next)
+	}
+	w.pushSettings("green")
+	w.isReleased()
+}
+
+func TestNextMorningIsSuspendedAgain(t *testing.T) {
+	w := fallenBack(t)
+	by := w.run("morning").Spec.Schedule
+	scheduled := func(s *v1alpha1.RecoveryRunSpec) { s.Schedule = &v1alpha1.ScheduledTime{Name: by.Name, UID: by.UID} }
+	w.succeeds(w.start("next-night", v1alpha1.OperationTeardown, scheduled))
+	w.succeeds(w.start("next-morning", v1alpha1.OperationRebuild, scheduled))
+	if recovery.Suspended(w.planNow(), w.uid("dev")) == nil {
+		t.Errorf("the plan has %+v", w.planNow().Status.Suspended)
+	}
+	w.staysSuspended("does not pass")
+
+	w.succeeds(w.start("third-night", v1alpha1.OperationTeardown, scheduled))
+	w.pushSettings("green")
+	run := w.succeeds(w.start("third-morning", v1alpha1.OperationRebuild, scheduled))
+	hubSteps(t, run, "Register cmdb Done")
+	w.evaluate()
+	if s := w.planNow().Status.Suspended; s != nil || run.Status.Pinned.Suspension != nil || w.engine.resumptions > 0 {
+		t.Errorf("the plan has %+v, and the run %+v", s, run.Status.Pinned.Suspension)
+	}
+}
+
+func TestCommitThatFailedInWavesDoesNotRelease(t *testing.T) {
+	w := withFlux(t)
+	w.verifiedAndDown()
+	w.pushCrash()
+	w.posts = nil
+	w.succeeds(w.repeatMorning())
+	w.repo.Commit(map[string]string{"README.md": "no manifests change"})
+	w.staysSuspended("does not pass")
+	w.pushSettings("green")
+	w.isReleased()
+}
+
+func TestUserChoosesAPoint(t *testing.T) {
+	begin := func(t *testing.T, meanwhile func(*storing)) (*storing, *v1alpha1.RecoveryRun) {
+		w := withFlux(t)
+		w.verifiedAndDown()
+		meanwhile(w)
+		w.posts = nil
+		return w, w.succeeds(w.start("run", v1alpha1.OperationRebuild, lastVerified))
+	}
+	t.Run("the branch has its commit", func(t *testing.T) {
+		_, run := begin(t, func(*storing) {})
+		if hubSteps(t, run, "Register cmdb Done"); run.Status.Pinned.Suspension != nil {
+			t.Error("GitOps is suspended")
+		}
+	})
+	t.Run("the bad commit passes the check", func(t *testing.T) {
+		w, _ := begin(t, func(w *storing) { w.pushSettings("red") })
+		w.staysSuspended("still has commit")
+		w.repo.Commit(map[string]string{"README.md": "no manifests change"})
+		w.staysSuspended("same manifests")
+		w.pushSettings("green")
+		w.isReleased()
+	})
+	t.Run("Git is down", func(t *testing.T) {
+		w, _ := begin(t, (*storing).silenceGit)
+		w.staysSuspended("does not pass")
+		w.git.Instead(nil)
+		w.isReleased()
+	})
+	t.Run("nothing follows the branch", func(t *testing.T) {
+		w := newStoring(t, nil)
+		w.verifiedAndDown()
+		w.pushSettings("red")
+		name := w.start("run", v1alpha1.OperationRebuild, lastVerified)
+		w.stopIn(name, v1alpha1.PhaseProvision)
+		w.replace()
+		if p := w.succeeds(name).Status.Pinned; p.Suspension != nil || p.ReplacedDigest != "" || w.planNow().Status.Suspended != nil {
+			t.Errorf("the run pinned %+v", p)
+		}
+	})
+}
+
+func TestNoReleaseThatCouldDeleteData(t *testing.T) {
+	w := fallenBack(t)
+	w.pushSettings("green")
+	for want, prepare := range map[string]func(){
+		"could delete a claim": func() { w.engine.loss, w.engine.lossErr = &loss.Preview{Prunes: []string{"a claim"}}, nil },
+		"it is unknown":        func() { w.engine.loss, w.engine.lossErr = nil, errors.New("no answer") },
+	} {
+		prepare()
+		if err := w.release(); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("the user got %v, want %q", err, want)
+		}
+		w.staysSuspended(want)
+	}
+	w.engine.loss, w.engine.lossErr = nil, nil
+	w.isReleased()
+}
+
+func TestCommitThatArrivesAfterTheCheckDoesNotRelease(t *testing.T) {
+	w := fallenBack(t)
+	checked := w.pushSettings("green")
+	w.pushSettings("red")
+	w.must(w.r.evaluator.Release(t.Context(), w.planNow(), checked))
+	if s := w.planNow().Status.Suspended; s == nil || !strings.Contains(s.Message, "not checked yet") || w.engine.resumptions > 0 {
+		t.Errorf("the plan has %+v", s)
+	}
+}
+
+func TestOnlyAUserReleasesAfterAnAttack(t *testing.T) {
+	w, _ := attacked(t, nil)
+	w.succeeds(w.start("run", v1alpha1.OperationRebuild, nil))
+	w.pushSettings("green")
+	w.staysSuspended("refloat cluster release")
+	w.must(w.release())
+	if plan := w.planNow(); plan.Spec.CompromisedSince != nil || recovery.Suspended(plan, w.uid("dev-2")) != nil {
+		t.Errorf("the plan is %+v", plan)
+	}
+	w.clock.Step(time.Hour)
+	w.evaluate()
+	if s := w.planNow().Status.Suspended; s != nil || w.engine.resumptions != 1 {
+		t.Errorf("the plan has %+v after %d resumptions", s, w.engine.resumptions)
+	}
+}
+
+func TestMarkDuringACheckStopsTheRelease(t *testing.T) {
+	w := fallenBack(t)
+	fix := w.pushSettings("green")
+	w.engine.onLook = func() {
+		plan := w.planNow()
+		plan.Spec.CompromisedSince = new(metav1.NewTime(w.clock.Now()))
+		plan.Generation++
+		w.must(w.store.Store.Update(t.Context(), plan))
+	}
+	if err := w.r.evaluator.Release(t.Context(), w.planNow(), fix); err == nil || w.engine.resumptions > 0 {
+		t.Errorf("got %v after %d resumptions", err, w.engine.resumptions)
+	}
+}
+
+// TestReleaseSurvivesKillAtEveryWrite pushes a bad commit after the kill. The cluster must then be suspended or
+// released as a whole.
+func TestReleaseSurvivesKillAtEveryWrite(t *testing.T) {
+	finished := 0
+	for n := 1; ; n++ {
+		w := fallenBack(t)
+		w.pushSettings("green")
+		w.killAt, w.after = w.writes+(n+1)/2, n%2 == 0
+		if _, err := w.r.evaluator.Reconcile(t.Context(), requestFor("plan")); !errors.Is(err, errKilled) {
+			break
+		}
+		w.replace()
+		w.breakCommit()
+		if s := w.planNow().Status.Suspended; s != nil && s.ReleasedAt == nil {
+			w.staysSuspended("does not pass")
+			continue
+		}
+		w.evaluate() // no time has passed
+		if s := w.planNow().Status.Suspended; s != nil || w.engine.resumptions == 0 || len(w.calls()) != 1 {
+			t.Errorf("after kill %d, the plan has %+v after %d resumptions and the calls %v", n, s, w.engine.resumptions, w.calls())
+		}
+		finished++
+	}
+	if finished < 4 {
+		t.Errorf("only %d kills hit the release", finished)
+	}
+}
+
+func TestReleaseTriesAHubAgain(t *testing.T) {
+	w := fallenBack(t)
+	w.pushSettings("green")
+	w.hook = func(httpclient.Message) (string, error) { return "", httpclient.Refusal("403 Forbidden") }
+	w.changePlan(func(s *v1alpha1.RecoveryPlanSpec) { s.Hubs[0].Timeout.Duration = time.Second })
+	w.evaluate()
+	if s := w.planNow().Status.Suspended; s == nil || s.ReleasedAt == nil || !strings.Contains(s.Message, "hub cmdb") {
+		t.Fatalf("the plan has %+v", s)
+	}
+	w.hook = nil
+	w.isReleased()
+}
+
+func TestFailedTeardownGivesASuspendedClusterToNoHub(t *testing.T) {
+	w := fallenBack(t)
+	w.changePlan(func(s *v1alpha1.RecoveryPlanSpec) { s.Hubs = append(s.Hubs, brokenHub) })
+	run := w.failsWith(w.start("next-night", v1alpha1.OperationTeardown, nil), v1alpha1.ReasonHubRefused)
+	hubSteps(t, run, "Detach cmdb Done", "Detach argo Refused")
+}
+
+func TestFailoverAndSuspension(t *testing.T) {
+	toStandby := v1alpha1.FailoverPolicySpec{Mode: v1alpha1.FailoverAutomatic}
+	toStandby.Action = v1alpha1.FailoverAction{Operation: v1alpha1.FailoverToStandby, To: &v1alpha1.PlanReference{Name: "other"}}
+	ofOther := func(s *v1alpha1.RecoveryRunSpec) { s.PlanRef.Name = "other" }
+	begin := func(t *testing.T) *storing {
+		w := withFlux(t)
+		w.standby()
+		w.succeeds(w.start("first", v1alpha1.OperationRebuild, nil))
+		return w
+	}
+	t.Run("it continues on the cluster of the bad commit", func(t *testing.T) {
+		w := begin(t)
+		bad := w.pushCrash()
+		w.succeeds(w.repeat(w.outage(toStandby)))
+		other, err := w.r.PlanNamed(t.Context(), namespace, "other")
+		if s := recovery.Suspended(other, w.uid("spare")); err != nil || s == nil || s.Avoid != bad || w.engine.suspensions != 1 {
+			t.Errorf("the standby has %+v after %d suspensions: %v", s, w.engine.suspensions, err)
+		}
+	})
+	t.Run("a running standby is compared as it is", func(t *testing.T) {
+		w := begin(t)
+		w.succeeds(w.start("warm", v1alpha1.OperationRebuild, ofOther))
+		w.breakCommit()
+		_, name := w.outage(toStandby)
+		run := w.succeeds(name)
+		says := slices.ContainsFunc(w.report(run).Notes, func(n string) bool { return strings.Contains(n, "not suspended in the standby") })
+		if p := run.Status.Pinned; !says || p.Suspension != nil || p.RenderDigest != w.run("warm").Status.Pinned.RenderDigest {
+			t.Errorf("the run pinned %+v, and notes %q", p, w.report(run).Notes)
+		}
+	})
+	t.Run("so is a suspended one", func(t *testing.T) {
+		w := begin(t)
+		w.silenceGit()
+		w.succeeds(w.start("warm", v1alpha1.OperationRebuild, func(s *v1alpha1.RecoveryRunSpec) { ofOther(s); lastVerified(s) }))
+		w.git.Instead(nil)
+		_, name := w.outage(toStandby)
+		if p := w.succeeds(name).Status.Pinned; p.Point != nil || p.Suspension == nil || p.RenderDigest != w.run("warm").Status.Pinned.RenderDigest {
+			t.Errorf("the run pinned %+v", p)
+		}
+	})
+}

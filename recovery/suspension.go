@@ -1,0 +1,71 @@
+package recovery
+
+import (
+	"fmt"
+
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+)
+
+// SuspensionFor returns the suspension of GitOps for a run that uses a recovery point; nil if it needs none. head
+// returns the commit that the plan refers to now, or an empty string if that is unknown.
+func SuspensionFor(run *v1alpha1.RecoveryRun, head func() string) *v1alpha1.GitOpsSuspension {
+	pinned, operation := run.Status.Pinned, run.Spec.Operation
+	switch {
+	case operation == v1alpha1.OperationTeardown:
+		return nil
+	case AfterAttack(run):
+		return &v1alpha1.GitOpsSuspension{AfterAttack: true}
+	case operation == v1alpha1.OperationDrill && pinned.Plan.Drill.Profile != v1alpha1.ProfileNone: // the profile does it
+		return nil
+	case pinned.Skipped != nil && FailsOver(run): // no plan remembers a commit that failed in a failover
+		return &v1alpha1.GitOpsSuspension{Avoid: pinned.Skipped.Commit}
+	case pinned.Skipped != nil: // the check of the plan fails for as long as the reason lasts
+		return &v1alpha1.GitOpsSuspension{}
+	}
+	if commit := head(); commit != pinned.Point.Commit {
+		return &v1alpha1.GitOpsSuspension{Avoid: commit}
+	}
+	return nil
+}
+
+// SuspensionNote says that a run suspends GitOps, and how that ends; empty if it does not.
+func SuspensionNote(run *v1alpha1.RecoveryRun) string {
+	if run.Status.Pinned == nil || run.Status.Pinned.Suspension == nil || run.Spec.Operation == v1alpha1.OperationDrill {
+		return ""
+	}
+	release := fmt.Sprintf("refloat cluster release %s -n %s", IncomingSide(run).Plan, run.Namespace)
+	const suspended = "GitOps is suspended: Flux, Argo CD and hubs deploy nothing to the cluster"
+	if run.Status.Pinned.Suspension.AfterAttack {
+		return suspended + ". When the repository is clean: " + release
+	}
+	return suspended + " until a newer commit passes refloat check. To end this earlier: " + release
+}
+
+// Suspended returns the record of a plan if it is about this cluster, and no user has released that; otherwise nil.
+func Suspended(plan *v1alpha1.RecoveryPlan, cluster types.UID) *v1alpha1.SuspendedCluster {
+	if plan == nil || plan.Annotations[v1alpha1.AnnotationReleased] == string(cluster) {
+		return nil
+	}
+	if s := plan.Status.Suspended; s != nil && s.ClusterUID == cluster {
+		return s
+	}
+	return nil
+}
+
+// StaysSuspended returns why a check of a plan does not release its suspended cluster; empty if it does. passed is
+// the commit that passed the check, or empty.
+func StaysSuspended(plan *v1alpha1.RecoveryPlan, passed string) string {
+	switch s := plan.Status.Suspended; {
+	case s.AfterAttack || plan.Spec.CompromisedSince != nil:
+		return "when the repository is clean: refloat cluster release " + plan.Name
+	case s.ReleasedAt != nil: // a part of the cluster may follow the branch already
+		return ""
+	case passed == "":
+		return "the newest commit does not pass refloat check"
+	case passed == s.Avoid:
+		return fmt.Sprintf("the branch still has commit %.12s", passed)
+	}
+	return ""
+}
