@@ -86,6 +86,8 @@ type Observation struct {
 	MoreUrgent string
 	// Marked is a plan that was marked as compromised after the run pinned it; empty if there is none.
 	Marked string
+	// Suspended is true if GitOps is suspended in the previous cluster. It is read only to give that back to its hubs.
+	Suspended bool
 	// Sides are the plans of a failover before it starts. Active is the active-cluster record before the
 	// start and until the commit; nil if no plan ever took over.
 	Sides  Sides

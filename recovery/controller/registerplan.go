@@ -35,6 +35,7 @@ type Registrar struct {
 	cluster    capi.Incarnation
 	// again tells this registration from earlier ones of the same cluster.
 	again string
+	post  hooks.Poster
 }
 
 // NewRegistrar connects to the cluster of a plan. management is the configuration of c.
@@ -46,7 +47,7 @@ func newRegistrar(ctx context.Context, a *access.Access, management *rest.Config
 	if plan.Spec.CompromisedSince != nil {
 		return nil, fmt.Errorf("plan %s is marked as compromised, and a hub could deploy the attacker's commit. When the repository is clean: refloat cluster release %[1]s", plan.Name)
 	}
-	r := &Registrar{access: a, management: management, plan: plan, again: a.Clock.Now().UTC().Format(time.RFC3339)}
+	r := &Registrar{access: a, management: management, plan: plan, again: a.Clock.Now().UTC().Format(time.RFC3339), post: httpclient.Post}
 	var err error
 	if r.workload, r.cluster, err = a.Live(ctx, plan); err != nil {
 		return nil, err
@@ -120,7 +121,7 @@ func (r *Registrar) callHook(ctx context.Context, run *v1alpha1.RecoveryRun, h v
 	if err != nil {
 		return hub.Result{}, err
 	}
-	answer, err := httpclient.Post(ctx, m)
+	answer, err := r.post(ctx, m)
 	return hub.Result{Message: "the hook answered " + answer}, err
 }
 

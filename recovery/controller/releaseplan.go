@@ -14,6 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/controller/hooks"
 	"github.com/refloat-dev/refloat/recovery/controller/preflight"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/queue"
@@ -23,13 +24,15 @@ import (
 type releaser struct {
 	*access.Access
 	engine engine.Engine
+	// post calls the hooks of hubs. A user registers the cluster afterward, so only afterCheck needs it.
+	post hooks.Poster
 }
 
 // ReleasePlan lets the cluster of a plan follow Git again, with the rights of a user. It calls resumed for each
 // object of Flux or Argo CD, and reports whether the cluster runs. The plan changes last, so the call can be
 // repeated after an error.
 func ReleasePlan(ctx context.Context, c client.Client, e engine.Engine, plan *v1alpha1.RecoveryPlan, resumed func(manifests.ID)) (running bool, err error) {
-	if running, err = (releaser{access.ForUser(c, ""), e}).forUser(ctx, plan, resumed); err != nil {
+	if running, err = (releaser{Access: access.ForUser(c, ""), engine: e}).forUser(ctx, plan, resumed); err != nil {
 		return false, err
 	}
 	return running, MarkReleased(ctx, c, plan)

@@ -210,7 +210,7 @@ func newReconciler(c client.Client, reader client.Reader, clusters *capi.Cluster
 		Demand: o.Demand, Images: o.Images, Retired: o.Retired,
 	}
 	r.evaluator = &recoverability.Evaluator{Access: a, Checker: r.checker, History: r.history, Survey: o.Drainer.Survey, Role: o.Role}
-	r.evaluator.Release = releaser{a, o.Engine}.afterCheck
+	r.evaluator.Release = releaser{Access: a, engine: o.Engine, post: o.Post}.afterCheck
 	r.actions = r.actionTable()
 	return r
 }

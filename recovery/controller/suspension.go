@@ -131,6 +131,7 @@ func (r releaser) register(ctx context.Context, plan *v1alpha1.RecoveryPlan) (fa
 	if err != nil {
 		return err
 	}
+	registrar.post = r.post
 	registrar.again = plan.Status.Suspended.ReleasedAt.UTC().Format(time.RFC3339) // all attempts are one registration
 	for _, h := range plan.Spec.Hubs {
 		h.Timeout.Duration = min(cmp.Or(h.Timeout.Duration, releaseHubLimit), releaseHubLimit)

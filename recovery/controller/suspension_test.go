@@ -281,6 +281,7 @@ func TestReleaseTriesAHubAgain(t *testing.T) {
 		t.Fatalf("the plan has %+v", s)
 	}
 	w.hook = nil
+	w.changePlan(func(s *v1alpha1.RecoveryPlanSpec) { s.Hubs[0] = hookHub })
 	w.isReleased()
 }
 

@@ -43,7 +43,7 @@ func Reattach(o recovery.Observation) *recovery.Decision {
 	if s.Failure == nil || o.Marked != "" || !recovery.Deletes(s.Failure.Phase) || s.Previous == nil || s.Previous.DeleteRequestedAt != nil {
 		return nil
 	}
-	if recovery.Suspended(o.Plan, s.Previous.UID) != nil {
+	if o.Suspended {
 		return nil
 	}
 	for _, hub := range recovery.OutgoingPlan(o.Run).Hubs {

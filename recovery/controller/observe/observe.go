@@ -81,12 +81,23 @@ func (r *Observer) Read(ctx context.Context, key client.ObjectKey) (recovery.Obs
 	if o.Run.Status.StartedAt == nil {
 		err = r.queued(ctx, &o)
 	} else if steps.ResumesOwners(o.Run) || steps.Reattach(o) != nil {
-		o.Marked, err = r.marked(ctx, o.Run, "")
+		err = r.givingBack(ctx, &o)
 	}
 	if err == nil {
 		r.ending(ctx, &o)
 	}
 	return o, err
+}
+
+// givingBack reads what keeps a run that ends from giving a cluster back to its hubs, or to Flux or Argo CD.
+func (r *Observer) givingBack(ctx context.Context, o *recovery.Observation) (err error) {
+	previous := o.Run.Status.Previous
+	if o.Marked, err = r.marked(ctx, o.Run, ""); err != nil || previous == nil {
+		return err
+	}
+	plan, err := r.PlanNamed(ctx, o.Run.Namespace, recovery.OutgoingSide(o.Run).Plan)
+	o.Suspended = recovery.Suspended(plan, previous.UID) != nil
+	return err
 }
 
 // underWay reads what a phase needs.

@@ -9,6 +9,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/queue"
 )
 
 // headLimit limits the request to each remote. It is short, because a run from a recovery point does not need Git.
@@ -48,13 +49,36 @@ func (c *Checker) likeStandby(ctx context.Context, run *v1alpha1.RecoveryRun, f 
 	if (has == nil) == (planned == nil) {
 		return has, f.Manifests, nil
 	}
+	drops := has == nil && f.Manifests.Suspends(run)
+	if drops {
+		if err := c.notLeftByFailover(ctx, run, f); err != nil {
+			return nil, nil, err
+		}
+	}
 	as := run.DeepCopy()
 	as.Status.Pinned.Suspension = has
 	f.Manifests.PinSources(as.Status.Pinned)
 	m, err := c.Renderer.With(f.point).RenderFrozen(ctx, as, f.Manifests.Rendered.Commit, f.Manifests.Rendered.Frozen)
-	if err == nil && has == nil && f.Manifests.Suspends(run) {
+	if err == nil && drops {
 		const follows = "GitOps is not suspended in the standby, which was running before. Revert the commit that the run passed over"
 		m.Rendered.Warnings = append([]string{follows}, m.Rendered.Warnings...)
 	}
 	return has, m, err
+}
+
+// notLeftByFailover returns a Fault if the run can continue a failed failover on the cluster. That suspends GitOps, which
+// is needed even if the cluster matches: it may follow the commit that failed.
+func (c *Checker) notLeftByFailover(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+	failed, err := c.Active.OpenedBy(ctx, run)
+	if err != nil {
+		return err
+	}
+	_, obs, err := c.Observe(ctx, run, f.Target.Name)
+	if err != nil {
+		return err
+	}
+	if target, _ := queue.Completes(run, failed, f.Manifests.Rendered.ClusterDigest, obs); target == nil {
+		return nil
+	}
+	return recovery.Faultf(v1alpha1.ReasonStandbyDiffers, "GitOps is not suspended in Cluster %s, which run %s left", f.Target.Name, failed.Name)
 }
