@@ -34,6 +34,17 @@ type Unit struct {
 // its namespaces. It is ready when its definition is.
 func (u Unit) Delegated() bool { return u.LeftToArgoCD || u.Input != ID{} }
 
+// Maker says why a definition applies nothing to the next cluster besides the rendered objects. It is empty for a
+// definition that is left to Flux or Argo CD.
+type Maker string
+
+const (
+	// Expanded means that all its objects are rendered.
+	Expanded Maker = "Expanded"
+	// Suspended means that the commit suspends it. What Refloat suspends for a run does not count.
+	Suspended Maker = "Suspended"
+)
+
 // Dependency is a dependency on another unit.
 type Dependency struct {
 	// Unit is the name of the other unit.

@@ -87,7 +87,7 @@ func knownKinds(kinds map[schema.GroupKind]bool) (all []v1alpha1.KnownKind) {
 }
 
 func argoPolicy(o gitops.ArgoOptions) *v1alpha1.ArgoCDPolicy {
-	policy := &v1alpha1.ArgoCDPolicy{Namespace: o.Namespace}
+	policy := &v1alpha1.ArgoCDPolicy{Namespace: o.Namespace, Sync: o.Sync}
 	for _, c := range o.Clusters {
 		policy.Clusters = append(policy.Clusters, v1alpha1.ArgoCDCluster(c))
 	}

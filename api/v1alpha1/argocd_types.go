@@ -16,6 +16,15 @@ type ArgoCDPolicy struct {
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Namespace string `json:"namespace,omitempty"`
+	// Sync names Applications without automated sync whose Jobs and hooks a run applies. A name can
+	// contain * and ?. Refloat leaves out the Jobs and hooks of other such Applications.
+	//
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=64
+	// +kubebuilder:validation:items:MaxLength=253
+	// +kubebuilder:validation:items:Pattern=`^[-a-z0-9.*?]+$`
+	Sync []string `json:"sync,omitempty"`
 }
 
 // ArgoCDCluster identifies a cluster as the destinations of Applications do.

@@ -233,7 +233,8 @@ func argoExpand(ctx context.Context, in Input, theirs Answer) (*gitops.Result, e
 	}
 	snap.Commit, snap.Ref = argoCommit, "refs/heads/main"
 	o := gitops.Options{Helm: gitops.ChartOptions{Offline: true, KubeVersion: argoKubeVersion}, Partial: true}
-	if in.URL != argoURL { // the cases must work without their address
+	o.ArgoCD.Sync = []string{"*"} // the recorded answers are those of a sync
+	if in.URL != argoURL {        // the cases must work without their address
 		o.Repository.URLs = []string{in.URL}
 	}
 	o.KnownKinds = map[schema.GroupKind]bool{}

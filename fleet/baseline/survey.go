@@ -74,7 +74,7 @@ func (s *Survey) cluster(ctx context.Context, plan *v1alpha1.RecoveryPlan, share
 	o := Observation{Plan: plan.Name, Baseline: shared.State, Added: Added(shared.State, side.Objects), Allowed: s.Allowed, AllowExtra: s.AllowExtra}
 	o.Verified, err = verify.Verify(ctx, slices.Concat(o.Baseline, o.Added), verify.Options{
 		Config: side.Config, Simulated: side.Simulated, Expected: side.Expected, Inventory: side.Inventory, AllChanges: true,
-		Confidential: redact.Union(shared.Confidential, side.Confidential),
+		Confidential: redact.Union(shared.Confidential, side.Confidential), Makers: side.Makers,
 	})
 	if err != nil {
 		return Cluster{}, err
@@ -90,7 +90,7 @@ func SideOf(ctx context.Context, c client.Client, e engine.Engine, plan *v1alpha
 	}
 	simulated, err := live.Simulated(ctx)
 	return verify.Side{
-		Name: plan.Name, Config: live.Config, Simulated: simulated,
+		Name: plan.Name, Config: live.Config, Simulated: simulated, Makers: live.Rendered.Makers,
 		Objects: live.Rendered.State, Expected: live.AddOns, Inventory: live.Inventory, Confidential: live.Rendered.Confidential,
 	}, err
 }

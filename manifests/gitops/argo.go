@@ -87,7 +87,7 @@ func (*argoTool) defines(gk schema.GroupKind) bool {
 
 func (t *argoTool) set(s *argocd.Settings) {
 	t.settings = s
-	t.expander = argocd.NewExpander(t.renderer, s, argocd.Options{Scope: t.scope, Clusters: t.options.Clusters})
+	t.expander = argocd.NewExpander(t.renderer, s, argocd.Options{Scope: t.scope, Clusters: t.options.Clusters, Sync: t.options.Sync})
 }
 
 // begin reads the settings from all known objects and decides which address means this repository.
@@ -213,7 +213,7 @@ func (t *argoTool) content(def manifests.Object) any {
 	metadata := map[string]any{
 		"name": def.GetName(), "namespace": def.GetNamespace(), "labels": def.GetLabels(), "annotations": def.GetAnnotations(),
 	}
-	return []any{metadata, def.Object["spec"], t.after[def.ID()]}
+	return []any{metadata, def.Object["spec"], def.Object["operation"], t.after[def.ID()]}
 }
 
 func (t *argoTool) stale(id manifests.ID, s *state) string {

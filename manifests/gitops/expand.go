@@ -86,6 +86,8 @@ type ArgoOptions struct {
 	// Namespace is the namespace of Argo CD. If empty, Refloat derives it from the settings,
 	// projects and definitions in the manifests.
 	Namespace string
+	// Sync is as in argocd.Options.
+	Sync []string
 }
 
 // BootstrapSecret is a Secret or ConfigMap that is on the cluster before anything else is applied.
@@ -158,6 +160,8 @@ type Result struct {
 	Detected map[schema.GroupKind]bool
 	// Skipped are the definitions that were not expanded, sorted.
 	Skipped []Skipped
+	// Makers are the definitions that were expanded completely, and those that the commit suspends.
+	Makers map[manifests.ID]manifests.Maker
 	// Empty are the definitions that were expanded to no object, sorted. It is set only with Options.Everything.
 	Empty []manifests.Object
 	// Elsewhere are the other clusters that Applications deploy to, sorted.
@@ -178,6 +182,8 @@ type Result struct {
 	// OnlyCached has a sentence for each other repository that only the cache could serve. It is set
 	// only with RemoteOptions.Confirm.
 	OnlyCached []string
+	// Logins are those of Flux and Argo CD that the expansion has not used itself, and that can be tried from here.
+	Logins []Login
 	// Confidential contains the values of the Secrets in the manifests, the bootstrap Secrets
 	// and encrypted files.
 	Confidential *redact.Texts
@@ -275,6 +281,7 @@ func Expand(ctx context.Context, snap *source.Snapshot, paths []string, o Option
 		result.Sources, result.OnlyCached, result.asked = elsewhere.Taken(), elsewhere.onlyCached, charts.asked
 		result.read, result.templated = readsOf(result, snap), charts.rendered.Load()
 	}
+	result.Logins = d.logins(result.Sources)
 	return result, nil
 }
 

@@ -52,6 +52,7 @@ func (d *driver) result(ctx context.Context, rendered *render.Result, charts []C
 		return nil, err
 	}
 	r := &Result{Objects: objects, Skipped: skipped, Digest: rendered.Digest, Charts: charts, Faults: d.faults, Unfinished: unfinished, Empty: d.empty()}
+	r.Makers = d.makers()
 	confine(units, r.Objects)
 	d.bootstrapped(units, r.Objects)
 	for _, p := range units {

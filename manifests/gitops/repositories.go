@@ -148,6 +148,7 @@ func (r *argoRenderer) sameRevision(revision string) bool {
 
 // credential is the content of a Secret of Argo CD for a repository.
 type credential struct {
+	secret manifests.ID
 	url    string
 	prefix bool
 	data   map[string]string
@@ -164,26 +165,36 @@ func credentialsOf(objects []manifests.Object) []credential {
 		}
 		data := secretData(o)
 		if data["url"] != "" {
-			all = append(all, credential{url: data["url"], prefix: kind == "repo-creds", data: data})
+			all = append(all, credential{secret: o.ID(), url: data["url"], prefix: kind == "repo-creds", data: data})
 		}
 	}
 	return all
 }
 
-// credentialFor returns the credentials of the repository itself, else those with the longest
-// matching prefix. As in Argo CD, a prefix may end anywhere after the host.
 func (r *argoRenderer) credentialFor(address string) map[string]string {
-	var best credential
-	for _, c := range r.credentials {
+	return bestCredential(r.credentials, address).data
+}
+
+// covers reports whether a Secret is for an address. As in Argo CD, a prefix may end anywhere after the host.
+func (c credential) covers(address string) bool {
+	if c.prefix {
+		return sameServer(c.url, address) && strings.HasPrefix(address, c.url)
+	}
+	return sameServer(c.url, address) && flux.CanonicalURL(c.url) == flux.CanonicalURL(address)
+}
+
+// bestCredential returns the credentials of the repository itself, else those with the longest matching prefix.
+func bestCredential(all []credential, address string) (best credential) {
+	for _, c := range all {
 		switch {
-		case !sameServer(c.url, address):
-		case !c.prefix && flux.CanonicalURL(c.url) == flux.CanonicalURL(address) && (c.data["username"] != "" || c.data["sshPrivateKey"] != ""):
-			return c.data
-		case c.prefix && strings.HasPrefix(address, c.url) && len(c.url) > len(best.url):
+		case !c.covers(address):
+		case !c.prefix && (c.data["username"] != "" || c.data["sshPrivateKey"] != ""):
+			return c
+		case c.prefix && len(c.url) > len(best.url):
 			best = c
 		}
 	}
-	return best.data
+	return best
 }
 
 // These ConfigMaps contain the host keys and CAs that Argo CD trusts.

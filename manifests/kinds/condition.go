@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 // maxCost limits one evaluation, as cel-go counts it. A typical condition costs less than 100. There is no
@@ -120,14 +121,34 @@ func (c Condition) evaluate(variables map[string]any) (bool, error) {
 	return holds, nil
 }
 
-// MetadataCondition is a CEL expression with the variables name, labels and annotations. It has no others,
+// MetadataCondition is a CEL expression with the variables name, generation, labels and annotations. It has no others,
 // because a verification reads only the metadata of most objects, so that !has(spec.a) would always hold.
 type MetadataCondition struct{ condition Condition }
 
 var metadataEnvironment = sync.OnceValues(func() (*cel.Env, error) {
 	texts := cel.MapType(cel.StringType, cel.StringType)
-	return cel.NewEnv(cel.OptionalTypes(), cel.Variable("name", cel.StringType), cel.Variable("labels", texts), cel.Variable("annotations", texts))
+	return cel.NewEnv(cel.OptionalTypes(), cel.Variable("name", cel.StringType), cel.Variable("generation", cel.IntType),
+		cel.Variable("labels", texts), cel.Variable("annotations", texts))
 })
+
+// Metadata is what a verification knows about every live object.
+type Metadata struct {
+	ID                  manifests.ID
+	Generation          int64
+	Labels, Annotations map[string]string
+	// Managers are the field managers that wrote the object.
+	Managers []string
+}
+
+// allows reports whether the condition is absent or holds.
+func (c MetadataCondition) allows(m Metadata) bool {
+	if !c.condition.given() {
+		return true
+	}
+	variables := map[string]any{"name": m.ID.Name, "generation": m.Generation, "labels": m.Labels, "annotations": m.Annotations}
+	holds, _ := c.condition.evaluate(variables)
+	return holds
+}
 
 // UnmarshalJSON reads the expression.
 func (c *MetadataCondition) UnmarshalJSON(raw []byte) error {

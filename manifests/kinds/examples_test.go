@@ -109,7 +109,11 @@ var answers = map[string]func(o manifests.Object, want string) string{
 				why += fmt.Sprintf(", if %s exists", id)
 				return true
 			}
-			if d.Applies(o.ID(), o.GetLabels(), o.GetAnnotations(), exists) {
+			m := kinds.Metadata{ID: o.ID(), Generation: o.GetGeneration(), Labels: o.GetLabels(), Annotations: o.GetAnnotations()}
+			for _, entry := range o.GetManagedFields() {
+				m.Managers = append(m.Managers, entry.Manager)
+			}
+			if d.Applies(m, exists) {
 				return []string{why}
 			}
 			return nil

@@ -140,6 +140,10 @@ type Facts struct {
 	Record string `json:"record"`
 	// Derived are the cases in which that is true for only some objects of a kind.
 	Derived []Derivation `json:"derived"`
+	// OwnFields are not manual changes.
+	OwnFields []OwnFields `json:"ownFields"`
+	// RewritesEmpty is set if the controller adds or drops empty fields of the spec.
+	RewritesEmpty *Rewrite `json:"rewritesEmpty"`
 	// Transient objects are reports about others. A verification does not read them.
 	Transient bool `json:"transient"`
 	// ScaleTarget is the path of the reference to a workload whose replicas an object controls.

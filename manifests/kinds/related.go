@@ -114,29 +114,64 @@ type Derivation struct {
 	When MetadataCondition `json:"when"`
 	// From is an object that must exist. It cannot have a condition of its own.
 	From *Related `json:"from"`
-	// UnlessEdited is true if the case does not apply after a user wrote the object by hand.
+	// By are field managers. One of them must have written the object.
+	By []string `json:"by"`
+	// UnlessEdited is true if the case does not apply after a user wrote the object by hand. The managers in By are no users.
 	UnlessEdited bool `json:"unlessEdited"`
 	// Why is the reason that reports give.
 	Why string `json:"why"`
 }
 
 // Applies reports whether the case applies to an object. exists tells which objects the cluster has.
-func (d Derivation) Applies(id manifests.ID, labels, annotations map[string]string, exists func(manifests.ID) bool) bool {
+func (d Derivation) Applies(m Metadata, exists func(manifests.ID) bool) bool {
+	if len(d.By) > 0 && !slices.ContainsFunc(d.By, func(manager string) bool { return slices.Contains(m.Managers, manager) }) {
+		return false
+	}
 	if d.From != nil {
 		u := &unstructured.Unstructured{}
-		u.SetNamespace(id.Namespace)
-		u.SetName(id.Name)
-		u.SetLabels(labels)
-		u.SetAnnotations(annotations)
-		if !slices.ContainsFunc(d.From.ids(u.Object, id.Namespace, false), exists) {
+		u.SetNamespace(m.ID.Namespace)
+		u.SetName(m.ID.Name)
+		u.SetLabels(m.Labels)
+		u.SetAnnotations(m.Annotations)
+		if !slices.ContainsFunc(d.From.ids(u.Object, m.ID.Namespace, false), exists) {
 			return false
 		}
 	}
-	if !d.When.condition.given() {
-		return true
+	return d.When.allows(m)
+}
+
+// OwnFields are fields that a product fills in by itself, or that only ask it to act once. They are never manual changes,
+// also if a user or the product's API server wrote them.
+type OwnFields struct {
+	// Of is the name of the object; empty for all objects of the kind.
+	Of string `json:"of"`
+	// In is the path of the map that has the Keys; empty for the object itself.
+	In   Path     `json:"in"`
+	Keys []string `json:"keys"`
+}
+
+// OwnPaths returns the OwnFields of an object.
+func OwnPaths(id manifests.ID) (paths [][]string) {
+	for _, own := range Of(id.GroupKind()).OwnFields {
+		if own.Of != "" && own.Of != id.Name {
+			continue
+		}
+		var parent []string
+		if own.In != "" {
+			parent = own.In.Fields()
+		}
+		for _, key := range own.Keys {
+			paths = append(paths, append(slices.Clone(parent), key))
+		}
 	}
-	holds, _ := d.When.condition.evaluate(map[string]any{"name": id.Name, "labels": labels, "annotations": annotations})
-	return holds
+	return paths
+}
+
+// Rewrite describes a controller that writes the spec back, with empty fields added or dropped. An empty field then
+// equals a missing one.
+type Rewrite struct {
+	// Except are the names of the fields that mean something even if they are empty or false.
+	Except []string `json:"except"`
 }
 
 // Definition describes a kind whose CRD a controller generates from an object.

@@ -155,7 +155,7 @@ func entriesOf(products []*Product) []*Entry {
 }
 
 // Of returns the facts about a kind; empty ones if it is unknown. Each fact comes from the first entry that
-// matches and has it, and Creates, Needs, Derived and Mistakes from all of them. Callers must not change the result.
+// matches and has it, and Creates, Needs, Derived, OwnFields and Mistakes from all of them. Callers must not change the result.
 func Of(gk schema.GroupKind) *Facts {
 	t := current()
 	cached, _ := t.facts.Get(gk)
@@ -177,6 +177,7 @@ func (e *Entry) matches(gk schema.GroupKind) bool { return e.Match.Match(gk) && 
 func (f *Facts) add(more Facts) {
 	f.Creates, f.Needs = append(f.Creates, more.Creates...), append(f.Needs, more.Needs...)
 	f.Derived, f.Mistakes = append(f.Derived, more.Derived...), append(f.Mistakes, more.Mistakes...)
+	f.OwnFields = append(f.OwnFields, more.OwnFields...)
 	to, from := reflect.ValueOf(f).Elem(), reflect.ValueOf(more)
 	for i := range to.NumField() {
 		if to.Field(i).IsZero() {

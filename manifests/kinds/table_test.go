@@ -76,7 +76,7 @@ func TestFailedConditionsAreNotGoodNews(t *testing.T) {
 	if ids := facts.Creates[0].IDs(nil, "shop"); len(ids) != 0 {
 		t.Errorf("it creates %v, want nothing", ids)
 	}
-	if facts.Derived[0].Applies(manifests.ID{Name: "a"}, nil, nil, nil) {
+	if facts.Derived[0].Applies(Metadata{ID: manifests.ID{Name: "a"}}, nil) {
 		t.Error("it is derived")
 	}
 }

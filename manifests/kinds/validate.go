@@ -94,7 +94,7 @@ func (e *Entry) validate() error {
 	}
 	return cmp.Or(e.Match.validate(), e.Except.validate(), validGlobs(globs), e.Health.validate(), e.Drill.validate(), e.External.validate(),
 		validateAll("creates", e.Creates), validateAll("needs", e.Needs), validateAll("after", e.After),
-		validateAll("derived", e.Derived), validateAll("defines", e.Defines),
+		validateAll("derived", e.Derived), validateAll("ownFields", e.OwnFields), validateAll("defines", e.Defines),
 		validateAll("mistakes", e.Mistakes), e.Backup.validate())
 }
 
@@ -147,12 +147,21 @@ func (d Derivation) validate() error {
 	switch {
 	case d.Why == "":
 		return errors.New("why is required")
+	case d.From == nil && len(d.By) > 0:
+		return d.When.condition.validateOptional()
 	case d.From == nil:
 		return d.When.condition.validate()
 	case d.From.When.given():
 		return errors.New("from cannot have when; write the condition next to from")
 	}
 	return cmp.Or(d.When.condition.validateOptional(), d.From.validate())
+}
+
+func (o OwnFields) validate() error {
+	if len(o.Keys) == 0 {
+		return errors.New("keys is required")
+	}
+	return nil
 }
 
 func (d Definition) validate() error {

@@ -64,7 +64,7 @@ func (s *state) findProducts(in Input) *products {
 func (p *products) running(w *workload) {
 	for _, operator := range kinds.Controllers() {
 		if operator.Creates != nil && w.runs(operator) {
-			p.add(nil, w.id.Namespace, operator.Creates...)
+			p.add(w.raw, w.id.Namespace, operator.Creates...)
 		}
 	}
 }

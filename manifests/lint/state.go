@@ -117,6 +117,9 @@ func index(in Input) *state {
 		if o.Unstructured == nil || o.GetKind() == "" || o.GetName() == "" {
 			continue // rendering reports these objects
 		}
+		if o.Rules != nil && o.Rules.Write == manifests.WriteNever && o.Rules.Hook != nil {
+			continue // a new cluster has neither this hook nor what it creates
+		}
 		s.items = append(s.items, &item{
 			Object: o, id: o.ID(), gvk: o.GroupVersionKind(), raw: o.Unstructured.Object,
 			spec: nested.Map(o.Unstructured.Object, "spec"), annotations: o.GetAnnotations(), labels: o.GetLabels(),

@@ -38,6 +38,7 @@ type stray struct {
 	id                  manifests.ID
 	labels, annotations map[string]string
 	generateName        string
+	generation          int64
 	managers            []string
 	provisioner         string
 	// owned is true if it has owners, which do not explain it.
@@ -52,7 +53,8 @@ type stray struct {
 func (v *verifier) stray(r cluster.Resource, m *metav1.PartialObjectMetadata, whole *unstructured.Unstructured) {
 	s := stray{
 		id:     manifests.ID{Group: r.Group, Kind: r.Kind, Namespace: m.Namespace, Name: m.Name},
-		labels: m.Labels, annotations: m.Annotations, generateName: m.GenerateName, owned: len(m.OwnerReferences) > 0,
+		labels: m.Labels, annotations: m.Annotations, generateName: m.GenerateName, generation: m.Generation,
+		owned: len(m.OwnerReferences) > 0,
 	}
 	if whole != nil && controllers[r.Kind] == nil {
 		s.provisioner, s.subjects = nested.String(whole.Object, "provisioner"), nested.Maps(whole.Object, "subjects")
@@ -72,6 +74,9 @@ func (v *verifier) stray(r cluster.Resource, m *metav1.PartialObjectMetadata, wh
 	if v.ownersExplain(s, m.OwnerReferences) {
 		// These are most objects, and they can be classified without the others.
 		v.group(Derived, byOwner, s.id)
+		if isMaker(s.id) {
+			v.ownedMakers = append(v.ownedMakers, s.id)
+		}
 		v.listed(r, m, whole, Derived, byOwner)
 		return
 	}
@@ -107,6 +112,7 @@ func (v *verifier) group(class Class, reason string, id manifests.ID) {
 
 func metadataOf(u *unstructured.Unstructured) *metav1.PartialObjectMetadata {
 	m := headOf(u)
+	m.Generation = u.GetGeneration()
 	m.GenerateName, m.OwnerReferences, m.ManagedFields = u.GetGenerateName(), u.GetOwnerReferences(), u.GetManagedFields()
 	return m
 }
@@ -129,11 +135,14 @@ func (v *verifier) sortOut() {
 	for _, s := range v.strays {
 		known[s.id] = true
 	}
-	forgetExpanded(known, v.objects)
+	for _, id := range v.ownedMakers {
+		known[id] = true
+	}
 	v.addSubscribed(known)
+	makers := newMakers(v.Makers, known, v.strays)
 	installed := installationsOf(v.objects)
 	for _, s := range v.strays {
-		class, reason := v.classify(s, known)
+		class, reason := v.classify(s, makers)
 		if class == Extra && v.generated(s.id, s.generateName) {
 			class, reason = Expected, ofNameless
 		}
@@ -147,7 +156,8 @@ func (v *verifier) sortOut() {
 			reason = LeftAlone
 		}
 		if s.live != nil {
-			s.live.Class, s.live.Reason, s.live.byTool = class, reason, reason == keptByTool(s, known)
+			_, s.live.Maker, _ = makers.find(s)
+			s.live.Class, s.live.Reason, s.live.byTool = class, reason, strings.HasPrefix(reason, byMaker)
 		}
 		if class == Extra {
 			v.report.Extra = append(v.report.Extra, Finding{ID: s.id, Detail: reason + when(reason != LeftAlone, writtenBy(s))})
@@ -178,8 +188,9 @@ func ofUser(s stray) bool {
 
 // classify returns the class and reason of a stray. Where they rest on what the object says about
 // itself, the inventory has to agree.
-func (v *verifier) classify(s stray, known map[manifests.ID]bool) (Class, string) {
-	class, reason := classify(s, known, v.expected)
+func (v *verifier) classify(s stray, makers *makers) (Class, string) {
+	known := makers.known
+	class, reason := classify(s, makers, v.expected)
 	if class == Extra && s.owned {
 		class, reason = Derived, byOwner
 	}
@@ -250,9 +261,9 @@ func ofRefloat(s stray) bool {
 		(account || s.id.Group == rbacv1.GroupName && s.id.Namespace == "")
 }
 
-// classify returns the class and reason of an object that is neither rendered nor owned. known
-// contains all live and rendered objects.
-func classify(s stray, known, wanted map[manifests.ID]bool) (Class, string) {
+// classify returns the class and reason of an object that is neither rendered nor owned.
+func classify(s stray, makers *makers, wanted map[manifests.ID]bool) (Class, string) {
+	known := makers.known
 	switch {
 	case wanted[s.id] && !strings.HasPrefix(s.id.Name, manifests.HubAccountPrefix):
 		return Expected, addOn
@@ -267,6 +278,9 @@ func classify(s stray, known, wanted map[manifests.ID]bool) (Class, string) {
 	}
 	if reason := derivedFrom(s, known); reason != "" {
 		return Derived, reason
+	}
+	if class, reason := makers.explain(s); reason != "" {
+		return class, reason
 	}
 	if reason := ofSystem(s); reason != "" {
 		return System, reason

@@ -165,7 +165,7 @@ func TestClassifyCorpus(t *testing.T) {
 	wanted := map[manifests.ID]bool{id("Secret shop/bootstrap"): true}
 	var called, are, both float64
 	for _, s := range corpus {
-		got, reason := classify(s.stray, known, wanted)
+		got, reason := classify(s.stray, newMakers(nil, known, nil), wanted)
 		if got != s.want {
 			t.Errorf("%s: %s is %s (%s), want %s", s.name, s.stray.id, got, reason, s.want)
 		}
@@ -185,27 +185,6 @@ func TestClassifyCorpus(t *testing.T) {
 	t.Logf("%d situations: precision %.2f, recall %.2f", len(corpus), both/called, both/are)
 	if len(corpus) < 40 {
 		t.Errorf("only %d situations", len(corpus))
-	}
-}
-
-// A manual copy of an object keeps the labels of Flux. They explain the copy only if the
-// content of the Flux object is unknown.
-func TestCopiedFluxLabels(t *testing.T) {
-	labeled := func(kind, name string) *unstructured.Unstructured {
-		return &unstructured.Unstructured{Object: parse(t, `{"apiVersion":"v1","kind":"`+kind+`","metadata":{"namespace":"shop","name":"`+name+`",
-			"labels":{"`+flux+`/name":"apps","`+flux+`/namespace":"flux-system"}}}`)}
-	}
-	definition := manifests.Object{Unstructured: &unstructured.Unstructured{Object: parse(t,
-		`{"apiVersion":"`+flux+`/v1","kind":"Kustomization","metadata":{"namespace":"flux-system","name":"apps"}}`)}}
-	for want, objects := range map[Class][]manifests.Object{
-		Derived: {definition},
-		Extra:   {definition, {Unstructured: labeled("ConfigMap", "web")}},
-	} {
-		Classify([]*unstructured.Unstructured{labeled("Secret", "db-copy")}, objects, nil, Listing{Each: func(l Live) {
-			if l.Class != want {
-				t.Errorf("with %d rendered objects the copy is %s (%s), want %s", len(objects), l.Class, l.Reason, want)
-			}
-		}})
 	}
 }
 
@@ -237,7 +216,7 @@ func TestCRDsOfOperators(t *testing.T) {
 		"an unrelated group":               {"things.other.example", "manager", Extra},
 	} {
 		var got Class
-		Classify([]*unstructured.Unstructured{crd(test.crd, test.manager)}, rendered, nil, Listing{Each: func(l Live) { got = l.Class }})
+		Classify([]*unstructured.Unstructured{crd(test.crd, test.manager)}, rendered, Options{Listing: &Listing{Each: func(l Live) { got = l.Class }}})
 		if got != test.want {
 			t.Errorf("%s: %s is %q, want %s", name, test.crd, got, test.want)
 		}

@@ -18,6 +18,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
 // comparison compares a rendered object with the live one.
@@ -57,10 +58,8 @@ func (v *verifier) comparison(ctx context.Context, i int, live *unstructured.Uns
 	if err != nil {
 		return c, v.unprunable(ctx, c, err)
 	}
-	c.added, c.whole = setByHand(want, have, live.GetManagedFields(), c.ignored, c.used, v.most()), v.most() > maxDifferences
-	if c.whole {
-		c.added = append(c.added, setInArgoCD(want, have, live.GetManagedFields(), c.ignored)...)
-	}
+	notManual := slices.Concat(c.ignored, ownFields(o.ID()))
+	c.added, c.whole = setByHand(want, have, live.GetManagedFields(), notManual, c.used, v.most()), v.most() > maxDifferences
 	c.found = c.added
 	if rules, ok := o.Object["rules"]; ok && o.Object["aggregationRule"] != nil && !c.sameRules(rules) {
 		c.used.add(aggregated, []string{"rules"})
@@ -105,10 +104,15 @@ func (c *comparison) sameRules(rules any) bool {
 	return len(diff(rules, c.live.Object["rules"], nil)) == 0
 }
 
-// pruned returns both objects without the fields that rules of the repository ignore.
+// pruned returns both objects without the fields that rules of the repository ignore, and without the empty fields
+// that their controller rewrites.
 func (v *verifier) pruned(ctx context.Context, c *comparison, want map[string]any, used uses) (w, h map[string]any, err error) {
 	p := pruner{rules: ignoreRules(c.object), record: c.live.GetManagedFields(), jq: v.jq, used: used}
-	return p.prune(ctx, want, c.live.Object)
+	w, h, err = p.prune(ctx, want, c.live.Object)
+	if rewrite := kinds.Of(c.object.ID().GroupKind()).RewritesEmpty; rewrite != nil && err == nil {
+		w, h = withoutRewritten(w, h, rewrite.Except)
+	}
+	return w, h, err
 }
 
 // unprunable records that the object cannot be compared with the rules of the repository.

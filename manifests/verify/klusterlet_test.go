@@ -23,10 +23,10 @@ func TestAgentOfAHub(t *testing.T) {
 		{manifests.ID{Kind: "ConfigMap", Namespace: "shop", Name: "klusterlet"}, "operator", Extra},
 	} {
 		s := stray{id: c.id, managers: []string{c.manager}}
-		if got, _ := classify(s, nil, map[manifests.ID]bool{Klusterlet(): true}); got != c.want {
+		if got, _ := classify(s, newMakers(nil, nil, nil), map[manifests.ID]bool{Klusterlet(): true}); got != c.want {
 			t.Errorf("%s: %s, want %s", c.id, got, c.want)
 		}
-		if got, _ := classify(s, nil, nil); got != Extra {
+		if got, _ := classify(s, newMakers(nil, nil, nil), nil); got != Extra {
 			t.Errorf("%s without a hub: %s", c.id, got)
 		}
 	}

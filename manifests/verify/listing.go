@@ -34,7 +34,9 @@ type Live struct {
 	Deleting bool
 	Class    Class
 	// Reason explains the class.
-	Reason              string
+	Reason string
+	// Maker is what the commit says about the Flux or Argo CD object that applied the object.
+	Maker               manifests.Maker
 	Labels, Annotations map[string]string
 	Owners              []metav1.OwnerReference
 	// Categories are the categories of the kind in the API server's discovery.
@@ -75,13 +77,17 @@ const maxManualFields = 50
 // ManualFields returns the fields that users own according to managedFields, without values.
 func (l Live) ManualFields() []ManualField {
 	var out []ManualField
+	own := append(ownFields(l.ID), ignore{path: []string{"status"}})
 	for _, m := range l.manualManagers {
 		fields, ok := fieldsOf(m)
 		if !ok {
 			continue
 		}
 		eachLeaf(nil, fields, func(path []string) bool {
-			out = append(out, ManualField{Path: pathOf(path), By: writerOf(m)})
+			// The record of a map stays when its last key is removed.
+			if !slices.ContainsFunc(own, func(f ignore) bool { return difference{path: f.path}.overlaps(difference{path: path}) }) {
+				out = append(out, ManualField{Path: pathOf(path), By: writerOf(m)})
+			}
 			return len(out) < maxManualFields
 		})
 	}
@@ -175,11 +181,11 @@ func (v *verifier) tellListing() {
 }
 
 // Classify classifies live objects that the caller has read. It does not compare rendered
-// objects.
-func Classify(live []*unstructured.Unstructured, objects []manifests.Object, expected []manifests.ID, listing Listing) {
-	v := newVerifier(objects, Options{Expected: expected, Listing: &listing}, nil)
-	for i, o := range objects {
-		v.index[o.ID()] = i
+// objects, and uses only Expected, Makers and Listing of the options.
+func Classify(live []*unstructured.Unstructured, objects []manifests.Object, o Options) {
+	v := newVerifier(objects, o, nil)
+	for i, object := range objects {
+		v.index[object.ID()] = i
 	}
 	for _, u := range live {
 		gvk := u.GroupVersionKind()

@@ -1,7 +1,6 @@
 package verify
 
 import (
-	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -9,14 +8,17 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	utiljson "k8s.io/apimachinery/pkg/util/json"
+
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
 // manualManagers are the field managers of tools for manual changes. Applying the repository does not
 // reset fields that are not rendered, for example a manual replica count.
-var manualManagers = []string{"kubectl", "k9s", "Mozilla", "node-fetch", "dashboard", "oc", "curl"}
+var manualManagers = []string{"kubectl", "k9s", "Mozilla", "node-fetch", "dashboard", "oc", "curl", "argocd-server"}
 
 // ByHand reports whether a field manager belongs to a tool for manual changes. Web consoles
-// write as the browser or as its library.
+// write as the browser or as its library. The web UI, CLI and API of Argo CD write as argocd-server.
 func ByHand(manager string) bool {
 	for _, h := range manualManagers {
 		if manager == h || manager == h+".exe" || strings.HasPrefix(manager, h+"-") {
@@ -69,35 +71,12 @@ func stepInSent(key string, sent, live any) (any, bool) {
 	return live, true
 }
 
-// argoServer is the field manager for changes in the web UI and CLI of Argo CD.
-const argoServer = "argocd-server"
-
-// keysOfArgoServer are keys that Argo CD creates itself in every new cluster.
-var keysOfArgoServer = []string{"admin.password", "admin.passwordMtime", "server.secretkey", "tls.crt", "tls.key"}
-
-// setInArgoCD returns the keys that users added to a rendered ConfigMap or Secret through Argo
-// CD, such as passwords, tokens and certificates. For other programs, it is unknown which keys
-// they recreate themselves.
-func setInArgoCD(desired, live map[string]any, record []metav1.ManagedFieldsEntry, ignored ignores) []difference {
-	want, _ := desired["data"].(map[string]any)
-	have, _ := live["data"].(map[string]any)
-	var found []difference
-	for _, m := range record {
-		fields, ok := fieldsOf(m)
-		if m.Manager != argoServer || !ok {
-			continue
-		}
-		set, _ := fields["f:data"].(map[string]any)
-		for _, field := range slices.Sorted(maps.Keys(set)) {
-			key := strings.TrimPrefix(field, "f:")
-			at := []string{"data", key}
-			_, rendered := want[key]
-			if value, exists := have[key]; exists && !rendered && !slices.Contains(keysOfArgoServer, key) && ignored.match(at) == nil {
-				found = append(found, (&hand{manager: m}).difference(at, value))
-			}
-		}
+// ownFields returns the fields of an object that are no manual changes, under any field manager.
+func ownFields(id manifests.ID) (own ignores) {
+	for _, path := range kinds.OwnPaths(id) {
+		own = append(own, ignore{path: path})
 	}
-	return found
+	return own
 }
 
 type hand struct {
@@ -120,8 +99,8 @@ func (h *hand) walk(path []string, fields map[string]any, desired, live, sent an
 		}
 		deeper, _ := below.(map[string]any)
 		want, rendered := step(key, desired, true)
-		if !rendered && key == "f:annotations" {
-			want, rendered = map[string]any{}, true // check each annotation
+		if !rendered && (key == "f:annotations" || key == "f:data" && len(path) == 0) {
+			want, rendered = map[string]any{}, true // check each key
 		}
 		if rule := h.ignored.match(at); rule != nil {
 			if !rendered {

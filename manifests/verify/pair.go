@@ -24,9 +24,10 @@ type Side struct {
 	// Objects are the rendered objects of the cluster, if they are known. They are always compared,
 	// and their rules allow differences.
 	Objects []manifests.Object
-	// Simulated, Expected, Inventory and Confidential are as in Options.
+	// Simulated, Expected, Makers, Inventory and Confidential are as in Options.
 	Simulated    bool
 	Expected     []manifests.ID
+	Makers       map[manifests.ID]manifests.Maker
 	Inventory    *Inventory
 	Confidential *redact.Texts
 }

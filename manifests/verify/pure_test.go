@@ -161,7 +161,8 @@ func TestSetInArgoCD(t *testing.T) {
 	} {
 		u := managedBy(t, live, test.manager, all)
 		var got []string
-		for _, d := range setInArgoCD(parse(t, test.desired), u.Object, u.GetManagedFields(), test.ignored) {
+		ignored := slices.Concat(test.ignored, ownFields(id("Secret argocd/argocd-secret")))
+		for _, d := range setByHand(parse(t, test.desired), u.Object, u.GetManagedFields(), ignored, nil, maxDifferences) {
 			got = append(got, d.path[1])
 		}
 		if !slices.Equal(got, test.want) {

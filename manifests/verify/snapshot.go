@@ -34,6 +34,7 @@ func newSnapshot(side Side, client *cluster.Client) *snapshot {
 	s := &snapshot{name: side.Name, resources: map[schema.GroupKind]cluster.Resource{}, records: map[manifests.ID][]metav1.ManagedFieldsEntry{}}
 	listing := &Listing{Whole: func(schema.GroupKind, []string) bool { return true }, Keep: s.keeps}
 	o := Options{Simulated: side.Simulated, Expected: side.Expected, Inventory: side.Inventory, Confidential: side.Confidential, Listing: listing}
+	o.Makers = side.Makers
 	s.verifier = newVerifier(side.Objects, o.withDefaults(), client)
 	return s
 }

@@ -54,6 +54,8 @@ type verifier struct {
 	strays []stray
 	live   map[manifests.ID]*Live
 	report Report
+	// ownedMakers are the Flux and Argo CD objects that their owners create again.
+	ownedMakers []manifests.ID
 }
 
 func newVerifier(objects []manifests.Object, o Options, client *cluster.Client) *verifier {

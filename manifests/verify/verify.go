@@ -42,6 +42,9 @@ type Options struct {
 	// Expected lists objects that are not in the repository but belong to the cluster, for
 	// example bootstrap Secrets.
 	Expected []manifests.ID
+	// Makers are the Flux and Argo CD objects that will apply nothing besides the rendered objects. The marks of any
+	// other one explain an object, if that one exists.
+	Makers map[manifests.ID]manifests.Maker
 	// Inventory is that of an earlier report about the new cluster. Without one, the objects of
 	// Kubernetes are recognized by their names, labels and field managers.
 	Inventory *Inventory

@@ -76,6 +76,8 @@ type Rendered struct {
 	State []manifests.Object
 	// Units group the objects of State. Each unit comes after those that it waits for.
 	Units []manifests.Unit
+	// Makers is as in gitops.Result. A drill or a run that suspends definitions does not change it.
+	Makers map[manifests.ID]manifests.Maker
 	// Charts are the charts that were fetched.
 	Charts []gitops.ChartPin
 	// Frozen are releases that would render differently the next time.
@@ -84,6 +86,8 @@ type Rendered struct {
 	Sources []gitops.SourcePin
 	// OnlyCached describes the other repositories that only the cache could serve, with Confirm.
 	OnlyCached []string
+	// Logins is as in gitops.Result. It is empty for a recovery point, which has to work without Git.
+	Logins []gitops.Login
 	// Waves is the number of waves in which State is applied.
 	Waves int
 	// Cluster and Live are the same as in ClusterPath.

@@ -29,7 +29,7 @@ func (e *engine) Loss(ctx context.Context, rendered *Rendered, target Target, se
 	settings.Rules.Simulated = target.Simulated
 	p, err := loss.Inspect(ctx, rendered.State, loss.Options{
 		Config: cmp.Or(target.Reads, target.Config), Ask: target.Config, Expected: settings.Expected, Clock: e.Clock, Log: e.Log, Rules: settings.Rules,
-		Inventory: settings.Inventory, Confidential: rendered.Confidential,
+		Inventory: settings.Inventory, Confidential: rendered.Confidential, Makers: rendered.Makers,
 	})
 	if err != nil {
 		return nil, err

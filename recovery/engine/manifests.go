@@ -155,7 +155,10 @@ func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request 
 		Cluster: made, Live: cluster.Live, Directories: directories, State: state.Objects, Units: state.Units, Charts: state.Charts, Frozen: state.Frozen, Sources: state.Sources,
 		Waves: graph.waves, BootstrapSecretNamespaces: request.BootstrapSecretNamespaces, KnownKinds: request.KnownKinds,
 		Warnings: append(append(snapshot.Warnings, state.Warnings...), graph.warnings...), Drilled: drilled, Confidential: state.Confidential, expanded: expanded, pool: e.pool,
-		OnlyCached: state.OnlyCached, Stuck: graph.stuck, Suspended: suspended,
+		OnlyCached: state.OnlyCached, Stuck: graph.stuck, Suspended: suspended, Makers: expanded.Makers,
+	}
+	if request.Replay == nil {
+		r.Logins = expanded.Logins
 	}
 	fromMirror := len(src.Mirrors) > 0 && snapshot.From != snapshot.URL
 	r.forDrill, r.fromCopy = request.Drill != nil, request.Replay != nil || fromMirror

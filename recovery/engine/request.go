@@ -101,7 +101,7 @@ func RequestFor(plan v1alpha1.RecoveryPlanSpec, namespace, cluster, commit strin
 	}
 	request.KnownKinds = openshift.Complete(request.KnownKinds)
 	if a := plan.ArgoCD; a != nil {
-		request.ArgoCD.Namespace = a.Namespace
+		request.ArgoCD.Namespace, request.ArgoCD.Sync = a.Namespace, a.Sync
 		for _, c := range a.Clusters {
 			request.ArgoCD.Clusters = append(request.ArgoCD.Clusters, argocd.ClusterName(c))
 		}

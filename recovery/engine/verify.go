@@ -62,7 +62,8 @@ func (e *engine) Verify(ctx context.Context, rendered *Rendered, target Target, 
 		Config: cmp.Or(target.Reads, target.Config), Ask: target.Config, Simulated: target.Simulated, Partial: e.Partial, Log: e.Log, Clock: e.Clock,
 		Thorough: settings.Thorough, AllChanges: settings.AllChanges, StableFor: settings.StableFor,
 		Expected: settings.Expected, Inventory: settings.Inventory, Confidential: rendered.Confidential, Unproven: unproven.Objects,
-		Tell: func(w verify.Wait) { tell(ApplyProgress{Waiting: w.For, Since: w.Since, Until: w.Until}) },
+		Makers: rendered.Makers,
+		Tell:   func(w verify.Wait) { tell(ApplyProgress{Waiting: w.For, Since: w.Since, Until: w.Until}) },
 	})
 	if err != nil {
 		return nil, err

@@ -167,6 +167,17 @@ spec:
                     maxLength: 63
                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                     type: string
+                  sync:
+                    description: |-
+                      Sync names Applications without automated sync whose Jobs and hooks a run applies. A name can
+                      contain * and ?. Refloat leaves out the Jobs and hooks of other such Applications.
+                    items:
+                      maxLength: 253
+                      pattern: ^[-a-z0-9.*?]+$
+                      type: string
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
                 type: object
               bootstrapSecrets:
                 description: |-

@@ -238,6 +238,7 @@ func (s *set) rollingSync() {
 			continue
 		}
 		steps[at] = append(steps[at], app)
+		app.Object["operation"] = map[string]any{"sync": map[string]any{}} // the controller starts the sync in this way
 	}
 	if unmatched > 0 {
 		s.warn("%d of its Applications match no step of the rolling sync, so Argo CD will not sync them automatically", unmatched)

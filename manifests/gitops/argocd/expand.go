@@ -24,6 +24,8 @@ type Options struct {
 	// Clusters are the names and API servers of the rebuilt cluster. If empty, it is the cluster
 	// that Argo CD runs on.
 	Clusters []ClusterName
+	// Sync has patterns for the names of Applications without automated sync that count as synced by a user.
+	Sync []string
 	// Scope reports whether a kind is namespaced. Unknown kinds count as namespaced. nil means the
 	// built-in kinds.
 	Scope  Scope
@@ -195,6 +197,8 @@ type expansion struct {
 	objects   []manifests.Object
 	revisions []string
 	warnings  []string
+	// leftToUser is true if a Job or hook waits for a manual sync.
+	leftToUser bool
 }
 
 func (x *expansion) warn(format string, args ...any) {
@@ -215,9 +219,6 @@ func (x *expansion) render(ctx context.Context) error {
 	x.checkProject()
 	for _, field := range unknownFields(x.object) {
 		x.warn("%s is not supported and is ignored", cut(field))
-	}
-	if !x.app.Spec.SyncPolicy.automatic() {
-		x.warn("is not synced automatically: Refloat applies it now, but later changes need a manual sync")
 	}
 	if err := x.sources(ctx); err != nil {
 		return err

@@ -68,6 +68,7 @@ func (x *expansion) finish() error {
 		}
 		o.Rules = rules
 		x.track(*o)
+		x.leaveToUser(*o)
 		NameHook(*o, rules, cmp.Or(x.revisions...))
 		if o.GetName() == "" && rules.Write != manifests.WriteNever {
 			return fmt.Errorf("%s at %s has no name: only hooks can use generateName", o.GetKind(), o.Origin)
@@ -83,6 +84,7 @@ func (x *expansion) finish() error {
 	}
 	advance(x.objects)
 	x.checkObjects()
+	x.warnOfManualSync()
 	return nil
 }
 

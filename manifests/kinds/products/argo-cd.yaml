@@ -14,7 +14,42 @@ controllers:
   - images: [argocd]
     creates:
       - {kind: Secret, names: [argocd-initial-admin-secret]}
+      # The manifests of Argo CD run this command in an init container, and its chart in a Job.
+      - kind: Secret
+        names: [argocd-redis]
+        when: >-
+          (spec.template.spec.containers + spec.template.spec.?initContainers.orValue([])).exists(c,
+          'redis-initial-password' in c.?command.orValue([]) + c.?args.orValue([]))
 kinds:
+  - match: [Secret]
+    derived:
+      - {when: name == 'argocd-initial-admin-secret', by: [argocd-server], unlessEdited: true, why: the initial password of Argo CD}
+      - {when: name == 'argocd-redis', by: [argocd], unlessEdited: true, why: the password that Argo CD generates for Redis}
+    ownFields:
+      - {of: argocd-secret, in: data, keys: [admin.password, admin.passwordMtime, server.secretkey, tls.crt, tls.key]}
+  # argocd-server creates this project and also writes the changes of users, so only the generation tells them apart.
+  - match: [AppProject.argoproj.io]
+    derived:
+      - when: name == 'default' && generation == 1 && size(labels) + size(annotations) == 0
+        by: [argocd-server, argocd]
+        unlessEdited: true
+        why: the default project of Argo CD
+  # A hook with generateName leaves one more object in each sync, and Argo CD never prunes hooks.
+  - match: [Job.batch, Pod, Workflow.argoproj.io]
+    derived:
+      - when: "'argocd.argoproj.io/hook' in annotations || 'helm.sh/hook' in annotations"
+        by: [argocd-controller]
+        why: a hook of an earlier sync
+  - match: [Application.argoproj.io]
+    ownFields:
+      - keys: [operation]
+      - {in: metadata.annotations, keys: [argocd.argoproj.io/refresh, argocd.argoproj.io/hydrate]}
+  - match: [ApplicationSet.argoproj.io]
+    ownFields:
+      - {in: metadata.annotations, keys: [argocd.argoproj.io/application-set-refresh]}
+  - match: [Application.argoproj.io, ApplicationSet.argoproj.io, AppProject.argoproj.io]
+    rewritesEmpty:
+      except: [automated, enabled, clusters, plugin, managedNamespaceMetadata, orphanedResources, revisionHistoryLimit]
   - match: [Application.argoproj.io]
     suspend: {metadata: {annotations: {argocd.argoproj.io/skip-reconcile: "true"}}}
     drill:
@@ -57,6 +92,18 @@ kinds:
       why: it would write to the Git repository
   - match: [AppProject.argoproj.io]
     harmless: true
+---
+object: {apiVersion: v1, kind: Secret, metadata: {name: argocd-redis, managedFields: [{manager: argocd}]}}
+want:
+  derived: the password that Argo CD generates for Redis
+---
+object: {apiVersion: argoproj.io/v1alpha1, kind: AppProject, metadata: {name: default, generation: 1, managedFields: [{manager: argocd-server}]}}
+want:
+  derived: the default project of Argo CD
+---
+object: {apiVersion: argoproj.io/v1alpha1, kind: AppProject, metadata: {name: default, generation: 2, managedFields: [{manager: argocd-server}]}}
+want:
+  derived: ""
 ---
 image: quay.io/argoprojlabs/argocd-image-updater
 want:

@@ -15,6 +15,16 @@ controllers:
     handles: ["*.source.toolkit.fluxcd.io"]
     required: true
 kinds:
+  - match: [HelmChart.source.toolkit.fluxcd.io]
+    derived:
+      - {by: [helm-controller], why: the chart of a HelmRelease}
+  # Upgrades and tests run hooks that an installation does not have, and Helm never prunes them. These kinds hold no data.
+  - match: [Job.batch, Pod, ConfigMap, ServiceAccount, "*.rbac.authorization.k8s.io"]
+    derived:
+      - {when: "'helm.sh/hook' in annotations", by: [helm-controller], why: a hook of an upgrade or a test}
+  - match: ["*.*.toolkit.fluxcd.io"]
+    ownFields:
+      - {in: metadata.annotations, keys: [reconcile.fluxcd.io/requestedAt, reconcile.fluxcd.io/forceAt, reconcile.fluxcd.io/resetAt]}
   - match:
       - Kustomization.kustomize.toolkit.fluxcd.io
       - HelmRelease.helm.toolkit.fluxcd.io
@@ -71,3 +81,7 @@ kinds:
 object: {apiVersion: kustomize.toolkit.fluxcd.io/v1, kind: Kustomization}
 want:
   drill: is suspended
+---
+object: {apiVersion: source.toolkit.fluxcd.io/v1, kind: HelmChart, metadata: {managedFields: [{manager: helm-controller}]}}
+want:
+  derived: the chart of a HelmRelease

@@ -60,7 +60,9 @@ func TestKeptButNotFoundAgain(t *testing.T) {
 				live = append(live, u)
 			}
 		}
-		verify.Classify(live, c.Manifests, nil, verify.Listing{Whole: func(schema.GroupKind, []string) bool { return true }, Each: func(l verify.Live) { c.Live = append(c.Live, l) }})
+		verify.Classify(live, c.Manifests, verify.Options{Listing: &verify.Listing{
+			Whole: func(schema.GroupKind, []string) bool { return true }, Each: func(l verify.Live) { c.Live = append(c.Live, l) },
+		}})
 		if lost := loss.Judge(c, loss.Rules{}).Lost; test.want == "" && len(lost) > 0 || test.want != "" && (len(lost) != 1 || !strings.Contains(lost[0].Reason, test.want)) {
 			t.Errorf("%s: lost %+v, want %q", name, lost, test.want)
 		}

@@ -245,9 +245,9 @@ func idOf(u *unstructured.Unstructured) manifests.ID { return manifests.IDOf(u) 
 func contents(live []*unstructured.Unstructured) loss.Contents {
 	c := loss.Contents{ClusterID: "cluster", Managers: []string{"refloat", "kustomize-controller"}}
 	expected := []manifests.ID{{Kind: "Secret", Namespace: "shop", Name: "bootstrap"}, {Kind: "Secret", Namespace: "shop", Name: "bootstrap-2"}}
-	verify.Classify(live, rendered(), expected, verify.Listing{
+	verify.Classify(live, rendered(), verify.Options{Expected: expected, Listing: &verify.Listing{
 		Whole: func(schema.GroupKind, []string) bool { return true }, Each: func(l verify.Live) { c.Live = append(c.Live, l) },
-	})
+	}})
 	return c
 }
 

@@ -22,8 +22,9 @@ type Options struct {
 	// Expected lists objects that are not in the repository but that a run creates, for example
 	// bootstrap Secrets.
 	Expected []manifests.ID
-	// Inventory is as in verify.Options.
+	// Inventory and Makers are as in verify.Options.
 	Inventory *verify.Inventory
+	Makers    map[manifests.ID]manifests.Maker
 	// Confidential texts and values of Secrets do not appear in the preview. Nil means no
 	// texts.
 	Confidential *redact.Texts
@@ -44,6 +45,7 @@ func Inspect(ctx context.Context, objects []manifests.Object, o Options) (*Previ
 	c := Contents{Managers: managers(objects), Manifests: objects}
 	report, err := verify.Verify(ctx, objects, verify.Options{
 		Config: o.Config, Ask: o.Ask, Simulated: o.Simulated, Expected: o.Expected, Inventory: o.Inventory, Confidential: o.Confidential, Clock: o.Clock, Log: o.Log,
+		Makers:  o.Makers,
 		Listing: &verify.Listing{Whole: whole, Keep: needed, Each: func(l verify.Live) { c.Live = append(c.Live, l) }},
 	})
 	if err != nil {

@@ -178,14 +178,15 @@ func (j *judge) extraClass(l *verify.Live) (Class, string) {
 	if ofHub(l) {
 		return InGit, "it is the account of a hub that was removed from the plan"
 	}
-	if l.Reason != verify.LeftAlone && j.takenOut(l) {
+	heldBack := l.Reason == verify.LeftAlone || l.Maker == manifests.Suspended
+	if !heldBack && j.takenOut(l) {
 		return InGit, "it was removed from the repository"
 	}
 	if class, reason := j.orDisposable(l, ""); class == Disposable {
 		return class, reason
 	}
 	reason := "it is not in the repository"
-	if l.Reason == verify.LeftAlone || l.Reason == verify.Altered {
+	if heldBack || l.Reason == verify.Altered {
 		reason = l.Reason
 	}
 	if len(l.Owners) > 0 {
@@ -226,14 +227,14 @@ func attachedByHand(l *verify.Live) bool {
 }
 
 // takenOut reports whether the object was only applied from the repository and is not in the
-// current commit. It was then removed on purpose.
+// current commit. It was then removed on purpose. Argo CD and Helm 3 apply on the client, which is recorded as an update.
 func (j *judge) takenOut(l *verify.Live) bool {
 	applied := false
 	for _, w := range l.Writers {
 		if !j.ours(w.Manager) && !w.Kubernetes() {
 			return false
 		}
-		applied = applied || slices.Contains(j.Managers, w.Manager) && w.Operation == "Apply"
+		applied = applied || slices.Contains(j.Managers, w.Manager) && (w.Operation == "Apply" || l.Maker == manifests.Expanded)
 	}
 	return applied
 }

@@ -104,6 +104,7 @@ var startChecks = []step{
 // share them, so both find the same blockers.
 var commitChecks = []step{
 	{checkEach, recoverability.CheckClusterAPI, (*evaluation).earlierFindings},
+	{checkEach, recoverability.CheckSources, (*evaluation).logins},
 	{imagesLimit, recoverability.CheckImages, (*evaluation).pullable},
 	{renderLimit, recoverability.CheckLint, (*evaluation).lint},
 	{checkEach, recoverability.CheckExpiry, (*evaluation).expiring},

@@ -1,0 +1,166 @@
+package gitops
+
+import (
+	"cmp"
+	"maps"
+	"net/url"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
+	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/render"
+	"github.com/refloat-dev/refloat/manifests/source"
+)
+
+// Login is how Flux or Argo CD will read a Git repository on the new cluster. It contains credentials.
+type Login struct {
+	// Reader is the first object that names the repository with these credentials.
+	Reader manifests.ID
+	// Secret has the credentials. It is zero if there are none.
+	Secret manifests.ID
+	URL    string
+	Auth   source.Auth
+}
+
+// OnHostOf reports whether the repository is on the same host as another one.
+func (l Login) OnHostOf(address string) bool { return hostOf(l.URL) == hostOf(address) }
+
+// mostLogins limits the requests of one check.
+const mostLogins = 16
+
+// These keys of a Secret ask for a way to log in that only the tool has.
+var (
+	foreignInFlux = []string{"githubAppPrivateKey", "tls.key"}
+	foreignInArgo = []string{"githubAppPrivateKey", "tlsClientCertKey", "gcpServiceAccountKey", "useAzureWorkloadIdentity", "proxy"}
+)
+
+// logins returns Result.Logins, those on the host of the rendered repository first.
+func (d *driver) logins(fetched []SourcePin) []Login {
+	if d.options.Screen != nil || d.options.Helm.Offline {
+		return nil
+	}
+	own := append([]string{d.argo.snapshot.URL}, d.options.Repository.URLs...)
+	var near, far []Login
+	seen := map[string]bool{}
+	for _, l := range slices.Concat(d.fluxLogins(), d.argoLogins()) {
+		key := l.Secret.String() + " " + l.URL
+		switch {
+		case seen[key], !d.worthTrying(l, fetched):
+		case slices.ContainsFunc(own, l.OnHostOf):
+			near = append(near, l)
+		case l.Secret.Name != "":
+			far = append(far, l)
+		}
+		seen[key] = true
+	}
+	all := slices.Concat(near, far)
+	return all[:min(len(all), mostLogins)]
+}
+
+// worthTrying reports whether a request from this machine tells something that the rendering has not.
+func (d *driver) worthTrying(l Login, fetched []SourcePin) bool {
+	if !reachableFromOutside(hostOf(l.URL)) {
+		return false
+	}
+	if d.argo.renderer.knows(flux.CanonicalURL(l.URL)) { // it was read with the credentials of the plan
+		return true
+	}
+	read := slices.ContainsFunc(fetched, func(p SourcePin) bool { return p.URL == flux.Redacted(l.URL) })
+	mirrored := slices.ContainsFunc(d.options.Helm.Mirrors, func(m Mirror) bool {
+		_, covered := below(asURL(l.URL), m.From)
+		return covered
+	})
+	return !read && !mirrored
+}
+
+// hostOf returns the host of a repository on another machine; empty for any other address.
+func hostOf(address string) string {
+	u, err := url.Parse(asURL(address))
+	if err != nil || !remoteAddress.MatchString(u.String()) {
+		return ""
+	}
+	return strings.TrimSuffix(strings.ToLower(u.Hostname()), ".")
+}
+
+// reachableFromOutside is false for the name of a Service. Here it could lead to another server, which must not get
+// the credentials.
+func reachableFromOutside(host string) bool {
+	return strings.ContainsAny(host, ".:") && !strings.Contains(host+".", ".svc.")
+}
+
+// active returns the objects of a kind that the tool on the new cluster will reconcile.
+func (d *driver) active(gk schema.GroupKind) []manifests.Object {
+	if !d.known(gk) && !d.operated(gk) {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(d.state.List(gk)), suspended)
+}
+
+// fluxLogins omits a GitRepository whose Secret is unknown. Lint reports it, unless a controller creates the Secret.
+func (d *driver) fluxLogins() (all []Login) {
+	for _, o := range d.active(schema.GroupKind{Group: "source.toolkit.fluxcd.io", Kind: "GitRepository"}) {
+		spec := nested.Map(o.Object, "spec")
+		if cmp.Or(nested.String(spec, "provider"), "generic") != "generic" || spec["proxySecretRef"] != nil {
+			continue
+		}
+		l := Login{Reader: o.ID(), URL: nested.String(spec, "url")}
+		if name := nested.String(spec, "secretRef", "name"); name != "" {
+			l.Secret = manifests.ID{Kind: "Secret", Namespace: o.GetNamespace(), Name: name}
+			secret, found := d.state.Get(l.Secret)
+			if !found || render.Sealed(secret.Object) || hasAny(secretData(secret), foreignInFlux) {
+				continue
+			}
+			data := map[string][]byte{}
+			for key, value := range secretData(secret) {
+				data[key] = []byte(value)
+			}
+			l.Auth = source.AuthFrom(data)
+		}
+		all = append(all, l)
+	}
+	return all
+}
+
+func (d *driver) argoLogins() (all []Login) {
+	for _, kind := range []string{argocd.KindApplication, argocd.KindApplicationSet} {
+		for _, o := range d.active(schema.GroupKind{Group: argocd.Group, Kind: kind}) {
+			named := map[string]*namedRepository{}
+			collectRepositories(o.Object["spec"], named, 0)
+			for _, key := range slices.Sorted(maps.Keys(named)) {
+				if l, ok := d.argo.login(o, named[key].url); ok {
+					all = append(all, l)
+				}
+			}
+		}
+	}
+	return all
+}
+
+// login returns how Argo CD reads a repository for a definition. It reports false if Refloat cannot do the same.
+func (t *argoTool) login(def manifests.Object, address string) (Login, bool) {
+	project := cmp.Or(nested.String(def.Object, "spec", "project"), nested.String(def.Object, "spec", "template", "spec", "project"))
+	var ofProject, global []credential
+	for _, c := range t.renderer.credentials {
+		switch {
+		case !c.covers(address) || c.secret.Namespace != t.settings.Namespace:
+		case hasAny(c.data, foreignInArgo), c.data["password"] != "" && c.data["username"] == "":
+			return Login{}, false
+		case c.data["project"] == "":
+			global = append(global, c)
+		case c.data["project"] == project:
+			ofProject = append(ofProject, c)
+		}
+	}
+	c := bestCredential(append(ofProject, global...), address)
+	auth := source.AuthFrom(t.renderer.trust.gitCredentials(address, c.data))
+	return Login{Reader: def.ID(), Secret: c.secret, URL: address, Auth: auth}, true
+}
+
+func hasAny(data map[string]string, keys []string) bool {
+	return slices.ContainsFunc(keys, func(key string) bool { return data[key] != "" && data[key] != "false" })
+}
