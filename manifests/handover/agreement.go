@@ -21,6 +21,7 @@ const sourceGroup = "source.toolkit.fluxcd.io"
 var (
 	applicationKind    = schema.GroupKind{Group: argocd.Group, Kind: argocd.KindApplication}
 	applicationSetKind = schema.GroupKind{Group: argocd.Group, Kind: argocd.KindApplicationSet}
+	kustomizationKind  = schema.GroupKind{Group: "kustomize.toolkit.fluxcd.io", Kind: "Kustomization"}
 	helmReleaseKind    = schema.GroupKind{Group: "helm.toolkit.fluxcd.io", Kind: "HelmRelease"}
 	fluxInstanceKind   = schema.GroupKind{Group: "fluxcd.controlplane.io", Kind: "FluxInstance"}
 )
@@ -29,6 +30,8 @@ var (
 type subject struct {
 	id     manifests.ID
 	origin manifests.Origin
+	// unit is the name of the unit of a definition.
+	unit string
 	// commit is the revision that it has to report; "" for any.
 	commit string
 	// mayBeUnhealthy is true if its unit has an optional object.
@@ -53,7 +56,7 @@ func (p Plan) subjects() (all []subject) {
 		}
 	}
 	for _, h := range p.handovers() {
-		s := subject{id: h.Definition, origin: units[h.Unit].Origin, mayBeUnhealthy: withOptional[h.Unit]}
+		s := subject{id: h.Definition, unit: h.Unit, origin: units[h.Unit].Origin, mayBeUnhealthy: withOptional[h.Unit]}
 		if h.AtCommit {
 			s.commit = p.Commit
 		}
@@ -84,7 +87,7 @@ const (
 	failed
 	// unreachable: the tool cannot fetch a source.
 	unreachable
-	// blocked: the tool waits for something else, while it cannot fetch a source.
+	// blocked: it depends on a source that the tool does not fetch.
 	blocked
 	// elsewhere: the tool is at another commit, because of a push.
 	elsewhere
@@ -105,21 +108,18 @@ type live map[manifests.ID]*unstructured.Unstructured
 
 // opinions returns the opinion on each subject.
 func (l live) opinions(subjects []subject) []opinion {
-	cutOff := false
-	for id, u := range l {
-		cutOff = cutOff || id.Group == sourceGroup && condition(u, "FetchFailed")["status"] == "True"
-	}
+	cutOff := l.cutOff()
 	all := make([]opinion, len(subjects))
 	for i, s := range subjects {
 		switch u := l[s.id]; {
 		case u == nil:
-			all[i] = l.ofMissing(s, cutOff)
+			all[i] = l.ofMissing(s, len(cutOff) > 0)
 		case s.id.GroupKind() == applicationKind:
 			all[i] = ofApplication(s, u)
 		case s.id.Group == sourceGroup:
-			all[i] = ofSource(u)
+			all[i] = ofSource(u, cutOff[s.id])
 		default:
-			all[i] = l.ofFluxDefinition(s, u, cutOff)
+			all[i] = l.ofFluxDefinition(s, u, cutOff[s.id])
 		}
 	}
 	return all
@@ -136,7 +136,7 @@ func (l live) ofMissing(s subject, cutOff bool) opinion {
 	return ofArgoError(s.generator.String() + ": " + nested.String(problem, "message"))
 }
 
-func ofSource(u *unstructured.Unstructured) opinion {
+func ofSource(u *unstructured.Unstructured, cutOff bool) opinion {
 	if fetch := condition(u, "FetchFailed"); fetch["status"] == "True" {
 		return opinion{stance: unreachable, message: "Flux cannot fetch it: " + nested.String(fetch, "message")}
 	}
@@ -144,10 +144,11 @@ func ofSource(u *unstructured.Unstructured) opinion {
 	if u.GetKind() == "HelmRepository" && nested.String(u.Object, "spec", "type") == "oci" {
 		return opinion{stance: agreed}
 	}
-	if ready := condition(u, "Ready"); ready["reason"] == "NoSourceArtifact" {
-		return opinion{stance: blocked, message: nested.String(ready, "message")}
+	o := ofReadiness(u)
+	if cutOff && o.stance == pending { // a HelmChart
+		o.stance = blocked
 	}
-	return ofReadiness(u)
+	return o
 }
 
 // waitingReasons are the reasons for which a definition of Flux is not ready because of another object.
@@ -177,7 +178,7 @@ func ofReadiness(u *unstructured.Unstructured) opinion {
 		return opinion{message: "Flux has not reported on it; check that its controllers run"}
 	case a.Status == health.Healthy && ready["status"] == "True":
 		return opinion{stance: agreed}
-	case condition(u, "Stalled")["status"] == "True":
+	case a.Status == health.Failed && condition(u, "Stalled")["status"] == "True": // not so for an earlier generation
 		return opinion{stance: failed, message: "Flux has given up: " + nested.String(ready, "message")}
 	case ready["status"] == "True":
 		return opinion{message: "Flux has not finished: " + a.Message}
@@ -186,14 +187,9 @@ func ofReadiness(u *unstructured.Unstructured) opinion {
 }
 
 func (l live) dependenciesAreReady(u *unstructured.Unstructured) bool {
-	for _, on := range nested.Maps(u.Object, "spec", "dependsOn") {
-		id := manifests.IDOf(u)
-		id.Namespace, id.Name = cmp.Or(nested.String(on, "namespace"), id.Namespace), nested.String(on, "name")
-		if l[id] == nil || ofReadiness(l[id]).stance != agreed {
-			return false
-		}
-	}
-	return true
+	return !slices.ContainsFunc(dependenciesOf(u), func(id manifests.ID) bool {
+		return l[id] == nil || ofReadiness(l[id]).stance != agreed
+	})
 }
 
 func ofApplication(s subject, u *unstructured.Unstructured) opinion {
@@ -206,10 +202,10 @@ func ofApplication(s subject, u *unstructured.Unstructured) opinion {
 		return opinion{message: "Argo CD has not compared it; check that its application controller runs"}
 	case sync == "Unknown":
 		return ofArgoError(cmp.Or(problem, "its sync status is Unknown"))
-	case !argocd.SyncsAutomatically(manifests.Object{Unstructured: u}): // it need not be synced
-		return atRevision(s, revisions...)
 	case u.Object["operation"] != nil:
 		return opinion{message: "Argo CD syncs it: " + nested.String(status, "operationState", "message")}
+	case !argocd.SyncsAutomatically(manifests.Object{Unstructured: u}): // it need not be synced
+		return atRevision(s, revisions...)
 	case sync != "Synced":
 		return opinion{message: "Argo CD reports it as " + sync + cmp.Or(after(problem), after(outOfSync(status)))}
 	case state != "Healthy" && state != "Suspended" && !s.mayBeUnhealthy:

@@ -20,12 +20,13 @@ func TestOpinions(t *testing.T) {
 	}
 	kustomization := func(name, ready, reason string) string {
 		return `{apiVersion: kustomize.toolkit.fluxcd.io/v1, kind: Kustomization, metadata: {name: ` + name + `, generation: 1},
-			spec: {dependsOn: [{name: base}]}, status: {observedGeneration: 1, lastAppliedRevision: "main@sha1:` + commit + `",
+			spec: {dependsOn: [{name: base}], sourceRef: {kind: GitRepository, name: g}}, status: {observedGeneration: 1, lastAppliedRevision: "main@sha1:` + commit + `",
 			lastAttemptedRevision: "main@sha1:` + commit + `", conditions: [{type: Ready, status: "` + ready + `", reason: ` + reason + `}]}}`
 	}
 	const gitIsDown = `{apiVersion: source.toolkit.fluxcd.io/v1, kind: GitRepository, metadata: {name: g},
 		status: {conditions: [{type: FetchFailed, status: "True", message: refused}]}}`
-	other := strings.NewReplacer(commit, "0123")
+	other, otherSource := strings.NewReplacer(commit, "0123"), strings.NewReplacer("name: g}", "name: h}")
+	stalled := strings.Replace(kustomization("a", "False", "Bad"), "[{type: Ready", `[{type: Stalled, status: "True"}, {type: Ready`, 1)
 	for name, test := range map[string]struct {
 		// objects begins with the subject.
 		objects        []string
@@ -53,11 +54,20 @@ func TestOpinions(t *testing.T) {
 		"no artifact from Git":   {objects: []string{kustomization("a", "False", "ArtifactFailed"), gitIsDown}, want: blocked},
 		"an error besides Git":   {objects: []string{kustomization("a", "False", "BuildFailed"), gitIsDown}, want: pending},
 		"unhealthy and optional": {objects: []string{kustomization("a", "False", "HealthCheckFailed")}, mayBeUnhealthy: true, want: agreed},
-		"Flux lacks Git":         {objects: []string{gitIsDown}, want: unreachable},
-		"stalled": {
-			objects: []string{strings.Replace(kustomization("a", "False", "Bad"), "[{type: Ready", `[{type: Stalled, status: "True"}, {type: Ready`, 1)},
-			want:    failed,
+		"another source is down": {objects: []string{kustomization("a", "False", "HealthCheckFailed"), otherSource.Replace(gitIsDown)}},
+		"a suspended source": {
+			objects: []string{kustomization("a", "False", "ArtifactFailed"), strings.Replace(gitIsDown, "status: {", "spec: {suspend: true}, x: {", 1)},
+			want:    blocked,
 		},
+		"the source of a dependency is down": {
+			objects: []string{
+				otherSource.Replace(kustomization("a", "False", "DependencyNotReady")), kustomization("base", "False", "ArtifactFailed"), gitIsDown,
+			},
+			want: blocked,
+		},
+		"stalled before a change": {objects: []string{strings.Replace(stalled, "generation: 1", "generation: 2", 1)}, want: pending},
+		"Flux lacks Git":          {objects: []string{gitIsDown}, want: unreachable},
+		"stalled":                 {objects: []string{stalled}, want: failed},
 		"a dependency is not ready": {
 			objects: []string{kustomization("a", "False", "DependencyNotReady"), kustomization("base", "Unknown", "Progressing")}, want: pending,
 		},

@@ -173,8 +173,8 @@ func TestReleaseOfAnotherChart(t *testing.T) {
 	if _, final := errors.AsType[*apply.Error](err); !final || !strings.Contains(err.Error(), `release taken/db already exists with chart "queue"`) {
 		t.Fatalf("the run ends with %v", err)
 	}
-	if _, err := in(helmReleases, "taken").Get(t.Context(), "db", metav1.GetOptions{}); err == nil {
-		t.Error("the HelmRelease was applied, so Flux would replace the other chart")
+	if _, err := in(secrets.GroupVersionResource, "taken").Get(t.Context(), "db", metav1.GetOptions{}); err == nil {
+		t.Error("an object of the chart was applied over the other release")
 	}
 }
 
@@ -192,6 +192,14 @@ func TestReleaseOfAnotherInstaller(t *testing.T) {
 func report(t *testing.T, r schema.GroupVersionResource, namespace, name, conditions string) {
 	patch := `{"status": {"conditions": ` + conditions + `}}`
 	if _, err := in(r, namespace).Patch(t.Context(), name, types.MergePatchType, []byte(patch), metav1.PatchOptions{}, "status"); err != nil {
+		t.Error(err)
+	}
+}
+
+// templateChart links the HelmRelease to its source, as its HelmChart would.
+func templateChart(t *testing.T, namespace string) {
+	patch := []byte(`{"spec": {"chartRef": {"kind": "GitRepository", "name": "fleet"}}}`)
+	if _, err := in(helmReleases, namespace).Patch(t.Context(), "db", types.MergePatchType, patch, metav1.PatchOptions{}); err != nil {
 		t.Error(err)
 	}
 }
@@ -219,6 +227,7 @@ func TestWaitForTheTool(t *testing.T) {
 			_, err := p.Apply(t.Context(), apply.Options{Config: plane.Config, Settle: time.Millisecond, Progress: func(now apply.Progress) {
 				if !waited && strings.HasPrefix(now.Waiting, "Flux to agree on") {
 					waited = true
+					templateChart(t, namespace)
 					report(t, gitRepositories, namespace, "fleet", test.source)
 					report(t, helmReleases, namespace, "db", test.release)
 				}
@@ -309,4 +318,40 @@ func TestFluxOperator(t *testing.T) {
 		t.Fatalf("the run has not reached the wait for Flux: %v", err)
 	}
 	assertHandedOver(t, "operated")
+}
+
+// Without an inventory, Flux would never prune what the commit of the release has removed.
+func TestInventoryOfSuspendedKustomization(t *testing.T) {
+	must(t, applyAlone(t.Context(), planOf(t, "pruned", []string{"tools", "sync"}), plane.Config))
+	kustomizations := schema.GroupVersionResource{Group: kustomizationKind.Group, Version: "v1", Resource: "kustomizations"}
+	u, err := in(kustomizations, "pruned").Get(t.Context(), "plain", metav1.GetOptions{})
+	must(t, err)
+	if entries := nested.Maps(u.Object, "status", "inventory", "entries"); len(entries) != 1 || entries[0]["id"] != "pruned_plain__ConfigMap" {
+		t.Errorf("the inventory is %v", entries)
+	}
+}
+
+func TestArgoCDCannotFetchWhatIsLeftToIt(t *testing.T) {
+	applications := schema.GroupVersionResource{Group: applicationKind.Group, Version: "v1alpha1", Resource: "applications"}
+	const status = `{"status": {"sync": {"status": "Unknown"}, "conditions": [{"type": "ComparisonError", "message": "error fetching chart"}]}}`
+	exists := func() bool {
+		_, err := in(secrets.GroupVersionResource, "stranded").Get(t.Context(), "db", metav1.GetOptions{})
+		return err == nil
+	}
+	p, reported := planOf(t, "stranded", withArgoCD), false
+	_, err := p.Apply(t.Context(), apply.Options{Config: plane.Config, Settle: time.Millisecond, Progress: func(now apply.Progress) {
+		if reported || !strings.HasPrefix(now.Waiting, "Argo CD to agree on") {
+			return
+		}
+		reported = true
+		if exists() {
+			t.Error("the Application was not left to Argo CD")
+		}
+		if _, err := in(applications, "stranded-argocd").Patch(t.Context(), "db", types.MergePatchType, []byte(status), metav1.PatchOptions{}); err != nil {
+			t.Error(err)
+		}
+	}})
+	if err != nil || !exists() {
+		t.Errorf("Refloat has not applied the Application itself: %v", err)
+	}
 }

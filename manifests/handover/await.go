@@ -65,6 +65,9 @@ func (w *waiter) await(ctx context.Context) error {
 	for {
 		now, opinions := w.Clock.Now(), w.opinions()
 		open := count(opinions, pending, failed, unreachable, blocked)
+		if w.Inherited {
+			open += w.mayCatchUp(opinions)
+		}
 		if open < fewest {
 			since, fewest = now, open
 		}
@@ -89,6 +92,16 @@ func (w *waiter) await(ctx context.Context) error {
 			return fmt.Errorf("the wait for the GitOps tool ended: %w", context.Cause(ctx))
 		}
 	}
+}
+
+// mayCatchUp returns how many subjects may only be at the commit of an earlier run, and marks what has to fetch again.
+func (w *waiter) mayCatchUp(opinions []opinion) int {
+	behind := count(opinions, elsewhere)
+	for i, s := range w.subjects {
+		fetches := s.id.Group == sourceGroup || s.id.Group == argocd.Group && opinions[i].stance == elsewhere
+		opinions[i].retry = opinions[i].retry || fetches && behind > 0
+	}
+	return behind
 }
 
 func count(opinions []opinion, stances ...stance) (n int) {
@@ -133,6 +146,16 @@ func resourcesOf(ctx context.Context, c *cluster.Client, subjects []subject) ([]
 			return isSource || gk == s.id.GroupKind() || gk == s.generator.GroupKind()
 		})
 	}), nil
+}
+
+// notFetched returns the units whose source the tool could not fetch at the end of the wait.
+func (w *waiter) notFetched() (units []string) {
+	for i, o := range w.opinions() {
+		if o.stance == unreachable {
+			units = append(units, w.subjects[i].unit)
+		}
+	}
+	return units
 }
 
 func (w *waiter) store(u *unstructured.Unstructured, deleted bool) error {
@@ -235,7 +258,8 @@ type Unproven struct {
 	Objects map[manifests.ID]string
 }
 
-// Unproven reads the cluster once. The result is empty if the tools agree or still can, and on a simulated cluster.
+// Unproven reads the cluster once. The result is empty if the tools agree, and on a simulated cluster. Objects has
+// only those that cannot agree, so that the others of Flux still count as unhealthy.
 func (p Plan) Unproven(ctx context.Context, config *rest.Config) (Unproven, error) {
 	subjects := p.subjects()
 	switch {
@@ -251,11 +275,13 @@ func (p Plan) Unproven(ctx context.Context, config *rest.Config) (Unproven, erro
 	out := Unproven{Objects: map[manifests.ID]string{}}
 	first := agreed
 	for i, o := range now.opinions(subjects) {
-		if o.stance < unreachable || o.stance == agreed {
-			continue
-		}
 		id, message := subjects[i].id, quoted(o.message, p.Rendering.Confidential)
-		out.Objects[id] = "the hand-over is not proven: " + message
+		switch {
+		case o.stance == agreed, o.stance < unreachable && id.Group != argocd.Group:
+			continue
+		case o.stance >= unreachable:
+			out.Objects[id] = "the hand-over is not proven: " + message
+		}
 		if o.stance < first {
 			first, out.Reason = o.stance, id.String()+": "+message
 		}

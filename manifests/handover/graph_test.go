@@ -90,10 +90,13 @@ func TestLeftToArgoCD(t *testing.T) {
 		"a manual Application":        {replace: []string{"automated: {}, ", ""}},
 		"the cluster may need it":     {replace: []string{"apiVersion: v1\nkind: Secret", clusterWide}},
 		"Argo CD comes after it":      {replace: []string{`sync-wave: "0"`, `sync-wave: "2"`}},
-		"a simulated cluster":         {change: func(p *Plan) { p.Order.Simulated = true }},
-		"Argo CD is suspended":        {change: func(p *Plan) { p.Suspended = true }},
-		"the sources may be down":     {change: func(p *Plan) { p.ApplyAll = true }},
-		"a drill":                     {change: func(p *Plan) { p.Rendering = nil }},
+		"hooks of a requested sync": {
+			replace: []string{"randAlphaNum 16", "1", "  ignoreDifferences: []", "operation: {sync: {}}"}, left: true,
+		},
+		"a simulated cluster":     {change: func(p *Plan) { p.Order.Simulated = true }},
+		"Argo CD is suspended":    {change: func(p *Plan) { p.Suspended = true }},
+		"the sources may be down": {change: func(p *Plan) { p.ApplyAll = true }},
+		"a drill":                 {change: func(p *Plan) { p.Rendering = nil }},
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := planOf(t, "shop", withArgoCD, test.replace...)

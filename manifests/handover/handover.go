@@ -7,6 +7,7 @@
 //	operator.go     the same if the Flux Operator installs Flux
 //	leave.go        the Applications that only Argo CD can apply to its own satisfaction
 //	agreement.go    whether a tool agrees, from the status of its objects (pure)
+//	cutoff.go       what cannot agree without a source that Flux does not fetch (pure)
 //	await.go        the wait for that
 package handover
 
@@ -40,6 +41,9 @@ type Plan struct {
 	Suspended bool
 	// ApplyAll leaves no unit to Argo CD, for example because it may not reach the sources.
 	ApplyAll bool
+
+	// takenBack are units that were left to Argo CD, and whose source it could not fetch.
+	takenBack []string
 }
 
 // Apply applies the objects as apply.Run does, writes what the tools need, and waits until they agree. It returns an
@@ -49,41 +53,64 @@ func (p Plan) Apply(ctx context.Context, o apply.Options) (*apply.Result, error)
 	if o.Clock == nil {
 		o.Clock = clock.RealClock{}
 	}
+	if o.Progress == nil {
+		o.Progress = func(apply.Progress) {}
+	}
 	graph, err := p.graph()
 	if err != nil {
 		return &apply.Result{}, err
 	}
-	releases := p.releases(o.Clock)
-	o.Before = releases.before
-	var applied apply.Progress
-	tell := o.Progress
-	o.Progress = func(now apply.Progress) {
-		applied = now
-		if tell != nil {
-			tell(now)
-		}
-	}
-	result, err := apply.Run(ctx, graph, o)
-	if err != nil || len(p.handovers()) == 0 {
-		return result, err
+	if len(p.handovers()) == 0 {
+		return apply.Run(ctx, graph, o)
 	}
 	client, err := cluster.New(o.Config)
 	if err != nil {
-		return result, err
+		return &apply.Result{}, err
 	}
 	defer client.Close()
-	if err := releases.recordRest(ctx, client); err != nil {
+	w := &waiter{Options: o, client: client, subjects: p.subjects()}
+	result, err := p.applyWithRecords(ctx, graph, w)
+	if err != nil || !p.toolsRun() {
 		return result, err
 	}
-	if !p.toolsRun() {
-		return result, nil
-	}
-	w := &waiter{Options: o, client: client, subjects: p.subjects(), progress: applied}
 	err = w.await(ctx)
 	if refused, ok := errors.AsType[*apply.Error](err); ok {
 		markFailed(result, refused.Failed)
 	}
+	if stranded := leftAmong(graph, w.notFetched()); err == nil && len(stranded) > 0 {
+		p.takenBack = slices.Concat(p.takenBack, stranded)
+		return p.Apply(ctx, o)
+	}
 	return result, err
+}
+
+// applyWithRecords applies a graph and records its releases. It passes the progress on to the waiter.
+func (p Plan) applyWithRecords(ctx context.Context, graph *order.Graph, w *waiter) (*apply.Result, error) {
+	releases := p.releases(w.Clock)
+	if err := releases.check(ctx, w.client); err != nil {
+		return &apply.Result{}, err
+	}
+	o := w.Options
+	o.Before = releases.before
+	o.Progress = func(now apply.Progress) {
+		w.progress = now
+		w.Progress(now)
+	}
+	result, err := apply.Run(ctx, graph, o)
+	if err != nil {
+		return result, err
+	}
+	return result, releases.recordRest(ctx, w.client)
+}
+
+// leftAmong returns the units of a list that a graph leaves to Argo CD.
+func leftAmong(graph *order.Graph, units []string) (left []string) {
+	for _, u := range graph.Units {
+		if u.LeftToArgoCD && slices.Contains(units, u.Name) {
+			left = append(left, u.Name)
+		}
+	}
+	return left
 }
 
 // markFailed changes the results of objects that were applied, and on which their tool did not agree.

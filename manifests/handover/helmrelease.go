@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/fluxcd/cli-utils/pkg/object"
@@ -33,6 +34,25 @@ func (r *releases) prepareHelmRelease(ctx context.Context, c *cluster.Client, h 
 	if err != nil || stored == nil {
 		return err
 	}
+	status, err := installedStatus(h, o, stored)
+	if err != nil {
+		return err
+	}
+	status["inventory"] = r.inventory(o.ID())
+	return suspendWithStatus(ctx, c, o, res, status)
+}
+
+// prepareKustomization writes the inventory of a Kustomization that stays suspended. Flux first sees a later commit,
+// and prunes only what the inventory lists.
+func (r *releases) prepareKustomization(ctx context.Context, c *cluster.Client, o manifests.Object, res cluster.Resource) error {
+	if finished, err := isFinished(ctx, c, o, res); finished || err != nil {
+		return err
+	}
+	return suspendWithStatus(ctx, c, o, res, map[string]any{"inventory": r.inventory(o.ID())})
+}
+
+// suspendWithStatus applies a definition in suspended form, and writes its status in the name of its controller.
+func suspendWithStatus(ctx context.Context, c *cluster.Client, o manifests.Object, res cluster.Resource, status map[string]any) error {
 	// An object that is only created would stay suspended.
 	if !res.StatusSubresource || rulesOf(o).Write != manifests.WriteApply {
 		return nil
@@ -44,15 +64,12 @@ func (r *releases) prepareHelmRelease(ctx context.Context, c *cluster.Client, h 
 	if err := applyUnfinished(ctx, c, suspended, res, o.Manager()); err != nil {
 		return err
 	}
-	status, err := installedStatus(h, o, stored)
+	body, err := json.Marshal(map[string]any{"status": status})
 	if err != nil {
 		return err
 	}
-	status["inventory"] = r.inventory(h.Unit)
-	w := cluster.Write{Resource: res, Namespace: o.GetNamespace(), Name: o.GetName(), Manager: "helm-controller"}
-	if w.Body, err = json.Marshal(map[string]any{"status": status}); err != nil {
-		return err
-	}
+	component, _, _ := strings.Cut(res.Group, ".")
+	w := cluster.Write{Resource: res, Namespace: o.GetNamespace(), Name: o.GetName(), Body: body, Manager: component + "-controller"}
 	return c.Patch(ctx, w, "status")
 }
 
@@ -97,12 +114,13 @@ func installedStatus(h gitops.Handover, definition manifests.Object, stored *hel
 	return status, nil
 }
 
-// inventory lists the objects of a release, for flux tree.
-func (r *releases) inventory(unit string) map[string]any {
+// inventory lists the objects that have the labels of a definition of Flux.
+func (r *releases) inventory(definition manifests.ID) map[string]any {
 	entries := []any{}
 	for _, o := range r.objects {
-		ofRelease := o.Origin.Unit == unit && o.GetLabels()[helmReleaseKind.Group+"/name"] != ""
-		if ofRelease && rulesOf(o).Hook == nil {
+		labels := nested.Map(o.Object, "metadata", "labels")
+		isMember := labels[definition.Group+"/name"] == definition.Name && labels[definition.Group+"/namespace"] == definition.Namespace
+		if rules := rulesOf(o); isMember && rules.Hook == nil && rules.Write != manifests.WriteNever {
 			entries = append(entries, map[string]any{
 				"id": object.UnstructuredToObjMetadata(o.Unstructured).String(), "v": o.GroupVersionKind().Version,
 			})

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
 	"github.com/refloat-dev/refloat/manifests/gitops"
@@ -14,6 +15,7 @@ import (
 
 // Argo CD renders a chart again, and gets other generated values than Refloat. It would sync at once, replace the
 // passwords of running pods and repeat the hooks. So it applies such an Application itself, if it can run without it.
+// The same holds for the hooks of an Application that asks for a sync, as those of a rolling sync do.
 
 // leaveToArgoCD returns the graph without the objects of those Applications.
 func (p Plan) leaveToArgoCD(objects []manifests.Object) (*order.Graph, error) {
@@ -24,7 +26,7 @@ func (p Plan) leaveToArgoCD(objects []manifests.Object) (*order.Graph, error) {
 	}
 	for _, unit := range p.unrepeatable() {
 		fewer, trial, possible := without(objects, options, unit)
-		if !possible {
+		if !possible || slices.Contains(p.takenBack, unit) {
 			continue
 		}
 		// It has a cycle if the workloads of Argo CD wait for the unit.
@@ -48,14 +50,21 @@ func (p Plan) unrepeatable() (units []string) {
 	for _, unit := range slices.Sorted(maps.Keys(applications)) {
 		app := applications[unit]
 		essential := func(o manifests.Object) bool { return isInfrastructure(o.ID(), app.GetNamespace()) }
-		if !slices.ContainsFunc(members[unit], differsForArgoCD) || slices.ContainsFunc(members[unit], essential) {
-			continue
-		}
-		if argocd.SyncsAutomatically(app) {
+		if syncsAgain(app, members[unit]) && !slices.ContainsFunc(members[unit], essential) {
 			units = append(units, unit)
 		}
 	}
 	return units
+}
+
+// syncsAgain reports whether Argo CD would sync an Application after Refloat has applied it, with a visible effect.
+func syncsAgain(app manifests.Object, objects []manifests.Object) bool {
+	isHook := func(o manifests.Object) bool { return rulesOf(o).Hook != nil }
+	isRequested := nested.Field(app.Object, "operation", "sync") != nil
+	if isRequested && slices.ContainsFunc(objects, isHook) {
+		return true
+	}
+	return (isRequested || argocd.SyncsAutomatically(app)) && slices.ContainsFunc(objects, differsForArgoCD)
 }
 
 // differsForArgoCD reports whether an object has a generated value that Argo CD compares. It does not compare hooks.

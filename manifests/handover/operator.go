@@ -4,7 +4,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
@@ -12,6 +14,8 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
 )
+
+var namespaces = cluster.Resource{GroupVersionResource: corev1.SchemeGroupVersion.WithResource("namespaces"), Kind: "Namespace"}
 
 // prepareFluxInstance lets the Flux Operator install Flux without its sync, and writes the HelmReleases then. Their
 // kind does not exist earlier, and with the sync Flux would create them without a status.
@@ -36,12 +40,31 @@ func (r *releases) prepareFluxInstance(ctx context.Context, c *cluster.Client, i
 		if !served {
 			return errors.New("the Flux Operator has not installed helm-controller yet")
 		}
-		err := r.prepareHelmRelease(ctx, c, h, *h.Unapplied, helmReleases)
+		err := r.createNamespaces(ctx, c, h.Definition.Namespace, h.StorageNamespace)
+		if err == nil {
+			err = r.prepareHelmRelease(ctx, c, h, *h.Unapplied, helmReleases)
+		}
 		if err == nil {
 			err = applyAs(ctx, c, h.Unapplied.Unstructured, helmReleases, h.Unapplied.Manager())
 		}
-		if err != nil && !apierrors.IsNotFound(err) { // Flux creates a namespace that is missing
+		if err != nil && !apierrors.IsNotFound(err) { // only Flux renders its namespace
 			return fmt.Errorf("%s: %w", h.Definition, err)
+		}
+	}
+	return nil
+}
+
+// createNamespaces applies namespaces of the run early. If units are left to Flux, the FluxInstance comes before them.
+func (r *releases) createNamespaces(ctx context.Context, c *cluster.Client, names ...string) error {
+	for _, o := range r.objects {
+		if o.ID().GroupKind() != namespaces.GroupVersionKind().GroupKind() || !slices.Contains(names, o.GetName()) {
+			continue
+		}
+		if rulesOf(o).Write == manifests.WriteNever {
+			continue
+		}
+		if err := applyAs(ctx, c, o.Unstructured, namespaces, o.Manager()); err != nil {
+			return err
 		}
 	}
 	return nil

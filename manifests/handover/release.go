@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 
 	helmrelease "helm.sh/helm/v4/pkg/release/v1"
@@ -35,10 +36,12 @@ type releases struct {
 	rest   []gitops.Handover
 	// operated is the part of rest that is written with a FluxInstance, if the run has one.
 	operated []gitops.Handover
+	// suspended is as in Plan.
+	suspended bool
 }
 
 func (p Plan) releases(clock clock.PassiveClock) *releases {
-	r := &releases{clock: clock, objects: p.Objects, ofFlux: map[manifests.ID]gitops.Handover{}}
+	r := &releases{clock: clock, objects: p.Objects, suspended: p.Suspended, ofFlux: map[manifests.ID]gitops.Handover{}}
 	for _, h := range p.handovers() {
 		switch {
 		case h.Release == nil:
@@ -57,9 +60,12 @@ func (p Plan) releases(clock clock.PassiveClock) *releases {
 // before implements apply.Options.Before.
 func (r *releases) before(ctx context.Context, c *cluster.Client, o manifests.Object, resource cluster.Resource) error {
 	var err error
-	if h, found := r.ofFlux[o.ID()]; found {
+	switch h, isRelease := r.ofFlux[o.ID()]; {
+	case isRelease:
 		err = r.prepareHelmRelease(ctx, c, h, o, resource)
-	} else if o.ID().GroupKind() == fluxInstanceKind {
+	case o.ID().GroupKind() == kustomizationKind && r.suspended:
+		err = r.prepareKustomization(ctx, c, o, resource)
+	case o.ID().GroupKind() == fluxInstanceKind:
 		err = r.prepareFluxInstance(ctx, c, o, resource)
 	}
 	if _, conflict := errors.AsType[*recordError](err); conflict {
@@ -68,20 +74,38 @@ func (r *releases) before(ctx context.Context, c *cluster.Client, o manifests.Ob
 	return err
 }
 
-// recordRest writes the records that no HelmRelease was applied with.
-func (r *releases) recordRest(ctx context.Context, c *cluster.Client) error {
-	for _, h := range r.rest {
-		_, err := r.record(ctx, c, h)
-		if conflict, ok := errors.AsType[*recordError](err); ok {
-			failed := apply.ObjectResult{ID: conflict.secret, Status: health.Failed, Failed: true, Message: conflict.Error()}
-			return &apply.Error{Failed: []apply.ObjectResult{failed}}
+// check fails before anything is applied if a release exists with another chart.
+func (r *releases) check(ctx context.Context, c *cluster.Client) error {
+	for _, h := range slices.AppendSeq(slices.Clone(r.rest), maps.Values(r.ofFlux)) {
+		found, err := revisions(ctx, c, h)
+		if err == nil && len(found) > 0 {
+			_, err = readOwn(&found[0], h)
 		}
-		// The namespace of a HelmRelease that is not applied need not exist.
-		if err != nil && !apierrors.IsNotFound(err) {
-			return fmt.Errorf("record Helm release %s/%s: %w", h.StorageNamespace, h.Release.Name, err)
+		if err != nil {
+			return failureOf(h, err)
 		}
 	}
 	return nil
+}
+
+// recordRest writes the records that no HelmRelease was applied with.
+func (r *releases) recordRest(ctx context.Context, c *cluster.Client) error {
+	for _, h := range r.rest {
+		// The namespace of a HelmRelease that is not applied need not exist.
+		if _, err := r.record(ctx, c, h); err != nil && !apierrors.IsNotFound(err) {
+			return failureOf(h, err)
+		}
+	}
+	return nil
+}
+
+// failureOf returns an *apply.Error if a retry cannot help.
+func failureOf(h gitops.Handover, err error) error {
+	if conflict, ok := errors.AsType[*recordError](err); ok {
+		failed := apply.ObjectResult{ID: conflict.secret, Status: health.Failed, Failed: true, Message: conflict.Error()}
+		return &apply.Error{Failed: []apply.ObjectResult{failed}}
+	}
+	return fmt.Errorf("record Helm release %s/%s: %w", h.StorageNamespace, h.Release.Name, err)
 }
 
 // recordError means that a release cannot be recorded until a user changes something.
@@ -95,7 +119,7 @@ func (e *recordError) Error() string { return e.message }
 // record creates the first revision of a release, unless the release has one. It returns that revision if it is the
 // only one and a run wrote it. Otherwise it returns nil, and the release is the business of its installer.
 func (r *releases) record(ctx context.Context, c *cluster.Client, h gitops.Handover) (*helmrelease.Release, error) {
-	found, err := c.ListSome(ctx, secrets, h.StorageNamespace, metav1.ListOptions{LabelSelector: h.Release.RecordSelector(), Limit: 2})
+	found, err := revisions(ctx, c, h)
 	if err != nil {
 		return nil, err
 	}
@@ -106,7 +130,21 @@ func (r *releases) record(ctx context.Context, c *cluster.Client, h gitops.Hando
 		}
 		found = append(found, *created)
 	}
-	secret := &found[0]
+	stored, err := readOwn(&found[0], h)
+	byRun := func(m metav1.ManagedFieldsEntry) bool { return m.Manager == manifests.FieldManager }
+	if err != nil || len(found) > 1 || !slices.ContainsFunc(found[0].GetManagedFields(), byRun) {
+		return nil, err
+	}
+	return stored, nil
+}
+
+// revisions returns up to two records of a release, which is enough to tell whether it has more than one.
+func revisions(ctx context.Context, c *cluster.Client, h gitops.Handover) ([]unstructured.Unstructured, error) {
+	return c.ListSome(ctx, secrets, h.StorageNamespace, metav1.ListOptions{LabelSelector: h.Release.RecordSelector(), Limit: 2})
+}
+
+// readOwn returns the revision in a Secret, unless that is of another chart.
+func readOwn(secret *unstructured.Unstructured, h gitops.Handover) (*helmrelease.Release, error) {
 	stored, err := helm.ReadRecord(secret)
 	if err != nil {
 		return nil, &recordError{manifests.IDOf(secret), fmt.Sprintf("%v; delete it, or use another release name", err)}
@@ -115,10 +153,6 @@ func (r *releases) record(ctx context.Context, c *cluster.Client, h gitops.Hando
 		return nil, &recordError{manifests.IDOf(secret), fmt.Sprintf(
 			"Helm release %s/%s already exists with chart %.64q, and an upgrade to chart %q would delete its objects; use another release name",
 			h.StorageNamespace, h.Release.Name, chart, h.Release.Chart)}
-	}
-	byRun := func(m metav1.ManagedFieldsEntry) bool { return m.Manager == manifests.FieldManager }
-	if len(found) > 1 || !slices.ContainsFunc(secret.GetManagedFields(), byRun) {
-		return nil, nil
 	}
 	return stored, nil
 }

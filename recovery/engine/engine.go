@@ -116,8 +116,8 @@ type Rendered struct {
 	// given are the bootstrap Secrets, and ignore are the findings that the repository ignores, for Lint.
 	given  []gitops.BootstrapSecret
 	ignore []lint.Ignore
-	// forDrill is true if the drill profile was applied. fromCopy is true if a recovery point, a mirror or the cache
-	// replaced a source that the GitOps tool reads.
+	// forDrill is true if the drill profile was applied. fromCopy is true if a recovery point or a mirror
+	// may have replaced a source that the GitOps tool reads.
 	forDrill, fromCopy bool
 	// served is set by Checked.
 	served map[string]bool

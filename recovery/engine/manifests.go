@@ -160,7 +160,7 @@ func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request 
 	if request.Replay == nil {
 		r.Logins = expanded.Logins
 	}
-	fromMirror := len(src.Mirrors) > 0 && snapshot.From != snapshot.URL
+	fromMirror := len(request.Mirrors) > 0 || len(src.Mirrors) > 0 && snapshot.From != snapshot.URL
 	r.forDrill, r.fromCopy = request.Drill != nil, request.Replay != nil || fromMirror
 	r.configure(snapshot)
 	r.Warnings = e.withSkipped(slices.Concat(pastPromotionInRun(src, state.Sources, state.Private.Scrub), pastPromotion(src, state.Objects, state.Private.Scrub), r.Warnings), state.Skipped)

@@ -1,0 +1,81 @@
+package handover
+
+import (
+	"cmp"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests"
+)
+
+// cutOff returns the sources that Flux does not fetch, and all objects of Flux that wait for one of them.
+func (l live) cutOff() map[manifests.ID]bool {
+	var queue []manifests.ID
+	for id, u := range l {
+		if id.Group == sourceGroup && isNotFetched(u) {
+			queue = append(queue, id)
+		}
+	}
+	if len(queue) == 0 {
+		return nil
+	}
+	waiting, all := l.waiting(), map[manifests.ID]bool{}
+	for ; len(queue) > 0; queue = queue[1:] {
+		if id := queue[0]; !all[id] {
+			all[id] = true
+			queue = append(queue, waiting[id]...)
+		}
+	}
+	return all
+}
+
+// isNotFetched includes a source that the repository suspends, because it gets no artifact on a new cluster.
+func isNotFetched(source *unstructured.Unstructured) bool {
+	neverFetched := nested.Bool(source.Object, "spec", "suspend") && nested.Map(source.Object, "status", "artifact") == nil
+	return neverFetched || condition(source, "FetchFailed")["status"] == "True"
+}
+
+// waiting returns for each object of Flux those that cannot be ready without it.
+func (l live) waiting() map[manifests.ID][]manifests.ID {
+	all := map[manifests.ID][]manifests.ID{}
+	for id, u := range l {
+		for _, needed := range append(sourcesOf(u), dependenciesOf(u)...) {
+			all[needed] = append(all[needed], id)
+		}
+		group, labels := kustomizationKind.Group, u.GetLabels()
+		parent := manifests.ID{Group: group, Kind: kustomizationKind.Kind, Namespace: labels[group+"/namespace"], Name: labels[group+"/name"]}
+		if l[parent] != nil && checksHealth(l[parent]) {
+			all[id] = append(all[id], parent)
+		}
+	}
+	return all
+}
+
+func checksHealth(kustomization *unstructured.Unstructured) bool {
+	return nested.Bool(kustomization.Object, "spec", "wait") || nested.Field(kustomization.Object, "spec", "healthChecks") != nil
+}
+
+func sourcesOf(u *unstructured.Unstructured) (all []manifests.ID) {
+	for _, field := range []string{"sourceRef", "chartRef"} {
+		if ref := nested.Map(u.Object, "spec", field); ref != nil {
+			namespace := cmp.Or(nested.String(ref, "namespace"), u.GetNamespace())
+			all = append(all, manifests.ID{Group: sourceGroup, Kind: nested.String(ref, "kind"), Namespace: namespace, Name: nested.String(ref, "name")})
+		}
+	}
+	if namespace, name, found := strings.Cut(nested.String(u.Object, "status", "helmChart"), "/"); found {
+		all = append(all, manifests.ID{Group: sourceGroup, Kind: "HelmChart", Namespace: namespace, Name: name})
+	}
+	return all
+}
+
+// dependenciesOf returns the definitions in spec.dependsOn, which are of the same kind.
+func dependenciesOf(u *unstructured.Unstructured) (all []manifests.ID) {
+	for _, on := range nested.Maps(u.Object, "spec", "dependsOn") {
+		id := manifests.IDOf(u)
+		id.Namespace, id.Name = cmp.Or(nested.String(on, "namespace"), id.Namespace), nested.String(on, "name")
+		all = append(all, id)
+	}
+	return all
+}
