@@ -195,7 +195,7 @@ func (f *fleet) change() (what string, fails bool) {
 		// This changes no manifests, because Flux would then upgrade once or twice, by chance.
 		u.Setting = (u.Setting + 1) % 3
 		return fmt.Sprintf("setting %d for %s", u.Setting, u.Name), false
-	case n < 10 && u.Chart():
+	case n >= 17 && u.Chart():
 		f.broken = u
 		u.Version++
 		return "break " + u.Name + ", " + f.changeObjects(u), true
@@ -204,30 +204,35 @@ func (f *fleet) change() (what string, fails bool) {
 	return "in " + u.Name + ", " + f.changeObjects(u), false
 }
 
-// changeObjects adds, removes or changes some objects of a unit.
+// changeObjects changes many objects of a unit at once, because the first sync hides the faults of all of them.
 func (f *fleet) changeObjects(u *unit) string {
 	var changes []string
-	for range 1 + f.random.IntN(3) {
-		switch n := f.random.IntN(6); {
-		case n == 0 || len(u.objects) == 0:
-			changes = append(changes, fmt.Sprint("add ", f.addObject(u)["name"]))
-		case n == 1:
-			i := f.random.IntN(len(u.objects))
-			changes = append(changes, fmt.Sprint("remove ", u.objects[i]["name"]))
-			u.objects = slices.Delete(u.objects, i, i+1)
-		default:
-			changes = append(changes, f.changeFields(pick(f, u.objects)))
+	var kept []object
+	for _, o := range u.objects {
+		n := f.random.IntN(8)
+		if n == 0 {
+			changes = append(changes, fmt.Sprint("remove ", o["name"]))
+			continue
 		}
+		kept = append(kept, o)
+		if n <= 4 && f.changeFields(o) {
+			changes = append(changes, fmt.Sprint("change ", o["name"]))
+		}
+	}
+	u.objects = kept
+	if len(changes) == 0 || f.random.IntN(2) == 0 {
+		changes = append(changes, fmt.Sprint("add ", f.addObject(u)["name"]))
 	}
 	return strings.Join(changes, ", ")
 }
 
 // changeFields removes a third of the fields of an object, and gives a third a random value.
-func (f *fleet) changeFields(o object) string {
+func (f *fleet) changeFields(o object) (changed bool) {
+	before := maps.Clone(o)
 	for _, field := range f.fields(o["kind"].(string)) {
 		o[field] = pick(f, []any{0, 1 + f.random.IntN(3), o[field]})
 	}
-	return fmt.Sprint("change ", o["name"])
+	return !maps.Equal(before, o)
 }
 
 func (f *fleet) render(name string, data any) string {
