@@ -73,7 +73,7 @@ func argoProgram(c *cluster, container corev1.Container, dir string) *hostpods.P
 	}
 	p.Command = append(p.Command, flags...)
 	p.Env = []string{
-		"ARGOCD_BINARY_NAME=" + p.Name, "ARGOCD_FAKE_IN_CLUSTER=true", "ARGOCD_GPG_ENABLED=false", "KUBECACHEDIR=" + dir,
+		"ARGOCD_FAKE_IN_CLUSTER=true", "ARGOCD_GPG_ENABLED=false", "KUBECACHEDIR=" + dir,
 		"ARGOCD_ASK_PASS_SOCK=askpass.sock", "ARGOCD_PLUGINSOCKFILEPATH=" + installed(""), "ARGOCD_TLS_DATA_PATH=" + dir,
 	}
 	if !c.stockTiming {

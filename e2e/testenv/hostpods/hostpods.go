@@ -30,7 +30,7 @@ const restartDelay = time.Second
 
 // Program replaces a container.
 type Program struct {
-	// Name is the name of its log, and its name for Kill.
+	// Name is its first argument, the name of its log, and its name for Kill.
 	Name string
 	// Command is the path and the arguments. $(NAME) in them is replaced as in a container.
 	Command []string
@@ -151,6 +151,7 @@ func (k *Kubelet) command(ctx context.Context, pod *corev1.Pod, c corev1.Contain
 		return nil, err
 	}
 	cmd := exec.CommandContext(ctx, p.Command[0], expand(p.Command[1:], variables)...)
+	cmd.Args[0] = p.Name // client-go derives the field manager from it
 	cmd.Dir = dir
 	cmd.Env = slices.Concat(variables, []string{"KUBECONFIG=" + kubeconfig, "HOME=" + dir, "TMPDIR=" + dir}, p.Env)
 	cmd.SysProcAttr = attributes()
