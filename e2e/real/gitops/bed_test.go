@@ -86,6 +86,8 @@ type bed struct {
 	tool *tool
 	// management is a client for the management cluster.
 	management client.Client
+	// installation and entry are those of the tool, unless the test has moved them.
+	installation, entry string
 	// planFile is written by writePlan.
 	planFile string
 	// stockTiming leaves the tool the delays that it has by default. Set it before the first cluster.
@@ -113,6 +115,7 @@ func start(t testing.TB, tool *tool) *bed {
 	}
 	t.Setenv("REFLOAT_TEST_PROGRAM", cmp.Or(os.Getenv("REFLOAT_TEST_PROGRAM"), filepath.Join(bin, "refloat")))
 	b := &bed{User: user.New(t), repository: newRepository(t), t: t, tool: tool, clusters: map[string]*cluster{}}
+	b.installation, b.entry = tool.installation, tool.entry
 	b.prepare = func(*cluster) {}
 	b.toolProxy = b.serveProxy(b.toolCutOff.Load)
 	t.Setenv("HTTP_PROXY", b.serveProxy(func() bool { return false }))
@@ -142,7 +145,7 @@ spec:
   source: {url: %q, ref: {branch: main}}
   cluster: {name: %[1]s, path: cluster}
   state: [{path: %[3]s}]
-%s`, plan, gitURL, b.tool.entry, more), 0o600))
+%s`, plan, gitURL, b.entry, more), 0o600))
 }
 
 // tryRebuild applies the plan and rebuilds its cluster. Any goroutine can call it.

@@ -252,7 +252,7 @@ func (b *bed) fillByTool(name string) *cluster {
 	b.t.Helper()
 	apply(b.t, b.management, b.clusterManifests(name))
 	c := b.cluster(name)
-	cmd := exec.Command(installed("kustomize"), "build", filepath.Join(b.dir, b.tool.installation))
+	cmd := exec.Command(installed("kustomize"), "build", filepath.Join(b.dir, b.installation))
 	cmd.Stderr = os.Stderr
 	manifests, err := cmd.Output()
 	must(b.t, err)

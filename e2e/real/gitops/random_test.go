@@ -34,6 +34,8 @@ func TestRandomCommits(t *testing.T) {
 func followRandomCommits(b *bed, seed, commits int) {
 	if b.tool == argoCD {
 		b.trackBy(trackingMethods[seed%len(trackingMethods)])
+	} else {
+		b.separateFlux()
 	}
 	f := newFleet(b.t, b.tool, seed)
 	b.commit(f.files())
@@ -50,6 +52,13 @@ func followRandomCommits(b *bed, seed, commits int) {
 		b.commit(after)
 		w.followCommit(fmt.Sprintf("%d (%s)", i+1, what), fails)
 	}
+}
+
+// separateFlux moves Flux out of root. Otherwise it would spend a third of each commit on comparing its own CRDs.
+func (b *bed) separateFlux() {
+	b.edit("mkdir install; mv root/flux-system install")
+	b.installation, b.entry = "install/flux-system", "install/flux-system"
+	b.writePlan("")
 }
 
 // fleet is the content of a random repository. Its manifests are in testdata/random.tmpl.
