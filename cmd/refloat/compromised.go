@@ -102,7 +102,8 @@ func releasePlan(ctx context.Context, t terminal, a *access, name string) error 
 	}
 	say(t.Out, "plan %s follows Git again", name)
 	if plan.Spec.CompromisedSince != nil {
-		say(t.Err, "warning: the last recovery point still has the exposed Secrets from Git, and so does the cluster unless Flux or Argo CD replaces them. Now run: refloat rebuild %s -n %s", name, namespace)
+		say(t.Err, "warning: the last recovery point still has the exposed Secrets from Git, and so does the cluster "+
+			"unless Flux or Argo CD replaces them. Now run: refloat rebuild %s -n %s", name, namespace)
 	}
 	if !running || len(plan.Spec.Hubs) == 0 {
 		return nil

@@ -185,13 +185,14 @@ func (c *Cluster) Problem() string {
 // whySuspended says at which commit GitOps is suspended, and what ends that.
 func (c *Cluster) whySuspended() string {
 	s := c.Suspended
+	suspended := fmt.Sprintf("GitOps is suspended at commit %.12s", s.Commit)
 	switch {
 	case s.AfterAttack:
-		return fmt.Sprintf("GitOps is suspended at commit %.12s after an attack; when the repository is clean: refloat cluster release %s", s.Commit, c.Plan)
+		return suspended + " after an attack; when the repository is clean: refloat cluster release " + c.Plan
 	case s.ReleasedAt != nil:
 		return "GitOps is being resumed; " + cmp.Or(s.Message, "a newer commit has passed refloat check")
 	}
-	return fmt.Sprintf("GitOps is suspended at commit %.12s of a recovery point; %s", s.Commit, cmp.Or(s.Message, "a newer commit must pass refloat check"))
+	return suspended + " of a recovery point; " + cmp.Or(s.Message, "a newer commit must pass refloat check")
 }
 
 // busy reports whether a run is at work. A drill that keeps its copy is not.

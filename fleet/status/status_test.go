@@ -113,8 +113,9 @@ func TestBuild(t *testing.T) {
 			in.Plans[0].Annotations = map[string]string{v1alpha1.AnnotationReleased: "uid"}
 		}}, "Up, today 20:00, "},
 		"the suspended cluster is gone": {changes{suspended(v1alpha1.SuspendedCluster{}), down}, "Down, tomorrow 08:00, "},
-		"suspended, and its Cluster is hidden": {changes{suspended(v1alpha1.SuspendedCluster{}), down, func(in *objects) { in.Hidden = []string{"clusters"} }},
-			"!Unknown, , GitOps is suspended at commit c0ffee of a recovery point; a newer commit must pass refloat check"},
+		"suspended, and its Cluster is hidden": {changes{suspended(v1alpha1.SuspendedCluster{}), down, func(in *objects) {
+			in.Hidden = []string{"clusters"}
+		}}, "!Unknown, , GitOps is suspended at commit c0ffee of a recovery point; a newer commit must pass refloat check"},
 		"an earlier cluster was from a point": {changes{func(in *objects) {
 			in.Plans[0].Status.Rebuilt = &v1alpha1.RebuiltCluster{ClusterUID: "earlier", Point: "p"}
 		}}, "Up, today 20:00, "},

@@ -214,7 +214,8 @@ func (r *requests) register(ctx context.Context, plan *v1alpha1.RecoveryPlan, na
 
 // release does not change the plan. Its user does that afterward.
 func (r *requests) release(ctx context.Context, plan *v1alpha1.RecoveryPlan) (a planrequest.Answer, err error) {
-	running, err := releaser{Access: r.Access, engine: r.engine}.forUser(ctx, plan, func(id manifests.ID) { a.Lines = append(a.Lines, id.String()) })
+	resumed := func(id manifests.ID) { a.Lines = append(a.Lines, id.String()) }
+	running, err := releaser{Access: r.Access, engine: r.engine}.forUser(ctx, plan, resumed)
 	if running {
 		a.Cluster = plan.Spec.Cluster.Name
 	}

@@ -31,8 +31,9 @@ type releaser struct {
 // ReleasePlan lets the cluster of a plan follow Git again, with the rights of a user. It calls resumed for each
 // object of Flux or Argo CD, and reports whether the cluster runs. The plan changes last, so the call can be
 // repeated after an error.
-func ReleasePlan(ctx context.Context, c client.Client, e engine.Engine, plan *v1alpha1.RecoveryPlan, resumed func(manifests.ID)) (running bool, err error) {
-	if running, err = (releaser{Access: access.ForUser(c, ""), engine: e}).forUser(ctx, plan, resumed); err != nil {
+func ReleasePlan(ctx context.Context, c client.Client, e engine.Engine, plan *v1alpha1.RecoveryPlan, resumed func(manifests.ID)) (bool, error) {
+	running, err := releaser{Access: access.ForUser(c, ""), engine: e}.forUser(ctx, plan, resumed)
+	if err != nil {
 		return false, err
 	}
 	return running, MarkReleased(ctx, c, plan)
@@ -59,19 +60,20 @@ func (r releaser) forUser(ctx context.Context, plan *v1alpha1.RecoveryPlan, resu
 	if err := newestPointIsClean(plan); err != nil {
 		return false, err
 	}
-	config, cluster, err := r.Live(ctx, plan)
+	config, _, err := r.Live(ctx, plan)
 	if err != nil || config == nil {
 		return false, err
 	}
 	if _, err := r.deletesNothing(ctx, plan); err != nil {
 		return true, err
 	}
-	return true, r.resume(ctx, plan, config, cluster, resumed)
+	return true, r.resume(ctx, plan, config, resumed)
 }
 
 // idle returns an error while a run works on the cluster of a plan.
 func (r releaser) idle(ctx context.Context, plan *v1alpha1.RecoveryPlan) error {
-	busy, err := r.RunsThat(ctx, plan.Namespace, func(run *v1alpha1.RecoveryRun) bool { return usesHubs(run, plan.Name) }, queue.Unfinished())
+	works := func(run *v1alpha1.RecoveryRun) bool { return usesHubs(run, plan.Name) }
+	busy, err := r.RunsThat(ctx, plan.Namespace, works, queue.Unfinished())
 	if len(busy) > 0 {
 		return fmt.Errorf("run %s is working on the cluster. Wait for it: refloat run watch %[1]s", busy[0].Name)
 	}
@@ -105,11 +107,11 @@ func (r releaser) deletesNothing(ctx context.Context, plan *v1alpha1.RecoveryPla
 }
 
 // resume resumes the objects in a cluster. The checks before it take time, so it looks for runs again.
-func (r releaser) resume(ctx context.Context, plan *v1alpha1.RecoveryPlan, admin *rest.Config, cluster capi.Incarnation, resumed func(manifests.ID)) (err error) {
+func (r releaser) resume(ctx context.Context, plan *v1alpha1.RecoveryPlan, admin *rest.Config, resumed func(manifests.ID)) (err error) {
 	target := engine.Target{Config: admin, Guard: func(ctx context.Context) error { return r.idle(ctx, plan) }}
 	if r.AssumeRole != nil {
 		if target.Config, err = r.AssumeRole(ctx, admin, capi.RoleApplier); err != nil {
-			return fmt.Errorf("connect to Cluster %s: %w", cluster, err)
+			return fmt.Errorf("connect to cluster %s: %w", plan.Spec.Cluster.Name, err)
 		}
 	}
 	return r.engine.Resume(ctx, target, resumed)

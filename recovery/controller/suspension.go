@@ -39,8 +39,12 @@ func (r *Reconciler) recordSuspended(ctx context.Context, run *v1alpha1.Recovery
 	if err != nil || plan == nil || recovery.Suspended(plan, run.Status.Target.UID) != nil {
 		return err
 	}
-	plan.Status.Suspended = &v1alpha1.SuspendedCluster{GitOpsSuspension: *pinned.Suspension, ClusterUID: run.Status.Target.UID, Commit: pinned.Commit}
-	recoverability.Hurry(plan, r.Clock.Now())
+	plan.Status.Suspended = &v1alpha1.SuspendedCluster{
+		GitOpsSuspension: *pinned.Suspension, ClusterUID: run.Status.Target.UID, Commit: pinned.Commit,
+	}
+	if recoverability.Every(plan) > 0 { // the end of a failover starts no check of its standby
+		recoverability.Hurry(plan, r.Clock.Now())
+	}
 	if err := r.Client.Status().Update(ctx, plan); client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("record the suspension in the status of plan %s: %w", plan.Name, err)
 	}
@@ -81,7 +85,7 @@ func (r releaser) release(ctx context.Context, plan *v1alpha1.RecoveryPlan, pass
 		}
 	}
 	log := ctrl.LoggerFrom(ctx)
-	if err := r.resume(ctx, plan, config, cluster, func(id manifests.ID) { log.Info("resumed", "object", id.String()) }); err != nil {
+	if err := r.resume(ctx, plan, config, func(id manifests.ID) { log.Info("resumed", "object", id.String()) }); err != nil {
 		return err
 	}
 	return r.register(ctx, plan)
@@ -152,7 +156,8 @@ func (r releaser) record(ctx context.Context, checked *v1alpha1.RecoveryPlan, ne
 	if err != nil {
 		return err
 	}
-	if plan == nil || plan.Generation != checked.Generation || !equality.Semantic.DeepEqual(plan.Status.Suspended, checked.Status.Suspended) {
+	sameSpec := plan != nil && plan.Generation == checked.Generation
+	if !sameSpec || !equality.Semantic.DeepEqual(plan.Status.Suspended, checked.Status.Suspended) {
 		return fmt.Errorf("plan %s has changed during its check", checked.Name)
 	}
 	plan.Status.Suspended = next

@@ -53,7 +53,8 @@ func fallenBack(t *testing.T) *storing {
 }
 
 func (w *storing) pushSettings(color string) string {
-	return w.repo.Commit(map[string]string{"state/all.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: one, namespace: default}\ndata: {color: " + color + "}\n"})
+	const one = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: one, namespace: default}\n"
+	return w.repo.Commit(map[string]string{"state/all.yaml": one + "data: {color: " + color + "}\n"})
 }
 
 func (w *storing) registrations() (n int) {
@@ -328,7 +329,8 @@ func TestFailoverAndSuspension(t *testing.T) {
 		w.succeeds(w.start("warm", v1alpha1.OperationRebuild, func(s *v1alpha1.RecoveryRunSpec) { ofOther(s); lastVerified(s) }))
 		w.git.Instead(nil)
 		_, name := w.outage(toStandby)
-		if p := w.succeeds(name).Status.Pinned; p.Point != nil || p.Suspension == nil || p.RenderDigest != w.run("warm").Status.Pinned.RenderDigest {
+		p := w.succeeds(name).Status.Pinned
+		if p.Point != nil || p.Suspension == nil || p.RenderDigest != w.run("warm").Status.Pinned.RenderDigest {
 			t.Errorf("the run pinned %+v", p)
 		}
 	})

@@ -88,9 +88,9 @@ func patchGitOps(ctx context.Context, target Target, patchOf patcher, patched fu
 
 // patchOne patches only the version that the patch was made for. A definition that was resumed a moment ago may
 // have applied a newer commit to the object, which an old patch would undo.
-func patchOne(ctx context.Context, objects dynamic.ResourceInterface, u *unstructured.Unstructured, patchOf patcher) (changed bool, err error) {
-	name := u.GetName()
-	err = retry.RetryOnConflict(retry.DefaultRetry, func() (err error) {
+func patchOne(ctx context.Context, objects dynamic.ResourceInterface, u *unstructured.Unstructured, patchOf patcher) (bool, error) {
+	name, changed := u.GetName(), false
+	err := retry.RetryOnConflict(retry.DefaultRetry, func() (err error) {
 		if u == nil {
 			if u, err = objects.Get(ctx, name, metav1.GetOptions{}); err != nil {
 				return err

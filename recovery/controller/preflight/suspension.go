@@ -33,7 +33,9 @@ func (c *Checker) head(ctx context.Context, run *v1alpha1.RecoveryRun) string {
 
 // likeStandby returns the suspension that a standby has, and the manifests with it. A failover applies nothing to a
 // standby, so it neither suspends nor releases one.
-func (c *Checker) likeStandby(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) (*v1alpha1.GitOpsSuspension, *rendering.Result, error) {
+func (c *Checker) likeStandby(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) (
+	*v1alpha1.GitOpsSuspension, *rendering.Result, error,
+) {
 	planned := run.Status.Pinned.Suspension
 	if recovery.AfterAttack(run) { // a standby that follows Git must not match
 		return planned, f.Manifests, nil
@@ -80,5 +82,5 @@ func (c *Checker) notLeftByFailover(ctx context.Context, run *v1alpha1.RecoveryR
 	if target, _ := queue.Completes(run, failed, f.Manifests.Rendered.ClusterDigest, obs); target == nil {
 		return nil
 	}
-	return recovery.Faultf(v1alpha1.ReasonStandbyDiffers, "GitOps is not suspended in Cluster %s, which run %s left", f.Target.Name, failed.Name)
+	return recovery.Faultf(v1alpha1.ReasonStandbyDiffers, "GitOps is not suspended in the cluster that run %s left", failed.Name)
 }
