@@ -140,6 +140,9 @@ func (v *verifier) sortOut() {
 	}
 	v.addSubscribed(known)
 	makers := newMakers(v.Makers, known, v.strays)
+	for _, l := range v.live {
+		l.AppliedBy = makers.ofLive(l)
+	}
 	installed := installationsOf(v.objects)
 	for _, s := range v.strays {
 		class, reason := v.classify(s, makers)

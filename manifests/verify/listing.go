@@ -35,6 +35,8 @@ type Live struct {
 	Class    Class
 	// Reason explains the class.
 	Reason string
+	// AppliedBy is the Flux or Argo CD object that the marks of the object name; zero if there is none.
+	AppliedBy manifests.ID
 	// Maker is what the commit says about the Flux or Argo CD object that applied the object.
 	Maker               manifests.Maker
 	Labels, Annotations map[string]string

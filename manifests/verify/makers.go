@@ -85,6 +85,18 @@ func (m *makers) of(s stray) (maker manifests.ID, found bool) {
 	return maker, found && maker != s.id
 }
 
+// ofLive is like of, for any object of a listing. It returns zero if there is no maker.
+func (m *makers) ofLive(l *Live) manifests.ID {
+	s := stray{id: l.ID, labels: l.Labels, annotations: l.Annotations}
+	for _, w := range l.Writers {
+		s.managers = append(s.managers, w.Manager)
+	}
+	if maker, found := m.of(s); found {
+		return maker
+	}
+	return manifests.ID{}
+}
+
 // applicationOf returns the name of the Application that tracks an object; empty if there is none.
 func applicationOf(s stray) string {
 	app, tracked, annotated := strings.Cut(s.annotations[trackingID], ":")

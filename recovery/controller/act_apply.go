@@ -84,10 +84,8 @@ func (r *Reconciler) beginApply(_ context.Context, o recovery.Observation) error
 		if err != nil {
 			return nil, err
 		}
-		if run.Status.Retried != nil && run.Status.Pinned.Suspension != nil { // the failed run may have handed objects over
-			if err := r.Engine.Suspend(ctx, target); err != nil {
-				return nil, err
-			}
+		if err := r.alignInherited(ctx, run, target); err != nil {
+			return nil, err
 		}
 		if m.Rendered.Data != nil && !target.Simulated {
 			return r.applyAndRestore(ctx, o, m, target, limits, tell)

@@ -100,7 +100,7 @@ func (r releaser) deletesNothing(ctx context.Context, plan *v1alpha1.RecoveryPla
 		return nil, fmt.Errorf("it is unknown what the newest commit would delete: %w", err)
 	}
 	if len(p.Prunes) > 0 {
-		return nil, fmt.Errorf("at commit %.12s, Flux or Argo CD could delete %s. Put these back into Git, or delete them yourself",
+		return nil, fmt.Errorf("at commit %.12s, Flux or Argo CD could delete %s. Undo that in Git, or delete these objects yourself",
 			p.Rendered.Commit, recovery.Some(p.Prunes))
 	}
 	return p.Rendered, nil

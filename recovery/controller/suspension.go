@@ -28,20 +28,37 @@ const (
 	releaseHubLimit = time.Minute
 )
 
-// recordSuspended tells the plan that GitOps is suspended in the cluster that a run has verified. That cannot wait for
+// alignInherited suspends or resumes GitOps in the cluster of a failed run. Applying does not reach what only that run
+// had, nor the fields that Suspend has set.
+func (r *Reconciler) alignInherited(ctx context.Context, run *v1alpha1.RecoveryRun, target engine.Target) error {
+	switch {
+	case run.Status.Retried == nil:
+		return nil
+	case run.Status.Pinned.Suspension != nil:
+		return r.Engine.Suspend(ctx, target)
+	}
+	return r.Engine.Resume(ctx, target, func(manifests.ID) {})
+}
+
+// recordSuspended tells the plan whether GitOps is suspended in the cluster that a run has verified. That cannot wait for
 // the end of the run, because a failover may be committed days later.
 func (r *Reconciler) recordSuspended(ctx context.Context, run *v1alpha1.RecoveryRun) error {
 	pinned := run.Status.Pinned
-	if pinned.Suspension == nil || run.Spec.Operation == v1alpha1.OperationDrill {
+	if pinned.Suspension == nil && run.Status.Retried == nil || run.Spec.Operation == v1alpha1.OperationDrill {
 		return nil
 	}
 	plan, err := r.PlanNamed(ctx, run.Namespace, recovery.IncomingSide(run).Plan)
-	if err != nil || plan == nil || recovery.Suspended(plan, run.Status.Target.UID) != nil {
+	if err != nil || plan == nil {
 		return err
 	}
-	plan.Status.Suspended = &v1alpha1.SuspendedCluster{
-		GitOpsSuspension: *pinned.Suspension, ClusterUID: run.Status.Target.UID, Commit: pinned.Commit,
+	var now *v1alpha1.SuspendedCluster
+	if pinned.Suspension != nil {
+		now = &v1alpha1.SuspendedCluster{GitOpsSuspension: *pinned.Suspension, ClusterUID: run.Status.Target.UID, Commit: pinned.Commit}
 	}
+	if equality.Semantic.DeepEqual(plan.Status.Suspended, now) {
+		return nil
+	}
+	plan.Status.Suspended = now
 	if recoverability.Every(plan) > 0 { // the end of a failover starts no check of its standby
 		recoverability.Hurry(plan, r.Clock.Now())
 	}

@@ -312,6 +312,19 @@ func TestFailoverAndSuspension(t *testing.T) {
 			t.Errorf("the standby has %+v after %d suspensions: %v", s, w.engine.suspensions, err)
 		}
 	})
+	t.Run("a later one from Git resumes that cluster", func(t *testing.T) {
+		w := begin(t)
+		w.pushCrash()
+		again := w.repeat(w.outage(toStandby))
+		w.engine.applyErr = recovery.Faultf(v1alpha1.ReasonNotApplied, "the point fails, too")
+		w.failsWith(again, v1alpha1.ReasonNotApplied)
+		w.engine.applyErr = nil
+		w.repo.Commit(map[string]string{"state/fix.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: fix, namespace: default}\n"})
+		run := w.succeeds(w.start("by-hand", v1alpha1.OperationFailover, func(s *v1alpha1.RecoveryRunSpec) { s.Failover = takesOver(s.Operation) }))
+		if run.Status.Retried == nil || w.engine.suspensions != 1 || w.engine.resumptions != 1 {
+			t.Errorf("%d suspensions and %d resumptions, after %+v", w.engine.suspensions, w.engine.resumptions, run.Status.Retried)
+		}
+	})
 	t.Run("a running standby is compared as it is", func(t *testing.T) {
 		w := begin(t)
 		w.succeeds(w.start("warm", v1alpha1.OperationRebuild, ofOther))

@@ -85,7 +85,7 @@ func TestSuspensionAfterAnAttack(t *testing.T) {
 		t.Errorf("there are %d Applications, not only root", len(all))
 	}
 	b.Must("verify", plan)
-	b.Says(1, "PersistentVolumeClaim team-b/data, which the commit does not have", "cluster", "release", plan)
+	b.Says(1, "PersistentVolumeClaim team-b/data (the commit does not have it)", "cluster", "release", plan)
 
 	b.edit("mv teams/planted teams/b")
 	b.Must("check", plan, "--now")

@@ -42,7 +42,7 @@ const (
 // Inspect reads a cluster and returns what would be lost with it. An error means that this is
 // unknown.
 func Inspect(ctx context.Context, objects []manifests.Object, o Options) (*Preview, error) {
-	c := Contents{Managers: managers(objects), Manifests: objects}
+	c := Contents{Managers: managers(objects), Manifests: objects, Makers: o.Makers}
 	report, err := verify.Verify(ctx, objects, verify.Options{
 		Config: o.Config, Ask: o.Ask, Simulated: o.Simulated, Expected: o.Expected, Inventory: o.Inventory, Confidential: o.Confidential, Clock: o.Clock, Log: o.Log,
 		Makers:  o.Makers,

@@ -43,6 +43,8 @@ type Contents struct {
 	Managers []string
 	// Manifests are these objects.
 	Manifests []manifests.Object
+	// Makers is as in verify.Options.
+	Makers map[manifests.ID]manifests.Maker
 }
 
 // judge is the state of one evaluation.

@@ -1,6 +1,7 @@
 package loss
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -13,61 +14,85 @@ import (
 	"github.com/refloat-dev/refloat/manifests/verify"
 )
 
-// pruners are the field managers of the tools that delete what leaves the repository. Each has the annotation
-// that keeps an object, with all the values that this takes.
-var pruners = map[string]struct {
-	annotation string
-	values     []string
-}{
-	"argocd-controller":    {"argocd.argoproj.io/sync-options", []string{"Prune=false", "Delete=false"}},
-	"kustomize-controller": {"kustomize.toolkit.fluxcd.io/prune", []string{"disabled"}},
-	"helm-controller":      {"helm.sh/resource-policy", []string{"keep"}},
-	"flux-operator":        {"fluxcd.controlplane.io/prune", []string{"disabled"}},
+const helmRelease = "HelmRelease.helm.toolkit.fluxcd.io"
+
+// pruner is a tool that deletes what leaves the repository.
+type pruner struct {
+	// keeps is the annotation that keeps an object, if it has all of values.
+	keeps  string
+	values []string
+	// marks are the labels and annotations that name the definition or the release of an object.
+	marks []string
 }
 
-// prunes describes what Flux or Argo CD may delete when it applies the manifests: objects with data, and all
-// objects of a definition that is being deleted. It assumes that each definition prunes.
-func (j *judge) prunes() (all []string) {
-	removed := j.removed()
-	for i := range j.Live {
-		l := &j.Live[i]
-		if l.Deleting && kinds.Of(l.ID.GroupKind()).Suspend != nil {
-			all = append(all, fmt.Sprintf("the objects of %s, which is being deleted", l.ID))
-		}
-		if len(removed) == 0 || !j.holdsData(l) {
-			continue
-		}
-		switch with := j.deletedWith(l, removed, map[manifests.ID]bool{}); with {
-		case manifests.ID{}:
-		case l.ID:
-			all = append(all, fmt.Sprintf("%s, which the commit does not have", l.ID))
-		default:
-			all = append(all, fmt.Sprintf("%s, because the commit does not have %s", l.ID, with))
+var argoCD = pruner{
+	"argocd.argoproj.io/sync-options", []string{"Prune=false", "Delete=false"},
+	[]string{"argocd.argoproj.io/tracking-id", "argocd.argoproj.io/instance", "app.kubernetes.io/instance"},
+}
+
+// pruners has the tools by their field managers.
+var pruners = map[string]pruner{
+	"argocd-controller":                argoCD,
+	"argocd-applicationset-controller": argoCD,
+	"kustomize-controller": {
+		"kustomize.toolkit.fluxcd.io/prune", []string{"disabled"},
+		[]string{"kustomize.toolkit.fluxcd.io/name", "kustomize.toolkit.fluxcd.io/namespace"},
+	},
+	"helm-controller": {
+		"helm.sh/resource-policy", []string{"keep"},
+		[]string{"helm.toolkit.fluxcd.io/name", "helm.toolkit.fluxcd.io/namespace", "meta.helm.sh/release-name"},
+	},
+	"flux-operator": {
+		"fluxcd.controlplane.io/prune", []string{"disabled"},
+		[]string{"resourceset.fluxcd.controlplane.io/name", "resourceset.fluxcd.controlplane.io/namespace"},
+	},
+}
+
+// prunersOf returns the tools that have applied an object, and that no annotation keeps from deleting it.
+func prunersOf(l *verify.Live) (all []pruner) {
+	for _, w := range l.Writers {
+		p := pruners[w.Manager]
+		if slices.ContainsFunc(p.values, func(v string) bool { return !strings.Contains(l.Annotations[p.keeps], v) }) {
+			all = append(all, p)
 		}
 	}
 	return all
 }
 
-// removed returns the objects that a tool would prune.
-func (j *judge) removed() (ids []manifests.ID) {
-	rendered := make(map[manifests.ID]bool, len(j.Manifests))
-	for _, o := range j.Manifests {
-		rendered[o.ID()] = true
-	}
-	for i := range j.Live {
-		if l := &j.Live[i]; l.Class != verify.Rendered && !rendered[l.ID] && prunable(l) {
-			ids = append(ids, l.ID)
-		}
-	}
-	return ids
+// pruning finds out why objects would be deleted.
+type pruning struct {
+	*judge
+	inCommit map[manifests.ID]manifests.Object
+	// definitions are the CRDs by API group.
+	definitions map[string][]*verify.Live
 }
 
-// prunable reports whether a tool has applied an object, and no annotation keeps that tool from deleting it.
-func prunable(l *verify.Live) bool {
-	return slices.ContainsFunc(l.Writers, func(w verify.Writer) bool {
-		keeps := pruners[w.Manager]
-		return slices.ContainsFunc(keeps.values, func(v string) bool { return !strings.Contains(l.Annotations[keeps.annotation], v) })
-	})
+// prunes describes what Flux or Argo CD may delete when it applies the manifests: objects with data, and all
+// objects of a definition that is being deleted. It assumes that each definition prunes, and takes its objects with it.
+func (j *judge) prunes() (all []string) {
+	p := pruning{judge: j, inCommit: map[manifests.ID]manifests.Object{}, definitions: map[string][]*verify.Live{}}
+	for _, o := range j.Manifests {
+		p.inCommit[o.ID()] = o
+	}
+	for i := range j.Live {
+		if l := &j.Live[i]; l.ID.Kind == "CustomResourceDefinition" {
+			_, group, _ := strings.Cut(l.ID.Name, ".")
+			p.definitions[group] = append(p.definitions[group], l)
+		}
+	}
+	for i := range j.Live {
+		l := &j.Live[i]
+		if l.Deleting && kinds.Of(l.ID.GroupKind()).Suspend != nil {
+			all = append(all, fmt.Sprintf("the objects of %s (it is being deleted)", l.ID))
+		}
+		if !j.holdsData(l) {
+			continue
+		}
+		if why := p.whyDeleted(l, map[manifests.ID]bool{}); why != "" {
+			all = append(all, fmt.Sprintf("%s (the commit %s)", l.ID, strings.Replace(why, l.ID.String(), "it", 1)))
+		}
+	}
+	return all
 }
 
 // holdsData reports whether data is lost with an object. A backup does not help, because no last one is taken.
@@ -84,31 +109,63 @@ func (j *judge) holdsData(l *verify.Live) bool {
 	return kind != nil && class == Lost && kind.Stays(l.Object, j.namespaceAnnotations(l)) == ""
 }
 
-// deletedWith returns the removed object that takes l with it: l itself, its namespace, a CRD of its API group, or
-// one of these of an owner. It is zero if there is none.
-func (j *judge) deletedWith(l *verify.Live, removed []manifests.ID, seen map[manifests.ID]bool) manifests.ID {
+// whyDeleted says what the commit does that deletes an object; empty if it does nothing like that.
+func (p pruning) whyDeleted(l *verify.Live, seen map[manifests.ID]bool) string {
 	if l == nil || seen[l.ID] {
-		return manifests.ID{}
+		return ""
 	}
 	seen[l.ID] = true
-	if slices.Contains(removed, l.ID) {
-		return l.ID
+	why := p.whyPruned(l)
+	for _, parent := range p.parents(l) {
+		why = cmp.Or(why, p.whyDeleted(parent, seen))
 	}
-	for _, id := range removed {
-		_, group, _ := strings.Cut(id.Name, ".")
-		defines := id.Kind == "CustomResourceDefinition" && group == l.ID.Group
-		if defines || id == (manifests.ID{Kind: "Namespace", Name: l.ID.Namespace}) {
-			return id
+	if why == "" && len(prunersOf(l)) > 0 && p.movesRelease(p.byID[l.AppliedBy]) {
+		return "moves the release of " + l.AppliedBy.String()
+	}
+	return why
+}
+
+// whyPruned is like whyDeleted, but looks only at the object itself. The old definition of an object that moves may
+// delete it before the new one has taken it.
+func (p pruning) whyPruned(l *verify.Live) string {
+	next, rendered := p.inCommit[l.ID]
+	for _, tool := range prunersOf(l) {
+		if !rendered && l.Class != verify.Rendered && p.Makers[l.ID] == "" {
+			return "does not have " + l.ID.String()
+		}
+		differs := func(key string) bool {
+			mark := cmp.Or(l.Labels[key], l.Annotations[key])
+			return mark != "" && mark != cmp.Or(next.GetLabels()[key], next.GetAnnotations()[key])
+		}
+		if rendered && slices.ContainsFunc(tool.marks, differs) {
+			return "moves " + l.ID.String() + " to another definition or release"
 		}
 	}
+	return ""
+}
+
+// parents returns the objects whose deletion takes l with it. Those that the cluster does not have are nil.
+func (p pruning) parents(l *verify.Live) []*verify.Live {
+	all := append(slices.Clone(p.definitions[l.ID.Group]), p.byID[manifests.ID{Kind: "Namespace", Name: l.ID.Namespace}])
 	for _, ref := range l.Owners {
 		gk := schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind).GroupKind()
 		for _, namespace := range []string{l.ID.Namespace, ""} {
-			owner := j.byID[manifests.ID{Group: gk.Group, Kind: gk.Kind, Namespace: namespace, Name: ref.Name}]
-			if with := j.deletedWith(owner, removed, seen); with != (manifests.ID{}) {
-				return with
-			}
+			all = append(all, p.byID[manifests.ID{Group: gk.Group, Kind: gk.Kind, Namespace: namespace, Name: ref.Name}])
 		}
 	}
-	return manifests.ID{}
+	if len(prunersOf(l)) > 0 {
+		all = append(all, p.byID[l.AppliedBy])
+	}
+	return all
+}
+
+// movesRelease reports whether the commit gives a HelmRelease another release. Flux then uninstalls the old one.
+func (p pruning) movesRelease(l *verify.Live) bool {
+	if l == nil || l.Object == nil || l.ID.GroupKind().String() != helmRelease {
+		return false
+	}
+	next, rendered := p.inCommit[l.ID]
+	return rendered && slices.ContainsFunc([]string{"releaseName", "targetNamespace", "storageNamespace"}, func(field string) bool {
+		return nested.String(l.Object.Object, "spec", field) != nested.String(next.Object, "spec", field)
+	})
 }

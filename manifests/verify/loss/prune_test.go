@@ -24,13 +24,27 @@ func TestPrunes(t *testing.T) {
 	database := resource("postgresql.cnpg.io/v1 Cluster shop/db", flux)
 	ofDatabase := claim(content("metadata: {ownerReferences: [{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, name: db, uid: a}]}"))
 	definition := resource("apiextensions.k8s.io/v1 CustomResourceDefinition clusters.postgresql.cnpg.io", flux)
+	of := func(app, object string) detail { return annotation("argocd.argoproj.io/tracking-id", app+":"+object) }
+	const theClaim, theChild = "/PersistentVolumeClaim:shop/data", "argoproj.io/Application:argocd/child"
+	app := func(name string, more ...detail) *unstructured.Unstructured {
+		return resource("argoproj.io/v1alpha1 Application argocd/"+name, append(more, argo)...)
+	}
+	release := func(name, spec string) *unstructured.Unstructured {
+		return resource("helm.toolkit.fluxcd.io/v2 HelmRelease shop/"+name, flux, content("spec: {"+spec+"}"))
+	}
+	ofRelease := func(name string, more ...detail) *unstructured.Unstructured {
+		labels := content("metadata: {labels: {helm.toolkit.fluxcd.io/name: " + name + ", helm.toolkit.fluxcd.io/namespace: shop}}")
+		return claim(append(more, by("helm-controller", someData), labels)...)
+	}
+	keep := annotation("helm.sh/resource-policy", "keep")
 	const bucket = "s3.services.k8s.aws/v1alpha1 Bucket shop/invoices"
 	for name, test := range map[string]struct {
-		inGit, removed objects
-		want           string
+		// inGit is in the commit and in the cluster, removed only in the cluster, and added only in the commit.
+		inGit, removed, added objects
+		want                  string
 	}{
 		"a claim in Git":                {inGit: objects{claim(argo)}, removed: objects{resource("v1 ConfigMap shop/old", argo)}},
-		"a claim that left Git":         {removed: objects{claim(argo)}, want: "PersistentVolumeClaim shop/data, which the commit does not have"},
+		"a claim that left Git":         {removed: objects{claim(argo)}, want: "shop/data (the commit does not have it)"},
 		"it has no volume":              {removed: objects{claim(argo, content("status: {phase: Pending}"))}},
 		"it is disposable":              {removed: objects{claim(argo, annotation(loss.AnnotationDisposable, "a cache"))}},
 		"no tool applied it":            {removed: objects{claim(by("refloat", someData))}},
@@ -44,18 +58,38 @@ func TestPrunes(t *testing.T) {
 		"the CRD of its owner left Git": {inGit: objects{database}, removed: objects{ofDatabase, definition}, want: "CustomResourceDefinition"},
 		"a bucket":                      {removed: objects{resource(bucket, flux)}, want: "shop/invoices"},
 		"a bucket that is retained":     {removed: objects{resource(bucket, flux, annotation("services.k8s.aws/deletion-policy", "retain"))}},
+		"a HelmRelease stays":           {inGit: objects{release("db", ""), ofRelease("db")}},
+		"it is renamed": {
+			removed: objects{release("db", ""), ofRelease("db")}, added: objects{release("new", ""), ofRelease("new")}, want: "moves it to another",
+		},
+		"but Helm keeps the claim": {
+			removed: objects{release("db", ""), ofRelease("db", keep)}, added: objects{release("new", ""), ofRelease("new", keep)},
+		},
+		"its release is stored elsewhere": {
+			inGit: objects{ofRelease("db")}, removed: objects{release("db", "")}, added: objects{release("db", "storageNamespace: other")},
+			want: "moves the release of HelmRelease",
+		},
+		"an Application is renamed": {
+			removed: objects{app("old"), claim(argo, of("old", theClaim))}, added: objects{app("new"), claim(argo, of("new", theClaim))},
+			want: "moves it to another",
+		},
+		"its parent is renamed": {
+			inGit:   objects{claim(argo, of("child", theClaim))},
+			removed: objects{app("old"), app("child", of("old", theChild))}, added: objects{app("new"), app("child", of("new", theChild))},
+			want: "moves Application.argoproj.io argocd/child",
+		},
 		"an Application is being deleted": {
 			inGit: objects{resource("argoproj.io/v1alpha1 Application argocd/team-b", content(`metadata: {deletionTimestamp: "2026-06-02T11:59:00Z"}`))},
-			want:  "argocd/team-b, which is being deleted",
+			want:  "argocd/team-b (it is being deleted)",
 		},
 	} {
 		c := loss.Contents{}
-		for _, u := range test.inGit {
+		for _, u := range append(test.added, test.inGit...) {
 			c.Manifests = append(c.Manifests, manifests.Object{Unstructured: u})
 		}
-		verify.Classify(append(test.removed, test.inGit...), c.Manifests, nil, verify.Listing{
+		verify.Classify(append(test.removed, test.inGit...), c.Manifests, verify.Options{Listing: &verify.Listing{
 			Whole: func(schema.GroupKind, []string) bool { return true }, Each: func(l verify.Live) { c.Live = append(c.Live, l) },
-		})
+		}})
 		got := loss.Judge(c, loss.Rules{}).Prunes
 		if test.want == "" && len(got) > 0 || test.want != "" && (len(got) != 1 || !strings.Contains(got[0], test.want)) {
 			t.Errorf("%s: got %q, want %q", name, got, test.want)

@@ -11,11 +11,11 @@ import (
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
-// wholeKinds are read with all their fields: volumes, Services that may serve them, and
-// ServiceAccounts without managedFields. Workloads that may store data on nodes and custom
+// wholeKinds are read with all their fields: volumes, Services that may serve them,
+// ServiceAccounts without managedFields, and HelmReleases for their release. Workloads that may store data on nodes and custom
 // resources that represent external data are also read completely.
 var wholeKinds = map[string]bool{
-	"ServiceAccount": true, "Service": true, "PersistentVolume": true, "PersistentVolumeClaim": true,
+	"ServiceAccount": true, "Service": true, "PersistentVolume": true, "PersistentVolumeClaim": true, helmRelease: true,
 }
 
 func whole(gk schema.GroupKind, categories []string) bool {
