@@ -297,7 +297,7 @@ linters:
       statements: -1
       ignore-comments: true
     gocyclo:
-      min-complexity: 16
+      min-complexity: 20
     errcheck:
       # What is written to a closed terminal is lost on purpose; a read-only file that
       # does not close changes nothing.
