@@ -4,7 +4,6 @@ package gitops
 
 import (
 	"errors"
-	"fmt"
 	"os/exec"
 	"path/filepath"
 	"slices"
@@ -62,16 +61,13 @@ func assertSays(t testing.TB, r user.Result, code int, sentences ...string) {
 	}
 }
 
-// shortWaves limits the wait for the tool.
-const shortWaves = "  waves: {timeout: 45s}\n"
-
 // TestToolCrashes lets the controller crash from its start until the run has ended.
 func TestToolCrashes(t *testing.T) {
 	forEachTool(t, func(t *testing.T, b *bed) {
 		b.commitShop()
-		b.writePlan(shortWaves)
+		b.writePlan("  waves: {timeout: 30s}\n")
 		b.crashing.Store(b.tool.installer, true)
-		assertSays(t, b.tryRebuild(), 1, "shop")
+		assertSays(t, b.tryRebuild(), 1, "/shop (root/shop.yaml:", "no agreement within", "; check that its")
 		b.crashing.Clear()
 		b.cluster(plan).assertInstalledOnce()
 	})
@@ -98,9 +94,9 @@ func TestToolIsKilled(t *testing.T) {
 func TestToolCannotReachGit(t *testing.T) {
 	forEachTool(t, func(t *testing.T, b *bed) {
 		b.commitShop()
-		b.writePlan(shortWaves)
 		b.toolCutOff.Store(true)
-		assertSays(t, b.tryRebuild(), 0, "not proven")
+		assertSays(t, b.tryRebuild(), 0, "the hand-over is not proven", "cannot fetch")
+		b.Says(0, "not proven", "report", b.runs()[0].Name)
 		b.toolCutOff.Store(false)
 		b.cluster(plan).assertInstalledOnce()
 	})
@@ -147,7 +143,7 @@ func TestRecordOfAnotherChart(t *testing.T) {
 	b.commitShop()
 	b.commit(map[string]string{
 		"charts/other/Chart.yaml":           "apiVersion: v2\nname: other\nversion: 1.0.0\n",
-		"charts/other/templates/claim.yaml": fmt.Sprintf(claimManifest, "other"),
+		"charts/other/templates/claim.yaml": otherClaim,
 	})
 	b.prepare = func(c *cluster) {
 		cmd := exec.Command(installed("helm"), "install", "shop", filepath.Join(b.dir, "charts/other"), "-n", "shop", "--create-namespace")
@@ -156,7 +152,7 @@ func TestRecordOfAnotherChart(t *testing.T) {
 			t.Errorf("helm install: %v\n%s", err, output)
 		}
 	}
-	assertSays(t, b.tryRebuild(), 1, "shop", "other")
+	assertSays(t, b.tryRebuild(), 1, `release shop/shop already exists with chart "other"`)
 	c := b.cluster(plan)
 	if len(c.list(helmReleases)) > 0 {
 		t.Error("the HelmRelease exists, so Flux will uninstall the other chart and delete its claim")
@@ -164,8 +160,8 @@ func TestRecordOfAnotherChart(t *testing.T) {
 	c.assertUndisturbed()
 }
 
-const claimManifest = `apiVersion: v1
+const otherClaim = `apiVersion: v1
 kind: PersistentVolumeClaim
-metadata: {name: %s}
+metadata: {name: other}
 spec: {storageClassName: standard-immediate, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 `
