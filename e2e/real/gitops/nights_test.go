@@ -19,18 +19,18 @@ import (
 )
 
 // TestNights lets a schedule delete and rebuild a cluster NIGHTS times, with the default policies and a commit on each
-// day. A bad commit arrives in one night. In the last one, the plan has spec.data and a chart whose claim is a hook.
+// day. A bad commit arrives in the first night. From the second on, the plan has spec.data and a chart whose claim is a hook.
 func TestNights(t *testing.T) {
 	forEachTool(t, func(t *testing.T, b *bed) {
-		nights := max(number(t, "NIGHTS", 2), 2)
+		nights := number(t, "NIGHTS", 2)
 		b.commitParts("shop", b.tool.name, "disks")
 		c := b.rebuild()
 		for night := 1; night <= nights; night++ {
 			c.followDay(night)
 			switch night {
-			case nights / 2:
+			case 1:
 				c = c.badNight()
-			case nights:
+			case 2:
 				c = c.nightWithData()
 			default:
 				b.evening()
