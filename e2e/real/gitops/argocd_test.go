@@ -48,7 +48,8 @@ func argoFiles(t testing.TB) map[string]string {
 func argoProgram(c *cluster, container corev1.Container, dir string) *hostpods.Program {
 	redis, repoServer, server := c.address+":6379", c.address+":8081", c.address+":8080"
 	if imageName(container) == "redis" {
-		return &hostpods.Program{Name: "redis", Command: slices.Concat([]string{installed("redis-server")}, container.Args, []string{"--bind", c.address})}
+		command := slices.Concat([]string{installed("redis-server")}, container.Args, []string{"--bind", c.address})
+		return &hostpods.Program{Name: "redis", Command: command}
 	}
 	line := slices.Concat(container.Command, container.Args)
 	if imageName(container) != "argocd" || len(line) == 0 {
@@ -61,12 +62,14 @@ func argoProgram(c *cluster, container corev1.Container, dir string) *hostpods.P
 	case "argocd-repo-server":
 		flags = []string{"--address", c.address, "--metrics-address", c.address, "--redis", redis}
 	case "argocd-server":
-		flags = []string{"--address", c.address, "--metrics-address", c.address, "--redis", redis, "--repo-server", repoServer, "--insecure"}
+		flags = []string{"--address", c.address, "--metrics-address", c.address, "--redis", redis, "--repo-server", repoServer}
+		flags = append(flags, "--insecure")
 	case "argocd-application-controller":
 		flags = []string{"--metrics-port", "0", "--redis", redis, "--repo-server", repoServer}
 		p.After = []string{redis, repoServer, server}
 	case "argocd-applicationset-controller":
-		flags = []string{"--metrics-addr", "0", "--probe-addr", "0", "--webhook-addr", c.address + ":7000", "--argocd-repo-server", repoServer}
+		flags = []string{"--metrics-addr", "0", "--probe-addr", "0", "--webhook-addr", c.address + ":7000"}
+		flags = append(flags, "--argocd-repo-server", repoServer)
 		p.After = []string{redis, repoServer, server}
 	default:
 		return nil

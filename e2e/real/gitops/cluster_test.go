@@ -174,7 +174,8 @@ func (b *bed) connect(name string, kubeconfig []byte) (*cluster, error) {
 		return nil, err
 	}
 	config.QPS, config.WarningHandler = -1, rest.NoWarnings{}
-	c := &cluster{bed: b, name: name, config: config, kube: kubernetes.NewForConfigOrDie(config), objects: dynamic.NewForConfigOrDie(config)}
+	c := &cluster{bed: b, name: name, config: config}
+	c.kube, c.objects = kubernetes.NewForConfigOrDie(config), dynamic.NewForConfigOrDie(config)
 	if err := within(b.t, 25*time.Second, c.labelAsReal); err != nil {
 		return nil, err
 	}

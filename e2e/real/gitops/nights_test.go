@@ -87,7 +87,8 @@ spec: {planRef: {name: %s}, teardown: {cron: %q, notice: {before: 0s}}, rebuild:
 `, plan, teardown.Format("15:04"), rebuild.Format("15:04")))
 	await(b.t, fmt.Sprint("the scheduled ", operation), func() error {
 		for _, r := range b.runs() {
-			if r.Spec.Schedule != nil && r.Spec.Schedule.Due.Time.Equal(due) && r.Spec.Operation == operation && r.Status.FinishedAt != nil {
+			isDue := r.Spec.Schedule != nil && r.Spec.Schedule.Due.Time.Equal(due)
+			if isDue && r.Spec.Operation == operation && r.Status.FinishedAt != nil {
 				run = &r
 				return nil
 			}

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"maps"
 	"math/rand/v2"
-	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -273,12 +272,13 @@ func (f *fleet) filesOfUnit(u *unit) map[string]string {
 		documents = append(documents, f.render("invalid", nil))
 	}
 	manifests := strings.Join(documents, "---\n")
+	dir := u.Dir()
 	switch {
 	case u.Chart():
 		chart := fmt.Sprintf("apiVersion: v2\nname: %s\nversion: 1.%d.0\n", u.Name, u.Version)
-		return map[string]string{path.Join(u.Dir(), "Chart.yaml"): chart, path.Join(u.Dir(), "templates/all.yaml"): manifests}
+		return map[string]string{dir + "/Chart.yaml": chart, dir + "/templates/all.yaml": manifests}
 	case u.Source == "kustomization":
-		return map[string]string{path.Join(u.Dir(), "kustomization.yaml"): "resources: [all.yaml]\n", path.Join(u.Dir(), "all.yaml"): manifests}
+		return map[string]string{dir + "/kustomization.yaml": "resources: [all.yaml]\n", dir + "/all.yaml": manifests}
 	}
-	return map[string]string{path.Join(u.Dir(), "all.yaml"): manifests}
+	return map[string]string{dir + "/all.yaml": manifests}
 }
