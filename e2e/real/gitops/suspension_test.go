@@ -45,7 +45,12 @@ func TestSuspensionAfterAFallback(t *testing.T) {
 	})
 }
 
-const teamsSet = `apiVersion: argoproj.io/v1alpha1
+const teamsSet = `apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata: {name: teams}
+provisioner: ebs.csi.aws.com
+---
+apiVersion: argoproj.io/v1alpha1
 kind: ApplicationSet
 metadata: {name: teams, namespace: argocd}
 spec:
@@ -64,7 +69,7 @@ spec:
 const teamClaim = `apiVersion: v1
 kind: PersistentVolumeClaim
 metadata: {name: data}
-spec: {storageClassName: standard-immediate, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+spec: {storageClassName: teams, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 `
 
 // TestSuspensionAfterAnAttack removes a team from the branch that an ApplicationSet follows, and adds another.
