@@ -40,9 +40,10 @@ func TestLoginsOfFlux(t *testing.T) {
 		gitRepository("workload-identity", "https://git.example.com/b", inGit, "provider: azure") +
 		gitRepository("proxied", "https://git.example.com/c", inGit, "proxySecretRef: {name: token}") +
 		gitRepository("made-later", "https://git.example.com/d", "secretRef: {name: external}")
+	key := map[string][]byte{"identity": []byte("given")}
 	o := Options{
 		Repository:       flux.Repository{URLs: []string{"https://git.example.com/fleet"}},
-		BootstrapSecrets: []BootstrapSecret{{Kind: "Secret", Namespace: "flux-system", Name: "key", Data: map[string][]byte{"identity": []byte("given")}}},
+		BootstrapSecrets: []BootstrapSecret{{Kind: "Secret", Namespace: "flux-system", Name: "key", Data: key}},
 		Helm:             ChartOptions{Mirrors: []Mirror{{From: "https://mirrored.example.com", To: "https://mirror.example.com"}}},
 	}
 	same(t, "logins", loginsOf(expanded(t, files{"state/all.yaml": sources + installFlux()}, o, "state")),

@@ -14,6 +14,7 @@ func (d *driver) makers() map[manifests.ID]manifests.Maker {
 	all := map[manifests.ID]manifests.Maker{}
 	for id, a := range d.attempt {
 		switch {
+		case id.GroupKind() == fluxInstance: // only its operator renders the controllers of Flux
 		case a.declared != nil && len(a.declared.leftOut) == 0:
 			all[id] = manifests.Expanded
 		case a.skipped != nil && suspended(d.state.objects[id].object):

@@ -16,7 +16,8 @@ func TestMakers(t *testing.T) {
 		"state/argo.yaml": installArgo() + application("rendered", "two") +
 			strings.Replace(application("paused", "two"), "{}", "{argocd.argoproj.io/skip-reconcile: 'True'}", 1) +
 			argoObject("Application", "plugin", "", toShop, "source: {repoURL: "+fleet+", path: two, plugin: {name: x}}"),
-		"one/cm.yaml": cm("one"), "two/cm.yaml": cm("two"),
+		"state/operator.yaml": crd("fluxcd.controlplane.io", "FluxInstance") + fluxObject("fluxcd.controlplane.io/v1", "FluxInstance", "flux"),
+		"one/cm.yaml":         cm("one"), "two/cm.yaml": cm("two"),
 	}
 	var got []string
 	for id, state := range expanded(t, repo, Options{}, "state").Makers {

@@ -216,7 +216,8 @@ func TestCRDsOfOperators(t *testing.T) {
 		"an unrelated group":               {"things.other.example", "manager", Extra},
 	} {
 		var got Class
-		Classify([]*unstructured.Unstructured{crd(test.crd, test.manager)}, rendered, Options{Listing: &Listing{Each: func(l Live) { got = l.Class }}})
+		listing := &Listing{Each: func(l Live) { got = l.Class }}
+		Classify([]*unstructured.Unstructured{crd(test.crd, test.manager)}, rendered, Options{Listing: listing})
 		if got != test.want {
 			t.Errorf("%s: %s is %q, want %s", name, test.crd, got, test.want)
 		}

@@ -24,6 +24,7 @@ var fluxMakers = []struct{ prefix, group, kind string }{
 	{"helm.toolkit.fluxcd.io", "helm.toolkit.fluxcd.io", "HelmRelease"},
 	{"kustomize.toolkit.fluxcd.io", "kustomize.toolkit.fluxcd.io", "Kustomization"},
 	{"resourceset.fluxcd.controlplane.io", "fluxcd.controlplane.io", "ResourceSet"},
+	{"fluxcd.controlplane.io", "fluxcd.controlplane.io", "FluxInstance"},
 }
 
 func isMaker(id manifests.ID) bool {

@@ -58,7 +58,8 @@ func TestCheckTriesTheCredentialsOfTheTool(t *testing.T) {
 		"refused by another host": {url, "canary", "https://mirror.example.com/fleet.git", v1alpha1.SeverityWarning, refused},
 		"no Secret":               {url, "", url, v1alpha1.SeverityWarning, "GitRepository flux-system/fleet has no Secret"},
 		"only the cluster reaches it": {
-			closed, "canary", url, v1alpha1.SeverityWarning, "Secret flux-system/key, which GitRepository flux-system/fleet uses, could not be tried",
+			closed, "canary", url, v1alpha1.SeverityWarning,
+			"Secret flux-system/key, which GitRepository flux-system/fleet uses, could not be tried",
 		},
 		"nothing to try there": {closed, "", url, "", ""},
 	} {

@@ -55,3 +55,31 @@ func TestCachesHideNoSource(t *testing.T) {
 		t.Errorf("the file was %+v, and is %+v", was, is)
 	}
 }
+
+// The plan reads its repository without credentials, and Flux would send some.
+func TestRenderingHasTheLoginsOfTheTool(t *testing.T) {
+	fleet := gittest.NewRepo(t)
+	server := gittest.NewServer(t, map[string]*gittest.Repo{"fleet.git": fleet})
+	fleet.Commit(map[string]string{
+		"capi/cluster.yaml": "apiVersion: cluster.x-k8s.io/v1beta2\nkind: Cluster\nmetadata: {name: dev}\n",
+		"state/all.yaml": "apiVersion: source.toolkit.fluxcd.io/v1\nkind: GitRepository\nmetadata: {name: fleet, namespace: default}\n" +
+			"spec: {interval: 1m, url: '" + server.URL("fleet.git") + "', secretRef: {name: key}}\n",
+	})
+	request := RenderRequest{
+		Source: v1alpha1.GitSource{URL: server.URL("fleet.git")}, Access: Access{Auth: source.Auth{CABundle: server.CA()}},
+		ClusterPath: "capi", ClusterName: "dev", Namespace: "fleet", StatePaths: []string{"state"},
+		KnownKinds: KnownKinds{{Group: "source.toolkit.fluxcd.io", Kind: "GitRepository"}: true},
+	}
+	e := New(Options{CacheDir: t.TempDir()})
+	for _, password := range []string{"first", "rotated"} { // a kept rendering must not hide the second one
+		data := map[string][]byte{"username": []byte("flux"), "password": []byte(password)}
+		request.BootstrapSecrets = []gitops.BootstrapSecret{{Kind: "Secret", Namespace: "default", Name: "key", Data: data}}
+		r, err := e.Render(t.Context(), request)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if len(r.Logins) != 1 || r.Logins[0].Auth.Password != password {
+			t.Errorf("with the password %q, the logins are %+v", password, r.Logins)
+		}
+	}
+}

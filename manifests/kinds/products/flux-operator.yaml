@@ -1,6 +1,8 @@
 name: Flux Operator
 source: fluxcd.control-plane.io/operator
 kinds:
+  - match: [FluxReport.fluxcd.controlplane.io]
+    record: a report of the Flux Operator
   - match: [FluxInstance.fluxcd.controlplane.io, ResourceSet.fluxcd.controlplane.io]
     suspend: {metadata: {annotations: {fluxcd.controlplane.io/reconcile: disabled}}}
     drill:

@@ -77,6 +77,10 @@ func TestAnObjectIsDerivedOnlyIfItsMakerWillMakeIt(t *testing.T) {
 		resource(kustomization+"flux-system/a", ofFlux("kustomize", "b")),
 		resource(kustomization+"flux-system/b", ofFlux("kustomize", "a")),
 		resource(argo+"Application argocd/generated", owner("ApplicationSet", true)),
+		resource("fluxcd.controlplane.io/v1 FluxInstance flux-system/flux"),
+	}
+	ofOperator := func(u *unstructured.Unstructured) {
+		u.SetLabels(map[string]string{"fluxcd.controlplane.io/name": "flux", "fluxcd.controlplane.io/namespace": "flux-system"})
 	}
 	byLabel := func(manager string) *unstructured.Unstructured {
 		return resource(secret, label("app.kubernetes.io/instance", "paused"), by(manager, someData))
@@ -87,6 +91,7 @@ func TestAnObjectIsDerivedOnlyIfItsMakerWillMakeIt(t *testing.T) {
 	}{
 		"left to Flux":              {resource(secret, ofFlux("kustomize", "left")), managed + "Kustomization"},
 		"left to Argo CD":           {resource(secret, ofArgoCD("left")), managed + "Application"},
+		"of the Flux Operator":      {resource(secret, ofOperator), managed + "FluxInstance"},
 		"cluster-scoped":            {resource("v1 Namespace shop", ofArgoCD("left")), managed + "Application"},
 		"below one that is left":    {resource(secret, ofFlux("helm", "below-left")), managed + "HelmRelease"},
 		"of a generated one":        {resource(secret, ofArgoCD("generated")), managed + "Application"},

@@ -94,12 +94,14 @@ func judgeLogin(l gitops.Login, answer error, scrub func(string) string) (fault 
 	fault = recoverability.Fault{Check: recoverability.CheckSources, Warning: true}
 	switch anonymous := l.Secret.Name == ""; {
 	case refused && anonymous:
-		fault.Message = fmt.Sprintf("%s has no Secret in Git or in spec.bootstrapSecrets, and may not sync on a new cluster: %s", l.Reader, reason)
+		fault.Message = fmt.Sprintf("%s has no Secret in Git or in spec.bootstrapSecrets, and may not sync on a new cluster: %s",
+			l.Reader, reason)
 	case anonymous:
 		return fault, false
 	case refused:
 		fault.Warning = false
-		fault.Message = fmt.Sprintf("%s cannot read its repository with %s, so it would not sync on a new cluster: %s", l.Reader, l.Secret, reason)
+		fault.Message = fmt.Sprintf("%s cannot read its repository with %s, so it would not sync on a new cluster: %s",
+			l.Reader, l.Secret, reason)
 	default:
 		fault.Message = fmt.Sprintf("%s, which %s uses, could not be tried from the management cluster: %s", l.Secret, l.Reader, reason)
 	}
