@@ -110,6 +110,8 @@ type Hook struct {
 	// DeleteSucceeded and DeleteFailed delete the object after it succeeds or fails.
 	DeleteSucceeded bool `json:"deleteSucceeded,omitempty"`
 	DeleteFailed    bool `json:"deleteFailed,omitempty"`
+	// NamedByRun is true if Refloat chose the name. The tool gives the hook another one in each sync.
+	NamedByRun bool `json:"namedByRun,omitempty"`
 }
 
 // WriteRule defines how an object is written.

@@ -60,6 +60,9 @@ func mayBeGone(o manifests.Object) (rule, detail string) {
 	if hook := o.Rules.Hook; hook != nil && hook.DeleteSucceeded {
 		return ruleHook, "not found. It is deleted after it succeeds, so its result is unknown"
 	}
+	if hook := o.Rules.Hook; hook != nil && hook.NamedByRun {
+		return ruleNameless, "not found. It has another name in each sync, so its result is unknown"
+	}
 	if o.Rules.Optional {
 		return ruleOptional, "it does not exist"
 	}

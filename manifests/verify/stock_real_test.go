@@ -7,6 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/verify"
 )
 
@@ -67,4 +68,14 @@ func TestWhatArgoCDWritesItselfIsNoChange(t *testing.T) {
 	if got := changed(); !slices.Equal(got, want) {
 		t.Errorf("after edits in Argo CD: %q, want %q", got, want)
 	}
+}
+
+// After a later commit, the cluster has the hook under the name that Argo CD gave it.
+func TestAHookWithAGeneratedNameIsNotMissing(t *testing.T) {
+	objects := withoutHealth(t, `{apiVersion: v1, kind: Namespace, metadata: {name: later}}`)
+	applied(t, objects)
+	hook := fromYAML(t, `{apiVersion: v1, kind: ConfigMap, metadata: {generateName: smoke-, namespace: later}}`)
+	hook.Rules = &manifests.Rules{Hook: &manifests.Hook{}}
+	argocd.NameHook(hook, hook.Rules, "abc")
+	only(t, "missing", verified(t, append(objects, hook), verify.Options{}).Missing, "", "")
 }

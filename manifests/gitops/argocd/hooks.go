@@ -132,6 +132,7 @@ func NameHook(o manifests.Object, rules *manifests.Rules, revision string) bool 
 	}
 	o.SetName(strings.ToLower(o.GetGenerateName() + short(inNames(revision), 7) + "-" + phase))
 	o.SetGenerateName("")
+	rules.Hook.NamedByRun = true
 	return true
 }
 
