@@ -77,8 +77,8 @@ func TestStockArgoCD(t *testing.T) {
 		"--patch-type", "application/merge-patch+json")
 	argocd("app", "set", "tools", "--directory-exclude", "*.json")
 	argocd("proj", "set", "default", "--description", "changed")
-	edits := []string{"spec.minReadySeconds", "spec.source.directory.exclude", "AppProject.argoproj.io argocd/default", "argocd-server"}
-	assertSays(t, c.Run("loss", plan), 1, edits...)
+	edits := []string{"spec.minReadySeconds", "spec.source.directory.exclude", "AppProject.argoproj.io argocd/default"}
+	assertSays(t, c.Run("loss", plan), 1, append(edits, "by hand with argocd-server")...)
 	assertSays(t, c.Run("verify", plan, "--latest"), 1, edits...)
 
 	c.commit(map[string]string{"root/login.yaml": `{apiVersion: v1, kind: Secret,
