@@ -243,11 +243,10 @@ func after(detail string) string {
 }
 
 // notFetched matches the errors of the repo server of Argo CD 3.4 for a repository or a chart that it cannot read.
-//
-// Foreign text: Argo CD has one type of condition for all errors of a comparison.
 var notFetched = regexp.MustCompile(`(?i)failed to (list refs|fetch|get index)|error fetching chart|unable to resolve|` +
 	`helm dependency build|/index\.yaml`)
 
+// Foreign text: Argo CD has one type of condition for all errors of a comparison.
 func ofArgoError(message string) opinion {
 	if notFetched.MatchString(message) {
 		return opinion{stance: unreachable, message: "Argo CD cannot fetch its source: " + message, retry: true}

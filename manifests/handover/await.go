@@ -246,6 +246,8 @@ func (w *waiter) failure(opinions []opinion, of stance, prefix string) error {
 }
 
 // quoted returns a message of a tool without Secrets. The error for a patch has the whole object in an annotation.
+//
+// Foreign text: Argo CD passes on the error of kubectl.
 func quoted(message string, confidential *redact.Texts) string {
 	message, _, _ = strings.Cut(message, "kubectl.kubernetes.io/last-applied-configuration")
 	return text.Line(confidential.Scrub(message), maxMessage)

@@ -160,7 +160,8 @@ func (v *verifier) sortOut() {
 		}
 		if s.live != nil {
 			_, s.live.Maker, _ = makers.find(s)
-			s.live.Class, s.live.Reason, s.live.byTool = class, reason, strings.HasPrefix(reason, byMaker)
+			_, ofMaker := makers.explain(s)
+			s.live.Class, s.live.Reason, s.live.byTool = class, reason, class == Derived && reason == ofMaker
 		}
 		if class == Extra {
 			v.report.Extra = append(v.report.Extra, Finding{ID: s.id, Detail: reason + when(reason != LeftAlone, writtenBy(s))})

@@ -12,7 +12,6 @@ import (
 
 const (
 	trackingID = "argocd.argoproj.io/tracking-id"
-	byMaker    = "managed by "
 	// argoManager is the field manager of the objects that Argo CD applies.
 	argoManager = "argocd-controller"
 )
@@ -144,5 +143,5 @@ func (m *makers) explain(s stray) (Class, string) {
 	case state == manifests.Suspended:
 		return Extra, "it belongs to " + maker.String() + ", which is suspended in the repository and applies nothing to a new cluster"
 	}
-	return Derived, byMaker + maker.String()
+	return Derived, "managed by " + maker.String()
 }

@@ -87,7 +87,7 @@ func (p *printer) units(v order.View) {
 	if len(v.LeftOut) > 0 {
 		p.line("Not applied")
 		for _, o := range v.LeftOut {
-			p.line(fmt.Sprintf("  %s  %s", name(o.ID), o.Origin))
+			p.line(fmt.Sprintf("  skipped: %s  %s", name(o.ID), o.Origin)) // so that the line cannot be taken for one of a wave
 		}
 		p.line("")
 	}
