@@ -53,7 +53,6 @@ func (o *stateFlags) addFlags(flags *pflag.FlagSet) {
 	o.addOutsideGit(flags)
 	flags.StringArrayVar(&o.mirrors, "mirror", nil, "mirror for charts, artifacts and repositories: oci://quay.io=oci://mirror.example.com/quay (repeatable)")
 	flags.StringVar(&o.namespace, "default-namespace", "", "namespace for objects that do not set one")
-	flags.StringArrayVar(&o.argo.Sync, "argocd-sync", nil, "Application without automated sync whose Jobs and hooks are applied (repeatable)")
 	flags.StringArrayVar(&o.clusters, "argocd-cluster", nil, "name or URL of the cluster in Argo CD: NAME, https://SERVER or NAME=https://SERVER (repeatable; default: the cluster that Argo CD runs on)")
 }
 
@@ -161,7 +160,7 @@ func (o *stateFlags) planned(a *v1alpha1.ArgoCDPolicy) {
 	if a == nil {
 		return
 	}
-	o.argo.Namespace, o.argo.Sync = a.Namespace, append(o.argo.Sync, a.Sync...)
+	o.argo.Namespace, o.argo.Sync = a.Namespace, a.Sync
 	for _, c := range a.Clusters {
 		o.argo.Clusters = append(o.argo.Clusters, argocd.ClusterName(c))
 	}

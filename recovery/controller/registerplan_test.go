@@ -31,7 +31,7 @@ func TestRegistrarCallsHook(t *testing.T) {
 	w := newWorld(t)
 	w.plan(func(*v1alpha1.RecoveryPlan) {}) // without the hub, so that the teardown does not call it
 	w.must(w.store.Store.Create(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "cmdb"}, Data: map[string][]byte{"token": []byte("abc")}}))
-	r := &Registrar{access: w.r.Access, plan: w.planned(), cluster: w.existing(earlier), again: "now"}
+	r := &Registrar{access: w.r.Access, plan: w.planned(), cluster: w.existing(earlier), again: "now", post: httpclient.Post}
 
 	result, err := r.Register(t.Context(), h, func(reason string) { t.Log(reason) })
 	w.must(err)
