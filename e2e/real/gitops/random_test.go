@@ -143,7 +143,12 @@ func (f *fleet) addUnit(source string, objects int) *unit {
 
 // kinds returns the templates that a unit can have.
 func (f *fleet) kinds(u *unit) []string {
-	kinds := []string{"configmap", "secret", "deployment", "deployment", "statefulset", "service", "role", "widget"}
+	kinds := []string{"configmap", "secret", "deployment", "deployment", "statefulset", "service", "widget"}
+	// Argo CD creates a Role with "auth reconcile" first. A server-side apply then leaves a removed annotation in
+	// the cluster that Argo CD has filled, while Refloat's cluster matches Git.
+	if u.Option != "ServerSideApply=true" {
+		kinds = append(kinds, "role")
+	}
 	if u.Option != "Replace=true" { // a bound claim cannot be replaced
 		kinds = append(kinds, "claim")
 	}
