@@ -155,6 +155,8 @@ func newMask(run *v1alpha1.RecoveryRun, namespace string) mask {
 	add(`127\.0\.0\.1:\d+`, "ADDRESS")
 	// It depends on timing whether a cluster is created before the old one is gone.
 	add(`; Cluster [a-z]+ was created meanwhile`, "")
+	// It also depends on timing whether a phase pauses for a shard that is frozen.
+	add(`,"(suspended|paused)":"[0-9][0-9.a-zµ]*"`, "")
 	add(`recovered in [0-9.a-zµ]+`, "recovered in DURATION")
 	return m
 }
