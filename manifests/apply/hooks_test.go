@@ -172,8 +172,12 @@ func TestHooksSurviveAKill(t *testing.T) {
 					return response, err
 				})
 			})
-			if _, err := apply.Run(ctx, build(t, hooked(namespace)), o); !errors.Is(err, context.Canceled) {
-				t.Fatalf("error %v", err)
+			// The removal is the last request, so the run can still succeed after it.
+			if _, err := apply.Run(ctx, build(t, hooked(namespace)), o); err != nil && !errors.Is(err, context.Canceled) {
+				t.Fatal(err)
+			}
+			if ctx.Err() == nil {
+				t.Fatal("the run was not interrupted")
 			}
 			if _, err := apply.Run(t.Context(), build(t, hooked(namespace)), options()); err != nil {
 				t.Fatal(err)
