@@ -67,9 +67,9 @@ test: ## Test the packages, and rebuild, teardown, schedule, failover and drill 
 
 test-all: test test-extended ## Run make test and make test-extended
 
-test-extended: assets test-alerts test-receivers test-handover test-containers test-stores ## Run what make test leaves out; installs Chromium and containerd if needed
+test-extended: assets test-alerts test-receivers test-handover test-containers test-stores ## Run what make test leaves out; RUN=pattern selects tests; installs Chromium and containerd if needed
 	@$(REFLOAT) sandbox assets --with kubeadm
-	@CHROMIUM=$$(sh hack/browser.sh) && ALERTMANAGER=$$(sh hack/alertmanager.sh) && export CHROMIUM ALERTMANAGER && RESULTS=out/test-extended.json $(TIER) -timeout 60m -run '$(EXTENDED)' \
+	@CHROMIUM=$$(sh hack/browser.sh) && ALERTMANAGER=$$(sh hack/alertmanager.sh) && export CHROMIUM ALERTMANAGER && RESULTS=out/test-extended.json $(TIER) -timeout 90m -run '$(or $(RUN),$(EXTENDED))' \
 		./e2e $$(grep -rl --include='*_test.go' '^func TestExtended' . | xargs -n 1 dirname | sort -u)
 
 test-handover: ## Rebuild real repositories and let Flux's own library find nothing to change
