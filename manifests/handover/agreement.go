@@ -209,7 +209,7 @@ func ofApplication(s subject, u *unstructured.Unstructured) opinion {
 	case sync != "Synced":
 		return opinion{message: "Argo CD reports it as " + sync + cmp.Or(after(problem), after(outOfSync(status)))}
 	case state != "Healthy" && state != "Suspended" && !s.mayBeUnhealthy:
-		// Argo CD 3.4 does not compare again when an ApplicationSet among its objects becomes healthy.
+		// Argo CD 3.4.3 once stayed Progressing for minutes after an ApplicationSet among its objects was healthy.
 		return opinion{message: "Argo CD reports it as " + cmp.Or(state, "not healthy"), retry: true}
 	}
 	return atRevision(s, revisions...)

@@ -144,8 +144,8 @@ func (f *fleet) addUnit(source string, objects int) *unit {
 // kinds returns the templates that a unit can have.
 func (f *fleet) kinds(u *unit) []string {
 	kinds := []string{"configmap", "secret", "deployment", "deployment", "statefulset", "service", "widget"}
-	// Argo CD creates a Role with "auth reconcile" first. A server-side apply then leaves a removed annotation in
-	// the cluster that Argo CD has filled, while Refloat's cluster matches Git.
+	// With server-side apply, a Role keeps a removed annotation in the cluster that Argo CD has filled, while
+	// Refloat's cluster matches Git. See findings/argo-cd-keeps-a-removed-annotation-on-a-role.sh.
 	if u.Option != "ServerSideApply=true" {
 		kinds = append(kinds, "role")
 	}
