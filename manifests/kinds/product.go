@@ -6,6 +6,7 @@ package kinds
 import (
 	"regexp"
 	"slices"
+	"strings"
 )
 
 // Product is the first document of a file. The other documents are examples, which only tests read.
@@ -44,6 +45,8 @@ type Product struct {
 	AddOnLabels []string `json:"addOnLabels"`
 	// OwnerLabels have the UID of the object from which the product created another, in place of an owner reference.
 	OwnerLabels []string `json:"ownerLabels"`
+	// Pruners are the controllers that delete what leaves the repository.
+	Pruners []Pruner `json:"pruners"`
 	// RestoreLabels mark the objects that the product restored from a backup. Such a run is not carried out.
 	RestoreLabels []string `json:"restoreLabels"`
 	// Domains are those of the labels and annotations with which the product marks its Secrets. The copy of a
@@ -63,6 +66,27 @@ type Product struct {
 	FileServerDrivers map[string]string `json:"fileServerDrivers"`
 	// EnvPrefixes start the names of variables that the product adds to workloads to restart them.
 	EnvPrefixes []string `json:"envPrefixes"`
+}
+
+// Pruner is a controller that deletes the objects that it has applied when they leave the repository.
+type Pruner struct {
+	// Managers are its field managers.
+	Managers []string `json:"managers"`
+	// KeepAnnotation keeps an object from being deleted if it contains all of KeepValues.
+	KeepAnnotation string   `json:"keepAnnotation"`
+	KeepValues     []string `json:"keepValues"`
+	// Marks are the labels and annotations that name the definition or the release of an object.
+	Marks []string `json:"marks"`
+}
+
+// Keeps reports whether the annotations of an object keep the controller from deleting it.
+func (p Pruner) Keeps(annotations map[string]string) bool {
+	for _, value := range p.KeepValues {
+		if !strings.Contains(annotations[p.KeepAnnotation], value) {
+			return false
+		}
+	}
+	return len(p.KeepValues) > 0
 }
 
 // Address describes generated addresses. Only texts that contain Domain are searched for the regular expression

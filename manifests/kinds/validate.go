@@ -42,7 +42,14 @@ func (p *Product) validate() error {
 	if slices.Contains(slices.Concat(p.EnvPrefixes, p.NodeDirectories, p.CreatesGatewayClasses, balancers), "") {
 		return errors.New("envPrefixes, nodeDirectories, createsGatewayClasses and loadBalancers cannot have an empty value, which would match everything")
 	}
-	return validateAll("clusterAddresses", p.ClusterAddresses)
+	return cmp.Or(validateAll("pruners", p.Pruners), validateAll("clusterAddresses", p.ClusterAddresses))
+}
+
+func (p Pruner) validate() error {
+	if len(p.Managers) == 0 || slices.Contains(p.KeepValues, "") {
+		return errors.New("it needs managers, and keepValues cannot have an empty value")
+	}
+	return nil
 }
 
 func (a Address) validate() error {

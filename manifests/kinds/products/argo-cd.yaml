@@ -1,6 +1,11 @@
 name: Argo CD
 source: github.com/argoproj/argo-cd; only the image and kind of argocd-image-updater were checked, at commit de2cfec6
 # What an Application renders is code, in manifests/gitops/argocd.
+pruners:
+  - managers: [argocd-controller, argocd-applicationset-controller]
+    keepAnnotation: argocd.argoproj.io/sync-options
+    keepValues: [Prune=false, Delete=false]
+    marks: [argocd.argoproj.io/tracking-id, argocd.argoproj.io/instance, app.kubernetes.io/instance]
 controllers:
   - images: [argocd-image-updater, argocd-applicationset, argocd-notifications]
     names:

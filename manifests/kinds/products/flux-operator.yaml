@@ -1,5 +1,10 @@
 name: Flux Operator
 source: fluxcd.control-plane.io/operator
+pruners:
+  - managers: [flux-operator]
+    keepAnnotation: fluxcd.controlplane.io/prune
+    keepValues: [disabled]
+    marks: [resourceset.fluxcd.controlplane.io/name, resourceset.fluxcd.controlplane.io/namespace]
 kinds:
   - match: [FluxReport.fluxcd.controlplane.io]
     record: a report of the Flux Operator

@@ -1,6 +1,15 @@
 name: Flux
 source: github.com/fluxcd/flux2
 # What a Kustomization or HelmRelease renders is code, in manifests/gitops/flux.
+pruners:
+  - managers: [kustomize-controller]
+    keepAnnotation: kustomize.toolkit.fluxcd.io/prune
+    keepValues: [disabled]
+    marks: [kustomize.toolkit.fluxcd.io/name, kustomize.toolkit.fluxcd.io/namespace]
+  - managers: [helm-controller]
+    keepAnnotation: helm.sh/resource-policy
+    keepValues: [keep]
+    marks: [helm.toolkit.fluxcd.io/name, helm.toolkit.fluxcd.io/namespace, meta.helm.sh/release-name]
 controllers:
   - name: kustomize-controller
     images: ["*kustomize-controller*", "*kustomize-controller*/*"]

@@ -16,44 +16,13 @@ import (
 
 const helmRelease = "HelmRelease.helm.toolkit.fluxcd.io"
 
-// pruner is a tool that deletes what leaves the repository.
-type pruner struct {
-	// keeps is the annotation that keeps an object, if it has all of values.
-	keeps  string
-	values []string
-	// marks are the labels and annotations that name the definition or the release of an object.
-	marks []string
-}
-
-var argoCD = pruner{
-	"argocd.argoproj.io/sync-options", []string{"Prune=false", "Delete=false"},
-	[]string{"argocd.argoproj.io/tracking-id", "argocd.argoproj.io/instance", "app.kubernetes.io/instance"},
-}
-
-// pruners has the tools by their field managers.
-var pruners = map[string]pruner{
-	"argocd-controller":                argoCD,
-	"argocd-applicationset-controller": argoCD,
-	"kustomize-controller": {
-		"kustomize.toolkit.fluxcd.io/prune", []string{"disabled"},
-		[]string{"kustomize.toolkit.fluxcd.io/name", "kustomize.toolkit.fluxcd.io/namespace"},
-	},
-	"helm-controller": {
-		"helm.sh/resource-policy", []string{"keep"},
-		[]string{"helm.toolkit.fluxcd.io/name", "helm.toolkit.fluxcd.io/namespace", "meta.helm.sh/release-name"},
-	},
-	"flux-operator": {
-		"fluxcd.controlplane.io/prune", []string{"disabled"},
-		[]string{"resourceset.fluxcd.controlplane.io/name", "resourceset.fluxcd.controlplane.io/namespace"},
-	},
-}
-
 // prunersOf returns the tools that have applied an object, and that no annotation keeps from deleting it.
-func prunersOf(l *verify.Live) (all []pruner) {
-	for _, w := range l.Writers {
-		p := pruners[w.Manager]
-		if slices.ContainsFunc(p.values, func(v string) bool { return !strings.Contains(l.Annotations[p.keeps], v) }) {
-			all = append(all, p)
+func prunersOf(l *verify.Live) (all []kinds.Pruner) {
+	for _, p := range kinds.Collect(func(p *kinds.Product) []kinds.Pruner { return p.Pruners }) {
+		for _, w := range l.Writers {
+			if slices.Contains(p.Managers, w.Manager) && !p.Keeps(l.Annotations) {
+				all = append(all, p)
+			}
 		}
 	}
 	return all
@@ -137,7 +106,7 @@ func (p pruning) whyPruned(l *verify.Live) string {
 			mark := cmp.Or(l.Labels[key], l.Annotations[key])
 			return mark != "" && mark != cmp.Or(next.GetLabels()[key], next.GetAnnotations()[key])
 		}
-		if rendered && slices.ContainsFunc(tool.marks, differs) {
+		if rendered && slices.ContainsFunc(tool.Marks, differs) {
 			return "moves " + l.ID.String() + " to another definition or release"
 		}
 	}
