@@ -48,7 +48,11 @@ func Current(run *v1alpha1.RecoveryRun) string {
 	p := s.Phases[len(s.Phases)-1]
 	parts := []string{}
 	if s.Progress != nil && p.Name == v1alpha1.PhaseWaves {
-		parts = append(parts, fmt.Sprintf("wave %d, %d of %d applied, %d healthy", s.Progress.Wave, s.Progress.Applied, s.Progress.Total, s.Progress.Healthy))
+		counts := fmt.Sprintf("%d of %d applied, %d healthy", s.Progress.Applied, s.Progress.Total, s.Progress.Healthy)
+		if s.Progress.Wave > 0 { // no wave is left while the run waits for Flux or Argo CD
+			counts = fmt.Sprintf("wave %d, %s", s.Progress.Wave, counts)
+		}
+		parts = append(parts, counts)
 	}
 	if s.Waiting != nil {
 		parts = append(parts, "waiting for "+s.Waiting.For)
