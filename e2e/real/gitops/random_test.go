@@ -165,9 +165,19 @@ func (f *fleet) kinds(u *unit) []string {
 	return kinds
 }
 
+// appliesServerSide reports whether Argo CD or Helm uses server-side apply for a unit.
+func (f *fleet) appliesServerSide(u *unit) bool {
+	if f.tool == argoCD {
+		return u.Option == "ServerSideApply=true"
+	}
+	return u.Chart() && u.Option != "install: {serverSideApply: false}"
+}
+
 func (f *fleet) addObject(u *unit) object {
 	kind := pick(f, slices.DeleteFunc(f.kinds(u), func(kind string) bool { return slices.Contains(f.without, kind) }))
-	o := object{"kind": kind, "name": f.newName(kind)}
+	// With server-side apply, Argo CD and Helm keep a key that was removed from stringData, while Refloat's cluster
+	// matches Git. So only the value of such a key changes. See docs/decisions/0390.
+	o := object{"kind": kind, "name": f.newName(kind), "serverSide": f.appliesServerSide(u)}
 	for _, field := range f.fields(kind) {
 		o[field] = f.random.IntN(4)
 	}
