@@ -86,10 +86,16 @@ func TestLeftToArgoCD(t *testing.T) {
 		"no generated value":          {replace: []string{"randAlphaNum 16", "1"}},
 		"Argo CD ignores the value":   {replace: []string{"ignoreDifferences: []", ignored}},
 		"Argo CD ignores other value": {replace: []string{"ignoreDifferences: []", strings.Replace(ignored, "password", "pass", 1)}, left: true},
-		"the value is in a hook":      {replace: []string{"metadata: {name: db}", "metadata: {name: db, annotations: {helm.sh/hook: pre-install}}"}},
-		"a manual Application":        {replace: []string{"automated: {}, ", ""}},
-		"the cluster may need it":     {replace: []string{"apiVersion: v1\nkind: Secret", clusterWide}},
-		"Argo CD comes after it":      {replace: []string{`sync-wave: "0"`, `sync-wave: "2"`}},
+		"Argo CD ignores a manager": {
+			replace: []string{"ignoreDifferences: []", `ignoreDifferences: [{group: "*", kind: "*", managedFieldsManagers: [other]}]`}, left: true,
+		},
+		"Argo CD ignores an expression": {
+			replace: []string{"ignoreDifferences: []", `ignoreDifferences: [{kind: Secret, jqPathExpressions: [.metadata.labels]}]`}, left: true,
+		},
+		"the value is in a hook":  {replace: []string{"metadata: {name: db}", "metadata: {name: db, annotations: {helm.sh/hook: pre-install}}"}},
+		"a manual Application":    {replace: []string{"automated: {}, ", ""}},
+		"the cluster may need it": {replace: []string{"apiVersion: v1\nkind: Secret", clusterWide}},
+		"Argo CD comes after it":  {replace: []string{`sync-wave: "0"`, `sync-wave: "2"`}},
 		"hooks of a requested sync": {
 			replace: []string{"randAlphaNum 16", "1", "  ignoreDifferences: []", "operation: {sync: {}}"}, left: true,
 		},

@@ -77,10 +77,11 @@ func differsForArgoCD(o manifests.Object) bool {
 	})
 }
 
-// covers reports whether a rule ignores a field. It assumes that an expression or a manager is there for that field.
+// covers reports whether a rule ignores a field. Only a pointer counts: expressions and managers are mostly there for
+// other fields, and if Argo CD applies an Application without need, that costs only time.
 func covers(rule manifests.IgnoredFields, field string) bool {
 	isParent := func(pointer string) bool { return strings.HasPrefix(cluster.StoredPointer(field)+"/", pointer+"/") }
-	return slices.ContainsFunc(rule.Pointers, isParent) || len(rule.JQ) > 0 || len(rule.Managers) > 0
+	return slices.ContainsFunc(rule.Pointers, isParent)
 }
 
 // isInfrastructure reports whether the cluster or Argo CD may depend on an object.
