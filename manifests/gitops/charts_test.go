@@ -257,6 +257,22 @@ func TestAStatePathMayBeAChart(t *testing.T) {
 	refused(t, repo, Options{}, "deploy/web", "deploy/web", "templates/cm.yaml")
 }
 
+func TestChartPathsWithTheSameName(t *testing.T) {
+	repo := files{}
+	for _, name := range []string{"a", "b"} {
+		repo[name+"/chart/Chart.yaml"] = "apiVersion: v2\nname: " + name + "\nversion: 1.0.0\n"
+		repo[name+"/chart/templates/cm.yaml"] = cm(name)
+	}
+	r := expanded(t, repo, Options{}, "a/chart", "b/chart")
+	if len(r.Handovers) > 0 || !strings.Contains(strings.Join(r.Warnings, "\n"), "a/chart and b/chart get no Helm release") {
+		t.Errorf("%d releases, and the warnings %q", len(r.Handovers), r.Warnings)
+	}
+	apart := Options{Options: render.Options{PathNamespaces: map[string]string{"b/chart": "b"}}}
+	if r := expanded(t, repo, apart, "a/chart", "b/chart"); len(r.Handovers) != 2 {
+		t.Errorf("%d releases in two namespaces", len(r.Handovers))
+	}
+}
+
 func TestMirrorsAreChecked(t *testing.T) {
 	for _, m := range [][2]string{
 		{"quay.io", "oci://m.example.com"}, {"oci://quay.io", "https://m.example.com"}, {"https://a.example.com", "http://m.example.com"},

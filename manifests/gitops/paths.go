@@ -5,7 +5,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"path"
+	"slices"
 	"strings"
 
 	"github.com/refloat-dev/refloat/manifests"
@@ -49,7 +51,29 @@ func renderPaths(ctx context.Context, snap *source.Snapshot, paths []string, o r
 			return nil, err
 		}
 	}
+	all.Warnings = append(all.Warnings, dropSharedReleases(charts.ofPaths)...)
 	return all, nil
+}
+
+// dropSharedReleases removes the releases of paths that have the same name and namespace, and returns a warning for
+// each. With one record for both, an upgrade of one chart would delete the objects of the other.
+func dropSharedReleases(ofPaths map[string]Handover) (warnings []string) {
+	paths := map[string][]string{}
+	for _, dir := range slices.Sorted(maps.Keys(ofPaths)) {
+		name := ofPaths[dir].StorageNamespace + "/" + path.Base(dir)
+		paths[name] = append(paths[name], dir)
+	}
+	for _, name := range slices.Sorted(maps.Keys(paths)) {
+		if len(paths[name]) == 1 {
+			continue
+		}
+		for _, dir := range paths[name] {
+			delete(ofPaths, dir)
+		}
+		warnings = append(warnings, fmt.Sprintf("the charts %s get no Helm release, because each would be %s: rename a directory, or use another namespace",
+			strings.Join(paths[name], " and "), name))
+	}
+	return warnings
 }
 
 // release adds the objects of a chart in the repository. The release has the name of the directory.
