@@ -3,6 +3,7 @@ package loss
 import (
 	"cmp"
 	"fmt"
+	"path"
 	"slices"
 	"strings"
 
@@ -91,6 +92,9 @@ func (p pruning) whyDeleted(l *verify.Live, seen map[manifests.ID]bool) string {
 	if why == "" && len(prunersOf(l)) > 0 && p.movesRelease(p.byID[l.AppliedBy]) {
 		return "moves the release of " + l.AppliedBy.String()
 	}
+	if why == "" && len(prunersOf(l)) > 0 && p.replacesChart(p.byID[l.AppliedBy]) {
+		return "gives " + l.AppliedBy.String() + " another chart"
+	}
 	return why
 }
 
@@ -137,4 +141,17 @@ func (p pruning) movesRelease(l *verify.Live) bool {
 	return rendered && slices.ContainsFunc([]string{"releaseName", "targetNamespace", "storageNamespace"}, func(field string) bool {
 		return nested.String(l.Object.Object, "spec", field) != nested.String(next.Object, "spec", field)
 	})
+}
+
+// replacesChart reports whether the commit names another chart in a HelmRelease. Flux then uninstalls the release, too.
+func (p pruning) replacesChart(l *verify.Live) bool {
+	if l == nil || l.Object == nil || l.ID.GroupKind().String() != helmRelease {
+		return false
+	}
+	chartOf := func(release map[string]any) string {
+		return path.Base(cmp.Or(nested.String(release, "spec", "chart", "spec", "chart"), nested.String(release, "spec", "chartRef", "name")))
+	}
+	next, rendered := p.inCommit[l.ID]
+	return rendered && chartOf(l.Object.Object) != chartOf(next.Object) &&
+		nested.String(next.Object, "spec", "upgrade", "chartNameChangeStrategy") != "InPlaceUpdate"
 }

@@ -69,6 +69,14 @@ func TestPrunes(t *testing.T) {
 			inGit: objects{ofRelease("db")}, removed: objects{release("db", "")}, added: objects{release("db", "storageNamespace: other")},
 			want: "moves the release of HelmRelease",
 		},
+		"it gets another chart": {
+			inGit: objects{ofRelease("db")}, removed: objects{release("db", "chart: {spec: {chart: old}}")},
+			added: objects{release("db", "chart: {spec: {chart: new}}")}, want: "shop/db another chart",
+		},
+		"but Flux upgrades it in place": {
+			inGit: objects{ofRelease("db")}, removed: objects{release("db", "chart: {spec: {chart: old}}")},
+			added: objects{release("db", "chart: {spec: {chart: new}}, upgrade: {chartNameChangeStrategy: InPlaceUpdate}")},
+		},
 		"an Application is renamed": {
 			removed: objects{app("old"), claim(argo, of("old", theClaim))}, added: objects{app("new"), claim(argo, of("new", theClaim))},
 			want: "moves it to another",
