@@ -47,6 +47,8 @@ type Product struct {
 	OwnerLabels []string `json:"ownerLabels"`
 	// Pruners are the controllers that delete what leaves the repository.
 	Pruners []Pruner `json:"pruners"`
+	// ReplacingAnnotations let the product delete an object and create it again, if their value contains the given text.
+	ReplacingAnnotations map[string]string `json:"replacingAnnotations"`
 	// RestoreLabels mark the objects that the product restored from a backup. Such a run is not carried out.
 	RestoreLabels []string `json:"restoreLabels"`
 	// Domains are those of the labels and annotations with which the product marks its Secrets. The copy of a

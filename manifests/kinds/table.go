@@ -216,6 +216,14 @@ func CAInjector(annotations map[string]string) *Product {
 // InjectsCA reports whether there is such a product.
 func InjectsCA(annotations map[string]string) bool { return CAInjector(annotations) != nil }
 
+// IsReplacing reports whether an annotation lets a product delete an object and create it again.
+func IsReplacing(key, value string) bool {
+	return slices.ContainsFunc(current().products, func(p *Product) bool {
+		text, known := p.ReplacingAnnotations[key]
+		return known && strings.Contains(value, text)
+	})
+}
+
 // ImageInjector returns the product whose webhook replaces the name of an image, or nil.
 func ImageInjector(image string) *Product {
 	return Find(func(p *Product) bool { return slices.Contains(p.ImagePlaceholders, image) })

@@ -6,6 +6,7 @@ pruners:
     keepAnnotation: argocd.argoproj.io/sync-options
     keepValues: [Prune=false, Delete=false]
     marks: [argocd.argoproj.io/tracking-id, argocd.argoproj.io/instance, app.kubernetes.io/instance]
+replacingAnnotations: {argocd.argoproj.io/hook: Sync, argocd.argoproj.io/sync-options: Force=true}
 controllers:
   - images: [argocd-image-updater, argocd-applicationset, argocd-notifications]
     names:

@@ -10,6 +10,7 @@ pruners:
     keepAnnotation: helm.sh/resource-policy
     keepValues: [keep]
     marks: [helm.toolkit.fluxcd.io/name, helm.toolkit.fluxcd.io/namespace, meta.helm.sh/release-name]
+replacingAnnotations: {kustomize.toolkit.fluxcd.io/force: enabled, helm.sh/hook: ""}
 controllers:
   - name: kustomize-controller
     images: ["*kustomize-controller*", "*kustomize-controller*/*"]

@@ -3,10 +3,12 @@ package loss
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"path"
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
@@ -85,7 +87,7 @@ func (p pruning) whyDeleted(l *verify.Live, seen map[manifests.ID]bool) string {
 		return ""
 	}
 	seen[l.ID] = true
-	why := p.whyPruned(l)
+	why := cmp.Or(p.whyPruned(l), p.whyReplaced(l))
 	for _, parent := range p.parents(l) {
 		why = cmp.Or(why, p.whyDeleted(parent, seen))
 	}
@@ -112,6 +114,26 @@ func (p pruning) whyPruned(l *verify.Live) string {
 		}
 		if rendered && slices.ContainsFunc(tool.Marks, differs) {
 			return "moves " + l.ID.String() + " to another definition or release"
+		}
+	}
+	return ""
+}
+
+// whyReplaced says how the commit lets a tool delete an object that stays in Git, to create it again. No annotation
+// keeps an object from that. It assumes that a changed field is immutable.
+func (p pruning) whyReplaced(l *verify.Live) string {
+	next, rendered := p.inCommit[l.ID]
+	if !rendered {
+		return ""
+	}
+	changed := l.Object != nil && !equality.Semantic.DeepDerivative(next.Object["spec"], l.Object.Object["spec"])
+	if definition, found := p.inCommit[l.AppliedBy]; found && changed && nested.Bool(definition.Object, "spec", "force") {
+		return fmt.Sprintf("changes %s, and %s has force: true", l.ID, l.AppliedBy)
+	}
+	for _, key := range slices.Sorted(maps.Keys(next.GetAnnotations())) {
+		value := next.GetAnnotations()[key]
+		if kinds.IsReplacing(key, value) && (changed || value != l.Annotations[key]) {
+			return fmt.Sprintf("replaces %s, because of the annotation %s", l.ID, key)
 		}
 	}
 	return ""

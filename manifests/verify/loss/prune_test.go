@@ -37,6 +37,12 @@ func TestPrunes(t *testing.T) {
 		return claim(append(more, by("helm-controller", someData), labels)...)
 	}
 	keep := annotation("helm.sh/resource-policy", "keep")
+	hook := annotation("helm.sh/hook", "pre-install")
+	forcing := resource("kustomize.toolkit.fluxcd.io/v1 Kustomization shop/apps", content("spec: {force: true}"))
+	ofApps := func(spec string) *unstructured.Unstructured {
+		labels := "labels: {kustomize.toolkit.fluxcd.io/name: apps, kustomize.toolkit.fluxcd.io/namespace: shop}"
+		return claim(flux, content("{metadata: {"+labels+"}, spec: {"+spec+"}}"))
+	}
 	const bucket = "s3.services.k8s.aws/v1alpha1 Bucket shop/invoices"
 	for name, test := range map[string]struct {
 		// inGit is in the commit and in the cluster, removed only in the cluster, and added only in the commit.
@@ -76,6 +82,22 @@ func TestPrunes(t *testing.T) {
 		"but Flux upgrades it in place": {
 			inGit: objects{ofRelease("db")}, removed: objects{release("db", "chart: {spec: {chart: old}}")},
 			added: objects{release("db", "chart: {spec: {chart: new}}, upgrade: {chartNameChangeStrategy: InPlaceUpdate}")},
+		},
+		"it becomes a hook": {
+			removed: objects{claim(argo)}, added: objects{claim(annotation("argocd.argoproj.io/hook", "PreSync"))}, want: "replaces it, because of",
+		},
+		"it was a hook before": {inGit: objects{claim(argo, hook)}},
+		"it gets Force, although Argo CD keeps it": {
+			removed: objects{claim(argo, annotation(options, "Prune=false,Delete=false"))},
+			added:   objects{claim(annotation(options, "Force=true,Replace=true"))}, want: "because of the annotation " + options,
+		},
+		"it gets another option": {removed: objects{claim(argo)}, added: objects{claim(annotation(options, "Prune=false"))}},
+		"it changes with force": {
+			inGit: objects{forcing}, removed: objects{ofApps("accessModes: [ReadWriteOnce]")}, added: objects{ofApps("accessModes: [ReadWriteMany]")},
+			want: "has force: true",
+		},
+		"it only has more fields than in Git": {
+			inGit: objects{forcing}, removed: objects{ofApps("volumeName: a, volumeMode: Block")}, added: objects{ofApps("volumeMode: Block")},
 		},
 		"an Application is renamed": {
 			removed: objects{app("old"), claim(argo, of("old", theClaim))}, added: objects{app("new"), claim(argo, of("new", theClaim))},
