@@ -297,6 +297,7 @@ func (t *argoTool) application(ctx context.Context, def manifests.Object) (*decl
 	}
 	d := &declaration{waved: true, apart: !t.settings.ApplicationHealth}
 	d.Unit, d.Objects = *x.Unit, x.Objects
+	d.hasWindow = x.HasWindow
 	d.atCommit = slices.Contains(x.Revisions, t.snapshot.Commit)
 	if set, ok := t.generated[id]; ok {
 		d.Unit.Definition = set // Argo CD applies the ApplicationSet, not the Application

@@ -18,6 +18,8 @@ type Handover struct {
 	Definition manifests.ID
 	// AtCommit is true if the tool reports the rendered commit as the revision of the unit.
 	AtCommit bool
+	// HasWindow is true if a sync window can keep Argo CD from syncing.
+	HasWindow bool
 	// Release is set if Helm or Flux installs a chart. Its record belongs in StorageNamespace.
 	Release          *helm.Release
 	StorageNamespace string
@@ -33,7 +35,7 @@ func (d *driver) handovers(objects []manifests.Object, charts *Charts) (all []Ha
 		t, byFlux := d.tool(id.GroupKind()).(fluxTool)
 		switch {
 		case id.Kind == argocd.KindApplication && a.made():
-			all = append(all, Handover{Unit: unitName(id), Definition: id, AtCommit: a.declared.atCommit})
+			all = append(all, Handover{Unit: unitName(id), Definition: id, AtCommit: a.declared.atCommit, HasWindow: a.declared.hasWindow})
 		case id.Kind == argocd.KindApplication && a.skipped != nil && !a.skipped.Meant: // only Argo CD can render it
 			all = append(all, Handover{Unit: unitName(id), Definition: id})
 		case byFlux && a.made():

@@ -46,6 +46,8 @@ type declaration struct {
 	created []manifests.Object
 	// atCommit is true if an Application reads the rendered commit.
 	atCommit bool
+	// hasWindow is true if a sync window applies to an Application.
+	hasWindow bool
 	// waved is true if the unit orders the definitions among its objects by phases and waves.
 	waved bool
 	// apart is true if the readiness of the unit does not depend on the definitions in it.

@@ -36,6 +36,8 @@ type subject struct {
 	commit string
 	// mayBeUnhealthy is true if its unit has an optional object.
 	mayBeUnhealthy bool
+	// hasWindow is true if a sync window can keep Argo CD from syncing it.
+	hasWindow bool
 	// generator is the ApplicationSet that creates it, if there is one.
 	generator manifests.ID
 }
@@ -57,6 +59,7 @@ func (p Plan) subjects() (all []subject) {
 	}
 	for _, h := range p.handovers() {
 		s := subject{id: h.Definition, unit: h.Unit, origin: units[h.Unit].Origin, mayBeUnhealthy: withOptional[h.Unit]}
+		s.hasWindow = h.HasWindow
 		if h.AtCommit {
 			s.commit = p.Commit
 		}
@@ -85,7 +88,7 @@ const (
 	pending stance = iota
 	// failed: the tool has given up.
 	failed
-	// unreachable: the tool cannot fetch a source.
+	// unreachable: the tool cannot fetch a source, or may not sync now.
 	unreachable
 	// blocked: it depends on a source that the tool does not fetch.
 	blocked
@@ -206,6 +209,8 @@ func ofApplication(s subject, u *unstructured.Unstructured) opinion {
 		return opinion{message: "Argo CD syncs it: " + nested.String(status, "operationState", "message")}
 	case !argocd.SyncsAutomatically(manifests.Object{Unstructured: u}): // it need not be synced
 		return atRevision(s, revisions...)
+	case sync != "Synced" && s.hasWindow && problem == "":
+		return opinion{stance: unreachable, message: "Argo CD reports it as " + sync + ", and a sync window may keep it from syncing"}
 	case sync != "Synced":
 		return opinion{message: "Argo CD reports it as " + sync + cmp.Or(after(problem), after(outOfSync(status)))}
 	case state != "Healthy" && state != "Suspended" && !s.mayBeUnhealthy:

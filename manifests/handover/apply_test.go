@@ -100,6 +100,17 @@ func TestReleaseOfFlux(t *testing.T) {
 	}
 }
 
+func TestReleaseThatIsOnlyCreated(t *testing.T) {
+	p := planOf(t, "created", withFlux)
+	for i, o := range p.Objects {
+		if o.ID().GroupKind() == helmReleaseKind {
+			p.Objects[i] = withRules(o, func(r *manifests.Rules) { r.Write = manifests.WriteCreate })
+		}
+	}
+	must(t, applyAlone(t.Context(), p, plane.Config))
+	assertHandedOver(t, "created")
+}
+
 func TestReleaseOfStatePath(t *testing.T) {
 	p := planOf(t, "path", []string{"charts/db"})
 	must(t, applyAlone(t.Context(), p, plane.Config))
@@ -332,14 +343,30 @@ func TestInventoryOfSuspendedKustomization(t *testing.T) {
 }
 
 func TestArgoCDCannotFetchWhatIsLeftToIt(t *testing.T) {
-	applications := schema.GroupVersionResource{Group: applicationKind.Group, Version: "v1alpha1", Resource: "applications"}
 	const status = `{"status": {"sync": {"status": "Unknown"}, "conditions": [{"type": "ComparisonError", "message": "error fetching chart"}]}}`
+	assertTakenBack(t, planOf(t, "stranded", withArgoCD), "stranded", status)
+}
+
+func TestSyncWindowHoldsWhatIsLeftToArgoCD(t *testing.T) {
+	const project = `ignoreDifferences: []
+---
+apiVersion: argoproj.io/v1alpha1
+kind: AppProject
+metadata: {name: default, namespace: window-argocd, annotations: {argocd.argoproj.io/hook: Skip}}
+spec: {syncWindows: [{kind: deny, schedule: "0 0 * * *", duration: 8h, applications: [db]}]}`
+	assertTakenBack(t, planOf(t, "window", withArgoCD, "ignoreDifferences: []", project), "window", `{"status": {"sync": {"status": "OutOfSync"}}}`)
+}
+
+// assertTakenBack checks that a run leaves the Application db to Argo CD, and applies it itself when it has this status.
+func assertTakenBack(t *testing.T, p Plan, namespace, status string) {
+	t.Helper()
+	applications := schema.GroupVersionResource{Group: applicationKind.Group, Version: "v1alpha1", Resource: "applications"}
 	exists := func() bool {
-		_, err := in(secrets.GroupVersionResource, "stranded").Get(t.Context(), "db", metav1.GetOptions{})
+		_, err := in(secrets.GroupVersionResource, namespace).Get(t.Context(), "db", metav1.GetOptions{})
 		return err == nil
 	}
-	p, reported := planOf(t, "stranded", withArgoCD), false
-	_, err := p.Apply(t.Context(), apply.Options{Config: plane.Config, Settle: time.Millisecond, Progress: func(now apply.Progress) {
+	reported := false
+	_, err := p.Apply(t.Context(), apply.Options{Config: plane.Config, Settle: time.Millisecond, Timeout: time.Minute, Progress: func(now apply.Progress) {
 		if reported || !strings.HasPrefix(now.Waiting, "Argo CD to agree on") {
 			return
 		}
@@ -347,7 +374,7 @@ func TestArgoCDCannotFetchWhatIsLeftToIt(t *testing.T) {
 		if exists() {
 			t.Error("the Application was not left to Argo CD")
 		}
-		if _, err := in(applications, "stranded-argocd").Patch(t.Context(), "db", types.MergePatchType, []byte(status), metav1.PatchOptions{}); err != nil {
+		if _, err := in(applications, namespace+"-argocd").Patch(t.Context(), "db", types.MergePatchType, []byte(status), metav1.PatchOptions{}); err != nil {
 			t.Error(err)
 		}
 	}})

@@ -60,6 +60,15 @@ func TestLastApplied(t *testing.T) {
 	}
 }
 
+// Argo CD 3.4.3 removes with server-side apply only the fields that its manager has applied, not those that it created.
+func TestUnvalidatedObjectIsAppliedServerSide(t *testing.T) {
+	p := planOf(t, "shop", withArgoCD, "note: none", `argocd.argoproj.io/sync-options: "Validate=false,ServerSideApply=true"`)
+	p.ApplyAll = true
+	if write := applied(t, p)["ConfigMap shop/settings"].Rules.Write; write != manifests.WriteApply {
+		t.Errorf("its rule is %q", write)
+	}
+}
+
 func TestLastAppliedLacksWhatTheRunAdds(t *testing.T) {
 	p := planOf(t, "shop", withArgoCD)
 	p.Objects, p.Suspended = nil, true

@@ -53,8 +53,7 @@ func (r *releases) prepareKustomization(ctx context.Context, c *cluster.Client, 
 
 // suspendWithStatus applies a definition in suspended form, and writes its status in the name of its controller.
 func suspendWithStatus(ctx context.Context, c *cluster.Client, o manifests.Object, res cluster.Resource, status map[string]any) error {
-	// An object that is only created would stay suspended.
-	if !res.StatusSubresource || rulesOf(o).Write != manifests.WriteApply {
+	if !res.StatusSubresource {
 		return nil
 	}
 	suspended := o.DeepCopy()
@@ -70,7 +69,13 @@ func suspendWithStatus(ctx context.Context, c *cluster.Client, o manifests.Objec
 	}
 	component, _, _ := strings.Cut(res.Group, ".")
 	w := cluster.Write{Resource: res, Namespace: o.GetNamespace(), Name: o.GetName(), Body: body, Manager: component + "-controller"}
-	return c.Patch(ctx, w, "status")
+	if err := c.Patch(ctx, w, "status"); err != nil {
+		return err
+	}
+	if rulesOf(o).Write == manifests.WriteCreate { // the write that follows changes no existing object
+		return applyAs(ctx, c, o.Unstructured, res, o.Manager())
+	}
+	return nil
 }
 
 // installedStatus returns the fields of the status from which helm-controller 1.6 concludes that a release is in

@@ -25,7 +25,7 @@ func (p Plan) leaveToArgoCD(objects []manifests.Object) (*order.Graph, error) {
 		return graph, err
 	}
 	for _, unit := range p.unrepeatable() {
-		fewer, trial, possible := without(objects, options, unit)
+		fewer, trial, possible := p.without(objects, options, unit)
 		if !possible || slices.Contains(p.takenBack, unit) {
 			continue
 		}
@@ -96,8 +96,8 @@ func isInfrastructure(id manifests.ID, argoNamespace string) bool {
 }
 
 // without delegates a unit, and removes its objects except for namespaces. That is not possible if others wait for
-// a generated Application, because the run applies only its ApplicationSet.
-func without(objects []manifests.Object, o order.Options, unit string) (_ []manifests.Object, _ order.Options, possible bool) {
+// a generated Application, because the run applies only its ApplicationSet, or for one that has a sync window.
+func (p Plan) without(objects []manifests.Object, o order.Options, unit string) (_ []manifests.Object, _ order.Options, possible bool) {
 	at := slices.IndexFunc(o.Units, func(u manifests.Unit) bool { return u.Name == unit })
 	if at < 0 {
 		return nil, o, false
@@ -106,7 +106,8 @@ func without(objects []manifests.Object, o order.Options, unit string) (_ []mani
 	awaited := slices.ContainsFunc(o.Units, func(u manifests.Unit) bool {
 		return slices.ContainsFunc(u.After, func(d manifests.Dependency) bool { return d.Unit == unit })
 	})
-	if awaited && definition.GroupKind() != applicationKind {
+	hasWindow := slices.ContainsFunc(p.handovers(), func(h gitops.Handover) bool { return h.Unit == unit && h.HasWindow })
+	if awaited && (hasWindow || definition.GroupKind() != applicationKind) {
 		return nil, o, false
 	}
 	o.Units = slices.Clone(o.Units)

@@ -82,6 +82,7 @@ func (x *expansion) checkProject() {
 		x.warn("AppProject %s does not allow namespace %q of cluster %s: Argo CD will refuse it", name, d.Namespace, d.describe())
 	}
 	for _, w := range p.windows(x.app) {
+		x.hasWindow = true
 		x.warn("AppProject %s has a sync window (%s), which can delay later syncs, but not this rebuild", name, w)
 	}
 }

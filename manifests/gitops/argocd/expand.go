@@ -112,6 +112,8 @@ type Expansion struct {
 	Namespace *manifests.Object
 	// Revisions has the commit or the chart version of each source with objects.
 	Revisions []string
+	// HasWindow is true if a sync window of its project applies to the Application.
+	HasWindow bool
 	// LeftOut is the reason why the Application was not expanded; "" if it was.
 	LeftOut string
 	// Cause is the underlying error, if a Renderer returned one.
@@ -184,7 +186,7 @@ func (e *Expander) Application(ctx context.Context, o manifests.Object, after []
 			Name: x.unit, Definition: o.ID(), Origin: o.Origin,
 			After: slices.Clone(after), Ready: manifests.Readiness{All: true},
 		},
-		Objects: x.objects, Namespace: x.namespace(), Revisions: x.revisions, Warnings: x.warnings,
+		Objects: x.objects, Namespace: x.namespace(), Revisions: x.revisions, HasWindow: x.hasWindow, Warnings: x.warnings,
 	}, nil
 }
 
@@ -199,6 +201,7 @@ type expansion struct {
 	warnings  []string
 	// leftToUser is true if a Job or hook waits for a manual sync.
 	leftToUser bool
+	hasWindow  bool
 }
 
 func (x *expansion) warn(format string, args ...any) {

@@ -61,6 +61,9 @@ func (x *expansion) finish() error {
 		if rules == nil {
 			rules = &manifests.Rules{}
 		}
+		if rules.Write == manifests.WriteCreate && appliesServerSide(x.object, *o) {
+			rules.Write = manifests.WriteApply // after a create, Argo CD could not remove a field
+		}
 		rules.Manager, rules.SelfHealed = Manager, policy.automatic() && policy.Automated.SelfHeal
 		var known []manifests.IgnoredFields // fields that differ in each rendering
 		if o.Rules != nil {

@@ -38,15 +38,19 @@ func (r *reading) syncOptions() {
 // KeepsLastApplied reports whether Argo CD writes an object of an Application with client-side apply. It then
 // learns from the annotation last-applied-configuration which fields a commit has removed.
 func KeepsLastApplied(application, o manifests.Object) bool {
-	ofAll := nested.Strings(application.Object, "spec", "syncPolicy", "syncOptions")
+	return !syncsWith(application, o, "Replace=true") && !appliesServerSide(application, o)
+}
+
+// appliesServerSide reports whether the options of an Application and its object ask for server-side apply.
+func appliesServerSide(application, o manifests.Object) bool {
 	own := options(o.GetAnnotations()[annotationSyncOptions])
-	switch {
-	case slices.Contains(ofAll, "Replace=true"), slices.Contains(own, "Replace=true"):
-		return false
-	case slices.Contains(own, "ServerSideApply=false"):
-		return true
-	}
-	return !slices.Contains(ofAll, "ServerSideApply=true") && !slices.Contains(own, "ServerSideApply=true")
+	return syncsWith(application, o, "ServerSideApply=true") && !slices.Contains(own, "ServerSideApply=false")
+}
+
+// syncsWith reports whether an Application or its object has a sync option.
+func syncsWith(application, o manifests.Object, option string) bool {
+	ofAll := nested.Strings(application.Object, "spec", "syncPolicy", "syncOptions")
+	return slices.Contains(ofAll, option) || slices.Contains(options(o.GetAnnotations()[annotationSyncOptions]), option)
 }
 
 // SyncsAutomatically reports whether Argo CD syncs an Application without a user.
