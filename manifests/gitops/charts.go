@@ -149,7 +149,7 @@ func (c *Charts) Render(ctx context.Context, r flux.ChartRequest) (*flux.Chart, 
 		Chart: found, Unit: r.Unit, ReleaseName: r.Release, Namespace: r.Namespace, Values: r.Values, Redact: r.Redact,
 		IncludeCRDs: !r.SkipCRDs, SkipSchemaValidation: r.NoSchema, Flux: r.Strategy, Build: r.Build, Helm3: r.Helm3, NoDurations: r.NoDurations,
 		KubeVersion: c.options.KubeVersion, APIVersions: found.WithKnown(r.Kinds, c.known), PostRender: r.PostRender, Twice: true,
-		ReleaseMetadata: r.ReleaseMetadata,
+		ReleaseMetadata: r.ReleaseMetadata, Lookup: lookupOf(r),
 		Namespaced: func(gk schema.GroupKind) (namespaced, known bool) {
 			if r.Namespaced != nil {
 				namespaced, known = r.Namespaced(gk)

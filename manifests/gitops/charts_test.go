@@ -12,6 +12,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/refloat-dev/refloat/internal/charttest"
+	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 )
@@ -255,6 +257,49 @@ func TestAStatePathMayBeAChart(t *testing.T) {
 	}
 	repo["deploy/web/templates/cm.yaml"] = "{{ fail \"no\" }}"
 	refused(t, repo, Options{}, "deploy/web", "deploy/web", "templates/cm.yaml")
+}
+
+// helm-controller 1.6.3 finds such a Secret at the installation, and does not render a recorded release again.
+func TestLookupFindsTheManifests(t *testing.T) {
+	const given = "apiVersion: v1\nkind: Secret\nmetadata: {name: given, namespace: shop}\nstringData: {password: from-git}\n"
+	const lookup = `{{ $s := lookup "v1" "Secret" "shop" "given" }}`
+	copies := func(value string) string {
+		return lookup + "apiVersion: v1\nkind: Secret\nmetadata: {name: copy}\ndata: {password: {{ " + value + " }} }\n"
+	}
+	const orRandom = `($s.data).password | default (randAlphaNum 16 | b64enc)`
+	later := helmRelease("z", "chart: {spec: {chart: giver, sourceRef: {kind: HelmRepository, name: r}}}")
+	for name, test := range map[string]struct {
+		template, more string
+		found, frozen  bool
+	}{
+		"it is in Git":               {template: copies(orRandom), more: given, found: true},
+		"the chart fails without it": {template: copies(`required "no Secret" ($s.data).password`), more: given, found: true},
+		"another chart has it":       {template: copies(orRandom), more: later, found: true},
+		"it is missing":              {template: copies(orRandom), frozen: true},
+		"it is the chart's own":      {template: copies(orRandom) + "---\n" + strings.Replace(given, "from-git", "{{ randAlpha 9 }}", 1), frozen: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			server := charttest.New(t)
+			for chart, template := range map[string]string{"web": test.template, "giver": given} {
+				server.Add(charttest.Pack(map[string]string{
+					"Chart.yaml": "apiVersion: v2\nname: " + chart + "\nversion: 1.0.0\n", "templates/all.yaml": template,
+				}))
+			}
+			repo := withChart()
+			repo["s/more.yaml"] = test.more
+			r := expanded(t, repo, mirrored(server), "s")
+			at := slices.IndexFunc(r.Objects, func(o manifests.Object) bool { return o.GetName() == "copy" })
+			if at < 0 {
+				t.Fatal("the chart is not rendered")
+			}
+			if found := nested.String(r.Objects[at].Object, "data", "password") == "ZnJvbS1naXQ="; found != test.found {
+				t.Errorf("the copy is %v", r.Objects[at].Object["data"])
+			}
+			if frozen := len(r.Frozen) > 0; frozen != test.frozen {
+				t.Errorf("%d releases are frozen", len(r.Frozen))
+			}
+		})
+	}
 }
 
 func TestChartPathsWithTheSameName(t *testing.T) {

@@ -43,6 +43,7 @@ func (c *Charts) renderOnce(ctx context.Context, req helm.Request) (*helm.Result
 		c.asked.note(unrepeatable{}, nil, func() any { return nil })
 	}
 	if err != nil || len(result.NonDeterministic) == 0 {
+		c.drop(key) // an earlier round may have generated a value that the chart has now found
 		return result, err
 	}
 	f, err := freeze(key, result)
@@ -57,6 +58,12 @@ func (c *Charts) keep(f FrozenRelease) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.frozen[f.key()] = f
+}
+
+func (c *Charts) drop(key releaseKey) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	delete(c.frozen, key)
 }
 
 // frozenResult is a helm.Result in its stored form.

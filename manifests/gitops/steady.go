@@ -8,6 +8,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/gitops/flux"
+	"github.com/refloat-dev/refloat/manifests/render/helm"
 )
 
 // steady returns the content of an object without the fields that differ in each rendering, so that
@@ -41,6 +43,21 @@ func GeneratedFields(o manifests.Object) (pointers []string) {
 		}
 	}
 	return pointers
+}
+
+// lookupOf returns what the function lookup finds. It leaves out generated values, because a later verification could
+// not know that the chart has copied them.
+func lookupOf(r flux.ChartRequest) func(manifests.ID) (helm.Existing, bool) {
+	if r.Lookup == nil {
+		return nil
+	}
+	return func(id manifests.ID) (helm.Existing, bool) {
+		o, data, found := r.Lookup(id)
+		if !found || len(GeneratedFields(o)) > 0 {
+			return helm.Existing{}, false
+		}
+		return helm.Existing{Labels: o.GetLabels(), Annotations: o.GetAnnotations(), Data: data}, true
+	}
 }
 
 // IgnoredByRepository returns the other rules for fields that are not compared. The tool of the object has them, too.

@@ -62,6 +62,8 @@ type ChartRequest struct {
 	Namespaced func(schema.GroupKind) (namespaced, known bool)
 	// Redact lists values from Secrets. No message may contain them.
 	Redact []string
+	// Lookup returns a Secret or ConfigMap of another unit, with its values; nil for none.
+	Lookup func(manifests.ID) (manifests.Object, map[string][]byte, bool)
 	// PostRender changes the rendered objects before they get a namespace; nil for no change.
 	PostRender func(context.Context, []manifests.Object) ([]manifests.Object, error)
 }

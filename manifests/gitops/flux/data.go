@@ -46,6 +46,17 @@ func (r *reader) data(field, kind, name string, optional bool) (map[string][]byt
 		"needs %s, which is not in the repository: %w", id, manifests.NoBootstrapSecret)}
 }
 
+// lookup implements ChartRequest.Lookup. Flux would find these objects, and would not correct a release that was
+// rendered without them.
+func (r *reader) lookup(id manifests.ID) (manifests.Object, map[string][]byte, bool) {
+	o, found := r.state.Get(id)
+	if !found || o.Origin.Unit == r.unit || sealed(o.Object) {
+		return o, nil, false
+	}
+	data, err := dataOf(o)
+	return o, data, err == nil
+}
+
 // anything replaces an encrypted value.
 const anything = "encrypted"
 

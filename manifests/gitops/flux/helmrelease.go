@@ -124,7 +124,7 @@ func (e *Expander) helmRelease(ctx context.Context, r *reader) (*Expansion, erro
 	if request.Values, err = r.values(spec); err != nil {
 		return nil, err
 	}
-	request.Redact = r.redact
+	request.Redact, request.Lookup = r.redact, r.lookup
 	if len(spec.PostRenderers) > 0 {
 		request.PostRender = func(ctx context.Context, objects []manifests.Object) ([]manifests.Object, error) {
 			return e.postRendered(ctx, r, spec, objects)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/subprocess"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 // child runs the engine, which cannot be interrupted and has no limits.
@@ -22,11 +23,15 @@ type task struct {
 	Files   []struct{ Name, Data string }
 	Values  subprocess.Value
 	Now     time.Time
+	// Existing is as in job.
+	Existing map[manifests.ID][]byte
 }
 
 // answer has the output of the engine or one error.
 type answer struct {
 	Output output
+	// Missed is as in job.
+	Missed []manifests.ID
 
 	Template *TemplateError
 	Values   *ValuesError
@@ -41,7 +46,7 @@ func (j *job) inChild(ctx context.Context) (*output, error) {
 	if err != nil {
 		return nil, j.stopped(err)
 	}
-	t := task{Request: j.Request, Values: values, Now: j.Now()}
+	t := task{Request: j.Request, Values: values, Now: j.Now(), Existing: j.existing}
 	t.Request.Values, t.Request.Redact, t.Request.Limits = nil, nil, j.limits
 	for _, f := range j.Chart.files {
 		t.Files = append(t.Files, struct{ Name, Data string }{f.name, string(f.data)})
@@ -49,6 +54,7 @@ func (j *job) inChild(ctx context.Context) (*output, error) {
 	// The answer also has the files of the crds directories.
 	limits := subprocess.Limits{CPU: j.limits.RenderTime, Memory: j.limits.Memory, Answer: j.limits.OutputBytes + j.limits.ExpandedBytes}
 	a, _, err := child.Call(ctx, limits, t)
+	j.missed = a.Missed
 	switch {
 	case err != nil:
 		return nil, j.stopped(err)
@@ -67,7 +73,7 @@ func (j *job) inChild(ctx context.Context) (*output, error) {
 
 // run is the side of the child process.
 func (t task) run() answer {
-	j := &job{Request: t.Request, limits: t.Request.Limits}
+	j := &job{Request: t.Request, limits: t.Request.Limits, existing: t.Existing}
 	j.Values, _ = t.Values.Unpack().(map[string]any)
 	for _, f := range t.Files {
 		j.Chart.files = append(j.Chart.files, file{f.Name, []byte(f.Data)})
@@ -81,6 +87,7 @@ func (t task) run() answer {
 	default:
 		a.Invalid = &InvalidError{Message: err.Error()}
 	}
+	a.Missed = j.missed
 	return a
 }
 

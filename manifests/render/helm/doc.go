@@ -2,7 +2,7 @@
 // Kubernetes objects.
 //
 // Helm's own engine renders the templates in a child process. No other program is executed and no
-// cluster is contacted: lookup returns nothing, and the caller sets the capabilities. If a chart
+// cluster is contacted: the caller sets what lookup finds, and the capabilities. If a chart
 // needs something that is unknown here, there is a warning. A chart can read only its own files.
 // References from a schema or a template to other locations load nothing.
 //

@@ -1,11 +1,14 @@
 package helm
 
 import (
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
 	"text/template"
 	"time"
+
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 // functions replaces the engine's functions that access a cluster, a network or a clock. The engine
@@ -13,8 +16,13 @@ import (
 func (o *observations) functions(now time.Time) template.FuncMap {
 	return template.FuncMap{
 		"lookup": func(apiVersion, kind, namespace, name string) (map[string]any, error) {
+			found := map[string]any{}
+			if text, exists := o.existing[manifests.ID{Kind: kind, Namespace: namespace, Name: name}]; exists && apiVersion == "v1" {
+				err := json.Unmarshal(text, &found)
+				return found, err
+			}
 			o.lookup(apiVersion, kind, namespace, name)
-			return map[string]any{}, nil
+			return found, nil
 		},
 		"getHostByName": func(string) string {
 			o.names = true
@@ -29,9 +37,12 @@ func (o *observations) functions(now time.Time) template.FuncMap {
 
 // observations record what a chart requested besides its values.
 type observations struct {
-	lookups map[string]bool
-	names   bool
-	clock   bool
+	// existing and missed are as in job.
+	existing map[manifests.ID][]byte
+	missed   []manifests.ID
+	lookups  map[string]bool
+	names    bool
+	clock    bool
 }
 
 func (o *observations) lookup(apiVersion, kind, namespace, name string) {
@@ -48,8 +59,13 @@ func (o *observations) lookup(apiVersion, kind, namespace, name string) {
 		o.lookups = map[string]bool{}
 	}
 	const most = 100
-	if len(o.lookups) < most {
-		o.lookups[printable(what)] = true
+	what = printable(what)
+	if len(o.lookups) >= most || o.lookups[what] {
+		return
+	}
+	o.lookups[what] = true
+	if apiVersion == "v1" && (kind == "Secret" || kind == "ConfigMap") && name != "" {
+		o.missed = append(o.missed, manifests.ID{Kind: kind, Namespace: namespace, Name: name})
 	}
 }
 

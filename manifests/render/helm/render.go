@@ -73,6 +73,8 @@ type Request struct {
 	Build string
 	// PostRender changes the rendered objects before namespaces and release metadata are added.
 	PostRender func(context.Context, []manifests.Object) ([]manifests.Object, error)
+	// Lookup returns the Secrets and ConfigMaps that the function lookup finds; nil for none.
+	Lookup func(manifests.ID) (Existing, bool)
 	// Twice renders a second time, with a later time for the templates, and records the
 	// differences. The objects are those of the first rendering.
 	Twice bool
@@ -125,7 +127,7 @@ func Render(ctx context.Context, req Request) (*Result, error) {
 	if err := j.check(); err != nil {
 		return nil, err
 	}
-	result, err := j.once(ctx)
+	result, err := j.withLookups(ctx)
 	if err != nil {
 		return nil, j.shown(err)
 	}
@@ -149,6 +151,9 @@ type job struct {
 	Request
 	limits Limits
 	hidden secrets
+	// existing has what lookup finds, as JSON. missed are the Secrets and ConfigMaps that it did not find.
+	existing map[manifests.ID][]byte
+	missed   []manifests.ID
 }
 
 // longestName is Helm's limit for release names.
@@ -229,7 +234,7 @@ func (j *job) templates(now time.Time) (output, error) {
 	if err := helmutil.ProcessDependencies(c, values); err != nil {
 		return none, &InvalidError{Message: fmt.Sprintf("%s: its dependencies cannot be processed: %s", j.Chart, printable(err.Error()))}
 	}
-	var observed observations
+	observed := observations{existing: j.existing}
 	out := output{CRDs: c.CRDObjects()}
 	merged, err := j.merged(c, values, &out)
 	if err != nil {
@@ -241,6 +246,7 @@ func (j *job) templates(now time.Time) (output, error) {
 		maps.Copy(e.CustomTemplateFuncs, durations())
 	}
 	out.Templates, err = e.Render(c, merged)
+	j.missed = observed.missed // also after an error, because a chart can fail without them
 	if err != nil {
 		return none, j.failed(c, err)
 	}
