@@ -228,11 +228,11 @@ func (v *verifier) read(ctx context.Context, p pass) error {
 	group, ctx := errgroup.WithContext(ctx)
 	_, err := v.client.List(ctx, p.resource, func(u *unstructured.Unstructured) error {
 		i, rendered := v.rendered(manifests.IDOf(u))
-		switch {
-		case rendered && v.Listing == nil:
-		case rendered:
-			v.stray(p.resource, headOf(u), u)
-		case p.extras:
+		listed := p.extras
+		if rendered {
+			listed = v.Listing != nil
+		}
+		if listed {
 			v.stray(p.resource, metadataOf(u), u)
 		}
 		if rendered && v.objects[i].GroupVersionKind() == u.GroupVersionKind() {

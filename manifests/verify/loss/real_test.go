@@ -200,6 +200,15 @@ func TestRealCluster(t *testing.T) {
 	if !slices.Equal(after, left) {
 		t.Errorf("after adopting, this would be lost:\n%s\nwant\n%s", strings.Join(after, "\n"), strings.Join(left, "\n"))
 	}
+
+	// Only the field managers tell which tool would delete a claim that stays in Git.
+	patch(t, core("persistentvolumeclaims"), "data", "helm-controller", `{"metadata":{"annotations":{"meta.helm.sh/release-name":"old"}}}`)
+	moved := object(t, `{apiVersion: v1, kind: PersistentVolumeClaim,
+		metadata: {namespace: real, name: data, annotations: {meta.helm.sh/release-name: new}}}`)
+	prunes := inspected(t, append(objects, testenv.Object(moved.Object)), false).Prunes
+	if len(prunes) != 1 || !strings.Contains(prunes[0], "moves it to another definition or release") {
+		t.Errorf("a claim moves to another release, and Flux would delete %q", prunes)
+	}
 }
 
 // adoptedFrom exports the lost objects to files and reads them again.
