@@ -267,6 +267,7 @@ func TestLookupFindsTheManifests(t *testing.T) {
 		return lookup + "apiVersion: v1\nkind: Secret\nmetadata: {name: copy}\ndata: {password: {{ " + value + " }} }\n"
 	}
 	const orRandom = `($s.data).password | default (randAlphaNum 16 | b64enc)`
+	generated := strings.Replace(given, "from-git", "{{ randAlpha 9 }}", 1)
 	later := helmRelease("z", "chart: {spec: {chart: giver, sourceRef: {kind: HelmRepository, name: r}}}")
 	for name, test := range map[string]struct {
 		template, more string
@@ -276,7 +277,7 @@ func TestLookupFindsTheManifests(t *testing.T) {
 		"the chart fails without it": {template: copies(`required "no Secret" ($s.data).password`), more: given, found: true},
 		"another chart has it":       {template: copies(orRandom), more: later, found: true},
 		"it is missing":              {template: copies(orRandom), frozen: true},
-		"it is the chart's own":      {template: copies(orRandom) + "---\n" + strings.Replace(given, "from-git", "{{ randAlpha 9 }}", 1), frozen: true},
+		"it is the chart's own":      {template: copies(orRandom) + "---\n" + generated, frozen: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			server := charttest.New(t)

@@ -354,7 +354,8 @@ apiVersion: argoproj.io/v1alpha1
 kind: AppProject
 metadata: {name: default, namespace: window-argocd, annotations: {argocd.argoproj.io/hook: Skip}}
 spec: {syncWindows: [{kind: deny, schedule: "0 0 * * *", duration: 8h, applications: [db]}]}`
-	assertTakenBack(t, planOf(t, "window", withArgoCD, "ignoreDifferences: []", project), "window", `{"status": {"sync": {"status": "OutOfSync"}}}`)
+	p := planOf(t, "window", withArgoCD, "ignoreDifferences: []", project)
+	assertTakenBack(t, p, "window", `{"status": {"sync": {"status": "OutOfSync"}}}`)
 }
 
 // assertTakenBack checks that a run leaves the Application db to Argo CD, and applies it itself when it has this status.
@@ -366,7 +367,8 @@ func assertTakenBack(t *testing.T, p Plan, namespace, status string) {
 		return err == nil
 	}
 	reported := false
-	_, err := p.Apply(t.Context(), apply.Options{Config: plane.Config, Settle: time.Millisecond, Timeout: time.Minute, Progress: func(now apply.Progress) {
+	o := apply.Options{Config: plane.Config, Settle: time.Millisecond, Timeout: time.Minute}
+	o.Progress = func(now apply.Progress) {
 		if reported || !strings.HasPrefix(now.Waiting, "Argo CD to agree on") {
 			return
 		}
@@ -374,11 +376,12 @@ func assertTakenBack(t *testing.T, p Plan, namespace, status string) {
 		if exists() {
 			t.Error("the Application was not left to Argo CD")
 		}
-		if _, err := in(applications, namespace+"-argocd").Patch(t.Context(), "db", types.MergePatchType, []byte(status), metav1.PatchOptions{}); err != nil {
+		_, err := in(applications, namespace+"-argocd").Patch(t.Context(), "db", types.MergePatchType, []byte(status), metav1.PatchOptions{})
+		if err != nil {
 			t.Error(err)
 		}
-	}})
-	if err != nil || !exists() {
+	}
+	if _, err := p.Apply(t.Context(), o); err != nil || !exists() {
 		t.Errorf("Refloat has not applied the Application itself: %v", err)
 	}
 }

@@ -93,8 +93,8 @@ func TestPrunes(t *testing.T) {
 		},
 		"it gets another option": {removed: objects{claim(argo)}, added: objects{claim(annotation(options, "Prune=false"))}},
 		"it changes with force": {
-			inGit: objects{forcing}, removed: objects{ofApps("accessModes: [ReadWriteOnce]")}, added: objects{ofApps("accessModes: [ReadWriteMany]")},
-			want: "has force: true",
+			inGit: objects{forcing}, removed: objects{ofApps("accessModes: [ReadWriteOnce]")},
+			added: objects{ofApps("accessModes: [ReadWriteMany]")}, want: "has force: true",
 		},
 		"it only has more fields than in Git": {
 			inGit: objects{forcing}, removed: objects{ofApps("volumeName: a, volumeMode: Block")}, added: objects{ofApps("volumeMode: Block")},
