@@ -91,11 +91,8 @@ func (p pruning) whyDeleted(l *verify.Live, seen map[manifests.ID]bool) string {
 	for _, parent := range p.parents(l) {
 		why = cmp.Or(why, p.whyDeleted(parent, seen))
 	}
-	if why == "" && len(prunersOf(l)) > 0 && p.movesRelease(p.byID[l.AppliedBy]) {
-		return "moves the release of " + l.AppliedBy.String()
-	}
-	if why == "" && len(prunersOf(l)) > 0 && p.replacesChart(p.byID[l.AppliedBy]) {
-		return "gives " + l.AppliedBy.String() + " another chart"
+	if why == "" && len(prunersOf(l)) > 0 {
+		return p.whyUninstalled(p.byID[l.AppliedBy])
 	}
 	return why
 }
@@ -154,26 +151,29 @@ func (p pruning) parents(l *verify.Live) []*verify.Live {
 	return all
 }
 
-// movesRelease reports whether the commit gives a HelmRelease another release. Flux then uninstalls the old one.
-func (p pruning) movesRelease(l *verify.Live) bool {
+// whyUninstalled says how the commit makes Flux uninstall the release of a HelmRelease that stays in Git.
+func (p pruning) whyUninstalled(l *verify.Live) string {
 	if l == nil || l.Object == nil || l.ID.GroupKind().String() != helmRelease {
-		return false
+		return ""
 	}
 	next, rendered := p.inCommit[l.ID]
-	return rendered && slices.ContainsFunc([]string{"releaseName", "targetNamespace", "storageNamespace"}, func(field string) bool {
-		return nested.String(l.Object.Object, "spec", field) != nested.String(next.Object, "spec", field)
-	})
+	if !rendered {
+		return ""
+	}
+	before, after := nested.Map(l.Object.Object, "spec"), nested.Map(next.Object, "spec")
+	for _, field := range []string{"releaseName", "targetNamespace", "storageNamespace"} {
+		if nested.String(before, field) != nested.String(after, field) {
+			return "moves the release of " + l.ID.String()
+		}
+	}
+	inPlace := nested.String(after, "upgrade", "chartNameChangeStrategy") == "InPlaceUpdate"
+	if chartOf(before) != chartOf(after) && !inPlace {
+		return "gives " + l.ID.String() + " another chart"
+	}
+	return ""
 }
 
-// replacesChart reports whether the commit names another chart in a HelmRelease. Flux then uninstalls the release, too.
-func (p pruning) replacesChart(l *verify.Live) bool {
-	if l == nil || l.Object == nil || l.ID.GroupKind().String() != helmRelease {
-		return false
-	}
-	chartOf := func(release map[string]any) string {
-		return path.Base(cmp.Or(nested.String(release, "spec", "chart", "spec", "chart"), nested.String(release, "spec", "chartRef", "name")))
-	}
-	next, rendered := p.inCommit[l.ID]
-	return rendered && chartOf(l.Object.Object) != chartOf(next.Object) &&
-		nested.String(next.Object, "spec", "upgrade", "chartNameChangeStrategy") != "InPlaceUpdate"
+// chartOf returns the name of the chart in the spec of a HelmRelease.
+func chartOf(spec map[string]any) string {
+	return path.Base(cmp.Or(nested.String(spec, "chart", "spec", "chart"), nested.String(spec, "chartRef", "name")))
 }
