@@ -303,6 +303,21 @@ func TestLookupFindsTheManifests(t *testing.T) {
 	}
 }
 
+func TestLookupKeepsSecretsOutOfErrors(t *testing.T) {
+	server := charttest.New(t)
+	server.Add(charttest.Pack(map[string]string{
+		"Chart.yaml": "apiVersion: v2\nname: web\nversion: 1.0.0\n",
+		"templates/all.yaml": `{{ with (lookup "v1" "Secret" "shop" "given").data }}` +
+			`{{ fail (print "weak: " .password " " (b64dec .password)) }}{{ end }}`,
+	}))
+	repo := withChart()
+	repo["s/more.yaml"] = "apiVersion: v1\nkind: Secret\nmetadata: {name: given, namespace: shop}\nstringData: {password: from-git}\n"
+	_, err := Expand(t.Context(), repo.snapshot(), []string{"s"}, mirrored(server))
+	if err == nil || !strings.Contains(err.Error(), "weak: *** ***") {
+		t.Errorf("the error is %v", err)
+	}
+}
+
 func TestChartPathsWithTheSameName(t *testing.T) {
 	repo := files{}
 	for _, name := range []string{"a", "b"} {
