@@ -96,6 +96,9 @@ type Hold struct {
 	Snooze bool
 }
 
+// String names the hold and its reason.
+func (h Hold) String() string { return "hold " + h.Name + ": " + h.Reason }
+
 // Forever is the end of a hold that has none.
 var Forever = time.Date(9999, time.January, 1, 0, 0, 0, 0, time.UTC)
 

@@ -61,7 +61,7 @@ func (t *Timetable) drill(o Observed, due Due, d *Decision) {
 		d.Handled[due.Operation] = h
 	case o.Now.Sub(o.known(due)) > limit:
 		d.Handled[due.Operation] = due.missed(limit)
-	case b != nil || o.Busy != nil || blackout(t.blackouts, due.Operation, o.Now) != nil || o.holding(due.Operation) != nil:
+	case b != nil || o.Busy != nil || blackout(t.blackouts, due.Operation, o.Now) != nil || o.HoldAt(due.Operation, o.Now) != nil:
 		d.Again = o.Now.Add(busyPause)
 		if end := o.known(due).Add(limit + time.Second); end.Before(d.Again) {
 			d.Again = end

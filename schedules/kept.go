@@ -12,7 +12,7 @@ const maxKept = 400
 // NextTeardown returns when the cluster will be torn down. It takes holds and postponed teardowns
 // into account, and returns false if a hold has no end.
 func (t *Timetable) NextTeardown(o Observed) (time.Time, bool) {
-	if h := o.holding(v1alpha1.DirectionTeardown); h != nil && h.Until.Equal(Forever) {
+	if h := o.HoldAt(v1alpha1.DirectionTeardown, o.Now); h != nil && h.Until.Equal(Forever) {
 		return time.Time{}, false
 	}
 	if p := o.Postponed; p != nil && p.Operation == v1alpha1.DirectionTeardown && p.Until.After(o.Now) {

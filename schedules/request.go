@@ -104,17 +104,6 @@ func (t *Timetable) Snooze(plan *v1alpha1.RecoveryPlan, limit time.Duration, see
 	}
 }
 
-// Barred returns whether a blackout prevents a queued run from starting at a given time: its end,
-// when the run is given up after that, and the reason. The reason is empty without a blackout.
-func (t *Timetable) Barred(due Due, at time.Time, p Pace) (until, startBy time.Time, reason string) {
-	b := blackout(t.blackouts, due.Operation, at)
-	if b == nil {
-		return time.Time{}, time.Time{}, ""
-	}
-	waited := &v1alpha1.Postponement{Operation: due.Operation, Nominal: due.Nominal.String(), Until: micro(b.Until.Time)}
-	return b.Until.Time, t.startBy(Observed{Pace: p, Postponed: waited}, due), sayBlackout(b, t.zone)
-}
-
 // blackout returns the blackout for an operation at a given time; nil when there is none.
 func blackout(all []v1alpha1.Blackout, of v1alpha1.Direction, at time.Time) *v1alpha1.Blackout {
 	for i := range all {

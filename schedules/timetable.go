@@ -266,14 +266,6 @@ func (t *Timetable) ReadyBy() bool {
 	return d != nil && d.readyBy
 }
 
-// Alone returns the timetable without what only a controller can do: announce teardowns, and check
-// whether a cluster is in use.
-func (t *Timetable) Alone() *Timetable {
-	alone := *t
-	alone.notice, alone.inUse = 0, nil
-	return &alone
-}
-
 // Wakes reports whether a rebuild only brings back a cluster after a teardown, and keeps one that
 // exists.
 func (t *Timetable) Wakes() bool { return t.wakes }

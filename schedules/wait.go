@@ -13,20 +13,31 @@ func (o Observed) stops(h Hold, operation v1alpha1.Direction) bool {
 	return h.Automatic || operation == v1alpha1.DirectionTeardown || operation == v1alpha1.DirectionRebuild && o.State != Down
 }
 
-// holding returns the hold that stops an operation for longest; nil if none does.
-func (o Observed) holding(operation v1alpha1.Direction) *Hold {
+// HoldAt returns the hold that stops an operation at a time for longest; nil if none does.
+func (o Observed) HoldAt(operation v1alpha1.Direction, at time.Time) *Hold {
 	var longest *Hold
 	for i := range o.Holds {
-		if h := &o.Holds[i]; h.Until.After(o.Now) && o.stops(*h, operation) && (longest == nil || h.Until.After(longest.Until)) {
-			longest = h
+		if h := &o.Holds[i]; h.Until.After(at) && o.stops(*h, operation) {
+			longest, at = h, h.Until
 		}
 	}
 	return longest
 }
 
+// CanWait reports whether a run is still started after a wait until a given time. Otherwise its time is skipped.
+func (t *Timetable) CanWait(due Due, until time.Time, p Pace) bool {
+	if due.Operation == v1alpha1.DirectionDrill {
+		return until.Sub(due.Start) <= t.directions[due.Operation].deadline
+	}
+	if next, ok := t.turnsAfter(due, p); ok {
+		return until.Before(next)
+	}
+	return !until.Equal(Forever)
+}
+
 // held postpones a time because of a hold.
 func (t *Timetable) held(o Observed, due Due, d *Decision) bool {
-	longest := o.holding(due.Operation)
+	longest := o.HoldAt(due.Operation, o.Now)
 	if longest == nil {
 		return false
 	}
@@ -209,5 +220,11 @@ func (o Observed) Excused() bool {
 	if o.Postponed != nil || o.Busy != nil && o.Busy.Ours && o.Busy.Operation == v1alpha1.DirectionTeardown {
 		return true
 	}
-	return o.State == Up && o.holding(v1alpha1.DirectionTeardown) != nil || o.State == Down && o.holding(v1alpha1.DirectionRebuild) != nil
+	switch o.State {
+	case Up:
+		return o.HoldAt(v1alpha1.DirectionTeardown, o.Now) != nil
+	case Down:
+		return o.HoldAt(v1alpha1.DirectionRebuild, o.Now) != nil
+	}
+	return false
 }

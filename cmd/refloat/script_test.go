@@ -6,8 +6,6 @@ import (
 	"testing"
 
 	"github.com/rogpeppe/go-internal/testscript"
-
-	"github.com/refloat-dev/refloat/schedules/tzdb"
 )
 
 // TestScript runs scripts with the real command, each in its own directory and without a cluster.
@@ -19,7 +17,6 @@ func TestScript(t *testing.T) {
 			env.Setenv("HOME", env.WorkDir)
 			env.Setenv("KUBECONFIG", env.WorkDir+"/no-such-kubeconfig")
 			env.Setenv("ZONEINFO", os.Getenv("ZONEINFO"))
-			env.Setenv("TZDATA", tzdb.Current().OriginOf("Europe/Rome").String())
 			if err := writeReports(env.WorkDir); err != nil {
 				return err
 			}

@@ -2,26 +2,20 @@ package main
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/recovery/queue"
+	"github.com/refloat-dev/refloat/internal/helper"
 	"github.com/refloat-dev/refloat/recovery/recoverability"
-	"github.com/refloat-dev/refloat/schedules"
 	"github.com/refloat-dev/refloat/schedules/calendar"
 	"github.com/refloat-dev/refloat/schedules/simulation"
-	"github.com/refloat-dev/refloat/schedules/simulation/input"
-	"github.com/refloat-dev/refloat/schedules/simulation/show"
 )
 
 type simulateOptions struct {
@@ -32,7 +26,6 @@ type simulateOptions struct {
 	output   outputFormat
 	plans    []string
 	skipped  bool
-	limits   queue.Limits
 }
 
 // maxDays limits a simulation to ten years.
@@ -43,13 +36,14 @@ func newSimulateCommand(t terminal, a *access) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "simulate SCHEDULE | -f FILE",
 		Short: "Show what a schedule will do",
-		Long: `Show when a schedule deletes and rebuilds clusters, with daylight saving time and holidays.
+		Long: `Show when a schedule deletes and rebuilds clusters, with daylight saving time, holidays and holds.
+The times are when runs are due. A run can start later if it waits in the queue.
 
-A schedule in a file needs no cluster. The file can also contain plans, more schedules and the
+A schedule in a file needs no cluster. The file can also contain plans, holds, more schedules and the
 ConfigMap with holidays. With --plan FILE, Refloat also warns about CronJobs and backups that never
 run, and about rate limits that run out.`,
 		Example: `  refloat schedule simulate -f office-hours.yaml --from 2026-12-07 --days 7 --skipped
-  refloat schedule simulate -f office-hours.yaml --calendar holidays.ics --plan dev-1 --plan dev-2 -o json`,
+  refloat schedule simulate -f office-hours.yaml --calendar holidays.ics -o json`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if (len(args) == 1) == (o.file != "") || len(args) > 1 {
 				return usageError("give a schedule name or -f FILE")
@@ -61,13 +55,15 @@ run, and about rate limits that run out.`,
 			if err != nil {
 				return err
 			}
-			err = simulate(t, in, o, time.Now())
+			if err := o.simulate(t, in, time.Now()); err != nil {
+				return err
+			}
 			for _, plan := range o.plans {
-				if err == nil && isPlanFile(plan) {
-					err = o.readManifests(cmd.Context(), t, in, plan)
+				if err := o.readManifests(cmd.Context(), t, in, plan); err != nil {
+					return err
 				}
 			}
-			return err
+			return nil
 		},
 	}
 	flags := cmd.Flags()
@@ -76,15 +72,9 @@ run, and about rate limits that run out.`,
 	flags.StringVar(&o.from, "from", "", "start date (2026-03-01) or time (2026-03-01T12:00:00Z); default now")
 	flags.IntVar(&o.days, "days", 14, "number of days")
 	o.output.addFlag(flags)
-	flags.StringArrayVar(&o.plans, "plan", nil, "assume that this plan matches the schedule: a name, or a YAML file, whose repository is then read (repeatable)")
+	flags.StringArrayVar(&o.plans, "plan", nil, "file with a plan, whose repository is then read (repeatable)")
 	flags.BoolVar(&o.skipped, "skipped", false, "also show skipped times")
-	addLimits(flags, &o.limits)
 	return cmd
-}
-
-// isPlanFile reports whether a value of --plan is a file, and not a name.
-func isPlanFile(value string) bool {
-	return strings.HasSuffix(value, ".yaml") || strings.HasSuffix(value, ".yml") || strings.Contains(value, "/")
 }
 
 // readManifests warns about what the schedules use up or never reach in the repository of a plan. For a stored
@@ -108,47 +98,65 @@ func (o *simulateOptions) readManifests(ctx context.Context, t terminal, in []si
 
 // read returns the schedules of the file, or the one that args name.
 func (o *simulateOptions) read(ctx context.Context, t terminal, a *access, args []string) ([]simulation.Schedule, error) {
-	options, err := o.inputOptions(t)
-	if err != nil {
-		return nil, err
-	}
 	if o.file == "" {
 		c, namespace, err := a.connect()
 		if err != nil {
 			return nil, err
 		}
-		return scheduleOf(ctx, c, client.ObjectKey{Namespace: namespace, Name: args[0]}, options, time.Now())
+		in, err := simulation.ReadCluster(ctx, c, client.ObjectKey{Namespace: namespace, Name: args[0]})
+		if apierrors.IsNotFound(err) {
+			return nil, usageError("schedule %q not found in namespace %q. List schedules: refloat get schedules", args[0], namespace)
+		}
+		if err != nil {
+			return nil, explain(err, "simulate "+args[0])
+		}
+		all, err := o.compile(t, in)
+		return all, badInput(err)
 	}
 	content, err := readAll(t, o.file)
 	if err != nil {
 		return nil, badInput(err)
 	}
-	in, err := input.FromFile(ctx, o.file, content, options)
-	return in, badInput(err)
+	in, err := simulation.ReadFile(o.file, content)
+	if err != nil {
+		return nil, badInput(err)
+	}
+	all, err := o.compile(t, in)
+	if err != nil {
+		return nil, usageError("%s: %w", o.file, err)
+	}
+	if !helper.Built(ctx, helper.SpecFunction) { // a simulation is not worth a build
+		t.say("Not checked whether an API server accepts %s, because %s is not built. To build it: make build", o.file, helper.Name)
+		return all, nil
+	}
+	if err := in.Validate(ctx); err != nil {
+		return nil, usageError("%s: %w", o.file, err)
+	}
+	return all, nil
 }
 
-func (o *simulateOptions) inputOptions(t terminal) (input.Options, error) {
-	options := input.Options{Plans: slices.Clone(o.plans), Say: t.say}
-	for i, value := range o.plans {
-		if isPlanFile(value) {
-			plan, err := readPlanFile(value)
-			if err != nil {
-				return options, err
-			}
-			options.Plans[i] = plan.Name
+// compile adds the files of --plan and --calendar to the input, and returns its schedules.
+func (o *simulateOptions) compile(t terminal, in *simulation.Input) ([]simulation.Schedule, error) {
+	for _, file := range o.plans {
+		plan, err := readPlanFile(file)
+		if err != nil {
+			return nil, err
+		}
+		plan.Namespace = in.Schedules[0].Namespace
+		if !slices.ContainsFunc(in.Plans, func(known v1alpha1.RecoveryPlan) bool { return known.Name == plan.Name }) {
+			in.Plans = append(in.Plans, *plan)
 		}
 	}
-	if o.calendar == "" {
-		return options, nil
+	if o.calendar != "" {
+		data, err := readSmall(o.calendar)
+		if err != nil {
+			return nil, fmt.Errorf("--calendar: %w", err)
+		}
+		if in.Calendar, err = calendar.Parse(data); err != nil {
+			return nil, fmt.Errorf("--calendar %s: %w", o.calendar, err)
+		}
 	}
-	data, err := readSmall(o.calendar)
-	if err != nil {
-		return options, usageError("--calendar: %w", err)
-	}
-	if options.Calendar, err = calendar.Parse(data); err != nil {
-		return options, usageError("--calendar %s: %w", o.calendar, err)
-	}
-	return options, nil
+	return in.Compile(t.say)
 }
 
 // maxScheduleFile limits the size of standard input with schedules, plans and calendars.
@@ -165,48 +173,26 @@ func readAll(t terminal, name string) ([]byte, error) {
 	return data, err
 }
 
-func scheduleOf(ctx context.Context, c client.Reader, key client.ObjectKey, o input.Options, now time.Time) ([]simulation.Schedule, error) {
-	down := func(plan *v1alpha1.RecoveryPlan) bool {
-		return apierrors.IsNotFound(c.Get(ctx, client.ObjectKey{Namespace: plan.Namespace, Name: plan.Spec.Cluster.Name}, &clusterv1.Cluster{}))
-	}
-	in, err := input.FromCluster(ctx, c, key, o, down, now)
-	if _, ok := errors.AsType[input.InvalidError](err); ok {
-		return nil, badInput(err)
-	}
-	return in, explain(err, "simulate "+key.Name)
-}
-
 // simulate runs and prints a simulation. Dates in flags are in the time zone of the first schedule.
-func simulate(t terminal, in []simulation.Schedule, o *simulateOptions, now time.Time) error {
-	options, err := o.spans(in[0].Timetable.Zone(), now)
-	if err != nil {
-		return err
+func (o *simulateOptions) simulate(t terminal, in []simulation.Schedule, now time.Time) error {
+	if o.days < 1 || o.days > maxDays {
+		return usageError("--days must be between 1 and %d, not %d", maxDays, o.days)
 	}
-	result, err := simulation.Run(in, options)
+	from, err := instant(o.from, in[0].Timetable.Zone(), now)
 	if err != nil {
-		return usageError("%w", err)
+		return usageError("--from %w", err)
+	}
+	result, err := simulation.Run(in, simulation.Span{From: from, Until: from.AddDate(0, 0, o.days)})
+	if err != nil {
+		return badInput(err)
 	}
 	if !o.output.structured() {
-		return show.Table(t.Out, result, o.skipped)
+		return result.WriteTable(t.Out, o.skipped)
 	}
-	for _, text := range show.Warnings(result) { // the table includes them
+	for _, text := range result.Warnings { // the table includes them
 		say(t.Err, "warning: %s", text)
 	}
-	return o.output.write(t.Out, show.Listed(result, o.skipped))
-}
-
-// spans returns the options of the simulation. Times without an offset are in zone.
-func (o *simulateOptions) spans(zone *time.Location, now time.Time) (simulation.Options, error) {
-	out := simulation.Options{Limits: schedules.Limits{Active: o.limits.Active, Provider: o.limits.Provider}}
-	if o.days < 1 || o.days > maxDays {
-		return out, usageError("--days must be between 1 and %[2]d, not %[1]d", o.days, maxDays)
-	}
-	from, err := instant(o.from, zone, now)
-	if err != nil {
-		return out, usageError("--from %w", err)
-	}
-	out.From, out.Until = from, from.AddDate(0, 0, o.days)
-	return out, nil
+	return o.output.write(t.Out, result.Listed(o.skipped))
 }
 
 // instant parses a date, a local time or a time with an offset.

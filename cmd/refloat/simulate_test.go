@@ -8,12 +8,11 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/schedules/simulation/input"
+	"github.com/refloat-dev/refloat/schedules/simulation"
 )
 
 // TestSimulateExitCodes checks that every error in a schedule is a usage error of one line.
@@ -60,56 +59,40 @@ func TestSimulateExitCodes(t *testing.T) {
 	}
 }
 
-// TestSimulateLiveSchedule simulates a schedule of the management cluster with its plans and holds.
+// TestSimulateLiveSchedule simulates a schedule of the management cluster with its plans and holds, from now on.
 func TestSimulateLiveSchedule(t *testing.T) {
-	at := metav1.ObjectMeta{Namespace: "fleet", Name: "office"}
-	schedule := &v1alpha1.RecoverySchedule{ObjectMeta: at, Spec: v1alpha1.RecoveryScheduleSpec{
-		PlanRef: &v1alpha1.PlanReference{Name: "dev"}, Teardown: &v1alpha1.TeardownTimes{Cron: "0 20 * * *"}, Rebuild: &v1alpha1.RebuildTimes{Cron: "0 8 * * *"},
-	}}
-	plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
-	plan.Spec.Cluster.Name = "dev"
-	cluster := &clusterv1.Cluster{ObjectMeta: plan.ObjectMeta}
-	hold := &v1alpha1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev-snooze"}, Spec: v1alpha1.HoldSpec{
-		PlanRef: &v1alpha1.PlanReference{Name: "dev"}, Until: new(metav1.NewTime(noon.Add(72 * time.Hour))), Reason: "load test",
-	}}
-	all := &v1alpha1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "stop"}, Spec: v1alpha1.HoldSpec{Reason: "audit", Runs: v1alpha1.HoldAutomatic}}
-	waits := schedule.DeepCopy()
-	waits.Spec.Teardown.Cron = "0 11 * * *"
-	waits.Status.Plans = []v1alpha1.ScheduledPlan{{Name: "dev", Postponed: &v1alpha1.Postponement{
-		Operation: v1alpha1.DirectionTeardown, Nominal: noon.Format("2006-01-02") + "T11:00", Until: metav1.NewMicroTime(noon.Add(time.Hour)), Message: "in use: Job ci/build",
-	}}}
-	for name, test := range map[string]struct {
-		objects    []client.Object
-		plans      []string
-		says, errs string
-	}{
-		"a plan":            {[]client.Object{schedule, plan}, nil, "2 operations, ", ""},
-		"a hold":            {[]client.Object{schedule, plan, hold, cluster}, nil, "skipped 1 teardown (hold dev-snooze: load test)", ""},
-		"that stays up":     {[]client.Object{schedule, plan, hold, cluster}, nil, "skipped 1 rebuild (the cluster was already up)", ""},
-		"of all plans":      {[]client.Object{schedule, plan, all, cluster}, nil, "skipped 1 teardown (hold fleet/stop: audit)", ""},
-		"of nothing":        {[]client.Object{schedule, plan, hold}, nil, "1 operation, ", ""},
-		"one put off":       {[]client.Object{waits, plan}, nil, "delayed until 13:00 (in use: Job ci/build)", ""},
-		"no plan":           {[]client.Object{schedule}, nil, "0 operations, ", "matches no plan in namespace"},
-		"one that might be": {[]client.Object{schedule}, []string{"new"}, "2 operations, ", ""},
-	} {
-		var out, errs strings.Builder
-		term := terminal{Out: &out, Err: &errs}
-		o := &simulateOptions{days: 1}
-		in, err := scheduleOf(t.Context(), managementOf(t, interceptor.Funcs{}, test.objects...), client.ObjectKeyFromObject(schedule), input.Options{Plans: test.plans, Say: term.say}, noon)
-		if err == nil {
-			err = simulate(term, in, o, noon)
-		}
-		if err != nil || !strings.Contains(out.String(), test.says) || !strings.Contains(errs.String(), test.errs) || (errs.String() == "") != (test.errs == "") {
-			t.Errorf("%s: %v\n%s%s", name, err, out.String(), errs.String())
-		}
+	schedule := &v1alpha1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "office"}}
+	schedule.Spec = v1alpha1.RecoveryScheduleSpec{
+		PlanSelector: &metav1.LabelSelector{},
+		Teardown:     &v1alpha1.TeardownTimes{Cron: "0 11 * * *"}, Rebuild: &v1alpha1.RebuildTimes{Cron: "0 8 * * *"},
 	}
-}
-
-// TestSimulateFromNow checks that past times are not listed.
-func TestSimulateFromNow(t *testing.T) {
-	now := time.Date(2026, 11, 30, 20, 30, 15, 500, time.UTC)
-	options, err := (&simulateOptions{days: 1}).spans(time.UTC, now)
-	if err != nil || !options.From.Equal(now.Truncate(time.Second)) || !options.Until.Equal(options.From.AddDate(0, 0, 1)) {
-		t.Errorf("%+v, %v", options.Span, err)
+	plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
+	hold := &v1alpha1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "stop"}, Spec: v1alpha1.HoldSpec{Reason: "audit"}}
+	foreign := hold.DeepCopy()
+	foreign.Spec.PlanRef = &v1alpha1.PlanReference{Name: "qa"}
+	waits := schedule.DeepCopy()
+	waits.Status.Plans = []v1alpha1.ScheduledPlan{{Name: "dev", Postponed: &v1alpha1.Postponement{
+		Operation: v1alpha1.DirectionTeardown, Nominal: noon.Format(time.DateOnly) + "T11:00",
+		Until: metav1.NewMicroTime(noon.Add(time.Hour)), Message: "in use: Job ci/build",
+	}}}
+	for says, objects := range map[string][]client.Object{
+		"2 operations, ":                       {schedule, plan, foreign},
+		"dev   (no teardown)  hold fleet/stop": {schedule, plan, hold},
+		"delayed (in use: Job ci/build)":       {waits, plan},
+		"no plan matches schedule office":      {schedule},
+	} {
+		var out strings.Builder
+		term, o := terminal{Out: &out, Err: &out}, &simulateOptions{days: 1, skipped: true}
+		in, err := simulation.ReadCluster(t.Context(), managementOf(t, interceptor.Funcs{}, objects...), client.ObjectKeyFromObject(schedule))
+		if err != nil {
+			t.Fatal(err)
+		}
+		all, err := o.compile(term, in)
+		if err == nil {
+			err = o.simulate(term, all, noon)
+		}
+		if err != nil || !strings.Contains(out.String(), says) {
+			t.Errorf("want %q: %v\n%s", says, err, out.String())
+		}
 	}
 }

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/schedules"
 	"github.com/refloat-dev/refloat/schedules/simulation"
 )
 
@@ -53,11 +52,8 @@ func (o *Overview) Events(clusters []*Cluster, until time.Time) ([]Event, error)
 	var events []Event
 	position, total := map[same]int{}, 0
 	for _, g := range groupsOf(clusters, o.now) {
-		predicted, err := g.simulate(o.now, until)
-		if err != nil {
-			return nil, fmt.Errorf("schedule %s: %w", g.schedule.object.Name, err)
-		}
-		if total += len(predicted); total > maxPredicted {
+		predicted := g.simulate(o.now, until)
+		if total += len(predicted); total >= maxPredicted {
 			return nil, ErrTooManyEvents
 		}
 		for _, e := range predicted {
@@ -89,8 +85,8 @@ func groupsOf(clusters []*Cluster, now time.Time) []*group {
 	for _, c := range clusters {
 		for _, s := range c.schedules {
 			id := alike{schedule: s, replaced: c.ActivePlan != ""}
-			if seen := s.observe(c, now); len(seen.Holds) > 0 || seen.Postponed != nil || !seen.Ahead.IsZero() {
-				id.delays = fmt.Sprint(seen.State, seen.Holds, seen.Postponed, seen.Ahead)
+			if seen := s.observe(c, now); len(seen.Holds) > 0 || seen.Postponed != nil {
+				id.delays = fmt.Sprintf("%#v %v", seen.Holds, seen.Postponed)
 			}
 			if known[id] == nil {
 				known[id] = &group{schedule: s}
@@ -103,24 +99,14 @@ func groupsOf(clusters []*Cluster, now time.Time) []*group {
 }
 
 // simulate returns the events of the group, without their clusters.
-func (g *group) simulate(now, until time.Time) ([]Event, error) {
+func (g *group) simulate(now, until time.Time) []Event {
 	c, s := g.clusters[0], g.schedule
 	seen := s.observe(c, now)
-	plan := simulation.Plan{Name: c.Plan, Holds: slices.Clone(c.holds), Postponed: seen.Postponed, Object: c.plan}
+	plan := simulation.Plan{RecoveryPlan: c.plan, Holds: seen.Holds, Postponed: seen.Postponed}
 	plan.Pace.Expected = seen.Pace.Expected
-	for i := range plan.Holds {
-		plan.State = seen.State
-		if plan.Holds[i].Until.Equal(schedules.Forever) { // assume that it is not deleted
-			plan.Holds[i].Until = until.AddDate(1, 0, 0)
-		}
-	}
-	one := simulation.Schedule{Name: s.object.Name, Spec: &s.object.Spec, Timetable: s.table, Plans: []simulation.Plan{plan}}
-	result, err := simulation.Run([]simulation.Schedule{one}, simulation.Options{Span: simulation.Span{From: now, Until: until}})
-	if err != nil {
-		return nil, err
-	}
+	one := simulation.Schedule{RecoverySchedule: s.object, Timetable: s.table}
 	var events []Event
-	for _, t := range result.Transitions {
+	for _, t := range one.Transitions(plan, simulation.Span{From: now, Until: until}, maxPredicted) {
 		e := Event{At: t.Time, Operation: t.Operation, Skipped: t.Skipped}
 		if t.ReadyBy != nil && t.ReadyBy.After(t.Time) {
 			e.At, e.ReadyBy = *t.ReadyBy, true
@@ -132,5 +118,5 @@ func (g *group) simulate(now, until time.Time) ([]Event, error) {
 			events = append(events, e)
 		}
 	}
-	return events, nil
+	return events
 }

@@ -1,0 +1,243 @@
+package simulation
+
+import (
+	"bufio"
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	kubejson "sigs.k8s.io/json"
+	"sigs.k8s.io/yaml"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/helper"
+	"github.com/refloat-dev/refloat/internal/yamldoc"
+	"github.com/refloat-dev/refloat/schedules"
+	"github.com/refloat-dev/refloat/schedules/calendar"
+)
+
+// Input has the objects of a simulation, from a file or from the management cluster.
+type Input struct {
+	Schedules  []v1alpha1.RecoverySchedule
+	Plans      []v1alpha1.RecoveryPlan
+	Holds      []v1alpha1.Hold
+	Runs       []v1alpha1.RecoveryRun
+	ConfigMaps []corev1.ConfigMap
+	// Calendar replaces the calendar of each schedule. It can be nil.
+	Calendar *calendar.Calendar
+}
+
+// ReadFile decodes YAML documents as strictly as an API server, and ignores kinds that a simulation does not need.
+// The name is for messages.
+func ReadFile(name string, content []byte) (*Input, error) {
+	in := &Input{}
+	documents := utilyaml.NewYAMLReader(bufio.NewReader(bytes.NewReader(content)))
+	for n := 1; ; n++ {
+		document, err := documents.Read()
+		if errors.Is(err, io.EOF) {
+			break
+		}
+		if err == nil {
+			err = in.add(document)
+		}
+		if err != nil {
+			return nil, fmt.Errorf("%s, document %d: %w", name, n, yamldoc.Explain(err))
+		}
+	}
+	if len(in.Schedules) == 0 {
+		return nil, fmt.Errorf("no RecoverySchedule found in %s", name)
+	}
+	return in, nil
+}
+
+func (in *Input) add(document []byte) error {
+	var meta metav1.PartialObjectMetadata
+	if err := yaml.Unmarshal(document, &meta); err != nil {
+		return err
+	}
+	switch meta.GroupVersionKind() {
+	case v1alpha1.GroupVersion.WithKind("RecoverySchedule"):
+		if meta.Name == "" {
+			return errors.New("metadata.name is missing")
+		}
+		return decode(document, &in.Schedules)
+	case v1alpha1.GroupVersion.WithKind("RecoveryPlan"):
+		return decode(document, &in.Plans)
+	case v1alpha1.GroupVersion.WithKind("Hold"):
+		return decode(document, &in.Holds)
+	case corev1.SchemeGroupVersion.WithKind("ConfigMap"):
+		return decode(document, &in.ConfigMaps)
+	}
+	if meta.Kind == "" && !yamldoc.OnlyComments(document) {
+		return errors.New("kind is missing")
+	}
+	return nil
+}
+
+// decode appends the object of a document to a list. It refuses unknown fields, also if only their case is wrong.
+func decode[T any](document []byte, list *[]T) error {
+	data, err := yaml.YAMLToJSONStrict(document)
+	if err != nil {
+		return err
+	}
+	var object T
+	unknown, err := kubejson.UnmarshalStrict(data, &object)
+	if err != nil {
+		return err
+	}
+	if len(unknown) > 0 {
+		return unknown[0]
+	}
+	*list = append(*list, object)
+	return nil
+}
+
+// ReadCluster reads a schedule from the management cluster, with its calendar and the plans, holds and runs of its namespace.
+func ReadCluster(ctx context.Context, c client.Reader, key client.ObjectKey) (*Input, error) {
+	var schedule v1alpha1.RecoverySchedule
+	if err := c.Get(ctx, key, &schedule); err != nil {
+		return nil, err
+	}
+	var (
+		plans v1alpha1.RecoveryPlanList
+		holds v1alpha1.HoldList
+		runs  v1alpha1.RecoveryRunList
+	)
+	for _, list := range []client.ObjectList{&plans, &holds, &runs} {
+		if err := c.List(ctx, list, client.InNamespace(key.Namespace)); err != nil {
+			return nil, err
+		}
+	}
+	in := &Input{Schedules: []v1alpha1.RecoverySchedule{schedule}, Plans: plans.Items, Holds: holds.Items, Runs: runs.Items}
+	if spec := schedule.Spec.Calendar; spec != nil && spec.ExceptConfigMapRef != nil {
+		var holidays corev1.ConfigMap
+		err := c.Get(ctx, client.ObjectKey{Namespace: key.Namespace, Name: spec.ExceptConfigMapRef.Name}, &holidays)
+		if client.IgnoreNotFound(err) != nil {
+			return nil, fmt.Errorf("read the calendar: %w", err)
+		}
+		in.ConfigMaps = append(in.ConfigMaps, holidays) // one that is missing has no name, and Compile reports it
+	}
+	return in, nil
+}
+
+// Validate returns the first error with which an API server would refuse a schedule. It needs refloat-helper.
+func (in *Input) Validate(ctx context.Context) error {
+	for _, s := range in.Schedules {
+		spec, err := json.Marshal(s.Spec)
+		if err != nil {
+			return err
+		}
+		var broken []string
+		if err := helper.Call(ctx, helper.SpecFunction, helper.SpecRequest{Kind: "RecoverySchedule", Spec: spec}, &broken); err != nil {
+			return err
+		}
+		if len(broken) > 0 {
+			return fmt.Errorf("RecoverySchedule %s: %s", s.Name, broken[0])
+		}
+	}
+	return nil
+}
+
+// Compile returns the schedules with their plans. A schedule that selects none gets an example, and warn is called.
+func (in *Input) Compile(warn func(format string, args ...any)) ([]Schedule, error) {
+	var all []Schedule
+	for i := range in.Schedules {
+		s, err := in.compile(&in.Schedules[i], warn)
+		if err != nil {
+			return nil, fmt.Errorf("RecoverySchedule %s: %w", s.Name, err)
+		}
+		all = append(all, s)
+	}
+	return all, nil
+}
+
+func (in *Input) compile(object *v1alpha1.RecoverySchedule, warn func(format string, args ...any)) (Schedule, error) {
+	s := Schedule{RecoverySchedule: object}
+	exceptions, err := in.calendarOf(object)
+	if err != nil {
+		return s, err
+	}
+	if s.Timetable, err = schedules.Compile(&s.Spec, exceptions); err != nil {
+		return s, err
+	}
+	selects, err := schedules.Selector(&s.Spec)
+	if err != nil {
+		return s, err
+	}
+	var plans []*v1alpha1.RecoveryPlan
+	for i := range in.Plans {
+		if plan := &in.Plans[i]; plan.Namespace == s.Namespace && selects(plan) {
+			plans = append(plans, plan)
+		}
+	}
+	if len(plans) == 0 {
+		name := "example"
+		if ref := s.Spec.PlanRef; ref != nil {
+			name = ref.Name
+		} else {
+			warn("warning: no plan matches schedule %s. Showing one example cluster", s.Name)
+		}
+		plans = append(plans, &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Name: name}})
+	}
+
+	// As in the controller, a rebuild starts early enough for the rounds and the plans that come after it.
+	slices.SortFunc(plans, func(a, b *v1alpha1.RecoveryPlan) int { return cmp.Compare(a.Name, b.Name) })
+	rounds := schedules.Rounds(make([]string, len(plans)), schedules.Concurrency(&s.Spec), schedules.Limits{})
+	chains := schedules.Chains{}
+	for _, i := range schedules.DependentsFirst(plans) {
+		plan := Plan{RecoveryPlan: plans[i]}
+		plan.Pace, _ = s.Timetable.PaceOf(object, plans[i], in.Runs)
+		plan.Pace.Behind = max(schedules.Behind(rounds[i], plan.Pace.Expected), chains[plan.Name])
+		chains.Add(plans[i], plan.Pace)
+		for j := range in.Holds {
+			if h := &in.Holds[j]; h.Namespace == s.Namespace && h.Covers(s.Namespace, map[string]bool{plan.Name: true}) {
+				plan.Holds = append(plan.Holds, schedules.HoldOf(h))
+			}
+		}
+		for j := range s.Status.Plans {
+			if known := &s.Status.Plans[j]; known.Name == plan.Name {
+				plan.Postponed = known.Postponed
+			}
+		}
+		s.Plans = append(s.Plans, plan)
+	}
+	return s, nil
+}
+
+func (in *Input) calendarOf(s *v1alpha1.RecoverySchedule) (schedules.Exceptions, error) {
+	switch spec := s.Spec.Calendar; {
+	case spec == nil && in.Calendar != nil:
+		return nil, errors.New("set spec.calendar in the schedule to use --calendar")
+	case spec == nil:
+		return nil, nil
+	case in.Calendar != nil:
+		return in.Calendar, nil
+	case spec.ExceptConfigMapRef == nil:
+		return nil, errors.New("spec.calendar is a URL. Download it and use --calendar FILE")
+	}
+	ref := s.Spec.Calendar.ExceptConfigMapRef
+	for _, c := range in.ConfigMaps {
+		if c.Name != ref.Name || cmp.Or(c.Namespace, s.Namespace) != s.Namespace {
+			continue
+		}
+		data, ok := c.Data[ref.Key]
+		if !ok {
+			return nil, fmt.Errorf("spec.calendar: ConfigMap %s has no key %s", ref.Name, ref.Key)
+		}
+		parsed, err := calendar.Parse([]byte(data))
+		if err != nil {
+			return nil, fmt.Errorf("spec.calendar: ConfigMap %s, key %s: %w", ref.Name, ref.Key, err)
+		}
+		return parsed, nil
+	}
+	return nil, fmt.Errorf("spec.calendar: ConfigMap %s not found. Add it, or use --calendar FILE", ref.Name)
+}
