@@ -1,11 +1,7 @@
 package e2e
 
 import (
-	"bytes"
 	"context"
-	"errors"
-	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -62,34 +58,7 @@ func proposes(p *v1alpha1.FailoverPolicy) bool {
 	return p.Status.Outage != nil && p.Status.Outage.OverAt == nil && p.Status.Outage.Run != ""
 }
 
-// observe runs an observer in another process until the test ends. stop ends it and returns its
-// output.
-func observe(t *testing.T, policy, name string) (stop func() string) {
-	t.Helper()
-	cmd := exec.CommandContext(t.Context(), box.refloat, "failover", "observe", policy, "-n", "default", "--name", name)
-	cmd.Env = append(os.Environ(), "KUBECONFIG="+filepath.Join(box.dir, "kubeconfig"), "HOME="+box.home)
-	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
-	var told bytes.Buffer
-	cmd.Stderr = &told
-	if err := cmd.Start(); err != nil {
-		t.Fatal(err)
-	}
-	ended := false
-	stop = func() string {
-		if !ended {
-			ended = true
-			if err := cmd.Process.Signal(os.Interrupt); err != nil && !errors.Is(err, os.ErrProcessDone) {
-				t.Error(err)
-			}
-			_ = cmd.Wait()
-		}
-		return told.String()
-	}
-	t.Cleanup(func() { stop() })
-	return stop
-}
-
-// TestExtendedPolicyProposes watches a cluster from two locations. A restart of its API server must not
+// TestExtendedPolicyProposes watches a cluster. A restart of its API server must not
 // create a run. Its death creates a run, which is withdrawn when the cluster works again. The run
 // after the second death is approved and fails over to the cluster of another plan. Every Cluster
 // must be deleted once. A webhook must learn of the outages and proposals, and of their ends.
@@ -102,7 +71,6 @@ func TestExtendedPolicyProposes(t *testing.T) {
 	policy := &v1alpha1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: primary}}
 	policy.Spec = v1alpha1.FailoverPolicySpec{
 		PlanRef:   v1alpha1.PlanReference{Name: primary},
-		Observers: []v1alpha1.Observer{{Name: "b"}},
 		Unhealthy: v1alpha1.UnhealthyRule{RecoverFor: &metav1.Duration{Duration: 2 * time.Second}},
 		Cooldown:  &metav1.Duration{},
 		Action:    v1alpha1.FailoverAction{Operation: v1alpha1.FailoverToStandby, To: &v1alpha1.PlanReference{Name: spare}},
@@ -110,7 +78,6 @@ func TestExtendedPolicyProposes(t *testing.T) {
 	if err := c.Create(t.Context(), policy); err != nil {
 		t.Fatal(err)
 	}
-	stop := observe(t, primary, "b")
 	awaitPolicy(t, primary, "a healthy cluster", reason(v1alpha1.ConditionClusterHealthy, "Alive"))
 
 	kill(box.planeDir(t, primary)) // its supervisor restarts it
@@ -130,8 +97,7 @@ func TestExtendedPolicyProposes(t *testing.T) {
 	gets("Outage open", "ApprovalWaiting open")
 	revive()
 	awaitPolicy(t, primary, "the end of the outage", func(p *v1alpha1.FailoverPolicy) bool { return p.Status.Outage.OverAt != nil })
-	// Either the policy cancels the run, or the run itself finds out first that the observer
-	// reaches the cluster.
+	// The run may see the end of the outage before it sees that the policy has cancelled it.
 	if r := await(t, first, "the end", finished); r.Status.Failure == nil || r.Status.Failure.Reason != "Cancelled" && r.Status.Failure.Reason != "OutageOver" {
 		t.Errorf("the run of a cluster that lives: %+v", r.Status.Failure)
 	}
@@ -143,8 +109,9 @@ func TestExtendedPolicyProposes(t *testing.T) {
 	run := await(t, second, "the approval", func(r *v1alpha1.RecoveryRun) bool {
 		return inPhase(v1alpha1.PhaseApproval)(r) && r.Status.Waiting != nil
 	})
-	if e := run.Spec.Proposal.Evidence; len(e) != 2 || e[0].State != v1alpha1.SignalFailing || e[1].Name != "observer/b" || run.Spec.Proposal.ClusterUID != run.Status.Previous.UID {
-		t.Errorf("the evidence is %+v", e)
+	proposal := run.Spec.Proposal
+	if e := proposal.Evidence; len(e) != 1 || e[0].State != v1alpha1.SignalFailing || proposal.ClusterUID != run.Status.Previous.UID {
+		t.Errorf("the proposal is %+v", proposal)
 	}
 	if clusterUID(t, primary) != before {
 		t.Fatal("the cluster was replaced without an approval")
@@ -167,13 +134,10 @@ func TestExtendedPolicyProposes(t *testing.T) {
 	awaitPolicy(t, primary, "the end of the outage", func(p *v1alpha1.FailoverPolicy) bool { return p.Status.Outage.OverAt != nil })
 	gets("Outage closed", "ApprovalWaiting closed")
 	out := box.must(t, "report", second, "-n", "default").stdout
-	for _, want := range []string{"it is dead", "api-server", "observer/b", "downtime"} {
+	for _, want := range []string{"it is dead", "api-server", "downtime"} {
 		if !strings.Contains(out, want) {
 			t.Errorf("the report says nothing of %q:\n%s", want, out)
 		}
-	}
-	if told := stop(); !strings.Contains(told, "Healthy") || !strings.Contains(told, "Failing") {
-		t.Errorf("the observer told:\n%s", told)
 	}
 	if r := box.run(t, "teardown", spare, "-n", "default", "--confirm", spare); r.code != 1 || !strings.Contains(r.stderr, "is active for another plan") {
 		t.Errorf("a teardown of the active cluster: %d\n%s", r.code, r.stderr)

@@ -6,7 +6,7 @@ import (
 
 // Signal is one health check. Set exactly one of its types.
 //
-// +kubebuilder:validation:XValidation:rule="(has(self.apiServer) ? 1 : 0) + (has(self.condition) ? 1 : 0) + (has(self.http) ? 1 : 0) + (has(self.heartbeat) ? 1 : 0) + (has(self.webhook) ? 1 : 0) == 1",message="set exactly one of apiServer, condition, http, heartbeat and webhook"
+// +kubebuilder:validation:XValidation:rule="(has(self.apiServer) ? 1 : 0) + (has(self.condition) ? 1 : 0) + (has(self.http) ? 1 : 0) == 1",message="set exactly one of apiServer, condition and http"
 type Signal struct {
 	// Name of the signal, for status and reports.
 	//
@@ -22,18 +22,10 @@ type Signal struct {
 	//
 	// +optional
 	Condition ClusterCondition `json:"condition,omitempty"`
-	// HTTP checks a URL that the cluster serves.
+	// HTTP checks a URL that the cluster serves, or that of a prober at another site.
 	//
 	// +optional
 	HTTP *HTTPSignal `json:"http,omitempty"`
-	// Heartbeat is a Lease in the namespace of the policy that the cluster renews.
-	//
-	// +optional
-	Heartbeat *HeartbeatSignal `json:"heartbeat,omitempty"`
-	// Webhook takes signed reports from another system. See docs/guides/failover-policies.md.
-	//
-	// +optional
-	Webhook *WebhookSignal `json:"webhook,omitempty"`
 }
 
 // ClusterCondition is a condition that Cluster API sets on the Cluster.
@@ -89,38 +81,4 @@ type HTTPSignal struct {
 	// +kubebuilder:default="45s"
 	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('1s') && duration(self) <= duration('24h')",message="must be at least 1s and at most 24h"
 	UnreachableAfter *metav1.Duration `json:"unreachableAfter,omitempty"`
-}
-
-// HeartbeatSignal checks that a Lease is renewed.
-type HeartbeatSignal struct {
-	// LeaseRef names the Lease. While it has never been renewed, the signal is unknown.
-	LeaseRef LeaseReference `json:"leaseRef"`
-	// StaleAfter is how long the Lease may stay unchanged, by the clock of the controller, before
-	// the signal fails.
-	//
-	// +optional
-	// +kubebuilder:default="2m"
-	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('1s') && duration(self) <= duration('24h')",message="must be at least 1s and at most 24h"
-	StaleAfter *metav1.Duration `json:"staleAfter,omitempty"`
-}
-
-// LeaseReference names a Lease in the same namespace.
-type LeaseReference struct {
-	// Name of the Lease.
-	//
-	// +kubebuilder:validation:MinLength=1
-	// +kubebuilder:validation:MaxLength=253
-	Name string `json:"name"`
-}
-
-// WebhookSignal takes signed reports from another system.
-type WebhookSignal struct {
-	// SecretRef names a Secret in the namespace of the policy. Its entry key signs the reports.
-	SecretRef LocalSecretReference `json:"secretRef"`
-	// ValidFor is how long a report is valid. After that, the signal is unknown.
-	//
-	// +optional
-	// +kubebuilder:default="10m"
-	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('1s') && duration(self) <= duration('24h')",message="must be at least 1s and at most 24h"
-	ValidFor *metav1.Duration `json:"validFor,omitempty"`
 }

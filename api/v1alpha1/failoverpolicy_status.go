@@ -30,21 +30,13 @@ type FailoverPolicyStatus struct {
 	// +listMapKey=type
 	// +kubebuilder:validation:MaxItems=16
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
-	// Signals is the result of each signal when one of them last changed. Results of observers are
-	// named observer/NAME.
-	//
-	// +optional
-	// +listType=map
-	// +listMapKey=name
-	// +kubebuilder:validation:MaxItems=32
-	Signals []SignalStatus `json:"signals,omitempty"`
-	// Reports is the last webhook report of each signal.
+	// Signals is the result of each signal when one of them last changed.
 	//
 	// +optional
 	// +listType=map
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=16
-	Reports []WebhookReport `json:"reports,omitempty"`
+	Signals []SignalStatus `json:"signals,omitempty"`
 	// Cluster is where a cluster on another management cluster was last seen working. Refloat
 	// continues to watch it there if that management cluster does not answer.
 	//
@@ -86,23 +78,6 @@ type SignalStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	Message string `json:"message,omitempty"`
-}
-
-// WebhookReport is a report from another system.
-type WebhookReport struct {
-	// Name of the signal.
-	Name    string `json:"name"`
-	Healthy bool   `json:"healthy"`
-	// At is the signed time of the report. Reports that are not newer are refused.
-	At metav1.MicroTime `json:"at"`
-	// Since is when reports started to have this result without a gap.
-	Since metav1.MicroTime `json:"since"`
-	// +optional
-	// +kubebuilder:validation:MaxLength=256
-	ID string `json:"id,omitempty"`
-	// +optional
-	// +kubebuilder:validation:MaxLength=1024
-	Reason string `json:"reason,omitempty"`
 }
 
 // Outage is an outage of a cluster.
@@ -169,7 +144,7 @@ type Proposal struct {
 	// +optional
 	// +listType=map
 	// +listMapKey=name
-	// +kubebuilder:validation:MaxItems=32
+	// +kubebuilder:validation:MaxItems=16
 	Evidence []SignalStatus `json:"evidence,omitempty"`
 }
 

@@ -70,15 +70,6 @@ type FailoverPolicySpec struct {
 	// +optional
 	// +kubebuilder:default={}
 	Unhealthy UnhealthyRule `json:"unhealthy,omitzero"`
-	// Observers are instances of 'refloat failover observe' that check the cluster from other locations.
-	// While one of them reaches the cluster, it does not count as dead. With Automatic, at least
-	// one of them must report it dead.
-	//
-	// +optional
-	// +listType=map
-	// +listMapKey=name
-	// +kubebuilder:validation:MaxItems=8
-	Observers []Observer `json:"observers,omitempty"`
 	// Breaker stops all policies while many clusters look dead at once.
 	//
 	// +optional
@@ -136,15 +127,6 @@ type UnhealthyRule struct {
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=16
 	Signals []Signal `json:"signals,omitempty"`
-}
-
-// Observer is an instance of 'refloat failover observe' at another location.
-type Observer struct {
-	// Name of the observer, as in refloat failover observe POLICY --name NAME.
-	//
-	// +kubebuilder:validation:MaxLength=63
-	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
-	Name string `json:"name"`
 }
 
 // BreakerRule stops all policies while many clusters look dead at once. Then a fault in the network

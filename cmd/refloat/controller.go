@@ -36,6 +36,7 @@ import (
 	"github.com/refloat-dev/refloat/providers/local/sandbox"
 	"github.com/refloat-dev/refloat/recovery/controller"
 	"github.com/refloat-dev/refloat/recovery/controller/preflight"
+	"github.com/refloat-dev/refloat/recovery/controller/recoverability"
 	"github.com/refloat-dev/refloat/recovery/controller/runmetrics"
 	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/shard"
@@ -46,7 +47,7 @@ type controllerOptions struct {
 	cacheDir    string
 	healthAddr  string
 	metricsAddr string
-	reportsAddr string
+	webhookAddr string
 	elect       bool
 	electIn     string
 	remote      bool
@@ -88,7 +89,7 @@ it to the plans and runs of one namespace.`,
 	flags.StringVar(&o.cacheDir, "cache-dir", "", "cache of fetched commits and charts (default: the user's cache directory)")
 	flags.StringVar(&o.healthAddr, "health-addr", "0", "address of /healthz and /readyz, 0 for none")
 	flags.StringVar(&o.metricsAddr, "metrics-addr", "0", "address of /metrics, served with TLS to users who may get it; 0 for none")
-	flags.StringVar(&o.reportsAddr, "reports-addr", "", "address for signed webhooks: signals of failover policies, and pushes to Git; empty for none")
+	flags.StringVar(&o.webhookAddr, "webhook-addr", "", "address for the webhooks that Git servers send after a push; empty for none")
 	flags.BoolVar(&o.elect, "leader-elect", true, "elect a leader, so that only one of several controllers is active")
 	flags.StringVar(&o.accountsIn, "act-as-accounts-in", "", "namespace of the service accounts "+deploy.Planner+", "+deploy.Applier+", "+deploy.Destroyer+" and "+deploy.Scheduler+
 		" to impersonate (default: the user of the kubeconfig)")
@@ -178,8 +179,14 @@ func (o *controllerOptions) setUpForAllPlans(mgr ctrl.Manager, roles roles, opti
 	if err := setUpSchedules(mgr, roles, o.system(), o.limits, wall); err != nil {
 		return fmt.Errorf("set up the schedule controller: %w", err)
 	}
-	if err := setUpFailover(mgr, roles, o.system(), o.reportsAddr, wall); err != nil {
+	if err := setUpFailover(mgr, roles, o.system(), wall); err != nil {
 		return fmt.Errorf("set up the failover controller: %w", err)
+	}
+	if o.webhookAddr != "" {
+		webhook := &recoverability.Webhook{Client: mgr.GetClient(), Reader: mgr.GetAPIReader(), Clock: wall}
+		if err := mgr.Add(webhook.Server(o.webhookAddr)); err != nil {
+			return fmt.Errorf("set up the webhook for Git servers: %w", err)
+		}
 	}
 	if err := o.ui.setUp(mgr, own, o.only); err != nil {
 		return fmt.Errorf("set up the web page: %w", err)

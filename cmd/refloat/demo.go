@@ -24,7 +24,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests/source/worktree"
 	"github.com/refloat-dev/refloat/providers/local/assets"
 	"github.com/refloat-dev/refloat/providers/local/sandbox"
-	"github.com/refloat-dev/refloat/recovery/detection"
 	"github.com/refloat-dev/refloat/try"
 	"github.com/refloat-dev/refloat/try/ci"
 	"github.com/refloat-dev/refloat/try/demo"
@@ -119,18 +118,12 @@ func (r *tryCall) demo(ctx context.Context, cluster *try.Cluster, keep bool) err
 	if err := createPlan(ctx, c, plan); err != nil {
 		return explain(err, "create the plan")
 	}
-	observing, stop := context.WithCancelCause(ctx)
-	box := &demoSandbox{dir: workdir.Sandbox(r.trial.Work), client: c, trial: &r.trial, fail: stop}
-	defer box.observers.Wait()
-	defer stop(nil)
+	box := &demoSandbox{dir: workdir.Sandbox(r.trial.Work), trial: &r.trial}
 	screen := &demoScreen{t: r.t, client: c}
-	results, failure := (&demo.Demo{Client: c, Plan: plan, Sandbox: box, Screen: screen, Clock: clock.RealClock{}}).Run(observing)
+	results, failure := (&demo.Demo{Client: c, Plan: plan, Sandbox: box, Screen: screen, Clock: clock.RealClock{}}).Run(ctx)
 	screen.clear()
 	if ctx.Err() != nil {
 		return ctx.Err()
-	}
-	if failure != nil {
-		failure = cmp.Or(context.Cause(observing), failure)
 	}
 	if failure = errors.Join(failure, r.showResults(ctx, c, cluster, results)); failure == nil {
 		failure = outcome(results[len(results)-1].Run)
@@ -186,12 +179,8 @@ func (r *tryCall) showResults(ctx context.Context, c client.Client, cluster *try
 
 // demoSandbox implements demo.Sandbox.
 type demoSandbox struct {
-	dir       string
-	client    client.Client
-	trial     *try.Trial
-	observers sync.WaitGroup
-	// fail ends the demo.
-	fail context.CancelCauseFunc
+	dir   string
+	trial *try.Trial
 }
 
 func (s *demoSandbox) Break(ctx context.Context, cluster string) error {
@@ -200,14 +189,6 @@ func (s *demoSandbox) Break(ctx context.Context, cluster string) error {
 }
 
 func (s *demoSandbox) Push(broken bool) (string, error) { return s.trial.Push(broken) }
-
-func (s *demoSandbox) Observe(ctx context.Context, policy client.ObjectKey, name string) {
-	s.observers.Go(func() {
-		if err := newObserver(s.client, policy, name, func(detection.Sighting) {}).Run(ctx); err != nil {
-			s.fail(fmt.Errorf("observe the cluster: %w", err))
-		}
-	})
-}
 
 // demoScreen implements demo.Screen.
 type demoScreen struct {

@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"errors"
-	"fmt"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -63,7 +62,7 @@ If a plan has the name of a subcommand, give it last: refloat failover --to STAN
 	cmd.Flags().BoolVar(&o.graceful, "graceful", false, "the active cluster works: drain it first, and do not lose data")
 	cmd.Flags().BoolVar(&o.ungraceful, "ungraceful", false, "take over even if the old cluster answers; do not drain it")
 	cmd.AddCommand(newDecideCommand(t, a, v1alpha1.DecideCommit), newDecideCommand(t, a, v1alpha1.DecideRollBack),
-		newFailbackCommand(t, a), newObserveCommand(t, a))
+		newFailbackCommand(t, a))
 	cmd.SetFlagErrorFunc(planLikeSubcommand)
 	return cmd
 }
@@ -203,16 +202,11 @@ func (o *runOptions) standby(ctx context.Context, c client.Client, plan *v1alpha
 	return nil, usageError("no standby is named. Set spec.failover.to of plan %s, or give --to for a single plan", plan.Name)
 }
 
-// meant asks for --graceful or --ungraceful if the active cluster looks alive to Cluster API or to
-// an external observer. Errors are ignored, because a failover must also work when this cannot be
-// checked.
+// meant asks for --graceful or --ungraceful if the active cluster looks alive to Cluster API.
+// Errors are ignored, because a failover must also work when this cannot be checked.
 func (o *failoverOptions) meant(ctx context.Context, c client.Reader, from *v1alpha1.RecoveryPlan, mode v1alpha1.FailoverMode) error {
 	if mode == v1alpha1.FailoverGraceful || o.ungraceful || from.Spec.Cluster.ManagementCluster != nil {
 		return nil
-	}
-	if why := seenAlive(ctx, c, from); why != "" {
-		return usageError("an observer reaches the active cluster %s (%s). Add --graceful to drain it first, or --ungraceful to take over without that",
-			from.Spec.Cluster.Name, why)
 	}
 	cluster := &clusterv1.Cluster{}
 	err := c.Get(ctx, client.ObjectKey{Namespace: from.Namespace, Name: from.Spec.Cluster.Name}, cluster)
@@ -220,23 +214,6 @@ func (o *failoverOptions) meant(ctx context.Context, c client.Reader, from *v1al
 		return nil //nolint:nilerr // see above
 	}
 	return usageError("the active cluster %s is available. Add --graceful to drain it first, or --ungraceful to take over without that", cluster.Name)
-}
-
-// seenAlive returns which policy has an observer that reaches the cluster of a plan, and its
-// message; empty if none has.
-func seenAlive(ctx context.Context, c client.Reader, plan *v1alpha1.RecoveryPlan) string {
-	policies := &v1alpha1.FailoverPolicyList{}
-	if err := c.List(ctx, policies, client.InNamespace(plan.Namespace)); err != nil {
-		return ""
-	}
-	for i := range policies.Items {
-		p := &policies.Items[i]
-		armed := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionArmed)
-		if p.Spec.PlanRef.Name == plan.Name && armed != nil && armed.Reason == v1alpha1.ReasonSeenAlive {
-			return fmt.Sprintf("FailoverPolicy %s: %s", p.Name, armed.Message)
-		}
-	}
-	return ""
 }
 
 // activePlan returns the plan whose cluster must be fenced, and whether this plan was only about to

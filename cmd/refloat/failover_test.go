@@ -15,7 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller"
 )
 
-// TestMeant checks that a failover without a mode asks about a cluster that an observer reaches.
+// TestMeant checks that a failover without a mode asks about a cluster that is available.
 func TestMeant(t *testing.T) {
 	plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "eu"}, Spec: v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: "prod-eu"}}}
 	cluster := func(available metav1.ConditionStatus) client.Object {
@@ -23,22 +23,15 @@ func TestMeant(t *testing.T) {
 		meta.SetStatusCondition(&c.Status.Conditions, metav1.Condition{Type: clusterv1.ClusterAvailableCondition, Status: available, Reason: "X"})
 		return c
 	}
-	policy := func(of, reason string) client.Object {
-		p := &v1alpha1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "watch"}, Spec: v1alpha1.FailoverPolicySpec{PlanRef: v1alpha1.PlanReference{Name: of}}}
-		meta.SetStatusCondition(&p.Status.Conditions, metav1.Condition{Type: v1alpha1.ConditionArmed, Status: metav1.ConditionFalse, Reason: reason, Message: "site-b reaches it"})
-		return p
-	}
 	for name, test := range map[string]struct {
 		world      []client.Object
 		ungraceful bool
 		says       string
 	}{
-		"dead":                         {world: []client.Object{cluster("False"), policy("eu", "Watching")}},
-		"gone":                         {},
-		"available":                    {world: []client.Object{cluster("True")}, says: "prod-eu is available"},
-		"cut off, an observer sees it": {world: []client.Object{cluster("False"), policy("eu", v1alpha1.ReasonSeenAlive)}, says: "site-b reaches it"},
-		"another one is seen":          {world: []client.Object{cluster("False"), policy("us", v1alpha1.ReasonSeenAlive)}},
-		"said so":                      {world: []client.Object{cluster("True"), policy("eu", v1alpha1.ReasonSeenAlive)}, ungraceful: true},
+		"dead":      {world: []client.Object{cluster("False")}},
+		"gone":      {},
+		"available": {world: []client.Object{cluster("True")}, says: "prod-eu is available"},
+		"said so":   {world: []client.Object{cluster("True")}, ungraceful: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			scheme := runtime.NewScheme()

@@ -35,7 +35,7 @@ func TestGetShowsActiveCluster(t *testing.T) {
 	plan.Spec.Cluster.Name = "prod-eu"
 	plan.Status.Active = &v1alpha1.ActiveStatus{Plan: "spare", Cluster: "prod-us", Epoch: 1, Since: at, Run: "over"}
 	policy := &v1alpha1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "prod"}}
-	policy.Status.Signals = []v1alpha1.SignalStatus{{Name: "api", State: v1alpha1.SignalHealthy, Since: at}, {Name: "observer/b", State: v1alpha1.SignalUnknown, Since: at}}
+	policy.Status.Signals = []v1alpha1.SignalStatus{{Name: "api", State: v1alpha1.SignalHealthy, Since: at}, {Name: "web", State: v1alpha1.SignalUnknown, Since: at}}
 	policy.Status.Outage = &v1alpha1.Outage{Run: "withdrawn", OverAt: &at, Untouched: true}
 	c := managementOf(t, interceptor.Funcs{}, plan, policy)
 	for noun, want := range map[string]string{"plans": "prod-eu (prod-us is active)", "policies": "1 Unknown, 1 Healthy"} {

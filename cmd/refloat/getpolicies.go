@@ -22,8 +22,7 @@ func policyRow(p *v1alpha1.FailoverPolicy) (columns, wide []string) {
 	}, nil
 }
 
-// signalsOf returns the number of signals in each state. An observer that does not report is
-// Unknown.
+// signalsOf returns the number of signals in each state.
 func signalsOf(p *v1alpha1.FailoverPolicy) string {
 	counts := map[v1alpha1.SignalState]int{}
 	for _, s := range p.Status.Signals {

@@ -285,7 +285,7 @@ func TestExtendedPlansShareARepository(t *testing.T) {
 	address := testenv.Address(t)
 	w.controller()
 	w.evaluatedAt(w.commit)
-	w.controller("--reports-addr=" + address) // a standby
+	w.controller("--webhook-addr=" + address) // a standby
 	w.must(wait.PollUntilContextCancel(w.ctx, 100*time.Millisecond, true, func(ctx context.Context) (bool, error) {
 		connection, err := (&net.Dialer{}).DialContext(ctx, "tcp", address)
 		return err == nil && connection.Close() == nil, nil

@@ -11,7 +11,7 @@ import (
 )
 
 // TestProposalAsksTheCluster checks that a run for a dead cluster deletes nothing if the cluster
-// answers or the policy sees it alive, even if the run was approved.
+// answers or the policy has ended the outage, even if the run was approved.
 func TestProposalAsksTheCluster(t *testing.T) {
 	dead := func(w *world) { w.store.Workload(w.uid("dev")).Stop() }
 	armed := func(reason string) func(*v1alpha1.FailoverPolicy) {
@@ -28,7 +28,6 @@ func TestProposalAsksTheCluster(t *testing.T) {
 		"it answers":                {says: "its API server answers"},
 		"it answers, but denies":    {world: func(w *world) { w.store.Workload(w.uid("dev")).Deny() }, says: "rejects the credentials"},
 		"the outage is over":        {world: dead, policy: func(p *v1alpha1.FailoverPolicy) { at := metav1.NowMicro(); p.Status.Outage.OverAt = &at }, says: "the outage ended at"},
-		"an observer sees it alive": {world: dead, policy: armed("SeenAlive"), says: "because of SeenAlive"},
 		"the breaker opened":        {world: dead, policy: armed("BreakerOpen"), says: "because of BreakerOpen"},
 		"the policy cools down":     {world: dead, policy: armed("CoolingDown")},
 		"a policy of the same name": {world: dead, policy: func(p *v1alpha1.FailoverPolicy) { p.UID = "another" }, says: "no longer exists"},

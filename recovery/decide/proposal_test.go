@@ -70,7 +70,6 @@ func TestOutageOverSays(t *testing.T) {
 		"another outage":   {policy(func(f *v1alpha1.FailoverPolicy) { f.Status.Outage.Since = ended }), "no longer reports the outage"},
 		"another cluster":  {policy(func(f *v1alpha1.FailoverPolicy) { f.Status.Outage.ClusterUID = "new" }), "no longer reports the outage"},
 		"no outage at all": {policy(func(f *v1alpha1.FailoverPolicy) { f.Status.Outage = nil }), "no longer reports the outage"},
-		"seen alive":       {policy(armedBy("SeenAlive")), "because of SeenAlive"},
 		"the breaker":      {policy(armedBy("BreakerOpen")), "because of BreakerOpen"},
 		"cooling down":     {policy(armedBy("CoolingDown")), ""},
 	} {
@@ -128,14 +127,13 @@ func TestSeenAlive(t *testing.T) {
 		policy *v1alpha1.FailoverPolicy
 		want   bool
 	}{
-		"dead":                      {policy(), false},
-		"over, and healthy":         {policy(ended, healthy), true},
-		"over: it was suspended":    {policy(ended), false},
-		"an observer sees it alive": {policy(armedBy("SeenAlive")), true},
-		"the breaker is open":       {policy(armedBy("BreakerOpen")), false},
-		"the policy is gone":        {nil, false},
-		"another policy":            {policy(ended, healthy, func(f *v1alpha1.FailoverPolicy) { f.UID = "other" }), false},
-		"another cluster's outage":  {policy(ended, healthy, func(f *v1alpha1.FailoverPolicy) { f.Status.Outage.ClusterUID = "new" }), false},
+		"dead":                     {policy(), false},
+		"over, and healthy":        {policy(ended, healthy), true},
+		"over: it was suspended":   {policy(ended), false},
+		"the breaker is open":      {policy(armedBy("BreakerOpen")), false},
+		"the policy is gone":       {nil, false},
+		"another policy":           {policy(ended, healthy, func(f *v1alpha1.FailoverPolicy) { f.UID = "other" }), false},
+		"another cluster's outage": {policy(ended, healthy, func(f *v1alpha1.FailoverPolicy) { f.Status.Outage.ClusterUID = "new" }), false},
 	} {
 		if got := gates.SeenAlive(p, c.policy); (got != "") != c.want {
 			t.Errorf("%s: %q", name, got)

@@ -34,17 +34,18 @@ func healthy(o Observation, v Verdict) metav1.Condition {
 }
 
 // armed returns the Armed condition: whether a run would follow an outage. The attempts count only
-// during an outage. Observers count only when the cluster looks dead from here.
-func armed(o Observation, outage *v1alpha1.Outage, sick bool) metav1.Condition {
+// during an outage.
+func armed(o Observation, outage *v1alpha1.Outage, dead bool) metav1.Condition {
 	c := metav1.Condition{Type: v1alpha1.ConditionArmed, Status: metav1.ConditionFalse}
-	c.Reason, c.Message = disarmed(o, sick)
+	c.Reason, c.Message = disarmed(o, dead)
 	if c.Reason == "" && outage != nil {
 		c.Reason, c.Message = spent(o, outage)
 	}
 	switch {
 	case c.Reason != "":
 	case o.Now.Before(cooledDown(o)):
-		c.Reason, c.Message = v1alpha1.ReasonCoolingDown, fmt.Sprintf("the policy started a run recently; the next one can start at %s", cooledDown(o).UTC().Format(time.RFC3339))
+		c.Reason = v1alpha1.ReasonCoolingDown
+		c.Message = "the policy started a run recently; the next one can start at " + cooledDown(o).UTC().Format(time.RFC3339)
 	default:
 		c.Status, c.Reason, c.Message = metav1.ConditionTrue, v1alpha1.ReasonWatching, "an outage starts a run"
 	}
@@ -53,8 +54,7 @@ func armed(o Observation, outage *v1alpha1.Outage, sick bool) metav1.Condition {
 
 // disarmed returns what blocks all runs; empty when nothing does. An unsure breaker blocks only
 // when the cluster looks dead. Reasons that also cancel an active run come first.
-func disarmed(o Observation, sick bool) (reason, message string) {
-	alive, _ := sightings(o.Sightings)
+func disarmed(o Observation, dead bool) (reason, message string) {
 	switch {
 	case o.Problem != "":
 		return o.ProblemReason, o.Problem
@@ -66,13 +66,11 @@ func disarmed(o Observation, sick bool) (reason, message string) {
 		return v1alpha1.ReasonNoCluster, "the cluster does not exist"
 	case !o.Breaker.Since.IsZero():
 		return v1alpha1.ReasonBreakerOpen, o.Breaker.Why
-	case sick && alive != "":
-		return v1alpha1.ReasonSeenAlive, fmt.Sprintf("%s reports that the cluster is alive, so only the connection from this controller is broken", alive)
 	case o.Barrier.Reason != "":
 		return o.Barrier.Reason, o.Barrier.Message
 	case o.CannotAct != "":
 		return o.CannotActReason, o.CannotAct
-	case sick && o.Breaker.Unsure:
+	case dead && o.Breaker.Unsure:
 		return v1alpha1.ReasonFleetUnknown, o.Breaker.Why
 	}
 	return "", ""
@@ -85,18 +83,17 @@ func spent(o Observation, outage *v1alpha1.Outage) (reason, message string) {
 	if attempts <= 0 {
 		attempts = DefaultMaxAttempts
 	}
-	_, dead := sightings(o.Sightings)
 	switch {
 	case o.Run != nil && o.Run.Finished && (o.Run.Cancelled || o.Run.Gone):
-		return v1alpha1.ReasonCalledOff, fmt.Sprintf("run %s was rejected, cancelled or deleted, so no more runs are started for this outage", o.Run.Name)
+		return v1alpha1.ReasonCalledOff,
+			fmt.Sprintf("run %s was rejected, cancelled or deleted, so no more runs are started for this outage", o.Run.Name)
 	case o.Run != nil && !o.Run.Finished && o.Run.AwaitsApproval:
 		return v1alpha1.ReasonAwaitingApproval, fmt.Sprintf("run %s is waiting for approval: refloat run approve %[1]s", o.Run.Name)
 	case o.Run != nil && !o.Run.Finished:
 		return v1alpha1.ReasonRunInProgress, fmt.Sprintf("run %s is in progress for this outage", o.Run.Name)
 	case outage.Attempts >= attempts:
-		return v1alpha1.ReasonAttemptsUsedUp, fmt.Sprintf("%d runs were started for this outage, which is the maximum (spec.maxAttempts); continue manually", outage.Attempts)
-	case o.Automatic() && len(o.Sightings) > 0 && dead == "":
-		return v1alpha1.ReasonNoSecondOpinion, "no observer reports that the cluster is dead, which spec.mode Automatic requires"
+		return v1alpha1.ReasonAttemptsUsedUp,
+			fmt.Sprintf("%d runs were started for this outage, which is the maximum (spec.maxAttempts); continue manually", outage.Attempts)
 	}
 	return "", ""
 }

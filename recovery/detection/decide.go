@@ -21,8 +21,6 @@ const (
 	DefaultMaxAttempts      = 2
 	DefaultInterval         = 1500 * time.Millisecond
 	DefaultUnreachableAfter = 45 * time.Second
-	DefaultStaleAfter       = 2 * time.Minute
-	DefaultValidFor         = 10 * time.Minute
 	// DefaultSignal is the name of the default signal.
 	DefaultSignal = "api-server"
 )
@@ -48,9 +46,7 @@ type Observation struct {
 	// From is when the last barrier ended. Earlier failures do not count.
 	From    time.Time
 	Samples []Sample
-	// Sightings are the reports of the observers.
-	Sightings []Sighting
-	Breaker   Breaker
+	Breaker Breaker
 	// Run is the last run that the outage caused.
 	Run *Run
 	// Failed is that run if its commit did not come up and a recovery point can replace it. It is also set
@@ -70,15 +66,6 @@ type Barrier struct {
 	Reason, Message string
 	// Until is when the barrier ends without a change; zero if it does not.
 	Until time.Time
-}
-
-// Sighting is the report of an observer.
-type Sighting struct {
-	Observer string
-	// State is Unknown when the observer has not reported recently.
-	State   v1alpha1.SignalState
-	Since   time.Time
-	Message string
 }
 
 // Run is a run that a policy started.
@@ -180,10 +167,6 @@ func Current(policy *v1alpha1.FailoverPolicy) *v1alpha1.Outage {
 // fails, users have to hear of it, and of its end.
 func watching(o Observation, v Verdict, d Decision) Decision {
 	d.Armed = armed(o, nil, v.Dead)
-	if v.Dead && SeenAlive(o.Sightings) {
-		d.Again = deadline.Earlier(d.Again, o.Now.Add(SightingLook))
-		return d
-	}
 	if !v.Dead || o.Problem != "" || o.Policy.Spec.Suspend || o.Cluster == "" || o.Barrier.Reason != "" {
 		return d
 	}
@@ -201,6 +184,9 @@ func deadEnough(o Observation, since time.Time) time.Time {
 	return later(since, o.From).Add(OrDefault(o.Policy.Spec.Unhealthy.For, DefaultFor))
 }
 
+// lookDuringRun is how often the breaker is checked during a run, which reads the result right before it deletes the cluster.
+const lookDuringRun = 2 * time.Second
+
 // during decides during an outage.
 func during(o Observation, outage *v1alpha1.Outage, v Verdict, d Decision) Decision {
 	if over := isOver(o, outage, v, &d); over != "" {
@@ -212,26 +198,25 @@ func during(o Observation, outage *v1alpha1.Outage, v Verdict, d Decision) Decis
 		return d
 	}
 	d.Armed = armed(o, outage, true)
-	if looksOn(o, d.Armed.Reason) {
-		d.Again = deadline.Earlier(d.Again, o.Now.Add(SightingLook))
+	running := o.Run != nil && !o.Run.Finished
+	if running {
+		d.Again = deadline.Earlier(d.Again, o.Now.Add(lookDuringRun))
 	}
 	// The time starts again after a barrier or an open breaker.
 	due := deadEnough(o, later(v.Since, o.Breaker.Thawed))
 	if v.Dead && o.Now.Before(due) {
 		d.Again = deadline.Earlier(d.Again, due)
 	}
-	if d.Armed.Status != metav1.ConditionTrue || o.Run != nil && (!o.Run.Finished || o.Run.Succeeded) || !v.Dead || o.Now.Before(due) {
+	succeeded := o.Run != nil && o.Run.Succeeded
+	if d.Armed.Status != metav1.ConditionTrue || running || succeeded {
+		return d
+	}
+	if !v.Dead || o.Now.Before(due) {
 		return d
 	}
 	d.Action = Request
 	d.Message = fmt.Sprintf("dead since %s: %s", outage.Since.UTC().Format(time.RFC3339), Told(o.Samples))
 	return d
-}
-
-// looksOn reports whether observers and the breaker must be checked again soon: while an observer
-// blocks the run, and during a run, which reads their result right before it deletes the cluster.
-func looksOn(o Observation, armed string) bool {
-	return armed == v1alpha1.ReasonSeenAlive || armed == v1alpha1.ReasonNoSecondOpinion || o.Run != nil && !o.Run.Finished
 }
 
 // isOver returns why an outage is over; empty when it is not.
@@ -256,28 +241,6 @@ func isOver(o Observation, outage *v1alpha1.Outage, v Verdict, d *Decision) stri
 		return ""
 	}
 	return fmt.Sprintf("the cluster has answered again since %s", v.Since.UTC().Format(time.RFC3339))
-}
-
-// SightingLook is how often observers are read while one of them blocks a run.
-const SightingLook = 2 * time.Second
-
-// SeenAlive reports whether an observer sees the cluster alive.
-func SeenAlive(all []Sighting) bool {
-	alive, _ := sightings(all)
-	return alive != ""
-}
-
-func sightings(all []Sighting) (alive, dead string) {
-	for _, s := range all {
-		switch s.State {
-		case v1alpha1.SignalHealthy:
-			alive = "observer " + s.Observer
-		case v1alpha1.SignalFailing:
-			dead = "observer " + s.Observer
-		case v1alpha1.SignalSilent, v1alpha1.SignalUnknown:
-		}
-	}
-	return alive, dead
 }
 
 // untouchedCooldown follows a run that changed nothing, because the cluster recovered in time. It

@@ -67,15 +67,9 @@ func TestDecide(t *testing.T) {
 		"as the policy says": {with(dead(3), func(o *detection.Observation) {
 			o.Policy.Spec.Unhealthy.For = &metav1.Duration{Duration: 3 * time.Second}
 		}), detection.Confirm, "Watching", metav1.ConditionUnknown, 0},
-		"counts from the barrier": {with(dead(100), func(o *detection.Observation) { o.From = at(95) }), detection.Rest, "Watching", metav1.ConditionUnknown, 107},
-		"seen alive behind the breaker": {with(dead(100), func(o *detection.Observation) {
-			o.Breaker.Since, o.Sightings = at(50), []detection.Sighting{{Observer: "b", State: v1alpha1.SignalHealthy}}
-		}), detection.Rest, "BreakerOpen", metav1.ConditionUnknown, 102},
-		"a barrier":   {with(dead(100), func(o *detection.Observation) { o.Barrier = detection.Barrier{Reason: "Held", Message: "m"} }), detection.Rest, "Held", metav1.ConditionUnknown, 0},
-		"the breaker": {with(dead(100), func(o *detection.Observation) { o.Breaker.Since = at(50) }), detection.Confirm, "BreakerOpen", metav1.ConditionUnknown, 105},
-		"seen alive before it is confirmed": {with(dead(100), func(o *detection.Observation) {
-			o.Sightings = []detection.Sighting{{Observer: "b", State: v1alpha1.SignalHealthy}}
-		}), detection.Rest, "SeenAlive", metav1.ConditionUnknown, 102},
+		"counts from the barrier":             {with(dead(100), func(o *detection.Observation) { o.From = at(95) }), detection.Rest, "Watching", metav1.ConditionUnknown, 107},
+		"a barrier":                           {with(dead(100), func(o *detection.Observation) { o.Barrier = detection.Barrier{Reason: "Held", Message: "m"} }), detection.Rest, "Held", metav1.ConditionUnknown, 0},
+		"the breaker":                         {with(dead(100), func(o *detection.Observation) { o.Breaker.Since = at(50) }), detection.Confirm, "BreakerOpen", metav1.ConditionUnknown, 105},
 		"suspended":                           {with(dead(100), func(o *detection.Observation) { o.Policy.Spec.Suspend = true }), detection.Rest, "Suspended", metav1.ConditionUnknown, 0},
 		"no cluster":                          {with(dead(100), func(o *detection.Observation) { o.Cluster = "" }), detection.Rest, "NoCluster", metav1.ConditionUnknown, 0},
 		"no plan":                             {with(dead(100), func(o *detection.Observation) { o.Problem, o.ProblemReason = "none", "PlanNotFound" }), detection.Rest, "PlanNotFound", metav1.ConditionUnknown, 0},
@@ -87,29 +81,11 @@ func TestDecide(t *testing.T) {
 		"an outage starts a run":              {outage(dead(12), 0), detection.Request, "Watching", metav1.ConditionFalse, 0},
 		"an outage behind a barrier": {with(outage(dead(12), 0), func(o *detection.Observation) { o.Barrier = detection.Barrier{Reason: "RunUnderWay"} }),
 			detection.Rest, "RunUnderWay", metav1.ConditionFalse, 0},
-		"seen alive, and another run waits": {with(requestedAt(outage(dead(20), 1), 12, untouched), func(o *detection.Observation) {
-			o.Barrier = detection.Barrier{Reason: "RunUnderWay"}
-			o.Sightings = []detection.Sighting{{Observer: "b", State: v1alpha1.SignalHealthy}}
-		}), detection.Rest, "SeenAlive", metav1.ConditionFalse, 22},
 		"the breaker opens, and another run waits": {with(requestedAt(outage(dead(20), 1), 12, untouched), func(o *detection.Observation) {
 			o.Barrier = detection.Barrier{Reason: "RunUnderWay"}
 			o.Breaker.Since = at(15)
 		}), detection.Rest, "BreakerOpen", metav1.ConditionFalse, 22},
-		"an outage behind the breaker": {with(outage(dead(12), 0), func(o *detection.Observation) { o.Breaker.Since = at(1) }), detection.Rest, "BreakerOpen", metav1.ConditionFalse, 17},
-		"seen alive from elsewhere": {with(outage(dead(12), 0), func(o *detection.Observation) {
-			o.Sightings = []detection.Sighting{{Observer: "b", State: v1alpha1.SignalHealthy}, {Observer: "c", State: v1alpha1.SignalFailing}}
-		}), detection.Rest, "SeenAlive", metav1.ConditionFalse, 14},
-		"a silent observer, with approval": {with(outage(dead(12), 0), func(o *detection.Observation) {
-			o.Sightings = []detection.Sighting{{Observer: "b", State: v1alpha1.SignalUnknown}}
-		}), detection.Request, "Watching", metav1.ConditionFalse, 0},
-		"a silent observer, without approval": {with(outage(dead(12), 0), func(o *detection.Observation) {
-			o.Policy.Spec.Mode = v1alpha1.FailoverAutomatic
-			o.Sightings = []detection.Sighting{{Observer: "b", State: v1alpha1.SignalUnknown}}
-		}), detection.Rest, "NoSecondOpinion", metav1.ConditionFalse, 14},
-		"two see it dead, without approval": {with(outage(dead(12), 0), func(o *detection.Observation) {
-			o.Policy.Spec.Mode = v1alpha1.FailoverAutomatic
-			o.Sightings = []detection.Sighting{{Observer: "b", State: v1alpha1.SignalFailing}}
-		}), detection.Request, "Watching", metav1.ConditionFalse, 0},
+		"an outage behind the breaker":       {with(outage(dead(12), 0), func(o *detection.Observation) { o.Breaker.Since = at(1) }), detection.Rest, "BreakerOpen", metav1.ConditionFalse, 17},
 		"the run waits":                      {requestedAt(outage(dead(20), 1), 12, untouched), detection.Rest, "RunInProgress", metav1.ConditionFalse, 22},
 		"the proposal waits":                 {requestedAt(outage(dead(20), 1), 12, proposed), detection.Rest, "AwaitingApproval", metav1.ConditionFalse, 22},
 		"the last proposal waits for hours":  {requestedAt(outage(dead(9999), 2), 12, proposed), detection.Rest, "AwaitingApproval", metav1.ConditionFalse, 10001},
@@ -171,56 +147,5 @@ func TestRunNames(t *testing.T) {
 	}
 	if name := detection.RunName("p", "c", "a", t0, 1); !strings.HasPrefix(name, "a-outage-20261129t030000-") {
 		t.Errorf("the name is %s", name)
-	}
-}
-
-func TestReports(t *testing.T) {
-	key, body := []byte("0123456789abcdef"), []byte(`{"healthy": false, "reason": "canary"}`)
-	good := detection.Sign(key, "id", "a", body, t0)
-	if at, err := detection.CheckSignature(key, "id", "a", good, body, t0.Add(time.Minute)); err != nil || !at.Equal(t0) {
-		t.Fatalf("%s, %v", at, err)
-	}
-	for name, try := range map[string]func() error{
-		"another body": func() error { _, err := detection.CheckSignature(key, "id", "a", good, []byte("{}"), t0); return err },
-		"another id":   func() error { _, err := detection.CheckSignature(key, "other", "a", good, body, t0); return err },
-		"no id": func() error {
-			_, err := detection.CheckSignature(key, "", "a", detection.Sign(key, "", "a", body, t0), body, t0)
-			return err
-		},
-		"another key": func() error {
-			_, err := detection.CheckSignature([]byte("fedcba9876543210"), "id", "a", good, body, t0)
-			return err
-		},
-		"a short key": func() error {
-			_, err := detection.CheckSignature(key[:4], "id", "a", detection.Sign(key[:4], "id", "a", body, t0), body, t0)
-			return err
-		},
-		"no key": func() error {
-			_, err := detection.CheckSignature(nil, "id", "a", detection.Sign(nil, "id", "a", body, t0), body, t0)
-			return err
-		},
-		"an old one": func() error {
-			_, err := detection.CheckSignature(key, "id", "a", good, body, t0.Add(6*time.Minute))
-			return err
-		},
-		"about another": func() error { _, err := detection.CheckSignature(key, "id", "b", good, body, t0); return err },
-		"of the future": func() error {
-			_, err := detection.CheckSignature(key, "id", "a", good, body, t0.Add(-6*time.Minute))
-			return err
-		},
-		"another time": func() error {
-			_, err := detection.CheckSignature(key, "id", "a", strings.Replace(good, "t=1", "t=2", 1), body, t0)
-			return err
-		},
-		"nonsense": func() error { _, err := detection.CheckSignature(key, "id", "a", "v1", body, t0); return err },
-	} {
-		if try() == nil {
-			t.Errorf("%s is taken", name)
-		}
-	}
-	for _, bad := range []string{"", "{}", `{"healthy":"no"}`, `{"healty":true}`, `{"healthy":true} {"healthy":false}`, "[]"} {
-		if r, err := detection.ReadReport([]byte(bad)); err == nil {
-			t.Errorf("%q is read as %+v", bad, r)
-		}
 	}
 }

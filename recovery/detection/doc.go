@@ -2,6 +2,6 @@
 // effects, no clock and no client: probes and controllers pass in what they observed.
 //
 // A wrong decision deletes a healthy cluster. So silence only counts as a failure after a while,
-// and an unknown signal never does. One observer that sees the cluster alive blocks the run. If
-// many clusters fail at once, the fault is assumed to be on the controller's side.
+// and an unknown signal never does. If many clusters fail at once, the fault is assumed to be on the
+// controller's side.
 package detection

@@ -61,22 +61,16 @@ func nextRun(policy *v1alpha1.FailoverPolicy, outage *v1alpha1.Outage, plan stri
 	}
 }
 
-// Evidence returns the state of every signal and every observer.
+// Evidence returns the state of every signal as it is stored.
 func Evidence(o Observation) []v1alpha1.SignalStatus {
 	var out []v1alpha1.SignalStatus
 	for _, s := range o.Samples {
-		out = append(out, SignalStatus(s.Name, s.State, s.Since, o.Now, s.Message))
-	}
-	for _, s := range o.Sightings {
-		out = append(out, SignalStatus("observer/"+s.Observer, s.State, s.Since, o.Now, s.Message))
+		since := s.Since
+		if since.IsZero() {
+			since = o.Now
+		}
+		stored := metav1.NewMicroTime(since.Truncate(time.Microsecond))
+		out = append(out, v1alpha1.SignalStatus{Name: s.Name, State: s.State, Since: stored, Message: Clip(s.Message)})
 	}
 	return out
-}
-
-// SignalStatus returns the status of a signal as it is stored. An unknown since becomes now.
-func SignalStatus(name string, state v1alpha1.SignalState, since, now time.Time, message string) v1alpha1.SignalStatus {
-	if since.IsZero() {
-		since = now
-	}
-	return v1alpha1.SignalStatus{Name: name, State: state, Since: metav1.NewMicroTime(since.Truncate(time.Microsecond)), Message: Clip(message)}
 }

@@ -27,10 +27,9 @@ func OutageOver(p *v1alpha1.Proposal, policy *v1alpha1.FailoverPolicy) string {
 	case outage.OverAt != nil:
 		return fmt.Sprintf("FailoverPolicy %s reports that the outage ended at %s", policy.Name, outage.OverAt.UTC().Format(time.RFC3339))
 	}
-	// This may have changed since the run was requested. An approver can override the circuit
-	// breaker, but not a policy that sees the cluster alive.
+	// The breaker may have opened since the run was requested. An approver can override it.
 	armed := meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionArmed)
-	if armed != nil && (armed.Reason == v1alpha1.ReasonSeenAlive || armed.Reason == v1alpha1.ReasonBreakerOpen && !p.NeedsApproval) {
+	if armed != nil && armed.Reason == v1alpha1.ReasonBreakerOpen && !p.NeedsApproval {
 		return armed.Message
 	}
 	return ""

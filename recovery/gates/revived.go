@@ -48,12 +48,11 @@ func SeenAlive(p *v1alpha1.Proposal, policy *v1alpha1.FailoverPolicy) string {
 	if p == nil || policy == nil || policy.UID != p.UID {
 		return ""
 	}
-	armed := meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionArmed)
-	if armed != nil && armed.Reason == v1alpha1.ReasonSeenAlive {
-		return armed.Message
-	}
 	outage := policy.Status.Outage
-	if outage == nil || outage.ClusterUID != p.ClusterUID || outage.OverAt == nil || !meta.IsStatusConditionTrue(policy.Status.Conditions, v1alpha1.ConditionClusterHealthy) {
+	if outage == nil || outage.ClusterUID != p.ClusterUID || outage.OverAt == nil {
+		return ""
+	}
+	if !meta.IsStatusConditionTrue(policy.Status.Conditions, v1alpha1.ConditionClusterHealthy) {
 		return ""
 	}
 	return fmt.Sprintf("FailoverPolicy %s reports that it is alive", policy.Name)

@@ -33,8 +33,6 @@ type Sandbox interface {
 	// Push adds a commit to the plan's repository, and returns its hash. A broken one does not render, and the
 	// next one reverts it.
 	Push(broken bool) (string, error)
-	// Observe starts an observer for a policy. It runs until the sandbox is removed.
-	Observe(ctx context.Context, policy client.ObjectKey, name string)
 }
 
 // Demo shows the three jobs of Refloat with one plan.

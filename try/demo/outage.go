@@ -7,18 +7,13 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
-const (
-	// observerName names the second opinion that a policy needs to act without an approval.
-	observerName = "demo"
-	// deadAfter is how long the API server must fail. The default of a policy is four times as long.
-	deadAfter = 3 * time.Second
-)
+// deadAfter is how long the signals must fail. The default of a policy is four times as long.
+const deadAfter = 3 * time.Second
 
 func (d *Demo) outage(ctx context.Context) (Result, error) {
 	d.announce("the API server dies, and a FailoverPolicy has the cluster rebuilt.")
@@ -49,13 +44,18 @@ func (d *Demo) outage(ctx context.Context) (Result, error) {
 func (d *Demo) watchCluster(ctx context.Context) (*v1alpha1.FailoverPolicy, error) {
 	policy := &v1alpha1.FailoverPolicy{ObjectMeta: d.named("outages"), Spec: v1alpha1.FailoverPolicySpec{
 		PlanRef: d.planRef(), Mode: v1alpha1.FailoverAutomatic,
-		Unhealthy: v1alpha1.UnhealthyRule{For: &metav1.Duration{Duration: deadAfter}},
-		Observers: []v1alpha1.Observer{{Name: observerName}},
+		Unhealthy: v1alpha1.UnhealthyRule{
+			For: &metav1.Duration{Duration: deadAfter},
+			// A policy needs two signals to act without an approval.
+			Signals: []v1alpha1.Signal{
+				{Name: "api-server", APIServer: &v1alpha1.APIServerSignal{}},
+				{Name: "control-plane", Condition: "ControlPlaneAvailable"},
+			},
+		},
 	}}
 	if err := d.Client.Create(ctx, policy); err != nil {
 		return nil, fmt.Errorf("create FailoverPolicy %s: %w", policy.Name, err)
 	}
-	d.Sandbox.Observe(ctx, client.ObjectKeyFromObject(policy), observerName)
 	return await(ctx, d, "the policy to see a healthy cluster", time.Time{}, &v1alpha1.FailoverPolicyList{}, func(p *v1alpha1.FailoverPolicy) bool {
 		return p.UID == policy.UID && meta.IsStatusConditionTrue(p.Status.Conditions, v1alpha1.ConditionClusterHealthy) &&
 			meta.IsStatusConditionTrue(p.Status.Conditions, v1alpha1.ConditionArmed)

@@ -139,29 +139,6 @@ spec:
                 - Propose
                 - Automatic
                 type: string
-              observers:
-                description: |-
-                  Observers are instances of 'refloat failover observe' that check the cluster from other locations.
-                  While one of them reaches the cluster, it does not count as dead. With Automatic, at least
-                  one of them must report it dead.
-                items:
-                  description: Observer is an instance of 'refloat failover observe'
-                    at another location.
-                  properties:
-                    name:
-                      description: Name of the observer, as in refloat failover observe
-                        POLICY --name NAME.
-                      maxLength: 63
-                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
-                      type: string
-                  required:
-                  - name
-                  type: object
-                maxItems: 8
-                type: array
-                x-kubernetes-list-map-keys:
-                - name
-                x-kubernetes-list-type: map
               planRef:
                 description: |-
                   PlanRef names a plan in the same namespace. The policy watches its cluster. If a plan has
@@ -247,37 +224,9 @@ spec:
                           - WorkersAvailable
                           - InfrastructureReady
                           type: string
-                        heartbeat:
-                          description: Heartbeat is a Lease in the namespace of the
-                            policy that the cluster renews.
-                          properties:
-                            leaseRef:
-                              description: LeaseRef names the Lease. While it has
-                                never been renewed, the signal is unknown.
-                              properties:
-                                name:
-                                  description: Name of the Lease.
-                                  maxLength: 253
-                                  minLength: 1
-                                  type: string
-                              required:
-                              - name
-                              type: object
-                            staleAfter:
-                              default: 2m
-                              description: |-
-                                StaleAfter is how long the Lease may stay unchanged, by the clock of the controller, before
-                                the signal fails.
-                              type: string
-                              x-kubernetes-validations:
-                              - message: must be at least 1s and at most 24h
-                                rule: duration(self) >= duration('1s') && duration(self)
-                                  <= duration('24h')
-                          required:
-                          - leaseRef
-                          type: object
                         http:
-                          description: HTTP checks a URL that the cluster serves.
+                          description: HTTP checks a URL that the cluster serves,
+                            or that of a prober at another site.
                           properties:
                             interval:
                               default: 1.5s
@@ -331,42 +280,13 @@ spec:
                           maxLength: 63
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                           type: string
-                        webhook:
-                          description: Webhook takes signed reports from another system.
-                            See docs/guides/failover-policies.md.
-                          properties:
-                            secretRef:
-                              description: SecretRef names a Secret in the namespace
-                                of the policy. Its entry key signs the reports.
-                              properties:
-                                name:
-                                  maxLength: 253
-                                  minLength: 1
-                                  type: string
-                              required:
-                              - name
-                              type: object
-                            validFor:
-                              default: 10m
-                              description: ValidFor is how long a report is valid.
-                                After that, the signal is unknown.
-                              type: string
-                              x-kubernetes-validations:
-                              - message: must be at least 1s and at most 24h
-                                rule: duration(self) >= duration('1s') && duration(self)
-                                  <= duration('24h')
-                          required:
-                          - secretRef
-                          type: object
                       required:
                       - name
                       type: object
                       x-kubernetes-validations:
-                      - message: set exactly one of apiServer, condition, http, heartbeat
-                          and webhook
+                      - message: set exactly one of apiServer, condition and http
                         rule: '(has(self.apiServer) ? 1 : 0) + (has(self.condition)
-                          ? 1 : 0) + (has(self.http) ? 1 : 0) + (has(self.heartbeat)
-                          ? 1 : 0) + (has(self.webhook) ? 1 : 0) == 1'
+                          ? 1 : 0) + (has(self.http) ? 1 : 0) == 1'
                     maxItems: 16
                     type: array
                     x-kubernetes-list-map-keys:
@@ -585,47 +505,9 @@ spec:
                 - confirmedAt
                 - since
                 type: object
-              reports:
-                description: Reports is the last webhook report of each signal.
-                items:
-                  description: WebhookReport is a report from another system.
-                  properties:
-                    at:
-                      description: At is the signed time of the report. Reports that
-                        are not newer are refused.
-                      format: date-time
-                      type: string
-                    healthy:
-                      type: boolean
-                    id:
-                      maxLength: 256
-                      type: string
-                    name:
-                      description: Name of the signal.
-                      type: string
-                    reason:
-                      maxLength: 1024
-                      type: string
-                    since:
-                      description: Since is when reports started to have this result
-                        without a gap.
-                      format: date-time
-                      type: string
-                  required:
-                  - at
-                  - healthy
-                  - name
-                  - since
-                  type: object
-                maxItems: 16
-                type: array
-                x-kubernetes-list-map-keys:
-                - name
-                x-kubernetes-list-type: map
               signals:
-                description: |-
-                  Signals is the result of each signal when one of them last changed. Results of observers are
-                  named observer/NAME.
+                description: Signals is the result of each signal when one of them
+                  last changed.
                 items:
                   description: SignalStatus is the result of one signal.
                   properties:
@@ -651,7 +533,7 @@ spec:
                   - since
                   - state
                   type: object
-                maxItems: 32
+                maxItems: 16
                 type: array
                 x-kubernetes-list-map-keys:
                 - name

@@ -280,7 +280,7 @@ spec:
                       - since
                       - state
                       type: object
-                    maxItems: 32
+                    maxItems: 16
                     type: array
                     x-kubernetes-list-map-keys:
                     - name

@@ -10,23 +10,28 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/client-go/util/retry"
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery/recoverability"
 	"github.com/refloat-dev/refloat/recovery/shard"
 )
 
-// WebhookRoute is the pattern of Webhook for an http.ServeMux.
-const WebhookRoute = "POST /git/{namespace}/{secret}"
-
-// maxPush limits the body of a webhook, in bytes. GitHub sends up to 25 MB.
-const maxPush = 25 << 20
+const (
+	// maxPush limits the body of a webhook, in bytes. GitHub sends up to 25 MB.
+	maxPush = 25 << 20
+	// maxHeaders limits its headers, in bytes.
+	maxHeaders = 16 << 10
+	// requestTimeout limits one request.
+	requestTimeout = 10 * time.Second
+)
 
 // Webhook starts an evaluation of the plans that name a Secret in spec.evaluate.webhookSecretRef. It does not parse
 // the body: the repository says what has changed, so a request that is forged or repeated only costs a look at it.
@@ -35,6 +40,20 @@ type Webhook struct {
 	Client client.Client
 	Reader client.Reader
 	Clock  clock.PassiveClock
+}
+
+// Server returns the server for a manager. A standby listens, too, because a Git server does not send a push again.
+func (h *Webhook) Server(address string) *manager.Server {
+	mux := http.NewServeMux()
+	mux.Handle("POST /git/{namespace}/{secret}", h)
+	return &manager.Server{
+		Name: "git-webhook",
+		Server: &http.Server{
+			Addr: address, Handler: mux, MaxHeaderBytes: maxHeaders,
+			ReadTimeout: requestTimeout, WriteTimeout: requestTimeout, IdleTimeout: requestTimeout,
+		},
+		ShutdownTimeout: new(time.Second),
+	}
 }
 
 // ServeHTTP implements http.Handler. Callers without the token do not learn whether a plan names the Secret.

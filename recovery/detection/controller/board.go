@@ -149,9 +149,6 @@ func (b *board) remade(key client.ObjectKey, at time.Time) {
 type judgment struct {
 	verdict detection.Verdict
 	barrier detection.Barrier
-	// seenAlive is true when an observer sees the cluster alive. The time that it must be dead
-	// restarts then.
-	seenAlive bool
 	// open is true when the breaker was open when the previous process ended.
 	open bool
 	rule v1alpha1.BreakerRule
@@ -181,7 +178,7 @@ func (b *board) judge(key client.ObjectKey, j judgment, now time.Time) (detectio
 		w.verdict, w.judged = j.verdict, true
 		w.barred = j.barrier.Reason != "" && j.barrier.Reason != v1alpha1.ReasonAllHeld
 		switch {
-		case j.barrier.Reason != "" || j.seenAlive:
+		case j.barrier.Reason != "":
 			w.from = time.Time{}
 		case w.from.IsZero():
 			w.from = now

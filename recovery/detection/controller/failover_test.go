@@ -1,17 +1,14 @@
 package controller_test
 
 import (
-	"bytes"
 	"context"
 	"encoding/pem"
 	"fmt"
-	"net/http"
 	"net/http/httptest"
 	"strings"
 	"testing"
 	"time"
 
-	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -20,8 +17,6 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/e2e/scheduleload"
-	"github.com/refloat-dev/refloat/e2e/testenv"
-	"github.com/refloat-dev/refloat/recovery/detection"
 	"github.com/refloat-dev/refloat/recovery/detection/controller"
 )
 
@@ -118,58 +113,6 @@ func TestSilence(t *testing.T) {
 	if e := w.runs(1)[0].Spec.Proposal.Evidence[0]; e.State != v1alpha1.SignalFailing || strings.Contains(e.Message, "127.0.0.1") {
 		t.Errorf("the evidence is %+v", e)
 	}
-}
-
-// TestSecondOpinion checks that no run starts while an observer sees the cluster alive. Without an
-// observer that sees it dead, a run needs approval.
-func TestSecondOpinion(t *testing.T) {
-	t.Parallel()
-	w := newWorld(t)
-	w.start(nil)
-	p := w.policy("prod", func(s *v1alpha1.FailoverPolicySpec) {
-		s.Mode = v1alpha1.FailoverAutomatic
-		s.Observers = []v1alpha1.Observer{{Name: "b"}}
-	})
-	w.until(p, "limited", has(v1alpha1.ConditionReady, v1alpha1.ReasonProposesOnly))
-	plan := &v1alpha1.RecoveryPlan{}
-	w.must(w.c.Get(t.Context(), client.ObjectKeyFromObject(p), plan))
-	plan.Spec.Teardown.Loss.Unreachable = v1alpha1.UnreachableAllowRebuild
-	w.must(w.c.Update(t.Context(), plan))
-	w.until(p, "healthy", lives)
-	reported := func(state v1alpha1.SignalState) func(*v1alpha1.FailoverPolicy) bool {
-		return func(p *v1alpha1.FailoverPolicy) bool {
-			return len(p.Status.Signals) == 2 && p.Status.Signals[1].Name == "observer/b" && p.Status.Signals[1].State == state
-		}
-	}
-	w.until(p, "without a word of the observer", reported(v1alpha1.SignalUnknown))
-	w.see(p, v1alpha1.SignalHealthy)
-	w.set("prod", refused)
-	w.until(p, "held back", has(v1alpha1.ConditionArmed, "SeenAlive"))
-	w.until(p, "told what the observer sees", reported(v1alpha1.SignalHealthy))
-	w.noRunFor(2 * time.Second)
-	w.see(p, v1alpha1.SignalUnknown)
-	w.until(p, "held back", has(v1alpha1.ConditionArmed, "NoSecondOpinion"))
-	w.noRunFor(2 * time.Second)
-	w.see(p, v1alpha1.SignalFailing)
-	w.until(p, "requested", requested)
-	spec := w.runs(1)[0].Spec.Proposal
-	if spec.NeedsApproval || len(spec.Evidence) != 2 || spec.Evidence[1].Name != "observer/b" || spec.Evidence[1].State != v1alpha1.SignalFailing {
-		t.Errorf("the proposal is %+v", spec)
-	}
-}
-
-// see writes the sighting of observer b.
-func (w *world) see(p *v1alpha1.FailoverPolicy, state v1alpha1.SignalState) {
-	w.t.Helper()
-	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: w.ns, Name: detection.SightingName(p.Name, "b")}}
-	err := w.c.Get(w.t.Context(), client.ObjectKeyFromObject(lease), lease)
-	found := err == nil
-	detection.WriteSighting(lease, detection.Sighting{Observer: "b", State: state, Since: time.Now(), Message: "m"}, "uid-prod", time.Now())
-	if found {
-		w.must(w.c.Update(w.t.Context(), lease))
-		return
-	}
-	w.must(w.c.Create(w.t.Context(), lease))
 }
 
 // TestBarriers checks that no run starts while something else works on the cluster.
@@ -295,71 +238,6 @@ func TestProblems(t *testing.T) {
 		if err := w.c.Create(t.Context(), bad); err == nil {
 			t.Errorf("%s is accepted", name)
 		}
-	}
-}
-
-func TestReports(t *testing.T) {
-	t.Parallel()
-	w := newWorld(t)
-	address := testenv.Address(t)
-	w.start(func(o *controller.Options) { o.WebhookAddr = address })
-	key := []byte("canary-0123456789")
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: w.ns, Name: "key"}, Data: map[string][]byte{"key": key}}
-	w.must(w.c.Create(t.Context(), secret))
-	p := w.policy("prod", func(s *v1alpha1.FailoverPolicySpec) {
-		s.Unhealthy.Signals = []v1alpha1.Signal{{Name: "told", Webhook: &v1alpha1.WebhookSignal{SecretRef: v1alpha1.LocalSecretReference{Name: "key"}}}}
-	})
-	w.until(p, "watched", has(v1alpha1.ConditionClusterHealthy, "Unknown"))
-	send := func(signal string, body []byte, id, signature string) int {
-		t.Helper()
-		request, err := http.NewRequestWithContext(t.Context(), http.MethodPost, fmt.Sprintf("http://%s/signals/%s/prod/%s", address, w.ns, signal), bytes.NewReader(body))
-		w.must(err)
-		request.Header.Set(detection.HeaderID, id)
-		request.Header.Set(detection.HeaderSignature, signature)
-		response, err := http.DefaultClient.Do(request)
-		if err != nil {
-			return 0
-		}
-		defer response.Body.Close()
-		return response.StatusCode
-	}
-	good, bad := []byte(`{"healthy": true}`), []byte(`{"healthy": false, "reason": "smoke"}`)
-	now := time.Now()
-	sign := func(id string, body []byte, at time.Time) string {
-		return detection.Sign(key, id, detection.About(w.ns, "prod", "told"), body, at)
-	}
-	first := sign("1", good, now)
-	for name, c := range map[string]struct{ got, want int }{
-		"another signal": {send("other", good, "1", sign("1", good, now)), http.StatusUnauthorized},
-		"unsigned":       {send("told", good, "1", ""), http.StatusUnauthorized},
-		"wrong key":      {send("told", good, "1", detection.Sign([]byte("another-key-0123456"), "1", detection.About(w.ns, "prod", "told"), good, now)), http.StatusUnauthorized},
-		"for another":    {send("told", good, "1", detection.Sign(key, "1", detection.About(w.ns, "other", "told"), good, now)), http.StatusUnauthorized},
-		"old":            {send("told", good, "1", sign("1", good, now.Add(-time.Hour))), http.StatusUnauthorized},
-		"no report":      {send("told", []byte("{}"), "1", sign("1", []byte("{}"), now)), http.StatusBadRequest},
-	} {
-		if c.got != c.want {
-			t.Errorf("%s: %d, want %d", name, c.got, c.want)
-		}
-	}
-	if code := send("told", bytes.Repeat([]byte("x"), 100<<20), "1", "t=1,v1=00"); code != http.StatusRequestEntityTooLarge && code != 0 {
-		t.Errorf("a body of 100 MB: %d", code)
-	}
-	w.runs(0)
-	if code := send("told", good, "1", first); code != http.StatusNoContent {
-		t.Fatalf("a good report: %d", code)
-	}
-	w.until(p, "healthy", lives)
-	if code := send("told", good, "1", first); code != http.StatusConflict {
-		t.Errorf("the same once more: %d", code)
-	}
-	if code := send("told", bad, "2", sign("2", bad, now.Add(time.Millisecond))); code != http.StatusNoContent {
-		t.Fatalf("a bad report: %d", code)
-	}
-	w.until(p, "requested", requested)
-	w.start(nil)
-	raw := fmt.Sprintf("%+v %+v", p.Status, w.runs(1)[0].Spec)
-	if strings.Contains(raw, "canary") || !strings.Contains(raw, "smoke") {
-		t.Errorf("what is told: %s", raw)
 	}
 }
 

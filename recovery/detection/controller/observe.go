@@ -7,7 +7,6 @@ import (
 	"slices"
 	"time"
 
-	coordinationv1 "k8s.io/api/coordination/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -62,13 +61,10 @@ func (r *Reconciler) observe(ctx context.Context, policy *v1alpha1.FailoverPolic
 	if o.Barrier, err = r.barrier(ctx, policy, plan, seen, o.Now); err != nil {
 		return o, plan, err
 	}
-	if o.Sightings, err = r.sightings(ctx, policy, seen, o.Now); err != nil {
-		return o, plan, err
-	}
 	o.Samples = r.samples(policy, seen, o.Now)
 	armed := meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionArmed)
 	o.Breaker, o.From = r.board.judge(key, judgment{
-		verdict: detection.Judge(o.Samples, int(policy.Spec.Unhealthy.Quorum)), barrier: o.Barrier, seenAlive: detection.SeenAlive(o.Sightings),
+		verdict: detection.Judge(o.Samples, int(policy.Spec.Unhealthy.Quorum)), barrier: o.Barrier,
 		open: armed != nil && armed.Reason == v1alpha1.ReasonBreakerOpen, rule: policy.Spec.Breaker,
 		automatic: o.Automatic(),
 	}, o.Now)
@@ -320,17 +316,4 @@ func inTheWay(policy *v1alpha1.FailoverPolicy, run *v1alpha1.RecoveryRun) bool {
 func requestedFor(policy *v1alpha1.FailoverPolicy, outage *v1alpha1.Outage, run *v1alpha1.RecoveryRun) bool {
 	p := run.Spec.Proposal
 	return p != nil && p.UID == policy.UID && p.OutageSince.Equal(&outage.Since)
-}
-
-func (r *Reconciler) sightings(ctx context.Context, policy *v1alpha1.FailoverPolicy, seen capi.Observation, now time.Time) ([]detection.Sighting, error) {
-	var out []detection.Sighting
-	for _, observer := range policy.Spec.Observers {
-		lease := &coordinationv1.Lease{}
-		err := r.Reader.Get(ctx, client.ObjectKey{Namespace: policy.Namespace, Name: detection.SightingName(policy.Name, observer.Name)}, lease)
-		if err != nil && !apierrors.IsNotFound(err) {
-			return nil, fmt.Errorf("read the report of observer %s: %w", observer.Name, err)
-		}
-		out = append(out, detection.ReadSighting(observer.Name, lease, seen.UID, now))
-	}
-	return out, nil
 }

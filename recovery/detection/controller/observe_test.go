@@ -9,7 +9,6 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/capi"
-	"github.com/refloat-dev/refloat/recovery/detection"
 )
 
 // TestInTheWay checks that the run for the current outage does not block the policy, even if the
@@ -43,19 +42,6 @@ func TestInTheWay(t *testing.T) {
 				t.Errorf("in the way: %t", got)
 			}
 		})
-	}
-}
-
-// TestLooksForSilentObservers checks that observers are polled, because no event shows that one
-// stopped reporting.
-func TestLooksForSilentObservers(t *testing.T) {
-	now, policy := time.Now(), &v1alpha1.FailoverPolicy{}
-	if r := again(time.Time{}, policy, nil, now); r.RequeueAfter != 0 {
-		t.Errorf("looks after %s for nothing", r.RequeueAfter)
-	}
-	policy.Spec.Observers = []v1alpha1.Observer{{Name: "b"}}
-	if r := again(now.Add(time.Hour), policy, nil, now); r.RequeueAfter != detection.SightingFresh {
-		t.Errorf("looks after %s, want %s", r.RequeueAfter, detection.SightingFresh)
 	}
 }
 

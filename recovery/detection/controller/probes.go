@@ -17,10 +17,8 @@ import (
 	"github.com/refloat-dev/refloat/recovery/detection/probe"
 )
 
-type runner interface{ Run(ctx context.Context) }
-
-// Signals returns the signals of a policy. The default is the API server.
-func Signals(policy *v1alpha1.FailoverPolicy) []v1alpha1.Signal {
+// effectiveSignals returns the signals of a policy. The default is the API server.
+func effectiveSignals(policy *v1alpha1.FailoverPolicy) []v1alpha1.Signal {
 	if len(policy.Spec.Unhealthy.Signals) > 0 {
 		return policy.Spec.Unhealthy.Signals
 	}
@@ -29,12 +27,14 @@ func Signals(policy *v1alpha1.FailoverPolicy) []v1alpha1.Signal {
 
 // probe starts the probes of a policy. A reading that changes a signal triggers a reconcile of the
 // policy.
-func (r *Reconciler) probe(ctx context.Context, policy *v1alpha1.FailoverPolicy, access probe.Access, report func(string, detection.Reading)) (wait func()) {
+func (r *Reconciler) probe(
+	ctx context.Context, policy *v1alpha1.FailoverPolicy, access probe.Access, report func(string, detection.Reading),
+) (wait func()) {
 	var running sync.WaitGroup
 	key := client.ObjectKeyFromObject(policy)
-	for _, signal := range Signals(policy) {
-		tell := func(reading detection.Reading) {
-			how := askingOf(&signal)
+	for _, signal := range effectiveSignals(policy) {
+		how := askingOf(&signal)
+		onReading := func(reading detection.Reading) {
 			before := r.board.track(key, signal.Name)
 			was := before.Sample(signal.Name, how, reading.At)
 			report(signal.Name, reading)
@@ -43,31 +43,19 @@ func (r *Reconciler) probe(ctx context.Context, policy *v1alpha1.FailoverPolicy,
 				r.call(key)
 			}
 		}
-		if asks := r.runner(policy, &signal, access, tell); asks != nil {
-			running.Go(func() { asks.Run(ctx) })
+		switch {
+		case signal.APIServer != nil:
+			p := &probe.APIServer{Access: access, Interval: how.Every, Clock: r.Clock, Report: onReading}
+			running.Go(func() { p.Run(ctx) })
+		case signal.HTTP != nil:
+			p := &probe.HTTP{
+				URL: signal.HTTP.URL, Status: int(signal.HTTP.Status), Secret: r.secretOf(policy.Namespace, signal.HTTP.SecretRef),
+				Interval: how.Every, Clock: r.Clock, Report: onReading,
+			}
+			running.Go(func() { p.Run(ctx) })
 		}
 	}
 	return running.Wait
-}
-
-// runner returns the probe of a signal; nil for a signal that is not probed.
-func (r *Reconciler) runner(policy *v1alpha1.FailoverPolicy, signal *v1alpha1.Signal, access probe.Access, tell func(detection.Reading)) runner {
-	switch {
-	case signal.APIServer != nil:
-		return &probe.APIServer{
-			Access:   access,
-			Interval: detection.OrDefault(signal.APIServer.Interval, detection.DefaultInterval), Clock: r.Clock, Holder: "refloat-controller", Report: tell,
-		}
-	case signal.HTTP != nil:
-		return &probe.HTTP{
-			URL: signal.HTTP.URL, Status: int(signal.HTTP.Status), Secret: r.secretOf(policy.Namespace, signal.HTTP.SecretRef),
-			Interval: detection.OrDefault(signal.HTTP.Interval, detection.DefaultInterval), Clock: r.Clock, Report: tell,
-		}
-	case signal.Heartbeat != nil:
-		return &heartbeat{r: r, lease: client.ObjectKey{Namespace: policy.Namespace, Name: signal.Heartbeat.LeaseRef.Name},
-			stale: detection.OrDefault(signal.Heartbeat.StaleAfter, detection.DefaultStaleAfter), tell: tell}
-	}
-	return nil
 }
 
 // secretOf returns a function that reads the token and the CA from a Secret.
@@ -90,36 +78,38 @@ func (r *Reconciler) secretOf(namespace string, ref *v1alpha1.LocalSecretReferen
 func (r *Reconciler) samples(policy *v1alpha1.FailoverPolicy, seen capi.Observation, now time.Time) []detection.Sample {
 	key := client.ObjectKeyFromObject(policy)
 	var out []detection.Sample
-	for _, signal := range Signals(policy) {
-		switch {
-		case signal.Condition != "":
+	for _, signal := range effectiveSignals(policy) {
+		if signal.Condition != "" {
 			out = append(out, ofCondition(signal, seen))
-		case signal.Webhook != nil:
-			out = append(out, ofReport(policy, signal, now))
-		default:
+		} else {
 			out = append(out, r.board.track(key, signal.Name).Sample(signal.Name, askingOf(&signal), now))
 		}
 	}
 	return out
 }
 
-// askingOf returns the interval and timeouts of a signal.
+// askingOf returns the interval and timeouts of a signal that is probed.
 func askingOf(signal *v1alpha1.Signal) detection.Asking {
-	how := detection.Asking{Every: leaseEvery, Timeout: probe.Timeout, Patience: detection.DefaultUnreachableAfter}
-	if s := signal.APIServer; s != nil {
-		how.Timeout = probe.Longest
-		how.Every, how.Patience = detection.OrDefault(s.Interval, detection.DefaultInterval), detection.OrDefault(s.UnreachableAfter, how.Patience)
+	var interval, unreachableAfter *metav1.Duration
+	timeout := probe.Timeout
+	switch {
+	case signal.APIServer != nil:
+		interval, unreachableAfter = signal.APIServer.Interval, signal.APIServer.UnreachableAfter
+		timeout = probe.Longest
+	case signal.HTTP != nil:
+		interval, unreachableAfter = signal.HTTP.Interval, signal.HTTP.UnreachableAfter
 	}
-	if s := signal.HTTP; s != nil {
-		how.Every, how.Patience = detection.OrDefault(s.Interval, detection.DefaultInterval), detection.OrDefault(s.UnreachableAfter, how.Patience)
+	return detection.Asking{
+		Every:    detection.OrDefault(interval, detection.DefaultInterval),
+		Timeout:  timeout,
+		Patience: detection.OrDefault(unreachableAfter, detection.DefaultUnreachableAfter),
 	}
-	return how
 }
 
 // asked returns the signals that are probed regularly and can be late.
 func asked(policy *v1alpha1.FailoverPolicy) map[string]detection.Asking {
 	all := map[string]detection.Asking{}
-	for _, signal := range Signals(policy) {
+	for _, signal := range effectiveSignals(policy) {
 		if signal.APIServer != nil || signal.HTTP != nil {
 			all[signal.Name] = askingOf(&signal)
 		}
@@ -143,25 +133,6 @@ func ofCondition(signal v1alpha1.Signal, seen capi.Observation) detection.Sample
 		s.State, s.Message = v1alpha1.SignalFailing, fmt.Sprintf("%s is False: %s", c.Type, c.Reason)
 	case metav1.ConditionUnknown:
 		s.Message = fmt.Sprintf("%s is Unknown: %s", c.Type, c.Reason)
-	}
-	return s
-}
-
-func ofReport(policy *v1alpha1.FailoverPolicy, signal v1alpha1.Signal, now time.Time) detection.Sample {
-	s := detection.Sample{Name: signal.Name, State: v1alpha1.SignalUnknown, Message: "no recent report"}
-	for _, report := range policy.Status.Reports {
-		if report.Name != signal.Name {
-			continue
-		}
-		until := report.At.Add(detection.OrDefault(signal.Webhook.ValidFor, detection.DefaultValidFor))
-		if !now.Before(until) {
-			return s
-		}
-		s.State, s.Since, s.Message, s.Changes = v1alpha1.SignalFailing, report.Since.Time, report.Reason, until
-		if report.Healthy {
-			s.State = v1alpha1.SignalHealthy
-		}
-		return s
 	}
 	return s
 }

@@ -20,6 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/deadline"
 	"github.com/refloat-dev/refloat/internal/username"
 	"github.com/refloat-dev/refloat/recovery/detection"
 	"github.com/refloat-dev/refloat/recovery/detection/probe"
@@ -79,7 +80,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 		r.tell(policy, plan, news)
 		observe(after, d)
 		if d.Action == detection.Rest {
-			return again(d.Again, policy, plan, o.Now), nil
+			return again(d.Again, plan, o.Now), nil
 		}
 	}
 	return ctrl.Result{RequeueAfter: time.Second}, nil
@@ -90,18 +91,10 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 const lookElsewhere = 10 * time.Second
 
 // again returns when to reconcile again. Local clusters, runs and holds are watched. Clusters
-// elsewhere are polled, and so are observers, which may stop reporting.
-func again(at time.Time, policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan, now time.Time) ctrl.Result {
-	within := func(limit time.Duration) {
-		if look := now.Add(limit); at.IsZero() || look.Before(at) {
-			at = look
-		}
-	}
+// elsewhere are polled.
+func again(at time.Time, plan *v1alpha1.RecoveryPlan, now time.Time) ctrl.Result {
 	if plan != nil && plan.Spec.Cluster.ManagementCluster != nil {
-		within(lookElsewhere)
-	}
-	if len(policy.Spec.Observers) > 0 {
-		within(detection.SightingFresh)
+		at = deadline.Earlier(at, now.Add(lookElsewhere))
 	}
 	if at.IsZero() {
 		return ctrl.Result{}
@@ -190,8 +183,7 @@ func setConditions(o detection.Observation, policy *v1alpha1.FailoverPolicy, d d
 	}
 }
 
-// signalsOf returns the status of signals and observers. Unchanged ones keep their time, to avoid a
-// write.
+// signalsOf returns the status of the signals. Unchanged ones keep their time, to avoid a write.
 func signalsOf(o detection.Observation, before []v1alpha1.SignalStatus) []v1alpha1.SignalStatus {
 	known := map[string]v1alpha1.SignalStatus{}
 	for _, s := range before {

@@ -3,7 +3,6 @@ package controller
 import (
 	"context"
 	"fmt"
-	"net/http"
 	"slices"
 	"time"
 
@@ -50,10 +49,6 @@ type Options struct {
 	// System is the controller's own namespace. Its holds can apply to all namespaces. Empty for
 	// none.
 	System string
-	// WebhookAddr is where reports are accepted; empty for none.
-	WebhookAddr string
-	// OtherWebhooks are served there, too, by their patterns.
-	OtherWebhooks map[string]http.Handler
 }
 
 // SetupWithManager adds the failover policy controller to a manager. The manager's scheme must
@@ -94,12 +89,6 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 	if err := mgr.Add(stop); err != nil {
 		end()
 		return fmt.Errorf("set up the shutdown of probes: %w", err)
-	}
-	if o.WebhookAddr != "" {
-		if err := mgr.Add(&receiver{r: r, addr: o.WebhookAddr, others: o.OtherWebhooks, elected: mgr.Elected()}); err != nil {
-			end()
-			return fmt.Errorf("set up the receiver for reports: %w", err)
-		}
 	}
 	return r.setup(mgr, called)
 }

@@ -49,14 +49,22 @@ func deletes(policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan) bool 
 
 // whyNotAutomatic returns why a policy with the mode Automatic needs approvals; empty if it needs none.
 func whyNotAutomatic(policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan) string {
-	switch t := plan.Spec.Teardown; {
-	case policy.Spec.Mode != v1alpha1.FailoverAutomatic:
-	case deletes(policy, plan) && t.Policy == v1alpha1.TeardownNeedsApproval:
+	if policy.Spec.Mode != v1alpha1.FailoverAutomatic {
+		return ""
+	}
+	teardown := plan.Spec.Teardown
+	rebuilds := policy.Spec.Action.Operation != v1alpha1.FailoverToStandby
+	allowsUnknownLoss := teardown.Loss.Policy == v1alpha1.LossWarn || teardown.Loss.Unreachable == v1alpha1.UnreachableAllowRebuild
+	switch {
+	case deletes(policy, plan) && teardown.Policy == v1alpha1.TeardownNeedsApproval:
 		return fmt.Sprintf("RecoveryPlan %s requires approval to delete its cluster (spec.teardown.policy)", plan.Name)
-	case policy.Spec.Action.Operation != v1alpha1.FailoverToStandby && t.Loss.Policy != v1alpha1.LossWarn && t.Loss.Unreachable != v1alpha1.UnreachableAllowRebuild:
-		return fmt.Sprintf("data loss is unknown for a dead cluster; for spec.mode Automatic, set spec.teardown.loss.unreachable of RecoveryPlan %s to AllowRebuild", plan.Name)
-	case len(policy.Spec.Observers) == 0 && len(Signals(policy)) < 2:
-		return "with a single signal, a broken network looks like a dead cluster; for spec.mode Automatic, add an observer or a second signal"
+	case rebuilds && !allowsUnknownLoss:
+		return fmt.Sprintf("data loss is unknown for a dead cluster; for spec.mode Automatic, "+
+			"set spec.teardown.loss.unreachable of RecoveryPlan %s to AllowRebuild", plan.Name)
+	case len(effectiveSignals(policy)) < 2:
+		return "with a single signal, a broken network looks like a dead cluster; for spec.mode Automatic, add a second signal"
+	case policy.Spec.Unhealthy.Quorum == 1:
+		return "with a quorum of 1, a broken network looks like a dead cluster; for spec.mode Automatic, raise spec.unhealthy.quorum"
 	}
 	return ""
 }

@@ -30,6 +30,8 @@ const (
 	watchLasts = 10 * time.Minute
 	// soonest is the minimum time between two probes, even if connections keep breaking.
 	soonest = 250 * time.Millisecond
+	// leaseHolder is written into the Lease, to show who renews it.
+	leaseHolder = "refloat-controller"
 )
 
 // Access is the access to a cluster. Connect returns the administrator's credentials. AssumeRole uses
@@ -46,8 +48,6 @@ type APIServer struct {
 	Access   Access
 	Interval time.Duration
 	Clock    clock.WithTicker
-	// Holder is written into the Lease, to show who renews it.
-	Holder string
 	// Report receives every reading. It must not block.
 	Report func(detection.Reading)
 
@@ -211,14 +211,14 @@ func unlimited(config *rest.Config) *rest.Config {
 func (a *APIServer) keepLease(ctx context.Context) error {
 	leases := a.limited.CoordinationV1().Leases(metav1.NamespaceSystem)
 	renewed := ptr.To(metav1.NewMicroTime(a.Clock.Now()))
-	patch := fmt.Appendf(nil, `{"spec":{"renewTime":%q,"holderIdentity":%q}}`, renewed.UTC().Format(metav1.RFC3339Micro), a.Holder)
+	patch := fmt.Appendf(nil, `{"spec":{"renewTime":%q,"holderIdentity":%q}}`, renewed.UTC().Format(metav1.RFC3339Micro), leaseHolder)
 	_, err := leases.Patch(ctx, capi.ProbeLease, types.MergePatchType, patch, metav1.PatchOptions{})
 	if !apierrors.IsNotFound(err) {
 		return err
 	}
 	lease := &coordinationv1.Lease{
 		ObjectMeta: metav1.ObjectMeta{Name: capi.ProbeLease, Labels: map[string]string{capi.LabelAccess: "true"}},
-		Spec:       coordinationv1.LeaseSpec{RenewTime: renewed, HolderIdentity: ptr.To(a.Holder)},
+		Spec:       coordinationv1.LeaseSpec{RenewTime: renewed, HolderIdentity: ptr.To(leaseHolder)},
 	}
 	_, err = leases.Create(ctx, lease, metav1.CreateOptions{})
 	if apierrors.IsAlreadyExists(err) {
