@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"slices"
-	"strings"
 
 	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -14,35 +12,6 @@ import (
 
 // Namespace is the default namespace of the controller and the service accounts.
 const Namespace = "refloat-system"
-
-// Move changes objects for an installation in another namespace. It leaves out the Namespace itself,
-// which belongs to the user and may have other pods.
-func Move(objects []*unstructured.Unstructured, namespace string) []*unstructured.Unstructured {
-	if namespace == "" || namespace == Namespace {
-		return objects
-	}
-	for _, u := range objects {
-		rename(u.Object, namespace)
-	}
-	return slices.DeleteFunc(objects, func(u *unstructured.Unstructured) bool { return u.GetKind() == "Namespace" })
-}
-
-// rename also replaces the namespace inside of texts, because flags and user names contain it.
-func rename(value any, namespace string) any {
-	switch v := value.(type) {
-	case string:
-		return strings.ReplaceAll(v, Namespace, namespace)
-	case []any:
-		for i := range v {
-			v[i] = rename(v[i], namespace)
-		}
-	case map[string]any:
-		for key := range v {
-			v[key] = rename(v[key], namespace)
-		}
-	}
-	return value
-}
 
 // InstalledIn returns the namespace of the controller, which the ClusterRoleBinding of its account names.
 // It returns the default one if there is no such binding, and also with an error.

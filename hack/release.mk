@@ -5,7 +5,7 @@ IMAGE      ?= ghcr.io/refloat-dev/refloat
 BASE_IMAGE ?= gcr.io/distroless/static-debian13:nonroot
 PLATFORMS  ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64
 CHART_DIR  ?= out
-# The version before: the last tag, or the last commit without refloat install.
+# The version before: the last tag, or an early commit.
 FROM       ?= $(shell git describe --tags --abbrev=0 HEAD^ 2>/dev/null || echo 13a308cc)
 
 # A tool that is not in PATH is compiled into bin/, which takes some minutes.
@@ -20,8 +20,7 @@ $(BIN)/goreleaser $(BIN)/ko $(BIN)/syft:
 # What .goreleaser.yaml and .ko.yaml read.
 RELEASE_ENV = PATH="$$PATH:$(abspath $(BIN))" VERSION="$(VERSION)" \
 	COMMIT_DATE=$$(git log -1 --format=%cI) SOURCE_DATE_EPOCH=$$(git log -1 --format=%ct) RELEASE_LDFLAGS="-s -w \
-	-X github.com/refloat-dev/refloat/internal/release.version=$(VERSION) \
-	-X github.com/refloat-dev/refloat/deploy/install.repository=$(IMAGE)"
+	-X github.com/refloat-dev/refloat/internal/release.version=$(VERSION)"
 
 KO_BUILD = $(RELEASE_ENV) KO_DOCKER_REPO="$(IMAGE)" \
 	ko build --bare --image-user 65532:65532 $(addprefix --platform=,$(filter linux/%,$(PLATFORMS)))
@@ -46,13 +45,13 @@ release: $(call missing,goreleaser syft) ## Build the archives, SBOMs, checksums
 	@rm -rf out/generated && mkdir -p out/generated/completions
 	@$(GO) run ./hack/chart "$(VERSION)" "$(IMAGE)" out/generated
 	@$(GO) build -ldflags "-s -w" -o out/generated/refloat ./cmd/refloat
-	@out/generated/refloat management install --export --image "$(IMAGE):$(VERSION)" >out/generated/install.yaml
+	@out/generated/refloat management manifests --image "$(IMAGE):$(VERSION)" >out/generated/install.yaml
 	@for shell in bash fish zsh; do out/generated/refloat completion $$shell >out/generated/completions/refloat.$$shell || exit; done
 	@sed "s/targets: .*/targets: [$$(echo $(PLATFORMS) | tr '/ ' '_,')]/" .goreleaser.yaml >out/generated/goreleaser.yaml
 	@$(RELEASE_ENV) goreleaser release --config out/generated/goreleaser.yaml --snapshot --clean --timeout 2h
 	@cp out/generated/*.tgz out/generated/install.yaml out/release
 
-test-upgrade: ## Upgrade from the commit FROM while a run is under way, then uninstall
+test-upgrade: ## Upgrade from the commit FROM while a run is under way
 	@before=$$(mktemp -d) && trap 'rm -rf "$$before"' EXIT && git archive $(FROM) | tar -x -C "$$before" && \
 		$(TEST) -timeout 45m -count=1 -v -run '^TestExtendedUpgrade$$' ./e2e -upgrade-from "$$before"
 

@@ -26,7 +26,7 @@ import (
 
 func newManagementCommand(t terminal, a *access) *cobra.Command {
 	cmd := noun("management", "Install, back up and restore the management cluster",
-		newInstallCommand(t, a), newUninstallCommand(t, a), newStoreKeyCommand(t), newControllerCommand(a),
+		newManifestsCommand(t), newStoreKeyCommand(t), newControllerCommand(a),
 		newBackupCommand(t, a), newListBackupsCommand(t), newRestoreCommand(t, a), newManagementDrillCommand(t, a))
 	cmd.Long = `The management cluster runs Cluster API and the controller of Refloat. Workload clusters keep
 running when it is lost. With a backup, a new management cluster takes them over without

@@ -171,20 +171,20 @@ func writeOnce(file string, content []byte) error {
 }
 
 // storeKeyCommand copies the key out of the pod. Its image has neither cat nor the tar that kubectl cp needs.
-func storeKeyCommand(namespace string) string {
-	return "kubectl exec -n " + namespace + " deployment/" + deploy.Controller + " -- refloat management store-key >store.key"
-}
+const storeKeyCommand = "kubectl exec -n " + deploy.Namespace + " deployment/" + deploy.Controller +
+	" -- refloat management store-key >store.key"
 
 func newStoreKeyCommand(t terminal) *cobra.Command {
 	return &cobra.Command{
 		Use: "store-key", Short: "Print the key of the store, in the pod of the controller",
 		Long:    "Print the private key in the file $REFLOAT_STORE_KEY. Recovery points cannot be read without it,\nso keep a copy outside of the management cluster.",
-		Example: "  " + storeKeyCommand(deploy.Namespace),
+		Example: "  " + storeKeyCommand,
 		Args:    noArgsOr("argument"),
 		RunE: func(*cobra.Command, []string) error {
 			content, err := os.ReadFile(os.Getenv("REFLOAT_STORE_KEY"))
 			if err != nil {
-				return usageError("$REFLOAT_STORE_KEY does not name a file that can be read. Run this in the pod of the controller: %s", storeKeyCommand(deploy.Namespace))
+				return usageError("$REFLOAT_STORE_KEY does not name a file that can be read. Run this in the pod of the controller: %s",
+					storeKeyCommand)
 			}
 			_, err = t.Out.Write(content)
 			return err

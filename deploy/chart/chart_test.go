@@ -3,6 +3,9 @@ package chart_test
 import (
 	"encoding/json"
 	"fmt"
+	"os"
+	"path"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -10,6 +13,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	networkingv1 "k8s.io/api/networking/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
 
@@ -61,53 +66,111 @@ func text(t *testing.T, all objects) string {
 	return string(data)
 }
 
-// TestAllWaysGiveTheSameObjects compares the objects of refloat management install, which are also the plain
-// manifests, with those of kustomize and Helm.
+// TestAllWaysGiveTheSameObjects compares the objects of Helm and of refloat management manifests with those of kustomize.
 func TestAllWaysGiveTheSameObjects(t *testing.T) {
+	printed, err := deploy.Objects(image)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if diff := cmp.Diff(text(t, kustomize(t, []string{"."})), text(t, printed)); diff != "" {
+		t.Errorf("refloat management manifests (+) differs from kustomize (-):\n%s", diff)
+	}
 	for values, c := range map[string]struct {
-		options deploy.Options
-		dirs    []string
+		dirs []string
+		// The chart leaves out the objects whose KIND/NAME matches this.
+		without string
 	}{
-		"{}":                                             {deploy.Options{AnyProvider: true}, []string{"."}},
-		"{watchNamespace: fleet}":                        {deploy.Options{AnyProvider: true, WatchNamespace: "fleet"}, []string{"one-namespace"}},
-		"{gitops: true}":                                 {deploy.Options{AnyProvider: true, GitOps: true}, []string{".", "gitops"}},
-		"{changedBy: true}":                              {deploy.Options{AnyProvider: true, ChangedBy: true}, []string{".", "changed-by"}},
-		"{anyProvider: false}":                           {options: deploy.Options{}},
-		"{args: ['--ui-addr=:8444']}":                    {options: deploy.Options{AnyProvider: true, Args: []string{"--ui-addr=:8444"}}},
-		"{watchNamespace: '1', args: [--x]}":             {options: deploy.Options{AnyProvider: true, WatchNamespace: "1", Args: []string{"--x"}}},
-		"{networkPolicy: {enabled: false}}":              {options: deploy.Options{AnyProvider: true}},
-		"{openshift: true}":                              {options: deploy.Options{AnyProvider: true, OpenShift: true}},
-		"{gitops: true, watchNamespace: refloat-system}": {options: deploy.Options{AnyProvider: true, GitOps: true, WatchNamespace: "refloat-system", Namespace: "123"}},
-		"{gitops: false}":                                {options: deploy.Options{AnyProvider: true, Namespace: "refloat-system-2"}},
+		"{}":                                {dirs: []string{"."}},
+		"{watchNamespace: fleet}":           {dirs: []string{"one-namespace"}},
+		"{gitops: true}":                    {dirs: []string{".", "gitops"}},
+		"{changedBy: true}":                 {dirs: []string{".", "changed-by"}},
+		"{anyProvider: false}":              {dirs: []string{"."}, without: "*/*-any-provider"},
+		"{networkPolicy: {enabled: false}}": {dirs: []string{"."}, without: "NetworkPolicy/*"},
 	} {
 		t.Run(values, func(t *testing.T) {
-			c.options.Image, c.options.NetworkPolicy = image, !strings.Contains(values, "networkPolicy")
-			if c.options.Namespace == "" {
-				c.options.Namespace = deploy.Namespace
-			}
-			want, err := deploy.Objects(c.options)
-			if err != nil {
-				t.Fatal(err)
-			}
-			if c.dirs != nil {
-				if diff := cmp.Diff(text(t, want), text(t, kustomize(t, c.dirs))); diff != "" {
-					t.Errorf("kustomize (+) differs from refloat management install (-):\n%s", diff)
-				}
-			}
-			got, err := render(t, c.options.Namespace, values)
+			want := slices.DeleteFunc(kustomize(t, c.dirs), func(u *unstructured.Unstructured) bool {
+				leftOut, _ := path.Match(c.without, u.GetKind()+"/"+u.GetName())
+				return leftOut || u.GetKind() == "Namespace" // helm uninstall would delete it, with the Clusters in it
+			})
+			got, err := render(t, deploy.Namespace, values)
 			if err != nil {
 				t.Fatal(err)
 			}
 			for _, u := range got {
 				removeKeep(t, u)
 			}
-			want = slices.DeleteFunc(want, func(u *unstructured.Unstructured) bool {
-				return u.GetKind() == "Namespace" && u.GetName() == deploy.Namespace
-			})
 			if diff := cmp.Diff(text(t, want), text(t, got)); diff != "" {
-				t.Errorf("Helm (+) differs from refloat management install (-):\n%s", diff)
+				t.Errorf("Helm (+) differs from kustomize (-):\n%s", diff)
 			}
 		})
+	}
+}
+
+func TestOtherNamespaces(t *testing.T) {
+	renderText := func(namespace, watched string) string {
+		rendered, err := render(t, namespace, fmt.Sprintf("{gitops: true, watchNamespace: %q}", watched))
+		if err != nil {
+			t.Fatal(err)
+		}
+		return strings.ReplaceAll(text(t, rendered), `"`, "")
+	}
+	// The names of each pair sort in the same order as the usual ones.
+	usual := renderText(deploy.Namespace, "fleet")
+	for namespace, watched := range map[string]string{"refloat-system-2": "refloat-system", "yes": "no"} {
+		renamed := strings.NewReplacer(deploy.Namespace, namespace, "namespace: fleet", "namespace: "+watched, "=fleet", "="+watched)
+		if diff := cmp.Diff(renamed.Replace(usual), renderText(namespace, watched)); diff != "" {
+			t.Errorf("in namespace %s, for namespace %s:\n%s", namespace, watched, diff)
+		}
+	}
+	// Without quotes, YAML would take these names for numbers.
+	rendered, err := render(t, "123", "{watchNamespace: '1'}")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, u := range rendered {
+		if _, _, err := unstructured.NestedString(u.Object, "metadata", "namespace"); err != nil {
+			t.Errorf("%s %s: %v", u.GetKind(), u.GetName(), err)
+		}
+	}
+}
+
+// TestGuideOfThePage checks that the objects in the guide fit the pods of the chart.
+func TestGuideOfThePage(t *testing.T) {
+	guide, err := os.ReadFile("../../docs/guides/status-and-ui.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	steps := regexp.MustCompile("(?s)`(args: \\[--ui-addr=:(\\d+)])`.*deployment/refloat-controller (\\d+).*```yaml\n(.*?)---\n(.*?)```")
+	found := steps.FindStringSubmatch(string(guide))
+	if found == nil {
+		t.Fatal("the guide does not turn the page on and forward its port")
+	}
+	values, port, forwarded := found[1], found[2], found[3]
+	rendered, err := render(t, deploy.Namespace, values)
+	if err != nil {
+		t.Fatal(err)
+	}
+	deploy.Sort(rendered)
+	var deployment appsv1.Deployment
+	var service corev1.Service
+	var policy networkingv1.NetworkPolicy
+	for document, into := range map[string]any{text(t, rendered[len(rendered)-1:]): &deployment, found[4]: &service, found[5]: &policy} {
+		if err := yaml.UnmarshalStrict([]byte(document), into); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if args := deployment.Spec.Template.Spec.Containers[0].Args; !slices.Contains(args, "--ui-addr=:"+port) {
+		t.Errorf("the controller has the arguments %q", args)
+	}
+	for _, got := range []string{forwarded, service.Spec.Ports[0].TargetPort.String(), policy.Spec.Ingress[0].Ports[0].Port.String()} {
+		if got != port {
+			t.Errorf("the guide uses port %s, want %s", got, port)
+		}
+	}
+	for _, selector := range []map[string]string{service.Spec.Selector, policy.Spec.PodSelector.MatchLabels} {
+		if diff := cmp.Diff(deployment.Spec.Selector.MatchLabels, selector); diff != "" {
+			t.Errorf("the guide (+) does not select the pods (-):\n%s", diff)
+		}
 	}
 }
 
@@ -226,7 +289,9 @@ func TestValuesOfOtherObjects(t *testing.T) {
 		{values: "{serviceAccount: {annotations: {role: mine}}}", text: "annotations:\n    role: mine\n  name: refloat-controller\n", count: 1},
 		{values: "{serviceAccount: {annotations: {role: mine}}}", text: "role: mine", count: 1},
 		{values: "{serviceMonitor: {enabled: true, labels: {release: p}}}", text: "kind: ServiceMonitor\nmetadata:\n  labels:\n    release: p\n", count: 1},
+		{values: "{args: [--x], watchNamespace: a}", text: "- --namespace=a\n        - --x\n", count: 1},
 		{values: "{}", text: "65532", count: 1},
+		{values: "{openshift: true}", text: "65532"},
 		{values: "{}", text: "65532", apis: []string{"security.openshift.io/v1"}},
 	} {
 		rendered, err := render(t, deploy.Namespace, c.values, c.apis...)

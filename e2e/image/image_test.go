@@ -104,7 +104,6 @@ func TestImage(t *testing.T) {
 		const assigned = `podSecurityContext={"runAsUser":1000680000,"fsGroup":1000680000}`
 		s.install(t, "recovery", "--take-ownership", "--set", "openshift=true", "--set-json", assigned)
 		s.rebuild(t, "shop", "--again")
-		s.Says(1, "Helm manages this installation", "management", "install", "--image", "r:1", "--kubeconfig", os.Getenv("KUBECONFIG"))
 		s.Says(0, "if the controller serves all namespaces", "cluster", "hold", "--all", "--reason", "moving", "-n", "recovery", "--kubeconfig", os.Getenv("KUBECONFIG"))
 		expect(t, s.Must(inHome("status", "-o", "json")...).Stdout, "moving")
 	})
@@ -120,7 +119,7 @@ func (s *site) prepare(t *testing.T) {
 		"containers/cluster.yaml": strings.Replace(cluster, "{count: 3}", "{runtime: Containers, count: 1}", 1),
 		"home/monitors.yaml":      read(t, "testdata/monitors.yaml"),
 		// The cluster shop could replace the management cluster.
-		"management/refloat.yaml": s.Must("management", "install", "--export", "--image", "example.com/refloat:"+version).Stdout,
+		"management/refloat.yaml": s.Must("management", "manifests", "--image", "example.com/refloat:"+version).Stdout,
 	})
 	server := gittest.NewServer(t, map[string]*gittest.Repo{"fleet.git": repo})
 	s.repository = server.URL("fleet.git")
