@@ -119,7 +119,7 @@ func TestExtendedPolicyProposes(t *testing.T) {
 	awaitPolicy(t, primary, "the reason AwaitingApproval", func(p *v1alpha1.FailoverPolicy) bool {
 		return meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionArmed).Reason == "AwaitingApproval"
 	})
-	box.run(t, "get", "policies", primary, "-n", "default").says(t, 0, "Dead", "run is waiting for approval", second)
+	box.run(t, "get", "policies", primary, "-n", "default").says(t, 0, "False", "AwaitingApproval", second)
 	gets("Outage open", "ApprovalWaiting open")
 	box.must(t, "run", "approve", primary, "-n", "default", "--reason", "it is dead")
 	r := await(t, second, "the end", finished)

@@ -109,7 +109,7 @@ func followGuide(t *testing.T, file, heading string) *sandbox {
 	err = cmd.Run()
 	t.Log(out.String())
 	if err != nil {
-		t.Fatalf("%s, %q: %v\n%s", file, heading, err, s.run(t, "get", "runs", "-o", "wide").stdout)
+		t.Fatalf("%s, %q: %v\n%s", file, heading, err, s.run(t, "get", "runs").stdout)
 	}
 	return s
 }
@@ -141,6 +141,7 @@ func (s *sandbox) hasRuns(t *testing.T, want ...string) {
 	if err := json.Unmarshal([]byte(s.must(t, "get", "runs", "-o", "json").stdout), &runs); err != nil {
 		t.Fatal(err)
 	}
+	slices.SortStableFunc(runs.Items, func(a, b v1alpha1.RecoveryRun) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
 	var got []string
 	for _, run := range runs.Items {
 		by := "a user"

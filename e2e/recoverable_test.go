@@ -47,8 +47,8 @@ func TestExtendedRecoverable(t *testing.T) {
 	if r := bad.Status.Recoverability; r.Blockers[0].Check != "Rendering" || !strings.Contains(r.Blockers[0].Message, "state/a.yaml") {
 		t.Errorf("it found %+v", r)
 	}
-	if out := box.must(t, "get", "plans", name, "-n", "default").stdout; !strings.Contains(out, " Down ") || !strings.Contains(out, "no (1 blocker)") {
-		t.Errorf("get plans:\n%s", out)
+	if out := box.must(t, "status", name, "-n", "default").stdout; !strings.Contains(out, " Down ") || !strings.Contains(out, " no ") {
+		t.Errorf("status:\n%s", out)
 	}
 	if r := box.run(t, "check", name, "-n", "default"); r.code != 1 || !strings.Contains(r.stdout, "Blocker  Rendering") {
 		t.Errorf("check: exit code %d\n%s%s", r.code, r.stdout, r.stderr)

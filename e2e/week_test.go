@@ -84,7 +84,7 @@ func (w *week) outage() {
 	}}
 	noError(t, managementClient(t).Create(t.Context(), policy))
 	awaitPolicy(t, w.plan, "a healthy cluster", reason(v1alpha1.ConditionClusterHealthy, v1alpha1.ReasonAlive))
-	box.run(t, "get", "policies", w.plan).says(t, 0, "yes, but its runs wait for approval", "spec.teardown.loss.unreachable")
+	box.run(t, "get", "policies", w.plan).says(t, 0, "Watching", "its runs wait for approval", "spec.teardown.loss.unreachable")
 	box.run(t, "status", w.plan).says(t, 0, "failover policy week: its runs wait for approval")
 
 	box.must(t, "sandbox", "break", w.plan)

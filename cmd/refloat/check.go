@@ -261,21 +261,3 @@ func (a checkAnswer) history() string {
 	}
 	return out
 }
-
-// recoverable returns the column RECOVERABLE of refloat get plans.
-func recoverable(plan *v1alpha1.RecoveryPlan, now time.Time) string {
-	h := recoverability.HealthOf(plan, now)
-	switch h.Recoverable {
-	case metav1.ConditionTrue:
-		if h.Until != nil {
-			return yesUntil(h.Until)
-		}
-		return "yes"
-	case metav1.ConditionFalse:
-		n := recoverability.Count(h.Blockers, v1alpha1.SeverityBlocker)
-		return "no (" + text.Count(n, "blocker") + ")"
-	}
-	return "not known"
-}
-
-func yesUntil(e *v1alpha1.Expiry) string { return "yes (until " + recoverability.Day(e.At.Time) + ")" }

@@ -21,34 +21,6 @@ func evaluatedPlan(change func(*recoverability.Facts)) *v1alpha1.RecoveryPlan {
 	return plan
 }
 
-// TestRecoverableColumn checks the column with the number of problems.
-func TestRecoverableColumn(t *testing.T) {
-	well := func(*recoverability.Facts) {}
-	two := func(f *recoverability.Facts) {
-		f.Faults = []recoverability.Fault{{Check: recoverability.CheckBootstrapSecrets, Message: "a"}, {Check: recoverability.CheckBootstrapSecrets, Message: "b"}}
-		f.MaxDrillAge = time.Hour // a warning does not block
-	}
-	unsure := func(f *recoverability.Facts) {
-		f.Faults = []recoverability.Fault{{Check: recoverability.CheckBootstrapSecrets, Message: "a", Unsure: true}}
-	}
-	for want, plan := range map[string]*v1alpha1.RecoveryPlan{
-		"yes": evaluatedPlan(well), "no (2 blockers)": evaluatedPlan(two), "not known": evaluatedPlan(unsure),
-		"yes (until 2027-03-03)": evaluatedPlan(expiringCA),
-	} {
-		if got := recoverable(plan, noon.Add(time.Minute)); got != want {
-			t.Errorf("%q, want %q", got, want)
-		}
-	}
-	if got := recoverable(&v1alpha1.RecoveryPlan{}, noon); got != "not known" {
-		t.Errorf("a new plan: %q", got)
-	}
-	changed := evaluatedPlan(well)
-	changed.Generation++
-	if got := recoverable(changed, noon); got != "not known" {
-		t.Errorf("a changed plan: %q", got)
-	}
-}
-
 func TestCheckPrintsProblems(t *testing.T) {
 	plan := evaluatedPlan(func(f *recoverability.Facts) {
 		f.Faults = []recoverability.Fault{{Check: recoverability.CheckBootstrapSecrets, Message: "Secret fleet/age is gone"}}

@@ -2,35 +2,50 @@ package main
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"io"
-	"slices"
 	"strings"
+	"text/tabwriter"
+	"time"
 
 	"github.com/spf13/cobra"
-	"k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/apimachinery/pkg/runtime"
-	"sigs.k8s.io/controller-runtime/pkg/client"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/duration"
+	"k8s.io/client-go/dynamic"
+	"k8s.io/client-go/rest"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
+// resources maps the nouns of get to the resources of the API.
+var resources = map[string]string{
+	"plans": "recoveryplans", "runs": "recoveryruns", "schedules": "recoveryschedules", "holds": "holds",
+	"budgets": "teardownbudgets", "policies": "failoverpolicies", "notifiers": "notifiers",
+}
+
+const none = "<none>"
+
 type getOptions struct {
-	namespace, name string
-	all             bool
-	output          getFormat
-	watch           bool
+	name   string
+	all    bool
+	output outputFormat
 }
 
 func newGetCommand(t terminal, a *access) *cobra.Command {
 	var o getOptions
+	nouns := []string{"plans", "runs", "points", "schedules", "holds", "budgets", "policies", "notifiers"}
 	cmd := &cobra.Command{
-		Use:       "get plans|runs|points|schedules|holds|budgets|policies|notifiers [NAME]",
-		Short:     "List plans, runs, schedules and other resources",
-		ValidArgs: []string{"plans", "runs", "points", "schedules", "holds", "budgets", "policies", "notifiers"},
+		Use:   "get " + strings.Join(nouns, "|") + " [NAME]",
+		Short: "List plans, runs, schedules and other resources",
+		Long: `Print the table of the API server, or the recovery points of the plan NAME. To watch, sort or select,
+use kubectl get. 'refloat status' shows the state of the clusters.`,
+		ValidArgs: nouns,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) == 0 || len(args) > 2 {
-				return usageError("give a resource: plans, runs, points, schedules, holds, budgets, policies or notifiers, and optionally a name")
+				return usageError("give a resource, and optionally a name. The resources are: %s", strings.Join(nouns, ", "))
 			}
 			return nil
 		},
@@ -38,183 +53,113 @@ func newGetCommand(t terminal, a *access) *cobra.Command {
 			if len(args) == 2 {
 				o.name = args[1]
 			}
-			if args[0] == "points" || args[0] == "point" {
+			switch noun := args[0]; {
+			case noun == "points":
 				return getPoints(cmd.Context(), t, a, o)
+			case resources[noun] == "":
+				return usageError("unknown resource %q. Use: %s", noun, strings.Join(nouns, ", "))
+			case o.all && o.name != "":
+				return usageError("a name needs its namespace. Use --namespace instead of --all-namespaces")
+			default:
+				return getObjects(cmd.Context(), t, a, noun, o)
 			}
-			kind, err := listedKindOf(args[0])
-			if err != nil {
-				return err
-			}
-			c, namespace, err := a.connect()
-			if err != nil {
-				return err
-			}
-			if !o.all {
-				o.namespace = namespace
-			}
-			if o.watch {
-				return watchObjects(cmd.Context(), t, c, kind, o)
-			}
-			return getObjects(cmd.Context(), t, c, kind, o)
 		},
 	}
-	flags := cmd.Flags()
-	flags.BoolVarP(&o.all, "all-namespaces", "A", false, "list in all namespaces")
-	flags.BoolVarP(&o.watch, "watch", "w", false, "print changes until interrupted")
-	flags.VarP(&o.output, "output", "o", "output format: text, wide, name, json or yaml")
+	cmd.Flags().BoolVarP(&o.all, "all-namespaces", "A", false, "list in all namespaces")
+	o.output.addFlag(cmd.Flags())
 	return cmd
 }
 
-// getFormat is the output format of get.
-type getFormat struct {
-	outputFormat
-	wide, name bool
-}
-
-// Set implements pflag.Value.
-func (f *getFormat) Set(s string) error {
-	*f = getFormat{wide: s == "wide", name: s == "name"}
-	if f.wide || f.name {
-		return nil
-	}
-	if err := f.outputFormat.Set(s); err != nil {
-		return usageError("unknown output format %q; use text, wide, name, json or yaml", s)
-	}
-	return nil
-}
-
-// getObjects prints the objects of a kind, or the named one.
-func getObjects(ctx context.Context, t terminal, c client.Reader, kind *listedKind, o getOptions) error {
-	items, _, err := kind.objects(ctx, c, o)
+// getObjects prints the objects of a resource, or the named one, as the API server presents them.
+func getObjects(ctx context.Context, t terminal, a *access, noun string, o getOptions) error {
+	config, err := a.config()
 	if err != nil {
 		return err
 	}
-	if len(items) == 0 && !o.output.structured() {
-		say(t.Err, "no %s found in %s", kind.plural, o.where())
+	namespace, _, err := a.loader().Namespace()
+	if err != nil {
+		return a.unusable(err)
+	}
+	if o.all {
+		namespace = metav1.NamespaceAll
+	}
+	api, err := rest.UnversionedRESTClientFor(dynamic.ConfigFor(config))
+	if err != nil {
+		return fmt.Errorf("reach the management cluster at %s: %w", config.Host, err)
+	}
+	request := api.Get().AbsPath("apis", v1alpha1.GroupVersion.String()).NamespaceIfScoped(namespace, !o.all).Resource(resources[noun])
+	if o.name != "" {
+		request.Name(o.name)
+	}
+	if !o.output.structured() {
+		request.SetHeader("Accept", "application/json;as=Table;v=v1;g=meta.k8s.io")
+	}
+	result := request.Do(ctx)
+	err = result.Error()
+	// Without the CRD, the answer is 404 too, but it is not a Status.
+	if apierrors.IsNotFound(err) && !apierrors.IsUnexpectedServerError(err) {
+		return usageError("%q not found in namespace %q", o.name, namespace)
+	}
+	if err != nil {
+		return explain(err, "list "+noun)
+	}
+	body, _ := result.Raw() // its error was handled above
+	if o.output.structured() {
+		return o.output.write(t.Out, json.RawMessage(body))
+	}
+	var table metav1.Table
+	if err := json.Unmarshal(body, &table); err != nil {
+		return fmt.Errorf("read the table of %s: %w", noun, err)
+	}
+	if len(table.Rows) == 0 {
+		say(t.Err, "no %s found in %s", noun, describeNamespace(namespace))
 		return nil
 	}
-	if o.output.structured() {
-		return writeObjects(t, o, items)
-	}
-	if o.name != "" && kind.problems != nil && !o.output.name {
-		if err := kind.problems(ctx, t, c, items[0]); err != nil {
-			return err
-		}
-	}
-	table := newTable(t.Out, kind, o)
-	return table.print(ctx, c, items...)
+	return writeTable(t.Out, rowsOf(table, o.all))
 }
 
-func (o getOptions) where() string {
-	if o.all {
+func describeNamespace(namespace string) string {
+	if namespace == metav1.NamespaceAll {
 		return "any namespace"
 	}
-	return fmt.Sprintf("namespace %q", o.namespace)
+	return fmt.Sprintf("namespace %q", namespace)
 }
 
-// objects lists the objects of the kind, the oldest first, and returns the resource version of the
-// list.
-func (k *listedKind) objects(ctx context.Context, c client.Reader, o getOptions) ([]client.Object, string, error) {
-	list := k.list()
-	if err := c.List(ctx, list, client.InNamespace(o.namespace)); err != nil {
-		return nil, "", explain(err, "list "+k.plural)
-	}
-	items := []client.Object{}
-	err := meta.EachListItem(list, func(item runtime.Object) error {
-		if object, ok := item.(client.Object); ok && (o.name == "" || object.GetName() == o.name) {
-			object.GetObjectKind().SetGroupVersionKind(v1alpha1.GroupVersion.WithKind(k.kind))
-			items = append(items, object)
-		}
-		return nil
-	})
-	if err == nil && o.name != "" && len(items) == 0 {
-		err = usageError("%q not found in %s", o.name, o.where()) // a usage error, as in every other command with a name
-	}
-	if k.byAge {
-		slices.SortStableFunc(items, func(a, b client.Object) int {
-			return a.GetCreationTimestamp().Compare(b.GetCreationTimestamp().Time)
-		})
-	}
-	return items, list.GetResourceVersion(), err
-}
-
-// writeObjects prints the named object, or a List like kubectl.
-func writeObjects(t terminal, o getOptions, items []client.Object) error {
-	if o.name != "" {
-		return o.output.write(t.Out, items[0])
-	}
-	return o.output.write(t.Out, struct {
-		APIVersion string          `json:"apiVersion"`
-		Kind       string          `json:"kind"`
-		Items      []client.Object `json:"items"`
-	}{"v1", "List", items})
-}
-
-// table prints rows in aligned columns. Later rows keep the widths of earlier ones.
-type table struct {
-	out    io.Writer
-	kind   *listedKind
-	o      getOptions
-	widths []int
-}
-
-func newTable(out io.Writer, kind *listedKind, o getOptions) *table {
-	return &table{out: out, kind: kind, o: o}
-}
-
-// print prints the objects, after the header the first time.
-func (t *table) print(ctx context.Context, c client.Reader, items ...client.Object) (err error) {
-	row := t.kind.row
-	if t.kind.rows != nil && !t.o.output.name {
-		if row, err = t.kind.rows(ctx, c, t.o.namespace); err != nil {
-			return err
+// rowsOf returns the header and the rows of a table, with the columns that kubectl shows by default.
+func rowsOf(table metav1.Table, namespaces bool) [][]string {
+	const maxCell = 300
+	rows := make([][]string, 1+len(table.Rows))
+	if namespaces {
+		rows[0] = []string{"NAMESPACE"}
+		for i, row := range table.Rows {
+			var object metav1.PartialObjectMetadata
+			_ = json.Unmarshal(row.Object.Raw, &object) // without the metadata, the cell is empty
+			rows[i+1] = []string{object.Namespace}
 		}
 	}
-	var rows [][]string
-	if t.widths == nil && !t.o.output.name {
-		rows = append(rows, t.row("NAMESPACE", t.kind.header, t.kind.wide))
-	}
-	for _, item := range items {
-		if t.o.output.name {
-			rows = append(rows, []string{strings.ToLower(t.kind.kind) + "/" + item.GetName()})
+	for n, column := range table.ColumnDefinitions {
+		if column.Priority > 0 {
 			continue
 		}
-		columns, wide := row(item)
-		rows = append(rows, t.row(item.GetNamespace(), columns, wide))
-	}
-	return t.write(rows)
-}
-
-func (t *table) write(rows [][]string) error {
-	for _, row := range rows {
-		for i, cell := range row {
-			if i == len(t.widths) {
-				t.widths = append(t.widths, 0)
+		rows[0] = append(rows[0], strings.ToUpper(column.Name))
+		for i, row := range table.Rows {
+			cell := none
+			if n < len(row.Cells) && row.Cells[n] != nil {
+				cell = text.Printable(fmt.Sprint(row.Cells[n]), maxCell)
 			}
-			t.widths[i] = max(t.widths[i], len([]rune(cell)))
+			rows[i+1] = append(rows[i+1], cell)
 		}
 	}
-	var b strings.Builder
-	for _, row := range rows {
-		for i, cell := range row {
-			if i == len(row)-1 {
-				b.WriteString(cell + "\n")
-				break
-			}
-			fmt.Fprintf(&b, "%-*s   ", t.widths[i], cell)
-		}
-	}
-	_, err := io.WriteString(t.out, b.String())
-	return err
+	return rows
 }
 
-func (t *table) row(namespace string, columns, wide []string) []string {
-	row := slices.Clone(columns)
-	if t.o.output.wide {
-		row = append(row, wide...)
+// writeTable prints rows in aligned columns.
+func writeTable(w io.Writer, rows [][]string) error {
+	table := tabwriter.NewWriter(w, 0, 0, 3, ' ', 0)
+	for _, row := range rows {
+		fmt.Fprintln(table, strings.Join(row, "\t"))
 	}
-	if t.o.all {
-		row = slices.Insert(row, 0, namespace)
-	}
-	return row
+	return table.Flush()
 }
+
+func age(t time.Time) string { return duration.HumanDuration(time.Since(t)) }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
@@ -18,14 +19,15 @@ func TestHold(t *testing.T) {
 	plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
 	plan.Spec.Cluster.Name = "dev-eu"
 	for name, test := range map[string]struct {
-		options   holdOptions
-		namespace string
-		says, row string
+		options    holdOptions
+		namespace  string
+		says, plan string
 	}{
 		"a plan":         {holdOptions{length: time.Hour}, "fleet", "cluster dev-eu is protected until " + time.Now().Add(time.Hour).Format("Jan"), "dev"},
-		"without an end": {holdOptions{}, "fleet", "cluster dev-eu is protected until the hold is deleted", "dev  <none>"},
-		"a namespace":    {holdOptions{all: true}, "fleet", "every cluster in namespace fleet is protected", "<all>  <none>"},
-		"everywhere":     {holdOptions{all: true, automatic: true}, deploy.Namespace, "schedules and failover policies start no runs for every cluster (if the controller serves all namespaces) until", "<all> Automatic <none>"},
+		"without an end": {holdOptions{}, "fleet", "cluster dev-eu is protected until the hold is deleted", "dev"},
+		"a namespace":    {holdOptions{all: true}, "fleet", "every cluster in namespace fleet is protected", ""},
+		"everywhere": {holdOptions{all: true, automatic: true}, deploy.Namespace,
+			"schedules and failover policies start no runs for every cluster (if the controller serves all namespaces) until", ""},
 	} {
 		var out, errs strings.Builder
 		c := managementOf(t, interceptor.Funcs{}, plan)
@@ -37,9 +39,12 @@ func TestHold(t *testing.T) {
 		if err := c.List(t.Context(), holds, client.InNamespace(test.namespace)); err != nil || len(holds.Items) != 1 {
 			t.Fatalf("%s: %d holds, %v", name, len(holds.Items), err)
 		}
-		hold := &holds.Items[0]
-		if columns, _ := holdRow(hold); !strings.HasPrefix(strings.Join(columns[1:], " "), test.row) || hold.Spec.Reason != "audit" || (hold.Spec.Until != nil) != (test.options.length > 0) {
-			t.Errorf("%s: %q, %+v", name, columns, hold.Spec)
+		spec := holds.Items[0].Spec
+		if held := ptr.Deref(spec.PlanRef, v1alpha1.PlanReference{}).Name; held != test.plan || spec.Reason != "audit" {
+			t.Errorf("%s: plan %q, %+v", name, held, spec)
+		}
+		if (spec.Runs == "Automatic") != test.options.automatic || (spec.Until != nil) != (test.options.length > 0) {
+			t.Errorf("%s: %+v", name, spec)
 		}
 	}
 }

@@ -11,7 +11,6 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/util/duration"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/text"
@@ -63,8 +62,8 @@ func (p *pointFlags) selector() (*v1alpha1.PointSelector, error) {
 
 // getPoints prints the recovery points that the status of a plan lists.
 func getPoints(ctx context.Context, t terminal, a *access, o getOptions) error {
-	if o.name == "" || o.all || o.watch {
-		return usageError("give the name of one plan, without --all-namespaces and --watch: refloat get points PLAN")
+	if o.name == "" || o.all {
+		return usageError("give the name of one plan, without --all-namespaces: refloat get points PLAN")
 	}
 	c, namespace, err := a.connect()
 	if err != nil {
@@ -83,22 +82,16 @@ func getPoints(ctx context.Context, t terminal, a *access, o getOptions) error {
 		return nil
 	}
 	rows := [][]string{{"NAME", "COMMIT", "VERIFIED", "DATA", "RUN", "AGE"}}
-	if o.output.name {
-		rows = nil
-	}
 	for _, p := range points {
-		switch {
-		case o.output.name:
-			rows = append(rows, []string{p.Name})
-		case p.Time == nil:
+		if p.Time == nil {
 			say(t.Err, "%s", text.Line(p.Problem, 1024))
-		default:
-			verified := fmt.Sprint(p.Verified)
-			if p.Suspect {
-				verified += " (during an attack)"
-			}
-			rows = append(rows, []string{p.Name, fmt.Sprintf("%.12s", p.Commit), verified, cmp.Or(string(p.Data), none), p.Run, duration.HumanDuration(time.Since(p.Time.Time))})
+			continue
 		}
+		verified := fmt.Sprint(p.Verified)
+		if p.Suspect {
+			verified += " (during an attack)"
+		}
+		rows = append(rows, []string{p.Name, fmt.Sprintf("%.12s", p.Commit), verified, cmp.Or(string(p.Data), none), p.Run, age(p.Time.Time)})
 	}
-	return newTable(t.Out, nil, o).write(rows)
+	return writeTable(t.Out, rows)
 }

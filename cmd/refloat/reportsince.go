@@ -114,5 +114,5 @@ func (s *storedReports) write(t terminal, format reportFormat) error {
 	}
 	slices.SortStableFunc(s.rows, func(a, b []string) int { return cmp.Compare(a[0], b[0]) })
 	header := []string{"FINISHED", "PLAN", "RUN", "OPERATION", "RESULT", "RECOVERY TIME", "COMMIT", "REQUESTED BY"}
-	return newTable(t.Out, nil, getOptions{}).write(append([][]string{header}, s.rows...))
+	return writeTable(t.Out, append([][]string{header}, s.rows...))
 }

@@ -3,13 +3,11 @@ package main
 import (
 	"bytes"
 	"io"
-	"strings"
 	"testing"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery/report/progress"
@@ -109,11 +107,6 @@ func TestARetryIsTimedFromTheFirstRun(t *testing.T) {
 	run.Status.Retried = &v1alpha1.RetriedRun{Name: "first", StartedAt: at(-time.Minute)}
 	if got, want := progress.Outcome(run), "✔ drill succeeded: recovery time 1m9s"; got != want {
 		t.Errorf("%q, want %q", got, want)
-	}
-	var out bytes.Buffer
-	err := getOf(t, "runs", terminal{Out: &out}, managementOf(t, interceptor.Funcs{}, run), getOptions{namespace: "fleet"})
-	if err != nil || !strings.Contains(out.String(), " 1m9s ") {
-		t.Errorf("%v, it shows:\n%s", err, out.String())
 	}
 }
 

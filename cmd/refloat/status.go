@@ -18,6 +18,7 @@ import (
 	"github.com/refloat-dev/refloat/fleet/status"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/recoverability"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
@@ -81,7 +82,7 @@ func showStatus(ctx context.Context, t terminal, c client.Reader, o statusOption
 	if err != nil {
 		return err
 	}
-	where := getOptions{namespace: o.namespace, all: o.namespace == ""}.where()
+	where := describeNamespace(o.namespace)
 	for _, plan := range o.plans {
 		if !slices.ContainsFunc(all.Clusters, func(c status.Cluster) bool { return c.Plan == plan }) {
 			return usageError("plan %q not found in %s. List plans: refloat status", plan, where)
@@ -123,7 +124,7 @@ func writeStatus(w io.Writer, clusters []status.Cluster, namespaces bool, now ti
 		}
 		rebuilt := cmp.Or(recoverable[c.Recoverable], "not known")
 		if e := c.RecoverableUntil; e != nil {
-			rebuilt = yesUntil(e)
+			rebuilt = "yes (until " + recoverability.Day(e.At.Time) + ")"
 		}
 		line(c.Namespace, c.Plan, string(c.State), until, rebuilt, took, cmp.Or(text.Line(c.Note(), maxNote), "-"))
 	}

@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/fleet/status"
 )
 
 func inFleet(name string) metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: "fleet", Name: name} }
@@ -54,10 +55,20 @@ qa     Down    tomorrow 08:00 CET   not known     8m2s (3d ago)   -
 			t.Errorf("%+v: want %q in:\n%s", test.options, test.want, out.String())
 		}
 	}
-	var out strings.Builder
-	err := getOf(t, "plans", terminal{Out: &out, Err: &out}, c, getOptions{namespace: "fleet"})
-	if words := strings.Join(strings.Fields(out.String()), " "); err != nil || !strings.Contains(words, "dev dev Up") || !strings.Contains(words, "qa qa Down") {
-		t.Errorf("get plans: %v\n%s", err, out.String())
+}
+
+func TestRecoverableColumn(t *testing.T) {
+	expiry := &v1alpha1.Expiry{At: metav1.Date(2027, 3, 3, 12, 0, 0, 0, time.UTC)}
+	for want, cluster := range map[string]status.Cluster{
+		"yes":                    {Recoverable: metav1.ConditionTrue},
+		"yes (until 2027-03-03)": {Recoverable: metav1.ConditionTrue, RecoverableUntil: expiry},
+		"no":                     {Recoverable: metav1.ConditionFalse},
+		"not known":              {Recoverable: metav1.ConditionUnknown},
+	} {
+		var out strings.Builder
+		if err := writeStatus(&out, []status.Cluster{cluster}, false, noon); err != nil || !strings.Contains(out.String(), "  "+want+"  ") {
+			t.Errorf("%v, want %q in:\n%s", err, want, out.String())
+		}
 	}
 }
 

@@ -1,5 +1,5 @@
 // Package status tells for each plan whether its cluster is up, until when, and what needs
-// attention. `refloat status`, `refloat get plans` and the web page all show it.
+// attention. `refloat status` and the web page all show it.
 //
 // Read lists the objects. Build is a pure function of them.
 package status

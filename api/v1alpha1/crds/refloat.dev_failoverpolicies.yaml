@@ -31,8 +31,17 @@ spec:
     - jsonPath: .status.conditions[?(@.type=="Armed")].status
       name: Armed
       type: string
+    - jsonPath: .status.conditions[?(@.type=="Armed")].reason
+      name: Reason
+      type: string
     - jsonPath: .status.outage.run
       name: Run
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="ClusterHealthy")].message
+      name: Signals
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Status
       type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
