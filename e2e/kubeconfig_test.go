@@ -226,12 +226,9 @@ func useRoles(t *testing.T, name, password string, viewer, operator, administrat
 	if _, err2 := api.ConfigMaps("a").Create(t.Context(), &corev1.ConfigMap{ObjectMeta: own}, metav1.CreateOptions{}); err != nil || err2 != nil {
 		t.Fatal(err, err2)
 	}
-	dir := t.TempDir()
 	seen := viewer.says(1, `"own"`, "loss", name, "-o", "json") +
 		viewer.says(1, "Secret a/db", "verify", name, "--thorough", "-o", "json") +
-		viewer.says(1, "~ Secret a/db", "verify", name, "--latest") +
-		viewer.says(1, "forbidden", "cluster", "export", name, "--output-dir", dir, "--include-secrets") +
-		viewer.says(0, "1 object written", "cluster", "export", name, "--output-dir", dir)
+		viewer.says(1, "~ Secret a/db", "verify", name, "--latest")
 	for _, secret := range []string{password, changed} {
 		if strings.Contains(seen, secret) || strings.Contains(seen, base64.StdEncoding.EncodeToString([]byte(secret))) {
 			t.Errorf("a viewer sees the content of a Secret:\n%s", seen)

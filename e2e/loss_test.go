@@ -2,7 +2,6 @@ package e2e
 
 import (
 	"encoding/json"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -84,35 +83,27 @@ func TestExtendedLossIsAdoptedBeforeTeardown(t *testing.T) {
 	if clusterUID(t, name) != before {
 		t.Fatal("the cluster was replaced")
 	}
-	if out := box.must(t, "why", id, "-n", "default").stdout; !strings.Contains(out, "refloat cluster export "+name) {
+	if out := box.must(t, "why", id, "-n", "default").stdout; !strings.Contains(out, "refloat loss "+name) {
 		t.Errorf("why does not tell what to do:\n%s", out)
 	}
 	if out := box.must(t, "report", id, "-n", "default").stdout; !strings.Contains(out, "Secret shop/payment") || strings.Contains(out, secretCanary) {
 		t.Errorf("the report:\n%s", out)
 	}
 
-	// export writes objects into the repository, lists them in its kustomization and commits them.
-	export := func(args ...string) result {
+	// commit adds an object to the repository.
+	commit := func(file, object string) {
 		const kustomization = "state/kustomization.yaml"
-		r := box.must(t, append([]string{"cluster", "export", name, "-n", "default", "--output-dir", filepath.Join(repo.dir, "state")}, args...)...)
-		for file := range strings.Lines(r.stdout) {
-			files[kustomization] = strings.Replace(files[kustomization], "resources:\n", "resources:\n  - "+filepath.Base(file), 1)
-		}
+		files["state/"+file] = object
+		files[kustomization] = strings.Replace(files[kustomization], "resources:\n", "resources:\n  - "+file+"\n", 1)
 		repo.commit(t, files)
-		return r
 	}
-	adopted := export()
-	for _, say := range []string{"not written: Secret shop/payment", "not written: change state/"} {
-		if !strings.Contains(adopted.stderr, say) {
-			t.Errorf("cluster export does not say %q:\n%s", say, adopted.stderr)
-		}
-	}
+	commit("promotion.yaml", "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: promotion, namespace: shop}\ndata: {discount: '10'}\n")
 	left := []string{"Fields Deployment shop/catalogue", "Object Secret shop/payment"}
 	if got := lossOf(t, name); !slices.Equal(got, left) {
 		t.Errorf("after the commit, %q would be lost, want %q", got, left)
 	}
-	// The Secret is written only on request. The label is reverted.
-	export("--include-secrets", "Secret/shop/payment")
+	// The Secret goes to Git, too. The label is reverted.
+	commit("payment.yaml", "apiVersion: v1\nkind: Secret\nmetadata: {name: payment, namespace: shop}\nstringData: {key: "+secretCanary+"}\n")
 	if _, err := kube.AppsV1().Deployments("shop").Patch(t.Context(), "catalogue", types.MergePatchType, []byte(`{"metadata":{"labels":{"owner":null}}}`), metav1.PatchOptions{FieldManager: "kubectl-label"}); err != nil {
 		t.Fatal(err)
 	}

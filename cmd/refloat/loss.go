@@ -35,7 +35,7 @@ func newLossCommand(t terminal, a *access) *cobra.Command {
 of volumes, each with who wrote it last. Refloat checks the same before it deletes a cluster.
 
 --accept stores the list. A plan with spec.teardown.loss.policy: RefuseIfNew then refuses a
-deletion only because of new losses. 'refloat cluster export' exports the objects for Git.
+deletion only because of new losses.
 
 Exit codes: 0 nothing would be lost, or all of it is accepted; 1 something would be lost;
 2 wrong usage; 3 unknown.`,
@@ -158,7 +158,7 @@ func printLoss(t terminal, p *preflight.PlanLoss) error {
 // keep stores the list as accepted losses, unless the controller has stored it.
 func (o *lossOptions) keep(ctx context.Context, t terminal, c client.Client, p *preflight.PlanLoss, until time.Time, stored bool) error {
 	if p.LeftOut > 0 {
-		return &exitError{code: exitFailed, err: fmt.Errorf("the list is too long to be accepted: %d losses are missing from it. Export some first: refloat cluster export", p.LeftOut)}
+		return &exitError{code: exitFailed, err: fmt.Errorf("the list is too long to be accepted: %d losses are missing from it. Move some objects to Git first", p.LeftOut)}
 	}
 	who, err := username.Ask(ctx, c)
 	if err != nil {

@@ -116,8 +116,8 @@ func commandGroups(t terminal, a *access) []commandGroup {
 		}},
 		{"Check and manage clusters", []*cobra.Command{
 			newKubeconfigCommand(t, a), newCheckCommand(t, a), newVerifyCommand(t, a), newLossCommand(t, a),
-			noun("cluster", "Import, restore, hold, promote, register or release a cluster, or export from it",
-				newImportCommand(t, a), newHoldCommand(t, a), newPromoteCommand(t, a), newRegisterCommand(t, a), newExportCommand(t, a),
+			noun("cluster", "Import, restore, hold, promote, register or release a cluster",
+				newImportCommand(t, a), newHoldCommand(t, a), newPromoteCommand(t, a), newRegisterCommand(t, a),
 				newCACommand(t, a), newReleaseCommand(t, a), newRestorePlanCommand(t, a)),
 		}},
 		{"Run Refloat", []*cobra.Command{newManagementCommand(t, a), newSandboxCommand(t), newVersionCommand(t)}},

@@ -160,7 +160,8 @@ func JudgeLoss(run *v1alpha1.RecoveryRun, cluster string, found LossFound) (*rec
 	if warn {
 		return nil, what
 	}
-	return recovery.Faultf(v1alpha1.ReasonWouldLose, "%s; it was not deleted. 'refloat loss %s' lists everything, 'refloat cluster export %s --output-dir DIR' exports it for Git%s", what, plan, plan, keepOutside(found.Preview)), ""
+	return recovery.Faultf(v1alpha1.ReasonWouldLose, "%s; it was not deleted. 'refloat loss %s' lists everything. Commit what you need%s",
+		what, plan, keepOutside(found.Preview)), ""
 }
 
 // keepOutside says what to do about data outside of the cluster, which no repository can hold.

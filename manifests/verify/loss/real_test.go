@@ -18,7 +18,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/apply"
 	"github.com/refloat-dev/refloat/manifests/order"
-	"github.com/refloat-dev/refloat/manifests/verify/adopt"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 )
 
@@ -211,7 +210,7 @@ func TestRealCluster(t *testing.T) {
 	}
 }
 
-// adoptedFrom exports the lost objects to files and reads them again.
+// adoptedFrom returns the lost objects as a user would commit them.
 func adoptedFrom(t *testing.T, p *loss.Preview) []manifests.Object {
 	t.Helper()
 	resources := map[string]schema.GroupVersionResource{
@@ -227,12 +226,11 @@ func adoptedFrom(t *testing.T, p *loss.Preview) []manifests.Object {
 		if err != nil {
 			t.Fatal(err)
 		}
-		f, err := adopt.NewFile(live, "by a test")
-		if err != nil {
-			t.Fatal(err)
+		delete(live.Object, "status")
+		for _, field := range []string{"managedFields", "uid", "resourceVersion", "generation", "creationTimestamp"} {
+			unstructured.RemoveNestedField(live.Object, "metadata", field)
 		}
-		t.Logf("%s\n%s", f.Name, strings.ReplaceAll(string(f.Content), canary, "…"))
-		out = append(out, manifests.Object{Unstructured: object(t, string(f.Content)), Origin: manifests.Origin{File: f.Name, Line: 1}})
+		out = append(out, testenv.Object(live.Object))
 	}
 	return out
 }

@@ -6,7 +6,6 @@ import (
 	"fmt"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -35,8 +34,6 @@ type PlanLoss struct {
 	Plan *v1alpha1.RecoveryPlan
 	// Rendered are the manifests that the plan refers to now.
 	Rendered *engine.Rendered
-	// Config is the access to the cluster.
-	Config *rest.Config
 }
 
 // PreviewPlan compares the plan's live cluster with the manifests that the plan refers to now. It
@@ -85,9 +82,5 @@ func PreviewLoss(ctx context.Context, a *access.Access, e engine.Engine, plan *v
 		}
 		return nil, fmt.Errorf("Cluster %s: %s", obs.Incarnation, found.Unreadable)
 	}
-	config, err := clusters.Connect(ctx, obs.Incarnation)
-	if err != nil {
-		return nil, err
-	}
-	return &PlanLoss{Preview: found.Preview, Plan: plan, Rendered: m.Rendered, Config: config}, nil
+	return &PlanLoss{Preview: found.Preview, Plan: plan, Rendered: m.Rendered}, nil
 }

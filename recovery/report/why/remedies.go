@@ -175,7 +175,7 @@ func (by adviser) aboutLoss(reason, plan string) []string {
 			"if the cluster is dead, rebuild it: " + by.refloat("rebuild", plan, "--ungraceful")}
 	}
 	return []string{"see what would be lost, and who wrote it: " + by.refloat("loss", plan),
-		"export it to the repository and commit it: " + by.refloat("cluster export", plan, "--output-dir DIR"),
+		"commit the objects that you need to the repository (see docs/guides/loss.md)",
 		"or accept the loss: spec.teardown.loss.waivers of plan " + plan + ", or, with policy RefuseIfNew, " + by.refloat("loss", plan, "--accept --reason …")}
 }
 

@@ -189,7 +189,7 @@ func TestExplain(t *testing.T) {
 		"forbidden": {fails(notDeleted(in(teardown, v1alpha1.PhasePreflight)), "TeardownForbidden", "the plan forbids deleting Cluster fleet/dev (spec.teardown.policy)"), why.Refused,
 			"forbids", "was not touched", "spec.teardown.policy"},
 		"something is lost": {fails(notDeleted(in(teardown, v1alpha1.PhasePreflight)), "WouldLose", "1 object would be lost with Cluster dev: ConfigMap shop/mine"), why.Refused,
-			"ConfigMap shop/mine", "was not touched", "refloat cluster export dev"},
+			"ConfigMap shop/mine", "was not touched", "commit the objects"},
 		"unknown loss": {fails(notDeleted(in(rebuild, v1alpha1.PhasePreflight)), "LossUnknown", "data loss unknown for Cluster dev"), why.Refused,
 			"data loss unknown", "was not touched", "refloat rebuild dev --ungraceful"},
 		"held": {fails(notDeleted(in(teardown, v1alpha1.PhaseTeardown)), "Held", "Hold fleet/load-test protects cluster dev"), why.Refused,
