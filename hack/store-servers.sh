@@ -1,14 +1,12 @@
 #!/bin/sh
-# Runs a command while SeaweedFS and Distribution listen on loopback, and tells it where. It uses weed and
-# docker-registry from PATH, or else unpacks them into bin/: from conda-forge with micromamba, and from apt.
+# Runs a command while SeaweedFS listens on loopback, and tells it where. It uses weed from PATH, or else
+# unpacks it into bin/ from conda-forge with micromamba.
 set -eu
 bin=$(cd "$(dirname "$0")/.." && pwd)/bin
 seaweedfs=$(dirname "$0")/seaweedfs.sh
-PATH=$PATH:$bin/distribution/usr/bin
 work=$(mktemp -d)
-servers=
-# shellcheck disable=SC2086 # one argument for each process
-trap '[ -z "$servers" ] || kill -9 $servers 2>/dev/null || true; wait; rm -rf "$work"' EXIT
+server=
+trap '[ -z "$server" ] || kill -9 "$server" 2>/dev/null || true; wait; rm -rf "$work"' EXIT
 trap 'exit 1' INT TERM
 
 fail() {
@@ -19,29 +17,17 @@ fail() {
 
 mkdir -p "$bin"
 sh "$seaweedfs" >"$work/install.log" 2>&1 || fail "SeaweedFS could not be installed."
-unpack() { (cd "$work" && apt-get download docker-registry && dpkg-deb -x docker-registry_*.deb "$bin/distribution"); }
-command -v docker-registry >/dev/null || { unpack || { apt-get update -qq && unpack; }; } >"$work/install.log" 2>&1 ||
-	fail "The tests need the registry of Distribution. Put it in PATH as docker-registry, or run apt-get update."
 
 # The ports are below those that the system hands out, and differ between two runs at the same time.
 port=$((10000 + $$ % 900 * 10))
 unset AWS_PROFILE AWS_SESSION_TOKEN AWS_ENDPOINT_URL_S3
 export AWS_ACCESS_KEY_ID=test AWS_SECRET_ACCESS_KEY=only-for-tests AWS_REGION=us-east-1 AWS_ENDPOINT_URL="http://127.0.0.1:$port"
 sh "$seaweedfs" "$work" $port >"$work/seaweedfs.log" 2>&1 &
-servers=$!
-registry=127.0.0.1:$((port + 8))
-cat >"$work/registry.yaml" <<END
-version: 0.1
-storage: {filesystem: {rootdirectory: "$work/registry"}, delete: {enabled: true}}
-http: {addr: "$registry"}
-END
-docker-registry serve "$work/registry.yaml" >"$work/distribution.log" 2>&1 &
-servers="$servers $!"
+server=$!
 
 request() { curl -fsS -o /dev/null --noproxy '*' --max-time 60 --retry 120 --retry-delay 1 --retry-all-errors "$@" 2>"$work/curl.log"; }
 s3() { request -X PUT --aws-sigv4 "aws:amz:$AWS_REGION:s3" --user "$AWS_ACCESS_KEY_ID:$AWS_SECRET_ACCESS_KEY" -H 'x-amz-content-sha256: UNSIGNED-PAYLOAD' "$@"; }
-request "http://$registry/v2/" || fail "Distribution did not start."
 # The file shows that the volume server is ready, too.
 { s3 "$AWS_ENDPOINT_URL/plain" && s3 --data-binary ready "$AWS_ENDPOINT_URL/plain/ready"; } || fail "SeaweedFS did not start."
 
-REFLOAT_TEST_TARGETS="s3://plain oci://$registry" "$@"
+REFLOAT_TEST_TARGETS=s3://plain "$@"

@@ -8,10 +8,8 @@ import (
 	"github.com/refloat-dev/refloat/fleet/backup/store"
 )
 
-const backupTargets = `Targets, and where their credentials come from:
-  DIR
-  s3://BUCKET/PREFIX      the AWS environment, profile or role; AWS_ENDPOINT_URL for other servers
-  oci://HOST/REPOSITORY   'docker login', or DOCKER_CONFIG`
+const backupTargets = `A target is a directory or s3://BUCKET/PREFIX. The credentials for S3 come from the environment
+variables of AWS, or from the role of the pod or machine. For other servers, set AWS_ENDPOINT_URL.`
 
 func newListBackupsCommand(t terminal) *cobra.Command {
 	return &cobra.Command{

@@ -70,7 +70,7 @@ encrypted with age.
 Nothing is paused or changed. You need the right to read Secrets in all namespaces.
 
 ` + backupTargets,
-		Args: oneArg("a directory, or an s3:// or oci:// URL"),
+		Args: oneArg("a directory or an s3:// URL"),
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
 			if w.To, err = store.Open(args[0]); err != nil {
 				return usageError("target: %w", err)

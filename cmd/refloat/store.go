@@ -25,7 +25,7 @@ import (
 type storeFlags struct{ address, keyFile string }
 
 func (f *storeFlags) add(flags *pflag.FlagSet) {
-	flags.StringVar(&f.address, "store", "", "directory, s3:// or oci:// URL of the store (default: $REFLOAT_STORE, or that of the sandbox)")
+	flags.StringVar(&f.address, "store", "", "directory or s3:// URL of the store (default: $REFLOAT_STORE, or that of the sandbox)")
 	flags.StringVar(&f.keyFile, "store-key", "", "file with the private age key of the store (default: $REFLOAT_STORE_KEY, or that of the sandbox)")
 }
 
@@ -82,7 +82,8 @@ type storeOptions struct {
 
 func (o *storeOptions) add(flags *pflag.FlagSet) {
 	o.storeFlags.add(flags)
-	flags.Lookup("store").Usage = "directory, s3:// or oci:// URL of the store (default: $REFLOAT_STORE, or refloat/store in $XDG_STATE_HOME or ~/.local/state)"
+	flags.Lookup("store").Usage = "directory or s3:// URL of the store " +
+		"(default: $REFLOAT_STORE, or refloat/store in $XDG_STATE_HOME or ~/.local/state)"
 	flags.Lookup("store-key").Usage = "file with the private age key of the store; created for a new store (default: $REFLOAT_STORE_KEY, or refloat/store.key there)"
 	flags.IntVar(&o.retention.Count, "keep-points", 30, "how many recovery points of each plan stay, whatever their age")
 	durationVar(flags, &o.retention.Age, "keep-points-for", 30*24*time.Hour, "how long each recovery point stays")

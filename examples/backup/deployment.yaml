@@ -25,14 +25,10 @@ spec:
         - name: backup
           image: refloat
           args: [management, backup, $(TARGET), --watch, --recipient=$(RECIPIENT), --signing-key=/etc/refloat/signing/key.pem]
-          # The keys of backup-credentials depend on the target. A role of the pod needs no Secret.
-          #   S3:   AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY
-          #   OCI:  config.json
+          # backup-credentials has AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. A role of the pod needs no Secret.
           envFrom:
             - configMapRef: {name: backup}
             - secretRef: {name: backup-credentials, optional: true}
-          env:
-            - {name: DOCKER_CONFIG, value: /etc/refloat/credentials}
           terminationMessagePolicy: FallbackToLogsOnError
           resources:
             requests: {cpu: 50m, memory: 128Mi}
@@ -42,10 +38,8 @@ spec:
             readOnlyRootFilesystem: true
             capabilities: {drop: [ALL]}
           volumeMounts:
-            - {name: credentials, mountPath: /etc/refloat/credentials, readOnly: true}
             - {name: signing-key, mountPath: /etc/refloat/signing, readOnly: true}
             - {name: tmp, mountPath: /tmp}
       volumes:
-        - {name: credentials, secret: {secretName: backup-credentials, optional: true}}
         - {name: signing-key, secret: {secretName: backup-signing-key}}
         - {name: tmp, emptyDir: {sizeLimit: 16Mi}}

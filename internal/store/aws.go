@@ -5,36 +5,33 @@ import (
 	"context"
 	"crypto/tls"
 	"crypto/x509"
-	"encoding/json"
 	"errors"
 	"io/fs"
 	"net/http"
 	"net/url"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"time"
 
-	"github.com/go-ini/ini"
 	"github.com/minio/minio-go/v7"
 	"github.com/minio/minio-go/v7/pkg/credentials"
 )
 
-// Causes are left out of these errors, because they can quote a file or the output of credential_process.
+// Causes are left out of these errors, because they can quote a file or the answer of a server.
 const (
-	errEndpoint    problem = "AWS_ENDPOINT_URL must start with https:// or http://, followed only by a host and a port"
-	errAWSSettings problem = "the AWS configuration cannot be loaded. Check AWS_PROFILE, AWS_CA_BUNDLE and the files in ~/.aws"
-	errNoAWSKeys   problem = "no AWS credentials. Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or check the profile or the role"
-	errAWSServer   problem = "the AWS configuration has services or use_fips_endpoint, which Refloat does not read. Set AWS_ENDPOINT_URL to the server"
-	errAWSProfile  problem = "the AWS profile assumes a role or uses single sign-on, which Refloat cannot do. " +
-		"Use a profile with: credential_process = aws configure export-credentials --profile NAME"
+	errEndpoint   problem = "AWS_ENDPOINT_URL must start with https:// or http://, followed only by a host and a port"
+	errFIPS       problem = "Refloat does not support AWS_USE_FIPS_ENDPOINT. Set AWS_ENDPOINT_URL to the server"
+	errCABundle   problem = "AWS_CA_BUNDLE must name a file with certificates in PEM format"
+	errNoAWSKeys  problem = "no AWS credentials. Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or check the role"
+	errAWSProfile problem = "Refloat does not read AWS profiles. Set AWS_REGION, and put the credentials in the environment: " +
+		`eval "$(aws configure export-credentials --format env)"`
 )
 
 // roleTimeout limits a request for the credentials of a role.
 const roleTimeout = 10 * time.Second
 
-// awsSettings are the values from the standard environment and files of AWS.
+// awsSettings are the values from the standard environment variables of AWS.
 type awsSettings struct {
 	endpoint *url.URL
 	region   string
@@ -44,102 +41,37 @@ type awsSettings struct {
 	credentials *credentials.Credentials
 }
 
-// awsProfile is the selected profile in the files of AWS.
-type awsProfile struct {
-	values map[string]string
-	// keys is the first section that has keys or a credential_process; nil if none has.
-	keys map[string]string
-}
-
 func readAWSSettings(ctx context.Context) (s awsSettings, err error) {
-	profile, err := readAWSProfile()
-	if err != nil {
-		return s, err
-	}
-	s.region = cmp.Or(os.Getenv("AWS_REGION"), os.Getenv("AWS_DEFAULT_REGION"), profile.values["region"], "us-east-1")
-	endpoint, err := profile.endpoint()
-	if err != nil {
-		return s, err
-	}
-	if endpoint != "" {
+	s.region = cmp.Or(os.Getenv("AWS_REGION"), os.Getenv("AWS_DEFAULT_REGION"), "us-east-1")
+	endpoint := cmp.Or(os.Getenv("AWS_ENDPOINT_URL_S3"), os.Getenv("AWS_ENDPOINT_URL"))
+	switch {
+	case endpoint != "":
 		s.lookup = minio.BucketLookupPath // other servers rarely have a host name for each bucket
+	case strings.EqualFold(os.Getenv("AWS_USE_FIPS_ENDPOINT"), "true"):
+		return s, errFIPS
+	default:
+		endpoint = "https://s3.amazonaws.com" // minio-go adds the region
 	}
-	s.endpoint, err = url.Parse(cmp.Or(endpoint, "https://s3.amazonaws.com")) // minio-go adds the region
-	if err != nil || s.endpoint.Scheme != "https" && s.endpoint.Scheme != "http" || strings.Trim(s.endpoint.Path, "/") != "" {
+	if s.endpoint, err = url.Parse(endpoint); err != nil {
 		return s, errEndpoint
 	}
-	if file := cmp.Or(os.Getenv("AWS_CA_BUNDLE"), profile.values["ca_bundle"]); file != "" {
+	isHTTP := s.endpoint.Scheme == "https" || s.endpoint.Scheme == "http"
+	if !isHTTP || strings.Trim(s.endpoint.Path, "/") != "" {
+		return s, errEndpoint
+	}
+	if file := os.Getenv("AWS_CA_BUNDLE"); file != "" {
 		s.trusted = &tls.Config{RootCAs: x509.NewCertPool(), MinVersion: tls.VersionTLS12}
 		if bundle, err := os.ReadFile(file); err != nil || !s.trusted.RootCAs.AppendCertsFromPEM(bundle) {
-			return s, errAWSSettings
+			return s, errCABundle
 		}
 	}
-	s.credentials, err = s.signIn(ctx, profile)
+	s.credentials, err = s.signIn(ctx)
 	return s, err
-}
-
-// endpoint returns the URL of the server; "" for AWS. Settings that choose a server in another way are an
-// error, because the files would otherwise go to the wrong one.
-func (p awsProfile) endpoint() (string, error) {
-	if endpoint := cmp.Or(os.Getenv("AWS_ENDPOINT_URL_S3"), os.Getenv("AWS_ENDPOINT_URL")); endpoint != "" {
-		return endpoint, nil
-	}
-	if p.values["services"] != "" || strings.EqualFold(cmp.Or(os.Getenv("AWS_USE_FIPS_ENDPOINT"), p.values["use_fips_endpoint"]), "true") {
-		return "", errAWSServer
-	}
-	return p.values["endpoint_url"], nil
-}
-
-// readAWSProfile returns an error if a file is damaged, or if no file has the profile in AWS_PROFILE.
-func readAWSProfile() (awsProfile, error) {
-	home, _ := os.UserHomeDir() // a pod may have none
-	name, section := cmp.Or(os.Getenv("AWS_PROFILE"), os.Getenv("AWS_DEFAULT_PROFILE"), "default"), "default"
-	if name != "default" {
-		section = "profile " + name
-	}
-	p, found := awsProfile{values: map[string]string{}}, name == "default"
-	for _, source := range []struct{ file, section string }{
-		{cmp.Or(os.Getenv("AWS_SHARED_CREDENTIALS_FILE"), filepath.Join("/", home, ".aws", "credentials")), name},
-		{cmp.Or(os.Getenv("AWS_CONFIG_FILE"), filepath.Join("/", home, ".aws", "config")), section},
-	} {
-		file, err := ini.LoadSources(ini.LoadOptions{AllowNestedValues: true, SpaceBeforeInlineComment: true}, source.file)
-		if errors.Is(err, fs.ErrNotExist) || err == nil && !file.HasSection(source.section) {
-			continue
-		} else if err != nil {
-			return p, errAWSSettings
-		}
-		values := file.Section(source.section).KeysHash()
-		for key, value := range values {
-			p.values[key] = cmp.Or(p.values[key], value)
-		}
-		if found = true; p.keys == nil && values["aws_access_key_id"]+values["credential_process"] != "" {
-			p.keys = values
-		}
-	}
-	if !found {
-		return p, errAWSSettings
-	}
-	return p, nil
-}
-
-// keysOf returns the keys of a section; empty ones if its credential_process fails. minio-go would split
-// that command at spaces, and refuse one without arguments.
-func keysOf(ctx context.Context, section map[string]string) credentials.Value {
-	if id := section["aws_access_key_id"]; id != "" {
-		return credentials.Value{AccessKeyID: id, SecretAccessKey: section["aws_secret_access_key"], SessionToken: section["aws_session_token"]}
-	}
-	process := exec.CommandContext(ctx, "sh", "-c", section["credential_process"])
-	process.Stdin, process.Stderr, process.WaitDelay = os.Stdin, os.Stderr, time.Second // it may ask for a second factor
-	var keys struct{ AccessKeyID, SecretAccessKey, SessionToken string }
-	if out, err := process.Output(); err != nil || json.Unmarshal(out, &keys) != nil {
-		return credentials.Value{}
-	}
-	return credentials.Value{AccessKeyID: keys.AccessKeyID, SecretAccessKey: keys.SecretAccessKey, SessionToken: keys.SessionToken}
 }
 
 // source returns the first source of credentials that is configured, in the order of the tools of
 // AWS. If that source fails, no other is tried, because it would be another identity.
-func (s awsSettings) source(ctx context.Context, p awsProfile) (credentials.Provider, error) {
+func (s awsSettings) source() (credentials.Provider, error) {
 	role := &credentials.IAM{Region: s.region}
 	switch {
 	case os.Getenv("AWS_ACCESS_KEY_ID") != "":
@@ -147,11 +79,10 @@ func (s awsSettings) source(ctx context.Context, p awsProfile) (credentials.Prov
 	case os.Getenv("AWS_WEB_IDENTITY_TOKEN_FILE") != "":
 		role.Endpoint = os.Getenv("AWS_ENDPOINT_URL_STS")
 		return role, nil
-	case p.values["role_arn"]+p.values["sso_session"]+p.values["sso_start_url"] != "":
+	case hasAWSProfile():
+		// minio-go would take the keys of a profile and ignore its role_arn, which is another identity, too.
 		return nil, errAWSProfile
-	case p.keys != nil:
-		return &credentials.Static{Value: keysOf(ctx, p.keys)}, nil
-	case os.Getenv("AWS_CONTAINER_CREDENTIALS_RELATIVE_URI")+os.Getenv("AWS_CONTAINER_CREDENTIALS_FULL_URI") != "":
+	case os.Getenv("AWS_CONTAINER_CREDENTIALS_RELATIVE_URI") != "", os.Getenv("AWS_CONTAINER_CREDENTIALS_FULL_URI") != "":
 		return role, nil
 	case strings.EqualFold(os.Getenv("AWS_EC2_METADATA_DISABLED"), "true"):
 		return nil, errNoAWSKeys
@@ -160,9 +91,24 @@ func (s awsSettings) source(ctx context.Context, p awsProfile) (credentials.Prov
 	return role, nil
 }
 
+// hasAWSProfile reports whether the tools of AWS could take their credentials from a profile.
+func hasAWSProfile() bool {
+	if os.Getenv("AWS_PROFILE") != "" || os.Getenv("AWS_DEFAULT_PROFILE") != "" {
+		return true
+	}
+	home, _ := os.UserHomeDir() // a pod may have none
+	for variable, name := range map[string]string{"AWS_SHARED_CREDENTIALS_FILE": "credentials", "AWS_CONFIG_FILE": "config"} {
+		file := cmp.Or(os.Getenv(variable), filepath.Join("/", home, ".aws", name))
+		if _, err := os.Stat(file); !errors.Is(err, fs.ErrNotExist) {
+			return true
+		}
+	}
+	return false
+}
+
 // signIn gets the credentials.
-func (s awsSettings) signIn(ctx context.Context, p awsProfile) (*credentials.Credentials, error) {
-	source, err := s.source(ctx, p)
+func (s awsSettings) signIn(ctx context.Context) (*credentials.Credentials, error) {
+	source, err := s.source()
 	if err != nil {
 		return nil, err
 	}

@@ -11,7 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/httpclient"
 )
 
-// boundedClient returns a client that limits the size of responses. minio-go and oras add their retries.
+// boundedClient returns a client that limits the size of responses. minio-go adds its retries.
 func boundedClient(config *tls.Config) *http.Client {
 	c := httpclient.NewPlainClient(httpclient.Options{TLS: config})
 	c.Transport = bounded{next: c.Transport, closeIdle: (&http.Client{Transport: c.Transport}).CloseIdleConnections}

@@ -3,7 +3,6 @@ package store
 import (
 	"crypto/md5"
 	"encoding/base64"
-	"encoding/json"
 	"encoding/pem"
 	"fmt"
 	"io"
@@ -16,10 +15,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"testing"
-
-	"github.com/google/go-containerregistry/pkg/registry"
 
 	_ "github.com/refloat-dev/refloat/internal/allowlocal"
 )
@@ -40,46 +36,6 @@ func directoryWith(t *testing.T, files map[string]string) string {
 		must(t, os.WriteFile(filepath.Join(dir, name), []byte(content), 0o600))
 	}
 	return dir
-}
-
-// startRegistry serves a registry that lists two tags on a page, and refuses the chosen requests. Like a busy
-// Distribution, it refuses the first manifest.
-func startRegistry(t *testing.T, refuse func(*http.Request) bool) string {
-	var accepts atomic.Bool
-	next := registry.New(registry.Logger(log.New(io.Discard, "", 0)))
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		_, password, _ := r.BasicAuth()
-		switch {
-		case password != canary:
-			w.Header().Set("WWW-Authenticate", `Basic realm="registry"`)
-			http.Error(w, `{"errors":[{"code":"UNAUTHORIZED","message":"`+password+`"}]}`, http.StatusUnauthorized)
-		case refuse != nil && refuse(r):
-			http.Error(w, `{"errors":[{"code":"UNSUPPORTED"}]}`, http.StatusMethodNotAllowed)
-		case r.Method == http.MethodPut && strings.Contains(r.URL.Path, "/manifests/") && !accepts.Swap(true):
-			http.Error(w, `{"errors":[{"code":"DIGEST_INVALID"}]}`, http.StatusBadRequest)
-		case strings.HasSuffix(r.URL.Path, "/tags/list"):
-			all := httptest.NewRecorder()
-			next.ServeHTTP(all, httptest.NewRequest(http.MethodGet, r.URL.Path, nil))
-			var list struct{ Tags []string }
-			json.Unmarshal(all.Body.Bytes(), &list)
-			tags, last := page(list.Tags, r.URL.Query().Get("last"))
-			if last != "" {
-				w.Header().Set("Link", "<"+r.URL.Path+"?last="+last+`>; rel="next"`)
-			}
-			json.NewEncoder(w).Encode(map[string]any{"tags": tags})
-		default:
-			next.ServeHTTP(w, r)
-		}
-	}))
-	t.Cleanup(server.Close)
-	host := server.Listener.Addr().String()
-	dockerLogin(t, host, canary)
-	return "oci://" + host + "/team/backups"
-}
-
-func dockerLogin(t *testing.T, host, password string) {
-	config := fmt.Sprintf(`{"auths":{%q:{"auth":%q}}}`, host, base64.StdEncoding.EncodeToString([]byte("ana:"+password)))
-	t.Setenv("DOCKER_CONFIG", directoryWith(t, map[string]string{"config.json": config}))
 }
 
 // page returns the two names that follow one, and the last of them if there are more.

@@ -1,4 +1,4 @@
-// Package store keeps files by name in a directory, an S3 bucket or an OCI registry. It does not know
+// Package store keeps files by name in a directory or an S3 bucket. It does not know
 // their content: recovery points and backups of management clusters can share one store. Its errors and
 // addresses never contain credentials.
 package store
@@ -34,7 +34,7 @@ type target interface {
 	address(name string) string
 }
 
-// Store holds files. A name must be valid as a file name, an S3 key and an OCI tag: at most 128 letters,
+// Store holds files. A name must be valid as a file name and an S3 key: at most 128 letters,
 // digits, dots and hyphens. It is safe for concurrent use.
 type Store struct{ target target }
 
@@ -57,24 +57,22 @@ func Open(address string) (*Store, error) {
 
 func targetOf(address string) (target, error) {
 	scheme, rest, isURL := strings.Cut(address, "://")
-	switch scheme = strings.ToLower(scheme); {
-	case isURL && (scheme == "s3" || scheme == "oci") && strings.ContainsAny(rest, "@?#"):
-		return nil, fmt.Errorf("an %s:// URL cannot have credentials, a digest or parameters. Set credentials in the environment", scheme)
-	case isURL && scheme == "s3":
-		return newBucket(rest)
-	case isURL && scheme == "oci":
-		return newRegistry(rest)
+	if !isURL || !strings.EqualFold(scheme, "s3") {
+		return newDirectory(address)
 	}
-	return newDirectory(address)
+	if strings.ContainsAny(rest, "@?#") {
+		return nil, errors.New("an s3:// URL cannot have credentials or parameters. Set credentials in the environment")
+	}
+	return newBucket(rest)
 }
 
 // newDirectory refuses a mistyped URL, which would otherwise become a local directory.
 func newDirectory(address string) (target, error) {
 	switch first, _, _ := strings.Cut(address, "/"); {
 	case strings.Contains(address, "://"), address == "", strings.Contains(first, ":") && !drive.MatchString(address):
-		return nil, errors.New("unknown kind of address; use a directory, s3:// or oci://")
+		return nil, errors.New("unknown kind of address; use a directory or s3://")
 	case hostLike.MatchString(address):
-		return nil, errors.New("the address starts with a host name; put oci:// before it, or ./ for a directory")
+		return nil, errors.New("the address starts with a host name; use s3://BUCKET, or put ./ before a directory")
 	case first == "~":
 		return nil, errors.New("the shell did not replace ~ in the address; write the full path")
 	case strings.HasPrefix(address, "AGE-SECRET-KEY-"):
@@ -136,8 +134,7 @@ func (s *Store) read(ctx context.Context, name string, do func() error) error {
 	return err
 }
 
-// List returns the names with a prefix, sorted. If the repository does not exist yet, the error is
-// fs.ErrNotExist.
+// List returns the names with a prefix, sorted.
 func (s *Store) List(ctx context.Context, prefix string) ([]string, error) {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()

@@ -22,16 +22,9 @@ import (
 // TestTargets checks that all targets behave alike. make test-stores lists real servers in
 // REFLOAT_TEST_TARGETS, separated by spaces.
 func TestTargets(t *testing.T) {
-	deletes := func(digest bool) func(*http.Request) bool {
-		return func(r *http.Request) bool {
-			return r.Method == http.MethodDelete && strings.Contains(r.URL.Path, "sha256:") == digest
-		}
-	}
 	targets := map[string]func(*testing.T) string{
-		"directory":             func(t *testing.T) string { return filepath.Join(t.TempDir(), "new") },
-		"s3":                    startS3,
-		"oci":                   func(t *testing.T) string { return startRegistry(t, nil) },
-		"oci deletes only tags": func(t *testing.T) string { return startRegistry(t, deletes(true)) },
+		"directory": func(t *testing.T) string { return filepath.Join(t.TempDir(), "new") },
+		"s3":        startS3,
 	}
 	for address := range strings.FieldsSeq(os.Getenv("REFLOAT_TEST_TARGETS")) {
 		targets[address] = func(*testing.T) string { return address + "/files" }
@@ -50,10 +43,10 @@ func contract(t *testing.T, s *Store) {
 	ctx, random := t.Context(), make([]byte, 100<<10)
 	rand.Read(random)
 	fileOf := func(name string) []byte { return append([]byte(name), random...) }
-	if got, err := s.List(ctx, "a-"); len(got) > 0 || err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if got, err := s.List(ctx, "a-"); len(got) > 0 || err != nil {
 		t.Fatalf("a new store has %v: %v", got, err)
 	}
-	must(t, s.Put(ctx, "other", []byte("first"))) // creates the repository
+	must(t, s.Put(ctx, "other", []byte("first")))
 	all := []string{"a-0", "a-1", "a-2", "a-3", "a-4"}
 	var writers errgroup.Group
 	writers.SetLimit(2)
@@ -81,16 +74,6 @@ func contract(t *testing.T, s *Store) {
 	}
 }
 
-func TestLargeFileInRegistry(t *testing.T) {
-	large := make([]byte, 33<<20)
-	s, err := Open(startRegistry(t, nil))
-	must(t, err)
-	must(t, s.Put(t.Context(), "large", large))
-	if file, err := s.Get(t.Context(), "large", MaxBytes); err != nil || len(file) != len(large) {
-		t.Errorf("got %d bytes: %v", len(file), err)
-	}
-}
-
 func wantError(t *testing.T, err error, want string) {
 	t.Helper()
 	if err == nil || !strings.Contains(err.Error(), want) || strings.Contains(err.Error(), canary) {
@@ -105,17 +88,11 @@ func TestErrorsSayWhatToDoAndHideCredentials(t *testing.T) {
 	for want, serve := range map[string]func(*testing.T) string{
 		"403 Forbidden (InvalidAccessKeyId). Check": s3With("AWS_ACCESS_KEY_ID", "bob"),
 		"no AWS credentials":                        s3With("AWS_ACCESS_KEY_ID", ""),
-		"Check AWS_PROFILE":                         s3With("AWS_PROFILE", "none"),
+		"AWS_CA_BUNDLE must name":                   s3With("AWS_CA_BUNDLE", "none"),
 		"must start with https://":                  s3With("AWS_ENDPOINT_URL", "example.com:9000"),
 		"is not trusted":                            s3With("AWS_CA_BUNDLE", ""),
 		"Create the bucket":                         func(t *testing.T) string { startS3(t); return "s3://other" },
 		"Set AWS_REGION":                            func(t *testing.T) string { startS3(t); return "s3://moved" },
-		"401 Unauthorized (UNAUTHORIZED). Check": func(t *testing.T) string {
-			address := startRegistry(t, nil)
-			dockerLogin(t, strings.Split(address, "/")[2], canary+"x")
-			return address
-		},
-		"docker login": func(t *testing.T) string { defer t.Setenv("DOCKER_CONFIG", t.TempDir()); return startRegistry(t, nil) },
 	} {
 		t.Run(want, func(t *testing.T) {
 			address := serve(t)
@@ -145,15 +122,16 @@ func TestStoreThatIsSlowOrGoneIsNotEmpty(t *testing.T) {
 	defer cancel()
 	closed := httptest.NewServer(nil)
 	closed.Close()
+	bucket := startS3(t)
+	t.Setenv("AWS_ENDPOINT_URL", closed.URL)
 	for _, test := range []struct {
 		ctx           context.Context
 		address, want string
 	}{
 		{late, t.TempDir(), "does not answer in time"},
-		{late, startS3(t), "does not answer in time"},
-		{late, startRegistry(t, nil), "does not answer in time"},
+		{late, bucket, "does not answer in time"},
 		{t.Context(), filepath.Join(t.TempDir(), "gone"), "does not exist"},
-		{t.Context(), "oci://" + closed.Listener.Addr().String() + "/gone", "refused"},
+		{t.Context(), bucket, "refused"},
 	} {
 		s, err := Open(test.address)
 		must(t, err)
@@ -176,20 +154,20 @@ func TestIncompleteListingIsAnError(t *testing.T) {
 }
 
 func TestRefusedDeletion(t *testing.T) {
-	s, err := Open(startRegistry(t, func(r *http.Request) bool { return r.Method == http.MethodDelete }))
+	s, err := Open(serveS3(t, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		refuse(w, http.StatusForbidden, "AccessDenied")
+	})))
 	must(t, err)
-	must(t, s.Put(t.Context(), "a", []byte("file")))
-	wantError(t, s.Delete(t.Context(), "a"), "405 Method Not Allowed (UNSUPPORTED). Allow deletions")
+	wantError(t, s.Delete(t.Context(), "a"), "403 Forbidden (AccessDenied). Check")
 }
 
 func TestAddresses(t *testing.T) {
 	for address, want := range map[string]string{
-		"backups":                    "backups/N",
-		"./a:b":                      "a:b/N",
-		"./example.com/a":            "example.com/a/N",
-		"S3://bucket":                "s3://bucket/N",
-		"s3://bucket/a/b/":           "s3://bucket/a/b/N",
-		"oci://example.com:5000/a/b": "oci://example.com:5000/a/b:N",
+		"backups":          "backups/N",
+		"./a:b":            "a:b/N",
+		"./example.com/a":  "example.com/a/N",
+		"S3://bucket":      "s3://bucket/N",
+		"s3://bucket/a/b/": "s3://bucket/a/b/N",
 	} {
 		s, err := Open(address)
 		must(t, err)
@@ -210,9 +188,6 @@ func TestAddresses(t *testing.T) {
 		"s3://":                         "s3://BUCKET",
 		"s3://example.com:9000/bucket":  "AWS_ENDPOINT_URL",
 		"s3://ana:" + canary + "/x@a":   "cannot have credentials",
-		"oci://ana:" + canary + "@a/b":  "cannot have credentials",
-		"oci://example.com":             "oci://HOST/REPOSITORY",
-		"oci://example.com/a:latest":    "without a tag",
 		"https://a:" + canary + " @b/c": "unknown kind",
 	} {
 		_, err := Open(address)

@@ -59,9 +59,6 @@ func New(files Files, key *Key) *Library { return &Library{files: files, key: ke
 // InUse reports whether a store has points, of any key.
 func InUse(ctx context.Context, files Files) (bool, error) {
 	names, err := files.List(ctx, pointPrefix)
-	if errors.Is(err, fs.ErrNotExist) {
-		return false, nil
-	}
 	return len(names) > 0, err
 }
 
@@ -110,7 +107,7 @@ func (l *Library) List(ctx context.Context, plan types.NamespacedName) ([]Entry,
 
 func (l *Library) list(ctx context.Context, prefix string) ([]Entry, error) {
 	names, err := l.files.List(ctx, prefix)
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if err != nil {
 		return nil, fmt.Errorf("list the recovery points: %w", err)
 	}
 	var entries []Entry

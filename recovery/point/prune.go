@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io/fs"
 	"slices"
 	"strings"
 	"time"
@@ -94,7 +93,7 @@ func (l *Library) pruneBlobs(ctx context.Context) error {
 	before := l.unused
 	l.unused = nil
 	names, err := l.files.List(ctx, l.key.blobPrefix())
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if err != nil {
 		return fmt.Errorf("list the blobs: %w", err)
 	}
 	points, err := l.list(ctx, pointPrefix)

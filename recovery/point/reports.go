@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io/fs"
 	"maps"
 	"slices"
 	"sync"
@@ -151,7 +150,7 @@ func (l *Library) reportsOfPlan(ctx context.Context, files []fileName, q ReportQ
 // oldest first.
 func (l *Library) filesOf(ctx context.Context, prefix, plan string) (files []fileName, err error) {
 	names, err := l.files.List(ctx, prefix+plan)
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if err != nil {
 		return nil, fmt.Errorf("list the files %s* of the store: %w", prefix, err)
 	}
 	for _, name := range names {

@@ -39,7 +39,7 @@ env: []
 # Where recovery points are kept. By default, they and their key are on a volume, which is lost with this cluster.
 # Prefer url and keySecret. With both, the controller needs no volume.
 store:
-  # s3://BUCKET/PREFIX or oci://HOST/REPOSITORY. Set the credentials in env.
+  # s3://BUCKET/PREFIX. Set the credentials in env.
   url: ""
   # A Secret whose entry "key" is a private age key. Without it, the controller creates a key on the volume.
   # Either way, keep a copy outside of this cluster.

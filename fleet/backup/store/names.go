@@ -18,7 +18,7 @@ const (
 
 // Entry is a backup in a store.
 type Entry struct {
-	// Name is valid as a file name, an S3 key and an OCI tag. Names sort by time.
+	// Name is valid as a file name and an S3 key. Names sort by time.
 	Name    string
 	TakenAt time.Time
 	// Source is the UID of the management cluster.
@@ -29,7 +29,7 @@ const namePattern = `(\d{8}T\d{6}\.\d{3}Z)-([0-9a-f-]{1,64})\.age`
 
 var (
 	wholeName    = regexp.MustCompile(`^` + namePattern + `$`)
-	endsWithName = regexp.MustCompile(`^(?:(.*)[/:])?(` + namePattern + `)$`)
+	endsWithName = regexp.MustCompile(`^(?:(.*)/)?(` + namePattern + `)$`)
 )
 
 func nameOf(takenAt time.Time, source types.UID) string {

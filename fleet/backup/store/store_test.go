@@ -69,7 +69,7 @@ func TestProtectedBackupDoesNotKeepTheNext(t *testing.T) {
 
 func TestAddressOfABackup(t *testing.T) {
 	name := entry(0, "a").Name
-	for _, address := range []string{"s3://bucket/eu", "oci://example.com:5000/team/backups"} {
+	for _, address := range []string{"s3://bucket/eu", "/mnt/backups"} {
 		s, err := Open(address)
 		if err != nil {
 			t.Fatal(err)
