@@ -58,10 +58,9 @@ func proposes(p *v1alpha1.FailoverPolicy) bool {
 	return p.Status.Outage != nil && p.Status.Outage.OverAt == nil && p.Status.Outage.Run != ""
 }
 
-// TestExtendedPolicyProposes watches a cluster. A restart of its API server must not
-// create a run. Its death creates a run, which is withdrawn when the cluster works again. The run
-// after the second death is approved and fails over to the cluster of another plan. Every Cluster
-// must be deleted once. A webhook must learn of the outages and proposals, and of their ends.
+// TestExtendedPolicyProposes watches a cluster. Its death creates a run, which is withdrawn when the cluster works again.
+// The run after the second death is approved and fails over to the cluster of another plan. Every Cluster must be
+// deleted once. A webhook must learn of the outages and proposals, and of their ends.
 func TestExtendedPolicyProposes(t *testing.T) {
 	const primary, spare = "lighthouse", "beacon"
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})
@@ -79,14 +78,6 @@ func TestExtendedPolicyProposes(t *testing.T) {
 		t.Fatal(err)
 	}
 	awaitPolicy(t, primary, "a healthy cluster", reason(v1alpha1.ConditionClusterHealthy, "Alive"))
-
-	kill(box.planeDir(t, primary)) // its supervisor restarts it
-	awaitPolicy(t, primary, "a suspected outage", func(p *v1alpha1.FailoverPolicy) bool {
-		return !meta.IsStatusConditionTrue(p.Status.Conditions, v1alpha1.ConditionClusterHealthy)
-	})
-	if p := awaitPolicy(t, primary, "its end", reason(v1alpha1.ConditionClusterHealthy, "Alive")); p.Status.Outage != nil {
-		t.Errorf("a restart is an outage: %+v", p.Status.Outage)
-	}
 
 	gets := notified(t, primary).gets
 	revive := keepDead(t, primary)

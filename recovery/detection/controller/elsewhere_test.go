@@ -9,7 +9,6 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/capi"
-	"github.com/refloat-dev/refloat/recovery/detection/controller"
 	"github.com/refloat-dev/refloat/recovery/detection/probe"
 )
 
@@ -43,33 +42,28 @@ func (f *far) Connect(ctx context.Context, inc capi.Incarnation) (*rest.Config, 
 // TestRegionLost checks that a cluster that fails together with its management cluster is found
 // dead, even by a controller that started afterwards.
 func TestRegionLost(t *testing.T) {
-	t.Parallel()
 	for name, restart := range map[string]bool{"same controller": false, "new controller": true} {
 		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			w := newWorld(t)
-			w.managed = &v1alpha1.ManagementCluster{KubeConfig: v1alpha1.KubeConfigReference{SecretRef: v1alpha1.LocalSecretReference{Name: "far"}}}
-			region := &far{world: w}
-			there := func(o *controller.Options) {
-				o.Elsewhere = func(*v1alpha1.RecoveryPlan) probe.Clusters { return region }
-			}
-			w.start(there)
-			p := w.policy("prod", nil)
-			w.until(p, "healthy", lives)
-			if c := p.Status.Cluster; c == nil || c.UID != "uid-prod" {
-				t.Errorf("what is remembered of the cluster: %+v", c)
-			}
-			region.silent.Store(true)
-			late := w.policy("late", nil)
-			w.until(late, "not known", has(v1alpha1.ConditionClusterHealthy, "ManagementSilent"))
-			w.clusters["prod"].server.CloseClientConnections()
-			w.clusters["prod"].server.Close()
-			if restart {
-				w.start(there)
-			}
-			w.until(p, "requested", requested)
-			region.silent.Store(false)
-			w.until(late, "healthy", lives)
+			inMemory(t, func(t *testing.T, w *world) {
+				w.managed = &v1alpha1.ManagementCluster{}
+				w.managed.KubeConfig.SecretRef.Name = "far"
+				region := &far{world: w}
+				w.options.Elsewhere = func(*v1alpha1.RecoveryPlan) probe.Clusters { return region }
+				p := w.healthyPolicy(nil)
+				if c := p.Status.Cluster; c == nil || c.UID != "uid-prod" {
+					t.Errorf("what is remembered of the cluster: %+v", c)
+				}
+				region.silent.Store(true)
+				late := w.policy("late", nil)
+				w.until(late, "not known", has(v1alpha1.ConditionClusterHealthy, "ManagementSilent"))
+				w.set("prod", refused)
+				if restart {
+					w.start()
+				}
+				w.until(p, "requested", requested)
+				region.silent.Store(false)
+				w.until(late, "healthy", lives)
+			})
 		})
 	}
 }

@@ -10,16 +10,14 @@ import (
 )
 
 // TestRunIsRepeatedAfterTheOutage lets a run fail in Waves after its new cluster has ended the outage.
-func TestRunIsRepeatedAfterTheOutage(t *testing.T) {
-	t.Parallel()
-	w := newWorld(t)
-	w.start(nil)
-	p := w.policy("prod", nil)
-	w.until(p, "healthy", lives)
+func TestRunIsRepeatedAfterTheOutage(t *testing.T) { inMemory(t, repeatAfterTheOutage) }
+
+func repeatAfterTheOutage(t *testing.T, w *world) {
+	p := w.healthyPolicy(nil)
 	w.set("prod", refused)
 	w.until(p, "requested", requested)
 	w.set("prod", up)
-	w.until(p, "over", func(p *v1alpha1.FailoverPolicy) bool { return p.Status.Outage.OverAt != nil })
+	w.until(p, "over", over)
 	failed := &w.runs(1)[0]
 	failed.Status.FinishedAt, failed.Status.Target = new(metav1.NowMicro()), &v1alpha1.Incarnation{Name: "prod", UID: "left"}
 	failed.Status.FallbackDue = &v1alpha1.SkippedCommit{Commit: "bad", Message: "it crashes"}

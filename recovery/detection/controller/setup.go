@@ -39,8 +39,7 @@ const (
 type Options struct {
 	// Clock defaults to the machine's clock.
 	Clock clock.WithTicker
-	// Access is the connection to the management cluster for writes. The default is the manager's
-	// connection.
+	// Access is the connection to the management cluster for writes. The default is the manager's client.
 	Access *rest.Config
 	// Clusters gives access to the clusters that are watched.
 	Clusters probe.Clusters
@@ -57,12 +56,14 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 	if o.Clock == nil {
 		o.Clock = clock.RealClock{}
 	}
-	if o.Access == nil {
-		o.Access = mgr.GetConfig()
-	}
-	writer, err := client.New(o.Access, client.Options{Scheme: mgr.GetScheme(), Mapper: mgr.GetRESTMapper(), Cache: &client.CacheOptions{Reader: mgr.GetCache()}})
-	if err != nil {
-		return fmt.Errorf("set up the controller for failover policies: connect to the management cluster: %w", err)
+	writer := mgr.GetClient()
+	if o.Access != nil {
+		var err error
+		cached := &client.CacheOptions{Reader: mgr.GetCache()}
+		writer, err = client.New(o.Access, client.Options{Scheme: mgr.GetScheme(), Mapper: mgr.GetRESTMapper(), Cache: cached})
+		if err != nil {
+			return fmt.Errorf("set up the controller for failover policies: connect to the management cluster: %w", err)
+		}
 	}
 	called := make(chan event.GenericEvent, calls)
 	life, end := context.WithCancel(context.Background())
